@@ -251,7 +251,7 @@ static int agent_list(void)
 static int agent_monitor(void)
 {
 	const struct arb_status *s = &agent_status.arb;
-	uint32_t disks = 0, fit = 0;
+	uint32_t fit = 0;
 	char error[AGENT_ERROR_SIZE];
 
 	if (daemon_status(&agent_status, error, sizeof(error)) != RC_OK) {
@@ -261,14 +261,11 @@ static int agent_monitor(void)
 	for (uint32_t i = 0; i < s->arbiter_count; i++) {
 		const struct disk_status *d = &s->disk[i];
 
-		if (s->policy.arbiter_type[i] != ARBITER_DISK)
-			continue;
-		disks++;
 		fit += d->phase == DISK_BEATING && d->shared && d->beat_age_ms < s->policy.dead_ms;
 	}
-	if (2 * fit > disks)
+	if (2 * fit > s->arbiter_count)
 		return AGENT_SUCCEEDED;
-	agent_say("only %u of %u quorum disks work on this node", fit, disks);
+	agent_say("only %u of %u quorum disks work on this node", fit, s->arbiter_count);
 	return AGENT_FAILED;
 }
 

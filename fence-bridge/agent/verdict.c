@@ -63,7 +63,7 @@ static const struct peer_status *verdict_slot(const struct arb_status *s, uint32
 	const struct disk_status *d = &s->disk[disk];
 	const struct peer_status *p;
 
-	if (s->policy.arbiter_type[disk] != ARBITER_DISK || d->phase != DISK_BEATING || !d->shared)
+	if (d->phase != DISK_BEATING || !d->shared)
 		return NULL;
 	p = verdict_find(d, node_id);
 	return p != NULL && p->silent_ms != UINT64_MAX ? p : NULL;
@@ -199,8 +199,6 @@ enum verdict verdict_judge(const struct arb_status *s, uint32_t node_id, struct 
 	for (uint32_t i = 0; i < s->arbiter_count; i++) {
 		const struct peer_status *p = verdict_slot(s, i, node_id);
 
-		if (s->policy.arbiter_type[i] != ARBITER_DISK)
-			continue;
 		if (p != NULL) {
 			sum.proven_ms[sum.disks] = verdict_proven_ms(s, &s->disk[i], p);
 			verdict_add(&sum, p, m, facts);

@@ -13,7 +13,6 @@
 
 enum algorithm { ALGORITHM_LMS = 0, ALGORITHM_FFSPLIT };
 enum tie_breaker { TIE_LOWEST = 0, TIE_HIGHEST, TIE_NODE };
-enum arbiter_type { ARBITER_DISK = 0, ARBITER_QNETD };
 
 struct nodelist {
 	uint32_t count;
@@ -44,7 +43,6 @@ struct policy {
 	uint32_t margin_ms; /* the last poll of an undecided ring comes this long before
 			       sync_timeout */
 	uint32_t arbiter_count;
-	enum arbiter_type arbiter_type[ARBITERS_MAX];
 	/* section 8 and 9 */
 	bool evict;
 	bool evict_in_maintenance;
@@ -58,7 +56,6 @@ struct policy {
 
 struct arbiter_config {
 	char name[NAME_SIZE];
-	enum arbiter_type type;
 	char device[256]; /* disk by path; empty when found by label */
 	char label[NAME_SIZE];
 };

@@ -110,8 +110,9 @@ static void walk_policy(struct bytewalk *l, struct policy *p)
 		bytewalk_bool(l, &p->poll_ahead);
 	}
 	count = bytewalk_count(l, &p->arbiter_count, ARBITERS_MAX);
+	/* One byte for each arbiter is reserved. It is zero. */
 	for (uint32_t i = 0; i < count; i++)
-		BYTEWALK_ENUM(l, enum arbiter_type, p->arbiter_type[i], ARBITER_QNETD);
+		(void)bytewalk_small(l, 0, 0);
 	bytewalk_bool(l, &p->evict);
 	bytewalk_bool(l, &p->evict_in_maintenance);
 	bytewalk_bool(l, &p->evict_on_score);

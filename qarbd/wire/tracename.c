@@ -126,11 +126,6 @@ const char *const tracename_tie_breaker[TIE_NODE + 1] = {
 	[TIE_NODE] = "node",
 };
 
-const char *const tracename_arbiter[ARBITER_QNETD + 1] = {
-	[ARBITER_DISK] = "disk",
-	[ARBITER_QNETD] = "qnetd",
-};
-
 const char *const tracename_outcome[IO_UNKNOWN + 1] = {
 	[IO_DONE] = "done",
 	[IO_FAILED] = "failed",

@@ -13,7 +13,6 @@ extern const char *const tracename_note[NOTE_COUNT];
 extern const char *const tracename_rc[RC_COUNT];
 extern const char *const tracename_algorithm[ALGORITHM_FFSPLIT + 1];
 extern const char *const tracename_tie_breaker[TIE_NODE + 1];
-extern const char *const tracename_arbiter[ARBITER_QNETD + 1];
 extern const char *const tracename_outcome[IO_UNKNOWN + 1];
 extern const char *const tracename_answer[ANSWER_YES + 1];
 extern const char *const tracename_fence[FENCE_ACTION_COUNT];

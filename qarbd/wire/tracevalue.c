@@ -60,6 +60,16 @@ static void walk_timings(struct linewalk *l, struct timings *t)
 	linewalk_u32(l, "interval", &t->interval_ms);
 }
 
+/* The format has a type for each arbiter. To the core a witness is a disk, too. */
+static void tracevalue_arbiter(struct linewalk *l)
+{
+	static const char *const types[] = { "disk" };
+	uint32_t type = 0;
+
+	linewalk_key(l, "type");
+	linewalk_name(l, types, 1, &type);
+}
+
 void tracevalue_policy(struct linewalk *l, struct policy *p)
 {
 	TRACEVALUE_ENUM(l, "algorithm", tracename_algorithm, p->algorithm);
@@ -82,7 +92,7 @@ void tracevalue_policy(struct linewalk *l, struct policy *p)
 	if (p->arbiter_count > ARBITERS_MAX)
 		l->failed = true;
 	for (uint32_t i = 0; i < p->arbiter_count && !l->failed; i++)
-		TRACEVALUE_ENUM(l, "type", tracename_arbiter, p->arbiter_type[i]);
+		tracevalue_arbiter(l);
 	linewalk_bool(l, "evict", &p->evict);
 	linewalk_bool(l, "in_maintenance", &p->evict_in_maintenance);
 	linewalk_bool(l, "on_score", &p->evict_on_score);

@@ -107,7 +107,6 @@ static void fullest_status(struct ipc_response *r)
 		struct disk_status *d = &s->arb.disk[i];
 		struct ipc_disk *k = &s->disk[i];
 
-		s->arb.policy.arbiter_type[i] = ARBITER_QNETD;
 		d->phase = DISK_OUT;
 		d->shared = true;
 		d->beats = fixture_u64(i);

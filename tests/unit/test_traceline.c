@@ -48,7 +48,6 @@ static void events_of_every_type_with_every_field_set_are_read_back(void **state
 						      .on_loss = SELF_STOP,
 						      .on_poison = SELF_REBOOT,
 						      .hash = 0xffffffffffffffff };
-			e.u.policy.arbiter_type[6] = ARBITER_QNETD;
 			break;
 		case EVENT_NODELIST:
 			e.u.nodelist.count = NODES_MAX;

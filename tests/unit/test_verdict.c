@@ -33,7 +33,6 @@ static void look_at(uint32_t disks)
 		struct disk_status *d = &status.disk[i];
 		struct peer_status *p = peer(i);
 
-		status.policy.arbiter_type[i] = ARBITER_DISK;
 		d->phase = DISK_BEATING;
 		d->shared = true;
 		d->beat_age_ms = 100;
@@ -160,16 +159,6 @@ static void silence_must_be_on_more_than_half_of_the_disks(void **state)
 	fall_silent(0, 60000);
 	status.disk[1].phase = DISK_CLOSED;
 	assert_int_equal(judge(), VERDICT_SILENT);
-}
-
-static void a_server_is_no_disk(void **state)
-{
-	(void)state;
-	look_at(3);
-	status.policy.arbiter_type[1] = ARBITER_QNETD;
-	status.policy.arbiter_type[2] = ARBITER_QNETD;
-	fall_silent(0, 60000);
-	assert_int_equal(judge(), VERDICT_DEAD);
 }
 
 static void one_disk_without_a_watchdog_is_enough_to_doubt(void **state)
@@ -475,7 +464,6 @@ int main(void)
 		cmocka_unit_test(silence_that_was_not_read_is_none),
 		cmocka_unit_test(a_disk_that_is_out_or_not_shared_shows_nothing),
 		cmocka_unit_test(silence_must_be_on_more_than_half_of_the_disks),
-		cmocka_unit_test(a_server_is_no_disk),
 		cmocka_unit_test(one_disk_without_a_watchdog_is_enough_to_doubt),
 		cmocka_unit_test(a_later_life_needs_another_daemon_and_another_corosync),
 		cmocka_unit_test(a_life_is_later_also_if_its_corosync_shows_late),

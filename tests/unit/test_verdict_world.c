@@ -363,7 +363,6 @@ static void tell(void)
 		struct disk_status *d = &status.disk[i];
 		struct peer_status *p = &d->peer[1];
 
-		status.policy.arbiter_type[i] = ARBITER_DISK;
 		d->phase = s->complete_ms != 0 ? DISK_BEATING : DISK_OUT;
 		d->shared = true;
 		d->beat_age_ms = s->complete_ms != 0 ? now - s->complete_ms : UINT64_MAX;

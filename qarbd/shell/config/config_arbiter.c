@@ -22,7 +22,6 @@ static struct arbiter_config *config_new_arbiter(struct config_parser *p, const 
 	}
 	a = &p->c->arbiter[p->c->policy.arbiter_count];
 	memset(a, 0, sizeof(*a));
-	a->type = ARBITER_DISK;
 	if (!config_copy_name(a->name, sizeof(a->name), name)) {
 		config_problem(p->problems,
 			       "%s = %s: allowed is a name of up to %d characters without blanks",
@@ -74,7 +73,7 @@ static void config_add_disk(struct config_parser *p, const char *key, const char
 	}
 	if (label != NULL)
 		(void)snprintf(a->label, sizeof(a->label), "%s", label);
-	p->c->policy.arbiter_type[p->c->policy.arbiter_count++] = ARBITER_DISK;
+	p->c->policy.arbiter_count++;
 }
 
 /* ---- witnesses ---- */
@@ -104,7 +103,7 @@ static void config_add_witness(struct config_parser *p, const char *key, const c
 		config_problem(p->problems, "%s = %s: too long", key, value);
 		return;
 	}
-	p->c->policy.arbiter_type[p->c->policy.arbiter_count++] = ARBITER_DISK;
+	p->c->policy.arbiter_count++;
 }
 
 static void config_take_witness(struct config_parser *p, const char *name)

@@ -174,8 +174,7 @@ static bool guardian_wanted(const struct guardian *g, uint32_t id)
 		return PAGE_COUNT(&g->m->fitness) != 0 ||
 		       (PAGE_GET(&g->m->config, &config) != 0 && config.heuristics.count != 0);
 	return PAGE_GET(&g->m->config, &config) != 0 &&
-	       id - PROC_DISK0 < config.policy.arbiter_count &&
-	       config.arbiter[id - PROC_DISK0].type == ARBITER_DISK;
+	       id - PROC_DISK0 < config.policy.arbiter_count;
 }
 
 /* returns: whether a process that is wanted waits for its turn. */

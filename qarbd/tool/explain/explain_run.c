@@ -269,7 +269,6 @@ struct explain *explain_new(const struct config *c, const uint32_t weight[NODES_
 	x->policy = c->policy;
 	/* Arbiters without faults all decide the same, so one is enough. */
 	x->policy.arbiter_count = 1;
-	x->policy.arbiter_type[0] = ARBITER_DISK;
 	x->size = sizeof(struct world) + c->nodes.count * sizeof(struct node);
 	x->whole = calloc(1, x->size);
 	x->now = calloc(1, x->size);
