@@ -205,7 +205,7 @@ void bridge_set_fencer(struct bridge *b, uint64_t now_ms, bool connected)
 			continue;
 		e->pending_elsewhere = false;
 		e->next_ms = e->phase == BRIDGE_ASKED ? now_ms + BRIDGE_ORPHAN_MS : 0;
-		if (MUTANT(no_retry))
+		if (!RULE(a_fencing_is_retried))
 			e->next_ms = UINT64_MAX;
 		bridge_say(e, "the fencer went away");
 		bridge_enter(e, e->listed ? BRIDGE_WAITING : BRIDGE_WITHDRAWN, now_ms);
@@ -225,7 +225,7 @@ static void bridge_fail(struct bridge_entry *e, uint64_t now_ms, const char *tex
 	bridge_say(e, text);
 	bridge_enter(e, e->listed && !e->order.withdrawn ? BRIDGE_WAITING : BRIDGE_WITHDRAWN,
 		     now_ms);
-	if (MUTANT(no_retry))
+	if (!RULE(a_fencing_is_retried))
 		e->next_ms = UINT64_MAX;
 }
 
@@ -247,8 +247,8 @@ void bridge_result(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok, c
 
 static uint64_t bridge_answer_ms(const struct bridge *b)
 {
-	return MUTANT(history_ignored) ? BRIDGE_PAUSE_MS
-				       : (uint64_t)b->facts.stonith_timeout_ms + BRIDGE_ANSWER_MS;
+	return RULE(the_history_counts) ? (uint64_t)b->facts.stonith_timeout_ms + BRIDGE_ANSWER_MS
+					: BRIDGE_PAUSE_MS;
 }
 
 /* Keep it for the next sync with the daemon. */
@@ -299,7 +299,7 @@ void bridge_see(struct bridge *b, uint64_t now_ms, const struct bridge_seen *s)
 			e->pending_elsewhere = false;
 			/* The daemon knew of a fencing that ended before the order. */
 			if (e->phase == BRIDGE_DONE || f->at_ms < e->since_ms ||
-			    MUTANT(history_ignored))
+			    !RULE(the_history_counts))
 				break;
 			bridge_say(e, "");
 			bridge_enter(e, BRIDGE_DONE, now_ms);
@@ -337,7 +337,7 @@ void bridge_history(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok)
 			continue;
 		if (!ok) {
 			bridge_fail(e, now_ms, "the fencer's history cannot be read");
-		} else if (e->pending_elsewhere && !MUTANT(history_ignored)) {
+		} else if (e->pending_elsewhere && RULE(the_history_counts)) {
 			e->next_ms = now_ms + BRIDGE_PAUSE_MS;
 			bridge_say(e, "a fencing of the node is under way");
 			bridge_enter(e, BRIDGE_WAITING, now_ms);

@@ -238,7 +238,7 @@ static void worker_open(struct worker *w)
 	memset(&h, 0, sizeof(h));
 	if (!w->disk.open)
 		atomic_store(&w->port->claim, 0);
-	w->retry_ms = MUTANT(no_reopen) ? UINT64_MAX : clock_now_ms() + WORKER_RETRY_MS;
+	w->retry_ms = RULE(a_disk_is_reopened) ? clock_now_ms() + WORKER_RETRY_MS : UINT64_MAX;
 	if (w->remote != NULL) {
 		(void)snprintf(path, sizeof(path), "%s", w->config->device);
 		rc = worker_open_remote(w, &h, why);

@@ -186,7 +186,7 @@ static bool guardian_start_missing(struct guardian *g)
 	for (uint32_t i = 0; i < PROC_COUNT; i++) {
 		if (atomic_load(&g->m->proc[i].pid) != 0 || !guardian_wanted(g, i))
 			continue;
-		if (MUTANT(no_respawn) && atomic_load(&g->m->proc[i].starts) != 0)
+		if (!RULE(a_process_is_restarted) && atomic_load(&g->m->proc[i].starts) != 0)
 			continue;
 		guardian_start(g, i);
 		waiting = waiting || atomic_load(&g->m->proc[i].pid) == 0;
@@ -364,8 +364,8 @@ static bool guardian_sole_holder(const struct guardian *g)
 {
 	struct voter_report r;
 
-	return !MUTANT(leave_always) && PAGE_GET(&g->m->voter, &r) != 0 && r.connected &&
-	       r.members.count == 1 && r.cast_vote && r.quorate;
+	return RULE(a_sole_holder_keeps_its_vote) && PAGE_GET(&g->m->voter, &r) != 0 &&
+	       r.connected && r.members.count == 1 && r.cast_vote && r.quorate;
 }
 
 /* Only who has said on the disks that nothing watches it goes unwatched: others take the silence of
@@ -441,7 +441,7 @@ static void guardian_let_register(struct guardian *g)
 	uint64_t since_ms = clock_now_ms();
 	bool said = false;
 
-	while (!MUTANT(register_killed) && atomic_load(&g->m->registering) != 0 &&
+	while (RULE(a_registration_is_awaited) && atomic_load(&g->m->registering) != 0 &&
 	       atomic_load(&g->m->proc[PROC_VOTER].pid) != 0 &&
 	       clock_now_ms() < since_ms + GUARDIAN_ANSWER_MS) {
 		if (!said && clock_now_ms() >= since_ms + 1000) {

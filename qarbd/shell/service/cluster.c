@@ -98,7 +98,8 @@ static void cluster_refuse(struct cluster *c, bool running)
 		    count == 1 ? "" : "s",
 		    running ? "the old one stays in force" : "qarbd waits for a correct one");
 	}
-	if (!running || MUTANT(d_ignored) || !config_follow_corosync(&c->items, &c->now, &c->next))
+	if (!running || !RULE(refused_times_count) ||
+	    !config_follow_corosync(&c->items, &c->now, &c->next))
 		return;
 	say(SAY_WARNING,
 	    "corosync uses quorum.device.timeout = %u and sync_timeout = %u of the refused file: "
@@ -329,7 +330,7 @@ static void cluster_connect(struct cluster *c)
 	if (!c->map) {
 		c->map = confmap_connect() == RC_OK;
 		c->read_ms = c->map ? now : 0;
-		if (!c->map && MUTANT(no_reconnect))
+		if (!c->map && !RULE(corosync_is_retried))
 			c->retry_ms = UINT64_MAX;
 	}
 	if (c->map && !c->group && PAGE_GET(&c->m->config, &c->now) != 0)

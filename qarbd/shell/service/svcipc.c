@@ -196,7 +196,7 @@ static void svcipc_fill_status(struct ipc_status *s, const struct config *config
 	if (PAGE_GET(&svcipc_shm->voter, &voter) != 0)
 		memcpy(s->other_device, voter.other_device, sizeof(s->other_device));
 	memcpy(s->cluster_name, config->cluster_name, sizeof(s->cluster_name));
-	if (!MUTANT(wait_untold))
+	if (RULE(wait_for_all_is_reported))
 		s->wait_for_all = (enum ipc_wait_for_all)atomic_load(&svcipc_shm->wait_for_all);
 	svccheck_status(svcipc_shm, s);
 	s->node_count = config->nodes.count;

@@ -34,7 +34,7 @@ bool throttle_take(struct throttle *t, uint32_t arbiter_index, uint32_t key, con
 {
 	struct throttle_kind *k = throttle_find(t, arbiter_index, key, name, now_ms);
 
-	if (MUTANT(throttle_off))
+	if (!RULE(repeats_are_throttled))
 		return true;
 	if (k->held == 0 && (k->shown_ms == 0 || now_ms >= k->shown_ms + THROTTLE_MS)) {
 		k->shown_ms = now_ms;

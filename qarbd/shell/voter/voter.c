@@ -219,7 +219,7 @@ static bool voter_register(struct voter *v)
 	enum rc rc = RC_BUSY;
 
 	atomic_store(&v->m->registering, 1);
-	if (!v->said_busy || !MUTANT(register_once))
+	if (!v->said_busy || RULE(a_registration_is_retried))
 		rc = vq_register(voter_device);
 	atomic_store(&v->m->registering, 0);
 	v->retry_ms = clock_now_ms() + VOTER_RETRY_MS;
@@ -250,7 +250,7 @@ static void voter_connect(struct voter *v)
 	v->retry_ms += v->report.host_life != 0 && v->retry_ms < v->lost_ms + VOTER_LOST_MS
 			       ? VOTER_LOST_RETRY_MS
 			       : VOTER_RETRY_MS;
-	if (MUTANT(no_reconnect))
+	if (!RULE(corosync_is_retried))
 		v->retry_ms = UINT64_MAX;
 	rc = vq_connect();
 	if (rc == RC_REFUSED && !v->said_stranger)
@@ -336,7 +336,7 @@ static bool voter_check_again(struct voter *v)
 	enum rc rc;
 
 	(void)PAGE_GET(&v->m->publication, &v->pub);
-	return MUTANT(no_overrun_check) || !vote_overran(&v->pub, clock_now_ms()) ||
+	return !RULE(a_late_yes_is_withdrawn) || !vote_overran(&v->pub, clock_now_ms()) ||
 	       voter_poll(v, ANSWER_NO, true, &rc) || rc != RC_GONE;
 }
 
