@@ -288,13 +288,11 @@ static bool spreads(const struct world *w, uint32_t i)
 /* Has a grant for this ring been on any store? */
 static bool decided(const struct world *w, const struct ring *r)
 {
-	for (uint32_t reg = 0; reg < register_count(w); reg++) {
-		const struct grants *g = &w->grants[reg];
+	const struct grants *g = &w->grants;
 
-		for (uint32_t i = 0; i < g->count; i++)
-			if (g->list[i].grant.set != 0 && ring_same(&g->list[i].grant.ring, &r->id))
-				return true;
-	}
+	for (uint32_t i = 0; i < g->count; i++)
+		if (g->list[i].grant.set != 0 && ring_same(&g->list[i].grant.ring, &r->id))
+			return true;
 	return false;
 }
 
@@ -363,7 +361,7 @@ void combined_back(struct world *w)
 		const struct node *n = &w->node[i];
 
 		if (n->lasting.back_by == w->now && n->lasting.may_lose_until <= w->now &&
-		    n->power && n->vq.up && !n->vq.quorate && check_promised(w))
+		    n->power && n->vq.up && !n->vq.quorate)
 			fail(w, "L2: node %u did not get its quorum back", n->id);
 	}
 }

@@ -84,16 +84,16 @@ static void take_slots(struct world *w)
 
 		if ((c->coming & slot_bit(i)) == 0)
 			continue;
-		w->map.node_id[n->place[0].index] = 0;
-		if (c->replace && n->place[0].index != w->nodes - 1) {
-			w->map.node_id[n->place[0].index] = w->map.node_id[w->nodes - 1];
+		w->map.node_id[n->place.index] = 0;
+		if (c->replace && n->place.index != w->nodes - 1) {
+			w->map.node_id[n->place.index] = w->map.node_id[w->nodes - 1];
 			w->map.node_id[w->nodes - 1] = 0;
 		}
 	}
 	if (c->replace)
 		w->slots = w->map.count = w->nodes - 1;
 	for (uint32_t i = 0; i < w->nodes; i++)
-		w->node[i].place[0].index = slot_map_find(&w->map, w->node[i].id);
+		w->node[i].place.index = slot_map_find(&w->map, w->node[i].id);
 	w->header = w->map;
 }
 

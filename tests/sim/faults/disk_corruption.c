@@ -67,7 +67,7 @@ static void rot_copy(struct world *w, struct store *s, const struct node *n, uin
 static void rot(struct world *w, const struct worker *k, enum rot which)
 {
 	const struct node *n = k->node;
-	uint8_t slot = n->place[register_of(k->store)].index;
+	uint8_t slot = n->place.index;
 	struct store *s = &w->store[k->disk];
 	uint8_t c = newer(s, slot)->copy;
 
@@ -118,7 +118,7 @@ static void do_one(struct world *w, enum op op, const struct worker *k, uint32_t
 		break;
 	case OP_SLOT_BACK:
 		TRACE(w, "the slot of node %u is as it was copied", k->node->id);
-		put_back(w, s, slot_bit(k->node->place[register_of(k->store)].index));
+		put_back(w, s, slot_bit(k->node->place.index));
 		break;
 	case OP_ROT:
 		rot(w, k, (enum rot)param);

@@ -218,11 +218,6 @@ static void store_replaced(struct world *w, uint32_t store, bool blank)
 	TRACE(w, "%s %s", store_text(w, store, "the disk"),
 	      blank ? "holds zeros" : "is replaced by a new disk");
 	store_replace(w, &w->store[store], blank);
-	/* With a register of its own, the new disk grants what the old one had granted. */
-	if (!ONE_REGISTER) {
-		w->corruption.any = true;
-		w->corruption.at = w->now;
-	}
 }
 
 static void do_store(struct world *w, enum op op, uint32_t store, uint32_t param)

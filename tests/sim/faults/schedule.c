@@ -209,8 +209,7 @@ static void end(struct world *w)
 
 	check_decided(w, winner, "at the end");
 	for (uint32_t i = 0; i < w->nodes; i++)
-		if ((winner & slot_bit(i)) != 0 && w->node[i].lasting.lost_at >= w->plan.final_at &&
-		    check_promised(w))
+		if ((winner & slot_bit(i)) != 0 && w->node[i].lasting.lost_at >= w->plan.final_at)
 			fail(w, "L2: node %u won at the end and lost its quorum meanwhile",
 			     w->node[i].id);
 }
@@ -280,7 +279,7 @@ static void check_soon(struct world *w)
 		return;
 	check_votes(w, winner, "by the first deadline");
 	for (uint32_t i = 0; i < w->nodes; i++)
-		if ((winner & slot_bit(i)) != 0 && w->node[i].vq.sync && check_promised(w))
+		if ((winner & slot_bit(i)) != 0 && w->node[i].vq.sync)
 			fail(w, "L1: node %u won, and corosync still waits at the first deadline",
 			     w->node[i].id);
 }

@@ -53,7 +53,7 @@ static void compare(struct world *w, const struct proposals *p, const struct pro
 
 void agreement_landed(struct world *w, const struct worker *k, const struct slot *s)
 {
-	struct proposals *p = &w->proposals[register_of(k->store)];
+	struct proposals *p = &w->proposals;
 	struct proposal *v;
 
 	/* A disk that lost something may have lost this. */

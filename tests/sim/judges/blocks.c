@@ -8,15 +8,15 @@ static bool back(const struct slot *old, const struct slot *s)
 	       number_compare(&s->seen, &old->seen) < 0;
 }
 
-/* Does a restarted daemon have to go on from this block of its predecessor?  If all stores hold one
- * register, it goes on from what most of them show, and a block on fewer may be lost.  That is
+/* Does a restarted daemon have to go on from this block of its predecessor? It
+ * goes on from what most stores show, and a block on fewer may be lost.  That is
  * judged by its first blocks, before any of them has landed. */
 static bool binds(const struct world *w, const struct node *n, const struct blob *b,
 		  uint64_t incarnation)
 {
 	uint32_t count = 0;
 
-	if (!ONE_REGISTER || b->slot.incarnation == incarnation)
+	if (b->slot.incarnation == incarnation)
 		return true;
 	for (uint32_t s = 0; s < w->stores; s++) {
 		const struct record *r = &n->record[s];
@@ -38,8 +38,8 @@ static void check_copy(struct world *w, const struct node *n, const struct actio
 		fail(w, "S5: node %u overwrites the copy with its newest complete block", n->id);
 }
 
-/* A node that writes a slot for the first time carries on what stands there, because it binds.  If
- * all stores hold one register, that is what most of them show. */
+/* A node that writes a slot for the first time carries on what stands there, because it binds. That
+ * is what most stores show. */
 static void check_first(struct world *w, const struct node *n, const struct action *a,
 			const struct slot *s)
 {

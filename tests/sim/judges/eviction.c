@@ -8,13 +8,10 @@
 
 /* ---- what forbids an eviction ---- */
 
-/* Evictions rest on what the stores decide.  Where each decides for itself, what they agree on
- * cannot be judged from outside.  Stories are judged in any case. */
+/* A disk with older content shows old poison orders and incarnations to a daemon that starts. */
 static bool judged(const struct world *w)
 {
-	/* A disk with older content shows old poison orders and incarnations to a daemon that
-	 * starts. */
-	return !w->corruption.any && (register_count(w) == 1 || w->story);
+	return !w->corruption.any;
 }
 
 static bool has_poison(const struct slot *s, uint32_t node_id, uint64_t incarnation)
@@ -35,7 +32,7 @@ static void check_weights(struct world *w, const struct node *n, const struct ri
 		uint64_t at = x->history.written_at; /* a late block looks like life */
 
 		if ((r->members & n->conf.listed & slot_bit(i)) == 0 || record_last(w, x) == NULL ||
-		    slots_bit(x, 0) == 0)
+		    slots_bit(x) == 0)
 			continue;
 		/* A node that was paused does not know how long the others have been silent. */
 		if (at < n->clock.paused_until)
@@ -195,8 +192,7 @@ static void check_poison_kept(struct world *w, const struct node *n, uint32_t st
 		const struct poison *p = &r->landed->slot.poison[i];
 		const struct node *t = fencing_node(w, p->node_id);
 
-		if (t != NULL && slots_bit(t, register_of(store)) != 0 &&
-		    record_incarnation(w, t, register_of(store)) == p->incarnation &&
+		if (t != NULL && slots_bit(t) != 0 && record_incarnation(w, t) == p->incarnation &&
 		    !has_poison(s, p->node_id, p->incarnation))
 			fail(w, "V: node %u takes its poison for node %u back", n->id, t->id);
 	}
@@ -222,7 +218,7 @@ static bool stood_there(const struct world *w, const struct node *n, uint32_t st
 {
 	const struct record *r = &n->record[store];
 	const struct store *st = &w->store[n->worker[store].disk];
-	uint8_t slot = n->place[register_of(store)].index;
+	uint8_t slot = n->place.index;
 	bool stood = false;
 
 	for (uint32_t c = 0; c < 2 && slot != SLOT_NONE && !r->has_submitted && !r->has_landed; c++)

@@ -6,9 +6,9 @@
 #include "base/check.h"
 #include "tests/sim/world/world.h"
 
-const struct granted *grants_find(const struct world *w, uint32_t reg, const struct number *number)
+const struct granted *grants_find(const struct world *w, const struct number *number)
 {
-	const struct grants *g = &w->grants[reg];
+	const struct grants *g = &w->grants;
 
 	for (uint32_t i = g->count; i > 0; i--)
 		if (number_compare(&g->list[i - 1].grant.number, number) == 0)
@@ -30,26 +30,21 @@ static void count_waits(struct world *w, const struct worker *k, const struct gr
 		const struct node *x = &w->node[i];
 		const struct record *r = &x->record[k->store];
 
-		w->cover[COVER_X_NEEDED] += (old & ~g->set & slots_bit(x, register_of(k->store))) !=
-						    0 &&
-					    r->has_landed && r->landed->slot.cast != CAST_NONE;
+		w->cover[COVER_X_NEEDED] += (old & ~g->set & slots_bit(x)) != 0 && r->has_landed &&
+					    r->landed->slot.cast != CAST_NONE;
 	}
 }
 
 /* A grant number is on a disk for the first time. */
 static void new_grant(struct world *w, const struct worker *k, const struct value *v)
 {
-	const struct grants *all = &w->grants[register_of(k->store)];
+	const struct grants *all = &w->grants;
 	const struct grant *g = &v->grant, *last = NULL;
-	const char *on = register_count(w) == 1 ? "" : " on ";
-	const char *store = store_text(w, k->store, "");
 	uint64_t old = 0;
 
-	if (*on == '\0')
-		store = "";
 	if (g->set == 0) {
-		TRACE(w, "node %u: revokes%s%s, pending %llx, for ring %u.%llu", k->node->id, on,
-		      store, (unsigned long long)v->pending, g->ring.node_id,
+		TRACE(w, "node %u: revokes, pending %llx, for ring %u.%llu", k->node->id,
+		      (unsigned long long)v->pending, g->ring.node_id,
 		      (unsigned long long)g->ring.seq);
 		w->cover[COVER_REVOCATION] += v->pending != 0;
 		return;
@@ -59,10 +54,10 @@ static void new_grant(struct world *w, const struct worker *k, const struct valu
 			last = &all->list[i - 1].grant;
 		old |= all->list[i - 1].grant.set | all->list[i - 1].pending;
 	}
-	TRACE(w, "node %u: grant %llu.%u.%llu%s%s to ring %u.%llu, set %llx", k->node->id,
+	TRACE(w, "node %u: grant %llu.%u.%llu to ring %u.%llu, set %llx", k->node->id,
 	      (unsigned long long)g->number.ballot.counter, g->number.ballot.node_id,
-	      (unsigned long long)g->number.k, on, store, g->ring.node_id,
-	      (unsigned long long)g->ring.seq, (unsigned long long)g->set);
+	      (unsigned long long)g->number.k, g->ring.node_id, (unsigned long long)g->ring.seq,
+	      (unsigned long long)g->set);
 	w->cover[COVER_AHEAD] += g->ahead == AHEAD_ON;
 	w->cover[COVER_AHEAD_WITHDRAWN] += g->ahead == AHEAD_WITHDRAWN;
 	if (last != NULL && ring_same(&last->ring, &g->ring))
@@ -74,12 +69,12 @@ static void new_grant(struct world *w, const struct worker *k, const struct valu
 
 void grants_landed(struct world *w, const struct worker *k, const struct slot *s)
 {
-	struct grants *g = &w->grants[register_of(k->store)];
+	struct grants *g = &w->grants;
 	const struct granted *known;
 
 	if (number_none(&s->value.grant.number))
 		return;
-	known = grants_find(w, register_of(k->store), &s->value.grant.number);
+	known = grants_find(w, &s->value.grant.number);
 	/* Numbers that a disk has lost may be given again. */
 	if (known != NULL && (!w->corruption.any || same_grant(&known->grant, &s->value.grant))) {
 		if (!same_grant(&known->grant, &s->value.grant))

@@ -55,22 +55,10 @@ struct record {
 	bool denied;	       /* the disk does not show the newest block */
 };
 
-/* Where do the nodes agree?  0: each store has a register of its own, with its own grants and its
- * own slot map.  1: all stores together hold one register. */
-enum { ONE_REGISTER = 1 };
-
-static inline uint32_t register_of(uint32_t store)
-{
-	return ONE_REGISTER ? 0 : store;
-}
-uint32_t register_count(const struct world *w);
-
-/* returns: the newest block of n over all stores of this register. NULL: n has no block there. */
-const struct slot *record_slot(const struct world *w, const struct node *n, uint32_t reg);
 /* returns: the newest block of n on any store, or NULL. */
 const struct blob *record_last(const struct world *w, const struct node *n);
-/* returns: the incarnation in the block that n submitted last to this register. */
-uint64_t record_incarnation(const struct world *w, const struct node *n, uint32_t reg);
+/* returns: the incarnation in the block that n submitted last. */
+uint64_t record_incarnation(const struct world *w, const struct node *n);
 /* A round writes the same contents to several stores. b takes over the contents of the last block
  * for another store. */
 void record_content(const struct world *w, const struct node *n, struct blob *b);
@@ -102,7 +90,7 @@ struct grants {
 };
 
 /* returns: NULL: there was none with this number. */
-const struct granted *grants_find(const struct world *w, uint32_t reg, const struct number *number);
+const struct granted *grants_find(const struct world *w, const struct number *number);
 void grants_landed(struct world *w, const struct worker *k, const struct slot *s);
 
 /* ---- agreement.c: the values that were on the disk, and which of them were accepted ---- */
@@ -134,7 +122,6 @@ enum outside {
 	OUTSIDE_ARMED_AGAIN,
 	OUTSIDE_RELOADED,
 	OUTSIDE_FORGOTTEN,
-	OUTSIDE_REGISTERS,
 	OUTSIDE_COUNT,
 	GUARANTEED = OUTSIDE_COUNT,
 };
@@ -181,7 +168,7 @@ void slots_open(struct world *w);
 void slots_submit(const struct record *r, struct blob *b);
 void slots_landed(struct world *w, const struct worker *k, const struct blob *b);
 bool slots_may_write(const struct node *n, uint32_t store, uint8_t slot_index);
-uint64_t slots_bit(const struct node *n, uint32_t reg); /* of its slot; 0: it has none */
+uint64_t slots_bit(const struct node *n); /* of its slot; 0: it has none */
 
 /* ---- eviction.c: which nodes must not be evicted (V) ---- */
 
@@ -226,10 +213,6 @@ struct lasting {
 	uint64_t back_by;	 /* until when it may have lost its quorum once */
 };
 
-/* Must the right nodes have the vote, and keep it? If each store decides for itself, the
- * stores can name different partitions. That is counted, but is no failure. In stories it
- * always is a failure. */
-bool check_promised(struct world *w);
 void check_quorate(struct world *w, struct node *n);
 /* All nodes in `mask` cast and are quorate, and no other node casts. */
 void check_decided(struct world *w, uint64_t mask, const char *when);

@@ -11,7 +11,6 @@ const char *const outside_text[OUTSIDE_COUNT] = {
 	[OUTSIDE_ARMED_AGAIN] = "timer armed again, voter dead or its call hangs",
 	[OUTSIDE_RELOADED] = "longer times reloaded, daemon dead",
 	[OUTSIDE_FORGOTTEN] = "nobody left who saw what the disk lost",
-	[OUTSIDE_REGISTERS] = "L1 or L2, while each store decides for itself",
 };
 
 /* Its voter was started a moment ago, and may use the hold of a restarted daemon. */
@@ -76,15 +75,14 @@ static bool hung(const struct world *w, const struct node *n)
 		w->now > n->voter.poll_mark_us + (uint64_t)w->policy.poll_ms * 1010);
 }
 
-/* Its clock stood still, and the stores have not shown it what was decided since: most of them, or
- * all if each decides for itself. */
+/* Its clock stood still, and most stores have not shown it what was decided since. */
 bool outside_unsighted(const struct world *w, const struct node *n)
 {
 	uint32_t blind = 0;
 
 	for (uint32_t s = 0; s < w->stores; s++)
 		blind += n->vq.blind[s] != SIGHTED;
-	return blind != 0 && (!ONE_REGISTER || 2 * blind >= w->stores);
+	return 2 * blind >= w->stores;
 }
 
 /* The node goes on. If its clock stood still, it may vote for what was left of its hold: at most

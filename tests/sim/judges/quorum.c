@@ -2,15 +2,6 @@
 /* sim: which nodes must have the vote, and keep their quorum (L1, L2, S6). */
 #include "tests/sim/world/world.h"
 
-bool check_promised(struct world *w)
-{
-	if (register_count(w) == 1 || w->story)
-		return true;
-	w->outside[OUTSIDE_REGISTERS]++;
-	TRACE(w, "L1 or L2 does not hold, while each store decides for itself");
-	return false;
-}
-
 void check_quorate(struct world *w, struct node *n)
 {
 	if (w->class == CLASS_GENTLE && w->plan.phase >= 1 && w->now >= n->lasting.may_lose_until)
@@ -25,8 +16,7 @@ void check_quorate(struct world *w, struct node *n)
 		return;
 	n->lasting.was_quorate = false;
 	n->lasting.lost_at = w->now;
-	if (w->class == CLASS_GENTLE && w->plan.phase >= 1 && w->now >= n->lasting.may_lose_until &&
-	    check_promised(w))
+	if (w->class == CLASS_GENTLE && w->plan.phase >= 1 && w->now >= n->lasting.may_lose_until)
 		fail(w, "L2: node %u loses its quorum", n->id);
 }
 
@@ -37,7 +27,7 @@ void check_votes(struct world *w, uint64_t mask, const char *when)
 		bool wanted = (mask & slot_bit(i)) != 0;
 
 		w->cover[COVER_JUDGED_L1]++;
-		if (wanted == n->vq.cast || !check_promised(w))
+		if (wanted == n->vq.cast)
 			continue;
 		if (wanted)
 			fail(w, "L1: node %u does not cast %s", n->id, when);
@@ -52,8 +42,7 @@ void check_decided(struct world *w, uint64_t mask, const char *when)
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		const struct node *n = &w->node[i];
 
-		if ((mask & slot_bit(i)) != 0 && (!n->vq.quorate || !n->vq.told) &&
-		    check_promised(w))
+		if ((mask & slot_bit(i)) != 0 && (!n->vq.quorate || !n->vq.told))
 			fail(w, "L1: node %u casts and is not quorate %s", n->id, when);
 	}
 }

@@ -4,31 +4,12 @@
 
 #include "tests/sim/world/world.h"
 
-uint32_t register_count(const struct world *w)
-{
-	return ONE_REGISTER ? 1 : w->stores;
-}
-
 /* Which of two blocks of one node is newer, as its readers must see it? */
 static bool newer(const struct blob *a, const struct blob *b)
 {
 	if (slot_newer(&a->slot, &b->slot) || slot_newer(&b->slot, &a->slot))
 		return slot_newer(&a->slot, &b->slot);
 	return a->number > b->number;
-}
-
-const struct slot *record_slot(const struct world *w, const struct node *n, uint32_t reg)
-{
-	const struct blob *best = NULL;
-
-	for (uint32_t s = 0; s < w->stores; s++) {
-		const struct record *r = &n->record[s];
-
-		if (register_of(s) == reg && r->has_landed &&
-		    (best == NULL || newer(r->landed, best)))
-			best = r->landed;
-	}
-	return best != NULL ? &best->slot : NULL;
 }
 
 const struct blob *record_last(const struct world *w, const struct node *n)
@@ -44,15 +25,14 @@ const struct blob *record_last(const struct world *w, const struct node *n)
 	return last;
 }
 
-uint64_t record_incarnation(const struct world *w, const struct node *n, uint32_t reg)
+uint64_t record_incarnation(const struct world *w, const struct node *n)
 {
 	const struct blob *last = NULL;
 
 	for (uint32_t s = 0; s < w->stores; s++) {
 		const struct record *r = &n->record[s];
 
-		if (register_of(s) == reg && r->has_landed &&
-		    (last == NULL || r->landed->number > last->number))
+		if (r->has_landed && (last == NULL || r->landed->number > last->number))
 			last = r->landed;
 	}
 	return last != NULL ? last->slot.incarnation : 0;

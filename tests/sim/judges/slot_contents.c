@@ -99,14 +99,14 @@ static void check_times(struct world *w, const struct node *n, struct record *r,
 			r->shorter[i].x_ms = timing_x_ms(t);
 }
 
-/* Of all stores that hold one register, the newest block says which times the others go by.  A
+/* Of all stores, the newest block says which times the others go by.  A
  * store that was away may have an old one. */
 static const struct blob *newest_of_all(const struct world *w, const struct node *n,
 					const struct record *r)
 {
 	const struct blob *last = newest(r);
 
-	for (uint32_t s = 0; s < w->stores && ONE_REGISTER; s++) {
+	for (uint32_t s = 0; s < w->stores; s++) {
 		const struct blob *b = newest(&n->record[s]);
 
 		if (b != NULL && (last == NULL || b->number > last->number))
@@ -157,8 +157,8 @@ void contents_submit(struct world *w, struct node *n, uint32_t store, struct blo
 	check_times(w, n, r, b);
 	if (r->denied)
 		fail(w, "S6: node %u writes on, and the disk did not show its last block", n->id);
-	/* Any store shows whose slot it is, if all of them hold one register. */
-	read_ms = ONE_REGISTER ? RECORD_MOST(w, n, read_ms) : r->read_ms;
+	/* Any store shows whose slot it is. */
+	read_ms = RECORD_MOST(w, n, read_ms);
 	if (r->read_ms != 0 && b->submit_ms > read_ms + x_ms)
 		fail(w, "S4: node %u writes after %llu ms of silence without a look at its slot",
 		     n->id, (unsigned long long)(b->submit_ms - read_ms));
@@ -187,7 +187,7 @@ static void count_due(struct world *w, const struct node *n, uint32_t store, boo
 static void read_back(struct world *w, struct node *n, uint32_t store, const struct event_io *io)
 {
 	struct record *r = &n->record[store];
-	const struct slot_read *own = &io->slots[n->place[register_of(store)].index];
+	const struct slot_read *own = &io->slots[n->place.index];
 	const struct slot *last = &r->submitted->slot;
 
 	if (r->read_ms != 0 && !r->wrote && io->start_ms > r->read_ms + timing_x_ms(&last->timings))
@@ -214,7 +214,7 @@ void contents_read(struct world *w, struct node *n, uint32_t store, const struct
 		r->corrupted_at = w->corruption.at;
 	if (n->vq.blind[store] >= BLIND_WROTE && io->start_ms >= r->submit_ms)
 		outside_sighted(w, n, store);
-	if (r->has_submitted && n->place[register_of(store)].index != SLOT_NONE)
+	if (r->has_submitted && n->place.index != SLOT_NONE)
 		read_back(w, n, store, io);
 	r->read_ms = clock_local_ms(w, n);
 	r->before_at = r->read_at;

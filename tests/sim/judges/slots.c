@@ -17,13 +17,12 @@ static const struct node *owner(const struct world *w, uint32_t id)
 /* A slot may be given to another node only if its owner is not listed and may not cast. The owner
  * must have been silent for so long that no block of it can land and no vote of it can count. An
  * owner that comes back later looks whose slot it is. */
-static void check_given(struct world *w, const struct blob *b, uint32_t store, uint32_t i,
-			const struct node *from)
+static void check_given(struct world *w, const struct blob *b, uint32_t i, const struct node *from)
 {
 	const struct value *v = &b->slot.value;
-	const struct slot *last = record_slot(w, from, register_of(store));
+	const struct blob *last = record_last(w, from);
 	uint64_t silent_ms = w->policy.late_ms;
-	uint64_t landed_at, shown_at;
+	uint64_t landed_at = from->history.landed_at;
 
 	CHECK(from != NULL);
 	w->cover[COVER_SLOT_GIVEN]++;
@@ -32,15 +31,10 @@ static void check_given(struct world *w, const struct blob *b, uint32_t store, u
 	/* Some node may not have reloaded the list yet. */
 	if (((w->unlisted | w->change.removed | w->change.coming) & slot_bit(from->index)) == 0)
 		fail(w, "S4: the slot of node %u, which is listed, is given away", from->id);
-	landed_at = shown_at = from->record[store].landed_at;
-	if (ONE_REGISTER) {
-		landed_at = from->history.landed_at;
-		shown_at = from->history.shown_at;
-	}
-	if (last == NULL || shown_at > b->map_at)
+	if (last == NULL || from->history.shown_at > b->map_at)
 		return;
-	if (timing_x_ms(&last->timings) > silent_ms)
-		silent_ms = timing_x_ms(&last->timings);
+	if (timing_x_ms(&last->slot.timings) > silent_ms)
+		silent_ms = timing_x_ms(&last->slot.timings);
 	if (b->map_at < landed_at + silent_ms * 980)
 		fail(w, "S4: the slot of node %u is given away, it had written %llu ms before",
 		     from->id, (unsigned long long)(b->map_at - landed_at) / 1000);
@@ -48,9 +42,9 @@ static void check_given(struct world *w, const struct blob *b, uint32_t store, u
 
 /* The map is compared with the newest one that was agreed on, because every later map is made from
  * that. */
-static void check_map(struct world *w, const struct blob *b, uint32_t store)
+static void check_map(struct world *w, const struct blob *b)
 {
-	const struct slot_map *old = &w->owners[register_of(store)].agreed;
+	const struct slot_map *old = &w->owners.agreed;
 	const struct slot_map *map = &b->slot.value.map;
 	uint32_t unused = 0;
 
@@ -69,28 +63,28 @@ static void check_map(struct world *w, const struct blob *b, uint32_t store)
 		else if (slot_map_find(map, id) != i || owner(w, id) == NULL)
 			fail(w, "S4: node %u is given slot %u as well", id, i);
 		else if (old->node_id[i] != 0)
-			check_given(w, b, store, i, owner(w, old->node_id[i]));
+			check_given(w, b, i, owner(w, old->node_id[i]));
 	}
 	if (map->count > w->slots)
 		fail(w, "S4: a map of %u slots, the disk has %u", map->count, w->slots);
 }
 
-/* n is given this slot of the register. Unless the slot's newest block is n's own, forget what n
+/* n is given this slot. Unless the slot's newest block is n's own, forget what n
  * wrote: it is in another slot, or gone. */
-static void forget(const struct world *w, struct node *n, uint32_t reg, uint8_t slot)
+static void forget(const struct world *w, struct node *n, uint8_t slot)
 {
 	for (uint32_t s = 0; s < w->stores; s++)
-		if (register_of(s) == reg && w->writer[s][slot] != n->index)
+		if (w->writer[s][slot] != n->index)
 			n->record[s].has_landed = n->record[s].has_submitted = n->record[s].done =
 				false;
 }
 
 /* The former owner of a slot has none now. */
-static void take(struct world *w, uint32_t reg, const struct slot_map *map)
+static void take(struct world *w, const struct slot_map *map)
 {
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		struct node *n = &w->node[i];
-		struct place *p = &n->place[reg];
+		struct place *p = &n->place;
 		uint8_t slot = slot_map_find(map, n->id);
 
 		if (slot == SLOT_NONE && (p->index == SLOT_NONE || map->node_id[p->index] == 0))
@@ -99,7 +93,7 @@ static void take(struct world *w, uint32_t reg, const struct slot_map *map)
 			p->gone = p->index;
 			p->gone_ms = clock_local_ms(w, n);
 		} else {
-			forget(w, n, reg, slot);
+			forget(w, n, slot);
 		}
 		p->index = slot;
 	}
@@ -107,14 +101,12 @@ static void take(struct world *w, uint32_t reg, const struct slot_map *map)
 
 void slots_open(struct world *w)
 {
-	for (uint32_t reg = 0; reg < register_count(w); reg++) {
-		w->owners[reg].map = w->owners[reg].agreed = w->header;
-		for (uint32_t i = 0; i < w->nodes; i++) {
-			struct place *p = &w->node[i].place[reg];
+	w->owners.map = w->owners.agreed = w->header;
+	for (uint32_t i = 0; i < w->nodes; i++) {
+		struct place *p = &w->node[i].place;
 
-			p->index = slot_map_find(&w->header, w->node[i].id);
-			p->gone = SLOT_NONE;
-		}
+		p->index = slot_map_find(&w->header, w->node[i].id);
+		p->gone = SLOT_NONE;
 	}
 	for (uint32_t s = 0; s < w->stores; s++)
 		for (uint32_t i = 0; i < w->nodes; i++)
@@ -123,7 +115,7 @@ void slots_open(struct world *w)
 
 bool slots_may_write(const struct node *n, uint32_t store, uint8_t slot_index)
 {
-	const struct place *p = &n->place[register_of(store)];
+	const struct place *p = &n->place;
 
 	if (slot_index == SLOT_NONE)
 		return false;
@@ -132,9 +124,9 @@ bool slots_may_write(const struct node *n, uint32_t store, uint8_t slot_index)
 	       (slot_index == p->gone && n->record[store].look_ms <= p->gone_ms);
 }
 
-uint64_t slots_bit(const struct node *n, uint32_t reg)
+uint64_t slots_bit(const struct node *n)
 {
-	return n->place[reg].index == SLOT_NONE ? 0 : slot_bit(n->place[reg].index);
+	return n->place.index == SLOT_NONE ? 0 : slot_bit(n->place.index);
 }
 
 void slots_submit(const struct record *r, struct blob *b)
@@ -161,8 +153,7 @@ static void trace_map(struct world *w, const struct worker *k, const struct slot
  * value is agreed on when its proposer says that it has accepted it. */
 void slots_landed(struct world *w, const struct worker *k, const struct blob *b)
 {
-	uint32_t reg = register_of(k->store);
-	struct owners *o = &w->owners[reg];
+	struct owners *o = &w->owners;
 	const struct slot *s = &b->slot;
 	const struct slot_map *map = &s->value.map;
 
@@ -178,8 +169,8 @@ void slots_landed(struct world *w, const struct worker *k, const struct blob *b)
 		return;
 	/* If a disk has lost an assignment, the slot may be assigned again. */
 	if (!w->corruption.any)
-		check_map(w, b, k->store);
-	take(w, reg, map);
+		check_map(w, b);
+	take(w, map);
 	o->map = *map;
 	trace_map(w, k, map);
 }

@@ -8,25 +8,25 @@
 
 /* The decision holds in a ring of exactly the nodes of the set.  It also holds for a node that is
  * alone in the set, because that node cannot be in two rings. */
-static bool decided_ahead(struct world *w, const struct node *n, uint32_t reg,
-			  const struct grant *g, const struct ring *r)
+static bool decided_ahead(struct world *w, const struct node *n, const struct grant *g,
+			  const struct ring *r)
 {
 	uint64_t members = 0;
 
-	if (g->ahead != AHEAD_ON || g->host_life[n->place[reg].index] != n->vq.life)
+	if (g->ahead != AHEAD_ON || g->host_life[n->place.index] != n->vq.life)
 		return false;
 	for (uint32_t i = 0; i < w->nodes; i++)
-		if ((slots_bit(&w->node[i], reg) & g->set) != 0)
+		if ((slots_bit(&w->node[i]) & g->set) != 0)
 			members |= slot_bit(i);
 	w->cover[COVER_ENTERED_AHEAD]++;
 	return members == r->members || members == slot_bit(n->index);
 }
 
-static bool names(struct world *w, const struct node *n, uint32_t reg, const struct grant *g,
+static bool names(struct world *w, const struct node *n, const struct grant *g,
 		  const struct view *view)
 {
-	return slots_bit(n, reg) != 0 && (grant_names(g, n->place[reg].index, view, n->vq.life) ||
-					  decided_ahead(w, n, reg, g, &w->net.ring[n->vq.ring]));
+	return slots_bit(n) != 0 && (grant_names(g, n->place.index, view, n->vq.life) ||
+				     decided_ahead(w, n, g, &w->net.ring[n->vq.ring]));
 }
 
 /* S2 and S3: more than half of the stores must show that n casts a grant which names it. */
@@ -46,9 +46,9 @@ static void check_cast(struct world *w, const struct node *n)
 		shown = (int)rec->landed->slot.cast;
 		if (shown != CAST_GRANT)
 			continue;
-		g = grants_find(w, register_of(s), &rec->landed->slot.cast_number);
+		g = grants_find(w, &rec->landed->slot.cast_number);
 		casts += g != NULL;
-		named += g != NULL && names(w, n, register_of(s), &g->grant, &view);
+		named += g != NULL && names(w, n, &g->grant, &view);
 	}
 	if (2 * casts <= w->stores)
 		fail(w, "S3: node %u polls yes, its slot says cast %d", n->id, shown);
@@ -56,33 +56,18 @@ static void check_cast(struct world *w, const struct node *n)
 		fail(w, "S2: node %u polls yes for a grant that does not name it", n->id);
 }
 
-/* Does the yes that is polled now rest on what this store holds of n?  With registers of their own,
- * some of several stores may be out of use. */
-static bool rests_on(const struct world *w, const struct node *n, const struct record *r)
+/* The grant that this yes rests on, for check_counts(). */
+static void keep_number(const struct world *w, struct node *n)
 {
-	const struct slot *s;
+	struct number *number = &n->vq.yes_number;
 
-	if (!r->has_landed)
-		return false;
-	s = &r->landed->slot;
-	return s->cast == CAST_GRANT &&
-	       (register_count(w) == 1 ||
-		(s->host_life == n->vq.life &&
-		 r->landed->submit_ms + s->timings.hold_ms >= n->voter.poll.start_ms));
-}
-
-/* The grants that this yes rests on, for check_counts(). */
-static void keep_numbers(const struct world *w, struct node *n)
-{
-	struct number *number = n->vq.yes_number;
-
-	memset(number, 0, register_count(w) * sizeof(*number));
+	memset(number, 0, sizeof(*number));
 	for (uint32_t s = 0; s < w->stores; s++) {
 		const struct record *r = &n->record[s];
-		struct number *of = &number[register_of(s)];
 
-		if (rests_on(w, n, r) && number_compare(&r->landed->slot.cast_number, of) > 0)
-			*of = r->landed->slot.cast_number;
+		if (r->has_landed && r->landed->slot.cast == CAST_GRANT &&
+		    number_compare(&r->landed->slot.cast_number, number) > 0)
+			*number = r->landed->slot.cast_number;
 	}
 }
 
@@ -130,7 +115,7 @@ void check_poll(struct world *w, struct node *n, bool yes, uint64_t start_us)
 	}
 	w->cover[COVER_JUDGED_S23]++;
 	w->cover[COVER_WITHOUT_STORE] += w->stores > 1 && store_away(w);
-	keep_numbers(w, n);
+	keep_number(w, n);
 	if (!v->late && !outside_forgetful(w, n))
 		check_cast(w, n);
 }
@@ -169,81 +154,46 @@ static void violated(struct world *w, const struct node *a, const struct node *b
 	fail(w, "S1: nodes %u and %u: %s", a->id, b->id, what);
 }
 
-/* May n's counted yes rest on this register?  If each store has one of its own, a node may give up
- * some of them without a "no". */
-static bool casts(const struct world *w, const struct node *n, uint32_t reg)
-{
-	const struct slot *s;
-
-	if (!n->vq.cast || register_count(w) == 1)
-		return n->vq.cast;
-	s = record_slot(w, n, reg);
-	return s != NULL && s->cast != CAST_NONE && !number_none(&n->vq.yes_number[reg]);
-}
-
 /* A grant that is newer than the one that a polled for last names both. */
-static bool named_since(const struct world *w, uint32_t reg, const struct node *a,
-			const struct node *b)
+static bool named_since(const struct world *w, const struct node *a, const struct node *b)
 {
-	uint64_t both = slots_bit(a, reg) | slots_bit(b, reg);
-	const struct grants *all = &w->grants[reg];
+	uint64_t both = slots_bit(a) | slots_bit(b);
+	const struct grants *all = &w->grants;
 
 	for (uint32_t i = all->count; i > 0; i--) {
 		const struct grant *g = &all->list[i - 1].grant;
 
-		if (number_compare(&g->number, &a->vq.yes_number[reg]) > 0 &&
-		    (g->set & both) == both)
+		if (number_compare(&g->number, &a->vq.yes_number) > 0 && (g->set & both) == both)
 			return true;
 	}
 	return false;
 }
 
-/* returns: the node that casts the newest grant of a register, or NULL. */
-static const struct node *newest_cast(const struct world *w, uint32_t reg)
+/* returns: the node that casts the newest grant, or NULL. */
+static const struct node *newest_cast(const struct world *w)
 {
 	const struct node *top = NULL;
 
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		const struct node *n = &w->node[i];
 
-		if (casts(w, n, reg) &&
-		    (top == NULL ||
-		     number_compare(&n->vq.yes_number[reg], &top->vq.yes_number[reg]) > 0))
+		if (n->vq.cast &&
+		    (top == NULL || number_compare(&n->vq.yes_number, &top->vq.yes_number) > 0))
 			top = n;
 	}
 	return top;
 }
 
 /* Does the newest grant, which top casts, leave b out? */
-static bool left_out(struct world *w, uint32_t reg, const struct node *top, const struct node *b)
+static bool left_out(struct world *w, const struct node *top, const struct node *b)
 {
 	const struct granted *g;
 
 	if (b == top)
 		return false;
 	w->cover[COVER_JUDGED_S1]++;
-	g = grants_find(w, reg, &top->vq.yes_number[reg]);
-	return g != NULL && (g->grant.set & slots_bit(b, reg)) == 0 && !named_since(w, reg, top, b);
-}
-
-/* The vote of b must rest on more than half of the registers that do not leave it out.
- * in: top, the node that casts the newest grant, by register. */
-static void check_set(struct world *w, const struct node *const *top, const struct node *b)
-{
-	const struct node *by = NULL;
-	uint32_t sound = 0;
-
-	for (uint32_t reg = 0; reg < register_count(w); reg++) {
-		if (!casts(w, b, reg))
-			continue;
-		if (left_out(w, reg, top[reg], b))
-			by = top[reg];
-		else
-			sound++;
-	}
-	if (by != NULL && 2 * sound <= register_count(w))
-		violated(w, by, b, outside_guarantee(w, b),
-			 "both casting, one is not in the newest granted set");
+	g = grants_find(w, &top->vq.yes_number);
+	return g != NULL && (g->grant.set & slots_bit(b)) == 0 && !named_since(w, top, b);
 }
 
 /* Check that the vote is not counted in disjoint rings.
@@ -272,18 +222,17 @@ static void check_disjoint(struct world *w, const struct node *top, const struct
 
 void check_counts(struct world *w)
 {
-	const struct node *top[ARBITERS_MAX];
+	const struct node *top = newest_cast(w);
 
-	if (w->class == CLASS_PRIVATE)
+	if (top == NULL || w->class == CLASS_PRIVATE)
 		return;
-	for (uint32_t reg = 0; reg < register_count(w); reg++)
-		top[reg] = newest_cast(w, reg);
+	for (uint32_t i = 0; i < w->nodes; i++) {
+		const struct node *b = &w->node[i];
+
+		if (b->vq.cast && left_out(w, top, b))
+			violated(w, top, b, outside_guarantee(w, b),
+				 "both casting, one is not in the newest granted set");
+	}
 	for (uint32_t i = 0; i < w->nodes; i++)
-		if (w->node[i].vq.cast)
-			check_set(w, top, &w->node[i]);
-	/* Of several registers none says which ring is the newest. */
-	if (register_count(w) > 1)
-		top[0] = NULL;
-	for (uint32_t i = 0; i < w->nodes; i++)
-		check_disjoint(w, top[0], &w->node[i]);
+		check_disjoint(w, top, &w->node[i]);
 }

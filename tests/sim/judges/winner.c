@@ -16,8 +16,7 @@ static bool reaches_most(const struct world *w, const struct node *n)
 	uint32_t count = 0;
 
 	for (uint32_t s = 0; s < w->stores; s++)
-		count += !n->worker[s].lost &&
-			 (!ONE_REGISTER || (w->store[s].life == 1 && !w->store[s].blank));
+		count += !n->worker[s].lost && w->store[s].life == 1 && !w->store[s].blank;
 	return 2 * count > w->stores;
 }
 
@@ -25,7 +24,7 @@ static bool reaches_most(const struct world *w, const struct node *n)
  * removed node is free only after the next grant. */
 bool winner_can_cast(const struct world *w, const struct node *n)
 {
-	if (w->change.replace && w->policy.algorithm == ALGORITHM_FFSPLIT && slots_bit(n, 0) == 0)
+	if (w->change.replace && w->policy.algorithm == ALGORITHM_FFSPLIT && slots_bit(n) == 0)
 		return false;
 	return n->power && !n->absent && !n->device.unregistered && reaches_most(w, n);
 }

@@ -291,9 +291,8 @@ static void print_figures(const struct options *o, const struct result *r, doubl
 		if (counts(o, i))
 			printf("%10llu %s\n", (unsigned long long)r->cover[i], cover_name[i]);
 	for (uint32_t i = 0; i < OUTSIDE_COUNT; i++)
-		if (i != OUTSIDE_REGISTERS || counts(o, COVER_STORES_FIRST))
-			printf("%10llu outside the guarantee: %s\n",
-			       (unsigned long long)r->outside[i], outside_text[i]);
+		printf("%10llu outside the guarantee: %s\n", (unsigned long long)r->outside[i],
+		       outside_text[i]);
 }
 
 /* in: need, the first of the things that must have happened. */

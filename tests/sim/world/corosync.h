@@ -61,9 +61,9 @@ struct vq {
 	bool quorate; /* getinfo */
 	bool told;    /* libquorum's notification */
 	/* for the judges */
-	uint64_t cast_at;			/* since when it counts a yes without a break */
-	int yes_ring;				/* ring of the last accepted yes */
-	struct number yes_number[ARBITERS_MAX]; /* by register: the grants that this yes rests on */
+	uint64_t cast_at;	  /* since when it counts a yes without a break */
+	int yes_ring;		  /* ring of the last accepted yes */
+	struct number yes_number; /* the grant that this yes rests on */
 	uint32_t rings_since_poll;
 	uint64_t ring_at;
 	uint64_t poll_at;

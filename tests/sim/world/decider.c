@@ -6,6 +6,7 @@
 #include "base/check.h"
 #include "model/timing.h"
 #include "tests/sim/world/world.h"
+#include "wire/tracename.h"
 
 static void decider_arm(struct world *w, struct node *n)
 {
@@ -104,30 +105,10 @@ void decider_flush_hello(struct world *w, struct node *n)
 
 static void note(struct world *w, const struct node *n, const struct note *x)
 {
-	static const char *const name[NOTE_COUNT] = {
-		"vote_yes",	    "vote_no",
-		"vote_silent",	    "leading",
-		"leader",	    "deposed",
-		"revoked",	    "granted",
-		"waiting",	    "peer_up",
-		"peer_dead",	    "peer_left",
-		"disk_opened",	    "disk_closed",
-		"disk_ready",	    "disk_lost",
-		"disk_back",	    "write_unknown",
-		"write_failed",	    "read_failed",
-		"slot_unreadable",  "slot_foreign",
-		"slot_lost",	    "no_slot",
-		"disk_rolled_back", "own_not_read_back",
-		"not_shared",	    "shared_again",
-		"poll_late",	    "corosync_up",
-		"corosync_gone",    "config_differs",
-		"hold_carried",	    "left",
-	};
-
 	if (w->verbose)
-		TRACE(w, "node %u:   %s a=%llu b=%llu c=%llu d=%llu", n->id,
-		      name[x->id] != NULL ? name[x->id] : "?", (unsigned long long)x->a,
-		      (unsigned long long)x->b, (unsigned long long)x->c, (unsigned long long)x->d);
+		TRACE(w, "node %u:   %s a=%llu b=%llu c=%llu d=%llu", n->id, tracename_note[x->id],
+		      (unsigned long long)x->a, (unsigned long long)x->b, (unsigned long long)x->c,
+		      (unsigned long long)x->d);
 }
 
 static void apply(struct world *w, struct node *n, const struct action *a,

@@ -97,10 +97,10 @@ static void open_nodes(struct world *w)
 		w->map.node_id[i - 1] = t;
 	}
 	for (uint32_t i = 0; i < w->nodes; i++)
-		w->node[i].place[0].index = slot_map_find(&w->map, w->node[i].id);
+		w->node[i].place.index = slot_map_find(&w->map, w->node[i].id);
 	for (uint32_t i = 0; i < w->nodes; i++)
 		if ((w->unlisted & slot_bit(i)) != 0)
-			w->map.node_id[w->node[i].place[0].index] = 0;
+			w->map.node_id[w->node[i].place.index] = 0;
 	w->slots = w->slots != 0 ? w->slots : w->nodes;
 	w->map.count = w->slots;
 	w->header = w->map;
@@ -124,7 +124,7 @@ static void open_header(struct world *w)
 		return;
 	if ((w->unlisted & slot_bit(added)) != 0)
 		return;
-	w->header.node_id[w->node[added].place[0].index] = 0;
+	w->header.node_id[w->node[added].place.index] = 0;
 	w->cover[COVER_ADDED]++;
 }
 
@@ -204,8 +204,6 @@ void world_close(struct world *w)
 	free(w->queue.heap);
 	free(w->mail.event);
 	free(w->mail.free);
-	for (uint32_t r = 0; r < register_count(w); r++) {
-		free(w->grants[r].list);
-		free(w->proposals[r].list);
-	}
+	free(w->grants.list);
+	free(w->proposals.list);
 }

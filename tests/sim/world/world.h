@@ -49,7 +49,7 @@ struct node {
 	struct dog dog;
 	/* the judges' */
 	struct record record[ARBITERS_MAX]; /* by store */
-	struct place place[ARBITERS_MAX];   /* by register */
+	struct place place;
 	struct history history;
 	struct lasting lasting;
 	struct crash_loop loop;
@@ -102,9 +102,9 @@ struct world {
 	struct change change; /* of the node list */
 	/* judges */
 	struct violation violation;
-	struct grants grants[ARBITERS_MAX];	  /* by register */
-	struct proposals proposals[ARBITERS_MAX]; /* by register */
-	struct owners owners[ARBITERS_MAX];	  /* by register */
+	struct grants grants;
+	struct proposals proposals;
+	struct owners owners;
 	uint32_t writer[ARBITERS_MAX][NODES_MAX]; /* of a slot's newest block, by store */
 	uint64_t cover[COVER_COUNT];
 	uint64_t outside[OUTSIDE_COUNT];
