@@ -19,6 +19,21 @@ static void check_io(const struct arb *a)
 	}
 }
 
+/* A step begins at most one write or read on each arbiter (S5). */
+static void check_requests(const struct actions *out)
+{
+	uint32_t busy = 0;
+
+	for (uint32_t i = 0; i < out->count; i++) {
+		const struct action *action = &out->action[i];
+
+		if (action->type != ACTION_WRITE_SLOT && action->type != ACTION_READ)
+			continue;
+		CHECK((busy & 1U << action->arbiter_index) == 0);
+		busy |= 1U << action->arbiter_index;
+	}
+}
+
 /* The next block never goes back behind the last written one (S5). */
 static void check_blocks(const struct arb *a)
 {
@@ -39,6 +54,7 @@ static void check_leader(const struct arb *a)
 {
 	const struct slot *own = &a->round.own;
 
+	CHECK((a->leader.phase == LEAD_NONE) == ballot_none(&own->leading));
 	if (a->leader.phase == LEAD_NONE)
 		return;
 	CHECK(ballot_compare(&own->leading, &own->mbal) == 0);
@@ -69,6 +85,7 @@ void invariants_check(const struct step *st)
 	if (MUTANT_SELECTED)
 		return;
 	check_io(st->a);
+	check_requests(st->out);
 	check_blocks(st->a);
 	check_leader(st->a);
 	check_vote(st);
