@@ -74,7 +74,7 @@ lab_arbiter_section()
 	printf '                }\n'
 }
 
-# Give each arbiter slots for the nodes, in the same order on all.
+# Give each arbiter slots for the nodes, in the same order on all: lab_disk_format [OPTION...]
 lab_disk_format()
 {
 	local a n ids=
@@ -84,7 +84,7 @@ lab_disk_format()
 	for a in $(lab_arbiter_names); do
 		for n in $(lab_node_names); do
 			[[ $n == node1 || $LAB_DISK == private ]] || continue
-			lab_in "$n" "$LAB_QARBCTL" disk init --label "lab${LAB_ARBITERS:+-$a}" \
+			lab_in "$n" "$LAB_QARBCTL" disk init "$@" --label "lab${LAB_ARBITERS:+-$a}" \
 				--cluster "$LAB_DISK_CLUSTER" --nodes "$ids" "$(lab_arbiter_device "$a")" \
 				>>"$LAB_DIR/log/disk-init.log" 2>&1 ||
 				lab_fail "disk init on $n: $(tail -n 1 "$LAB_DIR/log/disk-init.log")"
