@@ -125,6 +125,29 @@ static void shown_and_refused(int got, const char *phrase)
 	assert_memory_equal(image, image_after, sizeof(image));
 }
 
+static void no_slot_is_cleared_on_one_of_several_arbiters(void **state)
+{
+	struct slot s;
+
+	(void)state;
+	make_disk();
+	assert_int_equal(slotwire_decode(image + headwire_slot_offset(&head, 0, 0), head.facts.uuid,
+					 0, 0, &s),
+			 RC_OK);
+	s.order.claim = 1;
+	put_slot(&s, 0);
+	rot(1, 0);
+	rot(1, 1);
+	read_whole(image);
+	assert_int_equal(call(disk_main, "disk", "repair", path, NULL), 1);
+	assert_non_null(strstr(out, "from the other arbiters"));
+	assert_null(strstr(out, "--clear-slot"));
+	assert_int_equal(repair("--confirm", "--all-nodes-stopped", NULL), 4);
+	assert_non_null(strstr(err, "one of several arbiters"));
+	read_whole(image_after);
+	assert_memory_equal(image, image_after, sizeof(image));
+}
+
 static void a_slot_given_to_a_node_that_has_not_come_needs_nothing(void **state)
 {
 	uint32_t given;
@@ -529,6 +552,7 @@ int main(void)
 		cmocka_unit_test(bad_words_are_refused_in_one_line),
 		cmocka_unit_test(a_good_disk_needs_nothing),
 		cmocka_unit_test(a_slot_given_to_a_node_that_has_not_come_needs_nothing),
+		cmocka_unit_test(no_slot_is_cleared_on_one_of_several_arbiters),
 		cmocka_unit_test(a_slot_of_format_2_is_cleared_when_every_node_is_stopped),
 		cmocka_unit_test(a_header_comes_back_from_either_copy),
 		cmocka_unit_test(headers_of_two_disks_are_not_chosen_from),

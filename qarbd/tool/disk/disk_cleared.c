@@ -37,6 +37,7 @@ static void find_one(struct disk_repair_found *f, const struct slot *s, struct n
 	f->counter = higher(f->counter, s->seen.ballot.counter);
 	f->counter = higher(f->counter, s->cast_number.ballot.counter);
 	f->counter = higher(f->counter, s->value.grant.number.ballot.counter);
+	f->one_of_several = f->one_of_several || s->order.claim != 0;
 	find_times(&f->times, &s->timings);
 	if (number_compare(&s->bal, newest) > 0) {
 		*newest = s->bal;

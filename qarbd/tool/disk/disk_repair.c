@@ -122,7 +122,7 @@ static int report(const struct repair *r)
 		enum rc a = verify(r, r->now, i, 0);
 		enum rc b = verify(r, r->now, i, 1);
 
-		if (map->node_id[i] != 0 && later_format(r, r->now, i))
+		if (map->node_id[i] != 0 && !r->found.one_of_several && later_format(r, r->now, i))
 			(void)printf("slot %u of node %u: format 2: with poll_ahead: off its qarbd "
 				     "goes back to format 1. If the node is off, and a release "
 				     "that reads only format 1 is to run: --clear-slot %u\n",
@@ -146,6 +146,13 @@ static int report(const struct repair *r)
 			continue;
 		}
 		bad++;
+		if (r->found.one_of_several) {
+			(void)printf(
+				"slot %u of node %u: no copy verifies (%s; %s). When qarbd runs "
+				"on that node, it repairs the slot from the other arbiters\n",
+				i, map->node_id[i], rc_text(a), rc_text(b));
+			continue;
+		}
 		(void)printf("slot %u of node %u: no copy verifies (%s; %s). A qarbd that has been "
 			     "running there repairs it itself. If the node is dead, or its log has "
 			     "own-slot-unreadable: --clear-slot %u\n",
@@ -357,6 +364,13 @@ static int clear_slot(struct repair *r)
 	if (slot_index == SLOT_NONE)
 		return command_refuse(COMMAND_FAILED, "%s: node %u has no slot on this disk",
 				      r->device, r->node_id);
+	/* The new block would begin a register of this disk alone, and no node would use it. */
+	if (r->found.one_of_several)
+		return command_refuse(
+			COMMAND_UNSAFE,
+			"%s: one of several arbiters, so no slot is cleared: start qarbd "
+			"on node %u, or stop it on all nodes and initialise all arbiters anew",
+			r->device, r->node_id);
 	if (!corrupt(r, r->now, slot_index) && !later_format(r, r->now, slot_index))
 		return command_refuse(COMMAND_UNSAFE,
 				      "%s: slot %u of node %u verifies: only a corrupt one, or one "

@@ -12,6 +12,7 @@ struct disk_repair_found {
 	uint64_t counter;     /* highest of any ballot */
 	uint64_t sequence;    /* highest */
 	struct timings times; /* the longest of each kind, the header's included */
+	bool one_of_several;  /* a node has used the disk together with other arbiters */
 };
 
 /* in: disk, HEADWIRE_DISK_SIZE bytes with header h. */
