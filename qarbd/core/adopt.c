@@ -12,7 +12,8 @@
  * it. The next sequence must exceed those of all such blocks, even if several predecessors began
  * from the same block. So the time is added as well, because it grows faster than any sequence. */
 static const uint64_t SEQUENCE_SKIP = UINT64_C(1) << 20;
-/* More than what some thousand starts can skip. */
+/* More than one start adds to a sequence. So this, times the number of a start, is above all
+ * sequences of earlier starts. */
 static const uint64_t SEQUENCE_HEALED = UINT64_C(1) << 40;
 
 static void wait(struct step *st, struct arbiter *s)
@@ -243,7 +244,7 @@ static void adopt_if_enough(struct step *st, const struct event_io *io, const st
 /* Both copies of the own slot are corrupt on this arbiter, but other arbiters have its content.
  * Once the content is known it is written here again, with a sequence above any that this arbiter
  * may have shown. */
-static void own_slot_rotten(struct step *st, struct arbiter *s, enum rc rc)
+static void own_slot_corrupt(struct step *st, struct arbiter *s, enum rc rc)
 {
 	struct arb *a = st->a;
 
@@ -254,12 +255,32 @@ static void own_slot_rotten(struct step *st, struct arbiter *s, enum rc rc)
 		wait(st, s);
 		return;
 	}
-	s->sequence = 0;
-	for (uint32_t i = 0; i < a->policy.arbiter_count; i++)
-		s->sequence = later(s->sequence, a->arbiter[i].sequence);
-	s->sequence += SEQUENCE_HEALED;
+	s->sequence = a->round.own.order.claim * SEQUENCE_HEALED;
 	s->copy_complete = 0;
 	join(st, s);
+}
+
+void adopt_read_soon(struct step *st)
+{
+	for (uint32_t i = 0; i < st->a->policy.arbiter_count; i++) {
+		struct arbiter *s = &st->a->arbiter[i];
+
+		if (s->phase == DISK_ADOPTING && s->io == VISIT_READ_WAIT)
+			s->due_ms = st->now_ms;
+	}
+}
+
+/* s is the first to show which arbiters belong together. What was read before may come from an
+ * arbiter that does not belong to them. */
+static void forget_earlier_reads(struct step *st, const struct arbiter *s)
+{
+	struct arb *a = st->a;
+
+	a->facts = s->facts;
+	a->round.newer_mask = 0;
+	for (uint32_t i = 0; i < a->policy.arbiter_count; i++)
+		a->arbiter[i].watched_ms = 0;
+	adopt_read_soon(st);
 }
 
 void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
@@ -289,7 +310,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		return;
 	}
 	if (r->rc != RC_OK && round_several(a)) {
-		own_slot_rotten(st, s, r->rc);
+		own_slot_corrupt(st, s, r->rc);
 		return;
 	}
 	if (r->rc != RC_OK || (r->slot.node_id != a->node_id &&
@@ -305,6 +326,8 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		join(st, s);
 		return;
 	}
+	if (round_several(a) && a->set.count == 0 && scan->bal_slot != SLOT_NONE)
+		forget_earlier_reads(st, s);
 	register_learn(a, io, scan);
 	register_scan_round(a, io, used);
 	a->round.claim_seen = later(a->round.claim_seen, r->slot.order.claim);

@@ -91,10 +91,11 @@ void arbiter_open(struct step *st, struct arbiter *s, const struct disk_facts *f
 		s->due_ms = later(st->now_ms, s->late_until_ms);
 		round_reopened(st, s);
 	} else {
-		if (!a->round.ready) {
+		if (!a->round.ready && a->set.count == 0) {
 			a->facts = *facts;
-			if (!round_several(a) || number_none(&a->map_bal))
-				a->map = facts->map;
+			a->map = facts->map;
+			/* Other arbiters may wait for this header (judge_set). */
+			adopt_read_soon(st);
 		}
 		s->phase = DISK_ADOPTING;
 		s->io = VISIT_READ_WAIT;
@@ -242,24 +243,59 @@ const struct slot_map *arbiter_map(const struct arb *a, const struct event_io *i
 	return round_several(a) ? &a->map : &a->facts.map;
 }
 
-bool arbiter_belongs(struct step *st, struct arbiter *s, const struct event_io *io,
-		     const struct scan *scan)
+enum belonging { BELONGS, FOREIGN, NOT_KNOWN_YET };
+
+/* An arbiter that is left from an earlier set has a value that names it, perhaps with a higher
+ * ballot. So believe a set only if the headers of more than half of the own arbiters are in it. */
+static enum belonging judge_set(const struct arb *a, const struct arbiter_set *set)
+{
+	uint32_t count = a->policy.arbiter_count, named = 0, unopened = 0;
+
+	for (uint32_t i = 0; i < count; i++) {
+		const struct disk_facts *facts = &a->arbiter[i].facts;
+
+		if (facts->slot_count == 0)
+			unopened++;
+		else if (arbiter_set_has(set, facts->uuid))
+			named++;
+	}
+	if (2 * named > count)
+		return BELONGS;
+	return 2 * (named + unopened) > count ? NOT_KNOWN_YET : FOREIGN;
+}
+
+static enum belonging judge_arbiter(const struct arb *a, const struct arbiter *s,
+				    const struct arbiter_set *set)
+{
+	if (!round_several(a))
+		return set->count == 0 ? BELONGS : FOREIGN;
+	if (set->count != a->policy.arbiter_count || !arbiter_set_has(set, s->facts.uuid))
+		return FOREIGN;
+	return set == &a->set ? BELONGS : judge_set(a, set);
+}
+
+/* Does this arbiter belong to the set that the highest value names? If not, it is taken out of use.
+ * If that is not known yet, it is read again later. */
+static bool arbiter_belongs(struct step *st, struct arbiter *s, const struct event_io *io,
+			    const struct scan *scan)
 {
 	const struct arb *a = st->a;
 	const struct arbiter_set *set = &a->set;
+	enum belonging verdict;
 
 	if (scan->bal_slot != SLOT_NONE &&
 	    (set->count == 0 || number_compare(&scan->bal, &a->map_bal) > 0))
 		set = &io->slots[scan->bal_slot].slot.value.set;
 	else if (set->count == 0)
 		return true;
-	if (round_several(a)
-		    ? set->count == a->policy.arbiter_count && arbiter_set_has(set, s->facts.uuid)
-		    : set->count == 0)
-		return true;
-	step_note(st, NOTE_OTHER_SET, set->count, a->policy.arbiter_count);
-	arbiter_out(st, s);
-	return false;
+	verdict = judge_arbiter(a, s, set);
+	if (verdict == NOT_KNOWN_YET) {
+		read_again(st, s, false);
+	} else if (verdict == FOREIGN) {
+		step_note(st, NOTE_OTHER_SET, set->count, a->policy.arbiter_count);
+		arbiter_out(st, s);
+	}
+	return verdict == BELONGS;
 }
 
 static bool shows_newest(const struct arb *a, const struct arbiter *s, const struct slot *shown)

@@ -122,10 +122,6 @@ uint64_t arbiter_verified(const struct arb *a, const struct event_io *io, uint64
 /* The slot map of the highest known value: this read is judged by it. in: scan, of this read. */
 const struct slot_map *arbiter_map(const struct arb *a, const struct event_io *io,
 				   const struct scan *scan);
-/* Does the agreed set of arbiters match the configuration, and contain this one? If not, this
- * arbiter is taken out of use. */
-bool arbiter_belongs(struct step *st, struct arbiter *s, const struct event_io *io,
-		     const struct scan *scan);
 
 /* --- round.c: the heartbeat over all arbiters */
 void round_run(struct step *st);
@@ -172,6 +168,8 @@ bool round_landed(const struct arb *a);
 uint32_t round_common(const struct arb *a);
 
 /* --- adopt.c: from an opened arbiter to the first own round */
+/* Arbiters that wait for their next read are read at once. */
+void adopt_read_soon(struct step *st);
 void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		const struct scan *scan);
 

@@ -143,15 +143,20 @@ static bool is_busy(const struct arb *a, const struct arbiter *s)
 	return s->phase == DISK_BEATING && s->round == a->round.number && s->io != VISIT_IDLE;
 }
 
-/* Is it free for the block of the present round? It is, too, if only a read of an earlier round is
- * to be repeated. */
+/* Is it free for the block of the present round? */
 static bool is_free(const struct step *st, const struct arbiter *s)
 {
-	const struct round *r = &st->a->round;
+	return s->phase == DISK_BEATING && st->now_ms >= s->due_ms && s->io == VISIT_IDLE;
+}
 
-	return s->phase == DISK_BEATING && st->now_ms >= s->due_ms &&
-	       (s->io == VISIT_IDLE ||
-		(s->io == VISIT_READ_WAIT && s->purpose == READ_ROUND && s->round != r->number));
+/* A visit does not count in full if a slot did not verify, or if the arbiter is not shared. That
+ * may pass. So if the other arbiters do not complete the round, the visit is repeated.
+ * returns: when; UINT64_MAX: it need not be. */
+static uint64_t repeat_ms(const struct arb *a, const struct arbiter *s)
+{
+	if (!a->round.open || a->round.look || (!s->unreadable_noted && !s->not_shared))
+		return UINT64_MAX;
+	return s->read_end_ms + a->policy.interval_ms;
 }
 
 void round_again(struct step *st, struct arbiter *s, uint64_t due_ms)
@@ -244,6 +249,8 @@ void round_run(struct step *st)
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		st->arbiter_index = i;
 		arbiter_run(st, &a->arbiter[i]);
+		if (st->now_ms >= repeat_ms(a, &a->arbiter[i]))
+			r->visited &= ~(1U << i);
 		some = some || is_free(st, &a->arbiter[i]);
 	}
 	if (some && r->open && !r->look && must_look(st))
@@ -280,6 +287,8 @@ uint64_t round_deadline_ms(const struct arb *a)
 			deadline_ms = earlier(deadline_ms, later(r->due_ms, s->due_ms));
 		else if (s->io == VISIT_IDLE && (r->visited & 1U << i) == 0)
 			deadline_ms = earlier(deadline_ms, s->due_ms);
+		else if (s->io == VISIT_IDLE)
+			deadline_ms = earlier(deadline_ms, repeat_ms(a, s));
 	}
 	return deadline_ms;
 }
@@ -293,10 +302,11 @@ const struct slot *round_shows(const struct arb *a, const struct event_io *io, u
 
 	if ((r->newer_mask & slot_bit(i)) != 0 && (!a->peer[i].read || slot_newer(&r->newer[i], s)))
 		s = &r->newer[i];
-	if ((io->mask & slot_bit(i)) != 0 && io->slots[i].rc == RC_OK &&
-	    !slot_newer(s, &io->slots[i].slot))
-		s = &io->slots[i].slot;
-	return s;
+	if ((io->mask & slot_bit(i)) == 0 || io->slots[i].rc != RC_OK)
+		return s;
+	/* Two starts may make the same claim. Keep the known block then. Otherwise the slot would
+	 * seem to change each time that another arbiter completes a round. */
+	return s->order.claim == 0 || slot_newer(&io->slots[i].slot, s) ? &io->slots[i].slot : s;
 }
 
 /* A node that reads its arbiters less often than this has paused. */
@@ -435,11 +445,11 @@ static void read_all_slots(struct arb *a, uint64_t used)
 /* Is each slot in use verified on enough of these arbiters? */
 static bool all_shown(const struct arb *a, uint32_t arbiters, uint64_t used)
 {
-	uint64_t rotten = 0;
+	uint64_t corrupt = 0;
 
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++)
-		rotten |= (arbiters & 1U << i) != 0 ? used & ~a->arbiter[i].verified : 0;
-	for (uint8_t i = slot_first(rotten); i < NODES_MAX; i = slot_next(rotten, i)) {
+		corrupt |= (arbiters & 1U << i) != 0 ? used & ~a->arbiter[i].verified : 0;
+	for (uint8_t i = slot_first(corrupt); i < NODES_MAX; i = slot_next(corrupt, i)) {
 		uint32_t good = 0;
 
 		for (uint32_t k = 0; k < a->policy.arbiter_count; k++)

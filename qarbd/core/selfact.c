@@ -122,6 +122,10 @@ uint64_t arb_alive_until_ms(const struct arb *a)
 	if ((a->evictor.poisoned && a->policy.on_poison == SELF_REBOOT) || !round_usable(a) ||
 	    a->round.complete_ms == 0)
 		return 0;
+	/* The first block only claims a start. Other nodes may take it for an earlier start's
+	 * claim, and this node for silent. */
+	if (round_several(a) && a->round.own.beats < 2)
+		return 0;
 	return a->round.complete_ms + outage_hold_ms(a);
 }
 

@@ -55,6 +55,9 @@ struct lab {
 	struct slot_read read[NODES_MAX];
 	struct disk_facts facts;
 	struct policy policy;
+	/* A test with disks of its own takes the writes and reads, and completes them. */
+	void (*submit)(struct lab *l, struct one *n, const struct action *x);
+	void (*complete)(struct lab *l, struct one *n);
 };
 
 static inline void lab_take(struct lab *l, struct one *n);
@@ -70,11 +73,12 @@ static inline void lab_step(struct lab *l, struct one *n, struct event *e)
 
 static inline void lab_take(struct lab *l, struct one *n)
 {
-	(void)l;
 	for (uint32_t i = 0; i < n->out.count; i++) {
 		const struct action *x = &n->out.action[i];
 
-		if (x->type == ACTION_WRITE_SLOT) {
+		if (l->submit != NULL && (x->type == ACTION_WRITE_SLOT || x->type == ACTION_READ)) {
+			l->submit(l, n, x);
+		} else if (x->type == ACTION_WRITE_SLOT) {
 			n->write_due = true;
 			n->token = x->token;
 			n->block = n->out.block[0];
@@ -276,6 +280,8 @@ static inline void lab_run(struct lab *l, uint64_t ms)
 
 			if (!n->up)
 				continue;
+			if (l->complete != NULL)
+				l->complete(l, n);
 			lab_io(l, n);
 			if (l->now_ms >= arb_deadline_ms(&n->arb))
 				lab_step(l, n, &tick);

@@ -1,0 +1,275 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* core: three arbiters whose content the simulator's faults do not make: one that is left from an
+ * earlier set, slots that are corrupt for a moment or twice, two starts with one claim. */
+#include "fixture_arb.h"
+
+enum { NODES = 2, ARBITERS = 3, NEVER_MS = 1000000 };
+
+struct store {
+	struct disk_facts facts;
+	struct slot_read slot[NODES_MAX];
+};
+
+/* The way from one node to one arbiter. */
+static struct path {
+	struct store *store;
+	uint64_t takes_ms;
+	uint64_t garbled; /* slots that do not verify when they are read by this path */
+	bool busy;
+	uint64_t since_ms;
+	struct action request;
+	struct slot block;
+} paths[NODES][ARBITERS];
+
+static struct store stores[ARBITERS], stale;
+static const uint32_t ids[] = { 1, 2 };
+
+static void submit(struct lab *l, struct one *n, const struct action *x)
+{
+	struct path *p = &paths[n - l->node][x->arbiter_index];
+
+	p->busy = true;
+	p->since_ms = l->now_ms;
+	p->request = *x;
+	p->block = n->out.block[x->arbiter_index];
+}
+
+static void complete(struct lab *l, struct one *n)
+{
+	for (uint32_t k = 0; k < ARBITERS; k++) {
+		struct path *p = &paths[n - l->node][k];
+		struct event e = { .type = EVENT_WRITE_DONE, .arbiter_index = k };
+
+		if (!p->busy || l->now_ms < p->since_ms + p->takes_ms)
+			continue;
+		p->busy = false;
+		e.u.io.token = p->request.token;
+		e.u.io.start_ms = p->since_ms;
+		e.u.io.end_ms = l->now_ms;
+		if (p->request.type == ACTION_WRITE_SLOT) {
+			p->store->slot[p->request.u.write.slot_index] = (struct slot_read){
+				RC_OK, p->request.u.write.copy, p->block
+			};
+		} else {
+			for (uint8_t i = 0; i < NODES; i++) {
+				l->read[i] = p->store->slot[i];
+				if ((p->garbled & slot_bit(i)) != 0)
+					l->read[i] = (struct slot_read){ .rc = RC_BADSUM };
+			}
+			e.type = EVENT_READ_DONE;
+			e.u.io.mask = p->request.u.mask;
+			e.u.io.slots = l->read;
+		}
+		lab_step(l, n, &e);
+	}
+}
+
+static void open_arbiter(struct lab *l, uint32_t i, uint32_t k)
+{
+	struct event e = { .type = EVENT_DISK_OPENED, .arbiter_index = k };
+
+	e.u.facts = paths[i][k].store->facts;
+	lab_step(l, &l->node[i], &e);
+}
+
+/* in: head_start_ms, for how long only the first arbiter is open. */
+static void start(struct lab *l, uint32_t i, uint64_t host_life, uint64_t head_start_ms)
+{
+	for (uint32_t k = 0; k < ARBITERS; k++)
+		paths[i][k].busy = false;
+	l->facts = paths[i][0].store->facts;
+	lab_start(l, i, host_life);
+	lab_run(l, head_start_ms);
+	open_arbiter(l, i, 1);
+	open_arbiter(l, i, 2);
+}
+
+/* Two nodes that have the vote, on three new arbiters.  in: uuid, of the first of them. */
+static struct lab *cluster(uint8_t uuid)
+{
+	struct lab *l = lab_new(NODES);
+
+	l->policy.arbiter_count = ARBITERS;
+	l->submit = submit;
+	l->complete = complete;
+	for (uint32_t k = 0; k < ARBITERS; k++) {
+		stores[k].facts = l->facts;
+		stores[k].facts.uuid[0] = (uint8_t)(uuid + k);
+		for (uint32_t i = 0; i < NODES; i++) {
+			stores[k].slot[i] = (struct slot_read){ .slot = l->disk[i] };
+			paths[i][k] = (struct path){ .store = &stores[k], .takes_ms = 2 };
+		}
+	}
+	for (uint32_t i = 0; i < NODES; i++) {
+		start(l, i, 101 + i, 0);
+		lab_view(l, i, 5, ids, NODES);
+	}
+	lab_run(l, 4000);
+	assert_int_equal(l->node[0].last_poll, ANSWER_YES);
+	assert_int_equal(l->node[1].last_poll, ANSWER_YES);
+	return l;
+}
+
+/* Node 1 dies, node 2 goes on alone. Node 1 boots into a ring of its own, and finds in place of
+ * arbiter k one of a set that was used before.
+ * in: ballot, of the value there; 0: it has no value. */
+static void meet_stale(uint64_t ballot, uint32_t k, uint64_t takes_ms, uint64_t head_start_ms)
+{
+	struct lab *l = cluster(10);
+
+	stale = stores[0];
+	for (uint32_t i = 0; i < NODES; i++) {
+		struct slot *s = &stale.slot[i].slot;
+
+		s->order.count += 1000000;
+		s->bal.ballot.counter = ballot;
+		if (ballot == 0)
+			memset(&s->bal, 0, sizeof(s->bal));
+		s->seen = s->bal;
+	}
+	free(l);
+	l = cluster(20);
+	l->node[0].up = false;
+	lab_view(l, 1, 6, ids + 1, 1);
+	lab_run(l, 5000);
+	paths[0][k].store = &stale;
+	paths[0][k].takes_ms = takes_ms;
+	l->node[0].last_poll = ANSWER_NO;
+	start(l, 0, 103, head_start_ms);
+	lab_view(l, 0, 7, ids, 1);
+	for (uint32_t t = 0; t < 150; t++) {
+		lab_run(l, 100);
+		assert_int_equal(l->node[1].last_poll, ANSWER_YES);
+		assert_int_equal(l->node[0].last_poll, ANSWER_NO);
+	}
+	for (uint32_t i = 0; i < ARBITERS; i++)
+		assert_int_equal(l->node[0].arb.arbiter[i].phase, i == k ? DISK_OUT : DISK_BEATING);
+	lab_view(l, 0, 8, ids, NODES);
+	lab_view(l, 1, 8, ids, NODES);
+	lab_run(l, 2000);
+	assert_int_equal(l->node[0].last_poll, ANSWER_YES);
+	free(l);
+}
+
+static void meet_stale_in_any_order(uint64_t ballot)
+{
+	for (uint32_t k = 0; k < ARBITERS; k++) {
+		meet_stale(ballot, k, 1, 0);
+		meet_stale(ballot, k, 1, 300);
+		meet_stale(ballot, k, 3000, 0);
+	}
+}
+
+static void an_arbiter_of_an_earlier_set_hides_no_node(void **state)
+{
+	(void)state;
+	meet_stale_in_any_order(1);
+}
+
+static void its_higher_ballot_does_not_replace_the_set(void **state)
+{
+	(void)state;
+	meet_stale_in_any_order(50);
+}
+
+static void its_blocks_do_not_count_without_a_value_either(void **state)
+{
+	(void)state;
+	meet_stale_in_any_order(0);
+}
+
+static void a_round_goes_on_when_a_slot_verifies_again(void **state)
+{
+	struct lab *l = cluster(10);
+
+	(void)state;
+	paths[0][2].takes_ms = NEVER_MS;
+	paths[0][1].garbled = slot_bit(1);
+	lab_run(l, l->policy.interval_ms + 30);
+	assert_true(lab_noted(&l->node[0], NOTE_SLOT_UNREADABLE));
+	paths[0][1].garbled = 0;
+	for (uint32_t t = 0; t < 300; t++) {
+		lab_run(l, 10);
+		assert_int_equal(l->node[0].last_poll, ANSWER_YES);
+	}
+	free(l);
+}
+
+/* Two daemons of node 2 wrote their claim to one arbiter each, and died. */
+static void two_starts_with_one_claim_are_no_sign_of_life(void **state)
+{
+	struct lab *l = cluster(10);
+
+	(void)state;
+	l->node[1].up = false;
+	for (uint32_t k = 0; k < 2; k++) {
+		struct slot *s = &stores[k].slot[1].slot;
+
+		s->order.claim++;
+		s->incarnation += k + 1;
+		s->sequence++;
+	}
+	paths[0][2].takes_ms = NEVER_MS;
+	lab_view(l, 0, 6, ids, 1);
+	for (uint32_t t = 0; t < 30; t++) {
+		paths[0][0].takes_ms = t % 2 == 0 ? 1 : 3;
+		lab_run(l, 200);
+	}
+	assert_int_equal(l->node[0].pub.answer, ANSWER_YES);
+	free(l);
+}
+
+/* So others may not notice a claim, and they count on the watchdog of a node that seems silent. */
+static void a_claim_alone_does_not_feed_the_watchdog(void **state)
+{
+	struct lab *l = cluster(10);
+	const struct arb *a = &l->node[1].arb;
+
+	(void)state;
+	start(l, 1, 102, 0);
+	for (uint32_t t = 0; t < 100 && !a->round.claimed; t++)
+		lab_run(l, 1);
+	assert_true(a->round.claimed);
+	assert_int_equal(arb_alive_until_ms(a), 0);
+	lab_run(l, 10);
+	assert_true(arb_alive_until_ms(a) > l->now_ms);
+	free(l);
+}
+
+/* returns: the sequence with which node 2 repairs its slot, if it starts at that uptime. */
+static uint64_t repaired_at(struct lab *l, uint64_t uptime_ms)
+{
+	stores[0].slot[1] = (struct slot_read){ .rc = RC_BADSUM };
+	l->now_ms = uptime_ms;
+	start(l, 1, uptime_ms, 0);
+	lab_run(l, 4000);
+	assert_int_equal(stores[0].slot[1].rc, RC_OK);
+	return stores[0].slot[1].slot.sequence;
+}
+
+static void a_second_repair_after_a_reboot_is_no_rollback(void **state)
+{
+	struct lab *l = cluster(10);
+	uint64_t first;
+
+	(void)state;
+	l->node[0].up = false;
+	first = repaired_at(l, 864000000);
+	assert_true(repaired_at(l, 60000) > first);
+	free(l);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(an_arbiter_of_an_earlier_set_hides_no_node),
+		cmocka_unit_test(its_higher_ballot_does_not_replace_the_set),
+		cmocka_unit_test(its_blocks_do_not_count_without_a_value_either),
+		cmocka_unit_test(a_round_goes_on_when_a_slot_verifies_again),
+		cmocka_unit_test(two_starts_with_one_claim_are_no_sign_of_life),
+		cmocka_unit_test(a_claim_alone_does_not_feed_the_watchdog),
+		cmocka_unit_test(a_second_repair_after_a_reboot_is_no_rollback),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
