@@ -248,9 +248,9 @@ static void own_slot_corrupt(struct step *st, struct arbiter *s, enum rc rc)
 {
 	struct arb *a = st->a;
 
-	if (!s->unreadable_noted)
+	if (!s->read_faulty)
 		step_note(st, NOTE_SLOT_UNREADABLE, a->own_slot, (uint64_t)rc);
-	s->unreadable_noted = true;
+	s->read_faulty = true;
 	if (!a->round.ready) {
 		wait(st, s);
 		return;
@@ -297,9 +297,9 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		a->own_slot = slot_map_find(map, a->node_id);
 	}
 	if (a->own_slot == SLOT_NONE) {
-		if (!s->unreadable_noted)
+		if (!s->read_faulty)
 			step_note(st, NOTE_NO_SLOT, a->node_id, 0);
-		s->unreadable_noted = true;
+		s->read_faulty = true;
 		wait(st, s);
 		return;
 	}
@@ -322,7 +322,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	s->copy_complete = r->copy;
 	if (a->round.ready) {
 		/* The state is already known: this arbiter joins later than the others. */
-		s->unreadable_noted = false;
+		s->read_faulty = false;
 		join(st, s);
 		return;
 	}
@@ -345,7 +345,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 			wait(st, s);
 		return;
 	}
-	s->unreadable_noted = false;
+	s->read_faulty = false;
 	s->watched_ms = later(st->now_ms, 1);
 	adopt_if_enough(st, io, newest);
 	round_remember(a, io, used, st->now_ms);

@@ -229,7 +229,7 @@ void ahead_round(struct arb *a)
 bool ahead_enters(const struct step *st)
 {
 	const struct arb *a = st->a;
-	const struct value *best = register_best(a);
+	const struct value *best = register_highest(a);
 
 	return ready(st) && best != NULL &&
 	       ahead_names(&a->reg.accepted, a->own_slot, &a->view, a->host_life) &&

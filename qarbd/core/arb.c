@@ -254,7 +254,7 @@ static void leave_run(struct step *st)
 	if (!a->leaving || a->left || a->vote.counting)
 		return;
 	if (round_usable(a) &&
-	    (!round_landed(a) || !round_in_order(a) || written->state != SLOT_LEAVING ||
+	    (!round_landed(a) || !round_has_own_start(a) || written->state != SLOT_LEAVING ||
 	     written->cast != CAST_NONE || !ballot_none(&written->leading) ||
 	     (!ahead_left(st) && st->now_ms < a->leave_until_ms)))
 		return;
@@ -280,6 +280,8 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	if (!a->configured)
 		return;
 	st.arbiter_index = round_common(a);
+	/* cast_clear() needs to know from vote_run() whether a yes is counted. round_run() follows
+	 * all that changes the own slot, because it may begin to write it. */
 	times_run(&st);
 	outage_run(&st);
 	fitness_run(&st);

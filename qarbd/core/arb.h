@@ -34,7 +34,7 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out);
 /* Step a TICK no later than this (UINT64_MAX: nothing is due). */
 uint64_t arb_deadline_ms(const struct arb *a);
 
-/* Until when the watchdog may be fed: hold_ms after the start of the last complete round. A longer
+/* Until when the watchdog may be fed: a hold after the start of the last complete round. A longer
  * hold counts only once the own slot publishes it (doc/safety.md, T7).
  * returns: 0 if no round was completed, or if this node must not be kept alive. */
 uint64_t arb_alive_until_ms(const struct arb *a);

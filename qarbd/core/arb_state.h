@@ -30,7 +30,8 @@ enum read_purpose {
 	READ_LOOK,	/* is the own slot still ours to write? */
 };
 
-/* What this arbiter showed of one slot, and what the slot's owner claimed in its hellos (S6). */
+/* What this arbiter showed of one slot, and what the slot's owner claimed in its hellos (S6).
+ * hello.c writes it. rolled_back() in arbiter.c compares the next read with it. */
 struct shown {
 	bool read;
 	bool matched; /* a hello of its present incarnation was found here */
@@ -52,8 +53,8 @@ struct arbiter {
 	enum read_purpose purpose; /* of the read outstanding */
 	bool taken;		   /* the own slot was taken over here: later it is only reopened */
 	bool not_shared;
-	bool own_older; /* the last read of the own slot showed less than the last write */
-	bool unreadable_noted;
+	bool own_older;	  /* the last read of the own slot showed less than the last write */
+	bool read_faulty; /* the last read failed, or had a slot that did not verify */
 	bool lost_noted;
 	uint8_t rolled_back_reads; /* reads in a row that showed less than was seen before */
 	uint8_t copy_complete;	   /* holds the newest block that is known to be complete */
@@ -65,7 +66,7 @@ struct arbiter {
 	uint64_t due_ms;	   /* of the next I/O */
 	uint64_t write_ms;	   /* the last write was emitted */
 	uint64_t ready_ms;	   /* the own slot was taken over */
-	uint64_t visited_ms;	   /* write_ms of the last visit that was complete */
+	uint64_t visit_begin_ms;   /* write_ms of the last visit that was complete */
 	uint64_t read_ms;	   /* its read was submitted */
 	uint64_t read_end_ms;	   /* its read ended; 0: no visit was complete */
 	uint64_t late_until_ms;	   /* a write outstanding at the last close may land until then */
@@ -95,9 +96,9 @@ struct round {
 	uint64_t begin_ms;   /* its block was first submitted */
 	uint64_t read_ms;    /* its first read was submitted; 0: none was */
 	uint64_t shown_ms;   /* the first of its reads ended */
-	uint64_t hurry_until_ms; /* rounds follow each other at once until then */
-	uint64_t ready_ms;	 /* the own slot was taken over, and rounds began */
-	uint64_t complete_ms;	 /* begin_ms of the last complete round */
+	uint64_t hurry_until_ms;    /* rounds follow each other at once until then */
+	uint64_t ready_ms;	    /* the own slot was taken over, and rounds began */
+	uint64_t complete_begin_ms; /* begin_ms of the last complete round */
 	uint64_t complete_end_ms;
 	uint64_t looked_ms; /* the own slot was ours then, as enough arbiters showed */
 	uint64_t unseen_ms; /* pause in reading before that round; 0: none */
@@ -181,8 +182,8 @@ enum lead_phase {
 struct leader {
 	enum lead_phase phase;
 	uint64_t elect_at_ms;
-	struct ballot elect_mbal; /* the highest mbal when the back-off began */
-	uint32_t noted;
+	struct ballot elect_mbal;  /* the highest mbal when the back-off began */
+	uint32_t noted_node_id;	   /* the leader that was logged last */
 	uint32_t noted_without;	   /* a node for which there is no slot */
 	uint64_t stuck_since_ms;   /* the leader wants to decide and cannot */
 	uint64_t unsettled_ms;	   /* since when live members contradict each other */
@@ -204,6 +205,9 @@ struct leader {
 
 /* ---- cast.c, ahead.c: may this node vote by the accepted grant? ---- */
 
+/* Three things are easily confused. `active`: a yes may be published. vote.counting: votequorum may
+ * still count one. round.own.cast: the slot shows this before the first begins, and until both have
+ * ended. */
 struct casting {
 	/* it votes: the casting sequence is complete for the current ring, and still holds */
 	bool active;
@@ -351,7 +355,7 @@ struct arb {
 	struct arbiter arbiter[ARBITERS_MAX];
 	struct round round;
 	/* the slots, as the last complete round showed them */
-	struct disk_facts facts; /* as the arbiters were initialised */
+	struct disk_facts facts; /* the header of one arbiter of the set */
 	uint8_t own_slot;
 	struct number map_bal;	/* of the value that holds the map below */
 	struct slot_map map;	/* of the highest value ever read */

@@ -10,8 +10,8 @@
 
 uint64_t arbiter_last_ms(const struct arbiter *s)
 {
-	return s->visited_ms != 0 || !RULE(contact_counts_from_the_start) ? s->visited_ms
-									  : s->ready_ms;
+	return s->visit_begin_ms != 0 || !RULE(contact_counts_from_the_start) ? s->visit_begin_ms
+									      : s->ready_ms;
 }
 
 bool arbiter_landed(const struct arbiter *s)
@@ -21,7 +21,7 @@ bool arbiter_landed(const struct arbiter *s)
 
 bool arbiter_sound(const struct arbiter *s)
 {
-	return s->phase == DISK_BEATING && !s->own_older && !s->unreadable_noted &&
+	return s->phase == DISK_BEATING && !s->own_older && !s->read_faulty &&
 	       s->rolled_back_reads == 0;
 }
 
@@ -221,13 +221,13 @@ uint64_t arbiter_verified(const struct arb *a, const struct event_io *io, uint64
 static bool go_on_without(struct step *st, struct arbiter *s, uint64_t bad,
 			  const struct event_io *io)
 {
-	bool first = !s->unreadable_noted;
+	bool first = !s->read_faulty;
 
 	if (bad == 0)
 		return true;
 	if (first)
 		step_note(st, NOTE_SLOT_UNREADABLE, slot_first(bad), io->slots[slot_first(bad)].rc);
-	s->unreadable_noted = true;
+	s->read_faulty = true;
 	if (round_several(st->a) && !first)
 		return true;
 	read_again(st, s, first);
@@ -368,7 +368,7 @@ static void visited(struct step *st, struct arbiter *s, const struct event_io *i
 		s->lost_noted = false;
 	}
 	s->io = VISIT_IDLE;
-	s->visited_ms = s->write_ms;
+	s->visit_begin_ms = s->write_ms;
 	hello_shown(st, s, io, s->verified);
 	good.mask &= ~(used & ~s->verified);
 	round_visited(st, s, &good, used);
@@ -389,9 +389,9 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 	if (io->outcome == IO_UNKNOWN)
 		return; /* a slow read delays nothing but itself */
 	if (io->outcome == IO_FAILED) {
-		if (!s->unreadable_noted)
+		if (!s->read_faulty)
 			step_note(st, NOTE_READ_FAILED, 0, 0);
-		s->unreadable_noted = true;
+		s->read_faulty = true;
 		s->io = VISIT_READ_WAIT;
 		s->due_ms = st->now_ms + a->policy.interval_ms;
 		return;
@@ -442,7 +442,7 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 	s->rolled_back_reads = 0;
 	s->verified = shown;
 	if (shown == used)
-		s->unreadable_noted = false;
+		s->read_faulty = false;
 	if (still_ours(st, s, map))
 		visited(st, s, io, used, &scan);
 }

@@ -71,12 +71,12 @@ static uint64_t hold_end_ms(const struct arb *a)
 static void extend(struct step *st)
 {
 	struct arb *a = st->a;
-	bool fresh = a->round.complete_ms >= a->gap_ms;
+	bool fresh = a->round.complete_begin_ms >= a->gap_ms;
 
 	if (!fresh)
 		return;
 	if (a->cast.active) {
-		if (names_me(st, register_best(a)))
+		if (names_me(st, register_highest(a)))
 			a->cast.hold_until_ms = hold_end_ms(a);
 		return;
 	}
@@ -114,9 +114,9 @@ static void start(struct step *st)
 	}
 	if (a->cast.active)
 		return;
-	if (!round_in_order(a) || a->round.written.cast != CAST_GRANT ||
+	if (!round_has_own_start(a) || a->round.written.cast != CAST_GRANT ||
 	    number_compare(&a->round.written.cast_number, number) != 0 ||
-	    a->round.complete_ms < a->cast.stop_ms || a->round.complete_ms < a->gap_ms)
+	    a->round.complete_begin_ms < a->cast.stop_ms || a->round.complete_begin_ms < a->gap_ms)
 		return;
 	if (ballot_compare(&a->scan.mbal, &a->reg.accepted_bal.ballot) > 0 ||
 	    number_compare(&a->scan.bal, &a->reg.accepted_bal) > 0)
@@ -141,7 +141,7 @@ static bool leaves_out(const struct arb *a, const struct value *v)
  * ring, whether or not the value is agreed on. */
 static bool outlived(const struct arb *a)
 {
-	const struct value *best = register_best(a);
+	const struct value *best = register_highest(a);
 
 	if (a->round.own.cast != CAST_GRANT || !RULE(outlived_nodes_stop_at_once))
 		return false;

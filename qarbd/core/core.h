@@ -2,10 +2,31 @@
 /*
  * core: what the files of this folder offer to each other. No other folder includes this.
  *
- * Begin with arb_step() in arb.c, and complete() in round.c. doc/core.md has the files in reading
- * order, and the terms. The "counted time" is how long votequorum counts a yes: timeout plus
- * sync_timeout, `d_ms`. The "takeover time" is how long a silent node may still count a vote,
- * `x_ms` (model/timing.h). doc/safety.md proves S1 to S6, and assumes T1 to T7.
+ * From a block to a vote:
+ *  1. round.c writes the own slot to the arbiters, and arbiter.c then reads all slots. When more
+ *     than half of the arbiters have done both, complete() in round.c runs steps 2 to 4.
+ *  2. liveness.c keeps the newest block of each node. The leader ranks the rings that these blocks
+ *     report (choice.c), waits until old holders have stopped, and proposes a grant (grant.c).
+ *  3. register.c accepts the grant when no later leader can miss it.
+ *  4. cast.c publishes in the own slot that this node casts the grant. If that round shows nothing
+ *     newer, the node may vote.
+ *  5. vote.c publishes "yes" for the voter, until the end of the hold.
+ *
+ * To add a rule:
+ *  - Write its condition with RULE(name) in the file that owns the decision, and its state in that
+ *    file's part of arb_state.h. Name its test in tests/sim/runner/mutants.c.
+ *  - Call it from complete() if it needs a read, otherwise from arb_step().
+ *  - A reason not to vote belongs in may_hold() of cast.c and decide() of vote.c. is_loss() of
+ *    selfact.c says whether on_loss follows.
+ *  - A new field of the slot is set in publish_state() and adopt(), and stored by wire/slotwire.c.
+ *
+ * Terms (doc/core.md has all; doc/safety.md has S1 to S6, and T1 to T9):
+ *  voter          the process that passes the answer to votequorum. Each such call is a poll
+ *  to cast        votequorum may count a yes of this node
+ *  hold           how long a yes may be polled without another complete round
+ *  counted time   how long votequorum counts a yes after a poll, `d_ms`
+ *  takeover time  how long a silent node may still cast, `x_ms` (model/timing.h)
+ *  host life      identifies one run of corosync; an incarnation, one run of the decider
  */
 #ifndef QARB_CORE_CORE_H
 #define QARB_CORE_CORE_H
@@ -114,7 +135,7 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 uint64_t arbiter_last_ms(const struct arbiter *s);
 /* Is it usable, and did its last read have no fault? */
 bool arbiter_sound(const struct arbiter *s);
-/* Has the last submitted block certainly landed? */
+/* Has the last submitted block landed? This says nothing of an arbiter that is out of use. */
 bool arbiter_landed(const struct arbiter *s);
 /* returns: the slots in use that could be verified. */
 uint64_t arbiter_verified(const struct arb *a, const struct event_io *io, uint64_t used,
@@ -151,7 +172,7 @@ void round_remember(struct arb *a, const struct event_io *io, uint64_t used, uin
 uint64_t round_found_ms(const struct step *st, const struct event_io *io, uint8_t i);
 /* Does the present block have a number that only this start of the daemon can have? Only then may a
  * vote rest on it. */
-bool round_in_order(const struct arb *a);
+bool round_has_own_start(const struct arb *a);
 bool round_several(const struct arb *a);
 /* in: arbiters, by bit.
  * returns: whether they are enough. That is more than half of all, or all of them until a first
@@ -215,10 +236,11 @@ void register_read(struct step *st);
 void register_lead(struct step *st);
 void register_resign(struct step *st);
 void register_propose(struct step *st, const struct value *v);
-/* The same once liveness_take_round() has filled a->peer. */
-const struct value *register_best(const struct arb *a);
+/* The highest value of the last complete round, agreed on or not; NULL: there is none. */
+const struct value *register_highest(const struct arb *a);
 
-/* This node has no slot of its own yet: is the highest value agreed on?  out: value, on true. */
+/* This node has no slot of its own yet: is the highest value agreed on? With one arbiter this
+ * remembers the value, and the next read confirms it.  out: value, on true. */
 bool register_agreed(struct arb *a, const struct event_io *io, struct value *value);
 
 /* --- slots.c: which node has which slot */

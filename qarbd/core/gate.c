@@ -149,8 +149,10 @@ void gate_survey(const struct step *st, uint32_t node_id, struct target *t)
 		return;
 	p = &a->peer[k];
 	t->known = true;
-	t->fresh = round_usable(a) && round_shared(a) && a->round.complete_ms != 0 && p->read &&
-		   (st->now_ms <= a->round.complete_ms + 2 * (uint64_t)a->policy.interval_ms ||
+	t->fresh = round_usable(a) && round_shared(a) && a->round.complete_begin_ms != 0 &&
+		   p->read &&
+		   (st->now_ms <=
+			    a->round.complete_begin_ms + 2 * (uint64_t)a->policy.interval_ms ||
 		    !RULE(the_evictor_reads_its_arbiters));
 	if (t->fresh && wrote(a, k, node_id))
 		survey_slot(st, k, t);

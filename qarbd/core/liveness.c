@@ -146,7 +146,8 @@ static void compare_config(struct step *st, struct peer *p)
 }
 
 /* Was this block written after the first one of its incarnation was read? With several arbiters the
- * last block of a silent node may be found late, on an arbiter that was not read before. */
+ * last block of a silent node may be found late, on an arbiter that was not read before. So
+ * the next block proves nothing, but the one after it does. */
 static bool written_since(const struct arb *a, const struct peer *p, const struct slot *s)
 {
 	return !round_several(a) || s->beats >= p->first_beats + 2;

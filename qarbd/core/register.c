@@ -61,7 +61,7 @@ void register_learn(struct arb *a, const struct event_io *io, const struct scan 
 	a->set = v->set;
 }
 
-const struct value *register_best(const struct arb *a)
+const struct value *register_highest(const struct arb *a)
 {
 	return a->scan.bal_slot == SLOT_NONE ? NULL : &a->peer[a->scan.bal_slot].slot.value;
 }
@@ -132,7 +132,7 @@ static void accept(struct step *st, const struct number *bal, const struct value
 static void accept_second(struct step *st)
 {
 	struct arb *a = st->a;
-	const struct value *best = register_best(a);
+	const struct value *best = register_highest(a);
 	struct agreement *r = &a->reg;
 
 	if (r->candidate_valid && ballot_compare(&a->scan.mbal, &r->candidate_bal.ballot) <= 0)
@@ -159,11 +159,11 @@ static void accept_copy(struct step *st)
 	struct arb *a = st->a;
 	struct slot *own = &a->round.own;
 	const struct slot *written = &a->round.written;
-	const struct value *best = register_best(a);
+	const struct value *best = register_highest(a);
 
 	if (a->leader.phase != LEAD_NONE)
 		return;
-	if (!number_none(&written->bal) && round_in_order(a) &&
+	if (!number_none(&written->bal) && round_has_own_start(a) &&
 	    (ballot_compare(&a->scan.mbal, &written->bal.ballot) <= 0 ||
 	     !RULE(a_copy_is_confirmed)))
 		accept(st, &written->bal, &written->value);
@@ -260,7 +260,7 @@ static bool same_slots(const struct arb *a)
 static void commit_current(struct step *st)
 {
 	struct arb *a = st->a;
-	const struct value *best = register_best(a);
+	const struct value *best = register_highest(a);
 	struct value *v = &a->round.own.value;
 	struct number bal = { a->round.own.leading, 1 };
 
@@ -323,9 +323,9 @@ static void note_leader(struct step *st)
 	if (a->scan.mbal_slot != SLOT_NONE &&
 	    ballot_compare(&a->peer[a->scan.mbal_slot].slot.leading, &a->scan.mbal) == 0)
 		leader = a->scan.mbal.node_id;
-	if (leader == a->leader.noted)
+	if (leader == a->leader.noted_node_id)
 		return;
-	a->leader.noted = leader;
+	a->leader.noted_node_id = leader;
 	step_note(st, NOTE_LEADER, leader, a->scan.mbal.counter);
 }
 

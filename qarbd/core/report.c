@@ -16,8 +16,8 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 		return;
 	s->state = p->slot.state;
 	s->live = peer_live(a, i);
-	s->at_work = p->alive && p->unseen_ms == 0 && a->round.complete_ms != 0 &&
-		     now_ms - a->round.complete_ms < a->policy.dead_ms;
+	s->at_work = p->alive && p->unseen_ms == 0 && a->round.complete_begin_ms != 0 &&
+		     now_ms - a->round.complete_begin_ms < a->policy.dead_ms;
 	s->available = peer_available(a, i);
 	s->classified = p->classified;
 	s->incarnation = p->slot.incarnation;
@@ -41,7 +41,7 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 static bool reached(const struct arb *a, const struct arbiter *s, uint64_t now_ms)
 {
 	return !round_several(a) ||
-	       (s->visited_ms != 0 && now_ms - s->visited_ms < outage_hold_ms(a));
+	       (s->visit_begin_ms != 0 && now_ms - s->visit_begin_ms < outage_hold_ms(a));
 }
 
 /* Report one arbiter, together with what all of them share: one register and one decision. */
@@ -51,8 +51,8 @@ static void report_arbiter(const struct arb *a, const struct arbiter *st, uint64
 	s->phase = st->phase;
 	s->shared = !st->not_shared;
 	s->beats = a->round.own.beats;
-	s->beat_age_ms = st->visited_ms != 0 ? now_ms - st->visited_ms : UINT64_MAX;
-	s->leader_node_id = a->leader.noted;
+	s->beat_age_ms = st->visit_begin_ms != 0 ? now_ms - st->visit_begin_ms : UINT64_MAX;
+	s->leader_node_id = a->leader.noted_node_id;
 	s->leading = a->leader.phase == LEAD_COMMIT || a->leader.phase == LEAD_STEADY;
 	s->accepted = a->reg.accepted;
 	s->accepted_bal = a->reg.accepted_bal;

@@ -102,8 +102,9 @@ uint64_t round_last_ms(const struct arb *a)
 {
 	const struct round *r = &a->round;
 
-	return r->complete_ms != 0 || !RULE(contact_counts_from_the_start) ? r->complete_ms
-									   : r->ready_ms;
+	return r->complete_begin_ms != 0 || !RULE(contact_counts_from_the_start)
+		       ? r->complete_begin_ms
+		       : r->ready_ms;
 }
 
 void round_now(struct step *st)
@@ -133,7 +134,7 @@ static bool must_look(const struct step *st)
 	/* The other nodes go by the times that they have seen in the slot. */
 	return silent_ms > timing_x_ms(&r->own.timings) ||
 	       silent_ms > timing_x_ms(&r->written.timings) ||
-	       (r->complete_ms != 0 && silent_ms > timing_x_ms(&st->a->times.shown));
+	       (r->complete_begin_ms != 0 && silent_ms > timing_x_ms(&st->a->times.shown));
 }
 
 /* ---- the arbiters take part ---- */
@@ -154,7 +155,7 @@ static bool is_free(const struct step *st, const struct arbiter *s)
  * returns: when; UINT64_MAX: it need not be. */
 static uint64_t repeat_ms(const struct arb *a, const struct arbiter *s)
 {
-	if (!a->round.open || a->round.look || (!s->unreadable_noted && !s->not_shared))
+	if (!a->round.open || a->round.look || (!s->read_faulty && !s->not_shared))
 		return UINT64_MAX;
 	return s->read_end_ms + a->policy.interval_ms;
 }
@@ -375,7 +376,7 @@ static void count_round(struct step *st)
 	r->open = false;
 	look_back(st);
 	r->looked_ms = r->shown_ms;
-	r->complete_ms = r->begin_ms;
+	r->complete_begin_ms = r->begin_ms;
 	r->due_ms = r->begin_ms + a->policy.interval_ms;
 	r->own.beats++;
 	/* The slowest recent round: an old peak fades by an eighth in each round. */
@@ -494,7 +495,7 @@ uint32_t round_common(const struct arb *a)
 	return round_several(a) ? ARBITERS_MAX : 0;
 }
 
-bool round_in_order(const struct arb *a)
+bool round_has_own_start(const struct arb *a)
 {
 	const struct block_order *o = &a->round.written.order;
 

@@ -38,8 +38,7 @@ void selfact_read(struct step *st)
 	}
 }
 
-/* The reasons of a "no" for which on_loss is carried
- * out: lost arbiters, or a decision against this node. */
+/* on_loss follows a "no" if the arbiters are lost, or if a decision went against this node. */
 static bool is_loss(enum vote_reason reason)
 {
 	switch (reason) {
@@ -120,13 +119,13 @@ uint64_t arb_alive_until_ms(const struct arb *a)
 	/* A poisoned node must reboot. If the reboot fails, the watchdog must fire: do
 	 * not feed it. */
 	if ((a->evictor.poisoned && a->policy.on_poison == SELF_REBOOT) || !round_usable(a) ||
-	    a->round.complete_ms == 0)
+	    a->round.complete_begin_ms == 0)
 		return 0;
 	/* The first block only claims a start. Other nodes may take it for an earlier start's
 	 * claim, and this node for silent. */
 	if (round_several(a) && a->round.own.beats < 2)
 		return 0;
-	return a->round.complete_ms + outage_hold_ms(a);
+	return a->round.complete_begin_ms + outage_hold_ms(a);
 }
 
 bool arb_brief(const struct arb *a)

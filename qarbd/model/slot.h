@@ -40,7 +40,8 @@ struct poison {
 
 /* The order of the blocks of one slot, across arbiters. `start` counts the starts of the daemon,
  * and `count` the blocks since then. A new start claims the next number, and uses it only when the
- * claim is on enough arbiters. Until then its blocks go on in the order of the previous start. */
+ * claim is on enough arbiters. Until then its blocks go on in the order of the previous start.
+ * Two starts may make the same claim. Their blocks then differ, but have the same order. */
 struct block_order {
 	uint64_t start;
 	uint64_t count;
@@ -52,7 +53,7 @@ struct slot {
 	enum slot_state state;
 	uint64_t incarnation;
 	uint64_t host_life;
-	uint64_t sequence;	/* one more for each write */
+	uint64_t sequence;	/* grows with each write; each arbiter has its own */
 	uint64_t beats;		/* completed beats of this incarnation */
 	struct timings timings; /* all 0: never written, those of the header count */
 	uint32_t beat_ms_max;	/* slowest recent beat */
@@ -67,7 +68,7 @@ struct slot {
 	bool watchdog_armed;
 	uint32_t watchdog_ms;
 	/* register */
-	struct ballot mbal;    /* the highest that it has promised to follow */
+	struct ballot mbal;    /* the highest with which this node tried to lead */
 	struct ballot leading; /* none: does not lead */
 	struct number bal;     /* of the value below */
 	struct value value;

@@ -38,7 +38,7 @@ struct timings timing_of(const struct policy *p);
 uint64_t timing_clocks_ms(uint64_t ms);
 
 /* The takeover time: 1.021 (hold + poll time + counted time) + interval, rounded up. If a slot
- * shows the same (incarnation, sequence) as a read that ended at least that long ago, its node is
+ * shows the same block as a read that ended at least that long ago, its node is
  * certainly not casting. */
 uint64_t timing_x_ms(const struct timings *t);
 
