@@ -14,8 +14,9 @@ _Static_assert((int)IPCWIRE_HEADER_SIZE == (int)BYTEWALK_HEADER_SIZE, "one heade
  * allows it. If an older sender means another value than 0, set that value in status_before().
  * Older readers need an old value in the place of a new enum value, as walk_rank() shows. */
 enum since {
-	SINCE_AHEAD = 6,  /* decisions ahead of the ring, outage_ms */
-	SINCE_CHECKS = 7, /* heuristics, the hold in use */
+	SINCE_AHEAD = 6,   /* decisions ahead of the ring, outage_ms */
+	SINCE_CHECKS = 7,  /* heuristics, the hold in use */
+	SINCE_REFUSED = 8, /* a refused configuration */
 };
 
 static bool has(const struct bytewalk *l, enum since since)
@@ -446,6 +447,8 @@ static void walk_status(struct bytewalk *l, struct ipc_status *s)
 	walk_cluster(l, s);
 	bytewalk_text(l, s->other_device, sizeof(s->other_device));
 	BYTEWALK_ENUM(l, enum ipc_wait_for_all, s->wait_for_all, IPC_WFA_WAITING);
+	if (has(l, SINCE_REFUSED))
+		bytewalk_bool(l, &s->config_refused);
 	if (has(l, SINCE_CHECKS)) {
 		walk_fitness(l, &s->fitness);
 		bytewalk_text(l, s->failing, sizeof(s->failing));

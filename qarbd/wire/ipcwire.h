@@ -21,7 +21,7 @@
 #include "model/status.h"
 
 enum {
-	IPCWIRE_VERSION = 7, /* one more for each release that changes a message */
+	IPCWIRE_VERSION = 8, /* one more for each release that changes a message */
 	IPCWIRE_OLDEST = 5,  /* of the first release */
 	IPCWIRE_HEADER_SIZE = 16,
 	IPCWIRE_REQUEST_SIZE = 256, /* the longest */
@@ -104,6 +104,7 @@ struct ipc_status {
 	char cluster_name[NAME_SIZE];
 	char other_device[NAME_SIZE]; /* that votequorum has registered; empty: none known */
 	enum ipc_wait_for_all wait_for_all;
+	bool config_refused;		 /* by qarbd or by corosync: an older one is in force */
 	struct fitness fitness;		 /* of this node */
 	char failing[IPCWIRE_TEXT_SIZE]; /* names of its checks that fail */
 	uint32_t node_count;

@@ -33,6 +33,7 @@ static void fullest_status(struct ipc_response *r)
 	fill_text(r->text, sizeof(r->text), 't');
 	fill_text(s->cluster_name, sizeof(s->cluster_name), 'c');
 	fill_text(s->other_device, sizeof(s->other_device), 'o');
+	s->config_refused = true;
 	s->wait_for_all = IPC_WFA_WAITING;
 	s->fitness = (struct fitness){ CHECKS_MAX, 5, 6, 7, true, true, 8 };
 	fill_text(s->failing, sizeof(s->failing), 'f');
@@ -526,7 +527,7 @@ static void a_decision_by_fitness_is_one_by_size_to_an_older_reader(void **state
 static void the_walk_knows_the_model_of_today(void **state)
 {
 	(void)state;
-	assert_int_equal(sizeof(struct policy), 136);
+	assert_int_equal(sizeof(struct policy), 104);
 	assert_int_equal(sizeof(struct evict_status), 2968);
 	assert_int_equal(sizeof(struct peer_status), 112);
 	assert_int_equal(sizeof(struct decision_view), 72);
@@ -537,7 +538,7 @@ static void the_walk_knows_the_model_of_today(void **state)
 				 sizeof(struct decision_status),
 			 1336);
 	assert_int_equal(sizeof(struct arb_status) - ARBITERS_MAX * sizeof(struct disk_status),
-			 3768);
+			 3736);
 }
 
 int main(void)

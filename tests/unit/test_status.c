@@ -161,6 +161,36 @@ static void a_lone_start_says_whom_it_waits_for_and_how_long(void **state)
 	free(l);
 }
 
+/* Without the warning, the next restart of qarbd loses the vote by surprise. */
+static void a_refused_configuration_is_reported(void **state)
+{
+	struct lab *l = lab_ring_of_two();
+
+	(void)state;
+	ask(l, 0, IPC_STATUS);
+	shown.status.config_refused = true;
+	show_all_forms();
+	says("vote: YES");
+	says("warning: the last reload of corosync.conf was refused");
+	free(l);
+}
+
+static void a_witness_that_fails_is_called_a_witness(void **state)
+{
+	struct lab *l = lab_ring_of_two();
+
+	(void)state;
+	ask(l, 0, IPC_STATUS);
+	shown.status.arb.disk[0].phase = DISK_CLOSED;
+	shown.status.disk[0].rc = RC_NOTFOUND;
+	show_all_forms();
+	says_not("witness");
+	(void)snprintf(shown.status.disk[0].device, IPCWIRE_DEVICE_SIZE, "witness:third/web");
+	show_all_forms();
+	says("not found; check the witness, the firewall and the key");
+	free(l);
+}
+
 /* An administrator who cancels the wait must know that the list of names is not complete. */
 static void nodes_that_have_no_room_are_counted(void **state)
 {
@@ -367,6 +397,8 @@ int main(void)
 		cmocka_unit_test(a_member_where_nothing_runs_is_impaired_too),
 		cmocka_unit_test(a_lone_start_says_whom_it_waits_for_and_how_long),
 		cmocka_unit_test(prometheus_gets_numbers_with_their_names),
+		cmocka_unit_test(a_refused_configuration_is_reported),
+		cmocka_unit_test(a_witness_that_fails_is_called_a_witness),
 		cmocka_unit_test(nodes_that_have_no_room_are_counted),
 		cmocka_unit_test(another_configuration_and_a_disk_of_its_own_are_reported),
 		cmocka_unit_test(a_node_that_is_not_fit_is_named_on_every_node),

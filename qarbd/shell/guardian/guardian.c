@@ -415,7 +415,7 @@ static void guardian_unwatch(struct guardian *g, uint64_t until)
 	guardian_disarm(g);
 }
 
-/* End as if all were killed, which every rule bears: corosync counts the last yes for `timeout`,
+/* End as if all processes were killed. That is safe: corosync counts the last yes for `timeout`,
  * the slot goes on naming the grant, and a successor that comes in time takes both over. */
 static void guardian_end_silently(struct guardian *g)
 {

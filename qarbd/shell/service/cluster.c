@@ -225,8 +225,12 @@ static void cluster_take_config(struct cluster *c)
 	bool running = PAGE_GET(&c->m->config, &c->now) != 0;
 
 	c->read_ms = rc == RC_OK ? 0 : clock_now_ms() + CLUSTER_QUIET_MS;
-	if (rc != RC_OK || cluster_keeps(c, running))
+	if (rc != RC_OK)
 		return;
+	if (cluster_keeps(c, running)) {
+		atomic_store(&c->m->config_refused, running);
+		return;
+	}
 	rc = config_parse(&c->items, &c->next, &c->problems);
 	c->votes = rc != RC_OK && (!running || c->votes) && cluster_goes_on(c);
 	if (c->votes)
@@ -237,6 +241,7 @@ static void cluster_take_config(struct cluster *c)
 	}
 	if (rc == RC_OK && running)
 		rc = config_reload_check(&c->now, &c->next, &c->problems);
+	atomic_store(&c->m->config_refused, running && rc != RC_OK);
 	if (rc != RC_OK) {
 		cluster_refuse(c, running);
 		return;

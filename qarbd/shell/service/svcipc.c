@@ -198,6 +198,7 @@ static void svcipc_fill_status(struct ipc_status *s, const struct config *config
 	memcpy(s->cluster_name, config->cluster_name, sizeof(s->cluster_name));
 	if (RULE(wait_for_all_is_reported))
 		s->wait_for_all = (enum ipc_wait_for_all)atomic_load(&svcipc_shm->wait_for_all);
+	s->config_refused = atomic_load(&svcipc_shm->config_refused) != 0;
 	svccheck_status(svcipc_shm, s);
 	s->node_count = config->nodes.count;
 	for (uint32_t i = 0; i < config->nodes.count; i++) {

@@ -174,11 +174,12 @@ struct shm {
 	/* service */
 	PAGE_OF(struct config_hook, hook); /* complete before config */
 	PAGE_OF(struct config, config);
-	_Atomic uint32_t waits_for;	/* enum shm_wait */
-	_Atomic uint32_t wait_for_all;	/* enum ipc_wait_for_all */
-	_Atomic uint64_t report_wanted; /* counts requests; those of checks, too */
-	RING_OF(1 << 14, hellos);	/* to the decider */
-	PAGE_OF(struct leases, leases); /* weights of what runs here */
+	_Atomic uint32_t waits_for;	 /* enum shm_wait */
+	_Atomic uint32_t wait_for_all;	 /* enum ipc_wait_for_all */
+	_Atomic uint32_t config_refused; /* 1: the last reload was, by qarbd or by corosync */
+	_Atomic uint64_t report_wanted;	 /* counts requests; those of checks, too */
+	RING_OF(1 << 14, hellos);	 /* to the decider */
+	PAGE_OF(struct leases, leases);	 /* weights of what runs here */
 	_Atomic uint64_t
 		snapshot_wanted; /* counts requests for a line that a trace can begin with */
 	PAGE_OF(struct bridge_record, bridge);

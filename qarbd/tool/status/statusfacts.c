@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "tool/status/statustext.h"
+#include "wire/witnessaddr.h"
 
 struct where {
 	const struct ipc_status *s;
@@ -171,13 +172,17 @@ static void look_at_arbiter(const struct where *w)
 	const struct disk_status *d = &w->s->arb.disk[w->index];
 	enum rc rc = w->s->disk[w->index].rc;
 	uint32_t hold_ms = w->s->arb.policy.hold_ms;
+	const char *hint = witnessaddr_is(w->s->disk[w->index].device)
+				   ? "; check the witness, the firewall and the key (see the log)"
+				   : "";
 
 	if (d->phase == DISK_OUT)
 		add_fact(w, FACT_ERROR, "out-of-use", 0,
 			 "the disk is out of use until the daemon restarts (see the log)");
 	else if (d->phase == DISK_CLOSED)
-		add_fact(w, FACT_ERROR, "not-open", 0, "it is not in use: %s",
-			 rc == RC_OK ? "it was opened just now" : rc_text(rc));
+		add_fact(w, FACT_ERROR, "not-open", 0, "it is not in use: %s%s",
+			 rc == RC_OK ? "it was opened just now" : rc_text(rc),
+			 rc == RC_OK ? "" : hint);
 	else if (!d->shared)
 		add_fact(w, FACT_ERROR, "not-shared", 0,
 			 "the disk is not shared with the other nodes: it grants nothing here");
@@ -186,10 +191,11 @@ static void look_at_arbiter(const struct where *w)
 		add_outage(w, d->beat_age_ms);
 	else if (d->write_outstanding && d->write_age_ms > hold_ms)
 		add_fact(w, FACT_ERROR, "write-unanswered", 0,
-			 "the disk has not answered a write for %" PRIu64 " ms", d->write_age_ms);
+			 "the disk has not answered a write for %" PRIu64 " ms%s", d->write_age_ms,
+			 hint);
 	else if (d->phase == DISK_BEATING && d->beat_age_ms > hold_ms)
 		add_fact(w, FACT_ERROR, "no-beat", 0,
-			 "no heartbeat was complete within hold_ms (%u ms)", hold_ms);
+			 "no heartbeat was complete within hold_ms (%u ms)%s", hold_ms, hint);
 }
 
 static void look_at_wait(const struct where *w)
@@ -335,6 +341,11 @@ void statusfacts_collect(const struct ipc_status *s, struct facts *f)
 	f->count = 0;
 	look_at_corosync(&w);
 	look_at_fitness(&w);
+	if (s->config_refused)
+		add_fact(
+			&w, FACT_WARNING, "configuration-refused", 0,
+			"the last reload of corosync.conf was refused, and the old settings are in "
+			"force: see the log before you restart qarbd");
 	if (s->arb.arbiter_count == 0)
 		add_fact(&w, FACT_WARNING, "no-arbiter", 0,
 			 "no arbiter is configured: waiting, the vote is \"no\"");
