@@ -84,6 +84,12 @@ static const char *cibfacts_renamed(const xmlNode *sets, const char *name, const
 	return value != NULL ? value : cibfacts_property(sets, "cluster_property_set", old_name);
 }
 
+/* For a cluster property that is on by default. Pacemaker ignores a value that is no boolean. */
+static bool cibfacts_is_off(const xmlNode *sets, const char *name)
+{
+	return cibvalue_truth(cibfacts_property(sets, "cluster_property_set", name)) == 0;
+}
+
 static struct facts_node *cibfacts_node(struct facts *f, const char *uname)
 {
 	for (uint32_t i = 0; i < f->node_count; i++)
@@ -156,11 +162,10 @@ void cibfacts_read(struct _xmlNode *cib, struct facts *f)
 	if (configuration == NULL)
 		return;
 	properties = cibfacts_child(configuration, "crm_config");
-	/* For a value that is no boolean Pacemaker uses its default: fencing is on. */
-	f->stonith_enabled = cibvalue_truth(cibfacts_renamed(properties, "fencing-enabled",
-							     "stonith-enabled")) != 0;
-	f->says_fencing = cibfacts_property(properties, "cluster_property_set",
-					    "fencing-enabled") != NULL;
+	/* Pacemaker before 3.0.2 reads only the old name, later ones prefer the new one, and
+	 * during an upgrade either may decide. So each name can switch fencing off. */
+	f->says_fencing = cibfacts_is_off(properties, "fencing-enabled");
+	f->stonith_enabled = !f->says_fencing && !cibfacts_is_off(properties, "stonith-enabled");
 	f->maintenance = cibvalue_truth(cibfacts_property(properties, "cluster_property_set",
 							  "maintenance-mode")) == 1;
 	timeout_ms = cibvalue_ms(

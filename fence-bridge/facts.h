@@ -24,7 +24,7 @@ struct facts_node {
 struct facts {
 	bool known; /* false: there is no CIB yet, and nothing below counts */
 	bool stonith_enabled;
-	bool says_fencing;	     /* by fencing-enabled, its name since Pacemaker 3.0.2 */
+	bool says_fencing;	     /* off by fencing-enabled, its name since Pacemaker 3.0.2 */
 	bool maintenance;	     /* of the cluster */
 	uint32_t stonith_timeout_ms; /* the cluster property, or Pacemaker's default of 60 s */
 	uint32_t node_count;

@@ -103,16 +103,17 @@ static void properties_under_both_names(void **state)
 		      NVPAIR("stonith-enabled", "true") NVPAIR("fencing-enabled", "false")
 			      NVPAIR("fencing-timeout", "90s") NVPAIR("stonith-timeout", "5s")),
 		  false, true, 90000 },
+		/* Pacemaker before 3.0.2 reads only the old name, and fences no node. */
 		{ SET("p", NVPAIR("fencing-enabled", "true") NVPAIR("stonith-enabled", "false")),
-		  true, true, 60000 },
-		/* Whatever set has the old one. */
-		{ SET("cib-bootstrap-options", NVPAIR("stonith-enabled", "false"))
-			  SET("p", NVPAIR("fencing-enabled", "true")),
-		  true, true, 60000 },
-		/* A value that is no boolean counts as missing, but the old name is not
-		 * used instead. */
+		  false, false, 60000 },
+		{ SET("cib-bootstrap-options", NVPAIR("fencing-enabled", "true"))
+			  SET("p", NVPAIR("stonith-enabled", "false")),
+		  false, false, 60000 },
+		{ SET("p", NVPAIR("fencing-enabled", "true") NVPAIR("stonith-enabled", "true")),
+		  true, false, 60000 },
+		/* A value that is no boolean counts as missing. */
 		{ SET("p", NVPAIR("fencing-enabled", "maybe") NVPAIR("stonith-enabled", "false")),
-		  true, true, 60000 },
+		  false, false, 60000 },
 		{ SET("p", NVPAIR("stonith-enabled", "maybe")), true, false, 60000 },
 	};
 
