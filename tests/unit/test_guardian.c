@@ -36,9 +36,11 @@ static struct seen {
 	_Atomic uint32_t told;
 	_Atomic uint32_t registered; /* the voter had corosync's answer */
 	char line[256];
+	char trigger[64]; /* the path that it would open for sysrq */
 } * seen;
 static bool no_service; /* no process can be made for it */
 static bool slow_ring;	/* corosync answers the voter late */
+static bool in_container;
 
 pid_t __real_fork(void);
 pid_t __wrap_fork(void);
@@ -47,6 +49,7 @@ void __wrap_decider_run(struct shm *shm);
 void __wrap_voter_run(struct shm *shm);
 void __wrap_service_run(struct shm *shm);
 void __wrap_checker_run(struct shm *shm);
+bool __wrap_selfend_contained(void);
 void __wrap_selfend_open(struct selfend *s, const char *path);
 void __wrap_proc_lock_memory(_Atomic uint32_t *warned);
 int __wrap_sched_setscheduler(pid_t pid, int policy, const struct sched_param *p);
@@ -109,9 +112,14 @@ void __wrap_checker_run(struct shm *shm)
 	stay(shm);
 }
 
+bool __wrap_selfend_contained(void)
+{
+	return in_container;
+}
+
 void __wrap_selfend_open(struct selfend *s, const char *path)
 {
-	(void)path;
+	(void)snprintf(seen->trigger, sizeof(seen->trigger), "%s", path != NULL ? path : "none");
 	s->sysrq_fd = -1;
 }
 
@@ -251,6 +259,31 @@ static void a_voter_that_registers_is_not_killed(void **state)
 	(void)close(ready);
 }
 
+static const char *chosen_trigger(bool container)
+{
+	int ready;
+
+	in_container = container;
+	start(&ready);
+	in_container = false;
+	assert_int_equal(read_ready(ready), 1);
+	(void)close(ready);
+	return seen->trigger;
+}
+
+static void a_host_opens_the_trigger_of_sysrq(void **state)
+{
+	(void)state;
+	assert_string_equal(chosen_trigger(false), "/proc/sysrq-trigger");
+}
+
+/* The trigger would reboot the host, with all its containers. */
+static void a_container_opens_no_trigger(void **state)
+{
+	(void)state;
+	assert_string_equal(chosen_trigger(true), "none");
+}
+
 static int end_all(void **state)
 {
 	(void)state;
@@ -268,6 +301,8 @@ int main(void)
 			a_service_that_cannot_be_forked_is_told_of_by_the_guardian, end_all),
 		cmocka_unit_test_teardown(checks_have_a_process_from_their_first_configuration_on,
 					  end_all),
+		cmocka_unit_test_teardown(a_host_opens_the_trigger_of_sysrq, end_all),
+		cmocka_unit_test_teardown(a_container_opens_no_trigger, end_all),
 		cmocka_unit_test(a_voter_that_registers_is_not_killed),
 	};
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* How a node ends itself. Nothing here reboots the machine: the trigger is an ordinary file, and
  * the method that would call the kernel is never configured. */
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/capability.h>
@@ -32,6 +33,42 @@ static struct config only_sysrq = { .self_fence_count = 1,
 				    .self_fence = { SELF_FENCE_SYSRQ },
 				    .stop_timeout_ms = 5000 };
 
+/* While a path is forbidden, signals are only counted: kill(SELFEND_UNKNOWN) would reach every
+ * process of this machine. */
+static char forbidden[64];
+static uint32_t signals;
+
+DIR *__real_opendir(const char *path);
+DIR *__wrap_opendir(const char *path);
+FILE *__real_fopen(const char *path, const char *mode);
+FILE *__wrap_fopen(const char *path, const char *mode);
+int __real_kill(pid_t pid, int number);
+int __wrap_kill(pid_t pid, int number);
+
+DIR *__wrap_opendir(const char *path)
+{
+	if (strcmp(path, forbidden) != 0)
+		return __real_opendir(path);
+	errno = EACCES;
+	return NULL;
+}
+
+FILE *__wrap_fopen(const char *path, const char *mode)
+{
+	if (strcmp(path, forbidden) != 0)
+		return __real_fopen(path, mode);
+	errno = EACCES;
+	return NULL;
+}
+
+int __wrap_kill(pid_t pid, int number)
+{
+	if (forbidden[0] == 0)
+		return __real_kill(pid, number);
+	signals++;
+	return 0;
+}
+
 static int open_trigger(void **state)
 {
 	int fd;
@@ -45,6 +82,7 @@ static int open_trigger(void **state)
 static int drop_trigger(void **state)
 {
 	(void)state;
+	forbidden[0] = 0;
 	return unlink(trigger);
 }
 
@@ -182,6 +220,52 @@ static void a_process_is_found_without_the_right_to_trace_it(void **state)
 	assert_int_equal(status, 0);
 	(void)kill(pid, SIGKILL);
 	(void)waitpid(pid, NULL, 0);
+}
+
+static void a_process_whose_owner_cannot_be_read_is_unknown(void **state)
+{
+	pid_t pid = pretend("qarbtest-hidden");
+	int found;
+
+	(void)state;
+	(void)snprintf(forbidden, sizeof(forbidden), "/proc/%d/status", (int)pid);
+	found = selfend_find("qarbtest-hidden");
+	forbidden[0] = 0;
+	(void)kill(pid, SIGKILL);
+	(void)waitpid(pid, NULL, 0);
+	assert_int_equal(found, SELFEND_UNKNOWN);
+}
+
+/* Pacemaker may still run its services, so the stack must not count as stopped. */
+static void a_stop_that_cannot_see_the_processes_ends_in_a_reboot(void **state)
+{
+	const uint64_t end_ms = 1000 + only_sysrq.stop_timeout_ms;
+	struct selfend s;
+
+	(void)state;
+	(void)snprintf(forbidden, sizeof(forbidden), "/proc");
+	selfend_open(&s, trigger);
+	selfend_begin(&s, SELF_STOP, 1000);
+	for (uint64_t now_ms = 1000; now_ms < end_ms;) {
+		now_ms = selfend_step(&s, &only_sysrq, now_ms);
+		assert_int_equal(s.phase, SELFEND_PACEMAKER);
+	}
+	assert_int_equal(signals, 0);
+	assert_string_equal(triggered(), "");
+	(void)selfend_step(&s, &only_sysrq, end_ms);
+	assert_string_equal(triggered(), "b");
+	(void)close(s.sysrq_fd);
+}
+
+static void where_sbd_may_run_unseen_no_watchdog_is_armed(void **state)
+{
+	struct watchdog w;
+	char why[160];
+
+	(void)state;
+	(void)snprintf(forbidden, sizeof(forbidden), "/proc");
+	assert_int_equal(watchdog_arm(&w, trigger, 5000, why, sizeof(why)), RC_REFUSED);
+	assert_string_equal(why, "it cannot be told whether sbd runs on this node");
 }
 
 /* Only that of the host reboots by sysrq. */
@@ -335,6 +419,12 @@ int main(void)
 		cmocka_unit_test(a_process_is_found_by_its_name_alone),
 		cmocka_unit_test(what_another_user_has_started_is_not_meant),
 		cmocka_unit_test(a_process_is_found_without_the_right_to_trace_it),
+		cmocka_unit_test(a_process_whose_owner_cannot_be_read_is_unknown),
+		cmocka_unit_test_setup_teardown(
+			a_stop_that_cannot_see_the_processes_ends_in_a_reboot, open_trigger,
+			drop_trigger),
+		cmocka_unit_test_setup_teardown(where_sbd_may_run_unseen_no_watchdog_is_armed,
+						open_trigger, drop_trigger),
 		cmocka_unit_test(a_container_is_known_by_its_processes),
 		cmocka_unit_test(in_a_container_the_trigger_is_not_opened),
 		cmocka_unit_test_setup_teardown(a_watchdog_that_is_none_is_refused_with_a_reason,
