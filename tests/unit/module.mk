@@ -6,6 +6,7 @@ LDFLAGS.test_guardian := -Wl,--wrap=fork,--wrap=svclog_direct,--wrap=decider_run
 LDFLAGS.test_service := -Wl,--wrap=cluster_start,--wrap=svcipc_open,--wrap=qb_loop_create,--wrap=qb_loop_run,--wrap=svclog_open,--wrap=svclog_write,--wrap=svclog_close,--wrap=recorder_open,--wrap=blackbox_save
 LDFLAGS.test_nowayout := -Wl,--wrap=ioctl,--wrap=selfend_find
 LDFLAGS.test_selfend := -Wl,--wrap=opendir,--wrap=fopen,--wrap=kill
+LDFLAGS.test_check := -Wl,--wrap=geteuid,--wrap=blkdev_find_label
 LDFLAGS.test_svcipc := -Wl,--wrap=getgrnam,--wrap=getpwnam
 LDFLAGS.test_releases := -Wl,--wrap=cpg_initialize,--wrap=cpg_join,--wrap=cpg_finalize,--wrap=cpg_mcast_joined,--wrap=peer_name_trusted
 LDFLAGS.test_cluster := -Wl,--wrap=confmap_connect,--wrap=confmap_fd,--wrap=confmap_dispatch,--wrap=confmap_read,--wrap=confmap_last_reload,--wrap=confmap_wait_for_all,--wrap=hellocpg_connect,--wrap=configured_before,--wrap=configured_mark,--wrap=nowayout_warn

@@ -4,7 +4,33 @@
 #include "shell/config/samedisk.h"
 #include "tool/shared/ctl.h"
 
+/* A regular file may be a quorum disk, and every machine has this one. */
+#define A_FILE "/proc/version"
+
 static char path[BLKDEV_PATH_SIZE];
+static uid_t user; /* as the command sees it, whoever runs the test */
+
+uid_t __wrap_geteuid(void);
+enum rc __wrap_blkdev_find_label(const char *root, const char *label,
+				 const struct blkdev_known *known, char *found, char *other,
+				 size_t size);
+
+/* The disks of this machine are not read. */
+enum rc __wrap_blkdev_find_label(const char *root, const char *label,
+				 const struct blkdev_known *known, char *found, char *other,
+				 size_t size)
+{
+	(void)root;
+	(void)known;
+	(void)size;
+	found[0] = other[0] = 0;
+	return strcmp(label, "on-no-disk") == 0 ? RC_NOTFOUND : RC_OK;
+}
+
+uid_t __wrap_geteuid(void)
+{
+	return user;
+}
 
 static const char *const good_nodes =
 	" node {\n  nodeid: 1\n  name: a\n }\n node {\n  nodeid: 2\n  name: b\n }\n";
@@ -46,7 +72,7 @@ static void plant(enum place place, const char *text)
 		       unless(text, false, "timeout: 450"),
 		       unless(text, false, "sync_timeout: 900"), at[DEVICE],
 		       unless(text, false, "dead_ms: 900"), at[QARB],
-		       unless(san1, true, "type: disk"), unless(san1, true, "device: /dev/null"),
+		       unless(san1, true, "type: disk"), unless(san1, true, "device: " A_FILE),
 		       at[SAN1], place == NODES ? text : good_nodes);
 	write_conf(whole);
 }
@@ -129,10 +155,14 @@ static const struct planted {
 	{ SAN1, "label: x", 1, "quorum.device.qarb.arbiter.san1.device = ", "either" },
 	{ SAN1, "device: /dev/disk/by-id/\xe2\x80\xa6", 0,
 	  "warning: quorum.device.qarb.arbiter.san1.device = ", "there is no such device" },
+	{ SAN1, "device: /tmp", 0,
+	  "warning: quorum.device.qarb.arbiter.san1.device = /tmp: ", "not a block device" },
+	{ SAN1, "device: /dev/null", 0,
+	  "warning: quorum.device.qarb.arbiter.san1.device = /dev/null: ", "not a block device" },
 	{ SAN1, "device: /dev/null # LUN 7", 0,
 	  "warning: quorum.device.qarb.arbiter.san1.device = /dev/null # LUN 7: ",
 	  "no comments behind a value" },
-	{ SAN1, "}\n san2 {\n  type: disk\n  device: /dev/null", 1,
+	{ SAN1, "}\n san2 {\n  type: disk\n  device: " A_FILE, 1,
 	  "quorum.device.qarb.arbiter.san2.device = ", "must not count twice" },
 	{ SAN1, "}\n san2 {\n  type: disk\n  label: y", 0,
 	  "warning: quorum.device.qarb.arbiter = ", "tolerate no more" },
@@ -150,8 +180,8 @@ static const struct planted {
 	{ QARB, "disk: ./z", 1, "quorum.device.qarb.disk = ./z: ", "begins with /" },
 	{ QARB, "disk: s\xc3\xa4n1", 1, "quorum.device.qarb.disk = s\xc3\xa4n1: ", "a label" },
 	/* A block that was copied, and its name forgotten. */
-	{ SAN1, "}\n san1 {\n  device: /dev/zero", 0,
-	  "warning: quorum.device.qarb.arbiter.san1.device = /dev/zero: ", "need two names" },
+	{ SAN1, "}\n san1 {\n  device: /proc/uptime", 0,
+	  "warning: quorum.device.qarb.arbiter.san1.device = /proc/uptime: ", "need two names" },
 	{ DEVICE, "timeout: 450\n  timeout: 460", 0,
 	  "warning: quorum.device.timeout = 460: ", "the last one counts; delete the old" },
 	{ QARB, "disk: blue\n  arbiter {\n   disk {\n    type: disk\n    label: red\n   }\n  }", 1,
@@ -485,20 +515,42 @@ static void put_corosync(const char *said, int status)
 	assert_int_equal(chmod(program, 0755), 0);
 }
 
-static void remove_corosync(void)
+/* Unless a test puts another one there, corosync accepts every file. */
+static int make_folder_with_corosync(void **state)
 {
-	char program[BLKDEV_PATH_SIZE];
+	if (make_folder(state) != 0)
+		return -1;
+	put_corosync("", 0);
+	return 0;
+}
 
-	fixture_path("corosync", program);
-	(void)unlink(program);
+static int restore_corosync(void **state)
+{
+	(void)state;
+	user = 0;
+	put_corosync("", 0);
+	return 0;
+}
+
+static void a_corosync_that_was_not_asked_is_reported(void **state)
+{
+	(void)state;
+	plant(TOTEM, "");
+	put_corosync("", 8);
+	user = 1000;
+	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
+	assert_string_equal(out, "configuration good: 2 nodes, 1 arbiter\n"
+				 "note: 'corosync -t' was skipped, because it needs root: "
+				 "corosync may still refuse this file\n");
+	user = 0;
 	programs = "/nonexistent";
+	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
+	assert_non_null(strstr(out, "was skipped, because corosync was not found: "));
 }
 
 static void what_corosync_does_not_start_with_is_not_good(void **state)
 {
 	(void)state;
-	if (geteuid() != 0)
-		skip_because("needs root, as corosync -t does");
 	plant(TOTEM, "");
 	put_corosync("", 0);
 	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
@@ -518,7 +570,6 @@ static void what_corosync_does_not_start_with_is_not_good(void **state)
 	/* It writes to its log alone. */
 	put_corosync("", 8);
 	refused(call(check_main, "check", "--config", conf, NULL), 1, "its log says why");
-	remove_corosync();
 }
 
 /* `check -c <(ssh node cat /etc/corosync/corosync.conf)`: corosync is to read it, too. */
@@ -552,7 +603,6 @@ static void what_can_be_read_only_once_is_judged_as_a_file_is(void **state)
 			assert_int_equal(call(check_main, "check", "--config", fifo, NULL), 0);
 		assert_int_equal(close(ends[0]), 0);
 	}
-	remove_corosync();
 }
 
 static void wrong_words_are_explained_in_one_line(void **state)
@@ -579,10 +629,14 @@ int main(void)
 		cmocka_unit_test(times_that_are_not_given_are_named_with_what_to_write),
 		cmocka_unit_test(a_small_token_needs_a_time_for_its_links),
 		cmocka_unit_test(a_failover_of_multipath_takes_a_longer_token),
-		cmocka_unit_test(what_corosync_does_not_start_with_is_not_good),
-		cmocka_unit_test(what_can_be_read_only_once_is_judged_as_a_file_is),
+		cmocka_unit_test_teardown(a_corosync_that_was_not_asked_is_reported,
+					  restore_corosync),
+		cmocka_unit_test_teardown(what_corosync_does_not_start_with_is_not_good,
+					  restore_corosync),
+		cmocka_unit_test_teardown(what_can_be_read_only_once_is_judged_as_a_file_is,
+					  restore_corosync),
 		cmocka_unit_test(wrong_words_are_explained_in_one_line),
 	};
 
-	return cmocka_run_group_tests(tests, make_folder, remove_folder);
+	return cmocka_run_group_tests(tests, make_folder_with_corosync, remove_folder);
 }

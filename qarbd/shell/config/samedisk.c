@@ -21,29 +21,35 @@ static bool samedisk(const char *a, const char *b)
 	return x.st_dev == y.st_dev && x.st_ino == y.st_ino;
 }
 
-/* The path may be copied from a manual, or have a comment behind it. */
-static bool samedisk_missing(const char *device)
+/* returns: why this path cannot be a quorum disk; NULL: no reason is known. */
+static const char *samedisk_unusable(const char *device)
 {
 	struct stat st;
 
-	return device[0] != 0 && !witnessaddr_is(device) && stat(device, &st) != 0 &&
-	       (errno == ENOENT || errno == ENOTDIR);
+	if (device[0] == 0 || witnessaddr_is(device))
+		return NULL;
+	if (stat(device, &st) == 0)
+		return S_ISBLK(st.st_mode) || S_ISREG(st.st_mode)
+			       ? NULL
+			       : "it is not a block device on this node";
+	if (errno != ENOENT && errno != ENOTDIR)
+		return NULL;
+	/* The path may be copied from a manual, or have a comment behind it. */
+	if (strpbrk(device, " \t#") == NULL)
+		return "there is no such device on this node";
+	return "there is no such device on this node: corosync.conf has no comments behind a value";
 }
 
 void samedisk_warn(const struct config *c, struct config_problems *warnings)
 {
 	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
 		const char *device = c->arbiter[i].device;
+		const char *why = samedisk_unusable(device);
 		uint32_t j = 0;
 
-		if (samedisk_missing(device))
-			config_problem(warnings,
-				       QARB "arbiter.%s.device = %s: there is no such device on "
-					    "this node%s",
-				       c->arbiter[i].name, device,
-				       strpbrk(device, " \t#") == NULL
-					       ? ""
-					       : ": corosync.conf has no comments behind a value");
+		if (why != NULL)
+			config_problem(warnings, QARB "arbiter.%s.device = %s: %s",
+				       c->arbiter[i].name, device, why);
 
 		while (j < i && !samedisk(c->arbiter[i].device, c->arbiter[j].device))
 			j++;

@@ -6,7 +6,8 @@
 #include "shell/config/config.h"
 
 /* Compare the devices whose paths exist; labels are not looked up.
- * out: warnings, with one more line for each arbiter that has the disk of an earlier one. */
+ * out: warnings, with one more line for each arbiter whose path is no disk, or is the disk of an
+ * earlier one. */
 void samedisk_warn(const struct config *c, struct config_problems *warnings);
 /* Look for the disks that are found by label. This reads every disk, so it is for root on a node.
  * out: warnings, with one more line for each label that no disk has. */

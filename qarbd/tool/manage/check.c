@@ -168,5 +168,9 @@ int check_main(int argc, char **argv)
 		status = command_refuse(COMMAND_FAILED, "%s: cannot be read", sbd);
 	nowayout_warn(NULL, &check_config, &check_problems);
 	confile_show(stdout, "warning: ", &check_problems);
+	if (place == CHECK_UNKNOWN)
+		(void)printf("note: 'corosync -t' was skipped, because %s: corosync may still "
+			     "refuse this file\n",
+			     geteuid() != 0 ? "it needs root" : "corosync was not found");
 	return status;
 }
