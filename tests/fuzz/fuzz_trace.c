@@ -2,16 +2,20 @@
 /*
  * Every line that can be read is written again. The new line means the same, and is then
  * written again without any change. (The first line may be spelt differently, with unchanged
- * bytes of a slot.)
+ * bytes of a slot.) Of a snapshot only the data are read. The core is not run on them, because it
+ * trusts its own state.
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "wire/traceline.h"
+#include "wire/tracesnap.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 enum { FIRST, SECOND, THIRD, FOURTH, STATES };
+/* Much smaller than the state of the core, so that short inputs fill it. */
+enum { SNAPSHOT_SIZE = 256 };
 
 static struct traceline state[STATES];
 static char line[TRACELINE_SIZE];
@@ -74,6 +78,25 @@ static bool check(const char *text, size_t length)
 	return true;
 }
 
+static void check_snapshot(const char *text, size_t length)
+{
+	static const char key[] = " data=";
+	const char *data = memmem(text, length, key, strlen(key));
+	uint8_t first[SNAPSHOT_SIZE];
+	uint8_t second[SNAPSHOT_SIZE];
+	size_t written;
+
+	if (data == NULL)
+		return;
+	data += strlen(key);
+	if (!tracesnap_read(data, (size_t)(text + length - data), first, sizeof(first)))
+		return;
+	written = tracesnap_write(first, sizeof(first), line, sizeof(line));
+	if (!tracesnap_read(line, written, second, sizeof(second)) ||
+	    memcmp(first, second, sizeof(first)) != 0)
+		abort();
+}
+
 static void begin(void)
 {
 	for (int i = 0; i < STATES; i++)
@@ -89,6 +112,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		const char *end = memchr(text, '\n', size);
 		size_t length = end ? (size_t)(end - text) : size;
 
+		check_snapshot(text, length);
 		/* After a fault the state is good for nothing more: the next line begins anew. */
 		if (!check(text, length))
 			begin();

@@ -19,6 +19,7 @@
 #include "wire/slotwire.h"
 #include "wire/slotwire_layout.h"
 #include "wire/traceline.h"
+#include "wire/tracesnap.h"
 
 enum { SEED_SIZE_MAX = 128 * 1024 };
 
@@ -126,7 +127,16 @@ static void headers(void **state)
 	each_seed("header", take_header);
 }
 
-static uint64_t events, actions;
+static uint64_t events, actions, snapshots;
+
+static bool is_snapshot(const char *line, size_t length)
+{
+	const char *data = memmem(line, length, " data=", 6);
+	uint8_t bytes[256]; /* as in fuzz_trace.c */
+
+	return data != NULL &&
+	       tracesnap_read(data + 6, (size_t)(line + length - data) - 6, bytes, sizeof(bytes));
+}
 
 static void take_trace(const char *name)
 {
@@ -140,6 +150,10 @@ static void take_trace(const char *name)
 		const char *end = memchr(text + at, '\n', seed_size - at);
 
 		length = end != NULL ? (size_t)(end - text) - at : seed_size - at;
+		if (is_snapshot(text + at, length)) {
+			snapshots++;
+			continue;
+		}
 		if (traceline_read(&reader, text + at, length, &item, &column) != RC_OK)
 			fail_msg("%s: column %u of %.*s", name, column, (int)length, text + at);
 		if (item.kind == TRACE_EVENT)
@@ -153,6 +167,7 @@ static void trace_lines_of_every_event_and_action(void **state)
 {
 	(void)state;
 	each_seed("trace", take_trace);
+	assert_int_not_equal(snapshots, 0);
 	assert_int_equal(events, (UINT64_C(1) << EVENT_TYPE_COUNT) - 1);
 	assert_int_equal(actions, (UINT64_C(1) << ACTION_TYPE_COUNT) - 1);
 }

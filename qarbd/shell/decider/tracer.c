@@ -6,34 +6,18 @@
 #include <string.h>
 
 #include "base/crc32c.h"
-
-/* Fewer zeros than this are written out. */
-enum { TRACER_RUN_MIN = 4, TRACER_HEAD_ROOM = 128, TRACER_RUN_ROOM = 16 };
+#include "wire/tracesnap.h"
 
 size_t tracer_snapshot(const struct arb *a, char *line, size_t size)
 {
-	static const char digits[] = "0123456789abcdef";
-	const unsigned char *bytes = (const unsigned char *)a;
 	size_t at = (size_t)snprintf(
 		line, size, "snapshot version=%s size=%zu crc=%08" PRIx32 " data=", QARB_VERSION,
 		sizeof(*a), crc32c_sum(a, sizeof(*a)));
+	size_t data = at < size ? tracesnap_write(a, sizeof(*a), line + at, size - at) : 0;
 
-	for (size_t i = 0; i < sizeof(*a);) {
-		size_t run = 0;
-
-		if (at + TRACER_RUN_ROOM >= size)
-			return 0;
-		while (i + run < sizeof(*a) && bytes[i + run] == 0)
-			run++;
-		if (run >= TRACER_RUN_MIN) {
-			at += (size_t)snprintf(line + at, size - at, "z%zu.", run);
-			i += run;
-			continue;
-		}
-		line[at++] = digits[bytes[i] >> 4];
-		line[at++] = digits[bytes[i] & 15];
-		i++;
-	}
+	if (data == 0)
+		return 0;
+	at += data;
 	line[at++] = '\n';
 	return at;
 }

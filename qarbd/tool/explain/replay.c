@@ -15,6 +15,7 @@
 #include "core/arb.h"
 #include "tool/shared/ctl.h"
 #include "wire/traceline.h"
+#include "wire/tracesnap.h"
 
 static const char replay_help[] =
 	"Usage: qarbctl replay FILE\n"
@@ -98,41 +99,6 @@ static bool replay_action(struct replay *r, const char *line, size_t length)
 	return false;
 }
 
-static int replay_digit(char c)
-{
-	if (c >= '0' && c <= '9')
-		return c - '0';
-	return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
-}
-
-/* Read bytes in hexadecimal, and runs of zeros as `zN.`. returns: whether they are exactly one
- * state. */
-static bool replay_snapshot_data(struct arb *a, const char *text, const char *end)
-{
-	unsigned char *bytes = (unsigned char *)a;
-	size_t at = 0;
-
-	memset(a, 0, sizeof(*a));
-	while (text < end && at <= sizeof(*a)) {
-		if (*text == 'z') {
-			char *stop = NULL;
-			unsigned long long run = strtoull(text + 1, &stop, 10);
-
-			if (stop == NULL || *stop != '.' || run > sizeof(*a) - at)
-				return false;
-			at += (size_t)run;
-			text = stop + 1;
-			continue;
-		}
-		if (at == sizeof(*a) || end - text < 2 || replay_digit(text[0]) < 0 ||
-		    replay_digit(text[1]) < 0)
-			return false;
-		bytes[at++] = (unsigned char)(replay_digit(text[0]) * 16 + replay_digit(text[1]));
-		text += 2;
-	}
-	return at == sizeof(*a);
-}
-
 /* A damaged state can crash the deciding code, which trusts it. */
 static void replay_fell(int signal_number)
 {
@@ -175,7 +141,8 @@ static bool replay_snapshot(struct replay *r, const char *line, size_t length)
 			     r->line_number);
 		return false;
 	}
-	if (!replay_snapshot_data(&r->arb, data + 6, line + length) ||
+	data += strlen(" data=");
+	if (!tracesnap_read(data, (size_t)(line + length - data), &r->arb, sizeof(r->arb)) ||
 	    !replay_verifies(r, line + strlen(head))) {
 		(void)printf("line %" PRIu64 ": the snapshot is damaged\n", r->line_number);
 		return false;
