@@ -391,7 +391,7 @@ libs = $(foreach r,$(LIBRARIES),$(BUILD)/$(1)/lib$(r).a)
 .PHONY: all test witness install-witness uninstall-witness install-dropins install-templates install-qdevice \
 	unit-build sim-build fuzz-build fuzz fuzz-report lab-build lint-build deps check check-build \
 	check-unit check-sim check-vqsim check-fuzz check-lint check-cts check-cts-short check-pairs check-deps check-long \
-	check-msan demo demo-witness \
+	check-msan check-headers demo demo-witness \
 	check-crm check-templates check-model check-pcs check-sim-long sim-long-build \
 	bench-failover bench-outage bench-cost bench-scale bench-sim install uninstall clean help
 
@@ -440,6 +440,11 @@ fuzz fuzz-report: fuzz-build $(fuzzers:$(BUILD)/fuzz/%=$(BUILD)/fuzzcov/%)
 	@FUZZ_SECONDS=$(FUZZ_SECONDS) tests/run-fuzz --report '$(BUILD)/fuzzcov' $(fuzzers)
 check-lint: lint-build
 	@MAKE='$(MAKE)' tests/lint/run '$(BUILD)' $(call programs,release)
+# Against other versions of Pacemaker than the installed one.
+check-headers: $(BUILD)/include/qarb-commit.h
+	@tests/lint/headers $(PACEMAKER_HEADERS) -- $(CC) -fsyntax-only -Werror $(call compile-flags,release,-) \
+		$(call pkg-cflags,$(filter-out pacemaker%,$(PKGS.fence-bridge))) \
+		$(filter fence-bridge/% crm-snippets/%,$(LINT_SRCS))
 check-deps:
 	@tests/deps/test-deps
 # What qarb-crm says and makes; the templates take crm and pcs minutes, so they are in check-long.
@@ -600,6 +605,7 @@ help:
 	@echo 'make check-cts        every scenario on real clusters; check-long: everything at length'
 	@echo '  check-templates check-model check-msan check-pcs check-sim-long: what check-long has besides'
 	@echo 'make check-pairs      each scenario once more without each rule it needs: an audit must fail'
+	@echo 'make check-headers    compile against each version of Pacemaker in PACEMAKER_HEADERS="FOLDER..."'
 	@echo 'make fuzz             every decoder for FUZZ_SECONDS (600), and its coverage; fuzz-report: 20'
 	@echo 'make bench-failover   qarb, corosync-qdevice and no quorum device, some hours; bench-sim'
 	@echo 'make bench-outage     what a pause of the arbiter does to the last node with its service'
