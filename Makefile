@@ -462,13 +462,13 @@ check-cts: lab-build
 check-pairs: lab-build
 	@tests/deps/host-free
 	@tests/cts/run --without each
-# Real services of systemd and a live pcsd, on two machines of their own; it is in check-long.
-check-pcs:
+# Real services of systemd and a live pcsd, on three machines of their own; it is in check-long.
+check-pcs: $(BUILD)/release/cts/shim_watchdog.so
 	@tests/deps/host-free
 	@ls '$(BUILD)/deb/qarb_'"$$(packaging/release '$(VERSION)')"_*.deb >/dev/null 2>&1 || \
 		DEB_BUILD_OPTIONS='nocheck parallel=$(JOBS)' $(MAKE) deb >'$(BUILD)/deb.log' 2>&1 || \
 		{ tail -n 40 '$(BUILD)/deb.log'; exit 1; }
-	@tests/systemd/pcs '$(BUILD)/deb'
+	@tests/systemd/pcs '$(BUILD)/deb' $<
 # The models of the protocol (spin): some minutes, so it is in check-long.
 check-model:
 	@tests/model/run
