@@ -545,6 +545,7 @@ install: $(call programs,release) $(if $(with-pacemaker),install-agents install-
 	$(foreach p,$(call programs,release),$(INSTALL) -m 755 $(p) $(DESTDIR)$(sbindir)/ &&) :
 	$(call install-units,systemd,$(filter-out $(LEFT_OUT),$(UNITS)),$(unitdir))
 	$(INSTALL) -m 644 README.md LICENSE $(wildcard doc/*.md) $(DESTDIR)$(docdir)/
+	cd $(DESTDIR)$(docdir) && sed -i 's,](doc/,](,g;s,](\.\./README,](README,g' README.md $(notdir $(wildcard doc/*.md))
 	$(INSTALL) -d $(DESTDIR)$(pkgdatadir) $(DESTDIR)$(schemadir)
 	$(call install-units,systemd/standin,$(STANDINS),$(pkgdatadir))
 	$(call install-units,systemd/standin,qdevice-stop,$(pkgdatadir),755)
