@@ -19,12 +19,13 @@ static const struct node *owner(const struct world *w, uint32_t id)
  * owner that comes back later looks whose slot it is. */
 static void check_given(struct world *w, const struct blob *b, uint32_t i, const struct node *from)
 {
+	CHECK(from != NULL);
+
 	const struct value *v = &b->slot.value;
 	const struct blob *last = record_last(w, from);
 	uint64_t silent_ms = w->policy.late_ms;
 	uint64_t landed_at = from->history.landed_at;
 
-	CHECK(from != NULL);
 	w->cover[COVER_SLOT_GIVEN]++;
 	if (((v->grant.set | v->pending) & slot_bit(i)) != 0)
 		fail(w, "S4: the slot of node %u, which may cast, is given away", from->id);
