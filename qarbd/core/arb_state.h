@@ -354,7 +354,7 @@ struct arb {
 
 	struct arbiter arbiter[ARBITERS_MAX];
 	struct round round;
-	/* the slots, as the last complete round showed them */
+	/* the slots: any visit may change the map, but peer and scan wait for a complete round */
 	struct disk_facts facts; /* the header of one arbiter of the set */
 	uint8_t own_slot;
 	struct number map_bal;	/* of the value that holds the map below */

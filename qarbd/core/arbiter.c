@@ -413,8 +413,8 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 	}
 	own = &io->slots[a->own_slot];
 	if (own->rc != RC_OK) {
-		/* The disk was rolled back. Rewriting our own slot would hide that without
-		 * repairing the others. */
+		/* If the last read showed an older own block, the disk may have been rolled back.
+		 * Rewriting our own slot would hide that without repairing the others. */
 		if (s->own_older && RULE(a_rollback_is_not_hidden))
 			read_again(st, s, false);
 		else

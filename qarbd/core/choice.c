@@ -214,7 +214,7 @@ static bool tie_prefers(const struct step *st, const struct contender *a, const 
 static bool prefers(const struct step *st, const struct contender *a, const struct contender *b,
 		    enum rank_step *step)
 {
-	/* If one partition has both more votes and more fit ones, its size decides. */
+	/* Fit votes rank first. If the same partition also has more votes, the step is its size. */
 	if (a->fit_votes != b->fit_votes &&
 	    (a->votes == b->votes || (a->fit_votes > b->fit_votes) != (a->votes > b->votes))) {
 		*step = RANK_FITNESS;

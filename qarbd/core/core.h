@@ -10,17 +10,24 @@
  *  3. register.c accepts the grant when no later leader can miss it.
  *  4. cast.c publishes in the own slot that this node casts the grant. If that round shows nothing
  *     newer, the node may vote.
- *  5. vote.c publishes "yes" for the voter, until the end of the hold.
+ *  5. vote.c publishes "yes" for the voter, until the end of the hold. arb_step() calls it.
+ * This takes several rounds, because steps 2 to 4 each wait for a later round to confirm them.
+ * doc/core.md names the functions of each round.
  *
  * To add a rule:
  *  - Write its condition with RULE(name) in the file that owns the decision, and its state in that
  *    file's part of arb_state.h. Name its test in tests/sim/runner/mutants.c.
- *  - Call it from complete() if it needs a read, otherwise from arb_step().
+ *  - Call a new function from complete() if it needs a read, otherwise from arb_step().
+ *  - A reason not to lead belongs in election_run(). A leader goes on until register_resign().
+ *    Some node must still be able to lead: without a leader no new ring gets the vote.
  *  - A reason not to vote belongs in may_hold() of cast.c and decide() of vote.c. is_loss() of
  *    selfact.c says whether on_loss follows.
  *  - A new field of the slot is set in publish_state() and adopt(), and stored by wire/slotwire.c.
  *
- * Terms (doc/core.md has all; doc/safety.md has S1 to S6, and T1 to T9):
+ * "Section N" and S1 to S6 are in doc/protocol.md. T1 to T9 are in doc/safety.md.
+ *
+ * Terms (doc/core.md has more; model/slot.h has the fields of a block, such as mbal and bal):
+ *  fit            the node's heuristics (its checks) pass
  *  voter          the process that passes the answer to votequorum. Each such call is a poll
  *  to cast        votequorum may count a yes of this node
  *  hold           how long a yes may be polled without another complete round
@@ -153,9 +160,11 @@ void round_now(struct step *st);
 void round_fast_until(struct arb *a, uint64_t until_ms);
 /* When the last complete round began; before the first one, when rounds began. */
 uint64_t round_last_ms(const struct arb *a);
-/* in: an arbiter that took its block and showed all slots. */
+/* A visit has ended, perhaps that of an earlier round. This may complete the present round.
+ * in: io, without the slots that did not verify in its mask. */
 void round_visited(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used);
-/* This arbiter showed that the own slot is still ours. in: due_ms, when the next write is due. */
+/* This arbiter showed that the own slot is still ours, or that both of its copies are corrupt.
+ * in: due_ms, when the next write is due. */
 void round_looked(struct step *st, struct arbiter *s, uint64_t due_ms);
 /* This arbiter must take the block once more, or is out of use. in: due_ms, when; 0: as before. */
 void round_again(struct step *st, struct arbiter *s, uint64_t due_ms);
@@ -171,7 +180,7 @@ void round_remember(struct arb *a, const struct event_io *io, uint64_t used, uin
  * new. */
 uint64_t round_found_ms(const struct step *st, const struct event_io *io, uint8_t i);
 /* Does the present block have a number that only this start of the daemon can have? Only then may a
- * vote rest on it. */
+ * vote rest on it (struct block_order in model/slot.h). Always true with one arbiter. */
 bool round_has_own_start(const struct arb *a);
 bool round_several(const struct arb *a);
 /* in: arbiters, by bit.
@@ -210,7 +219,9 @@ bool hello_pending(const struct arb *a);
 /* --- liveness.c */
 /* Take one complete round: its blocks become a->peer, which everything else is decided by. */
 void liveness_take_round(struct step *st, const struct event_io *io, uint64_t used);
+/* Is the node known to be alive, is its daemon running, and does it report a ring? */
 bool peer_live(const struct arb *a, uint8_t i);
+/* Could it use a grant? It is live, has registered its device and is not poisoned. */
 bool peer_available(const struct arb *a, uint8_t i);
 /* Must a leader wait for this slot to be classified? */
 bool peer_unclassified(const struct arb *a, uint8_t i);
@@ -231,7 +242,7 @@ void register_scan_round(struct arb *a, const struct event_io *io, uint64_t used
 void register_learn(struct arb *a, const struct event_io *io, const struct scan *scan);
 /* The value that a->scan found, before that read is in a->peer; NULL: there is none. */
 const struct value *register_value(const struct arb *a, const struct event_io *io);
-/* Take one complete read: accept a value, commit a proposal, or be deposed. */
+/* Take one complete round: accept a value, commit a proposal, or be deposed. */
 void register_read(struct step *st);
 void register_lead(struct step *st);
 void register_resign(struct step *st);

@@ -5,7 +5,7 @@
  */
 #include "core/core.h"
 
-/* min_score is never 0. */
+/* The configured min_score is never 0, so checks cannot pass with a score of 0. */
 bool fitness_proven(bool fit, uint32_t score, uint32_t score_max)
 {
 	return fit && (score != 0 || score_max == 0);

@@ -45,8 +45,8 @@ bool peer_available(const struct arb *a, uint8_t i)
 	return peer_live(a, i) && s->registered && !poisoned(a, s);
 }
 
-/* Nobody waits for a slot that is only starting or leaving, or that its owner has never written:
- * that node cannot contend. */
+/* Nobody waits for a slot that is only starting or leaving, or that was given to a node which has
+ * not written it yet: that node cannot contend. A slot as disk init wrote it is waited for. */
 bool peer_unclassified(const struct arb *a, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];

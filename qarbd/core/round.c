@@ -411,6 +411,7 @@ static void complete(struct step *st, const struct event_io *io, uint64_t used)
 		slots_run(st); /* as leader: which node has which slot */
 	}
 	selfact_read(st); /* must this node go? */
+	/* cast_round() needs gives_way as of this round. */
 	fitness_run(st);
 	cast_round(st); /* may this node vote? */
 	/* A node that has just read that its grant is revoked, or that gives way, must not evict

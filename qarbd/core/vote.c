@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the own vote.  A node casts while the accepted grant names it in its present ring
+ * core: the own vote.  A node votes while the accepted grant names it in its present ring
  * (doc/protocol.md section 5).  What the voter may poll is published here.
  */
 #include <string.h>
