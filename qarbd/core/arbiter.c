@@ -316,14 +316,6 @@ static void look_for_failed(const struct arb *a, struct arbiter *s, const struct
 	}
 }
 
-/* Both copies of the own slot are corrupt. The full state is still in memory: write it again. */
-static void heal_own(struct step *st, struct arbiter *s, enum rc rc)
-{
-	step_note(st, NOTE_SLOT_UNREADABLE, st->a->own_slot, rc);
-	s->purpose = READ_ROUND;
-	round_looked(st, s, st->now_ms + timing_hurry_ms(&st->a->policy));
-}
-
 /* S6: does the arbiter show what this node wrote? */
 static bool own_read_back(struct step *st, struct arbiter *s, const struct slot *shown)
 {
@@ -335,6 +327,13 @@ static bool own_read_back(struct step *st, struct arbiter *s, const struct slot 
 	return false;
 }
 
+/* The own slot was given to another node: do not write one more block. */
+static void lose_slot(struct step *st)
+{
+	step_note(st, NOTE_NO_SLOT, st->a->node_id, 0);
+	round_out(st);
+}
+
 /* returns: whether this read belongs to a round, and not to a look before one. */
 static bool still_ours(struct step *st, struct arbiter *s, const struct slot_map *map)
 {
@@ -343,15 +342,37 @@ static bool still_ours(struct step *st, struct arbiter *s, const struct slot_map
 
 	s->purpose = READ_ROUND;
 	if (map->node_id[a->own_slot] != a->node_id) {
-		/* The slot was given to another node: do not write one more block of ours. */
-		step_note(st, NOTE_NO_SLOT, a->node_id, 0);
-		round_out(st);
+		lose_slot(st);
 		return false;
 	}
 	if (!look)
 		return true;
 	round_looked(st, s, st->now_ms);
 	return false;
+}
+
+/* Both copies of the own slot are corrupt. The full state is still in memory, so the slot can be
+ * written again. */
+static void own_corrupt(struct step *st, struct arbiter *s, enum rc rc, const struct scan *scan,
+			const struct slot_map *map)
+{
+	const struct arb *a = st->a;
+
+	/* An older map proves nothing: it may be from the time before this node got the slot. */
+	if (map->node_id[a->own_slot] != a->node_id &&
+	    number_compare(&scan->bal, &a->round.own.seen) > 0) {
+		lose_slot(st);
+		return;
+	}
+	/* If the last read showed an older own block, the disk may have been rolled back. Rewriting
+	 * our own slot would hide that without repairing the others. */
+	if (s->own_older && RULE(a_rollback_is_not_hidden)) {
+		read_again(st, s, false);
+		return;
+	}
+	step_note(st, NOTE_SLOT_UNREADABLE, a->own_slot, rc);
+	s->purpose = READ_ROUND;
+	round_looked(st, s, st->now_ms + timing_hurry_ms(&a->policy));
 }
 
 /* This read has passed all checks that concern one arbiter alone. */
@@ -369,7 +390,7 @@ static void visited(struct step *st, struct arbiter *s, const struct event_io *i
 	}
 	s->io = VISIT_IDLE;
 	s->visit_begin_ms = s->write_ms;
-	hello_shown(st, s, io, s->verified);
+	hello_shown(st, s, io, used);
 	good.mask &= ~(used & ~s->verified);
 	round_visited(st, s, &good, used);
 	hello_send(st, s);
@@ -413,12 +434,7 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 	}
 	own = &io->slots[a->own_slot];
 	if (own->rc != RC_OK) {
-		/* If the last read showed an older own block, the disk may have been rolled back.
-		 * Rewriting our own slot would hide that without repairing the others. */
-		if (s->own_older && RULE(a_rollback_is_not_hidden))
-			read_again(st, s, false);
-		else
-			heal_own(st, s, own->rc);
+		own_corrupt(st, s, own->rc, &scan, map);
 		return;
 	}
 	s->own_older = !shows_newest(a, s, &own->slot);

@@ -46,6 +46,11 @@ void hello_shown(struct step *st, struct arbiter *s, const struct event_io *io, 
 		const struct slot *slot = &io->slots[i].slot;
 		struct shown *w = &s->shown[i];
 
+		/* A corrupt slot confirms no hello. */
+		if ((s->verified & slot_bit(i)) == 0) {
+			open = open || w->hello_since_ms != 0;
+			continue;
+		}
 		if (slot->incarnation != w->incarnation)
 			w->matched = false;
 		w->read = true;

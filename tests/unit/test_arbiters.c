@@ -195,6 +195,26 @@ static void a_round_goes_on_when_a_slot_verifies_again(void **state)
 	free(l);
 }
 
+/* Node 2 says that it wrote a block which the first arbiter does not show. */
+static void a_corrupt_slot_does_not_prove_that_an_arbiter_is_shared(void **state)
+{
+	struct lab *l = cluster(10);
+	struct event e = { .type = EVENT_HELLO };
+
+	(void)state;
+	e.u.hello.node_id = 2;
+	e.u.hello.incarnation = stores[0].slot[1].slot.incarnation;
+	e.u.hello.sequence = stores[0].slot[1].slot.sequence + 1000000;
+	memcpy(e.u.hello.uuid, stores[0].facts.uuid, UUID_SIZE);
+	lab_step(l, &l->node[0], &e);
+	lab_run(l, 4000);
+	assert_true(lab_noted(&l->node[0], NOTE_NOT_SHARED));
+	paths[0][0].garbled = slot_bit(1);
+	lab_run(l, 1000);
+	assert_false(lab_noted(&l->node[0], NOTE_SHARED_AGAIN));
+	free(l);
+}
+
 /* Two daemons of node 2 wrote their claim to one arbiter each, and died. */
 static void two_starts_with_one_claim_are_no_sign_of_life(void **state)
 {
@@ -266,6 +286,7 @@ int main(void)
 		cmocka_unit_test(its_higher_ballot_does_not_replace_the_set),
 		cmocka_unit_test(its_blocks_do_not_count_without_a_value_either),
 		cmocka_unit_test(a_round_goes_on_when_a_slot_verifies_again),
+		cmocka_unit_test(a_corrupt_slot_does_not_prove_that_an_arbiter_is_shared),
 		cmocka_unit_test(two_starts_with_one_claim_are_no_sign_of_life),
 		cmocka_unit_test(a_claim_alone_does_not_feed_the_watchdog),
 		cmocka_unit_test(a_second_repair_after_a_reboot_is_no_rollback),

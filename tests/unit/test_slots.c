@@ -341,7 +341,21 @@ static void who_returns_after_its_slot_was_given_away_writes_nothing(void **stat
 	free(l);
 }
 
-/* Nor does one whose first write failed, and which waited in vain for that to land. */
+static void a_corrupt_slot_that_was_given_away_is_not_repaired_by_its_former_owner(void **state)
+{
+	struct lab *l = lab_running(4, 3, 3);
+
+	(void)state;
+	while (l->node[2].write_due)
+		lab_run(l, 1);
+	give_away_third(l);
+	l->node[3].up = false;
+	l->corrupt = slot_bit(2);
+	third_is_back(l);
+	free(l);
+}
+
+/* Its first write failed, and it waited in vain for that write to land. */
 static void who_never_completed_a_beat_looks_before_it_writes_again(void **state)
 {
 	struct lab *l = lab_running(4, 3, 3);
@@ -355,6 +369,49 @@ static void who_never_completed_a_beat_looks_before_it_writes_again(void **state
 	lab_fail_write(l, n);
 	give_away_third(l);
 	third_is_back(l);
+	free(l);
+}
+
+/* Nodes 2 and 3 are removed. Node 4 gets the slot of node 2, and does not start. Then node 2 is
+ * added again. */
+static struct lab *lab_second_added_again(void)
+{
+	struct lab *l = lab_running(4, 3, 3);
+	static const uint32_t first_and_four[] = { 1, 4 };
+
+	l->node[1].up = false;
+	lab_run(l, 1000);
+	l->node[2].up = false;
+	lab_view(l, 0, 6, all, 1);
+	listed(l, 0, first_and_four, 2);
+	lab_run(l, 12000);
+	assert_int_equal(l->node[0].arb.map.node_id[1], 4);
+	listed(l, 0, with_four, 3);
+	run_without_flap(l, 3000, 1);
+	return l;
+}
+
+static void a_node_gets_no_second_slot_while_the_first_shows_its_block(void **state)
+{
+	struct lab *l = lab_second_added_again();
+
+	(void)state;
+	assert_int_equal(l->node[0].arb.map.node_id[2], 3);
+	lab_start(l, 3, 104);
+	run_without_flap(l, 6000, 1);
+	assert_int_equal(l->disk[1].node_id, 4);
+	assert_int_equal(l->node[0].arb.map.node_id[2], 2);
+	free(l);
+}
+
+static void a_node_gets_the_slot_back_that_still_shows_its_block(void **state)
+{
+	struct lab *l = lab_second_added_again();
+
+	(void)state;
+	listed(l, 0, all, 2);
+	run_without_flap(l, 3000, 1);
+	assert_int_equal(l->node[0].arb.map.node_id[1], 2);
 	free(l);
 }
 
@@ -426,7 +483,11 @@ int main(void)
 		cmocka_unit_test(a_removed_node_that_still_runs_keeps_its_slot),
 		cmocka_unit_test(the_slot_of_a_granted_node_is_not_given_away),
 		cmocka_unit_test(who_returns_after_its_slot_was_given_away_writes_nothing),
+		cmocka_unit_test(
+			a_corrupt_slot_that_was_given_away_is_not_repaired_by_its_former_owner),
 		cmocka_unit_test(who_never_completed_a_beat_looks_before_it_writes_again),
+		cmocka_unit_test(a_node_gets_no_second_slot_while_the_first_shows_its_block),
+		cmocka_unit_test(a_node_gets_the_slot_back_that_still_shows_its_block),
 		cmocka_unit_test(a_removed_node_alone_does_not_win_over_one_of_the_list),
 		cmocka_unit_test(a_blank_slot_that_was_written_once_ends_the_beats),
 		cmocka_unit_test(a_given_slot_that_went_blank_again_ends_the_beats),
