@@ -45,7 +45,8 @@ static void take_algorithm(const struct config_items *items, const struct config
 	/* With two nodes both algorithms do the same. */
 	if (!lms && of->nodes.count == 2) {
 		lms = true;
-		convert_note(c, "algorithm: ffsplit: with two nodes lms does the same.");
+		convert_note(c,
+			     "algorithm: ffsplit became lms, which does the same with two nodes.");
 	} else if (lms && strcasecmp(algorithm, "lms") != 0) {
 		convert_note(c, "algorithm: %s: qarb has lms and ffsplit: lms is taken.",
 			     algorithm);
