@@ -196,7 +196,7 @@ static void main_take_over(struct shm *m)
 			      "first beat waits for late_ms\n",
 			      RUN_DIR "/write-failed", strerror(errno));
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
-		atomic_store(&m->port[i].write_failed_ms, since_ms);
+		atomic_store(&m->diskio[i].write_failed_ms, since_ms);
 }
 
 int main(int argc, char **argv)

@@ -41,7 +41,7 @@ static void configure(const char *more)
 	assert_int_equal(chmod(program, 0700), 0);
 	memset(&hook, 0, sizeof(hook));
 	(void)snprintf(hook.program, sizeof(hook.program), "%.200s 'two words'", program);
-	PAGE_PUT(&m->hook, &hook);
+	LATEST_PUT(&m->hook, &hook);
 }
 
 static int start(void **state)
@@ -58,7 +58,7 @@ static int start(void **state)
 	c.policy.arbiter_count = ARBITERS;
 	for (uint32_t i = 0; i < ARBITERS; i++)
 		(void)snprintf(c.arbiter[i].name, NAME_SIZE, "san%u", i);
-	PAGE_PUT(&m->config, &c);
+	LATEST_PUT(&m->config, &c);
 	say_init(m, PROC_CHECKS);
 	arbhook_open(&h, m);
 	now_ms = 1000;
@@ -91,7 +91,7 @@ static void look(uint32_t count, uint32_t silent)
 		s.disk[i].beat_age_ms = (silent >> i & 1) != 0 ? 450 : 100;
 	}
 	for (uint32_t i = 0; i < count; i++) {
-		PAGE_PUT(&m->report, &s);
+		LATEST_PUT(&m->report, &s);
 		atomic_store(&m->report_done, atomic_load(&m->report_wanted));
 		now_ms += ARBHOOK_LOOK_MS;
 		arbhook_round(&h, now_ms);
@@ -184,7 +184,7 @@ static void a_program_that_hangs_is_killed(void **state)
 	look(3, 0);
 	look(3, 1);
 	assert_string_equal(told(), "");
-	assert_int_not_equal(ring_take(&m->says[PROC_CHECKS].ring, &r, sizeof(r)), 0);
+	assert_int_not_equal(queue_take(&m->says[PROC_CHECKS].queue, &r, sizeof(r)), 0);
 	assert_non_null(strstr(r.text, "on_arbiter arbiter=san0: timed out after "));
 }
 

@@ -93,7 +93,7 @@ static struct fitness told(void)
 {
 	struct fitness f;
 
-	assert_int_not_equal(PAGE_GET(&m->fitness, &f), 0);
+	assert_int_not_equal(LATEST_GET(&m->fitness, &f), 0);
 	return f;
 }
 

@@ -148,7 +148,7 @@ static bool logged(const char *what)
 {
 	struct say_record r;
 
-	while (ring_take(&m->says[PROC_CLUSTER].ring, &r, sizeof(r)) != 0) {
+	while (queue_take(&m->says[PROC_CLUSTER].queue, &r, sizeof(r)) != 0) {
 		size_t at = strlen(log_text);
 
 		(void)snprintf(log_text + at, sizeof(log_text) - at, "%s\n", r.text);
@@ -183,7 +183,7 @@ static uint32_t arbiters_in_force(void)
 {
 	static struct config c;
 
-	return PAGE_GET(&m->config, &c) == 0 ? 0 : c.policy.arbiter_count;
+	return LATEST_GET(&m->config, &c) == 0 ? 0 : c.policy.arbiter_count;
 }
 
 static const char *const all[] = { "a", "b", "c", NULL };
@@ -240,7 +240,7 @@ static void a_reload_takes_another_program_for_lost_arbiters(void **state)
 		map.hook = programs[i];
 		reload(all, false);
 		assert_true(logged("configuration reloaded"));
-		assert_int_not_equal(PAGE_GET(&m->hook, &hook), 0);
+		assert_int_not_equal(LATEST_GET(&m->hook, &hook), 0);
 		assert_string_equal(hook.program, programs[i] != NULL ? programs[i] : "");
 	}
 	reload(all, false);
@@ -251,7 +251,7 @@ static void a_reload_takes_another_program_for_lost_arbiters(void **state)
 static void what_was_read_during_a_reload_is_read_again(void **state)
 {
 	uint32_t reads = atomic_load(&map.reads);
-	uint64_t configs = PAGE_COUNT(&m->config);
+	uint64_t configs = LATEST_COUNT(&m->config);
 	struct config_hook hook;
 
 	(void)state;
@@ -259,8 +259,8 @@ static void what_was_read_during_a_reload_is_read_again(void **state)
 	map.hook_meanwhile = "/bin/true after";
 	reload(all, false);
 	wait_for_reads(reads + 2);
-	assert_int_equal(PAGE_COUNT(&m->config), configs + 1);
-	assert_int_not_equal(PAGE_GET(&m->hook, &hook), 0);
+	assert_int_equal(LATEST_COUNT(&m->config), configs + 1);
+	assert_int_not_equal(LATEST_GET(&m->hook, &hook), 0);
 	assert_string_equal(hook.program, "/bin/true after");
 }
 

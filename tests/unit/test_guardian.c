@@ -230,7 +230,7 @@ static void checks_have_a_process_from_their_first_configuration_on(void **state
 	assert_int_equal(read_ready(ready), 1);
 	assert_int_equal(atomic_load(&m->proc[PROC_CHECKS].starts), 0);
 	config.heuristics.count = 1;
-	PAGE_PUT(&m->config, &config);
+	LATEST_PUT(&m->config, &config);
 	shm_wake(m, PROC_GUARDIAN);
 	first = wait_for_checks(0);
 	assert_int_not_equal(first, 0);

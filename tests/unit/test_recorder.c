@@ -39,7 +39,7 @@ uint64_t __wrap_clock_day_ms(void)
 
 static void record(const char *line)
 {
-	assert_true(ring_put(&m->trace.ring, line, (uint32_t)strlen(line)));
+	assert_true(queue_put(&m->trace.queue, line, (uint32_t)strlen(line)));
 	recorder_take();
 }
 

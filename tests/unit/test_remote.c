@@ -49,7 +49,7 @@ static int begin(void **state)
 
 static void worker_start(void)
 {
-	PAGE_PUT(&shm->config, &config);
+	LATEST_PUT(&shm->config, &config);
 	child = fork();
 	assert_true(child >= 0);
 	if (child != 0)
@@ -82,7 +82,7 @@ static void said(const char *phrase)
 	struct say_record r;
 
 	for (int i = 0; i < 300; i++) {
-		while (ring_take(&shm->says[PROC_DISK0].ring, &r, sizeof(r)) != 0)
+		while (queue_take(&shm->says[PROC_DISK0].queue, &r, sizeof(r)) != 0)
 			if (strstr(r.text, phrase) != NULL)
 				return;
 		(void)usleep(10000);
@@ -94,7 +94,7 @@ static void wait_open(struct shm_disk *disk)
 {
 	for (int i = 0; i < 500 && !disk->open; i++) {
 		(void)usleep(10000);
-		(void)PAGE_GET(&shm->port[0].disk, disk);
+		(void)LATEST_GET(&shm->diskio[0].disk, disk);
 	}
 	assert_true(disk->open);
 }
@@ -132,7 +132,7 @@ static void submit_block(const struct shm_disk *disk, uint64_t sequence)
 	s.state = SLOT_RUNNING;
 	s.sequence = sequence;
 	slotwire_encode(&s, disk->facts.uuid, 0, sequence % 2, shm->buffer[0]);
-	submit(&shm->port[0].write, disk->slots_offset + sequence % 2 * SLOTWIRE_SIZE,
+	submit(&shm->diskio[0].write, disk->slots_offset + sequence % 2 * SLOTWIRE_SIZE,
 	       SLOTWIRE_SIZE);
 }
 
@@ -188,19 +188,19 @@ static void a_host_that_nobody_knows_is_said(void **state)
 static void blocks_are_written_and_read(void **state)
 {
 	struct shm_disk disk = { .open = false };
-	const struct shm_port *p = &shm->port[0];
+	const struct shm_diskio *p = &shm->diskio[0];
 
 	(void)state;
 	make_disk("demo", NULL);
 	/* A former daemon's write failed: here it cannot land any more. */
-	atomic_store(&shm->port[0].write_failed_ms, clock_now_ms());
+	atomic_store(&shm->diskio[0].write_failed_ms, clock_now_ms());
 	worker_start();
 	wait_open(&disk);
 	assert_true(atomic_load(&p->write_failed_ms) == 0);
 	submit_block(&disk, 1);
 	assert_true(ended(&p->write, 5000));
 	assert_int_equal(p->write.rc, RC_OK);
-	submit(&shm->port[0].read, disk.slots_offset, SHM_PAIR_SIZE);
+	submit(&shm->diskio[0].read, disk.slots_offset, SHM_PAIR_SIZE);
 	assert_true(ended(&p->read, 5000));
 	assert_int_equal(p->read.rc, RC_OK);
 	assert_memory_equal(shm->buffer[0] + SHM_WRITE_SIZE + SLOTWIRE_SIZE, shm->buffer[0],
@@ -209,7 +209,7 @@ static void blocks_are_written_and_read(void **state)
 	submit_block(&disk, 1);
 	assert_true(ended(&p->write, 5000));
 	shm->buffer[0][100] ^= 1;
-	submit(&shm->port[0].write, disk.slots_offset, SLOTWIRE_SIZE);
+	submit(&shm->diskio[0].write, disk.slots_offset, SLOTWIRE_SIZE);
 	assert_true(ended(&p->write, 5000));
 	assert_int_equal(p->write.rc, RC_IO);
 	said("write failed: the witness refuses the block: its log says why");
@@ -219,7 +219,7 @@ static void blocks_are_written_and_read(void **state)
 static void a_witness_that_restarts_costs_no_request(void **state)
 {
 	struct shm_disk disk = { .open = false };
-	const struct shm_port *p = &shm->port[0];
+	const struct shm_diskio *p = &shm->diskio[0];
 	uint64_t start_ms;
 
 	(void)state;
@@ -306,7 +306,7 @@ static pid_t one_connection(uint32_t *at)
 static void an_answer_that_is_late_is_taken(void **state)
 {
 	struct shm_disk disk = { .open = false };
-	const struct shm_port *p = &shm->port[0];
+	const struct shm_diskio *p = &shm->diskio[0];
 	uint32_t at;
 	pid_t way = one_connection(&at);
 
@@ -375,7 +375,7 @@ static void hear_packets(const int fds[3])
 }
 
 /* It takes what has waited for it at once. */
-static void witness_is_back(const struct shm_port *p)
+static void witness_is_back(const struct shm_diskio *p)
 {
 	uint64_t start_ms;
 
@@ -390,7 +390,7 @@ static void witness_is_back(const struct shm_port *p)
 static void a_witness_that_was_not_heard_is_back_at_once(void **state)
 {
 	struct shm_disk disk = { .open = false };
-	const struct shm_port *p = &shm->port[0];
+	const struct shm_diskio *p = &shm->diskio[0];
 	int fds[3];
 
 	(void)state;
@@ -409,7 +409,7 @@ static void a_witness_that_was_not_heard_is_back_at_once(void **state)
 static void a_refusal_does_not_end_the_asking(void **state)
 {
 	struct shm_disk disk = { .open = false };
-	const struct shm_port *p = &shm->port[0];
+	const struct shm_diskio *p = &shm->diskio[0];
 	struct sockaddr_in a;
 	int silent;
 
@@ -427,7 +427,7 @@ static void a_refusal_does_not_end_the_asking(void **state)
 static void a_worker_that_dies_is_followed_by_one_that_goes_on(void **state)
 {
 	struct shm_disk disk = { .open = false };
-	const struct shm_port *p = &shm->port[0];
+	const struct shm_diskio *p = &shm->diskio[0];
 
 	(void)state;
 	start_with_disk(&disk);
@@ -446,7 +446,7 @@ static void a_worker_that_dies_is_followed_by_one_that_goes_on(void **state)
 static void another_disk_is_not_taken_for_the_one_that_was_used(void **state)
 {
 	struct shm_disk disk = { .open = false };
-	const struct shm_port *p = &shm->port[0];
+	const struct shm_diskio *p = &shm->diskio[0];
 
 	(void)state;
 	start_with_disk(&disk);

@@ -24,7 +24,7 @@ static struct say_record said(enum say_level level, size_t length)
 	line[length] = 0;
 	say_init(m, PROC_SERVICE);
 	say(level, "%s", line);
-	assert_int_not_equal(ring_take(&m->says[PROC_SERVICE].ring, &r, sizeof(r)), 0);
+	assert_int_not_equal(queue_take(&m->says[PROC_SERVICE].queue, &r, sizeof(r)), 0);
 	assert_int_equal(strspn(r.text, "x"), strlen(r.text));
 	return r;
 }

@@ -202,8 +202,8 @@ static void after_one_that_died_of_its_start_what_waits_is_told_first(void **sta
 static void a_later_service_does_not_tell_again_what_was_dropped(void **state)
 {
 	(void)state;
-	atomic_store(&m->says[PROC_VOTER].ring.dropped, 3);
-	atomic_store(&m->notes.ring.dropped, 2);
+	atomic_store(&m->says[PROC_VOTER].queue.dropped, 3);
+	atomic_store(&m->notes.queue.dropped, 2);
 	atomic_store(&m->ending, 1);
 	run_service();
 	run_service();

@@ -149,7 +149,7 @@ static int stop(void **state)
 
 static uint64_t orders(void)
 {
-	return ring_waiting(&shm->asks.ring);
+	return queue_waiting(&shm->asks.queue);
 }
 
 static void who_may_order_is_heard(void **state)
@@ -380,8 +380,8 @@ static void a_program_of_the_first_release_is_answered_in_its_version(void **sta
 	assert_int_equal(asked_by_the_first_release(c, first_status, sizeof(first_status)), 5);
 	assert_int_equal(response.rc, RC_AGAIN);
 	assert_non_null(strstr(response.text, "waiting"));
-	PAGE_PUT(&shm->config, &config);
-	PAGE_PUT(&shm->report, &report);
+	LATEST_PUT(&shm->config, &config);
+	LATEST_PUT(&shm->report, &report);
 	assert_int_equal(asked_by_the_first_release(c, first_status, sizeof(first_status)), 5);
 	assert_int_equal(response.rc, RC_OK);
 	assert_string_equal(response.status.cluster_name, "web");

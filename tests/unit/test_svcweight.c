@@ -42,7 +42,7 @@ static uint32_t told(uint64_t now_ms)
 	struct leases t;
 
 	memset(&t, 0, sizeof(t));
-	(void)PAGE_GET(&shm->leases, &t);
+	(void)LATEST_GET(&shm->leases, &t);
 	return lease_sum(&t, now_ms);
 }
 
@@ -53,7 +53,7 @@ static void a_refusal_says_why_and_tells_nothing(void **state)
 	(void)state;
 	assert_int_equal(ask(IPC_WEIGHT, "two words", 1, 0, 0), RC_BADVALUE);
 	assert_string_not_equal(answer.text, "");
-	assert_int_equal(PAGE_COUNT(&shm->leases), 0);
+	assert_int_equal(LATEST_COUNT(&shm->leases), 0);
 	for (int i = 0; i < LEASES_MAX; i++) {
 		(void)snprintf(name, sizeof(name), "service-%d", i);
 		assert_int_equal(ask(IPC_WEIGHT, name, 1, 0, 0), RC_OK);
@@ -74,9 +74,9 @@ static void what_is_set_and_cleared_reaches_the_decider(void **state)
 	assert_int_equal(told(4000), 5);
 	assert_int_equal(ask(IPC_WEIGHT_CLEAR, "db", 0, 0, 1000), RC_OK);
 	assert_int_equal(told(1000), 10);
-	count = PAGE_COUNT(&shm->leases);
+	count = LATEST_COUNT(&shm->leases);
 	assert_int_equal(ask(IPC_WEIGHT_CLEAR, "db", 0, 0, 1000), RC_OK);
-	assert_int_equal(PAGE_COUNT(&shm->leases), count);
+	assert_int_equal(LATEST_COUNT(&shm->leases), count);
 }
 
 static void the_list_names_what_holds(void **state)

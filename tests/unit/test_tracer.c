@@ -22,12 +22,12 @@ static char line[TRACELINE_SIZE + 1];
 static char path[64];
 static FILE *file;
 
-/* Everything that waits in the ring, as the recorder would write it. */
+/* Everything that waits in the queue, as the recorder would write it. */
 static void record(void)
 {
 	uint32_t length;
 
-	while ((length = ring_take(&shm->trace.ring, line, TRACELINE_SIZE)) != 0)
+	while ((length = queue_take(&shm->trace.queue, line, TRACELINE_SIZE)) != 0)
 		assert_int_equal(fwrite(line, 1, length, file), length);
 }
 
@@ -110,7 +110,7 @@ static int start(void **state)
 		arb = calloc(1, sizeof(*arb));
 	}
 	assert_true(shm != NULL && tracer != NULL && arb != NULL);
-	RING_INIT(&shm->trace);
+	QUEUE_INIT(&shm->trace);
 	atomic_store(&shm->snapshot_wanted, 0);
 	(void)snprintf(path, sizeof(path), "/tmp/test_tracer.XXXXXX");
 	fd = mkstemp(path);
@@ -192,7 +192,7 @@ static void an_event_that_differs_is_found(void **state)
 static void a_trace_without_a_beginning_is_refused(void **state)
 {
 	(void)state;
-	(void)ring_take(&shm->trace.ring, line, TRACELINE_SIZE);
+	(void)queue_take(&shm->trace.queue, line, TRACELINE_SIZE);
 	configure();
 	live(6000);
 	assert_int_equal(replay(), COMMAND_FAILED);
@@ -213,7 +213,7 @@ static void a_trace_from_a_snapshot_on_replays(void **state)
 	step(&e, 9000);
 	/* The lines of this step come before the snapshot. */
 	do {
-		uint32_t length = ring_take(&shm->trace.ring, line, TRACELINE_SIZE);
+		uint32_t length = queue_take(&shm->trace.queue, line, TRACELINE_SIZE);
 
 		assert_int_not_equal(length, 0);
 		if (strncmp(line, "snapshot ", 9) == 0) {
@@ -282,7 +282,7 @@ static void a_damaged_snapshot_without_a_sum_ends_in_a_refusal(void **state)
 	assert_int_equal(WEXITSTATUS(status), COMMAND_FAILED);
 }
 
-static void a_full_ring_ends_the_trace_until_a_snapshot(void **state)
+static void a_full_queue_ends_the_trace_until_a_snapshot(void **state)
 {
 	uint32_t snapshots = 0;
 	uint32_t length;
@@ -337,7 +337,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(a_damaged_snapshot_is_refused, start, end),
 		cmocka_unit_test_setup_teardown(a_damaged_snapshot_without_a_sum_ends_in_a_refusal,
 						start, end),
-		cmocka_unit_test_setup_teardown(a_full_ring_ends_the_trace_until_a_snapshot, start,
+		cmocka_unit_test_setup_teardown(a_full_queue_ends_the_trace_until_a_snapshot, start,
 						end),
 		cmocka_unit_test_setup_teardown(a_line_cut_by_a_crash_ends_the_trace, start, end),
 	};

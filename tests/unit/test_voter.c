@@ -203,7 +203,7 @@ static int start(void **state)
 	config.scheduler = SCHEDULER_OTHER;
 	config.own_node_id = 1;
 	config.policy.hold_ms = HOLD_MS;
-	PAGE_PUT(&shm->config, &config);
+	LATEST_PUT(&shm->config, &config);
 	begin_voter();
 	return 0;
 }
@@ -240,7 +240,7 @@ static void publish_next(uint64_t generation, enum answer answer, uint64_t seq, 
 	p.repeat_ms = REPEAT;
 	p.next = *next;
 	p.ahead_ms = ahead_ms;
-	PAGE_PUT(&shm->publication, &p);
+	LATEST_PUT(&shm->publication, &p);
 	shm_wake(shm, PROC_VOTER);
 }
 
@@ -282,7 +282,7 @@ static struct voter_report report(void)
 	struct voter_report r;
 
 	memset(&r, 0, sizeof(r));
-	(void)PAGE_GET(&shm->voter, &r);
+	(void)LATEST_GET(&shm->voter, &r);
 	return r;
 }
 
@@ -303,7 +303,7 @@ static bool said(const char *words, uint32_t *lines)
 	struct say_record r;
 
 	while (clock_now_ms() < until) {
-		while (ring_take(&shm->says[PROC_VOTER].ring, &r, sizeof(r)) != 0) {
+		while (queue_take(&shm->says[PROC_VOTER].queue, &r, sizeof(r)) != 0) {
 			*lines += 1;
 			if (strstr(r.text, words) != NULL)
 				return true;
@@ -335,8 +335,8 @@ static void another_device_is_named_and_ours_comes_back_when_it_is_gone(void **s
 	assert_true(said("'Qdevice'", &lines));
 	(void)usleep(700000);
 	assert_false(report().registered);
-	assert_int_equal(ring_take(&shm->says[PROC_VOTER].ring, &(struct say_record){ 0 },
-				   sizeof(struct say_record)),
+	assert_int_equal(queue_take(&shm->says[PROC_VOTER].queue, &(struct say_record){ 0 },
+				    sizeof(struct say_record)),
 			 0);
 	atomic_store(&played->other, false);
 	wait_registered(true);
@@ -363,7 +363,7 @@ static void a_refusal_is_explained_by_its_key_once_and_ends(void **state)
 	publish(1, ANSWER_YES, 8, 600000);
 	wait_polls(true, 1);
 	/* skip the warnings about missing permissions */
-	while (ring_take(&shm->says[PROC_VOTER].ring, &r, sizeof(r)) != 0)
+	while (queue_take(&shm->says[PROC_VOTER].queue, &r, sizeof(r)) != 0)
 		;
 	for (size_t i = 0; i < sizeof(why) / sizeof(why[0]); i++) {
 		uint32_t lines = 0;
@@ -462,7 +462,7 @@ static void who_is_left_alone_polls_for_the_next_ring_before_it_forms(void **sta
 	atomic_store(&played->alone, true);
 	atomic_store(&played->ring_seq, 12);
 	for (int i = 0; i < 5000 && !ahead; i++) {
-		while (ring_take(&shm->polls.ring, &e, sizeof(e)) == sizeof(e))
+		while (queue_take(&shm->polls.queue, &e, sizeof(e)) == sizeof(e))
 			ahead = ahead || (e.ahead && e.ok && e.ring.seq == 12);
 		(void)usleep(1000);
 	}
@@ -534,12 +534,12 @@ static void a_yes_is_not_polled_when_its_report_finds_no_room(void **state)
 
 	(void)state;
 	wait_connected();
-	while (ring_put(&shm->polls.ring, &e, sizeof(e)))
+	while (queue_put(&shm->polls.queue, &e, sizeof(e)))
 		;
 	publish(1, ANSWER_YES, 8, 60000);
 	wait_polls(false, 1);
 	assert_int_equal(polls(true), 0);
-	while (ring_take(&shm->polls.ring, &e, sizeof(e)) != 0)
+	while (queue_take(&shm->polls.queue, &e, sizeof(e)) != 0)
 		;
 	publish(2, ANSWER_YES, 8, 60000);
 	wait_polls(true, 1);
@@ -558,7 +558,7 @@ static void a_yes_that_outlasts_its_publication_is_taken_back(void **state)
 	wait_polls(true, 1);
 	atomic_store(&played->poll_takes_ms, 0);
 	wait_polls(false, 1);
-	while (ring_take(&shm->polls.ring, &e, sizeof(e)) == sizeof(e)) {
+	while (queue_take(&shm->polls.queue, &e, sizeof(e)) == sizeof(e)) {
 		late_yes = late_yes || (e.answer == ANSWER_YES && e.end_ms - e.start_ms > P);
 		no_after = no_after || (late_yes && e.answer == ANSWER_NO && e.ok);
 	}
@@ -616,7 +616,7 @@ static void a_yes_under_way_when_the_voter_was_killed_counts_as_polled(void **st
 	publish(2, ANSWER_NO, 8, 0);
 	begin_voter();
 	wait_polls(false, 1);
-	while (ring_take(&shm->polls.ring, &e, sizeof(e)) == sizeof(e))
+	while (queue_take(&shm->polls.queue, &e, sizeof(e)) == sizeof(e))
 		found = found || (e.answer == ANSWER_YES && e.ok);
 	assert_true(found);
 }

@@ -40,7 +40,7 @@ static int start(void **state)
 		       folder);
 	shm = shm_create();
 	assert_non_null(shm);
-	PAGE_PUT(&shm->config, &config);
+	LATEST_PUT(&shm->config, &config);
 	return 0;
 }
 
@@ -64,16 +64,16 @@ static void worker_end(uint32_t arbiter_index)
 /* Wait for what a worker tells at first, for some seconds. */
 static void wait_told(uint32_t arbiter_index, struct shm_disk *disk)
 {
-	for (int i = 0; i < 500 && PAGE_GET(&shm->port[arbiter_index].disk, disk) == 0; i++)
+	for (int i = 0; i < 500 && LATEST_GET(&shm->diskio[arbiter_index].disk, disk) == 0; i++)
 		(void)usleep(10000);
-	assert_int_not_equal(PAGE_COUNT(&shm->port[arbiter_index].disk), 0);
+	assert_int_not_equal(LATEST_COUNT(&shm->diskio[arbiter_index].disk), 0);
 }
 
 static void said(uint32_t arbiter_index, const char *phrase)
 {
 	struct say_record r;
 
-	while (ring_take(&shm->says[PROC_DISK0 + arbiter_index].ring, &r, sizeof(r)) != 0)
+	while (queue_take(&shm->says[PROC_DISK0 + arbiter_index].queue, &r, sizeof(r)) != 0)
 		if (strstr(r.text, phrase) != NULL)
 			return;
 	fail_msg("arbiter %u did not say '%s'", arbiter_index, phrase);
@@ -98,9 +98,9 @@ static void the_second_arbiter_of_one_disk_does_not_use_it(void **state)
 		worker_end(first);
 		worker_start(first);
 		(void)usleep(1500000);
-		(void)PAGE_GET(&shm->port[1 - first].disk, &disk);
+		(void)LATEST_GET(&shm->diskio[1 - first].disk, &disk);
 		assert_false(disk.open);
-		(void)PAGE_GET(&shm->port[first].disk, &disk);
+		(void)LATEST_GET(&shm->diskio[first].disk, &disk);
 		assert_true(disk.open);
 		worker_end(0);
 		worker_end(1);
@@ -121,8 +121,8 @@ static void two_that_open_it_at_once_do_not_both_use_it_but_one_does(void **stat
 		/* Both may have given way, and try again each second. */
 		for (int k = 0; k < 1000 && !a.open && !b.open; k++) {
 			(void)usleep(10000);
-			(void)PAGE_GET(&shm->port[0].disk, &a);
-			(void)PAGE_GET(&shm->port[1].disk, &b);
+			(void)LATEST_GET(&shm->diskio[0].disk, &a);
+			(void)LATEST_GET(&shm->diskio[1].disk, &b);
 		}
 		assert_true(a.open != b.open);
 		worker_end(0);

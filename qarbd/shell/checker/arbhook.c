@@ -113,7 +113,7 @@ static void arbhook_look(struct arbhook *h, uint64_t now_ms)
 		return;
 	h->due_ms = now_ms + ARBHOOK_LOOK_MS;
 	if (h->asked != 0 && atomic_load(&h->m->report_done) >= h->asked &&
-	    PAGE_GET(&h->m->report, &h->status) != 0)
+	    LATEST_GET(&h->m->report, &h->status) != 0)
 		arbhook_judge(h);
 	if (h->asked != 0 && atomic_load(&h->m->report_done) < h->asked)
 		return;
@@ -133,7 +133,7 @@ void arbhook_open(struct arbhook *h, struct shm *m)
 
 void arbhook_round(struct arbhook *h, uint64_t now_ms)
 {
-	if (PAGE_GET(&h->m->config, &h->config) == 0 || PAGE_GET(&h->m->hook, &h->hook) == 0)
+	if (LATEST_GET(&h->m->config, &h->config) == 0 || LATEST_GET(&h->m->hook, &h->hook) == 0)
 		return;
 	if (h->hook.program[0] != 0)
 		arbhook_look(h, now_ms);

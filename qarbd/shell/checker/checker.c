@@ -33,11 +33,11 @@ static void checker_tell(struct checker *c)
 	struct fitness f;
 
 	/* This process may run only for the program on_arbiter. */
-	if (c->now.count == 0 && PAGE_COUNT(&c->m->fitness) == 0)
+	if (c->now.count == 0 && LATEST_COUNT(&c->m->fitness) == 0)
 		return;
-	PAGE_PUT(&c->m->checks, &c->states);
+	LATEST_PUT(&c->m->checks, &c->states);
 	fitness_judge(&c->now, &c->states, &f);
-	if (PAGE_COUNT(&c->m->fitness) != 0 && memcmp(&f, &c->told, sizeof(f)) == 0)
+	if (LATEST_COUNT(&c->m->fitness) != 0 && memcmp(&f, &c->told, sizeof(f)) == 0)
 		return;
 	/* While a first result is missing, it may still change the verdict. */
 	if (f.known && (f.fit != c->told.fit || !c->told.known) && f.count != 0) {
@@ -49,7 +49,7 @@ static void checker_tell(struct checker *c)
 			    f.score_max);
 	}
 	c->told = f;
-	PAGE_PUT(&c->m->fitness, &f);
+	LATEST_PUT(&c->m->fitness, &f);
 	shm_wake(c->m, PROC_DECIDER);
 }
 
@@ -157,11 +157,11 @@ void checker_take(struct checker *c, const struct heuristics *next, uint64_t now
 static void checker_config(struct checker *c)
 {
 	static struct config config;
-	uint64_t count = PAGE_COUNT(&c->m->config);
+	uint64_t count = LATEST_COUNT(&c->m->config);
 
 	if (count == c->config_count)
 		return;
-	c->config_count = PAGE_GET(&c->m->config, &config);
+	c->config_count = LATEST_GET(&c->m->config, &config);
 	if (c->config_count != 0 &&
 	    memcmp(&c->now, &config.heuristics, sizeof(config.heuristics)) != 0)
 		checker_take(c, &config.heuristics, clock_now_ms());
@@ -173,7 +173,7 @@ static void checker_inherit(struct checker *c)
 {
 	static struct check_states left;
 
-	if (PAGE_GET(&c->m->fitness, &c->told) == 0 || PAGE_GET(&c->m->checks, &left) == 0)
+	if (LATEST_GET(&c->m->fitness, &c->told) == 0 || LATEST_GET(&c->m->checks, &left) == 0)
 		return;
 	for (uint32_t i = 0; i < c->states.count; i++)
 		for (uint32_t k = 0; k < left.count; k++)

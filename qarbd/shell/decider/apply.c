@@ -12,10 +12,10 @@ static void apply_publish(struct decider *d, const struct publication *p)
 
 	/* poll_ms, which the own slot publishes, limits how much later than a poll a block
 	 * may be written. */
-	for (uint32_t i = 0; i < d->port_count; i++)
-		d->port[i].poll_ms = p->poll_ms;
+	for (uint32_t i = 0; i < d->diskio_count; i++)
+		d->diskio[i].poll_ms = p->poll_ms;
 	d->published = *p;
-	PAGE_PUT(&d->m->publication, p);
+	LATEST_PUT(&d->m->publication, p);
 	/* If a yes only lasts longer, the voter finds that when it judges again. */
 	if (news || p->answer != ANSWER_YES)
 		shm_wake(d->m, PROC_VOTER);
@@ -31,7 +31,7 @@ static void apply_hello(struct decider *d, const struct action *a)
 	memcpy(r.hello.uuid, a->u.hello.uuid, UUID_SIZE);
 	r.hello.incarnation = a->u.hello.incarnation;
 	r.hello.sequence = a->u.hello.sequence;
-	PAGE_PUT(&d->m->hello[a->arbiter_index], &r);
+	LATEST_PUT(&d->m->hello[a->arbiter_index], &r);
 	shm_wake(d->m, PROC_CLUSTER);
 }
 
@@ -43,7 +43,7 @@ static void apply_note(struct decider *d, const struct action *a, uint64_t now_m
 	r.now_ms = now_ms;
 	r.arbiter_index = a->arbiter_index;
 	r.note = a->u.note;
-	ring_put(&d->m->notes.ring, &r, sizeof(r));
+	queue_put(&d->m->notes.queue, &r, sizeof(r));
 	shm_wake(d->m, PROC_SERVICE);
 }
 
@@ -56,7 +56,7 @@ static void apply_evict(struct decider *d, const struct action *a)
 		if (d->order[i].id != 0)
 			d->orders.order[d->orders.count++] = d->order[i];
 	}
-	PAGE_PUT(&d->m->orders, &d->orders);
+	LATEST_PUT(&d->m->orders, &d->orders);
 	shm_wake(d->m, PROC_SERVICE);
 }
 
@@ -72,13 +72,13 @@ static void apply_one(struct decider *d, const struct action *a, uint64_t now_ms
 {
 	switch (a->type) {
 	case ACTION_WRITE_SLOT:
-		CHECK(a->arbiter_index < d->port_count);
-		port_write(&d->port[a->arbiter_index], a->token, a->u.write.slot_index,
-			   a->u.write.copy, &d->actions.block[a->arbiter_index], now_ms);
+		CHECK(a->arbiter_index < d->diskio_count);
+		diskio_write(&d->diskio[a->arbiter_index], a->token, a->u.write.slot_index,
+			     a->u.write.copy, &d->actions.block[a->arbiter_index], now_ms);
 		break;
 	case ACTION_READ:
-		CHECK(a->arbiter_index < d->port_count);
-		port_read(&d->port[a->arbiter_index], a->token, a->u.mask, now_ms);
+		CHECK(a->arbiter_index < d->diskio_count);
+		diskio_read(&d->diskio[a->arbiter_index], a->token, a->u.mask, now_ms);
 		break;
 	case ACTION_PUBLISH:
 		apply_publish(d, &a->u.publication);
@@ -90,7 +90,7 @@ static void apply_one(struct decider *d, const struct action *a, uint64_t now_ms
 		apply_evict(d, a);
 		break;
 	case ACTION_VERDICT:
-		ring_put(&d->m->verdicts.ring, &a->u.verdict, sizeof(a->u.verdict));
+		queue_put(&d->m->verdicts.queue, &a->u.verdict, sizeof(a->u.verdict));
 		shm_wake(d->m, PROC_SERVICE);
 		break;
 	case ACTION_SELF:

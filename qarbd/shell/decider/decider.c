@@ -68,7 +68,7 @@ static uint32_t decider_watchdog_ms(const struct decider *d)
 
 static void decider_feed_config(struct decider *d)
 {
-	uint64_t count = PAGE_COUNT(&d->m->config);
+	uint64_t count = LATEST_COUNT(&d->m->config);
 	bool brief = atomic_load(&d->m->brief_wanted) != 0;
 	enum scheduler scheduler = d->config.scheduler;
 	uint32_t priority = d->config.priority;
@@ -76,7 +76,7 @@ static void decider_feed_config(struct decider *d)
 	if (count == d->config_count && brief == d->brief_told)
 		return;
 	d->brief_told = brief;
-	d->config_count = PAGE_GET(&d->m->config, &d->config);
+	d->config_count = LATEST_GET(&d->m->config, &d->config);
 	if (d->config.scheduler != scheduler || d->config.priority != priority)
 		proc_schedule(&d->config, &d->m->warned);
 	/* If the new hold is longer, the watchdog is fed for longer. Both must be in the same
@@ -89,9 +89,9 @@ static void decider_feed_config(struct decider *d)
 	decider_step(d);
 	decider_event(d, EVENT_NODELIST)->u.nodelist = d->config.nodes;
 	decider_step(d);
-	for (uint32_t i = 0; i < d->port_count; i++) {
-		d->port[i].patience_ms = d->config.policy.hold_ms / 2;
-		d->port[i].late_ms = d->config.policy.late_ms;
+	for (uint32_t i = 0; i < d->diskio_count; i++) {
+		d->diskio[i].patience_ms = d->config.policy.hold_ms / 2;
+		d->diskio[i].late_ms = d->config.policy.late_ms;
 	}
 }
 
@@ -107,13 +107,13 @@ static bool decider_was_registered(const struct voter_report *r, uint32_t node_i
 static void decider_feed_voter(struct decider *d)
 {
 	const struct voter_report *r = &d->report;
-	uint64_t count = PAGE_COUNT(&d->m->voter);
+	uint64_t count = LATEST_COUNT(&d->m->voter);
 	bool life;
 	bool ring;
 
 	if (count == d->voter_count)
 		return;
-	d->voter_count = PAGE_GET(&d->m->voter, &d->report);
+	d->voter_count = LATEST_GET(&d->m->voter, &d->report);
 	life = r->host_life != d->told.host_life;
 	if (life) {
 		decider_event(d, EVENT_COROSYNC)->u.host_life = r->host_life;
@@ -157,10 +157,10 @@ static void decider_feed_polls(struct decider *d)
 {
 	struct event_poll poll;
 
-	while (ring_take(&d->m->polls.ring, &poll, sizeof(poll)) == sizeof(poll)) {
-		for (uint32_t i = 0; i < d->port_count; i++)
+	while (queue_take(&d->m->polls.queue, &poll, sizeof(poll)) == sizeof(poll)) {
+		for (uint32_t i = 0; i < d->diskio_count; i++)
 			if (poll.answer == ANSWER_YES && poll.ok)
-				port_yes_came_late(&d->port[i]);
+				diskio_yes_came_late(&d->diskio[i]);
 		decider_event(d, EVENT_POLL_DONE)->u.poll = poll;
 		decider_step(d);
 	}
@@ -169,13 +169,13 @@ static void decider_feed_polls(struct decider *d)
 /* Leases expire here, so that a weight ends even if the service hangs. */
 static void decider_feed_weights(struct decider *d)
 {
-	uint64_t count = PAGE_COUNT(&d->m->leases);
+	uint64_t count = LATEST_COUNT(&d->m->leases);
 	uint64_t now_ms = clock_now_ms();
 	struct lease gone;
 	uint32_t sum;
 
 	if (count != d->leases_count)
-		d->leases_count = PAGE_GET(&d->m->leases, &d->leases);
+		d->leases_count = LATEST_GET(&d->m->leases, &d->leases);
 	while (lease_lapse(&d->leases, now_ms, &gone))
 		say(SAY_WARNING, "weight-lapsed instance=%s weight=%u", gone.name, gone.weight);
 	sum = lease_sum(&d->leases, now_ms);
@@ -192,9 +192,9 @@ static void decider_feed_fitness(struct decider *d)
 	struct event *e;
 	struct fitness f;
 
-	if (PAGE_COUNT(&d->m->fitness) == d->fitness_count)
+	if (LATEST_COUNT(&d->m->fitness) == d->fitness_count)
 		return;
-	d->fitness_count = PAGE_GET(&d->m->fitness, &f);
+	d->fitness_count = LATEST_GET(&d->m->fitness, &f);
 	/* A check that has not run yet says nothing about the node. */
 	if (d->fitness_count == 0 || !f.known)
 		return;
@@ -248,8 +248,8 @@ static void decider_feed_bridge(struct decider *d)
 	const struct bridge_record *r = &d->bridge;
 	struct evict_request ask;
 
-	if (PAGE_COUNT(&d->m->bridge) != d->bridge_count) {
-		d->bridge_count = PAGE_GET(&d->m->bridge, &d->bridge);
+	if (LATEST_COUNT(&d->m->bridge) != d->bridge_count) {
+		d->bridge_count = LATEST_GET(&d->m->bridge, &d->bridge);
 		/* First the facts that protect a node, then the reports that an order may wait
 		 * for. */
 		decider_feed_fenced(d);
@@ -269,7 +269,7 @@ static void decider_feed_bridge(struct decider *d)
 	decider_tell_watchdog(d, decider_watchdog_ms(d));
 	atomic_store(&d->m->unwatched, arb_unwatched(&d->arb) ? 1 : 0);
 	atomic_store(&d->m->brief, d->brief_told && arb_brief(&d->arb) ? 1 : 0);
-	while (ring_take(&d->m->asks.ring, &ask, sizeof(ask)) == sizeof(ask)) {
+	while (queue_take(&d->m->asks.queue, &ask, sizeof(ask)) == sizeof(ask)) {
 		decider_event(d, EVENT_ASK)->u.ask = ask;
 		decider_step(d);
 	}
@@ -279,7 +279,7 @@ static void decider_feed_service(struct decider *d)
 {
 	struct hello_record hello;
 
-	while (ring_take(&d->m->hellos.ring, &hello, sizeof(hello)) == sizeof(hello)) {
+	while (queue_take(&d->m->hellos.queue, &hello, sizeof(hello)) == sizeof(hello)) {
 		decider_event(d, EVENT_HELLO)->u.hello = hello.hello;
 		d->event.arbiter_index = hello.arbiter_index;
 		decider_step(d);
@@ -297,12 +297,12 @@ static void decider_feed_service(struct decider *d)
  * never more than a batch: one fast disk must not starve the others. */
 static void decider_feed_disks(struct decider *d)
 {
-	for (uint32_t i = 0; i < d->port_count; i++) {
-		if (port_poll_ended(&d->port[i]))
+	for (uint32_t i = 0; i < d->diskio_count; i++) {
+		if (diskio_poll_ended(&d->diskio[i]))
 			decider_feed_polls(d);
 		for (int batch = 0; batch < 16; batch++) {
 			memset(&d->event, 0, sizeof(d->event));
-			if (!port_next(&d->port[i], clock_now_ms(), &d->event))
+			if (!diskio_next(&d->diskio[i], clock_now_ms(), &d->event))
 				break;
 			decider_step(d);
 		}
@@ -321,7 +321,7 @@ static void decider_report(struct decider *d)
 		free(p);
 	}
 	arb_report(&d->arb, clock_now_ms(), &d->status);
-	PAGE_PUT(&d->m->report, &d->status);
+	LATEST_PUT(&d->m->report, &d->status);
 	d->report_done = wanted;
 	atomic_store(&d->m->report_done, wanted);
 	shm_wake(d->m, PROC_SERVICE);
@@ -333,8 +333,8 @@ static void decider_arm(struct decider *d)
 	uint64_t lapse_ms = lease_deadline_ms(&d->leases);
 	struct itimerspec t = { 0 };
 
-	for (uint32_t i = 0; i < d->port_count; i++) {
-		uint64_t ms = port_deadline_ms(&d->port[i]);
+	for (uint32_t i = 0; i < d->diskio_count; i++) {
+		uint64_t ms = diskio_deadline_ms(&d->diskio[i]);
 
 		due = ms < due ? ms : due;
 	}
@@ -421,28 +421,28 @@ static void decider_start(struct decider *d)
 	struct identity me = { .incarnation = proc_random() };
 	struct publication left;
 
-	(void)PAGE_GET(&d->m->config, &d->config);
+	(void)LATEST_GET(&d->m->config, &d->config);
 	me.node_id = d->config.own_node_id;
 	me.now_ms = clock_now_ms();
 	arb_init(&d->arb, &me);
 	tracer_start(&d->tracer, d->m, &me);
 	/* The orders of a predecessor end with it. Its poison shows which evictions it had
 	 * begun. */
-	PAGE_PUT(&d->m->orders, &d->orders);
+	LATEST_PUT(&d->m->orders, &d->orders);
 	d->report_done = atomic_load(&d->m->report_done);
-	for (uint32_t i = 0; i < d->port_count; i++)
-		port_init(&d->port[i], d->m, i, &d->config.policy);
+	for (uint32_t i = 0; i < d->diskio_count; i++)
+		diskio_init(&d->diskio[i], d->m, i, &d->config.policy);
 	decider_feed_config(d);
 	decider_begin_fitness(d);
 	decider_feed_voter(d);
 	memset(&left, 0, sizeof(left));
 	/* This event comes in any case, all zero at the first start: the core publishes
 	 * nothing before it. */
-	(void)PAGE_GET(&d->m->publication, &left);
+	(void)LATEST_GET(&d->m->publication, &left);
 	d->published = left;
-	for (uint32_t i = 0; i < d->port_count; i++)
-		if (left.poll_ms != 0 && left.poll_ms < d->port[i].poll_ms)
-			d->port[i].poll_ms = left.poll_ms;
+	for (uint32_t i = 0; i < d->diskio_count; i++)
+		if (left.poll_ms != 0 && left.poll_ms < d->diskio[i].poll_ms)
+			d->diskio[i].poll_ms = left.poll_ms;
 	decider_event(d, EVENT_PUBLICATION)->u.publication = left;
 	decider_step(d);
 }
@@ -452,13 +452,13 @@ void decider_run(struct shm *m)
 	struct decider *d = decider_create(m);
 	struct config config;
 
-	while (PAGE_COUNT(&m->config) == 0)
+	while (LATEST_COUNT(&m->config) == 0)
 		if (!decider_wait(d, -1))
 			return;
-	CHECK(PAGE_GET(&m->config, &config) != 0);
-	d->port_count = config.policy.arbiter_count;
-	if (d->port_count != 0)
-		d->port = decider_map(d->port_count * sizeof(d->port[0]));
+	CHECK(LATEST_GET(&m->config, &config) != 0);
+	d->diskio_count = config.policy.arbiter_count;
+	if (d->diskio_count != 0)
+		d->diskio = decider_map(d->diskio_count * sizeof(d->diskio[0]));
 	shm_keep_buffers(m, config.policy.arbiter_count, ARBITERS_MAX);
 	proc_realtime(&config, &m->warned);
 	shm_touch(m, config.policy.arbiter_count);

@@ -8,7 +8,7 @@
 #define QARB_SHELL_DECIDER_DECIDER_H
 
 #include "core/arb.h"
-#include "shell/decider/port.h"
+#include "shell/decider/diskio.h"
 #include "shell/decider/tracer.h"
 
 struct decider {
@@ -45,8 +45,8 @@ struct decider {
 	int epoll_fd;
 	uint64_t timer_ms;
 	struct tracer tracer;
-	uint32_t port_count;
-	struct port *port; /* port_count of them */
+	uint32_t diskio_count;
+	struct diskio *diskio; /* diskio_count of them */
 };
 
 /* The process' whole life; returns when it must end. */

@@ -24,17 +24,17 @@ size_t tracer_snapshot(const struct arb *a, char *line, size_t size)
 
 static void tracer_put(struct tracer *t, size_t length)
 {
-	struct ring *r = &t->m->trace.ring;
+	struct queue *r = &t->m->trace.queue;
 
 	if (length == 0 || length == sizeof(t->line) || t->broken) {
 		t->broken = true;
 		return;
 	}
 	t->line[length] = '\n';
-	if (!ring_put(r, t->line, (uint32_t)length + 1))
+	if (!queue_put(r, t->line, (uint32_t)length + 1))
 		t->broken = true;
 	/* The service sleeps until there is enough for a write. */
-	if (ring_waiting(r) > SHM_TRACE_SIZE / 2)
+	if (queue_waiting(r) > SHM_TRACE_SIZE / 2)
 		shm_wake(t->m, PROC_SERVICE);
 }
 
@@ -59,7 +59,7 @@ static void tracer_renew(struct tracer *t, const struct arb *a)
 	bool asked = wanted != t->snapshot_done;
 	size_t length;
 
-	if (!asked && !(t->broken && ring_waiting(&t->m->trace.ring) < SHM_TRACE_SIZE / 4))
+	if (!asked && !(t->broken && queue_waiting(&t->m->trace.queue) < SHM_TRACE_SIZE / 4))
 		return;
 	t->snapshot_done = wanted;
 	t->broken = false;

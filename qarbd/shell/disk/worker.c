@@ -28,7 +28,7 @@ static const char worker_another[] = "another quorum disk than the one that was 
 
 struct worker {
 	struct shm *m;
-	struct shm_port *port;
+	struct shm_diskio *diskio;
 	uint32_t arbiter_index;
 	const struct arbiter_config *config;
 	uint64_t config_count;
@@ -47,9 +47,9 @@ static void worker_reload(struct worker *w)
 {
 	static struct config config;
 
-	if (PAGE_COUNT(&w->m->config) == w->config_count)
+	if (LATEST_COUNT(&w->m->config) == w->config_count)
 		return;
-	w->config_count = PAGE_GET(&w->m->config, &config);
+	w->config_count = LATEST_GET(&w->m->config, &config);
 	proc_schedule(&config, &w->m->warned);
 	if (w->remote != NULL)
 		w->remote->hold_ms = config.policy.hold_ms;
@@ -57,7 +57,7 @@ static void worker_reload(struct worker *w)
 
 static void worker_tell(struct worker *w)
 {
-	PAGE_PUT(&w->port->disk, &w->disk);
+	LATEST_PUT(&w->diskio->disk, &w->disk);
 	shm_wake(w->m, PROC_DECIDER);
 }
 
@@ -89,13 +89,13 @@ static bool worker_claim(struct worker *w, const uint8_t *uuid, char *why)
 	static struct config config;
 	uint64_t claim = blkdev_short_uuid(uuid);
 
-	atomic_store(&w->port->claim, claim);
+	atomic_store(&w->diskio->claim, claim);
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++) {
-		if (i == w->arbiter_index || atomic_load(&w->m->port[i].claim) != claim)
+		if (i == w->arbiter_index || atomic_load(&w->m->diskio[i].claim) != claim)
 			continue;
 		if (i < w->arbiter_index)
-			atomic_store(&w->port->claim, 0);
-		(void)PAGE_GET(&w->m->config, &config);
+			atomic_store(&w->diskio->claim, 0);
+		(void)LATEST_GET(&w->m->config, &config);
 		(void)snprintf(why, WORKER_WHY_SIZE, "the same disk as arbiter %s: not used",
 			       config.arbiter[i].name);
 		return false;
@@ -160,7 +160,7 @@ static enum rc worker_open_remote(struct worker *w, struct disk_header *h, char 
 	(void)snprintf(why, WORKER_WHY_SIZE, "%s", w->remote->why);
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return rc;
-	atomic_store(&w->port->write_failed_ms, 0);
+	atomic_store(&w->diskio->write_failed_ms, 0);
 	return worker_judge_header(w, h, why);
 }
 
@@ -191,7 +191,7 @@ static enum rc worker_find_label(struct worker *w, char *path, char *why)
 		memcpy(known.uuid, w->disk.facts.uuid, UUID_SIZE);
 	} else {
 		known.used = blkdev_recall(NULL, label, w->cluster_name, known.uuid) == RC_OK;
-		known.named = atomic_load(&w->port->named);
+		known.named = atomic_load(&w->diskio->named);
 	}
 	rc = blkdev_find_label("", label, &known, path, other, BLKDEV_PATH_SIZE);
 	if (rc == RC_BUSY)
@@ -237,7 +237,7 @@ static void worker_open(struct worker *w)
 
 	memset(&h, 0, sizeof(h));
 	if (!w->disk.open)
-		atomic_store(&w->port->claim, 0);
+		atomic_store(&w->diskio->claim, 0);
 	w->retry_ms = RULE(a_disk_is_reopened) ? clock_now_ms() + WORKER_RETRY_MS : UINT64_MAX;
 	if (w->remote != NULL) {
 		(void)snprintf(path, sizeof(path), "%s", w->config->device);
@@ -311,14 +311,14 @@ static enum rc worker_ask(struct worker *w, const struct shm_io *io, bool writin
 static bool worker_do(struct worker *w, struct shm_io *io, bool writing)
 {
 	uint64_t number = atomic_load(&io->submitted);
-	struct latency *latency = writing ? &w->port->write_latency : &w->port->read_latency;
+	struct latency *latency = writing ? &w->diskio->write_latency : &w->diskio->read_latency;
 	const char *why = rc_text(RC_IO);
 	enum rc rc = RC_IO;
 	uint64_t start_us;
 
 	/* A read that came along with a write is submitted after the write, and must be
 	 * done after it. */
-	if (number == atomic_load(&io->ended) || (!writing && worker_wanted(&w->port->write)))
+	if (number == atomic_load(&io->ended) || (!writing && worker_wanted(&w->diskio->write)))
 		return false;
 	io->start_ms = clock_now_ms();
 	start_us = clock_now_us();
@@ -333,7 +333,7 @@ static bool worker_do(struct worker *w, struct shm_io *io, bool writing)
 	io->rc = rc;
 	if (io->rc != RC_OK) {
 		if (writing && w->remote == NULL) {
-			atomic_store(&w->port->write_failed_ms, io->end_ms);
+			atomic_store(&w->diskio->write_failed_ms, io->end_ms);
 			ghost_note(w->m->ghost_fd, io->end_ms);
 		}
 		if (!w->said)
@@ -344,7 +344,7 @@ static bool worker_do(struct worker *w, struct shm_io *io, bool writing)
 	}
 	atomic_store(&io->ended, number);
 	/* If a read came along, the decider needs it before it can use the result of this write. */
-	if (!writing || io->rc != RC_OK || !worker_wanted(&w->port->read))
+	if (!writing || io->rc != RC_OK || !worker_wanted(&w->diskio->read))
 		shm_wake(w->m, PROC_DECIDER);
 	/* An error may come from a stale path: opening again may find the device. */
 	if (io->rc != RC_OK && clock_now_ms() >= w->retry_ms)
@@ -382,11 +382,11 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 	static struct worker worker;
 	struct worker *w = &worker;
 
-	w->config_count = PAGE_GET(&m->config, &config);
+	w->config_count = LATEST_GET(&m->config, &config);
 	if (w->config_count == 0 || arbiter_index >= config.policy.arbiter_count)
 		return;
 	w->m = m;
-	w->port = &m->port[arbiter_index];
+	w->diskio = &m->diskio[arbiter_index];
 	w->arbiter_index = arbiter_index;
 	w->config = &config.arbiter[arbiter_index];
 	w->cluster_name = config.cluster_name;
@@ -394,7 +394,7 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 	w->fd = -1;
 	shm_keep_buffers(m, 0, arbiter_index);
 	proc_realtime(&config, &m->warned);
-	(void)PAGE_GET(&w->port->disk, &w->disk);
+	(void)LATEST_GET(&w->diskio->disk, &w->disk);
 	if (witnessaddr_is(w->config->device)) {
 		w->remote = &remote;
 		if (!remote_init(&remote, w->config->device, config.own_node_id, m->start,
@@ -410,8 +410,8 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 		worker_reload(w);
 		if (!worker_is_open(w) && clock_now_ms() >= w->retry_ms)
 			worker_open(w);
-		busy = worker_do(w, &w->port->write, true);
-		busy = worker_do(w, &w->port->read, false) || busy;
+		busy = worker_do(w, &w->diskio->write, true);
+		busy = worker_do(w, &w->diskio->read, false) || busy;
 		if (!busy && !worker_wait(w))
 			break;
 	}

@@ -167,13 +167,13 @@ static bool guardian_wanted(const struct guardian *g, uint32_t id)
 
 	if (id < PROC_CHECKS)
 		return true;
-	if (id == PROC_CHECKS && PAGE_GET(&g->m->hook, &hook) != 0 && hook.program[0] != 0)
+	if (id == PROC_CHECKS && LATEST_GET(&g->m->hook, &hook) != 0 && hook.program[0] != 0)
 		return true;
 	/* Once there were checks it stays, to tell that there are none. */
 	if (id == PROC_CHECKS)
-		return PAGE_COUNT(&g->m->fitness) != 0 ||
-		       (PAGE_GET(&g->m->config, &config) != 0 && config.heuristics.count != 0);
-	return PAGE_GET(&g->m->config, &config) != 0 &&
+		return LATEST_COUNT(&g->m->fitness) != 0 ||
+		       (LATEST_GET(&g->m->config, &config) != 0 && config.heuristics.count != 0);
+	return LATEST_GET(&g->m->config, &config) != 0 &&
 	       id - PROC_DISK0 < config.policy.arbiter_count;
 }
 
@@ -198,8 +198,8 @@ static bool guardian_start_missing(struct guardian *g)
  * is over, and whether it reached the disk is not known. */
 static void guardian_end_io(struct guardian *g, uint32_t arbiter_index)
 {
-	struct shm_port *port = &g->m->port[arbiter_index];
-	struct shm_io *io[2] = { &port->write, &port->read };
+	struct shm_diskio *diskio = &g->m->diskio[arbiter_index];
+	struct shm_io *io[2] = { &diskio->write, &diskio->read };
 
 	for (int i = 0; i < 2; i++) {
 		uint64_t number = atomic_load(&io[i]->submitted);
@@ -284,7 +284,7 @@ static int guardian_self(struct guardian *g)
 	uint64_t now;
 	int watch;
 
-	if (PAGE_GET(&g->m->config, &config) == 0)
+	if (LATEST_GET(&g->m->config, &config) == 0)
 		return -1;
 	watch = guardian_watch(g, &config);
 	now = clock_now_ms();
@@ -335,7 +335,7 @@ static uint64_t guardian_leave_ms(const struct guardian *g)
 {
 	struct config config;
 
-	if (PAGE_GET(&g->m->config, &config) == 0 || PAGE_COUNT(&g->m->publication) == 0)
+	if (LATEST_GET(&g->m->config, &config) == 0 || LATEST_COUNT(&g->m->publication) == 0)
 		return 0; /* nothing was ever decided */
 	return 2 * (uint64_t)config.policy.dead_ms + GUARDIAN_LEAVE_MS;
 }
@@ -364,7 +364,7 @@ static bool guardian_sole_holder(const struct guardian *g)
 {
 	struct voter_report r;
 
-	return RULE(a_sole_holder_keeps_its_vote) && PAGE_GET(&g->m->voter, &r) != 0 &&
+	return RULE(a_sole_holder_keeps_its_vote) && LATEST_GET(&g->m->voter, &r) != 0 &&
 	       r.connected && r.members.count == 1 && r.cast_vote && r.quorate;
 }
 

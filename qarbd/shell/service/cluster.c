@@ -68,7 +68,7 @@ static void cluster_say_lines(const struct config_problems *p, enum say_level le
 
 static void cluster_put_config(struct cluster *c)
 {
-	PAGE_PUT(&c->m->config, &c->next);
+	LATEST_PUT(&c->m->config, &c->next);
 	c->now = c->next;
 	shm_wake(c->m, PROC_GUARDIAN);
 	shm_wake(c->m, PROC_DECIDER);
@@ -213,16 +213,16 @@ static bool cluster_take_hook(struct cluster *c)
 	struct config_hook next;
 
 	config_hook(&c->items, &next);
-	if (PAGE_GET(&c->m->hook, &now) != 0 && strcmp(now.program, next.program) == 0)
+	if (LATEST_GET(&c->m->hook, &now) != 0 && strcmp(now.program, next.program) == 0)
 		return false;
-	PAGE_PUT(&c->m->hook, &next);
+	LATEST_PUT(&c->m->hook, &next);
 	return true;
 }
 
 static void cluster_take_config(struct cluster *c)
 {
 	enum rc rc = cluster_read(c);
-	bool running = PAGE_GET(&c->m->config, &c->now) != 0;
+	bool running = LATEST_GET(&c->m->config, &c->now) != 0;
 
 	c->read_ms = rc == RC_OK ? 0 : clock_now_ms() + CLUSTER_QUIET_MS;
 	if (rc != RC_OK)
@@ -270,10 +270,10 @@ static void cluster_note_disks(struct cluster *c)
 		struct shm_disk disk;
 		bool known;
 
-		if (label[0] == 0 || PAGE_COUNT(&c->m->port[i].disk) == c->disk_count[i] ||
+		if (label[0] == 0 || LATEST_COUNT(&c->m->diskio[i].disk) == c->disk_count[i] ||
 		    clock_now_ms() < c->note_again_ms)
 			continue;
-		c->disk_count[i] = PAGE_GET(&c->m->port[i].disk, &disk);
+		c->disk_count[i] = LATEST_GET(&c->m->diskio[i].disk, &disk);
 		if (!disk.open)
 			continue;
 		known = blkdev_recall(NULL, label, c->now.cluster_name, before) == RC_OK;
@@ -302,9 +302,9 @@ static void cluster_take_hello(const struct hello_record *r, void *user)
 
 	if (r->hello.node_id == c->now.own_node_id)
 		return;
-	atomic_store(&c->m->port[r->arbiter_index].named, blkdev_short_uuid(r->hello.uuid));
-	/* If the ring is full this hello is dropped: another one follows. */
-	ring_put(&c->m->hellos.ring, r, sizeof(*r));
+	atomic_store(&c->m->diskio[r->arbiter_index].named, blkdev_short_uuid(r->hello.uuid));
+	/* If the queue is full this hello is dropped: another one follows. */
+	queue_put(&c->m->hellos.queue, r, sizeof(*r));
 	shm_wake(c->m, PROC_DECIDER);
 }
 
@@ -314,9 +314,9 @@ static void cluster_send_hellos(struct cluster *c)
 		struct hello_record r;
 		enum rc rc;
 
-		if (PAGE_COUNT(&c->m->hello[i]) == c->hello_count[i])
+		if (LATEST_COUNT(&c->m->hello[i]) == c->hello_count[i])
 			continue;
-		c->hello_count[i] = PAGE_GET(&c->m->hello[i], &r);
+		c->hello_count[i] = LATEST_GET(&c->m->hello[i], &r);
 		rc = hellocpg_send(&r);
 		if (rc == RC_GONE) {
 			hellocpg_close();
@@ -338,7 +338,7 @@ static void cluster_connect(struct cluster *c)
 		if (!c->map && !RULE(corosync_is_retried))
 			c->retry_ms = UINT64_MAX;
 	}
-	if (c->map && !c->group && PAGE_GET(&c->m->config, &c->now) != 0)
+	if (c->map && !c->group && LATEST_GET(&c->m->config, &c->now) != 0)
 		c->group = hellocpg_connect(cluster_take_hello, c) == RC_OK;
 }
 

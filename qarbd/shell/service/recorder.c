@@ -102,7 +102,7 @@ void recorder_open(struct shm *m)
 		age[i] = recorder_age(i);
 	/* Keep the newer file: the next one to be written is the other one. */
 	recorder->index = age[0] > age[1] ? 0 : 1;
-	if (PAGE_COUNT(&m->config) != 0)
+	if (LATEST_COUNT(&m->config) != 0)
 		recorder_want_snapshot(); /* the decider runs: its trace has begun without us */
 }
 
@@ -158,8 +158,8 @@ void recorder_take(void)
 
 	if (recorder == NULL)
 		return;
-	while ((length = ring_take(&recorder->m->trace.ring, recorder->line,
-				   sizeof(recorder->line) - 1)) != 0) {
+	while ((length = queue_take(&recorder->m->trace.queue, recorder->line,
+				    sizeof(recorder->line) - 1)) != 0) {
 		recorder->line[length] = 0;
 		recorder_line(length);
 	}

@@ -142,17 +142,17 @@ static void service_write_log(struct service *s)
 	struct note_record note;
 	struct say_record say_line;
 
-	if (PAGE_COUNT(&s->m->config) != s->config_count)
-		s->config_count = PAGE_GET(&s->m->config, &s->config);
+	if (LATEST_COUNT(&s->m->config) != s->config_count)
+		s->config_count = LATEST_GET(&s->m->config, &s->config);
 	for (uint32_t i = 0; i < PROC_SOURCES; i++) {
-		while (ring_take(&s->m->says[i].ring, &say_line, sizeof(say_line)) != 0)
+		while (queue_take(&s->m->says[i].queue, &say_line, sizeof(say_line)) != 0)
 			service_write_say(s, i, &say_line);
-		service_drop_line("lines", atomic_load(&s->m->says[i].ring.dropped),
+		service_drop_line("lines", atomic_load(&s->m->says[i].queue.dropped),
 				  &s->m->told.dropped[i]);
 	}
-	while (ring_take(&s->m->notes.ring, &note, sizeof(note)) == sizeof(note))
+	while (queue_take(&s->m->notes.queue, &note, sizeof(note)) == sizeof(note))
 		service_write_note(s, &note);
-	service_drop_line("notes", atomic_load(&s->m->notes.ring.dropped),
+	service_drop_line("notes", atomic_load(&s->m->notes.queue.dropped),
 			  &s->m->told.notes_dropped);
 	service_write_counts(s, false);
 }

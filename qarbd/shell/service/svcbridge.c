@@ -37,7 +37,7 @@ static struct bridge *bridge;
 
 static void svcbridge_tell(void)
 {
-	PAGE_PUT(&bridge->m->bridge, &bridge->record);
+	LATEST_PUT(&bridge->m->bridge, &bridge->record);
 	shm_wake(bridge->m, PROC_DECIDER);
 }
 
@@ -55,8 +55,8 @@ static bool svcbridge_voting(void)
 	struct voter_report voter;
 	struct publication p;
 
-	return PAGE_GET(&bridge->m->publication, &p) != 0 && p.answer == ANSWER_YES &&
-	       p.until_ms > clock_now_ms() && PAGE_GET(&bridge->m->voter, &voter) != 0 &&
+	return LATEST_GET(&bridge->m->publication, &p) != 0 && p.answer == ANSWER_YES &&
+	       p.until_ms > clock_now_ms() && LATEST_GET(&bridge->m->voter, &voter) != 0 &&
 	       voter.quorate;
 }
 
@@ -90,7 +90,7 @@ enum rc svcbridge_open(struct shm *m, void *loop)
 	bridge->m = m;
 	bridge->loop = loop;
 	/* A restarted service goes on with the fencings that were reported to its predecessor. */
-	(void)PAGE_GET(&m->bridge, &bridge->record);
+	(void)LATEST_GET(&m->bridge, &bridge->record);
 	svcbridge_lose();
 	return RC_OK;
 }
@@ -155,7 +155,7 @@ static bool svcbridge_gone(uint32_t node_id)
 /* Mark the nodes that are gone, by the previous report, and request the next report. */
 static void svcbridge_fill_gone(struct evict_answer *a)
 {
-	bool fresh = PAGE_GET(&bridge->m->report, &bridge->report) != 0 &&
+	bool fresh = LATEST_GET(&bridge->m->report, &bridge->report) != 0 &&
 		     bridge->report.now_ms + 2 * (uint64_t)EVICTWIRE_SYNC_MS > clock_now_ms();
 
 	for (uint32_t i = 0; i < a->node_count; i++)
@@ -169,7 +169,7 @@ static void svcbridge_fill(void)
 	struct evict_answer *a = &bridge->answer;
 	const struct config *c = &bridge->config;
 
-	if (PAGE_GET(&bridge->m->config, &bridge->config) == 0) {
+	if (LATEST_GET(&bridge->m->config, &bridge->config) == 0) {
 		a->rc = RC_AGAIN;
 		(void)snprintf(a->text, sizeof(a->text), "no configuration is in force yet");
 		return;
@@ -183,7 +183,7 @@ static void svcbridge_fill(void)
 	}
 	svcbridge_fill_gone(a);
 	a->voting = bridge->voting = svcbridge_voting();
-	bridge->orders_count = PAGE_GET(&bridge->m->orders, &a->orders);
+	bridge->orders_count = LATEST_GET(&bridge->m->orders, &a->orders);
 }
 
 static void svcbridge_send(qb_ipcs_connection_t *c)
@@ -240,7 +240,7 @@ void svcbridge_wake(void)
 
 	if (bridge == NULL || bridge->c == NULL || bridge->news_sent)
 		return;
-	if (PAGE_COUNT(&bridge->m->orders) == bridge->orders_count &&
+	if (LATEST_COUNT(&bridge->m->orders) == bridge->orders_count &&
 	    bridge->voting == svcbridge_voting())
 		return;
 	bridge->news_sent = qb_ipcs_event_send(bridge->c, &news, sizeof(news)) >= 0;

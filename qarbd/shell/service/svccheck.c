@@ -9,11 +9,11 @@ void svccheck_status(const struct shm *m, struct ipc_status *s)
 	struct check_states states;
 	size_t at = 0;
 
-	if (PAGE_GET(&m->fitness, &s->fitness) == 0) {
+	if (LATEST_GET(&m->fitness, &s->fitness) == 0) {
 		s->fitness.fit = s->fitness.known = true;
 		return;
 	}
-	if (PAGE_GET(&m->checks, &states) == 0)
+	if (LATEST_GET(&m->checks, &states) == 0)
 		return;
 	for (uint32_t i = 0; i < states.count && at < sizeof(s->failing); i++)
 		if (!states.check[i].passes)
@@ -39,9 +39,9 @@ void svccheck_answer(const struct shm *m, uint64_t now_ms, struct config *config
 	r->rc = RC_OK;
 	r->checks.fitness.fit = r->checks.fitness.known = true;
 	/* Without a configuration there is no process for checks either. */
-	if (PAGE_GET(&m->config, config) == 0 || PAGE_GET(&m->checks, &states) == 0)
+	if (LATEST_GET(&m->config, config) == 0 || LATEST_GET(&m->checks, &states) == 0)
 		return;
-	(void)PAGE_GET(&m->fitness, &r->checks.fitness);
+	(void)LATEST_GET(&m->fitness, &r->checks.fitness);
 	for (uint32_t i = 0; i < states.count; i++) {
 		const struct check_config *c = svccheck_find(&config->heuristics,
 							     states.check[i].name);

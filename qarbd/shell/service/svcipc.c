@@ -170,16 +170,16 @@ static struct ipc_latency svcipc_latency(const struct latency *l)
 
 static void svcipc_fill_disk(struct ipc_disk *d, const struct arbiter_config *c, uint32_t index)
 {
-	const struct shm_port *port = &svcipc_shm->port[index];
+	const struct shm_diskio *diskio = &svcipc_shm->diskio[index];
 	struct shm_disk disk;
 
 	(void)snprintf(d->name, sizeof(d->name), "%s", c->name);
 	(void)snprintf(d->label, sizeof(d->label), "%s", c->label);
 	(void)snprintf(d->device, sizeof(d->device), "%s", c->device);
 	d->rc = RC_NOTFOUND;
-	d->read = svcipc_latency(&port->read_latency);
-	d->write = svcipc_latency(&port->write_latency);
-	if (PAGE_GET(&port->disk, &disk) == 0)
+	d->read = svcipc_latency(&diskio->read_latency);
+	d->write = svcipc_latency(&diskio->write_latency);
+	if (LATEST_GET(&diskio->disk, &disk) == 0)
 		return;
 	d->rc = disk.open ? RC_OK : disk.rc;
 	if (!disk.open)
@@ -193,7 +193,7 @@ static void svcipc_fill_status(struct ipc_status *s, const struct config *config
 {
 	static struct voter_report voter;
 
-	if (PAGE_GET(&svcipc_shm->voter, &voter) != 0)
+	if (LATEST_GET(&svcipc_shm->voter, &voter) != 0)
 		memcpy(s->other_device, voter.other_device, sizeof(s->other_device));
 	memcpy(s->cluster_name, config->cluster_name, sizeof(s->cluster_name));
 	if (RULE(wait_for_all_is_reported))
@@ -222,14 +222,14 @@ static void svcipc_send_status(const struct svcipc_waiting *w, bool late)
 	struct ipc_response *r = &svcipc_room->status;
 	struct config *config = &svcipc_room->config;
 
-	if (PAGE_GET(&svcipc_shm->config, config) == 0) {
+	if (LATEST_GET(&svcipc_shm->config, config) == 0) {
 		svcipc_send_text(w->c, w->type, RC_AGAIN,
 				 waits_for[atomic_load(&svcipc_shm->waits_for)]);
 		return;
 	}
 	memset(r, 0, sizeof(*r));
 	r->type = w->type;
-	if (PAGE_GET(&svcipc_shm->report, &r->status.arb) == 0) {
+	if (LATEST_GET(&svcipc_shm->report, &r->status.arb) == 0) {
 		svcipc_send_text(w->c, w->type, RC_AGAIN, "the deciding process does not answer");
 		return;
 	}
@@ -323,7 +323,7 @@ void svcipc_verdicts(void)
 {
 	struct evict_verdict v;
 
-	while (ring_take(&svcipc_shm->verdicts.ring, &v, sizeof(v)) == sizeof(v)) {
+	while (queue_take(&svcipc_shm->verdicts.queue, &v, sizeof(v)) == sizeof(v)) {
 		for (uint32_t i = 0; i < SVCIPC_ASKING_MAX; i++)
 			if (svcipc_asking[i].c != NULL && svcipc_asking[i].number == v.number)
 				svcipc_answer_order(i,
@@ -344,7 +344,7 @@ static void svcipc_order(qb_ipcs_connection_t *c, const struct ipc_request *q)
 	ask.number = ++svcipc_number;
 	ask.node_id = q->u.evict.node_id;
 	ask.ask = q->type == IPC_POISON ? EVICT_ASK_POISON : EVICT_ASK_EVICT;
-	if (i == SVCIPC_ASKING_MAX || !ring_put(&svcipc_shm->asks.ring, &ask, sizeof(ask))) {
+	if (i == SVCIPC_ASKING_MAX || !queue_put(&svcipc_shm->asks.queue, &ask, sizeof(ask))) {
 		svcipc_send_text(c, q->type, RC_BUSY, "too many orders wait");
 		return;
 	}

@@ -13,12 +13,12 @@ void svcweight_open(struct shm *m)
 {
 	svcweight_shm = m;
 	memset(&svcweight_leases, 0, sizeof(svcweight_leases));
-	(void)PAGE_GET(&m->leases, &svcweight_leases);
+	(void)LATEST_GET(&m->leases, &svcweight_leases);
 }
 
 static void svcweight_publish(void)
 {
-	PAGE_PUT(&svcweight_shm->leases, &svcweight_leases);
+	LATEST_PUT(&svcweight_shm->leases, &svcweight_leases);
 	shm_wake(svcweight_shm, PROC_DECIDER);
 }
 

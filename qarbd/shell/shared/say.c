@@ -44,13 +44,13 @@ void say(enum say_level level, const char *format, ...)
 	r.now_ms = clock_now_ms();
 	if ((size_t)n >= sizeof(r.text))
 		n = (int)sizeof(r.text) - 1;
-	ring_put(&say_shm->says[source].ring, &r,
-		 (uint32_t)(offsetof(struct say_record, text) + (size_t)n + 1));
+	queue_put(&say_shm->says[source].queue, &r,
+		  (uint32_t)(offsetof(struct say_record, text) + (size_t)n + 1));
 	shm_wake(say_shm, PROC_SERVICE);
 	if (MUTANT(say_blocks) && source != PROC_SERVICE) {
 		static const struct timespec pause = { .tv_nsec = 1000000 };
 
-		while (ring_waiting(&say_shm->says[source].ring) != 0)
+		while (queue_waiting(&say_shm->says[source].queue) != 0)
 			(void)nanosleep(&pause, NULL);
 	}
 }

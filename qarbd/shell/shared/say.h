@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: log lines. Each process of the daemon puts its lines into its own ring and wakes the
- * service. Only the service writes logs, so no log device can delay the vote. A full ring drops
+ * shell: log lines. Each process of the daemon puts its lines into its own queue and wakes the
+ * service. Only the service writes logs, so no log device can delay the vote. A full queue drops
  * lines and counts them. Before say_init() lines go to standard error.
  */
 #ifndef QARB_SHELL_SHARED_SAY_H

@@ -22,7 +22,7 @@ struct shm *shm_create(void)
 	if (m == NULL)
 		return NULL;
 	for (uint32_t i = 0; i < PROC_SOURCES; i++) {
-		RING_INIT(&m->says[i]);
+		QUEUE_INIT(&m->says[i]);
 		m->wake_fd[i] = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
 		if (m->wake_fd[i] < 0)
 			return NULL;
@@ -32,12 +32,12 @@ struct shm *shm_create(void)
 		if (m->buffer[i] == NULL)
 			return NULL;
 	}
-	RING_INIT(&m->hellos);
-	RING_INIT(&m->polls);
-	RING_INIT(&m->notes);
-	RING_INIT(&m->asks);
-	RING_INIT(&m->verdicts);
-	RING_INIT(&m->trace);
+	QUEUE_INIT(&m->hellos);
+	QUEUE_INIT(&m->polls);
+	QUEUE_INIT(&m->notes);
+	QUEUE_INIT(&m->asks);
+	QUEUE_INIT(&m->verdicts);
+	QUEUE_INIT(&m->trace);
 	m->life_fd = -1;
 	m->start = proc_random();
 	return m;

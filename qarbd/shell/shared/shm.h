@@ -3,7 +3,7 @@
  * shell: all data that the processes of the daemon exchange.
  *
  * main makes one mapping before it forks any process. The mapping survives every process except the
- * guardian. Each member has exactly one writing process, which is named at the member; "ring"
+ * guardian. Each member has exactly one writing process, which is named at the member; queue
  * members have one writer and one reader. Every process has one eventfd, by which others wake it. A
  * woken process looks at all of its sources, so lost, repeated or late wake-ups do no harm.
  */
@@ -19,8 +19,8 @@
 #include "model/status.h"
 #include "shell/config/config.h"
 #include "shell/disk/latency.h"
-#include "shell/shared/page.h"
-#include "shell/shared/ring.h"
+#include "shell/shared/latest.h"
+#include "shell/shared/queue.h"
 #include "shell/service/throttle.h"
 #include "wire/slotwire.h"
 
@@ -79,9 +79,9 @@ struct shm_disk {
 	char label[NAME_SIZE];
 };
 
-struct shm_port {
-	PAGE_OF(struct shm_disk, disk); /* worker */
-	struct shm_io write;		/* both sides in turn */
+struct shm_diskio {
+	LATEST_OF(struct shm_disk, disk); /* worker */
+	struct shm_io write;		  /* both sides in turn */
 	struct shm_io read;
 	struct latency write_latency; /* worker */
 	struct latency read_latency;
@@ -172,50 +172,50 @@ struct shm {
 	_Atomic uint32_t brief_wanted; /* hold the vote for no longer than the ordinary hold */
 
 	/* service */
-	PAGE_OF(struct config_hook, hook); /* complete before config */
-	PAGE_OF(struct config, config);
-	_Atomic uint32_t waits_for;	 /* enum shm_wait */
-	_Atomic uint32_t wait_for_all;	 /* enum ipc_wait_for_all */
-	_Atomic uint32_t config_refused; /* 1: the last reload was, by qarbd or by corosync */
-	_Atomic uint64_t report_wanted;	 /* counts requests; those of checks, too */
-	RING_OF(1 << 14, hellos);	 /* to the decider */
-	PAGE_OF(struct leases, leases);	 /* weights of what runs here */
+	LATEST_OF(struct config_hook, hook); /* complete before config */
+	LATEST_OF(struct config, config);
+	_Atomic uint32_t waits_for;	  /* enum shm_wait */
+	_Atomic uint32_t wait_for_all;	  /* enum ipc_wait_for_all */
+	_Atomic uint32_t config_refused;  /* 1: the last reload was, by qarbd or by corosync */
+	_Atomic uint64_t report_wanted;	  /* counts requests; those of checks, too */
+	QUEUE_OF(1 << 14, hellos);	  /* to the decider */
+	LATEST_OF(struct leases, leases); /* weights of what runs here */
 	_Atomic uint64_t
 		snapshot_wanted; /* counts requests for a line that a trace can begin with */
-	PAGE_OF(struct bridge_record, bridge);
+	LATEST_OF(struct bridge_record, bridge);
 	struct shm_told told;
-	RING_OF(1 << 12, asks); /* struct evict_request, to the decider */
+	QUEUE_OF(1 << 12, asks); /* struct evict_request, to the decider */
 
 	/* voter */
 	_Atomic uint64_t poll_started_ms; /* 0: no poll is outstanding */
 	struct event_poll open_poll;	  /* the one that is; only a voter's successor reads it */
-	PAGE_OF(struct voter_report, voter);
-	RING_OF(1 << 16, polls);      /* struct event_poll, to the decider */
+	LATEST_OF(struct voter_report, voter);
+	QUEUE_OF(1 << 16, polls);     /* struct event_poll, to the decider */
 	_Atomic uint32_t registering; /* corosync has yet to answer: do not kill the voter now */
 
 	/* checks */
-	PAGE_OF(struct fitness, fitness);
-	PAGE_OF(struct check_states, checks);
+	LATEST_OF(struct fitness, fitness);
+	LATEST_OF(struct check_states, checks);
 	_Atomic uint32_t arbiter_told[ARBITERS_MAX]; /* enum arbhook_told */
 
 	/* decider */
-	PAGE_OF(struct publication, publication);
-	PAGE_OF(struct arb_status, report);
+	LATEST_OF(struct publication, publication);
+	LATEST_OF(struct arb_status, report);
 	_Atomic uint64_t report_done; /* the request that the report answers */
 	_Atomic uint32_t left;	      /* the clean stop is complete */
 	_Atomic uint32_t unwatched;   /* all slots publish that no watchdog is armed */
 	/* they publish no longer hold than the ordinary one, as brief_wanted asks */
 	_Atomic uint32_t brief;
-	RING_OF(1 << 15, notes);	      /* to the service */
-	PAGE_OF(struct evict_orders, orders); /* in force, to the service */
-	RING_OF(1 << 12, verdicts);	      /* struct evict_verdict, to the service */
-	_Atomic uint64_t alive_until_ms;      /* arb_alive_until_ms(), to the guardian's watchdog */
-	_Atomic uint32_t self_wanted;	      /* enum self_act, to the guardian; never taken back */
-	PAGE_OF(struct hello_record, hello[ARBITERS_MAX]); /* to the service's cluster thread */
-	RING_OF(SHM_TRACE_SIZE, trace); /* lines for the flight recorder, to the service */
+	QUEUE_OF(1 << 15, notes);		/* to the service */
+	LATEST_OF(struct evict_orders, orders); /* in force, to the service */
+	QUEUE_OF(1 << 12, verdicts);		/* struct evict_verdict, to the service */
+	_Atomic uint64_t alive_until_ms; /* arb_alive_until_ms(), to the guardian's watchdog */
+	_Atomic uint32_t self_wanted;	 /* enum self_act, to the guardian; never taken back */
+	LATEST_OF(struct hello_record, hello[ARBITERS_MAX]); /* to the service's cluster thread */
+	QUEUE_OF(SHM_TRACE_SIZE, trace); /* lines for the flight recorder, to the service */
 
-	struct shm_port port[ARBITERS_MAX];
-	RING_OF(1 << 13, says[PROC_SOURCES]); /* each source's log lines, to the service */
+	struct shm_diskio diskio[ARBITERS_MAX];
+	QUEUE_OF(1 << 13, says[PROC_SOURCES]); /* each source's log lines, to the service */
 };
 
 /* returns: the mapping with its eventfds, NULL when memory or descriptors are missing. */

@@ -49,7 +49,7 @@ struct voter {
 
 static void voter_tell(struct voter *v)
 {
-	PAGE_PUT(&v->m->voter, &v->report);
+	LATEST_PUT(&v->m->voter, &v->report);
 	shm_wake(v->m, PROC_DECIDER);
 }
 
@@ -80,7 +80,7 @@ static void voter_end_open_poll(struct voter *v)
 		return;
 	e.end_ms = clock_now_ms();
 	e.ok = e.answer == ANSWER_YES;
-	ring_put(&v->m->polls.ring, &e, sizeof(e));
+	queue_put(&v->m->polls.queue, &e, sizeof(e));
 	atomic_store(&v->m->poll_started_ms, 0);
 	shm_wake(v->m, PROC_DECIDER);
 }
@@ -310,7 +310,7 @@ static bool voter_poll(struct voter *v, enum answer answer, bool forced_no, enum
 	v->state.forced_no = forced_no;
 	/* If a report does not fit while the decider stands still, it is a "no" (voter_has_room()),
 	 * and another "no" follows. */
-	ring_put(&v->m->polls.ring, &e, sizeof(e));
+	queue_put(&v->m->polls.queue, &e, sizeof(e));
 	if (e.ok)
 		voter_end_explained(v);
 	/* A yes that was repeated in time changes nothing: the decider finds it in its next
@@ -324,9 +324,9 @@ static bool voter_poll(struct voter *v, enum answer answer, bool forced_no, enum
  * decider missed a yes, that yes would be counted for longer than the decider assumes. */
 static bool voter_has_room(const struct voter *v)
 {
-	const struct ring *r = &v->m->polls.ring;
+	const struct queue *r = &v->m->polls.queue;
 
-	return ring_waiting(r) + 4 * (sizeof(struct event_poll) + sizeof(uint32_t)) <= r->size;
+	return queue_waiting(r) + 4 * (sizeof(struct event_poll) + sizeof(uint32_t)) <= r->size;
 }
 
 /* The hold may have ended, or the answer may have changed, while the yes was being polled.
@@ -335,7 +335,7 @@ static bool voter_check_again(struct voter *v)
 {
 	enum rc rc;
 
-	(void)PAGE_GET(&v->m->publication, &v->pub);
+	(void)LATEST_GET(&v->m->publication, &v->pub);
 	return !RULE(a_late_yes_is_withdrawn) || !vote_overran(&v->pub, clock_now_ms()) ||
 	       voter_poll(v, ANSWER_NO, true, &rc) || rc != RC_GONE;
 }
@@ -350,7 +350,7 @@ static bool voter_judge_polls(struct voter *v, uint64_t *again_ms)
 		enum rc rc;
 
 		memset(&v->pub, 0, sizeof(v->pub));
-		(void)PAGE_GET(&v->m->publication, &v->pub);
+		(void)LATEST_GET(&v->m->publication, &v->pub);
 		start_ms = clock_now_ms();
 		order = vote_judge(&v->pub, &v->state, start_ms);
 		*again_ms = order.again_ms;
@@ -406,7 +406,7 @@ static bool voter_poll_ahead(struct voter *v)
 		return rc != RC_GONE;
 	e.end_ms = clock_now_ms();
 	e.ok = true;
-	ring_put(&v->m->polls.ring, &e, sizeof(e));
+	queue_put(&v->m->polls.queue, &e, sizeof(e));
 	shm_wake(v->m, PROC_DECIDER);
 	/* The news of that ring is on its way. */
 	v->ahead_until_ms = now;
@@ -540,7 +540,7 @@ void voter_run(struct shm *m)
 
 	v->m = m;
 	atomic_store(&m->registering, 0); /* of a predecessor that was killed */
-	while ((config_count = PAGE_GET(&m->config, &config)) == 0) {
+	while ((config_count = LATEST_GET(&m->config, &config)) == 0) {
 		if (shm_must_end(m))
 			return;
 		voter_wait(v, clock_now_ms() + 1000);
@@ -550,13 +550,13 @@ void voter_run(struct shm *m)
 	v->start_ms = clock_now_ms();
 	v->hold_ms = config.policy.hold_ms;
 	v->poll_ms = config.policy.poll_ms;
-	(void)PAGE_GET(&m->voter, &v->report);
+	(void)LATEST_GET(&m->voter, &v->report);
 	v->report.connected = false;
 	while (!shm_must_end(m)) {
 		uint64_t again_ms = v->retry_ms;
 
-		if (PAGE_COUNT(&m->config) != config_count) {
-			config_count = PAGE_GET(&m->config, &config);
+		if (LATEST_COUNT(&m->config) != config_count) {
+			config_count = LATEST_GET(&m->config, &config);
 			proc_schedule(&config, &m->warned);
 			v->hold_ms = config.policy.hold_ms;
 			v->poll_ms = config.policy.poll_ms;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "shell/shared/page.h"
+#include "shell/shared/latest.h"
 
 #include <string.h>
 
-void page_put(struct page *p, void *copies, const void *value, size_t size)
+void latest_put(struct latest *p, void *copies, const void *value, size_t size)
 {
 	uint64_t next = atomic_load_explicit(&p->count, memory_order_relaxed) + 1;
 
@@ -13,7 +13,7 @@ void page_put(struct page *p, void *copies, const void *value, size_t size)
 	atomic_store_explicit(&p->count, next, memory_order_release);
 }
 
-uint64_t page_get(const struct page *p, const void *copies, void *value, size_t size)
+uint64_t latest_get(const struct latest *p, const void *copies, void *value, size_t size)
 {
 	for (int attempt = 0; attempt < 8; attempt++) {
 		uint64_t count = atomic_load_explicit(&p->count, memory_order_acquire);

@@ -3,21 +3,21 @@
  * shell: the decider's side of one disk worker. Requests go through shared memory, and nothing here
  * waits. The outcomes become the core's events.
  */
-#ifndef QARB_SHELL_DECIDER_PORT_H
-#define QARB_SHELL_DECIDER_PORT_H
+#ifndef QARB_SHELL_DECIDER_DISKIO_H
+#define QARB_SHELL_DECIDER_DISKIO_H
 
 #include "shell/shared/shm.h"
 
-struct port {
+struct diskio {
 	struct shm *m;
-	struct shm_port *shared;
+	struct shm_diskio *shared;
 	uint8_t *buffer; /* write block, then the blocks read */
 	uint32_t arbiter_index;
 	uint32_t patience_ms; /* after this time an outstanding request is reported as unknown */
 	uint32_t late_ms;
 	uint32_t poll_ms;
 	/* what the core was told */
-	uint64_t disk_count; /* of the worker's page, last looked at */
+	uint64_t disk_count; /* of the worker's report that was last read */
 	struct shm_disk disk;
 	bool told_open;
 	bool told_closed;
@@ -52,21 +52,22 @@ struct port {
 	struct slot_read slots[NODES_MAX];
 };
 
-void port_init(struct port *p, struct shm *m, uint32_t arbiter_index, const struct policy *policy);
-void port_write(struct port *p, uint64_t token, uint8_t slot_index, uint8_t copy,
-		const struct slot *s, uint64_t now_ms);
-void port_read(struct port *p, uint64_t token, uint64_t mask, uint64_t now_ms);
+void diskio_init(struct diskio *p, struct shm *m, uint32_t arbiter_index,
+		 const struct policy *policy);
+void diskio_write(struct diskio *p, uint64_t token, uint8_t slot_index, uint8_t copy,
+		  const struct slot *s, uint64_t now_ms);
+void diskio_read(struct diskio *p, uint64_t token, uint64_t mask, uint64_t now_ms);
 
 /* Fill e with the next thing that happened to this disk.  returns: false when nothing did. */
-bool port_next(struct port *p, uint64_t now_ms, struct event *e);
+bool diskio_next(struct diskio *p, uint64_t now_ms, struct event *e);
 
 /* returns: when to look again even without a wake-up; UINT64_MAX: no need. */
-uint64_t port_deadline_ms(const struct port *p);
+uint64_t diskio_deadline_ms(const struct diskio *p);
 
 /* corosync took a yes: a block that is still held back must not claim that nothing is cast. */
-void port_yes_came_late(struct port *p);
-/* Was a block held back by a poll that is over now? The report of that poll is already in the ring.
- * The core, and the block, must take it into account first. */
-bool port_poll_ended(const struct port *p);
+void diskio_yes_came_late(struct diskio *p);
+/* Was a block held back by a poll that is over now? The report of that poll is already in the
+ * queue. The core, and the block, must take it into account first. */
+bool diskio_poll_ended(const struct diskio *p);
 
 #endif
