@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Agents for Pacemaker, with the places of programs put in, and manual pages made from their metadata.
-# $(BUILD)/ocf is what tests and laboratories use; there, qarbctl is the one of the build.
+# $(BUILD)/ocf is what tests and test clusters use; there, qarbctl is the one of the build.
 ocfdir ?= /usr/lib/ocf
 XSLTPROC ?= xsltproc
 AGENTS := workload health

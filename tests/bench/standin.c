@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later
  *
- * The server behind shim_corosync.c: it forms the rings that it is told to, hands the messages of
- * the group on within them, and writes down what each node polls. It stands in for corosync where
+ * The server behind shim_corosync.c: it forms the rings that it is ordered to, hands the messages
+ *of the group on within them, and writes down what each node polls. It stands in for corosync where
  * more nodes are wanted than corosync would fit on the machine; it decides and delays nothing.
  *
  * usage: standin SOCKET <ORDERS >RECORD
@@ -60,7 +60,7 @@ static void send_to(int fd, const struct standin_message *m)
 			strerror(errno));
 }
 
-static void tell_ring(uint32_t id)
+static void send_ring(uint32_t id)
 {
 	const struct ring *r = &nodes[id].ring;
 	struct standin_message m = { .kind = STANDIN_RING, .node_id = id };
@@ -90,7 +90,7 @@ static void form_ring(const char *list)
 	for (uint32_t i = 0; i < r.count; i++)
 		nodes[r.member[i]].ring = r;
 	for (uint32_t i = 0; i < r.count; i++)
-		tell_ring(r.member[i]);
+		send_ring(r.member[i]);
 }
 
 /* returns: false at the end of the orders. */
@@ -146,7 +146,7 @@ static void take_message(nfds_t i, const struct standin_message *m)
 	case STANDIN_VOTES:
 		nodes[m->node_id].votes_fd = fds[i].fd;
 		printf("%" PRIu64 " up %u\n", now_ns(), m->node_id);
-		tell_ring(m->node_id);
+		send_ring(m->node_id);
 		break;
 	case STANDIN_GROUP:
 		nodes[m->node_id].group_fd = fds[i].fd;

@@ -59,7 +59,7 @@ static inline void order(uint32_t node_id, uint64_t incarnation)
 	o->deadline_ms = now_ms + EVICT_DEADLINE_MS;
 }
 
-static inline void tell_answer(void)
+static inline void send_answer(void)
 {
 	bridge_take_answer(&bridge, now_ms, &answer);
 }
@@ -68,7 +68,7 @@ static inline void tell_answer(void)
 static inline void pass(uint64_t ms)
 {
 	now_ms += ms;
-	tell_answer();
+	send_answer();
 }
 
 /* Answer requests for the history, which shows nothing new, until the bridge wants

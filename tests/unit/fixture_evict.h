@@ -7,17 +7,17 @@
 
 static const uint32_t all[] = { 1, 2, 3, 4 };
 
-static inline void tell(struct lab *l, uint32_t i, struct event *e)
+static inline void send_event(struct lab *l, uint32_t i, struct event *e)
 {
 	lab_step(l, &l->node[i], e);
 }
 
-static inline void tell_facts(struct lab *l, uint32_t i, const struct bridge_facts *f)
+static inline void send_facts(struct lab *l, uint32_t i, const struct bridge_facts *f)
 {
 	struct event e = { .type = EVENT_BRIDGE };
 
 	e.u.bridge = *f;
-	tell(l, i, &e);
+	send_event(l, i, &e);
 }
 
 static inline struct bridge_facts good_facts(const struct lab *l)
@@ -35,24 +35,24 @@ static inline struct bridge_facts good_facts(const struct lab *l)
 	return f;
 }
 
-static inline void tell_device(struct lab *l, uint32_t i, uint32_t node_id, bool registered)
+static inline void send_device(struct lab *l, uint32_t i, uint32_t node_id, bool registered)
 {
 	struct event e = { .type = EVENT_PEER_DEVICE };
 
 	e.u.device.node_id = node_id;
 	e.u.device.registered = registered;
-	tell(l, i, &e);
+	send_event(l, i, &e);
 }
 
-static inline void tell_quorate(struct lab *l, uint32_t i, bool quorate)
+static inline void send_quorate(struct lab *l, uint32_t i, bool quorate)
 {
 	struct event e = { .type = EVENT_QUORATE };
 
 	e.u.quorate = quorate;
-	tell(l, i, &e);
+	send_event(l, i, &e);
 }
 
-static inline void tell_fenced(struct lab *l, uint32_t i, uint32_t node_id,
+static inline void send_fenced(struct lab *l, uint32_t i, uint32_t node_id,
 			       enum fencing_result result, uint64_t at_ms)
 {
 	struct event e = { .type = EVENT_FENCED };
@@ -60,7 +60,7 @@ static inline void tell_fenced(struct lab *l, uint32_t i, uint32_t node_id,
 	e.u.fencing.node_id = node_id;
 	e.u.fencing.result = result;
 	e.u.fencing.at_ms = at_ms;
-	tell(l, i, &e);
+	send_event(l, i, &e);
 }
 
 /* Deliver the nodes' hellos, as CPG does. */
@@ -74,7 +74,7 @@ static inline void greet(struct lab *l, uint32_t i)
 		e.u.hello.node_id = k + 1;
 		e.u.hello.incarnation = l->node[k].arb.incarnation;
 		e.u.hello.sequence = l->disk[k].sequence;
-		tell(l, i, &e);
+		send_event(l, i, &e);
 	}
 }
 
@@ -83,11 +83,11 @@ static inline void introduce(struct lab *l, uint32_t i)
 	struct bridge_facts f = good_facts(l);
 
 	lab_view(l, i, 5, all, l->count);
-	tell_quorate(l, i, true);
+	send_quorate(l, i, true);
 	for (uint32_t k = 0; k < l->count; k++)
 		if (k != i)
-			tell_device(l, i, k + 1, true);
-	tell_facts(l, i, &f);
+			send_device(l, i, k + 1, true);
+	send_facts(l, i, &f);
 }
 
 /* All nodes are in one ring, vote, are quorate, and have a bridge each. */
@@ -151,7 +151,7 @@ static inline enum evict_gate ask(struct lab *l, uint32_t i, uint32_t node_id, e
 	e.u.ask.number = 77;
 	e.u.ask.node_id = node_id;
 	e.u.ask.ask = what;
-	tell(l, i, &e);
+	send_event(l, i, &e);
 	assert_int_equal(l->node[i].verdict.number, 77);
 	return l->node[i].verdict.gate;
 }

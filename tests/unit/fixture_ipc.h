@@ -40,7 +40,7 @@ static inline bool ipc_permitted(const struct CMUnitTest *tests, size_t count)
 		exit(1);
 	}
 	for (size_t i = 0; i < count; i++)
-		skip_tell(tests[i].name, reason);
+		skip_report(tests[i].name, reason);
 	(void)printf("[  SKIPPED ] %zu test(s).\n[  PASSED  ] 0 test(s).\n", count);
 	return false;
 }

@@ -25,7 +25,7 @@ static inline bool skip_is_forbidden(int error)
 	return false;
 }
 
-static inline void skip_tell(const char *test, const char *reason)
+static inline void skip_report(const char *test, const char *reason)
 {
 	(void)printf("SKIPPED  %s: %s\n", test, reason);
 	(void)fflush(stdout); /* a child process must not print it again */
@@ -34,7 +34,7 @@ static inline void skip_tell(const char *test, const char *reason)
 /* Use this in a test that cannot run here, with the reason. */
 #define skip_because(reason)                                                                       \
 	do {                                                                                       \
-		skip_tell(__func__, reason);                                                       \
+		skip_report(__func__, reason);                                                     \
 		skip();                                                                            \
 	} while (0)
 

@@ -12,7 +12,7 @@
 static struct ipc_status status;
 static char error[256];
 
-static enum rc ask_beside(void (*other)(void))
+static enum rc ask_served_by(void (*other)(void))
 {
 	pid_t pid = stranger_start(other);
 	enum rc rc = daemon_status(&status, error, sizeof(error));
@@ -25,21 +25,21 @@ static enum rc ask_beside(void (*other)(void))
 static void what_another_user_runs_under_the_name_is_not_qarbd(void **state)
 {
 	(void)state;
-	assert_int_equal(ask_beside(stranger_serve_as_nobody), RC_REFUSED);
+	assert_int_equal(ask_served_by(stranger_serve_as_nobody), RC_REFUSED);
 	assert_non_null(strstr(error, "not trusted"));
 }
 
 static void a_qarbd_that_stands_still_is_not_waited_for(void **state)
 {
 	(void)state;
-	assert_int_equal(ask_beside(stranger_stand_still), RC_TIMEOUT);
+	assert_int_equal(ask_served_by(stranger_stand_still), RC_TIMEOUT);
 }
 
 /* Pacemaker goes on asking the agent that a package has replaced. */
 static void the_daemon_of_the_first_release_says_who_is_there(void **state)
 {
 	(void)state;
-	assert_int_equal(ask_beside(serve_as_first_release), RC_OK);
+	assert_int_equal(ask_served_by(serve_as_first_release), RC_OK);
 	assert_int_equal(status.node_count, 2);
 	assert_string_equal(status.node[1].name, "two");
 	assert_true(status.arb.disk[0].peer[1].live);

@@ -141,7 +141,7 @@ static void a_node_without_its_disk_says_no_to_a_new_ring_at_once(void **state)
 	free(l);
 }
 
-static void leaving_says_no_and_tells_the_disk_before_it_ends(void **state)
+static void leaving_says_no_and_writes_the_slot_before_it_ends(void **state)
 {
 	struct lab *l = lab_ring_of_two();
 	struct event e = { .type = EVENT_LEAVE };
@@ -493,7 +493,7 @@ static void who_missed_the_last_grant_is_no_member_of_it(void **state)
 	free(l);
 }
 
-/* Node 1 was granted and is rebooted: its slot tells the new life when node 2 is added. */
+/* Node 1 was granted and is rebooted: its slot shows the new life when node 2 is added. */
 static void growth_names_nobody_anew(void **state)
 {
 	struct lab *l = lab_new(3);
@@ -612,7 +612,7 @@ int main(void)
 		cmocka_unit_test(a_restarted_decider_resumes_within_its_hold),
 		cmocka_unit_test(a_node_without_its_disk_says_no_after_the_hold),
 		cmocka_unit_test(a_node_without_its_disk_says_no_to_a_new_ring_at_once),
-		cmocka_unit_test(leaving_says_no_and_tells_the_disk_before_it_ends),
+		cmocka_unit_test(leaving_says_no_and_writes_the_slot_before_it_ends),
 		cmocka_unit_test(a_returning_node_is_added_without_a_no_to_the_survivor),
 		cmocka_unit_test(who_has_booted_waits_for_the_ring_of_a_survivor),
 		cmocka_unit_test(who_has_booted_does_not_wait_for_the_dead),

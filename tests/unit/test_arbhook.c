@@ -99,7 +99,7 @@ static void look(uint32_t count, uint32_t silent)
 }
 
 /* Run until no program runs and none is due. returns: what the program has written so far. */
-static const char *told(void)
+static const char *hook_output(void)
 {
 	uint64_t end_ms = clock_now_ms() + END_MS;
 	FILE *f;
@@ -123,13 +123,13 @@ static void the_program_is_run_for_a_loss_and_for_the_return(void **state)
 	(void)state;
 	configure("");
 	look(3, 0);
-	assert_string_equal(told(), "");
+	assert_string_equal(hook_output(), "");
 	look(3, 2);
-	assert_string_equal(told(), "two words: san1 lost, 1 of 3, demo 7\n");
+	assert_string_equal(hook_output(), "two words: san1 lost, 1 of 3, demo 7\n");
 	look(5, 2);
 	look(3, 0);
-	assert_string_equal(told(), "two words: san1 lost, 1 of 3, demo 7\n"
-				    "two words: san1 back, 0 of 3, demo 7\n");
+	assert_string_equal(hook_output(), "two words: san1 lost, 1 of 3, demo 7\n"
+					   "two words: san1 back, 0 of 3, demo 7\n");
 }
 
 static void a_short_pause_is_no_loss(void **state)
@@ -141,7 +141,7 @@ static void a_short_pause_is_no_loss(void **state)
 		look(1, 7);
 		look(1, 0);
 	}
-	assert_string_equal(told(), "");
+	assert_string_equal(hook_output(), "");
 }
 
 static void an_arbiter_that_is_not_there_at_the_start_is_lost_after_a_while(void **state)
@@ -149,9 +149,9 @@ static void an_arbiter_that_is_not_there_at_the_start_is_lost_after_a_while(void
 	(void)state;
 	configure("");
 	look(ARBHOOK_LOOKS_AT_START, 4);
-	assert_string_equal(told(), "");
+	assert_string_equal(hook_output(), "");
 	look(1, 4);
-	assert_string_equal(told(), "two words: san2 lost, 1 of 3, demo 7\n");
+	assert_string_equal(hook_output(), "two words: san2 lost, 1 of 3, demo 7\n");
 }
 
 /* If an arbiter changes while the program runs, only its final state is reported, if at all. */
@@ -168,10 +168,10 @@ static void one_runs_at_a_time(void **state)
 	look(3, 3);
 	look(3, 6);
 	assert_true(fixture_file("go", 0, go));
-	assert_string_equal(told(), "two words: san0 lost, 2 of 3, demo 7\n"
-				    "two words: san0 back, 2 of 3, demo 7\n"
-				    "two words: san1 lost, 2 of 3, demo 7\n"
-				    "two words: san2 lost, 2 of 3, demo 7\n");
+	assert_string_equal(hook_output(), "two words: san0 lost, 2 of 3, demo 7\n"
+					   "two words: san0 back, 2 of 3, demo 7\n"
+					   "two words: san1 lost, 2 of 3, demo 7\n"
+					   "two words: san2 lost, 2 of 3, demo 7\n");
 }
 
 static void a_program_that_hangs_is_killed(void **state)
@@ -183,7 +183,7 @@ static void a_program_that_hangs_is_killed(void **state)
 	h.timeout_ms = 200;
 	look(3, 0);
 	look(3, 1);
-	assert_string_equal(told(), "");
+	assert_string_equal(hook_output(), "");
 	assert_int_not_equal(queue_take(&m->says[PROC_CHECKS].queue, &r, sizeof(r)), 0);
 	assert_non_null(strstr(r.text, "on_arbiter arbiter=san0: timed out after "));
 }
@@ -198,7 +198,7 @@ static void who_does_not_answer_says_nothing_of_the_arbiters(void **state)
 		now_ms += ARBHOOK_LOOK_MS;
 		arbhook_round(&h, now_ms);
 	}
-	assert_string_equal(told(), "");
+	assert_string_equal(hook_output(), "");
 }
 
 static void a_restarted_process_says_nothing_twice(void **state)
@@ -207,13 +207,13 @@ static void a_restarted_process_says_nothing_twice(void **state)
 	configure("");
 	look(3, 0);
 	look(3, 1);
-	(void)told();
+	(void)hook_output();
 	arbhook_open(&h, m);
 	look(20, 1);
-	assert_string_equal(told(), "two words: san0 lost, 1 of 3, demo 7\n");
+	assert_string_equal(hook_output(), "two words: san0 lost, 1 of 3, demo 7\n");
 	look(3, 0);
-	assert_string_equal(told(), "two words: san0 lost, 1 of 3, demo 7\n"
-				    "two words: san0 back, 0 of 3, demo 7\n");
+	assert_string_equal(hook_output(), "two words: san0 lost, 1 of 3, demo 7\n"
+					   "two words: san0 back, 0 of 3, demo 7\n");
 }
 
 static void without_a_program_nobody_is_asked(void **state)

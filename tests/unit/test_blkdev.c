@@ -311,7 +311,7 @@ static void only_paths_to_one_device_may_have_one_label(void **state)
 }
 
 /* The same of partitions, which have the name of their disk. */
-static void partitions_are_told_by_their_disks(void **state)
+static void partitions_are_identified_by_their_disks(void **state)
 {
 	(void)state;
 	put_disk("pa", "whole", 1, "naa.6001405f\n", NULL);
@@ -444,7 +444,7 @@ int main(void)
 		cmocka_unit_test(a_header_is_read_from_one_copy_if_need_be),
 		cmocka_unit_test(a_label_is_found_unless_two_disks_have_it),
 		cmocka_unit_test(only_paths_to_one_device_may_have_one_label),
-		cmocka_unit_test(partitions_are_told_by_their_disks),
+		cmocka_unit_test(partitions_are_identified_by_their_disks),
 		cmocka_unit_test(what_another_device_holds_is_no_disk_of_its_own),
 		cmocka_unit_test(the_disk_that_was_used_before_is_known_from_others_of_its_label),
 		cmocka_unit_test(a_disk_that_another_node_uses_replaces_the_one_before),

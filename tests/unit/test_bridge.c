@@ -21,7 +21,7 @@ static void an_order_is_asked_once_and_reported_done(void **state)
 	(void)state;
 	order(2, LIFE);
 	answer.orders.order[0].action = FENCE_OFF;
-	tell_answer();
+	send_answer();
 	assert_int_equal(report().progress, EVICT_ACCEPTED);
 	a = asks("beta");
 	assert_int_equal(a.fence, FENCE_OFF);
@@ -54,7 +54,7 @@ static void the_own_node_is_never_asked_for(void **state)
 {
 	(void)state;
 	order(1, LIFE);
-	tell_answer();
+	send_answer();
 	assert_nothing();
 }
 
@@ -65,7 +65,7 @@ static void two_orders_for_two_nodes_run_side_by_side(void **state)
 	(void)state;
 	order(2, LIFE);
 	order(3, LIFE);
-	tell_answer();
+	send_answer();
 	a = asks("beta");
 	b = asks("gamma");
 	assert_true(a.token != b.token);
@@ -85,7 +85,7 @@ static void what_fails_three_times_is_repeated_with_growing_pauses(void **state)
 
 	(void)state;
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	for (size_t i = 0; i < 3; i++) {
 		a = asks("beta");
 		bridge_result(&bridge, now_ms, a.token, false, "device is off");
@@ -108,7 +108,7 @@ static void it_is_given_up_at_the_deadline_with_the_last_reason(void **state)
 
 	(void)state;
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	while (report().progress != EVICT_GAVE_UP) {
 		struct bridge_action a = next();
 
@@ -128,7 +128,7 @@ static void it_is_given_up_at_the_deadline_with_the_last_reason(void **state)
 	answer.orders.count = 0;
 	order(2, LIFE);
 	answer.orders.order[0].id = 900;
-	tell_answer();
+	send_answer();
 	(void)asks("beta");
 }
 
@@ -136,7 +136,7 @@ static void without_a_fresh_answer_nothing_is_asked(void **state)
 {
 	(void)state;
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	now_ms += BRIDGE_STALE_MS + 1;
 	assert_nothing();
 	pass(1000);
@@ -147,12 +147,12 @@ static void a_lost_daemon_takes_its_orders_with_it(void **state)
 {
 	(void)state;
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	bridge_lose_feed(&bridge);
 	assert_nothing();
 	now_ms += 500;
 	assert_nothing();
-	tell_answer();
+	send_answer();
 	now_ms += 500;
 	(void)asks("beta");
 }
@@ -177,7 +177,7 @@ static void a_withdrawn_order_is_not_asked_again(void **state)
 
 	(void)state;
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	a = asks("beta");
 	answer.orders.order[0].withdrawn = true;
 	pass(1000);
@@ -195,7 +195,7 @@ static void no_answer_of_the_fencer_is_not_waited_for_without_end(void **state)
 	facts.stonith_timeout_ms = 20000;
 	bridge_take_facts(&bridge, &facts);
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	(void)asks("beta");
 	pass(20000 + BRIDGE_ANSWER_MS - 1);
 	assert_nothing();

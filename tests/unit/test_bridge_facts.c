@@ -19,7 +19,7 @@ static void facts_hold_an_order_back(void **state)
 	order(2, LIFE);
 	facts.node[1].shutting_down = true;
 	bridge_take_facts(&bridge, &facts);
-	tell_answer();
+	send_answer();
 	assert_nothing();
 	assert_string_equal(report().text, "the node is shutting down");
 	facts.node[1].shutting_down = false;
@@ -60,7 +60,7 @@ static void a_name_that_pacemaker_lacks_ends_the_order(void **state)
 	order(2, LIFE);
 	(void)snprintf(facts.node[1].name, NAME_SIZE, "beta.example.org");
 	bridge_take_facts(&bridge, &facts);
-	tell_answer();
+	send_answer();
 	assert_nothing();
 	assert_int_equal(report().progress, EVICT_ACCEPTED);
 	pass(BRIDGE_NAME_MS);

@@ -18,7 +18,7 @@ static void a_fencing_by_another_after_the_order_is_its_end(void **state)
 {
 	(void)state;
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	now_ms += 300;
 	see("beta", FENCE_REBOOT, FENCING_DONE, now_ms);
 	assert_nothing();
@@ -30,7 +30,7 @@ static void others_fencings_that_do_not_count(void **state)
 {
 	(void)state;
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	see("beta", FENCE_ON, FENCING_DONE, now_ms + 1);
 	see("beta", FENCE_REBOOT, FENCING_FAILED, now_ms + 1);
 	see("gamma", FENCE_REBOOT, FENCING_DONE, now_ms + 1);
@@ -47,7 +47,7 @@ static void a_fencing_under_way_is_waited_for(void **state)
 	(void)state;
 	assert_nothing();
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	for (int i = 0; i < 10; i++) {
 		a = bridge_next(&bridge, now_ms);
 		if (a.type == BRIDGE_ASK_HISTORY) {
@@ -76,7 +76,7 @@ static void a_fencing_that_nobody_can_end_is_not_waited_for(void **state)
 	see("beta", FENCE_REBOOT, FENCING_STARTED, now_ms);
 	pass(60000);
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	for (; steps < 60; steps++) {
 		a = bridge_next(&bridge, now_ms);
 		if (a.type == BRIDGE_ASK_FENCE)
@@ -86,7 +86,7 @@ static void a_fencing_that_nobody_can_end_is_not_waited_for(void **state)
 			bridge_history(&bridge, now_ms, a.token, true);
 		}
 		pass(500);
-		tell_answer();
+		send_answer();
 	}
 	/* After the fencer's own timeout and the time for its answer. */
 	assert_in_range(steps, 28, 36);
@@ -152,7 +152,7 @@ static void a_fencing_led_by_a_node_that_was_fenced_since_has_failed(void **stat
 	/* The daemon does not wait for the end either. This is reported once. */
 	assert_true(reported_as(FENCING_FAILED));
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	assert_in_range(steps_until_asked(&past, 60), 0, 4);
 	assert_true(!reported_as(FENCING_STARTED));
 }
@@ -185,7 +185,7 @@ static void a_fencing_led_by_a_node_that_was_fenced_before_is_waited_for(void **
 	see_led("beta", "gamma", FENCE_REBOOT, FENCING_STARTED, now_ms);
 	pass(60000);
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	/* The fencer's own timeout, and the time for its answer. */
 	assert_in_range(steps_until_asked(&past, 60), 28, 36);
 }
@@ -198,7 +198,7 @@ static void what_an_agent_that_was_left_behind_did_is_not_done_again(void **stat
 	(void)state;
 	see_led("beta", "gamma", FENCE_REBOOT, FENCING_STARTED, now_ms);
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	pass(5000);
 	see_led("gamma", "alpha", FENCE_REBOOT, FENCING_DONE, now_ms);
 	pass(4000);
@@ -221,13 +221,13 @@ static void an_earlier_end_does_not_end_one_that_runs(void **state)
 	see_led("beta", "gamma", FENCE_REBOOT, FENCING_STARTED, now_ms);
 	pass(60000);
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	assert_in_range(steps_until_asked(&past, 60), 28, 36);
 }
 
 /* returns: whether beta was asked for while so many half seconds passed, and this node's fencer
  * showed that it works on it. */
-static bool asked_beside_our_own(int steps)
+static bool asked_during_our_own(int steps)
 {
 	static const struct past past = { "alpha", 0, 0 };
 
@@ -242,10 +242,10 @@ static void what_our_own_fencer_works_on_is_not_asked_for_again(void **state)
 	facts.stonith_timeout_ms = 10000;
 	bridge_take_facts(&bridge, &facts);
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	(void)asks("beta");
 	see_led("beta", "alpha", FENCE_REBOOT, FENCING_STARTED, now_ms);
-	assert_false(asked_beside_our_own(100));
+	assert_false(asked_during_our_own(100));
 	assert_false(reported_as(FENCING_FAILED));
 	see_led("beta", "alpha", FENCE_REBOOT, FENCING_DONE, now_ms);
 	assert_nothing();
@@ -277,14 +277,14 @@ static void a_request_that_outlived_its_fencer_is_found_in_the_history(void **st
 
 	(void)state;
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	a = asks("beta");
 	now_ms += 200;
 	bridge_set_fencer(&bridge, now_ms, false);
 	assert_nothing();
 	now_ms += 800;
 	bridge_set_fencer(&bridge, now_ms, true);
-	tell_answer();
+	send_answer();
 	/* An answer to the old request means nothing any more. */
 	bridge_result(&bridge, now_ms, a.token, false, "late");
 	/* An agent may have been left behind, which a new fencer knows nothing of. */
@@ -308,7 +308,7 @@ static void a_restarted_bridge_asks_no_second_time(void **state)
 	(void)state;
 	order(2, LIFE);
 	now_ms += 8000;
-	tell_answer();
+	send_answer();
 	see("beta", FENCE_REBOOT, FENCING_DONE, now_ms - 3000);
 	assert_nothing();
 	assert_int_equal(report().progress, EVICT_DONE);
@@ -321,7 +321,7 @@ static void an_unreadable_history_holds_the_request_back(void **state)
 	(void)state;
 	assert_nothing();
 	order(2, LIFE);
-	tell_answer();
+	send_answer();
 	a = bridge_next(&bridge, now_ms);
 	assert_int_equal(a.type, BRIDGE_ASK_HISTORY);
 	bridge_history(&bridge, now_ms, a.token, false);
@@ -349,7 +349,7 @@ static void fencings_are_reported_once_and_by_number(void **state)
 	/* Not answered: reported again. */
 	bridge_make_sync(&bridge, &s);
 	assert_int_equal(s.fencing_count, 2);
-	tell_answer();
+	send_answer();
 	bridge_make_sync(&bridge, &s);
 	assert_int_equal(s.fencing_count, 0);
 }

@@ -89,7 +89,7 @@ static uint32_t lines(void)
 	return n;
 }
 
-static struct fitness told(void)
+static struct fitness published(void)
 {
 	struct fitness f;
 
@@ -97,7 +97,7 @@ static struct fitness told(void)
 	return f;
 }
 
-static void checks_run_at_their_interval_and_their_score_is_told(void **state)
+static void checks_run_at_their_interval_and_publish_their_score(void **state)
 {
 	(void)state;
 	add("good", "echo x >>$M", 100);
@@ -105,9 +105,9 @@ static void checks_run_at_their_interval_and_their_score_is_told(void **state)
 	checker_take(&c, &h, clock_now_ms());
 	run(1050);
 	assert_in_range(lines(), 6, 11);
-	assert_true(told().known && told().fit);
-	assert_int_equal(told().score, 1);
-	assert_int_equal(told().score_max, 2);
+	assert_true(published().known && published().fit);
+	assert_int_equal(published().score, 1);
+	assert_int_equal(published().score_max, 2);
 }
 
 /* It cannot be ended by its own processes, however they try to get away. */
@@ -118,8 +118,8 @@ static void a_check_that_is_late_is_killed_with_all_that_it_started(void **state
 	    80);
 	checker_take(&c, &h, clock_now_ms());
 	run(300);
-	assert_true(told().known);
-	assert_false(told().fit);
+	assert_true(published().known);
+	assert_false(published().fit);
 	assert_int_equal(c.states.check[0].last.result, CHECK_LATE);
 	run(1500);
 	assert_int_equal(lines(), 0);
@@ -147,7 +147,7 @@ static void ten_checks_that_hang_hold_up_nothing(void **state)
 	}
 	/* Forks and pipes alone; a machine that is busy takes its time, too. */
 	assert_in_range(worst_ms, 0, 1000);
-	assert_int_equal(told().score, 1);
+	assert_int_equal(published().score, 1);
 	assert_true(c.states.check[0].runs >= 2);
 }
 
@@ -176,7 +176,7 @@ static void a_reload_goes_on_with_what_is_the_same(void **state)
 	checker_take(&c, &h, clock_now_ms());
 	run(1500);
 	assert_int_equal(c.run[0].pid, before);
-	assert_int_equal(told().score_max, 8);
+	assert_int_equal(published().score_max, 8);
 	/* There is one line of the check that stays, and those of the new one. The removed
 	 * check was killed. */
 	assert_in_range(lines(), 2, 17);
@@ -190,12 +190,12 @@ static void without_checks_a_node_is_fit_again(void **state)
 	add("bad", "false", 100);
 	checker_take(&c, &h, clock_now_ms());
 	run(300);
-	assert_false(told().fit);
+	assert_false(published().fit);
 	h.count = 0;
 	h.min_score = 0;
 	checker_take(&c, &h, clock_now_ms());
 	run(10);
-	assert_true(told().fit && told().known);
+	assert_true(published().fit && published().known);
 	assert_true(checker_due_ms(&c) == UINT64_MAX);
 }
 
@@ -203,7 +203,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(
-			checks_run_at_their_interval_and_their_score_is_told, start, end),
+			checks_run_at_their_interval_and_publish_their_score, start, end),
 		cmocka_unit_test_setup_teardown(
 			a_check_that_is_late_is_killed_with_all_that_it_started, start, end),
 		cmocka_unit_test_setup_teardown(ten_checks_that_hang_hold_up_nothing, start, end),

@@ -7,7 +7,7 @@
 
 static struct ipc_response response;
 
-static int ask_beside(void (*other)(void))
+static int ask_served_by(void (*other)(void))
 {
 	const struct ipc_request q = { .type = IPC_STATUS };
 	pid_t pid = stranger_start(other);
@@ -22,7 +22,7 @@ static void what_another_user_runs_under_the_name_is_asked_nothing(void **state)
 	time_t before = time(NULL);
 
 	(void)state;
-	assert_int_equal(ask_beside(stranger_serve_as_nobody), COMMAND_FAILED);
+	assert_int_equal(ask_served_by(stranger_serve_as_nobody), COMMAND_FAILED);
 	/* An answer would have been awaited for longer. */
 	assert_true(time(NULL) - before < 4);
 }
@@ -30,7 +30,7 @@ static void what_another_user_runs_under_the_name_is_asked_nothing(void **state)
 static void a_qarbd_that_stands_still_is_not_waited_for(void **state)
 {
 	(void)state;
-	assert_int_equal(ask_beside(stranger_stand_still), COMMAND_FAILED);
+	assert_int_equal(ask_served_by(stranger_stand_still), COMMAND_FAILED);
 }
 
 static void serve_response(void)

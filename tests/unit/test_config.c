@@ -251,7 +251,7 @@ static void refuses_a_cluster_without_nodes(void **state)
 }
 
 /* A cluster that has run goes on with them, if nothing else is wrong. */
-static void tells_apart_whether_only_the_votes_are_wrong(void **state)
+static void reports_whether_only_the_votes_are_wrong(void **state)
 {
 	static const struct {
 		const char *key;
@@ -288,7 +288,7 @@ static void tells_apart_whether_only_the_votes_are_wrong(void **state)
 	assert_false(config_only_votes(&problems));
 }
 
-static void tells_every_problem(void **state)
+static void reports_every_problem(void **state)
 {
 	(void)state;
 	config_add(&items, "quorum.device.qarb.dead", "1");
@@ -598,8 +598,8 @@ int main(void)
 		cmocka_unit_test_setup(refuses_impossible_evictions, start),
 		cmocka_unit_test_setup(evictions_have_defaults_and_can_be_set, start),
 		cmocka_unit_test_setup(refuses_a_cluster_without_nodes, start),
-		cmocka_unit_test_setup(tells_apart_whether_only_the_votes_are_wrong, start),
-		cmocka_unit_test_setup(tells_every_problem, start),
+		cmocka_unit_test_setup(reports_whether_only_the_votes_are_wrong, start),
+		cmocka_unit_test_setup(reports_every_problem, start),
 		cmocka_unit_test_setup(counts_problems_that_it_cannot_keep, start),
 		cmocka_unit_test_setup(accepts_the_example_and_derives_its_times, start),
 		cmocka_unit_test_setup(totem_counts_its_nodes_unless_corosync_says_otherwise,

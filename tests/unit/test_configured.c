@@ -52,7 +52,7 @@ static void a_cluster_without_a_name_has_its_mark(void **state)
 	assert_false(configured_before(folder, "one"));
 }
 
-static void what_cannot_be_written_is_told(void **state)
+static void a_failed_write_is_reported(void **state)
 {
 	(void)state;
 	assert_int_equal(configured_mark("/nonexistent/folder", "one"), RC_IO);
@@ -66,7 +66,7 @@ int main(void)
 						remove_folder),
 		cmocka_unit_test_setup_teardown(a_cluster_without_a_name_has_its_mark, make_folder,
 						remove_folder),
-		cmocka_unit_test(what_cannot_be_written_is_told),
+		cmocka_unit_test(a_failed_write_is_reported),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

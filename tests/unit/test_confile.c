@@ -115,7 +115,7 @@ static void sections_become_keys_with_dots(void **state)
 	assert_null(config_find(&items, "timeout"));
 }
 
-static void a_missing_corosync_conf_is_told_by_its_name(void **state)
+static void a_missing_corosync_conf_is_reported_by_its_name(void **state)
 {
 	char path[] = "/tmp/qarb-unit-XXXXXX";
 	int fd;
@@ -138,7 +138,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(faults_in_corosync_conf_name_their_line),
-		cmocka_unit_test(a_missing_corosync_conf_is_told_by_its_name),
+		cmocka_unit_test(a_missing_corosync_conf_is_reported_by_its_name),
 		cmocka_unit_test(sections_become_keys_with_dots),
 		cmocka_unit_test(a_line_is_as_long_as_corosync_takes_it),
 		cmocka_unit_test(what_stands_between_a_section_and_its_brace_is_left_out),

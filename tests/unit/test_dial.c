@@ -27,7 +27,7 @@ static enum dial dial_and_leave(int wait_ms)
 	return d;
 }
 
-static enum dial dial_beside(void (*other)(void), int wait_ms)
+static enum dial dial_served_by(void (*other)(void), int wait_ms)
 {
 	pid_t pid = stranger_start(other);
 	enum dial d = dial_and_leave(wait_ms);
@@ -53,8 +53,8 @@ static void refuse(void)
 static void what_another_user_runs_under_the_name_is_not_the_daemon(void **state)
 {
 	(void)state;
-	assert_int_equal(dial_beside(stranger_serve_as_nobody, 10 * WAIT_MS), DIAL_STRANGER);
-	assert_int_equal(dial_beside(stranger_serve, 10 * WAIT_MS), DIAL_DONE);
+	assert_int_equal(dial_served_by(stranger_serve_as_nobody, 10 * WAIT_MS), DIAL_STRANGER);
+	assert_int_equal(dial_served_by(stranger_serve, 10 * WAIT_MS), DIAL_DONE);
 }
 
 static void who_takes_a_connection_and_is_silent_is_waited_for_so_long(void **state)
@@ -62,14 +62,14 @@ static void who_takes_a_connection_and_is_silent_is_waited_for_so_long(void **st
 	uint64_t began = now_ms();
 
 	(void)state;
-	assert_int_equal(dial_beside(stranger_stand_still, WAIT_MS), DIAL_SILENT);
+	assert_int_equal(dial_served_by(stranger_stand_still, WAIT_MS), DIAL_SILENT);
 	assert_true(now_ms() - began >= WAIT_MS);
 }
 
 static void a_refusal_is_not_taken_for_an_absence(void **state)
 {
 	(void)state;
-	assert_int_equal(dial_beside(refuse, 10 * WAIT_MS), DIAL_FORBIDDEN);
+	assert_int_equal(dial_served_by(refuse, 10 * WAIT_MS), DIAL_FORBIDDEN);
 	assert_int_equal(dial_and_leave(10 * WAIT_MS), DIAL_NOBODY);
 }
 

@@ -136,7 +136,7 @@ static void nothing_is_due_of_a_disk_that_is_not_there(void **state)
 	assert_true(diskio_deadline_ms(&diskio) == UINT64_MAX);
 }
 
-static void an_absent_device_is_told_once_for_each_reason(void **state)
+static void an_absent_device_is_reported_once_for_each_reason(void **state)
 {
 	struct shm_disk disk;
 
@@ -155,7 +155,7 @@ static void an_absent_device_is_told_once_for_each_reason(void **state)
 	assert_false(next(T0));
 }
 
-static void a_write_goes_to_its_copy_and_is_told_when_it_is_done(void **state)
+static void a_write_goes_to_its_copy_and_is_reported_when_done(void **state)
 {
 	struct slot back;
 
@@ -256,7 +256,7 @@ static void fill(uint32_t low, uint32_t index, uint32_t copy, uint64_t sequence)
 				(size_t)copy * SLOTWIRE_SIZE);
 }
 
-static void one_read_spans_the_slots_and_tells_each(void **state)
+static void one_read_spans_the_slots_and_reports_each(void **state)
 {
 	(void)state;
 	open_disk();
@@ -331,7 +331,7 @@ static void a_slot_that_never_settles_is_unreadable(void **state)
 
 /* disk init leaves a slot without a node all zero, and a torn first write leaves it so; a stray bit
  * in copy 0, which is not the first that is written, makes it an unreadable one. */
-static void a_slot_that_was_never_written_is_told_as_such(void **state)
+static void a_slot_that_was_never_written_is_reported_as_such(void **state)
 {
 	uint8_t *blocks;
 
@@ -374,7 +374,7 @@ static void zeros_where_disk_init_wrote_a_block_do_not_verify(void **state)
 	assert_int_equal(event.u.io.slots[9].rc, RC_BADMAGIC);
 }
 
-static void a_failed_read_tells_no_slot(void **state)
+static void a_failed_read_reports_no_slot(void **state)
 {
 	(void)state;
 	open_disk();
@@ -527,8 +527,8 @@ int main(void)
 		cmocka_unit_test_setup(a_disk_is_used_only_when_a_failed_write_cannot_land_any_more,
 				       start),
 		cmocka_unit_test_setup(nothing_is_due_of_a_disk_that_is_not_there, start),
-		cmocka_unit_test_setup(an_absent_device_is_told_once_for_each_reason, start),
-		cmocka_unit_test_setup(a_write_goes_to_its_copy_and_is_told_when_it_is_done, start),
+		cmocka_unit_test_setup(an_absent_device_is_reported_once_for_each_reason, start),
+		cmocka_unit_test_setup(a_write_goes_to_its_copy_and_is_reported_when_done, start),
 		cmocka_unit_test_setup(
 			an_unanswered_write_is_unknown_once_and_its_outcome_comes_later, start),
 		cmocka_unit_test_setup(no_block_is_written_while_a_poll_hangs, start),
@@ -536,13 +536,13 @@ int main(void)
 		cmocka_unit_test_setup(
 			the_block_of_a_dead_worker_is_written_again_and_counts_from_the_first,
 			start),
-		cmocka_unit_test_setup(one_read_spans_the_slots_and_tells_each, start),
+		cmocka_unit_test_setup(one_read_spans_the_slots_and_reports_each, start),
 		cmocka_unit_test_setup(a_torn_copy_is_read_again_until_the_same_pair_is_seen_twice,
 				       start),
 		cmocka_unit_test_setup(a_slot_that_never_settles_is_unreadable, start),
-		cmocka_unit_test_setup(a_slot_that_was_never_written_is_told_as_such, start),
+		cmocka_unit_test_setup(a_slot_that_was_never_written_is_reported_as_such, start),
 		cmocka_unit_test_setup(zeros_where_disk_init_wrote_a_block_do_not_verify, start),
-		cmocka_unit_test_setup(a_failed_read_tells_no_slot, start),
+		cmocka_unit_test_setup(a_failed_read_reports_no_slot, start),
 		cmocka_unit_test_setup(the_first_write_reads_nothing_ahead, start),
 		cmocka_unit_test_setup(a_read_that_went_along_answers_the_one_asked_for, start),
 		cmocka_unit_test_setup(a_read_that_went_along_may_still_be_under_way, start),

@@ -45,7 +45,7 @@ static void nobody_is_evicted_with_evict_off(void **state)
 	(void)state;
 	l->policy.evict = false;
 	e.u.policy = l->policy;
-	tell(l, 0, &e);
+	send_event(l, 0, &e);
 	lose_disk(l, 1);
 	wait_evict(l);
 	assert_int_equal(l->node[0].orders, 0);
@@ -59,12 +59,12 @@ static void without_quorum_or_vote_nobody_is_evicted(void **state)
 	struct lab *l = lab_of(2);
 
 	(void)state;
-	tell_quorate(l, 0, false);
+	send_quorate(l, 0, false);
 	lose_disk(l, 1);
 	wait_evict(l);
 	assert_int_equal(l->node[0].orders, 0);
 	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_NOT_QUORATE);
-	tell_quorate(l, 0, true);
+	send_quorate(l, 0, true);
 	lab_run(l, 300);
 	assert_int_equal(l->node[0].orders, 1);
 	free(l);
@@ -108,7 +108,7 @@ static void who_left_cleanly_or_is_starting_is_left_alone(void **state)
 	struct event leave = { .type = EVENT_LEAVE };
 
 	(void)state;
-	tell(l, 1, &leave);
+	send_event(l, 1, &leave);
 	lab_run(l, 100);
 	assert_true(l->node[1].left);
 	l->node[1].up = false;
@@ -165,7 +165,7 @@ static void a_member_without_a_device_is_left_alone(void **state)
 	struct lab *l = lab_of(2);
 
 	(void)state;
-	tell_device(l, 0, 2, false);
+	send_device(l, 0, 2, false);
 	lose_disk(l, 1);
 	wait_evict(l);
 	assert_int_equal(l->node[0].orders, 0);
@@ -205,7 +205,7 @@ static void a_busy_node_logs_once_what_is_held_up(void **state)
 	struct lab *l = lab_of(2);
 
 	(void)state;
-	tell_device(l, 0, 2, false);
+	send_device(l, 0, 2, false);
 	lose_disk(l, 1);
 	wait_evict(l);
 	assert_int_equal(count_held(&l->node[0]), 1);
@@ -273,7 +273,7 @@ static void a_member_that_is_not_in_the_node_list_weighs_nothing(void **state)
 		e.u.nodelist.votes[k] = 1;
 	}
 	e.u.nodelist.count = 2;
-	tell(l, 0, &e);
+	send_event(l, 0, &e);
 	lose_disk(l, 1);
 	lose_disk(l, 2);
 	wait_evict(l);
@@ -288,39 +288,39 @@ static void without_a_bridge_or_its_facts_nobody_is_evicted(void **state)
 
 	(void)state;
 	f.connected = false;
-	tell_facts(l, 0, &f);
+	send_facts(l, 0, &f);
 	lose_disk(l, 1);
 	wait_evict(l);
 	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_NO_BRIDGE);
 	f = good_facts(l);
 	f.known = false;
-	tell_facts(l, 0, &f);
+	send_facts(l, 0, &f);
 	lab_run(l, 300);
 	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_FACTS_UNKNOWN);
 	f = good_facts(l);
 	f.fencing_enabled = false;
-	tell_facts(l, 0, &f);
+	send_facts(l, 0, &f);
 	lab_run(l, 300);
 	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_NO_FENCING);
 	f = good_facts(l);
 	f.maintenance = true;
-	tell_facts(l, 0, &f);
+	send_facts(l, 0, &f);
 	lab_run(l, 300);
 	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_MAINTENANCE);
 	f = good_facts(l);
 	f.node[1].maintenance = true;
-	tell_facts(l, 0, &f);
+	send_facts(l, 0, &f);
 	lab_run(l, 300);
 	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_MAINTENANCE);
 	f = good_facts(l);
 	f.node[1].shutting_down = true;
-	tell_facts(l, 0, &f);
+	send_facts(l, 0, &f);
 	lab_run(l, 300);
 	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_SHUTTING_DOWN);
 	assert_int_equal(l->node[0].orders, 0);
 	assert_int_equal(l->disk[0].poison_count, 0);
 	f = good_facts(l);
-	tell_facts(l, 0, &f);
+	send_facts(l, 0, &f);
 	lab_run(l, 300);
 	assert_int_equal(l->node[0].orders, 1);
 	free(l);
@@ -335,9 +335,9 @@ static void maintenance_protects_unless_it_is_configured_otherwise(void **state)
 	(void)state;
 	l->policy.evict_in_maintenance = true;
 	e.u.policy = l->policy;
-	tell(l, 0, &e);
+	send_event(l, 0, &e);
 	f.maintenance = true;
-	tell_facts(l, 0, &f);
+	send_facts(l, 0, &f);
 	lose_disk(l, 1);
 	wait_evict(l);
 	assert_int_equal(l->node[0].orders, 1);
@@ -351,11 +351,11 @@ static void who_is_or_was_fenced_since_its_last_beat_is_not_fenced_again(void **
 	(void)state;
 	lose_disk(l, 1);
 	lab_run(l, 3000);
-	tell_fenced(l, 0, 2, FENCING_STARTED, l->now_ms);
+	send_fenced(l, 0, 2, FENCING_STARTED, l->now_ms);
 	wait_evict(l);
 	assert_int_equal(l->node[0].orders, 0);
 	assert_int_equal(ask(l, 0, 2, EVICT_ASK_EVICT), EVICT_GATE_FENCING);
-	tell_fenced(l, 0, 2, FENCING_DONE, l->now_ms);
+	send_fenced(l, 0, 2, FENCING_DONE, l->now_ms);
 	lab_run(l, 60000);
 	assert_int_equal(l->node[0].orders, 0);
 	assert_int_equal(ask(l, 0, 2, EVICT_ASK_EVICT), EVICT_GATE_FENCED);
@@ -367,8 +367,8 @@ static void a_fencing_before_its_last_beat_says_nothing(void **state)
 	struct lab *l = lab_of(2);
 
 	(void)state;
-	tell_fenced(l, 0, 2, FENCING_DONE, l->now_ms - 3000);
-	tell_fenced(l, 0, 2, FENCING_FAILED, l->now_ms);
+	send_fenced(l, 0, 2, FENCING_DONE, l->now_ms - 3000);
+	send_fenced(l, 0, 2, FENCING_FAILED, l->now_ms);
 	lab_run(l, 3000);
 	lose_disk(l, 1);
 	wait_evict(l);
@@ -385,10 +385,10 @@ static void an_administrator_passes_the_same_gates(void **state)
 	assert_int_equal(ask(l, 0, 1, EVICT_ASK_EVICT), EVICT_GATE_SELF);
 	assert_int_equal(ask(l, 0, 9, EVICT_ASK_EVICT), EVICT_GATE_UNKNOWN_NODE);
 	f.maintenance = true;
-	tell_facts(l, 1, &f);
+	send_facts(l, 1, &f);
 	assert_int_equal(ask(l, 1, 3, EVICT_ASK_EVICT), EVICT_GATE_MAINTENANCE);
 	f.maintenance = false;
-	tell_facts(l, 1, &f);
+	send_facts(l, 1, &f);
 	/* Any node may be asked, not the elected one alone; a live node may be named. */
 	assert_int_equal(ask(l, 1, 3, EVICT_ASK_EVICT), EVICT_GATE_OPEN);
 	assert_int_equal(ask(l, 1, 3, EVICT_ASK_EVICT), EVICT_GATE_FENCING);
@@ -439,7 +439,7 @@ static void set_fitness(struct lab *l, uint32_t i, bool fit)
 	e.u.fitness.score = fit ? 1 : 0;
 	e.u.fitness.score_max = 1;
 	e.u.fitness.fit = fit;
-	tell(l, i, &e);
+	send_event(l, i, &e);
 }
 
 /* The daemon of node index i is started anew, and its checks have not ended yet. */
@@ -468,7 +468,7 @@ static struct evict_order after_unfitness(bool on_score, bool others_fit)
 	l->policy.evict_on_score = on_score;
 	e.u.policy = l->policy;
 	for (uint32_t i = 0; i < 3; i++) {
-		tell(l, i, &e);
+		send_event(l, i, &e);
 	}
 	lab_run(l, 1000);
 	for (uint32_t i = 0; i < 3; i++)
@@ -501,7 +501,7 @@ static bool evicted_after_return(bool passed)
 	l->policy.evict_on_score = true;
 	e.u.policy = l->policy;
 	for (uint32_t i = 0; i < 3; i++) {
-		tell(l, i, &e);
+		send_event(l, i, &e);
 		set_fitness(l, i, true);
 	}
 	restart_unproven(l, 2);
@@ -534,11 +534,11 @@ static void a_node_that_comes_back_is_given_the_time_to_start(void **state)
 	l->node[1].up = false;
 	lab_run(l, 2200);
 	lab_view(l, 0, 6, all, 1);
-	tell_device(l, 0, 2, false);
+	send_device(l, 0, 2, false);
 	lab_run(l, 60000);
 	lab_view(l, 0, 7, all, 2);
 	lab_run(l, 1000);
-	tell_device(l, 0, 2, true);
+	send_device(l, 0, 2, true);
 	lab_run(l, 60000);
 	assert_int_equal(l->node[0].orders, 0);
 	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_NOT_SEEN);
@@ -554,7 +554,7 @@ static void who_gives_way_to_a_fit_node_evicts_nobody(void **state)
 
 	(void)state;
 	e.u.fitness.score_max = 1;
-	tell(l, 0, &e);
+	send_event(l, 0, &e);
 	assert_int_equal(ask(l, 0, 3, EVICT_ASK_EVICT), EVICT_GATE_NO_VOTE);
 	free(l);
 }

@@ -45,8 +45,8 @@ static void the_next_does_not_fence_who_is_fenced_by_now(void **state)
 
 	(void)state;
 	l->node[0].up = false;
-	tell_fenced(l, 1, 4, FENCING_DONE, l->now_ms);
-	tell_fenced(l, 2, 4, FENCING_DONE, l->now_ms);
+	send_fenced(l, 1, 4, FENCING_DONE, l->now_ms);
+	send_fenced(l, 2, 4, FENCING_DONE, l->now_ms);
 	lab_run(l, 100000);
 	assert_true(order_for(&l->node[1], 4)->id == 0);
 	assert_true(order_for(&l->node[2], 4)->id == 0);
@@ -63,10 +63,10 @@ static void report(struct lab *l, uint32_t i, const struct evict_order *o,
 	e.u.report.incarnation = o->incarnation;
 	e.u.report.progress = progress;
 	e.u.report.attempts = attempts;
-	tell(l, i, &e);
+	send_event(l, i, &e);
 }
 
-static void an_order_that_failed_is_told_and_ends_when_it_is_given_up(void **state)
+static void a_failed_order_is_reported_and_ends_when_it_is_given_up(void **state)
 {
 	static struct arb_status s;
 	struct lab *l = lab_evicting(2);
@@ -102,7 +102,7 @@ static void maintenance_takes_back_what_failed_and_waits_to_be_asked_again(void 
 	report(l, 0, order_for(&l->node[0], 2), EVICT_REQUESTED, 1);
 	f.maintenance = true;
 	f.node[1].maintenance = true;
-	tell_facts(l, 0, &f);
+	send_facts(l, 0, &f);
 	lab_run(l, 1000);
 	assert_false(order_for(&l->node[0], 2)->withdrawn);
 	report(l, 0, order_for(&l->node[0], 2), EVICT_FAILED, 1);
@@ -113,7 +113,7 @@ static void maintenance_takes_back_what_failed_and_waits_to_be_asked_again(void 
 	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_MAINTENANCE);
 	assert_int_equal(l->node[0].orders, 1);
 	f = good_facts(l);
-	tell_facts(l, 0, &f);
+	send_facts(l, 0, &f);
 	lab_run(l, 500);
 	assert_int_equal(l->node[0].orders, 2);
 	assert_false(order_for(&l->node[0], 2)->withdrawn);
@@ -219,11 +219,11 @@ static void an_order_outlives_the_bridge(void **state)
 
 	(void)state;
 	f.connected = false;
-	tell_facts(l, 0, &f);
+	send_facts(l, 0, &f);
 	lab_run(l, 5000);
 	assert_true(order_for(&l->node[0], 2)->id != 0);
 	f.connected = true;
-	tell_facts(l, 0, &f);
+	send_facts(l, 0, &f);
 	lab_run(l, 5000);
 	assert_false(order_for(&l->node[0], 2)->withdrawn);
 	assert_int_equal(l->node[0].orders, 1);
@@ -236,7 +236,7 @@ int main(void)
 		cmocka_unit_test(exactly_the_lowest_asks_and_the_next_takes_over),
 		cmocka_unit_test(the_next_takes_over_soon_when_the_evictor_dies),
 		cmocka_unit_test(the_next_does_not_fence_who_is_fenced_by_now),
-		cmocka_unit_test(an_order_that_failed_is_told_and_ends_when_it_is_given_up),
+		cmocka_unit_test(a_failed_order_is_reported_and_ends_when_it_is_given_up),
 		cmocka_unit_test(maintenance_takes_back_what_failed_and_waits_to_be_asked_again),
 		cmocka_unit_test(a_bridge_that_says_nothing_is_given_up_at_the_deadline),
 		cmocka_unit_test(

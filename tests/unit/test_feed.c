@@ -9,7 +9,7 @@
 #include "fence-bridge/feed.h"
 #include "tests/unit/fixture_stranger.h"
 
-static enum rc connect_beside(void (*other)(void))
+static enum rc connect_served_by(void (*other)(void))
 {
 	pid_t pid = stranger_start(other);
 	enum rc rc = feed_connect();
@@ -23,14 +23,14 @@ static enum rc connect_beside(void (*other)(void))
 static void what_another_user_runs_under_the_name_is_not_qarbd(void **state)
 {
 	(void)state;
-	assert_int_equal(connect_beside(stranger_serve_as_nobody), RC_REFUSED);
-	assert_int_equal(connect_beside(stranger_serve), RC_OK);
+	assert_int_equal(connect_served_by(stranger_serve_as_nobody), RC_REFUSED);
+	assert_int_equal(connect_served_by(stranger_serve), RC_OK);
 }
 
 static void a_qarbd_that_stands_still_is_not_waited_for(void **state)
 {
 	(void)state;
-	assert_int_equal(connect_beside(stranger_stand_still), RC_AGAIN);
+	assert_int_equal(connect_served_by(stranger_stand_still), RC_AGAIN);
 }
 
 int main(void)

@@ -33,7 +33,7 @@ static pid_t guardian;
 /* Of the guardian, in memory that it shares with the test. */
 static struct seen {
 	_Atomic uint32_t failed; /* starts of the service that failed */
-	_Atomic uint32_t told;
+	_Atomic uint32_t logged;
 	_Atomic uint32_t registered; /* the voter had corosync's answer */
 	char line[256];
 	char trigger[64]; /* the path that it would open for sysrq */
@@ -83,7 +83,7 @@ void __wrap_svclog_direct(const char *path, enum say_level level, const char *te
 	assert_null(path);
 	assert_int_equal(level, SAY_ERR);
 	(void)snprintf(seen->line, sizeof(seen->line), "%s", text);
-	atomic_fetch_add(&seen->told, 1);
+	atomic_fetch_add(&seen->logged, 1);
 }
 
 void __wrap_decider_run(struct shm *shm)
@@ -187,7 +187,7 @@ static void a_start_that_failed_is_not_waited_for_while_a_child_lives(void **sta
 }
 
 /* No other process could log it. */
-static void a_service_that_cannot_be_forked_is_told_of_by_the_guardian(void **state)
+static void the_guardian_logs_that_the_service_cannot_be_forked(void **state)
 {
 	int ready;
 
@@ -200,7 +200,7 @@ static void a_service_that_cannot_be_forked_is_told_of_by_the_guardian(void **st
 		pause_ms(10);
 	/* The guardian tries again each second, and logs it once a minute. */
 	assert_in_range(atomic_load(&seen->failed), 3, 10);
-	assert_int_equal(atomic_load(&seen->told), 1);
+	assert_int_equal(atomic_load(&seen->logged), 1);
 	assert_ptr_equal(strstr(seen->line, "cannot start qarbd-service: "), seen->line);
 	(void)close(ready);
 }
@@ -297,8 +297,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_teardown(a_start_that_failed_is_not_waited_for_while_a_child_lives,
 					  end_all),
-		cmocka_unit_test_teardown(
-			a_service_that_cannot_be_forked_is_told_of_by_the_guardian, end_all),
+		cmocka_unit_test_teardown(the_guardian_logs_that_the_service_cannot_be_forked,
+					  end_all),
 		cmocka_unit_test_teardown(checks_have_a_process_from_their_first_configuration_on,
 					  end_all),
 		cmocka_unit_test_teardown(a_host_opens_the_trigger_of_sysrq, end_all),

@@ -481,7 +481,7 @@ static void a_refusal_carries_its_reason_and_no_status(void **state)
 }
 
 /* Every value that an enum has now must be one that an older reader knows. */
-static void what_is_told_to_every_older_reader_is_read_back(void **state)
+static void what_is_sent_to_every_older_reader_is_read_back(void **state)
 {
 	static uint8_t again[IPCWIRE_RESPONSE_SIZE];
 
@@ -556,7 +556,7 @@ int main(void)
 		cmocka_unit_test(the_fullest_list_of_weights_fits_and_is_read_back),
 		cmocka_unit_test(the_fullest_why_fits_and_is_read_back),
 		cmocka_unit_test(a_refusal_carries_its_reason_and_no_status),
-		cmocka_unit_test(what_is_told_to_every_older_reader_is_read_back),
+		cmocka_unit_test(what_is_sent_to_every_older_reader_is_read_back),
 		cmocka_unit_test(a_decision_by_fitness_is_one_by_size_to_an_older_reader),
 		cmocka_unit_test(the_walk_knows_the_model_of_today),
 	};

@@ -18,7 +18,7 @@ static int start(void **state)
 	return 0;
 }
 
-static void nothing_measured_is_nothing_told(void **state)
+static void nothing_measured_is_nothing_reported(void **state)
 {
 	struct latency_summary s = latency_summarize(&latency);
 
@@ -79,7 +79,7 @@ static void values_beyond_the_histogram_are_kept_as_max(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test_setup(nothing_measured_is_nothing_told, start),
+		cmocka_unit_test_setup(nothing_measured_is_nothing_reported, start),
 		cmocka_unit_test_setup(a_percentile_is_at_most_a_quarter_too_high, start),
 		cmocka_unit_test_setup(the_hundredth_is_not_in_p99_and_the_max_is_exact, start),
 		cmocka_unit_test_setup(values_beyond_the_histogram_are_kept_as_max, start),

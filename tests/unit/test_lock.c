@@ -92,7 +92,7 @@ static void assert_names(const char *line, const char *begin, const struct asker
 		fail_msg("'%s': not one line with '%s' and '%s'", line, begin, holder);
 }
 
-static void beside_a_daemon_that_runs_one_is_not_queued_unless_it_is_to(void **state)
+static void a_second_daemon_waits_only_if_it_is_asked_to(void **state)
 {
 	struct asker daemon;
 	struct asker second;
@@ -135,7 +135,7 @@ static void what_is_left_of_a_daemon_is_named_and_waited_for(void **state)
 	end(&waiting, SIGKILL);
 }
 
-static void one_that_waits_can_be_told_to_end(void **state)
+static void a_waiting_daemon_can_be_ended(void **state)
 {
 	static const int numbers[] = { SIGTERM, SIGINT };
 	struct asker left;
@@ -191,9 +191,9 @@ static int remove_files(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(beside_a_daemon_that_runs_one_is_not_queued_unless_it_is_to),
+		cmocka_unit_test(a_second_daemon_waits_only_if_it_is_asked_to),
 		cmocka_unit_test(what_is_left_of_a_daemon_is_named_and_waited_for),
-		cmocka_unit_test(one_that_waits_can_be_told_to_end),
+		cmocka_unit_test(a_waiting_daemon_can_be_ended),
 		cmocka_unit_test(a_disk_is_named_before_others_and_who_waits_never),
 	};
 

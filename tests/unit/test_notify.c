@@ -52,7 +52,7 @@ static int hear(char *what, size_t size)
 	return count;
 }
 
-static void without_a_manager_there_is_nobody_to_tell(void **state)
+static void without_a_manager_there_is_nobody_to_notify(void **state)
 {
 	(void)state;
 	(void)unsetenv("NOTIFY_SOCKET");
@@ -61,17 +61,17 @@ static void without_a_manager_there_is_nobody_to_tell(void **state)
 
 /* A busy manager, for example during a reload, accepts no messages for a while. If a message does
  * not arrive in time, the manager considers the start failed. */
-static void readiness_is_not_told_until_the_manager_has_taken_it(void **state)
+static void readiness_is_not_reported_until_the_manager_has_taken_it(void **state)
 {
 	char text[64];
-	int told = 0;
+	int sent = 0;
 
 	(void)state;
-	while (told < 100000 && notify_ready())
-		told++;
-	assert_in_range(told, 1, 99999);
+	while (sent < 100000 && notify_ready())
+		sent++;
+	assert_in_range(sent, 1, 99999);
 	assert_false(notify_ready());
-	assert_int_equal(hear(text, sizeof(text)), told);
+	assert_int_equal(hear(text, sizeof(text)), sent);
 	assert_true(notify_ready());
 	assert_int_equal(hear(text, sizeof(text)), 1);
 	assert_string_equal(text, "READY=1");
@@ -80,9 +80,9 @@ static void readiness_is_not_told_until_the_manager_has_taken_it(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(without_a_manager_there_is_nobody_to_tell),
+		cmocka_unit_test(without_a_manager_there_is_nobody_to_notify),
 		cmocka_unit_test_setup_teardown(
-			readiness_is_not_told_until_the_manager_has_taken_it, listen_as_manager,
+			readiness_is_not_reported_until_the_manager_has_taken_it, listen_as_manager,
 			hang_up),
 	};
 

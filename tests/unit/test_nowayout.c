@@ -97,7 +97,7 @@ static void a_disarming_that_the_driver_refuses_is_none(void **state)
 		assert_int_equal(w.fd, -1);
 		assert_int_equal(watchdog_disarm(&w), RC_OK);
 	}
-	/* One that knows nothing else, and of which the kernel tells that it is such a one. */
+	/* One that knows nothing else, and of which the kernel reports that it is such a one. */
 	refusal = ENOTTY;
 	assert_int_equal(watchdog_arm(&w, device, 5000, why, sizeof(why)), RC_OK);
 	assert_false(w.nowayout);

@@ -13,7 +13,7 @@ enum { SPREAD_MS = 3000 };
 
 static const uint32_t ids[] = { 1, 2, 3, 4 };
 
-static void tell(struct lab *l, uint32_t i, bool fit)
+static void send_fitness(struct lab *l, uint32_t i, bool fit)
 {
 	struct event e = { .type = EVENT_FITNESS };
 
@@ -36,7 +36,7 @@ static struct lab *ring_of(uint32_t count)
 	for (uint32_t i = 0; i < count; i++)
 		lab_view(l, i, 5, ids, count);
 	for (uint32_t i = 0; i < count; i++)
-		tell(l, i, true);
+		send_fitness(l, i, true);
 	lab_run(l, 4000);
 	for (uint32_t i = 0; i < count; i++)
 		assert_int_equal(l->node[i].last_poll, ANSWER_YES);
@@ -67,12 +67,12 @@ static void a_node_that_is_not_fit_stops_voting_at_once(void **state)
 	struct lab *l = ring_of(2);
 
 	(void)state;
-	tell(l, 0, false);
+	send_fitness(l, 0, false);
 	lab_run(l, 1);
 	assert_int_equal(voting(l), 2);
 	lab_run(l, 5000);
 	assert_int_equal(voting(l), 2);
-	tell(l, 0, true);
+	send_fitness(l, 0, true);
 	lab_run(l, 1000);
 	assert_int_equal(voting(l), 3);
 	free(l);
@@ -84,7 +84,7 @@ static void where_no_node_is_fit_all_go_on(void **state)
 
 	(void)state;
 	for (uint32_t i = 0; i < 3; i++) {
-		tell(l, i, false);
+		send_fitness(l, i, false);
 		lab_run(l, SPREAD_MS / 2);
 	}
 	lab_run(l, 20000);
@@ -105,7 +105,7 @@ static void a_ring_that_needs_the_device_keeps_it_on_every_node(void **state)
 	lab_view(l, 1, 6, ids, 2);
 	lab_run(l, 6000);
 	assert_int_equal(voting(l) & 3, 3);
-	tell(l, 0, false);
+	send_fitness(l, 0, false);
 	for (int i = 0; i < 8000; i++) {
 		lab_run(l, 1);
 		assert_int_equal(voting(l) & 3, 3);
@@ -119,7 +119,7 @@ static void one_fit_node_wins_against_three_that_are_not(void **state)
 
 	(void)state;
 	for (uint32_t i = 0; i < 3; i++)
-		tell(l, i, false);
+		send_fitness(l, i, false);
 	lab_run(l, 1000);
 	split(l, 3);
 	assert_int_equal(voting(l), 8);
@@ -132,7 +132,7 @@ static void among_nodes_that_are_all_unfit_size_decides(void **state)
 
 	(void)state;
 	for (uint32_t i = 0; i < 4; i++)
-		tell(l, i, false);
+		send_fitness(l, i, false);
 	lab_run(l, 1000);
 	split(l, 3);
 	assert_int_equal(voting(l), 7);
@@ -147,14 +147,14 @@ static void a_partition_that_cannot_serve_any_more_hands_over(void **state)
 	(void)state;
 	split(l, 1);
 	assert_int_equal(voting(l), 1);
-	tell(l, 0, false);
+	send_fitness(l, 0, false);
 	/* The other node has the time to notice the same. */
 	lab_run(l, SPREAD_MS);
 	assert_int_equal(voting(l), 1);
 	lab_run(l, 4000);
 	assert_int_equal(voting(l), 2);
 	/* Both are unfit: nothing moves. */
-	tell(l, 1, false);
+	send_fitness(l, 1, false);
 	lab_run(l, 10000);
 	assert_int_equal(voting(l), 2);
 	free(l);
@@ -168,8 +168,8 @@ static enum self_act after_unfitness(bool was_fit, uint64_t ms)
 	l->policy.on_loss = SELF_REBOOT;
 	lab_form(l, 2);
 	if (was_fit)
-		tell(l, 0, true);
-	tell(l, 0, false);
+		send_fitness(l, 0, true);
+	send_fitness(l, 0, false);
 	lab_run(l, ms);
 	self = l->node[0].self;
 	free(l);

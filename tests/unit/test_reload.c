@@ -43,7 +43,7 @@ static bool covers(const struct timings *a, const struct timings *b)
 }
 
 /* The publication never allows more than what the slot on the disk publishes. */
-static void assert_told(const struct lab *l, uint32_t i, uint64_t written_ms)
+static void assert_within_slot_times(const struct lab *l, uint32_t i, uint64_t written_ms)
 {
 	const struct publication *p = &l->node[i].pub;
 
@@ -52,7 +52,7 @@ static void assert_told(const struct lab *l, uint32_t i, uint64_t written_ms)
 	assert_true(p->poll_ms <= l->disk[i].timings.poll_ms);
 }
 
-static void longer_times_are_used_when_the_slot_tells_of_them(void **state)
+static void longer_times_are_used_when_the_slot_publishes_them(void **state)
 {
 	struct lab *l = lab_ring_of_two();
 	struct policy p = policy_of(l, 1500, 750, 1500);
@@ -72,7 +72,7 @@ static void longer_times_are_used_when_the_slot_tells_of_them(void **state)
 	l->node[0].path = true;
 	for (int i = 0; i < 3000; i++) {
 		lab_run(l, 1);
-		assert_told(l, 0, l->now_ms);
+		assert_within_slot_times(l, 0, l->now_ms);
 	}
 	assert_true(covers(&l->disk[0].timings, &wanted));
 	assert_int_equal(l->node[0].pub.poll_ms, p.poll_ms);
@@ -80,7 +80,7 @@ static void longer_times_are_used_when_the_slot_tells_of_them(void **state)
 	free(l);
 }
 
-static void a_longer_hold_begins_with_the_beat_after_the_one_that_told_of_it(void **state)
+static void a_longer_hold_begins_one_round_after_it_was_published(void **state)
 {
 	struct lab *l = lab_ring_of_two();
 	struct policy p = policy_of(l, 1500, 750, 1500);
@@ -101,7 +101,7 @@ static void a_longer_hold_begins_with_the_beat_after_the_one_that_told_of_it(voi
 	free(l);
 }
 
-static void shorter_times_are_used_at_once_and_told_x_of_the_longer_later(void **state)
+static void shorter_times_are_used_at_once_and_published_a_takeover_time_later(void **state)
 {
 	struct lab *l = lab_ring_of_two();
 	struct policy p = policy_of(l, 450, 225, 450);
@@ -115,7 +115,7 @@ static void shorter_times_are_used_at_once_and_told_x_of_the_longer_later(void *
 	while (l->now_ms < since_ms + x_ms) {
 		lab_run(l, 1);
 		assert_true(covers(&l->disk[0].timings, &before));
-		assert_told(l, 0, l->now_ms);
+		assert_within_slot_times(l, 0, l->now_ms);
 		if (l->now_ms < since_ms + 200)
 			continue;
 		assert_int_equal(l->node[0].pub.poll_ms, p.poll_ms);
@@ -139,7 +139,7 @@ static void longer_and_shorter_in_one_reload_each_keep_their_rule(void **state)
 	reload(l, 0, &p);
 	for (int i = 0; i < 1500; i++) {
 		lab_run(l, 1);
-		assert_told(l, 0, l->now_ms);
+		assert_within_slot_times(l, 0, l->now_ms);
 		assert_true(covers(&l->disk[0].timings, &before));
 	}
 	lab_run(l, 1500);
@@ -161,7 +161,7 @@ static void a_second_reload_before_the_first_was_reported_counts(void **state)
 	reload(l, 0, &back);
 	for (int i = 0; i < 400; i++) {
 		lab_run(l, 1);
-		assert_told(l, 0, l->now_ms);
+		assert_within_slot_times(l, 0, l->now_ms);
 		assert_int_equal(l->node[0].pub.poll_ms, back.poll_ms);
 		assert_true(l->node[0].pub.until_ms <= l->now_ms + back.hold_ms);
 	}
@@ -170,8 +170,8 @@ static void a_second_reload_before_the_first_was_reported_counts(void **state)
 	free(l);
 }
 
-/* The survivor waits for X that the dead node's last block tells, also while it has itself gone
- * over to shorter times. */
+/* The survivor waits for the takeover time in the dead node's last block, also while it has itself
+ * gone over to shorter times. */
 static void the_death_of_a_node_counts_from_its_own_longer_times(void **state)
 {
 	struct lab *l = lab_ring_of_two();
@@ -221,11 +221,11 @@ static void no_poll_and_a_shorter_d_end_the_count_only_with_the_longer_d(void **
 	free(l);
 }
 
-static void another_configuration_is_told_once_it_lasts(void **state)
+static void another_configuration_is_logged_once_it_lasts(void **state)
 {
 	struct lab *l = lab_ring_of_two();
 	struct policy p = policy_of(l, 1000, 450, 900);
-	uint32_t told = 0;
+	uint32_t logged = 0;
 
 	(void)state;
 	reload(l, 0, &p);
@@ -233,8 +233,8 @@ static void another_configuration_is_told_once_it_lasts(void **state)
 	assert_false(lab_noted(&l->node[1], NOTE_CONFIG_DIFFERS));
 	lab_run(l, 2000);
 	for (uint32_t i = 0; i < l->node[1].notes; i++)
-		told += l->node[1].note[i].id == NOTE_CONFIG_DIFFERS ? 1 : 0;
-	assert_int_equal(told, 1);
+		logged += l->node[1].note[i].id == NOTE_CONFIG_DIFFERS ? 1 : 0;
+	assert_int_equal(logged, 1);
 	l->node[0].notes = l->node[1].notes = 0;
 	reload(l, 1, &p);
 	lab_run(l, 3000);
@@ -263,14 +263,15 @@ static void a_slower_peer_is_not_called_dead_between_its_beats(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(longer_times_are_used_when_the_slot_tells_of_them),
-		cmocka_unit_test(a_longer_hold_begins_with_the_beat_after_the_one_that_told_of_it),
-		cmocka_unit_test(shorter_times_are_used_at_once_and_told_x_of_the_longer_later),
+		cmocka_unit_test(longer_times_are_used_when_the_slot_publishes_them),
+		cmocka_unit_test(a_longer_hold_begins_one_round_after_it_was_published),
+		cmocka_unit_test(
+			shorter_times_are_used_at_once_and_published_a_takeover_time_later),
 		cmocka_unit_test(longer_and_shorter_in_one_reload_each_keep_their_rule),
 		cmocka_unit_test(a_second_reload_before_the_first_was_reported_counts),
 		cmocka_unit_test(the_death_of_a_node_counts_from_its_own_longer_times),
 		cmocka_unit_test(no_poll_and_a_shorter_d_end_the_count_only_with_the_longer_d),
-		cmocka_unit_test(another_configuration_is_told_once_it_lasts),
+		cmocka_unit_test(another_configuration_is_logged_once_it_lasts),
 		cmocka_unit_test(a_slower_peer_is_not_called_dead_between_its_beats),
 	};
 

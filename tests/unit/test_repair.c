@@ -94,7 +94,7 @@ static void make_disk(void)
 	assert_int_equal(headwire_choose(image, &head), RC_OK);
 }
 
-static void rot(uint32_t slot_index, uint32_t copy)
+static void corrupt_copy(uint32_t slot_index, uint32_t copy)
 {
 	assert_true(
 		fixture_put(path, "rot", 3, headwire_slot_offset(&head, slot_index, copy) + 200));
@@ -136,8 +136,8 @@ static void no_slot_is_cleared_on_one_of_several_arbiters(void **state)
 			 RC_OK);
 	s.order.claim = 1;
 	put_slot(&s, 0);
-	rot(1, 0);
-	rot(1, 1);
+	corrupt_copy(1, 0);
+	corrupt_copy(1, 1);
 	read_whole(image);
 	assert_int_equal(call(disk_main, "disk", "repair", path, NULL), 1);
 	assert_non_null(strstr(out, "from the other arbiters"));
@@ -171,7 +171,7 @@ static void a_slot_given_to_a_node_that_has_not_come_needs_nothing(void **state)
 	assert_int_equal(call(disk_main, "disk", "repair", path, NULL), 0);
 	assert_non_null(strstr(out, "first block does not verify"));
 	assert_non_null(strstr(out, "nothing to repair"));
-	rot(given, 0);
+	corrupt_copy(given, 0);
 	assert_int_equal(call(disk_main, "disk", "repair", path, NULL), 1);
 	assert_non_null(strstr(out, "of node 77: no copy verifies"));
 }
@@ -203,7 +203,7 @@ static void a_good_disk_needs_nothing(void **state)
 	assert_int_equal(call(disk_main, "disk", "repair", "--header", path, NULL), 0);
 	refused(repair("--confirm", "--all-nodes-stopped", NULL), 4, "verifies");
 	/* One good copy is enough: its owner repairs the other. */
-	rot(1, 0);
+	corrupt_copy(1, 0);
 	assert_int_equal(call(disk_main, "disk", "repair", path, NULL), 0);
 	refused(repair("--confirm", "--all-nodes-stopped", NULL), 4, "verifies");
 }
@@ -279,8 +279,8 @@ static void a_corrupt_slot_is_only_shown_without_all_the_words(void **state)
 {
 	(void)state;
 	make_disk();
-	rot(1, 0);
-	rot(1, 1);
+	corrupt_copy(1, 0);
+	corrupt_copy(1, 1);
 	read_whole(image);
 	assert_int_equal(call(disk_main, "disk", "repair", path, NULL), 1);
 	assert_non_null(strstr(out, "--clear-slot 2"));
@@ -293,8 +293,8 @@ static void the_owner_must_be_out_of_the_ring(void **state)
 {
 	(void)state;
 	make_disk();
-	rot(1, 0);
-	rot(1, 1);
+	corrupt_copy(1, 0);
+	corrupt_copy(1, 1);
 	read_whole(image);
 	ring.runs = true;
 	/* This corosync is in no ring itself, so it knows of no member. And no option
@@ -316,8 +316,8 @@ static void the_owner_must_be_out_of_the_ring(void **state)
 	ring.later = NULL;
 	assert_int_equal(repair("--confirm", NULL, NULL), 0);
 	make_disk();
-	rot(1, 0);
-	rot(1, 1);
+	corrupt_copy(1, 0);
+	corrupt_copy(1, 1);
 	ring.status = NULL;
 	assert_int_equal(repair("--confirm", NULL, NULL), 0);
 	ring.runs = false;
@@ -330,8 +330,8 @@ static void a_corosync_of_another_cluster_answers_for_nobody(void **state)
 
 	(void)state;
 	make_disk();
-	rot(1, 0);
-	rot(1, 1);
+	corrupt_copy(1, 0);
+	corrupt_copy(1, 1);
 	read_whole(image);
 	for (size_t i = 0; i < 2; i++) {
 		ring.runs = true;
@@ -360,8 +360,8 @@ static void an_owner_that_may_hold_the_vote_alone_is_waited_for(void **state)
 {
 	(void)state;
 	make_disk();
-	rot(1, 0);
-	rot(1, 1);
+	corrupt_copy(1, 0);
+	corrupt_copy(1, 1);
 	ring.runs = true;
 	ring.own = 1;
 	ring.status = "left";
@@ -400,8 +400,8 @@ static void a_slot_that_changes_is_not_cleared(void **state)
 
 	(void)state;
 	make_disk();
-	rot(1, 0);
-	rot(1, 1);
+	corrupt_copy(1, 0);
+	corrupt_copy(1, 1);
 	child = fork();
 	if (child == 0) {
 		(void)usleep(200000);
@@ -428,8 +428,8 @@ static void what_is_written_is_above_everything_found(void **state)
 	s.sequence = UINT64_C(1) << 61;
 	s.timings.hold_ms = 200;
 	put_slot(&s, 0);
-	rot(1, 0);
-	rot(1, 1);
+	corrupt_copy(1, 0);
+	corrupt_copy(1, 1);
 	assert_int_equal(repair("--confirm", "--all-nodes-stopped", NULL), 0);
 	/* X is that of the longest times found, not of the header's alone. */
 	assert_non_null(strstr(out, "watching it for the takeover time, 645 ms"));
@@ -452,7 +452,7 @@ static void what_is_written_is_above_everything_found(void **state)
 static const uint32_t both[] = { 1, 2 };
 static const uint32_t first[] = { 1 };
 
-/* The disk of l, whose second slot rots, is repaired. */
+/* The disk of l, whose second slot is corrupt, is repaired. */
 static void clear_second(struct lab *l)
 {
 	struct slot_read r;
@@ -461,8 +461,8 @@ static void clear_second(struct lab *l)
 	make_disk();
 	for (uint32_t i = 0; i < 2; i++)
 		put_slot(&l->disk[i], i);
-	rot(1, 0);
-	rot(1, 1);
+	corrupt_copy(1, 0);
+	corrupt_copy(1, 1);
 	assert_int_equal(repair("--confirm", "--all-nodes-stopped", NULL), 0);
 	read_whole(image_after);
 	assert_int_equal(slotwire_choose(image_after + headwire_slot_offset(&head, 1, 0),
@@ -484,7 +484,7 @@ static void second_comes_back(struct lab *l)
 	assert_int_equal(l->node[1].last_poll, ANSWER_YES);
 }
 
-/* Node 2 dies, its slot rots, it is cleared: node 1, restarted or running on, gets the vote. */
+/* Node 2 dies. Its corrupt slot is cleared. Node 1, restarted or running on, gets the vote. */
 static void a_cluster_goes_on_from_a_cleared_slot(void **state)
 {
 	(void)state;

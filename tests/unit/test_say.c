@@ -29,7 +29,7 @@ static struct say_record said(enum say_level level, size_t length)
 	return r;
 }
 
-static void a_refused_configuration_is_told_to_the_end_of_its_lines(void **state)
+static void a_refused_configuration_is_logged_to_the_end_of_its_lines(void **state)
 {
 	const struct say_record r = said(SAY_ERR, CONFIG_LINE_SIZE - 1);
 
@@ -49,7 +49,7 @@ static void a_longer_line_is_cut_and_ended(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_refused_configuration_is_told_to_the_end_of_its_lines),
+		cmocka_unit_test(a_refused_configuration_is_logged_to_the_end_of_its_lines),
 		cmocka_unit_test(a_longer_line_is_cut_and_ended),
 	};
 

@@ -95,7 +95,7 @@ static void what_is_no_number_is_shown_as_it_is(void **state)
 	assert_non_null(strstr(warnings.line[0], "SBD_WATCHDOG_TIMEOUT = (not given: 5) ("));
 }
 
-static void what_is_no_file_is_told(void **state)
+static void what_is_no_file_is_reported(void **state)
 {
 	struct policy y;
 
@@ -119,7 +119,7 @@ static void the_line_comes_behind_those_that_are_there(void **state)
 	assert_non_null(strstr(warnings.line[1], "above 6000 ms"));
 }
 
-static void a_given_file_that_is_not_there_is_told(void **state)
+static void a_given_file_that_is_not_there_is_reported(void **state)
 {
 	struct policy y;
 
@@ -136,9 +136,9 @@ int main(void)
 		cmocka_unit_test(a_watchdog_that_does_not_outlast_a_decision_is_warned_of),
 		cmocka_unit_test(with_disks_the_time_of_the_first_that_can_be_read_counts),
 		cmocka_unit_test(what_is_no_number_is_shown_as_it_is),
-		cmocka_unit_test(what_is_no_file_is_told),
+		cmocka_unit_test(what_is_no_file_is_reported),
 		cmocka_unit_test(the_line_comes_behind_those_that_are_there),
-		cmocka_unit_test(a_given_file_that_is_not_there_is_told),
+		cmocka_unit_test(a_given_file_that_is_not_there_is_reported),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

@@ -35,7 +35,7 @@ static void poison_by_hand_needs_no_vote_and_a_beat_of_ones_own(void **state)
 	struct lab *l = lab_of(2);
 
 	(void)state;
-	tell_quorate(l, 0, false);
+	send_quorate(l, 0, false);
 	assert_int_equal(ask(l, 0, 1, EVICT_ASK_POISON), EVICT_GATE_SELF);
 	assert_int_equal(ask(l, 0, 2, EVICT_ASK_POISON), EVICT_GATE_OPEN);
 	arb_report(&l->node[0].arb, l->now_ms, &s);
@@ -60,7 +60,7 @@ static void on_loss_acts_once_after_the_vote_was_lost_for_long(void **state)
 	(void)state;
 	l->policy.on_loss = SELF_STOP;
 	e.u.policy = l->policy;
-	tell(l, 1, &e);
+	send_event(l, 1, &e);
 	lose_disk(l, 1);
 	lab_run(l, l->policy.hold_ms + l->policy.dead_ms - 250);
 	assert_int_equal(l->node[1].last_poll, ANSWER_NO);
@@ -91,7 +91,7 @@ static void on_loss_does_not_mean_who_never_had_the_vote_or_leaves(void **state)
 	free(l);
 	l = lab_of(2);
 	l->policy.on_loss = SELF_REBOOT;
-	tell(l, 0, &leave);
+	send_event(l, 0, &leave);
 	lab_run(l, 5000);
 	assert_int_equal(l->node[0].self, SELF_NOTHING);
 	free(l);
@@ -106,12 +106,12 @@ static void a_watchdog_stays_armed_while_the_disk_says_so(void **state)
 
 	(void)state;
 	armed.u.watchdog_ms = 6000;
-	tell(l, 1, &armed);
+	send_event(l, 1, &armed);
 	lab_run(l, 200);
 	assert_true(l->disk[1].watchdog_armed);
 	closed.u.rc = RC_GONE;
-	tell(l, 1, &closed);
-	tell(l, 1, &leave);
+	send_event(l, 1, &closed);
+	send_event(l, 1, &leave);
 	lab_run(l, 3000);
 	assert_true(l->node[1].left);
 	assert_false(arb_unwatched(&l->node[1].arb));
@@ -126,7 +126,7 @@ static void the_watchdog_is_declared_and_taken_back_before_the_end(void **state)
 
 	(void)state;
 	armed.u.watchdog_ms = 6000;
-	tell(l, 1, &armed);
+	send_event(l, 1, &armed);
 	lab_run(l, 200);
 	assert_true(l->disk[1].watchdog_armed);
 	assert_int_equal(l->disk[1].watchdog_ms, 6000);
@@ -135,7 +135,7 @@ static void the_watchdog_is_declared_and_taken_back_before_the_end(void **state)
 	assert_true(arb_alive_until_ms(&l->node[1].arb) < l->now_ms);
 	l->node[1].path = true;
 	lab_run(l, 1000);
-	tell(l, 1, &leave);
+	send_event(l, 1, &leave);
 	lab_run(l, 200);
 	assert_true(l->node[1].left);
 	assert_false(l->disk[1].watchdog_armed);
@@ -144,7 +144,7 @@ static void the_watchdog_is_declared_and_taken_back_before_the_end(void **state)
 }
 
 /* Other nodes use the hold in its slot to decide when it is dead. */
-static void a_longer_hold_feeds_the_watchdog_when_the_slot_tells_of_it(void **state)
+static void a_longer_hold_feeds_the_watchdog_when_the_slot_publishes_it(void **state)
 {
 	struct lab *l = lab_of(2);
 	struct one *n = &l->node[1];
@@ -157,7 +157,7 @@ static void a_longer_hold_feeds_the_watchdog_when_the_slot_tells_of_it(void **st
 	e.u.policy.dead_ms *= 10;
 	e.u.policy.hold_ms *= 10;
 	lose_disk(l, 1);
-	tell(l, 1, &e);
+	send_event(l, 1, &e);
 	lab_run(l, 1000);
 	assert_true(arb_alive_until_ms(&n->arb) <= until_ms);
 	n->path = true;
@@ -208,7 +208,7 @@ static void at_work_is_whose_slot_is_seen_to_change(void **state)
 	(void)state;
 	arb_report(&l->node[0].arb, l->now_ms, &s);
 	assert_true(p->live && p->at_work);
-	tell(l, 1, &gone);
+	send_event(l, 1, &gone);
 	lab_run(l, 5000);
 	arb_report(&l->node[0].arb, l->now_ms, &s);
 	assert_true(!p->live && p->at_work);
@@ -238,14 +238,14 @@ static void a_write_that_failed_takes_no_watchdog_back(void **state)
 		uint64_t until;
 
 		e.u.watchdog_ms = 6000;
-		tell(l, 1, &e);
+		send_event(l, 1, &e);
 		lab_run(l, 300);
 		assert_true(l->disk[1].watchdog_armed);
 		while (l->node[1].write_due)
 			lab_run(l, 1);
 		memset(&e, 0, sizeof(e));
 		e.type = kind[i];
-		tell(l, 1, &e);
+		send_event(l, 1, &e);
 		assert_false(arb_unwatched(&l->node[1].arb));
 		for (until = l->now_ms + 10000; l->now_ms < until; lab_run(l, 1)) {
 			lab_fail_write(l, &l->node[1]); /* its reads go on */
@@ -265,7 +265,7 @@ int main(void)
 		cmocka_unit_test(on_loss_does_not_mean_who_never_had_the_vote_or_leaves),
 		cmocka_unit_test(a_watchdog_stays_armed_while_the_disk_says_so),
 		cmocka_unit_test(the_watchdog_is_declared_and_taken_back_before_the_end),
-		cmocka_unit_test(a_longer_hold_feeds_the_watchdog_when_the_slot_tells_of_it),
+		cmocka_unit_test(a_longer_hold_feeds_the_watchdog_when_the_slot_publishes_it),
 		cmocka_unit_test(most_disks_that_say_unwatched_are_enough),
 		cmocka_unit_test(at_work_is_whose_slot_is_seen_to_change),
 		cmocka_unit_test(a_write_that_failed_takes_no_watchdog_back),

@@ -143,7 +143,7 @@ static unsigned count_of(const char *what)
 	return count;
 }
 
-static void what_does_not_start_is_told_with_all_that_waits(void **state)
+static void a_failed_start_is_logged_with_all_waiting_lines(void **state)
 {
 	static const char *const parts[] = { "loop", "thread", "service" };
 
@@ -158,7 +158,7 @@ static void what_does_not_start_is_told_with_all_that_waits(void **state)
 }
 
 /* It is started each second, for as long as what it lacks is missing. */
-static void it_is_told_once_a_minute_and_counted(void **state)
+static void a_failed_start_is_logged_once_a_minute_and_counted(void **state)
 {
 	(void)state;
 	failing = "thread";
@@ -169,7 +169,7 @@ static void it_is_told_once_a_minute_and_counted(void **state)
 	assert_int_equal(count_of("process=qarbd-service"), 1);
 	assert_int_equal(count_of("cannot start "), 1);
 	assert_int_equal(count_of("repeated"), 0);
-	/* Once it can start it goes on as always; its end tells what was counted. */
+	/* Once it can start it goes on as always; at its end it logs the counts. */
 	failing = NULL;
 	atomic_store(&m->ending, 1);
 	run_service();
@@ -186,7 +186,7 @@ static void the_vote_does_not_wait_for_the_log(void **state)
 	assert_int_equal(count_of("process=qarbd-service"), 1);
 }
 
-static void after_one_that_died_of_its_start_what_waits_is_told_first(void **state)
+static void after_a_death_at_the_start_waiting_lines_are_logged_first(void **state)
 {
 	(void)state;
 	failing = "all";
@@ -199,7 +199,7 @@ static void after_one_that_died_of_its_start_what_waits_is_told_first(void **sta
 }
 
 /* Dropped lines are logged once, and not again by each service. */
-static void a_later_service_does_not_tell_again_what_was_dropped(void **state)
+static void a_later_service_does_not_log_again_what_was_dropped(void **state)
 {
 	(void)state;
 	atomic_store(&m->says[PROC_VOTER].queue.dropped, 3);
@@ -214,12 +214,13 @@ static void a_later_service_does_not_tell_again_what_was_dropped(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test_setup(what_does_not_start_is_told_with_all_that_waits, make_shm),
-		cmocka_unit_test_setup(it_is_told_once_a_minute_and_counted, make_shm),
-		cmocka_unit_test_setup(the_vote_does_not_wait_for_the_log, make_shm),
-		cmocka_unit_test_setup(after_one_that_died_of_its_start_what_waits_is_told_first,
+		cmocka_unit_test_setup(a_failed_start_is_logged_with_all_waiting_lines, make_shm),
+		cmocka_unit_test_setup(a_failed_start_is_logged_once_a_minute_and_counted,
 				       make_shm),
-		cmocka_unit_test_setup(a_later_service_does_not_tell_again_what_was_dropped,
+		cmocka_unit_test_setup(the_vote_does_not_wait_for_the_log, make_shm),
+		cmocka_unit_test_setup(after_a_death_at_the_start_waiting_lines_are_logged_first,
+				       make_shm),
+		cmocka_unit_test_setup(a_later_service_does_not_log_again_what_was_dropped,
 				       make_shm),
 	};
 

@@ -573,7 +573,7 @@ static void the_newest_of_two_good_copies_is_chosen(void **state)
 	}
 }
 
-static void fingerprint_tells_any_change_of_either_copy(void **state)
+static void fingerprint_shows_any_change_of_either_copy(void **state)
 {
 	uint8_t copies[2 * SLOTWIRE_SIZE];
 	struct slot_read out;
@@ -629,7 +629,7 @@ int main(void)
 		cmocka_unit_test(a_copy_with_a_right_sum_and_a_wrong_value_is_not_chosen),
 		cmocka_unit_test(copies_in_each_others_place_are_not_chosen),
 		cmocka_unit_test(the_newest_of_two_good_copies_is_chosen),
-		cmocka_unit_test(fingerprint_tells_any_change_of_either_copy),
+		cmocka_unit_test(fingerprint_shows_any_change_of_either_copy),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

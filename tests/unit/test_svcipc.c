@@ -394,7 +394,7 @@ static void a_program_of_the_first_release_is_answered_in_its_version(void **sta
 }
 
 /* So that it can ask again. */
-static void a_program_of_a_later_release_is_told_our_version(void **state)
+static void a_program_of_a_later_release_is_sent_our_version(void **state)
 {
 	qb_ipcc_connection_t *c = connection();
 	struct message m;
@@ -428,7 +428,7 @@ int main(void)
 						start_without_users, stop_with_users),
 		cmocka_unit_test_setup_teardown(
 			a_program_of_the_first_release_is_answered_in_its_version, start, stop),
-		cmocka_unit_test_setup_teardown(a_program_of_a_later_release_is_told_our_version,
+		cmocka_unit_test_setup_teardown(a_program_of_a_later_release_is_sent_our_version,
 						start, stop),
 		cmocka_unit_test_teardown(a_name_that_is_taken_is_tried_again, stop),
 	};

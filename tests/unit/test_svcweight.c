@@ -37,7 +37,7 @@ static enum rc ask(enum ipc_type type, const char *name, uint32_t value, uint32_
 }
 
 /* The sum that the deciding process reads. */
-static uint32_t told(uint64_t now_ms)
+static uint32_t published_sum(uint64_t now_ms)
 {
 	struct leases t;
 
@@ -46,7 +46,7 @@ static uint32_t told(uint64_t now_ms)
 	return lease_sum(&t, now_ms);
 }
 
-static void a_refusal_says_why_and_tells_nothing(void **state)
+static void a_refusal_says_why_and_publishes_nothing(void **state)
 {
 	char name[NAME_SIZE];
 
@@ -60,7 +60,7 @@ static void a_refusal_says_why_and_tells_nothing(void **state)
 	}
 	assert_int_equal(ask(IPC_WEIGHT, "one-more", 1, 0, 0), RC_TOOSMALL);
 	assert_non_null(strstr(answer.text, "64"));
-	assert_int_equal(told(0), LEASES_MAX);
+	assert_int_equal(published_sum(0), LEASES_MAX);
 }
 
 static void what_is_set_and_cleared_reaches_the_decider(void **state)
@@ -70,10 +70,10 @@ static void what_is_set_and_cleared_reaches_the_decider(void **state)
 	(void)state;
 	assert_int_equal(ask(IPC_WEIGHT, "web", 10, 3000, 1000), RC_OK);
 	assert_int_equal(ask(IPC_WEIGHT, "db", 5, 0, 1000), RC_OK);
-	assert_int_equal(told(1000), 15);
-	assert_int_equal(told(4000), 5);
+	assert_int_equal(published_sum(1000), 15);
+	assert_int_equal(published_sum(4000), 5);
 	assert_int_equal(ask(IPC_WEIGHT_CLEAR, "db", 0, 0, 1000), RC_OK);
-	assert_int_equal(told(1000), 10);
+	assert_int_equal(published_sum(1000), 10);
 	count = LATEST_COUNT(&shm->leases);
 	assert_int_equal(ask(IPC_WEIGHT_CLEAR, "db", 0, 0, 1000), RC_OK);
 	assert_int_equal(LATEST_COUNT(&shm->leases), count);
@@ -100,13 +100,13 @@ static void a_killed_service_forgets_nothing(void **state)
 	assert_int_equal(ask(IPC_WEIGHT, "web", 10, 3000, 1000), RC_OK);
 	svcweight_open(shm);
 	assert_int_equal(ask(IPC_WEIGHT, "db", 5, 0, 1000), RC_OK);
-	assert_int_equal(told(1000), 15);
+	assert_int_equal(published_sum(1000), 15);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test_setup(a_refusal_says_why_and_tells_nothing, open_shm),
+		cmocka_unit_test_setup(a_refusal_says_why_and_publishes_nothing, open_shm),
 		cmocka_unit_test_setup(what_is_set_and_cleared_reaches_the_decider, open_shm),
 		cmocka_unit_test_setup(the_list_names_what_holds, open_shm),
 		cmocka_unit_test_setup(a_killed_service_forgets_nothing, open_shm),

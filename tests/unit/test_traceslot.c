@@ -69,7 +69,7 @@ static void an_unchanged_slot_takes_no_room(void **state)
 	assert_non_null(strstr(line, " s0="));
 }
 
-static void a_slot_that_could_not_be_read_and_comes_back_is_told_whole(void **state)
+static void a_slot_that_could_not_be_read_and_comes_back_is_traced_whole(void **state)
 {
 	struct event e;
 	struct slot kept;
@@ -173,7 +173,7 @@ int main(void)
 		cmocka_unit_test_setup(a_read_in_which_every_byte_changed_fits_the_longest_line,
 				       fresh_state),
 		cmocka_unit_test_setup(an_unchanged_slot_takes_no_room, fresh_state),
-		cmocka_unit_test_setup(a_slot_that_could_not_be_read_and_comes_back_is_told_whole,
+		cmocka_unit_test_setup(a_slot_that_could_not_be_read_and_comes_back_is_traced_whole,
 				       fresh_state),
 		cmocka_unit_test_setup(a_random_walk_of_slots_is_read_back_step_by_step,
 				       fresh_state),

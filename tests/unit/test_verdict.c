@@ -265,7 +265,7 @@ static void what_an_older_daemon_said_counts_no_more(void **state)
 	assert_true(facts.watchdog_armed);
 }
 
-/* A slot that was never written tells nothing about the node's watchdog. */
+/* A slot that was never written shows nothing about the node's watchdog. */
 static void an_empty_slot_counts_for_nothing(void **state)
 {
 	(void)state;
@@ -337,7 +337,7 @@ static void what_an_older_life_left_behind_is_no_later_one(void **state)
 	}
 }
 
-/* All were silent at first: nothing tells which of two lives is the later one. */
+/* All were silent at first: nothing shows which of two lives is the later one. */
 static void a_life_that_was_not_seen_at_work_has_no_later_one(void **state)
 {
 	(void)state;

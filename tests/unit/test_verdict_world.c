@@ -214,7 +214,8 @@ static void target_beat(void)
 	}
 }
 
-/* An orderly stop disarms the watchdog when the disks tell so (qarbd/shell/guardian/guardian.c). */
+/* An orderly stop disarms the watchdog when the slots publish that
+ * (qarbd/shell/guardian/guardian.c). */
 static void target_stop(void)
 {
 	struct target *t = &world.target;
@@ -345,7 +346,7 @@ static bool is_member(void)
 	return (world.link || world.now_ms < world.link_ms + DETECTION_MS) && t->corosync != 0;
 }
 
-static void tell(void)
+static void fill_status(void)
 {
 	uint64_t now = hunter_clock(world.now_ms);
 
@@ -465,7 +466,7 @@ static enum verdict hunt(uint64_t seed)
 	for (; world.now_ms < begun_ms + HUNT_MS; world_until(world.now_ms + LOOK_MS)) {
 		bool goes_on = world.target.power && world.target.boot == boot;
 
-		tell();
+		fill_status();
 		v = verdict_judge(&status, TARGET, &memory, 0, &facts);
 		if (v == VERDICT_DEAD && goes_on)
 			fail_msg("seed %llu: dead at %llu ms, and it runs",

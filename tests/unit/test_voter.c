@@ -59,11 +59,11 @@ static int life_ends[2];
 
 /* ---- what the voter calls ---- */
 
-static uint64_t told_seq;
+static uint64_t announced_seq;
 
 enum rc vq_connect(void)
 {
-	told_seq = 0;
+	announced_seq = 0;
 	return atomic_load(&played->up) ? RC_OK : RC_GONE;
 }
 
@@ -115,8 +115,8 @@ enum rc vq_dispatch(struct vq_news *news)
 		count = 0;
 	if (!atomic_load(&played->up))
 		return RC_GONE;
-	if (seq != told_seq && !atomic_load(&played->unnamed)) {
-		told_seq = seq;
+	if (seq != announced_seq && !atomic_load(&played->unnamed)) {
+		announced_seq = seq;
 		news->ring_changed = true;
 		news->ring = (struct ring_id){ .seq = seq, .node_id = 1 };
 		news->members = (struct members){ .count = 2, .node_id = { 1, 2 } };
@@ -322,7 +322,7 @@ static void wait_registered(bool wanted)
 	assert_true(report().registered == wanted);
 }
 
-/* The device is lost and another one has its place: the flag alone does not tell whose it is. */
+/* The device is lost and another one has its place: the flag alone does not show whose it is. */
 static void another_device_is_named_and_ours_comes_back_when_it_is_gone(void **state)
 {
 	uint32_t lines = 0;

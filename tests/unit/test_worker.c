@@ -61,8 +61,8 @@ static void worker_end(uint32_t arbiter_index)
 	(void)waitpid(child[arbiter_index], NULL, 0);
 }
 
-/* Wait for what a worker tells at first, for some seconds. */
-static void wait_told(uint32_t arbiter_index, struct shm_disk *disk)
+/* Wait some seconds for a worker's first report. */
+static void wait_published(uint32_t arbiter_index, struct shm_disk *disk)
 {
 	for (int i = 0; i < 500 && LATEST_GET(&shm->diskio[arbiter_index].disk, disk) == 0; i++)
 		(void)usleep(10000);
@@ -86,10 +86,10 @@ static void the_second_arbiter_of_one_disk_does_not_use_it(void **state)
 	for (uint32_t first = 0; first < 2; first++) {
 		(void)start(state);
 		worker_start(first);
-		wait_told(first, &disk);
+		wait_published(first, &disk);
 		assert_true(disk.open);
 		worker_start(1 - first);
-		wait_told(1 - first, &disk);
+		wait_published(1 - first, &disk);
 		assert_false(disk.open);
 		assert_int_equal(disk.rc, RC_REFUSED);
 		said(1 - first, first == 0 ? "the same disk as arbiter a: not used"
@@ -116,8 +116,8 @@ static void two_that_open_it_at_once_do_not_both_use_it_but_one_does(void **stat
 		(void)start(state);
 		worker_start(0);
 		worker_start(1);
-		wait_told(0, &a);
-		wait_told(1, &b);
+		wait_published(0, &a);
+		wait_published(1, &b);
 		/* Both may have given way, and try again each second. */
 		for (int k = 0; k < 1000 && !a.open && !b.open; k++) {
 			(void)usleep(10000);

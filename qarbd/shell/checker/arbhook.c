@@ -38,7 +38,7 @@ static void arbhook_start(struct arbhook *h, uint32_t i)
 	h->of = i;
 	/* Record the event whatever happens to the program: a program that fails would fail
 	 * again. */
-	atomic_store(&h->m->arbiter_told[i], (uint32_t)h->state[i]);
+	atomic_store(&h->m->arbiter_reported[i], (uint32_t)h->state[i]);
 	if (!checkrun_start(&program, more, &h->run))
 		say(SAY_NOTICE, "on_arbiter arbiter=%s event=%s: cannot be run: %s",
 		    h->config.arbiter[i].name, arbhook_word(h, i), strerror(errno));
@@ -62,12 +62,12 @@ static void arbhook_run(struct arbhook *h)
 	while (h->run.pid != 0 && checkrun_take(&h->run, &o))
 		arbhook_end(h, &o);
 	for (uint32_t i = 0; i < h->config.policy.arbiter_count && h->run.pid == 0; i++) {
-		uint32_t told = atomic_load(&h->m->arbiter_told[i]);
+		uint32_t reported = atomic_load(&h->m->arbiter_reported[i]);
 
-		if (h->state[i] == ARBHOOK_UNKNOWN || told == (uint32_t)h->state[i])
+		if (h->state[i] == ARBHOOK_UNKNOWN || reported == (uint32_t)h->state[i])
 			continue;
-		if (told == ARBHOOK_UNKNOWN && h->state[i] == ARBHOOK_WORKS)
-			atomic_store(&h->m->arbiter_told[i], ARBHOOK_WORKS);
+		if (reported == ARBHOOK_UNKNOWN && h->state[i] == ARBHOOK_WORKS)
+			atomic_store(&h->m->arbiter_reported[i], ARBHOOK_WORKS);
 		else
 			arbhook_start(h, i);
 	}
@@ -92,7 +92,7 @@ static void arbhook_judge(struct arbhook *h)
 	if (s->leaving || s->arbiter_count != h->config.policy.arbiter_count)
 		return;
 	for (uint32_t i = 0; i < s->arbiter_count && i < ARBITERS_MAX; i++) {
-		enum arbhook_told seen = arbhook_works(s, i) ? ARBHOOK_WORKS : ARBHOOK_LOST;
+		enum arbhook_state seen = arbhook_works(s, i) ? ARBHOOK_WORKS : ARBHOOK_LOST;
 		uint32_t needed = h->state[i] != ARBHOOK_UNKNOWN ? ARBHOOK_LOOKS
 				  : seen == ARBHOOK_WORKS	 ? 1
 								 : ARBHOOK_LOOKS_AT_START;
@@ -128,7 +128,7 @@ void arbhook_open(struct arbhook *h, struct shm *m)
 	h->timeout_ms = ARBHOOK_TIMEOUT_MS;
 	/* A predecessor has already reported this. */
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
-		h->state[i] = (enum arbhook_told)atomic_load(&m->arbiter_told[i]);
+		h->state[i] = (enum arbhook_state)atomic_load(&m->arbiter_reported[i]);
 }
 
 void arbhook_round(struct arbhook *h, uint64_t now_ms)

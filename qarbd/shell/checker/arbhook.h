@@ -20,7 +20,7 @@ enum {
 };
 
 /* The last state of an arbiter that the program was run for. */
-enum arbhook_told { ARBHOOK_UNKNOWN = 0, ARBHOOK_WORKS, ARBHOOK_LOST };
+enum arbhook_state { ARBHOOK_UNKNOWN = 0, ARBHOOK_WORKS, ARBHOOK_LOST };
 
 struct arbhook {
 	struct shm *m;
@@ -28,7 +28,7 @@ struct arbhook {
 	uint64_t due_ms;
 	uint32_t timeout_ms;	      /* of a run */
 	uint32_t looks[ARBITERS_MAX]; /* looks in a row that contradict the state below */
-	enum arbhook_told state[ARBITERS_MAX];
+	enum arbhook_state state[ARBITERS_MAX];
 	struct config_hook hook;
 	struct config config;
 	struct arb_status status;

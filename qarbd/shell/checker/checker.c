@@ -28,7 +28,7 @@ static void checker_say(const struct check_state *s)
 		    s->score, what, s->last.output[0] != 0 ? ": " : "", s->last.output);
 }
 
-static void checker_tell(struct checker *c)
+static void checker_publish(struct checker *c)
 {
 	struct fitness f;
 
@@ -37,18 +37,18 @@ static void checker_tell(struct checker *c)
 		return;
 	LATEST_PUT(&c->m->checks, &c->states);
 	fitness_judge(&c->now, &c->states, &f);
-	if (LATEST_COUNT(&c->m->fitness) != 0 && memcmp(&f, &c->told, sizeof(f)) == 0)
+	if (LATEST_COUNT(&c->m->fitness) != 0 && memcmp(&f, &c->published, sizeof(f)) == 0)
 		return;
 	/* While a first result is missing, it may still change the verdict. */
-	if (f.known && (f.fit != c->told.fit || !c->told.known) && f.count != 0) {
+	if (f.known && (f.fit != c->published.fit || !c->published.known) && f.count != 0) {
 		if (!f.fit)
 			say(SAY_ERR, "this node is not fit: score=%u of %u, needed are %u", f.score,
 			    f.score_max, f.min_score);
-		else if (c->told.known)
+		else if (c->published.known)
 			say(SAY_NOTICE, "this node is fit again: score=%u of %u", f.score,
 			    f.score_max);
 	}
-	c->told = f;
+	c->published = f;
 	LATEST_PUT(&c->m->fitness, &f);
 	shm_wake(c->m, PROC_DECIDER);
 }
@@ -80,7 +80,7 @@ static uint32_t checker_begin(struct checker *c, uint32_t i, uint64_t now_ms)
 	struct check_outcome o = { .result = CHECK_NOT_STARTED };
 
 	/* The outcome of the previous run is due at this very moment. */
-	if (c->run[i].pid != 0 && !c->run[i].told)
+	if (c->run[i].pid != 0 && !c->run[i].outcome_taken)
 		return CHECKER_SOON_MS;
 	if (c->run[i].pid != 0) {
 		checker_stuck(c, i, now_ms);
@@ -103,7 +103,7 @@ void checker_round(struct checker *c, uint64_t now_ms)
 		/* After a pause of this process, missed runs are not made up for. */
 		c->due_ms[i] = now_ms + checker_begin(c, i, now_ms);
 	}
-	checker_tell(c);
+	checker_publish(c);
 }
 
 uint64_t checker_due_ms(const struct checker *c)
@@ -173,7 +173,7 @@ static void checker_inherit(struct checker *c)
 {
 	static struct check_states left;
 
-	if (LATEST_GET(&c->m->fitness, &c->told) == 0 || LATEST_GET(&c->m->checks, &left) == 0)
+	if (LATEST_GET(&c->m->fitness, &c->published) == 0 || LATEST_GET(&c->m->checks, &left) == 0)
 		return;
 	for (uint32_t i = 0; i < c->states.count; i++)
 		for (uint32_t k = 0; k < left.count; k++)

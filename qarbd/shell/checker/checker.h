@@ -14,7 +14,7 @@ struct checker {
 	uint64_t config_count;
 	struct heuristics now; /* in force */
 	struct check_states states;
-	struct fitness told;
+	struct fitness published;
 	struct checkrun run[CHECKS_MAX];
 	uint64_t due_ms[CHECKS_MAX]; /* of the next start */
 };

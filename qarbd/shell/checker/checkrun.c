@@ -349,7 +349,7 @@ bool checkrun_take(struct checkrun *r, struct check_outcome *outcome)
 	ssize_t n = read(r->fd, outcome, sizeof(*outcome));
 
 	if (n == (ssize_t)sizeof(*outcome)) {
-		r->told = true;
+		r->outcome_taken = true;
 		return true;
 	}
 	if (n < 0 && (errno == EAGAIN || errno == EINTR))
@@ -359,12 +359,12 @@ bool checkrun_take(struct checkrun *r, struct check_outcome *outcome)
 	(void)waitpid(r->pid, NULL, 0);
 	r->fd = -1;
 	r->pid = 0;
-	if (r->told)
+	if (r->outcome_taken)
 		return false;
 	memset(outcome, 0, sizeof(*outcome));
 	outcome->result = CHECK_NOT_STARTED;
 	outcome->code = ECANCELED;
-	r->told = true;
+	r->outcome_taken = true;
 	return true;
 }
 

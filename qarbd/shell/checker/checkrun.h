@@ -14,7 +14,7 @@
 struct checkrun {
 	pid_t pid; /* 0: none */
 	int fd;	   /* readable when the outcome is there, and when the run has ended */
-	bool told; /* the outcome was taken */
+	bool outcome_taken;
 };
 
 /* in: more, for the environment: "NAME=value", ended by NULL; NULL: only QARB_CHECK, the check's

@@ -112,7 +112,7 @@ RC_MUST_CHECK enum rc config_reload_check(const struct config *now, const struct
 bool config_follow_corosync(const struct config_items *items, const struct config *now,
 			    struct config *next);
 /* corosync refused a reload and has deleted keys from its map. votequorum goes on with the times
- * that it had, but takes those of the map when another key of the map is changed. Nobody can tell
+ * that it had, but takes those of the map when another key of the map is changed. It is not known
  * which times it uses, so allow for the longer ones.
  * in: items, of that map; now, in force.
  * out: next, `now` with the longer times.

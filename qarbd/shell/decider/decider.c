@@ -49,11 +49,11 @@ void decider_step(struct decider *d)
 	apply_actions(d, d->event.now_ms);
 }
 
-static void decider_tell_watchdog(struct decider *d, uint32_t watchdog_ms)
+static void decider_pass_watchdog(struct decider *d, uint32_t watchdog_ms)
 {
-	if (watchdog_ms == d->watchdog_told)
+	if (watchdog_ms == d->watchdog_passed)
 		return;
-	d->watchdog_told = watchdog_ms;
+	d->watchdog_passed = watchdog_ms;
 	decider_event(d, EVENT_WATCHDOG)->u.watchdog_ms = watchdog_ms;
 	decider_step(d);
 }
@@ -73,16 +73,16 @@ static void decider_feed_config(struct decider *d)
 	enum scheduler scheduler = d->config.scheduler;
 	uint32_t priority = d->config.priority;
 
-	if (count == d->config_count && brief == d->brief_told)
+	if (count == d->config_count && brief == d->brief_passed)
 		return;
-	d->brief_told = brief;
+	d->brief_passed = brief;
 	d->config_count = LATEST_GET(&d->m->config, &d->config);
 	if (d->config.scheduler != scheduler || d->config.priority != priority)
 		proc_schedule(&d->config, &d->m->warned);
 	/* If the new hold is longer, the watchdog is fed for longer. Both must be in the same
 	 * block. */
-	if (d->watchdog_told != 0 && decider_watchdog_ms(d) > d->watchdog_told)
-		decider_tell_watchdog(d, decider_watchdog_ms(d));
+	if (d->watchdog_passed != 0 && decider_watchdog_ms(d) > d->watchdog_passed)
+		decider_pass_watchdog(d, decider_watchdog_ms(d));
 	decider_event(d, EVENT_CONFIG)->u.policy = d->config.policy;
 	if (brief)
 		d->event.u.policy.outage_ms = 0;
@@ -114,24 +114,25 @@ static void decider_feed_voter(struct decider *d)
 	if (count == d->voter_count)
 		return;
 	d->voter_count = LATEST_GET(&d->m->voter, &d->report);
-	life = r->host_life != d->told.host_life;
+	life = r->host_life != d->voter_passed.host_life;
 	if (life) {
 		decider_event(d, EVENT_COROSYNC)->u.host_life = r->host_life;
 		decider_step(d);
-		memset(&d->told, 0, sizeof(d->told));
-		d->view_told = d->device_told = false;
+		memset(&d->voter_passed, 0, sizeof(d->voter_passed));
+		d->view_passed = d->device_passed = false;
 	}
 	if (r->host_life == 0)
 		return;
-	if (!d->device_told || r->registered != d->told.registered) {
-		d->device_told = true;
+	if (!d->device_passed || r->registered != d->voter_passed.registered) {
+		d->device_passed = true;
 		decider_event(d, EVENT_DEVICE)->u.device.registered = r->registered;
 		decider_step(d);
 	}
-	ring = !ring_none(&r->ring) && (!d->view_told || !ring_same(&r->ring, &d->told.ring) ||
-					!members_same(&r->members, &d->told.members));
+	ring = !ring_none(&r->ring) &&
+	       (!d->view_passed || !ring_same(&r->ring, &d->voter_passed.ring) ||
+		!members_same(&r->members, &d->voter_passed.members));
 	if (ring) {
-		d->view_told = true;
+		d->view_passed = true;
 		decider_event(d, EVENT_VIEW)->u.view.ring = r->ring;
 		d->event.u.view.members = r->members;
 		decider_step(d);
@@ -140,17 +141,17 @@ static void decider_feed_voter(struct decider *d)
 		uint32_t id = r->members.node_id[i];
 
 		if (id == d->config.own_node_id ||
-		    r->peer_registered[i] == decider_was_registered(&d->told, id))
+		    r->peer_registered[i] == decider_was_registered(&d->voter_passed, id))
 			continue;
 		decider_event(d, EVENT_PEER_DEVICE)->u.device.node_id = id;
 		d->event.u.device.registered = r->peer_registered[i];
 		decider_step(d);
 	}
-	if (life || r->quorate != d->told.quorate) {
+	if (life || r->quorate != d->voter_passed.quorate) {
 		decider_event(d, EVENT_QUORATE)->u.quorate = r->quorate;
 		decider_step(d);
 	}
-	d->told = *r;
+	d->voter_passed = *r;
 }
 
 static void decider_feed_polls(struct decider *d)
@@ -179,9 +180,9 @@ static void decider_feed_weights(struct decider *d)
 	while (lease_lapse(&d->leases, now_ms, &gone))
 		say(SAY_WARNING, "weight-lapsed instance=%s weight=%u", gone.name, gone.weight);
 	sum = lease_sum(&d->leases, now_ms);
-	if (sum == d->weight_told)
+	if (sum == d->weight_passed)
 		return;
-	d->weight_told = sum;
+	d->weight_passed = sum;
 	decider_event(d, EVENT_WEIGHT)->u.weight = sum;
 	decider_step(d);
 }
@@ -227,11 +228,11 @@ static void decider_feed_fenced(struct decider *d)
 
 	for (uint32_t i = 0; i < r->fenced_count && i < NODES_MAX; i++) {
 		for (uint32_t k = 0; k < FENCING_RESULT_COUNT; k++) {
-			uint64_t told_ms = i < d->bridge_told.fenced_count
-						   ? d->bridge_told.fenced[i].at_ms[k]
-						   : 0;
+			uint64_t passed_ms = i < d->bridge_passed.fenced_count
+						     ? d->bridge_passed.fenced[i].at_ms[k]
+						     : 0;
 
-			if (r->fenced[i].at_ms[k] == told_ms)
+			if (r->fenced[i].at_ms[k] == passed_ms)
 				continue;
 			decider_event(d, EVENT_FENCED)->u.fencing.node_id = r->fenced[i].node_id;
 			d->event.u.fencing.action = FENCE_REBOOT;
@@ -253,22 +254,22 @@ static void decider_feed_bridge(struct decider *d)
 		/* First the facts that protect a node, then the reports that an order may wait
 		 * for. */
 		decider_feed_fenced(d);
-		if (memcmp(&r->facts, &d->bridge_told.facts, sizeof(r->facts)) != 0) {
+		if (memcmp(&r->facts, &d->bridge_passed.facts, sizeof(r->facts)) != 0) {
 			decider_event(d, EVENT_BRIDGE)->u.bridge = r->facts;
 			decider_step(d);
 		}
 		for (uint32_t i = 0; i < r->report_count && i < EVICT_ORDERS_MAX; i++) {
-			if (memcmp(&r->report[i], &d->bridge_told.report[i],
+			if (memcmp(&r->report[i], &d->bridge_passed.report[i],
 				   sizeof(r->report[i])) == 0)
 				continue;
 			decider_event(d, EVENT_EVICT_REPORT)->u.report = r->report[i];
 			decider_step(d);
 		}
-		d->bridge_told = d->bridge;
+		d->bridge_passed = d->bridge;
 	}
-	decider_tell_watchdog(d, decider_watchdog_ms(d));
+	decider_pass_watchdog(d, decider_watchdog_ms(d));
 	atomic_store(&d->m->unwatched, arb_unwatched(&d->arb) ? 1 : 0);
-	atomic_store(&d->m->brief, d->brief_told && arb_brief(&d->arb) ? 1 : 0);
+	atomic_store(&d->m->brief, d->brief_passed && arb_brief(&d->arb) ? 1 : 0);
 	while (queue_take(&d->m->asks.queue, &ask, sizeof(ask)) == sizeof(ask)) {
 		decider_event(d, EVENT_ASK)->u.ask = ask;
 		decider_step(d);
@@ -286,8 +287,8 @@ static void decider_feed_service(struct decider *d)
 	}
 	decider_feed_weights(d);
 	decider_feed_fitness(d);
-	if (atomic_load(&d->m->leaving) != 0 && !d->leave_told) {
-		d->leave_told = true;
+	if (atomic_load(&d->m->leaving) != 0 && !d->leave_passed) {
+		d->leave_passed = true;
 		decider_event(d, EVENT_LEAVE);
 		decider_step(d);
 	}

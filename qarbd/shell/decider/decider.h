@@ -18,26 +18,26 @@ struct decider {
 	struct event event; /* the one being stepped */
 	struct config config;
 	uint64_t entropy;
-	/* what the core was told */
+	/* what was passed to the core */
 	uint64_t config_count;
-	bool restarted_told; /* the predecessor's publication */
-	bool leave_told;
-	bool brief_told;
+	bool restarted_passed; /* the predecessor's publication */
+	bool leave_passed;
+	bool brief_passed;
 	uint64_t voter_count;
 	struct leases leases; /* own copy, out of which they lapse */
 	uint64_t leases_count;
-	uint32_t weight_told;
+	uint32_t weight_passed;
 	uint64_t fitness_count;
-	struct voter_report told;
+	struct voter_report voter_passed;
 	struct voter_report report; /* being compared with it */
-	bool view_told;
-	bool device_told;
+	bool view_passed;
+	bool device_passed;
 	uint64_t bridge_count;
-	struct bridge_record bridge_told;
+	struct bridge_record bridge_passed;
 	struct bridge_record bridge; /* being compared with it */
-	uint32_t watchdog_told;
+	uint32_t watchdog_passed;
 	struct evict_order order[EVICT_ORDERS_MAX]; /* as the core placed them */
-	struct evict_orders orders;		    /* as the service is told */
+	struct evict_orders orders;		    /* as published to the service */
 	struct publication published;
 	uint64_t report_done;
 	struct arb_status status;

@@ -94,9 +94,9 @@ static void diskio_try_write(struct diskio *p, uint64_t now_ms)
 void diskio_write(struct diskio *p, uint64_t token, uint8_t slot_index, uint8_t copy,
 		  const struct slot *s, uint64_t now_ms)
 {
-	CHECK(!p->writing && p->told_open && copy < SLOTWIRE_COPIES);
+	CHECK(!p->writing && p->reported_open && copy < SLOTWIRE_COPIES);
 	p->writing = true;
-	p->write_unknown_told = p->write_repeated = false;
+	p->write_unknown_reported = p->write_repeated = false;
 	p->write_token = token;
 	p->write_since_ms = now_ms;
 	p->write_slot = slot_index;
@@ -123,9 +123,9 @@ static bool diskio_was_read_ahead(const struct diskio *p, uint64_t mask, uint64_
 
 void diskio_read(struct diskio *p, uint64_t token, uint64_t mask, uint64_t now_ms)
 {
-	CHECK(!p->reading && p->told_open && mask != 0);
+	CHECK(!p->reading && p->reported_open && mask != 0);
 	p->reading = true;
-	p->read_unknown_told = false;
+	p->read_unknown_reported = false;
 	p->read_token = token;
 	p->read_mask = p->read_left = mask;
 	p->read_since_ms = now_ms;
@@ -245,16 +245,16 @@ static bool diskio_disk_news(struct diskio *p, uint64_t now_ms, struct event *e)
 	uint64_t count;
 
 	p->late_until_ms = 0;
-	if (p->told_open)
+	if (p->reported_open)
 		return false;
 	count = LATEST_GET(&p->shared->disk, &disk);
 	if (count == 0)
 		return false;
 	if (!disk.open) {
-		if (p->told_closed && p->told_rc == disk.rc)
+		if (p->reported_closed && p->reported_rc == disk.rc)
 			return false;
-		p->told_closed = true;
-		p->told_rc = disk.rc;
+		p->reported_closed = true;
+		p->reported_rc = disk.rc;
 		diskio_event(p, e, EVENT_DISK_CLOSED);
 		e->u.rc = disk.rc;
 		return true;
@@ -262,17 +262,17 @@ static bool diskio_disk_news(struct diskio *p, uint64_t now_ms, struct event *e)
 	if (diskio_outstanding(&p->shared->write) || diskio_outstanding(&p->shared->read))
 		return false;
 	if (failed_ms != 0 && now_ms < failed_ms + p->late_ms) {
-		if (!p->told_late)
+		if (!p->reported_late)
 			say(SAY_NOTICE,
 			    "device=%s: a write failed before this start and may still reach the "
 			    "disk: nothing is written for %llu ms (late_ms)",
 			    disk.path, (unsigned long long)(failed_ms + p->late_ms - now_ms));
-		p->told_late = true;
+		p->reported_late = true;
 		p->late_until_ms = failed_ms + p->late_ms;
 		return false;
 	}
 	p->disk = disk;
-	p->told_open = true;
+	p->reported_open = true;
 	diskio_event(p, e, EVENT_DISK_OPENED);
 	e->u.facts = disk.facts;
 	return true;
@@ -287,8 +287,9 @@ bool diskio_next(struct diskio *p, uint64_t now_ms, struct event *e)
 		return true;
 	if (p->reading && !diskio_outstanding(&p->shared->read) && diskio_end_read(p, e))
 		return true;
-	if (p->writing && !p->write_unknown_told && now_ms >= p->write_since_ms + p->patience_ms) {
-		p->write_unknown_told = true;
+	if (p->writing && !p->write_unknown_reported &&
+	    now_ms >= p->write_since_ms + p->patience_ms) {
+		p->write_unknown_reported = true;
 		diskio_event(p, e, EVENT_WRITE_DONE);
 		e->u.io = (struct event_io){ .token = p->write_token,
 					     .outcome = IO_UNKNOWN,
@@ -296,8 +297,9 @@ bool diskio_next(struct diskio *p, uint64_t now_ms, struct event *e)
 					     .end_ms = now_ms };
 		return true;
 	}
-	if (p->reading && !p->read_unknown_told && now_ms >= p->read_since_ms + p->patience_ms) {
-		p->read_unknown_told = true;
+	if (p->reading && !p->read_unknown_reported &&
+	    now_ms >= p->read_since_ms + p->patience_ms) {
+		p->read_unknown_reported = true;
 		diskio_event(p, e, EVENT_READ_DONE);
 		e->u.io = (struct event_io){ .token = p->read_token,
 					     .outcome = IO_UNKNOWN,
@@ -312,9 +314,9 @@ uint64_t diskio_deadline_ms(const struct diskio *p)
 {
 	uint64_t due = UINT64_MAX;
 
-	if (p->writing && !p->write_unknown_told)
+	if (p->writing && !p->write_unknown_reported)
 		due = p->write_since_ms + p->patience_ms;
-	if (p->reading && !p->read_unknown_told && p->read_since_ms + p->patience_ms < due)
+	if (p->reading && !p->read_unknown_reported && p->read_since_ms + p->patience_ms < due)
 		due = p->read_since_ms + p->patience_ms;
 	/* The disk is there, but it is not used before this time. */
 	if (p->late_until_ms != 0)

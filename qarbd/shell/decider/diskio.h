@@ -16,19 +16,19 @@ struct diskio {
 	uint32_t patience_ms; /* after this time an outstanding request is reported as unknown */
 	uint32_t late_ms;
 	uint32_t poll_ms;
-	/* what the core was told */
+	/* what was reported to the core */
 	uint64_t disk_count; /* of the worker's report that was last read */
 	struct shm_disk disk;
-	bool told_open;
-	bool told_closed;
-	bool told_late;
+	bool reported_open;
+	bool reported_closed;
+	bool reported_late;
 	uint64_t late_until_ms; /* the disk is there but not used before this time; 0: no wait */
-	enum rc told_rc;
+	enum rc reported_rc;
 	/* the write */
 	bool writing;
 	bool write_held;     /* a poll is outstanding for too long: not submitted yet */
 	bool write_repeated; /* after the worker's death */
-	bool write_unknown_told;
+	bool write_unknown_reported;
 	uint64_t write_token;
 	uint64_t write_since_ms;
 	uint8_t write_copy;
@@ -36,7 +36,7 @@ struct diskio {
 	struct slot held;
 	/* the read */
 	bool reading;
-	bool read_unknown_told;
+	bool read_unknown_reported;
 	/* the outstanding read is not the one that was asked for: read again after it */
 	bool read_stray;
 	/* slots of a read that went along with the write; 0: none, or not to be used */

@@ -39,7 +39,7 @@ struct worker {
 	uint64_t retry_ms;
 	bool said;
 	char said_why[WORKER_WHY_SIZE];
-	struct shm_disk disk; /* as told */
+	struct shm_disk disk; /* as last published */
 };
 
 /* Arbiters do not change while their workers run; the priority may. */
@@ -55,7 +55,7 @@ static void worker_reload(struct worker *w)
 		w->remote->hold_ms = config.policy.hold_ms;
 }
 
-static void worker_tell(struct worker *w)
+static void worker_publish(struct worker *w)
 {
 	LATEST_PUT(&w->diskio->disk, &w->disk);
 	shm_wake(w->m, PROC_DECIDER);
@@ -258,7 +258,7 @@ static void worker_open(struct worker *w)
 			witness_close(&w->remote->w);
 		if (!w->disk.open && w->disk.rc != rc) {
 			w->disk.rc = rc;
-			worker_tell(w);
+			worker_publish(w);
 		}
 		return;
 	}
@@ -278,7 +278,7 @@ static void worker_open(struct worker *w)
 	w->disk.slots_offset = h.slot_offset;
 	(void)snprintf(w->disk.path, sizeof(w->disk.path), "%s", path);
 	(void)snprintf(w->disk.label, sizeof(w->disk.label), "%s", h.label);
-	worker_tell(w);
+	worker_publish(w);
 	/* The service then records the disk for the next start. */
 	shm_wake(w->m, PROC_CLUSTER);
 }

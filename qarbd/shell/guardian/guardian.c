@@ -33,7 +33,7 @@ enum {
 	GUARDIAN_ANSWER_MS = 120000, /* for corosync, which forms a ring before it answers */
 	GUARDIAN_FEED_MS = 250,	     /* between looks whether the watchdog may be fed */
 	GUARDIAN_RETRY_MS = 5000,    /* between attempts to arm it */
-	GUARDIAN_TELL_MS = 60000,    /* between lines that it writes by itself */
+	GUARDIAN_LOG_MS = 60000,     /* between lines that it logs directly */
 	GUARDIAN_WATCHDOG_MS = 5000, /* its timeout at least */
 };
 
@@ -47,8 +47,8 @@ struct guardian {
 		uint32_t tokens;
 		uint64_t refill_ms;
 	} rate[PROC_COUNT];
-	uint64_t told_ms; /* a service that cannot be started is not told of again before */
-	uint64_t stop_ms; /* 0: running; else when the clean stop began */
+	uint64_t next_log_ms; /* a failed start of the service is not logged before this time */
+	uint64_t stop_ms;     /* 0: running; else when the clean stop began */
 	bool stopped_late;
 	struct selfend self;
 	struct watchdog watchdog;
@@ -116,10 +116,10 @@ static void guardian_cannot_start(struct guardian *g, uint32_t id, int reason)
 	(void)snprintf(line, sizeof(line), "cannot start %s: %s: trying again", name,
 		       strerror(reason));
 	say(SAY_ERR, "%s", line);
-	/* Without a service nobody writes what was said. */
-	if (id != PROC_SERVICE || now < g->told_ms)
+	/* Without a service nobody writes the queued log lines. */
+	if (id != PROC_SERVICE || now < g->next_log_ms)
 		return;
-	g->told_ms = now + GUARDIAN_TELL_MS;
+	g->next_log_ms = now + GUARDIAN_LOG_MS;
 	svclog_direct(NULL, SAY_ERR, line);
 }
 
@@ -169,7 +169,7 @@ static bool guardian_wanted(const struct guardian *g, uint32_t id)
 		return true;
 	if (id == PROC_CHECKS && LATEST_GET(&g->m->hook, &hook) != 0 && hook.program[0] != 0)
 		return true;
-	/* Once there were checks it stays, to tell that there are none. */
+	/* If there ever were checks, the process stays, to publish that there are none now. */
 	if (id == PROC_CHECKS)
 		return LATEST_COUNT(&g->m->fitness) != 0 ||
 		       (LATEST_GET(&g->m->config, &config) != 0 && config.heuristics.count != 0);

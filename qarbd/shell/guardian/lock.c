@@ -82,7 +82,7 @@ static enum rc lock_fault(const char *path)
 }
 
 /* returns: whether to wait. */
-static bool lock_tell(const char *folder, const char *path, bool wait)
+static bool lock_print_holder(const char *folder, const char *path, bool wait)
 {
 	char holder[LOCK_HOLDER_SIZE];
 	bool runs = lock_holder(path, lock_guardian(folder), holder, sizeof(holder)) == RC_BUSY;
@@ -113,7 +113,7 @@ enum rc lock_take(const char *folder, bool wait)
 		return lock_fault(path);
 	if (flock(fd, LOCK_EX | LOCK_NB) == 0)
 		return RC_OK;
-	if (!lock_tell(folder, path, wait)) {
+	if (!lock_print_holder(folder, path, wait)) {
 		(void)close(fd);
 		return RC_BUSY;
 	}

@@ -42,7 +42,7 @@ static enum rc selfend_look(const char *pid, uint32_t *uid, uint32_t *depth)
 {
 	char path[64];
 	char line[256];
-	bool told = false;
+	bool has_uid = false;
 	enum rc rc;
 	FILE *f;
 
@@ -55,7 +55,7 @@ static enum rc selfend_look(const char *pid, uint32_t *uid, uint32_t *depth)
 		char *rest = NULL;
 
 		if (sscanf(line, "Uid: %" SCNu32, uid) == 1)
-			told = true;
+			has_uid = true;
 		if (strncmp(line, "NSpid:", 6) != 0)
 			continue;
 		*depth = 0;
@@ -63,8 +63,8 @@ static enum rc selfend_look(const char *pid, uint32_t *uid, uint32_t *depth)
 		     w = strtok_r(NULL, " \t\n", &rest))
 			++*depth;
 	}
-	rc = told ? RC_OK : RC_REFUSED;
-	if (!told && (errno == ENOENT || errno == ESRCH))
+	rc = has_uid ? RC_OK : RC_REFUSED;
+	if (!has_uid && (errno == ENOENT || errno == ESRCH))
 		rc = RC_NOTFOUND;
 	if (f != NULL)
 		(void)fclose(f);

@@ -32,11 +32,11 @@ struct cluster {
 	uint64_t retry_ms;
 	uint64_t hello_count[ARBITERS_MAX];
 	uint64_t disk_count[ARBITERS_MAX];
-	uint64_t note_again_ms; /* a disk's UUID could not be recorded: try again then */
-	uint32_t problems_told; /* so that each refusal is logged once */
-	uint32_t warnings_told;
+	uint64_t note_again_ms;	  /* a disk's UUID could not be recorded: try again then */
+	uint32_t problems_logged; /* so that each refusal is logged once */
+	uint32_t warnings_logged;
 	struct confmap_reload last; /* corosync's last reload */
-	struct confmap_reload last_told;
+	struct confmap_reload last_logged;
 	bool votes;	   /* the cluster goes on with device votes that do not fit */
 	struct config now; /* in force */
 	struct config next;
@@ -47,7 +47,7 @@ struct cluster {
 _Static_assert((int)CONFIG_LINE_SIZE <= (int)SHM_SAY_SIZE, "a problem's end says what is allowed");
 
 /* returns: whether these lines differ from those that were logged last. */
-static bool cluster_news(const struct config_problems *p, uint32_t *told)
+static bool cluster_news(const struct config_problems *p, uint32_t *logged)
 {
 	uint32_t now = p->count == 0 ? 0 : 0x811c9dc5U;
 	bool news;
@@ -55,8 +55,8 @@ static bool cluster_news(const struct config_problems *p, uint32_t *told)
 	for (uint32_t i = 0; i < p->count && i < CONFIG_PROBLEMS_MAX; i++)
 		for (const char *t = p->line[i]; *t != 0; t++)
 			now = (now ^ (unsigned char)*t) * 0x01000193U;
-	news = now != *told;
-	*told = now;
+	news = now != *logged;
+	*logged = now;
 	return news;
 }
 
@@ -87,12 +87,12 @@ static void cluster_refuse(struct cluster *c, bool running)
 	if (!running)
 		atomic_store(&c->m->waits_for, device ? SHM_WAIT_CORRECTION : SHM_WAIT_DEVICE);
 	if (!running && !device) {
-		if (cluster_news(&c->problems, &c->problems_told))
+		if (cluster_news(&c->problems, &c->problems_logged))
 			say(SAY_NOTICE, "corosync.conf has no quorum device yet: qarbd waits for "
 					"one of model qarb");
 		return;
 	}
-	if (cluster_news(&c->problems, &c->problems_told)) {
+	if (cluster_news(&c->problems, &c->problems_logged)) {
 		cluster_say_lines(&c->problems, SAY_ERR);
 		say(SAY_ERR, "configuration refused (%u problem%s): %s", count,
 		    count == 1 ? "" : "s",
@@ -113,7 +113,7 @@ static void cluster_warn(struct cluster *c)
 	config_warn(&c->items, &c->next, &c->problems);
 	(void)!sbdfile_warn(NULL, NULL, &c->next.policy, &c->problems);
 	nowayout_warn(NULL, &c->next, &c->problems);
-	if (cluster_news(&c->problems, &c->warnings_told))
+	if (cluster_news(&c->problems, &c->warnings_logged))
 		cluster_say_lines(&c->problems, SAY_WARNING);
 }
 
@@ -122,7 +122,7 @@ static bool cluster_goes_on(struct cluster *c)
 {
 	if (!config_only_votes(&c->problems) || !configured_before(STATE_DIR, c->next.cluster_name))
 		return false;
-	if (cluster_news(&c->problems, &c->problems_told)) {
+	if (cluster_news(&c->problems, &c->problems_logged)) {
 		cluster_say_lines(&c->problems, SAY_ERR);
 		say(SAY_ERR, "the cluster has run before and goes on with these votes: correct "
 			     "them soon, because the wrong partition may become quorate");
@@ -148,18 +148,18 @@ static void cluster_explain_reload(struct cluster *c, bool running)
 	static const char waits[] = "parts of the one in force may be missing, and nothing is "
 				    "started before a reload succeeds";
 	const struct confmap_reload *last = &c->last;
-	const struct confmap_reload told = c->last_told;
+	const struct confmap_reload logged = c->last_logged;
 
-	c->last_told = *last;
-	if (last->refused && !told.refused)
+	c->last_logged = *last;
+	if (last->refused && !logged.refused)
 		say(SAY_ERR, "corosync refused to reload its configuration: %s: %s",
 		    running ? keeps : waits, remedy);
-	if (last->unread && !told.unread)
+	if (last->unread && !logged.unread)
 		say(SAY_ERR,
 		    "corosync could not read corosync.conf for the reload: until it can, it "
 		    "ignores changes, and 'pcs quorum unblock' has no effect: %s",
 		    remedy);
-	if (!last->refused && !last->unread && (told.refused || told.unread))
+	if (!last->refused && !last->unread && (logged.refused || logged.unread))
 		say(SAY_NOTICE, "corosync has reloaded its configuration");
 }
 
@@ -246,10 +246,10 @@ static void cluster_take_config(struct cluster *c)
 		cluster_refuse(c, running);
 		return;
 	}
-	if (running && c->problems_told != 0 && !c->votes)
+	if (running && c->problems_logged != 0 && !c->votes)
 		say(SAY_NOTICE, "the configuration is good again");
 	if (!c->votes)
-		c->problems_told = 0;
+		c->problems_logged = 0;
 	if (!cluster_take_hook(c) && running && memcmp(&c->now, &c->next, sizeof(c->now)) == 0)
 		return;
 	if (running)

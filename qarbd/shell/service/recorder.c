@@ -23,7 +23,7 @@ enum {
 struct recorder {
 	struct shm *m;
 	int fd;	     /* -1: none */
-	bool failed; /* told */
+	bool failed; /* the failure was logged */
 	uint64_t retry_ms;
 	bool headed; /* the file has a line that a replay can begin with */
 	bool wanted; /* a snapshot was asked for */

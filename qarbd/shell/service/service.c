@@ -50,7 +50,7 @@ static void service_write_counts(struct service *s, bool all)
 	char line[512];
 	uint32_t arbiter;
 
-	while (throttle_counts(&s->m->told.throttle, clock_now_ms(), all, &arbiter, counts,
+	while (throttle_counts(&s->m->logged.throttle, clock_now_ms(), all, &arbiter, counts,
 			       sizeof(counts))) {
 		(void)snprintf(line, sizeof(line), "repeated%s%s within_s=%d %s",
 			       arbiter < ARBITERS_MAX ? " arbiter=" : "",
@@ -74,7 +74,7 @@ static void service_on_timer(void *user)
 static void service_set_timer(struct service *s)
 {
 	uint64_t retry_ms = recorder_retry_ms();
-	uint64_t due_ms = throttle_due_ms(&s->m->told.throttle);
+	uint64_t due_ms = throttle_due_ms(&s->m->logged.throttle);
 	uint64_t now_ms = clock_now_ms();
 	qb_loop_timer_handle handle;
 
@@ -95,22 +95,22 @@ static void service_write_say(struct service *s, uint32_t source, struct say_rec
 
 	r->text[sizeof(r->text) - 1] = 0;
 	if (!s->m->debug && source >= PROC_DISK0 && source < PROC_COUNT &&
-	    !throttle_take(&s->m->told.throttle, source - PROC_DISK0, throttle_key(r->text),
+	    !throttle_take(&s->m->logged.throttle, source - PROC_DISK0, throttle_key(r->text),
 			   "device-lines", r->now_ms))
 		return;
 	/* A check may pass and fail in turns. */
 	if (!s->m->debug && source == PROC_CHECKS &&
-	    !throttle_take(&s->m->told.throttle, THROTTLE_OF_NONE, throttle_key(r->text),
+	    !throttle_take(&s->m->logged.throttle, THROTTLE_OF_NONE, throttle_key(r->text),
 			   "check-lines", r->now_ms))
 		return;
 	/* A process that exits at once is restarted each second. */
 	if (source == PROC_GUARDIAN && sscanf(r->text, "process=%14s", name) == 1 &&
-	    !throttle_take(&s->m->told.throttle, THROTTLE_OF_NONE, throttle_key(r->text),
+	    !throttle_take(&s->m->logged.throttle, THROTTLE_OF_NONE, throttle_key(r->text),
 			   strcat(name, "-restarts"), r->now_ms))
 		return;
 	/* So is a process that could not be forked, or that lacks something that it needs. */
 	if (strncmp(r->text, "cannot start", 12) == 0 &&
-	    !throttle_take(&s->m->told.throttle, THROTTLE_OF_NONE, throttle_key(r->text),
+	    !throttle_take(&s->m->logged.throttle, THROTTLE_OF_NONE, throttle_key(r->text),
 			   "failed-starts", r->now_ms))
 		return;
 	svclog_write((enum say_level)r->level, r->text);
@@ -127,7 +127,7 @@ static void service_write_note(struct service *s, const struct note_record *r)
 
 	render_name(r->note.id, name, sizeof(name));
 	if (!s->m->debug && render_repeats(r->note.id) &&
-	    !throttle_take(&s->m->told.throttle, arbiter, (uint32_t)r->note.id + 1, name,
+	    !throttle_take(&s->m->logged.throttle, arbiter, (uint32_t)r->note.id + 1, name,
 			   r->now_ms))
 		return;
 	level = render_note(r, &s->config, line, sizeof(line));
@@ -148,12 +148,12 @@ static void service_write_log(struct service *s)
 		while (queue_take(&s->m->says[i].queue, &say_line, sizeof(say_line)) != 0)
 			service_write_say(s, i, &say_line);
 		service_drop_line("lines", atomic_load(&s->m->says[i].queue.dropped),
-				  &s->m->told.dropped[i]);
+				  &s->m->logged.dropped[i]);
 	}
 	while (queue_take(&s->m->notes.queue, &note, sizeof(note)) == sizeof(note))
 		service_write_note(s, &note);
 	service_drop_line("notes", atomic_load(&s->m->notes.queue.dropped),
-			  &s->m->told.notes_dropped);
+			  &s->m->logged.notes_dropped);
 	service_write_counts(s, false);
 }
 
@@ -221,11 +221,11 @@ void service_run(struct shm *m)
 	/* Write no log before the thread for corosync runs: without that thread there is no vote,
 	 * and a log may block. The exception is a service whose predecessor died before it had
 	 * written anything. */
-	if (m->told.starting)
+	if (m->logged.starting)
 		service_write_log(s);
-	m->told.starting = true;
+	m->logged.starting = true;
 	started = service_start(s);
-	m->told.starting = false;
+	m->logged.starting = false;
 	if (started) {
 		shm_wake(m, PROC_SERVICE);
 		qb_loop_run(s->loop);

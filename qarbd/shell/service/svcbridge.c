@@ -25,7 +25,7 @@ struct bridge {
 	uint64_t orders_count;
 	bool voting;
 	bool news_sent;		     /* the bridge has not asked since then */
-	struct bridge_record record; /* as last told to the decider */
+	struct bridge_record record; /* as last published to the decider */
 	struct evict_sync sync;
 	struct evict_answer answer;
 	struct bridge_answer message;
@@ -35,7 +35,7 @@ struct bridge {
 
 static struct bridge *bridge;
 
-static void svcbridge_tell(void)
+static void svcbridge_publish(void)
 {
 	LATEST_PUT(&bridge->m->bridge, &bridge->record);
 	shm_wake(bridge->m, PROC_DECIDER);
@@ -45,7 +45,7 @@ static void svcbridge_lose(void)
 {
 	bridge->c = NULL;
 	memset(&bridge->record.facts, 0, sizeof(bridge->record.facts));
-	svcbridge_tell();
+	svcbridge_publish();
 }
 
 /* Hand out orders only while the publication is a yes that has not expired. So a decider that
@@ -125,7 +125,7 @@ static void svcbridge_take(void)
 	memcpy(r->report, s->report, s->report_count * sizeof(s->report[0]));
 	for (uint32_t i = 0; i < s->fencing_count; i++)
 		svcbridge_take_fencing(&s->fencing[i]);
-	svcbridge_tell();
+	svcbridge_publish();
 }
 
 /* Is the node out of the ring, and was it silent for its takeover time on every disk? Then nothing

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: which users besides root may send requests to the daemon: Pacemaker's user hacluster and
- * its group haclient. The user databases may be on a network that is down. So a separate thread
+ * shell: which users other than root may send requests to the daemon: Pacemaker's user hacluster
+ * and its group haclient. The user databases may be on a network that is down. So a separate thread
  * looks these two up and may wait. The service's loop never waits for them.
  */
 #ifndef QARB_SHELL_SERVICE_SVCUSERS_H

@@ -97,7 +97,7 @@ struct shm_diskio {
 struct voter_report {
 	uint64_t host_life; /* 0: that corosync is known to be gone */
 	bool registered;
-	bool connected; /* for status only: it does not tell whether corosync is gone */
+	bool connected; /* for status only: it does not show whether corosync is gone */
 	bool quorate;
 	struct ring_id ring;
 	struct members members;
@@ -144,7 +144,7 @@ struct say_record {
 
 /* What the service has already logged, for messages that are logged once, or once a minute. If the
  * service is restarted each second, it goes on where the previous one was. */
-struct shm_told {
+struct shm_logged {
 	bool starting; /* it starts, or died while starting */
 	struct throttle throttle;
 	uint64_t dropped[PROC_SOURCES];
@@ -183,7 +183,7 @@ struct shm {
 	_Atomic uint64_t
 		snapshot_wanted; /* counts requests for a line that a trace can begin with */
 	LATEST_OF(struct bridge_record, bridge);
-	struct shm_told told;
+	struct shm_logged logged;
 	QUEUE_OF(1 << 12, asks); /* struct evict_request, to the decider */
 
 	/* voter */
@@ -196,7 +196,7 @@ struct shm {
 	/* checks */
 	LATEST_OF(struct fitness, fitness);
 	LATEST_OF(struct check_states, checks);
-	_Atomic uint32_t arbiter_told[ARBITERS_MAX]; /* enum arbhook_told */
+	_Atomic uint32_t arbiter_reported[ARBITERS_MAX]; /* enum arbhook_state */
 
 	/* decider */
 	LATEST_OF(struct publication, publication);

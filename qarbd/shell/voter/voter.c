@@ -47,7 +47,7 @@ struct voter {
 	uint32_t ahead_polls;
 };
 
-static void voter_tell(struct voter *v)
+static void voter_publish(struct voter *v)
 {
 	LATEST_PUT(&v->m->voter, &v->report);
 	shm_wake(v->m, PROC_DECIDER);
@@ -90,7 +90,7 @@ static void voter_check_gone(struct voter *v)
 	if (v->report.host_life == 0 || !voter_corosync_gone(&v->report))
 		return;
 	memset(&v->report, 0, sizeof(v->report));
-	voter_tell(v);
+	voter_publish(v);
 	voter_end_open_poll(v);
 }
 
@@ -102,7 +102,7 @@ static void voter_disconnect(struct voter *v)
 	v->lost_ms = clock_now_ms();
 	v->retry_ms = v->lost_ms + VOTER_LOST_RETRY_MS;
 	v->report.connected = false;
-	voter_tell(v);
+	voter_publish(v);
 	voter_check_gone(v);
 }
 
@@ -144,7 +144,7 @@ static bool voter_take_news(struct voter *v)
 		v->info_ms = 0;
 	}
 	if (news.ring_changed || news.quorate_changed)
-		voter_tell(v);
+		voter_publish(v);
 	return true;
 }
 
@@ -156,7 +156,7 @@ static void voter_explain_busy(struct voter *v)
 	if (other[0] == 0) {
 		(void)snprintf(other, sizeof(v->report.other_device), "%.*s", NAME_SIZE - 1,
 			       vq_getinfo(0, &info) == RC_OK ? info.device_name : "?");
-		voter_tell(v);
+		voter_publish(v);
 	}
 	if (v->said_busy)
 		return;
@@ -236,7 +236,7 @@ static bool voter_register(struct voter *v)
 	v->report.registered = true;
 	v->report.other_device[0] = 0;
 	v->info_ms = 0;
-	voter_tell(v);
+	voter_publish(v);
 	return true;
 }
 
@@ -283,7 +283,7 @@ static void voter_connect(struct voter *v)
 	if (!proc_start_ticks(v->report.corosync_pid, &v->report.corosync_start))
 		v->report.corosync_start = 0;
 	v->retry_ms = 0;
-	voter_tell(v);
+	voter_publish(v);
 	if (!voter_take_news(v))
 		voter_disconnect(v);
 }
@@ -363,7 +363,7 @@ static bool voter_judge_polls(struct voter *v, uint64_t *again_ms)
 		if (!voter_poll(v, order.answer, order.forced_no, &rc)) {
 			if (rc == RC_NOTFOUND) {
 				v->state.registered = v->report.registered = false;
-				voter_tell(v);
+				voter_publish(v);
 			}
 			if (rc == RC_REFUSED)
 				voter_explain_refused(v);
@@ -462,7 +462,7 @@ static bool voter_look(struct voter *v, uint32_t own_node_id)
 		}
 	}
 	if (memcmp(&before, &v->report, sizeof(before)) != 0)
-		voter_tell(v);
+		voter_publish(v);
 	return true;
 }
 

@@ -76,7 +76,7 @@ lab_defaults()
 	LAB_DEVICE_NODES=       # which nodes start the device; empty: those that start the cluster
 	LAB_QARB=               # more lines of qarb { }
 	LAB_HANGING=0           # so many heuristics that hang
-	LAB_BRIDGE=no           # yes: qarb-fence-bridge runs beside qarbd
+	LAB_BRIDGE=no           # yes: qarb-fence-bridge runs in addition to qarbd
 	LAB_BRIDGE_FAULT=       # a deliberate fault of the bridge, by name
 	LAB_EVICT_AFTER=        # evict_after_ms; empty: its default
 	LAB_MAINTENANCE=        # evict_in_maintenance; empty: its default
@@ -102,7 +102,7 @@ lab_defaults()
 	LAB_LOST=1              # how many of them a scenario takes away
 	LAB_DISK=plain          # plain | faulty | private: path of each node to the disk; or witness, with
 	LAB_DISK_MB=4
-	LAB_WITNESS_HOSTS=10.77.0.98 # what witness.sh tells of
+	LAB_WITNESS_HOSTS=10.77.0.98 # what witness.sh puts in the configuration
 	LAB_WITNESS_KEYS=psk
 	LAB_WITNESS_CABLE=plain
 	LAB_WITNESS_SERVER=qarb

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later
  *
- * Judges one laboratory run from what was recorded: DIR/events and DIR/samples/nodeN.
+ * Judges one run of a test cluster from what was recorded: DIR/events and DIR/samples/nodeN.
  *
  * usage: labaudit [--round K] DIR     exit: 0 all audits pass, 1 one fails, 2 unusable records
  *
@@ -457,7 +457,7 @@ int main(int argc, char **argv)
 		fail("scenario", "gave up at %.3f s", seconds(records.gave_up_ns));
 	if (records.twice_on)
 		fail("twice", "the service started on node%u at %.3f s while it ran on node%u",
-		     records.twice_on, seconds(records.twice_ns), records.twice_beside);
+		     records.twice_on, seconds(records.twice_ns), records.twice_other);
 	audit_overlap();
 	if (!records.round)
 		print_starts();

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later
  *
- * Pid 1 of a laboratory node. It reaps orphans and is the node's system log: datagrams sent to
+ * Pid 1 of a test cluster's node. It reaps orphans and is the node's system log: datagrams sent to
  * /dev/log are appended to a file, each with the CLOCK_MONOTONIC time at which it arrived.
  *
  * usage: labinit LOGSOCKET LOGFILE

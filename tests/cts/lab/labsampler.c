@@ -4,7 +4,7 @@
  * here; labaudit does that.
  *
  * usage: labsampler FILE [PERIOD_MS [ID_BASE]]
- * ID_BASE is subtracted from all node ids, so that the laboratory's small ones are written.
+ * ID_BASE is subtracted from all node ids, so that the test cluster's small ones are written.
  *
  * Lines, all stamped with CLOCK_MONOTONIC in ns; t0 is before, t1 after a call:
  *	U t                                    connected to corosync

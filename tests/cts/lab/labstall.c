@@ -6,9 +6,9 @@
  * corosync, can do that to one CPU while they spin: whoever reads this wants all CPUs to be late at
  * once, or much of the time to be stolen.
  *
- * usage: labstall FILE       appends until it is told to end, or its parent ends
+ * usage: labstall FILE       appends until it is signalled to end, or its parent ends
  * line:  cpus COUNT         the first
- * line:  FROM TO CPU STEAL   ns of CLOCK_MONOTONIC, as in the laboratories' events; STEAL: ms that
+ * line:  FROM TO CPU STEAL   ns of CLOCK_MONOTONIC, as in the test clusters' events; STEAL: ms that
  *                            the hypervisor admits for that CPU (/proc/stat), -1 if it does not say
  */
 #include <errno.h>

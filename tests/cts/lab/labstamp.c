@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later
  *
- * Appends one event to the laboratory's event file, stamped with CLOCK_MONOTONIC, which all nodes
+ * Appends one event to the test cluster's event file, stamped with CLOCK_MONOTONIC, which all nodes
  * share. One write(2) to a file opened with O_APPEND: lines of several writers never mix.
  *
  * usage: labstamp FILE WHERE KIND [WORD...]

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later
  *
- * Reads what a laboratory left behind; nothing is judged here.
+ * Reads what a test cluster left behind; nothing is judged here.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -225,7 +225,7 @@ static void take_service(uint64_t t, unsigned int id, const char *op)
 		for (unsigned int i = 1; i <= NODE_COUNT_MAX && !out->twice_on; i++)
 			if (i != id && out->nodes[i].running && (!out->round || in_time())) {
 				out->twice_on = id;
-				out->twice_beside = i;
+				out->twice_other = i;
 				out->twice_ns = t;
 			}
 		out->nodes[id].running = true;

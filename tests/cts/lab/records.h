@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later
  *
- * What a laboratory left behind, as labaudit judges it: the samples of each node, and what the
- * events tell of its faults, its fencings and what is expected of it.
+ * What a test cluster left behind, as labaudit judges it: the samples of each node, and what the
+ * events record of its faults, its fencings and what is expected of it.
  */
 #ifndef QARB_TESTS_CTS_LAB_RECORDS_H
 #define QARB_TESTS_CTS_LAB_RECORDS_H
@@ -86,7 +86,7 @@ struct records {
 	bool gave_up;
 	uint64_t gave_up_ns;
 	/* The first time that the service ran on two nodes; twice_on 0: never. */
-	unsigned int twice_on, twice_beside;
+	unsigned int twice_on, twice_other;
 	uint64_t twice_ns;
 	struct request requests[REQUEST_COUNT_MAX];
 	size_t request_count;

@@ -200,8 +200,8 @@ scene_log_lines()
 
 scene_logged() { (($(scene_log_lines "$1" "$2") > 0)); }
 
-# Does the node's slot on the disk publish these times? scene_told NODE hold|poll|d|interval MS
-scene_told()
+# Does the node's slot on the disk publish these times? scene_slot_has NODE hold|poll|d|interval MS
+scene_slot_has()
 {
 	[[ $(lab_in "$1" "$LAB_QARBCTL" disk dump --output-as=json "$LAB_DISK_NODE" |
 		jq "first(.. | objects | select(.node? == ${1#node} and has(\"timings_ms\")) |

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later
  *
- * Preloaded into a program of a laboratory node: its wall clock, and that alone, is shifted by the
- * seconds in decimal in /run/lab/state/clock.$LAB_NODE, read once a second. CLOCK_REALTIME is not
- * namespaced, so the machine's own clock must never be set by a test.
+ * Preloaded into a program of a test cluster's node: its wall clock, and that alone, is shifted by
+ * the seconds in decimal in /run/lab/state/clock.$LAB_NODE, read once a second. CLOCK_REALTIME is
+ * not namespaced, so the machine's own clock must never be set by a test.
  */
 #include <fcntl.h>
 #include <stdio.h>

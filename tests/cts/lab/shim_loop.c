@@ -5,7 +5,7 @@
  * time from the moment its timer was due until epoll_wait() returned, and the worst time that it
  * was away from epoll_wait(), both since the line before.
  *
- * And short transfers, which no block device of a laboratory makes: while the file that
+ * And short transfers, which no block device of a test cluster makes: while the file that
  * QARB_SHORT_FILE names says `read` or `write`, the disk process gets half of what it asks for.
  */
 #include <fcntl.h>
@@ -73,7 +73,7 @@ int timerfd_settime(int fd, int flags, const struct itimerspec *set, struct itim
 	return (int)syscall(SYS_timerfd_settime, fd, flags, set, was);
 }
 
-static void tell(uint64_t now)
+static void write_record(uint64_t now)
 {
 	char line[96];
 	int n = snprintf(line, sizeof(line), "%llu000 %llu %llu\n",
@@ -102,7 +102,7 @@ int epoll_wait(int fd, struct epoll_event *events, int count, int timeout_ms)
 		due_us = 0;
 	}
 	if (woke_us - line_us >= LINE_US)
-		tell(woke_us);
+		write_record(woke_us);
 	return n;
 }
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later
  *
- * Preloaded into qarbd in a laboratory node: /dev/watchdog-lab is a watchdog that fires for real.
- * Its timer is a process of its own, which no stop or death of qarbd reaches; when it is not fed in
- * time it reboots the node, which inside a pid namespace kills that namespace and nothing else.
- * As with a hardware watchdog, closing it without the magic character leaves it armed. One open
- * of the device is one timer. /dev/watchdog-lab-nowayout is one that nothing disarms.
+ * Preloaded into qarbd in a test cluster's node: /dev/watchdog-lab is a watchdog that fires for
+ * real. Its timer is a process of its own, which no stop or death of qarbd reaches; when it is not
+ * fed in time it reboots the node, which inside a pid namespace kills that namespace and nothing
+ * else. As with a hardware watchdog, closing it without the magic character leaves it armed. One
+ * open of the device is one timer. /dev/watchdog-lab-nowayout is one that nothing disarms.
  */
 #include <dlfcn.h>
 #include <errno.h>

@@ -6,7 +6,7 @@ LAB_AGENT=both
 LAB_PLANT=yes
 LAB_SYNC_TIMEOUT=1500 # sbd's shortest watchdog, a second, is too short for it
 
-# Each finding in a line: rule, severity, ids. The exit code tells of the severity, with 7 of errors.
+# Each finding in a line: rule, severity, ids. The exit code shows the severity, with 7 of errors.
 found()
 {
 	{ lab_qarb_crm node1 check --output-as=json 2>/dev/null || :; } |
@@ -41,7 +41,7 @@ weightless()
 
 property() { echo "<crm_config><cluster_property_set id=\"lab\"><nvpair id=\"$1\" name=\"$2\" value=\"$3\"/></cluster_property_set></crm_config>"; }
 
-# With a service on either side these would share the nodes on purpose, so that of the laboratory loses its
+# With a service on either side these would share the nodes on purpose, so the test cluster's service loses its
 # preference first.
 misaligned()
 {

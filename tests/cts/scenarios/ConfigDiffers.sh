@@ -5,7 +5,7 @@ LAB_DEVICE=qarb
 LAB_PACEMAKER=no
 LAB_FENCING=no
 
-differs_is_told()
+differs_is_shown()
 {
 	lab_status "$1" | jq -e --argjson id "$2" '.attention[] |
 		select(.id == "configuration-differs" and .node_id == $id)' >/dev/null
@@ -23,8 +23,8 @@ scenario()
 	lab_in node2 sed -i 's/tie_breaker: lowest/tie_breaker: highest/' /etc/corosync/corosync.conf
 	lab_stamp lab fault reload "another tie_breaker on node2 alone"
 	lab_require 5 "node1 takes the reload" lab_reload_taken
-	lab_require 10 "node1 tells that node2 differs" differs_is_told node1 2
-	lab_require 10 "node2 tells that node1 differs" differs_is_told node2 1
+	lab_require 10 "node1 tells that node2 differs" differs_is_shown node1 2
+	lab_require 10 "node2 tells that node1 differs" differs_is_shown node2 1
 	lab_demand 5 told "the log of node1 tells it" scene_logged node1 "configuration-differs .*node=2"
 	lab_demand 5 told "the log of node2 tells it" scene_logged node2 "configuration-differs .*node=1"
 	sleep 3

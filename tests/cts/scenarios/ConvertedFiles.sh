@@ -25,7 +25,7 @@ make_targets()
 	done
 }
 
-# The laboratory's nodes and disk, and the rest as it is printed: run_with FILE
+# The test cluster's nodes and disk, and the rest as it is printed: run_with FILE
 run_with()
 {
 	local name=${1##*/} n checks

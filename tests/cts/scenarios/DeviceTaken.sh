@@ -6,7 +6,7 @@ LAB_PACEMAKER=no
 LAB_FENCING=no
 
 # The log and the status name the other device.
-taken_is_told()
+taken_is_shown()
 {
 	scene_logged "$1" "another quorum device, 'Qdevice', is registered with corosync" &&
 		lab_status "$1" | jq -e '.attention[] | select(.id == "not-registered") |
@@ -26,7 +26,7 @@ scenario()
 	lab_reload "model qarb instead of net"
 	for n in node1 node2; do
 		lab_device_start "$n"
-		lab_require 10 "$n names the other device" taken_is_told "$n"
+		lab_require 10 "$n names the other device" taken_is_shown "$n"
 	done
 	sleep 2
 	lab_expect voting node1 node2

@@ -7,7 +7,7 @@ LAB_PACEMAKER=no
 LAB_FENCING=no
 LAB_REPAIR=yes
 
-rotten_is_shown()
+corruption_is_shown()
 {
 	lab_in node1 "$LAB_QARBCTL" disk dump "$LAB_DISK_NODE" 2>/dev/null | grep -q "slot 2: no copy verifies"
 }
@@ -59,7 +59,7 @@ scenario()
 	lab_stamp lab fault slot-rotten node3
 	lab_require 10 "node1 has no vote: what is not read proves nothing" lab_votes_not node1
 	lab_require 10 "node2 has no vote" lab_votes_not node2
-	rotten_is_shown || lab_fail "disk dump does not show it"
+	corruption_is_shown || lab_fail "disk dump does not show it"
 	repair_refuses "only a corrupt one" --clear-slot 2 --confirm
 	repair_refuses "confirm" --clear-slot 3
 	[[ $LAB_REPAIR == no ]] || lab_in node1 "$LAB_QARBCTL" disk repair --clear-slot 3 --confirm "$LAB_DISK_NODE" ||

@@ -24,7 +24,7 @@ scenario()
 	lab_require 20 "node2 is fenced" lab_was_fenced node2
 	sleep 2
 	lab_power_on qnetd
-	# A router keeps its hardware address; the laboratory's machines boot with a new one.
+	# A router keeps its hardware address; the test cluster's machines boot with a new one.
 	lab_in node1 ip neigh flush dev eth0
 	lab_require 20 "node1 is fit again" lab_is_fit node1
 	lab_expect voting node1

@@ -6,7 +6,7 @@ LAB_DISK=faulty
 
 # Status and health say that the disk is late, and do not count it as lost; status says how long the
 # vote lasts.
-pause_is_told()
+pause_is_shown()
 {
 	local said
 	said=$(lab_status node1)
@@ -28,9 +28,9 @@ scenario()
 	lab_expect casting node1
 	lab_disk_stall node1
 	sleep 6
-	pause_is_told
+	pause_is_shown
 	sleep 6
-	pause_is_told
+	pause_is_shown
 	lab_disk_repair node1
 	sleep 5
 	lab_expect voting node1

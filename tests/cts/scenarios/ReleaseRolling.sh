@@ -18,7 +18,7 @@ scenario_boot()
 	lab_install node2 earlier
 }
 
-# The packages are installed on node1, and its qarbd is not restarted yet: the newer agents go on telling
+# The packages are installed on node1, and its qarbd is not restarted yet: the newer agents go on sending
 # it the weight, which would lapse after 3 s, and do not call the node ill.
 agents_go_on()
 {

@@ -28,7 +28,7 @@ scenario()
 	lab_expect steady node1 node2
 	lab_expect casting node1 node2
 	for n in node1 node2; do
-		lab_require 5 "$n tells of its D" scene_told "$n" d 13500
+		lab_require 5 "$n tells of its D" scene_slot_has "$n" d 13500
 	done
 	lab_corosync_conf | sed '/^[[:space:]]*timeout:/d; s/^    version: 2$/&\n    merge: 1/' | reload_refused
 	for n in node1 node2; do
@@ -36,7 +36,7 @@ scenario()
 	done
 	sleep 3
 	for n in node1 node2; do
-		scene_told "$n" d 13500 || lab_blame told "$n took a time that corosync does not count by"
+		scene_slot_has "$n" d 13500 || lab_blame told "$n took a time that corosync does not count by"
 		[[ $(scene_log_lines "$n" "corosync refused to reload") -eq 1 ]] || lab_fail "$n repeats itself"
 	done
 	echo "totem {" | reload_refused

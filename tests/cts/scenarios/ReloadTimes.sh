@@ -11,16 +11,16 @@ scenario()
 	lab_expect steady node1 node2
 	lab_expect casting node1 node2
 	scene_times 1500 750 1500
-	lab_require 5 "node1 tells of the longer hold" scene_told node1 hold 750
-	lab_require 5 "node2 tells of the longer hold" scene_told node2 hold 750
+	lab_require 5 "node1 tells of the longer hold" scene_slot_has node1 hold 750
+	lab_require 5 "node2 tells of the longer hold" scene_slot_has node2 hold 750
 	lab_require 5 "node1 warns of the long takeover time" scene_logged node1 "X = 3405 ms: the takeover time is longer than"
 	sleep 3
 	scene_times 750 375 750
 	# The takeover time of the longer times is 3.4 s. The slot publishes the longer times until it is over.
 	sleep 2
-	scene_told node1 hold 750 || lab_blame told "node1 forgot its longer hold too early"
-	lab_require 10 "node1 tells of the shorter hold" scene_told node1 hold 375
-	lab_require 10 "node2 tells of the shorter D" scene_told node2 d 1125
+	scene_slot_has node1 hold 750 || lab_blame told "node1 forgot its longer hold too early"
+	lab_require 10 "node1 tells of the shorter hold" scene_slot_has node1 hold 375
+	lab_require 10 "node2 tells of the shorter D" scene_slot_has node2 d 1125
 	sleep 1
 	lab_expect maycease node1 node2
 	lab_expect unsteady node1
