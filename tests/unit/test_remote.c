@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A disk worker whose disk is on a witness: what it reports to the deciding process, and that a
  * short absence of the witness costs nothing. */
+#include <netdb.h>
 #include <poll.h>
 #include <signal.h>
 #include <sys/wait.h>
@@ -19,6 +20,19 @@ static struct config config;
 static char target[BLKDEV_PATH_SIZE];
 static uint32_t port;
 static pid_t child;
+static useconds_t lookup_us;
+
+int __real_getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
+		       struct addrinfo **list);
+int __wrap_getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
+		       struct addrinfo **list);
+
+int __wrap_getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
+		       struct addrinfo **list)
+{
+	(void)usleep(lookup_us);
+	return __real_getaddrinfo(host, service, hints, list);
+}
 
 static void make_disk(const char *cluster, const char *force)
 {
@@ -30,6 +44,7 @@ static void make_disk(const char *cluster, const char *force)
 static int begin(void **state)
 {
 	(void)state;
+	lookup_us = 0;
 	port = witness_free_port();
 	witness_start_at(port, "off");
 	(void)snprintf(target, sizeof(target), "witness:127.0.0.1:%u/demo?tls=off", port);
@@ -183,6 +198,29 @@ static void a_host_that_nobody_knows_is_said(void **state)
 		       "witness:nohost.invalid/demo?tls=off");
 	worker_start();
 	said("host nohost.invalid: ");
+}
+
+static void a_healthy_start_logs_no_error_while_the_host_is_looked_up(void **state)
+{
+	struct shm_disk disk = { .open = false };
+	struct say_record r;
+
+	(void)state;
+	make_disk("demo", NULL);
+	lookup_us = 100000;
+	worker_start();
+	wait_open(&disk);
+	while (queue_take(&shm->says[PROC_DISK0].queue, &r, sizeof(r)) != 0)
+		if (strstr(r.text, "trying again") != NULL)
+			fail_msg("%s", r.text);
+}
+
+static void a_name_service_that_hangs_is_logged(void **state)
+{
+	(void)state;
+	lookup_us = 60000000;
+	worker_start();
+	said("host 127.0.0.1: the name service has not answered yet");
 }
 
 static void blocks_are_written_and_read(void **state)
@@ -465,6 +503,8 @@ int main(void)
 		with_witness(why_a_witness_is_not_used_is_said_in_one_line),
 		with_witness(one_address_that_answers_is_enough),
 		with_witness(a_host_that_nobody_knows_is_said),
+		with_witness(a_healthy_start_logs_no_error_while_the_host_is_looked_up),
+		with_witness(a_name_service_that_hangs_is_logged),
 		with_witness(blocks_are_written_and_read),
 		with_witness(a_witness_that_restarts_costs_no_request),
 		with_witness(an_answer_that_is_late_is_taken),

@@ -14,6 +14,8 @@
 
 enum {
 	REMOTE_RESOLVE_S = 30,
+	/* how long to wait for the first answer of the name service */
+	REMOTE_LOOKUP_MS = 1000,
 	REMOTE_REPLY_MS = 50, /* the shortest time to wait for an answer */
 	REMOTE_REPLY_MAX_MS = 2000,
 	REMOTE_CONNECT_MS = 300,
@@ -79,15 +81,36 @@ static bool start_resolver(const struct witness_address *a)
 	return good;
 }
 
-static void take_hosts(struct remote *r)
+/* returns: whether the name service has answered, with addresses or with an error. */
+static bool take_hosts(struct remote *r)
 {
+	bool answered;
+
 	(void)pthread_mutex_lock(&resolved.lock);
+	answered = resolved.hosts.count != 0 || resolved.why[0] != 0;
 	if (resolved.hosts.count != 0)
 		r->hosts = resolved.hosts;
 	else
-		(void)snprintf(r->why, sizeof(r->why), "%s",
-			       resolved.why[0] != 0 ? resolved.why : "its name is asked for");
+		(void)snprintf(r->why, sizeof(r->why), "%s", resolved.why);
 	(void)pthread_mutex_unlock(&resolved.lock);
+	return answered;
+}
+
+/* Right after a start the lookup is still under way, and that is no fault. */
+static void wait_for_hosts(struct remote *r)
+{
+	static const struct timespec pause = { 0, 2000000 };
+	uint64_t end_ms = clock_now_ms() + REMOTE_LOOKUP_MS;
+
+	while (!take_hosts(r)) {
+		if (clock_now_ms() >= end_ms || r->must_end(r->context)) {
+			(void)snprintf(r->why, sizeof(r->why),
+				       "host %.100s: the name service has not answered yet",
+				       r->address.host[0]);
+			return;
+		}
+		(void)nanosleep(&pause, NULL);
+	}
 }
 
 /* ---- the connection ---- */
@@ -169,7 +192,7 @@ static enum rc connect_once(struct remote *r)
 	enum rc rc = RC_NOTFOUND;
 
 	witness_close(&r->w);
-	take_hosts(r);
+	wait_for_hosts(r);
 	if (r->hosts.count != 0 && !is_over(r)) {
 		rc = witness_connect(&r->w, &asked);
 		if (rc != RC_OK)
