@@ -53,6 +53,19 @@ static void bad_words_and_areas_are_refused_in_one_line(void **state)
 	refused(call(disk_main, "disk", "probe", path, NULL), 1, "too small");
 }
 
+/* Such a disk works, but it has no block behind the slots. */
+static void the_smallest_disk_can_be_probed_only_by_reading(void **state)
+{
+	(void)state;
+	assert_true(fixture_file("disk", 532480, path));
+	if (call(disk_main, "disk", "init", "--lab", "--label", "unit", "--config", conf, path,
+		 NULL) != 0)
+		fail_msg("%s", err);
+	refused(call(disk_main, "disk", "probe", "--write", path, NULL), 1,
+		"large enough for a quorum disk, but --write needs 536576 bytes");
+	assert_int_equal(call(disk_main, "disk", "probe", "--seconds", "1", path, NULL), 0);
+}
+
 /* A daemon may still use it: a block written back late would be one that was there before. */
 static void slots_behind_a_damaged_header_are_no_scratch(void **state)
 {
@@ -226,6 +239,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(bad_words_and_areas_are_refused_in_one_line),
+		cmocka_unit_test(the_smallest_disk_can_be_probed_only_by_reading),
 		cmocka_unit_test(slots_behind_a_damaged_header_are_no_scratch),
 		cmocka_unit_test(slots_of_a_disk_that_is_not_understood_are_no_scratch),
 		cmocka_unit_test(reading_changes_no_byte),

@@ -216,6 +216,11 @@ static int choose_scratch(struct probe *p, int fd, const struct blkdev_facts *fa
 				      " is within the quorum disk's header and "
 				      "slots, which end at %d",
 				      p->device, p->scratch, HEADWIRE_DISK_SIZE);
+	if (!p->scratch_given && size >= HEADWIRE_DISK_SIZE && size < HEADWIRE_DISK_SIZE + BLOCK)
+		return command_refuse(COMMAND_FAILED,
+				      "%s: large enough for a quorum disk, but --write needs %d "
+				      "bytes: probe without --write",
+				      p->device, HEADWIRE_DISK_SIZE + BLOCK);
 	if (size < BLOCK || p->scratch > size - BLOCK)
 		return command_refuse(COMMAND_FAILED,
 				      "%s: no block to write at offset %" PRIu64
