@@ -1,0 +1,60 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The code that the pages show, in Markdown and in manual pages. `pages` and `typed` check it."""
+import functools
+import glob
+import re
+import textwrap
+from collections.abc import Iterator
+
+# In these pages each block of code is a sample, a list of commands, or a command with its answer.
+FOR_ADMINISTRATORS = ["README.md", *(f"doc/{name}.md" for name in (
+    "concepts", "install", "moving", "pacemaker", "procedures", "storage", "timing", "troubleshooting")),
+    *sorted(glob.glob("doc/*.[578]"))]
+PAGES = sorted({*FOR_ADMINISTRATORS, *glob.glob("doc/*.md"), *glob.glob("tests/*/README.md")})
+
+
+def read(path: str) -> str:
+    with open(path, encoding="utf-8") as f:
+        return f.read()
+
+
+@functools.cache
+def markdown(page: str) -> str:
+    """A page without its pictures. In a manual page, .Bd and .Dl become blocks, and .Ql and .Cm get backticks."""
+    text = read(page)
+    if page.endswith(".md"):
+        return re.sub(r"^```.*?^```", "", text, flags=re.M | re.S)
+    text = text.replace("\\&", "")
+    text = re.sub(r"^\.Bd .*?\n(.*?)^\.Ed$", lambda m: "\n" + textwrap.indent(m[1], "    "), text, flags=re.M | re.S)
+    text = re.sub(r"(?:^\.Dl .*\n)+", lambda m: "\n" + re.sub(r"(?m)^\.Dl ", "    ", m[0]) + "\n", text, flags=re.M)
+    return re.sub(r"^\.(?:Pq )?(?:Ql|Cm) (.*?)(?: [.,:;](?: .*)?)?$", r"`\1`", text, flags=re.M)
+
+
+def blocks(page: str) -> Iterator[str]:
+    """Each block of code, without its margin."""
+    for block in re.findall(r"(?<=\n\n)(?: {4,}.*\n)+", markdown(page)):
+        yield textwrap.dedent(block)
+
+
+def split(line: str) -> Iterator[list[str]]:
+    """The commands of a line as words, without comments, redirections and the shell's own words."""
+    line = re.sub(r"\s#.*|\s>+ ?\S+", "", line.strip().removeprefix("# ").removeprefix("program: "))
+    for call in re.findall(r"""(?:"[^"]*"|'[^']*'|[^&;|])+""", line):
+        words = re.findall(r"""(?:"[^"]*"|'[^']*'|\S)+""", call)
+        words = words[1:] if words[:1] == ["do"] else words
+        if words and words[0] not in ("for", "done"):
+            yield words
+
+
+def calls(page: str) -> Iterator[list[str]]:
+    """Each command between backticks or in a line of code."""
+    for match in re.finditer(r"`([^`\n]+)`|^ {4,}([^`\n]*)$", markdown(page), re.M):
+        yield from split(match[1] or match[2])
+
+
+def options(words: list[str]) -> list[str]:
+    return [w.split("=")[0] for w in words[1:] if re.match(r"--?[A-Za-z]", w)]
+
+
+def has_word(text: str, word: str) -> bool:
+    return re.search(rf"(?<![\w-]){re.escape(word)}(?![\w-])", text) is not None
