@@ -15,16 +15,23 @@ both_vote()
 	done
 }
 
-# In a copy, the printed section is in the place of the old one; the laboratory has a disk and no witness.
+# The block of doc/moving.md that writes new.conf.
+commands_of_page()
+{
+	sed -n '\,^ *cd /etc/corosync$,,/^$/p' "$LAB_TOP/doc/moving.md"
+}
+
+# The test cluster has a disk and no witness.
 make_copy()
 {
 	lab_in node1 sh -e -c '
+		program=$1
+		qarbctl() { "$program" "$@"; }
 		cp /etc/corosync/corosync.conf /run/lab/old.conf
-		"$1" convert /etc/corosync/corosync.conf >/run/lab/quorum.conf
-		sed "/^quorum {/,/^}/d" /run/lab/old.conf >/run/lab/copy.conf
-		sed "s/witness: .*/disk: moved/" /run/lab/quorum.conf >>/run/lab/copy.conf
+		eval "$3"
+		sed "s/witness: .*/disk: moved/" /etc/corosync/new.conf >/run/lab/copy.conf
 		"$1" disk init --config=/run/lab/copy.conf --label moved "$2"
-		"$1" check --config=/run/lab/copy.conf' sh "$LAB_QARBCTL" "$LAB_DISK_NODE" \
+		"$1" check --config=/run/lab/copy.conf' sh "$LAB_QARBCTL" "$LAB_DISK_NODE" "$(commands_of_page)" \
 		>"$LAB_DIR/log/convert.log" 2>&1 || lab_fail "convert: $(tail -n 1 "$LAB_DIR/log/convert.log")"
 }
 
