@@ -42,9 +42,10 @@ static void report(const struct look *l, const struct split *s, size_t winner,
 			finding_add_id(x, id);
 	finding_set_reason(x,
 			   "in the split %s the arbiter prefers %s, while priority-fencing-delay "
-			   "favours %s%s: the winner fences %s later",
+			   "favours %s%s: the winner fences %.10g s later",
 			   parts, first, part_text(l->r, split_delayed(l->r, s->part[winner])),
-			   split_favoured(l->r, s->part[winner]) ? " as well" : "", delay);
+			   split_favoured(l->r, s->part[winner]) ? " as well" : "",
+			   (double)cibvalue_ms(delay) / 1000);
 	if (severity == SEVERITY_WARNING)
 		finding_set_remedy(x, "bind an ocf:qarb:workload with the same weight to each "
 				      "resource that has a priority, or let its scores follow "
