@@ -110,13 +110,9 @@ xmlNode *facts_section(const struct facts *f, const char *name);
 xmlNode *facts_by_id(const struct facts *f, const char *id);
 /* A cluster property that is set without a rule.  out: xml_id (may be NULL), of its nvpair. */
 const char *facts_property(const struct facts *f, const char *name, const char **xml_id);
-/* The same of a property that Pacemaker 3.0.2 has renamed: old_name counts where name is not set.
- * out: used (may be NULL), the one of both names that counts; old_name, which all versions know,
- * where neither is set. */
-const char *facts_renamed(const struct facts *f, const char *name, const char *old_name,
-			  const char **used, const char **xml_id);
-/* Is fencing on?  out: name, of the property that says so; value and xml_id, NULL if there is none.
- */
+/* Is fencing on?  Pacemaker before 3.0.2 reads only the old name of a property, and later ones
+ * prefer the new name, so the worse value counts.  out: name, of the property that switches it off;
+ * its value and xml_id. */
 bool facts_is_fenced(const struct facts *f, const char **name, const char **value,
 		     const char **xml_id);
 

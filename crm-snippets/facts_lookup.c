@@ -187,20 +187,13 @@ const char *facts_property(const struct facts *f, const char *name, const char *
 	return pair_below(f, facts_section(f, "crm_config"), "cluster_property_set", name, xml_id);
 }
 
-const char *facts_renamed(const struct facts *f, const char *name, const char *old_name,
-			  const char **used, const char **xml_id)
-{
-	const char *value = facts_property(f, name, xml_id);
-
-	if (used != NULL)
-		*used = value != NULL ? name : old_name;
-	return value != NULL ? value : facts_property(f, old_name, xml_id);
-}
-
 bool facts_is_fenced(const struct facts *f, const char **name, const char **value,
 		     const char **xml_id)
 {
-	*value = facts_renamed(f, "fencing-enabled", "stonith-enabled", name, xml_id);
+	bool renamed = cibvalue_truth(facts_property(f, "fencing-enabled", NULL)) == 0;
+
+	*name = renamed ? "fencing-enabled" : "stonith-enabled";
+	*value = facts_property(f, *name, xml_id);
 	return cibvalue_truth(*value) != 0;
 }
 

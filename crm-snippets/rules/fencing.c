@@ -111,14 +111,20 @@ static struct fencing fencing_of(const struct facts *f, const char *node)
 	return x;
 }
 
-/* Watchdog self-fencing (sbd) stands in for a device. */
+static bool is_watchdog_off(const char *timeout)
+{
+	return timeout != NULL && timeout[0] != '-' && cibvalue_ms(timeout) <= 0;
+}
+
+/* Watchdog self-fencing (sbd) stands in for a device, unless either name switches it off. */
 static bool is_by_watchdog(const struct facts *f)
 {
-	const char *timeout = facts_renamed(f, "fencing-watchdog-timeout",
-					    "stonith-watchdog-timeout", NULL, NULL);
+	const char *timeout = facts_property(f, "fencing-watchdog-timeout", NULL);
+	const char *old = facts_property(f, "stonith-watchdog-timeout", NULL);
 
-	return timeout != NULL && cibvalue_truth(facts_property(f, "have-watchdog", NULL)) == 1 &&
-	       (timeout[0] == '-' || cibvalue_ms(timeout) > 0);
+	return cibvalue_truth(facts_property(f, "have-watchdog", NULL)) == 1 &&
+	       (timeout != NULL || old != NULL) && !is_watchdog_off(timeout) &&
+	       !is_watchdog_off(old);
 }
 
 /* Look at the fencing of each node of the CIB, unless it is switched off.  judge: returns what is

@@ -3,11 +3,20 @@
  * shorter watchdog it resets nodes that were about to be told yes. */
 #include "crm-snippets/rules/rules.h"
 
+/* Which of its two names counts depends on Pacemaker's version: take the shorter timeout. */
+static const char *timeout_name(const struct facts *f)
+{
+	static const char name[] = "fencing-watchdog-timeout", old[] = "stonith-watchdog-timeout";
+	const char *text = facts_property(f, name, NULL);
+	long long ms = cibvalue_ms(text), old_ms = cibvalue_ms(facts_property(f, old, NULL));
+
+	return text == NULL || (old_ms > 0 && (ms <= 0 || old_ms < ms)) ? old : name;
+}
+
 void sbd_timeout_judge(struct facts *f, struct findings *out)
 {
-	const char *timeout_id, *name, *have_id;
-	const char *text = facts_renamed(f, "fencing-watchdog-timeout", "stonith-watchdog-timeout",
-					 &name, &timeout_id);
+	const char *timeout_id, *have_id, *name = timeout_name(f);
+	const char *text = facts_property(f, name, &timeout_id);
 	bool armed = cibvalue_truth(facts_property(f, "have-watchdog", &have_id)) == 1;
 	long long fencing_ms = text ? cibvalue_ms(text) : 0;
 	uint32_t watchdog_ms = f->sbd_watchdog_ms;

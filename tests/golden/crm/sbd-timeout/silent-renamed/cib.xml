@@ -4,7 +4,7 @@
       <cluster_property_set id="cib-bootstrap-options">
         <nvpair id="opt-cluster-name" name="cluster-name" value="demo"/>
         <nvpair id="opt-have-watchdog" name="have-watchdog" value="true"/>
-        <nvpair id="opt-stonith-watchdog-timeout" name="stonith-watchdog-timeout" value="1s"/>
+        <nvpair id="opt-stonith-watchdog-timeout" name="stonith-watchdog-timeout" value="8s"/>
         <nvpair id="opt-fencing-watchdog-timeout" name="fencing-watchdog-timeout" value="10s"/>
       </cluster_property_set>
     </crm_config>

@@ -3,7 +3,7 @@
     <crm_config>
       <cluster_property_set id="cib-bootstrap-options">
         <nvpair id="opt-cluster-name" name="cluster-name" value="demo"/>
-        <nvpair id="opt-stonith-enabled" name="stonith-enabled" value="false"/>
+        <nvpair id="opt-stonith-enabled" name="stonith-enabled" value="true"/>
         <nvpair id="opt-fencing-enabled" name="fencing-enabled" value="true"/>
       </cluster_property_set>
     </crm_config>
