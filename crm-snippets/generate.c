@@ -61,21 +61,26 @@ static const char *describe(const struct plan *p, const struct plan_change *c, e
 	const char *id = text_word(c->id), *score = facts_score_text(c->score);
 	const char *rsc = text_word(c->rsc != NULL ? c->rsc : p->rsc);
 	const char *node = text_word(c->node != NULL ? c->node : "");
+	const char *more = c->discovery != NULL
+				   ? text_make(" resource-discovery=%s", text_word(c->discovery))
+				   : "";
 	bool crm = form == FORMAT_CRMSH;
 
 	switch (c->kind) {
 	case PLAN_ADD_LOCATION:
-		print_line(form, "adds %s: %s%s on %s scores %s", id, rsc,
-			   p->promoted ? " promoted" : "", node, score);
+		print_line(form, "adds %s: %s%s on %s scores %s%s", id, rsc,
+			   p->promoted ? " promoted" : "", node, score, more);
 		if (crm)
-			return text_make("crm configure location %s %s %s%s: %s", id, rsc,
+			return text_make("crm configure location %s %s%s %s%s: %s", id, rsc, more,
 					 p->promoted ? text_make("role=%s ", p->role) : "", score,
 					 node);
 		if (p->promoted) /* pcs knows roles in rules alone */
-			return text_make("pcs constraint location %s rule constraint-id=%s role=%s "
-					 "score=%s '#uname' eq %s",
-					 rsc, id, p->role, score, node);
-		return text_make("pcs constraint location add %s %s %s %s", id, rsc, node, score);
+			return text_make(
+				"pcs constraint location %s rule%s constraint-id=%s role=%s "
+				"score=%s '#uname' eq %s",
+				rsc, more, id, p->role, score, node);
+		return text_make("pcs constraint location add %s %s %s %s%s", id, rsc, node, score,
+				 more);
 	case PLAN_REMOVE_LOCATION:
 		print_line(form, "removes %s", id);
 		return text_make("%s delete %s", crm ? "crm configure" : "pcs constraint", id);

@@ -24,18 +24,21 @@ void plan_add_change(struct plan *p, struct plan_change c)
 	p->change[p->count++] = c;
 }
 
-/* The nodes that are preferred, in their order. */
+/* The nodes that are preferred, in their order; then those that only keep a location. */
 struct wish {
-	size_t count;
-	const struct fact_node *node[PLAN_NODES_MAX];
+	size_t count, preferred;
+	const char *node[PLAN_NODES_MAX];
+	const char *discovery[PLAN_NODES_MAX]; /* NULL: the default */
 };
 
 /* Scores of the promoted role are added to those of the agent, which must go on to decide: one for
  * each place. */
 static int wish_score(const struct plan *p, const struct wish *w, size_t place)
 {
+	if (place >= w->preferred)
+		return 0;
 	if (p->promoted)
-		return (int)(w->count - place);
+		return (int)(w->preferred - place);
 	if (place == 0)
 		return PLAN_FIRST;
 	return place <= 5 ? 600 - (int)place * 100 : 105 - (int)place;
@@ -47,9 +50,10 @@ static void wish_by_tie(const struct facts *f, struct wish *w)
 	for (size_t i = 0; i < f->node_count && w->count < PLAN_NODES_MAX; i++) {
 		size_t at = w->count++;
 
-		for (; at > 0 && facts_tie_sorts(f, &f->node[i], w->node[at - 1]); at--)
+		for (; at > 0 && facts_tie_sorts(f, &f->node[i], facts_node(f, w->node[at - 1]));
+		     at--)
 			w->node[at] = w->node[at - 1];
-		w->node[at] = &f->node[i];
+		w->node[at] = f->node[i].name;
 	}
 }
 
@@ -63,10 +67,10 @@ static void wish_by_list(const struct facts *f, const char *list, struct wish *w
 		if (n == NULL)
 			crm_end(COMMAND_FAILED, "--prefer: the cluster has no node '%s'", name);
 		for (size_t i = 0; i < w->count; i++)
-			if (w->node[i] == n)
+			if (w->node[i] == n->name)
 				crm_end(COMMAND_FAILED, "--prefer names %s twice", name);
 		if (w->count < PLAN_NODES_MAX)
-			w->node[w->count++] = n;
+			w->node[w->count++] = n->name;
 		list += length + (list[length] == ',');
 	}
 }
@@ -78,13 +82,13 @@ static void wish_allowed(struct facts *f, const struct plan *p, struct wish *w)
 	size_t n = 0;
 
 	for (size_t i = 0; i < w->count; i++) {
-		if (scores_on(&list, w->node[i]->name) >= 0)
+		if (scores_on(&list, w->node[i]) >= 0)
 			w->node[n++] = w->node[i];
 		else if (p->prefer != NULL)
 			crm_end(COMMAND_UNSAFE, "refused: --prefer names %s, where %s may not run",
-				w->node[i]->name, p->rsc);
+				w->node[i], p->rsc);
 	}
-	w->count = n;
+	w->count = w->preferred = n;
 }
 
 /* Its origin is in the id: who made it, for which resource and node.  Names may have characters
@@ -103,16 +107,26 @@ static const char *location_id(const struct plan *p, const char *node)
 			*c = '.';
 	kept = text_make("%s", id);
 	free(id);
-	return kept;
+	return plan_unused_id(p, kept);
+}
+
+/* returns: a location's resource-discovery, NULL: the default. */
+static const char *discovery_of(const xmlNode *constraint)
+{
+	const char *value = facts_attribute(constraint, "resource-discovery");
+
+	return value != NULL && strcmp(value, "always") != 0 ? value : NULL;
 }
 
 /* A fixed preference for this resource alone, which the wish replaces.  Bans, what depends on time
- * or attributes, what is about another role, and leftovers of moves stay. */
+ * or attributes, what is about another role, leftovers of moves, and rules with resource-discovery
+ * stay. */
 static bool is_replaced(xmlNode *constraint, const struct plan *p)
 {
 	bool promoted = false;
 
-	if (!facts_says(constraint, "rsc", p->rsc) || move_leftover_is(constraint))
+	if (!facts_says(constraint, "rsc", p->rsc) || move_leftover_is(constraint) ||
+	    (discovery_of(constraint) != NULL && facts_attribute(constraint, "node") == NULL))
 		return false;
 	for (xmlNode *x = constraint; x != NULL; x = facts_next(constraint, x)) {
 		bool fixed = x == constraint || x->type != XML_ELEMENT_NODE ||
@@ -125,6 +139,31 @@ static bool is_replaced(xmlNode *constraint, const struct plan *p)
 	return promoted == p->promoted;
 }
 
+/* A location may do more than give a score: in an opt-in cluster it allows its node, and its
+ * resource-discovery stops probes (never) or forbids all other nodes (exclusive).  Keep that. */
+static void wish_keep(const struct facts *f, const struct plan *p, struct wish *w)
+{
+	bool opt_in = !p->promoted &&
+		      cibvalue_truth(facts_property(f, "symmetric-cluster", NULL)) == 0;
+
+	for (size_t k = 0; k < f->location.count && w->preferred != 0; k++) {
+		xmlNode *old = f->location.node[k];
+		const char *node = facts_attribute(old, "node"), *discovery = discovery_of(old);
+		size_t i = 0;
+
+		if (node == NULL || !is_replaced(old, p) || (discovery == NULL && !opt_in))
+			continue;
+		while (i < w->count && !facts_name_is(node, w->node[i]))
+			i++;
+		if (i == PLAN_NODES_MAX)
+			continue;
+		if (i == w->count)
+			w->node[w->count++] = node;
+		if (w->discovery[i] == NULL || facts_says(old, "resource-discovery", "exclusive"))
+			w->discovery[i] = discovery;
+	}
+}
+
 /* Who made it does not matter where it says what is wished of one node.
  * returns: its place in the wish, else w->count. */
 static size_t wished_place(const xmlNode *constraint, const struct plan *p, const struct wish *w)
@@ -133,9 +172,10 @@ static size_t wished_place(const xmlNode *constraint, const struct plan *p, cons
 	const char *score = facts_attribute(constraint, "score");
 	size_t i = 0;
 
-	while (i < w->count &&
-	       (node == NULL || score == NULL || !facts_name_is(node, w->node[i]->name) ||
-		cibvalue_score(score) != wish_score(p, w, i)))
+	while (i < w->count && (node == NULL || score == NULL || !facts_name_is(node, w->node[i]) ||
+				cibvalue_score(score) != wish_score(p, w, i) ||
+				(w->discovery[i] != NULL &&
+				 !facts_says(constraint, "resource-discovery", w->discovery[i]))))
 		i++;
 	return i;
 }
@@ -161,10 +201,12 @@ static void plan_locations(struct plan *p, const struct wish *w)
 						      .id = text_make("%s", facts_xml_id(old)) });
 		facts_remove(old);
 	}
+	facts_renew(&p->next);
 	for (size_t i = 0; i < w->count && section != NULL; i++) {
 		struct plan_change c = { .kind = PLAN_ADD_LOCATION,
-					 .id = location_id(p, w->node[i]->name),
-					 .node = w->node[i]->name,
+					 .id = location_id(p, w->node[i]),
+					 .node = w->node[i],
+					 .discovery = w->discovery[i],
 					 .score = wish_score(p, w, i) };
 		xmlNode *x;
 
@@ -176,8 +218,10 @@ static void plan_locations(struct plan *p, const struct wish *w)
 			facts_set(x, "role", p->role);
 		facts_set(x, "node", c.node);
 		facts_set(x, "score", facts_score_text(c.score));
+		if (c.discovery != NULL)
+			facts_set(x, "resource-discovery", c.discovery);
+		facts_renew(&p->next);
 	}
-	facts_renew(&p->next);
 }
 
 /* Change a new copy of the CIB.  in: stickiness, -1: as it is. */
@@ -192,12 +236,32 @@ static void change(const struct facts *f, struct plan *p, const struct wish *w, 
 	plan_check_stickiness(p);
 }
 
+/* Refuse if by Pacemaker's scores a resource may run on a node in one CIB and not in the other. */
+static void judge_allowed(struct facts *from, struct facts *to, const char *harm)
+{
+	for (xmlNode *x = facts_section(from, "resources")->children; x != NULL; x = x->next) {
+		xmlNode *same = facts_resource(to, facts_xml_id(x));
+		struct score_list was, is;
+
+		if (same == NULL)
+			continue;
+		was = scores_of(from, x, false);
+		is = scores_of(to, same, false);
+		for (size_t i = 0; i < was.count; i++)
+			if (was.score[i].value >= 0 && scores_on(&is, was.score[i].node) < 0)
+				crm_end(COMMAND_UNSAFE, "refused: %s would %s on %s",
+					facts_xml_id(x), harm, was.score[i].node);
+	}
+}
+
 /* What would be made must not contradict the arbitration. */
-static void judge(struct plan *p)
+static void judge(struct facts *f, struct plan *p)
 {
 	xmlNode *rsc = facts_resource(&p->next, p->rsc);
 	struct findings all = { .count = 0 };
 
+	judge_allowed(&p->next, f, "become allowed");
+	judge_allowed(f, &p->next, "no longer be allowed");
 	infinity_judge(&p->next, rsc, &all);
 	/* Services that share the nodes on purpose may also stay where they are. */
 	if (p->policy != PLAN_STICKY || p->prefer != NULL || !tie_breaker_is_shared(&p->next))
@@ -224,7 +288,7 @@ static void search(struct facts *f, struct plan *p, const struct wish *w)
 
 		change(f, p, w, values[i]);
 		if (i == 0)
-			judge(p);
+			judge(f, p);
 		harm = trial_harm(f, &p->next, service);
 		if (harm == NULL)
 			return;
@@ -256,6 +320,7 @@ void plan_make(struct facts *f, struct plan *p)
 	wish_allowed(f, p, &w);
 	p->promoted = facts_is_promotable(f, old);
 	p->role = schema_has_promoted(f->cib) ? "Promoted" : "Master";
+	wish_keep(f, p, &w);
 	search(f, p, &w);
 }
 

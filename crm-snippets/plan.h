@@ -13,7 +13,8 @@ struct plan_change {
 	const char *id;	 /* of the constraint; of the nvpair */
 	const char *rsc; /* whose stickiness it is: of p->rsc or a member of it */
 	const char *node;
-	const char *before; /* of the stickiness, NULL: none */
+	const char *discovery; /* resource-discovery of the constraint, NULL: none */
+	const char *before;    /* of the stickiness, NULL: none */
 	int score;
 };
 
@@ -40,6 +41,8 @@ void plan_free(struct plan *p);
 void plan_add_change(struct plan *p, struct plan_change c);
 
 /* plan_stickiness.c */
+/* An id that nothing in the new CIB has yet: the usual one may be in use. */
+const char *plan_unused_id(const struct plan *p, const char *id);
 /* What a member says itself counts, and not what its group or clone says: the stickiness is set
  * there where one at least heeds it, else in each member.  in: rsc, in the new CIB. */
 void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted);

@@ -34,8 +34,7 @@ static xmlNode *own_set(xmlNode *rsc, const char *xml_id)
 	return shared && xml_id != NULL ? NULL : first;
 }
 
-/* An id that nothing in the CIB has yet: the usual one may be that of another resource's set. */
-static const char *unused_id(const struct plan *p, const char *id)
+const char *plan_unused_id(const struct plan *p, const char *id)
 {
 	while (facts_by_id(&p->next, id) != NULL)
 		id = text_make("qarb-%s", id);
@@ -52,8 +51,9 @@ static xmlNode *add_set(const struct plan *p, xmlNode *rsc)
 		others = others || facts_is_named(x, "meta_attributes");
 	if (others)
 		return facts_add(rsc, "meta_attributes", "id",
-				 unused_id(p, text_make("qarb-%s", id)), "score", "INFINITY", NULL);
-	return facts_add(rsc, "meta_attributes", "id", unused_id(p, id), NULL);
+				 plan_unused_id(p, text_make("qarb-%s", id)), "score", "INFINITY",
+				 NULL);
+	return facts_add(rsc, "meta_attributes", "id", plan_unused_id(p, id), NULL);
 }
 
 /* The nvpair of a set that says the stickiness; a new one if there is none. */
@@ -64,7 +64,7 @@ static xmlNode *take_pair(const struct plan *p, xmlNode *set, const char *rsc)
 		    facts_xml_id(x) != NULL)
 			return x;
 	return facts_add(set, "nvpair", "id",
-			 unused_id(p, text_make("qarb-%s-resource-stickiness", rsc)), "name",
+			 plan_unused_id(p, text_make("qarb-%s-resource-stickiness", rsc)), "name",
 			 "resource-stickiness", NULL);
 }
 

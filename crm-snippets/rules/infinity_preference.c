@@ -36,7 +36,7 @@ const char *infinity_wanted_node(struct facts *f, xmlNode *rsc)
 
 void infinity_judge(struct facts *f, xmlNode *rsc, struct findings *out)
 {
-	const char *id = facts_xml_id(rsc), *only = only_node(f, rsc), *other = only;
+	const char *id = facts_xml_id(rsc), *only = only_node(f, rsc), *other = only, *more = "";
 	struct finding *x;
 
 	if (only == NULL || !facts_is_service(f, rsc))
@@ -53,8 +53,11 @@ void infinity_judge(struct facts *f, xmlNode *rsc, struct findings *out)
 		return;
 	}
 	scores_add_ids(f, rsc, false, x);
-	finding_set_remedy(x, "add a location constraint for %s on %s, with a score of 0 or more",
-			   id, other);
+	for (size_t i = 0; i < x->id_count; i++)
+		if (facts_says(facts_by_id(f, x->xml_id[i]), "resource-discovery", "exclusive"))
+			more = " and resource-discovery=exclusive";
+	finding_set_remedy(x, "add a location constraint for %s on %s, with a score of 0 or more%s",
+			   id, other, more);
 }
 
 void infinity_preference_judge(struct facts *f, struct findings *out)
