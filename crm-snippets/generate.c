@@ -135,7 +135,7 @@ int generate_main(int argc, char **argv)
 	static const char *const policies[] = { "sticky", "follow-tie-breaker", NULL };
 	static const char *const formats[] = { "crmsh", "pcs", "xml", NULL };
 	struct crm_input in = { NULL, NULL };
-	const char *rsc = NULL, *prefer = NULL;
+	const char *rsc = NULL, *prefer = NULL, *why;
 	int policy = -1, format = FORMAT_CRMSH;
 	bool apply = false, done = false;
 	const struct command_option options[] = {
@@ -186,7 +186,10 @@ int generate_main(int argc, char **argv)
 				"refused: the cluster is too large to simulate a change: the limit "
 				"is %s",
 				trial_limit_text());
-		plan_make(&f, &p);
+		why = plan_make(&f, &p);
+		if (why != NULL)
+			crm_end(COMMAND_UNSAFE, "refused: %s%s", why,
+				p.instead != NULL ? text_make("; %s", p.instead) : "");
 		print_plan(&f, &p, apply ? FORMAT_NONE : (enum format)format);
 		done = !apply || p.count == 0 || apply_plan(in.cib, f.cib, p.next.cib);
 		plan_free(&p);

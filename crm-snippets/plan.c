@@ -233,11 +233,10 @@ static void change(const struct facts *f, struct plan *p, const struct wish *w, 
 		plan_locations(p, w);
 	if (stickiness >= 0)
 		plan_stickiness(p, facts_resource(&p->next, p->rsc), stickiness);
-	plan_check_stickiness(p);
 }
 
-/* Refuse if by Pacemaker's scores a resource may run on a node in one CIB and not in the other. */
-static void judge_allowed(struct facts *from, struct facts *to, const char *harm)
+/* returns: a refusal if Pacemaker's scores allow a resource a node in one CIB and not the other. */
+static const char *judge_allowed(struct facts *from, struct facts *to, const char *harm)
 {
 	for (xmlNode *x = facts_section(from, "resources")->children; x != NULL; x = x->next) {
 		xmlNode *same = facts_resource(to, facts_xml_id(x));
@@ -249,33 +248,38 @@ static void judge_allowed(struct facts *from, struct facts *to, const char *harm
 		is = scores_of(to, same, false);
 		for (size_t i = 0; i < was.count; i++)
 			if (was.score[i].value >= 0 && scores_on(&is, was.score[i].node) < 0)
-				crm_end(COMMAND_UNSAFE, "refused: %s would %s on %s",
-					facts_xml_id(x), harm, was.score[i].node);
+				return text_make("%s would %s on %s", facts_xml_id(x), harm,
+						 was.score[i].node);
 	}
+	return NULL;
 }
 
-/* What would be made must not contradict the arbitration. */
-static void judge(struct facts *f, struct plan *p)
+/* What would be made must not contradict the arbitration.  returns: a refusal, or NULL. */
+static const char *judge(struct facts *f, struct plan *p)
 {
 	xmlNode *rsc = facts_resource(&p->next, p->rsc);
 	struct findings all = { .count = 0 };
+	const char *why = judge_allowed(&p->next, f, "become allowed");
 
-	judge_allowed(&p->next, f, "become allowed");
-	judge_allowed(f, &p->next, "no longer be allowed");
+	if (why == NULL)
+		why = judge_allowed(f, &p->next, "no longer be allowed");
 	infinity_judge(&p->next, rsc, &all);
 	/* Services that share the nodes on purpose may also stay where they are. */
 	if (p->policy != PLAN_STICKY || p->prefer != NULL || !tie_breaker_is_shared(&p->next))
 		tie_breaker_judge(&p->next, rsc, &all);
-	if (all.count != 0)
-		crm_end(COMMAND_UNSAFE, "refused: %s (%s); %s", all.finding[0].reason,
-			all.finding[0].id_count != 0 ? finding_ids(&all.finding[0])
-						     : "no location allows it",
-			all.finding[0].remedy);
+	if (why == NULL && all.count != 0) {
+		why = text_make("%s (%s)", all.finding[0].reason,
+				all.finding[0].id_count != 0 ? finding_ids(&all.finding[0])
+							     : "no location allows it");
+		p->instead = all.finding[0].remedy;
+	}
+	findings_free(&all);
+	return why;
 }
 
 /* Find the stickiness that does no harm: what depends on another service by a finite score must be
  * able to follow it. */
-static void search(struct facts *f, struct plan *p, const struct wish *w)
+static const char *search(struct facts *f, struct plan *p, const struct wish *w)
 {
 	static const int sticky[] = { SCORE_INFINITY, 100000, 10000, 1000, 100, 10, 1 };
 	static const int follow[] = { -1, PLAN_STICKINESS, 1000, 600, 300, 100, 10 };
@@ -287,19 +291,25 @@ static void search(struct facts *f, struct plan *p, const struct wish *w)
 		const char *harm;
 
 		change(f, p, w, values[i]);
-		if (i == 0)
-			judge(f, p);
+		harm = plan_check_stickiness(p);
+		if (harm == NULL && i == 0)
+			harm = judge(f, p);
+		if (harm != NULL)
+			return harm;
 		harm = trial_harm(f, &p->next, service);
 		if (harm == NULL)
-			return;
+			return NULL;
+		p->late = p->until_ms != 0 && trial_work_ms() > p->until_ms;
+		if (p->late)
+			return harm;
 		/* With less it may only move more often. */
 		if (values[i] >= PLAN_STICKINESS && why == NULL)
 			why = harm;
 	}
-	crm_end(COMMAND_UNSAFE, "refused: %s", why);
+	return why;
 }
 
-void plan_make(struct facts *f, struct plan *p)
+const char *plan_make(struct facts *f, struct plan *p)
 {
 	xmlNode *old = facts_resource(f, p->rsc);
 	struct wish w = { 0 };
@@ -307,21 +317,18 @@ void plan_make(struct facts *f, struct plan *p)
 	if (old == NULL)
 		crm_end(COMMAND_FAILED, "the CIB has no resource '%s'", p->rsc);
 	if (facts_is_agent(f, facts_first(old, "primitive"), "stonith:"))
-		crm_end(COMMAND_UNSAFE,
-			"refused: %s is a fencing device: it fences from wherever it can", p->rsc);
+		return text_make("%s is a fencing device: it fences from wherever it can", p->rsc);
 	if (p->prefer != NULL)
 		wish_by_list(f, p->prefer, &w);
 	else if (p->policy == PLAN_FOLLOW && f->tie == FACT_TIE_NONE)
-		crm_end(COMMAND_UNSAFE,
-			"refused: corosync.conf has no quorum device, so there is no "
-			"tie_breaker to follow");
+		return "corosync.conf has no quorum device, so there is no tie_breaker to follow";
 	else if (p->policy == PLAN_FOLLOW)
 		wish_by_tie(f, &w);
 	wish_allowed(f, p, &w);
 	p->promoted = facts_is_promotable(f, old);
 	p->role = schema_has_promoted(f->cib) ? "Promoted" : "Master";
 	wish_keep(f, p, &w);
-	search(f, p, &w);
+	return search(f, p, &w);
 }
 
 void plan_free(struct plan *p)

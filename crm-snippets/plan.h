@@ -21,19 +21,22 @@ struct plan_change {
 struct plan {
 	const char *rsc;
 	enum plan_policy policy;
-	const char *prefer; /* "node2,node1", NULL: not given */
-	bool promoted;	    /* the preferences are of the promoted role */
-	const char *role;   /* what the CIB's schema calls that */
-	struct facts next;  /* of the new CIB: the old one with all changes made */
+	const char *prefer;  /* "node2,node1", NULL: not given */
+	uint64_t until_ms;   /* of trial_work_ms(): the search ends then; 0: never */
+	bool late;	     /* it was refused only because of until_ms */
+	const char *instead; /* a remedy for the refusal, or NULL */
+	bool promoted;	     /* the preferences are of the promoted role */
+	const char *role;    /* what the CIB's schema calls that */
+	struct facts next;   /* of the new CIB: the old one with all changes made */
 	struct plan_change *change;
 	size_t count;
 };
 
-/* Ends the program, with the reason, where there is no such resource or node, and where the wish
- * would contradict the arbitration or do harm.  in: f, of the old CIB, not too large for a trial; p
- * with rsc, policy and prefer.  out: p, to be given to plan_free(); p->change, none if all is well.
+/* Ends the program where there is no such resource or node, or prefer names a forbidden one.  in:
+ * f, of the old CIB, not too large for a trial; p with rsc, policy, prefer and until_ms.  out: p,
+ * to be given to plan_free(); p->change, none if all is well.  returns: why it is refused, or NULL.
  */
-void plan_make(struct facts *f, struct plan *p);
+const char *plan_make(struct facts *f, struct plan *p);
 void plan_free(struct plan *p);
 
 /* ---- for the parts of it ---- */
@@ -46,7 +49,7 @@ const char *plan_unused_id(const struct plan *p, const char *id);
 /* What a member says itself counts, and not what its group or clone says: the stickiness is set
  * there where one at least heeds it, else in each member.  in: rsc, in the new CIB. */
 void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted);
-/* Refuse the plan unless each stickiness that was set counts. */
-void plan_check_stickiness(const struct plan *p);
+/* returns: a refusal, or NULL if each stickiness that was set counts. */
+const char *plan_check_stickiness(const struct plan *p);
 
 #endif

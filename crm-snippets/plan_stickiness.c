@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* crm-snippets: where a resource's stickiness is written. */
-#include "crm-snippets/crm.h"
 #include "crm-snippets/plan.h"
 #include "crm-snippets/text.h"
 
@@ -113,7 +112,7 @@ void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 			plan_stickiness(p, x, wanted);
 }
 
-void plan_check_stickiness(const struct plan *p)
+const char *plan_check_stickiness(const struct plan *p)
 {
 	for (size_t i = 0; i < p->count; i++) {
 		const struct plan_change *c = &p->change[i];
@@ -122,9 +121,9 @@ void plan_check_stickiness(const struct plan *p)
 
 		if (c->kind == PLAN_SET_STICKINESS && now != NULL &&
 		    cibvalue_score(now) != c->score)
-			crm_end(COMMAND_UNSAFE,
-				"refused: the stickiness of %s would stay %s: a shared set of meta "
-				"attributes says so, or one that has a higher score",
-				c->rsc, now);
+			return text_make("the stickiness of %s would stay %s: a shared set of meta "
+					 "attributes says so, or one that has a higher score",
+					 c->rsc, now);
 	}
+	return NULL;
 }

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/times.h>
 #include <unistd.h>
 
 #include "crm-snippets/text.h"
@@ -167,6 +168,14 @@ bool trial_is_too_large(const struct facts *f)
 {
 	return f->node_count * f->primitive.count > TRIAL_SIZE_MAX ||
 	       f->primitive.count > TRIAL_RESOURCES_MAX;
+}
+
+uint64_t trial_work_ms(void)
+{
+	struct tms used;
+
+	(void)times(&used);
+	return (uint64_t)((used.tms_cutime + used.tms_cstime) * 1000 / sysconf(_SC_CLK_TCK));
 }
 
 const char *trial_limit_text(void)

@@ -13,7 +13,8 @@ enum {
 	 * goes through the whole CIB for each action. */
 	TRIAL_SIZE_MAX = 2000,
 	TRIAL_RESOURCES_MAX = 200,
-	TRIAL_ROUNDS = 5, /* until nothing is left to be done; some clusters never rest */
+	TRIAL_REMEDY_MS = 3000, /* of trial_work_ms(); then a rule tries no further remedy */
+	TRIAL_ROUNDS = 5,	/* until nothing is left to be done; some clusters never rest */
 };
 
 enum trial_event { TRIAL_START = 0, TRIAL_LOST, TRIAL_RETURNS, TRIAL_TAKEN_OVER };
@@ -39,6 +40,8 @@ struct trial {
 /* returns: NULL: the cluster is too large for one. */
 const struct trial *trial_of(struct facts *f);
 bool trial_is_too_large(const struct facts *f);
+/* The CPU time that Pacemaker's tools have used.  Unlike the clock, load hardly changes it. */
+uint64_t trial_work_ms(void);
 /* "2000, nodes times resources, and 400 resources". */
 const char *trial_limit_text(void);
 /* Show how far something has come, on a terminal only; done == all: show nothing any more. */

@@ -4,9 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "crm-snippets/plan.h"
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/scores.h"
 #include "crm-snippets/text.h"
+#include "crm-snippets/trial.h"
 #include "crm-snippets/workload.h"
 
 /* How a service's preferences and the tie-breaker's meet. */
@@ -47,6 +49,11 @@ static bool find_clash(struct facts *f, xmlNode *rsc, struct clash *c)
 	return c->liked != NULL;
 }
 
+static const char *bind_text(const char *id)
+{
+	return text_make("bind an ocf:qarb:workload to %s so that ties follow it", id);
+}
+
 void tie_breaker_judge(struct facts *f, xmlNode *rsc, struct findings *out)
 {
 	const char *id = facts_xml_id(rsc), *tie = facts_tie_text(f);
@@ -65,8 +72,8 @@ void tie_breaker_judge(struct facts *f, xmlNode *rsc, struct findings *out)
 		finding_set_remedy(
 			x,
 			"choose a tie_breaker that decides for a node of %s (tie_breaker: "
-			"%s), or bind an ocf:qarb:workload to %s so that ties follow it",
-			id, f->tie == FACT_TIE_HIGHEST ? "lowest" : "highest", id);
+			"%s), or %s",
+			id, f->tie == FACT_TIE_HIGHEST ? "lowest" : "highest", bind_text(id));
 		return;
 	}
 	finding_set_reason(x,
@@ -74,12 +81,32 @@ void tie_breaker_judge(struct facts *f, xmlNode *rsc, struct findings *out)
 			   "between them for %s",
 			   id, role, c.liked->name, facts_score_text(c.like_score), c.winner->name,
 			   facts_score_text(c.winner_score), tie, c.winner->name);
-	finding_set_remedy(
-		x,
-		"let the scores fall in tie_breaker's direction (qarb-crm generate --resource %s "
-		"--policy follow-tie-breaker), or bind an ocf:qarb:workload to %s so that ties "
-		"follow it",
-		text_word(id), id);
+	finding_set_remedy(x, "let the scores fall in tie_breaker's direction, or %s",
+			   bind_text(id));
+}
+
+/* Advise the command only if its plan passes. */
+static void advise(struct facts *f, const char *id, uint64_t until_ms, struct finding *x)
+{
+	struct plan p = { .rsc = id, .policy = PLAN_FOLLOW, .until_ms = until_ms };
+	bool tried = trial_of(f) != NULL && trial_work_ms() < until_ms;
+	const char *why = tried ? plan_make(f, &p) : NULL;
+
+	if (!tried || p.late)
+		finding_set_remedy(
+			x,
+			"%s; a change of its scores was not simulated, because that takes too long",
+			bind_text(id));
+	else if (why != NULL)
+		finding_set_remedy(x, "%s; scores in tie_breaker's direction are refused: %s",
+				   bind_text(id), why);
+	else
+		finding_set_remedy(x,
+				   "let the scores fall in tie_breaker's direction (qarb-crm "
+				   "generate --resource %s --policy follow-tie-breaker), or %s",
+				   text_word(id), bind_text(id));
+	plan_free(&p);
+	trial_show("", 0, 0);
 }
 
 bool tie_breaker_is_shared(struct facts *f)
@@ -100,16 +127,21 @@ bool tie_breaker_is_shared(struct facts *f)
 void tie_breaker_location_judge(struct facts *f, struct findings *out)
 {
 	bool shared = tie_breaker_is_shared(f);
+	uint64_t until_ms = trial_work_ms() + TRIAL_REMEDY_MS;
 	struct fact_list against = { NULL, 0 };
 	struct finding *x;
 
 	for (size_t i = 0; i < f->service.count; i++) {
+		xmlNode *rsc = f->service.node[i];
 		struct clash c;
+		bool by_scores = find_clash(f, rsc, &c) && c.winner_score >= 0;
 
-		if (shared && find_clash(f, f->service.node[i], &c) && c.winner_score >= 0)
-			facts_list_add(&against, f->service.node[i]);
+		if (by_scores && shared)
+			facts_list_add(&against, rsc);
 		else
-			tie_breaker_judge(f, f->service.node[i], out);
+			tie_breaker_judge(f, rsc, out);
+		if (by_scores && !shared)
+			advise(f, facts_xml_id(rsc), until_ms, &out->finding[out->count - 1]);
 	}
 	if (against.count == 0)
 		return;
