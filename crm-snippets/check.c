@@ -42,6 +42,8 @@ static const struct rule {
 	{ "stickiness-failback", SEVERITY_WARNING,
 	  "failback that nobody asked for: services move when a node returns",
 	  stickiness_failback_judge },
+	{ "stickiness-separates", SEVERITY_WARNING,
+	  "stickiness keeps a service from following a promoted role", stickiness_separates_judge },
 	{ "infinity-preference", SEVERITY_ERROR, "INFINITY preferences that defeat failover",
 	  infinity_preference_judge },
 	{ "move-leftover", SEVERITY_WARNING, "location constraints left behind by a move",

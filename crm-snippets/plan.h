@@ -34,8 +34,7 @@ struct plan {
 
 /* Ends the program where there is no such resource or node, or prefer names a forbidden one.  in:
  * f, of the old CIB, not too large for a trial; p with rsc, policy, prefer and until_ms.  out: p,
- * to be given to plan_free(); p->change, none if all is well.  returns: why it is refused, or NULL.
- */
+ * to be given to plan_free(); p->change, none if all is well.  returns: a refusal, or NULL. */
 const char *plan_make(struct facts *f, struct plan *p);
 void plan_free(struct plan *p);
 

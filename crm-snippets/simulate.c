@@ -211,6 +211,8 @@ struct colocations simulate_colocations(const struct facts *f, const char *cib, 
 			all.colocation[all.count++] = (struct colocation){
 				.with = with,
 				.role = role != NULL ? text_make("%s", role) : NULL,
+				.id = text_make("%s", facts_xml_id(x)),
+				.promoted = facts_is_promoted(facts_attribute(x, ends[1 - i][1])),
 				.score = cibvalue_score(facts_attribute(x, "score")),
 			};
 		}

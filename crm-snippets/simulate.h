@@ -53,6 +53,8 @@ xmlDoc *simulate_constraints(const char *cib, const char *rsc);
 struct colocation {
 	xmlNode *with;
 	const char *role; /* which it is about, NULL: any */
+	const char *id;	  /* of the constraint */
+	bool promoted;	  /* it is about the resource's own promoted role */
 	int score;
 };
 

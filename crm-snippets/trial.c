@@ -138,6 +138,7 @@ void trial_step_free(struct trial_step *s)
 /* Take a step and keep it.  in: after, the number of the step that it follows. */
 static void add_step(const struct facts *f, struct trial *t, size_t after, struct trial_step s)
 {
+	s.after = after;
 	(void)trial_step(f, scratch_read(t->step[after].cib), t->rounds, &s);
 	t->step = facts_grow(t->step, t->count + 1, sizeof(*t->step));
 	t->step[t->count++] = s;
@@ -303,8 +304,7 @@ bool trial_interrupts(const struct trial_step *s, const char *service)
 	return false;
 }
 
-/* Does a part of one service run where the other is, or is promoted if any of it is? */
-static bool is_with(const struct trial_step *s, const char *one, const char *other)
+bool trial_is_with(const struct trial_step *s, const char *one, const char *other)
 {
 	bool beside = false, beside_promoted = false, promoted = false;
 
@@ -355,12 +355,12 @@ static const char *harm_in_step(const struct trial_step *was, const struct trial
 	if (trial_runs(was, other, NULL) && !trial_runs(is, other, NULL))
 		return "would not run";
 	if (trial_interrupts(is, other) && !trial_interrupts(was, other) &&
-	    !(near && is_with(is, other, changed)))
+	    !(near && trial_is_with(is, other, changed)))
 		return "would be interrupted";
-	if (near && is_with(was, changed, other) && !is_with(is, changed, other))
+	if (near && trial_is_with(was, changed, other) && !trial_is_with(is, changed, other))
 		return "would run without it";
-	if (apart && trial_runs(was, other, NULL) && !is_with(was, changed, other) &&
-	    is_with(is, changed, other))
+	if (apart && trial_runs(was, other, NULL) && !trial_is_with(was, changed, other) &&
+	    trial_is_with(is, changed, other))
 		return "would not be kept apart from it";
 	return NULL;
 }

@@ -23,6 +23,7 @@ struct trial_step {
 	enum trial_event event;
 	const char *node;
 	const char *promoted;	      /* the primitive whose role was taken over */
+	size_t after;		      /* the number of the step that it follows */
 	struct places at;	      /* where everything is then */
 	struct fact_list interrupted; /* services that were stopped, though their node stayed */
 	xmlDoc *shown;		      /* owns the names of nodes */
@@ -59,6 +60,8 @@ void trial_step_free(struct trial_step *s);
 /* in: node, NULL: any. */
 bool trial_runs(const struct trial_step *s, const char *service, const char *node);
 bool trial_interrupts(const struct trial_step *s, const char *service);
+/* Does a part of one service run where the other is, or is promoted if any of it is? */
+bool trial_is_with(const struct trial_step *s, const char *one, const char *other);
 /* The first thing that is against a change for one service, as a sentence: that it does not stay
  * where it runs when a node returns, or something is worse than before; NULL: nothing.  in: was,
  * before the change, not too large; is, after it. */

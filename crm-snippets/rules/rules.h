@@ -15,6 +15,7 @@ void sbd_timeout_judge(struct facts *f, struct findings *out);
 void node_names_judge(struct facts *f, struct findings *out);
 void tie_breaker_location_judge(struct facts *f, struct findings *out);
 void stickiness_failback_judge(struct facts *f, struct findings *out);
+void stickiness_separates_judge(struct facts *f, struct findings *out);
 void infinity_preference_judge(struct facts *f, struct findings *out);
 void move_leftover_judge(struct facts *f, struct findings *out);
 void workload_colocation_judge(struct facts *f, struct findings *out);

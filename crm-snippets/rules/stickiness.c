@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A service that moves as soon as a node returns is interrupted a second time for one failure. */
+/* With too little stickiness a service moves when a node returns: a second interruption for one
+ * failure.  With too much it stays behind when the promoted role that it serves moves. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,20 +11,22 @@
 
 /* Services that move when a node returns, and what keeps them in their place. */
 struct failback_case {
-	const struct trial_step *before, *step;
+	const struct trial_step *step;
 	struct fact_list moved;
 	const char *stickiness; /* NULL: none does */
 	bool everywhere;	/* it must be the default of all resources */
 };
 
-/* Let the node return once more after a change: the moved services, or all that say nothing else,
+/* Take the step once more after a change: the moved services, or all that say nothing else,
  * are as sticky.  in: value, NULL: instead, no service makes room for another one; rounds, as of
  * trial_step().  returns: what happens, to be given to trial_step_free(). */
 static struct trial_step try_change(const struct facts *f, const struct failback_case *c,
 				    const char *value, int rounds)
 {
-	struct trial_step now = { .event = TRIAL_RETURNS, .node = c->step->node };
-	xmlDoc *cib = scratch_read(c->before->cib);
+	struct trial_step now = { .event = c->step->event,
+				  .node = c->step->node,
+				  .promoted = c->step->promoted };
+	xmlDoc *cib = scratch_read(f->trial->step[c->step->after].cib);
 	xmlNode *root = facts_first(xmlDocGetRootElement(cib), "configuration"), *next;
 
 	for (xmlNode *x = root; x != NULL; x = next) {
@@ -183,9 +186,7 @@ void stickiness_failback_judge(struct facts *f, struct findings *out)
 
 	for (size_t i = 1; t != NULL && i < t->count; i++) {
 		const struct trial_step *s = &t->step[i];
-		struct failback_case c = { .before = s[-1].event == TRIAL_LOST ? &s[-1]
-									       : &t->step[0],
-					   .step = s };
+		struct failback_case c = { .step = s };
 
 		trial_show("looking for a remedy", i, t->count);
 		for (size_t k = 0; s->event == TRIAL_RETURNS && k < s->interrupted.count; k++) {
@@ -215,4 +216,89 @@ void stickiness_failback_judge(struct facts *f, struct findings *out)
 		"whether services move when one returns is not known",
 		f->node_count, f->primitive.count);
 	finding_set_remedy(x, "check a part of the cluster; the limit is %s", trial_limit_text());
+}
+
+/* With this stickiness, is a service with the leader after a step, and is the leader interrupted
+ * no more than before? */
+static bool follows(const struct facts *f, const struct trial_step *s, xmlNode *service,
+		    const char *leader, int value)
+{
+	const struct failback_case c = { .step = s, .moved = { &service, 1 } };
+	struct trial_step now = try_change(f, &c, facts_score_text(value), f->trial->rounds);
+	bool good = trial_is_with(&now, facts_xml_id(service), leader) &&
+		    (trial_interrupts(s, leader) || !trial_interrupts(&now, leader));
+
+	trial_step_free(&now);
+	return good;
+}
+
+/* Advise the highest power of ten with which it follows, also after each node's return. */
+static void advise(const struct facts *f, const struct trial_step *s, xmlNode *service,
+		   const char *leader, uint64_t until_ms, struct finding *x)
+{
+	const char *id = facts_xml_id(service);
+	int value = SCORE_INFINITY / 10;
+
+	while (value != 0 && trial_work_ms() < until_ms && !follows(f, s, service, leader, value))
+		value /= 10;
+	finding_set_remedy(x, "set resource-stickiness of %s%s to %d",
+			   facts_is_named(service, "primitive") ? "" : "each primitive in ", id,
+			   value);
+	for (s = f->trial->step; s < f->trial->step + f->trial->count; s++)
+		if (trial_work_ms() >= until_ms)
+			finding_set_remedy(x, "none was simulated, because that takes too long");
+		else if (s->event == TRIAL_RETURNS && trial_is_with(s, id, leader) &&
+			 !follows(f, s, service, leader, value))
+			finding_set_remedy(x,
+					   "none was found: with stickiness %d, %s or %s moves "
+					   "when %s returns; look at their location scores",
+					   value, id, leader, s->node);
+}
+
+/* Stickiness is the cause if a service that stays behind in a takeover follows without any. */
+static void judge_takeover(const struct facts *f, const struct trial_step *s, uint64_t until_ms,
+			   struct fact_list *seen, struct findings *out)
+{
+	xmlNode *clone = facts_outermost(facts_resource(f, s->promoted));
+	struct colocations all = simulate_colocations(f, f->trial->step[0].cib, clone);
+	const char *leader = facts_xml_id(clone);
+
+	for (size_t i = 0; i < all.count && trial_work_ms() < until_ms; i++) {
+		const struct colocation *c = &all.colocation[i];
+		xmlNode *service = facts_outermost(c->with);
+		const char *id = facts_xml_id(service), *pair;
+		struct finding *x;
+
+		if (!c->promoted || c->score <= 0 || facts_list_has(seen, service) ||
+		    !trial_runs(s, id, s->node) || trial_is_with(s, id, leader) ||
+		    !follows(f, s, service, leader, 0))
+			continue;
+		facts_list_add(seen, service);
+		x = finding_new(out, SEVERITY_WARNING, c->id);
+		if (facts_meta(f, facts_first(service, "primitive"), "resource-stickiness",
+			       &pair) != NULL)
+			finding_add_id(x, pair);
+		finding_set_reason(x,
+				   "when another node takes over %s from %s, %s stays behind: its "
+				   "stickiness outweighs the colocation (%s)",
+				   s->promoted, s->node, id, facts_score_text(c->score));
+		advise(f, s, service, leader, until_ms, x);
+	}
+	free(all.colocation);
+}
+
+void stickiness_separates_judge(struct facts *f, struct findings *out)
+{
+	const struct trial *t = trial_of(f);
+	uint64_t until_ms = trial_work_ms() + TRIAL_REMEDY_MS;
+	struct fact_list seen = { NULL, 0 };
+
+	for (size_t i = 0; t != NULL && i < t->count && trial_work_ms() < until_ms; i++)
+		if (t->step[i].event == TRIAL_TAKEN_OVER)
+			judge_takeover(f, &t->step[i], until_ms, &seen, out);
+	free(seen.node);
+	if (t != NULL ? trial_work_ms() < until_ms : !facts_has_promotable(f))
+		return;
+	finding_add(out, SEVERITY_INFO, "not every takeover was simulated: that takes too long");
+	finding_set_remedy(&out->finding[out->count - 1], "check a part of the cluster");
 }
