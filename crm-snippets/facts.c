@@ -20,10 +20,11 @@ enum {
 
 void *facts_grow(void *array, size_t count, size_t size)
 {
-	void *grown = reallocarray(array, count, size);
+	char *grown = reallocarray(array, count, size);
 
 	if (grown == NULL)
 		abort();
+	memset(grown + (count - 1) * size, 0, size);
 	return grown;
 }
 
@@ -50,12 +51,8 @@ const char *facts_score_text(int score)
 
 static struct fact_node *add_node(struct facts *f)
 {
-	struct fact_node *n;
-
 	f->node = facts_grow(f->node, f->node_count + 1, sizeof(*f->node));
-	n = &f->node[f->node_count++];
-	memset(n, 0, sizeof(*n));
-	return n;
+	return &f->node[f->node_count++];
 }
 
 static uint32_t number_of(const char *text)

@@ -154,7 +154,7 @@ const char *facts_tie_text(const struct facts *f);
 /* A score as Pacemaker writes it. */
 const char *facts_score_text(int score);
 
-/* Memory that is there or ends the program. */
+/* Make an array longer, or end the program.  Its last element is zeroed. */
 void *facts_grow(void *array, size_t count, size_t size);
 
 #endif

@@ -22,7 +22,6 @@ struct finding *finding_new(struct findings *all, enum severity severity, const 
 
 	all->finding = facts_grow(all->finding, all->count + 1, sizeof(*all->finding));
 	f = &all->finding[all->count++];
-	memset(f, 0, sizeof(*f));
 	f->rule = all->rule;
 	f->severity = severity;
 	finding_add_id(f, xml_id);

@@ -93,7 +93,6 @@ static void add_score(struct score_table *t, const xmlNode *x)
 
 	if (list == NULL) {
 		list = facts_grow(NULL, 1, sizeof(*list));
-		memset(list, 0, sizeof(*list));
 		(void)xmlHashAddEntry(t->list, id, list);
 	}
 	while (i < list->count && !facts_name_is(list->score[i].node, node))
@@ -134,7 +133,6 @@ static struct scores *scores_take(struct facts *f)
 	if (f->scores != NULL)
 		return f->scores;
 	f->scores = facts_grow(NULL, 1, sizeof(*f->scores));
-	memset(f->scores, 0, sizeof(*f->scores));
 	ask(f, false, &f->scores->all);
 	if (facts_has_promotable(f))
 		ask(f, true, &f->scores->promoted);

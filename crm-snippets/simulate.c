@@ -139,14 +139,7 @@ void simulate_set_meta(xmlNode *to, const char *name, const char *value)
 
 xmlNode *simulate_resource(const struct facts *f, const char *shown)
 {
-	char *id = strndup(shown, strcspn(shown, ":"));
-	xmlNode *found;
-
-	if (id == NULL)
-		abort();
-	found = facts_resource(f, id);
-	free(id);
-	return found;
+	return facts_resource(f, text_make("%.*s", (int)strcspn(shown, ":"), shown));
 }
 
 struct places simulate_places(const struct facts *f, xmlNode *root)

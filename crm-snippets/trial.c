@@ -247,7 +247,6 @@ static struct trial *begin(struct facts *f)
 {
 	if (f->trial == NULL) {
 		f->trial = facts_grow(NULL, 1, sizeof(*f->trial));
-		memset(f->trial, 0, sizeof(*f->trial));
 		start(f, f->trial);
 	}
 	return f->trial;

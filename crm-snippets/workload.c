@@ -81,7 +81,6 @@ const struct bonds *workload_bonds(struct facts *f)
 	if (f->bonds != NULL)
 		return f->bonds;
 	f->bonds = facts_grow(NULL, 1, sizeof(*f->bonds));
-	memset(f->bonds, 0, sizeof(*f->bonds));
 	for (size_t i = 0; i < f->primitive.count; i++) {
 		struct bonds *all = f->bonds;
 
