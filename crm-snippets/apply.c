@@ -58,7 +58,7 @@ static void write_patch(const char *text, char path[SCRATCH_SIZE])
 		crm_end(COMMAND_FAILED, "%s: %s", path, strerror(errno));
 }
 
-/* Run a tool that changes the CIB (flags: RUNNER_CHANGES) or the shadow CIB.  in: what, is told
+/* Run a tool that changes the CIB (flags: RUNNER_CHANGES) or the shadow CIB.  in: what, is printed
  * where it fails.  returns: false: the CIB is another. */
 static bool run(const char *const command[], unsigned int flags, const char *what)
 {
@@ -70,9 +70,9 @@ static bool run(const char *const command[], unsigned int flags, const char *wha
 	free(output);
 	if (rc != 0 && rc != CRM_EX_OLD)
 		crm_end(runner_exit(rc), "%s (%s %s): %s", what, command[0], runner_text(rc),
-			flags != 0 && runner_unsure(rc)
-				? "whether the CIB has the change is not known; a second run tells"
-				: "nothing was changed");
+			flags != 0 && runner_unsure(rc) ? "whether the CIB has the change is not "
+							  "known; a second run shows it"
+							: "nothing was changed");
 	return rc == 0;
 }
 

@@ -163,8 +163,7 @@ static void take_device(struct facts *f)
 	}
 }
 
-/* What names others by an id is not meant by it, nor is a remote node, whose resource has its id.
- */
+/* References carry the id of another element, and a remote node that of its resource. */
 static bool has_own_id(const xmlNode *x)
 {
 	static const char *const others[] = { "resource_ref", "obj_ref", "node" };

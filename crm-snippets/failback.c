@@ -119,7 +119,7 @@ struct failback_watch {
 	uint64_t start_ms;
 	uint64_t served_ms; /* begin of the last look that saw all of it elsewhere */
 	uint64_t up_ms;	    /* end of the look that saw all of it at the target */
-	const char *told;
+	const char *printed;
 };
 
 /* returns: is all of it at the target? */
@@ -134,8 +134,8 @@ static bool watch_once(const struct failback *b, struct failback_watch *w)
 	if (doc != NULL)
 		p = failback_place(b, xmlDocGetRootElement(doc));
 	xmlFreeDoc(doc);
-	if (p.text != w->told && !runner_stopped()) {
-		w->told = p.text;
+	if (p.text != w->printed && !runner_stopped()) {
+		w->printed = p.text;
 		(void)printf("%6.1f s  %s\n", (double)(at_ms - w->start_ms) / 1000, p.text);
 		(void)fflush(stdout);
 	}
@@ -148,7 +148,7 @@ static bool watch_once(const struct failback *b, struct failback_watch *w)
 
 /* Whatever has become of the move: what of it is in the CIB.  in: code, of constraining; cleared,
  * of releasing. */
-static void tell_end(const struct failback *b, const char *why, int code, int cleared)
+static void report_end(const struct failback *b, const char *why, int code, int cleared)
 {
 	const char *line = "no constraint is left";
 
@@ -185,7 +185,7 @@ static int move(const struct failback *b)
 	}
 	if (runner_stopped() && !there)
 		crm_say("interrupted: removing the constraint");
-	/* Also if it failed: that tells of the tool, not of the CIB. */
+	/* Also if it failed: the tool may have changed the CIB before it failed. */
 	cleared = failback_release(b, NULL);
 	if (there)
 		(void)printf("%s runs on %s; it was down for at most %.1f s\n", b->rsc, b->to,
@@ -194,7 +194,7 @@ static int move(const struct failback *b)
 		why = runner_stopped()	     ? "interrupted"
 		      : code == COMMAND_DONE ? "given up"
 					     : "failed";
-	tell_end(b, why, code, cleared);
+	report_end(b, why, code, cleared);
 	return there ? cleared : COMMAND_FAILED;
 }
 

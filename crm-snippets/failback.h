@@ -52,8 +52,7 @@ const char *failback_clear_command(const char *rsc, const char *node);
 
 /* ---- failback_judge.c ---- */
 
-/* Everything that speaks against the target, and that needs no simulation.  in: shown, by crm_mon.
- */
+/* All objections to the target that need no simulation.  in: shown, by crm_mon. */
 void failback_judge(const struct failback *b, xmlNode *shown, struct findings *all);
 
 #endif

@@ -56,7 +56,7 @@ static bool is_own(const struct failback *b, const char *id)
 }
 
 /* Does qarbd here see the target live and able to vote on its arbiters?
- * returns: 1 yes, 0 no, -1: qarbd does not tell. */
+ * returns: 1 yes, 0 no, -1: qarbd does not report it. */
 static int ask_qarbd(const struct failback *b)
 {
 	static const char *const command[] = { "qarbctl", "status", "--output-as=xml", NULL };
@@ -91,7 +91,7 @@ static void judge_vote(const struct failback *b, const char *vote, struct findin
 			    "%s is not available on the arbiters, see qarbctl status", b->to);
 	else if (available < 0)
 		finding_add(all, SEVERITY_WARNING,
-			    "qarbd here does not tell whether %s reaches the arbiters", b->to);
+			    "qarbd here does not report whether %s reaches the arbiters", b->to);
 }
 
 /* What agents and Pacemaker have noted about the target, whether the cluster looks at it or not. */

@@ -55,7 +55,7 @@ static void print_line(enum format form, const char *format, ...)
 	(void)puts(form == FORMAT_XML ? " -->" : "");
 }
 
-/* Tell one change.  returns: the command that makes it, for crm or pcs. */
+/* Print one change.  returns: the command that makes it, for crm or pcs. */
 static const char *describe(const struct plan *p, const struct plan_change *c, enum format form)
 {
 	const char *id = text_word(c->id), *score = facts_score_text(c->score);

@@ -17,7 +17,7 @@ static const char main_help[] =
 	"  failback  check a target, then move one resource there and wait\n"
 	"\n"
 	"  -V, --version  print the version and exit\n"
-	"  -h, --help     print this and exit; 'qarb-crm COMMAND --help' tells more\n"
+	"  -h, --help     print this and exit; 'qarb-crm COMMAND --help' shows more\n"
 	"\n"
 	"Exit status: 0 done, 1 failed, 2 usage, 3 cluster not running, 4 refused because unsafe,\n"
 	"5 not permitted; check: 6 warnings, 7 errors.\n";

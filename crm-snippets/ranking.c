@@ -57,7 +57,7 @@ static bool is_cloned(const xmlNode *rsc)
 	return false;
 }
 
-/* Where nothing tells where a service runs, suppose the place that contradicts if any does. */
+/* If it is unknown where a service runs, suppose the place that contradicts if any does. */
 static size_t place_last(const struct look *l)
 {
 	size_t last = 0;

@@ -30,7 +30,7 @@ enum {
 
 extern char **environ;
 
-/* A write that fails tells more than to be ended by it. */
+/* A failed write gives a better message than these signals do. */
 static const int runner_ignored[] = { SIGPIPE, SIGXFSZ };
 static const int runner_caught[] = { SIGHUP,  SIGINT,  SIGQUIT, SIGTERM,   SIGALRM,
 				     SIGUSR1, SIGUSR2, SIGXCPU, SIGVTALRM, SIGPROF };
@@ -197,7 +197,7 @@ static int child_start(struct child *c, const char *const argv[], bool errors)
 	(void)posix_spawn_file_actions_adddup2(&actions, channel[1], STDOUT_FILENO);
 	if (errors)
 		(void)posix_spawn_file_actions_adddup2(&actions, channel[1], STDERR_FILENO);
-	else /* the exit code tells, and we say it in one line */
+	else /* the exit code is enough: we report it in one line */
 		(void)posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null",
 						       O_WRONLY, 0);
 	take_attributes(&attributes);

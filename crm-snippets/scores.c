@@ -36,8 +36,7 @@ static bool take_role_away(xmlNode *constraint)
 	return promoted;
 }
 
-/* Does it tell of a state that passes, of room, or of what an agent thinks, and not where a
- * resource may run? */
+/* Is it about a passing state, capacity or an agent's opinion, and not where a resource may run? */
 static bool is_passing(const xmlNode *pair)
 {
 	static const char *const names[] = { "standby", "maintenance", "placement-strategy",
@@ -208,7 +207,7 @@ static void add_ids(const struct facts *f, const char *cib, const char *rsc, boo
 		if (!facts_is_named(l, "rsc_location") ||
 		    (bans && cibvalue_score(facts_attribute(l, "score")) >= 0))
 			continue;
-		/* It tells the rule where there is one. */
+		/* It names the rule where there is one. */
 		by = facts_by_id(f, facts_xml_id(l));
 		while (by != NULL && !facts_is_named(by, "rsc_location"))
 			by = by->parent;

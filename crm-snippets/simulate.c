@@ -106,8 +106,7 @@ xmlDoc *simulate_copy(const struct facts *f, bool fresh)
 	}
 	if (fresh)
 		renew_status(f, cib);
-	/* Of a node that is about to join either may be missing, without which crm_simulate fails.
-	 */
+	/* A node that is about to join may lack its id or name; crm_simulate needs both. */
 	for (size_t i = 0; i < f->node_count && f->node[i].in_cib; i++) {
 		x = simulate_state(cib, &f->node[i]);
 		if (x == NULL)

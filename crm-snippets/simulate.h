@@ -14,12 +14,11 @@ xmlDoc *simulate(const char *from, char to[SCRATCH_SIZE]);
 /* A copy of a CIB to simulate with.  in: fresh, let all nodes be up and no resource run yet; each
  * instance of a promotable clone may be promoted then.  returns: the copy, to be freed. */
 xmlDoc *simulate_copy(const struct facts *f, bool fresh);
-/* What a CIB tells of the state of a node: its <node_state>; NULL: nothing. */
+/* The <node_state> of a node in a CIB; NULL: there is none. */
 xmlNode *simulate_state(xmlNode *cib, const struct fact_node *n);
-/* Has anything run yet, as far as the CIB tells? */
+/* Has anything run yet, according to the CIB? */
 bool simulate_has_state(const struct facts *f);
-/* Give a resource, or rsc_defaults, a meta attribute that outweighs all others.  in: to, in a copy.
- */
+/* Give a resource, or rsc_defaults, a meta attribute that outweighs all others.  in: to, a copy. */
 void simulate_set_meta(xmlNode *to, const char *name, const char *value);
 
 /* The resource that crm_simulate means by an id: instances of clones have a number behind theirs.

@@ -16,8 +16,7 @@ struct ranking {
 	const struct fact_node *node[RANKING_NODES_MAX];
 	long votes[RANKING_NODES_MAX];
 	long weight[RANKING_NODES_MAX];	  /* of the workload agents that run there */
-	long priority[RANKING_NODES_MAX]; /* of the resources that run there, as Pacemaker adds it
-					   */
+	long priority[RANKING_NODES_MAX]; /* Pacemaker's sum for what runs there */
 };
 
 /* Where things run, or would be started; what may as well run anywhere is where the tie-breaker

@@ -18,8 +18,7 @@ const char *text_word(const char *text);
 /* Can a command contain this name?  Not if the name begins with "-", because tools take it for an
  * option then, and not if it has control characters, because a line may end at one of them. */
 bool text_is_usable(const char *name);
-/* Does crm take this name?  It splits its arguments once more, and may then change something else.
- */
+/* Does crm take this name?  It splits its arguments again, and may then change another object. */
 bool text_is_for_crm(const char *name);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* crm-snippets: which services the ocf:qarb:workload agents tell of. */
+/* crm-snippets: which services the ocf:qarb:workload agents report on. */
 #ifndef QARB_CRM_WORKLOAD_H
 #define QARB_CRM_WORKLOAD_H
 

@@ -53,7 +53,7 @@ static bool device_may_fence(const struct facts *f, const xmlNode *device, const
 	if (list == NULL && map == NULL)
 		return check == NULL || strcmp(check, "static-list") != 0;
 	if (check != NULL && strcmp(check, "static-list") != 0)
-		return true; /* the device itself tells */
+		return true; /* the device itself is asked */
 	return (list != NULL && list_has(list, node, false)) ||
 	       (map != NULL && list_has(map, node, true));
 }
@@ -87,7 +87,7 @@ static bool levels_name(const struct fact_list *level, const char *device)
 	return false;
 }
 
-/* What only a device itself can tell (dynamic lists) counts as "may". */
+/* What only a device itself knows (dynamic lists) counts as "may". */
 static struct fencing fencing_of(const struct facts *f, const char *node)
 {
 	const xmlNode *levels = facts_section(f, "fencing-topology");

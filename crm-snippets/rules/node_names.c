@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Arbiter, evictions and fencing devices speak of nodes by id and by name: both books must agree.
- */
+/* Arbiter, evictions and fence devices use ids and names: CIB and corosync.conf must agree. */
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/text.h"
 
@@ -16,7 +15,7 @@ static void judge_nameless(const struct facts *f, struct findings *out)
 			finding_add_id(x, f->node[i].xml_id);
 	finding_set_reason(x,
 			   "corosync.conf's nodelist has %u node%s without a name: evictions and "
-			   "fence_qarb, which know nodes by name, cannot tell which that is",
+			   "fence_qarb, which know nodes by name, cannot identify such a node",
 			   f->nameless_count, f->nameless_count == 1 ? "" : "s");
 	finding_set_remedy(x, "add \"name:\", the name that Pacemaker has (crm_node --name on the "
 			      "node), to each node, and corosync-cfgtool -R");

@@ -24,8 +24,7 @@ void fencing_delay_judge(struct facts *f, struct findings *out);
 /* A rule for one service alone; infinity_judge(): whether it may run on one node alone. */
 void tie_breaker_judge(struct facts *f, xmlNode *rsc, struct findings *out);
 void infinity_judge(struct facts *f, xmlNode *rsc, struct findings *out);
-/* Do some services prefer as the tie-breaker does and others not?  They share the nodes on purpose.
- */
+/* Do services share the nodes on purpose: some prefer as the tie-breaker does, others not? */
 bool tie_breaker_is_shared(struct facts *f);
 /* A node that a service prefers by INFINITY, or NULL. */
 const char *infinity_wanted_node(struct facts *f, xmlNode *rsc);

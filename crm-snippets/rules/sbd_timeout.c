@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* While corosync waits for the device in a new ring, up to sync_timeout, sbd sees no quorum: with a
- * shorter watchdog it resets nodes that were about to be told yes. */
+ * shorter watchdog it resets nodes that were about to get the vote. */
 #include "crm-snippets/rules/rules.h"
 
 /* Which of its two names counts depends on Pacemaker's version: take the shorter timeout. */
@@ -24,7 +24,7 @@ void sbd_timeout_judge(struct facts *f, struct findings *out)
 
 	if (f->model == NULL || (!armed && fencing_ms == 0))
 		return;
-	/* sbd then goes by the header of its disk, which only `sbd dump` tells. */
+	/* sbd then goes by the header of its disk, which only `sbd dump` shows. */
 	if (f->sbd_disk)
 		return;
 	/* Pacemaker's own rule: this property is twice the watchdog's timeout. */

@@ -159,8 +159,8 @@ static void report(struct facts *f, const struct failback_case *c, struct findin
 		finding_set_remedy(x, "set resource-stickiness of %s to %s", names, c->stickiness);
 }
 
-/* Does another rule tell of it, or is it as somebody wanted it? */
-static bool is_told(struct facts *f, xmlNode *service, const char *node, bool shared)
+/* Does another rule report it, or is it as somebody wanted it? */
+static bool is_explained(struct facts *f, xmlNode *service, const char *node, bool shared)
 {
 	struct score_list list = scores_of(f, service, facts_is_promotable(f, service));
 	const char *wanted = infinity_wanted_node(f, service);
@@ -180,7 +180,7 @@ static bool is_told(struct facts *f, xmlNode *service, const char *node, bool sh
 void stickiness_failback_judge(struct facts *f, struct findings *out)
 {
 	const struct trial *t = trial_of(f);
-	struct fact_list told = { NULL, 0 };
+	struct fact_list seen = { NULL, 0 };
 	bool shared = tie_breaker_is_shared(f);
 	struct finding *x;
 
@@ -192,9 +192,10 @@ void stickiness_failback_judge(struct facts *f, struct findings *out)
 		for (size_t k = 0; s->event == TRIAL_RETURNS && k < s->interrupted.count; k++) {
 			xmlNode *service = s->interrupted.node[k];
 
-			if (facts_list_has(&told, service) || is_told(f, service, s->node, shared))
+			if (facts_list_has(&seen, service) ||
+			    is_explained(f, service, s->node, shared))
 				continue;
-			facts_list_add(&told, service);
+			facts_list_add(&seen, service);
 			facts_list_add(&c.moved, service);
 		}
 		if (c.moved.count != 0)
@@ -205,7 +206,7 @@ void stickiness_failback_judge(struct facts *f, struct findings *out)
 		}
 		free(c.moved.node);
 	}
-	free(told.node);
+	free(seen.node);
 	trial_show("", 0, 0);
 	if (t != NULL)
 		return;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The workload agent tells where the service runs only as long as it runs there itself, and only as
+/* The workload agent shows where the service runs only as long as it runs there itself, and only as
  * long as its monitor renews the weight. */
 #include <string.h>
 #include <strings.h>
@@ -75,7 +75,7 @@ static void judge_critical(const struct facts *f, const struct bond *b, struct f
 			   facts_xml_id(b->agent), facts_xml_id(b->service));
 	finding_set_remedy(x,
 			   "give it \"meta critical=false\"; or on_missing=error, if the service "
-			   "is not to run where its weight cannot be told");
+			   "is not to run where its weight cannot be reported");
 }
 
 static void judge_bond(const struct bond *b, struct findings *out)
@@ -110,7 +110,7 @@ static void judge_bond(const struct bond *b, struct findings *out)
 	}
 }
 
-/* Does it run, and go on to tell the weight? */
+/* Does it run, and keep reporting the weight? */
 static void judge_agent(const struct facts *f, const struct bond *b, struct findings *out)
 {
 	const char *id = facts_xml_id(b->agent);
@@ -130,7 +130,7 @@ static void judge_agent(const struct facts *f, const struct bond *b, struct find
 		x = finding_new(out, SEVERITY_WARNING, id);
 		finding_set_reason(x,
 				   "the workload agent %s is stopped by its target-role: no weight "
-				   "is told",
+				   "is reported",
 				   id);
 		finding_set_remedy(x, "start it, or remove it");
 	}

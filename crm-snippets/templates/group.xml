@@ -1,6 +1,6 @@
 <!--
   Address, filesystem and application as one group, started in this order and stopped in the other.
-  The workload agent is its last member: it tells the arbiter only when all of it runs.
+  The workload agent is its last member: it reports its weight only when all of it runs.
   The stickiness of a group is the sum of its members': 500 each are 2000 for these four.
   SPDX-License-Identifier: GPL-2.0-or-later
 -->

@@ -1,5 +1,5 @@
 <!--
-  A service whose side wins every tie, wherever it runs: the workload agent tells the arbiter so.
+  A service whose side wins every tie, wherever it runs: the workload agent reports a weight there.
   The agent is bound to the service and starts after it; no scores, so nothing contradicts tie_breaker.
   critical=false: a failure of the agent does not move the service.
   Several services may have agents of their own: their weights add up on each side.
