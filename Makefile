@@ -417,7 +417,7 @@ export BUILD CI FLAVOR JOBS
 check:
 	@tests/deps/host-free
 	@tests/deps/deps.sh
-	@MAKE='$(MAKE)' tests/run-check lint deps unit,crm/sim vqsim fuzz cts-short
+	@MAKE='$(MAKE)' tests/run-check lint $(if $(PACEMAKER_HEADERS),headers) deps unit,crm/sim vqsim fuzz cts-short
 
 # For who builds packages: nothing is installed or started. No root is needed, and of networks only loopback.
 test: $(if $(NO_NBDKIT),,$(WITNESS)) $(call unit-tests,release)
@@ -483,7 +483,8 @@ check-msan: $(filter-out none,$(sims-msan)) $(fuzzers-msan)
 		FUZZ_SECONDS=$${FUZZ_SECONDS:-10} tests/run-fuzz $(fuzzers-msan)
 check-long:
 	@tests/deps/host-free
-	@MAKE='$(MAKE)' tests/run-check lint deps unit crm templates model sim sim-long vqsim msan fuzz pcs cts cts cts pairs
+	@MAKE='$(MAKE)' tests/run-check lint $(if $(PACEMAKER_HEADERS),headers) deps unit crm templates model sim sim-long \
+		vqsim msan fuzz pcs cts cts cts pairs
 
 demo:
 	@tests/deps/host-free
