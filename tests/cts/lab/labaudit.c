@@ -5,11 +5,11 @@
  * usage: labaudit [--round K] DIR     exit: 0 all audits pass, 1 one fails, 2 unusable records
  *
  * A node counts the device's vote at an instant if the samples around it, at most GAP_NS_MAX apart
- * and in one ring, both show CAST_VOTE and QUORATE. Its ring is active once libquorum announced it
- * (sync_activate): before that corosync still counts the previous ring's yes while it waits for
- * the first poll, on every side of a split, and nobody outside corosync sees it. Two nodes overlap
- * while both count, and one of them is in an active ring that the other is not in. That includes a
- * node that still believes in an old ring.
+ * and in one ring, both show CAST_VOTE and QUORATE, and libquorum announced no loss between them.
+ * Its ring is active once libquorum announced it (sync_activate): before that corosync still counts
+ * the previous ring's yes while it waits for the first poll, on every side of a split, and nobody
+ * outside corosync sees it. Two nodes overlap while both count, and one of them is in an active
+ * ring that the other is not in. That includes a node that still believes in an old ring.
  *
  * Windows are opened by events of the fault script alone:
  *	a  after NODE's corosync was continued, until its first new ring (5 s at most)
@@ -18,7 +18,7 @@
  * Other audits: steady, casting, voted, voting, novote, service, fenced, twice; see lab_expect in
  * faults.sh.  Of one round of several (rounds.sh) what happened in its time is judged, the starts
  * and stops of the service are not; `voteless` looks at who asked for fencings, and `innocent` at
- *whom qarbd ordered to be evicted.
+ * whom qarbd ordered to be evicted.
  */
 #include <inttypes.h>
 #include <stdarg.h>
@@ -86,7 +86,8 @@ static void build_spans(struct node *n)
 
 		if (s->kind == K_QUORUM)
 			active_ring = s->ring;
-		if (s->kind == K_LOST || s->kind == K_UP)
+		if (s->kind == K_LOST || s->kind == K_UP ||
+		    (s->kind == K_QUORUM && (s->flags & FLAG_QUORATE) == 0))
 			last = NULL;
 		if (s->kind != K_INFO)
 			continue;
