@@ -41,6 +41,7 @@ struct played {
 	_Atomic bool alone;	     /* node 1 is its only member */
 	_Atomic bool unnamed;	     /* the newest ring was not announced yet */
 	_Atomic uint32_t other_ring; /* polls for a ring that is not there */
+	_Atomic bool counted;	     /* a change of the quorum was not announced yet */
 	_Atomic bool other;	     /* another device is registered */
 	_Atomic uint32_t refuse;     /* bits of enum vq_against, or REFUSE_VOTES */
 	_Atomic uint32_t count;
@@ -115,6 +116,7 @@ enum rc vq_dispatch(struct vq_news *news)
 		count = 0;
 	if (!atomic_load(&played->up))
 		return RC_GONE;
+	news->quorate_changed = atomic_exchange(&played->counted, false);
 	if (seq != announced_seq && !atomic_load(&played->unnamed)) {
 		announced_seq = seq;
 		news->ring_changed = true;
@@ -409,6 +411,25 @@ static void a_yes_is_polled_at_once_and_repeated(void **state)
 	assert_int_equal(played->poll[0].seq, 8);
 }
 
+static void the_answer_is_repeated_at_once_when_the_quorum_changes(void **state)
+{
+	struct publication p = { .generation = 1,
+				 .answer = ANSWER_NO,
+				 .ring = { .seq = 8, .node_id = 1 },
+				 .host_life = LIFE,
+				 .poll_ms = P,
+				 .repeat_ms = 60000 };
+
+	(void)state;
+	wait_connected();
+	LATEST_PUT(&shm->publication, &p);
+	shm_wake(shm, PROC_VOTER);
+	wait_polls(false, 1);
+	atomic_store(&played->counted, true);
+	new_ring(8);
+	wait_polls(false, 2);
+}
+
 static void a_yes_ends_by_itself_when_the_decider_is_silent(void **state)
 {
 	uint64_t until;
@@ -646,6 +667,7 @@ int main(void)
 		VOTER_TEST(nothing_is_polled_before_something_is_published),
 		VOTER_TEST(a_silence_is_kept_and_ends_with_no),
 		VOTER_TEST(a_yes_is_polled_at_once_and_repeated),
+		VOTER_TEST(the_answer_is_repeated_at_once_when_the_quorum_changes),
 		VOTER_TEST(a_yes_ends_by_itself_when_the_decider_is_silent),
 		VOTER_TEST(a_new_ring_is_not_polled_for_with_the_old_answer),
 		VOTER_TEST(who_is_left_alone_polls_for_the_next_ring_before_it_forms),

@@ -143,6 +143,11 @@ static bool voter_take_news(struct voter *v)
 		v->report.quorate = news.quorate;
 		v->info_ms = 0;
 	}
+	/* votequorum takes the vote of its own node from its own messages, too. Those of a broken
+	 * ring arrive after the synchronisation of the next one, and replace a newer poll. That
+	 * shows as a change of the quorum, so repeat the answer at once. */
+	if (news.quorate_changed && RULE(a_replaced_vote_is_polled_again))
+		v->state.polled = false;
 	if (news.ring_changed || news.quorate_changed)
 		voter_publish(v);
 	return true;

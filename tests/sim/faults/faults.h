@@ -22,7 +22,7 @@
  * - A clock is at most 1 % too fast or too slow, and never goes back.
  * - A failed write lands within late_ms of its node's clock, or never.
  * - A read shows each copy as it was at one instant between the start and the end of the read.
- * - Votequorum forgets a vote when its timer ends.
+ * - Votequorum forgets a vote when its timer ends. No message of an earlier ring changes a vote.
  * - One daemon runs on a node. Messages between its processes are neither lost nor changed.
  * - At the end of a schedule all faults are healed, so that the right nodes must get the vote.
  */
