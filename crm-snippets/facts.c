@@ -80,6 +80,7 @@ static void take_cib_nodes(struct facts *f)
 		n = add_node(f);
 		n->name = name;
 		n->xml_id = facts_xml_id(x);
+		n->xml = x;
 		n->id = number_of(n->xml_id);
 		n->in_cib = true;
 	}

@@ -23,6 +23,7 @@ struct fact_node {
 	const char *name;	   /* as the CIB has it, else as corosync has it */
 	const char *corosync_name; /* NULL: not given */
 	const char *xml_id;	   /* of the CIB's <node>, NULL if there is none */
+	const xmlNode *xml;	   /* that element */
 	uint32_t id;
 	uint32_t corosync_id; /* 0: not given */
 	uint32_t votes;	      /* as corosync counts it */

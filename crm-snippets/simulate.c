@@ -43,7 +43,8 @@ xmlDoc *simulate(const char *from, char to[SCRATCH_SIZE])
 	return shown;
 }
 
-static void add_promotion_scores(const struct facts *f, xmlNode *state)
+/* in: node, in the configuration. Some agents keep their scores there. */
+static void add_promotion_scores(const struct facts *f, const xmlNode *node, xmlNode *state)
 {
 	const char *id = facts_xml_id(state);
 	xmlNode *all = facts_add(state, "transient_attributes", "id", id, NULL);
@@ -51,11 +52,14 @@ static void add_promotion_scores(const struct facts *f, xmlNode *state)
 	all = facts_add(all, "instance_attributes", "id", text_make("qarb-%s", id), NULL);
 	for (size_t i = 0; i < f->primitive.count; i++) {
 		const char *rsc = facts_xml_id(f->primitive.node[i]);
+		const char *name, *kept;
 
-		if (facts_is_promotable(f, f->primitive.node[i]))
-			facts_add(all, "nvpair", "id", text_make("qarb-%s-%s", id, rsc), "name",
-				  text_make("master-%s", rsc), "value", simulate_promotion_score,
-				  NULL);
+		if (!facts_is_promotable(f, f->primitive.node[i]))
+			continue;
+		name = text_make("master-%s", rsc);
+		kept = facts_nvpair(f, node, "instance_attributes", name, NULL);
+		facts_add(all, "nvpair", "id", text_make("qarb-%s-%s", id, rsc), "name", name,
+			  "value", kept != NULL ? kept : simulate_promotion_score, NULL);
 	}
 }
 
@@ -72,10 +76,11 @@ static void renew_status(const struct facts *f, xmlNode *cib)
 	facts_set(cib, "have-quorum", "1");
 	for (size_t i = 0; i < f->node_count; i++)
 		if (f->node[i].in_cib)
-			add_promotion_scores(
-				f, facts_add(status, "node_state", "id", f->node[i].xml_id, "uname",
-					     f->node[i].name, "in_ccm", "true", "crmd", "online",
-					     "join", "member", "expected", "member", NULL));
+			add_promotion_scores(f, f->node[i].xml,
+					     facts_add(status, "node_state", "id",
+						       f->node[i].xml_id, "uname", f->node[i].name,
+						       "in_ccm", "true", "crmd", "online", "join",
+						       "member", "expected", "member", NULL));
 }
 
 xmlNode *simulate_state(xmlNode *cib, const struct fact_node *n)
