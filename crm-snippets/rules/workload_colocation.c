@@ -43,7 +43,9 @@ static bool judge_dependent(struct facts *f, const struct bond *b, struct findin
 	const char *top = facts_xml_id(facts_outermost(b->service));
 	struct finding *x;
 
-	if (t == NULL || !trial_runs(&t->step[0], top, NULL) || runs_without(f, top, id))
+	/* In maintenance mode, for example, the service does not start with its agent either. */
+	if (t == NULL || !trial_runs(&t->step[0], top, NULL) || runs_without(f, top, id) ||
+	    !runs_without(f, top, ""))
 		return false;
 	x = report(b, SEVERITY_WARNING, out);
 	finding_set_reason(
