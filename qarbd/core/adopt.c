@@ -304,7 +304,10 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		return;
 	}
 	r = &io->slots[a->own_slot];
-	if ((io->mask & slot_bit(a->own_slot)) == 0 || (used & ~io->mask) != 0) {
+	/* An arbiter that joins later needs only the own slot. Its reads go by the map of this
+	 * node, which may stay older than that of the arbiter until it has joined. */
+	if ((io->mask & slot_bit(a->own_slot)) == 0 ||
+	    (!a->round.ready && (used & ~io->mask) != 0)) {
 		wait(st, s);
 		s->due_ms = st->now_ms;
 		return;
