@@ -6,7 +6,8 @@
  */
 #include "tests/sim/world/world.h"
 
-enum { SLOW_MS = 300 };
+/* RECONNECT_MS: a node tries again to reach a witness within so long. */
+enum { SLOW_MS = 300, RECONNECT_MS = 4000 };
 
 void trouble_open(struct world *w)
 {
@@ -133,6 +134,17 @@ static void replace(struct world *w, uint64_t at)
 		       0, store);
 }
 
+static void gentle_trouble(struct world *w, uint64_t at, uint32_t ms)
+{
+	uint32_t stores = minority(w);
+	bool witness = false;
+
+	for (uint32_t s = 0; s < w->stores; s++)
+		witness |= (stores & 1u << s) != 0 && w->store[s].witness != NULL;
+	w->trouble.free_at += witness ? RECONNECT_MS * MS : 0;
+	store_trouble(w, at, stores, ms);
+}
+
 /* In a gentle schedule, at most a minority is in trouble.  The next trouble begins when all nodes
  * use these stores again: a write that hung is given up after half of hold_ms, fails, and may land
  * for late_ms. */
@@ -144,7 +156,7 @@ static void begin(struct world *w, uint64_t at)
 
 	w->trouble.free_at = at + ms * MS + rest;
 	if (w->class == CLASS_GENTLE)
-		store_trouble(w, at, minority(w), ms);
+		gentle_trouble(w, at, ms);
 	else if (class_any_day(w) && !w->trouble.replaced && rng_chance(r, 300))
 		replace(w, at);
 	else if (rng_chance(r, 4000))

@@ -258,6 +258,19 @@ static bool poison_landed(const struct world *w, const struct node *n, const str
 	return 2 * count > w->stores;
 }
 
+/* Is the block that landed last only the claim of a restarted daemon? It may be ordered before a
+ * block of its predecessor, so that other nodes do not notice it (protocol.md, section 7). */
+static bool only_claimed(const struct world *w, const struct node *n)
+{
+	for (uint32_t s = 0; s < w->stores; s++) {
+		const struct record *r = &n->record[s];
+
+		if (r->has_landed && r->landed_at == n->history.written_at)
+			return r->landed->slot.order.claim != r->landed->slot.order.start;
+	}
+	return false;
+}
+
 void eviction_ordered(struct world *w, struct node *n, const struct evict_order *o)
 {
 	struct node *t = fencing_node(w, o->node_id);
@@ -276,7 +289,7 @@ void eviction_ordered(struct world *w, struct node *n, const struct evict_order 
 		/* The read that shows the poison order may be the first one that shows this block.
 		 */
 		if (w->now > t->history.landed_at + (uint64_t)w->interval_ms * 3000 &&
-		    t->history.shown_at < RECORD_MOST(w, n, before_at))
+		    t->history.shown_at < RECORD_MOST(w, n, before_at) && !only_claimed(w, t))
 			fail(w, "V: node %u evicts node %u, which wrote %llu ms ago", n->id, t->id,
 			     (unsigned long long)(w->now - t->history.landed_at) / 1000);
 		return;

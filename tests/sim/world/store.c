@@ -54,6 +54,16 @@ static void fill(struct world *w, struct store *s)
 	}
 }
 
+static void forget_saved(struct world *w, struct store *s)
+{
+	for (uint32_t i = 0; i < w->nodes; i++) {
+		for (uint32_t c = 0; c < 2; c++) {
+			blob_put(w, s->saved[i][c]);
+			s->saved[i][c] = NULL;
+		}
+	}
+}
+
 void store_replace(struct world *w, struct store *s, bool blank)
 {
 	s->blank = blank;
@@ -63,6 +73,8 @@ void store_replace(struct world *w, struct store *s, bool blank)
 		return;
 	s->life++;
 	s->uuid[UUID_SIZE - 2]++;
+	/* A backup of the old disk is none of the new one. */
+	forget_saved(w, s);
 	if (s->witness != NULL)
 		witness_header(w, s);
 }
