@@ -417,7 +417,7 @@ export BUILD CI FLAVOR JOBS
 check:
 	@tests/deps/host-free
 	@tests/deps/deps.sh
-	@MAKE='$(MAKE)' tests/run-check lint $(if $(PACEMAKER_HEADERS),headers) deps unit,crm/sim vqsim fuzz cts-short
+	@MAKE='$(MAKE)' tests/run-check lint $(if $(PACEMAKER_HEADERS),headers) deps unit/sim crm/fuzz vqsim cts-short
 
 # For who builds packages: nothing is installed or started. No root is needed, and of networks only loopback.
 test: $(if $(NO_NBDKIT),,$(WITNESS)) $(call unit-tests,release)
@@ -602,7 +602,7 @@ help:
 	@echo 'make deps             install the Debian packages needed (nothing is started or enabled)'
 	@echo 'make demo             two real nodes, one disk: a failover, a return, a split (root)'
 	@echo 'make demo-witness     the same with a witness on a third machine in place of the disk'
-	@echo 'make check            everything below, shortened: about 20 minutes on two cores'
+	@echo 'make check            everything below, shortened: about 25 minutes on two cores'
 	@echo '  check-unit check-crm check-sim check-vqsim check-fuzz check-lint check-deps check-cts-short'
 	@echo 'make check-cts        every scenario on real clusters; check-long: everything at length'
 	@echo '  check-templates check-model check-msan check-pcs check-sim-long: what check-long has besides'
