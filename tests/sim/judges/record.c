@@ -62,19 +62,19 @@ void record_content(const struct world *w, const struct node *n, struct blob *b)
 
 uint64_t record_most(const struct world *w, const uint64_t value[ARBITERS_MAX])
 {
-	uint64_t best = 0;
+	uint64_t top[ARBITERS_MAX / 2 + 1] = { 0 }; /* the highest values, in order */
 
-	if (w->stores == 1)
-		return value[0];
-	for (uint32_t i = 0; i < w->stores; i++) {
-		uint32_t reach = 0;
+	for (uint32_t s = 0; s < w->stores; s++) {
+		uint64_t v = value[s];
 
-		for (uint32_t k = 0; k < w->stores; k++)
-			reach += value[k] >= value[i];
-		if (2 * reach > w->stores && value[i] > best)
-			best = value[i];
+		for (uint32_t i = 0; i < sizeof(top) / sizeof(top[0]); i++) {
+			uint64_t lower = v < top[i] ? v : top[i];
+
+			top[i] = v < top[i] ? top[i] : v;
+			v = lower;
+		}
 	}
-	return best;
+	return top[w->stores / 2];
 }
 
 uint64_t record_most_at(const struct world *w, const struct node *n, size_t offset)

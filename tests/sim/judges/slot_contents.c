@@ -214,7 +214,7 @@ void contents_read(struct world *w, struct node *n, uint32_t store, const struct
 		r->corrupted_at = w->corruption.at;
 	if (n->vq.blind[store] >= BLIND_WROTE && io->start_ms >= r->submit_ms)
 		outside_sighted(w, n, store);
-	if (r->has_submitted && n->place.index != SLOT_NONE)
+	if (r->has_submitted && (slots_bit(n) & io->mask) != 0)
 		read_back(w, n, store, io);
 	r->read_ms = clock_local_ms(w, n);
 	r->before_at = r->read_at;

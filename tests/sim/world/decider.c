@@ -156,8 +156,10 @@ static void decider_step(struct world *w, struct node *n, struct event *e)
 	e->entropy = rng_next(&w->rng);
 	out.count = 0;
 	out.notes_dropped = 0;
-	if (e->type == EVENT_READ_DONE)
+	if (e->type == EVENT_READ_DONE) {
+		read_deliver(n, e);
 		contents_read(w, n, e->arbiter_index, &e->u.io);
+	}
 	arb_step(n->decider.arb, e, &out);
 	for (uint32_t i = 0; i < out.count; i++)
 		order[i] = i;

@@ -26,7 +26,7 @@ struct blob {
 	uint32_t node;	  /* writer */
 	uint32_t disk;	  /* of w->store */
 	uint32_t boot;	  /* and which life of its machine */
-	uint32_t content; /* number of the first block that says the same, for any store */
+	uint32_t content; /* number of the first block that says the same, on any store; or 0 */
 	bool whole;
 	bool encoded; /* bytes are valid */
 	uint8_t slot_index, copy;
@@ -99,6 +99,8 @@ struct rd {
 	struct blob *seen[PEERS][2];
 	uint64_t fingerprint[PEERS];
 	uint64_t seen_once;
+	/* The result stays until the entry is used again. */
+	struct blob *newer[PEERS]; /* of two whole copies; NULL: the codec wrote into slots */
 	struct slot_read *slots;
 };
 
@@ -112,6 +114,7 @@ struct worker {
 	struct wr *wr;	      /* WRITES_EACH */
 	struct rd *rd;	      /* READS_EACH */
 	uint32_t rd_last;     /* the entry of its last read */
+	uint32_t rd_top;      /* no entry from this one on was ever used */
 	uint32_t writes_open; /* entries of its writes that are not free */
 	enum path path;
 	bool lost; /* the path is lost for good */
@@ -197,6 +200,9 @@ void read_pass(struct world *w, struct rd *rd);
 void read_all(struct world *w, struct rd *rd); /* all copies at this instant */
 void read_end(struct world *w, struct rd *rd);
 void read_free(struct world *w, struct rd *rd);
+void read_close(struct world *w, struct rd *rd); /* with the world */
+/* e is the end of a read, and the decider of n takes it now. */
+void read_deliver(struct node *n, struct event *e);
 void read_event(struct world *w, const struct ev *e);
 
 #endif

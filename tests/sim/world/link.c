@@ -154,7 +154,7 @@ static struct rd *next_read(const struct worker *k)
 {
 	struct rd *rd = k->rd, *first = NULL;
 
-	for (uint32_t i = 0; i < READS_EACH; i++)
+	for (uint32_t i = 0; i < k->rd_top; i++)
 		if (rd[i].used && rd[i].parked && (first == NULL || rd[i].serial < first->serial))
 			first = &rd[i];
 	return first;

@@ -1,23 +1,87 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim: the queue of events, a binary heap by key; and which file handles which event. */
+/* sim: the queue of events, a calendar; and which file handles which event. */
 #include <stdlib.h>
 
 #include "base/check.h"
 #include "tests/sim/world/world.h"
 
-static void sift_up(struct world *w, uint32_t i, const struct ev *e)
+static uint64_t time_of(const struct ev *e)
 {
-	while (i > 0 && e->key < w->queue.heap[(i - 1) / 2].key) {
-		w->queue.heap[i] = w->queue.heap[(i - 1) / 2];
-		i = (i - 1) / 2;
+	return e->key >> EV_ORDER_BITS;
+}
+
+static uint32_t *page_of(struct queue *q, uint64_t at)
+{
+	return &q->page[(at >> PAGE_BITS) % PAGES];
+}
+
+static void put_soon(struct queue *q, const struct ev *e)
+{
+	uint32_t i = q->count++;
+
+	if (i == q->room) {
+		q->room = q->room != 0 ? 2 * q->room : 64;
+		q->soon = realloc(q->soon, q->room * sizeof(*q->soon));
+		CHECK(q->soon != NULL);
 	}
-	w->queue.heap[i] = *e;
+	for (; i > 0 && q->soon[i - 1].key < e->key; i--)
+		q->soon[i] = q->soon[i - 1];
+	q->soon[i] = *e;
+}
+
+static void add_entries(struct queue *q)
+{
+	uint32_t old = q->entries;
+
+	q->entries = old != 0 ? 2 * old : 256;
+	q->entry = realloc(q->entry, q->entries * sizeof(*q->entry));
+	CHECK(q->entry != NULL);
+	for (uint32_t i = old; i < q->entries; i++) {
+		q->entry[i].next = q->free;
+		q->free = i + 1;
+	}
+}
+
+/* The first entry of one list becomes the first of another. */
+static void move(struct queue *q, uint32_t *from, uint32_t *to)
+{
+	uint32_t i = *from;
+
+	*from = q->entry[i - 1].next;
+	q->entry[i - 1].next = *to;
+	*to = i;
+}
+
+static void put_later(struct queue *q, const struct ev *e)
+{
+	if (q->free == 0)
+		add_entries(q);
+	q->entry[q->free - 1].event = *e;
+	move(q, &q->free, page_of(q, time_of(e)));
+}
+
+static void turn_page(struct queue *q)
+{
+	uint32_t *link = page_of(q, q->horizon);
+
+	q->horizon += 1u << PAGE_BITS;
+	while (*link != 0) {
+		struct entry *x = &q->entry[*link - 1];
+
+		if (time_of(&x->event) < q->horizon) {
+			put_soon(q, &x->event);
+			move(q, link, &q->free);
+		} else {
+			link = &x->next;
+		}
+	}
 }
 
 void queue_push(struct world *w, uint64_t at, enum ev_kind kind, uint32_t node, uint32_t epoch,
 		uint64_t arg)
 {
-	struct ev e = { .key = (at < w->now ? w->now : at) << EV_ORDER_BITS | w->queue.order++,
+	struct queue *q = &w->queue;
+	struct ev e = { .key = (at < w->now ? w->now : at) << EV_ORDER_BITS | q->order++,
 			.arg = arg,
 			.epoch = epoch,
 			.node = (uint16_t)node,
@@ -25,34 +89,22 @@ void queue_push(struct world *w, uint64_t at, enum ev_kind kind, uint32_t node, 
 
 	if (at == NEVER)
 		return;
-	CHECK(at >> (64 - EV_ORDER_BITS) == 0 && w->queue.order >> EV_ORDER_BITS == 0);
-	if (w->queue.count == w->queue.room) {
-		w->queue.room = w->queue.room != 0 ? 2 * w->queue.room : 1024;
-		w->queue.heap = realloc(w->queue.heap, w->queue.room * sizeof(*w->queue.heap));
-		CHECK(w->queue.heap != NULL);
-	}
-	sift_up(w, w->queue.count++, &e);
+	CHECK(at >> (64 - EV_ORDER_BITS) == 0 && q->order >> EV_ORDER_BITS == 0);
+	if (time_of(&e) < q->horizon)
+		put_soon(q, &e);
+	else
+		put_later(q, &e);
 }
 
-static struct ev pop(struct world *w)
+/* returns: whether an event is due by `until`. */
+static bool pop(struct queue *q, uint64_t until, struct ev *e)
 {
-	struct ev top = w->queue.heap[0];
-	struct ev last = w->queue.heap[--w->queue.count];
-	uint32_t n = w->queue.count, i = 0, c;
-
-	/* Move the gap down to a leaf, and put the last event there. It was a leaf before, so it
-	 * rarely moves up far. */
-	for (c = 2; c < n; c = 2 * i + 2) {
-		c -= w->queue.heap[c - 1].key < w->queue.heap[c].key;
-		w->queue.heap[i] = w->queue.heap[c];
-		i = c;
-	}
-	if (c == n) {
-		w->queue.heap[i] = w->queue.heap[c - 1];
-		i = c - 1;
-	}
-	sift_up(w, i, &last);
-	return top;
+	while (q->count == 0 && q->horizon <= until)
+		turn_page(q);
+	if (q->count == 0 || time_of(&q->soon[q->count - 1]) > until)
+		return false;
+	*e = q->soon[--q->count];
+	return true;
 }
 
 static void dispatch(struct world *w, const struct ev *e)
@@ -123,15 +175,20 @@ static void dispatch(struct world *w, const struct ev *e)
 
 void queue_run(struct world *w, uint64_t until)
 {
-	while (w->queue.count > 0 && w->queue.heap[0].key >> EV_ORDER_BITS <= until &&
-	       !w->violation.found) {
-		struct ev e = pop(w);
+	struct ev e;
 
-		CHECK(e.key >> EV_ORDER_BITS >= w->now);
-		w->now = e.key >> EV_ORDER_BITS;
+	while (!w->violation.found && pop(&w->queue, until, &e)) {
+		CHECK(time_of(&e) >= w->now);
+		w->now = time_of(&e);
 		w->steps++;
 		dispatch(w, &e);
 	}
 	if (!w->violation.found)
 		w->now = until;
+}
+
+void queue_close(struct queue *q)
+{
+	free(q->soon);
+	free(q->entry);
 }

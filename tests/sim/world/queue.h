@@ -70,10 +70,26 @@ struct ev {
 	uint16_t kind;
 };
 
+/* The calendar has a page for each 16 ms.  Times that are 16 s apart share a page. */
+enum { PAGE_BITS = 14, PAGES = 1024 };
+
+/* An event on a page of the calendar, or a free place. */
+struct entry {
+	struct ev event;
+	uint32_t next; /* index + 1; 0: none */
+};
+
+/* Most events happen within a few milliseconds, and most that wait are timeouts.  So only the
+ * events before `horizon` are kept in order. */
 struct queue {
-	struct ev *heap;
+	struct ev *soon; /* the next one is the last */
 	uint32_t count, room;
+	uint64_t horizon;
 	uint64_t order; /* of the next event */
+	struct entry *entry;
+	uint32_t entries;
+	uint32_t free;	      /* index + 1; 0: none */
+	uint32_t page[PAGES]; /* the same */
 };
 
 /* An event at NEVER is none. */
@@ -81,5 +97,6 @@ void queue_push(struct world *w, uint64_t at, enum ev_kind kind, uint32_t node, 
 		uint64_t arg);
 /* Run until `until` or the first violation. */
 void queue_run(struct world *w, uint64_t until);
+void queue_close(struct queue *q);
 
 #endif

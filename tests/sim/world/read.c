@@ -9,7 +9,7 @@
 #include "base/check.h"
 #include "tests/sim/world/world.h"
 
-enum { CODEC_SAMPLE = 257 };
+enum { CODEC_SAMPLE = 257, ALL_COPIES = 0xffff };
 
 static uint64_t rd_arg(const struct world *w, const struct rd *rd)
 {
@@ -29,26 +29,30 @@ static struct rd *rd_of(struct world *w, const struct ev *e)
 	return rd->used && rd->serial == (uint32_t)(e->arg >> 32) ? rd : NULL;
 }
 
+static void sample_copy(struct world *w, struct rd *rd, uint32_t i, uint32_t c)
+{
+	blob_put(w, rd->seen[i][c]);
+	rd->seen[i][c] = blob_get(w->store[rd->worker->disk].copy[i][c]);
+}
+
+/* in: which, 2 * slot + copy, or ALL_COPIES. */
 static void rd_sample(struct world *w, struct rd *rd, uint32_t which)
 {
-	struct store *s = &w->store[rd->worker->disk];
-
 	/* The disk was replaced while the read waited. */
 	rd->failing |= worker_replaced(w, rd->worker);
-	for (uint32_t i = 0; i < w->nodes; i++) {
-		for (uint32_t c = 0; c < 2; c++) {
-			if ((rd->pass & slot_bit(i)) == 0 ||
-			    (which != 0xffff && which != (i << 1 | c)))
-				continue;
-			blob_put(w, rd->seen[i][c]);
-			rd->seen[i][c] = blob_get(s->copy[i][c]);
-		}
+	if (which != ALL_COPIES) {
+		sample_copy(w, rd, which >> 1, which & 1);
+		return;
+	}
+	for (uint8_t i = slot_first(rd->pass); i < NODES_MAX; i = slot_next(rd->pass, i)) {
+		sample_copy(w, rd, i, 0);
+		sample_copy(w, rd, i, 1);
 	}
 }
 
 void read_all(struct world *w, struct rd *rd)
 {
-	rd_sample(w, rd, 0xffff);
+	rd_sample(w, rd, ALL_COPIES);
 }
 
 void read_pass(struct world *w, struct rd *rd)
@@ -75,10 +79,10 @@ void read_pass(struct world *w, struct rd *rd)
 	}
 	/* Mostly all copies are read at the same instant. */
 	if (w->story || rng_chance(&w->rng, 5000)) {
-		rd_sample(w, rd, 0xffff);
+		rd_sample(w, rd, ALL_COPIES);
 	} else if (!rng_chance(&w->rng, w->nodes > 8 ? 200 : 2500)) {
 		rd->samples_left = 1;
-		rd_push(w, rd, end - rng_below(&w->rng, lat + 1), EV_READ_SAMPLE, 0xffff);
+		rd_push(w, rd, end - rng_below(&w->rng, lat + 1), EV_READ_SAMPLE, ALL_COPIES);
 	} else {
 		for (uint32_t i = 0; i < w->nodes; i++)
 			for (uint32_t c = 0; c < 2 && (rd->pass & slot_bit(i)) != 0; c++) {
@@ -101,6 +105,8 @@ void read_submit(struct world *w, struct node *n, const struct action *a)
 			rd = &k->rd[i];
 	CHECK(rd != NULL);
 	k->rd_last = (uint32_t)(rd - k->rd);
+	if (k->rd_top <= k->rd_last)
+		k->rd_top = k->rd_last + 1;
 	rd->used = true;
 	rd->parked = rd->queued = rd->end_due = rd->failing = false;
 	rd->serial = ++w->serial;
@@ -128,6 +134,15 @@ void read_free(struct world *w, struct rd *rd)
 		for (uint32_t c = 0; c < 2; c++)
 			blob_put(w, rd->seen[i][c]);
 	rd->used = false;
+}
+
+void read_close(struct world *w, struct rd *rd)
+{
+	if (rd->used)
+		read_free(w, rd);
+	for (uint32_t i = 0; i < w->nodes; i++)
+		blob_put(w, rd->newer[i]);
+	free(rd->slots);
 }
 
 static void rd_report(struct world *w, struct rd *rd, enum io_outcome outcome)
@@ -158,13 +173,14 @@ static enum rc choose(struct world *w, struct rd *rd, uint32_t i, struct slot_re
 static enum rc rd_decode(struct world *w, struct rd *rd, uint32_t i)
 {
 	struct blob *a = rd->seen[i][0], *b = rd->seen[i][1];
-	struct slot_read *out = &rd->slots[i];
 	enum rc rc;
 
+	blob_put(w, rd->newer[i]);
+	rd->newer[i] = NULL;
 	if (!a->whole || !b->whole) {
 		uint64_t before = rd->fingerprint[i];
 
-		rc = choose(w, rd, i, out);
+		rc = choose(w, rd, i, &rd->slots[i]);
 		if (rc == RC_OK)
 			return rc;
 		w->cover[COVER_TORN_SEEN]++;
@@ -173,9 +189,7 @@ static enum rc rd_decode(struct world *w, struct rd *rd, uint32_t i)
 		rd->seen_once |= slot_bit(i);
 		return RC_AGAIN;
 	}
-	out->rc = RC_OK;
-	out->copy = b->slot.sequence > a->slot.sequence;
-	out->slot = out->copy == 1 ? b->slot : a->slot;
+	rd->newer[i] = blob_get(b->slot.sequence > a->slot.sequence ? b : a);
 	/* What was read before the store was replaced has the old UUID. */
 	if (rd->start_us > w->store[rd->worker->disk].replaced_at &&
 	    ++w->io.codec_tick % CODEC_SAMPLE == 0) {
@@ -183,8 +197,8 @@ static enum rc rd_decode(struct world *w, struct rd *rd, uint32_t i)
 
 		w->cover[COVER_CODEC]++;
 		rc = choose(w, rd, i, &real);
-		if ((rc != RC_OK && w->header.node_id[i] != 0) || real.copy != out->copy ||
-		    memcmp(&real.slot, &out->slot, sizeof(real.slot)) != 0)
+		if ((rc != RC_OK && w->header.node_id[i] != 0) || real.copy != rd->newer[i]->copy ||
+		    memcmp(&real.slot, &rd->newer[i]->slot, sizeof(real.slot)) != 0)
 			fail(w, "codec: slot %u of node %u does not come back as it was encoded", i,
 			     w->map.node_id[i]);
 	}
@@ -215,6 +229,38 @@ void read_end(struct world *w, struct rd *rd)
 		return;
 	}
 	rd_report(w, rd, IO_DONE);
+}
+
+/* Copying blocks is much of the work.  The stores of a node mostly show the same blocks but for
+ * their sequences, so all its reads share one place. */
+static void show(struct decider *d, const struct rd *rd, uint32_t i)
+{
+	const struct blob *b = rd->newer[i];
+	struct slot_read *out = &d->shown[i];
+
+	if (b == NULL) {
+		*out = rd->slots[i];
+		d->content[i] = 0;
+		return;
+	}
+	if (b->content == 0 || b->content != d->content[i])
+		out->slot = b->slot;
+	d->content[i] = b->content;
+	out->rc = RC_OK;
+	out->copy = b->copy;
+	out->slot.sequence = b->slot.sequence;
+}
+
+void read_deliver(struct node *n, struct event *e)
+{
+	const struct rd *rd = n->worker[e->arbiter_index].rd;
+	uint64_t mask = e->u.io.outcome == IO_DONE ? e->u.io.mask : 0;
+
+	while (rd->slots != e->u.io.slots)
+		rd++;
+	for (uint8_t i = slot_first(mask); i < NODES_MAX; i = slot_next(mask, i))
+		show(&n->decider, rd, i);
+	e->u.io.slots = n->decider.shown;
 }
 
 void read_event(struct world *w, const struct ev *e)

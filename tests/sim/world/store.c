@@ -118,24 +118,17 @@ void store_close(struct world *w)
 		struct store *s = &w->store[m];
 
 		witness_close(w, s);
-		for (uint32_t i = 0; i < w->nodes; i++) {
-			for (uint32_t c = 0; c < 2; c++) {
+		forget_saved(w, s);
+		for (uint32_t i = 0; i < w->nodes; i++)
+			for (uint32_t c = 0; c < 2; c++)
 				blob_put(w, s->copy[i][c]);
-				blob_put(w, s->saved[i][c]);
-			}
-		}
 	}
 	free(w->store);
 	for (uint32_t i = 0; i < w->nodes * w->stores * WRITES_EACH; i++)
 		if (w->io.wr[i].state != WR_FREE)
 			blob_put(w, w->io.wr[i].blob);
-	for (uint32_t i = 0; i < w->nodes * w->stores * READS_EACH; i++) {
-		if (w->io.rd[i].used)
-			for (uint32_t s = 0; s < w->nodes; s++)
-				for (uint32_t c = 0; c < 2; c++)
-					blob_put(w, w->io.rd[i].seen[s][c]);
-		free(w->io.rd[i].slots);
-	}
+	for (uint32_t i = 0; i < w->nodes * w->stores * READS_EACH; i++)
+		read_close(w, &w->io.rd[i]);
 	while (w->io.blobs != NULL) {
 		struct blob *b = w->io.blobs;
 

@@ -77,7 +77,8 @@ static void open_nodes(struct world *w)
 		n->index = i;
 		n->id = id;
 		n->decider.arb = malloc(sizeof(*n->decider.arb));
-		CHECK(n->decider.arb != NULL);
+		n->decider.shown = calloc(w->nodes, sizeof(*n->decider.shown));
+		CHECK(n->decider.arb != NULL && n->decider.shown != NULL);
 		n->vq.ring = n->vq.yes_ring = n->voter.known.ring = -1;
 		if (!w->story) {
 			n->clock.offset_us = (int64_t)rng_below(&w->frng, 1000 * SEC);
@@ -195,13 +196,14 @@ void world_close(struct world *w)
 	store_close(w);
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		free(w->node[i].decider.arb);
+		free(w->node[i].decider.shown);
 		free(w->node[i].decider.inbox);
 	}
 	free(w->node);
 	free(w->net.ring);
 	free(w->io.wr);
 	free(w->io.rd);
-	free(w->queue.heap);
+	queue_close(&w->queue);
 	free(w->mail.event);
 	free(w->mail.free);
 	free(w->grants.list);
