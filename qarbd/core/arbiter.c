@@ -459,6 +459,9 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 	s->verified = shown;
 	if (shown == used)
 		s->read_faulty = false;
+	/* A look may be the first read that shows an agreed value. */
+	if (round_needs_all(a))
+		register_learn(a, io, &scan);
 	if (still_ours(st, s, map))
 		visited(st, s, io, used, &scan);
 }

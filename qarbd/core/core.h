@@ -183,6 +183,8 @@ uint64_t round_found_ms(const struct step *st, const struct event_io *io, uint8_
  * vote rest on it (struct block_order in model/slot.h). Always true with one arbiter. */
 bool round_has_own_start(const struct arb *a);
 bool round_several(const struct arb *a);
+/* Are there several arbiters, and is no value known to be agreed on? */
+bool round_needs_all(const struct arb *a);
 /* in: arbiters, by bit.
  * returns: whether they are enough. That is more than half of all, or all of them until a first
  * value is agreed on. */

@@ -18,12 +18,16 @@ bool round_several(const struct arb *a)
 
 /* The first value says which arbiters belong together. Until a value is agreed on, all arbiters are
  * needed. Otherwise two nodes with different lists could each agree on a first value. */
+bool round_needs_all(const struct arb *a)
+{
+	return round_several(a) && !a->agreed && RULE(the_first_value_needs_all);
+}
+
 static uint32_t needed(const struct arb *a)
 {
 	uint32_t count = a->policy.arbiter_count;
 
-	return round_several(a) && !a->agreed && RULE(the_first_value_needs_all) ? count
-										 : count / 2 + 1;
+	return round_needs_all(a) ? count : count / 2 + 1;
 }
 
 bool round_enough(const struct arb *a, uint32_t arbiters)
@@ -135,6 +139,19 @@ static bool must_look(const struct step *st)
 	return silent_ms > timing_x_ms(&r->own.timings) ||
 	       silent_ms > timing_x_ms(&r->written.timings) ||
 	       (r->complete_begin_ms != 0 && silent_ms > timing_x_ms(&st->a->times.shown));
+}
+
+/* Is the open round given up? A round that has waited for the takeover time becomes a look. A look
+ * that waits for all arbiters is repeated: other nodes may have agreed on a value meanwhile. */
+static bool is_overdue(const struct step *st)
+{
+	const struct arb *a = st->a;
+	const struct round *r = &a->round;
+
+	if (!r->look)
+		return must_look(st);
+	return round_needs_all(a) && r->shown_ms != 0 &&
+	       st->now_ms >= r->shown_ms + a->policy.dead_ms && RULE(a_first_value_is_looked_for);
 }
 
 /* ---- the arbiters take part ---- */
@@ -254,7 +271,7 @@ void round_run(struct step *st)
 			r->visited &= ~(1U << i);
 		some = some || is_free(st, &a->arbiter[i]);
 	}
-	if (some && r->open && !r->look && must_look(st))
+	if (some && r->open && is_overdue(st))
 		r->open = false;
 	if (some && !r->open && st->now_ms >= r->due_ms)
 		begin(st);

@@ -110,6 +110,7 @@ static const struct mutant_rule {
 	{ "a_copy_is_confirmed", 0, 0, "stores-copy-too-late" },
 	{ "most_arbiters_show_the_own_slot", STORES, 100, NULL },
 	{ "the_first_value_needs_all", 0, 0, "stores-lists-differ" },
+	{ "a_first_value_is_looked_for", 0, 0, "stores-agreed-late" },
 	/* times that change */
 	{ "shorter_times_are_published_late", ANY, 2000, NULL },
 	{ "longer_times_are_used_late", CLASS_DIRECTED, 3000, NULL },
