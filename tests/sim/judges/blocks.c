@@ -8,9 +8,9 @@ static bool back(const struct slot *old, const struct slot *s)
 	       number_compare(&s->seen, &old->seen) < 0;
 }
 
-/* Does a restarted daemon have to go on from this block of its predecessor? It
- * goes on from what most stores show, and a block on fewer may be lost.  That is
- * judged by its first blocks, before any of them has landed. */
+/* Does a restarted daemon have to go on from this block of its predecessor? It goes on from what
+ * most stores show, and a block on fewer may be lost.  A later block counts if it has carried this
+ * one on. That is judged by the daemon's first blocks, before any of them has landed. */
 static bool binds(const struct world *w, const struct node *n, const struct blob *b,
 		  uint64_t incarnation)
 {
@@ -22,7 +22,8 @@ static bool binds(const struct world *w, const struct node *n, const struct blob
 		const struct record *r = &n->record[s];
 
 		count += r->has_landed && r->landed->number >= b->number &&
-			 r->landed->slot.incarnation != incarnation;
+			 r->landed->slot.incarnation != incarnation &&
+			 !back(&b->slot, &r->landed->slot);
 	}
 	return 2 * count > w->stores;
 }
