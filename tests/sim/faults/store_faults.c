@@ -6,8 +6,7 @@
  */
 #include "tests/sim/world/world.h"
 
-/* RECONNECT_MS: a node tries again to reach a witness within so long. */
-enum { SLOW_MS = 300, RECONNECT_MS = 4000 };
+enum { SLOW_MS = 300 };
 
 void trouble_open(struct world *w)
 {

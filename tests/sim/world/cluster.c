@@ -6,9 +6,6 @@
 #include "model/timing.h"
 #include "tests/sim/world/world.h"
 
-/* After a long absence of a witness, a node may try again so much later. */
-enum { WITNESS_BACK_US = 4000000 };
-
 struct set {
 	uint32_t token, consensus, dead, timeout, sync;
 };
@@ -86,14 +83,14 @@ static void timings(struct world *w, uint64_t r)
 			    2 * p->settle_ms + p->late_ms + 2 * p->dead_ms + 1000) *
 			   1000;
 	if (w->witnesses != 0 && !w->story)
-		w->plan.bound_us += WITNESS_BACK_US;
+		w->plan.bound_us += RECONNECT_MS * MS;
 	latencies(w, k == 1 ? 2 : 3);
 	w->plan.end_at = (k == 3 ? 240 : 60) * SEC;
 	if (!w->plain)
 		w->plan.end_at += 5 * x * MS;
 	/* There must be time for faults that take several bounds. */
 	if (w->witnesses != 0)
-		w->plan.end_at += 4 * WITNESS_BACK_US;
+		w->plan.end_at += 4 * RECONNECT_MS * MS;
 }
 
 /* Some nodes cannot cast, but at least one can. */

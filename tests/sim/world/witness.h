@@ -21,6 +21,10 @@ struct wr;
 
 enum { REQUESTS_EACH = 16 }; /* of a node, on their way at the same time */
 
+/* As in shell/disk/remote.c.  After a long absence of a witness, a node tries again to reach it
+ * within RECONNECT_MS. */
+enum { CONNECT_MAX_MS = 3000, PAUSE_MAX_MS = 1000, RECONNECT_MS = CONNECT_MAX_MS + PAUSE_MAX_MS };
+
 /* The fault that hits the next request of a node. */
 enum link_fault {
 	LINK_SOUND,
