@@ -9,8 +9,8 @@ static bool back(const struct slot *old, const struct slot *s)
 }
 
 /* Does a restarted daemon have to go on from this block of its predecessor? It goes on from what
- * most stores show, and a block on fewer may be lost.  A later block counts if it has carried this
- * one on. That is judged by the daemon's first blocks, before any of them has landed. */
+ * most stores show, and a block on fewer may be lost.  That is judged by its first blocks, before
+ * any of them has landed. A later block of a predecessor counts if it has carried this one on. */
 static bool binds(const struct world *w, const struct node *n, const struct blob *b,
 		  uint64_t incarnation)
 {

@@ -55,8 +55,8 @@ struct decider {
 	bool leaving;
 	uint64_t on_at; /* it went on after it was stopped */
 	uint64_t hello_lost_until;
-	struct slot_read *shown;     /* by the read that it takes now */
-	uint32_t content[NODES_MAX]; /* of the blocks in there */
+	struct slot_read *shown;     /* the slots of the read that is being delivered */
+	uint32_t content[NODES_MAX]; /* blob.content of each of them; 0: unknown */
 };
 
 /* The last publication of the voter, for a decider that restarts. */

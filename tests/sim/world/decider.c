@@ -157,7 +157,7 @@ static void decider_step(struct world *w, struct node *n, struct event *e)
 	out.count = 0;
 	out.notes_dropped = 0;
 	if (e->type == EVENT_READ_DONE) {
-		read_deliver(n, e);
+		read_deliver(w, n, e);
 		contents_read(w, n, e->arbiter_index, &e->u.io);
 	}
 	arb_step(n->decider.arb, e, &out);

@@ -202,7 +202,7 @@ void read_end(struct world *w, struct rd *rd);
 void read_free(struct world *w, struct rd *rd);
 void read_close(struct world *w, struct rd *rd); /* with the world */
 /* e is the end of a read, and the decider of n takes it now. */
-void read_deliver(struct node *n, struct event *e);
+void read_deliver(const struct world *w, struct node *n, struct event *e);
 void read_event(struct world *w, const struct ev *e);
 
 #endif

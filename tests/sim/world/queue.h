@@ -70,7 +70,7 @@ struct ev {
 	uint16_t kind;
 };
 
-/* The calendar has a page for each 16 ms.  Times that are 16 s apart share a page. */
+/* A page of the calendar is about 16 ms.  After about 17 s the pages are used again. */
 enum { PAGE_BITS = 14, PAGES = 1024 };
 
 /* An event on a page of the calendar, or a free place. */
@@ -89,7 +89,7 @@ struct queue {
 	struct entry *entry;
 	uint32_t entries;
 	uint32_t free;	      /* index + 1; 0: none */
-	uint32_t page[PAGES]; /* the same */
+	uint32_t page[PAGES]; /* the first entry of each page, in the same way */
 };
 
 /* An event at NEVER is none. */

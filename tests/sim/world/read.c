@@ -251,15 +251,21 @@ static void show(struct decider *d, const struct rd *rd, uint32_t i)
 	out->slot.sequence = b->slot.sequence;
 }
 
-void read_deliver(struct node *n, struct event *e)
+void read_deliver(const struct world *w, struct node *n, struct event *e)
 {
-	const struct rd *rd = n->worker[e->arbiter_index].rd;
+	const struct worker *k = &n->worker[e->arbiter_index];
+	const struct rd *rd = k->rd;
 	uint64_t mask = e->u.io.outcome == IO_DONE ? e->u.io.mask : 0;
 
-	while (rd->slots != e->u.io.slots)
+	while (rd < k->rd + k->rd_top && rd->slots != e->u.io.slots)
 		rd++;
-	for (uint8_t i = slot_first(mask); i < NODES_MAX; i = slot_next(mask, i))
-		show(&n->decider, rd, i);
+	CHECK(rd < k->rd + k->rd_top);
+	for (uint32_t i = 0; i < w->nodes; i++) {
+		if ((mask & slot_bit(i)) != 0)
+			show(&n->decider, rd, i);
+		else
+			n->decider.shown[i].rc = RC_IO; /* it is of another read */
+	}
 	e->u.io.slots = n->decider.shown;
 }
 
