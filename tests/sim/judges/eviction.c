@@ -212,17 +212,22 @@ static bool wrote_poison(const struct world *w, const struct node *n, const stru
 	return false;
 }
 
-/* A node that takes a slot over leaves the poison that stands there. */
+/* A node that takes a slot over leaves the poison that stands there, on any store. */
 static bool stood_there(const struct world *w, const struct node *n, uint32_t store,
 			const struct poison *p)
 {
 	const struct record *r = &n->record[store];
-	const struct store *st = &w->store[n->worker[store].disk];
 	uint8_t slot = n->place.index;
 	bool stood = false;
 
-	for (uint32_t c = 0; c < 2 && slot != SLOT_NONE && !r->has_submitted && !r->has_landed; c++)
-		stood |= has_poison(&st->copy[slot][c]->slot, p->node_id, p->incarnation);
+	if (slot == SLOT_NONE || r->has_submitted || r->has_landed)
+		return false;
+	for (uint32_t s = 0; s < w->stores; s++) {
+		struct blob *const *copy = w->store[n->worker[s].disk].copy[slot];
+
+		for (uint32_t c = 0; c < 2; c++)
+			stood |= has_poison(&copy[c]->slot, p->node_id, p->incarnation);
+	}
 	return stood;
 }
 
