@@ -69,6 +69,11 @@ static void tell_stores(FILE *out, const char *word, uint32_t stores)
 	fputc('\n', out);
 }
 
+/* From OP_LIST to OP_DELIST.  A story can only change the node list on all nodes at once. */
+static const char *const list_change[] = { "reloads the node list", "is added to the node list",
+					   "is switched on", "is shut down to be removed",
+					   "is removed from the node list" };
+
 static void tell_fault(FILE *out, const struct world *w, const struct fault *f)
 {
 	enum op op = f->op == OP_CS_LEAVE ? OP_CS_RESTART : f->op;
@@ -79,6 +84,11 @@ static void tell_fault(FILE *out, const struct world *w, const struct fault *f)
 		tell_parts(out, w, ms);
 	if (of_network(op))
 		return;
+	if (op >= OP_LIST && op <= OP_DELIST) {
+		fprintf(out, "# %llu in the schedule node %u %s\n", (unsigned long long)ms,
+			f->node + 1, list_change[op - OP_LIST]);
+		return;
+	}
 	if (f->op == OP_CS_LEAVE)
 		fputs("# in the schedule the next one says goodbye\n", out);
 	if (op == OP_SLOT_BACK)
