@@ -189,13 +189,6 @@ static bool not_given_yet(struct arb *a, const struct event_io *io, const struct
 	       slot_map_find(&agreed.map, a->node_id) != a->own_slot;
 }
 
-/* This arbiter may have been read before another one showed which arbiters belong together. If it
- * is not one of them it may be a new disk: it does not count, and its next read refuses it. */
-static bool belongs(const struct arb *a, const struct arbiter *s)
-{
-	return a->set.count == 0 || arbiter_set_has(&a->set, s->facts.uuid);
-}
-
 /* out: looked_ms, the oldest of these reads.
  * returns: the arbiters, by bit, whose own slot was read recently and need no more watching. */
 static uint32_t ready_arbiters(const struct step *st, uint64_t *looked_ms)
@@ -208,7 +201,7 @@ static uint32_t ready_arbiters(const struct step *st, uint64_t *looked_ms)
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		const struct arbiter *s = &a->arbiter[i];
 
-		if (s->phase != DISK_ADOPTING || s->watched_ms == 0 || !belongs(a, s) ||
+		if (s->phase != DISK_ADOPTING || s->watched_ms == 0 || !arbiter_in_set(a, s) ||
 		    st->now_ms - s->watched_ms > 2 * (uint64_t)a->policy.interval_ms)
 			continue;
 		set |= 1U << i;

@@ -25,6 +25,11 @@ bool arbiter_sound(const struct arbiter *s)
 	       s->rolled_back_reads == 0;
 }
 
+bool arbiter_in_set(const struct arb *a, const struct arbiter *s)
+{
+	return a->set.count == 0 || arbiter_set_has(&a->set, s->facts.uuid);
+}
+
 static uint64_t mask_in_use(const struct arb *a)
 {
 	uint64_t mask = slot_map_used(&a->map);

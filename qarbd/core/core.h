@@ -142,6 +142,9 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 uint64_t arbiter_last_ms(const struct arbiter *s);
 /* Is it usable, and did its last read have no fault? */
 bool arbiter_sound(const struct arbiter *s);
+/* Is it one of the arbiters that belong together, as far as they are known? If not, it may be a new
+ * disk: it does not count, and its next read refuses it. */
+bool arbiter_in_set(const struct arb *a, const struct arbiter *s);
 /* Has the last submitted block landed? This says nothing of an arbiter that is out of use. */
 bool arbiter_landed(const struct arbiter *s);
 /* returns: the slots in use that could be verified. */

@@ -141,8 +141,8 @@ static bool must_look(const struct step *st)
 	       (r->complete_begin_ms != 0 && silent_ms > timing_x_ms(&st->a->times.shown));
 }
 
-/* Is the open round given up? A round that has waited for the takeover time becomes a look. A look
- * that waits for all arbiters is repeated: other nodes may have agreed on a value meanwhile. */
+/* Is the open round given up? If it writes, it makes way for a look that is due. A look that waits
+ * for all arbiters is repeated, because other nodes may have agreed on a value meanwhile. */
 static bool is_overdue(const struct step *st)
 {
 	const struct arb *a = st->a;
@@ -203,6 +203,16 @@ void round_reopened(struct step *st, struct arbiter *s)
 		r->due_ms = earlier(r->due_ms, s->due_ms);
 }
 
+/* An arbiter may have been visited before another one showed which arbiters belong together. If it
+ * is not one of them, that visit does not count. */
+static void drop_foreign(struct arb *a)
+{
+	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
+		if (!arbiter_in_set(a, &a->arbiter[i]) && RULE(only_arbiters_of_the_set_count))
+			a->round.visited &= ~(1U << i);
+	}
+}
+
 void round_looked(struct step *st, struct arbiter *s, uint64_t due_ms)
 {
 	struct arb *a = st->a;
@@ -218,6 +228,7 @@ void round_looked(struct step *st, struct arbiter *s, uint64_t due_ms)
 	s->io = VISIT_IDLE;
 	r->visited |= 1U << st->arbiter_index;
 	r->shown_ms = r->shown_ms == 0 ? st->now_ms : r->shown_ms;
+	drop_foreign(a);
 	if (!round_enough(a, r->visited))
 		return;
 	r->looked_ms = r->shown_ms;
@@ -495,6 +506,7 @@ void round_visited(struct step *st, struct arbiter *s, const struct event_io *io
 		r->shown_ms = r->shown_ms == 0 ? st->now_ms : r->shown_ms;
 	}
 	read_all_slots(a, used);
+	drop_foreign(a);
 	if (!part || !all_shown(a, counted(a), used)) {
 		round_remember(a, io, used, r->news_since_ms);
 		return;

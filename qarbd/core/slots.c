@@ -29,6 +29,10 @@ bool slots_unwritten(const struct arb *a, const struct slot_map *map, const stru
 		return false;
 	if (s->node_id == 0)
 		return s->sequence == 0 && a->facts.map.node_id[i] == 0;
+	/* While this arbiter was away, the former owner may have returned to another slot. */
+	if (round_several(a) && s->value.map.node_id[i] == s->node_id &&
+	    RULE(an_old_block_of_a_slot_is_read))
+		return true;
 	return slot_map_find(map, s->node_id) == SLOT_NONE;
 }
 
@@ -79,8 +83,9 @@ static bool shows_block_of(const struct arb *a, uint8_t i, uint32_t node_id)
 	return its != 0 && !round_enough(a, others);
 }
 
-/* A block does not verify if its node has another slot (slots_unwritten), and then no round is
- * complete. So a node that is added again can only get the slot back that still shows its block. */
+/* With one arbiter, a block does not verify if its node has another slot (slots_unwritten), and
+ * then no round is complete. So a node that is added again can only get the slot back that still
+ * shows its block. */
 static uint8_t slot_for(const struct step *st, const struct slot_map *map, uint32_t node_id)
 {
 	uint64_t used = slot_map_used(map);

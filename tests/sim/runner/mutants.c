@@ -111,6 +111,8 @@ static const struct mutant_rule {
 	{ "most_arbiters_show_the_own_slot", STORES, 100, NULL },
 	{ "the_first_value_needs_all", 0, 0, "stores-lists-differ" },
 	{ "a_first_value_is_looked_for", 0, 0, "stores-agreed-late" },
+	{ "only_arbiters_of_the_set_count", 0, 0, "stores-foreign-first" },
+	{ "an_old_block_of_a_slot_is_read", 0, 0, "stores-slot-reused" },
 	/* times that change */
 	{ "shorter_times_are_published_late", ANY, 2000, NULL },
 	{ "longer_times_are_used_late", CLASS_DIRECTED, 3000, NULL },
