@@ -558,12 +558,12 @@ void fault_ring(struct world *w, uint64_t members, uint64_t at)
 {
 	trouble_ring(w, at);
 	for (uint32_t i = 0; i < sizeof(w->plan.hook) / sizeof(w->plan.hook[0]); i++) {
-		uint64_t from;
+		int64_t before_us = w->plan.hook[i].before_us;
+		uint64_t from = (int64_t)at > before_us ? (uint64_t)((int64_t)at - before_us) : 0;
 
 		if (w->plan.hook[i].node == 0 ||
 		    (members & slot_bit(w->plan.hook[i].node - 1)) == 0)
 			continue;
-		from = (uint64_t)((int64_t)at - w->plan.hook[i].before_us);
 		fault_later(w, from + rng_below(&w->frng, at + w->plan.hook[i].after_us - from + 1),
 			    w->plan.hook[i].op, w->plan.hook[i].target, w->plan.hook[i].param);
 		w->plan.hook[i].node = 0;

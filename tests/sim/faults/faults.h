@@ -12,6 +12,8 @@
  *   power, or is away without its files.
  * - Nodes reload times and node lists one after the other. Ring ids are used again.
  * - The fencer fails, comes late, or reports success and kills nobody.
+ * With one store they begin when the cluster has started.  With several they may hit its very first
+ * start, because the first value has rules of its own.
  *
  * Beyond what qarb guarantees (doc/safety.md, A1 to A5), these happen as well. Then
  * judges/outside_guarantee.c says which votes are not held against a node:
@@ -267,6 +269,7 @@ struct trouble {
 	struct rng rng;
 	uint64_t free_at; /* when the last trouble is over for all nodes */
 	bool replaced;	  /* one store is another disk, or blank */
+	bool early;	  /* the faults begin before the nodes have agreed on a first value */
 };
 
 void trouble_open(struct world *w);
@@ -274,6 +277,8 @@ void trouble_plan(struct world *w);
 void trouble_next(struct world *w);		 /* OP_TROUBLE */
 void trouble_ring(struct world *w, uint64_t at); /* a ring will form */
 void trouble_last(struct world *w);
+/* Was a store spoiled before a first value was agreed on?  That value needs all of them. */
+bool trouble_before_first(const struct world *w);
 void trouble_count(struct world *w);	/* a path has changed: which nodes share one store only? */
 uint32_t trouble_draw(struct world *w); /* some stores, by bit; 0: there is only one */
 

@@ -10,6 +10,14 @@
 #include "model/timing.h"
 #include "tests/sim/runner/tape.h"
 
+/* returns: how long the cluster may start without faults. */
+static uint64_t boot_us(const struct world *w)
+{
+	if (w->trouble.early)
+		return 0;
+	return w->class == CLASS_GENTLE ? w->plan.bound_us : w->x_ms * 1000 + 2 * SEC;
+}
+
 void schedule_plan(struct world *w)
 {
 	uint64_t scale = timing_detection_ms(&w->policy);
@@ -46,8 +54,7 @@ void schedule_plan(struct world *w)
 	}
 	if (rng_chance(&w->frng, 5000))
 		fault_impair(w);
-	queue_push(w, w->class == CLASS_GENTLE ? w->plan.bound_us : w->x_ms * 1000 + 2 * SEC,
-		   EV_PHASE, 0, 0, 0);
+	queue_push(w, boot_us(w), EV_PHASE, 0, 0, 0);
 	changes_plan(w);
 }
 
@@ -262,7 +269,7 @@ static void healed(struct world *w)
 	uint64_t winner = winner_nodes(w);
 
 	/* A node that read its poison order at that time is not back yet. */
-	if (winner == 0 || w->evict.reborn || corruption_final(w))
+	if (winner == 0 || w->evict.reborn || corruption_final(w) || trouble_before_first(w))
 		return;
 	check_decided(w, winner, "after everything was healed");
 	if (w->plan.final)

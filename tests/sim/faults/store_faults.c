@@ -6,11 +6,15 @@
  */
 #include "tests/sim/world/world.h"
 
-enum { SLOW_MS = 300 };
+/* FIRST_MS: without faults, the nodes have agreed on a first value by then. */
+enum { SLOW_MS = 300, FIRST_MS = 800 };
 
 void trouble_open(struct world *w)
 {
+	struct rng r = { w->seed ^ 0xea211 };
+
 	w->trouble.rng.state = w->seed ^ 0x570e5;
+	w->trouble.early = w->stores > 1 && class_any_day(w) && rng_chance(&r, 2000);
 }
 
 static uint32_t reached(const struct world *w, const struct node *n)
@@ -182,8 +186,57 @@ void trouble_next(struct world *w)
 		    OP_TROUBLE, 0, 0);
 }
 
+/* One node falls behind, on some stores or as a whole. */
+static void hold_up(struct world *w, uint64_t at, uint32_t node)
+{
+	struct rng *r = &w->trouble.rng;
+	uint32_t ms = some_ms(w);
+
+	switch (rng_below(r, 6)) {
+	case 0:
+		fault_later(w, at, OP_KILL_ALL, node, 0);
+		fault_later(w, at + rng_below(r, FIRST_MS) * MS, OP_START, node, 0);
+		break;
+	case 1:
+		fault_later(w, at, OP_STOP, node, PROC_DECIDER + 8 * ms);
+		break;
+	case 2:
+		fault_later_on(w, at, OP_PATH_HANG, node, ms, one(w));
+		break;
+	case 3:
+		fault_later_on(w, at, OP_PATH_ERROR, node, ms, one(w));
+		break;
+	default:
+		fault_later_on(w, at, OP_STALL_NODE, node, ms, one(w) | one(w));
+		break;
+	}
+}
+
+/* Faults close together around the first value.  Slow answers make its rounds easier to hit. */
+static void first_start(struct world *w)
+{
+	struct rng *r = &w->trouble.rng;
+
+	w->cover[COVER_FIRST_START]++;
+	if (rng_chance(r, 3000))
+		fault_later(w, w->now, OP_SPLIT, 0, (uint32_t)rng_next(r));
+	for (uint32_t i = 0; i < w->nodes; i++) {
+		fault_later_on(w, w->now, OP_SLOW, i, (uint32_t)rng_below(r, 30), all(w));
+		fault_later_on(w, w->now + 4 * FIRST_MS * MS, OP_SLOW, i, 0, all(w));
+	}
+	for (uint64_t i = rng_range(r, 1, 8); i > 0; i--) {
+		uint64_t at = w->now + rng_below(r, FIRST_MS * MS);
+
+		hold_up(w, at, (uint32_t)rng_below(r, w->nodes));
+	}
+	if (rng_chance(r, 3000))
+		replace(w, w->now + rng_below(r, FIRST_MS * MS));
+}
+
 void trouble_plan(struct world *w)
 {
+	if (w->trouble.early)
+		first_start(w);
 	if (may_begin(w, w->now))
 		fault_later(w, w->now + rng_below(&w->trouble.rng, w->plan.bound_us / 2),
 			    OP_TROUBLE, 0, 0);
@@ -201,21 +254,30 @@ void trouble_ring(struct world *w, uint64_t at)
 	begin(w, at + rng_below(&w->trouble.rng, hold + sync));
 }
 
-static bool store_useless(const struct store *s)
+static bool any_useless(const struct world *w)
 {
-	return s->blank || s->life > 1 || (s->witness != NULL && s->witness->lost);
+	bool useless = w->corruption.any;
+
+	for (uint32_t i = 0; i < w->stores; i++) {
+		const struct store *s = &w->store[i];
+
+		useless |= s->blank || s->life > 1 || (s->witness != NULL && s->witness->lost);
+	}
+	return useless;
+}
+
+bool trouble_before_first(const struct world *w)
+{
+	return w->trouble.early && any_useless(w) && !agreement_any(w);
 }
 
 /* With the last split or loss of power, a minority of the stores is lost, too.  That costs no time,
  * if all stores were good before. */
 void trouble_last(struct world *w)
 {
-	bool useless = w->corruption.any;
 	enum op op;
 
-	for (uint32_t s = 0; s < w->stores; s++)
-		useless |= store_useless(&w->store[s]);
-	if (w->stores == 1 || useless || !rng_chance(&w->trouble.rng, 5000))
+	if (w->stores == 1 || any_useless(w) || !rng_chance(&w->trouble.rng, 5000))
 		return;
 	op = rng_chance(&w->trouble.rng, 5000) ? OP_STORE_HANGS : OP_STORE_FAILS;
 	w->cover[COVER_STORE_LAST]++;

@@ -70,3 +70,11 @@ void agreement_landed(struct world *w, const struct worker *k, const struct slot
 	v->accepted = true;
 	compare(w, p, v);
 }
+
+bool agreement_any(const struct world *w)
+{
+	for (uint32_t i = 0; i < w->proposals.count; i++)
+		if (w->proposals.list[i].accepted)
+			return true;
+	return false;
+}

@@ -118,4 +118,5 @@ const char *const cover_name[COVER_COUNT] = {
 	"yes polls while a minority of the stores is away",
 	"losses of a minority of the stores with the last split or loss of power",
 	"schedules with disks and witnesses",
+	"very first starts with faults",
 };

@@ -106,6 +106,7 @@ struct proposals {
 };
 
 void agreement_landed(struct world *w, const struct worker *k, const struct slot *s);
+bool agreement_any(const struct world *w); /* has a node accepted a value? */
 
 /* ---- votes.c: which votes may be polled and counted (S1, S2, S3) ---- */
 
