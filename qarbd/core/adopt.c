@@ -149,7 +149,8 @@ static void join(struct step *st, struct arbiter *s)
 	step_note(st, NOTE_DISK_READY, st->a->own_slot, 0);
 }
 
-/* If the slot changes, another daemon runs under the same node id.
+/* If a new block of this node appears, another daemon runs under the same node id. A new block of
+ * the slot's former owner only begins the watch anew.
  * in: shown, the own slot on this arbiter; newest, on any.
  * returns: whether to go on watching. */
 static bool watch(struct step *st, struct arbiter *s, const struct slot *shown,
@@ -159,8 +160,10 @@ static bool watch(struct step *st, struct arbiter *s, const struct slot *shown,
 	bool same = shown->incarnation == s->watched_incarnation &&
 		    shown->sequence == s->watched_sequence;
 
-	if (s->watched_since_ms == 0) {
+	if (s->watched_since_ms == 0 ||
+	    (!same && shown->node_id != a->node_id && RULE(a_former_owner_is_waited_for))) {
 		s->watched_since_ms = later(st->now_ms, 1);
+		s->watched_ms = 0;
 		s->watched_incarnation = shown->incarnation;
 		s->watched_sequence = shown->sequence;
 		same = true;
@@ -263,6 +266,19 @@ void adopt_read_soon(struct step *st)
 	}
 }
 
+/* The own slot by this map. An arbiter that was away may have shown an older map before. What was
+ * read of another slot says nothing about this one. */
+static void find_own_slot(struct arb *a, const struct slot_map *map)
+{
+	a->map = *map;
+	a->own_slot = slot_map_find(map, a->node_id);
+	if (a->own_slot == a->watched_slot || !RULE(another_slot_is_read_anew))
+		return;
+	a->watched_slot = a->own_slot;
+	for (uint32_t i = 0; i < a->policy.arbiter_count; i++)
+		a->arbiter[i].watched_since_ms = a->arbiter[i].watched_ms = 0;
+}
+
 /* s is the first to show which arbiters belong together. What was read before may come from an
  * arbiter that does not belong to them. */
 static void forget_earlier_reads(struct step *st, const struct arbiter *s)
@@ -285,10 +301,8 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	const struct slot_read *r;
 	const struct slot *newest;
 
-	if (!a->round.ready) {
-		a->map = *map;
-		a->own_slot = slot_map_find(map, a->node_id);
-	}
+	if (!a->round.ready)
+		find_own_slot(a, map);
 	if (a->own_slot == SLOT_NONE) {
 		if (!s->read_faulty)
 			step_note(st, NOTE_NO_SLOT, a->node_id, 0);

@@ -41,6 +41,7 @@ struct shown {
 	/* the oldest hello that this arbiter has not confirmed yet; hello_since_ms 0:
 	 * there is none */
 	uint64_t hello_since_ms;
+	uint32_t hello_node_id;
 	uint64_t hello_incarnation;
 	uint64_t hello_sequence;
 	uint64_t heard_incarnation; /* of the last hello */
@@ -357,6 +358,7 @@ struct arb {
 	/* the slots: any visit may change the map, but peer and scan wait for a complete round */
 	struct disk_facts facts; /* the header of one arbiter of the set */
 	uint8_t own_slot;
+	uint8_t watched_slot;	/* adopt.c: own_slot at the last read, also after a close */
 	struct number map_bal;	/* of the value that holds the map below */
 	struct slot_map map;	/* of the highest value ever read */
 	struct arbiter_set set; /* of that value; count 0: one arbiter, or no value is known */

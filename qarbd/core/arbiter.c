@@ -339,14 +339,26 @@ static void lose_slot(struct step *st)
 	round_out(st);
 }
 
+/* Has another node written the own slot since this daemon took it over? The map may have given the
+ * slot back by now, but the state in memory is older than that block. */
+static bool written_by_another(const struct arb *a, const struct arbiter *s,
+			       const struct slot *shown)
+{
+	if (shown->node_id == a->node_id || !RULE(a_slot_that_comes_back_is_lost))
+		return false;
+	return shown->sequence > s->sequence ||
+	       (round_several(a) && shown->order.start >= a->round.own.order.claim);
+}
+
 /* returns: whether this read belongs to a round, and not to a look before one. */
-static bool still_ours(struct step *st, struct arbiter *s, const struct slot_map *map)
+static bool still_ours(struct step *st, struct arbiter *s, const struct slot_map *map,
+		       const struct slot *shown)
 {
 	struct arb *a = st->a;
 	bool look = s->purpose == READ_LOOK;
 
 	s->purpose = READ_ROUND;
-	if (map->node_id[a->own_slot] != a->node_id) {
+	if (map->node_id[a->own_slot] != a->node_id || written_by_another(a, s, shown)) {
 		lose_slot(st);
 		return false;
 	}
@@ -467,6 +479,6 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 	/* A look may be the first read that shows an agreed value. */
 	if (round_needs_all(a))
 		register_learn(a, io, &scan);
-	if (still_ours(st, s, map))
+	if (still_ours(st, s, map, &own->slot))
 		visited(st, s, io, used, &scan);
 }

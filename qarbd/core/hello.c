@@ -46,6 +46,9 @@ void hello_shown(struct step *st, struct arbiter *s, const struct event_io *io, 
 		const struct slot *slot = &io->slots[i].slot;
 		struct shown *w = &s->shown[i];
 
+		/* This node may have had an old map when the hello came. */
+		if (w->hello_node_id != st->a->map.node_id[i] && RULE(a_hello_goes_with_its_slot))
+			w->hello_since_ms = 0;
 		/* A corrupt slot confirms no hello. */
 		if ((s->verified & slot_bit(i)) == 0) {
 			open = open || w->hello_since_ms != 0;
@@ -96,6 +99,7 @@ void hello_take(struct step *st, struct arbiter *s, const struct event_hello *h)
 		return;
 	if (w->hello_since_ms == 0)
 		w->hello_since_ms = later(st->now_ms, 1);
+	w->hello_node_id = h->node_id;
 	w->hello_incarnation = h->incarnation;
 	w->hello_sequence = same ? h->sequence : UINT64_MAX;
 }

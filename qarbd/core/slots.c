@@ -67,31 +67,17 @@ static uint8_t slot_for_one_more(const struct step *st, const struct slot_map *m
 	return best;
 }
 
-/* Does slot i still show the last block that this node wrote before it was removed? */
-static bool shows_block_of(const struct arb *a, uint8_t i, uint32_t node_id)
-{
-	uint32_t its = 0, others = 0;
-
-	for (uint32_t k = 0; k < a->policy.arbiter_count; k++) {
-		const struct shown *w = &a->arbiter[k].shown[i];
-
-		if (w->read && w->node_id == node_id)
-			its |= 1U << k;
-		else if (w->read)
-			others |= 1U << k;
-	}
-	return its != 0 && !round_enough(a, others);
-}
-
 /* With one arbiter, a block does not verify if its node has another slot (slots_unwritten), and
  * then no round is complete. So a node that is added again can only get the slot back that still
  * shows its block. */
 static uint8_t slot_for(const struct step *st, const struct slot_map *map, uint32_t node_id)
 {
-	uint64_t used = slot_map_used(map);
+	uint64_t used = round_several(st->a) ? 0 : slot_map_used(map);
 
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
-		if (shows_block_of(st->a, i, node_id))
+		const struct shown *w = &st->a->arbiter[0].shown[i];
+
+		if (w->read && w->node_id == node_id)
 			return abandoned(st, map, i) ? i : SLOT_NONE;
 	}
 	return slot_for_one_more(st, map);

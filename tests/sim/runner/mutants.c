@@ -56,6 +56,9 @@ static const struct mutant_rule {
 	{ "a_rollback_is_not_hidden", 0, 0, "went-back-and-rots" },
 	{ "new_nodes_have_slots", 0, 0, "nodelist-add" },
 	{ "slots_are_given_if_nobody_wins", 0, 0, "nodelist-half" },
+	{ "a_former_owner_is_waited_for", 0, 0, "witness-removed-repeats" },
+	{ "a_slot_that_comes_back_is_lost", 0, 0, "nodelist-slot-back" },
+	{ "a_hello_goes_with_its_slot", 0, 0, "nodelist-hello-moved" },
 	{ "holders_keep_their_slots", 0, 0, "nodelist-holder" },
 	{ "a_silent_node_looks_first", 0, 0, "nodelist-return" },
 	/* the ranking */
@@ -113,6 +116,7 @@ static const struct mutant_rule {
 	{ "a_first_value_is_looked_for", 0, 0, "stores-agreed-late" },
 	{ "only_arbiters_of_the_set_count", 0, 0, "stores-foreign-first" },
 	{ "an_old_block_of_a_slot_is_read", 0, 0, "stores-slot-reused" },
+	{ "another_slot_is_read_anew", 0, 0, "stores-slot-moved" },
 	/* times that change */
 	{ "shorter_times_are_published_late", ANY, 2000, NULL },
 	{ "longer_times_are_used_late", CLASS_DIRECTED, 3000, NULL },
