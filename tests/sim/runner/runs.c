@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -132,6 +133,7 @@ bool runs_one(const struct options *o, uint64_t seed, FILE *out, bool verbose, s
 		if (o->list)
 			printf("seed %llu: %s (%s, %u nodes)\n", (unsigned long long)seed,
 			       w->violation.why, runs_class[w->class], w->nodes);
+		fflush(stdout);
 		res->failures++;
 		if (!res->failed) {
 			res->failed = true;
@@ -197,8 +199,9 @@ void runs_show_failure(const struct options *o, uint64_t seed, const char *why)
 	free(text);
 }
 
+/* out: running, the seed that it is at. */
 static void run_range(const struct options *o, uint64_t first, uint64_t step, uint64_t runs,
-		      bool stop_at_failure, struct result *res)
+		      bool stop_at_failure, struct result *res, uint64_t *running)
 {
 	for (uint64_t i = 0; i < runs; i++) {
 		uint64_t seed = first + i * step;
@@ -206,6 +209,7 @@ static void run_range(const struct options *o, uint64_t first, uint64_t step, ui
 
 		if (nodes < o->nodes_from || nodes > o->nodes_to)
 			continue;
+		*running = seed;
 		if (!runs_one(o, seed, NULL, false, res) && stop_at_failure)
 			return;
 	}
@@ -216,13 +220,16 @@ static bool share(const struct options *o, bool stop, struct result *total)
 {
 	int pipes[16][2];
 	uint32_t jobs = o->jobs > 16 ? 16 : o->jobs;
+	/* A failed CHECK() ends a process without a word. */
+	uint64_t *running = mmap(NULL, jobs * sizeof(*running), PROT_READ | PROT_WRITE,
+				 MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 
 	memset(total, 0, sizeof(*total));
 	fflush(stdout);
 	for (uint32_t j = 0; j < jobs; j++) {
 		pid_t pid;
 
-		if (pipe(pipes[j]) != 0 || (pid = fork()) < 0) {
+		if (running == MAP_FAILED || pipe(pipes[j]) != 0 || (pid = fork()) < 0) {
 			fprintf(stderr, "sim: %s\n", strerror(errno));
 			exit(1);
 		}
@@ -230,7 +237,7 @@ static bool share(const struct options *o, bool stop, struct result *total)
 			static struct result res;
 
 			run_range(o, o->first + j, jobs, (o->runs + jobs - 1 - j) / jobs, stop,
-				  &res);
+				  &res, &running[j]);
 			fflush(stdout);
 			_exit(write(pipes[j][1], &res, sizeof(res)) == sizeof(res) ? 0 : 1);
 		}
@@ -242,7 +249,8 @@ static bool share(const struct options *o, bool stop, struct result *total)
 
 		close(pipes[j][0]);
 		if (!whole) {
-			fprintf(stderr, "sim: a process that ran schedules died\n");
+			fprintf(stderr, "sim: the process that ran seed %llu died\n",
+				(unsigned long long)running[j]);
 			total->failures++;
 			continue;
 		}
@@ -262,6 +270,7 @@ static bool share(const struct options *o, bool stop, struct result *total)
 	}
 	while (wait(NULL) > 0)
 		;
+	munmap(running, jobs * sizeof(*running));
 	return total->failures == 0;
 }
 
