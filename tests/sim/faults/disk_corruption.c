@@ -118,10 +118,12 @@ static void do_one(struct world *w, enum op op, const struct worker *k, uint32_t
 		break;
 	case OP_SLOT_BACK:
 		TRACE(w, "the slot of node %u is as it was copied", k->node->id);
-		put_back(w, s, slot_bit(k->node->place.index));
+		put_back(w, s, slots_bit(k->node));
 		break;
 	case OP_ROT:
-		rot(w, k, (enum rot)param);
+		/* At the very first start, a node that was added may have no slot yet. */
+		if (slots_bit(k->node) != 0)
+			rot(w, k, (enum rot)param);
 		break;
 	default:
 		CHECK(false);
