@@ -112,6 +112,7 @@ void changes_open(struct world *w)
 	anchor = pick(w, &c->rng, not_sound);
 	if (anchor == w->nodes)
 		return;
+	c->anchor = anchor;
 	taken = slot_bit(anchor);
 	c->any = true;
 	if (w->nodes == 2 ? rng_chance(&c->rng, 6000) : rng_chance(&c->rng, 7500))
@@ -138,6 +139,22 @@ static uint32_t first_of(uint64_t mask)
 	return (uint32_t)__builtin_ctzll(mask);
 }
 
+/* A second node leaves as well, and `out` returns.  One of the two slots has changed hands by then,
+ * so `out` may get another one than it had.  A store that was away still shows the old map. */
+static void plan_move(struct world *w, uint32_t out, uint64_t at, uint64_t span)
+{
+	struct change *c = &w->change;
+	uint32_t second;
+
+	if (w->stores == 1 || w->nodes < 4)
+		return;
+	second = pick(w, &c->rng, c->coming | c->leaving | slot_bit(c->anchor));
+	c->leaving |= slot_bit(second);
+	fault_later(w, at + rng_below(&c->rng, 3 * SEC), OP_RETIRE, second, 0);
+	trouble_away(w, at, (uint32_t)((8 * SEC + span / 2) / MS));
+	fault_later(w, at + 8 * SEC + rng_below(&c->rng, span / 2), OP_ENLIST, out, 0);
+}
+
 /* One node takes the place of the other. Now and then they change again. */
 static void plan_replace(struct world *w, uint64_t from, uint64_t span)
 {
@@ -147,8 +164,10 @@ static void plan_replace(struct world *w, uint64_t from, uint64_t span)
 
 	fault_later(w, at, OP_RETIRE, out, 0);
 	fault_later(w, at + rng_below(&c->rng, 5 * SEC), OP_ENLIST, in, 0);
-	if (!rng_chance(&c->rng, 4000))
+	if (!rng_chance(&c->rng, 4000)) {
+		plan_move(w, out, at, span);
 		return;
+	}
 	at += 5 * SEC + rng_below(&c->rng, span / 2);
 	fault_later(w, at, OP_RETIRE, in, 0);
 	fault_later(w, at + rng_below(&c->rng, 5 * SEC), OP_ENLIST, out, 0);

@@ -244,6 +244,7 @@ struct change {
 	bool any;
 	bool replace; /* the disk has room for all nodes but one */
 	struct rng rng;
+	uint32_t anchor;   /* the index of a node that is always listed */
 	uint64_t coming;   /* not listed at the start */
 	uint64_t leaving;  /* to be taken out */
 	uint64_t retiring; /* is being shut down for that */
@@ -276,6 +277,8 @@ void trouble_open(struct world *w);
 void trouble_plan(struct world *w);
 void trouble_next(struct world *w);		 /* OP_TROUBLE */
 void trouble_ring(struct world *w, uint64_t at); /* a ring will form */
+/* A minority of the stores fails for all nodes, for at most ms. */
+void trouble_away(struct world *w, uint64_t at, uint32_t ms);
 void trouble_last(struct world *w);
 /* Was a store spoiled before a first value was agreed on?  That value needs all of them. */
 bool trouble_before_first(const struct world *w);

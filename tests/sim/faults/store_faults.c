@@ -254,6 +254,15 @@ void trouble_ring(struct world *w, uint64_t at)
 	begin(w, at + rng_below(&w->trouble.rng, hold + sync));
 }
 
+void trouble_away(struct world *w, uint64_t at, uint32_t ms)
+{
+	uint32_t stores = minority(w);
+
+	if (stores != 0)
+		fault_later_on(w, at, OP_STORE_FAILS, 0,
+			       (uint32_t)rng_range(&w->trouble.rng, ms / 2, ms), stores);
+}
+
 static bool any_useless(const struct world *w)
 {
 	bool useless = w->corruption.any;
