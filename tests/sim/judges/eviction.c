@@ -121,7 +121,8 @@ static bool untold(const struct world *w, const struct node *n, const struct nod
 	return !w->node[t->fence.by].proc[PROC_DECIDER].alive && n->vq.ring_at < t->fence.at;
 }
 
-/* Do more than half of the stores show this life of t, and that it runs? */
+/* Do more than half of the stores show this life of t, and that it runs?  One that was replaced
+ * may have shown it. */
 static bool shown_running(const struct world *w, const struct node *t, uint64_t incarnation)
 {
 	uint32_t count = 0;
@@ -129,8 +130,9 @@ static bool shown_running(const struct world *w, const struct node *t, uint64_t 
 	for (uint32_t s = 0; s < w->stores; s++) {
 		const struct record *r = &t->record[s];
 
-		count += r->has_landed && r->landed->slot.incarnation == incarnation &&
-			 r->landed->slot.state == SLOT_RUNNING;
+		count += w->store[s].replaced_at != 0 ||
+			 (r->has_landed && r->landed->slot.incarnation == incarnation &&
+			  r->landed->slot.state == SLOT_RUNNING);
 	}
 	return 2 * count > w->stores;
 }
