@@ -242,9 +242,35 @@ void decider_event(struct world *w, struct node *n, const struct ev *e)
 	decider_step(w, n, &w->mail.event[k]);
 }
 
+static bool of_worker(const struct event *e)
+{
+	return e->type == EVENT_WRITE_DONE || e->type == EVENT_READ_DONE ||
+	       e->type == EVENT_DISK_OPENED || e->type == EVENT_DISK_CLOSED;
+}
+
+/* The daemon asks one worker after the other, whichever of them ended first. */
+static void sort_inbox(const struct world *w, struct decider *d)
+{
+	for (uint32_t i = 1; i < d->inbox_count; i++) {
+		uint32_t post = d->inbox[i], place = i;
+		const struct event *e = &w->mail.event[post];
+
+		for (uint32_t k = i; k > 0 && of_worker(e); k--) {
+			const struct event *before = &w->mail.event[d->inbox[k - 1]];
+
+			if (!of_worker(before) || before->arbiter_index <= e->arbiter_index)
+				continue;
+			d->inbox[place] = d->inbox[k - 1];
+			place = k - 1;
+		}
+		d->inbox[place] = post;
+	}
+}
+
 void decider_continue(struct world *w, struct node *n)
 {
 	n->decider.on_at = w->now;
+	sort_inbox(w, &n->decider);
 	/* Timer first or mail first: both happen. */
 	if (!w->story && rng_chance(&w->rng, 5000))
 		decider_tick(w, n);
