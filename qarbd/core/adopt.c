@@ -140,7 +140,8 @@ static void adopt(struct step *st, const struct slot *block, const struct value 
 /* From now on this arbiter takes part.  in: s->sequence, that of the newest block there. */
 static void join(struct step *st, struct arbiter *s)
 {
-	s->sequence += SEQUENCE_SKIP + st->now_ms;
+	s->taken_sequence = s->sequence + SEQUENCE_SKIP;
+	s->sequence = s->taken_sequence + st->now_ms;
 	s->phase = DISK_BEATING;
 	s->io = VISIT_IDLE;
 	s->due_ms = 0;
@@ -180,13 +181,30 @@ static bool watch(struct step *st, struct arbiter *s, const struct slot *shown,
 	return st->now_ms < s->watched_since_ms + timing_x_ms(&newest->timings);
 }
 
-/* A slot that this node has never written belongs to it once the map that says so is agreed on. */
+/* Has a node accepted a map without this one in its slot, since this one wrote `own`? */
+static bool was_given_away(const struct arb *a, const struct event_io *io, const struct slot *own)
+{
+	uint64_t used = slot_map_used(&a->map);
+
+	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+		const struct slot *s = round_shows(a, io, i);
+
+		if (number_compare(&s->bal, &own->seen) > 0 &&
+		    number_compare(&s->seen, &s->bal) == 0 &&
+		    s->value.map.node_id[a->own_slot] != a->node_id)
+			return RULE(a_slot_is_given_back_by_agreement);
+	}
+	return false;
+}
+
+/* A slot that this node has never written, or that it gets back, belongs to it once the map that
+ * says so is agreed on. */
 static bool not_given_yet(struct arb *a, const struct event_io *io, const struct slot *newest)
 {
 	uint64_t used = slot_map_used(&a->map);
 	struct value agreed;
 
-	if (!slots_unwritten(a, &a->map, newest, a->own_slot))
+	if (!slots_unwritten(a, &a->map, newest, a->own_slot) && !was_given_away(a, io, newest))
 		return false;
 	return arbiter_verified(a, io, used, &a->map) != used || !register_agreed(a, io, &agreed) ||
 	       slot_map_find(&agreed.map, a->node_id) != a->own_slot;

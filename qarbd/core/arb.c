@@ -113,11 +113,12 @@ static void publish_state(struct step *st)
 	struct arb *a = st->a;
 	struct slot *own = &a->round.own;
 	uint32_t watchdog_ms = times_watchdog_ms(a, own);
-	bool news = own->registered != a->registered || own->fit != a->fit ||
-		    own->score != a->score || own->score_max != a->score_max ||
-		    own->weight != a->weight || own->watchdog_ms != watchdog_ms;
+	bool registered = selfact_registered(a);
+	bool news = own->registered != registered || own->fit != a->fit || own->score != a->score ||
+		    own->score_max != a->score_max || own->weight != a->weight ||
+		    own->watchdog_ms != watchdog_ms;
 
-	own->registered = a->registered;
+	own->registered = registered;
 	own->fit = a->fit;
 	own->score = a->score;
 	own->score_max = a->score_max;

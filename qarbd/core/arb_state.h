@@ -53,14 +53,16 @@ struct arbiter {
 	enum visit_phase io;
 	enum read_purpose purpose; /* of the read outstanding */
 	bool taken;		   /* the own slot was taken over here: later it is only reopened */
+	bool landed;		   /* the last block that was submitted is known to be there */
 	bool not_shared;
-	bool own_older;	  /* the last read of the own slot showed less than the last write */
+	bool own_older;	  /* the last read of the own slot showed less than had landed */
 	bool read_faulty; /* the last read failed, or had a slot that did not verify */
 	bool lost_noted;
 	uint8_t rolled_back_reads; /* reads in a row that showed less than was seen before */
 	uint8_t copy_complete;	   /* holds the newest block that is known to be complete */
 	uint64_t round;		   /* the one whose block was written last */
 	uint64_t sequence;	   /* of that block */
+	uint64_t taken_sequence;   /* each daemon that takes the slot over here later is above it */
 	uint64_t token;		   /* of the I/O outstanding */
 	uint64_t mask;		   /* slots of the last read */
 	uint64_t verified;	   /* of them, verified in the last complete visit */
@@ -97,8 +99,9 @@ struct round {
 	uint64_t begin_ms;   /* its block was first submitted */
 	uint64_t read_ms;    /* its first read was submitted; 0: none was */
 	uint64_t shown_ms;   /* the first of its reads ended */
-	uint64_t hurry_until_ms;    /* rounds follow each other at once until then */
-	uint64_t ready_ms;	    /* the own slot was taken over, and rounds began */
+	uint64_t read_end_ms;	 /* the latest end of any read; reads are not taken in that order */
+	uint64_t hurry_until_ms; /* rounds follow each other at once until then */
+	uint64_t ready_ms;	 /* the own slot was taken over, and rounds began */
 	uint64_t complete_begin_ms; /* begin_ms of the last complete round */
 	uint64_t complete_end_ms;
 	uint64_t looked_ms; /* the own slot was ours then, as enough arbiters showed */
@@ -149,7 +152,6 @@ struct peer {
 /* The highest of everything that one complete round showed. */
 struct scan {
 	uint64_t start_ms;
-	uint64_t end_ms;
 	struct ballot mbal;
 	uint8_t mbal_slot;
 	struct number bal;

@@ -14,11 +14,6 @@ uint64_t arbiter_last_ms(const struct arbiter *s)
 									      : s->ready_ms;
 }
 
-bool arbiter_landed(const struct arbiter *s)
-{
-	return s->io != VISIT_WRITING && s->io != VISIT_LATE && s->purpose == READ_ROUND;
-}
-
 bool arbiter_sound(const struct arbiter *s)
 {
 	return s->phase == DISK_BEATING && !s->own_older && !s->read_faulty &&
@@ -48,6 +43,7 @@ void arbiter_write(struct step *st, struct arbiter *s)
 	if (!RULE(a_complete_copy_is_kept))
 		copy = s->copy_complete;
 	s->sequence++;
+	s->landed = false;
 	s->round = a->round.number;
 	s->io = VISIT_WRITING;
 	s->purpose = READ_ROUND;
@@ -134,6 +130,7 @@ void arbiter_out(struct step *st, struct arbiter *s)
 	struct arb *a = st->a;
 
 	s->phase = DISK_OUT;
+	s->landed = false;
 	s->purpose = READ_ROUND;
 	round_again(st, s, 0);
 	if (round_usable(a))
@@ -174,6 +171,7 @@ void arbiter_write_done(struct step *st, struct arbiter *s, const struct event_i
 		s->due_ms = st->now_ms + st->a->policy.late_ms;
 		break;
 	case IO_DONE:
+		s->landed = true;
 		s->copy_complete = (uint8_t)(1 - s->copy_complete);
 		read_slots(st, s, mask_in_use(st->a));
 		break;
@@ -314,11 +312,20 @@ static bool shows_newest(const struct arb *a, const struct arbiter *s, const str
 static void look_for_failed(const struct arb *a, struct arbiter *s, const struct slot_read *own)
 {
 	if (own->rc == RC_OK && shows_newest(a, s, &own->slot)) {
+		s->landed = true;
 		s->copy_complete = own->copy;
 		s->purpose = READ_ROUND;
 	} else {
 		s->purpose = READ_LOOK;
 	}
+}
+
+/* Does the own slot show less than it should? A look may follow a write that never landed. */
+static bool shows_older(const struct arb *a, const struct arbiter *s, const struct slot *shown)
+{
+	if (!s->landed && RULE(a_failed_write_is_no_rollback))
+		return shown->sequence < s->shown[a->own_slot].sequence;
+	return !shows_newest(a, s, shown);
 }
 
 /* S6: does the arbiter show what this node wrote? */
@@ -346,7 +353,7 @@ static bool written_by_another(const struct arb *a, const struct arbiter *s,
 {
 	if (shown->node_id == a->node_id || !RULE(a_slot_that_comes_back_is_lost))
 		return false;
-	return shown->sequence > s->sequence ||
+	return shown->sequence > s->taken_sequence ||
 	       (round_several(a) && shown->order.start >= a->round.own.order.claim);
 }
 
@@ -454,7 +461,7 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 		own_corrupt(st, s, own->rc, &scan, map);
 		return;
 	}
-	s->own_older = !shows_newest(a, s, &own->slot);
+	s->own_older = shows_older(a, s, &own->slot);
 	shown = arbiter_verified(a, io, used, map);
 	if (!go_on_without(st, s, used & ~shown, io))
 		return;

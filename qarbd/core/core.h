@@ -145,8 +145,6 @@ bool arbiter_sound(const struct arbiter *s);
 /* Is it one of the arbiters that belong together, as far as they are known? If not, it may be a new
  * disk: it does not count, and its next read refuses it. */
 bool arbiter_in_set(const struct arb *a, const struct arbiter *s);
-/* Has the last submitted block landed? This says nothing of an arbiter that is out of use. */
-bool arbiter_landed(const struct arbiter *s);
 /* returns: the slots in use that could be verified. */
 uint64_t arbiter_verified(const struct arb *a, const struct event_io *io, uint64_t used,
 			  const struct slot_map *map);
@@ -391,6 +389,9 @@ void poison_status(const struct arb *a, struct evict_status *s);
 /* --- selfact.c: the node that is poisoned or loses its vote */
 /* A complete read was taken: does it contain the own poison? */
 void selfact_read(struct step *st);
+/* Is the own slot to say that the device is registered? With several arbiters a poisoned node
+ * denies that, so that no leader grants it the vote. */
+bool selfact_registered(const struct arb *a);
 void selfact_run(struct step *st);
 
 /* --- vote.c: the own vote */

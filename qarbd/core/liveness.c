@@ -38,11 +38,15 @@ static bool poisoned(const struct arb *a, const struct slot *s)
 	return false;
 }
 
+/* With several arbiters an order may stand on a minority, where its target never reads it. So there
+ * the target itself says that it is poisoned (selfact_registered). */
 bool peer_available(const struct arb *a, uint8_t i)
 {
 	const struct slot *s = &a->peer[i].slot;
 
-	return peer_live(a, i) && s->registered && !poisoned(a, s);
+	if (!peer_live(a, i) || !s->registered)
+		return false;
+	return (round_several(a) && RULE(only_poison_that_was_read_counts)) || !poisoned(a, s);
 }
 
 /* Nobody waits for a slot that is only starting or leaving, or that was given to a node which has
@@ -159,6 +163,8 @@ static void update_one(struct step *st, const struct event_io *io, uint8_t i)
 	const struct slot *s = round_shows(a, io, i);
 	struct peer *p = &a->peer[i];
 	uint64_t dead_ms = dead_after_ms(st, p);
+	/* Another arbiter may have shown this block, by a read that ended later than io. */
+	uint64_t end_ms = later(a->round.read_end_ms, 1);
 	bool changed = !p->read || !slot_same_block(s, &p->slot);
 
 	if (changed) {
@@ -166,8 +172,8 @@ static void update_one(struct step *st, const struct event_io *io, uint8_t i)
 		bool was_dead = !first && p->classified && !p->alive;
 
 		if (first || s->incarnation != p->slot.incarnation ||
-		    io->end_ms - p->first_end_ms >= dead_ms)
-			p->back_ms = later(io->end_ms, 1);
+		    end_ms - p->first_end_ms >= dead_ms)
+			p->back_ms = end_ms;
 		if (first || !ring_same(&s->view.ring, &p->slot.view.ring))
 			p->view_ms = st->now_ms;
 		if (first || s->incarnation != p->slot.incarnation)
@@ -176,7 +182,7 @@ static void update_one(struct step *st, const struct event_io *io, uint8_t i)
 			p->ran_incarnation = s->incarnation;
 		p->slot = *s;
 		p->read = true;
-		p->first_end_ms = later(io->end_ms, 1);
+		p->first_end_ms = end_ms;
 		p->heard_ms = p->first_end_ms;
 		p->unseen_ms = round_found_ms(st, io, i);
 		p->alive = !first;

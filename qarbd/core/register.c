@@ -7,13 +7,12 @@
 
 #include "core/core.h"
 
-static void scan_begin(struct scan *scan, uint64_t start_ms, uint64_t end_ms)
+static void scan_begin(struct scan *scan, uint64_t start_ms)
 {
 	memset(scan, 0, sizeof(*scan));
 	scan->mbal_slot = SLOT_NONE;
 	scan->bal_slot = SLOT_NONE;
 	scan->start_ms = start_ms;
-	scan->end_ms = end_ms;
 }
 
 static void scan_slot(struct scan *scan, const struct slot *s, uint8_t i)
@@ -32,7 +31,7 @@ static void scan_slot(struct scan *scan, const struct slot *s, uint8_t i)
 
 void register_scan(const struct event_io *io, uint64_t mask, struct scan *scan)
 {
-	scan_begin(scan, io->start_ms, io->end_ms);
+	scan_begin(scan, io->start_ms);
 	for (uint8_t i = slot_first(mask); i < NODES_MAX; i = slot_next(mask, i)) {
 		if (io->slots[i].rc == RC_OK)
 			scan_slot(scan, &io->slots[i].slot, i);
@@ -43,7 +42,7 @@ void register_scan_round(struct arb *a, const struct event_io *io, uint64_t used
 {
 	uint64_t mask = io->mask | used;
 
-	scan_begin(&a->scan, a->round.read_ms, io->end_ms);
+	scan_begin(&a->scan, a->round.read_ms);
 	for (uint8_t i = slot_first(mask); i < NODES_MAX; i = slot_next(mask, i))
 		scan_slot(&a->scan, round_shows(a, io, i), i);
 }

@@ -72,7 +72,7 @@ static bool is_shared(const struct arb *a, const struct arbiter *s)
 
 static bool is_landed(const struct arb *a, const struct arbiter *s)
 {
-	return s->taken && s->round == a->round.number && arbiter_landed(s);
+	return s->round == a->round.number && s->landed;
 }
 
 bool round_usable(const struct arb *a)
@@ -500,6 +500,8 @@ void round_visited(struct step *st, struct arbiter *s, const struct event_io *io
 	r->news_since_ms = news_since_ms(st, s);
 	s->read_ms = io->start_ms;
 	s->read_end_ms = st->now_ms;
+	r->read_end_ms = RULE(silence_counts_from_the_last_read) ? later(r->read_end_ms, io->end_ms)
+								 : io->end_ms;
 	if (part) {
 		r->visited |= 1U << before;
 		r->read_ms = r->read_ms == 0 ? io->start_ms : earlier(r->read_ms, io->start_ms);

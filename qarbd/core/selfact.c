@@ -38,6 +38,11 @@ void selfact_read(struct step *st)
 	}
 }
 
+bool selfact_registered(const struct arb *a)
+{
+	return a->registered && !(a->evictor.poisoned && round_several(a));
+}
+
 /* on_loss follows a "no" if the arbiters are lost, or if a decision went against this node. */
 static bool is_loss(enum vote_reason reason)
 {

@@ -60,7 +60,7 @@ struct slot {
 	uint64_t config_hash;
 	struct view view;
 	/* availability */
-	bool registered; /* the quorum device is registered with votequorum */
+	bool registered; /* its quorum device is; several arbiters: and it is not poisoned */
 	bool fit;	 /* score >= min score */
 	uint32_t score;
 	uint32_t score_max;

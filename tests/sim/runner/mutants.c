@@ -117,6 +117,10 @@ static const struct mutant_rule {
 	{ "only_arbiters_of_the_set_count", 0, 0, "stores-foreign-first" },
 	{ "an_old_block_of_a_slot_is_read", 0, 0, "stores-slot-reused" },
 	{ "another_slot_is_read_anew", 0, 0, "stores-slot-moved" },
+	{ "a_slot_is_given_back_by_agreement", 0, 0, "stores-slot-back-unagreed" },
+	{ "silence_counts_from_the_last_read", 0, 0, "stores-reads-out-of-order" },
+	{ "a_failed_write_is_no_rollback", 0, 0, "stores-rots-after-failure" },
+	{ "only_poison_that_was_read_counts", 0, 0, "stores-poison-on-one" },
 	/* times that change */
 	{ "shorter_times_are_published_late", ANY, 2000, NULL },
 	{ "longer_times_are_used_late", CLASS_DIRECTED, 3000, NULL },
