@@ -152,12 +152,13 @@ static void join(struct step *st, struct arbiter *s)
 
 /* If a new block of this node appears, another daemon runs under the same node id. A new block of
  * the slot's former owner only begins the watch anew.
- * in: shown, the own slot on this arbiter; newest, on any.
+ * in: newest, of the own slot on any arbiter.
  * returns: whether to go on watching. */
-static bool watch(struct step *st, struct arbiter *s, const struct slot *shown,
+static bool watch(struct step *st, struct arbiter *s, const struct event_io *io,
 		  const struct slot *newest)
 {
 	const struct arb *a = st->a;
+	const struct slot *shown = &io->slots[a->own_slot].slot;
 	bool same = shown->incarnation == s->watched_incarnation &&
 		    shown->sequence == s->watched_sequence;
 
@@ -178,10 +179,12 @@ static bool watch(struct step *st, struct arbiter *s, const struct slot *shown,
 	if (newest->state == SLOT_NEVER || newest->host_life == a->host_life ||
 	    (newest->state == SLOT_LEAVING && newest->cast == CAST_NONE))
 		return false;
-	return st->now_ms < s->watched_since_ms + timing_x_ms(&newest->timings);
+	return round_look_ms(st, io->start_ms) <
+	       s->watched_since_ms + timing_x_ms(&newest->timings);
 }
 
-/* Has a node accepted a map without this one in its slot, since this one wrote `own`? */
+/* Does the newest accepted map give the slot to another node, and is it newer than `own`? Only a
+ * slot that still holds that value can show this. */
 static bool was_given_away(const struct arb *a, const struct event_io *io, const struct slot *own)
 {
 	uint64_t used = slot_map_used(&a->map);
@@ -190,7 +193,7 @@ static bool was_given_away(const struct arb *a, const struct event_io *io, const
 		const struct slot *s = round_shows(a, io, i);
 
 		if (number_compare(&s->bal, &own->seen) > 0 &&
-		    number_compare(&s->seen, &s->bal) == 0 &&
+		    number_compare(&s->bal, &a->scan.seen) == 0 &&
 		    s->value.map.node_id[a->own_slot] != a->node_id)
 			return RULE(a_slot_is_given_back_by_agreement);
 	}
@@ -226,7 +229,7 @@ static uint32_t ready_arbiters(const struct step *st, uint64_t *looked_ms)
 		    st->now_ms - s->watched_ms > 2 * (uint64_t)a->policy.interval_ms)
 			continue;
 		set |= 1U << i;
-		*looked_ms = earlier(*looked_ms, s->watched_ms);
+		*looked_ms = earlier(*looked_ms, s->looked_ms);
 	}
 	return set;
 }
@@ -367,7 +370,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	}
 	/* Without the host life nobody knows whether the casts in the slot are still counted:
 	 * write nothing. */
-	if (a->host_life == 0 || watch(st, s, &r->slot, newest)) {
+	if (a->host_life == 0 || watch(st, s, io, newest)) {
 		round_remember(a, io, used, st->now_ms);
 		if (s->phase == DISK_ADOPTING)
 			wait(st, s);
@@ -375,6 +378,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	}
 	s->read_faulty = false;
 	s->watched_ms = later(st->now_ms, 1);
+	s->looked_ms = round_look_ms(st, io->start_ms);
 	adopt_if_enough(st, io, newest);
 	round_remember(a, io, used, st->now_ms);
 }

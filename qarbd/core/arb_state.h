@@ -78,7 +78,8 @@ struct arbiter {
 	uint64_t watched_since_ms;
 	uint64_t watched_sequence;
 	uint64_t watched_incarnation;
-	uint64_t watched_ms; /* the last read that found nothing to wait for; 0: none */
+	uint64_t watched_ms; /* the last read that found nothing to wait for ended; 0: none */
+	uint64_t looked_ms;  /* it began */
 	struct shown shown[NODES_MAX];
 };
 
@@ -98,7 +99,6 @@ struct round {
 	uint64_t due_ms;     /* of the next one */
 	uint64_t begin_ms;   /* its block was first submitted */
 	uint64_t read_ms;    /* its first read was submitted; 0: none was */
-	uint64_t shown_ms;   /* the first of its reads ended */
 	uint64_t read_end_ms;	 /* the latest end of any read; reads are not taken in that order */
 	uint64_t hurry_until_ms; /* rounds follow each other at once until then */
 	uint64_t ready_ms;	 /* the own slot was taken over, and rounds began */

@@ -358,10 +358,11 @@ static bool written_by_another(const struct arb *a, const struct arbiter *s,
 }
 
 /* returns: whether this read belongs to a round, and not to a look before one. */
-static bool still_ours(struct step *st, struct arbiter *s, const struct slot_map *map,
-		       const struct slot *shown)
+static bool still_ours(struct step *st, struct arbiter *s, const struct event_io *io,
+		       const struct slot_map *map)
 {
 	struct arb *a = st->a;
+	const struct slot *shown = &io->slots[a->own_slot].slot;
 	bool look = s->purpose == READ_LOOK;
 
 	s->purpose = READ_ROUND;
@@ -371,14 +372,14 @@ static bool still_ours(struct step *st, struct arbiter *s, const struct slot_map
 	}
 	if (!look)
 		return true;
-	round_looked(st, s, st->now_ms);
+	round_looked(st, s, io, st->now_ms);
 	return false;
 }
 
 /* Both copies of the own slot are corrupt. The full state is still in memory, so the slot can be
  * written again. */
-static void own_corrupt(struct step *st, struct arbiter *s, enum rc rc, const struct scan *scan,
-			const struct slot_map *map)
+static void own_corrupt(struct step *st, struct arbiter *s, const struct event_io *io,
+			const struct scan *scan, const struct slot_map *map)
 {
 	const struct arb *a = st->a;
 
@@ -394,9 +395,9 @@ static void own_corrupt(struct step *st, struct arbiter *s, enum rc rc, const st
 		read_again(st, s, false);
 		return;
 	}
-	step_note(st, NOTE_SLOT_UNREADABLE, a->own_slot, rc);
+	step_note(st, NOTE_SLOT_UNREADABLE, a->own_slot, io->slots[a->own_slot].rc);
 	s->purpose = READ_ROUND;
-	round_looked(st, s, st->now_ms + timing_hurry_ms(&a->policy));
+	round_looked(st, s, io, st->now_ms + timing_hurry_ms(&a->policy));
 }
 
 /* This read has passed all checks that concern one arbiter alone. */
@@ -458,7 +459,7 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 	}
 	own = &io->slots[a->own_slot];
 	if (own->rc != RC_OK) {
-		own_corrupt(st, s, own->rc, &scan, map);
+		own_corrupt(st, s, io, &scan, map);
 		return;
 	}
 	s->own_older = shows_older(a, s, &own->slot);
@@ -486,6 +487,6 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 	/* A look may be the first read that shows an agreed value. */
 	if (round_needs_all(a))
 		register_learn(a, io, &scan);
-	if (still_ours(st, s, map, &own->slot))
+	if (still_ours(st, s, io, map))
 		visited(st, s, io, used, &scan);
 }

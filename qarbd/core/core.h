@@ -166,7 +166,10 @@ uint64_t round_last_ms(const struct arb *a);
 void round_visited(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used);
 /* This arbiter showed that the own slot is still ours, or that both of its copies are corrupt.
  * in: due_ms, when the next write is due. */
-void round_looked(struct step *st, struct arbiter *s, uint64_t due_ms);
+void round_looked(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t due_ms);
+/* When was the own slot as a read shows it? A read may hang, or wait for a decider that stands
+ * still. So only its start is certain. */
+uint64_t round_look_ms(const struct step *st, uint64_t start_ms);
 /* This arbiter must take the block once more, or is out of use. in: due_ms, when; 0: as before. */
 void round_again(struct step *st, struct arbiter *s, uint64_t due_ms);
 void round_reopened(struct step *st, struct arbiter *s);
@@ -224,6 +227,8 @@ bool hello_pending(const struct arb *a);
 void liveness_take_round(struct step *st, const struct event_io *io, uint64_t used);
 /* Is the node known to be alive, is its daemon running, and does it report a ring? */
 bool peer_live(const struct arb *a, uint8_t i);
+/* Does any slot hold a poison order for the writer of this block? */
+bool peer_poisoned(const struct arb *a, const struct slot *s);
 /* Could it use a grant? It is live, has registered its device and is not poisoned. */
 bool peer_available(const struct arb *a, uint8_t i);
 /* Must a leader wait for this slot to be classified? */

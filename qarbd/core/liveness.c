@@ -20,7 +20,7 @@ bool peer_live(const struct arb *a, uint8_t i)
 	       s->incarnation != 0 && !ring_none(&s->view.ring);
 }
 
-static bool poisoned(const struct arb *a, const struct slot *s)
+bool peer_poisoned(const struct arb *a, const struct slot *s)
 {
 	uint64_t used = slot_map_used(&a->map);
 
@@ -46,7 +46,7 @@ bool peer_available(const struct arb *a, uint8_t i)
 
 	if (!peer_live(a, i) || !s->registered)
 		return false;
-	return (round_several(a) && RULE(only_poison_that_was_read_counts)) || !poisoned(a, s);
+	return (round_several(a) && RULE(only_poison_that_was_read_counts)) || !peer_poisoned(a, s);
 }
 
 /* Nobody waits for a slot that is only starting or leaving, or that was given to a node which has

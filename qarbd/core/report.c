@@ -29,7 +29,8 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 	s->cast = p->slot.cast;
 	s->watchdog_armed = p->slot.watchdog_armed;
 	s->watchdog_ms = p->slot.watchdog_ms;
-	s->registered = p->slot.registered;
+	/* See selfact_registered(). */
+	s->registered = p->slot.registered || (round_several(a) && peer_poisoned(a, &p->slot));
 	s->fit = p->slot.fit;
 	s->score = p->slot.score;
 	s->score_max = p->slot.score_max;

@@ -126,6 +126,11 @@ void round_fast_until(struct arb *a, uint64_t until_ms)
 	a->round.hurry_until_ms = later(a->round.hurry_until_ms, until_ms);
 }
 
+uint64_t round_look_ms(const struct step *st, uint64_t start_ms)
+{
+	return RULE(a_look_is_as_old_as_its_start) ? start_ms : st->now_ms;
+}
+
 /* After a silence of the takeover time the own slot may have been given to another node. So read
  * the slot before writing it again. */
 static bool must_look(const struct step *st)
@@ -150,8 +155,8 @@ static bool is_overdue(const struct step *st)
 
 	if (!r->look)
 		return must_look(st);
-	return round_needs_all(a) && r->shown_ms != 0 &&
-	       st->now_ms >= r->shown_ms + a->policy.dead_ms && RULE(a_first_value_is_looked_for);
+	return round_needs_all(a) && r->read_ms != 0 &&
+	       st->now_ms >= r->read_ms + a->policy.dead_ms && RULE(a_first_value_is_looked_for);
 }
 
 /* ---- the arbiters take part ---- */
@@ -203,6 +208,15 @@ void round_reopened(struct step *st, struct arbiter *s)
 		r->due_ms = earlier(r->due_ms, s->due_ms);
 }
 
+/* This read belongs to the present round. */
+static void count_read(const struct step *st, const struct event_io *io)
+{
+	struct round *r = &st->a->round;
+
+	r->visited |= 1U << st->arbiter_index;
+	r->read_ms = r->read_ms == 0 ? io->start_ms : earlier(r->read_ms, io->start_ms);
+}
+
 /* An arbiter may have been visited before another one showed which arbiters belong together. If it
  * is not one of them, that visit does not count. */
 static void drop_foreign(struct arb *a)
@@ -213,7 +227,7 @@ static void drop_foreign(struct arb *a)
 	}
 }
 
-void round_looked(struct step *st, struct arbiter *s, uint64_t due_ms)
+void round_looked(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t due_ms)
 {
 	struct arb *a = st->a;
 	struct round *r = &a->round;
@@ -221,17 +235,16 @@ void round_looked(struct step *st, struct arbiter *s, uint64_t due_ms)
 	/* This look followed a failed write: the arbiter speaks only for itself. */
 	if (!r->look) {
 		if (round_enough(a, 1U << st->arbiter_index))
-			r->looked_ms = st->now_ms;
+			r->looked_ms = round_look_ms(st, io->start_ms);
 		round_again(st, s, due_ms);
 		return;
 	}
 	s->io = VISIT_IDLE;
-	r->visited |= 1U << st->arbiter_index;
-	r->shown_ms = r->shown_ms == 0 ? st->now_ms : r->shown_ms;
+	count_read(st, io);
 	drop_foreign(a);
 	if (!round_enough(a, r->visited))
 		return;
-	r->looked_ms = r->shown_ms;
+	r->looked_ms = round_look_ms(st, r->read_ms);
 	r->open = false;
 	r->due_ms = due_ms;
 }
@@ -256,7 +269,7 @@ static void begin(struct step *st)
 	r->open = true;
 	r->again = false;
 	r->visited = 0;
-	r->read_ms = r->shown_ms = 0;
+	r->read_ms = 0;
 	r->look = must_look(st);
 	if (r->look)
 		return;
@@ -403,7 +416,7 @@ static void count_round(struct step *st)
 
 	r->open = false;
 	look_back(st);
-	r->looked_ms = r->shown_ms;
+	r->looked_ms = round_look_ms(st, r->read_ms);
 	r->complete_begin_ms = r->begin_ms;
 	r->due_ms = r->begin_ms + a->policy.interval_ms;
 	r->own.beats++;
@@ -502,11 +515,8 @@ void round_visited(struct step *st, struct arbiter *s, const struct event_io *io
 	s->read_end_ms = st->now_ms;
 	r->read_end_ms = RULE(silence_counts_from_the_last_read) ? later(r->read_end_ms, io->end_ms)
 								 : io->end_ms;
-	if (part) {
-		r->visited |= 1U << before;
-		r->read_ms = r->read_ms == 0 ? io->start_ms : earlier(r->read_ms, io->start_ms);
-		r->shown_ms = r->shown_ms == 0 ? st->now_ms : r->shown_ms;
-	}
+	if (part)
+		count_read(st, io);
 	read_all_slots(a, used);
 	drop_foreign(a);
 	if (!part || !all_shown(a, counted(a), used)) {

@@ -157,8 +157,8 @@ void contents_submit(struct world *w, struct node *n, uint32_t store, struct blo
 	check_times(w, n, r, b);
 	if (r->denied)
 		fail(w, "S6: node %u writes on, and the disk did not show its last block", n->id);
-	/* Any store shows whose slot it is. */
-	read_ms = RECORD_MOST(w, n, read_ms);
+	/* Any store shows whose slot it is, as of the start of a read. */
+	read_ms = RECORD_MOST(w, n, look_ms);
 	if (r->read_ms != 0 && b->submit_ms > read_ms + x_ms)
 		fail(w, "S4: node %u writes after %llu ms of silence without a look at its slot",
 		     n->id, (unsigned long long)(b->submit_ms - read_ms));
