@@ -250,10 +250,13 @@ static void faults(struct world *w)
 	corruption_plan(w);
 	ringid_days(w);
 	witness_plan(w);
-	trouble_plan(w);
-	/* Not two things at once, because a write that lands late renews the takeover time. */
-	if (impaired)
+	/* Not two things at once, because a write that lands late renews the takeover time.  A
+	 * store that is away would show it later still. */
+	if (impaired) {
 		at += w->plan.bound_us / 2;
+		w->trouble.free_at = w->now + w->plan.bound_us / 2;
+	}
+	trouble_plan(w);
 	if (w->plan.standing) {
 		fault_later(w, at, OP_STAND, 0, 0);
 		at += w->plan.bound_us / 2;

@@ -318,8 +318,10 @@ static void poisoned(struct world *w, const struct worker *by, const struct pois
 		h->poison_at = w->now;
 }
 
-/* returns: when a store first said what b says.  A copy that comes late is no sign of life. */
-static uint64_t said_at(const struct world *w, struct history *h, const struct blob *b)
+/* returns: when a store first said what b says.  A copy that comes late is no sign of life.
+ * in: before, the same of the block that this store held until now. */
+static uint64_t said_at(const struct world *w, struct history *h, const struct blob *b,
+			uint64_t before)
 {
 	struct said *s = &h->said[b->content % (sizeof(h->said) / sizeof(h->said[0]))];
 
@@ -329,7 +331,8 @@ static uint64_t said_at(const struct world *w, struct history *h, const struct b
 		s->content = b->content;
 		s->at = w->now;
 	}
-	return s->at;
+	/* A newer block may have taken its place in the table. */
+	return s->content == b->content ? s->at : before;
 }
 
 void eviction_landed(struct world *w, const struct worker *k, const struct blob *b)
@@ -341,7 +344,7 @@ void eviction_landed(struct world *w, const struct worker *k, const struct blob 
 	if (w->now > h->landed_at + (uint64_t)w->interval_ms * 2000)
 		h->steady_at = w->now;
 	n->record[k->store].landed_at = h->written_at = w->now;
-	n->record[k->store].fresh_at = said_at(w, h, b);
+	n->record[k->store].fresh_at = said_at(w, h, b, n->record[k->store].fresh_at);
 	h->landed_at = RECORD_MOST(w, n, fresh_at);
 	h->shown_at = RECORD_MOST(w, n, landed_at);
 	if (s->cast != CAST_NONE)

@@ -192,7 +192,7 @@ struct history {
 	struct said {
 		uint32_t content;
 		uint64_t at; /* it first landed on any store */
-	} said[16];	     /* by the last digits of its number */
+	} said[64];	     /* by the last digits of its number */
 };
 
 /* A block of n is submitted: which nodes does it poison? */
