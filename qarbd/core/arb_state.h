@@ -78,8 +78,8 @@ struct arbiter {
 	uint64_t watched_since_ms;
 	uint64_t watched_sequence;
 	uint64_t watched_incarnation;
-	uint64_t watched_ms; /* the last read that found nothing to wait for ended; 0: none */
-	uint64_t looked_ms;  /* it began */
+	uint64_t watched_ms; /* end of the last read that found nothing to wait for; 0: none */
+	uint64_t looked_ms;  /* start of that read */
 	struct shown shown[NODES_MAX];
 };
 
@@ -104,6 +104,7 @@ struct round {
 	uint64_t ready_ms;	 /* the own slot was taken over, and rounds began */
 	uint64_t complete_begin_ms; /* begin_ms of the last complete round */
 	uint64_t complete_end_ms;
+	uint64_t look_begin_ms;
 	uint64_t looked_ms; /* the own slot was ours then, as enough arbiters showed */
 	uint64_t unseen_ms; /* pause in reading before that round; 0: none */
 	/* the blocks that the present visit shows first may have been written since then */

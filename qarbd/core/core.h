@@ -167,8 +167,8 @@ void round_visited(struct step *st, struct arbiter *s, const struct event_io *io
 /* This arbiter showed that the own slot is still ours, or that both of its copies are corrupt.
  * in: due_ms, when the next write is due. */
 void round_looked(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t due_ms);
-/* When was the own slot as a read shows it? A read may hang, or wait for a decider that stands
- * still. So only its start is certain. */
+/* How old is what a read shows of the own slot? It is dated by the start of the read, because a
+ * read may hang, or wait for a decider that stands still. */
 uint64_t round_look_ms(const struct step *st, uint64_t start_ms);
 /* This arbiter must take the block once more, or is out of use. in: due_ms, when; 0: as before. */
 void round_again(struct step *st, struct arbiter *s, uint64_t due_ms);

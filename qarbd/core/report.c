@@ -29,7 +29,7 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 	s->cast = p->slot.cast;
 	s->watchdog_armed = p->slot.watchdog_armed;
 	s->watchdog_ms = p->slot.watchdog_ms;
-	/* See selfact_registered(). */
+	/* A poisoned node denies its device (selfact_registered), which is not missing. */
 	s->registered = p->slot.registered || (round_several(a) && peer_poisoned(a, &p->slot));
 	s->fit = p->slot.fit;
 	s->score = p->slot.score;

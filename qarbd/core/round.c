@@ -146,8 +146,8 @@ static bool must_look(const struct step *st)
 	       (r->complete_begin_ms != 0 && silent_ms > timing_x_ms(&st->a->times.shown));
 }
 
-/* Is the open round given up? If it writes, it makes way for a look that is due. A look that waits
- * for all arbiters is repeated, because other nodes may have agreed on a value meanwhile. */
+/* Must the open round be given up? One that writes makes way for a look that is due. A look that
+ * waits for all arbiters is repeated, because other nodes may have agreed on a value meanwhile. */
 static bool is_overdue(const struct step *st)
 {
 	const struct arb *a = st->a;
@@ -156,7 +156,8 @@ static bool is_overdue(const struct step *st)
 	if (!r->look)
 		return must_look(st);
 	return round_needs_all(a) && r->read_ms != 0 &&
-	       st->now_ms >= r->read_ms + a->policy.dead_ms && RULE(a_first_value_is_looked_for);
+	       st->now_ms >= r->look_begin_ms + a->policy.dead_ms &&
+	       RULE(a_first_value_is_looked_for);
 }
 
 /* ---- the arbiters take part ---- */
@@ -271,8 +272,10 @@ static void begin(struct step *st)
 	r->visited = 0;
 	r->read_ms = 0;
 	r->look = must_look(st);
-	if (r->look)
+	if (r->look) {
+		r->look_begin_ms = st->now_ms;
 		return;
+	}
 	r->number++;
 	r->begin_ms = st->now_ms;
 	if (r->claimed)

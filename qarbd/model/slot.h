@@ -60,7 +60,7 @@ struct slot {
 	uint64_t config_hash;
 	struct view view;
 	/* availability */
-	bool registered; /* its quorum device is; several arbiters: and it is not poisoned */
+	bool registered; /* with votequorum; several arbiters: false if it is poisoned */
 	bool fit;	 /* score >= min score */
 	uint32_t score;
 	uint32_t score_max;
