@@ -280,7 +280,8 @@ void trouble_ring(struct world *w, uint64_t at); /* a ring will form */
 /* A minority of the stores fails for all nodes, for at most ms. */
 void trouble_away(struct world *w, uint64_t at, uint32_t ms);
 void trouble_last(struct world *w);
-/* Was a store spoiled before a first value was agreed on?  That value needs all of them. */
+/* Was a store spoiled before a first value was agreed on, or was the last node with a slot removed?
+ * Then the stores must be made anew. */
 bool trouble_before_first(const struct world *w);
 void trouble_count(struct world *w);	/* a path has changed: which nodes share one store only? */
 uint32_t trouble_draw(struct world *w); /* some stores, by bit; 0: there is only one */

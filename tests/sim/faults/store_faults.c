@@ -275,9 +275,18 @@ static bool any_useless(const struct world *w)
 	return useless;
 }
 
+/* A node that was added after disk init needs a leader, and a leader needs a slot. */
+static bool any_can_lead(const struct world *w)
+{
+	for (uint32_t i = 0; i < w->nodes; i++)
+		if (winner_can_cast(w, &w->node[i]) && slots_bit(&w->node[i]) != 0)
+			return true;
+	return false;
+}
+
 bool trouble_before_first(const struct world *w)
 {
-	return w->trouble.early && any_useless(w) && !agreement_any(w);
+	return w->trouble.early && ((any_useless(w) && !agreement_any(w)) || !any_can_lead(w));
 }
 
 /* With the last split or loss of power, a minority of the stores is lost, too.  That costs no time,

@@ -56,7 +56,8 @@ static void check_cast(struct world *w, const struct node *n)
 		fail(w, "S2: node %u polls yes for a grant that does not name it", n->id);
 }
 
-/* The grant that this yes rests on, for check_counts(). */
+/* The grant that this yes rests on, for check_counts().  If the disks have lost something, an
+ * earlier life may have cast a higher number. */
 static void keep_number(const struct world *w, struct node *n)
 {
 	struct number *number = &n->vq.yes_number;
@@ -65,7 +66,10 @@ static void keep_number(const struct world *w, struct node *n)
 	for (uint32_t s = 0; s < w->stores; s++) {
 		const struct record *r = &n->record[s];
 
-		if (r->has_landed && r->landed->slot.cast == CAST_GRANT &&
+		if (!r->has_landed ||
+		    (w->corruption.any && r->landed->slot.incarnation != record_incarnation(w, n)))
+			continue;
+		if (r->landed->slot.cast == CAST_GRANT &&
 		    number_compare(&r->landed->slot.cast_number, number) > 0)
 			*number = r->landed->slot.cast_number;
 	}
