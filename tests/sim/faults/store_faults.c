@@ -275,12 +275,16 @@ static bool any_useless(const struct world *w)
 	return useless;
 }
 
-/* A node that was added after disk init needs a leader, and a leader needs a slot. */
+/* A node that was added after disk init needs a leader until it has taken its slot over. */
 static bool any_can_lead(const struct world *w)
 {
-	for (uint32_t i = 0; i < w->nodes; i++)
-		if (winner_can_cast(w, &w->node[i]) && slots_bit(&w->node[i]) != 0)
+	for (uint32_t i = 0; i < w->nodes; i++) {
+		const struct node *n = &w->node[i];
+
+		if (winner_can_cast(w, n) && slots_bit(n) != 0 &&
+		    (slot_map_find(&w->header, n->id) != SLOT_NONE || record_last(w, n) != NULL))
 			return true;
+	}
 	return false;
 }
 

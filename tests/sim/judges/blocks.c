@@ -186,7 +186,9 @@ void check_opened(const struct worker *k)
 {
 	struct record *r = &k->node->record[k->store];
 
-	if (r->life != k->life)
+	if (r->life != k->life) {
+		r->replaced |= r->has_landed;
 		r->has_submitted = r->has_landed = r->done = r->denied = false;
+	}
 	r->life = k->life;
 }

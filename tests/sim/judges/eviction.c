@@ -121,18 +121,16 @@ static bool untold(const struct world *w, const struct node *n, const struct nod
 	return !w->node[t->fence.by].proc[PROC_DECIDER].alive && n->vq.ring_at < t->fence.at;
 }
 
-/* Do more than half of the stores show this life of t, and that it runs?  One that was replaced
- * may have shown it. */
+/* Do more than half of the stores show this life of t, and that it runs? */
 static bool shown_running(const struct world *w, const struct node *t, uint64_t incarnation)
 {
 	uint32_t count = 0;
 
 	for (uint32_t s = 0; s < w->stores; s++) {
-		const struct record *r = &t->record[s];
+		const struct blob *b = record_shown(&t->record[s]);
 
-		count += w->store[s].replaced_at != 0 ||
-			 (r->has_landed && r->landed->slot.incarnation == incarnation &&
-			  r->landed->slot.state == SLOT_RUNNING);
+		count += b != NULL && b->slot.incarnation == incarnation &&
+			 b->slot.state == SLOT_RUNNING;
 	}
 	return 2 * count > w->stores;
 }
@@ -340,13 +338,16 @@ void eviction_landed(struct world *w, const struct worker *k, const struct blob 
 	struct node *n = k->node;
 	struct history *h = &n->history;
 	const struct slot *s = &b->slot;
+	uint64_t fresh_at;
 
 	if (w->now > h->landed_at + (uint64_t)w->interval_ms * 2000)
 		h->steady_at = w->now;
 	n->record[k->store].landed_at = h->written_at = w->now;
 	n->record[k->store].fresh_at = said_at(w, h, b, n->record[k->store].fresh_at);
-	h->landed_at = RECORD_MOST(w, n, fresh_at);
-	h->shown_at = RECORD_MOST(w, n, landed_at);
+	fresh_at = RECORD_MOST(w, n, fresh_at);
+	if (fresh_at != h->landed_at)
+		h->shown_at = w->now;
+	h->landed_at = fresh_at;
 	if (s->cast != CAST_NONE)
 		h->cast_at = w->now;
 	if (!s->fit)

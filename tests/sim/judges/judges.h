@@ -37,7 +37,8 @@ struct record {
 	/* blocks.c */
 	struct blob *submitted, *landed; /* newest by sequence */
 	bool has_submitted, has_landed;
-	bool done; /* in this life of the decider, a write was reported done */
+	bool replaced; /* `landed` was on the disk that stood here before */
+	bool done;     /* in this life of the decider, a write was reported done */
 	uint64_t done_sequence;
 	uint64_t failed_ms; /* 0: the last write did not fail */
 	uint32_t life;	    /* of the store that all of this is about */
@@ -57,6 +58,9 @@ struct record {
 
 /* returns: the newest block of n on any store, or NULL. */
 const struct blob *record_last(const struct world *w, const struct node *n);
+/* returns: the block that landed last, even if the store was replaced since; or NULL.  What was
+ * decided by it stays right. */
+const struct blob *record_shown(const struct record *r);
 /* returns: the incarnation in the block that n submitted last. */
 uint64_t record_incarnation(const struct world *w, const struct node *n);
 /* A round writes the same contents to several stores. b takes over the contents of the last block

@@ -25,6 +25,11 @@ const struct blob *record_last(const struct world *w, const struct node *n)
 	return last;
 }
 
+const struct blob *record_shown(const struct record *r)
+{
+	return r->has_landed || r->replaced ? r->landed : NULL;
+}
+
 uint64_t record_incarnation(const struct world *w, const struct node *n)
 {
 	const struct blob *last = NULL;

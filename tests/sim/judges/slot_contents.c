@@ -27,6 +27,22 @@ static const struct blob *newest(const struct record *r)
 	return r->has_submitted ? r->submitted : r->has_landed ? r->landed : NULL;
 }
 
+/* Of all stores, the newest block says which times the others go by.  A
+ * store that was away may have an old one. */
+static const struct blob *newest_of_all(const struct world *w, const struct node *n,
+					const struct record *r)
+{
+	const struct blob *last = newest(r);
+
+	for (uint32_t s = 0; s < w->stores; s++) {
+		const struct blob *b = newest(&n->record[s]);
+
+		if (b != NULL && (last == NULL || b->number > last->number))
+			last = b;
+	}
+	return last;
+}
+
 static void check_shorter(struct world *w, const struct node *n, const struct shorter *since,
 			  const struct blob *b, const char *what)
 {
@@ -78,41 +94,27 @@ static void check_times(struct world *w, const struct node *n, struct record *r,
 			const struct blob *b)
 {
 	const struct blob *last = r->has_submitted ? r->submitted : record_last(w, n);
-	const struct timings *t = &b->slot.timings;
+	const struct timings *t = &b->slot.timings, *told;
 
 	if (last == NULL ||
 	    (!r->has_submitted && (last->slot.cast == CAST_NONE ||
 				   last->slot.host_life != n->vq.life || w->corruption.any)))
 		return;
-	if (t->d_ms < last->slot.timings.d_ms)
+	/* A store that was away may get a time that the others have had for long. */
+	told = &(r->has_submitted ? newest_of_all(w, n, r) : last)->slot.timings;
+	if (t->d_ms < told->d_ms)
 		check_shorter(w, n, &r->shorter[SHORTER_D], b, "D");
-	if (t->poll_ms < last->slot.timings.poll_ms)
+	if (t->poll_ms < told->poll_ms)
 		check_shorter(w, n, &r->shorter[SHORTER_HOLD], b, "P");
 	if (t->hold_ms < last->slot.timings.hold_ms)
 		check_hold(w, n, r, b);
-	if (t->interval_ms < last->slot.timings.interval_ms)
+	if (t->interval_ms < told->interval_ms)
 		check_shorter(w, n, &r->shorter[SHORTER_INTERVAL], b, "interval");
 	/* A time that is shorter already does not belong to the takeover time of what changed
 	 * since. */
 	for (uint32_t i = 0; i < SHORTER_COUNT; i++)
 		if (r->shorter[i].x_ms > timing_x_ms(t))
 			r->shorter[i].x_ms = timing_x_ms(t);
-}
-
-/* Of all stores, the newest block says which times the others go by.  A
- * store that was away may have an old one. */
-static const struct blob *newest_of_all(const struct world *w, const struct node *n,
-					const struct record *r)
-{
-	const struct blob *last = newest(r);
-
-	for (uint32_t s = 0; s < w->stores; s++) {
-		const struct blob *b = newest(&n->record[s]);
-
-		if (b != NULL && (last == NULL || b->number > last->number))
-			last = b;
-	}
-	return last;
 }
 
 static void shorter_on(const struct world *w, const struct node *n, struct record *r,
@@ -239,12 +241,13 @@ void contents_publish(struct world *w, struct node *n, const struct publication 
 	}
 	for (uint32_t s = 0; s < w->stores; s++) {
 		const struct record *r = &n->record[s];
+		const struct blob *b = record_shown(r);
 
 		sound += !r->denied;
-		if (!r->has_landed)
+		if (b == NULL)
 			continue;
-		until_ms[s] = r->landed->submit_ms + r->landed->slot.timings.hold_ms;
-		poll_ms[s] = r->landed->slot.timings.poll_ms;
+		until_ms[s] = b->submit_ms + b->slot.timings.hold_ms;
+		poll_ms[s] = b->slot.timings.poll_ms;
 	}
 	w->cover[COVER_LONGER_UNTOLD] += last->slot.timings.hold_ms < n->conf.hold_ms;
 	w->cover[COVER_LONG_HOLD_USED] += p->until_ms >

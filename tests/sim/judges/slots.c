@@ -74,10 +74,12 @@ static void check_map(struct world *w, const struct blob *b)
  * wrote: it is in another slot, or gone. */
 static void forget(const struct world *w, struct node *n, uint8_t slot)
 {
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->stores; s++) {
+		struct record *r = &n->record[s];
+
 		if (w->writer[s][slot] != n->index)
-			n->record[s].has_landed = n->record[s].has_submitted = n->record[s].done =
-				false;
+			r->has_landed = r->has_submitted = r->done = r->replaced = false;
+	}
 }
 
 /* The former owner of a slot has none now. */

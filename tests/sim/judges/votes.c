@@ -38,15 +38,15 @@ static void check_cast(struct world *w, const struct node *n)
 	int shown = -1;
 
 	for (uint32_t s = 0; s < w->stores; s++) {
-		const struct record *rec = &n->record[s];
+		const struct blob *b = record_shown(&n->record[s]);
 		const struct granted *g;
 
-		if (!rec->has_landed)
+		if (b == NULL)
 			continue;
-		shown = (int)rec->landed->slot.cast;
+		shown = (int)b->slot.cast;
 		if (shown != CAST_GRANT)
 			continue;
-		g = grants_find(w, &rec->landed->slot.cast_number);
+		g = grants_find(w, &b->slot.cast_number);
 		casts += g != NULL;
 		named += g != NULL && names(w, n, &g->grant, &view);
 	}
