@@ -190,7 +190,7 @@ void trouble_next(struct world *w)
 static void hold_up(struct world *w, uint64_t at, uint32_t node)
 {
 	struct rng *r = &w->trouble.rng;
-	uint32_t ms = some_ms(w);
+	uint32_t ms = some_ms(w), stores;
 
 	switch (rng_below(r, 6)) {
 	case 0:
@@ -207,7 +207,8 @@ static void hold_up(struct world *w, uint64_t at, uint32_t node)
 		fault_later_on(w, at, OP_PATH_ERROR, node, ms, one(w));
 		break;
 	default:
-		fault_later_on(w, at, OP_STALL_NODE, node, ms, one(w) | one(w));
+		stores = one(w);
+		fault_later_on(w, at, OP_STALL_NODE, node, ms, stores | one(w));
 		break;
 	}
 }
