@@ -179,19 +179,19 @@ static void most_disks_that_say_unwatched_are_enough(void **state)
 	a.round.number = 5;
 	a.round.own.beats = 1;
 	for (uint32_t i = 0; i < 3; i++) {
-		a.arbiter[i].taken = true;
+		a.arbiter[i].landed = true;
 		a.arbiter[i].round = 5;
 	}
 	a.set.count = 3;
 	assert_true(arb_unwatched(&a));
-	a.arbiter[0].taken = false; /* never came */
+	a.arbiter[0].landed = false; /* never came */
 	assert_true(arb_unwatched(&a));
-	a.arbiter[1].io = VISIT_WRITING;
+	a.arbiter[1].landed = false; /* is being written */
 	assert_false(arb_unwatched(&a));
-	a.arbiter[1].io = VISIT_IDLE;
+	a.arbiter[1].landed = true;
 	a.arbiter[1].round = 4; /* it shows an older block */
 	assert_false(arb_unwatched(&a));
-	a.arbiter[0].taken = true;
+	a.arbiter[0].landed = true;
 	assert_true(arb_unwatched(&a));
 	a.round.written.watchdog_ms = 6000;
 	assert_false(arb_unwatched(&a));
