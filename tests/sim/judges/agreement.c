@@ -71,10 +71,28 @@ void agreement_landed(struct world *w, const struct worker *k, const struct slot
 	compare(w, p, v);
 }
 
+/* The only block that said so may have been on a store that was replaced. */
+static bool acceptance_shown(const struct world *w)
+{
+	for (uint32_t s = 0; s < w->stores; s++) {
+		const struct store *st = &w->store[s];
+
+		if (st->witness != NULL && st->witness->lost)
+			continue;
+		for (uint32_t i = 0; i < 2 * w->nodes; i++) {
+			const struct blob *b = st->copy[i / 2][i % 2];
+
+			if (b->whole && !number_none(&b->slot.seen))
+				return true;
+		}
+	}
+	return false;
+}
+
 bool agreement_any(const struct world *w)
 {
 	for (uint32_t i = 0; i < w->proposals.count; i++)
 		if (w->proposals.list[i].accepted)
-			return true;
+			return acceptance_shown(w);
 	return false;
 }

@@ -110,7 +110,7 @@ struct proposals {
 };
 
 void agreement_landed(struct world *w, const struct worker *k, const struct slot *s);
-bool agreement_any(const struct world *w); /* has a node accepted a value? */
+bool agreement_any(const struct world *w); /* does a store show that a value was accepted? */
 
 /* ---- votes.c: which votes may be polled and counted (S1, S2, S3) ---- */
 

@@ -87,6 +87,26 @@ static void check_hold(struct world *w, const struct node *n, const struct recor
 		     (unsigned long long)(yes_until_ms(n) - b->submit_ms));
 }
 
+/* A restarted daemon goes on from what most stores show. */
+static struct timings timings_on_most(const struct world *w, const struct node *n)
+{
+	uint64_t d_ms[ARBITERS_MAX] = { 0 }, poll_ms[ARBITERS_MAX] = { 0 };
+	uint64_t interval_ms[ARBITERS_MAX] = { 0 };
+
+	for (uint32_t s = 0; s < w->stores; s++) {
+		const struct blob *b = record_shown(&n->record[s]);
+
+		if (b == NULL)
+			continue;
+		d_ms[s] = b->slot.timings.d_ms;
+		poll_ms[s] = b->slot.timings.poll_ms;
+		interval_ms[s] = b->slot.timings.interval_ms;
+	}
+	return (struct timings){ .d_ms = (uint32_t)record_most(w, d_ms),
+				 .poll_ms = (uint32_t)record_most(w, poll_ms),
+				 .interval_ms = (uint32_t)record_most(w, interval_ms) };
+}
+
 /* A shorter time is published when the takeover time of the longer one is over.  At a restart, a
  * slot that casts nothing, or cast before the node was rebooted, may go over to it at once.  A hold
  * that is longer than configured may be given back as soon as no yes rests on it (section 15). */
@@ -94,21 +114,22 @@ static void check_times(struct world *w, const struct node *n, struct record *r,
 			const struct blob *b)
 {
 	const struct blob *last = r->has_submitted ? r->submitted : record_last(w, n);
-	const struct timings *t = &b->slot.timings, *told;
+	const struct timings *t = &b->slot.timings;
+	struct timings told;
 
 	if (last == NULL ||
 	    (!r->has_submitted && (last->slot.cast == CAST_NONE ||
 				   last->slot.host_life != n->vq.life || w->corruption.any)))
 		return;
 	/* A store that was away may get a time that the others have had for long. */
-	told = &(r->has_submitted ? newest_of_all(w, n, r) : last)->slot.timings;
-	if (t->d_ms < told->d_ms)
+	told = r->has_submitted ? newest_of_all(w, n, r)->slot.timings : timings_on_most(w, n);
+	if (t->d_ms < told.d_ms)
 		check_shorter(w, n, &r->shorter[SHORTER_D], b, "D");
-	if (t->poll_ms < told->poll_ms)
+	if (t->poll_ms < told.poll_ms)
 		check_shorter(w, n, &r->shorter[SHORTER_HOLD], b, "P");
 	if (t->hold_ms < last->slot.timings.hold_ms)
 		check_hold(w, n, r, b);
-	if (t->interval_ms < told->interval_ms)
+	if (t->interval_ms < told.interval_ms)
 		check_shorter(w, n, &r->shorter[SHORTER_INTERVAL], b, "interval");
 	/* A time that is shorter already does not belong to the takeover time of what changed
 	 * since. */
