@@ -115,21 +115,21 @@ static void check_times(struct world *w, const struct node *n, struct record *r,
 {
 	const struct blob *last = r->has_submitted ? r->submitted : record_last(w, n);
 	const struct timings *t = &b->slot.timings;
-	struct timings told;
+	struct timings published;
 
 	if (last == NULL ||
 	    (!r->has_submitted && (last->slot.cast == CAST_NONE ||
 				   last->slot.host_life != n->vq.life || w->corruption.any)))
 		return;
 	/* A store that was away may get a time that the others have had for long. */
-	told = r->has_submitted ? newest_of_all(w, n, r)->slot.timings : timings_on_most(w, n);
-	if (t->d_ms < told.d_ms)
+	published = r->has_submitted ? newest_of_all(w, n, r)->slot.timings : timings_on_most(w, n);
+	if (t->d_ms < published.d_ms)
 		check_shorter(w, n, &r->shorter[SHORTER_D], b, "D");
-	if (t->poll_ms < told.poll_ms)
+	if (t->poll_ms < published.poll_ms)
 		check_shorter(w, n, &r->shorter[SHORTER_HOLD], b, "P");
 	if (t->hold_ms < last->slot.timings.hold_ms)
 		check_hold(w, n, r, b);
-	if (t->interval_ms < told.interval_ms)
+	if (t->interval_ms < published.interval_ms)
 		check_shorter(w, n, &r->shorter[SHORTER_INTERVAL], b, "interval");
 	/* A time that is shorter already does not belong to the takeover time of what changed
 	 * since. */

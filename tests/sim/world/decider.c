@@ -248,7 +248,7 @@ static bool of_worker(const struct event *e)
 	       e->type == EVENT_DISK_OPENED || e->type == EVENT_DISK_CLOSED;
 }
 
-/* The daemon asks one worker after the other, whichever of them ended first. */
+/* The daemon asks one worker after the other, no matter which of them ended first. */
 static void sort_inbox(const struct world *w, struct decider *d)
 {
 	for (uint32_t i = 1; i < d->inbox_count; i++) {
