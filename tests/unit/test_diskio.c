@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "shell/decider/diskio.h"
+#include "wire/headwire.h"
 
 enum { T0 = 100000, HOLD = 450, POLL = 90, LATE = 60000, OFFSET = 8192 };
 
@@ -374,6 +375,104 @@ static void zeros_where_disk_init_wrote_a_block_do_not_verify(void **state)
 	assert_int_equal(event.u.io.slots[9].rc, RC_BADMAGIC);
 }
 
+/* One of three arbiters has read slots 4 and 5, and only slot 5 was ever written. */
+static void read_blank_slot(void)
+{
+	const struct policy policy = {
+		.hold_ms = HOLD, .poll_ms = POLL, .late_ms = LATE, .arbiter_count = 3
+	};
+
+	diskio_init(&diskio, shm, 0, &policy);
+	open_disk();
+	memset(shm->buffer[0], 0, SHM_BUFFER_SIZE);
+	diskio_read(&diskio, 15, slot_bit(4) | slot_bit(5), T0);
+	fill(4, 5, 0, 50);
+	fill(4, 5, 1, 51);
+	worker_ends(&shm->diskio[0].read, RC_OK, T0, T0 + 1);
+	assert_false(next(T0 + 1));
+	assert_true(outstanding(&shm->diskio[0].read));
+	assert_int_equal(shm->diskio[0].read.offset, 0);
+	assert_int_equal(shm->diskio[0].read.size, HEADWIRE_SLOT_OFFSET);
+	memset(shm->buffer[0], 0, SHM_BUFFER_SIZE);
+}
+
+static void fill_header(const uint8_t id[UUID_SIZE], uint32_t copy)
+{
+	struct disk_header h = { .version = HEADWIRE_VERSION,
+				 .version_oldest = HEADWIRE_VERSION,
+				 .label = "san1",
+				 .block_size = HEADWIRE_BLOCK_SIZE,
+				 .slot_offset = HEADWIRE_SLOT_OFFSET,
+				 .facts.slot_count = NODES_MAX,
+				 .facts.map = { .count = 1, .node_id = { 5 } } };
+
+	memcpy(h.facts.uuid, id, UUID_SIZE);
+	headwire_encode(&h, copy, shm->buffer[0] + SHM_WRITE_SIZE + (size_t)copy * HEADWIRE_SIZE);
+}
+
+/* returns: the result for the blank slot. */
+static enum rc end_header_read(void)
+{
+	worker_ends(&shm->diskio[0].read, RC_OK, T0 + 2, T0 + 3);
+	assert_true(next(T0 + 3));
+	assert_int_equal(event.u.io.outcome, IO_DONE);
+	assert_int_equal(event.u.io.start_ms, T0);
+	assert_int_equal(event.u.io.end_ms, T0 + 3);
+	assert_int_equal(event.u.io.slots[5].rc, RC_OK);
+	assert_int_equal(event.u.io.slots[5].slot.sequence, 51);
+	return event.u.io.slots[4].rc;
+}
+
+static void with_several_arbiters_one_good_header_confirms_a_blank_slot(void **state)
+{
+	(void)state;
+	read_blank_slot();
+	fill_header(uuid, 1);
+	assert_int_equal(end_header_read(), RC_OK);
+}
+
+static void a_blank_slot_of_an_emptied_arbiter_does_not_verify(void **state)
+{
+	(void)state;
+	read_blank_slot();
+	assert_int_equal(end_header_read(), RC_BADMAGIC);
+}
+
+static void a_blank_slot_of_an_arbiter_that_was_initialised_anew_does_not_verify(void **state)
+{
+	static const uint8_t other[UUID_SIZE] = { 4, 5, 6 };
+
+	(void)state;
+	read_blank_slot();
+	fill_header(other, 0);
+	fill_header(other, 1);
+	assert_int_equal(end_header_read(), RC_BADMAGIC);
+}
+
+static void a_read_fails_if_the_header_cannot_be_read(void **state)
+{
+	(void)state;
+	read_blank_slot();
+	worker_ends(&shm->diskio[0].read, RC_IO, T0 + 2, T0 + 3);
+	assert_true(next(T0 + 3));
+	assert_int_equal(event.u.io.outcome, IO_FAILED);
+	/* The next read begins with the slots. */
+	diskio_read(&diskio, 16, slot_bit(5), T0 + 4);
+	assert_int_equal(shm->diskio[0].read.offset, OFFSET + 5 * 8192);
+}
+
+static void the_header_is_read_again_after_the_death_of_the_worker(void **state)
+{
+	(void)state;
+	read_blank_slot();
+	worker_ends(&shm->diskio[0].read, RC_GONE, 0, T0 + 2);
+	assert_false(next(T0 + 2));
+	assert_true(outstanding(&shm->diskio[0].read));
+	assert_int_equal(shm->diskio[0].read.offset, 0);
+	fill_header(uuid, 0);
+	assert_int_equal(end_header_read(), RC_OK);
+}
+
 static void a_failed_read_reports_no_slot(void **state)
 {
 	(void)state;
@@ -542,6 +641,15 @@ int main(void)
 		cmocka_unit_test_setup(a_slot_that_never_settles_is_unreadable, start),
 		cmocka_unit_test_setup(a_slot_that_was_never_written_is_reported_as_such, start),
 		cmocka_unit_test_setup(zeros_where_disk_init_wrote_a_block_do_not_verify, start),
+		cmocka_unit_test_setup(with_several_arbiters_one_good_header_confirms_a_blank_slot,
+				       start),
+		cmocka_unit_test_setup(a_blank_slot_of_an_emptied_arbiter_does_not_verify, start),
+		cmocka_unit_test_setup(
+			a_blank_slot_of_an_arbiter_that_was_initialised_anew_does_not_verify,
+			start),
+		cmocka_unit_test_setup(a_read_fails_if_the_header_cannot_be_read, start),
+		cmocka_unit_test_setup(the_header_is_read_again_after_the_death_of_the_worker,
+				       start),
 		cmocka_unit_test_setup(a_failed_read_reports_no_slot, start),
 		cmocka_unit_test_setup(the_first_write_reads_nothing_ahead, start),
 		cmocka_unit_test_setup(a_read_that_went_along_answers_the_one_asked_for, start),

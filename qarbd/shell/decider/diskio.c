@@ -5,6 +5,7 @@
 
 #include "base/check.h"
 #include "shell/shared/say.h"
+#include "wire/headwire.h"
 
 /* If the two copies of a slot never settle, the slot is written faster than it can be read. After
  * this many rounds it counts as unreadable. */
@@ -26,6 +27,7 @@ void diskio_init(struct diskio *p, struct shm *m, uint32_t arbiter_index,
 	p->patience_ms = policy->hold_ms / 2;
 	p->late_ms = policy->late_ms;
 	p->poll_ms = policy->poll_ms;
+	p->several = policy->arbiter_count > 1;
 	/* A predecessor may have been killed between its request and the wake-up. */
 	diskio_wake(p);
 }
@@ -105,9 +107,13 @@ void diskio_write(struct diskio *p, uint64_t token, uint8_t slot_index, uint8_t 
 	diskio_try_write(p, now_ms);
 }
 
+/* First the slots, and then the header if a blank slot needs it. */
 static void diskio_submit_read(struct diskio *p)
 {
-	diskio_request_read(p, p->read_left);
+	if (p->read_left != 0)
+		diskio_request_read(p, p->read_left);
+	else
+		diskio_request(&p->shared->read, 0, HEADWIRE_COPIES * HEADWIRE_SIZE);
 	diskio_wake(p);
 }
 
@@ -187,6 +193,34 @@ static void diskio_decode(struct diskio *p)
 	}
 }
 
+/* An emptied arbiter shows the slot of an added node as blank, and a blank slot verifies. With
+ * several arbiters it would then count for a majority that has lost a block. So a blank slot counts
+ * only if the header is still there afterwards.
+ * returns: the slots that need this check. */
+static uint64_t diskio_doubtful(const struct diskio *p)
+{
+	uint64_t mask = p->several ? p->read_mask : 0, blank = 0;
+
+	for (uint8_t i = slot_first(mask); i < NODES_MAX; i = slot_next(mask, i)) {
+		if (p->slots[i].rc == RC_OK && p->slots[i].slot.node_id == 0)
+			blank |= slot_bit(i);
+	}
+	return blank;
+}
+
+static void diskio_check_header(struct diskio *p)
+{
+	struct disk_header h;
+	enum rc rc = headwire_choose(p->buffer + SHM_WRITE_SIZE, &h);
+	uint64_t blank = diskio_doubtful(p);
+
+	if ((rc == RC_OK || rc == RC_PARTIAL) &&
+	    memcmp(h.facts.uuid, p->disk.facts.uuid, UUID_SIZE) == 0)
+		return;
+	for (uint8_t i = slot_first(blank); i < NODES_MAX; i = slot_next(blank, i))
+		p->slots[i].rc = RC_BADMAGIC;
+}
+
 /* returns: whether the whole read ended; then e has its result. */
 static bool diskio_end_read(struct diskio *p, struct event *e)
 {
@@ -199,9 +233,11 @@ static bool diskio_end_read(struct diskio *p, struct event *e)
 	}
 	if (p->read_rounds == 0)
 		p->read_start_ms = io->start_ms;
-	if (io->rc == RC_OK) {
+	if (io->rc == RC_OK && p->read_left == 0) {
+		diskio_check_header(p);
+	} else if (io->rc == RC_OK) {
 		diskio_decode(p);
-		if (p->read_left != 0) {
+		if (p->read_left != 0 || diskio_doubtful(p) != 0) {
 			diskio_submit_read(p);
 			return false;
 		}

@@ -16,6 +16,7 @@ struct diskio {
 	uint32_t patience_ms; /* after this time an outstanding request is reported as unknown */
 	uint32_t late_ms;
 	uint32_t poll_ms;
+	bool several; /* the cluster has several arbiters */
 	/* what was reported to the core */
 	uint64_t disk_count; /* of the worker's report that was last read */
 	struct shm_disk disk;
@@ -43,7 +44,7 @@ struct diskio {
 	uint64_t ahead_mask;
 	uint64_t read_token;
 	uint64_t read_mask; /* asked for by the core */
-	uint64_t read_left; /* not settled yet */
+	uint64_t read_left; /* not settled yet; 0: the header is being read */
 	uint64_t read_since_ms;
 	uint64_t read_start_ms; /* of the first of the reads that make up this one */
 	uint32_t read_rounds;

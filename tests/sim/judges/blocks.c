@@ -73,6 +73,27 @@ static void check_outstanding(struct world *w, const struct node *n, const struc
 			fail(w, "S5: node %u writes while a write is outstanding", n->id);
 }
 
+/* Readers go by the order of the blocks. A start that reuses a number stays hidden behind the
+ * blocks of its predecessor. */
+static void check_start(struct world *w, const struct node *n, uint8_t slot, const struct slot *s)
+{
+	struct starts *all = &w->starts;
+
+	if (s->order.claim == 0 || s->order.claim != s->order.start ||
+	    s->incarnation == all->incarnation[slot] || w->class == CLASS_PRIVATE ||
+	    w->lone.node != 0)
+		return;
+	if (s->order.start > all->number[slot]) {
+		all->number[slot] = s->order.start;
+		all->incarnation[slot] = s->incarnation;
+	} else if (w->corruption.any) {
+		all->reused = true;
+	} else {
+		fail(w, "S5: node %u numbers its start %llu, and an earlier one had %llu", n->id,
+		     (unsigned long long)s->order.start, (unsigned long long)all->number[slot]);
+	}
+}
+
 void check_submit(struct world *w, struct node *n, const struct action *a, struct blob *b)
 {
 	uint32_t store = a->arbiter_index;
@@ -104,6 +125,7 @@ void check_submit(struct world *w, struct node *n, const struct action *a, struc
 	if ((r->has_submitted && back(&r->submitted->slot, s)) ||
 	    (landed && back(&r->landed->slot, s) && binds(w, n, r->landed, s->incarnation)))
 		fail(w, "S5: node %u: mbal, bal or seen goes back", n->id);
+	check_start(w, n, a->u.write.slot_index, s);
 	record_content(w, n, b);
 	contents_submit(w, n, store, b);
 	eviction_submit(w, n, store, s);

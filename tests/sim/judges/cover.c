@@ -119,4 +119,6 @@ const char *const cover_name[COVER_COUNT] = {
 	"losses of a minority of the stores with the last split or loss of power",
 	"schedules with disks and witnesses",
 	"very first starts with faults",
+	"nodes that return to another slot",
+	"schedules in which an emptied store shows a slot as unwritten",
 };

@@ -177,6 +177,13 @@ uint64_t slots_bit(const struct node *n); /* of its slot; 0: it has none */
 
 /* ---- eviction.c: which nodes must not be evicted (V) ---- */
 
+/* With several stores: the highest number of a start in each slot, and the decider that used it. */
+struct starts {
+	uint64_t number[NODES_MAX];
+	uint64_t incarnation[NODES_MAX];
+	bool reused; /* a store had lost the claim of that number */
+};
+
 /* Since when something is so; by the world's clock. */
 struct history {
 	uint64_t landed_at;    /* when the newest contents on most stores first landed */

@@ -96,6 +96,8 @@ static void take(struct world *w, const struct slot_map *map)
 			p->gone = p->index;
 			p->gone_ms = clock_local_ms(w, n);
 		} else {
+			w->cover[COVER_MOVED] += p->index == SLOT_NONE && p->gone != SLOT_NONE &&
+						 p->gone != slot;
 			forget(w, n, slot);
 		}
 		p->index = slot;

@@ -318,7 +318,7 @@ bool runs_many(const struct options *o, uint32_t need)
 		printf("%llu of %llu schedules failed\n", (unsigned long long)r.failures,
 		       (unsigned long long)r.runs);
 	}
-	for (uint32_t i = need; i < COVER_COUNT; i++)
+	for (uint32_t i = need; i < COVER_RARE_FIRST; i++)
 		if (r.cover[i] == 0 && counts(o, i)) {
 			printf("FAILED: never happened: %s\n", cover_name[i]);
 			ok = false;

@@ -205,6 +205,25 @@ static enum rc rd_decode(struct world *w, struct rd *rd, uint32_t i)
 	return RC_OK;
 }
 
+/* After a blank slot the decider reads the header (diskio.c). An emptied store has none. That read
+ * takes no time of its own here. */
+static void check_header(struct world *w, struct rd *rd)
+{
+	if (!w->store[rd->worker->disk].blank)
+		return;
+	for (uint8_t i = slot_first(rd->mask); i < NODES_MAX; i = slot_next(rd->mask, i)) {
+		const struct blob *b = rd->newer[i];
+		struct slot_read *r = &rd->slots[i];
+
+		if (b != NULL ? b->slot.node_id != 0 : r->rc != RC_OK || r->slot.node_id != 0)
+			continue;
+		blob_put(w, rd->newer[i]);
+		rd->newer[i] = NULL;
+		*r = (struct slot_read){ .rc = RC_BADMAGIC };
+		w->cover[COVER_EMPTIED_BLANK] = 1;
+	}
+}
+
 void read_end(struct world *w, struct rd *rd)
 {
 	struct worker *k = rd->worker;
@@ -228,6 +247,7 @@ void read_end(struct world *w, struct rd *rd)
 		read_pass(w, rd);
 		return;
 	}
+	check_header(w, rd);
 	rd_report(w, rd, IO_DONE);
 }
 

@@ -105,6 +105,7 @@ struct world {
 	struct grants grants;
 	struct proposals proposals;
 	struct owners owners;
+	struct starts starts;
 	uint32_t writer[ARBITERS_MAX][NODES_MAX]; /* of a slot's newest block, by store */
 	uint64_t cover[COVER_COUNT];
 	uint64_t outside[OUTSIDE_COUNT];
