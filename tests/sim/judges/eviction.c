@@ -22,6 +22,15 @@ static bool has_poison(const struct slot *s, uint32_t node_id, uint64_t incarnat
 	return false;
 }
 
+/* May a message sent at that time still be on its way? A decider that was stopped takes the
+ * waiting messages in any order. */
+static bool lately(const struct world *w, const struct node *n, uint64_t at)
+{
+	if (at < n->decider.on_at)
+		at = n->decider.on_at;
+	return w->now <= at + (uint64_t)w->policy.poll_ms * 1500;
+}
+
 static void check_weights(struct world *w, const struct node *n, const struct ring *r)
 {
 	uint64_t live = 0;
@@ -42,17 +51,9 @@ static void check_weights(struct world *w, const struct node *n, const struct ri
 		else
 			live += x->votes;
 	}
-	if (dead > live)
+	/* The order may be older than this ring. */
+	if (dead > live && !lately(w, n, n->vq.ring_at))
 		fail(w, "V: node %u evicts, and the dead of its ring outweigh the living", n->id);
-}
-
-/* May a message sent at that time still be on its way? A decider that was stopped takes the
- * waiting messages in any order. */
-static bool lately(const struct world *w, const struct node *n, uint64_t at)
-{
-	if (at < n->decider.on_at)
-		at = n->decider.on_at;
-	return w->now <= at + (uint64_t)w->policy.poll_ms * 1500;
 }
 
 /* n learns of the new life of t by a ring that was formed with t. From then on t has the time to

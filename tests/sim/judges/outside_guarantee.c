@@ -171,5 +171,5 @@ enum outside outside_guarantee(const struct world *w, const struct node *n)
 	    (last->slot.timings.d_ms < n->conf.timeout_ms + n->conf.sync_timeout_ms ||
 	     last->slot.timings.d_ms < v->armed_d_ms))
 		return OUTSIDE_RELOADED;
-	return outside_forgetful(w, n) ? OUTSIDE_FORGOTTEN : GUARANTEED;
+	return outside_forgetful(w, n) || w->starts.reused ? OUTSIDE_FORGOTTEN : GUARANTEED;
 }

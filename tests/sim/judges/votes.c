@@ -233,8 +233,11 @@ void check_counts(struct world *w)
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		const struct node *b = &w->node[i];
 
+		/* If the disks have lost the grant of top, a later one may have a lower number. */
 		if (b->vq.cast && left_out(w, top, b))
-			violated(w, top, b, outside_guarantee(w, b),
+			violated(w, top, b,
+				 outside_forgetful(w, top) ? OUTSIDE_FORGOTTEN
+							   : outside_guarantee(w, b),
 				 "both casting, one is not in the newest granted set");
 	}
 	for (uint32_t i = 0; i < w->nodes; i++)
