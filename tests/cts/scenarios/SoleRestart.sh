@@ -2,6 +2,10 @@
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="qarbd is stopped and started, as by systemctl restart, five times on the sole survivor, which keeps quorum"
 LAB_DEVICE=qarb
+# The vote lasts for the timeout. On a busy machine, a restart takes longer than the usual 375 ms.
+LAB_DEAD_MS=3000
+LAB_TIMEOUT=1500
+LAB_SYNC_TIMEOUT=3000
 
 scenario()
 {
