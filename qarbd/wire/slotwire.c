@@ -419,7 +419,9 @@ enum rc slotwire_read(const uint8_t *copies, const uint8_t uuid[UUID_SIZE],
 {
 	enum rc rc = slotwire_choose(copies, uuid, slot_index, out, fingerprint);
 
-	if (rc == RC_BADMAGIC && header->node_id[slot_index] == 0 && slotwire_blank(copies))
-		rc = out->rc = RC_OK;
-	return rc;
+	if (rc != RC_BADMAGIC || header->node_id[slot_index] != 0 || !slotwire_blank(copies))
+		return rc;
+	out->rc = RC_OK;
+	/* Copy 0 may have been read before the second write, and copy 1 during the third. */
+	return bytes_all_zero(copies + SLOTWIRE_SIZE, SLOTWIRE_SIZE) ? RC_OK : RC_PARTIAL;
 }

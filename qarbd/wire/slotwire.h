@@ -42,8 +42,9 @@ RC_MUST_CHECK enum rc slotwire_choose(const uint8_t *copies, const uint8_t uuid[
 				      uint64_t *fingerprint);
 
 /* The same for a quorum disk whose header has this map. If the map gives the slot to no node and
- * the slot is blank, it reads as node 0, never started, RC_OK. If disk init wrote a block there,
- * zeros mean that the block was lost; a running owner writes it again. */
+ * the slot is blank, it reads as node 0, never started. That is RC_OK, or RC_PARTIAL if copy 1 is
+ * torn. If disk init wrote a block there, zeros mean that the block was lost; a running owner
+ * writes it again. */
 RC_MUST_CHECK enum rc slotwire_read(const uint8_t *copies, const uint8_t uuid[UUID_SIZE],
 				    const struct slot_map *header, uint32_t slot_index,
 				    struct slot_read *out, uint64_t *fingerprint);

@@ -348,8 +348,11 @@ static void a_slot_that_was_never_written_is_reported_as_such(void **state)
 	assert_int_equal(event.u.io.slots[4].slot.sequence, 0);
 	blocks[SHM_PAIR_SIZE - 1] = 1;
 	diskio_read(&diskio, 16, slot_bit(4), T0 + 1);
-	worker_ends(&shm->diskio[0].read, RC_OK, T0 + 1, T0 + 2);
-	assert_true(next(T0 + 2));
+	/* As any torn copy, it counts only when the same pair was read twice. */
+	for (int i = 0; i < 2; i++) {
+		worker_ends(&shm->diskio[0].read, RC_OK, T0 + 1, T0 + 2);
+		assert_int_equal(next(T0 + 2), i == 1);
+	}
 	assert_int_equal(event.u.io.slots[4].rc, RC_OK);
 	assert_int_equal(event.u.io.slots[4].slot.node_id, 0);
 	blocks[SHM_PAIR_SIZE / 2 - 1] = 1;
