@@ -379,6 +379,10 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	s->read_faulty = false;
 	s->watched_ms = later(st->now_ms, 1);
 	s->looked_ms = round_look_ms(st, io->start_ms);
+	/* A corrupt slot may hide a newer map. So the node must look before its first write. */
+	if (round_several(a) && arbiter_verified(a, io, used, &a->map) != used &&
+	    RULE(a_start_verifies_all_slots))
+		s->looked_ms = 0;
 	adopt_if_enough(st, io, newest);
 	round_remember(a, io, used, st->now_ms);
 }

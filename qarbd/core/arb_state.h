@@ -65,13 +65,13 @@ struct arbiter {
 	uint64_t taken_sequence;   /* each daemon that takes the slot over here later is above it */
 	uint64_t token;		   /* of the I/O outstanding */
 	uint64_t mask;		   /* slots of the last read */
-	uint64_t verified;	   /* of them, verified in the last complete visit */
+	uint64_t verified;	   /* of them, verified in the last visit or look */
 	uint64_t due_ms;	   /* of the next I/O */
 	uint64_t write_ms;	   /* the last write was emitted */
 	uint64_t ready_ms;	   /* the own slot was taken over */
 	uint64_t visit_begin_ms;   /* write_ms of the last visit that was complete */
 	uint64_t read_ms;	   /* its read was submitted */
-	uint64_t read_end_ms;	   /* its read ended; 0: no visit was complete */
+	uint64_t read_taken_ms;	   /* the core took its result; 0: no visit was complete */
 	uint64_t late_until_ms;	   /* a write outstanding at the last close may land until then */
 	uint64_t hello_due_ms;
 	/* adopt.c: until the own slot is taken over */
@@ -79,7 +79,7 @@ struct arbiter {
 	uint64_t watched_sequence;
 	uint64_t watched_incarnation;
 	uint64_t watched_ms; /* end of the last read that found nothing to wait for; 0: none */
-	uint64_t looked_ms;  /* start of that read */
+	uint64_t looked_ms;  /* start of that read; 0: it does not count as a look */
 	struct shown shown[NODES_MAX];
 };
 
@@ -105,8 +105,9 @@ struct round {
 	uint64_t complete_begin_ms; /* begin_ms of the last complete round */
 	uint64_t complete_end_ms;
 	uint64_t look_begin_ms; /* the present or last look began */
-	uint64_t looked_ms;	/* the own slot was ours then, as enough arbiters showed */
-	uint64_t unseen_ms;	/* pause in reading before that round; 0: none */
+	uint64_t
+		looked_ms; /* the own slot was ours then, as enough arbiters showed; 0: not known */
+	uint64_t unseen_ms; /* pause in reading before that round; 0: none */
 	/* the blocks that the present visit shows first may have been written since then */
 	uint64_t news_since_ms;
 	/* newer blocks of slots than the last complete round showed, from other arbiters */

@@ -397,6 +397,7 @@ static void own_corrupt(struct step *st, struct arbiter *s, const struct event_i
 	}
 	step_note(st, NOTE_SLOT_UNREADABLE, a->own_slot, io->slots[a->own_slot].rc);
 	s->purpose = READ_ROUND;
+	s->verified = arbiter_verified(a, io, slot_map_used(map), map);
 	round_looked(st, s, io, st->now_ms + timing_hurry_ms(&a->policy));
 }
 

@@ -140,6 +140,8 @@ static bool must_look(const struct step *st)
 
 	if (!r->ready || !RULE(a_silent_node_looks_first))
 		return false;
+	if (r->looked_ms == 0 && round_several(st->a))
+		return true;
 	/* The other nodes go by the times that they have seen in the slot. */
 	return silent_ms > timing_x_ms(&r->own.timings) ||
 	       silent_ms > timing_x_ms(&r->written.timings) ||
@@ -180,7 +182,7 @@ static uint64_t repeat_ms(const struct arb *a, const struct arbiter *s)
 {
 	if (!a->round.open || a->round.look || (!s->read_faulty && !s->not_shared))
 		return UINT64_MAX;
-	return s->read_end_ms + a->policy.interval_ms;
+	return s->read_taken_ms + a->policy.interval_ms;
 }
 
 void round_again(struct step *st, struct arbiter *s, uint64_t due_ms)
@@ -207,6 +209,24 @@ void round_reopened(struct step *st, struct arbiter *s)
 
 	if (!r->open)
 		r->due_ms = earlier(r->due_ms, s->due_ms);
+}
+
+/* Is each slot in use verified on enough of these arbiters? */
+static bool all_shown(const struct arb *a, uint32_t arbiters, uint64_t used)
+{
+	uint64_t corrupt = 0;
+
+	for (uint32_t i = 0; i < a->policy.arbiter_count; i++)
+		corrupt |= (arbiters & 1U << i) != 0 ? used & ~a->arbiter[i].verified : 0;
+	for (uint8_t i = slot_first(corrupt); i < NODES_MAX; i = slot_next(corrupt, i)) {
+		uint32_t good = 0;
+
+		for (uint32_t k = 0; k < a->policy.arbiter_count; k++)
+			good |= (a->arbiter[k].verified & slot_bit(i)) != 0 ? 1U << k : 0;
+		if (!round_enough(a, arbiters & good))
+			return false;
+	}
+	return round_enough(a, arbiters);
 }
 
 /* This read belongs to the present round. */
@@ -245,8 +265,14 @@ void round_looked(struct step *st, struct arbiter *s, const struct event_io *io,
 	drop_foreign(a);
 	if (!round_enough(a, r->visited))
 		return;
-	r->looked_ms = round_look_ms(st, r->read_ms);
 	r->open = false;
+	/* A corrupt slot may hide the newest map, or a block of another owner. Look again later. */
+	if (round_several(a) && !all_shown(a, r->visited, slot_map_used(&a->map)) &&
+	    RULE(a_look_verifies_all_slots)) {
+		r->due_ms = st->now_ms + a->policy.interval_ms;
+		return;
+	}
+	r->looked_ms = round_look_ms(st, r->read_ms);
 	r->due_ms = due_ms;
 }
 
@@ -366,7 +392,7 @@ static uint64_t news_since_ms(const struct step *st, const struct arbiter *s)
 {
 	if (st->a->round.complete_end_ms == 0)
 		return st->now_ms;
-	return s->read_end_ms - s->read_ms > pause_ms(st->a) ? s->read_ms : s->read_end_ms;
+	return s->read_taken_ms - s->read_ms > pause_ms(st->a) ? s->read_ms : s->read_taken_ms;
 }
 
 uint64_t round_found_ms(const struct step *st, const struct event_io *io, uint8_t i)
@@ -488,24 +514,6 @@ static void read_all_slots(struct arb *a, uint64_t used)
 	}
 }
 
-/* Is each slot in use verified on enough of these arbiters? */
-static bool all_shown(const struct arb *a, uint32_t arbiters, uint64_t used)
-{
-	uint64_t corrupt = 0;
-
-	for (uint32_t i = 0; i < a->policy.arbiter_count; i++)
-		corrupt |= (arbiters & 1U << i) != 0 ? used & ~a->arbiter[i].verified : 0;
-	for (uint8_t i = slot_first(corrupt); i < NODES_MAX; i = slot_next(corrupt, i)) {
-		uint32_t good = 0;
-
-		for (uint32_t k = 0; k < a->policy.arbiter_count; k++)
-			good |= (a->arbiter[k].verified & slot_bit(i)) != 0 ? 1U << k : 0;
-		if (!round_enough(a, arbiters & good))
-			return false;
-	}
-	return round_enough(a, arbiters);
-}
-
 void round_visited(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used)
 {
 	struct arb *a = st->a;
@@ -515,7 +523,7 @@ void round_visited(struct step *st, struct arbiter *s, const struct event_io *io
 
 	r->news_since_ms = news_since_ms(st, s);
 	s->read_ms = io->start_ms;
-	s->read_end_ms = st->now_ms;
+	s->read_taken_ms = st->now_ms;
 	r->read_end_ms = RULE(silence_counts_from_the_last_read) ? later(r->read_end_ms, io->end_ms)
 								 : io->end_ms;
 	if (part)

@@ -60,6 +60,8 @@ static const struct mutant_rule {
 	{ "a_slot_that_comes_back_is_lost", 0, 0, "nodelist-slot-back" },
 	{ "a_hello_goes_with_its_slot", 0, 0, "nodelist-hello-moved" },
 	{ "a_look_is_as_old_as_its_start", 0, 0, "nodelist-old-read" },
+	{ "a_look_verifies_all_slots", 0, 0, "stores-look-emptied" },
+	{ "a_start_verifies_all_slots", 0, 0, "stores-start-corrupt" },
 	{ "holders_keep_their_slots", 0, 0, "nodelist-holder" },
 	{ "a_silent_node_looks_first", 0, 0, "nodelist-return" },
 	/* the ranking */
