@@ -2,7 +2,8 @@
 /*
  * sim: a disk that does not keep what was written. Copies become corrupt, a write lands in the
  * place of another one, and a slot or the whole disk goes back to older content. qarb does not
- * guarantee anything then (doc/safety.md, A2). Daemons that run notice it and stop voting.
+ * guarantee anything then (doc/safety.md, A2). Daemons that run notice it and stop voting. The
+ * exception are slots without a valid copy on one of several stores: these must do no harm.
  */
 #include <string.h>
 
@@ -64,12 +65,25 @@ static void rot_copy(struct world *w, struct store *s, const struct node *n, uin
 	put(w, s, slot, c, b);
 }
 
+/* Are all other stores intact? */
+static bool may_be_damaged(const struct world *w, const struct store *s)
+{
+	for (uint32_t i = 0; i < w->stores; i++) {
+		const struct store *other = &w->store[i];
+
+		if (other != s && (other->damaged || other->blank || other->life > 1))
+			return false;
+	}
+	return w->stores > 2;
+}
+
 static void rot(struct world *w, const struct worker *k, enum rot which)
 {
 	const struct node *n = k->node;
 	uint8_t slot = n->place.index;
 	struct store *s = &w->store[k->disk];
 	uint8_t c = newer(s, slot)->copy;
+	struct corruption before = w->corruption;
 
 	TRACE(w, "the %sslot of node %u rots%s%s",
 	      which == ROT_NEWER   ? "newer copy of the "
@@ -80,6 +94,11 @@ static void rot(struct world *w, const struct worker *k, enum rot which)
 		rot_copy(w, s, n, slot, c);
 	if (which != ROT_NEWER)
 		rot_copy(w, s, n, slot, 1 - c);
+	if (which != ROT_BOTH || !may_be_damaged(w, s))
+		return;
+	w->cover[COVER_DAMAGED]++;
+	w->corruption = before;
+	s->damaged = true;
 }
 
 void corruption_stray(struct world *w, struct blob *written)
@@ -221,7 +240,7 @@ static bool beyond_repair(struct world *w, uint32_t store)
 	uint64_t fingerprint;
 	bool lost = s->blank || s->life > 1;
 
-	for (uint32_t i = 0; i < w->nodes && w->corruption.any; i++) {
+	for (uint32_t i = 0; i < w->nodes && (w->corruption.any || s->damaged); i++) {
 		const struct node *n = &w->node[i];
 
 		if (blob_choose(w, s, s->copy[i], i, &r, &fingerprint) != RC_OK)

@@ -127,12 +127,27 @@ static void paths_apart(struct world *w, uint64_t at, uint32_t ms)
 	}
 }
 
-/* Another disk, or zeros, in the place of one store; once in a schedule. */
+/* Some slots become corrupt, one after the other. A witness reads from its memory. */
+static void damage(struct world *w, uint64_t at, uint32_t store)
+{
+	for (uint32_t i = 0; i < w->nodes; i++) {
+		if (!rng_chance(&w->trouble.rng, 6000))
+			continue;
+		fault_later_on(w, at, OP_ROT, i, ROT_BOTH, store);
+		at += rng_below(&w->trouble.rng, w->x_ms * MS);
+	}
+}
+
+/* One store gets corrupt slots, or another disk or zeros take its place; once in a schedule. */
 static void replace(struct world *w, uint64_t at)
 {
 	uint32_t store = one(w);
 
 	w->trouble.replaced = true;
+	if ((w->witnesses & store) == 0 && rng_chance(&w->trouble.rng, 4000)) {
+		damage(w, at, store);
+		return;
+	}
 	fault_later_on(w, at, rng_chance(&w->trouble.rng, 5000) ? OP_STORE_NEW : OP_STORE_EMPTY, 0,
 		       0, store);
 }
@@ -160,7 +175,8 @@ static void begin(struct world *w, uint64_t at)
 	w->trouble.free_at = at + ms * MS + rest;
 	if (w->class == CLASS_GENTLE)
 		gentle_trouble(w, at, ms);
-	else if (class_any_day(w) && !w->trouble.replaced && rng_chance(r, 300))
+	else if (class_any_day(w) && !w->trouble.replaced &&
+		 rng_chance(r, w->change.any ? 1200 : 400))
 		replace(w, at);
 	else if (rng_chance(r, 4000))
 		paths_apart(w, at, ms);
@@ -271,7 +287,8 @@ static bool any_useless(const struct world *w)
 	for (uint32_t i = 0; i < w->stores; i++) {
 		const struct store *s = &w->store[i];
 
-		useless |= s->blank || s->life > 1 || (s->witness != NULL && s->witness->lost);
+		useless |= s->blank || s->damaged || s->life > 1 ||
+			   (s->witness != NULL && s->witness->lost);
 	}
 	return useless;
 }

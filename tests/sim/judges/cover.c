@@ -119,6 +119,7 @@ const char *const cover_name[COVER_COUNT] = {
 	"losses of a minority of the stores with the last split or loss of power",
 	"schedules with disks and witnesses",
 	"very first starts with faults",
+	"slots without a valid copy on one of several stores",
 	"nodes that return to another slot",
 	"schedules in which an emptied store shows a slot as unwritten",
 };

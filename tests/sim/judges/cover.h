@@ -125,6 +125,7 @@ enum cover {
 	COVER_STORE_LAST,
 	COVER_MIXED,
 	COVER_FIRST_START,
+	COVER_DAMAGED,
 	/* too rare to be demanded of a short run */
 	COVER_MOVED,
 	COVER_RARE_FIRST = COVER_MOVED,

@@ -16,7 +16,8 @@ static bool reaches_most(const struct world *w, const struct node *n)
 	uint32_t count = 0;
 
 	for (uint32_t s = 0; s < w->stores; s++)
-		count += !n->worker[s].lost && w->store[s].life == 1 && !w->store[s].blank;
+		count += !n->worker[s].lost && w->store[s].life == 1 && !w->store[s].blank &&
+			 !w->store[s].damaged;
 	return 2 * count > w->stores;
 }
 

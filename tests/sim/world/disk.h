@@ -46,8 +46,9 @@ struct store {
 	struct blob *saved[PEERS][2]; /* by disk-save */
 	uint32_t life;		      /* counts the disks in this place */
 	bool blank;		      /* it has no header, so no daemon opens it */
-	uint64_t replaced_at;	      /* by another disk, or by zeros; 0: never */
-	struct witness *witness;      /* NULL: it is a disk */
+	bool damaged; /* slots became corrupt here, and the other stores must make up for it */
+	uint64_t replaced_at;	 /* by another disk, or by zeros; 0: never */
+	struct witness *witness; /* NULL: it is a disk */
 	/* for all nodes */
 	enum path path;
 	uint32_t path_event; /* counts the changes of path */
