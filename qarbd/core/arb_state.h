@@ -105,9 +105,8 @@ struct round {
 	uint64_t complete_begin_ms; /* begin_ms of the last complete round */
 	uint64_t complete_end_ms;
 	uint64_t look_begin_ms; /* the present or last look began */
-	uint64_t
-		looked_ms; /* the own slot was ours then, as enough arbiters showed; 0: not known */
-	uint64_t unseen_ms; /* pause in reading before that round; 0: none */
+	uint64_t looked_ms;	/* enough arbiters showed the slot as ours then; 0: never */
+	uint64_t unseen_ms;	/* pause in reading before that round; 0: none */
 	/* the blocks that the present visit shows first may have been written since then */
 	uint64_t news_since_ms;
 	/* newer blocks of slots than the last complete round showed, from other arbiters */
