@@ -234,6 +234,28 @@ static uint32_t ready_arbiters(const struct step *st, uint64_t *looked_ms)
 	return set;
 }
 
+/* A slot that is corrupt, or that was not read, may hide a newer map. An arbiter that is not ready
+ * still counts for the slots that it has shown.
+ * in: ready, the arbiters by bit.  in/out: looked_ms, the oldest of the reads that count. */
+static bool map_is_known(const struct arb *a, uint32_t ready, uint64_t *looked_ms)
+{
+	uint64_t used = slot_map_used(&a->map);
+	uint32_t read = ready;
+
+	if (!round_several(a) || round_all_shown(a, ready, used) ||
+	    !RULE(a_start_verifies_all_slots))
+		return true;
+	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
+		const struct arbiter *s = &a->arbiter[i];
+
+		if (s->phase != DISK_ADOPTING || s->verified == 0 || !arbiter_in_set(a, s))
+			continue;
+		read |= 1U << i;
+		*looked_ms = earlier(*looked_ms, s->looked_ms);
+	}
+	return round_all_shown(a, read, used);
+}
+
 /* Take over the own slot when enough arbiters were read, because a single one may have missed its
  * newest block. */
 static void adopt_if_enough(struct step *st, const struct event_io *io, const struct slot *newest)
@@ -243,7 +265,8 @@ static void adopt_if_enough(struct step *st, const struct event_io *io, const st
 	uint64_t looked_ms;
 	uint32_t ready = ready_arbiters(st, &looked_ms);
 
-	if (!round_enough(a, ready) && RULE(most_arbiters_show_the_own_slot)) {
+	if ((!round_enough(a, ready) || !map_is_known(a, ready, &looked_ms)) &&
+	    RULE(most_arbiters_show_the_own_slot)) {
 		wait(st, &a->arbiter[before]);
 		return;
 	}
@@ -261,14 +284,15 @@ static void adopt_if_enough(struct step *st, const struct event_io *io, const st
 /* Both copies of the own slot are corrupt on this arbiter, but other arbiters have its content.
  * Once the content is known it is written here again, with a sequence above any that this arbiter
  * may have shown. */
-static void own_slot_corrupt(struct step *st, struct arbiter *s, enum rc rc)
+static void own_slot_corrupt(struct step *st, struct arbiter *s, const struct event_io *io)
 {
 	struct arb *a = st->a;
 
 	if (!s->read_faulty)
-		step_note(st, NOTE_SLOT_UNREADABLE, a->own_slot, (uint64_t)rc);
+		step_note(st, NOTE_SLOT_UNREADABLE, a->own_slot, io->slots[a->own_slot].rc);
 	s->read_faulty = true;
 	if (!a->round.ready) {
+		round_remember(a, io, s->verified, st->now_ms);
 		wait(st, s);
 		return;
 	}
@@ -302,15 +326,30 @@ static void find_own_slot(struct arb *a, const struct slot_map *map)
 
 /* s is the first to show which arbiters belong together. What was read before may come from an
  * arbiter that does not belong to them. */
-static void forget_earlier_reads(struct step *st, const struct arbiter *s)
+static void forget_earlier_reads(struct arb *a, const struct arbiter *s)
 {
-	struct arb *a = st->a;
-
 	a->facts = s->facts;
 	a->round.newer_mask = 0;
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++)
-		a->arbiter[i].watched_ms = 0;
-	adopt_read_soon(st);
+		a->arbiter[i].watched_ms = a->arbiter[i].verified = 0;
+}
+
+/* With several arbiters the newest map counts, even if it has no slot for this node. If it has more
+ * slots, the other arbiters must show these as well. */
+static void learn_map(struct step *st, const struct arbiter *s, const struct event_io *io,
+		      const struct scan *scan)
+{
+	struct arb *a = st->a;
+	uint64_t before = slot_map_used(&a->map);
+	bool first = a->set.count == 0;
+
+	if (!round_several(a) || scan->bal_slot == SLOT_NONE)
+		return;
+	if (first)
+		forget_earlier_reads(a, s);
+	register_learn(a, io, scan);
+	if (first || slot_map_used(&a->map) != before)
+		adopt_read_soon(st);
 }
 
 void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
@@ -322,8 +361,10 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	const struct slot_read *r;
 	const struct slot *newest;
 
-	if (!a->round.ready)
+	if (!a->round.ready) {
+		learn_map(st, s, io, scan);
 		find_own_slot(a, map);
+	}
 	if (a->own_slot == SLOT_NONE) {
 		if (!s->read_faulty)
 			step_note(st, NOTE_NO_SLOT, a->node_id, 0);
@@ -340,8 +381,10 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		s->due_ms = st->now_ms;
 		return;
 	}
+	s->verified = arbiter_verified(a, io, used & io->mask, map);
+	s->looked_ms = round_look_ms(st, io->start_ms);
 	if (r->rc != RC_OK && round_several(a)) {
-		own_slot_corrupt(st, s, r->rc);
+		own_slot_corrupt(st, s, io);
 		return;
 	}
 	if (r->rc != RC_OK || (r->slot.node_id != a->node_id &&
@@ -357,8 +400,6 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		join(st, s);
 		return;
 	}
-	if (round_several(a) && a->set.count == 0 && scan->bal_slot != SLOT_NONE)
-		forget_earlier_reads(st, s);
 	register_learn(a, io, scan);
 	register_scan_round(a, io, used);
 	a->round.claim_seen = later(a->round.claim_seen, r->slot.order.claim);
@@ -378,11 +419,6 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	}
 	s->read_faulty = false;
 	s->watched_ms = later(st->now_ms, 1);
-	s->looked_ms = round_look_ms(st, io->start_ms);
-	/* A corrupt slot may hide a newer map. So the node must look before its first write. */
-	if (round_several(a) && arbiter_verified(a, io, used, &a->map) != used &&
-	    RULE(a_start_verifies_all_slots))
-		s->looked_ms = 0;
 	adopt_if_enough(st, io, newest);
 	round_remember(a, io, used, st->now_ms);
 }

@@ -65,7 +65,8 @@ struct arbiter {
 	uint64_t taken_sequence;   /* each daemon that takes the slot over here later is above it */
 	uint64_t token;		   /* of the I/O outstanding */
 	uint64_t mask;		   /* slots of the last read */
-	uint64_t verified;	   /* of them, verified in the last visit or look */
+	uint64_t verified;	   /* of them, those that verified */
+	uint64_t visit_verified;   /* the same in the last complete visit */
 	uint64_t due_ms;	   /* of the next I/O */
 	uint64_t write_ms;	   /* the last write was emitted */
 	uint64_t ready_ms;	   /* the own slot was taken over */
@@ -79,7 +80,7 @@ struct arbiter {
 	uint64_t watched_sequence;
 	uint64_t watched_incarnation;
 	uint64_t watched_ms; /* end of the last read that found nothing to wait for; 0: none */
-	uint64_t looked_ms;  /* start of that read; 0: it does not count as a look */
+	uint64_t looked_ms;  /* start of the last read of all slots */
 	struct shown shown[NODES_MAX];
 };
 
@@ -105,7 +106,7 @@ struct round {
 	uint64_t complete_begin_ms; /* begin_ms of the last complete round */
 	uint64_t complete_end_ms;
 	uint64_t look_begin_ms; /* the present or last look began */
-	uint64_t looked_ms;	/* enough arbiters showed the slot as ours then; 0: never */
+	uint64_t looked_ms;	/* the own slot was ours then, as enough arbiters showed */
 	uint64_t unseen_ms;	/* pause in reading before that round; 0: none */
 	/* the blocks that the present visit shows first may have been written since then */
 	uint64_t news_since_ms;
@@ -237,7 +238,7 @@ struct recall {
 struct times {
 	bool wait; /* longer times are configured; they are used when the slot has published them */
 	uint64_t due_ms;      /* the slot may stop publishing the earlier, longer times then */
-	struct timings shown; /* by the last complete round */
+	struct timings shown; /* the shortest since the last complete round */
 	uint64_t old_d_ms;    /* a longer counted time: votequorum's timer may be armed with it */
 	uint64_t old_d_until_ms;
 };

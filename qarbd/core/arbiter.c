@@ -103,6 +103,7 @@ void arbiter_open(struct step *st, struct arbiter *s, const struct disk_facts *f
 		s->due_ms = st->now_ms;
 		s->watched_since_ms = 0;
 		s->watched_ms = 0;
+		s->verified = 0;
 	}
 	step_note(st, NOTE_DISK_OPENED, 0, 0);
 }
@@ -376,6 +377,13 @@ static bool still_ours(struct step *st, struct arbiter *s, const struct event_io
 	return false;
 }
 
+/* A look may be the first read that shows an agreed value, or slots that were added. */
+static void look_learns(struct arb *a, const struct event_io *io, const struct scan *scan)
+{
+	if (round_needs_all(a) || (round_several(a) && RULE(a_look_learns_the_map)))
+		register_learn(a, io, scan);
+}
+
 /* Both copies of the own slot are corrupt. The full state is still in memory, so the slot can be
  * written again. */
 static void own_corrupt(struct step *st, struct arbiter *s, const struct event_io *io,
@@ -398,6 +406,7 @@ static void own_corrupt(struct step *st, struct arbiter *s, const struct event_i
 	step_note(st, NOTE_SLOT_UNREADABLE, a->own_slot, io->slots[a->own_slot].rc);
 	s->purpose = READ_ROUND;
 	s->verified = arbiter_verified(a, io, slot_map_used(map), map);
+	look_learns(st->a, io, scan);
 	round_looked(st, s, io, st->now_ms + timing_hurry_ms(&a->policy));
 }
 
@@ -416,6 +425,7 @@ static void visited(struct step *st, struct arbiter *s, const struct event_io *i
 	}
 	s->io = VISIT_IDLE;
 	s->visit_begin_ms = s->write_ms;
+	s->visit_verified = s->verified;
 	hello_shown(st, s, io, used);
 	good.mask &= ~(used & ~s->verified);
 	round_visited(st, s, &good, used);
@@ -485,9 +495,7 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 	s->verified = shown;
 	if (shown == used)
 		s->read_faulty = false;
-	/* A look may be the first read that shows an agreed value. */
-	if (round_needs_all(a))
-		register_learn(a, io, &scan);
+	look_learns(a, io, &scan);
 	if (still_ours(st, s, io, map))
 		visited(st, s, io, used, &scan);
 }

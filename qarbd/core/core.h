@@ -71,6 +71,8 @@ void invariants_check(const struct step *st);
 void times_config(struct step *st, const struct policy *p);
 /* A round was completed. */
 void times_complete(struct step *st);
+/* A round is about to write a new block. */
+void times_next_block(struct arb *a);
 /* Use the longer times as soon as the slot has published them. */
 void times_run(struct step *st);
 struct timings times_longest(const struct timings *a, const struct timings *b);
@@ -193,6 +195,8 @@ bool round_needs_all(const struct arb *a);
  * returns: whether they are enough. That is more than half of all, or all of them until a first
  * value is agreed on. */
 bool round_enough(const struct arb *a, uint32_t arbiters);
+/* Was each of these slots verified on enough of these arbiters, in their last reads? */
+bool round_all_shown(const struct arb *a, uint32_t arbiters, uint64_t used);
 /* Are enough arbiters usable, sound, shared by the nodes, not out of use for good? Have enough of
  * them taken the newest block? */
 bool round_usable(const struct arb *a);

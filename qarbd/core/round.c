@@ -140,8 +140,6 @@ static bool must_look(const struct step *st)
 
 	if (!r->ready || !RULE(a_silent_node_looks_first))
 		return false;
-	if (r->looked_ms == 0 && round_several(st->a))
-		return true;
 	/* The other nodes go by the times that they have seen in the slot. */
 	return silent_ms > timing_x_ms(&r->own.timings) ||
 	       silent_ms > timing_x_ms(&r->written.timings) ||
@@ -211,8 +209,7 @@ void round_reopened(struct step *st, struct arbiter *s)
 		r->due_ms = earlier(r->due_ms, s->due_ms);
 }
 
-/* Is each slot in use verified on enough of these arbiters? */
-static bool all_shown(const struct arb *a, uint32_t arbiters, uint64_t used)
+bool round_all_shown(const struct arb *a, uint32_t arbiters, uint64_t used)
 {
 	uint64_t corrupt = 0;
 
@@ -267,7 +264,7 @@ void round_looked(struct step *st, struct arbiter *s, const struct event_io *io,
 		return;
 	r->open = false;
 	/* A corrupt slot may hide the newest map, or a block of another owner. Look again later. */
-	if (round_several(a) && !all_shown(a, r->visited, slot_map_used(&a->map)) &&
+	if (round_several(a) && !round_all_shown(a, r->visited, slot_map_used(&a->map)) &&
 	    RULE(a_look_verifies_all_slots)) {
 		r->due_ms = st->now_ms + a->policy.interval_ms;
 		return;
@@ -306,6 +303,7 @@ static void begin(struct step *st)
 	r->begin_ms = st->now_ms;
 	if (r->claimed)
 		r->own.order.count++;
+	times_next_block(a);
 	r->written = r->own;
 }
 
@@ -530,7 +528,7 @@ void round_visited(struct step *st, struct arbiter *s, const struct event_io *io
 		count_read(st, io);
 	read_all_slots(a, used);
 	drop_foreign(a);
-	if (!part || !all_shown(a, counted(a), used)) {
+	if (!part || !round_all_shown(a, counted(a), used)) {
 		round_remember(a, io, used, r->news_since_ms);
 		return;
 	}

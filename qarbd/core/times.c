@@ -113,6 +113,20 @@ void times_complete(struct step *st)
 	}
 }
 
+/* The block before may stand on a minority of the arbiters, and other nodes may go by its times. */
+void times_next_block(struct arb *a)
+{
+	struct timings *shown = &a->times.shown;
+	const struct timings *last = &a->round.written.timings;
+
+	if (!round_several(a))
+		return;
+	shown->hold_ms = shorter(shown->hold_ms, last->hold_ms);
+	shown->poll_ms = shorter(shown->poll_ms, last->poll_ms);
+	shown->d_ms = shorter(shown->d_ms, last->d_ms);
+	shown->interval_ms = shorter(shown->interval_ms, last->interval_ms);
+}
+
 /* Do both the last complete round and the block that may still land publish t? */
 static bool published(const struct arb *a, const struct timings *t)
 {

@@ -61,6 +61,7 @@ static const struct mutant_rule {
 	{ "a_hello_goes_with_its_slot", 0, 0, "nodelist-hello-moved" },
 	{ "a_look_is_as_old_as_its_start", 0, 0, "nodelist-old-read" },
 	{ "a_look_verifies_all_slots", 0, 0, "stores-look-emptied" },
+	{ "a_look_learns_the_map", 0, 0, "stores-look-unread" },
 	{ "a_start_verifies_all_slots", 0, 0, "stores-start-corrupt" },
 	{ "holders_keep_their_slots", 0, 0, "nodelist-holder" },
 	{ "a_silent_node_looks_first", 0, 0, "nodelist-return" },
