@@ -4,19 +4,33 @@
 
 #include "core/core.h"
 
+/* fence_qarb counts this silence up to the last visit of the arbiter. With several arbiters that
+ * visit may not have completed a round. So a newer block that it showed must end the silence, and a
+ * slot that did not verify there counts as not read. */
+static uint64_t silent_ms(const struct arb *a, const struct arbiter *at, uint8_t i, uint64_t now_ms)
+{
+	if (!a->peer[i].read || (round_several(a) && at->visit_begin_ms != 0 &&
+				 (at->visit_verified & slot_bit(i)) == 0))
+		return UINT64_MAX;
+	if ((a->round.newer_mask & slot_bit(i)) != 0)
+		return 0;
+	return now_ms - a->peer[i].first_end_ms;
+}
+
 static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct peer_status *s)
 {
 	const struct peer *p = &a->peer[i];
 	struct timings t = p->slot.timings.hold_ms != 0 ? p->slot.timings : a->facts.timings;
 
 	s->node_id = a->map.node_id[i];
-	s->silent_ms = p->read ? now_ms - p->first_end_ms : UINT64_MAX;
 	s->x_ms = timing_x_ms(&t);
 	if (!p->read || p->slot.node_id != s->node_id)
 		return;
 	s->state = p->slot.state;
 	s->live = peer_live(a, i);
-	s->at_work = p->alive && p->unseen_ms == 0 && a->round.complete_begin_ms != 0 &&
+	/* A block of an earlier start may still take the place of a claim. */
+	s->at_work = p->alive && p->unseen_ms == 0 && p->slot.order.claim == p->slot.order.start &&
+		     a->round.complete_begin_ms != 0 &&
 		     now_ms - a->round.complete_begin_ms < a->policy.dead_ms;
 	s->available = peer_available(a, i);
 	s->classified = p->classified;
@@ -64,8 +78,10 @@ static void report_arbiter(const struct arb *a, const struct arbiter *st, uint64
 	s->write_age_ms = st->io == VISIT_WRITING ? now_ms - st->write_ms : 0;
 	s->own_slot = a->own_slot;
 	for (uint8_t i = 0; i < NODES_MAX; i++) {
-		if (i < a->map.count && a->map.node_id[i] != 0)
-			report_peer(a, i, now_ms, &s->peer[i]);
+		if (i >= a->map.count || a->map.node_id[i] == 0)
+			continue;
+		report_peer(a, i, now_ms, &s->peer[i]);
+		s->peer[i].silent_ms = silent_ms(a, st, i, now_ms);
 	}
 	if (RULE(decisions_are_reported))
 		s->decision = a->decision;

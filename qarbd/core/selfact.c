@@ -151,6 +151,6 @@ bool arb_unwatched(const struct arb *a)
 	const struct round *r = &a->round;
 
 	return (r->own.beats != 0 && r->own.watchdog_ms == 0 && r->written.watchdog_ms == 0 &&
-		round_landed(a)) ||
+		round_landed(a) && round_has_own_start(a)) ||
 	       !RULE(disarming_is_published_first);
 }

@@ -256,6 +256,136 @@ static void a_claim_alone_does_not_feed_the_watchdog(void **state)
 	free(l);
 }
 
+/* fence_qarb takes a node for dead if most arbiters show a long silence up to their last visit.
+ * returns: the silence of node 2 that arbiter k proves to node 1. */
+static uint64_t proven_ms(const struct lab *l, uint32_t k)
+{
+	static struct arb_status s;
+	const struct disk_status *d = &s.disk[k];
+
+	arb_report(&l->node[0].arb, l->now_ms, &s);
+	if (d->peer[1].silent_ms == UINT64_MAX || d->peer[1].silent_ms < d->beat_age_ms)
+		return 0;
+	return d->peer[1].silent_ms - d->beat_age_ms;
+}
+
+static void a_block_ends_a_silence_before_the_round_is_complete(void **state)
+{
+	struct lab *l = cluster(10);
+
+	(void)state;
+	l->node[1].up = false;
+	lab_run(l, 3000);
+	assert_true(proven_ms(l, 0) > 2000);
+	paths[0][1].takes_ms = paths[0][2].takes_ms = NEVER_MS;
+	stores[0].slot[1].slot.order.count++;
+	stores[0].slot[1].slot.sequence++;
+	lab_run(l, 300);
+	assert_int_equal(proven_ms(l, 0), 0);
+	free(l);
+}
+
+static void a_corrupt_slot_proves_no_silence(void **state)
+{
+	struct lab *l = cluster(10);
+
+	(void)state;
+	l->node[1].up = false;
+	paths[0][0].garbled = slot_bit(1);
+	lab_run(l, 3000);
+	assert_int_equal(proven_ms(l, 0), 0);
+	assert_true(proven_ms(l, 1) > 2000);
+	free(l);
+}
+
+/* A block of the life before may follow the claim. fence_qarb would take that for a reboot. */
+static void a_claim_alone_is_no_life_at_work(void **state)
+{
+	static struct arb_status s;
+	struct lab *l = cluster(10);
+
+	(void)state;
+	arb_report(&l->node[0].arb, l->now_ms, &s);
+	assert_true(s.disk[0].peer[1].at_work);
+	l->node[1].up = false;
+	lab_run(l, 200);
+	for (uint32_t k = 0; k < ARBITERS; k++) {
+		stores[k].slot[1].slot.order.claim++;
+		stores[k].slot[1].slot.incarnation = 4711;
+		stores[k].slot[1].slot.sequence++;
+	}
+	lab_run(l, 200);
+	arb_report(&l->node[0].arb, l->now_ms, &s);
+	assert_int_equal(s.disk[0].peer[1].incarnation, 4711);
+	assert_false(s.disk[0].peer[1].at_work);
+	free(l);
+}
+
+/* Other nodes may still go by a block of the predecessor, which says that the watchdog is armed. */
+static void a_claim_alone_does_not_disarm_the_watchdog(void **state)
+{
+	struct lab *l = cluster(10);
+	const struct arb *a = &l->node[1].arb;
+
+	(void)state;
+	paths[1][1].takes_ms = 3;
+	paths[1][2].takes_ms = NEVER_MS;
+	start(l, 1, 102, 0);
+	for (uint32_t t = 0; t < 100 && a->round.visited == 0; t++)
+		lab_run(l, 1);
+	/* The process stands still. Then it must look, and writes no further block yet. */
+	l->now_ms += 3000;
+	lab_run(l, 1);
+	assert_true(a->round.claimed);
+	assert_false(arb_unwatched(a));
+	lab_run(l, 300);
+	assert_true(arb_unwatched(a));
+	free(l);
+}
+
+static void reload(struct lab *l, const struct policy *p)
+{
+	struct event e = { .type = EVENT_CONFIG, .u.policy = *p };
+
+	lab_step(l, &l->node[0], &e);
+}
+
+/* A block with a shorter hold is on one arbiter only, and its round is given up. Other nodes may go
+ * by that block. So a longer hold must wait for a complete round again. */
+static void a_longer_hold_waits_for_a_block_that_was_given_up(void **state)
+{
+	struct lab *l = cluster(10);
+	const struct arb *a = &l->node[0].arb;
+	struct policy longer = { .dead_ms = 90000,
+				 .timeout_ms = 45000,
+				 .sync_timeout_ms = 90000,
+				 .interval_ms = l->policy.interval_ms,
+				 .token_ms = 1000,
+				 .consensus_ms = 1200,
+				 .arbiter_count = ARBITERS };
+
+	(void)state;
+	timing_derive(&longer);
+	reload(l, &longer);
+	lab_run(l, 1000);
+	reload(l, &l->policy);
+	while (a->round.own.timings.hold_ms != l->policy.hold_ms)
+		lab_run(l, 1);
+	paths[0][1].takes_ms = paths[0][2].takes_ms = NEVER_MS;
+	lab_run(l, 1000);
+	assert_int_equal(stores[0].slot[0].slot.timings.hold_ms, l->policy.hold_ms);
+	reload(l, &longer);
+	lab_run(l, 3000);
+	paths[0][1].takes_ms = 2;
+	for (uint32_t t = 0; t < 1000 && a->round.written.timings.hold_ms != longer.hold_ms; t++)
+		lab_run(l, 1);
+	paths[0][0].takes_ms = paths[0][1].takes_ms = NEVER_MS;
+	lab_run(l, 200);
+	assert_int_equal(a->round.written.timings.hold_ms, longer.hold_ms);
+	assert_true(arb_alive_until_ms(a) < l->now_ms);
+	free(l);
+}
+
 /* returns: the sequence with which node 2 repairs its slot, if it starts at that uptime. */
 static uint64_t repaired_at(struct lab *l, uint64_t uptime_ms)
 {
@@ -289,6 +419,11 @@ int main(void)
 		cmocka_unit_test(a_corrupt_slot_does_not_prove_that_an_arbiter_is_shared),
 		cmocka_unit_test(two_starts_with_one_claim_are_no_sign_of_life),
 		cmocka_unit_test(a_claim_alone_does_not_feed_the_watchdog),
+		cmocka_unit_test(a_block_ends_a_silence_before_the_round_is_complete),
+		cmocka_unit_test(a_corrupt_slot_proves_no_silence),
+		cmocka_unit_test(a_claim_alone_is_no_life_at_work),
+		cmocka_unit_test(a_claim_alone_does_not_disarm_the_watchdog),
+		cmocka_unit_test(a_longer_hold_waits_for_a_block_that_was_given_up),
 		cmocka_unit_test(a_second_repair_after_a_reboot_is_no_rollback),
 	};
 
