@@ -51,7 +51,8 @@ struct record {
 	uint64_t before_at; /* the one before it began */
 	uint64_t look_ms;   /* the last read began */
 	struct shorter shorter[SHORTER_COUNT];
-	uint64_t corrupted_at; /* when a disk lost something last before the first look */
+	uint64_t corrupted_at; /* the last loss on a disk before a first read, or one after a pause
+				*/
 	bool wrote;	       /* since that read */
 	bool denied;	       /* the disk does not show the newest block */
 };

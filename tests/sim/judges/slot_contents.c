@@ -233,7 +233,8 @@ void contents_read(struct world *w, struct node *n, uint32_t store, const struct
 
 	if (io->outcome != IO_DONE)
 		return;
-	if (r->read_ms == 0)
+	if (r->read_ms == 0 ||
+	    (w->corruption.any && clock_local_ms(w, n) > r->read_ms + w->policy.dead_ms))
 		r->corrupted_at = w->corruption.at;
 	if (n->vq.blind[store] >= BLIND_WROTE && io->start_ms >= r->submit_ms)
 		outside_sighted(w, n, store);
@@ -273,7 +274,9 @@ void contents_publish(struct world *w, struct node *n, const struct publication 
 	w->cover[COVER_LONGER_UNTOLD] += last->slot.timings.hold_ms < n->conf.hold_ms;
 	w->cover[COVER_LONG_HOLD_USED] += p->until_ms >
 					  last->submit_ms + 2 * (uint64_t)n->conf.hold_ms;
-	if (2 * sound <= w->stores)
+	/* The hold of an earlier round may run out. */
+	if (2 * sound <= w->stores &&
+	    (n->voter.page.answer != ANSWER_YES || p->until_ms > n->voter.page.until_ms))
 		fail(w, "S6: node %u publishes yes, and the disk did not show its last block",
 		     n->id);
 	if (p->until_ms > record_most(w, until_ms) || p->poll_ms > record_most(w, poll_ms))
