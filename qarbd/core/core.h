@@ -101,6 +101,8 @@ bool fitness_ring_outdone(const struct step *st, const struct choice *c,
 void outage_round(struct step *st);
 /* End the long hold at once. */
 void outage_end(struct step *st);
+/* A reload has shortened the usual hold. A recall that is still open must now wait for that one. */
+void outage_hold_shortened(struct step *st);
 /* Publish the short hold once the voter has polled by it. */
 void outage_run(struct step *st);
 /* returns: the hold in use. */

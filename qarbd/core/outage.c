@@ -72,16 +72,27 @@ static void recall_long(struct step *st)
 		a->outage.recall.open = false;
 }
 
-void outage_end(struct step *st)
+static void use_short(struct step *st)
 {
 	struct arb *a = st->a;
 
-	if (!a->outage.on)
-		return;
-	a->outage.on = false;
 	a->cast.hold_until_ms = earlier(a->cast.hold_until_ms,
 					round_last_ms(a) + a->policy.hold_ms);
 	recall_long(st);
+}
+
+void outage_end(struct step *st)
+{
+	if (!st->a->outage.on)
+		return;
+	st->a->outage.on = false;
+	use_short(st);
+}
+
+void outage_hold_shortened(struct step *st)
+{
+	if (st->a->outage.shorten)
+		use_short(st);
 }
 
 /* The long hold of a predecessor is needed for as long as the vote rests on the

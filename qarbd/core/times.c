@@ -98,6 +98,8 @@ void times_config(struct step *st, const struct policy *p)
 		use_shorter(&a->policy, &before);
 	times_old_d(st, before_d_ms);
 	publish(st);
+	if (a->policy.hold_ms < before.hold_ms)
+		outage_hold_shortened(st);
 	a->times.wait = true;
 }
 

@@ -301,6 +301,28 @@ static void a_long_hold_ends_with_the_vote_kept(void **state)
 	free(l);
 }
 
+/* The voter has not reported yet when a reload shortens the usual hold as well. */
+static void a_hold_that_is_shortened_twice_covers_the_published_yes(void **state)
+{
+	struct lab *l = left_alone();
+	struct one *n = &l->node[0];
+
+	(void)state;
+	l->policy.outage_ms = 0;
+	lab_policy(l, n);
+	for (int i = 0; i < 10 && !n->arb.outage.shorten; i++)
+		lab_io(l, n);
+	assert_true(n->arb.outage.recall.open);
+	n->path = false;
+	l->policy.hold_ms -= 100;
+	lab_policy(l, n);
+	lab_run(l, 5);
+	assert_int_equal(n->arb.round.own.timings.hold_ms, l->policy.hold_ms);
+	assert_int_equal(n->pub.answer, ANSWER_YES);
+	assert_true(n->pub.until_ms <= l->now_ms + l->policy.hold_ms);
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -316,6 +338,7 @@ int main(void)
 		cmocka_unit_test(a_long_hold_does_not_outlive_a_reboot),
 		cmocka_unit_test(a_successor_gives_the_long_hold_back),
 		cmocka_unit_test(a_long_hold_ends_with_the_vote_kept),
+		cmocka_unit_test(a_hold_that_is_shortened_twice_covers_the_published_yes),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
