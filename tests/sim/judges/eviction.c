@@ -80,8 +80,9 @@ static void check_elected(struct world *w, const struct node *n, const struct no
 
 		if (x != t && x->id < n->id && proc_runs(x, PROC_DECIDER) && !x->decider.leaving &&
 		    x->vq.ring == n->vq.ring && x->vq.cast && x->vq.yes_ring == x->vq.ring &&
-		    !x->vq.frozen && x->worker[0].disk == n->worker[0].disk &&
-		    w->now > x->vq.ring_at + long_us && w->now > x->history.steady_at + long_us &&
+		    w->now > x->vq.cast_at + (uint64_t)w->interval_ms * 3000 && !x->vq.frozen &&
+		    x->worker[0].disk == n->worker[0].disk && w->now > x->vq.ring_at + long_us &&
+		    w->now > x->history.steady_at + long_us &&
 		    w->now > x->history.started_at + long_us && x->history.fit_at != 0 &&
 		    w->now > x->history.fit_at + long_us &&
 		    w->now < x->history.landed_at + (uint64_t)w->interval_ms * 2000)
