@@ -150,8 +150,10 @@ static void verdict_add(struct verdict_sum *sum, const struct peer_status *p,
 	sum->seen++;
 	sum->never += p->state == SLOT_NEVER;
 	sum->live += p->at_work;
-	/* The slot of an older daemon only shows how long it has been silent. */
-	if (p->state == SLOT_NEVER || (m->at_work && p->incarnation != m->life.incarnation))
+	/* The slot of an older daemon only shows how long it has been silent. A daemon that
+	 * restarted in the same life may have died before it was seen at work. */
+	if (p->state == SLOT_NEVER || (m->at_work && p->incarnation != m->life.incarnation &&
+				       !(p->state == SLOT_STARTING && verdict_same(m, p))))
 		return;
 	sum->left += p->state == SLOT_LEAVING;
 	facts->watchdog_armed = (sum->counted == 0 || facts->watchdog_armed) && p->watchdog_armed;

@@ -455,6 +455,19 @@ static void what_is_called_unsafe_counts_only_when_asked_for(void **state)
 	assert_int_equal(verdict_judge(&status, TARGET, &memory, 30000, &facts), VERDICT_DEAD);
 }
 
+/* The node loses its power before the new daemon was seen at work. */
+static void a_daemon_that_dies_while_it_starts_still_has_a_watchdog(void **state)
+{
+	(void)state;
+	look_at(3);
+	assert_int_equal(judge(), VERDICT_RUNNING);
+	for (uint32_t i = 0; i < 3; i++) {
+		show(i, LIFE + 1, HOST, false);
+		fall_silent(i, UINT64_C(2) * WATCHDOG_MS);
+	}
+	assert_int_equal(judge(), VERDICT_DEAD);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -484,6 +497,7 @@ int main(void)
 		cmocka_unit_test(
 			a_daemon_without_a_corosync_is_poisoned_at_once_when_the_hunt_begins),
 		cmocka_unit_test(what_is_called_unsafe_counts_only_when_asked_for),
+		cmocka_unit_test(a_daemon_that_dies_while_it_starts_still_has_a_watchdog),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
