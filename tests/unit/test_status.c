@@ -385,6 +385,25 @@ static void every_value_has_its_word(void **state)
 	assert_string_equal(status_answer((enum answer)99), "?");
 }
 
+static void a_slot_that_another_arbiter_shows_was_read(void **state)
+{
+	struct lab *l = lab_new(2);
+	struct arb_status *a = &shown.status.arb;
+
+	(void)state;
+	ring_of_all(l, 5);
+	ask(l, 0, IPC_STATUS);
+	a->arbiter_count = 3;
+	for (uint32_t k = 1; k < 3; k++) {
+		a->disk[k] = a->disk[0];
+		shown.status.disk[k] = shown.status.disk[0];
+	}
+	a->disk[0].peer[1].silent_ms = UINT64_MAX;
+	show_all_forms();
+	says_not("never");
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -402,6 +421,7 @@ int main(void)
 		cmocka_unit_test(nodes_that_have_no_room_are_counted),
 		cmocka_unit_test(another_configuration_and_a_disk_of_its_own_are_reported),
 		cmocka_unit_test(a_node_that_is_not_fit_is_named_on_every_node),
+		cmocka_unit_test(a_slot_that_another_arbiter_shows_was_read),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

@@ -156,16 +156,29 @@ static void status_arbiters(const struct ipc_status *s)
 		status_grant(s, &a->disk[0], "  ");
 }
 
+/* A slot that does not verify on d may do so on another arbiter of the same decision. */
+static uint64_t status_silent_ms(const struct ipc_status *s, const struct disk_status *d,
+				 uint32_t i)
+{
+	uint32_t count = status_one_decision(s) ? s->arb.arbiter_count : 0;
+	uint64_t silent_ms = d->peer[i].silent_ms;
+
+	for (uint32_t k = 0; k < count && k < ARBITERS_MAX && silent_ms == UINT64_MAX; k++)
+		silent_ms = s->arb.disk[k].peer[i].silent_ms;
+	return silent_ms;
+}
+
 static void status_peers(const struct ipc_status *s, const struct disk_status *d)
 {
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		const struct peer_status *p = &d->peer[i];
+		uint64_t silent_ms = status_silent_ms(s, d, i);
 		char seen[32] = "never";
 
 		if (p->node_id == 0)
 			continue;
-		if (p->silent_ms != UINT64_MAX)
-			(void)snprintf(seen, sizeof(seen), "%" PRIu64 " ms ago", p->silent_ms);
+		if (silent_ms != UINT64_MAX)
+			(void)snprintf(seen, sizeof(seen), "%" PRIu64 " ms ago", silent_ms);
 		(void)printf("  %-5u %-16s %-5s %-9s %-14s ring %u.%-6" PRIx64
 			     " cast %-7s weight %u%s\n",
 			     p->node_id, status_node_name(s, p->node_id), p->live ? "live" : "dead",

@@ -252,7 +252,8 @@ static const char *cannot_cast(const struct disk_status *d, uint8_t i)
 	const struct peer_status *p = &d->peer[i];
 	const struct grant *g = &d->accepted.grant;
 
-	if (p->silent_ms == UINT64_MAX)
+	/* With several arbiters another one may have shown the slot. */
+	if (p->silent_ms == UINT64_MAX && p->state == SLOT_NEVER)
 		return "its slot was never read";
 	if (p->state == SLOT_NEVER)
 		return "no qarbd ever ran there";
