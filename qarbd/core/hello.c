@@ -23,7 +23,7 @@ static void not_shared(struct step *st, struct arbiter *s, uint32_t node_id)
 	st->arbiter_index = index;
 }
 
-static void match(struct step *st, struct arbiter *s, struct shown *w)
+static void match(struct step *st, struct arbiter *s, struct shown *w, uint64_t read_ms)
 {
 	/* Sequences also grow across restarts, so the block of a later incarnation confirms an
 	 * older hello. */
@@ -33,7 +33,8 @@ static void match(struct step *st, struct arbiter *s, struct shown *w)
 		w->matched = true;
 		return;
 	}
-	if (!s->not_shared &&
+	/* A read that began before the hello came need not show its block. */
+	if (!s->not_shared && read_ms >= w->hello_since_ms &&
 	    st->now_ms >= w->hello_since_ms + timing_x_ms(&st->a->round.own.timings))
 		not_shared(st, s, w->node_id);
 }
@@ -63,7 +64,7 @@ void hello_shown(struct step *st, struct arbiter *s, const struct event_io *io, 
 		if (i == st->a->own_slot)
 			w->matched = true;
 		if (w->hello_since_ms != 0)
-			match(st, s, w);
+			match(st, s, w, io->start_ms);
 		open = open || w->hello_since_ms != 0;
 	}
 	if (!s->not_shared || open)

@@ -28,8 +28,10 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 		return;
 	s->state = p->slot.state;
 	s->live = peer_live(a, i);
-	/* A block of an earlier start may still take the place of a claim. */
-	s->at_work = p->alive && p->unseen_ms == 0 && p->slot.order.claim == p->slot.order.start &&
+	/* The node may have rebooted while this one did not read. And a block of an earlier start
+	 * may still take the place of a claim. */
+	s->at_work = p->alive && p->unseen_ms == 0 && p->heard_ms == p->first_end_ms &&
+		     p->slot.order.claim == p->slot.order.start &&
 		     a->round.complete_begin_ms != 0 &&
 		     now_ms - a->round.complete_begin_ms < a->policy.dead_ms;
 	s->available = peer_available(a, i);

@@ -101,7 +101,7 @@ struct peer_status {
 	bool same_view; /* reports the own ring */
 	uint64_t incarnation;
 	uint64_t host_life; /* of its corosync; 0: unknown */
-	uint64_t silent_ms; /* since its slot last changed; UINT64_MAX: never read */
+	uint64_t silent_ms; /* since its slot last changed; UINT64_MAX: not read here */
 	uint64_t x_ms;	    /* its takeover time */
 	struct ring_id ring;
 	uint32_t weight;
@@ -157,5 +157,9 @@ struct arb_status {
 	struct evict_status evict;
 	struct disk_status disk[ARBITERS_MAX];
 };
+
+/* Is the node out of the ring, and was it silent for its takeover time on more than half of the
+ * arbiters? Then nothing of the node goes on, as far as this node can see. */
+bool arb_status_gone(const struct arb_status *s, uint32_t node_id);
 
 #endif

@@ -409,6 +409,68 @@ static void a_second_repair_after_a_reboot_is_no_rollback(void **state)
 	free(l);
 }
 
+/* The node may have rebooted in that pause. fence_qarb would take its next block for a reboot. */
+static void a_block_from_before_a_pause_is_no_life_at_work(void **state)
+{
+	static struct arb_status s;
+	struct lab *l = cluster(10);
+
+	(void)state;
+	l->node[1].up = false;
+	lab_run(l, 200);
+	paths[0][0].takes_ms = paths[0][1].takes_ms = NEVER_MS;
+	lab_run(l, 6000);
+	paths[0][0].takes_ms = paths[0][1].takes_ms = 2;
+	lab_run(l, 200);
+	arb_report(&l->node[0].arb, l->now_ms, &s);
+	assert_true(s.disk[0].peer[1].live);
+	assert_false(s.disk[0].peer[1].at_work);
+	free(l);
+}
+
+static void a_node_is_gone_when_most_arbiters_show_its_silence(void **state)
+{
+	static struct arb_status s;
+	struct lab *l = cluster(10);
+
+	(void)state;
+	l->node[1].up = false;
+	lab_view(l, 0, 6, ids, 1);
+	paths[0][0].takes_ms = NEVER_MS;
+	lab_run(l, 1000);
+	arb_report(&l->node[0].arb, l->now_ms, &s);
+	assert_false(arb_status_gone(&s, 2));
+	lab_run(l, 2000);
+	arb_report(&l->node[0].arb, l->now_ms, &s);
+	assert_true(arb_status_gone(&s, 2));
+	s.disk[1].peer[1].silent_ms = UINT64_MAX;
+	assert_false(arb_status_gone(&s, 2));
+	free(l);
+}
+
+/* The hello comes while a read is under way, and that read is slower than the takeover time. */
+static void an_old_read_does_not_contradict_a_hello(void **state)
+{
+	struct lab *l = cluster(10);
+	struct event e = { .type = EVENT_HELLO };
+
+	(void)state;
+	while (l->node[0].arb.arbiter[0].io != VISIT_READING)
+		lab_run(l, 1);
+	paths[0][0].takes_ms = 3000;
+	stale = stores[0];
+	paths[0][0].store = &stale;
+	lab_run(l, 500);
+	e.u.hello.node_id = 2;
+	e.u.hello.incarnation = stores[0].slot[1].slot.incarnation;
+	e.u.hello.sequence = stores[0].slot[1].slot.sequence;
+	memcpy(e.u.hello.uuid, stores[0].facts.uuid, UUID_SIZE);
+	lab_step(l, &l->node[0], &e);
+	lab_run(l, 2600);
+	assert_false(lab_noted(&l->node[0], NOTE_NOT_SHARED));
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -425,6 +487,9 @@ int main(void)
 		cmocka_unit_test(a_claim_alone_does_not_disarm_the_watchdog),
 		cmocka_unit_test(a_longer_hold_waits_for_a_block_that_was_given_up),
 		cmocka_unit_test(a_second_repair_after_a_reboot_is_no_rollback),
+		cmocka_unit_test(a_block_from_before_a_pause_is_no_life_at_work),
+		cmocka_unit_test(a_node_is_gone_when_most_arbiters_show_its_silence),
+		cmocka_unit_test(an_old_read_does_not_contradict_a_hello),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -178,6 +178,7 @@ static void most_disks_that_say_unwatched_are_enough(void **state)
 	a.agreed = true;
 	a.round.number = 5;
 	a.round.own.beats = 1;
+	a.round.written.order.count = 1; /* not a claim */
 	for (uint32_t i = 0; i < 3; i++) {
 		a.arbiter[i].landed = true;
 		a.arbiter[i].round = 5;

@@ -128,30 +128,6 @@ static void svcbridge_take(void)
 	svcbridge_publish();
 }
 
-/* Is the node out of the ring, and was it silent for its takeover time on every disk? Then nothing
- * of the node goes on, as far as this node can see. */
-static bool svcbridge_gone(uint32_t node_id)
-{
-	const struct arb_status *s = &bridge->report;
-	uint32_t silent = 0;
-
-	if (members_contain(&s->view.members, node_id))
-		return false;
-	for (uint32_t i = 0; i < s->arbiter_count; i++) {
-		for (uint32_t k = 0; k < NODES_MAX; k++) {
-			const struct peer_status *p = &s->disk[i].peer[k];
-
-			if (p->node_id != node_id || node_id == 0)
-				continue;
-			if (p->silent_ms == UINT64_MAX || s->disk[i].beat_age_ms > p->silent_ms ||
-			    p->silent_ms - s->disk[i].beat_age_ms < p->x_ms)
-				return false;
-			silent++;
-		}
-	}
-	return silent > 0;
-}
-
 /* Mark the nodes that are gone, by the previous report, and request the next report. */
 static void svcbridge_fill_gone(struct evict_answer *a)
 {
@@ -159,7 +135,7 @@ static void svcbridge_fill_gone(struct evict_answer *a)
 		     bridge->report.now_ms + 2 * (uint64_t)EVICTWIRE_SYNC_MS > clock_now_ms();
 
 	for (uint32_t i = 0; i < a->node_count; i++)
-		a->node[i].gone = fresh && svcbridge_gone(a->node[i].node_id);
+		a->node[i].gone = fresh && arb_status_gone(&bridge->report, a->node[i].node_id);
 	atomic_fetch_add(&bridge->m->report_wanted, 1);
 	shm_wake(bridge->m, PROC_DECIDER);
 }

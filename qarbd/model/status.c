@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "model/status.h"
+
+/* A silence counts only up to the last visit of the arbiter. */
+static bool shows_silence(const struct disk_status *d, uint32_t node_id)
+{
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		const struct peer_status *p = &d->peer[i];
+
+		if (p->node_id == node_id)
+			return p->silent_ms != UINT64_MAX && d->beat_age_ms <= p->silent_ms &&
+			       p->silent_ms - d->beat_age_ms >= p->x_ms;
+	}
+	return false;
+}
+
+bool arb_status_gone(const struct arb_status *s, uint32_t node_id)
+{
+	uint32_t silent = 0;
+
+	if (node_id == 0 || members_contain(&s->view.members, node_id))
+		return false;
+	for (uint32_t i = 0; i < s->arbiter_count; i++)
+		silent += shows_silence(&s->disk[i], node_id);
+	return 2 * silent > s->arbiter_count;
+}
