@@ -125,8 +125,9 @@ static struct decision without_grant(const struct step *st)
 	/* This node polled yes in this ring because of a decision ahead, and that decision does not
 	 * hold any more. For example, another node is in the ring as well. Corosync does not wait
 	 * any more and would forget a yes that is not repeated. So the yes lasts for as long as the
-	 * silence that it replaces. */
+	 * silence that it replaces. But no block of a restarted daemon covers that time yet. */
 	if (vote_entered(a) && no.reason == REASON_UNDECIDED && round_sound(a) &&
+	    (a->vote.restart_hold_ms == 0 || !RULE(a_restart_polls_no_yes_of_its_own)) &&
 	    a->vote.counting && held_until_ms(a) != 0 && st->now_ms < silent.until_ms &&
 	    (!same_ring || p->answer != ANSWER_NO) && RULE(an_entered_ring_keeps_its_yes)) {
 		silent.answer = ANSWER_YES;

@@ -45,6 +45,8 @@ struct mail {
 	uint32_t room, free_count;
 };
 
+enum { KEPT_MAX = 16 };
+
 struct decider {
 	struct arb *arb;
 	uint64_t timer_at;
@@ -55,6 +57,8 @@ struct decider {
 	bool leaving;
 	uint64_t on_at; /* it went on after it was stopped */
 	uint64_t hello_lost_until;
+	struct event_poll kept[KEPT_MAX]; /* reports of the voter that wait for the next decider */
+	uint32_t kept_count;
 	struct slot_read *shown;     /* the slots of the read that is being delivered */
 	uint32_t content[NODES_MAX]; /* blob.content of each of them; 0: unknown */
 };

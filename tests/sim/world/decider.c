@@ -198,6 +198,15 @@ static size_t used(const struct event *e)
 	return e->type == EVENT_POLL_DONE ? head + sizeof(e->u.poll) : sizeof(*e);
 }
 
+/* The voter's reports are in a queue in shared memory, which outlives a decider. */
+static void keep(struct decider *d, const struct event *e)
+{
+	if (e->type != EVENT_POLL_DONE)
+		return;
+	d->kept_count += d->kept_count < KEPT_MAX;
+	d->kept[d->kept_count - 1] = e->u.poll;
+}
+
 void decider_post(struct world *w, struct node *n, struct event *e, uint32_t channel)
 {
 	uint32_t own = channel <= CHANNEL_READ && e->arbiter_index > 0 ? 2 + 2 * e->arbiter_index
@@ -206,8 +215,10 @@ void decider_post(struct world *w, struct node *n, struct event *e, uint32_t cha
 	uint32_t k;
 	uint64_t at = w->now + latency_ipc(w);
 
-	if (!n->proc[PROC_DECIDER].alive)
+	if (!n->proc[PROC_DECIDER].alive) {
+		keep(&n->decider, e);
 		return;
+	}
 	if (at <= *channel_at)
 		at = *channel_at + 1;
 	*channel_at = at;
@@ -221,6 +232,8 @@ void decider_event(struct world *w, struct node *n, const struct ev *e)
 	uint32_t k = (uint32_t)e->arg;
 
 	if (n->proc[PROC_DECIDER].epoch != e->epoch || !n->proc[PROC_DECIDER].alive) {
+		if (!n->proc[PROC_DECIDER].alive)
+			keep(&n->decider, &w->mail.event[k]);
 		post_give(w, k);
 		return;
 	}
@@ -415,6 +428,12 @@ void decider_start(struct world *w, struct node *n)
 		decider_tell(w, n, EVENT_QUORATE);
 	}
 	decider_tell(w, n, EVENT_PUBLICATION);
+	for (uint32_t i = 0; i < n->decider.kept_count; i++) {
+		struct event e = { .type = EVENT_POLL_DONE, .u.poll = n->decider.kept[i] };
+
+		decider_step(w, n, &e);
+	}
+	n->decider.kept_count = 0;
 	fencing_start(w, n);
 	for (uint32_t s = 0; s < w->stores; s++) {
 		n->worker[s].open_due = true;
@@ -495,8 +514,10 @@ void decider_take_hello(struct world *w, struct node *n, uint32_t k)
 
 void decider_drop_inbox(struct world *w, struct node *n)
 {
-	for (uint32_t i = 0; i < n->decider.inbox_count; i++)
+	for (uint32_t i = 0; i < n->decider.inbox_count; i++) {
+		keep(&n->decider, &w->mail.event[n->decider.inbox[i]]);
 		post_give(w, n->decider.inbox[i]);
+	}
 	n->decider.inbox_count = 0;
 }
 

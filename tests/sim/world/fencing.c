@@ -106,12 +106,11 @@ void fencing_start(struct world *w, struct node *n)
 	n->history.poisoned = 0;
 	n->history.started_at = w->now;
 	memset(n->fence.order, 0, sizeof(n->fence.order));
-	if (!w->policy.evict)
-		return;
-	for (uint32_t i = 0; i < w->nodes; i++)
+	for (uint32_t i = 0; i < w->nodes && w->policy.evict; i++)
 		if (w->node[i].fence.at != 0)
 			post_fenced(w, n, &w->node[i]);
-	post_bridge(w, n);
+	if (w->policy.evict)
+		post_bridge(w, n);
 	if (n->dog.held)
 		watchdog_tell(w, n);
 }

@@ -194,6 +194,7 @@ void proc_start_daemon(struct world *w, struct node *n)
 		k->life = 0;
 		link_daemon(k);
 	}
+	n->decider.kept_count = 0;
 	n->proc[PROC_GUARDIAN].alive = true;
 	n->proc[PROC_GUARDIAN].stopped = false;
 	n->proc[PROC_GUARDIAN].epoch++;
