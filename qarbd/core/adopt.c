@@ -279,6 +279,7 @@ static void adopt_if_enough(struct step *st, const struct event_io *io, const st
 			join(st, &a->arbiter[i]);
 	}
 	st->arbiter_index = before;
+	adopt_read_soon(st); /* the first round may need the others */
 }
 
 /* Both copies of the own slot are corrupt on this arbiter, but other arbiters have its content.
@@ -352,12 +353,22 @@ static void learn_map(struct step *st, const struct arbiter *s, const struct eve
 		adopt_read_soon(st);
 }
 
+/* The start may have to wait for these slots, so the log names the first. */
+static void note_unverified(struct step *st, struct arbiter *s, const struct event_io *io,
+			    uint64_t bad)
+{
+	if (bad != 0 && !s->read_faulty)
+		step_note(st, NOTE_SLOT_UNREADABLE, slot_first(bad), io->slots[slot_first(bad)].rc);
+	s->read_faulty = bad != 0;
+}
+
 void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		const struct scan *scan)
 {
 	struct arb *a = st->a;
 	const struct slot_map *map = arbiter_map(a, io, scan);
 	uint64_t used = slot_map_used(map);
+	uint64_t before = s->verified;
 	const struct slot_read *r;
 	const struct slot *newest;
 
@@ -384,6 +395,9 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	s->verified = arbiter_verified(a, io, used & io->mask, map);
 	s->looked_ms = round_look_ms(st, io->start_ms);
 	if (r->rc != RC_OK && round_several(a)) {
+		/* The arbiters that are ready may have waited for these slots. */
+		if (s->verified != before)
+			adopt_read_soon(st);
 		own_slot_corrupt(st, s, io);
 		return;
 	}
@@ -417,7 +431,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 			wait(st, s);
 		return;
 	}
-	s->read_faulty = false;
+	note_unverified(st, s, io, round_several(a) ? used & ~s->verified : 0);
 	s->watched_ms = later(st->now_ms, 1);
 	adopt_if_enough(st, io, newest);
 	round_remember(a, io, used, st->now_ms);

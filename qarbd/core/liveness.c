@@ -157,6 +157,22 @@ static bool written_since(const struct arb *a, const struct peer *p, const struc
 	return !round_several(a) || s->beats >= p->first_beats + 2;
 }
 
+/* How old may the new block of slot i be? It was written after the block before it, if this node
+ * has seen the same daemon write that one. */
+static uint64_t age_ms(const struct step *st, const struct event_io *io, uint8_t i)
+{
+	const struct arb *a = st->a;
+	const struct peer *p = &a->peer[i];
+	uint64_t found_ms = round_found_ms(st, io, i);
+	uint64_t before_ms = st->now_ms - p->first_end_ms + p->unseen_ms;
+
+	if (!round_several(a) || !p->read || p->ran_incarnation != p->slot.incarnation ||
+	    round_shows(a, io, i)->incarnation != p->slot.incarnation ||
+	    !RULE(a_block_is_younger_than_the_last))
+		return found_ms;
+	return before_ms > 2 * (uint64_t)a->policy.interval_ms ? earlier(found_ms, before_ms) : 0;
+}
+
 static void update_one(struct step *st, const struct event_io *io, uint8_t i)
 {
 	struct arb *a = st->a;
@@ -171,6 +187,7 @@ static void update_one(struct step *st, const struct event_io *io, uint8_t i)
 		bool first = !p->read || s->node_id != p->slot.node_id;
 		bool was_dead = !first && p->classified && !p->alive;
 
+		p->unseen_ms = age_ms(st, io, i);
 		if (first || s->incarnation != p->slot.incarnation ||
 		    end_ms - p->first_end_ms >= dead_ms)
 			p->back_ms = end_ms;
@@ -184,7 +201,6 @@ static void update_one(struct step *st, const struct event_io *io, uint8_t i)
 		p->read = true;
 		p->first_end_ms = end_ms;
 		p->heard_ms = p->first_end_ms;
-		p->unseen_ms = round_found_ms(st, io, i);
 		p->alive = !first;
 		if (s->state != SLOT_STARTING)
 			p->starting_ms = 0;

@@ -174,11 +174,13 @@ static bool is_free(const struct step *st, const struct arbiter *s)
 }
 
 /* A visit does not count in full if a slot did not verify, or if the arbiter is not shared. That
- * may pass. So if the other arbiters do not complete the round, the visit is repeated.
+ * may pass. So if the other arbiters do not complete the round or the look, it is repeated.
  * returns: when; UINT64_MAX: it need not be. */
 static uint64_t repeat_ms(const struct arb *a, const struct arbiter *s)
 {
-	if (!a->round.open || a->round.look || (!s->read_faulty && !s->not_shared))
+	if (a->round.open && a->round.look)
+		return (slot_map_used(&a->map) & ~s->verified) != 0 ? a->round.due_ms : UINT64_MAX;
+	if (!a->round.open || (!s->read_faulty && !s->not_shared))
 		return UINT64_MAX;
 	return s->read_taken_ms + a->policy.interval_ms;
 }
@@ -260,15 +262,16 @@ void round_looked(struct step *st, struct arbiter *s, const struct event_io *io,
 	s->io = VISIT_IDLE;
 	count_read(st, io);
 	drop_foreign(a);
-	if (!round_enough(a, r->visited))
-		return;
-	r->open = false;
-	/* A corrupt slot may hide the newest map, or a block of another owner. Look again later. */
-	if (round_several(a) && !round_all_shown(a, r->visited, slot_map_used(&a->map)) &&
-	    RULE(a_look_verifies_all_slots)) {
-		r->due_ms = st->now_ms + a->policy.interval_ms;
+	/* A corrupt slot may hide the newest map, or a block of another owner. The look stays open,
+	 * and an arbiter that lacks a slot is read again after an interval. */
+	if (!round_enough(a, r->visited) ||
+	    (round_several(a) && !round_all_shown(a, r->visited, slot_map_used(&a->map)) &&
+	     RULE(a_look_verifies_all_slots))) {
+		if (r->open)
+			r->due_ms = st->now_ms + a->policy.interval_ms;
 		return;
 	}
+	r->open = false;
 	r->looked_ms = round_look_ms(st, r->read_ms);
 	r->due_ms = due_ms;
 }
@@ -289,6 +292,7 @@ static void begin(struct step *st)
 {
 	struct arb *a = st->a;
 	struct round *r = &a->round;
+	bool looked = r->look;
 
 	r->open = true;
 	r->again = false;
@@ -300,6 +304,11 @@ static void begin(struct step *st)
 		return;
 	}
 	r->number++;
+	/* A round that made way for a look goes on with its block and its age, unless there is
+	 * news. Otherwise a node that can write only to a minority would never be silent. */
+	if (looked && r->claimed && memcmp(&r->own, &r->written, sizeof(r->own)) == 0 &&
+	    RULE(a_look_brings_no_new_block))
+		return;
 	r->begin_ms = st->now_ms;
 	if (r->claimed)
 		r->own.order.count++;
@@ -439,7 +448,7 @@ static void count_round(struct step *st)
 {
 	struct arb *a = st->a;
 	struct round *r = &a->round;
-	uint64_t took_ms = st->now_ms - r->begin_ms;
+	uint64_t took_ms = st->now_ms - later(r->begin_ms, r->look_begin_ms);
 
 	r->open = false;
 	look_back(st);

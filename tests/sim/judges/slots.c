@@ -32,7 +32,9 @@ static void check_given(struct world *w, const struct blob *b, uint32_t i, const
 	/* Some node may not have reloaded the list yet. */
 	if (((w->unlisted | w->change.removed | w->change.coming) & slot_bit(from->index)) == 0)
 		fail(w, "S4: the slot of node %u, which is listed, is given away", from->id);
-	if (last == NULL || from->history.shown_at > b->map_at)
+	/* A claim that is written again is the same block to its readers. */
+	if (last == NULL || from->history.shown_at > b->map_at ||
+	    last->slot.order.claim != last->slot.order.start)
 		return;
 	if (timing_x_ms(&last->slot.timings) > silent_ms)
 		silent_ms = timing_x_ms(&last->slot.timings);
@@ -77,7 +79,9 @@ static void forget(const struct world *w, struct node *n, uint8_t slot)
 	for (uint32_t s = 0; s < w->stores; s++) {
 		struct record *r = &n->record[s];
 
-		if (w->writer[s][slot] != n->index)
+		if (w->writer[s][slot] != n->index ||
+		    (r->has_landed && r->landed->slot_index != slot) ||
+		    (r->has_submitted && r->submitted->slot_index != slot))
 			r->has_landed = r->has_submitted = r->done = r->replaced = false;
 	}
 }
