@@ -33,7 +33,7 @@ static void match(struct step *st, struct arbiter *s, struct shown *w, uint64_t 
 		w->matched = true;
 		return;
 	}
-	/* A read that began before the hello came need not show its block. */
+	/* A read that began before the oldest unconfirmed hello need not show its block. */
 	if (!s->not_shared && read_ms >= w->hello_since_ms &&
 	    st->now_ms >= w->hello_since_ms + timing_x_ms(&st->a->round.own.timings))
 		not_shared(st, s, w->node_id);

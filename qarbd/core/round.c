@@ -448,6 +448,7 @@ static void count_round(struct step *st)
 {
 	struct arb *a = st->a;
 	struct round *r = &a->round;
+	/* The time before a look says nothing about the speed of the arbiters. */
 	uint64_t took_ms = st->now_ms - later(r->begin_ms, r->look_begin_ms);
 
 	r->open = false;

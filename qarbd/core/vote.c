@@ -125,7 +125,8 @@ static struct decision without_grant(const struct step *st)
 	/* This node polled yes in this ring because of a decision ahead, and that decision does not
 	 * hold any more. For example, another node is in the ring as well. Corosync does not wait
 	 * any more and would forget a yes that is not repeated. So the yes lasts for as long as the
-	 * silence that it replaces. But no block of a restarted daemon covers that time yet. */
+	 * silence that it replaces. A restarted daemon stays silent: it has no block that covers
+	 * that time. */
 	if (vote_entered(a) && no.reason == REASON_UNDECIDED && round_sound(a) &&
 	    (a->vote.restart_hold_ms == 0 || !RULE(a_restart_polls_no_yes_of_its_own)) &&
 	    a->vote.counting && held_until_ms(a) != 0 && st->now_ms < silent.until_ms &&
@@ -353,7 +354,8 @@ void vote_poll_done(struct step *st, const struct event_poll *p)
 	struct arb *a = st->a;
 
 	a->vote.poll_end_ms = later(a->vote.poll_end_ms, p->end_ms);
-	if (p->answer == ANSWER_YES && p->ok && p->ahead)
+	if (p->answer == ANSWER_YES && p->ok && p->ahead &&
+	    p->generation >= a->vote.life_generation)
 		a->vote.entered = p->ring;
 	recall_heard(&a->vote.ahead, p);
 	recall_heard(&a->outage.recall, p);
@@ -427,6 +429,10 @@ void vote_publication(struct step *st, const struct publication *p)
 
 	a->vote.publication_known = true;
 	a->vote.publication = *p;
+	/* Reports of the voter that the predecessor has not read may follow. */
+	a->vote.no_generation = p->generation;
+	if (p->host_life != a->host_life && RULE(old_reports_are_of_the_old_corosync))
+		a->vote.life_generation = p->generation + 1;
 	/* Only a timeout may have ended the yes before this "no": nobody knows whether the
 	 * "no" was polled. */
 	if (p->answer == ANSWER_NO && !ring_none(&p->ring) && RULE(an_unheard_no_is_repeated))

@@ -152,6 +152,39 @@ static void nothing_is_granted_by_a_read_from_before_the_ring(void **state)
 	free(l);
 }
 
+/* The predecessor published "no", "yes" and "no", and died before it read the voter's reports. */
+static void a_no_from_before_the_last_yes_ends_no_counting(void **state)
+{
+	struct lab *l = lab_ring_of_two();
+	struct one *n = &l->node[0];
+	struct identity me = { 1, 4711, l->now_ms };
+	struct event config = { .type = EVENT_CONFIG, .u.policy = l->policy };
+	struct event corosync = { .type = EVENT_COROSYNC, .u.host_life = n->host_life };
+	struct event left = { .type = EVENT_PUBLICATION, .u.publication = n->pub };
+	struct event opened = { .type = EVENT_DISK_OPENED, .u.facts = l->facts };
+	struct event old = { .type = EVENT_POLL_DONE };
+
+	(void)state;
+	old.u.poll = (struct event_poll){ .generation = n->pub.generation - 1,
+					  .ring = n->pub.ring,
+					  .answer = ANSWER_NO,
+					  .ok = true };
+	left.u.publication.answer = ANSWER_NO;
+	left.u.publication.generation++;
+	arb_init(&n->arb, &me);
+	n->write_due = n->read_due = false;
+	lab_step(l, n, &config);
+	lab_step(l, n, &corosync);
+	lab_view(l, 0, old.u.poll.ring.seq, both, 2);
+	lab_step(l, n, &left);
+	lab_step(l, n, &opened);
+	lab_io(l, n);
+	assert_true(n->arb.vote.counting);
+	lab_step(l, n, &old);
+	assert_true(n->arb.vote.counting);
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -162,6 +195,7 @@ int main(void)
 		cmocka_unit_test(without_a_no_the_cast_ends_d_after_the_last_ring),
 		cmocka_unit_test(a_beat_from_before_a_gap_of_the_loop_prolongs_nothing),
 		cmocka_unit_test(nothing_is_granted_by_a_read_from_before_the_ring),
+		cmocka_unit_test(a_no_from_before_the_last_yes_ends_no_counting),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -96,6 +96,7 @@ static const struct mutant_rule {
 	{ "a_decision_ahead_is_shown_first", 0, 0, "ahead-two" },
 	{ "ahead_needs_a_good_read", 0, 0, "ahead-unreadable" },
 	{ "a_restart_polls_no_yes_of_its_own", 0, 0, "ahead-restart" },
+	{ "old_reports_are_of_the_old_corosync", 0, 0, "ahead-old-report" },
 	{ "an_entered_ring_keeps_its_yes", 0, 0, "ahead-impaired" },
 	{ "a_decision_ahead_is_withdrawn", 0, 0, "ahead-returns" },
 	{ "a_withdrawal_is_heard_first", 0, 0, "ahead-recalled" },
