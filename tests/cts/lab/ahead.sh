@@ -22,11 +22,13 @@ scene_decides_ahead()
 
 # A node's first ring of exactly these members since SINCE, and when libquorum announced it as quorate, in ns:
 # lab_ring_times NODE SINCE MEMBERS
+# The two notices come over different connections, so the sampler may get them in either order.
 lab_ring_times()
 {
 	awk -v since="$2" -v members="members=$3" '
 		$1 == "N" && $2 >= since { ring = $NF == members ? $2 : 0; name = $3 }
-		$1 == "Q" && ring && $3 == "quorate=1" && $4 == name { print ring, $2; exit }' \
+		$1 == "Q" && $2 >= since { quorate = $3 == "quorate=1" ? $4 : "" }
+		ring && quorate == name { print ring, $2; exit }' \
 		"$LAB_DIR/samples/$1"
 }
 
