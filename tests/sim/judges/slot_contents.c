@@ -107,6 +107,28 @@ static struct timings timings_on_most(const struct world *w, const struct node *
 				 .interval_ms = (uint32_t)record_most(w, interval_ms) };
 }
 
+/* A restarted daemon goes on from the newest block of the stores that it reads, which may be any
+ * majority. Can that be a block whose vote does not count? */
+static bool may_restart_without_cast(const struct world *w, const struct node *n)
+{
+	uint64_t number[ARBITERS_MAX] = { 0 }, oldest;
+
+	for (uint32_t s = 0; s < w->stores; s++) {
+		const struct blob *b = record_shown(&n->record[s]);
+
+		number[s] = b != NULL ? b->number : 0;
+	}
+	oldest = record_most(w, number);
+	for (uint32_t s = 0; s < w->stores; s++) {
+		const struct blob *b = record_shown(&n->record[s]);
+
+		if (b != NULL && b->number >= oldest &&
+		    (b->slot.cast == CAST_NONE || b->slot.host_life != n->vq.life))
+			return true;
+	}
+	return false;
+}
+
 /* A shorter time is published when the takeover time of the longer one is over.  At a restart, a
  * slot that casts nothing, or cast before the node was rebooted, may go over to it at once.  A hold
  * that is longer than configured may be given back as soon as no yes rests on it (section 15). */
@@ -118,8 +140,7 @@ static void check_times(struct world *w, const struct node *n, struct record *r,
 	struct timings published;
 
 	if (last == NULL ||
-	    (!r->has_submitted && (last->slot.cast == CAST_NONE ||
-				   last->slot.host_life != n->vq.life || w->corruption.any)))
+	    (!r->has_submitted && (may_restart_without_cast(w, n) || w->corruption.any)))
 		return;
 	/* A store that was away may get a time that the others have had for long. */
 	published = r->has_submitted ? newest_of_all(w, n, r)->slot.timings : timings_on_most(w, n);
