@@ -13,14 +13,6 @@ static uint64_t verdict_by_own_clock(uint64_t ms)
 	return ms + (ms * 21 + 999) / 1000;
 }
 
-static const struct peer_status *verdict_find(const struct disk_status *d, uint32_t node_id)
-{
-	for (uint32_t i = 0; i < NODES_MAX; i++)
-		if (d->peer[i].node_id == node_id)
-			return &d->peer[i];
-	return NULL;
-}
-
 /* Count silence only up to the last complete read. What this node has not read proves nothing. */
 static uint64_t verdict_proven_ms(const struct arb_status *s, const struct disk_status *d,
 				  const struct peer_status *p)
@@ -65,7 +57,7 @@ static const struct peer_status *verdict_slot(const struct arb_status *s, uint32
 
 	if (d->phase != DISK_BEATING || !d->shared)
 		return NULL;
-	p = verdict_find(d, node_id);
+	p = disk_status_peer(d, node_id);
 	return p != NULL && p->silent_ms != UINT64_MAX ? p : NULL;
 }
 

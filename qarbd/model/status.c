@@ -1,17 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "model/status.h"
 
+#include <stddef.h>
+
+const struct peer_status *disk_status_peer(const struct disk_status *d, uint32_t node_id)
+{
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		if (d->peer[i].node_id == node_id)
+			return &d->peer[i];
+	return NULL;
+}
+
 /* A silence counts only up to the last visit of the arbiter. */
 static bool shows_silence(const struct disk_status *d, uint32_t node_id)
 {
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		const struct peer_status *p = &d->peer[i];
+	const struct peer_status *p = disk_status_peer(d, node_id);
 
-		if (p->node_id == node_id)
-			return p->silent_ms != UINT64_MAX && d->beat_age_ms <= p->silent_ms &&
-			       p->silent_ms - d->beat_age_ms >= p->x_ms;
-	}
-	return false;
+	return p != NULL && p->silent_ms != UINT64_MAX && d->beat_age_ms <= p->silent_ms &&
+	       p->silent_ms - d->beat_age_ms >= p->x_ms;
 }
 
 bool arb_status_gone(const struct arb_status *s, uint32_t node_id)

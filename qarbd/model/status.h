@@ -158,6 +158,9 @@ struct arb_status {
 	struct disk_status disk[ARBITERS_MAX];
 };
 
+/* returns: what this arbiter shows of the node, or NULL if the node has no slot there. */
+const struct peer_status *disk_status_peer(const struct disk_status *d, uint32_t node_id);
+
 /* Is the node out of the ring, and was it silent for its takeover time on more than half of the
  * arbiters? Then nothing of the node goes on, as far as this node can see. */
 bool arb_status_gone(const struct arb_status *s, uint32_t node_id);
