@@ -353,15 +353,6 @@ static void learn_map(struct step *st, const struct arbiter *s, const struct eve
 		adopt_read_soon(st);
 }
 
-/* The start may have to wait for these slots, so the log names the first. */
-static void note_unverified(struct step *st, struct arbiter *s, const struct event_io *io,
-			    uint64_t bad)
-{
-	if (bad != 0 && !s->read_faulty)
-		step_note(st, NOTE_SLOT_UNREADABLE, slot_first(bad), io->slots[slot_first(bad)].rc);
-	s->read_faulty = bad != 0;
-}
-
 void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		const struct scan *scan)
 {
@@ -431,7 +422,10 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 			wait(st, s);
 		return;
 	}
-	note_unverified(st, s, io, round_several(a) ? used & ~s->verified : 0);
+	if (round_several(a) && (used & ~s->verified) != 0)
+		arbiter_note_unverified(st, s, io, used & ~s->verified);
+	else
+		s->read_faulty = false;
 	s->watched_ms = later(st->now_ms, 1);
 	adopt_if_enough(st, io, newest);
 	round_remember(a, io, used, st->now_ms);

@@ -219,6 +219,14 @@ uint64_t arbiter_verified(const struct arb *a, const struct event_io *io, uint64
 	return used;
 }
 
+void arbiter_note_unverified(struct step *st, struct arbiter *s, const struct event_io *io,
+			     uint64_t bad)
+{
+	if (!s->read_faulty)
+		step_note(st, NOTE_SLOT_UNREADABLE, slot_first(bad), io->slots[slot_first(bad)].rc);
+	s->read_faulty = true;
+}
+
 /* A slot that cannot be verified could hide a newer value: repeat the read. With several arbiters
  * the others may show that slot.
  * returns: whether to go on without these slots. */
@@ -229,9 +237,7 @@ static bool go_on_without(struct step *st, struct arbiter *s, uint64_t bad,
 
 	if (bad == 0)
 		return true;
-	if (first)
-		step_note(st, NOTE_SLOT_UNREADABLE, slot_first(bad), io->slots[slot_first(bad)].rc);
-	s->read_faulty = true;
+	arbiter_note_unverified(st, s, io, bad);
 	if (round_several(st->a) && !first)
 		return true;
 	read_again(st, s, first);

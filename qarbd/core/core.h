@@ -152,6 +152,9 @@ bool arbiter_in_set(const struct arb *a, const struct arbiter *s);
 /* returns: the slots in use that could be verified. */
 uint64_t arbiter_verified(const struct arb *a, const struct event_io *io, uint64_t used,
 			  const struct slot_map *map);
+/* Log the first of the `bad` slots, unless the last read was faulty too. `bad` is not empty. */
+void arbiter_note_unverified(struct step *st, struct arbiter *s, const struct event_io *io,
+			     uint64_t bad);
 /* The slot map of the highest known value: this read is judged by it. in: scan, of this read. */
 const struct slot_map *arbiter_map(const struct arb *a, const struct event_io *io,
 				   const struct scan *scan);
