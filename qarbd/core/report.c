@@ -31,8 +31,7 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 	/* The node may have rebooted while this one did not read. And a block of an earlier start
 	 * may still take the place of a claim. */
 	s->at_work = p->alive && p->unseen_ms == 0 && p->heard_ms == p->first_end_ms &&
-		     p->slot.order.claim == p->slot.order.start &&
-		     a->round.complete_begin_ms != 0 &&
+		     !slot_only_claims(&p->slot) && a->round.complete_begin_ms != 0 &&
 		     now_ms - a->round.complete_begin_ms < a->policy.dead_ms;
 	s->available = peer_available(a, i);
 	s->classified = p->classified;

@@ -558,7 +558,7 @@ uint32_t round_common(const struct arb *a)
 
 bool round_has_own_start(const struct arb *a)
 {
-	const struct block_order *o = &a->round.written.order;
+	const struct slot *written = &a->round.written;
 
-	return !round_several(a) || (o->claim == o->start && o->count != 0);
+	return !round_several(a) || (!slot_only_claims(written) && written->order.count != 0);
 }

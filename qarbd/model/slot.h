@@ -105,6 +105,12 @@ static inline bool slot_newer(const struct slot *a, const struct slot *b)
 	return a->order.claim > b->order.claim;
 }
 
+/* Has the writer of this block only claimed the number of its start, and not yet used it? */
+static inline bool slot_only_claims(const struct slot *s)
+{
+	return s->order.claim != s->order.start;
+}
+
 /* Are a and b the same block of one slot?  Arbiters have sequences of their own. */
 static inline bool slot_same_block(const struct slot *a, const struct slot *b)
 {

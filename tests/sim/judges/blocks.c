@@ -79,7 +79,7 @@ static void check_start(struct world *w, const struct node *n, uint8_t slot, con
 {
 	struct starts *all = &w->starts;
 
-	if (s->order.claim == 0 || s->order.claim != s->order.start ||
+	if (s->order.claim == 0 || slot_only_claims(s) ||
 	    s->incarnation == all->incarnation[slot] || w->class == CLASS_PRIVATE ||
 	    w->lone.node != 0)
 		return;

@@ -273,7 +273,7 @@ static bool only_claimed(const struct world *w, const struct node *n)
 		const struct record *r = &n->record[s];
 
 		if (r->has_landed && r->landed_at == n->history.written_at)
-			return r->landed->slot.order.claim != r->landed->slot.order.start;
+			return slot_only_claims(&r->landed->slot);
 	}
 	return false;
 }
