@@ -24,6 +24,11 @@ static void put(struct world *w, struct store *s, uint32_t i, uint32_t c, struct
 {
 	blob_put(w, s->copy[i][c]);
 	s->copy[i][c] = b;
+}
+
+/* From now on the judges excuse what such a fault may cause. */
+static void note_corruption(struct world *w)
+{
 	w->corruption.any = true;
 	w->corruption.at = w->now;
 }
@@ -47,6 +52,7 @@ static void put_back(struct world *w, struct store *s, uint64_t slots)
 				continue;
 			w->cover[COVER_BACK]++;
 			put(w, s, i, c, blob_get(s->saved[i][c]));
+			note_corruption(w);
 		}
 }
 
@@ -68,12 +74,9 @@ static void rot_copy(struct world *w, struct store *s, const struct node *n, uin
 /* Are all other stores intact? */
 static bool may_be_damaged(const struct world *w, const struct store *s)
 {
-	for (uint32_t i = 0; i < w->stores; i++) {
-		const struct store *other = &w->store[i];
-
-		if (other != s && (other->damaged || other->blank || other->life > 1))
+	for (uint32_t i = 0; i < w->stores; i++)
+		if (&w->store[i] != s && !store_intact(&w->store[i]))
 			return false;
-	}
 	return w->stores > 2;
 }
 
@@ -83,7 +86,6 @@ static void rot(struct world *w, const struct worker *k, enum rot which)
 	uint8_t slot = n->place.index;
 	struct store *s = &w->store[k->disk];
 	uint8_t c = newer(s, slot)->copy;
-	struct corruption before = w->corruption;
 
 	TRACE(w, "the %sslot of node %u rots%s%s",
 	      which == ROT_NEWER   ? "newer copy of the "
@@ -94,10 +96,11 @@ static void rot(struct world *w, const struct worker *k, enum rot which)
 		rot_copy(w, s, n, slot, c);
 	if (which != ROT_NEWER)
 		rot_copy(w, s, n, slot, 1 - c);
-	if (which != ROT_BOTH || !may_be_damaged(w, s))
+	if (which != ROT_BOTH || !may_be_damaged(w, s)) {
+		note_corruption(w);
 		return;
+	}
 	w->cover[COVER_DAMAGED]++;
-	w->corruption = before;
 	s->damaged = true;
 }
 
@@ -117,6 +120,7 @@ void corruption_stray(struct world *w, struct blob *written)
 	b->slot = written->slot;
 	w->cover[COVER_STRAY]++;
 	put(w, s, i, c, b);
+	note_corruption(w);
 }
 
 /* ---- the operations ---- */

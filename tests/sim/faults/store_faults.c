@@ -287,8 +287,7 @@ static bool any_useless(const struct world *w)
 	for (uint32_t i = 0; i < w->stores; i++) {
 		const struct store *s = &w->store[i];
 
-		useless |= s->blank || s->damaged || s->life > 1 ||
-			   (s->witness != NULL && s->witness->lost);
+		useless |= !store_intact(s) || (s->witness != NULL && s->witness->lost);
 	}
 	return useless;
 }

@@ -16,8 +16,7 @@ static bool reaches_most(const struct world *w, const struct node *n)
 	uint32_t count = 0;
 
 	for (uint32_t s = 0; s < w->stores; s++)
-		count += !n->worker[s].lost && w->store[s].life == 1 && !w->store[s].blank &&
-			 !w->store[s].damaged;
+		count += !n->worker[s].lost && store_intact(&w->store[s]);
 	return 2 * count > w->stores;
 }
 

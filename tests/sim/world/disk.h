@@ -56,6 +56,13 @@ struct store {
 	uint32_t slow_us;   /* of every answer */
 	uint32_t lat_class; /* 0 fast .. 2 slow */
 };
+
+/* Was the store never emptied, replaced or damaged? */
+static inline bool store_intact(const struct store *s)
+{
+	return !s->blank && !s->damaged && s->life == 1;
+}
+
 enum write_fault {
 	WF_NONE,
 	WF_FAIL,
