@@ -29,6 +29,18 @@ static bool names(struct world *w, const struct node *n, const struct grant *g,
 				     decided_ahead(w, n, g, &w->net.ring[n->vq.ring]));
 }
 
+/* After a rollback one number may stand for two grants. The block then shows which it casts. */
+static const struct grant *grant_cast(const struct world *w, const struct slot *s)
+{
+	const struct granted *known = grants_find(w, &s->cast_number);
+
+	if (known == NULL)
+		return NULL;
+	if (w->corruption.any && number_compare(&s->value.grant.number, &s->cast_number) == 0)
+		return &s->value.grant;
+	return &known->grant;
+}
+
 /* S2 and S3: more than half of the stores must show that n casts a grant which names it. */
 static void check_cast(struct world *w, const struct node *n)
 {
@@ -39,16 +51,16 @@ static void check_cast(struct world *w, const struct node *n)
 
 	for (uint32_t s = 0; s < w->stores; s++) {
 		const struct blob *b = record_shown(&n->record[s]);
-		const struct granted *g;
+		const struct grant *g;
 
 		if (b == NULL)
 			continue;
 		shown = (int)b->slot.cast;
 		if (shown != CAST_GRANT)
 			continue;
-		g = grants_find(w, &b->slot.cast_number);
+		g = grant_cast(w, &b->slot);
 		casts += g != NULL;
-		named += g != NULL && names(w, n, &g->grant, &view);
+		named += g != NULL && names(w, n, g, &view);
 	}
 	if (2 * casts <= w->stores)
 		fail(w, "S3: node %u polls yes, its slot says cast %d", n->id, shown);
