@@ -385,23 +385,48 @@ static void every_value_has_its_word(void **state)
 	assert_string_equal(status_answer((enum answer)99), "?");
 }
 
-static void a_slot_that_another_arbiter_shows_was_read(void **state)
+/* Node 1 of two, with three arbiters that show the same. */
+static struct arb_status *three_arbiters(void)
 {
 	struct lab *l = lab_new(2);
 	struct arb_status *a = &shown.status.arb;
 
-	(void)state;
 	ring_of_all(l, 5);
 	ask(l, 0, IPC_STATUS);
 	a->arbiter_count = 3;
 	for (uint32_t k = 1; k < 3; k++) {
 		a->disk[k] = a->disk[0];
 		shown.status.disk[k] = shown.status.disk[0];
+		(void)snprintf(shown.status.disk[k].name, NAME_SIZE, "san%u", k + 1);
 	}
-	a->disk[0].peer[1].silent_ms = UINT64_MAX;
+	free(l);
+	return a;
+}
+
+static void a_slot_that_another_arbiter_shows_was_read(void **state)
+{
+	(void)state;
+	three_arbiters()->disk[0].peer[1].silent_ms = UINT64_MAX;
 	show_all_forms();
 	says_not("never");
-	free(l);
+}
+
+/* Its heartbeats go on, but the next loss of an arbiter costs the vote. */
+static void an_arbiter_that_lacks_a_slot_is_named(void **state)
+{
+	struct arb_status *a = three_arbiters();
+
+	(void)state;
+	show_all_forms();
+	says_not("warning");
+	a->disk[2].peer[1].silent_ms = UINT64_MAX;
+	show_all_forms();
+	says("warning: san3: it has no valid slot of these nodes: 2 (n2);");
+	says_not("warning: san1");
+	/* The slot of an added node, before the first round with it. */
+	a->disk[0].peer[1].silent_ms = a->disk[1].peer[1].silent_ms = UINT64_MAX;
+	show_all_forms();
+	says_not("no valid slot");
 }
 
 int main(void)
@@ -422,6 +447,7 @@ int main(void)
 		cmocka_unit_test(another_configuration_and_a_disk_of_its_own_are_reported),
 		cmocka_unit_test(a_node_that_is_not_fit_is_named_on_every_node),
 		cmocka_unit_test(a_slot_that_another_arbiter_shows_was_read),
+		cmocka_unit_test(an_arbiter_that_lacks_a_slot_is_named),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

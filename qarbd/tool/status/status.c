@@ -85,19 +85,6 @@ void status_print_nodes(const uint32_t *node_id, uint64_t set)
 	}
 }
 
-/* Do several arbiters keep one register?  In the first release each decided for itself. */
-static bool status_one_decision(const struct ipc_status *s)
-{
-	const struct arb_status *a = &s->arb;
-
-	for (uint32_t i = 1; i < a->arbiter_count && i < ARBITERS_MAX; i++) {
-		if (number_compare(&a->disk[i].accepted_bal, &a->disk[0].accepted_bal) != 0 ||
-		    a->disk[i].leader_node_id != a->disk[0].leader_node_id)
-			return false;
-	}
-	return a->arbiter_count > 1;
-}
-
 /* How many arbiters have a decision of their own. */
 static uint32_t status_decisions(const struct ipc_status *s)
 {
@@ -154,18 +141,6 @@ static void status_arbiters(const struct ipc_status *s)
 	}
 	if (status_one_decision(s))
 		status_grant(s, &a->disk[0], "  ");
-}
-
-/* A slot that does not verify on d may do so on another arbiter of the same decision. */
-static uint64_t status_silent_ms(const struct ipc_status *s, const struct disk_status *d,
-				 uint32_t i)
-{
-	uint32_t count = status_one_decision(s) ? s->arb.arbiter_count : 0;
-	uint64_t silent_ms = d->peer[i].silent_ms;
-
-	for (uint32_t k = 0; k < count && k < ARBITERS_MAX && silent_ms == UINT64_MAX; k++)
-		silent_ms = s->arb.disk[k].peer[i].silent_ms;
-	return silent_ms;
 }
 
 static void status_peers(const struct ipc_status *s, const struct disk_status *d)

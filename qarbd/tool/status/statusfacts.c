@@ -167,6 +167,35 @@ static void add_outage(const struct where *w, uint64_t since_ms)
 		 since_ms, d->hold_until_ms - w->s->arb.now_ms);
 }
 
+/* The slots that do not verify on this arbiter, although another one shows them. */
+static uint64_t slots_lacking(const struct where *w)
+{
+	const struct arb_status *a = &w->s->arb;
+	uint64_t lacking = 0;
+
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		const struct peer_status *p = &a->disk[w->index].peer[i];
+
+		if (p->node_id != 0 && p->silent_ms == UINT64_MAX &&
+		    status_silent_ms(w->s, &a->disk[w->index], i) != UINT64_MAX)
+			lacking |= slot_bit(i);
+	}
+	return lacking;
+}
+
+/* Such an arbiter has its heartbeats, so nothing else shows that redundancy is lost. */
+static void look_at_slots(const struct where *w)
+{
+	uint64_t lacking = slots_lacking(w);
+	struct names names;
+
+	if (lacking != 0)
+		add_fact(w, FACT_WARNING, "slot-unreadable", 0,
+			 "it has no valid slot of these nodes: %s; it cannot make up for the loss "
+			 "of another arbiter",
+			 name_slots(&names, w, lacking));
+}
+
 static void look_at_arbiter(const struct where *w)
 {
 	const struct disk_status *d = &w->s->arb.disk[w->index];
@@ -196,6 +225,8 @@ static void look_at_arbiter(const struct where *w)
 	else if (d->phase == DISK_BEATING && d->beat_age_ms > hold_ms)
 		add_fact(w, FACT_ERROR, "no-beat", 0,
 			 "no heartbeat was complete within hold_ms (%u ms)%s", hold_ms, hint);
+	else if (d->phase == DISK_BEATING)
+		look_at_slots(w);
 }
 
 static void look_at_wait(const struct where *w)

@@ -155,3 +155,25 @@ const char *status_tie_breaker(enum tie_breaker tie_breaker)
 
 	return COMMAND_WORD(words, tie_breaker);
 }
+
+bool status_one_decision(const struct ipc_status *s)
+{
+	const struct arb_status *a = &s->arb;
+
+	for (uint32_t i = 1; i < a->arbiter_count && i < ARBITERS_MAX; i++) {
+		if (number_compare(&a->disk[i].accepted_bal, &a->disk[0].accepted_bal) != 0 ||
+		    a->disk[i].leader_node_id != a->disk[0].leader_node_id)
+			return false;
+	}
+	return a->arbiter_count > 1;
+}
+
+uint64_t status_silent_ms(const struct ipc_status *s, const struct disk_status *d, uint32_t i)
+{
+	uint32_t count = status_one_decision(s) ? s->arb.arbiter_count : 0;
+	uint64_t silent_ms = d->peer[i].silent_ms;
+
+	for (uint32_t k = 0; k < count && k < ARBITERS_MAX && silent_ms == UINT64_MAX; k++)
+		silent_ms = s->arb.disk[k].peer[i].silent_ms;
+	return silent_ms;
+}

@@ -38,4 +38,10 @@ void status_print_nodes(const uint32_t *node_id, uint64_t set);
 void status_print_head(const struct ipc_response *r);
 void status_print(const struct ipc_response *r);
 
+/* Do several arbiters keep one register?  In the first release each decided for itself. */
+bool status_one_decision(const struct ipc_status *s);
+/* How long slot i has been silent. One that does not verify on d may do so on another arbiter of
+ * the same decision.  returns: UINT64_MAX if none shows it. */
+uint64_t status_silent_ms(const struct ipc_status *s, const struct disk_status *d, uint32_t i);
+
 #endif

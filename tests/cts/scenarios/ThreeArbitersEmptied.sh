@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2034
+# shellcheck shell=bash disable=SC2034,SC2153
 SCENARIO_TEXT="One of three disks is emptied while an added node has not yet written its slot: no vote is lost, the disk no longer counts, and the node joins"
 LAB_DEVICE=qarb
 LAB_ARBITERS=disk,disk,disk
@@ -11,6 +11,11 @@ LAB_PACEMAKER=no
 LAB_FENCING=no
 LAB_QARB=outage_ms:0
 LAB_EMPTIED=yes
+
+emptied_is_named()
+{
+	lab_status node1 | jq -e 'any(.. | objects; .id == "slot-unreadable" and .arbiter == "disk0")' >/dev/null
+}
 
 scenario()
 {
@@ -27,6 +32,7 @@ scenario()
 		lab_stamp lab fault disk-emptied disk0
 		dd if=/dev/zero of="$(<"$LAB_DIR/disk/common.dev")" bs=1M count=1 \
 			oflag=direct conv=notrunc,fsync status=none
+		lab_demand 5 told "the status names the emptied disk" emptied_is_named
 	fi
 	sleep 4
 	lab_expect maycease node1 node2
