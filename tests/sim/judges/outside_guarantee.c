@@ -41,6 +41,14 @@ static bool just_back(const struct world *w, const struct node *n)
 	       holds_anew(w, n);
 }
 
+/* The same, but its decider has been restarted since, and has the hold of a restarted daemon once
+ * more. Nothing was polled in this ring, so votequorum's timer still ends the yes. */
+static bool back_again(const struct world *w, const struct node *n)
+{
+	return n->voter.started_at > n->vq.ring_at && n->history.started_at > n->voter.started_at &&
+	       w->now < n->history.started_at + contents_late_ms(w, n) * 1020;
+}
+
 /* The yes that counts was polled by the predecessor of its voter, and corosync took it when that
  * one had ended. */
 static bool heir(const struct world *w, const struct node *n)
@@ -163,7 +171,8 @@ enum outside outside_guarantee(const struct world *w, const struct node *n)
 	if ((v->late || v->overdue) &&
 	    (dead || heir(w, n) || unled(n) || hung(w, n) || n->voter.poll.active))
 		return OUTSIDE_POLL_LATE;
-	if (v->rings_since_poll >= 2 && w->now > v->d_until && (dead || hung(w, n)))
+	if (v->rings_since_poll >= 2 && w->now > v->d_until &&
+	    (dead || back_again(w, n) || hung(w, n)))
 		return OUTSIDE_ARMED_AGAIN;
 	/* Corosync reloaded longer times, or armed its timer with them, and no daemon could
 	 * publish them. */
