@@ -123,16 +123,25 @@ static bool untold(const struct world *w, const struct node *n, const struct nod
 	return !w->node[t->fence.by].proc[PROC_DECIDER].alive && n->vq.ring_at < t->fence.at;
 }
 
-/* Do more than half of the stores show this life of t, and that it runs? */
+static bool runs_as(const struct blob *b, uint64_t incarnation)
+{
+	return b->slot.incarnation == incarnation && b->slot.state == SLOT_RUNNING;
+}
+
+/* Do more than half of the stores show this life of t, and that it runs? The claim of a later start
+ * changes nothing for a reader if it is ordered before the last block of that life. */
 static bool shown_running(const struct world *w, const struct node *t, uint64_t incarnation)
 {
+	const struct blob *last = record_last(w, t);
 	uint32_t count = 0;
 
 	for (uint32_t s = 0; s < w->stores; s++) {
 		const struct blob *b = record_shown(&t->record[s]);
 
-		count += b != NULL && b->slot.incarnation == incarnation &&
-			 b->slot.state == SLOT_RUNNING;
+		if (b != NULL && b->slot.order.claim > last->slot.order.claim &&
+		    slot_only_claims(&b->slot))
+			b = last;
+		count += b != NULL && runs_as(b, incarnation);
 	}
 	return 2 * count > w->stores;
 }
