@@ -71,13 +71,14 @@ void agreement_landed(struct world *w, const struct worker *k, const struct slot
 	compare(w, p, v);
 }
 
-/* The only block that said so may have been on a store that was replaced. */
+/* The only block that said so may have been on a store that was replaced. Or it landed on an
+ * emptied one, which no daemon opens again. */
 static bool acceptance_shown(const struct world *w)
 {
 	for (uint32_t s = 0; s < w->stores; s++) {
 		const struct store *st = &w->store[s];
 
-		if (st->witness != NULL && st->witness->lost)
+		if (st->blank || (st->witness != NULL && st->witness->lost))
 			continue;
 		for (uint32_t i = 0; i < 2 * w->nodes; i++) {
 			const struct blob *b = st->copy[i / 2][i % 2];
