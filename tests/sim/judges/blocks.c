@@ -28,6 +28,15 @@ static bool binds(const struct world *w, const struct node *n, const struct blob
 	return 2 * count > w->stores;
 }
 
+/* A witness may write the last block of the slot's former owner at any time before the first block
+ * of the new one. No round was completed with it, and the other copy holds what n has read. */
+static bool came_late(const struct world *w, const struct node *n, uint32_t store,
+		      const struct blob *b)
+{
+	return (w->witnesses & 1u << store) != 0 && b->node < w->nodes && b->node != n->index &&
+	       w->node[b->node].record[store].landed_at >= n->record[store].read_at;
+}
+
 static void check_copy(struct world *w, const struct node *n, const struct action *a)
 {
 	const struct store *st = &w->store[n->worker[a->arbiter_index].disk];
@@ -35,7 +44,8 @@ static void check_copy(struct world *w, const struct node *n, const struct actio
 	const struct blob *y = st->copy[a->u.write.slot_index][1 - a->u.write.copy];
 
 	/* A write reported as failed may have landed: the core has to look before it repeats it. */
-	if (x->whole && (!y->whole || x->slot.sequence > y->slot.sequence))
+	if (x->whole && (!y->whole || x->slot.sequence > y->slot.sequence) &&
+	    !(y->whole && came_late(w, n, a->arbiter_index, x)))
 		fail(w, "S5: node %u overwrites the copy with its newest complete block", n->id);
 }
 
@@ -166,6 +176,7 @@ void check_landed(struct world *w, const struct worker *k, struct blob *b)
 		r->landed = blob_get(b);
 	}
 	r->has_landed = true;
+	record_landed(w, k, b);
 	eviction_landed(w, k, b);
 	count_leaders(w, k->store);
 	if (w->class == CLASS_PRIVATE)

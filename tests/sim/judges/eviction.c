@@ -123,25 +123,16 @@ static bool untold(const struct world *w, const struct node *n, const struct nod
 	return !w->node[t->fence.by].proc[PROC_DECIDER].alive && n->vq.ring_at < t->fence.at;
 }
 
-static bool runs_as(const struct blob *b, uint64_t incarnation)
-{
-	return b->slot.incarnation == incarnation && b->slot.state == SLOT_RUNNING;
-}
-
-/* Do more than half of the stores show this life of t, and that it runs? The claim of a later start
- * changes nothing for a reader if it is ordered before the last block of that life. */
+/* Do more than half of the stores show this life of t, and that it runs? */
 static bool shown_running(const struct world *w, const struct node *t, uint64_t incarnation)
 {
-	const struct blob *last = record_last(w, t);
 	uint32_t count = 0;
 
 	for (uint32_t s = 0; s < w->stores; s++) {
-		const struct blob *b = record_shown(&t->record[s]);
+		const struct blob *b = record_seen(w, t, s);
 
-		if (b != NULL && b->slot.order.claim > last->slot.order.claim &&
-		    slot_only_claims(&b->slot))
-			b = last;
-		count += b != NULL && runs_as(b, incarnation);
+		count += b != NULL && b->slot.incarnation == incarnation &&
+			 b->slot.state == SLOT_RUNNING;
 	}
 	return 2 * count > w->stores;
 }
@@ -274,19 +265,6 @@ static bool poison_landed(const struct world *w, const struct node *n, const str
 	return 2 * count > w->stores;
 }
 
-/* Is the block that landed last only the claim of a restarted daemon? It may be ordered before a
- * block of its predecessor, so that other nodes do not notice it (protocol.md, section 7). */
-static bool only_claimed(const struct world *w, const struct node *n)
-{
-	for (uint32_t s = 0; s < w->stores; s++) {
-		const struct record *r = &n->record[s];
-
-		if (r->has_landed && r->landed_at == n->history.written_at)
-			return slot_only_claims(&r->landed->slot);
-	}
-	return false;
-}
-
 void eviction_ordered(struct world *w, struct node *n, const struct evict_order *o)
 {
 	struct node *t = fencing_node(w, o->node_id);
@@ -305,7 +283,7 @@ void eviction_ordered(struct world *w, struct node *n, const struct evict_order 
 		/* The read that shows the poison order may be the first one that shows this block.
 		 */
 		if (w->now > t->history.landed_at + (uint64_t)w->interval_ms * 3000 &&
-		    t->history.shown_at < RECORD_MOST(w, n, before_at) && !only_claimed(w, t))
+		    t->history.shown_at < RECORD_MOST(w, n, before_at))
 			fail(w, "V: node %u evicts node %u, which wrote %llu ms ago", n->id, t->id,
 			     (unsigned long long)(w->now - t->history.landed_at) / 1000);
 		return;
@@ -327,23 +305,6 @@ static void poisoned(struct world *w, const struct worker *by, const struct pois
 		h->poison_at = w->now;
 }
 
-/* returns: when a store first said what b says.  A copy that comes late is no sign of life.
- * in: before, the same of the block that this store held until now. */
-static uint64_t said_at(const struct world *w, struct history *h, const struct blob *b,
-			uint64_t before)
-{
-	struct said *s = &h->said[b->content % (sizeof(h->said) / sizeof(h->said[0]))];
-
-	if (w->stores == 1)
-		return w->now;
-	if (s->content < b->content) {
-		s->content = b->content;
-		s->at = w->now;
-	}
-	/* A newer block may have taken its place in the table. */
-	return s->content == b->content ? s->at : before;
-}
-
 void eviction_landed(struct world *w, const struct worker *k, const struct blob *b)
 {
 	struct node *n = k->node;
@@ -353,8 +314,7 @@ void eviction_landed(struct world *w, const struct worker *k, const struct blob 
 
 	if (w->now > h->landed_at + (uint64_t)w->interval_ms * 2000)
 		h->steady_at = w->now;
-	n->record[k->store].landed_at = h->written_at = w->now;
-	n->record[k->store].fresh_at = said_at(w, h, b, n->record[k->store].fresh_at);
+	h->written_at = w->now;
 	fresh_at = RECORD_MOST(w, n, fresh_at);
 	if (fresh_at != h->landed_at)
 		h->shown_at = w->now;

@@ -42,6 +42,7 @@ struct record {
 	uint64_t done_sequence;
 	uint64_t failed_ms; /* 0: the last write did not fail */
 	uint32_t life;	    /* of the store that all of this is about */
+	/* record.c */
 	uint64_t landed_at; /* by the world's clock */
 	uint64_t fresh_at;  /* when the contents of that block first landed on any store */
 	/* slot_contents.c */
@@ -57,11 +58,27 @@ struct record {
 	bool denied;	       /* the disk does not show the newest block */
 };
 
+/* Of one node with several stores: when its blocks first landed on any of them. */
+struct sayings {
+	struct said {
+		uint32_t content;
+		uint64_t at;
+	} said[64];	     /* by the last digits of its number */
+	struct blob *newest; /* by the order of blocks, even if no store holds it any more */
+	uint64_t newest_at;
+};
+
+void record_landed(struct world *w, const struct worker *k, struct blob *b);
 /* returns: the newest block of n on any store, or NULL. */
 const struct blob *record_last(const struct world *w, const struct node *n);
 /* returns: the block that landed last, even if the store was replaced since; or NULL.  What was
  * decided by it stays right. */
 const struct blob *record_shown(const struct record *r);
+/* The same, as readers see it. The claim of a later start changes nothing for them if it is ordered
+ * before the last block of its predecessor. */
+const struct blob *record_seen(const struct world *w, const struct node *n, uint32_t store);
+/* A restarted daemon goes on from the newest block of any majority of the stores. Can that be b? */
+bool record_may_go_on_from(const struct world *w, const struct node *n, const struct blob *b);
 /* returns: the incarnation in the block that n submitted last. */
 uint64_t record_incarnation(const struct world *w, const struct node *n);
 /* A round writes the same contents to several stores. b takes over the contents of the last block
@@ -201,10 +218,6 @@ struct history {
 	uint64_t longer_ms;    /* its last reload that made a time longer, by its clock */
 	uint64_t published_by; /* the decider that published last */
 	uint32_t evicts;       /* the nodes that it evicts in this step */
-	struct said {
-		uint32_t content;
-		uint64_t at; /* it first landed on any store */
-	} said[64];	     /* by the last digits of its number */
 };
 
 /* A block of n is submitted: which nodes does it poison? */

@@ -13,11 +13,16 @@ const char *const outside_text[OUTSIDE_COUNT] = {
 	[OUTSIDE_FORGOTTEN] = "nobody left who saw what the disk lost",
 };
 
+/* Does the hold last that a daemon has which was restarted at that time? */
+static bool within_hold(const struct world *w, const struct node *n, uint64_t started_at)
+{
+	return w->now < started_at + contents_late_ms(w, n) * 1020;
+}
+
 /* Its voter was started a moment ago, and may use the hold of a restarted daemon. */
 static bool holds_anew(const struct world *w, const struct node *n)
 {
-	return RECORD_MOST(w, n, read_ms) == 0 ||
-	       w->now < n->voter.started_at + contents_late_ms(w, n) * 1020;
+	return RECORD_MOST(w, n, read_ms) == 0 || within_hold(w, n, n->voter.started_at);
 }
 
 /* Until when the other nodes reckon with this yes. The counted time in its slot may be shorter
@@ -46,7 +51,7 @@ static bool just_back(const struct world *w, const struct node *n)
 static bool back_again(const struct world *w, const struct node *n)
 {
 	return n->voter.started_at > n->vq.ring_at && n->history.started_at > n->voter.started_at &&
-	       w->now < n->history.started_at + contents_late_ms(w, n) * 1020;
+	       within_hold(w, n, n->history.started_at);
 }
 
 /* The yes that counts was polled by the predecessor of its voter, and corosync took it when that

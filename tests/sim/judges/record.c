@@ -30,6 +30,58 @@ const struct blob *record_shown(const struct record *r)
 	return r->has_landed || r->replaced ? r->landed : NULL;
 }
 
+const struct blob *record_seen(const struct world *w, const struct node *n, uint32_t store)
+{
+	const struct blob *b = record_shown(&n->record[store]);
+	const struct blob *last = record_last(w, n);
+
+	if (b != NULL && last != NULL && slot_only_claims(&b->slot) &&
+	    b->slot.order.claim > last->slot.order.claim)
+		return last;
+	return b;
+}
+
+bool record_may_go_on_from(const struct world *w, const struct node *n, const struct blob *b)
+{
+	uint32_t count = 0;
+
+	for (uint32_t s = 0; s < w->stores; s++) {
+		const struct blob *other = record_shown(&n->record[s]);
+
+		count += other == NULL || !slot_newer(&other->slot, &b->slot);
+	}
+	return 2 * count > w->stores;
+}
+
+/* returns: when a store first said what b says.  A copy that comes late is no sign of life. Nor is
+ * a claim that is ordered before an earlier block, because readers do not notice it.
+ * in: before, the same of the block that this store held until now. */
+static uint64_t said_at(struct world *w, struct sayings *all, struct blob *b, uint64_t before)
+{
+	struct said *s = &all->said[b->content % (sizeof(all->said) / sizeof(all->said[0]))];
+	bool newest = all->newest == NULL || slot_newer(&b->slot, &all->newest->slot);
+
+	if (newest) {
+		blob_put(w, all->newest);
+		all->newest = blob_get(b);
+		all->newest_at = w->now;
+	}
+	if (s->content < b->content) {
+		s->content = b->content;
+		s->at = slot_only_claims(&b->slot) ? all->newest_at : w->now;
+	}
+	/* A newer block may have taken its place in the table. */
+	return s->content == b->content ? s->at : before;
+}
+
+void record_landed(struct world *w, const struct worker *k, struct blob *b)
+{
+	struct record *r = &k->node->record[k->store];
+
+	r->landed_at = w->now;
+	r->fresh_at = w->stores == 1 ? w->now : said_at(w, &k->node->sayings, b, r->fresh_at);
+}
+
 uint64_t record_incarnation(const struct world *w, const struct node *n)
 {
 	const struct blob *last = NULL;

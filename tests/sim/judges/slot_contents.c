@@ -107,22 +107,13 @@ static struct timings timings_on_most(const struct world *w, const struct node *
 				 .interval_ms = (uint32_t)record_most(w, interval_ms) };
 }
 
-/* A restarted daemon goes on from the newest block of the stores that it reads, which may be any
- * majority. Can that be a block whose vote does not count? */
+/* Can a restarted daemon go on from a block whose vote does not count? */
 static bool may_restart_without_cast(const struct world *w, const struct node *n)
 {
-	uint64_t number[ARBITERS_MAX] = { 0 }, oldest;
-
 	for (uint32_t s = 0; s < w->stores; s++) {
 		const struct blob *b = record_shown(&n->record[s]);
 
-		number[s] = b != NULL ? b->number : 0;
-	}
-	oldest = record_most(w, number);
-	for (uint32_t s = 0; s < w->stores; s++) {
-		const struct blob *b = record_shown(&n->record[s]);
-
-		if (b != NULL && b->number >= oldest &&
+		if (b != NULL && record_may_go_on_from(w, n, b) &&
 		    (b->slot.cast == CAST_NONE || b->slot.host_life != n->vq.life))
 			return true;
 	}

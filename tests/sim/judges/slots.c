@@ -32,8 +32,7 @@ static void check_given(struct world *w, const struct blob *b, uint32_t i, const
 	/* Some node may not have reloaded the list yet. */
 	if (((w->unlisted | w->change.removed | w->change.coming) & slot_bit(from->index)) == 0)
 		fail(w, "S4: the slot of node %u, which is listed, is given away", from->id);
-	/* A claim that is written again is the same block to its readers. */
-	if (last == NULL || from->history.shown_at > b->map_at || slot_only_claims(&last->slot))
+	if (last == NULL || from->history.shown_at > b->map_at)
 		return;
 	if (timing_x_ms(&last->slot.timings) > silent_ms)
 		silent_ms = timing_x_ms(&last->slot.timings);
