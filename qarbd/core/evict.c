@@ -177,7 +177,7 @@ static bool target_moved_on(const struct peer *p, const struct eviction *e)
 
 /* Must the order be withdrawn? Reasons are the target's next incarnation or its shutdown, the loss
  * of the vote, and maintenance mode unless the fencer is working on the request. Before the fencer
- * is asked, everything else that protects the target counts, too. */
+ * is asked, a new ring and Pacemaker's shutdown of the target count, too. */
 static bool taken_back(const struct step *st, const struct eviction *e)
 {
 	const struct arb *a = st->a;

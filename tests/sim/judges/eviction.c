@@ -22,13 +22,18 @@ static bool has_poison(const struct slot *s, uint32_t node_id, uint64_t incarnat
 	return false;
 }
 
-/* May a message sent at that time still be on its way? A decider that was stopped takes the
+/* Until when may a message sent at that time be on its way? A decider that was stopped takes the
  * waiting messages in any order. */
-static bool lately(const struct world *w, const struct node *n, uint64_t at)
+static uint64_t heard_by(const struct world *w, const struct node *n, uint64_t at)
 {
 	if (at < n->decider.on_at)
 		at = n->decider.on_at;
-	return w->now <= at + (uint64_t)w->policy.poll_ms * 1500;
+	return at + (uint64_t)w->policy.poll_ms * 1500;
+}
+
+static bool lately(const struct world *w, const struct node *n, uint64_t at)
+{
+	return w->now <= heard_by(w, n, at);
 }
 
 static void check_weights(struct world *w, const struct node *n, const struct ring *r)
@@ -137,8 +142,10 @@ static bool shown_running(const struct world *w, const struct node *t, uint64_t 
 	return 2 * count > w->stores;
 }
 
-/* Judged by the blocks on the stores and by what the corosync of n reported. */
-static void check_target(struct world *w, struct node *n, struct node *t, uint64_t incarnation)
+/* Judged by the blocks on the stores and by what the corosync of n reported. A device that goes
+ * after ordered_at withdraws nothing (protocol.md, section 8). */
+static void check_target(struct world *w, struct node *n, struct node *t, uint64_t incarnation,
+			 uint64_t ordered_at)
 {
 	uint64_t after_us = (uint64_t)w->policy.evict_after_ms * 990;
 	const struct ring *r = n->voter.known.ring >= 0 ? &w->net.ring[n->voter.known.ring] : NULL;
@@ -177,7 +184,7 @@ static void check_target(struct world *w, struct node *n, struct node *t, uint64
 		fail(w, "V: node %u evicts node %u, which it never saw running", n->id, t->id);
 	if ((r->members & slot_bit(t->index)) != 0 &&
 	    (n->voter.known.peers_registered & slot_bit(t->index)) == 0 &&
-	    !lately(w, n, n->history.peers_at))
+	    ordered_at > heard_by(w, n, n->history.peers_at))
 		fail(w, "V: node %u evicts node %u, which has no device", n->id, t->id);
 	check_weights(w, n, r);
 	check_elected(w, n, t);
@@ -248,7 +255,7 @@ void eviction_submit(struct world *w, struct node *n, uint32_t store, const stru
 			continue;
 		TRACE(w, "node %u: poisons node %u", n->id, p->node_id);
 		check_fresh(w, n, p->node_id);
-		check_target(w, n, t, p->incarnation);
+		check_target(w, n, t, p->incarnation, w->now);
 		if (!w->violation.found)
 			check_unfit(w, n, t);
 	}
@@ -272,7 +279,8 @@ void eviction_ordered(struct world *w, struct node *n, const struct evict_order 
 
 	if (!judged(w))
 		return;
-	check_target(w, n, t, o->incarnation);
+	check_target(w, n, t, o->incarnation,
+		     clock_global_us(n, o->deadline_ms - EVICT_DEADLINE_MS));
 	if (w->violation.found)
 		return;
 	if (!poison_landed(w, n, o))
