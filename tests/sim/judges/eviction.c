@@ -51,10 +51,10 @@ static void check_weights(struct world *w, const struct node *n, const struct ri
 		/* A node that was paused does not know how long the others have been silent. */
 		if (at < n->clock.paused_until)
 			at = n->clock.paused_until;
-		if (w->now > at + (uint64_t)w->policy.evict_after_ms * 1010)
-			dead += x->votes;
-		else
+		if (w->now <= at + (uint64_t)w->policy.evict_after_ms * 1010)
 			live += x->votes;
+		else if (record_on_most(w, x))
+			dead += x->votes;
 	}
 	/* The order may be older than this ring. */
 	if (dead > live && !lately(w, n, n->vq.ring_at))

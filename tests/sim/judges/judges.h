@@ -71,6 +71,9 @@ struct sayings {
 void record_landed(struct world *w, const struct worker *k, struct blob *b);
 /* returns: the newest block of n on any store, or NULL. */
 const struct blob *record_last(const struct world *w, const struct node *n);
+/* Do more than half of the stores hold a block of n? If not, a reader may take it for a node that
+ * never wrote. */
+bool record_on_most(const struct world *w, const struct node *n);
 /* returns: the block that landed last, even if the store was replaced since; or NULL.  What was
  * decided by it stays right. */
 const struct blob *record_shown(const struct record *r);

@@ -25,6 +25,15 @@ const struct blob *record_last(const struct world *w, const struct node *n)
 	return last;
 }
 
+bool record_on_most(const struct world *w, const struct node *n)
+{
+	uint32_t count = 0;
+
+	for (uint32_t s = 0; s < w->stores; s++)
+		count += n->record[s].has_landed;
+	return 2 * count > w->stores;
+}
+
 const struct blob *record_shown(const struct record *r)
 {
 	return r->has_landed || r->replaced ? r->landed : NULL;
