@@ -134,7 +134,7 @@ static bool shown_running(const struct world *w, const struct node *t, uint64_t 
 	uint32_t count = 0;
 
 	for (uint32_t s = 0; s < w->stores; s++) {
-		const struct blob *b = record_seen(w, t, s);
+		const struct blob *b = record_seen(t, s);
 
 		count += b != NULL && b->slot.incarnation == incarnation &&
 			 b->slot.state == SLOT_RUNNING;

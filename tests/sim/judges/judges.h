@@ -79,7 +79,7 @@ bool record_on_most(const struct world *w, const struct node *n);
 const struct blob *record_shown(const struct record *r);
 /* The same, as readers see it. The claim of a later start changes nothing for them if it is ordered
  * before the last block of its predecessor. */
-const struct blob *record_seen(const struct world *w, const struct node *n, uint32_t store);
+const struct blob *record_seen(const struct node *n, uint32_t store);
 /* A restarted daemon goes on from the newest block of any majority of the stores. Can that be b? */
 bool record_may_go_on_from(const struct world *w, const struct node *n, const struct blob *b);
 /* returns: the incarnation in the block that n submitted last. */

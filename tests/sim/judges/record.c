@@ -39,14 +39,14 @@ const struct blob *record_shown(const struct record *r)
 	return r->has_landed || r->replaced ? r->landed : NULL;
 }
 
-const struct blob *record_seen(const struct world *w, const struct node *n, uint32_t store)
+const struct blob *record_seen(const struct node *n, uint32_t store)
 {
 	const struct blob *b = record_shown(&n->record[store]);
-	const struct blob *last = record_last(w, n);
+	const struct blob *newest = n->sayings.newest;
 
-	if (b != NULL && last != NULL && slot_only_claims(&b->slot) &&
-	    b->slot.order.claim > last->slot.order.claim)
-		return last;
+	if (b != NULL && slot_only_claims(&b->slot) &&
+	    b->slot.order.claim > newest->slot.order.claim)
+		return newest;
 	return b;
 }
 
