@@ -59,7 +59,7 @@ struct record {
 };
 
 /* Of one node with several stores: when its blocks first landed on any of them. */
-struct sayings {
+struct landings {
 	struct said {
 		uint32_t content;
 		uint64_t at;

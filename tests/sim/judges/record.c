@@ -42,7 +42,7 @@ const struct blob *record_shown(const struct record *r)
 const struct blob *record_seen(const struct node *n, uint32_t store)
 {
 	const struct blob *b = record_shown(&n->record[store]);
-	const struct blob *newest = n->sayings.newest;
+	const struct blob *newest = n->landings.newest;
 
 	if (b != NULL && slot_only_claims(&b->slot) &&
 	    b->slot.order.claim > newest->slot.order.claim)
@@ -65,7 +65,7 @@ bool record_may_go_on_from(const struct world *w, const struct node *n, const st
 /* returns: when a store first said what b says.  A copy that comes late is no sign of life. Nor is
  * a claim that is ordered before an earlier block, because readers do not notice it.
  * in: before, the same of the block that this store held until now. */
-static uint64_t said_at(struct world *w, struct sayings *all, struct blob *b, uint64_t before)
+static uint64_t said_at(struct world *w, struct landings *all, struct blob *b, uint64_t before)
 {
 	struct said *s = &all->said[b->content % (sizeof(all->said) / sizeof(all->said[0]))];
 	bool newest = all->newest == NULL || slot_newer(&b->slot, &all->newest->slot);
@@ -88,7 +88,7 @@ void record_landed(struct world *w, const struct worker *k, struct blob *b)
 	struct record *r = &k->node->record[k->store];
 
 	r->landed_at = w->now;
-	r->fresh_at = w->stores == 1 ? w->now : said_at(w, &k->node->sayings, b, r->fresh_at);
+	r->fresh_at = w->stores == 1 ? w->now : said_at(w, &k->node->landings, b, r->fresh_at);
 }
 
 uint64_t record_incarnation(const struct world *w, const struct node *n)

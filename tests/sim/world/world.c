@@ -192,7 +192,7 @@ void world_close(struct world *w)
 			blob_put(w, w->node[i].record[s].submitted);
 			blob_put(w, w->node[i].record[s].landed);
 		}
-		blob_put(w, w->node[i].sayings.newest);
+		blob_put(w, w->node[i].landings.newest);
 	}
 	store_close(w);
 	for (uint32_t i = 0; i < w->nodes; i++) {

@@ -50,7 +50,7 @@ struct node {
 	/* the judges' */
 	struct record record[ARBITERS_MAX]; /* by store */
 	struct place place;
-	struct sayings sayings;
+	struct landings landings;
 	struct history history;
 	struct lasting lasting;
 	struct crash_loop loop;
