@@ -60,6 +60,7 @@ static bool is_loss(enum vote_reason reason)
 	case REASON_LEAVING:
 	case REASON_POISONED:
 	case REASON_UNFIT: /* see selfact_fitness() */
+	case REASON_COLD_START:
 	case REASON_UNDECIDED:
 	case REASON_GRANTED:
 	case REASON_COUNT:

@@ -13,6 +13,10 @@
 
 enum algorithm { ALGORITHM_LMS = 0, ALGORITHM_FFSPLIT };
 enum tie_breaker { TIE_LOWEST = 0, TIE_HIGHEST, TIE_NODE };
+/* Is a member evicted that still answers, and only lacks its arbiters? AUTO: if it lacks a disk. */
+enum cut_off { CUT_OFF_AUTO = 0, CUT_OFF_ON, CUT_OFF_OFF };
+/* Which partition may get the first vote after the whole cluster was down (core/cold.c). */
+enum cold_start { COLD_START_ANY = 0, COLD_START_LAST, COLD_START_ALL };
 
 struct nodelist {
 	uint32_t count;
@@ -24,8 +28,10 @@ struct nodelist {
 struct policy {
 	enum algorithm algorithm;
 	enum tie_breaker tie_breaker;
-	uint32_t tie_node_id;	  /* TIE_NODE only */
-	bool workload;		  /* weights rank before tie_breaker */
+	uint32_t tie_node_id; /* TIE_NODE only */
+	bool workload;	      /* weights rank before tie_breaker */
+	bool workload_auto;   /* the resources that run on a node add to its weight */
+	enum cold_start cold_start;
 	uint32_t timeout_ms;	  /* quorum.device.timeout */
 	uint32_t sync_timeout_ms; /* quorum.device.sync_timeout */
 	uint32_t token_ms;	  /* totem's, in force */
@@ -43,10 +49,12 @@ struct policy {
 	uint32_t margin_ms; /* the last poll of an undecided ring comes this long before
 			       sync_timeout */
 	uint32_t arbiter_count;
+	uint32_t witnesses; /* the arbiters, by bit, that are witnesses */
 	/* section 8 and 9 */
 	bool evict;
 	bool evict_in_maintenance;
 	bool evict_on_score;
+	enum cut_off evict_cut_off;
 	enum fence_action evict_action; /* FENCE_REBOOT or FENCE_OFF */
 	uint32_t evict_after_ms;	/* default: the takeover time, and at least 10 dead_ms */
 	enum self_act on_loss;

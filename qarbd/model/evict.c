@@ -32,6 +32,8 @@ static const char *const gate_texts[EVICT_GATE_COUNT] = {
 	[EVICT_GATE_NOT_ELECTED] = "another node evicts",
 	[EVICT_GATE_FULL] = "too many evictions are under way",
 	[EVICT_GATE_NOT_DUE] = "the node gives no reason",
+	[EVICT_GATE_ANSWERS] = "the node answers and only lacks its arbiters (evict_cut_off)",
+	[EVICT_GATE_SHARED_OUTAGE] = "this node lost the arbiters too, less than 5 minutes ago",
 };
 
 static const char *const why_texts[EVICT_WHY_COUNT] = {

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "model/limits.h"
+#include "model/unable.h"
 
 enum {
 	EVICT_ORDERS_MAX = POISON_MAX,
@@ -20,6 +21,9 @@ enum {
 	/* The bridge gives up at an order's deadline; only then may the next evictor take over. */
 	EVICT_DEADLINE_MS = 60000,
 	EVICT_TAKEOVER_MS = 90000,
+	/* After an outage of the arbiters that the evictor shared, a member has this long to be
+	 * back. Name caches, firewalls and new keys reach the nodes one after the other. */
+	EVICT_SHARED_OUTAGE_MS = 300000,
 };
 
 enum fence_action { FENCE_REBOOT = 0, FENCE_OFF, FENCE_ON, FENCE_ACTION_COUNT };
@@ -73,6 +77,8 @@ enum evict_gate {
 	EVICT_GATE_NOT_ELECTED,	  /* another node is the evictor now */
 	EVICT_GATE_FULL,	  /* too many orders are open */
 	EVICT_GATE_NOT_DUE,	  /* neither dead for long enough nor disobedient nor unfit */
+	EVICT_GATE_ANSWERS,	  /* it only lacks its arbiters, and evict_cut_off tolerates that */
+	EVICT_GATE_SHARED_OUTAGE, /* this node had lost the arbiters too, not long ago */
 	EVICT_GATE_COUNT
 };
 
@@ -119,13 +125,15 @@ struct node_facts {
 	bool shutting_down; /* transient attribute "shutdown", or its controller left its group */
 };
 
-/* What Pacemaker knows that protects nodes from eviction. */
+/* What Pacemaker knows that protects nodes from eviction, and what this node can serve. */
 struct bridge_facts {
 	bool connected; /* a bridge is connected; set by the daemon, not part of the message */
 	bool fencer;	/* connected to pacemaker-fenced */
 	bool known;	/* the cluster's state was read: the fields below are valid */
 	bool fencing_enabled; /* stonith-enabled, or fencing-enabled since Pacemaker 3.0.2 */
 	bool maintenance;     /* maintenance-mode of the cluster */
+	enum unable unable;   /* of this node; it is valid without `known` */
+	uint32_t weight;      /* of the resources that run on this node */
 	uint32_t count;
 	struct node_facts node[NODES_MAX];
 };

@@ -82,6 +82,7 @@ enum vote_reason {
 	REASON_UNDECIDED,
 	REASON_GRANTED,
 	REASON_ARBITERS_DIFFER, /* another node of the ring has more arbiters than this one */
+	REASON_COLD_START,	/* cold_start keeps this ring from the first vote */
 	REASON_COUNT
 };
 

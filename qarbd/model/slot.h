@@ -9,6 +9,7 @@
 
 #include "base/rc.h"
 #include "model/grant.h"
+#include "model/unable.h"
 
 enum slot_state {
 	SLOT_NEVER = 0, /* written by disk init */
@@ -77,21 +78,34 @@ struct slot {
 	enum cast_kind cast;
 	struct number cast_number;
 	struct block_order order; /* with several arbiters; with one: all 0 */
-	uint64_t reads;		  /* what the writer can read beyond format 1 */
+	uint32_t reads;		  /* what the writer knows beyond format 1 */
+	uint32_t hints;		  /* for the choice of a ring; older releases write 0 */
 	uint32_t poison_count;
 	struct poison poison[POISON_MAX];
 };
 
-/* What the writer of a slot can read beyond format 1. In a block of format 1 this field lies
- * where that format has room for the grant of a seventh arbiter. No release ever used that room,
- * so it was zero. */
+/* In a block of format 1, `reads` and `hints` lie where that format has room for the grant of a
+ * seventh arbiter. No release ever used that room, and each ignores the bits that it does not
+ * know. */
 enum {
-	READS_AHEAD = 1, /* format 2, with decisions ahead */
+	READS_AHEAD = 1,   /* format 2, with decisions ahead */
+	READS_CUT_OFF = 2, /* the hellos of a node that has lost an arbiter; it sends them, too */
+
+	HINT_UNABLE = 0xff, /* enum unable */
+	HINT_COLD = 0x100,  /* the node has not had quorum since its corosync started */
 };
 
-static inline bool slot_reads(const struct slot *s, uint64_t what)
+static inline bool slot_reads(const struct slot *s, uint32_t what)
 {
 	return (s->reads & what) == what;
+}
+
+/* A reason that only a later release knows counts as standby. */
+static inline enum unable slot_unable(const struct slot *s)
+{
+	uint32_t unable = s->hints & HINT_UNABLE;
+
+	return unable < UNABLE_COUNT ? (enum unable)unable : UNABLE_STANDBY;
 }
 
 /* Was a written after b, whichever arbiters showed them? With one arbiter the last read is

@@ -19,6 +19,7 @@ enum disk_phase {
 enum rank_step {
 	RANK_NONE = 0,
 	RANK_ONLY,
+	RANK_ABLE,
 	RANK_FITNESS,
 	RANK_SIZE,
 	RANK_WORKLOAD,
@@ -52,6 +53,8 @@ struct decision_view {
 	bool consistent; /* every live member reports it */
 	bool superseded; /* a newer ring has one of its members */
 	bool contends;
+	bool serves; /* a node of set can run resources, and is fit if any contending node is */
+	bool cold;   /* cold_start keeps it from the vote */
 	enum rank_step
 		step; /* which puts the winner above it; RANK_NONE: the winner, or not ranked */
 };
@@ -78,6 +81,7 @@ struct decision_status {
 	enum tie_breaker tie_breaker;
 	uint32_t tie_node_id;
 	bool workload;
+	bool workload_auto;
 	uint64_t votes_all; /* of the node list */
 	uint64_t before;    /* slots of the grant before and of those pending then */
 	uint64_t live;
@@ -89,6 +93,7 @@ struct decision_status {
 	uint32_t node_id[NODES_MAX]; /* by slot; 0: free */
 	uint32_t votes[NODES_MAX];
 	uint32_t weight[NODES_MAX];
+	enum unable unable[NODES_MAX];
 };
 
 struct peer_status {
@@ -114,6 +119,7 @@ struct peer_status {
 	uint32_t score_max;   /* 0: it has no checks */
 	uint64_t config_hash; /* 0: it never ran */
 	uint32_t beat_ms_max; /* its slowest recent beat */
+	enum unable unable;
 };
 
 struct disk_status {

@@ -17,6 +17,7 @@ enum since {
 	SINCE_AHEAD = 6,   /* decisions ahead of the ring, outage_ms */
 	SINCE_CHECKS = 7,  /* heuristics, the hold in use */
 	SINCE_REFUSED = 8, /* a refused configuration */
+	SINCE_ABLE = 9,	   /* nodes that cannot run resources, cold_start, evict_cut_off */
 };
 
 static bool has(const struct bytewalk *l, enum since since)
@@ -24,19 +25,45 @@ static bool has(const struct bytewalk *l, enum since since)
 	return l->version >= (uint32_t)since;
 }
 
-/* RANK_FITNESS was inserted between two steps. For older releases a node that is not fit does not
- * count as live, so they see a decision by size. */
+/* RANK_FITNESS and then RANK_ABLE were inserted after RANK_ONLY. An older reader sees the next step
+ * that it knows. */
 static void walk_rank(struct bytewalk *l, enum rank_step *step)
 {
+	uint32_t lacks = has(l, SINCE_ABLE) ? 0 : has(l, SINCE_CHECKS) ? 1 : 2;
 	uint32_t v = *step;
 
-	if (has(l, SINCE_CHECKS)) {
-		BYTEWALK_ENUM(l, enum rank_step, *step, RANK_TIE_BREAKER);
-		return;
-	}
-	v = bytewalk_small(l, v > RANK_FITNESS ? v - 1 : v, RANK_TIE_BREAKER - 1);
+	if (v >= RANK_ABLE)
+		v = v >= RANK_ABLE + lacks ? v - lacks : RANK_ABLE;
+	v = bytewalk_small(l, v, RANK_TIE_BREAKER - lacks);
 	if (l->reading)
-		*step = (enum rank_step)(v >= RANK_FITNESS ? v + 1 : v);
+		*step = (enum rank_step)(v >= RANK_ABLE ? v + lacks : v);
+}
+
+/* A value of an enum that has grown with SINCE_ABLE.
+ * in: first_new and last, of its values; instead, what an older reader gets for a new one. */
+static uint32_t walk_grown(struct bytewalk *l, uint32_t v, uint32_t first_new, uint32_t last,
+			   uint32_t instead)
+{
+	if (has(l, SINCE_ABLE))
+		return bytewalk_small(l, v, last);
+	return bytewalk_small(l, v >= first_new && v <= last ? instead : v, first_new - 1);
+}
+
+static void walk_reason(struct bytewalk *l, enum vote_reason *reason)
+{
+	uint32_t v = walk_grown(l, *reason, REASON_COLD_START, REASON_COUNT - 1, REASON_STARTING);
+
+	if (l->reading)
+		*reason = (enum vote_reason)v;
+}
+
+static void walk_gate(struct bytewalk *l, enum evict_gate *gate)
+{
+	uint32_t v = walk_grown(l, *gate, EVICT_GATE_ANSWERS, EVICT_GATE_COUNT - 1,
+				EVICT_GATE_NOT_DUE);
+
+	if (l->reading)
+		*gate = (enum evict_gate)v;
 }
 
 static void walk_ring(struct bytewalk *l, struct ring_id *r)
@@ -122,6 +149,15 @@ static void walk_policy(struct bytewalk *l, struct policy *p)
 	BYTEWALK_ENUM(l, enum self_act, p->on_loss, SELF_ACT_COUNT - 1);
 	BYTEWALK_ENUM(l, enum self_act, p->on_poison, SELF_ACT_COUNT - 1);
 	bytewalk_u64(l, &p->hash);
+	if (!has(l, SINCE_ABLE)) {
+		if (l->reading)
+			p->evict_cut_off = CUT_OFF_ON;
+		return;
+	}
+	bytewalk_bool(l, &p->workload_auto);
+	BYTEWALK_ENUM(l, enum cold_start, p->cold_start, COLD_START_ALL);
+	BYTEWALK_ENUM(l, enum cut_off, p->evict_cut_off, CUT_OFF_OFF);
+	bytewalk_u32(l, &p->witnesses);
 }
 
 static void walk_publication(struct bytewalk *l, struct publication *p)
@@ -165,6 +201,8 @@ static void walk_peer(struct bytewalk *l, struct peer_status *p)
 	}
 	bytewalk_u64(l, &p->config_hash);
 	bytewalk_u32(l, &p->beat_ms_max);
+	if (has(l, SINCE_ABLE))
+		BYTEWALK_ENUM(l, enum unable, p->unable, UNABLE_COUNT - 1);
 }
 
 /* Peers of free slots are left out. */
@@ -214,6 +252,12 @@ static void walk_decision_view(struct bytewalk *l, struct decision_view *v)
 	bytewalk_bool(l, &v->superseded);
 	bytewalk_bool(l, &v->contends);
 	walk_rank(l, &v->step);
+	if (has(l, SINCE_ABLE)) {
+		bytewalk_bool(l, &v->serves);
+		bytewalk_bool(l, &v->cold);
+	} else if (l->reading) {
+		v->serves = true;
+	}
 }
 
 /* The inputs of the decision. */
@@ -227,6 +271,8 @@ static void walk_inputs(struct bytewalk *l, struct decision_status *n)
 	BYTEWALK_ENUM(l, enum tie_breaker, n->tie_breaker, TIE_NODE);
 	bytewalk_u32(l, &n->tie_node_id);
 	bytewalk_bool(l, &n->workload);
+	if (has(l, SINCE_ABLE))
+		bytewalk_bool(l, &n->workload_auto);
 	bytewalk_u64(l, &n->votes_all);
 	bytewalk_u64(l, &n->before);
 	bytewalk_u64(l, &n->live);
@@ -248,6 +294,8 @@ static void walk_inputs(struct bytewalk *l, struct decision_status *n)
 		bytewalk_u32(l, &n->node_id[i]);
 		bytewalk_u32(l, &n->votes[i]);
 		bytewalk_u32(l, &n->weight[i]);
+		if (has(l, SINCE_ABLE))
+			BYTEWALK_ENUM(l, enum unable, n->unable[i], UNABLE_COUNT - 1);
 		if (n->node_id[i] == 0)
 			l->failed = true;
 	}
@@ -302,7 +350,7 @@ static void walk_evict_item(struct bytewalk *l, struct evict_item *i)
 	BYTEWALK_ENUM(l, enum evict_why, i->why, EVICT_WHY_COUNT - 1);
 	bytewalk_u64(l, &i->incarnation);
 	bytewalk_bool(l, &i->ordered);
-	BYTEWALK_ENUM(l, enum evict_gate, i->gate, EVICT_GATE_COUNT - 1);
+	walk_gate(l, &i->gate);
 	BYTEWALK_ENUM(l, enum evict_progress, i->progress, EVICT_PROGRESS_COUNT - 1);
 	bytewalk_u32(l, &i->attempts);
 	bytewalk_u64(l, &i->since_ms);
@@ -347,7 +395,7 @@ static uint32_t walk_arb_status(struct bytewalk *l, struct arb_status *s)
 	if (has(l, SINCE_CHECKS))
 		bytewalk_bool(l, &s->outdone);
 	walk_publication(l, &s->publication);
-	BYTEWALK_ENUM(l, enum vote_reason, s->reason, REASON_COUNT - 1);
+	walk_reason(l, &s->reason);
 	count = bytewalk_count(l, &s->arbiter_count, ARBITERS_MAX);
 	(void)bytewalk_count(l, &s->grants, ARBITERS_MAX);
 	walk_policy(l, &s->policy);
@@ -388,7 +436,7 @@ static void walk_why(struct bytewalk *l, struct ipc_status *s)
 	walk_view(l, &s->arb.view);
 	bytewalk_bool(l, &s->arb.quorate);
 	walk_publication(l, &s->arb.publication);
-	BYTEWALK_ENUM(l, enum vote_reason, s->arb.reason, REASON_COUNT - 1);
+	walk_reason(l, &s->arb.reason);
 	count = bytewalk_count(l, &s->arb.arbiter_count, ARBITERS_MAX);
 	for (uint32_t i = 0; i < count; i++) {
 		bytewalk_text(l, s->disk[i].name, sizeof(s->disk[i].name));

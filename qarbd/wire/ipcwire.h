@@ -21,7 +21,7 @@
 #include "model/status.h"
 
 enum {
-	IPCWIRE_VERSION = 8, /* one more for each release that changes a message */
+	IPCWIRE_VERSION = 9, /* one more for each release that changes a message */
 	IPCWIRE_OLDEST = 5,  /* of the first release */
 	IPCWIRE_HEADER_SIZE = 16,
 	IPCWIRE_REQUEST_SIZE = 256, /* the longest */

@@ -119,7 +119,8 @@ void slotwire_encode(const struct slot *s, const uint8_t uuid[UUID_SIZE], uint32
 	put_number(block + AT_BAL, &s->bal);
 	put_number(block + AT_SEEN, &s->seen);
 	put_number(block + AT_CAST_NUMBER, &s->cast_number);
-	bytes_store_u64(block + AT_READS, s->reads);
+	bytes_store_u32(block + AT_READS, s->reads);
+	bytes_store_u32(block + AT_HINTS, s->hints);
 	put_order(block, s);
 	bytes_store_u64(block + AT_VIEW_INCARNATION, s->view.incarnation);
 	put_ring(block + AT_VIEW_RING, &s->view.ring, &s->view.members);
@@ -347,7 +348,8 @@ static void take(const uint8_t *block, struct slot *s)
 	get_number(block + AT_BAL, &s->bal);
 	get_number(block + AT_SEEN, &s->seen);
 	get_number(block + AT_CAST_NUMBER, &s->cast_number);
-	s->reads = bytes_load_u64(block + AT_READS);
+	s->reads = bytes_load_u32(block + AT_READS);
+	s->hints = bytes_load_u32(block + AT_HINTS);
 	s->view.incarnation = bytes_load_u64(block + AT_VIEW_INCARNATION);
 	get_ring(block + AT_VIEW_RING, &s->view.ring, &s->view.members);
 	get_value(block, &s->value);

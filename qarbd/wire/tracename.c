@@ -175,6 +175,18 @@ const char *const tracename_ask[EVICT_ASK_COUNT] = {
 	[EVICT_ASK_POISON] = "poison",
 };
 
+const char *const tracename_cut_off[CUT_OFF_OFF + 1] = {
+	[CUT_OFF_AUTO] = "auto",
+	[CUT_OFF_ON] = "on",
+	[CUT_OFF_OFF] = "off",
+};
+
+const char *const tracename_cold_start[COLD_START_ALL + 1] = {
+	[COLD_START_ANY] = "any",
+	[COLD_START_LAST] = "last",
+	[COLD_START_ALL] = "all",
+};
+
 const char *const tracename_gate[EVICT_GATE_COUNT] = {
 	[EVICT_GATE_OPEN] = "open",
 	[EVICT_GATE_OFF] = "off",
@@ -203,4 +215,6 @@ const char *const tracename_gate[EVICT_GATE_COUNT] = {
 	[EVICT_GATE_NOT_ELECTED] = "not_elected",
 	[EVICT_GATE_FULL] = "full",
 	[EVICT_GATE_NOT_DUE] = "not_due",
+	[EVICT_GATE_ANSWERS] = "answers",
+	[EVICT_GATE_SHARED_OUTAGE] = "shared_outage",
 };

@@ -21,6 +21,8 @@ extern const char *const tracename_self[SELF_ACT_COUNT];
 extern const char *const tracename_why[EVICT_WHY_COUNT];
 extern const char *const tracename_progress[EVICT_PROGRESS_COUNT];
 extern const char *const tracename_ask[EVICT_ASK_COUNT];
+extern const char *const tracename_cut_off[CUT_OFF_OFF + 1];
+extern const char *const tracename_cold_start[COLD_START_ALL + 1];
 extern const char *const tracename_gate[EVICT_GATE_COUNT];
 
 #endif

@@ -105,6 +105,13 @@ void tracevalue_policy(struct linewalk *l, struct policy *p)
 	if (linewalk_option(l, " outages", p->outage_ms != 0))
 		linewalk_u32(l, "up_to", &p->outage_ms);
 	p->poll_ahead = linewalk_option(l, " ahead", p->poll_ahead);
+	p->workload_auto = linewalk_option(l, " workload_auto", p->workload_auto);
+	if (linewalk_option(l, " cold", p->cold_start != COLD_START_ANY))
+		TRACEVALUE_ENUM(l, "start", tracename_cold_start, p->cold_start);
+	if (linewalk_option(l, " cut_off", p->evict_cut_off != CUT_OFF_AUTO))
+		TRACEVALUE_ENUM(l, "evict", tracename_cut_off, p->evict_cut_off);
+	if (linewalk_option(l, " witnesses", p->witnesses != 0))
+		linewalk_u32(l, "set", &p->witnesses);
 }
 
 void tracevalue_facts(struct linewalk *l, struct disk_facts *f)
@@ -167,6 +174,10 @@ void tracevalue_bridge(struct linewalk *l, struct bridge_facts *f)
 		linewalk_bool(l, "known", &f->node[i].known);
 		linewalk_bool(l, "maintenance", &f->node[i].maintenance);
 		linewalk_bool(l, "shutting_down", &f->node[i].shutting_down);
+	}
+	if (linewalk_option(l, " own", f->unable != UNABLE_NO || f->weight != 0)) {
+		TRACEVALUE_ENUM(l, "unable", unable_words, f->unable);
+		linewalk_u32(l, "weight", &f->weight);
 	}
 }
 

@@ -85,7 +85,8 @@ static inline void fixture_slot(struct slot *s)
 	fixture_number(&s->seen, 24);
 	s->cast = CAST_UNKNOWN;
 	fixture_number(&s->cast_number, 27);
-	s->reads = fixture_u64(48);
+	s->reads = (uint32_t)fixture_u64(48);
+	s->hints = (uint32_t)(fixture_u64(48) >> 32);
 	fixture_number(&s->value.grant.number, 60);
 	fixture_ring(&s->value.grant.ring, &s->value.grant.members, 200);
 	s->value.grant.set = ~(uint64_t)0;

@@ -136,6 +136,7 @@ static void the_table_of_the_slot_is_the_codes(void **state)
 		{ AT_COUNT, "count" },
 		{ AT_CLAIM, "claim" },
 		{ AT_READS, "reads" },
+		{ AT_HINTS, "hints" },
 		{ AT_STORE_COUNT, "store_count" },
 		{ AT_STORE_COUNT + 4, "zero" },
 		{ AT_VIEW_INCARNATION, "view_incarnation" },

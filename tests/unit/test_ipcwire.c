@@ -56,6 +56,10 @@ static void fullest_status(struct ipc_response *r)
 	s->arb.arbiter_count = ARBITERS_MAX;
 	s->arb.grants = ARBITERS_MAX;
 	s->arb.policy = (struct policy){ .algorithm = ALGORITHM_FFSPLIT,
+					 .workload_auto = true,
+					 .cold_start = COLD_START_ALL,
+					 .evict_cut_off = CUT_OFF_OFF,
+					 .witnesses = 5,
 					 .tie_breaker = TIE_NODE,
 					 .tie_node_id = 12,
 					 .workload = true,
@@ -145,6 +149,7 @@ static void fullest_status(struct ipc_response *r)
 				fixture_u32(n + 3),
 				fixture_u64(n + 1),
 				fixture_u32(n),
+				UNABLE_UNHEALTHY,
 			};
 		}
 		d->waiting = WAIT_HOLDERS;
@@ -196,10 +201,13 @@ static void fullest_inputs(struct decision_status *n)
 						     true,
 						     true,
 						     true,
+						     true,
+						     true,
 						     RANK_TIE_BREAKER };
 		n->node_id[i] = fixture_u32(i + 7);
 		n->votes[i] = fixture_u32(i + 8);
 		n->weight[i] = fixture_u32(i + 9);
+		n->unable[i] = UNABLE_UNHEALTHY;
 	}
 }
 
@@ -518,8 +526,30 @@ static void a_decision_by_fitness_is_one_by_size_to_an_older_reader(void **state
 		size = ipcwire_encode_response(&sent, message, sizeof(message));
 		assert_int_equal(ipcwire_decode_response(message, size, &got), RC_OK);
 		assert_int_equal(got.status.arb.disk[0].decision.step,
-				 step == RANK_FITNESS ? RANK_SIZE : step);
+				 step == RANK_FITNESS || step == RANK_ABLE ? RANK_SIZE : step);
 	}
+}
+
+static void new_values_reach_release_0_2_as_values_that_it_knows(void **state)
+{
+	struct arb_status *s = &sent.status.arb;
+	size_t size;
+
+	(void)state;
+	fullest_status(&sent);
+	sent.version = 8;
+	s->reason = REASON_COLD_START;
+	s->evict.item[0].gate = EVICT_GATE_SHARED_OUTAGE;
+	s->disk[0].decision.step = RANK_ABLE;
+	s->disk[1].decision.step = RANK_TIE_BREAKER;
+	size = ipcwire_encode_response(&sent, message, sizeof(message));
+	assert_int_equal(ipcwire_decode_response(message, size, &got), RC_OK);
+	s = &got.status.arb;
+	assert_int_equal(s->reason, REASON_STARTING);
+	assert_int_equal(s->evict.item[0].gate, EVICT_GATE_NOT_DUE);
+	assert_int_equal(s->disk[0].decision.step, RANK_FITNESS);
+	assert_int_equal(s->disk[1].decision.step, RANK_TIE_BREAKER);
+	assert_int_equal(s->policy.evict_cut_off, CUT_OFF_ON);
 }
 
 /* If one of these fails, the model has changed: add the new field to the walk, and then
@@ -527,18 +557,18 @@ static void a_decision_by_fitness_is_one_by_size_to_an_older_reader(void **state
 static void the_walk_knows_the_model_of_today(void **state)
 {
 	(void)state;
-	assert_int_equal(sizeof(struct policy), 104);
+	assert_int_equal(sizeof(struct policy), 120);
 	assert_int_equal(sizeof(struct evict_status), 2968);
 	assert_int_equal(sizeof(struct peer_status), 112);
-	assert_int_equal(sizeof(struct decision_view), 72);
+	assert_int_equal(sizeof(struct decision_view), 80);
 	assert_int_equal(sizeof(struct decision_status) - NODES_MAX * sizeof(struct decision_view),
-			 888);
+			 1144);
 	assert_int_equal(sizeof(struct value), 1216); /* the set of arbiters is not sent */
 	assert_int_equal(sizeof(struct disk_status) - NODES_MAX * sizeof(struct peer_status) -
 				 sizeof(struct decision_status),
 			 1336);
 	assert_int_equal(sizeof(struct arb_status) - ARBITERS_MAX * sizeof(struct disk_status),
-			 3736);
+			 3752);
 }
 
 int main(void)
@@ -558,6 +588,7 @@ int main(void)
 		cmocka_unit_test(a_refusal_carries_its_reason_and_no_status),
 		cmocka_unit_test(what_is_sent_to_every_older_reader_is_read_back),
 		cmocka_unit_test(a_decision_by_fitness_is_one_by_size_to_an_older_reader),
+		cmocka_unit_test(new_values_reach_release_0_2_as_values_that_it_knows),
 		cmocka_unit_test(the_walk_knows_the_model_of_today),
 	};
 

@@ -22,6 +22,10 @@ static void events_of_every_type_with_every_field_set_are_read_back(void **state
 		switch ((enum event_type)type) {
 		case EVENT_CONFIG:
 			e.u.policy = (struct policy){ .algorithm = ALGORITHM_FFSPLIT,
+						      .workload_auto = true,
+						      .cold_start = COLD_START_ALL,
+						      .evict_cut_off = CUT_OFF_OFF,
+						      .witnesses = 5,
 						      .tie_breaker = TIE_NODE,
 						      .tie_node_id = 77,
 						      .workload = true,
@@ -387,13 +391,13 @@ static void what_was_read_is_written_again_letter_by_letter(void **state)
 static void the_walk_knows_the_model_of_today(void **state)
 {
 	(void)state;
-	assert_int_equal(sizeof(struct policy), 104);
+	assert_int_equal(sizeof(struct policy), 120);
 	assert_int_equal(sizeof(struct publication), 320);
 	assert_int_equal(sizeof(struct event_poll), 48);
 	assert_int_equal(sizeof(struct disk_facts), 296);
 	assert_int_equal(sizeof(struct event_hello), 40);
 	assert_int_equal(sizeof(struct event_io), 48);
-	assert_int_equal(sizeof(struct event), 552);
+	assert_int_equal(sizeof(struct event), 560);
 	assert_int_equal(sizeof(struct action), 336);
 }
 

@@ -167,6 +167,7 @@ static const char *const render_reasons[REASON_COUNT] = {
 	[REASON_UNDECIDED] = "undecided",
 	[REASON_GRANTED] = "granted",
 	[REASON_ARBITERS_DIFFER] = "arbiters-differ",
+	[REASON_COLD_START] = "cold-start",
 };
 /* clang-format on */
 

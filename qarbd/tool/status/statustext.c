@@ -18,6 +18,7 @@ const char *status_reason(enum vote_reason reason)
 		[REASON_UNDECIDED] = "the new membership is not decided yet",
 		[REASON_GRANTED] = "granted",
 		[REASON_ARBITERS_DIFFER] = "another node has more arbiters than this one",
+		[REASON_COLD_START] = "the cluster was down, and cold_start waits for other nodes",
 	};
 
 	return COMMAND_WORD(words, reason);
@@ -69,6 +70,7 @@ const char *status_rank(enum rank_step step)
 	static const char *const words[] = {
 		[RANK_NONE] = "a member joined the grant",
 		[RANK_ONLY] = "it was the only partition",
+		[RANK_ABLE] = "able (it has a node that can run resources)",
 		[RANK_FITNESS] = "fitness (more votes of nodes that are fit)",
 		[RANK_SIZE] = "size (more votes of live nodes)",
 		[RANK_WORKLOAD] = "workload (the larger weight)",
@@ -82,13 +84,10 @@ const char *status_rank(enum rank_step step)
 const char *status_rank_word(enum rank_step step)
 {
 	static const char *const words[] = {
-		[RANK_NONE] = "none",
-		[RANK_ONLY] = "only",
-		[RANK_FITNESS] = "fitness",
-		[RANK_SIZE] = "size",
-		[RANK_WORKLOAD] = "workload",
-		[RANK_ACTIVE] = "active",
-		[RANK_TIE_BREAKER] = "tie_breaker",
+		[RANK_NONE] = "none",	  [RANK_ONLY] = "only",
+		[RANK_ABLE] = "able",	  [RANK_FITNESS] = "fitness",
+		[RANK_SIZE] = "size",	  [RANK_WORKLOAD] = "workload",
+		[RANK_ACTIVE] = "active", [RANK_TIE_BREAKER] = "tie_breaker",
 	};
 
 	return COMMAND_WORD(words, step);

@@ -32,6 +32,9 @@ static void print_step(const struct decision_status *n, const struct decision_vi
 	case RANK_NONE:
 	case RANK_ONLY:
 		return;
+	case RANK_ABLE:
+		(void)printf("      loses by able: none of its nodes can run resources\n");
+		return;
 	case RANK_FITNESS:
 		(void)printf("      loses by fitness: %" PRIu64
 			     " votes of fit nodes against %" PRIu64 "\n",
