@@ -112,13 +112,7 @@ static void adopt(struct step *st, const struct slot *block, const struct value 
 	own->timings = in_force(st, &own->timings);
 	a->outage.carried = own->timings.hold_ms > a->wanted.hold_ms;
 	own->config_hash = a->wanted.hash;
-	own->registered = a->registered;
-	own->fit = a->fit;
-	own->score = a->score;
-	own->score_max = a->score_max;
-	own->weight = a->weight;
-	own->watchdog_ms = times_watchdog_ms(a, own);
-	own->watchdog_armed = own->watchdog_ms != 0;
+	(void)step_own_state(a);
 	own->reads = READS_AHEAD;
 	if (round_several(a))
 		own->order.claim = a->round.claim_seen + 1;

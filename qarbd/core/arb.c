@@ -107,26 +107,34 @@ static void take_peer_device(struct step *st, uint32_t node_id, bool registered)
 	*m = kept;
 }
 
-/* Publish the state of this node in its slot. */
-static void publish_state(struct step *st)
+/* The weights that agents report, and that of the resources which the fence bridge has found. */
+static uint32_t own_weight(const struct arb *a)
 {
-	struct arb *a = st->a;
+	uint64_t found = a->policy.workload_auto ? a->evictor.facts.weight : 0;
+
+	return (uint32_t)earlier(a->weight + found, UINT32_MAX);
+}
+
+bool step_own_state(struct arb *a)
+{
 	struct slot *own = &a->round.own;
 	uint32_t watchdog_ms = times_watchdog_ms(a, own);
+	uint32_t weight = own_weight(a);
+	uint32_t hints = a->evictor.facts.unable;
 	bool registered = selfact_registered(a);
 	bool news = own->registered != registered || own->fit != a->fit || own->score != a->score ||
-		    own->score_max != a->score_max || own->weight != a->weight ||
-		    own->watchdog_ms != watchdog_ms;
+		    own->score_max != a->score_max || own->weight != weight ||
+		    own->watchdog_ms != watchdog_ms || own->hints != hints;
 
 	own->registered = registered;
 	own->fit = a->fit;
 	own->score = a->score;
 	own->score_max = a->score_max;
-	own->weight = a->weight;
+	own->weight = weight;
+	own->hints = hints;
 	own->watchdog_armed = watchdog_ms != 0;
 	own->watchdog_ms = watchdog_ms;
-	if (news)
-		round_now(st);
+	return news;
 }
 
 static void take_leave(struct step *st)
@@ -286,7 +294,8 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	times_run(&st);
 	outage_run(&st);
 	fitness_run(&st);
-	publish_state(&st);
+	if (step_own_state(a))
+		round_now(&st);
 	vote_run(&st);
 	selfact_run(&st);
 	evict_run(&st);

@@ -130,10 +130,24 @@ static void count_in(const struct step *st, struct contender *c, uint8_t i)
 		c->high = s->node_id;
 }
 
+/* A node that is not fit cannot serve either, unless no node is fit. */
+static bool serves(const struct arb *a, const struct contender *c, bool some_fit)
+{
+	for (uint8_t i = slot_first(c->set); i < NODES_MAX; i = slot_next(c->set, i)) {
+		const struct slot *s = &a->peer[i].slot;
+
+		if ((slot_unable(s) == UNABLE_NO || !RULE(able_nodes_win)) &&
+		    (s->fit || !some_fit || !RULE(fitness_is_ranked)))
+			return true;
+	}
+	return false;
+}
+
 void choice_collect(const struct step *st, struct choice *c)
 {
 	const struct arb *a = st->a;
 	uint64_t used = slot_map_used(&a->map);
+	bool some_fit = false;
 
 	c->count = 0;
 	c->settled = true;
@@ -163,7 +177,11 @@ void choice_collect(const struct step *st, struct choice *c)
 		compare_reports(a, used, &c->contender[k]);
 		if (!c->contender[k].consistent)
 			c->settled = false;
+		if (c->contender[k].fit_votes != 0 && choice_contends(st, &c->contender[k]))
+			some_fit = true;
 	}
+	for (uint32_t k = 0; k < c->count; k++)
+		c->contender[k].serves = serves(a, &c->contender[k], some_fit);
 }
 
 uint64_t choice_all_votes(const struct arb *a)
@@ -214,7 +232,13 @@ static bool tie_prefers(const struct step *st, const struct contender *a, const 
 static bool prefers(const struct step *st, const struct contender *a, const struct contender *b,
 		    enum rank_step *step)
 {
-	/* Fit votes rank first. If the same partition also has more votes, the step is its size. */
+	/* If only one partition has fit nodes, the next step says so. */
+	if (a->serves != b->serves && (a->fit_votes == 0) == (b->fit_votes == 0)) {
+		*step = RANK_ABLE;
+		return a->serves;
+	}
+	/* Fit votes rank before all votes. If the same partition also has more votes, the step is
+	 * its size. */
 	if (a->fit_votes != b->fit_votes &&
 	    (a->votes == b->votes || (a->fit_votes > b->fit_votes) != (a->votes > b->votes))) {
 		*step = RANK_FITNESS;

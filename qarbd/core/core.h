@@ -22,7 +22,7 @@
  *    Some node must still be able to lead: without a leader no new ring gets the vote.
  *  - A reason not to vote belongs in may_hold() of cast.c and decide() of vote.c. is_loss() of
  *    selfact.c says whether on_loss follows.
- *  - A new field of the slot is set in publish_state() and adopt(), and stored by wire/slotwire.c.
+ *  - A new field of the slot is set in step_own_state(), and stored by wire/slotwire.c.
  *
  * "Section N" and S1 to S6 are in doc/protocol.md. T1 to T9 are in doc/safety.md.
  *
@@ -61,6 +61,8 @@ struct step {
 struct action *step_action(struct step *st, enum action_type type);
 void step_note(struct step *st, enum note_id id, uint64_t a, uint64_t b);
 void step_note4(struct step *st, enum note_id id, const uint64_t v[4]);
+/* Put the state of this node into its next block.  returns: whether that has changed the block. */
+bool step_own_state(struct arb *a);
 uint64_t earlier(uint64_t a, uint64_t b);
 uint64_t later(uint64_t a, uint64_t b);
 
@@ -291,6 +293,7 @@ struct contender {
 	uint64_t weight;
 	uint32_t active;
 	uint32_t low, high; /* lowest and highest node id in set */
+	bool serves;	    /* a node of set can run resources, and is fit if any node is */
 	bool listed;	    /* one of them is in the node list */
 	bool consistent;    /* every live member reports it */
 	bool superseded;    /* a member of it is in a newer ring that another node reports */

@@ -51,6 +51,7 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 	s->score_max = p->slot.score_max;
 	s->config_hash = p->slot.config_hash;
 	s->beat_ms_max = p->slot.beat_ms_max;
+	s->unable = slot_unable(&p->slot);
 }
 
 /* A single arbiter always counts. Of several, those count that took part within a hold. */

@@ -22,6 +22,7 @@ static void copy_view(const struct step *st, const struct contender *of, struct 
 	to->consistent = of->consistent;
 	to->superseded = of->superseded;
 	to->contends = choice_contends(st, of);
+	to->serves = of->serves;
 	for (uint32_t i = 0; i < of->view.members.count; i++) {
 		uint8_t slot = slot_map_find(&a->map, of->view.members.node_id[i]);
 
@@ -40,6 +41,7 @@ static void copy_nodes(const struct step *st, struct decision_status *n)
 		n->node_id[i] = a->map.node_id[i];
 		(void)choice_node_votes(st->a, n->node_id[i], &n->votes[i]);
 		n->weight[i] = a->peer[i].slot.weight;
+		n->unable[i] = slot_unable(&a->peer[i].slot);
 		if (peer_live(a, i))
 			n->live |= slot_bit(i);
 		if (peer_available(a, i))
@@ -63,6 +65,7 @@ static void copy_inputs(const struct step *st, const struct choice *c, const str
 	n->tie_breaker = p->tie_breaker;
 	n->tie_node_id = p->tie_node_id;
 	n->workload = p->workload;
+	n->workload_auto = p->workload_auto;
 	n->votes_all = choice_all_votes(st->a);
 	n->before = c->before;
 	copy_nodes(st, n);
