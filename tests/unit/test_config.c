@@ -424,6 +424,9 @@ static void a_witness_is_a_disk_at_an_address(void **state)
 	assert_int_equal(config.policy.arbiter_count, 1);
 	assert_string_equal(config.arbiter[0].name, "witness");
 	assert_string_equal(config.arbiter[0].device, "witness:arbiter.example.org/lab");
+	config_add(&items, "quorum.device.qarb.witness", "a, b  c\td:10810");
+	assert_int_equal(config_parse(&items, &config, &problems), RC_OK);
+	assert_string_equal(config.arbiter[0].device, "witness:a,b,c,d:10810/lab");
 	drop("quorum.device.qarb.witness");
 	config_add(&items, W1 "type", "witness");
 	config_add(&items, W1 "host", "192.0.2.10 2001:db8::1");

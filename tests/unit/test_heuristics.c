@@ -96,6 +96,8 @@ static void bad_keys_are_refused_in_one_line(void **state)
 		{ "   heuristics {\n    min_score: 2\n    gw {\n     program: x\n    }\n   }\n",
 		  HEURISTICS "min_score = 2: ", "no node is ever fit" },
 		{ "   gateway: -f\n", "quorum.device.qarb.gateway = -f: ", "addresses" },
+		{ "   gateway: 192.0.2.1,-x\n", "quorum.device.qarb.gateway = ", "addresses" },
+		{ "   gateway: ,\n", "quorum.device.qarb.gateway = ,: ", "addresses" },
 		{ "   gateway: 192.0.2.1; reboot\n", "quorum.device.qarb.gateway = ", "addresses" },
 		{ "   gateway: 192.0.2.1\n   heuristics {\n    gateway {\n     program: x\n    }\n"
 		  "   }\n",

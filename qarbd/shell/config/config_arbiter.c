@@ -153,13 +153,18 @@ static void config_take_witness(struct config_parser *p, const char *name)
  * command line. */
 static void config_take_flat_witness(struct config_parser *p, const char *value)
 {
-	char text[CONFIG_VALUE_SIZE + 16];
+	char text[CONFIG_VALUE_SIZE + 16] = "witness:";
+	size_t length = strlen(text);
 	struct witness_address a;
 	const char *why;
 
-	(void)snprintf(text, sizeof(text), "witness:%s", value);
-	for (char *blank = strchr(text, ' '); blank != NULL; blank = strchr(blank, ' '))
-		*blank = ',';
+	/* Any run of blanks and commas separates two hosts. */
+	for (const char *at = value; *at != 0; at++) {
+		if (strchr(" \t,", *at) == NULL)
+			text[length++] = *at;
+		else if (text[length - 1] != ',')
+			text[length++] = ',';
+	}
 	why = witnessaddr_parse(text, &a);
 	if (why != NULL)
 		config_problem(p->problems,

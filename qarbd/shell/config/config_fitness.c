@@ -131,13 +131,13 @@ static void config_take_gateway(struct config_parser *p)
 
 	if (text == NULL)
 		return;
-	if (text[0] == 0 ||
+	if (text[strspn(text, " ,")] == 0 ||
 	    text[strspn(text, "0123456789abcdefghijklmnopqrstuvwxyz"
 			      "ABCDEFGHIJKLMNOPQRSTUVWXYZ.:_- ,")] != 0 ||
-	    text[0] == '-' || strstr(text, " -") != NULL) {
+	    text[0] == '-' || strstr(text, " -") != NULL || strstr(text, ",-") != NULL) {
 		config_problem(p->problems,
-			       QARB "gateway = %s: allowed are names or addresses with blanks "
-				    "between them: one of them must answer a ping",
+			       QARB "gateway = %s: must be names or addresses, separated by "
+				    "commas: one of them must answer a ping",
 			       text);
 		return;
 	}
