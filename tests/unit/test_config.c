@@ -179,7 +179,7 @@ static void refuses_impossible_evictions(void **state)
 		{ "evict", "yes", "on|off" },
 		{ "evict_after_ms", "5", "takeover time" },
 		{ "evict_action", "on", "reboot|off" },
-		{ "evict_in_maintenance", "1", "on|off" },
+		{ "evict_in_maintenance", "1", "on|off: whether nodes are evicted even in" },
 		{ "on_loss", "halt", "nothing|stop|reboot" },
 		{ "on_poison", "nothing", "stop|reboot" },
 		{ "self_fence", "reset", "sysrq and reboot" },

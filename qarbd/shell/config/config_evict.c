@@ -69,10 +69,9 @@ void config_take_evict(struct config_parser *p)
 	policy->evict_after_ms = config_get_ms(p, QARB "evict_after_ms", 0);
 	policy->evict_action = (enum fence_action)config_get_word(
 		p, QARB "evict_action", "reboot|off", FENCE_REBOOT, "what the fencer is asked for");
-	policy->evict_in_maintenance = config_get_word(
-					       p, QARB "evict_in_maintenance", "on|off", 1,
-					       "whether maintenance mode protects from eviction") ==
-				       0;
+	policy->evict_in_maintenance =
+		config_get_word(p, QARB "evict_in_maintenance", "on|off", 1,
+				"whether nodes are evicted even in maintenance mode") == 0;
 	policy->evict_on_score = config_get_word(p, QARB "evict_on_score", "on|off", 1,
 						 "whether nodes that are not fit are evicted") == 0;
 	policy->on_loss = (enum self_act)config_get_word(
