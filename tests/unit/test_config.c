@@ -60,7 +60,8 @@ static void refused(const char *begin, const char *words)
 	if (strncmp(problems.line[0], begin, strlen(begin)) != 0 ||
 	    strstr(problems.line[0], words) == NULL)
 		fail_msg("'%s' is not '%s ... %s'", problems.line[0], begin, words);
-	assert_non_null(strstr(problems.line[0], "allowed"));
+	assert_true(strstr(problems.line[0], "allowed") != NULL ||
+		    strstr(problems.line[0], "must be") != NULL);
 }
 
 static void refuses_bad_values_by_key_value_allowed_and_why(void **state)
@@ -286,6 +287,39 @@ static void reports_whether_only_the_votes_are_wrong(void **state)
 	start(NULL);
 	assert_int_equal(config_parse(&items, &config, &problems), RC_OK);
 	assert_false(config_only_votes(&problems));
+}
+
+/* Not even a cluster that has run before goes on with such votes. */
+static void refuses_a_quorum_that_corosync_cannot_count(void **state)
+{
+	static const struct {
+		const char *first, *second, *device, *algorithm, *expected;
+		const char *line; /* NULL: accepted */
+	} t[] = {
+		{ "128", "127", "254", "lms", "0", NULL },
+		{ "128", "128", "255", "lms", "0", "nodelist.node.quorum_votes = (511 votes" },
+		{ "254", "254", "1", "ffsplit", "0", NULL },
+		{ "255", "254", "1", "ffsplit", "0", "nodelist.node.quorum_votes = (510 votes" },
+		{ "200", "200", NULL, "lms", "0", "nodelist.node.quorum_votes = (799 votes" },
+		{ "1", "1", "600", "lms", "0", "quorum.device.votes = (602 votes" },
+		{ "1", "1", "1", "lms", "512", "quorum.expected_votes = (512 votes" },
+	};
+
+	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+		(void)start(state);
+		config_add(&items, "nodelist.node.0.quorum_votes", t[i].first);
+		config_add(&items, "nodelist.node.1.quorum_votes", t[i].second);
+		config_add(&items, "quorum.device.qarb.algorithm", t[i].algorithm);
+		config_add(&items, "quorum.expected_votes", t[i].expected);
+		if (t[i].device != NULL)
+			config_add(&items, "quorum.device.votes", t[i].device);
+		if (t[i].line == NULL) {
+			assert_int_equal(config_parse(&items, &config, &problems), RC_OK);
+			continue;
+		}
+		refused(t[i].line, "must be at most 509");
+		assert_false(config_only_votes(&problems));
+	}
 }
 
 static void reports_every_problem(void **state)
@@ -602,6 +636,7 @@ int main(void)
 		cmocka_unit_test_setup(evictions_have_defaults_and_can_be_set, start),
 		cmocka_unit_test_setup(refuses_a_cluster_without_nodes, start),
 		cmocka_unit_test_setup(reports_whether_only_the_votes_are_wrong, start),
+		cmocka_unit_test_setup(refuses_a_quorum_that_corosync_cannot_count, start),
 		cmocka_unit_test_setup(reports_every_problem, start),
 		cmocka_unit_test_setup(counts_problems_that_it_cannot_keep, start),
 		cmocka_unit_test_setup(accepts_the_example_and_derives_its_times, start),

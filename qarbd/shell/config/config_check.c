@@ -289,6 +289,34 @@ static void config_check_expected(struct config_parser *p, uint32_t total, const
 		       expected, all);
 }
 
+/* votequorum keeps the quorum in 8 bits. A larger quorum wraps around, and then both sides of a
+ * split are quorate. So this is never one of the problems that a running cluster goes on with.
+ * in: total, of the nodes; expected, the configured value or NULL.
+ * returns: whether the quorum fits. */
+static bool config_check_quorum(struct config_parser *p, uint32_t total, const char *expected)
+{
+	enum { VOTES_IN_ALL_MAX = 2 * UINT8_MAX - 1 };
+	bool lms = p->c->policy.algorithm == ALGORITHM_LMS;
+	uint64_t all = total + p->c->device_votes;
+	uint64_t n = 0;
+
+	/* Without the key, count the votes that the algorithm needs. */
+	if (config_find(p->items, QUORUM "device.votes") == NULL)
+		all += lms ? total - 1 : 1;
+	if (expected != NULL && config_number(expected, UINT32_MAX, &n) && n > all)
+		all = n;
+	if (all <= VOTES_IN_ALL_MAX)
+		return true;
+	config_problem(p->problems,
+		       "%s = (%llu votes with the device): must be at most %d in all: corosync "
+		       "cannot count a quorum above %d, so both sides of a split would have quorum",
+		       all == n			    ? QUORUM "expected_votes"
+		       : p->c->device_votes > total ? QUORUM "device.votes"
+						    : "nodelist.node.quorum_votes",
+		       (unsigned long long)all, VOTES_IN_ALL_MAX, UINT8_MAX);
+	return false;
+}
+
 void config_check_votes(struct config_parser *p)
 {
 	const char *expected = config_find(p->items, QUORUM "expected_votes");
@@ -306,6 +334,8 @@ void config_check_votes(struct config_parser *p)
 	/* For votequorum 0 means "not given". */
 	if (expected != NULL && strcmp(expected, "0") == 0)
 		expected = NULL;
+	if (!config_check_quorum(p, total, expected))
+		return;
 	/* A single node needs no device. */
 	if (total > 1 || p->c->policy.algorithm == ALGORITHM_FFSPLIT)
 		config_check_votes_given(p, total, total == p->c->nodes.count);
