@@ -416,6 +416,8 @@ static void what_is_wrong_with_a_witness_names_the_key(void **state)
 		{ W1 "host", "", "a host is needed" },
 		{ W1 "host", "a b c d e", "4 hosts" },
 		{ W1 "host", "a/b", "a host is a name" },
+		{ W1 "host", "arbiter.example.org:10810", "a key of its own, 'port'" },
+		{ W1 "host", "2001:db8::1,192.0.2.9:10810", "a key of its own, 'port'" },
 		{ W1 "port", "0", "1 to 65535" },
 		{ W1 "port", "nbd", "1 to 65535" },
 		{ W1 "export", "../x", "letters, digits" },

@@ -140,6 +140,13 @@ static void config_take_witness(struct config_parser *p, const char *name)
 	(void)snprintf(key, sizeof(key), QARB "arbiter.%s.host", name);
 	host = config_find(p->items, key);
 	why = witnessaddr_add_hosts(&a, host != NULL ? host : "");
+	for (uint32_t i = 0; why == NULL && i < a.host_count; i++) {
+		const char *colon = strchr(a.host[i], ':');
+
+		/* An IPv6 address has at least two colons. */
+		if (colon != NULL && colon == strrchr(a.host[i], ':'))
+			why = "the port has a key of its own, 'port'";
+	}
 	if (why != NULL) {
 		config_problem(p->problems,
 			       "%s = %s: allowed are names or addresses of one machine: %s", key,
