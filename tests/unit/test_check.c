@@ -442,6 +442,42 @@ static void times_that_are_not_given_are_named_with_what_to_write(void **state)
 	}
 }
 
+static void a_witness_on_a_node_of_the_cluster_is_warned_of(void **state)
+{
+	static const struct {
+		const char *witness;
+		bool warned;
+	} table[] = {
+		{ "n1", true },
+		{ "N1.example.org:10810", true },
+		{ "n2", true },
+		{ "198.51.100.9,192.0.2.2", true },
+		{ "[2001:db8::1]", true },
+		{ "n10", false },
+		{ "192.0.2.20", false },
+		{ "n2.example.com", false },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+		char text[1024];
+
+		(void)snprintf(text, sizeof(text),
+			       "totem {\n cluster_name: demo\n}\nquorum {\n"
+			       " provider: corosync_votequorum\n device {\n  model: qarb\n"
+			       "  timeout: 1125\n  sync_timeout: 2250\n  qarb {\n   witness: %s\n"
+			       "  }\n }\n}\nnodelist {\n%s}\n",
+			       table[i].witness,
+			       NODE(1, "ring1_addr: 2001:db8::1")
+				       NAMED(2, "name: n2.example.org\n  ring0_addr: 192.0.2.2"));
+		write_conf(text);
+		assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
+		if (lines_of(out) != (table[i].warned ? 2u : 1u) ||
+		    (strstr(out, ": this is a node of the cluster: ") != NULL) != table[i].warned)
+			fail_msg("'%s':\n%s", table[i].witness, out);
+	}
+}
+
 static void a_small_token_needs_a_time_for_its_links(void **state)
 {
 	static const struct {
@@ -627,6 +663,7 @@ int main(void)
 		cmocka_unit_test(the_watchdog_of_sbd_outlasts_sync_timeout),
 		cmocka_unit_test(the_time_in_the_header_of_sbds_disk_counts),
 		cmocka_unit_test(times_that_are_not_given_are_named_with_what_to_write),
+		cmocka_unit_test(a_witness_on_a_node_of_the_cluster_is_warned_of),
 		cmocka_unit_test(a_small_token_needs_a_time_for_its_links),
 		cmocka_unit_test(a_failover_of_multipath_takes_a_longer_token),
 		cmocka_unit_test_teardown(a_corosync_that_was_not_asked_is_reported,

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* shell: warns of settings that are valid but not recommended. */
+#include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "model/timing.h"
 #include "shell/config/config_check.h"
@@ -117,7 +119,43 @@ static void warn_of_starts(const struct config_items *items, const struct config
 		config_problem(w, "nodelist.node = (one): a single node needs no arbiter");
 }
 
-static void warn_of_arbiters(const struct config *c, struct config_problems *w)
+/* Do a and b name the same host? A name without a domain is the same as that name in any domain. */
+static bool warn_same_host(const char *a, const char *b)
+{
+	size_t length = strlen(a) < strlen(b) ? strlen(a) : strlen(b);
+
+	if (length == 0 || strncasecmp(a, b, length) != 0)
+		return false;
+	return a[length] == b[length] ||
+	       (memchr(a, '.', length) == NULL && (a[length] == '.' || b[length] == '.'));
+}
+
+/* Only the texts are compared: the daemon must not wait for the name service here. */
+static void warn_of_witness_on_node(const struct config_items *items, const char *name,
+				    const struct witness_address *a, struct config_problems *w)
+{
+	for (uint32_t i = 0; i < items->count; i++) {
+		const struct config_item *item = &items->item[i];
+
+		if (fnmatch("nodelist.node.*.name", item->key, 0) != 0 &&
+		    fnmatch("nodelist.node.*.ring?_addr", item->key, 0) != 0)
+			continue;
+		for (uint32_t k = 0; k < a->host_count; k++) {
+			if (!warn_same_host(a->host[k], item->value))
+				continue;
+			config_problem(w,
+				       QARB
+				       "arbiter.%s.host = %s: this is a node of the cluster: "
+				       "if it dies, the witness is lost too, and the other "
+				       "nodes may lose quorum: use a machine outside the cluster",
+				       name, a->host[k]);
+			return;
+		}
+	}
+}
+
+static void warn_of_arbiters(const struct config_items *items, const struct config *c,
+			     struct config_problems *w)
 {
 	uint32_t count = c->policy.arbiter_count;
 
@@ -130,8 +168,11 @@ static void warn_of_arbiters(const struct config *c, struct config_problems *w)
 	for (uint32_t i = 0; i < count; i++) {
 		const char *device = c->arbiter[i].device;
 		struct witness_address a;
+		bool witness = witnessaddr_parse(device, &a) == NULL;
 
-		if (witnessaddr_is(device) && witnessaddr_parse(device, &a) == NULL && !a.tls)
+		if (witness)
+			warn_of_witness_on_node(items, c->arbiter[i].name, &a, w);
+		if (witness && !a.tls)
 			config_problem(w,
 				       QARB "arbiter.%s.tls = off: whoever reaches the witness can "
 					    "take the vote of any node",
@@ -272,7 +313,7 @@ void config_warn(const struct config_items *items, const struct config *c,
 	warn_of_names(items, c, warnings);
 	warn_of_twins(c, warnings);
 	warn_of_starts(items, c, warnings);
-	warn_of_arbiters(c, warnings);
+	warn_of_arbiters(items, c, warnings);
 	warn_of_times(items, c, warnings);
 	warn_of_links(items, c, warnings);
 	warn_of_ends(c, warnings);
