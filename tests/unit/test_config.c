@@ -94,7 +94,9 @@ static void refuses_bad_values_by_key_value_allowed_and_why(void **state)
 		{ "quorum.device.qarb.algorithm", "50:50", "lms|ffsplit" },
 		{ "quorum.device.qarb.algorithm", "ffsplit", "" },
 		{ "quorum.device.qarb.tie_breaker", "3", "node" },
-		{ "quorum.device.qarb.workload", "yes", "on|off" },
+		{ "quorum.device.qarb.workload", "yes", "agent|auto|on|off" },
+		{ "quorum.device.qarb.cold_start", "on", "any|last|all" },
+		{ "quorum.device.qarb.evict_cut_off", "yes", "auto|on|off" },
 		{ "quorum.device.qarb.scheduler", "idle", "rr|fifo|other" },
 		{ "quorum.device.qarb.priority", "100", "99" },
 		{ "quorum.device.qarb.on_arbiter", "", "a program" },
@@ -242,6 +244,44 @@ static void evictions_have_defaults_and_can_be_set(void **state)
 	assert_int_equal(config.self_fence[0], SELF_FENCE_REBOOT);
 	assert_int_equal(config.stop_timeout_ms, 20000);
 	assert_string_equal(config.watchdog, "/dev/watchdog");
+}
+
+static void cut_off_cold_start_and_workload_take_their_words(void **state)
+{
+	static const struct {
+		const char *key, *value;
+		enum cut_off cut_off;
+		enum cold_start cold_start;
+		bool workload, workload_auto, is_default;
+	} t[] = {
+		{ "evict_cut_off", "auto", CUT_OFF_AUTO, COLD_START_ANY, true, false, true },
+		{ "evict_cut_off", "on", CUT_OFF_ON, COLD_START_ANY, true, false, false },
+		{ "evict_cut_off", "off", CUT_OFF_OFF, COLD_START_ANY, true, false, false },
+		{ "cold_start", "any", CUT_OFF_AUTO, COLD_START_ANY, true, false, true },
+		{ "cold_start", "last", CUT_OFF_AUTO, COLD_START_LAST, true, false, false },
+		{ "cold_start", "all", CUT_OFF_AUTO, COLD_START_ALL, true, false, false },
+		{ "workload", "agent", CUT_OFF_AUTO, COLD_START_ANY, true, false, true },
+		{ "workload", "on", CUT_OFF_AUTO, COLD_START_ANY, true, false, true },
+		{ "workload", "auto", CUT_OFF_AUTO, COLD_START_ANY, true, true, false },
+		{ "workload", "off", CUT_OFF_AUTO, COLD_START_ANY, false, false, false },
+	};
+	static struct config now;
+
+	assert_int_equal(config_parse(&items, &now, &problems), RC_OK);
+	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+		char key[64];
+
+		(void)start(state);
+		(void)snprintf(key, sizeof(key), "quorum.device.qarb.%s", t[i].key);
+		config_add(&items, key, t[i].value);
+		assert_int_equal(config_parse(&items, &config, &problems), RC_OK);
+		assert_int_equal(config.policy.evict_cut_off, t[i].cut_off);
+		assert_int_equal(config.policy.cold_start, t[i].cold_start);
+		assert_int_equal(config.policy.workload, t[i].workload);
+		assert_int_equal(config.policy.workload_auto, t[i].workload_auto);
+		assert_int_equal(config.policy.hash == now.policy.hash, t[i].is_default);
+		assert_int_equal(config_reload_check(&now, &config, &problems), RC_OK);
+	}
 }
 
 static void refuses_a_cluster_without_nodes(void **state)
@@ -487,6 +527,10 @@ static void arbiters_are_numbered_by_name_whatever_the_order_of_keys(void **stat
 	assert_string_equal(config.arbiter[0].name, "alpha");
 	assert_string_equal(config.arbiter[0].label, "a");
 	assert_string_equal(config.arbiter[1].name, "san1");
+	assert_int_equal(config.policy.witnesses, 0);
+	config_add(&items, "quorum.device.qarb.witness", "arbiter.example.org");
+	assert_int_equal(config_parse(&items, &config, &problems), RC_OK);
+	assert_int_equal(config.policy.witnesses, 1U << 2);
 }
 
 static void the_hash_tells_clusters_of_different_minds_apart(void **state)
@@ -636,6 +680,7 @@ int main(void)
 		cmocka_unit_test_setup(tells_what_is_missing_from_what_is_another, start),
 		cmocka_unit_test_setup(refuses_impossible_evictions, start),
 		cmocka_unit_test_setup(evictions_have_defaults_and_can_be_set, start),
+		cmocka_unit_test_setup(cut_off_cold_start_and_workload_take_their_words, start),
 		cmocka_unit_test_setup(refuses_a_cluster_without_nodes, start),
 		cmocka_unit_test_setup(reports_whether_only_the_votes_are_wrong, start),
 		cmocka_unit_test_setup(refuses_a_quorum_that_corosync_cannot_count, start),

@@ -323,12 +323,18 @@ static void config_take_tie_breaker(struct config_parser *p)
 
 static void config_take_own(struct config_parser *p)
 {
+	enum { WORKLOAD_AGENT, WORKLOAD_AUTO, WORKLOAD_ON, WORKLOAD_OFF };
 	struct policy *policy = &p->c->policy;
+	uint32_t workload = config_get_word(p, QARB "workload", "agent|auto|on|off", WORKLOAD_AGENT,
+					    "where the weights come from that decide a tie");
 
 	policy->algorithm = (enum algorithm)config_get_word(p, QARB "algorithm", "lms|ffsplit", 0,
 							    "who is granted the vote");
-	policy->workload = config_get_word(p, QARB "workload", "on|off", 0,
-					   "whether weights rank before the tie-breaker") == 0;
+	policy->workload = workload != WORKLOAD_OFF;
+	policy->workload_auto = workload == WORKLOAD_AUTO;
+	policy->cold_start = (enum cold_start)config_get_word(
+		p, QARB "cold_start", "any|last|all", COLD_START_ANY,
+		"which nodes must be up for the first vote after the whole cluster was down");
 	policy->dead_ms = config_get_number(p, QARB "dead_ms", DEAD_MS_MIN, DEAD_MS_MAX, 0,
 					    "after this silence of its slot a node is called dead");
 	policy->interval_ms = config_get_ms(p, QARB "interval_ms", 0);
@@ -358,6 +364,30 @@ static uint64_t config_hash_bytes(uint64_t hash, const void *bytes, size_t size)
 
 	for (size_t i = 0; i < size; i++)
 		hash = (hash ^ b[i]) * 0x100000001b3U;
+	return hash;
+}
+
+/* These settings count only if they are not at their defaults, so that a node agrees with a node of
+ * an earlier release, which does not hash them. */
+static uint64_t config_hash_settings(uint64_t hash, const struct config *c)
+{
+	const struct policy *p = &c->policy;
+	const struct {
+		const char *key;
+		uint32_t value;
+		uint32_t fallback;
+	} settings[] = {
+		{ "workload", p->workload_auto, false },
+		{ "cold_start", p->cold_start, COLD_START_ANY },
+		{ "evict_cut_off", p->evict_cut_off, CUT_OFF_AUTO },
+	};
+
+	for (size_t i = 0; i < sizeof(settings) / sizeof(settings[0]); i++) {
+		if (settings[i].value == settings[i].fallback)
+			continue;
+		hash = config_hash_bytes(hash, settings[i].key, strlen(settings[i].key) + 1);
+		hash = config_hash_bytes(hash, &settings[i].value, sizeof(settings[i].value));
+	}
 	return hash;
 }
 
@@ -394,7 +424,7 @@ uint64_t config_hash(const struct config *c)
 	hash = config_hash_bytes(hash, c->nodes.votes, c->nodes.count * sizeof(c->nodes.votes[0]));
 	for (uint32_t i = 0; i < p->arbiter_count; i++)
 		hash = config_hash_bytes(hash, c->arbiter[i].name, strlen(c->arbiter[i].name) + 1);
-	return hash;
+	return config_hash_settings(hash, c);
 }
 
 void config_totem(const struct config_items *items, struct config *c,

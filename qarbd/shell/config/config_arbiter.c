@@ -270,4 +270,7 @@ void config_take_arbiters(struct config_parser *p)
 			config_take_arbiter(p, name);
 	}
 	config_sort_arbiters(p->c);
+	for (uint32_t i = 0; i < p->c->policy.arbiter_count; i++)
+		if (witnessaddr_is(p->c->arbiter[i].device))
+			p->c->policy.witnesses |= 1U << i;
 }

@@ -27,7 +27,8 @@ static const char *const config_known[] = {
 	QARB "on_poison",	QARB "self_fence",
 	QARB "stop_timeout_ms", QARB "watchdog",
 	QARB "gateway",		QARB "heuristics.min_score",
-	QARB "on_arbiter",
+	QARB "on_arbiter",	QARB "evict_cut_off",
+	QARB "cold_start",
 };
 
 static const char *const config_arbiter_known[] = { "type", "device", "label", "host",

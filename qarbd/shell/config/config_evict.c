@@ -74,6 +74,9 @@ void config_take_evict(struct config_parser *p)
 				"whether nodes are evicted even in maintenance mode") == 0;
 	policy->evict_on_score = config_get_word(p, QARB "evict_on_score", "on|off", 1,
 						 "whether nodes that are not fit are evicted") == 0;
+	policy->evict_cut_off = (enum cut_off)config_get_word(
+		p, QARB "evict_cut_off", "auto|on|off", CUT_OFF_AUTO,
+		"whether a node is evicted that still answers and has only lost its arbiters");
 	policy->on_loss = (enum self_act)config_get_word(
 		p, QARB "on_loss", "nothing|stop|reboot", SELF_NOTHING,
 		"what this node does when it has lost the vote");
