@@ -252,7 +252,11 @@ lab_corosync_start()
 	local env=()
 	[[ -z $LAB_PRELOAD ]] || env=(env "LD_PRELOAD=$LAB_PRELOAD" "LAB_NODE=$1")
 	[[ -z $LAB_COROSYNC_ENV ]] || env+=(env "$LAB_COROSYNC_ENV")
-	lab_bg "$1" corosync.out "${env[@]}" corosync -f
+	# The shell stays, and records how corosync ended.
+	# shellcheck disable=SC2016
+	lab_bg "$1" corosync.out sh -c 'stamp=$1 node=$2; shift 2; "$@"
+		exec "$stamp" /run/lab/events "$node" corosync-exit $?' sh "$LAB_BIN/labstamp" "$1" \
+		"${env[@]}" corosync -f
 	lab_wait 20 lab_corosync_answers "$1" ||
 		lab_fail "corosync on $1 does not answer: $(tail -n 1 "$LAB_DIR/$1/corosync.out")"
 	lab_stamp "$1" corosync start

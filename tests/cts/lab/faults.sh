@@ -23,6 +23,7 @@ lab_signal()
 {
 	local pids
 	pids=$(lab_pids_of "$1" "$3")
+	[[ $3 != corosync || -z $pids ]] || lab_stamp "$1" corosync-signal "$2"
 	# Its children may end with it, before they get the signal.
 	# shellcheck disable=SC2086,SC2016
 	[[ -z $pids ]] || lab_in "$1" sh -c '
@@ -179,6 +180,7 @@ lab_was_fenced() { (($(lab_fenced_times "$1") > 0)); }
 #	service OP:NODE... the starts and stops, in this order (all expectations of a scenario together;
 #			one that ends with ? may be left out)
 #	fenced NODE...     is fenced, once
+#	maystop NODE...    its corosync may exit cleanly although the scenario does not stop it
 lab_expect() { lab_stamp lab expect "$@"; }
 
 # The number of the node that leads on the (first) disk, according to a node's qarbd.

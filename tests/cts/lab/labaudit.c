@@ -15,6 +15,8 @@
  *	a  after NODE's corosync was continued, until its first new ring (5 s at most)
  *	b  in a ring with a member whose voter is stopped or dead, until that ring is active
  *
+ * `corosync` fails if a corosync ended although the script did not end it.
+ *
  * Other audits: steady, casting, voted, voting, novote, service, fenced, twice; see lab_expect in
  * faults.sh.  Of one round of several (rounds.sh) what happened in its time is judged, the starts
  * and stops of the service are not; `voteless` looks at who asked for fencings, and `innocent` at
@@ -404,6 +406,9 @@ static void audit_rest(void)
 	for (unsigned int id = 1; id <= NODE_COUNT_MAX; id++) {
 		const struct node *n = &nodes[id];
 
+		if (n->crashed_ns)
+			fail("corosync", "corosync on node%u ended with status %d at %.3f s", id,
+			     n->crashed_status, seconds(n->crashed_ns));
 		if (n->steady_from)
 			audit_steady(id);
 		if (n->novote_from)

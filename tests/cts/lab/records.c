@@ -3,6 +3,7 @@
  * Reads what a test cluster left behind; nothing is judged here.
  */
 #include <errno.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -214,6 +215,8 @@ static void take_expectation(uint64_t t, char **words, unsigned int count)
 			n->fenced_expected = 1;
 		else if (strcmp(words[3], "mayfence") == 0)
 			n->fenced_allowed = 1;
+		else if (strcmp(words[3], "maystop") == 0)
+			n->may_stop = true;
 		else
 			records_die("unknown expectation", words[3]);
 	}
@@ -253,6 +256,25 @@ static void take_bmc(struct node *n, const char *what, const char *value)
 		n->started = false;
 	}
 	n->switched_off = off;
+}
+
+/* A crash during a stop that the script asked for is still a crash. A crash while the cluster
+ * starts counts, too, unless a single round is judged. */
+static void take_exit(uint64_t t, struct node *n, int status)
+{
+	bool wanted = (status == 0 && n->may_stop) || (status == 128 + SIGKILL && n->may_be_killed);
+
+	if (!wanted && !n->crashed_ns && (out->round ? in_time() : !out->end_ns)) {
+		n->crashed_ns = t;
+		n->crashed_status = status;
+	}
+	n->may_stop = n->may_be_killed = false;
+}
+
+static void take_signal(struct node *n, const char *name)
+{
+	n->may_stop = n->may_stop || strcmp(name, "TERM") == 0;
+	n->may_be_killed = n->may_be_killed || strcmp(name, "KILL") == 0;
 }
 
 static void take_lab(uint64_t t, char **words, unsigned int count)
@@ -311,6 +333,10 @@ static void take_event(char *line)
 		out->nodes[id].running = false;
 	else if (strcmp(words[2], "bmc") == 0)
 		take_bmc(&out->nodes[id], words[3], count > 4 ? words[4] : "");
+	else if (strcmp(words[2], "corosync-signal") == 0)
+		take_signal(&out->nodes[id], words[3]);
+	else if (strcmp(words[2], "corosync-exit") == 0)
+		take_exit(t, &out->nodes[id], (int)strtol(words[3], NULL, 10));
 }
 
 static void read_events(const char *dir)

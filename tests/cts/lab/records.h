@@ -62,6 +62,9 @@ struct node {
 	bool started;			/* since it was fenced last */
 	struct instants starts, faults; /* of corosync; by the script */
 	bool switched_off;		/* its BMC's last order was off */
+	bool may_stop, may_be_killed;	/* its present corosync, by the script */
+	uint64_t crashed_ns;		/* a corosync ended otherwise; 0: never */
+	int crashed_status;		/* as a shell reports it */
 	bool running;
 	bool seen;
 };

@@ -8,6 +8,7 @@ scenario()
 {
 	scene_both_vote
 	lab_expect steady node2
+	lab_expect maystop node1
 	lab_expect service stop:node1 start:node2
 	scene_poison
 	lab_require 40 "Pacemaker on node1 ends" lab_not_running node1 pacemakerd
