@@ -9,7 +9,9 @@
  * Its ring is active once libquorum announced it (sync_activate): before that corosync still counts
  * the previous ring's yes while it waits for the first poll, on every side of a split, and nobody
  * outside corosync sees it. Two nodes overlap while both count, and one of them is in an active
- * ring that the other is not in. That includes a node that still believes in an old ring.
+ * ring that the other is not in. That includes a node that still believes in an old ring. Any
+ * quorum that libquorum announced is an overlap, too, while a node of a disjoint active ring
+ *counts.
  *
  * Windows are opened by events of the fault script alone:
  *	a  after NODE's corosync was continued, until its first new ring (5 s at most)
@@ -196,6 +198,63 @@ static void audit_overlap(void)
 	printf("overlap_ms=%" PRIu64 " in_windows_ms=%" PRIu64 " both_waiting_ms=%" PRIu64 "\n",
 	       (sum.judged_ns + 999999) / 1000000, sum.window_ns / 1000000,
 	       sum.waiting_ns / 1000000);
+}
+
+/* The first span of the node that ends after this instant, or NULL. */
+static const struct span *span_after(const struct node *n, uint64_t t)
+{
+	size_t low = 0, high = n->span_count;
+
+	while (low < high) {
+		size_t middle = (low + high) / 2;
+
+		if (n->spans[middle].to <= t)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low < n->span_count ? &n->spans[low] : NULL;
+}
+
+/* A node that counted the vote at this instant in an active ring without these members, or 0. */
+static unsigned int counter_apart(uint64_t t, uint64_t members)
+{
+	for (unsigned int id = 1; id <= NODE_COUNT_MAX; id++) {
+		const struct span *s = span_after(&nodes[id], t);
+
+		if (s && s->from <= t && s->active && !(s->members & members) &&
+		    !in_resumed_window(&nodes[id], t))
+			return id;
+	}
+	return 0;
+}
+
+/* Pacemaker acts on what libquorum announces. Such a quorum may end before the next sample, and it
+ * outlasts the flag CAST_VOTE until corosync's message about a "no" has come back. */
+static void audit_announced(unsigned int id)
+{
+	const struct node *n = &nodes[id];
+	uint64_t members = 0; /* of the quorate ring that was announced last */
+
+	for (size_t i = 0; i < n->sample_count; i++) {
+		const struct sample *s = &n->samples[i];
+		bool quorate = s->flags & FLAG_QUORATE;
+		unsigned int other;
+
+		if (s->kind == K_QUORUM || s->kind == K_LOST || s->kind == K_UP)
+			members = quorate ? s->members : 0;
+		if (!members || !quorate || s->t0 < records.begin_ns || s->t0 > records.end_ns ||
+		    in_resumed_window(n, s->t0))
+			continue;
+		other = counter_apart(s->t0, members);
+		if (other) {
+			fail("overlap",
+			     "node%u had quorum at %.3f s, while node%u counted the vote in "
+			     "another partition",
+			     id, seconds(s->t0), other);
+			return;
+		}
+	}
 }
 
 /* One quorate flag over time, from one source. */
@@ -406,6 +465,7 @@ static void audit_rest(void)
 	for (unsigned int id = 1; id <= NODE_COUNT_MAX; id++) {
 		const struct node *n = &nodes[id];
 
+		audit_announced(id);
 		if (n->crashed_ns)
 			fail("corosync", "corosync on node%u ended with status %d at %.3f s", id,
 			     n->crashed_status, seconds(n->crashed_ns));
