@@ -97,8 +97,8 @@ bench_words()
 }
 
 # Run a scenario file once: bench_scenario COLUMN ROUND FILE SECONDS NAME=VALUE...
-# out: bench_dir, of its records; bench_result, passed or failed; bench_seconds, that it took.
-# returns: 1 if the cluster did not come up; that is printed.
+# out: bench_dir, of its records; bench_result, passed, failed or not-started; bench_seconds, that it took.
+# returns: 1 if this machine cannot run the scenario; that is printed.
 bench_scenario()
 {
 	local column=$1 round=$2 file=$3 limit=$4 words rc from=${EPOCHREALTIME/[.,]/}
@@ -120,7 +120,7 @@ bench_scenario()
 	fi
 	if [[ -z $bench_dir ]] || ! grep -q ' lab begin' "$bench_dir/events"; then
 		echo "$column round $round: the cluster did not start: $(tail -n 1 "$bench_tmp/out") ($bench_dir)"
-		return 1
+		bench_result=not-started
 	fi
 }
 
@@ -129,7 +129,7 @@ bench_forget()
 {
 	if [[ $bench_result == passed ]]; then
 		rm -rf "$bench_dir"
-	else
+	elif [[ $bench_result == failed ]]; then
 		echo "  $(grep '^FAIL' "$bench_tmp/result" | head -n 1) ($bench_dir)"
 	fi
 }
