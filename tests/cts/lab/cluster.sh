@@ -247,7 +247,8 @@ lab_program()
 
 lab_corosync_answers() { lab_in "$1" corosync-cmapctl -g totem.version >/dev/null 2>&1; }
 
-lab_corosync_start()
+# Start corosync, and do not wait for it.
+lab_corosync_spawn()
 {
 	local env=()
 	[[ -z $LAB_PRELOAD ]] || env=(env "LD_PRELOAD=$LAB_PRELOAD" "LAB_NODE=$1")
@@ -257,6 +258,11 @@ lab_corosync_start()
 	lab_bg "$1" corosync.out sh -c 'stamp=$1 node=$2; shift 2; "$@"
 		exec "$stamp" /run/lab/events "$node" corosync-exit $?' sh "$LAB_BIN/labstamp" "$1" \
 		"${env[@]}" corosync -f
+}
+
+lab_corosync_start()
+{
+	lab_corosync_spawn "$1"
 	lab_wait 20 lab_corosync_answers "$1" ||
 		lab_fail "corosync on $1 does not answer: $(tail -n 1 "$LAB_DIR/$1/corosync.out")"
 	lab_stamp "$1" corosync start

@@ -43,6 +43,8 @@ LAB_BIN=$LAB_BUILD/release/cts
 . "$LAB_HOME/evict.sh"
 # shellcheck source=ahead.sh
 . "$LAB_HOME/ahead.sh"
+# shellcheck source=votequorum.sh
+. "$LAB_HOME/votequorum.sh"
 # shellcheck source=fitness.sh
 . "$LAB_HOME/fitness.sh"
 # shellcheck source=rounds.sh
@@ -58,6 +60,7 @@ lab_defaults()
 	LAB_LISTED=             # nodes in corosync.conf and on the disk; empty: all
 	LAB_TOKEN=1000          # totem token, ms
 	LAB_TRANSPORT=knet      # knet takes node ids below 65536 only; udpu takes all
+	LAB_SLOW_NODE=          # the node whose cable can delay frames (lab_cable_slow)
 	LAB_TOTEM=              # more lines of totem { }
 	LAB_KNET_PING_MS=       # knet_ping_timeout; empty: corosync's default, half the token
 	LAB_DEVICE=none         # none (two_node) | absent | qarb | net
@@ -278,6 +281,8 @@ lab_start()
 	missing=$(lab_missing_programs ipmi_sim fence_ipmilan pacemakerd)
 	[[ -z $missing ]] || lab_fail "not installed or not built:" "${missing//$'\n'/ }"
 	lab_need_kernel
+	[[ -z $LAB_SLOW_NODE || -c /dev/net/tun ]] || lab_skip "needs /dev/net/tun, for slow cables"
+	[[ -z $LAB_EARLIER_NODES ]] || lab_earlier_build
 	lab_create
 	lab_boot_all
 	! declare -F scenario_boot >/dev/null || scenario_boot

@@ -105,9 +105,9 @@ lab_power_on()
 	lab_wait 10 test -s "$dir/pid" || lab_fail "$node did not boot: $(tail -n 1 "$dir/boot.log")"
 	pid=$(<"$dir/pid")
 	lab_switch ip link del "p$id" 2>/dev/null || :
-	if [[ $node == witness* && $LAB_WITNESS_CABLE == slow ]]; then
-		lab_spawn "labwire-$node.log" "$LAB_BIN/labwire" "$pid" eth0 "$(<"$LAB_DIR/state/switch")" \
-			"p$id" "$LAB_DIR/state/$node.delays"
+	if [[ $node == witness* && $LAB_WITNESS_CABLE == slow || $node == "$LAB_SLOW_NODE" ]]; then
+		lab_spawn "labwire-$node.log" chrt -r 10 "$LAB_BIN/labwire" "$pid" eth0 \
+			"$(<"$LAB_DIR/state/switch")" "p$id" "$LAB_DIR/state/$node.delays"
 		lab_wait 5 lab_switch ip link show "p$id" >/dev/null 2>&1 ||
 			lab_fail "no cable: $(tail -n 1 "$LAB_DIR/log/labwire-$node.log")"
 	else
@@ -244,6 +244,15 @@ lab_isolate()
 		add rule bridge lab cuts oifname $port drop
 	END
 	lab_stamp lab fault isolate "$1"
+}
+
+# Delay the frames between LAB_SLOW_NODE and all other nodes: lab_cable_slow MS-TO-IT MS-FROM-IT
+lab_cable_slow()
+{
+	local n
+	for n in $(lab_node_names); do
+		[[ $n == "$LAB_SLOW_NODE" ]] || lab_path_slow "$n" "$1" "$2" "$LAB_SLOW_NODE"
+	done
 }
 
 lab_heal()
