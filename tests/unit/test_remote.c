@@ -21,6 +21,7 @@ static char target[BLKDEV_PATH_SIZE];
 static uint32_t port;
 static pid_t child;
 static useconds_t lookup_us;
+static char moved[BLKDEV_PATH_SIZE]; /* if this file exists, moving.invalid has its new address */
 
 int __real_getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
 		       struct addrinfo **list);
@@ -31,6 +32,8 @@ int __wrap_getaddrinfo(const char *host, const char *service, const struct addri
 		       struct addrinfo **list)
 {
 	(void)usleep(lookup_us);
+	if (strcmp(host, "moving.invalid") == 0)
+		host = access(moved, F_OK) == 0 ? "127.0.0.1" : "127.0.0.2";
 	return __real_getaddrinfo(host, service, hints, list);
 }
 
@@ -221,6 +224,22 @@ static void a_name_service_that_hangs_is_logged(void **state)
 	lookup_us = 60000000;
 	worker_start();
 	said("host 127.0.0.1: the name service has not answered yet");
+}
+
+static void the_name_of_a_silent_witness_is_looked_up_again(void **state)
+{
+	struct shm_disk disk = { .open = false };
+
+	(void)state;
+	make_disk("demo", NULL);
+	fixture_path("moved", moved);
+	(void)snprintf(config.arbiter[0].device, sizeof(config.arbiter[0].device),
+		       "witness:moving.invalid:%u/demo?tls=off", port);
+	worker_start();
+	said("127.0.0.2 port ");
+	assert_int_equal(mkdir(moved, 0700), 0);
+	wait_open(&disk);
+	assert_int_equal(rmdir(moved), 0);
 }
 
 static void blocks_are_written_and_read(void **state)
@@ -505,6 +524,7 @@ int main(void)
 		with_witness(a_host_that_nobody_knows_is_said),
 		with_witness(a_healthy_start_logs_no_error_while_the_host_is_looked_up),
 		with_witness(a_name_service_that_hangs_is_logged),
+		with_witness(the_name_of_a_silent_witness_is_looked_up_again),
 		with_witness(blocks_are_written_and_read),
 		with_witness(a_witness_that_restarts_costs_no_request),
 		with_witness(an_answer_that_is_late_is_taken),

@@ -3,6 +3,7 @@
 
 #include <pthread.h>
 #include <sched.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -37,13 +38,22 @@ static struct {
 	struct witness_address address;
 	struct witness_hosts hosts;
 	char why[WITNESS_WHY_SIZE];
+	atomic_bool reached; /* false from the start of an attempt to connect until one succeeds */
 } resolved = { .lock = PTHREAD_MUTEX_INITIALIZER };
+
+/* A witness that cannot be reached may have a new address, so its name is looked up each second. */
+static void wait_for_next_lookup(void)
+{
+	static const struct timespec second = { 1, 0 };
+	uint32_t waited_s = 0;
+
+	do
+		(void)nanosleep(&second, NULL);
+	while (++waited_s < REMOTE_RESOLVE_S && atomic_load(&resolved.reached));
+}
 
 static void *resolve(void *unused)
 {
-	static const struct timespec pause = { REMOTE_RESOLVE_S, 0 };
-	static const struct timespec again = { 1, 0 };
-
 	for (;;) {
 		struct witness_hosts hosts;
 		char why[WITNESS_WHY_SIZE];
@@ -54,9 +64,8 @@ static void *resolve(void *unused)
 		if (good)
 			resolved.hosts = hosts;
 		(void)snprintf(resolved.why, sizeof(resolved.why), "%s", why);
-		good = resolved.hosts.count != 0;
 		(void)pthread_mutex_unlock(&resolved.lock);
-		(void)nanosleep(good ? &pause : &again, NULL);
+		wait_for_next_lookup();
 	}
 	return unused;
 }
@@ -217,7 +226,9 @@ static enum rc connect_to_disk(struct remote *r, struct disk_header *h)
 
 	if (r->failures == 0)
 		r->lost_ms = clock_now_ms();
+	atomic_store(&resolved.reached, false);
 	rc = connect_once(r);
+	atomic_store(&resolved.reached, rc == RC_OK);
 	r->failures++;
 	if (rc != RC_OK)
 		return rc;
