@@ -392,7 +392,7 @@ libs = $(foreach r,$(LIBRARIES),$(BUILD)/$(1)/lib$(r).a)
 	unit-build sim-build fuzz-build fuzz fuzz-report lab-build lint-build deps check check-build \
 	check-unit check-sim check-vqsim check-fuzz check-lint check-cts check-cts-short check-pairs check-deps check-long \
 	check-msan check-headers demo demo-witness \
-	check-crm check-templates check-model check-pcs check-sim-long sim-long-build \
+	check-crm check-templates check-model check-systemd check-pcs check-sim-long sim-long-build \
 	bench-failover bench-outage bench-cost bench-scale bench-sim install uninstall clean help
 
 all: $(filter-out %/libwitness.a $(if $(filter no,$(PACEMAKER)),%/libbridge.a %/libagent.a %/libcrm.a),$(call \
@@ -462,13 +462,12 @@ check-cts: lab-build
 check-pairs: lab-build
 	@tests/deps/host-free
 	@tests/cts/run --without each
-# Real services of systemd and a live pcsd, on three machines of their own; it is in check-long.
-check-pcs: $(BUILD)/release/cts/shim_watchdog.so
+# Machines with systemd, the installed units and pcsd; it is in check-long.
+check-systemd:
 	@tests/deps/host-free
-	@ls '$(BUILD)/deb/qarb_'"$$(packaging/release '$(VERSION)')"_*.deb >/dev/null 2>&1 || \
-		DEB_BUILD_OPTIONS='nocheck parallel=$(JOBS)' $(MAKE) deb >'$(BUILD)/deb.log' 2>&1 || \
-		{ tail -n 40 '$(BUILD)/deb.log'; exit 1; }
-	@tests/systemd/pcs '$(BUILD)/deb' $<
+	@tests/deps/deps.sh
+	@tests/systemd/run --jobs 2
+check-pcs: check-systemd
 # The models of the protocol (spin): some minutes, so it is in check-long.
 check-model:
 	@tests/model/run
@@ -484,7 +483,7 @@ check-msan: $(filter-out none,$(sims-msan)) $(fuzzers-msan)
 check-long:
 	@tests/deps/host-free
 	@MAKE='$(MAKE)' tests/run-check lint $(if $(PACEMAKER_HEADERS),headers) deps unit crm templates model sim sim-long \
-		vqsim msan fuzz pcs cts cts cts pairs
+		vqsim msan fuzz systemd cts cts cts pairs
 
 demo:
 	@tests/deps/host-free
@@ -602,10 +601,10 @@ help:
 	@echo 'make deps             install the Debian packages needed (nothing is started or enabled)'
 	@echo 'make demo             two real nodes, one disk: a failover, a return, a split (root)'
 	@echo 'make demo-witness     the same with a witness on a third machine in place of the disk'
-	@echo 'make check            everything below, shortened: about 25 minutes on two cores'
+	@echo 'make check            everything below, shortened'
 	@echo '  check-unit check-crm check-sim check-vqsim check-fuzz check-lint check-deps check-cts-short'
 	@echo 'make check-cts        every scenario on real clusters; check-long: everything at length'
-	@echo '  check-templates check-model check-msan check-pcs check-sim-long: what check-long has besides'
+	@echo '  check-templates check-model check-msan check-systemd check-sim-long: what check-long has besides'
 	@echo 'make check-pairs      each scenario once more without each rule it needs: an audit must fail'
 	@echo 'make check-headers    compile against each version of Pacemaker in PACEMAKER_HEADERS="FOLDER..."'
 	@echo 'make fuzz             every decoder for FUZZ_SECONDS (600), and its coverage; fuzz-report: 20'

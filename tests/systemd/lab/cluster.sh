@@ -1,0 +1,203 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# What scenarios are written with: steps, the set-up of the README, questions to the cluster, and its events.
+
+: "${lab:?}" "${shared:?}"
+conf=/etc/corosync/corosync.conf
+key=/var/lib/qarb-witness/tls/keys.psk
+
+# ---- steps
+
+# step TEXT COMMAND...: if the command fails, the scenario ends and has failed.
+step() {
+	echo "$(date +%T.%3N) $1"
+	"${@:2}" >"$lab/output" 2>&1 </dev/null && return
+	tail -n 20 "$lab/output" | sed 's/^/  | /'
+	echo "failed: $1"
+	exit 1
+}
+
+# skip REASON: this machine cannot run the scenario.
+skip() {
+	echo "$*"
+	exit 77
+}
+
+# within SECONDS COMMAND...: the command succeeds by then.
+within() {
+	local end=$((SECONDS + $1))
+	until "${@:2}"; do
+		[ $SECONDS -lt $end ] || return 1
+		sleep 1
+	done
+}
+
+# throughout SECONDS COMMAND...: the command succeeds each time that it is tried.
+throughout() {
+	local end=$((SECONDS + $1))
+	while "${@:2}"; do
+		[ $SECONDS -lt $end ] || return 0
+		sleep 1
+	done
+	return 1
+}
+
+not() { ! "$@"; }
+
+# both FUNCTION ARGUMENT...: call it for node1 and node2 at the same time. The node is its first argument.
+both() {
+	local first result=0
+	"$1" node1 "${@:2}" &
+	first=$!
+	"$1" node2 "${@:2}" || result=1
+	wait "$first" && return $result
+}
+
+# follow PAGE MACHINE PATTERN [WORD]: run the first command of the page that matches, with WORD at its end.
+follow() {
+	local command
+	command=$(sed -n 's/^    //p' "$lab/trees/qarb/$1" | grep -m 1 -e "$3") || return 1
+	echo "$2# $command ${4:-}"
+	on "$2" sh -c "cd && ${command//…/san1} ${4:-}"
+}
+
+# ---- questions
+
+pcs() { on node1 pcs "$@"; }
+status_has() { on "$1" qarbctl status | grep -e "$2"; }
+votes() { status_has "$1" '^vote: YES'; }
+lacks_vote() { status_has "$1" '^vote: NO'; }
+quorate() { on "$1" corosync-quorumtool -s | grep '^Quorate: *Yes'; }
+serves() { on "$1" test -e /run/app; }
+stopped() { ! on "$1" systemctl is-active "${@:2}" | grep -qvx inactive; }
+main_pid() { on "$1" systemctl show --value -p MainPID "${2:-qarbd}"; }
+other() { if [ "$1" = node1 ]; then echo node2; else echo node1; fi; }
+serving() { if serves node1 2>/dev/null; then echo node1; else echo node2; fi; }
+idle() { other "$(serving)"; }
+
+# logged MACHINE UNIT TEXT [SINCE]: by default since the scenario began.
+logged() { on "$1" journalctl --no-pager -u "$2" --since "${4:-@${began:?}}" | grep -F "$3"; }
+
+pacemaker_is_ready() {
+	local state
+	state=$(on node1 crm_mon -1) && grep 'Online: \[ node1 node2 \]' <<<"$state" && grep 'app.*Started' <<<"$state" &&
+		on node1 crm_resource --wait --timeout=30s
+}
+healthy() { within 120 both votes && within 120 pacemaker_is_ready && both on systemctl is-active qarb-fence-bridge; }
+
+# ---- events: "app starts on NODE", "app stops on NODE", "NODE fences NODE", "MACHINE goes down"
+
+new_events() { tail -n "+$(($(<"$lab/seen") + 1))" "$shared/events"; }
+forget_events() { wc -l <"$shared/events" >"$lab/seen"; }
+
+# happened EVENT...: these are all events since the last call, in any order.
+happened() {
+	local events
+	events=$(new_events)
+	printf 'expected: %s\n' "${@:-nothing}"
+	echo "${events:-no event}"
+	[ "$(cut -d ' ' -f 2- <<<"$events" | sort)" = "$(printf '%s\n' "$@" | sort)" ] &&
+		echo $(($(<"$lab/seen") + $#)) >"$lab/seen"
+}
+
+undisturbed() { step "nobody was fenced, and the service was not touched" happened "$@"; }
+
+# recovers EVENT...: the cluster becomes healthy, and nothing but these events has happened.
+recovers() {
+	step "both nodes have the vote, and the service runs" healthy
+	undisturbed "$@"
+}
+
+# vacates NODE COMMAND...: the command takes the node out of service. If the service ran there, it moves once.
+vacates() {
+	local -a move=()
+	! serves "$1" || move=("app stops on $1" "app starts on $(other "$1")")
+	step "$1: ${*:2}" "${@:2}"
+	step "the other node serves" within 60 serves "$(other "$1")"
+	step "the service moved only if it had to" happened "${move[@]}"
+}
+
+# serve_on NODE
+serve_on() {
+	serves "$1" && return
+	vacates "$(other "$1")" on "$1" crm_resource --resource app --move --node "$1"
+	step "the constraint of the move is removed" on "$1" crm_resource --resource app --clear
+}
+
+# both_orders FUNCTION: call it with the serving and the idle node, then with the idle and the serving node.
+both_orders() {
+	"$1" "$(serving)" "$(idle)"
+	"$1" "$(idle)" "$(serving)"
+}
+
+# in_turn FUNCTION: call it for one node after the other, in both orders.
+in_turn() {
+	local role first
+	for role in serving idle; do
+		first=$($role)
+		"$1" "$first"
+		"$1" "$(other "$first")"
+	done
+}
+
+# ---- changes
+
+# reconfigure SCRIPT: edit corosync.conf with sed, and reload it as doc/procedures.md says.
+reconfigure() { both on sed -i -e "$1" $conf && on node1 qarbctl check && on node1 corosync-cfgtool -R; }
+
+# set_key KEY VALUE: in the section qarb.
+set_key() { reconfigure "/^\s*$1:/d; s/^\s*qarb {/&\n$1: $2/"; }
+
+copy_key() { on arbiter cat $key | on "$1" sh -c 'umask 077 && mkdir -p /etc/qarb/tls && cat >/etc/qarb/tls/keys.psk'; }
+
+# ---- set-up
+
+start_pcsd() { on "$1" sh -c 'echo hacluster:lab | chpasswd && systemctl enable --now pcsd'; }
+
+# One call of cibadmin, because each call of pcs takes seconds.
+add_resources() {
+	on node1 cibadmin --modify --allow-create --scope resources --xml-text '<resources>
+		<primitive id="fence" class="stonith" type="fence_lab"><instance_attributes id="fence-options">
+			<nvpair id="fence-hosts" name="pcmk_host_list" value="node1 node2"/>
+		</instance_attributes></primitive>
+		<primitive id="app" class="ocf" provider="lab" type="app"><meta_attributes id="app-meta">
+			<nvpair id="app-stickiness" name="resource-stickiness" value="1000"/>
+		</meta_attributes></primitive>
+	</resources>'
+}
+
+is_encrypted() { on node1 corosync-cmapctl -g totem.crypto_cipher | grep aes256; }
+links_are_up() { [ "$(on node1 corosync-cfgtool -n | grep -c 'enabled connected')" = "$1" ]; }
+
+# make_cluster [OPTION...]: what an administrator has before qarb. The options are for `pcs cluster setup`.
+make_cluster() {
+	step "the nodes boot" both power_on
+	step "the third machine boots" power_on arbiter
+	step "pcsd runs" both start_pcsd
+	step "pcs knows the nodes" pcs host auth node1 node2 -u hacluster -p lab
+	step "pcs makes a cluster" pcs cluster setup lab node1 addr=10.77.0.1 addr=10.78.0.1 \
+		node2 addr=10.77.0.2 addr=10.78.0.2 --start "$@"
+	step "it has two links" within 30 links_are_up 2
+	step "it encrypts its messages" is_encrypted
+	step "it has fencing and a service" within 120 add_resources
+	step "the service runs" within 120 pacemaker_is_ready
+	forget_events
+}
+
+# set_up MACHINE [TREE]: run setup/machine of the source that is tested, or of "previous".
+set_up() {
+	local -a role=(node arbiter.example.org)
+	[ "$1" != arbiter ] || role=(witness)
+	on "$1" sh -c "cd && ${2:-qarb}/setup/machine ${role[*]}"
+}
+
+# add_qarb [TREE]: as the README says. The machines have no ssh, so the key is copied first.
+add_qarb() {
+	step "the third machine becomes a witness" set_up arbiter "$@"
+	step "it makes a key" within 30 on arbiter test -s $key
+	step "the nodes get the key" both copy_key
+	step "qarb is installed on the nodes" both set_up "$@"
+	step "the witness gets a disk" follow README.md node1 '^qarbctl disk init '
+	step "pcs adds the quorum device" follow README.md node1 '^pcs quorum device add '
+	recovers
+}

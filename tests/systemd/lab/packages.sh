@@ -1,0 +1,16 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# For scenarios that install Debian packages as doc/install.md says.
+
+: "${lab:?}"
+
+manual() { follow doc/install.md "$@"; }
+enabled() { on "$1" systemctl is-enabled "${@:2}" | grep -qx enabled; }
+quorum_is() { on node1 corosync-quorumtool -s | grep "^Quorum: *$1 "; }
+remove_device() { pcs quorum device remove && both stopped qarbd && quorum_is 1; }
+
+install_packages() {
+	on "$1" dpkg --purge corosync-qdevice && put "$1" /root "$lab"/trees/packages/*.deb &&
+		manual "$1" '^apt-get install ' && stopped "$1" qarbd qarb-fence-bridge corosync-qdevice &&
+		! enabled "$1" qarbd qarb-fence-bridge corosync-qdevice
+}

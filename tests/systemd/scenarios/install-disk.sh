@@ -1,0 +1,100 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# The short way of doc/install.md, with packages and a disk; qarbd does its work within the sandbox of its unit.
+# Needs: own-cluster packages
+
+. "${here:?}/lab/packages.sh"
+
+truncate -s 4M "${lab:?}/disk"
+loop=$(losetup -f --show "$lab/disk" 2>&1) || skip "no loop device: $loop"
+# The kernel detaches a device that is in use when its last user has ended, however this scenario ends.
+exec 9<"$loop"
+losetup -d "$loop"
+
+give_disk() {
+	on "$1" sh -e -c "
+		mkdir -p /dev/disk/by-id
+		mknod -m 660 $loop b $(stat -c '%Hr %Lr' "$loop")
+		ln -s $loop /dev/disk/by-id/san1"
+}
+
+short_way() { sed -n '/^## The short way/,/^## 1/s/^    //p' "$lab/trees/qarb/doc/install.md"; }
+add_device() { manual node1 '^qarbctl disk init ' && manual node1 '^pcs quorum device add '; }
+
+# Ask the kernel, because systemd ignores some settings where it cannot apply them.
+is_sandboxed() {
+	local proc capabilities
+	local -r sys_admin=21
+	proc=/proc/$(main_pid node1)
+	capabilities=$(on node1 sed -n 's/^CapBnd:\s*/0x/p' "$proc/status")
+	on node1 grep -x 'NoNewPrivs:.1' "$proc/status" && on node1 grep -x 'Seccomp:.2' "$proc/status" &&
+		((!(capabilities >> sys_admin & 1))) &&
+		on node1 test -w "$proc/root/var/lib/qarb" && on node1 test ! -w "$proc/root/etc" && on node1 test ! -w "$proc/root/usr"
+}
+
+# In a container qarbd does not open /proc/sysrq-trigger, and some kernels have none. So look at the mounts: all of /proc
+# must be there and writable, except the kernel's log and what lab/boot protects.
+may_use_sysrq() {
+	on node1 findmnt --task "$(main_pid node1)" -rn -o TARGET,OPTIONS >"$lab/mounts" && grep '^/proc rw' "$lab/mounts" &&
+		! grep -E '^/proc\S* (ro|.*subset=)' "$lab/mounts" | grep -vE '^/proc/(kmsg|sys)[ /]'
+}
+
+# Only the vote of qarbd gives node1 quorum, while pcs stops and starts the service on it.
+update_alone() {
+	local pid
+	pid=$(main_pid node1)
+	stopped node2 qarbd corosync && pcs quorum device update model gateway=10.77.0.1 --force && votes node1 &&
+		[ "$pid" = "$(main_pid node1)" ]
+}
+
+stop_all() { pcs cluster stop --all && stopped node1 pacemaker qarbd qarb-fence-bridge corosync && stopped node2 qarbd; }
+
+# The sandbox of the unit must let qarbd open a disk that appears later.
+disk_returns() {
+	on node1 systemctl stop qarbd && on node1 rm "$loop" /dev/disk/by-id/san1 && on node1 systemctl start qarbd &&
+		within 30 lacks_vote node1 && give_disk node1 && within 60 votes node1
+}
+
+# No real watchdog may be used. node1 gets the library, whose timer reboots only node1. The library opens no device of
+# that name, so node2 gets one, with the numbers of /dev/null: qarbd must open it to find that it is no watchdog.
+add_with_watchdog() {
+	put node1 /usr/lib "$lab/trees/packages/shim_watchdog.so" &&
+		on node1 sh -c "echo LD_PRELOAD=/usr/lib/shim_watchdog.so >/etc/default/qarbd" &&
+		on node2 mknod -m 600 /dev/watchdog-lab c 1 3 && manual node1 '^pcs quorum device add ' watchdog=/dev/watchdog-lab
+}
+
+outlives_watchdog() {
+	local line
+	line=$(within 30 logged node1 qarbd 'watchdog=/dev/watchdog-lab armed timeout_ms=') &&
+		sleep $((${line##*=} / 1000 + 2)) && votes node1
+}
+
+make_cluster
+step "the nodes have the disk" both give_disk
+step "the short way has at most five commands" [ "$(short_way | wc -l)" -le 5 ]
+step "the packages are installed, and start and enable nothing" both install_packages
+step "pcs adds the quorum device, and the disk is made" add_device
+recovers
+step "the last command of the short way says so" eval "manual node1 '^qarbctl status' | grep '^vote: YES'"
+step "qarbd runs in its sandbox" is_sandboxed
+step "the sandbox leaves /proc writable for sysrq" may_use_sysrq
+step "pcs shows the device" eval "pcs quorum device status | grep '^vote: YES'"
+vacates node2 pcs cluster stop node2
+step "an update by pcs takes the last vote from nobody" update_alone
+step "pcs starts node2 again" pcs cluster start node2 --wait=200
+recovers
+step "pcs stops the cluster, and qarbd with it" stop_all
+step "pcs starts the cluster" pcs cluster start --all --wait=200
+step "both nodes have the vote again" healthy
+forget_events
+step "a disk that appears later is used" disk_returns
+step "pcs removes the device, and no node needs it any more" remove_device
+step "pcs adds the disk again, with a watchdog" add_with_watchdog
+recovers
+step "qarbd can open a character device" within 30 logged node2 qarbd 'watchdog=/dev/watchdog-lab: not a watchdog'
+step "qarbd arms and feeds its watchdog" outlives_watchdog
+# Otherwise the fencer could be the cause of the reboots.
+step "Pacemaker no longer fences" pcs property set stonith-enabled=false
+step "a node that is ordered to reboot does so" reboots node2 on node1 qarbctl poison node2
+step "the watchdog reboots a node whose qarbd hangs" reboots node1 on node1 systemctl kill --kill-who=main -s STOP qarbd
+step "no fence agent has run" not eval 'new_events | grep fences'
