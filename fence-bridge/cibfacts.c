@@ -5,89 +5,24 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <libxml/tree.h>
-
 #include "fence-bridge/cibvalue.h"
+#include "fence-bridge/cibxml.h"
 
 enum { CIBFACTS_STONITH_TIMEOUT_MS = 60000 }; /* Pacemaker's default */
-
-static bool cibfacts_is(const xmlNode *n, const char *name)
-{
-	return n->type == XML_ELEMENT_NODE && strcmp((const char *)n->name, name) == 0;
-}
-
-static const char *cibfacts_attribute(const xmlNode *n, const char *name)
-{
-	for (const xmlAttr *a = n->properties; a != NULL; a = a->next)
-		if (strcmp((const char *)a->name, name) == 0)
-			return a->children != NULL ? (const char *)a->children->content : "";
-	return NULL;
-}
-
-static xmlNode *cibfacts_child(const xmlNode *parent, const char *name)
-{
-	if (parent == NULL)
-		return NULL;
-	for (xmlNode *n = parent->children; n != NULL; n = n->next)
-		if (cibfacts_is(n, name))
-			return n;
-	return NULL;
-}
-
-/* The value of a name in one set of nvpairs, or NULL. */
-static const char *cibfacts_value(const xmlNode *set, const char *name)
-{
-	if (set == NULL)
-		return NULL;
-	for (xmlNode *n = set->children; n != NULL; n = n->next) {
-		const char *key = cibfacts_is(n, "nvpair") ? cibfacts_attribute(n, "name") : NULL;
-
-		if (key != NULL && strcmp(key, name) == 0)
-			return cibfacts_attribute(n, "value");
-	}
-	return NULL;
-}
-
-/* If there are several sets, Pacemaker uses its own bootstrap set first, then the set with the
- * highest score. */
-static const char *cibfacts_property(const xmlNode *sets, const char *kind, const char *name)
-{
-	const char *best = NULL;
-	int best_score = 0;
-
-	if (sets == NULL)
-		return NULL;
-	for (xmlNode *s = sets->children; s != NULL; s = s->next) {
-		const char *value = cibfacts_is(s, kind) ? cibfacts_value(s, name) : NULL;
-		const char *score = value == NULL ? NULL : cibfacts_attribute(s, "score");
-		const char *id = value == NULL ? NULL : cibfacts_attribute(s, "id");
-		int points = cibvalue_score(score);
-
-		if (value == NULL)
-			continue;
-		if (id != NULL && strcmp(id, "cib-bootstrap-options") == 0)
-			return value;
-		if (best == NULL || points > best_score) {
-			best = value;
-			best_score = points;
-		}
-	}
-	return best;
-}
 
 /* Read a cluster property that Pacemaker 3.0.2 has renamed. The old name counts if no set has the
  * new one. */
 static const char *cibfacts_renamed(const xmlNode *sets, const char *name, const char *old_name)
 {
-	const char *value = cibfacts_property(sets, "cluster_property_set", name);
+	const char *value = cibxml_property(sets, "cluster_property_set", name);
 
-	return value != NULL ? value : cibfacts_property(sets, "cluster_property_set", old_name);
+	return value != NULL ? value : cibxml_property(sets, "cluster_property_set", old_name);
 }
 
 /* For a cluster property that is on by default. Pacemaker ignores a value that is no boolean. */
 static bool cibfacts_is_off(const xmlNode *sets, const char *name)
 {
-	return cibvalue_truth(cibfacts_property(sets, "cluster_property_set", name)) == 0;
+	return cibvalue_truth(cibxml_property(sets, "cluster_property_set", name)) == 0;
 }
 
 static struct facts_node *cibfacts_node(struct facts *f, const char *uname)
@@ -103,9 +38,9 @@ static void cibfacts_read_nodes(const xmlNode *nodes, struct facts *f)
 	if (nodes == NULL)
 		return;
 	for (xmlNode *n = nodes->children; n != NULL; n = n->next) {
-		const char *uname = cibfacts_is(n, "node") ? cibfacts_attribute(n, "uname") : NULL;
-		const char *id = uname == NULL ? NULL : cibfacts_attribute(n, "id");
-		const char *type = uname == NULL ? NULL : cibfacts_attribute(n, "type");
+		const char *uname = cibxml_is(n, "node") ? cibxml_attribute(n, "uname") : NULL;
+		const char *id = uname == NULL ? NULL : cibxml_attribute(n, "id");
+		const char *type = uname == NULL ? NULL : cibxml_attribute(n, "type");
 		struct facts_node *fact;
 
 		if (uname == NULL || strlen(uname) >= NAME_SIZE || f->node_count == NODES_MAX)
@@ -117,8 +52,8 @@ static void cibfacts_read_nodes(const xmlNode *nodes, struct facts *f)
 		(void)snprintf(fact->name, sizeof(fact->name), "%s", uname);
 		fact->node_id = id == NULL ? 0 : (uint32_t)strtoul(id, NULL, 10);
 		fact->maintenance = f->maintenance ||
-				    cibvalue_truth(cibfacts_property(n, "instance_attributes",
-								     "maintenance")) == 1;
+				    cibvalue_truth(cibxml_property(n, "instance_attributes",
+								   "maintenance")) == 1;
 	}
 }
 
@@ -131,11 +66,10 @@ static bool cibfacts_there(const char *value)
 
 static void cibfacts_read_state(const xmlNode *state, bool all_maintained, struct facts_node *fact)
 {
-	const xmlNode *transient = cibfacts_child(state, "transient_attributes");
-	const char *expected = cibfacts_attribute(state, "expected");
-	const char *shutdown = cibfacts_property(transient, "instance_attributes", "shutdown");
-	const char *maintenance = cibfacts_property(transient, "instance_attributes",
-						    "maintenance");
+	const xmlNode *transient = cibxml_child(state, "transient_attributes");
+	const char *expected = cibxml_attribute(state, "expected");
+	const char *shutdown = cibxml_property(transient, "instance_attributes", "shutdown");
+	const char *maintenance = cibxml_property(transient, "instance_attributes", "maintenance");
 
 	/* An attribute that lasts until the next boot comes first for Pacemaker, whatever its
 	 * value is. */
@@ -144,7 +78,7 @@ static void cibfacts_read_state(const xmlNode *state, bool all_maintained, struc
 	fact->shutting_down = shutdown != NULL && strtoll(shutdown, NULL, 10) > 0;
 	/* If a controller has crashed, it is still expected, and Pacemaker fences the node
 	 * itself. */
-	fact->controller_left = !cibfacts_there(cibfacts_attribute(state, "crmd")) &&
+	fact->controller_left = !cibfacts_there(cibxml_attribute(state, "crmd")) &&
 				(expected == NULL || strcmp(expected, "member") != 0);
 }
 
@@ -156,30 +90,30 @@ void cibfacts_read(struct _xmlNode *cib, struct facts *f)
 	long long timeout_ms;
 
 	memset(f, 0, sizeof(*f));
-	if (cib == NULL || !cibfacts_is(cib, "cib"))
+	if (cib == NULL || !cibxml_is(cib, "cib"))
 		return;
-	configuration = cibfacts_child(cib, "configuration");
+	configuration = cibxml_child(cib, "configuration");
 	if (configuration == NULL)
 		return;
-	properties = cibfacts_child(configuration, "crm_config");
+	properties = cibxml_child(configuration, "crm_config");
 	/* Pacemaker before 3.0.2 reads only the old name, later ones prefer the new one, and
 	 * during an upgrade either may decide. So each name can switch fencing off. */
 	f->says_fencing = cibfacts_is_off(properties, "fencing-enabled");
 	f->stonith_enabled = !f->says_fencing && !cibfacts_is_off(properties, "stonith-enabled");
-	f->maintenance = cibvalue_truth(cibfacts_property(properties, "cluster_property_set",
-							  "maintenance-mode")) == 1;
+	f->maintenance = cibvalue_truth(cibxml_property(properties, "cluster_property_set",
+							"maintenance-mode")) == 1;
 	timeout_ms = cibvalue_ms(
 		cibfacts_renamed(properties, "fencing-timeout", "stonith-timeout"));
 	f->stonith_timeout_ms = timeout_ms > 0 && timeout_ms < 86400000
 					? (uint32_t)timeout_ms
 					: CIBFACTS_STONITH_TIMEOUT_MS;
-	cibfacts_read_nodes(cibfacts_child(configuration, "nodes"), f);
-	status = cibfacts_child(cib, "status");
+	cibfacts_read_nodes(cibxml_child(configuration, "nodes"), f);
+	status = cibxml_child(cib, "status");
 	for (uint32_t i = 0; i < f->node_count; i++)
 		f->node[i].controller_left = true; /* unless its state says something else */
 	for (xmlNode *n = status == NULL ? NULL : status->children; n != NULL; n = n->next) {
-		const char *uname = cibfacts_is(n, "node_state") ? cibfacts_attribute(n, "uname")
-								 : NULL;
+		const char *uname = cibxml_is(n, "node_state") ? cibxml_attribute(n, "uname")
+							       : NULL;
 		struct facts_node *fact = uname == NULL ? NULL : cibfacts_node(f, uname);
 
 		if (fact != NULL)
