@@ -54,6 +54,10 @@ static void walk_sync(struct bytewalk *l, struct evict_sync *s)
 		bytewalk_u64(l, &f->at_ms);
 		bytewalk_text(l, f->client, sizeof(f->client));
 	}
+	if (l->version == EVICTWIRE_OLDEST)
+		return;
+	BYTEWALK_ENUM(l, enum unable, s->facts.unable, UNABLE_COUNT - 1);
+	bytewalk_u32(l, &s->facts.weight);
 }
 
 static void walk_order(struct bytewalk *l, struct evict_order *o)
@@ -93,8 +97,9 @@ static void walk_answer(struct bytewalk *l, struct evict_answer *a)
 static enum rc begin_read(struct bytewalk *l, uint32_t type, const uint8_t *data, size_t size)
 {
 	uint32_t found = 0;
-	enum rc rc = bytewalk_begin_read(l, magic, EVICTWIRE_VERSION, EVICTWIRE_VERSION, data, size,
-					 &found);
+	enum rc rc = bytewalk_begin_read(l, magic, EVICTWIRE_OLDEST,
+					 type == TYPE_SYNC ? EVICTWIRE_VERSION : EVICTWIRE_OLDEST,
+					 data, size, &found);
 
 	return rc == RC_OK && found != type ? RC_BADVALUE : rc;
 }
@@ -108,7 +113,8 @@ size_t evictwire_encode_sync(const struct evict_sync *s, uint8_t *out, size_t si
 	} u = { s };
 	struct bytewalk l;
 
-	bytewalk_begin_write(&l, magic, EVICTWIRE_VERSION, TYPE_SYNC, out, size);
+	bytewalk_begin_write(&l, magic, s->has_serving ? EVICTWIRE_VERSION : EVICTWIRE_OLDEST,
+			     TYPE_SYNC, out, size);
 	walk_sync(&l, u.walked);
 	return bytewalk_end_write(&l);
 }
@@ -121,7 +127,7 @@ size_t evictwire_encode_answer(const struct evict_answer *a, uint8_t *out, size_
 	} u = { a };
 	struct bytewalk l;
 
-	bytewalk_begin_write(&l, magic, EVICTWIRE_VERSION, TYPE_ANSWER, out, size);
+	bytewalk_begin_write(&l, magic, EVICTWIRE_OLDEST, TYPE_ANSWER, out, size);
 	walk_answer(&l, u.walked);
 	return bytewalk_end_write(&l);
 }
@@ -134,6 +140,7 @@ enum rc evictwire_decode_sync(const uint8_t *data, size_t size, struct evict_syn
 	memset(s, 0, sizeof(*s));
 	if (rc != RC_OK)
 		return rc;
+	s->has_serving = l.version != EVICTWIRE_OLDEST;
 	walk_sync(&l, s);
 	return bytewalk_end_read(&l);
 }

@@ -8,7 +8,8 @@
  * message does no harm, and either side may be restarted at any time.
  *
  * Every message has a header of 16 bytes (magic, version, type, size of the whole message) and no
- * open end. Both sides are of one package: another version is refused.
+ * open end. During an upgrade the two sides may be of different releases. A daemon reads every
+ * earlier sync. A bridge whose sync is answered with RC_BADVERSION repeats it in the first version.
  */
 #ifndef QARB_WIRE_EVICTWIRE_H
 #define QARB_WIRE_EVICTWIRE_H
@@ -19,7 +20,8 @@
 #include "model/evict.h"
 
 enum {
-	EVICTWIRE_VERSION = 2,
+	EVICTWIRE_OLDEST = 2, /* of the first release. The answer has not changed since */
+	EVICTWIRE_VERSION = 3,
 	EVICTWIRE_HEADER_SIZE = 16,
 	EVICTWIRE_SIZE = 16 * 1024, /* the longest message of either kind */
 	EVICTWIRE_TEXT_SIZE = 128,
@@ -35,6 +37,7 @@ enum {
 
 /* Bridge to daemon: all it knows.  Several KiB. */
 struct evict_sync {
+	bool has_serving; /* facts has `unable` and `weight`; false: EVICTWIRE_OLDEST */
 	struct bridge_facts facts;
 	uint32_t report_count; /* every order that the bridge knows of, ended ones included */
 	struct evict_report report[EVICT_ORDERS_MAX];

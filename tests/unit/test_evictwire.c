@@ -26,6 +26,9 @@ static void fullest_sync(struct evict_sync *s)
 {
 	memset(s, 0, sizeof(*s));
 	s->facts.fencer = s->facts.known = s->facts.fencing_enabled = s->facts.maintenance = true;
+	s->has_serving = true;
+	s->facts.unable = UNABLE_UNHEALTHY;
+	s->facts.weight = UINT32_MAX - 9;
 	s->facts.count = NODES_MAX;
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		s->facts.node[i].node_id = 1000 + i;
