@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fence-bridge/cibable.h"
 #include "fence-bridge/cibvalue.h"
 #include "fence-bridge/cibxml.h"
 
@@ -12,7 +13,8 @@ enum { CIBFACTS_STONITH_TIMEOUT_MS = 60000 }; /* Pacemaker's default */
 
 /* Read a cluster property that Pacemaker 3.0.2 has renamed. The old name counts if no set has the
  * new one. */
-static const char *cibfacts_renamed(const xmlNode *sets, const char *name, const char *old_name)
+static const char *cibfacts_renamed(const struct _xmlNode *sets, const char *name,
+				    const char *old_name)
 {
 	const char *value = cibxml_property(sets, "cluster_property_set", name);
 
@@ -20,7 +22,7 @@ static const char *cibfacts_renamed(const xmlNode *sets, const char *name, const
 }
 
 /* For a cluster property that is on by default. Pacemaker ignores a value that is no boolean. */
-static bool cibfacts_is_off(const xmlNode *sets, const char *name)
+static bool cibfacts_is_off(const struct _xmlNode *sets, const char *name)
 {
 	return cibvalue_truth(cibxml_property(sets, "cluster_property_set", name)) == 0;
 }
@@ -33,14 +35,15 @@ static struct facts_node *cibfacts_node(struct facts *f, const char *uname)
 	return NULL;
 }
 
-static void cibfacts_read_nodes(const xmlNode *nodes, struct facts *f)
+static void cibfacts_read_nodes(const struct _xmlNode *cib, struct facts *f)
 {
-	if (nodes == NULL)
-		return;
-	for (xmlNode *n = nodes->children; n != NULL; n = n->next) {
-		const char *uname = cibxml_is(n, "node") ? cibxml_attribute(n, "uname") : NULL;
-		const char *id = uname == NULL ? NULL : cibxml_attribute(n, "id");
-		const char *type = uname == NULL ? NULL : cibxml_attribute(n, "type");
+	struct cibload_cluster cluster;
+
+	cibload_open(&cluster, cib);
+	for (CIBXML_EACH(n, cibxml_child(cluster.configuration, "nodes"), "node")) {
+		const char *uname = cibxml_attribute(n, "uname");
+		const char *id = cibxml_attribute(n, "id");
+		const char *type = cibxml_attribute(n, "type");
 		struct facts_node *fact;
 
 		if (uname == NULL || strlen(uname) >= NAME_SIZE || f->node_count == NODES_MAX)
@@ -54,19 +57,15 @@ static void cibfacts_read_nodes(const xmlNode *nodes, struct facts *f)
 		fact->maintenance = f->maintenance ||
 				    cibvalue_truth(cibxml_property(n, "instance_attributes",
 								   "maintenance")) == 1;
+		fact->serving = cibable_read(&cluster, n);
 	}
+	cibload_close(&cluster);
 }
 
-/* Pacemaker before 2.1.7 writes a word. Later ones write the time of joining, and 0 if the node
- * is not there. */
-static bool cibfacts_there(const char *value)
+static void cibfacts_read_state(const struct _xmlNode *state, bool all_maintained,
+				struct facts_node *fact)
 {
-	return value != NULL && (strcmp(value, "online") == 0 || strtoll(value, NULL, 10) > 0);
-}
-
-static void cibfacts_read_state(const xmlNode *state, bool all_maintained, struct facts_node *fact)
-{
-	const xmlNode *transient = cibxml_child(state, "transient_attributes");
+	const struct _xmlNode *transient = cibxml_child(state, "transient_attributes");
 	const char *expected = cibxml_attribute(state, "expected");
 	const char *shutdown = cibxml_property(transient, "instance_attributes", "shutdown");
 	const char *maintenance = cibxml_property(transient, "instance_attributes", "maintenance");
@@ -78,19 +77,19 @@ static void cibfacts_read_state(const xmlNode *state, bool all_maintained, struc
 	fact->shutting_down = shutdown != NULL && strtoll(shutdown, NULL, 10) > 0;
 	/* If a controller has crashed, it is still expected, and Pacemaker fences the node
 	 * itself. */
-	fact->controller_left = !cibfacts_there(cibxml_attribute(state, "crmd")) &&
+	fact->controller_left = !cibvalue_there(cibxml_attribute(state, "crmd")) &&
 				(expected == NULL || strcmp(expected, "member") != 0);
 }
 
 void cibfacts_read(struct _xmlNode *cib, struct facts *f)
 {
-	const xmlNode *configuration;
-	const xmlNode *status;
-	const xmlNode *properties;
+	const struct _xmlNode *configuration;
+	const struct _xmlNode *status;
+	const struct _xmlNode *properties;
 	long long timeout_ms;
 
 	memset(f, 0, sizeof(*f));
-	if (cib == NULL || !cibxml_is(cib, "cib"))
+	if (!cibxml_is(cib, "cib"))
 		return;
 	configuration = cibxml_child(cib, "configuration");
 	if (configuration == NULL)
@@ -107,13 +106,12 @@ void cibfacts_read(struct _xmlNode *cib, struct facts *f)
 	f->stonith_timeout_ms = timeout_ms > 0 && timeout_ms < 86400000
 					? (uint32_t)timeout_ms
 					: CIBFACTS_STONITH_TIMEOUT_MS;
-	cibfacts_read_nodes(cibxml_child(configuration, "nodes"), f);
+	cibfacts_read_nodes(cib, f);
 	status = cibxml_child(cib, "status");
 	for (uint32_t i = 0; i < f->node_count; i++)
 		f->node[i].controller_left = true; /* unless its state says something else */
-	for (xmlNode *n = status == NULL ? NULL : status->children; n != NULL; n = n->next) {
-		const char *uname = cibxml_is(n, "node_state") ? cibxml_attribute(n, "uname")
-							       : NULL;
+	for (CIBXML_EACH(n, status, "node_state")) {
+		const char *uname = cibxml_attribute(n, "uname");
 		struct facts_node *fact = uname == NULL ? NULL : cibfacts_node(f, uname);
 
 		if (fact != NULL)

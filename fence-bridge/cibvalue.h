@@ -8,6 +8,7 @@
 #define QARB_FENCE_BRIDGE_CIBVALUE_H
 
 #include <limits.h>
+#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -44,6 +45,13 @@ static inline int cibvalue_score(const char *text)
 	if (score > CIBVALUE_INFINITY)
 		return CIBVALUE_INFINITY;
 	return score < -CIBVALUE_INFINITY ? -CIBVALUE_INFINITY : (int)score;
+}
+
+/* Of the attribute crmd of a node_state. Pacemaker before 2.1.7 writes a word. Later ones write the
+ * time of joining, and 0 if the node is not there. */
+static inline bool cibvalue_there(const char *text)
+{
+	return text != NULL && (strcmp(text, "online") == 0 || strtoll(text, NULL, 10) > 0);
 }
 
 /* A time such as "20", "20s", "1.5 min" or "500ms". Like Pacemaker, ignore digits behind a

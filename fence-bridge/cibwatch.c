@@ -6,8 +6,10 @@
 
 #include <crm/cib.h>
 #include <crm/common/results.h>
+#include <crm_config.h>
 
 #include "fence-bridge/cibfacts.h"
+#include "fence-bridge/cibxml.h"
 
 enum { CIBWATCH_ANSWER_S = 10 };
 
@@ -83,4 +85,12 @@ enum rc cibwatch_query(void)
 	(void)cibwatch_api->cmds->register_callback(cibwatch_api, call, CIBWATCH_ANSWER_S, FALSE,
 						    NULL, "qarb_facts", cibwatch_on_answer);
 	return RC_OK;
+}
+
+void cibwatch_read_saved(struct facts *f)
+{
+	xmlNode *cib = cibxml_read(CRM_CONFIG_DIR "/cib.xml");
+
+	cibfacts_read(cib, f);
+	cibxml_free(cib);
 }

@@ -20,5 +20,8 @@ RC_MUST_CHECK enum rc cibwatch_connect(const struct cibwatch_handlers *h);
 void cibwatch_disconnect(void);
 /* returns: RC_OK: `facts` will be called | RC_AGAIN. */
 RC_MUST_CHECK enum rc cibwatch_query(void);
+/* out: f, from the file in which Pacemaker saves its configuration. It has no status. known is
+ * false if there is no such file. */
+void cibwatch_read_saved(struct facts *f);
 
 #endif

@@ -2,64 +2,131 @@
 #include "fence-bridge/cibxml.h"
 
 #include <string.h>
+#include <unistd.h>
+
+#include <libxml/hash.h>
+#include <libxml/parser.h>
+#include <libxml/tree.h>
 
 #include "fence-bridge/cibvalue.h"
 
 bool cibxml_is(const xmlNode *n, const char *name)
 {
-	return n->type == XML_ELEMENT_NODE && strcmp((const char *)n->name, name) == 0;
+	return n != NULL && n->type == XML_ELEMENT_NODE && strcmp((const char *)n->name, name) == 0;
 }
 
 const char *cibxml_attribute(const xmlNode *n, const char *name)
 {
-	for (const xmlAttr *a = n->properties; a != NULL; a = a->next)
+	for (const xmlAttr *a = n == NULL ? NULL : n->properties; a != NULL; a = a->next)
 		if (strcmp((const char *)a->name, name) == 0)
 			return a->children != NULL ? (const char *)a->children->content : "";
 	return NULL;
 }
 
+bool cibxml_has(const xmlNode *n, const char *name, const char *value)
+{
+	const char *found = cibxml_attribute(n, name);
+
+	return found != NULL && value != NULL && strcmp(found, value) == 0;
+}
+
+xmlNode *cibxml_parent(const xmlNode *n)
+{
+	return n == NULL ? NULL : n->parent;
+}
+
+static xmlNode *cibxml_first(xmlNode *n, const char *name)
+{
+	while (n != NULL && !cibxml_is(n, name))
+		n = n->next;
+	return n;
+}
+
 xmlNode *cibxml_child(const xmlNode *parent, const char *name)
 {
-	if (parent == NULL)
-		return NULL;
-	for (xmlNode *n = parent->children; n != NULL; n = n->next)
-		if (cibxml_is(n, name))
-			return n;
+	return parent == NULL ? NULL : cibxml_first(parent->children, name);
+}
+
+xmlNode *cibxml_next(const xmlNode *n)
+{
+	return n == NULL ? NULL : cibxml_first(n->next, (const char *)n->name);
+}
+
+xmlNode *cibxml_walk(const xmlNode *root, const xmlNode *n)
+{
+	while (n != NULL) {
+		xmlNode *next = n->type == XML_ELEMENT_NODE ? n->children : NULL;
+
+		for (; next == NULL && n != root && n != NULL; n = n->parent)
+			next = n->next;
+		if (next == NULL || next->type == XML_ELEMENT_NODE)
+			return next;
+		n = next;
+	}
 	return NULL;
 }
 
-/* The value of a name in one set of nvpairs, or NULL. */
-static const char *cibxml_value(const xmlNode *set, const char *name)
+xmlHashTable *cibxml_index(const xmlNode *configuration)
 {
-	if (set == NULL)
-		return NULL;
-	for (xmlNode *n = set->children; n != NULL; n = n->next) {
-		const char *key = cibxml_is(n, "nvpair") ? cibxml_attribute(n, "name") : NULL;
+	xmlHashTable *ids = xmlHashCreate(0);
 
-		if (key != NULL && strcmp(key, name) == 0)
-			return cibxml_attribute(n, "value");
+	for (xmlNode *n = cibxml_walk(configuration, configuration); n != NULL;
+	     n = cibxml_walk(configuration, n)) {
+		const char *id = cibxml_attribute(n, "id");
+
+		/* These may repeat the id of a resource. */
+		if (id != NULL && !cibxml_is(n, "node") && !cibxml_is(n, "resource_ref") &&
+		    !cibxml_is(n, "obj_ref"))
+			(void)xmlHashAddEntry(ids, (const xmlChar *)id, n);
+	}
+	return ids;
+}
+
+void cibxml_index_free(xmlHashTable *ids)
+{
+	xmlHashFree(ids, NULL);
+}
+
+xmlNode *cibxml_find(xmlHashTable *ids, const char *id)
+{
+	return ids == NULL || id == NULL ? NULL : xmlHashLookup(ids, (const xmlChar *)id);
+}
+
+const xmlNode *cibxml_resolve(xmlHashTable *ids, const xmlNode *n)
+{
+	const xmlNode *named = cibxml_find(ids, cibxml_attribute(n, "id-ref"));
+
+	return named != NULL ? named : n;
+}
+
+/* The value of a name in one set of nvpairs, or NULL. */
+static const char *cibxml_value(xmlHashTable *ids, const xmlNode *set, const char *name)
+{
+	for (CIBXML_EACH(n, set, "nvpair")) {
+		const xmlNode *pair = cibxml_resolve(ids, n);
+
+		if (cibxml_has(pair, "name", name))
+			return cibxml_attribute(pair, "value");
 	}
 	return NULL;
 }
 
 /* If there are several sets, Pacemaker uses its own bootstrap set first, then the set with the
  * highest score. */
-const char *cibxml_property(const xmlNode *sets, const char *kind, const char *name)
+static const char *cibxml_best(xmlHashTable *ids, const xmlNode *sets, const char *kind,
+			       const char *name, bool rules_hold)
 {
 	const char *best = NULL;
 	int best_score = 0;
 
-	if (sets == NULL)
-		return NULL;
-	for (xmlNode *s = sets->children; s != NULL; s = s->next) {
-		const char *value = cibxml_is(s, kind) ? cibxml_value(s, name) : NULL;
-		const char *score = value == NULL ? NULL : cibxml_attribute(s, "score");
-		const char *id = value == NULL ? NULL : cibxml_attribute(s, "id");
-		int points = cibvalue_score(score);
+	for (CIBXML_EACH(n, sets, kind)) {
+		const xmlNode *set = cibxml_resolve(ids, n);
+		const char *value = cibxml_value(ids, set, name);
+		int points = cibvalue_score(cibxml_attribute(set, "score"));
 
-		if (value == NULL)
+		if (value == NULL || (!rules_hold && cibxml_child(set, "rule") != NULL))
 			continue;
-		if (id != NULL && strcmp(id, "cib-bootstrap-options") == 0)
+		if (cibxml_has(set, "id", "cib-bootstrap-options"))
 			return value;
 		if (best == NULL || points > best_score) {
 			best = value;
@@ -67,4 +134,31 @@ const char *cibxml_property(const xmlNode *sets, const char *kind, const char *n
 		}
 	}
 	return best;
+}
+
+const char *cibxml_property(const xmlNode *sets, const char *kind, const char *name)
+{
+	return cibxml_best(NULL, sets, kind, name, true);
+}
+
+const char *cibxml_setting(xmlHashTable *ids, const xmlNode *sets, const char *kind,
+			   const char *name)
+{
+	return cibxml_best(ids, sets, kind, name, false);
+}
+
+xmlNode *cibxml_read(const char *path)
+{
+	const int quiet = XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING;
+
+	/* Even when it is quiet, libxml2 may print a line about a missing file. */
+	if (access(path, R_OK) != 0)
+		return NULL;
+	return xmlDocGetRootElement(xmlReadFile(path, NULL, quiet));
+}
+
+void cibxml_free(xmlNode *root)
+{
+	if (root != NULL)
+		xmlFreeDoc(root->doc);
 }

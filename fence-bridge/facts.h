@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * fence bridge: facts about Pacemaker that matter for an eviction. cibfacts.c reads them from the
- * CIB, bridge.c uses them.
+ * fence bridge: facts about Pacemaker that matter for an eviction and for the ranking. cibfacts.c
+ * reads them from the CIB, bridge.c and serving.c use them.
  */
 #ifndef QARB_FENCE_BRIDGE_FACTS_H
 #define QARB_FENCE_BRIDGE_FACTS_H
@@ -10,6 +10,25 @@
 #include <stdint.h>
 
 #include "model/limits.h"
+#include "model/unable.h"
+
+/* How well a CIB shows what runs on a node. */
+enum facts_sight {
+	FACTS_UNSEEN = 0, /* there is no CIB, or it lacks the node */
+	FACTS_UNJOINED,	  /* its controller has not joined a DC */
+	FACTS_UNPROBED,	  /* it has joined, but has no history of resources */
+	FACTS_CLEAR,
+};
+
+/* cibload.h says what a service is. */
+struct facts_serving {
+	enum facts_sight sight;
+	enum unable unable;
+	uint32_t weight;
+	bool running;	/* a service runs on the node */
+	bool unmanaged; /* by the configuration, a service would outlast Pacemaker there */
+	bool detached;	/* such a service runs there */
+};
 
 struct facts_node {
 	char name[NAME_SIZE]; /* Pacemaker's */
@@ -19,6 +38,7 @@ struct facts_node {
 	bool shutting_down;   /* transient attribute `shutdown` */
 	bool controller_left; /* was up before in this status section, and is not in the group now
 			       */
+	struct facts_serving serving;
 };
 
 struct facts {

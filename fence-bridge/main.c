@@ -20,6 +20,7 @@
 #include "fence-bridge/fencer.h"
 #include "fence-bridge/now.h"
 #include "fence-bridge/say.h"
+#include "fence-bridge/serving.h"
 
 enum {
 	MAIN_CONNECT_MS = 500,
@@ -37,6 +38,9 @@ static const char *const main_source_names[MAIN_SOURCES] = {
 static struct {
 	GMainLoop *loop;
 	struct bridge bridge;
+	struct serving serving;
+	struct facts saved;	/* from Pacemaker's file */
+	bool old_daemon;	/* it has refused a sync of this version */
 	struct evict_sync last; /* what was reported last */
 	bool reported;
 	bool connected[MAIN_SOURCES];
@@ -112,6 +116,21 @@ static void main_connect_fencer(void)
 
 /* ---- Pacemaker's CIB ---- */
 
+static void main_update_serving(void)
+{
+	enum unable before = m.serving.now.unable;
+
+	serving_update(&m.serving, now_boottime_ms(), &m.bridge.facts, &m.saved,
+		       m.bridge.answer.own_node_id);
+	if (m.serving.now.unable == before)
+		return;
+	if (m.serving.now.unable == UNABLE_NO)
+		bridge_log(LOG_NOTICE, "this node can run resources again");
+	else
+		bridge_log(LOG_NOTICE, "this node cannot run resources (%s)",
+			   unable_words[m.serving.now.unable]);
+}
+
 static void main_no_facts(void)
 {
 	static const struct facts none; /* known is false */
@@ -156,6 +175,7 @@ static void main_cib_facts(const struct facts *f)
 		bridge_log(LOG_NOTICE, "fencing is enabled in Pacemaker");
 	m.cib_asked = false;
 	bridge_take_facts(&m.bridge, f);
+	main_update_serving();
 	if (m.cib_changed || !f->known) {
 		m.cib_changed = true;
 		(void)g_timeout_add(MAIN_CIB_MS, main_cib_ask, NULL);
@@ -226,6 +246,7 @@ static void main_connect_feed(void)
 	/* The connection is logged with the first answer. A qarbd of another version would
 	 * otherwise be logged again and again. */
 	m.connected[MAIN_FEED] = true;
+	m.old_daemon = false;
 	m.reported = false;
 	m.feed_watch = g_unix_fd_add(feed_fd(), G_IO_IN | G_IO_HUP | G_IO_ERR, main_feed_news,
 				     NULL);
@@ -240,14 +261,28 @@ static void main_refused(const struct evict_answer *a)
 	m.refused = a->rc;
 }
 
+static void main_make_sync(struct evict_sync *s)
+{
+	main_update_serving();
+	bridge_make_sync(&m.bridge, s);
+	s->has_serving = !m.old_daemon;
+	s->facts.unable = m.serving.now.unable;
+	s->facts.weight = m.serving.now.weight;
+}
+
 static void main_sync(void)
 {
 	static struct evict_answer answer;
 	struct evict_sync *s = &m.last;
 	enum rc rc;
 
-	bridge_make_sync(&m.bridge, s);
+	main_make_sync(s);
 	rc = feed_sync(s, &answer);
+	if (rc == RC_OK && answer.rc == RC_BADVERSION && !m.old_daemon) {
+		m.old_daemon = true;
+		main_make_sync(s);
+		rc = feed_sync(s, &answer);
+	}
 	if (rc != RC_OK) {
 		if (rc != m.silent)
 			bridge_log(LOG_WARNING, "no answer of qarbd: %s",
@@ -338,7 +373,7 @@ static bool main_has_news(void)
 
 	if (!m.reported)
 		return true;
-	bridge_make_sync(&m.bridge, &s);
+	main_make_sync(&s);
 	return s.fencing_count > 0 || memcmp(&s.facts, &m.last.facts, sizeof(s.facts)) != 0 ||
 	       s.report_count != m.last.report_count ||
 	       memcmp(s.report, m.last.report, sizeof(s.report)) != 0;
@@ -459,6 +494,7 @@ int main(int argc, char **argv)
 	(void)signal(SIGPIPE, SIG_IGN);
 	bridge_log_open(foreground, debug, argv[0]);
 	bridge_init(&m.bridge);
+	cibwatch_read_saved(&m.saved);
 	m.loop = g_main_loop_new(NULL, FALSE);
 	(void)g_unix_signal_add(SIGTERM, main_end, NULL);
 	(void)g_unix_signal_add(SIGINT, main_end, NULL);

@@ -1,0 +1,317 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "fence-bridge/cibload.h"
+
+#include <limits.h>
+#include <stdio.h>
+
+#include "fence-bridge/cibvalue.h"
+
+enum { CIBLOAD_ID_SIZE = 256 };
+
+/* Exit codes of OCF agents. */
+enum { OCF_OK = 0, OCF_STOPPED = 7, OCF_PROMOTED = 8, OCF_DEGRADED = 190, OCF_DEGRADED_PROMOTED };
+
+enum role { ROLE_UNKNOWN = 0, ROLE_STOPPED, ROLE_STARTED, ROLE_PROMOTED, ROLE_FAILED };
+
+static long long cibload_number(const char *text, long long otherwise)
+{
+	return text == NULL ? otherwise : strtoll(text, NULL, 10);
+}
+
+/* ---- the configuration ---- */
+
+static const struct _xmlNode *cibload_template(const struct cibload_cluster *c,
+					       const struct _xmlNode *rsc)
+{
+	const struct _xmlNode *template = cibxml_find(c->ids, cibxml_attribute(rsc, "template"));
+
+	return template != NULL ? template : rsc;
+}
+
+/* A meta attribute: of the resource, its template, its group, clone or bundle, or the default. */
+static const char *cibload_meta(const struct cibload_cluster *c, const struct _xmlNode *rsc,
+				const char *name)
+{
+	for (; rsc != NULL && !cibxml_is(rsc, "resources"); rsc = cibxml_parent(rsc)) {
+		const char *value = cibxml_setting(c->ids, rsc, "meta_attributes", name);
+
+		if (value == NULL && cibxml_attribute(rsc, "template") != NULL)
+			value = cibxml_setting(c->ids, cibload_template(c, rsc), "meta_attributes",
+					       name);
+		if (value != NULL)
+			return value;
+	}
+	return cibxml_setting(c->ids, cibxml_child(c->configuration, "rsc_defaults"),
+			      "meta_attributes", name);
+}
+
+static bool cibload_is_set(const struct cibload_cluster *c, const struct _xmlNode *rsc,
+			   const char *name)
+{
+	return cibvalue_truth(cibload_meta(c, rsc, name)) == 1;
+}
+
+static bool cibload_unmanaged(const struct cibload_cluster *c, const struct _xmlNode *rsc)
+{
+	return cibvalue_truth(cibload_meta(c, rsc, "is-managed")) == 0 ||
+	       cibload_is_set(c, rsc, "maintenance");
+}
+
+static const struct _xmlNode *cibload_container(const struct _xmlNode *bundle)
+{
+	const struct _xmlNode *container = cibxml_child(bundle, "podman");
+
+	if (container == NULL)
+		container = cibxml_child(bundle, "docker");
+	return container != NULL ? container : cibxml_child(bundle, "rkt");
+}
+
+/* In a bundle the primitive is the service. The container is, if there is no primitive. */
+static enum role cibload_bundle_role(const struct cibload_cluster *c, const struct _xmlNode *bundle)
+{
+	const struct _xmlNode *container = cibload_container(bundle);
+	const char *promoted = cibxml_attribute(container, "promoted-max");
+
+	if (cibload_number(promoted != NULL ? promoted : cibxml_attribute(container, "masters"),
+			   0) > 0)
+		return ROLE_PROMOTED;
+	if (cibload_number(cibxml_attribute(container, "replicas"), 1) < c->node_count ||
+	    cibload_number(cibxml_attribute(container, "replicas-per-host"), 1) > 1)
+		return ROLE_STARTED;
+	return ROLE_UNKNOWN;
+}
+
+/* in: rsc, any element. returns: the role in which it is a service; ROLE_UNKNOWN: in none. */
+static enum role cibload_service_role(const struct cibload_cluster *c, const struct _xmlNode *rsc)
+{
+	const struct _xmlNode *agent, *top = cibxml_parent(rsc);
+
+	if (cibxml_is(rsc, "bundle") && cibxml_child(rsc, "primitive") == NULL)
+		return cibload_bundle_role(c, rsc);
+	if (!cibxml_is(rsc, "primitive"))
+		return ROLE_UNKNOWN;
+	agent = cibload_template(c, rsc);
+	if (cibxml_has(agent, "class", "stonith") || cibxml_has(agent, "provider", "qarb"))
+		return ROLE_UNKNOWN;
+	if (cibxml_is(top, "group"))
+		top = cibxml_parent(top);
+	if (cibxml_is(top, "resources"))
+		return ROLE_STARTED;
+	if (cibxml_is(top, "bundle"))
+		return cibload_bundle_role(c, top);
+	if (cibxml_is(top, "master") || cibload_is_set(c, top, "promotable"))
+		return ROLE_PROMOTED;
+	if (cibload_is_set(c, top, "globally-unique") ||
+	    cibload_number(cibload_meta(c, top, "clone-node-max"), 1) > 1 ||
+	    cibload_number(cibload_meta(c, top, "clone-max"), INT_MAX) < c->node_count)
+		return ROLE_STARTED;
+	return ROLE_UNKNOWN;
+}
+
+/* in: id, of the history. An instance of a clone may end in ":N", and Pacemaker calls the
+ * containers of a bundle "BUNDLE-podman-N".
+ * out: guest, the name of the node that the resource provides, or empty.
+ * returns: the primitive or the bundle; NULL: it is not configured. */
+static const struct _xmlNode *cibload_resource(const struct cibload_cluster *c, const char *id,
+					       char guest[CIBLOAD_ID_SIZE])
+{
+	const struct _xmlNode *rsc;
+	char name[CIBLOAD_ID_SIZE];
+	char *number, *kind;
+
+	guest[0] = 0;
+	if (id == NULL)
+		return NULL;
+	(void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(id, ":"), id);
+	rsc = cibxml_find(c->ids, name);
+	if (cibxml_is(rsc, "primitive")) {
+		const char *node = cibload_meta(c, rsc, "remote-node");
+
+		(void)snprintf(guest, CIBLOAD_ID_SIZE, "%s", node != NULL ? node : "");
+		return rsc;
+	}
+	number = strrchr(name, '-');
+	kind = number == NULL ? NULL : memrchr(name, '-', (size_t)(number - name));
+	if (kind == NULL)
+		return NULL;
+	*kind++ = *number++ = 0;
+	rsc = cibxml_find(c->ids, name);
+	if (!cibxml_is(rsc, "bundle") || !cibxml_is(cibload_container(rsc), kind))
+		return NULL;
+	(void)snprintf(guest, CIBLOAD_ID_SIZE, "%.200s-%.20s", name, number);
+	return rsc;
+}
+
+/* in: op, of the history. returns: the on-fail that is configured for it, never NULL. */
+static const char *cibload_on_fail(const struct cibload_cluster *c, const struct _xmlNode *rsc,
+				   const struct _xmlNode *op)
+{
+	const struct _xmlNode *owners[] = { rsc, cibload_template(c, rsc) };
+	long long interval_ms = cibload_number(cibxml_attribute(op, "interval"), 0);
+	const char *value = NULL;
+
+	for (size_t i = 0; i < 2; i++) {
+		for (CIBXML_EACH(n, cibxml_resolve(c->ids, cibxml_child(owners[i], "operations")),
+				 "op")) {
+			if (value != NULL ||
+			    !cibxml_has(n, "name", cibxml_attribute(op, "operation")) ||
+			    cibvalue_ms(cibxml_attribute(n, "interval")) != interval_ms)
+				continue;
+			value = cibxml_attribute(n, "on-fail");
+			if (value == NULL)
+				value = cibxml_setting(c->ids, n, "meta_attributes", "on-fail");
+		}
+	}
+	if (value == NULL)
+		value = cibxml_setting(c->ids, cibxml_child(c->configuration, "op_defaults"),
+				       "meta_attributes", "on-fail");
+	return value != NULL ? value : "";
+}
+
+/* ---- the history ---- */
+
+static bool cibload_pending(const struct _xmlNode *op)
+{
+	return cibxml_has(op, "op-status", "-1");
+}
+
+static enum role cibload_monitored(const struct _xmlNode *op, long long rc)
+{
+	const char *key = cibxml_attribute(op, "transition-key"); /* ACTION:GRAPH:EXPECTED:UUID */
+	enum role role = rc == OCF_OK ? ROLE_STARTED : ROLE_PROMOTED;
+
+	if (rc != OCF_OK && rc != OCF_PROMOTED)
+		role = ROLE_STOPPED;
+	/* A probe has no result to expect. */
+	if (cibxml_has(op, "interval", "0"))
+		return role;
+	for (int i = 0; i < 2 && key != NULL; i++) {
+		key = strchr(key, ':');
+		key = key == NULL ? NULL : key + 1;
+	}
+	return rc == cibload_number(key, rc) ? role : ROLE_FAILED;
+}
+
+/* The role after one operation. A pending one counts as if it had succeeded, but a resource that
+ * migrates stays on its source until it has left. */
+static enum role cibload_role_after(const struct _xmlNode *op)
+{
+	long long rc = cibload_number(cibxml_attribute(op, "rc-code"), -1);
+	bool pending = cibload_pending(op);
+
+	if (rc == OCF_DEGRADED || rc == OCF_DEGRADED_PROMOTED)
+		rc = rc == OCF_DEGRADED ? OCF_OK : OCF_PROMOTED;
+	if (cibxml_has(op, "op-status", "1") || cibxml_has(op, "operation", "notify"))
+		return ROLE_UNKNOWN; /* cancelled, or without effect */
+	if (cibxml_has(op, "operation", "monitor"))
+		return pending ? ROLE_UNKNOWN : cibload_monitored(op, rc);
+	if (!pending && rc != OCF_OK)
+		return ROLE_FAILED;
+	if (cibxml_has(op, "operation", "stop") ||
+	    (cibxml_has(op, "operation", "migrate_to") && !pending))
+		return ROLE_STOPPED;
+	return cibxml_has(op, "operation", "promote") ? ROLE_PROMOTED : ROLE_STARTED;
+}
+
+/* The role after the newest operation.  out: failed, set if one demands standby. */
+static enum role cibload_role(const struct cibload_cluster *c, const struct _xmlNode *rsc,
+			      const struct _xmlNode *history, bool *failed)
+{
+	long long newest_call = -1, newest_s = 0;
+	enum role role = ROLE_STOPPED;
+
+	for (CIBXML_EACH(op, history, "lrm_rsc_op")) {
+		long long call = cibload_pending(op)
+					 ? LLONG_MAX
+					 : cibload_number(cibxml_attribute(op, "call-id"), 0);
+		long long at_s = cibload_number(cibxml_attribute(op, "last-rc-change"), 0);
+		enum role after = cibload_role_after(op);
+		const char *on_fail = after == ROLE_FAILED ? cibload_on_fail(c, rsc, op) : "";
+
+		if (strcasecmp(on_fail, "standby") == 0 && !cibload_unmanaged(c, rsc))
+			*failed = true;
+		/* All results of a recurring monitor have the same call. */
+		if (after == ROLE_UNKNOWN || strcasecmp(on_fail, "ignore") == 0 ||
+		    call < newest_call ||
+		    (call == newest_call &&
+		     (at_s < newest_s || (at_s == newest_s && after < role))))
+			continue;
+		role = after;
+		newest_call = call;
+		newest_s = at_s;
+	}
+	return role;
+}
+
+/* Add one resource of a history.  returns: the node_state of the guest node that it runs. */
+static const struct _xmlNode *cibload_add(const struct cibload_cluster *c,
+					  const struct _xmlNode *history, struct cibload *load)
+{
+	char guest[CIBLOAD_ID_SIZE];
+	const struct _xmlNode *rsc = cibload_resource(c, cibxml_attribute(history, "id"), guest);
+	enum role role = rsc == NULL ? ROLE_STOPPED : cibload_role(c, rsc, history, &load->failed);
+	enum role needed;
+
+	if (role != ROLE_STARTED && role != ROLE_PROMOTED)
+		return NULL;
+	needed = cibload_service_role(c, rsc);
+	if (needed != ROLE_UNKNOWN && role >= needed) {
+		int points = c->priorities ? cibvalue_score(cibload_meta(c, rsc, "priority")) : 1;
+
+		load->running++;
+		load->unmanaged += cibload_unmanaged(c, rsc);
+		load->tolerant += cibload_is_set(c, rsc, "allow-unhealthy-nodes");
+		if (points > 0 && __builtin_add_overflow(load->weight, points, &load->weight))
+			load->weight = UINT32_MAX;
+	}
+	for (CIBXML_EACH(state, guest[0] != 0 ? c->status : NULL, "node_state"))
+		if (cibxml_has(state, "uname", guest))
+			return state;
+	return NULL;
+}
+
+static const struct _xmlNode *cibload_histories(const struct _xmlNode *state)
+{
+	return cibxml_child(cibxml_child(state, "lrm"), "lrm_resources");
+}
+
+struct cibload cibload_of(const struct cibload_cluster *c, const struct _xmlNode *state)
+{
+	struct cibload load = { 0 };
+
+	for (CIBXML_EACH(history, cibload_histories(state), "lrm_resource")) {
+		const struct _xmlNode *guest = cibload_add(c, history, &load);
+		bool failed = load.failed;
+
+		load.probed = true;
+		for (CIBXML_EACH(inner, cibload_histories(guest), "lrm_resource"))
+			(void)cibload_add(c, inner, &load);
+		load.failed = failed; /* a failure there puts the guest in standby, not its host */
+	}
+	return load;
+}
+
+void cibload_open(struct cibload_cluster *c, const struct _xmlNode *cib)
+{
+	const struct _xmlNode *resources;
+
+	memset(c, 0, sizeof(*c));
+	c->configuration = cibxml_child(cib, "configuration");
+	c->status = cibxml_child(cib, "status");
+	c->ids = cibxml_index(c->configuration);
+	for (CIBXML_EACH(node, cibxml_child(c->configuration, "nodes"), "node"))
+		c->node_count += !cibxml_has(node, "type", "remote");
+	resources = cibxml_child(c->configuration, "resources");
+	for (const struct _xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
+		if (cibload_service_role(c, n) == ROLE_UNKNOWN)
+			continue;
+		c->priorities = c->priorities || cibvalue_score(cibload_meta(c, n, "priority")) > 0;
+		c->unmanaged = c->unmanaged || cibload_unmanaged(c, n);
+	}
+}
+
+void cibload_close(struct cibload_cluster *c)
+{
+	cibxml_index_free(c->ids);
+	c->ids = NULL;
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * fence bridge: what runs on a node, from the configuration and the history of operations in the
+ * CIB. A *service* is a resource that is interrupted if its node is lost: not a fencing device, not
+ * an agent of qarb, and not a copy of a clone that runs everywhere. Pure.
+ */
+#ifndef QARB_FENCE_BRIDGE_CIBLOAD_H
+#define QARB_FENCE_BRIDGE_CIBLOAD_H
+
+#include <stdint.h>
+
+#include "fence-bridge/cibxml.h"
+
+/* What all nodes share. It borrows from the CIB. */
+struct cibload_cluster {
+	struct _xmlHashTable *ids;
+	const struct _xmlNode *configuration, *status;
+	int node_count;
+	bool priorities; /* a service has a positive priority */
+	bool unmanaged;	 /* Pacemaker leaves a service running when it stops */
+};
+
+struct cibload {
+	bool probed;		      /* the node has a history */
+	bool failed;		      /* an operation with on-fail=standby has failed */
+	uint32_t running;	      /* services, also those on its guest nodes */
+	uint32_t unmanaged, tolerant; /* of these: left alone; with allow-unhealthy-nodes */
+	uint32_t weight; /* the sum of their priorities if any service has one, else their number */
+};
+
+/* in: cib, its root element.  out: c, to be released with cibload_close(). */
+void cibload_open(struct cibload_cluster *c, const struct _xmlNode *cib);
+void cibload_close(struct cibload_cluster *c);
+
+/* in: state, the node's element node_state, or NULL. */
+struct cibload cibload_of(const struct cibload_cluster *c, const struct _xmlNode *state);
+
+#endif

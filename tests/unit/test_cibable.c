@@ -1,0 +1,345 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What a node can serve, from CIBs that Pacemaker has written, with one change at a time. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+#include <libxml/parser.h>
+#include <libxml/xpath.h>
+
+#include "fence-bridge/cibfacts.h"
+#include "fence-bridge/cibxml.h"
+
+#define PAIR(name, value) "<nvpair name='" name "' value='" value "'/>"
+#define META(pairs) "<meta_attributes>" pairs "</meta_attributes>"
+#define ID(id) "//configuration//*[@id='" id "']"
+/* An edit is an XPath and what is added there: XML, or NAME=VALUE. "" deletes the element. */
+#define PROPERTY(name, value) ID("cib-bootstrap-options"), PAIR(name, value)
+#define PERMANENT(name, value)                                                                     \
+	"//node[@id='2']", "<instance_attributes>" PAIR(name, value) "</instance_attributes>"
+#define TRANSIENT(name, value) "//*[@id='status-2']", PAIR(name, value)
+#define SET(id, name, value) ID(id), META(PAIR(name, value))
+#define HISTORY(id) "//node_state[@id='2']//lrm_resource[@id='" id "']"
+#define OP(words) "<lrm_rsc_op " words "/>"
+#define DONE(operation, rc)                                                                        \
+	OP("operation='" operation "' call-id='900' op-status='0' interval='0' rc-code='" rc "'")
+#define PENDING(operation)                                                                         \
+	OP("operation='" operation "' call-id='-1' op-status='-1' interval='0' rc-code='193'")
+#define IDLE HISTORY("address") "|" HISTORY("server") "|" HISTORY("vm"), ""
+#define STRATEGY(name) PROPERTY("node-health-strategy", name)
+
+struct row {
+	const char *what;
+	unsigned expected;
+	const char *edit[10];
+};
+
+static struct facts facts;
+
+static void edit_element(xmlNode *n, const char *text)
+{
+	xmlNode *added = NULL;
+	char name[64];
+
+	if (text[0] == 0) {
+		xmlUnlinkNode(n);
+		xmlFreeNode(n);
+	} else if (text[0] == '<') {
+		assert_int_equal(xmlParseInNodeContext(n, text, (int)strlen(text), 0, &added), 0);
+		assert_non_null(xmlAddChildList(n, added));
+	} else {
+		(void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(text, "="), text);
+		assert_non_null(xmlSetProp(n, (const xmlChar *)name,
+					   (const xmlChar *)text + strlen(name) + 1));
+	}
+}
+
+static void edit(xmlDoc *doc, const char *path, const char *text)
+{
+	xmlXPathContext *context = xmlXPathNewContext(doc);
+	xmlXPathObject *found = xmlXPathEvalExpression((const xmlChar *)path, context);
+
+	assert_false(xmlXPathNodeSetIsEmpty(found->nodesetval));
+	for (int i = 0; i < found->nodesetval->nodeNr; i++) {
+		edit_element(found->nodesetval->nodeTab[i], text);
+		found->nodesetval->nodeTab[i] = NULL;
+	}
+	xmlXPathFreeObject(found);
+	xmlXPathFreeContext(context);
+}
+
+/* returns: what node2 serves. */
+static struct facts_serving read_cib(const char *file, const char *const *edits)
+{
+	char path[100];
+	xmlNode *cib;
+
+	(void)snprintf(path, sizeof(path), "tests/golden/cib/%s.xml", file);
+	cib = cibxml_read(path);
+	assert_non_null(cib);
+	for (; edits != NULL && edits[0] != NULL; edits += 2)
+		edit(cib->doc, edits[0], edits[1]);
+	cibfacts_read(cib, &facts);
+	cibxml_free(cib);
+	assert_int_equal(facts.node_count, 2);
+	return facts.node[1].serving;
+}
+
+enum field { UNABLE, WEIGHT, SIGHT };
+
+static void check_rows(const char *file, enum field field, const struct row *rows, size_t count)
+{
+	for (const struct row *r = rows; r < rows + count; r++) {
+		struct facts_serving s = read_cib(file, r->edit);
+		const unsigned got[] = { s.unable, s.weight, s.sight };
+
+		if (got[field] != r->expected)
+			fail_msg("%s: %u, but expected %u", r->what, got[field], r->expected);
+	}
+}
+
+#define CHECK_ROWS(file, field, rows)                                                              \
+	check_rows(file, field, rows, sizeof(rows) / sizeof((rows)[0]))
+
+static void a_file_that_is_missing_or_no_xml_is_no_cib(void **state)
+{
+	(void)state;
+	assert_null(cibxml_read("tests/golden/cib/missing.xml"));
+	assert_null(cibxml_read("tests/golden/cib/README.md"));
+}
+
+static void states_in_which_a_node_cannot_run_resources(void **state)
+{
+	static const struct row rows[] = {
+		{ "as it is", UNABLE_NO, { NULL } },
+		{ "standby", UNABLE_STANDBY, { PERMANENT("standby", "on") } },
+		{ "another word", UNABLE_STANDBY, { PERMANENT("standby", "Y") } },
+		{ "until reboot", UNABLE_STANDBY, { TRANSIENT("standby", "TRUE") } },
+		{ "off", UNABLE_NO, { PERMANENT("standby", "off") } },
+		{ "no boolean", UNABLE_NO, { PERMANENT("standby", "maybe") } },
+		{ "overridden",
+		  UNABLE_NO,
+		  { PERMANENT("standby", "1"), TRANSIENT("standby", "0") } },
+		{ "by a rule", UNABLE_NO, { PERMANENT("standby", "on"), "//node/*", "<rule/>" } },
+		{ "shutdown", UNABLE_SHUTDOWN, { TRANSIENT("shutdown", "1798292801") } },
+		{ "no shutdown", UNABLE_NO, { TRANSIENT("shutdown", "0") } },
+		{ "idle in maintenance",
+		  UNABLE_MAINTENANCE,
+		  { PERMANENT("maintenance", "on"), IDLE } },
+		{ "idle", UNABLE_NO, { IDLE } },
+		{ "maintenance mode", UNABLE_NO, { PROPERTY("maintenance-mode", "true"), IDLE } },
+		{ "idle standby in maintenance mode",
+		  UNABLE_STANDBY,
+		  { PROPERTY("maintenance-mode", "true"), PERMANENT("standby", "on"), IDLE } },
+	};
+
+	(void)state;
+	CHECK_ROWS("running", UNABLE, rows);
+}
+
+static void a_node_serves_while_pacemaker_leaves_a_service_on_it(void **state)
+{
+	static const struct row rows[] = {
+		{ "maintenance", UNABLE_NO, { PERMANENT("maintenance", "true") } },
+		{ "standby",
+		  UNABLE_NO,
+		  { PROPERTY("maintenance-mode", "true"), PERMANENT("standby", "on") } },
+		{ "shutdown",
+		  UNABLE_NO,
+		  { PROPERTY("maintenance-mode", "true"), TRANSIENT("shutdown", "17") } },
+		{ "unmanaged",
+		  UNABLE_NO,
+		  { SET("web", "is-managed", "false"), PERMANENT("standby", "on") } },
+		{ "its maintenance",
+		  UNABLE_NO,
+		  { SET("vm", "maintenance", "true"), PERMANENT("standby", "on") } },
+		{ "unmanaged elsewhere",
+		  UNABLE_STANDBY,
+		  { SET("service", "is-managed", "false"), PERMANENT("standby", "on") } },
+		{ "only a clone",
+		  UNABLE_STANDBY,
+		  { SET("ping-clone", "is-managed", "false"), PERMANENT("standby", "on") } },
+	};
+
+	(void)state;
+	CHECK_ROWS("running", UNABLE, rows);
+}
+
+static void health_counts_if_it_bans_resources(void **state)
+{
+	static const struct row rows[] = {
+		{ "no strategy", UNABLE_NO, { TRANSIENT("#health-a", "red") } },
+		{ "none", UNABLE_NO, { STRATEGY("none"), TRANSIENT("#health-a", "-INFINITY") } },
+		{ "red",
+		  UNABLE_UNHEALTHY,
+		  { STRATEGY("migrate-on-red"), TRANSIENT("#health-a", "red") } },
+		{ "permanent",
+		  UNABLE_UNHEALTHY,
+		  { STRATEGY("custom"), PERMANENT("#health", "RED") } },
+		{ "overridden",
+		  UNABLE_NO,
+		  { STRATEGY("custom"), PERMANENT("#health", "red"),
+		    TRANSIENT("#health", "green") } },
+		{ "yellow",
+		  UNABLE_NO,
+		  { STRATEGY("migrate-on-red"), TRANSIENT("#health", "yellow") } },
+		{ "only-green",
+		  UNABLE_UNHEALTHY,
+		  { STRATEGY("only-green"), TRANSIENT("#health", "yellow") } },
+		{ "green", UNABLE_NO, { STRATEGY("only-green"), TRANSIENT("#health", "green") } },
+		{ "finite",
+		  UNABLE_NO,
+		  { STRATEGY("progressive"), PROPERTY("node-health-red", "-50"),
+		    TRANSIENT("#health", "red") } },
+		{ "a sum",
+		  UNABLE_UNHEALTHY,
+		  { STRATEGY("progressive"), PROPERTY("node-health-yellow", "-600000"),
+		    TRANSIENT("#health-a", "yellow"), TRANSIENT("#health-b", "-400000") } },
+		{ "tolerated",
+		  UNABLE_NO,
+		  { STRATEGY("migrate-on-red"), TRANSIENT("#health", "red"),
+		    SET("vm", "allow-unhealthy-nodes", "true") } },
+		{ "by a clone",
+		  UNABLE_UNHEALTHY,
+		  { STRATEGY("migrate-on-red"), TRANSIENT("#health", "red"),
+		    SET("ping-clone", "allow-unhealthy-nodes", "true") } },
+	};
+
+	(void)state;
+	CHECK_ROWS("running", UNABLE, rows);
+}
+
+static void a_failure_can_put_a_node_in_standby(void **state)
+{
+	static const struct row rows[] = {
+		{ "as it is", UNABLE_STANDBY, { NULL } },
+		{ "restart", UNABLE_NO, { ID("server-monitor"), "on-fail=restart" } },
+		{ "another monitor", UNABLE_NO, { ID("server-monitor"), "interval=5s" } },
+		{ "cleaned up", UNABLE_NO, { HISTORY("server"), "" } },
+		{ "by default",
+		  UNABLE_STANDBY,
+		  { ID("server-monitor"), "", "//configuration",
+		    "<op_defaults>" META(PAIR("on-fail", "standby")) "</op_defaults>" } },
+	};
+
+	(void)state;
+	CHECK_ROWS("on-fail-standby", UNABLE, rows);
+	assert_int_equal(facts.node[0].serving.unable, UNABLE_NO);
+	assert_int_equal(facts.node[0].serving.weight, 5);
+}
+
+static void without_priorities_the_services_are_counted(void **state)
+{
+	static const struct row rows[] = {
+		{ "a clone with one copy", 4, { SET("ping-clone", "clone-max", "1") } },
+		{ "with a copy for each node", 3, { SET("ping-clone", "clone-max", "2") } },
+		{ "unique copies",
+		  4,
+		  { SET("ping-clone", "globally-unique", "true"), HISTORY("ping"), "id=ping:1" } },
+		{ "an agent of qarb", 2, { ID("vm"), "provider=qarb" } },
+		{ "an orphan", 2, { ID("vm"), "" } },
+		{ "promoted", 4, { HISTORY("db"), DONE("promote", "0") } },
+		{ "found promoted", 4, { HISTORY("db"), DONE("monitor", "8") } },
+		{ "promoted, degraded", 4, { HISTORY("db"), DONE("monitor", "191") } },
+		{ "failed to promote", 3, { HISTORY("db"), DONE("promote", "1") } },
+		{ "found running", 4, { HISTORY("service"), DONE("monitor", "0") } },
+		{ "not installed", 3, { HISTORY("service"), DONE("monitor", "5") } },
+		{ "being probed", 3, { HISTORY("service"), PENDING("monitor") } },
+		{ "starting", 4, { HISTORY("service"), PENDING("start") } },
+		{ "stopping", 2, { HISTORY("vm"), PENDING("stop") } },
+		{ "migrating", 3, { HISTORY("vm"), PENDING("migrate_to") } },
+		{ "migrated", 2, { HISTORY("vm"), DONE("migrate_to", "0") } },
+		{ "failed", 2, { "//*[@id='2']//*[@id='vm_monitor_1000']", "rc-code=1" } },
+		{ "failure ignored",
+		  3,
+		  { "//*[@id='2']//*[@id='vm_monitor_1000']", "rc-code=1", ID("vm-monitor"),
+		    "on-fail=ignore" } },
+		{ "as it is", 3, { NULL } },
+	};
+
+	(void)state;
+	CHECK_ROWS("running", WEIGHT, rows);
+	assert_int_equal(facts.node[0].serving.weight, 2);
+}
+
+static void if_a_service_has_a_priority_only_priorities_count(void **state)
+{
+	static const struct row rows[] = {
+		{ "one", 10, { SET("vm", "priority", "10") } },
+		{ "on the other node", 0, { SET("service", "priority", "1") } },
+		{ "of a promoted role there", 0, { SET("db-clone", "priority", "7") } },
+		{ "inherited",
+		  11,
+		  { SET("web", "priority", "5"), SET("server", "priority", "6") } },
+		{ "negative", 4, { SET("vm", "priority", "-9"), SET("server", "priority", "4") } },
+		{ "infinite", 2000000, { SET("web", "priority", "INFINITY") } },
+		{ "of no service",
+		  3,
+		  { SET("ping-clone", "priority", "9"), SET("fence-node1", "priority", "9") } },
+		{ "default",
+		  14,
+		  { "//configuration",
+		    "<rsc_defaults>" META(PAIR("priority", "2")) "</rsc_defaults>",
+		    SET("vm", "priority", "10") } },
+		{ "template",
+		  8,
+		  { "//resources",
+		    "<template id='t' class='ocf'>" META(PAIR("priority", "8")) "</template>",
+		    ID("vm"), "template=t" } },
+		{ "id-ref",
+		  6,
+		  { ID("vm-meta"), PAIR("priority", "3"), ID("server"),
+		    "<meta_attributes id-ref='vm-meta'/>" } },
+	};
+
+	(void)state;
+	CHECK_ROWS("running", WEIGHT, rows);
+}
+
+static void guests_and_bundles_count_for_their_host(void **state)
+{
+	static const char *const priority[] = { SET("app", "priority", "20"),
+						SET("db-bundle", "priority", "5"), NULL };
+
+	(void)state;
+	assert_int_equal(read_cib("guests", NULL).weight, 1);
+	assert_int_equal(facts.node[0].serving.weight, 3);
+	assert_int_equal(read_cib("guests", priority).weight, 5);
+	assert_int_equal(facts.node[0].serving.weight, 20);
+}
+
+static void only_a_node_that_has_joined_and_was_probed_is_clear(void **state)
+{
+	static const struct row rows[] = {
+		{ "as it is", FACTS_CLEAR, { NULL } },
+		{ "since Pacemaker 2.1.7", FACTS_CLEAR, { "//node_state", "crmd=1798292801" } },
+		{ "no controller", FACTS_UNJOINED, { "//node_state", "crmd=0" } },
+		{ "an election", FACTS_UNJOINED, { "//node_state", "join=pending" } },
+		{ "no status", FACTS_UNJOINED, { "//status", "" } },
+		{ "refreshed", FACTS_UNPROBED, { "//lrm", "" } },
+	};
+
+	(void)state;
+	CHECK_ROWS("running", SIGHT, rows);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_file_that_is_missing_or_no_xml_is_no_cib),
+		cmocka_unit_test(states_in_which_a_node_cannot_run_resources),
+		cmocka_unit_test(a_node_serves_while_pacemaker_leaves_a_service_on_it),
+		cmocka_unit_test(health_counts_if_it_bans_resources),
+		cmocka_unit_test(a_failure_can_put_a_node_in_standby),
+		cmocka_unit_test(without_priorities_the_services_are_counted),
+		cmocka_unit_test(if_a_service_has_a_priority_only_priorities_count),
+		cmocka_unit_test(guests_and_bundles_count_for_their_host),
+		cmocka_unit_test(only_a_node_that_has_joined_and_was_probed_is_clear),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
