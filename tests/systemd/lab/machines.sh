@@ -42,6 +42,7 @@ wire() {
 # Boot the machine whenever it has power. A reboot takes a few seconds.
 supply() {
 	local name=$1
+	set +e
 	while :; do
 		while [ -e "$shared/$name.off" ]; do
 			sleep 0.5
