@@ -6,6 +6,7 @@
 
 #include "base/bytes.h"
 #include "client/peer.h"
+#include "shell/shared/corocall.h"
 
 enum {
 	HELLO_MAGIC = 0x48524151, /* "QARH" */
@@ -64,7 +65,7 @@ enum rc hellocpg_connect(void (*take)(const struct hello_record *r, void *user),
 {
 	cpg_callbacks_t callbacks = { hellocpg_on_message, hellocpg_on_members };
 	struct cpg_name group = { .length = 4, .value = "qarb" };
-	cs_error_t e;
+	enum rc rc;
 
 	hellocpg_take = take;
 	hellocpg_user = user;
@@ -72,15 +73,13 @@ enum rc hellocpg_connect(void (*take)(const struct hello_record *r, void *user),
 	 * for an answer. */
 	if (!peer_name_trusted("cpg"))
 		return RC_REFUSED;
-	if (cpg_initialize(&hellocpg_handle, &callbacks) != CS_OK)
+	if (COROCALL(cpg_initialize, &hellocpg_handle, &callbacks) != RC_OK)
 		return RC_GONE;
 	hellocpg_open = true;
-	e = cpg_join(hellocpg_handle, &group);
-	if (e != CS_OK) {
+	rc = COROCALL(cpg_join, hellocpg_handle, &group);
+	if (rc != RC_OK)
 		hellocpg_close();
-		return e == CS_ERR_TRY_AGAIN ? RC_AGAIN : RC_GONE;
-	}
-	return RC_OK;
+	return rc == RC_OK || rc == RC_AGAIN ? rc : RC_GONE;
 }
 
 void hellocpg_close(void)
@@ -103,7 +102,8 @@ enum rc hellocpg_dispatch(void)
 {
 	cs_error_t e = cpg_dispatch(hellocpg_handle, CS_DISPATCH_ALL);
 
-	return e == CS_OK || e == CS_ERR_TRY_AGAIN ? RC_OK : RC_GONE;
+	return corocall_result("cpg_dispatch", e) == RC_OK || e == CS_ERR_TRY_AGAIN ? RC_OK
+										    : RC_GONE;
 }
 
 enum rc hellocpg_send(const struct hello_record *r)
@@ -111,7 +111,7 @@ enum rc hellocpg_send(const struct hello_record *r)
 	uint8_t block[HELLO_SIZE];
 	struct iovec v = { .iov_base = block, .iov_len = sizeof(block) };
 	struct bytes_writer b;
-	cs_error_t e;
+	enum rc rc;
 
 	bytes_writer_init(&b, block, sizeof(block));
 	bytes_put_u32(&b, HELLO_MAGIC);
@@ -121,8 +121,6 @@ enum rc hellocpg_send(const struct hello_record *r)
 	bytes_put_raw(&b, r->hello.uuid, UUID_SIZE);
 	bytes_put_u64(&b, r->hello.incarnation);
 	bytes_put_u64(&b, r->hello.sequence);
-	e = cpg_mcast_joined(hellocpg_handle, CPG_TYPE_AGREED, &v, 1);
-	if (e == CS_OK)
-		return RC_OK;
-	return e == CS_ERR_LIBRARY || e == CS_ERR_BAD_HANDLE ? RC_GONE : RC_AGAIN;
+	rc = COROCALL(cpg_mcast_joined, hellocpg_handle, CPG_TYPE_AGREED, &v, 1);
+	return rc == RC_OK || rc == RC_GONE ? rc : RC_AGAIN;
 }

@@ -4,6 +4,7 @@
 #include <corosync/cmap.h>
 
 #include "client/mapdial.h"
+#include "shell/shared/corocall.h"
 
 /* Outside `quorum.`, which a reload of corosync.conf prunes. */
 static const char hostlife_key[] = "qarb.host_life";
@@ -24,7 +25,7 @@ enum rc hostlife_get(uint64_t fresh, uint64_t *life)
 			e = cmap_get_uint64(handle, hostlife_key, &found);
 	}
 	(void)cmap_finalize(handle);
-	if (e != CS_OK || found == 0)
+	if (corocall_result("cmap:qarb.host_life", e) != RC_OK || found == 0)
 		return RC_AGAIN;
 	*life = found;
 	return RC_OK;

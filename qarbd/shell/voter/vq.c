@@ -1,37 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "shell/voter/vq.h"
 
-#include <corosync/corotypes.h>
 #include <corosync/votequorum.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
 
 #include "client/peer.h"
+#include "shell/shared/corocall.h"
 
 static const char vq_name[] = "votequorum"; /* that libqb listens on */
 static votequorum_handle_t vq_handle;
 static bool vq_open;
 static struct vq_news *vq_target; /* of the dispatch that runs */
-
-static enum rc vq_rc(cs_error_t e)
-{
-	switch ((int)e) {
-	case CS_OK:
-		return RC_OK;
-	case CS_ERR_EXIST:
-		return RC_BUSY;
-	case CS_ERR_ACCESS:
-		return RC_REFUSED;
-	case CS_ERR_NOT_EXIST:
-		return RC_NOTFOUND;
-	case CS_ERR_LIBRARY:
-	case CS_ERR_BAD_HANDLE:
-		return RC_GONE;
-	default:
-		return RC_AGAIN;
-	}
-}
 
 static void vq_on_quorum(votequorum_handle_t handle, uint64_t context, uint32_t quorate,
 			 uint32_t count, votequorum_node_t nodes[])
@@ -69,7 +50,7 @@ enum rc vq_connect(void)
 
 	if (rc != RC_OK)
 		return rc;
-	if (votequorum_initialize(&vq_handle, &callbacks) != CS_OK)
+	if (COROCALL(votequorum_initialize, &vq_handle, &callbacks) != RC_OK)
 		return RC_GONE;
 	vq_open = true;
 	rc = peer_check(vq_fd(), vq_name);
@@ -115,17 +96,17 @@ enum rc vq_probe(void)
 
 enum rc vq_register(const char *name)
 {
-	return vq_rc(votequorum_qdevice_register(vq_handle, name));
+	return COROCALL(votequorum_qdevice_register, vq_handle, name);
 }
 
 enum rc vq_unregister(const char *name)
 {
-	return vq_rc(votequorum_qdevice_unregister(vq_handle, name));
+	return COROCALL(votequorum_qdevice_unregister, vq_handle, name);
 }
 
 enum rc vq_track(void)
 {
-	return vq_rc(votequorum_trackstart(vq_handle, 0, CS_TRACK_CURRENT | CS_TRACK_CHANGES));
+	return COROCALL(votequorum_trackstart, vq_handle, 0, CS_TRACK_CURRENT | CS_TRACK_CHANGES);
 }
 
 enum rc vq_dispatch(struct vq_news *news)
@@ -135,18 +116,21 @@ enum rc vq_dispatch(struct vq_news *news)
 	vq_target = news;
 	e = votequorum_dispatch(vq_handle, CS_DISPATCH_ALL);
 	vq_target = NULL;
-	return e == CS_ERR_TRY_AGAIN ? RC_OK : vq_rc(e);
+	return e == CS_ERR_TRY_AGAIN ? RC_OK : corocall_result("votequorum_dispatch", e);
 }
 
 enum rc vq_getinfo(uint32_t node_id, struct vq_info *out)
 {
 	struct votequorum_info info;
 	cs_error_t e;
+	enum rc rc;
 
 	memset(&info, 0, sizeof(info));
 	e = votequorum_getinfo(vq_handle, node_id, &info);
-	if (e != CS_OK)
-		return vq_rc(e);
+	/* A new member is not known until its information has arrived. */
+	rc = e == CS_ERR_NOT_EXIST ? RC_NOTFOUND : corocall_result("votequorum_getinfo", e);
+	if (rc != RC_OK)
+		return rc;
 	memset(out, 0, sizeof(*out));
 	out->registered = (info.flags & VOTEQUORUM_INFO_QDEVICE_REGISTERED) != 0;
 	out->cast_vote = (info.flags & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE) != 0;
@@ -170,6 +154,8 @@ enum rc vq_getinfo(uint32_t node_id, struct vq_info *out)
 enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring)
 {
 	votequorum_ring_id_t id = { .nodeid = ring->node_id, .seq = ring->seq };
+	cs_error_t e = votequorum_qdevice_poll(vq_handle, name, yes ? 1 : 0, id);
 
-	return vq_rc(votequorum_qdevice_poll(vq_handle, name, yes ? 1 : 0, id));
+	/* A poll for another ring is part of the normal work. */
+	return e == CS_ERR_MESSAGE_ERROR ? RC_AGAIN : corocall_result("votequorum_qdevice_poll", e);
 }
