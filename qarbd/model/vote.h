@@ -28,6 +28,13 @@ struct publication {
 	uint32_t ahead_ms; /* how long it is useful to poll for that ring before it forms */
 };
 
+/* Does the ring carry messages? */
+enum ring_test {
+	RING_TEST_WAIT,	  /* not known yet */
+	RING_TEST_SYNC,	  /* corosync is in the synchronisation of a new ring */
+	RING_TEST_PASSED, /* a message has just come back, and no synchronisation has begun */
+};
+
 /* What the voter knows about its own corosync connection and polls. */
 struct voter_state {
 	uint64_t host_life;	/* 0: not connected */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The production voter, in a process of its own, with a mock of votequorum. The mock is in this
- * file and replaces shell/voter/vq.c and shell/voter/hostlife.c.
+ * file and replaces vq.c, hostlife.c and ringtest.c of shell/voter.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -20,6 +20,7 @@
 #include "shell/shared/clock.h"
 #include "shell/voter/hostlife.h"
 #include "shell/shared/say.h"
+#include "shell/voter/ringtest.h"
 #include "shell/voter/voter.h"
 #include "shell/voter/vq.h"
 
@@ -44,6 +45,10 @@ struct played {
 	_Atomic bool counted;	     /* a change of the quorum was not announced yet */
 	_Atomic bool other;	     /* another device is registered */
 	_Atomic uint32_t refuse;     /* bits of enum vq_against, or REFUSE_VOTES */
+	_Atomic bool nameless;	     /* the other device has no name */
+	_Atomic bool registered;
+	_Atomic bool cast;
+	_Atomic enum ring_test ring_test;
 	_Atomic uint32_t count;
 	struct {
 		bool yes;
@@ -93,12 +98,14 @@ enum rc vq_register(const char *name)
 		return RC_BUSY;
 	if (atomic_load(&played->refuse) != 0)
 		return RC_REFUSED;
+	atomic_store(&played->registered, true);
 	return atomic_load(&played->other) ? RC_BUSY : RC_OK;
 }
 
 enum rc vq_unregister(const char *name)
 {
 	(void)name;
+	atomic_store(&played->registered, false);
 	return RC_OK;
 }
 
@@ -132,10 +139,13 @@ enum rc vq_getinfo(uint32_t node_id, struct vq_info *info)
 {
 	(void)node_id;
 	memset(info, 0, sizeof(*info));
-	info->registered = atomic_load(&played->refuse) == 0;
+	info->registered = atomic_load(&played->registered) && atomic_load(&played->refuse) == 0;
+	info->cast_vote = atomic_load(&played->cast);
 	info->against = atomic_load(&played->refuse) & ~(uint32_t)REFUSE_VOTES;
 	(void)snprintf(info->device_name, sizeof(info->device_name), "%s",
 		       atomic_load(&played->other) ? "Qdevice" : "qarb");
+	if (atomic_load(&played->nameless))
+		info->device_name[0] = 0;
 	return atomic_load(&played->up) ? RC_OK : RC_GONE;
 }
 
@@ -155,6 +165,7 @@ enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring)
 		atomic_fetch_add(&played->other_ring, 1);
 		return RC_AGAIN;
 	}
+	atomic_store(&played->cast, yes);
 	if (n < POLLS_MAX) {
 		played->poll[n].yes = yes;
 		played->poll[n].seq = ring->seq;
@@ -171,6 +182,33 @@ enum rc hostlife_get(uint64_t fresh, uint64_t *life)
 	return RC_OK;
 }
 
+void ringtest_open(void)
+{
+}
+
+void ringtest_close(void)
+{
+}
+
+int ringtest_fd(void)
+{
+	return -1;
+}
+
+void ringtest_dispatch(void)
+{
+}
+
+void ringtest_new_ring(void)
+{
+}
+
+enum ring_test ringtest_ask(uint32_t own_node_id)
+{
+	(void)own_node_id;
+	return atomic_load(&played->ring_test);
+}
+
 /* ---- what the tests do ---- */
 
 static void begin_voter(void)
@@ -183,6 +221,12 @@ static void begin_voter(void)
 		voter_run(shm);
 		_exit(0);
 	}
+}
+
+static void kill_voter(void)
+{
+	(void)kill(voter_pid, SIGKILL);
+	(void)waitpid(voter_pid, NULL, 0);
 }
 
 static int start(void **state)
@@ -198,6 +242,7 @@ static int start(void **state)
 	atomic_store(&played->listening, true);
 	atomic_store(&played->pid, (int32_t)getpid());
 	atomic_store(&played->ring_seq, 8);
+	atomic_store(&played->ring_test, RING_TEST_PASSED);
 	shm = shm_create();
 	assert_non_null(shm);
 	assert_int_equal(pipe(life_ends), 0);
@@ -213,10 +258,8 @@ static int start(void **state)
 static int end(void **state)
 {
 	(void)state;
-	if (voter_pid > 0) {
-		(void)kill(voter_pid, SIGKILL);
-		(void)waitpid(voter_pid, NULL, 0);
-	}
+	if (voter_pid > 0)
+		kill_voter();
 	(void)close(life_ends[0]);
 	(void)close(life_ends[1]);
 	(void)close(played->fd);
@@ -630,8 +673,7 @@ static void a_yes_under_way_when_the_voter_was_killed_counts_as_polled(void **st
 	while (atomic_load(&shm->poll_started_ms) == 0)
 		(void)usleep(1000);
 	(void)usleep(50000);
-	(void)kill(voter_pid, SIGKILL);
-	(void)waitpid(voter_pid, NULL, 0);
+	kill_voter();
 	assert_true(atomic_load(&shm->poll_started_ms) != 0);
 	atomic_store(&played->poll_takes_ms, 0);
 	publish(2, ANSWER_NO, 8, 0);
@@ -642,10 +684,17 @@ static void a_yes_under_way_when_the_voter_was_killed_counts_as_polled(void **st
 	assert_true(found);
 }
 
-static void a_dead_guardian_ends_the_yes_and_the_voter(void **state)
+static void wait_ended(void)
 {
 	int status;
 
+	assert_int_equal(waitpid(voter_pid, &status, 0), voter_pid);
+	voter_pid = 0;
+	assert_true(WIFEXITED(status));
+}
+
+static void a_dead_guardian_ends_the_yes_and_the_voter(void **state)
+{
 	(void)state;
 	wait_connected();
 	publish(1, ANSWER_YES, 8, 60000);
@@ -653,10 +702,81 @@ static void a_dead_guardian_ends_the_yes_and_the_voter(void **state)
 	assert_int_equal(polls(false), 0);
 	(void)close(life_ends[1]);
 	life_ends[1] = -1;
-	assert_int_equal(waitpid(voter_pid, &status, 0), voter_pid);
-	voter_pid = 0;
-	assert_true(WIFEXITED(status));
+	wait_ended();
 	assert_false(played->poll[atomic_load(&played->count) - 1].yes);
+}
+
+static void the_device_is_registered_only_in_a_ring_that_carries_messages(void **state)
+{
+	(void)state;
+	kill_voter();
+	atomic_store(&played->registered, false);
+	atomic_store(&played->ring_test, RING_TEST_SYNC);
+	begin_voter();
+	(void)usleep(200000);
+	atomic_store(&played->ring_test, RING_TEST_WAIT);
+	(void)usleep(200000);
+	assert_false(atomic_load(&played->registered));
+	atomic_store(&played->ring_test, RING_TEST_PASSED);
+	publish(1, ANSWER_NO, 8, 0);
+	wait_polls(false, 1);
+	assert_true(atomic_load(&played->registered));
+}
+
+/* The synchronisation may be waiting for its poll. */
+static void a_restarted_voter_takes_its_device_over_during_a_synchronisation(void **state)
+{
+	(void)state;
+	wait_connected();
+	kill_voter();
+	atomic_store(&played->ring_test, RING_TEST_SYNC);
+	publish(1, ANSWER_YES, 8, 60000);
+	begin_voter();
+	wait_polls(true, 1);
+}
+
+static void begin_to_leave(void)
+{
+	wait_connected();
+	atomic_store(&played->ring_test, RING_TEST_WAIT);
+	atomic_store(&shm->left, 1);
+	atomic_store(&shm->ending, 1);
+	shm_wake(shm, PROC_VOTER);
+	wait_polls(false, 1);
+}
+
+static void a_stop_in_a_broken_ring_leaves_the_device_registered(void **state)
+{
+	(void)state;
+	begin_to_leave();
+	wait_ended();
+	assert_true(atomic_load(&played->registered));
+}
+
+static void a_stop_answers_the_next_ring_and_then_unregisters(void **state)
+{
+	(void)state;
+	begin_to_leave();
+	new_ring(12);
+	while (played->poll[atomic_load(&played->count) - 1].seq != 12)
+		wait_polls(false, polls(false) + 1);
+	assert_true(atomic_load(&played->registered));
+	atomic_store(&played->ring_test, RING_TEST_PASSED);
+	wait_ended();
+	assert_false(atomic_load(&played->registered));
+}
+
+static void a_device_without_a_name_asks_for_a_restart_of_corosync(void **state)
+{
+	uint32_t lines = 0;
+
+	(void)state;
+	wait_connected();
+	atomic_store(&played->nameless, true);
+	atomic_store(&played->other, true);
+	publish(1, ANSWER_NO, 8, 0);
+	assert_true(said("restart corosync on this node", &lines));
+	assert_string_equal(report().other_device, "(no name)");
 }
 
 #define VOTER_TEST(f) cmocka_unit_test_setup_teardown(f, start, end)
@@ -683,6 +803,11 @@ int main(void)
 		VOTER_TEST(a_dead_guardian_ends_the_yes_and_the_voter),
 		VOTER_TEST(another_device_is_named_and_ours_comes_back_when_it_is_gone),
 		VOTER_TEST(a_refusal_is_explained_by_its_key_once_and_ends),
+		VOTER_TEST(the_device_is_registered_only_in_a_ring_that_carries_messages),
+		VOTER_TEST(a_restarted_voter_takes_its_device_over_during_a_synchronisation),
+		VOTER_TEST(a_stop_in_a_broken_ring_leaves_the_device_registered),
+		VOTER_TEST(a_stop_answers_the_next_ring_and_then_unregisters),
+		VOTER_TEST(a_device_without_a_name_asks_for_a_restart_of_corosync),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

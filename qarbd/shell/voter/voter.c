@@ -13,6 +13,7 @@
 #include "shell/voter/hostlife.h"
 #include "shell/shared/proc.h"
 #include "shell/shared/say.h"
+#include "shell/voter/ringtest.h"
 #include "shell/voter/vq.h"
 
 static const char voter_device[] = "qarb";
@@ -23,6 +24,7 @@ enum {
 	VOTER_LOST_RETRY_MS = 20, /* other nodes may wait for what this one finds out */
 	VOTER_POLL_RETRY_MS = 20, /* after a poll that corosync did not take */
 	VOTER_INFO_MS = 1000,	  /* between looks at the flags of all members */
+	VOTER_END_MS = 2000,	  /* for the ring at a stop; the guardian waits for 3 s */
 	VOTER_AHEAD_US = 250,	  /* between two polls for the ring that is expected next */
 };
 
@@ -39,6 +41,7 @@ struct voter {
 	uint64_t info_ms;  /* next look at the flags */
 	uint64_t retry_ms; /* next attempt to connect or to register */
 	uint64_t start_ms;
+	uint32_t node_id;
 	uint32_t hold_ms;
 	uint32_t poll_ms;
 	struct publication pub;
@@ -97,6 +100,7 @@ static void voter_check_gone(struct voter *v)
 static void voter_disconnect(struct voter *v)
 {
 	vq_close();
+	ringtest_close();
 	v->connected = false;
 	memset(&v->state, 0, sizeof(v->state));
 	v->lost_ms = clock_now_ms();
@@ -134,6 +138,7 @@ static bool voter_take_news(struct voter *v)
 		v->state.members = news.members;
 		v->state.polled = false;
 		v->report.ring = news.ring;
+		ringtest_new_ring();
 	}
 	if (news.ring_changed) {
 		voter_take_members(v, &news.members);
@@ -150,8 +155,13 @@ static bool voter_take_news(struct voter *v)
 		v->state.polled = false;
 	if (news.ring_changed || news.quorate_changed)
 		voter_publish(v);
+	ringtest_dispatch();
 	return true;
 }
+
+/* An old message of votequorum can bring back the flag of a device that was unregistered, but not
+ * its name. Such a device can be neither used nor unregistered. */
+static const char voter_no_name[] = "(no name)";
 
 static void voter_explain_busy(struct voter *v)
 {
@@ -159,17 +169,25 @@ static void voter_explain_busy(struct voter *v)
 	struct vq_info info;
 
 	if (other[0] == 0) {
+		const char *name = vq_getinfo(0, &info) == RC_OK ? info.device_name : "?";
+
 		(void)snprintf(other, sizeof(v->report.other_device), "%.*s", NAME_SIZE - 1,
-			       vq_getinfo(0, &info) == RC_OK ? info.device_name : "?");
+			       name[0] != 0 ? name : voter_no_name);
 		voter_publish(v);
 	}
 	if (v->said_busy)
 		return;
 	v->said_busy = true;
-	say(SAY_ERR,
-	    "another quorum device, '%s', is registered with corosync on this node or another: "
-	    "stop its daemon, mostly corosync-qdevice: only one can vote: trying again quietly",
-	    other);
+	if (strcmp(other, voter_no_name) == 0)
+		say(SAY_ERR, "a quorum device without a name is registered with corosync: restart "
+			     "corosync on this node");
+	else
+		say(SAY_ERR,
+		    "another quorum device, '%s', is registered with corosync on this node or "
+		    "another: stop its daemon (usually corosync-qdevice): only one can vote: "
+		    "trying "
+		    "again quietly",
+		    other);
 }
 
 /* votequorum reads two_node at each reload, and the other options only at its start. */
@@ -216,6 +234,18 @@ static void voter_end_explained(struct voter *v)
 	say(SAY_NOTICE, "corosync has taken the quorum device");
 	v->said_busy = false;
 	v->said_refused = 0;
+}
+
+/* A registration during a synchronisation aborts each corosync that has never heard of this node.
+ * One in a broken ring waits, and corosync writes to freed memory if this process is killed
+ * meanwhile. If a device is registered already, corosync answers at once and sends nothing. */
+static bool voter_may_register(const struct voter *v)
+{
+	struct vq_info info;
+
+	return !RULE(registration_waits_for_the_ring) ||
+	       (vq_getinfo(0, &info) == RC_OK && info.registered) ||
+	       ringtest_ask(v->node_id) == RING_TEST_PASSED;
 }
 
 /* returns: false when the connection is gone. */
@@ -437,13 +467,14 @@ static bool voter_judge(struct voter *v, uint64_t *again_ms)
 }
 
 /* Look at the flags of all members.  returns: false when the connection is gone. */
-static bool voter_look(struct voter *v, uint32_t own_node_id)
+static bool voter_look(struct voter *v)
 {
 	struct voter_report before = v->report;
 	struct vq_info info;
 	enum rc rc;
 
 	v->info_ms = clock_now_ms() + VOTER_INFO_MS;
+	ringtest_open();
 	for (uint32_t i = 0; i < v->report.members.count; i++) {
 		uint32_t id = v->report.members.node_id[i];
 
@@ -453,7 +484,7 @@ static bool voter_look(struct voter *v, uint32_t own_node_id)
 		if (rc != RC_OK)
 			continue;
 		v->report.peer_registered[i] = info.registered;
-		if (id != own_node_id)
+		if (id != v->node_id)
 			continue;
 		v->report.cast_vote = info.cast_vote;
 		v->report.total_votes = info.total_votes;
@@ -471,26 +502,13 @@ static bool voter_look(struct voter *v, uint32_t own_node_id)
 	return true;
 }
 
-/* The daemon ends, or its guardian is gone: none of our yes may remain counted. */
-static void voter_finish(struct voter *v)
-{
-	enum rc rc;
-
-	if (!v->connected)
-		return;
-	if (v->state.registered && !ring_none(&v->state.ring))
-		(void)voter_poll(v, ANSWER_NO, true, &rc);
-	if (atomic_load(&v->m->left) != 0 && v->state.registered)
-		rc = vq_unregister(voter_device);
-	vq_close();
-}
-
 static void voter_wait(struct voter *v, uint64_t until_ms)
 {
-	struct pollfd p[3] = {
+	struct pollfd p[4] = {
 		{ .fd = v->m->wake_fd[PROC_VOTER], .events = POLLIN },
 		{ .fd = v->m->life_fd, .events = POLLIN },
 		{ .fd = v->connected ? vq_fd() : -1, .events = POLLIN },
+		{ .fd = ringtest_fd(), .events = POLLIN },
 	};
 	uint64_t now = clock_now_ms();
 	uint64_t ms = until_ms > now ? until_ms - now : 0;
@@ -501,8 +519,48 @@ static void voter_wait(struct voter *v, uint64_t until_ms)
 		t.tv_sec = (time_t)(ms / 1000);
 		t.tv_nsec = (long)(ms % 1000) * 1000000L;
 	}
-	if (ppoll(p, 3, &t, NULL) > 0 && p[0].revents != 0)
+	if (ppoll(p, 4, &t, NULL) > 0 && p[0].revents != 0)
 		shm_drain(v->m->wake_fd[PROC_VOTER]);
+}
+
+/* Unregister only in a ring that carries messages. Otherwise a poll that waits in the broken ring
+ * arrives after the unregistration, and leaves a device without a name. */
+static void voter_unregister(struct voter *v)
+{
+	uint64_t until_ms = clock_now_ms() + VOTER_END_MS;
+	enum rc rc;
+
+	while (RULE(unregistration_waits_for_the_ring) &&
+	       ringtest_ask(v->node_id) != RING_TEST_PASSED) {
+		struct pollfd p = { .fd = ringtest_fd(), .events = POLLIN };
+
+		if (clock_now_ms() >= until_ms) {
+			say(SAY_NOTICE, "the quorum device stays registered, because corosync "
+					"forms a new ring");
+			return;
+		}
+		(void)poll(&p, 1, VOTER_POLL_RETRY_MS);
+		if (!voter_take_news(v))
+			return;
+		/* The synchronisation of a new ring waits for this. */
+		if (!v->state.polled)
+			(void)voter_poll(v, ANSWER_NO, true, &rc);
+	}
+	rc = vq_unregister(voter_device);
+}
+
+/* The daemon ends, or its guardian is gone: none of our yes may remain counted. */
+static void voter_finish(struct voter *v)
+{
+	enum rc rc;
+
+	if (!v->connected)
+		return;
+	if (v->state.registered && !ring_none(&v->state.ring))
+		(void)voter_poll(v, ANSWER_NO, true, &rc);
+	if (atomic_load(&v->m->left) != 0 && v->state.registered)
+		voter_unregister(v);
+	vq_close();
 }
 
 static uint64_t lesser(uint64_t a, uint64_t b)
@@ -511,7 +569,7 @@ static uint64_t lesser(uint64_t a, uint64_t b)
 }
 
 /* One round of the loop while connected.  returns: false when the connection is gone. */
-static bool voter_round(struct voter *v, uint32_t own_node_id, uint64_t *again_ms)
+static bool voter_round(struct voter *v, uint64_t *again_ms)
 {
 	uint64_t now;
 
@@ -522,16 +580,17 @@ static bool voter_round(struct voter *v, uint32_t own_node_id, uint64_t *again_m
 	now = clock_now_ms();
 	/* Registering waits for a message to return through the ring, so never do it
 	 * before judging. */
-	if (!v->state.registered && now >= v->retry_ms) {
+	if (!v->state.registered && now >= v->retry_ms && voter_may_register(v)) {
 		if (!voter_register(v))
 			return false;
 		*again_ms = now;
 	} else if (now >= v->info_ms) {
-		if (!voter_look(v, own_node_id))
+		if (!voter_look(v))
 			return false;
 	}
 	if (!v->state.registered)
-		*again_ms = lesser(*again_ms, v->retry_ms);
+		*again_ms = lesser(*again_ms,
+				   v->retry_ms > now ? v->retry_ms : now + VOTER_POLL_RETRY_MS);
 	/* The next look comes with the next poll and needs no wake-up of its own. */
 	return true;
 }
@@ -553,6 +612,7 @@ void voter_run(struct shm *m)
 	shm_keep_buffers(m, 0, ARBITERS_MAX);
 	proc_realtime(&config, &m->warned);
 	v->start_ms = clock_now_ms();
+	v->node_id = config.own_node_id;
 	v->hold_ms = config.policy.hold_ms;
 	v->poll_ms = config.policy.poll_ms;
 	(void)LATEST_GET(&m->voter, &v->report);
@@ -566,7 +626,7 @@ void voter_run(struct shm *m)
 			v->hold_ms = config.policy.hold_ms;
 			v->poll_ms = config.policy.poll_ms;
 		}
-		if (v->connected && !voter_round(v, config.own_node_id, &again_ms))
+		if (v->connected && !voter_round(v, &again_ms))
 			voter_disconnect(v);
 		if (!v->connected && clock_now_ms() >= v->retry_ms) {
 			voter_connect(v);
