@@ -251,6 +251,13 @@ struct outage {
 	struct recall recall; /* open until the voter has polled by the short hold */
 };
 
+/* cover.c: a longer counted time while the voter turns the vote on. */
+struct yes_cover {
+	bool wanted;	      /* the voter's last report says so */
+	bool on;	      /* new blocks publish it */
+	struct recall recall; /* open until the voter knows that the cover ends */
+};
+
 /* ---- vote.c: what the voter may poll ---- */
 
 struct vote {
@@ -375,6 +382,7 @@ struct arb {
 	struct casting cast;
 	struct times times;
 	struct outage outage;
+	struct yes_cover cover;
 	struct vote vote;
 	struct evictor evictor;
 };

@@ -112,6 +112,15 @@ uint32_t outage_hold_ms(const struct arb *a);
 /* returns: the times that the own slot is to publish. */
 struct timings outage_timings(const struct arb *a);
 
+/* --- cover.c: a yes that waits in votequorum's queue may come back */
+/* What the next block adds to the counted time. */
+uint32_t cover_ms(const struct arb *a);
+/* How much longer a queued yes may wait than the own slot covers after the end of the hold. */
+uint32_t cover_lacking_ms(const struct arb *a);
+/* May an earlier yes still replace what this poll said? */
+bool cover_doubts(const struct step *st, const struct event_poll *p);
+void cover_poll_done(struct step *st, const struct event_poll *p);
+
 /* --- ahead.c: the decision on a ring that has not formed yet */
 /* As leader, while the granted ring `own` stands.  returns: nothing else may be decided now. */
 bool ahead_run(struct step *st, const struct contender *own);

@@ -293,6 +293,7 @@ static void begin(struct step *st)
 	struct arb *a = st->a;
 	struct round *r = &a->round;
 	bool looked = r->look;
+	struct slot next;
 
 	r->open = true;
 	r->again = false;
@@ -304,16 +305,18 @@ static void begin(struct step *st)
 		return;
 	}
 	r->number++;
+	next = r->own;
+	next.timings.d_ms += cover_ms(a);
 	/* A round that made way for a look goes on with its block and its age, unless there is
 	 * news. Otherwise a node that can write only to a minority would never be silent. */
-	if (looked && r->claimed && memcmp(&r->own, &r->written, sizeof(r->own)) == 0 &&
+	if (looked && r->claimed && memcmp(&next, &r->written, sizeof(next)) == 0 &&
 	    RULE(a_look_brings_no_new_block))
 		return;
 	r->begin_ms = st->now_ms;
 	if (r->claimed)
-		r->own.order.count++;
+		next.order.count = ++r->own.order.count;
 	times_next_block(a);
-	r->written = r->own;
+	r->written = next;
 }
 
 void round_run(struct step *st)

@@ -273,9 +273,12 @@ static void publish(struct step *st, const struct decision *d)
 	uint32_t poll_ms = poll_in_use_ms(a);
 	bool news = p->answer != d->answer || p->host_life != a->host_life ||
 		    !ring_same(&p->ring, &a->view.ring) || p->generation == 0;
+	uint32_t turn_on_ms = cover_lacking_ms(a);
 
 	a->vote.reason = d->reason;
 	publish_next(st, d);
+	if (p->turn_on_ms != turn_on_ms)
+		a->vote.republish = true;
 	if (!news && !a->vote.republish && p->until_ms == d->until_ms && p->poll_ms == poll_ms &&
 	    p->repeat_ms == repeat_ms)
 		return;
@@ -292,6 +295,7 @@ static void publish(struct step *st, const struct decision *d)
 	p->until_ms = d->until_ms;
 	p->poll_ms = poll_ms;
 	p->repeat_ms = repeat_ms;
+	p->turn_on_ms = turn_on_ms;
 	if (d->answer == ANSWER_YES) {
 		a->vote.counting = true;
 		a->vote.counting_life = a->host_life;
@@ -352,26 +356,30 @@ void vote_run(struct step *st)
 void vote_poll_done(struct step *st, const struct event_poll *p)
 {
 	struct arb *a = st->a;
+	bool this_life = p->generation >= a->vote.life_generation;
+	bool doubt = this_life && cover_doubts(st, p);
 
 	a->vote.poll_end_ms = later(a->vote.poll_end_ms, p->end_ms);
-	if (p->answer == ANSWER_YES && p->ok && p->ahead &&
-	    p->generation >= a->vote.life_generation)
+	if (p->answer == ANSWER_YES && p->ok && p->ahead && this_life)
 		a->vote.entered = p->ring;
 	recall_heard(&a->vote.ahead, p);
 	recall_heard(&a->outage.recall, p);
+	recall_heard(&a->cover.recall, p);
+	if (this_life)
+		cover_poll_done(st, p);
 	if (p->end_ms - p->start_ms > a->policy.poll_ms)
 		step_note(st, NOTE_POLL_LATE, p->end_ms - p->start_ms, 0);
 	/* A yes returned late, after the counted time had ended the earlier vote. votequorum counts
-	 * it again, and the slots must not claim otherwise. */
-	if (p->answer == ANSWER_YES && p->ok && !a->vote.counting && a->host_life != 0 &&
-	    p->generation >= a->vote.life_generation) {
+	 * it again, or may do so, and the slots must not claim otherwise. */
+	if (((p->answer == ANSWER_YES && p->ok) || doubt) && !a->vote.counting &&
+	    a->host_life != 0 && this_life) {
 		counting_begins(a);
 		a->vote.no_generation = later(a->vote.no_generation, p->generation);
 	}
 	/* corosync ignores a "no" with a stale ring id, so such a "no" proves nothing. A "no" that
 	 * was polled before the older publication was withdrawn may be followed by the yes of that
 	 * publication. */
-	if (p->answer == ANSWER_NO && p->ok && a->vote.publication.answer == ANSWER_NO &&
+	if (p->answer == ANSWER_NO && p->ok && !doubt && a->vote.publication.answer == ANSWER_NO &&
 	    p->generation >= a->vote.no_generation && ring_same(&p->ring, &a->view.ring))
 		counting_ends(a);
 }
@@ -413,6 +421,7 @@ void vote_corosync(struct step *st, uint64_t host_life)
 	a->vote.life_generation = a->vote.publication.generation + 1;
 	a->host_life = host_life;
 	memset(&a->vote.entered, 0, sizeof(a->vote.entered));
+	memset(&a->cover, 0, sizeof(a->cover));
 	a->registered = a->quorate = false;
 	memset(&a->view, 0, sizeof(a->view));
 	memset(&a->registered_peers, 0, sizeof(a->registered_peers));

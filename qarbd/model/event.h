@@ -60,6 +60,7 @@ struct event_poll {
 	enum answer answer; /* what was polled: NO or YES */
 	bool ok;	    /* CS_OK: corosync took it */
 	bool ahead;	    /* polled before votequorum named that ring */
+	bool turning_on;    /* vote_turning_on() */
 	uint64_t start_ms;
 	uint64_t end_ms;
 };

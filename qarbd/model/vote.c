@@ -93,6 +93,63 @@ struct voter_order vote_judge(const struct publication *p, const struct voter_st
 	return o;
 }
 
+/* Would the other nodes wait long enough, if this yes were queued and the node then fell silent? */
+static bool covered(const struct publication *p, uint64_t now_ms)
+{
+	return now_ms + p->turn_on_ms <= p->until_ms;
+}
+
+bool vote_needs_test(const struct publication *p, const struct voter_state *s, uint64_t now_ms)
+{
+	return !s->asks_cover || covered(p, now_ms);
+}
+
+struct voter_order vote_turn_on(const struct publication *p, struct voter_state *s,
+				enum ring_test test, uint64_t now_ms)
+{
+	struct voter_order o;
+
+	/* During a synchronisation messages keep their order, and corosync waits for this poll. */
+	if (test == RING_TEST_SYNC) {
+		s->asks_cover = s->polled = false;
+		return order_poll(ANSWER_YES, false, p, s, now_ms);
+	}
+	if (test == RING_TEST_PASSED || !RULE(a_yes_waits_for_the_ring)) {
+		if (covered(p, now_ms)) {
+			s->unconfirmed = true;
+			s->asks_cover = s->polled = false;
+			return order_poll(ANSWER_YES, false, p, s, now_ms);
+		}
+		s->polled = s->polled && s->asks_cover;
+		s->asks_cover = true;
+	}
+	/* The device must stay alive, or the next ring does not wait for it. */
+	o = order_poll(ANSWER_NO, true, p, s, now_ms);
+	if (o.again_ms > p->until_ms)
+		o.again_ms = p->until_ms;
+	return o;
+}
+
+/* If votequorum's timer ended while the yes was on its way, that yes has turned the vote on. The
+ * timer runs for three times repeat_ms. */
+void vote_yes_returned(const struct publication *p, struct voter_state *s, uint64_t start_ms,
+		       uint64_t end_ms)
+{
+	if (end_ms > start_ms + p->poll_ms ||
+	    (s->polled && end_ms >= s->polled_ms + 3 * (uint64_t)p->repeat_ms))
+		s->unconfirmed = true;
+}
+
+void vote_confirmed(struct voter_state *s)
+{
+	s->unconfirmed = s->polled = false;
+}
+
+bool vote_turning_on(const struct voter_state *s)
+{
+	return s->asks_cover || s->unconfirmed;
+}
+
 bool vote_ahead(const struct publication *p, const struct voter_state *s, uint64_t now_ms,
 		struct ring_id *ring)
 {

@@ -26,6 +26,8 @@ struct publication {
 	/* A yes also holds in a later ring of exactly these members; empty: in no other ring. */
 	struct members next;
 	uint32_t ahead_ms; /* how long it is useful to poll for that ring before it forms */
+	/* A yes may turn the vote on only while this much of the hold is left (core/cover.c). */
+	uint32_t turn_on_ms;
 };
 
 /* Does the ring carry messages? */
@@ -48,6 +50,8 @@ struct voter_state {
 	bool forced_no; /* that poll was the voter's own "no", not the publication's answer */
 	/* If there is no publication for this corosync by then, the voter polls "no" on its own. */
 	uint64_t unguided_ms;
+	bool asks_cover;  /* a yes waits for a publication with a shorter `turn_on_ms` */
+	bool unconfirmed; /* a yes has turned the vote on, and may still be in votequorum's queue */
 };
 
 struct voter_order {
@@ -61,9 +65,25 @@ struct voter_order {
  * the connection. */
 uint64_t vote_unguided_ms(uint64_t start_ms, uint32_t hold_ms, uint64_t now_ms, uint32_t poll_ms);
 
-/* What to poll now.  in: the publication as just read, own state, the time. */
+/* What to poll now.  in: the publication as just read, own state, the time.
+ * If vote_turn_on() does not follow, the caller clears `asks_cover`. */
 struct voter_order vote_judge(const struct publication *p, const struct voter_state *s,
 			      uint64_t now_ms);
+
+/* vote_judge() has ordered a yes, and votequorum does not count the vote now. Such a poll is a
+ * message of votequorum to itself, which must not be left waiting in a broken ring.
+ * in: test, from a ring test if vote_needs_test(), otherwise RING_TEST_WAIT.
+ * returns: the yes, or what to poll in its place. */
+struct voter_order vote_turn_on(const struct publication *p, struct voter_state *s,
+				enum ring_test test, uint64_t now_ms);
+bool vote_needs_test(const struct publication *p, const struct voter_state *s, uint64_t now_ms);
+/* A yes has returned. Call this before the poll is recorded in s. */
+void vote_yes_returned(const struct publication *p, struct voter_state *s, uint64_t start_ms,
+		       uint64_t end_ms);
+/* A ring test has passed that began after the yes which turned the vote on. */
+void vote_confirmed(struct voter_state *s);
+/* For the report of each poll: is the voter turning the vote on? */
+bool vote_turning_on(const struct voter_state *s);
 
 /* May the voter poll a yes now for the ring that is expected next, before votequorum names it? Only
  * if this node is alone in the decision. The id of a ring does not name its members, but one node

@@ -173,6 +173,7 @@ static void walk_publication(struct bytewalk *l, struct publication *p)
 		walk_members(l, &p->next);
 		bytewalk_u32(l, &p->ahead_ms);
 	}
+	/* turn_on_ms is only for the voter. */
 }
 
 static void walk_peer(struct bytewalk *l, struct peer_status *p)

@@ -136,6 +136,8 @@ void tracevalue_publication(struct linewalk *l, struct publication *p)
 		linewalk_u32(l, "for", &p->ahead_ms);
 		tracevalue_nodes(l, "next", &p->next.count, p->next.node_id, NULL, true);
 	}
+	if (linewalk_option(l, " turn_on", p->turn_on_ms != 0))
+		linewalk_u32(l, "needs", &p->turn_on_ms);
 }
 
 void tracevalue_poll(struct linewalk *l, struct event_poll *p)
@@ -147,6 +149,7 @@ void tracevalue_poll(struct linewalk *l, struct event_poll *p)
 	linewalk_u64(l, "start", &p->start_ms);
 	linewalk_u64(l, "end", &p->end_ms);
 	p->ahead = linewalk_option(l, " ahead", p->ahead);
+	p->turning_on = linewalk_option(l, " turning_on", p->turning_on);
 }
 
 void tracevalue_hello(struct linewalk *l, uint32_t *node_id, uint8_t *uuid, uint64_t *incarnation,

@@ -50,8 +50,8 @@ static void fullest_status(struct ipc_response *r)
 	s->arb.registered = true;
 	s->arb.quorate = true;
 	s->arb.leaving = true;
-	s->arb.publication = (struct publication){ 5,  ANSWER_YES, { 6, 7, 0 },	  8, 9,
-						   10, 11,	   { 1, { 12 } }, 13 };
+	s->arb.publication = (struct publication){ 5,  ANSWER_YES, { 6, 7, 0 },	  8,  9,
+						   10, 11,	   { 1, { 12 } }, 13, 0 };
 	s->arb.reason = REASON_GRANTED;
 	s->arb.arbiter_count = ARBITERS_MAX;
 	s->arb.grants = ARBITERS_MAX;
@@ -568,7 +568,7 @@ static void the_walk_knows_the_model_of_today(void **state)
 				 sizeof(struct decision_status),
 			 1336);
 	assert_int_equal(sizeof(struct arb_status) - ARBITERS_MAX * sizeof(struct disk_status),
-			 3752);
+			 3760);
 }
 
 int main(void)

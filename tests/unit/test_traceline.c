@@ -114,6 +114,7 @@ static void events_of_every_type_with_every_field_set_are_read_back(void **state
 		case EVENT_PUBLICATION:
 			e.u.publication = (struct publication){
 				.generation = 1,
+				.turn_on_ms = 3100,
 				.answer = ANSWER_NO,
 				.ring = { 2, 3, 0 },
 				.host_life = 4,
@@ -392,13 +393,13 @@ static void the_walk_knows_the_model_of_today(void **state)
 {
 	(void)state;
 	assert_int_equal(sizeof(struct policy), 120);
-	assert_int_equal(sizeof(struct publication), 320);
+	assert_int_equal(sizeof(struct publication), 328);
 	assert_int_equal(sizeof(struct event_poll), 48);
 	assert_int_equal(sizeof(struct disk_facts), 296);
 	assert_int_equal(sizeof(struct event_hello), 40);
 	assert_int_equal(sizeof(struct event_io), 48);
 	assert_int_equal(sizeof(struct event), 560);
-	assert_int_equal(sizeof(struct action), 336);
+	assert_int_equal(sizeof(struct action), 344);
 }
 
 int main(void)

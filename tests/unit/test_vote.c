@@ -333,6 +333,77 @@ static void without_a_publication_for_this_corosync_the_voter_says_no(void **sta
 	assert_int_equal(vote_unguided_ms(NOW, 450, NOW + 5000, 90), NOW + 5090);
 }
 
+/* ---- turning the vote on ---- */
+
+static enum answer turn_on(struct desk *d, enum ring_test test, uint64_t now_ms)
+{
+	struct voter_order o = vote_turn_on(&d->p, &d->s, test, now_ms);
+
+	if (o.answer != ANSWER_SILENT)
+		polled(d, o.answer, o.forced_no, now_ms);
+	return o.answer;
+}
+
+static void the_vote_is_turned_on_after_the_ring_test_and_the_cover(void **state)
+{
+	struct desk d;
+
+	(void)state;
+	decided_yes(&d);
+	d.p.turn_on_ms = 3100;
+	assert_int_equal(turn_on(&d, RING_TEST_WAIT, NOW), ANSWER_NO);
+	assert_int_equal(turn_on(&d, RING_TEST_WAIT, NOW + 1), ANSWER_SILENT);
+	assert_false(vote_turning_on(&d.s));
+	/* The poll is the request for the cover. */
+	assert_int_equal(turn_on(&d, RING_TEST_PASSED, NOW + 2), ANSWER_NO);
+	assert_true(vote_turning_on(&d.s));
+	assert_false(vote_needs_test(&d.p, &d.s, NOW + 3));
+	d.p.turn_on_ms = 0;
+	assert_true(vote_needs_test(&d.p, &d.s, NOW + 3));
+	assert_int_equal(turn_on(&d, RING_TEST_PASSED, NOW + 4), ANSWER_YES);
+	assert_true(vote_turning_on(&d.s));
+	vote_confirmed(&d.s);
+	assert_false(vote_turning_on(&d.s));
+	EXPECT(&d, NOW + 5, ANSWER_YES, false, NOW + 5 + REPEAT);
+}
+
+static void a_synchronisation_or_a_long_hold_needs_no_cover(void **state)
+{
+	struct desk d;
+
+	(void)state;
+	decided_yes(&d);
+	d.p.turn_on_ms = 3100;
+	assert_int_equal(turn_on(&d, RING_TEST_SYNC, NOW), ANSWER_YES);
+	assert_false(vote_turning_on(&d.s));
+	d.p.until_ms = NOW + 3100;
+	assert_int_equal(turn_on(&d, RING_TEST_PASSED, NOW + 1), ANSWER_NO);
+	assert_int_equal(turn_on(&d, RING_TEST_PASSED, NOW), ANSWER_YES);
+}
+
+static void a_yes_that_may_have_met_the_end_of_the_timer_is_unconfirmed(void **state)
+{
+	static const struct {
+		uint64_t start_ms, end_ms;
+		bool unconfirmed;
+	} yes[] = {
+		{ NOW + REPEAT, NOW + REPEAT + 90, false },
+		{ NOW + REPEAT, NOW + REPEAT + 91, true },
+		{ NOW + 3 * REPEAT - 2, NOW + 3 * REPEAT - 1, false },
+		{ NOW + 3 * REPEAT - 1, NOW + 3 * REPEAT, true },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(yes) / sizeof(yes[0]); i++) {
+		struct desk d;
+
+		decided_yes(&d);
+		polled(&d, ANSWER_YES, false, NOW);
+		vote_yes_returned(&d.p, &d.s, yes[i].start_ms, yes[i].end_ms);
+		assert_int_equal(vote_turning_on(&d.s), yes[i].unconfirmed);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -351,6 +422,9 @@ int main(void)
 		cmocka_unit_test(an_order_never_asks_to_be_judged_again_in_the_past),
 		cmocka_unit_test(
 			a_yes_whose_hold_passed_or_that_was_withdrawn_meanwhile_must_be_taken_back),
+		cmocka_unit_test(the_vote_is_turned_on_after_the_ring_test_and_the_cover),
+		cmocka_unit_test(a_synchronisation_or_a_long_hold_needs_no_cover),
+		cmocka_unit_test(a_yes_that_may_have_met_the_end_of_the_timer_is_unconfirmed),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -48,6 +48,7 @@ struct played {
 	_Atomic bool nameless;	     /* the other device has no name */
 	_Atomic bool registered;
 	_Atomic bool cast;
+	_Atomic bool breaks; /* the ring does, with the next yes */
 	_Atomic enum ring_test ring_test;
 	_Atomic uint32_t count;
 	struct {
@@ -166,6 +167,8 @@ enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring)
 		return RC_AGAIN;
 	}
 	atomic_store(&played->cast, yes);
+	if (yes && atomic_exchange(&played->breaks, false))
+		atomic_store(&played->ring_test, RING_TEST_WAIT);
 	if (n < POLLS_MAX) {
 		played->poll[n].yes = yes;
 		played->poll[n].seq = ring->seq;
@@ -735,6 +738,36 @@ static void a_restarted_voter_takes_its_device_over_during_a_synchronisation(voi
 	wait_polls(true, 1);
 }
 
+/* returns: the last report of a poll. */
+static struct event_poll last_report(void)
+{
+	static struct event_poll last;
+	struct event_poll e;
+
+	while (queue_take(&shm->polls.queue, &e, sizeof(e)) == sizeof(e))
+		last = e;
+	return last;
+}
+
+static void a_yes_waits_for_the_ring_and_is_reported_until_it_is_confirmed(void **state)
+{
+	(void)state;
+	wait_connected();
+	atomic_store(&played->ring_test, RING_TEST_WAIT);
+	publish(1, ANSWER_YES, 8, 60000);
+	wait_polls(false, 3);
+	assert_int_equal(polls(true), 0);
+	atomic_store(&played->breaks, true);
+	atomic_store(&played->ring_test, RING_TEST_PASSED);
+	wait_polls(true, 1);
+	publish(2, ANSWER_NO, 8, 0);
+	wait_polls(false, polls(false) + 2);
+	assert_true(last_report().turning_on);
+	atomic_store(&played->ring_test, RING_TEST_PASSED);
+	wait_polls(false, polls(false) + 3);
+	assert_false(last_report().turning_on);
+}
+
 static void begin_to_leave(void)
 {
 	wait_connected();
@@ -805,6 +838,7 @@ int main(void)
 		VOTER_TEST(a_refusal_is_explained_by_its_key_once_and_ends),
 		VOTER_TEST(the_device_is_registered_only_in_a_ring_that_carries_messages),
 		VOTER_TEST(a_restarted_voter_takes_its_device_over_during_a_synchronisation),
+		VOTER_TEST(a_yes_waits_for_the_ring_and_is_reported_until_it_is_confirmed),
 		VOTER_TEST(a_stop_in_a_broken_ring_leaves_the_device_registered),
 		VOTER_TEST(a_stop_answers_the_next_ring_and_then_unregisters),
 		VOTER_TEST(a_device_without_a_name_asks_for_a_restart_of_corosync),

@@ -50,6 +50,11 @@ struct voter {
 	uint32_t ahead_polls;
 };
 
+static uint64_t lesser(uint64_t a, uint64_t b)
+{
+	return a < b ? a : b;
+}
+
 static void voter_publish(struct voter *v)
 {
 	LATEST_PUT(&v->m->voter, &v->report);
@@ -329,6 +334,7 @@ static bool voter_poll(struct voter *v, enum answer answer, bool forced_no, enum
 	struct event_poll e = { .generation = v->pub.generation,
 				.ring = v->state.ring,
 				.answer = answer,
+				.turning_on = vote_turning_on(&v->state),
 				.start_ms = clock_now_ms() };
 	bool repeated = answer == ANSWER_YES && v->state.polled &&
 			v->state.polled_answer == ANSWER_YES &&
@@ -338,6 +344,9 @@ static bool voter_poll(struct voter *v, enum answer answer, bool forced_no, enum
 	*rc = vq_poll(voter_device, answer == ANSWER_YES, &v->state.ring);
 	e.end_ms = clock_now_ms();
 	e.ok = *rc == RC_OK;
+	if (e.ok && answer == ANSWER_YES)
+		vote_yes_returned(&v->pub, &v->state, e.start_ms, e.end_ms);
+	e.turning_on = vote_turning_on(&v->state);
 	v->state.polled = e.ok;
 	v->state.polled_generation = v->pub.generation;
 	v->state.polled_answer = answer;
@@ -375,26 +384,50 @@ static bool voter_check_again(struct voter *v)
 	       voter_poll(v, ANSWER_NO, true, &rc) || rc != RC_GONE;
 }
 
+/* What to poll now by the newest publication. */
+static struct voter_order voter_order(struct voter *v)
+{
+	struct voter_state *s = &v->state;
+	enum ring_test test = RING_TEST_WAIT;
+	struct voter_order order;
+	struct vq_info info;
+	uint64_t now;
+
+	if (s->unconfirmed && ringtest_ask(v->node_id) == RING_TEST_PASSED)
+		vote_confirmed(s);
+	memset(&v->pub, 0, sizeof(v->pub));
+	(void)LATEST_GET(&v->m->publication, &v->pub);
+	now = clock_now_ms();
+	order = vote_judge(&v->pub, s, now);
+	if (order.answer == ANSWER_YES && !voter_has_room(v)) {
+		order.answer = ANSWER_NO;
+		order.forced_no = true;
+	}
+	/* An old message or its timer may have turned the vote off, so ask votequorum. */
+	if (order.answer != ANSWER_YES || vq_getinfo(0, &info) != RC_OK || info.cast_vote) {
+		s->asks_cover = false;
+	} else {
+		if (vote_needs_test(&v->pub, s, now))
+			test = ringtest_ask(v->node_id);
+		order = vote_turn_on(&v->pub, s, test, now);
+		order.again_ms = lesser(order.again_ms, now + VOTER_POLL_RETRY_MS);
+	}
+	if (s->unconfirmed)
+		order.again_ms = lesser(order.again_ms, now + VOTER_POLL_RETRY_MS);
+	return order;
+}
+
 /* Judge and poll until nothing is due.  out: again_ms, when to judge again.
  * returns: false when the connection is gone. */
 static bool voter_judge_polls(struct voter *v, uint64_t *again_ms)
 {
 	for (int round = 0; round < 4; round++) {
-		struct voter_order order;
-		uint64_t start_ms;
+		struct voter_order order = voter_order(v);
 		enum rc rc;
 
-		memset(&v->pub, 0, sizeof(v->pub));
-		(void)LATEST_GET(&v->m->publication, &v->pub);
-		start_ms = clock_now_ms();
-		order = vote_judge(&v->pub, &v->state, start_ms);
 		*again_ms = order.again_ms;
 		if (order.answer == ANSWER_SILENT)
 			return true;
-		if (order.answer == ANSWER_YES && !voter_has_room(v)) {
-			order.answer = ANSWER_NO;
-			order.forced_no = true;
-		}
 		if (!voter_poll(v, order.answer, order.forced_no, &rc)) {
 			if (rc == RC_NOTFOUND) {
 				v->state.registered = v->report.registered = false;
@@ -421,6 +454,7 @@ static bool voter_poll_ahead(struct voter *v)
 	struct event_poll e = { .generation = v->pub.generation,
 				.answer = ANSWER_YES,
 				.ahead = true,
+				.turning_on = vote_turning_on(&v->state),
 				.start_ms = now };
 	bool may = vote_ahead(&v->pub, &v->state, now, &e.ring);
 	enum rc rc;
@@ -561,11 +595,6 @@ static void voter_finish(struct voter *v)
 	if (atomic_load(&v->m->left) != 0 && v->state.registered)
 		voter_unregister(v);
 	vq_close();
-}
-
-static uint64_t lesser(uint64_t a, uint64_t b)
-{
-	return a < b ? a : b;
 }
 
 /* One round of the loop while connected.  returns: false when the connection is gone. */

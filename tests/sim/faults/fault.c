@@ -98,6 +98,18 @@ void fault_impair(struct world *w)
 			fault_do(w, OP_PATH_LOST, &w->node[i], i % 2, 0);
 }
 
+void fault_turned_on(struct world *w, struct node *n)
+{
+	uint32_t cut = n->voter.cut_at_yes;
+
+	n->voter.cut_at_yes = 0;
+	if (cut == 0 || w->plan.calm)
+		return;
+	isolate(w, n);
+	if (cut > 1)
+		fault_do(w, OP_PATH_HANG, n, cut - 1, 0);
+}
+
 static uint64_t until(const struct world *w, uint32_t ms)
 {
 	return w->now + ms * MS;
@@ -431,6 +443,9 @@ void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint3
 		break;
 	case OP_LEAVE:
 		proc_leave(w, n);
+		break;
+	case OP_CUT_AT_YES:
+		n->voter.cut_at_yes = param + 1;
 		break;
 	case OP_HELLO_LOST:
 		n->decider.hello_lost_until = until(w, param);

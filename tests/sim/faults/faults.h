@@ -10,6 +10,7 @@
  * - A write fails and lands nevertheless, is torn, or has no outcome for a long time.
  * - Requests to a witness and its answers are lost or late. The witness pauses, restarts, loses
  *   power, or is away without its files.
+ * - Votequorum's own messages wait in a broken ring, and replace a later poll.
  * - Nodes reload times and node lists one after the other. Ring ids are used again.
  * - The fencer fails, comes late, or reports success and kills nobody.
  * With one store they begin when the cluster has started.  With several they may hit its very first
@@ -24,7 +25,7 @@
  * - A clock is at most 1 % too fast or too slow, and never goes back.
  * - A failed write lands within late_ms of its node's clock, or never.
  * - A read shows each copy as it was at one instant between the start and the end of the read.
- * - Votequorum forgets a vote when its timer ends. No message of an earlier ring changes a vote.
+ * - Votequorum forgets a vote when its timer ends.
  * - One daemon runs on a node. Messages between its processes are neither lost nor changed.
  * - At the end of a schedule all faults are healed, so that the right nodes must get the vote.
  */
@@ -88,6 +89,9 @@ enum op {
 	OP_DISK_BACK, /* restore all of them */
 	OP_SLOT_BACK, /* restore only the slot of this node */
 	OP_ROT,	      /* its slot does not verify: param, enum rot */
+	/* The node is cut off right after its next yes that turns the vote on. Its paths then hang
+	 * for param ms. */
+	OP_CUT_AT_YES,
 	/* of stories only */
 	OP_INSTALL,   /* the daemon, where there was none */
 	OP_SLOW,      /* param: ms that every answer of its disk comes late */
@@ -177,6 +181,8 @@ void fault_hook(struct world *w, uint32_t watched, enum op op, uint32_t target, 
 void fault_ring(struct world *w, uint64_t members, uint64_t at);
 /* part: a number for each node; equal numbers can talk to each other. */
 void fault_split(struct world *w, const uint32_t *part);
+/* A poll of n has just turned its vote on, outside a synchronisation. */
+void fault_turned_on(struct world *w, struct node *n);
 void fault_impair(struct world *w);
 /* All nodes reload this list at once. */
 void fault_nodelist(struct world *w, uint64_t listed);
@@ -191,6 +197,7 @@ void random_gentle(struct world *w); /* after which no node may lose its quorum 
 
 void pattern(struct world *w);
 void pattern_late_hooks(struct world *w);
+void pattern_old_yes(struct world *w);
 
 /* ---- combined_faults.c: several things at once ---- */
 

@@ -167,6 +167,26 @@ static bool pattern_reload(struct world *w, uint32_t v)
 	return true;
 }
 
+/* v loses its vote by a pause of its paths, and is cut off around the time when it gets the vote
+ * back. This has its own random numbers. */
+void pattern_old_yes(struct world *w)
+{
+	struct rng r = { w->seed ^ 0x01d7e5 };
+	uint32_t v = (uint32_t)rng_below(&r, w->nodes);
+	uint32_t pause_ms = (uint32_t)rng_range(&r, w->policy.hold_ms, 2 * w->policy.dead_ms);
+	uint64_t at = w->now + rng_below(&r, w->plan.heal_at - w->now);
+
+	if (!class_any_day(w) || !rng_chance(&r, 2500))
+		return;
+	fault_later_on(w, at, OP_STALL_NODE, v, pause_ms, (1u << w->stores) - 1);
+	if (rng_chance(&r, 3000))
+		fault_later(w, at + rng_below(&r, pause_ms * MS), OP_ISOLATE, v, 0);
+	else
+		fault_later(w, at, OP_CUT_AT_YES, v,
+			    rng_chance(&r, 5000) ? 3 * (uint32_t)w->x_ms : 0);
+	fault_later(w, at + w->plan.bound_us / 2, OP_MERGE, 0, 0);
+}
+
 void pattern(struct world *w)
 {
 	uint32_t v = (uint32_t)rng_below(&w->frng, w->nodes);

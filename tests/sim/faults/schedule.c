@@ -250,6 +250,7 @@ static void faults(struct world *w)
 	corruption_plan(w);
 	ringid_days(w);
 	witness_plan(w);
+	pattern_old_yes(w);
 	/* Not two things at once, because a write that lands late renews the takeover time.  A
 	 * store that is away would show it later still. */
 	if (impaired) {

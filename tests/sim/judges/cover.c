@@ -122,4 +122,5 @@ const char *const cover_name[COVER_COUNT] = {
 	"slots without a valid copy on one of several stores",
 	"nodes that return to another slot",
 	"schedules in which an emptied store shows a slot as unwritten",
+	"yes messages that come back after a later poll",
 };

@@ -30,6 +30,7 @@ struct violation {
 struct shorter {
 	uint64_t at_ms;
 	uint64_t x_ms; /* takeover time that the slot published then */
+	uint32_t d_ms; /* counted time that was configured until then */
 };
 
 /* Of one node and one store.  Times in ms are of the node's own clock. */
@@ -148,6 +149,7 @@ enum outside {
 	OUTSIDE_ARMED_AGAIN,
 	OUTSIDE_RELOADED,
 	OUTSIDE_FORGOTTEN,
+	OUTSIDE_OLD_YES,
 	OUTSIDE_COUNT,
 	GUARANTEED = OUTSIDE_COUNT,
 };

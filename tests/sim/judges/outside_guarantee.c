@@ -3,6 +3,7 @@
  * sim: which counted votes S1 leaves to fencing and watchdogs (doc/safety.md, Limits), judged from
  * what happened to nodes, clocks and disks.
  */
+#include "model/timing.h"
 #include "tests/sim/world/world.h"
 
 const char *const outside_text[OUTSIDE_COUNT] = {
@@ -11,6 +12,7 @@ const char *const outside_text[OUTSIDE_COUNT] = {
 	[OUTSIDE_ARMED_AGAIN] = "timer armed again, voter dead or its call hangs",
 	[OUTSIDE_RELOADED] = "longer times reloaded, daemon dead",
 	[OUTSIDE_FORGOTTEN] = "nobody left who saw what the disk lost",
+	[OUTSIDE_OLD_YES] = "queued yes, voter held up or next ring late",
 };
 
 /* Does the hold last that a daemon has which was restarted at that time? */
@@ -158,6 +160,18 @@ bool outside_forgetful(const struct world *w, const struct node *n)
 	return n->history.published_by != n->incarnation;
 }
 
+/* A yes has come back from votequorum's queue. Only a voter that has run ever since ends it. The
+ * other nodes wait only for a poll that was in time, and for one change of the ring. */
+static bool old_yes_unguarded(const struct world *w, const struct node *n)
+{
+	struct policy p = config_policy(w, n);
+	uint64_t sent_at = n->vq.old_yes_at;
+
+	return n->vq.old_yes_late || !proc_runs(n, PROC_VOTER) || n->voter.started_at > sent_at ||
+	       n->voter.on_at > sent_at || hung(w, n) ||
+	       w->now > sent_at + (timing_detection_ms(&p) + p.sync_timeout_ms + p.timeout_ms) * MS;
+}
+
 /* These cases are the limits of S1, and there are no others. */
 enum outside outside_guarantee(const struct world *w, const struct node *n)
 {
@@ -168,6 +182,8 @@ enum outside outside_guarantee(const struct world *w, const struct node *n)
 
 	if (v->frozen || w->now < v->thawed_until)
 		return OUTSIDE_FROZEN;
+	if (v->old_yes_at != 0)
+		return old_yes_unguarded(w, n) ? OUTSIDE_OLD_YES : GUARANTEED;
 	/* Votequorum's timer stood still for so long, or the hold did. */
 	if (w->now <= v->d_until && w->now + v->stood_us > v->d_until &&
 	    (dead || hung(w, n) || (n->voter.poll.active && n->voter.poll.answer == ANSWER_NO)))

@@ -135,7 +135,7 @@ static void check_times(struct world *w, const struct node *n, struct record *r,
 		return;
 	/* A store that was away may get a time that the others have had for long. */
 	published = r->has_submitted ? newest_of_all(w, n, r)->slot.timings : timings_on_most(w, n);
-	if (t->d_ms < published.d_ms)
+	if (t->d_ms < published.d_ms && t->d_ms < r->shorter[SHORTER_D].d_ms)
 		check_shorter(w, n, &r->shorter[SHORTER_D], b, "D");
 	if (t->poll_ms < published.poll_ms)
 		check_shorter(w, n, &r->shorter[SHORTER_HOLD], b, "P");
@@ -169,6 +169,10 @@ static void shorter_on(const struct world *w, const struct node *n, struct recor
 		left_ms = n->conf.hold_ms;
 	if (!w->plain && t.hold_ms > left_ms)
 		t.hold_ms = (uint32_t)left_ms;
+	/* Of the counted time, only the part counts that is configured. */
+	r->shorter[kind].d_ms = n->conf.timeout_ms + n->conf.sync_timeout_ms;
+	if (t.d_ms > r->shorter[kind].d_ms)
+		t.d_ms = r->shorter[kind].d_ms;
 	r->shorter[kind].at_ms = now_ms;
 	r->shorter[kind].x_ms = last != NULL ? timing_x_ms(&t) : 0;
 }
@@ -190,6 +194,10 @@ void contents_submit(struct world *w, struct node *n, uint32_t store, struct blo
 	if (n->vq.blind[store] == BLIND)
 		n->vq.blind[store] = BLIND_WROTE;
 	check_times(w, n, r, b);
+	/* The longer counted time is over. It may grow for a while again, to cover a yes. */
+	for (uint32_t s = 0; s < w->stores; s++)
+		if (b->slot.timings.d_ms < n->record[s].shorter[SHORTER_D].d_ms)
+			n->record[s].shorter[SHORTER_D].d_ms = 0;
 	if (r->denied)
 		fail(w, "S6: node %u writes on, and the disk did not show its last block", n->id);
 	/* Any store shows whose slot it is, as of the start of a read. */

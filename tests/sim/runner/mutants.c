@@ -49,6 +49,10 @@ static const struct mutant_rule {
 	{ "outlived_nodes_stop_at_once", 0, 0, "paused-10s" },
 	{ "a_missed_no_is_polled", 0, 0, "voter-back-alone" },
 	{ "rings_have_members", 0, 0, "ring-id-again" },
+	/* votequorum's own messages */
+	{ "a_yes_waits_for_the_ring", 0, 0, "old-yes-broken-ring" },
+	{ "an_unconfirmed_yes_may_return", 0, 0, "old-yes-late-cut" },
+	{ "a_queued_yes_is_waited_for", 0, 0, "old-yes-silent" },
 	/* blocks */
 	{ "a_complete_copy_is_kept", ANY, 100, NULL },
 	{ "the_map_is_agreed_on", ANY, 2000, NULL },

@@ -51,7 +51,7 @@ static bool has_number(enum op op)
 	       op == OP_PATH_HANG || op == OP_PATH_LOST || op == OP_WRITE_FAULT ||
 	       op == OP_HELLO_LOST || op == OP_WEIGHT || op == OP_UNFIT || op == OP_RELOAD ||
 	       op == OP_DEVICE || op == OP_ROT || op == OP_SLOW || op == OP_STORE_FAILS ||
-	       op == OP_STORE_HANGS || op == OP_STORE_SLOW;
+	       op == OP_STORE_HANGS || op == OP_STORE_SLOW || op == OP_CUT_AT_YES;
 }
 
 static bool of_network(enum op op)

@@ -49,6 +49,8 @@ static void run(struct world *w, uint64_t ms)
 /* Cut node 0 off and wait until just after its new ring. */
 static void isolate(struct world *w)
 {
+	poll(w, &w->node[0], w->node[0].vq.cast);
+	run(w, 5); /* no message is left in the ring */
 	w->net.part[0] = 1;
 	totem_topology(w);
 	while (w->node[0].vq.ring >= 0 && w->net.ring[w->node[0].vq.ring].members != slot_bit(0)) {
@@ -86,6 +88,24 @@ static void yes_counts_until_timeout_after_the_last_poll(void)
 	EXPECT(!n->vq.cast && !n->vq.alive);
 	run(w, 5);
 	EXPECT(!n->vq.quorate && !n->vq.told);
+	world_close(w);
+}
+
+static void a_yes_of_a_broken_ring_comes_back_and_starts_no_timer(void)
+{
+	struct world *w = cluster(2);
+	struct node *n = &w->node[0];
+
+	poll(w, n, true);
+	w->net.part[0] = 1;
+	isolate(w);
+	run(w, w->policy.sync_timeout_ms - 3);
+	EXPECT(n->vq.cast && n->vq.sync);
+	run(w, 60000);
+	EXPECT(n->vq.cast && n->vq.quorate && n->vq.told && n->vq.timer_at == 0);
+	poll(w, n, false);
+	run(w, 5);
+	EXPECT(!n->vq.cast && !n->vq.told);
 	world_close(w);
 }
 
@@ -213,6 +233,7 @@ int selftest_run(void)
 {
 	one_ring_is_quorate_without_the_device();
 	yes_counts_until_timeout_after_the_last_poll();
+	a_yes_of_a_broken_ring_comes_back_and_starts_no_timer();
 	each_node_counts_its_own_yes();
 	ring_change_keeps_the_yes_for_sync_timeout();
 	any_valid_poll_ends_the_wait();

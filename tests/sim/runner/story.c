@@ -68,6 +68,7 @@ static const struct {
 	{ "path-error", OP_PATH_ERROR },
 	{ "path-hang", OP_PATH_HANG },
 	{ "write-fault", OP_WRITE_FAULT },
+	{ "cut-at-yes", OP_CUT_AT_YES },
 	{ "hello-lost", OP_HELLO_LOST },
 	{ "delay-install", OP_DELAY_INSTALL },
 	{ "reload", OP_RELOAD },

@@ -40,6 +40,16 @@ struct network {
 	uint64_t install_delay_node; /* one node + 1 that installs its next ring late */
 };
 
+/* A message of a node to itself, on its way round the ring. */
+struct own_message {
+	uint64_t sent_at, due_at;
+	bool late;  /* it comes from a poll that took longer than poll_ms */
+	bool probe; /* of the voter's ring test; otherwise votequorum's flags: */
+	bool alive, cast;
+};
+
+enum { OWN_MESSAGES = 64 };
+
 /* votequorum on one node, in one life of its corosync. */
 struct vq {
 	bool up, frozen;
@@ -60,8 +70,12 @@ struct vq {
 	uint64_t peers_registered;
 	bool quorate; /* getinfo */
 	bool told;    /* libquorum's notification */
+	struct own_message queued[OWN_MESSAGES];
+	uint32_t queued_count;
 	/* for the judges */
-	uint64_t cast_at;	  /* since when it counts a yes without a break */
+	uint64_t cast_at;    /* since when it counts a yes without a break */
+	uint64_t old_yes_at; /* the yes that counts came back in a message of then; 0: no */
+	bool old_yes_late;
 	int yes_ring;		  /* ring of the last accepted yes */
 	struct number yes_number; /* the grant that this yes rests on */
 	uint32_t rings_since_poll;
@@ -90,6 +104,8 @@ struct device {
 void vq_start(struct world *w, struct node *n);
 void vq_stop(struct world *w, struct node *n, bool announced);
 bool vq_poll(struct world *w, struct node *n, const struct ring_id *ring, bool yes);
+/* The voter sends itself a message.  voter_probe_back() follows. */
+void vq_probe(struct world *w, struct node *n);
 void vq_register(struct world *w, struct node *n);
 void vq_unregister(struct world *w, struct node *n);
 /* n's configuration has no quorum.device for ms, then it has one again. */

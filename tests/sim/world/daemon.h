@@ -75,7 +75,7 @@ struct poll {
 	bool active, send_due, handling, handle_due, return_due;
 	struct ring_id ring;
 	enum answer answer;
-	bool forced, ok, ahead;
+	bool forced, ok, ahead, turning_on;
 	uint64_t generation, start_ms, start_us, end_us, until_ms;
 };
 
@@ -92,6 +92,9 @@ struct voter {
 	uint64_t on_at;	     /* it went on after it was stopped, or after corosync kept it out */
 	uint64_t hung_until; /* end of what was armed while its last call hung */
 	uint64_t ipc_hang_until;
+	uint64_t probe_at;	/* the ring test under way began; 0: there is none */
+	uint64_t probe_back_at; /* 0: its message is not back yet */
+	uint32_t cut_at_yes;	/* OP_CUT_AT_YES: its param + 1; 0: nothing happens */
 };
 
 /* process.c */
@@ -138,6 +141,7 @@ void voter_wake(struct world *w, struct node *n);
 void voter_notify(struct world *w, struct node *n); /* something at votequorum changed */
 void voter_event(struct world *w, struct node *n, const struct ev *e);
 void voter_poll_handled(struct world *w, struct node *n, const struct ev *e);
+void voter_probe_back(struct world *w, struct node *n, uint64_t sent_at);
 void voter_poll_over(struct world *w, struct node *n);
 /* votequorum has taken n's next ring: a poll for it may have been on its way already. */
 void voter_poll_ahead(struct world *w, struct node *n);

@@ -7,6 +7,9 @@
  * timer of the device runs. A new ring keeps the yes, arms the timer with sync_timeout, and makes
  * the synchronisation wait for any valid poll. A changed flag counts when the message about it has
  * gone round the ring.
+ *
+ * A node also takes its flags from its own messages. Those of a broken ring wait until the next
+ * synchronisation is over, and then replace what was polled meanwhile. They start no timer.
  */
 #include <string.h>
 
@@ -53,11 +56,30 @@ static void recalculate(struct world *w, struct node *n)
 	}
 }
 
+/* Messages of a synchronisation have a queue of their own, and arrive before it ends. */
+static void send(struct world *w, struct node *n, bool probe)
+{
+	struct vq *v = &n->vq;
+	uint64_t at = w->now + totem_rotation_us(w);
+	bool late = w->now > n->voter.poll.start_us + n->conf.poll_ms * MS;
+
+	queue_push(w, at, EV_NODEINFO, n->index, v->epoch, (uint64_t)v->ring);
+	if (v->sync)
+		return;
+	CHECK(v->queued_count < OWN_MESSAGES);
+	v->queued[v->queued_count++] = (struct own_message){ w->now, at,       late,
+							     probe,  v->alive, v->cast };
+}
+
 static void send_nodeinfo(struct world *w, struct node *n)
 {
 	if (n->vq.ring >= 0)
-		queue_push(w, w->now + totem_rotation_us(w), EV_NODEINFO, n->index, n->vq.epoch,
-			   (uint64_t)n->vq.ring);
+		send(w, n, false);
+}
+
+void vq_probe(struct world *w, struct node *n)
+{
+	send(w, n, true);
 }
 
 static void arm_us(struct world *w, struct node *n, uint64_t us)
@@ -95,6 +117,7 @@ static void cast_ended(struct node *n)
 {
 	n->vq.cast = false;
 	n->vq.yes_ring = -1;
+	n->vq.old_yes_at = 0;
 	n->vq.late = n->vq.overdue = false;
 }
 
@@ -111,6 +134,7 @@ bool vq_poll(struct world *w, struct node *n, const struct ring_id *ring, bool y
 	}
 	v->alive = true;
 	v->cast = yes;
+	v->old_yes_at = 0;
 	if (yes && !cast)
 		v->cast_at = w->now;
 	v->poll_at = w->now;
@@ -260,6 +284,44 @@ static void ring_activate(struct world *w, int ring)
 		n->vq.sync = false;
 		check_quorate(w, n);
 		voter_notify(w, n);
+		if (n->vq.queued_count != 0)
+			queue_push(w, w->now + totem_rotation_us(w), EV_NODEINFO, n->index,
+				   n->vq.epoch, (uint64_t)ring);
+	}
+}
+
+static void take_own_flags(struct world *w, struct node *n, const struct own_message *m)
+{
+	struct vq *v = &n->vq;
+
+	v->alive = m->alive;
+	if (m->cast == v->cast)
+		return;
+	TRACE(w, "node %u: an old %s comes back", n->id, m->cast ? "yes" : "no");
+	w->cover[COVER_OLD_YES] += m->cast;
+	cast_ended(n);
+	v->cast = m->cast;
+	if (m->cast) {
+		v->cast_at = w->now;
+		v->old_yes_at = m->sent_at;
+		v->old_yes_late = m->late;
+	}
+	check_counts(w);
+	recalculate(w, n);
+}
+
+static void take_own_messages(struct world *w, struct node *n)
+{
+	struct vq *v = &n->vq;
+
+	while (!v->sync && v->queued_count != 0 && v->queued[0].due_at <= w->now) {
+		struct own_message m = v->queued[0];
+
+		memmove(v->queued, v->queued + 1, --v->queued_count * sizeof(m));
+		if (m.probe)
+			voter_probe_back(w, n, m.sent_at);
+		else if (v->registered)
+			take_own_flags(w, n, &m);
 	}
 }
 
@@ -267,6 +329,7 @@ static void nodeinfo(struct world *w, struct node *sender, int ring)
 {
 	if (sender->vq.ring != ring || retry(w, EV_NODEINFO, sender->index, sender->vq.epoch, ring))
 		return; /* the next ring's sync carries it */
+	take_own_messages(w, sender);
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		struct node *n = &w->node[i];
 		uint64_t bit = slot_bit(sender->index);

@@ -29,6 +29,7 @@ static void poll_begin(struct world *w, struct node *n, enum answer answer, bool
 	p->ahead = false;
 	p->answer = answer;
 	p->forced = forced;
+	p->turning_on = vote_turning_on(&n->voter.vs);
 	p->ok = false;
 	p->generation = n->voter.page.generation;
 	p->until_ms = n->voter.page.until_ms;
@@ -73,10 +74,14 @@ void voter_poll_handled(struct world *w, struct node *n, const struct ev *e)
 	}
 	p->handling = false;
 	if (n->vq.epoch == e->epoch) {
+		bool cast = n->vq.cast;
+
 		p->ok = vq_poll(w, n, &p->ring, p->answer == ANSWER_YES);
 		if (p->ok)
 			check_poll(w, n, p->answer == ANSWER_YES, p->start_us);
 		check_counts(w);
+		if (!cast && n->vq.cast && !n->vq.sync)
+			fault_turned_on(w, n);
 	}
 	queue_push(w, w->now + latency_ipc(w), EV_POLL_RETURN, n->index, n->proc[PROC_VOTER].epoch,
 		   0);
@@ -90,6 +95,7 @@ static void poll_report(struct world *w, struct node *n, bool ok)
 	e.arbiter_index = 0;
 	e.u.poll.generation = n->voter.poll.generation;
 	e.u.poll.ahead = n->voter.poll.ahead;
+	e.u.poll.turning_on = n->voter.poll.turning_on;
 	e.u.poll.ring = n->voter.poll.ring;
 	e.u.poll.answer = n->voter.poll.answer;
 	e.u.poll.ok = ok;
@@ -112,7 +118,7 @@ static void voter_exit(struct world *w, struct node *n)
 	n->proc[PROC_VOTER].epoch++;
 	n->voter.orphan = false;
 	if (n->voter.left && n->voter.vs.host_life != 0 && n->vq.up &&
-	    n->vq.life == n->voter.vs.host_life)
+	    n->vq.life == n->voter.vs.host_life && !n->vq.sync && totem_ring_intact(w, n->vq.ring))
 		vq_unregister(w, n);
 	n->voter.left = false;
 }
@@ -129,6 +135,9 @@ static void poll_return(struct world *w, struct node *n)
 		return;
 	if (w->now > p->start_us + (uint64_t)w->policy.poll_ms * 1010)
 		n->voter.hung_until = n->vq.timer_at;
+	if (yes)
+		vote_yes_returned(&n->voter.page, &n->voter.vs, p->start_ms, end_ms);
+	p->turning_on = vote_turning_on(&n->voter.vs);
 	n->voter.vs.polled = p->ok;
 	n->voter.vs.polled_generation = p->generation;
 	n->voter.vs.polled_answer = p->answer;
@@ -161,6 +170,53 @@ static void poll_return(struct world *w, struct node *n)
 	}
 }
 
+void voter_probe_back(struct world *w, struct node *n, uint64_t sent_at)
+{
+	if (n->voter.probe_at == 0 || sent_at < n->voter.probe_at)
+		return;
+	n->voter.probe_back_at = w->now;
+	queue_push(w, w->now + latency_ipc(w), EV_VOTER_WAKE, n->index, n->proc[PROC_VOTER].epoch,
+		   0);
+}
+
+static enum ring_test ring_test(struct world *w, struct node *n)
+{
+	struct voter *v = &n->voter;
+	bool fresh = v->probe_back_at != 0 && w->now <= v->probe_back_at + 20 * MS;
+
+	if (n->vq.life != v->vs.host_life || (v->probe_at != 0 && v->probe_back_at == 0))
+		return RING_TEST_WAIT;
+	v->probe_at = v->probe_back_at = 0;
+	if (n->vq.sync)
+		return RING_TEST_SYNC;
+	if (fresh)
+		return RING_TEST_PASSED;
+	v->probe_at = w->now;
+	vq_probe(w, n);
+	return RING_TEST_WAIT;
+}
+
+static struct voter_order voter_order(struct world *w, struct node *n)
+{
+	const struct publication *p = &n->voter.page;
+	struct voter_state *s = &n->voter.vs;
+	uint64_t now_ms = clock_local_ms(w, n);
+	struct voter_order o;
+
+	if (s->unconfirmed && ring_test(w, n) == RING_TEST_PASSED)
+		vote_confirmed(s);
+	o = vote_judge(p, s, now_ms);
+	if (o.answer != ANSWER_YES || n->vq.cast)
+		s->asks_cover = false;
+	else
+		o = vote_turn_on(p, s,
+				 vote_needs_test(p, s, now_ms) ? ring_test(w, n) : RING_TEST_WAIT,
+				 now_ms);
+	if (s->unconfirmed && n->voter.probe_at == 0 && o.again_ms > now_ms + 20)
+		o.again_ms = now_ms + 20;
+	return o;
+}
+
 void voter_wake(struct world *w, struct node *n)
 {
 	struct voter_order o;
@@ -176,7 +232,7 @@ void voter_wake(struct world *w, struct node *n)
 			voter_exit(w, n);
 		return;
 	}
-	o = vote_judge(&n->voter.page, &n->voter.vs, clock_local_ms(w, n));
+	o = voter_order(w, n);
 	if (o.answer != ANSWER_SILENT) {
 		poll_begin(w, n, o.answer, o.forced_no);
 		return;
@@ -245,6 +301,7 @@ static void voter_news(struct world *w, struct node *n)
 		n->voter.vs.ring = w->net.ring[v->ring].id;
 		n->voter.vs.members = totem_members(w, w->net.ring[v->ring].members);
 		n->voter.vs.polled = false;
+		n->voter.probe_at = n->voter.probe_back_at = 0;
 	}
 	if (v->ring >= 0 && n->voter.known.ring != v->ring)
 		voter_news_ring(w, n);
@@ -270,6 +327,7 @@ static void voter_news(struct world *w, struct node *n)
 
 		n->history.quorate_at = w->now;
 		n->voter.known.quorate = v->told;
+		n->voter.vs.polled = false; /* an old message may have replaced the last poll */
 		e.u.quorate = v->told;
 		decider_post(w, n, &e, CHANNEL_NEWS);
 	}
@@ -301,6 +359,7 @@ static void voter_connect(struct world *w, struct node *n)
 		voter_poll_over(w, n);
 	}
 	memset(&n->voter.vs, 0, sizeof(n->voter.vs));
+	n->voter.probe_at = n->voter.probe_back_at = 0;
 	n->voter.vs.host_life = n->vq.life;
 	n->voter.vs.unguided_ms = vote_unguided_ms(clock_local_us(n, n->voter.started_at) / 1000,
 						   n->conf.hold_ms, clock_local_ms(w, n),
