@@ -12,7 +12,8 @@ void check_quorate(struct world *w, struct node *n)
 		n->lasting.was_quorate = true;
 		return;
 	}
-	if (!n->lasting.was_quorate)
+	/* What votequorum counts during a synchronisation is announced to nobody. */
+	if (!n->lasting.was_quorate || (n->vq.sync && n->vq.told))
 		return;
 	n->lasting.was_quorate = false;
 	n->lasting.lost_at = w->now;
