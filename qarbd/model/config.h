@@ -36,13 +36,14 @@ struct policy {
 	uint32_t sync_timeout_ms; /* quorum.device.sync_timeout */
 	uint32_t token_ms;	  /* totem's, in force */
 	uint32_t consensus_ms;
-	uint32_t dead_ms;     /* a node that is silent for so long is dead; T in doc/protocol.md */
-	uint32_t interval_ms; /* default: dead_ms / 8 */
-	uint32_t hold_ms;     /* H; default: dead_ms / 2 */
-	uint32_t poll_ms;     /* P; default: dead_ms / 10 */
-	uint32_t settle_ms;   /* min(token + consensus, sync_timeout / 2) */
-	uint32_t late_ms;     /* after an I/O error: how long a write may still land */
-	uint32_t up_beats;    /* 3 */
+	uint32_t heartbeat_ms; /* totem's timer of heartbeat_failures_allowed; 0: off */
+	uint32_t dead_ms;      /* a node that is silent for so long is dead; T in doc/protocol.md */
+	uint32_t interval_ms;  /* default: dead_ms / 8 */
+	uint32_t hold_ms;      /* H; default: dead_ms / 2 */
+	uint32_t poll_ms;      /* P; default: dead_ms / 10 */
+	uint32_t settle_ms;    /* min(token + consensus, sync_timeout / 2) */
+	uint32_t late_ms;      /* after an I/O error: how long a write may still land */
+	uint32_t up_beats;     /* 3 */
 	uint32_t
 		outage_ms; /* how long a sole holder's vote lasts without the arbiter; 0: hold_ms */
 	bool poll_ahead;   /* decide on the next ring before it forms (core/ahead.c) */

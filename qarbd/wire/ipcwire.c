@@ -158,6 +158,7 @@ static void walk_policy(struct bytewalk *l, struct policy *p)
 	BYTEWALK_ENUM(l, enum cold_start, p->cold_start, COLD_START_ALL);
 	BYTEWALK_ENUM(l, enum cut_off, p->evict_cut_off, CUT_OFF_OFF);
 	bytewalk_u32(l, &p->witnesses);
+	bytewalk_u32(l, &p->heartbeat_ms);
 }
 
 static void walk_publication(struct bytewalk *l, struct publication *p)
@@ -501,6 +502,10 @@ static void walk_status(struct bytewalk *l, struct ipc_status *s)
 	if (has(l, SINCE_CHECKS)) {
 		walk_fitness(l, &s->fitness);
 		bytewalk_text(l, s->failing, sizeof(s->failing));
+	}
+	if (has(l, SINCE_ABLE)) {
+		bytewalk_u32(l, &s->quorum_votes);
+		bytewalk_u32(l, &s->expected_votes);
 	}
 	count = walk_arb_status(l, &s->arb);
 	for (uint32_t i = 0; i < count; i++) {

@@ -104,6 +104,8 @@ struct ipc_status {
 	char cluster_name[NAME_SIZE];
 	char other_device[NAME_SIZE]; /* that votequorum has registered; empty: none known */
 	enum ipc_wait_for_all wait_for_all;
+	uint32_t quorum_votes;		 /* as votequorum counts */
+	uint32_t expected_votes;	 /* likewise; 0: neither is known */
 	bool config_refused;		 /* by qarbd or by corosync: an older one is in force */
 	struct fitness fitness;		 /* of this node */
 	char failing[IPCWIRE_TEXT_SIZE]; /* names of its checks that fail */

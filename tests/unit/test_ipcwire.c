@@ -35,6 +35,8 @@ static void fullest_status(struct ipc_response *r)
 	fill_text(s->other_device, sizeof(s->other_device), 'o');
 	s->config_refused = true;
 	s->wait_for_all = IPC_WFA_WAITING;
+	s->quorum_votes = 44;
+	s->expected_votes = 599;
 	s->fitness = (struct fitness){ CHECKS_MAX, 5, 6, 7, true, true, 8 };
 	fill_text(s->failing, sizeof(s->failing), 'f');
 	s->node_count = NODES_MAX;
@@ -60,6 +62,7 @@ static void fullest_status(struct ipc_response *r)
 					 .cold_start = COLD_START_ALL,
 					 .evict_cut_off = CUT_OFF_OFF,
 					 .witnesses = 5,
+					 .heartbeat_ms = 764,
 					 .tie_breaker = TIE_NODE,
 					 .tie_node_id = 12,
 					 .workload = true,

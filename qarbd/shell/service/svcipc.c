@@ -193,8 +193,11 @@ static void svcipc_fill_status(struct ipc_status *s, const struct config *config
 {
 	static struct voter_report voter;
 
-	if (LATEST_GET(&svcipc_shm->voter, &voter) != 0)
+	if (LATEST_GET(&svcipc_shm->voter, &voter) != 0) {
 		memcpy(s->other_device, voter.other_device, sizeof(s->other_device));
+		s->quorum_votes = voter.quorum_votes;
+		s->expected_votes = voter.expected_votes;
+	}
 	memcpy(s->cluster_name, config->cluster_name, sizeof(s->cluster_name));
 	if (RULE(wait_for_all_is_reported))
 		s->wait_for_all = (enum ipc_wait_for_all)atomic_load(&svcipc_shm->wait_for_all);

@@ -105,6 +105,7 @@ struct voter_report {
 	bool cast_vote;			 /* what votequorum counts for this node now */
 	uint32_t total_votes;
 	uint32_t quorum_votes;
+	uint32_t expected_votes;
 	uint32_t device_votes;
 	bool listened; /* votequorum's listener was seen while connected */
 	int32_t corosync_pid;

@@ -523,6 +523,7 @@ static bool voter_look(struct voter *v)
 		v->report.cast_vote = info.cast_vote;
 		v->report.total_votes = info.total_votes;
 		v->report.quorum_votes = info.quorum_votes;
+		v->report.expected_votes = info.expected_votes;
 		v->report.device_votes = info.device_votes;
 		/* The flag may belong to another device. */
 		info.registered = info.registered && strcmp(info.device_name, voter_device) == 0;

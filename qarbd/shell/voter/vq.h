@@ -35,6 +35,7 @@ struct vq_info {
 	bool quorate;
 	uint32_t total_votes;
 	uint32_t quorum_votes;
+	uint32_t expected_votes;
 	uint32_t device_votes;
 	/* of the device that the cluster knows, whichever program registered it */
 	char device_name[256];
