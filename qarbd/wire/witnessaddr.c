@@ -64,6 +64,8 @@ static const char *take_port(const char **text, uint32_t *port)
 
 	while (*p >= '0' && *p <= '9' && n <= UINT16_MAX)
 		n = n * 10 + (uint32_t)(*p++ - '0');
+	if (*p == ',')
+		return "all hosts have the same port: write it once, after the last host";
 	if (strchr(p, ':') != NULL)
 		return "an IPv6 address stands in brackets: [2001:db8::1]";
 	if (n == 0 || n > UINT16_MAX || (*p != 0 && *p != '/' && *p != '?'))

@@ -30,6 +30,7 @@ static void what_is_wrong_is_explained(void **state)
 		{ "witness:a:65536", "a port is" },
 		{ "witness:a:99999999999999999999", "a port is" },
 		{ "witness:a:nbd", "a port is" },
+		{ "witness:192.0.2.9:10810,198.51.100.9:10810", "write it once" },
 		{ "witness:::1", "a host is" },
 		{ "witness:2001:db8::1", "in brackets" },
 		{ "witness:a/", "an export is" },
