@@ -107,6 +107,73 @@ static void a_secret_that_is_quoted_in_part_is_hidden(void **state)
 	(void)unlink(archive);
 }
 
+/* Each row stands in the section qarb.  `check` quotes most of them in its complaints. */
+static void no_spelling_lets_a_secret_out(void **state)
+{
+	static const struct {
+		const char *lines;
+		const char *shown;
+	} t[] = {
+		{ "on_arbiter: /no/notify --password=zq-made-up",
+		  "on_arbiter: /no/notify (left out)" },
+		{ "heuristics.db.program: /no/dbping zq-made-up",
+		  "program: /no/dbping (left out)" },
+		{ "exec_db: /no/dbping -u admin:zq-made-up", "exec_db: /no/dbping (left out)" },
+		{ "On-Arbiter:/no/notify\tzq-made-up", "On-Arbiter:/no/notify (left out)" },
+		{ "on_arbiter: /no/notify -pzq", "on_arbiter: /no/notify (left out)" },
+		{ "on_arbiter: /no/notify -v\r--user zq-made-up", "/no/notify (left out)" },
+		{ "on_arbiter: /no/notify\xc2\xa0zq-made-up", "on_arbiter: (left out)" },
+		{ "on_arbiter: /no/notify \\\n  --user zq-made-up", "\n   (left out)" },
+		{ "on_arbiter /no/notify zq-made-up", "\n (left out)" },
+		{ "on_arbiter=/no/notify -u zq-user:zq-made-up", "\n (left out)" },
+		{ "on_arbiter: /no/notify zq-made-up {", "on_arbiter: /no/notify (left out)" },
+		{ "heuristics.db.program: dbping<<<zq-made-up", "program: (left out)" },
+		{ "heuristics.db.arguments: -pzq-made-up", "arguments: (left out)" },
+		{ "password: zq", "password: (left out)" },
+		{ "api_token: zq-made-up", "api_token: (left out)" },
+		{ "witness: nbds://admin:zq-made-up@192.0.2.9", "witness: (left out)" },
+		{ "dead_ms: 3000 # ask zq-made-up", "dead_ms: 3000 (left out)" },
+		{ "heuristics { # zq: made-up\n} # zq-made-up", "{ (left out)\n} (left out)" },
+		/* Two secrets begin alike. */
+		{ "heuristics.a.program: /no/a --password=first-zq\n"
+		  "heuristics.b.program: /no/b --password=first-other-zq",
+		  "program: /no/b (left out)" },
+		/* These are no secrets. */
+		{ "gateway: 192.0.2.1 192.0.2.2\nwitness: [fe80::1%eth0]:10809/a,b\r\narbiter: "
+		  "{\n}",
+		  "gateway: 192.0.2.1 192.0.2.2\nwitness: [fe80::1%eth0]:10809/a,b\narbiter: "
+		  "{\n}" },
+	};
+	char text[1024];
+	int leaks = 0;
+
+	(void)state;
+	fixture_path("disk", archive);
+	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+		(void)snprintf(
+			text, sizeof(text),
+			"totem {\ncluster_name: demo\ntoken: 3000\n}\n"
+			"nodelist {\nnode {\nnodeid: 1\nname: node1\n}\n}\n"
+			"quorum {\nprovider: corosync_votequorum\ndevice {\nmodel: qarb\n"
+			"timeout: 1125\nsync_timeout: 2250\nqarb {\ndisk: san1\n%s\n}\n}\n}\n",
+			t[i].lines);
+		write_conf(text);
+		assert_int_equal(call(report_main, "report", "--config", conf, archive, NULL),
+				 COMMAND_DONE);
+		tar("-xO --wildcards '*/corosync.conf' '*/check.txt' '*/timing.txt'");
+		(void)unlink(archive);
+		has("token: 3000\n");
+		/* The name of the temporary file has random letters. */
+		for (char *at = strstr(listing, conf); at != NULL; at = strstr(at, conf))
+			memset(at, '_', strlen(conf));
+		if (strstr(listing, "zq") != NULL || strstr(listing, t[i].shown) == NULL) {
+			print_error("row %zu:\n%s\n", i, listing);
+			leaks++;
+		}
+	}
+	assert_int_equal(leaks, 0);
+}
+
 static void what_exists_is_not_overwritten(void **state)
 {
 	(void)state;
@@ -125,6 +192,7 @@ int main(void)
 		cmocka_unit_test(the_archive_has_what_a_bug_report_needs),
 		cmocka_unit_test(secrets_stay_here),
 		cmocka_unit_test(a_secret_that_is_quoted_in_part_is_hidden),
+		cmocka_unit_test(no_spelling_lets_a_secret_out),
 		cmocka_unit_test(what_exists_is_not_overwritten),
 	};
 

@@ -4,6 +4,7 @@
  * sent to strangers. So keys, passwords, arguments of programs and comments of the configuration
  * are left out, also where another output quotes them.
  */
+#include <ctype.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -15,13 +16,14 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "shell/config/config.h"
 #include "tool/shared/ctl.h"
 
 static const char report_help[] =
 	"Usage: qarbctl report [--config=FILE] [ARCHIVE]\n"
 	"Collect what a bug report needs in one tar archive: status, why, timing, check, "
 	"versions,\n"
-	"configuration and the flight recorder.  Keys, passwords, arguments of heuristics and\n"
+	"configuration and the flight recorder.  Keys, passwords, arguments of programs and\n"
 	"comments are left out.  ARCHIVE must not exist (default qarb-report-NODE-TIME.tar).\n"
 	"\n"
 	"  -c, --config=FILE     (default /etc/corosync/corosync.conf)\n";
@@ -30,8 +32,6 @@ enum {
 	TAR_BLOCK = 512,
 	/* A file of the flight recorder has 4 MiB. */
 	MEMBER_SIZE = 8 << 20,
-	SECRETS_MAX = 256,
-	SECRET_SIZE = 512,
 	/* A shorter text could be part of an ordinary word. */
 	SECRET_SHORTEST = 5,
 	SECRET_SURE = 12,
@@ -43,25 +43,30 @@ struct report {
 	char node[65];
 	time_t now;
 	const char *config;
-	bool given; /* the user has named the configuration file */
-	uint32_t secret_count;
-	char secret[SECRETS_MAX][SECRET_SIZE];
+	bool given;    /* the user has named the configuration file */
+	FILE *learned; /* writes to secrets */
+	char *secrets; /* each ends with a NUL */
+	size_t secrets_size;
 	size_t size; /* of the file in the archive that is being made */
 	char data[MEMBER_SIZE];
+	char original[MEMBER_SIZE];
 };
 
-/* A quoted secret may be cut, so search for its beginning. */
+/* A quoted secret may be cut, so search for its beginning. Search in the original, because two
+ * secrets may begin alike. */
 static void report_hide(struct report *r)
 {
-	for (uint32_t i = 0; i < r->secret_count; i++) {
-		const char *secret = r->secret[i];
+	const char *end = r->original + r->size;
+
+	memcpy(r->original, r->data, r->size);
+	for (size_t i = 0; i < r->secrets_size; i += strlen(r->secrets + i) + 1) {
+		const char *secret = r->secrets + i;
 		size_t length = strnlen(secret, SECRET_SURE);
-		char *end = r->data + r->size;
-		char *at = r->data;
+		const char *at = r->original;
 
 		while ((at = memmem(at, (size_t)(end - at), secret, length)) != NULL)
 			for (const char *p = secret; at < end && *p != 0 && *p == *at; p++)
-				*at++ = '*';
+				r->data[at++ - r->original] = '*';
 	}
 }
 
@@ -159,73 +164,100 @@ static void report_run(struct report *r, const char *name, int (*run)(int argc, 
 
 static void report_learn(struct report *r, const char *text, size_t length)
 {
-	while (length > 0 && strchr(" \t", text[length - 1]) != NULL)
+	if (length >= SECRET_SHORTEST)
+		(void)fprintf(r->learned, "%.*s%c", (int)length, text, 0);
+}
+
+/* Is the text a name, a number, a path, an address, or a list of them?  in: more, characters that
+ * are allowed in addition. */
+static bool report_is_plain(const char *text, size_t length, const char *more)
+{
+	for (size_t i = 0; i < length; i++)
+		if (!isalnum((unsigned char)text[i]) && strchr("/._-+:,%[]{", text[i]) == NULL &&
+		    strchr(more, text[i]) == NULL)
+			return false;
+	return length == 0 || text[0] != '-';
+}
+
+/* returns: how much of a value may be shown. Any key may hold a command, also a misspelled one. So
+ * the shape of the value decides, and only its first word is shown. */
+static size_t report_shown(const char *key, const char *value)
+{
+	static const char *const secret[] = { "key", "pass", "secret", "cred" };
+	static const char *const with_blanks[] = { "gateway", "disk", "witness",     "device",
+						   "label",   "name", "cluster_name" };
+	const char *dot = strrchr(key, '.');
+	const char *name = dot != NULL ? dot + 1 : key;
+	size_t word = strcspn(value, " \t");
+
+	/* The name of a file is no secret, and totem's token is a time. */
+	for (size_t i = 0; i < sizeof(secret) / sizeof(secret[0]); i++)
+		if (strcasestr(name, secret[i]) != NULL && strcmp(name, "keyfile") != 0)
+			return 0;
+	if (strcasestr(name, "token") != NULL && strspn(value, "0123456789") != word)
+		return 0;
+	for (size_t i = 0; i < sizeof(with_blanks) / sizeof(with_blanks[0]); i++)
+		if (strcmp(name, with_blanks[i]) == 0 &&
+		    report_is_plain(value, strlen(value), " \t"))
+			return strlen(value);
+	return report_is_plain(value, word, "") ? word : 0;
+}
+
+/* Learn what is left out of a line.  in: hidden, the end of value. */
+static void report_learn_value(struct report *r, const char *key, const char *value,
+			       const char *hidden)
+{
+	char quoted[CONFIG_LINE_SIZE];
+	size_t length = (size_t)snprintf(quoted, sizeof(quoted), "%s = %s", key, value);
+
+	/* A short secret is recognized by what a complaint quotes before it. */
+	if (strlen(hidden) < SECRET_SHORTEST && length >= SECRET_SHORTEST &&
+	    length < sizeof(quoted))
+		report_learn(r, quoted + length - SECRET_SHORTEST, SECRET_SHORTEST);
+	/* Corosync takes what is before a brace for the name of a section. */
+	length = strcspn(hidden, "{");
+	while (length > 0 && isblank((unsigned char)hidden[length - 1]))
 		length--;
-	if (length < SECRET_SHORTEST || length >= SECRET_SIZE || r->secret_count == SECRETS_MAX)
-		return;
-	memcpy(r->secret[r->secret_count], text, length);
-	r->secret[r->secret_count++][length] = 0;
-}
-
-/* The name of a key ends at its colon. */
-static bool report_secret_key(const char *key, size_t length)
-{
-	static const char *const parts[] = { "key", "pass", "secret", "cred" };
-	char name[256];
-
-	/* The name of a file is no secret. */
-	if (length == strlen("keyfile") && strncmp(key, "keyfile", length) == 0)
-		return false;
-	(void)snprintf(name, sizeof(name), "%.*s", (int)length, key);
-	for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++)
-		if (strcasestr(name, parts[i]) != NULL)
-			return true;
-	return false;
-}
-
-/* in: line, without its end. */
-static void report_config_line(struct report *r, FILE *out, const char *line)
-{
-	size_t blanks = strspn(line, " \t");
-	const char *colon = strchr(line, ':');
-	const char *value = colon != NULL ? colon + 1 + strspn(colon + 1, " \t") : line;
-	size_t key = colon != NULL ? (size_t)(colon - line) - blanks : 0;
-	size_t shown = strlen(line);
-
-	while (key > 0 && strchr(" \t", line[blanks + key - 1]) != NULL)
-		key--;
-	if (line[blanks] == '#') {
-		(void)fprintf(out, "%.*s#\n", (int)blanks, line);
-		return;
-	}
-	if (colon != NULL && report_secret_key(line + blanks, key)) {
-		shown = (size_t)(colon + 1 - line);
-	} else if (colon == NULL && strpbrk(line, "{}") == NULL && report_secret_key(line, shown)) {
-		/* Without a colon it is not known where the value begins. */
-		shown = blanks;
-	} else if (key == strlen("program") && strncmp(line + blanks, "program", key) == 0) {
-		size_t word = strcspn(value, " \t");
-
-		/* VARIABLE=value may stand before the program. */
-		if (memchr(value, '=', word) != NULL)
-			shown = (size_t)(colon + 1 - line);
-		else
-			shown = (size_t)(value - line) + word;
-	}
-	value = line + shown + strspn(line + shown, " \t");
-	report_learn(r, value, strlen(value));
+	report_learn(r, hidden, length);
+	report_learn(r, hidden, strlen(hidden));
 	/* Such a word may be quoted alone. */
-	for (const char *p = value; *p != 0; p += strspn(p, " \t")) {
+	for (const char *p = hidden; *p != 0; p += strspn(p, " \t")) {
 		size_t word = strcspn(p, " \t");
 
 		if (memchr(p, '=', word) != NULL)
 			report_learn(r, p, word);
 		p += word;
 	}
-	if (*value == 0)
+}
+
+/* in: line, without white space at its end. */
+static void report_config_line(struct report *r, FILE *out, const char *line)
+{
+	const char *start = line + strspn(line, " \t");
+	size_t length = strcspn(start, " \t:{}");
+	const char *mark = start + length + strspn(start + length, " \t");
+	const char *value = *mark != 0 ? mark + 1 + strspn(mark + 1, " \t") : mark;
+	const char *end = mark + 1; /* of what is shown */
+	char key[CONFIG_KEY_SIZE];
+
+	if (*start == '#') {
+		(void)fprintf(out, "%.*s#\n", (int)(start - line), line);
+		return;
+	}
+	(void)snprintf(key, sizeof(key), "%.*s", (int)length, start);
+	if (*mark == 0 || strchr(":{}", *mark) == NULL || !report_is_plain(start, length, "")) {
+		/* It is not known where a value begins. A complaint quotes the line as a key. */
+		value = end = start;
+		report_learn(r, start, strcspn(start, ":"));
+	} else if (*mark == ':' && report_shown(key, value) != 0) {
+		end = value + report_shown(key, value);
+	}
+	if (*end == 0) {
 		(void)fprintf(out, "%s\n", line);
-	else
-		(void)fprintf(out, "%.*s (left out)\n", (int)shown, line);
+		return;
+	}
+	report_learn_value(r, key, value, end + strspn(end, " \t"));
+	(void)fprintf(out, "%.*s (left out)\n", (int)(end - line), line);
 }
 
 static void report_config(struct report *r)
@@ -235,10 +267,14 @@ static void report_config(struct report *r)
 	char *line = NULL;
 	size_t size = 0;
 
+	r->learned = open_memstream(&r->secrets, &r->secrets_size);
+	if (r->learned == NULL)
+		abort();
 	if (in == NULL && out != NULL)
 		(void)fprintf(out, "%s: %s\n", r->config, strerror(errno));
 	while (in != NULL && out != NULL && getline(&line, &size, in) >= 0) {
-		line[strcspn(line, "\r\n")] = 0;
+		for (size_t n = strlen(line); n > 0 && isspace((unsigned char)line[n - 1]); n--)
+			line[n - 1] = 0;
 		report_config_line(r, out, line);
 	}
 	free(line);
@@ -247,6 +283,9 @@ static void report_config(struct report *r)
 		(void)fclose(in);
 	if (out != NULL)
 		(void)fclose(out);
+	/* Without the secrets nothing could be hidden. */
+	if (fclose(r->learned) != 0)
+		abort();
 	report_add(r, "corosync.conf");
 }
 
@@ -316,7 +355,6 @@ int report_main(int argc, char **argv)
 
 	if (exit_code != COMMAND_GO_ON)
 		return exit_code;
-	r.secret_count = 0;
 	r.now = time(NULL);
 	r.given = config != NULL;
 	r.config = config != NULL ? config : "/etc/corosync/corosync.conf";
@@ -337,6 +375,7 @@ int report_main(int argc, char **argv)
 	if (r.archive == NULL)
 		return command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));
 	report_collect(&r);
+	free(r.secrets);
 	if (!report_finish(&r)) {
 		exit_code = command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));
 		(void)unlink(path);
