@@ -90,6 +90,125 @@ static void every_form_becomes_a_good_configuration(void **state)
 	globfree(&found);
 }
 
+/* out: `out`, the section quorum.  in: device, heuristics, lines of these sections. */
+static void convert_qdevice_lines(const char *device, const char *heuristics)
+{
+	(void)snprintf(text, sizeof(text),
+		       "quorum {\ndevice {\nmodel: net\n%s\nheuristics {\n%s\n}\n}\n}\n", device,
+		       heuristics);
+	write_conf(text);
+	assert_int_equal(call(convert_main, "convert", conf, NULL), COMMAND_DONE);
+}
+
+/* returns: whether the only check of the section in `out` passes. */
+static bool converted_check_passes(void)
+{
+	static char section[OUTPUT_SIZE];
+
+	memcpy(section, out, sizeof(section));
+	complete("/dev/null", section);
+	(void)call(heuristics_main, "heuristics", "--run", "--output-as=json", "--config", conf,
+		   NULL);
+	if (strstr(out, "\"passes\"") == NULL)
+		fail_msg("no check was run:\n%s%s%s", section, out, err);
+	return strstr(out, "\"passes\": true") != NULL;
+}
+
+static void a_command_of_qdevice_keeps_its_words(void **state)
+{
+	static const struct {
+		const char *command;
+		bool passes;
+	} t[] = {
+		{ "/bin/false http://example.org/health?db=1&cache=1", false },
+		{ "/bin/false ; /bin/true", false },
+		{ "/usr/bin/test $HOME != /", true },
+		{ "/usr/bin/test 'a' = a", false },
+		{ "/usr/bin/test it's = \"it's\"", true },
+		{ "/usr/bin/test a\\ b = \"a b", true },
+		{ "/usr/bin/test \"a\\b\\\"\" = a\\\\b\\\"\\", true },
+		{ "/usr/bin/test a \"\" = b", true },
+		{ "usr/bin/test a = a", true },
+		{ "/bin/sh -c \"exit 1 || true\"", false },
+	};
+	char lines[256];
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+		(void)snprintf(lines, sizeof(lines), "mode: on\nexec_a: %s", t[i].command);
+		convert_qdevice_lines("", lines);
+		if (converted_check_passes() != t[i].passes)
+			fail_msg("%s:\n%s", t[i].command, out);
+	}
+}
+
+static void a_command_of_qdevice_keeps_its_times(void **state)
+{
+	static const struct {
+		const char *device, *heuristics;
+		unsigned interval_ms, timeout_ms;
+	} t[] = {
+		{ "", "mode: on", 30000, 5000 },
+		{ "timeout: 4000", "mode: yes", 12000, 2000 },
+		{ "", "mode: on\ninterval: 8000\ntimeout: 7000", 8000, 7000 },
+		{ "", "mode: on\ninterval: 1000", 5000, 5000 },
+		{ "", "mode: sync\ntimeout: 1000", 15000, 15000 },
+		{ "sync_timeout: 8000", "mode: sync", 4000, 4000 },
+		{ "", "mode: sync\nsync_timeout: 3000", 3000, 3000 },
+	};
+	char lines[256];
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+		(void)snprintf(lines, sizeof(lines), "%s\nexec_a: /bin/true", t[i].heuristics);
+		convert_qdevice_lines(t[i].device, lines);
+		(void)snprintf(lines, sizeof(lines),
+			       " interval_ms: %u\n          timeout_ms: %u\n          tko: 1\n",
+			       t[i].interval_ms, t[i].timeout_ms);
+		if (strstr(out, lines) == NULL)
+			fail_msg("row %zu:\n%s", i, out);
+	}
+}
+
+static void what_qdevice_did_not_run_is_not_run(void **state)
+{
+	static const char *const t[] = { "mode: no\nexec_a: /bin/false",
+					 "mode: 0\nexec_a: /bin/false",
+					 "mode: on\nexec_a.b: /bin/false" };
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+		convert_qdevice_lines("", t[i]);
+		assert_null(strstr(out, "program:"));
+		assert_non_null(strstr(out, "left out"));
+	}
+}
+
+static void a_line_of_qdiskd_does_what_it_did_in_its_shell(void **state)
+{
+	static const struct {
+		const char *program;
+		bool passes;
+	} t[] = {
+		{ "exit 0", true },
+		{ "test a = a # the router", true },
+		{ "! false", true },
+		{ "false &amp;&gt;/dev/null", false },
+		{ "[[ 'a b' == a* ]]", true },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+		(void)snprintf(text, sizeof(text),
+			       "<quorumd label=\"q\"><heuristic program=\"%s\"/></quorumd>",
+			       t[i].program);
+		write_conf(text);
+		assert_int_equal(call(convert_main, "convert", conf, NULL), COMMAND_DONE);
+		if (converted_check_passes() != t[i].passes)
+			fail_msg("%s:\n%s", t[i].program, out);
+	}
+}
+
 static void what_cannot_be_converted_is_refused_in_one_line(void **state)
 {
 	static const struct {
@@ -120,6 +239,10 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_form_becomes_a_good_configuration),
+		cmocka_unit_test(a_command_of_qdevice_keeps_its_words),
+		cmocka_unit_test(a_command_of_qdevice_keeps_its_times),
+		cmocka_unit_test(what_qdevice_did_not_run_is_not_run),
+		cmocka_unit_test(a_line_of_qdiskd_does_what_it_did_in_its_shell),
 		cmocka_unit_test(what_cannot_be_converted_is_refused_in_one_line),
 	};
 

@@ -94,6 +94,11 @@ static void print_all(const struct convert *c)
 	print_comment("In corosync.conf, put this in the place of the section quorum.");
 	for (uint32_t i = 0; i < c->note_count; i++)
 		print_comment(c->note[i]);
+	if (c->heuristics.count != 0)
+		print_comment(
+			"Every healthy node must pass the checks. Remove a check that passes "
+			"only where a service runs or is promoted, and write `workload: auto` "
+			"or use ocf:qarb:workload instead.");
 	(void)printf("quorum {\n  provider: corosync_votequorum\n  device {\n    model: qarb\n"
 		     "    timeout: %u\n    sync_timeout: %u\n",
 		     s.policy.timeout_ms, s.policy.sync_timeout_ms);

@@ -29,9 +29,11 @@ struct convert {
 void convert_key(struct convert *c, const char *key, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
 void convert_note(struct convert *c, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* Add a check. in: name, may be empty; program, as a shell reads it. returns: the check, with
- * default score and times; NULL: there is no room, and a note says so. */
-struct check_config *convert_check(struct convert *c, const char *name, const char *program);
+/* Add a check from a line for /bin/sh, as qdiskd ran it. returns: the check, with default score and
+ * times; NULL: it is left out, and a note says why. */
+struct check_config *convert_shell_check(struct convert *c, const char *program);
+/* The same from a command of corosync-qdevice, which splits it into words and runs no shell. */
+struct check_config *convert_exec_check(struct convert *c, const char *name, const char *command);
 /* returns: how long a run may take according to the options of its program; 0: not known. */
 uint32_t convert_run_ms(const struct check_config *k);
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 
 #include "base/number.h"
 #include "shell/config/confile.h"
@@ -13,6 +14,12 @@
 #define DEVICE "quorum.device."
 #define NET DEVICE "net."
 #define HEURISTICS DEVICE "heuristics."
+#define COLD_START                                                                                 \
+	"write `cold_start: all` to start only with all nodes, or `cold_start: last` to keep a "   \
+	"node with stale data from starting alone"
+
+/* corosync-qdevice's defaults for the device's timeout and sync_timeout. */
+enum { QDEVICE_TIMEOUT_MS = 10000, QDEVICE_SYNC_TIMEOUT_MS = 30000, CHECK_INTERVAL_MIN_MS = 100 };
 
 static const char *value(const struct config_items *items, const char *key, const char *fallback)
 {
@@ -96,54 +103,58 @@ static uint32_t milliseconds(const struct config_items *items, const char *key, 
 									       : fallback;
 }
 
-/* in: exec, the key of one command. */
-static void take_exec(const struct config_items *items, const struct config_item *exec,
-		      struct convert *c)
+/* The times in force: those of the heuristics default to multiples of the device's.
+ * in: sync, the checks ran only when the membership changed. */
+static void take_check_times(const struct config_items *items, bool sync, struct check_config *k)
 {
-	uint32_t interval_ms = milliseconds(items, HEURISTICS "interval", 0);
-	uint32_t timeout_ms = milliseconds(items, HEURISTICS "timeout", 0);
-	struct check_config *k = convert_check(c, exec->key + sizeof(HEURISTICS "exec_") - 1,
-					       exec->value);
-	uint32_t run_ms;
+	uint32_t device_ms = milliseconds(items, DEVICE "timeout", QDEVICE_TIMEOUT_MS);
+	uint32_t sync_ms = milliseconds(items, DEVICE "sync_timeout", QDEVICE_SYNC_TIMEOUT_MS);
+	uint32_t interval_ms = sync ? 0 : milliseconds(items, HEURISTICS "interval", 3 * device_ms);
 
-	if (k == NULL)
-		return;
-	run_ms = convert_run_ms(k);
-	if (timeout_ms < run_ms)
-		timeout_ms = run_ms > 1000 ? run_ms : 0;
-	if (timeout_ms == 0 && interval_ms == 0)
-		return;
-	k->interval_ms = interval_ms > 100 ? interval_ms : 2000;
-	if (timeout_ms > k->interval_ms)
-		k->interval_ms = timeout_ms;
-	k->timeout_ms = timeout_ms;
-	/* One failure was enough before. With a long interval, do not wait for three. */
-	if (interval_ms >= 10000)
-		k->tko = 1;
+	k->timeout_ms = sync ? milliseconds(items, HEURISTICS "sync_timeout", sync_ms / 2)
+			     : milliseconds(items, HEURISTICS "timeout", device_ms / 2);
+	/* Here a run must end before the next one begins. */
+	k->interval_ms = MAX(MAX(MIN(interval_ms, CONFIG_MS_MAX), k->timeout_ms),
+			     CHECK_INTERVAL_MIN_MS);
+	k->tko = 1;
 }
 
 static void take_heuristics(const struct config_items *items, struct convert *c)
 {
+	static const char exec[] = HEURISTICS "exec_";
 	const char *mode = value(items, HEURISTICS "mode", "off");
+	bool sync = strcasecmp(mode, "sync") == 0;
 	struct heuristics *h = &c->heuristics;
 
 	for (uint32_t i = 0; i < items->count; i++) {
 		const struct config_item *item = &items->item[i];
+		const char *name = item->key + sizeof(exec) - 1;
+		struct check_config *k = NULL;
 
-		if (strncmp(item->key, HEURISTICS "exec_", sizeof(HEURISTICS "exec_") - 1) != 0)
+		if (strncmp(item->key, exec, sizeof(exec) - 1) != 0)
 			continue;
-		if (strcasecmp(mode, "off") == 0) {
+		if (strcasecmp(mode, "off") == 0 || strcasecmp(mode, "no") == 0 ||
+		    strcmp(mode, "0") == 0) {
 			convert_note(c, "heuristics: their mode was off: they are left out.");
 			return;
 		}
-		take_exec(items, item, c);
+		if (name[0] == 0 || strchr(name, '.') != NULL)
+			convert_note(c, "exec_%s: left out: corosync-qdevice ignores this name.",
+				     name);
+		else
+			k = convert_exec_check(c, name, item->value);
+		if (k != NULL)
+			take_check_times(items, sync, k);
 	}
 	/* All checks had to pass. */
 	h->min_score = h->count > 1 ? h->count : 0;
-	if (h->count != 0 && strcasecmp(mode, "sync") == 0)
-		convert_note(c, "heuristics: mode: sync ran them when the membership changed. Here "
-				"they run "
-				"all the time, so that the result is there when it is needed.");
+	if (h->count != 0)
+		convert_note(
+			c,
+			"heuristics: corosync-qdevice ran them %s when the membership changed. "
+			"Here they run every %u ms, and a split is decided by their last "
+			"result. For a more recent result, lower interval_ms and timeout_ms.",
+			sync ? "only" : "also", h->check[0].interval_ms);
 }
 
 /* ---- everything else ---- */
@@ -159,10 +170,12 @@ static void take_rest(const struct config_items *items, struct convert *c)
 		{ NET "force_ip_version", "not needed: all addresses are tried at once" },
 		{ NET "keep_active_partition_tie_breaker", "always on, behind the weights" },
 		{ "quorum.expected_votes", "left out: corosync derives it" },
-		{ "quorum.two_node", "left out: the arbiter takes its place" },
+		{ "quorum.two_node",
+		  "left out: the arbiter takes its place. It implied wait_for_all: " COLD_START },
 		{ "quorum.auto_tie_breaker", "left out: the arbiter takes its place" },
 		{ "quorum.last_man_standing", "left out: algorithm lms does it" },
-		{ "quorum.wait_for_all", "left out: with it a lone survivor waits for all nodes" },
+		{ "quorum.wait_for_all",
+		  "left out: with it a lone survivor waits for all nodes. Instead, " COLD_START },
 	};
 
 	for (size_t i = 0; i < sizeof(notes) / sizeof(notes[0]); i++) {

@@ -6,12 +6,15 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 
 #include "base/number.h"
 #include "tool/convert/convert.h"
 #include "wire/headwire.h"
 
 enum { QDISK_TOKEN_MS = 3000, QDISK_TOKEN_NODE_MS = 650, QDISK_SECONDS_MAX = 3600 };
+/* qdiskd's defaults for <quorumd>. */
+enum { QDISK_INTERVAL_S = 1, QDISK_TKO = 10, QDISK_TKO_MIN = 3 };
 
 /* Capitals and small letters are the same. */
 static bool is_named(const xmlNode *n, const char *name)
@@ -62,6 +65,26 @@ static uint32_t number(xmlNode *n, const char *name, uint32_t max, uint32_t fall
 	if (!attribute(n, name, text, sizeof(text)) || !number_read(text, max, &value))
 		return fallback;
 	return (uint32_t)value;
+}
+
+/* As number(), where 0 also stands for the default. */
+static uint32_t positive(xmlNode *n, const char *name, uint32_t max, uint32_t fallback)
+{
+	uint32_t value = number(n, name, max, 0);
+
+	return value != 0 ? value : fallback;
+}
+
+static uint32_t interval_s_of(xmlNode *q)
+{
+	return positive(q, "interval", QDISK_SECONDS_MAX, QDISK_INTERVAL_S);
+}
+
+static uint32_t tko_of(xmlNode *q)
+{
+	uint32_t tko = positive(q, "tko", 1000, QDISK_TKO);
+
+	return MAX(tko, QDISK_TKO_MIN);
 }
 
 /* ---- nodes ---- */
@@ -115,7 +138,8 @@ static void take_disk(xmlNode *root, xmlNode *q, struct convert *c)
 	} else if (device[0] == '/') {
 		convert_key(c, "disk", "%s", device);
 		convert_note(c,
-			     "The disk must be made anew, which destroys what is on it: `qarbctl "
+			     "The disk must be initialized again, which destroys what is on it: "
+			     "`qarbctl "
 			     "disk init --label NAME %s`",
 			     device);
 		return;
@@ -130,34 +154,45 @@ static void take_disk(xmlNode *root, xmlNode *q, struct convert *c)
 	}
 	convert_key(c, "disk", "%s", label);
 	convert_note(c,
-		     "The disk must be made anew, which destroys what is on it: `qarbctl disk init "
+		     "The disk must be initialized again, which destroys what is on it: `qarbctl "
+		     "disk init "
 		     "--label %s %s`",
 		     label, device[0] == '/' ? device : "DEVICE");
 }
 
 /* ---- heuristics ---- */
 
-static void take_heuristic(xmlNode *n, struct convert *c)
+/* The last releases of qdiskd derive a heuristic's defaults from the time that a run may take.
+ * Earlier ones had no such limit, an interval of 2 s and a tko of 1. */
+static void take_heuristic(xmlNode *n, uint32_t limit_s, struct convert *c)
 {
+	static const uint32_t steps_s[] = { 4, 22, 39, 50 };
 	char program[CONVERT_NOTE_SIZE];
 	struct check_config *k;
+	uint32_t interval_s = 1;
 	uint32_t run_ms;
 
 	(void)attribute(n, "program", program, sizeof(program));
-	k = convert_check(c, "", program);
+	k = convert_shell_check(c, program);
 	if (k == NULL)
 		return;
-	k->score = number(n, "score", 1000000, 1);
-	k->score = k->score != 0 ? k->score : 1;
-	k->interval_ms = 1000 * number(n, "interval", QDISK_SECONDS_MAX, 2);
-	k->interval_ms = k->interval_ms != 0 ? k->interval_ms : 2000;
-	k->tko = number(n, "tko", 1000, 0);
+	for (size_t i = 0; i < sizeof(steps_s) / sizeof(steps_s[0]); i++)
+		interval_s += limit_s > steps_s[i];
+	k->score = positive(n, "score", 1000000, 1);
+	k->interval_ms = 1000 * positive(n, "interval", QDISK_SECONDS_MAX, interval_s);
+	k->tko = positive(n, "tko", 1000, MIN(limit_s / interval_s, 1000));
 	run_ms = convert_run_ms(k);
 	if (run_ms >= k->interval_ms) {
 		k->interval_ms = run_ms + 1000;
 		convert_note(
 			c, "heuristic %s: a run takes up to %u ms, so the interval is longer now.",
 			k->name, run_ms);
+	} else if (run_ms == 0 && k->interval_ms / 1000 < limit_s) {
+		convert_note(
+			c,
+			"heuristic %s: qdiskd allowed a run at least %u s. Here it fails after "
+			"%u s: if it can take longer, raise interval_ms and timeout_ms.",
+			k->name, limit_s, k->interval_ms / 1000);
 	}
 	k->timeout_ms = k->interval_ms;
 }
@@ -169,7 +204,7 @@ static void take_heuristics(xmlNode *q, struct convert *c)
 
 	for (xmlNode *n = q->children; n != NULL; n = n->next)
 		if (is_named(n, "heuristic"))
-			take_heuristic(n, c);
+			take_heuristic(n, interval_s_of(q) * (tko_of(q) - 1), c);
 	for (uint32_t i = 0; i < h->count; i++)
 		sum += h->check[i].score;
 	h->min_score = number(q, "min_score", UINT32_MAX, 0);
@@ -201,7 +236,7 @@ static const struct {
 	{ "master_wins", NULL,
 	  "not needed: tie_breaker, and the weight of what runs on a node, decide between equal "
 	  "halves." },
-	{ "max_error_cycles", "0", "not needed: a disk that fails is tried again for ever." },
+	{ "max_error_cycles", "0", "not needed: a disk that fails is tried again forever." },
 	{ "status_file", NULL, "`qarbctl status` shows it, with --output-as=json for programs." },
 	{ "log_level", NULL, "qarbd logs by syslog's own levels." },
 	{ "log_facility", NULL, "qarbd logs to the facility daemon." },
@@ -251,26 +286,30 @@ static void take_schedule(xmlNode *q, struct convert *c)
 		convert_key(c, "priority", "%u", priority);
 }
 
-static void take_times(xmlNode *q, struct convert *c)
+static void take_times(xmlNode *root, xmlNode *q, struct convert *c)
 {
-	uint32_t interval = number(q, "interval", QDISK_SECONDS_MAX, 0);
-	uint32_t tko = number(q, "tko", 1000, 0);
+	xmlNode *totem = find(root, "totem");
+	char value[CONFIG_VALUE_SIZE];
 
-	if (interval != 0 && tko != 0)
-		convert_note(
-			c,
-			"interval=%u and tko=%u: a node was dead after %u s. The times below suit "
-			"totem's default token. If the storage needs longer to recover from a "
-			"failed "
-			"path, raise totem.token and take the times of `qarbctl timing --suggest`.",
-			interval, tko, interval * tko);
+	for (const xmlAttr *a = totem != NULL ? totem->properties : NULL; a != NULL; a = a->next)
+		if (attribute(totem, (const char *)a->name, value, sizeof(value)))
+			convert_note(
+				c, "totem %s=%s: left out: %s.", (const char *)a->name, value,
+				strcasecmp((const char *)a->name, "token") == 0
+					? "qdiskd needed a long token, and qarb does not. Keep "
+					  "it only for storage or nodes that pause"
+					: "see corosync.conf(5)");
+	convert_note(c,
+		     "With interval=%u and tko=%u a node was dead after %u s. The times below suit "
+		     "totem's default token. If the storage needs longer to recover from a failed "
+		     "path, raise totem.token and take the times of `qarbctl timing --suggest`.",
+		     interval_s_of(q), tko_of(q), interval_s_of(q) * tko_of(q));
 }
 
 static void take_rest(xmlNode *q, struct convert *c)
 {
 	char value[CONFIG_VALUE_SIZE];
 
-	take_times(q, c);
 	take_ends(q, c);
 	take_schedule(q, c);
 	if (attribute(q, "votes", value, sizeof(value)))
@@ -308,6 +347,7 @@ enum rc convert_qdisk(const char *text, size_t size, struct convert *c, char *er
 		take_nodes(root, c);
 		take_disk(root, q, c);
 		take_heuristics(q, c);
+		take_times(root, q, c);
 		take_rest(q, c);
 	}
 	xmlFreeDoc(doc);
