@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The vote says who may go on, not that the other has stopped: only fencing does. */
+#include <ctype.h>
 #include <regex.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,22 +15,43 @@ struct fencing {
 	size_t qarb_devices;	 /* of the agent fence_qarb */
 };
 
-/* Is a name a whole word of a list?  A map's words are NAME:PORT. */
-static bool list_has(const char *list, const char *name, bool map)
+static bool is_name(const char *text, size_t length, const char *name)
 {
-	static const char gaps[] = " \t\n,;";
-	size_t length = strlen(name);
+	return length == strlen(name) && strncasecmp(text, name, length) == 0;
+}
 
+/* Read a list as the fencer reads pcmk_host_list: "\n" also separates names, and a name ends at
+ * the first character that no host name has. */
+static bool list_has(const char *list, const char *name)
+{
 	while (*list != 0) {
-		size_t word = strcspn(list, gaps);
-		size_t key = map ? strcspn(list, ":") : word;
+		size_t length = 0;
 
-		if (key > word)
-			key = word;
-		if (key == length && strncasecmp(list, name, length) == 0)
+		while (isalnum((unsigned char)list[length]) ||
+		       (list[length] != 0 && strchr("_-.", list[length]) != NULL))
+			length++;
+		if (is_name(list, length, name))
 			return true;
-		list += word;
-		list += strspn(list, gaps);
+		while (*list != 0 && strchr(" \t\r\n,;", *list) == NULL &&
+		       strncmp(list, "\\n", 2) != 0)
+			list++;
+		list += *list == '\\' ? 2 : *list != 0;
+	}
+	return false;
+}
+
+/* The entries of pcmk_host_map are NAME:PORT or NAME=PORT. A comma separates ports, not entries.
+ * The fencer also takes a port for the name of a node. */
+static bool map_has(const char *map, const char *name)
+{
+	for (map += strspn(map, " \t\n"); *map != 0; map += strspn(map, "; \t")) {
+		size_t entry = strcspn(map, "; \t");
+		size_t key = strcspn(map, ":=");
+
+		if (key != 0 && key + 1 < entry &&
+		    (is_name(map, key, name) || is_name(map + key + 1, entry - key - 1, name)))
+			return true;
+		map += entry;
 	}
 	return false;
 }
@@ -48,14 +70,14 @@ static bool device_may_fence(const struct facts *f, const xmlNode *device, const
 
 	if (role != NULL && strcasecmp(role, "Stopped") == 0)
 		return false;
-	if (check != NULL && strcmp(check, "none") == 0)
-		return true;
-	if (list == NULL && map == NULL)
-		return check == NULL || strcmp(check, "static-list") != 0;
-	if (check != NULL && strcmp(check, "static-list") != 0)
-		return true; /* the device itself is asked */
-	return (list != NULL && list_has(list, node, false)) ||
-	       (map != NULL && list_has(map, node, true));
+	/* With "none" it fences every node. Otherwise the device itself is asked. */
+	if (check == NULL ? list == NULL && map == NULL : strcasecmp(check, "static-list") != 0)
+		return check == NULL || strcasecmp(check, "none") == 0 ||
+		       strcasecmp(check, "status") == 0 || strcasecmp(check, "dynamic-list") == 0;
+	/* The fencer takes a list with one of these words for an agent's complaint. */
+	if (list != NULL && (strstr(list, "invalid") != NULL || strstr(list, "variable") != NULL))
+		list = NULL;
+	return (list != NULL && list_has(list, node)) || (map != NULL && map_has(map, node));
 }
 
 static bool level_is_for(const xmlNode *level, const char *node)
@@ -81,7 +103,7 @@ static bool levels_name(const struct fact_list *level, const char *device)
 	for (size_t i = 0; i < level->count; i++) {
 		const char *devices = facts_attribute(level->node[i], "devices");
 
-		if (devices != NULL && list_has(devices, device, false))
+		if (devices != NULL && list_has(devices, device))
 			return true;
 	}
 	return false;

@@ -18,7 +18,7 @@
       </primitive>
       <primitive id="bmc2" class="stonith" type="fence_ipmilan">
         <instance_attributes id="bmc2-params">
-          <nvpair id="bmc2-hosts" name="pcmk_host_list" value="$(id)"/>
+          <nvpair id="bmc2-hosts" name="pcmk_host_map" value="$(id):2"/>
           <nvpair id="bmc2-ip" name="ip" value="192.0.2.12"/>
         </instance_attributes>
       </primitive>
