@@ -135,6 +135,8 @@ const char *facts_meta(const struct facts *f, const xmlNode *rsc, const char *na
 /* Is it a primitive of this agent, or of its template's?  in: "ocf:qarb:workload"; "stonith:" are
  * all of that class. */
 bool facts_is_agent(const struct facts *f, const xmlNode *rsc, const char *agent);
+/* Is it a clone or a bundle, or in one? */
+bool facts_is_cloned(const xmlNode *rsc);
 /* Has the cluster a clone of which instances are promoted? */
 bool facts_has_promotable(const struct facts *f);
 /* Is it, or the clone around it, one of which instances are promoted? */

@@ -259,6 +259,15 @@ bool facts_is_service(const struct facts *f, xmlNode *rsc)
 	return false;
 }
 
+bool facts_is_cloned(const xmlNode *rsc)
+{
+	for (const xmlNode *x = rsc; x != NULL; x = x->parent)
+		if (facts_is_named(x, "clone") || facts_is_named(x, "master") ||
+		    facts_is_named(x, "bundle"))
+			return true;
+	return false;
+}
+
 bool facts_is_promotable(const struct facts *f, const xmlNode *rsc)
 {
 	while (is_resource(rsc) && !facts_is_named(rsc, "clone") && !facts_is_named(rsc, "master"))

@@ -47,16 +47,6 @@ static void runs_of(const struct look *l, const xmlNode *primitive, enum run *ru
 	}
 }
 
-/* Instances of a clone are on several nodes, but its promoted one is on one. */
-static bool is_cloned(const xmlNode *rsc)
-{
-	for (const xmlNode *x = rsc; x != NULL; x = x->parent)
-		if (facts_is_named(x, "clone") || facts_is_named(x, "master") ||
-		    facts_is_named(x, "bundle"))
-			return true;
-	return false;
-}
-
 /* If it is unknown where a service runs, suppose the place that contradicts if any does. */
 static size_t place_last(const struct look *l)
 {
@@ -102,7 +92,7 @@ static void add_resource(const struct look *l, const xmlNode *rsc)
 	long priority = cibvalue_score(facts_meta(l->f, rsc, "priority", NULL));
 	const char *weight = facts_nvpair(l->f, rsc, "instance_attributes", "weight", NULL);
 
-	if (is_cloned(rsc)) {
+	if (facts_is_cloned(rsc)) {
 		if (priority != 0)
 			add_clone(l, rsc, priority);
 		return;

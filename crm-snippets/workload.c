@@ -5,8 +5,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "crm-snippets/simulate.h"
-
 /* Where a resource runs, a monitor for the role Stopped does not watch it. */
 static bool is_recurring_monitor(const xmlNode *op)
 {
@@ -83,15 +81,32 @@ const struct bonds *workload_bonds(struct facts *f)
 	f->bonds = facts_grow(NULL, 1, sizeof(*f->bonds));
 	for (size_t i = 0; i < f->primitive.count; i++) {
 		struct bonds *all = f->bonds;
+		struct bond *b;
 
 		if (!facts_is_agent(f, f->primitive.node[i], "ocf:qarb:workload"))
 			continue;
 		if (cib[0] == 0)
 			scratch_save(f->cib->doc, cib);
 		all->bond = facts_grow(all->bond, all->count + 1, sizeof(*all->bond));
-		all->bond[all->count++] = bond_of(f, cib, f->primitive.node[i]);
+		b = &all->bond[all->count++];
+		*b = bond_of(f, cib, f->primitive.node[i]);
+		if (b->kind == BOND_FIRM && !facts_is_cloned(b->service))
+			b->beyond = simulate_colocations(f, cib, facts_outermost(b->service));
 	}
 	return f->bonds;
+}
+
+/* An agent follows its own service, and what that service must run with. */
+static bool bond_reaches(const struct facts *f, const struct bond *b, const xmlNode *service)
+{
+	for (size_t i = 0; i < b->beyond.count; i++) {
+		const struct colocation *c = &b->beyond.colocation[i];
+
+		if (facts_outermost(c->with) == service && c->score >= SCORE_INFINITY &&
+		    is_followed(f, c))
+			return true;
+	}
+	return facts_outermost(b->service) == service;
 }
 
 bool workload_follows(struct facts *f, xmlNode *service)
@@ -100,13 +115,15 @@ bool workload_follows(struct facts *f, xmlNode *service)
 
 	for (size_t i = 0; i < all->count; i++)
 		if (all->bond[i].kind == BOND_FIRM && all->bond[i].monitored &&
-		    facts_outermost(all->bond[i].service) == facts_outermost(service))
+		    bond_reaches(f, &all->bond[i], facts_outermost(service)))
 			return true;
 	return false;
 }
 
 void workload_free(struct bonds *b)
 {
+	for (size_t i = 0; b != NULL && i < b->count; i++)
+		free(b->bond[i].beyond.colocation);
 	if (b != NULL)
 		free(b->bond);
 	free(b);

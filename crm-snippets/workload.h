@@ -3,7 +3,7 @@
 #ifndef QARB_CRM_WORKLOAD_H
 #define QARB_CRM_WORKLOAD_H
 
-#include "crm-snippets/facts.h"
+#include "crm-snippets/simulate.h"
 
 /* How an agent is bound to a service, the best of all ways last. */
 enum bond_kind {
@@ -17,7 +17,8 @@ struct bond {
 	xmlNode *agent;
 	xmlNode *service; /* NULL for BOND_NONE */
 	enum bond_kind kind;
-	bool monitored; /* else its weight lapses */
+	bool monitored;		   /* else its weight lapses */
+	struct colocations beyond; /* of a service that runs in one place, with BOND_FIRM */
 };
 
 struct bonds {
