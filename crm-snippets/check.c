@@ -53,6 +53,10 @@ static const struct rule {
 	  workload_colocation_judge },
 	{ "fencing-delay", SEVERITY_WARNING,
 	  "priority-fencing-delay contradicts the arbiter's ranking", fencing_delay_judge },
+	{ "device-delay", SEVERITY_WARNING, "a fence device's delay only makes failovers longer",
+	  device_delay_judge },
+	{ "drbd-fence", SEVERITY_WARNING, "DRBD forbids the promotion on other nodes",
+	  drbd_fence_judge },
 };
 enum { CHECK_RULES = sizeof(check_rules) / sizeof(check_rules[0]) };
 

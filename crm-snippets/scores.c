@@ -59,8 +59,8 @@ static bool follows_leader(xmlNode *location)
 	return false;
 }
 
-/* Leave only what says where a resource may run by itself; what a move has left has a rule of its
- * own. */
+/* Leave only what says where a resource may run by itself; what a move or DRBD has left has a rule
+ * of its own. */
 static void strip(xmlNode *cib, bool promoted)
 {
 	xmlNode *next;
@@ -70,7 +70,8 @@ static void strip(xmlNode *cib, bool promoted)
 				  facts_is_named(x->parent, "constraints");
 
 		if ((constraint && (!facts_is_named(x, "rsc_location") || follows_leader(x) ||
-				    move_leftover_is(x) || (promoted && !take_role_away(x)))) ||
+				    move_leftover_is(x) || drbd_fence_is(x) ||
+				    (promoted && !take_role_away(x)))) ||
 		    is_passing(x)) {
 			next = facts_after(cib, x);
 			facts_remove(x);
@@ -185,7 +186,7 @@ static void add_plain(const struct facts *f, const char *rsc, bool bans, struct 
 	for (size_t i = 0; i < f->location.count; i++) {
 		xmlNode *l = f->location.node[i], *rule;
 
-		if (!facts_says(l, "rsc", rsc) || move_leftover_is(l))
+		if (!facts_says(l, "rsc", rsc) || move_leftover_is(l) || drbd_fence_is(l))
 			continue;
 		rule = facts_first(l, "rule");
 		if (!bans || cibvalue_score(facts_attribute(rule != NULL ? rule : l, "score")) < 0)

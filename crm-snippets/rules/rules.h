@@ -20,6 +20,8 @@ void infinity_preference_judge(struct facts *f, struct findings *out);
 void move_leftover_judge(struct facts *f, struct findings *out);
 void workload_colocation_judge(struct facts *f, struct findings *out);
 void fencing_delay_judge(struct facts *f, struct findings *out);
+void device_delay_judge(struct facts *f, struct findings *out);
+void drbd_fence_judge(struct facts *f, struct findings *out);
 
 /* A rule for one service alone; infinity_judge(): whether it may run on one node alone. */
 void tie_breaker_judge(struct facts *f, xmlNode *rsc, struct findings *out);
@@ -28,10 +30,20 @@ void infinity_judge(struct facts *f, xmlNode *rsc, struct findings *out);
 bool tie_breaker_is_shared(struct facts *f);
 /* A node that a service prefers by INFINITY, or NULL. */
 const char *infinity_wanted_node(struct facts *f, xmlNode *rsc);
+/* The stickiness that keeps a service in place if it alone cannot: that of the services that move
+ * with it, or of all.  returns: a remedy, or NULL. */
+const char *stickiness_of_others(struct facts *f, const xmlNode *service);
 
 /* Has a move or ban of crm_resource, crm or pcs left this? */
 bool move_leftover_is(const xmlNode *constraint);
 /* Until when it holds; NULL: for ever.  out: over, that has passed. */
 const char *move_leftover_end(xmlNode *constraint, bool *over);
+
+/* Has DRBD's fence-peer handler added this? */
+bool drbd_fence_is(const xmlNode *constraint);
+/* Is it certain that this constraint allows the promotion on a node? */
+bool drbd_fence_spares(xmlNode *constraint, const char *node);
+/* What it allows, as a sentence. */
+const char *drbd_fence_text(xmlNode *constraint);
 
 #endif

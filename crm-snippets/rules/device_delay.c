@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A delay of a fence device keeps two nodes from fencing each other at once. With an arbiter only
+ * one part has quorum and fences, so the delay only makes each failover longer. */
+#include <string.h>
+
+#include "crm-snippets/rules/rules.h"
+
+/* in: value, a time in any of Pacemaker's forms, or a list of NODE:TIME. */
+static bool is_delay(const char *value)
+{
+	while (value != NULL && *value != 0) {
+		size_t word = strcspn(value, "; \t");
+		size_t name = strcspn(value, ":");
+		size_t time = name < word ? name : 0;
+
+		if (time + strcspn(value + time, "123456789") < word)
+			return true;
+		value += word + (value[word] != 0);
+	}
+	return false;
+}
+
+void device_delay_judge(struct facts *f, struct findings *out)
+{
+	static const char *const names[] = { "pcmk_delay_max", "pcmk_delay_base", "delay" };
+
+	for (size_t i = 0; i < f->primitive.count && f->model != NULL; i++) {
+		const xmlNode *device = f->primitive.node[i];
+
+		for (size_t k = 0; k < sizeof(names) / sizeof(names[0]); k++) {
+			const char *id;
+			const char *value = facts_nvpair(f, device, "instance_attributes", names[k],
+							 &id);
+			struct finding *x;
+
+			if (!facts_is_agent(f, device, "stonith:") || !is_delay(value))
+				continue;
+			x = finding_new(out, SEVERITY_WARNING, id);
+			finding_set_reason(x,
+					   "%s=%s of %s only makes failovers longer: with an "
+					   "arbiter, two nodes never fence each other",
+					   names[k], value, facts_xml_id(device));
+			finding_set_remedy(x, "remove %s from %s", names[k], facts_xml_id(device));
+		}
+	}
+}
