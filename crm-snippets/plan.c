@@ -306,6 +306,8 @@ static const char *search(struct facts *f, struct plan *p, const struct wish *w)
 		if (values[i] >= PLAN_STICKINESS && why == NULL)
 			why = harm;
 	}
+	if (p->policy == PLAN_STICKY)
+		p->instead = stickiness_of_others(f, facts_resource(f, service));
 	return why;
 }
 

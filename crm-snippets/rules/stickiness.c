@@ -126,12 +126,38 @@ static const char *names_of(const struct facts *f, const struct failback_case *c
 	return text_make("%s%s%s", names, names[0] != 0 ? " and " : "", last);
 }
 
+/* in: c, with a stickiness. */
+static const char *remedy_text(const struct facts *f, const struct failback_case *c)
+{
+	if (c->everywhere)
+		return text_make("set resource-stickiness to %s for all resources (rsc_defaults)",
+				 c->stickiness);
+	return text_make("set resource-stickiness of %s to %s", names_of(f, c, true, true),
+			 c->stickiness);
+}
+
+const char *stickiness_of_others(struct facts *f, const xmlNode *service)
+{
+	const struct trial *t = trial_of(f);
+
+	for (size_t i = 1; t != NULL && i < t->count; i++) {
+		struct failback_case c = { .step = &t->step[i], .moved = t->step[i].interrupted };
+
+		if (c.step->event != TRIAL_RETURNS || !facts_list_has(&c.moved, service))
+			continue;
+		find_remedy(f, &c);
+		if (c.stickiness != NULL && (c.everywhere || c.moved.count > 1))
+			return remedy_text(f, &c);
+	}
+	return NULL;
+}
+
 static void report(struct facts *f, const struct failback_case *c, struct findings *out)
 {
 	struct finding *x = finding_new(
 		out, c->stickiness != NULL ? SEVERITY_WARNING : SEVERITY_INFO, NULL);
 	const char *back = names_of(f, c, true, false), *others = names_of(f, c, false, true);
-	const char *names = names_of(f, c, true, true), *reason = "";
+	const char *reason = "";
 
 	for (size_t i = 0; i < c->moved.count; i++) {
 		const char *id;
@@ -151,12 +177,8 @@ static void report(struct facts *f, const struct failback_case *c, struct findin
 	if (c->stickiness == NULL)
 		finding_set_remedy(x, "nothing, if it makes room for another service; no "
 				      "resource-stickiness keeps it without moving others");
-	else if (c->everywhere)
-		finding_set_remedy(x,
-				   "set resource-stickiness to %s for all resources (rsc_defaults)",
-				   c->stickiness);
 	else
-		finding_set_remedy(x, "set resource-stickiness of %s to %s", names, c->stickiness);
+		finding_set_remedy(x, "%s", remedy_text(f, c));
 }
 
 /* Does another rule report it, or is it as somebody wanted it? */
