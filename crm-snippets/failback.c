@@ -116,39 +116,60 @@ static int weigh(const struct findings *all, bool force)
 }
 
 struct failback_watch {
-	uint64_t start_ms;
-	uint64_t served_ms; /* begin of the last look that saw all of it elsewhere */
-	uint64_t up_ms;	    /* end of the look that saw all of it at the target */
+	const struct failback_plan *plan;
+	uint64_t start_ms; /* nothing was stopped before this */
+	uint64_t up_ms;	   /* end of the last look */
 	const char *printed;
+	/* If the resource is at the target: what is left of the plan. */
+	const struct failback_step *undone;
 };
 
-/* returns: is all of it at the target? */
+/* returns: is all of it at the target, and the rest of the plan done? */
 static bool watch_once(const struct failback *b, struct failback_watch *w)
 {
 	struct failback_place p = { .node = "", .text = "crm_mon does not show the cluster" };
 	uint64_t at_ms = runner_now_ms();
 	int rc;
 	xmlDoc *doc = failback_look(NULL, RUNNER_RETURNS, &rc);
-	bool there;
+	bool there = false;
 
-	if (doc != NULL)
+	if (doc != NULL) {
 		p = failback_place(b, xmlDocGetRootElement(doc));
+		there = p.settled && facts_name_is(p.node, b->to);
+		w->undone = there ? failback_undone(b, w->plan, xmlDocGetRootElement(doc)) : NULL;
+	}
 	xmlFreeDoc(doc);
+	if (there && w->undone != NULL)
+		p.text = text_make("%s; waiting for: %s %s on %s", p.text, w->undone->op,
+				   facts_xml_id(w->undone->primitive), w->undone->node);
 	if (p.text != w->printed && !runner_stopped()) {
 		w->printed = p.text;
 		(void)printf("%6.1f s  %s\n", (double)(at_ms - w->start_ms) / 1000, p.text);
 		(void)fflush(stdout);
 	}
-	there = facts_name_is(p.node, b->to);
-	if (p.settled && p.node[0] != 0 && !there)
-		w->served_ms = at_ms;
 	w->up_ms = runner_now_ms();
-	return p.settled && there;
+	return there && w->undone == NULL;
+}
+
+/* ", including a, b": the other resources that the plan interrupts. */
+static const char *others_text(const struct failback *b, const struct failback_plan *plan)
+{
+	struct finding others = { .id_count = 0 };
+	const char *text = "";
+
+	for (size_t i = 0; i < plan->count; i++)
+		if (facts_outermost(plan->step[i].primitive) != b->xml)
+			finding_add_id(&others, facts_xml_id(plan->step[i].primitive));
+	if (others.id_count != 0)
+		text = text_make(", including %s", finding_ids(&others));
+	free(others.xml_id);
+	return text;
 }
 
 /* Whatever has become of the move: what of it is in the CIB.  in: code, of constraining; cleared,
  * of releasing. */
-static void report_end(const struct failback *b, const char *why, int code, int cleared)
+static void report_end(const struct failback *b, const struct failback_step *undone,
+		       const char *why, int code, int cleared)
 {
 	const char *line = "no constraint is left";
 
@@ -159,15 +180,19 @@ static void report_end(const struct failback *b, const char *why, int code, int 
 				 b->timeout_s, failback_clear_command(b->rsc, b->to));
 	else if (code == COMMAND_DONE || runner_stopped())
 		line = "the constraint was removed";
-	if (why != NULL)
+	if (why != NULL && undone != NULL)
+		crm_say("%s: %s runs on %s, but this was not yet done: %s %s on %s; %s", why,
+			b->rsc, b->to, undone->op, facts_xml_id(undone->primitive), undone->node,
+			line);
+	else if (why != NULL)
 		crm_say("%s: %s was not yet on %s; %s", why, b->rsc, b->to, line);
 	else if (cleared != COMMAND_DONE)
 		crm_say("%s", line);
 }
 
-static int move(const struct failback *b)
+static int move(const struct failback *b, const struct failback_plan *plan)
 {
-	struct failback_watch w = { .start_ms = runner_now_ms(), .served_ms = runner_now_ms() };
+	struct failback_watch w = { .plan = plan, .start_ms = runner_now_ms() };
 	struct timespec rest = { 0, FAILBACK_LOOK_MS * 1000000L };
 	const char *why = NULL;
 	bool there = false;
@@ -188,19 +213,20 @@ static int move(const struct failback *b)
 	/* Also if it failed: the tool may have changed the CIB before it failed. */
 	cleared = failback_release(b, NULL);
 	if (there)
-		(void)printf("%s runs on %s; it was down for at most %.1f s\n", b->rsc, b->to,
-			     (double)(w.up_ms - w.served_ms) / 1000);
+		(void)printf("%s runs on %s; it was down for at most %.1f s%s\n", b->rsc, b->to,
+			     (double)(w.up_ms - w.start_ms) / 1000, others_text(b, plan));
 	else
 		why = runner_stopped()	     ? "interrupted"
 		      : code == COMMAND_DONE ? "given up"
 					     : "failed";
-	report_end(b, why, code, cleared);
+	report_end(b, w.undone, why, code, cleared);
 	return there ? cleared : COMMAND_FAILED;
 }
 
 static int failback(struct failback *b, bool dry_run, bool force)
 {
 	struct findings all = { .count = 0 };
+	struct failback_plan plan = { NULL, 0 };
 	struct failback_place p;
 	int code;
 	xmlDoc *doc;
@@ -216,12 +242,13 @@ static int failback(struct failback *b, bool dry_run, bool force)
 		(void)printf("%s is on %s already: nothing to do\n", b->rsc, b->to);
 	} else {
 		failback_judge(b, xmlDocGetRootElement(doc), &all);
-		failback_try(b, &all);
+		failback_try(b, &plan, &all);
 		(void)fflush(stdout);
 		code = weigh(&all, force);
 		if (code == COMMAND_DONE && !dry_run)
-			code = move(b);
+			code = move(b, &plan);
 	}
+	free(plan.step);
 	findings_free(&all);
 	xmlFreeDoc(doc);
 	return code;

@@ -26,6 +26,18 @@ struct failback_place {
 	const char *text; /* for people */
 };
 
+/* The last step that the plan of a move has for a primitive on one node. */
+struct failback_step {
+	xmlNode *primitive;
+	const char *op;
+	const char *node;
+};
+
+struct failback_plan {
+	struct failback_step *step; /* to be freed */
+	size_t count;
+};
+
 /* ---- failback_look.c ---- */
 
 /* What crm_mon shows, or of a CIB in a file.  in: flags, of enum runner_flags.  out: code, of
@@ -33,14 +45,17 @@ struct failback_place {
 xmlDoc *failback_look(const char *cib, unsigned int flags, int *code);
 /* in: root, an element that holds a <resources> of Pacemaker's tools. */
 struct failback_place failback_place(const struct failback *b, xmlNode *root);
+/* returns: the first step of a plan whose result is not shown below root; NULL: all are done. */
+const struct failback_step *failback_undone(const struct failback *b,
+					    const struct failback_plan *plan, xmlNode *root);
 /* Is a primitive not to run (not to be promoted), by its target-role? */
 bool failback_is_off(const struct failback *b, const xmlNode *primitive);
 
 /* ---- failback_try.c ---- */
 
 /* Simulate the move and then the end of its constraint; prints what would be done in its order.
- * out: all, what speaks against it. */
-void failback_try(const struct failback *b, struct findings *all);
+ * out: plan; all, what speaks against it. */
+void failback_try(const struct failback *b, struct failback_plan *plan, struct findings *all);
 /* Put the resource to its target by a constraint that ends by itself; take that away again.
  * in: cib, a file to do it in, where nothing may fail; NULL: the live CIB.  returns: an exit code,
  * said already. */

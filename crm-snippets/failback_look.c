@@ -86,3 +86,34 @@ struct failback_place failback_place(const struct failback *b, xmlNode *root)
 	free(all.place);
 	return p;
 }
+
+static bool is_done(const struct failback_step *s, const struct places *all)
+{
+	const struct place *at = NULL;
+
+	for (size_t i = 0; i < all->count; i++) {
+		if (all->place[i].primitive != s->primitive ||
+		    !facts_name_is(all->place[i].node, s->node))
+			continue;
+		at = &all->place[i];
+		if (at->pending != NULL)
+			return false;
+	}
+	if (strcmp(s->op, "stop") == 0 || strcmp(s->op, "migrate_to") == 0)
+		return at == NULL;
+	if (strcmp(s->op, "demote") == 0)
+		return at == NULL || !at->promoted;
+	return at != NULL && !at->failed && (at->promoted || strcmp(s->op, "promote") != 0);
+}
+
+const struct failback_step *failback_undone(const struct failback *b,
+					    const struct failback_plan *plan, xmlNode *root)
+{
+	struct places all = simulate_places(b->f, facts_first(root, "resources"));
+	size_t i = 0;
+
+	while (i < plan->count && is_done(&plan->step[i], &all))
+		i++;
+	free(all.place);
+	return i < plan->count ? &plan->step[i] : NULL;
+}

@@ -7,6 +7,7 @@
 #include <crm/common/results.h>
 
 #include "crm-snippets/failback.h"
+#include "crm-snippets/rules/rules.h"
 #include "crm-snippets/runner.h"
 #include "crm-snippets/simulate.h"
 #include "crm-snippets/text.h"
@@ -74,8 +75,22 @@ static bool is_step(const char *op)
 	return false;
 }
 
-/* in: transition, may be NULL. */
-static void print_steps(const xmlNode *transition)
+/* A later step replaces an earlier one for the same primitive and node. */
+static void add_step(struct failback_plan *plan, struct failback_step s)
+{
+	size_t i = 0;
+
+	while (i < plan->count && (plan->step[i].primitive != s.primitive ||
+				   !facts_name_is(plan->step[i].node, s.node)))
+		i++;
+	if (i == plan->count)
+		plan->step = facts_grow(plan->step, ++plan->count, sizeof(*plan->step));
+	plan->step[i] = s;
+}
+
+/* Print the steps and keep them.  in: transition, may be NULL. */
+static void take_steps(const struct failback *b, const xmlNode *transition,
+		       struct failback_plan *plan)
 {
 	int n = 0;
 
@@ -84,53 +99,84 @@ static void print_steps(const xmlNode *transition)
 		const char *op = facts_attribute(x, "op");
 		const char *rsc = facts_attribute(x, "resource");
 		const char *node = facts_attribute(x, "node");
+		xmlNode *primitive;
 
-		if (rsc != NULL && node != NULL && is_step(op))
-			(void)printf("  %d. %s %s on %s\n", ++n, op, rsc, node);
-		else if (facts_is_named(x, "fencing_action"))
-			(void)printf("  %d. fence %s (%s)\n", ++n, facts_attribute(x, "target"),
-				     op);
+		if (!facts_is_named(x, "fencing_action") &&
+		    (rsc == NULL || node == NULL || !is_step(op)))
+			continue;
+		if (n++ == 0)
+			(void)printf("moving %s to %s would:\n", b->rsc, b->to);
+		if (rsc == NULL) {
+			(void)printf("  %d. fence %s (%s)\n", n, facts_attribute(x, "target"), op);
+			continue;
+		}
+		(void)printf("  %d. %s %s on %s\n", n, op, rsc, node);
+		/* The CIB does not have the containers and addresses that a bundle creates. */
+		primitive = simulate_resource(b->f, rsc);
+		if (primitive != NULL)
+			add_step(plan, (struct failback_step){ primitive, text_make("%s", op),
+							       text_make("%s", node) });
 	}
-	if (n == 0)
-		(void)printf("  nothing is started or stopped\n");
 }
 
-/* Let the cluster do what a CIB says.  in, out: cib, its file.  returns: where the resource is
- * then. */
-static struct failback_place go_on(const struct failback *b, char cib[SCRATCH_SIZE], bool shown)
+/* Let the cluster do what a CIB says.  in, out: cib, its file.  out: plan, NULL: do not show it.
+ * returns: where the resource is then. */
+static struct failback_place go_on(const struct failback *b, char cib[SCRATCH_SIZE],
+				   struct failback_plan *plan)
 {
 	char next[SCRATCH_SIZE];
 	xmlDoc *doc = simulate(cib, next);
 	xmlNode *root = xmlDocGetRootElement(doc);
 	struct failback_place p = failback_place(b, facts_first(root, "revised_cluster_status"));
 
-	if (shown)
-		print_steps(facts_first(root, "transition"));
+	if (plan != NULL)
+		take_steps(b, facts_first(root, "transition"), plan);
 	memcpy(cib, next, sizeof(next));
 	xmlFreeDoc(doc);
 	return p;
 }
 
-void failback_try(const struct failback *b, struct findings *all)
+/* Name DRBD's constraints that keep the resource, or what it must run with, from the target. */
+static void blame_drbd(const struct failback *b, const char *cib, struct findings *all)
+{
+	struct colocations bound = simulate_colocations(b->f, cib, b->xml);
+
+	for (size_t i = 0; i < b->f->location.count; i++) {
+		xmlNode *constraint = b->f->location.node[i];
+		const xmlNode *rsc = facts_resource(b->f, facts_attribute(constraint, "rsc"));
+		bool needed = rsc == b->xml;
+
+		for (size_t k = 0; k < bound.count; k++)
+			needed = needed || (facts_outermost(bound.colocation[k].with) == rsc &&
+					    bound.colocation[k].score >= SCORE_INFINITY);
+		if (needed && drbd_fence_is(constraint) && !drbd_fence_spares(constraint, b->to))
+			finding_add(all, SEVERITY_ERROR, "%s; DRBD removes it after the resync",
+				    drbd_fence_text(constraint));
+	}
+	free(bound.colocation);
+}
+
+void failback_try(const struct failback *b, struct failback_plan *plan, struct findings *all)
 {
 	char cib[SCRATCH_SIZE];
 	struct failback_place p;
 
 	scratch_save(b->f->cib->doc, cib);
 	(void)failback_constrain(b, cib);
-	(void)printf("moving %s to %s would:\n", b->rsc, b->to);
-	p = go_on(b, cib, true);
-	if (!facts_name_is(p.node, b->to))
+	p = go_on(b, cib, plan);
+	if (!facts_name_is(p.node, b->to)) {
+		blame_drbd(b, cib, all);
 		finding_add(all, SEVERITY_ERROR,
 			    "Pacemaker would not put %s there: constraints, bans or "
 			    "failures forbid it (%s)",
 			    b->rsc, p.text);
+	}
 	/* Where it does not get there, there is nothing to go back from. */
 	if (finding_count(all, SEVERITY_ERROR) != 0)
 		return;
 	/* The constraint is taken away when the resource is there: does it stay? */
 	(void)failback_release(b, cib);
-	p = go_on(b, cib, false);
+	p = go_on(b, cib, NULL);
 	if (p.node[0] != 0 && !facts_name_is(p.node, b->to))
 		finding_add(all, SEVERITY_WARNING,
 			    "%s would go to %s again as soon as the move is over: its "

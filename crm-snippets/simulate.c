@@ -168,6 +168,7 @@ struct places simulate_places(const struct facts *f, xmlNode *root)
 			.node = facts_attribute(x, "name"),
 			.pending = facts_attribute(shown, "pending"),
 			.promoted = facts_is_promoted(facts_attribute(shown, "role")),
+			.failed = facts_says(shown, "failed", "true"),
 		};
 	}
 	return all;

@@ -32,6 +32,7 @@ struct place {
 	const char *node;
 	const char *pending; /* what is being done to it, NULL: nothing */
 	bool promoted;
+	bool failed;
 };
 
 struct places {
