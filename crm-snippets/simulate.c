@@ -146,6 +146,16 @@ xmlNode *simulate_resource(const struct facts *f, const char *shown)
 	return facts_resource(f, text_make("%.*s", (int)strcspn(shown, ":"), shown));
 }
 
+/* crm_mon shows a pending monitor in an attribute of its own, and other operations as a role, such
+ * as "Starting".  returns: NULL if nothing is under way. */
+static const char *pending_of(const xmlNode *shown)
+{
+	const char *role = facts_attribute(shown, "role");
+
+	return role != NULL && strstr(role, "ing") != NULL ? role
+							   : facts_attribute(shown, "pending");
+}
+
 struct places simulate_places(const struct facts *f, xmlNode *root)
 {
 	struct places all = { NULL, 0 };
@@ -166,7 +176,7 @@ struct places simulate_places(const struct facts *f, xmlNode *root)
 			.primitive = primitive,
 			.service = facts_is_service(f, top) ? facts_xml_id(top) : "",
 			.node = facts_attribute(x, "name"),
-			.pending = facts_attribute(shown, "pending"),
+			.pending = pending_of(shown),
 			.promoted = facts_is_promoted(facts_attribute(shown, "role")),
 			.failed = facts_says(shown, "failed", "true"),
 		};

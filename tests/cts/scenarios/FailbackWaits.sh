@@ -5,10 +5,10 @@ LAB_DEVICE=qarb
 LAB_SERVICE_NODE=node1
 LAB_DEPENDENT=yes
 
-# It has started there, and no operation is under way: slow_runs NODE
+# Its start there has ended: slow_runs NODE
 slow_runs()
 {
-	lab_crm node1 | xmllint --xpath "//resources/resource[@id='slow'][@role='Started'][not(@pending)]/node[@name='$1']" - >/dev/null 2>&1
+	lab_crm node1 | xmllint --xpath "//resources/resource[@id='slow'][@role='Started']/node[@name='$1']" - >/dev/null 2>&1
 }
 
 scenario()
@@ -34,4 +34,8 @@ scenario()
 	seconds=$(sed -n 's/.*it was down for at most \([0-9]*\)\.[0-9] s, including slow$/\1/p' "$out")
 	((${seconds:-0} >= 9)) || lab_blame failback "the slow stop and start are not counted: $(tail -n 1 "$out")"
 	grep -q 'waiting for: start slow on node2' "$out" || lab_fail "failback does not show what it waits for"
+	# The same holds if the slow resource itself is moved.
+	lab_in node1 cibadmin --delete --xml-text '<rsc_colocation id="slow-with"/>'
+	lab_qarb_crm node1 failback slow --to node1 >"$out" 2>&1 || lab_fail "failback: $(tail -n 1 "$out")"
+	slow_runs node1 || lab_blame failback "failback has ended during the start: $(tail -n 1 "$out")"
 }
