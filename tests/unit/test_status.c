@@ -305,6 +305,37 @@ static void prometheus_gets_numbers_with_their_names(void **state)
 	free(l);
 }
 
+/* The disk stays open, so its phase does not show the loss. */
+static void an_arbiter_that_was_lost_is_not_usable(void **state)
+{
+	struct lab *l = lab_new(2);
+
+	(void)state;
+	ring_of_all(l, 5);
+	for (int usable = 0; usable <= 1; usable++) {
+		char line[80];
+
+		l->node[0].path = usable;
+		lab_run(l, 5000);
+		ask(l, 0, IPC_STATUS);
+		assert_int_equal(call(show, "show", "prometheus", NULL), 0);
+		(void)snprintf(line, sizeof(line), "qarb_arbiter_usable{arbiter=\"san1\"} %d\n",
+			       usable);
+		says(line);
+		(void)snprintf(line, sizeof(line),
+			       "qarb_node_live{arbiter=\"san1\",node_id=\"2\",node=\"n2\"} %d\n",
+			       usable);
+		says(line);
+		is_valid("json");
+		says(usable ? "\"usable\": true" : "\"usable\": false");
+	}
+	/* Reads hang, or writes fail at once. */
+	shown.status.arb.disk[0].beat_age_ms = 25000;
+	show_all_forms();
+	says("san1 (/dev/disk/by-id/x): no heartbeat");
+	free(l);
+}
+
 static void set_fitness(struct lab *l, uint32_t i, bool fit)
 {
 	struct event e = { .type = EVENT_FITNESS };
@@ -441,6 +472,7 @@ int main(void)
 		cmocka_unit_test(a_member_where_nothing_runs_is_impaired_too),
 		cmocka_unit_test(a_lone_start_says_whom_it_waits_for_and_how_long),
 		cmocka_unit_test(prometheus_gets_numbers_with_their_names),
+		cmocka_unit_test(an_arbiter_that_was_lost_is_not_usable),
 		cmocka_unit_test(a_refused_configuration_is_reported),
 		cmocka_unit_test(a_witness_that_fails_is_called_a_witness),
 		cmocka_unit_test(nodes_that_have_no_room_are_counted),

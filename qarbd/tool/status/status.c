@@ -126,7 +126,7 @@ static void status_arbiters(const struct ipc_status *s)
 
 		(void)printf("  %s (%s): %s", s->disk[i].name,
 			     s->disk[i].device[0] != 0 ? s->disk[i].device : s->disk[i].label,
-			     status_phase(d, s->disk[i].rc));
+			     status_phase(s, i));
 		if (d->casting && d->hold_until_ms > a->now_ms)
 			(void)printf(", grants this node, %" PRIu64 " ms left%s",
 				     status_left(s, d->hold_until_ms),

@@ -113,6 +113,7 @@ static void emit_arbiter(struct emit *e, const struct ipc_status *s, uint32_t in
 	emit_text(e, "phase", status_phase_word(d->phase));
 	emit_text(e, "open", rc_text(c->rc));
 	emit_bool(e, "shared", d->shared);
+	emit_bool(e, "usable", status_usable(s, index));
 	emit_bool(e, "casting", d->casting);
 	emit_optional(e, "hold_left_ms",
 		      d->hold_until_ms > s->arb.now_ms ? d->hold_until_ms - s->arb.now_ms : 0,

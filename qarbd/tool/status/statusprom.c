@@ -81,10 +81,10 @@ static void print_arbiters(const struct ipc_status *s)
 		of_arbiter(s, "arbiter_hold_left_seconds", i);
 		seconds(left(s, s->arb.disk[i].hold_until_ms));
 	}
-	metric("arbiter_usable", "1: open, shared and beating");
+	metric("arbiter_usable", "1: it is shared, and a heartbeat was complete within hold_ms");
 	for (uint32_t i = 0; i < count; i++) {
 		of_arbiter(s, "arbiter_usable", i);
-		number(s->arb.disk[i].phase == DISK_BEATING && s->arb.disk[i].shared ? 1 : 0);
+		number(status_usable(s, i) ? 1 : 0);
 	}
 	metric("arbiter_beat_age_seconds", "since the start of the last completed beat");
 	for (uint32_t i = 0; i < count; i++) {
@@ -147,6 +147,9 @@ static void print_nodes(const struct ipc_status *s)
 	for (size_t k = 0; k < 6; k++) {
 		metric(name[k], help[k]);
 		for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
+			/* An arbiter that does not answer shows no node as live. */
+			bool usable = status_usable(s, i);
+
 			for (uint32_t n = 0; n < NODES_MAX; n++) {
 				const struct peer_status *p = &s->arb.disk[i].peer[n];
 
@@ -156,8 +159,8 @@ static void print_nodes(const struct ipc_status *s)
 				if (k == 2)
 					seconds(p->silent_ms);
 				else
-					number(k == 0	? p->live
-					       : k == 1 ? p->available
+					number(k == 0	? usable && p->live
+					       : k == 1 ? usable && p->available
 					       : k == 3 ? p->weight
 					       : k == 4 ? p->fit
 							: p->score);

@@ -24,8 +24,18 @@ const char *status_reason(enum vote_reason reason)
 	return COMMAND_WORD(words, reason);
 }
 
-const char *status_phase(const struct disk_status *d, enum rc rc)
+bool status_usable(const struct ipc_status *s, uint32_t index)
 {
+	const struct disk_status *d = &s->arb.disk[index];
+
+	return d->phase == DISK_BEATING && d->shared && d->beat_age_ms <= s->arb.policy.hold_ms;
+}
+
+const char *status_phase(const struct ipc_status *s, uint32_t index)
+{
+	const struct disk_status *d = &s->arb.disk[index];
+	enum rc rc = s->disk[index].rc;
+
 	if (d->phase != DISK_CLOSED && !d->shared)
 		return "NOT SHARED with the other nodes";
 	switch (d->phase) {
@@ -34,8 +44,9 @@ const char *status_phase(const struct disk_status *d, enum rc rc)
 	case DISK_ADOPTING:
 		return "taking over its own slot";
 	case DISK_BEATING:
-		return d->write_outstanding && d->write_age_ms > 1000 ? "write not answered"
-								      : "in use";
+		if (d->write_outstanding && d->write_age_ms > 1000)
+			return "write not answered";
+		return status_usable(s, index) ? "in use" : "no heartbeat";
 	case DISK_OUT:
 		return "OUT OF USE until the daemon restarts (see the log)";
 	}

@@ -7,7 +7,9 @@
 #include "wire/ipcwire.h"
 
 const char *status_reason(enum vote_reason reason);
-const char *status_phase(const struct disk_status *d, enum rc rc);
+/* Did the arbiter of this index answer within hold_ms? One that was lost keeps its phase. */
+bool status_usable(const struct ipc_status *s, uint32_t index);
+const char *status_phase(const struct ipc_status *s, uint32_t index);
 const char *status_slot_state(enum slot_state state);
 const char *status_cast(enum cast_kind cast);
 const char *status_rank(enum rank_step step);
