@@ -65,6 +65,12 @@ static void another_device_in_the_place_of_ours_is_named(void **state)
 	show_all_forms();
 	says("error: another quorum device, 'Qdevice', is registered with corosync: stop its "
 	     "daemon");
+	(void)snprintf(shown.status.other_device, NAME_SIZE, "(no name)");
+	show_all_forms();
+	says("error: a quorum device without a name is registered with corosync, and cannot be "
+	     "removed: restart corosync on this node");
+	says_not("stop its daemon");
+	(void)snprintf(shown.status.other_device, NAME_SIZE, "Qdevice");
 	shown.status.arb.registered = true;
 	show_all_forms();
 	says_not("Qdevice");
@@ -336,6 +342,78 @@ static void an_arbiter_that_was_lost_is_not_usable(void **state)
 	free(l);
 }
 
+static void a_qarbd_without_corosync_is_not_called_dead(void **state)
+{
+	struct event gone = { .type = EVENT_COROSYNC };
+	struct lab *l = lab_new(2);
+
+	(void)state;
+	ring_of_all(l, 5);
+	lab_step(l, &l->node[1], &gone);
+	lab_view(l, 0, 9, first, 1);
+	lab_run(l, 8000);
+	ask(l, 0, IPC_STATUS);
+	show_all_forms();
+	says("info: san1: node 2 (n2) runs qarbd, but its corosync is not running");
+	says(" n2               idle  ");
+	l->node[1].up = false;
+	lab_run(l, 3000);
+	ask(l, 0, IPC_STATUS);
+	show_all_forms();
+	says_not("runs qarbd");
+	says(" n2               dead  ");
+	free(l);
+}
+
+static void a_node_that_cannot_run_resources_is_marked(void **state)
+{
+	struct lab *l = lab_new(2);
+
+	(void)state;
+	ring_of_all(l, 5);
+	ask(l, 0, IPC_STATUS);
+	shown.status.arb.disk[0].decision.step = RANK_ABLE;
+	for (int why = UNABLE_STANDBY; why < UNABLE_COUNT; why++) {
+		char text[64];
+
+		shown.status.arb.disk[0].peer[1].unable = (enum unable)why;
+		show_all_forms();
+		(void)snprintf(text, sizeof(text), "weight 0, cannot run resources (%s)\n",
+			       unable_words[why]);
+		says(text);
+	}
+	is_valid("xml");
+	says(" unable=\"no\"");
+	says(" unable=\"unhealthy\"");
+	free(l);
+}
+
+static void a_cold_start_that_waits_names_the_nodes_and_the_way_out(void **state)
+{
+	struct lab *l = lab_new(2);
+	struct arb_status *a = &shown.status.arb;
+
+	(void)state;
+	lab_start(l, 0, 100);
+	lab_view(l, 0, 5, first, 1);
+	lab_run(l, 500);
+	ask(l, 0, IPC_STATUS);
+	a->reason = REASON_COLD_START;
+	a->disk[0].phase = DISK_BEATING;
+	a->disk[0].waiting = WAIT_CONTENDER;
+	a->policy.cold_start = COLD_START_LAST;
+	show_all_forms();
+	says("warning: cold_start = last: no vote until a node is up that had the vote last; "
+	     "missing: 2 (n2); ");
+	says_not("none has a live node");
+	a->policy.cold_start = COLD_START_ALL;
+	show_all_forms();
+	says("warning: cold_start = all: no vote until all nodes are up; missing: 2 (n2); ");
+	is_valid("xml");
+	says(" cold_start=\"all\"");
+	free(l);
+}
+
 static void set_fitness(struct lab *l, uint32_t i, bool fit)
 {
 	struct event e = { .type = EVENT_FITNESS };
@@ -473,6 +551,9 @@ int main(void)
 		cmocka_unit_test(a_lone_start_says_whom_it_waits_for_and_how_long),
 		cmocka_unit_test(prometheus_gets_numbers_with_their_names),
 		cmocka_unit_test(an_arbiter_that_was_lost_is_not_usable),
+		cmocka_unit_test(a_qarbd_without_corosync_is_not_called_dead),
+		cmocka_unit_test(a_node_that_cannot_run_resources_is_marked),
+		cmocka_unit_test(a_cold_start_that_waits_names_the_nodes_and_the_way_out),
 		cmocka_unit_test(a_refused_configuration_is_reported),
 		cmocka_unit_test(a_witness_that_fails_is_called_a_witness),
 		cmocka_unit_test(nodes_that_have_no_room_are_counted),

@@ -148,6 +148,7 @@ static void status_peers(const struct ipc_status *s, const struct disk_status *d
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		const struct peer_status *p = &d->peer[i];
 		uint64_t silent_ms = status_silent_ms(s, d, i);
+		const char *life = status_lacks_corosync(s, d, i) ? "idle" : "dead";
 		char seen[32] = "never";
 
 		if (p->node_id == 0)
@@ -155,11 +156,14 @@ static void status_peers(const struct ipc_status *s, const struct disk_status *d
 		if (silent_ms != UINT64_MAX)
 			(void)snprintf(seen, sizeof(seen), "%" PRIu64 " ms ago", silent_ms);
 		(void)printf("  %-5u %-16s %-5s %-9s %-14s ring %u.%-6" PRIx64
-			     " cast %-7s weight %u%s\n",
-			     p->node_id, status_node_name(s, p->node_id), p->live ? "live" : "dead",
+			     " cast %-7s weight %u%s",
+			     p->node_id, status_node_name(s, p->node_id), p->live ? "live" : life,
 			     status_slot_state(p->state), seen, p->ring.node_id, p->ring.seq,
 			     status_cast(p->cast), p->weight,
 			     p->fit || !p->live ? "" : ", not fit");
+		if (p->live && p->unable != UNABLE_NO)
+			(void)printf(", cannot run resources (%s)", unable_words[p->unable]);
+		(void)printf("\n");
 	}
 }
 

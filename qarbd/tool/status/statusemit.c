@@ -57,6 +57,7 @@ static void emit_peer(struct emit *e, const struct ipc_status *s, const struct p
 	emit_number(e, "x_ms", p->x_ms);
 	emit_optional(e, "beat_ms_max", p->beat_ms_max, read);
 	emit_number(e, "weight", p->weight);
+	emit_text(e, "unable", unable_words[p->unable]);
 	emit_bool(e, "watchdog_armed", p->watchdog_armed);
 	emit_number(e, "watchdog_ms", p->watchdog_ms);
 	emit_hex(e, "incarnation", p->incarnation);
@@ -165,6 +166,7 @@ static void emit_facts(struct emit *e, const struct ipc_status *s)
 
 static void emit_bridge(struct emit *e, const struct ipc_status *s)
 {
+	static const char *const cut_off[] = { "auto", "on", "off" };
 	const struct policy *p = &s->arb.policy;
 	const struct evict_status *v = &s->arb.evict;
 
@@ -175,6 +177,9 @@ static void emit_bridge(struct emit *e, const struct ipc_status *s)
 	emit_text(e, "on_loss", self_act_text(p->on_loss));
 	emit_text(e, "on_poison", self_act_text(p->on_poison));
 	emit_number(e, "evict_after_ms", p->evict_after_ms);
+	emit_text(e, "evict_cut_off", COMMAND_WORD(cut_off, p->evict_cut_off));
+	emit_text(e, "cold_start", status_cold_start(p->cold_start));
+	emit_text(e, "workload", !p->workload ? "off" : p->workload_auto ? "auto" : "agent");
 	emit_close(e);
 	emit_object(e, "bridge");
 	emit_bool(e, "connected", v->bridge);

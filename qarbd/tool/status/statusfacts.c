@@ -101,10 +101,15 @@ static void look_at_corosync(const struct where *w)
 			 "corosync is not running: waiting for it");
 		return;
 	}
-	if (!s->arb.registered && s->other_device[0] != 0)
+	if (!s->arb.registered && strcmp(s->other_device, "(no name)") == 0)
+		add_fact(
+			w, FACT_ERROR, "not-registered", 0,
+			"a quorum device without a name is registered with corosync, and cannot be "
+			"removed: restart corosync on this node");
+	else if (!s->arb.registered && s->other_device[0] != 0)
 		add_fact(w, FACT_ERROR, "not-registered", 0,
 			 "another quorum device, '%s', is registered with corosync: stop its "
-			 "daemon, mostly corosync-qdevice, as only one can vote",
+			 "daemon (usually corosync-qdevice), because only one can vote",
 			 s->other_device);
 	else if (!s->arb.registered)
 		add_fact(w, FACT_ERROR, "not-registered", 0,
@@ -117,6 +122,21 @@ static void look_at_corosync(const struct where *w)
 		 "%s; once these are known to be off, cancel it with 'pcs quorum unblock' or "
 		 "'corosync-cmapctl -s quorum.cancel_wait_for_all u8 1'",
 		 name_missing(&missing, s)[0] != 0 ? missing.text : "none");
+}
+
+static void look_at_cold_start(const struct where *w)
+{
+	enum cold_start mode = w->s->arb.policy.cold_start;
+	struct names missing;
+
+	if (w->s->arb.reason == REASON_COLD_START)
+		add_fact(w, FACT_WARNING, "cold-start", 0,
+			 "cold_start = %s: no vote until %s; missing: %s; to start without them, "
+			 "make sure that they are off, set cold_start: any and reload",
+			 status_cold_start(mode),
+			 mode == COLD_START_ALL ? "all nodes are up"
+						: "a node is up that had the vote last",
+			 name_missing(&missing, w->s)[0] != 0 ? missing.text : "none");
 }
 
 /* The heuristics of this node. */
@@ -137,7 +157,7 @@ static void look_at_fitness(const struct where *w)
 			s->failing, f->score, f->min_score);
 }
 
-static void look_at_others_fitness(const struct where *w)
+static void look_at_peers(const struct where *w)
 {
 	const struct disk_status *d = &w->s->arb.disk[w->index];
 
@@ -145,6 +165,10 @@ static void look_at_others_fitness(const struct where *w)
 		const struct peer_status *p = &d->peer[i];
 		char score[48] = ""; /* a qarbd of the first release does not report it */
 
+		if (p->node_id != w->s->arb.node_id && status_lacks_corosync(w->s, d, i))
+			add_fact(w, FACT_INFO, "peer-without-corosync", p->node_id,
+				 "node %u (%s) runs qarbd, but its corosync is not running",
+				 p->node_id, status_node_name(w->s, p->node_id));
 		if (p->node_id == 0 || !p->live || p->fit || p->node_id == w->s->arb.node_id)
 			continue;
 		if (p->score_max != 0)
@@ -258,6 +282,8 @@ static void look_at_wait(const struct where *w)
 			 left_ms);
 		break;
 	case WAIT_CONTENDER:
+		if (w->s->arb.reason == REASON_COLD_START)
+			break;
 		add_fact(w, FACT_WARNING, "no-contender", 0,
 			 "no partition may be granted the vote: %s",
 			 w->s->arb.policy.algorithm == ALGORITHM_FFSPLIT
@@ -278,7 +304,7 @@ static void look_at_wait(const struct where *w)
 }
 
 /* returns: why a member cannot use the vote that it was granted; NULL: it can. */
-static const char *cannot_cast(const struct disk_status *d, uint8_t i)
+static const char *cannot_cast(const struct ipc_status *s, const struct disk_status *d, uint8_t i)
 {
 	const struct peer_status *p = &d->peer[i];
 	const struct grant *g = &d->accepted.grant;
@@ -294,6 +320,8 @@ static const char *cannot_cast(const struct disk_status *d, uint8_t i)
 		return "its qarbd is starting";
 	if (!p->classified)
 		return "it is not known to be live yet";
+	if (status_lacks_corosync(s, d, i))
+		return "its corosync is not running";
 	if (!p->live)
 		return "its slot is silent";
 	if (!p->registered)
@@ -328,7 +356,7 @@ static void look_at_members(const struct where *w)
 		uint32_t node_id = g->members.node_id[i];
 		uint8_t slot = slot_map_find(&d->accepted.map, node_id);
 		const char *why = slot == SLOT_NONE ? "it has no slot on this disk"
-						    : cannot_cast(d, slot);
+						    : cannot_cast(w->s, d, slot);
 
 		if (why != NULL)
 			add_fact(w, FACT_ERROR, "impaired", node_id,
@@ -372,6 +400,7 @@ void statusfacts_collect(const struct ipc_status *s, struct facts *f)
 
 	f->count = 0;
 	look_at_corosync(&w);
+	look_at_cold_start(&w);
 	look_at_fitness(&w);
 	if (s->config_refused)
 		add_fact(
@@ -387,7 +416,7 @@ void statusfacts_collect(const struct ipc_status *s, struct facts *f)
 			continue;
 		look_at_wait(&w);
 		look_at_members(&w);
-		look_at_others_fitness(&w);
+		look_at_peers(&w);
 		look_at_configurations(&w);
 	}
 }

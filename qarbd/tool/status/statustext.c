@@ -166,6 +166,17 @@ const char *status_tie_breaker(enum tie_breaker tie_breaker)
 	return COMMAND_WORD(words, tie_breaker);
 }
 
+const char *status_cold_start(enum cold_start cold_start)
+{
+	static const char *const words[] = {
+		[COLD_START_ANY] = "any",
+		[COLD_START_LAST] = "last",
+		[COLD_START_ALL] = "all",
+	};
+
+	return COMMAND_WORD(words, cold_start);
+}
+
 bool status_one_decision(const struct ipc_status *s)
 {
 	const struct arb_status *a = &s->arb;
@@ -186,4 +197,12 @@ uint64_t status_silent_ms(const struct ipc_status *s, const struct disk_status *
 	for (uint32_t k = 0; k < count && k < ARBITERS_MAX && silent_ms == UINT64_MAX; k++)
 		silent_ms = s->arb.disk[k].peer[i].silent_ms;
 	return silent_ms;
+}
+
+bool status_lacks_corosync(const struct ipc_status *s, const struct disk_status *d, uint32_t i)
+{
+	const struct peer_status *p = &d->peer[i];
+
+	return p->state == SLOT_RUNNING && p->at_work && ring_none(&p->ring) &&
+	       status_silent_ms(s, d, i) < s->arb.policy.dead_ms;
 }

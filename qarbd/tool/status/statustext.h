@@ -21,6 +21,7 @@ const char *status_decision_kind(enum decision_kind kind);
 const char *status_wait(enum wait_kind kind);
 const char *status_algorithm(enum algorithm algorithm);
 const char *status_tie_breaker(enum tie_breaker tie_breaker);
+const char *status_cold_start(enum cold_start cold_start);
 const char *status_node_name(const struct ipc_status *s, uint32_t node_id);
 
 /* Names of keys are stable; times are durations in milliseconds.
@@ -45,5 +46,7 @@ bool status_one_decision(const struct ipc_status *s);
 /* How long slot i has been silent. One that does not verify on d may do so on another arbiter of
  * the same decision.  returns: UINT64_MAX if none shows it. */
 uint64_t status_silent_ms(const struct ipc_status *s, const struct disk_status *d, uint32_t i);
+/* Does the qarbd of slot i write heartbeats while it has no corosync? It is not live then. */
+bool status_lacks_corosync(const struct ipc_status *s, const struct disk_status *d, uint32_t i);
 
 #endif
