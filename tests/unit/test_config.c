@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "model/timing.h"
-#include "shell/config/config.h"
+#include "shell/config/config_check.h"
 
 static struct config_items items;
 static struct config_problems problems;
@@ -123,23 +123,98 @@ static void refuses_bad_values_by_key_value_allowed_and_why(void **state)
 	}
 }
 
-/* Nodes of the release before do not know these keys: a default must not make their hashes differ.
- */
-static void what_need_not_be_the_same_on_all_nodes_is_not_in_the_hash(void **state)
+/* Each key with a value that is not its default. A key that is added must be added here. */
+static const struct {
+	const char *key;
+	const char *value; /* NULL: the key is refused */
+	bool local;	   /* nodes may differ in it, as qarb.conf(5) says */
+} every_key[] = {
+	{ "algorithm", "ffsplit", false },
+	{ "tie_breaker", "highest", false },
+	{ "workload", "auto", false },
+	{ "cold_start", "last", false },
+	{ "dead_ms", "800", false },
+	{ "interval_ms", "100", false },
+	{ "hold_ms", "500", false },
+	{ "poll_ms", "80", false },
+	{ "settle_ms", "400", false },
+	{ "late_ms", "5000", false },
+	{ "outage_ms", "0", false },
+	{ "poll_ahead", "off", false },
+	{ "disk", "blue", false },
+	{ "witness", "arbiter.example.org", false },
+	{ "qnetd", NULL, false },
+	{ "evict", "off", false },
+	{ "evict_after_ms", "60000", false },
+	{ "evict_action", "off", false },
+	{ "evict_cut_off", "off", false },
+	{ "evict_in_maintenance", "on", false },
+	{ "evict_on_score", "on", false },
+	{ "on_loss", "stop", false },
+	{ "on_poison", "stop", false },
+	{ "gateway", "192.0.2.1", false },
+	{ "heuristics.min_score", "1", false },
+	{ "heuristics.more.program", "true", false },
+	{ "heuristics.db.score", "4", false },
+	{ "heuristics.db.interval_ms", "5000", false },
+	{ "heuristics.db.timeout_ms", "500", false },
+	{ "heuristics.db.tko", "1", false },
+	{ "heuristics.db.program", "false", true },
+	{ "heuristics.db.shell", "yes", true },
+	{ "arbiter.san1.device", "/dev/other", true },
+	{ "scheduler", "fifo", true },
+	{ "priority", "7", true },
+	{ "self_fence", "reboot", true },
+	{ "stop_timeout_ms", "1000", true },
+	{ "watchdog", "/dev/watchdog", true },
+	{ "on_arbiter", "logger", true },
+};
+
+static uint64_t hash_with(const char *key, const char *value)
 {
-	uint64_t hash;
+	(void)start(NULL);
+	config_add(&items, "quorum.device.votes", "1");
+	config_add(&items, QARB "heuristics.db.program", "true");
+	config_add(&items, QARB "heuristics.db.score", "3");
+	config_add(&items, key, value);
+	if (config_parse(&items, &config, &problems) != RC_OK)
+		fail_msg("%s", problems.line[0]);
+	return config.policy.hash;
+}
+
+static void every_key_is_hashed_or_listed_as_local(void **state)
+{
+	enum { COUNT = sizeof(every_key) / sizeof(every_key[0]) };
+	uint64_t hash = hash_with(QARB "algorithm", "lms");
+	const char *known;
 
 	(void)state;
+	for (size_t i = 0; i < COUNT; i++) {
+		char key[64];
+
+		(void)snprintf(key, sizeof(key), QARB "%s", every_key[i].key);
+		if (every_key[i].value != NULL &&
+		    (hash_with(key, every_key[i].value) == hash) != every_key[i].local)
+			fail_msg("%s is %s the hash", key, every_key[i].local ? "in" : "not in");
+	}
+	for (size_t k = 0; (known = config_known_key(k)) != NULL; k++) {
+		size_t i = 0;
+
+		while (i < COUNT && strcmp(known + strlen(QARB), every_key[i].key) != 0)
+			i++;
+		if (i == COUNT)
+			fail_msg("%s: hash it, or list it as local", known);
+	}
+}
+
+/* Otherwise the nodes report each other during an upgrade. The numbers are those of 0.2.0. */
+static void at_the_defaults_the_hash_is_that_of_earlier_releases(void **state)
+{
+	(void)state;
+	config_add(&items, QARB "outage_ms", "30000");
+	config_add(&items, QARB "on_loss", "nothing");
 	assert_int_equal(config_parse(&items, &config, &problems), RC_OK);
-	assert_int_equal(config.policy.outage_ms, OUTAGE_MS_DEFAULT);
-	assert_true(config.policy.poll_ahead);
-	hash = config.policy.hash;
-	config_add(&items, "quorum.device.qarb.outage_ms", "0");
-	config_add(&items, "quorum.device.qarb.poll_ahead", "off");
-	assert_int_equal(config_parse(&items, &config, &problems), RC_OK);
-	assert_int_equal(config.policy.outage_ms, 0);
-	assert_false(config.policy.poll_ahead);
-	assert_int_equal(config.policy.hash, hash);
+	assert_int_equal(config.policy.hash, 0xd57d2b01d0171605U);
 }
 
 static void refuses_unknown_keys_and_later_versions(void **state)
@@ -399,6 +474,8 @@ static void accepts_the_example_and_derives_its_times(void **state)
 	assert_int_equal(config.policy.interval_ms, 113);
 	assert_int_equal(config.policy.hold_ms, 450);
 	assert_int_equal(config.policy.poll_ms, 90);
+	assert_int_equal(config.policy.outage_ms, OUTAGE_MS_DEFAULT);
+	assert_true(config.policy.poll_ahead);
 	assert_int_equal(config.policy.token_ms, 1000);
 	assert_int_equal(config.policy.consensus_ms, 1200);
 	assert_int_equal(config.policy.arbiter_count, 1);
@@ -674,8 +751,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(refuses_bad_values_by_key_value_allowed_and_why, start),
-		cmocka_unit_test_setup(what_need_not_be_the_same_on_all_nodes_is_not_in_the_hash,
-				       start),
+		cmocka_unit_test_setup(every_key_is_hashed_or_listed_as_local, start),
+		cmocka_unit_test_setup(at_the_defaults_the_hash_is_that_of_earlier_releases, start),
 		cmocka_unit_test_setup(refuses_unknown_keys_and_later_versions, start),
 		cmocka_unit_test_setup(tells_what_is_missing_from_what_is_another, start),
 		cmocka_unit_test_setup(refuses_impossible_evictions, start),

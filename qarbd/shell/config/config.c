@@ -380,6 +380,11 @@ static uint64_t config_hash_settings(uint64_t hash, const struct config *c)
 		{ "workload", p->workload_auto, false },
 		{ "cold_start", p->cold_start, COLD_START_ANY },
 		{ "evict_cut_off", p->evict_cut_off, CUT_OFF_AUTO },
+		{ "evict_on_score", p->evict_on_score, false },
+		{ "on_loss", p->on_loss, SELF_NOTHING },
+		{ "outage_ms", p->outage_ms, OUTAGE_MS_DEFAULT },
+		{ "poll_ahead", p->poll_ahead, true },
+		{ "min_score", c->heuristics.min_score, 0 },
 	};
 
 	for (size_t i = 0; i < sizeof(settings) / sizeof(settings[0]); i++) {
@@ -387,6 +392,15 @@ static uint64_t config_hash_settings(uint64_t hash, const struct config *c)
 			continue;
 		hash = config_hash_bytes(hash, settings[i].key, strlen(settings[i].key) + 1);
 		hash = config_hash_bytes(hash, &settings[i].value, sizeof(settings[i].value));
+	}
+	/* Not the programs: sites have their own gateways, and arguments may have passwords, which
+	 * could be guessed from the hash. */
+	for (uint32_t i = 0; i < c->heuristics.count; i++) {
+		const struct check_config *k = &c->heuristics.check[i];
+		const uint32_t numbers[] = { k->score, k->interval_ms, k->timeout_ms, k->tko };
+
+		hash = config_hash_bytes(hash, k->name, strlen(k->name) + 1);
+		hash = config_hash_bytes(hash, numbers, sizeof(numbers));
 	}
 	return hash;
 }

@@ -52,6 +52,11 @@ bool config_key_known(const char *key)
 	return CONFIG_IN(key, config_known);
 }
 
+const char *config_known_key(size_t index)
+{
+	return index < sizeof(config_known) / sizeof(config_known[0]) ? config_known[index] : NULL;
+}
+
 /* Is this a key of an arbiter, or of a check, where only their names may stand? Only the first such
  * key is reported.
  * in: section, with its dot.

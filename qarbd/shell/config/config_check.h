@@ -44,6 +44,8 @@ void config_not_available(struct config_parser *p, const char *key);
 void config_check_keys(struct config_parser *p);
 /* Is this a key that stands directly in quorum.device.qarb? */
 bool config_key_known(const char *key);
+/* returns: these keys one by one; NULL after the last. */
+const char *config_known_key(size_t index);
 /* Warn of keys that no program reads. */
 void config_warn_strays(const struct config_items *items, struct config_problems *warnings);
 /* Is an option of votequorum off?  in: value, NULL if it is not given. */
