@@ -20,6 +20,14 @@ uint32_t timing_dead_ms(uint32_t token_ms)
 	return greater((uint32_t)dead_ms, DEAD_MS_LEAST);
 }
 
+/* T9. This is far longer than a multipath failover or the upgrade of a package takes. */
+uint32_t timing_evict_base_ms(const struct policy *p)
+{
+	struct timings t = timing_of(p);
+
+	return greater(10 * p->dead_ms, (uint32_t)timing_x_ms(&t));
+}
+
 static void timing_derive_others(struct policy *p)
 {
 	if (p->interval_ms == 0)
@@ -48,15 +56,10 @@ static void timing_derive_others(struct policy *p)
 		p->late_ms = 2 * p->dead_ms;
 	if (p->up_beats == 0)
 		p->up_beats = UP_BEATS_DEFAULT;
-	/* T9. This is far longer than a multipath failover or the upgrade of a package takes. */
-	if (p->evict_after_ms == 0) {
-		struct timings t = timing_of(p);
-		uint64_t x_ms = timing_x_ms(&t);
-
-		p->evict_after_ms = 10 * p->dead_ms;
-		if (x_ms > p->evict_after_ms)
-			p->evict_after_ms = (uint32_t)x_ms;
-	}
+	/* A token is raised so that a guest survives its pauses. An eviction must not undo that. */
+	if (p->evict_after_ms == 0)
+		p->evict_after_ms = greater(timing_evict_base_ms(p),
+					    (uint32_t)timing_detection_ms(p));
 }
 
 static bool timing_dead_fits(const struct policy *p, uint32_t dead_ms)

@@ -29,6 +29,9 @@ uint32_t timing_dead_ms(uint32_t token_ms);
  * the configured times. The result is not checked. */
 void timing_derive(struct policy *p);
 
+/* The default of evict_after_ms, unless totem needs longer to give a node up. */
+uint32_t timing_evict_base_ms(const struct policy *p);
+
 /* The hold, the poll time, the counted time and the interval of p. */
 struct timings timing_of(const struct policy *p);
 

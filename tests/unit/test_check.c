@@ -148,6 +148,8 @@ static const struct planted {
 	{ QARB, "poll_ms: 300", 1, "quorum.device.qarb.poll_ms = 300: ", "hold_ms / 2" },
 	{ QARB, "settle_ms: 890", 1, "quorum.device.qarb.settle_ms = 890: ", "too late" },
 	{ QARB, "late_ms: 20", 1, "quorum.device.qarb.late_ms = 20: ", "hold_ms" },
+	{ QARB, "evict_after_ms: 2100", 0,
+	  "warning: quorum.device.qarb.evict_after_ms = 2100: ", "after 2200 ms" },
 	{ TOTEM, "token: soon", 1, "totem.token = soon: ", "milliseconds" },
 	/* Arbiters. */
 	{ SAN1, "type: tape", 1, "quorum.device.qarb.arbiter.san1.type = tape: ", "disk" },

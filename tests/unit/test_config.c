@@ -215,6 +215,20 @@ static void at_the_defaults_the_hash_is_that_of_earlier_releases(void **state)
 	config_add(&items, QARB "on_loss", "nothing");
 	assert_int_equal(config_parse(&items, &config, &problems), RC_OK);
 	assert_int_equal(config.policy.hash, 0xd57d2b01d0171605U);
+	config_add(&items, "totem.token", "30000");
+	assert_int_equal(config_parse(&items, &config, &problems), RC_OK);
+	assert_int_equal(config.policy.hash, 0xd57d2b01d0171605U);
+	config_add(&items, QARB "evict_after_ms", "66000");
+	assert_int_equal(config_parse(&items, &config, &problems), RC_OK);
+	assert_int_equal(config.policy.hash, 0x72a6b06678d9e6dcU);
+}
+
+static void by_default_no_node_is_evicted_before_totem_gives_it_up(void **state)
+{
+	(void)state;
+	config_add(&items, "runtime.config.totem.token", "30000");
+	assert_int_equal(config_parse(&items, &config, &problems), RC_OK);
+	assert_int_equal(config.policy.evict_after_ms, 66000);
 }
 
 static void refuses_unknown_keys_and_later_versions(void **state)
@@ -758,6 +772,8 @@ int main(void)
 		cmocka_unit_test_setup(refuses_impossible_evictions, start),
 		cmocka_unit_test_setup(evictions_have_defaults_and_can_be_set, start),
 		cmocka_unit_test_setup(cut_off_cold_start_and_workload_take_their_words, start),
+		cmocka_unit_test_setup(by_default_no_node_is_evicted_before_totem_gives_it_up,
+				       start),
 		cmocka_unit_test_setup(refuses_a_cluster_without_nodes, start),
 		cmocka_unit_test_setup(reports_whether_only_the_votes_are_wrong, start),
 		cmocka_unit_test_setup(refuses_a_quorum_that_corosync_cannot_count, start),

@@ -317,6 +317,11 @@ void config_warn(const struct config_items *items, const struct config *c,
 	warn_of_times(items, c, warnings);
 	warn_of_links(items, c, warnings);
 	warn_of_ends(c, warnings);
+	if (y->evict && y->evict_after_ms < timing_detection_ms(y))
+		config_problem(warnings,
+			       QARB "evict_after_ms = %u: no silent node is evicted before totem "
+				    "would give it up, after %llu ms: leave it out, or raise it",
+			       y->evict_after_ms, (unsigned long long)timing_detection_ms(y));
 	if (c->scheduler == SCHEDULER_OTHER)
 		config_problem(warnings, QARB "scheduler = other: on a busy machine heartbeats "
 					      "come late, which costs the vote");
