@@ -135,6 +135,19 @@ uint64_t timing_detection_ms(const struct policy *p)
 	return (uint64_t)p->token_ms + p->consensus_ms;
 }
 
+uint64_t timing_ring_ms(const struct policy *p)
+{
+	uint32_t lost_ms = p->heartbeat_ms != 0 ? p->heartbeat_ms : p->token_ms;
+
+	/* An idle ring passes its token every 0.19 token, so the timer may have run for so long. */
+	return (uint64_t)lost_ms - lesser(lost_ms, p->token_ms / 5) + p->consensus_ms;
+}
+
+uint64_t timing_quorum_kept_ms(const struct policy *p)
+{
+	return timing_ring_ms(p) + p->sync_timeout_ms - p->margin_ms;
+}
+
 uint32_t timing_hurry_ms(const struct policy *p)
 {
 	return greater(2, p->interval_ms / 16);

@@ -53,6 +53,13 @@ uint32_t timing_watchdog_ms(const struct policy *p, uint32_t timeout_ms);
 /* Totem's own detection of a dead node: token + consensus.  The totem values of p must be known. */
 uint64_t timing_detection_ms(const struct policy *p);
 
+/* From the death of a node to the next ring, at the earliest. */
+uint64_t timing_ring_ms(const struct policy *p);
+
+/* From the death of a node until a survivor that still has no decision answers "no", at the
+ * earliest. A survivor that needs the vote then loses quorum until the decision is there. */
+uint64_t timing_quorum_kept_ms(const struct policy *p);
+
 /* The pace of rounds while a decision is awaited: the pause between the end of one and the next. */
 uint32_t timing_hurry_ms(const struct policy *p);
 

@@ -416,15 +416,18 @@ static void times_that_are_not_given_are_named_with_what_to_write(void **state)
 	} table[] = {
 		{ "",
 		  "timeout = (not given): corosync then takes 10000, and 30000 for sync_timeout, "
-		  "so that a takeover from a dead node takes 41.3 s: write timeout: 375 and "
+		  "so that a takeover from a dead node takes 41.3 s, and a survivor can lose "
+		  "quorum: write timeout: 375 and "
 		  "sync_timeout: 750\n" },
 		{ "timeout: 375\n",
 		  "sync_timeout = (not given): corosync then takes 30000, so that a "
-		  "takeover from a dead node takes 31.5 s: write sync_timeout: "
+		  "takeover from a dead node takes 31.5 s, and a survivor can lose quorum: write "
+		  "sync_timeout: "
 		  "750\n" },
 		{ "sync_timeout: 900\n",
 		  "timeout = (not given): corosync then takes 10000, so that a "
-		  "takeover from a dead node takes 11.6 s: write timeout: "
+		  "takeover from a dead node takes 11.6 s, and a survivor can lose quorum: write "
+		  "timeout: "
 		  "375\n" },
 	};
 
@@ -480,6 +483,62 @@ static void a_witness_on_a_node_of_the_cluster_is_warned_of(void **state)
 	}
 }
 
+/* With the times that suit a token of 3000. */
+static void times_of_totem_that_cost_quorum_are_named_by_check_and_timing(void **state)
+{
+	static const struct {
+		const char *totem;
+		const char *begin; /* NULL: no warning */
+		const char *harm;
+	} table[] = {
+		{ "consensus: 200", "totem.consensus = 200: ", "a survivor loses quorum" },
+		{ "consensus: 1200", "totem.consensus = 1200: ", "a survivor can lose quorum" },
+		{ "consensus: 3000", NULL, NULL },
+		{ "token: 1000", "X = 5107 ms: ", "a survivor loses quorum" },
+		{ "heartbeat_failures_allowed: 1",
+		  "totem.heartbeat_failures_allowed = (a timer of 764 ms): ",
+		  "can lose quorum for a while: remove" },
+		{ "heartbeat_failures_allowed: 3",
+		  "totem.heartbeat_failures_allowed = (a timer of 2192 ms): ",
+		  "can lose quorum for a while if the machine is busy" },
+		{ "heartbeat_failures_allowed: 3\n token_retransmit: 50\n max_network_delay: 10",
+		  "totem.heartbeat_failures_allowed = (a timer of 160 ms): ", "can lose quorum" },
+		/* Totem switches a timer off that is not shorter than the token. */
+		{ "heartbeat_failures_allowed: 5", NULL, NULL },
+		{ "token: 7000", NULL, NULL },
+		{ "token: 10000", "totem.token = 10000: ", "loses quorum if it pauses" },
+		{ "token: 30000",
+		  "totem.token = 30000: ", "loses quorum if it pauses for 1125 ms" },
+		{ "consensus: 20000", NULL, NULL },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+		char text[1024];
+
+		(void)snprintf(text, sizeof(text),
+			       "totem {\n cluster_name: demo\n %s\n}\nquorum {\n"
+			       " provider: corosync_votequorum\n device {\n  model: qarb\n"
+			       "  timeout: 1125\n  sync_timeout: 2250\n  qarb {\n   disk: san1\n"
+			       "   dead_ms: 2250\n  }\n }\n}\nnodelist {\n%s}\n",
+			       table[i].totem, good_nodes);
+		write_conf(text);
+		for (int timing = 0; timing <= 1; timing++) {
+			const char *line;
+
+			assert_int_equal(call(timing ? timing_main : check_main, "command",
+					      "--config", conf, NULL),
+					 0);
+			line = strstr(out, "warning: ");
+			if (table[i].begin == NULL
+				    ? line != NULL
+				    : line == NULL || strstr(line, table[i].harm) == NULL ||
+					      strstr(line, table[i].begin) != strchr(line, ' ') + 1)
+				fail_msg("'%s':\n%s", table[i].totem, out);
+		}
+	}
+}
+
 static void a_small_token_needs_a_time_for_its_links(void **state)
 {
 	static const struct {
@@ -508,7 +567,8 @@ static void a_small_token_needs_a_time_for_its_links(void **state)
 			       table[i].totem, good_nodes);
 		write_conf(text);
 		assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
-		if (lines_of(out) != (table[i].warned ? 2u : 1u) ||
+		/* These times are too short for the default token, which has a line of its own. */
+		if (lines_of(out) != (table[i].warned || table[i].totem[0] == 0 ? 2u : 1u) ||
 		    (strstr(out, "knet_ping_timeout = (not given): ") != NULL) != table[i].warned)
 			fail_msg("'%s':\n%s", table[i].totem, out);
 	}
@@ -666,6 +726,7 @@ int main(void)
 		cmocka_unit_test(the_time_in_the_header_of_sbds_disk_counts),
 		cmocka_unit_test(times_that_are_not_given_are_named_with_what_to_write),
 		cmocka_unit_test(a_witness_on_a_node_of_the_cluster_is_warned_of),
+		cmocka_unit_test(times_of_totem_that_cost_quorum_are_named_by_check_and_timing),
 		cmocka_unit_test(a_small_token_needs_a_time_for_its_links),
 		cmocka_unit_test(a_failover_of_multipath_takes_a_longer_token),
 		cmocka_unit_test_teardown(a_corosync_that_was_not_asked_is_reported,

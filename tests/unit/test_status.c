@@ -414,6 +414,29 @@ static void a_cold_start_that_waits_names_the_nodes_and_the_way_out(void **state
 	free(l);
 }
 
+static void times_that_cost_quorum_are_named(void **state)
+{
+	struct lab *l = lab_new(2);
+	struct policy *p = &shown.status.arb.policy;
+
+	(void)state;
+	ring_of_all(l, 5);
+	ask(l, 0, IPC_STATUS);
+	p->consensus_ms = 100;
+	show_all_forms();
+	says("warning: totem.consensus = 100: ");
+	says("a survivor loses quorum");
+	p->consensus_ms = 1200;
+	p->heartbeat_ms = 288;
+	show_all_forms();
+	says("warning: totem.heartbeat_failures_allowed = ");
+	p->heartbeat_ms = 0;
+	p->token_ms = 30000;
+	show_all_forms();
+	says("warning: totem.token = 30000: ");
+	free(l);
+}
+
 static void set_fitness(struct lab *l, uint32_t i, bool fit)
 {
 	struct event e = { .type = EVENT_FITNESS };
@@ -554,6 +577,7 @@ int main(void)
 		cmocka_unit_test(a_qarbd_without_corosync_is_not_called_dead),
 		cmocka_unit_test(a_node_that_cannot_run_resources_is_marked),
 		cmocka_unit_test(a_cold_start_that_waits_names_the_nodes_and_the_way_out),
+		cmocka_unit_test(times_that_cost_quorum_are_named),
 		cmocka_unit_test(a_refused_configuration_is_reported),
 		cmocka_unit_test(a_witness_that_fails_is_called_a_witness),
 		cmocka_unit_test(nodes_that_have_no_room_are_counted),

@@ -20,11 +20,11 @@ static void a_token_has_its_times(void **state)
 		{ 430, 516, 0, 320, 160, 320, TIMES_BY_TOKEN },
 		{ 100, 120, 0, 320, 160, 320, TIMES_BY_LEAST },
 		/* A consensus that an administrator made short. */
-		{ 1000, 800, 0, 630, 315, 630, TIMES_BY_DETECTION },
+		{ 1000, 800, 0, 600, 300, 600, TIMES_BY_DETECTION },
 		{ 1000, 1, 0, 320, 160, 320, TIMES_BY_DETECTION },
 		/* Four slow beats are a part of the decision. */
-		{ 1000, 1200, 50, 750, 375, 750, TIMES_BY_TOKEN },
-		{ 1000, 1200, 80, 700, 350, 700, TIMES_BY_DETECTION },
+		{ 1000, 1200, 25, 750, 375, 750, TIMES_BY_TOKEN },
+		{ 1000, 1200, 80, 650, 325, 650, TIMES_BY_DETECTION },
 		/* Storage: 16/3 of the slowest beat, in steps of 50. */
 		{ 1000, 1200, 180, 1000, 500, 1000, TIMES_BY_STORAGE },
 		{ 300, 360, 60, 350, 175, 350, TIMES_BY_STORAGE },
@@ -61,6 +61,8 @@ static void a_suggestion_is_allowed_for_every_token(void **state)
 		if (s.bound != TIMES_BY_LEAST && !a.in_time)
 			fail_msg("token %u: the decision is %llu ms late", token,
 				 (unsigned long long)a.missing_ms);
+		/* The reserve changes nothing for totem's default consensus. */
+		assert_int_not_equal(s.bound, TIMES_BY_DETECTION);
 		assert_true(times_worst_decision_ms(&s.policy) <=
 			    times_decision_limit_ms(&s.policy));
 	}
@@ -155,6 +157,7 @@ static void a_file_is_judged_where_it_is_named(void **state)
 	     "more");
 	says("failover          2200 ms");
 	says("stale flag        2200 ms");
+	says("pause              250 ms");
 	assert_null(strstr(out, "warning"));
 	assert_null(strstr(out, "to shorten"));
 	configure(1000, 450, 900, 900);
@@ -230,6 +233,27 @@ static void a_suggestion_needs_a_token_and_nodes_that_are_understood(void **stat
 	refused(call(timing_main, "timing", "-s", "-c", conf, NULL), 1, "allowed are 64 nodes");
 }
 
+static void a_short_consensus_and_totems_heartbeat_are_counted(void **state)
+{
+	static const char rest[] = "}\nnodelist {\n node {\n  nodeid: 1\n }\n}\n";
+	char text[256];
+
+	(void)state;
+	(void)snprintf(text, sizeof(text), "totem {\n consensus: 600\n%s", rest);
+	write_conf(text);
+	assert_int_equal(call(timing_main, "timing", "-s", "-c", conf, NULL), 0);
+	says("the survivors agree 151 ms before");
+	says("note: leave out totem.consensus");
+	assert_null(strstr(out, "warning"));
+	(void)snprintf(text, sizeof(text), "totem {\n heartbeat_failures_allowed: 1\n%s", rest);
+	write_conf(text);
+	assert_int_equal(call(timing_main, "timing", "-s", "-c", conf, NULL), 0);
+	says("too late for corosync's next membership, which takes 3764 ms or more");
+	assert_int_equal(call(timing_main, "timing", "-s", "-o", "xml", "-c", conf, NULL), 0);
+	says(" keeps_quorum=\"false\"");
+	says("change=\"remove totem.heartbeat_failures_allowed\"");
+}
+
 static void its_forms_for_programs_are_what_the_schemas_say(void **state)
 {
 	(void)state;
@@ -239,6 +263,7 @@ static void its_forms_for_programs_are_what_the_schemas_say(void **state)
 	assert_int_equal(call(timing_main, "timing", "-s", "-o", "xml", "-c", conf, NULL), 0);
 	says("<suggestion dead_ms=\"750\" timeout_ms=\"375\" sync_timeout_ms=\"750\"");
 	says("<advance in_time=\"true\" decided_ms=\"1891\" ring_ms=\"2000\" left_ms=\"109\"");
+	says(" keeps_quorum=\"true\"");
 	validate("xml");
 	assert_int_equal(call(timing_main, "timing", "-o", "json", "-c", conf, NULL), 0);
 	validate("json");
@@ -310,6 +335,7 @@ int main(void)
 		cmocka_unit_test(missing_times_are_named_alone),
 		cmocka_unit_test(a_suggestion_does_not_need_a_good_configuration),
 		cmocka_unit_test(a_suggestion_needs_a_token_and_nodes_that_are_understood),
+		cmocka_unit_test(a_short_consensus_and_totems_heartbeat_are_counted),
 		cmocka_unit_test(its_forms_for_programs_are_what_the_schemas_say),
 		cmocka_unit_test(a_word_too_many_is_refused_in_one_line),
 		cmocka_unit_test(a_file_that_may_not_be_read_has_its_exit_code),

@@ -281,6 +281,36 @@ static void config_take_quorum(struct config_parser *p)
 			       "counted vote a quorum by itself");
 }
 
+/* A key of totem that corosync checks itself. The value in force counts, if it is known. */
+static uint64_t config_totem_number(const struct config_items *items, const char *name,
+				    uint64_t fallback)
+{
+	char key[CONFIG_KEY_SIZE];
+	const char *text;
+	uint64_t n;
+
+	(void)snprintf(key, sizeof(key), "runtime.config.totem.%s", name);
+	text = config_find(items, key);
+	if (text == NULL)
+		text = config_find(items, key + strlen("runtime.config."));
+	return text != NULL && config_number(text, CONFIG_MS_MAX, &n) ? n : fallback;
+}
+
+/* With heartbeat_failures_allowed, totem has a second timer for the token (corosync.conf(5)). It
+ * uses that timer only if it is the shorter one.
+ * returns: its time; 0: it is not used. */
+static uint32_t config_heartbeat_ms(const struct config_items *items, uint64_t token_ms)
+{
+	uint64_t failures = config_totem_number(items, "heartbeat_failures_allowed", 0);
+	uint64_t tries = config_totem_number(items, "token_retransmits_before_loss_const", 4);
+	uint64_t retransmit_ms = config_totem_number(items, "token_retransmit",
+						     token_ms * 5 / (tries * 5 + 1));
+	uint64_t ms = failures * retransmit_ms +
+		      config_totem_number(items, "max_network_delay", 50);
+
+	return failures != 0 && ms < token_ms ? (uint32_t)ms : 0;
+}
+
 static void config_take_totem(struct config_parser *p)
 {
 	struct policy *policy = &p->c->policy;
@@ -296,6 +326,7 @@ static void config_take_totem(struct config_parser *p)
 					     policy->token_ms + policy->token_ms / 5);
 	policy->consensus_ms = config_get_ms(p, "runtime.config.totem.consensus",
 					     policy->consensus_ms);
+	policy->heartbeat_ms = config_heartbeat_ms(p->items, policy->token_ms);
 }
 
 /* ---- qarb's own keys ---- */

@@ -98,6 +98,10 @@ void config_check_times(const struct policy *y, struct config_problems *problems
 void config_warn(const struct config_items *items, const struct config *c,
 		 struct config_problems *warnings);
 
+/* The part of config_warn() about times that can cost quorum. It needs only the policy.
+ * in and out: warnings, with at most one more line.  returns: whether it added one. */
+bool config_warn_quorum(const struct policy *y, struct config_problems *warnings);
+
 /* May `next` replace `now` in a running daemon?
  * out: problems, one line for each change that needs a restart.
  * returns: RC_OK | RC_REFUSED. */

@@ -187,6 +187,15 @@ static void warn_of_arbiters(const struct config_items *items, const struct conf
 	}
 }
 
+/* From the death of a node to the vote, at most. The takeover time begins with the next read, and
+ * the disk accesses of the decision get one more interval. */
+static uint64_t warn_decided_ms(const struct policy *y)
+{
+	struct timings t = timing_of(y);
+
+	return timing_x_ms(&t) + 2 * (uint64_t)y->interval_ms;
+}
+
 /* votequorum's default times are much longer than an arbiter needs.
  * returns: whether such a default is in force and was reported. */
 static bool warn_of_missing_times(const struct config_items *items, const struct policy *y,
@@ -210,8 +219,73 @@ static bool warn_of_missing_times(const struct config_items *items, const struct
 	}
 	config_problem(w,
 		       QUORUM "device.%stimeout = (not given): corosync then takes %s, so that a "
-			      "takeover from a dead node takes %llu.%llu s: write %s",
-		       timeout ? "sync_" : "", taken, x / 1000, x % 1000 / 100, write);
+			      "takeover from a dead node takes %llu.%llu s%s: write %s",
+		       timeout ? "sync_" : "", taken, x / 1000, x % 1000 / 100,
+		       warn_decided_ms(y) > timing_quorum_kept_ms(y)
+			       ? ", and a survivor can lose quorum"
+			       : "",
+		       write);
+	return true;
+}
+
+/* Does the vote come too late after a node has died? Name the key that is the cause.
+ * returns: whether it does. */
+static bool warn_of_late_vote(const struct policy *y, struct config_problems *w)
+{
+	struct policy plain = *y;
+	struct timings t = timing_of(y);
+	unsigned long long x = timing_x_ms(&t);
+	unsigned long long decided = warn_decided_ms(y);
+	unsigned long long kept = timing_quorum_kept_ms(y);
+	const char *harm = x > kept ? "loses" : "can lose";
+
+	plain.heartbeat_ms = 0;
+	if (decided <= timing_quorum_kept_ms(&plain)) {
+		if (y->heartbeat_ms == 0 || decided <= timing_ring_ms(y))
+			return false;
+		config_problem(
+			w,
+			"totem.heartbeat_failures_allowed = (a timer of %u ms): the next "
+			"membership can form %llu ms after a node dies, but the vote takes up "
+			"to %llu ms: a survivor %s quorum for a while%s: remove the key",
+			y->heartbeat_ms, (unsigned long long)timing_ring_ms(y), decided, harm,
+			decided > kept ? "" : " if the machine is busy");
+		return true;
+	}
+	plain.consensus_ms = y->token_ms + y->token_ms / 5;
+	if (decided <= timing_quorum_kept_ms(&plain))
+		config_problem(
+			w,
+			"totem.consensus = %u: corosync waits for the vote until %llu ms after "
+			"a node dies, but the vote takes up to %llu ms: a survivor %s quorum "
+			"for a while: leave the key out, or see qarbctl timing --suggest",
+			y->consensus_ms, kept, decided, harm);
+	else
+		config_problem(
+			w,
+			"X = %llu ms: the takeover time is longer than corosync allows: it "
+			"waits for the vote only until %llu ms after a node dies: a survivor "
+			"%s quorum for a while: see qarbctl timing --suggest",
+			x, kept, harm);
+	return true;
+}
+
+bool config_warn_quorum(const struct policy *y, struct config_problems *warnings)
+{
+	struct timings t = timing_of(y);
+
+	if (warn_of_late_vote(y, warnings))
+		return true;
+	/* With the suggested times, the takeover time is 1.7 tokens, and 0.7 with the shortest
+	 * consensus. */
+	if (y->token_ms <= timing_x_ms(&t) * 3 / 2 || y->dead_ms == DEAD_MS_MAX)
+		return false;
+	config_problem(
+		warnings,
+		"totem.token = %u: the times of qarb suit a shorter token: a node that needs "
+		"the vote loses quorum if it pauses for %u ms (timeout), although totem "
+		"tolerates that: see qarbctl timing --suggest",
+		y->token_ms, y->timeout_ms);
 	return true;
 }
 
@@ -224,13 +298,7 @@ static void warn_of_times(const struct config_items *items, const struct config 
 
 	if (x > detection && warn_of_missing_times(items, &c->policy, x, w))
 		return;
-	if (x > detection + c->policy.sync_timeout_ms)
-		config_problem(w,
-			       "X = %llu ms: the takeover time is longer than sync_timeout and "
-			       "than the %llu ms after which corosync notices a dead node: a "
-			       "survivor loses quorum for a while: see qarbctl timing",
-			       x, detection);
-	else if (x > detection)
+	if (!config_warn_quorum(&c->policy, w) && x > detection)
 		config_problem(w,
 			       "X = %llu ms: the takeover time is longer than the %llu ms after "
 			       "which corosync notices a dead node: each failover takes longer: "

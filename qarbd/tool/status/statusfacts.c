@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "shell/config/config.h"
 #include "tool/status/statustext.h"
 #include "wire/witnessaddr.h"
 
@@ -122,6 +123,15 @@ static void look_at_corosync(const struct where *w)
 		 "%s; once these are known to be off, cancel it with 'pcs quorum unblock' or "
 		 "'corosync-cmapctl -s quorum.cancel_wait_for_all u8 1'",
 		 name_missing(&missing, s)[0] != 0 ? missing.text : "none");
+}
+
+static void look_at_times(const struct where *w)
+{
+	static struct config_problems warnings;
+
+	warnings.count = 0;
+	if (config_warn_quorum(&w->s->arb.policy, &warnings))
+		add_fact(w, FACT_WARNING, "times", 0, "%s", warnings.line[0]);
 }
 
 static void look_at_cold_start(const struct where *w)
@@ -401,6 +411,7 @@ void statusfacts_collect(const struct ipc_status *s, struct facts *f)
 	f->count = 0;
 	look_at_corosync(&w);
 	look_at_cold_start(&w);
+	look_at_times(&w);
 	look_at_fitness(&w);
 	if (s->config_refused)
 		add_fact(

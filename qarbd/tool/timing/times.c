@@ -21,7 +21,8 @@ static bool decided_ahead(const struct policy *p, uint32_t beat_ms)
 	struct timings t = timing_of(p);
 	struct times_advance a = times_advance(p, timing_x_ms(&t), beat_ms);
 
-	return a.in_time;
+	/* Keep a twentieth in reserve, as the times for totem's default consensus do. */
+	return a.decided_ms <= a.ring_ms - a.ring_ms / 20;
 }
 
 void times_suggest(uint32_t token_ms, uint32_t consensus_ms, uint32_t slowest_beat_ms,
@@ -89,7 +90,7 @@ struct times_advance times_advance(const struct policy *p, uint64_t x_ms, uint32
 	struct times_advance a = { 0 };
 
 	a.decided_ms = x_ms + p->interval_ms + times_round_trips_ms(p, beat_ms);
-	a.ring_ms = timing_detection_ms(p) - p->token_ms / 5;
+	a.ring_ms = timing_ring_ms(p);
 	a.in_time = a.decided_ms <= a.ring_ms;
 	a.by_token = p->consensus_ms == p->token_ms + p->token_ms / 5;
 	if (!a.in_time) {

@@ -41,7 +41,7 @@ uint64_t times_decision_limit_ms(const struct policy *p);
 struct times_advance {
 	uint64_t decided_ms; /* at the latest: the takeover time begins with the read that shows the
 				last heartbeat */
-	uint64_t ring_ms;    /* at the earliest: an idle ring passes its token every 0.19 token */
+	uint64_t ring_ms;    /* at the earliest */
 	bool in_time;
 	uint64_t missing_ms; /* 0 if it is in time */
 	uint64_t raise_ms;   /* raise the token by this for a shorter failover; 0: do not */

@@ -42,6 +42,7 @@ void timing_view_complete(struct timing_view *v)
 		}
 	}
 	times_suggest(v->policy.token_ms, v->policy.consensus_ms, v->beat_ms_max, &v->suggestion);
+	v->suggestion.policy.heartbeat_ms = v->policy.heartbeat_ms;
 }
 
 /* Read only the times of totem. The rest of the file may be wrong: people ask for a suggestion

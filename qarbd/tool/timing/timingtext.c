@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "shell/config/config.h"
 #include "tool/timing/timing.h"
 
 const char *timing_bound(enum times_bound bound)
@@ -37,6 +38,9 @@ static void print_values(const struct policy *p)
 	line("consensus", p->consensus_ms, "then the others agree on a new membership");
 	line("detection", timing_detection_ms(p),
 	     "token + consensus: corosync has noticed that a node is dead");
+	if (p->heartbeat_ms != 0)
+		line("heartbeat", p->heartbeat_ms,
+		     "heartbeat_failures_allowed: some nodes suspect a node after this silence");
 	(void)printf("votequorum\n");
 	line("timeout", p->timeout_ms,
 	     "corosync forgets a vote that is not renewed within this time");
@@ -94,6 +98,10 @@ static void advice(const struct timing_view *v, const struct policy *p, uint64_t
 	char token[60] = "";
 	char more[40] = "";
 
+	if (p->heartbeat_ms != 0 && !a.in_time) {
+		(void)snprintf(text, size, "remove totem.heartbeat_failures_allowed");
+		return;
+	}
 	if (a.raise_ms != 0)
 		(void)snprintf(token, sizeof(token), "raise totem.%s by %" PRIu64 " ms",
 			       a.by_token ? "token" : "consensus", a.raise_ms);
@@ -131,16 +139,20 @@ static void print_advance(const struct timing_view *v, const struct policy *p, u
 
 static void print_change(const struct timing_view *v, const struct policy *p, uint64_t x_ms)
 {
+	static struct config_problems warnings;
 	uint64_t detection_ms = timing_detection_ms(p);
 	char change[240];
 
+	warnings.count = 0;
+	if (config_warn_quorum(p, &warnings))
+		(void)printf("warning: %s\n", warnings.line[0]);
 	advice(v, p, x_ms, change, sizeof(change));
 	if (x_ms > detection_ms)
 		(void)printf("warning: the takeover time is %" PRIu64
 			     " ms longer than corosync needs to notice a dead node, and so is each "
 			     "failover: %s\n",
 			     x_ms - detection_ms, change);
-	else if (change[0] != 0)
+	else if (change[0] != 0 && warnings.count == 0)
 		(void)printf("to shorten a failover by a second or two: %s\n", change);
 }
 
@@ -173,6 +185,10 @@ static void print_meaning(const struct timing_view *v)
 				: "the takeover time, which is longer than detection",
 			trips_ms);
 	line("failover", times_failover_ms(p, v->x_ms_max, v->beat_ms_max), why);
+	line("pause", p->timeout_ms - p->timeout_ms / 3,
+	     "2/3 of timeout: if its machine pauses for longer, a node that needs the vote can "
+	     "lose "
+	     "quorum for a moment");
 	line("stale flag", times_stale_ms(p),
 	     "a node that was frozen (corosync, kernel, virtual machine) may, when it goes on,");
 	(void)printf("  %-14s %7s     show its old quorum until corosync's next membership: token "
@@ -204,6 +220,11 @@ static void print_suggestion(const struct timing_view *v)
 		(void)printf("  how fast the storage is was not known here: see 'qarbctl disk "
 			     "probe'\n");
 	print_change(v, p, x_ms);
+	if (p->consensus_ms < p->token_ms)
+		(void)printf(
+			"note: leave out totem.consensus and lower the token instead: that "
+			"tolerates longer pauses, and with three or more nodes corosync needs a "
+			"consensus above the token\n");
 	(void)printf("quorum {\n  device {\n    timeout: %u\n    sync_timeout: %u\n    qarb {\n"
 		     "      dead_ms: %u\n    }\n  }\n}\n",
 		     p->timeout_ms, p->sync_timeout_ms, p->dead_ms);
@@ -258,6 +279,7 @@ static void emit_advance(struct emit *e, const struct timing_view *v, const stru
 	emit_number(e, "left_ms", a.in_time ? a.ring_ms - a.decided_ms : 0);
 	emit_number(e, "missing_ms", a.missing_ms);
 	emit_text(e, "change", change);
+	emit_bool(e, "keeps_quorum", a.decided_ms <= timing_quorum_kept_ms(p));
 	emit_close(e);
 }
 
