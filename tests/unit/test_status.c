@@ -76,6 +76,28 @@ static void another_device_in_the_place_of_ours_is_named(void **state)
 	says_not("Qdevice");
 }
 
+static void a_quorum_that_has_wrapped_around_is_an_error(void **state)
+{
+	static const struct {
+		uint32_t quorum, expected;
+		bool error;
+	} table[] = {
+		{ 0, 0, false },  { 2, 3, false },   { 3, 4, false }, { 255, 509, false },
+		{ 0, 511, true }, { 44, 599, true }, { 2, 4, true },
+	};
+
+	(void)state;
+	memset(&shown, 0, sizeof(shown));
+	shown.type = IPC_STATUS;
+	shown.status.arb.host_life = 1;
+	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+		shown.status.quorum_votes = table[i].quorum;
+		shown.status.expected_votes = table[i].expected;
+		assert_int_equal(call(show, "show", NULL), 0);
+		(table[i].error ? says : says_not)("error: corosync's quorum is ");
+	}
+}
+
 static void the_answers_come_in_their_order(void **state)
 {
 	static const char *const order[] = { "vote: YES", "arbiters: 1 of 1", "grants this node, ",
@@ -568,6 +590,7 @@ int main(void)
 		cmocka_unit_test(a_schema_refuses_what_it_does_not_know),
 		cmocka_unit_test(a_daemon_without_corosync_and_arbiters_says_what_it_waits_for),
 		cmocka_unit_test(another_device_in_the_place_of_ours_is_named),
+		cmocka_unit_test(a_quorum_that_has_wrapped_around_is_an_error),
 		cmocka_unit_test(the_answers_come_in_their_order),
 		cmocka_unit_test(a_member_that_cannot_cast_is_named_with_its_reason),
 		cmocka_unit_test(a_member_where_nothing_runs_is_impaired_too),

@@ -115,6 +115,12 @@ static void look_at_corosync(const struct where *w)
 	else if (!s->arb.registered)
 		add_fact(w, FACT_ERROR, "not-registered", 0,
 			 "the quorum device is not registered with votequorum (see the log)");
+	if (s->expected_votes != 0 && s->quorum_votes <= s->expected_votes / 2)
+		add_fact(w, FACT_ERROR, "quorum-too-low", 0,
+			 "corosync's quorum is %u of %u expected votes, so both sides of a split "
+			 "can "
+			 "have quorum: it cannot count a quorum above 255: lower quorum_votes",
+			 s->quorum_votes, s->expected_votes);
 	if (s->wait_for_all != IPC_WFA_WAITING)
 		return;
 	add_fact(w, FACT_WARNING, "wait-for-all", 0,
