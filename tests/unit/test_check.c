@@ -118,7 +118,9 @@ static const struct planted {
 	{ QUORUM, "expected_votes: 3\n device {\n  votes: 1\n }", 0,
 	  "warning: quorum.expected_votes = 3: ", "leave it out" },
 	{ QUORUM, "wait_for_all: 1", 0,
-	  "warning: quorum.wait_for_all = 1: ", "until all others are up" },
+	  "warning: quorum.wait_for_all = 1: ", "after any loss of quorum" },
+	{ QUORUM, "wait_for_all: 1", 0,
+	  "warning: quorum.wait_for_all = 1: ", "arbiter is down: use cold_start" },
 	{ QUORUM, "wait_for_all: no", 1, "quorum.wait_for_all = no: ", "whole number" },
 	{ QUORUM, "two_node: no", 1, "quorum.two_node = no: ", "allowed is 0" },
 	/* Keys that no program reads. */

@@ -112,8 +112,11 @@ static void warn_of_starts(const struct config_items *items, const struct config
 
 	if (!config_is_off(wait))
 		config_problem(w,
-			       QUORUM "wait_for_all = %s: after a restart of the whole cluster, a "
-				      "node that is alone has no quorum until all others are up",
+			       QUORUM
+			       "wait_for_all = %s: after any loss of quorum, however short, a "
+			       "node has no quorum until all others are up, and the cluster "
+			       "does not start while the arbiter is down: use cold_start "
+			       "in the section qarb instead",
 			       wait);
 	if (c->nodes.count == 1)
 		config_problem(w, "nodelist.node = (one): a single node needs no arbiter");
