@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "client/mapdial.h"
+#include "shell/shared/corocall.h"
 
 static const char *const confmap_prefixes[] = { "quorum.", "nodelist.", "runtime.config.totem." };
 static const char *const confmap_keys[] = {
@@ -61,8 +62,8 @@ enum rc confmap_connect(void)
 
 		if (tracked[i][strlen(tracked[i]) - 1] == '.')
 			what |= CMAP_TRACK_PREFIX;
-		if (cmap_track_add(confmap_handle, tracked[i], what, confmap_on_change, NULL,
-				   &track) != CS_OK) {
+		if (COROCALL(cmap_track_add, confmap_handle, tracked[i], what, confmap_on_change,
+			     NULL, &track) != RC_OK) {
 			confmap_close();
 			return RC_GONE;
 		}
@@ -81,7 +82,7 @@ int confmap_fd(void)
 {
 	int fd = -1;
 
-	if (!confmap_open || cmap_fd_get(confmap_handle, &fd) != CS_OK)
+	if (!confmap_open || COROCALL(cmap_fd_get, confmap_handle, &fd) != RC_OK)
 		return -1;
 	return fd;
 }
@@ -93,6 +94,7 @@ enum rc confmap_dispatch(bool *changed)
 	confmap_changed = changed;
 	e = cmap_dispatch(confmap_handle, CS_DISPATCH_ALL);
 	confmap_changed = NULL;
+	(void)corocall_result("cmap_dispatch", e);
 	return e == CS_OK || e == CS_ERR_TRY_AGAIN ? RC_OK : RC_GONE;
 }
 
@@ -101,7 +103,7 @@ enum rc confmap_dispatch(bool *changed)
  * the key is set. */
 static enum rc confmap_asked(cs_error_t e)
 {
-	if (e == CS_OK || e == CS_ERR_NOT_EXIST)
+	if (corocall_result("cmap_get", e == CS_ERR_NOT_EXIST ? CS_OK : e) == RC_OK)
 		return RC_OK;
 	return e == CS_ERR_TRY_AGAIN ? RC_AGAIN : RC_GONE;
 }
@@ -187,12 +189,13 @@ static enum rc confmap_add_all(struct config_items *items, const char *prefix)
 	cs_error_t e = CS_OK;
 	enum rc rc = RC_OK;
 
-	if (cmap_iter_init(confmap_handle, prefix, &iter) != CS_OK)
+	if (COROCALL(cmap_iter_init, confmap_handle, prefix, &iter) != RC_OK)
 		return RC_GONE;
 	while (rc == RC_OK && (e = cmap_iter_next(confmap_handle, iter, key, NULL, NULL)) == CS_OK)
 		rc = confmap_add(items, key);
 	(void)cmap_iter_finalize(confmap_handle, iter);
-	if (rc == RC_OK && e != CS_ERR_NO_SECTIONS)
+	if (rc == RC_OK &&
+	    corocall_result("cmap_iter_next", e == CS_ERR_NO_SECTIONS ? CS_OK : e) != RC_OK)
 		rc = RC_GONE;
 	return rc;
 }
