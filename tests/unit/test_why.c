@@ -207,6 +207,46 @@ static void ffsplit_says_who_has_less_than_half(void **state)
 	free(l);
 }
 
+static void a_node_in_standby_loses_against_a_smaller_part(void **state)
+{
+	struct lab *l = lab_granted(3, TIE_LOWEST);
+	struct event e = { .type = EVENT_BRIDGE };
+
+	(void)state;
+	e.u.bridge = (struct bridge_facts){ .connected = true, .unable = UNABLE_STANDBY };
+	lab_step(l, &l->node[0], &e);
+	e.u.bridge.unable = UNABLE_STOPPED;
+	lab_step(l, &l->node[1], &e);
+	lab_run(l, 1000);
+	split(l, 6, 3, 4, 0);
+	all_say(l, RANK_ABLE, 4, 2);
+	says("node 1 (n1), votes 1, weight 0, had the vote before, cannot run resources: it is in "
+	     "standby\n");
+	says("cannot run resources: its Pacemaker is stopped or has not joined\n");
+	says("node 3 (n3), votes 1, weight 0, had the vote before\n");
+	says("loses by able: none of its nodes can run resources");
+	free(l);
+}
+
+static void automatic_weights_are_named_as_such(void **state)
+{
+	struct lab *l = lab_new(2);
+	struct event e = { .type = EVENT_BRIDGE };
+
+	(void)state;
+	l->policy.workload_auto = true;
+	ring_of_all(l, 5);
+	e.u.bridge = (struct bridge_facts){ .connected = true, .weight = 4 };
+	lab_step(l, &l->node[1], &e);
+	lab_run(l, 1000);
+	split(l, 6, 1, 2, 0);
+	all_say(l, RANK_WORKLOAD, 2, 2);
+	says("workload auto");
+	says("weights: of the services that Pacemaker runs");
+	says("loses by workload: weight 0 against 4");
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -219,6 +259,8 @@ int main(void)
 		cmocka_unit_test(a_survivor_was_the_only_partition),
 		cmocka_unit_test(who_comes_later_is_added_by_growth),
 		cmocka_unit_test(ffsplit_says_who_has_less_than_half),
+		cmocka_unit_test(a_node_in_standby_loses_against_a_smaller_part),
+		cmocka_unit_test(automatic_weights_are_named_as_such),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

@@ -7,12 +7,12 @@
 #include "tool/shared/ctl.h"
 #include "tool/status/why.h"
 
-static const char why_help[] = "Usage: qarbctl why [--output-as=text|xml|json]\n"
-			       "Show the last decision of each arbiter: which partitions there "
-			       "were, their members, votes\n"
-			       "and weights, and the step that decided.\n"
-			       "\n"
-			       "  -o, --output-as=FORM  text (default), xml or json\n";
+static const char why_help[] =
+	"Usage: qarbctl why [--output-as=text|xml|json]\n"
+	"Show the last decision: which partitions there were, their members, votes and\n"
+	"weights, which nodes cannot run resources, and the step that decided.\n"
+	"\n"
+	"  -o, --output-as=FORM  text (default), xml or json\n";
 
 uint64_t why_fit_votes(const struct decision_status *n, const struct decision_view *v)
 {
@@ -24,6 +24,20 @@ uint64_t why_fit_votes(const struct decision_status *n, const struct decision_vi
 	return votes;
 }
 
+const char *why_unable(enum unable unable)
+{
+	static const char *const words[] = {
+		[UNABLE_NO] = "",
+		[UNABLE_STANDBY] = "it is in standby",
+		[UNABLE_MAINTENANCE] = "it is in maintenance and runs no service",
+		[UNABLE_SHUTDOWN] = "its Pacemaker is shutting down",
+		[UNABLE_STOPPED] = "its Pacemaker is stopped or has not joined",
+		[UNABLE_UNHEALTHY] = "its node health bans them",
+	};
+
+	return COMMAND_WORD(words, unable);
+}
+
 /* The step at which a partition lost against the winner, and both values. */
 static void print_step(const struct decision_status *n, const struct decision_view *w,
 		       const struct decision_view *v)
@@ -33,7 +47,8 @@ static void print_step(const struct decision_status *n, const struct decision_vi
 	case RANK_ONLY:
 		return;
 	case RANK_ABLE:
-		(void)printf("      loses by able: none of its nodes can run resources\n");
+		(void)printf("      loses by able: none of its %snodes can run resources\n",
+			     (v->set & ~n->fit) != 0 && (v->set & n->fit) != 0 ? "fit " : "");
 		return;
 	case RANK_FITNESS:
 		(void)printf("      loses by fitness: %" PRIu64
@@ -74,12 +89,26 @@ const char *why_not_ranked(const struct decision_status *n, const struct decisio
 		return "none of its members is live and available";
 	if (v->superseded)
 		return "a newer membership has taken some of its members";
+	if (v->cold)
+		return "the cluster was down, and cold_start waits for other nodes";
 	if (!v->contends)
 		return n->algorithm == ALGORITHM_FFSPLIT ? "ffsplit: less than half of all votes"
 							 : "it cannot win";
 	if (n->winner < n->count && v != &n->view[n->winner] && v->step == RANK_NONE)
 		return "not all of its live members report this membership";
 	return "";
+}
+
+static void print_counted(const struct ipc_status *s, const struct decision_status *n,
+			  uint32_t slot)
+{
+	(void)printf("      counted: node %u (%s), votes %u, weight %u%s%s", n->node_id[slot],
+		     status_node_name(s, n->node_id[slot]), n->votes[slot], n->weight[slot],
+		     (n->before & slot_bit(slot)) != 0 ? ", had the vote before" : "",
+		     (n->fit & slot_bit(slot)) != 0 ? "" : ", not fit");
+	if (n->unable[slot] != UNABLE_NO)
+		(void)printf(", cannot run resources: %s", why_unable(n->unable[slot]));
+	(void)printf("\n");
 }
 
 static void print_view(const struct ipc_status *s, const struct decision_status *n, uint32_t index)
@@ -101,11 +130,7 @@ static void print_view(const struct ipc_status *s, const struct decision_status 
 	(void)printf("\n");
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		if ((v->set & slot_bit(i)) != 0)
-			(void)printf("      counted: node %u (%s), votes %u, weight %u%s%s\n",
-				     n->node_id[i], status_node_name(s, n->node_id[i]), n->votes[i],
-				     n->weight[i],
-				     (n->before & slot_bit(i)) != 0 ? ", had the vote before" : "",
-				     (n->fit & slot_bit(i)) != 0 ? "" : ", not fit");
+			print_counted(s, n, i);
 		else if ((v->listed & slot_bit(i)) != 0)
 			(void)printf("      not counted: node %u (%s), %s\n", n->node_id[i],
 				     status_node_name(s, n->node_id[i]),
@@ -123,7 +148,10 @@ static void print_view(const struct ipc_status *s, const struct decision_status 
 static void print_policy(const struct decision_status *n)
 {
 	(void)printf("  rules: algorithm %s, workload %s, tie_breaker ",
-		     status_algorithm(n->algorithm), n->workload ? "on" : "off");
+		     status_algorithm(n->algorithm),
+		     n->workload_auto ? "auto"
+		     : n->workload    ? "on"
+				      : "off");
 	if (n->tie_breaker == TIE_NODE)
 		(void)printf("node %u", n->tie_node_id);
 	else
@@ -131,6 +159,10 @@ static void print_policy(const struct decision_status *n)
 	(void)printf("; %" PRIu64 " votes in all; had the vote before: ", n->votes_all);
 	status_print_nodes(n->node_id, n->before);
 	(void)printf("\n");
+	if (n->workload_auto)
+		(void)printf(
+			"  weights: of the services that Pacemaker runs on each node, plus what "
+			"agents have set\n");
 }
 
 static void print_decision(const struct ipc_status *s, const struct disk_status *d)

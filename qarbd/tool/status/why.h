@@ -12,5 +12,7 @@ void why_emit(const struct ipc_response *r, enum command_form form);
 uint64_t why_fit_votes(const struct decision_status *n, const struct decision_view *v);
 /* returns: why a partition did not take part; "": it did. */
 const char *why_not_ranked(const struct decision_status *n, const struct decision_view *v);
+/* returns: why a node cannot run resources, for people; empty if it can. */
+const char *why_unable(enum unable unable);
 
 #endif

@@ -21,6 +21,7 @@ static void emit_members(struct emit *e, const struct ipc_status *s,
 		emit_bool(e, "available", (n->available & bit) != 0);
 		emit_bool(e, "active", (n->before & bit) != 0);
 		emit_bool(e, "fit", (n->fit & bit) != 0);
+		emit_text(e, "unable", unable_words[n->unable[i]]);
 		emit_close(e);
 	}
 	emit_close(e);
@@ -43,6 +44,8 @@ static void emit_view(struct emit *e, const struct ipc_status *s, const struct d
 	emit_bool(e, "consistent", v->consistent);
 	emit_bool(e, "superseded", v->superseded);
 	emit_bool(e, "contends", v->contends);
+	emit_bool(e, "serves", v->serves);
+	emit_bool(e, "cold", v->cold);
 	emit_text(e, "below_by", status_rank_word(v->step));
 	emit_text(e, "not_ranked", why_not_ranked(n, v));
 	status_emit_ring(e, "ring", &v->ring);
@@ -64,6 +67,7 @@ static void emit_decided(struct emit *e, const struct ipc_status *s,
 	emit_optional(e, "winner", n->winner, n->winner < n->count);
 	emit_text(e, "algorithm", status_algorithm(n->algorithm));
 	emit_bool(e, "workload", n->workload);
+	emit_bool(e, "workload_auto", n->workload_auto);
 	emit_text(e, "tie_breaker", status_tie_breaker(n->tie_breaker));
 	emit_optional(e, "tie_breaker_node_id", n->tie_node_id, n->tie_breaker == TIE_NODE);
 	emit_number(e, "votes_all", n->votes_all);
