@@ -103,6 +103,26 @@ static void a_killed_service_forgets_nothing(void **state)
 	assert_int_equal(published_sum(1000), 15);
 }
 
+static void the_automatic_weight_is_listed_if_it_counts(void **state)
+{
+	static struct bridge_record bridge = { .facts.weight = 4 };
+	static struct config config;
+
+	(void)state;
+	LATEST_PUT(&shm->bridge, &bridge);
+	LATEST_PUT(&shm->config, &config);
+	assert_int_equal(ask(IPC_WEIGHT, "db", 5, 0, 1000), RC_OK);
+	assert_int_equal(ask(IPC_WEIGHT_LIST, "", 0, 0, 1000), RC_OK);
+	assert_int_equal(answer.weights.sum, 5);
+	config.policy.workload_auto = true;
+	LATEST_PUT(&shm->config, &config);
+	assert_int_equal(ask(IPC_WEIGHT_LIST, "", 0, 0, 1000), RC_OK);
+	assert_int_equal(answer.weights.sum, 9);
+	assert_int_equal(answer.weights.count, 2);
+	assert_int_equal(answer.weights.weight[1].value, 4);
+	assert_false(lease_name_valid(answer.weights.weight[1].name));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -110,6 +130,7 @@ int main(void)
 		cmocka_unit_test_setup(what_is_set_and_cleared_reaches_the_decider, open_shm),
 		cmocka_unit_test_setup(the_list_names_what_holds, open_shm),
 		cmocka_unit_test_setup(a_killed_service_forgets_nothing, open_shm),
+		cmocka_unit_test_setup(the_automatic_weight_is_listed_if_it_counts, open_shm),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

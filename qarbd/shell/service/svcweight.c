@@ -46,6 +46,23 @@ static void svcweight_set(const struct ipc_request *q, uint64_t now_ms, struct i
 	svcweight_publish();
 }
 
+/* With workload: auto, list what the fence bridge has found, too. Its name has a blank, so
+ * no instance can have it. */
+static void svcweight_list_found(struct ipc_weights *w)
+{
+	static struct bridge_record bridge; /* both are large */
+	static struct config config;
+
+	if (LATEST_GET(&svcweight_shm->config, &config) == 0 || !config.policy.workload_auto ||
+	    LATEST_GET(&svcweight_shm->bridge, &bridge) == 0)
+		return;
+	if (__builtin_add_overflow(w->sum, bridge.facts.weight, &w->sum))
+		w->sum = UINT32_MAX;
+	if (w->count < LEASES_MAX)
+		w->weight[w->count++] = (struct ipc_weight){ "workload: auto", bridge.facts.weight,
+							     UINT64_MAX };
+}
+
 static void svcweight_list(uint64_t now_ms, struct ipc_response *r)
 {
 	const struct leases *t = &svcweight_leases;
@@ -62,6 +79,7 @@ static void svcweight_list(uint64_t now_ms, struct ipc_response *r)
 		r->weights.count++;
 	}
 	r->weights.sum = lease_sum(t, now_ms);
+	svcweight_list_found(&r->weights);
 }
 
 void svcweight_answer(const struct ipc_request *q, uint64_t now_ms, struct ipc_response *r)

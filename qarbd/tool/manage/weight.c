@@ -17,7 +17,7 @@ static const char weight_help[] =
 	"\n"
 	"  set    set the weight of one instance, 0 to 4294967295; those of several add up\n"
 	"  clear  take it back\n"
-	"  list   print the weights that the daemon has\n"
+	"  list   print the weights that the daemon has, also that of workload: auto\n"
 	"\n"
 	"  -l, --lease=MS        forget it after MS milliseconds, 100 to 86400000, unless it is "
 	"set\n"
@@ -48,7 +48,9 @@ static void weight_print(const struct ipc_weights *w)
 {
 	for (uint32_t i = 0; i < w->count; i++) {
 		(void)printf("%-24s %10u  ", w->weight[i].name, w->weight[i].value);
-		if (w->weight[i].left_ms == UINT64_MAX)
+		if (!lease_name_valid(w->weight[i].name)) /* the row of workload: auto */
+			(void)printf("the services that Pacemaker runs here\n");
+		else if (w->weight[i].left_ms == UINT64_MAX)
 			(void)printf("until it is cleared\n");
 		else
 			(void)printf("%" PRIu64 " ms left\n", w->weight[i].left_ms);
@@ -87,8 +89,7 @@ static int weight_set(int argc, char **argv)
 	if (!weight_take_name(&q, argv[0]))
 		return COMMAND_USAGE;
 	if (!number_read(argv[1], UINT32_MAX, &value))
-		return command_refuse(COMMAND_USAGE, "weight %s: allowed is 0 to 4294967295",
-				      argv[1]);
+		return command_refuse(COMMAND_USAGE, "weight %s: must be 0 to 4294967295", argv[1]);
 	q.u.weight.value = (uint32_t)value;
 	q.u.weight.lease_ms = (uint32_t)lease_ms;
 	return ctl_ask(&q, &r);
