@@ -237,6 +237,25 @@ static void fitness_decides_and_where_no_node_is_fit_nothing_changes(void **stat
 		"--unfit: '5' is no node");
 }
 
+static void a_part_that_can_run_resources_wins_whatever_its_size(void **state)
+{
+	(void)state;
+	cluster(3, "", "");
+	assert_int_equal(call(explain_main, "explain", "-c", conf, "--standby=n1,n2", NULL), 0);
+	assert_non_null(strstr(out, "10,20/30                 30 wins by able"));
+	assert_non_null(strstr(out, "10,30/20                 10,30 wins by able"));
+	assert_int_equal(call(explain_main, "explain", "-c", conf, "-s", "10,20/30", "-S",
+			      "10,20,30", NULL),
+			 0);
+	assert_non_null(strstr(out, "10,20 wins by size"));
+	assert_int_equal(call(explain_main, "explain", "-c", conf, "-s", "10/20", "-S", "10", "-o",
+			      "json", NULL),
+			 0);
+	assert_non_null(strstr(out, "\"winner\": 1"));
+	refused(call(explain_main, "explain", "-c", conf, "-S", "5", NULL), 2,
+		"--standby: '5' is no node");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -247,6 +266,7 @@ int main(void)
 		cmocka_unit_test(ffsplit_grants_nothing_below_half),
 		cmocka_unit_test(the_dead_are_waited_for),
 		cmocka_unit_test(fitness_decides_and_where_no_node_is_fit_nothing_changes),
+		cmocka_unit_test(a_part_that_can_run_resources_wins_whatever_its_size),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

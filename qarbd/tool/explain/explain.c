@@ -6,14 +6,17 @@
 #include <string.h>
 
 #include "base/number.h"
+#include "client/ask.h"
 #include "tool/shared/ctl.h"
 #include "command/emit.h"
 #include "tool/explain/explain.h"
 #include "tool/shared/nodeword.h"
 #include "tool/status/statustext.h"
+#include "tool/status/why.h"
 
 enum {
 	EXPLAIN_ALL_MAX = 6, /* with more nodes a split must be given */
+	EXPLAIN_WAIT_MS = 2000,
 };
 
 static const char explain_help[] =
@@ -23,23 +26,29 @@ static const char explain_help[] =
 	"to 6 nodes is shown.  If heuristics are configured, it also shows which part wins if "
 	"only\n"
 	"its nodes are fit, and what happens if no node is.\n"
+	"If qarbd runs, the weights and states of the nodes are the present ones, unless one of\n"
+	"--unfit, --standby, --weight, --cold and --config is given.\n"
 	"\n"
 	"  -s, --split=PARTS     such as 1,2/3,4: node ids or names; a node that is in no part\n"
 	"                        has lost its power\n"
 	"  -u, --unfit=ID,ID...  nodes whose heuristics fail\n"
+	"  -S, --standby=ID,...  nodes that cannot run resources, such as those in standby\n"
+	"  -C, --cold=ID,ID...   the whole cluster was down, these nodes ran last, and now the\n"
+	"                        parts start: shows what cold_start allows\n"
 	"  -w, --weight=ID=N     weight of the workload on a node, 0 if not given\n"
 	"  -c, --config=FILE     (default /etc/corosync/corosync.conf)\n"
 	"  -o, --output-as=FORM  text (default) or json\n";
 
 struct explain_order {
 	const char *split;
-	const char *unfit;
+	const char *unfit, *standby, *cold;
+	bool live; /* no option describes the cluster: ask the daemon */
 	struct command_list weights;
 	enum command_form output;
 	struct emit json;
 	struct config *c;
 	struct explain *x;
-	struct members unfit_nodes;
+	struct members unfit_nodes, unable_nodes, last_nodes;
 	uint32_t unfit_same; /* splits with the same winner if no node is fit */
 	uint32_t unfit_other;
 	bool wrong;
@@ -138,19 +147,60 @@ static int parse_weights(const struct explain_order *o, uint32_t weight[NODES_MA
 	return COMMAND_DONE;
 }
 
-static int parse_unfit(struct explain_order *o)
+/* in: option, for the error; text, its value, or NULL.  returns: an exit code. */
+static int parse_nodes(const struct config *c, const char *option, const char *text,
+		       struct members *nodes)
 {
 	static struct explain_split s;
-	char *copy = o->unfit != NULL ? strdup(o->unfit) : NULL;
-	int status = COMMAND_DONE;
+	char *copy = text != NULL ? strdup(text) : NULL;
+	int status;
 
 	if (copy == NULL)
-		return o->unfit == NULL ? COMMAND_DONE : COMMAND_FAILED;
+		return text == NULL ? COMMAND_DONE : COMMAND_FAILED;
 	memset(&s, 0, sizeof(s));
-	status = parse_part(o->c, "--unfit", copy, &s);
-	o->unfit_nodes = s.part[0];
+	status = parse_part(c, option, copy, &s);
+	*nodes = s.part[0];
 	free(copy);
 	return status;
+}
+
+/* returns: what the first arbiter shows on which the node is live, or NULL. */
+static const struct peer_status *live_peer(const struct arb_status *s, uint32_t node_id)
+{
+	for (uint32_t k = 0; k < s->arbiter_count; k++) {
+		const struct peer_status *p = disk_status_peer(&s->disk[k], node_id);
+
+		if (p != NULL && p->live)
+			return p;
+	}
+	return NULL;
+}
+
+/* Take the state of the nodes from the daemon, if it answers. */
+static void take_live(struct explain_order *o, uint32_t weight[NODES_MAX])
+{
+	static struct ipc_response r;
+	struct asked a = ask_daemon(&(struct ipc_request){ .type = IPC_STATUS }, EXPLAIN_WAIT_MS,
+				    &r);
+
+	if (a.dial != DIAL_DONE || a.error != 0 || a.rc != RC_OK || r.rc != RC_OK)
+		return;
+	for (uint32_t i = 0; i < o->c->nodes.count; i++) {
+		const struct peer_status *p = live_peer(&r.status.arb, o->c->nodes.node_id[i]);
+
+		if (p == NULL || (p->weight == 0 && p->fit && p->unable == UNABLE_NO))
+			continue;
+		weight[i] = p->weight;
+		if (!p->fit)
+			(void)members_add(&o->unfit_nodes, p->node_id);
+		if (p->unable != UNABLE_NO)
+			(void)members_add(&o->unable_nodes, p->node_id);
+		if (o->output == FORM_TEXT)
+			(void)printf("Now node %u (%s) has weight %u%s%s%s.\n", p->node_id,
+				     o->c->node_name[i], p->weight, p->fit ? "" : ", is not fit",
+				     p->unable == UNABLE_NO ? "" : ", and cannot run resources: ",
+				     why_unable(p->unable));
+	}
 }
 
 static uint32_t votes_of(const struct config *c, const struct members *m)
@@ -205,7 +255,8 @@ static void show_text(const struct explain_order *o, const char *first,
 
 	(void)printf("%-24s ", first);
 	if (r->winner == s->count) {
-		(void)printf("no part gets the vote\n");
+		(void)printf("no part gets the vote%s\n",
+			     r->cold ? ": cold_start waits for other nodes" : "");
 		return;
 	}
 	part_text(&s->part[r->winner], text, sizeof(text));
@@ -218,23 +269,26 @@ static void show_text(const struct explain_order *o, const char *first,
 		(void)printf("  but not every node of it gets the vote\n");
 }
 
+static void emit_nodes(struct emit *j, const char *name, const struct members *m)
+{
+	emit_list(j, name);
+	for (uint32_t i = 0; i < m->count; i++)
+		emit_number(j, NULL, m->node_id[i]);
+	emit_close(j);
+}
+
 static void show_json(struct explain_order *o, const struct explain_split *s,
 		      const struct explain_result *r)
 {
 	struct emit *j = &o->json;
 
 	emit_object(j, NULL);
-	emit_list(j, "unfit");
-	for (uint32_t i = 0; i < s->unfit.count; i++)
-		emit_number(j, NULL, s->unfit.node_id[i]);
-	emit_close(j);
+	emit_nodes(j, "unfit", &s->unfit);
+	emit_nodes(j, "unable", &s->unable);
+	emit_nodes(j, "ran_last", &s->last);
 	emit_list(j, "parts");
-	for (uint32_t k = 0; k < s->count; k++) {
-		emit_list(j, NULL);
-		for (uint32_t i = 0; i < s->part[k].count; i++)
-			emit_number(j, NULL, s->part[k].node_id[i]);
-		emit_close(j);
-	}
+	for (uint32_t k = 0; k < s->count; k++)
+		emit_nodes(j, NULL, &s->part[k]);
 	emit_close(j);
 	emit_bool(j, "granted", r->winner != s->count);
 	if (r->winner != s->count) {
@@ -244,6 +298,7 @@ static void show_json(struct explain_order *o, const struct explain_split *s,
 		emit_number(j, "after_ms", r->after_ms);
 		emit_number(j, "votes", votes_of(o->c, &s->part[r->winner]) + device_votes(o->c));
 	}
+	emit_bool(j, "cold", r->cold);
 	emit_number(j, "expected_votes", votes_of(o->c, NULL) + device_votes(o->c));
 	emit_close(j);
 }
@@ -302,9 +357,11 @@ static void explain_one(struct explain_order *o, struct explain_split *s)
 	uint32_t winner;
 
 	s->unfit = o->unfit_nodes;
+	s->unable = o->unable_nodes;
+	s->last = o->last_nodes;
 	split_text(s, text, sizeof(text));
 	winner = explain_case(o, text, s);
-	if (o->c->heuristics.count != 0 && o->unfit == NULL)
+	if (o->c->heuristics.count != 0 && o->unfit_nodes.count == 0)
 		explain_fitness(o, s, winner);
 }
 
@@ -360,7 +417,11 @@ static int explain_config(struct explain_order *o)
 	int status = parse_weights(o, weight);
 
 	if (status == COMMAND_DONE)
-		status = parse_unfit(o);
+		status = parse_nodes(o->c, "--unfit", o->unfit, &o->unfit_nodes);
+	if (status == COMMAND_DONE)
+		status = parse_nodes(o->c, "--standby", o->standby, &o->unable_nodes);
+	if (status == COMMAND_DONE)
+		status = parse_nodes(o->c, "--cold", o->cold, &o->last_nodes);
 	if (status == COMMAND_DONE && o->split != NULL)
 		status = parse_split(o->c, o->split, &s);
 	if (status != COMMAND_DONE)
@@ -373,6 +434,8 @@ static int explain_config(struct explain_order *o)
 	if (o->c->policy.arbiter_count == 0)
 		return command_refuse(COMMAND_FAILED,
 				      "no arbiter is configured: no node ever gets the vote");
+	if (o->live)
+		take_live(o, weight);
 	o->x = explain_new(o->c, weight);
 	if (o->x == NULL)
 		return command_refuse(
@@ -406,6 +469,8 @@ int explain_main(int argc, char **argv)
 	const struct command_option options[] = {
 		{ "split", 's', .text = &o.split },
 		{ "unfit", 'u', .text = &o.unfit },
+		{ "standby", 'S', .text = &o.standby },
+		{ "cold", 'C', .text = &o.cold },
 		{ "weight", 'w', .list = &o.weights, .most = NODES_MAX },
 		{ "config", 'c', .text = &path },
 		{ "output-as", 'o', .form = &o.output, .allowed = "text or json" },
@@ -418,5 +483,7 @@ int explain_main(int argc, char **argv)
 		exit_code = ctl_config(path, &config);
 	else
 		return exit_code;
+	o.live = path == NULL && o.unfit == NULL && o.standby == NULL && o.cold == NULL &&
+		 o.weights.count == 0;
 	return exit_code == COMMAND_DONE ? explain_config(&o) : exit_code;
 }

@@ -13,12 +13,16 @@ struct explain_split {
 	uint32_t count;
 	struct members part[NODES_MAX]; /* a node that is in no part has lost its power */
 	struct members unfit;		/* since before the split */
+	struct members unable;		/* they cannot run resources; likewise */
+	/* Not empty: the whole cluster was down, these nodes ran last, and now the parts start. */
+	struct members last;
 };
 
 struct explain_result {
 	uint32_t winner;     /* index of the part; == count: no part has the vote */
 	bool whole;	     /* every node of the winner has the vote */
 	bool doubled;	     /* two parts have the vote: a fault in the code */
+	bool cold;	     /* no part has the vote, because cold_start keeps one from it */
 	enum rank_step step; /* the step that decided */
 	uint64_t after_ms;   /* from the split to the last yes of the winner */
 };

@@ -23,6 +23,8 @@ struct node {
 	uint64_t mask;
 	struct publication pub;
 	struct voter_state voter;
+	uint32_t weight;
+	bool quorate;
 	uint64_t yes_ms; /* since when the last answer is yes; 0: it is not */
 };
 
@@ -129,6 +131,13 @@ static void poll_vote(struct explain *x, struct node *n)
 	e.u.poll.ok = true;
 	e.u.poll.start_ms = e.u.poll.end_ms = now_ms;
 	step(x, n, &e);
+	/* A node that has had quorum is not cold any more. */
+	if (n->quorate == (n->yes_ms != 0))
+		return;
+	memset(&e, 0, sizeof(e));
+	e.type = EVENT_QUORATE;
+	e.u.quorate = n->quorate = !n->quorate;
+	step(x, n, &e);
 }
 
 static void run_ms(struct explain *x)
@@ -167,15 +176,18 @@ static void give_view(struct explain *x, struct node *n, uint64_t seq, const str
 	step(x, n, &e);
 }
 
-static void start_node(struct explain *x, uint32_t i, uint32_t weight)
+/* in: life, another number for each boot. */
+static void start_node(struct explain *x, uint32_t i, uint32_t weight, uint32_t life)
 {
 	const struct nodelist *list = &x->c->nodes;
 	struct node *n = &x->now->node[i];
-	struct identity me = { list->node_id[i], 7000 + i, x->now->now_ms };
+	struct identity me = { list->node_id[i], 7000 + life * NODES_MAX + i, x->now->now_ms };
 	struct event e;
 
+	memset(n, 0, sizeof(*n));
 	arb_init(&n->arb, &me);
 	n->up = true;
+	n->weight = weight;
 	memset(&e, 0, sizeof(e));
 	e.type = EVENT_CONFIG;
 	e.u.policy = x->policy;
@@ -186,7 +198,7 @@ static void start_node(struct explain *x, uint32_t i, uint32_t weight)
 	step(x, n, &e);
 	memset(&e, 0, sizeof(e));
 	e.type = EVENT_COROSYNC;
-	e.u.host_life = 100 + i;
+	e.u.host_life = 100 + life * NODES_MAX + i;
 	n->voter.host_life = e.u.host_life;
 	n->voter.registered = true;
 	step(x, n, &e);
@@ -226,6 +238,12 @@ static uint64_t patience_ms(const struct policy *p)
 	       20 * (uint64_t)p->interval_ms;
 }
 
+static void run_for(struct explain *x, uint64_t ms)
+{
+	for (uint64_t end_ms = x->now->now_ms + ms; x->now->now_ms < end_ms;)
+		run_ms(x);
+}
+
 static bool begin(struct explain *x, const uint32_t *weight)
 {
 	struct world *w = x->now;
@@ -242,7 +260,7 @@ static bool begin(struct explain *x, const uint32_t *weight)
 		(void)members_add(&all, x->c->nodes.node_id[i]);
 	}
 	for (uint32_t i = 0; i < w->count; i++)
-		start_node(x, i, weight[i]);
+		start_node(x, i, weight[i], 0);
 	for (uint32_t i = 0; i < w->count; i++)
 		give_view(x, &w->node[i], FIRST_RING, &all);
 	end_ms = w->now_ms + patience_ms(&x->policy);
@@ -253,9 +271,7 @@ static bool begin(struct explain *x, const uint32_t *weight)
 			yes += casts(&w->node[i]) ? 1 : 0;
 	}
 	/* Let every node read that all have the vote. */
-	end_ms = w->now_ms + 10 * (uint64_t)x->policy.interval_ms;
-	while (w->now_ms < end_ms)
-		run_ms(x);
+	run_for(x, 10 * (uint64_t)x->policy.interval_ms);
 	return yes == w->count;
 }
 
@@ -332,31 +348,48 @@ static void find_step(const struct explain *x, const struct explain_split *s, ui
 		if (!x->now->node[i].up || part_of(s, x->c->nodes.node_id[i]) == s->count)
 			continue;
 		arb_report(&x->now->node[i].arb, x->now->now_ms, &status);
+		if (status.reason == REASON_COLD_START && r->winner == s->count)
+			r->cold = true;
 		if (status.disk[0].decision.own && status.disk[0].decision.at_ms >= split_ms &&
 		    status.disk[0].decision.step != RANK_NONE)
 			r->step = status.disk[0].decision.step;
 	}
 }
 
-/* Set which nodes are fit, and wait until every node has read that. */
-static void set_fitness(struct explain *x, const struct members *unfit)
+/* Set whether a node is fit and can run resources. */
+static void set_state(struct explain *x, uint32_t i, const struct explain_split *s)
 {
-	uint64_t end_ms = x->now->now_ms + 10 * (uint64_t)x->policy.interval_ms;
+	uint32_t node_id = x->c->nodes.node_id[i];
+	struct event e;
 
-	if (unfit->count == 0)
-		return;
-	for (uint32_t i = 0; i < x->now->count; i++) {
-		struct event e;
-
-		memset(&e, 0, sizeof(e));
-		e.type = EVENT_FITNESS;
-		e.u.fitness.score_max = 1;
-		e.u.fitness.fit = !members_contain(unfit, x->c->nodes.node_id[i]);
-		e.u.fitness.score = e.u.fitness.fit ? 1 : 0;
+	memset(&e, 0, sizeof(e));
+	e.type = EVENT_FITNESS;
+	e.u.fitness.score_max = 1;
+	e.u.fitness.fit = !members_contain(&s->unfit, node_id);
+	e.u.fitness.score = e.u.fitness.fit ? 1 : 0;
+	if (s->unfit.count != 0)
 		step(x, &x->now->node[i], &e);
+	memset(&e, 0, sizeof(e));
+	e.type = EVENT_BRIDGE;
+	e.u.bridge.unable = UNABLE_STANDBY;
+	if (members_contain(&s->unable, node_id))
+		step(x, &x->now->node[i], &e);
+}
+
+/* All but the last nodes lose their power, then those too. Then all nodes boot. */
+static void power_cycle(struct explain *x, const struct members *last)
+{
+	struct world *w = x->now;
+
+	for (uint32_t i = 0; i < w->count; i++) {
+		w->node[i].up = members_contain(last, x->c->nodes.node_id[i]);
+		if (w->node[i].up)
+			give_view(x, &w->node[i], FIRST_RING + 1, last);
 	}
-	while (x->now->now_ms < end_ms)
-		run_ms(x);
+	run_for(x, patience_ms(&x->policy));
+	w->now_ms += patience_ms(&x->policy);
+	for (uint32_t i = 0; i < w->count; i++)
+		start_node(x, i, w->node[i].weight, 1);
 }
 
 void explain_run(struct explain *x, const struct explain_split *s, struct explain_result *r)
@@ -367,7 +400,13 @@ void explain_run(struct explain *x, const struct explain_split *s, struct explai
 
 	memset(r, 0, sizeof(*r));
 	memcpy(w, x->whole, x->size);
-	set_fitness(x, &s->unfit);
+	if (s->last.count != 0)
+		power_cycle(x, &s->last);
+	for (uint32_t i = 0; i < w->count; i++)
+		set_state(x, i, s);
+	/* Let every running node read that. */
+	if (s->last.count == 0 && s->unfit.count + s->unable.count != 0)
+		run_for(x, 10 * (uint64_t)x->policy.interval_ms);
 	split_ms = w->now_ms;
 	for (uint32_t i = 0; i < w->count; i++) {
 		uint32_t k = part_of(s, x->c->nodes.node_id[i]);
@@ -375,15 +414,14 @@ void explain_run(struct explain *x, const struct explain_split *s, struct explai
 		if (k == s->count)
 			w->node[i].up = false;
 		else
-			give_view(x, &w->node[i], FIRST_RING + 1 + k, &s->part[k]);
+			give_view(x, &w->node[i], FIRST_RING + 2 + k, &s->part[k]);
 	}
 	end_ms = split_ms + patience_ms(&x->policy);
 	while (w->now_ms < end_ms && !judge(x, s, split_ms, r))
 		run_ms(x);
 	/* The decision must not change any more. */
-	end_ms = w->now_ms + x->policy.sync_timeout_ms;
-	while (r->whole && w->now_ms < end_ms)
-		run_ms(x);
+	if (r->whole)
+		run_for(x, x->policy.sync_timeout_ms);
 	(void)judge(x, s, split_ms, r);
 	find_step(x, s, split_ms, r);
 }
