@@ -459,6 +459,26 @@ static void times_that_cost_quorum_are_named(void **state)
 	free(l);
 }
 
+static void the_time_of_an_eviction_includes_the_wait_for_totem(void **state)
+{
+	struct lab *l = lab_new(2);
+	struct arb_status *a = &shown.status.arb;
+
+	(void)state;
+	ring_of_all(l, 5);
+	ask(l, 0, IPC_STATUS);
+	a->policy.evict = a->evict.bridge = a->evict.known = a->evict.fencing_enabled = true;
+	show_all_forms();
+	says("evictions: on, after 9000 ms");
+	a->policy.evict_after_ms = 2100;
+	show_all_forms();
+	says("evictions: on, after 3100 ms");
+	shown.version = 8;
+	show_all_forms();
+	says("evictions: on, after 2100 ms");
+	free(l);
+}
+
 static void set_fitness(struct lab *l, uint32_t i, bool fit)
 {
 	struct event e = { .type = EVENT_FITNESS };
@@ -601,6 +621,7 @@ int main(void)
 		cmocka_unit_test(a_node_that_cannot_run_resources_is_marked),
 		cmocka_unit_test(a_cold_start_that_waits_names_the_nodes_and_the_way_out),
 		cmocka_unit_test(times_that_cost_quorum_are_named),
+		cmocka_unit_test(the_time_of_an_eviction_includes_the_wait_for_totem),
 		cmocka_unit_test(a_refused_configuration_is_reported),
 		cmocka_unit_test(a_witness_that_fails_is_called_a_witness),
 		cmocka_unit_test(nodes_that_have_no_room_are_counted),

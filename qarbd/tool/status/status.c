@@ -184,10 +184,16 @@ static void status_decision(const struct ipc_status *s, const struct disk_status
 			     d->decision.by_node_id, status_rank(d->decision.step));
 }
 
-static void status_evictions(const struct ipc_status *s)
+static void status_evictions(const struct ipc_response *r)
 {
+	enum { SINCE_TOTEM_FIRST = 9 }; /* the version of IPC whose daemons wait for totem */
+	const struct ipc_status *s = &r->status;
 	const struct evict_status *e = &s->arb.evict;
+	uint64_t totem_ms = timing_detection_ms(&s->arb.policy) + s->arb.policy.dead_ms;
+	uint64_t after_ms = s->arb.policy.evict_after_ms;
 
+	if (r->version >= SINCE_TOTEM_FIRST && totem_ms > after_ms)
+		after_ms = totem_ms;
 	if (e->poisoned)
 		(void)printf("POISONED: another node has ordered this one to end\n");
 	if (!s->arb.policy.evict)
@@ -201,8 +207,7 @@ static void status_evictions(const struct ipc_status *s)
 		(void)printf("evictions: IMPOSSIBLE, fencing is disabled in Pacemaker "
 			     "(stonith-enabled=false or fencing-enabled=false)\n");
 	else
-		(void)printf("evictions: on, after %u ms of silence%s%s\n",
-			     s->arb.policy.evict_after_ms,
+		(void)printf("evictions: on, after %" PRIu64 " ms of silence%s%s\n", after_ms,
 			     e->fencer ? "" : "; the fencer is not reachable",
 			     e->maintenance ? "; the cluster is in maintenance mode" : "");
 	for (uint32_t i = 0; i < e->count; i++) {
@@ -280,7 +285,7 @@ void status_print(const struct ipc_response *r)
 	for (uint32_t i = 0; i < status_decisions(s); i++)
 		status_decision(s, &s->arb.disk[i]);
 	status_fitness(s);
-	status_evictions(s);
+	status_evictions(r);
 	(void)printf("timings: dead %u ms, interval %u, hold %u, poll %u, settle %u, timeout %u, "
 		     "sync_timeout %u, takeover (X) %" PRIu64 ", detection of a dead node %" PRIu64
 		     "\n",
