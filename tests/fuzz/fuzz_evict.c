@@ -17,9 +17,9 @@ static void check(const uint8_t *message, size_t size)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	static const struct message_format format = { "QEVT", EVICTWIRE_VERSION, 2, EVICTWIRE_SIZE,
-						      check };
+	struct message_format format = { "QEVT", EVICTWIRE_OLDEST, 2, EVICTWIRE_SIZE, check };
 
-	message_try(&format, data, size);
+	for (; format.version <= EVICTWIRE_VERSION; format.version++)
+		message_try(&format, data, size);
 	return 0;
 }
