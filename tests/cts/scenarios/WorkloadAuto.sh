@@ -9,12 +9,12 @@ scenario()
 {
 	scene_both_vote
 	scene_bridges
-	lab_require 10 "node1's slot counts the service" lab_slot_weighs node2 node1 1
+	lab_demand 10 weight "node1's slot counts the service" lab_slot_weighs node2 node1 1
 	lab_in node1 crm_resource --resource service --meta --set-parameter priority --parameter-value 10
 	lab_expect service stop:node1 start:node2
 	lab_in node1 crm_resource --resource service --move --node node2
 	lab_require 30 "the service has moved to node2" lab_service_runs node2
-	lab_require 10 "node2's slot has the priority" lab_slot_weighs node1 node2 10
-	lab_require 10 "node1's slot has no weight" lab_slot_weighs node2 node1 0
+	lab_demand 10 weight "node2's slot has the priority" lab_slot_weighs node1 node2 10
+	lab_demand 10 weight "node1's slot has no weight" lab_slot_weighs node2 node1 0
 	scene_split_weighed node2 node1
 }

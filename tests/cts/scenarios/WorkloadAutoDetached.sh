@@ -10,7 +10,7 @@ scenario()
 {
 	scene_both_vote
 	scene_bridges
-	lab_require 10 "node2's slot counts the service" lab_slot_weighs node1 node2 1
+	lab_demand 10 weight "node2's slot counts the service" lab_slot_weighs node1 node2 1
 	lab_expect steady node2
 	lab_in node1 crm_attribute --name maintenance-mode --update true
 	lab_signal node2 TERM pacemakerd
