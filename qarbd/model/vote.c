@@ -9,6 +9,10 @@ enum { VOTE_IDLE_MS = 1000 };
 /* Totem gives a new ring the highest sequence that its members know, and this much more. */
 enum { VOTE_RING_STEP = 4 };
 
+/* If a "no" has followed an unconfirmed yes, one ring test shows that the yes has come back. The
+ * "no" is polled again, and the second test shows that the quorum has followed it. */
+enum { VOTE_CONFIRMATIONS = 2 };
+
 static struct voter_order order_poll(enum answer answer, bool forced_no,
 				     const struct publication *p, const struct voter_state *s,
 				     uint64_t now_ms)
@@ -116,7 +120,7 @@ struct voter_order vote_turn_on(const struct publication *p, struct voter_state 
 	}
 	if (test == RING_TEST_PASSED || !RULE(a_yes_waits_for_the_ring)) {
 		if (covered(p, now_ms)) {
-			s->unconfirmed = true;
+			s->unconfirmed = VOTE_CONFIRMATIONS;
 			s->asks_cover = s->polled = false;
 			return order_poll(ANSWER_YES, false, p, s, now_ms);
 		}
@@ -137,17 +141,18 @@ void vote_yes_returned(const struct publication *p, struct voter_state *s, uint6
 {
 	if (end_ms > start_ms + p->poll_ms ||
 	    (s->polled && end_ms >= s->polled_ms + 3 * (uint64_t)p->repeat_ms))
-		s->unconfirmed = true;
+		s->unconfirmed = VOTE_CONFIRMATIONS;
 }
 
 void vote_confirmed(struct voter_state *s)
 {
-	s->unconfirmed = s->polled = false;
+	s->unconfirmed = s->polled_answer == ANSWER_YES ? 0 : s->unconfirmed - 1;
+	s->polled = false;
 }
 
 bool vote_turning_on(const struct voter_state *s)
 {
-	return s->asks_cover || s->unconfirmed;
+	return s->asks_cover || s->unconfirmed != 0;
 }
 
 bool vote_ahead(const struct publication *p, const struct voter_state *s, uint64_t now_ms,

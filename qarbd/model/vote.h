@@ -50,8 +50,10 @@ struct voter_state {
 	bool forced_no; /* that poll was the voter's own "no", not the publication's answer */
 	/* If there is no publication for this corosync by then, the voter polls "no" on its own. */
 	uint64_t unguided_ms;
-	bool asks_cover;  /* a yes waits for a publication with a shorter `turn_on_ms` */
-	bool unconfirmed; /* a yes has turned the vote on, and may still be in votequorum's queue */
+	bool asks_cover; /* a yes waits for a publication with a shorter `turn_on_ms` */
+	/* A yes has turned the vote on, and may still be in votequorum's queue: the number of ring
+	 * tests that must pass. */
+	uint32_t unconfirmed;
 };
 
 struct voter_order {

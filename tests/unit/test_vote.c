@@ -367,6 +367,22 @@ static void the_vote_is_turned_on_after_the_ring_test_and_the_cover(void **state
 	EXPECT(&d, NOW + 5, ANSWER_YES, false, NOW + 5 + REPEAT);
 }
 
+static void a_no_after_an_unconfirmed_yes_must_go_round_the_ring_too(void **state)
+{
+	struct desk d;
+
+	(void)state;
+	decided_yes(&d);
+	assert_int_equal(turn_on(&d, RING_TEST_PASSED, NOW), ANSWER_YES);
+	d.p.answer = ANSWER_NO;
+	polled(&d, ANSWER_NO, false, NOW + 1);
+	vote_confirmed(&d.s);
+	assert_true(vote_turning_on(&d.s));
+	EXPECT(&d, NOW + 2, ANSWER_NO, false, NOW + 2 + REPEAT);
+	vote_confirmed(&d.s);
+	assert_false(vote_turning_on(&d.s));
+}
+
 static void a_synchronisation_or_a_long_hold_needs_no_cover(void **state)
 {
 	struct desk d;
@@ -423,6 +439,7 @@ int main(void)
 		cmocka_unit_test(
 			a_yes_whose_hold_passed_or_that_was_withdrawn_meanwhile_must_be_taken_back),
 		cmocka_unit_test(the_vote_is_turned_on_after_the_ring_test_and_the_cover),
+		cmocka_unit_test(a_no_after_an_unconfirmed_yes_must_go_round_the_ring_too),
 		cmocka_unit_test(a_synchronisation_or_a_long_hold_needs_no_cover),
 		cmocka_unit_test(a_yes_that_may_have_met_the_end_of_the_timer_is_unconfirmed),
 	};

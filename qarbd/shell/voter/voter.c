@@ -393,7 +393,7 @@ static struct voter_order voter_order(struct voter *v)
 	struct vq_info info;
 	uint64_t now;
 
-	if (s->unconfirmed && ringtest_ask(v->node_id) == RING_TEST_PASSED)
+	if (s->unconfirmed != 0 && ringtest_ask(v->node_id) == RING_TEST_PASSED)
 		vote_confirmed(s);
 	memset(&v->pub, 0, sizeof(v->pub));
 	(void)LATEST_GET(&v->m->publication, &v->pub);
@@ -412,7 +412,7 @@ static struct voter_order voter_order(struct voter *v)
 		order = vote_turn_on(&v->pub, s, test, now);
 		order.again_ms = lesser(order.again_ms, now + VOTER_POLL_RETRY_MS);
 	}
-	if (s->unconfirmed)
+	if (s->unconfirmed != 0)
 		order.again_ms = lesser(order.again_ms, now + VOTER_POLL_RETRY_MS);
 	return order;
 }
