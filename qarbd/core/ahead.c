@@ -73,7 +73,7 @@ static bool everybody_reads(const struct step *st)
 	return true;
 }
 
-/* Has every node outside the set left, never started, or been silent for its takeover time? If
+/* Has every node outside the set stopped, or been silent for its takeover time? If
  * only time is missing, the next round begins when that time ends: the decision must come
  * before the ring. */
 static bool others_stopped(const struct step *st, uint64_t set)
@@ -87,8 +87,7 @@ static bool others_stopped(const struct step *st, uint64_t set)
 
 		if (!p->read)
 			return false;
-		if (p->slot.state == SLOT_NEVER ||
-		    (p->slot.state == SLOT_LEAVING && p->slot.cast == CAST_NONE))
+		if (peer_stopped(&p->slot))
 			continue;
 		if (a->scan.start_ms >= stopped_ms)
 			continue;

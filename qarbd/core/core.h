@@ -253,6 +253,9 @@ bool peer_poisoned(const struct arb *a, const struct slot *s);
 bool peer_available(const struct arb *a, uint8_t i);
 /* Must a leader wait for this slot to be classified? */
 bool peer_unclassified(const struct arb *a, uint8_t i);
+/* Does this block show that its node has no vote and asks for none? Its daemon has never started,
+ * has left, or has no corosync. */
+bool peer_stopped(const struct slot *s);
 /* The slowest recent round of any live node. */
 uint32_t liveness_beat_ms_max(const struct step *st);
 /* The takeover time of the node in slot i, by the times that its own slot publishes. */

@@ -61,6 +61,14 @@ bool peer_unclassified(const struct arb *a, uint8_t i)
 	       (!p->classified && p->slot.state != SLOT_STARTING && p->slot.state != SLOT_LEAVING);
 }
 
+bool peer_stopped(const struct slot *s)
+{
+	bool no_ring = ring_none(&s->view.ring) && RULE(a_node_without_corosync_is_stopped);
+
+	return s->state == SLOT_NEVER ||
+	       (s->cast == CAST_NONE && (s->state == SLOT_LEAVING || no_ring));
+}
+
 uint64_t peer_x_ms(const struct step *st, uint8_t i)
 {
 	const struct arb *a = st->a;

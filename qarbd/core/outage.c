@@ -49,8 +49,7 @@ static bool nobody_else(const struct step *st)
 		if (!p->read || (members_contain(&a->view.members, a->map.node_id[i]) &&
 				 RULE(a_long_hold_is_for_a_lone_node)))
 			return false;
-		if (p->slot.state == SLOT_NEVER ||
-		    (p->slot.state == SLOT_LEAVING && p->slot.cast == CAST_NONE))
+		if (peer_stopped(&p->slot))
 			continue;
 		if (st->now_ms < p->first_end_ms + peer_x_ms(st, i))
 			return false;

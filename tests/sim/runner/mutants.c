@@ -106,6 +106,7 @@ static const struct mutant_rule {
 	{ "a_withdrawal_is_heard_first", 0, 0, "ahead-recalled" },
 	{ "an_unguided_voter_says_no", 0, 0, "voter-unguided" },
 	/* long holds */
+	{ "a_node_without_corosync_is_stopped", 0, 0, "outage-corosync-stopped" },
 	{ "a_long_hold_is_for_one_node", 0, 0, "outage-several" },
 	{ "a_long_hold_is_for_a_lone_node", 0, 0, "outage-company" },
 	{ "a_long_hold_is_published_first", 0, 0, "outage-pause" },
