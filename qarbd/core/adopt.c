@@ -113,7 +113,7 @@ static void adopt(struct step *st, const struct slot *block, const struct value 
 	a->outage.carried = own->timings.hold_ms > a->wanted.hold_ms;
 	own->config_hash = a->wanted.hash;
 	(void)step_own_state(a);
-	own->reads = READS_AHEAD;
+	own->reads = READS_AHEAD | READS_CUT_OFF;
 	if (round_several(a))
 		own->order.claim = a->round.claim_seen + 1;
 	/* Poison stays until its victim's incarnation changes, even if the sender restarts. */

@@ -299,6 +299,7 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	vote_run(&st);
 	selfact_run(&st);
 	evict_run(&st);
+	hello_run(&st);
 	cast_clear(&st);
 	round_run(&st);
 	leave_run(&st);

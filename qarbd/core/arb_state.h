@@ -75,12 +75,14 @@ struct arbiter {
 	uint64_t read_taken_ms;	   /* the core took its result; 0: no visit was complete */
 	uint64_t late_until_ms;	   /* a write outstanding at the last close may land until then */
 	uint64_t hello_due_ms;
+	uint64_t cut_off_due_ms; /* of the next hello that says that this arbiter is lost */
 	/* adopt.c: until the own slot is taken over */
 	uint64_t watched_since_ms;
 	uint64_t watched_sequence;
 	uint64_t watched_incarnation;
-	uint64_t watched_ms; /* end of the last read that found nothing to wait for; 0: none */
-	uint64_t looked_ms;  /* start of the last read of all slots */
+	uint64_t watched_ms;  /* end of the last read that found nothing to wait for; 0: none */
+	uint64_t looked_ms;   /* start of the last read of all slots */
+	uint64_t answered_ms; /* end of the last read, whatever it showed */
 	struct shown shown[NODES_MAX];
 };
 
@@ -145,6 +147,9 @@ struct peer {
 	uint64_t defy_incarnation;
 	uint64_t fit_incarnation; /* the incarnation in which its checks were seen to pass */
 	uint64_t unfit_since_ms;  /* 0: fit */
+	uint64_t cut_off_ms;	  /* its last hello for a lost arbiter; 0: none */
+	uint64_t disk_lost_ms;	  /* the same for a disk that this node reaches */
+	uint64_t disk_since_ms;	  /* since when such hellos have come without a gap */
 	uint64_t poison_seen_ms;  /* since when its slot holds a poison order; 0: none */
 	struct slot slot;
 };
@@ -321,6 +326,7 @@ struct evictor {
 	struct fenced fenced[NODES_MAX];
 	struct held held[NODES_MAX];
 	uint64_t last_id;
+	uint64_t back_ms;     /* the end of this node's last outage of the arbiters; 0: none */
 	uint32_t shown_count; /* poison orders that the last complete round wrote */
 	struct poison shown[POISON_MAX];
 	bool poisoned; /* the own poison was read: sticky for this incarnation */

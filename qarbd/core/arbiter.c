@@ -14,6 +14,16 @@ uint64_t arbiter_last_ms(const struct arbiter *s)
 									      : s->ready_ms;
 }
 
+bool arbiter_lost(const struct step *st, uint32_t index)
+{
+	const struct arb *a = st->a;
+	const struct arbiter *s = &a->arbiter[index];
+	uint64_t since_ms = later(arbiter_last_ms(s), later(s->answered_ms, a->start_ms));
+
+	return !(a->round.open && (a->round.visited & 1U << index) != 0) &&
+	       st->now_ms >= since_ms + a->policy.hold_ms;
+}
+
 bool arbiter_sound(const struct arbiter *s)
 {
 	return s->phase == DISK_BEATING && !s->own_older && !s->read_faulty &&
@@ -459,6 +469,8 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 		s->due_ms = st->now_ms + a->policy.interval_ms;
 		return;
 	}
+	if (s->phase == DISK_ADOPTING)
+		s->answered_ms = st->now_ms;
 	register_scan(io, io->mask, &scan);
 	if (!arbiter_belongs(st, s, io, &scan))
 		return;

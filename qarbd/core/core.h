@@ -155,6 +155,9 @@ void arbiter_write_done(struct step *st, struct arbiter *s, const struct event_i
 void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io *io);
 /* When the write of the last complete visit began; before the first one, when visits began. */
 uint64_t arbiter_last_ms(const struct arbiter *s);
+/* Has it had no complete visit for a hold, nor a read of a starting daemon? One that was visited in
+ * the present round is not lost: it waits for the others.  in: index, of the arbiter. */
+bool arbiter_lost(const struct step *st, uint32_t index);
 /* Is it usable, and did its last read have no fault? */
 bool arbiter_sound(const struct arbiter *s);
 /* Is it one of the arbiters that belong together, as far as they are known? If not, it may be a new
@@ -230,9 +233,12 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		const struct scan *scan);
 
 /* --- hello.c: is each arbiter the same for all nodes? */
+enum { HELLO_INTERVAL_MS = 1000, HELLO_GAP_MS = 3 * HELLO_INTERVAL_MS };
 void hello_shown(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used);
 void hello_take(struct step *st, struct arbiter *s, const struct event_hello *h);
 void hello_send(struct step *st, struct arbiter *s);
+/* Keep answering while arbiters are lost, so that no other node takes this one for dead. */
+void hello_run(struct step *st);
 /* The next visit to each arbiter sends a hello. */
 void hello_again(struct arb *a);
 /* Is the owner of this slot known to use enough of the same arbiters? */
@@ -388,6 +394,9 @@ struct target {
 	bool fresh;   /* what follows is of a recent round */
 	bool matched; /* the arbiters are known to be shared with the node */
 	bool silent;  /* for evict_after_ms and its takeover time */
+	/* If it is silent, these may still protect it: */
+	bool cut_off; /* it answers, and evict_cut_off tolerates what it has lost */
+	bool late;    /* it is not back yet from an outage that this node shared */
 	bool defying;
 	bool unfit;
 	bool known; /* has a slot */

@@ -368,6 +368,8 @@ void evict_read(struct step *st)
 
 	a->evictor.shown_count = a->round.written.poison_count;
 	memcpy(a->evictor.shown, a->round.written.poison, sizeof(a->evictor.shown));
+	if (a->round.unseen_ms >= a->policy.hold_ms)
+		v->back_ms = st->now_ms;
 	poison_expire(st);
 	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++) {
 		struct eviction *e = &v->eviction[i];

@@ -100,6 +100,25 @@ static uint64_t written_ms(const struct peer *p)
 		       : p->first_end_ms - earlier(p->unseen_ms, p->first_end_ms);
 }
 
+/* A silent slot may only mean that the node lacks its arbiters. An earlier release does not say
+ * so, and may be late for that reason as well. */
+static void survey_answers(const struct step *st, const struct peer *p, uint64_t need_ms,
+			   struct target *t)
+{
+	const struct arb *a = st->a;
+	enum cut_off evict = a->policy.evict_cut_off;
+	bool answers = p->cut_off_ms != 0 &&
+		       st->now_ms < p->cut_off_ms + HELLO_INTERVAL_MS + need_ms;
+	/* A disk that only pauses while the witnesses are away is not lost. */
+	bool lost_disk = p->disk_lost_ms != 0 && p->cut_off_ms <= p->disk_lost_ms + HELLO_GAP_MS &&
+			 st->now_ms >= p->disk_since_ms + need_ms / 2;
+
+	t->cut_off = answers && (evict == CUT_OFF_OFF || (evict == CUT_OFF_AUTO && !lost_disk));
+	t->late = (answers || !slot_reads(&p->slot, READS_CUT_OFF)) &&
+		  written_ms(p) < a->evictor.back_ms &&
+		  st->now_ms < a->evictor.back_ms + EVICT_SHARED_OUTAGE_MS;
+}
+
 static void survey_slot(const struct step *st, uint8_t i, struct target *t)
 {
 	const struct arb *a = st->a;
@@ -109,6 +128,11 @@ static void survey_slot(const struct step *st, uint8_t i, struct target *t)
 	uint64_t need_ms = later(policy->evict_after_ms, x_ms);
 	uint64_t silent_ms = p->heard_ms;
 
+	/* A node that only pauses is a member until totem gives it up, and then Pacemaker fences
+	 * it. dead_ms covers the time between its last block and the start of the pause. */
+	if (RULE(totem_gives_up_first))
+		need_ms = later(need_ms, timing_detection_ms(policy) + policy->dead_ms);
+	survey_answers(st, p, need_ms, t);
 	t->matched = hello_matched(a, i);
 	t->last_ms = p->first_end_ms;
 	t->incarnation = p->slot.incarnation;
@@ -231,6 +255,10 @@ static enum evict_gate judge_self(const struct step *st, const struct target *t,
 		return EVICT_GATE_UNREGISTERED;
 	if (t->outweighed && RULE(the_living_outweigh_the_dead))
 		return EVICT_GATE_OUTWEIGHED;
+	if (why == EVICT_DEAD && t->cut_off && RULE(answering_nodes_are_not_evicted))
+		return EVICT_GATE_ANSWERS;
+	if (why == EVICT_DEAD && t->late && RULE(a_shared_outage_gives_time))
+		return EVICT_GATE_SHARED_OUTAGE;
 	return EVICT_GATE_OPEN;
 }
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * core: does each arbiter show what other nodes claim to have written there (doc/protocol.md, S6)?
- * The nodes of a ring exchange these claims as hellos, which travel through corosync.
+ * The nodes of a ring exchange these claims as hellos, which travel through corosync. A node that
+ * has lost an arbiter sends hellos without a claim, to show that it still answers (section 8).
  */
 #include <string.h>
 
@@ -73,6 +74,19 @@ void hello_shown(struct step *st, struct arbiter *s, const struct event_io *io, 
 	step_note(st, NOTE_SHARED_AGAIN, 0, 0);
 }
 
+static void take_cut_off(struct step *st, const struct arbiter *s, struct peer *p)
+{
+	const struct arb *a = st->a;
+	bool witness = (a->policy.witnesses & 1U << st->arbiter_index) != 0;
+
+	p->cut_off_ms = st->now_ms;
+	if (witness || s->phase != DISK_BEATING || s->lost_noted)
+		return;
+	if (p->disk_lost_ms == 0 || st->now_ms > p->disk_lost_ms + HELLO_GAP_MS)
+		p->disk_since_ms = st->now_ms;
+	p->disk_lost_ms = st->now_ms;
+}
+
 void hello_take(struct step *st, struct arbiter *s, const struct event_hello *h)
 {
 	struct arb *a = st->a;
@@ -80,8 +94,13 @@ void hello_take(struct step *st, struct arbiter *s, const struct event_hello *h)
 	bool same = memcmp(h->uuid, s->facts.uuid, UUID_SIZE) == 0;
 	struct shown *w;
 
-	if (i == SLOT_NONE || i == a->own_slot || s->phase != DISK_BEATING ||
-	    !RULE(hellos_are_matched))
+	if (i == SLOT_NONE || i == a->own_slot)
+		return;
+	if (h->sequence == HELLO_CUT_OFF) {
+		take_cut_off(st, s, &a->peer[i]);
+		return;
+	}
+	if (s->phase != DISK_BEATING || !RULE(hellos_are_matched))
 		return;
 	w = &s->shown[i];
 	/* A daemon that was not heard of before may have missed our last hello. */
@@ -105,19 +124,39 @@ void hello_take(struct step *st, struct arbiter *s, const struct event_hello *h)
 	w->hello_sequence = same ? h->sequence : UINT64_MAX;
 }
 
-void hello_send(struct step *st, struct arbiter *s)
+/* in and out: due_ms, of this kind of hello. */
+static void send_when_due(struct step *st, const struct arbiter *s, uint64_t sequence,
+			  uint64_t *due_ms)
 {
 	const struct arb *a = st->a;
 	struct action *action;
 
-	if (st->now_ms < s->hello_due_ms)
+	if (st->now_ms < *due_ms)
 		return;
 	action = step_action(st, ACTION_HELLO);
 	action->u.hello.node_id = a->node_id;
 	memcpy(action->u.hello.uuid, s->facts.uuid, UUID_SIZE);
 	action->u.hello.incarnation = a->incarnation;
-	action->u.hello.sequence = s->sequence;
-	s->hello_due_ms = st->now_ms + 1000;
+	action->u.hello.sequence = sequence;
+	*due_ms = st->now_ms + HELLO_INTERVAL_MS;
+}
+
+void hello_send(struct step *st, struct arbiter *s)
+{
+	send_when_due(st, s, s->sequence, &s->hello_due_ms);
+}
+
+void hello_run(struct step *st)
+{
+	struct arb *a = st->a;
+
+	for (uint32_t i = 0; i < a->policy.arbiter_count && a->view.members.count > 1; i++) {
+		st->arbiter_index = i;
+		if (arbiter_lost(st, i))
+			send_when_due(st, &a->arbiter[i], HELLO_CUT_OFF,
+				      &a->arbiter[i].cut_off_due_ms);
+	}
+	st->arbiter_index = round_common(a);
 }
 
 void hello_again(struct arb *a)

@@ -308,7 +308,6 @@ static void publish(struct step *st, const struct decision *d)
 	step_action(st, ACTION_PUBLISH)->u.publication = *p;
 }
 
-/* An arbiter that was already visited in the present round is not lost: it waits for the others. */
 static void note_lost_arbiters(struct step *st)
 {
 	struct arb *a = st->a;
@@ -317,8 +316,7 @@ static void note_lost_arbiters(struct step *st)
 		struct arbiter *s = &a->arbiter[i];
 
 		if (s->phase != DISK_BEATING || s->lost_noted || arbiter_last_ms(s) == 0 ||
-		    (a->round.open && (a->round.visited & 1U << i) != 0) ||
-		    st->now_ms < arbiter_last_ms(s) + a->policy.hold_ms)
+		    !arbiter_lost(st, i))
 			continue;
 		st->arbiter_index = i;
 		s->lost_noted = true;

@@ -65,11 +65,13 @@ struct event_poll {
 	uint64_t end_ms;
 };
 
+enum { HELLO_CUT_OFF = 0 }; /* no block has this sequence */
+
 struct event_hello {
 	uint32_t node_id;
 	uint8_t uuid[UUID_SIZE];
 	uint64_t incarnation;
-	uint64_t sequence;
+	uint64_t sequence; /* HELLO_CUT_OFF: the sender answers, but does not reach this arbiter */
 };
 
 struct event {

@@ -124,6 +124,20 @@ static void nodes_of_both_releases_hear_each_other(void **state)
 	assert_memory_equal(sent, hello, sizeof(hello));
 }
 
+/* Releases up to 0.2.0 ignore every version but 1. */
+static void a_hello_for_a_lost_arbiter_has_a_version_of_its_own(void **state)
+{
+	struct hello_record r = { .hello = { .node_id = 3, .sequence = HELLO_CUT_OFF } };
+
+	(void)state;
+	assert_int_equal(hellocpg_send(&r), RC_OK);
+	assert_int_equal(sent[4], 2);
+	taken.hello.sequence = 1;
+	hear(sent, sent_size, 3);
+	assert_int_equal(taken_count, 1);
+	assert_int_equal(taken.hello.sequence, HELLO_CUT_OFF);
+}
+
 /* A later release may add content behind what this one reads. */
 static void what_a_later_release_says_is_passed_over(void **state)
 {
@@ -243,6 +257,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(nodes_of_both_releases_hear_each_other,
 						connect_nodes, disconnect_nodes),
 		cmocka_unit_test_setup_teardown(what_a_later_release_says_is_passed_over,
+						connect_nodes, disconnect_nodes),
+		cmocka_unit_test_setup_teardown(a_hello_for_a_lost_arbiter_has_a_version_of_its_own,
 						connect_nodes, disconnect_nodes),
 		cmocka_unit_test(a_daemon_reads_the_bridge_of_the_first_release),
 		cmocka_unit_test(a_bridge_reads_the_daemon_of_the_first_release),

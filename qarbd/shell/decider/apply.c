@@ -21,10 +21,14 @@ static void apply_publish(struct decider *d, const struct publication *p)
 		shm_wake(d->m, PROC_VOTER);
 }
 
-static void apply_hello(struct decider *d, const struct action *a)
+static void apply_hello(struct decider *d, const struct action *a, uint64_t now_ms)
 {
 	struct hello_record r;
 
+	/* A node whose writes wait for a poll has not lost its arbiter: its voter hangs. */
+	if (a->u.hello.sequence == HELLO_CUT_OFF &&
+	    diskio_poll_hangs(&d->diskio[a->arbiter_index], now_ms))
+		return;
 	memset(&r, 0, sizeof(r));
 	r.arbiter_index = a->arbiter_index;
 	r.hello.node_id = a->u.hello.node_id;
@@ -84,7 +88,7 @@ static void apply_one(struct decider *d, const struct action *a, uint64_t now_ms
 		apply_publish(d, &a->u.publication);
 		break;
 	case ACTION_HELLO:
-		apply_hello(d, a);
+		apply_hello(d, a, now_ms);
 		break;
 	case ACTION_EVICT:
 		apply_evict(d, a);

@@ -56,7 +56,7 @@ static void diskio_request_read(struct diskio *p, uint64_t mask)
 		       (high - low + 1) * SHM_PAIR_SIZE);
 }
 
-static bool diskio_poll_hangs(const struct diskio *p, uint64_t now_ms)
+bool diskio_poll_hangs(const struct diskio *p, uint64_t now_ms)
 {
 	uint64_t since = atomic_load(&p->m->poll_started_ms);
 

@@ -302,7 +302,9 @@ static void cluster_take_hello(const struct hello_record *r, void *user)
 
 	if (r->hello.node_id == c->now.own_node_id)
 		return;
-	atomic_store(&c->m->diskio[r->arbiter_index].named, blkdev_short_uuid(r->hello.uuid));
+	if (r->hello.sequence != HELLO_CUT_OFF)
+		atomic_store(&c->m->diskio[r->arbiter_index].named,
+			     blkdev_short_uuid(r->hello.uuid));
 	/* If the queue is full this hello is dropped: another one follows. */
 	queue_put(&c->m->hellos.queue, r, sizeof(*r));
 	shm_wake(c->m, PROC_DECIDER);

@@ -11,6 +11,8 @@
 enum {
 	HELLO_MAGIC = 0x48524151, /* "QARH" */
 	HELLO_VERSION = 1,
+	HELLO_VERSION_CUT_OFF =
+		2, /* earlier releases would look for its block, and must ignore it */
 	HELLO_SIZE = 4 + 4 + 4 + 4 + UUID_SIZE + 8 + 8,
 };
 
@@ -18,6 +20,11 @@ static cpg_handle_t hellocpg_handle;
 static bool hellocpg_open;
 static void (*hellocpg_take)(const struct hello_record *r, void *user);
 static void *hellocpg_user;
+
+static uint32_t hellocpg_version(const struct hello_record *r)
+{
+	return r->hello.sequence == HELLO_CUT_OFF ? HELLO_VERSION_CUT_OFF : HELLO_VERSION;
+}
 
 static void hellocpg_on_message(cpg_handle_t handle, const struct cpg_name *group, uint32_t node_id,
 				uint32_t pid, void *message, size_t size)
@@ -40,7 +47,7 @@ static void hellocpg_on_message(cpg_handle_t handle, const struct cpg_name *grou
 	r.hello.incarnation = bytes_get_u64(&b);
 	r.hello.sequence = bytes_get_u64(&b);
 	/* corosync names the sender: no node can speak for another one. */
-	if (!bytes_reader_done(&b) || magic != HELLO_MAGIC || version != HELLO_VERSION ||
+	if (!bytes_reader_done(&b) || magic != HELLO_MAGIC || version != hellocpg_version(&r) ||
 	    r.arbiter_index >= ARBITERS_MAX || r.hello.node_id != node_id)
 		return;
 	hellocpg_take(&r, hellocpg_user);
@@ -115,7 +122,7 @@ enum rc hellocpg_send(const struct hello_record *r)
 
 	bytes_writer_init(&b, block, sizeof(block));
 	bytes_put_u32(&b, HELLO_MAGIC);
-	bytes_put_u32(&b, HELLO_VERSION);
+	bytes_put_u32(&b, hellocpg_version(r));
 	bytes_put_u32(&b, r->arbiter_index);
 	bytes_put_u32(&b, r->hello.node_id);
 	bytes_put_raw(&b, r->hello.uuid, UUID_SIZE);

@@ -139,6 +139,9 @@ static const struct mutant_rule {
 	{ "longer_times_are_used_late", CLASS_DIRECTED, 3000, NULL },
 	{ "the_watchdog_covers_old_times", 0, 0, "watchdog-longer-again" },
 	/* eviction, poison, watchdog */
+	{ "answering_nodes_are_not_evicted", 0, 0, "evict-cut-off" },
+	{ "a_shared_outage_gives_time", 0, 0, "evict-shared-outage" },
+	{ "totem_gives_up_first", 0, 0, "evict-long-token" },
 	{ "the_target_was_seen_running", CLASS_DIRECTED, 1000, NULL },
 	{ "the_evictor_is_quorate", CLASS_DIRECTED, 3000, NULL },
 	{ "the_evictor_reads_its_arbiters,only_watched_time_counts", CLASS_DIRECTED, 1000, NULL },

@@ -10,6 +10,7 @@
  *	absent 2            unregistered ID ..., unlisted ID ...
  *	evict MS            after such a silence; evict-on-score yes, watchdog MS
  *	on-loss stop        or reboot
+ *	evict-cut-off on    or off, or auto
  *	ahead yes           decisions on rings that have not formed
  *	outage MS           a long hold
  *	stores 3            disks, of which these are witnesses: witness yes|NUMBER ...
@@ -39,6 +40,7 @@
 
 #include "model/timing.h"
 #include "tests/sim/runner/runs.h"
+#include "wire/tracename.h"
 
 static const struct {
 	const char *name;
@@ -109,6 +111,7 @@ struct story {
 	uint32_t votes[NODES_MAX], weight[NODES_MAX];
 	uint64_t absent, unregistered, unlisted; /* by node id - 1 */
 	enum self_act on_loss;
+	uint32_t cut_off;
 	bool notes; /* with what the core logs */
 	bool open, ended, private, ffsplit, wait_for_all, on_score, ahead;
 	uint32_t stores, witnesses; /* witnesses: by bit */
@@ -186,6 +189,7 @@ static bool set_up(struct story *s, FILE *out)
 	w->policy.outage_ms = s->outage_ms;
 	w->policy.on_poison = SELF_REBOOT;
 	w->policy.on_loss = s->on_loss;
+	w->policy.evict_cut_off = (enum cut_off)s->cut_off;
 	w->evict.dog_ms = s->watchdog_ms;
 	if (strcmp(s->tie, "highest") == 0) {
 		w->policy.tie_breaker = TIE_HIGHEST;
@@ -227,6 +231,15 @@ static bool stores(const struct story *s, uint32_t *mask, const char *word)
 		*mask |= 1u << (number - 1);
 	}
 	return *mask != 0 || bad(s, "a store is missing", "store");
+}
+
+static bool one_of(const struct story *s, const char *const *names, uint32_t count,
+		   const char *word, uint32_t *index)
+{
+	for (*index = 0; *index < count; ++*index)
+		if (strcmp(names[*index], word) == 0)
+			return true;
+	return bad(s, "no such word here", word);
 }
 
 static bool setting(struct story *s, const char *key, const char *value)
@@ -279,6 +292,8 @@ static bool setting(struct story *s, const char *key, const char *value)
 			       ? stores(s, &s->lone.stores, strtok(NULL, " \t"))
 			       : bad(s, "no such node", value);
 	}
+	if (strcmp(key, "evict-cut-off") == 0)
+		return one_of(s, tracename_cut_off, CUT_OFF_OFF + 1, value, &s->cut_off);
 	if (strcmp(key, "unlisted") == 0)
 		return ids(s, &s->unlisted, value);
 	if (strcmp(key, "votes") == 0)

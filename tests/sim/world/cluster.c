@@ -11,10 +11,9 @@ struct set {
 };
 
 static const struct set set[CLUSTER_TIMINGS] = {
-	{ 1000, 1200, 900, 450, 900 },
-	{ 300, 360, 320, 160, 320 },
-	{ 1000, 1200, 600, 300, 700 },
-	{ 3000, 3600, 3000, 1500, 3500 },
+	{ 1000, 1200, 900, 450, 900 },	 { 300, 360, 320, 160, 320 },
+	{ 1000, 1200, 600, 300, 700 },	 { 3000, 3600, 3000, 1500, 3500 },
+	{ 10000, 12000, 900, 450, 900 }, /* only in stories */
 };
 
 /* Decisions ahead, and long holds in most schedules, of their own randomness.  in and out: t, the
@@ -157,6 +156,7 @@ void cluster_open(struct world *w)
 		p->tie_breaker = TIE_LOWEST;
 	p->workload = true;
 	p->arbiter_count = w->stores;
+	p->witnesses = w->witnesses;
 	p->hash = 1;
 	timings(w, r);
 	if (!w->story && w->class != CLASS_PRIVATE)

@@ -70,6 +70,9 @@ static void hello(struct world *w, struct node *n, const struct action *a)
 	struct worker *k = &n->worker[a->arbiter_index];
 	const struct ring *r = n->vq.ring >= 0 ? &w->net.ring[n->vq.ring] : NULL;
 
+	if (a->u.hello.sequence == HELLO_CUT_OFF && n->voter.poll_marked &&
+	    w->now > n->voter.poll_mark_us + n->conf.poll_ms * MS)
+		return;
 	/* A hello that the service has not sent is replaced by the newest one. */
 	k->hello = *a;
 	k->hello_due = !proc_runs(n, PROC_SERVICE) || r == NULL ||

@@ -33,6 +33,7 @@ void fencing_policy(struct world *w)
 	/* A daemon that was restarted cannot know that a disk is not shared. */
 	if (w->class != CLASS_PRIVATE && rng_chance(&r, 3000))
 		w->evict.dog_ms = (uint32_t)rng_range(&r, p->dead_ms, 3 * w->x_ms);
+	p->evict_cut_off = (enum cut_off)rng_below(&r, CUT_OFF_OFF + 1);
 	w->evict.rng = r;
 }
 

@@ -146,7 +146,7 @@ static inline bool class_any_day(const struct world *w)
 }
 
 /* cluster.c: its timings, algorithm, votes and workload, and nodes that cannot cast */
-enum { CLUSTER_TIMINGS = 4 };
+enum { CLUSTER_TIMINGS = 5 };
 void cluster_open(struct world *w);
 
 #endif
