@@ -87,6 +87,7 @@ static void adopt(struct step *st, const struct slot *block, const struct value 
 	struct arb *a = st->a;
 	struct slot *own = &a->round.own;
 
+	cold_adopt(a, block);
 	*own = *block;
 	if (own->node_id != a->node_id) {
 		/* This slot was given to this node. Its last block still binds us, but the casts in

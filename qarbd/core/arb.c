@@ -120,7 +120,7 @@ bool step_own_state(struct arb *a)
 	struct slot *own = &a->round.own;
 	uint32_t watchdog_ms = times_watchdog_ms(a, own);
 	uint32_t weight = own_weight(a);
-	uint32_t hints = a->evictor.facts.unable;
+	uint32_t hints = (uint32_t)a->evictor.facts.unable | cold_hint(a);
 	bool registered = selfact_registered(a);
 	bool news = own->registered != registered || own->fit != a->fit || own->score != a->score ||
 		    own->score_max != a->score_max || own->weight != weight ||
@@ -203,6 +203,7 @@ static void take_event(struct step *st, const struct event *e)
 		break;
 	case EVENT_QUORATE:
 		a->quorate = e->u.quorate;
+		a->warm = a->warm || a->quorate;
 		break;
 	case EVENT_FITNESS:
 		a->score = e->u.fitness.score;

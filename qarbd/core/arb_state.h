@@ -353,6 +353,8 @@ struct arb {
 	uint64_t host_life; /* 0: not connected */
 	bool registered;
 	bool quorate;
+	bool warm;			 /* it has been quorate since this corosync started */
+	bool cold_barred;		 /* cold_start keeps the own ring from the vote */
 	struct view view;		 /* incarnation 0: none */
 	uint64_t view_ms;		 /* when the view was noticed */
 	struct members registered_peers; /* by votequorum's flags */

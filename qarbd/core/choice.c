@@ -175,6 +175,9 @@ void choice_collect(const struct step *st, struct choice *c)
 		if (!RULE(only_available_nodes_are_ranked))
 			without_availability(st, c->before, &c->contender[k]);
 		compare_reports(a, used, &c->contender[k]);
+		c->contender[k].cold = c->contender[k].set != 0 &&
+				       cold_bars(a, c->contender[k].set,
+						 &c->contender[k].view.members);
 		if (!c->contender[k].consistent)
 			c->settled = false;
 		if (c->contender[k].fit_votes != 0 && choice_contends(st, &c->contender[k]))
@@ -197,7 +200,7 @@ bool choice_contends(const struct step *st, const struct contender *c)
 {
 	const struct arb *a = st->a;
 
-	if (c->set == 0 || !c->listed || c->superseded)
+	if (c->set == 0 || !c->listed || c->superseded || c->cold)
 		return false;
 	return a->policy.algorithm != ALGORITHM_FFSPLIT || !RULE(ffsplit_needs_half) ||
 	       2 * c->votes >= choice_all_votes(st->a);

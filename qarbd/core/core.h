@@ -312,6 +312,7 @@ struct contender {
 	uint32_t active;
 	uint32_t low, high; /* lowest and highest node id in set */
 	bool serves;	    /* a node of set can run resources, and is fit if any node is */
+	bool cold;	    /* cold_start keeps it from the vote */
 	bool listed;	    /* one of them is in the node list */
 	bool consistent;    /* every live member reports it */
 	bool superseded;    /* a member of it is in a newer ring that another node reports */
@@ -337,6 +338,16 @@ uint64_t choice_all_votes(const struct arb *a);
 uint64_t choice_before(const struct arb *a);
 const struct contender *choice_find(const struct choice *c, const struct ring_id *ring,
 				    const struct members *members);
+
+/* --- cold.c: the first vote after the whole cluster was down */
+/* returns: what the own slot is to publish in its hints. */
+uint32_t cold_hint(const struct arb *a);
+/* in: block, the last one of the daemon before. */
+void cold_adopt(struct arb *a, const struct slot *block);
+/* Does cold_start keep these slots from the vote?  in: members, of their ring. */
+bool cold_bars(const struct arb *a, uint64_t set, const struct members *members);
+/* A round was completed: find out for status and log whether the own ring is barred. */
+void cold_round(struct step *st);
 
 /* --- grant.c: what a leader decides */
 void grant_run(struct step *st);

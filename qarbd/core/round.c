@@ -495,6 +495,7 @@ static void complete(struct step *st, const struct event_io *io, uint64_t used)
 	/* cast_round() needs gives_way as of this round. */
 	fitness_run(st);
 	cast_round(st); /* may this node vote? */
+	cold_round(st);
 	/* A node that has just read that its grant is revoked, or that gives way, must not evict
 	 * any more. So this comes after the vote. */
 	evict_read(st);

@@ -23,6 +23,7 @@ static void copy_view(const struct step *st, const struct contender *of, struct 
 	to->superseded = of->superseded;
 	to->contends = choice_contends(st, of);
 	to->serves = of->serves;
+	to->cold = of->cold;
 	for (uint32_t i = 0; i < of->view.members.count; i++) {
 		uint8_t slot = slot_map_find(&a->map, of->view.members.node_id[i]);
 

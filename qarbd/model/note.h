@@ -64,6 +64,7 @@ enum note_id {
 	/* a: number of arbiters that this one was used with, b: of those configured here */
 	NOTE_OTHER_SET,
 	NOTE_SLOTS_DIFFER, /* several arbiters were initialised for different nodes */
+	NOTE_COLD_START,   /* a: ring seq */
 	NOTE_COUNT
 };
 

@@ -92,6 +92,7 @@ const char *const tracename_note[NOTE_COUNT] = {
 	[NOTE_OUTDONE] = "outdone",
 	[NOTE_OTHER_SET] = "other_set",
 	[NOTE_SLOTS_DIFFER] = "slots_differ",
+	[NOTE_COLD_START] = "cold_start",
 };
 
 const char *const tracename_rc[RC_COUNT] = {

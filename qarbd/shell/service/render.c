@@ -122,6 +122,8 @@ static const struct render_fact render_facts[NOTE_COUNT] = {
 	[NOTE_SLOTS_DIFFER] = { "initialised-for-different-nodes: no vote until all arbiters are "
 				"initialised anew",
 				SAY_CRIT, false, { NONE, NONE, NONE, NONE } },
+	[NOTE_COLD_START] = { "cold-start: no vote until more nodes are up, because the cluster was down",
+			      SAY_WARNING, false, { N("ring"), NONE, NONE, NONE } },
 	[NOTE_NEXT_DECIDED] = { "next-ring-decided", SAY_NOTICE, true,
 				{ H("slots"), N("after_ring"), NONE, NONE } },
 	[NOTE_NEXT_WITHDRAWN] = { "next-ring-undecided", SAY_NOTICE, true,

@@ -74,6 +74,7 @@ static const struct {
 			     "$a is out of use: it was used with other arbiters" },
 	[NOTE_SLOTS_DIFFER] = { TIMELINE_ARBITER,
 				"no decision: the arbiters were initialised for different nodes" },
+	[NOTE_COLD_START] = { TIMELINE_VOTE, "no vote: cold_start waits for more nodes" },
 };
 
 /* ---- texts ---- */

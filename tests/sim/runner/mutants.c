@@ -53,6 +53,9 @@ static const struct mutant_rule {
 	{ "a_yes_waits_for_the_ring", 0, 0, "old-yes-broken-ring" },
 	{ "an_unconfirmed_yes_may_return", 0, 0, "old-yes-late-cut" },
 	{ "a_queued_yes_is_waited_for", 0, 0, "old-yes-silent" },
+	/* cold start */
+	{ "cold_starts_are_limited", 0, 0, "cold-last" },
+	{ "a_restart_is_no_cold_start", 0, 0, "cold-running" },
 	/* blocks */
 	{ "a_complete_copy_is_kept", ANY, 100, NULL },
 	{ "the_map_is_agreed_on", ANY, 2000, NULL },

@@ -11,6 +11,7 @@
  *	evict MS            after such a silence; evict-on-score yes, watchdog MS
  *	on-loss stop        or reboot
  *	evict-cut-off on    or off, or auto
+ *	cold-start last     or all, or any
  *	ahead yes           decisions on rings that have not formed
  *	outage MS           a long hold
  *	stores 3            disks, of which these are witnesses: witness yes|NUMBER ...
@@ -111,7 +112,7 @@ struct story {
 	uint32_t votes[NODES_MAX], weight[NODES_MAX];
 	uint64_t absent, unregistered, unlisted; /* by node id - 1 */
 	enum self_act on_loss;
-	uint32_t cut_off;
+	uint32_t cut_off, cold_start;
 	bool notes; /* with what the core logs */
 	bool open, ended, private, ffsplit, wait_for_all, on_score, ahead;
 	uint32_t stores, witnesses; /* witnesses: by bit */
@@ -190,6 +191,7 @@ static bool set_up(struct story *s, FILE *out)
 	w->policy.on_poison = SELF_REBOOT;
 	w->policy.on_loss = s->on_loss;
 	w->policy.evict_cut_off = (enum cut_off)s->cut_off;
+	w->policy.cold_start = (enum cold_start)s->cold_start;
 	w->evict.dog_ms = s->watchdog_ms;
 	if (strcmp(s->tie, "highest") == 0) {
 		w->policy.tie_breaker = TIE_HIGHEST;
@@ -294,6 +296,8 @@ static bool setting(struct story *s, const char *key, const char *value)
 	}
 	if (strcmp(key, "evict-cut-off") == 0)
 		return one_of(s, tracename_cut_off, CUT_OFF_OFF + 1, value, &s->cut_off);
+	if (strcmp(key, "cold-start") == 0)
+		return one_of(s, tracename_cold_start, COLD_START_ALL + 1, value, &s->cold_start);
 	if (strcmp(key, "unlisted") == 0)
 		return ids(s, &s->unlisted, value);
 	if (strcmp(key, "votes") == 0)

@@ -16,8 +16,8 @@ static const struct set set[CLUSTER_TIMINGS] = {
 	{ 10000, 12000, 900, 450, 900 }, /* only in stories */
 };
 
-/* Decisions ahead, and long holds in most schedules, of their own randomness.  in and out: t, the
- * longest times of any node. */
+/* Decisions ahead, long holds and limits of a cold start, of their own randomness.  in and out: t,
+ * the longest times of any node. */
 static void rules(struct world *w, struct timings *t)
 {
 	struct rng r = { w->seed ^ 0x0a4ead };
@@ -28,6 +28,8 @@ static void rules(struct world *w, struct timings *t)
 	p->poll_ahead = rng_chance(&r, 8000);
 	if (rng_chance(&r, 7000))
 		p->outage_ms = p->hold_ms * (2 + (uint32_t)rng_below(&r, 7));
+	if (rng_chance(&r, 4000))
+		p->cold_start = rng_chance(&r, 5000) ? COLD_START_LAST : COLD_START_ALL;
 	if (t->hold_ms < p->outage_ms)
 		t->hold_ms = p->outage_ms;
 }

@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * core: who may get the first vote after the whole cluster was down (doc/protocol.md section 5,
+ * Cold start). A node is cold until it has had quorum since its corosync started. cold_start limits
+ * only a partition whose nodes are all cold, so it never holds up a cluster that runs.
+ */
+#include "core/core.h"
+
+uint32_t cold_hint(const struct arb *a)
+{
+	return a->policy.cold_start != COLD_START_ANY && !a->warm ? HINT_COLD : 0;
+}
+
+void cold_adopt(struct arb *a, const struct slot *block)
+{
+	if (block->node_id == a->node_id && block->host_life == a->host_life &&
+	    (block->hints & HINT_COLD) == 0 && RULE(a_restart_is_no_cold_start))
+		a->warm = true;
+}
+
+static bool has_all_nodes(const struct arb *a, const struct members *m)
+{
+	for (uint32_t i = 0; i < a->nodes.count; i++) {
+		if (!members_contain(m, a->nodes.node_id[i]))
+			return false;
+	}
+	return true;
+}
+
+bool cold_bars(const struct arb *a, uint64_t set, const struct members *members)
+{
+	if (a->policy.cold_start == COLD_START_ANY || !RULE(cold_starts_are_limited))
+		return false;
+	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
+		if ((a->peer[i].slot.hints & HINT_COLD) == 0)
+			return false;
+	}
+	if (a->policy.cold_start == COLD_START_LAST && (set & value_named(&a->reg.accepted)) != 0)
+		return false;
+	/* A node may have been granted the vote, and still wait for its quorum. */
+	return (set & choice_before(a)) == 0 && !has_all_nodes(a, members);
+}
+
+void cold_round(struct step *st)
+{
+	struct arb *a = st->a;
+	uint64_t used = slot_map_used(&a->map);
+	uint64_t set = 0;
+	bool before = a->cold_barred;
+
+	a->cold_barred = false;
+	if (cold_hint(a) == 0 || !a->reg.accepted_valid)
+		return;
+	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+		if (peer_available(a, i) && ring_same(&a->peer[i].slot.view.ring, &a->view.ring))
+			set |= slot_bit(i);
+	}
+	a->cold_barred = set != 0 && cold_bars(a, set, &a->view.members);
+	if (a->cold_barred && !before)
+		step_note(st, NOTE_COLD_START, a->view.ring.seq, 0);
+}
