@@ -123,4 +123,5 @@ const char *const cover_name[COVER_COUNT] = {
 	"nodes that return to another slot",
 	"schedules in which an emptied store shows a slot as unwritten",
 	"yes messages that come back after a later poll",
+	"splits that the only side with a node outside standby has won",
 };

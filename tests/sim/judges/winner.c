@@ -9,6 +9,7 @@ struct party {
 	uint64_t set; /* by node index: those that can cast */
 	uint64_t votes, weight;
 	uint32_t active, low, high;
+	bool able;
 };
 
 static bool reaches_most(const struct world *w, const struct node *n)
@@ -46,6 +47,7 @@ static struct party party_of(const struct world *w, uint32_t part)
 		p.votes += n->votes;
 		p.weight += n->weight;
 		p.active++;
+		p.able |= !n->standby;
 	}
 	return p;
 }
@@ -72,6 +74,9 @@ static bool tie(const struct world *w, const struct party *a, const struct party
 static bool better(const struct world *w, const struct party *a, const struct party *b,
 		   enum cover *why)
 {
+	*why = COVER_BY_ABLE;
+	if (a->able != b->able)
+		return a->able;
 	*why = COVER_COUNT;
 	if (a->votes != b->votes) {
 		if ((a->votes > b->votes) != (a->active > b->active))

@@ -11,6 +11,7 @@
 #include "qarb-commit.h"
 #include "tests/sim/runner/runs.h"
 #include "tests/sim/runner/tape.h"
+#include "wire/tracename.h"
 
 /* ---- as a story ---- */
 
@@ -159,6 +160,11 @@ static bool unregistered(const struct node *n)
 	return n->device.unregistered;
 }
 
+static bool standby(const struct node *n)
+{
+	return n->standby;
+}
+
 static void tell_policy(FILE *out, const struct world *w)
 {
 	const struct policy *p = &w->policy;
@@ -172,6 +178,11 @@ static void tell_policy(FILE *out, const struct world *w)
 			fprintf(out, "tie %u\n", i + 1);
 	if (w->wait_for_all)
 		fputs("wait-for-all yes\n", out);
+	if (p->cold_start != COLD_START_ANY)
+		fprintf(out, "cold-start %s\n", tracename_cold_start[p->cold_start]);
+	if (p->evict_cut_off != CUT_OFF_AUTO)
+		fprintf(out, "evict-cut-off %s\n", tracename_cut_off[p->evict_cut_off]);
+	tell_those(out, "standby", w, standby);
 	if (p->evict)
 		fprintf(out, "evict %u\n", p->evict_after_ms);
 	if (p->evict && p->evict_on_score)

@@ -7,7 +7,7 @@
  *	nodes 2             seed N, timing N, votes N N ..., workload N N ..., slots N
  *	tie lowest          or highest, or the id of a node
  *	algorithm ffsplit   wait-for-all yes
- *	absent 2            unregistered ID ..., unlisted ID ...
+ *	absent 2            unregistered ID ..., unlisted ID ..., standby ID ...
  *	evict MS            after such a silence; evict-on-score yes, watchdog MS
  *	on-loss stop        or reboot
  *	evict-cut-off on    or off, or auto
@@ -110,7 +110,7 @@ struct story {
 	uint32_t nodes, seed, timing, evict_after_ms, watchdog_ms, slots, outage_ms;
 	char tie[16];
 	uint32_t votes[NODES_MAX], weight[NODES_MAX];
-	uint64_t absent, unregistered, unlisted; /* by node id - 1 */
+	uint64_t absent, unregistered, unlisted, standby; /* by node id - 1 */
 	enum self_act on_loss;
 	uint32_t cut_off, cold_start;
 	bool notes; /* with what the core logs */
@@ -178,6 +178,7 @@ static bool set_up(struct story *s, FILE *out)
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		w->node[i].votes = s->votes[i] != 0 ? s->votes[i] : 1;
 		w->node[i].weight = s->weight[i];
+		w->node[i].standby = (s->standby & slot_bit(i)) != 0;
 		w->node[i].absent = (s->absent & slot_bit(i)) != 0;
 		w->node[i].device.unregistered = (s->unregistered & slot_bit(i)) != 0;
 	}
@@ -304,6 +305,8 @@ static bool setting(struct story *s, const char *key, const char *value)
 		return numbers(s->votes, value);
 	if (strcmp(key, "workload") == 0)
 		return numbers(s->weight, value);
+	if (strcmp(key, "standby") == 0)
+		return ids(s, &s->standby, value);
 	if (strcmp(key, "absent") == 0)
 		return ids(s, &s->absent, value);
 	if (strcmp(key, "unregistered") == 0)

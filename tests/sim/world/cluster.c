@@ -16,8 +16,8 @@ static const struct set set[CLUSTER_TIMINGS] = {
 	{ 10000, 12000, 900, 450, 900 }, /* only in stories */
 };
 
-/* Decisions ahead, long holds and limits of a cold start, of their own randomness.  in and out: t,
- * the longest times of any node. */
+/* Decisions ahead, long holds, limits of a cold start and nodes in standby, of their own
+ * randomness.  in and out: t, the longest times of any node. */
 static void rules(struct world *w, struct timings *t)
 {
 	struct rng r = { w->seed ^ 0x0a4ead };
@@ -30,6 +30,8 @@ static void rules(struct world *w, struct timings *t)
 		p->outage_ms = p->hold_ms * (2 + (uint32_t)rng_below(&r, 7));
 	if (rng_chance(&r, 4000))
 		p->cold_start = rng_chance(&r, 5000) ? COLD_START_LAST : COLD_START_ALL;
+	for (uint32_t i = rng_chance(&r, 2000) ? w->nodes : 0; i > 0 && !w->story; i--)
+		w->node[i - 1].standby = rng_chance(&r, 5000);
 	if (t->hold_ms < p->outage_ms)
 		t->hold_ms = p->outage_ms;
 }

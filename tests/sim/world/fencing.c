@@ -86,6 +86,7 @@ static void post_bridge(struct world *w, struct node *n)
 	e.type = EVENT_BRIDGE;
 	e.u.bridge.connected = e.u.bridge.fencer = e.u.bridge.known = true;
 	e.u.bridge.fencing_enabled = !w->evict.disabled;
+	e.u.bridge.unable = n->standby ? UNABLE_STANDBY : UNABLE_NO;
 	e.u.bridge.maintenance = w->evict.maintenance;
 	decider_post(w, n, &e, CHANNEL_NEWS);
 }
@@ -110,7 +111,7 @@ void fencing_start(struct world *w, struct node *n)
 	for (uint32_t i = 0; i < w->nodes && w->policy.evict; i++)
 		if (w->node[i].fence.at != 0)
 			post_fenced(w, n, &w->node[i]);
-	if (w->policy.evict)
+	if (w->policy.evict || n->standby)
 		post_bridge(w, n);
 	if (n->dog.held)
 		watchdog_tell(w, n);

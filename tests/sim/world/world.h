@@ -33,6 +33,7 @@ struct node {
 	bool power;
 	uint32_t boot; /* counts the losses and returns of power */
 	bool absent;   /* the daemon is not installed here */
+	bool standby;  /* it cannot run resources */
 	bool unfit;    /* its heuristics fail */
 	bool impaired; /* will lose its path to the disk for good */
 	bool forgets;  /* the number of its ring, when its corosync ends next */
