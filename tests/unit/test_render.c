@@ -63,12 +63,22 @@ static void the_leader_that_is_gone_is_not_called_node_0(void **state)
 	assert_string_equal(line, "no-leader arbiter=san1 ballot=8");
 }
 
+/* The daemon goes on by itself, and a restart would make it forget the rollback. */
+static void a_rollback_does_not_ask_for_a_restart(void **state)
+{
+	(void)state;
+	assert_int_equal(render(NOTE_DISK_ROLLED_BACK, 1, 0), SAY_CRIT);
+	assert_non_null(strstr(line, "disk-shows-an-older-state"));
+	assert_null(strstr(line, "restart"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_note_has_a_fact_of_its_own),
 		cmocka_unit_test(a_node_without_a_slot_is_an_error_and_its_end_is_none),
 		cmocka_unit_test(the_leader_that_is_gone_is_not_called_node_0),
+		cmocka_unit_test(a_rollback_does_not_ask_for_a_restart),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -75,7 +75,7 @@ static const struct render_fact render_facts[NOTE_COUNT] = {
 			     { N("slot"), NONE, NONE, NONE } },
 	[NOTE_NO_SLOT] = { "no-slot-on-disk: waiting for the other nodes to give one", SAY_WARNING, true,
 			   { N("node"), NONE, NONE, NONE } },
-	[NOTE_DISK_ROLLED_BACK] = { "disk-shows-an-older-state: disk not used until the daemon restarts",
+	[NOTE_DISK_ROLLED_BACK] = { "disk-shows-an-older-state: disk not used until the newer state is back",
 				    SAY_CRIT, true, { N("slot"), NONE, NONE, NONE } },
 	[NOTE_OWN_NOT_READ_BACK] = { "own-write-not-read-back: disk not used until the daemon restarts",
 				     SAY_CRIT, true,

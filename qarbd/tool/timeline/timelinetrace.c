@@ -52,7 +52,8 @@ static const struct {
 	[NOTE_SLOT_FOREIGN] = { TIMELINE_ARBITER,
 				"$a is out of use: another daemon writes its slot" },
 	[NOTE_SLOT_LOST] = { TIMELINE_ARBITER, "$a is out of use: the own slot is damaged" },
-	[NOTE_DISK_ROLLED_BACK] = { TIMELINE_ARBITER, "$a is out of use: it shows an older state" },
+	[NOTE_DISK_ROLLED_BACK] = { TIMELINE_ARBITER, "$a shows an older state, and is not used "
+						      "until the newer one is back" },
 	[NOTE_OWN_NOT_READ_BACK] = { TIMELINE_ARBITER, "$a is out of use: it loses writes" },
 	[NOTE_NOT_SHARED] = { TIMELINE_ARBITER, "$a is not shared with $n" },
 	[NOTE_SHARED_AGAIN] = { TIMELINE_ARBITER, "$a is shared again" },
