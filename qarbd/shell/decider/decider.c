@@ -103,6 +103,23 @@ static bool decider_was_registered(const struct voter_report *r, uint32_t node_i
 	return false;
 }
 
+/* Pass on the nodes of m whose flag has changed to `registered`. A node outside the ring has no
+ * device. */
+static void decider_feed_devices(struct decider *d, const struct members *m, bool registered)
+{
+	for (uint32_t i = 0; i < m->count; i++) {
+		uint32_t id = m->node_id[i];
+
+		if (id == d->config.own_node_id ||
+		    decider_was_registered(&d->report, id) != registered ||
+		    decider_was_registered(&d->voter_passed, id) == registered)
+			continue;
+		decider_event(d, EVENT_PEER_DEVICE)->u.device.node_id = id;
+		d->event.u.device.registered = registered;
+		decider_step(d);
+	}
+}
+
 /* What the voter knows about corosync, as differences. A newly started decider gets everything. */
 static void decider_feed_voter(struct decider *d)
 {
@@ -137,16 +154,8 @@ static void decider_feed_voter(struct decider *d)
 		d->event.u.view.members = r->members;
 		decider_step(d);
 	}
-	for (uint32_t i = 0; i < r->members.count; i++) {
-		uint32_t id = r->members.node_id[i];
-
-		if (id == d->config.own_node_id ||
-		    r->peer_registered[i] == decider_was_registered(&d->voter_passed, id))
-			continue;
-		decider_event(d, EVENT_PEER_DEVICE)->u.device.node_id = id;
-		d->event.u.device.registered = r->peer_registered[i];
-		decider_step(d);
-	}
+	decider_feed_devices(d, &d->voter_passed.members, false);
+	decider_feed_devices(d, &r->members, true);
 	if (life || r->quorate != d->voter_passed.quorate) {
 		decider_event(d, EVENT_QUORATE)->u.quorate = r->quorate;
 		decider_step(d);
