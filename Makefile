@@ -266,7 +266,7 @@ $(if $(MAIN.bridge),$(call link_rule,$(1),qarb-fence-bridge,$(call objs,$(1),$(M
 
 $(if $(MAIN.agent),$(call link_rule,$(1),fence_qarb,$(call objs,$(1),$(MAIN.agent)),agent client wire model base,$(PKGS.fence-bridge/agent)))
 
-$(if $(MAIN.crm),$(call link_rule,$(1),qarb-crm,$(call objs,$(1),$(MAIN.crm) $(call shell-src,$(CRM_SHELL))),crm command wire model base,$(PKGS.crm-snippets)))
+$(if $(MAIN.crm),$(call link_rule,$(1),qarb-crm,$(call objs,$(1),$(MAIN.crm) $(call shell-src,$(CRM_SHELL))),crm bridge command wire model base,$(PKGS.crm-snippets)))
 
 $(if $(SIM_SRCS),$(call link_rule,$(1),sim,$(call objs,$(1),$(SIM_SRCS) $(SIM_JUDGE)),core wire model base,))
 endef
@@ -280,7 +280,7 @@ CRM_TESTS := $(call tests-including,crm-snippets)
 # These start a witness, which is built besides them.
 WITNESS_TESTS := $(if $(UNIT_SRCS),$(shell grep -lF '"fixture_witness.h"' $(UNIT_SRCS)))
 unit-libraries = $(if $(filter $(BRIDGE_TESTS),$(1)),bridge client) $(if $(filter $(AGENT_TESTS),$(1)),agent client) \
-	$(if $(filter $(CRM_TESTS),$(1)),crm) \
+	$(if $(filter $(CRM_TESTS),$(1)),crm bridge) \
 	$(if $(filter $(WORLDLY_TESTS) $(CRM_TESTS),$(1)),tool shell client command) $(filter $(PURE),$(LINK_ORDER))
 unit-pkgs = $(TEST_PKGS) $(if $(filter $(BRIDGE_TESTS),$(1)),$(PKGS.fence-bridge)) \
 	$(if $(filter $(CRM_TESTS),$(1)),$(PKGS.crm-snippets))
