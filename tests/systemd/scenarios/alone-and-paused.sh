@@ -20,7 +20,8 @@ alone() {
 alone
 step "node2 starts" pcs cluster start node2
 recovers
-step "the timeout becomes longer than the pauses" pcs quorum device update timeout=3000 sync_timeout=6000
+# A node tolerates a pause of two thirds of the timeout.
+step "the timeout becomes longer than the pauses" pcs quorum device update timeout=4500 sync_timeout=9000
 recovers
 alone
 step "node1 has never lost quorum" not logged node1 corosync non-primary "$since"
