@@ -247,6 +247,24 @@ static void automatic_weights_are_named_as_such(void **state)
 	free(l);
 }
 
+static void a_partition_that_cold_start_keeps_out_is_named(void **state)
+{
+	static struct decision_status n = { .count = 1, .winner = 1 };
+	struct lab *l = lab_new(2);
+
+	(void)state;
+	l->policy.cold_start = COLD_START_ALL;
+	lab_start(l, 0, 101);
+	view(l, 5, 1);
+	lab_run(l, 10000);
+	ask(l, 0, IPC_WHY);
+	show_all_forms();
+	says("this node has no vote: the cluster was down, and cold_start waits for other nodes");
+	free(l);
+	n.view[0] = (struct decision_view){ .set = 1, .cold = true };
+	assert_non_null(strstr(why_not_ranked(&n, &n.view[0]), "cold_start"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -261,6 +279,7 @@ int main(void)
 		cmocka_unit_test(ffsplit_says_who_has_less_than_half),
 		cmocka_unit_test(a_node_in_standby_loses_against_a_smaller_part),
 		cmocka_unit_test(automatic_weights_are_named_as_such),
+		cmocka_unit_test(a_partition_that_cold_start_keeps_out_is_named),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

@@ -90,7 +90,7 @@ const char *why_not_ranked(const struct decision_status *n, const struct decisio
 	if (v->superseded)
 		return "a newer membership has taken some of its members";
 	if (v->cold)
-		return "the cluster was down, and cold_start waits for other nodes";
+		return status_reason(REASON_COLD_START);
 	if (!v->contends)
 		return n->algorithm == ALGORITHM_FFSPLIT ? "ffsplit: less than half of all votes"
 							 : "it cannot win";
@@ -202,6 +202,9 @@ void why_print(const struct ipc_response *r)
 
 	if (r->text[0] != 0)
 		(void)printf("warning: %s\n", r->text);
+	/* If all partitions are kept out, there is no decision that could show it. */
+	if (s->arb.reason == REASON_COLD_START)
+		(void)printf("this node has no vote: %s\n", status_reason(s->arb.reason));
 	if (s->arb.arbiter_count == 0)
 		(void)printf("no arbiter is configured: nothing is decided\n");
 	for (uint32_t i = 0; i < s->arb.arbiter_count && i < ARBITERS_MAX; i++) {
