@@ -256,6 +256,33 @@ static void a_part_that_can_run_resources_wins_whatever_its_size(void **state)
 		"--standby: '5' is no node");
 }
 
+static void cold_start_keeps_out_parts_only_after_a_full_stop(void **state)
+{
+	static const struct {
+		const char *key, *option, *split, *line;
+	} rows[] = {
+		{ "cold_start: any", "--cold=20", "10", "10 wins" },
+		{ "cold_start: last", "--cold=20", "10",
+		  "no part gets the vote: cold_start waits" },
+		{ "cold_start: last", "--cold=20", "10/20", "20 wins" },
+		{ "cold_start: last", "--cold=10,20", "10", "10 wins" },
+		{ "cold_start: all", "--cold=20", "10/20",
+		  "no part gets the vote: cold_start waits" },
+		{ "cold_start: all", "--cold=20", "10,20", "10,20 wins" },
+		{ "cold_start: all", "--weight=10=0", "10/20", "10 wins by tie_breaker" },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		cluster(2, rows[i].key, "");
+		assert_int_equal(call(explain_main, "explain", "-c", conf, rows[i].option, "-s",
+				      rows[i].split, NULL),
+				 0);
+		if (strstr(out, rows[i].line) == NULL)
+			fail_msg("%s, %s: %s", rows[i].key, rows[i].option, out);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -267,6 +294,7 @@ int main(void)
 		cmocka_unit_test(the_dead_are_waited_for),
 		cmocka_unit_test(fitness_decides_and_where_no_node_is_fit_nothing_changes),
 		cmocka_unit_test(a_part_that_can_run_resources_wins_whatever_its_size),
+		cmocka_unit_test(cold_start_keeps_out_parts_only_after_a_full_stop),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

@@ -25,6 +25,7 @@ struct node {
 	struct voter_state voter;
 	uint32_t weight;
 	bool quorate;
+	bool cold;	 /* it has noted that cold_start keeps it from the vote */
 	uint64_t yes_ms; /* since when the last answer is yes; 0: it is not */
 };
 
@@ -69,6 +70,8 @@ static void step(struct explain *x, struct node *n, struct event *e)
 			n->submit_ms = x->now->now_ms;
 		} else if (a->type == ACTION_PUBLISH) {
 			n->pub = a->u.publication;
+		} else if (a->type == ACTION_NOTE && a->u.note.id == NOTE_COLD_START) {
+			n->cold = true;
 		}
 	}
 }
@@ -348,7 +351,7 @@ static void find_step(const struct explain *x, const struct explain_split *s, ui
 		if (!x->now->node[i].up || part_of(s, x->c->nodes.node_id[i]) == s->count)
 			continue;
 		arb_report(&x->now->node[i].arb, x->now->now_ms, &status);
-		if (status.reason == REASON_COLD_START && r->winner == s->count)
+		if (x->now->node[i].cold && r->winner == s->count)
 			r->cold = true;
 		if (status.disk[0].decision.own && status.disk[0].decision.at_ms >= split_ms &&
 		    status.disk[0].decision.step != RANK_NONE)
@@ -417,6 +420,9 @@ void explain_run(struct explain *x, const struct explain_split *s, struct explai
 			give_view(x, &w->node[i], FIRST_RING + 2 + k, &s->part[k]);
 	}
 	end_ms = split_ms + patience_ms(&x->policy);
+	/* The node that ran last may have left a long hold in its slot. */
+	if (s->last.count != 0)
+		end_ms += 2 * (uint64_t)x->policy.outage_ms;
 	while (w->now_ms < end_ms && !judge(x, s, split_ms, r))
 		run_ms(x);
 	/* The decision must not change any more. */
