@@ -57,7 +57,8 @@ struct policy {
 	bool evict_on_score;
 	enum cut_off evict_cut_off;
 	enum fence_action evict_action; /* FENCE_REBOOT or FENCE_OFF */
-	uint32_t evict_after_ms;	/* default: the takeover time, and at least 10 dead_ms */
+	uint32_t evict_after_ms; /* default: the takeover time, at least 10 dead_ms and token +
+				    consensus */
 	enum self_act on_loss;
 	enum self_act on_poison; /* SELF_STOP or SELF_REBOOT */
 	uint64_t hash;		 /* of everything that must be the same on all nodes */

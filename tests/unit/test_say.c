@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include <cmocka.h>
+#include <corosync/corotypes.h>
 
 #include "shell/config/config.h"
 #include "shell/shared/corocall.h"

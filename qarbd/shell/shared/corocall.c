@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "shell/shared/corocall.h"
 
+#include <corosync/corotypes.h>
 #include <string.h>
 
 #include "shell/shared/say.h"
@@ -8,11 +9,11 @@
 enum { COROCALL_CALLS = 32 }; /* more than the daemon uses */
 
 /* returns: whether the call has another result than the last time. */
-static bool corocall_changed(const char *call, cs_error_t error)
+static bool corocall_changed(const char *call, unsigned int error)
 {
 	static _Thread_local struct {
 		const char *call;
-		cs_error_t error;
+		unsigned int error;
 	} last[COROCALL_CALLS];
 	size_t i = 0;
 	bool changed;
@@ -25,9 +26,9 @@ static bool corocall_changed(const char *call, cs_error_t error)
 	return changed;
 }
 
-static enum rc corocall_rc(cs_error_t error)
+static enum rc corocall_rc(unsigned int error)
 {
-	switch ((int)error) {
+	switch (error) {
 	case CS_OK:
 		return RC_OK;
 	case CS_ERR_EXIST:
@@ -44,13 +45,13 @@ static enum rc corocall_rc(cs_error_t error)
 	}
 }
 
-enum rc corocall_result(const char *call, cs_error_t error)
+enum rc corocall_result(const char *call, unsigned int error)
 {
 	enum rc rc = corocall_rc(error);
 
 	/* Each clean stop of corosync ends the connections, so that is not worth a warning. */
 	if (error != CS_ERR_TRY_AGAIN && corocall_changed(call, error) && error != CS_OK)
 		say(rc == RC_GONE ? SAY_INFO : SAY_WARNING, "corosync-call-failed call=%s error=%s",
-		    call, cs_strerror(error));
+		    call, cs_strerror((cs_error_t)error));
 	return rc;
 }

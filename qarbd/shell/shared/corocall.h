@@ -3,16 +3,14 @@
 #ifndef QARB_SHELL_SHARED_COROCALL_H
 #define QARB_SHELL_SHARED_COROCALL_H
 
-#include <corosync/corotypes.h>
-
 #include "base/rc.h"
 
 /* Log a failure with corosync's own name for it. A call that keeps failing in the same way is
  * logged once. CS_ERR_TRY_AGAIN is no failure.
- * in: call, the function's name as a string literal; error, what it returned.
+ * in: call, the function's name as a string literal; error, the cs_error_t that it returned.
  * returns: RC_OK | RC_BUSY: exists | RC_REFUSED | RC_NOTFOUND | RC_GONE: the connection is dead |
  * RC_AGAIN: anything else. */
-enum rc corocall_result(const char *call, cs_error_t error);
+enum rc corocall_result(const char *call, unsigned int error);
 
 #define COROCALL(function, ...) corocall_result(#function, function(__VA_ARGS__))
 
