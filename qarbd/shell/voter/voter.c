@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <poll.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/syscall.h>
 #include <unistd.h>
@@ -13,6 +12,7 @@
 #include "shell/voter/hostlife.h"
 #include "shell/shared/proc.h"
 #include "shell/shared/say.h"
+#include "shell/voter/refusal.h"
 #include "shell/voter/ringtest.h"
 #include "shell/voter/vq.h"
 
@@ -33,9 +33,7 @@ struct voter {
 	struct voter_state state;
 	struct voter_report report;
 	bool connected;
-	/* the refusal that was explained last: each is explained once; 0: none */
-	uint32_t said_refused;
-	bool said_busy;
+	struct refusal refusal;
 	bool said_stranger;
 	uint64_t lost_ms;  /* when the last connection was lost */
 	uint64_t info_ms;  /* next look at the flags */
@@ -164,81 +162,13 @@ static bool voter_take_news(struct voter *v)
 	return true;
 }
 
-/* An old message of votequorum can bring back the flag of a device that was unregistered, but not
- * its name. Such a device can be neither used nor unregistered. */
-static const char voter_no_name[] = "(no name)";
-
 static void voter_explain_busy(struct voter *v)
 {
-	char *other = v->report.other_device;
-	struct vq_info info;
-
-	if (other[0] == 0) {
-		const char *name = vq_getinfo(0, &info) == RC_OK ? info.device_name : "?";
-
-		(void)snprintf(other, sizeof(v->report.other_device), "%.*s", NAME_SIZE - 1,
-			       name[0] != 0 ? name : voter_no_name);
+	if (v->report.other_device[0] == 0) {
+		refusal_other_name(v->report.other_device);
 		voter_publish(v);
 	}
-	if (v->said_busy)
-		return;
-	v->said_busy = true;
-	if (strcmp(other, voter_no_name) == 0)
-		say(SAY_ERR, "a quorum device without a name is registered with corosync: restart "
-			     "corosync on this node");
-	else
-		say(SAY_ERR,
-		    "another quorum device, '%s', is registered with corosync on this node or "
-		    "another: stop its daemon (usually corosync-qdevice): only one can vote: "
-		    "trying "
-		    "again quietly",
-		    other);
-}
-
-/* votequorum reads two_node at each reload, and the other options only at its start. */
-static const struct {
-	uint32_t against;
-	const char *line;
-} voter_refusals[] = {
-	{ VQ_TWO_NODE, "quorum.two_node = 1: corosync refuses a quorum device beside it: remove it "
-		       "and reload" },
-	{ VQ_LAST_MAN_STANDING, "quorum.last_man_standing = 1: corosync refuses a quorum device, "
-				"as long as it runs: remove it and start corosync again" },
-	{ VQ_AUTO_TIE_BREAKER, "quorum.auto_tie_breaker = 1: corosync refuses a quorum device, as "
-			       "long as it runs: remove it and start corosync again" },
-	{ VQ_ALLOW_DOWNSCALE, "quorum.allow_downscale = 1: corosync refuses a quorum device, as "
-			      "long as it runs: remove it and start corosync again" },
-};
-
-enum { VOTER_REFUSED_VOTES = 1 << 30 };
-
-static void voter_explain_refused(struct voter *v)
-{
-	struct vq_info info;
-	uint32_t why;
-
-	if (vq_getinfo(0, &info) != RC_OK)
-		return;
-	why = info.against != 0 ? info.against : VOTER_REFUSED_VOTES;
-	if (why == v->said_refused)
-		return;
-	v->said_refused = why;
-	for (size_t i = 0; i < sizeof(voter_refusals) / sizeof(voter_refusals[0]); i++)
-		if ((why & voter_refusals[i].against) != 0)
-			say(SAY_ERR, "%s", voter_refusals[i].line);
-	if (info.against == 0)
-		say(SAY_ERR, "quorum.device.votes: corosync refuses a quorum device whose votes it "
-			     "cannot derive: remove quorum.expected_votes, write "
-			     "quorum.device.votes if the nodes have unequal votes, and reload");
-}
-
-static void voter_end_explained(struct voter *v)
-{
-	if (!v->said_busy && v->said_refused == 0)
-		return;
-	say(SAY_NOTICE, "corosync has taken the quorum device");
-	v->said_busy = false;
-	v->said_refused = 0;
+	refusal_explain_busy(&v->refusal, v->report.other_device);
 }
 
 /* A registration during a synchronisation aborts each corosync that has never heard of this node.
@@ -259,7 +189,7 @@ static bool voter_register(struct voter *v)
 	enum rc rc = RC_BUSY;
 
 	atomic_store(&v->m->registering, 1);
-	if (!v->said_busy || RULE(a_registration_is_retried))
+	if (!v->refusal.said_busy || RULE(a_registration_is_retried))
 		rc = vq_register(voter_device);
 	atomic_store(&v->m->registering, 0);
 	v->retry_ms = clock_now_ms() + VOTER_RETRY_MS;
@@ -268,10 +198,10 @@ static bool voter_register(struct voter *v)
 	if (rc == RC_BUSY)
 		voter_explain_busy(v);
 	if (rc == RC_REFUSED)
-		voter_explain_refused(v);
+		refusal_explain(&v->refusal);
 	if (rc != RC_OK)
 		return true;
-	voter_end_explained(v);
+	refusal_end(&v->refusal);
 	v->state.registered = true;
 	v->report.registered = true;
 	v->report.other_device[0] = 0;
@@ -356,7 +286,7 @@ static bool voter_poll(struct voter *v, enum answer answer, bool forced_no, enum
 	 * and another "no" follows. */
 	queue_put(&v->m->polls.queue, &e, sizeof(e));
 	if (e.ok)
-		voter_end_explained(v);
+		refusal_end(&v->refusal);
 	/* A yes that was repeated in time changes nothing: the decider finds it in its next
 	 * round. */
 	if (!repeated || !e.ok || e.end_ms > e.start_ms + v->pub.poll_ms)
@@ -434,7 +364,7 @@ static bool voter_judge_polls(struct voter *v, uint64_t *again_ms)
 				voter_publish(v);
 			}
 			if (rc == RC_REFUSED)
-				voter_explain_refused(v);
+				refusal_explain(&v->refusal);
 			*again_ms = clock_now_ms() +
 				    (rc == RC_REFUSED ? VOTER_RETRY_MS : VOTER_POLL_RETRY_MS);
 			return rc != RC_GONE;
