@@ -16,7 +16,7 @@ const struct granted *grants_find(const struct world *w, const struct number *nu
 	return NULL;
 }
 
-static bool same_grant(const struct grant *a, const struct grant *b)
+bool grants_same(const struct grant *a, const struct grant *b)
 {
 	return ring_same(&a->ring, &b->ring) && members_same(&a->members, &b->members) &&
 	       a->set == b->set && memcmp(a->host_life, b->host_life, sizeof(a->host_life)) == 0;
@@ -76,8 +76,8 @@ void grants_landed(struct world *w, const struct worker *k, const struct slot *s
 		return;
 	known = grants_find(w, &s->value.grant.number);
 	/* Numbers that a disk has lost may be given again. */
-	if (known != NULL && (!w->corruption.any || same_grant(&known->grant, &s->value.grant))) {
-		if (!same_grant(&known->grant, &s->value.grant))
+	if (known != NULL && (!w->corruption.any || grants_same(&known->grant, &s->value.grant))) {
+		if (!grants_same(&known->grant, &s->value.grant))
 			fail(w, "S1: node %u: one grant number, two grants", k->node->id);
 		return;
 	}

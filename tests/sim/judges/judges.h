@@ -117,6 +117,8 @@ struct grants {
 
 /* returns: NULL: there was none with this number. */
 const struct granted *grants_find(const struct world *w, const struct number *number);
+/* A node may drop the mark of a decision ahead, so that is not compared. */
+bool grants_same(const struct grant *a, const struct grant *b);
 void grants_landed(struct world *w, const struct worker *k, const struct slot *s);
 
 /* ---- agreement.c: the values that were on the disk, and which of them were accepted ---- */

@@ -36,7 +36,8 @@ static const struct grant *grant_cast(const struct world *w, const struct slot *
 
 	if (known == NULL)
 		return NULL;
-	if (w->corruption.any && number_compare(&s->value.grant.number, &s->cast_number) == 0)
+	if (number_compare(&s->value.grant.number, &s->cast_number) == 0 &&
+	    !grants_same(&s->value.grant, &known->grant))
 		return &s->value.grant;
 	return &known->grant;
 }
