@@ -30,8 +30,10 @@ static void rules(struct world *w, struct timings *t)
 		p->outage_ms = p->hold_ms * (2 + (uint32_t)rng_below(&r, 7));
 	if (rng_chance(&r, 4000))
 		p->cold_start = rng_chance(&r, 5000) ? COLD_START_LAST : COLD_START_ALL;
-	for (uint32_t i = rng_chance(&r, 2000) ? w->nodes : 0; i > 0 && !w->story; i--)
-		w->node[i - 1].standby = rng_chance(&r, 5000);
+	/* In a gentle schedule no survivor may lose, and one in standby would. */
+	if (!w->story && w->class != CLASS_GENTLE && rng_chance(&r, 3000))
+		for (uint32_t i = 0; i < w->nodes; i++)
+			w->node[i].standby = rng_chance(&r, 5000);
 	if (t->hold_ms < p->outage_ms)
 		t->hold_ms = p->outage_ms;
 }
