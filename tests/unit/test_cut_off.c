@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Which silent members are evicted: evict_cut_off, and an outage that the evictor shared. */
+#include "fixture_evict.h"
+
+struct silence {
+	enum cut_off key;
+	bool witness, answers, old, shared;
+	enum evict_gate gate; /* EVICT_GATE_OPEN: evicted */
+};
+
+static enum evict_gate gate_after(const struct silence *c)
+{
+	struct lab *l = lab_of(2);
+	struct event config = { .type = EVENT_CONFIG, .u.policy = l->policy };
+	enum evict_gate gate;
+
+	config.u.policy.evict_cut_off = c->key;
+	config.u.policy.witnesses = c->witness;
+	send_event(l, 0, &config);
+	l->node[1].old = c->old;
+	lab_run(l, 500);
+	lose_disk(l, 1);
+	l->node[0].path = !c->shared;
+	for (uint32_t second = 0; second < 30; second++) {
+		struct event hello = { .type = EVENT_HELLO,
+				       .u.hello = { .node_id = 2, .sequence = HELLO_CUT_OFF } };
+
+		lab_run(l, 1000);
+		l->node[0].path = l->node[0].path || second == 3;
+		if (c->answers)
+			send_event(l, 0, &hello);
+	}
+	gate = held(&l->node[0], l->now_ms, 2);
+	assert_int_equal(l->node[0].orders, gate == EVICT_GATE_OPEN);
+	free(l);
+	return gate;
+}
+
+static void a_silent_member_is_judged_by_what_it_has_lost(void **state)
+{
+	static const struct silence cases[] = {
+		{ CUT_OFF_AUTO, .witness = true, .answers = true, .gate = EVICT_GATE_ANSWERS },
+		{ CUT_OFF_AUTO, .answers = true },
+		{ CUT_OFF_ON, .witness = true, .answers = true },
+		{ CUT_OFF_OFF, .answers = true, .gate = EVICT_GATE_ANSWERS },
+		/* It hangs, or runs an earlier release. */
+		{ CUT_OFF_OFF, .witness = true },
+		{ CUT_OFF_OFF, .witness = true, .old = true },
+		/* The evictor had lost the arbiter too. */
+		{ CUT_OFF_ON, .answers = true, .shared = true, .gate = EVICT_GATE_SHARED_OUTAGE },
+		{ CUT_OFF_ON, .old = true, .shared = true, .gate = EVICT_GATE_SHARED_OUTAGE },
+		{ CUT_OFF_ON, .shared = true },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++)
+		assert_int_equal(gate_after(&cases[i]), cases[i].gate);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_silent_member_is_judged_by_what_it_has_lost),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
