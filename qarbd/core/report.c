@@ -109,8 +109,7 @@ void arb_report(const struct arb *a, uint64_t now_ms, struct arb_status *s)
 	s->outdone = a->outdone_ms != 0 && now_ms >= a->outdone_ms + fitness_patience_ms(a);
 	s->publication = a->vote.publication;
 	s->reason = a->vote.reason;
-	if (a->cold_barred && (s->reason == REASON_UNDECIDED || s->reason == REASON_SYNC_TIMEOUT ||
-			       s->reason == REASON_NOT_GRANTED))
+	if (a->cold_barred && !a->leaving && now_ms < round_last_ms(a) + a->policy.hold_ms)
 		s->reason = REASON_COLD_START;
 	s->arbiter_count = a->policy.arbiter_count;
 	s->policy = a->policy;
