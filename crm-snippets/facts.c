@@ -158,9 +158,11 @@ static void take_device(struct facts *f)
 		known = f->node[i].id == f->tie_node;
 	if (f->tie == FACT_TIE_NODE && !known)
 		f->tie = FACT_TIE_LOWEST;
-	if (strcmp(f->model, "qarb") == 0) {
+	f->qarb = strcmp(f->model, "qarb") == 0;
+	if (f->qarb) {
 		text = config_find(f->corosync, "quorum.device.qarb.workload");
-		f->workload = text == NULL || strcmp(text, "on") == 0;
+		f->workload = text == NULL || strcmp(text, "off") != 0;
+		f->workload_auto = text != NULL && strcmp(text, "auto") == 0;
 	}
 }
 

@@ -58,6 +58,8 @@ struct facts {
 	enum fact_tie tie;
 	uint32_t tie_node;
 	bool workload;		  /* weights decide ties first */
+	bool workload_auto;	  /* running resources have a weight without an agent */
+	bool qarb;		  /* the quorum device is qarb */
 	bool halves;		  /* below half of all votes nobody wins */
 	uint32_t sync_timeout_ms; /* of the quorum device */
 	uint32_t sbd_watchdog_ms; /* from sbd's own configuration, 0: unknown */

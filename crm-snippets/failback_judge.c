@@ -82,8 +82,7 @@ static void judge_vote(const struct failback *b, const char *vote, struct findin
 
 	if (vote != NULL && strcmp(vote, "0") == 0)
 		finding_add(all, SEVERITY_ERROR, "%s does not have the arbiters' vote", b->to);
-	if (vote != NULL || b->cib != NULL || b->f->model == NULL ||
-	    strcmp(b->f->model, "qarb") != 0)
+	if (vote != NULL || b->cib != NULL || !b->f->qarb)
 		return;
 	available = ask_qarbd(b);
 	if (available == 0)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "crm-snippets/serves.h"
 #include "crm-snippets/split.h"
 #include "crm-snippets/trial.h"
 
@@ -104,6 +105,17 @@ static void add_resource(const struct look *l, const xmlNode *rsc)
 							 : RANKING_WEIGHT;
 }
 
+/* Add what the fence bridge of each node would report of a CIB. */
+static void add_reports(struct ranking *r, const xmlNode *cib, bool weighs)
+{
+	for (size_t i = 0; i < r->count; i++) {
+		struct serves s = serves_of(cib, r->node[i]->xml);
+
+		r->unable |= s.able ? 0 : 1U << i;
+		r->weight[i] += weighs ? s.weight : 0;
+	}
+}
+
 /* Let Pacemaker start what does not run yet; what does not care goes to the last place. */
 static void look(struct look *l)
 {
@@ -121,6 +133,12 @@ static void look(struct look *l)
 	l->at[1] = step.at;
 	for (size_t i = 0; i < l->f->primitive.count; i++)
 		add_resource(l, l->f->primitive.node[i]);
+	/* If nothing runs yet, take the CIB after the simulated start. */
+	cib = !runs || l->at[0].count == 0 ? scratch_read(step.cib) : NULL;
+	if (l->f->qarb)
+		add_reports(l->r, cib != NULL ? xmlDocGetRootElement(cib) : l->f->cib,
+			    l->f->workload_auto);
+	xmlFreeDoc(cib);
 	free(l->at[0].place);
 	trial_step_free(&step);
 }

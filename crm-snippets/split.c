@@ -33,13 +33,23 @@ static bool tie_prefers(const struct facts *f, const struct ranking *r, unsigned
 	return f->tie != FACT_TIE_NONE && has(a, first);
 }
 
+static bool contends(const struct facts *f, const struct ranking *r, unsigned part)
+{
+	return !f->halves || 2 * sum(r, r->votes, part) >= sum(r, r->votes, everybody(r));
+}
+
 /* Does the arbiter rank a above b?  The parts have no node in common and one each at least. */
 static bool prefers(const struct facts *f, const struct ranking *r, unsigned a, unsigned b)
 {
 	long votes = sum(r, r->votes, a) - sum(r, r->votes, b);
 	long weight = f->workload ? sum(r, r->weight, a) - sum(r, r->weight, b) : 0;
 	int active = __builtin_popcount(a) - __builtin_popcount(b);
+	bool able = (a & ~r->unable) != 0;
 
+	if (contends(f, r, a) != contends(f, r, b))
+		return contends(f, r, a);
+	if (able != ((b & ~r->unable) != 0))
+		return able;
 	if (votes != 0)
 		return votes > 0;
 	if (weight != 0)
@@ -48,11 +58,6 @@ static bool prefers(const struct facts *f, const struct ranking *r, unsigned a, 
 	if (active != 0)
 		return active > 0;
 	return tie_prefers(f, r, a, b);
-}
-
-static bool contends(const struct facts *f, const struct ranking *r, unsigned part)
-{
-	return !f->halves || 2 * sum(r, r->votes, part) >= sum(r, r->votes, everybody(r));
 }
 
 size_t split_winner(const struct facts *f, const struct ranking *r, const struct split *s)

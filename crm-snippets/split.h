@@ -15,8 +15,9 @@ struct ranking {
 	size_t count;
 	const struct fact_node *node[RANKING_NODES_MAX];
 	long votes[RANKING_NODES_MAX];
-	long weight[RANKING_NODES_MAX];	  /* of the workload agents that run there */
+	long weight[RANKING_NODES_MAX];	  /* of its agents, and with workload_auto its services */
 	long priority[RANKING_NODES_MAX]; /* Pacemaker's sum for what runs there */
+	unsigned unable;		  /* a bit for each node that cannot run resources */
 };
 
 /* Where things run, or would be started; what may as well run anywhere is where the tie-breaker

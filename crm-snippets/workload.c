@@ -5,6 +5,9 @@
 #include <string.h>
 #include <strings.h>
 
+#include "crm-snippets/text.h"
+#include "fence-bridge/cibload.h"
+
 /* Where a resource runs, a monitor for the role Stopped does not watch it. */
 static bool is_recurring_monitor(const xmlNode *op)
 {
@@ -118,6 +121,35 @@ bool workload_follows(struct facts *f, xmlNode *service)
 		    bond_reaches(f, &all->bond[i], facts_outermost(service)))
 			return true;
 	return false;
+}
+
+static void add_history(xmlNode *histories, const char *id)
+{
+	facts_add(facts_add(histories, "lrm_resource", "id", id, NULL), "lrm_rsc_op", "operation",
+		  "promote", "rc-code", "0", NULL);
+}
+
+/* Let the fence bridge weigh a node on which only this service runs, in its highest role. */
+enum workload_auto workload_auto_of(const struct facts *f, xmlNode *service)
+{
+	xmlNode *state = xmlNewNode(NULL, facts_xml("node_state"));
+	xmlNode *histories = facts_add(facts_add(state, "lrm", NULL), "lrm_resources", NULL);
+	struct cibload_cluster c;
+	struct cibload load;
+
+	for (xmlNode *x = service; x != NULL; x = facts_next(service, x))
+		if (facts_is_named(x, "primitive"))
+			add_history(histories, facts_xml_id(x));
+		else if (facts_is_named(x->parent, "bundle") && facts_attribute(x, "image") != NULL)
+			add_history(histories, text_make("%s-%s-0", facts_xml_id(x->parent),
+							 (const char *)x->name));
+	cibload_open(&c, f->cib);
+	load = cibload_of(&c, state);
+	cibload_close(&c);
+	xmlFreeNode(state);
+	if (!f->qarb || load.running == 0)
+		return WORKLOAD_NEVER;
+	return load.weight != 0 ? WORKLOAD_COUNTS : WORKLOAD_NEEDS_PRIORITY;
 }
 
 void workload_free(struct bonds *b)

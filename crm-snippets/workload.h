@@ -29,6 +29,15 @@ struct bonds {
 const struct bonds *workload_bonds(struct facts *f);
 /* Does an agent follow a service, so that ties do? */
 bool workload_follows(struct facts *f, xmlNode *service);
+
+/* What a service would weigh with `workload: auto`. */
+enum workload_auto {
+	WORKLOAD_NEVER = 0,	 /* it runs everywhere, or the device is not qarb */
+	WORKLOAD_NEEDS_PRIORITY, /* nothing, because only other services have a priority */
+	WORKLOAD_COUNTS,
+};
+
+enum workload_auto workload_auto_of(const struct facts *f, xmlNode *service);
 /* in: b, may be NULL. */
 void workload_free(struct bonds *b);
 

@@ -46,7 +46,11 @@ static void report(const struct look *l, const struct split *s, size_t winner,
 			   parts, first, part_text(l->r, split_delayed(l->r, s->part[winner])),
 			   split_favoured(l->r, s->part[winner]) ? " as well" : "",
 			   (double)cibvalue_ms(delay) / 1000);
-	if (severity == SEVERITY_WARNING)
+	if (severity == SEVERITY_WARNING && l->f->workload_auto)
+		finding_set_remedy(x,
+				   "remove priority-fencing-delay: with an arbiter only one part "
+				   "fences, and \"workload: auto\" already weighs the priorities");
+	else if (severity == SEVERITY_WARNING)
 		finding_set_remedy(x, "bind an ocf:qarb:workload with the same weight to each "
 				      "resource that has a priority, or let its scores follow "
 				      "tie_breaker, or remove priority-fencing-delay: with an "

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* In a split of equal halves the tie-breaker's side lives on: where the service prefers the other
- * side it is stopped there and started anew, although nothing was wrong with it. */
+ * side it is stopped there and started again, although nothing was wrong with it. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -49,9 +49,21 @@ static bool find_clash(struct facts *f, xmlNode *rsc, struct clash *c)
 	return c->liked != NULL;
 }
 
-static const char *bind_text(const char *id)
+/* The same, unless `workload: auto` makes ties follow it. */
+static bool find_open_clash(struct facts *f, xmlNode *rsc, struct clash *c)
 {
-	return text_make("bind an ocf:qarb:workload to %s so that ties follow it", id);
+	return find_clash(f, rsc, c) &&
+	       !(f->workload_auto && workload_auto_of(f, rsc) == WORKLOAD_COUNTS);
+}
+
+static const char *bind_text(const struct facts *f, const char *id)
+{
+	enum workload_auto weight = workload_auto_of(f, facts_resource(f, id));
+
+	if (f->workload_auto && weight == WORKLOAD_NEEDS_PRIORITY)
+		return text_make("give %s a priority so that ties follow it", id);
+	return text_make("%sbind an ocf:qarb:workload to %s so that ties follow it",
+			 weight == WORKLOAD_COUNTS ? "set \"workload: auto\", or " : "", id);
 }
 
 void tie_breaker_judge(struct facts *f, xmlNode *rsc, struct findings *out)
@@ -61,7 +73,7 @@ void tie_breaker_judge(struct facts *f, xmlNode *rsc, struct findings *out)
 	struct finding *x;
 	struct clash c;
 
-	if (!find_clash(f, rsc, &c))
+	if (!find_open_clash(f, rsc, &c))
 		return;
 	x = finding_new(out, SEVERITY_WARNING, NULL);
 	scores_add_ids(f, rsc, c.winner_score < 0, x);
@@ -73,7 +85,7 @@ void tie_breaker_judge(struct facts *f, xmlNode *rsc, struct findings *out)
 			x,
 			"choose a tie_breaker that decides for a node of %s (tie_breaker: "
 			"%s), or %s",
-			id, f->tie == FACT_TIE_HIGHEST ? "lowest" : "highest", bind_text(id));
+			id, f->tie == FACT_TIE_HIGHEST ? "lowest" : "highest", bind_text(f, id));
 		return;
 	}
 	finding_set_reason(x,
@@ -82,7 +94,7 @@ void tie_breaker_judge(struct facts *f, xmlNode *rsc, struct findings *out)
 			   id, role, c.liked->name, facts_score_text(c.like_score), c.winner->name,
 			   facts_score_text(c.winner_score), tie, c.winner->name);
 	finding_set_remedy(x, "let the scores fall in tie_breaker's direction, or %s",
-			   bind_text(id));
+			   bind_text(f, id));
 }
 
 /* Advise the command only if its plan passes. */
@@ -96,15 +108,15 @@ static void advise(struct facts *f, const char *id, uint64_t until_ms, struct fi
 		finding_set_remedy(
 			x,
 			"%s; a change of its scores was not simulated, because that takes too long",
-			bind_text(id));
+			bind_text(f, id));
 	else if (why != NULL)
 		finding_set_remedy(x, "%s; scores in tie_breaker's direction are refused: %s",
-				   bind_text(id), why);
+				   bind_text(f, id), why);
 	else
 		finding_set_remedy(x,
 				   "let the scores fall in tie_breaker's direction (qarb-crm "
 				   "generate --resource %s --policy follow-tie-breaker), or %s",
-				   text_word(id), bind_text(id));
+				   text_word(id), bind_text(f, id));
 	plan_free(&p);
 	trial_show("", 0, 0);
 }
@@ -134,7 +146,7 @@ void tie_breaker_location_judge(struct facts *f, struct findings *out)
 	for (size_t i = 0; i < f->service.count; i++) {
 		xmlNode *rsc = f->service.node[i];
 		struct clash c;
-		bool by_scores = find_clash(f, rsc, &c) && c.winner_score >= 0;
+		bool by_scores = find_open_clash(f, rsc, &c) && c.winner_score >= 0;
 
 		if (by_scores && shared)
 			facts_list_add(&against, rsc);
@@ -154,7 +166,10 @@ void tie_breaker_location_judge(struct facts *f, struct findings *out)
 		"the services prefer different nodes: a tie interrupts those that prefer "
 		"another one than tie_breaker does (%zu)",
 		against.count);
-	finding_set_remedy(x, "nothing, if they share the nodes on purpose; with an "
-			      "ocf:qarb:workload bound to each, the half with more of them wins");
+	finding_set_remedy(
+		x, "nothing, if they share the nodes on purpose; with %s wins",
+		f->workload_auto
+			? "a priority for each, the half with the higher sum"
+			: "an ocf:qarb:workload bound to each, the half with more of them");
 	free(against.node);
 }

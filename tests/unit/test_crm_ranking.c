@@ -67,6 +67,7 @@ static void contend(struct contender *c, const struct ranking *r, unsigned part)
 		c->set |= (uint64_t)1 << i;
 		c->votes += (uint64_t)r->votes[i];
 		c->active++;
+		c->serves = c->serves || (r->unable & 1U << i) == 0;
 		c->weight += (uint64_t)r->weight[i];
 		c->low = id < c->low ? id : c->low;
 		c->high = id > c->high ? id : c->high;
@@ -194,6 +195,28 @@ static void foretells_every_split(void **state)
 	free(a);
 }
 
+static void foretells_the_splits_with_nodes_in_standby(void **state)
+{
+	struct arb *a = calloc(1, sizeof(*a));
+	unsigned compared = 0;
+	struct facts f;
+	struct ranking r;
+
+	(void)state;
+	assert_non_null(a);
+	for (uint32_t count = 2; count <= NODES; count++) {
+		for (unsigned how = 0; how < 4U << count; how++) {
+			set_up(&f, &r, count, how % 2);
+			f.halves = how / 2 % 2 != 0;
+			r.unable = how / 4;
+			compared += compare_weights(a, &f, &r);
+		}
+	}
+	/* (nodes in standby x algorithm x votes) x weights x splits */
+	assert_int_equal(compared, 16 * 9 * 1 + 32 * 27 * 4 + 64 * 81 * 14);
+	free(a);
+}
+
 /* Counters for the splits that were shown. */
 struct count {
 	unsigned everybody; /* all nodes, as a part */
@@ -302,6 +325,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(foretells_every_split),
+		cmocka_unit_test(foretells_the_splits_with_nodes_in_standby),
 		cmocka_unit_test(shows_all_splits_into_equal_parts),
 		cmocka_unit_test(shows_those_of_larger_clusters),
 		cmocka_unit_test(ends_at_the_split_that_is_taken),
