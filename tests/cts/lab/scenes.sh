@@ -344,3 +344,27 @@ scene_probe_sees()
 		.read.worst_us >= .read.mean_us' <<<"$said" >/dev/null ||
 		lab_blame probe "disk probe on $1 does not see $2 ms: $said"
 }
+
+# ---- cold starts
+
+# A node starts alone, and cold_start keeps the vote from it. Without that key it would have the vote by the end.
+scene_starts_in_vain()
+{
+	lab_cluster_start "$1"
+	lab_expect novote "$1"
+	lab_demand 45 novote "status on $1 names cold_start" scene_waits_for_others "$1"
+	sleep $((4 * LAB_DEAD_MS / 1000))
+	lab_expect mayvote "$1"
+}
+
+scene_waits_for_others() { lab_status "$1" | jq -e '.attention | any(.id == "cold-start")' >/dev/null; }
+
+# One of two nodes loses power, and the other one keeps its quorum: scene_survives SURVIVOR VICTIM
+scene_survives()
+{
+	lab_expect steady "$1"
+	sleep 2
+	lab_power_off "$2"
+	lab_require 30 "$1 has its own ring" lab_ring_is_active "$1" "${1#node}"
+	sleep 1
+}
