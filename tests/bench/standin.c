@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later
  *
  * The server behind shim_corosync.c: it forms the rings that it is ordered to, hands the messages
- *of the group on within them, and writes down what each node polls. It stands in for corosync where
+ * of groups on within them, and writes down what each node polls. It stands in for corosync where
  * more nodes are wanted than corosync would fit on the machine; it decides and delays nothing.
  *
  * usage: standin SOCKET <ORDERS >RECORD
@@ -24,7 +24,7 @@
 
 #include "tests/bench/standin.h"
 
-enum { CLIENTS_MAX = 2 * STANDIN_NODES_MAX + 8 };
+enum { CLIENTS_MAX = 3 * STANDIN_NODES_MAX + 8 };
 
 struct ring {
 	uint64_t seq;
@@ -34,14 +34,15 @@ struct ring {
 
 struct node {
 	struct ring ring;
-	int votes_fd, group_fd; /* -1: none */
+	int votes_fd; /* -1: none */
 	uint64_t poll_seq;
 	int poll_yes; /* -1: never polled */
 };
 
 static struct node nodes[STANDIN_NODES_MAX + 1];
 static struct pollfd fds[2 + CLIENTS_MAX];
-static uint32_t owner[2 + CLIENTS_MAX]; /* node id; 0: not known yet */
+static uint32_t owner[2 + CLIENTS_MAX];			 /* node id; 0: not known yet */
+static char joined[2 + CLIENTS_MAX][STANDIN_GROUP_SIZE]; /* empty: no group */
 static nfds_t fd_count = 2;
 static uint64_t last_seq;
 
@@ -131,10 +132,10 @@ static void take_poll(const struct standin_message *m)
 
 static void hand_on(const struct standin_message *m)
 {
-	const struct ring *r = &nodes[m->node_id].ring;
-
-	for (uint32_t i = 0; i < r->count; i++)
-		send_to(nodes[r->member[i]].group_fd, m);
+	for (nfds_t i = 2; i < fd_count; i++)
+		if (nodes[owner[i]].ring.seq == nodes[m->node_id].ring.seq &&
+		    memcmp(joined[i], m->group, sizeof(m->group)) == 0)
+			send_to(fds[i].fd, m);
 }
 
 static void take_message(nfds_t i, const struct standin_message *m)
@@ -149,7 +150,7 @@ static void take_message(nfds_t i, const struct standin_message *m)
 		send_ring(m->node_id);
 		break;
 	case STANDIN_GROUP:
-		nodes[m->node_id].group_fd = fds[i].fd;
+		memcpy(joined[i], m->group, sizeof(m->group));
 		break;
 	case STANDIN_POLL:
 		take_poll(m);
@@ -170,11 +171,10 @@ static void drop_client(nfds_t i)
 		n->votes_fd = -1;
 		printf("%" PRIu64 " gone %u\n", now_ns(), owner[i]);
 	}
-	if (n->group_fd == fds[i].fd)
-		n->group_fd = -1;
 	close(fds[i].fd);
 	fds[i] = fds[--fd_count];
 	owner[i] = owner[fd_count];
+	memmove(joined[i], joined[fd_count], sizeof(joined[i]));
 }
 
 static void take_clients(void)
@@ -196,6 +196,7 @@ static void take_clients(void)
 
 		if (fd >= 0) {
 			owner[fd_count] = 0;
+			memset(joined[fd_count], 0, sizeof(joined[fd_count]));
 			fds[fd_count++] = (struct pollfd){ .fd = fd, .events = POLLIN };
 		}
 	}
@@ -218,7 +219,7 @@ int main(int argc, char **argv)
 	}
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	for (uint32_t i = 0; i <= STANDIN_NODES_MAX; i++)
-		nodes[i] = (struct node){ .votes_fd = -1, .group_fd = -1, .poll_yes = -1 };
+		nodes[i] = (struct node){ .votes_fd = -1, .poll_yes = -1 };
 	fds[0] = (struct pollfd){ .fd = 0, .events = POLLIN };
 	fds[1] = (struct pollfd){ .fd = listener, .events = POLLIN };
 	while (poll(fds, fd_count, -1) >= 0 || errno == EINTR) {

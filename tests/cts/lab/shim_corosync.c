@@ -381,10 +381,11 @@ cs_error_t cmap_iter_finalize(cmap_handle_t handle, cmap_iter_handle_t iter)
 	return CS_OK;
 }
 
-/* ---- cpg ---- */
+/* ---- cpg: one handle a process is enough ---- */
 
 static cpg_callbacks_t group_calls;
 static int group_fd = -1;
+static struct cpg_name group_name;
 
 cs_error_t cpg_initialize(cpg_handle_t *handle, cpg_callbacks_t *callbacks)
 {
@@ -411,9 +412,14 @@ cs_error_t cpg_fd_get(cpg_handle_t handle, int *fd)
 
 cs_error_t cpg_join(cpg_handle_t handle, const struct cpg_name *group)
 {
+	struct standin_message m = { .kind = STANDIN_GROUP, .node_id = own_id() };
+
 	(void)handle;
-	(void)group;
-	return CS_OK;
+	if (group->length > sizeof(m.group))
+		return CS_ERR_NAME_TOO_LONG;
+	group_name = *group;
+	memcpy(m.group, group->value, group->length);
+	return say(group_fd, &m) ? CS_OK : CS_ERR_LIBRARY;
 }
 
 cs_error_t cpg_mcast_joined(cpg_handle_t handle, cpg_guarantee_t guarantee,
@@ -423,6 +429,8 @@ cs_error_t cpg_mcast_joined(cpg_handle_t handle, cpg_guarantee_t guarantee,
 
 	(void)handle;
 	(void)guarantee;
+	m.pid = (uint32_t)getpid();
+	memcpy(m.group, group_name.value, group_name.length);
 	for (unsigned int i = 0; i < iov_len; i++) {
 		if (iovec[i].iov_len > sizeof(m.data) - m.count)
 			return CS_ERR_TOO_BIG;
@@ -434,7 +442,6 @@ cs_error_t cpg_mcast_joined(cpg_handle_t handle, cpg_guarantee_t guarantee,
 
 cs_error_t cpg_dispatch(cpg_handle_t handle, cs_dispatch_flags_t flags)
 {
-	struct cpg_name group = { .length = 4, .value = "qarb" };
 	struct standin_message m;
 	cs_error_t e;
 
@@ -442,7 +449,8 @@ cs_error_t cpg_dispatch(cpg_handle_t handle, cs_dispatch_flags_t flags)
 	while ((e = hear(group_fd, &m, 0)) == CS_OK) {
 		if (m.kind == STANDIN_DATA && m.count <= sizeof(m.data) &&
 		    group_calls.cpg_deliver_fn)
-			group_calls.cpg_deliver_fn(handle, &group, m.node_id, 1, m.data, m.count);
+			group_calls.cpg_deliver_fn(handle, &group_name, m.node_id, m.pid, m.data,
+						   m.count);
 	}
 	return e == CS_ERR_LIBRARY ? CS_ERR_LIBRARY : CS_OK;
 }
