@@ -315,5 +315,5 @@ uint64_t arb_deadline_ms(const struct arb *a)
 		return UINT64_MAX;
 	/* If the loop slept for more than two intervals, every wake-up would look like a stop. */
 	return earlier(earlier(a->last_ms + a->policy.interval_ms, round_deadline_ms(a)),
-		       vote_deadline(a));
+		       earlier(vote_deadline(a), hello_deadline_ms(a)));
 }

@@ -239,6 +239,7 @@ void hello_take(struct step *st, struct arbiter *s, const struct event_hello *h)
 void hello_send(struct step *st, struct arbiter *s);
 /* Keep answering while arbiters are lost, so that no other node takes this one for dead. */
 void hello_run(struct step *st);
+uint64_t hello_deadline_ms(const struct arb *a);
 /* The next visit to each arbiter sends a hello. */
 void hello_again(struct arb *a);
 /* Is the owner of this slot known to use enough of the same arbiters? */

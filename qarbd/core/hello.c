@@ -159,6 +159,17 @@ void hello_run(struct step *st)
 	st->arbiter_index = round_common(a);
 }
 
+uint64_t hello_deadline_ms(const struct arb *a)
+{
+	uint64_t deadline_ms = UINT64_MAX;
+
+	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
+		if (a->arbiter[i].cut_off_due_ms > a->last_ms)
+			deadline_ms = earlier(deadline_ms, a->arbiter[i].cut_off_due_ms);
+	}
+	return deadline_ms;
+}
+
 void hello_again(struct arb *a)
 {
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++)

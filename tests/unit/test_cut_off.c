@@ -57,10 +57,33 @@ static void a_silent_member_is_judged_by_what_it_has_lost(void **state)
 		assert_int_equal(gate_after(&cases[i]), cases[i].gate);
 }
 
+/* With a long dead_ms nothing else wakes the core that often, and the evictor would see gaps. */
+static void hellos_for_a_lost_arbiter_come_every_second(void **state)
+{
+	struct lab *l = lab_new(2);
+	struct one *n = &l->node[0];
+
+	(void)state;
+	l->policy = (struct policy){
+		.dead_ms = 60000, .timeout_ms = 30000, .sync_timeout_ms = 60000, .arbiter_count = 1
+	};
+	timing_derive(&l->policy);
+	lab_start(l, 0, 101);
+	lab_view(l, 0, 5, all, 2);
+	lose_disk(l, 0);
+	lab_run(l, 2 * (uint64_t)l->policy.hold_ms);
+	for (uint32_t i = 0; i < 20; i++) {
+		assert_in_range(arb_deadline_ms(&n->arb), l->now_ms, l->now_ms + 1000);
+		lab_run(l, 1000);
+	}
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_silent_member_is_judged_by_what_it_has_lost),
+		cmocka_unit_test(hellos_for_a_lost_arbiter_come_every_second),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
