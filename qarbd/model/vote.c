@@ -135,13 +135,18 @@ struct voter_order vote_turn_on(const struct publication *p, struct voter_state 
 }
 
 /* If votequorum's timer ended while the yes was on its way, that yes has turned the vote on. The
- * timer runs for three times repeat_ms. */
+ * timer runs for three times repeat_ms after a poll. Without such a poll, its end is not known. */
 void vote_yes_returned(const struct publication *p, struct voter_state *s, uint64_t start_ms,
 		       uint64_t end_ms)
 {
-	if (end_ms > start_ms + p->poll_ms ||
-	    (s->polled && end_ms >= s->polled_ms + 3 * (uint64_t)p->repeat_ms))
+	if (s->polled ? end_ms >= s->polled_ms + 3 * (uint64_t)p->repeat_ms
+		      : end_ms > start_ms + p->poll_ms)
 		s->unconfirmed = VOTE_CONFIRMATIONS;
+}
+
+bool vote_awaits_test(const struct voter_state *s)
+{
+	return s->unconfirmed != 0 && s->polled;
 }
 
 void vote_confirmed(struct voter_state *s)

@@ -82,7 +82,9 @@ bool vote_needs_test(const struct publication *p, const struct voter_state *s, u
 /* A yes has returned. Call this before the poll is recorded in s. */
 void vote_yes_returned(const struct publication *p, struct voter_state *s, uint64_t start_ms,
 		       uint64_t end_ms);
-/* A ring test has passed that began after the yes which turned the vote on. */
+/* Is a ring test due, to confirm the last poll? */
+bool vote_awaits_test(const struct voter_state *s);
+/* That test has passed. */
 void vote_confirmed(struct voter_state *s);
 /* For the report of each poll: is the voter turning the vote on? */
 bool vote_turning_on(const struct voter_state *s);

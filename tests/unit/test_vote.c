@@ -378,7 +378,10 @@ static void a_no_after_an_unconfirmed_yes_must_go_round_the_ring_too(void **stat
 	polled(&d, ANSWER_NO, false, NOW + 1);
 	vote_confirmed(&d.s);
 	assert_true(vote_turning_on(&d.s));
+	assert_false(vote_awaits_test(&d.s));
 	EXPECT(&d, NOW + 2, ANSWER_NO, false, NOW + 2 + REPEAT);
+	polled(&d, ANSWER_NO, false, NOW + 2);
+	assert_true(vote_awaits_test(&d.s));
 	vote_confirmed(&d.s);
 	assert_false(vote_turning_on(&d.s));
 }
@@ -401,12 +404,12 @@ static void a_yes_that_may_have_met_the_end_of_the_timer_is_unconfirmed(void **s
 {
 	static const struct {
 		uint64_t start_ms, end_ms;
-		bool unconfirmed;
+		bool polled, unconfirmed;
 	} yes[] = {
-		{ NOW + REPEAT, NOW + REPEAT + 90, false },
-		{ NOW + REPEAT, NOW + REPEAT + 91, true },
-		{ NOW + 3 * REPEAT - 2, NOW + 3 * REPEAT - 1, false },
-		{ NOW + 3 * REPEAT - 1, NOW + 3 * REPEAT, true },
+		{ NOW + REPEAT, NOW + REPEAT + 90, false, false },
+		{ NOW + REPEAT, NOW + REPEAT + 91, false, true },
+		{ NOW + REPEAT, NOW + 3 * REPEAT - 1, true, false },
+		{ NOW + 3 * REPEAT - 1, NOW + 3 * REPEAT, true, true },
 	};
 
 	(void)state;
@@ -415,6 +418,7 @@ static void a_yes_that_may_have_met_the_end_of_the_timer_is_unconfirmed(void **s
 
 		decided_yes(&d);
 		polled(&d, ANSWER_YES, false, NOW);
+		d.s.polled = yes[i].polled;
 		vote_yes_returned(&d.p, &d.s, yes[i].start_ms, yes[i].end_ms);
 		assert_int_equal(vote_turning_on(&d.s), yes[i].unconfirmed);
 	}

@@ -323,7 +323,7 @@ static struct voter_order voter_order(struct voter *v)
 	struct vq_info info;
 	uint64_t now;
 
-	if (s->unconfirmed != 0 && ringtest_ask(v->node_id) == RING_TEST_PASSED)
+	if (vote_awaits_test(s) && ringtest_ask(v->node_id) == RING_TEST_PASSED)
 		vote_confirmed(s);
 	memset(&v->pub, 0, sizeof(v->pub));
 	(void)LATEST_GET(&v->m->publication, &v->pub);
@@ -342,7 +342,7 @@ static struct voter_order voter_order(struct voter *v)
 		order = vote_turn_on(&v->pub, s, test, now);
 		order.again_ms = lesser(order.again_ms, now + VOTER_POLL_RETRY_MS);
 	}
-	if (s->unconfirmed != 0)
+	if (vote_awaits_test(s))
 		order.again_ms = lesser(order.again_ms, now + VOTER_POLL_RETRY_MS);
 	return order;
 }

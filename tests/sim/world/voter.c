@@ -203,7 +203,7 @@ static struct voter_order voter_order(struct world *w, struct node *n)
 	uint64_t now_ms = clock_local_ms(w, n);
 	struct voter_order o;
 
-	if (s->unconfirmed != 0 && ring_test(w, n) == RING_TEST_PASSED)
+	if (vote_awaits_test(s) && ring_test(w, n) == RING_TEST_PASSED)
 		vote_confirmed(s);
 	o = vote_judge(p, s, now_ms);
 	if (o.answer != ANSWER_YES || n->vq.cast)
@@ -212,7 +212,7 @@ static struct voter_order voter_order(struct world *w, struct node *n)
 		o = vote_turn_on(p, s,
 				 vote_needs_test(p, s, now_ms) ? ring_test(w, n) : RING_TEST_WAIT,
 				 now_ms);
-	if (s->unconfirmed != 0 && n->voter.probe_at == 0 && o.again_ms > now_ms + 20)
+	if (vote_awaits_test(s) && n->voter.probe_at == 0 && o.again_ms > now_ms + 20)
 		o.again_ms = now_ms + 20;
 	return o;
 }
