@@ -12,3 +12,4 @@ LDFLAGS.test_releases := -Wl,--wrap=cpg_initialize,--wrap=cpg_join,--wrap=cpg_fi
 LDFLAGS.test_cluster := -Wl,--wrap=confmap_connect,--wrap=confmap_fd,--wrap=confmap_dispatch,--wrap=confmap_read,--wrap=confmap_last_reload,--wrap=confmap_wait_for_all,--wrap=hellocpg_connect,--wrap=configured_before,--wrap=configured_mark,--wrap=nowayout_warn
 LDFLAGS.test_recorder := -Wl,--wrap=open,--wrap=clock_day_ms
 LDFLAGS.test_remote := -Wl,--wrap=getaddrinfo
+LDFLAGS.test_ringtest := -Wl,--wrap=cpg_initialize,--wrap=cpg_join,--wrap=cpg_finalize,--wrap=cpg_mcast_joined,--wrap=peer_name_check,--wrap=clock_now_ms

@@ -189,10 +189,6 @@ void ringtest_open(void)
 {
 }
 
-void ringtest_close(void)
-{
-}
-
 int ringtest_fd(void)
 {
 	return -1;

@@ -8,9 +8,11 @@
 #include "client/peer.h"
 #include "shell/shared/clock.h"
 #include "shell/shared/corocall.h"
+#include "shell/shared/say.h"
 
 enum {
-	RINGTEST_FRESH_MS = 20,	  /* a message that was read longer ago proves nothing */
+	RINGTEST_FRESH_MS =
+		100, /* a message may be as old as the last call; then it proves nothing */
 	RINGTEST_REPEAT_MS = 500, /* an overloaded corosync drops messages */
 };
 
@@ -22,7 +24,9 @@ static struct {
 	uint64_t number;  /* of the last message */
 	uint64_t awaited; /* this message or a later one passes the test; 0: no test is under way */
 	uint64_t sent_ms;
-	uint64_t back_ms; /* 0: not yet */
+	uint64_t asked_ms;
+	bool back;
+	bool said_stranger;
 } ringtest;
 
 static void ringtest_on_message(cpg_handle_t handle, const struct cpg_name *group, uint32_t node_id,
@@ -36,16 +40,17 @@ static void ringtest_on_message(cpg_handle_t handle, const struct cpg_name *grou
 		return;
 	memcpy(&number, message, size);
 	if (ringtest.awaited != 0 && number >= ringtest.awaited)
-		ringtest.back_ms = clock_now_ms();
+		ringtest.back = true;
 }
 
 void ringtest_new_ring(void)
 {
-	ringtest.synchronised = false;
-	ringtest.awaited = ringtest.back_ms = 0;
+	ringtest.synchronised = ringtest.back = false;
+	ringtest.awaited = 0;
 }
 
-void ringtest_close(void)
+/* During a synchronisation this would block on a connection from before it. */
+static void ringtest_close(void)
 {
 	if (ringtest.open)
 		(void)cpg_finalize(ringtest.handle);
@@ -60,11 +65,16 @@ static cs_error_t ringtest_join(void)
 	cpg_callbacks_t callbacks = { ringtest_on_message, NULL };
 	struct cpg_name group = { .length = 9, .value = "qarb-ring" };
 	cs_error_t e;
+	enum rc rc;
 
 	if (ringtest.open)
 		return CS_OK;
-	if (!peer_name_trusted("cpg") ||
-	    COROCALL(cpg_initialize, &ringtest.handle, &callbacks) != RC_OK)
+	rc = peer_name_check("cpg");
+	if (rc == RC_REFUSED && !ringtest.said_stranger)
+		say(SAY_ERR, "a process that is not root's listens in the place of corosync's "
+			     "cpg: the vote cannot be turned on");
+	ringtest.said_stranger = rc == RC_REFUSED;
+	if (rc != RC_OK || COROCALL(cpg_initialize, &ringtest.handle, &callbacks) != RC_OK)
 		return CS_ERR_LIBRARY;
 	ringtest.open = true;
 	e = cpg_join(ringtest.handle, &group);
@@ -94,15 +104,17 @@ static cs_error_t ringtest_send(void)
 enum ring_test ringtest_ask(uint32_t own_node_id)
 {
 	uint64_t now = clock_now_ms();
-	bool back = ringtest.back_ms != 0;
-	bool fresh = back && now <= ringtest.back_ms + RINGTEST_FRESH_MS;
+	bool back = ringtest.back;
+	bool fresh = back && now <= ringtest.asked_ms + RINGTEST_FRESH_MS;
 	cs_error_t e;
 
 	ringtest.node_id = own_node_id;
+	ringtest.asked_ms = now;
+	ringtest.back = false;
 	if (ringtest.awaited != 0 && !back && now < ringtest.sent_ms + RINGTEST_REPEAT_MS)
 		return RING_TEST_WAIT;
 	if (back)
-		ringtest.awaited = ringtest.back_ms = 0;
+		ringtest.awaited = 0;
 	/* After a message has come back, this one shows that no synchronisation has begun since. */
 	e = ringtest_join();
 	if (e == CS_OK)

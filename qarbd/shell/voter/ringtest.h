@@ -11,15 +11,15 @@
 /* Join the group, if that has not been done. A join blocks if a synchronisation begins just before
  * it, so do this early and not when the answer is needed. */
 void ringtest_open(void);
-/* Only when corosync is gone: during a synchronisation this would block. */
-void ringtest_close(void);
 /* returns: what to wait for after RING_TEST_WAIT; -1: there is no connection. */
 int ringtest_fd(void);
+/* Call this whenever the descriptor is readable. It closes a connection that has ended. */
 void ringtest_dispatch(void);
 /* Votequorum has announced a ring. Messages that were sent before prove nothing about it. */
 void ringtest_new_ring(void);
 /* Begin a test, or get its result. RING_TEST_PASSED is returned once for each test, and means that
- * a message has come back which was sent after the result before. */
+ * a message has come back which was sent after the result before. Ask again within
+ * 100 ms while the result is RING_TEST_WAIT. */
 enum ring_test ringtest_ask(uint32_t own_node_id);
 
 #endif

@@ -103,7 +103,6 @@ static void voter_check_gone(struct voter *v)
 static void voter_disconnect(struct voter *v)
 {
 	vq_close();
-	ringtest_close();
 	v->connected = false;
 	memset(&v->state, 0, sizeof(v->state));
 	v->lost_ms = clock_now_ms();
@@ -588,6 +587,8 @@ void voter_run(struct shm *m)
 		}
 		if (v->connected && !voter_round(v, &again_ms))
 			voter_disconnect(v);
+		if (!v->connected)
+			ringtest_dispatch();
 		if (!v->connected && clock_now_ms() >= v->retry_ms) {
 			voter_connect(v);
 			again_ms = v->connected ? 0 : v->retry_ms;
