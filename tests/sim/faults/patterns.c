@@ -75,14 +75,15 @@ void pattern_late_hooks(struct world *w)
 	fault_hook(w, u, OP_CS_LEAVE, x, (uint32_t)w->x_ms, -(int64_t)settle, settle + hold);
 }
 
-/* u has restarted since v wrote last, and an old hello of v reaches u. So u has not seen v run. */
+/* u has restarted since v wrote last, and an old hello of v reaches u. So u has not seen v run. The
+ * decider of v hangs, because a hello for a lost arbiter would replace the old one. */
 static void the_target_was_seen_running(struct world *w, uint32_t v, uint32_t u, uint32_t silent_ms)
 {
 	uint64_t at = w->now + 2 * SEC;
 	uint64_t hold = (uint64_t)w->policy.hold_ms * 1000;
 
 	fault_later(w, w->now, OP_STOP, v, PROC_SERVICE + 8 * (5000 + w->policy.hold_ms));
-	fault_later(w, at, OP_PATH_HANG, v, silent_ms + 5000);
+	fault_later(w, at, OP_STOP, v, PROC_DECIDER + 8 * (silent_ms + 5000));
 	fault_later(w, at + hold + rng_below(&w->frng, SEC), OP_KILL, u, PROC_DECIDER);
 }
 
