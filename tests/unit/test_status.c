@@ -65,6 +65,7 @@ static void another_device_in_the_place_of_ours_is_named(void **state)
 	show_all_forms();
 	says("error: another quorum device, 'Qdevice', is registered with corosync: stop its "
 	     "daemon");
+	says("restart corosync if that has ended");
 	(void)snprintf(shown.status.other_device, NAME_SIZE, "(no name)");
 	show_all_forms();
 	says("error: a quorum device without a name is registered with corosync, and cannot be "

@@ -31,9 +31,8 @@ void refusal_explain_busy(struct refusal *r, const char *other)
 	else
 		say(SAY_ERR,
 		    "another quorum device, '%s', is registered with corosync on this node or "
-		    "another: stop its daemon (usually corosync-qdevice): only one can vote: "
-		    "trying "
-		    "again quietly",
+		    "another: stop its daemon (usually corosync-qdevice), or restart "
+		    "corosync if that has ended: only one can vote: trying again quietly",
 		    other);
 }
 

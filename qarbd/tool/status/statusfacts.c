@@ -110,7 +110,8 @@ static void look_at_corosync(const struct where *w)
 	else if (!s->arb.registered && s->other_device[0] != 0)
 		add_fact(w, FACT_ERROR, "not-registered", 0,
 			 "another quorum device, '%s', is registered with corosync: stop its "
-			 "daemon (usually corosync-qdevice), because only one can vote",
+			 "daemon (usually corosync-qdevice), or restart corosync if that has "
+			 "ended: only one can vote",
 			 s->other_device);
 	else if (!s->arb.registered)
 		add_fact(w, FACT_ERROR, "not-registered", 0,
