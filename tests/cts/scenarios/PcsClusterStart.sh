@@ -38,6 +38,8 @@ systemctl_by_hand()
 				setsid corosync -f </dev/null >/dev/null 2>&1 &
 				until corosync-cmapctl -g totem.version; do sleep 0.1; done >/dev/null 2>&1
 				pidof qarbd >/dev/null || setsid $LAB_QARBD -f </dev/null >>/run/qarbd.out 2>&1 &
+				# corosync-qdevice registers before it refuses the model. Let qarbd be first.
+				until corosync-quorumtool -s | grep -q '^Flags:.*Qdevice'; do sleep 0.1; done
 				;;
 			start:*/corosync-qdevice.service)
 				command=\$(sed -n 's/^ExecStart=//p' \$unit)
