@@ -14,7 +14,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/eventfd.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
@@ -241,23 +240,27 @@ __attribute__((constructor)) static void map_read(void)
 	map_add("runtime.votequorum.this_node_id", id);
 }
 
+/* A handle holds both ends of a silent socket, because qarbd checks who is at the other end. */
 cs_error_t cmap_initialize(cmap_handle_t *handle)
 {
-	int fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+	int fds[2];
 
-	*handle = (cmap_handle_t)fd;
-	return fd >= 0 && map_count > 1 ? CS_OK : CS_ERR_TRY_AGAIN;
+	if (map_count <= 1 || socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds) != 0)
+		return CS_ERR_TRY_AGAIN;
+	*handle = (cmap_handle_t)fds[1] << 32 | (cmap_handle_t)fds[0];
+	return CS_OK;
 }
 
 cs_error_t cmap_finalize(cmap_handle_t handle)
 {
-	close((int)handle);
+	close((int)(handle & UINT32_MAX));
+	close((int)(handle >> 32));
 	return CS_OK;
 }
 
 cs_error_t cmap_fd_get(cmap_handle_t handle, int *fd)
 {
-	*fd = (int)handle;
+	*fd = (int)(handle & UINT32_MAX);
 	return CS_OK;
 }
 
