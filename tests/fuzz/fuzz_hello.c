@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "client/peer.h"
 #include "shell/service/hellocpg.h"
+#include "shell/shared/corocall.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -66,6 +67,12 @@ cs_error_t cpg_mcast_joined(cpg_handle_t handle, cpg_guarantee_t guarantee,
 	memcpy(sent, iovec->iov_base, iovec->iov_len);
 	sent_size = iovec->iov_len;
 	return CS_OK;
+}
+
+enum rc corocall_result(const char *call, unsigned int error)
+{
+	(void)call;
+	return error == CS_OK ? RC_OK : RC_AGAIN;
 }
 
 bool peer_name_trusted(const char *name)
