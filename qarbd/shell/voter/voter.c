@@ -153,7 +153,7 @@ static bool voter_take_news(struct voter *v)
 	/* votequorum takes the vote of its own node from its own messages, too. Those of a broken
 	 * ring arrive after the synchronisation of the next one, and replace a newer poll. That
 	 * shows as a change of the quorum, so repeat the answer at once. */
-	if (news.quorate_changed && RULE(a_replaced_vote_is_polled_again))
+	if (news.quorate_changed)
 		v->state.polled = false;
 	if (news.ring_changed || news.quorate_changed)
 		voter_publish(v);
