@@ -394,6 +394,13 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	}
 	s->sequence = r->slot.sequence;
 	s->copy_complete = r->copy;
+	/* The slot's former owner may have written on while this read hung. */
+	if (a->round.ready && r->slot.node_id != a->node_id && io->start_ms < a->round.ready_ms &&
+	    RULE(a_former_owner_is_read_again)) {
+		wait(st, s);
+		s->due_ms = st->now_ms;
+		return;
+	}
 	if (a->round.ready) {
 		/* The state is already known: this arbiter joins later than the others. */
 		s->read_faulty = false;

@@ -64,6 +64,7 @@ static const struct mutant_rule {
 	{ "a_rollback_is_not_hidden", 0, 0, "went-back-and-rots" },
 	{ "new_nodes_have_slots", 0, 0, "nodelist-add" },
 	{ "slots_are_given_if_nobody_wins", 0, 0, "nodelist-half" },
+	{ "a_former_owner_is_read_again", 0, 0, "stores-slot-read-hangs" },
 	{ "a_former_owner_is_waited_for", 0, 0, "witness-removed-repeats" },
 	{ "a_slot_that_comes_back_is_lost", 0, 0, "nodelist-slot-back" },
 	{ "a_hello_goes_with_its_slot", 0, 0, "nodelist-hello-moved" },
