@@ -78,6 +78,7 @@ idle() { other "$(serving)"; }
 # logged MACHINE UNIT TEXT [SINCE]: by default since the scenario began.
 logged() { on "$1" journalctl --no-pager -u "$2" --since "${4:-@${began:?}}" | grep -F "$3"; }
 
+nodes_are_online() { on node1 crm_mon -1 | grep 'Online: \[ node1 node2 \]'; }
 pacemaker_is_ready() {
 	local state
 	state=$(on node1 crm_mon -1) && grep 'Online: \[ node1 node2 \]' <<<"$state" && grep 'app.*Started' <<<"$state" &&
@@ -179,6 +180,8 @@ make_cluster() {
 		node2 addr=10.77.0.2 addr=10.78.0.2 --start "$@"
 	step "it has two links" within 30 links_are_up 2
 	step "it encrypts its messages" is_encrypted
+	# Until then, the controller that is elected can replace the CIB of node1 with its own.
+	step "both nodes have joined" within 120 nodes_are_online
 	step "it has fencing and a service" within 120 add_resources
 	step "the service runs" within 120 pacemaker_is_ready
 	forget_events
