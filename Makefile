@@ -56,15 +56,12 @@ SHELL      := /bin/sh
 all:
 
 # Libraries, one for each source folder. LINK_ORDER: a library comes before those that it uses.
-LIBRARIES  := base model wire core command client shell tool witness bridge agent crm
-LINK_ORDER := tool shell client command core wire model base
+LIBRARIES  := base model wire core cli client sys config disk daemon tool witness bridge agent crm
+LINK_ORDER := tool daemon disk config sys client cli core wire model base
 PURE       := base model wire core
 
-include $(wildcard qarbd/*/module.mk agents/module.mk fence-bridge/module.mk \
+include $(wildcard lib/module.mk qarbd/module.mk qarbctl/module.mk witness/module.mk agents/*.mk fence-bridge/module.mk \
 	crm-snippets/module.mk packaging/module.mk tests/*/module.mk)
-
-# Whatever reads a configuration needs these, too.
-CRM_SHELL += argwords config_fitness
 
 # ---------------------------------------------------------------------------------------------
 # What is left out. qarbd needs nothing of Pacemaker, and the witness serves on another machine. So a
@@ -102,7 +99,7 @@ WERROR_FLAG := $(if $(filter 1,$(WERROR)),-Werror)
 
 BASE_CFLAGS := -std=gnu11 -g -fno-strict-aliasing -fstack-protector-strong -pthread
 # The commit is generated into $(BUILD)/include/qarb-commit.h (QARB_COMMIT): a flag would rebuild all.
-BASE_CPPFLAGS := -D_GNU_SOURCE -DQARB_VERSION='"$(VERSION)"' -I. -Iqarbd -I$(BUILD)/include
+BASE_CPPFLAGS := -D_GNU_SOURCE -DQARB_VERSION='"$(VERSION)"' -I. -Ilib -I$(BUILD)/include
 BASE_LDFLAGS := -Wl,--as-needed -Wl,-z,relro,-z,now -pthread
 
 SAN := -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
@@ -135,7 +132,7 @@ OPT.msan    := -O1 -fsanitize=memory -fsanitize-memory-track-origins -fno-omit-f
 OPT.lint-gcc := -O2 -Werror
 OPT.lint-clang := -O2 -Werror
 ANALYZER    := -fanalyzer
-ANALYZED    := $(addprefix qarbd/,core wire)
+ANALYZED    := $(addprefix lib/,core wire)
 LD.asan     := $(SAN)
 LD.fuzz     := $(SAN) -fsanitize=fuzzer
 LD.fuzzcov  := -fsanitize=fuzzer -fprofile-instr-generate
@@ -170,7 +167,7 @@ folder-of = $(patsubst %/,%,$(dir $(1)))
 compile-flags = $(BASE_CFLAGS) $(OPT.$(call flavour-of,$(1))) $(WARNINGS) $(WERROR_FLAG) \
 	$(CFLAGS.$(call folder-of,$(2))) $(call mutant-flag,$(1)) $(call invariants-flag,$(1)) \
 	$(if $(filter lint-gcc,$(1)),$(if $(filter $(ANALYZED),$(call folder-of,$(2))),$(ANALYZER))) \
-	$(if $(filter $(PURE:%=qarbd/%),$(call folder-of,$(2))),,$(FORTIFY.$(call flavour-of,$(1)))) \
+	$(if $(filter $(PURE:%=lib/%),$(call folder-of,$(2))),,$(FORTIFY.$(call flavour-of,$(1)))) \
 	$(BASE_CPPFLAGS) $(CPPFLAGS) $(CFLAGS) $(call pkg-cflags,$(PKGS.$(call folder-of,$(2))))
 
 # V=1 shows each command as it is run, which is what readers of a package's build log look for.
@@ -179,19 +176,20 @@ SHOW = $(if $(filter-out 0,$(V)),,@printf '  %-6s %s\n' '$(1)' '$(2)';)
 # ---------------------------------------------------------------------------------------------
 # What there is to build
 
-library-src = $(filter-out $(MAIN.$(1)) $(NOT.$(1)),$(foreach f,$(or $(FOLDERS.$(1)),qarbd/$(1)),$(wildcard $(f)/*.c $(f)/*/*.c)))
-# Files of the shell by their names alone.
-shell-src = $(wildcard $(1:%=qarbd/shell/*/%.c))
+library-src = $(filter-out $(MAIN.$(1)) $(NOT.$(1)),$(foreach f,$(or $(FOLDERS.$(1)),lib/$(1)),$(wildcard $(f)/*.c $(f)/*/*.c)))
+FOLDERS.daemon := qarbd
+FOLDERS.tool := qarbctl
+FOLDERS.witness := witness
 FOLDERS.bridge := fence-bridge
 FOLDERS.agent := fence-bridge/agent
 NOT.bridge := $(wildcard fence-bridge/agent/*.c)
 FOLDERS.crm := crm-snippets
 # The file with main() stays out of the library of its folder.
-MAIN.shell := $(wildcard qarbd/shell/main.c)
-MAIN.witness := $(wildcard qarbd/witness/main.c)
-MAIN.tool  := $(firstword $(wildcard qarbd/tool/main.c qarbd/tool/qarbctl.c))
+MAIN.daemon := $(wildcard qarbd/main.c)
+MAIN.witness := $(wildcard witness/main.c)
+MAIN.tool  := qarbctl/main.c
 
-ALL_PKGS := $(sort $(PKGS.qarbd/shell) $(PKGS.qarbd/tool))
+ALL_PKGS := $(sort $(PKGS.qarbd) $(PKGS.qarbctl))
 TEST_PKGS := $(ALL_PKGS) libxml-2.0 cmocka
 
 UNIT_SRCS := $(wildcard tests/unit/test_*.c)
@@ -200,7 +198,7 @@ FUZZ_SRCS := $(wildcard tests/fuzz/fuzz_*.c)
 FUZZ_HELPERS := $(filter-out $(FUZZ_SRCS),$(wildcard tests/fuzz/*.c))
 SIM_SRCS  := $(wildcard tests/sim/*/*.c)
 # The witness decides in the simulator by its own code.
-SIM_JUDGE := qarbd/witness/judge.c
+SIM_JUDGE := witness/judge.c
 BENCH_SRCS := $(wildcard tests/bench/*.c)
 # Lab helpers: one program a file; shim_*.c are libraries for LD_PRELOAD, PARTS.PROGRAM are linked
 # into that program.
@@ -254,26 +252,24 @@ endef
 
 objs = $(patsubst %.c,$(BUILD)/$(1)/obj/%.o,$(2))
 DAEMON_ROOMS := $(filter-out tool,$(LINK_ORDER))
-TOOL_SHELL ?= blkdev
 
-# The tool may use of the shell its block-device access alone.
 define program_rules
-$(if $(MAIN.shell),$(call link_rule,$(1),qarbd,$(call objs,$(1),$(MAIN.shell)),$(DAEMON_ROOMS),$(ALL_PKGS)))
+$(if $(MAIN.daemon),$(call link_rule,$(1),qarbd,$(call objs,$(1),$(MAIN.daemon)),$(DAEMON_ROOMS),$(ALL_PKGS)))
 
-$(if $(MAIN.tool),$(call link_rule,$(1),qarbctl,$(call objs,$(1),$(MAIN.tool) $(call shell-src,$(TOOL_SHELL))),tool $(filter-out shell,$(DAEMON_ROOMS)),$(ALL_PKGS)))
+$(if $(MAIN.tool),$(call link_rule,$(1),qarbctl,$(call objs,$(1),$(MAIN.tool)),tool $(filter-out daemon,$(DAEMON_ROOMS)),$(ALL_PKGS)))
 
 $(if $(MAIN.bridge),$(call link_rule,$(1),qarb-fence-bridge,$(call objs,$(1),$(MAIN.bridge)),bridge client wire model base,$(PKGS.fence-bridge)))
 
 $(if $(MAIN.agent),$(call link_rule,$(1),fence_qarb,$(call objs,$(1),$(MAIN.agent)),agent client wire model base,$(PKGS.fence-bridge/agent)))
 
-$(if $(MAIN.crm),$(call link_rule,$(1),qarb-crm,$(call objs,$(1),$(MAIN.crm) $(call shell-src,$(CRM_SHELL))),crm bridge command wire model base,$(PKGS.crm-snippets)))
+$(if $(MAIN.crm),$(call link_rule,$(1),qarb-crm,$(call objs,$(1),$(MAIN.crm)),crm bridge config sys cli wire model base,$(PKGS.crm-snippets)))
 
 $(if $(SIM_SRCS),$(call link_rule,$(1),sim,$(call objs,$(1),$(SIM_SRCS) $(SIM_JUDGE)),core wire model base,))
 endef
 
 # A test of the pure libraries does not wait for the others to compile; it gets what its includes name.
 tests-including = $(if $(UNIT_SRCS),$(shell grep -lE '^\#include "$(1)/' $(UNIT_SRCS)))
-WORLDLY_TESTS := $(call tests-including,(qarbd/)?(shell|tool|client|command))
+WORLDLY_TESTS := $(call tests-including,(qarbd|qarbctl|client|cli|sys|config|disk)(/[a-z]+)?)
 AGENT_TESTS := $(call tests-including,fence-bridge/agent)
 BRIDGE_TESTS := $(filter-out $(AGENT_TESTS),$(call tests-including,fence-bridge))
 CRM_TESTS := $(call tests-including,crm-snippets)
@@ -281,7 +277,7 @@ CRM_TESTS := $(call tests-including,crm-snippets)
 WITNESS_TESTS := $(if $(UNIT_SRCS),$(shell grep -lF '"fixture_witness.h"' $(UNIT_SRCS)))
 unit-libraries = $(if $(filter $(BRIDGE_TESTS),$(1)),bridge client) $(if $(filter $(AGENT_TESTS),$(1)),agent client) \
 	$(if $(filter $(CRM_TESTS),$(1)),crm bridge) \
-	$(if $(filter $(WORLDLY_TESTS) $(CRM_TESTS),$(1)),tool shell client command) $(filter $(PURE),$(LINK_ORDER))
+	$(if $(filter $(WORLDLY_TESTS) $(CRM_TESTS),$(1)),tool daemon disk config sys client cli) $(filter $(PURE),$(LINK_ORDER))
 unit-pkgs = $(TEST_PKGS) $(if $(filter $(BRIDGE_TESTS),$(1)),$(PKGS.fence-bridge)) \
 	$(if $(filter $(CRM_TESTS),$(1)),$(PKGS.crm-snippets))
 
@@ -296,8 +292,8 @@ LDFLAGS.nbdkit-qarb-plugin.so := -shared -Wl,--exclude-libs,ALL
 WITNESS := $(BUILD)/witness/qarb-witness $(BUILD)/witness/nbdkit-qarb-plugin.so
 define witness_rules
 $(call variant_rules,witness)
-$(call link_rule,witness,qarb-witness,$(call objs,witness,$(MAIN.witness)),witness command wire model base,)
-$(call link_rule,witness,nbdkit-qarb-plugin.so,$(call objs,witness,qarbd/witness/plugin.c),witness wire model base,)
+$(call link_rule,witness,qarb-witness,$(call objs,witness,$(MAIN.witness)),witness cli wire model base,)
+$(call link_rule,witness,nbdkit-qarb-plugin.so,$(call objs,witness,witness/plugin.c),witness wire model base,)
 endef
 $(eval $(witness_rules))
 
@@ -306,9 +302,9 @@ LINTED := lint-gcc lint-clang lint-gcc-mutants lint-clang-mutants
 $(foreach v,$(VARIANTS) msan-mutants clang-mutants fast fast8 fuzz fuzzcov fuzzmsan $(LINTED),$(eval $(call variant_rules,$(v))))
 $(foreach v,$(VARIANTS) msan-mutants clang-mutants fast fast8,$(eval $(call program_rules,$(v))))
 $(foreach v,$(VARIANTS),$(eval $(call unit_rules,$(v))))
-# FUZZ_SHELL.<program>: files of the shell that it needs besides the pure libraries.
+# FUZZ_EXTRA.<program>: source files that it needs in addition to the libraries.
 $(foreach v,fuzz fuzzcov fuzzmsan,$(foreach f,$(FUZZ_SRCS),$(eval $(call link_rule,$(v),$(basename $(notdir $(f))),$(call \
-	objs,$(v),$(f) $(FUZZ_HELPERS) $(call shell-src,$(FUZZ_SHELL.$(basename $(notdir $(f)))))),core wire model base,))))
+	objs,$(v),$(f) $(FUZZ_HELPERS) $(FUZZ_EXTRA.$(basename $(notdir $(f))))),config sys core wire model base,))))
 $(foreach v,release debug,$(foreach b,$(BENCH_SRCS),$(eval $(call link_rule,$(v),bench/$(basename \
 	$(notdir $(b))),$(call objs,$(v),$(b)),$(LINK_ORDER),$(TEST_PKGS)))))
 $(foreach v,release debug,$(foreach p,$(LAB_PROGS),$(eval $(call link_rule,$(v),cts/$(basename \
@@ -329,7 +325,7 @@ $(BUILD)/include/qarb-commit.h: FORCE
 
 # Every source is compiled by both compilers with warnings as errors (core and wire also under gcc's
 # analyzer), and looked at by clang-tidy when it or a header of its changed.
-LINT_SRCS := $(wildcard qarbd/*/*.c qarbd/*/*/*.c fence-bridge/*.c fence-bridge/*/*.c crm-snippets/*.c crm-snippets/*/*.c tests/unit/*.c tests/bench/*.c) $(LAB_SRCS) \
+LINT_SRCS := $(wildcard lib/*/*.c lib/*/*/*.c qarbd/*.c qarbd/*/*.c qarbctl/*.c qarbctl/*/*.c witness/*.c fence-bridge/*.c fence-bridge/*/*.c crm-snippets/*.c crm-snippets/*/*.c tests/unit/*.c tests/bench/*.c) $(LAB_SRCS) \
 	$(PARTS.labaudit)
 lint-objects := $(foreach v,lint-gcc lint-clang,$(call objs,$(v),$(LINT_SRCS)) $(call \
 	objs,$(v)-mutants,$(SIM_SRCS))) $(call objs,lint-clang,$(FUZZ_SRCS) $(FUZZ_HELPERS))
@@ -368,14 +364,12 @@ test-pkgs-present:
 $(foreach v,$(VARIANTS) $(LINTED),$(call objs,$(v),$(UNIT_SRCS) $(UNIT_HELPERS))): | unit-pkgs-present
 $(foreach v,$(VARIANTS) $(LINTED),$(call objs,$(v),$(BENCH_SRCS) $(LAB_SRCS))): | test-pkgs-present
 
--include $(wildcard $(BUILD)/*/obj/qarbd/*/*.d $(BUILD)/*/obj/qarbd/*/*/*.d $(BUILD)/*/obj/tests/*/*.d $(BUILD)/*/obj/tests/*/*/*.d \
-	$(BUILD)/*/obj/fence-bridge/*.d $(BUILD)/*/obj/fence-bridge/*/*.d $(BUILD)/*/obj/crm-snippets/*.d \
-	$(BUILD)/*/obj/crm-snippets/*/*.d)
+-include $(wildcard $(BUILD)/*/obj/*/*.d $(BUILD)/*/obj/*/*/*.d $(BUILD)/*/obj/*/*/*/*.d)
 
 # ---------------------------------------------------------------------------------------------
 # Targets
 
-all-programs = $(if $(MAIN.shell),$(BUILD)/$(1)/qarbd) $(if $(MAIN.tool),$(BUILD)/$(1)/qarbctl) \
+all-programs = $(if $(MAIN.daemon),$(BUILD)/$(1)/qarbd) $(if $(MAIN.tool),$(BUILD)/$(1)/qarbctl) \
 	$(if $(MAIN.bridge),$(BUILD)/$(1)/qarb-fence-bridge) $(if $(MAIN.agent),$(BUILD)/$(1)/fence_qarb) \
 	$(if $(MAIN.crm),$(BUILD)/$(1)/qarb-crm)
 programs = $(filter-out $(LEFT_OUT),$(call all-programs,$(1)))

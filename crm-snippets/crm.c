@@ -12,7 +12,7 @@
 #include "crm-snippets/schema.h"
 #include "crm-snippets/scratch.h"
 #include "crm-snippets/text.h"
-#include "shell/config/confile.h"
+#include "config/confile.h"
 
 static void say(const char *format, va_list ap) __attribute__((format(printf, 1, 0)));
 

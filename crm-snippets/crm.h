@@ -7,7 +7,7 @@
 
 #include <libxml/parser.h>
 
-#include "command/command.h"
+#include "cli/command.h"
 #include "crm-snippets/facts.h"
 
 /* Exit codes of check, beside those of all programs. */

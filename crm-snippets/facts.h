@@ -15,7 +15,7 @@
 
 #include "base/rc.h"
 #include "fence-bridge/cibvalue.h"
-#include "shell/config/config.h"
+#include "config/config.h"
 
 enum { SCORE_INFINITY = CIBVALUE_INFINITY };
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "command/emit.h"
+#include "cli/emit.h"
 #include "crm-snippets/facts.h"
 #include "crm-snippets/text.h"
 

@@ -5,7 +5,7 @@
 
 #include <stddef.h>
 
-#include "command/command.h"
+#include "cli/command.h"
 
 enum severity { SEVERITY_INFO = 0, SEVERITY_WARNING, SEVERITY_ERROR };
 

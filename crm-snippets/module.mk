@@ -3,7 +3,6 @@
 # exit codes and the upgrade of old schemas are libcrmcommon's, whose pkg-config name is "pacemaker".
 PKGS.crm-snippets := pacemaker libxml-2.0
 PKGS.crm-snippets/rules := pacemaker libxml-2.0
-CRM_SHELL := config config_arbiter config_check config_evict confile
 # libxml2's BAD_CAST casts away const, which clang judges where it is used.
 CFLAGS.crm-snippets := -Wno-cast-qual
 CFLAGS.crm-snippets/rules := -Wno-cast-qual

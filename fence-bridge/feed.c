@@ -5,7 +5,7 @@
 #include <qb/qbipcc.h>
 #include <string.h>
 
-#include "client/dial.h"
+#include "client/ipc_connect.h"
 
 enum { FEED_WAIT_MS = 1000 };
 

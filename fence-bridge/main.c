@@ -19,7 +19,7 @@
 #include "fence-bridge/feed.h"
 #include "fence-bridge/fencer.h"
 #include "fence-bridge/now.h"
-#include "fence-bridge/say.h"
+#include "fence-bridge/log.h"
 #include "fence-bridge/serving.h"
 
 enum {

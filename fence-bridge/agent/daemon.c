@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "client/ask.h"
+#include "client/ipc_request.h"
 
 enum { DAEMON_WAIT_MS = 3000 };
 

@@ -10,8 +10,8 @@
 #include <string.h>
 
 #include "model/timing.h"
-#include "shell/config/confile.h"
-#include "shell/config/config.h"
+#include "config/confile.h"
+#include "config/config.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -10,8 +10,8 @@
 
 #include "base/bytes.h"
 #include "client/peer.h"
-#include "shell/service/hellocpg.h"
-#include "shell/shared/corocall.h"
+#include "qarbd/service/hellocpg.h"
+#include "qarbd/shared/corocall.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

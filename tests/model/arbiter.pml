@@ -2,7 +2,7 @@
 /*
  * model: one disk, three nodes, the register, casting and the change of a grant, without time
  * (doc/protocol.md sections 1 to 5 and 14).  README.md beside this file names for each step the
- * function of qarbd/core that it stands for, and what was left out.
+ * function of lib/core that it stands for, and what was left out.
  *
  * Bounds and variants, by -D:
  *   NODES    2 or 3

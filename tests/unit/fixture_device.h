@@ -17,7 +17,7 @@
 #include <unistd.h>
 
 #include "fixture_skip.h"
-#include "shell/disk/blkdev.h"
+#include "disk/blkdev.h"
 
 static char fixture_folder[200];
 

@@ -8,7 +8,7 @@
 
 #include "fixture_arb.h"
 #include "fixture_tool.h"
-#include "tool/status/why.h"
+#include "qarbctl/status/why.h"
 
 static struct ipc_response shown;
 

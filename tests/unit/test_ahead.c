@@ -282,7 +282,7 @@ static void a_successor_gives_the_long_hold_back(void **state)
 	free(l);
 }
 
-/* A daemon that exits without polling "no" requests this first (shell/guardian/guardian.c). */
+/* A daemon that exits without polling "no" requests this first (qarbd/supervisor/supervisor.c). */
 static void a_long_hold_ends_with_the_vote_kept(void **state)
 {
 	struct lab *l = left_alone();

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The program that runs when an arbiter is lost, and when it is back (shell/checker/arbhook.h). */
+/* The program that runs when an arbiter is lost, and when it is back (qarbd/checks/arbhook.h). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -12,9 +12,9 @@
 #include <cmocka.h>
 
 #include "fixture_device.h"
-#include "shell/checker/arbhook.h"
-#include "shell/shared/clock.h"
-#include "shell/shared/say.h"
+#include "qarbd/checks/arbhook.h"
+#include "sys/clock.h"
+#include "qarbd/shared/log.h"
 
 enum { ARBITERS = 3, END_MS = 20000 };
 

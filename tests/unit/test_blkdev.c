@@ -8,7 +8,7 @@
 
 #include "fixture_disk.h"
 #include "fixture_sysfs.h"
-#include "shell/disk/blkdev.h"
+#include "disk/blkdev.h"
 
 static char path[BLKDEV_PATH_SIZE];
 static const struct blkdev_known unknown;

@@ -9,7 +9,7 @@
 #include <sys/sysmacros.h>
 
 #include "fixture_sysfs.h"
-#include "shell/disk/blkstack.h"
+#include "disk/blkstack.h"
 
 /*
  * A sysfs of our own, laid out as the kernel's: the folder of a device is below devices/, that of a

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl check`: each configuration has one deliberate fault, and one line must name it. */
 #include "fixture_tool.h"
-#include "shell/config/samedisk.h"
-#include "tool/shared/ctl.h"
+#include "config/samedisk.h"
+#include "qarbctl/shared/ctl.h"
 
 /* A regular file may be a quorum disk, and every machine has this one. */
 #define A_FILE "/proc/version"

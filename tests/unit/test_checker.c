@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The process that runs checks when they are due (shell/checker/checker.h). */
+/* The process that runs checks when they are due (qarbd/checks/checker.h). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -12,9 +12,9 @@
 #include <cmocka.h>
 
 #include "fixture_device.h"
-#include "shell/checker/checker.h"
-#include "shell/shared/clock.h"
-#include "shell/shared/say.h"
+#include "qarbd/checks/checker.h"
+#include "sys/clock.h"
+#include "qarbd/shared/log.h"
 
 static struct shm *m;
 static struct checker c;

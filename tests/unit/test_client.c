@@ -3,7 +3,7 @@
 
 #include "fixture_tool.h"
 #include "tests/unit/fixture_firstd.h"
-#include "tool/shared/ctl.h"
+#include "qarbctl/shared/ctl.h"
 
 static struct ipc_response response;
 

@@ -12,14 +12,14 @@
 
 #include <cmocka.h>
 
-#include "shell/service/cluster.h"
-#include "shell/shared/clock.h"
-#include "shell/config/confmap.h"
-#include "shell/config/configured.h"
-#include "shell/service/hellocpg.h"
-#include "shell/guardian/nowayout.h"
-#include "shell/shared/say.h"
-#include "shell/config/sbdfile.h"
+#include "qarbd/service/cluster.h"
+#include "sys/clock.h"
+#include "qarbd/service/confmap.h"
+#include "qarbd/service/configured.h"
+#include "qarbd/service/hellocpg.h"
+#include "config/nowayout.h"
+#include "qarbd/shared/log.h"
+#include "config/sbdfile.h"
 
 enum { ANSWER_MS = 20000 };
 

@@ -3,7 +3,7 @@
 #include "fixture_tool.h"
 
 #include "base/number.h"
-#include "command/command.h"
+#include "cli/command.h"
 
 static void a_number_is_digits_alone(void **state)
 {

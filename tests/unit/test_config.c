@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "model/timing.h"
-#include "shell/config/config_check.h"
+#include "config/config_check.h"
 
 static struct config_items items;
 static struct config_problems problems;

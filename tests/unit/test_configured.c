@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "shell/config/configured.h"
+#include "qarbd/service/configured.h"
 
 static char folder[64];
 

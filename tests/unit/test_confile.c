@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "shell/config/confile.h"
+#include "config/confile.h"
 
 static struct config_items items;
 static char error[200];

@@ -11,7 +11,7 @@
 #include <cmocka.h>
 #include <corosync/cmap.h>
 
-#include "shell/config/confmap.h"
+#include "qarbd/service/confmap.h"
 
 /* A map of a few keys; of one of them no value can be had. */
 static const struct {

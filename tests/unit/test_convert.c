@@ -7,7 +7,7 @@
 #include <glob.h>
 
 #include "fixture_tool.h"
-#include "tool/shared/ctl.h"
+#include "qarbctl/shared/ctl.h"
 
 #define SAMPLES "tests/golden/convert/"
 

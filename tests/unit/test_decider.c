@@ -12,9 +12,9 @@
 #include <unistd.h>
 
 #include "model/timing.h"
-#include "shell/decider/decider.h"
-#include "shell/shared/clock.h"
-#include "shell/shared/say.h"
+#include "qarbd/decider/decider.h"
+#include "sys/clock.h"
+#include "qarbd/shared/log.h"
 
 static struct shm *shm;
 static pid_t decider_pid;

@@ -5,7 +5,7 @@
 
 #include "fixture_disk.h"
 #include "fixture_tool.h"
-#include "tool/disk/disk.h"
+#include "qarbctl/disk/disk.h"
 
 static char path[BLKDEV_PATH_SIZE];
 

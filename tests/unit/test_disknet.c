@@ -3,8 +3,8 @@
 #include "fixture_tool.h"
 
 #include "fixture_witness.h"
-#include "shell/disk/blknet.h"
-#include "tool/disk/disk.h"
+#include "disk/blknet.h"
+#include "qarbctl/disk/disk.h"
 
 static char keys[BLKDEV_PATH_SIZE + 8];
 static char target[BLKDEV_PATH_SIZE];

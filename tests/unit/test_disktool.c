@@ -7,8 +7,8 @@
 
 #include "fixture_disk.h"
 #include "fixture_tool.h"
-#include "tool/disk/disk.h"
-#include "command/emit.h"
+#include "qarbctl/disk/disk.h"
+#include "cli/emit.h"
 
 static char path[BLKDEV_PATH_SIZE];
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fixture_tool.h"
-#include "command/emit.h"
+#include "cli/emit.h"
 
 static const char *shown;
 

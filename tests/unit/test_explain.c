@@ -2,8 +2,8 @@
 /* `qarbctl explain`: for every split the deciding code has the same winner as the ranking of
  * doc/protocol.md, which is written a second time here. */
 #include "fixture_tool.h"
-#include "tool/shared/ctl.h"
-#include "tool/explain/explain.h"
+#include "qarbctl/shared/ctl.h"
+#include "qarbctl/explain/explain.h"
 
 static void cluster(uint32_t nodes, const char *qarb, const char *more_device)
 {

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The configuration of the checks of a node's fitness, and `qarbctl heuristics --run`. */
 #include "fixture_tool.h"
-#include "shell/config/argwords.h"
-#include "shell/config/confile.h"
-#include "tool/shared/ctl.h"
+#include "sys/argwords.h"
+#include "config/confile.h"
+#include "qarbctl/shared/ctl.h"
 
 static const char before[] = "totem {\n version: 2\n cluster_name: demo\n token: 1000\n}\n"
 			     "nodelist {\n node {\n  nodeid: 1\n  name: a\n }\n"

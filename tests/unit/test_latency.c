@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "shell/disk/latency.h"
+#include "qarbd/worker/latency.h"
 
 static struct latency latency;
 

@@ -8,7 +8,7 @@
 #include <sys/prctl.h>
 #include <sys/wait.h>
 
-#include "shell/guardian/lock.h"
+#include "qarbd/supervisor/lock.h"
 
 enum { TAKEN = 100 };
 

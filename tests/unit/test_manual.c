@@ -4,7 +4,7 @@
 #include <ctype.h>
 
 #include "fixture_status.h"
-#include "tool/status/statustext.h"
+#include "qarbctl/status/statustext.h"
 
 static const char command[] = "\n    # qarbctl status\n";
 

@@ -4,7 +4,7 @@
 #include <sys/stat.h>
 
 #include "fixture_status.h"
-#include "tool/status/statustext.h"
+#include "qarbctl/status/statustext.h"
 
 static char said[4096];
 

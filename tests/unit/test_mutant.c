@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 /* The unit is compiled in here, so that it is tested in builds that hold no faults. */
-#include "../../qarbd/base/mutant.c"
+#include "lib/base/mutant.c"
 
 static int faulty(void)
 {

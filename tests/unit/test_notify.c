@@ -12,7 +12,7 @@
 
 #include <cmocka.h>
 
-#include "shell/guardian/notify.h"
+#include "qarbd/supervisor/notify.h"
 
 /* The service manager's socket. */
 static int manager = -1;

@@ -6,8 +6,8 @@
 #include <linux/watchdog.h>
 #include <sys/ioctl.h>
 
-#include "shell/guardian/nowayout.h"
-#include "shell/guardian/watchdog.h"
+#include "config/nowayout.h"
+#include "qarbd/supervisor/watchdog.h"
 
 static struct config_problems warnings;
 static struct config config;

@@ -8,13 +8,13 @@
 #include <cmocka.h>
 
 #include "client/peer.h"
-#include "shell/config/confmap.h"
-#include "shell/service/hellocpg.h"
-#include "shell/voter/hostlife.h"
-#include "shell/voter/vq.h"
+#include "qarbd/service/confmap.h"
+#include "qarbd/service/hellocpg.h"
+#include "qarbd/voter/corosync_instance.h"
+#include "qarbd/voter/vq.h"
 #include "tests/unit/fixture_stranger.h"
-#include "tool/disk/disk.h"
-#include "tool/shared/totem.h"
+#include "qarbctl/disk/disk.h"
+#include "qarbctl/shared/totem.h"
 
 static enum rc connect_votes(void)
 {

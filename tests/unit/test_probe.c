@@ -3,8 +3,8 @@
  * calculations. */
 #include "fixture_disk.h"
 #include "fixture_tool.h"
-#include "tool/disk/disk.h"
-#include "tool/disk/disk_latency.h"
+#include "qarbctl/disk/disk.h"
+#include "qarbctl/disk/disk_latency.h"
 
 static char path[BLKDEV_PATH_SIZE];
 static uint8_t before[1024 * 1024];

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "shell/shared/proc.h"
+#include "qarbd/shared/proc.h"
 
 static bool ignored(int number)
 {

@@ -10,8 +10,8 @@
 #include <pthread.h>
 #include <sched.h>
 
-#include "shell/shared/latest.h"
-#include "shell/shared/queue.h"
+#include "qarbd/shared/latest.h"
+#include "qarbd/shared/queue.h"
 
 enum { ROUNDS = 200000 };
 

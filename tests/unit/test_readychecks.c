@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The checks that come with qarb (qarbd/checks/qarb-check), called in the same way as by the
+/* The checks that come with qarb (agents/qarb-check), called in the same way as by the
  * daemon. */
 #include <arpa/inet.h>
 #include <netinet/in.h>
@@ -27,7 +27,7 @@ static int check(const char *words)
 	FILE *f;
 	int status;
 
-	(void)snprintf(line, sizeof(line), "sh qarbd/checks/qarb-check %s 2>&1", words);
+	(void)snprintf(line, sizeof(line), "sh agents/qarb-check %s 2>&1", words);
 	f = popen(line, "re");
 	assert_non_null(f);
 	said[fread(said, 1, sizeof(said) - 1, f)] = 0;

@@ -10,9 +10,9 @@
 
 #include "fixture_tool.h"
 
-#include "shell/shared/clock.h"
-#include "shell/service/recorder.h"
-#include "tool/shared/ctl.h"
+#include "sys/clock.h"
+#include "qarbd/service/recorder.h"
+#include "qarbctl/shared/ctl.h"
 
 static struct shm *m;
 static uint64_t day_ms;

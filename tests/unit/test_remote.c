@@ -9,11 +9,11 @@
 #include "fixture_tool.h"
 
 #include "fixture_witness.h"
-#include "shell/disk/blknet.h"
-#include "shell/shared/clock.h"
-#include "shell/shared/say.h"
-#include "shell/disk/worker.h"
-#include "tool/disk/disk.h"
+#include "disk/blknet.h"
+#include "sys/clock.h"
+#include "qarbd/shared/log.h"
+#include "qarbd/worker/worker.h"
+#include "qarbctl/disk/disk.h"
 
 static struct shm *shm;
 static struct config config;

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "shell/service/render.h"
+#include "qarbd/service/render.h"
 
 static char line[512];
 

@@ -3,12 +3,12 @@
  * result. */
 #include <corosync/cmap.h>
 
-#include "client/mapdial.h"
+#include "client/cmap_connect.h"
 #include "fixture_arb.h"
 #include "fixture_disk.h"
 #include "fixture_tool.h"
-#include "tool/disk/disk.h"
-#include "tool/disk/disk_repair.h"
+#include "qarbctl/disk/disk.h"
+#include "qarbctl/disk/disk_repair.h"
 
 static char path[BLKDEV_PATH_SIZE];
 

@@ -3,7 +3,7 @@
 
 #include "fixture_tool.h"
 #include "tests/unit/fixture_ipc.h"
-#include "tool/shared/ctl.h"
+#include "qarbctl/shared/ctl.h"
 
 static const char secret_conf[] =
 	"totem {\n cluster_name: demo\n keyfile: /etc/corosync/authkey\n key: planted-one\n}\n"

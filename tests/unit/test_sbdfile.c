@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* sbd's settings, as `qarbctl check` and the daemon read them. */
 #include "fixture_tool.h"
-#include "shell/config/sbdfile.h"
+#include "config/sbdfile.h"
 
 static struct config_problems warnings;
 static char path[BLKDEV_PATH_SIZE];

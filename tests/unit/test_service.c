@@ -16,11 +16,11 @@
 #include <cmocka.h>
 #include <qb/qbloop.h>
 
-#include "shell/service/cluster.h"
-#include "shell/service/recorder.h"
-#include "shell/service/service.h"
-#include "shell/service/svcipc.h"
-#include "shell/service/svclog.h"
+#include "qarbd/service/cluster.h"
+#include "qarbd/service/recorder.h"
+#include "qarbd/service/service.h"
+#include "qarbd/service/ipc_server.h"
+#include "qarbd/service/log_sink.h"
 
 static struct shm *m;
 static char *log_text; /* shared: each service is a process of its own */

@@ -2,7 +2,7 @@
 /* `qarbctl status`: its text for real states, and that its forms for programs keep to
  * their schemas. */
 #include "fixture_status.h"
-#include "tool/status/why.h"
+#include "qarbctl/status/why.h"
 
 static const uint32_t first[] = { 1 };
 static const uint32_t both[] = { 1, 2 };

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "shell/service/throttle.h"
+#include "qarbd/service/throttle.h"
 
 static struct throttle t;
 

@@ -4,7 +4,7 @@
 #include <time.h>
 
 #include "fixture_tool.h"
-#include "tool/timeline/timeline.h"
+#include "qarbctl/timeline/timeline.h"
 
 #define EVENT(type, now) "event " type " now=" now " entropy=0x1 arbiter=0"
 #define NOTE(id) "action note arbiter=0 token=0 id=" id

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl timing`: the times that it suggests, and its text about those in force. */
 #include "fixture_tool.h"
-#include "tool/shared/ctl.h"
-#include "tool/timing/times.h"
+#include "qarbctl/shared/ctl.h"
+#include "qarbctl/timing/times.h"
 
 static void a_token_has_its_times(void **state)
 {

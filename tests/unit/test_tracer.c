@@ -11,8 +11,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "shell/decider/tracer.h"
-#include "tool/shared/ctl.h"
+#include "qarbd/decider/tracer.h"
+#include "qarbctl/shared/ctl.h"
 
 static struct shm *shm;
 static struct tracer *tracer;

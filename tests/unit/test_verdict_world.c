@@ -15,7 +15,7 @@
 #include <cmocka.h>
 
 #include "fence-bridge/agent/verdict.h"
-#include "qarbd/model/timing.h"
+#include "model/timing.h"
 
 enum {
 	TARGET = 2,
@@ -92,7 +92,7 @@ struct weather {
 	bool poison_works;
 };
 
-/* What the agent's daemon knows about one disk (qarbd/core/liveness.c). */
+/* What the agent's daemon knows about one disk (lib/core/liveness.c). */
 struct seen {
 	bool path, read, alive;
 	struct image image;
@@ -215,7 +215,7 @@ static void target_beat(void)
 }
 
 /* An orderly stop disarms the watchdog when the slots publish that
- * (qarbd/shell/guardian/guardian.c). */
+ * (qarbd/supervisor/supervisor.c). */
 static void target_stop(void)
 {
 	struct target *t = &world.target;

@@ -17,12 +17,12 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "shell/shared/clock.h"
-#include "shell/voter/hostlife.h"
-#include "shell/shared/say.h"
-#include "shell/voter/ringtest.h"
-#include "shell/voter/voter.h"
-#include "shell/voter/vq.h"
+#include "sys/clock.h"
+#include "qarbd/voter/corosync_instance.h"
+#include "qarbd/shared/log.h"
+#include "qarbd/voter/ringtest.h"
+#include "qarbd/voter/voter.h"
+#include "qarbd/voter/vq.h"
 
 enum {
 	REFUSE_VOTES = 1 << 20,

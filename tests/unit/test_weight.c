@@ -3,7 +3,7 @@
  * whatever a name contains. */
 #include "fixture_tool.h"
 #include "tests/unit/fixture_stranger.h"
-#include "tool/shared/ctl.h"
+#include "qarbctl/shared/ctl.h"
 
 static void a_number_below_zero_is_no_option(void **state)
 {

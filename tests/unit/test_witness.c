@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "fixture_witness.h"
-#include "shell/disk/blkdev.h"
+#include "disk/blkdev.h"
 
 #define NODE1 "demo/node/1/0000000000000001"
 #define NODE1_AGAIN "demo/node/1/0000000000000002"

@@ -6,9 +6,9 @@
 #include <time.h>
 
 #include "fixture_tool.h"
-#include "shell/shared/say.h"
-#include "shell/disk/worker.h"
-#include "tool/disk/disk.h"
+#include "qarbd/shared/log.h"
+#include "qarbd/worker/worker.h"
+#include "qarbctl/disk/disk.h"
 
 enum { ROUNDS = 20 };
 

@@ -5,7 +5,7 @@
 #include "base/check.h"
 #include "tests/sim/world/world.h"
 
-/* As in shell/disk/remote.c. */
+/* As in qarbd/worker/remote.c. */
 enum {
 	REPLY_MS = 50,
 	REPLY_MAX_MS = 2000,

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim: the witness itself.  Its own code, qarbd/witness/judge.c, judges whether it takes a block:
+ * sim: the witness itself.  Its own code, witness/judge.c, judges whether it takes a block:
  * always when the block is not plainly a newer one, and otherwise for a sample.  The order of a
- * node's connections is that of qarbd/witness/session.c.
+ * node's connections is that of witness/session.c.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/command.h"
+
+#include <errno.h>
+#include <getopt.h>
+#include <inttypes.h>
+#include <stdarg.h>
+#include <string.h>
+
+#include "base/check.h"
+#include "base/number.h"
+
+/* What getopt_long() returns for the first option of a table; letters are below. */
+enum { COMMAND_FIRST = 256 };
+
+const char *command_program = "qarbctl";
+
+__attribute__((format(printf, 2, 0))) static void command_print(const char *before,
+								const char *format, va_list ap)
+{
+	(void)fprintf(stderr, "%s: %s", command_program, before);
+	(void)vfprintf(stderr, format, ap);
+	(void)fputc('\n', stderr);
+}
+
+int command_refuse(int exit_code, const char *format, ...)
+{
+	va_list ap;
+
+	va_start(ap, format);
+	command_print("", format, ap);
+	va_end(ap);
+	return exit_code;
+}
+
+void command_warn(const char *format, ...)
+{
+	va_list ap;
+
+	va_start(ap, format);
+	command_print("warning: ", format, ap);
+	va_end(ap);
+}
+
+/* A wrong word, between two parts of a sentence.  returns: the exit code. */
+static int command_misused(const char *name, const char *before, const char *word,
+			   const char *behind)
+{
+	return command_refuse(COMMAND_USAGE, "%s%s%s (see '%s %s%s--help')", before, word, behind,
+			      command_program, name, name[0] != 0 ? " " : "");
+}
+
+/* returns: the exit code if the value is not allowed. */
+static int command_take(const struct command_option *o, const char *value)
+{
+	static const char *const forms[] = { "text", "json", "xml", "prometheus", NULL };
+	const char *const *words = o->words != NULL ? o->words : forms;
+
+	if (o->flag != NULL) {
+		*o->flag = true;
+	} else if (o->text != NULL) {
+		*o->text = value;
+	} else if (o->list != NULL) {
+		if (o->list->count == o->most)
+			return command_refuse(COMMAND_USAGE,
+					      "--%s=%s: at most %" PRIu64 " are allowed", o->name,
+					      value, o->most);
+		o->list->value[o->list->count++] = value;
+	} else if (o->number != NULL) {
+		if (!number_read(value, o->most, o->number) || *o->number < o->least)
+			return command_refuse(COMMAND_USAGE,
+					      "--%s=%s: allowed is %" PRIu64 " to %" PRIu64,
+					      o->name, value, o->least, o->most);
+	} else {
+		int i = 0;
+
+		while (words[i] != NULL && strcmp(value, words[i]) != 0)
+			i++;
+		if (words[i] == NULL || strstr(o->allowed, value) == NULL)
+			return command_refuse(COMMAND_USAGE, "--%s=%s: allowed is %s", o->name,
+					      value, o->allowed);
+		if (o->word != NULL)
+			*o->word = i;
+		else
+			*o->form = (enum command_form)i;
+	}
+	return COMMAND_GO_ON;
+}
+
+/* The table as getopt_long() wants it. */
+static void command_describe(const struct command_option *o, struct option *longs, char *letters)
+{
+	*letters++ = ':'; /* reports a missing value by another code than an unknown option */
+	*letters++ = 'h';
+	for (int i = 0; o->name != NULL; o++, i++) {
+		int valued = o->flag == NULL ? required_argument : no_argument;
+
+		CHECK(i < COMMAND_OPTIONS_MAX);
+		*longs++ = (struct option){ o->name, valued, NULL, COMMAND_FIRST + i };
+		if (o->letter != 0)
+			*letters++ = o->letter;
+		if (o->letter != 0 && valued == required_argument)
+			*letters++ = ':';
+	}
+	*longs++ = (struct option){ "help", no_argument, NULL, 'h' };
+	*longs = (struct option){ 0 };
+	*letters = 0;
+}
+
+/* getopt_long() takes a word such as -1 for an option. */
+static const char *command_negative(int argc, char **argv)
+{
+	for (int i = 1; i < argc && strcmp(argv[i], "--") != 0; i++) {
+		if (argv[i][0] == '-' && argv[i - 1][0] != '-' && argv[i][1] != 0 &&
+		    argv[i][1 + strspn(argv[i] + 1, "0123456789")] == 0)
+			return argv[i];
+	}
+	return NULL;
+}
+
+/* in: code, of getopt_long(), which has just read `word`. */
+static int command_option(const struct command_line *c, int code, const char *word)
+{
+	const char letter[] = { '-', (char)optopt, 0 };
+	const struct command_option *o = c->options;
+
+	if (code == ':' || code == '?') {
+		if (optopt > 0 && optopt < COMMAND_FIRST)
+			word = letter;
+		if (code == ':' || optopt >= COMMAND_FIRST)
+			return command_misused(c->name, "'", word,
+					       code == ':' ? "' needs a value"
+							   : "': the option has no value");
+		return command_misused(c->name, "unknown option '", word, "'");
+	}
+	if (code >= COMMAND_FIRST)
+		o += code - COMMAND_FIRST;
+	else
+		while (o->letter != code)
+			o++;
+	if (o->unsafe && strcmp(word + 2, o->name) != 0)
+		return command_refuse(COMMAND_USAGE, "%s: --%s must be written out", word, o->name);
+	return command_take(o, optarg);
+}
+
+int command_read(const struct command_line *c, int *argc, char ***argv)
+{
+	struct option longs[COMMAND_OPTIONS_MAX + 2];
+	char letters[2 * COMMAND_OPTIONS_MAX + 3];
+	const char *negative = command_negative(*argc, *argv);
+	int exit_code = COMMAND_GO_ON;
+	int code;
+
+	if (negative != NULL)
+		return command_refuse(COMMAND_USAGE, "%s: a number below 0 is not allowed",
+				      negative);
+	command_describe(c->options, longs, letters);
+	optind = 0;
+	opterr = 0;
+	while (exit_code == COMMAND_GO_ON &&
+	       (code = getopt_long(*argc, *argv, letters, longs, NULL)) != -1) {
+		if (code == 'h') {
+			(void)fputs(c->help, stdout);
+			return COMMAND_DONE;
+		}
+		exit_code = command_option(c, code, (*argv)[optind - 1]);
+	}
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	*argc -= optind;
+	*argv += optind;
+	if (*argc > c->most)
+		return command_misused(c->name, "'", (*argv)[c->most], "' is a word too many");
+	if (*argc < c->least)
+		return command_misused(c->name, "", c->needed,
+				       c->most == 1 ? " is needed" : " are needed");
+	return COMMAND_GO_ON;
+}
+
+int command_choose(const struct command_choice *choices, const char *group, const char *help,
+		   int argc, char **argv)
+{
+	if (argc < 2) {
+		(void)fputs(help, stderr);
+		return COMMAND_USAGE;
+	}
+	if (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0) {
+		(void)fputs(help, stdout);
+		return COMMAND_DONE;
+	}
+	for (; choices->name != NULL; choices++)
+		if (strcmp(argv[1], choices->name) == 0)
+			return choices->run(argc - 1, argv + 1);
+	return command_misused(group, "unknown command '", argv[1], "'");
+}
+
+const char *command_word(const char *const *words, size_t count, uint32_t value)
+{
+	return value < count && words[value] != NULL ? words[value] : "?";
+}
+
+int command_end(int exit_code)
+{
+	bool failed = ferror(stdout) != 0;
+
+	errno = 0; /* the reason of an earlier failure is not known */
+	if (fflush(stdout) == 0 && !failed)
+		return exit_code;
+	(void)command_refuse(COMMAND_FAILED, "standard output: %s",
+			     errno != 0 ? strerror(errno) : "could not be written");
+	return exit_code == COMMAND_DONE ? COMMAND_FAILED : exit_code;
+}

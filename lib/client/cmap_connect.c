@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "client/cmap_connect.h"
+
+#include <corosync/cmap.h>
+
+#include "client/peer.h"
+
+static const char mapdial_name[] = "cmap";
+
+enum rc mapdial_open(uint64_t *handle)
+{
+	/* Check this first: the library waits for ever for a listener that does not answer. */
+	enum rc rc = peer_name_check(mapdial_name);
+	int fd = -1;
+
+	if (rc != RC_OK)
+		return rc;
+	if (cmap_initialize(handle) != CS_OK)
+		return RC_GONE;
+	rc = cmap_fd_get(*handle, &fd) == CS_OK ? peer_check(fd, mapdial_name) : RC_GONE;
+	if (rc != RC_OK)
+		(void)cmap_finalize(*handle);
+	return rc == RC_AGAIN ? RC_GONE : rc;
+}

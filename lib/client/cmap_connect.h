@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* client: connects to corosync's configuration map (cmap), if it is really corosync that listens.
+ */
+#ifndef QARB_CLIENT_CMAP_CONNECT_H
+#define QARB_CLIENT_CMAP_CONNECT_H
+
+#include <stdint.h>
+
+#include "base/rc.h"
+
+/* out: handle, a cmap_handle_t, for cmap_finalize(); undefined unless RC_OK.
+ * returns: RC_OK | RC_REFUSED: another user's process listens in the place of corosync | RC_GONE:
+ * no corosync answers. */
+RC_MUST_CHECK enum rc mapdial_open(uint64_t *handle);
+
+#endif

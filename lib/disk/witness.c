@@ -1,0 +1,505 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "disk/witness.h"
+
+#include <errno.h>
+#include <libnbd.h>
+#include <netdb.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/eventfd.h>
+#include <sys/socket.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "sys/clock.h"
+#include "disk/handshake.h"
+#include "wire/certdate.h"
+
+enum {
+	WITNESS_LOOK_MS = 50, /* how often a waiting call checks whether it must end */
+	WITNESS_SILENT_MS = 5000,
+	WITNESS_USER_SIZE = 64,
+};
+
+/* ---- names ---- */
+
+static void hosts_add(struct witness_hosts *hosts, const struct addrinfo *a)
+{
+	char *text;
+
+	if (hosts->count == WITNESS_ADDRESSES_MAX)
+		return;
+	text = hosts->address[hosts->count];
+	if (getnameinfo(a->ai_addr, a->ai_addrlen, text, WITNESS_ADDRESS_SIZE, NULL, 0,
+			NI_NUMERICHOST) != 0)
+		return;
+	for (uint32_t i = 0; i < hosts->count; i++) {
+		if (strcmp(hosts->address[i], text) == 0)
+			return;
+	}
+	hosts->count++;
+}
+
+enum rc witness_resolve(const struct witness_address *a, struct witness_hosts *hosts, char *why)
+{
+	struct addrinfo hints = { .ai_socktype = SOCK_STREAM };
+
+	hosts->count = 0;
+	why[0] = 0;
+	for (uint32_t i = 0; i < a->host_count; i++) {
+		struct addrinfo *list = NULL;
+		int error = getaddrinfo(a->host[i], NULL, &hints, &list);
+
+		if (error != 0)
+			(void)snprintf(why, WITNESS_WHY_SIZE, "host %s: %s", a->host[i],
+				       gai_strerror(error));
+		for (const struct addrinfo *one = list; one != NULL; one = one->ai_next)
+			hosts_add(hosts, one);
+		if (list != NULL)
+			freeaddrinfo(list);
+	}
+	return hosts->count != 0 ? RC_OK : RC_NOTFOUND;
+}
+
+/* ---- keys ---- */
+
+/* The first name in the file is the one that this node uses. */
+static bool keys_user(const char *path, char user[WITNESS_USER_SIZE])
+{
+	char line[WITNESS_USER_SIZE + 256] = "";
+	FILE *f = fopen(path, "re");
+
+	if (f == NULL)
+		return false;
+	if (fgets(line, sizeof(line), f) == NULL)
+		line[0] = 0;
+	(void)fclose(f);
+	if (strchr(line, ':') == NULL || line[0] == ':')
+		return false;
+	*strchr(line, ':') = 0;
+	return snprintf(user, WITNESS_USER_SIZE, "%s", line) < WITNESS_USER_SIZE;
+}
+
+/* With an expired certificate the witness would only break off the connection.
+ * out: why.
+ * returns: whether the certificate has expired. */
+static bool certificate_expired(const char *folder, char *why)
+{
+	char text[CERTDATE_FILE_MAX];
+	char path[256];
+	char date[16] = "";
+	int64_t from_s;
+	int64_t until_s;
+	size_t length;
+	struct tm tm;
+	FILE *f;
+
+	(void)snprintf(path, sizeof(path), "%s/client-cert.pem", folder);
+	f = fopen(path, "re");
+	if (f == NULL)
+		return false;
+	length = fread(text, 1, sizeof(text), f);
+	(void)fclose(f);
+	if (!certdate_read(text, length, &from_s, &until_s) || until_s >= (int64_t)time(NULL))
+		return false;
+	if (gmtime_r(&(time_t){ (time_t)until_s }, &tm) != NULL)
+		(void)strftime(date, sizeof(date), "%Y-%m-%d", &tm);
+	(void)snprintf(why, WITNESS_WHY_SIZE, "%s: this node's certificate expired on %s", path,
+		       date);
+	return true;
+}
+
+static bool use_keys(struct nbd_handle *h, const char *folder)
+{
+	char user[WITNESS_USER_SIZE];
+	char path[256];
+
+	if ((size_t)snprintf(path, sizeof(path), "%s/keys.psk", folder) < sizeof(path) &&
+	    keys_user(path, user))
+		return nbd_set_tls_psk_file(h, path) == 0 && nbd_set_tls_username(h, user) == 0;
+	(void)snprintf(path, sizeof(path), "%s/ca-cert.pem", folder);
+	return access(path, R_OK) == 0 && nbd_set_tls_certificates(h, folder) == 0 &&
+	       nbd_set_tls_verify_peer(h, true) == 0;
+}
+
+/* ---- connecting ---- */
+
+struct attempt {
+	struct nbd_handle *nbd; /* NULL: it has failed */
+	const char *address;
+	struct greeting greeting; /* begun when the machine at the other end has answered */
+};
+
+enum { ATTEMPTS_MAX = 2 * WITNESS_ADDRESSES_MAX }; /* the first ones, and those that ask again */
+
+/* Data on its way in a failed connection is of no use: drop it. */
+static void drop(struct nbd_handle *h)
+{
+	static const struct linger none = { .l_onoff = 1, .l_linger = 0 };
+	int fd = nbd_aio_get_fd(h);
+
+	if (fd >= 0)
+		(void)setsockopt(fd, SOL_SOCKET, SO_LINGER, &none, sizeof(none));
+	nbd_close(h);
+}
+
+static void drop_attempt(struct attempt *a)
+{
+	if (a->greeting.begun)
+		(void)greeting_end(&a->greeting);
+	if (a->nbd != NULL)
+		drop(a->nbd);
+	a->nbd = NULL;
+}
+
+static bool is_file(const char *folder, const char *name)
+{
+	char path[256];
+
+	(void)snprintf(path, sizeof(path), "%s/%s", folder, name);
+	return access(path, F_OK) == 0;
+}
+
+/* libnbd's messages name its functions. These texts name the key or setting to check. */
+static const char *explain(const char *text, bool psk)
+{
+	const struct {
+		const char *part;
+		const char *meaning;
+	} table[] = {
+		{ "Connection refused", "connection refused: no witness runs there: check host and "
+					"port" },
+		{ "server requires TLS", "the witness wants keys: tls: off is not for it" },
+		{ "refused TLS", "the witness has no keys: use tls: off, or start it without "
+				 "--tls=off" },
+		{ "certificate verification", "the certificate of the witness has expired, is of "
+					      "another authority, or does not "
+					      "name this address" },
+		{ "gnutls", psk ? "the witness does not know the keys of this node: copy its "
+				  "keys.psk again"
+				: "the witness does not know the certificate of this node, or it "
+				  "has expired" },
+		{ "opt_go", "the witness refuses the export: its log says why" },
+		{ "magic", "what answers is no witness: check host and port" },
+	};
+
+	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+		if (strstr(text, table[i].part) != NULL)
+			return table[i].meaning;
+	}
+	return text;
+}
+
+/* in: text, what libnbd says, or NULL. */
+static void fail(struct witness *w, const struct witness_asked *asked, struct attempt *a,
+		 const char *text)
+{
+	/* Always report the same address, so that the text can be compared with the
+	 * previous one. */
+	if (w->why_of == NULL || a->address <= w->why_of) {
+		w->why_of = a->address;
+		(void)snprintf(w->why, sizeof(w->why), "%s port %u: %s", a->address, asked->port,
+			       text != NULL ? explain(text, is_file(asked->keys, "keys.psk"))
+					    : "failed");
+	}
+	drop_attempt(a);
+}
+
+/* Give the address to libnbd, which then compares it with the certificate of the witness. If libnbd
+ * got a socket instead, it would verify nothing. */
+static void begin(struct witness *w, const struct witness_asked *asked, struct attempt *a)
+{
+	char name[EXPORTNAME_SIZE];
+	char port[16];
+
+	exportname_format(asked->name, name);
+	(void)snprintf(port, sizeof(port), "%u", asked->port);
+	a->nbd = nbd_create();
+	if (a->nbd == NULL) {
+		(void)snprintf(w->why, sizeof(w->why), "no memory");
+		return;
+	}
+	if (nbd_set_export_name(a->nbd, name) != 0 ||
+	    nbd_set_tls(a->nbd, asked->tls ? LIBNBD_TLS_REQUIRE : LIBNBD_TLS_DISABLE) != 0 ||
+	    (asked->tls && !use_keys(a->nbd, asked->keys)) ||
+	    nbd_aio_connect_tcp(a->nbd, a->address, port) != 0)
+		fail(w, asked, a, nbd_get_error());
+}
+
+/* Has the machine at the other end answered? */
+static bool is_heard(const struct attempt *a)
+{
+	struct sockaddr_storage peer;
+	socklen_t size = sizeof(peer);
+
+	return a->nbd != NULL &&
+	       getpeername(nbd_aio_get_fd(a->nbd), (struct sockaddr *)&peer, &size) == 0;
+}
+
+/* The machine at the other end has answered, or the attempt to connect has failed. */
+static void go_on(struct witness *w, const struct witness_asked *asked, struct attempt *a)
+{
+	if (is_heard(a)) {
+		w->heard = true;
+		if (!greeting_begin(&a->greeting, a->nbd, w->done_fd))
+			fail(w, asked, a, "no thread for the connection");
+	} else if (nbd_poll(a->nbd, 0) < 0 || nbd_aio_is_dead(a->nbd) == 1 ||
+		   nbd_aio_is_closed(a->nbd) == 1) {
+		fail(w, asked, a, nbd_get_error());
+	}
+}
+
+/* Send a second request to silent addresses, even if the first attempt is connected: the other end
+ * may have lost it. The first attempt goes on, because a path may just be slow. An address is given
+ * up when both attempts have failed. */
+static void ask_again(struct witness *w, const struct witness_asked *asked, struct attempt *list)
+{
+	struct attempt *second = list + asked->hosts->count;
+
+	for (uint32_t i = 0; i < asked->hosts->count; i++) {
+		if ((list[i].nbd == NULL && second[i].nbd == NULL) || list[i].greeting.begun ||
+		    second[i].greeting.begun)
+			continue;
+		drop_attempt(&second[i]);
+		begin(w, asked, &second[i]);
+	}
+}
+
+enum { DONE = ATTEMPTS_MAX }; /* the place of done_fd in the poll list */
+
+static void wait_some(struct witness *w, struct attempt *list, struct pollfd p[DONE + 1])
+{
+	eventfd_t count;
+
+	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++) {
+		bool waits = list[i].nbd != NULL && !list[i].greeting.begun;
+
+		p[i] = (struct pollfd){ .fd = waits ? nbd_aio_get_fd(list[i].nbd) : -1,
+					.events = POLLIN };
+	}
+	p[DONE] = (struct pollfd){ .fd = w->done_fd, .events = POLLIN };
+	if (poll(p, DONE + 1, WITNESS_LOOK_MS) > 0 && p[DONE].revents != 0)
+		(void)eventfd_read(w->done_fd, &count);
+}
+
+/* One look at all attempts.  out: left, how many go on.  returns: the one that is ready, or NULL.
+ */
+static struct attempt *look(struct witness *w, const struct witness_asked *asked,
+			    struct attempt *list, uint32_t *left)
+{
+	struct pollfd p[DONE + 1];
+
+	wait_some(w, list, p);
+	*left = 0;
+	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++) {
+		struct attempt *a = &list[i];
+
+		if (a->greeting.begun && atomic_load(&a->greeting.done)) {
+			if (greeting_end(&a->greeting))
+				return a;
+			fail(w, asked, a, a->greeting.why);
+		}
+		/* On the loopback device the greeting may be over before the first wait. */
+		if (a->nbd != NULL && !a->greeting.begun && nbd_aio_is_ready(a->nbd) == 1)
+			return a;
+		if (p[i].revents != 0)
+			go_on(w, asked, a);
+		*left += a->nbd != NULL;
+	}
+	return NULL;
+}
+
+static bool has_keys(struct witness *w, const struct witness_asked *asked)
+{
+	struct nbd_handle *h = nbd_create();
+	bool good = h != NULL && (!asked->tls || use_keys(h, asked->keys));
+
+	if (h != NULL)
+		nbd_close(h);
+	if (good && asked->tls && !is_file(asked->keys, "keys.psk") &&
+	    certificate_expired(asked->keys, w->why))
+		return false;
+	if (!good)
+		(void)snprintf(w->why, sizeof(w->why),
+			       "no keys in %s: copy keys.psk there from the witness", asked->keys);
+	return good;
+}
+
+/* returns: the attempt that is ready, NULL: none, in the time that is given. */
+static struct attempt *try_all(struct witness *w, const struct witness_asked *asked,
+			       struct attempt *list, bool *ending)
+{
+	uint64_t now_ms = clock_now_ms();
+	uint64_t end_ms = now_ms + asked->timeout_ms;
+	uint64_t again_ms = asked->again_ms != 0 ? now_ms + asked->again_ms : UINT64_MAX;
+	struct attempt *ready = NULL;
+	uint32_t left = 0;
+
+	memset(list, 0, ATTEMPTS_MAX * sizeof(*list));
+	for (uint32_t i = 0; i < asked->hosts->count; i++) {
+		list[i].address = asked->hosts->address[i];
+		list[asked->hosts->count + i].address = list[i].address;
+		begin(w, asked, &list[i]);
+		left += list[i].nbd != NULL;
+	}
+	while (ready == NULL && left != 0 && !*ending && now_ms < end_ms) {
+		if (now_ms >= again_ms) {
+			ask_again(w, asked, list);
+			again_ms = now_ms + asked->again_ms;
+		}
+		ready = look(w, asked, list, &left);
+		*ending = asked->must_end != NULL && asked->must_end(asked->context);
+		now_ms = clock_now_ms();
+	}
+	w->heard = w->heard && now_ms < end_ms;
+	return ready;
+}
+
+enum rc witness_connect(struct witness *w, const struct witness_asked *asked)
+{
+	struct attempt list[ATTEMPTS_MAX];
+	unsigned int silent_ms = WITNESS_SILENT_MS;
+	struct attempt *ready;
+	bool ending = false;
+
+	/* gnutls writes to a connection like to any file, and a closed connection
+	 * raises SIGPIPE. */
+	(void)signal(SIGPIPE, SIG_IGN);
+	w->why[0] = 0;
+	w->why_of = NULL;
+	w->nbd = NULL;
+	w->late = 0;
+	w->heard = false;
+	if (!has_keys(w, asked))
+		return RC_REFUSED;
+	w->done_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+	ready = try_all(w, asked, list, &ending);
+	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++) {
+		if (&list[i] != ready)
+			drop_attempt(&list[i]);
+	}
+	(void)close(w->done_fd);
+	if (ready != NULL) {
+		w->nbd = ready->nbd;
+		(void)setsockopt(nbd_aio_get_fd(w->nbd), IPPROTO_TCP, TCP_USER_TIMEOUT, &silent_ms,
+				 sizeof(silent_ms));
+		return RC_OK;
+	}
+	if (w->why[0] == 0)
+		(void)snprintf(w->why, sizeof(w->why), "%s port %u: no answer: check host and port",
+			       asked->hosts->address[0], asked->port);
+	return ending ? RC_GONE : RC_NOTFOUND;
+}
+
+void witness_close(struct witness *w)
+{
+	if (w->nbd != NULL && w->late == 0 && nbd_aio_is_ready(w->nbd) == 1 &&
+	    nbd_aio_disconnect(w->nbd, 0) == 0)
+		nbd_close(w->nbd);
+	else if (w->nbd != NULL)
+		drop(w->nbd);
+	w->nbd = NULL;
+	w->late = 0;
+}
+
+/* ---- blocks ---- */
+
+/* in: error, of the reply. */
+static enum rc refused(struct witness *w, int error)
+{
+	const char *text = NULL;
+	enum rc rc = RC_IO;
+
+	switch (error) {
+	case ESHUTDOWN:
+		text = "this connection is over: another one of this node, or another disk, has "
+		       "taken its place";
+		rc = RC_GONE;
+		break;
+	case EPERM:
+		text = "the witness refuses it: there is a quorum disk already";
+		rc = RC_REFUSED;
+		break;
+	case EINVAL:
+		text = "the witness refuses the block: its log says why";
+		rc = RC_REFUSED;
+		break;
+	case ENOSPC:
+		text = "no room on the witness: its log says whether its disk is full";
+		break;
+	default:
+		break;
+	}
+	(void)snprintf(w->why, sizeof(w->why), "%s",
+		       text != NULL ? text : "the witness cannot read or write its file");
+	return rc;
+}
+
+/* in: cookie, of a request that was sent, or -1. */
+static enum rc finish(struct witness *w, int64_t cookie, uint32_t timeout_ms)
+{
+	uint64_t now_ms = clock_now_ms();
+	uint64_t end_ms = now_ms + timeout_ms;
+	enum rc rc = RC_TIMEOUT;
+	int done = -1;
+	int error = 0;
+
+	while (cookie >= 0) {
+		done = nbd_aio_command_completed(w->nbd, (uint64_t)cookie);
+		if (done != 0 || now_ms >= end_ms)
+			break;
+		if (nbd_poll(w->nbd, (int)(end_ms - now_ms)) < 0)
+			cookie = done = -1;
+		now_ms = clock_now_ms();
+	}
+	if (done > 0)
+		return RC_OK;
+	if (done == 0) {
+		(void)snprintf(w->why, sizeof(w->why), "no answer in time");
+		w->late = cookie;
+	} else {
+		error = nbd_get_errno();
+		rc = nbd_aio_is_ready(w->nbd) == 1 ? refused(w, error) : RC_GONE;
+		if (nbd_aio_is_ready(w->nbd) != 1)
+			(void)snprintf(w->why, sizeof(w->why), "the connection is broken: %s",
+				       error != 0 ? strerror(error) : "closed by the witness");
+	}
+	if (rc == RC_GONE) {
+		drop(w->nbd);
+		w->nbd = NULL;
+	}
+	errno = error;
+	return rc;
+}
+
+bool witness_answered(struct witness *w)
+{
+	int64_t cookie = w->late;
+	enum rc rc;
+
+	w->late = 0;
+	rc = finish(w, nbd_poll(w->nbd, 0) < 0 ? -1 : cookie, 0);
+	if (rc != RC_OK && rc != RC_TIMEOUT)
+		witness_close(w);
+	return rc == RC_OK;
+}
+
+enum rc witness_write(struct witness *w, const void *data, size_t size, uint64_t offset,
+		      uint32_t timeout_ms)
+{
+	return finish(w,
+		      nbd_aio_pwrite(w->nbd, data, size, offset, NBD_NULL_COMPLETION,
+				     LIBNBD_CMD_FLAG_FUA),
+		      timeout_ms);
+}
+
+enum rc witness_read(struct witness *w, void *data, size_t size, uint64_t offset,
+		     uint32_t timeout_ms)
+{
+	return finish(w, nbd_aio_pread(w->nbd, data, size, offset, NBD_NULL_COMPLETION, 0),
+		      timeout_ms);
+}

@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * shell: a connection to a witness, which serves a quorum disk over the network. Every call ends
+ * within the time that it is given.
+ */
+#ifndef QARB_DISK_WITNESS_H
+#define QARB_DISK_WITNESS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/rc.h"
+#include "wire/exportname.h"
+#include "wire/witnessaddr.h"
+
+enum {
+	WITNESS_ADDRESSES_MAX = 8,
+	WITNESS_ADDRESS_SIZE = 64,
+	WITNESS_WHY_SIZE = 400,
+};
+
+#define WITNESS_KEYS "/etc/qarb/tls"
+
+/* The addresses of the hosts. Resolving them may take long; connecting does not. */
+struct witness_hosts {
+	uint32_t count;
+	char address[WITNESS_ADDRESSES_MAX][WITNESS_ADDRESS_SIZE];
+};
+
+struct witness_asked {
+	const struct witness_hosts *hosts;
+	uint32_t port;
+	bool tls;
+	const char *keys; /* folder */
+	const struct export_name *name;
+	uint32_t timeout_ms;
+	/* After this time an address that has not answered gets a second request, in addition to
+	 * the first. The kernel repeats its own request only after seconds. 0: never. */
+	uint32_t again_ms;
+	/* Must this process end? Called while waiting; may be NULL. */
+	bool (*must_end)(void *context);
+	void *context;
+};
+
+struct nbd_handle;
+
+struct witness {
+	struct nbd_handle *nbd;	    /* NULL: not connected */
+	char why[WITNESS_WHY_SIZE]; /* why the last call failed, for people */
+	const char *why_of;	    /* of connecting: the address that `why` is about */
+	bool heard;		    /* of connecting: some machine answered, even if it refused */
+	int done_fd;		    /* of connecting: for its greetings */
+	int64_t late;		    /* the request that was not answered in time, 0: none */
+};
+
+/* out: hosts; why, WITNESS_WHY_SIZE bytes, if there is no address at all.
+ * returns: RC_OK | RC_NOTFOUND. */
+RC_MUST_CHECK enum rc witness_resolve(const struct witness_address *a, struct witness_hosts *hosts,
+				      char *why);
+
+/* Try all addresses at once, and keep the one that answers first.
+ * returns: RC_OK | RC_NOTFOUND: none answers | RC_REFUSED: the keys or the name are not accepted |
+ * RC_GONE: this process must end. */
+RC_MUST_CHECK enum rc witness_connect(struct witness *w, const struct witness_asked *asked);
+void witness_close(struct witness *w);
+
+/* The data is durable when this returns RC_OK. A connection that fails is closed, and the data may
+ * still arrive.
+ * returns: RC_OK | RC_GONE: connect again | RC_TIMEOUT: the answer may still come, and until then
+ * the connection cannot be used for anything else | RC_REFUSED: the witness does not take the data,
+ * now or later | RC_IO: the witness cannot write, and errno says why. */
+RC_MUST_CHECK enum rc witness_write(struct witness *w, const void *data, size_t size,
+				    uint64_t offset, uint32_t timeout_ms);
+RC_MUST_CHECK enum rc witness_read(struct witness *w, void *data, size_t size, uint64_t offset,
+				   uint32_t timeout_ms);
+
+/* After RC_TIMEOUT. returns: whether the answer has come and reports success. */
+bool witness_answered(struct witness *w);
+
+#endif

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "sys/argwords.h"
+
+#include <stdbool.h>
+#include <string.h>
+
+static bool is_blank(char c)
+{
+	return c == ' ' || c == '\t' || c == '\n' || c == '\r';
+}
+
+/* One word, which begins at *text.  out: to, behind its NUL; text, behind it. */
+static const char *take_word(const char **text, char **to)
+{
+	const char *at = *text;
+	char *out = *to;
+	char quote = 0;
+
+	for (; *at != 0 && (quote != 0 || !is_blank(*at)); at++) {
+		if (quote == 0 && (*at == '\'' || *at == '"')) {
+			quote = *at;
+		} else if (*at == quote) {
+			quote = 0;
+		} else if (*at == '\\' && quote != '\'' &&
+			   (quote == 0 || at[1] == '"' || at[1] == '\\')) {
+			if (*++at == 0)
+				return "it ends with a backslash";
+			*out++ = *at;
+		} else {
+			*out++ = *at;
+		}
+	}
+	if (quote != 0)
+		return "a quote is not closed";
+	*out++ = 0;
+	*to = out;
+	*text = at;
+	return NULL;
+}
+
+const char *argwords_split(const char *text, char *room, size_t size, char *word[ARGWORDS_MAX + 1])
+{
+	const char *why = NULL;
+	char *to = room;
+	size_t count = 0;
+
+	if (strlen(text) >= size)
+		return "it is too long";
+	while (why == NULL) {
+		while (is_blank(*text))
+			text++;
+		if (*text == 0)
+			break;
+		if (count == ARGWORDS_MAX)
+			return "it has too many words";
+		word[count++] = to;
+		why = take_word(&text, &to);
+	}
+	word[count] = NULL;
+	if (why == NULL && (count == 0 || word[0][0] == 0))
+		return "it names no program";
+	return why;
+}

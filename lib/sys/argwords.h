@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * shell: splits a command line into words, with the quotes of sh. Nothing is expanded: no
+ * variables, patterns or substitutions.
+ */
+#ifndef QARB_SYS_ARGWORDS_H
+#define QARB_SYS_ARGWORDS_H
+
+#include <stddef.h>
+
+enum { ARGWORDS_MAX = 64 };
+
+/* in: size, of room, which is enough for every shorter text.
+ * out: word, into room, ended by NULL.
+ * returns: NULL, or why the text is not a command line. */
+const char *argwords_split(const char *text, char *room, size_t size, char *word[ARGWORDS_MAX + 1]);
+
+#endif

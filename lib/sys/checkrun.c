@@ -1,0 +1,400 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "sys/checkrun.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/signalfd.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "sys/argwords.h"
+#include "sys/clock.h"
+#include "config/missing_program.h"
+
+enum {
+	CHECKRUN_FD = 3, /* of the outcome, in the process that runs the check */
+	CHECKRUN_READ_SIZE = 16384,
+	CHECKRUN_STACK = 8 * 1024 * 1024,
+	CHECKRUN_OLD_FILES = 1024, /* looked at by kernels without close_range() */
+	CHECKRUN_KILL_MS = 10,	   /* between attempts to kill what is left, at first */
+	CHECKRUN_KILL_MAX_MS = 1000,
+};
+
+/* What the process of one run knows. */
+struct run {
+	const struct check_config *c;
+	const char *const *more;
+	uint64_t start_ms;
+	int signal_fd;
+	int output_fd; /* -1: it was closed */
+	int failed_fd; /* errno of an exec that failed */
+	pid_t pid;
+	struct check_outcome outcome;
+	char line[CHECK_OUTPUT_SIZE]; /* being read */
+	size_t length;
+};
+
+/* ---- the program itself ---- */
+
+static void checkrun_limits(void)
+{
+	struct rlimit l;
+	int fd = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
+	ssize_t done = fd >= 0 ? write(fd, "0", 1) : 0;
+
+	(void)done;
+	/* The daemon's own stack is small. */
+	if (getrlimit(RLIMIT_STACK, &l) == 0) {
+		l.rlim_cur = l.rlim_max < CHECKRUN_STACK ? l.rlim_max : CHECKRUN_STACK;
+		(void)setrlimit(RLIMIT_STACK, &l);
+	}
+}
+
+/* Signals that are ignored or blocked stay so across exec. */
+static void checkrun_signals(void)
+{
+	sigset_t none;
+
+	for (int number = 1; number <= SIGRTMAX; number++)
+		(void)signal(number, SIG_DFL);
+	(void)sigemptyset(&none);
+	(void)sigprocmask(SIG_SETMASK, &none, NULL);
+}
+
+static void checkrun_environment(const struct check_config *c, const char *const *more)
+{
+	(void)clearenv();
+	(void)setenv("PATH", LOSTPROGRAM_PATH, 1);
+	(void)setenv("LC_ALL", "C.UTF-8", 1);
+	(void)setenv("HOME", "/", 1);
+	if (more == NULL)
+		(void)setenv("QARB_CHECK", c->name, 1);
+	for (; more != NULL && *more != NULL; more++) {
+		char name[64];
+
+		(void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(*more, "="), *more);
+		(void)setenv(name, *more + strcspn(*more, "=") + 1, 1);
+	}
+}
+
+static _Noreturn void checkrun_exec(const struct run *r, int output, int failed)
+{
+	const struct check_config *c = r->c;
+	static char shell[] = "/bin/sh";
+	static char option[] = "-c";
+	static char room[CHECK_PROGRAM_SIZE];
+	char *word[ARGWORDS_MAX + 1] = { shell, option, room, NULL };
+	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
+	ssize_t done;
+	int why;
+
+	(void)setsid();
+	checkrun_signals();
+	checkrun_limits();
+	checkrun_environment(c, r->more);
+	(void)umask(022);
+	if (c->shell)
+		(void)snprintf(room, sizeof(room), "%s", c->program);
+	else if (argwords_split(c->program, room, sizeof(room), word) != NULL)
+		word[0] = NULL;
+	errno = EINVAL;
+	if (chdir("/") == 0 && null >= 0 && dup2(null, STDIN_FILENO) >= 0 &&
+	    dup2(output, STDOUT_FILENO) >= 0 && dup2(output, STDERR_FILENO) >= 0 && word[0] != NULL)
+		(void)execvp(word[0], word);
+	why = errno;
+	done = write(failed, &why, sizeof(why));
+	(void)done;
+	_exit(127);
+}
+
+/* ---- its output ---- */
+
+/* Keep the last line that is not blank. */
+static void checkrun_keep(struct run *r, const char *text, size_t size)
+{
+	for (size_t i = 0; i < size; i++) {
+		unsigned char c = (unsigned char)text[i];
+
+		if (c == '\n' || c == '\r') {
+			r->line[r->length] = 0;
+			if (r->line[strspn(r->line, " ")] != 0)
+				memcpy(r->outcome.output, r->line, r->length + 1);
+			r->length = 0;
+		} else if (r->length + 1 < sizeof(r->line)) {
+			r->line[r->length++] = c < ' ' || c == 0x7f ? ' ' : (char)c;
+		}
+	}
+}
+
+static void checkrun_read(struct run *r)
+{
+	static char text[CHECKRUN_READ_SIZE];
+	ssize_t n = read(r->output_fd, text, sizeof(text));
+
+	if (n > 0) {
+		checkrun_keep(r, text, (size_t)n);
+	} else if (n == 0 || (errno != EAGAIN && errno != EINTR)) {
+		(void)close(r->output_fd);
+		r->output_fd = -1;
+	}
+}
+
+/* ---- its end ---- */
+
+/* returns: whether the program has ended. */
+static bool checkrun_reap(struct run *r)
+{
+	struct signalfd_siginfo info;
+	bool ended = false;
+	int status;
+	pid_t pid;
+	int why;
+
+	while (read(r->signal_fd, &info, sizeof(info)) == (ssize_t)sizeof(info))
+		;
+	while ((pid = waitpid(-1, &status, WNOHANG)) > 0) {
+		if (pid != r->pid)
+			continue;
+		ended = true;
+		r->outcome.result = WIFSIGNALED(status)	       ? CHECK_SIGNALLED
+				    : WEXITSTATUS(status) == 0 ? CHECK_PASSED
+							       : CHECK_FAILED;
+		r->outcome.code = WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status);
+		if (read(r->failed_fd, &why, sizeof(why)) == (ssize_t)sizeof(why)) {
+			r->outcome.result = CHECK_NOT_STARTED;
+			r->outcome.code = why;
+		}
+	}
+	return ended;
+}
+
+/* Kill every descendant of this process. Orphans become its own children, whatever they did to
+ * escape.
+ * returns: whether there was any. */
+static bool checkrun_kill_children(void)
+{
+	char path[64];
+	bool any = false;
+	int pid;
+	FILE *f;
+
+	(void)snprintf(path, sizeof(path), "/proc/self/task/%d/children", (int)getpid());
+	f = fopen(path, "re");
+	while (f != NULL && fscanf(f, "%d", &pid) == 1) {
+		(void)kill(pid, SIGKILL);
+		any = true;
+	}
+	if (f != NULL)
+		(void)fclose(f);
+	return any;
+}
+
+/* Returns when no process is left. A process that waits in the kernel, for example for a filesystem
+ * that hangs, dies when the wait ends. */
+static void checkrun_clean(struct run *r)
+{
+	int pause_ms = CHECKRUN_KILL_MS;
+
+	(void)kill(-r->pid, SIGKILL);
+	for (;;) {
+		struct pollfd p = { .fd = r->signal_fd, .events = POLLIN };
+
+		(void)checkrun_kill_children();
+		(void)checkrun_reap(r);
+		if (waitpid(-1, NULL, WNOHANG) < 0 && errno == ECHILD)
+			return;
+		(void)poll(&p, 1, pause_ms);
+		if (pause_ms < CHECKRUN_KILL_MAX_MS)
+			pause_ms *= 2;
+	}
+}
+
+/* returns: whether an outcome is known; false: it is no longer wanted. */
+static bool checkrun_wait(struct run *r)
+{
+	uint64_t end_ms = r->start_ms + r->c->timeout_ms;
+
+	for (;;) {
+		uint64_t now_ms = clock_now_ms();
+		struct pollfd p[3] = {
+			{ .fd = r->signal_fd, .events = POLLIN },
+			{ .fd = CHECKRUN_FD, .events = 0 },
+			{ .fd = r->output_fd, .events = POLLIN },
+		};
+
+		if (now_ms >= end_ms) {
+			r->outcome.result = CHECK_LATE;
+			return true;
+		}
+		if (poll(p, 3, (int)(end_ms - now_ms)) <= 0)
+			continue;
+		if (p[1].revents != 0)
+			return false;
+		if (p[2].revents != 0)
+			checkrun_read(r);
+		if (p[0].revents != 0 && checkrun_reap(r))
+			return true;
+	}
+}
+
+static bool checkrun_fork(struct run *r)
+{
+	sigset_t child;
+	int output[2];
+	int failed[2];
+
+	(void)sigemptyset(&child);
+	(void)sigaddset(&child, SIGCHLD);
+	(void)signal(SIGCHLD, SIG_DFL);
+	(void)sigprocmask(SIG_BLOCK, &child, NULL);
+	(void)prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0);
+	r->signal_fd = signalfd(-1, &child, SFD_NONBLOCK | SFD_CLOEXEC);
+	if (r->signal_fd < 0 || pipe2(output, O_CLOEXEC | O_NONBLOCK) != 0 ||
+	    pipe2(failed, O_CLOEXEC | O_NONBLOCK) != 0)
+		return false;
+	/* Only this end is non-blocking: the program expects an ordinary pipe. */
+	(void)fcntl(output[1], F_SETFL, 0);
+	r->pid = fork();
+	if (r->pid == 0)
+		checkrun_exec(r, output[1], failed[1]);
+	(void)close(output[1]);
+	(void)close(failed[1]);
+	r->output_fd = output[0];
+	r->failed_fd = failed[0];
+	return r->pid > 0;
+}
+
+static _Noreturn void checkrun_run(const struct check_config *c, const char *const *more)
+{
+	static struct run run;
+	struct run *r = &run;
+	ssize_t done;
+
+	(void)prctl(PR_SET_NAME, "qarbd-check", 0, 0, 0);
+	r->c = c;
+	r->more = more;
+	r->start_ms = clock_now_ms();
+	if (!checkrun_fork(r)) {
+		r->outcome.result = CHECK_NOT_STARTED;
+		r->outcome.code = errno;
+	} else if (checkrun_wait(r)) {
+		while (r->output_fd >= 0 && r->outcome.result != CHECK_LATE) {
+			struct pollfd p = { .fd = r->output_fd, .events = POLLIN };
+
+			if (poll(&p, 1, 0) <= 0 || clock_now_ms() >= r->start_ms + r->c->timeout_ms)
+				break;
+			checkrun_read(r);
+		}
+		checkrun_keep(r, "\n", 1);
+	}
+	r->outcome.took_ms = (uint32_t)(clock_now_ms() - r->start_ms);
+	(void)signal(SIGPIPE, SIG_IGN);
+	if (r->outcome.result != CHECK_NONE) {
+		done = write(CHECKRUN_FD, &r->outcome, sizeof(r->outcome));
+		(void)done;
+	}
+	if (r->pid > 0)
+		checkrun_clean(r);
+	_exit(0);
+}
+
+/* ---- who wants to know ---- */
+
+static void checkrun_close_rest(void)
+{
+	if (syscall(SYS_close_range, CHECKRUN_FD + 1, ~0U, 0) == 0)
+		return;
+	for (int fd = CHECKRUN_FD + 1; fd < CHECKRUN_OLD_FILES; fd++)
+		(void)close(fd);
+}
+
+bool checkrun_start(const struct check_config *c, const char *const *more, struct checkrun *r)
+{
+	int ends[2];
+
+	memset(r, 0, sizeof(*r));
+	r->fd = -1;
+	if (pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0)
+		return false;
+	r->pid = fork();
+	if (r->pid == 0) {
+		/* A check that hangs must not keep any file of the daemon open, least of
+		 * all its lock. */
+		if (ends[1] != CHECKRUN_FD)
+			(void)dup3(ends[1], CHECKRUN_FD, O_CLOEXEC);
+		checkrun_close_rest();
+		checkrun_run(c, more);
+	}
+	(void)close(ends[1]);
+	if (r->pid > 0) {
+		r->fd = ends[0];
+		return true;
+	}
+	(void)close(ends[0]);
+	r->pid = 0;
+	return false;
+}
+
+bool checkrun_take(struct checkrun *r, struct check_outcome *outcome)
+{
+	ssize_t n = read(r->fd, outcome, sizeof(*outcome));
+
+	if (n == (ssize_t)sizeof(*outcome)) {
+		r->outcome_taken = true;
+		return true;
+	}
+	if (n < 0 && (errno == EAGAIN || errno == EINTR))
+		return false;
+	/* Its pipe is closed, so it exits now. */
+	(void)close(r->fd);
+	(void)waitpid(r->pid, NULL, 0);
+	r->fd = -1;
+	r->pid = 0;
+	if (r->outcome_taken)
+		return false;
+	memset(outcome, 0, sizeof(*outcome));
+	outcome->result = CHECK_NOT_STARTED;
+	outcome->code = ECANCELED;
+	r->outcome_taken = true;
+	return true;
+}
+
+void checkrun_drop(struct checkrun *r)
+{
+	if (r->pid != 0)
+		(void)close(r->fd);
+	r->fd = -1;
+	r->pid = 0;
+}
+
+void checkrun_describe(const struct check_outcome *o, char *text, size_t size)
+{
+	switch (o->result) {
+	case CHECK_FAILED:
+		(void)snprintf(text, size, "exit status %d", o->code);
+		return;
+	case CHECK_SIGNALLED:
+		(void)snprintf(text, size, "ended by signal %d", o->code);
+		return;
+	case CHECK_LATE:
+		(void)snprintf(text, size, "timed out after %u ms", o->took_ms);
+		return;
+	case CHECK_NOT_STARTED:
+		(void)snprintf(text, size, "cannot be run: %s", strerror(o->code));
+		return;
+	case CHECK_NONE:
+	case CHECK_PASSED:
+	case CHECK_RESULT_COUNT:
+		break;
+	}
+	(void)snprintf(text, size, "%s", check_result_text(o->result));
+}

@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: qarbctl convert. */
+#include "qarbctl/convert/convert.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "qarbctl/shared/ctl.h"
+#include "qarbctl/timing/times.h"
+
+enum { CONVERT_FILE_MAX = 1024 * 1024, CONVERT_COLUMNS = 78, CONVERT_WORD_MAX = 240 };
+
+static const char convert_help[] =
+	"Usage: qarbctl convert FILE\n"
+	"Print the section quorum of corosync.conf for qarb, made from a cluster.conf with\n"
+	"<quorumd>, or from a corosync.conf with `model: net`.  A comment names each thing that\n"
+	"has no equivalent, or that is done in another way.  FILE is not changed; - is standard\n"
+	"input.\n";
+
+/* ---- what is printed ---- */
+
+/* A command between backticks stays in one line, so that it can be copied. */
+static size_t word_length(const char *text)
+{
+	const char *end = text[0] == '`' ? strchr(text + 1, '`') : NULL;
+
+	if (end != NULL && end - text < CONVERT_COLUMNS)
+		return (size_t)(end - text) + strcspn(end, " \t\r\n");
+	return strcspn(text, " \t\r\n");
+}
+
+/* Break the text into short lines: corosync does not start with one that is too long. */
+static void print_comment(const char *text)
+{
+	size_t column = 0;
+
+	while (*text != 0) {
+		size_t length;
+
+		text += strspn(text, " \t\r\n");
+		length = word_length(text);
+		if (length == 0)
+			break;
+		if (column != 0 && column + 1 + length > CONVERT_COLUMNS) {
+			(void)putchar('\n');
+			column = 0;
+		}
+		column += (size_t)printf("%s", column == 0 ? "# " : " ");
+		for (size_t i = 0; i < length && i < CONVERT_WORD_MAX; i++)
+			(void)putchar(iscntrl((unsigned char)text[i]) ? '?' : text[i]);
+		column += length;
+		text += length;
+	}
+	(void)putchar('\n');
+}
+
+static void print_check(const struct check_config *k)
+{
+	(void)printf("        %s {\n          program: %s\n", k->name, k->program);
+	if (k->shell)
+		(void)printf("          shell: yes\n");
+	if (k->score != 1)
+		(void)printf("          score: %u\n", k->score);
+	if (k->interval_ms != 0)
+		(void)printf("          interval_ms: %u\n", k->interval_ms);
+	if (k->timeout_ms != 0)
+		(void)printf("          timeout_ms: %u\n", k->timeout_ms);
+	if (k->tko != 0)
+		(void)printf("          tko: %u\n", k->tko);
+	(void)printf("        }\n");
+}
+
+static void print_heuristics(const struct heuristics *h)
+{
+	if (h->count == 0)
+		return;
+	(void)printf("      heuristics {\n");
+	if (h->min_score != 0)
+		(void)printf("        min_score: %u\n", h->min_score);
+	for (uint32_t i = 0; i < h->count; i++)
+		print_check(&h->check[i]);
+	(void)printf("      }\n");
+}
+
+static void print_all(const struct convert *c)
+{
+	struct times_suggestion s;
+
+	times_suggest(c->token_ms, c->consensus_ms, 0, &s);
+	print_comment("In corosync.conf, put this in the place of the section quorum.");
+	for (uint32_t i = 0; i < c->note_count; i++)
+		print_comment(c->note[i]);
+	if (c->heuristics.count != 0)
+		print_comment(
+			"Every healthy node must pass the checks. Remove a check that passes "
+			"only where a service runs or is promoted, and write `workload: auto` "
+			"or use ocf:qarb:workload instead.");
+	(void)printf("quorum {\n  provider: corosync_votequorum\n  device {\n    model: qarb\n"
+		     "    timeout: %u\n    sync_timeout: %u\n",
+		     s.policy.timeout_ms, s.policy.sync_timeout_ms);
+	if (c->votes != 0)
+		(void)printf("    votes: %u\n", c->votes);
+	(void)printf("    qarb {\n      dead_ms: %u\n", s.policy.dead_ms);
+	for (uint32_t i = 0; i < c->key_count; i++)
+		(void)printf("      %s: %s\n", c->key[i].key, c->key[i].value);
+	print_heuristics(&c->heuristics);
+	(void)printf("    }\n  }\n}\n");
+}
+
+/* ---- what is collected ---- */
+
+void convert_key(struct convert *c, const char *key, const char *format, ...)
+{
+	va_list ap;
+
+	if (c->key_count == CONVERT_KEYS_MAX)
+		return;
+	(void)snprintf(c->key[c->key_count].key, sizeof(c->key[0].key), "%s", key);
+	va_start(ap, format);
+	(void)vsnprintf(c->key[c->key_count].value, sizeof(c->key[0].value), format, ap);
+	va_end(ap);
+	c->key_count++;
+}
+
+void convert_note(struct convert *c, const char *format, ...)
+{
+	va_list ap;
+
+	if (c->note_count == CONVERT_NOTES_MAX)
+		return;
+	va_start(ap, format);
+	(void)vsnprintf(c->note[c->note_count++], CONVERT_NOTE_SIZE, format, ap);
+	va_end(ap);
+}
+
+/* ---- the command ---- */
+
+/* A file, or standard input.  out: text, to be freed.  returns: an exit code. */
+static int read_all(const char *path, char **text, size_t *size)
+{
+	FILE *f = strcmp(path, "-") == 0 ? stdin : fopen(path, "re");
+	bool failed;
+	int error;
+
+	*text = NULL;
+	if (f == NULL)
+		return command_refuse(errno == EACCES || errno == EPERM ? COMMAND_NOT_PERMITTED
+									: COMMAND_FAILED,
+				      "%s: %s", path, strerror(errno));
+	*text = malloc(CONVERT_FILE_MAX + 1);
+	errno = 0;
+	*size = *text != NULL ? fread(*text, 1, CONVERT_FILE_MAX + 1, f) : 0;
+	error = errno != 0 ? errno : ENOMEM;
+	failed = *text == NULL || ferror(f) != 0;
+	if (f != stdin)
+		(void)fclose(f);
+	if (failed)
+		return command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(error));
+	if (*size > CONVERT_FILE_MAX)
+		return command_refuse(COMMAND_FAILED, "%s: longer than %d bytes", path,
+				      CONVERT_FILE_MAX);
+	return COMMAND_DONE;
+}
+
+/* XML begins with <, perhaps after a byte order mark and blanks. */
+static bool is_xml(const char *text, size_t size)
+{
+	size_t at = size >= 3 && memcmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+
+	while (at < size && isspace((unsigned char)text[at]))
+		at++;
+	return at < size && text[at] == '<';
+}
+
+int convert_main(int argc, char **argv)
+{
+	static const struct command_option options[] = { { 0 } };
+	static const struct command_line line = {
+		"convert", convert_help, options, 1, 1, "one file"
+	};
+	static struct convert c;
+	char error[CONFIG_LINE_SIZE] = "";
+	size_t size = 0;
+	char *text;
+	enum rc rc;
+	int exit_code = command_read(&line, &argc, &argv);
+
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	exit_code = read_all(argv[0], &text, &size);
+	if (exit_code == COMMAND_DONE) {
+		memset(&c, 0, sizeof(c));
+		rc = is_xml(text, size) ? convert_qdisk(text, size, &c, error, sizeof(error))
+					: convert_qdevice(text, size, &c, error, sizeof(error));
+		if (rc == RC_OK)
+			print_all(&c);
+		else
+			exit_code = command_refuse(COMMAND_FAILED, "%s: %s", argv[0], error);
+	}
+	free(text);
+	return exit_code;
+}

@@ -1,0 +1,230 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: a command of another quorum device as a check of qarb. */
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sys/argwords.h"
+#include "qarbctl/convert/convert.h"
+
+/* Behind the last slash. */
+static const char *base_name(const char *path)
+{
+	const char *slash = strrchr(path, '/');
+
+	return slash != NULL ? slash + 1 : path;
+}
+
+static bool is_taken(const struct heuristics *h, const char *name)
+{
+	for (uint32_t i = 0; i < h->count; i++)
+		if (strcmp(h->check[i].name, name) == 0)
+			return true;
+	return strcmp(name, "min_score") == 0;
+}
+
+/* Make a name of characters that corosync allows in a key, and that no other check has. */
+static void choose_name(const struct heuristics *h, const char *wanted, char *name, size_t size)
+{
+	char clean[NAME_SIZE - 8];
+	size_t n = 0;
+
+	for (const char *at = wanted; *at != 0 && n + 1 < sizeof(clean); at++)
+		if (isalnum((unsigned char)*at) || *at == '_' || *at == '-')
+			clean[n++] = *at;
+	clean[n] = 0;
+	(void)snprintf(name, size, "%s", n != 0 ? clean : "check");
+	for (uint32_t i = 2; is_taken(h, name); i++)
+		(void)snprintf(name, size, "%s%u", n != 0 ? clean : "check", i);
+}
+
+/* in: word, of the program. returns: a name for the check. */
+static const char *name_of(char *const *word)
+{
+	const char *program = word[0] != NULL ? base_name(word[0]) : "";
+
+	return strcmp(program, "ping") == 0 || strcmp(program, "ping6") == 0 ? "gateway" : program;
+}
+
+/* corosync.conf allows no braces in a value, and limits its length. A longer program goes into a
+ * script. */
+static void into_script(struct convert *c, struct check_config *k, const char *program)
+{
+	char name[NAME_SIZE];
+
+	memcpy(name, k->name, sizeof(name));
+	(void)snprintf(k->program, sizeof(k->program), "/etc/qarb/%s", name);
+	k->shell = false;
+	convert_note(
+		c,
+		"heuristic %s: corosync.conf cannot hold its program, because of a brace or its "
+		"length. Write it as one line into the script %s on every node, after a line "
+		"#!/bin/sh, and make that executable (chmod 755):",
+		k->name, k->program);
+	convert_note(c, "%s", program);
+}
+
+/* in: name, may be empty; program, with the quotes of sh. */
+static struct check_config *add_check(struct convert *c, const char *name, const char *program,
+				      bool shell)
+{
+	struct heuristics *h = &c->heuristics;
+	struct check_config *k = &h->check[h->count];
+	char room[CONVERT_NOTE_SIZE];
+	char *word[ARGWORDS_MAX + 1] = { NULL };
+	bool fits = shell || argwords_split(program, room, sizeof(room), word) == NULL;
+
+	if (h->count == CHECKS_MAX) {
+		convert_note(c, "heuristic %s: left out: there are at most %d checks", program,
+			     CHECKS_MAX);
+		return NULL;
+	}
+	memset(k, 0, sizeof(*k));
+	k->score = 1;
+	k->shell = shell;
+	choose_name(h, name[0] != 0 ? name : name_of(word), k->name, sizeof(k->name));
+	if (program[0] == 0) {
+		convert_note(c, "heuristic %s: left out: it has no program", k->name);
+		return NULL;
+	}
+	if (!fits || strlen(program) >= sizeof(k->program) || strchr(program, '{') != NULL)
+		into_script(c, k, program);
+	else
+		memcpy(k->program, program, strlen(program) + 1);
+	h->count++;
+	return k;
+}
+
+/* Append a word to a line of CONVERT_NOTE_SIZE bytes. Quote it so that qarbd and sh both take it
+ * literally. */
+static void append_word(char *line, const char *word)
+{
+	const char *quote = word[strcspn(word, " \t'\"\\|&;<>()$`*?[]~#!")] != 0 ? "'" : "";
+	size_t n = strlen(line);
+
+	n += (size_t)snprintf(line + n, CONVERT_NOTE_SIZE - n, "%s%s", n != 0 ? " " : "", quote);
+	for (; *word != 0 && n < CONVERT_NOTE_SIZE; word++)
+		n += (size_t)snprintf(line + n, CONVERT_NOTE_SIZE - n,
+				      *word == '\'' ? "'\\'%c" : "%c", *word);
+	if (n < CONVERT_NOTE_SIZE)
+		(void)snprintf(line + n, CONVERT_NOTE_SIZE - n, "%s", quote);
+}
+
+/* Does a line do something else if it is only split into words? */
+static bool needs_shell(const char *text)
+{
+	static const char *const builtins[] = { ".",	":",	"cd",	"command", "eval",
+						"exec", "exit", "hash", "read",	   "type" };
+	char room[CONVERT_NOTE_SIZE];
+	char *word[ARGWORDS_MAX + 1];
+
+	if (strpbrk(text, "|&;<>()$`*?[]~#!") != NULL ||
+	    argwords_split(text, room, sizeof(room), word) != NULL)
+		return true;
+	for (size_t i = 0; i < sizeof(builtins) / sizeof(builtins[0]); i++)
+		if (strcmp(word[0], builtins[i]) == 0)
+			return true;
+	return word[0][0] != '/' && strpbrk(word[0], "/=") != NULL;
+}
+
+struct check_config *convert_shell_check(struct convert *c, const char *program)
+{
+	/* On RHEL, /bin/sh is bash. In another sh, `ping HOST &>/dev/null` always passes. */
+	static const char *const of_bash[] = { "&>", ">&/",  ">& ",	"|&",	     "<<<",
+					       "[[", " == ", "source ", "/dev/tcp/", "/dev/udp/" };
+	char text[CONVERT_NOTE_SIZE];
+	char line[CONVERT_NOTE_SIZE] = "bash -c";
+	size_t n = 0;
+
+	/* Replace line ends from XML and editors. */
+	for (program += strspn(program, " \t\r\n"); *program != 0 && n + 1 < sizeof(text);
+	     program++)
+		text[n++] = isspace((unsigned char)*program) ? ' ' : *program;
+	while (n != 0 && text[n - 1] == ' ')
+		n--;
+	text[n] = 0;
+	for (size_t i = 0; i < sizeof(of_bash) / sizeof(of_bash[0]); i++) {
+		if (strstr(text, of_bash[i]) == NULL)
+			continue;
+		append_word(line, text);
+		return add_check(c, "check", line, false);
+	}
+	return add_check(c, "", text, needs_shell(text));
+}
+
+/* One word as corosync-qdevice reads it. A single quote is an ordinary character. Between double
+ * quotes, a backslash escapes only a double quote or a backslash.
+ * out: word, no longer than text.  returns: the rest of the text. */
+static const char *take_exec_word(const char *text, char *word)
+{
+	bool quoted = false;
+
+	for (text += strspn(text, " \t"); *text != 0 && (quoted || !isblank((unsigned char)*text));
+	     text++) {
+		if (*text == '"')
+			quoted = !quoted;
+		else if (*text == '\\' && text[1] != 0 &&
+			 (!quoted || strchr("\"\\", text[1]) != NULL))
+			*word++ = *++text;
+		else if (*text != '\\' || text[1] != 0)
+			*word++ = *text;
+	}
+	*word = 0;
+	return text;
+}
+
+struct check_config *convert_exec_check(struct convert *c, const char *name, const char *command)
+{
+	char line[CONVERT_NOTE_SIZE] = "";
+	char path[CONFIG_VALUE_SIZE + 1] = "/";
+	char *word = path + 1;
+
+	command = take_exec_word(command, word);
+	if (word[0] != 0 && strchr(word, '/') == NULL)
+		convert_note(
+			c,
+			"heuristic %s: by default corosync-qdevice does not search for a "
+			"program, so this check may always have failed. qarbd searches for it.",
+			name);
+	/* An empty word ends the command. A relative path begins in the root directory. */
+	for (bool first = true; word[0] != 0; first = false) {
+		append_word(line,
+			    first && word[0] != '/' && strchr(word, '/') != NULL ? path : word);
+		command = take_exec_word(command, word);
+	}
+	return add_check(c, name, line, false);
+}
+
+/* "-c3" or "-c 3".  returns: the number, fallback where there is none. */
+static double option(char *const *word, const char *name, double fallback)
+{
+	for (; *word != NULL; word++) {
+		const char *value = *word + 2;
+
+		if (strncmp(*word, name, 2) != 0)
+			continue;
+		if (*value == 0)
+			value = word[1] != NULL ? word[1] : "";
+		if (isdigit((unsigned char)*value))
+			return strtod(value, NULL);
+	}
+	return fallback;
+}
+
+/* ping waits a second between its packets, and another one for the last answer. */
+uint32_t convert_run_ms(const struct check_config *k)
+{
+	char room[CHECK_PROGRAM_SIZE];
+	char *word[ARGWORDS_MAX + 1];
+	double seconds;
+	double limit;
+
+	if (k->shell || argwords_split(k->program, room, sizeof(room), word) != NULL ||
+	    strncmp(base_name(word[0]), "ping", 4) != 0)
+		return 0;
+	seconds = (option(word, "-c", 1) - 1) * option(word, "-i", 1) + option(word, "-W", 1);
+	limit = option(word, "-w", seconds);
+	seconds = limit < seconds ? limit : seconds;
+	return seconds > 0 && seconds < 3600 ? (uint32_t)(seconds * 1000) : 0;
+}

@@ -1,0 +1,356 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: cluster.conf(5) of cman, with a quorum disk as in its qdisk(5). */
+#include <libxml/parser.h>
+#include <libxml/tree.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/param.h>
+
+#include "base/number.h"
+#include "qarbctl/convert/convert.h"
+#include "wire/headwire.h"
+
+enum { QDISK_TOKEN_MS = 3000, QDISK_TOKEN_NODE_MS = 650, QDISK_SECONDS_MAX = 3600 };
+/* qdiskd's defaults for <quorumd>. */
+enum { QDISK_INTERVAL_S = 1, QDISK_TKO = 10, QDISK_TKO_MIN = 3 };
+
+/* Capitals and small letters are the same. */
+static bool is_named(const xmlNode *n, const char *name)
+{
+	return n->type == XML_ELEMENT_NODE && strcasecmp((const char *)n->name, name) == 0;
+}
+
+static xmlNode *find(xmlNode *n, const char *name)
+{
+	/* Walk through the document in its order, without recursion. */
+	for (xmlNode *at = n; at != NULL;) {
+		if (is_named(at, name))
+			return at;
+		if (at->children != NULL && at->type == XML_ELEMENT_NODE) {
+			at = at->children;
+			continue;
+		}
+		while (at != NULL && at->next == NULL)
+			at = at->parent;
+		at = at != NULL ? at->next : NULL;
+	}
+	return NULL;
+}
+
+/* out: text, empty where the attribute is not there.  returns: whether it is. */
+static bool attribute(xmlNode *n, const char *name, char *text, size_t size)
+{
+	text[0] = 0;
+	for (const xmlAttr *a = n->properties; a != NULL; a = a->next) {
+		xmlChar *value;
+
+		if (strcasecmp((const char *)a->name, name) != 0)
+			continue;
+		value = xmlNodeListGetString(n->doc, a->children, 1);
+		(void)snprintf(text, size, "%s", value != NULL ? (const char *)value : "");
+		xmlFree(value);
+		return true;
+	}
+	return false;
+}
+
+/* returns: the number, or fallback if there is no valid one. */
+static uint32_t number(xmlNode *n, const char *name, uint32_t max, uint32_t fallback)
+{
+	char text[64];
+	uint64_t value = 0;
+
+	if (!attribute(n, name, text, sizeof(text)) || !number_read(text, max, &value))
+		return fallback;
+	return (uint32_t)value;
+}
+
+/* As number(), where 0 also stands for the default. */
+static uint32_t positive(xmlNode *n, const char *name, uint32_t max, uint32_t fallback)
+{
+	uint32_t value = number(n, name, max, 0);
+
+	return value != 0 ? value : fallback;
+}
+
+static uint32_t interval_s_of(xmlNode *q)
+{
+	return positive(q, "interval", QDISK_SECONDS_MAX, QDISK_INTERVAL_S);
+}
+
+static uint32_t tko_of(xmlNode *q)
+{
+	uint32_t tko = positive(q, "tko", 1000, QDISK_TKO);
+
+	return MAX(tko, QDISK_TKO_MIN);
+}
+
+/* ---- nodes ---- */
+
+/* Count the nodes and their votes. The token of totem depends on the count. */
+static void take_nodes(xmlNode *root, struct convert *c)
+{
+	xmlNode *list = find(root, "clusternodes");
+	uint32_t count = 0;
+	uint32_t votes = 0;
+
+	for (xmlNode *n = list != NULL ? list->children : NULL; n != NULL; n = n->next) {
+		if (!is_named(n, "clusternode"))
+			continue;
+		count++;
+		votes += number(n, "votes", 1000, 1);
+	}
+	c->token_ms = QDISK_TOKEN_MS + (count > 2 ? (count - 2) * QDISK_TOKEN_NODE_MS : 0);
+	c->consensus_ms = c->token_ms + c->token_ms / 5;
+	if (votes == count)
+		return;
+	c->votes = votes - 1;
+	convert_note(c,
+		     "The nodes have unequal votes: give each its quorum_votes in the nodelist.");
+}
+
+/* ---- the disk ---- */
+
+static void take_disk(xmlNode *root, xmlNode *q, struct convert *c)
+{
+	char device[CONFIG_VALUE_SIZE];
+	char label[CONFIG_VALUE_SIZE];
+	char cluster[NAME_SIZE];
+	xmlNode *top = find(root, "cluster");
+
+	(void)attribute(q, "device", device, sizeof(device));
+	if (attribute(q, "label", label, sizeof(label)) && label[0] != 0) {
+		char old[CONFIG_VALUE_SIZE];
+
+		(void)snprintf(old, sizeof(old), "%s", label);
+		label[NAME_SIZE - 1] = 0;
+		for (char *at = label; *at != 0; at++)
+			if (strchr("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
+				   "0123456789._-",
+				   *at) == NULL)
+				*at = '-';
+		if (!headwire_label_allowed(label))
+			(void)snprintf(label, sizeof(label), "quorum");
+		if (strcmp(old, label) != 0)
+			convert_note(c, "The label '%s' is written %s now.", old, label);
+	} else if (device[0] == '/') {
+		convert_key(c, "disk", "%s", device);
+		convert_note(c,
+			     "The disk must be initialized again, which destroys what is on it: "
+			     "`qarbctl "
+			     "disk init --label NAME %s`",
+			     device);
+		return;
+	} else {
+		if (top != NULL && attribute(top, "name", cluster, sizeof(cluster)) &&
+		    headwire_label_allowed(cluster))
+			(void)snprintf(label, sizeof(label), "%s", cluster);
+		else
+			(void)snprintf(label, sizeof(label), "quorum");
+		convert_note(c, "quorumd names neither a device nor a label: %s is a proposal.",
+			     label);
+	}
+	convert_key(c, "disk", "%s", label);
+	convert_note(c,
+		     "The disk must be initialized again, which destroys what is on it: `qarbctl "
+		     "disk init "
+		     "--label %s %s`",
+		     label, device[0] == '/' ? device : "DEVICE");
+}
+
+/* ---- heuristics ---- */
+
+/* The last releases of qdiskd derive a heuristic's defaults from the time that a run may take.
+ * Earlier ones had no such limit, an interval of 2 s and a tko of 1. */
+static void take_heuristic(xmlNode *n, uint32_t limit_s, struct convert *c)
+{
+	static const uint32_t steps_s[] = { 4, 22, 39, 50 };
+	char program[CONVERT_NOTE_SIZE];
+	struct check_config *k;
+	uint32_t interval_s = 1;
+	uint32_t run_ms;
+
+	(void)attribute(n, "program", program, sizeof(program));
+	k = convert_shell_check(c, program);
+	if (k == NULL)
+		return;
+	for (size_t i = 0; i < sizeof(steps_s) / sizeof(steps_s[0]); i++)
+		interval_s += limit_s > steps_s[i];
+	k->score = positive(n, "score", 1000000, 1);
+	k->interval_ms = 1000 * positive(n, "interval", QDISK_SECONDS_MAX, interval_s);
+	k->tko = positive(n, "tko", 1000, MIN(limit_s / interval_s, 1000));
+	run_ms = convert_run_ms(k);
+	if (run_ms >= k->interval_ms) {
+		k->interval_ms = run_ms + 1000;
+		convert_note(
+			c, "heuristic %s: a run takes up to %u ms, so the interval is longer now.",
+			k->name, run_ms);
+	} else if (run_ms == 0 && k->interval_ms / 1000 < limit_s) {
+		convert_note(
+			c,
+			"heuristic %s: qdiskd allowed a run at least %u s. Here it fails after "
+			"%u s: if it can take longer, raise interval_ms and timeout_ms.",
+			k->name, limit_s, k->interval_ms / 1000);
+	}
+	k->timeout_ms = k->interval_ms;
+}
+
+static void take_heuristics(xmlNode *q, struct convert *c)
+{
+	struct heuristics *h = &c->heuristics;
+	uint32_t sum = 0;
+
+	for (xmlNode *n = q->children; n != NULL; n = n->next)
+		if (is_named(n, "heuristic"))
+			take_heuristic(n, interval_s_of(q) * (tko_of(q) - 1), c);
+	for (uint32_t i = 0; i < h->count; i++)
+		sum += h->check[i].score;
+	h->min_score = number(q, "min_score", UINT32_MAX, 0);
+	if (h->min_score <= sum || h->count == 0)
+		return;
+	convert_note(c,
+		     "min_score=%u was above the sum of all scores, so that no node was ever fit: "
+		     "left out.",
+		     h->min_score);
+	h->min_score = 0;
+}
+
+/* ---- everything else ---- */
+
+/* Options that need no key in qarb, or another one. */
+static const struct {
+	const char *name;
+	const char *unless; /* no note for this value */
+	const char *note;
+} qdisk_notes[] = {
+	{ "stop_cman", "0",
+	  "a node without its disk joins the cluster and has no vote of the device. If it must not "
+	  "join: `systemctl edit corosync` and a line ConditionPathExists= in [Unit] with the path "
+	  "of the disk." },
+	{ "paranoid", "0",
+	  "`watchdog: /dev/watchdog` resets a node whose disks do not answer in time. Use it with "
+	  "three disks: with one, its outage resets every node." },
+	{ "io_timeout", "0", "as paranoid: see watchdog in qarb.conf(5)." },
+	{ "master_wins", NULL,
+	  "not needed: tie_breaker, and the weight of what runs on a node, decide between equal "
+	  "halves." },
+	{ "max_error_cycles", "0", "not needed: a disk that fails is tried again forever." },
+	{ "status_file", NULL, "`qarbctl status` shows it, with --output-as=json for programs." },
+	{ "log_level", NULL, "qarbd logs by syslog's own levels." },
+	{ "log_facility", NULL, "qarbd logs to the facility daemon." },
+	{ "tko_up", NULL, "follows from dead_ms." },
+	{ "upgrade_wait", NULL, "follows from dead_ms." },
+	{ "master_wait", NULL, "follows from dead_ms." },
+	{ "use_uptime", NULL, "always so." },
+	{ "cman_label", NULL, "not needed: votequorum calls the device Qdevice." },
+};
+
+/* qdiskd rebooted a node that lost its score. With qarb the fit nodes have it fenced. */
+static void take_ends(xmlNode *q, struct convert *c)
+{
+	bool kills = number(q, "allow_kill", 1, 1) != 0;
+	bool reboots = number(q, "reboot", 1, 1) != 0;
+
+	if (!kills)
+		convert_key(c, "evict", "off");
+	if (c->heuristics.count == 0 || !reboots)
+		return;
+	if (kills) {
+		convert_key(c, "evict_on_score", "on");
+		convert_note(
+			c,
+			"reboot: qdiskd rebooted a node whose score was too low. Here such a node "
+			"is fenced by nodes that are fit (evict_on_score), and by nobody where no "
+			"node is. Fencing must be configured in Pacemaker.");
+	} else {
+		convert_note(
+			c,
+			"reboot: qdiskd rebooted a node whose score was too low. `on_loss: reboot` "
+			"does it, but also when the disk is lost: use it with three disks.");
+	}
+}
+
+static void take_schedule(xmlNode *q, struct convert *c)
+{
+	char scheduler[32];
+	uint32_t priority = number(q, "priority", 99, 0);
+
+	if (attribute(q, "scheduler", scheduler, sizeof(scheduler)) &&
+	    strcasecmp(scheduler, "fifo") == 0)
+		convert_key(c, "scheduler", "fifo");
+	else if (strcasecmp(scheduler, "other") == 0)
+		convert_note(c, "scheduler=other: left out: on a busy machine it costs the vote.");
+	if (priority > 1)
+		convert_key(c, "priority", "%u", priority);
+}
+
+static void take_times(xmlNode *root, xmlNode *q, struct convert *c)
+{
+	xmlNode *totem = find(root, "totem");
+	char value[CONFIG_VALUE_SIZE];
+
+	for (const xmlAttr *a = totem != NULL ? totem->properties : NULL; a != NULL; a = a->next)
+		if (attribute(totem, (const char *)a->name, value, sizeof(value)))
+			convert_note(
+				c, "totem %s=%s: left out: %s.", (const char *)a->name, value,
+				strcasecmp((const char *)a->name, "token") == 0
+					? "qdiskd needed a long token, and qarb does not. Keep "
+					  "it only for storage or nodes that pause"
+					: "see corosync.conf(5)");
+	convert_note(c,
+		     "With interval=%u and tko=%u a node was dead after %u s. The times below suit "
+		     "totem's default token. If the storage needs longer to recover from a failed "
+		     "path, raise totem.token and take the times of `qarbctl timing --suggest`.",
+		     interval_s_of(q), tko_of(q), interval_s_of(q) * tko_of(q));
+}
+
+static void take_rest(xmlNode *q, struct convert *c)
+{
+	char value[CONFIG_VALUE_SIZE];
+
+	take_ends(q, c);
+	take_schedule(q, c);
+	if (attribute(q, "votes", value, sizeof(value)))
+		convert_note(c, "votes=%s: left out: %s.", value,
+			     c->votes != 0 ? "they follow from the nodes'"
+					   : "corosync derives them");
+	for (size_t i = 0; i < sizeof(qdisk_notes) / sizeof(qdisk_notes[0]); i++)
+		if (attribute(q, qdisk_notes[i].name, value, sizeof(value)) &&
+		    (qdisk_notes[i].unless == NULL || strcmp(value, qdisk_notes[i].unless) != 0))
+			convert_note(c, "%s=%s: %s", qdisk_notes[i].name, value,
+				     qdisk_notes[i].note);
+}
+
+enum rc convert_qdisk(const char *text, size_t size, struct convert *c, char *error,
+		      size_t error_size)
+{
+	xmlDoc *doc = xmlReadMemory(text, (int)size, NULL, NULL,
+				    XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
+	const xmlError *why = xmlGetLastError();
+	xmlNode *root = doc != NULL ? xmlDocGetRootElement(doc) : NULL;
+	xmlNode *q = root != NULL ? find(root, "quorumd") : NULL;
+	enum rc rc = RC_OK;
+
+	if (root == NULL) {
+		(void)snprintf(error, error_size, "line %d: no XML: %.*s",
+			       why != NULL ? why->line : 0,
+			       why != NULL ? (int)strcspn(why->message, "\n") : 0,
+			       why != NULL ? why->message : "");
+		rc = RC_SYNTAX;
+	} else if (q == NULL) {
+		(void)snprintf(error, error_size,
+			       "there is no <quorumd>: this cluster had no quorum disk");
+		rc = RC_NOTFOUND;
+	} else {
+		take_nodes(root, c);
+		take_disk(root, q, c);
+		take_heuristics(q, c);
+		take_times(root, q, c);
+		take_rest(q, c);
+	}
+	xmlFreeDoc(doc);
+	xmlCleanupParser();
+	return rc;
+}

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/disk/disk.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "disk/blknet.h"
+
+const char disk_help[] =
+	"Usage: qarbctl disk init --label NAME [OPTION]... DEVICE\n"
+	"       qarbctl disk list [--output-as=text|json] [DEVICE]...\n"
+	"       qarbctl disk dump [--output-as=text|json] DEVICE\n"
+	"       qarbctl disk probe [OPTION]... DEVICE\n"
+	"       qarbctl disk repair [OPTION]... DEVICE\n"
+	"       qarbctl disk accept DEVICE\n"
+	"\n"
+	"init makes DEVICE a quorum disk:\n"
+	"  --label NAME       name of the disk: letters, digits, . _ -\n"
+	"  --cluster NAME     cluster it belongs to (default: that of corosync.conf)\n"
+	"  --nodes ID,...     node ids, one slot each (default: those of corosync.conf)\n"
+	"  --config FILE      read this instead of /etc/corosync/corosync.conf\n"
+	"  --force            overwrite what DEVICE holds\n"
+	"  --while-running    overwrite a disk whose slots change, even while a cluster uses it\n"
+	"  --lab              DEVICE is a regular file: for tests only\n"
+	"list shows every quorum disk among the block devices, or the DEVICEs named.\n"
+	"dump shows the header and the slots of one disk.\n"
+	"probe measures DEVICE and shows which dead_ms it allows:\n"
+	"  --seconds N        how long (default 60)\n"
+	"  --write            also write: a block behind the slots of a quorum disk, with what is "
+	"there\n"
+	"  --scratch OFFSET   with --write: write there, to a block that nothing uses\n"
+	"  --output-as=FORM   text (default) or json\n"
+	"repair shows which blocks of a quorum disk are corrupt, and repairs them with an option:\n"
+	"  --header           restore the corrupt copy of the header from the good one\n"
+	"  --clear-slot ID    show the slot of node ID, and clear it with --confirm\n"
+	"  --confirm          clear it, after it was silent for the takeover time\n"
+	"  --all-nodes-stopped  no node of the cluster runs\n"
+	"accept makes this node use DEVICE in place of the disk that it used under the same "
+	"label.\n"
+	"\n"
+	"DEVICE may be witness:HOST[:PORT][/EXPORT], the disk that qarb-witness keeps on a third\n"
+	"machine.  EXPORT is the name of the cluster by default. ?tls=off at the end: without "
+	"keys.\n"
+	"\n"
+	"Exit codes: 0 done, 1 failed, 2 usage, 4 refused because unsafe, 5 not permitted.\n";
+
+const char *disk_rc_text(enum rc rc)
+{
+	if (rc != RC_OK && blknet_why()[0] != 0)
+		return blknet_why();
+	return rc == RC_IO && errno != 0 ? strerror(errno) : rc_text(rc);
+}
+
+int disk_refuse_rc(enum rc rc, const char *device)
+{
+	const char *text = disk_rc_text(rc);
+	int exit_code = COMMAND_FAILED;
+	struct stat st;
+
+	/* A witness explains itself. */
+	if (blknet_why()[0] != 0)
+		return command_refuse(exit_code, "%s: %s", device, text);
+	switch (rc) {
+	case RC_NOTFOUND:
+		text = "no such device";
+		break;
+	case RC_REFUSED:
+		text = "read-only, or not permitted";
+		if (geteuid() == 0)
+			break;
+		text = "not permitted: this needs root";
+		exit_code = COMMAND_NOT_PERMITTED;
+		break;
+	case RC_BUSY:
+		text = "in use: mounted, swap, part of another device, or another qarbctl makes a "
+		       "quorum disk of it";
+		exit_code = COMMAND_UNSAFE;
+		break;
+	case RC_BADVALUE:
+		text = "takes no direct input and output (O_DIRECT)";
+		if (stat(device, &st) == 0 && !S_ISBLK(st.st_mode) && !S_ISREG(st.st_mode))
+			text = "not a block device";
+		break;
+	case RC_TOOSMALL:
+		return command_refuse(exit_code, "%s: too small: a quorum disk needs %d bytes",
+				      device, HEADWIRE_DISK_SIZE);
+	case RC_OK:
+	case RC_BADMAGIC:
+	case RC_BADVERSION:
+	case RC_BADSUM:
+	case RC_BADUUID:
+	case RC_MISDIRECTED:
+	case RC_PARTIAL:
+	case RC_IO:
+	case RC_TIMEOUT:
+	case RC_GONE:
+	case RC_SYNTAX:
+	case RC_AGAIN:
+	case RC_UNSAFE:
+	case RC_COUNT:
+		break;
+	}
+	return command_refuse(exit_code, "%s: %s", device, text);
+}
+
+int disk_load(const char *device, struct disk_image *disk, struct disk_header *h)
+{
+	struct blkdev_facts facts;
+	int fd;
+	enum rc rc = blkdev_open_reading(device, &fd);
+
+	if (rc != RC_OK)
+		return disk_refuse_rc(rc, device);
+	rc = blkdev_inspect(fd, &facts);
+	if (rc == RC_OK)
+		rc = blkdev_read(fd, disk->byte, HEADWIRE_SLOT_OFFSET, 0);
+	if (rc == RC_OK && facts.size >= HEADWIRE_DISK_SIZE)
+		rc = blkdev_read(fd, disk->byte, HEADWIRE_DISK_SIZE, 0);
+	blkdev_close(fd);
+	if (rc != RC_OK)
+		return disk_refuse_rc(rc, device);
+	rc = headwire_choose(disk->byte, h);
+	if (rc != RC_OK && rc != RC_PARTIAL)
+		return command_refuse(COMMAND_FAILED, "%s: no quorum disk: %s", device,
+				      disk_content_why(disk->byte, rc));
+	if (facts.size >= HEADWIRE_DISK_SIZE)
+		return COMMAND_DONE;
+	return command_refuse(COMMAND_FAILED, "%s: cut off: %llu bytes, a quorum disk has %d",
+			      device, (unsigned long long)facts.size, HEADWIRE_DISK_SIZE);
+}
+
+int disk_main(int argc, char **argv)
+{
+	static const struct command_choice choices[] = {
+		{ "init", disk_init_main },
+		{ "list", disk_list_main },
+		{ "dump", disk_dump_main },
+		{ "probe", disk_latency_main },
+		{ "repair", disk_repair_main },
+		{ "accept", disk_accept_main },
+		{ NULL, NULL },
+	};
+
+	return command_choose(choices, "disk", disk_help, argc, argv);
+}

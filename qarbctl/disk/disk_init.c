@@ -1,0 +1,465 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <errno.h>
+#include <string.h>
+#include <sys/random.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/number.h"
+#include "model/timing.h"
+#include "disk/blkstack.h"
+#include "config/config.h"
+#include "qarbctl/disk/disk.h"
+#include "wire/slotwire.h"
+
+enum {
+	INTERVAL_MS_UNKNOWN = 1000, /* if the slots do not have one */
+	INTERVALS_WATCHED = 3,
+	WATCH_SAID_MS = 2000, /* a longer wait is explained */
+};
+
+static const char config_otherwise[] = "/etc/corosync/corosync.conf";
+
+struct init {
+	const char *word; /* DEVICE */
+	char device[DISK_TARGET_SIZE];
+	const char *config;
+	const char *label;
+	const char *cluster;
+	const char *nodes;
+	bool force;
+	bool while_running;
+	bool lab;
+	bool timings_given;
+	bool witness;
+	bool block; /* a block device, which can be found by its label */
+	struct disk_header header;
+	int hold_fd;  /* -1: not held yet */
+	uint8_t *now; /* HEADWIRE_DISK_SIZE bytes: what is there */
+	uint8_t *then;
+};
+
+static int parse_options(struct init *i, int argc, char **argv)
+{
+	const struct command_option options[] = {
+		{ "label", 0, .text = &i->label },
+		{ "cluster", 0, .text = &i->cluster },
+		{ "nodes", 0, .text = &i->nodes },
+		{ "config", 0, .text = &i->config },
+		{ "force", 0, .flag = &i->force, .unsafe = true },
+		{ "while-running", 0, .flag = &i->while_running, .unsafe = true },
+		{ "lab", 0, .flag = &i->lab },
+		{ 0 },
+	};
+	const struct command_line line = { "disk init", disk_help, options, 1, 1, "one DEVICE" };
+	int exit_code = command_read(&line, &argc, &argv);
+
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	if (i->label == NULL)
+		return command_refuse(COMMAND_USAGE, "--label NAME is needed");
+	if (!headwire_label_allowed(i->label))
+		return command_refuse(COMMAND_USAGE,
+				      "--label=%s: allowed are up to 63 letters, digits, '.', '_' "
+				      "or '-', the first a letter or digit",
+				      i->label);
+	i->word = argv[0];
+	return COMMAND_GO_ON;
+}
+
+/* in: text, ids with commas between. */
+static bool parse_nodes(const char *text, struct members *m)
+{
+	char id[16];
+	uint64_t n = 0;
+
+	memset(m, 0, sizeof(*m));
+	for (;; text++) {
+		size_t length = strcspn(text, ",");
+
+		(void)snprintf(id, sizeof(id), "%.*s", (int)length, text);
+		if (length >= sizeof(id) || !number_read(id, UINT32_MAX, &n) || n == 0 ||
+		    members_contain(m, (uint32_t)n) || !members_add(m, (uint32_t)n))
+			return false;
+		text += length;
+		if (*text == 0)
+			return true;
+	}
+}
+
+/* Everything of the header but its UUID and time, from the options and corosync.conf. */
+static int fill_header(struct init *i)
+{
+	struct disk_header *h = &i->header;
+	const char *path = i->config ? i->config : config_otherwise;
+	struct disk_defaults d;
+	char error[2 * CONFIG_LINE_SIZE];
+	/* The file is needed only for what the options do not give. */
+	bool required = i->config || !i->cluster || !i->nodes;
+	enum rc rc = disk_defaults_read(path, required, &d, error, sizeof(error));
+
+	if (rc != RC_OK)
+		return command_refuse(rc == RC_REFUSED ? COMMAND_NOT_PERMITTED : COMMAND_FAILED,
+				      "%s", error);
+	if (i->nodes && !parse_nodes(i->nodes, &d.nodes))
+		return command_refuse(COMMAND_USAGE,
+				      "--nodes=%s: allowed are up to %d different node ids above "
+				      "0, with commas between",
+				      i->nodes, NODES_MAX);
+	if (d.nodes.count == 0)
+		return command_refuse(COMMAND_FAILED, "%s: no nodelist: give --nodes ID,...", path);
+	/* A name with a line end is not printed. */
+	if (i->cluster && !config_copy_name(d.cluster_name, sizeof(d.cluster_name), i->cluster))
+		return command_refuse(
+			COMMAND_USAGE,
+			"--cluster=%s: allowed are up to 63 characters without blanks",
+			strpbrk(i->cluster, "\r\n") ? "" : i->cluster);
+	memset(h, 0, sizeof(*h));
+	h->version = HEADWIRE_VERSION;
+	h->version_oldest = HEADWIRE_VERSION;
+	(void)snprintf(h->label, sizeof(h->label), "%s", i->label);
+	(void)snprintf(h->cluster_name, sizeof(h->cluster_name), "%s", d.cluster_name);
+	h->block_size = HEADWIRE_BLOCK_SIZE;
+	h->slot_offset = HEADWIRE_SLOT_OFFSET;
+	h->lab = i->lab;
+	h->facts.slot_count = NODES_MAX;
+	h->facts.timings = d.timings;
+	i->timings_given = d.timings_given;
+	h->facts.map.count = d.nodes.count;
+	memcpy(h->facts.map.node_id, d.nodes.node_id, sizeof(h->facts.map.node_id));
+	return disk_target(i->word, h->cluster_name, i->device);
+}
+
+static int check_stack(const struct init *i, uint64_t dev)
+{
+	struct blkstack s;
+
+	blkstack_look("", dev, &s);
+	if (blkstack_refused(s.kind))
+		return command_refuse(COMMAND_UNSAFE, "%s: %s is %s", i->device, s.name,
+				      blkstack_text(s.kind));
+	if (s.kind != BLKSTACK_PLAIN)
+		command_warn("%s: %s is %s", i->device, s.name, blkstack_text(s.kind));
+	return COMMAND_DONE;
+}
+
+/* Checks that no option overrides. */
+static int check_device(struct init *i, int fd)
+{
+	struct blkdev_facts facts;
+	enum rc rc = blkdev_inspect(fd, &facts);
+
+	if (rc != RC_OK)
+		return disk_refuse_rc(rc, i->device);
+	if (facts.regular && facts.home == BLKDEV_HOME_SHARED)
+		return command_refuse(
+			COMMAND_UNSAFE,
+			"%s: a file on a network or cluster filesystem other than NFS: it is not "
+			"known when a write is safe there, and some of them need quorum themselves",
+			i->device);
+	if (facts.regular && facts.home == BLKDEV_HOME_NFS && i->lab)
+		return command_refuse(COMMAND_USAGE, "%s: a file on NFS: --lab is for local files",
+				      i->device);
+	if (facts.regular && facts.home == BLKDEV_HOME_NFS)
+		command_warn("%s: a file on NFS is experimental: it was never tested whether "
+			     "writes are safe there when the server or the network fails",
+			     i->device);
+	else if (facts.regular && !i->lab)
+		return command_refuse(COMMAND_UNSAFE,
+				      "%s: a regular file, which no other node can share (--lab "
+				      "allows it, for tests)",
+				      i->device);
+	if (!facts.regular && i->lab)
+		return command_refuse(COMMAND_USAGE, "%s: %s: --lab is for regular files",
+				      i->device, facts.witness ? "a witness" : "a block device");
+	if (facts.readonly)
+		return command_refuse(COMMAND_FAILED, "%s: read-only", i->device);
+	if (facts.block_size != 512 && facts.block_size != 4096)
+		return command_refuse(COMMAND_FAILED,
+				      "%s: logical block size %u: only 512 and 4096 are supported",
+				      i->device, facts.block_size);
+	if (facts.size < HEADWIRE_DISK_SIZE)
+		return command_refuse(COMMAND_FAILED,
+				      "%s: too small: %llu bytes, a quorum disk needs %d",
+				      i->device, (unsigned long long)facts.size,
+				      HEADWIRE_DISK_SIZE);
+	/* Hold the device to the end. If two commands run at once, the second one finds the disk
+	 * of the first. */
+	rc = blkdev_hold(i->device, &i->hold_fd);
+	if (rc != RC_OK)
+		return disk_refuse_rc(rc, i->device);
+	i->witness = facts.witness;
+	i->block = !facts.regular && !facts.witness;
+	return facts.regular || facts.witness ? COMMAND_DONE : check_stack(i, facts.dev);
+}
+
+static uint8_t *block_of(uint8_t *disk, uint32_t slot_index, uint32_t copy)
+{
+	return disk + HEADWIRE_SLOT_OFFSET + (size_t)(slot_index * 2 + copy) * HEADWIRE_BLOCK_SIZE;
+}
+
+/* libblkid knows neither sbd nor applications that keep their data on the bare device. */
+static int check_unknown(const struct init *i)
+{
+	size_t at = 0;
+
+	if (disk_content_sbd(i->now))
+		return command_refuse(COMMAND_UNSAFE,
+				      "%s: holds an sbd device (--force overwrites it)", i->device);
+	while (at < HEADWIRE_DISK_SIZE && i->now[at] == 0)
+		at++;
+	if (at < HEADWIRE_DISK_SIZE)
+		return command_refuse(
+			COMMAND_UNSAFE,
+			"%s: holds data of an unknown kind, at byte %zu (--force overwrites "
+			"it)",
+			i->device, at);
+	return COMMAND_DONE;
+}
+
+/* Checks that --force overrides. */
+static int check_content(const struct init *i)
+{
+	struct disk_header h;
+	char what[100];
+	enum rc rc = headwire_choose(i->now, &h);
+
+	if (rc == RC_OK || rc == RC_PARTIAL) {
+		if (i->force)
+			return COMMAND_DONE;
+		if (strcmp(h.cluster_name, i->header.cluster_name) != 0)
+			return command_refuse(COMMAND_UNSAFE,
+					      "%s: quorum disk '%s' of another cluster, '%s' "
+					      "(--force overwrites it)",
+					      i->device, h.label, h.cluster_name);
+		return command_refuse(
+			COMMAND_UNSAFE,
+			"%s: already quorum disk '%s' of this cluster (--force overwrites it)",
+			i->device, h.label);
+	}
+	if (rc == RC_BADVERSION && !i->force)
+		return command_refuse(COMMAND_UNSAFE,
+				      "%s: quorum disk of a later format (--force overwrites it)",
+				      i->device);
+	if (disk_content_remains(i->now) && !i->force)
+		return command_refuse(
+			COMMAND_UNSAFE,
+			"%s: quorum disk with a damaged header (--force overwrites it)", i->device);
+	/* A witness holds nothing but quorum disks. */
+	rc = i->witness ? RC_OK : disk_probe_look(i->device, what, sizeof(what));
+	if (rc == RC_BUSY && !i->force)
+		return command_refuse(COMMAND_UNSAFE, "%s: holds %s (--force overwrites it)",
+				      i->device, what);
+	if (rc == RC_IO)
+		return command_refuse(COMMAND_FAILED, "%s: cannot be searched for filesystems",
+				      i->device);
+	return i->force ? COMMAND_DONE : check_unknown(i);
+}
+
+/* returns: the longest interval of any slot, 0 if there is no slot. The UUID is not compared,
+ * because the header may be the corrupt part. */
+static uint32_t longest_interval_ms(uint8_t *disk)
+{
+	uint32_t longest = 0;
+
+	for (uint32_t n = 0; n < NODES_MAX * 2; n++) {
+		const uint8_t *block = block_of(disk, n / 2, n % 2);
+		struct slot s;
+		uint32_t interval_ms = INTERVAL_MS_UNKNOWN;
+
+		if (memcmp(block, "QARBSLOT", 8) != 0)
+			continue;
+		if (slotwire_decode(block, block + 16, n / 2, n % 2, &s) == RC_OK)
+			interval_ms = s.timings.interval_ms;
+		if (interval_ms > longest)
+			longest = interval_ms;
+		if (longest == 0)
+			longest = 1;
+	}
+	return longest;
+}
+
+static void sleep_ms(uint64_t ms)
+{
+	struct timespec t = { (time_t)(ms / 1000), (long)(ms % 1000) * 1000000 };
+
+	while (nanosleep(&t, &t) != 0 && errno == EINTR)
+		;
+}
+
+/* A slot that changes belongs to a node that uses the disk now. --force alone is not enough then.
+ */
+static int check_silent(struct init *i, int fd)
+{
+	uint64_t wait_ms = longest_interval_ms(i->now);
+	struct disk_header h;
+	enum rc rc;
+
+	if (wait_ms == 0 || i->while_running)
+		return COMMAND_DONE;
+	rc = headwire_choose(i->now, &h);
+	if ((rc == RC_OK || rc == RC_PARTIAL) && h.facts.timings.interval_ms > wait_ms)
+		wait_ms = h.facts.timings.interval_ms;
+	/* No daemon writes more rarely, whatever the slot says. */
+	if (wait_ms > DEAD_MS_MAX / 3)
+		wait_ms = DEAD_MS_MAX / 3;
+	/* A node that starts may not have written its interval yet. */
+	wait_ms = wait_ms * INTERVALS_WATCHED + INTERVALS_WATCHED * 50;
+	if (wait_ms > WATCH_SAID_MS)
+		(void)fprintf(stderr, "%s: watching its slots for %llu ms\n", i->device,
+			      (unsigned long long)wait_ms);
+	sleep_ms(wait_ms);
+	rc = blkdev_read(fd, i->then, HEADWIRE_DISK_SIZE, 0);
+	if (rc != RC_OK)
+		return disk_refuse_rc(rc, i->device);
+	for (uint32_t n = 0; n < NODES_MAX * 2; n++) {
+		if (memcmp(block_of(i->now, n / 2, n % 2), block_of(i->then, n / 2, n % 2),
+			   HEADWIRE_BLOCK_SIZE) == 0)
+			continue;
+		return command_refuse(COMMAND_UNSAFE,
+				      "%s: slot %u changed within %llu ms: a running cluster uses "
+				      "this disk (only "
+				      "--while-running overwrites it)",
+				      i->device, n / 2, (unsigned long long)wait_ms);
+	}
+	return COMMAND_DONE;
+}
+
+/* out: disk, all HEADWIRE_DISK_SIZE bytes: nothing is granted, and every node counts as one that
+ * may still vote (doc/protocol.md section 4). */
+static void make_image(const struct disk_header *h, uint8_t *disk)
+{
+	const struct slot_map *map = &h->facts.map;
+	struct slot s;
+
+	memset(disk, 0, HEADWIRE_DISK_SIZE);
+	memset(&s, 0, sizeof(s));
+	s.state = SLOT_NEVER;
+	s.cast = CAST_UNKNOWN;
+	s.value.pending = slot_map_used(map);
+	s.value.map = *map;
+	for (uint32_t n = 0; n < map->count; n++) {
+		s.node_id = map->node_id[n];
+		for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
+			slotwire_encode(&s, h->facts.uuid, n, copy, block_of(disk, n, copy));
+	}
+	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++)
+		headwire_encode(h, copy, disk + (size_t)copy * HEADWIRE_SIZE);
+}
+
+/* The header is written last, so a disk that was written in part is no quorum disk. */
+static enum rc write_image(struct init *i, int fd)
+{
+	const size_t head = HEADWIRE_SLOT_OFFSET;
+	enum rc rc;
+
+	make_image(&i->header, i->now);
+	memset(i->then, 0, head);
+	rc = blkdev_write(fd, i->then, head, 0);
+	if (rc == RC_OK)
+		rc = blkdev_write(fd, i->now + head, HEADWIRE_DISK_SIZE - head, head);
+	if (rc == RC_OK)
+		rc = blkdev_read(fd, i->then + head, HEADWIRE_DISK_SIZE - head, head);
+	if (rc == RC_OK && memcmp(i->now + head, i->then + head, HEADWIRE_DISK_SIZE - head) != 0)
+		rc = RC_BADSUM;
+	if (rc == RC_OK)
+		rc = blkdev_write(fd, i->now, head, 0);
+	if (rc == RC_OK)
+		rc = blkdev_read(fd, i->then, HEADWIRE_DISK_SIZE, 0);
+	if (rc == RC_OK && memcmp(i->now, i->then, HEADWIRE_DISK_SIZE) != 0)
+		rc = RC_BADSUM;
+	return rc;
+}
+
+/* The other nodes wait by the times of the header until a node has written its own. */
+static void warn_of_timings(const struct init *i)
+{
+	uint64_t x_ms = timing_x_ms(&i->header.facts.timings);
+
+	if (!i->timings_given)
+		command_warn("quorum.device.timeout and sync_timeout are not in %s: with "
+			     "corosync's defaults a node that starts first waits %llu.%llu s for "
+			     "the others (give --config)",
+			     i->config ? i->config : config_otherwise,
+			     (unsigned long long)x_ms / 1000,
+			     (unsigned long long)x_ms % 1000 / 100);
+}
+
+static int write_disk(struct init *i)
+{
+	struct disk_header *h = &i->header;
+	char uuid[BLKDEV_UUID_TEXT_SIZE];
+	enum rc rc;
+	int fd;
+
+	if (getrandom(h->facts.uuid, UUID_SIZE, 0) != UUID_SIZE)
+		return command_refuse(COMMAND_FAILED, "%s: no random numbers", i->device);
+	/* Version 4, variant 1: a random UUID. */
+	h->facts.uuid[6] = (uint8_t)((h->facts.uuid[6] & 0x0f) | 0x40);
+	h->facts.uuid[8] = (uint8_t)((h->facts.uuid[8] & 0x3f) | 0x80);
+	h->created_s = (uint64_t)time(NULL);
+
+	errno = 0;
+	if (i->force && !i->witness && disk_probe_wipe(i->device) != RC_OK)
+		return command_refuse(COMMAND_FAILED,
+				      "%s: the old signatures on it could not be removed: %s",
+				      i->device, disk_rc_text(RC_IO));
+	rc = blkdev_open_new(i->device, i->force, &fd);
+	if (rc != RC_OK)
+		return disk_refuse_rc(rc, i->device);
+	rc = write_image(i, fd);
+	blkdev_close(fd);
+	if (rc == RC_BADSUM)
+		return command_refuse(COMMAND_FAILED, "%s: does not read back what was written",
+				      i->device);
+	if (rc != RC_OK)
+		return command_refuse(COMMAND_FAILED, "%s: writing: %s", i->device,
+				      disk_rc_text(rc));
+	warn_of_timings(i);
+	blkdev_uuid_text(h->facts.uuid, uuid);
+	(void)printf("%s: quorum disk '%s' of cluster '%s', %u nodes, uuid %s\n", i->device,
+		     h->label, h->cluster_name, h->facts.map.count, uuid);
+	if (i->block)
+		disk_replace(i->device, h);
+	return COMMAND_DONE;
+}
+
+static int check_and_write(struct init *i)
+{
+	enum rc rc;
+	int exit_code;
+	int fd;
+
+	rc = blkdev_open_reading(i->device, &fd);
+	if (rc != RC_OK)
+		return disk_refuse_rc(rc, i->device);
+	exit_code = check_device(i, fd);
+	if (exit_code == COMMAND_DONE) {
+		rc = blkdev_read(fd, i->now, HEADWIRE_DISK_SIZE, 0);
+		if (rc != RC_OK)
+			exit_code = disk_refuse_rc(rc, i->device);
+	}
+	if (exit_code == COMMAND_DONE)
+		exit_code = check_content(i);
+	if (exit_code == COMMAND_DONE)
+		exit_code = check_silent(i, fd);
+	blkdev_close(fd);
+	if (exit_code == COMMAND_DONE)
+		exit_code = write_disk(i);
+	if (i->hold_fd >= 0)
+		(void)close(i->hold_fd);
+	return exit_code;
+}
+
+int disk_init_main(int argc, char **argv)
+{
+	static struct disk_image now;
+	static struct disk_image then;
+	struct init i = { .hold_fd = -1, .now = now.byte, .then = then.byte };
+	int exit_code = parse_options(&i, argc, argv);
+
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	exit_code = fill_header(&i);
+	return exit_code == COMMAND_DONE ? check_and_write(&i) : exit_code;
+}

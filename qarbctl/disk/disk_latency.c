@@ -1,0 +1,457 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: `qarbctl disk probe`: how long a device takes for a heartbeat. */
+#include <inttypes.h>
+#include <signal.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/number.h"
+#include "qarbctl/disk/disk.h"
+#include "cli/emit.h"
+#include "qarbctl/disk/disk_latency.h"
+
+enum {
+	SECONDS_DEFAULT = 60,
+	SECONDS_MAX = 86400,
+	PACE_MS = 20, /* from the end of one heartbeat to the next; shorter than in any daemon */
+	BLOCK = HEADWIRE_BLOCK_SIZE,
+};
+
+struct probe {
+	char device[DISK_TARGET_SIZE];
+	enum command_form output;
+	uint64_t seconds;
+	bool write;
+	bool scratch_given;
+	uint64_t scratch; /* byte offset of the block that --write writes back */
+	bool quorum_disk;
+	struct disk_header header;
+	uint64_t read_offset;
+	size_t read_size;
+	uint8_t *block;
+	uint8_t *slots;
+	struct disk_latency read, written, beat;
+	uint64_t worst_gap_us; /* between two completions; a pause of PACE_MS is part of it */
+	uint64_t failed;
+	uint64_t last_end_us;
+};
+
+static volatile sig_atomic_t probe_ended;
+
+static void end_early(int number)
+{
+	(void)number;
+	probe_ended = 1;
+}
+
+static uint64_t now_us(void)
+{
+	struct timespec t;
+
+	(void)clock_gettime(CLOCK_MONOTONIC, &t);
+	return (uint64_t)t.tv_sec * 1000000 + (uint64_t)t.tv_nsec / 1000;
+}
+
+void disk_latency_add(struct disk_latency *s, uint64_t us)
+{
+	uint32_t bucket = 0;
+
+	while (bucket + 1 < DISK_LATENCY_BUCKETS && us >= disk_latency_bucket_us(bucket))
+		bucket++;
+	s->bucket[bucket]++;
+	s->count++;
+	s->sum_us += us;
+	if (us > s->worst_us)
+		s->worst_us = us;
+}
+
+uint64_t disk_latency_bucket_us(uint32_t bucket)
+{
+	return (uint64_t)DISK_LATENCY_FIRST_US << bucket;
+}
+
+uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille)
+{
+	uint64_t wanted = (s->count * per_mille + 999) / 1000;
+	uint64_t seen = 0;
+
+	for (uint32_t i = 0; i < DISK_LATENCY_BUCKETS; i++) {
+		seen += s->bucket[i];
+		if (seen >= wanted && i + 1 < DISK_LATENCY_BUCKETS &&
+		    disk_latency_bucket_us(i) < s->worst_us)
+			return disk_latency_bucket_us(i);
+		if (seen >= wanted)
+			break;
+	}
+	return s->worst_us;
+}
+
+/* A node has the vote for dead_ms / 2 from the start of a heartbeat. The next heartbeat begins
+ * after dead_ms / 8 and must be complete by then. So a heartbeat may take 3/8 of dead_ms. */
+uint64_t disk_latency_least_dead_ms(uint64_t beat_us)
+{
+	uint64_t ms = (beat_us * 8 + 2999) / 3000;
+
+	return ms < DEAD_MS_MIN ? DEAD_MS_MIN : ms;
+}
+
+/* Twice the worst that was seen, because a measurement rarely sees the worst. */
+uint64_t disk_latency_advised_dead_ms(uint64_t beat_us)
+{
+	uint64_t ms = (disk_latency_least_dead_ms(2 * beat_us) + 49) / 50 * 50;
+
+	return ms < DEAD_MS_MIN ? DEAD_MS_MIN : ms;
+}
+
+void disk_latency_advise(uint64_t beat_us, char *text, size_t size)
+{
+	uint64_t least = disk_latency_least_dead_ms(beat_us);
+	uint64_t advised = disk_latency_advised_dead_ms(beat_us);
+
+	if (least > DEAD_MS_MAX)
+		(void)snprintf(
+			text, size,
+			"no dead_ms is long enough for it: the longest that is allowed is %d",
+			DEAD_MS_MAX);
+	else if (advised > DEAD_MS_MAX)
+		(void)snprintf(text, size,
+			       "it allows dead_ms: %" PRIu64
+			       "; advised: none, because that would be longer than %d, the longest "
+			       "that is allowed",
+			       least, DEAD_MS_MAX);
+	else
+		(void)snprintf(text, size,
+			       "it allows dead_ms: %" PRIu64 "; advised: %" PRIu64 " or more",
+			       least, advised);
+}
+
+static int parse_options(struct probe *p, int argc, char **argv)
+{
+	const char *scratch = NULL;
+	const struct command_option options[] = {
+		{ "seconds", 0, .number = &p->seconds, .least = 1, .most = SECONDS_MAX },
+		{ "write", 0, .flag = &p->write },
+		{ "scratch", 0, .text = &scratch },
+		{ "output-as", 'o', .form = &p->output, .allowed = "text or json" },
+		{ 0 },
+	};
+	const struct command_line line = { "disk probe", disk_help, options, 1, 1, "one DEVICE" };
+	int exit_code;
+
+	p->seconds = SECONDS_DEFAULT;
+	exit_code = command_read(&line, &argc, &argv);
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	p->scratch_given = scratch != NULL;
+	if (p->scratch_given &&
+	    (!number_read(scratch, INT64_MAX, &p->scratch) || p->scratch % BLOCK != 0))
+		return command_refuse(COMMAND_USAGE,
+				      "--scratch=%s: allowed is a byte offset, a multiple of %d",
+				      scratch, BLOCK);
+	if (p->scratch_given && !p->write)
+		return command_refuse(COMMAND_USAGE, "--scratch is for --write");
+	exit_code = disk_target(argv[0], NULL, p->device);
+	return exit_code == COMMAND_DONE ? COMMAND_GO_ON : exit_code;
+}
+
+/* Refuse a scratch block among the slots of a quorum disk, also if its header is corrupt. A
+ * daemon may still write there, and this command would write back an older block. in: size, of
+ * the device. */
+static int check_slots(const struct probe *p, int fd, uint64_t size)
+{
+	static struct disk_image image;
+	const uint8_t *disk = image.byte;
+	size_t there = HEADWIRE_DISK_SIZE;
+	const char *what = NULL;
+	enum rc rc;
+
+	if (size < there)
+		there = (size_t)size / BLOCK * BLOCK;
+	rc = blkdev_read(fd, image.byte, there, 0);
+	if (rc == RC_OK && disk_content_remains(disk))
+		what = "a quorum disk with a damaged header";
+	else if (rc == RC_OK && disk_content_sbd(disk))
+		what = "an sbd device";
+	if (rc != RC_OK)
+		return disk_refuse_rc(rc, p->device);
+	if (what == NULL)
+		return COMMAND_DONE;
+	return command_refuse(COMMAND_UNSAFE,
+			      "%s: --scratch %" PRIu64
+			      " is within %s: from %d on a block may be written",
+			      p->device, p->scratch, what, HEADWIRE_DISK_SIZE);
+}
+
+/* The command writes back what it has read, so it destroys nothing. But it would undo what
+ * another program writes to the same block meanwhile. So the block must be one that nothing uses.
+ */
+static int choose_scratch(struct probe *p, int fd, const struct blkdev_facts *facts)
+{
+	int exit_code = COMMAND_DONE;
+	uint64_t size = facts->size;
+	enum rc rc;
+
+	if (facts->witness && (p->scratch_given || !p->quorum_disk))
+		return command_refuse(COMMAND_UNSAFE, "%s: %s", p->device,
+				      p->quorum_disk ? "a witness has no room for --scratch"
+						     : "no quorum disk: see qarbctl disk init");
+	/* A witness accepts the same block again. It refuses the block if another one has
+	 * replaced it. */
+	if (facts->witness) {
+		p->scratch = HEADWIRE_DISK_SIZE - BLOCK;
+		return COMMAND_DONE;
+	}
+	if (!p->quorum_disk && !p->scratch_given)
+		return command_refuse(
+			COMMAND_UNSAFE,
+			"%s: no quorum disk: --write needs --scratch OFFSET, a block that "
+			"nothing uses",
+			p->device);
+	if (!p->scratch_given)
+		p->scratch = HEADWIRE_DISK_SIZE;
+	if (p->quorum_disk && p->scratch < HEADWIRE_DISK_SIZE)
+		return command_refuse(COMMAND_UNSAFE,
+				      "%s: --scratch %" PRIu64
+				      " is within the quorum disk's header and "
+				      "slots, which end at %d",
+				      p->device, p->scratch, HEADWIRE_DISK_SIZE);
+	if (!p->scratch_given && size >= HEADWIRE_DISK_SIZE && size < HEADWIRE_DISK_SIZE + BLOCK)
+		return command_refuse(COMMAND_FAILED,
+				      "%s: large enough for a quorum disk, but --write needs %d "
+				      "bytes: probe without --write",
+				      p->device, HEADWIRE_DISK_SIZE + BLOCK);
+	if (size < BLOCK || p->scratch > size - BLOCK)
+		return command_refuse(COMMAND_FAILED,
+				      "%s: no block to write at offset %" PRIu64
+				      ": the device ends at %" PRIu64,
+				      p->device, p->scratch, size);
+	if (p->scratch < HEADWIRE_DISK_SIZE)
+		exit_code = check_slots(p, fd, size);
+	if (exit_code != COMMAND_DONE)
+		return exit_code;
+	rc = blkdev_check_unused(p->device);
+	return rc == RC_OK ? COMMAND_DONE : disk_refuse_rc(rc, p->device);
+}
+
+static int prepare(struct probe *p, int fd)
+{
+	struct blkdev_facts facts;
+	enum rc rc = blkdev_inspect(fd, &facts);
+
+	if (rc != RC_OK)
+		return disk_refuse_rc(rc, p->device);
+	if (facts.size < BLOCK)
+		return command_refuse(COMMAND_FAILED, "%s: too small to be read", p->device);
+	rc = facts.size >= HEADWIRE_DISK_SIZE ? blkdev_read_header(fd, &p->header) : RC_TOOSMALL;
+	p->quorum_disk = rc == RC_OK || rc == RC_PARTIAL;
+	p->read_size = BLOCK;
+	if (p->quorum_disk) {
+		p->read_offset = headwire_slot_offset(&p->header, 0, 0);
+		p->read_size = (size_t)p->header.facts.map.count * 2 * BLOCK;
+		if (p->read_size == 0)
+			p->read_size = BLOCK;
+	}
+	return p->write ? choose_scratch(p, fd, &facts) : COMMAND_DONE;
+}
+
+static bool timed(struct probe *p, struct disk_latency *s, enum rc rc, uint64_t start_us)
+{
+	uint64_t end_us = now_us();
+
+	if (rc != RC_OK) {
+		p->failed++;
+		return false;
+	}
+	disk_latency_add(s, end_us - start_us);
+	if (end_us - p->last_end_us > p->worst_gap_us)
+		p->worst_gap_us = end_us - p->last_end_us;
+	p->last_end_us = end_us;
+	return true;
+}
+
+/* Write a block, then read all slots, as a heartbeat does. */
+static void one_beat(struct probe *p, int fd)
+{
+	uint64_t start_us = now_us();
+	uint64_t read_us;
+	bool good = true;
+
+	if (p->write)
+		good = timed(p, &p->written, blkdev_write(fd, p->block, BLOCK, p->scratch),
+			     start_us);
+	read_us = now_us();
+	if (!timed(p, &p->read, blkdev_read(fd, p->slots, p->read_size, p->read_offset), read_us))
+		good = false;
+	if (good)
+		disk_latency_add(&p->beat, now_us() - start_us);
+}
+
+static int measure(struct probe *p, int fd)
+{
+	static const struct timespec pace = { 0, PACE_MS * 1000000L };
+	struct sigaction action, before;
+	uint64_t end_us;
+	enum rc rc = RC_OK;
+
+	if (p->write)
+		rc = blkdev_read(fd, p->block, BLOCK, p->scratch);
+	if (rc != RC_OK)
+		return disk_refuse_rc(rc, p->device);
+	memset(&action, 0, sizeof(action));
+	action.sa_handler = end_early;
+	probe_ended = 0;
+	(void)sigaction(SIGINT, &action, &before);
+	p->last_end_us = now_us();
+	end_us = p->last_end_us + p->seconds * 1000000;
+	while (!probe_ended && now_us() < end_us) {
+		one_beat(p, fd);
+		(void)nanosleep(&pace, NULL);
+	}
+	(void)sigaction(SIGINT, &before, NULL);
+	if (p->beat.count == 0)
+		return command_refuse(COMMAND_FAILED,
+				      "%s: no heartbeat was complete, %" PRIu64
+				      " reads or writes failed",
+				      p->device, p->failed);
+	return COMMAND_DONE;
+}
+
+static void histogram(const char *name, const struct disk_latency *s)
+{
+	if (s->count == 0)
+		return;
+	(void)printf("%s: %" PRIu64 ", mean %.3f ms, 99 %% within %.3f ms, worst %.3f ms\n", name,
+		     s->count, (double)s->sum_us / (double)s->count / 1000,
+		     (double)disk_latency_within_us(s, 990) / 1000, (double)s->worst_us / 1000);
+	for (uint32_t i = 0; i < DISK_LATENCY_BUCKETS; i++) {
+		if (s->bucket[i] == 0)
+			continue;
+		if (i + 1 < DISK_LATENCY_BUCKETS)
+			(void)printf("  below %10.3f ms  %10" PRIu64 "\n",
+				     (double)disk_latency_bucket_us(i) / 1000, s->bucket[i]);
+		else
+			(void)printf("  longer            %10" PRIu64 "\n", s->bucket[i]);
+	}
+}
+
+/* Without --write, a write is assumed to take as long as a read. */
+static uint64_t judged_beat_us(const struct probe *p)
+{
+	return p->write ? p->beat.worst_us : 2 * p->read.worst_us;
+}
+
+static uint64_t header_room_ms(const struct probe *p)
+{
+	const struct timings *t = &p->header.facts.timings;
+
+	return t->hold_ms > t->interval_ms ? t->hold_ms - t->interval_ms : 0;
+}
+
+static void show_text(const struct probe *p)
+{
+	uint64_t beat_us = judged_beat_us(p);
+	char line[200];
+
+	(void)printf("%s: %s, reading %zu bytes at %" PRIu64, p->device,
+		     p->quorum_disk ? "quorum disk" : "no quorum disk", p->read_size,
+		     p->read_offset);
+	if (p->write)
+		(void)printf(", writing back 4096 bytes at %" PRIu64 "\n", p->scratch);
+	else
+		(void)printf(", writing nothing\n");
+	histogram("read", &p->read);
+	histogram("write", &p->written);
+	(void)printf("worst gap between two completions: %.3f ms, failed: %" PRIu64 "\n",
+		     (double)p->worst_gap_us / 1000, p->failed);
+	(void)printf("worst heartbeat: %.3f ms%s\n", (double)beat_us / 1000,
+		     p->write ? "" : " (twice the worst read: nothing was written)");
+	disk_latency_advise(beat_us, line, sizeof(line));
+	(void)printf("%s\n", line);
+	(void)printf("  why: a node has the vote for dead_ms / 2 after a heartbeat, and the next "
+		     "one begins after dead_ms / 8. So one may take 3/8 of\n  dead_ms. The advised "
+		     "value has room for twice the worst one seen. Path failovers count only if "
+		     "one happened now.\n");
+	if (p->quorum_disk)
+		(void)printf(
+			"with the hold_ms of this disk's header (%u) a heartbeat may take %" PRIu64
+			" ms: %s\n",
+			p->header.facts.timings.hold_ms, header_room_ms(p),
+			beat_us / 1000 < header_room_ms(p) ? "enough" : "NOT enough");
+}
+
+static void sample_json(struct emit *j, const char *key, const struct disk_latency *s)
+{
+	emit_object(j, key);
+	emit_number(j, "count", s->count);
+	emit_number(j, "mean_us", s->count == 0 ? 0 : s->sum_us / s->count);
+	emit_number(j, "within_99_percent_us", disk_latency_within_us(s, 990));
+	emit_number(j, "worst_us", s->worst_us);
+	emit_list(j, "histogram");
+	for (uint32_t i = 0; i < DISK_LATENCY_BUCKETS; i++) {
+		if (s->bucket[i] == 0)
+			continue;
+		emit_object(j, NULL);
+		if (i + 1 < DISK_LATENCY_BUCKETS)
+			emit_number(j, "below_us", disk_latency_bucket_us(i));
+		emit_number(j, "count", s->bucket[i]);
+		emit_close(j);
+	}
+	emit_close(j);
+	emit_close(j);
+}
+
+static void dead_ms_json(struct emit *j, const char *key, uint64_t dead_ms)
+{
+	if (dead_ms > DEAD_MS_MAX)
+		emit_optional(j, key, 0, false);
+	else
+		emit_number(j, key, dead_ms);
+}
+
+static void show_json(const struct probe *p)
+{
+	uint64_t beat_us = judged_beat_us(p);
+	struct emit j;
+
+	emit_begin(&j, FORM_JSON, stdout, NULL);
+	emit_object(&j, NULL);
+	emit_text(&j, "device", p->device);
+	emit_bool(&j, "quorum_disk", p->quorum_disk);
+	emit_bool(&j, "written", p->write);
+	sample_json(&j, "read", &p->read);
+	sample_json(&j, "write", &p->written);
+	emit_number(&j, "worst_gap_us", p->worst_gap_us);
+	emit_number(&j, "failed", p->failed);
+	emit_number(&j, "worst_beat_us", beat_us);
+	dead_ms_json(&j, "bears_dead_ms", disk_latency_least_dead_ms(beat_us));
+	dead_ms_json(&j, "advised_dead_ms", disk_latency_advised_dead_ms(beat_us));
+	emit_end(&j);
+}
+
+int disk_latency_main(int argc, char **argv)
+{
+	static struct disk_image block;
+	static struct disk_image slots;
+	struct probe p = { .block = block.byte, .slots = slots.byte };
+	int exit_code = parse_options(&p, argc, argv);
+	enum rc rc;
+	int fd;
+
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	rc = p.write ? blkdev_open(p.device, &fd) : blkdev_open_reading(p.device, &fd);
+	if (rc != RC_OK)
+		return disk_refuse_rc(rc, p.device);
+	exit_code = prepare(&p, fd);
+	if (exit_code == COMMAND_DONE)
+		exit_code = measure(&p, fd);
+	blkdev_close(fd);
+	if (exit_code != COMMAND_DONE)
+		return exit_code;
+	if (p.output == FORM_JSON)
+		show_json(&p);
+	else
+		show_text(&p);
+	return COMMAND_DONE;
+}

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: latencies of `qarbctl disk probe`, and what they mean for dead_ms.  Pure. */
+#ifndef QARBCTL_DISK_DISK_LATENCY_H
+#define QARBCTL_DISK_DISK_LATENCY_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "model/timing.h"
+
+enum {
+	DISK_LATENCY_FIRST_US = 125,
+	DISK_LATENCY_BUCKETS = 20, /* the last one has no upper bound */
+};
+
+struct disk_latency {
+	uint64_t count;
+	uint64_t sum_us;
+	uint64_t worst_us;
+	uint64_t bucket[DISK_LATENCY_BUCKETS];
+};
+
+void disk_latency_add(struct disk_latency *s, uint64_t us);
+/* returns: the upper bound of the bucket, exclusive. */
+uint64_t disk_latency_bucket_us(uint32_t bucket);
+/* returns: an upper bound for this share of the values, at most the worst one. */
+uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille);
+
+/* in: beat_us, of the slowest heartbeat. returns: the smallest dead_ms with which such a
+ * heartbeat does not cost the vote; the advised one. Both may be above DEAD_MS_MAX. */
+uint64_t disk_latency_least_dead_ms(uint64_t beat_us);
+uint64_t disk_latency_advised_dead_ms(uint64_t beat_us);
+/* out: text, one line with both values. It names no value that a configuration may not have. */
+void disk_latency_advise(uint64_t beat_us, char *text, size_t size);
+
+#endif

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <limits.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "qarbctl/disk/disk.h"
+#include "cli/emit.h"
+
+struct list {
+	enum command_form output;
+	struct emit json;
+	unsigned count;
+};
+
+static void show(struct list *l, const char *path, const struct disk_header *h)
+{
+	char uuid[BLKDEV_UUID_TEXT_SIZE];
+
+	blkdev_uuid_text(h->facts.uuid, uuid);
+	if (l->output == FORM_JSON) {
+		emit_object(&l->json, NULL);
+		emit_text(&l->json, "label", h->label);
+		emit_text(&l->json, "cluster", h->cluster_name);
+		emit_text(&l->json, "device", path);
+		emit_text(&l->json, "uuid", uuid);
+		emit_number(&l->json, "nodes", h->facts.map.count);
+		emit_bool(&l->json, "lab", h->lab);
+		emit_close(&l->json);
+	} else {
+		if (l->count == 0)
+			(void)printf("%-16s %-16s %-36s %5s %s\n", "LABEL", "CLUSTER", "UUID",
+				     "NODES", "DEVICE");
+		(void)printf("%-16s %-16s %-36s %5u %s%s\n", h->label,
+			     h->cluster_name[0] ? h->cluster_name : "-", uuid, h->facts.map.count,
+			     path, h->lab ? " (for tests)" : "");
+	}
+	l->count++;
+}
+
+static bool show_seen(void *context, const struct blkdev_seen *d)
+{
+	show(context, d->path, d->header);
+	return true;
+}
+
+static int show_named(struct list *l, const char *word)
+{
+	static struct disk_image disk;
+	char path[DISK_TARGET_SIZE];
+	struct disk_header h;
+	int exit_code = disk_target(word, NULL, path);
+
+	if (exit_code == COMMAND_DONE)
+		exit_code = disk_load(path, &disk, &h);
+	if (exit_code == COMMAND_DONE)
+		show(l, path, &h);
+	return exit_code;
+}
+
+int disk_list_main(int argc, char **argv)
+{
+	struct list l = { .output = FORM_TEXT };
+	const struct command_option options[] = {
+		{ "output-as", 'o', .form = &l.output, .allowed = "text or json" },
+		{ 0 },
+	};
+	const struct command_line line = { "disk list", disk_help, options, 0, INT_MAX, NULL };
+	int exit_code = command_read(&line, &argc, &argv);
+
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	if (argc == 0 && geteuid() != 0)
+		return command_refuse(COMMAND_NOT_PERMITTED,
+				      "not permitted to read block devices: this needs root");
+	exit_code = COMMAND_DONE;
+	if (l.output == FORM_JSON) {
+		emit_begin(&l.json, FORM_JSON, stdout, NULL);
+		emit_object(&l.json, NULL);
+		emit_list(&l.json, "disks");
+	}
+	if (argc == 0)
+		blkdev_scan("", show_seen, &l);
+	for (int i = 0; i < argc; i++) {
+		int one = show_named(&l, argv[i]);
+
+		if (one != COMMAND_DONE)
+			exit_code = one;
+	}
+	if (l.output == FORM_JSON)
+		emit_end(&l.json);
+	else if (l.count == 0 && argc == 0)
+		(void)puts(
+			"no quorum disk among the block devices; of a witness: qarbctl disk list "
+			"witness:HOST");
+	return exit_code;
+}

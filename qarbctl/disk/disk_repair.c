@@ -1,0 +1,443 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: `qarbctl disk repair`, the only command that writes blocks of other nodes
+ * (doc/protocol.md S4). */
+#include "qarbctl/disk/disk_repair.h"
+
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/bytes.h"
+#include "model/timing.h"
+#include "qarbctl/disk/disk.h"
+
+enum { BYTES_SHOWN = 64, LOOKS_PER_INTERVAL = 2, LOOK_MS_MIN = 20, LOOK_MS_MAX = 500 };
+
+struct repair {
+	char device[DISK_TARGET_SIZE];
+	bool header;
+	bool clear;
+	uint32_t node_id;
+	bool confirmed;
+	bool all_stopped;
+	uint32_t outage_ms; /* disk_ring.outage_ms */
+	int fd;
+	struct disk_header h;
+	struct disk_repair_found found;
+	uint8_t *now;  /* HEADWIRE_DISK_SIZE bytes */
+	uint8_t *then; /* the same */
+};
+
+static int parse_options(struct repair *r, int argc, char **argv)
+{
+	uint64_t node_id = 0;
+	const struct command_option options[] = {
+		{ "header", 0, .flag = &r->header },
+		{ "clear-slot", 0, .number = &node_id, .least = 1, .most = UINT32_MAX },
+		{ "confirm", 0, .flag = &r->confirmed, .unsafe = true },
+		{ "all-nodes-stopped", 0, .flag = &r->all_stopped, .unsafe = true },
+		{ 0 },
+	};
+	const struct command_line line = { "disk repair", disk_help, options, 1, 1, "one DEVICE" };
+	int exit_code = command_read(&line, &argc, &argv);
+
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	r->clear = node_id != 0;
+	r->node_id = (uint32_t)node_id;
+	if ((r->confirmed || r->all_stopped) && !r->clear)
+		return command_refuse(COMMAND_USAGE,
+				      "--confirm and --all-nodes-stopped are for --clear-slot");
+	if (r->header && r->clear)
+		return command_refuse(
+			COMMAND_USAGE,
+			"--header and --clear-slot are two steps: run it with --header first");
+	exit_code = disk_target(argv[0], NULL, r->device);
+	return exit_code == COMMAND_DONE ? COMMAND_GO_ON : exit_code;
+}
+
+static const uint8_t *block_of(const struct repair *r, const uint8_t *disk, uint32_t slot_index,
+			       uint32_t copy)
+{
+	return disk + headwire_slot_offset(&r->h, slot_index, copy);
+}
+
+static enum rc verify(const struct repair *r, const uint8_t *disk, uint32_t slot_index,
+		      uint32_t copy)
+{
+	struct slot ignored;
+
+	return slotwire_decode(block_of(r, disk, slot_index, copy), r->h.facts.uuid, slot_index,
+			       copy, &ignored);
+}
+
+/* The slot was given to a node that was added later and has not started yet. */
+static bool unwritten(const struct repair *r, const uint8_t *disk, uint32_t slot_index)
+{
+	return r->h.facts.map.node_id[slot_index] == 0 && verify(r, disk, slot_index, 1) != RC_OK &&
+	       slotwire_blank(block_of(r, disk, slot_index, 0));
+}
+
+static bool corrupt(const struct repair *r, const uint8_t *disk, uint32_t slot_index)
+{
+	return !unwritten(r, disk, slot_index) && verify(r, disk, slot_index, 0) != RC_OK &&
+	       verify(r, disk, slot_index, 1) != RC_OK;
+}
+
+/* A release that reads only format 1 cannot read this slot. */
+static bool later_format(const struct repair *r, const uint8_t *disk, uint32_t slot_index)
+{
+	uint64_t fingerprint;
+	struct slot_read newest;
+	enum rc rc = slotwire_choose(block_of(r, disk, slot_index, 0), r->h.facts.uuid, slot_index,
+				     &newest, &fingerprint);
+
+	return (rc == RC_OK || rc == RC_PARTIAL) && newest.slot.value.grant.ahead != AHEAD_NONE;
+}
+
+/* ---- the report ---- */
+
+static int report(const struct repair *r)
+{
+	const struct slot_map *map = &r->found.map;
+	uint32_t bad = 0;
+
+	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++) {
+		struct disk_header ignored;
+		enum rc rc = headwire_decode(r->now + (size_t)copy * HEADWIRE_SIZE, copy, &ignored);
+
+		if (rc == RC_OK)
+			continue;
+		bad++;
+		if (r->h.version != HEADWIRE_VERSION)
+			(void)printf("header copy %u: %s: a disk of format %u: only a release that "
+				     "writes this format repairs its header\n",
+				     copy, rc_text(rc), r->h.version);
+		else
+			(void)printf(
+				"header copy %u: %s: --header restores it from the other copy\n",
+				copy, rc_text(rc));
+	}
+	for (uint32_t i = 0; i < map->count; i++) {
+		enum rc a = verify(r, r->now, i, 0);
+		enum rc b = verify(r, r->now, i, 1);
+
+		if (map->node_id[i] != 0 && !r->found.one_of_several && later_format(r, r->now, i))
+			(void)printf("slot %u of node %u: format 2: with poll_ahead: off its qarbd "
+				     "goes back to format 1. If the node is off, and a release "
+				     "that reads only format 1 is to run: --clear-slot %u\n",
+				     i, map->node_id[i], map->node_id[i]);
+		if (map->node_id[i] == 0 || (a == RC_OK && b == RC_OK))
+			continue;
+		if (unwritten(r, r->now, i)) {
+			if (!bytes_all_zero(block_of(r, r->now, i, 1), SLOTWIRE_SIZE))
+				(void)printf(
+					"slot %u of node %u: its first block does not verify (%s), "
+					"and the slot was never written. If the log has "
+					"disk-shows-an-older-state: restart qarbd on all nodes\n",
+					i, map->node_id[i], rc_text(b));
+			continue;
+		}
+		if (a == RC_OK || b == RC_OK) {
+			(void)printf("slot %u of node %u: copy %u: %s: its owner repairs it with "
+				     "its next writes: nothing to do\n",
+				     i, map->node_id[i], a == RC_OK ? 1U : 0U,
+				     rc_text(a == RC_OK ? b : a));
+			continue;
+		}
+		bad++;
+		if (r->found.one_of_several) {
+			(void)printf(
+				"slot %u of node %u: no copy verifies (%s; %s). When qarbd runs "
+				"on that node, it repairs the slot from the other arbiters\n",
+				i, map->node_id[i], rc_text(a), rc_text(b));
+			continue;
+		}
+		(void)printf("slot %u of node %u: no copy verifies (%s; %s). A qarbd that has been "
+			     "running there repairs it itself. If the node is dead, or its log has "
+			     "own-slot-unreadable: --clear-slot %u\n",
+			     i, map->node_id[i], rc_text(a), rc_text(b), map->node_id[i]);
+	}
+	if (bad != 0)
+		return COMMAND_FAILED;
+	(void)printf("%s: quorum disk '%s': nothing to repair\n", r->device, r->h.label);
+	return COMMAND_DONE;
+}
+
+/* ---- the header ---- */
+
+static int repair_header(struct repair *r)
+{
+	uint32_t good = 0;
+	uint32_t bad = 0;
+	uint32_t count = 0;
+	enum rc rc;
+
+	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++) {
+		if (headwire_decode(r->now + (size_t)copy * HEADWIRE_SIZE, copy, &r->h) == RC_OK) {
+			good = copy;
+			count++;
+		} else {
+			bad = copy;
+		}
+	}
+	if (count == HEADWIRE_COPIES) {
+		(void)printf("%s: both copies of the header are good\n", r->device);
+		return COMMAND_DONE;
+	}
+	if (headwire_decode(r->now + (size_t)good * HEADWIRE_SIZE, good, &r->h) != RC_OK)
+		return command_refuse(COMMAND_FAILED, "%s: no header left", r->device);
+	/* Writing the header would remove fields that this program does not know. */
+	if (r->h.version != HEADWIRE_VERSION)
+		return command_refuse(COMMAND_FAILED,
+				      "%s: a disk of format %u: this program writes format %d: "
+				      "repair its header with a later release",
+				      r->device, r->h.version, HEADWIRE_VERSION);
+	headwire_encode(&r->h, bad, r->then);
+	rc = blkdev_write(r->fd, r->then, HEADWIRE_SIZE, (uint64_t)bad * HEADWIRE_SIZE);
+	if (rc == RC_OK)
+		rc = blkdev_read(r->fd, r->now, HEADWIRE_SIZE, (uint64_t)bad * HEADWIRE_SIZE);
+	if (rc == RC_OK && memcmp(r->now, r->then, HEADWIRE_SIZE) != 0)
+		rc = RC_BADSUM;
+	if (rc != RC_OK)
+		return command_refuse(COMMAND_FAILED, "%s: header copy %u could not be written: %s",
+				      r->device, bad, disk_rc_text(rc));
+	(void)printf("%s: header copy %u restored from copy %u\n", r->device, bad, good);
+	return COMMAND_DONE;
+}
+
+/* ---- a slot ---- */
+
+static void show_corrupt(const struct repair *r, uint32_t slot_index)
+{
+	(void)printf("%s: quorum disk '%s', slot %u of node %u\n", r->device, r->h.label,
+		     slot_index, r->node_id);
+	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++) {
+		const uint8_t *p = block_of(r, r->now, slot_index, copy);
+
+		(void)printf("copy %u at byte %llu: %s\n", copy,
+			     (unsigned long long)headwire_slot_offset(&r->h, slot_index, copy),
+			     rc_text(verify(r, r->now, slot_index, copy)));
+		for (uint32_t i = 0; i < BYTES_SHOWN; i++)
+			(void)printf("%s%02x%s", i % 16 == 0 ? "  " : "", p[i],
+				     i % 16 == 15 ? "\n" : " ");
+	}
+	(void)fflush(stdout);
+}
+
+/* The owner of the slot must be no member. If no corosync runs here that knows the members, the
+ * operator says that all nodes are stopped. The corosync of another cluster does not count. It
+ * means that this is the wrong machine or the wrong disk. */
+static int check_ring(struct repair *r)
+{
+	struct disk_ring ring;
+	enum rc rc = disk_ring_ask(r->node_id, &ring);
+
+	r->outage_ms = ring.outage_ms;
+	if (ring.runs && strcmp(ring.cluster_name, r->h.cluster_name) != 0)
+		return command_refuse(
+			COMMAND_UNSAFE,
+			"%s: this node's corosync is of cluster '%s', the disk of '%s': run "
+			"this on a node of that cluster",
+			r->device, ring.cluster_name, r->h.cluster_name);
+	if (rc != RC_OK)
+		return r->all_stopped && !ring.silent
+			       ? COMMAND_DONE
+			       : command_refuse(
+					 COMMAND_UNSAFE,
+					 "%s: corosync does not run here, so it is not known "
+					 "whether node %u is a member: run this on a member, or "
+					 "stop every node and give --all-nodes-stopped",
+					 r->device, r->node_id);
+	if (ring.joined)
+		return command_refuse(COMMAND_UNSAFE,
+				      "%s: node %u is a member of the cluster: a qarbd that has "
+				      "been running there repairs its slot itself. If its log has "
+				      "own-slot-unreadable: stop qarbd and corosync on node %u, "
+				      "clear the slot from here, and start both there again",
+				      r->device, r->node_id, r->node_id);
+	return COMMAND_DONE;
+}
+
+static uint64_t now_ms(void)
+{
+	struct timespec t;
+
+	(void)clock_gettime(CLOCK_BOOTTIME, &t);
+	return (uint64_t)t.tv_sec * 1000 + (uint64_t)t.tv_nsec / 1000000;
+}
+
+/* While the slot is corrupt, no node completes a heartbeat. So after the takeover time no node
+ * has a vote by this disk, not even one that this command cannot see. */
+static int watch(struct repair *r, uint32_t slot_index)
+{
+	struct timings times = r->found.times;
+	uint64_t x_ms;
+	uint64_t look_ms = r->found.times.interval_ms / LOOKS_PER_INTERVAL;
+	uint64_t end_ms;
+	size_t offset = (size_t)headwire_slot_offset(&r->h, slot_index, 0);
+	struct timespec pause;
+
+	/* The owner may serve alone, with the long hold of outage_ms. */
+	times.hold_ms = times.hold_ms < r->outage_ms ? r->outage_ms : times.hold_ms;
+	x_ms = timing_x_ms(&times);
+	end_ms = now_ms() + x_ms;
+	look_ms = look_ms < LOOK_MS_MIN ? LOOK_MS_MIN : look_ms;
+	look_ms = look_ms > LOOK_MS_MAX ? LOOK_MS_MAX : look_ms;
+	pause = (struct timespec){ 0, (long)look_ms * 1000000 };
+	(void)printf("watching it for the takeover time, %llu ms\n", (unsigned long long)x_ms);
+	(void)fflush(stdout);
+	for (;;) {
+		/* The last look begins when the takeover time is over. */
+		bool last = now_ms() >= end_ms;
+		enum rc rc = blkdev_read(r->fd, r->then + offset,
+					 (size_t)SLOTWIRE_COPIES * SLOTWIRE_SIZE, offset);
+
+		if (rc != RC_OK)
+			return disk_refuse_rc(rc, r->device);
+		if (memcmp(r->then + offset, r->now + offset,
+			   (size_t)SLOTWIRE_COPIES * SLOTWIRE_SIZE) != 0)
+			return command_refuse(COMMAND_UNSAFE, "%s: slot %u changed: node %u runs",
+					      r->device, slot_index, r->node_id);
+		if (last)
+			return COMMAND_DONE;
+		(void)nanosleep(&pause, NULL);
+	}
+}
+
+static int write_slot(struct repair *r, uint32_t slot_index)
+{
+	size_t offset = (size_t)headwire_slot_offset(&r->h, slot_index, 0);
+	size_t size = (size_t)SLOTWIRE_COPIES * SLOTWIRE_SIZE;
+	struct slot s;
+	enum rc rc;
+
+	/* Another node may have changed the disk meanwhile: use what is there now. */
+	rc = blkdev_read(r->fd, r->now, HEADWIRE_DISK_SIZE, 0);
+	if (rc != RC_OK)
+		return disk_refuse_rc(rc, r->device);
+	if (memcmp(r->now + offset, r->then + offset, size) != 0)
+		return command_refuse(COMMAND_UNSAFE, "%s: slot %u changed: node %u runs",
+				      r->device, slot_index, r->node_id);
+	disk_repair_find(r->now, &r->h, &r->found);
+	if (slot_map_find(&r->found.map, r->node_id) != slot_index)
+		return command_refuse(COMMAND_UNSAFE,
+				      "%s: the slot map changed: node %u has another slot now",
+				      r->device, r->node_id);
+	disk_repair_make(&r->found, r->node_id, (uint64_t)time(NULL), &s);
+	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
+		slotwire_encode(&s, r->h.facts.uuid, slot_index, copy,
+				r->then + offset + (size_t)copy * SLOTWIRE_SIZE);
+	rc = blkdev_write(r->fd, r->then + offset, size, offset);
+	if (rc == RC_OK)
+		rc = blkdev_read(r->fd, r->now + offset, size, offset);
+	if (rc == RC_OK && memcmp(r->now + offset, r->then + offset, size) != 0)
+		rc = RC_BADSUM;
+	if (rc != RC_OK)
+		return command_refuse(COMMAND_FAILED, "%s: slot %u could not be written: %s",
+				      r->device, slot_index, disk_rc_text(rc));
+	(void)printf("slot %u of node %u cleared: nothing granted, all nodes pending, ballot "
+		     "%llu.%u\n",
+		     slot_index, r->node_id, (unsigned long long)s.mbal.counter, s.mbal.node_id);
+	return COMMAND_DONE;
+}
+
+/* Running daemons use the contents of such a slot. */
+static int check_stopped(const struct repair *r)
+{
+	struct disk_ring ring;
+
+	if (r->all_stopped && disk_ring_ask(r->node_id, &ring) != RC_OK && !ring.runs &&
+	    !ring.silent)
+		return COMMAND_DONE;
+	return command_refuse(COMMAND_UNSAFE,
+			      "%s: the slot of node %u is good, and of format 2: stop every node "
+			      "and give --all-nodes-stopped to clear it",
+			      r->device, r->node_id);
+}
+
+static int clear_slot(struct repair *r)
+{
+	uint32_t slot_index = slot_map_find(&r->found.map, r->node_id);
+	int exit_code = COMMAND_DONE;
+
+	if (slot_index == SLOT_NONE)
+		return command_refuse(COMMAND_FAILED, "%s: node %u has no slot on this disk",
+				      r->device, r->node_id);
+	/* The new block would begin a register of this disk alone, and no node would use it. */
+	if (r->found.one_of_several)
+		return command_refuse(
+			COMMAND_UNSAFE,
+			"%s: one of several arbiters, so no slot is cleared: start qarbd "
+			"on node %u, or stop it on all nodes and initialise all arbiters anew",
+			r->device, r->node_id);
+	if (!corrupt(r, r->now, slot_index) && !later_format(r, r->now, slot_index))
+		return command_refuse(COMMAND_UNSAFE,
+				      "%s: slot %u of node %u verifies: only a corrupt one, or one "
+				      "of format 2, is cleared",
+				      r->device, slot_index, r->node_id);
+	if (!corrupt(r, r->now, slot_index))
+		exit_code = check_stopped(r);
+	if (exit_code != COMMAND_DONE)
+		return exit_code;
+	show_corrupt(r, slot_index);
+	exit_code = check_ring(r);
+	if (exit_code != COMMAND_DONE)
+		return exit_code;
+	if (!r->confirmed)
+		return command_refuse(
+			COMMAND_UNSAFE,
+			"%s: nothing was changed: if node %u is dead, --confirm clears this slot",
+			r->device, r->node_id);
+	exit_code = watch(r, slot_index);
+	/* The node may have joined meanwhile. */
+	if (exit_code == COMMAND_DONE)
+		exit_code = check_ring(r);
+	return exit_code == COMMAND_DONE ? write_slot(r, slot_index) : exit_code;
+}
+
+static int repair(struct repair *r)
+{
+	bool writes = r->header || (r->clear && r->confirmed);
+	int exit_code;
+	enum rc rc;
+
+	rc = writes ? blkdev_open(r->device, &r->fd) : blkdev_open_reading(r->device, &r->fd);
+	if (rc != RC_OK)
+		return disk_refuse_rc(rc, r->device);
+	rc = blkdev_read(r->fd, r->now, HEADWIRE_DISK_SIZE, 0);
+	if (rc == RC_OK && writes)
+		rc = blkdev_check_unused(r->device);
+	if (rc != RC_OK) {
+		exit_code = disk_refuse_rc(rc, r->device);
+	} else {
+		rc = headwire_choose(r->now, &r->h);
+		if (disk_content_two(r->now))
+			exit_code = command_refuse(COMMAND_UNSAFE, "%s: %s", r->device,
+						   disk_content_why(r->now, rc));
+		else if (rc != RC_OK && rc != RC_PARTIAL)
+			exit_code = command_refuse(
+				COMMAND_FAILED,
+				"%s: no copy of a header verifies (%s): nothing to "
+				"repair from, see qarbctl disk init",
+				r->device, rc_text(rc));
+		else if (r->header)
+			exit_code = repair_header(r);
+		else {
+			disk_repair_find(r->now, &r->h, &r->found);
+			exit_code = r->clear ? clear_slot(r) : report(r);
+		}
+	}
+	blkdev_close(r->fd);
+	return exit_code;
+}
+
+int disk_repair_main(int argc, char **argv)
+{
+	static struct disk_image now;
+	static struct disk_image then;
+	struct repair r = { .now = now.byte, .then = then.byte };
+	int exit_code = parse_options(&r, argc, argv);
+
+	return exit_code == COMMAND_GO_ON ? repair(&r) : exit_code;
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <corosync/cmap.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/number.h"
+#include "client/cmap_connect.h"
+#include "model/timing.h"
+#include "config/confile.h"
+#include "qarbctl/disk/disk.h"
+
+/* A name that is too long is cut, and then matches no disk. */
+static bool ask_cluster(cmap_handle_t handle, struct disk_ring *ring)
+{
+	char *name = NULL;
+	cs_error_t error = cmap_get_string(handle, "totem.cluster_name", &name);
+
+	if (error == CS_OK)
+		(void)snprintf(ring->cluster_name, sizeof(ring->cluster_name), "%s", name);
+	free(name);
+	return error == CS_OK || error == CS_ERR_NOT_EXIST;
+}
+
+/* A node that this corosync has never seen has no key. That proves something only if this
+ * corosync is in a membership itself. */
+static enum rc ask_node(cmap_handle_t handle, uint32_t node_id, bool *joined)
+{
+	char key[64];
+	char *status = NULL;
+	uint32_t own = 0;
+	cs_error_t error;
+
+	(void)snprintf(key, sizeof(key), "runtime.members.%u.status", node_id);
+	error = cmap_get_string(handle, key, &status);
+	if (error == CS_OK) {
+		*joined = strcmp(status, "left") != 0;
+		free(status);
+		return RC_OK;
+	}
+	if (error != CS_ERR_NOT_EXIST ||
+	    cmap_get_uint32(handle, "runtime.votequorum.this_node_id", &own) != CS_OK)
+		return RC_GONE;
+	*joined = own == node_id;
+	return RC_OK;
+}
+
+/* Same limits as in the daemon; the longest value if this one is refused. If corosync refused a
+ * reload, it may have deleted the key, while the daemon still uses the old value. */
+static uint32_t ask_outage(cmap_handle_t handle)
+{
+	char *text = NULL;
+	int32_t reloaded = 0;
+	uint64_t ms = OUTAGE_MS_DEFAULT;
+
+	if (cmap_get_int32(handle, "config.reload_status", &reloaded) != CS_OK)
+		reloaded = CS_OK;
+	if (cmap_get_string(handle, "quorum.device.qarb.outage_ms", &text) != CS_OK)
+		ms = reloaded == CS_OK ? OUTAGE_MS_DEFAULT : OUTAGE_MS_MAX;
+	else if (!number_read(text, OUTAGE_MS_MAX, &ms))
+		ms = OUTAGE_MS_MAX;
+	free(text);
+	return (uint32_t)ms;
+}
+
+enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
+{
+	cmap_handle_t handle;
+	enum rc rc;
+
+	memset(ring, 0, sizeof(*ring));
+	rc = mapdial_open(&handle);
+	/* Something listens but cannot be asked: corosync may be running. */
+	ring->silent = rc != RC_OK && rc != RC_GONE;
+	if (rc != RC_OK)
+		return RC_GONE;
+	rc = RC_GONE;
+	ring->runs = ask_cluster(handle, ring);
+	if (ring->runs) {
+		ring->outage_ms = ask_outage(handle);
+		rc = ask_node(handle, node_id, &ring->joined);
+	}
+	(void)cmap_finalize(handle);
+	return rc;
+}

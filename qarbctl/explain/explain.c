@@ -1,0 +1,489 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: qarbctl explain. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/number.h"
+#include "client/ipc_request.h"
+#include "qarbctl/shared/ctl.h"
+#include "cli/emit.h"
+#include "qarbctl/explain/explain.h"
+#include "qarbctl/shared/node_arg.h"
+#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/why.h"
+
+enum {
+	EXPLAIN_ALL_MAX = 6, /* with more nodes a split must be given */
+	EXPLAIN_WAIT_MS = 2000,
+};
+
+static const char explain_help[] =
+	"Usage: qarbctl explain [--split=PARTS] [OPTION]...\n"
+	"Show who would win each split of the cluster. The deciding code itself is asked, with a\n"
+	"healthy disk, and with all nodes up before the split.  Without --split every split of up\n"
+	"to 6 nodes is shown.  If heuristics are configured, it also shows which part wins if "
+	"only\n"
+	"its nodes are fit, and what happens if no node is.\n"
+	"If qarbd runs, the weights and states of the nodes are the present ones, unless one of\n"
+	"--unfit, --standby, --weight, --cold and --config is given.\n"
+	"\n"
+	"  -s, --split=PARTS     such as 1,2/3,4: node ids or names; a node that is in no part\n"
+	"                        has lost its power\n"
+	"  -u, --unfit=ID,ID...  nodes whose heuristics fail\n"
+	"  -S, --standby=ID,...  nodes that cannot run resources, such as those in standby\n"
+	"  -C, --cold=ID,ID...   the whole cluster was down, these nodes ran last, and now the\n"
+	"                        parts start: shows what cold_start allows\n"
+	"  -w, --weight=ID=N     weight of the workload on a node, 0 if not given\n"
+	"  -c, --config=FILE     (default /etc/corosync/corosync.conf)\n"
+	"  -o, --output-as=FORM  text (default) or json\n";
+
+struct explain_order {
+	const char *split;
+	const char *unfit, *standby, *cold;
+	bool live; /* no option describes the cluster: ask the daemon */
+	struct command_list weights;
+	enum command_form output;
+	struct emit json;
+	struct config *c;
+	struct explain *x;
+	struct members unfit_nodes, unable_nodes, last_nodes;
+	uint32_t unfit_same; /* splits with the same winner if no node is fit */
+	uint32_t unfit_other;
+	bool wrong;
+};
+
+/* in: option, for the error. out: index of the node with this id or name; the number of nodes if
+ * there is none. returns: an exit code. */
+static int find_node(const struct config *c, const char *option, const char *word, uint32_t *index)
+{
+	struct nodeword w;
+	uint32_t node_id = 0;
+	char why[200];
+
+	nodeword_begin(&w, word);
+	for (uint32_t i = 0; i < c->nodes.count; i++)
+		nodeword_see(&w, c->nodes.node_id[i], c->node_name[i]);
+	if (nodeword_end(&w, &node_id, why, sizeof(why)) == NODEWORD_TWO)
+		return command_refuse(COMMAND_USAGE, "%s: %s", option, why);
+	*index = 0;
+	while (*index < c->nodes.count && c->nodes.node_id[*index] != node_id)
+		(*index)++;
+	return COMMAND_DONE;
+}
+
+/* in: option, for the error; text, one part. returns: an exit code. */
+static int parse_part(const struct config *c, const char *option, char *text,
+		      struct explain_split *s)
+{
+	struct members *part = &s->part[s->count];
+
+	for (char *at = text; at != NULL;) {
+		char *word = at;
+		uint32_t i;
+
+		at = strchr(at, ',');
+		if (at != NULL)
+			*at++ = 0;
+		if (find_node(c, option, word, &i) != COMMAND_DONE)
+			return COMMAND_USAGE;
+		if (i == c->nodes.count)
+			return command_refuse(COMMAND_USAGE, "%s: '%s' is no node of the node list",
+					      option, word);
+		for (uint32_t k = 0; k <= s->count; k++) {
+			if (!members_contain(&s->part[k], c->nodes.node_id[i]))
+				continue;
+			return command_refuse(COMMAND_USAGE, "%s: node %u is given twice", option,
+					      c->nodes.node_id[i]);
+		}
+		(void)members_add(part, c->nodes.node_id[i]);
+	}
+	s->count++;
+	return COMMAND_DONE;
+}
+
+static int parse_split(const struct config *c, const char *text, struct explain_split *s)
+{
+	char *copy = strdup(text);
+	int status = COMMAND_DONE;
+
+	memset(s, 0, sizeof(*s));
+	if (copy == NULL)
+		return COMMAND_FAILED;
+	/* Each part has at least one node, so there are at most NODES_MAX. */
+	for (char *at = copy; at != NULL && status == COMMAND_DONE;) {
+		char *part = at;
+
+		at = strchr(at, '/');
+		if (at != NULL)
+			*at++ = 0;
+		status = parse_part(c, "--split", part, s);
+	}
+	free(copy);
+	return status;
+}
+
+static int parse_weights(const struct explain_order *o, uint32_t weight[NODES_MAX])
+{
+	for (uint32_t k = 0; k < o->weights.count; k++) {
+		char word[NAME_SIZE];
+		const char *text = o->weights.value[k];
+		const char *value = strrchr(text, '=');
+		uint32_t i = o->c->nodes.count;
+		uint64_t n;
+
+		if (value != NULL) {
+			(void)snprintf(word, sizeof(word), "%.*s", (int)(value - text), text);
+			if (find_node(o->c, "--weight", word, &i) != COMMAND_DONE)
+				return COMMAND_USAGE;
+		}
+		if (i == o->c->nodes.count || !number_read(value + 1, UINT32_MAX, &n))
+			return command_refuse(
+				COMMAND_USAGE,
+				"--weight: '%s' is not ID=N with a node of the node list", text);
+		weight[i] = (uint32_t)n;
+	}
+	return COMMAND_DONE;
+}
+
+/* in: option, for the error; text, its value, or NULL.  returns: an exit code. */
+static int parse_nodes(const struct config *c, const char *option, const char *text,
+		       struct members *nodes)
+{
+	static struct explain_split s;
+	char *copy = text != NULL ? strdup(text) : NULL;
+	int status;
+
+	if (copy == NULL)
+		return text == NULL ? COMMAND_DONE : COMMAND_FAILED;
+	memset(&s, 0, sizeof(s));
+	status = parse_part(c, option, copy, &s);
+	*nodes = s.part[0];
+	free(copy);
+	return status;
+}
+
+/* returns: what the first arbiter shows on which the node is live, or NULL. */
+static const struct peer_status *live_peer(const struct arb_status *s, uint32_t node_id)
+{
+	for (uint32_t k = 0; k < s->arbiter_count; k++) {
+		const struct peer_status *p = disk_status_peer(&s->disk[k], node_id);
+
+		if (p != NULL && p->live)
+			return p;
+	}
+	return NULL;
+}
+
+/* Take the state of the nodes from the daemon, if it answers. */
+static void take_live(struct explain_order *o, uint32_t weight[NODES_MAX])
+{
+	static struct ipc_response r;
+	struct asked a = ask_daemon(&(struct ipc_request){ .type = IPC_STATUS }, EXPLAIN_WAIT_MS,
+				    &r);
+
+	if (a.dial != DIAL_DONE || a.error != 0 || a.rc != RC_OK || r.rc != RC_OK)
+		return;
+	for (uint32_t i = 0; i < o->c->nodes.count; i++) {
+		const struct peer_status *p = live_peer(&r.status.arb, o->c->nodes.node_id[i]);
+
+		if (p == NULL || (p->weight == 0 && p->fit && p->unable == UNABLE_NO))
+			continue;
+		weight[i] = p->weight;
+		if (!p->fit)
+			(void)members_add(&o->unfit_nodes, p->node_id);
+		if (p->unable != UNABLE_NO)
+			(void)members_add(&o->unable_nodes, p->node_id);
+		if (o->output == FORM_TEXT)
+			(void)printf("Now node %u (%s) has weight %u%s%s%s.\n", p->node_id,
+				     o->c->node_name[i], p->weight, p->fit ? "" : ", is not fit",
+				     p->unable == UNABLE_NO ? "" : ", and cannot run resources: ",
+				     why_unable(p->unable));
+	}
+}
+
+static uint32_t votes_of(const struct config *c, const struct members *m)
+{
+	uint32_t votes = 0;
+
+	for (uint32_t i = 0; i < c->nodes.count; i++)
+		if (m == NULL || members_contain(m, c->nodes.node_id[i]))
+			votes += c->nodes.votes[i];
+	return votes;
+}
+
+/* Without this key votequorum takes one less than the number of nodes. */
+static uint32_t device_votes(const struct config *c)
+{
+	if (c->device_votes != 0)
+		return c->device_votes;
+	return c->nodes.count > 1 ? votes_of(c, NULL) - 1 : 1;
+}
+
+static void part_text(const struct members *m, char *text, size_t size)
+{
+	size_t at = 0;
+
+	text[0] = 0;
+	for (uint32_t i = 0; i < m->count && at + 12 < size; i++)
+		at += (size_t)snprintf(text + at, size - at, "%s%u", i == 0 ? "" : ",",
+				       m->node_id[i]);
+}
+
+static void split_text(const struct explain_split *s, char *text, size_t size)
+{
+	size_t at = 0;
+
+	text[0] = 0;
+	for (uint32_t k = 0; k < s->count && at + 16 < size; k++) {
+		if (k != 0)
+			text[at++] = '/';
+		part_text(&s->part[k], text + at, size - at);
+		at += strlen(text + at);
+	}
+}
+
+/* in: first, the beginning of the line. */
+static void show_text(const struct explain_order *o, const char *first,
+		      const struct explain_split *s, const struct explain_result *r)
+{
+	uint32_t total = votes_of(o->c, NULL) + device_votes(o->c);
+	uint32_t quorum = total / 2 + 1;
+	char text[NODES_MAX * 12];
+	uint32_t votes;
+
+	(void)printf("%-24s ", first);
+	if (r->winner == s->count) {
+		(void)printf("no part gets the vote%s\n",
+			     r->cold ? ": cold_start waits for other nodes" : "");
+		return;
+	}
+	part_text(&s->part[r->winner], text, sizeof(text));
+	votes = votes_of(o->c, &s->part[r->winner]) + device_votes(o->c);
+	(void)printf("%s wins%s%s; vote after %" PRIu64 " ms, %u of %u votes, %s\n", text,
+		     r->step == RANK_ONLY ? "" : " by ",
+		     r->step == RANK_ONLY ? "" : status_rank(r->step), r->after_ms, votes, total,
+		     votes >= quorum ? "quorate" : "NOT quorate");
+	if (!r->whole)
+		(void)printf("  but not every node of it gets the vote\n");
+}
+
+static void emit_nodes(struct emit *j, const char *name, const struct members *m)
+{
+	emit_list(j, name);
+	for (uint32_t i = 0; i < m->count; i++)
+		emit_number(j, NULL, m->node_id[i]);
+	emit_close(j);
+}
+
+static void show_json(struct explain_order *o, const struct explain_split *s,
+		      const struct explain_result *r)
+{
+	struct emit *j = &o->json;
+
+	emit_object(j, NULL);
+	emit_nodes(j, "unfit", &s->unfit);
+	emit_nodes(j, "unable", &s->unable);
+	emit_nodes(j, "ran_last", &s->last);
+	emit_list(j, "parts");
+	for (uint32_t k = 0; k < s->count; k++)
+		emit_nodes(j, NULL, &s->part[k]);
+	emit_close(j);
+	emit_bool(j, "granted", r->winner != s->count);
+	if (r->winner != s->count) {
+		emit_number(j, "winner", r->winner);
+		emit_bool(j, "whole", r->whole);
+		emit_text(j, "step", status_rank(r->step));
+		emit_number(j, "after_ms", r->after_ms);
+		emit_number(j, "votes", votes_of(o->c, &s->part[r->winner]) + device_votes(o->c));
+	}
+	emit_bool(j, "cold", r->cold);
+	emit_number(j, "expected_votes", votes_of(o->c, NULL) + device_votes(o->c));
+	emit_close(j);
+}
+
+/* in: first, the beginning of the line; NULL: print nothing. returns: the index of the winner. */
+static uint32_t explain_case(struct explain_order *o, const char *first,
+			     const struct explain_split *s)
+{
+	struct explain_result r;
+
+	explain_run(o->x, s, &r);
+	o->wrong = o->wrong || r.doubled;
+	if (o->output == FORM_JSON)
+		show_json(o, s, &r);
+	else if (first != NULL)
+		show_text(o, first, s, &r);
+	return r.winner;
+}
+
+/* Make all nodes unfit but those of one part. in: fit, its index; s->count: no part. */
+static void only_fit(const struct explain_order *o, struct explain_split *s, uint32_t fit)
+{
+	memset(&s->unfit, 0, sizeof(s->unfit));
+	for (uint32_t i = 0; i < o->c->nodes.count; i++) {
+		uint32_t node_id = o->c->nodes.node_id[i];
+
+		if (fit == s->count || !members_contain(&s->part[fit], node_id))
+			(void)members_add(&s->unfit, node_id);
+	}
+}
+
+/* Show what heuristics would change. */
+static void explain_fitness(struct explain_order *o, struct explain_split *s, uint32_t winner)
+{
+	char first[NODES_MAX * 12 + 32];
+	char part[NODES_MAX * 12];
+
+	for (uint32_t k = 0; k < s->count; k++) {
+		if (k == winner)
+			continue;
+		only_fit(o, s, k);
+		part_text(&s->part[k], part, sizeof(part));
+		(void)snprintf(first, sizeof(first), "  if only %s is fit", part);
+		(void)explain_case(o, first, s);
+	}
+	only_fit(o, s, s->count);
+	if (explain_case(o, NULL, s) == winner)
+		o->unfit_same++;
+	else
+		o->unfit_other++;
+}
+
+static void explain_one(struct explain_order *o, struct explain_split *s)
+{
+	char text[NODES_MAX * 12];
+	uint32_t winner;
+
+	s->unfit = o->unfit_nodes;
+	s->unable = o->unable_nodes;
+	s->last = o->last_nodes;
+	split_text(s, text, sizeof(text));
+	winner = explain_case(o, text, s);
+	if (o->c->heuristics.count != 0 && o->unfit_nodes.count == 0)
+		explain_fitness(o, s, winner);
+}
+
+static void explain_end(const struct explain_order *o)
+{
+	if (o->output != FORM_TEXT || o->unfit_same + o->unfit_other == 0)
+		return;
+	if (o->unfit_other == 0)
+		(void)printf("If no node is fit, each split ends as if all were.\n");
+	else
+		(void)printf(
+			"If no node is fit, %u of these splits end in another way: see --unfit.\n",
+			o->unfit_other);
+}
+
+/* Go through all ways to split the nodes. in[i] is the part of node i: the part of an earlier
+ * node, or a new one. */
+static void explain_all(struct explain_order *o)
+{
+	const struct nodelist *list = &o->c->nodes;
+	uint32_t in[EXPLAIN_ALL_MAX] = { 0 };
+	uint32_t i;
+
+	do {
+		static struct explain_split s;
+
+		memset(&s, 0, sizeof(s));
+		for (i = 0; i < list->count; i++) {
+			(void)members_add(&s.part[in[i]], list->node_id[i]);
+			if (in[i] == s.count)
+				s.count++;
+		}
+		if (s.count > 1)
+			explain_one(o, &s);
+		for (i = list->count; i-- > 1;) {
+			uint32_t highest = 0;
+
+			for (uint32_t k = 0; k < i; k++)
+				highest = in[k] > highest ? in[k] : highest;
+			if (in[i] <= highest) {
+				in[i]++;
+				break;
+			}
+			in[i] = 0;
+		}
+	} while (i != 0 && i < list->count);
+}
+
+static int explain_config(struct explain_order *o)
+{
+	static struct explain_split s;
+	uint32_t weight[NODES_MAX] = { 0 };
+	int status = parse_weights(o, weight);
+
+	if (status == COMMAND_DONE)
+		status = parse_nodes(o->c, "--unfit", o->unfit, &o->unfit_nodes);
+	if (status == COMMAND_DONE)
+		status = parse_nodes(o->c, "--standby", o->standby, &o->unable_nodes);
+	if (status == COMMAND_DONE)
+		status = parse_nodes(o->c, "--cold", o->cold, &o->last_nodes);
+	if (status == COMMAND_DONE && o->split != NULL)
+		status = parse_split(o->c, o->split, &s);
+	if (status != COMMAND_DONE)
+		return status;
+	if (o->split == NULL && (o->c->nodes.count < 2 || o->c->nodes.count > EXPLAIN_ALL_MAX))
+		return command_refuse(
+			COMMAND_USAGE,
+			"%u nodes: every split is shown for 2 to %d nodes: name one with --split",
+			o->c->nodes.count, EXPLAIN_ALL_MAX);
+	if (o->c->policy.arbiter_count == 0)
+		return command_refuse(COMMAND_FAILED,
+				      "no arbiter is configured: no node ever gets the vote");
+	if (o->live)
+		take_live(o, weight);
+	o->x = explain_new(o->c, weight);
+	if (o->x == NULL)
+		return command_refuse(
+			COMMAND_FAILED,
+			"the nodes do not get the vote together, or there is no memory");
+	if (o->output == FORM_JSON) {
+		emit_begin(&o->json, FORM_JSON, stdout, NULL);
+		emit_list(&o->json, NULL);
+	}
+	if (o->split != NULL)
+		explain_one(o, &s);
+	else
+		explain_all(o);
+	explain_end(o);
+	if (o->output == FORM_JSON) {
+		emit_close(&o->json);
+		emit_end(&o->json);
+	}
+	explain_free(o->x);
+	if (!o->wrong)
+		return COMMAND_DONE;
+	return command_refuse(COMMAND_FAILED, "two parts of a split have the vote at once: this is "
+					      "a fault of qarb, please report it");
+}
+
+int explain_main(int argc, char **argv)
+{
+	static struct config config;
+	struct explain_order o = { .c = &config };
+	const char *path = NULL;
+	const struct command_option options[] = {
+		{ "split", 's', .text = &o.split },
+		{ "unfit", 'u', .text = &o.unfit },
+		{ "standby", 'S', .text = &o.standby },
+		{ "cold", 'C', .text = &o.cold },
+		{ "weight", 'w', .list = &o.weights, .most = NODES_MAX },
+		{ "config", 'c', .text = &path },
+		{ "output-as", 'o', .form = &o.output, .allowed = "text or json" },
+		{ 0 },
+	};
+	const struct command_line line = { "explain", explain_help, options, 0, 0, NULL };
+	int exit_code = command_read(&line, &argc, &argv);
+
+	if (exit_code == COMMAND_GO_ON)
+		exit_code = ctl_config(path, &config);
+	else
+		return exit_code;
+	o.live = path == NULL && o.unfit == NULL && o.standby == NULL && o.cold == NULL &&
+		 o.weights.count == 0;
+	return exit_code == COMMAND_DONE ? explain_config(&o) : exit_code;
+}

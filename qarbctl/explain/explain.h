@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * tool: finds the winner of a split with the deciding code itself. The decider and the voter of
+ * each node run in virtual time, over a disk in memory that has no faults.
+ */
+#ifndef QARBCTL_EXPLAIN_EXPLAIN_H
+#define QARBCTL_EXPLAIN_EXPLAIN_H
+
+#include "model/config.h"
+#include "model/status.h"
+
+struct explain_split {
+	uint32_t count;
+	struct members part[NODES_MAX]; /* a node that is in no part has lost its power */
+	struct members unfit;		/* since before the split */
+	struct members unable;		/* they cannot run resources; likewise */
+	/* Not empty: the whole cluster was down, these nodes ran last, and now the parts start. */
+	struct members last;
+};
+
+struct explain_result {
+	uint32_t winner;     /* index of the part; == count: no part has the vote */
+	bool whole;	     /* every node of the winner has the vote */
+	bool doubled;	     /* two parts have the vote: a fault in the code */
+	bool cold;	     /* no part has the vote, because cold_start keeps one from it */
+	enum rank_step step; /* the step that decided */
+	uint64_t after_ms;   /* from the split to the last yes of the winner */
+};
+
+struct explain;
+
+/* Start all nodes of c in one ring, and wait until all have the vote. in: weight, by index of c's
+ * nodes. returns: to be freed with explain_free(); NULL: no memory, or they do not get the vote. */
+struct explain *explain_new(const struct config *c, const uint32_t weight[NODES_MAX]);
+void explain_free(struct explain *x);
+
+/* Split them. Every call begins with all nodes in one ring. */
+void explain_run(struct explain *x, const struct explain_split *s, struct explain_result *r);
+
+#endif

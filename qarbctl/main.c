@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: qarbctl. */
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "sys/stdfds.h"
+#include "qarbctl/shared/ctl.h"
+
+static const char main_help[] =
+	"Usage: qarbctl COMMAND [OPTION]... [ARGUMENT]...\n"
+	"Look at and manage the quorum arbiter of this node.\n"
+	"\n"
+	"  status      does this node have the vote, and if not, why\n"
+	"  monitor     the first part of status, again each second\n"
+	"  why         the last decision: who took part, who won, and why\n"
+	"  timeline    what happened in the last failover, in milliseconds\n"
+	"  timing      all times that follow from the configuration, and their reasons\n"
+	"  check       check the configuration file\n"
+	"  convert     turn the configuration of another quorum device into one for qarb\n"
+	"  explain     who would win each split of the cluster, and why\n"
+	"  heuristics  each check of what this node needs: state, score, last result\n"
+	"  disk        init, list, dump, probe and repair quorum disks\n"
+	"  weight      set, clear and list weights of what runs on this node\n"
+	"  evict       have a node fenced through Pacemaker\n"
+	"  poison      order a node through the quorum disk to reboot or stop\n"
+	"  trace       write the flight recorder to its file, and print the name of it\n"
+	"  replay      run a recorded trace through the deciding code again\n"
+	"  report      collect what a bug report needs in one archive\n"
+	"\n"
+	"  -V, --version  print the version and exit\n"
+	"  -h, --help     print this and exit; 'qarbctl COMMAND --help' shows more\n"
+	"\n"
+	"Exit status: 0 done, 1 failed, 2 usage, 3 daemon not running, 4 refused because unsafe,\n"
+	"5 not permitted.\n";
+
+static const struct command_choice main_commands[] = {
+	{ "status", status_main },
+	{ "why", why_main },
+	{ "timing", timing_main },
+	{ "check", check_main },
+	{ "explain", explain_main },
+	{ "disk", disk_main },
+	{ "weight", weight_main },
+	{ "evict", evict_main },
+	{ "poison", poison_main },
+	{ "trace", trace_main },
+	{ "replay", replay_main },
+	{ "heuristics", heuristics_main },
+	{ "convert", convert_main },
+	{ "report", report_main },
+	{ "monitor", monitor_main },
+	{ "timeline", timeline_main },
+	{ NULL, NULL },
+};
+
+int main(int argc, char **argv)
+{
+	if (!standard_take(O_RDONLY))
+		return COMMAND_FAILED;
+	if (argc > 1 && (strcmp(argv[1], "--version") == 0 || strcmp(argv[1], "-V") == 0)) {
+		(void)printf("qarbctl %s\n", QARB_VERSION);
+		return command_end(COMMAND_DONE);
+	}
+	return command_end(command_choose(main_commands, "", main_help, argc, argv));
+}

@@ -1,0 +1,176 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: qarbctl check. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "disk/blkdev.h"
+#include "config/confile.h"
+#include "config/missing_program.h"
+#include "config/nowayout.h"
+#include "config/samedisk.h"
+#include "config/sbdfile.h"
+#include "qarbctl/manage/corosync_check.h"
+#include "qarbctl/shared/ctl.h"
+#include "qarbctl/disk/disk.h"
+
+enum { CHECK_COPY_SIZE = 64 };
+
+/* Is the file for this machine?  Corosync knows, where it is installed. */
+enum check_place { CHECK_UNKNOWN, CHECK_HERE, CHECK_ELSEWHERE };
+
+static const char check_help[] =
+	"Usage: qarbctl check [--config=FILE] [--sbd=FILE]\n"
+	"Check the configuration: one line for each error and each warning.\n"
+	"Root also asks corosync, where it is installed, whether it starts with it.\n"
+	"\n"
+	"  -c, --config=FILE     (default /etc/corosync/corosync.conf)\n"
+	"  -s, --sbd=FILE        sbd's settings, whose watchdog must outlast a decision\n"
+	"                        (default /etc/default/sbd or /etc/sysconfig/sbd, if there)\n";
+
+static struct config_items check_items;
+static struct config_problems check_problems;
+static struct config check_config;
+
+/* Read the timeout of sbd from the header of its disk, a big-endian number. */
+static bool check_ask_sbd(const char *device, uint32_t *seconds)
+{
+	uint8_t *head = blkdev_buffer(BLKDEV_ALIGN);
+	bool known = false;
+	int fd;
+
+	if (head != NULL && blkdev_open_reading(device, &fd) == RC_OK) {
+		known = blkdev_read(fd, head, BLKDEV_ALIGN, 0) == RC_OK && disk_content_sbd(head);
+		blkdev_close(fd);
+	}
+	if (known)
+		*seconds = (uint32_t)head[16] << 24 | (uint32_t)head[17] << 16 |
+			   (uint32_t)head[18] << 8 | head[19];
+	free(head);
+	return known;
+}
+
+/* A rule of corosync, checked here for users who cannot ask corosync. returns: whether the file
+ * keeps it. */
+static bool check_node_ids(const struct config_items *items, const struct config *c)
+{
+	const char *transport = config_find(items, "totem.transport");
+
+	if (transport != NULL && strcmp(transport, "knet") != 0)
+		return true;
+	for (uint32_t i = 0; i < c->nodes.count; i++) {
+		if (c->nodes.node_id[i] <= UINT16_MAX)
+			continue;
+		(void)fprintf(stderr,
+			      "nodelist.node.nodeid = %u: allowed is up to %u with knet, which is "
+			      "corosync's transport unless totem.transport names another\n",
+			      c->nodes.node_id[i], (unsigned int)UINT16_MAX);
+		return false;
+	}
+	return true;
+}
+
+/* A pipe can be read only once, and corosync reads the file after this program: it gets a copy.
+ * in: path, of no regular file. out: copy, a path that lasts as long as this process.
+ * returns: as ctl_read(). */
+static int check_read_once(const char *path, char copy[CHECK_COPY_SIZE])
+{
+	char error[CONFIG_LINE_SIZE];
+	char *text;
+	size_t size;
+	bool kept;
+	enum rc rc;
+	int fd;
+
+	if (confile_load(path, &text, &size, error, sizeof(error)) != RC_OK)
+		return command_refuse(COMMAND_FAILED, "%s", error);
+	rc = confile_parse(text, size, &check_items, error, sizeof(error));
+	fd = memfd_create("corosync.conf", MFD_CLOEXEC);
+	kept = fd >= 0 && write(fd, text, size) == (ssize_t)size;
+	free(text);
+	(void)snprintf(copy, CHECK_COPY_SIZE, "/proc/%d/fd/%d", getpid(), fd);
+	if (rc != RC_OK)
+		return command_refuse(COMMAND_FAILED, "%s: %s", path, error);
+	return kept ? COMMAND_DONE
+		    : command_refuse(COMMAND_FAILED, "%s: no memory for a copy", path);
+}
+
+/* Ask corosync. out: place. returns: the exit code. */
+static int check_ask_corosync(const char *path, enum check_place *place)
+{
+	char why[COROASK_WHY_SIZE];
+	enum rc rc = coroask(path, why);
+
+	*place = rc == RC_OK ? CHECK_HERE : CHECK_UNKNOWN;
+	if (path != NULL && rc == RC_REFUSED && strstr(why, "local host") != NULL) {
+		*place = CHECK_ELSEWHERE;
+		return COMMAND_DONE;
+	}
+	if (rc == RC_REFUSED)
+		return command_refuse(COMMAND_FAILED, "corosync does not start with it: %s", why);
+	if (rc == RC_TIMEOUT)
+		return command_refuse(COMMAND_FAILED, "corosync -t: %s", why);
+	return COMMAND_DONE;
+}
+
+int check_main(int argc, char **argv)
+{
+	const char *path = NULL;
+	const char *sbd = NULL;
+	char copy[CHECK_COPY_SIZE];
+	struct config_hook hook;
+	struct stat file;
+	enum check_place place;
+	const struct command_option options[] = {
+		{ "config", 'c', .text = &path },
+		{ "sbd", 's', .text = &sbd },
+		{ 0 },
+	};
+	const struct command_line line = { "check", check_help, options, 0, 0, NULL };
+	int status = command_read(&line, &argc, &argv);
+
+	if (status != COMMAND_GO_ON)
+		return status;
+	if (path != NULL && stat(path, &file) == 0 && !S_ISREG(file.st_mode)) {
+		status = check_read_once(path, copy);
+		path = copy;
+	} else {
+		status = ctl_read(path, &check_items);
+	}
+	if (status != COMMAND_DONE)
+		return status;
+	if (config_parse(&check_items, &check_config, &check_problems) != RC_OK) {
+		confile_show(stderr, "", &check_problems);
+		return COMMAND_FAILED;
+	}
+	if (!check_node_ids(&check_items, &check_config))
+		return COMMAND_FAILED;
+	status = check_ask_corosync(path, &place);
+	if (status != COMMAND_DONE)
+		return status;
+	(void)printf("configuration good: %u node%s, %u arbiter%s\n", check_config.nodes.count,
+		     check_config.nodes.count == 1 ? "" : "s", check_config.policy.arbiter_count,
+		     check_config.policy.arbiter_count == 1 ? "" : "s");
+	if (place == CHECK_ELSEWHERE)
+		(void)printf("warning: this machine is not in the node list: run this on a node, "
+			     "too, to know whether corosync starts\n");
+	config_warn(&check_items, &check_config, &check_problems);
+	samedisk_warn(&check_config, &check_problems);
+	if (place == CHECK_HERE && geteuid() == 0)
+		samedisk_warn_of_labels(&check_config, &check_problems);
+	lostprogram_warn(&check_config, &check_problems);
+	config_hook(&check_items, &hook);
+	lostprogram_warn_hook(&hook, &check_problems);
+	if (sbdfile_warn(sbd, check_ask_sbd, &check_config.policy, &check_problems) != RC_OK)
+		status = command_refuse(COMMAND_FAILED, "%s: cannot be read", sbd);
+	nowayout_warn(NULL, &check_config, &check_problems);
+	confile_show(stdout, "warning: ", &check_problems);
+	if (place == CHECK_UNKNOWN)
+		(void)printf("note: 'corosync -t' was skipped, because %s: corosync may still "
+			     "refuse this file\n",
+			     geteuid() != 0 ? "it needs root" : "corosync was not found");
+	return status;
+}

@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: qarbctl evict and poison, orders about another node. */
+#include <stdio.h>
+
+#include "qarbctl/shared/ctl.h"
+#include "qarbctl/shared/node_arg.h"
+
+static const char evict_help[] =
+	"Usage: qarbctl evict NODE\n"
+	"Have a node fenced through Pacemaker, by name or id.  The same conditions apply as\n"
+	"to an eviction by the daemon. If one of them forbids it, it is named, and the exit "
+	"status\n"
+	"is 4.  'qarbctl status' shows the progress.\n";
+
+static const char poison_help[] = "Usage: qarbctl poison NODE\n"
+				  "Order a node, by name or id, through the quorum disk to end: it "
+				  "gives up the vote and does\n"
+				  "what on_poison says.  A written order does not prove that the "
+				  "node is dead: fence_qarb(8)\n"
+				  "waits for that.\n";
+
+static int evict_find(const char *text, uint32_t *node_id)
+{
+	static struct ipc_response r;
+	struct nodeword w;
+	char why[200];
+	int exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_STATUS }, &r);
+
+	if (exit_code != COMMAND_DONE)
+		return exit_code;
+	nodeword_begin(&w, text);
+	for (uint32_t i = 0; i < r.status.node_count; i++)
+		nodeword_see(&w, r.status.node[i].node_id, r.status.node[i].name);
+	switch (nodeword_end(&w, node_id, why, sizeof(why))) {
+	case NODEWORD_ONE:
+		return COMMAND_DONE;
+	case NODEWORD_NONE:
+		return command_refuse(COMMAND_USAGE,
+				      "%s: no node of this cluster has this name or id", text);
+	case NODEWORD_TWO:
+		break;
+	}
+	return command_refuse(COMMAND_USAGE, "%s: nothing was ordered", why);
+}
+
+static int evict_order(int argc, char **argv, enum ipc_type type, const char *help)
+{
+	static const struct command_option options[] = { { 0 } };
+	const struct command_line line = { argv[0], help, options,
+					   1,	    1,	  "the name or id of one node" };
+	static struct ipc_response r;
+	struct ipc_request q = { .type = type };
+	int exit_code = command_read(&line, &argc, &argv);
+
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	exit_code = evict_find(argv[0], &q.u.evict.node_id);
+	if (exit_code == COMMAND_DONE)
+		exit_code = ctl_ask(&q, &r);
+	if (exit_code == COMMAND_DONE)
+		(void)printf("%s: %s ordered\n", argv[0],
+			     type == IPC_EVICT ? "eviction" : "poison");
+	return exit_code;
+}
+
+int evict_main(int argc, char **argv)
+{
+	return evict_order(argc, argv, IPC_EVICT, evict_help);
+}
+
+int poison_main(int argc, char **argv)
+{
+	return evict_order(argc, argv, IPC_POISON, poison_help);
+}

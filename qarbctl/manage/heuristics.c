@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: qarbctl heuristics, the checks of what this node needs to be useful. */
+#include <errno.h>
+#include <inttypes.h>
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "sys/checkrun.h"
+#include "qarbctl/shared/ctl.h"
+#include "cli/emit.h"
+
+static const char heuristics_help[] =
+	"Usage: qarbctl heuristics [--run] [--config=FILE] [--output-as=text|xml|json]\n"
+	"Show each check of this node: whether its score counts, the last result and the last\n"
+	"line of its output.\n"
+	"\n"
+	"  -r, --run             run the checks of the configuration file now. The daemon is not\n"
+	"                        asked or changed. Exit status 1: the node would not be fit\n"
+	"  -c, --config=FILE     with --run (default /etc/corosync/corosync.conf)\n"
+	"  -o, --output-as=FORM  text (default), xml or json\n";
+
+enum { END_MS = 500 };
+
+/* ---- what is shown ---- */
+
+static void describe(const struct check_outcome *o, char *text, size_t size)
+{
+	int n = snprintf(text, size, "%s", check_result_text(o->result));
+
+	if (o->result == CHECK_FAILED || o->result == CHECK_SIGNALLED)
+		(void)snprintf(text + n, size - (size_t)n, " (%d)", o->code);
+	else if (o->result == CHECK_NOT_STARTED)
+		(void)snprintf(text + n, size - (size_t)n, ": %s", strerror(o->code));
+}
+
+static void print_check(const struct ipc_check *c)
+{
+	char what[128];
+
+	describe(&c->state.last, what, sizeof(what));
+	(void)printf("%-16s %-6s score %-4u %s", c->config.name,
+		     c->state.passes ? "passes" : "FAILS", c->config.score, what);
+	if (c->age_ms != UINT64_MAX)
+		(void)printf(" in %u ms, %" PRIu64 " ms ago", c->state.last.took_ms, c->age_ms);
+	if (c->state.row != 0)
+		(void)printf("; %u of %u in a row", c->state.row, c->config.tko);
+	(void)printf("\n  %s%s\n", c->config.shell ? "sh -c " : "", c->config.program);
+	if (c->state.last.output[0] != 0)
+		(void)printf("  says: %s\n", c->state.last.output);
+}
+
+static void print_text(const struct ipc_checks *all)
+{
+	const struct fitness *f = &all->fitness;
+
+	if (f->count == 0) {
+		(void)printf("no heuristics are configured: this node is fit\n");
+		return;
+	}
+	for (uint32_t i = 0; i < all->count; i++)
+		print_check(&all->check[i]);
+	(void)printf("score %u of %u, needed are %u: %s\n", f->score, f->score_max, f->min_score,
+		     !f->known ? "waiting for the first results"
+		     : f->fit  ? "this node is fit"
+			       : "this node is NOT fit");
+}
+
+static void emit_check(struct emit *e, const struct ipc_check *c)
+{
+	char what[128];
+
+	describe(&c->state.last, what, sizeof(what));
+	emit_object(e, "check");
+	emit_text(e, "name", c->config.name);
+	emit_text(e, "program", c->config.program);
+	emit_bool(e, "shell", c->config.shell);
+	emit_number(e, "score", c->config.score);
+	emit_number(e, "interval_ms", c->config.interval_ms);
+	emit_number(e, "timeout_ms", c->config.timeout_ms);
+	emit_number(e, "tko", c->config.tko);
+	emit_bool(e, "passes", c->state.passes);
+	emit_number(e, "in_a_row", c->state.row);
+	emit_number(e, "runs", c->state.runs);
+	emit_number(e, "failures", c->state.failures);
+	emit_text(e, "last", what);
+	emit_optional(e, "age_ms", c->age_ms, c->age_ms != UINT64_MAX);
+	emit_optional(e, "took_ms", c->state.last.took_ms, c->age_ms != UINT64_MAX);
+	emit_text(e, "output", c->state.last.output);
+	emit_close(e);
+}
+
+static void show(const struct ipc_checks *all, enum command_form form)
+{
+	const struct fitness *f = &all->fitness;
+	struct emit e;
+
+	if (form == FORM_TEXT) {
+		print_text(all);
+		return;
+	}
+	emit_begin(&e, form, stdout, "heuristics");
+	emit_number(&e, "score", f->score);
+	emit_number(&e, "score_max", f->score_max);
+	emit_number(&e, "min_score", f->min_score);
+	emit_bool(&e, "known", f->known);
+	emit_bool(&e, "fit", f->fit);
+	emit_list(&e, "checks");
+	for (uint32_t i = 0; i < all->count; i++)
+		emit_check(&e, &all->check[i]);
+	emit_end(&e);
+}
+
+/* ---- running them here ---- */
+
+/* Run all checks at once, as the daemon does. Each ends by its own timeout. Do not wait for long
+ * for processes that hang in the kernel. */
+static void run_all(const struct heuristics *h, struct check_outcome outcome[CHECKS_MAX])
+{
+	struct checkrun run[CHECKS_MAX];
+	uint32_t running = 0;
+
+	for (uint32_t i = 0; i < h->count; i++) {
+		memset(&outcome[i], 0, sizeof(outcome[i]));
+		outcome[i].result = CHECK_NOT_STARTED;
+		outcome[i].code = EAGAIN;
+		running += checkrun_start(&h->check[i], NULL, &run[i]) ? 1 : 0;
+	}
+	for (;;) {
+		struct pollfd p[CHECKS_MAX];
+		bool alive = false;
+
+		for (uint32_t i = 0; i < h->count; i++) {
+			p[i] = (struct pollfd){ .fd = run[i].pid != 0 ? run[i].fd : -1,
+						.events = POLLIN };
+			alive = alive || run[i].pid != 0;
+		}
+		if (!alive || (poll(p, h->count, running != 0 ? -1 : END_MS) == 0 && running == 0))
+			return;
+		for (uint32_t i = 0; i < h->count; i++)
+			if (p[i].revents != 0 && checkrun_take(&run[i], &outcome[i]))
+				running--;
+	}
+}
+
+static int run_here(const char *path, enum command_form form)
+{
+	static struct config config;
+	static struct ipc_checks all;
+	static struct check_states states;
+	static struct check_outcome outcome[CHECKS_MAX];
+	const struct heuristics *h = &config.heuristics;
+	int status = ctl_config(path, &config);
+
+	if (status != COMMAND_DONE)
+		return status;
+	run_all(h, outcome);
+	states.count = all.count = h->count;
+	for (uint32_t i = 0; i < h->count; i++) {
+		fitness_begin(&states.check[i], &h->check[i]);
+		(void)fitness_take(&states.check[i], &h->check[i], &outcome[i], 1);
+		all.check[i].config = h->check[i];
+		all.check[i].state = states.check[i];
+	}
+	fitness_judge(h, &states, &all.fitness);
+	show(&all, form);
+	return all.fitness.fit ? COMMAND_DONE : COMMAND_FAILED;
+}
+
+int heuristics_main(int argc, char **argv)
+{
+	static struct ipc_response r;
+	enum command_form form = FORM_TEXT;
+	const char *config = NULL;
+	bool run = false;
+	const struct command_option options[] = {
+		{ "run", 'r', .flag = &run },
+		{ "config", 'c', .text = &config },
+		{ "output-as", 'o', .form = &form, .allowed = "text, xml or json" },
+		{ 0 },
+	};
+	const struct command_line line = { "heuristics", heuristics_help, options, 0, 0, NULL };
+	int exit_code = command_read(&line, &argc, &argv);
+
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	if (run)
+		return run_here(config, form);
+	if (config != NULL)
+		return command_refuse(COMMAND_USAGE,
+				      "--config goes with --run: the daemon has its own");
+	exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_HEURISTICS }, &r);
+	if (exit_code == COMMAND_DONE)
+		show(&r.checks, form);
+	return exit_code;
+}

@@ -1,0 +1,386 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * tool: qarbctl report. Makes a tar archive (ustar) with what a bug report needs. Archives are
+ * sent to strangers. So keys, passwords, arguments of programs and comments of the configuration
+ * are left out, also where another output quotes them.
+ */
+#include <ctype.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/utsname.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "config/config.h"
+#include "qarbctl/shared/ctl.h"
+
+static const char report_help[] =
+	"Usage: qarbctl report [--config=FILE] [ARCHIVE]\n"
+	"Collect what a bug report needs in one tar archive: status, why, timing, check, "
+	"versions,\n"
+	"configuration and the flight recorder.  Keys, passwords, arguments of programs and\n"
+	"comments are left out.  ARCHIVE must not exist (default qarb-report-NODE-TIME.tar).\n"
+	"\n"
+	"  -c, --config=FILE     (default /etc/corosync/corosync.conf)\n";
+
+enum {
+	TAR_BLOCK = 512,
+	/* A file of the flight recorder has 4 MiB. */
+	MEMBER_SIZE = 8 << 20,
+	/* A shorter text could be part of an ordinary word. */
+	SECRET_SHORTEST = 5,
+	SECRET_SURE = 12,
+	RUN_SECONDS = 30,
+};
+
+struct report {
+	FILE *archive;
+	char node[65];
+	time_t now;
+	const char *config;
+	bool given;    /* the user has named the configuration file */
+	FILE *learned; /* writes to secrets */
+	char *secrets; /* each ends with a NUL */
+	size_t secrets_size;
+	size_t size; /* of the file in the archive that is being made */
+	char data[MEMBER_SIZE];
+	char original[MEMBER_SIZE];
+};
+
+/* A quoted secret may be cut, so search for its beginning. Search in the original, because two
+ * secrets may begin alike. */
+static void report_hide(struct report *r)
+{
+	const char *end = r->original + r->size;
+
+	memcpy(r->original, r->data, r->size);
+	for (size_t i = 0; i < r->secrets_size; i += strlen(r->secrets + i) + 1) {
+		const char *secret = r->secrets + i;
+		size_t length = strnlen(secret, SECRET_SURE);
+		const char *at = r->original;
+
+		while ((at = memmem(at, (size_t)(end - at), secret, length)) != NULL)
+			for (const char *p = secret; at < end && *p != 0 && *p == *at; p++)
+				r->data[at++ - r->original] = '*';
+	}
+}
+
+/* Write the data as a file of the archive. */
+static void report_add(struct report *r, const char *name)
+{
+	static const char zeros[TAR_BLOCK];
+	char head[TAR_BLOCK + 1] = "";
+	unsigned sum = 0;
+
+	report_hide(r);
+	(void)snprintf(head, 100, "qarb-report-%s/%s", r->node, name);
+	(void)snprintf(head + 100, 8, "%07o", 0600);
+	(void)snprintf(head + 108, 8, "%07o", 0);
+	(void)snprintf(head + 116, 8, "%07o", 0);
+	(void)snprintf(head + 124, 12, "%011zo", r->size);
+	(void)snprintf(head + 136, 12, "%011llo", (unsigned long long)r->now);
+	memset(head + 148, ' ', 8); /* for the checksum, its own field is blank */
+	head[156] = '0';
+	memcpy(head + 257, "ustar\00000", 8);
+	for (size_t i = 0; i < TAR_BLOCK; i++)
+		sum += (unsigned char)head[i];
+	(void)snprintf(head + 148, 8, "%06o", sum);
+	(void)fwrite(head, 1, TAR_BLOCK, r->archive);
+	(void)fwrite(r->data, 1, r->size, r->archive);
+	(void)fwrite(zeros, 1, (TAR_BLOCK - r->size % TAR_BLOCK) % TAR_BLOCK, r->archive);
+}
+
+static void report_read(struct report *r, FILE *f)
+{
+	r->size = fread(r->data, 1, sizeof(r->data), f);
+	(void)fclose(f);
+}
+
+/* Add a file. If it cannot be read, add the reason. */
+static void report_file(struct report *r, const char *path, const char *name)
+{
+	FILE *f = fopen(path, "re");
+
+	if (f != NULL)
+		report_read(r, f);
+	else
+		r->size = (size_t)snprintf(r->data, sizeof(r->data), "%s: %s\n", path,
+					   strerror(errno));
+	report_add(r, name);
+}
+
+static int report_execute(int argc, char **argv)
+{
+	(void)argc;
+	(void)execvp(argv[0], argv);
+	(void)printf("%s: %s\n", argv[0], strerror(errno));
+	return COMMAND_FAILED;
+}
+
+/* Add the output of a command, also its errors. It runs in a process of its own, so that its exit
+ * or a hang does not end the report. in: words, ended by NULL. */
+static void report_run(struct report *r, const char *name, int (*run)(int argc, char **argv),
+		       const char *const *words)
+{
+	char copy[4][PATH_MAX];
+	char *argv[5] = { NULL };
+	FILE *f = tmpfile();
+	int argc = 0;
+	pid_t pid;
+
+	for (; argc < 4 && words[argc] != NULL; argc++) {
+		(void)snprintf(copy[argc], sizeof(copy[argc]), "%s", words[argc]);
+		argv[argc] = copy[argc];
+	}
+	(void)fflush(NULL);
+	pid = f != NULL ? fork() : -1;
+	if (pid == 0) {
+		int code = COMMAND_FAILED;
+
+		(void)alarm(RUN_SECONDS);
+		if (dup2(fileno(f), 1) == 1 && dup2(fileno(f), 2) == 2)
+			code = run(argc, argv);
+		(void)fflush(stdout);
+		_exit(code);
+	}
+	if (pid < 0) {
+		r->size = (size_t)snprintf(r->data, sizeof(r->data), "not run: %s\n",
+					   strerror(errno));
+		if (f != NULL)
+			(void)fclose(f);
+	} else {
+		while (waitpid(pid, NULL, 0) < 0 && errno == EINTR)
+			continue;
+		rewind(f);
+		report_read(r, f);
+	}
+	report_add(r, name);
+}
+
+static void report_learn(struct report *r, const char *text, size_t length)
+{
+	if (length >= SECRET_SHORTEST)
+		(void)fprintf(r->learned, "%.*s%c", (int)length, text, 0);
+}
+
+/* Is the text a name, a number, a path, an address, or a list of them?  in: more, characters that
+ * are allowed in addition. */
+static bool report_is_plain(const char *text, size_t length, const char *more)
+{
+	for (size_t i = 0; i < length; i++)
+		if (!isalnum((unsigned char)text[i]) && strchr("/._-+:,%[]{", text[i]) == NULL &&
+		    strchr(more, text[i]) == NULL)
+			return false;
+	return length == 0 || text[0] != '-';
+}
+
+/* returns: how much of a value may be shown. Any key may hold a command, also a misspelled one. So
+ * the shape of the value decides, and only its first word is shown. */
+static size_t report_shown(const char *key, const char *value)
+{
+	static const char *const secret[] = { "key", "pass", "secret", "cred" };
+	static const char *const with_blanks[] = { "gateway", "disk", "witness",     "device",
+						   "label",   "name", "cluster_name" };
+	const char *dot = strrchr(key, '.');
+	const char *name = dot != NULL ? dot + 1 : key;
+	size_t word = strcspn(value, " \t");
+
+	/* The name of a file is no secret, and totem's token is a time. */
+	for (size_t i = 0; i < sizeof(secret) / sizeof(secret[0]); i++)
+		if (strcasestr(name, secret[i]) != NULL && strcmp(name, "keyfile") != 0)
+			return 0;
+	if (strcasestr(name, "token") != NULL && strspn(value, "0123456789") != word)
+		return 0;
+	for (size_t i = 0; i < sizeof(with_blanks) / sizeof(with_blanks[0]); i++)
+		if (strcmp(name, with_blanks[i]) == 0 &&
+		    report_is_plain(value, strlen(value), " \t"))
+			return strlen(value);
+	return report_is_plain(value, word, "") ? word : 0;
+}
+
+/* Learn what is left out of a line.  in: hidden, the end of value. */
+static void report_learn_value(struct report *r, const char *key, const char *value,
+			       const char *hidden)
+{
+	char quoted[CONFIG_LINE_SIZE];
+	size_t length = (size_t)snprintf(quoted, sizeof(quoted), "%s = %s", key, value);
+
+	/* A short secret is recognized by what a complaint quotes before it. */
+	if (strlen(hidden) < SECRET_SHORTEST && length >= SECRET_SHORTEST &&
+	    length < sizeof(quoted))
+		report_learn(r, quoted + length - SECRET_SHORTEST, SECRET_SHORTEST);
+	/* Corosync takes what is before a brace for the name of a section. */
+	length = strcspn(hidden, "{");
+	while (length > 0 && isblank((unsigned char)hidden[length - 1]))
+		length--;
+	report_learn(r, hidden, length);
+	report_learn(r, hidden, strlen(hidden));
+	/* Such a word may be quoted alone. */
+	for (const char *p = hidden; *p != 0; p += strspn(p, " \t")) {
+		size_t word = strcspn(p, " \t");
+
+		if (memchr(p, '=', word) != NULL)
+			report_learn(r, p, word);
+		p += word;
+	}
+}
+
+/* in: line, without white space at its end. */
+static void report_config_line(struct report *r, FILE *out, const char *line)
+{
+	const char *start = line + strspn(line, " \t");
+	size_t length = strcspn(start, " \t:{}");
+	const char *mark = start + length + strspn(start + length, " \t");
+	const char *value = *mark != 0 ? mark + 1 + strspn(mark + 1, " \t") : mark;
+	const char *end = mark + 1; /* of what is shown */
+	char key[CONFIG_KEY_SIZE];
+
+	if (*start == '#') {
+		(void)fprintf(out, "%.*s#\n", (int)(start - line), line);
+		return;
+	}
+	(void)snprintf(key, sizeof(key), "%.*s", (int)length, start);
+	if (*mark == 0 || strchr(":{}", *mark) == NULL || !report_is_plain(start, length, "")) {
+		/* It is not known where a value begins. A complaint quotes the line as a key. */
+		value = end = start;
+		report_learn(r, start, strcspn(start, ":"));
+	} else if (*mark == ':' && report_shown(key, value) != 0) {
+		end = value + report_shown(key, value);
+	}
+	if (*end == 0) {
+		(void)fprintf(out, "%s\n", line);
+		return;
+	}
+	report_learn_value(r, key, value, end + strspn(end, " \t"));
+	(void)fprintf(out, "%.*s (left out)\n", (int)(end - line), line);
+}
+
+static void report_config(struct report *r)
+{
+	FILE *in = fopen(r->config, "re");
+	FILE *out = fmemopen(r->data, sizeof(r->data), "w");
+	char *line = NULL;
+	size_t size = 0;
+
+	r->learned = open_memstream(&r->secrets, &r->secrets_size);
+	if (r->learned == NULL)
+		abort();
+	if (in == NULL && out != NULL)
+		(void)fprintf(out, "%s: %s\n", r->config, strerror(errno));
+	while (in != NULL && out != NULL && getline(&line, &size, in) >= 0) {
+		for (size_t n = strlen(line); n > 0 && isspace((unsigned char)line[n - 1]); n--)
+			line[n - 1] = 0;
+		report_config_line(r, out, line);
+	}
+	free(line);
+	r->size = out != NULL ? (size_t)ftell(out) : 0;
+	if (in != NULL)
+		(void)fclose(in);
+	if (out != NULL)
+		(void)fclose(out);
+	/* Without the secrets nothing could be hidden. */
+	if (fclose(r->learned) != 0)
+		abort();
+	report_add(r, "corosync.conf");
+}
+
+static void report_collect(struct report *r)
+{
+	static const struct {
+		const char *name;
+		int (*run)(int argc, char **argv);
+		const char *words[5];
+	} table[] = {
+		{ "status.txt", status_main, { "status" } },
+		{ "status.json", status_main, { "status", "--output-as=json" } },
+		{ "why.txt", why_main, { "why" } },
+		{ "why.json", why_main, { "why", "--output-as=json" } },
+		{ "corosync-version.txt", report_execute, { "corosync", "-v" } },
+		{ "pacemaker-version.txt", report_execute, { "pacemakerd", "--version" } },
+		/* This makes the flight recorder write its files. */
+		{ "trace.txt", trace_main, { "trace" } },
+		{ "timeline.txt", timeline_main, { "timeline" } },
+	};
+	const char *const check[] = { "check", "--config", r->config, NULL };
+	/* timing asks the daemon, unless a file is given. */
+	const char *const timing[] = { "timing", r->given ? "--config" : NULL, r->config, NULL };
+	struct utsname u;
+
+	/* This comes first: it learns what the other outputs must not show. */
+	report_config(r);
+	report_run(r, "check.txt", check_main, check);
+	report_run(r, "timing.txt", timing_main, timing);
+	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++)
+		report_run(r, table[i].name, table[i].run, table[i].words);
+	report_file(r, "/var/lib/qarb/trace-0.txt", "trace-0.txt");
+	report_file(r, "/var/lib/qarb/trace-1.txt", "trace-1.txt");
+	report_file(r, "/etc/os-release", "os-release");
+	memset(&u, 0, sizeof(u));
+	(void)uname(&u);
+	r->size = (size_t)snprintf(r->data, sizeof(r->data), "qarbctl %s\n%s %s %s %s\n",
+				   QARB_VERSION, u.sysname, u.release, u.version, u.machine);
+	report_add(r, "version.txt");
+}
+
+/* returns: whether all of the archive is on the disk. */
+static bool report_finish(struct report *r)
+{
+	static const char end[2 * TAR_BLOCK];
+	bool good = fwrite(end, 1, sizeof(end), r->archive) == sizeof(end) &&
+		    ferror(r->archive) == 0 && fflush(r->archive) == 0 &&
+		    fsync(fileno(r->archive)) == 0;
+	int error = errno;
+
+	good = fclose(r->archive) == 0 && good;
+	errno = error;
+	return good;
+}
+
+int report_main(int argc, char **argv)
+{
+	static struct report r;
+	const char *config = NULL;
+	const struct command_option options[] = { { "config", 'c', .text = &config }, { 0 } };
+	const struct command_line line = { "report", report_help, options, 0, 1, NULL };
+	char path[PATH_MAX];
+	char when[32] = "";
+	struct tm tm;
+	int fd;
+	int exit_code = command_read(&line, &argc, &argv);
+
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	r.now = time(NULL);
+	r.given = config != NULL;
+	r.config = config != NULL ? config : "/etc/corosync/corosync.conf";
+	if (gethostname(r.node, sizeof(r.node) - 1) != 0 || strchr(r.node, '/') != NULL)
+		(void)snprintf(r.node, sizeof(r.node), "node");
+	if (localtime_r(&r.now, &tm) != NULL)
+		(void)strftime(when, sizeof(when), "%Y%m%d-%H%M%S", &tm);
+	if (argc != 0)
+		(void)snprintf(path, sizeof(path), "%s", argv[0]);
+	else
+		(void)snprintf(path, sizeof(path), "qarb-report-%s-%s.tar", r.node, when);
+
+	fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	r.archive = fd >= 0 ? fdopen(fd, "w") : NULL;
+	if (r.archive == NULL && errno == EEXIST)
+		return command_refuse(COMMAND_UNSAFE, "%s: exists already and is not overwritten",
+				      path);
+	if (r.archive == NULL)
+		return command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));
+	report_collect(&r);
+	free(r.secrets);
+	if (!report_finish(&r)) {
+		exit_code = command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));
+		(void)unlink(path);
+		return exit_code;
+	}
+	(void)printf("%s\n", path);
+	return COMMAND_DONE;
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: qarbctl trace. */
+#include <stdio.h>
+#include <string.h>
+
+#include "qarbctl/shared/ctl.h"
+
+static const char trace_help[] =
+	"Usage: qarbctl trace\n"
+	"Have the flight recorder written to disk and print the name of its newest file, for\n"
+	"'qarbctl replay'.\n";
+
+int trace_main(int argc, char **argv)
+{
+	static const struct command_option options[] = { { 0 } };
+	static const struct command_line line = { "trace", trace_help, options, 0, 0, NULL };
+	static struct ipc_response r;
+	int exit_code = command_read(&line, &argc, &argv);
+
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_TRACE }, &r);
+	if (exit_code == COMMAND_DONE)
+		(void)printf("%s\n", r.text);
+	return exit_code;
+}

@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: qarbctl weight: the weights of what runs on this node. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/number.h"
+#include "qarbctl/shared/ctl.h"
+#include "cli/emit.h"
+
+static const char weight_help[] =
+	"Usage: qarbctl weight set INSTANCE NUMBER [--lease=MS]\n"
+	"       qarbctl weight clear INSTANCE\n"
+	"       qarbctl weight list [--output-as=FORM]\n"
+	"Weights of what runs on this node.  If a split leaves partitions of the same size, the\n"
+	"heavier one gets the vote.  In a healthy cluster weights change nothing.\n"
+	"\n"
+	"  set    set the weight of one instance, 0 to 4294967295; those of several add up\n"
+	"  clear  take it back\n"
+	"  list   print the weights that the daemon has, also that of workload: auto\n"
+	"\n"
+	"  -l, --lease=MS        forget it after MS milliseconds, 100 to 86400000, unless it is "
+	"set\n"
+	"                        again (default: it stays until it is cleared or qarbd ends)\n"
+	"  -o, --output-as=FORM  text (default) or json\n"
+	"  -h, --help            print this and exit\n";
+
+static void weight_print_json(const struct ipc_weights *w)
+{
+	struct emit j;
+
+	emit_begin(&j, FORM_JSON, stdout, NULL);
+	emit_object(&j, NULL);
+	emit_number(&j, "sum", w->sum);
+	emit_list(&j, "weights");
+	for (uint32_t i = 0; i < w->count; i++) {
+		emit_object(&j, NULL);
+		emit_text(&j, "instance", w->weight[i].name);
+		emit_number(&j, "weight", w->weight[i].value);
+		emit_optional(&j, "left_ms", w->weight[i].left_ms,
+			      w->weight[i].left_ms != UINT64_MAX);
+		emit_close(&j);
+	}
+	emit_end(&j);
+}
+
+static void weight_print(const struct ipc_weights *w)
+{
+	for (uint32_t i = 0; i < w->count; i++) {
+		(void)printf("%-24s %10u  ", w->weight[i].name, w->weight[i].value);
+		if (!lease_name_valid(w->weight[i].name)) /* the row of workload: auto */
+			(void)printf("the services that Pacemaker runs here\n");
+		else if (w->weight[i].left_ms == UINT64_MAX)
+			(void)printf("until it is cleared\n");
+		else
+			(void)printf("%" PRIu64 " ms left\n", w->weight[i].left_ms);
+	}
+	(void)printf("%-24s %10u\n", "sum", w->sum);
+}
+
+static bool weight_take_name(struct ipc_request *q, const char *name)
+{
+	if (lease_name_valid(name)) {
+		memcpy(q->u.weight.name, name, strlen(name) + 1);
+		return true;
+	}
+	(void)command_refuse(COMMAND_USAGE, "an instance has 1 to %d characters and no blanks",
+			     NAME_SIZE - 1);
+	return false;
+}
+
+static int weight_set(int argc, char **argv)
+{
+	static struct ipc_response r;
+	struct ipc_request q = { .type = IPC_WEIGHT };
+	uint64_t lease_ms = 0;
+	uint64_t value;
+	const struct command_option options[] = {
+		{ "lease", 'l', .number = &lease_ms, .least = LEASE_MS_MIN, .most = LEASE_MS_MAX },
+		{ 0 },
+	};
+	const struct command_line line = {
+		"weight set", weight_help, options, 2, 2, "an instance and a number"
+	};
+	int exit_code = command_read(&line, &argc, &argv);
+
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	if (!weight_take_name(&q, argv[0]))
+		return COMMAND_USAGE;
+	if (!number_read(argv[1], UINT32_MAX, &value))
+		return command_refuse(COMMAND_USAGE, "weight %s: must be 0 to 4294967295", argv[1]);
+	q.u.weight.value = (uint32_t)value;
+	q.u.weight.lease_ms = (uint32_t)lease_ms;
+	return ctl_ask(&q, &r);
+}
+
+static int weight_clear(int argc, char **argv)
+{
+	static const struct command_option options[] = { { 0 } };
+	static const struct command_line line = { "weight clear", weight_help, options, 1, 1,
+						  "one instance" };
+	static struct ipc_response r;
+	struct ipc_request q = { .type = IPC_WEIGHT_CLEAR };
+	int exit_code = command_read(&line, &argc, &argv);
+
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	return weight_take_name(&q, argv[0]) ? ctl_ask(&q, &r) : COMMAND_USAGE;
+}
+
+static int weight_list(int argc, char **argv)
+{
+	static struct ipc_response r;
+	enum command_form form = FORM_TEXT;
+	const struct command_option options[] = {
+		{ "output-as", 'o', .form = &form, .allowed = "text or json" },
+		{ 0 },
+	};
+	const struct command_line line = { "weight list", weight_help, options, 0, 0, NULL };
+	int exit_code = command_read(&line, &argc, &argv);
+
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_WEIGHT_LIST }, &r);
+	if (exit_code == COMMAND_DONE && form == FORM_JSON)
+		weight_print_json(&r.weights);
+	else if (exit_code == COMMAND_DONE)
+		weight_print(&r.weights);
+	return exit_code;
+}
+
+int weight_main(int argc, char **argv)
+{
+	static const struct command_choice choices[] = {
+		{ "set", weight_set },
+		{ "clear", weight_clear },
+		{ "list", weight_list },
+		{ NULL, NULL },
+	};
+
+	return command_choose(choices, "weight", weight_help, argc, argv);
+}

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: asks the daemon over libqb's IPC. */
+#include <errno.h>
+#include <string.h>
+
+#include "client/ipc_request.h"
+#include "qarbctl/shared/ctl.h"
+
+enum { CLIENT_WAIT_MS = 5000 };
+
+static int client_judge(enum rc rc, const struct ipc_response *r)
+{
+	if (rc == RC_BADVERSION)
+		return command_refuse(COMMAND_FAILED,
+				      "the daemon is of another version: restart qarbd");
+	if (rc != RC_OK)
+		return command_refuse(COMMAND_FAILED, "cannot understand the daemon's answer: %s",
+				      rc_text(rc));
+	if (r->rc == RC_OK)
+		return COMMAND_DONE;
+	return command_refuse(r->rc == RC_UNSAFE    ? COMMAND_UNSAFE
+			      : r->rc == RC_REFUSED ? COMMAND_NOT_PERMITTED
+						    : COMMAND_FAILED,
+			      "%s", r->text[0] != 0 ? r->text : rc_text(r->rc));
+}
+
+static int client_unconnected(enum dial why, bool reported)
+{
+	switch (why) {
+	case DIAL_FORBIDDEN:
+		return command_refuse(COMMAND_NOT_PERMITTED,
+				      "not permitted: root and the group haclient may read");
+	case DIAL_STRANGER:
+		return command_refuse(
+			COMMAND_FAILED,
+			"another user's process has taken the name of qarbd: it is not trusted");
+	case DIAL_SILENT:
+		return command_refuse(COMMAND_FAILED,
+				      "qarbd does not answer: its service process stands still");
+	case DIAL_DONE:
+	case DIAL_NOBODY:
+		break;
+	}
+	return reported ? command_refuse(COMMAND_NOT_RUNNING, "qarbd is not running on this node")
+			: COMMAND_NOT_RUNNING;
+}
+
+static int client_ask(const struct ipc_request *q, struct ipc_response *r, bool reported)
+{
+	struct asked a = ask_daemon(q, CLIENT_WAIT_MS, r);
+
+	if (a.dial != DIAL_DONE)
+		return client_unconnected(a.dial, reported);
+	if (a.error != 0)
+		return command_refuse(a.error == ENOTCONN || a.error == ECONNRESET
+					      ? COMMAND_NOT_RUNNING
+					      : COMMAND_FAILED,
+				      "qarbd does not answer: %s", strerror(a.error));
+	if (!reported && a.rc == RC_OK && r->rc == RC_AGAIN)
+		return COMMAND_NOT_RUNNING;
+	return client_judge(a.rc, r);
+}
+
+int ctl_ask(const struct ipc_request *q, struct ipc_response *r)
+{
+	return client_ask(q, r, true);
+}
+
+int ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
+{
+	return client_ask(q, r, false);
+}

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * tool: finds what asks for attention in a status, for all forms of the output.
+ */
+#ifndef QARBCTL_STATUS_STATUSFACTS_H
+#define QARBCTL_STATUS_STATUSFACTS_H
+
+#include "wire/ipcwire.h"
+
+enum fact_level { FACT_INFO = 0, FACT_WARNING, FACT_ERROR };
+
+enum { FACTS_MAX = 512, FACT_TEXT_SIZE = 480 };
+
+struct fact {
+	enum fact_level level;
+	const char *id;	     /* does not change between releases */
+	const char *arbiter; /* NULL: it concerns the whole node */
+	uint32_t node_id;    /* 0: of none */
+	char text[FACT_TEXT_SIZE];
+};
+
+struct facts {
+	uint32_t count;
+	struct fact fact[FACTS_MAX];
+};
+
+/* Too large for the stack: about 250 KiB. */
+void statusfacts_collect(const struct ipc_status *s, struct facts *f);
+const char *statusfacts_level(enum fact_level level);
+
+#endif

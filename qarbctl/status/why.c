@@ -1,0 +1,243 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: qarbctl why as text. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "qarbctl/shared/ctl.h"
+#include "qarbctl/status/why.h"
+
+static const char why_help[] =
+	"Usage: qarbctl why [--output-as=text|xml|json]\n"
+	"Show the last decision: which partitions there were, their members, votes and\n"
+	"weights, which nodes cannot run resources, and the step that decided.\n"
+	"\n"
+	"  -o, --output-as=FORM  text (default), xml or json\n";
+
+uint64_t why_fit_votes(const struct decision_status *n, const struct decision_view *v)
+{
+	uint64_t votes = 0;
+
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		if ((v->set & n->fit & slot_bit(i)) != 0)
+			votes += n->votes[i];
+	return votes;
+}
+
+const char *why_unable(enum unable unable)
+{
+	static const char *const words[] = {
+		[UNABLE_NO] = "",
+		[UNABLE_STANDBY] = "it is in standby",
+		[UNABLE_MAINTENANCE] = "it is in maintenance and runs no service",
+		[UNABLE_SHUTDOWN] = "its Pacemaker is shutting down",
+		[UNABLE_STOPPED] = "its Pacemaker is stopped or has not joined",
+		[UNABLE_UNHEALTHY] = "its node health bans them",
+	};
+
+	return COMMAND_WORD(words, unable);
+}
+
+/* The step at which a partition lost against the winner, and both values. */
+static void print_step(const struct decision_status *n, const struct decision_view *w,
+		       const struct decision_view *v)
+{
+	switch (v->step) {
+	case RANK_NONE:
+	case RANK_ONLY:
+		return;
+	case RANK_ABLE:
+		(void)printf("      loses by able: none of its %snodes can run resources\n",
+			     (v->set & ~n->fit) != 0 && (v->set & n->fit) != 0 ? "fit " : "");
+		return;
+	case RANK_FITNESS:
+		(void)printf("      loses by fitness: %" PRIu64
+			     " votes of fit nodes against %" PRIu64 "\n",
+			     why_fit_votes(n, v), why_fit_votes(n, w));
+		return;
+	case RANK_SIZE:
+		(void)printf("      loses by size: %" PRIu64 " votes against %" PRIu64 "\n",
+			     v->votes, w->votes);
+		return;
+	case RANK_WORKLOAD:
+		(void)printf("      loses by workload: weight %" PRIu64 " against %" PRIu64 "\n",
+			     v->weight, w->weight);
+		return;
+	case RANK_ACTIVE:
+		(void)printf(
+			"      loses by active: %u nodes that had the vote before against %u\n",
+			v->active, w->active);
+		return;
+	case RANK_TIE_BREAKER:
+		if (n->tie_breaker == TIE_NODE)
+			(void)printf("      loses by tie_breaker: it is without node %u, or "
+				     "neither has it and its lowest node is %u against %u\n",
+				     n->tie_node_id, v->low, w->low);
+		else if (n->tie_breaker == TIE_HIGHEST)
+			(void)printf("      loses by tie_breaker highest: node %u against %u\n",
+				     v->high, w->high);
+		else
+			(void)printf("      loses by tie_breaker lowest: node %u against %u\n",
+				     v->low, w->low);
+		return;
+	}
+}
+
+const char *why_not_ranked(const struct decision_status *n, const struct decision_view *v)
+{
+	if (v->set == 0)
+		return "none of its members is live and available";
+	if (v->superseded)
+		return "a newer membership has taken some of its members";
+	if (v->cold)
+		return status_reason(REASON_COLD_START);
+	if (!v->contends)
+		return n->algorithm == ALGORITHM_FFSPLIT ? "ffsplit: less than half of all votes"
+							 : "it cannot win";
+	if (n->winner < n->count && v != &n->view[n->winner] && v->step == RANK_NONE)
+		return "not all of its live members report this membership";
+	return "";
+}
+
+static void print_counted(const struct ipc_status *s, const struct decision_status *n,
+			  uint32_t slot)
+{
+	(void)printf("      counted: node %u (%s), votes %u, weight %u%s%s", n->node_id[slot],
+		     status_node_name(s, n->node_id[slot]), n->votes[slot], n->weight[slot],
+		     (n->before & slot_bit(slot)) != 0 ? ", had the vote before" : "",
+		     (n->fit & slot_bit(slot)) != 0 ? "" : ", not fit");
+	if (n->unable[slot] != UNABLE_NO)
+		(void)printf(", cannot run resources: %s", why_unable(n->unable[slot]));
+	(void)printf("\n");
+}
+
+static void print_view(const struct ipc_status *s, const struct decision_status *n, uint32_t index)
+{
+	const struct decision_view *v = &n->view[index];
+	const char *not_ranked = why_not_ranked(n, v);
+	uint64_t fit_votes = why_fit_votes(n, v);
+
+	(void)printf("    ring %u.%" PRIx64 ": votes %" PRIu64, v->ring.node_id, v->ring.seq,
+		     v->votes);
+	if (fit_votes != v->votes)
+		(void)printf(", of fit nodes %" PRIu64, fit_votes);
+	(void)printf(", weight %" PRIu64 ", active %u%s\n      members: ", v->weight, v->active,
+		     index == n->winner ? "  <- wins" : "");
+	status_print_nodes(n->node_id, v->listed);
+	if (v->member_count > (uint32_t)__builtin_popcountll(v->listed))
+		(void)printf(" and %u without a slot",
+			     v->member_count - (uint32_t)__builtin_popcountll(v->listed));
+	(void)printf("\n");
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		if ((v->set & slot_bit(i)) != 0)
+			print_counted(s, n, i);
+		else if ((v->listed & slot_bit(i)) != 0)
+			(void)printf("      not counted: node %u (%s), %s\n", n->node_id[i],
+				     status_node_name(s, n->node_id[i]),
+				     (n->live & slot_bit(i)) == 0 ? "not live on this disk"
+				     : (n->available & slot_bit(i)) == 0
+					     ? "not available"
+					     : "it reports another membership");
+	}
+	if (not_ranked[0] != 0)
+		(void)printf("      does not take part: %s\n", not_ranked);
+	else if (index != n->winner && n->winner < n->count)
+		print_step(n, &n->view[n->winner], v);
+}
+
+static void print_policy(const struct decision_status *n)
+{
+	(void)printf("  rules: algorithm %s, workload %s, tie_breaker ",
+		     status_algorithm(n->algorithm),
+		     n->workload_auto ? "auto"
+		     : n->workload    ? "on"
+				      : "off");
+	if (n->tie_breaker == TIE_NODE)
+		(void)printf("node %u", n->tie_node_id);
+	else
+		(void)printf("%s", status_tie_breaker(n->tie_breaker));
+	(void)printf("; %" PRIu64 " votes in all; had the vote before: ", n->votes_all);
+	status_print_nodes(n->node_id, n->before);
+	(void)printf("\n");
+	if (n->workload_auto)
+		(void)printf(
+			"  weights: of the services that Pacemaker runs on each node, plus what "
+			"agents have set\n");
+}
+
+static void print_decision(const struct ipc_status *s, const struct disk_status *d)
+{
+	const struct decision_status *n = &d->decision;
+
+	(void)printf("  %s: ring %u.%" PRIx64 ", nodes ",
+		     n->kind == DECISION_GROWTH ? "a member joined" : "granted", n->ring.node_id,
+		     n->ring.seq);
+	status_print_nodes(n->node_id, n->set);
+	(void)printf("; %" PRIu64 " ms ago, by node %u (%s)\n", s->arb.now_ms - n->at_ms,
+		     n->by_node_id, status_node_name(s, n->by_node_id));
+	if (n->kind == DECISION_GROWTH)
+		(void)printf("  because: a member began to use the disk, and every member gets the "
+			     "vote\n");
+	else if (n->winner == n->count)
+		(void)printf("  because: not known on this node: run 'qarbctl why' on node %u\n",
+			     n->by_node_id);
+	else
+		(void)printf("  because: %s%s\n", status_rank(n->step),
+			     n->heir_kept ? "; another partition would win by now, but has not "
+					    "done so for settle_ms"
+					  : "");
+	if (!n->own)
+		(void)printf("  these facts are what this node has read; node %u has those that "
+			     "decided\n",
+			     n->by_node_id);
+	print_policy(n);
+	(void)printf("  partitions: %u\n", n->count);
+	for (uint32_t i = 0; i < n->count && i < NODES_MAX; i++)
+		print_view(s, n, i);
+}
+
+void why_print(const struct ipc_response *r)
+{
+	const struct ipc_status *s = &r->status;
+
+	if (r->text[0] != 0)
+		(void)printf("warning: %s\n", r->text);
+	/* If all partitions are kept out, there is no decision that could show it. */
+	if (s->arb.reason == REASON_COLD_START)
+		(void)printf("this node has no vote: %s\n", status_reason(s->arb.reason));
+	if (s->arb.arbiter_count == 0)
+		(void)printf("no arbiter is configured: nothing is decided\n");
+	for (uint32_t i = 0; i < s->arb.arbiter_count && i < ARBITERS_MAX; i++) {
+		/* Arbiters that decide together have one decision. */
+		if (i != 0 &&
+		    number_compare(&s->arb.disk[i].accepted_bal, &s->arb.disk[0].accepted_bal) == 0)
+			continue;
+		(void)printf("%s:\n", s->disk[i].name);
+		if (s->arb.disk[i].decision.at_ms == 0)
+			(void)printf("  nothing was decided since this daemon started\n");
+		else
+			print_decision(s, &s->arb.disk[i]);
+	}
+}
+
+int why_main(int argc, char **argv)
+{
+	enum command_form form = FORM_TEXT;
+	const struct command_option options[] = {
+		{ "output-as", 'o', .form = &form, .allowed = "text, xml or json" },
+		{ 0 },
+	};
+	const struct command_line line = { "why", why_help, options, 0, 0, NULL };
+	static struct ipc_response r;
+	int exit_code = command_read(&line, &argc, &argv);
+
+	if (exit_code == COMMAND_GO_ON)
+		exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_WHY }, &r);
+	else
+		return exit_code;
+	if (exit_code == COMMAND_DONE && form == FORM_TEXT)
+		why_print(&r);
+	else if (exit_code == COMMAND_DONE)
+		why_emit(&r, form);
+	return exit_code;
+}

@@ -1,0 +1,332 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: qarbctl timeline: what happened in the last failover, in milliseconds. */
+#include "qarbctl/timeline/timeline.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "config/confile.h"
+
+static const char timeline_help[] =
+	"Usage: qarbctl timeline [--since=TIME] [--config=FILE] [--output-as=text|xml|json]\n"
+	"                        [FILE]...\n"
+	"Show what happened in the last failover, in milliseconds: rings, votes, grants and\n"
+	"fencings.  The flight recorder and the journal of this node are read, and each FILE: the\n"
+	"flight recorder of another node, or what 'journalctl -o short-unix' printed there.\n"
+	"\n"
+	"  -S, --since=TIME      everything since then: \"YYYY-MM-DD HH:MM:SS\", HH:MM, or a time\n"
+	"                        ago such as 90s, 30min, 2h or 1d\n"
+	"  -c, --config=FILE     for the names of nodes (default /etc/corosync/corosync.conf)\n"
+	"  -o, --output-as=FORM  text (default), xml or json\n";
+
+enum {
+	TIMELINE_AROUND_MS =
+		60000, /* how much of the journal is read before and after the recorded events */
+	TIMELINE_LOGS_MS = 7 * 86400 * 1000,
+};
+
+/* ---- words ---- */
+
+const char *timeline_kind_word(enum timeline_kind kind)
+{
+	static const char *const words[TIMELINE_KIND_COUNT] = {
+		[TIMELINE_RING] = "ring",	[TIMELINE_QUORUM] = "quorum",
+		[TIMELINE_VOTE] = "vote",	[TIMELINE_GRANT] = "grant",
+		[TIMELINE_NODE] = "node",	[TIMELINE_ARBITER] = "arbiter",
+		[TIMELINE_FENCING] = "fencing", [TIMELINE_DAEMON] = "daemon",
+	};
+
+	return words[kind];
+}
+
+const char *timeline_node(const struct timeline *t, uint32_t node_id, char room[NAME_SIZE])
+{
+	for (uint32_t i = 0; i < t->names.nodes.count; i++)
+		if (t->names.nodes.node_id[i] == node_id && t->names.node_name[i][0] != 0)
+			return t->names.node_name[i];
+	(void)snprintf(room, NAME_SIZE, "node %" PRIu32, node_id);
+	return room;
+}
+
+const char *timeline_who(const struct timeline *t, const struct timeline_entry *e,
+			 char room[NAME_SIZE])
+{
+	return e->node_id != 0 ? timeline_node(t, e->node_id, room) : e->host;
+}
+
+void timeline_put_nodes(const struct timeline *t, char *text, size_t size, const struct members *m)
+{
+	char room[NAME_SIZE];
+
+	for (uint32_t i = 0; i < m->count; i++) {
+		size_t at = strlen(text);
+
+		(void)snprintf(text + at, size - at, "%s%s", i == 0 ? "" : ", ",
+			       timeline_node(t, m->node_id[i], room));
+	}
+}
+
+/* ---- what is read ---- */
+
+/* Names are optional: without a good file the ids are shown. */
+static int timeline_names(struct timeline *t, const char *path)
+{
+	static struct config_items items;
+	static struct config_problems problems;
+	char error[CONFIG_LINE_SIZE];
+
+	if (path != NULL) {
+		int status = ctl_read(path, &items);
+
+		if (status != COMMAND_DONE)
+			return status;
+	} else if (confile_read("/etc/corosync/corosync.conf", &items, error, sizeof(error)) !=
+		   RC_OK) {
+		return COMMAND_DONE;
+	}
+	if (config_parse(&items, &t->names, &problems) != RC_OK)
+		memset(t->names.arbiter, 0, sizeof(t->names.arbiter));
+	return COMMAND_DONE;
+}
+
+/* Read a file, which may be a trace or a log. */
+static int timeline_read(struct timeline *t, const char *path)
+{
+	FILE *f = fopen(path, "re");
+	char why[200] = "";
+	char start[16] = "";
+	enum rc rc;
+
+	if (f == NULL)
+		return command_refuse(errno == EACCES || errno == EPERM ? COMMAND_NOT_PERMITTED
+									: COMMAND_FAILED,
+				      "%s: %s", path, strerror(errno));
+	if (fgets(start, sizeof(start), f) == NULL && ferror(f) != 0)
+		(void)snprintf(why, sizeof(why), "%s", strerror(errno));
+	rewind(f);
+	if (start[0] < '0' || start[0] > '9')
+		rc = timelinetrace_read(t, f, why, sizeof(why));
+	else
+		rc = timelinelog_read(t, f);
+	(void)fclose(f);
+	if (rc == RC_OK && why[0] == 0)
+		return COMMAND_DONE;
+	if (why[0] == 0)
+		(void)snprintf(why, sizeof(why),
+			       "line 1: allowed is what journalctl -o short-unix prints");
+	return command_refuse(rc == RC_PARTIAL ? COMMAND_DONE : COMMAND_FAILED, "%s: %s", path,
+			      why);
+}
+
+/* in: folder, with the flight recorder of this node, which may not exist yet. */
+static int timeline_read_own(struct timeline *t, const char *folder)
+{
+	for (int i = 0; i < 2; i++) {
+		char path[300];
+		int status;
+
+		(void)snprintf(path, sizeof(path), "%s/trace-%d.txt", folder, i);
+		if (access(path, F_OK) != 0 && errno == ENOENT)
+			continue;
+		status = timeline_read(t, path);
+		if (status != COMMAND_DONE)
+			return status;
+	}
+	t->own_id = t->count != 0 ? t->entry[t->count - 1].node_id : 0;
+	return COMMAND_DONE;
+}
+
+/* The journal has other events, and it goes back further than the recorder. */
+static void timeline_read_journal(struct timeline *t, uint64_t since_ms)
+{
+	uint64_t now_ms = (uint64_t)time(NULL) * 1000U;
+	struct timeline_window w;
+
+	if (since_ms != 0)
+		timelinelog_ask(t, since_ms, now_ms);
+	else if (timeline_choose(t, 0, &w))
+		timelinelog_ask(t, w.zero_ms - TIMELINE_AROUND_MS,
+				t->entry[w.end - 1].at_ms + TIMELINE_AROUND_MS);
+	else
+		timelinelog_ask(t, now_ms - TIMELINE_LOGS_MS, now_ms);
+	timeline_settle(t);
+}
+
+/* ---- the time that is asked for ---- */
+
+static bool timeline_ago(const char *text, uint64_t *seconds)
+{
+	static const struct {
+		const char *unit;
+		uint32_t seconds;
+	} units[] = { { "s", 1 }, { "min", 60 }, { "m", 60 }, { "h", 3600 }, { "d", 86400 } };
+	char number[8];
+	size_t digits;
+
+	text += text[0] == '-' ? 1 : 0;
+	digits = strspn(text, "0123456789");
+	if (digits == 0 || digits >= sizeof(number))
+		return false;
+	(void)snprintf(number, sizeof(number), "%.*s", (int)digits, text);
+	for (size_t i = 0; i < sizeof(units) / sizeof(units[0]); i++) {
+		if (strcmp(text + digits, units[i].unit) != 0)
+			continue;
+		*seconds = strtoull(number, NULL, 10) * units[i].seconds;
+		return true;
+	}
+	return false;
+}
+
+/* returns: ms since 1970; 0: text is no time, or one in the future. */
+static uint64_t timeline_time(const char *text)
+{
+	static const char *const forms[] = { "%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M", "%Y-%m-%d",
+					     "%H:%M:%S", "%H:%M" };
+	time_t now = time(NULL);
+	uint64_t seconds;
+
+	if (timeline_ago(text, &seconds))
+		return seconds < (uint64_t)now ? ((uint64_t)now - seconds) * 1000U : 0;
+	for (size_t i = 0; i < sizeof(forms) / sizeof(forms[0]); i++) {
+		struct tm tm;
+		const char *end;
+		int day;
+		time_t at;
+
+		(void)localtime_r(&now, &tm);
+		tm.tm_hour = tm.tm_min = tm.tm_sec = 0;
+		end = strptime(text, forms[i], &tm);
+		if (end == NULL || *end != 0)
+			continue;
+		day = tm.tm_mday;
+		tm.tm_isdst = -1;
+		at = mktime(&tm);
+		/* mktime() turns the 31st of a month with 30 days into another day. */
+		return at > 0 && at <= now && tm.tm_mday == day ? (uint64_t)at * 1000U : 0;
+	}
+	return 0;
+}
+
+/* ---- what is shown ---- */
+
+static void timeline_print_head(const struct timeline *t, const struct timeline_window *w)
+{
+	char when[40] = "";
+	char nodes[TIMELINE_TEXT_SIZE] = "";
+	time_t at = (time_t)(w->zero_ms / 1000);
+	struct tm tm;
+
+	if (localtime_r(&at, &tm) != NULL)
+		(void)strftime(when, sizeof(when), "%Y-%m-%d %H:%M:%S", &tm);
+	timeline_put_nodes(t, nodes, sizeof(nodes), &w->lost);
+	if (w->lost.count == 0) {
+		(void)printf("0 ms: %s.%03u\n", when, (unsigned int)(w->zero_ms % 1000));
+		return;
+	}
+	(void)printf("lost: %s\n0 ms: %s.%03u%s\n", nodes, when, (unsigned int)(w->zero_ms % 1000),
+		     w->seen ? ", the last sign of life" : "");
+	(void)printf("new ring: %" PRIu64 " ms\n", w->ring_ms - w->zero_ms);
+	if (w->vote_ms != 0)
+		(void)printf("vote: %" PRIu64 " ms\n",
+			     w->vote_ms > w->zero_ms ? w->vote_ms - w->zero_ms : 0);
+	else
+		(void)printf("vote: none recorded\n");
+	if (w->fenced_ms != 0)
+		(void)printf("fenced: %" PRIu64 " ms\n", w->fenced_ms - w->zero_ms);
+}
+
+static void timeline_print(const struct timeline *t, const struct timeline_window *w)
+{
+	timeline_print_head(t, w);
+	(void)printf("\n%9s  %-12s  %-7s  %s\n", "ms", "node", "kind", "event");
+	for (size_t i = w->first; i < w->end; i++) {
+		const struct timeline_entry *e = &t->entry[i];
+		char room[NAME_SIZE];
+
+		(void)printf("%9" PRIu64 "  %-12s  %-7s  %s\n", e->at_ms - w->zero_ms,
+			     timeline_who(t, e, room), timeline_kind_word(e->kind), e->text);
+	}
+}
+
+/* Make the daemon write the flight recorder. If it does not run, the files are shown as they are.
+ */
+static int timeline_flush(void)
+{
+	static struct ipc_response r;
+	int exit_code = ctl_ask_running(&(struct ipc_request){ .type = IPC_TRACE }, &r);
+
+	return exit_code == COMMAND_NOT_PERMITTED ? exit_code : COMMAND_DONE;
+}
+
+/* in: config, a path; file, logs and traces of other nodes. */
+static int timeline_collect(struct timeline *t, const char *folder, const char *config, int count,
+			    char **file)
+{
+	int exit_code = timeline_names(t, config);
+
+	if (exit_code == COMMAND_DONE && folder == NULL)
+		exit_code = timeline_flush();
+	if (exit_code == COMMAND_DONE)
+		exit_code = timeline_read_own(t, folder != NULL ? folder : "/var/lib/qarb");
+	for (int i = 0; i < count && exit_code == COMMAND_DONE; i++)
+		exit_code = timeline_read(t, file[i]);
+	return exit_code;
+}
+
+int timeline_run(const char *folder, int argc, char **argv)
+{
+	static struct timeline timeline;
+	struct timeline *t = &timeline;
+	struct timeline_window w;
+	enum command_form form = FORM_TEXT;
+	const char *config = NULL;
+	const char *since = NULL;
+	const struct command_option options[] = {
+		{ "since", 'S', .text = &since },
+		{ "config", 'c', .text = &config },
+		{ "output-as", 'o', .form = &form, .allowed = "text, xml or json" },
+		{ 0 },
+	};
+	const struct command_line line = { "timeline", timeline_help, options, 0, INT_MAX, NULL };
+	uint64_t since_ms = 0;
+	int exit_code = command_read(&line, &argc, &argv);
+
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	if (since != NULL)
+		since_ms = timeline_time(since);
+	if (since != NULL && since_ms == 0)
+		return command_refuse(
+			COMMAND_USAGE,
+			"--since=%s: allowed is a past \"YYYY-MM-DD HH:MM:SS\", HH:MM, "
+			"or a time ago such as 90s, 30min, 2h or 1d",
+			since);
+	free(t->entry);
+	memset(t, 0, sizeof(*t));
+	exit_code = timeline_collect(t, folder, config, argc, argv);
+	if (exit_code != COMMAND_DONE)
+		return exit_code;
+	timeline_settle(t);
+	timeline_read_journal(t, since_ms);
+	if (t->full)
+		return command_refuse(COMMAND_FAILED, "no memory");
+	(void)timeline_choose(t, since_ms, &w);
+	if (form != FORM_TEXT)
+		timeline_emit(t, &w, form);
+	else if (w.first == w.end)
+		(void)printf(since_ms != 0 ? "nothing is recorded since then\n"
+					   : "no loss of a node is recorded\n");
+	else
+		timeline_print(t, &w);
+	return COMMAND_DONE;
+}
+
+int timeline_main(int argc, char **argv)
+{
+	return timeline_run(NULL, argc, argv);
+}

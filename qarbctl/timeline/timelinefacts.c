@@ -1,0 +1,289 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: sorts the events of qarbctl timeline, and finds the last failover. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "qarbctl/timeline/timeline.h"
+
+enum {
+	/* Events after a loss belong to the failover until a pause is as long as this. Fencing
+	 * takes time, and the node may come back. */
+	TIMELINE_PAUSE_MS = 120000,
+	/* The log may have lines of totem from before the new ring. */
+	TIMELINE_BEFORE_MS = 60000,
+	/* A sign of life that is older than this belongs to another event. */
+	TIMELINE_SILENT_MS = 600000,
+	/* A daemon that was restarted records Pacemaker's history once more. */
+	TIMELINE_SAME_FENCING_MS = 2000,
+};
+
+/* The last state of a node. */
+struct timeline_last {
+	uint32_t node_id;
+	uint64_t life;
+	bool viewed;
+	struct ring_id ring;
+	struct members members;
+	bool counted;
+	bool quorate;
+	bool polled;
+	struct ring_id polled_ring;
+	bool yes;
+};
+
+struct timeline_entry *timeline_add(struct timeline *t, enum timeline_kind kind, uint64_t at_ms)
+{
+	static struct timeline_entry lost;
+	struct timeline_entry *e = &lost;
+
+	if (t->count == t->room && !t->full) {
+		size_t room = t->room == 0 ? 1024 : 2 * t->room;
+		struct timeline_entry *more = realloc(t->entry, room * sizeof(*more));
+
+		t->full = more == NULL;
+		if (more != NULL) {
+			t->entry = more;
+			t->room = room;
+		}
+	}
+	if (!t->full)
+		e = &t->entry[t->count++];
+	memset(e, 0, sizeof(*e));
+	e->kind = kind;
+	e->at_ms = at_ms;
+	e->order = t->added++;
+	return e;
+}
+
+static int timeline_compare(const void *a, const void *b)
+{
+	const struct timeline_entry *x = a;
+	const struct timeline_entry *y = b;
+
+	if (x->at_ms != y->at_ms)
+		return x->at_ms < y->at_ms ? -1 : 1;
+	return x->order < y->order ? -1 : 1;
+}
+
+/* ---- repetitions ---- */
+
+static struct timeline_last *timeline_last(struct timeline_last *last, uint32_t node_id)
+{
+	uint32_t i = 0;
+
+	while (i < NODES_MAX && last[i].node_id != node_id && last[i].node_id != 0)
+		i++;
+	if (i == NODES_MAX)
+		return NULL;
+	last[i].node_id = node_id;
+	return &last[i];
+}
+
+/* out: some: the nodes of a that are not in b. */
+static void timeline_without(const struct members *a, const struct members *b, struct members *some)
+{
+	for (uint32_t i = 0; i < a->count; i++)
+		if (!members_contain(b, a->node_id[i]))
+			(void)members_add(some, a->node_id[i]);
+}
+
+static void timeline_describe_ring(const struct timeline *t, struct timeline_entry *e,
+				   const struct timeline_last *last)
+{
+	struct members come = { .count = 0 };
+
+	(void)snprintf(e->text, sizeof(e->text), "ring %u.%llx: ", e->ring.node_id,
+		       (unsigned long long)e->ring.seq);
+	timeline_put_nodes(t, e->text, sizeof(e->text), &e->members);
+	if (!last->viewed)
+		return;
+	timeline_without(&last->members, &e->members, &e->lost);
+	timeline_without(&e->members, &last->members, &come);
+	if (e->lost.count != 0)
+		(void)strncat(e->text, "; without ", sizeof(e->text) - strlen(e->text) - 1);
+	timeline_put_nodes(t, e->text, sizeof(e->text), &e->lost);
+	if (come.count != 0)
+		(void)strncat(e->text, "; new: ", sizeof(e->text) - strlen(e->text) - 1);
+	timeline_put_nodes(t, e->text, sizeof(e->text), &come);
+}
+
+static bool timeline_fenced_before(const struct timeline *t, size_t count,
+				   const struct timeline_entry *e)
+{
+	while (count-- > 0 && t->entry[count].at_ms + TIMELINE_SAME_FENCING_MS >= e->at_ms)
+		if (t->entry[count].fact == FACT_FENCED && t->entry[count].node_id == e->node_id &&
+		    strcmp(t->entry[count].text, e->text) == 0)
+			return true;
+	return false;
+}
+
+/* in: count, of the entries that are kept so far. returns: whether this one is a repetition. */
+static bool timeline_repeats(const struct timeline *t, size_t count, struct timeline_entry *e,
+			     struct timeline_last *last)
+{
+	struct timeline_last before = *last;
+
+	switch (e->fact) {
+	case FACT_RING:
+		if (last->viewed && ring_same(&last->ring, &e->ring) &&
+		    members_same(&last->members, &e->members))
+			return true;
+		timeline_describe_ring(t, e, last);
+		last->viewed = true;
+		last->ring = e->ring;
+		last->members = e->members;
+		return false;
+	case FACT_LIFE:
+		/* A node that has booted is alone at first, but has not lost a node. */
+		last->viewed = last->viewed && last->life == e->life;
+		last->life = e->life;
+		return false;
+	case FACT_QUORATE:
+		last->counted = true;
+		last->quorate = e->yes;
+		return before.counted && before.quorate == e->yes;
+	case FACT_POLL:
+		last->polled = true;
+		last->polled_ring = e->ring;
+		last->yes = e->yes;
+		return before.polled && before.yes == e->yes &&
+		       ring_same(&before.polled_ring, &e->ring);
+	case FACT_FENCED:
+		return timeline_fenced_before(t, count, e);
+	case FACT_NONE:
+	case FACT_DEAD:
+	case FACT_LEFT:
+		return false;
+	}
+	return false;
+}
+
+void timeline_settle(struct timeline *t)
+{
+	static struct timeline_last last[NODES_MAX];
+	size_t count = 0;
+
+	memset(last, 0, sizeof(last));
+	if (t->count != 0)
+		qsort(t->entry, t->count, sizeof(*t->entry), timeline_compare);
+	for (size_t i = 0; i < t->count; i++) {
+		struct timeline_entry *e = &t->entry[i];
+		struct timeline_last *of = timeline_last(last, e->node_id);
+
+		if (of != NULL && timeline_repeats(t, count, e, of))
+			continue;
+		t->entry[count++] = *e;
+	}
+	t->count = count;
+}
+
+/* ---- the last failover ---- */
+
+/* Did a node get the vote in this ring? Then it is the ring of the survivors. */
+static bool timeline_voted(const struct timeline *t, const struct ring_id *ring, uint64_t *at_ms)
+{
+	for (size_t i = 0; i < t->count; i++) {
+		const struct timeline_entry *e = &t->entry[i];
+
+		if (e->fact == FACT_POLL && e->yes && ring_same(&e->ring, ring)) {
+			*at_ms = e->at_ms;
+			return true;
+		}
+	}
+	return false;
+}
+
+/* returns: the index of the last ring that lost a node; t->count: none. */
+static size_t timeline_loss(const struct timeline *t)
+{
+	size_t found = t->count;
+	bool voted = false;
+	uint64_t at_ms;
+
+	for (size_t i = t->count; i-- > 0 && !voted;) {
+		const struct timeline_entry *e = &t->entry[i];
+
+		if ((e->fact != FACT_RING && e->fact != FACT_LEFT) || e->lost.count == 0)
+			continue;
+		if (found != t->count && e->at_ms + TIMELINE_PAUSE_MS < t->entry[found].at_ms)
+			break;
+		voted = timeline_voted(t, &e->ring, &at_ms);
+		if (voted || found == t->count)
+			found = i;
+	}
+	return found;
+}
+
+/* returns: the last sign of life of a lost node before the new ring; 0: not known. */
+static uint64_t timeline_seen_ms(const struct timeline *t, const struct timeline_entry *ring)
+{
+	uint64_t seen_ms = 0;
+
+	for (size_t i = 0; i < t->count; i++) {
+		const struct timeline_entry *e = &t->entry[i];
+
+		if (e->fact == FACT_DEAD && members_contain(&ring->lost, e->about) &&
+		    e->seen_ms <= ring->at_ms && e->seen_ms + TIMELINE_SILENT_MS > ring->at_ms &&
+		    e->seen_ms > seen_ms)
+			seen_ms = e->seen_ms;
+	}
+	return seen_ms;
+}
+
+static void timeline_measure(const struct timeline *t, struct timeline_window *w)
+{
+	for (size_t i = w->end; i-- > w->first;) {
+		const struct timeline_entry *e = &t->entry[i];
+
+		if (e->fact == FACT_FENCED && e->yes && members_contain(&w->lost, e->about))
+			w->fenced_ms = e->at_ms;
+	}
+}
+
+static bool timeline_choose_since(const struct timeline *t, uint64_t since_ms,
+				  struct timeline_window *w)
+{
+	while (w->first < t->count && t->entry[w->first].at_ms < since_ms)
+		w->first++;
+	w->end = t->count;
+	if (w->first == w->end)
+		return false;
+	w->zero_ms = t->entry[w->first].at_ms;
+	return true;
+}
+
+/* Is it a line of totem that led to this ring? */
+static bool timeline_warns(const struct timeline_entry *e, const struct timeline_entry *ring)
+{
+	return e->kind == TIMELINE_RING && e->fact == FACT_NONE &&
+	       e->at_ms + TIMELINE_BEFORE_MS > ring->at_ms;
+}
+
+bool timeline_choose(const struct timeline *t, uint64_t since_ms, struct timeline_window *w)
+{
+	size_t loss = timeline_loss(t);
+	const struct timeline_entry *ring;
+
+	memset(w, 0, sizeof(*w));
+	if (since_ms != 0)
+		return timeline_choose_since(t, since_ms, w);
+	if (loss == t->count)
+		return false;
+	ring = &t->entry[loss];
+	w->lost = ring->lost;
+	w->ring_ms = ring->at_ms;
+	(void)timeline_voted(t, &ring->ring, &w->vote_ms);
+	w->zero_ms = timeline_seen_ms(t, ring);
+	w->seen = w->zero_ms != 0;
+	w->first = loss;
+	for (size_t i = loss; i-- > 0 && t->entry[i].at_ms + TIMELINE_SILENT_MS > ring->at_ms;)
+		if (w->seen ? t->entry[i].at_ms >= w->zero_ms : timeline_warns(&t->entry[i], ring))
+			w->first = i;
+	if (!w->seen)
+		w->zero_ms = t->entry[w->first].at_ms;
+	for (w->end = loss + 1; w->end < t->count; w->end++)
+		if (t->entry[w->end].at_ms > t->entry[w->end - 1].at_ms + TIMELINE_PAUSE_MS)
+			break;
+	timeline_measure(t, w);
+	return true;
+}

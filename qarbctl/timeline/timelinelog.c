@@ -1,0 +1,185 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: reads events from logs with lines as `journalctl -o short-unix` prints them:
+ * `SECONDS.FRACTION HOST PROGRAM[PID]: TEXT`. */
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "qarbctl/timeline/timeline.h"
+
+enum { LOG_PROGRAM_SIZE = 32, LOG_ASK_SECONDS = 20 };
+
+/* The lines that are shown. Lines of qarbd count only if no trace goes back so far. */
+static const struct {
+	const char *program;
+	const char *phrase;
+	enum timeline_kind kind;
+} log_phrases[] = {
+	{ "corosync", "Token has not been received", TIMELINE_RING },
+	{ "corosync", "A processor failed", TIMELINE_RING },
+	{ "corosync", "A new membership", TIMELINE_RING },
+	{ "corosync", "[KNET  ] link: host", TIMELINE_RING },
+	{ "corosync", "waiting for quorum device", TIMELINE_VOTE },
+	{ "corosync", "This node is within the", TIMELINE_QUORUM },
+	{ "pacemaker-fenced", "targeting ", TIMELINE_FENCING },
+	{ "qarbd", "vote-", TIMELINE_VOTE },
+	{ "qarbd", "grant", TIMELINE_GRANT },
+	{ "qarbd", "peer-", TIMELINE_NODE },
+	{ "qarbd", "disk-", TIMELINE_ARBITER },
+	{ "qarbd", "eviction-", TIMELINE_FENCING },
+};
+
+struct log_line {
+	uint64_t at_ms;
+	char host[NAME_SIZE];
+	char program[LOG_PROGRAM_SIZE];
+	const char *text;
+};
+
+/* returns: whether it is such a line. */
+static bool log_split(char *line, struct log_line *l)
+{
+	unsigned long long seconds = 0;
+	char fraction[8] = "";
+	int at = 0;
+
+	line[strcspn(line, "\n")] = 0;
+	if (sscanf(line, "%20llu.%7[0-9] %63s %31[^][: ]%n", &seconds, fraction, l->host,
+		   l->program, &at) != 4)
+		return false;
+	l->text = strstr(line + at, ": ");
+	if (l->text == NULL)
+		return false;
+	l->text += 2 + strspn(l->text + 2, " ");
+	/* Microseconds; the last three digits are cut. */
+	fraction[3] = 0;
+	l->at_ms = seconds * 1000U + strtoull(fraction, NULL, 10);
+	return true;
+}
+
+/* in: e->text, such as "A new membership (1.d) was formed. Members left: 2 3" */
+static void log_learn_left(struct timeline_entry *e)
+{
+	const char *ring = strstr(e->text, "A new membership (");
+	const char *left = strstr(e->text, "Members left:");
+	char *end = NULL;
+
+	if (ring == NULL || left == NULL ||
+	    sscanf(ring, "A new membership (%" SCNu32 ".%" SCNx64 ")", &e->ring.node_id,
+		   &e->ring.seq) != 2)
+		return;
+	left += strlen("Members left:");
+	for (unsigned long id = strtoul(left, &end, 10); end != left && id != 0;
+	     id = strtoul(left, &end, 10)) {
+		(void)members_add(&e->lost, (uint32_t)id);
+		left = end;
+	}
+	e->fact = FACT_LEFT;
+}
+
+/* returns: 0: not known. */
+static uint32_t log_node(const struct timeline *t, const char *host)
+{
+	char own[NAME_SIZE] = "";
+
+	for (uint32_t i = 0; i < t->names.nodes.count; i++)
+		if (strcmp(t->names.node_name[i], host) == 0)
+			return t->names.nodes.node_id[i];
+	(void)gethostname(own, sizeof(own) - 1);
+	own[strcspn(own, ".")] = 0;
+	return strcmp(own, host) == 0 ? t->own_id : 0;
+}
+
+/* Is there a trace of this node for that time? */
+static bool log_traced(const struct timeline *t, uint32_t node_id, uint64_t at_ms)
+{
+	for (size_t i = 0; i < t->count && node_id != 0; i++)
+		if (t->entry[i].host[0] == 0 && t->entry[i].node_id == node_id &&
+		    t->entry[i].at_ms <= at_ms)
+			return true;
+	return false;
+}
+
+static void log_take(struct timeline *t, const struct log_line *l)
+{
+	for (size_t i = 0; i < sizeof(log_phrases) / sizeof(log_phrases[0]); i++) {
+		uint32_t node_id;
+		struct timeline_entry *e;
+
+		if (strcmp(l->program, log_phrases[i].program) != 0 ||
+		    strstr(l->text, log_phrases[i].phrase) == NULL)
+			continue;
+		node_id = log_node(t, l->host);
+		if (strcmp(l->program, "qarbd") == 0 && log_traced(t, node_id, l->at_ms))
+			return;
+		e = timeline_add(t, log_phrases[i].kind, l->at_ms);
+		e->node_id = node_id;
+		(void)snprintf(e->host, sizeof(e->host), "%s", l->host);
+		(void)snprintf(e->text, sizeof(e->text), "%s: %s", l->program, l->text);
+		log_learn_left(e);
+		return;
+	}
+}
+
+enum rc timelinelog_read(struct timeline *t, FILE *f)
+{
+	enum rc rc = RC_OK;
+	struct log_line l;
+	char *line = NULL;
+	size_t room = 0;
+
+	for (bool first = true; rc == RC_OK && getline(&line, &room, f) > 0; first = false) {
+		if (log_split(line, &l))
+			log_take(t, &l);
+		else if (first && strncmp(line, "-- ", 3) != 0)
+			rc = RC_SYNTAX;
+	}
+	free(line);
+	return rc;
+}
+
+static _Noreturn void log_journal(uint64_t from_ms, uint64_t to_ms, int output)
+{
+	int nothing = open("/dev/null", O_RDWR | O_CLOEXEC);
+	char since[40];
+	char until[40];
+
+	(void)snprintf(since, sizeof(since), "--since=@%" PRIu64, from_ms / 1000);
+	(void)snprintf(until, sizeof(until), "--until=@%" PRIu64, to_ms / 1000 + 1);
+	(void)dup2(nothing, STDIN_FILENO);
+	(void)dup2(output, STDOUT_FILENO);
+	(void)dup2(nothing, STDERR_FILENO);
+	(void)alarm(LOG_ASK_SECONDS);
+	(void)execlp("journalctl", "journalctl", "--quiet", "--no-pager", "--output=short-unix",
+		     "-t", "corosync", "-t", "pacemaker-fenced", "-t", "qarbd", since, until,
+		     (char *)NULL);
+	_exit(127);
+}
+
+void timelinelog_ask(struct timeline *t, uint64_t from_ms, uint64_t to_ms)
+{
+	int ends[2];
+	pid_t pid;
+	FILE *f;
+
+	if (pipe2(ends, O_CLOEXEC) != 0)
+		return;
+	pid = fork();
+	if (pid == 0)
+		log_journal(from_ms, to_ms, ends[1]);
+	(void)close(ends[1]);
+	f = fdopen(ends[0], "r");
+	/* It is no error if a node has no journal. */
+	if (f != NULL && pid > 0)
+		(void)!timelinelog_read(t, f);
+	if (f != NULL)
+		(void)fclose(f);
+	else
+		(void)close(ends[0]);
+	while (pid > 0 && waitpid(pid, NULL, 0) < 0 && errno == EINTR)
+		continue;
+}

@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/timing/times.h"
+
+#include <string.h>
+
+#include "qarbctl/disk/disk_latency.h"
+
+static void complete(uint32_t token_ms, uint32_t consensus_ms, uint32_t dead_ms, struct policy *p)
+{
+	memset(p, 0, sizeof(*p));
+	p->token_ms = token_ms;
+	p->consensus_ms = consensus_ms;
+	p->dead_ms = dead_ms;
+	p->timeout_ms = dead_ms / 2;
+	p->sync_timeout_ms = dead_ms;
+	timing_derive(p);
+}
+
+static bool decided_ahead(const struct policy *p, uint32_t beat_ms)
+{
+	struct timings t = timing_of(p);
+	struct times_advance a = times_advance(p, timing_x_ms(&t), beat_ms);
+
+	/* Keep a twentieth in reserve, as the times for totem's default consensus do. */
+	return a.decided_ms <= a.ring_ms - a.ring_ms / 20;
+}
+
+void times_suggest(uint32_t token_ms, uint32_t consensus_ms, uint32_t slowest_beat_ms,
+		   struct times_suggestion *s)
+{
+	uint64_t storage_ms = disk_latency_advised_dead_ms((uint64_t)slowest_beat_ms * 1000);
+	uint64_t of_token_ms = (uint64_t)token_ms * 3 / 4;
+	uint32_t dead_ms = timing_dead_ms(token_ms);
+
+	s->bound = TIMES_BY_TOKEN;
+	if (of_token_ms < dead_ms)
+		s->bound = TIMES_BY_LEAST;
+	else if (of_token_ms > DEAD_MS_MAX)
+		s->bound = TIMES_BY_MOST;
+	complete(token_ms, consensus_ms, dead_ms, &s->policy);
+	while (dead_ms > DEAD_MS_LEAST && !decided_ahead(&s->policy, slowest_beat_ms)) {
+		dead_ms -= 10;
+		s->bound = TIMES_BY_DETECTION;
+		complete(token_ms, consensus_ms, dead_ms, &s->policy);
+	}
+	if (slowest_beat_ms != 0 && storage_ms > dead_ms) {
+		dead_ms = storage_ms < DEAD_MS_MAX ? (uint32_t)storage_ms : DEAD_MS_MAX;
+		s->bound = TIMES_BY_STORAGE;
+	}
+	complete(token_ms, consensus_ms, dead_ms, &s->policy);
+}
+
+uint64_t times_worst_decision_ms(const struct policy *p)
+{
+	return (uint64_t)p->settle_ms + p->interval_ms;
+}
+
+uint64_t times_decision_limit_ms(const struct policy *p)
+{
+	return p->sync_timeout_ms - p->margin_ms;
+}
+
+/* returns: how much longer the token must be, or the consensus if it is configured, for a shorter
+ * failover; 0: a longer one does not help. */
+static uint64_t times_raise_ms(const struct policy *p, uint64_t x_ms, uint64_t late_ms,
+			       const struct times_advance *a)
+{
+	uint64_t detection_ms = timing_detection_ms(p);
+	/* By default the consensus is 1.2 times the token. Then a millisecond more makes
+	 * detection 2.2 ms longer, and the next ring 2 ms later. */
+	uint64_t in_time = a->by_token ? (a->missing_ms + 1) / 2 : a->missing_ms;
+	uint64_t longer_ms = a->by_token ? in_time * 11 / 5 : in_time;
+	uint64_t hidden_ms = x_ms > detection_ms ? x_ms - detection_ms : 0;
+
+	if (detection_ms + longer_ms > late_ms + TIMES_LATE_COSTS_MS)
+		in_time = a->by_token ? (hidden_ms * 5 + 10) / 11 : hidden_ms;
+	return (in_time + 9) / 10 * 10;
+}
+
+/* From the loss of power to the vote, if the survivors agree too late for the next ring. */
+static uint64_t late_failover_ms(const struct policy *p, uint64_t x_ms, uint32_t beat_ms)
+{
+	uint64_t detection_ms = timing_detection_ms(p);
+
+	return (x_ms > detection_ms ? x_ms : detection_ms) + times_round_trips_ms(p, beat_ms);
+}
+
+struct times_advance times_advance(const struct policy *p, uint64_t x_ms, uint32_t beat_ms)
+{
+	struct times_advance a = { 0 };
+
+	a.decided_ms = x_ms + p->interval_ms + times_round_trips_ms(p, beat_ms);
+	a.ring_ms = timing_ring_ms(p);
+	a.in_time = a.decided_ms <= a.ring_ms;
+	a.by_token = p->consensus_ms == p->token_ms + p->token_ms / 5;
+	if (!a.in_time) {
+		a.missing_ms = a.decided_ms - a.ring_ms;
+		a.raise_ms = times_raise_ms(p, x_ms, late_failover_ms(p, x_ms, beat_ms), &a);
+	}
+	return a;
+}
+
+uint64_t times_failover_ms(const struct policy *p, uint64_t x_ms, uint32_t beat_ms)
+{
+	struct times_advance a = times_advance(p, x_ms, beat_ms);
+
+	return a.in_time ? timing_detection_ms(p) : late_failover_ms(p, x_ms, beat_ms);
+}
+
+uint64_t times_round_trips_ms(const struct policy *p, uint32_t beat_ms)
+{
+	return beat_ms != 0 ? 4 * (uint64_t)beat_ms : p->interval_ms;
+}
+
+uint64_t times_stale_ms(const struct policy *p)
+{
+	return timing_detection_ms(p);
+}

@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* tool: qarbctl timing. */
+#include "qarbctl/timing/timing.h"
+
+#include <stdio.h>
+
+#include "config/confile.h"
+#include "qarbctl/shared/ctl.h"
+#include "qarbctl/shared/totem.h"
+
+static const char timing_help[] =
+	"Usage: qarbctl timing [--suggest] [--config=FILE] [--output-as=text|xml|json]\n"
+	"Show every time that follows from the configuration, with its reason, and how long the\n"
+	"cluster will take to fail over.  The values are those of the running daemon.  If none\n"
+	"runs, they are those of the configuration file.\n"
+	"\n"
+	"  -s, --suggest         show the times that suit the cluster's token instead\n"
+	"  -c, --config=FILE     judge this file, not the running cluster\n"
+	"  -o, --output-as=FORM  text (default), xml or json\n";
+
+void timing_view_complete(struct timing_view *v)
+{
+	struct timings t = timing_of(&v->policy);
+
+	v->beat_ms_max = 0;
+	v->x_ms_max = timing_x_ms(&t);
+	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count && i < ARBITERS_MAX;
+	     i++) {
+		for (uint32_t k = 0; k < NODES_MAX; k++) {
+			const struct peer_status *p = &v->live->arb.disk[i].peer[k];
+
+			if (p->node_id == 0 || !p->live)
+				continue;
+			/* No failover waits for the long hold of a node that serves alone. */
+			if (p->node_id == v->live->arb.node_id &&
+			    v->live->arb.disk[i].hold_ms > v->policy.hold_ms)
+				continue;
+			if (p->beat_ms_max > v->beat_ms_max)
+				v->beat_ms_max = p->beat_ms_max;
+			if (p->x_ms > v->x_ms_max)
+				v->x_ms_max = p->x_ms;
+		}
+	}
+	times_suggest(v->policy.token_ms, v->policy.consensus_ms, v->beat_ms_max, &v->suggestion);
+	v->suggestion.policy.heartbeat_ms = v->policy.heartbeat_ms;
+}
+
+/* Read only the times of totem. The rest of the file may be wrong: people ask for a suggestion
+ * before they configure the device, or because its times are refused. */
+static int timing_totem_of(const char *path, struct policy *p)
+{
+	static struct config_items items;
+	static struct config_problems problems;
+	static struct config config;
+	static struct config totem;
+	int status = ctl_read(path, &items);
+
+	if (status != COMMAND_DONE)
+		return status;
+	if (config_parse(&items, &config, &problems) != RC_OK) {
+		config_totem(&items, &totem, &problems);
+		if (problems.count != 0) {
+			confile_show(stderr, "", &problems);
+			return COMMAND_FAILED;
+		}
+	}
+	*p = config.policy;
+	return COMMAND_DONE;
+}
+
+static int timing_from_file(const char *path, struct timing_view *v)
+{
+	static const char file[] = "/etc/corosync/corosync.conf";
+	static struct config config;
+	static char source[400];
+	uint32_t token_ms;
+	uint32_t consensus_ms;
+	int status;
+
+	if (v->suggest)
+		status = timing_totem_of(path != NULL ? path : file, &v->policy);
+	else
+		status = ctl_config(path, &config);
+	if (status != COMMAND_DONE)
+		return status;
+	if (!v->suggest)
+		v->policy = config.policy;
+	(void)snprintf(source, sizeof(source), "%s", path != NULL ? path : file);
+	v->source = source;
+	if (path == NULL && totem_ask(&token_ms, &consensus_ms) == RC_OK) {
+		v->policy.token_ms = token_ms;
+		v->policy.consensus_ms = consensus_ms;
+		(void)snprintf(source, sizeof(source), "%s, and totem's times from corosync", file);
+	}
+	return COMMAND_DONE;
+}
+
+static int timing_find(const char *path, struct timing_view *v)
+{
+	static struct ipc_response r;
+	int status;
+
+	if (path != NULL)
+		return timing_from_file(path, v);
+	status = ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r);
+	if (status == COMMAND_NOT_RUNNING)
+		return timing_from_file(NULL, v);
+	if (status != COMMAND_DONE)
+		return status;
+	v->policy = r.status.arb.policy;
+	v->live = &r.status;
+	v->source = "the running daemon";
+	return COMMAND_DONE;
+}
+
+int timing_main(int argc, char **argv)
+{
+	struct timing_view v = { .suggest = false };
+	enum command_form form = FORM_TEXT;
+	const char *config = NULL;
+	const struct command_option options[] = {
+		{ "suggest", 's', .flag = &v.suggest },
+		{ "config", 'c', .text = &config },
+		{ "output-as", 'o', .form = &form, .allowed = "text, xml or json" },
+		{ 0 },
+	};
+	const struct command_line line = { "timing", timing_help, options, 0, 0, NULL };
+	int exit_code = command_read(&line, &argc, &argv);
+
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	exit_code = timing_find(config, &v);
+	if (exit_code != COMMAND_DONE)
+		return exit_code;
+	timing_view_complete(&v);
+	if (form == FORM_TEXT)
+		timing_print(&v);
+	else
+		timing_emit(&v, form);
+	return COMMAND_DONE;
+}

@@ -1,0 +1,317 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "config/config.h"
+#include "qarbctl/timing/timing.h"
+
+const char *timing_bound(enum times_bound bound)
+{
+	static const char *const words[] = {
+		[TIMES_BY_TOKEN] =
+			"three quarters of the token: the survivors of a dead node agree before "
+			"corosync's next membership",
+		[TIMES_BY_DETECTION] =
+			"the largest with which the survivors of a dead node agree before "
+			"corosync's next membership",
+		[TIMES_BY_LEAST] = "the least with which a busy machine does not look dead",
+		[TIMES_BY_STORAGE] =
+			"what the slowest recent heartbeat needs, with room for one that takes "
+			"twice as long",
+		[TIMES_BY_MOST] = "the largest that is allowed",
+	};
+
+	return COMMAND_WORD(words, bound);
+}
+
+static void line(const char *name, uint64_t ms, const char *why)
+{
+	(void)printf("  %-14s %7" PRIu64 " ms  %s\n", name, ms, why);
+}
+
+static void print_values(const struct policy *p)
+{
+	struct timings t = timing_of(p);
+
+	(void)printf("totem\n");
+	line("token", p->token_ms, "after this silence corosync suspects a node");
+	line("consensus", p->consensus_ms, "then the others agree on a new membership");
+	line("detection", timing_detection_ms(p),
+	     "token + consensus: corosync has noticed that a node is dead");
+	if (p->heartbeat_ms != 0)
+		line("heartbeat", p->heartbeat_ms,
+		     "heartbeat_failures_allowed: some nodes suspect a node after this silence");
+	(void)printf("votequorum\n");
+	line("timeout", p->timeout_ms,
+	     "corosync forgets a vote that is not renewed within this time");
+	line("sync_timeout", p->sync_timeout_ms,
+	     "a new membership waits so long for the first vote");
+	(void)printf("qarb\n");
+	line("dead_ms", p->dead_ms, "a node that writes nothing for so long counts as dead");
+	line("interval_ms", p->interval_ms, "dead_ms / 8: a node writes a heartbeat so often");
+	line("hold_ms", p->hold_ms,
+	     "dead_ms / 2: a node has the vote for so long after its last heartbeat");
+	line("poll_ms", p->poll_ms,
+	     "dead_ms / 10: if corosync takes longer for an answer, no heartbeat is written");
+	line("settle_ms", p->settle_ms,
+	     "the smaller of detection and sync_timeout / 2: nodes may notice a split so far "
+	     "apart");
+	line("margin_ms", p->margin_ms,
+	     "poll_ms + sync_timeout / 10: without a decision the answer is \"no\" so long before "
+	     "sync_timeout");
+	line("late_ms", p->late_ms,
+	     "2 dead_ms: for so long after an error a write may still reach the disk");
+	line("takeover (X)", timing_x_ms(&t),
+	     "1.021 (hold_ms + poll_ms + timeout + sync_timeout) + interval_ms: a node that was "
+	     "silent for so long has no vote");
+}
+
+static void print_live_x(const struct timing_view *v)
+{
+	for (uint32_t i = 0; i < v->live->arb.arbiter_count && i < ARBITERS_MAX; i++) {
+		const struct disk_status *d = &v->live->arb.disk[i];
+
+		(void)printf("takeover time of each node, from its slot on %s\n",
+			     v->live->disk[i].name);
+		for (uint32_t k = 0; k < NODES_MAX; k++) {
+			const struct peer_status *p = &d->peer[k];
+
+			if (p->node_id == 0)
+				continue;
+			(void)printf("  %-14u %7" PRIu64
+				     " ms  %s, slowest recent heartbeat %u ms%s\n",
+				     p->node_id, p->x_ms, status_node_name(v->live, p->node_id),
+				     p->beat_ms_max, p->live ? "" : ", not live");
+		}
+	}
+}
+
+/* What to change if the survivors agree too late. in: p and x_ms, to be judged. out: text; empty
+ * if there is nothing to change. */
+static void advice(const struct timing_view *v, const struct policy *p, uint64_t x_ms, char *text,
+		   size_t size)
+{
+	const struct policy *s = &v->suggestion.policy;
+	struct times_advance a = times_advance(p, x_ms, v->beat_ms_max);
+	struct timings t = timing_of(s);
+	struct times_advance with = times_advance(s, timing_x_ms(&t), v->beat_ms_max);
+	char token[60] = "";
+	char more[40] = "";
+
+	if (p->heartbeat_ms != 0 && !a.in_time) {
+		(void)snprintf(text, size, "remove totem.heartbeat_failures_allowed");
+		return;
+	}
+	if (a.raise_ms != 0)
+		(void)snprintf(token, sizeof(token), "raise totem.%s by %" PRIu64 " ms",
+			       a.by_token ? "token" : "consensus", a.raise_ms);
+	(void)snprintf(text, size, "%s", token);
+	if (with.missing_ms >= a.missing_ms)
+		return;
+	/* Only timeout and sync_timeout are too long, such as their defaults. */
+	if (p->dead_ms == s->dead_ms && with.raise_ms == 0) {
+		(void)snprintf(text, size, "write timeout: %u and sync_timeout: %u", s->timeout_ms,
+			       s->sync_timeout_ms);
+		return;
+	}
+	if (with.raise_ms != 0)
+		(void)snprintf(more, sizeof(more), "by %" PRIu64 " ms, and ", with.raise_ms);
+	(void)snprintf(text, size,
+		       "%s%swhere the storage allows it, %swrite dead_ms: %u, timeout: %u and "
+		       "sync_timeout: %u",
+		       token, token[0] != 0 ? ", or, " : "", more, s->dead_ms, s->timeout_ms,
+		       s->sync_timeout_ms);
+}
+
+static void print_advance(const struct timing_view *v, const struct policy *p, uint64_t x_ms)
+{
+	struct times_advance a = times_advance(p, x_ms, v->beat_ms_max);
+	char why[200];
+
+	(void)snprintf(
+		why, sizeof(why),
+		"takeover time, interval_ms and some disk accesses: the survivors agree %" PRIu64
+		" ms %s corosync's next membership, which takes %" PRIu64 " ms or more",
+		a.in_time ? a.ring_ms - a.decided_ms : a.missing_ms,
+		a.in_time ? "before" : "too late for", a.ring_ms);
+	line("advance", a.decided_ms, why);
+}
+
+static void print_change(const struct timing_view *v, const struct policy *p, uint64_t x_ms)
+{
+	static struct config_problems warnings;
+	uint64_t detection_ms = timing_detection_ms(p);
+	char change[240];
+
+	warnings.count = 0;
+	if (config_warn_quorum(p, &warnings))
+		(void)printf("warning: %s\n", warnings.line[0]);
+	advice(v, p, x_ms, change, sizeof(change));
+	if (x_ms > detection_ms)
+		(void)printf("warning: the takeover time is %" PRIu64
+			     " ms longer than corosync needs to notice a dead node, and so is each "
+			     "failover: %s\n",
+			     x_ms - detection_ms, change);
+	else if (change[0] != 0 && warnings.count == 0)
+		(void)printf("to shorten a failover by a second or two: %s\n", change);
+}
+
+static void print_meaning(const struct timing_view *v)
+{
+	const struct policy *p = &v->policy;
+	uint64_t detection_ms = timing_detection_ms(p);
+	uint64_t trips_ms = times_round_trips_ms(p, v->beat_ms_max);
+	char why[160];
+
+	(void)printf("what follows\n");
+	(void)snprintf(why, sizeof(why),
+		       "settle_ms + interval_ms, if no node is dead; corosync waits for %" PRIu64
+		       " ms",
+		       times_decision_limit_ms(p));
+	line("decision", times_worst_decision_ms(p), why);
+	print_advance(v, p, v->x_ms_max);
+	if (times_advance(p, v->x_ms_max, v->beat_ms_max).in_time)
+		(void)snprintf(why, sizeof(why),
+			       "detection: the survivors have agreed before that");
+	else
+		(void)snprintf(
+			why, sizeof(why),
+			v->beat_ms_max != 0
+				? "%s, then 4 of the slowest recent heartbeats: %" PRIu64 " ms"
+				: "%s, then some disk accesses: at most interval_ms, %" PRIu64
+				  " ms",
+			v->x_ms_max <= detection_ms
+				? "detection, and the takeover time is over by then"
+				: "the takeover time, which is longer than detection",
+			trips_ms);
+	line("failover", times_failover_ms(p, v->x_ms_max, v->beat_ms_max), why);
+	line("pause", p->timeout_ms - p->timeout_ms / 3,
+	     "2/3 of timeout: if its machine pauses for longer, a node that needs the vote can "
+	     "lose "
+	     "quorum for a moment");
+	line("stale flag", times_stale_ms(p),
+	     "a node that was frozen (corosync, kernel, virtual machine) may, when it goes on,");
+	(void)printf("  %-14s %7s     show its old quorum until corosync's next membership: token "
+		     "+ consensus.\n  %-14s %7s     Only fencing and watchdogs close that gap\n",
+		     "", "", "", "");
+	print_change(v, p, v->x_ms_max);
+}
+
+static void print_suggestion(const struct timing_view *v)
+{
+	const struct policy *p = &v->suggestion.policy;
+	struct timings t = timing_of(p);
+	uint64_t x_ms = timing_x_ms(&t);
+
+	(void)printf("suggestion for token %u ms, consensus %u ms\n", p->token_ms, p->consensus_ms);
+	line("dead_ms", p->dead_ms, timing_bound(v->suggestion.bound));
+	line("timeout", p->timeout_ms,
+	     "half of dead_ms: the vote is renewed three times within it");
+	line("sync_timeout", p->sync_timeout_ms,
+	     "the same as dead_ms: a decision takes less, and the vote of a dead node ends soon");
+	line("takeover (X)", x_ms,
+	     x_ms <= timing_detection_ms(p)
+		     ? "over before corosync has noticed a dead node"
+		     : "longer than corosync needs to notice a dead node, and so is each failover");
+	print_advance(v, p, x_ms);
+	line("failover", times_failover_ms(p, x_ms, v->beat_ms_max),
+	     "from the loss of power of a node to the vote of the survivors");
+	if (v->beat_ms_max == 0)
+		(void)printf("  how fast the storage is was not known here: see 'qarbctl disk "
+			     "probe'\n");
+	print_change(v, p, x_ms);
+	if (p->consensus_ms < p->token_ms)
+		(void)printf(
+			"note: leave out totem.consensus and lower the token instead: that "
+			"tolerates longer pauses, and with three or more nodes corosync needs a "
+			"consensus above the token\n");
+	(void)printf("quorum {\n  device {\n    timeout: %u\n    sync_timeout: %u\n    qarb {\n"
+		     "      dead_ms: %u\n    }\n  }\n}\n",
+		     p->timeout_ms, p->sync_timeout_ms, p->dead_ms);
+}
+
+void timing_print(const struct timing_view *v)
+{
+	(void)printf("from %s\n", v->source);
+	if (v->suggest) {
+		print_suggestion(v);
+		return;
+	}
+	print_values(&v->policy);
+	if (v->live != NULL)
+		print_live_x(v);
+	print_meaning(v);
+}
+
+static void emit_live(struct emit *e, const struct timing_view *v)
+{
+	emit_list(e, "nodes");
+	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count && i < ARBITERS_MAX;
+	     i++) {
+		for (uint32_t k = 0; k < NODES_MAX; k++) {
+			const struct peer_status *p = &v->live->arb.disk[i].peer[k];
+
+			if (p->node_id == 0)
+				continue;
+			emit_object(e, "node");
+			emit_text(e, "arbiter", v->live->disk[i].name);
+			emit_number(e, "node_id", p->node_id);
+			emit_bool(e, "live", p->live);
+			emit_number(e, "x_ms", p->x_ms);
+			emit_number(e, "beat_ms_max", p->beat_ms_max);
+			emit_close(e);
+		}
+	}
+	emit_close(e);
+}
+
+static void emit_advance(struct emit *e, const struct timing_view *v, const struct policy *p,
+			 uint64_t x_ms)
+{
+	struct times_advance a = times_advance(p, x_ms, v->beat_ms_max);
+	char change[240];
+
+	advice(v, p, x_ms, change, sizeof(change));
+	emit_object(e, "advance");
+	emit_bool(e, "in_time", a.in_time);
+	emit_number(e, "decided_ms", a.decided_ms);
+	emit_number(e, "ring_ms", a.ring_ms);
+	emit_number(e, "left_ms", a.in_time ? a.ring_ms - a.decided_ms : 0);
+	emit_number(e, "missing_ms", a.missing_ms);
+	emit_text(e, "change", change);
+	emit_bool(e, "keeps_quorum", a.decided_ms <= timing_quorum_kept_ms(p));
+	emit_close(e);
+}
+
+void timing_emit(const struct timing_view *v, enum command_form form)
+{
+	const struct policy *p = &v->policy;
+	const struct policy *s = &v->suggestion.policy;
+	struct timings t = timing_of(s);
+	struct emit e;
+
+	emit_begin(&e, form, stdout, "timing");
+	emit_text(&e, "source", v->source);
+	emit_bool(&e, "running", v->live != NULL);
+	emit_number(&e, "x_ms_max", v->x_ms_max);
+	emit_number(&e, "worst_decision_ms", times_worst_decision_ms(p));
+	emit_number(&e, "decision_limit_ms", times_decision_limit_ms(p));
+	emit_number(&e, "failover_ms", times_failover_ms(p, v->x_ms_max, v->beat_ms_max));
+	emit_number(&e, "stale_flag_ms", times_stale_ms(p));
+	status_emit_times(&e, p);
+	emit_live(&e, v);
+	emit_advance(&e, v, p, v->x_ms_max);
+	if (v->suggest) {
+		emit_object(&e, "suggestion");
+		emit_number(&e, "dead_ms", s->dead_ms);
+		emit_number(&e, "timeout_ms", s->timeout_ms);
+		emit_number(&e, "sync_timeout_ms", s->sync_timeout_ms);
+		emit_number(&e, "x_ms", timing_x_ms(&t));
+		emit_number(&e, "failover_ms",
+			    times_failover_ms(s, timing_x_ms(&t), v->beat_ms_max));
+		emit_text(&e, "because", timing_bound(v->suggestion.bound));
+		emit_advance(&e, v, s, timing_x_ms(&t));
+		emit_close(&e);
+	}
+	emit_end(&e);
+}

@@ -1,2 +1,0 @@
-# SPDX-License-Identifier: GPL-2.0-or-later
-# Result codes, bytes, checksums, bitmaps, CHECK(). Uses nothing.

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/checks/arbhook.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "qarbd/shared/log.h"
+
+static const char *arbhook_word(const struct arbhook *h, uint32_t i)
+{
+	return h->state[i] == ARBHOOK_LOST ? "lost" : "back";
+}
+
+/* ---- the program ---- */
+
+static void arbhook_start(struct arbhook *h, uint32_t i)
+{
+	struct check_config program = { .name = "on_arbiter", .timeout_ms = h->timeout_ms };
+	char event[24];
+	char arbiter[NAME_SIZE + 16];
+	char cluster[NAME_SIZE + 16];
+	char node[32];
+	char count[32];
+	char lost[32];
+	const char *const more[] = { event, arbiter, cluster, node, count, lost, NULL };
+	uint32_t n = 0;
+
+	for (uint32_t k = 0; k < h->config.policy.arbiter_count; k++)
+		n += h->state[k] == ARBHOOK_LOST ? 1 : 0;
+	(void)snprintf(program.program, sizeof(program.program), "%s", h->hook.program);
+	(void)snprintf(event, sizeof(event), "QARB_EVENT=%s", arbhook_word(h, i));
+	(void)snprintf(arbiter, sizeof(arbiter), "QARB_ARBITER=%s", h->config.arbiter[i].name);
+	(void)snprintf(cluster, sizeof(cluster), "QARB_CLUSTER=%s", h->config.cluster_name);
+	(void)snprintf(node, sizeof(node), "QARB_NODE_ID=%u", h->config.own_node_id);
+	(void)snprintf(count, sizeof(count), "QARB_ARBITERS=%u", h->config.policy.arbiter_count);
+	(void)snprintf(lost, sizeof(lost), "QARB_ARBITERS_LOST=%u", n);
+	h->of = i;
+	/* Record the event whatever happens to the program: a program that fails would fail
+	 * again. */
+	atomic_store(&h->m->arbiter_reported[i], (uint32_t)h->state[i]);
+	if (!checkrun_start(&program, more, &h->run))
+		say(SAY_NOTICE, "on_arbiter arbiter=%s event=%s: cannot be run: %s",
+		    h->config.arbiter[i].name, arbhook_word(h, i), strerror(errno));
+}
+
+static void arbhook_end(const struct arbhook *h, const struct check_outcome *o)
+{
+	char what[96];
+
+	checkrun_describe(o, what, sizeof(what));
+	say(o->result == CHECK_PASSED ? SAY_INFO : SAY_NOTICE, "on_arbiter arbiter=%s: %s%s%s",
+	    h->config.arbiter[h->of].name, what, o->output[0] != 0 ? ": " : "", o->output);
+}
+
+/* Run one program at a time. If an arbiter changes in the meantime, only its latest state
+ * is reported. */
+static void arbhook_run(struct arbhook *h)
+{
+	struct check_outcome o;
+
+	while (h->run.pid != 0 && checkrun_take(&h->run, &o))
+		arbhook_end(h, &o);
+	for (uint32_t i = 0; i < h->config.policy.arbiter_count && h->run.pid == 0; i++) {
+		uint32_t reported = atomic_load(&h->m->arbiter_reported[i]);
+
+		if (h->state[i] == ARBHOOK_UNKNOWN || reported == (uint32_t)h->state[i])
+			continue;
+		if (reported == ARBHOOK_UNKNOWN && h->state[i] == ARBHOOK_WORKS)
+			atomic_store(&h->m->arbiter_reported[i], ARBHOOK_WORKS);
+		else
+			arbhook_start(h, i);
+	}
+}
+
+/* ---- the arbiters ---- */
+
+/* The same condition as in `qarbctl status`: does the arbiter answer within the hold, and
+ * count for votes? */
+static bool arbhook_works(const struct arb_status *s, uint32_t i)
+{
+	const struct disk_status *d = &s->disk[i];
+
+	return d->phase == DISK_BEATING && d->shared && d->beat_age_ms < s->policy.hold_ms;
+}
+
+static void arbhook_judge(struct arbhook *h)
+{
+	const struct arb_status *s = &h->status;
+
+	/* A node that is stopping gives up its arbiters: that is no loss. */
+	if (s->leaving || s->arbiter_count != h->config.policy.arbiter_count)
+		return;
+	for (uint32_t i = 0; i < s->arbiter_count && i < ARBITERS_MAX; i++) {
+		enum arbhook_state seen = arbhook_works(s, i) ? ARBHOOK_WORKS : ARBHOOK_LOST;
+		uint32_t needed = h->state[i] != ARBHOOK_UNKNOWN ? ARBHOOK_LOOKS
+				  : seen == ARBHOOK_WORKS	 ? 1
+								 : ARBHOOK_LOOKS_AT_START;
+
+		h->looks[i] = seen == h->state[i] ? 0 : h->looks[i] + 1;
+		if (h->looks[i] < needed)
+			continue;
+		h->state[i] = seen;
+		h->looks[i] = 0;
+	}
+}
+
+/* Take the report that was requested a second ago, and request the next one. If the deciding
+ * process does not answer, nothing is known about its arbiters. */
+static void arbhook_look(struct arbhook *h, uint64_t now_ms)
+{
+	if (now_ms < h->due_ms)
+		return;
+	h->due_ms = now_ms + ARBHOOK_LOOK_MS;
+	if (h->asked != 0 && atomic_load(&h->m->report_done) >= h->asked &&
+	    LATEST_GET(&h->m->report, &h->status) != 0)
+		arbhook_judge(h);
+	if (h->asked != 0 && atomic_load(&h->m->report_done) < h->asked)
+		return;
+	h->asked = atomic_fetch_add(&h->m->report_wanted, 1) + 1;
+	shm_wake(h->m, PROC_DECIDER);
+}
+
+void arbhook_open(struct arbhook *h, struct shm *m)
+{
+	memset(h, 0, sizeof(*h));
+	h->m = m;
+	h->timeout_ms = ARBHOOK_TIMEOUT_MS;
+	/* A predecessor has already reported this. */
+	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
+		h->state[i] = (enum arbhook_state)atomic_load(&m->arbiter_reported[i]);
+}
+
+void arbhook_round(struct arbhook *h, uint64_t now_ms)
+{
+	if (LATEST_GET(&h->m->config, &h->config) == 0 || LATEST_GET(&h->m->hook, &h->hook) == 0)
+		return;
+	if (h->hook.program[0] != 0)
+		arbhook_look(h, now_ms);
+	if (h->hook.program[0] != 0 || h->run.pid != 0)
+		arbhook_run(h);
+}
+
+uint64_t arbhook_due_ms(const struct arbhook *h)
+{
+	return h->hook.program[0] != 0 ? h->due_ms : UINT64_MAX;
+}

@@ -1,0 +1,232 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/checks/checker.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+
+#include "qarbd/checks/arbhook.h"
+#include "sys/clock.h"
+#include "qarbd/shared/log.h"
+
+enum { CHECKER_SOON_MS = 5 };
+
+/* ---- reports ---- */
+
+static void checker_say(const struct check_state *s)
+{
+	char what[96];
+
+	checkrun_describe(&s->last, what, sizeof(what));
+	if (s->passes)
+		say(SAY_NOTICE, "check=%s passes again: its score of %u counts", s->name, s->score);
+	else
+		say(SAY_WARNING, "check=%s fails: its score of %u is lost: %s%s%s", s->name,
+		    s->score, what, s->last.output[0] != 0 ? ": " : "", s->last.output);
+}
+
+static void checker_publish(struct checker *c)
+{
+	struct fitness f;
+
+	/* This process may run only for the program on_arbiter. */
+	if (c->now.count == 0 && LATEST_COUNT(&c->m->fitness) == 0)
+		return;
+	LATEST_PUT(&c->m->checks, &c->states);
+	fitness_judge(&c->now, &c->states, &f);
+	if (LATEST_COUNT(&c->m->fitness) != 0 && memcmp(&f, &c->published, sizeof(f)) == 0)
+		return;
+	/* While a first result is missing, it may still change the verdict. */
+	if (f.known && (f.fit != c->published.fit || !c->published.known) && f.count != 0) {
+		if (!f.fit)
+			say(SAY_ERR, "this node is not fit: score=%u of %u, needed are %u", f.score,
+			    f.score_max, f.min_score);
+		else if (c->published.known)
+			say(SAY_NOTICE, "this node is fit again: score=%u of %u", f.score,
+			    f.score_max);
+	}
+	c->published = f;
+	LATEST_PUT(&c->m->fitness, &f);
+	shm_wake(c->m, PROC_DECIDER);
+}
+
+/* ---- the runs ---- */
+
+static void checker_end(struct checker *c, uint32_t i, const struct check_outcome *o,
+			uint64_t now_ms)
+{
+	if (fitness_take(&c->states.check[i], &c->now.check[i], o, now_ms))
+		checker_say(&c->states.check[i]);
+}
+
+/* The check is due, but its previous run was killed and still waits in the kernel. That counts as
+ * another failure. */
+static void checker_stuck(struct checker *c, uint32_t i, uint64_t now_ms)
+{
+	struct check_outcome o = { .result = CHECK_LATE };
+
+	o.took_ms = c->now.check[i].timeout_ms;
+	(void)snprintf(o.output, sizeof(o.output),
+		       "the run before was killed and still waits in the kernel");
+	checker_end(c, i, &o, now_ms);
+}
+
+/* returns: ms until it is due again. */
+static uint32_t checker_begin(struct checker *c, uint32_t i, uint64_t now_ms)
+{
+	struct check_outcome o = { .result = CHECK_NOT_STARTED };
+
+	/* The outcome of the previous run is due at this very moment. */
+	if (c->run[i].pid != 0 && !c->run[i].outcome_taken)
+		return CHECKER_SOON_MS;
+	if (c->run[i].pid != 0) {
+		checker_stuck(c, i, now_ms);
+	} else if (!checkrun_start(&c->now.check[i], NULL, &c->run[i])) {
+		o.code = errno;
+		checker_end(c, i, &o, now_ms);
+	}
+	return c->now.check[i].interval_ms;
+}
+
+void checker_round(struct checker *c, uint64_t now_ms)
+{
+	struct check_outcome o;
+
+	for (uint32_t i = 0; i < c->now.count; i++) {
+		while (c->run[i].pid != 0 && checkrun_take(&c->run[i], &o))
+			checker_end(c, i, &o, now_ms);
+		if (now_ms < c->due_ms[i])
+			continue;
+		/* After a pause of this process, missed runs are not made up for. */
+		c->due_ms[i] = now_ms + checker_begin(c, i, now_ms);
+	}
+	checker_publish(c);
+}
+
+uint64_t checker_due_ms(const struct checker *c)
+{
+	uint64_t due_ms = UINT64_MAX;
+
+	for (uint32_t i = 0; i < c->now.count; i++)
+		due_ms = c->due_ms[i] < due_ms ? c->due_ms[i] : due_ms;
+	return due_ms;
+}
+
+/* ---- the configuration ---- */
+
+/* returns: whether both run the same program; scores and times may differ. */
+static bool checker_same(const struct check_config *a, const struct check_config *b)
+{
+	return strcmp(a->name, b->name) == 0 && strcmp(a->program, b->program) == 0 &&
+	       a->shell == b->shell;
+}
+
+void checker_take(struct checker *c, const struct heuristics *next, uint64_t now_ms)
+{
+	static struct checker old;
+
+	old = *c;
+	memset(&c->states, 0, sizeof(c->states));
+	memset(c->run, 0, sizeof(c->run));
+	memset(c->due_ms, 0, sizeof(c->due_ms));
+	c->now = *next;
+	c->states.count = next->count;
+	for (uint32_t i = 0; i < next->count; i++) {
+		fitness_begin(&c->states.check[i], &next->check[i]);
+		c->due_ms[i] = now_ms;
+		for (uint32_t k = 0; k < old.now.count; k++) {
+			if (!checker_same(&next->check[i], &old.now.check[k]))
+				continue;
+			c->states.check[i] = old.states.check[k];
+			c->states.check[i].score = next->check[i].score;
+			c->run[i] = old.run[k];
+			old.run[k].pid = 0;
+			if (old.due_ms[k] < now_ms + next->check[i].interval_ms)
+				c->due_ms[i] = old.due_ms[k];
+		}
+	}
+	for (uint32_t k = 0; k < old.now.count; k++)
+		checkrun_drop(&old.run[k]);
+}
+
+/* ---- the process ---- */
+
+static void checker_config(struct checker *c)
+{
+	static struct config config;
+	uint64_t count = LATEST_COUNT(&c->m->config);
+
+	if (count == c->config_count)
+		return;
+	c->config_count = LATEST_GET(&c->m->config, &config);
+	if (c->config_count != 0 &&
+	    memcmp(&c->now, &config.heuristics, sizeof(config.heuristics)) != 0)
+		checker_take(c, &config.heuristics, clock_now_ms());
+}
+
+/* Take over the results of a predecessor for unchanged checks: they need not prove
+ * themselves again. */
+static void checker_inherit(struct checker *c)
+{
+	static struct check_states left;
+
+	if (LATEST_GET(&c->m->fitness, &c->published) == 0 || LATEST_GET(&c->m->checks, &left) == 0)
+		return;
+	for (uint32_t i = 0; i < c->states.count; i++)
+		for (uint32_t k = 0; k < left.count; k++)
+			if (strcmp(c->states.check[i].name, left.check[k].name) == 0)
+				c->states.check[i] = left.check[k];
+}
+
+static void checker_wait(const struct checker *c, const struct arbhook *h)
+{
+	struct pollfd p[CHECKS_MAX + 3] = {
+		{ .fd = c->m->wake_fd[PROC_CHECKS], .events = POLLIN },
+		{ .fd = c->m->life_fd, .events = POLLIN },
+	};
+	uint64_t due_ms = checker_due_ms(c);
+	uint64_t now_ms = clock_now_ms();
+	int timeout_ms = -1;
+
+	for (uint32_t i = 0; i < CHECKS_MAX; i++) {
+		p[i + 2].fd = c->run[i].pid != 0 ? c->run[i].fd : -1;
+		p[i + 2].events = POLLIN;
+	}
+	p[CHECKS_MAX + 2].fd = h->run.pid != 0 ? h->run.fd : -1;
+	p[CHECKS_MAX + 2].events = POLLIN;
+	if (arbhook_due_ms(h) < due_ms)
+		due_ms = arbhook_due_ms(h);
+	if (due_ms != UINT64_MAX)
+		timeout_ms = due_ms > now_ms ? (int)(due_ms - now_ms) : 0;
+	if (poll(p, CHECKS_MAX + 3, timeout_ms) > 0 && p[0].revents != 0)
+		shm_drain(p[0].fd);
+}
+
+void checker_run(struct shm *m)
+{
+	struct checker *c = calloc(1, sizeof(*c));
+	struct arbhook *h = calloc(1, sizeof(*h));
+
+	if (c == NULL || h == NULL) {
+		free(c);
+		free(h);
+		return;
+	}
+	c->m = m;
+	arbhook_open(h, m);
+	checker_config(c);
+	checker_inherit(c);
+	while (!shm_must_end(m)) {
+		checker_config(c);
+		checker_round(c, clock_now_ms());
+		arbhook_round(h, clock_now_ms());
+		checker_wait(c, h);
+		/* Reap runs that were given up. */
+		while (waitpid(-1, NULL, WNOHANG) > 0)
+			;
+	}
+	/* The process that runs a check notices the end of this process, and kills the check. */
+}

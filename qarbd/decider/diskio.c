@@ -1,0 +1,372 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/decider/diskio.h"
+
+#include <string.h>
+
+#include "base/check.h"
+#include "qarbd/shared/log.h"
+#include "wire/headwire.h"
+
+/* If the two copies of a slot never settle, the slot is written faster than it can be read. After
+ * this many rounds it counts as unreadable. */
+enum { DISKIO_ROUNDS_MAX = 16 };
+
+static void diskio_wake(const struct diskio *p)
+{
+	shm_wake(p->m, PROC_DISK0 + p->arbiter_index);
+}
+
+void diskio_init(struct diskio *p, struct shm *m, uint32_t arbiter_index,
+		 const struct policy *policy)
+{
+	memset(p, 0, sizeof(*p));
+	p->m = m;
+	p->shared = &m->diskio[arbiter_index];
+	p->buffer = m->buffer[arbiter_index];
+	p->arbiter_index = arbiter_index;
+	p->patience_ms = policy->hold_ms / 2;
+	p->late_ms = policy->late_ms;
+	p->poll_ms = policy->poll_ms;
+	p->several = policy->arbiter_count > 1;
+	/* A predecessor may have been killed between its request and the wake-up. */
+	diskio_wake(p);
+}
+
+static bool diskio_outstanding(const struct shm_io *io)
+{
+	return atomic_load(&io->submitted) != atomic_load(&io->ended);
+}
+
+/* The worker certainly sees the request only after its next wake-up. */
+static void diskio_request(struct shm_io *io, uint64_t offset, uint32_t size)
+{
+	CHECK(!diskio_outstanding(io));
+	io->offset = offset;
+	io->size = size;
+	atomic_fetch_add(&io->submitted, 1);
+}
+
+/* One read from the lowest to the highest of these slots. */
+static void diskio_request_read(struct diskio *p, uint64_t mask)
+{
+	uint32_t low = (uint32_t)__builtin_ctzll(mask);
+	uint32_t high = 63U - (uint32_t)__builtin_clzll(mask);
+
+	diskio_request(&p->shared->read, p->disk.slots_offset + (uint64_t)low * SHM_PAIR_SIZE,
+		       (high - low + 1) * SHM_PAIR_SIZE);
+}
+
+bool diskio_poll_hangs(const struct diskio *p, uint64_t now_ms)
+{
+	uint64_t since = atomic_load(&p->m->poll_started_ms);
+
+	return since != 0 && now_ms > since + p->poll_ms;
+}
+
+/* A round reads the same slots as the round before, as soon as its write is complete. So the
+ * worker does both at once, which saves a wake-up on either side. It never reads before the
+ * write has ended. */
+static void diskio_read_ahead(struct diskio *p)
+{
+	p->ahead_mask = 0;
+	if (p->read_mask == 0 || p->reading || p->write_repeated ||
+	    diskio_outstanding(&p->shared->read))
+		return;
+	p->ahead_mask = p->read_mask;
+	diskio_request_read(p, p->ahead_mask);
+}
+
+/* While a poll is outstanding for longer than poll_ms, no block may be written. The other
+ * nodes rely on that: the last poll comes at most hold_ms + poll_ms after the last block
+ * that they saw. */
+static void diskio_try_write(struct diskio *p, uint64_t now_ms)
+{
+	p->write_held = diskio_poll_hangs(p, now_ms);
+	if (p->write_held)
+		return;
+	slotwire_encode(&p->held, p->disk.facts.uuid, p->write_slot, p->write_copy, p->buffer);
+	diskio_request(&p->shared->write,
+		       p->disk.slots_offset + (uint64_t)p->write_slot * SHM_PAIR_SIZE +
+			       (uint64_t)p->write_copy * SLOTWIRE_SIZE,
+		       SHM_WRITE_SIZE);
+	diskio_read_ahead(p);
+	diskio_wake(p);
+}
+
+void diskio_write(struct diskio *p, uint64_t token, uint8_t slot_index, uint8_t copy,
+		  const struct slot *s, uint64_t now_ms)
+{
+	CHECK(!p->writing && p->reported_open && copy < SLOTWIRE_COPIES);
+	p->writing = true;
+	p->write_unknown_reported = p->write_repeated = false;
+	p->write_token = token;
+	p->write_since_ms = now_ms;
+	p->write_slot = slot_index;
+	p->write_copy = copy;
+	p->held = *s;
+	diskio_try_write(p, now_ms);
+}
+
+/* First the slots, and then the header if a blank slot needs it. */
+static void diskio_submit_read(struct diskio *p)
+{
+	if (p->read_left != 0)
+		diskio_request_read(p, p->read_left);
+	else
+		diskio_request(&p->shared->read, 0, HEADWIRE_COPIES * HEADWIRE_SIZE);
+	diskio_wake(p);
+}
+
+/* Is the read that went along with the write the one that the core asks for? A read from long ago,
+ * because this process stood still, is of no use. */
+static bool diskio_was_read_ahead(const struct diskio *p, uint64_t mask, uint64_t now_ms)
+{
+	const struct shm_io *io = &p->shared->read;
+
+	return p->ahead_mask == mask &&
+	       (diskio_outstanding(io) || now_ms <= io->start_ms + p->poll_ms);
+}
+
+void diskio_read(struct diskio *p, uint64_t token, uint64_t mask, uint64_t now_ms)
+{
+	CHECK(!p->reading && p->reported_open && mask != 0);
+	p->reading = true;
+	p->read_unknown_reported = false;
+	p->read_token = token;
+	p->read_mask = p->read_left = mask;
+	p->read_since_ms = now_ms;
+	p->read_rounds = 0;
+	p->read_stray = false;
+	memset(p->seen, 0, sizeof(p->seen));
+	if (!diskio_was_read_ahead(p, mask, now_ms)) {
+		p->read_stray = diskio_outstanding(&p->shared->read);
+		if (!p->read_stray)
+			diskio_submit_read(p);
+	}
+	p->ahead_mask = 0;
+}
+
+static void diskio_event(const struct diskio *p, struct event *e, enum event_type type)
+{
+	e->type = type;
+	e->arbiter_index = p->arbiter_index;
+}
+
+static void diskio_io_event(const struct diskio *p, struct event *e, enum event_type type,
+			    uint64_t token, const struct shm_io *io)
+{
+	diskio_event(p, e, type);
+	memset(&e->u.io, 0, sizeof(e->u.io));
+	e->u.io.token = token;
+	e->u.io.outcome = io->rc == RC_OK ? IO_DONE : IO_FAILED;
+	e->u.io.start_ms = io->start_ms;
+	e->u.io.end_ms = io->end_ms;
+}
+
+/* Check the blocks of the read that has just ended. A slot is settled when both copies
+ * verify, or when the same pair of copies was seen twice. Otherwise the slot may have been
+ * read during a write. */
+static void diskio_decode(struct diskio *p)
+{
+	uint32_t low = (uint32_t)__builtin_ctzll(p->read_left);
+	const uint8_t *blocks = p->buffer + SHM_WRITE_SIZE;
+
+	p->read_rounds++;
+	for (uint32_t i = low; i < NODES_MAX; i++) {
+		const uint8_t *copies = blocks + (size_t)(i - low) * SHM_PAIR_SIZE;
+		uint64_t fingerprint = 0;
+		enum rc rc;
+
+		if ((p->read_left & slot_bit(i)) == 0)
+			continue;
+		rc = slotwire_read(copies, p->disk.facts.uuid, &p->disk.facts.map, i, &p->slots[i],
+				   &fingerprint);
+		if (rc == RC_OK || (p->seen[i] && p->fingerprint[i] == fingerprint)) {
+			p->read_left &= ~slot_bit(i);
+		} else if (p->read_rounds >= DISKIO_ROUNDS_MAX) {
+			memset(&p->slots[i], 0, sizeof(p->slots[i]));
+			p->slots[i].rc = RC_BADSUM;
+			p->read_left &= ~slot_bit(i);
+		}
+		p->seen[i] = true;
+		p->fingerprint[i] = fingerprint;
+	}
+}
+
+/* An emptied arbiter shows the slot of an added node as blank, and a blank slot verifies. With
+ * several arbiters it would then count for a majority that has lost a block. So a blank slot counts
+ * only if the header is still there afterwards.
+ * returns: the slots that need this check. */
+static uint64_t diskio_doubtful(const struct diskio *p)
+{
+	uint64_t mask = p->several ? p->read_mask : 0, blank = 0;
+
+	for (uint8_t i = slot_first(mask); i < NODES_MAX; i = slot_next(mask, i)) {
+		if (p->slots[i].rc == RC_OK && p->slots[i].slot.node_id == 0)
+			blank |= slot_bit(i);
+	}
+	return blank;
+}
+
+static void diskio_check_header(struct diskio *p)
+{
+	struct disk_header h;
+	enum rc rc = headwire_choose(p->buffer + SHM_WRITE_SIZE, &h);
+	uint64_t blank = diskio_doubtful(p);
+
+	if ((rc == RC_OK || rc == RC_PARTIAL) &&
+	    memcmp(h.facts.uuid, p->disk.facts.uuid, UUID_SIZE) == 0)
+		return;
+	for (uint8_t i = slot_first(blank); i < NODES_MAX; i = slot_next(blank, i))
+		p->slots[i].rc = RC_BADMAGIC;
+}
+
+/* returns: whether the whole read ended; then e has its result. */
+static bool diskio_end_read(struct diskio *p, struct event *e)
+{
+	struct shm_io *io = &p->shared->read;
+
+	if (io->rc == RC_GONE || p->read_stray) {
+		p->read_stray = false;
+		diskio_submit_read(p);
+		return false;
+	}
+	if (p->read_rounds == 0)
+		p->read_start_ms = io->start_ms;
+	if (io->rc == RC_OK && p->read_left == 0) {
+		diskio_check_header(p);
+	} else if (io->rc == RC_OK) {
+		diskio_decode(p);
+		if (p->read_left != 0 || diskio_doubtful(p) != 0) {
+			diskio_submit_read(p);
+			return false;
+		}
+	}
+	diskio_io_event(p, e, EVENT_READ_DONE, p->read_token, io);
+	e->u.io.start_ms = p->read_start_ms;
+	e->u.io.mask = p->read_mask;
+	e->u.io.slots = io->rc == RC_OK ? p->slots : NULL;
+	p->reading = false;
+	return true;
+}
+
+/* returns: whether the write ended; then e has its result. */
+static bool diskio_end_write(struct diskio *p, uint64_t now_ms, struct event *e)
+{
+	const struct shm_io *io = &p->shared->write;
+
+	if (io->rc != RC_OK)
+		p->ahead_mask = 0;
+	if (io->rc == RC_GONE) {
+		/* The worker died and was reaped, so the kernel has finished its I/O. The block is
+		 * there or not, and cannot land later. Writing the same block again does no harm.
+		 * Its hold counts from the first attempt, which other nodes may have seen. */
+		p->write_repeated = true;
+		diskio_try_write(p, now_ms);
+		return false;
+	}
+	p->writing = false;
+	diskio_io_event(p, e, EVENT_WRITE_DONE, p->write_token, io);
+	if (p->write_repeated)
+		e->u.io.start_ms = p->write_since_ms;
+	return true;
+}
+
+/* Has the worker opened the device, or given it up? A newly started decider uses a disk only when
+ * nothing that its predecessor wrote can land any more. */
+static bool diskio_disk_news(struct diskio *p, uint64_t now_ms, struct event *e)
+{
+	uint64_t failed_ms = atomic_load(&p->shared->write_failed_ms);
+	struct shm_disk disk;
+	uint64_t count;
+
+	p->late_until_ms = 0;
+	if (p->reported_open)
+		return false;
+	count = LATEST_GET(&p->shared->disk, &disk);
+	if (count == 0)
+		return false;
+	if (!disk.open) {
+		if (p->reported_closed && p->reported_rc == disk.rc)
+			return false;
+		p->reported_closed = true;
+		p->reported_rc = disk.rc;
+		diskio_event(p, e, EVENT_DISK_CLOSED);
+		e->u.rc = disk.rc;
+		return true;
+	}
+	if (diskio_outstanding(&p->shared->write) || diskio_outstanding(&p->shared->read))
+		return false;
+	if (failed_ms != 0 && now_ms < failed_ms + p->late_ms) {
+		if (!p->reported_late)
+			say(SAY_NOTICE,
+			    "device=%s: a write failed before this start and may still reach the "
+			    "disk: nothing is written for %llu ms (late_ms)",
+			    disk.path, (unsigned long long)(failed_ms + p->late_ms - now_ms));
+		p->reported_late = true;
+		p->late_until_ms = failed_ms + p->late_ms;
+		return false;
+	}
+	p->disk = disk;
+	p->reported_open = true;
+	diskio_event(p, e, EVENT_DISK_OPENED);
+	e->u.facts = disk.facts;
+	return true;
+}
+
+bool diskio_next(struct diskio *p, uint64_t now_ms, struct event *e)
+{
+	if (p->write_held)
+		diskio_try_write(p, now_ms);
+	if (p->writing && !p->write_held && !diskio_outstanding(&p->shared->write) &&
+	    diskio_end_write(p, now_ms, e))
+		return true;
+	if (p->reading && !diskio_outstanding(&p->shared->read) && diskio_end_read(p, e))
+		return true;
+	if (p->writing && !p->write_unknown_reported &&
+	    now_ms >= p->write_since_ms + p->patience_ms) {
+		p->write_unknown_reported = true;
+		diskio_event(p, e, EVENT_WRITE_DONE);
+		e->u.io = (struct event_io){ .token = p->write_token,
+					     .outcome = IO_UNKNOWN,
+					     .start_ms = p->write_since_ms,
+					     .end_ms = now_ms };
+		return true;
+	}
+	if (p->reading && !p->read_unknown_reported &&
+	    now_ms >= p->read_since_ms + p->patience_ms) {
+		p->read_unknown_reported = true;
+		diskio_event(p, e, EVENT_READ_DONE);
+		e->u.io = (struct event_io){ .token = p->read_token,
+					     .outcome = IO_UNKNOWN,
+					     .start_ms = p->read_since_ms,
+					     .end_ms = now_ms };
+		return true;
+	}
+	return diskio_disk_news(p, now_ms, e);
+}
+
+uint64_t diskio_deadline_ms(const struct diskio *p)
+{
+	uint64_t due = UINT64_MAX;
+
+	if (p->writing && !p->write_unknown_reported)
+		due = p->write_since_ms + p->patience_ms;
+	if (p->reading && !p->read_unknown_reported && p->read_since_ms + p->patience_ms < due)
+		due = p->read_since_ms + p->patience_ms;
+	/* The disk is there, but it is not used before this time. */
+	if (p->late_until_ms != 0)
+		due = p->late_until_ms;
+	return due;
+}
+
+void diskio_yes_came_late(struct diskio *p)
+{
+	if (p->write_held && !p->write_repeated && p->held.cast == CAST_NONE)
+		p->held.cast = CAST_UNKNOWN;
+}
+
+bool diskio_poll_ended(const struct diskio *p)
+{
+	return p->write_held && atomic_load(&p->m->poll_started_ms) == 0;
+}

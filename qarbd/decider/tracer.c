@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/decider/tracer.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/crc32c.h"
+#include "wire/tracesnap.h"
+
+size_t tracer_snapshot(const struct arb *a, char *line, size_t size)
+{
+	size_t at = (size_t)snprintf(
+		line, size, "snapshot version=%s size=%zu crc=%08" PRIx32 " data=", QARB_VERSION,
+		sizeof(*a), crc32c_sum(a, sizeof(*a)));
+	size_t data = at < size ? tracesnap_write(a, sizeof(*a), line + at, size - at) : 0;
+
+	if (data == 0)
+		return 0;
+	at += data;
+	line[at++] = '\n';
+	return at;
+}
+
+static void tracer_put(struct tracer *t, size_t length)
+{
+	struct queue *r = &t->m->trace.queue;
+
+	if (length == 0 || length == sizeof(t->line) || t->broken) {
+		t->broken = true;
+		return;
+	}
+	t->line[length] = '\n';
+	if (!queue_put(r, t->line, (uint32_t)length + 1))
+		t->broken = true;
+	/* The service sleeps until there is enough for a write. */
+	if (queue_waiting(r) > SHM_TRACE_SIZE / 2)
+		shm_wake(t->m, PROC_SERVICE);
+}
+
+void tracer_start(struct tracer *t, struct shm *m, const struct identity *me)
+{
+	struct trace_begin begin = { .node_id = me->node_id,
+				     .incarnation = me->incarnation,
+				     .start_ms = me->now_ms };
+
+	t->m = m;
+	t->broken = false;
+	t->snapshot_done = atomic_load(&m->snapshot_wanted);
+	traceline_init(&t->state);
+	tracer_put(t, traceline_write_begin(&begin, t->line, sizeof(t->line)));
+}
+
+/* Write a snapshot if the recorder begins a new file, or if lines were lost and there is room
+ * again. */
+static void tracer_renew(struct tracer *t, const struct arb *a)
+{
+	uint64_t wanted = atomic_load(&t->m->snapshot_wanted);
+	bool asked = wanted != t->snapshot_done;
+	size_t length;
+
+	if (!asked && !(t->broken && queue_waiting(&t->m->trace.queue) < SHM_TRACE_SIZE / 4))
+		return;
+	t->snapshot_done = wanted;
+	t->broken = false;
+	length = tracer_snapshot(a, t->line, sizeof(t->line));
+	tracer_put(t, length == 0 ? 0 : length - 1);
+	traceline_init(&t->state);
+	if (asked)
+		shm_wake(t->m, PROC_SERVICE);
+}
+
+void tracer_step(struct tracer *t, const struct arb *a, const struct event *e,
+		 const struct actions *actions)
+{
+	if (!t->broken)
+		tracer_put(t, traceline_write_event(&t->state, e, t->line, sizeof(t->line)));
+	for (uint32_t i = 0; i < actions->count && !t->broken; i++) {
+		const struct action *action = &actions->action[i];
+		const struct slot *block = action->type == ACTION_WRITE_SLOT
+						   ? &actions->block[action->arbiter_index]
+						   : NULL;
+
+		tracer_put(t, traceline_write_action(&t->state, action, block, t->line,
+						     sizeof(t->line)));
+	}
+	tracer_renew(t, a);
+}

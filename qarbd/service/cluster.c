@@ -1,0 +1,421 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/service/cluster.h"
+
+#include <poll.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/mutant.h"
+#include "disk/blkdev.h"
+#include "sys/clock.h"
+#include "config/config.h"
+#include "qarbd/service/configured.h"
+#include "qarbd/service/confmap.h"
+#include "qarbd/service/hellocpg.h"
+#include "config/nowayout.h"
+#include "qarbd/shared/log.h"
+#include "config/sbdfile.h"
+
+enum {
+	CLUSTER_RETRY_MS = 500,
+	CLUSTER_QUIET_MS = 200, /* a reload changes keys one by one */
+	CLUSTER_NOTE_MS = 60000,
+	CLUSTER_STACK = 2048 * 1024, /* corosync's dispatch keeps 1 MiB there */
+};
+
+struct cluster {
+	struct shm *m;
+	bool map;
+	bool group;
+	uint64_t read_ms; /* 0: the configuration is up to date */
+	uint64_t retry_ms;
+	uint64_t hello_count[ARBITERS_MAX];
+	uint64_t disk_count[ARBITERS_MAX];
+	uint64_t note_again_ms;	  /* a disk's UUID could not be recorded: try again then */
+	uint32_t problems_logged; /* so that each refusal is logged once */
+	uint32_t warnings_logged;
+	struct confmap_reload last; /* corosync's last reload */
+	struct confmap_reload last_logged;
+	bool votes;	   /* the cluster goes on with device votes that do not fit */
+	struct config now; /* in force */
+	struct config next;
+	struct config_problems problems;
+	struct config_items items;
+};
+
+_Static_assert((int)CONFIG_LINE_SIZE <= (int)SHM_SAY_SIZE, "a problem's end says what is allowed");
+
+/* returns: whether these lines differ from those that were logged last. */
+static bool cluster_news(const struct config_problems *p, uint32_t *logged)
+{
+	uint32_t now = p->count == 0 ? 0 : 0x811c9dc5U;
+	bool news;
+
+	for (uint32_t i = 0; i < p->count && i < CONFIG_PROBLEMS_MAX; i++)
+		for (const char *t = p->line[i]; *t != 0; t++)
+			now = (now ^ (unsigned char)*t) * 0x01000193U;
+	news = now != *logged;
+	*logged = now;
+	return news;
+}
+
+static void cluster_say_lines(const struct config_problems *p, enum say_level level)
+{
+	for (uint32_t i = 0; i < p->count && i < CONFIG_PROBLEMS_MAX; i++)
+		say(level, "%s", p->line[i]);
+}
+
+static void cluster_put_config(struct cluster *c)
+{
+	LATEST_PUT(&c->m->config, &c->next);
+	c->now = c->next;
+	shm_wake(c->m, PROC_GUARDIAN);
+	shm_wake(c->m, PROC_DECIDER);
+	shm_wake(c->m, PROC_VOTER);
+	shm_wake(c->m, PROC_CHECKS);
+	for (uint32_t i = 0; i < c->next.policy.arbiter_count; i++)
+		shm_wake(c->m, PROC_DISK0 + i);
+}
+
+/* in: running, whether a configuration is in force. */
+static void cluster_refuse(struct cluster *c, bool running)
+{
+	uint32_t count = c->problems.count;
+	bool device = config_has_device(&c->items);
+
+	if (!running)
+		atomic_store(&c->m->waits_for, device ? SHM_WAIT_CORRECTION : SHM_WAIT_DEVICE);
+	if (!running && !device) {
+		if (cluster_news(&c->problems, &c->problems_logged))
+			say(SAY_NOTICE, "corosync.conf has no quorum device yet: qarbd waits for "
+					"one of model qarb");
+		return;
+	}
+	if (cluster_news(&c->problems, &c->problems_logged)) {
+		cluster_say_lines(&c->problems, SAY_ERR);
+		say(SAY_ERR, "configuration refused (%u problem%s): %s", count,
+		    count == 1 ? "" : "s",
+		    running ? "the old one stays in force" : "qarbd waits for a correct one");
+	}
+	if (!running || !RULE(refused_times_count) ||
+	    !config_follow_corosync(&c->items, &c->now, &c->next))
+		return;
+	say(SAY_WARNING,
+	    "corosync uses quorum.device.timeout = %u and sync_timeout = %u of the refused file: "
+	    "qarbd allows for them",
+	    c->next.policy.timeout_ms, c->next.policy.sync_timeout_ms);
+	cluster_put_config(c);
+}
+
+static void cluster_warn(struct cluster *c)
+{
+	config_warn(&c->items, &c->next, &c->problems);
+	(void)!sbdfile_warn(NULL, NULL, &c->next.policy, &c->problems);
+	nowayout_warn(NULL, &c->next, &c->problems);
+	if (cluster_news(&c->problems, &c->warnings_logged))
+		cluster_say_lines(&c->problems, SAY_WARNING);
+}
+
+/* A cluster that has run before goes on with device votes that do not fit its algorithm. */
+static bool cluster_goes_on(struct cluster *c)
+{
+	if (!config_only_votes(&c->problems) || !configured_before(STATE_DIR, c->next.cluster_name))
+		return false;
+	if (cluster_news(&c->problems, &c->problems_logged)) {
+		cluster_say_lines(&c->problems, SAY_ERR);
+		say(SAY_ERR, "the cluster has run before and goes on with these votes: correct "
+			     "them soon, because the wrong partition may become quorate");
+	}
+	return true;
+}
+
+static void cluster_mark(const struct cluster *c)
+{
+	if (configured_before(STATE_DIR, c->next.cluster_name))
+		return;
+	if (configured_mark(STATE_DIR, c->next.cluster_name) != RC_OK)
+		say(SAY_WARNING, STATE_DIR "/configured cannot be written: the next start will not "
+					   "know that the cluster has run before");
+}
+
+static void cluster_explain_reload(struct cluster *c, bool running)
+{
+	static const char remedy[] = "correct corosync.conf, look at it with corosync -t, and run "
+				     "corosync-cfgtool -R";
+	static const char keeps[] = "the old one stays in force, but a qarbd that is started "
+				    "before a reload succeeds waits for that";
+	static const char waits[] = "parts of the one in force may be missing, and nothing is "
+				    "started before a reload succeeds";
+	const struct confmap_reload *last = &c->last;
+	const struct confmap_reload logged = c->last_logged;
+
+	c->last_logged = *last;
+	if (last->refused && !logged.refused)
+		say(SAY_ERR, "corosync refused to reload its configuration: %s: %s",
+		    running ? keeps : waits, remedy);
+	if (last->unread && !logged.unread)
+		say(SAY_ERR,
+		    "corosync could not read corosync.conf for the reload: until it can, it "
+		    "ignores changes, and 'pcs quorum unblock' has no effect: %s",
+		    remedy);
+	if (!last->refused && !last->unread && (logged.refused || logged.unread))
+		say(SAY_NOTICE, "corosync has reloaded its configuration");
+}
+
+/* Did corosync refuse a reload? Then votequorum goes on with its old values, and so must qarbd.
+ * returns: whether the map must be ignored. */
+static bool cluster_keeps(struct cluster *c, bool running)
+{
+	cluster_explain_reload(c, running);
+	if (!c->last.refused && !c->last.unread)
+		return false;
+	/* A refused reload has deleted from the map what the new file lacks. With one of three
+	 * arbiters left in the map, that one would be a majority for this node, while the
+	 * other nodes still need two of three. A file that could not be read has changed
+	 * nothing in the map. */
+	if (!running)
+		return c->last.refused;
+	if (!config_follow_longest(&c->items, &c->now, &c->next))
+		return true;
+	say(SAY_WARNING,
+	    "corosync may now use quorum.device.timeout = %u and sync_timeout = %u: qarbd allows "
+	    "for them",
+	    c->next.policy.timeout_ms, c->next.policy.sync_timeout_ms);
+	cluster_put_config(c);
+	return true;
+}
+
+/* Read everything that corosync has. returns: RC_OK | RC_AGAIN | RC_GONE. */
+static enum rc cluster_read(struct cluster *c)
+{
+	bool changed = false;
+	uint32_t waits = 0;
+	enum rc rc = confmap_read(&c->items);
+
+	if (rc == RC_OK)
+		rc = confmap_last_reload(&c->last);
+	if (rc == RC_OK)
+		rc = confmap_wait_for_all(&waits);
+	/* A whole reload may have happened between two of these requests. */
+	if (rc == RC_OK)
+		rc = confmap_dispatch(&changed);
+	if (rc != RC_OK || changed)
+		return rc != RC_OK ? rc : RC_AGAIN;
+	atomic_store(&c->m->wait_for_all, waits);
+	return RC_OK;
+}
+
+/* returns: whether the program to run when an arbiter is lost has changed. */
+static bool cluster_take_hook(struct cluster *c)
+{
+	struct config_hook now;
+	struct config_hook next;
+
+	config_hook(&c->items, &next);
+	if (LATEST_GET(&c->m->hook, &now) != 0 && strcmp(now.program, next.program) == 0)
+		return false;
+	LATEST_PUT(&c->m->hook, &next);
+	return true;
+}
+
+static void cluster_take_config(struct cluster *c)
+{
+	enum rc rc = cluster_read(c);
+	bool running = LATEST_GET(&c->m->config, &c->now) != 0;
+
+	c->read_ms = rc == RC_OK ? 0 : clock_now_ms() + CLUSTER_QUIET_MS;
+	if (rc != RC_OK)
+		return;
+	if (cluster_keeps(c, running)) {
+		atomic_store(&c->m->config_refused, running);
+		return;
+	}
+	rc = config_parse(&c->items, &c->next, &c->problems);
+	c->votes = rc != RC_OK && (!running || c->votes) && cluster_goes_on(c);
+	if (c->votes)
+		rc = RC_OK;
+	if (rc == RC_OK && c->next.own_node_id == 0) {
+		c->read_ms = clock_now_ms() + CLUSTER_RETRY_MS;
+		return;
+	}
+	if (rc == RC_OK && running)
+		rc = config_reload_check(&c->now, &c->next, &c->problems);
+	atomic_store(&c->m->config_refused, running && rc != RC_OK);
+	if (rc != RC_OK) {
+		cluster_refuse(c, running);
+		return;
+	}
+	if (running && c->problems_logged != 0 && !c->votes)
+		say(SAY_NOTICE, "the configuration is good again");
+	if (!c->votes)
+		c->problems_logged = 0;
+	if (!cluster_take_hook(c) && running && memcmp(&c->now, &c->next, sizeof(c->now)) == 0)
+		return;
+	if (running)
+		say(SAY_NOTICE, "configuration reloaded");
+	cluster_put_config(c);
+	if (!c->votes)
+		cluster_mark(c);
+	cluster_warn(c);
+}
+
+/* A disk that is found by its label is found by its UUID from its first use on. The disk's own
+ * process does not record the UUID, because the state folder may be on storage that hangs. */
+static void cluster_note_disks(struct cluster *c)
+{
+	for (uint32_t i = 0; i < c->now.policy.arbiter_count; i++) {
+		const char *label = c->now.arbiter[i].label;
+		uint8_t before[UUID_SIZE];
+		struct shm_disk disk;
+		bool known;
+
+		if (label[0] == 0 || LATEST_COUNT(&c->m->diskio[i].disk) == c->disk_count[i] ||
+		    clock_now_ms() < c->note_again_ms)
+			continue;
+		c->disk_count[i] = LATEST_GET(&c->m->diskio[i].disk, &disk);
+		if (!disk.open)
+			continue;
+		known = blkdev_recall(NULL, label, c->now.cluster_name, before) == RC_OK;
+		if (known && memcmp(before, disk.facts.uuid, UUID_SIZE) == 0)
+			continue;
+		if (known && c->note_again_ms == 0)
+			say(SAY_NOTICE,
+			    "arbiter=%s label=%s: this node uses the new disk of this label, as "
+			    "another node does",
+			    c->now.arbiter[i].name, label);
+		if (blkdev_note(NULL, label, c->now.cluster_name, disk.facts.uuid) == RC_OK)
+			continue;
+		if (c->note_again_ms == 0)
+			say(SAY_WARNING,
+			    STATE_DIR "/disk-%s cannot be written: at the next start this node "
+				      "accepts any disk of this label",
+			    label);
+		c->note_again_ms = clock_now_ms() + CLUSTER_NOTE_MS;
+		c->disk_count[i] = 0;
+	}
+}
+
+static void cluster_take_hello(const struct hello_record *r, void *user)
+{
+	struct cluster *c = user;
+
+	if (r->hello.node_id == c->now.own_node_id)
+		return;
+	if (r->hello.sequence != HELLO_CUT_OFF)
+		atomic_store(&c->m->diskio[r->arbiter_index].named,
+			     blkdev_short_uuid(r->hello.uuid));
+	/* If the queue is full this hello is dropped: another one follows. */
+	queue_put(&c->m->hellos.queue, r, sizeof(*r));
+	shm_wake(c->m, PROC_DECIDER);
+}
+
+static void cluster_send_hellos(struct cluster *c)
+{
+	for (uint32_t i = 0; i < ARBITERS_MAX && c->group; i++) {
+		struct hello_record r;
+		enum rc rc;
+
+		if (LATEST_COUNT(&c->m->hello[i]) == c->hello_count[i])
+			continue;
+		c->hello_count[i] = LATEST_GET(&c->m->hello[i], &r);
+		rc = hellocpg_send(&r);
+		if (rc == RC_GONE) {
+			hellocpg_close();
+			c->group = false;
+		}
+	}
+}
+
+static void cluster_connect(struct cluster *c)
+{
+	uint64_t now = clock_now_ms();
+
+	if ((c->map && c->group) || now < c->retry_ms)
+		return;
+	c->retry_ms = now + CLUSTER_RETRY_MS;
+	if (!c->map) {
+		c->map = confmap_connect() == RC_OK;
+		c->read_ms = c->map ? now : 0;
+		if (!c->map && !RULE(corosync_is_retried))
+			c->retry_ms = UINT64_MAX;
+	}
+	if (c->map && !c->group && LATEST_GET(&c->m->config, &c->now) != 0)
+		c->group = hellocpg_connect(cluster_take_hello, c) == RC_OK;
+}
+
+static int cluster_timeout(const struct cluster *c)
+{
+	uint64_t now = clock_now_ms();
+	uint64_t due = UINT64_MAX;
+
+	if (!c->map || !c->group)
+		due = c->retry_ms;
+	if (c->read_ms != 0 && c->read_ms < due)
+		due = c->read_ms;
+	if (due == UINT64_MAX)
+		return -1;
+	return due > now ? (int)(due - now) : 0;
+}
+
+static void cluster_round(struct cluster *c)
+{
+	struct pollfd p[3];
+	bool changed = false;
+
+	cluster_connect(c);
+	if (c->map && c->read_ms != 0 && clock_now_ms() >= c->read_ms)
+		cluster_take_config(c);
+	cluster_send_hellos(c);
+	cluster_note_disks(c);
+	p[0] = (struct pollfd){ .fd = c->m->wake_fd[PROC_CLUSTER], .events = POLLIN };
+	p[1] = (struct pollfd){ .fd = c->map ? confmap_fd() : -1, .events = POLLIN };
+	p[2] = (struct pollfd){ .fd = c->group ? hellocpg_fd() : -1, .events = POLLIN };
+	if (poll(p, 3, cluster_timeout(c)) <= 0)
+		return;
+	if (p[0].revents != 0)
+		shm_drain(p[0].fd);
+	if (p[1].revents != 0 && confmap_dispatch(&changed) != RC_OK) {
+		confmap_close();
+		c->map = false;
+	}
+	if (changed)
+		c->read_ms = clock_now_ms() + CLUSTER_QUIET_MS;
+	if (p[2].revents != 0 && hellocpg_dispatch() != RC_OK) {
+		hellocpg_close();
+		c->group = false;
+	}
+}
+
+static void *cluster_run(void *user)
+{
+	struct cluster *c = user;
+
+	say_init_thread(PROC_CLUSTER);
+	for (;;)
+		cluster_round(c);
+	return NULL;
+}
+
+enum rc cluster_start(struct shm *m)
+{
+	/* Not static: that memory would exist in every process, and some of them lock
+	 * their memory. */
+	struct cluster *c = calloc(1, sizeof(*c));
+	pthread_attr_t attributes;
+	pthread_t thread;
+	int failed;
+
+	if (c == NULL || pthread_attr_init(&attributes) != 0) {
+		free(c);
+		return RC_AGAIN;
+	}
+	c->m = m;
+	(void)pthread_attr_setstacksize(&attributes, CLUSTER_STACK);
+	(void)pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
+	failed = pthread_create(&thread, &attributes, cluster_run, c);
+	(void)pthread_attr_destroy(&attributes);
+	if (failed != 0)
+		free(c);
+	return failed == 0 ? RC_OK : RC_AGAIN;
+}

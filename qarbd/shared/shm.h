@@ -1,0 +1,235 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * shell: all data that the processes of the daemon exchange.
+ *
+ * main makes one mapping before it forks any process. The mapping survives every process except the
+ * guardian. Each member has exactly one writing process, which is named at the member; queue
+ * members have one writer and one reader. Every process has one eventfd, by which others wake it. A
+ * woken process looks at all of its sources, so lost, repeated or late wake-ups do no harm.
+ */
+#ifndef QARBD_SHARED_SHM_H
+#define QARBD_SHARED_SHM_H
+
+#include <sys/types.h>
+
+#include "model/config.h"
+#include "model/event.h"
+#include "model/weight.h"
+#include "model/note.h"
+#include "model/status.h"
+#include "config/config.h"
+#include "qarbd/worker/latency.h"
+#include "qarbd/shared/latest.h"
+#include "qarbd/shared/queue.h"
+#include "qarbd/service/throttle.h"
+#include "wire/slotwire.h"
+
+enum proc_id {
+	PROC_DECIDER = 0,
+	PROC_VOTER,
+	PROC_SERVICE,
+	PROC_CHECKS,
+	PROC_DISK0,
+	PROC_COUNT = PROC_DISK0 + ARBITERS_MAX,
+	PROC_GUARDIAN = PROC_COUNT,
+	PROC_CLUSTER, /* the service's thread that talks to corosync: not a process, but a source */
+	PROC_SOURCES,
+};
+
+/* Why the service has not published a configuration yet. */
+enum shm_wait { SHM_WAIT_COROSYNC = 0, SHM_WAIT_DEVICE, SHM_WAIT_CORRECTION };
+
+enum {
+	SHM_WRITE_SIZE = SLOTWIRE_SIZE,
+	SHM_PAIR_SIZE = SLOTWIRE_SIZE * SLOTWIRE_COPIES,
+	SHM_READ_SIZE = SHM_PAIR_SIZE * NODES_MAX,
+	SHM_BUFFER_SIZE = SHM_WRITE_SIZE + SHM_READ_SIZE,
+	SHM_SAY_SIZE = 480, /* text of one log line; libqb cuts at 512 */
+	SHM_TRACE_SIZE = 1 << 19,
+};
+
+/* Guardian. */
+struct shm_proc {
+	_Atomic int32_t pid; /* 0: not running */
+	_Atomic uint32_t starts;
+	_Atomic uint64_t started_ms;
+};
+
+/* One request to a disk worker, and its outcome. The decider fills in the request and then
+ * increases `submitted`. The worker fills in the outcome and then sets `ended` to the same number.
+ * If a worker died, the guardian reaps it and then ends the outstanding request with RC_GONE. The
+ * kernel has finished all I/O of a process that can be reaped. */
+struct shm_io {
+	_Atomic uint64_t submitted;
+	_Atomic uint64_t ended;
+	uint64_t offset;
+	uint32_t size;
+	enum rc rc;
+	uint64_t start_ms;
+	uint64_t end_ms;
+};
+
+/* Worker. */
+struct shm_disk {
+	bool open;
+	enum rc rc; /* why it is not open */
+	struct disk_facts facts;
+	uint64_t slots_offset; /* of slot 0, copy 0 */
+	char path[256];
+	char label[NAME_SIZE];
+};
+
+struct shm_diskio {
+	LATEST_OF(struct shm_disk, disk); /* worker */
+	struct shm_io write;		  /* both sides in turn */
+	struct shm_io read;
+	struct latency write_latency; /* worker */
+	struct latency read_latency;
+	_Atomic uint64_t
+		claim; /* worker: of the UUID of the disk that it opens or has open; 0: none */
+	_Atomic uint64_t named; /* service: of the UUID of the disk that another node uses for this
+				   arbiter; 0: not known */
+	_Atomic uint64_t
+		write_failed_ms; /* worker; main, of a predecessor: end of the last failed one */
+};
+
+/* What the voter knows about corosync. */
+struct voter_report {
+	uint64_t host_life; /* 0: that corosync is known to be gone */
+	bool registered;
+	bool connected; /* for status only: it does not show whether corosync is gone */
+	bool quorate;
+	struct ring_id ring;
+	struct members members;
+	bool peer_registered[NODES_MAX]; /* as members.node_id */
+	bool cast_vote;			 /* what votequorum counts for this node now */
+	uint32_t total_votes;
+	uint32_t quorum_votes;
+	uint32_t expected_votes;
+	uint32_t device_votes;
+	bool listened; /* votequorum's listener was seen while connected */
+	int32_t corosync_pid;
+	uint64_t corosync_start;      /* of /proc/PID/stat: tells a pid from its successor */
+	char other_device[NAME_SIZE]; /* registered in the place of ours; empty: none known */
+};
+
+struct note_record {
+	uint64_t now_ms;
+	uint32_t arbiter_index;
+	struct note note;
+};
+
+struct hello_record {
+	uint32_t arbiter_index;
+	struct event_hello hello;
+};
+
+/* Everything that the fence bridge has reported, as states: a newly started decider gets all of
+ * it. */
+struct bridge_record {
+	struct bridge_facts facts;
+	uint32_t report_count;
+	struct evict_report report[EVICT_ORDERS_MAX];
+	uint32_t fenced_count;
+	struct {
+		uint32_t node_id;
+		uint64_t at_ms[FENCING_RESULT_COUNT]; /* of the latest of each; 0: none */
+	} fenced[NODES_MAX];
+};
+
+struct say_record {
+	uint64_t now_ms;
+	uint32_t level;
+	char text[SHM_SAY_SIZE];
+};
+
+/* What the service has already logged, for messages that are logged once, or once a minute. If the
+ * service is restarted each second, it goes on where the previous one was. */
+struct shm_logged {
+	bool starting; /* it starts, or died while starting */
+	struct throttle throttle;
+	uint64_t dropped[PROC_SOURCES];
+	uint64_t notes_dropped;
+};
+
+struct shm {
+	/* main, before the first fork */
+	bool foreground;
+	bool debug;
+	uint64_t start;		   /* random, new at each start of the daemon; never 0 */
+	int wake_fd[PROC_SOURCES]; /* eventfd by enum proc_id */
+	int life_fd;		   /* read end of a pipe whose other end only the guardian holds */
+	uint8_t *buffer[ARBITERS_MAX]; /* SHM_BUFFER_SIZE each: to write, then to read */
+	int ghost_fd;		       /* of ghost_open() */
+
+	_Atomic uint32_t warned; /* the warnings that proc_realtime() has logged */
+
+	/* guardian */
+	struct shm_proc proc[PROC_COUNT];
+	_Atomic uint32_t leaving; /* SIGTERM came: leave cleanly */
+	_Atomic uint32_t ending;  /* finish at once and exit */
+	/* timeout of the watchdog that the slot must publish; 0: none */
+	_Atomic uint32_t watchdog_ms;
+	_Atomic uint32_t brief_wanted; /* hold the vote for no longer than the ordinary hold */
+
+	/* service */
+	LATEST_OF(struct config_hook, hook); /* complete before config */
+	LATEST_OF(struct config, config);
+	_Atomic uint32_t waits_for;	  /* enum shm_wait */
+	_Atomic uint32_t wait_for_all;	  /* enum ipc_wait_for_all */
+	_Atomic uint32_t config_refused;  /* 1: the last reload was, by qarbd or by corosync */
+	_Atomic uint64_t report_wanted;	  /* counts requests; those of checks, too */
+	QUEUE_OF(1 << 14, hellos);	  /* to the decider */
+	LATEST_OF(struct leases, leases); /* weights of what runs here */
+	_Atomic uint64_t
+		snapshot_wanted; /* counts requests for a line that a trace can begin with */
+	LATEST_OF(struct bridge_record, bridge);
+	struct shm_logged logged;
+	QUEUE_OF(1 << 12, asks); /* struct evict_request, to the decider */
+
+	/* voter */
+	_Atomic uint64_t poll_started_ms; /* 0: no poll is outstanding */
+	struct event_poll open_poll;	  /* the one that is; only a voter's successor reads it */
+	LATEST_OF(struct voter_report, voter);
+	QUEUE_OF(1 << 16, polls);     /* struct event_poll, to the decider */
+	_Atomic uint32_t registering; /* corosync has yet to answer: do not kill the voter now */
+
+	/* checks */
+	LATEST_OF(struct fitness, fitness);
+	LATEST_OF(struct check_states, checks);
+	_Atomic uint32_t arbiter_reported[ARBITERS_MAX]; /* enum arbhook_state */
+
+	/* decider */
+	LATEST_OF(struct publication, publication);
+	LATEST_OF(struct arb_status, report);
+	_Atomic uint64_t report_done; /* the request that the report answers */
+	_Atomic uint32_t left;	      /* the clean stop is complete */
+	_Atomic uint32_t unwatched;   /* all slots publish that no watchdog is armed */
+	/* they publish no longer hold than the ordinary one, as brief_wanted asks */
+	_Atomic uint32_t brief;
+	QUEUE_OF(1 << 15, notes);		/* to the service */
+	LATEST_OF(struct evict_orders, orders); /* in force, to the service */
+	QUEUE_OF(1 << 12, verdicts);		/* struct evict_verdict, to the service */
+	_Atomic uint64_t alive_until_ms; /* arb_alive_until_ms(), to the guardian's watchdog */
+	_Atomic uint32_t self_wanted;	 /* enum self_act, to the guardian; never taken back */
+	LATEST_OF(struct hello_record, hello[ARBITERS_MAX]); /* to the service's cluster thread */
+	QUEUE_OF(SHM_TRACE_SIZE, trace); /* lines for the flight recorder, to the service */
+
+	struct shm_diskio diskio[ARBITERS_MAX];
+	QUEUE_OF(1 << 13, says[PROC_SOURCES]); /* each source's log lines, to the service */
+};
+
+/* returns: the mapping with its eventfds, NULL when memory or descriptors are missing. */
+struct shm *shm_create(void);
+/* Unmap the buffers of the disks from `from` on, except that of `keep` (ARBITERS_MAX: keep none).
+ * Then locking memory does not lock what this process never uses. */
+void shm_keep_buffers(struct shm *m, uint32_t from, uint32_t keep);
+/* Bring in every page that the decider works with, including the buffers of that many disks. */
+void shm_touch(struct shm *m, uint32_t disks);
+void shm_wake(const struct shm *m, uint32_t source);
+/* Empty a wake-up descriptor. */
+void shm_drain(int fd);
+/* returns: whether the guardian is gone or wants this process to end. */
+bool shm_must_end(const struct shm *m);
+
+#endif

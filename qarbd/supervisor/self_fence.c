@@ -1,0 +1,215 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/supervisor/self_fence.h"
+
+#include <ctype.h>
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <linux/reboot.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "qarbd/shared/proc.h"
+#include "qarbd/shared/log.h"
+
+enum {
+	SELFEND_LOOK_MS = 200,	  /* between looks whether a process has ended */
+	SELFEND_SIGNAL_MS = 5000, /* a signal that was lost is sent again */
+	SELFEND_METHOD_MS = 1000, /* a method that works at all works within this time */
+	SELFEND_AGAIN_MS = 10000,
+};
+
+void selfend_open(struct selfend *s, const char *sysrq)
+{
+	memset(s, 0, sizeof(*s));
+	s->contained = sysrq == NULL;
+	/* Open it now: when the storage is dead, opening anything may hang. */
+	s->sysrq_fd = s->contained ? -1 : open(sysrq, O_WRONLY | O_CLOEXEC);
+}
+
+/* Read /proc/PID/status.
+ * in: pid, also "self".
+ * out: uid, the real one; depth, how many of the pid namespaces that /proc shows the process is in.
+ * It is one, unless the process is in a container.
+ * returns: RC_OK | RC_NOTFOUND: the process has ended | RC_REFUSED: it cannot be found out. */
+static enum rc selfend_look(const char *pid, uint32_t *uid, uint32_t *depth)
+{
+	char path[64];
+	char line[256];
+	bool has_uid = false;
+	enum rc rc;
+	FILE *f;
+
+	errno = 0;
+	*uid = UINT32_MAX;
+	*depth = 1; /* of a kernel without namespaces */
+	(void)snprintf(path, sizeof(path), "/proc/%.20s/status", pid);
+	f = fopen(path, "re");
+	while (f != NULL && fgets(line, sizeof(line), f) != NULL) {
+		char *rest = NULL;
+
+		if (sscanf(line, "Uid: %" SCNu32, uid) == 1)
+			has_uid = true;
+		if (strncmp(line, "NSpid:", 6) != 0)
+			continue;
+		*depth = 0;
+		for (char *w = strtok_r(line + 6, " \t\n", &rest); w != NULL;
+		     w = strtok_r(NULL, " \t\n", &rest))
+			++*depth;
+	}
+	rc = has_uid ? RC_OK : RC_REFUSED;
+	if (!has_uid && (errno == ENOENT || errno == ESRCH))
+		rc = RC_NOTFOUND;
+	if (f != NULL)
+		(void)fclose(f);
+	return rc;
+}
+
+/* Does this process belong to the cluster stack of this node? Any user can give a process any name,
+ * even to a set-user-id program. Only the real uid shows who started it. The host also sees the
+ * processes of its containers, and those do not count. */
+static enum rc selfend_is_meant(const char *pid)
+{
+	uint32_t uid;
+	uint32_t depth;
+	uint32_t own_uid;
+	uint32_t own_depth;
+	enum rc rc = selfend_look(pid, &uid, &depth);
+
+	if (rc != RC_OK)
+		return rc;
+	if (selfend_look("self", &own_uid, &own_depth) != RC_OK || own_depth != 1)
+		return RC_REFUSED;
+	return depth == 1 && (uid == 0 || uid == own_uid) ? RC_OK : RC_NOTFOUND;
+}
+
+int selfend_find(const char *name)
+{
+	const struct dirent *e;
+	int pid = 0;
+	DIR *d = opendir("/proc");
+
+	if (d == NULL)
+		return SELFEND_UNKNOWN;
+	while (pid <= 0 && (e = readdir(d)) != NULL) {
+		char comm[PROC_NAME_SIZE];
+		int one;
+		enum rc rc;
+
+		if (!isdigit((unsigned char)e->d_name[0]))
+			continue;
+		one = (int)strtol(e->d_name, NULL, 10);
+		proc_name_of(one, comm);
+		if (strcmp(comm, name) != 0)
+			continue;
+		rc = selfend_is_meant(e->d_name);
+		if (rc != RC_NOTFOUND)
+			pid = rc == RC_OK ? one : SELFEND_UNKNOWN;
+	}
+	(void)closedir(d);
+	return pid;
+}
+
+bool selfend_contained(void)
+{
+	const ino_t first = 0xeffffffc; /* the kernel's PROC_PID_INIT_INO */
+	struct stat st;
+
+	return stat("/proc/self/ns/pid", &st) == 0 && st.st_ino != first;
+}
+
+void selfend_begin(struct selfend *s, enum self_act act, uint64_t now_ms)
+{
+	if (act == SELF_REBOOT && s->phase != SELFEND_FENCE) {
+		s->phase = SELFEND_FENCE;
+		s->tried = 0;
+	} else if (act == SELF_STOP && s->phase == SELFEND_NONE) {
+		s->phase = SELFEND_PACEMAKER;
+		say(SAY_CRIT, "stopping the cluster stack of this node: Pacemaker first");
+	} else {
+		return;
+	}
+	s->since_ms = now_ms;
+	s->next_ms = now_ms;
+}
+
+enum rc selfend_sysrq(const struct selfend *s)
+{
+	if (s->sysrq_fd < 0)
+		return RC_NOTFOUND;
+	return write(s->sysrq_fd, "b", 1) == 1 ? RC_OK : RC_IO;
+}
+
+/* No sync before the reboot: it could hang for as long as the storage does. */
+static void selfend_fence(struct selfend *s, const struct config *c, uint64_t now_ms)
+{
+	static const char *const words[SELF_FENCE_MAX] = { "sysrq", "reboot" };
+	enum self_fence method;
+
+	if (c->self_fence_count == 0)
+		return;
+	method = s->contained ? SELF_FENCE_REBOOT : c->self_fence[s->tried % c->self_fence_count];
+	if (s->tried < c->self_fence_count)
+		say(SAY_CRIT, "rebooting this node: %s", words[method]);
+	if (method == SELF_FENCE_SYSRQ)
+		(void)selfend_sysrq(s);
+	else
+		(void)syscall(SYS_reboot, LINUX_REBOOT_MAGIC1, LINUX_REBOOT_MAGIC2,
+			      LINUX_REBOOT_CMD_RESTART, NULL);
+	s->tried++;
+	s->next_ms = now_ms +
+		     (s->tried % c->self_fence_count != 0 ? SELFEND_METHOD_MS : SELFEND_AGAIN_MS);
+}
+
+/* End one program.
+ * returns: whether it is gone. If that is unknown it counts as running: after stop_timeout_ms the
+ * node reboots. */
+static bool selfend_end(struct selfend *s, const char *name, uint64_t now_ms)
+{
+	int pid = selfend_find(name);
+
+	if (pid == 0)
+		return true;
+	if (now_ms >= s->next_ms && pid != SELFEND_UNKNOWN) {
+		(void)kill(pid, SIGTERM);
+		s->next_ms = now_ms + SELFEND_SIGNAL_MS;
+	}
+	return false;
+}
+
+uint64_t selfend_step(struct selfend *s, const struct config *c, uint64_t now_ms)
+{
+	if ((s->phase == SELFEND_PACEMAKER || s->phase == SELFEND_COROSYNC) &&
+	    now_ms >= s->since_ms + c->stop_timeout_ms) {
+		say(SAY_CRIT, "the cluster stack did not stop within %u ms", c->stop_timeout_ms);
+		selfend_begin(s, SELF_REBOOT, now_ms);
+	}
+	switch (s->phase) {
+	case SELFEND_NONE:
+	case SELFEND_STOPPED:
+		return UINT64_MAX;
+	case SELFEND_PACEMAKER:
+		if (!selfend_end(s, "pacemakerd", now_ms))
+			break;
+		s->phase = SELFEND_COROSYNC;
+		s->next_ms = now_ms;
+		break;
+	case SELFEND_COROSYNC:
+		if (!selfend_end(s, "corosync", now_ms))
+			break;
+		s->phase = SELFEND_STOPPED;
+		say(SAY_CRIT, "the cluster stack of this node is stopped");
+		return now_ms;
+	case SELFEND_FENCE:
+		if (now_ms >= s->next_ms)
+			selfend_fence(s, c, now_ms);
+		return s->next_ms;
+	}
+	return now_ms + SELFEND_LOOK_MS;
+}

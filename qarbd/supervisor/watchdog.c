@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/supervisor/watchdog.h"
+
+#include <ctype.h>
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <linux/watchdog.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sys/clock.h"
+#include "config/nowayout.h"
+#include "qarbd/shared/proc.h"
+#include "qarbd/supervisor/self_fence.h"
+
+int watchdog_holder(const char *device, char *name, size_t size)
+{
+	const struct dirent *e;
+	char real[PATH_MAX];
+	int pid = 0;
+	DIR *d;
+
+	name[0] = 0;
+	if (realpath(device, real) == NULL)
+		return 0;
+	d = opendir("/proc");
+	while (d != NULL && pid == 0 && (e = readdir(d)) != NULL) {
+		int32_t one = (int32_t)strtol(e->d_name, NULL, 10);
+		char found[PROC_NAME_SIZE];
+
+		if (!isdigit((unsigned char)e->d_name[0]) || !proc_has_open(one, real))
+			continue;
+		pid = one;
+		proc_name_of(pid, found);
+		(void)snprintf(name, size, "%s", found);
+	}
+	if (d != NULL)
+		(void)closedir(d);
+	return pid;
+}
+
+/* If two programs feed one watchdog, or feed two watchdogs for different disks, each resets the
+ * node for reasons of the other.
+ * returns: 0: there is no sbd | SELFEND_UNKNOWN | anything else: there is. */
+static int watchdog_sbd(void)
+{
+	static const char *const enabled[] = {
+		"/etc/systemd/system/corosync.service.requires/sbd.service",
+		"/etc/systemd/system/pacemaker.service.requires/sbd.service",
+	};
+
+	for (size_t i = 0; i < sizeof(enabled) / sizeof(enabled[0]); i++) {
+		struct stat st;
+
+		if (lstat(enabled[i], &st) == 0)
+			return 1;
+	}
+	return selfend_find("sbd");
+}
+
+enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms, char *why,
+		     size_t size)
+{
+	struct watchdog_info info;
+	char name[64];
+	int seconds = (int)((wanted_ms + 999) / 1000);
+	int in_force = 0;
+	int holder;
+	int sbd = watchdog_sbd();
+
+	w->fd = -1;
+	if (sbd != 0) {
+		(void)snprintf(why, size, "%s",
+			       sbd == SELFEND_UNKNOWN
+				       ? "it cannot be told whether sbd runs on this node"
+				       : "sbd is configured on this node and feeds its watchdog");
+		return RC_REFUSED;
+	}
+	w->fd = open(device, O_WRONLY | O_CLOEXEC);
+	if (w->fd < 0 && errno == EBUSY) {
+		holder = watchdog_holder(device, name, sizeof(name));
+		(void)snprintf(why, size, "in use by %s (pid %d)",
+			       holder != 0 ? name : "a process that cannot be seen", holder);
+		return RC_BUSY;
+	}
+	if (w->fd < 0) {
+		(void)snprintf(why, size, "%s", strerror(errno));
+		return RC_NOTFOUND;
+	}
+	if (ioctl(w->fd, WDIOC_GETSUPPORT, &info) != 0) {
+		(void)close(w->fd);
+		w->fd = -1;
+		(void)snprintf(why, size, "not a watchdog");
+		return RC_BADVALUE;
+	}
+	/* A device with a fixed timeout reports that timeout. */
+	(void)ioctl(w->fd, WDIOC_SETTIMEOUT, &seconds);
+	if (ioctl(w->fd, WDIOC_GETTIMEOUT, &in_force) != 0 || in_force <= 0)
+		in_force = seconds;
+	w->timeout_ms = (uint32_t)in_force * 1000;
+	w->nowayout = nowayout_is(NULL, device);
+	watchdog_feed(w, clock_now_ms());
+	return RC_OK;
+}
+
+void watchdog_feed(struct watchdog *w, uint64_t now_ms)
+{
+	if (w->fd < 0)
+		return;
+	if (ioctl(w->fd, WDIOC_KEEPALIVE, 0) == 0)
+		w->fed_ms = now_ms;
+}
+
+enum rc watchdog_disarm(struct watchdog *w)
+{
+	int off = WDIOS_DISABLECARD;
+	bool refused;
+	ssize_t done;
+
+	if (w->fd < 0)
+		return RC_OK;
+	/* A driver that does not know this request is disarmed by the character below, unless it
+	 * has nowayout. */
+	refused = ioctl(w->fd, WDIOC_SETOPTIONS, &off) != 0 && (errno == EBUSY || w->nowayout);
+	done = write(w->fd, "V", 1);
+	(void)done;
+	(void)close(w->fd);
+	w->fd = -1;
+	return refused ? RC_REFUSED : RC_OK;
+}

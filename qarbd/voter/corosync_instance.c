@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/voter/corosync_instance.h"
+
+#include <corosync/cmap.h>
+
+#include "client/cmap_connect.h"
+#include "qarbd/shared/corocall.h"
+
+/* Outside `quorum.`, which a reload of corosync.conf prunes. */
+static const char hostlife_key[] = "qarb.host_life";
+
+enum rc hostlife_get(uint64_t fresh, uint64_t *life)
+{
+	cmap_handle_t handle;
+	uint64_t found = 0;
+	cs_error_t e;
+	enum rc rc = mapdial_open(&handle);
+
+	if (rc != RC_OK)
+		return rc;
+	e = cmap_get_uint64(handle, hostlife_key, &found);
+	if (e == CS_ERR_NOT_EXIST || (e == CS_OK && found == 0)) {
+		e = cmap_set_uint64(handle, hostlife_key, fresh);
+		if (e == CS_OK)
+			e = cmap_get_uint64(handle, hostlife_key, &found);
+	}
+	(void)cmap_finalize(handle);
+	if (corocall_result("cmap:qarb.host_life", e) != RC_OK || found == 0)
+		return RC_AGAIN;
+	*life = found;
+	return RC_OK;
+}

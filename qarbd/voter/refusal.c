@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/voter/refusal.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "qarbd/shared/log.h"
+#include "qarbd/voter/vq.h"
+
+/* An old message of votequorum can bring back the flag of a device that was unregistered, but not
+ * its name. Such a device can be neither used nor unregistered. */
+static const char refusal_no_name[] = "(no name)";
+
+void refusal_other_name(char name[NAME_SIZE])
+{
+	struct vq_info info;
+	const char *other = vq_getinfo(0, &info) == RC_OK ? info.device_name : "?";
+
+	(void)snprintf(name, NAME_SIZE, "%.*s", NAME_SIZE - 1,
+		       other[0] != 0 ? other : refusal_no_name);
+}
+
+void refusal_explain_busy(struct refusal *r, const char *other)
+{
+	if (r->said_busy)
+		return;
+	r->said_busy = true;
+	if (strcmp(other, refusal_no_name) == 0)
+		say(SAY_ERR, "a quorum device without a name is registered with corosync: restart "
+			     "corosync on this node");
+	else
+		say(SAY_ERR,
+		    "another quorum device, '%s', is registered with corosync on this node or "
+		    "another: stop its daemon (usually corosync-qdevice), or restart "
+		    "corosync if that has ended: only one can vote: trying again quietly",
+		    other);
+}
+
+/* votequorum reads two_node at each reload, and the other options only at its start. */
+static const struct {
+	uint32_t against;
+	const char *line;
+} refusal_causes[] = {
+	{ VQ_TWO_NODE, "quorum.two_node = 1: corosync refuses a quorum device beside it: remove it "
+		       "and reload" },
+	{ VQ_LAST_MAN_STANDING, "quorum.last_man_standing = 1: corosync refuses a quorum device, "
+				"as long as it runs: remove it and start corosync again" },
+	{ VQ_AUTO_TIE_BREAKER, "quorum.auto_tie_breaker = 1: corosync refuses a quorum device, as "
+			       "long as it runs: remove it and start corosync again" },
+	{ VQ_ALLOW_DOWNSCALE, "quorum.allow_downscale = 1: corosync refuses a quorum device, as "
+			      "long as it runs: remove it and start corosync again" },
+};
+
+enum { REFUSAL_VOTES = 1 << 30 };
+
+void refusal_explain(struct refusal *r)
+{
+	struct vq_info info;
+	uint32_t why;
+
+	if (vq_getinfo(0, &info) != RC_OK)
+		return;
+	why = info.against != 0 ? info.against : REFUSAL_VOTES;
+	if (why == r->said_refused)
+		return;
+	r->said_refused = why;
+	for (size_t i = 0; i < sizeof(refusal_causes) / sizeof(refusal_causes[0]); i++)
+		if ((why & refusal_causes[i].against) != 0)
+			say(SAY_ERR, "%s", refusal_causes[i].line);
+	if (info.against == 0)
+		say(SAY_ERR, "quorum.device.votes: corosync refuses a quorum device whose votes it "
+			     "cannot derive: remove quorum.expected_votes, write "
+			     "quorum.device.votes if the nodes have unequal votes, and reload");
+}
+
+void refusal_end(struct refusal *r)
+{
+	if (!r->said_busy && r->said_refused == 0)
+		return;
+	say(SAY_NOTICE, "corosync has taken the quorum device");
+	r->said_busy = false;
+	r->said_refused = 0;
+}

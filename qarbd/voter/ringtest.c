@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/voter/ringtest.h"
+
+#include <corosync/cpg.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "client/peer.h"
+#include "sys/clock.h"
+#include "qarbd/shared/corocall.h"
+#include "qarbd/shared/log.h"
+
+enum {
+	RINGTEST_FRESH_MS =
+		100, /* a message may be as old as the last call; then it proves nothing */
+	RINGTEST_REPEAT_MS = 500, /* an overloaded corosync drops messages */
+};
+
+static struct {
+	cpg_handle_t handle;
+	bool open;
+	bool synchronised; /* corosync has taken a message since it announced the ring */
+	uint32_t node_id;
+	uint64_t number;  /* of the last message */
+	uint64_t awaited; /* this message or a later one passes the test; 0: no test is under way */
+	uint64_t sent_ms;
+	uint64_t asked_ms;
+	bool back;
+	bool said_stranger;
+} ringtest;
+
+static void ringtest_on_message(cpg_handle_t handle, const struct cpg_name *group, uint32_t node_id,
+				uint32_t pid, void *message, size_t size)
+{
+	uint64_t number;
+
+	(void)handle;
+	(void)group;
+	if (node_id != ringtest.node_id || pid != (uint32_t)getpid() || size != sizeof(number))
+		return;
+	memcpy(&number, message, size);
+	if (ringtest.awaited != 0 && number >= ringtest.awaited)
+		ringtest.back = true;
+}
+
+void ringtest_new_ring(void)
+{
+	ringtest.synchronised = ringtest.back = false;
+	ringtest.awaited = 0;
+}
+
+/* During a synchronisation this would block on a connection from before it. */
+static void ringtest_close(void)
+{
+	if (ringtest.open)
+		(void)cpg_finalize(ringtest.handle);
+	ringtest.open = false;
+	ringtest_new_ring();
+}
+
+/* During a synchronisation corosync refuses the join with CS_ERR_TRY_AGAIN. The connection is
+ * closed then, because a later join on it might block. */
+static cs_error_t ringtest_join(void)
+{
+	cpg_callbacks_t callbacks = { ringtest_on_message, NULL };
+	struct cpg_name group = { .length = 9, .value = "qarb-ring" };
+	cs_error_t e;
+	enum rc rc;
+
+	if (ringtest.open)
+		return CS_OK;
+	rc = peer_name_check("cpg");
+	if (rc == RC_REFUSED && !ringtest.said_stranger)
+		say(SAY_ERR, "a process that is not root's listens in the place of corosync's "
+			     "cpg: the vote cannot be turned on");
+	ringtest.said_stranger = rc == RC_REFUSED;
+	if (rc != RC_OK || COROCALL(cpg_initialize, &ringtest.handle, &callbacks) != RC_OK)
+		return CS_ERR_LIBRARY;
+	ringtest.open = true;
+	e = cpg_join(ringtest.handle, &group);
+	if (corocall_result("cpg_join", e) != RC_OK)
+		ringtest_close();
+	return e;
+}
+
+void ringtest_open(void)
+{
+	(void)ringtest_join();
+}
+
+/* This never blocks. During a synchronisation the library returns CS_ERR_TRY_AGAIN. */
+static cs_error_t ringtest_send(void)
+{
+	uint64_t number = ++ringtest.number;
+	struct iovec v = { .iov_base = &number, .iov_len = sizeof(number) };
+	cs_error_t e = cpg_mcast_joined(ringtest.handle, CPG_TYPE_AGREED, &v, 1);
+
+	ringtest.sent_ms = clock_now_ms();
+	if (corocall_result("cpg_mcast_joined", e) == RC_GONE)
+		ringtest_close();
+	return e;
+}
+
+enum ring_test ringtest_ask(uint32_t own_node_id)
+{
+	uint64_t now = clock_now_ms();
+	bool back = ringtest.back;
+	bool fresh = back && now <= ringtest.asked_ms + RINGTEST_FRESH_MS;
+	cs_error_t e;
+
+	ringtest.node_id = own_node_id;
+	ringtest.asked_ms = now;
+	ringtest.back = false;
+	if (ringtest.awaited != 0 && !back && now < ringtest.sent_ms + RINGTEST_REPEAT_MS)
+		return RING_TEST_WAIT;
+	if (back)
+		ringtest.awaited = 0;
+	/* After a message has come back, this one shows that no synchronisation has begun since. */
+	e = ringtest_join();
+	if (e == CS_OK)
+		e = ringtest_send();
+	if (e != CS_OK)
+		return e == CS_ERR_TRY_AGAIN && !ringtest.synchronised ? RING_TEST_SYNC
+								       : RING_TEST_WAIT;
+	ringtest.synchronised = true;
+	if (fresh)
+		return RING_TEST_PASSED;
+	if (ringtest.awaited == 0)
+		ringtest.awaited = ringtest.number;
+	return RING_TEST_WAIT;
+}
+
+void ringtest_dispatch(void)
+{
+	cs_error_t e = ringtest.open ? cpg_dispatch(ringtest.handle, CS_DISPATCH_ALL) : CS_OK;
+
+	if (corocall_result("cpg_dispatch", e) != RC_OK && e != CS_ERR_TRY_AGAIN)
+		ringtest_close();
+}
+
+int ringtest_fd(void)
+{
+	int fd = -1;
+
+	if (!ringtest.open || cpg_fd_get(ringtest.handle, &fd) != CS_OK)
+		return -1;
+	return fd;
+}

@@ -1,0 +1,162 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/voter/vq.h"
+
+#include <corosync/votequorum.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/socket.h>
+
+#include "client/peer.h"
+#include "qarbd/shared/corocall.h"
+
+static const char vq_name[] = "votequorum"; /* that libqb listens on */
+static votequorum_handle_t vq_handle;
+static bool vq_open;
+static struct vq_news *vq_target; /* of the dispatch that runs */
+
+static void vq_on_quorum(votequorum_handle_t handle, uint64_t context, uint32_t quorate,
+			 uint32_t count, votequorum_node_t nodes[])
+{
+	(void)handle;
+	(void)context;
+	(void)count;
+	(void)nodes;
+	vq_target->quorate_changed = true;
+	vq_target->quorate = quorate != 0;
+}
+
+/* This comes at the start of corosync's sync. From here on polls for the previous ring
+ * are refused. */
+static void vq_on_nodelist(votequorum_handle_t handle, uint64_t context, votequorum_ring_id_t ring,
+			   uint32_t count, uint32_t nodes[])
+{
+	(void)handle;
+	(void)context;
+	vq_target->ring_changed = true;
+	memset(&vq_target->members, 0, sizeof(vq_target->members));
+	vq_target->ring = (struct ring_id){ .seq = ring.seq, .node_id = ring.nodeid };
+	for (uint32_t i = 0; i < count; i++)
+		(void)members_add(&vq_target->members, nodes[i]);
+}
+
+enum rc vq_connect(void)
+{
+	votequorum_callbacks_t callbacks = {
+		.votequorum_quorum_notify_fn = vq_on_quorum,
+		.votequorum_nodelist_notify_fn = vq_on_nodelist,
+	};
+	/* Check the listener first: the library waits for ever for one that does not answer. */
+	enum rc rc = peer_name_check(vq_name);
+
+	if (rc != RC_OK)
+		return rc;
+	if (COROCALL(votequorum_initialize, &vq_handle, &callbacks) != RC_OK)
+		return RC_GONE;
+	vq_open = true;
+	rc = peer_check(vq_fd(), vq_name);
+	if (rc != RC_OK)
+		vq_close();
+	return rc;
+}
+
+void vq_close(void)
+{
+	if (vq_open)
+		(void)votequorum_finalize(vq_handle);
+	vq_open = false;
+}
+
+int vq_fd(void)
+{
+	int fd = -1;
+
+	if (!vq_open || votequorum_fd_get(vq_handle, &fd) != CS_OK)
+		return -1;
+	return fd;
+}
+
+int32_t vq_server_pid(void)
+{
+	struct ucred peer = { 0 };
+	socklen_t size = sizeof(peer);
+
+	/* The sockets of some connections do not name their peer, see peer_check(). */
+	if (getsockopt(vq_fd(), SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0 || peer.pid == 0)
+		(void)!peer_find(vq_name, &peer.pid);
+	return peer.pid;
+}
+
+enum rc vq_probe(void)
+{
+	int32_t pid;
+	enum rc rc = peer_find(vq_name, &pid);
+
+	return rc == RC_REFUSED ? RC_OK : rc;
+}
+
+enum rc vq_register(const char *name)
+{
+	return COROCALL(votequorum_qdevice_register, vq_handle, name);
+}
+
+enum rc vq_unregister(const char *name)
+{
+	return COROCALL(votequorum_qdevice_unregister, vq_handle, name);
+}
+
+enum rc vq_track(void)
+{
+	return COROCALL(votequorum_trackstart, vq_handle, 0, CS_TRACK_CURRENT | CS_TRACK_CHANGES);
+}
+
+enum rc vq_dispatch(struct vq_news *news)
+{
+	cs_error_t e;
+
+	vq_target = news;
+	e = votequorum_dispatch(vq_handle, CS_DISPATCH_ALL);
+	vq_target = NULL;
+	return e == CS_ERR_TRY_AGAIN ? RC_OK : corocall_result("votequorum_dispatch", e);
+}
+
+enum rc vq_getinfo(uint32_t node_id, struct vq_info *out)
+{
+	struct votequorum_info info;
+	cs_error_t e;
+	enum rc rc;
+
+	memset(&info, 0, sizeof(info));
+	e = votequorum_getinfo(vq_handle, node_id, &info);
+	/* A new member is not known until its information has arrived. */
+	rc = e == CS_ERR_NOT_EXIST ? RC_NOTFOUND : corocall_result("votequorum_getinfo", e);
+	if (rc != RC_OK)
+		return rc;
+	memset(out, 0, sizeof(*out));
+	out->registered = (info.flags & VOTEQUORUM_INFO_QDEVICE_REGISTERED) != 0;
+	out->cast_vote = (info.flags & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE) != 0;
+	out->quorate = (info.flags & VOTEQUORUM_INFO_QUORATE) != 0;
+	if ((info.flags & VOTEQUORUM_INFO_TWONODE) != 0)
+		out->against |= VQ_TWO_NODE;
+	if ((info.flags & VOTEQUORUM_INFO_LAST_MAN_STANDING) != 0)
+		out->against |= VQ_LAST_MAN_STANDING;
+	if ((info.flags & VOTEQUORUM_INFO_AUTO_TIE_BREAKER) != 0)
+		out->against |= VQ_AUTO_TIE_BREAKER;
+	if ((info.flags & VOTEQUORUM_INFO_ALLOW_DOWNSCALE) != 0)
+		out->against |= VQ_ALLOW_DOWNSCALE;
+	out->total_votes = info.total_votes;
+	out->quorum_votes = info.quorum;
+	out->expected_votes = info.highest_expected;
+	out->device_votes = info.qdevice_votes;
+	(void)snprintf(out->device_name, sizeof(out->device_name), "%.*s",
+		       VOTEQUORUM_QDEVICE_MAX_NAME_LEN, info.qdevice_name);
+	return RC_OK;
+}
+
+enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring)
+{
+	votequorum_ring_id_t id = { .nodeid = ring->node_id, .seq = ring->seq };
+	cs_error_t e = votequorum_qdevice_poll(vq_handle, name, yes ? 1 : 0, id);
+
+	/* A poll for another ring is part of the normal work. */
+	return e == CS_ERR_MESSAGE_ERROR ? RC_AGAIN : corocall_result("votequorum_qdevice_poll", e);
+}

@@ -1,0 +1,358 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/worker/remote.h"
+
+#include <pthread.h>
+#include <sched.h>
+#include <stdatomic.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+
+#include "disk/blkdev.h"
+#include "sys/clock.h"
+#include "qarbd/shared/proc.h"
+#include "qarbd/shared/log.h"
+
+enum {
+	REMOTE_RESOLVE_S = 30,
+	/* how long to wait for the first answer of the name service */
+	REMOTE_LOOKUP_MS = 1000,
+	REMOTE_REPLY_MS = 50, /* the shortest time to wait for an answer */
+	REMOTE_REPLY_MAX_MS = 2000,
+	REMOTE_CONNECT_MS = 300,
+	REMOTE_CONNECT_MAX_MS = 3000,
+	REMOTE_PAUSE_MS = 20, /* after a failure; doubled, with jitter */
+	REMOTE_PAUSE_MAX_MS = 1000,
+	REMOTE_AGAIN_MS = 100, /* at first, the pause between attempts to reach a silent witness */
+	REMOTE_AGAIN_MAX_MS = 1000,
+	/* later, that pause is this part of the time that the witness has been away */
+	REMOTE_AGAIN_PART = 100,
+	REMOTE_LOOK_MS = 50,
+	REMOTE_DOUBLINGS = 7,
+};
+
+/* ---- names: only a thread of its own resolves them ---- */
+
+static struct {
+	pthread_mutex_t lock;
+	struct witness_address address;
+	struct witness_hosts hosts;
+	char why[WITNESS_WHY_SIZE];
+	atomic_bool reached; /* false from the start of an attempt to connect until one succeeds */
+} resolved = { .lock = PTHREAD_MUTEX_INITIALIZER };
+
+/* A witness that cannot be reached may have a new address, so its name is looked up each second. */
+static void wait_for_next_lookup(void)
+{
+	static const struct timespec second = { 1, 0 };
+	uint32_t waited_s = 0;
+
+	do
+		(void)nanosleep(&second, NULL);
+	while (++waited_s < REMOTE_RESOLVE_S && atomic_load(&resolved.reached));
+}
+
+static void *resolve(void *unused)
+{
+	for (;;) {
+		struct witness_hosts hosts;
+		char why[WITNESS_WHY_SIZE];
+		bool good = witness_resolve(&resolved.address, &hosts, why) == RC_OK;
+
+		(void)pthread_mutex_lock(&resolved.lock);
+		/* Known addresses stay valid while the name service is away. */
+		if (good)
+			resolved.hosts = hosts;
+		(void)snprintf(resolved.why, sizeof(resolved.why), "%s", why);
+		(void)pthread_mutex_unlock(&resolved.lock);
+		wait_for_next_lookup();
+	}
+	return unused;
+}
+
+/* This thread is not urgent, whatever the worker's priority. */
+static bool start_resolver(const struct witness_address *a)
+{
+	struct sched_param none = { .sched_priority = 0 };
+	pthread_attr_t attr;
+	pthread_t thread;
+	bool good;
+
+	resolved.address = *a;
+	if (pthread_attr_init(&attr) != 0)
+		return false;
+	good = pthread_attr_setinheritsched(&attr, PTHREAD_EXPLICIT_SCHED) == 0 &&
+	       pthread_attr_setschedpolicy(&attr, SCHED_OTHER) == 0 &&
+	       pthread_attr_setschedparam(&attr, &none) == 0 &&
+	       pthread_attr_setdetachstate(&attr, PTHREAD_CREATE_DETACHED) == 0 &&
+	       pthread_create(&thread, &attr, resolve, NULL) == 0;
+	(void)pthread_attr_destroy(&attr);
+	return good;
+}
+
+/* returns: whether the name service has answered, with addresses or with an error. */
+static bool take_hosts(struct remote *r)
+{
+	bool answered;
+
+	(void)pthread_mutex_lock(&resolved.lock);
+	answered = resolved.hosts.count != 0 || resolved.why[0] != 0;
+	if (resolved.hosts.count != 0)
+		r->hosts = resolved.hosts;
+	else
+		(void)snprintf(r->why, sizeof(r->why), "%s", resolved.why);
+	(void)pthread_mutex_unlock(&resolved.lock);
+	return answered;
+}
+
+/* Right after a start the lookup is still under way, and that is no fault. */
+static void wait_for_hosts(struct remote *r)
+{
+	static const struct timespec pause = { 0, 2000000 };
+	uint64_t end_ms = clock_now_ms() + REMOTE_LOOKUP_MS;
+
+	while (!take_hosts(r)) {
+		if (clock_now_ms() >= end_ms || r->must_end(r->context)) {
+			(void)snprintf(r->why, sizeof(r->why),
+				       "host %.100s: the name service has not answered yet",
+				       r->address.host[0]);
+			return;
+		}
+		(void)nanosleep(&pause, NULL);
+	}
+}
+
+/* ---- the connection ---- */
+
+bool remote_init(struct remote *r, const char *device, uint32_t node_id, uint64_t start,
+		 uint32_t hold_ms, bool (*must_end)(void *context), void *context)
+{
+	memset(r, 0, sizeof(*r));
+	if (witnessaddr_parse(device, &r->address) != NULL || r->address.export[0] == 0)
+		return false;
+	r->name.role = EXPORT_NODE;
+	r->name.node_id = node_id;
+	r->name.start = start;
+	memcpy(r->name.cluster, r->address.export, sizeof(r->name.cluster));
+	r->hold_ms = hold_ms;
+	r->keys = WITNESS_KEYS;
+	r->must_end = must_end;
+	r->context = context;
+	r->head = blkdev_buffer(HEADWIRE_SLOT_OFFSET);
+	return r->head != NULL && start_resolver(&r->address);
+}
+
+static uint32_t doubled(uint32_t ms, uint32_t times, uint32_t most)
+{
+	ms <<= times < REMOTE_DOUBLINGS ? times : REMOTE_DOUBLINGS;
+	return ms < most ? ms : most;
+}
+
+/* A path that lost a packet answers late, and a dead path never answers. So wait only for a part of
+ * the hold: that leaves time to look for another path, while the answer may still come. For a slow
+ * witness the wait becomes longer each time. */
+static uint32_t reply_ms(const struct remote *r)
+{
+	uint32_t ms = r->hold_ms / 4 > REMOTE_REPLY_MS ? r->hold_ms / 4 : REMOTE_REPLY_MS;
+
+	return doubled(ms, r->silences, REMOTE_REPLY_MAX_MS);
+}
+
+static enum rc note(struct remote *r, enum rc rc, const char *why)
+{
+	(void)snprintf(r->why, sizeof(r->why), "%s", why);
+	return rc;
+}
+
+/* An attempt costs one small packet. So try often at first, to have the vote back as soon as the
+ * path is, and less often if the witness stays away. */
+static uint32_t again_ms(const struct remote *r)
+{
+	uint64_t ms = r->failures != 0 ? (clock_now_ms() - r->lost_ms) / REMOTE_AGAIN_PART : 0;
+
+	if (ms < REMOTE_AGAIN_MS)
+		return REMOTE_AGAIN_MS;
+	return ms < REMOTE_AGAIN_MAX_MS ? (uint32_t)ms : REMOTE_AGAIN_MAX_MS;
+}
+
+/* Is a new connection no longer needed? */
+static bool is_over(void *context)
+{
+	struct remote *r = context;
+
+	if (r->late.nbd != NULL && !r->answered)
+		r->answered = witness_answered(&r->late);
+	return r->answered || r->must_end(r->context);
+}
+
+static enum rc connect_once(struct remote *r)
+{
+	struct witness_asked asked = {
+		.hosts = &r->hosts,
+		.port = r->address.port,
+		.tls = r->address.tls,
+		.keys = r->keys,
+		.name = &r->name,
+		.timeout_ms = doubled(REMOTE_CONNECT_MS, r->failures, REMOTE_CONNECT_MAX_MS),
+		.again_ms = again_ms(r),
+		.must_end = is_over,
+		.context = r,
+	};
+	enum rc rc = RC_NOTFOUND;
+
+	witness_close(&r->w);
+	wait_for_hosts(r);
+	if (r->hosts.count != 0 && !is_over(r)) {
+		rc = witness_connect(&r->w, &asked);
+		if (rc != RC_OK)
+			(void)note(r, rc, r->w.why);
+	}
+	if (!r->answered) {
+		/* Until there is another connection, the late answer may still come. */
+		if (rc == RC_OK)
+			witness_close(&r->late);
+		return rc;
+	}
+	witness_close(&r->w);
+	r->w = r->late;
+	r->late.nbd = NULL;
+	return RC_OK;
+}
+
+/* Connect, and check which disk it is before sending any request. */
+static enum rc connect_to_disk(struct remote *r, struct disk_header *h)
+{
+	enum rc rc;
+
+	if (r->failures == 0)
+		r->lost_ms = clock_now_ms();
+	atomic_store(&resolved.reached, false);
+	rc = connect_once(r);
+	atomic_store(&resolved.reached, rc == RC_OK);
+	r->failures++;
+	if (rc != RC_OK)
+		return rc;
+	if (r->answered) {
+		r->failures = 0;
+		return RC_OK;
+	}
+	rc = witness_read(&r->w, r->head, HEADWIRE_SLOT_OFFSET, 0, reply_ms(r));
+	if (rc != RC_OK) {
+		(void)note(r, rc, r->w.why);
+		witness_close(&r->w);
+		/* A witness that is busy, for example after its start, is not refusing. */
+		r->w.heard = r->w.heard && rc != RC_TIMEOUT;
+		return RC_NOTFOUND;
+	}
+	r->failures = 0;
+	rc = headwire_choose(r->head, h);
+	if (rc == RC_BADMAGIC)
+		return note(r, rc, "no quorum disk: see qarbctl disk init");
+	if (rc != RC_OK && rc != RC_PARTIAL)
+		return note(r, rc, rc_text(rc));
+	if (r->used && memcmp(h->facts.uuid, r->uuid, UUID_SIZE) != 0)
+		return note(r, RC_BADUUID,
+			    "another quorum disk than the one that was used: not used until the "
+			    "daemon restarts");
+	return rc;
+}
+
+enum rc remote_open(struct remote *r, struct disk_header *h)
+{
+	r->why[0] = 0;
+	return connect_to_disk(r, h);
+}
+
+void remote_use(struct remote *r, const uint8_t uuid[UUID_SIZE])
+{
+	memcpy(r->uuid, uuid, UUID_SIZE);
+	r->used = true;
+}
+
+/* ---- requests ---- */
+
+/* Nodes that lost the same witness must not all come back at the same moment.
+ * returns: false if this process must end. */
+static bool wait_some(struct remote *r)
+{
+	/* A witness that answered and then refused has work with each attempt. */
+	uint32_t ms = doubled(REMOTE_PAUSE_MS, r->failures,
+			      r->w.heard ? REMOTE_PAUSE_MAX_MS : again_ms(r));
+	uint64_t end_ms = clock_now_ms() + ms / 2 + proc_random() % (ms / 2 + 1);
+	uint64_t now_ms = clock_now_ms();
+
+	while (now_ms < end_ms && !is_over(r)) {
+		uint64_t left = end_ms - now_ms < REMOTE_LOOK_MS ? end_ms - now_ms : REMOTE_LOOK_MS;
+		struct timespec t = { 0, (long)left * 1000000 };
+
+		(void)nanosleep(&t, NULL);
+		now_ms = clock_now_ms();
+	}
+	return !r->must_end(r->context);
+}
+
+/* returns: RC_OK | RC_IO | RC_AGAIN: not yet | RC_GONE. */
+static enum rc connect_again(struct remote *r)
+{
+	struct disk_header h;
+	enum rc rc = connect_to_disk(r, &h);
+
+	if (rc == RC_OK || rc == RC_PARTIAL)
+		return RC_OK;
+	if (rc == RC_GONE)
+		return rc;
+	/* The disk is not there any more, and waiting does not bring it back. */
+	if (r->w.nbd != NULL) {
+		witness_close(&r->w);
+		return RC_IO;
+	}
+	return wait_some(r) ? RC_AGAIN : RC_GONE;
+}
+
+static enum rc transfer(struct remote *r, bool writing, void *data, uint32_t size, uint64_t offset)
+{
+	enum rc rc = writing ? witness_write(&r->w, data, size, offset, reply_ms(r))
+			     : witness_read(&r->w, data, size, offset, reply_ms(r));
+
+	if (rc == RC_OK)
+		return RC_OK;
+	(void)note(r, rc, r->w.why);
+	if (rc == RC_TIMEOUT) {
+		r->late = r->w;
+		r->w.nbd = NULL;
+	}
+	return rc;
+}
+
+enum rc remote_do(struct remote *r, bool writing, void *data, uint32_t size, uint64_t offset)
+{
+	uint64_t since_ms = clock_now_ms();
+
+	r->said[0] = 0;
+	for (;;) {
+		enum rc rc = r->w.nbd != NULL ? RC_OK : connect_again(r);
+
+		if (rc == RC_OK && !r->answered)
+			rc = transfer(r, writing, data, size, offset);
+		if (rc == RC_OK) {
+			r->answered = false;
+			r->silences = 0;
+			if (r->said[0] != 0)
+				say(SAY_INFO, "device=witness:%s: answers again after %llu ms",
+				    r->address.host[0],
+				    (unsigned long long)(clock_now_ms() - since_ms));
+			return RC_OK;
+		}
+		if (r->must_end(r->context))
+			return RC_GONE;
+		if (rc == RC_REFUSED || rc == RC_IO)
+			return RC_IO;
+		r->silences += rc == RC_TIMEOUT;
+		/* A witness that was back in the meantime may now be away for another reason. */
+		if (clock_now_ms() >= since_ms + r->hold_ms && strcmp(r->said, r->why) != 0) {
+			memcpy(r->said, r->why, sizeof(r->said));
+			say(SAY_WARNING, "device=witness:%s: does not answer: %s",
+			    r->address.host[0], r->why);
+		}
+	}
+}

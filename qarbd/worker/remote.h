@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * shell: a witness as the disk of a worker. A request that was sent is repeated over new
+ * connections until the witness has answered it. The witness takes each block only once, and never
+ * an old one, so nothing can land late. For the deciding process a witness that is away looks like
+ * a disk that hangs.
+ */
+#ifndef QARBD_WORKER_REMOTE_H
+#define QARBD_WORKER_REMOTE_H
+
+#include "disk/witness.h"
+#include "wire/headwire.h"
+
+struct remote {
+	struct witness_address address;
+	struct export_name name;
+	uint32_t hold_ms;
+	const char *keys;
+	bool (*must_end)(void *context);
+	void *context;
+	/* the connection */
+	struct witness w;
+	/* the connection before, if a request still waits for its answer there */
+	struct witness late;
+	bool answered; /* that has come */
+	struct witness_hosts hosts;
+	uint8_t uuid[UUID_SIZE]; /* of the disk that is used */
+	bool used;
+	uint32_t failures; /* in a row, to connect */
+	uint64_t lost_ms;  /* when the first of them began */
+	uint32_t silences; /* in a row, of requests */
+	uint8_t *head;	   /* HEADWIRE_SLOT_OFFSET bytes */
+	char why[WITNESS_WHY_SIZE];
+	char said[WITNESS_WHY_SIZE]; /* the reason that was logged last for the waiting request */
+};
+
+/* Begin to resolve names.
+ * in: device, of a checked configuration; node_id and start of this daemon; hold_ms; must_end with
+ * its context, which is called during each wait.
+ * returns: false if there is no memory for it. */
+bool remote_init(struct remote *r, const char *device, uint32_t node_id, uint64_t start,
+		 uint32_t hold_ms, bool (*must_end)(void *context), void *context);
+
+/* Connect, once, and read the header.
+ * returns: as headwire_choose(), RC_NOTFOUND | RC_GONE | RC_REFUSED; r->why says more. */
+RC_MUST_CHECK enum rc remote_open(struct remote *r, struct disk_header *h);
+/* From now on accept only this disk. */
+void remote_use(struct remote *r, const uint8_t uuid[UUID_SIZE]);
+
+/* Carry out one request, over as many connections as it takes.
+ * returns: RC_OK | RC_IO: the witness refuses it, or has another disk now: see r->why | RC_GONE:
+ * this process must end. */
+RC_MUST_CHECK enum rc remote_do(struct remote *r, bool writing, void *data, uint32_t size,
+				uint64_t offset);
+
+#endif

@@ -1,0 +1,418 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/worker/worker.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/mutant.h"
+#include "disk/blkdev.h"
+#include "disk/blkstack.h"
+#include "sys/clock.h"
+#include "qarbd/worker/late_write.h"
+#include "qarbd/shared/proc.h"
+#include "qarbd/worker/remote.h"
+#include "qarbd/shared/log.h"
+#include "wire/headwire.h"
+
+enum {
+	WORKER_RETRY_MS = 1000, /* between attempts to open a device that is not there */
+	WORKER_IDLE_MS = 60000,
+	WORKER_WHY_SIZE = 640,
+};
+
+static const char worker_another[] = "another quorum disk than the one that was used: not used "
+				     "until the daemon restarts";
+
+struct worker {
+	struct shm *m;
+	struct shm_diskio *diskio;
+	uint32_t arbiter_index;
+	const struct arbiter_config *config;
+	uint64_t config_count;
+	const char *cluster_name;
+	uint8_t *buffer;
+	int fd;		       /* -1: not open */
+	struct remote *remote; /* a witness in the place of the device; NULL: there is a device */
+	uint64_t retry_ms;
+	bool said;
+	char said_why[WORKER_WHY_SIZE];
+	struct shm_disk disk; /* as last published */
+};
+
+/* Arbiters do not change while their workers run; the priority may. */
+static void worker_reload(struct worker *w)
+{
+	static struct config config;
+
+	if (LATEST_COUNT(&w->m->config) == w->config_count)
+		return;
+	w->config_count = LATEST_GET(&w->m->config, &config);
+	proc_schedule(&config, &w->m->warned);
+	if (w->remote != NULL)
+		w->remote->hold_ms = config.policy.hold_ms;
+}
+
+static void worker_publish(struct worker *w)
+{
+	LATEST_PUT(&w->diskio->disk, &w->disk);
+	shm_wake(w->m, PROC_DECIDER);
+}
+
+/* Judge what the device is built on. A device that works but is not recommended is logged once for
+ * each opening. */
+static enum rc worker_judge_stack(struct worker *w, uint64_t dev, char *why)
+{
+	struct blkstack s;
+
+	blkstack_look("", dev, &s);
+	if (blkstack_refused(s.kind)) {
+		(void)snprintf(why, WORKER_WHY_SIZE, "%s is %s: not used", s.name,
+			       blkstack_text(s.kind));
+		return RC_REFUSED;
+	}
+	if (s.kind != BLKSTACK_PLAIN && !w->disk.open)
+		say(SAY_WARNING, "arbiter=%s: %s is %s", w->config->name, s.name,
+		    blkstack_text(s.kind));
+	return RC_OK;
+}
+
+/* One disk must not serve as two arbiters, whatever paths and labels led to it. The second worker
+ * does not use it. Each worker first claims the disk and then looks for the claims of the others.
+ * So if two open it at once, at least one of them sees the other. The one with the lower number
+ * keeps its claim, and the other gives way.
+ * returns: whether the disk may be used. */
+static bool worker_claim(struct worker *w, const uint8_t *uuid, char *why)
+{
+	static struct config config;
+	uint64_t claim = blkdev_short_uuid(uuid);
+
+	atomic_store(&w->diskio->claim, claim);
+	for (uint32_t i = 0; i < ARBITERS_MAX; i++) {
+		if (i == w->arbiter_index || atomic_load(&w->m->diskio[i].claim) != claim)
+			continue;
+		if (i < w->arbiter_index)
+			atomic_store(&w->diskio->claim, 0);
+		(void)LATEST_GET(&w->m->config, &config);
+		(void)snprintf(why, WORKER_WHY_SIZE, "the same disk as arbiter %s: not used",
+			       config.arbiter[i].name);
+		return false;
+	}
+	return true;
+}
+
+static bool worker_is_open(const struct worker *w)
+{
+	return w->remote != NULL ? w->remote->used : w->fd >= 0;
+}
+
+/* Is this the disk of this cluster that the configuration means? out: why, as below. */
+static enum rc worker_judge_header(const struct worker *w, const struct disk_header *h, char *why)
+{
+	if (strcmp(h->cluster_name, w->cluster_name) != 0) {
+		(void)snprintf(why, WORKER_WHY_SIZE,
+			       "belongs to cluster '%s', this one is '%s': not used",
+			       h->cluster_name, w->cluster_name);
+		return RC_REFUSED;
+	}
+	if (w->config->label[0] != 0 && strcmp(h->label, w->config->label) != 0)
+		return RC_NOTFOUND;
+	/* A device that comes back must be the same disk as before. */
+	if (w->disk.open && memcmp(h->facts.uuid, w->disk.facts.uuid, UUID_SIZE) != 0) {
+		(void)snprintf(why, WORKER_WHY_SIZE, "%s", worker_another);
+		return RC_BADUUID;
+	}
+	return RC_OK;
+}
+
+/* Read and judge the header of an open device. out: h; why, if rc_text() is not enough. */
+static enum rc worker_verify(struct worker *w, int fd, struct disk_header *h, char *why)
+{
+	struct blkdev_facts facts;
+	enum rc rc = blkdev_inspect(fd, &facts);
+
+	if (rc == RC_OK && !facts.regular)
+		rc = worker_judge_stack(w, facts.dev, why);
+	if (rc == RC_OK)
+		rc = blkdev_read_header(fd, h);
+	if (rc == RC_BADMAGIC)
+		(void)snprintf(why, WORKER_WHY_SIZE, "no quorum disk: see qarbctl disk init");
+	if (rc != RC_OK && rc != RC_PARTIAL)
+		return rc;
+	if (facts.regular && !h->lab && facts.home != BLKDEV_HOME_NFS) {
+		(void)snprintf(why, WORKER_WHY_SIZE,
+			       "a regular file, which no other node can share: not used");
+		return RC_REFUSED;
+	}
+	if (facts.size < h->slot_offset + (uint64_t)h->facts.slot_count * SHM_PAIR_SIZE)
+		return RC_TOOSMALL;
+	return worker_judge_header(w, h, why);
+}
+
+/* A witness takes each block only once, and no old one: nothing that a former daemon sent can
+ * land any more. */
+static enum rc worker_open_remote(struct worker *w, struct disk_header *h, char *why)
+{
+	enum rc rc = remote_open(w->remote, h);
+
+	(void)snprintf(why, WORKER_WHY_SIZE, "%s", w->remote->why);
+	if (rc != RC_OK && rc != RC_PARTIAL)
+		return rc;
+	atomic_store(&w->diskio->write_failed_ms, 0);
+	return worker_judge_header(w, h, why);
+}
+
+/* Log each reason once. If there is no more to say than rc_text(), the fault may end without help,
+ * so it is a warning. */
+static void worker_explain(struct worker *w, const char *path, enum rc rc, const char *why)
+{
+	const char *text = why[0] != 0 ? why : rc_text(rc);
+
+	if (w->said && strcmp(w->said_why, text) == 0)
+		return;
+	w->said = true;
+	(void)snprintf(w->said_why, sizeof(w->said_why), "%s", text);
+	say(why[0] != 0 ? SAY_ERR : SAY_WARNING, "arbiter=%s %s=%s: %s: trying again quietly",
+	    w->config->name, path[0] != 0 ? "device" : "label",
+	    path[0] != 0 ? path : w->config->label, text);
+}
+
+/* A device path names the disk itself, but any other disk may have the same label. */
+static enum rc worker_find_label(struct worker *w, char *path, char *why)
+{
+	const char *label = w->config->label;
+	struct blkdev_known known = { .used = w->disk.open };
+	char other[BLKDEV_PATH_SIZE];
+	enum rc rc;
+
+	if (known.used) {
+		memcpy(known.uuid, w->disk.facts.uuid, UUID_SIZE);
+	} else {
+		known.used = blkdev_recall(NULL, label, w->cluster_name, known.uuid) == RC_OK;
+		known.named = atomic_load(&w->diskio->named);
+	}
+	rc = blkdev_find_label("", label, &known, path, other, BLKDEV_PATH_SIZE);
+	if (rc == RC_BUSY)
+		(void)snprintf(why, WORKER_WHY_SIZE,
+			       "two disks have this label, %s and %s: neither is used", path,
+			       other);
+	else if (rc == RC_BADUUID && w->disk.open)
+		(void)snprintf(why, WORKER_WHY_SIZE, "%s", worker_another);
+	else if (rc == RC_BADUUID)
+		(void)snprintf(why, WORKER_WHY_SIZE,
+			       "%s is another disk of this label than the one that this node used "
+			       "before: not used: if it replaces that one, run 'qarbctl disk "
+			       "accept' for it",
+			       path);
+	if (rc != RC_OK)
+		path[0] = 0;
+	return rc;
+}
+
+/* out: path, and the open device; why, if rc_text() is not enough. */
+static enum rc worker_find(struct worker *w, char *path, int *fd, char *why)
+{
+	enum rc rc = RC_OK;
+
+	(void)snprintf(path, BLKDEV_PATH_SIZE, "%s", w->config->device);
+	if (path[0] == 0)
+		rc = worker_find_label(w, path, why);
+	if (rc != RC_OK)
+		return rc;
+	rc = blkdev_open(path, fd);
+	if (rc == RC_REFUSED)
+		(void)snprintf(why, WORKER_WHY_SIZE, "read-only, or not permitted");
+	return rc;
+}
+
+static void worker_open(struct worker *w)
+{
+	struct disk_header h;
+	char path[BLKDEV_PATH_SIZE];
+	char why[WORKER_WHY_SIZE] = "";
+	enum rc rc;
+	int fd = -1;
+
+	memset(&h, 0, sizeof(h));
+	if (!w->disk.open)
+		atomic_store(&w->diskio->claim, 0);
+	w->retry_ms = RULE(a_disk_is_reopened) ? clock_now_ms() + WORKER_RETRY_MS : UINT64_MAX;
+	if (w->remote != NULL) {
+		(void)snprintf(path, sizeof(path), "%s", w->config->device);
+		rc = worker_open_remote(w, &h, why);
+	} else {
+		rc = worker_find(w, path, &fd, why);
+		if (rc == RC_OK)
+			rc = worker_verify(w, fd, &h, why);
+	}
+	/* A disk that was open before is already claimed, and was found to be the same. */
+	if (rc == RC_OK && !w->disk.open && !worker_claim(w, h.facts.uuid, why))
+		rc = RC_REFUSED;
+	if (rc != RC_OK) {
+		worker_explain(w, path, rc, why);
+		if (fd >= 0)
+			(void)close(fd);
+		if (w->remote != NULL)
+			witness_close(&w->remote->w);
+		if (!w->disk.open && w->disk.rc != rc) {
+			w->disk.rc = rc;
+			worker_publish(w);
+		}
+		return;
+	}
+	if (w->fd >= 0)
+		(void)close(w->fd);
+	w->fd = fd;
+	if (w->remote != NULL)
+		remote_use(w->remote, h.facts.uuid);
+	if (w->said)
+		say(SAY_INFO, "arbiter=%s device=%s: open", w->config->name, path);
+	w->said = false;
+	if (w->disk.open)
+		return;
+	w->disk.open = true;
+	w->disk.rc = RC_OK;
+	w->disk.facts = h.facts;
+	w->disk.slots_offset = h.slot_offset;
+	(void)snprintf(w->disk.path, sizeof(w->disk.path), "%s", path);
+	(void)snprintf(w->disk.label, sizeof(w->disk.label), "%s", h.label);
+	worker_publish(w);
+	/* The service then records the disk for the next start. */
+	shm_wake(w->m, PROC_CLUSTER);
+}
+
+static bool worker_wanted(const struct shm_io *io)
+{
+	return atomic_load(&io->submitted) != atomic_load(&io->ended);
+}
+
+/* Read or write the device.  out: why, if it fails.  returns: RC_OK | RC_IO. */
+static enum rc worker_transfer(struct worker *w, const struct shm_io *io, bool writing,
+			       const char **why)
+{
+	ssize_t n = writing ? pwrite(w->fd, w->buffer, io->size, (off_t)io->offset)
+			    : pread(w->fd, w->buffer + SHM_WRITE_SIZE, io->size, (off_t)io->offset);
+
+	*why = strerror(n < 0 ? errno : EIO);
+	return n == (ssize_t)io->size ? RC_OK : RC_IO;
+}
+
+/* The same for a witness. returns: also RC_GONE: this process must end. */
+static enum rc worker_ask(struct worker *w, const struct shm_io *io, bool writing, const char **why)
+{
+	*why = w->remote->why;
+	return remote_do(w->remote, writing, writing ? w->buffer : w->buffer + SHM_WRITE_SIZE,
+			 io->size, io->offset);
+}
+
+/* Carry out what is submitted.  returns: whether there was something. */
+static bool worker_do(struct worker *w, struct shm_io *io, bool writing)
+{
+	uint64_t number = atomic_load(&io->submitted);
+	struct latency *latency = writing ? &w->diskio->write_latency : &w->diskio->read_latency;
+	const char *why = rc_text(RC_IO);
+	enum rc rc = RC_IO;
+	uint64_t start_us;
+
+	/* A read that came along with a write is submitted after the write, and must be
+	 * done after it. */
+	if (number == atomic_load(&io->ended) || (!writing && worker_wanted(&w->diskio->write)))
+		return false;
+	io->start_ms = clock_now_ms();
+	start_us = clock_now_us();
+	if (worker_is_open(w))
+		rc = w->remote != NULL ? worker_ask(w, io, writing, &why)
+				       : worker_transfer(w, io, writing, &why);
+	/* The outcome is not known, and no process waits for it. */
+	if (rc == RC_GONE)
+		return false;
+	latency_add(latency, clock_now_us() - start_us);
+	io->end_ms = clock_now_ms();
+	io->rc = rc;
+	if (io->rc != RC_OK) {
+		if (writing && w->remote == NULL) {
+			atomic_store(&w->diskio->write_failed_ms, io->end_ms);
+			ghost_note(w->m->ghost_fd, io->end_ms);
+		}
+		if (!w->said)
+			say(SAY_ERR, "arbiter=%s device=%s: %s failed: %s", w->config->name,
+			    w->disk.path, writing ? "write" : "read", why);
+		w->said = true;
+		(void)snprintf(w->said_why, sizeof(w->said_why), "%s", rc_text(RC_IO));
+	}
+	atomic_store(&io->ended, number);
+	/* If a read came along, the decider needs it before it can use the result of this write. */
+	if (!writing || io->rc != RC_OK || !worker_wanted(&w->diskio->read))
+		shm_wake(w->m, PROC_DECIDER);
+	/* An error may come from a stale path: opening again may find the device. */
+	if (io->rc != RC_OK && clock_now_ms() >= w->retry_ms)
+		worker_open(w);
+	else if (io->rc == RC_OK && w->said) {
+		say(SAY_INFO, "arbiter=%s device=%s: works again", w->config->name, w->disk.path);
+		w->said = false;
+	}
+	return true;
+}
+
+/* returns: false when the guardian is gone. */
+static bool worker_wait(struct worker *w)
+{
+	struct pollfd p[2] = {
+		{ .fd = w->m->wake_fd[PROC_DISK0 + w->arbiter_index], .events = POLLIN },
+		{ .fd = w->m->life_fd, .events = POLLIN },
+	};
+
+	if (poll(p, 2, worker_is_open(w) ? WORKER_IDLE_MS : WORKER_RETRY_MS) > 0 &&
+	    p[0].revents != 0)
+		shm_drain(p[0].fd);
+	return p[1].revents == 0;
+}
+
+static bool worker_must_end(void *m)
+{
+	return shm_must_end(m);
+}
+
+void worker_run(struct shm *m, uint32_t arbiter_index)
+{
+	static struct remote remote;
+	static struct config config;
+	static struct worker worker;
+	struct worker *w = &worker;
+
+	w->config_count = LATEST_GET(&m->config, &config);
+	if (w->config_count == 0 || arbiter_index >= config.policy.arbiter_count)
+		return;
+	w->m = m;
+	w->diskio = &m->diskio[arbiter_index];
+	w->arbiter_index = arbiter_index;
+	w->config = &config.arbiter[arbiter_index];
+	w->cluster_name = config.cluster_name;
+	w->buffer = m->buffer[arbiter_index];
+	w->fd = -1;
+	shm_keep_buffers(m, 0, arbiter_index);
+	proc_realtime(&config, &m->warned);
+	(void)LATEST_GET(&w->diskio->disk, &w->disk);
+	if (witnessaddr_is(w->config->device)) {
+		w->remote = &remote;
+		if (!remote_init(&remote, w->config->device, config.own_node_id, m->start,
+				 config.policy.hold_ms, worker_must_end, m))
+			return;
+		/* A predecessor has already judged the disk. */
+		if (w->disk.open)
+			remote_use(&remote, w->disk.facts.uuid);
+	}
+	while (atomic_load(&m->ending) == 0) {
+		bool busy;
+
+		worker_reload(w);
+		if (!worker_is_open(w) && clock_now_ms() >= w->retry_ms)
+			worker_open(w);
+		busy = worker_do(w, &w->diskio->write, true);
+		busy = worker_do(w, &w->diskio->read, false) || busy;
+		if (!busy && !worker_wait(w))
+			break;
+	}
+}

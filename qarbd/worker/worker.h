@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * shell: the disk worker. Each disk has its own process, so that a hung disk delays only its own
+ * worker. The worker carries out one request at a time. No other process touches the shared buffers
+ * until the request has ended.
+ */
+#ifndef QARBD_WORKER_WORKER_H
+#define QARBD_WORKER_WORKER_H
+
+#include "qarbd/shared/shm.h"
+
+/* The process' whole life; returns when it must end. */
+void worker_run(struct shm *m, uint32_t arbiter_index);
+
+#endif

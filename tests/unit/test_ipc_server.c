@@ -1,0 +1,439 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <grp.h>
+#include <poll.h>
+#include <pwd.h>
+#include <qb/qbdefs.h>
+#include <qb/qbipcc.h>
+#include <qb/qbloop.h>
+#include <sys/resource.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+
+#include <cmocka.h>
+
+#include "base/bytes.h"
+#include "qarbd/service/ipc_server.h"
+#include "tests/unit/fixture_ipc.h"
+#include "wire/ipcwire.h"
+
+enum { ANSWER_MS = 5000, LATER_MS = 300, SERVER_DESCRIPTORS = 128, GROUP = 4242, USER = 4243 };
+
+struct message {
+	struct qb_ipc_request_header head;
+	uint8_t data[IPCWIRE_REQUEST_SIZE];
+};
+
+static struct shm *shm;
+static pid_t server;
+static int before = -1; /* a socket that has the name already; -1: none */
+static struct {
+	struct qb_ipc_response_header head;
+	uint8_t data[IPCWIRE_RESPONSE_SIZE];
+} answer;
+static struct ipc_response response;
+
+/* The databases of users: on a network that is cut, if `users_ms` is set. */
+static uint32_t users_ms;
+static struct group haclient = { .gr_gid = GROUP };
+static struct passwd hacluster = { .pw_uid = USER };
+
+struct group *__wrap_getgrnam(const char *name);
+struct passwd *__wrap_getpwnam(const char *name);
+
+struct group *__wrap_getgrnam(const char *name)
+{
+	ipc_pause((int)users_ms);
+	return strcmp(name, "haclient") == 0 ? &haclient : NULL;
+}
+
+struct passwd *__wrap_getpwnam(const char *name)
+{
+	ipc_pause((int)users_ms);
+	return strcmp(name, "hacluster") == 0 ? &hacluster : NULL;
+}
+
+static int32_t server_wakes(int32_t fd, int32_t revents, void *user)
+{
+	(void)revents;
+	shm_drain(fd);
+	svcipc_report_ready();
+	if (shm_must_end(shm))
+		qb_loop_stop(user);
+	return 0;
+}
+
+static void serve(void)
+{
+	const struct rlimit few = { SERVER_DESCRIPTORS, SERVER_DESCRIPTORS };
+	qb_loop_t *loop = qb_loop_create();
+
+	if (loop == NULL)
+		_exit(1);
+	if (before >= 0)
+		(void)close(before);
+	(void)setrlimit(RLIMIT_NOFILE, &few);
+	(void)!svcipc_open(shm, loop);
+	(void)qb_loop_poll_add(loop, QB_LOOP_MED, shm->wake_fd[PROC_SERVICE], POLLIN, loop,
+			       server_wakes);
+	qb_loop_run(loop);
+	svcipc_close();
+}
+
+static qb_ipcc_connection_t *connection(void)
+{
+	qb_ipcc_connection_t *c = NULL;
+
+	for (int i = 0; c == NULL && i < 200 && ipc_alive(server); i++) {
+		c = qb_ipcc_connect("qarb", sizeof(answer));
+		if (c == NULL)
+			ipc_pause(20);
+	}
+	return c;
+}
+
+static void make(struct message *m, enum ipc_type type, uint32_t node_id)
+{
+	struct ipc_request q;
+
+	memset(m, 0, sizeof(*m));
+	memset(&q, 0, sizeof(q));
+	q.type = type;
+	q.u.evict.node_id = node_id;
+	m->head.id = (int32_t)type;
+	m->head.size = (int32_t)(sizeof(m->head) +
+				 ipcwire_encode_request(&q, m->data, sizeof(m->data)));
+}
+
+static bool send_request(qb_ipcc_connection_t *c, enum ipc_type type)
+{
+	struct message m;
+
+	make(&m, type, 2);
+	return qb_ipcc_send(c, &m, (size_t)m.head.size) == m.head.size;
+}
+
+static bool answered(qb_ipcc_connection_t *c)
+{
+	ssize_t n = qb_ipcc_recv(c, &answer, sizeof(answer), ANSWER_MS);
+
+	return n > (ssize_t)sizeof(answer.head) &&
+	       ipcwire_decode_response(answer.data, (size_t)n - sizeof(answer.head), &response) ==
+		       RC_OK;
+}
+
+static int start(void **state)
+{
+	(void)state;
+	shm = shm_create();
+	server = 0;
+	if (shm == NULL)
+		return -1;
+	server = ipc_spawn(serve);
+	return server > 0 ? 0 : -1;
+}
+
+static int stop(void **state)
+{
+	(void)state;
+	atomic_store(&shm->ending, 1);
+	shm_wake(shm, PROC_SERVICE);
+	return ipc_ended(server) ? 0 : -1;
+}
+
+static uint64_t orders(void)
+{
+	return queue_waiting(&shm->asks.queue);
+}
+
+static void who_may_order_is_heard(void **state)
+{
+	qb_ipcc_connection_t *c = connection();
+
+	(void)state;
+	assert_non_null(c);
+	assert_true(send_request(c, IPC_EVICT));
+	ipc_pause(LATER_MS);
+	assert_true(orders() > 0);
+	qb_ipcc_disconnect(c);
+}
+
+/* Put an order into every socket that looks like one of the server's connections. */
+static void speak_for_others(void)
+{
+	struct sockaddr_un a = { .sun_family = AF_UNIX };
+	int fd = socket(AF_UNIX, SOCK_DGRAM, 0);
+	FILE *f = fopen("/proc/net/unix", "re");
+	struct message m;
+	char line[512];
+
+	(void)ipc_become_nobody();
+	make(&m, IPC_EVICT, 2);
+	while (f != NULL && fgets(line, sizeof(line), f) != NULL) {
+		char *name = strchr(line, '@');
+
+		if (name == NULL || strstr(name, "qarb") == NULL)
+			continue;
+		name[strcspn(name, "\n")] = 0;
+		memset(a.sun_path, 0, sizeof(a.sun_path));
+		for (size_t i = 1; name[i] != 0 && name[i] != '@' && i < sizeof(a.sun_path); i++)
+			a.sun_path[i] = name[i];
+		(void)sendto(fd, &m, (size_t)m.head.size, MSG_NOSIGNAL, (struct sockaddr *)&a,
+			     sizeof(a));
+	}
+}
+
+/* Any user who knows the name of an abstract socket may send to it. So a connection must not have
+ * one, because permissions are checked only when it is made. */
+static void nobody_speaks_on_the_connection_of_another(void **state)
+{
+	qb_ipcc_connection_t *c = connection();
+	pid_t other;
+
+	(void)state;
+	assert_non_null(c);
+	other = ipc_spawn(speak_for_others);
+	assert_true(other > 0);
+	assert_int_equal(waitpid(other, NULL, 0), other);
+	ipc_pause(LATER_MS);
+	assert_int_equal(orders(), 0);
+	qb_ipcc_disconnect(c);
+}
+
+static void who_asks_twice_and_leaves_is_forgotten(void **state)
+{
+	qb_ipcc_connection_t *c = connection();
+
+	(void)state;
+	assert_non_null(c);
+	assert_true(send_request(c, IPC_STATUS));
+	assert_true(send_request(c, IPC_STATUS));
+	assert_true(send_request(c, IPC_STATUS));
+	ipc_pause(50);
+	qb_ipcc_disconnect(c);
+	ipc_pause(50);
+	atomic_store(&shm->report_done, atomic_load(&shm->report_wanted));
+	shm_wake(shm, PROC_SERVICE);
+	ipc_pause(LATER_MS);
+	assert_true(ipc_alive(server));
+	c = connection();
+	assert_non_null(c);
+	assert_true(send_request(c, IPC_VERSION));
+	assert_true(answered(c));
+	assert_string_equal(response.text, QARB_VERSION);
+	qb_ipcc_disconnect(c);
+}
+
+/* Connections of a user who says nothing, more than the server has descriptors. */
+static void knock_without_end(void)
+{
+	struct sockaddr_un a = { .sun_family = AF_UNIX, .sun_path = "\0qarb" };
+
+	(void)ipc_become_nobody();
+	for (int i = 0; i < 3 * SERVER_DESCRIPTORS; i++) {
+		int fd = socket(AF_UNIX, SOCK_STREAM, 0);
+
+		(void)connect(fd, (struct sockaddr *)&a, sizeof(a));
+		ipc_pause(1);
+	}
+	ipc_pause(60000);
+}
+
+/* returns: whether a connection came about in that time. */
+static bool is_let_in(int ms)
+{
+	struct pollfd p = { .fd = -1, .events = POLLIN };
+	qb_ipcc_connection_t *c = qb_ipcc_connect_async("qarb", sizeof(answer), &p.fd);
+
+	if (c == NULL || poll(&p, 1, ms) != 1 || qb_ipcc_connect_continue(c) != 0)
+		return false;
+	qb_ipcc_disconnect(c);
+	return true;
+}
+
+static void strangers_who_say_nothing_do_not_keep_others_out(void **state)
+{
+	qb_ipcc_connection_t *c = connection();
+	pid_t other;
+
+	(void)state;
+	assert_non_null(c);
+	qb_ipcc_disconnect(c);
+	other = ipc_spawn(knock_without_end);
+	ipc_pause(1500);
+	assert_true(is_let_in(ANSWER_MS));
+	(void)kill(other, SIGKILL);
+	(void)waitpid(other, NULL, 0);
+}
+
+/* returns: whether a process of this user and these groups is let in. */
+static bool lets_in(uid_t uid, gid_t gid, gid_t more)
+{
+	pid_t pid = fork();
+
+	if (pid == 0) {
+		if (setgroups(1, &more) != 0 || setgid(gid) != 0 || setuid(uid) != 0)
+			_exit(1);
+		_exit(!is_let_in(ANSWER_MS));
+	}
+	return ipc_ended(pid);
+}
+
+static void the_stacks_user_and_group_are_let_in(void **state)
+{
+	qb_ipcc_connection_t *c = connection();
+
+	(void)state;
+	assert_non_null(c);
+	qb_ipcc_disconnect(c);
+	assert_true(lets_in(USER, IPC_NOBODY, IPC_NOBODY));
+	assert_true(lets_in(IPC_NOBODY, GROUP, IPC_NOBODY));
+	assert_true(lets_in(IPC_NOBODY, IPC_NOBODY, GROUP));
+	assert_false(lets_in(IPC_NOBODY, IPC_NOBODY, IPC_NOBODY));
+}
+
+static int start_without_users(void **state)
+{
+	users_ms = 60000;
+	return start(state);
+}
+
+static int stop_with_users(void **state)
+{
+	users_ms = 0;
+	return stop(state);
+}
+
+/* Evictions and the log go through the same loop. */
+static void a_database_of_users_that_is_cut_off_holds_nobody_up(void **state)
+{
+	qb_ipcc_connection_t *c = connection();
+
+	(void)state;
+	assert_non_null(c);
+	assert_false(lets_in(IPC_NOBODY, IPC_NOBODY, IPC_NOBODY));
+	assert_true(is_let_in(LATER_MS));
+	qb_ipcc_disconnect(c);
+}
+
+/* Of another user, who was there first, or of a process that takes long to end. */
+static void a_name_that_is_taken_is_tried_again(void **state)
+{
+	struct sockaddr_un a = { .sun_family = AF_UNIX, .sun_path = "\0qarb" };
+	qb_ipcc_connection_t *c;
+
+	(void)state;
+	before = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	assert_int_equal(bind(before, (struct sockaddr *)&a, sizeof(a)), 0);
+	assert_int_equal(start(state), 0);
+	ipc_pause(LATER_MS);
+	assert_true(ipc_alive(server));
+	assert_int_equal(close(before), 0);
+	before = -1;
+	c = connection();
+	assert_non_null(c);
+	qb_ipcc_disconnect(c);
+}
+
+/* The requests of the first release's qarbctl: `weight set web 10 --lease=3000`, and `status`. */
+static const uint8_t first_weight[] = { 'Q', 'I', 'P', 'C', 5,	  0,	0, 0,	3,   0,
+					0,   0,	  28,  0,   0,	  0,	3, 'w', 'e', 'b',
+					10,  0,	  0,   0,   0xb8, 0x0b, 0, 0 };
+static const uint8_t first_status[] = { 'Q', 'I', 'P', 'C', 5, 0, 0, 0, 1, 0, 0, 0, 16, 0, 0, 0 };
+
+/* returns: the version of the answer, which is in `response`. */
+static uint32_t asked_by_the_first_release(qb_ipcc_connection_t *c, const uint8_t *data,
+					   size_t size)
+{
+	struct message m = { .head = { .id = data[8], .size = (int32_t)(sizeof(m.head) + size) } };
+	uint32_t version;
+	ssize_t n;
+
+	memcpy(m.data, data, size);
+	assert_int_equal(qb_ipcc_send(c, &m, (size_t)m.head.size), m.head.size);
+	n = qb_ipcc_recv(c, &answer, sizeof(answer), ANSWER_MS);
+	assert_true(n > (ssize_t)sizeof(answer.head) + IPCWIRE_HEADER_SIZE);
+	version = bytes_load_u32(answer.data + 4);
+	assert_int_equal(ipcwire_decode_response(answer.data, (size_t)n - sizeof(answer.head),
+						 &response),
+			 RC_OK);
+	return version;
+}
+
+static void a_program_of_the_first_release_is_answered_in_its_version(void **state)
+{
+	static const struct config config = { .cluster_name = "web" };
+	static const struct arb_status report = { .node_id = 2 };
+	qb_ipcc_connection_t *c = connection();
+
+	(void)state;
+	assert_non_null(c);
+	assert_int_equal(asked_by_the_first_release(c, first_weight, sizeof(first_weight)), 5);
+	assert_int_equal(response.rc, RC_OK);
+	assert_int_equal(response.type, IPC_WEIGHT);
+	assert_int_equal(asked_by_the_first_release(c, first_status, sizeof(first_status)), 5);
+	assert_int_equal(response.rc, RC_AGAIN);
+	assert_non_null(strstr(response.text, "waiting"));
+	LATEST_PUT(&shm->config, &config);
+	LATEST_PUT(&shm->report, &report);
+	assert_int_equal(asked_by_the_first_release(c, first_status, sizeof(first_status)), 5);
+	assert_int_equal(response.rc, RC_OK);
+	assert_string_equal(response.status.cluster_name, "web");
+	assert_int_equal(response.status.arb.node_id, 2);
+	/* The next request is in the present version. */
+	assert_true(send_request(c, IPC_WEIGHT_LIST));
+	assert_true(answered(c));
+	assert_int_equal(response.weights.sum, 10);
+	qb_ipcc_disconnect(c);
+}
+
+/* So that it can ask again. */
+static void a_program_of_a_later_release_is_sent_our_version(void **state)
+{
+	qb_ipcc_connection_t *c = connection();
+	struct message m;
+
+	(void)state;
+	assert_non_null(c);
+	make(&m, IPC_WEIGHT_LIST, 0);
+	bytes_store_u32(m.data + 4, IPCWIRE_VERSION + 1);
+	assert_int_equal(qb_ipcc_send(c, &m, (size_t)m.head.size), m.head.size);
+	assert_true(answered(c));
+	assert_int_equal(response.rc, RC_BADVERSION);
+	assert_int_equal(response.version, IPCWIRE_VERSION);
+	assert_true(send_request(c, IPC_WEIGHT_LIST));
+	assert_true(answered(c));
+	assert_int_equal(response.rc, RC_OK);
+	qb_ipcc_disconnect(c);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(who_may_order_is_heard, start, stop),
+		cmocka_unit_test_setup_teardown(nobody_speaks_on_the_connection_of_another, start,
+						stop),
+		cmocka_unit_test_setup_teardown(who_asks_twice_and_leaves_is_forgotten, start,
+						stop),
+		cmocka_unit_test_setup_teardown(strangers_who_say_nothing_do_not_keep_others_out,
+						start, stop),
+		cmocka_unit_test_setup_teardown(the_stacks_user_and_group_are_let_in, start, stop),
+		cmocka_unit_test_setup_teardown(a_database_of_users_that_is_cut_off_holds_nobody_up,
+						start_without_users, stop_with_users),
+		cmocka_unit_test_setup_teardown(
+			a_program_of_the_first_release_is_answered_in_its_version, start, stop),
+		cmocka_unit_test_setup_teardown(a_program_of_a_later_release_is_sent_our_version,
+						start, stop),
+		cmocka_unit_test_teardown(a_name_that_is_taken_is_tried_again, stop),
+	};
+
+	if (!ipc_permitted(tests, sizeof(tests) / sizeof(tests[0])))
+		return 0;
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,310 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The guardian with processes that do nothing. */
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <sched.h>
+#include <setjmp.h>
+#include <signal.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <cmocka.h>
+
+#include "qarbd/checks/checker.h"
+#include "qarbd/decider/decider.h"
+#include "qarbd/supervisor/supervisor.h"
+#include "qarbd/shared/proc.h"
+#include "qarbd/supervisor/self_fence.h"
+#include "qarbd/service/service.h"
+#include "qarbd/service/log_sink.h"
+#include "qarbd/voter/voter.h"
+
+static struct shm *m;
+static pid_t guardian;
+
+/* Of the guardian, in memory that it shares with the test. */
+static struct seen {
+	_Atomic uint32_t failed; /* starts of the service that failed */
+	_Atomic uint32_t logged;
+	_Atomic uint32_t registered; /* the voter had corosync's answer */
+	char line[256];
+	char trigger[64]; /* the path that it would open for sysrq */
+} * seen;
+static bool no_service; /* no process can be made for it */
+static bool slow_ring;	/* corosync answers the voter late */
+static bool in_container;
+
+pid_t __real_fork(void);
+pid_t __wrap_fork(void);
+void __wrap_svclog_direct(const char *path, enum say_level level, const char *text);
+void __wrap_decider_run(struct shm *shm);
+void __wrap_voter_run(struct shm *shm);
+void __wrap_service_run(struct shm *shm);
+void __wrap_checker_run(struct shm *shm);
+bool __wrap_selfend_contained(void);
+void __wrap_selfend_open(struct selfend *s, const char *path);
+void __wrap_proc_lock_memory(_Atomic uint32_t *warned);
+int __wrap_sched_setscheduler(pid_t pid, int policy, const struct sched_param *p);
+
+static void pause_ms(int ms)
+{
+	const struct timespec t = { .tv_sec = ms / 1000, .tv_nsec = ms % 1000 * 1000000L };
+
+	(void)nanosleep(&t, NULL);
+}
+
+/* This process survives its guardian, like one that hangs with its disk. */
+static void stay(struct shm *shm)
+{
+	for (int i = 0; i < 1000 && atomic_load(&shm->ending) == 0; i++)
+		pause_ms(10);
+}
+
+pid_t __wrap_fork(void)
+{
+	/* It is the third that is started. */
+	if (!no_service || m == NULL || atomic_load(&m->proc[PROC_VOTER].pid) == 0)
+		return __real_fork();
+	atomic_fetch_add(&seen->failed, 1);
+	errno = EAGAIN;
+	return -1;
+}
+
+void __wrap_svclog_direct(const char *path, enum say_level level, const char *text)
+{
+	assert_null(path);
+	assert_int_equal(level, SAY_ERR);
+	(void)snprintf(seen->line, sizeof(seen->line), "%s", text);
+	atomic_fetch_add(&seen->logged, 1);
+}
+
+void __wrap_decider_run(struct shm *shm)
+{
+	stay(shm);
+}
+
+void __wrap_voter_run(struct shm *shm)
+{
+	if (slow_ring) {
+		atomic_store(&shm->registering, 1);
+		pause_ms(5000);
+		atomic_store(&seen->registered, 1);
+		atomic_store(&shm->registering, 0);
+	}
+	stay(shm);
+}
+
+void __wrap_service_run(struct shm *shm)
+{
+	stay(shm);
+}
+
+void __wrap_checker_run(struct shm *shm)
+{
+	stay(shm);
+}
+
+bool __wrap_selfend_contained(void)
+{
+	return in_container;
+}
+
+void __wrap_selfend_open(struct selfend *s, const char *path)
+{
+	(void)snprintf(seen->trigger, sizeof(seen->trigger), "%s", path != NULL ? path : "none");
+	s->sysrq_fd = -1;
+}
+
+void __wrap_proc_lock_memory(_Atomic uint32_t *warned)
+{
+	(void)warned;
+}
+
+int __wrap_sched_setscheduler(pid_t pid, int policy, const struct sched_param *p)
+{
+	(void)pid;
+	(void)policy;
+	(void)p;
+	return 0;
+}
+
+/* out: ready, the end of the start's pipe that a caller reads. */
+static void start(int *ready)
+{
+	int life[2];
+	int ends[2];
+
+	m = shm_create();
+	assert_non_null(m);
+	seen = mmap(NULL, sizeof(*seen), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	assert_true(seen != MAP_FAILED);
+	assert_int_equal(pipe2(life, O_CLOEXEC), 0);
+	assert_int_equal(pipe2(ends, O_CLOEXEC), 0);
+	m->life_fd = life[0];
+	guardian = fork();
+	assert_true(guardian >= 0);
+	if (guardian == 0) {
+		(void)close(ends[0]);
+		_exit(guardian_run(m, life[1], ends[1]));
+	}
+	(void)close(life[0]);
+	(void)close(life[1]);
+	(void)close(ends[1]);
+	*ready = ends[0];
+}
+
+/* returns: 1: the byte came, 0: no process can write it any more, -1: nothing within
+ * two seconds. */
+static int read_ready(int ready)
+{
+	struct pollfd p = { .fd = ready, .events = POLLIN };
+	char byte;
+
+	return poll(&p, 1, 2000) == 1 ? (int)read(ready, &byte, 1) : -1;
+}
+
+static void a_start_that_failed_is_not_waited_for_while_a_child_lives(void **state)
+{
+	int ready;
+
+	(void)state;
+	start(&ready);
+	assert_int_equal(read_ready(ready), 1);
+	assert_int_not_equal(atomic_load(&m->proc[PROC_VOTER].pid), 0);
+	assert_int_equal(kill(guardian, SIGKILL), 0);
+	assert_int_equal(waitpid(guardian, NULL, 0), guardian);
+	assert_int_equal(kill(atomic_load(&m->proc[PROC_VOTER].pid), 0), 0);
+	assert_int_equal(read_ready(ready), 0);
+	(void)close(ready);
+}
+
+/* No other process could log it. */
+static void the_guardian_logs_that_the_service_cannot_be_forked(void **state)
+{
+	int ready;
+
+	(void)state;
+	no_service = true;
+	start(&ready);
+	no_service = false;
+	assert_int_equal(read_ready(ready), 1);
+	for (int i = 0; i < 500 && atomic_load(&seen->failed) < 3; i++)
+		pause_ms(10);
+	/* The guardian tries again each second, and logs it once a minute. */
+	assert_in_range(atomic_load(&seen->failed), 3, 10);
+	assert_int_equal(atomic_load(&seen->logged), 1);
+	assert_ptr_equal(strstr(seen->line, "cannot start qarbd-service: "), seen->line);
+	(void)close(ready);
+}
+
+/* returns: the pid of the process that runs the checks, other than before; 0: none came. */
+static pid_t wait_for_checks(pid_t before)
+{
+	for (int i = 0; i < 500; i++) {
+		pid_t pid = atomic_load(&m->proc[PROC_CHECKS].pid);
+
+		if (pid != 0 && pid != before)
+			return pid;
+		pause_ms(10);
+	}
+	return 0;
+}
+
+static void checks_have_a_process_from_their_first_configuration_on(void **state)
+{
+	static struct config config;
+	pid_t first;
+	pid_t second;
+	int ready;
+
+	(void)state;
+	start(&ready);
+	assert_int_equal(read_ready(ready), 1);
+	assert_int_equal(atomic_load(&m->proc[PROC_CHECKS].starts), 0);
+	config.heuristics.count = 1;
+	LATEST_PUT(&m->config, &config);
+	shm_wake(m, PROC_GUARDIAN);
+	first = wait_for_checks(0);
+	assert_int_not_equal(first, 0);
+	assert_int_equal(kill(first, SIGKILL), 0);
+	second = wait_for_checks(first);
+	assert_int_not_equal(second, 0);
+	assert_int_equal(atomic_load(&m->proc[PROC_CHECKS].starts), 2);
+	(void)close(ready);
+}
+
+/* corosync 3.1 writes its answer to the connection, also if that is gone, and may crash. */
+static void a_voter_that_registers_is_not_killed(void **state)
+{
+	int ready;
+
+	(void)state;
+	slow_ring = true;
+	start(&ready);
+	slow_ring = false;
+	assert_int_equal(read_ready(ready), 1);
+	for (int i = 0; i < 500 && atomic_load(&m->registering) == 0; i++)
+		pause_ms(10);
+	assert_int_equal(kill(guardian, SIGTERM), 0);
+	assert_int_equal(waitpid(guardian, NULL, 0), guardian);
+	assert_int_equal(atomic_load(&seen->registered), 1);
+	(void)close(ready);
+}
+
+static const char *chosen_trigger(bool container)
+{
+	int ready;
+
+	in_container = container;
+	start(&ready);
+	in_container = false;
+	assert_int_equal(read_ready(ready), 1);
+	(void)close(ready);
+	return seen->trigger;
+}
+
+static void a_host_opens_the_trigger_of_sysrq(void **state)
+{
+	(void)state;
+	assert_string_equal(chosen_trigger(false), "/proc/sysrq-trigger");
+}
+
+/* The trigger would reboot the host, with all its containers. */
+static void a_container_opens_no_trigger(void **state)
+{
+	(void)state;
+	assert_string_equal(chosen_trigger(true), "none");
+}
+
+static int end_all(void **state)
+{
+	(void)state;
+	atomic_store(&m->ending, 1);
+	(void)kill(guardian, SIGKILL);
+	return 0;
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_teardown(a_start_that_failed_is_not_waited_for_while_a_child_lives,
+					  end_all),
+		cmocka_unit_test_teardown(the_guardian_logs_that_the_service_cannot_be_forked,
+					  end_all),
+		cmocka_unit_test_teardown(checks_have_a_process_from_their_first_configuration_on,
+					  end_all),
+		cmocka_unit_test_teardown(a_host_opens_the_trigger_of_sysrq, end_all),
+		cmocka_unit_test_teardown(a_container_opens_no_trigger, end_all),
+		cmocka_unit_test(a_voter_that_registers_is_not_killed),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
