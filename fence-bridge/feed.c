@@ -24,14 +24,14 @@ static qb_ipcc_connection_t *feed_connection;
 enum rc feed_connect(void)
 {
 	feed_disconnect();
-	switch (dial_open(sizeof(struct feed_answer), FEED_WAIT_MS, &feed_connection)) {
-	case DIAL_DONE:
+	switch (ipc_connect(sizeof(struct feed_answer), FEED_WAIT_MS, &feed_connection)) {
+	case IPC_CONNECT_DONE:
 		return RC_OK;
-	case DIAL_FORBIDDEN:
-	case DIAL_STRANGER:
+	case IPC_CONNECT_FORBIDDEN:
+	case IPC_CONNECT_UNTRUSTED:
 		return RC_REFUSED;
-	case DIAL_SILENT:
-	case DIAL_NOBODY:
+	case IPC_CONNECT_TIMEOUT:
+	case IPC_CONNECT_NO_DAEMON:
 		break;
 	}
 	return RC_AGAIN;

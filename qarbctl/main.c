@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: qarbctl. */
+/* Qarbctl. */
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
@@ -56,7 +56,7 @@ static const struct command_choice main_commands[] = {
 
 int main(int argc, char **argv)
 {
-	if (!standard_take(O_RDONLY))
+	if (!stdfds_fill(O_RDONLY))
 		return COMMAND_FAILED;
 	if (argc > 1 && (strcmp(argv[1], "--version") == 0 || strcmp(argv[1], "-V") == 0)) {
 		(void)printf("qarbctl %s\n", QARB_VERSION);

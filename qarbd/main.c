@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: qarbd. main reads the command line, takes the lock that allows one daemon a node, makes
- * the shared memory and becomes the guardian. Only main exits.
+ * Qarbd. main reads the command line, takes the lock that allows one daemon a node, makes
+ * the shared memory and becomes the supervisor. Only main exits.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -135,9 +135,9 @@ static int main_test(const char *path)
 			     config.policy.dead_ms);
 		config_warn(items, &config, &problems);
 		samedisk_warn(&config, &problems);
-		lostprogram_warn(&config, &problems);
+		missing_program_warn(&config, &problems);
 		config_hook(items, &hook);
-		lostprogram_warn_hook(&hook, &problems);
+		missing_program_warn_hook(&hook, &problems);
 		(void)!sbdfile_warn(NULL, NULL, &config.policy, &problems);
 		nowayout_warn(NULL, &config, &problems);
 		confile_show(stdout, "warning: ", &problems);
@@ -189,8 +189,8 @@ static void main_take_over(struct shm *m)
 {
 	uint64_t since_ms;
 
-	m->ghost_fd = ghost_open(RUN_DIR "/write-failed", clock_now_ms(), &since_ms);
-	if (m->ghost_fd < 0)
+	m->late_write_fd = late_write_open(RUN_DIR "/write-failed", clock_now_ms(), &since_ms);
+	if (m->late_write_fd < 0)
 		(void)fprintf(stderr,
 			      "qarbd: %s: %s: what failed before this start is not known, the "
 			      "first beat waits for late_ms\n",
@@ -208,7 +208,7 @@ int main(int argc, char **argv)
 	int status;
 
 	proc_default_signals();
-	if (!standard_take(O_RDWR))
+	if (!stdfds_fill(O_RDWR))
 		return EXIT_FAILURE;
 	if (!main_options(argc, argv, &o, &status))
 		return status;
@@ -226,7 +226,7 @@ int main(int argc, char **argv)
 		if (status >= 0)
 			return status;
 	}
-	if (lock_name_guardian(RUN_DIR) != RC_OK)
+	if (lock_name_supervisor(RUN_DIR) != RC_OK)
 		return EXIT_FAILURE;
 	proc_init(argc, argv);
 	proc_name("qarbd");
@@ -243,7 +243,7 @@ int main(int argc, char **argv)
 	m->life_fd = ends[0];
 	if (!o.foreground)
 		main_detach();
-	status = guardian_run(m, ends[1], ready_fd);
-	lock_unname_guardian(RUN_DIR);
+	status = supervisor_run(m, ends[1], ready_fd);
+	lock_unname_supervisor(RUN_DIR);
 	return status;
 }

@@ -16,21 +16,21 @@ static enum rc daemon_fail(enum rc rc, const char *text, char *error, size_t siz
 	return rc;
 }
 
-static enum rc daemon_unconnected(enum dial why, char *error, size_t size)
+static enum rc daemon_unconnected(enum ipc_connect_result why, char *error, size_t size)
 {
 	switch (why) {
-	case DIAL_FORBIDDEN:
+	case IPC_CONNECT_FORBIDDEN:
 		return daemon_fail(RC_REFUSED, "qarbd permits it to root and hacluster", error,
 				   size);
-	case DIAL_STRANGER:
+	case IPC_CONNECT_UNTRUSTED:
 		return daemon_fail(RC_REFUSED,
 				   "the name of qarbd's IPC is held by a process that is not "
 				   "root's: not trusted",
 				   error, size);
-	case DIAL_SILENT:
+	case IPC_CONNECT_TIMEOUT:
 		return daemon_fail(RC_TIMEOUT, "qarbd on this node does not answer", error, size);
-	case DIAL_DONE:
-	case DIAL_NOBODY:
+	case IPC_CONNECT_DONE:
+	case IPC_CONNECT_NO_DAEMON:
 		break;
 	}
 	return daemon_fail(RC_GONE, "qarbd does not run on this node", error, size);
@@ -38,11 +38,11 @@ static enum rc daemon_unconnected(enum dial why, char *error, size_t size)
 
 static enum rc daemon_ask(const struct ipc_request *q, char *error, size_t size)
 {
-	struct asked a = ask_daemon(q, DAEMON_WAIT_MS, &daemon_response);
+	struct asked a = ipc_request_send(q, DAEMON_WAIT_MS, &daemon_response);
 	enum rc rc = daemon_response.rc;
 
 	error[0] = 0;
-	if (a.dial != DIAL_DONE)
+	if (a.dial != IPC_CONNECT_DONE)
 		return daemon_unconnected(a.dial, error, size);
 	if (a.error != 0)
 		return daemon_fail(RC_TIMEOUT, "qarbd on this node does not answer", error, size);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * base: CHECK() is for bugs, never for bad input.  It stays on in release builds: a process that
- * has lost its own invariants must not go on voting.  The guardian restarts it.
+ * has lost its own invariants must not go on voting.  The supervisor restarts it.
  */
 #ifndef QARB_BASE_CHECK_H
 #define QARB_BASE_CHECK_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * command: how a program reads its command line, reports errors and ends.
+ * How a program reads its command line, reports errors and ends.
  *
  * A command describes its options in a table, which says where each value goes.  Every error is one
  * line on standard error that begins with the program's name.

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * command: one description of an answer, written as JSON (RFC 8259) or as XML, so that the two
+ * One description of an answer, written as JSON (RFC 8259) or as XML, so that the two
  * cannot differ.
  *
  * An object's plain values are JSON members or XML attributes; they come before the objects and

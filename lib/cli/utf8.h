@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* command: UTF-8 (RFC 3629). */
+/* UTF-8 (RFC 3629). */
 #ifndef QARB_CLI_UTF8_H
 #define QARB_CLI_UTF8_H
 

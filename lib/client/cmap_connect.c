@@ -5,19 +5,19 @@
 
 #include "client/peer.h"
 
-static const char mapdial_name[] = "cmap";
+static const char cmap_connect_name[] = "cmap";
 
-enum rc mapdial_open(uint64_t *handle)
+enum rc cmap_connect(uint64_t *handle)
 {
 	/* Check this first: the library waits for ever for a listener that does not answer. */
-	enum rc rc = peer_name_check(mapdial_name);
+	enum rc rc = peer_name_check(cmap_connect_name);
 	int fd = -1;
 
 	if (rc != RC_OK)
 		return rc;
 	if (cmap_initialize(handle) != CS_OK)
 		return RC_GONE;
-	rc = cmap_fd_get(*handle, &fd) == CS_OK ? peer_check(fd, mapdial_name) : RC_GONE;
+	rc = cmap_fd_get(*handle, &fd) == CS_OK ? peer_check(fd, cmap_connect_name) : RC_GONE;
 	if (rc != RC_OK)
 		(void)cmap_finalize(*handle);
 	return rc == RC_AGAIN ? RC_GONE : rc;

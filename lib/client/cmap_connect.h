@@ -11,6 +11,6 @@
 /* out: handle, a cmap_handle_t, for cmap_finalize(); undefined unless RC_OK.
  * returns: RC_OK | RC_REFUSED: another user's process listens in the place of corosync | RC_GONE:
  * no corosync answers. */
-RC_MUST_CHECK enum rc mapdial_open(uint64_t *handle);
+RC_MUST_CHECK enum rc cmap_connect(uint64_t *handle);
 
 #endif

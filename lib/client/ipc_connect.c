@@ -11,7 +11,7 @@
 
 /* libqb cannot free a connection that is not complete. Continuing it on a socket without data
  * frees it. */
-static void dial_abandon(qb_ipcc_connection_t *c, int fd)
+static void ipc_connect_abandon(qb_ipcc_connection_t *c, int fd)
 {
 	int nothing = socket(AF_UNIX, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 
@@ -21,42 +21,42 @@ static void dial_abandon(qb_ipcc_connection_t *c, int fd)
 		(void)close(nothing);
 }
 
-static enum dial dial_why(int error)
+static enum ipc_connect_result ipc_connect_why(int error)
 {
 	switch (error) {
 	case EACCES:
 	case EPERM:
-		return DIAL_FORBIDDEN;
+		return IPC_CONNECT_FORBIDDEN;
 	case ETIMEDOUT:
-		return DIAL_SILENT;
+		return IPC_CONNECT_TIMEOUT;
 	default:
-		return DIAL_NOBODY;
+		return IPC_CONNECT_NO_DAEMON;
 	}
 }
 
 /* If the service process hangs, the kernel accepts the connection, and libqb would wait for ever.
  * Also check who has bound the name, because any user can. */
-enum dial dial_open(size_t size, int wait_ms, struct qb_ipcc_connection **c)
+enum ipc_connect_result ipc_connect(size_t size, int wait_ms, struct qb_ipcc_connection **c)
 {
 	struct pollfd p = { .fd = -1, .events = POLLIN };
-	enum dial stopped = DIAL_DONE;
+	enum ipc_connect_result stopped = IPC_CONNECT_DONE;
 	int error;
 
 	*c = qb_ipcc_connect_async("qarb", size, &p.fd);
 	if (*c == NULL)
-		return dial_why(errno);
+		return ipc_connect_why(errno);
 	if (!peer_trusted(p.fd))
-		stopped = DIAL_STRANGER;
+		stopped = IPC_CONNECT_UNTRUSTED;
 	else if (poll(&p, 1, wait_ms) != 1)
-		stopped = DIAL_SILENT;
-	if (stopped != DIAL_DONE) {
-		dial_abandon(*c, p.fd);
+		stopped = IPC_CONNECT_TIMEOUT;
+	if (stopped != IPC_CONNECT_DONE) {
+		ipc_connect_abandon(*c, p.fd);
 		*c = NULL;
 		return stopped;
 	}
 	error = -qb_ipcc_connect_continue(*c); /* which frees it when it fails */
 	if (error == 0)
-		return DIAL_DONE;
+		return IPC_CONNECT_DONE;
 	*c = NULL;
-	return dial_why(error);
+	return ipc_connect_why(error);
 }

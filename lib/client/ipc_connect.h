@@ -12,16 +12,17 @@
 
 struct qb_ipcc_connection;
 
-enum dial {
-	DIAL_DONE,
-	DIAL_FORBIDDEN, /* the daemon does not permit it to this user */
-	DIAL_STRANGER,	/* another user has taken the name: not trusted, nothing was sent */
-	DIAL_SILENT,	/* it accepts connections and does not answer */
-	DIAL_NOBODY,	/* it does not run, or its connection failed */
+enum ipc_connect_result {
+	IPC_CONNECT_DONE,
+	IPC_CONNECT_FORBIDDEN, /* the daemon does not permit it to this user */
+	IPC_CONNECT_UNTRUSTED, /* another user has taken the name: not trusted, nothing was sent */
+	IPC_CONNECT_TIMEOUT,   /* it accepts connections and does not answer */
+	IPC_CONNECT_NO_DAEMON, /* it does not run, or its connection failed */
 };
 
 /* in: size, of the largest answer, libqb's header included; wait_ms, how long at most.
- * out: c, the caller's to disconnect on DIAL_DONE; NULL else. */
-RC_MUST_CHECK enum dial dial_open(size_t size, int wait_ms, struct qb_ipcc_connection **c);
+ * out: c, the caller's to disconnect on IPC_CONNECT_DONE; NULL else. */
+RC_MUST_CHECK enum ipc_connect_result ipc_connect(size_t size, int wait_ms,
+						  struct qb_ipcc_connection **c);
 
 #endif

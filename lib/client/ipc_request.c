@@ -41,14 +41,14 @@ static int ask_once(qb_ipcc_connection_t *c, const struct ipc_request *q, int wa
 	return 0;
 }
 
-struct asked ask_daemon(const struct ipc_request *q, int wait_ms, struct ipc_response *r)
+struct asked ipc_request_send(const struct ipc_request *q, int wait_ms, struct ipc_response *r)
 {
 	struct ipc_request again = *q;
 	struct asked a = { .rc = RC_BADVERSION };
 	qb_ipcc_connection_t *c;
 
-	a.dial = dial_open(sizeof(struct ask_answer), wait_ms, &c);
-	if (a.dial != DIAL_DONE)
+	a.dial = ipc_connect(sizeof(struct ask_answer), wait_ms, &c);
+	if (a.dial != IPC_CONNECT_DONE)
 		return a;
 	a.error = ask_once(c, q, wait_ms, r, &a.rc);
 	if (a.error == 0 && a.rc == RC_BADVERSION && r->version < IPCWIRE_VERSION) {

@@ -11,14 +11,14 @@
 #include "wire/ipcwire.h"
 
 struct asked {
-	enum dial dial; /* not DIAL_DONE: nobody was asked */
-	int error;	/* errno, not 0: no answer came */
+	enum ipc_connect_result dial; /* not IPC_CONNECT_DONE: nobody was asked */
+	int error;		      /* errno, not 0: no answer came */
 	/* RC_OK: the answer was understood, whatever it says | RC_BADVERSION: the daemon has no
 	 * such request, or none of our versions | any other: the answer is not valid. */
 	enum rc rc;
 };
 
 /* in: wait_ms, how long at most for the connection, and for each answer.  out: r, on RC_OK. */
-struct asked ask_daemon(const struct ipc_request *q, int wait_ms, struct ipc_response *r);
+struct asked ipc_request_send(const struct ipc_request *q, int wait_ms, struct ipc_response *r);
 
 #endif

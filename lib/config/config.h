@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: turns flat keys into a checked and complete struct config. The keys are those of cmap,
+ * Turns flat keys into a checked and complete struct config. The keys are those of cmap,
  * or those of corosync.conf with its sections joined by dots. Pure: confile.c and confmap.c
  * read the keys.
  */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: the keys about arbiters. */
+/* The keys about arbiters. */
 #include <stdio.h>
 #include <string.h>
 

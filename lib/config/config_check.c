@@ -191,7 +191,7 @@ void config_check_times(const struct policy *y, struct config_problems *problems
 		config_problem(problems,
 			       QARB "evict_after_ms = %u: allowed is %llu (the takeover time) or "
 				    "more: until then the node may still have a vote",
-			       y->evict_after_ms, (unsigned long long)timing_x_ms(&t));
+			       y->evict_after_ms, (unsigned long long)timing_takeover_ms(&t));
 		break;
 	case TIMING_LATE_RANGE:
 		config_problem(problems,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: the parts of config.c that check: which keys exist, and which times are safe. */
+/* The parts of config.c that check: which keys exist, and which times are safe. */
 #ifndef QARB_CONFIG_CONFIG_CHECK_H
 #define QARB_CONFIG_CONFIG_CHECK_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: the keys about evictions and about what a node does to itself. */
+/* The keys about evictions and about what a node does to itself. */
 #include <stdio.h>
 #include <string.h>
 
@@ -32,7 +32,7 @@ static void config_take_self_fence(struct config_parser *p)
 		good = good && word < SELF_FENCE_MAX;
 		if (!good)
 			break;
-		c->self_fence[c->self_fence_count++] = (enum self_fence)word;
+		c->self_fence[c->self_fence_count++] = (enum self_fence_method)word;
 		at += length;
 	}
 	if (!good || c->self_fence_count == 0)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: the keys about heuristics, checks of what a node needs to be useful. */
+/* The keys about heuristics, checks of what a node needs to be useful. */
 #include <stdio.h>
 #include <string.h>
 

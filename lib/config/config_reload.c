@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: which changes of the configuration a running daemon can take. Pure, like config.c. */
+/* Which changes of the configuration a running daemon can take. Pure, like config.c. */
 #include <string.h>
 
 #include "config/config.h"

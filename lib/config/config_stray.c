@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: keys of a quorum device that no program reads: misspelt, of another device, or
+/* Keys of a quorum device that no program reads: misspelt, of another device, or
  * misplaced. */
 #include <ctype.h>
 #include <stdio.h>

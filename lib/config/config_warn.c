@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: warns of settings that are valid but not recommended. */
+/* Warns of settings that are valid but not recommended. */
 #include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
@@ -196,7 +196,7 @@ static uint64_t warn_decided_ms(const struct policy *y)
 {
 	struct timings t = timing_of(y);
 
-	return timing_x_ms(&t) + 2 * (uint64_t)y->interval_ms;
+	return timing_takeover_ms(&t) + 2 * (uint64_t)y->interval_ms;
 }
 
 /* votequorum's default times are much longer than an arbiter needs.
@@ -237,7 +237,7 @@ static bool warn_of_late_vote(const struct policy *y, struct config_problems *w)
 {
 	struct policy plain = *y;
 	struct timings t = timing_of(y);
-	unsigned long long x = timing_x_ms(&t);
+	unsigned long long x = timing_takeover_ms(&t);
 	unsigned long long decided = warn_decided_ms(y);
 	unsigned long long kept = timing_quorum_kept_ms(y);
 	const char *harm = x > kept ? "loses" : "can lose";
@@ -281,7 +281,7 @@ bool config_warn_quorum(const struct policy *y, struct config_problems *warnings
 		return true;
 	/* With the suggested times, the takeover time is 1.7 tokens, and 0.7 with the shortest
 	 * consensus. */
-	if (y->token_ms <= timing_x_ms(&t) * 3 / 2 || y->dead_ms == DEAD_MS_MAX)
+	if (y->token_ms <= timing_takeover_ms(&t) * 3 / 2 || y->dead_ms == DEAD_MS_MAX)
 		return false;
 	config_problem(
 		warnings,
@@ -296,7 +296,7 @@ static void warn_of_times(const struct config_items *items, const struct config 
 			  struct config_problems *w)
 {
 	struct timings t = timing_of(&c->policy);
-	unsigned long long x = timing_x_ms(&t);
+	unsigned long long x = timing_takeover_ms(&t);
 	unsigned long long detection = timing_detection_ms(&c->policy);
 
 	if (x > detection && warn_of_missing_times(items, &c->policy, x, w))

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: corosync.conf as a file, for programs that run where corosync does not: its sections
+ * Corosync.conf as a file, for programs that run where corosync does not: its sections
  * joined by dots, as corosync itself puts them into cmap.  Nodes are numbered in the order of the
  * file.
  */

@@ -9,9 +9,9 @@
 #include "sys/argwords.h"
 #include "config/config_check.h"
 
-static bool lostprogram_found(const char *program)
+static bool missing_program_found(const char *program)
 {
-	const char *at = LOSTPROGRAM_PATH;
+	const char *at = MISSING_PROGRAM_PATH;
 
 	if (program[0] == '/')
 		return access(program, X_OK) == 0;
@@ -27,7 +27,7 @@ static bool lostprogram_found(const char *program)
 	return false;
 }
 
-void lostprogram_warn(const struct config *c, struct config_problems *warnings)
+void missing_program_warn(const struct config *c, struct config_problems *warnings)
 {
 	for (uint32_t i = 0; i < c->heuristics.count; i++) {
 		const struct check_config *k = &c->heuristics.check[i];
@@ -35,7 +35,7 @@ void lostprogram_warn(const struct config *c, struct config_problems *warnings)
 		char *word[ARGWORDS_MAX + 1];
 
 		if (k->shell || argwords_split(k->program, room, sizeof(room), word) != NULL ||
-		    lostprogram_found(word[0]))
+		    missing_program_found(word[0]))
 			continue;
 		config_problem(warnings,
 			       QARB "heuristics.%s.program = %s: cannot be run on this node: the "
@@ -44,14 +44,14 @@ void lostprogram_warn(const struct config *c, struct config_problems *warnings)
 	}
 }
 
-void lostprogram_warn_hook(const struct config_hook *hook, struct config_problems *warnings)
+void missing_program_warn_hook(const struct config_hook *hook, struct config_problems *warnings)
 {
 	char room[CHECK_PROGRAM_SIZE];
 	char *word[ARGWORDS_MAX + 1];
 
 	if (hook->program[0] == 0 ||
 	    argwords_split(hook->program, room, sizeof(room), word) != NULL ||
-	    lostprogram_found(word[0]))
+	    missing_program_found(word[0]))
 		return;
 	config_problem(warnings,
 		       QARB "on_arbiter = %s: cannot be run on this node: nothing happens here "

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: programs of checks that are missing on this node. */
+/* Programs of checks that are missing on this node. */
 #ifndef QARB_CONFIG_MISSING_PROGRAM_H
 #define QARB_CONFIG_MISSING_PROGRAM_H
 
 #include "config/config.h"
 
 /* The folders that are searched for a program without a path. */
-#define LOSTPROGRAM_PATH "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+#define MISSING_PROGRAM_PATH "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 /* out: warnings, with one more line for each check whose program cannot be run here. */
-void lostprogram_warn(const struct config *c, struct config_problems *warnings);
+void missing_program_warn(const struct config *c, struct config_problems *warnings);
 
 /* The same for the program that is run when an arbiter is lost. */
-void lostprogram_warn_hook(const struct config_hook *hook, struct config_problems *warnings);
+void missing_program_warn_hook(const struct config_hook *hook, struct config_problems *warnings);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: watchdogs that cannot be disarmed once they are armed, because of their driver's
+/* Watchdogs that cannot be disarmed once they are armed, because of their driver's
  * option nowayout. */
 #ifndef QARB_CONFIG_NOWAYOUT_H
 #define QARB_CONFIG_NOWAYOUT_H

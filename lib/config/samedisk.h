@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: checks whether this node has the disks of a configuration, and each only once. */
+/* Checks whether this node has the disks of a configuration, and each only once. */
 #ifndef QARB_CONFIG_SAMEDISK_H
 #define QARB_CONFIG_SAMEDISK_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: the settings of sbd. Its watchdog must allow enough time for the arbiter's decision. */
+/* The settings of sbd. Its watchdog must allow enough time for the arbiter's decision. */
 #ifndef QARB_CONFIG_SBDFILE_H
 #define QARB_CONFIG_SBDFILE_H
 

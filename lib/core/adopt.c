@@ -76,13 +76,13 @@ static struct timings in_force(struct step *st, const struct timings *old)
 	a->times.due_ms = 0;
 	if (a->round.own.cast == CAST_NONE)
 		return t;
-	a->times.due_ms = st->now_ms + timing_x_ms(old);
-	times_old_d(st, old->d_ms);
+	a->times.due_ms = st->now_ms + timing_takeover_ms(old);
+	times_old_d(st, old->counted_ms);
 	return times_longest(&t, old);
 }
 
 /* in: block, the newest of the own slot; best, the highest value; NULL: there is none. */
-static void adopt(struct step *st, const struct slot *block, const struct value *best)
+static void adopt(struct step *st, const struct slot *block, const struct agreed_state *best)
 {
 	struct arb *a = st->a;
 	struct slot *own = &a->round.own;
@@ -175,7 +175,7 @@ static bool watch(struct step *st, struct arbiter *s, const struct event_io *io,
 	    (newest->state == SLOT_LEAVING && newest->cast == CAST_NONE))
 		return false;
 	return round_look_ms(st, io->start_ms) <
-	       s->watched_since_ms + timing_x_ms(&newest->timings);
+	       s->watched_since_ms + timing_takeover_ms(&newest->timings);
 }
 
 /* Does the newest accepted map give the slot to another node, and is it newer than `own`? Only a
@@ -200,7 +200,7 @@ static bool was_given_away(const struct arb *a, const struct event_io *io, const
 static bool not_given_yet(struct arb *a, const struct event_io *io, const struct slot *newest)
 {
 	uint64_t used = slot_map_used(&a->map);
-	struct value agreed;
+	struct agreed_state agreed;
 
 	if (!slots_unwritten(a, &a->map, newest, a->own_slot) && !was_given_away(a, io, newest))
 		return false;
@@ -333,7 +333,7 @@ static void forget_earlier_reads(struct arb *a, const struct arbiter *s)
 /* With several arbiters the newest map counts, even if it has no slot for this node. If it has more
  * slots, the other arbiters must show these as well. */
 static void learn_map(struct step *st, const struct arbiter *s, const struct event_io *io,
-		      const struct scan *scan)
+		      const struct read_summary *scan)
 {
 	struct arb *a = st->a;
 	uint64_t before = slot_map_used(&a->map);
@@ -349,7 +349,7 @@ static void learn_map(struct step *st, const struct arbiter *s, const struct eve
 }
 
 void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
-		const struct scan *scan)
+		const struct read_summary *scan)
 {
 	struct arb *a = st->a;
 	const struct slot_map *map = arbiter_map(a, io, scan);

@@ -18,7 +18,7 @@
 
 #include "core/core.h"
 
-static struct members nodes_of(const struct value *v)
+static struct members nodes_of(const struct agreed_state *v)
 {
 	struct members m = { 0 };
 
@@ -38,7 +38,7 @@ static bool only_of(const struct members *all, const struct members *m)
 }
 
 /* Is view a later ring of exactly the nodes that v decides for? */
-static bool decides_for(const struct value *v, const struct view *view)
+static bool decides_for(const struct agreed_state *v, const struct view *view)
 {
 	struct members nodes;
 
@@ -49,7 +49,7 @@ static bool decides_for(const struct value *v, const struct view *view)
 	       (!RULE(ahead_is_for_the_whole_set) && only_of(&nodes, &view->members));
 }
 
-bool ahead_names(const struct value *v, uint8_t slot_index, const struct view *view,
+bool ahead_names(const struct agreed_state *v, uint8_t slot_index, const struct view *view,
 		 uint64_t host_life)
 {
 	return (v->grant.set & slot_bit(slot_index)) != 0 && host_life != 0 &&
@@ -83,7 +83,7 @@ static bool others_stopped(const struct step *st, uint64_t set)
 
 	for (uint8_t i = slot_first(others); i < NODES_MAX; i = slot_next(others, i)) {
 		const struct peer *p = &a->peer[i];
-		uint64_t stopped_ms = p->first_end_ms + peer_x_ms(st, i);
+		uint64_t stopped_ms = p->first_end_ms + peer_takeover_ms(st, i);
 
 		if (!p->read)
 			return false;
@@ -101,7 +101,7 @@ static bool others_stopped(const struct step *st, uint64_t set)
 static void propose(struct step *st, uint64_t set, uint64_t pending, enum ahead ahead)
 {
 	struct arb *a = st->a;
-	struct value v = a->round.own.value;
+	struct agreed_state v = a->round.own.value;
 
 	if (st->early)
 		return;
@@ -119,7 +119,7 @@ static void propose(struct step *st, uint64_t set, uint64_t pending, enum ahead 
 bool ahead_run(struct step *st, const struct contender *own)
 {
 	struct arb *a = st->a;
-	const struct value *v = &a->round.own.value;
+	const struct agreed_state *v = &a->round.own.value;
 	const struct grant *g = &v->grant;
 	uint64_t left = own->set & g->set;
 	uint64_t gone = value_named(v) & ~left;
@@ -166,7 +166,7 @@ static bool on_their_way(const struct arb *a, uint64_t rest)
 bool ahead_arrives(struct step *st, const struct choice *c)
 {
 	struct arb *a = st->a;
-	const struct value *v = &a->round.own.value;
+	const struct agreed_state *v = &a->round.own.value;
 
 	if (v->grant.ahead != AHEAD_ON)
 		return false;
@@ -228,7 +228,7 @@ void ahead_round(struct arb *a)
 bool ahead_enters(const struct step *st)
 {
 	const struct arb *a = st->a;
-	const struct value *best = register_highest(a);
+	const struct agreed_state *best = register_highest(a);
 
 	return ready(st) && best != NULL &&
 	       ahead_names(&a->reg.accepted, a->own_slot, &a->view, a->host_life) &&

@@ -121,7 +121,7 @@ bool step_own_state(struct arb *a)
 	uint32_t watchdog_ms = times_watchdog_ms(a, own);
 	uint32_t weight = own_weight(a);
 	uint32_t hints = (uint32_t)a->evictor.facts.unable | cold_hint(a);
-	bool registered = selfact_registered(a);
+	bool registered = self_policy_registered(a);
 	bool news = own->registered != registered || own->fit != a->fit || own->score != a->score ||
 		    own->score_max != a->score_max || own->weight != weight ||
 		    own->watchdog_ms != watchdog_ms || own->hints != hints;
@@ -298,7 +298,7 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	if (step_own_state(a))
 		round_now(&st);
 	vote_run(&st);
-	selfact_run(&st);
+	self_policy_run(&st);
 	evict_run(&st);
 	hello_run(&st);
 	cast_clear(&st);

@@ -157,24 +157,24 @@ struct peer {
 /* ---- register.c: the value on which all nodes agree ---- */
 
 /* The highest of everything that one complete round showed. */
-struct scan {
+struct read_summary {
 	uint64_t start_ms;
 	struct ballot mbal;
 	uint8_t mbal_slot;
-	struct number bal;
+	struct proposal_id bal;
 	uint8_t bal_slot;
-	struct number seen;
+	struct proposal_id seen;
 };
 
 struct agreement {
 	/* with one arbiter: a value that one read showed, until a second read confirms it
 	 * (Accept) */
 	bool candidate_valid;
-	struct number candidate_bal;
-	struct value candidate;
+	struct proposal_id candidate_bal;
+	struct agreed_state candidate;
 	bool accepted_valid;
-	struct number accepted_bal;
-	struct value accepted;
+	struct proposal_id accepted_bal;
+	struct agreed_state accepted;
 	uint64_t accept_ms;  /* when the accepted grant's number became known */
 	struct grant newest; /* the last accepted grant that names any node */
 	struct grant older;  /* the last one of the ring before that */
@@ -208,7 +208,7 @@ struct leader {
 	enum wait_kind waiting;
 	uint64_t waiting_slots;
 	uint64_t waiting_until_ms;
-	struct number
+	struct proposal_id
 		proposed_number; /* of the grant that `proposed` led to; none: not proposed yet */
 	struct decision_status proposed;
 };
@@ -226,7 +226,7 @@ struct casting {
 	uint64_t stop_ms;	/* when casting was stopped: only a round that began later counts */
 	uint64_t hold_until_ms; /* end of the hold of the votes that the grant allowed; 0: none */
 	bool view_visible;	/* a complete round wrote the present view */
-	struct number view_bal; /* highest bal in the read of that round */
+	struct proposal_id view_bal; /* highest bal in the read of that round */
 };
 
 /* ---- times.c, outage.c: the times that the own slot publishes ---- */
@@ -244,7 +244,8 @@ struct times {
 	bool wait; /* longer times are configured; they are used when the slot has published them */
 	uint64_t due_ms;      /* the slot may stop publishing the earlier, longer times then */
 	struct timings shown; /* the shortest since the last complete round */
-	uint64_t old_d_ms;    /* a longer counted time: votequorum's timer may be armed with it */
+	uint64_t
+		old_counted_ms; /* a longer counted time: votequorum's timer may be armed with it */
 	uint64_t old_d_until_ms;
 };
 
@@ -287,7 +288,7 @@ struct vote {
 	uint64_t restart_hold_ms;
 };
 
-/* ---- evict.c, gate.c, poison.c, selfact.c ---- */
+/* ---- evict.c, gate.c, poison.c, self_policy.c ---- */
 
 /* One eviction, from the order to its end; kept for status until its target's next incarnation. */
 struct eviction {
@@ -377,13 +378,13 @@ struct arb {
 	/* the slots: any visit may change the map, but peer and scan wait for a complete round */
 	struct disk_facts facts; /* the header of one arbiter of the set */
 	uint8_t own_slot;
-	uint8_t watched_slot;	/* adopt.c: own_slot at the last read, also after a close */
-	struct number map_bal;	/* of the value that holds the map below */
-	struct slot_map map;	/* of the highest value ever read */
-	struct arbiter_set set; /* of that value; count 0: one arbiter, or no value is known */
-	bool agreed;		/* some node is known to have accepted a value */
+	uint8_t watched_slot;	    /* adopt.c: own_slot at the last read, also after a close */
+	struct proposal_id map_bal; /* of the value that holds the map below */
+	struct slot_map map;	    /* of the highest value ever read */
+	struct arbiter_set set;	    /* of that value; count 0: one arbiter, or no value is known */
+	bool agreed;		    /* some node is known to have accepted a value */
 	struct peer peer[NODES_MAX];
-	struct scan scan;
+	struct read_summary scan;
 	struct agreement reg;
 	struct leader leader;
 	struct decision_status decision; /* the last one, for status */

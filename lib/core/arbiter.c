@@ -200,7 +200,7 @@ static void read_again(struct step *st, struct arbiter *s, bool first)
 /* S5: was the disk rolled back, or does it not behave as assumed? Then a slot shows an older block
  * than this arbiter already showed, or a `seen` is above the highest bal. */
 static uint8_t rolled_back(const struct arb *a, const struct arbiter *s, const struct event_io *io,
-			   uint64_t used, const struct scan *scan)
+			   uint64_t used, const struct read_summary *scan)
 {
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
 		const struct shown *before = &s->shown[i];
@@ -255,7 +255,7 @@ static bool go_on_without(struct step *st, struct arbiter *s, uint64_t bad,
 }
 
 const struct slot_map *arbiter_map(const struct arb *a, const struct event_io *io,
-				   const struct scan *scan)
+				   const struct read_summary *scan)
 {
 	if (scan->bal_slot != SLOT_NONE &&
 	    (!round_several(a) || number_compare(&scan->bal, &a->map_bal) > 0))
@@ -297,7 +297,7 @@ static enum belonging judge_arbiter(const struct arb *a, const struct arbiter *s
 /* Does this arbiter belong to the set that the highest value names? If not, it is taken out of use.
  * If that is not known yet, it is read again later. */
 static bool arbiter_belongs(struct step *st, struct arbiter *s, const struct event_io *io,
-			    const struct scan *scan)
+			    const struct read_summary *scan)
 {
 	const struct arb *a = st->a;
 	const struct arbiter_set *set = &a->set;
@@ -394,7 +394,7 @@ static bool still_ours(struct step *st, struct arbiter *s, const struct event_io
 }
 
 /* A look may be the first read that shows an agreed value, or slots that were added. */
-static void look_learns(struct arb *a, const struct event_io *io, const struct scan *scan)
+static void look_learns(struct arb *a, const struct event_io *io, const struct read_summary *scan)
 {
 	if (round_needs_all(a) || (round_several(a) && RULE(a_look_learns_the_map)))
 		register_learn(a, io, scan);
@@ -403,7 +403,7 @@ static void look_learns(struct arb *a, const struct event_io *io, const struct s
 /* Both copies of the own slot are corrupt. The full state is still in memory, so the slot can be
  * written again. */
 static void own_corrupt(struct step *st, struct arbiter *s, const struct event_io *io,
-			const struct scan *scan, const struct slot_map *map)
+			const struct read_summary *scan, const struct slot_map *map)
 {
 	const struct arb *a = st->a;
 
@@ -428,7 +428,7 @@ static void own_corrupt(struct step *st, struct arbiter *s, const struct event_i
 
 /* This read has passed all checks that concern one arbiter alone. */
 static void visited(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used,
-		    const struct scan *scan)
+		    const struct read_summary *scan)
 {
 	struct event_io good = *io;
 
@@ -453,7 +453,7 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 	struct arb *a = st->a;
 	const struct slot_read *own;
 	const struct slot_map *map;
-	struct scan scan;
+	struct read_summary scan;
 	uint64_t used, shown;
 	uint8_t bad;
 

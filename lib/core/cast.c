@@ -18,7 +18,7 @@ static bool may_hold(const struct step *st)
 	       a->round.own.state == SLOT_RUNNING;
 }
 
-static bool names_me(const struct step *st, const struct value *v)
+static bool names_me(const struct step *st, const struct agreed_state *v)
 {
 	const struct arb *a = st->a;
 
@@ -91,7 +91,7 @@ static void extend(struct step *st)
 static void start(struct step *st)
 {
 	struct arb *a = st->a;
-	const struct number *number = &a->reg.accepted.grant.number;
+	const struct proposal_id *number = &a->reg.accepted.grant.number;
 
 	/* No node casts by a grant that still waits for another node to stop. */
 	if (a->reg.accepted.pending != 0 && RULE(nobody_casts_a_narrowing))
@@ -127,7 +127,7 @@ static void start(struct step *st)
 
 /* v names the nodes that it grants, or those that a revocation waits for. Is this node missing
  * among them, although it cast by an older grant? */
-static bool leaves_out(const struct arb *a, const struct value *v)
+static bool leaves_out(const struct arb *a, const struct agreed_state *v)
 {
 	uint64_t named = v->grant.set != 0 ? v->grant.set : v->pending;
 
@@ -141,7 +141,7 @@ static bool leaves_out(const struct arb *a, const struct value *v)
  * ring, whether or not the value is agreed on. */
 static bool outlived(const struct arb *a)
 {
-	const struct value *best = register_highest(a);
+	const struct agreed_state *best = register_highest(a);
 
 	if (a->round.own.cast != CAST_GRANT || !RULE(outlived_nodes_stop_at_once))
 		return false;

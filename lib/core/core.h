@@ -21,7 +21,7 @@
  *  - A reason not to lead belongs in election_run(). A leader goes on until register_resign().
  *    Some node must still be able to lead: without a leader no new ring gets the vote.
  *  - A reason not to vote belongs in may_hold() of cast.c and decide() of vote.c. is_loss() of
- *    selfact.c says whether on_loss follows.
+ *    self_policy.c says whether on_loss follows.
  *  - A new field of the slot is set in step_own_state(), and stored by wire/slotwire.c.
  *
  * "Section N" and S1 to S6 are in doc/protocol.md. T1 to T9 are in doc/safety.md.
@@ -31,8 +31,8 @@
  *  voter          the process that passes the answer to votequorum. Each such call is a poll
  *  to cast        votequorum may count a yes of this node
  *  hold           how long a yes may be polled without another complete round
- *  counted time   how long votequorum counts a yes after a poll, `d_ms`
- *  takeover time  how long a silent node may still cast, `x_ms` (model/timing.h)
+ *  counted time   how long votequorum counts a yes after a poll, `counted_ms`
+ *  takeover time  how long a silent node may still cast, `takeover_ms` (model/timing.h)
  *  host life      identifies one run of corosync; an incarnation, one run of the decider
  */
 #ifndef QARB_CORE_CORE_H
@@ -79,9 +79,9 @@ void times_next_block(struct arb *a);
 void times_run(struct step *st);
 struct timings times_longest(const struct timings *a, const struct timings *b);
 /* votequorum's timer may have been armed with this counted time. */
-void times_old_d(struct step *st, uint64_t old_d_ms);
+void times_old_d(struct step *st, uint64_t old_counted_ms);
 /* The counted time to reckon with: the longest that votequorum's timer may be armed with. */
-uint64_t times_d_ms(const struct arb *a);
+uint64_t times_counted_ms(const struct arb *a);
 /* What the own slot is to publish about the watchdog (T7), together with the times in `own`. */
 uint32_t times_watchdog_ms(const struct arb *a, const struct slot *own);
 
@@ -135,7 +135,7 @@ void ahead_round(struct arb *a);
  * ring formed? */
 bool ahead_enters(const struct step *st);
 /* Does v decide ahead that the node of this slot may cast in this view? */
-bool ahead_names(const struct value *v, uint8_t slot_index, const struct view *view,
+bool ahead_names(const struct agreed_state *v, uint8_t slot_index, const struct view *view,
 		 uint64_t host_life);
 /* out: next, the members of the later ring in which a yes may be polled; empty: there is
  * no such ring. */
@@ -171,7 +171,7 @@ void arbiter_note_unverified(struct step *st, struct arbiter *s, const struct ev
 			     uint64_t bad);
 /* The slot map of the highest known value: this read is judged by it. in: scan, of this read. */
 const struct slot_map *arbiter_map(const struct arb *a, const struct event_io *io,
-				   const struct scan *scan);
+				   const struct read_summary *scan);
 
 /* --- round.c: the heartbeat over all arbiters */
 void round_run(struct step *st);
@@ -230,7 +230,7 @@ uint32_t round_common(const struct arb *a);
 /* Arbiters that wait for their next read are read at once. */
 void adopt_read_soon(struct step *st);
 void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
-		const struct scan *scan);
+		const struct read_summary *scan);
 
 /* --- hello.c: is each arbiter the same for all nodes? */
 enum { HELLO_INTERVAL_MS = 1000, HELLO_GAP_MS = 3 * HELLO_INTERVAL_MS };
@@ -266,31 +266,31 @@ bool peer_stopped(const struct slot *s);
 /* The slowest recent round of any live node. */
 uint32_t liveness_beat_ms_max(const struct step *st);
 /* The takeover time of the node in slot i, by the times that its own slot publishes. */
-uint64_t peer_x_ms(const struct step *st, uint8_t i);
+uint64_t peer_takeover_ms(const struct step *st, uint8_t i);
 
 /* --- register.c: ballots */
 /* Find the highest mbal, bal and seen among the slots of mask in one read. */
-void register_scan(const struct event_io *io, uint64_t mask, struct scan *scan);
+void register_scan(const struct event_io *io, uint64_t mask, struct read_summary *scan);
 /* The same of a complete round, into a->scan: of each slot the newest block that any arbiter
  * showed.
  */
 void register_scan_round(struct arb *a, const struct event_io *io, uint64_t used);
 /* Learn from the highest known value which node has which slot, and which arbiters belong
  * together. */
-void register_learn(struct arb *a, const struct event_io *io, const struct scan *scan);
+void register_learn(struct arb *a, const struct event_io *io, const struct read_summary *scan);
 /* The value that a->scan found, before that read is in a->peer; NULL: there is none. */
-const struct value *register_value(const struct arb *a, const struct event_io *io);
+const struct agreed_state *register_value(const struct arb *a, const struct event_io *io);
 /* Take one complete round: accept a value, commit a proposal, or be deposed. */
 void register_read(struct step *st);
 void register_lead(struct step *st);
 void register_resign(struct step *st);
-void register_propose(struct step *st, const struct value *v);
+void register_propose(struct step *st, const struct agreed_state *v);
 /* The highest value of the last complete round, agreed on or not; NULL: there is none. */
-const struct value *register_highest(const struct arb *a);
+const struct agreed_state *register_highest(const struct arb *a);
 
 /* This node has no slot of its own yet: is the highest value agreed on? With one arbiter this
  * remembers the value, and the next read confirms it.  out: value, on true. */
-bool register_agreed(struct arb *a, const struct event_io *io, struct value *value);
+bool register_agreed(struct arb *a, const struct event_io *io, struct agreed_state *value);
 
 /* --- slots.c: which node has which slot */
 /* Has the owner of slot i, by map, never written it?  in: s, what the slot shows. */
@@ -355,7 +355,7 @@ void grant_run(struct step *st);
 /* Grant the ring of w to all nodes that report it. */
 void grant_give(struct step *st, const struct choice *c, const struct contender *w);
 /* The number of what this leader proposes next. */
-struct number grant_next_number(const struct arb *a);
+struct proposal_id grant_next_number(const struct arb *a);
 /* Has every node of set certainly stopped casting by grants older than this leader's value? */
 bool grant_all_stopped(const struct step *st, uint64_t set);
 /* The own ring changed. If it is already clear that the grant must be revoked, revoke it in the
@@ -376,7 +376,7 @@ void without_availability(const struct step *st, uint64_t old, struct contender 
 void why_propose(const struct step *st, const struct choice *c, const struct contender *w,
 		 const struct contender *best, enum decision_kind kind);
 /* A grant is about to be accepted. */
-void why_accept(const struct step *st, const struct value *v);
+void why_accept(const struct step *st, const struct agreed_state *v);
 
 /* --- cast.c: may this node vote by the accepted grant? */
 void cast_round(struct step *st);
@@ -436,13 +436,13 @@ void poison_write(struct step *st, uint32_t node_id, uint64_t incarnation);
 void poison_expire(struct step *st);
 void poison_status(const struct arb *a, struct evict_status *s);
 
-/* --- selfact.c: the node that is poisoned or loses its vote */
+/* --- self_policy.c: the node that is poisoned or loses its vote */
 /* A complete read was taken: does it contain the own poison? */
-void selfact_read(struct step *st);
+void self_policy_read(struct step *st);
 /* Is the own slot to say that the device is registered? With several arbiters a poisoned node
  * denies that, so that no leader grants it the vote. */
-bool selfact_registered(const struct arb *a);
-void selfact_run(struct step *st);
+bool self_policy_registered(const struct arb *a);
+void self_policy_run(struct step *st);
 
 /* --- vote.c: the own vote */
 void vote_run(struct step *st);

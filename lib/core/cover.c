@@ -23,8 +23,9 @@ uint32_t cover_ms(const struct arb *a)
 
 uint32_t cover_lacking_ms(const struct arb *a)
 {
-	uint32_t d_ms = timing_of(&a->wanted).d_ms + queued_ms(a);
-	bool published = a->times.shown.d_ms >= d_ms && a->round.written.timings.d_ms >= d_ms;
+	uint32_t counted_ms = timing_of(&a->wanted).counted_ms + queued_ms(a);
+	bool published = a->times.shown.counted_ms >= counted_ms &&
+			 a->round.written.timings.counted_ms >= counted_ms;
 
 	return (a->cover.wanted && published) || !RULE(a_queued_yes_is_waited_for) ? 0
 										   : queued_ms(a);
@@ -38,7 +39,7 @@ bool cover_doubts(const struct step *st, const struct event_poll *p)
 	uint64_t yes_ms = later(a->vote.yes_ended_ms, a->start_ms);
 
 	return p->turning_on && RULE(an_unconfirmed_yes_may_return) &&
-	       st->now_ms < yes_ms + times_d_ms(a) + queued_ms(a);
+	       st->now_ms < yes_ms + times_counted_ms(a) + queued_ms(a);
 }
 
 void cover_poll_done(struct step *st, const struct event_poll *p)

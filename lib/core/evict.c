@@ -39,7 +39,7 @@ static void watch_defiance(struct step *st, uint8_t i)
 	if (!a->reg.accepted_valid || g->set == 0 || (g->set & slot_bit(i)) != 0 ||
 	    s->state != SLOT_RUNNING || s->cast != CAST_GRANT ||
 	    number_compare(&s->cast_number, &g->number) >= 0 ||
-	    st->now_ms < since_ms + peer_x_ms(st, i)) {
+	    st->now_ms < since_ms + peer_takeover_ms(st, i)) {
 		p->defy_incarnation = 0;
 		return;
 	}

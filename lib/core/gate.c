@@ -124,8 +124,8 @@ static void survey_slot(const struct step *st, uint8_t i, struct target *t)
 	const struct arb *a = st->a;
 	const struct policy *policy = &a->policy;
 	const struct peer *p = &a->peer[i];
-	uint64_t x_ms = peer_x_ms(st, i);
-	uint64_t need_ms = later(policy->evict_after_ms, x_ms);
+	uint64_t takeover_ms = peer_takeover_ms(st, i);
+	uint64_t need_ms = later(policy->evict_after_ms, takeover_ms);
 	uint64_t silent_ms = p->heard_ms;
 
 	/* A node that only pauses is a member until totem gives it up, and then Pacemaker fences
@@ -141,7 +141,7 @@ static void survey_slot(const struct step *st, uint8_t i, struct target *t)
 	/* A member may have restarted between two rings of the same nodes. Before its silence
 	 * counts, it gets the time to take over its slot, which may be its takeover time. */
 	if (written_ms(p) < a->view_ms && RULE(members_have_time_to_start))
-		silent_ms = later(silent_ms, a->view_ms + x_ms + policy->dead_ms);
+		silent_ms = later(silent_ms, a->view_ms + takeover_ms + policy->dead_ms);
 	/* heard_ms leaves out the time in which this node did not read: that silence
 	 * proves nothing. */
 	if (st->now_ms >= silent_ms + need_ms) {

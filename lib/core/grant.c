@@ -7,9 +7,9 @@
 
 #include "core/core.h"
 
-struct number grant_next_number(const struct arb *a)
+struct proposal_id grant_next_number(const struct arb *a)
 {
-	struct number n = a->round.own.bal;
+	struct proposal_id n = a->round.own.bal;
 
 	n.k++;
 	return n;
@@ -31,7 +31,8 @@ static bool stopped(const struct step *st, uint8_t i)
 	if (p->slot.cast == CAST_GRANT &&
 	    number_compare(&p->slot.cast_number, &a->round.own.value.grant.number) >= 0)
 		return true;
-	return RULE(silence_ends_a_vote) && a->scan.start_ms >= p->first_end_ms + peer_x_ms(st, i);
+	return RULE(silence_ends_a_vote) &&
+	       a->scan.start_ms >= p->first_end_ms + peer_takeover_ms(st, i);
 }
 
 /* returns: the slots of set that may still cast; wait_until_ms: when the takeover time of the last
@@ -48,7 +49,7 @@ static uint64_t may_cast(const struct step *st, uint64_t set, uint64_t *wait_unt
 		left |= slot_bit(i);
 		if (a->peer[i].read)
 			*wait_until_ms = later(*wait_until_ms,
-					       a->peer[i].first_end_ms + peer_x_ms(st, i));
+					       a->peer[i].first_end_ms + peer_takeover_ms(st, i));
 	}
 	return left;
 }
@@ -74,7 +75,7 @@ static void propose_grant(struct step *st, const struct contender *w, uint64_t s
 			  uint64_t reports)
 {
 	struct arb *a = st->a;
-	struct value v = a->round.own.value;
+	struct agreed_state v = a->round.own.value;
 	const struct grant *old = &a->round.own.value.grant;
 
 	if (st->early)
@@ -107,7 +108,7 @@ void grant_give(struct step *st, const struct choice *c, const struct contender 
 static void propose_revocation(struct step *st, const struct contender *heir)
 {
 	struct arb *a = st->a;
-	struct value v = a->round.own.value;
+	struct agreed_state v = a->round.own.value;
 
 	v.pending = value_named(&v);
 	v.grant.ahead = AHEAD_NONE;
@@ -406,7 +407,7 @@ static void stuck(struct step *st)
 	const struct policy *p = &a->policy;
 	uint64_t used = slot_map_used(&a->map);
 	uint64_t patience_ms = later(3 * (uint64_t)p->settle_ms,
-				     timing_x_ms(&a->round.own.timings) + p->dead_ms +
+				     timing_takeover_ms(&a->round.own.timings) + p->dead_ms +
 					     p->settle_ms);
 
 	if (a->leader.stuck_since_ms == 0)

@@ -36,7 +36,7 @@ static void match(struct step *st, struct arbiter *s, struct shown *w, uint64_t 
 	}
 	/* A read that began before the oldest unconfirmed hello need not show its block. */
 	if (!s->not_shared && read_ms >= w->hello_since_ms &&
-	    st->now_ms >= w->hello_since_ms + timing_x_ms(&st->a->round.own.timings))
+	    st->now_ms >= w->hello_since_ms + timing_takeover_ms(&st->a->round.own.timings))
 		not_shared(st, s, w->node_id);
 }
 

@@ -39,7 +39,7 @@ bool peer_poisoned(const struct arb *a, const struct slot *s)
 }
 
 /* With several arbiters an order may stand on a minority, where its target never reads it. So there
- * the target itself says that it is poisoned (selfact_registered). */
+ * the target itself says that it is poisoned (self_policy_registered). */
 bool peer_available(const struct arb *a, uint8_t i)
 {
 	const struct slot *s = &a->peer[i].slot;
@@ -69,22 +69,22 @@ bool peer_stopped(const struct slot *s)
 	       (s->cast == CAST_NONE && (s->state == SLOT_LEAVING || no_ring));
 }
 
-uint64_t peer_x_ms(const struct step *st, uint8_t i)
+uint64_t peer_takeover_ms(const struct step *st, uint8_t i)
 {
 	const struct arb *a = st->a;
 	struct timings t = a->peer[i].slot.timings;
 
-	if (t.hold_ms == 0 && t.d_ms == 0)
+	if (t.hold_ms == 0 && t.counted_ms == 0)
 		t = a->facts.timings;
-	if (t.hold_ms == 0 && t.d_ms == 0)
+	if (t.hold_ms == 0 && t.counted_ms == 0)
 		t = timing_of(&a->policy);
 	if (!RULE(x_covers_sync_timeout))
-		t.d_ms -= (uint32_t)earlier(t.d_ms, a->policy.sync_timeout_ms);
+		t.counted_ms -= (uint32_t)earlier(t.counted_ms, a->policy.sync_timeout_ms);
 	if (!RULE(x_is_that_of_the_silent_node))
 		t = timing_of(&a->policy);
 	if (!RULE(x_covers_the_hold))
 		t.hold_ms = 0;
-	return RULE(x_is_whole) ? timing_x_ms(&t) : timing_x_ms(&t) / 2;
+	return RULE(x_is_whole) ? timing_takeover_ms(&t) : timing_takeover_ms(&t) / 2;
 }
 
 uint32_t liveness_beat_ms_max(const struct step *st)

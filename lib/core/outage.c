@@ -51,7 +51,7 @@ static bool nobody_else(const struct step *st)
 			return false;
 		if (peer_stopped(&p->slot))
 			continue;
-		if (st->now_ms < p->first_end_ms + peer_x_ms(st, i))
+		if (st->now_ms < p->first_end_ms + peer_takeover_ms(st, i))
 			return false;
 	}
 	return true;
@@ -66,7 +66,8 @@ static void recall_long(struct step *st)
 	vote_recall(st, &a->outage.recall);
 	/* If the voter reports nothing, the slot publishes the long hold until its takeover
 	 * time is over. */
-	a->times.due_ms = later(a->times.due_ms, st->now_ms + timing_x_ms(&a->round.own.timings));
+	a->times.due_ms = later(a->times.due_ms,
+				st->now_ms + timing_takeover_ms(&a->round.own.timings));
 	if (!RULE(a_short_hold_is_heard_first))
 		a->outage.recall.open = false;
 }

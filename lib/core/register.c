@@ -7,7 +7,7 @@
 
 #include "core/core.h"
 
-static void scan_begin(struct scan *scan, uint64_t start_ms)
+static void scan_begin(struct read_summary *scan, uint64_t start_ms)
 {
 	memset(scan, 0, sizeof(*scan));
 	scan->mbal_slot = SLOT_NONE;
@@ -15,7 +15,7 @@ static void scan_begin(struct scan *scan, uint64_t start_ms)
 	scan->start_ms = start_ms;
 }
 
-static void scan_slot(struct scan *scan, const struct slot *s, uint8_t i)
+static void scan_slot(struct read_summary *scan, const struct slot *s, uint8_t i)
 {
 	if (ballot_compare(&s->mbal, &scan->mbal) > 0) {
 		scan->mbal = s->mbal;
@@ -29,7 +29,7 @@ static void scan_slot(struct scan *scan, const struct slot *s, uint8_t i)
 		scan->seen = s->seen;
 }
 
-void register_scan(const struct event_io *io, uint64_t mask, struct scan *scan)
+void register_scan(const struct event_io *io, uint64_t mask, struct read_summary *scan)
 {
 	scan_begin(scan, io->start_ms);
 	for (uint8_t i = slot_first(mask); i < NODES_MAX; i = slot_next(mask, i)) {
@@ -47,9 +47,9 @@ void register_scan_round(struct arb *a, const struct event_io *io, uint64_t used
 		scan_slot(&a->scan, round_shows(a, io, i), i);
 }
 
-void register_learn(struct arb *a, const struct event_io *io, const struct scan *scan)
+void register_learn(struct arb *a, const struct event_io *io, const struct read_summary *scan)
 {
-	const struct value *v;
+	const struct agreed_state *v;
 
 	a->agreed = a->agreed || !number_none(&scan->seen);
 	if (scan->bal_slot == SLOT_NONE || number_compare(&scan->bal, &a->map_bal) <= 0)
@@ -60,13 +60,13 @@ void register_learn(struct arb *a, const struct event_io *io, const struct scan 
 	a->set = v->set;
 }
 
-const struct value *register_highest(const struct arb *a)
+const struct agreed_state *register_highest(const struct arb *a)
 {
 	return a->scan.bal_slot == SLOT_NONE ? NULL : &a->peer[a->scan.bal_slot].slot.value;
 }
 
 /* Does v grant the same ring as before, and no additional node? */
-static bool within(const struct value *before, const struct value *v)
+static bool within(const struct agreed_state *before, const struct agreed_state *v)
 {
 	const struct grant *old = &before->grant;
 
@@ -76,7 +76,8 @@ static bool within(const struct value *before, const struct value *v)
 }
 
 /* in: before, the value accepted last. */
-static void note_value(struct step *st, const struct value *before, const struct value *v)
+static void note_value(struct step *st, const struct agreed_state *before,
+		       const struct agreed_state *v)
 {
 	const uint64_t facts[4] = { v->grant.number.ballot.counter, v->grant.number.k,
 				    v->grant.set != 0 ? v->grant.set : v->pending,
@@ -99,7 +100,7 @@ static void remember_grant(struct arb *a, const struct grant *g)
 	a->reg.newest = *g;
 }
 
-static void accept(struct step *st, const struct number *bal, const struct value *v)
+static void accept(struct step *st, const struct proposal_id *bal, const struct agreed_state *v)
 {
 	struct arb *a = st->a;
 
@@ -131,7 +132,7 @@ static void accept(struct step *st, const struct number *bal, const struct value
 static void accept_second(struct step *st)
 {
 	struct arb *a = st->a;
-	const struct value *best = register_highest(a);
+	const struct agreed_state *best = register_highest(a);
 	struct agreement *r = &a->reg;
 
 	if (r->candidate_valid && ballot_compare(&a->scan.mbal, &r->candidate_bal.ballot) <= 0)
@@ -158,7 +159,7 @@ static void accept_copy(struct step *st)
 	struct arb *a = st->a;
 	struct slot *own = &a->round.own;
 	const struct slot *written = &a->round.written;
-	const struct value *best = register_highest(a);
+	const struct agreed_state *best = register_highest(a);
 
 	if (a->leader.phase != LEAD_NONE)
 		return;
@@ -175,15 +176,15 @@ static void accept_copy(struct step *st)
 	round_now(st);
 }
 
-const struct value *register_value(const struct arb *a, const struct event_io *io)
+const struct agreed_state *register_value(const struct arb *a, const struct event_io *io)
 {
 	return a->scan.bal_slot == SLOT_NONE ? NULL : &round_shows(a, io, a->scan.bal_slot)->value;
 }
 
-bool register_agreed(struct arb *a, const struct event_io *io, struct value *value)
+bool register_agreed(struct arb *a, const struct event_io *io, struct agreed_state *value)
 {
 	struct agreement *r = &a->reg;
-	const struct value *best = register_value(a, io);
+	const struct agreed_state *best = register_value(a, io);
 
 	if (best == NULL)
 		return false;
@@ -234,7 +235,7 @@ void register_lead(struct step *st)
 	round_now(st);
 }
 
-void register_propose(struct step *st, const struct value *v)
+void register_propose(struct step *st, const struct agreed_state *v)
 {
 	struct arb *a = st->a;
 
@@ -259,9 +260,9 @@ static bool same_slots(const struct arb *a)
 static void commit_current(struct step *st)
 {
 	struct arb *a = st->a;
-	const struct value *best = register_highest(a);
-	struct value *v = &a->round.own.value;
-	struct number bal = { a->round.own.leading, 1 };
+	const struct agreed_state *best = register_highest(a);
+	struct agreed_state *v = &a->round.own.value;
+	struct proposal_id bal = { a->round.own.leading, 1 };
 
 	if (best == NULL && !same_slots(a)) {
 		step_note(st, NOTE_SLOTS_DIFFER, 0, 0);

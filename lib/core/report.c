@@ -23,7 +23,7 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 	struct timings t = p->slot.timings.hold_ms != 0 ? p->slot.timings : a->facts.timings;
 
 	s->node_id = a->map.node_id[i];
-	s->x_ms = timing_x_ms(&t);
+	s->takeover_ms = timing_takeover_ms(&t);
 	if (!p->read || p->slot.node_id != s->node_id)
 		return;
 	s->state = p->slot.state;
@@ -44,7 +44,7 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 	s->cast = p->slot.cast;
 	s->watchdog_armed = p->slot.watchdog_armed;
 	s->watchdog_ms = p->slot.watchdog_ms;
-	/* A poisoned node denies its device (selfact_registered), which is not missing. */
+	/* A poisoned node denies its device (self_policy_registered), which is not missing. */
 	s->registered = p->slot.registered || (round_several(a) && peer_poisoned(a, &p->slot));
 	s->fit = p->slot.fit;
 	s->score = p->slot.score;

@@ -141,9 +141,9 @@ static bool must_look(const struct step *st)
 	if (!r->ready || !RULE(a_silent_node_looks_first))
 		return false;
 	/* The other nodes go by the times that they have seen in the slot. */
-	return silent_ms > timing_x_ms(&r->own.timings) ||
-	       silent_ms > timing_x_ms(&r->written.timings) ||
-	       (r->complete_begin_ms != 0 && silent_ms > timing_x_ms(&st->a->times.shown));
+	return silent_ms > timing_takeover_ms(&r->own.timings) ||
+	       silent_ms > timing_takeover_ms(&r->written.timings) ||
+	       (r->complete_begin_ms != 0 && silent_ms > timing_takeover_ms(&st->a->times.shown));
 }
 
 /* Must the open round be given up? One that writes makes way for a look that is due. A look that
@@ -306,7 +306,7 @@ static void begin(struct step *st)
 	}
 	r->number++;
 	next = r->own;
-	next.timings.d_ms += cover_ms(a);
+	next.timings.counted_ms += cover_ms(a);
 	/* A round that made way for a look goes on with its block and its age, unless there is
 	 * news. Otherwise a node that can write only to a minority would never be silent. */
 	if (looked && r->claimed && memcmp(&next, &r->written, sizeof(next)) == 0 &&
@@ -491,7 +491,7 @@ static void complete(struct step *st, const struct event_io *io, uint64_t used)
 		grant_run(st); /* as leader: which nodes may vote */
 		slots_run(st); /* as leader: which node has which slot */
 	}
-	selfact_read(st); /* must this node go? */
+	self_policy_read(st); /* must this node go? */
 	/* cast_round() needs gives_way as of this round. */
 	fitness_run(st);
 	cast_round(st); /* may this node vote? */

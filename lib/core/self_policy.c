@@ -13,7 +13,7 @@ static void act(struct step *st, enum self_act what)
 		step_action(st, ACTION_SELF)->u.self = what;
 }
 
-void selfact_read(struct step *st)
+void self_policy_read(struct step *st)
 {
 	struct arb *a = st->a;
 	uint64_t used = slot_map_used(&a->map);
@@ -38,7 +38,7 @@ void selfact_read(struct step *st)
 	}
 }
 
-bool selfact_registered(const struct arb *a)
+bool self_policy_registered(const struct arb *a)
 {
 	return a->registered && !(a->evictor.poisoned && round_several(a));
 }
@@ -59,7 +59,7 @@ static bool is_loss(enum vote_reason reason)
 	case REASON_STARTING:
 	case REASON_LEAVING:
 	case REASON_POISONED:
-	case REASON_UNFIT: /* see selfact_fitness() */
+	case REASON_UNFIT: /* see self_policy_fitness() */
 	case REASON_COLD_START:
 	case REASON_UNDECIDED:
 	case REASON_GRANTED:
@@ -72,7 +72,7 @@ static bool is_loss(enum vote_reason reason)
 /* This node was fit, is not any more, and other nodes are: on_loss applies, too. If all nodes have
  * the same failure, such as a router that reboots, each of them notices it at its own time. So wait
  * for the others first. */
-static void selfact_fitness(struct step *st)
+static void self_policy_fitness(struct step *st)
 {
 	struct arb *a = st->a;
 	struct evictor *v = &a->evictor;
@@ -87,7 +87,7 @@ static void selfact_fitness(struct step *st)
 	act(st, a->policy.on_loss);
 }
 
-void selfact_run(struct step *st)
+void self_policy_run(struct step *st)
 {
 	struct arb *a = st->a;
 	struct evictor *v = &a->evictor;
@@ -98,7 +98,7 @@ void selfact_run(struct step *st)
 		v->lost_ms = 0;
 		return;
 	}
-	selfact_fitness(st);
+	self_policy_fitness(st);
 	if (a->vote.publication.answer == ANSWER_YES) {
 		v->held_vote = v->held_vote || a->vote.reason == REASON_GRANTED;
 		v->lost_ms = 0;

@@ -41,14 +41,15 @@ bool slots_unwritten(const struct arb *a, const struct slot_map *map, const stru
 static bool abandoned(const struct step *st, const struct slot_map *map, uint8_t i)
 {
 	const struct arb *a = st->a;
-	const struct value *v = &a->round.own.value;
+	const struct agreed_state *v = &a->round.own.value;
 	const struct peer *p = &a->peer[i];
 
 	if (i == a->own_slot || listed(st->a, map->node_id[i]) || !p->read || p->alive)
 		return false;
 	if ((value_named(v) & slot_bit(i)) != 0 && RULE(holders_keep_their_slots))
 		return false;
-	return a->scan.start_ms >= p->first_end_ms + later(peer_x_ms(st, i), a->wanted.late_ms);
+	return a->scan.start_ms >=
+	       p->first_end_ms + later(peer_takeover_ms(st, i), a->wanted.late_ms);
 }
 
 /* The lowest slot that was never used, else the one abandoned for the longest time. */
@@ -87,8 +88,8 @@ void slots_run(struct step *st)
 {
 	struct arb *a = st->a;
 	const struct nodelist *nodes = &a->nodes;
-	const struct value *own = &a->round.own.value;
-	struct value v;
+	const struct agreed_state *own = &a->round.own.value;
+	struct agreed_state v;
 	uint32_t without = 0;
 	bool news = false;
 

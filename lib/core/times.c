@@ -23,14 +23,15 @@ static uint32_t shorter(uint32_t a, uint32_t b)
 /* Is every time of a at least as long as that of b? */
 static bool covers(const struct timings *a, const struct timings *b)
 {
-	return a->hold_ms >= b->hold_ms && a->poll_ms >= b->poll_ms && a->d_ms >= b->d_ms &&
-	       a->interval_ms >= b->interval_ms;
+	return a->hold_ms >= b->hold_ms && a->poll_ms >= b->poll_ms &&
+	       a->counted_ms >= b->counted_ms && a->interval_ms >= b->interval_ms;
 }
 
 struct timings times_longest(const struct timings *a, const struct timings *b)
 {
 	struct timings t = { longer(a->hold_ms, b->hold_ms), longer(a->poll_ms, b->poll_ms),
-			     longer(a->d_ms, b->d_ms), longer(a->interval_ms, b->interval_ms) };
+			     longer(a->counted_ms, b->counted_ms),
+			     longer(a->interval_ms, b->interval_ms) };
 
 	return t;
 }
@@ -67,7 +68,7 @@ static void publish(struct step *st)
 	a->round.own.timings = times_longest(&before, &wanted);
 	if (!covers(&wanted, &before))
 		a->times.due_ms = later(a->times.due_ms,
-					st->now_ms + timing_x_ms(&a->round.own.timings));
+					st->now_ms + timing_takeover_ms(&a->round.own.timings));
 	if (!RULE(shorter_times_are_published_late))
 		a->round.own.timings = wanted;
 	a->round.own.config_hash = a->wanted.hash;
@@ -87,7 +88,7 @@ void times_config(struct step *st, const struct policy *p)
 {
 	struct arb *a = st->a;
 	struct policy before = a->policy;
-	uint64_t before_d_ms = times_d_ms(a);
+	uint64_t before_counted_ms = times_counted_ms(a);
 
 	if (!a->configured) {
 		take_first(a, p);
@@ -96,7 +97,7 @@ void times_config(struct step *st, const struct policy *p)
 	a->policy = a->wanted = *p;
 	if (RULE(longer_times_are_used_late))
 		use_shorter(&a->policy, &before);
-	times_old_d(st, before_d_ms);
+	times_old_d(st, before_counted_ms);
 	publish(st);
 	if (a->policy.hold_ms < before.hold_ms)
 		outage_hold_shortened(st);
@@ -125,7 +126,7 @@ void times_next_block(struct arb *a)
 		return;
 	shown->hold_ms = shorter(shown->hold_ms, last->hold_ms);
 	shown->poll_ms = shorter(shown->poll_ms, last->poll_ms);
-	shown->d_ms = shorter(shown->d_ms, last->d_ms);
+	shown->counted_ms = shorter(shown->counted_ms, last->counted_ms);
 	shown->interval_ms = shorter(shown->interval_ms, last->interval_ms);
 }
 
@@ -149,21 +150,22 @@ void times_run(struct step *st)
 }
 
 /* votequorum's timer runs to its end with the time that it was armed with. */
-void times_old_d(struct step *st, uint64_t old_d_ms)
+void times_old_d(struct step *st, uint64_t old_counted_ms)
 {
 	struct arb *a = st->a;
 
-	if (old_d_ms <= times_d_ms(a))
+	if (old_counted_ms <= times_counted_ms(a))
 		return;
-	a->times.old_d_ms = old_d_ms;
-	a->times.old_d_until_ms = st->now_ms + old_d_ms + old_d_ms / 50 + 1;
+	a->times.old_counted_ms = old_counted_ms;
+	a->times.old_d_until_ms = st->now_ms + old_counted_ms + old_counted_ms / 50 + 1;
 }
 
-uint64_t times_d_ms(const struct arb *a)
+uint64_t times_counted_ms(const struct arb *a)
 {
-	uint64_t d_ms = (uint64_t)a->wanted.timeout_ms + a->wanted.sync_timeout_ms;
+	uint64_t counted_ms = (uint64_t)a->wanted.timeout_ms + a->wanted.sync_timeout_ms;
 
-	return a->last_ms < a->times.old_d_until_ms ? later(d_ms, a->times.old_d_ms) : d_ms;
+	return a->last_ms < a->times.old_d_until_ms ? later(counted_ms, a->times.old_counted_ms)
+						    : counted_ms;
 }
 
 static uint32_t beyond(uint32_t told, uint32_t wanted)

@@ -33,10 +33,10 @@ bool vote_granted(const struct step *st)
  * until it has. */
 static uint64_t counted_until_ms(const struct arb *a)
 {
-	uint64_t d_ms = times_d_ms(a);
+	uint64_t counted_ms = times_counted_ms(a);
 	uint64_t since_ms = later(later(a->vote.poll_end_ms, a->view_ms), a->start_ms);
 
-	return later(since_ms + d_ms + d_ms / 50 + 1,
+	return later(since_ms + counted_ms + counted_ms / 50 + 1,
 		     RULE(a_poll_under_way_counts) ? a->vote.yes_ended_ms : 0);
 }
 

@@ -117,7 +117,7 @@ void why_propose(const struct step *st, const struct choice *c, const struct con
 	}
 }
 
-void why_accept(const struct step *st, const struct value *v)
+void why_accept(const struct step *st, const struct agreed_state *v)
 {
 	struct arb *a = st->a;
 	const struct grant *g = &v->grant;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: block devices, and regular files in their place (for test clusters). All I/O bypasses the
+ * Block devices, and regular files in their place (for test clusters). All I/O bypasses the
  * page cache and is durable at once (O_DIRECT and O_DSYNC), with buffers of blkdev_buffer(). Every
  * call may block for as long as the device does.
  *

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: a witness behind the functions of blkdev.h, for tools. There is one connection and no
+ * A witness behind the functions of blkdev.h, for tools. There is one connection and no
  * second attempt. Its descriptor is a number that no open file has; blkdev_close() closes it.
  */
 #ifndef QARB_DISK_BLKNET_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: records which disk had a label when this node last used it; a part of blkdev.h. */
+/* Records which disk had a label when this node last used it; a part of blkdev.h. */
 #include <stdio.h>
 #include <string.h>
 

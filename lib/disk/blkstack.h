@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: what a block device is built on. A quorum disk must be one place for all nodes, and must
+ * What a block device is built on. A quorum disk must be one place for all nodes, and must
  * not need quorum itself. Some drivers between the device's name and its storage violate that.
  */
 #ifndef QARB_DISK_BLKSTACK_H

@@ -10,14 +10,14 @@
 #include <unistd.h>
 
 enum {
-	GREETING_WAIT_US = 50000, /* for an answer, before libnbd asks for it again */
-	GREETING_STACK_SIZE = 512 * 1024,
+	HANDSHAKE_WAIT_US = 50000, /* for an answer, before libnbd asks for it again */
+	HANDSHAKE_STACK_SIZE = 512 * 1024,
 };
 
 /* Let reads from the socket wait, or return at once. */
 static bool set_waiting(int fd, bool waiting)
 {
-	struct timeval limit = { 0, waiting ? GREETING_WAIT_US : 0 };
+	struct timeval limit = { 0, waiting ? HANDSHAKE_WAIT_US : 0 };
 	int flags = fcntl(fd, F_GETFL);
 
 	return flags >= 0 &&
@@ -27,7 +27,7 @@ static bool set_waiting(int fd, bool waiting)
 
 static void *greet(void *context)
 {
-	struct greeting *g = context;
+	struct handshake *g = context;
 	const char *text;
 
 	while (nbd_aio_is_ready(g->nbd) != 1 && nbd_poll(g->nbd, -1) >= 0)
@@ -40,7 +40,7 @@ static void *greet(void *context)
 	return NULL;
 }
 
-bool greeting_begin(struct greeting *g, struct nbd_handle *nbd, int done_fd)
+bool handshake_begin(struct handshake *g, struct nbd_handle *nbd, int done_fd)
 {
 	pthread_attr_t attr;
 
@@ -49,7 +49,7 @@ bool greeting_begin(struct greeting *g, struct nbd_handle *nbd, int done_fd)
 	atomic_store(&g->done, false);
 	g->fd = fcntl(nbd_aio_get_fd(nbd), F_DUPFD_CLOEXEC, 0);
 	if (g->fd >= 0 && set_waiting(g->fd, true) && pthread_attr_init(&attr) == 0) {
-		g->begun = pthread_attr_setstacksize(&attr, GREETING_STACK_SIZE) == 0 &&
+		g->begun = pthread_attr_setstacksize(&attr, HANDSHAKE_STACK_SIZE) == 0 &&
 			   pthread_create(&g->thread, &attr, greet, g) == 0;
 		(void)pthread_attr_destroy(&attr);
 	}
@@ -58,7 +58,7 @@ bool greeting_begin(struct greeting *g, struct nbd_handle *nbd, int done_fd)
 	return g->begun;
 }
 
-bool greeting_end(struct greeting *g)
+bool handshake_end(struct handshake *g)
 {
 	bool done = atomic_load(&g->done);
 	bool good;

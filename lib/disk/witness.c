@@ -131,7 +131,7 @@ static bool use_keys(struct nbd_handle *h, const char *folder)
 struct attempt {
 	struct nbd_handle *nbd; /* NULL: it has failed */
 	const char *address;
-	struct greeting greeting; /* begun when the machine at the other end has answered */
+	struct handshake greeting; /* begun when the machine at the other end has answered */
 };
 
 enum { ATTEMPTS_MAX = 2 * WITNESS_ADDRESSES_MAX }; /* the first ones, and those that ask again */
@@ -150,7 +150,7 @@ static void drop(struct nbd_handle *h)
 static void drop_attempt(struct attempt *a)
 {
 	if (a->greeting.begun)
-		(void)greeting_end(&a->greeting);
+		(void)handshake_end(&a->greeting);
 	if (a->nbd != NULL)
 		drop(a->nbd);
 	a->nbd = NULL;
@@ -245,7 +245,7 @@ static void go_on(struct witness *w, const struct witness_asked *asked, struct a
 {
 	if (is_heard(a)) {
 		w->heard = true;
-		if (!greeting_begin(&a->greeting, a->nbd, w->done_fd))
+		if (!handshake_begin(&a->greeting, a->nbd, w->done_fd))
 			fail(w, asked, a, "no thread for the connection");
 	} else if (nbd_poll(a->nbd, 0) < 0 || nbd_aio_is_dead(a->nbd) == 1 ||
 		   nbd_aio_is_closed(a->nbd) == 1) {
@@ -299,7 +299,7 @@ static struct attempt *look(struct witness *w, const struct witness_asked *asked
 		struct attempt *a = &list[i];
 
 		if (a->greeting.begun && atomic_load(&a->greeting.done)) {
-			if (greeting_end(&a->greeting))
+			if (handshake_end(&a->greeting))
 				return a;
 			fail(w, asked, a, a->greeting.why);
 		}

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: a connection to a witness, which serves a quorum disk over the network. Every call ends
+ * A connection to a witness, which serves a quorum disk over the network. Every call ends
  * within the time that it is given.
  */
 #ifndef QARB_DISK_WITNESS_H

@@ -71,7 +71,7 @@ struct arbiter_config {
 };
 
 /* How a node reboots itself. The methods are tried in the configured order. */
-enum self_fence { SELF_FENCE_SYSRQ = 0, SELF_FENCE_REBOOT, SELF_FENCE_MAX };
+enum self_fence_method { SELF_FENCE_SYSRQ = 0, SELF_FENCE_REBOOT, SELF_FENCE_MAX };
 
 enum scheduler { SCHEDULER_RR = 0, SCHEDULER_FIFO, SCHEDULER_OTHER };
 
@@ -85,9 +85,9 @@ struct config {
 	uint32_t device_votes; /* 0: not given */
 	enum scheduler scheduler;
 	uint32_t priority;
-	/* how this node stops or reboots itself; only the guardian uses this */
+	/* how this node stops or reboots itself; only the supervisor uses this */
 	uint32_t self_fence_count;
-	enum self_fence self_fence[SELF_FENCE_MAX];
+	enum self_fence_method self_fence[SELF_FENCE_MAX];
 	uint32_t stop_timeout_ms;
 	char watchdog[256]; /* device; empty: none */
 	struct heuristics heuristics;

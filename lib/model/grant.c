@@ -12,7 +12,7 @@ int ballot_compare(const struct ballot *a, const struct ballot *b)
 	return 0;
 }
 
-int number_compare(const struct number *a, const struct number *b)
+int number_compare(const struct proposal_id *a, const struct proposal_id *b)
 {
 	int order = ballot_compare(&a->ballot, &b->ballot);
 
@@ -28,7 +28,7 @@ bool ballot_none(const struct ballot *b)
 	return b->counter == 0 && b->node_id == 0;
 }
 
-bool number_none(const struct number *n)
+bool number_none(const struct proposal_id *n)
 {
 	return ballot_none(&n->ballot) && n->k == 0;
 }

@@ -15,7 +15,7 @@ struct ballot {
 };
 
 /* The k-th change proposed under a ballot.  Ordered lexicographically. */
-struct number {
+struct proposal_id {
 	struct ballot ballot;
 	uint64_t k;
 };
@@ -31,7 +31,7 @@ enum ahead {
  * a ring is a revocation in favour of that ring: the members of the ring wait in silence, and all
  * other nodes stop voting at once. */
 struct grant {
-	struct number number; /* that first proposed it */
+	struct proposal_id number; /* that first proposed it */
 	struct ring_id ring;
 	struct members members; /* of that ring */
 	uint64_t set;		/* slots whose nodes may cast */
@@ -48,7 +48,7 @@ struct arbiter_set {
 	uint8_t uuid[ARBITERS_MAX][UUID_SIZE];
 };
 
-struct value {
+struct agreed_state {
 	struct grant grant;
 	uint64_t pending; /* slots whose nodes may still cast an older grant */
 	struct slot_map map;
@@ -57,17 +57,17 @@ struct value {
 
 /* returns: the slots for which v has host lives: those that it grants, and those of the grant
  * that it ended. */
-static inline uint64_t value_named(const struct value *v)
+static inline uint64_t value_named(const struct agreed_state *v)
 {
 	return v->grant.set | v->pending;
 }
 
 /* returns: <0, 0, >0 as a is below, equal to, above b. */
 int ballot_compare(const struct ballot *a, const struct ballot *b);
-int number_compare(const struct number *a, const struct number *b);
+int number_compare(const struct proposal_id *a, const struct proposal_id *b);
 bool arbiter_set_has(const struct arbiter_set *set, const uint8_t uuid[UUID_SIZE]);
 bool ballot_none(const struct ballot *b);
-bool number_none(const struct number *n);
+bool number_none(const struct proposal_id *n);
 /* returns: whether g names the node of this slot, as of its ring, member list and host life. */
 bool grant_names(const struct grant *g, uint8_t slot_index, const struct view *view,
 		 uint64_t host_life);

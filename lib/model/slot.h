@@ -29,7 +29,7 @@ enum cast_kind {
 struct timings {
 	uint32_t hold_ms;
 	uint32_t poll_ms;
-	uint32_t d_ms; /* quorum.device.timeout + quorum.device.sync_timeout */
+	uint32_t counted_ms; /* quorum.device.timeout + quorum.device.sync_timeout */
 	uint32_t interval_ms;
 };
 
@@ -69,14 +69,14 @@ struct slot {
 	bool watchdog_armed;
 	uint32_t watchdog_ms;
 	/* register */
-	struct ballot mbal;    /* the highest with which this node tried to lead */
-	struct ballot leading; /* none: does not lead */
-	struct number bal;     /* of the value below */
-	struct value value;
-	struct number seen; /* highest accepted */
+	struct ballot mbal;	/* the highest with which this node tried to lead */
+	struct ballot leading;	/* none: does not lead */
+	struct proposal_id bal; /* of the value below */
+	struct agreed_state value;
+	struct proposal_id seen; /* highest accepted */
 	/* casting */
 	enum cast_kind cast;
-	struct number cast_number;
+	struct proposal_id cast_number;
 	struct block_order order; /* with several arbiters; with one: all 0 */
 	uint32_t reads;		  /* what the writer knows beyond format 1 */
 	uint32_t hints;		  /* for the choice of a ring; older releases write 0 */

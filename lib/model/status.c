@@ -17,7 +17,7 @@ static bool shows_silence(const struct disk_status *d, uint32_t node_id)
 	const struct peer_status *p = disk_status_peer(d, node_id);
 
 	return p != NULL && p->silent_ms != UINT64_MAX && d->beat_age_ms <= p->silent_ms &&
-	       p->silent_ms - d->beat_age_ms >= p->x_ms;
+	       p->silent_ms - d->beat_age_ms >= p->takeover_ms;
 }
 
 bool arb_status_gone(const struct arb_status *s, uint32_t node_id)

@@ -105,9 +105,9 @@ struct peer_status {
 	bool classified;
 	bool same_view; /* reports the own ring */
 	uint64_t incarnation;
-	uint64_t host_life; /* of its corosync; 0: unknown */
-	uint64_t silent_ms; /* since its slot last changed; UINT64_MAX: not read here */
-	uint64_t x_ms;	    /* its takeover time */
+	uint64_t host_life;   /* of its corosync; 0: unknown */
+	uint64_t silent_ms;   /* since its slot last changed; UINT64_MAX: not read here */
+	uint64_t takeover_ms; /* its takeover time */
 	struct ring_id ring;
 	uint32_t weight;
 	enum cast_kind cast;
@@ -129,8 +129,8 @@ struct disk_status {
 	uint64_t beat_age_ms;	 /* since the start of the last complete visit; UINT64_MAX: none */
 	uint32_t leader_node_id; /* 0: none known */
 	bool leading;
-	struct value accepted;
-	struct number accepted_bal;
+	struct agreed_state accepted;
+	struct proposal_id accepted_bal;
 	bool casting;		/* this node may cast because of the grant */
 	uint64_t hold_until_ms; /* 0: no hold */
 	uint32_t hold_ms; /* in use: how long a vote lasts after the start of a complete round */

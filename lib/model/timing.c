@@ -25,7 +25,7 @@ uint32_t timing_evict_base_ms(const struct policy *p)
 {
 	struct timings t = timing_of(p);
 
-	return greater(10 * p->dead_ms, (uint32_t)timing_x_ms(&t));
+	return greater(10 * p->dead_ms, (uint32_t)timing_takeover_ms(&t));
 }
 
 static void timing_derive_others(struct policy *p)
@@ -105,7 +105,7 @@ struct timings timing_of(const struct policy *p)
 
 	t.hold_ms = p->hold_ms;
 	t.poll_ms = p->poll_ms;
-	t.d_ms = p->timeout_ms + p->sync_timeout_ms;
+	t.counted_ms = p->timeout_ms + p->sync_timeout_ms;
 	t.interval_ms = p->interval_ms;
 	return t;
 }
@@ -115,9 +115,9 @@ uint64_t timing_clocks_ms(uint64_t ms)
 	return (ms * 1021 + 999) / 1000;
 }
 
-uint64_t timing_x_ms(const struct timings *t)
+uint64_t timing_takeover_ms(const struct timings *t)
 {
-	uint64_t sum = (uint64_t)t->hold_ms + t->poll_ms + t->d_ms;
+	uint64_t sum = (uint64_t)t->hold_ms + t->poll_ms + t->counted_ms;
 
 	/* T1. The interval covers the granularity of rounds and timers on both sides. */
 	return timing_clocks_ms(sum) + t->interval_ms;
@@ -182,7 +182,7 @@ enum timing_problem timing_check(const struct policy *p)
 	if (p->late_ms < p->hold_ms)
 		return TIMING_LATE_RANGE;
 	t = timing_of(p);
-	if (p->evict_after_ms < timing_x_ms(&t))
+	if (p->evict_after_ms < timing_takeover_ms(&t))
 		return TIMING_EVICT_RANGE;
 	return TIMING_OK;
 }

@@ -43,7 +43,7 @@ uint64_t timing_clocks_ms(uint64_t ms);
 /* The takeover time: 1.021 (hold + poll time + counted time) + interval, rounded up. If a slot
  * shows the same block as a read that ended at least that long ago, its node is
  * certainly not casting. */
-uint64_t timing_x_ms(const struct timings *t);
+uint64_t timing_takeover_ms(const struct timings *t);
 
 /* A node feeds its watchdog while its last complete round is younger than a hold. So a node
  * whose watchdog has this timeout is dead when its slot was silent for 1.021 (timeout +

@@ -5,7 +5,7 @@
 
 #include "base/mutant.h"
 
-bool lease_name_valid(const char *name)
+bool weight_name_valid(const char *name)
 {
 	size_t n = 0;
 
@@ -15,14 +15,14 @@ bool lease_name_valid(const char *name)
 	return n > 0 && n < NAME_SIZE;
 }
 
-static void lease_remove(struct leases *t, uint32_t at)
+static void weight_table_remove(struct weight_table *t, uint32_t at)
 {
 	t->count--;
 	memmove(&t->lease[at], &t->lease[at + 1], (t->count - at) * sizeof(t->lease[0]));
 	memset(&t->lease[t->count], 0, sizeof(t->lease[0]));
 }
 
-static uint32_t lease_find(const struct leases *t, const char *name)
+static uint32_t weight_table_find(const struct weight_table *t, const char *name)
 {
 	uint32_t i = 0;
 
@@ -31,21 +31,21 @@ static uint32_t lease_find(const struct leases *t, const char *name)
 	return i;
 }
 
-enum rc lease_set(struct leases *t, const char *name, uint32_t weight, uint32_t lease_ms,
-		  uint64_t now_ms)
+enum rc weight_table_set(struct weight_table *t, const char *name, uint32_t weight,
+			 uint32_t lease_ms, uint64_t now_ms)
 {
-	struct lease gone;
-	struct lease *l;
+	struct weight_entry gone;
+	struct weight_entry *l;
 	uint32_t at;
 
-	if (!lease_name_valid(name) ||
-	    (lease_ms != 0 && (lease_ms < LEASE_MS_MIN || lease_ms > LEASE_MS_MAX)))
+	if (!weight_name_valid(name) ||
+	    (lease_ms != 0 && (lease_ms < WEIGHT_TTL_MS_MIN || lease_ms > WEIGHT_TTL_MS_MAX)))
 		return RC_BADVALUE;
 	/* An expired lease must not take the place of a new one. */
-	while (lease_lapse(t, now_ms, &gone))
+	while (weight_table_expire(t, now_ms, &gone))
 		;
-	at = lease_find(t, name);
-	if (at == LEASES_MAX)
+	at = weight_table_find(t, name);
+	if (at == WEIGHTS_MAX)
 		return RC_TOOSMALL;
 	l = &t->lease[at];
 	if (at == t->count) {
@@ -57,29 +57,29 @@ enum rc lease_set(struct leases *t, const char *name, uint32_t weight, uint32_t 
 	return RC_OK;
 }
 
-bool lease_clear(struct leases *t, const char *name)
+bool weight_table_clear(struct weight_table *t, const char *name)
 {
-	uint32_t at = lease_find(t, name);
+	uint32_t at = weight_table_find(t, name);
 
 	if (at == t->count)
 		return false;
-	lease_remove(t, at);
+	weight_table_remove(t, at);
 	return true;
 }
 
-bool lease_lapse(struct leases *t, uint64_t now_ms, struct lease *gone)
+bool weight_table_expire(struct weight_table *t, uint64_t now_ms, struct weight_entry *gone)
 {
 	for (uint32_t i = 0; i < t->count; i++) {
 		if (t->lease[i].until_ms > now_ms)
 			continue;
 		*gone = t->lease[i];
-		lease_remove(t, i);
+		weight_table_remove(t, i);
 		return true;
 	}
 	return false;
 }
 
-uint32_t lease_sum(const struct leases *t, uint64_t now_ms)
+uint32_t weight_table_sum(const struct weight_table *t, uint64_t now_ms)
 {
 	uint64_t sum = 0;
 
@@ -89,7 +89,7 @@ uint32_t lease_sum(const struct leases *t, uint64_t now_ms)
 	return sum < UINT32_MAX ? (uint32_t)sum : UINT32_MAX;
 }
 
-uint64_t lease_deadline_ms(const struct leases *t)
+uint64_t weight_table_deadline_ms(const struct weight_table *t)
 {
 	uint64_t first = UINT64_MAX;
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: splits a command line into words, with the quotes of sh. Nothing is expanded: no
+ * Splits a command line into words, with the quotes of sh. Nothing is expanded: no
  * variables, patterns or substitutions.
  */
 #ifndef QARB_SYS_ARGWORDS_H

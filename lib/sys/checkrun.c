@@ -73,7 +73,7 @@ static void checkrun_signals(void)
 static void checkrun_environment(const struct check_config *c, const char *const *more)
 {
 	(void)clearenv();
-	(void)setenv("PATH", LOSTPROGRAM_PATH, 1);
+	(void)setenv("PATH", MISSING_PROGRAM_PATH, 1);
 	(void)setenv("LC_ALL", "C.UTF-8", 1);
 	(void)setenv("HOME", "/", 1);
 	if (more == NULL)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: one run of one check, in a process of its own that may block for any time. It reports
+ * One run of one check, in a process of its own that may block for any time. It reports
  * the outcome as soon as it is known, kills whatever the check left behind, and ends when
  * nothing is left.
  */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: the clock of the daemon, CLOCK_BOOTTIME of the own node in whole milliseconds. */
+/* The clock of the daemon, CLOCK_BOOTTIME of the own node in whole milliseconds. */
 #ifndef QARB_SYS_CLOCK_H
 #define QARB_SYS_CLOCK_H
 

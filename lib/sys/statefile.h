@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: small files of one line in the state folder. */
+/* Small files of one line in the state folder. */
 #ifndef QARB_SYS_STATEFILE_H
 #define QARB_SYS_STATEFILE_H
 

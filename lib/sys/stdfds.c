@@ -4,7 +4,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-bool standard_take(int flags)
+bool stdfds_fill(int flags)
 {
 	int fd;
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: descriptors 0, 1 and 2 of a program that was started without them. Otherwise the next
+ * Descriptors 0, 1 and 2 of a program that was started without them. Otherwise the next
  * file that it opens, such as a lock or a quorum disk, would get their number and be written to
  * like the terminal.
  */
@@ -13,6 +13,6 @@
  * in: flags, of open(2). With O_RDWR the output is lost silently. With O_RDONLY writing fails, so
  * that the exit status shows that no one got the answer.
  * returns: whether all are there. */
-bool standard_take(int flags);
+bool stdfds_fill(int flags);
 
 #endif

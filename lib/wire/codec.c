@@ -5,8 +5,8 @@
 
 enum { MAGIC_SIZE = 4 };
 
-void bytewalk_begin_write(struct bytewalk *l, const char *magic, uint32_t version, uint32_t type,
-			  uint8_t *out, size_t size)
+void codec_begin_write(struct codec *l, const char *magic, uint32_t version, uint32_t type,
+		       uint8_t *out, size_t size)
 {
 	memset(l, 0, sizeof(*l));
 	l->version = version;
@@ -18,16 +18,16 @@ void bytewalk_begin_write(struct bytewalk *l, const char *magic, uint32_t versio
 	bytes_put_u32(&l->w, 0);
 }
 
-size_t bytewalk_end_write(const struct bytewalk *l)
+size_t codec_end_write(const struct codec *l)
 {
 	if (l->failed || l->w.failed)
 		return 0;
-	bytes_store_u32(l->w.data + BYTEWALK_HEADER_SIZE - 4, (uint32_t)l->w.at);
+	bytes_store_u32(l->w.data + CODEC_HEADER_SIZE - 4, (uint32_t)l->w.at);
 	return l->w.at;
 }
 
-enum rc bytewalk_begin_read(struct bytewalk *l, const char *magic, uint32_t oldest, uint32_t newest,
-			    const uint8_t *data, size_t size, uint32_t *type)
+enum rc codec_begin_read(struct codec *l, const char *magic, uint32_t oldest, uint32_t newest,
+			 const uint8_t *data, size_t size, uint32_t *type)
 {
 	uint8_t found[MAGIC_SIZE];
 
@@ -44,12 +44,12 @@ enum rc bytewalk_begin_read(struct bytewalk *l, const char *magic, uint32_t olde
 	return bytes_get_u32(&l->r) == size ? RC_OK : RC_BADVALUE;
 }
 
-enum rc bytewalk_end_read(const struct bytewalk *l)
+enum rc codec_end_read(const struct codec *l)
 {
 	return !l->failed && bytes_reader_done(&l->r) ? RC_OK : RC_BADVALUE;
 }
 
-void bytewalk_u32(struct bytewalk *l, uint32_t *v)
+void codec_u32(struct codec *l, uint32_t *v)
 {
 	if (l->reading)
 		*v = bytes_get_u32(&l->r);
@@ -57,7 +57,7 @@ void bytewalk_u32(struct bytewalk *l, uint32_t *v)
 		bytes_put_u32(&l->w, *v);
 }
 
-void bytewalk_u64(struct bytewalk *l, uint64_t *v)
+void codec_u64(struct codec *l, uint64_t *v)
 {
 	if (l->reading)
 		*v = bytes_get_u64(&l->r);
@@ -65,7 +65,7 @@ void bytewalk_u64(struct bytewalk *l, uint64_t *v)
 		bytes_put_u64(&l->w, *v);
 }
 
-uint32_t bytewalk_small(struct bytewalk *l, uint32_t v, uint32_t max)
+uint32_t codec_small(struct codec *l, uint32_t v, uint32_t max)
 {
 	if (l->reading)
 		v = bytes_get_u8(&l->r);
@@ -78,24 +78,24 @@ uint32_t bytewalk_small(struct bytewalk *l, uint32_t v, uint32_t max)
 	return v;
 }
 
-void bytewalk_bool(struct bytewalk *l, bool *v)
+void codec_bool(struct codec *l, bool *v)
 {
-	uint32_t read = bytewalk_small(l, *v, 1);
+	uint32_t read = codec_small(l, *v, 1);
 
 	if (l->reading)
 		*v = read != 0;
 }
 
-uint32_t bytewalk_count(struct bytewalk *l, uint32_t *v, uint32_t max)
+uint32_t codec_count(struct codec *l, uint32_t *v, uint32_t max)
 {
-	uint32_t count = bytewalk_small(l, *v, max);
+	uint32_t count = codec_small(l, *v, max);
 
 	if (l->reading)
 		*v = count;
 	return l->failed ? 0 : count;
 }
 
-void bytewalk_raw(struct bytewalk *l, void *v, size_t size)
+void codec_raw(struct codec *l, void *v, size_t size)
 {
 	if (l->reading)
 		bytes_get_raw(&l->r, v, size);
@@ -103,11 +103,11 @@ void bytewalk_raw(struct bytewalk *l, void *v, size_t size)
 		bytes_put_raw(&l->w, v, size);
 }
 
-void bytewalk_text(struct bytewalk *l, char *v, size_t size)
+void codec_text(struct codec *l, char *v, size_t size)
 {
 	uint32_t length = l->reading ? 0 : (uint32_t)strnlen(v, size);
 
-	length = bytewalk_small(l, length, (uint32_t)size - 1);
+	length = codec_small(l, length, (uint32_t)size - 1);
 	if (!l->reading) {
 		bytes_put_raw(&l->w, v, length);
 		return;

@@ -9,97 +9,97 @@ enum { TYPE_SYNC = 1, TYPE_ANSWER };
 
 static const char magic[] = "QEVT";
 
-_Static_assert((int)EVICTWIRE_HEADER_SIZE == (int)BYTEWALK_HEADER_SIZE, "one header");
+_Static_assert((int)EVICTWIRE_HEADER_SIZE == (int)CODEC_HEADER_SIZE, "one header");
 
-static void walk_facts(struct bytewalk *l, struct bridge_facts *f)
+static void walk_facts(struct codec *l, struct bridge_facts *f)
 {
 	uint32_t count;
 
-	bytewalk_bool(l, &f->fencer);
-	bytewalk_bool(l, &f->known);
-	bytewalk_bool(l, &f->fencing_enabled);
-	bytewalk_bool(l, &f->maintenance);
-	count = bytewalk_count(l, &f->count, NODES_MAX);
+	codec_bool(l, &f->fencer);
+	codec_bool(l, &f->known);
+	codec_bool(l, &f->fencing_enabled);
+	codec_bool(l, &f->maintenance);
+	count = codec_count(l, &f->count, NODES_MAX);
 	for (uint32_t i = 0; i < count; i++) {
-		bytewalk_u32(l, &f->node[i].node_id);
-		bytewalk_bool(l, &f->node[i].known);
-		bytewalk_bool(l, &f->node[i].maintenance);
-		bytewalk_bool(l, &f->node[i].shutting_down);
+		codec_u32(l, &f->node[i].node_id);
+		codec_bool(l, &f->node[i].known);
+		codec_bool(l, &f->node[i].maintenance);
+		codec_bool(l, &f->node[i].shutting_down);
 	}
 }
 
-static void walk_sync(struct bytewalk *l, struct evict_sync *s)
+static void walk_sync(struct codec *l, struct evict_sync *s)
 {
 	uint32_t count;
 
 	walk_facts(l, &s->facts);
-	count = bytewalk_count(l, &s->report_count, EVICT_ORDERS_MAX);
+	count = codec_count(l, &s->report_count, EVICT_ORDERS_MAX);
 	for (uint32_t i = 0; i < count; i++) {
 		struct evict_report *r = &s->report[i];
 
-		bytewalk_u64(l, &r->id);
-		bytewalk_u64(l, &r->incarnation);
-		bytewalk_u32(l, &r->node_id);
-		BYTEWALK_ENUM(l, enum evict_progress, r->progress, EVICT_PROGRESS_COUNT - 1);
-		bytewalk_u32(l, &r->attempts);
-		bytewalk_text(l, r->text, sizeof(r->text));
+		codec_u64(l, &r->id);
+		codec_u64(l, &r->incarnation);
+		codec_u32(l, &r->node_id);
+		CODEC_ENUM(l, enum evict_progress, r->progress, EVICT_PROGRESS_COUNT - 1);
+		codec_u32(l, &r->attempts);
+		codec_text(l, r->text, sizeof(r->text));
 	}
-	count = bytewalk_count(l, &s->fencing_count, EVICT_FENCINGS_MAX);
+	count = codec_count(l, &s->fencing_count, EVICT_FENCINGS_MAX);
 	for (uint32_t i = 0; i < count; i++) {
 		struct fencing_seen *f = &s->fencing[i];
 
-		bytewalk_u32(l, &f->node_id);
-		BYTEWALK_ENUM(l, enum fence_action, f->action, FENCE_ACTION_COUNT - 1);
-		BYTEWALK_ENUM(l, enum fencing_result, f->result, FENCING_RESULT_COUNT - 1);
-		bytewalk_u64(l, &f->at_ms);
-		bytewalk_text(l, f->client, sizeof(f->client));
+		codec_u32(l, &f->node_id);
+		CODEC_ENUM(l, enum fence_action, f->action, FENCE_ACTION_COUNT - 1);
+		CODEC_ENUM(l, enum fencing_result, f->result, FENCING_RESULT_COUNT - 1);
+		codec_u64(l, &f->at_ms);
+		codec_text(l, f->client, sizeof(f->client));
 	}
 	if (l->version == EVICTWIRE_OLDEST)
 		return;
-	BYTEWALK_ENUM(l, enum unable, s->facts.unable, UNABLE_COUNT - 1);
-	bytewalk_u32(l, &s->facts.weight);
+	CODEC_ENUM(l, enum unable, s->facts.unable, UNABLE_COUNT - 1);
+	codec_u32(l, &s->facts.weight);
 }
 
-static void walk_order(struct bytewalk *l, struct evict_order *o)
+static void walk_order(struct codec *l, struct evict_order *o)
 {
-	bytewalk_u64(l, &o->id);
-	bytewalk_u64(l, &o->incarnation);
-	bytewalk_u64(l, &o->deadline_ms);
-	bytewalk_u32(l, &o->node_id);
-	BYTEWALK_ENUM(l, enum fence_action, o->action, FENCE_ACTION_COUNT - 1);
-	BYTEWALK_ENUM(l, enum evict_why, o->why, EVICT_WHY_COUNT - 1);
-	bytewalk_bool(l, &o->withdrawn);
+	codec_u64(l, &o->id);
+	codec_u64(l, &o->incarnation);
+	codec_u64(l, &o->deadline_ms);
+	codec_u32(l, &o->node_id);
+	CODEC_ENUM(l, enum fence_action, o->action, FENCE_ACTION_COUNT - 1);
+	CODEC_ENUM(l, enum evict_why, o->why, EVICT_WHY_COUNT - 1);
+	codec_bool(l, &o->withdrawn);
 	/* An order never asks for a node to be switched on, and each has its number. */
 	if (o->action == FENCE_ON || o->id == 0)
 		l->failed = true;
 }
 
-static void walk_answer(struct bytewalk *l, struct evict_answer *a)
+static void walk_answer(struct codec *l, struct evict_answer *a)
 {
 	uint32_t count;
 
-	BYTEWALK_ENUM(l, enum rc, a->rc, RC_COUNT - 1);
-	bytewalk_text(l, a->text, sizeof(a->text));
-	bytewalk_bool(l, &a->evict);
-	bytewalk_bool(l, &a->voting);
-	bytewalk_u32(l, &a->own_node_id);
-	count = bytewalk_count(l, &a->node_count, NODES_MAX);
+	CODEC_ENUM(l, enum rc, a->rc, RC_COUNT - 1);
+	codec_text(l, a->text, sizeof(a->text));
+	codec_bool(l, &a->evict);
+	codec_bool(l, &a->voting);
+	codec_u32(l, &a->own_node_id);
+	count = codec_count(l, &a->node_count, NODES_MAX);
 	for (uint32_t i = 0; i < count; i++) {
-		bytewalk_u32(l, &a->node[i].node_id);
-		bytewalk_text(l, a->node[i].name, sizeof(a->node[i].name));
-		bytewalk_bool(l, &a->node[i].gone);
+		codec_u32(l, &a->node[i].node_id);
+		codec_text(l, a->node[i].name, sizeof(a->node[i].name));
+		codec_bool(l, &a->node[i].gone);
 	}
-	count = bytewalk_count(l, &a->orders.count, EVICT_ORDERS_MAX);
+	count = codec_count(l, &a->orders.count, EVICT_ORDERS_MAX);
 	for (uint32_t i = 0; i < count; i++)
 		walk_order(l, &a->orders.order[i]);
 }
 
-static enum rc begin_read(struct bytewalk *l, uint32_t type, const uint8_t *data, size_t size)
+static enum rc begin_read(struct codec *l, uint32_t type, const uint8_t *data, size_t size)
 {
 	uint32_t found = 0;
-	enum rc rc = bytewalk_begin_read(l, magic, EVICTWIRE_OLDEST,
-					 type == TYPE_SYNC ? EVICTWIRE_VERSION : EVICTWIRE_OLDEST,
-					 data, size, &found);
+	enum rc rc = codec_begin_read(l, magic, EVICTWIRE_OLDEST,
+				      type == TYPE_SYNC ? EVICTWIRE_VERSION : EVICTWIRE_OLDEST,
+				      data, size, &found);
 
 	return rc == RC_OK && found != type ? RC_BADVALUE : rc;
 }
@@ -111,12 +111,12 @@ size_t evictwire_encode_sync(const struct evict_sync *s, uint8_t *out, size_t si
 		const struct evict_sync *in;
 		struct evict_sync *walked;
 	} u = { s };
-	struct bytewalk l;
+	struct codec l;
 
-	bytewalk_begin_write(&l, magic, s->has_serving ? EVICTWIRE_VERSION : EVICTWIRE_OLDEST,
-			     TYPE_SYNC, out, size);
+	codec_begin_write(&l, magic, s->has_serving ? EVICTWIRE_VERSION : EVICTWIRE_OLDEST,
+			  TYPE_SYNC, out, size);
 	walk_sync(&l, u.walked);
-	return bytewalk_end_write(&l);
+	return codec_end_write(&l);
 }
 
 size_t evictwire_encode_answer(const struct evict_answer *a, uint8_t *out, size_t size)
@@ -125,16 +125,16 @@ size_t evictwire_encode_answer(const struct evict_answer *a, uint8_t *out, size_
 		const struct evict_answer *in;
 		struct evict_answer *walked;
 	} u = { a };
-	struct bytewalk l;
+	struct codec l;
 
-	bytewalk_begin_write(&l, magic, EVICTWIRE_OLDEST, TYPE_ANSWER, out, size);
+	codec_begin_write(&l, magic, EVICTWIRE_OLDEST, TYPE_ANSWER, out, size);
 	walk_answer(&l, u.walked);
-	return bytewalk_end_write(&l);
+	return codec_end_write(&l);
 }
 
 enum rc evictwire_decode_sync(const uint8_t *data, size_t size, struct evict_sync *s)
 {
-	struct bytewalk l;
+	struct codec l;
 	enum rc rc = begin_read(&l, TYPE_SYNC, data, size);
 
 	memset(s, 0, sizeof(*s));
@@ -142,17 +142,17 @@ enum rc evictwire_decode_sync(const uint8_t *data, size_t size, struct evict_syn
 		return rc;
 	s->has_serving = l.version != EVICTWIRE_OLDEST;
 	walk_sync(&l, s);
-	return bytewalk_end_read(&l);
+	return codec_end_read(&l);
 }
 
 enum rc evictwire_decode_answer(const uint8_t *data, size_t size, struct evict_answer *a)
 {
-	struct bytewalk l;
+	struct codec l;
 	enum rc rc = begin_read(&l, TYPE_ANSWER, data, size);
 
 	memset(a, 0, sizeof(*a));
 	if (rc != RC_OK)
 		return rc;
 	walk_answer(&l, a);
-	return bytewalk_end_read(&l);
+	return codec_end_read(&l);
 }

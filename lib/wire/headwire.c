@@ -88,7 +88,7 @@ void headwire_encode(const struct disk_header *h, uint32_t copy, uint8_t *block)
 	bytes_store_u32(block + HEAD_AT_SLOT_COUNT, h->facts.slot_count);
 	bytes_store_u32(block + HEAD_AT_HOLD, h->facts.timings.hold_ms);
 	bytes_store_u32(block + HEAD_AT_POLL, h->facts.timings.poll_ms);
-	bytes_store_u32(block + HEAD_AT_D, h->facts.timings.d_ms);
+	bytes_store_u32(block + HEAD_AT_D, h->facts.timings.counted_ms);
 	bytes_store_u32(block + HEAD_AT_INTERVAL, h->facts.timings.interval_ms);
 	memcpy(block + HEAD_AT_LABEL, h->label, strlen(h->label));
 	memcpy(block + HEAD_AT_CLUSTER, h->cluster_name, strlen(h->cluster_name));
@@ -116,7 +116,7 @@ static bool take(const uint8_t *block, struct disk_header *h)
 	h->facts.slot_count = bytes_load_u32(block + HEAD_AT_SLOT_COUNT);
 	h->facts.timings.hold_ms = bytes_load_u32(block + HEAD_AT_HOLD);
 	h->facts.timings.poll_ms = bytes_load_u32(block + HEAD_AT_POLL);
-	h->facts.timings.d_ms = bytes_load_u32(block + HEAD_AT_D);
+	h->facts.timings.counted_ms = bytes_load_u32(block + HEAD_AT_D);
 	h->facts.timings.interval_ms = bytes_load_u32(block + HEAD_AT_INTERVAL);
 	bytes_reader_init(&r, block + HEAD_AT_LABEL, (size_t)2 * NAME_SIZE);
 	bytes_get_text(&r, h->label, NAME_SIZE);

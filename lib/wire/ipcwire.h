@@ -124,7 +124,7 @@ struct ipc_weight {
 struct ipc_weights {
 	uint32_t sum;
 	uint32_t count;
-	struct ipc_weight weight[LEASES_MAX];
+	struct ipc_weight weight[WEIGHTS_MAX];
 };
 
 struct ipc_response {

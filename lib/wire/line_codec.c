@@ -5,14 +5,14 @@
 
 static const char digits[] = "0123456789abcdef";
 
-void linewalk_init_write(struct linewalk *l, char *out, size_t size)
+void line_codec_init_write(struct line_codec *l, char *out, size_t size)
 {
 	memset(l, 0, sizeof(*l));
 	l->out = out;
 	l->size = size;
 }
 
-void linewalk_init_read(struct linewalk *l, const char *in, size_t size)
+void line_codec_init_read(struct line_codec *l, const char *in, size_t size)
 {
 	memset(l, 0, sizeof(*l));
 	l->reading = true;
@@ -20,7 +20,7 @@ void linewalk_init_read(struct linewalk *l, const char *in, size_t size)
 	l->size = size;
 }
 
-static void put(struct linewalk *l, const char *p, size_t size)
+static void put(struct line_codec *l, const char *p, size_t size)
 {
 	if (l->failed || size > l->size - l->at) {
 		l->failed = true;
@@ -30,14 +30,14 @@ static void put(struct linewalk *l, const char *p, size_t size)
 	l->at += size;
 }
 
-static bool next_is(const struct linewalk *l, const char *text)
+static bool next_is(const struct line_codec *l, const char *text)
 {
 	size_t size = strlen(text);
 
 	return !l->failed && size <= l->size - l->at && memcmp(l->in + l->at, text, size) == 0;
 }
 
-void linewalk_text(struct linewalk *l, const char *text)
+void line_codec_text(struct line_codec *l, const char *text)
 {
 	if (!l->reading) {
 		put(l, text, strlen(text));
@@ -52,7 +52,7 @@ void linewalk_text(struct linewalk *l, const char *text)
 	}
 }
 
-bool linewalk_option(struct linewalk *l, const char *text, bool write)
+bool line_codec_option(struct line_codec *l, const char *text, bool write)
 {
 	if (!l->reading) {
 		if (write)
@@ -76,7 +76,7 @@ static int digit_value(char c, uint32_t base)
 	return value < (int)base ? value : -1;
 }
 
-static void read_number(struct linewalk *l, uint64_t *v, uint64_t max, uint32_t base)
+static void read_number(struct line_codec *l, uint64_t *v, uint64_t max, uint32_t base)
 {
 	size_t begin = l->at;
 	uint64_t value = 0;
@@ -102,7 +102,7 @@ static void read_number(struct linewalk *l, uint64_t *v, uint64_t max, uint32_t 
 		*v = value;
 }
 
-static void write_number(struct linewalk *l, uint64_t v, uint32_t base)
+static void write_number(struct line_codec *l, uint64_t v, uint32_t base)
 {
 	char text[20];
 	size_t at = sizeof(text);
@@ -114,7 +114,7 @@ static void write_number(struct linewalk *l, uint64_t v, uint32_t base)
 	put(l, text + at, sizeof(text) - at);
 }
 
-void linewalk_number(struct linewalk *l, uint64_t *v, uint64_t max)
+void line_codec_number(struct line_codec *l, uint64_t *v, uint64_t max)
 {
 	if (l->reading)
 		read_number(l, v, max, 10);
@@ -122,7 +122,7 @@ void linewalk_number(struct linewalk *l, uint64_t *v, uint64_t max)
 		write_number(l, *v, 10);
 }
 
-void linewalk_number_hex(struct linewalk *l, uint64_t *v, uint64_t max)
+void line_codec_number_hex(struct line_codec *l, uint64_t *v, uint64_t max)
 {
 	if (l->reading)
 		read_number(l, v, max, 16);
@@ -130,7 +130,7 @@ void linewalk_number_hex(struct linewalk *l, uint64_t *v, uint64_t max)
 		write_number(l, *v, 16);
 }
 
-void linewalk_bytes(struct linewalk *l, uint8_t *v, size_t size)
+void line_codec_bytes(struct line_codec *l, uint8_t *v, size_t size)
 {
 	for (size_t i = 0; i < size; i++) {
 		if (!l->reading) {
@@ -159,7 +159,7 @@ static bool word_byte(char c)
 	return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_';
 }
 
-void linewalk_name(struct linewalk *l, const char *const *names, uint32_t count, uint32_t *v)
+void line_codec_name(struct line_codec *l, const char *const *names, uint32_t count, uint32_t *v)
 {
 	size_t size = 0;
 	uint64_t number = 0;
@@ -168,9 +168,9 @@ void linewalk_name(struct linewalk *l, const char *const *names, uint32_t count,
 		if (*v >= count) {
 			l->failed = true;
 		} else if (names[*v]) {
-			linewalk_text(l, names[*v]);
+			line_codec_text(l, names[*v]);
 		} else {
-			linewalk_text(l, "#");
+			line_codec_text(l, "#");
 			write_number(l, *v, 10);
 		}
 		return;
@@ -178,7 +178,7 @@ void linewalk_name(struct linewalk *l, const char *const *names, uint32_t count,
 	*v = 0;
 	if (l->failed)
 		return;
-	if (linewalk_option(l, "#", false)) {
+	if (line_codec_option(l, "#", false)) {
 		read_number(l, &number, count - 1, 10);
 		if (!l->failed && names[number])
 			l->failed = true;
@@ -198,45 +198,45 @@ void linewalk_name(struct linewalk *l, const char *const *names, uint32_t count,
 	l->failed = true;
 }
 
-void linewalk_key(struct linewalk *l, const char *key)
+void line_codec_key(struct line_codec *l, const char *key)
 {
-	linewalk_text(l, " ");
-	linewalk_text(l, key);
-	linewalk_text(l, "=");
+	line_codec_text(l, " ");
+	line_codec_text(l, key);
+	line_codec_text(l, "=");
 }
 
-void linewalk_u64(struct linewalk *l, const char *key, uint64_t *v)
+void line_codec_u64(struct line_codec *l, const char *key, uint64_t *v)
 {
-	linewalk_key(l, key);
-	linewalk_number(l, v, UINT64_MAX);
+	line_codec_key(l, key);
+	line_codec_number(l, v, UINT64_MAX);
 }
 
-void linewalk_hex(struct linewalk *l, const char *key, uint64_t *v)
+void line_codec_hex(struct line_codec *l, const char *key, uint64_t *v)
 {
-	linewalk_key(l, key);
-	linewalk_text(l, "0x");
-	linewalk_number_hex(l, v, UINT64_MAX);
+	line_codec_key(l, key);
+	line_codec_text(l, "0x");
+	line_codec_number_hex(l, v, UINT64_MAX);
 }
 
-void linewalk_u32(struct linewalk *l, const char *key, uint32_t *v)
+void line_codec_u32(struct line_codec *l, const char *key, uint32_t *v)
 {
 	uint64_t wide = *v;
 
-	linewalk_key(l, key);
-	linewalk_number(l, &wide, UINT32_MAX);
+	line_codec_key(l, key);
+	line_codec_number(l, &wide, UINT32_MAX);
 	*v = (uint32_t)wide;
 }
 
-void linewalk_bool(struct linewalk *l, const char *key, bool *v)
+void line_codec_bool(struct line_codec *l, const char *key, bool *v)
 {
 	uint64_t wide = *v;
 
-	linewalk_key(l, key);
-	linewalk_number(l, &wide, 1);
+	line_codec_key(l, key);
+	line_codec_number(l, &wide, 1);
 	*v = wide != 0;
 }
 
-bool linewalk_end(struct linewalk *l)
+bool line_codec_end(struct line_codec *l)
 {
 	if (l->reading && l->at < l->size)
 		l->failed = true;

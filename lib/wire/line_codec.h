@@ -11,7 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-struct linewalk {
+struct line_codec {
 	bool reading;
 	bool failed;	/* from here on nothing is written, and everything read is 0 */
 	char *out;	/* writing: borrowed */
@@ -20,32 +20,32 @@ struct linewalk {
 	size_t at; /* reading and failed: the byte that was not expected */
 };
 
-void linewalk_init_write(struct linewalk *l, char *out, size_t size);
-void linewalk_init_read(struct linewalk *l, const char *in, size_t size);
+void line_codec_init_write(struct line_codec *l, char *out, size_t size);
+void line_codec_init_read(struct line_codec *l, const char *in, size_t size);
 
 /* Exactly this text. */
-void linewalk_text(struct linewalk *l, const char *text);
+void line_codec_text(struct line_codec *l, const char *text);
 /* Reading: whether the next bytes are this text; if so they are skipped. Writing: writes the text
  * if `write` is true.
  * returns: whether the text is there. */
-bool linewalk_option(struct linewalk *l, const char *text, bool write);
+bool line_codec_option(struct line_codec *l, const char *text, bool write);
 /* A decimal number up to max, without a key. */
-void linewalk_number(struct linewalk *l, uint64_t *v, uint64_t max);
+void line_codec_number(struct line_codec *l, uint64_t *v, uint64_t max);
 /* A hexadecimal number without a key and without 0x. */
-void linewalk_number_hex(struct linewalk *l, uint64_t *v, uint64_t max);
+void line_codec_number_hex(struct line_codec *l, uint64_t *v, uint64_t max);
 /* `size` bytes as two hexadecimal digits each. */
-void linewalk_bytes(struct linewalk *l, uint8_t *v, size_t size);
+void line_codec_bytes(struct line_codec *l, uint8_t *v, size_t size);
 /* One of count names; entries that are NULL are spelt with their number: "#12". */
-void linewalk_name(struct linewalk *l, const char *const *names, uint32_t count, uint32_t *v);
+void line_codec_name(struct line_codec *l, const char *const *names, uint32_t count, uint32_t *v);
 
 /* The same as " key=value". */
-void linewalk_u64(struct linewalk *l, const char *key, uint64_t *v);
-void linewalk_hex(struct linewalk *l, const char *key, uint64_t *v);
-void linewalk_u32(struct linewalk *l, const char *key, uint32_t *v);
-void linewalk_bool(struct linewalk *l, const char *key, bool *v);
-void linewalk_key(struct linewalk *l, const char *key);
+void line_codec_u64(struct line_codec *l, const char *key, uint64_t *v);
+void line_codec_hex(struct line_codec *l, const char *key, uint64_t *v);
+void line_codec_u32(struct line_codec *l, const char *key, uint32_t *v);
+void line_codec_bool(struct line_codec *l, const char *key, bool *v);
+void line_codec_key(struct line_codec *l, const char *key);
 
 /* Nothing may follow.  returns: whether all is well. */
-bool linewalk_end(struct linewalk *l);
+bool line_codec_end(struct line_codec *l);
 
 #endif

@@ -26,7 +26,7 @@ static void put_ballot(uint8_t *p, const struct ballot *b)
 	bytes_store_u32(p + 8, b->node_id);
 }
 
-static void put_number(uint8_t *p, const struct number *n)
+static void put_number(uint8_t *p, const struct proposal_id *n)
 {
 	put_ballot(p, &n->ballot);
 	bytes_store_u64(p + 16, n->k);
@@ -42,7 +42,7 @@ static void put_ring(uint8_t *p, const struct ring_id *r, const struct members *
 		bytes_store_u32(p + 16 + (size_t)4 * i, m->node_id[i]);
 }
 
-static void put_value(uint8_t *block, const struct value *v)
+static void put_value(uint8_t *block, const struct agreed_state *v)
 {
 	const struct grant *g = &v->grant;
 
@@ -106,7 +106,7 @@ void slotwire_encode(const struct slot *s, const uint8_t uuid[UUID_SIZE], uint32
 	bytes_store_u64(block + AT_BEATS, s->beats);
 	bytes_store_u32(block + AT_HOLD, s->timings.hold_ms);
 	bytes_store_u32(block + AT_POLL, s->timings.poll_ms);
-	bytes_store_u32(block + AT_D, s->timings.d_ms);
+	bytes_store_u32(block + AT_D, s->timings.counted_ms);
 	bytes_store_u32(block + AT_INTERVAL, s->timings.interval_ms);
 	bytes_store_u64(block + AT_CONFIG_HASH, s->config_hash);
 	bytes_store_u32(block + AT_BEAT_MAX, s->beat_ms_max);
@@ -276,7 +276,7 @@ static void get_ballot(const uint8_t *p, struct ballot *b)
 	b->node_id = bytes_load_u32(p + 8);
 }
 
-static void get_number(const uint8_t *p, struct number *n)
+static void get_number(const uint8_t *p, struct proposal_id *n)
 {
 	get_ballot(p, &n->ballot);
 	n->k = bytes_load_u64(p + 16);
@@ -291,7 +291,7 @@ static void get_ring(const uint8_t *p, struct ring_id *r, struct members *m)
 		m->node_id[i] = bytes_load_u32(p + 16 + (size_t)4 * i);
 }
 
-static void get_value(const uint8_t *block, struct value *v)
+static void get_value(const uint8_t *block, struct agreed_state *v)
 {
 	struct grant *g = &v->grant;
 
@@ -335,7 +335,7 @@ static void take(const uint8_t *block, struct slot *s)
 	s->beats = bytes_load_u64(block + AT_BEATS);
 	s->timings.hold_ms = bytes_load_u32(block + AT_HOLD);
 	s->timings.poll_ms = bytes_load_u32(block + AT_POLL);
-	s->timings.d_ms = bytes_load_u32(block + AT_D);
+	s->timings.counted_ms = bytes_load_u32(block + AT_D);
 	s->timings.interval_ms = bytes_load_u32(block + AT_INTERVAL);
 	s->config_hash = bytes_load_u64(block + AT_CONFIG_HASH);
 	s->beat_ms_max = bytes_load_u32(block + AT_BEAT_MAX);

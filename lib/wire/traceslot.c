@@ -20,7 +20,7 @@ static void block_of(const struct slot *s, uint8_t *block)
 	slotwire_encode(s, no_uuid, 0, 0, block);
 }
 
-static void write_changes(struct linewalk *l, const struct slot *old, const struct slot *s)
+static void write_changes(struct line_codec *l, const struct slot *old, const struct slot *s)
 {
 	uint8_t was[SLOTWIRE_SIZE];
 	uint8_t is[SLOTWIRE_SIZE];
@@ -41,31 +41,31 @@ static void write_changes(struct linewalk *l, const struct slot *old, const stru
 			if (was[i] != is[i])
 				end = i + 1;
 		}
-		linewalk_text(l, between);
-		linewalk_number_hex(l, &offset, AT_TAIL);
-		linewalk_text(l, ":");
-		linewalk_bytes(l, is + at, end - at);
+		line_codec_text(l, between);
+		line_codec_number_hex(l, &offset, AT_TAIL);
+		line_codec_text(l, ":");
+		line_codec_bytes(l, is + at, end - at);
 		between = "/";
 		at = end;
 	}
 	/* Nothing changed: write "-". */
 	if (between[0] == 0)
-		linewalk_text(l, "-");
+		line_codec_text(l, "-");
 }
 
 /* in and out: s, what it was before and is now. */
-static void read_changes(struct linewalk *l, struct slot *s)
+static void read_changes(struct line_codec *l, struct slot *s)
 {
 	uint8_t block[SLOTWIRE_SIZE];
 	uint64_t offset = 0;
 	uint64_t end = 0;
 
 	block_of(s, block);
-	if (linewalk_option(l, "-", false))
+	if (line_codec_option(l, "-", false))
 		return;
 	do {
-		linewalk_number_hex(l, &offset, AT_TAIL);
-		linewalk_text(l, ":");
+		line_codec_number_hex(l, &offset, AT_TAIL);
+		line_codec_text(l, ":");
 		if (offset < end)
 			l->failed = true;
 		for (end = offset; !l->failed; end++) {
@@ -76,11 +76,11 @@ static void read_changes(struct linewalk *l, struct slot *s)
 			if (end == AT_TAIL)
 				l->failed = true;
 			else
-				linewalk_bytes(l, block + end, 1);
+				line_codec_bytes(l, block + end, 1);
 		}
 		if (end == offset)
 			l->failed = true;
-	} while (!l->failed && linewalk_option(l, "/", false));
+	} while (!l->failed && line_codec_option(l, "/", false));
 	if (l->failed)
 		return;
 	/* slotwire_decode() checks every slot, including one that came as text. */
@@ -89,7 +89,7 @@ static void read_changes(struct linewalk *l, struct slot *s)
 		l->failed = true;
 }
 
-void traceslot_walk(struct linewalk *l, struct slot *old, const struct slot *s)
+void traceslot_walk(struct line_codec *l, struct slot *old, const struct slot *s)
 {
 	if (l->failed)
 		return;
@@ -99,19 +99,19 @@ void traceslot_walk(struct linewalk *l, struct slot *old, const struct slot *s)
 		write_changes(l, old, s);
 }
 
-void traceslot_read(struct slot_read *last, struct linewalk *l, struct event *e)
+void traceslot_read(struct slot_read *last, struct line_codec *l, struct event *e)
 {
 	uint64_t done = 0;
 
 	e->u.io.slots = last;
-	while (!l->failed && linewalk_option(l, " s", false)) {
+	while (!l->failed && line_codec_option(l, " s", false)) {
 		uint64_t i = 0;
 		uint32_t rc = 0;
 		uint64_t copy = 0;
 
-		linewalk_number(l, &i, NODES_MAX - 1);
-		linewalk_text(l, "=");
-		linewalk_name(l, tracename_rc, RC_COUNT, &rc);
+		line_codec_number(l, &i, NODES_MAX - 1);
+		line_codec_text(l, "=");
+		line_codec_name(l, tracename_rc, RC_COUNT, &rc);
 		/* Ascending, and slots of this read only. */
 		if ((e->u.io.mask >> i & 1) == 0 || done >> i != 0)
 			l->failed = true;
@@ -119,9 +119,9 @@ void traceslot_read(struct slot_read *last, struct linewalk *l, struct event *e)
 			return;
 		done |= slot_bit((uint32_t)i);
 		if (rc == RC_OK) {
-			linewalk_text(l, ",");
-			linewalk_number(l, &copy, 1);
-			linewalk_text(l, ",");
+			line_codec_text(l, ",");
+			line_codec_number(l, &copy, 1);
+			line_codec_text(l, ",");
 			traceslot_walk(l, &last[i].slot, NULL);
 		} else {
 			memset(&last[i].slot, 0, sizeof(last[i].slot));
@@ -138,7 +138,7 @@ static bool same_read(const struct slot_read *a, const struct slot_read *b)
 		(a->copy == b->copy && memcmp(&a->slot, &b->slot, sizeof(a->slot)) == 0));
 }
 
-void traceslot_write(struct slot_read *last, struct linewalk *l, const struct event *e)
+void traceslot_write(struct slot_read *last, struct line_codec *l, const struct event *e)
 {
 	for (uint64_t rest = e->u.io.mask; rest != 0; rest &= rest - 1) {
 		uint64_t i = (uint64_t)__builtin_ctzll(rest);
@@ -148,15 +148,15 @@ void traceslot_write(struct slot_read *last, struct linewalk *l, const struct ev
 
 		if (same_read(r, &last[i]))
 			continue;
-		linewalk_text(l, " s");
-		linewalk_number(l, &i, NODES_MAX - 1);
-		linewalk_text(l, "=");
-		linewalk_name(l, tracename_rc, RC_COUNT, &rc);
+		line_codec_text(l, " s");
+		line_codec_number(l, &i, NODES_MAX - 1);
+		line_codec_text(l, "=");
+		line_codec_name(l, tracename_rc, RC_COUNT, &rc);
 		if (r->rc != RC_OK)
 			continue;
-		linewalk_text(l, ",");
-		linewalk_number(l, &copy, 1);
-		linewalk_text(l, ",");
+		line_codec_text(l, ",");
+		line_codec_number(l, &copy, 1);
+		line_codec_text(l, ",");
 		traceslot_walk(l, &last[i].slot, &r->slot);
 	}
 	if (l->failed)

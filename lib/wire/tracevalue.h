@@ -14,26 +14,26 @@
 	do {                                                                                       \
 		uint32_t number_ = (uint32_t)(field);                                              \
                                                                                                    \
-		linewalk_key(l, key);                                                              \
-		linewalk_name(l, names, sizeof(names) / sizeof((names)[0]), &number_);             \
+		line_codec_key(l, key);                                                            \
+		line_codec_name(l, names, sizeof(names) / sizeof((names)[0]), &number_);           \
 		memcpy(&(field), &number_, sizeof(field));                                         \
 		_Static_assert(sizeof(field) == sizeof(number_), "an enum of another width");      \
 	} while (0)
 
 /* in: ascending, whether the model wants the list sorted (a map is not; 0 is a free slot). */
-void tracevalue_nodes(struct linewalk *l, const char *key, uint32_t *count, uint32_t *node_id,
+void tracevalue_nodes(struct line_codec *l, const char *key, uint32_t *count, uint32_t *node_id,
 		      uint32_t *votes, bool ascending);
-void tracevalue_ring(struct linewalk *l, struct ring_id *r);
-void tracevalue_policy(struct linewalk *l, struct policy *p);
-void tracevalue_facts(struct linewalk *l, struct disk_facts *f);
-void tracevalue_publication(struct linewalk *l, struct publication *p);
-void tracevalue_poll(struct linewalk *l, struct event_poll *p);
-void tracevalue_hello(struct linewalk *l, uint32_t *node_id, uint8_t *uuid, uint64_t *incarnation,
+void tracevalue_ring(struct line_codec *l, struct ring_id *r);
+void tracevalue_policy(struct line_codec *l, struct policy *p);
+void tracevalue_facts(struct line_codec *l, struct disk_facts *f);
+void tracevalue_publication(struct line_codec *l, struct publication *p);
+void tracevalue_poll(struct line_codec *l, struct event_poll *p);
+void tracevalue_hello(struct line_codec *l, uint32_t *node_id, uint8_t *uuid, uint64_t *incarnation,
 		      uint64_t *sequence);
-void tracevalue_bridge(struct linewalk *l, struct bridge_facts *f);
-void tracevalue_report(struct linewalk *l, struct evict_report *r);
-void tracevalue_fencing(struct linewalk *l, struct fencing_seen *f);
-void tracevalue_order(struct linewalk *l, struct action *a);
-void tracevalue_note(struct linewalk *l, struct note *n);
+void tracevalue_bridge(struct line_codec *l, struct bridge_facts *f);
+void tracevalue_report(struct line_codec *l, struct evict_report *r);
+void tracevalue_fencing(struct line_codec *l, struct fencing_seen *f);
+void tracevalue_order(struct line_codec *l, struct action *a);
+void tracevalue_note(struct line_codec *l, struct note *n);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: qarbctl convert. */
+/* Qarbctl convert. */
 #include "qarbctl/convert/convert.h"
 
 #include <ctype.h>

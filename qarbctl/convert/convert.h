@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: from the configuration of another quorum device to that of qarb. */
+/* From the configuration of another quorum device to that of qarb. */
 #ifndef QARBCTL_CONVERT_CONVERT_H
 #define QARBCTL_CONVERT_CONVERT_H
 

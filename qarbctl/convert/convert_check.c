@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: a command of another quorum device as a check of qarb. */
+/* A command of another quorum device as a check of qarb. */
 #include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: corosync.conf(5) with corosync-qdevice and `model: net`. */
+/* Corosync.conf(5) with corosync-qdevice and `model: net`. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: cluster.conf(5) of cman, with a quorum disk as in its qdisk(5). */
+/* Cluster.conf(5) of cman, with a quorum disk as in its qdisk(5). */
 #include <libxml/parser.h>
 #include <libxml/tree.h>
 #include <stdio.h>

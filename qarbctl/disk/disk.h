@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * tool: `qarbctl disk`: prepares a quorum disk and shows what is on it.
+ * `qarbctl disk`: prepares a quorum disk and shows what is on it.
  */
 #ifndef QARBCTL_DISK_DISK_H
 #define QARBCTL_DISK_DISK_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: qarbctl disk accept: which of several disks with the same label this node uses. */
+/* Qarbctl disk accept: which of several disks with the same label this node uses. */
 #include <errno.h>
 #include <string.h>
 #include <unistd.h>

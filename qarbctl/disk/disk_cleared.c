@@ -24,11 +24,11 @@ static void find_times(struct timings *t, const struct timings *other)
 {
 	t->hold_ms = longer(t->hold_ms, other->hold_ms);
 	t->poll_ms = longer(t->poll_ms, other->poll_ms);
-	t->d_ms = longer(t->d_ms, other->d_ms);
+	t->counted_ms = longer(t->counted_ms, other->counted_ms);
 	t->interval_ms = longer(t->interval_ms, other->interval_ms);
 }
 
-static void find_one(struct disk_repair_found *f, const struct slot *s, struct number *newest)
+static void find_one(struct disk_repair_found *f, const struct slot *s, struct proposal_id *newest)
 {
 	f->sequence = higher(f->sequence, s->sequence);
 	f->counter = higher(f->counter, s->mbal.counter);
@@ -47,7 +47,7 @@ static void find_one(struct disk_repair_found *f, const struct slot *s, struct n
 
 void disk_repair_find(const uint8_t *disk, const struct disk_header *h, struct disk_repair_found *f)
 {
-	struct number newest = { 0 };
+	struct proposal_id newest = { 0 };
 
 	memset(f, 0, sizeof(*f));
 	f->map = h->facts.map;

@@ -374,15 +374,15 @@ static enum rc write_image(struct init *i, int fd)
 /* The other nodes wait by the times of the header until a node has written its own. */
 static void warn_of_timings(const struct init *i)
 {
-	uint64_t x_ms = timing_x_ms(&i->header.facts.timings);
+	uint64_t takeover_ms = timing_takeover_ms(&i->header.facts.timings);
 
 	if (!i->timings_given)
 		command_warn("quorum.device.timeout and sync_timeout are not in %s: with "
 			     "corosync's defaults a node that starts first waits %llu.%llu s for "
 			     "the others (give --config)",
 			     i->config ? i->config : config_otherwise,
-			     (unsigned long long)x_ms / 1000,
-			     (unsigned long long)x_ms % 1000 / 100);
+			     (unsigned long long)takeover_ms / 1000,
+			     (unsigned long long)takeover_ms % 1000 / 100);
 }
 
 static int write_disk(struct init *i)

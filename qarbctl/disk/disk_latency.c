@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: `qarbctl disk probe`: how long a device takes for a heartbeat. */
+/* `qarbctl disk probe`: how long a device takes for a heartbeat. */
 #include <inttypes.h>
 #include <signal.h>
 #include <string.h>

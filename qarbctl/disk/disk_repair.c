@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: `qarbctl disk repair`, the only command that writes blocks of other nodes
+/* `qarbctl disk repair`, the only command that writes blocks of other nodes
  * (doc/protocol.md S4). */
 #include "qarbctl/disk/disk_repair.h"
 
@@ -272,7 +272,7 @@ static uint64_t now_ms(void)
 static int watch(struct repair *r, uint32_t slot_index)
 {
 	struct timings times = r->found.times;
-	uint64_t x_ms;
+	uint64_t takeover_ms;
 	uint64_t look_ms = r->found.times.interval_ms / LOOKS_PER_INTERVAL;
 	uint64_t end_ms;
 	size_t offset = (size_t)headwire_slot_offset(&r->h, slot_index, 0);
@@ -280,12 +280,13 @@ static int watch(struct repair *r, uint32_t slot_index)
 
 	/* The owner may serve alone, with the long hold of outage_ms. */
 	times.hold_ms = times.hold_ms < r->outage_ms ? r->outage_ms : times.hold_ms;
-	x_ms = timing_x_ms(&times);
-	end_ms = now_ms() + x_ms;
+	takeover_ms = timing_takeover_ms(&times);
+	end_ms = now_ms() + takeover_ms;
 	look_ms = look_ms < LOOK_MS_MIN ? LOOK_MS_MIN : look_ms;
 	look_ms = look_ms > LOOK_MS_MAX ? LOOK_MS_MAX : look_ms;
 	pause = (struct timespec){ 0, (long)look_ms * 1000000 };
-	(void)printf("watching it for the takeover time, %llu ms\n", (unsigned long long)x_ms);
+	(void)printf("watching it for the takeover time, %llu ms\n",
+		     (unsigned long long)takeover_ms);
 	(void)fflush(stdout);
 	for (;;) {
 		/* The last look begins when the takeover time is over. */

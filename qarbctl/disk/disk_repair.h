@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: the block that `qarbctl disk repair` puts in the place of a corrupt slot.  Pure. */
+/* The block that `qarbctl disk repair` puts in the place of a corrupt slot.  Pure. */
 #ifndef QARBCTL_DISK_DISK_REPAIR_H
 #define QARBCTL_DISK_DISK_REPAIR_H
 

@@ -68,7 +68,7 @@ enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
 	enum rc rc;
 
 	memset(ring, 0, sizeof(*ring));
-	rc = mapdial_open(&handle);
+	rc = cmap_connect(&handle);
 	/* Something listens but cannot be asked: corosync may be running. */
 	ring->silent = rc != RC_OK && rc != RC_GONE;
 	if (rc != RC_OK)

@@ -57,7 +57,7 @@ static void put_ballot(const struct ballot *b)
 		(void)printf("%" PRIu64 ".%u", b->counter, b->node_id);
 }
 
-static void put_number(const struct number *n)
+static void put_number(const struct proposal_id *n)
 {
 	put_ballot(&n->ballot);
 	if (!number_none(n))
@@ -109,13 +109,13 @@ static void put_map(const struct slot_map *map)
 
 static void put_slot(const struct slot *s)
 {
-	const struct value *v = &s->value;
+	const struct agreed_state *v = &s->value;
 
 	(void)printf("  incarnation %016" PRIx64 ", host life %016" PRIx64 ", %" PRIu64
 		     " beats, slowest %u ms, configuration %016" PRIx64 "\n",
 		     s->incarnation, s->host_life, s->beats, s->beat_ms_max, s->config_hash);
 	(void)printf("  hold %u, poll %u, d %u, interval %u ms\n", s->timings.hold_ms,
-		     s->timings.poll_ms, s->timings.d_ms, s->timings.interval_ms);
+		     s->timings.poll_ms, s->timings.counted_ms, s->timings.interval_ms);
 	(void)fputs("  view: ", stdout);
 	put_ring(&s->view.ring, &s->view.members);
 	(void)printf(" (written by %016" PRIx64 ")\n", s->view.incarnation);
@@ -172,7 +172,7 @@ void disk_show_text(const struct disk_header *h, const struct disk_slots *slots)
 	(void)printf("%u slots of 2 x %u bytes from byte %" PRIu64
 		     "; at init: hold %u, poll %u, d %u, interval %u ms; map ",
 		     h->facts.slot_count, h->block_size, h->slot_offset, t->hold_ms, t->poll_ms,
-		     t->d_ms, t->interval_ms);
+		     t->counted_ms, t->interval_ms);
 	put_map(&h->facts.map);
 	(void)printf("\nheader copies: %s, %s\n", rc_text(slots->header_rc[0]),
 		     rc_text(slots->header_rc[1]));
@@ -203,7 +203,7 @@ static void json_ballot(struct emit *j, const char *key, const struct ballot *b)
 	emit_close(j);
 }
 
-static void json_number(struct emit *j, const char *key, const struct number *n)
+static void json_number(struct emit *j, const char *key, const struct proposal_id *n)
 {
 	emit_object(j, key);
 	emit_number(j, "counter", n->ballot.counter);
@@ -247,12 +247,12 @@ static void json_timings(struct emit *j, const struct timings *t)
 	emit_object(j, "timings_ms");
 	emit_number(j, "hold", t->hold_ms);
 	emit_number(j, "poll", t->poll_ms);
-	emit_number(j, "d", t->d_ms);
+	emit_number(j, "d", t->counted_ms);
 	emit_number(j, "interval", t->interval_ms);
 	emit_close(j);
 }
 
-static void json_value(struct emit *j, const struct value *v)
+static void json_value(struct emit *j, const struct agreed_state *v)
 {
 	emit_object(j, "value");
 	emit_object(j, "grant");
@@ -274,7 +274,7 @@ static void json_value(struct emit *j, const struct value *v)
 
 static void json_slot(struct emit *j, const struct slot *s)
 {
-	static const struct number none;
+	static const struct proposal_id none;
 
 	emit_number(j, "node", s->node_id);
 	emit_text(j, "state", state_text(s->state));

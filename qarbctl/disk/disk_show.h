@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: what `qarbctl disk dump` prints. */
+/* What `qarbctl disk dump` prints. */
 #ifndef QARBCTL_DISK_DISK_SHOW_H
 #define QARBCTL_DISK_DISK_SHOW_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: DEVICE on the command line: a path, or a witness whose export is the cluster. */
+/* DEVICE on the command line: a path, or a witness whose export is the cluster. */
 #include <string.h>
 
 #include "config/confile.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: qarbctl explain. */
+/* Qarbctl explain. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -58,14 +58,14 @@ struct explain_order {
  * there is none. returns: an exit code. */
 static int find_node(const struct config *c, const char *option, const char *word, uint32_t *index)
 {
-	struct nodeword w;
+	struct node_arg w;
 	uint32_t node_id = 0;
 	char why[200];
 
-	nodeword_begin(&w, word);
+	node_arg_begin(&w, word);
 	for (uint32_t i = 0; i < c->nodes.count; i++)
-		nodeword_see(&w, c->nodes.node_id[i], c->node_name[i]);
-	if (nodeword_end(&w, &node_id, why, sizeof(why)) == NODEWORD_TWO)
+		node_arg_see(&w, c->nodes.node_id[i], c->node_name[i]);
+	if (node_arg_end(&w, &node_id, why, sizeof(why)) == NODE_ARG_TWO)
 		return command_refuse(COMMAND_USAGE, "%s: %s", option, why);
 	*index = 0;
 	while (*index < c->nodes.count && c->nodes.node_id[*index] != node_id)
@@ -180,10 +180,10 @@ static const struct peer_status *live_peer(const struct arb_status *s, uint32_t 
 static void take_live(struct explain_order *o, uint32_t weight[NODES_MAX])
 {
 	static struct ipc_response r;
-	struct asked a = ask_daemon(&(struct ipc_request){ .type = IPC_STATUS }, EXPLAIN_WAIT_MS,
-				    &r);
+	struct asked a = ipc_request_send(&(struct ipc_request){ .type = IPC_STATUS },
+					  EXPLAIN_WAIT_MS, &r);
 
-	if (a.dial != DIAL_DONE || a.error != 0 || a.rc != RC_OK || r.rc != RC_OK)
+	if (a.dial != IPC_CONNECT_DONE || a.error != 0 || a.rc != RC_OK || r.rc != RC_OK)
 		return;
 	for (uint32_t i = 0; i < o->c->nodes.count; i++) {
 		const struct peer_status *p = live_peer(&r.status.arb, o->c->nodes.node_id[i]);

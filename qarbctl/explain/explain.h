@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * tool: finds the winner of a split with the deciding code itself. The decider and the voter of
+ * Finds the winner of a split with the deciding code itself. The decider and the voter of
  * each node run in virtual time, over a disk in memory that has no faults.
  */
 #ifndef QARBCTL_EXPLAIN_EXPLAIN_H

@@ -237,7 +237,7 @@ static uint64_t patience_ms(const struct policy *p)
 {
 	struct timings t = timing_of(p);
 
-	return 2 * timing_x_ms(&t) + 2 * (uint64_t)p->sync_timeout_ms +
+	return 2 * timing_takeover_ms(&t) + 2 * (uint64_t)p->sync_timeout_ms +
 	       20 * (uint64_t)p->interval_ms;
 }
 

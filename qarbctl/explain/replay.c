@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * tool: qarbctl replay. Runs the events of a trace through the deciding code, and compares its
+ * Qarbctl replay. Runs the events of a trace through the deciding code, and compares its
  * actions with the recorded ones.
  */
 #include <errno.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: qarbctl check. */
+/* Qarbctl check. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -101,8 +101,8 @@ static int check_read_once(const char *path, char copy[CHECK_COPY_SIZE])
 /* Ask corosync. out: place. returns: the exit code. */
 static int check_ask_corosync(const char *path, enum check_place *place)
 {
-	char why[COROASK_WHY_SIZE];
-	enum rc rc = coroask(path, why);
+	char why[COROSYNC_CHECK_WHY_SIZE];
+	enum rc rc = corosync_check(path, why);
 
 	*place = rc == RC_OK ? CHECK_HERE : CHECK_UNKNOWN;
 	if (path != NULL && rc == RC_REFUSED && strstr(why, "local host") != NULL) {
@@ -161,9 +161,9 @@ int check_main(int argc, char **argv)
 	samedisk_warn(&check_config, &check_problems);
 	if (place == CHECK_HERE && geteuid() == 0)
 		samedisk_warn_of_labels(&check_config, &check_problems);
-	lostprogram_warn(&check_config, &check_problems);
+	missing_program_warn(&check_config, &check_problems);
 	config_hook(&check_items, &hook);
-	lostprogram_warn_hook(&hook, &check_problems);
+	missing_program_warn_hook(&hook, &check_problems);
 	if (sbdfile_warn(sbd, check_ask_sbd, &check_config.policy, &check_problems) != RC_OK)
 		status = command_refuse(COMMAND_FAILED, "%s: cannot be read", sbd);
 	nowayout_warn(NULL, &check_config, &check_problems);

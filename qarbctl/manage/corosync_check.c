@@ -11,12 +11,12 @@
 #include <unistd.h>
 
 enum {
-	COROASK_WAIT_MS = 20000, /* corosync looks up the nodes' names */
-	COROASK_NONE = 127,	 /* exit status if there is no such program */
-	COROASK_OUTPUT_SIZE = 8192,
+	COROSYNC_CHECK_WAIT_MS = 20000, /* corosync looks up the nodes' names */
+	COROSYNC_CHECK_NONE = 127,	/* exit status if there is no such program */
+	COROSYNC_CHECK_OUTPUT_SIZE = 8192,
 };
 
-static long coroask_now_ms(void)
+static long corosync_check_now_ms(void)
 {
 	struct timespec t;
 
@@ -24,7 +24,7 @@ static long coroask_now_ms(void)
 	return (long)t.tv_sec * 1000 + t.tv_nsec / 1000000;
 }
 
-static _Noreturn void coroask_child(const char *path, int to)
+static _Noreturn void corosync_check_child(const char *path, int to)
 {
 	int nothing = open("/dev/null", O_RDWR | O_CLOEXEC);
 
@@ -35,18 +35,18 @@ static _Noreturn void coroask_child(const char *path, int to)
 		(void)execlp("corosync", "corosync", "-t", "-c", path, (char *)NULL);
 	else
 		(void)execlp("corosync", "corosync", "-t", (char *)NULL);
-	_exit(COROASK_NONE);
+	_exit(COROSYNC_CHECK_NONE);
 }
 
 /* Read the output of corosync to its end. out: text. returns: false if it takes too long. */
-static bool coroask_hear(int fd, char text[COROASK_OUTPUT_SIZE])
+static bool corosync_check_hear(int fd, char text[COROSYNC_CHECK_OUTPUT_SIZE])
 {
-	long end_ms = coroask_now_ms() + COROASK_WAIT_MS;
+	long end_ms = corosync_check_now_ms() + COROSYNC_CHECK_WAIT_MS;
 	size_t length = 0;
 
 	for (;;) {
 		struct pollfd p = { .fd = fd, .events = POLLIN };
-		long left_ms = end_ms - coroask_now_ms();
+		long left_ms = end_ms - corosync_check_now_ms();
 		char more[512];
 		ssize_t n;
 
@@ -55,8 +55,8 @@ static bool coroask_hear(int fd, char text[COROASK_OUTPUT_SIZE])
 		n = read(fd, more, sizeof(more));
 		if (n <= 0)
 			break;
-		if ((size_t)n > COROASK_OUTPUT_SIZE - 1 - length)
-			n = (ssize_t)(COROASK_OUTPUT_SIZE - 1 - length);
+		if ((size_t)n > COROSYNC_CHECK_OUTPUT_SIZE - 1 - length)
+			n = (ssize_t)(COROSYNC_CHECK_OUTPUT_SIZE - 1 - length);
 		memcpy(text + length, more, (size_t)n);
 		length += (size_t)n;
 	}
@@ -65,7 +65,7 @@ static bool coroask_hear(int fd, char text[COROASK_OUTPUT_SIZE])
 }
 
 /* Take the first line with an error, else the first line, without the prefix of the log. */
-static void coroask_choose(char *text, char why[COROASK_WHY_SIZE])
+static void corosync_check_choose(char *text, char why[COROSYNC_CHECK_WHY_SIZE])
 {
 	char *rest = NULL;
 	const char *first = NULL;
@@ -82,12 +82,12 @@ static void coroask_choose(char *text, char why[COROASK_WHY_SIZE])
 	}
 	if (chosen == NULL)
 		chosen = first != NULL ? first : "its log says why";
-	(void)snprintf(why, COROASK_WHY_SIZE, "%s", chosen);
+	(void)snprintf(why, COROSYNC_CHECK_WHY_SIZE, "%s", chosen);
 }
 
-enum rc coroask(const char *path, char why[COROASK_WHY_SIZE])
+enum rc corosync_check(const char *path, char why[COROSYNC_CHECK_WHY_SIZE])
 {
-	char text[COROASK_OUTPUT_SIZE] = "";
+	char text[COROSYNC_CHECK_OUTPUT_SIZE] = "";
 	int status = 0;
 	bool heard;
 	int ends[2];
@@ -99,23 +99,23 @@ enum rc coroask(const char *path, char why[COROASK_WHY_SIZE])
 		return RC_NOTFOUND;
 	pid = fork();
 	if (pid == 0)
-		coroask_child(path, ends[1]);
+		corosync_check_child(path, ends[1]);
 	(void)close(ends[1]);
-	heard = pid > 0 && coroask_hear(ends[0], text);
+	heard = pid > 0 && corosync_check_hear(ends[0], text);
 	(void)close(ends[0]);
 	if (pid > 0 && !heard)
 		(void)kill(pid, SIGKILL);
 	if (pid < 0 || waitpid(pid, &status, 0) != pid)
 		return RC_NOTFOUND;
 	if (!heard) {
-		(void)snprintf(why, COROASK_WHY_SIZE, "no answer within %d s",
-			       COROASK_WAIT_MS / 1000);
+		(void)snprintf(why, COROSYNC_CHECK_WHY_SIZE, "no answer within %d s",
+			       COROSYNC_CHECK_WAIT_MS / 1000);
 		return RC_TIMEOUT;
 	}
 	if (WIFEXITED(status) && WEXITSTATUS(status) == 0)
 		return RC_OK;
-	if (WIFEXITED(status) && WEXITSTATUS(status) == COROASK_NONE)
+	if (WIFEXITED(status) && WEXITSTATUS(status) == COROSYNC_CHECK_NONE)
 		return RC_NOTFOUND;
-	coroask_choose(text, why);
+	corosync_check_choose(text, why);
 	return RC_REFUSED;
 }

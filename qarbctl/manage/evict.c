@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: qarbctl evict and poison, orders about another node. */
+/* Qarbctl evict and poison, orders about another node. */
 #include <stdio.h>
 
 #include "qarbctl/shared/ctl.h"
@@ -22,22 +22,22 @@ static const char poison_help[] = "Usage: qarbctl poison NODE\n"
 static int evict_find(const char *text, uint32_t *node_id)
 {
 	static struct ipc_response r;
-	struct nodeword w;
+	struct node_arg w;
 	char why[200];
 	int exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_STATUS }, &r);
 
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
-	nodeword_begin(&w, text);
+	node_arg_begin(&w, text);
 	for (uint32_t i = 0; i < r.status.node_count; i++)
-		nodeword_see(&w, r.status.node[i].node_id, r.status.node[i].name);
-	switch (nodeword_end(&w, node_id, why, sizeof(why))) {
-	case NODEWORD_ONE:
+		node_arg_see(&w, r.status.node[i].node_id, r.status.node[i].name);
+	switch (node_arg_end(&w, node_id, why, sizeof(why))) {
+	case NODE_ARG_ONE:
 		return COMMAND_DONE;
-	case NODEWORD_NONE:
+	case NODE_ARG_NONE:
 		return command_refuse(COMMAND_USAGE,
 				      "%s: no node of this cluster has this name or id", text);
-	case NODEWORD_TWO:
+	case NODE_ARG_TWO:
 		break;
 	}
 	return command_refuse(COMMAND_USAGE, "%s: nothing was ordered", why);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: qarbctl heuristics, the checks of what this node needs to be useful. */
+/* Qarbctl heuristics, the checks of what this node needs to be useful. */
 #include <errno.h>
 #include <inttypes.h>
 #include <poll.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * tool: qarbctl report. Makes a tar archive (ustar) with what a bug report needs. Archives are
+ * Qarbctl report. Makes a tar archive (ustar) with what a bug report needs. Archives are
  * sent to strangers. So keys, passwords, arguments of programs and comments of the configuration
  * are left out, also where another output quotes them.
  */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: qarbctl trace. */
+/* Qarbctl trace. */
 #include <stdio.h>
 #include <string.h>
 

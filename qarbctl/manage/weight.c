@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: qarbctl weight: the weights of what runs on this node. */
+/* Qarbctl weight: the weights of what runs on this node. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -48,7 +48,7 @@ static void weight_print(const struct ipc_weights *w)
 {
 	for (uint32_t i = 0; i < w->count; i++) {
 		(void)printf("%-24s %10u  ", w->weight[i].name, w->weight[i].value);
-		if (!lease_name_valid(w->weight[i].name)) /* the row of workload: auto */
+		if (!weight_name_valid(w->weight[i].name)) /* the row of workload: auto */
 			(void)printf("the services that Pacemaker runs here\n");
 		else if (w->weight[i].left_ms == UINT64_MAX)
 			(void)printf("until it is cleared\n");
@@ -60,7 +60,7 @@ static void weight_print(const struct ipc_weights *w)
 
 static bool weight_take_name(struct ipc_request *q, const char *name)
 {
-	if (lease_name_valid(name)) {
+	if (weight_name_valid(name)) {
 		memcpy(q->u.weight.name, name, strlen(name) + 1);
 		return true;
 	}
@@ -76,7 +76,8 @@ static int weight_set(int argc, char **argv)
 	uint64_t lease_ms = 0;
 	uint64_t value;
 	const struct command_option options[] = {
-		{ "lease", 'l', .number = &lease_ms, .least = LEASE_MS_MIN, .most = LEASE_MS_MAX },
+		{ "lease", 'l', .number = &lease_ms, .least = WEIGHT_TTL_MS_MIN,
+		  .most = WEIGHT_TTL_MS_MAX },
 		{ 0 },
 	};
 	const struct command_line line = {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: asks the daemon over libqb's IPC. */
+/* Asks the daemon over libqb's IPC. */
 #include <errno.h>
 #include <string.h>
 
@@ -24,21 +24,21 @@ static int client_judge(enum rc rc, const struct ipc_response *r)
 			      "%s", r->text[0] != 0 ? r->text : rc_text(r->rc));
 }
 
-static int client_unconnected(enum dial why, bool reported)
+static int client_unconnected(enum ipc_connect_result why, bool reported)
 {
 	switch (why) {
-	case DIAL_FORBIDDEN:
+	case IPC_CONNECT_FORBIDDEN:
 		return command_refuse(COMMAND_NOT_PERMITTED,
 				      "not permitted: root and the group haclient may read");
-	case DIAL_STRANGER:
+	case IPC_CONNECT_UNTRUSTED:
 		return command_refuse(
 			COMMAND_FAILED,
 			"another user's process has taken the name of qarbd: it is not trusted");
-	case DIAL_SILENT:
+	case IPC_CONNECT_TIMEOUT:
 		return command_refuse(COMMAND_FAILED,
 				      "qarbd does not answer: its service process stands still");
-	case DIAL_DONE:
-	case DIAL_NOBODY:
+	case IPC_CONNECT_DONE:
+	case IPC_CONNECT_NO_DAEMON:
 		break;
 	}
 	return reported ? command_refuse(COMMAND_NOT_RUNNING, "qarbd is not running on this node")
@@ -47,9 +47,9 @@ static int client_unconnected(enum dial why, bool reported)
 
 static int client_ask(const struct ipc_request *q, struct ipc_response *r, bool reported)
 {
-	struct asked a = ask_daemon(q, CLIENT_WAIT_MS, r);
+	struct asked a = ipc_request_send(q, CLIENT_WAIT_MS, r);
 
-	if (a.dial != DIAL_DONE)
+	if (a.dial != IPC_CONNECT_DONE)
 		return client_unconnected(a.dial, reported);
 	if (a.error != 0)
 		return command_refuse(a.error == ENOTCONN || a.error == ECONNRESET

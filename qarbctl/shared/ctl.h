@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: what several commands of qarbctl need: the configuration, and the daemon's answers. */
+/* What several commands of qarbctl need: the configuration, and the daemon's answers. */
 #ifndef QARBCTL_SHARED_CTL_H
 #define QARBCTL_SHARED_CTL_H
 

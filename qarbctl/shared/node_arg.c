@@ -7,14 +7,14 @@
 #include "base/number.h"
 #include "config/config.h"
 
-void nodeword_begin(struct nodeword *w, const char *word)
+void node_arg_begin(struct node_arg *w, const char *word)
 {
 	memset(w, 0, sizeof(*w));
 	w->word = word;
 	w->numeric = number_read(word, UINT64_MAX, &w->number);
 }
 
-void nodeword_see(struct nodeword *w, uint32_t node_id, const char *name)
+void node_arg_see(struct node_arg *w, uint32_t node_id, const char *name)
 {
 	/* Nodes may have no name: an empty word must match none of them. */
 	if (name[0] != 0 && strcmp(name, w->word) == 0)
@@ -23,19 +23,19 @@ void nodeword_see(struct nodeword *w, uint32_t node_id, const char *name)
 		w->by_id = node_id;
 }
 
-enum nodeword_found nodeword_end(const struct nodeword *w, uint32_t *node_id, char *why,
+enum node_arg_found node_arg_end(const struct node_arg *w, uint32_t *node_id, char *why,
 				 size_t size)
 {
 	if (w->by_name_too != 0) {
 		(void)snprintf(why, size, "'%s' is the name of node %u and of node %u", w->word,
 			       w->by_name, w->by_name_too);
-		return NODEWORD_TWO;
+		return NODE_ARG_TWO;
 	}
 	if (w->by_name != 0 && w->by_id != 0 && w->by_name != w->by_id) {
 		(void)snprintf(why, size, "'%s' is the name of node %u and the id of node %u",
 			       w->word, w->by_name, w->by_id);
-		return NODEWORD_TWO;
+		return NODE_ARG_TWO;
 	}
 	*node_id = w->by_name != 0 ? w->by_name : w->by_id;
-	return *node_id != 0 ? NODEWORD_ONE : NODEWORD_NONE;
+	return *node_id != 0 ? NODE_ARG_ONE : NODE_ARG_NONE;
 }

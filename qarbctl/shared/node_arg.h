@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: find the node that a word of the command line means, by name or id. Pure. */
+/* Find the node that a word of the command line means, by name or id. Pure. */
 #ifndef QARBCTL_SHARED_NODE_ARG_H
 #define QARBCTL_SHARED_NODE_ARG_H
 
@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-struct nodeword {
+struct node_arg {
 	const char *word; /* borrowed */
 	bool numeric;
 	uint64_t number;
@@ -16,14 +16,14 @@ struct nodeword {
 	uint32_t by_id;
 };
 
-void nodeword_begin(struct nodeword *w, const char *word);
+void node_arg_begin(struct node_arg *w, const char *word);
 /* One node of the cluster; name may be empty. */
-void nodeword_see(struct nodeword *w, uint32_t node_id, const char *name);
+void node_arg_see(struct node_arg *w, uint32_t node_id, const char *name);
 
-enum nodeword_found { NODEWORD_ONE, NODEWORD_NONE, NODEWORD_TWO };
+enum node_arg_found { NODE_ARG_ONE, NODE_ARG_NONE, NODE_ARG_TWO };
 /* Call this after all nodes. A word that means two nodes is refused, because names may be
- * numbers. out: node_id, with NODEWORD_ONE; why, with NODEWORD_TWO. */
-enum nodeword_found nodeword_end(const struct nodeword *w, uint32_t *node_id, char *why,
+ * numbers. out: node_id, with NODE_ARG_ONE; why, with NODE_ARG_TWO. */
+enum node_arg_found node_arg_end(const struct node_arg *w, uint32_t *node_id, char *why,
 				 size_t size);
 
 #endif

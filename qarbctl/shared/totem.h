@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: the times of totem that are in force on this node. */
+/* The times of totem that are in force on this node. */
 #ifndef QARBCTL_SHARED_TOTEM_H
 #define QARBCTL_SHARED_TOTEM_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: qarbctl monitor: the first part of `qarbctl status`, again each second, cut to the size
+/* Qarbctl monitor: the first part of `qarbctl status`, again each second, cut to the size
  * of the terminal. */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * tool: qarbctl status as text.
+ * Qarbctl status as text.
  */
 #include <inttypes.h>
 #include <stdio.h>
@@ -290,7 +290,8 @@ void status_print(const struct ipc_response *r)
 		     "sync_timeout %u, takeover (X) %" PRIu64 ", detection of a dead node %" PRIu64
 		     "\n",
 		     p->dead_ms, p->interval_ms, p->hold_ms, p->poll_ms, p->settle_ms,
-		     p->timeout_ms, p->sync_timeout_ms, timing_x_ms(&t), timing_detection_ms(p));
+		     p->timeout_ms, p->sync_timeout_ms, timing_takeover_ms(&t),
+		     timing_detection_ms(p));
 	for (uint32_t i = 0; i < s->arb.arbiter_count && i < ARBITERS_MAX; i++) {
 		(void)printf("latencies on %s:\n", s->disk[i].name);
 		status_latency("write", &s->disk[i].write);

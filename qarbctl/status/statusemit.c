@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: a status for programs.  doc/schema has the schemas. */
+/* A status for programs.  doc/schema has the schemas. */
 #include "model/timing.h"
 #include "cli/emit.h"
 #include "qarbctl/status/statusfacts.h"
@@ -54,7 +54,7 @@ static void emit_peer(struct emit *e, const struct ipc_status *s, const struct p
 	emit_bool(e, "same_view", p->same_view);
 	emit_text(e, "cast", status_cast(p->cast));
 	emit_optional(e, "silent_ms", p->silent_ms, read);
-	emit_number(e, "x_ms", p->x_ms);
+	emit_number(e, "x_ms", p->takeover_ms);
 	emit_optional(e, "beat_ms_max", p->beat_ms_max, read);
 	emit_number(e, "weight", p->weight);
 	emit_text(e, "unable", unable_words[p->unable]);
@@ -66,7 +66,7 @@ static void emit_peer(struct emit *e, const struct ipc_status *s, const struct p
 	emit_close(e);
 }
 
-void status_emit_grant(struct emit *e, const struct value *v)
+void status_emit_grant(struct emit *e, const struct agreed_state *v)
 {
 	const struct grant *g = &v->grant;
 
@@ -255,7 +255,7 @@ void status_emit_times(struct emit *e, const struct policy *p)
 	emit_number(e, "sync_timeout_ms", p->sync_timeout_ms);
 	emit_number(e, "token_ms", p->token_ms);
 	emit_number(e, "consensus_ms", p->consensus_ms);
-	emit_number(e, "x_ms", timing_x_ms(&t));
+	emit_number(e, "x_ms", timing_takeover_ms(&t));
 	emit_number(e, "detection_ms", timing_detection_ms(p));
 	emit_close(e);
 }

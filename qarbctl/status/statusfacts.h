@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * tool: finds what asks for attention in a status, for all forms of the output.
+ * Finds what asks for attention in a status, for all forms of the output.
  */
 #ifndef QARBCTL_STATUS_STATUSFACTS_H
 #define QARBCTL_STATUS_STATUSFACTS_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: a status in the text format of Prometheus (exposition format 0.0.4). */
+/* A status in the text format of Prometheus (exposition format 0.0.4). */
 #include <inttypes.h>
 #include <stdio.h>
 

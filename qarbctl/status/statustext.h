@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: words for the values of a status, and its forms for programs. */
+/* Words for the values of a status, and its forms for programs. */
 #ifndef QARBCTL_STATUS_STATUSTEXT_H
 #define QARBCTL_STATUS_STATUSTEXT_H
 
@@ -30,7 +30,7 @@ void status_emit(const struct ipc_response *r, enum command_form form);
 void status_emit_ring(struct emit *e, const char *key, const struct ring_id *ring);
 /* in: node_id, by slot. */
 void status_emit_set(struct emit *e, const char *key, const uint32_t *node_id, uint64_t set);
-void status_emit_grant(struct emit *e, const struct value *v);
+void status_emit_grant(struct emit *e, const struct agreed_state *v);
 void status_emit_times(struct emit *e, const struct policy *p);
 /* The only metric that is printed if the daemon does not run. */
 void status_prometheus_up(bool up);

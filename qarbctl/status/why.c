@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: qarbctl why as text. */
+/* Qarbctl why as text. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

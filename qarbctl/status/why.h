@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: the facts of the last decision. */
+/* The facts of the last decision. */
 #ifndef QARBCTL_STATUS_WHY_H
 #define QARBCTL_STATUS_WHY_H
 

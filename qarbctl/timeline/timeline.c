@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: qarbctl timeline: what happened in the last failover, in milliseconds. */
+/* Qarbctl timeline: what happened in the last failover, in milliseconds. */
 #include "qarbctl/timeline/timeline.h"
 
 #include <errno.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * tool: qarbctl timeline. Puts events from flight recorders (timelinetrace.c) and logs
+ * Qarbctl timeline. Puts events from flight recorders (timelinetrace.c) and logs
  * (timelinelog.c) in order, by the time of day.
  */
 #ifndef QARBCTL_TIMELINE_TIMELINE_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: sorts the events of qarbctl timeline, and finds the last failover. */
+/* Sorts the events of qarbctl timeline, and finds the last failover. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: reads events from logs with lines as `journalctl -o short-unix` prints them:
+/* Reads events from logs with lines as `journalctl -o short-unix` prints them:
  * `SECONDS.FRACTION HOST PROGRAM[PID]: TEXT`. */
 #include <errno.h>
 #include <fcntl.h>

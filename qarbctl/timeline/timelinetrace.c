@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: reads events from a trace of the flight recorder. */
+/* Reads events from a trace of the flight recorder. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

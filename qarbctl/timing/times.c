@@ -19,7 +19,7 @@ static void complete(uint32_t token_ms, uint32_t consensus_ms, uint32_t dead_ms,
 static bool decided_ahead(const struct policy *p, uint32_t beat_ms)
 {
 	struct timings t = timing_of(p);
-	struct times_advance a = times_advance(p, timing_x_ms(&t), beat_ms);
+	struct times_advance a = times_advance(p, timing_takeover_ms(&t), beat_ms);
 
 	/* Keep a twentieth in reserve, as the times for totem's default consensus do. */
 	return a.decided_ms <= a.ring_ms - a.ring_ms / 20;
@@ -62,7 +62,7 @@ uint64_t times_decision_limit_ms(const struct policy *p)
 
 /* returns: how much longer the token must be, or the consensus if it is configured, for a shorter
  * failover; 0: a longer one does not help. */
-static uint64_t times_raise_ms(const struct policy *p, uint64_t x_ms, uint64_t late_ms,
+static uint64_t times_raise_ms(const struct policy *p, uint64_t takeover_ms, uint64_t late_ms,
 			       const struct times_advance *a)
 {
 	uint64_t detection_ms = timing_detection_ms(p);
@@ -70,7 +70,7 @@ static uint64_t times_raise_ms(const struct policy *p, uint64_t x_ms, uint64_t l
 	 * detection 2.2 ms longer, and the next ring 2 ms later. */
 	uint64_t in_time = a->by_token ? (a->missing_ms + 1) / 2 : a->missing_ms;
 	uint64_t longer_ms = a->by_token ? in_time * 11 / 5 : in_time;
-	uint64_t hidden_ms = x_ms > detection_ms ? x_ms - detection_ms : 0;
+	uint64_t hidden_ms = takeover_ms > detection_ms ? takeover_ms - detection_ms : 0;
 
 	if (detection_ms + longer_ms > late_ms + TIMES_LATE_COSTS_MS)
 		in_time = a->by_token ? (hidden_ms * 5 + 10) / 11 : hidden_ms;
@@ -78,33 +78,35 @@ static uint64_t times_raise_ms(const struct policy *p, uint64_t x_ms, uint64_t l
 }
 
 /* From the loss of power to the vote, if the survivors agree too late for the next ring. */
-static uint64_t late_failover_ms(const struct policy *p, uint64_t x_ms, uint32_t beat_ms)
+static uint64_t late_failover_ms(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms)
 {
 	uint64_t detection_ms = timing_detection_ms(p);
 
-	return (x_ms > detection_ms ? x_ms : detection_ms) + times_round_trips_ms(p, beat_ms);
+	return (takeover_ms > detection_ms ? takeover_ms : detection_ms) +
+	       times_round_trips_ms(p, beat_ms);
 }
 
-struct times_advance times_advance(const struct policy *p, uint64_t x_ms, uint32_t beat_ms)
+struct times_advance times_advance(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms)
 {
 	struct times_advance a = { 0 };
 
-	a.decided_ms = x_ms + p->interval_ms + times_round_trips_ms(p, beat_ms);
+	a.decided_ms = takeover_ms + p->interval_ms + times_round_trips_ms(p, beat_ms);
 	a.ring_ms = timing_ring_ms(p);
 	a.in_time = a.decided_ms <= a.ring_ms;
 	a.by_token = p->consensus_ms == p->token_ms + p->token_ms / 5;
 	if (!a.in_time) {
 		a.missing_ms = a.decided_ms - a.ring_ms;
-		a.raise_ms = times_raise_ms(p, x_ms, late_failover_ms(p, x_ms, beat_ms), &a);
+		a.raise_ms = times_raise_ms(p, takeover_ms,
+					    late_failover_ms(p, takeover_ms, beat_ms), &a);
 	}
 	return a;
 }
 
-uint64_t times_failover_ms(const struct policy *p, uint64_t x_ms, uint32_t beat_ms)
+uint64_t times_failover_ms(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms)
 {
-	struct times_advance a = times_advance(p, x_ms, beat_ms);
+	struct times_advance a = times_advance(p, takeover_ms, beat_ms);
 
-	return a.in_time ? timing_detection_ms(p) : late_failover_ms(p, x_ms, beat_ms);
+	return a.in_time ? timing_detection_ms(p) : late_failover_ms(p, takeover_ms, beat_ms);
 }
 
 uint64_t times_round_trips_ms(const struct policy *p, uint32_t beat_ms)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: what follows from the times of a configuration, and which times suit a cluster. Pure. */
+/* What follows from the times of a configuration, and which times suit a cluster. Pure. */
 #ifndef QARBCTL_TIMING_TIMES_H
 #define QARBCTL_TIMING_TIMES_H
 
@@ -48,11 +48,11 @@ struct times_advance {
 	bool by_token;	     /* raise totem.token, else totem.consensus */
 };
 
-/* in: x_ms, takeover time of the dead node; beat_ms, slowest heartbeat, 0: not known. */
-struct times_advance times_advance(const struct policy *p, uint64_t x_ms, uint32_t beat_ms);
+/* in: takeover_ms, takeover time of the dead node; beat_ms, slowest heartbeat, 0: not known. */
+struct times_advance times_advance(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms);
 
 /* From the loss of power of a node until the survivors have the vote.  in: as times_advance(). */
-uint64_t times_failover_ms(const struct policy *p, uint64_t x_ms, uint32_t beat_ms);
+uint64_t times_failover_ms(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms);
 /* The decision itself: three rounds of the leader and a heartbeat of the others. in: beat_ms,
  * slowest heartbeat; 0: not known, interval_ms is taken. */
 uint64_t times_round_trips_ms(const struct policy *p, uint32_t beat_ms);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: qarbctl timing. */
+/* Qarbctl timing. */
 #include "qarbctl/timing/timing.h"
 
 #include <stdio.h>
@@ -23,7 +23,7 @@ void timing_view_complete(struct timing_view *v)
 	struct timings t = timing_of(&v->policy);
 
 	v->beat_ms_max = 0;
-	v->x_ms_max = timing_x_ms(&t);
+	v->takeover_ms_max = timing_takeover_ms(&t);
 	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count && i < ARBITERS_MAX;
 	     i++) {
 		for (uint32_t k = 0; k < NODES_MAX; k++) {
@@ -37,8 +37,8 @@ void timing_view_complete(struct timing_view *v)
 				continue;
 			if (p->beat_ms_max > v->beat_ms_max)
 				v->beat_ms_max = p->beat_ms_max;
-			if (p->x_ms > v->x_ms_max)
-				v->x_ms_max = p->x_ms;
+			if (p->takeover_ms > v->takeover_ms_max)
+				v->takeover_ms_max = p->takeover_ms;
 		}
 	}
 	times_suggest(v->policy.token_ms, v->policy.consensus_ms, v->beat_ms_max, &v->suggestion);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tool: what `qarbctl timing` shows, in words and for programs. */
+/* What `qarbctl timing` shows, in words and for programs. */
 #ifndef QARBCTL_TIMING_TIMING_H
 #define QARBCTL_TIMING_TIMING_H
 
@@ -11,7 +11,7 @@ struct timing_view {
 	const char *source;	       /* where it comes from */
 	const struct ipc_status *live; /* of the running daemon; NULL: none was asked */
 	uint32_t beat_ms_max;	       /* slowest recent beat of a live slot; 0: not known */
-	uint64_t x_ms_max;	       /* of any node's slot, of the policy without live slots */
+	uint64_t takeover_ms_max;      /* of any node's slot, of the policy without live slots */
 	bool suggest;		       /* it is asked for */
 	struct times_suggestion suggestion;
 };

@@ -61,7 +61,7 @@ static void print_values(const struct policy *p)
 	     "sync_timeout");
 	line("late_ms", p->late_ms,
 	     "2 dead_ms: for so long after an error a write may still reach the disk");
-	line("takeover (X)", timing_x_ms(&t),
+	line("takeover (X)", timing_takeover_ms(&t),
 	     "1.021 (hold_ms + poll_ms + timeout + sync_timeout) + interval_ms: a node that was "
 	     "silent for so long has no vote");
 }
@@ -80,21 +80,22 @@ static void print_live_x(const struct timing_view *v)
 				continue;
 			(void)printf("  %-14u %7" PRIu64
 				     " ms  %s, slowest recent heartbeat %u ms%s\n",
-				     p->node_id, p->x_ms, status_node_name(v->live, p->node_id),
-				     p->beat_ms_max, p->live ? "" : ", not live");
+				     p->node_id, p->takeover_ms,
+				     status_node_name(v->live, p->node_id), p->beat_ms_max,
+				     p->live ? "" : ", not live");
 		}
 	}
 }
 
-/* What to change if the survivors agree too late. in: p and x_ms, to be judged. out: text; empty
- * if there is nothing to change. */
-static void advice(const struct timing_view *v, const struct policy *p, uint64_t x_ms, char *text,
-		   size_t size)
+/* What to change if the survivors agree too late. in: p and takeover_ms, to be judged. out: text;
+ * empty if there is nothing to change. */
+static void advice(const struct timing_view *v, const struct policy *p, uint64_t takeover_ms,
+		   char *text, size_t size)
 {
 	const struct policy *s = &v->suggestion.policy;
-	struct times_advance a = times_advance(p, x_ms, v->beat_ms_max);
+	struct times_advance a = times_advance(p, takeover_ms, v->beat_ms_max);
 	struct timings t = timing_of(s);
-	struct times_advance with = times_advance(s, timing_x_ms(&t), v->beat_ms_max);
+	struct times_advance with = times_advance(s, timing_takeover_ms(&t), v->beat_ms_max);
 	char token[60] = "";
 	char more[40] = "";
 
@@ -123,9 +124,9 @@ static void advice(const struct timing_view *v, const struct policy *p, uint64_t
 		       s->sync_timeout_ms);
 }
 
-static void print_advance(const struct timing_view *v, const struct policy *p, uint64_t x_ms)
+static void print_advance(const struct timing_view *v, const struct policy *p, uint64_t takeover_ms)
 {
-	struct times_advance a = times_advance(p, x_ms, v->beat_ms_max);
+	struct times_advance a = times_advance(p, takeover_ms, v->beat_ms_max);
 	char why[200];
 
 	(void)snprintf(
@@ -137,7 +138,7 @@ static void print_advance(const struct timing_view *v, const struct policy *p, u
 	line("advance", a.decided_ms, why);
 }
 
-static void print_change(const struct timing_view *v, const struct policy *p, uint64_t x_ms)
+static void print_change(const struct timing_view *v, const struct policy *p, uint64_t takeover_ms)
 {
 	static struct config_problems warnings;
 	uint64_t detection_ms = timing_detection_ms(p);
@@ -146,12 +147,12 @@ static void print_change(const struct timing_view *v, const struct policy *p, ui
 	warnings.count = 0;
 	if (config_warn_quorum(p, &warnings))
 		(void)printf("warning: %s\n", warnings.line[0]);
-	advice(v, p, x_ms, change, sizeof(change));
-	if (x_ms > detection_ms)
+	advice(v, p, takeover_ms, change, sizeof(change));
+	if (takeover_ms > detection_ms)
 		(void)printf("warning: the takeover time is %" PRIu64
 			     " ms longer than corosync needs to notice a dead node, and so is each "
 			     "failover: %s\n",
-			     x_ms - detection_ms, change);
+			     takeover_ms - detection_ms, change);
 	else if (change[0] != 0 && warnings.count == 0)
 		(void)printf("to shorten a failover by a second or two: %s\n", change);
 }
@@ -169,8 +170,8 @@ static void print_meaning(const struct timing_view *v)
 		       " ms",
 		       times_decision_limit_ms(p));
 	line("decision", times_worst_decision_ms(p), why);
-	print_advance(v, p, v->x_ms_max);
-	if (times_advance(p, v->x_ms_max, v->beat_ms_max).in_time)
+	print_advance(v, p, v->takeover_ms_max);
+	if (times_advance(p, v->takeover_ms_max, v->beat_ms_max).in_time)
 		(void)snprintf(why, sizeof(why),
 			       "detection: the survivors have agreed before that");
 	else
@@ -180,11 +181,11 @@ static void print_meaning(const struct timing_view *v)
 				? "%s, then 4 of the slowest recent heartbeats: %" PRIu64 " ms"
 				: "%s, then some disk accesses: at most interval_ms, %" PRIu64
 				  " ms",
-			v->x_ms_max <= detection_ms
+			v->takeover_ms_max <= detection_ms
 				? "detection, and the takeover time is over by then"
 				: "the takeover time, which is longer than detection",
 			trips_ms);
-	line("failover", times_failover_ms(p, v->x_ms_max, v->beat_ms_max), why);
+	line("failover", times_failover_ms(p, v->takeover_ms_max, v->beat_ms_max), why);
 	line("pause", p->timeout_ms - p->timeout_ms / 3,
 	     "2/3 of timeout: if its machine pauses for longer, a node that needs the vote can "
 	     "lose "
@@ -194,14 +195,14 @@ static void print_meaning(const struct timing_view *v)
 	(void)printf("  %-14s %7s     show its old quorum until corosync's next membership: token "
 		     "+ consensus.\n  %-14s %7s     Only fencing and watchdogs close that gap\n",
 		     "", "", "", "");
-	print_change(v, p, v->x_ms_max);
+	print_change(v, p, v->takeover_ms_max);
 }
 
 static void print_suggestion(const struct timing_view *v)
 {
 	const struct policy *p = &v->suggestion.policy;
 	struct timings t = timing_of(p);
-	uint64_t x_ms = timing_x_ms(&t);
+	uint64_t takeover_ms = timing_takeover_ms(&t);
 
 	(void)printf("suggestion for token %u ms, consensus %u ms\n", p->token_ms, p->consensus_ms);
 	line("dead_ms", p->dead_ms, timing_bound(v->suggestion.bound));
@@ -209,17 +210,17 @@ static void print_suggestion(const struct timing_view *v)
 	     "half of dead_ms: the vote is renewed three times within it");
 	line("sync_timeout", p->sync_timeout_ms,
 	     "the same as dead_ms: a decision takes less, and the vote of a dead node ends soon");
-	line("takeover (X)", x_ms,
-	     x_ms <= timing_detection_ms(p)
+	line("takeover (X)", takeover_ms,
+	     takeover_ms <= timing_detection_ms(p)
 		     ? "over before corosync has noticed a dead node"
 		     : "longer than corosync needs to notice a dead node, and so is each failover");
-	print_advance(v, p, x_ms);
-	line("failover", times_failover_ms(p, x_ms, v->beat_ms_max),
+	print_advance(v, p, takeover_ms);
+	line("failover", times_failover_ms(p, takeover_ms, v->beat_ms_max),
 	     "from the loss of power of a node to the vote of the survivors");
 	if (v->beat_ms_max == 0)
 		(void)printf("  how fast the storage is was not known here: see 'qarbctl disk "
 			     "probe'\n");
-	print_change(v, p, x_ms);
+	print_change(v, p, takeover_ms);
 	if (p->consensus_ms < p->token_ms)
 		(void)printf(
 			"note: leave out totem.consensus and lower the token instead: that "
@@ -257,7 +258,7 @@ static void emit_live(struct emit *e, const struct timing_view *v)
 			emit_text(e, "arbiter", v->live->disk[i].name);
 			emit_number(e, "node_id", p->node_id);
 			emit_bool(e, "live", p->live);
-			emit_number(e, "x_ms", p->x_ms);
+			emit_number(e, "x_ms", p->takeover_ms);
 			emit_number(e, "beat_ms_max", p->beat_ms_max);
 			emit_close(e);
 		}
@@ -266,12 +267,12 @@ static void emit_live(struct emit *e, const struct timing_view *v)
 }
 
 static void emit_advance(struct emit *e, const struct timing_view *v, const struct policy *p,
-			 uint64_t x_ms)
+			 uint64_t takeover_ms)
 {
-	struct times_advance a = times_advance(p, x_ms, v->beat_ms_max);
+	struct times_advance a = times_advance(p, takeover_ms, v->beat_ms_max);
 	char change[240];
 
-	advice(v, p, x_ms, change, sizeof(change));
+	advice(v, p, takeover_ms, change, sizeof(change));
 	emit_object(e, "advance");
 	emit_bool(e, "in_time", a.in_time);
 	emit_number(e, "decided_ms", a.decided_ms);
@@ -293,24 +294,24 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 	emit_begin(&e, form, stdout, "timing");
 	emit_text(&e, "source", v->source);
 	emit_bool(&e, "running", v->live != NULL);
-	emit_number(&e, "x_ms_max", v->x_ms_max);
+	emit_number(&e, "x_ms_max", v->takeover_ms_max);
 	emit_number(&e, "worst_decision_ms", times_worst_decision_ms(p));
 	emit_number(&e, "decision_limit_ms", times_decision_limit_ms(p));
-	emit_number(&e, "failover_ms", times_failover_ms(p, v->x_ms_max, v->beat_ms_max));
+	emit_number(&e, "failover_ms", times_failover_ms(p, v->takeover_ms_max, v->beat_ms_max));
 	emit_number(&e, "stale_flag_ms", times_stale_ms(p));
 	status_emit_times(&e, p);
 	emit_live(&e, v);
-	emit_advance(&e, v, p, v->x_ms_max);
+	emit_advance(&e, v, p, v->takeover_ms_max);
 	if (v->suggest) {
 		emit_object(&e, "suggestion");
 		emit_number(&e, "dead_ms", s->dead_ms);
 		emit_number(&e, "timeout_ms", s->timeout_ms);
 		emit_number(&e, "sync_timeout_ms", s->sync_timeout_ms);
-		emit_number(&e, "x_ms", timing_x_ms(&t));
+		emit_number(&e, "x_ms", timing_takeover_ms(&t));
 		emit_number(&e, "failover_ms",
-			    times_failover_ms(s, timing_x_ms(&t), v->beat_ms_max));
+			    times_failover_ms(s, timing_takeover_ms(&t), v->beat_ms_max));
 		emit_text(&e, "because", timing_bound(v->suggestion.bound));
-		emit_advance(&e, v, s, timing_x_ms(&t));
+		emit_advance(&e, v, s, timing_takeover_ms(&t));
 		emit_close(&e);
 	}
 	emit_end(&e);

@@ -40,8 +40,8 @@ static void arbhook_start(struct arbhook *h, uint32_t i)
 	 * again. */
 	atomic_store(&h->m->arbiter_reported[i], (uint32_t)h->state[i]);
 	if (!checkrun_start(&program, more, &h->run))
-		say(SAY_NOTICE, "on_arbiter arbiter=%s event=%s: cannot be run: %s",
-		    h->config.arbiter[i].name, arbhook_word(h, i), strerror(errno));
+		log_notice("on_arbiter arbiter=%s event=%s: cannot be run: %s",
+			   h->config.arbiter[i].name, arbhook_word(h, i), strerror(errno));
 }
 
 static void arbhook_end(const struct arbhook *h, const struct check_outcome *o)
@@ -49,8 +49,9 @@ static void arbhook_end(const struct arbhook *h, const struct check_outcome *o)
 	char what[96];
 
 	checkrun_describe(o, what, sizeof(what));
-	say(o->result == CHECK_PASSED ? SAY_INFO : SAY_NOTICE, "on_arbiter arbiter=%s: %s%s%s",
-	    h->config.arbiter[h->of].name, what, o->output[0] != 0 ? ": " : "", o->output);
+	log_at(o->result == CHECK_PASSED ? LEVEL_INFO : LEVEL_NOTICE,
+	       "on_arbiter arbiter=%s: %s%s%s", h->config.arbiter[h->of].name, what,
+	       o->output[0] != 0 ? ": " : "", o->output);
 }
 
 /* Run one program at a time. If an arbiter changes in the meantime, only its latest state

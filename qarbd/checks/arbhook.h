@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: runs a program of the administrator when an arbiter is lost, and when it is back
+ * Runs a program of the administrator when an arbiter is lost, and when it is back
  * (quorum.device.qarb.on_arbiter). This is a part of the process that runs checks. Each
  * second it requests the state that `qarbctl status` shows. The deciding process knows
  * nothing of the program.

@@ -22,10 +22,10 @@ static void checker_say(const struct check_state *s)
 
 	checkrun_describe(&s->last, what, sizeof(what));
 	if (s->passes)
-		say(SAY_NOTICE, "check=%s passes again: its score of %u counts", s->name, s->score);
+		log_notice("check=%s passes again: its score of %u counts", s->name, s->score);
 	else
-		say(SAY_WARNING, "check=%s fails: its score of %u is lost: %s%s%s", s->name,
-		    s->score, what, s->last.output[0] != 0 ? ": " : "", s->last.output);
+		log_warning("check=%s fails: its score of %u is lost: %s%s%s", s->name, s->score,
+			    what, s->last.output[0] != 0 ? ": " : "", s->last.output);
 }
 
 static void checker_publish(struct checker *c)
@@ -42,11 +42,10 @@ static void checker_publish(struct checker *c)
 	/* While a first result is missing, it may still change the verdict. */
 	if (f.known && (f.fit != c->published.fit || !c->published.known) && f.count != 0) {
 		if (!f.fit)
-			say(SAY_ERR, "this node is not fit: score=%u of %u, needed are %u", f.score,
-			    f.score_max, f.min_score);
+			log_err("this node is not fit: score=%u of %u, needed are %u", f.score,
+				f.score_max, f.min_score);
 		else if (c->published.known)
-			say(SAY_NOTICE, "this node is fit again: score=%u of %u", f.score,
-			    f.score_max);
+			log_notice("this node is fit again: score=%u of %u", f.score, f.score_max);
 	}
 	c->published = f;
 	LATEST_PUT(&c->m->fitness, &f);

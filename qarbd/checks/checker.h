@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the process that runs the checks of this node's fitness when they are due, and reports the
+ * The process that runs the checks of this node's fitness when they are due, and reports the
  * result. Each run is a process of its own (checkrun.h), so this one never waits for a check.
  */
 #ifndef QARBD_CHECKS_CHECKER_H

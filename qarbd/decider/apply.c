@@ -69,7 +69,7 @@ static void apply_self(struct decider *d, enum self_act act)
 {
 	if ((uint32_t)act > atomic_load(&d->m->self_wanted))
 		atomic_store(&d->m->self_wanted, (uint32_t)act);
-	shm_wake(d->m, PROC_GUARDIAN);
+	shm_wake(d->m, PROC_SUPERVISOR);
 }
 
 static void apply_one(struct decider *d, const struct action *a, uint64_t now_ms)
@@ -106,7 +106,7 @@ static void apply_one(struct decider *d, const struct action *a, uint64_t now_ms
 	case ACTION_LEFT:
 		atomic_store(&d->m->unwatched, arb_unwatched(&d->arb) ? 1 : 0);
 		atomic_store(&d->m->left, 1);
-		shm_wake(d->m, PROC_GUARDIAN);
+		shm_wake(d->m, PROC_SUPERVISOR);
 		break;
 	case ACTION_TYPE_COUNT:
 		CHECK(false);

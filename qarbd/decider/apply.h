@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: carries out the core's actions; the only switch over them. */
+/* Carries out the core's actions; the only switch over them. */
 #ifndef QARBD_DECIDER_APPLY_H
 #define QARBD_DECIDER_APPLY_H
 

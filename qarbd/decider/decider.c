@@ -181,14 +181,14 @@ static void decider_feed_weights(struct decider *d)
 {
 	uint64_t count = LATEST_COUNT(&d->m->leases);
 	uint64_t now_ms = clock_now_ms();
-	struct lease gone;
+	struct weight_entry gone;
 	uint32_t sum;
 
 	if (count != d->leases_count)
 		d->leases_count = LATEST_GET(&d->m->leases, &d->leases);
-	while (lease_lapse(&d->leases, now_ms, &gone))
-		say(SAY_WARNING, "weight-lapsed instance=%s weight=%u", gone.name, gone.weight);
-	sum = lease_sum(&d->leases, now_ms);
+	while (weight_table_expire(&d->leases, now_ms, &gone))
+		log_warning("weight-lapsed instance=%s weight=%u", gone.name, gone.weight);
+	sum = weight_table_sum(&d->leases, now_ms);
 	if (sum == d->weight_passed)
 		return;
 	d->weight_passed = sum;
@@ -340,7 +340,7 @@ static void decider_report(struct decider *d)
 static void decider_arm(struct decider *d)
 {
 	uint64_t due = arb_deadline_ms(&d->arb);
-	uint64_t lapse_ms = lease_deadline_ms(&d->leases);
+	uint64_t lapse_ms = weight_table_deadline_ms(&d->leases);
 	struct itimerspec t = { 0 };
 
 	for (uint32_t i = 0; i < d->diskio_count; i++) {

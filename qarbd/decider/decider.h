@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the deciding process. One loop turns the reports of the other processes into the core's
+ * The deciding process. One loop turns the reports of the other processes into the core's
  * events, and carries out the core's actions. After its start it allocates nothing and makes no
  * call that can block. The core's state is its own; everything else is shared memory and eventfds.
  */
@@ -24,7 +24,7 @@ struct decider {
 	bool leave_passed;
 	bool brief_passed;
 	uint64_t voter_count;
-	struct leases leases; /* own copy, out of which they lapse */
+	struct weight_table leases; /* own copy, out of which they lapse */
 	uint64_t leases_count;
 	uint32_t weight_passed;
 	uint64_t fitness_count;

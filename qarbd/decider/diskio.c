@@ -299,10 +299,11 @@ static bool diskio_disk_news(struct diskio *p, uint64_t now_ms, struct event *e)
 		return false;
 	if (failed_ms != 0 && now_ms < failed_ms + p->late_ms) {
 		if (!p->reported_late)
-			say(SAY_NOTICE,
-			    "device=%s: a write failed before this start and may still reach the "
-			    "disk: nothing is written for %llu ms (late_ms)",
-			    disk.path, (unsigned long long)(failed_ms + p->late_ms - now_ms));
+			log_notice("device=%s: a write failed before this start and may still "
+				   "reach the "
+				   "disk: nothing is written for %llu ms (late_ms)",
+				   disk.path,
+				   (unsigned long long)(failed_ms + p->late_ms - now_ms));
 		p->reported_late = true;
 		p->late_until_ms = failed_ms + p->late_ms;
 		return false;

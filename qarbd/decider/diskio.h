@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the decider's side of one disk worker. Requests go through shared memory, and nothing here
+ * The decider's side of one disk worker. Requests go through shared memory, and nothing here
  * waits. The outcomes become the core's events.
  */
 #ifndef QARBD_DECIDER_DISKIO_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the decider's side of the flight recorder. Every event and action goes as a line of text
+ * The decider's side of the flight recorder. Every event and action goes as a line of text
  * into the queue that the service writes to disk. A trace begins with a `begin` line, or with a
  * `snapshot` line that holds the whole state of the core. So any file that starts with one of them
  * can be replayed.

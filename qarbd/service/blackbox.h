@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: libqb's blackbox, the last log lines of all levels, for qb-blackbox(8). */
+/* Libqb's blackbox, the last log lines of all levels, for qb-blackbox(8). */
 #ifndef QARBD_SERVICE_BLACKBOX_H
 #define QARBD_SERVICE_BLACKBOX_H
 

@@ -44,7 +44,7 @@ struct cluster {
 	struct config_items items;
 };
 
-_Static_assert((int)CONFIG_LINE_SIZE <= (int)SHM_SAY_SIZE, "a problem's end says what is allowed");
+_Static_assert((int)CONFIG_LINE_SIZE <= (int)SHM_LOG_SIZE, "a problem's end says what is allowed");
 
 /* returns: whether these lines differ from those that were logged last. */
 static bool cluster_news(const struct config_problems *p, uint32_t *logged)
@@ -60,17 +60,17 @@ static bool cluster_news(const struct config_problems *p, uint32_t *logged)
 	return news;
 }
 
-static void cluster_say_lines(const struct config_problems *p, enum say_level level)
+static void cluster_say_lines(const struct config_problems *p, enum log_level level)
 {
 	for (uint32_t i = 0; i < p->count && i < CONFIG_PROBLEMS_MAX; i++)
-		say(level, "%s", p->line[i]);
+		log_at(level, "%s", p->line[i]);
 }
 
 static void cluster_put_config(struct cluster *c)
 {
 	LATEST_PUT(&c->m->config, &c->next);
 	c->now = c->next;
-	shm_wake(c->m, PROC_GUARDIAN);
+	shm_wake(c->m, PROC_SUPERVISOR);
 	shm_wake(c->m, PROC_DECIDER);
 	shm_wake(c->m, PROC_VOTER);
 	shm_wake(c->m, PROC_CHECKS);
@@ -88,23 +88,22 @@ static void cluster_refuse(struct cluster *c, bool running)
 		atomic_store(&c->m->waits_for, device ? SHM_WAIT_CORRECTION : SHM_WAIT_DEVICE);
 	if (!running && !device) {
 		if (cluster_news(&c->problems, &c->problems_logged))
-			say(SAY_NOTICE, "corosync.conf has no quorum device yet: qarbd waits for "
-					"one of model qarb");
+			log_notice("corosync.conf has no quorum device yet: qarbd waits for "
+				   "one of model qarb");
 		return;
 	}
 	if (cluster_news(&c->problems, &c->problems_logged)) {
-		cluster_say_lines(&c->problems, SAY_ERR);
-		say(SAY_ERR, "configuration refused (%u problem%s): %s", count,
-		    count == 1 ? "" : "s",
-		    running ? "the old one stays in force" : "qarbd waits for a correct one");
+		cluster_say_lines(&c->problems, LEVEL_ERR);
+		log_err("configuration refused (%u problem%s): %s", count, count == 1 ? "" : "s",
+			running ? "the old one stays in force" : "qarbd waits for a correct one");
 	}
 	if (!running || !RULE(refused_times_count) ||
 	    !config_follow_corosync(&c->items, &c->now, &c->next))
 		return;
-	say(SAY_WARNING,
-	    "corosync uses quorum.device.timeout = %u and sync_timeout = %u of the refused file: "
-	    "qarbd allows for them",
-	    c->next.policy.timeout_ms, c->next.policy.sync_timeout_ms);
+	log_warning("corosync uses quorum.device.timeout = %u and sync_timeout = %u of the refused "
+		    "file: "
+		    "qarbd allows for them",
+		    c->next.policy.timeout_ms, c->next.policy.sync_timeout_ms);
 	cluster_put_config(c);
 }
 
@@ -114,7 +113,7 @@ static void cluster_warn(struct cluster *c)
 	(void)!sbdfile_warn(NULL, NULL, &c->next.policy, &c->problems);
 	nowayout_warn(NULL, &c->next, &c->problems);
 	if (cluster_news(&c->problems, &c->warnings_logged))
-		cluster_say_lines(&c->problems, SAY_WARNING);
+		cluster_say_lines(&c->problems, LEVEL_WARNING);
 }
 
 /* A cluster that has run before goes on with device votes that do not fit its algorithm. */
@@ -123,9 +122,9 @@ static bool cluster_goes_on(struct cluster *c)
 	if (!config_only_votes(&c->problems) || !configured_before(STATE_DIR, c->next.cluster_name))
 		return false;
 	if (cluster_news(&c->problems, &c->problems_logged)) {
-		cluster_say_lines(&c->problems, SAY_ERR);
-		say(SAY_ERR, "the cluster has run before and goes on with these votes: correct "
-			     "them soon, because the wrong partition may become quorate");
+		cluster_say_lines(&c->problems, LEVEL_ERR);
+		log_err("the cluster has run before and goes on with these votes: correct "
+			"them soon, because the wrong partition may become quorate");
 	}
 	return true;
 }
@@ -135,8 +134,8 @@ static void cluster_mark(const struct cluster *c)
 	if (configured_before(STATE_DIR, c->next.cluster_name))
 		return;
 	if (configured_mark(STATE_DIR, c->next.cluster_name) != RC_OK)
-		say(SAY_WARNING, STATE_DIR "/configured cannot be written: the next start will not "
-					   "know that the cluster has run before");
+		log_warning(STATE_DIR "/configured cannot be written: the next start will not "
+				      "know that the cluster has run before");
 }
 
 static void cluster_explain_reload(struct cluster *c, bool running)
@@ -152,15 +151,14 @@ static void cluster_explain_reload(struct cluster *c, bool running)
 
 	c->last_logged = *last;
 	if (last->refused && !logged.refused)
-		say(SAY_ERR, "corosync refused to reload its configuration: %s: %s",
-		    running ? keeps : waits, remedy);
+		log_err("corosync refused to reload its configuration: %s: %s",
+			running ? keeps : waits, remedy);
 	if (last->unread && !logged.unread)
-		say(SAY_ERR,
-		    "corosync could not read corosync.conf for the reload: until it can, it "
-		    "ignores changes, and 'pcs quorum unblock' has no effect: %s",
-		    remedy);
+		log_err("corosync could not read corosync.conf for the reload: until it can, it "
+			"ignores changes, and 'pcs quorum unblock' has no effect: %s",
+			remedy);
 	if (!last->refused && !last->unread && (logged.refused || logged.unread))
-		say(SAY_NOTICE, "corosync has reloaded its configuration");
+		log_notice("corosync has reloaded its configuration");
 }
 
 /* Did corosync refuse a reload? Then votequorum goes on with its old values, and so must qarbd.
@@ -178,10 +176,10 @@ static bool cluster_keeps(struct cluster *c, bool running)
 		return c->last.refused;
 	if (!config_follow_longest(&c->items, &c->now, &c->next))
 		return true;
-	say(SAY_WARNING,
-	    "corosync may now use quorum.device.timeout = %u and sync_timeout = %u: qarbd allows "
-	    "for them",
-	    c->next.policy.timeout_ms, c->next.policy.sync_timeout_ms);
+	log_warning("corosync may now use quorum.device.timeout = %u and sync_timeout = %u: qarbd "
+		    "allows "
+		    "for them",
+		    c->next.policy.timeout_ms, c->next.policy.sync_timeout_ms);
 	cluster_put_config(c);
 	return true;
 }
@@ -247,13 +245,13 @@ static void cluster_take_config(struct cluster *c)
 		return;
 	}
 	if (running && c->problems_logged != 0 && !c->votes)
-		say(SAY_NOTICE, "the configuration is good again");
+		log_notice("the configuration is good again");
 	if (!c->votes)
 		c->problems_logged = 0;
 	if (!cluster_take_hook(c) && running && memcmp(&c->now, &c->next, sizeof(c->now)) == 0)
 		return;
 	if (running)
-		say(SAY_NOTICE, "configuration reloaded");
+		log_notice("configuration reloaded");
 	cluster_put_config(c);
 	if (!c->votes)
 		cluster_mark(c);
@@ -280,17 +278,17 @@ static void cluster_note_disks(struct cluster *c)
 		if (known && memcmp(before, disk.facts.uuid, UUID_SIZE) == 0)
 			continue;
 		if (known && c->note_again_ms == 0)
-			say(SAY_NOTICE,
-			    "arbiter=%s label=%s: this node uses the new disk of this label, as "
-			    "another node does",
-			    c->now.arbiter[i].name, label);
+			log_notice("arbiter=%s label=%s: this node uses the new disk of this "
+				   "label, as "
+				   "another node does",
+				   c->now.arbiter[i].name, label);
 		if (blkdev_note(NULL, label, c->now.cluster_name, disk.facts.uuid) == RC_OK)
 			continue;
 		if (c->note_again_ms == 0)
-			say(SAY_WARNING,
-			    STATE_DIR "/disk-%s cannot be written: at the next start this node "
-				      "accepts any disk of this label",
-			    label);
+			log_warning(STATE_DIR
+				    "/disk-%s cannot be written: at the next start this node "
+				    "accepts any disk of this label",
+				    label);
 		c->note_again_ms = clock_now_ms() + CLUSTER_NOTE_MS;
 		c->disk_count[i] = 0;
 	}
@@ -391,7 +389,7 @@ static void *cluster_run(void *user)
 {
 	struct cluster *c = user;
 
-	say_init_thread(PROC_CLUSTER);
+	log_init_thread(PROC_CLUSTER);
 	for (;;)
 		cluster_round(c);
 	return NULL;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the service's thread that talks to corosync (configuration through cmap, hello through
+ * The service's thread that talks to corosync (configuration through cmap, hello through
  * cpg). It may wait for a corosync that hangs, while logs and status go on.
  */
 #ifndef QARBD_SERVICE_CLUSTER_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: has this node run with a valid configuration of its cluster before? A mark in the state
+ * Has this node run with a valid configuration of its cluster before? A mark in the state
  * folder records that.
  */
 #ifndef QARBD_SERVICE_CONFIGURED_H

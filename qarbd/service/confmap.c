@@ -51,7 +51,7 @@ enum rc confmap_connect(void)
 		"config.reload_in_progress",
 		"config.totemconfig_reload_in_progress",
 	};
-	enum rc rc = mapdial_open(&confmap_handle);
+	enum rc rc = cmap_connect(&confmap_handle);
 
 	if (rc != RC_OK)
 		return rc;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the configuration as the running corosync has it in cmap, over one connection. For the
+ * The configuration as the running corosync has it in cmap, over one connection. For the
  * service's thread that may wait for corosync.
  */
 #ifndef QARBD_SERVICE_CONFMAP_H

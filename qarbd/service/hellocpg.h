@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the hellos in which the nodes of a ring describe their disks to each other. They travel
+ * The hellos in which the nodes of a ring describe their disks to each other. They travel
  * through corosync's process groups, and voting never waits for them (doc/protocol.md, S6).
  */
 #ifndef QARBD_SERVICE_HELLOCPG_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: limits new connections to the IPC server "qarb". libqb keeps every connection until
+ * Limits new connections to the IPC server "qarb". libqb keeps every connection until
  * the client has identified itself, for ever if the client sends nothing. Any user can connect,
  * and some hundreds of such connections would take all descriptors of the service. libqb would
  * then loop in accept() and log each failure. Here each client has only a moment, and users
@@ -15,9 +15,9 @@
 
 /* in: loop, the qb_loop_t that runs; service, the qb_ipcs_service_t, not run yet; may_enter,
  * whether the server would accept this user, fd being the connection's socket. */
-void svcdoor_open(void *loop, void *service, bool (*may_enter)(uid_t uid, gid_t gid, int fd));
+void ipc_accept_open(void *loop, void *service, bool (*may_enter)(uid_t uid, gid_t gid, int fd));
 /* For connection_accept() of the service.
  * returns: the socket of the client that is to be accepted. */
-int svcdoor_entering(void);
+int ipc_accept_entering(void);
 
 #endif

@@ -11,62 +11,62 @@
 #include "sys/clock.h"
 
 enum {
-	SVCUSERS_LOOK_MS = 60000,
-	SVCUSERS_GROUPS_MAX = 1024,
-	SVCUSERS_STACK = 1024 * 1024, /* for the modules of the name service switch */
+	IPC_ACL_LOOK_MS = 60000,
+	IPC_ACL_GROUPS_MAX = 1024,
+	IPC_ACL_STACK = 1024 * 1024, /* for the modules of the name service switch */
 };
 
 /* The id plus one; 0: not known. */
-static _Atomic uint64_t svcusers_user;
-static _Atomic uint64_t svcusers_group;
-static _Atomic bool svcusers_looking;
+static _Atomic uint64_t ipc_acl_user;
+static _Atomic uint64_t ipc_acl_group;
+static _Atomic bool ipc_acl_looking;
 
-static void *svcusers_run(void *user)
+static void *ipc_acl_run(void *user)
 {
 	const struct group *g = getgrnam("haclient");
 	const struct passwd *p;
 
 	(void)user;
 	if (g != NULL)
-		atomic_store(&svcusers_group, (uint64_t)g->gr_gid + 1);
+		atomic_store(&ipc_acl_group, (uint64_t)g->gr_gid + 1);
 	p = getpwnam("hacluster");
 	if (p != NULL)
-		atomic_store(&svcusers_user, (uint64_t)p->pw_uid + 1);
-	atomic_store(&svcusers_looking, false);
+		atomic_store(&ipc_acl_user, (uint64_t)p->pw_uid + 1);
+	atomic_store(&ipc_acl_looking, false);
 	return NULL;
 }
 
-void svcusers_look(void)
+void ipc_acl_look(void)
 {
 	static uint64_t last_ms;
 	uint64_t now_ms = clock_now_ms();
 	pthread_attr_t attributes;
 	pthread_t thread;
 
-	if ((last_ms != 0 && now_ms < last_ms + SVCUSERS_LOOK_MS) ||
-	    atomic_exchange(&svcusers_looking, true))
+	if ((last_ms != 0 && now_ms < last_ms + IPC_ACL_LOOK_MS) ||
+	    atomic_exchange(&ipc_acl_looking, true))
 		return;
 	last_ms = now_ms;
 	if (pthread_attr_init(&attributes) != 0) {
-		atomic_store(&svcusers_looking, false);
+		atomic_store(&ipc_acl_looking, false);
 		return;
 	}
-	(void)pthread_attr_setstacksize(&attributes, SVCUSERS_STACK);
+	(void)pthread_attr_setstacksize(&attributes, IPC_ACL_STACK);
 	(void)pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
-	if (pthread_create(&thread, &attributes, svcusers_run, NULL) != 0)
-		atomic_store(&svcusers_looking, false);
+	if (pthread_create(&thread, &attributes, ipc_acl_run, NULL) != 0)
+		atomic_store(&ipc_acl_looking, false);
 	(void)pthread_attr_destroy(&attributes);
 }
 
-bool svcusers_may_order(uid_t uid)
+bool ipc_acl_may_order(uid_t uid)
 {
-	return uid == 0 || (uint64_t)uid + 1 == atomic_load(&svcusers_user);
+	return uid == 0 || (uint64_t)uid + 1 == atomic_load(&ipc_acl_user);
 }
 
 /* The kernel knows the groups that a process had when it connected. */
-static bool svcusers_has_group(int fd, uint64_t wanted)
+static bool ipc_acl_has_group(int fd, uint64_t wanted)
 {
-	gid_t groups[SVCUSERS_GROUPS_MAX];
+	gid_t groups[IPC_ACL_GROUPS_MAX];
 	socklen_t size = sizeof(groups);
 
 	if (getsockopt(fd, SOL_SOCKET, SO_PEERGROUPS, groups, &size) != 0)
@@ -77,10 +77,10 @@ static bool svcusers_has_group(int fd, uint64_t wanted)
 	return false;
 }
 
-bool svcusers_may_read(uid_t uid, gid_t gid, int fd)
+bool ipc_acl_may_read(uid_t uid, gid_t gid, int fd)
 {
-	uint64_t wanted = atomic_load(&svcusers_group);
+	uint64_t wanted = atomic_load(&ipc_acl_group);
 
-	return svcusers_may_order(uid) || (uint64_t)gid + 1 == wanted ||
-	       (wanted != 0 && svcusers_has_group(fd, wanted));
+	return ipc_acl_may_order(uid) || (uint64_t)gid + 1 == wanted ||
+	       (wanted != 0 && ipc_acl_has_group(fd, wanted));
 }

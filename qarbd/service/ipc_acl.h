@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: which users other than root may send requests to the daemon: Pacemaker's user hacluster
+ * Which users other than root may send requests to the daemon: Pacemaker's user hacluster
  * and its group haclient. The user databases may be on a network that is down. So a separate thread
  * looks these two up and may wait. The service's loop never waits for them.
  */
@@ -11,11 +11,11 @@
 #include <sys/types.h>
 
 /* Start a look-up of both, at most once a minute. Returns at once. */
-void svcusers_look(void);
+void ipc_acl_look(void);
 /* returns: whether it is root or, as far as is known by now, hacluster. */
-bool svcusers_may_order(uid_t uid);
+bool ipc_acl_may_order(uid_t uid);
 /* in: gid; fd, of a connected socket, whose peer may be in more groups.
  * returns: whether the user may give orders, or is in haclient as far as is known by now. */
-bool svcusers_may_read(uid_t uid, gid_t gid, int fd);
+bool ipc_acl_may_read(uid_t uid, gid_t gid, int fd);
 
 #endif

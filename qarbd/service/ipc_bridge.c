@@ -35,22 +35,22 @@ struct bridge {
 
 static struct bridge *bridge;
 
-static void svcbridge_publish(void)
+static void ipc_bridge_publish(void)
 {
 	LATEST_PUT(&bridge->m->bridge, &bridge->record);
 	shm_wake(bridge->m, PROC_DECIDER);
 }
 
-static void svcbridge_lose(void)
+static void ipc_bridge_lose(void)
 {
 	bridge->c = NULL;
 	memset(&bridge->record.facts, 0, sizeof(bridge->record.facts));
-	svcbridge_publish();
+	ipc_bridge_publish();
 }
 
 /* Hand out orders only while the publication is a yes that has not expired. So a decider that
  * stands still holds attempts back. */
-static bool svcbridge_voting(void)
+static bool ipc_bridge_voting(void)
 {
 	struct voter_report voter;
 	struct publication p;
@@ -60,29 +60,29 @@ static bool svcbridge_voting(void)
 	       voter.quorate;
 }
 
-static void svcbridge_on_timer(void *user);
+static void ipc_bridge_on_timer(void *user);
 
 /* The timer runs while a bridge is connected: without a bridge nothing becomes due. */
-static void svcbridge_set_timer(void)
+static void ipc_bridge_set_timer(void)
 {
 	qb_loop_timer_handle timer;
 
 	bridge->timed = bridge->c != NULL &&
 			qb_loop_timer_add(bridge->loop, QB_LOOP_MED,
 					  (uint64_t)EVICTWIRE_SYNC_MS * QB_TIME_NS_IN_MSEC / 2,
-					  NULL, svcbridge_on_timer, &timer) == 0;
+					  NULL, ipc_bridge_on_timer, &timer) == 0;
 }
 
-static void svcbridge_on_timer(void *user)
+static void ipc_bridge_on_timer(void *user)
 {
 	(void)user;
 	if (bridge->c != NULL && clock_now_ms() >= bridge->synced_ms + EVICTWIRE_LOST_MS)
-		svcbridge_lose();
-	svcbridge_wake();
-	svcbridge_set_timer();
+		ipc_bridge_lose();
+	ipc_bridge_wake();
+	ipc_bridge_set_timer();
 }
 
-enum rc svcbridge_open(struct shm *m, void *loop)
+enum rc ipc_bridge_open(struct shm *m, void *loop)
 {
 	bridge = calloc(1, sizeof(*bridge));
 	if (bridge == NULL)
@@ -91,11 +91,11 @@ enum rc svcbridge_open(struct shm *m, void *loop)
 	bridge->loop = loop;
 	/* A restarted service goes on with the fencings that were reported to its predecessor. */
 	(void)LATEST_GET(&m->bridge, &bridge->record);
-	svcbridge_lose();
+	ipc_bridge_lose();
 	return RC_OK;
 }
 
-static void svcbridge_take_fencing(const struct fencing_seen *f)
+static void ipc_bridge_take_fencing(const struct fencing_seen *f)
 {
 	struct bridge_record *r = &bridge->record;
 	uint32_t i = 0;
@@ -113,7 +113,7 @@ static void svcbridge_take_fencing(const struct fencing_seen *f)
 		r->fenced[i].at_ms[f->result] = f->at_ms;
 }
 
-static void svcbridge_take(void)
+static void ipc_bridge_take(void)
 {
 	struct bridge_record *r = &bridge->record;
 	const struct evict_sync *s = &bridge->sync;
@@ -124,12 +124,12 @@ static void svcbridge_take(void)
 	memset(r->report, 0, sizeof(r->report));
 	memcpy(r->report, s->report, s->report_count * sizeof(s->report[0]));
 	for (uint32_t i = 0; i < s->fencing_count; i++)
-		svcbridge_take_fencing(&s->fencing[i]);
-	svcbridge_publish();
+		ipc_bridge_take_fencing(&s->fencing[i]);
+	ipc_bridge_publish();
 }
 
 /* Mark the nodes that are gone, by the previous report, and request the next report. */
-static void svcbridge_fill_gone(struct evict_answer *a)
+static void ipc_bridge_fill_gone(struct evict_answer *a)
 {
 	bool fresh = LATEST_GET(&bridge->m->report, &bridge->report) != 0 &&
 		     bridge->report.now_ms + 2 * (uint64_t)EVICTWIRE_SYNC_MS > clock_now_ms();
@@ -140,7 +140,7 @@ static void svcbridge_fill_gone(struct evict_answer *a)
 	shm_wake(bridge->m, PROC_DECIDER);
 }
 
-static void svcbridge_fill(void)
+static void ipc_bridge_fill(void)
 {
 	struct evict_answer *a = &bridge->answer;
 	const struct config *c = &bridge->config;
@@ -157,12 +157,12 @@ static void svcbridge_fill(void)
 		a->node[i].node_id = c->nodes.node_id[i];
 		memcpy(a->node[i].name, c->node_name[i], NAME_SIZE);
 	}
-	svcbridge_fill_gone(a);
-	a->voting = bridge->voting = svcbridge_voting();
+	ipc_bridge_fill_gone(a);
+	a->voting = bridge->voting = ipc_bridge_voting();
 	bridge->orders_count = LATEST_GET(&bridge->m->orders, &a->orders);
 }
 
-static void svcbridge_send(qb_ipcs_connection_t *c)
+static void ipc_bridge_send(qb_ipcs_connection_t *c)
 {
 	struct bridge_answer *m = &bridge->message;
 	size_t n = evictwire_encode_answer(&bridge->answer, m->data, sizeof(m->data));
@@ -178,7 +178,7 @@ static void svcbridge_send(qb_ipcs_connection_t *c)
 		qb_ipcs_disconnect(c);
 }
 
-void svcbridge_sync(void *connection, const uint8_t *data, size_t size, bool may_order)
+void ipc_bridge_sync(void *connection, const uint8_t *data, size_t size, bool may_order)
 {
 	struct evict_answer *a = &bridge->answer;
 
@@ -197,27 +197,27 @@ void svcbridge_sync(void *connection, const uint8_t *data, size_t size, bool may
 		bridge->synced_ms = clock_now_ms();
 		bridge->news_sent = false;
 		if (!bridge->timed)
-			svcbridge_set_timer();
-		svcbridge_take();
-		svcbridge_fill();
+			ipc_bridge_set_timer();
+		ipc_bridge_take();
+		ipc_bridge_fill();
 	}
-	svcbridge_send(connection);
+	ipc_bridge_send(connection);
 }
 
-void svcbridge_closed(const void *connection)
+void ipc_bridge_closed(const void *connection)
 {
 	if (bridge->c != NULL && bridge->c == connection)
-		svcbridge_lose();
+		ipc_bridge_lose();
 }
 
-void svcbridge_wake(void)
+void ipc_bridge_wake(void)
 {
 	struct qb_ipc_response_header news = { .id = EVICTWIRE_NEWS_ID, .size = sizeof(news) };
 
 	if (bridge == NULL || bridge->c == NULL || bridge->news_sent)
 		return;
 	if (LATEST_COUNT(&bridge->m->orders) == bridge->orders_count &&
-	    bridge->voting == svcbridge_voting())
+	    bridge->voting == ipc_bridge_voting())
 		return;
 	bridge->news_sent = qb_ipcs_event_send(bridge->c, &news, sizeof(news)) >= 0;
 }

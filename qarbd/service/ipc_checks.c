@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-void svccheck_status(const struct shm *m, struct ipc_status *s)
+void ipc_checks_status(const struct shm *m, struct ipc_status *s)
 {
 	struct check_states states;
 	size_t at = 0;
@@ -21,7 +21,7 @@ void svccheck_status(const struct shm *m, struct ipc_status *s)
 					       at == 0 ? "" : ", ", states.check[i].name);
 }
 
-static const struct check_config *svccheck_find(const struct heuristics *h, const char *name)
+static const struct check_config *ipc_checks_find(const struct heuristics *h, const char *name)
 {
 	for (uint32_t i = 0; i < h->count; i++)
 		if (strcmp(h->check[i].name, name) == 0)
@@ -29,8 +29,8 @@ static const struct check_config *svccheck_find(const struct heuristics *h, cons
 	return NULL;
 }
 
-void svccheck_answer(const struct shm *m, uint64_t now_ms, struct config *config,
-		     struct ipc_response *r)
+void ipc_checks_answer(const struct shm *m, uint64_t now_ms, struct config *config,
+		       struct ipc_response *r)
 {
 	static struct check_states states;
 
@@ -43,8 +43,8 @@ void svccheck_answer(const struct shm *m, uint64_t now_ms, struct config *config
 		return;
 	(void)LATEST_GET(&m->fitness, &r->checks.fitness);
 	for (uint32_t i = 0; i < states.count; i++) {
-		const struct check_config *c = svccheck_find(&config->heuristics,
-							     states.check[i].name);
+		const struct check_config *c = ipc_checks_find(&config->heuristics,
+							       states.check[i].name);
 		struct ipc_check *to = &r->checks.check[r->checks.count];
 
 		/* The check was removed a moment ago. */

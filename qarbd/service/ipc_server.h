@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the IPC server "qarb" (libqb). When a client connects, its uid and gid decide whether it
+ * The IPC server "qarb" (libqb). When a client connects, its uid and gid decide whether it
  * may read and whether it may give orders.
  */
 #ifndef QARBD_SERVICE_IPC_SERVER_H
@@ -11,11 +11,11 @@
 /* in: loop, the qb_loop_t that runs. Its type is not named, because our headers include no library
  * header. Listening is tried again until it succeeds.
  * returns: RC_OK | RC_AGAIN: no memory. */
-RC_MUST_CHECK enum rc svcipc_open(struct shm *m, void *loop);
+RC_MUST_CHECK enum rc ipc_server_open(struct shm *m, void *loop);
 /* Answer the clients that wait for the decider's report, if the report has come. */
-void svcipc_report_ready(void);
+void ipc_server_report_ready(void);
 /* Pass on the decider's verdicts on manual orders. */
-void svcipc_verdicts(void);
-void svcipc_close(void);
+void ipc_server_verdicts(void);
+void ipc_server_close(void);
 
 #endif

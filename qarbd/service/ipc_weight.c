@@ -6,66 +6,67 @@
 
 #include "qarbd/shared/log.h"
 
-static struct shm *svcweight_shm;
-static struct leases svcweight_leases;
+static struct shm *ipc_weight_shm;
+static struct weight_table ipc_weight_leases;
 
-void svcweight_open(struct shm *m)
+void ipc_weight_open(struct shm *m)
 {
-	svcweight_shm = m;
-	memset(&svcweight_leases, 0, sizeof(svcweight_leases));
-	(void)LATEST_GET(&m->leases, &svcweight_leases);
+	ipc_weight_shm = m;
+	memset(&ipc_weight_leases, 0, sizeof(ipc_weight_leases));
+	(void)LATEST_GET(&m->leases, &ipc_weight_leases);
 }
 
-static void svcweight_publish(void)
+static void ipc_weight_publish(void)
 {
-	LATEST_PUT(&svcweight_shm->leases, &svcweight_leases);
-	shm_wake(svcweight_shm, PROC_DECIDER);
+	LATEST_PUT(&ipc_weight_shm->leases, &ipc_weight_leases);
+	shm_wake(ipc_weight_shm, PROC_DECIDER);
 }
 
-static void svcweight_set(const struct ipc_request *q, uint64_t now_ms, struct ipc_response *r)
+static void ipc_weight_set(const struct ipc_request *q, uint64_t now_ms, struct ipc_response *r)
 {
-	struct leases *t = &svcweight_leases;
-	uint32_t before = lease_sum(t, now_ms);
+	struct weight_table *t = &ipc_weight_leases;
+	uint32_t before = weight_table_sum(t, now_ms);
 	uint32_t after;
 
-	r->rc = lease_set(t, q->u.weight.name, q->u.weight.value, q->u.weight.lease_ms, now_ms);
+	r->rc = weight_table_set(t, q->u.weight.name, q->u.weight.value, q->u.weight.lease_ms,
+				 now_ms);
 	if (r->rc == RC_BADVALUE)
 		(void)snprintf(r->text, sizeof(r->text),
 			       "weight: the instance's name or the lease is not allowed");
 	else if (r->rc != RC_OK)
 		(void)snprintf(r->text, sizeof(r->text),
 			       "weight: %d instances have told theirs, there is no room for more",
-			       (int)LEASES_MAX);
+			       (int)WEIGHTS_MAX);
 	if (r->rc != RC_OK)
 		return;
-	after = lease_sum(t, now_ms);
+	after = weight_table_sum(t, now_ms);
 	/* Most requests are renewals, which are not worth a line. */
 	if (after != before)
-		say(SAY_INFO, "weight instance=%s weight=%u sum=%u", q->u.weight.name,
-		    q->u.weight.value, after);
-	svcweight_publish();
+		log_info("weight instance=%s weight=%u sum=%u", q->u.weight.name, q->u.weight.value,
+			 after);
+	ipc_weight_publish();
 }
 
 /* With workload: auto, list what the fence bridge has found, too. Its name has a blank, so
  * no instance can have it. */
-static void svcweight_list_found(struct ipc_weights *w)
+static void ipc_weight_list_found(struct ipc_weights *w)
 {
 	static struct bridge_record bridge; /* both are large */
 	static struct config config;
 
-	if (LATEST_GET(&svcweight_shm->config, &config) == 0 || !config.policy.workload_auto ||
-	    LATEST_GET(&svcweight_shm->bridge, &bridge) == 0)
+	if (LATEST_GET(&ipc_weight_shm->config, &config) == 0 || !config.policy.workload_auto ||
+	    LATEST_GET(&ipc_weight_shm->bridge, &bridge) == 0)
 		return;
 	if (__builtin_add_overflow(w->sum, bridge.facts.weight, &w->sum))
 		w->sum = UINT32_MAX;
-	if (w->count < LEASES_MAX)
+	if (w->count < WEIGHTS_MAX)
 		w->weight[w->count++] = (struct ipc_weight){ "workload: auto", bridge.facts.weight,
 							     UINT64_MAX };
 }
 
-static void svcweight_list(uint64_t now_ms, struct ipc_response *r)
+static void ipc_weight_list(uint64_t now_ms, struct ipc_response *r)
 {
-	const struct leases *t = &svcweight_leases;
+	const struct weight_table *t = &ipc_weight_leases;
 
 	for (uint32_t i = 0; i < t->count; i++) {
 		struct ipc_weight *w = &r->weights.weight[r->weights.count];
@@ -78,22 +79,22 @@ static void svcweight_list(uint64_t now_ms, struct ipc_response *r)
 		w->left_ms = until == UINT64_MAX ? UINT64_MAX : until - now_ms;
 		r->weights.count++;
 	}
-	r->weights.sum = lease_sum(t, now_ms);
-	svcweight_list_found(&r->weights);
+	r->weights.sum = weight_table_sum(t, now_ms);
+	ipc_weight_list_found(&r->weights);
 }
 
-void svcweight_answer(const struct ipc_request *q, uint64_t now_ms, struct ipc_response *r)
+void ipc_weight_answer(const struct ipc_request *q, uint64_t now_ms, struct ipc_response *r)
 {
 	memset(r, 0, sizeof(*r));
 	r->type = q->type;
 	if (q->type == IPC_WEIGHT) {
-		svcweight_set(q, now_ms, r);
+		ipc_weight_set(q, now_ms, r);
 	} else if (q->type == IPC_WEIGHT_LIST) {
-		svcweight_list(now_ms, r);
-	} else if (lease_clear(&svcweight_leases, q->u.weight.name)) {
+		ipc_weight_list(now_ms, r);
+	} else if (weight_table_clear(&ipc_weight_leases, q->u.weight.name)) {
 		/* Clearing a weight that does not exist is no error: an agent may stop twice. */
-		say(SAY_INFO, "weight instance=%s cleared sum=%u", q->u.weight.name,
-		    lease_sum(&svcweight_leases, now_ms));
-		svcweight_publish();
+		log_info("weight instance=%s cleared sum=%u", q->u.weight.name,
+			 weight_table_sum(&ipc_weight_leases, now_ms));
+		ipc_weight_publish();
 	}
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the weights that agents report to the service. The table is in shared memory, and only
+ * The weights that agents report to the service. The table is in shared memory, and only
  * this process writes it, so a killed service loses nothing. The deciding process computes the sum
  * and lets leases expire, so a service that hangs keeps no weight alive.
  */
@@ -11,8 +11,8 @@
 #include "wire/ipcwire.h"
 
 /* Go on with the weights that were reported to a predecessor. */
-void svcweight_open(struct shm *m);
+void ipc_weight_open(struct shm *m);
 /* in: q, IPC_WEIGHT, IPC_WEIGHT_CLEAR or IPC_WEIGHT_LIST.  out: r, the answer. */
-void svcweight_answer(const struct ipc_request *q, uint64_t now_ms, struct ipc_response *r);
+void ipc_weight_answer(const struct ipc_request *q, uint64_t now_ms, struct ipc_response *r);
 
 #endif

@@ -14,7 +14,7 @@
 
 #include "qarbd/service/blackbox.h"
 
-bool svclog_is_journal(int fd, const char *stream)
+bool log_sink_is_journal(int fd, const char *stream)
 {
 	struct stat st;
 	uint64_t device;
@@ -27,13 +27,13 @@ bool svclog_is_journal(int fd, const char *stream)
 }
 
 /* Any user can make libqb repeat its messages about new connections without end: drop them. */
-static void svclog_filter(struct qb_log_callsite *site)
+static void log_sink_filter(struct qb_log_callsite *site)
 {
 	if (strcmp(site->filename, "ipc_setup.c") == 0)
 		site->targets = 0;
 }
 
-void svclog_open(bool foreground, bool debug)
+void log_sink_open(bool foreground, bool debug)
 {
 	uint8_t level = debug ? LOG_DEBUG : LOG_INFO;
 	/* Of libqb's messages about its own connections only errors are of interest, except
@@ -42,20 +42,20 @@ void svclog_open(bool foreground, bool debug)
 
 	qb_log_init("qarbd", LOG_DAEMON, level);
 	if (!debug)
-		(void)qb_log_filter_fn_set(svclog_filter);
+		(void)qb_log_filter_fn_set(log_sink_filter);
 	(void)qb_log_ctl(QB_LOG_SYSLOG, QB_LOG_CONF_ENABLED, QB_TRUE);
 	qb_log_format_set(QB_LOG_SYSLOG, "%b");
 	(void)qb_log_filter_ctl(QB_LOG_SYSLOG, QB_LOG_FILTER_CLEAR_ALL, QB_LOG_FILTER_FILE, "*",
 				LOG_TRACE);
 	(void)qb_log_filter_ctl(QB_LOG_SYSLOG, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FUNCTION,
-				"svclog_write", level);
+				"log_sink_write", level);
 	(void)qb_log_filter_ctl(QB_LOG_SYSLOG, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FILE, "*",
 				of_libqb);
-	if (foreground && !svclog_is_journal(STDERR_FILENO, getenv("JOURNAL_STREAM"))) {
+	if (foreground && !log_sink_is_journal(STDERR_FILENO, getenv("JOURNAL_STREAM"))) {
 		(void)qb_log_filter_ctl(QB_LOG_STDERR, QB_LOG_FILTER_CLEAR_ALL, QB_LOG_FILTER_FILE,
 					"*", LOG_TRACE);
 		(void)qb_log_filter_ctl(QB_LOG_STDERR, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FUNCTION,
-					"svclog_write", level);
+					"log_sink_write", level);
 		(void)qb_log_filter_ctl(QB_LOG_STDERR, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FILE, "*",
 					of_libqb);
 		qb_log_format_set(QB_LOG_STDERR, "%T %7p %b");
@@ -64,43 +64,43 @@ void svclog_open(bool foreground, bool debug)
 	blackbox_open();
 }
 
-void svclog_close(void)
+void log_sink_close(void)
 {
 	qb_log_fini();
 }
 
-void svclog_write(enum say_level level, const char *text)
+void log_sink_write(enum log_level level, const char *text)
 {
 	switch (level) {
-	case SAY_CRIT:
+	case LEVEL_CRIT:
 		qb_log(LOG_CRIT, "%s", text);
 		break;
-	case SAY_ERR:
+	case LEVEL_ERR:
 		qb_log(LOG_ERR, "%s", text);
 		break;
-	case SAY_WARNING:
+	case LEVEL_WARNING:
 		qb_log(LOG_WARNING, "%s", text);
 		break;
-	case SAY_NOTICE:
+	case LEVEL_NOTICE:
 		qb_log(LOG_NOTICE, "%s", text);
 		break;
-	case SAY_INFO:
+	case LEVEL_INFO:
 		qb_log(LOG_INFO, "%s", text);
 		break;
-	case SAY_DEBUG:
+	case LEVEL_DEBUG:
 		qb_log(LOG_DEBUG, "%s", text);
 		break;
 	}
 }
 
-void svclog_direct(const char *path, enum say_level level, const char *text)
+void log_sink_direct(const char *path, enum log_level level, const char *text)
 {
 	static const int priority[] = {
-		[SAY_CRIT] = LOG_CRIT,	   [SAY_ERR] = LOG_ERR,	  [SAY_WARNING] = LOG_WARNING,
-		[SAY_NOTICE] = LOG_NOTICE, [SAY_INFO] = LOG_INFO, [SAY_DEBUG] = LOG_DEBUG
+		[LEVEL_CRIT] = LOG_CRIT,     [LEVEL_ERR] = LOG_ERR,   [LEVEL_WARNING] = LOG_WARNING,
+		[LEVEL_NOTICE] = LOG_NOTICE, [LEVEL_INFO] = LOG_INFO, [LEVEL_DEBUG] = LOG_DEBUG
 	};
 	struct sockaddr_un a = { .sun_family = AF_UNIX };
-	char line[SHM_SAY_SIZE + 64];
+	char line[SHM_LOG_SIZE + 64];
 	ssize_t done;
 	int fd;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: the log, through libqb: syslog, and standard error in the foreground. */
+/* The log, through libqb: syslog, and standard error in the foreground. */
 #ifndef QARBD_SERVICE_LOG_SINK_H
 #define QARBD_SERVICE_LOG_SINK_H
 
@@ -9,16 +9,16 @@
 
 /* Is the open file fd connected to systemd's journal? The journal already has the lines of syslog.
  * in: stream, the environment variable JOURNAL_STREAM; NULL: not set. */
-bool svclog_is_journal(int fd, const char *stream);
+bool log_sink_is_journal(int fd, const char *stream);
 /* in: foreground, log to standard error, too; debug, also libqb's messages about its
  * connections. */
-void svclog_open(bool foreground, bool debug);
-void svclog_close(void);
-void svclog_write(enum say_level level, const char *text);
+void log_sink_open(bool foreground, bool debug);
+void log_sink_close(void);
+void log_sink_write(enum log_level level, const char *text);
 
 /* Write one line to syslog without the service, for processes that must never wait. If syslog does
  * not take the line at once, the line is lost.
  * in: path of syslog's socket, NULL for /dev/log. */
-void svclog_direct(const char *path, enum say_level level, const char *text);
+void log_sink_direct(const char *path, enum log_level level, const char *text);
 
 #endif

@@ -44,8 +44,7 @@ static void recorder_path(char *path, size_t size)
 static void recorder_fail(const char *what)
 {
 	if (!recorder->failed)
-		say(SAY_WARNING, "flight recorder: %s: %s: nothing is recorded", what,
-		    strerror(errno));
+		log_warning("flight recorder: %s: %s: nothing is recorded", what, strerror(errno));
 	recorder->failed = true;
 	recorder->retry_ms = clock_now_ms() + RECORDER_RETRY_MS;
 	if (recorder->fd >= 0)
@@ -148,7 +147,7 @@ static void recorder_line(uint32_t length)
 	if (!recorder_note_day() || !recorder_write(recorder->line, length))
 		return;
 	if (recorder->failed)
-		say(SAY_INFO, "flight recorder: recording again");
+		log_info("flight recorder: recording again");
 	recorder->failed = false;
 }
 

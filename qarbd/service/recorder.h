@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the flight recorder writes the decider's trace to /var/lib/qarb, bounded in size, for
+ * The flight recorder writes the decider's trace to /var/lib/qarb, bounded in size, for
  * `qarbctl replay`.
  */
 #ifndef QARBD_SERVICE_RECORDER_H

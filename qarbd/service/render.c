@@ -18,7 +18,7 @@ enum field {
 
 struct render_fact {
 	const char *fact;
-	enum say_level level;
+	enum log_level level;
 	bool disk; /* belongs to one arbiter */
 	struct {
 		const char *key;
@@ -41,101 +41,101 @@ struct render_fact {
 
 /* clang-format off */
 static const struct render_fact render_facts[NOTE_COUNT] = {
-	[NOTE_VOTE_YES] = { "vote-yes", SAY_NOTICE, false, { N("ring"), NONE, NONE, NONE } },
-	[NOTE_VOTE_NO] = { "vote-no", SAY_NOTICE, false,
+	[NOTE_VOTE_YES] = { "vote-yes", LEVEL_NOTICE, false, { N("ring"), NONE, NONE, NONE } },
+	[NOTE_VOTE_NO] = { "vote-no", LEVEL_NOTICE, false,
 			   { N("ring"), { "reason", FIELD_REASON }, NONE, NONE } },
-	[NOTE_VOTE_SILENT] = { "vote-awaits-decision", SAY_NOTICE, false, { N("ring"), NONE, NONE, NONE } },
-	[NOTE_LEADING] = { "leading", SAY_NOTICE, true, { N("ballot"), NONE, NONE, NONE } },
-	[NOTE_LEADER] = { "leader", SAY_NOTICE, true, { N("node"), N("ballot"), NONE, NONE } },
-	[NOTE_DEPOSED] = { "deposed", SAY_NOTICE, true, { N("by_node"), NONE, NONE, NONE } },
-	[NOTE_REVOKED] = { "grant-revoked", SAY_NOTICE, true,
+	[NOTE_VOTE_SILENT] = { "vote-awaits-decision", LEVEL_NOTICE, false, { N("ring"), NONE, NONE, NONE } },
+	[NOTE_LEADING] = { "leading", LEVEL_NOTICE, true, { N("ballot"), NONE, NONE, NONE } },
+	[NOTE_LEADER] = { "leader", LEVEL_NOTICE, true, { N("node"), N("ballot"), NONE, NONE } },
+	[NOTE_DEPOSED] = { "deposed", LEVEL_NOTICE, true, { N("by_node"), NONE, NONE, NONE } },
+	[NOTE_REVOKED] = { "grant-revoked", LEVEL_NOTICE, true,
 			   { N("ballot"), N("k"), H("pending_slots"), N("for_ring") } },
-	[NOTE_GRANTED] = { "granted", SAY_NOTICE, true,
+	[NOTE_GRANTED] = { "granted", LEVEL_NOTICE, true,
 			   { N("ballot"), N("k"), H("slots"), N("ring") } },
-	[NOTE_WAITING] = { "waiting-for-old-holders", SAY_INFO, true,
+	[NOTE_WAITING] = { "waiting-for-old-holders", LEVEL_INFO, true,
 			   { H("slots"), N("at_most_ms"), NONE, NONE } },
-	[NOTE_PEER_UP] = { "peer-up", SAY_INFO, true, { N("node"), H("incarnation"), NONE, NONE } },
-	[NOTE_PEER_DEAD] = { "peer-dead", SAY_INFO, true, { N("node"), N("silent_ms"), NONE, NONE } },
-	[NOTE_PEER_LEFT] = { "peer-left", SAY_INFO, true, { N("node"), NONE, NONE, NONE } },
-	[NOTE_DISK_OPENED] = { "disk-opened", SAY_INFO, true, { NONE, NONE, NONE, NONE } },
-	[NOTE_DISK_CLOSED] = { "disk-not-there", SAY_ERR, true,
+	[NOTE_PEER_UP] = { "peer-up", LEVEL_INFO, true, { N("node"), H("incarnation"), NONE, NONE } },
+	[NOTE_PEER_DEAD] = { "peer-dead", LEVEL_INFO, true, { N("node"), N("silent_ms"), NONE, NONE } },
+	[NOTE_PEER_LEFT] = { "peer-left", LEVEL_INFO, true, { N("node"), NONE, NONE, NONE } },
+	[NOTE_DISK_OPENED] = { "disk-opened", LEVEL_INFO, true, { NONE, NONE, NONE, NONE } },
+	[NOTE_DISK_CLOSED] = { "disk-not-there", LEVEL_ERR, true,
 			       { { "why", FIELD_RC }, NONE, NONE, NONE } },
-	[NOTE_DISK_READY] = { "disk-ready", SAY_NOTICE, true, { N("own_slot"), NONE, NONE, NONE } },
-	[NOTE_DISK_LOST] = { "disk-lost", SAY_ERR, true, { N("last_beat_ms"), NONE, NONE, NONE } },
-	[NOTE_DISK_BACK] = { "disk-back", SAY_WARNING, true, { N("gap_ms"), NONE, NONE, NONE } },
-	[NOTE_WRITE_UNKNOWN] = { "write-unanswered", SAY_WARNING, true,
+	[NOTE_DISK_READY] = { "disk-ready", LEVEL_NOTICE, true, { N("own_slot"), NONE, NONE, NONE } },
+	[NOTE_DISK_LOST] = { "disk-lost", LEVEL_ERR, true, { N("last_beat_ms"), NONE, NONE, NONE } },
+	[NOTE_DISK_BACK] = { "disk-back", LEVEL_WARNING, true, { N("gap_ms"), NONE, NONE, NONE } },
+	[NOTE_WRITE_UNKNOWN] = { "write-unanswered", LEVEL_WARNING, true,
 				 { N("outstanding_ms"), NONE, NONE, NONE } },
-	[NOTE_WRITE_FAILED] = { "write-failed", SAY_ERR, true, { NONE, NONE, NONE, NONE } },
-	[NOTE_READ_FAILED] = { "read-failed", SAY_ERR, true, { NONE, NONE, NONE, NONE } },
-	[NOTE_SLOT_UNREADABLE] = { "slot-unreadable", SAY_ERR, true,
+	[NOTE_WRITE_FAILED] = { "write-failed", LEVEL_ERR, true, { NONE, NONE, NONE, NONE } },
+	[NOTE_READ_FAILED] = { "read-failed", LEVEL_ERR, true, { NONE, NONE, NONE, NONE } },
+	[NOTE_SLOT_UNREADABLE] = { "slot-unreadable", LEVEL_ERR, true,
 				   { N("slot"), { "why", FIELD_RC }, NONE, NONE } },
-	[NOTE_SLOT_FOREIGN] = { "slot-written-by-another-daemon: this disk is not used", SAY_CRIT, true,
+	[NOTE_SLOT_FOREIGN] = { "slot-written-by-another-daemon: this disk is not used", LEVEL_CRIT, true,
 				{ N("slot"), NONE, NONE, NONE } },
-	[NOTE_SLOT_LOST] = { "own-slot-unreadable: disk not used until qarbctl disk repair clears the slot", SAY_CRIT, true,
+	[NOTE_SLOT_LOST] = { "own-slot-unreadable: disk not used until qarbctl disk repair clears the slot", LEVEL_CRIT, true,
 			     { N("slot"), NONE, NONE, NONE } },
-	[NOTE_NO_SLOT] = { "no-slot-on-disk: waiting for the other nodes to give one", SAY_WARNING, true,
+	[NOTE_NO_SLOT] = { "no-slot-on-disk: waiting for the other nodes to give one", LEVEL_WARNING, true,
 			   { N("node"), NONE, NONE, NONE } },
 	[NOTE_DISK_ROLLED_BACK] = { "disk-shows-an-older-state: disk not used until the newer state is back",
-				    SAY_CRIT, true, { N("slot"), NONE, NONE, NONE } },
+				    LEVEL_CRIT, true, { N("slot"), NONE, NONE, NONE } },
 	[NOTE_OWN_NOT_READ_BACK] = { "own-write-not-read-back: disk not used until the daemon restarts",
-				     SAY_CRIT, true,
+				     LEVEL_CRIT, true,
 				     { N("sequence_written"), N("sequence_read"), NONE, NONE } },
-	[NOTE_NOT_SHARED] = { "disk-not-shared: no vote from it", SAY_ERR, true,
+	[NOTE_NOT_SHARED] = { "disk-not-shared: no vote from it", LEVEL_ERR, true,
 			      { N("with_node"), NONE, NONE, NONE } },
-	[NOTE_SHARED_AGAIN] = { "disk-shared-again", SAY_WARNING, true, { NONE, NONE, NONE, NONE } },
-	[NOTE_POLL_LATE] = { "poll-late", SAY_WARNING, false, { N("took_ms"), NONE, NONE, NONE } },
-	[NOTE_COROSYNC_UP] = { "corosync-up", SAY_INFO, false, { H("life"), NONE, NONE, NONE } },
-	[NOTE_COROSYNC_GONE] = { "corosync-gone", SAY_WARNING, false, { NONE, NONE, NONE, NONE } },
+	[NOTE_SHARED_AGAIN] = { "disk-shared-again", LEVEL_WARNING, true, { NONE, NONE, NONE, NONE } },
+	[NOTE_POLL_LATE] = { "poll-late", LEVEL_WARNING, false, { N("took_ms"), NONE, NONE, NONE } },
+	[NOTE_COROSYNC_UP] = { "corosync-up", LEVEL_INFO, false, { H("life"), NONE, NONE, NONE } },
+	[NOTE_COROSYNC_GONE] = { "corosync-gone", LEVEL_WARNING, false, { NONE, NONE, NONE, NONE } },
 	[NOTE_ARBITERS_DIFFER] = { "arbiters-differ: no vote while that node has more arbiters than "
 				   "this one",
-				   SAY_CRIT, false, { N("node"), N("its_arbiter"), NONE, NONE } },
-	[NOTE_CONFIG_DIFFERS] = { "configuration-differs", SAY_WARNING, true,
+				   LEVEL_CRIT, false, { N("node"), N("its_arbiter"), NONE, NONE } },
+	[NOTE_CONFIG_DIFFERS] = { "configuration-differs", LEVEL_WARNING, true,
 				  { N("node"), NONE, NONE, NONE } },
-	[NOTE_HOLD_CARRIED] = { "hold-carried-over", SAY_INFO, true, { N("left_ms"), NONE, NONE, NONE } },
-	[NOTE_LEFT] = { "left-cleanly", SAY_NOTICE, false, { NONE, NONE, NONE, NONE } },
-	[NOTE_SLOT_GIVEN] = { "slot-given", SAY_NOTICE, true,
+	[NOTE_HOLD_CARRIED] = { "hold-carried-over", LEVEL_INFO, true, { N("left_ms"), NONE, NONE, NONE } },
+	[NOTE_LEFT] = { "left-cleanly", LEVEL_NOTICE, false, { NONE, NONE, NONE, NONE } },
+	[NOTE_SLOT_GIVEN] = { "slot-given", LEVEL_NOTICE, true,
 			      { N("node"), N("slot"), N("before"), NONE } },
 	[NOTE_SLOTS_FULL] = { "no-slot-free: every slot belongs to a node of the node list or to one that "
-			      "may still run", SAY_ERR, true,
+			      "may still run", LEVEL_ERR, true,
 			      { N("for_node"), N("slots"), NONE, NONE } },
-	[NOTE_EVICT_ORDERED] = { "eviction-ordered", SAY_NOTICE, false,
+	[NOTE_EVICT_ORDERED] = { "eviction-ordered", LEVEL_NOTICE, false,
 				 { N("node"), H("incarnation"), { "why", FIELD_WHY }, NONE } },
-	[NOTE_EVICT_HELD] = { "eviction-held-up", SAY_NOTICE, false,
+	[NOTE_EVICT_HELD] = { "eviction-held-up", LEVEL_NOTICE, false,
 			      { N("node"), { "why", FIELD_WHY }, { "by", FIELD_GATE }, NONE } },
-	[NOTE_EVICT_WITHDRAWN] = { "eviction-withdrawn", SAY_NOTICE, false,
+	[NOTE_EVICT_WITHDRAWN] = { "eviction-withdrawn", LEVEL_NOTICE, false,
 				   { N("node"), H("incarnation"), N("attempts"), NONE } },
-	[NOTE_EVICT_DONE] = { "eviction-done", SAY_NOTICE, false,
+	[NOTE_EVICT_DONE] = { "eviction-done", LEVEL_NOTICE, false,
 			      { N("node"), H("incarnation"), N("after_ms"), NONE } },
-	[NOTE_EVICT_FAILED] = { "eviction-failed: it is tried again", SAY_ERR, false,
+	[NOTE_EVICT_FAILED] = { "eviction-failed: it is tried again", LEVEL_ERR, false,
 				{ N("node"), H("incarnation"), N("attempts"), NONE } },
-	[NOTE_EVICT_GAVE_UP] = { "eviction-given-up", SAY_ERR, false,
+	[NOTE_EVICT_GAVE_UP] = { "eviction-given-up", LEVEL_ERR, false,
 				 { N("node"), H("incarnation"), N("attempts"), NONE } },
-	[NOTE_POISONED] = { "poisoned: another node orders this one to end", SAY_CRIT, true,
+	[NOTE_POISONED] = { "poisoned: another node orders this one to end", LEVEL_CRIT, true,
 			    { N("by_node"), { "doing", FIELD_SELF }, NONE, NONE } },
-	[NOTE_VOTE_LOST] = { "vote-lost", SAY_ERR, false,
+	[NOTE_VOTE_LOST] = { "vote-lost", LEVEL_ERR, false,
 			     { N("without_ms"), { "doing", FIELD_SELF }, NONE, NONE } },
-	[NOTE_OUTDONE] = { "not-fit: other nodes are fit", SAY_ERR, false,
+	[NOTE_OUTDONE] = { "not-fit: other nodes are fit", LEVEL_ERR, false,
 			   { N("for_ms"), { "doing", FIELD_SELF }, NONE, NONE } },
-	[NOTE_BRIDGE_UP] = { "fence-bridge-connected", SAY_INFO, false, { NONE, NONE, NONE, NONE } },
+	[NOTE_BRIDGE_UP] = { "fence-bridge-connected", LEVEL_INFO, false, { NONE, NONE, NONE, NONE } },
 	[NOTE_OTHER_SET] = { "used-with-other-arbiters: not used until all are initialised anew",
-			     SAY_CRIT, true, { N("of"), N("configured"), NONE, NONE } },
+			     LEVEL_CRIT, true, { N("of"), N("configured"), NONE, NONE } },
 	[NOTE_SLOTS_DIFFER] = { "initialised-for-different-nodes: no vote until all arbiters are "
 				"initialised anew",
-				SAY_CRIT, false, { NONE, NONE, NONE, NONE } },
+				LEVEL_CRIT, false, { NONE, NONE, NONE, NONE } },
 	[NOTE_COLD_START] = { "cold-start: no vote until more nodes are up, because the cluster was down",
-			      SAY_WARNING, false, { N("ring"), NONE, NONE, NONE } },
-	[NOTE_NEXT_DECIDED] = { "next-ring-decided", SAY_NOTICE, true,
+			      LEVEL_WARNING, false, { N("ring"), NONE, NONE, NONE } },
+	[NOTE_NEXT_DECIDED] = { "next-ring-decided", LEVEL_NOTICE, true,
 				{ H("slots"), N("after_ring"), NONE, NONE } },
-	[NOTE_NEXT_WITHDRAWN] = { "next-ring-undecided", SAY_NOTICE, true,
+	[NOTE_NEXT_WITHDRAWN] = { "next-ring-undecided", LEVEL_NOTICE, true,
 				  { H("slots"), N("after_ring"), NONE, NONE } },
-	[NOTE_BRIDGE_GONE] = { "fence-bridge-gone: this node cannot evict others", SAY_WARNING, false,
+	[NOTE_BRIDGE_GONE] = { "fence-bridge-gone: this node cannot evict others", LEVEL_WARNING, false,
 			       { NONE, NONE, NONE, NONE } },
 };
 
 /* The same notes when they are about no node: the fact that they reported has ended. */
 static const struct render_fact render_nobody[NOTE_COUNT] = {
-	[NOTE_LEADER] = { "no-leader", SAY_NOTICE, true, { NONE, N("ballot"), NONE, NONE } },
-	[NOTE_SLOTS_FULL] = { "every-node-has-a-slot", SAY_NOTICE, true, { NONE, NONE, NONE, NONE } },
+	[NOTE_LEADER] = { "no-leader", LEVEL_NOTICE, true, { NONE, N("ballot"), NONE, NONE } },
+	[NOTE_SLOTS_FULL] = { "every-node-has-a-slot", LEVEL_NOTICE, true, { NONE, NONE, NONE, NONE } },
 };
 
 static const bool render_repeated[NOTE_COUNT] = {
@@ -201,7 +201,7 @@ static const char *render_word(enum field field, uint64_t value)
 	return "?";
 }
 
-enum say_level render_note(const struct note_record *r, const struct config *c, char *line,
+enum log_level render_note(const struct note_record *r, const struct config *c, char *line,
 			   size_t size)
 {
 	const uint64_t values[4] = { r->note.a, r->note.b, r->note.c, r->note.d };
@@ -210,7 +210,7 @@ enum say_level render_note(const struct note_record *r, const struct config *c, 
 
 	if ((unsigned int)r->note.id >= NOTE_COUNT || render_facts[r->note.id].fact == NULL) {
 		(void)snprintf(line, size, "note id=%d", (int)r->note.id);
-		return SAY_INFO;
+		return LEVEL_INFO;
 	}
 	f = &render_facts[r->note.id];
 	if (r->note.a == 0 && render_nobody[r->note.id].fact != NULL)

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: the core's notes as log lines, `fact key=value ...`. */
+/* The core's notes as log lines, `fact key=value ...`. */
 #ifndef QARBD_SERVICE_RENDER_H
 #define QARBD_SERVICE_RENDER_H
 
 #include "qarbd/shared/log.h"
 
 /* in: c, for the arbiter's name.  out: line, terminated.  returns: the level it is logged at. */
-enum say_level render_note(const struct note_record *r, const struct config *c, char *line,
+enum log_level render_note(const struct note_record *r, const struct config *c, char *line,
 			   size_t size);
 
 /* returns: a short text, never NULL. */

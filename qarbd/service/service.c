@@ -33,14 +33,14 @@ static const char service_blackbox[] = "/var/lib/qarb/blackbox";
 
 static void service_drop_line(const char *what, uint64_t now, uint64_t *before)
 {
-	char line[SHM_SAY_SIZE];
+	char line[SHM_LOG_SIZE];
 
 	if (now == *before)
 		return;
 	(void)snprintf(line, sizeof(line), "dropped %s=%llu", what,
 		       (unsigned long long)(now - *before));
 	*before = now;
-	svclog_write(SAY_WARNING, line);
+	log_sink_write(LEVEL_WARNING, line);
 }
 
 /* in: all, also counts whose minute is not over. */
@@ -56,7 +56,7 @@ static void service_write_counts(struct service *s, bool all)
 			       arbiter < ARBITERS_MAX ? " arbiter=" : "",
 			       arbiter < ARBITERS_MAX ? s->config.arbiter[arbiter].name : "",
 			       THROTTLE_MS / 1000, counts);
-		svclog_write(SAY_ERR, line);
+		log_sink_write(LEVEL_ERR, line);
 	}
 }
 
@@ -89,7 +89,7 @@ static void service_set_timer(struct service *s)
 		s->timer_ms = due_ms;
 }
 
-static void service_write_say(struct service *s, uint32_t source, struct say_record *r)
+static void service_write_say(struct service *s, uint32_t source, struct log_record *r)
 {
 	char name[THROTTLE_NAME_SIZE];
 
@@ -104,7 +104,7 @@ static void service_write_say(struct service *s, uint32_t source, struct say_rec
 			   "check-lines", r->now_ms))
 		return;
 	/* A process that exits at once is restarted each second. */
-	if (source == PROC_GUARDIAN && sscanf(r->text, "process=%14s", name) == 1 &&
+	if (source == PROC_SUPERVISOR && sscanf(r->text, "process=%14s", name) == 1 &&
 	    !throttle_take(&s->m->logged.throttle, THROTTLE_OF_NONE, throttle_key(r->text),
 			   strcat(name, "-restarts"), r->now_ms))
 		return;
@@ -113,7 +113,7 @@ static void service_write_say(struct service *s, uint32_t source, struct say_rec
 	    !throttle_take(&s->m->logged.throttle, THROTTLE_OF_NONE, throttle_key(r->text),
 			   "failed-starts", r->now_ms))
 		return;
-	svclog_write((enum say_level)r->level, r->text);
+	log_sink_write((enum log_level)r->level, r->text);
 }
 
 static void service_write_note(struct service *s, const struct note_record *r)
@@ -123,7 +123,7 @@ static void service_write_note(struct service *s, const struct note_record *r)
 	uint32_t arbiter = render_of_arbiter(r->note.id) && r->arbiter_index < ARBITERS_MAX
 				   ? r->arbiter_index
 				   : THROTTLE_OF_NONE;
-	enum say_level level;
+	enum log_level level;
 
 	render_name(r->note.id, name, sizeof(name));
 	if (!s->m->debug && render_repeats(r->note.id) &&
@@ -131,16 +131,16 @@ static void service_write_note(struct service *s, const struct note_record *r)
 			   r->now_ms))
 		return;
 	level = render_note(r, &s->config, line, sizeof(line));
-	svclog_write(level, line);
+	log_sink_write(level, line);
 	/* Arbitration is impaired: keep what led to it. */
-	if (level <= SAY_ERR)
+	if (level <= LEVEL_ERR)
 		blackbox_save(service_blackbox);
 }
 
 static void service_write_log(struct service *s)
 {
 	struct note_record note;
-	struct say_record say_line;
+	struct log_record say_line;
 
 	if (LATEST_COUNT(&s->m->config) != s->config_count)
 		s->config_count = LATEST_GET(&s->m->config, &s->config);
@@ -166,9 +166,9 @@ static int32_t service_on_wake(int32_t fd, int32_t revents, void *user)
 	service_write_log(s);
 	recorder_take();
 	service_set_timer(s);
-	svcipc_report_ready();
-	svcipc_verdicts();
-	svcbridge_wake();
+	ipc_server_report_ready();
+	ipc_server_verdicts();
+	ipc_bridge_wake();
 	if (shm_must_end(s->m))
 		qb_loop_stop(s->loop);
 	return 0;
@@ -191,20 +191,20 @@ static bool service_start(struct service *s)
 
 	s->loop = qb_loop_create();
 	if (s->loop == NULL) {
-		say(SAY_ERR, "cannot start qarbd-service: no event loop: %s", strerror(errno));
+		log_err("cannot start qarbd-service: no event loop: %s", strerror(errno));
 		return false;
 	}
 	recorder_open(m);
 	if (cluster_start(m) != RC_OK) {
-		say(SAY_ERR, "cannot start qarbd-service: no thread for corosync: memory, or the "
-			     "limit of processes");
+		log_err("cannot start qarbd-service: no thread for corosync: memory, or the "
+			"limit of processes");
 		return false;
 	}
-	if (svcipc_open(m, s->loop) != RC_OK ||
+	if (ipc_server_open(m, s->loop) != RC_OK ||
 	    qb_loop_poll_add(s->loop, QB_LOOP_MED, m->wake_fd[PROC_SERVICE], POLLIN, s,
 			     service_on_wake) != 0 ||
 	    qb_loop_poll_add(s->loop, QB_LOOP_HIGH, m->life_fd, POLLIN, s, service_on_end) != 0) {
-		say(SAY_ERR, "cannot start qarbd-service: no memory or descriptors");
+		log_err("cannot start qarbd-service: no memory or descriptors");
 		return false;
 	}
 	return true;
@@ -217,7 +217,7 @@ void service_run(struct shm *m)
 	bool started;
 
 	s->m = m;
-	svclog_open(m->foreground, m->debug);
+	log_sink_open(m->foreground, m->debug);
 	/* Write no log before the thread for corosync runs: without that thread there is no vote,
 	 * and a log may block. The exception is a service whose predecessor died before it had
 	 * written anything. */
@@ -235,6 +235,6 @@ void service_run(struct shm *m)
 	if (started)
 		service_write_counts(s, true);
 	recorder_close();
-	svcipc_close();
-	svclog_close();
+	ipc_server_close();
+	log_sink_close();
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the service process: logs, status over IPC, the flight recorder, and a thread for
+ * The service process: logs, status over IPC, the flight recorder, and a thread for
  * corosync's configuration and hellos. It may allocate and wait, because the vote does not
  * depend on it.
  */

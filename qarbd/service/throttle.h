@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: limits how much an arbiter that keeps failing writes to the log. The first line of each
+ * Limits how much an arbiter that keeps failing writes to the log. The first line of each
  * kind is written at once. If the same kind comes again within a minute it is counted, and one line
  * a minute has the counts. Pure: the caller passes the time.
  */

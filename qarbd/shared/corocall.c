@@ -51,7 +51,8 @@ enum rc corocall_result(const char *call, unsigned int error)
 
 	/* Each clean stop of corosync ends the connections, so that is not worth a warning. */
 	if (error != CS_ERR_TRY_AGAIN && corocall_changed(call, error) && error != CS_OK)
-		say(rc == RC_GONE ? SAY_INFO : SAY_WARNING, "corosync-call-failed call=%s error=%s",
-		    call, cs_strerror((cs_error_t)error));
+		log_at(rc == RC_GONE ? LEVEL_INFO : LEVEL_WARNING,
+		       "corosync-call-failed call=%s error=%s", call,
+		       cs_strerror((cs_error_t)error));
 	return rc;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: the results of the daemon's calls into corosync's libraries. */
+/* The results of the daemon's calls into corosync's libraries. */
 #ifndef QARBD_SHARED_COROCALL_H
 #define QARBD_SHARED_COROCALL_H
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the latest value of something in shared memory, with one writing process and any number of
+ * The latest value of something in shared memory, with one writing process and any number of
  * readers.
  *
  * There are two copies and a count: copy (count & 1) is valid. A writer that is killed in the

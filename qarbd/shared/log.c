@@ -8,25 +8,25 @@
 #include "base/mutant.h"
 #include "sys/clock.h"
 
-static struct shm *say_shm;
-static _Thread_local uint32_t say_source = PROC_SOURCES;
-static uint32_t say_source_process;
+static struct shm *log_shm;
+static _Thread_local uint32_t log_source = PROC_SOURCES;
+static uint32_t log_source_process;
 
-void say_init(struct shm *m, uint32_t source)
+void log_init(struct shm *m, uint32_t source)
 {
-	say_shm = m;
-	say_source_process = source;
+	log_shm = m;
+	log_source_process = source;
 }
 
-void say_init_thread(uint32_t source)
+void log_init_thread(uint32_t source)
 {
-	say_source = source;
+	log_source = source;
 }
 
-void say(enum say_level level, const char *format, ...)
+void log_at(enum log_level level, const char *format, ...)
 {
-	struct say_record r = { .level = (uint32_t)level };
-	uint32_t source = say_source < PROC_SOURCES ? say_source : say_source_process;
+	struct log_record r = { .level = (uint32_t)level };
+	uint32_t source = log_source < PROC_SOURCES ? log_source : log_source_process;
 	va_list ap;
 	int n;
 
@@ -35,22 +35,22 @@ void say(enum say_level level, const char *format, ...)
 	va_end(ap);
 	if (n < 0)
 		return;
-	if (say_shm == NULL) {
+	if (log_shm == NULL) {
 		(void)fprintf(stderr, "qarbd: %s\n", r.text);
 		return;
 	}
-	if (level == SAY_DEBUG && !say_shm->debug)
+	if (level == LEVEL_DEBUG && !log_shm->debug)
 		return;
 	r.now_ms = clock_now_ms();
 	if ((size_t)n >= sizeof(r.text))
 		n = (int)sizeof(r.text) - 1;
-	queue_put(&say_shm->says[source].queue, &r,
-		  (uint32_t)(offsetof(struct say_record, text) + (size_t)n + 1));
-	shm_wake(say_shm, PROC_SERVICE);
+	queue_put(&log_shm->says[source].queue, &r,
+		  (uint32_t)(offsetof(struct log_record, text) + (size_t)n + 1));
+	shm_wake(log_shm, PROC_SERVICE);
 	if (MUTANT(say_blocks) && source != PROC_SERVICE) {
 		static const struct timespec pause = { .tv_nsec = 1000000 };
 
-		while (queue_waiting(&say_shm->says[source].queue) != 0)
+		while (queue_waiting(&log_shm->says[source].queue) != 0)
 			(void)nanosleep(&pause, NULL);
 	}
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: log lines. Each process of the daemon puts its lines into its own queue and wakes the
+ * Log lines. Each process of the daemon puts its lines into its own queue and wakes the
  * service. Only the service writes logs, so no log device can delay the vote. A full queue drops
- * lines and counts them. Before say_init() lines go to standard error.
+ * lines and counts them. Before log_init() lines go to standard error.
  */
 #ifndef QARBD_SHARED_LOG_H
 #define QARBD_SHARED_LOG_H
@@ -11,11 +11,18 @@
 
 /* crit: we stop; err: arbitration impaired; warning: recovered; notice: vote, leader or eviction
  * changed; info: a peer appears or vanishes; debug: per beat. */
-enum say_level { SAY_CRIT = 0, SAY_ERR, SAY_WARNING, SAY_NOTICE, SAY_INFO, SAY_DEBUG };
+enum log_level { LEVEL_CRIT = 0, LEVEL_ERR, LEVEL_WARNING, LEVEL_NOTICE, LEVEL_INFO, LEVEL_DEBUG };
 
-void say_init(struct shm *m, uint32_t source);
+void log_init(struct shm *m, uint32_t source);
 /* Same, for the calling thread alone. */
-void say_init_thread(uint32_t source);
-void say(enum say_level level, const char *format, ...) __attribute__((format(printf, 2, 3)));
+void log_init_thread(uint32_t source);
+void log_at(enum log_level level, const char *format, ...) __attribute__((format(printf, 2, 3)));
+
+#define log_crit(...) log_at(LEVEL_CRIT, __VA_ARGS__)
+#define log_err(...) log_at(LEVEL_ERR, __VA_ARGS__)
+#define log_warning(...) log_at(LEVEL_WARNING, __VA_ARGS__)
+#define log_notice(...) log_at(LEVEL_NOTICE, __VA_ARGS__)
+#define log_info(...) log_at(LEVEL_INFO, __VA_ARGS__)
+#define log_debug(...) log_at(LEVEL_DEBUG, __VA_ARGS__)
 
 #endif

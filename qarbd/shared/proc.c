@@ -148,9 +148,9 @@ static void proc_oom(_Atomic uint32_t *warned)
 	bool done = fd >= 0 && write(fd, "-1000", 5) == 5;
 
 	if (!done && proc_first(warned, 8))
-		say(SAY_WARNING,
-		    "oom_score_adj -1000 not permitted: the kernel may kill this process when "
-		    "memory is short");
+		log_warning(
+			"oom_score_adj -1000 not permitted: the kernel may kill this process when "
+			"memory is short");
 	if (fd >= 0)
 		(void)close(fd);
 }
@@ -165,8 +165,8 @@ void proc_schedule(const struct config *c, _Atomic uint32_t *warned)
 		p.sched_priority = 0;
 	}
 	if (sched_setscheduler(0, policy, &p) != 0 && proc_first(warned, 2))
-		say(SAY_WARNING, "scheduler %s, priority %u not permitted (%s): going on without",
-		    policy == SCHED_RR ? "rr" : "fifo", c->priority, strerror(errno));
+		log_warning("scheduler %s, priority %u not permitted (%s): going on without",
+			    policy == SCHED_RR ? "rr" : "fifo", c->priority, strerror(errno));
 }
 
 void proc_lock_memory(_Atomic uint32_t *warned)
@@ -174,8 +174,8 @@ void proc_lock_memory(_Atomic uint32_t *warned)
 	/* The sanitizer's shadow is terabytes of address space, which must not be touched. */
 #ifndef __SANITIZE_ADDRESS__
 	if (mlockall(MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT) != 0 && proc_first(warned, 1))
-		say(SAY_WARNING, "memory cannot be locked (%s): paging may delay the vote",
-		    strerror(errno));
+		log_warning("memory cannot be locked (%s): paging may delay the vote",
+			    strerror(errno));
 	proc_touch_stack();
 	proc_touch_mappings();
 #else
@@ -190,8 +190,8 @@ void proc_realtime(const struct config *c, _Atomic uint32_t *warned)
 		proc_schedule(c, warned);
 	if (syscall(SYS_ioprio_set, PROC_IOPRIO_WHO, 0, PROC_IOPRIO_RT) != 0 &&
 	    proc_first(warned, 4))
-		say(SAY_WARNING, "real-time I/O priority not permitted (%s): going on without",
-		    strerror(errno));
+		log_warning("real-time I/O priority not permitted (%s): going on without",
+			    strerror(errno));
 	proc_oom(warned);
 }
 

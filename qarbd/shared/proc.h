@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: what a process of the daemon sets for itself after the fork: its name, its memory and
+ * What a process of the daemon sets for itself after the fork: its name, its memory and
  * its priorities.
  */
 #ifndef QARBD_SHARED_PROC_H

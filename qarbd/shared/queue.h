@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: a queue of byte records in shared memory, from one process to one other, without locks. A
+ * A queue of byte records in shared memory, from one process to one other, without locks. A
  * record is either completely there or not at all, because head and tail move only after the bytes
  * are written. So either side may be killed at any moment and replaced.
  */

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: all data that the processes of the daemon exchange.
+ * All data that the processes of the daemon exchange.
  *
  * main makes one mapping before it forks any process. The mapping survives every process except the
- * guardian. Each member has exactly one writing process, which is named at the member; queue
+ * supervisor. Each member has exactly one writing process, which is named at the member; queue
  * members have one writer and one reader. Every process has one eventfd, by which others wake it. A
  * woken process looks at all of its sources, so lost, repeated or late wake-ups do no harm.
  */
@@ -31,7 +31,7 @@ enum proc_id {
 	PROC_CHECKS,
 	PROC_DISK0,
 	PROC_COUNT = PROC_DISK0 + ARBITERS_MAX,
-	PROC_GUARDIAN = PROC_COUNT,
+	PROC_SUPERVISOR = PROC_COUNT,
 	PROC_CLUSTER, /* the service's thread that talks to corosync: not a process, but a source */
 	PROC_SOURCES,
 };
@@ -44,11 +44,11 @@ enum {
 	SHM_PAIR_SIZE = SLOTWIRE_SIZE * SLOTWIRE_COPIES,
 	SHM_READ_SIZE = SHM_PAIR_SIZE * NODES_MAX,
 	SHM_BUFFER_SIZE = SHM_WRITE_SIZE + SHM_READ_SIZE,
-	SHM_SAY_SIZE = 480, /* text of one log line; libqb cuts at 512 */
+	SHM_LOG_SIZE = 480, /* text of one log line; libqb cuts at 512 */
 	SHM_TRACE_SIZE = 1 << 19,
 };
 
-/* Guardian. */
+/* Supervisor. */
 struct shm_proc {
 	_Atomic int32_t pid; /* 0: not running */
 	_Atomic uint32_t starts;
@@ -57,7 +57,7 @@ struct shm_proc {
 
 /* One request to a disk worker, and its outcome. The decider fills in the request and then
  * increases `submitted`. The worker fills in the outcome and then sets `ended` to the same number.
- * If a worker died, the guardian reaps it and then ends the outstanding request with RC_GONE. The
+ * If a worker died, the supervisor reaps it and then ends the outstanding request with RC_GONE. The
  * kernel has finished all I/O of a process that can be reaped. */
 struct shm_io {
 	_Atomic uint64_t submitted;
@@ -137,10 +137,10 @@ struct bridge_record {
 	} fenced[NODES_MAX];
 };
 
-struct say_record {
+struct log_record {
 	uint64_t now_ms;
 	uint32_t level;
-	char text[SHM_SAY_SIZE];
+	char text[SHM_LOG_SIZE];
 };
 
 /* What the service has already logged, for messages that are logged once, or once a minute. If the
@@ -158,13 +158,13 @@ struct shm {
 	bool debug;
 	uint64_t start;		   /* random, new at each start of the daemon; never 0 */
 	int wake_fd[PROC_SOURCES]; /* eventfd by enum proc_id */
-	int life_fd;		   /* read end of a pipe whose other end only the guardian holds */
+	int life_fd; /* read end of a pipe whose other end only the supervisor holds */
 	uint8_t *buffer[ARBITERS_MAX]; /* SHM_BUFFER_SIZE each: to write, then to read */
-	int ghost_fd;		       /* of ghost_open() */
+	int late_write_fd;	       /* of late_write_open() */
 
 	_Atomic uint32_t warned; /* the warnings that proc_realtime() has logged */
 
-	/* guardian */
+	/* supervisor */
 	struct shm_proc proc[PROC_COUNT];
 	_Atomic uint32_t leaving; /* SIGTERM came: leave cleanly */
 	_Atomic uint32_t ending;  /* finish at once and exit */
@@ -175,12 +175,12 @@ struct shm {
 	/* service */
 	LATEST_OF(struct config_hook, hook); /* complete before config */
 	LATEST_OF(struct config, config);
-	_Atomic uint32_t waits_for;	  /* enum shm_wait */
-	_Atomic uint32_t wait_for_all;	  /* enum ipc_wait_for_all */
-	_Atomic uint32_t config_refused;  /* 1: the last reload was, by qarbd or by corosync */
-	_Atomic uint64_t report_wanted;	  /* counts requests; those of checks, too */
-	QUEUE_OF(1 << 14, hellos);	  /* to the decider */
-	LATEST_OF(struct leases, leases); /* weights of what runs here */
+	_Atomic uint32_t waits_for;	 /* enum shm_wait */
+	_Atomic uint32_t wait_for_all;	 /* enum ipc_wait_for_all */
+	_Atomic uint32_t config_refused; /* 1: the last reload was, by qarbd or by corosync */
+	_Atomic uint64_t report_wanted;	 /* counts requests; those of checks, too */
+	QUEUE_OF(1 << 14, hellos);	 /* to the decider */
+	LATEST_OF(struct weight_table, leases); /* weights of what runs here */
 	_Atomic uint64_t
 		snapshot_wanted; /* counts requests for a line that a trace can begin with */
 	LATEST_OF(struct bridge_record, bridge);
@@ -210,8 +210,8 @@ struct shm {
 	QUEUE_OF(1 << 15, notes);		/* to the service */
 	LATEST_OF(struct evict_orders, orders); /* in force, to the service */
 	QUEUE_OF(1 << 12, verdicts);		/* struct evict_verdict, to the service */
-	_Atomic uint64_t alive_until_ms; /* arb_alive_until_ms(), to the guardian's watchdog */
-	_Atomic uint32_t self_wanted;	 /* enum self_act, to the guardian; never taken back */
+	_Atomic uint64_t alive_until_ms; /* arb_alive_until_ms(), to the supervisor's watchdog */
+	_Atomic uint32_t self_wanted;	 /* enum self_act, to the supervisor; never taken back */
 	LATEST_OF(struct hello_record, hello[ARBITERS_MAX]); /* to the service's cluster thread */
 	QUEUE_OF(SHM_TRACE_SIZE, trace); /* lines for the flight recorder, to the service */
 
@@ -229,7 +229,7 @@ void shm_touch(struct shm *m, uint32_t disks);
 void shm_wake(const struct shm *m, uint32_t source);
 /* Empty a wake-up descriptor. */
 void shm_drain(int fd);
-/* returns: whether the guardian is gone or wants this process to end. */
+/* returns: whether the supervisor is gone or wants this process to end. */
 bool shm_must_end(const struct shm *m);
 
 #endif

@@ -16,20 +16,20 @@
 #include "qarbd/shared/proc.h"
 
 /* How well a process that has the file open explains who holds the lock. */
-enum lock_rank { LOCK_NOTHING = 0, LOCK_CHILD, LOCK_DISK, LOCK_GUARDIAN };
+enum lock_rank { LOCK_NOTHING = 0, LOCK_CHILD, LOCK_DISK, LOCK_SUPERVISOR };
 
-static enum lock_rank lock_rank(int32_t pid, const char *name, int32_t guardian)
+static enum lock_rank lock_rank(int32_t pid, const char *name, int32_t supervisor)
 {
 	if (pid == (int32_t)getpid())
 		return LOCK_NOTHING;
-	if (pid == guardian)
-		return LOCK_GUARDIAN;
+	if (pid == supervisor)
+		return LOCK_SUPERVISOR;
 	if (strncmp(name, "qarbd-disk", 10) == 0)
 		return LOCK_DISK;
 	return strncmp(name, "qarbd-", 6) == 0 ? LOCK_CHILD : LOCK_NOTHING;
 }
 
-enum rc lock_holder(const char *path, int32_t guardian, char *holder, size_t size)
+enum rc lock_holder(const char *path, int32_t supervisor, char *holder, size_t size)
 {
 	enum lock_rank best = LOCK_NOTHING;
 	const struct dirent *e;
@@ -48,7 +48,7 @@ enum rc lock_holder(const char *path, int32_t guardian, char *holder, size_t siz
 		if (!isdigit((unsigned char)e->d_name[0]) || !proc_has_open(pid, real))
 			continue;
 		proc_name_of(pid, name);
-		rank = lock_rank(pid, name, guardian);
+		rank = lock_rank(pid, name, supervisor);
 		if (rank <= best)
 			continue;
 		best = rank;
@@ -56,11 +56,11 @@ enum rc lock_holder(const char *path, int32_t guardian, char *holder, size_t siz
 	}
 	if (d != NULL)
 		(void)closedir(d);
-	return best == LOCK_GUARDIAN ? RC_BUSY : RC_AGAIN;
+	return best == LOCK_SUPERVISOR ? RC_BUSY : RC_AGAIN;
 }
 
 /* returns: 0 when there is none. */
-static int32_t lock_guardian(const char *folder)
+static int32_t lock_supervisor(const char *folder)
 {
 	char path[PATH_MAX];
 	int pid = 0;
@@ -85,7 +85,7 @@ static enum rc lock_fault(const char *path)
 static bool lock_print_holder(const char *folder, const char *path, bool wait)
 {
 	char holder[LOCK_HOLDER_SIZE];
-	bool runs = lock_holder(path, lock_guardian(folder), holder, sizeof(holder)) == RC_BUSY;
+	bool runs = lock_holder(path, lock_supervisor(folder), holder, sizeof(holder)) == RC_BUSY;
 
 	if (runs && !wait)
 		(void)fprintf(stderr, "qarbd: it runs already: %s holds %s\n", holder, path);
@@ -123,7 +123,7 @@ enum rc lock_take(const char *folder, bool wait)
 	return RC_OK;
 }
 
-enum rc lock_name_guardian(const char *folder)
+enum rc lock_name_supervisor(const char *folder)
 {
 	char path[PATH_MAX];
 	char pid[32];
@@ -139,7 +139,7 @@ enum rc lock_name_guardian(const char *folder)
 	return RC_OK;
 }
 
-void lock_unname_guardian(const char *folder)
+void lock_unname_supervisor(const char *folder)
 {
 	char path[PATH_MAX];
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: reports the state of the start to systemd, if systemd asked for it
+/* Reports the state of the start to systemd, if systemd asked for it
  * (sd_notify(3)'s datagram). */
 #ifndef QARBD_SUPERVISOR_NOTIFY_H
 #define QARBD_SUPERVISOR_NOTIFY_H

@@ -19,13 +19,13 @@
 #include "qarbd/shared/log.h"
 
 enum {
-	SELFEND_LOOK_MS = 200,	  /* between looks whether a process has ended */
-	SELFEND_SIGNAL_MS = 5000, /* a signal that was lost is sent again */
-	SELFEND_METHOD_MS = 1000, /* a method that works at all works within this time */
-	SELFEND_AGAIN_MS = 10000,
+	SELF_FENCE_LOOK_MS = 200,    /* between looks whether a process has ended */
+	SELF_FENCE_SIGNAL_MS = 5000, /* a signal that was lost is sent again */
+	SELF_FENCE_METHOD_MS = 1000, /* a method that works at all works within this time */
+	SELF_FENCE_AGAIN_MS = 10000,
 };
 
-void selfend_open(struct selfend *s, const char *sysrq)
+void self_fence_open(struct self_fence *s, const char *sysrq)
 {
 	memset(s, 0, sizeof(*s));
 	s->contained = sysrq == NULL;
@@ -38,7 +38,7 @@ void selfend_open(struct selfend *s, const char *sysrq)
  * out: uid, the real one; depth, how many of the pid namespaces that /proc shows the process is in.
  * It is one, unless the process is in a container.
  * returns: RC_OK | RC_NOTFOUND: the process has ended | RC_REFUSED: it cannot be found out. */
-static enum rc selfend_look(const char *pid, uint32_t *uid, uint32_t *depth)
+static enum rc self_fence_look(const char *pid, uint32_t *uid, uint32_t *depth)
 {
 	char path[64];
 	char line[256];
@@ -74,29 +74,29 @@ static enum rc selfend_look(const char *pid, uint32_t *uid, uint32_t *depth)
 /* Does this process belong to the cluster stack of this node? Any user can give a process any name,
  * even to a set-user-id program. Only the real uid shows who started it. The host also sees the
  * processes of its containers, and those do not count. */
-static enum rc selfend_is_meant(const char *pid)
+static enum rc self_fence_is_meant(const char *pid)
 {
 	uint32_t uid;
 	uint32_t depth;
 	uint32_t own_uid;
 	uint32_t own_depth;
-	enum rc rc = selfend_look(pid, &uid, &depth);
+	enum rc rc = self_fence_look(pid, &uid, &depth);
 
 	if (rc != RC_OK)
 		return rc;
-	if (selfend_look("self", &own_uid, &own_depth) != RC_OK || own_depth != 1)
+	if (self_fence_look("self", &own_uid, &own_depth) != RC_OK || own_depth != 1)
 		return RC_REFUSED;
 	return depth == 1 && (uid == 0 || uid == own_uid) ? RC_OK : RC_NOTFOUND;
 }
 
-int selfend_find(const char *name)
+int self_fence_find(const char *name)
 {
 	const struct dirent *e;
 	int pid = 0;
 	DIR *d = opendir("/proc");
 
 	if (d == NULL)
-		return SELFEND_UNKNOWN;
+		return SELF_FENCE_UNKNOWN;
 	while (pid <= 0 && (e = readdir(d)) != NULL) {
 		char comm[PROC_NAME_SIZE];
 		int one;
@@ -108,15 +108,15 @@ int selfend_find(const char *name)
 		proc_name_of(one, comm);
 		if (strcmp(comm, name) != 0)
 			continue;
-		rc = selfend_is_meant(e->d_name);
+		rc = self_fence_is_meant(e->d_name);
 		if (rc != RC_NOTFOUND)
-			pid = rc == RC_OK ? one : SELFEND_UNKNOWN;
+			pid = rc == RC_OK ? one : SELF_FENCE_UNKNOWN;
 	}
 	(void)closedir(d);
 	return pid;
 }
 
-bool selfend_contained(void)
+bool self_fence_contained(void)
 {
 	const ino_t first = 0xeffffffc; /* the kernel's PROC_PID_INIT_INO */
 	struct stat st;
@@ -124,14 +124,14 @@ bool selfend_contained(void)
 	return stat("/proc/self/ns/pid", &st) == 0 && st.st_ino != first;
 }
 
-void selfend_begin(struct selfend *s, enum self_act act, uint64_t now_ms)
+void self_fence_begin(struct self_fence *s, enum self_act act, uint64_t now_ms)
 {
-	if (act == SELF_REBOOT && s->phase != SELFEND_FENCE) {
-		s->phase = SELFEND_FENCE;
+	if (act == SELF_REBOOT && s->phase != SELF_FENCE_FENCE) {
+		s->phase = SELF_FENCE_FENCE;
 		s->tried = 0;
-	} else if (act == SELF_STOP && s->phase == SELFEND_NONE) {
-		s->phase = SELFEND_PACEMAKER;
-		say(SAY_CRIT, "stopping the cluster stack of this node: Pacemaker first");
+	} else if (act == SELF_STOP && s->phase == SELF_FENCE_NONE) {
+		s->phase = SELF_FENCE_PACEMAKER;
+		log_crit("stopping the cluster stack of this node: Pacemaker first");
 	} else {
 		return;
 	}
@@ -139,7 +139,7 @@ void selfend_begin(struct selfend *s, enum self_act act, uint64_t now_ms)
 	s->next_ms = now_ms;
 }
 
-enum rc selfend_sysrq(const struct selfend *s)
+enum rc self_fence_sysrq(const struct self_fence *s)
 {
 	if (s->sysrq_fd < 0)
 		return RC_NOTFOUND;
@@ -147,69 +147,69 @@ enum rc selfend_sysrq(const struct selfend *s)
 }
 
 /* No sync before the reboot: it could hang for as long as the storage does. */
-static void selfend_fence(struct selfend *s, const struct config *c, uint64_t now_ms)
+static void self_fence_reboot(struct self_fence *s, const struct config *c, uint64_t now_ms)
 {
 	static const char *const words[SELF_FENCE_MAX] = { "sysrq", "reboot" };
-	enum self_fence method;
+	enum self_fence_method method;
 
 	if (c->self_fence_count == 0)
 		return;
 	method = s->contained ? SELF_FENCE_REBOOT : c->self_fence[s->tried % c->self_fence_count];
 	if (s->tried < c->self_fence_count)
-		say(SAY_CRIT, "rebooting this node: %s", words[method]);
+		log_crit("rebooting this node: %s", words[method]);
 	if (method == SELF_FENCE_SYSRQ)
-		(void)selfend_sysrq(s);
+		(void)self_fence_sysrq(s);
 	else
 		(void)syscall(SYS_reboot, LINUX_REBOOT_MAGIC1, LINUX_REBOOT_MAGIC2,
 			      LINUX_REBOOT_CMD_RESTART, NULL);
 	s->tried++;
-	s->next_ms = now_ms +
-		     (s->tried % c->self_fence_count != 0 ? SELFEND_METHOD_MS : SELFEND_AGAIN_MS);
+	s->next_ms = now_ms + (s->tried % c->self_fence_count != 0 ? SELF_FENCE_METHOD_MS
+								   : SELF_FENCE_AGAIN_MS);
 }
 
 /* End one program.
  * returns: whether it is gone. If that is unknown it counts as running: after stop_timeout_ms the
  * node reboots. */
-static bool selfend_end(struct selfend *s, const char *name, uint64_t now_ms)
+static bool self_fence_end(struct self_fence *s, const char *name, uint64_t now_ms)
 {
-	int pid = selfend_find(name);
+	int pid = self_fence_find(name);
 
 	if (pid == 0)
 		return true;
-	if (now_ms >= s->next_ms && pid != SELFEND_UNKNOWN) {
+	if (now_ms >= s->next_ms && pid != SELF_FENCE_UNKNOWN) {
 		(void)kill(pid, SIGTERM);
-		s->next_ms = now_ms + SELFEND_SIGNAL_MS;
+		s->next_ms = now_ms + SELF_FENCE_SIGNAL_MS;
 	}
 	return false;
 }
 
-uint64_t selfend_step(struct selfend *s, const struct config *c, uint64_t now_ms)
+uint64_t self_fence_step(struct self_fence *s, const struct config *c, uint64_t now_ms)
 {
-	if ((s->phase == SELFEND_PACEMAKER || s->phase == SELFEND_COROSYNC) &&
+	if ((s->phase == SELF_FENCE_PACEMAKER || s->phase == SELF_FENCE_COROSYNC) &&
 	    now_ms >= s->since_ms + c->stop_timeout_ms) {
-		say(SAY_CRIT, "the cluster stack did not stop within %u ms", c->stop_timeout_ms);
-		selfend_begin(s, SELF_REBOOT, now_ms);
+		log_crit("the cluster stack did not stop within %u ms", c->stop_timeout_ms);
+		self_fence_begin(s, SELF_REBOOT, now_ms);
 	}
 	switch (s->phase) {
-	case SELFEND_NONE:
-	case SELFEND_STOPPED:
+	case SELF_FENCE_NONE:
+	case SELF_FENCE_STOPPED:
 		return UINT64_MAX;
-	case SELFEND_PACEMAKER:
-		if (!selfend_end(s, "pacemakerd", now_ms))
+	case SELF_FENCE_PACEMAKER:
+		if (!self_fence_end(s, "pacemakerd", now_ms))
 			break;
-		s->phase = SELFEND_COROSYNC;
+		s->phase = SELF_FENCE_COROSYNC;
 		s->next_ms = now_ms;
 		break;
-	case SELFEND_COROSYNC:
-		if (!selfend_end(s, "corosync", now_ms))
+	case SELF_FENCE_COROSYNC:
+		if (!self_fence_end(s, "corosync", now_ms))
 			break;
-		s->phase = SELFEND_STOPPED;
-		say(SAY_CRIT, "the cluster stack of this node is stopped");
+		s->phase = SELF_FENCE_STOPPED;
+		log_crit("the cluster stack of this node is stopped");
 		return now_ms;
-	case SELFEND_FENCE:
+	case SELF_FENCE_FENCE:
 		if (now_ms >= s->next_ms)
-			selfend_fence(s, c, now_ms);
+			self_fence_reboot(s, c, now_ms);
 		return s->next_ms;
 	}
-	return now_ms + SELFEND_LOOK_MS;
+	return now_ms + SELF_FENCE_LOOK_MS;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: how the guardian ends this node: it reboots at once, or stops the cluster stack first.
+ * How the supervisor ends this node: it reboots at once, or stops the cluster stack first.
  * Stopping is no fencing, because it is not confirmed to any other node.
  */
 #ifndef QARBD_SUPERVISOR_SELF_FENCE_H
@@ -8,18 +8,18 @@
 
 #include "model/config.h"
 
-enum selfend_phase {
-	SELFEND_NONE = 0,
-	SELFEND_PACEMAKER, /* its services end first */
-	SELFEND_COROSYNC,  /* never while pacemakerd still runs */
-	SELFEND_STOPPED,   /* the stack is down */
-	SELFEND_FENCE,	   /* one method after the other, for ever */
+enum self_fence_phase {
+	SELF_FENCE_NONE = 0,
+	SELF_FENCE_PACEMAKER, /* its services end first */
+	SELF_FENCE_COROSYNC,  /* never while pacemakerd still runs */
+	SELF_FENCE_STOPPED,   /* the stack is down */
+	SELF_FENCE_FENCE,     /* one method after the other, for ever */
 };
 
-struct selfend {
+struct self_fence {
 	int sysrq_fd; /* -1: cannot be used */
 	bool contained;
-	enum selfend_phase phase;
+	enum self_fence_phase phase;
 	uint64_t since_ms;
 	uint64_t next_ms; /* of the next signal or method */
 	uint32_t tried;
@@ -27,21 +27,22 @@ struct selfend {
 
 /* Is this a container? The kernel behind /proc/sysrq-trigger is that of the host and of all its
  * other containers. reboot(2) ends only this container. */
-bool selfend_contained(void);
+bool self_fence_contained(void);
 /* Open what must be ready when nothing else works any more.
  * in: sysrq, the trigger's path; NULL: this is a container, and only reboot(2) may be used. */
-void selfend_open(struct selfend *s, const char *sysrq);
+void self_fence_open(struct self_fence *s, const char *sysrq);
 /* Begin, or turn a stop into a reboot. Any other call changes nothing. */
-void selfend_begin(struct selfend *s, enum self_act act, uint64_t now_ms);
+void self_fence_begin(struct self_fence *s, enum self_act act, uint64_t now_ms);
 /* Do what is due. returns: when to call again; UINT64_MAX: nothing is in progress. */
-uint64_t selfend_step(struct selfend *s, const struct config *c, uint64_t now_ms);
+uint64_t self_fence_step(struct self_fence *s, const struct config *c, uint64_t now_ms);
 
 /* Ask the kernel for an immediate reboot.  returns: RC_OK: asked | RC_NOTFOUND | RC_IO. */
-enum rc selfend_sysrq(const struct selfend *s);
+enum rc self_fence_sysrq(const struct self_fence *s);
 
-enum { SELFEND_UNKNOWN = -1 };
+enum { SELF_FENCE_UNKNOWN = -1 };
 /* returns: the pid of a process of this name in this process's pid namespace that root or this
- * process's user has started; 0 if there is none; SELFEND_UNKNOWN if that cannot be found out. */
-int selfend_find(const char *name);
+ * process's user has started; 0 if there is none; SELF_FENCE_UNKNOWN if that cannot be found out.
+ */
+int self_fence_find(const char *name);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the guardian starts the other processes, restarts them when they die, and leads the clean
+ * The supervisor starts the other processes, restarts them when they die, and leads the clean
  * shutdown. It calls no corosync library and allocates nothing, so that it has no reason to die.
  */
 #ifndef QARBD_SUPERVISOR_SUPERVISOR_H
@@ -13,6 +13,6 @@
  * to when everything is started (-1: no process waits).
  * returns: 0 after a clean shutdown, 1 after one that took too long. In a child it does not
  * return. */
-int guardian_run(struct shm *m, int life_fd, int ready_fd);
+int supervisor_run(struct shm *m, int life_fd, int ready_fd);
 
 #endif

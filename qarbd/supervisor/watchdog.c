@@ -47,7 +47,7 @@ int watchdog_holder(const char *device, char *name, size_t size)
 
 /* If two programs feed one watchdog, or feed two watchdogs for different disks, each resets the
  * node for reasons of the other.
- * returns: 0: there is no sbd | SELFEND_UNKNOWN | anything else: there is. */
+ * returns: 0: there is no sbd | SELF_FENCE_UNKNOWN | anything else: there is. */
 static int watchdog_sbd(void)
 {
 	static const char *const enabled[] = {
@@ -61,7 +61,7 @@ static int watchdog_sbd(void)
 		if (lstat(enabled[i], &st) == 0)
 			return 1;
 	}
-	return selfend_find("sbd");
+	return self_fence_find("sbd");
 }
 
 enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms, char *why,
@@ -77,7 +77,7 @@ enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms,
 	w->fd = -1;
 	if (sbd != 0) {
 		(void)snprintf(why, size, "%s",
-			       sbd == SELFEND_UNKNOWN
+			       sbd == SELF_FENCE_UNKNOWN
 				       ? "it cannot be told whether sbd runs on this node"
 				       : "sbd is configured on this node and feeds its watchdog");
 		return RC_REFUSED;

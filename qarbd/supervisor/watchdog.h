@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the hardware watchdog, which resets this node when its heartbeat rounds stop. The
- * guardian holds it, because the guardian survives all other processes. The first complete round
- * arms the watchdog. It is fed only while rounds complete on most disks, and only a clean
+ * The hardware watchdog, which resets this node when its heartbeat rounds stop. The
+ * supervisor holds it, because the supervisor survives all other processes. The first complete
+ * round arms the watchdog. It is fed only while rounds complete on most disks, and only a clean
  * shutdown disarms it.
  */
 #ifndef QARBD_SUPERVISOR_WATCHDOG_H

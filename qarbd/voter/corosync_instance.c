@@ -7,22 +7,22 @@
 #include "qarbd/shared/corocall.h"
 
 /* Outside `quorum.`, which a reload of corosync.conf prunes. */
-static const char hostlife_key[] = "qarb.host_life";
+static const char corosync_instance_key[] = "qarb.host_life";
 
-enum rc hostlife_get(uint64_t fresh, uint64_t *life)
+enum rc corosync_instance_get(uint64_t fresh, uint64_t *life)
 {
 	cmap_handle_t handle;
 	uint64_t found = 0;
 	cs_error_t e;
-	enum rc rc = mapdial_open(&handle);
+	enum rc rc = cmap_connect(&handle);
 
 	if (rc != RC_OK)
 		return rc;
-	e = cmap_get_uint64(handle, hostlife_key, &found);
+	e = cmap_get_uint64(handle, corosync_instance_key, &found);
 	if (e == CS_ERR_NOT_EXIST || (e == CS_OK && found == 0)) {
-		e = cmap_set_uint64(handle, hostlife_key, fresh);
+		e = cmap_set_uint64(handle, corosync_instance_key, fresh);
 		if (e == CS_OK)
-			e = cmap_get_uint64(handle, hostlife_key, &found);
+			e = cmap_get_uint64(handle, corosync_instance_key, &found);
 	}
 	(void)cmap_finalize(handle);
 	if (corocall_result("cmap:qarb.host_life", e) != RC_OK || found == 0)

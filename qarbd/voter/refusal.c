@@ -26,14 +26,13 @@ void refusal_explain_busy(struct refusal *r, const char *other)
 		return;
 	r->said_busy = true;
 	if (strcmp(other, refusal_no_name) == 0)
-		say(SAY_ERR, "a quorum device without a name is registered with corosync: restart "
-			     "corosync on this node");
+		log_err("a quorum device without a name is registered with corosync: restart "
+			"corosync on this node");
 	else
-		say(SAY_ERR,
-		    "another quorum device, '%s', is registered with corosync on this node or "
-		    "another: stop its daemon (usually corosync-qdevice), or restart "
-		    "corosync if that has ended: only one can vote: trying again quietly",
-		    other);
+		log_err("another quorum device, '%s', is registered with corosync on this node or "
+			"another: stop its daemon (usually corosync-qdevice), or restart "
+			"corosync if that has ended: only one can vote: trying again quietly",
+			other);
 }
 
 /* votequorum reads two_node at each reload, and the other options only at its start. */
@@ -66,18 +65,18 @@ void refusal_explain(struct refusal *r)
 	r->said_refused = why;
 	for (size_t i = 0; i < sizeof(refusal_causes) / sizeof(refusal_causes[0]); i++)
 		if ((why & refusal_causes[i].against) != 0)
-			say(SAY_ERR, "%s", refusal_causes[i].line);
+			log_err("%s", refusal_causes[i].line);
 	if (info.against == 0)
-		say(SAY_ERR, "quorum.device.votes: corosync refuses a quorum device whose votes it "
-			     "cannot derive: remove quorum.expected_votes, write "
-			     "quorum.device.votes if the nodes have unequal votes, and reload");
+		log_err("quorum.device.votes: corosync refuses a quorum device whose votes it "
+			"cannot derive: remove quorum.expected_votes, write "
+			"quorum.device.votes if the nodes have unequal votes, and reload");
 }
 
 void refusal_end(struct refusal *r)
 {
 	if (!r->said_busy && r->said_refused == 0)
 		return;
-	say(SAY_NOTICE, "corosync has taken the quorum device");
+	log_notice("corosync has taken the quorum device");
 	r->said_busy = false;
 	r->said_refused = 0;
 }

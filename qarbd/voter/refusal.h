@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* shell: why votequorum does not take the quorum device. The voter logs each cause once. */
+/* Why votequorum does not take the quorum device. The voter logs each cause once. */
 #ifndef QARBD_VOTER_REFUSAL_H
 #define QARBD_VOTER_REFUSAL_H
 

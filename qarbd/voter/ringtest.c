@@ -71,8 +71,8 @@ static cs_error_t ringtest_join(void)
 		return CS_OK;
 	rc = peer_name_check("cpg");
 	if (rc == RC_REFUSED && !ringtest.said_stranger)
-		say(SAY_ERR, "a process that is not root's listens in the place of corosync's "
-			     "cpg: the vote cannot be turned on");
+		log_err("a process that is not root's listens in the place of corosync's "
+			"cpg: the vote cannot be turned on");
 	ringtest.said_stranger = rc == RC_REFUSED;
 	if (rc != RC_OK || COROCALL(cpg_initialize, &ringtest.handle, &callbacks) != RC_OK)
 		return CS_ERR_LIBRARY;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: does the ring carry messages at this moment? Only for the voter, which sends itself a
+ * Does the ring carry messages at this moment? Only for the voter, which sends itself a
  * message through CPG to find out (doc/protocol.md section 5, Votequorum's own messages).
  */
 #ifndef QARBD_VOTER_RINGTEST_H

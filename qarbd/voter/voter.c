@@ -24,7 +24,7 @@ enum {
 	VOTER_LOST_RETRY_MS = 20, /* other nodes may wait for what this one finds out */
 	VOTER_POLL_RETRY_MS = 20, /* after a poll that corosync did not take */
 	VOTER_INFO_MS = 1000,	  /* between looks at the flags of all members */
-	VOTER_END_MS = 2000,	  /* for the ring at a stop; the guardian waits for 3 s */
+	VOTER_END_MS = 2000,	  /* for the ring at a stop; the supervisor waits for 3 s */
 	VOTER_AHEAD_US = 250,	  /* between two polls for the ring that is expected next */
 };
 
@@ -223,8 +223,8 @@ static void voter_connect(struct voter *v)
 		v->retry_ms = UINT64_MAX;
 	rc = vq_connect();
 	if (rc == RC_REFUSED && !v->said_stranger)
-		say(SAY_ERR, "a process that is not root's listens in the place of corosync's "
-			     "votequorum: it is ignored");
+		log_err("a process that is not root's listens in the place of corosync's "
+			"votequorum: it is ignored");
 	v->said_stranger = rc == RC_REFUSED;
 	if (rc != RC_OK) {
 		voter_check_gone(v);
@@ -232,7 +232,7 @@ static void voter_connect(struct voter *v)
 	}
 	/* The answer to getinfo proves that this corosync existed before the number was read, and
 	 * still does. So the number belongs to this very process. */
-	if (hostlife_get(proc_random(), &life) != RC_OK || vq_getinfo(0, &info) != RC_OK ||
+	if (corosync_instance_get(proc_random(), &life) != RC_OK || vq_getinfo(0, &info) != RC_OK ||
 	    vq_track() != RC_OK) {
 		vq_close();
 		return;
@@ -393,7 +393,7 @@ static bool voter_poll_ahead(struct voter *v)
 		v->ahead_polls = 0;
 	}
 	if (!may && v->ahead && v->ahead_polls != 0)
-		say(SAY_INFO, "polled-ahead times=%u", v->ahead_polls);
+		log_info("polled-ahead times=%u", v->ahead_polls);
 	v->ahead = may;
 	if (!may || now >= v->ahead_until_ms || !voter_has_room(v))
 		return true;
@@ -499,8 +499,8 @@ static void voter_unregister(struct voter *v)
 		struct pollfd p = { .fd = ringtest_fd(), .events = POLLIN };
 
 		if (clock_now_ms() >= until_ms) {
-			say(SAY_NOTICE, "the quorum device stays registered, because corosync "
-					"forms a new ring");
+			log_notice("the quorum device stays registered, because corosync "
+				   "forms a new ring");
 			return;
 		}
 		(void)poll(&p, 1, VOTER_POLL_RETRY_MS);
@@ -513,7 +513,7 @@ static void voter_unregister(struct voter *v)
 	rc = vq_unregister(voter_device);
 }
 
-/* The daemon ends, or its guardian is gone: none of our yes may remain counted. */
+/* The daemon ends, or its supervisor is gone: none of our yes may remain counted. */
 static void voter_finish(struct voter *v)
 {
 	enum rc rc;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the voter, the only process that polls votequorum (doc/protocol.md section 5, One poller).
+ * The voter, the only process that polls votequorum (doc/protocol.md section 5, One poller).
  * It judges what the decider published, polls in the same thread without a wait in between, judges
  * again, and reports. It survives a restart of the decider. It may block in corosync, because no
  * process waits for it.

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: votequorum, only for the voter. There is one connection. Every call except vq_dispatch()
+ * Votequorum, only for the voter. There is one connection. Every call except vq_dispatch()
  * may block while corosync does. If a call returns RC_GONE the connection is dead: close it and
  * connect again.
  */

@@ -5,7 +5,7 @@
 #include <sys/types.h>
 #include <unistd.h>
 
-int ghost_open(const char *path, uint64_t now_ms, uint64_t *since_ms)
+int late_write_open(const char *path, uint64_t now_ms, uint64_t *since_ms)
 {
 	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
 	uint64_t noted = 0;
@@ -20,11 +20,11 @@ int ghost_open(const char *path, uint64_t now_ms, uint64_t *since_ms)
 	else if (n == (ssize_t)sizeof(noted) && noted < now_ms)
 		/* otherwise the folder survived a boot, or the file is not ours */
 		*since_ms = noted;
-	ghost_note(fd, *since_ms);
+	late_write_note(fd, *since_ms);
 	return fd;
 }
 
-void ghost_note(int fd, uint64_t now_ms)
+void late_write_note(int fd, uint64_t now_ms)
 {
 	/* If this fails nothing can be done about it: the file is in memory. */
 	if (fd >= 0 && pwrite(fd, &now_ms, sizeof(now_ms), 0) < 0)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: writes that may land late. A failed write may still land within late_ms (A2), so nothing
+ * Writes that may land late. A failed write may still land within late_ms (A2), so nothing
  * is written in the meantime. A restarted daemon must know about the failed write of its
  * predecessor. So the last failure of this boot is recorded in a file.
  */
@@ -13,10 +13,10 @@
  * in: now_ms, by CLOCK_BOOTTIME.
  * out: since_ms, when the last write failed. At the first start since the boot that is the boot
  * itself (1), and now_ms if it cannot be known.
- * returns: a descriptor for ghost_note(), or -1 with errno set. */
-int ghost_open(const char *path, uint64_t now_ms, uint64_t *since_ms);
+ * returns: a descriptor for late_write_note(), or -1 with errno set. */
+int late_write_open(const char *path, uint64_t now_ms, uint64_t *since_ms);
 
 /* A write has failed.  fd may be -1. */
-void ghost_note(int fd, uint64_t now_ms);
+void late_write_note(int fd, uint64_t now_ms);
 
 #endif

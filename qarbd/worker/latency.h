@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: how long I/O takes, in a histogram of fixed size. Each doubling has four steps, so a
+ * How long I/O takes, in a histogram of fixed size. Each doubling has four steps, so a
  * percentile is at most a quarter too high. One process adds, others read. The counters are
  * independent, so a reader may see a sample that is only partly entered.
  */

@@ -338,9 +338,9 @@ enum rc remote_do(struct remote *r, bool writing, void *data, uint32_t size, uin
 			r->answered = false;
 			r->silences = 0;
 			if (r->said[0] != 0)
-				say(SAY_INFO, "device=witness:%s: answers again after %llu ms",
-				    r->address.host[0],
-				    (unsigned long long)(clock_now_ms() - since_ms));
+				log_info("device=witness:%s: answers again after %llu ms",
+					 r->address.host[0],
+					 (unsigned long long)(clock_now_ms() - since_ms));
 			return RC_OK;
 		}
 		if (r->must_end(r->context))
@@ -351,8 +351,8 @@ enum rc remote_do(struct remote *r, bool writing, void *data, uint32_t size, uin
 		/* A witness that was back in the meantime may now be away for another reason. */
 		if (clock_now_ms() >= since_ms + r->hold_ms && strcmp(r->said, r->why) != 0) {
 			memcpy(r->said, r->why, sizeof(r->said));
-			say(SAY_WARNING, "device=witness:%s: does not answer: %s",
-			    r->address.host[0], r->why);
+			log_warning("device=witness:%s: does not answer: %s", r->address.host[0],
+				    r->why);
 		}
 	}
 }

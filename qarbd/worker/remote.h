@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: a witness as the disk of a worker. A request that was sent is repeated over new
+ * A witness as the disk of a worker. A request that was sent is repeated over new
  * connections until the witness has answered it. The witness takes each block only once, and never
  * an old one, so nothing can land late. For the deciding process a witness that is away looks like
  * a disk that hangs.

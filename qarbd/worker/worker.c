@@ -74,8 +74,7 @@ static enum rc worker_judge_stack(struct worker *w, uint64_t dev, char *why)
 		return RC_REFUSED;
 	}
 	if (s.kind != BLKSTACK_PLAIN && !w->disk.open)
-		say(SAY_WARNING, "arbiter=%s: %s is %s", w->config->name, s.name,
-		    blkstack_text(s.kind));
+		log_warning("arbiter=%s: %s is %s", w->config->name, s.name, blkstack_text(s.kind));
 	return RC_OK;
 }
 
@@ -174,9 +173,9 @@ static void worker_explain(struct worker *w, const char *path, enum rc rc, const
 		return;
 	w->said = true;
 	(void)snprintf(w->said_why, sizeof(w->said_why), "%s", text);
-	say(why[0] != 0 ? SAY_ERR : SAY_WARNING, "arbiter=%s %s=%s: %s: trying again quietly",
-	    w->config->name, path[0] != 0 ? "device" : "label",
-	    path[0] != 0 ? path : w->config->label, text);
+	log_at(why[0] != 0 ? LEVEL_ERR : LEVEL_WARNING,
+	       "arbiter=%s %s=%s: %s: trying again quietly", w->config->name,
+	       path[0] != 0 ? "device" : "label", path[0] != 0 ? path : w->config->label, text);
 }
 
 /* A device path names the disk itself, but any other disk may have the same label. */
@@ -268,7 +267,7 @@ static void worker_open(struct worker *w)
 	if (w->remote != NULL)
 		remote_use(w->remote, h.facts.uuid);
 	if (w->said)
-		say(SAY_INFO, "arbiter=%s device=%s: open", w->config->name, path);
+		log_info("arbiter=%s device=%s: open", w->config->name, path);
 	w->said = false;
 	if (w->disk.open)
 		return;
@@ -334,11 +333,11 @@ static bool worker_do(struct worker *w, struct shm_io *io, bool writing)
 	if (io->rc != RC_OK) {
 		if (writing && w->remote == NULL) {
 			atomic_store(&w->diskio->write_failed_ms, io->end_ms);
-			ghost_note(w->m->ghost_fd, io->end_ms);
+			late_write_note(w->m->late_write_fd, io->end_ms);
 		}
 		if (!w->said)
-			say(SAY_ERR, "arbiter=%s device=%s: %s failed: %s", w->config->name,
-			    w->disk.path, writing ? "write" : "read", why);
+			log_err("arbiter=%s device=%s: %s failed: %s", w->config->name,
+				w->disk.path, writing ? "write" : "read", why);
 		w->said = true;
 		(void)snprintf(w->said_why, sizeof(w->said_why), "%s", rc_text(RC_IO));
 	}
@@ -350,13 +349,13 @@ static bool worker_do(struct worker *w, struct shm_io *io, bool writing)
 	if (io->rc != RC_OK && clock_now_ms() >= w->retry_ms)
 		worker_open(w);
 	else if (io->rc == RC_OK && w->said) {
-		say(SAY_INFO, "arbiter=%s device=%s: works again", w->config->name, w->disk.path);
+		log_info("arbiter=%s device=%s: works again", w->config->name, w->disk.path);
 		w->said = false;
 	}
 	return true;
 }
 
-/* returns: false when the guardian is gone. */
+/* returns: false when the supervisor is gone. */
 static bool worker_wait(struct worker *w)
 {
 	struct pollfd p[2] = {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * shell: the disk worker. Each disk has its own process, so that a hung disk delays only its own
+ * The disk worker. Each disk has its own process, so that a hung disk delays only its own
  * worker. The worker carries out one request at a time. No other process touches the shared buffers
  * until the request has ended.
  */

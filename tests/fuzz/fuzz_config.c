@@ -62,7 +62,8 @@ static void check_config(void)
 	struct timings t = timing_of(&config.policy);
 
 	if (config.nodes.count > NODES_MAX || config.policy.arbiter_count > ARBITERS_MAX ||
-	    timing_x_ms(&t) == 0 || config.policy.interval_ms == 0 || config.policy.hold_ms == 0)
+	    timing_takeover_ms(&t) == 0 || config.policy.interval_ms == 0 ||
+	    config.policy.hold_ms == 0)
 		abort();
 	for (uint32_t i = 1; i < config.nodes.count; i++)
 		if (config.nodes.node_id[i - 1] >= config.nodes.node_id[i])

@@ -32,7 +32,7 @@ static inline void fixture_uuid(uint8_t uuid[UUID_SIZE])
 		uuid[i] = (uint8_t)(0xa0 + i);
 }
 
-static inline void fixture_number(struct number *n, uint32_t base)
+static inline void fixture_number(struct proposal_id *n, uint32_t base)
 {
 	n->ballot.counter = fixture_u64(base);
 	n->ballot.node_id = fixture_u32(base + 1);

@@ -101,7 +101,7 @@ static void a_decision_that_was_used_is_shown_until_the_new_ring_is_known(void *
 {
 	struct event e = { .type = EVENT_POLL_DONE };
 	struct lab *l = ring_of(2, 0, true);
-	struct number used;
+	struct proposal_id used;
 
 	(void)state;
 	l->node[1].path = false;
@@ -225,7 +225,7 @@ static void forget_publication(struct one *n)
 }
 
 /* How long after its death does the other node have the vote? */
-static uint64_t takeover_ms(struct lab *l, uint32_t dead, uint64_t seq)
+static uint64_t time_to_take_over(struct lab *l, uint32_t dead, uint64_t seq)
 {
 	uint32_t left = 1 - dead;
 	uint64_t died_ms = l->now_ms;
@@ -257,7 +257,7 @@ static void a_long_hold_does_not_outlive_a_reboot(void **state)
 	while (l->node[0].last_poll != ANSWER_YES || l->node[1].last_poll != ANSWER_YES)
 		lab_run(l, 10);
 	assert_int_equal(l->disk[0].timings.hold_ms, l->policy.hold_ms);
-	assert_in_range(takeover_ms(l, 0, 17), 0, X_MS + 1000);
+	assert_in_range(time_to_take_over(l, 0, 17), 0, X_MS + 1000);
 	free(l);
 }
 
@@ -278,7 +278,7 @@ static void a_successor_gives_the_long_hold_back(void **state)
 	lab_run(l, 5000);
 	assert_int_equal(l->node[0].last_poll, ANSWER_YES);
 	assert_int_equal(l->disk[0].timings.hold_ms, l->policy.hold_ms);
-	assert_in_range(takeover_ms(l, 0, 17), 0, X_MS + 1000);
+	assert_in_range(time_to_take_over(l, 0, 17), 0, X_MS + 1000);
 	free(l);
 }
 

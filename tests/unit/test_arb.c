@@ -32,7 +32,7 @@ static void nobody_casts_before_the_old_holders_have_stopped(void **state)
 	(void)state;
 	lab_start(l, 0, 101);
 	lab_view(l, 0, 5, first, 1);
-	lab_run(l, timing_x_ms(&t) - 200);
+	lab_run(l, timing_takeover_ms(&t) - 200);
 	assert_int_not_equal(l->node[0].last_poll, ANSWER_YES);
 	lab_run(l, 1500);
 	assert_int_equal(l->node[0].last_poll, ANSWER_YES);
@@ -315,7 +315,7 @@ static uint64_t booted_ms(const struct lab *l)
 {
 	struct timings t = timing_of(&l->policy);
 
-	return timing_x_ms(&t);
+	return timing_takeover_ms(&t);
 }
 
 static void who_has_booted_waits_for_the_ring_of_a_survivor(void **state)

@@ -59,7 +59,7 @@ static int start(void **state)
 	for (uint32_t i = 0; i < ARBITERS; i++)
 		(void)snprintf(c.arbiter[i].name, NAME_SIZE, "san%u", i);
 	LATEST_PUT(&m->config, &c);
-	say_init(m, PROC_CHECKS);
+	log_init(m, PROC_CHECKS);
 	arbhook_open(&h, m);
 	now_ms = 1000;
 	return 0;
@@ -176,7 +176,7 @@ static void one_runs_at_a_time(void **state)
 
 static void a_program_that_hangs_is_killed(void **state)
 {
-	struct say_record r;
+	struct log_record r;
 
 	(void)state;
 	configure("sleep 60");

@@ -46,7 +46,7 @@ static int start(void **state)
 	memset(&h, 0, sizeof(h));
 	h.min_score = 1;
 	c.m = m;
-	say_init(m, PROC_CHECKS);
+	log_init(m, PROC_CHECKS);
 	return 0;
 }
 

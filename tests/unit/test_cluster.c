@@ -146,7 +146,7 @@ void __wrap_nowayout_warn(const char *root, const struct config *c,
 /* Keep what was logged.  returns: whether this is part of it. */
 static bool logged(const char *what)
 {
-	struct say_record r;
+	struct log_record r;
 
 	while (queue_take(&m->says[PROC_CLUSTER].queue, &r, sizeof(r)) != 0) {
 		size_t at = strlen(log_text);
@@ -199,7 +199,7 @@ static void a_daemon_is_not_started_with_what_a_refused_reload_left(void **state
 	m = shm_create();
 	assert_non_null(m);
 	assert_true(map.fd >= 0);
-	say_init(m, PROC_SERVICE);
+	log_init(m, PROC_SERVICE);
 	map.arbiters = left;
 	map.last.refused = true;
 	assert_int_equal(cluster_start(m), RC_OK);

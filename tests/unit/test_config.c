@@ -303,7 +303,7 @@ static void evictions_have_defaults_and_can_be_set(void **state)
 	t = timing_of(&config.policy);
 	assert_true(config.policy.evict);
 	assert_true(config.policy.evict_after_ms >= 10 * config.policy.dead_ms);
-	assert_true(config.policy.evict_after_ms >= timing_x_ms(&t));
+	assert_true(config.policy.evict_after_ms >= timing_takeover_ms(&t));
 	assert_int_equal(config.policy.evict_action, FENCE_REBOOT);
 	assert_false(config.policy.evict_in_maintenance);
 	assert_int_equal(config.policy.on_loss, SELF_NOTHING);
@@ -731,7 +731,7 @@ static void what_corosync_takes_of_a_refused_reload_is_reckoned_with(void **stat
 	assert_true(config.policy.settle_ms < config.policy.sync_timeout_ms);
 	config_add(&items, "quorum.device.sync_timeout", "4294967295");
 	assert_true(config_follow_corosync(&items, &now, &config));
-	assert_true(timing_of(&config.policy).d_ms > 1 << 30);
+	assert_true(timing_of(&config.policy).counted_ms > 1 << 30);
 	/* Without a device votequorum goes on with what it has. */
 	drop("quorum.device.model");
 	assert_false(config_follow_corosync(&items, &now, &config));

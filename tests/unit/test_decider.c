@@ -40,7 +40,7 @@ static int start(void **state)
 	assert_true(decider_pid >= 0);
 	if (decider_pid == 0) {
 		(void)close(life_ends[1]);
-		say_init(shm, PROC_DECIDER);
+		log_init(shm, PROC_DECIDER);
 		decider_run(shm);
 		_exit(0);
 	}

@@ -370,7 +370,7 @@ static void every_byte_of_a_new_disk_is_as_the_format_says(void **state)
 	assert_true(h.lab);
 	assert_int_equal(h.facts.timings.hold_ms, 125);
 	assert_int_equal(h.facts.timings.poll_ms, 25);
-	assert_int_equal(h.facts.timings.d_ms, 375);
+	assert_int_equal(h.facts.timings.counted_ms, 375);
 	assert_int_equal(h.facts.timings.interval_ms, 32);
 
 	memset(want, 0xee, 1024 * 1024);

@@ -12,7 +12,7 @@
 static void ballots_and_numbers_are_ordered_by_counter_node_and_change(void **state)
 {
 	/* Ascending; unused bytes never count. */
-	static const struct number ascending[] = {
+	static const struct proposal_id ascending[] = {
 		{ { 0, 0, 0 }, 0 },
 		{ { 0, 0, 0 }, 1 },
 		{ { 0, 1, 0 }, 0 },
@@ -33,7 +33,7 @@ static void ballots_and_numbers_are_ordered_by_counter_node_and_change(void **st
 		for (int j = 0; j < count; j++) {
 			int order = number_compare(&ascending[i], &ascending[j]);
 			int ballots = ballot_compare(&ascending[i].ballot, &ascending[j].ballot);
-			struct number other = ascending[j];
+			struct proposal_id other = ascending[j];
 
 			if (i < j)
 				assert_true(order < 0 && ballots <= 0);

@@ -14,23 +14,23 @@
 
 enum { SIZE = 4096, WAIT_MS = 500 };
 
-static enum dial dial_and_leave(int wait_ms)
+static enum ipc_connect_result ipc_connect_and_leave(int wait_ms)
 {
 	const uint32_t before = stranger_descriptors();
 	struct qb_ipcc_connection *c = NULL;
-	enum dial d = dial_open(SIZE, wait_ms, &c);
+	enum ipc_connect_result d = ipc_connect(SIZE, wait_ms, &c);
 
-	assert_int_equal(c != NULL, d == DIAL_DONE);
+	assert_int_equal(c != NULL, d == IPC_CONNECT_DONE);
 	if (c != NULL)
 		qb_ipcc_disconnect(c);
 	assert_int_equal(stranger_descriptors(), before);
 	return d;
 }
 
-static enum dial dial_served_by(void (*other)(void), int wait_ms)
+static enum ipc_connect_result ipc_connect_served_by(void (*other)(void), int wait_ms)
 {
 	pid_t pid = stranger_start(other);
-	enum dial d = dial_and_leave(wait_ms);
+	enum ipc_connect_result d = ipc_connect_and_leave(wait_ms);
 
 	stranger_end(pid);
 	return d;
@@ -53,8 +53,9 @@ static void refuse(void)
 static void what_another_user_runs_under_the_name_is_not_the_daemon(void **state)
 {
 	(void)state;
-	assert_int_equal(dial_served_by(stranger_serve_as_nobody, 10 * WAIT_MS), DIAL_STRANGER);
-	assert_int_equal(dial_served_by(stranger_serve, 10 * WAIT_MS), DIAL_DONE);
+	assert_int_equal(ipc_connect_served_by(stranger_serve_as_nobody, 10 * WAIT_MS),
+			 IPC_CONNECT_UNTRUSTED);
+	assert_int_equal(ipc_connect_served_by(stranger_serve, 10 * WAIT_MS), IPC_CONNECT_DONE);
 }
 
 static void who_takes_a_connection_and_is_silent_is_waited_for_so_long(void **state)
@@ -62,15 +63,15 @@ static void who_takes_a_connection_and_is_silent_is_waited_for_so_long(void **st
 	uint64_t began = now_ms();
 
 	(void)state;
-	assert_int_equal(dial_served_by(stranger_stand_still, WAIT_MS), DIAL_SILENT);
+	assert_int_equal(ipc_connect_served_by(stranger_stand_still, WAIT_MS), IPC_CONNECT_TIMEOUT);
 	assert_true(now_ms() - began >= WAIT_MS);
 }
 
 static void a_refusal_is_not_taken_for_an_absence(void **state)
 {
 	(void)state;
-	assert_int_equal(dial_served_by(refuse, 10 * WAIT_MS), DIAL_FORBIDDEN);
-	assert_int_equal(dial_and_leave(10 * WAIT_MS), DIAL_NOBODY);
+	assert_int_equal(ipc_connect_served_by(refuse, 10 * WAIT_MS), IPC_CONNECT_FORBIDDEN);
+	assert_int_equal(ipc_connect_and_leave(10 * WAIT_MS), IPC_CONNECT_NO_DAEMON);
 }
 
 int main(void)

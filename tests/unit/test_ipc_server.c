@@ -63,7 +63,7 @@ static int32_t server_wakes(int32_t fd, int32_t revents, void *user)
 {
 	(void)revents;
 	shm_drain(fd);
-	svcipc_report_ready();
+	ipc_server_report_ready();
 	if (shm_must_end(shm))
 		qb_loop_stop(user);
 	return 0;
@@ -79,11 +79,11 @@ static void serve(void)
 	if (before >= 0)
 		(void)close(before);
 	(void)setrlimit(RLIMIT_NOFILE, &few);
-	(void)!svcipc_open(shm, loop);
+	(void)!ipc_server_open(shm, loop);
 	(void)qb_loop_poll_add(loop, QB_LOOP_MED, shm->wake_fd[PROC_SERVICE], POLLIN, loop,
 			       server_wakes);
 	qb_loop_run(loop);
-	svcipc_close();
+	ipc_server_close();
 }
 
 static qb_ipcc_connection_t *connection(void)

@@ -18,7 +18,7 @@ static int open_shm(void **state)
 	(void)state;
 	shm = shm_create();
 	if (shm != NULL)
-		svcweight_open(shm);
+		ipc_weight_open(shm);
 	return shm == NULL;
 }
 
@@ -32,18 +32,18 @@ static enum rc ask(enum ipc_type type, const char *name, uint32_t value, uint32_
 	(void)snprintf(q.u.weight.name, sizeof(q.u.weight.name), "%s", name);
 	q.u.weight.value = value;
 	q.u.weight.lease_ms = lease_ms;
-	svcweight_answer(&q, now_ms, &answer);
+	ipc_weight_answer(&q, now_ms, &answer);
 	return answer.rc;
 }
 
 /* The sum that the deciding process reads. */
 static uint32_t published_sum(uint64_t now_ms)
 {
-	struct leases t;
+	struct weight_table t;
 
 	memset(&t, 0, sizeof(t));
 	(void)LATEST_GET(&shm->leases, &t);
-	return lease_sum(&t, now_ms);
+	return weight_table_sum(&t, now_ms);
 }
 
 static void a_refusal_says_why_and_publishes_nothing(void **state)
@@ -54,13 +54,13 @@ static void a_refusal_says_why_and_publishes_nothing(void **state)
 	assert_int_equal(ask(IPC_WEIGHT, "two words", 1, 0, 0), RC_BADVALUE);
 	assert_string_not_equal(answer.text, "");
 	assert_int_equal(LATEST_COUNT(&shm->leases), 0);
-	for (int i = 0; i < LEASES_MAX; i++) {
+	for (int i = 0; i < WEIGHTS_MAX; i++) {
 		(void)snprintf(name, sizeof(name), "service-%d", i);
 		assert_int_equal(ask(IPC_WEIGHT, name, 1, 0, 0), RC_OK);
 	}
 	assert_int_equal(ask(IPC_WEIGHT, "one-more", 1, 0, 0), RC_TOOSMALL);
 	assert_non_null(strstr(answer.text, "64"));
-	assert_int_equal(published_sum(0), LEASES_MAX);
+	assert_int_equal(published_sum(0), WEIGHTS_MAX);
 }
 
 static void what_is_set_and_cleared_reaches_the_decider(void **state)
@@ -98,7 +98,7 @@ static void a_killed_service_forgets_nothing(void **state)
 {
 	(void)state;
 	assert_int_equal(ask(IPC_WEIGHT, "web", 10, 3000, 1000), RC_OK);
-	svcweight_open(shm);
+	ipc_weight_open(shm);
 	assert_int_equal(ask(IPC_WEIGHT, "db", 5, 0, 1000), RC_OK);
 	assert_int_equal(published_sum(1000), 15);
 }
@@ -120,7 +120,7 @@ static void the_automatic_weight_is_listed_if_it_counts(void **state)
 	assert_int_equal(answer.weights.sum, 9);
 	assert_int_equal(answer.weights.count, 2);
 	assert_int_equal(answer.weights.weight[1].value, 4);
-	assert_false(lease_name_valid(answer.weights.weight[1].name));
+	assert_false(weight_name_valid(answer.weights.weight[1].name));
 }
 
 int main(void)

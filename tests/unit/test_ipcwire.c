@@ -364,8 +364,8 @@ static void the_fullest_list_of_weights_fits_and_is_read_back(void **state)
 	sent.type = IPC_WEIGHT_LIST;
 	sent.version = IPCWIRE_VERSION;
 	sent.weights.sum = UINT32_MAX;
-	sent.weights.count = LEASES_MAX;
-	for (uint32_t i = 0; i < LEASES_MAX; i++) {
+	sent.weights.count = WEIGHTS_MAX;
+	for (uint32_t i = 0; i < WEIGHTS_MAX; i++) {
 		struct ipc_weight *w = &sent.weights.weight[i];
 
 		fill_text(w->name, sizeof(w->name), 'i');
@@ -377,7 +377,7 @@ static void the_fullest_list_of_weights_fits_and_is_read_back(void **state)
 	memset(&got, 0xff, sizeof(got));
 	assert_int_equal(ipcwire_decode_response(message, size, &got), RC_OK);
 	assert_memory_equal(&got, &sent, sizeof(got));
-	sent.weights.count = LEASES_MAX + 1;
+	sent.weights.count = WEIGHTS_MAX + 1;
 	assert_int_equal(ipcwire_encode_response(&sent, message, sizeof(message)), 0);
 }
 
@@ -566,7 +566,7 @@ static void the_walk_knows_the_model_of_today(void **state)
 	assert_int_equal(sizeof(struct decision_view), 80);
 	assert_int_equal(sizeof(struct decision_status) - NODES_MAX * sizeof(struct decision_view),
 			 1144);
-	assert_int_equal(sizeof(struct value), 1216); /* the set of arbiters is not sent */
+	assert_int_equal(sizeof(struct agreed_state), 1216); /* the set of arbiters is not sent */
 	assert_int_equal(sizeof(struct disk_status) - NODES_MAX * sizeof(struct peer_status) -
 				 sizeof(struct decision_status),
 			 1336);

@@ -36,11 +36,11 @@ static int remove_folder(void **state)
 static uint64_t daemon_at(uint64_t now_ms, uint64_t failed_ms)
 {
 	uint64_t since_ms;
-	int fd = ghost_open(path, now_ms, &since_ms);
+	int fd = late_write_open(path, now_ms, &since_ms);
 
 	assert_true(fd >= 0);
 	if (failed_ms != 0)
-		ghost_note(fd, failed_ms);
+		late_write_note(fd, failed_ms);
 	assert_int_equal(close(fd), 0);
 	return since_ms;
 }
@@ -89,9 +89,9 @@ static void without_a_file_nothing_is_known(void **state)
 	uint64_t since_ms = 0;
 
 	(void)state;
-	assert_int_equal(ghost_open("/proc/there-is-no-such-folder/x", 30000, &since_ms), -1);
+	assert_int_equal(late_write_open("/proc/there-is-no-such-folder/x", 30000, &since_ms), -1);
 	assert_int_equal(since_ms, 30000);
-	ghost_note(-1, 31000);
+	late_write_note(-1, 31000);
 }
 
 int main(void)

@@ -37,7 +37,7 @@ static void ask(struct asker *a, const char *name, bool wait, bool leads)
 		(void)close(said[1]);
 		(void)close(outcome[0]);
 		byte = (char)(TAKEN + (int)lock_take(fixture_folder, wait));
-		if (leads && lock_name_guardian(fixture_folder) != RC_OK)
+		if (leads && lock_name_supervisor(fixture_folder) != RC_OK)
 			_exit(1);
 		if (write(outcome[1], &byte, 1) != 1)
 			_exit(1);
@@ -184,7 +184,7 @@ static int remove_files(void **state)
 
 	(void)snprintf(path, sizeof(path), "%s/qarbd.lock", fixture_folder);
 	(void)unlink(path);
-	lock_unname_guardian(fixture_folder);
+	lock_unname_supervisor(fixture_folder);
 	return remove_folder(state);
 }
 

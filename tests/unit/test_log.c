@@ -14,18 +14,18 @@
 #include "qarbd/shared/log.h"
 
 /* returns: the record that reaches the service for a line of this length. */
-static struct say_record said(enum say_level level, size_t length)
+static struct log_record said(enum log_level level, size_t length)
 {
-	static char line[2 * SHM_SAY_SIZE];
+	static char line[2 * SHM_LOG_SIZE];
 	struct shm *m = shm_create();
-	struct say_record r;
+	struct log_record r;
 
 	assert_non_null(m);
 	assert_true(length < sizeof(line));
 	memset(line, 'x', length);
 	line[length] = 0;
-	say_init(m, PROC_SERVICE);
-	say(level, "%s", line);
+	log_init(m, PROC_SERVICE);
+	log_at(level, "%s", line);
 	assert_int_not_equal(queue_take(&m->says[PROC_SERVICE].queue, &r, sizeof(r)), 0);
 	assert_int_equal(strspn(r.text, "x"), strlen(r.text));
 	return r;
@@ -33,19 +33,19 @@ static struct say_record said(enum say_level level, size_t length)
 
 static void a_refused_configuration_is_logged_to_the_end_of_its_lines(void **state)
 {
-	const struct say_record r = said(SAY_ERR, CONFIG_LINE_SIZE - 1);
+	const struct log_record r = said(LEVEL_ERR, CONFIG_LINE_SIZE - 1);
 
 	(void)state;
-	assert_int_equal(r.level, SAY_ERR);
+	assert_int_equal(r.level, LEVEL_ERR);
 	assert_int_equal(strlen(r.text), CONFIG_LINE_SIZE - 1);
 }
 
 static void a_longer_line_is_cut_and_ended(void **state)
 {
-	const struct say_record r = said(SAY_WARNING, 2 * SHM_SAY_SIZE - 1);
+	const struct log_record r = said(LEVEL_WARNING, 2 * SHM_LOG_SIZE - 1);
 
 	(void)state;
-	assert_int_equal(strlen(r.text), SHM_SAY_SIZE - 1);
+	assert_int_equal(strlen(r.text), SHM_LOG_SIZE - 1);
 }
 
 static void a_failed_call_is_logged_once_with_the_name_that_corosync_has_for_it(void **state)
@@ -70,9 +70,9 @@ static void a_failed_call_is_logged_once_with_the_name_that_corosync_has_for_it(
 
 	(void)state;
 	assert_non_null(m);
-	say_init(m, PROC_VOTER);
+	log_init(m, PROC_VOTER);
 	for (size_t i = 0; i < sizeof(calls) / sizeof(calls[0]); i++) {
-		struct say_record r = { 0 };
+		struct log_record r = { 0 };
 
 		assert_int_equal(corocall_result(calls[i].call, calls[i].error), calls[i].rc);
 		assert_int_equal(queue_take(&m->says[PROC_VOTER].queue, &r, sizeof(r)) != 0,

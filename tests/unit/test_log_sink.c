@@ -29,21 +29,21 @@ static void only_the_file_that_systemd_names_is_its_journal(void **state)
 	assert_int_equal(fstat(fileno(f), &st), 0);
 	(void)snprintf(stream, sizeof(stream), "%" PRIu64 ":%" PRIu64, (uint64_t)st.st_dev,
 		       (uint64_t)st.st_ino);
-	assert_true(svclog_is_journal(fileno(f), stream));
+	assert_true(log_sink_is_journal(fileno(f), stream));
 	/* A session's terminal under a desktop that was started by systemd. */
-	assert_false(svclog_is_journal(STDIN_FILENO, stream));
+	assert_false(log_sink_is_journal(STDIN_FILENO, stream));
 	(void)snprintf(stream, sizeof(stream), "%" PRIu64 ":%" PRIu64, (uint64_t)st.st_dev,
 		       (uint64_t)st.st_ino + 1);
-	assert_false(svclog_is_journal(fileno(f), stream));
+	assert_false(log_sink_is_journal(fileno(f), stream));
 	(void)snprintf(stream, sizeof(stream), "%" PRIu64, (uint64_t)st.st_dev);
-	assert_false(svclog_is_journal(fileno(f), stream));
+	assert_false(log_sink_is_journal(fileno(f), stream));
 	(void)snprintf(stream, sizeof(stream), "%" PRIu64 ":%" PRIu64 "x", (uint64_t)st.st_dev,
 		       (uint64_t)st.st_ino);
-	assert_false(svclog_is_journal(fileno(f), stream));
-	assert_false(svclog_is_journal(fileno(f), ""));
-	assert_false(svclog_is_journal(fileno(f), NULL));
+	assert_false(log_sink_is_journal(fileno(f), stream));
+	assert_false(log_sink_is_journal(fileno(f), ""));
+	assert_false(log_sink_is_journal(fileno(f), NULL));
 	(void)fclose(f);
-	assert_false(svclog_is_journal(-1, "0:0"));
+	assert_false(log_sink_is_journal(-1, "0:0"));
 }
 
 /* Write a line of ours and one of libqb's to standard error, as on a terminal. */
@@ -55,10 +55,10 @@ static void write_both(bool debug, char *text, size_t size)
 
 	assert_non_null(f);
 	assert_true(saved >= 0 && dup2(fileno(f), STDERR_FILENO) >= 0);
-	svclog_open(true, debug);
-	svclog_write(SAY_INFO, "ours");
+	log_sink_open(true, debug);
+	log_sink_write(LEVEL_INFO, "ours");
 	qb_log(LOG_DEBUG, "%s", "of libqb");
-	svclog_close();
+	log_sink_close();
 	assert_true(dup2(saved, STDERR_FILENO) >= 0);
 	(void)close(saved);
 	n = pread(fileno(f), text, size - 1, 0);
@@ -95,11 +95,11 @@ static void a_direct_line_never_waits(void **state)
 	(void)state;
 	assert_non_null(mkdtemp(folder));
 	(void)snprintf(a.sun_path, sizeof(a.sun_path), "%s/log", folder);
-	svclog_direct(a.sun_path, SAY_ERR, "nobody is there");
+	log_sink_direct(a.sun_path, LEVEL_ERR, "nobody is there");
 	assert_int_equal(bind(sink, (struct sockaddr *)&a, sizeof(a)), 0);
 	(void)alarm(20);
 	for (int i = 0; i < 2000; i++)
-		svclog_direct(a.sun_path, SAY_ERR, "cannot start it");
+		log_sink_direct(a.sun_path, LEVEL_ERR, "cannot start it");
 	(void)alarm(0);
 	n = recv(sink, text, sizeof(text) - 1, 0);
 	assert_true(n > 0);

@@ -14,7 +14,7 @@ static struct config config;
 static int refusal; /* errno of WDIOC_SETOPTIONS; 0: it disarms */
 
 int __wrap_ioctl(int fd, unsigned long request, void *argument);
-int __wrap_selfend_find(const char *name);
+int __wrap_self_fence_find(const char *name);
 
 int __wrap_ioctl(int fd, unsigned long request, void *argument)
 {
@@ -29,7 +29,7 @@ int __wrap_ioctl(int fd, unsigned long request, void *argument)
 	return -1;
 }
 
-int __wrap_selfend_find(const char *name)
+int __wrap_self_fence_find(const char *name)
 {
 	(void)name;
 	return 0;

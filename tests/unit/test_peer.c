@@ -44,7 +44,7 @@ static enum rc ask_for_life(void)
 {
 	uint64_t life;
 
-	return hostlife_get(1, &life);
+	return corosync_instance_get(1, &life);
 }
 
 static enum rc ask_for_times(void)

@@ -38,8 +38,8 @@ static void reload(struct lab *l, uint32_t i, const struct policy *p)
 
 static bool covers(const struct timings *a, const struct timings *b)
 {
-	return a->hold_ms >= b->hold_ms && a->poll_ms >= b->poll_ms && a->d_ms >= b->d_ms &&
-	       a->interval_ms >= b->interval_ms;
+	return a->hold_ms >= b->hold_ms && a->poll_ms >= b->poll_ms &&
+	       a->counted_ms >= b->counted_ms && a->interval_ms >= b->interval_ms;
 }
 
 /* The publication never allows more than what the slot on the disk publishes. */
@@ -107,12 +107,12 @@ static void shorter_times_are_used_at_once_and_published_a_takeover_time_later(v
 	struct policy p = policy_of(l, 450, 225, 450);
 	struct timings before = l->disk[0].timings;
 	struct timings wanted = timing_of(&p);
-	uint64_t x_ms = timing_x_ms(&before);
+	uint64_t takeover_ms = timing_takeover_ms(&before);
 	uint64_t since_ms = l->now_ms;
 
 	(void)state;
 	reload(l, 0, &p);
-	while (l->now_ms < since_ms + x_ms) {
+	while (l->now_ms < since_ms + takeover_ms) {
 		lab_run(l, 1);
 		assert_true(covers(&l->disk[0].timings, &before));
 		assert_within_slot_times(l, 0, l->now_ms);
@@ -186,7 +186,7 @@ static void the_death_of_a_node_counts_from_its_own_longer_times(void **state)
 	died_ms = l->now_ms;
 	lab_run(l, 2200);
 	lab_view(l, 1, 6, second, 1);
-	while (l->now_ms < died_ms + timing_x_ms(&t) - 500) {
+	while (l->now_ms < died_ms + timing_takeover_ms(&t) - 500) {
 		lab_run(l, 1);
 		assert_false(l->node[1].pub.answer == ANSWER_YES && l->node[1].pub.ring.seq == 6);
 	}

@@ -72,7 +72,7 @@ static void worker_start(void)
 	assert_true(child >= 0);
 	if (child != 0)
 		return;
-	say_init(shm, PROC_DISK0);
+	log_init(shm, PROC_DISK0);
 	worker_run(shm, 0);
 	_exit(0);
 }
@@ -97,7 +97,7 @@ static int end(void **state)
 
 static void said(const char *phrase)
 {
-	struct say_record r;
+	struct log_record r;
 
 	for (int i = 0; i < 300; i++) {
 		while (queue_take(&shm->says[PROC_DISK0].queue, &r, sizeof(r)) != 0)
@@ -206,7 +206,7 @@ static void a_host_that_nobody_knows_is_said(void **state)
 static void a_healthy_start_logs_no_error_while_the_host_is_looked_up(void **state)
 {
 	struct shm_disk disk = { .open = false };
-	struct say_record r;
+	struct log_record r;
 
 	(void)state;
 	make_disk("demo", NULL);

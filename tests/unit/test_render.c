@@ -13,7 +13,7 @@
 
 static char line[512];
 
-static enum say_level render(enum note_id id, uint64_t a, uint64_t b)
+static enum log_level render(enum note_id id, uint64_t a, uint64_t b)
 {
 	static struct config c;
 	struct note_record r;
@@ -45,10 +45,10 @@ static void every_note_has_a_fact_of_its_own(void **state)
 static void a_node_without_a_slot_is_an_error_and_its_end_is_none(void **state)
 {
 	(void)state;
-	assert_int_equal(render(NOTE_SLOTS_FULL, 65, 64), SAY_ERR);
+	assert_int_equal(render(NOTE_SLOTS_FULL, 65, 64), LEVEL_ERR);
 	assert_non_null(strstr(line, "no-slot-free"));
 	assert_non_null(strstr(line, " arbiter=san1 for_node=65 slots=64"));
-	assert_int_equal(render(NOTE_SLOTS_FULL, 0, 64), SAY_NOTICE);
+	assert_int_equal(render(NOTE_SLOTS_FULL, 0, 64), LEVEL_NOTICE);
 	assert_null(strstr(line, "no-slot-free"));
 	assert_non_null(strstr(line, "every-node-has-a-slot arbiter=san1"));
 	assert_null(strstr(line, "for_node"));
@@ -57,9 +57,9 @@ static void a_node_without_a_slot_is_an_error_and_its_end_is_none(void **state)
 static void the_leader_that_is_gone_is_not_called_node_0(void **state)
 {
 	(void)state;
-	assert_int_equal(render(NOTE_LEADER, 2, 7), SAY_NOTICE);
+	assert_int_equal(render(NOTE_LEADER, 2, 7), LEVEL_NOTICE);
 	assert_string_equal(line, "leader arbiter=san1 node=2 ballot=7");
-	assert_int_equal(render(NOTE_LEADER, 0, 8), SAY_NOTICE);
+	assert_int_equal(render(NOTE_LEADER, 0, 8), LEVEL_NOTICE);
 	assert_string_equal(line, "no-leader arbiter=san1 ballot=8");
 }
 
@@ -67,7 +67,7 @@ static void the_leader_that_is_gone_is_not_called_node_0(void **state)
 static void a_rollback_does_not_ask_for_a_restart(void **state)
 {
 	(void)state;
-	assert_int_equal(render(NOTE_DISK_ROLLED_BACK, 1, 0), SAY_CRIT);
+	assert_int_equal(render(NOTE_DISK_ROLLED_BACK, 1, 0), LEVEL_CRIT);
 	assert_non_null(strstr(line, "disk-shows-an-older-state"));
 	assert_null(strstr(line, "restart"));
 }

@@ -23,7 +23,7 @@ static struct {
 	int32_t reloaded;   /* outcome of the last reload; 0: there was none */
 } ring = { .cluster = "demo", .outage = "0" };
 
-enum rc mapdial_open(uint64_t *handle)
+enum rc cmap_connect(uint64_t *handle)
 {
 	*handle = 1;
 	return ring.runs ? RC_OK : RC_GONE;
@@ -159,7 +159,7 @@ static void a_slot_given_to_a_node_that_has_not_come_needs_nothing(void **state)
 	assert_int_equal(slotwire_decode(image + headwire_slot_offset(&head, 0, 0), head.facts.uuid,
 					 0, 0, &s),
 			 RC_OK);
-	s.bal = (struct number){ { 9, head.facts.map.node_id[0], 0 }, 1 };
+	s.bal = (struct proposal_id){ { 9, head.facts.map.node_id[0], 0 }, 1 };
 	s.value.map.node_id[given] = 77;
 	s.value.map.count = given + 1;
 	put_slot(&s, 0);

@@ -33,7 +33,7 @@ static struct config only_sysrq = { .self_fence_count = 1,
 				    .self_fence = { SELF_FENCE_SYSRQ },
 				    .stop_timeout_ms = 5000 };
 
-/* While a path is forbidden, signals are only counted: kill(SELFEND_UNKNOWN) would reach every
+/* While a path is forbidden, signals are only counted: kill(SELF_FENCE_UNKNOWN) would reach every
  * process of this machine. */
 static char forbidden[64];
 static uint32_t signals;
@@ -101,33 +101,33 @@ static const char *triggered(void)
 
 static void without_a_trigger_nothing_is_asked(void **state)
 {
-	struct selfend s;
+	struct self_fence s;
 
 	(void)state;
-	selfend_open(&s, "/nonexistent/sysrq-trigger");
-	assert_int_equal(selfend_sysrq(&s), RC_NOTFOUND);
+	self_fence_open(&s, "/nonexistent/sysrq-trigger");
+	assert_int_equal(self_fence_sysrq(&s), RC_NOTFOUND);
 }
 
 static void a_reboot_writes_to_the_trigger_and_tries_again_later(void **state)
 {
-	struct selfend s;
+	struct self_fence s;
 	uint64_t next;
 
 	(void)state;
-	selfend_open(&s, trigger);
-	assert_true(selfend_step(&s, &only_sysrq, 1000) == UINT64_MAX);
-	selfend_begin(&s, SELF_NOTHING, 1000);
-	assert_true(selfend_step(&s, &only_sysrq, 1000) == UINT64_MAX);
+	self_fence_open(&s, trigger);
+	assert_true(self_fence_step(&s, &only_sysrq, 1000) == UINT64_MAX);
+	self_fence_begin(&s, SELF_NOTHING, 1000);
+	assert_true(self_fence_step(&s, &only_sysrq, 1000) == UINT64_MAX);
 	assert_string_equal(triggered(), "");
-	selfend_begin(&s, SELF_REBOOT, 1000);
-	next = selfend_step(&s, &only_sysrq, 1000);
+	self_fence_begin(&s, SELF_REBOOT, 1000);
+	next = self_fence_step(&s, &only_sysrq, 1000);
 	assert_string_equal(triggered(), "b");
 	assert_true(next > 1000);
 	/* Begun twice is begun once. */
-	selfend_begin(&s, SELF_REBOOT, 1001);
-	(void)selfend_step(&s, &only_sysrq, next - 1);
+	self_fence_begin(&s, SELF_REBOOT, 1001);
+	(void)self_fence_step(&s, &only_sysrq, next - 1);
 	assert_string_equal(triggered(), "b");
-	(void)selfend_step(&s, &only_sysrq, next);
+	(void)self_fence_step(&s, &only_sysrq, next);
 	assert_string_equal(triggered(), "bb");
 	(void)close(s.sysrq_fd);
 }
@@ -159,11 +159,11 @@ static void a_process_is_found_by_its_name_alone(void **state)
 	pid_t pid = pretend("qarbtest-found");
 
 	(void)state;
-	assert_int_equal(selfend_find("qarbtest-found"), pid);
-	assert_int_equal(selfend_find("qarbtest-foun"), 0);
+	assert_int_equal(self_fence_find("qarbtest-found"), pid);
+	assert_int_equal(self_fence_find("qarbtest-foun"), 0);
 	(void)kill(pid, SIGKILL);
 	(void)waitpid(pid, NULL, 0);
-	assert_int_equal(selfend_find("qarbtest-found"), 0);
+	assert_int_equal(self_fence_find("qarbtest-found"), 0);
 }
 
 /* Any user can start a process of any name.  Of one that cannot be dumped even the folder in /proc
@@ -189,7 +189,7 @@ static void what_another_user_has_started_is_not_meant(void **state)
 		_exit(0);
 	}
 	assert_int_equal(read(ends[0], &byte, 1), 1);
-	assert_int_equal(selfend_find("qarbtest-other"), 0);
+	assert_int_equal(self_fence_find("qarbtest-other"), 0);
 	(void)kill(pid, SIGKILL);
 	(void)waitpid(pid, NULL, 0);
 	(void)close(ends[0]);
@@ -214,7 +214,7 @@ static void a_process_is_found_without_the_right_to_trace_it(void **state)
 		data[0].permitted &= ~(1U << CAP_SYS_PTRACE);
 		if (syscall(SYS_capset, &head, data) != 0)
 			_exit(2);
-		_exit(selfend_find("qarbtest-traced") != pid);
+		_exit(self_fence_find("qarbtest-traced") != pid);
 	}
 	assert_int_equal(waitpid(seeker, &status, 0), seeker);
 	assert_int_equal(status, 0);
@@ -229,30 +229,30 @@ static void a_process_whose_owner_cannot_be_read_is_unknown(void **state)
 
 	(void)state;
 	(void)snprintf(forbidden, sizeof(forbidden), "/proc/%d/status", (int)pid);
-	found = selfend_find("qarbtest-hidden");
+	found = self_fence_find("qarbtest-hidden");
 	forbidden[0] = 0;
 	(void)kill(pid, SIGKILL);
 	(void)waitpid(pid, NULL, 0);
-	assert_int_equal(found, SELFEND_UNKNOWN);
+	assert_int_equal(found, SELF_FENCE_UNKNOWN);
 }
 
 /* Pacemaker may still run its services, so the stack must not count as stopped. */
 static void a_stop_that_cannot_see_the_processes_ends_in_a_reboot(void **state)
 {
 	const uint64_t end_ms = 1000 + only_sysrq.stop_timeout_ms;
-	struct selfend s;
+	struct self_fence s;
 
 	(void)state;
 	(void)snprintf(forbidden, sizeof(forbidden), "/proc");
-	selfend_open(&s, trigger);
-	selfend_begin(&s, SELF_STOP, 1000);
+	self_fence_open(&s, trigger);
+	self_fence_begin(&s, SELF_STOP, 1000);
 	for (uint64_t now_ms = 1000; now_ms < end_ms;) {
-		now_ms = selfend_step(&s, &only_sysrq, now_ms);
-		assert_int_equal(s.phase, SELFEND_PACEMAKER);
+		now_ms = self_fence_step(&s, &only_sysrq, now_ms);
+		assert_int_equal(s.phase, SELF_FENCE_PACEMAKER);
 	}
 	assert_int_equal(signals, 0);
 	assert_string_equal(triggered(), "");
-	(void)selfend_step(&s, &only_sysrq, end_ms);
+	(void)self_fence_step(&s, &only_sysrq, end_ms);
 	assert_string_equal(triggered(), "b");
 	(void)close(s.sysrq_fd);
 }
@@ -282,7 +282,7 @@ static void a_container_is_known_by_its_processes(void **state)
 			_exit(77);
 		inner = fork();
 		if (inner == 0)
-			_exit(!selfend_contained());
+			_exit(!self_fence_contained());
 		_exit(waitpid(inner, &status, 0) != inner || status != 0);
 	}
 	assert_int_equal(waitpid(pid, &status, 0), pid);
@@ -293,11 +293,11 @@ static void a_container_is_known_by_its_processes(void **state)
 
 static void in_a_container_the_trigger_is_not_opened(void **state)
 {
-	struct selfend s;
+	struct self_fence s;
 
 	(void)state;
-	selfend_open(&s, NULL);
-	assert_int_equal(selfend_sysrq(&s), RC_NOTFOUND);
+	self_fence_open(&s, NULL);
+	assert_int_equal(self_fence_sysrq(&s), RC_NOTFOUND);
 }
 
 static void a_watchdog_that_is_none_is_refused_with_a_reason(void **state)
@@ -306,7 +306,7 @@ static void a_watchdog_that_is_none_is_refused_with_a_reason(void **state)
 	char why[160];
 
 	(void)state;
-	if (selfend_find("sbd") != 0)
+	if (self_fence_find("sbd") != 0)
 		skip_because("sbd runs on this machine");
 	assert_int_equal(watchdog_arm(&w, "/nonexistent/watchdog", 5000, why, sizeof(why)),
 			 RC_NOTFOUND);
@@ -370,7 +370,7 @@ static _Noreturn void hold_what_hangs(const char *place, int ready)
 	_exit(0);
 }
 
-/* The guardian looks for the holder, and nothing is started or rebooted while it waits. */
+/* The supervisor looks for the holder, and nothing is started or rebooted while it waits. */
 static void a_file_that_hangs_does_not_hold_up_the_search_for_a_holder(void **state)
 {
 	char place[] = "/tmp/qarb-hangs.XXXXXX";
@@ -441,6 +441,6 @@ int main(void)
 
 	if (m == NULL)
 		return 1;
-	say_init(m, PROC_GUARDIAN);
+	log_init(m, PROC_SUPERVISOR);
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -30,13 +30,13 @@ enum { LOG_SIZE = 16384 };
 static const char *failing; /* the function that fails */
 
 enum rc __wrap_cluster_start(struct shm *shm);
-enum rc __wrap_svcipc_open(struct shm *shm, void *loop);
+enum rc __wrap_ipc_server_open(struct shm *shm, void *loop);
 qb_loop_t *__real_qb_loop_create(void);
 qb_loop_t *__wrap_qb_loop_create(void);
 void __wrap_qb_loop_run(qb_loop_t *loop);
-void __wrap_svclog_open(bool foreground, bool debug);
-void __wrap_svclog_write(enum say_level level, const char *text);
-void __wrap_svclog_close(void);
+void __wrap_log_sink_open(bool foreground, bool debug);
+void __wrap_log_sink_write(enum log_level level, const char *text);
+void __wrap_log_sink_close(void);
 void __wrap_recorder_open(struct shm *shm);
 void __wrap_blackbox_save(const char *path);
 
@@ -56,7 +56,7 @@ enum rc __wrap_cluster_start(struct shm *shm)
 	return fails("thread") ? RC_AGAIN : RC_OK;
 }
 
-enum rc __wrap_svcipc_open(struct shm *shm, void *loop)
+enum rc __wrap_ipc_server_open(struct shm *shm, void *loop)
 {
 	(void)shm;
 	(void)loop;
@@ -74,13 +74,13 @@ void __wrap_qb_loop_run(qb_loop_t *loop)
 	(void)loop;
 }
 
-void __wrap_svclog_open(bool foreground, bool debug)
+void __wrap_log_sink_open(bool foreground, bool debug)
 {
 	(void)foreground;
 	(void)debug;
 }
 
-void __wrap_svclog_write(enum say_level level, const char *text)
+void __wrap_log_sink_write(enum log_level level, const char *text)
 {
 	size_t at = strlen(log_text);
 
@@ -88,7 +88,7 @@ void __wrap_svclog_write(enum say_level level, const char *text)
 	(void)snprintf(log_text + at, LOG_SIZE - at, "%s\n", text);
 }
 
-void __wrap_svclog_close(void)
+void __wrap_log_sink_close(void)
 {
 }
 
@@ -110,7 +110,7 @@ static int make_shm(void **state)
 	failing = NULL;
 	if (m == NULL || log_text == MAP_FAILED)
 		return -1;
-	m->life_fd = eventfd(0, EFD_CLOEXEC); /* never readable: the guardian lives */
+	m->life_fd = eventfd(0, EFD_CLOEXEC); /* never readable: the supervisor lives */
 	return m->life_fd >= 0 ? 0 : -1;
 }
 
@@ -120,18 +120,18 @@ static void run_service(void)
 
 	assert_true(pid >= 0);
 	if (pid == 0) {
-		say_init(m, PROC_SERVICE);
+		log_init(m, PROC_SERVICE);
 		service_run(m);
 		_exit(0);
 	}
 	assert_int_equal(waitpid(pid, NULL, 0), pid);
 }
 
-/* A line of the guardian's, as it is when it starts the service once more. */
-static void guardian_says(const char *text)
+/* A line of the supervisor's, as it is when it starts the service once more. */
+static void supervisor_says(const char *text)
 {
-	say_init(m, PROC_GUARDIAN);
-	say(SAY_WARNING, "%s", text);
+	log_init(m, PROC_SUPERVISOR);
+	log_warning("%s", text);
 }
 
 static unsigned count_of(const char *what)
@@ -150,7 +150,7 @@ static void a_failed_start_is_logged_with_all_waiting_lines(void **state)
 	for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++) {
 		assert_int_equal(make_shm(state), 0);
 		failing = parts[i];
-		guardian_says("process=qarbd-voter pid=5 signal=9: started again");
+		supervisor_says("process=qarbd-voter pid=5 signal=9: started again");
 		run_service();
 		if (count_of("process=qarbd-voter") != 1 || count_of("cannot start ") != 1)
 			fail_msg("without %s: '%s'", parts[i], log_text);
@@ -163,7 +163,7 @@ static void a_failed_start_is_logged_once_a_minute_and_counted(void **state)
 	(void)state;
 	failing = "thread";
 	for (int i = 0; i < 20; i++) {
-		guardian_says("process=qarbd-service pid=5 exit=0: started again");
+		supervisor_says("process=qarbd-service pid=5 exit=0: started again");
 		run_service();
 	}
 	assert_int_equal(count_of("process=qarbd-service"), 1);
@@ -181,7 +181,7 @@ static void the_vote_does_not_wait_for_the_log(void **state)
 {
 	(void)state;
 	failing = "no log";
-	guardian_says("process=qarbd-service pid=5 signal=9: started again");
+	supervisor_says("process=qarbd-service pid=5 signal=9: started again");
 	run_service();
 	assert_int_equal(count_of("process=qarbd-service"), 1);
 }
@@ -190,10 +190,10 @@ static void after_a_death_at_the_start_waiting_lines_are_logged_first(void **sta
 {
 	(void)state;
 	failing = "all";
-	guardian_says("started");
+	supervisor_says("started");
 	run_service();
 	assert_string_equal(log_text, "");
-	guardian_says("process=qarbd-service pid=5 signal=9: started again");
+	supervisor_says("process=qarbd-service pid=5 signal=9: started again");
 	run_service();
 	assert_int_equal(count_of("process=qarbd-service"), 1);
 }

@@ -159,7 +159,7 @@ static void a_slot_is_given_away_when_its_removed_owner_is_silent_for_x(void **s
 	lab_start(l, 3, 104);
 	for (uint32_t i = 0; i < 2; i++)
 		listed(l, i, with_four, 3);
-	while (l->now_ms < died_ms + timing_x_ms(&t)) {
+	while (l->now_ms < died_ms + timing_takeover_ms(&t)) {
 		run_without_flap(l, 1, 2);
 		assert_int_equal(l->node[0].arb.map.node_id[2], 3);
 		assert_int_equal(l->disk[2].node_id, 3);

@@ -92,7 +92,7 @@ static void a_no_from_before_the_yes_was_withdrawn_proves_nothing(void **state)
 static void without_a_no_the_cast_ends_d_after_the_last_ring(void **state)
 {
 	struct lab *l = lab_ring_of_two();
-	uint64_t d_ms = l->policy.timeout_ms + l->policy.sync_timeout_ms;
+	uint64_t counted_ms = l->policy.timeout_ms + l->policy.sync_timeout_ms;
 	uint64_t polled_ms = say_no_unheard(l), ring_ms;
 
 	(void)state;
@@ -100,11 +100,11 @@ static void without_a_no_the_cast_ends_d_after_the_last_ring(void **state)
 		lab_run(l, 1);
 	ring_ms = l->now_ms;
 	lab_view(l, 0, 6, both, 2);
-	while (l->now_ms < ring_ms + d_ms) {
+	while (l->now_ms < ring_ms + counted_ms) {
 		lab_run(l, 1);
 		assert_int_not_equal(l->disk[0].cast, CAST_NONE);
 	}
-	lab_run(l, d_ms / 50 + 2 * (uint64_t)l->policy.interval_ms);
+	lab_run(l, counted_ms / 50 + 2 * (uint64_t)l->policy.interval_ms);
 	assert_int_equal(l->disk[0].cast, CAST_NONE);
 	free(l);
 }

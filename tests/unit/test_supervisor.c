@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The guardian with processes that do nothing. */
+/* The supervisor with processes that do nothing. */
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -28,9 +28,9 @@
 #include "qarbd/voter/voter.h"
 
 static struct shm *m;
-static pid_t guardian;
+static pid_t supervisor;
 
-/* Of the guardian, in memory that it shares with the test. */
+/* Of the supervisor, in memory that it shares with the test. */
 static struct seen {
 	_Atomic uint32_t failed; /* starts of the service that failed */
 	_Atomic uint32_t logged;
@@ -44,13 +44,13 @@ static bool in_container;
 
 pid_t __real_fork(void);
 pid_t __wrap_fork(void);
-void __wrap_svclog_direct(const char *path, enum say_level level, const char *text);
+void __wrap_log_sink_direct(const char *path, enum log_level level, const char *text);
 void __wrap_decider_run(struct shm *shm);
 void __wrap_voter_run(struct shm *shm);
 void __wrap_service_run(struct shm *shm);
 void __wrap_checker_run(struct shm *shm);
-bool __wrap_selfend_contained(void);
-void __wrap_selfend_open(struct selfend *s, const char *path);
+bool __wrap_self_fence_contained(void);
+void __wrap_self_fence_open(struct self_fence *s, const char *path);
 void __wrap_proc_lock_memory(_Atomic uint32_t *warned);
 int __wrap_sched_setscheduler(pid_t pid, int policy, const struct sched_param *p);
 
@@ -61,7 +61,7 @@ static void pause_ms(int ms)
 	(void)nanosleep(&t, NULL);
 }
 
-/* This process survives its guardian, like one that hangs with its disk. */
+/* This process survives its supervisor, like one that hangs with its disk. */
 static void stay(struct shm *shm)
 {
 	for (int i = 0; i < 1000 && atomic_load(&shm->ending) == 0; i++)
@@ -78,10 +78,10 @@ pid_t __wrap_fork(void)
 	return -1;
 }
 
-void __wrap_svclog_direct(const char *path, enum say_level level, const char *text)
+void __wrap_log_sink_direct(const char *path, enum log_level level, const char *text)
 {
 	assert_null(path);
-	assert_int_equal(level, SAY_ERR);
+	assert_int_equal(level, LEVEL_ERR);
 	(void)snprintf(seen->line, sizeof(seen->line), "%s", text);
 	atomic_fetch_add(&seen->logged, 1);
 }
@@ -112,12 +112,12 @@ void __wrap_checker_run(struct shm *shm)
 	stay(shm);
 }
 
-bool __wrap_selfend_contained(void)
+bool __wrap_self_fence_contained(void)
 {
 	return in_container;
 }
 
-void __wrap_selfend_open(struct selfend *s, const char *path)
+void __wrap_self_fence_open(struct self_fence *s, const char *path)
 {
 	(void)snprintf(seen->trigger, sizeof(seen->trigger), "%s", path != NULL ? path : "none");
 	s->sysrq_fd = -1;
@@ -149,11 +149,11 @@ static void start(int *ready)
 	assert_int_equal(pipe2(life, O_CLOEXEC), 0);
 	assert_int_equal(pipe2(ends, O_CLOEXEC), 0);
 	m->life_fd = life[0];
-	guardian = fork();
-	assert_true(guardian >= 0);
-	if (guardian == 0) {
+	supervisor = fork();
+	assert_true(supervisor >= 0);
+	if (supervisor == 0) {
 		(void)close(ends[0]);
-		_exit(guardian_run(m, life[1], ends[1]));
+		_exit(supervisor_run(m, life[1], ends[1]));
 	}
 	(void)close(life[0]);
 	(void)close(life[1]);
@@ -179,15 +179,15 @@ static void a_start_that_failed_is_not_waited_for_while_a_child_lives(void **sta
 	start(&ready);
 	assert_int_equal(read_ready(ready), 1);
 	assert_int_not_equal(atomic_load(&m->proc[PROC_VOTER].pid), 0);
-	assert_int_equal(kill(guardian, SIGKILL), 0);
-	assert_int_equal(waitpid(guardian, NULL, 0), guardian);
+	assert_int_equal(kill(supervisor, SIGKILL), 0);
+	assert_int_equal(waitpid(supervisor, NULL, 0), supervisor);
 	assert_int_equal(kill(atomic_load(&m->proc[PROC_VOTER].pid), 0), 0);
 	assert_int_equal(read_ready(ready), 0);
 	(void)close(ready);
 }
 
 /* No other process could log it. */
-static void the_guardian_logs_that_the_service_cannot_be_forked(void **state)
+static void the_supervisor_logs_that_the_service_cannot_be_forked(void **state)
 {
 	int ready;
 
@@ -198,7 +198,7 @@ static void the_guardian_logs_that_the_service_cannot_be_forked(void **state)
 	assert_int_equal(read_ready(ready), 1);
 	for (int i = 0; i < 500 && atomic_load(&seen->failed) < 3; i++)
 		pause_ms(10);
-	/* The guardian tries again each second, and logs it once a minute. */
+	/* The supervisor tries again each second, and logs it once a minute. */
 	assert_in_range(atomic_load(&seen->failed), 3, 10);
 	assert_int_equal(atomic_load(&seen->logged), 1);
 	assert_ptr_equal(strstr(seen->line, "cannot start qarbd-service: "), seen->line);
@@ -231,7 +231,7 @@ static void checks_have_a_process_from_their_first_configuration_on(void **state
 	assert_int_equal(atomic_load(&m->proc[PROC_CHECKS].starts), 0);
 	config.heuristics.count = 1;
 	LATEST_PUT(&m->config, &config);
-	shm_wake(m, PROC_GUARDIAN);
+	shm_wake(m, PROC_SUPERVISOR);
 	first = wait_for_checks(0);
 	assert_int_not_equal(first, 0);
 	assert_int_equal(kill(first, SIGKILL), 0);
@@ -253,8 +253,8 @@ static void a_voter_that_registers_is_not_killed(void **state)
 	assert_int_equal(read_ready(ready), 1);
 	for (int i = 0; i < 500 && atomic_load(&m->registering) == 0; i++)
 		pause_ms(10);
-	assert_int_equal(kill(guardian, SIGTERM), 0);
-	assert_int_equal(waitpid(guardian, NULL, 0), guardian);
+	assert_int_equal(kill(supervisor, SIGTERM), 0);
+	assert_int_equal(waitpid(supervisor, NULL, 0), supervisor);
 	assert_int_equal(atomic_load(&seen->registered), 1);
 	(void)close(ready);
 }
@@ -288,7 +288,7 @@ static int end_all(void **state)
 {
 	(void)state;
 	atomic_store(&m->ending, 1);
-	(void)kill(guardian, SIGKILL);
+	(void)kill(supervisor, SIGKILL);
 	return 0;
 }
 
@@ -297,7 +297,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_teardown(a_start_that_failed_is_not_waited_for_while_a_child_lives,
 					  end_all),
-		cmocka_unit_test_teardown(the_guardian_logs_that_the_service_cannot_be_forked,
+		cmocka_unit_test_teardown(the_supervisor_logs_that_the_service_cannot_be_forked,
 					  end_all),
 		cmocka_unit_test_teardown(checks_have_a_process_from_their_first_configuration_on,
 					  end_all),

@@ -57,7 +57,7 @@ static void a_suggestion_is_allowed_for_every_token(void **state)
 		t = timing_of(&s.policy);
 		if (timing_check(&s.policy) != TIMING_OK)
 			fail_msg("token %u: problem %d", token, (int)timing_check(&s.policy));
-		a = times_advance(&s.policy, timing_x_ms(&t), 0);
+		a = times_advance(&s.policy, timing_takeover_ms(&t), 0);
 		if (s.bound != TIMES_BY_LEAST && !a.in_time)
 			fail_msg("token %u: the decision is %llu ms late", token,
 				 (unsigned long long)a.missing_ms);
@@ -95,20 +95,20 @@ static void a_token_that_is_raised_as_advised_makes_a_failover_shorter(void **st
 				    .consensus_ms = table[i].consensus };
 		struct times_advance a;
 		struct timings t;
-		uint64_t x_ms;
+		uint64_t takeover_ms;
 
 		timing_derive(&p);
 		t = timing_of(&p);
-		x_ms = timing_x_ms(&t);
-		a = times_advance(&p, x_ms, 0);
+		takeover_ms = timing_takeover_ms(&t);
+		a = times_advance(&p, takeover_ms, 0);
 		if (a.in_time || a.raise_ms != table[i].raise || a.by_token != table[i].by_token)
 			fail_msg("entry %zu: %llu", i, (unsigned long long)a.raise_ms);
 		if (a.by_token)
 			p.token_ms += (uint32_t)a.raise_ms;
 		p.consensus_ms = a.by_token ? p.token_ms * 6 / 5
 					    : p.consensus_ms + (uint32_t)a.raise_ms;
-		assert_int_equal(times_advance(&p, x_ms, 0).in_time, table[i].in_time);
-		assert_true(a.raise_ms == 0 || x_ms <= timing_detection_ms(&p));
+		assert_int_equal(times_advance(&p, takeover_ms, 0).in_time, table[i].in_time);
+		assert_true(a.raise_ms == 0 || takeover_ms <= timing_detection_ms(&p));
 	}
 }
 

@@ -143,9 +143,9 @@ static void x_covers_hold_poll_and_votequorum_with_both_clocks_wrong(void **stat
 	(void)state;
 	two_nodes(&p);
 	t = timing_of(&p);
-	assert_int_equal(t.d_ms, 1350);
-	assert_int_equal(timing_x_ms(&t), 2043);
-	assert_true(timing_x_ms(&t) <= timing_detection_ms(&p));
+	assert_int_equal(t.counted_ms, 1350);
+	assert_int_equal(timing_takeover_ms(&t), 2043);
+	assert_true(timing_takeover_ms(&t) <= timing_detection_ms(&p));
 	/* token 300, dead_ms 320 of the same section. */
 	memset(&p, 0, sizeof(p));
 	p.dead_ms = 320;
@@ -156,12 +156,12 @@ static void x_covers_hold_poll_and_votequorum_with_both_clocks_wrong(void **stat
 	timing_derive(&p);
 	assert_int_equal(timing_check(&p), TIMING_OK);
 	t = timing_of(&p);
-	assert_int_equal(timing_x_ms(&t), 727);
+	assert_int_equal(timing_takeover_ms(&t), 727);
 	/* Rounded up, and wide enough for the longest times. */
 	t = (struct timings){ 1, 0, 0, 0 };
-	assert_int_equal(timing_x_ms(&t), 2);
+	assert_int_equal(timing_takeover_ms(&t), 2);
 	t = (struct timings){ UINT32_MAX, UINT32_MAX, UINT32_MAX, UINT32_MAX };
-	assert_true(timing_x_ms(&t) > (uint64_t)4 * UINT32_MAX);
+	assert_true(timing_takeover_ms(&t) > (uint64_t)4 * UINT32_MAX);
 }
 
 static void every_dead_ms_in_range_derives_safe_times(void **state)

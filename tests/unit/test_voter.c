@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The production voter, in a process of its own, with a mock of votequorum. The mock is in this
- * file and replaces vq.c, hostlife.c and ringtest.c of shell/voter.
+ * file and replaces vq.c, corosync_instance.c and ringtest.c of shell/voter.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -178,7 +178,7 @@ enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring)
 	return RC_OK;
 }
 
-enum rc hostlife_get(uint64_t fresh, uint64_t *life)
+enum rc corosync_instance_get(uint64_t fresh, uint64_t *life)
 {
 	(void)fresh;
 	*life = LIFE;
@@ -216,7 +216,7 @@ static void begin_voter(void)
 	assert_true(voter_pid >= 0);
 	if (voter_pid == 0) {
 		(void)close(life_ends[1]);
-		say_init(shm, PROC_VOTER);
+		log_init(shm, PROC_VOTER);
 		voter_run(shm);
 		_exit(0);
 	}
@@ -344,7 +344,7 @@ static void wait_connected(void)
 static bool said(const char *words, uint32_t *lines)
 {
 	uint64_t until = clock_now_ms() + 3000;
-	struct say_record r;
+	struct log_record r;
 
 	while (clock_now_ms() < until) {
 		while (queue_take(&shm->says[PROC_VOTER].queue, &r, sizeof(r)) != 0) {
@@ -379,8 +379,8 @@ static void another_device_is_named_and_ours_comes_back_when_it_is_gone(void **s
 	assert_true(said("'Qdevice'", &lines));
 	(void)usleep(700000);
 	assert_false(report().registered);
-	assert_int_equal(queue_take(&shm->says[PROC_VOTER].queue, &(struct say_record){ 0 },
-				    sizeof(struct say_record)),
+	assert_int_equal(queue_take(&shm->says[PROC_VOTER].queue, &(struct log_record){ 0 },
+				    sizeof(struct log_record)),
 			 0);
 	atomic_store(&played->other, false);
 	wait_registered(true);
@@ -400,7 +400,7 @@ static void a_refusal_is_explained_by_its_key_once_and_ends(void **state)
 		{ VQ_ALLOW_DOWNSCALE, "quorum.allow_downscale" },
 		{ REFUSE_VOTES, "quorum.device.votes" },
 	};
-	struct say_record r;
+	struct log_record r;
 
 	(void)state;
 	wait_connected();
@@ -692,7 +692,7 @@ static void wait_ended(void)
 	assert_true(WIFEXITED(status));
 }
 
-static void a_dead_guardian_ends_the_yes_and_the_voter(void **state)
+static void a_dead_supervisor_ends_the_yes_and_the_voter(void **state)
 {
 	(void)state;
 	wait_connected();
@@ -829,7 +829,7 @@ int main(void)
 		VOTER_TEST(a_broken_connection_proves_nothing),
 		VOTER_TEST(a_votequorum_that_no_longer_listens_is_gone),
 		VOTER_TEST(a_yes_under_way_when_the_voter_was_killed_counts_as_polled),
-		VOTER_TEST(a_dead_guardian_ends_the_yes_and_the_voter),
+		VOTER_TEST(a_dead_supervisor_ends_the_yes_and_the_voter),
 		VOTER_TEST(another_device_is_named_and_ours_comes_back_when_it_is_gone),
 		VOTER_TEST(a_refusal_is_explained_by_its_key_once_and_ends),
 		VOTER_TEST(the_device_is_registered_only_in_a_ring_that_carries_messages),

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Disk workers as the guardian starts them, with files as disks: one disk never counts as
+/* Disk workers as the supervisor starts them, with files as disks: one disk never counts as
  * two arbiters. */
 #include <signal.h>
 #include <sys/wait.h>
@@ -50,7 +50,7 @@ static void worker_start(uint32_t arbiter_index)
 	assert_true(child[arbiter_index] >= 0);
 	if (child[arbiter_index] != 0)
 		return;
-	say_init(shm, PROC_DISK0 + arbiter_index);
+	log_init(shm, PROC_DISK0 + arbiter_index);
 	worker_run(shm, arbiter_index);
 	_exit(0);
 }
@@ -71,7 +71,7 @@ static void wait_published(uint32_t arbiter_index, struct shm_disk *disk)
 
 static void said(uint32_t arbiter_index, const char *phrase)
 {
-	struct say_record r;
+	struct log_record r;
 
 	while (queue_take(&shm->says[PROC_DISK0 + arbiter_index].queue, &r, sizeof(r)) != 0)
 		if (strstr(r.text, phrase) != NULL)

@@ -21,7 +21,7 @@ static uint32_t duration(struct world *w)
 	static const uint32_t most[] = { 1, 2, 6, 12 };
 	uint32_t k = most[rng_below(&w->combined, 4)];
 
-	return some_ms(w, 5, k * w->x_ms / 4);
+	return some_ms(w, 5, k * w->takeover_ms / 4);
 }
 
 /* The voter of v stands still while the corosync of u restarts. Each new ring arms votequorum's
@@ -30,7 +30,7 @@ static uint32_t duration(struct world *w)
 static void deaf_voter(struct world *w, uint32_t v, uint32_t u)
 {
 	uint32_t sync_ms = w->node[v].conf.sync_timeout_ms,
-		 d_ms = sync_ms + w->node[v].conf.timeout_ms;
+		 counted_ms = sync_ms + w->node[v].conf.timeout_ms;
 	uint32_t ring_ms = some_ms(w, 1, sync_ms / 4), stop_ms, kill_ms;
 	bool whole = rng_chance(&w->combined, 5000);
 
@@ -38,8 +38,10 @@ static void deaf_voter(struct world *w, uint32_t v, uint32_t u)
 		fault_later(w, w->now + ring_ms * MS, OP_CS_RESTART, u, some_ms(w, 20, 60));
 		ring_ms += some_ms(w, sync_ms / 2, sync_ms);
 	}
-	stop_ms = ring_ms + some_ms(w, 0, d_ms);
-	kill_ms = some_ms(w, rng_chance(&w->combined, 7000) && d_ms < stop_ms ? d_ms : 0, stop_ms);
+	stop_ms = ring_ms + some_ms(w, 0, counted_ms);
+	kill_ms = some_ms(w,
+			  rng_chance(&w->combined, 7000) && counted_ms < stop_ms ? counted_ms : 0,
+			  stop_ms);
 	fault_later(w, w->now, OP_STOP, v, PROC_VOTER + 8 * stop_ms);
 	if (rng_chance(&w->combined, 5000)) {
 		uint32_t stall_ms = duration(w);

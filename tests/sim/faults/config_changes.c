@@ -47,7 +47,7 @@ void changes_slower(struct world *w, struct timings *t)
 	}
 	if (!w->slower)
 		return;
-	t->d_ms *= 2;
+	t->counted_ms *= 2;
 	t->hold_ms *= 2;
 	t->poll_ms *= 2;
 }
@@ -129,7 +129,7 @@ void changes_open(struct world *w)
 	config_votes(w);
 	/* The owner of a slot must be silent before the slot is given to another node, which
 	 * watches it. */
-	extra_us = (2 * w->x_ms + w->policy.late_ms) * MS;
+	extra_us = (2 * w->takeover_ms + w->policy.late_ms) * MS;
 	w->plan.bound_us += extra_us;
 	w->plan.end_at += 2 * extra_us;
 }
@@ -176,7 +176,7 @@ static void plan_replace(struct world *w, uint64_t from, uint64_t span)
 void changes_plan(struct world *w)
 {
 	struct change *c = &w->change;
-	uint64_t from = w->x_ms * MS + 2 * SEC, span, at;
+	uint64_t from = w->takeover_ms * MS + 2 * SEC, span, at;
 
 	if (!c->any || w->plan.heal_at <= from + 5 * SEC)
 		return;

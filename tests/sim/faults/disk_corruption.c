@@ -174,19 +174,19 @@ static void forget(struct world *w, uint64_t at)
 	uint32_t v = (uint32_t)rng_below(&w->corruption.rng, w->nodes);
 
 	if (rng_chance(&w->corruption.rng, 5000)) {
-		fault_later(w, at + some_us(w, 2 * w->x_ms), OP_KILL, v, PROC_DECIDER);
+		fault_later(w, at + some_us(w, 2 * w->takeover_ms), OP_KILL, v, PROC_DECIDER);
 		return;
 	}
-	at += some_us(w, w->x_ms);
+	at += some_us(w, w->takeover_ms);
 	fault_later(w, at, OP_KILL_ALL, v, 0);
-	fault_later(w, at + some_us(w, w->x_ms), OP_START, v, 0);
+	fault_later(w, at + some_us(w, w->takeover_ms), OP_START, v, 0);
 }
 
 static void corruption_once(struct world *w, uint64_t at)
 {
 	uint32_t stores = trouble_draw(w);
 	uint32_t v = (uint32_t)rng_below(&w->corruption.rng, w->nodes);
-	uint64_t later = at + some_us(w, 3 * w->x_ms);
+	uint64_t later = at + some_us(w, 3 * w->takeover_ms);
 
 	switch (rng_below(&w->corruption.rng, 6)) {
 	case 0:
@@ -208,8 +208,9 @@ static void corruption_once(struct world *w, uint64_t at)
 		break;
 	default: /* the node is off, so no node rewrites its slot */
 		fault_later(w, at, OP_POWER_OFF, v, 0);
-		fault_later_on(w, at + some_us(w, 2 * w->x_ms), OP_ROT, v, ROT_NEWER, stores);
-		fault_later(w, later + w->x_ms * MS, OP_POWER_ON, v, 0);
+		fault_later_on(w, at + some_us(w, 2 * w->takeover_ms), OP_ROT, v, ROT_NEWER,
+			       stores);
+		fault_later(w, later + w->takeover_ms * MS, OP_POWER_ON, v, 0);
 		break;
 	}
 	if (rng_chance(&w->corruption.rng, 5000))
@@ -239,7 +240,7 @@ void corruption_plan(struct world *w)
 static bool beyond_repair(struct world *w, uint32_t store)
 {
 	static struct slot_read r;
-	struct number seen = { 0 }, bal = { 0 };
+	struct proposal_id seen = { 0 }, bal = { 0 };
 	struct store *s = &w->store[store];
 	uint64_t fingerprint;
 	bool lost = s->blank || s->life > 1;

@@ -161,7 +161,7 @@ static void do_worker(struct world *w, enum op op, struct worker *k, uint32_t pa
 		break;
 	case OP_WRITE_FAULT:
 		if (witness_of(w, k) != NULL) {
-			link_fault(w, k, param % LINK_FAULTS + 8 * (uint32_t)w->x_ms);
+			link_fault(w, k, param % LINK_FAULTS + 8 * (uint32_t)w->takeover_ms);
 			break;
 		}
 		TRACE(w, "node %u: next write: fault %u", id, param);

@@ -17,8 +17,8 @@ static void pattern_three(struct world *w, uint32_t v, uint32_t u, uint32_t x)
 		/* The ring changes again and again while v cannot write and awaits a decision. */
 		fault_later(w, w->now, OP_KILL_ALL, u, 0);
 		fault_later(w, w->now + 1, OP_ISOLATE, x, 0);
-		fault_hook(w, v, OP_PATH_HANG, v, 2 * (uint32_t)w->x_ms + 1000, (int64_t)hold / 2,
-			   0);
+		fault_hook(w, v, OP_PATH_HANG, v, 2 * (uint32_t)w->takeover_ms + 1000,
+			   (int64_t)hold / 2, 0);
 		for (uint32_t i = 1; i <= 3; i++)
 			fault_hook(w, v, OP_CS_RESTART, u,
 				   (uint32_t)rng_range(&w->frng, 50, sync / 2000), 0, i * sync);
@@ -33,7 +33,7 @@ static void pattern_three(struct world *w, uint32_t v, uint32_t u, uint32_t x)
 		fault_hook(w, v, OP_CS_LEAVE, u, (uint32_t)rng_range(&w->frng, 20, 100), 0,
 			   sync * 2 / 3);
 		fault_hook(w, v, rng_chance(&w->frng, 7000) ? OP_KILL_ALL : OP_PATH_HANG, v,
-			   2 * (uint32_t)w->x_ms, 0, sync * 2 / 3);
+			   2 * (uint32_t)w->takeover_ms, 0, sync * 2 / 3);
 	}
 	at = w->now + back;
 	fault_later(w, at, OP_START, u, 0);
@@ -68,11 +68,11 @@ void pattern_late_hooks(struct world *w)
 	uint32_t v = w->plan.late.v, u = w->plan.late.u, x = w->plan.late.x;
 
 	TRACE(w, "pattern: node %u will see the merge late", w->node[v].id);
-	fault_hook(w, u, OP_STOP, v, PROC_DECIDER + 8 * (uint32_t)w->x_ms, 0, settle);
+	fault_hook(w, u, OP_STOP, v, PROC_DECIDER + 8 * (uint32_t)w->takeover_ms, 0, settle);
 	fault_hook(w, u, OP_KILL_ALL, v, 0, 0, settle + hold / 2);
 	/* fault_ring() takes any moment between before and after. This one comes after the settle
 	 * time. */
-	fault_hook(w, u, OP_CS_LEAVE, x, (uint32_t)w->x_ms, -(int64_t)settle, settle + hold);
+	fault_hook(w, u, OP_CS_LEAVE, x, (uint32_t)w->takeover_ms, -(int64_t)settle, settle + hold);
 }
 
 /* u has restarted since v wrote last, and an old hello of v reaches u. So u has not seen v run. The
@@ -115,7 +115,7 @@ static void the_evictor_is_quorate(struct world *w, uint32_t v, uint32_t u, uint
 /* v is due for eviction, and u may not evict it. */
 static void pattern_evict(struct world *w, uint32_t v, uint32_t u, uint32_t x)
 {
-	uint32_t silent_ms = w->policy.evict_after_ms + 2 * (uint32_t)w->x_ms + 2000;
+	uint32_t silent_ms = w->policy.evict_after_ms + 2 * (uint32_t)w->takeover_ms + 2000;
 
 	if (w->wait_for_all && x != v && rng_chance(&w->frng, 6000))
 		the_evictor_is_quorate(w, v, u, x, silent_ms);
@@ -131,7 +131,7 @@ static void pattern_disarm(struct world *w, uint32_t v)
 {
 	uint64_t at = w->now + w->policy.hold_ms * MS;
 
-	fault_later(w, w->now, OP_PATH_HANG, v, w->evict.dog_ms + 3 * (uint32_t)w->x_ms);
+	fault_later(w, w->now, OP_PATH_HANG, v, w->evict.dog_ms + 3 * (uint32_t)w->takeover_ms);
 	fault_later(w, w->now + rng_below(&w->frng, at - w->now), OP_KILL, v, PROC_DECIDER);
 	fault_later(w, at, OP_LEAVE, v, 0);
 	fault_later(w, at + w->plan.bound_us, OP_START, v, 0);
@@ -164,7 +164,7 @@ static bool pattern_reload(struct world *w, uint32_t v)
 		return false;
 	fault_later(w, w->now, OP_STALL_NODE, v, stall_ms);
 	fault_later(w, at, OP_RELOAD, v, 1 + (uint32_t)rng_below(&w->frng, 3));
-	fault_later(w, at + rng_below(&w->frng, 2 * w->x_ms) * MS, OP_RELOAD, v, 0);
+	fault_later(w, at + rng_below(&w->frng, 2 * w->takeover_ms) * MS, OP_RELOAD, v, 0);
 	return true;
 }
 
@@ -184,7 +184,7 @@ void pattern_old_yes(struct world *w)
 		fault_later(w, at + rng_below(&r, pause_ms * MS), OP_ISOLATE, v, 0);
 	else
 		fault_later(w, at, OP_CUT_AT_YES, v,
-			    rng_chance(&r, 5000) ? 3 * (uint32_t)w->x_ms : 0);
+			    rng_chance(&r, 5000) ? 3 * (uint32_t)w->takeover_ms : 0);
 	fault_later(w, at + w->plan.bound_us / 2, OP_MERGE, 0, 0);
 }
 
@@ -204,7 +204,7 @@ void pattern(struct world *w)
 	uint32_t ms, which;
 
 	if (pattern_reload(w, v) || pattern_of_eviction(w, v, u)) {
-		next += (uint64_t)w->policy.evict_after_ms * MS + 2 * w->x_ms * MS;
+		next += (uint64_t)w->policy.evict_after_ms * MS + 2 * w->takeover_ms * MS;
 		if (w->now + next + back < w->plan.heal_at)
 			queue_push(w, w->now + next, EV_FAULT, 0, 0, OP_PATTERN);
 		return;
@@ -234,7 +234,7 @@ void pattern(struct world *w)
 		back *= 2;
 		break;
 	case 3: /* the path hangs, then a cut */
-		ms = random_ms(w) + (uint32_t)w->x_ms;
+		ms = random_ms(w) + (uint32_t)w->takeover_ms;
 		fault_later(w, w->now + rng_below(&w->frng, 2 * SEC), OP_PATH_HANG, v, ms);
 		fault_later(w, w->now, cut, side, seed);
 		break;

@@ -4,7 +4,7 @@
 
 uint32_t random_ms(struct world *w)
 {
-	uint32_t x = (uint32_t)w->x_ms;
+	uint32_t x = (uint32_t)w->takeover_ms;
 
 	switch (rng_below(&w->frng, 4)) {
 	case 0:
@@ -83,7 +83,7 @@ static void random_op(struct world *w, enum op op)
 		break;
 	case OP_KILL:
 		param = (uint32_t)rng_below(&w->frng, PROC_COUNT);
-		if (param == PROC_GUARDIAN)
+		if (param == PROC_SUPERVISOR)
 			fault_later(w, w->now + (100 + ms) * MS, OP_START, n->index, 0);
 		break;
 	case OP_KILL_ALL:

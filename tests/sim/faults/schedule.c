@@ -15,7 +15,7 @@ static uint64_t boot_us(const struct world *w)
 {
 	if (w->trouble.early)
 		return 0;
-	return w->class == CLASS_GENTLE ? w->plan.bound_us : w->x_ms * 1000 + 2 * SEC;
+	return w->class == CLASS_GENTLE ? w->plan.bound_us : w->takeover_ms * 1000 + 2 * SEC;
 }
 
 void schedule_plan(struct world *w)
@@ -175,12 +175,12 @@ static bool path_lost(const struct world *w, const struct node *n)
 /* The first deadline (doc/protocol.md, section 6) covers the slowest detection, or the takeover
  * time of the dead nodes, and the round trips. If a node cannot reach the disk, the settle time is
  * added. */
-static void soon(struct world *w, uint64_t x_ms)
+static void soon(struct world *w, uint64_t takeover_ms)
 {
 	const struct policy *p = &w->policy;
 	uint64_t ms = p->token_ms + p->consensus_ms + p->consensus_ms / 50;
 
-	ms = (ms > x_ms ? ms : x_ms) + 300;
+	ms = (ms > takeover_ms ? ms : takeover_ms) + 300;
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		if (path_lost(w, &w->node[i])) {
 			ms += p->settle_ms;
@@ -205,7 +205,7 @@ static void final(struct world *w)
 	} else {
 		power_loss(w);
 		/* The last block may be seen an interval later, by clocks that differ. */
-		soon(w, w->x_ms + w->x_ms / 50 + 2 * w->policy.interval_ms);
+		soon(w, w->takeover_ms + w->takeover_ms / 50 + 2 * w->policy.interval_ms);
 	}
 	queue_push(w, w->now + w->plan.bound_us, EV_PHASE, 0, 0, 0);
 }

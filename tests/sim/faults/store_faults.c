@@ -77,7 +77,7 @@ static uint32_t some_ms(struct world *w)
 	static const uint32_t most[] = { 1, 2, 6, 12 };
 	uint64_t quarters = most[rng_below(&w->trouble.rng, 4)];
 
-	return 5 + (uint32_t)rng_below(&w->trouble.rng, quarters * w->x_ms / 4);
+	return 5 + (uint32_t)rng_below(&w->trouble.rng, quarters * w->takeover_ms / 4);
 }
 
 static void slow(struct world *w, uint64_t at, uint32_t stores, uint32_t ms)
@@ -134,7 +134,7 @@ static void damage(struct world *w, uint64_t at, uint32_t store)
 		if (!rng_chance(&w->trouble.rng, 6000))
 			continue;
 		fault_later_on(w, at, OP_ROT, i, ROT_BOTH, store);
-		at += rng_below(&w->trouble.rng, w->x_ms * MS);
+		at += rng_below(&w->trouble.rng, w->takeover_ms * MS);
 	}
 }
 

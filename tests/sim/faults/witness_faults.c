@@ -7,7 +7,7 @@ static uint32_t some_ms(struct world *w)
 	static const uint32_t most[] = { 1, 4, 12, 120 };
 
 	return 1 + (uint32_t)rng_below(&w->witness_rng,
-				       most[rng_below(&w->witness_rng, 4)] * w->x_ms / 4);
+				       most[rng_below(&w->witness_rng, 4)] * w->takeover_ms / 4);
 }
 
 static uint32_t some_node(struct world *w)

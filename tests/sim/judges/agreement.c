@@ -6,7 +6,7 @@
 #include "tests/sim/world/world.h"
 
 /* returns: NULL: no block had this value yet. */
-static struct proposal *find(const struct proposals *p, const struct number *bal)
+static struct proposal *find(const struct proposals *p, const struct proposal_id *bal)
 {
 	for (uint32_t i = p->count; i > 0; i--)
 		if (number_compare(&p->list[i - 1].bal, bal) == 0)

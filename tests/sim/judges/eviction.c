@@ -116,7 +116,7 @@ static void check_unfit(struct world *w, const struct node *n, const struct node
 	w->cover[COVER_UNFIT] += t->history.fit_at == 0;
 	if (t->history.fit_at != 0 &&
 	    (w->now > t->history.cast_at + (uint64_t)w->interval_ms * 3000 ||
-	     w->now < t->history.started_at + (uint64_t)w->x_ms * 900) &&
+	     w->now < t->history.started_at + (uint64_t)w->takeover_ms * 900) &&
 	    w->now > t->history.fit_at + (uint64_t)w->interval_ms * 3000)
 		fail(w, "V: node %u evicts node %u, which lives and is fit", n->id, t->id);
 }

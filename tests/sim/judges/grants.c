@@ -6,7 +6,7 @@
 #include "base/check.h"
 #include "tests/sim/world/world.h"
 
-const struct granted *grants_find(const struct world *w, const struct number *number)
+const struct granted *grants_find(const struct world *w, const struct proposal_id *number)
 {
 	const struct grants *g = &w->grants;
 
@@ -36,7 +36,7 @@ static void count_waits(struct world *w, const struct worker *k, const struct gr
 }
 
 /* A grant number is on a disk for the first time. */
-static void new_grant(struct world *w, const struct worker *k, const struct value *v)
+static void new_grant(struct world *w, const struct worker *k, const struct agreed_state *v)
 {
 	const struct grants *all = &w->grants;
 	const struct grant *g = &v->grant, *last = NULL;

@@ -29,8 +29,8 @@ struct violation {
 
 struct shorter {
 	uint64_t at_ms;
-	uint64_t x_ms; /* takeover time that the slot published then */
-	uint32_t d_ms; /* counted time that was configured until then */
+	uint64_t takeover_ms; /* takeover time that the slot published then */
+	uint32_t counted_ms;  /* counted time that was configured until then */
 };
 
 /* Of one node and one store.  Times in ms are of the node's own clock. */
@@ -116,7 +116,7 @@ struct grants {
 };
 
 /* returns: NULL: there was none with this number. */
-const struct granted *grants_find(const struct world *w, const struct number *number);
+const struct granted *grants_find(const struct world *w, const struct proposal_id *number);
 /* A node may drop the mark of a decision ahead, so that is not compared. */
 bool grants_same(const struct grant *a, const struct grant *b);
 void grants_landed(struct world *w, const struct worker *k, const struct slot *s);
@@ -124,7 +124,7 @@ void grants_landed(struct world *w, const struct worker *k, const struct slot *s
 /* ---- agreement.c: the values that were on the disk, and which of them were accepted ---- */
 
 struct proposal {
-	struct number bal, grant; /* grant: the number of the grant in this value */
+	struct proposal_id bal, grant; /* grant: the number of the grant in this value */
 	bool accepted;
 };
 
@@ -182,7 +182,7 @@ void contents_lost(struct world *w, struct worker *k);
 /* ---- slots.c: which slot belongs to which node (S4) ---- */
 
 struct owners {
-	struct number bal, agreed_bal;
+	struct proposal_id bal, agreed_bal;
 	struct slot_map map, agreed; /* the newest on the disk; the newest that was accepted */
 };
 

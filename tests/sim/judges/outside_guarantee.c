@@ -35,7 +35,7 @@ static uint64_t told_until(const struct world *w, const struct node *n)
 	uint64_t until = n->vq.d_until, told = until;
 
 	if (last != NULL)
-		told = n->vq.poll_at + clock_span_us(n, last->slot.timings.d_ms);
+		told = n->vq.poll_at + clock_span_us(n, last->slot.timings.counted_ms);
 	return told < until ? told : until;
 }
 
@@ -154,7 +154,7 @@ bool outside_forgetful(const struct world *w, const struct node *n)
 	for (uint32_t s = 0; s < w->stores; s++) {
 		uint64_t at = n->record[s].corrupted_at;
 
-		if (at != 0 && w->now < at + w->x_ms * MS)
+		if (at != 0 && w->now < at + w->takeover_ms * MS)
 			return true;
 	}
 	return n->history.published_by != n->incarnation;
@@ -198,8 +198,8 @@ enum outside outside_guarantee(const struct world *w, const struct node *n)
 	/* Corosync reloaded longer times, or armed its timer with them, and no daemon could
 	 * publish them. */
 	if ((dead || hung(w, n)) && last != NULL &&
-	    (last->slot.timings.d_ms < n->conf.timeout_ms + n->conf.sync_timeout_ms ||
-	     last->slot.timings.d_ms < v->armed_d_ms))
+	    (last->slot.timings.counted_ms < n->conf.timeout_ms + n->conf.sync_timeout_ms ||
+	     last->slot.timings.counted_ms < v->armed_counted_ms))
 		return OUTSIDE_RELOADED;
 	return outside_forgetful(w, n) || w->starts.reused ? OUTSIDE_FORGOTTEN : GUARANTEED;
 }

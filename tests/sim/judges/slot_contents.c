@@ -47,10 +47,10 @@ static void check_shorter(struct world *w, const struct node *n, const struct sh
 			  const struct blob *b, const char *what)
 {
 	w->cover[COVER_SHORTER_TOLD]++;
-	if (b->submit_ms < since->at_ms + since->x_ms)
+	if (b->submit_ms < since->at_ms + since->takeover_ms)
 		fail(w, "T1: node %u tells of a shorter %s %llu ms after it changed, X is %llu",
 		     n->id, what, (unsigned long long)(b->submit_ms - since->at_ms),
-		     (unsigned long long)since->x_ms);
+		     (unsigned long long)since->takeover_ms);
 }
 
 /* Until when the voter may poll a yes by the present publication, or by a poll that is under way.
@@ -90,7 +90,7 @@ static void check_hold(struct world *w, const struct node *n, const struct recor
 /* A restarted daemon goes on from what most stores show. */
 static struct timings timings_on_most(const struct world *w, const struct node *n)
 {
-	uint64_t d_ms[ARBITERS_MAX] = { 0 }, poll_ms[ARBITERS_MAX] = { 0 };
+	uint64_t counted_ms[ARBITERS_MAX] = { 0 }, poll_ms[ARBITERS_MAX] = { 0 };
 	uint64_t interval_ms[ARBITERS_MAX] = { 0 };
 
 	for (uint32_t s = 0; s < w->stores; s++) {
@@ -98,11 +98,11 @@ static struct timings timings_on_most(const struct world *w, const struct node *
 
 		if (b == NULL)
 			continue;
-		d_ms[s] = b->slot.timings.d_ms;
+		counted_ms[s] = b->slot.timings.counted_ms;
 		poll_ms[s] = b->slot.timings.poll_ms;
 		interval_ms[s] = b->slot.timings.interval_ms;
 	}
-	return (struct timings){ .d_ms = (uint32_t)record_most(w, d_ms),
+	return (struct timings){ .counted_ms = (uint32_t)record_most(w, counted_ms),
 				 .poll_ms = (uint32_t)record_most(w, poll_ms),
 				 .interval_ms = (uint32_t)record_most(w, interval_ms) };
 }
@@ -135,7 +135,8 @@ static void check_times(struct world *w, const struct node *n, struct record *r,
 		return;
 	/* A store that was away may get a time that the others have had for long. */
 	published = r->has_submitted ? newest_of_all(w, n, r)->slot.timings : timings_on_most(w, n);
-	if (t->d_ms < published.d_ms && t->d_ms < r->shorter[SHORTER_D].d_ms)
+	if (t->counted_ms < published.counted_ms &&
+	    t->counted_ms < r->shorter[SHORTER_D].counted_ms)
 		check_shorter(w, n, &r->shorter[SHORTER_D], b, "D");
 	if (t->poll_ms < published.poll_ms)
 		check_shorter(w, n, &r->shorter[SHORTER_HOLD], b, "P");
@@ -146,8 +147,8 @@ static void check_times(struct world *w, const struct node *n, struct record *r,
 	/* A time that is shorter already does not belong to the takeover time of what changed
 	 * since. */
 	for (uint32_t i = 0; i < SHORTER_COUNT; i++)
-		if (r->shorter[i].x_ms > timing_x_ms(t))
-			r->shorter[i].x_ms = timing_x_ms(t);
+		if (r->shorter[i].takeover_ms > timing_takeover_ms(t))
+			r->shorter[i].takeover_ms = timing_takeover_ms(t);
 }
 
 static void shorter_on(const struct world *w, const struct node *n, struct record *r,
@@ -170,11 +171,11 @@ static void shorter_on(const struct world *w, const struct node *n, struct recor
 	if (!w->plain && t.hold_ms > left_ms)
 		t.hold_ms = (uint32_t)left_ms;
 	/* Of the counted time, only the part counts that is configured. */
-	r->shorter[kind].d_ms = n->conf.timeout_ms + n->conf.sync_timeout_ms;
-	if (t.d_ms > r->shorter[kind].d_ms)
-		t.d_ms = r->shorter[kind].d_ms;
+	r->shorter[kind].counted_ms = n->conf.timeout_ms + n->conf.sync_timeout_ms;
+	if (t.counted_ms > r->shorter[kind].counted_ms)
+		t.counted_ms = r->shorter[kind].counted_ms;
 	r->shorter[kind].at_ms = now_ms;
-	r->shorter[kind].x_ms = last != NULL ? timing_x_ms(&t) : 0;
+	r->shorter[kind].takeover_ms = last != NULL ? timing_takeover_ms(&t) : 0;
 }
 
 void contents_shorter(const struct world *w, struct node *n, enum shorter_kind kind)
@@ -186,7 +187,7 @@ void contents_shorter(const struct world *w, struct node *n, enum shorter_kind k
 void contents_submit(struct world *w, struct node *n, uint32_t store, struct blob *b)
 {
 	struct record *r = &n->record[store];
-	uint64_t x_ms = timing_x_ms(&b->slot.timings), read_ms;
+	uint64_t takeover_ms = timing_takeover_ms(&b->slot.timings), read_ms;
 
 	b->submit_ms = clock_local_ms(w, n);
 	w->cover[COVER_LONG_HOLD] += w->policy.outage_ms != 0 &&
@@ -196,13 +197,13 @@ void contents_submit(struct world *w, struct node *n, uint32_t store, struct blo
 	check_times(w, n, r, b);
 	/* The longer counted time is over. It may grow for a while again, to cover a yes. */
 	for (uint32_t s = 0; s < w->stores; s++)
-		if (b->slot.timings.d_ms < n->record[s].shorter[SHORTER_D].d_ms)
-			n->record[s].shorter[SHORTER_D].d_ms = 0;
+		if (b->slot.timings.counted_ms < n->record[s].shorter[SHORTER_D].counted_ms)
+			n->record[s].shorter[SHORTER_D].counted_ms = 0;
 	if (r->denied)
 		fail(w, "S6: node %u writes on, and the disk did not show its last block", n->id);
 	/* Any store shows whose slot it is, as of the start of a read. */
 	read_ms = RECORD_MOST(w, n, look_ms);
-	if (r->read_ms != 0 && b->submit_ms > read_ms + x_ms)
+	if (r->read_ms != 0 && b->submit_ms > read_ms + takeover_ms)
 		fail(w, "S4: node %u writes after %llu ms of silence without a look at its slot",
 		     n->id, (unsigned long long)(b->submit_ms - read_ms));
 	r->wrote = true;
@@ -233,7 +234,8 @@ static void read_back(struct world *w, struct node *n, uint32_t store, const str
 	const struct slot_read *own = &io->slots[n->place.index];
 	const struct slot *last = &r->submitted->slot;
 
-	if (r->read_ms != 0 && !r->wrote && io->start_ms > r->read_ms + timing_x_ms(&last->timings))
+	if (r->read_ms != 0 && !r->wrote &&
+	    io->start_ms > r->read_ms + timing_takeover_ms(&last->timings))
 		w->cover[COVER_LOOKED]++;
 	if (w->policy.evict && r->wrote && n->voter.page.answer == ANSWER_YES)
 		count_due(w, n, store,

@@ -21,7 +21,7 @@ static void check_given(struct world *w, const struct blob *b, uint32_t i, const
 {
 	CHECK(from != NULL);
 
-	const struct value *v = &b->slot.value;
+	const struct agreed_state *v = &b->slot.value;
 	const struct blob *last = record_last(w, from);
 	uint64_t silent_ms = w->policy.late_ms;
 	uint64_t landed_at = from->history.landed_at;
@@ -34,8 +34,8 @@ static void check_given(struct world *w, const struct blob *b, uint32_t i, const
 		fail(w, "S4: the slot of node %u, which is listed, is given away", from->id);
 	if (last == NULL || from->history.shown_at > b->map_at)
 		return;
-	if (timing_x_ms(&last->slot.timings) > silent_ms)
-		silent_ms = timing_x_ms(&last->slot.timings);
+	if (timing_takeover_ms(&last->slot.timings) > silent_ms)
+		silent_ms = timing_takeover_ms(&last->slot.timings);
 	if (b->map_at < landed_at + silent_ms * 980)
 		fail(w, "S4: the slot of node %u is given away, it had written %llu ms before",
 		     from->id, (unsigned long long)(b->map_at - landed_at) / 1000);

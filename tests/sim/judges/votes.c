@@ -73,7 +73,7 @@ static void check_cast(struct world *w, const struct node *n)
  * earlier life may have cast a higher number. */
 static void keep_number(const struct world *w, struct node *n)
 {
-	struct number *number = &n->vq.yes_number;
+	struct proposal_id *number = &n->vq.yes_number;
 
 	memset(number, 0, sizeof(*number));
 	for (uint32_t s = 0; s < w->stores; s++) {
@@ -94,7 +94,7 @@ static void check_private(struct world *w, const struct node *n, bool fresh)
 
 	/* A node that held the vote alone before they met is given the time to notice. */
 	if (__builtin_popcountll(w->net.ring[v->ring].members & v->peers_registered) > 1 &&
-	    (fresh || w->now > v->ring_at + w->x_ms * 1000 + SEC))
+	    (fresh || w->now > v->ring_at + w->takeover_ms * 1000 + SEC))
 		fail(w, "S6: node %u polls yes with a private copy", n->id);
 }
 
@@ -139,11 +139,11 @@ void check_poll(struct world *w, struct node *n, bool yes, uint64_t start_us)
 
 uint64_t check_d_until(const struct node *n)
 {
-	uint64_t d_ms = n->conf.timeout_ms + n->conf.sync_timeout_ms;
+	uint64_t counted_ms = n->conf.timeout_ms + n->conf.sync_timeout_ms;
 
 	/* Counted by the node's clock, and one millisecond more, because timers have milliseconds.
 	 */
-	return n->vq.poll_at + clock_span_us(n, d_ms) + MS;
+	return n->vq.poll_at + clock_span_us(n, counted_ms) + MS;
 }
 
 /* ---- counted votes ---- */

@@ -247,7 +247,7 @@ static void tell_heal(FILE *out, const struct world *w)
 			fprintf(out, "%llu reload %u 0\n", ms, i + 1);
 		if (!w->node[i].power)
 			fprintf(out, "%llu power-on %u\n", ms, i + 1);
-		else if (!w->node[i].proc[PROC_GUARDIAN].alive && !w->node[i].absent)
+		else if (!w->node[i].proc[PROC_SUPERVISOR].alive && !w->node[i].absent)
 			fprintf(out, "%llu start-daemon %u\n", ms, i + 1);
 	}
 }

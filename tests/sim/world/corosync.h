@@ -76,17 +76,18 @@ struct vq {
 	uint64_t cast_at;    /* since when it counts a yes without a break */
 	uint64_t old_yes_at; /* the yes that counts came back in a message of then; 0: no */
 	bool old_yes_late;
-	int yes_ring;		  /* ring of the last accepted yes */
-	struct number yes_number; /* the grant that this yes rests on */
+	int yes_ring;		       /* ring of the last accepted yes */
+	struct proposal_id yes_number; /* the grant that this yes rests on */
 	uint32_t rings_since_poll;
 	uint64_t ring_at;
 	uint64_t poll_at;
-	uint64_t d_until;    /* when the yes polled at poll_at ends, by the times of then */
-	uint32_t armed_d_ms; /* counted time of the configuration when the timer was armed last */
-	bool late;	     /* the yes that counts was accepted too long after its check */
-	bool overdue;	     /* ... or too long after the end of the hold that was checked */
-	uint64_t thawed_at;  /* a poll that begins later is judged anew */
-	bool paused;	     /* the last standstill was a pause */
+	uint64_t d_until;	   /* when the yes polled at poll_at ends, by the times of then */
+	uint32_t armed_counted_ms; /* counted time of the configuration when the timer was armed
+				      last */
+	bool late;		   /* the yes that counts was accepted too long after its check */
+	bool overdue;		   /* ... or too long after the end of the hold that was checked */
+	uint64_t thawed_at;	   /* a poll that begins later is judged anew */
+	bool paused;		   /* the last standstill was a pause */
 	uint64_t thawed_until;
 	/* The node's clock stood still, and what it judges rests on a round from before.  By store.
 	 */

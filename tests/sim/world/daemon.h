@@ -16,13 +16,13 @@ struct worker;
 struct world;
 
 /* One worker for each store.  PROC_WORKER is that of the first one, the others follow
- * PROC_GUARDIAN. */
+ * PROC_SUPERVISOR. */
 enum proc_id {
 	PROC_DECIDER,
 	PROC_VOTER,
 	PROC_WORKER,
 	PROC_SERVICE,
-	PROC_GUARDIAN,
+	PROC_SUPERVISOR,
 	PROC_COUNT,
 	PROCS_MAX = PROC_COUNT + ARBITERS_MAX - 1
 };

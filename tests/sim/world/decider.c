@@ -400,7 +400,7 @@ void decider_start(struct world *w, struct node *n)
 {
 	struct identity me;
 
-	if (n->proc[PROC_DECIDER].alive || !proc_runs(n, PROC_GUARDIAN))
+	if (n->proc[PROC_DECIDER].alive || !proc_runs(n, PROC_SUPERVISOR))
 		return;
 	n->proc[PROC_DECIDER].alive = true;
 	n->proc[PROC_DECIDER].stopped = false;

@@ -22,17 +22,18 @@ void fencing_policy(struct world *w)
 		return;
 	p->evict = true;
 	p->on_poison = rng_chance(&r, 7000) ? SELF_REBOOT : SELF_STOP;
-	p->evict_after_ms = (uint32_t)w->x_ms;
+	p->evict_after_ms = (uint32_t)w->takeover_ms;
 	if (k == 1)
 		p->evict_after_ms += (uint32_t)timing_detection_ms(p);
 	if (k == 2)
-		p->evict_after_ms = 10 * p->dead_ms > w->x_ms ? 10 * p->dead_ms : (uint32_t)w->x_ms;
+		p->evict_after_ms = 10 * p->dead_ms > w->takeover_ms ? 10 * p->dead_ms
+								     : (uint32_t)w->takeover_ms;
 	p->evict_on_score = rng_chance(&r, 5000);
 	w->evict.maintenance = rng_chance(&r, 700);
 	w->evict.fabric = rng_chance(&r, 2000);
 	/* A daemon that was restarted cannot know that a disk is not shared. */
 	if (w->class != CLASS_PRIVATE && rng_chance(&r, 3000))
-		w->evict.dog_ms = (uint32_t)rng_range(&r, p->dead_ms, 3 * w->x_ms);
+		w->evict.dog_ms = (uint32_t)rng_range(&r, p->dead_ms, 3 * w->takeover_ms);
 	p->evict_cut_off = (enum cut_off)rng_below(&r, CUT_OFF_OFF + 1);
 	w->evict.rng = r;
 }
@@ -101,7 +102,7 @@ void fencing_allowed(struct world *w, bool maintenance, bool fencing)
 		post_bridge(w, &w->node[i]);
 }
 
-/* A new decider hears what the bridge knows, and of the watchdog that the guardian holds. */
+/* A new decider hears what the bridge knows, and of the watchdog that the supervisor holds. */
 void fencing_start(struct world *w, struct node *n)
 {
 	n->history.poison_at = 0;
@@ -174,7 +175,7 @@ static void fence(struct world *w, struct node *n, uint32_t place)
 
 	TRACE(w, "node %u: fenced for node %u", t->id, n->id);
 	w->cover[COVER_EVICTED]++;
-	w->cover[COVER_FENCE_LATE] += w->now > n->fence.order_at[place] + w->x_ms * MS;
+	w->cover[COVER_FENCE_LATE] += w->now > n->fence.order_at[place] + w->takeover_ms * MS;
 	t->fence.incarnation = o->incarnation;
 	t->fence.at = w->now;
 	t->fence.by = n->index;

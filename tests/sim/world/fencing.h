@@ -51,7 +51,7 @@ void fencing_event(struct world *w, const struct ev *e);
 /* watchdog.c */
 void watchdog_tell(struct world *w, struct node *n);
 void watchdog_alive(struct world *w, struct node *n); /* after each step of the core */
-/* The guardian, which fed the watchdog, does not run any more. */
+/* The supervisor, which fed the watchdog, does not run any more. */
 void watchdog_unfed(struct world *w, struct node *n);
 /* clean: the daemon has left cleanly; otherwise its watchdog goes on running. */
 void watchdog_daemon_gone(struct node *n, bool clean);

@@ -57,7 +57,7 @@ static bool passes(struct world *w, struct worker *k, const struct request *r, u
 	if (worker_path(w, k) == PATH_ERROR)
 		news_at(w, k, at, NEWS_BROKEN);
 	if (!w->story && rng_chance(&w->rng, 3000))
-		witness_send(w, r, at + rng_below(&w->rng, 2 * w->x_ms * MS));
+		witness_send(w, r, at + rng_below(&w->rng, 2 * w->takeover_ms * MS));
 	return false;
 }
 

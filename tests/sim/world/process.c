@@ -34,26 +34,26 @@ static uint64_t restart_delay(struct world *w)
 	return w->story ? 10 * MS : rng_range(&w->rng, 2 * MS, 30 * MS);
 }
 
-static void guardian_look(struct world *w, struct node *n)
+static void supervisor_look(struct world *w, struct node *n)
 {
 	static const enum ev_kind start[] = { EV_DECIDER_START, EV_VOTER_START, EV_WORKER_START,
 					      EV_SERVICE_START };
 
-	if (!proc_runs(n, PROC_GUARDIAN))
+	if (!proc_runs(n, PROC_SUPERVISOR))
 		return;
 	for (uint32_t p = PROC_DECIDER; p <= PROC_SERVICE; p++)
 		if (!n->proc[p].alive)
 			queue_push(w, w->now + restart_delay(w), start[p], n->index,
-				   n->proc[PROC_GUARDIAN].epoch, 0);
+				   n->proc[PROC_SUPERVISOR].epoch, 0);
 	for (uint32_t s = 1; s < w->stores; s++)
 		if (!n->proc[proc_worker(s)].alive)
 			queue_push(w, w->now + restart_delay(w), EV_WORKER_START, n->index,
-				   n->proc[PROC_GUARDIAN].epoch, s);
+				   n->proc[PROC_SUPERVISOR].epoch, s);
 }
 
 void proc_worker_died(struct world *w, struct node *n)
 {
-	guardian_look(w, n);
+	supervisor_look(w, n);
 }
 
 static void end_process(struct world *w, struct node *n, enum proc_id p)
@@ -92,13 +92,13 @@ void proc_kill(struct world *w, struct node *n, enum proc_id p)
 	if (p == PROC_DECIDER)
 		combined_killed(w, n, false);
 	end_process(w, n, p);
-	if (p == PROC_GUARDIAN) {
-		w->cover[COVER_GUARDIAN_DIED]++;
+	if (p == PROC_SUPERVISOR) {
+		w->cover[COVER_SUPERVISOR_DIED]++;
 		watchdog_unfed(w, n);
 		watchdog_daemon_gone(n, false);
 		queue_push(w, w->now + latency_ipc(w), EV_VOTER_ORPHAN, n->index, 0, 0);
 	} else {
-		guardian_look(w, n);
+		supervisor_look(w, n);
 	}
 }
 
@@ -108,15 +108,15 @@ void proc_kill_all(struct world *w, struct node *n)
 	combined_killed(w, n, true);
 	watchdog_unfed(w, n);
 	watchdog_daemon_gone(n, false);
-	end_process(w, n, PROC_GUARDIAN);
+	end_process(w, n, PROC_SUPERVISOR);
 	for (uint32_t p = 0; p < procs(w); p++)
 		end_process(w, n, (enum proc_id)p);
 }
 
-/* The guardian has ended. All processes notice that and end. The voter polls "no" first. */
+/* The supervisor has ended. All processes notice that and end. The voter polls "no" first. */
 static void orphaned(struct world *w, struct node *n)
 {
-	if (n->proc[PROC_GUARDIAN].alive)
+	if (n->proc[PROC_SUPERVISOR].alive)
 		return;
 	if (proc_runs(n, PROC_DECIDER))
 		end_process(w, n, PROC_DECIDER);
@@ -132,7 +132,7 @@ static void orphaned(struct world *w, struct node *n)
 
 void proc_left(struct world *w, struct node *n)
 {
-	end_process(w, n, PROC_GUARDIAN);
+	end_process(w, n, PROC_SUPERVISOR);
 	w->cover[COVER_LEFT_ARMED] += n->dog.armed && !arb_unwatched(n->decider.arb);
 	watchdog_daemon_gone(n, n->dog.held && arb_unwatched(n->decider.arb));
 	n->voter.left = true;
@@ -143,7 +143,7 @@ void proc_left(struct world *w, struct node *n)
 
 static void worker_start(struct world *w, struct worker *k)
 {
-	if (k->proc->alive || !proc_runs(k->node, PROC_GUARDIAN))
+	if (k->proc->alive || !proc_runs(k->node, PROC_SUPERVISOR))
 		return;
 	k->proc->alive = true;
 	k->proc->stopped = false;
@@ -164,7 +164,7 @@ static bool worker_hangs(const struct world *w, const struct node *n)
 
 void proc_start_daemon(struct world *w, struct node *n)
 {
-	if (!n->power || n->absent || n->proc[PROC_GUARDIAN].alive)
+	if (!n->power || n->absent || n->proc[PROC_SUPERVISOR].alive)
 		return;
 	/* Nothing starts in a node that stands still. */
 	if (n->vq.frozen) {
@@ -195,10 +195,10 @@ void proc_start_daemon(struct world *w, struct node *n)
 		link_daemon(k);
 	}
 	n->decider.kept_count = 0;
-	n->proc[PROC_GUARDIAN].alive = true;
-	n->proc[PROC_GUARDIAN].stopped = false;
-	n->proc[PROC_GUARDIAN].epoch++;
-	guardian_look(w, n);
+	n->proc[PROC_SUPERVISOR].alive = true;
+	n->proc[PROC_SUPERVISOR].stopped = false;
+	n->proc[PROC_SUPERVISOR].epoch++;
+	supervisor_look(w, n);
 }
 
 void proc_leave(struct world *w, struct node *n)
@@ -217,7 +217,7 @@ void proc_stop(struct world *w, struct node *n, enum proc_id p, uint64_t for_us)
 	n->proc[p].stopped = true;
 	if (for_us == NEVER)
 		return; /* until the whole node is thawed */
-	if (p == PROC_GUARDIAN)
+	if (p == PROC_SUPERVISOR)
 		watchdog_unfed(w, n);
 	w->cover[COVER_PROC_STOPPED]++;
 	TRACE(w, "node %u: %s stopped for %llu ms", n->id, proc_name[p],
@@ -239,10 +239,10 @@ void proc_cont(struct world *w, struct node *n, enum proc_id p)
 		return;
 	TRACE(w, "node %u: %s continues", n->id, proc_name[p]);
 	n->proc[p].stopped = false;
-	if (!n->proc[PROC_GUARDIAN].alive) {
+	if (!n->proc[PROC_SUPERVISOR].alive) {
 		queue_push(w, w->now + latency_ipc(w), EV_VOTER_ORPHAN, n->index, 0, 0);
-	} else if (p == PROC_GUARDIAN) {
-		guardian_look(w, n);
+	} else if (p == PROC_SUPERVISOR) {
+		supervisor_look(w, n);
 	}
 	if (p == PROC_DECIDER)
 		decider_continue(w, n);
@@ -358,7 +358,7 @@ static void path_ok(struct world *w, struct worker *k)
 void proc_event(struct world *w, const struct ev *e)
 {
 	struct node *n = &w->node[e->node];
-	bool guarded = n->power && e->epoch == n->proc[PROC_GUARDIAN].epoch;
+	bool guarded = n->power && e->epoch == n->proc[PROC_SUPERVISOR].epoch;
 
 	switch ((enum ev_kind)e->kind) {
 	case EV_DECIDER_TIMER:
@@ -387,7 +387,7 @@ void proc_event(struct world *w, const struct ev *e)
 			worker_start(w, &n->worker[e->arg]);
 		break;
 	case EV_SERVICE_START:
-		if (guarded && proc_runs(n, PROC_GUARDIAN) && !n->proc[PROC_SERVICE].alive) {
+		if (guarded && proc_runs(n, PROC_SUPERVISOR) && !n->proc[PROC_SERVICE].alive) {
 			n->proc[PROC_SERVICE].alive = true;
 			decider_flush_hello(w, n);
 		}

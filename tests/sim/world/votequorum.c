@@ -94,7 +94,7 @@ static void arm_us(struct world *w, struct node *n, uint64_t us)
 
 static void arm(struct world *w, struct node *n, uint32_t ms)
 {
-	n->vq.armed_d_ms = n->conf.timeout_ms + n->conf.sync_timeout_ms;
+	n->vq.armed_counted_ms = n->conf.timeout_ms + n->conf.sync_timeout_ms;
 	arm_us(w, n, clock_span_us(n, ms));
 }
 

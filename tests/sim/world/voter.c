@@ -381,7 +381,7 @@ static void voter_connect(struct world *w, struct node *n)
 
 void voter_start(struct world *w, struct node *n)
 {
-	if (n->proc[PROC_VOTER].alive || !proc_runs(n, PROC_GUARDIAN))
+	if (n->proc[PROC_VOTER].alive || !proc_runs(n, PROC_SUPERVISOR))
 		return;
 	n->proc[PROC_VOTER].alive = true;
 	n->proc[PROC_VOTER].stopped = false;

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim: the watchdog that each guardian feeds. */
+/* sim: the watchdog that each supervisor feeds. */
 #include <string.h>
 
 #include "model/timing.h"
 #include "tests/sim/world/world.h"
 
-/* The watchdog that the guardian holds, with the times that the node has now. */
+/* The watchdog that the supervisor holds, with the times that the node has now. */
 void watchdog_tell(struct world *w, struct node *n)
 {
 	struct policy p = config_policy(w, n);
@@ -17,12 +17,12 @@ void watchdog_tell(struct world *w, struct node *n)
 	decider_post(w, n, &e, CHANNEL_NEWS);
 }
 
-/* The guardian feeds the watchdog until the hold of the last round has passed. */
+/* The supervisor feeds the watchdog until the hold of the last round has passed. */
 void watchdog_alive(struct world *w, struct node *n)
 {
 	uint64_t until_ms = arb_alive_until_ms(n->decider.arb);
 
-	if (w->evict.dog_ms == 0 || !proc_runs(n, PROC_GUARDIAN) || w->plan.calm)
+	if (w->evict.dog_ms == 0 || !proc_runs(n, PROC_SUPERVISOR) || w->plan.calm)
 		return;
 	if (clock_local_ms(w, n) >= until_ms) {
 		watchdog_unfed(w, n);

@@ -73,7 +73,7 @@ struct world {
 	bool plain; /* neither decisions ahead nor long holds */
 	bool wait_for_all;
 	bool slower;	      /* some nodes have longer times */
-	uint64_t x_ms;	      /* the longest takeover time of any node */
+	uint64_t takeover_ms; /* the longest takeover time of any node */
 	uint32_t interval_ms; /* and the longest interval */
 	uint32_t timing;      /* of a story */
 	uint64_t unlisted;    /* not in the node list as it shall be, by node index */
