@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/util.h"
 #include "crm-snippets/crm.h"
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/runner.h"
@@ -58,7 +59,7 @@ static const struct rule {
 	{ "drbd-fence", SEVERITY_WARNING, "DRBD forbids the promotion on other nodes",
 	  drbd_fence_judge },
 };
-enum { CHECK_RULES = sizeof(check_rules) / sizeof(check_rules[0]) };
+enum { CHECK_RULES = ARRAY_SIZE(check_rules) };
 
 /* in: words, ended by NULL; none stands for all. */
 static bool is_wanted(const char *id, char *const *words)

@@ -8,6 +8,7 @@
 
 #include <crm/common/results.h>
 
+#include "base/util.h"
 #include "crm-snippets/runner.h"
 #include "crm-snippets/schema.h"
 #include "crm-snippets/scratch.h"
@@ -122,7 +123,7 @@ static void judge_names(const struct facts *f)
 	static const char rule[] = "a name must not begin with \"-\" or have control characters";
 
 	for (xmlNode *x = f->configuration; x != NULL; x = facts_next(f->configuration, x)) {
-		for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+		for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
 			const char *name = facts_attribute(x, keys[i]);
 
 			if (name != NULL && !text_is_usable(name))

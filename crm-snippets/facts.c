@@ -8,6 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/util.h"
 #include "crm-snippets/scores.h"
 #include "crm-snippets/text.h"
 #include "crm-snippets/trial.h"
@@ -171,7 +172,7 @@ static bool has_own_id(const xmlNode *x)
 {
 	static const char *const others[] = { "resource_ref", "obj_ref", "node" };
 
-	for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(others); i++)
 		if (facts_is_named(x, others[i]))
 			return false;
 	return facts_xml_id(x) != NULL;

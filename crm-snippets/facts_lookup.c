@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/util.h"
 #include "crm-snippets/facts.h"
 
 void facts_list_add(struct fact_list *list, xmlNode *xml)
@@ -235,7 +236,7 @@ bool facts_is_agent(const struct facts *f, const xmlNode *rsc, const char *agent
 		return false;
 	if (facts_attribute(rsc, "type") == NULL)
 		rsc = template_of(f, rsc);
-	for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]) && *agent != 0; i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(parts) && *agent != 0; i++) {
 		const char *part = facts_attribute(rsc, parts[i]);
 		size_t n = strcspn(agent, ":");
 

@@ -6,6 +6,7 @@
 
 #include <crm/common/results.h>
 
+#include "base/util.h"
 #include "crm-snippets/failback.h"
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/runner.h"
@@ -69,7 +70,7 @@ static bool is_step(const char *op)
 	static const char *const steps[] = { "start",  "stop",	     "promote",
 					     "demote", "migrate_to", "migrate_from" };
 
-	for (size_t i = 0; i < sizeof(steps) / sizeof(steps[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(steps); i++)
 		if (op != NULL && strcmp(op, steps[i]) == 0)
 			return true;
 	return false;

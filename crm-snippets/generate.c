@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/util.h"
 #include "crm-snippets/apply.h"
 #include "crm-snippets/crm.h"
 #include "crm-snippets/plan.h"
@@ -100,7 +101,7 @@ static void judge_for_crm(const struct plan *p)
 		const struct plan_change *c = &p->change[i];
 		const char *const names[] = { c->id, c->node, c->rsc != NULL ? c->rsc : p->rsc };
 
-		for (size_t k = 0; k < sizeof(names) / sizeof(names[0]); k++)
+		for (size_t k = 0; k < ARRAY_SIZE(names); k++)
 			if (names[k] != NULL && !text_is_for_crm(names[k]))
 				crm_end(COMMAND_FAILED,
 					"crm does not take the name %s: use --format=pcs, "

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/util.h"
 #include "crm-snippets/crm.h"
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/schema.h"
@@ -287,7 +288,7 @@ static const char *search(struct facts *f, struct plan *p, const struct wish *w)
 	const char *service = facts_xml_id(facts_outermost(facts_resource(f, p->rsc)));
 	const char *why = NULL;
 
-	for (size_t i = 0; i < sizeof(sticky) / sizeof(sticky[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(sticky); i++) {
 		const char *harm;
 
 		change(f, p, w, values[i]);

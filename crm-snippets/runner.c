@@ -16,6 +16,7 @@
 
 #include <crm/common/results.h>
 
+#include "base/util.h"
 #include "crm-snippets/crm.h"
 #include "crm-snippets/text.h"
 
@@ -57,13 +58,13 @@ void runner_catch(void)
 {
 	struct sigaction ours = { .sa_handler = on_signal }, was;
 
-	for (size_t i = 0; i < sizeof(runner_caught) / sizeof(runner_caught[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(runner_caught); i++) {
 		(void)sigaction(runner_caught[i], NULL, &was);
 		if (was.sa_handler != SIG_IGN) /* nohup */
 			(void)sigaction(runner_caught[i], &ours, NULL);
 	}
 	ours.sa_handler = SIG_IGN;
-	for (size_t i = 0; i < sizeof(runner_ignored) / sizeof(runner_ignored[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(runner_ignored); i++)
 		(void)sigaction(runner_ignored[i], &ours, NULL);
 	runner_catches = true;
 }
@@ -164,7 +165,7 @@ static void take_attributes(posix_spawnattr_t *attributes)
 		abort();
 	(void)sigemptyset(&usual);
 	(void)posix_spawnattr_setsigmask(attributes, &usual);
-	for (size_t i = 0; i < sizeof(runner_ignored) / sizeof(runner_ignored[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(runner_ignored); i++)
 		(void)sigaddset(&usual, runner_ignored[i]);
 	(void)posix_spawnattr_setsigdefault(attributes, &usual);
 	(void)posix_spawnattr_setpgroup(attributes, 0);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/util.h"
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/simulate.h"
 #include "crm-snippets/text.h"
@@ -43,7 +44,7 @@ static bool is_passing(const xmlNode *pair)
 					     "container" };
 	const char *name = facts_is_named(pair, "nvpair") ? facts_attribute(pair, "name") : NULL;
 
-	for (size_t i = 0; name != NULL && i < sizeof(names) / sizeof(names[0]); i++)
+	for (size_t i = 0; name != NULL && i < ARRAY_SIZE(names); i++)
 		if (strcmp(name, names[i]) == 0)
 			return true;
 	return name != NULL &&

@@ -7,6 +7,7 @@
 #include <sys/times.h>
 #include <unistd.h>
 
+#include "base/util.h"
 #include "crm-snippets/text.h"
 
 static bool is_interruption(const char *action)
@@ -14,7 +15,7 @@ static bool is_interruption(const char *action)
 	static const char *const all[] = { "move",    "stop",	"restart",
 					   "recover", "demote", "re-promote" };
 
-	for (size_t i = 0; action != NULL && i < sizeof(all) / sizeof(all[0]); i++)
+	for (size_t i = 0; action != NULL && i < ARRAY_SIZE(all); i++)
 		if (strcmp(action, all[i]) == 0)
 			return true;
 	return false;
@@ -77,7 +78,7 @@ static void change_state(xmlNode *state, bool up)
 
 	while (state->children != NULL)
 		facts_remove(state->children);
-	for (size_t i = 0; i < sizeof(states) / sizeof(states[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(states); i++)
 		facts_set(state, states[i][0], states[i][up ? 2 : 1]);
 }
 

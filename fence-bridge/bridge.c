@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/mutant.h"
+#include "base/util.h"
 
 const struct facts_node *facts_find(const struct facts *f, const char *name)
 {
@@ -474,29 +475,23 @@ struct bridge_action bridge_next(struct bridge *b, uint64_t now_ms)
 	return a;
 }
 
-static uint64_t bridge_lesser(uint64_t a, uint64_t b)
-{
-	return a < b ? a : b;
-}
-
 uint64_t bridge_deadline_ms(const struct bridge *b)
 {
 	uint64_t least = b->look_at_all && b->fencer && b->feed ? b->look_ms : UINT64_MAX;
 
-	least = bridge_lesser(least, underway_deadline_ms(&b->underway, bridge_answer_ms(b)));
+	least = min_u64(least, underway_deadline_ms(&b->underway, bridge_answer_ms(b)));
 	for (uint32_t i = 0; i < BRIDGE_ENTRIES; i++) {
 		const struct bridge_entry *e = &b->entry[i];
 
 		switch (e->phase) {
 		case BRIDGE_WAITING:
-			least = bridge_lesser(least,
-					      bridge_lesser(e->next_ms, e->order.deadline_ms));
+			least = min_u64(least, min_u64(e->next_ms, e->order.deadline_ms));
 			break;
 		case BRIDGE_LOOKING:
-			least = bridge_lesser(least, e->token == 0 ? 0 : e->order.deadline_ms);
+			least = min_u64(least, e->token == 0 ? 0 : e->order.deadline_ms);
 			break;
 		case BRIDGE_ASKED:
-			least = bridge_lesser(least, e->phase_ms + bridge_answer_ms(b));
+			least = min_u64(least, e->phase_ms + bridge_answer_ms(b));
 			break;
 		case BRIDGE_FREE:
 		case BRIDGE_DONE:

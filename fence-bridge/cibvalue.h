@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include "base/util.h"
 
 enum { CIBVALUE_INFINITY = 1000000 }; /* a score, Pacemaker's */
 
@@ -80,7 +81,7 @@ static inline long long cibvalue_ms(const char *text)
 	unit += strspn(unit, blanks);
 	if (unit[0] == 0)
 		unit = "s";
-	for (size_t i = 0; i < sizeof(units) / sizeof(units[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(units); i++)
 		if (strncasecmp(unit, units[i].name, strlen(units[i].name)) == 0)
 			return (count < LLONG_MAX / units[i].us ? count * units[i].us : LLONG_MAX) /
 			       1000;

@@ -9,6 +9,7 @@
 #include <crm/common/results.h>
 #include <crm/stonith-ng.h>
 
+#include "base/util.h"
 #include "fence-bridge/now.h"
 
 enum {
@@ -103,7 +104,7 @@ enum rc fencer_connect(const struct fencer_handlers *h)
 		return RC_AGAIN;
 	if (fencer_api->cmds->connect(fencer_api, "qarb-fence-bridge", NULL) != pcmk_ok)
 		goto out;
-	for (size_t i = 0; i < sizeof(wanted) / sizeof(wanted[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(wanted); i++)
 		if (fencer_api->cmds->register_notification(fencer_api, wanted[i].event,
 							    wanted[i].callback) != pcmk_ok)
 			goto out;

@@ -17,6 +17,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/util.h"
 #include "witness/options.h"
 
 enum {
@@ -125,7 +126,7 @@ static bool find_plugin(char path[PATH_MAX])
 		return false;
 	self[n] = 0;
 	*(strrchr(self, '/') + 1) = 0;
-	for (size_t i = 0; i < sizeof(places) / sizeof(places[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(places); i++) {
 		(void)snprintf(path, PATH_MAX, "%s%snbdkit-qarb-plugin.so", self, places[i]);
 		if (access(path, R_OK) == 0)
 			return true;

@@ -3,6 +3,7 @@
  * one part has quorum and fences, so the delay only makes each failover longer. */
 #include <string.h>
 
+#include "base/util.h"
 #include "crm-snippets/rules/rules.h"
 
 /* in: value, a time in any of Pacemaker's forms, or a list of NODE:TIME. */
@@ -27,7 +28,7 @@ void device_delay_judge(struct facts *f, struct findings *out)
 	for (size_t i = 0; i < f->primitive.count && f->model != NULL; i++) {
 		const xmlNode *device = f->primitive.node[i];
 
-		for (size_t k = 0; k < sizeof(names) / sizeof(names[0]); k++) {
+		for (size_t k = 0; k < ARRAY_SIZE(names); k++) {
 			const char *id;
 			const char *value = facts_nvpair(f, device, "instance_attributes", names[k],
 							 &id);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/util.h"
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/scores.h"
 #include "crm-snippets/text.h"
@@ -99,7 +100,7 @@ static void find_remedy(const struct facts *f, struct failback_case *c)
 	c->everywhere = !helps(f, c, "INFINITY");
 	if (c->everywhere && !helps(f, c, "INFINITY"))
 		return;
-	for (size_t i = 0; i < sizeof(values) / sizeof(values[0]) && c->stickiness == NULL; i++)
+	for (size_t i = 0; i < ARRAY_SIZE(values) && c->stickiness == NULL; i++)
 		if (helps(f, c, values[i]))
 			c->stickiness = values[i];
 }

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "base/util.h"
 #include "fence-bridge/agent/options.h"
 
 #include <stdio.h>
@@ -47,7 +48,7 @@ static bool options_true(const char *value)
 {
 	static const char *const words[] = { "1", "yes", "on", "true" };
 
-	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(words); i++)
 		if (strcasecmp(value, words[i]) == 0)
 			return true;
 	return false;

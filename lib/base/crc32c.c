@@ -3,6 +3,7 @@
 
 #include "base/bytes.h"
 #include "base/crc32c_table.h"
+#include "base/util.h"
 
 /* Eight bytes at a step: the sum is linear, so each byte's share is looked up on its own and the
  * shares are added. */
@@ -33,7 +34,7 @@ static const uint32_t factor_of[13] = {
 	0xb8fdb1e7, 0x88e56f72, 0x74c360a4, 0xe4172b16, 0x0d65762a, 0x35d73a62,
 };
 
-enum { FACTORS = sizeof(factor_of) / sizeof(factor_of[0]) };
+enum { FACTORS = ARRAY_SIZE(factor_of) };
 
 /* returns: a b modulo the polynomial; bit 31 stands for x^0. */
 static uint32_t multiply(uint32_t a, uint32_t b)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/number.h"
+#include "base/util.h"
 #include "model/timing.h"
 #include "config/config_check.h"
 
@@ -418,7 +419,7 @@ static uint64_t config_hash_settings(uint64_t hash, const struct config *c)
 		{ "min_score", c->heuristics.min_score, 0 },
 	};
 
-	for (size_t i = 0; i < sizeof(settings) / sizeof(settings[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(settings); i++) {
 		if (settings[i].value == settings[i].fallback)
 			continue;
 		hash = config_hash_bytes(hash, settings[i].key, strlen(settings[i].key) + 1);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/util.h"
 #include "model/timing.h"
 #include "wire/witnessaddr.h"
 
@@ -54,7 +55,7 @@ bool config_key_known(const char *key)
 
 const char *config_known_key(size_t index)
 {
-	return index < sizeof(config_known) / sizeof(config_known[0]) ? config_known[index] : NULL;
+	return index < ARRAY_SIZE(config_known) ? config_known[index] : NULL;
 }
 
 /* Is this a key of an arbiter, or of a check, where only their names may stand? Only the first such
@@ -237,8 +238,7 @@ void config_check_votequorum(struct config_parser *p)
 			       QUORUM "wait_for_all = %s: allowed is a whole number, 0 for off and "
 				      "1 for on: corosync does not start with another",
 			       wait);
-	for (size_t i = 0; i < sizeof(config_without_device) / sizeof(config_without_device[0]);
-	     i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(config_without_device); i++) {
 		const char *value = config_find(p->items, config_without_device[i].key);
 
 		if (!config_is_off(value))

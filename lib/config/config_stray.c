@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/util.h"
 #include "config/config_check.h"
 
 #define DEVICE "quorum.device."
@@ -15,11 +16,6 @@ enum { STRAY_WORD_MAX = 32, STRAY_DISTANCE_MAX = 2 };
 static const char *const stray_device[] = {
 	"model", "votes", "timeout", "sync_timeout", "master_wins",
 };
-
-static uint32_t least(uint32_t a, uint32_t b)
-{
-	return a < b ? a : b;
-}
 
 /* returns: how many letters must be changed, added or left out; more than STRAY_DISTANCE_MAX for
  * long words. */
@@ -43,7 +39,7 @@ static uint32_t stray_distance(const char *a, const char *b)
 			uint32_t change = corner + (same ? 0 : 1);
 
 			corner = row[k];
-			row[k] = least(change, least(row[k], row[k - 1]) + 1);
+			row[k] = min_u32(change, min_u32(row[k], row[k - 1]) + 1);
 		}
 	}
 	return row[lb];
@@ -55,7 +51,7 @@ static const char *stray_meant(const char *word)
 	const char *best = NULL;
 	uint32_t nearest = STRAY_DISTANCE_MAX + 1;
 
-	for (size_t i = 0; i < sizeof(stray_device) / sizeof(stray_device[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(stray_device); i++) {
 		uint32_t n = stray_distance(word, stray_device[i]);
 
 		if (n < nearest) {
@@ -68,7 +64,7 @@ static const char *stray_meant(const char *word)
 
 static bool is_known(const char *word)
 {
-	for (size_t i = 0; i < sizeof(stray_device) / sizeof(stray_device[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(stray_device); i++)
 		if (strcmp(word, stray_device[i]) == 0)
 			return true;
 	return false;

@@ -59,7 +59,7 @@ static void carry_cast(struct step *st)
 		return; /* as disk init wrote it: no vote of ours was ever based on this slot */
 	a->vote.counting = true;
 	a->vote.counting_life = a->host_life;
-	a->vote.restart_hold_ms = later(a->start_ms + a->policy.hold_ms, vote_left_ms(a));
+	a->vote.restart_hold_ms = max_u64(a->start_ms + a->policy.hold_ms, vote_left_ms(a));
 	step_note(st, NOTE_HOLD_CARRIED,
 		  a->vote.restart_hold_ms > st->now_ms ? a->vote.restart_hold_ms - st->now_ms : 0,
 		  0);
@@ -159,7 +159,7 @@ static bool watch(struct step *st, struct arbiter *s, const struct event_io *io,
 
 	if (s->watched_since_ms == 0 ||
 	    (!same && shown->node_id != a->node_id && RULE(a_former_owner_is_waited_for))) {
-		s->watched_since_ms = later(st->now_ms, 1);
+		s->watched_since_ms = max_u64(st->now_ms, 1);
 		s->watched_ms = 0;
 		s->watched_incarnation = shown->incarnation;
 		s->watched_sequence = shown->sequence;
@@ -224,7 +224,7 @@ static uint32_t ready_arbiters(const struct step *st, uint64_t *looked_ms)
 		    st->now_ms - s->watched_ms > 2 * (uint64_t)a->policy.interval_ms)
 			continue;
 		set |= 1U << i;
-		*looked_ms = earlier(*looked_ms, s->looked_ms);
+		*looked_ms = min_u64(*looked_ms, s->looked_ms);
 	}
 	return set;
 }
@@ -246,7 +246,7 @@ static bool map_is_known(const struct arb *a, uint32_t ready, uint64_t *looked_m
 		if (s->phase != DISK_ADOPTING || s->verified == 0 || !arbiter_in_set(a, s))
 			continue;
 		read |= 1U << i;
-		*looked_ms = earlier(*looked_ms, s->looked_ms);
+		*looked_ms = min_u64(*looked_ms, s->looked_ms);
 	}
 	return round_all_shown(a, read, used);
 }
@@ -409,7 +409,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	}
 	register_learn(a, io, scan);
 	register_scan_round(a, io, used);
-	a->round.claim_seen = later(a->round.claim_seen, r->slot.order.claim);
+	a->round.claim_seen = max_u64(a->round.claim_seen, r->slot.order.claim);
 	newest = round_shows(a, io, a->own_slot);
 	if (not_given_yet(a, io, newest)) {
 		round_remember(a, io, used, st->now_ms);
@@ -428,7 +428,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		arbiter_note_unverified(st, s, io, used & ~s->verified);
 	else
 		s->read_faulty = false;
-	s->watched_ms = later(st->now_ms, 1);
+	s->watched_ms = max_u64(st->now_ms, 1);
 	adopt_if_enough(st, io, newest);
 	round_remember(a, io, used, st->now_ms);
 }

@@ -92,7 +92,7 @@ static bool others_stopped(const struct step *st, uint64_t set)
 		if (a->scan.start_ms >= stopped_ms)
 			continue;
 		if (st->now_ms < stopped_ms)
-			a->round.due_ms = earlier(a->round.due_ms, stopped_ms);
+			a->round.due_ms = min_u64(a->round.due_ms, stopped_ms);
 		return false;
 	}
 	return true;

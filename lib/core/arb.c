@@ -3,16 +3,6 @@
 
 #include "core/core.h"
 
-uint64_t earlier(uint64_t a, uint64_t b)
-{
-	return a < b ? a : b;
-}
-
-uint64_t later(uint64_t a, uint64_t b)
-{
-	return a > b ? a : b;
-}
-
 /* Notes are dropped first: the last places of a batch are kept for real actions. */
 enum { ACTIONS_KEPT = 32 };
 
@@ -112,7 +102,7 @@ static uint32_t own_weight(const struct arb *a)
 {
 	uint64_t found = a->policy.workload_auto ? a->evictor.facts.weight : 0;
 
-	return (uint32_t)earlier(a->weight + found, UINT32_MAX);
+	return (uint32_t)min_u64(a->weight + found, UINT32_MAX);
 }
 
 bool step_own_state(struct arb *a)
@@ -279,7 +269,7 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 
 	/* Events come from several sources. If their time goes back, the clock stands
 	 * still instead. */
-	st.now_ms = later(st.now_ms, a->last_ms);
+	st.now_ms = max_u64(st.now_ms, a->last_ms);
 	/* Section 5: if the loop slept for longer than two intervals, a full round must complete
 	 * before a hold is extended or voting begins. */
 	if (a->configured && st.now_ms - a->last_ms > 2 * (uint64_t)a->policy.interval_ms)
@@ -314,6 +304,6 @@ uint64_t arb_deadline_ms(const struct arb *a)
 	if (!a->configured)
 		return UINT64_MAX;
 	/* If the loop slept for more than two intervals, every wake-up would look like a stop. */
-	return earlier(earlier(a->last_ms + a->policy.interval_ms, round_deadline_ms(a)),
-		       earlier(vote_deadline(a), hello_deadline_ms(a)));
+	return min_u64(min_u64(a->last_ms + a->policy.interval_ms, round_deadline_ms(a)),
+		       min_u64(vote_deadline(a), hello_deadline_ms(a)));
 }

@@ -18,7 +18,7 @@ bool arbiter_lost(const struct step *st, uint32_t index)
 {
 	const struct arb *a = st->a;
 	const struct arbiter *s = &a->arbiter[index];
-	uint64_t since_ms = later(arbiter_last_ms(s), later(s->answered_ms, a->start_ms));
+	uint64_t since_ms = max_u64(arbiter_last_ms(s), max_u64(s->answered_ms, a->start_ms));
 
 	return !(a->round.open && (a->round.visited & 1U << index) != 0) &&
 	       st->now_ms >= since_ms + a->policy.hold_ms;
@@ -99,7 +99,7 @@ void arbiter_open(struct step *st, struct arbiter *s, const struct disk_facts *f
 		/* The same disk is back: this process still holds its full state. */
 		s->phase = DISK_BEATING;
 		s->io = VISIT_IDLE;
-		s->due_ms = later(st->now_ms, s->late_until_ms);
+		s->due_ms = max_u64(st->now_ms, s->late_until_ms);
 		round_reopened(st, s);
 	} else {
 		if (!a->round.ready && a->set.count == 0) {

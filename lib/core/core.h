@@ -40,6 +40,7 @@
 
 #include "base/check.h"
 #include "base/mutant.h"
+#include "base/util.h"
 #include "core/arb.h"
 #include "model/timing.h"
 
@@ -63,8 +64,6 @@ void step_note(struct step *st, enum note_id id, uint64_t a, uint64_t b);
 void step_note4(struct step *st, enum note_id id, const uint64_t v[4]);
 /* Put the state of this node into its next block.  returns: whether that has changed the block. */
 bool step_own_state(struct arb *a);
-uint64_t earlier(uint64_t a, uint64_t b);
-uint64_t later(uint64_t a, uint64_t b);
 
 /* --- invariants.c */
 void invariants_check(const struct step *st);

@@ -36,7 +36,7 @@ uint32_t cover_lacking_ms(const struct arb *a)
 bool cover_doubts(const struct step *st, const struct event_poll *p)
 {
 	const struct arb *a = st->a;
-	uint64_t yes_ms = later(a->vote.yes_ended_ms, a->start_ms);
+	uint64_t yes_ms = max_u64(a->vote.yes_ended_ms, a->start_ms);
 
 	return p->turning_on && RULE(an_unconfirmed_yes_may_return) &&
 	       st->now_ms < yes_ms + times_counted_ms(a) + queued_ms(a);

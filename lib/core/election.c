@@ -35,7 +35,7 @@ static uint64_t silence_ms(const struct step *st)
 	const struct arb *a = st->a;
 	const struct policy *p = &a->policy;
 
-	return later(p->dead_ms / 2, 3 * ((uint64_t)liveness_beat_ms_max(st) + p->interval_ms));
+	return max_u64(p->dead_ms / 2, 3 * ((uint64_t)liveness_beat_ms_max(st) + p->interval_ms));
 }
 
 static bool led(const struct step *st)
@@ -57,8 +57,8 @@ static void wake(struct step *st)
 	struct arb *a = st->a;
 
 	if (!a->round.open)
-		a->round.due_ms = earlier(a->round.due_ms,
-					  later(a->leader.elect_at_ms, st->now_ms));
+		a->round.due_ms = min_u64(a->round.due_ms,
+					  max_u64(a->leader.elect_at_ms, st->now_ms));
 }
 
 void election_run(struct step *st)
@@ -79,7 +79,7 @@ void election_run(struct step *st)
 	}
 	/* The back-off was based on the slowest round. As that one fades, the back-off
 	 * becomes shorter. */
-	a->leader.elect_at_ms = earlier(a->leader.elect_at_ms, st->now_ms + back_off_ms(st));
+	a->leader.elect_at_ms = min_u64(a->leader.elect_at_ms, st->now_ms + back_off_ms(st));
 	if (st->now_ms >= a->leader.elect_at_ms) {
 		a->leader.elect_at_ms = 0;
 		register_lead(st);

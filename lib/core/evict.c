@@ -30,7 +30,7 @@ static void watch_defiance(struct step *st, uint8_t i)
 	const struct grant *g = &a->reg.accepted.grant;
 	uint64_t since_ms = !RULE(defiance_begins_after_the_return)
 				    ? a->reg.accept_ms
-				    : later(a->reg.accept_ms, p->back_ms);
+				    : max_u64(a->reg.accept_ms, p->back_ms);
 
 	/* A node that does not know the grant is not disobedient. Nor is a revoked node that
 	 * still shows its old cast: it may wait for its ring's decision while the counted time
@@ -153,7 +153,7 @@ static void order(struct step *st, const struct target *t, enum evict_why why)
 	if (e->sent)
 		let_go(st, e);
 	memset(e, 0, sizeof(*e));
-	v->last_id = later(v->last_id + 1, st->now_ms);
+	v->last_id = max_u64(v->last_id + 1, st->now_ms);
 	e->order.id = v->last_id;
 	e->order.node_id = t->node_id;
 	e->order.incarnation = t->incarnation;
@@ -444,16 +444,16 @@ void evict_fenced(struct step *st, const struct fencing_seen *f)
 	known->node_id = f->node_id;
 	switch (f->result) {
 	case FENCING_STARTED:
-		known->started_ms = later(known->started_ms, f->at_ms);
+		known->started_ms = max_u64(known->started_ms, f->at_ms);
 		return;
 	case FENCING_FAILED:
-		known->failed_ms = later(known->failed_ms, f->at_ms);
+		known->failed_ms = max_u64(known->failed_ms, f->at_ms);
 		return;
 	case FENCING_DONE:
 	case FENCING_RESULT_COUNT:
 		break;
 	}
-	known->done_ms = later(known->done_ms, f->at_ms);
+	known->done_ms = max_u64(known->done_ms, f->at_ms);
 	/* The order is fulfilled, whoever requested the fencing. */
 	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++) {
 		struct eviction *e = &v->eviction[i];

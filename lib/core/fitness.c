@@ -53,7 +53,7 @@ void fitness_run(struct step *st)
 	if (!outdone)
 		a->outdone_ms = 0;
 	else if (a->outdone_ms == 0)
-		a->outdone_ms = later(st->now_ms, 1);
+		a->outdone_ms = max_u64(st->now_ms, 1);
 	a->gives_way = outdone && ring_suffices(a);
 }
 
@@ -76,6 +76,6 @@ bool fitness_ring_outdone(const struct step *st, const struct choice *c,
 	if (!outdone)
 		a->leader.outdone_ms = 0;
 	else if (a->leader.outdone_ms == 0)
-		a->leader.outdone_ms = later(st->now_ms, 1);
+		a->leader.outdone_ms = max_u64(st->now_ms, 1);
 	return outdone && st->now_ms >= a->leader.outdone_ms + fitness_patience_ms(st->a);
 }

@@ -97,7 +97,7 @@ static uint64_t written_ms(const struct peer *p)
 {
 	return !RULE(late_news_is_old_news)
 		       ? p->first_end_ms
-		       : p->first_end_ms - earlier(p->unseen_ms, p->first_end_ms);
+		       : p->first_end_ms - min_u64(p->unseen_ms, p->first_end_ms);
 }
 
 /* A silent slot may only mean that the node lacks its arbiters. An earlier release does not say
@@ -125,13 +125,13 @@ static void survey_slot(const struct step *st, uint8_t i, struct target *t)
 	const struct policy *policy = &a->policy;
 	const struct peer *p = &a->peer[i];
 	uint64_t takeover_ms = peer_takeover_ms(st, i);
-	uint64_t need_ms = later(policy->evict_after_ms, takeover_ms);
+	uint64_t need_ms = max_u64(policy->evict_after_ms, takeover_ms);
 	uint64_t silent_ms = p->heard_ms;
 
 	/* A node that only pauses is a member until totem gives it up, and then Pacemaker fences
 	 * it. dead_ms covers the time between its last block and the start of the pause. */
 	if (RULE(totem_gives_up_first))
-		need_ms = later(need_ms, timing_detection_ms(policy) + policy->dead_ms);
+		need_ms = max_u64(need_ms, timing_detection_ms(policy) + policy->dead_ms);
 	survey_answers(st, p, need_ms, t);
 	t->matched = hello_matched(a, i);
 	t->last_ms = p->first_end_ms;
@@ -141,7 +141,7 @@ static void survey_slot(const struct step *st, uint8_t i, struct target *t)
 	/* A member may have restarted between two rings of the same nodes. Before its silence
 	 * counts, it gets the time to take over its slot, which may be its takeover time. */
 	if (written_ms(p) < a->view_ms && RULE(members_have_time_to_start))
-		silent_ms = later(silent_ms, a->view_ms + takeover_ms + policy->dead_ms);
+		silent_ms = max_u64(silent_ms, a->view_ms + takeover_ms + policy->dead_ms);
 	/* heard_ms leaves out the time in which this node did not read: that silence
 	 * proves nothing. */
 	if (st->now_ms >= silent_ms + need_ms) {
@@ -151,13 +151,13 @@ static void survey_slot(const struct step *st, uint8_t i, struct target *t)
 	if (p->alive && p->defy_incarnation == p->slot.incarnation &&
 	    p->slot.beats >= p->defy_beats + 2) {
 		t->defying = true;
-		t->due_ms = later(t->due_ms, p->first_end_ms);
+		t->due_ms = max_u64(t->due_ms, p->first_end_ms);
 	}
 	/* The other node may not have noticed yet that this one is no fitter. */
-	need_ms = later(policy->evict_after_ms, fitness_patience_ms(a));
+	need_ms = max_u64(policy->evict_after_ms, fitness_patience_ms(a));
 	if (p->unfit_since_ms != 0 && st->now_ms >= p->unfit_since_ms + need_ms) {
 		t->unfit = true;
-		t->due_ms = later(t->due_ms, p->unfit_since_ms + need_ms);
+		t->due_ms = max_u64(t->due_ms, p->unfit_since_ms + need_ms);
 	}
 }
 

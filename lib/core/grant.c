@@ -48,8 +48,8 @@ static uint64_t may_cast(const struct step *st, uint64_t set, uint64_t *wait_unt
 			continue;
 		left |= slot_bit(i);
 		if (a->peer[i].read)
-			*wait_until_ms = later(*wait_until_ms,
-					       a->peer[i].first_end_ms + peer_takeover_ms(st, i));
+			*wait_until_ms = max_u64(*wait_until_ms,
+						 a->peer[i].first_end_ms + peer_takeover_ms(st, i));
 	}
 	return left;
 }
@@ -225,7 +225,7 @@ static uint64_t sync_end_ms(const struct step *st, uint64_t since_ms)
 	const struct policy *p = &a->policy;
 	uint64_t settled_ms = a->view_ms + p->settle_ms;
 	uint64_t end_ms = a->view_ms + p->sync_timeout_ms - p->margin_ms - p->interval_ms;
-	uint64_t early_ms = later(settled_ms + p->interval_ms, end_ms) - p->interval_ms;
+	uint64_t early_ms = max_u64(settled_ms + p->interval_ms, end_ms) - p->interval_ms;
 
 	if (since_ms < early_ms && RULE(late_rings_have_an_interval))
 		return early_ms;
@@ -244,7 +244,7 @@ static bool hold_up(const struct step *st, uint8_t i)
 		return true;
 	if (st->now_ms >= end_ms)
 		return false;
-	a->round.due_ms = earlier(a->round.due_ms, end_ms);
+	a->round.due_ms = min_u64(a->round.due_ms, end_ms);
 	return true;
 }
 
@@ -269,7 +269,7 @@ static bool wait_until(const struct step *st, uint64_t end_ms)
 
 	if (st->now_ms >= end_ms)
 		return false;
-	a->round.due_ms = earlier(a->round.due_ms, end_ms);
+	a->round.due_ms = min_u64(a->round.due_ms, end_ms);
 	wait_for(a, WAIT_SETTLE, 0, end_ms);
 	return true;
 }
@@ -280,7 +280,7 @@ static bool settle_runs(const struct step *st, uint64_t since_ms)
 	const struct arb *a = st->a;
 	uint64_t end_ms = since_ms + a->policy.settle_ms;
 
-	return wait_until(st, earlier(end_ms, sync_end_ms(st, since_ms)));
+	return wait_until(st, min_u64(end_ms, sync_end_ms(st, since_ms)));
 }
 
 /* The nodes of the last granted set, and of the ring for which it was decided, without those of w.
@@ -324,7 +324,7 @@ static bool await_survivors(const struct step *st, const struct choice *c,
 		/* A death breaks the ring once more. It counts only once, because a daemon may
 		 * restart and die for ever. */
 		if (!of->alive && of->back_ms <= a->leader.unsettled_ms)
-			end_ms = later(end_ms, of->first_end_ms);
+			end_ms = max_u64(end_ms, of->first_end_ms);
 		if (!peer_available(a, i))
 			continue;
 		in = choice_find(c, &of->slot.view.ring, &of->slot.view.members);
@@ -350,7 +350,7 @@ static bool await_members(const struct step *st, const struct contender *w)
 	if (w->consistent || revoked_for(a, w) || !RULE(late_members_are_awaited))
 		return false;
 	for (uint8_t i = slot_first(w->set); i < NODES_MAX; i = slot_next(w->set, i))
-		since_ms = earlier(since_ms, a->peer[i].view_ms);
+		since_ms = min_u64(since_ms, a->peer[i].view_ms);
 	if (since_ms == UINT64_MAX || !settle_runs(st, since_ms))
 		return false;
 	round_fast_until(a, since_ms + a->policy.settle_ms);
@@ -406,9 +406,9 @@ static void stuck(struct step *st)
 	struct arb *a = st->a;
 	const struct policy *p = &a->policy;
 	uint64_t used = slot_map_used(&a->map);
-	uint64_t patience_ms = later(3 * (uint64_t)p->settle_ms,
-				     timing_takeover_ms(&a->round.own.timings) + p->dead_ms +
-					     p->settle_ms);
+	uint64_t patience_ms = max_u64(3 * (uint64_t)p->settle_ms,
+				       timing_takeover_ms(&a->round.own.timings) + p->dead_ms +
+					       p->settle_ms);
 
 	if (a->leader.stuck_since_ms == 0)
 		a->leader.stuck_since_ms = st->now_ms;
@@ -455,10 +455,10 @@ static void move_grant(struct step *st, const struct choice *c, const struct con
 	if (wait_until_ms != a->leader.wait_until_ms) {
 		if (a->leader.wait_until_ms == 0)
 			step_note(st, NOTE_WAITING, left,
-				  wait_until_ms - earlier(wait_until_ms, st->now_ms));
+				  wait_until_ms - min_u64(wait_until_ms, st->now_ms));
 		a->leader.wait_until_ms = wait_until_ms;
 	}
-	a->round.due_ms = earlier(a->round.due_ms, later(wait_until_ms, st->now_ms + 1));
+	a->round.due_ms = min_u64(a->round.due_ms, max_u64(wait_until_ms, st->now_ms + 1));
 	stuck(st);
 }
 
@@ -492,7 +492,7 @@ void grant_run(struct step *st)
 		return;
 	}
 	if (!c.settled && a->leader.unsettled_ms == 0) {
-		a->leader.unsettled_ms = later(st->now_ms, 1);
+		a->leader.unsettled_ms = max_u64(st->now_ms, 1);
 		round_fast_until(a, st->now_ms + a->policy.settle_ms);
 	} else if (c.settled) {
 		a->leader.unsettled_ms = 0;

@@ -118,7 +118,7 @@ void hello_take(struct step *st, struct arbiter *s, const struct event_hello *h)
 	if (w->hello_since_ms != 0 && w->hello_incarnation == h->incarnation)
 		return;
 	if (w->hello_since_ms == 0)
-		w->hello_since_ms = later(st->now_ms, 1);
+		w->hello_since_ms = max_u64(st->now_ms, 1);
 	w->hello_node_id = h->node_id;
 	w->hello_incarnation = h->incarnation;
 	w->hello_sequence = same ? h->sequence : UINT64_MAX;
@@ -165,7 +165,7 @@ uint64_t hello_deadline_ms(const struct arb *a)
 
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		if (a->arbiter[i].cut_off_due_ms > a->last_ms)
-			deadline_ms = earlier(deadline_ms, a->arbiter[i].cut_off_due_ms);
+			deadline_ms = min_u64(deadline_ms, a->arbiter[i].cut_off_due_ms);
 	}
 	return deadline_ms;
 }

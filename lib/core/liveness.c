@@ -79,7 +79,7 @@ uint64_t peer_takeover_ms(const struct step *st, uint8_t i)
 	if (t.hold_ms == 0 && t.counted_ms == 0)
 		t = timing_of(&a->policy);
 	if (!RULE(x_covers_sync_timeout))
-		t.counted_ms -= (uint32_t)earlier(t.counted_ms, a->policy.sync_timeout_ms);
+		t.counted_ms -= (uint32_t)min_u64(t.counted_ms, a->policy.sync_timeout_ms);
 	if (!RULE(x_is_that_of_the_silent_node))
 		t = timing_of(&a->policy);
 	if (!RULE(x_covers_the_hold))
@@ -95,7 +95,7 @@ uint32_t liveness_beat_ms_max(const struct step *st)
 
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
 		if (peer_live(a, i))
-			beat_ms = (uint32_t)later(beat_ms, a->peer[i].slot.beat_ms_max);
+			beat_ms = (uint32_t)max_u64(beat_ms, a->peer[i].slot.beat_ms_max);
 	}
 	return beat_ms;
 }
@@ -130,10 +130,10 @@ static void note_edges(struct step *st, struct peer *p)
 static uint64_t dead_after_ms(const struct step *st, const struct peer *p)
 {
 	const struct arb *a = st->a;
-	uint64_t dead_ms = later(a->policy.dead_ms, 3 * (uint64_t)p->slot.timings.interval_ms);
+	uint64_t dead_ms = max_u64(a->policy.dead_ms, 3 * (uint64_t)p->slot.timings.interval_ms);
 
 	if (p->slot.cast == CAST_GRANT && RULE(a_holder_lives_for_its_hold))
-		dead_ms = later(dead_ms, p->slot.timings.hold_ms);
+		dead_ms = max_u64(dead_ms, p->slot.timings.hold_ms);
 	return dead_ms;
 }
 
@@ -150,7 +150,7 @@ static void compare_config(struct step *st, struct peer *p)
 		return;
 	}
 	if (p->differs_ms == 0)
-		p->differs_ms = later(st->now_ms, 1);
+		p->differs_ms = max_u64(st->now_ms, 1);
 	if (p->differs_noted || st->now_ms - p->differs_ms < a->policy.dead_ms)
 		return;
 	p->differs_noted = true;
@@ -178,7 +178,7 @@ static uint64_t age_ms(const struct step *st, const struct event_io *io, uint8_t
 	    round_shows(a, io, i)->incarnation != p->slot.incarnation ||
 	    !RULE(a_block_is_younger_than_the_last))
 		return found_ms;
-	return before_ms > 2 * (uint64_t)a->policy.interval_ms ? earlier(found_ms, before_ms) : 0;
+	return before_ms > 2 * (uint64_t)a->policy.interval_ms ? min_u64(found_ms, before_ms) : 0;
 }
 
 static void update_one(struct step *st, const struct event_io *io, uint8_t i)
@@ -188,7 +188,7 @@ static void update_one(struct step *st, const struct event_io *io, uint8_t i)
 	struct peer *p = &a->peer[i];
 	uint64_t dead_ms = dead_after_ms(st, p);
 	/* Another arbiter may have shown this block, by a read that ended later than io. */
-	uint64_t end_ms = later(a->round.read_end_ms, 1);
+	uint64_t end_ms = max_u64(a->round.read_end_ms, 1);
 	bool changed = !p->read || !slot_same_block(s, &p->slot);
 
 	if (changed) {
@@ -219,8 +219,8 @@ static void update_one(struct step *st, const struct event_io *io, uint8_t i)
 	} else {
 		/* Only observed silence proves death. Otherwise, after a stall of the whole disk,
 		 * the first node to read would find all others dead and take over their vote. */
-		p->heard_ms = earlier(p->heard_ms + a->round.unseen_ms, st->now_ms);
-		p->watch_ms = earlier(p->watch_ms + a->round.unseen_ms, st->now_ms);
+		p->heard_ms = min_u64(p->heard_ms + a->round.unseen_ms, st->now_ms);
+		p->watch_ms = min_u64(p->watch_ms + a->round.unseen_ms, st->now_ms);
 		if (st->now_ms - p->heard_ms >= dead_ms)
 			p->alive = false;
 	}

@@ -12,13 +12,13 @@
 
 uint32_t outage_hold_ms(const struct arb *a)
 {
-	uint64_t shown_ms = earlier(a->times.shown.hold_ms, a->round.written.timings.hold_ms);
+	uint64_t shown_ms = min_u64(a->times.shown.hold_ms, a->round.written.timings.hold_ms);
 
 	if (!a->outage.on)
 		return a->policy.hold_ms;
 	if (!RULE(a_long_hold_is_published_first))
 		shown_ms = a->wanted.outage_ms;
-	return (uint32_t)later(a->policy.hold_ms, earlier(shown_ms, a->wanted.outage_ms));
+	return (uint32_t)max_u64(a->policy.hold_ms, min_u64(shown_ms, a->wanted.outage_ms));
 }
 
 struct timings outage_timings(const struct arb *a)
@@ -26,7 +26,7 @@ struct timings outage_timings(const struct arb *a)
 	struct timings t = timing_of(&a->wanted);
 
 	if (a->outage.on)
-		t.hold_ms = (uint32_t)later(t.hold_ms, a->wanted.outage_ms);
+		t.hold_ms = (uint32_t)max_u64(t.hold_ms, a->wanted.outage_ms);
 	return t;
 }
 
@@ -66,8 +66,8 @@ static void recall_long(struct step *st)
 	vote_recall(st, &a->outage.recall);
 	/* If the voter reports nothing, the slot publishes the long hold until its takeover
 	 * time is over. */
-	a->times.due_ms = later(a->times.due_ms,
-				st->now_ms + timing_takeover_ms(&a->round.own.timings));
+	a->times.due_ms = max_u64(a->times.due_ms,
+				  st->now_ms + timing_takeover_ms(&a->round.own.timings));
 	if (!RULE(a_short_hold_is_heard_first))
 		a->outage.recall.open = false;
 }
@@ -76,7 +76,7 @@ static void use_short(struct step *st)
 {
 	struct arb *a = st->a;
 
-	a->cast.hold_until_ms = earlier(a->cast.hold_until_ms,
+	a->cast.hold_until_ms = min_u64(a->cast.hold_until_ms,
 					round_last_ms(a) + a->policy.hold_ms);
 	recall_long(st);
 }
@@ -142,7 +142,8 @@ void outage_run(struct step *st)
 	if (!a->outage.shorten || a->outage.recall.open)
 		return;
 	a->outage.shorten = false;
-	own->hold_ms = (uint32_t)earlier(own->hold_ms, later(a->wanted.hold_ms, a->policy.hold_ms));
+	own->hold_ms = (uint32_t)min_u64(own->hold_ms,
+					 max_u64(a->wanted.hold_ms, a->policy.hold_ms));
 	if (round_usable(a))
 		round_now(st);
 }

@@ -222,8 +222,8 @@ void register_lead(struct step *st)
 	struct arb *a = st->a;
 	struct ballot b = { 0 };
 
-	b.counter = later(later(a->scan.mbal.counter, a->scan.bal.ballot.counter),
-			  later(a->round.own.mbal.counter, a->scan.seen.ballot.counter)) +
+	b.counter = max_u64(max_u64(a->scan.mbal.counter, a->scan.bal.ballot.counter),
+			    max_u64(a->round.own.mbal.counter, a->scan.seen.ballot.counter)) +
 		    1;
 	b.node_id = a->node_id;
 	a->round.own.mbal = b;

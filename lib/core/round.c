@@ -118,12 +118,12 @@ void round_now(struct step *st)
 	if (r->open)
 		r->again = true;
 	else
-		r->due_ms = earlier(r->due_ms, st->now_ms);
+		r->due_ms = min_u64(r->due_ms, st->now_ms);
 }
 
 void round_fast_until(struct arb *a, uint64_t until_ms)
 {
-	a->round.hurry_until_ms = later(a->round.hurry_until_ms, until_ms);
+	a->round.hurry_until_ms = max_u64(a->round.hurry_until_ms, until_ms);
 }
 
 uint64_t round_look_ms(const struct step *st, uint64_t start_ms)
@@ -208,7 +208,7 @@ void round_reopened(struct step *st, struct arbiter *s)
 	struct round *r = &st->a->round;
 
 	if (!r->open)
-		r->due_ms = earlier(r->due_ms, s->due_ms);
+		r->due_ms = min_u64(r->due_ms, s->due_ms);
 }
 
 bool round_all_shown(const struct arb *a, uint32_t arbiters, uint64_t used)
@@ -234,7 +234,7 @@ static void count_read(const struct step *st, const struct event_io *io)
 	struct round *r = &st->a->round;
 
 	r->visited |= 1U << st->arbiter_index;
-	r->read_ms = r->read_ms == 0 ? io->start_ms : earlier(r->read_ms, io->start_ms);
+	r->read_ms = r->read_ms == 0 ? io->start_ms : min_u64(r->read_ms, io->start_ms);
 }
 
 /* An arbiter may have been visited before another one showed which arbiters belong together. If it
@@ -363,13 +363,13 @@ uint64_t round_deadline_ms(const struct arb *a)
 		if (s->phase != DISK_BEATING && s->phase != DISK_ADOPTING)
 			continue;
 		if (s->io == VISIT_LATE || s->io == VISIT_READ_WAIT)
-			deadline_ms = earlier(deadline_ms, s->due_ms);
+			deadline_ms = min_u64(deadline_ms, s->due_ms);
 		else if (s->io == VISIT_IDLE && !r->open)
-			deadline_ms = earlier(deadline_ms, later(r->due_ms, s->due_ms));
+			deadline_ms = min_u64(deadline_ms, max_u64(r->due_ms, s->due_ms));
 		else if (s->io == VISIT_IDLE && (r->visited & 1U << i) == 0)
-			deadline_ms = earlier(deadline_ms, s->due_ms);
+			deadline_ms = min_u64(deadline_ms, s->due_ms);
 		else if (s->io == VISIT_IDLE)
-			deadline_ms = earlier(deadline_ms, repeat_ms(a, s));
+			deadline_ms = min_u64(deadline_ms, repeat_ms(a, s));
 	}
 	return deadline_ms;
 }
@@ -452,7 +452,7 @@ static void count_round(struct step *st)
 	struct arb *a = st->a;
 	struct round *r = &a->round;
 	/* The time before a look says nothing about the speed of the arbiters. */
-	uint64_t took_ms = st->now_ms - later(r->begin_ms, r->look_begin_ms);
+	uint64_t took_ms = st->now_ms - max_u64(r->begin_ms, r->look_begin_ms);
 
 	r->open = false;
 	look_back(st);
@@ -462,7 +462,7 @@ static void count_round(struct step *st)
 	r->own.beats++;
 	/* The slowest recent round: an old peak fades by an eighth in each round. */
 	r->own.beat_ms_max -= r->own.beat_ms_max / 8;
-	r->own.beat_ms_max = (uint32_t)later(r->own.beat_ms_max, earlier(took_ms, UINT32_MAX));
+	r->own.beat_ms_max = (uint32_t)max_u64(r->own.beat_ms_max, min_u64(took_ms, UINT32_MAX));
 	if (r->own.state == SLOT_STARTING && !a->leaving) {
 		r->own.state = SLOT_RUNNING;
 		r->again = true;
@@ -501,7 +501,7 @@ static void complete(struct step *st, const struct event_io *io, uint64_t used)
 	evict_read(st);
 	election_run(st); /* does it try to lead? */
 	if (st->now_ms < r->hurry_until_ms)
-		r->due_ms = earlier(r->due_ms, st->now_ms + timing_hurry_ms(&a->policy));
+		r->due_ms = min_u64(r->due_ms, st->now_ms + timing_hurry_ms(&a->policy));
 	if (r->again)
 		r->due_ms = st->now_ms;
 	r->again = false;
@@ -536,8 +536,9 @@ void round_visited(struct step *st, struct arbiter *s, const struct event_io *io
 	r->news_since_ms = news_since_ms(st, s);
 	s->read_ms = io->start_ms;
 	s->read_taken_ms = st->now_ms;
-	r->read_end_ms = RULE(silence_counts_from_the_last_read) ? later(r->read_end_ms, io->end_ms)
-								 : io->end_ms;
+	r->read_end_ms = RULE(silence_counts_from_the_last_read)
+				 ? max_u64(r->read_end_ms, io->end_ms)
+				 : io->end_ms;
 	if (part)
 		count_read(st, io);
 	read_all_slots(a, used);

@@ -108,7 +108,7 @@ void self_policy_run(struct step *st)
 	if (a->vote.publication.answer != ANSWER_NO || !v->held_vote || !is_loss(a->vote.reason))
 		return;
 	if (v->lost_ms == 0)
-		v->lost_ms = later(st->now_ms, 1);
+		v->lost_ms = max_u64(st->now_ms, 1);
 	/* The other nodes need dead_ms to find this one dead. */
 	if (v->acted || st->now_ms < v->lost_ms + a->policy.dead_ms ||
 	    !RULE(a_lost_vote_has_consequences))
@@ -137,7 +137,7 @@ uint64_t arb_alive_until_ms(const struct arb *a)
 bool arb_brief(const struct arb *a)
 {
 	const struct round *r = &a->round;
-	uint64_t short_ms = later(a->wanted.hold_ms, a->policy.hold_ms);
+	uint64_t short_ms = max_u64(a->wanted.hold_ms, a->policy.hold_ms);
 
 	if (!round_usable(a))
 		return true;

@@ -49,7 +49,7 @@ static bool abandoned(const struct step *st, const struct slot_map *map, uint8_t
 	if ((value_named(v) & slot_bit(i)) != 0 && RULE(holders_keep_their_slots))
 		return false;
 	return a->scan.start_ms >=
-	       p->first_end_ms + later(peer_takeover_ms(st, i), a->wanted.late_ms);
+	       p->first_end_ms + max_u64(peer_takeover_ms(st, i), a->wanted.late_ms);
 }
 
 /* The lowest slot that was never used, else the one abandoned for the longest time. */
@@ -111,7 +111,7 @@ void slots_run(struct step *st)
 			continue;
 		}
 		v.map.node_id[i] = nodes->node_id[k];
-		v.map.count = (uint32_t)later(v.map.count, (uint64_t)i + 1);
+		v.map.count = (uint32_t)max_u64(v.map.count, (uint64_t)i + 1);
 		news = true;
 	}
 	if (without != a->leader.noted_without)

@@ -67,8 +67,8 @@ static void publish(struct step *st)
 	 * longer ones. */
 	a->round.own.timings = times_longest(&before, &wanted);
 	if (!covers(&wanted, &before))
-		a->times.due_ms = later(a->times.due_ms,
-					st->now_ms + timing_takeover_ms(&a->round.own.timings));
+		a->times.due_ms = max_u64(a->times.due_ms,
+					  st->now_ms + timing_takeover_ms(&a->round.own.timings));
 	if (!RULE(shorter_times_are_published_late))
 		a->round.own.timings = wanted;
 	a->round.own.config_hash = a->wanted.hash;
@@ -164,7 +164,7 @@ uint64_t times_counted_ms(const struct arb *a)
 {
 	uint64_t counted_ms = (uint64_t)a->wanted.timeout_ms + a->wanted.sync_timeout_ms;
 
-	return a->last_ms < a->times.old_d_until_ms ? later(counted_ms, a->times.old_counted_ms)
+	return a->last_ms < a->times.old_d_until_ms ? max_u64(counted_ms, a->times.old_counted_ms)
 						    : counted_ms;
 }
 

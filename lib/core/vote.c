@@ -34,10 +34,10 @@ bool vote_granted(const struct step *st)
 static uint64_t counted_until_ms(const struct arb *a)
 {
 	uint64_t counted_ms = times_counted_ms(a);
-	uint64_t since_ms = later(later(a->vote.poll_end_ms, a->view_ms), a->start_ms);
+	uint64_t since_ms = max_u64(max_u64(a->vote.poll_end_ms, a->view_ms), a->start_ms);
 
-	return later(since_ms + counted_ms + counted_ms / 50 + 1,
-		     RULE(a_poll_under_way_counts) ? a->vote.yes_ended_ms : 0);
+	return max_u64(since_ms + counted_ms + counted_ms / 50 + 1,
+		       RULE(a_poll_under_way_counts) ? a->vote.yes_ended_ms : 0);
 }
 
 static void counting_ends(struct arb *a)
@@ -85,7 +85,7 @@ static uint64_t silence_until_ms(const struct arb *a)
 	uint64_t until_ms = a->view_ms + a->policy.sync_timeout_ms - a->policy.margin_ms;
 
 	if (a->vote.counting && held_until_ms(a) != 0 && RULE(a_hold_ends_the_silence))
-		until_ms = earlier(until_ms, held_until_ms(a));
+		until_ms = min_u64(until_ms, held_until_ms(a));
 	return until_ms;
 }
 
@@ -214,7 +214,7 @@ static void note_vote(struct step *st, const struct decision *d)
 static uint32_t poll_in_use_ms(const struct arb *a)
 {
 	if (a->vote.restart_hold_ms != 0 && a->vote.publication.poll_ms != 0)
-		return (uint32_t)earlier(a->vote.publication.poll_ms, a->policy.poll_ms);
+		return (uint32_t)min_u64(a->vote.publication.poll_ms, a->policy.poll_ms);
 	return a->policy.poll_ms;
 }
 
@@ -288,7 +288,7 @@ static void publish(struct step *st, const struct decision *d)
 		note_vote(st, d);
 	a->vote.republish = false;
 	if (p->answer == ANSWER_YES && d->answer != ANSWER_YES)
-		a->vote.yes_ended_ms = earlier(st->now_ms, p->until_ms) + p->poll_ms;
+		a->vote.yes_ended_ms = min_u64(st->now_ms, p->until_ms) + p->poll_ms;
 	p->answer = d->answer;
 	p->ring = a->view.ring;
 	p->host_life = a->host_life;
@@ -357,7 +357,7 @@ void vote_poll_done(struct step *st, const struct event_poll *p)
 	bool this_life = p->generation >= a->vote.life_generation;
 	bool doubt = this_life && cover_doubts(st, p);
 
-	a->vote.poll_end_ms = later(a->vote.poll_end_ms, p->end_ms);
+	a->vote.poll_end_ms = max_u64(a->vote.poll_end_ms, p->end_ms);
 	if (p->answer == ANSWER_YES && p->ok && p->ahead && this_life)
 		a->vote.entered = p->ring;
 	recall_heard(&a->vote.ahead, p);
@@ -372,7 +372,7 @@ void vote_poll_done(struct step *st, const struct event_poll *p)
 	if (((p->answer == ANSWER_YES && p->ok) || doubt) && !a->vote.counting &&
 	    a->host_life != 0 && this_life) {
 		counting_begins(a);
-		a->vote.no_generation = later(a->vote.no_generation, p->generation);
+		a->vote.no_generation = max_u64(a->vote.no_generation, p->generation);
 	}
 	/* corosync ignores a "no" with a stale ring id, so such a "no" proves nothing. A "no" that
 	 * was polled before the older publication was withdrawn may be followed by the yes of that
@@ -450,7 +450,7 @@ void vote_publication(struct step *st, const struct publication *p)
 	a->vote.counting_life = p->host_life;
 	if (a->vote.restart_hold_ms == 0)
 		a->vote.restart_hold_ms = a->start_ms + a->policy.hold_ms;
-	a->vote.restart_hold_ms = later(a->vote.restart_hold_ms, vote_left_ms(a));
+	a->vote.restart_hold_ms = max_u64(a->vote.restart_hold_ms, vote_left_ms(a));
 }
 
 uint64_t vote_left_ms(const struct arb *a)
@@ -470,8 +470,8 @@ uint64_t vote_deadline(const struct arb *a)
 	const struct publication *p = &a->vote.publication;
 
 	if (a->host_life != 0 && p->answer != ANSWER_NO)
-		deadline_ms = earlier(deadline_ms, p->until_ms);
+		deadline_ms = min_u64(deadline_ms, p->until_ms);
 	if (a->vote.counting && p->answer != ANSWER_YES)
-		deadline_ms = earlier(deadline_ms, counted_until_ms(a));
+		deadline_ms = min_u64(deadline_ms, counted_until_ms(a));
 	return deadline_ms;
 }

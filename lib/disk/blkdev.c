@@ -15,6 +15,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "base/util.h"
 #include "disk/blknet.h"
 
 #define BY_ID "/dev/disk/by-id"
@@ -154,7 +155,7 @@ enum blkdev_home blkdev_home_of(uint64_t f_type)
 
 	if ((uint32_t)f_type == 0x00006969)
 		return BLKDEV_HOME_NFS;
-	for (size_t i = 0; i < sizeof(shared) / sizeof(shared[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(shared); i++) {
 		if ((uint32_t)f_type == shared[i])
 			return BLKDEV_HOME_SHARED;
 	}
@@ -257,7 +258,7 @@ enum rc blkdev_read_header(int fd, struct disk_header *h)
 static int by_id_rank(const char *name)
 {
 	static const char *const best[] = { "dm-uuid-", "wwn-", "nvme-eui.", "scsi-" };
-	int count = (int)(sizeof(best) / sizeof(best[0]));
+	int count = (int)(ARRAY_SIZE(best));
 
 	for (int i = 0; i < count; i++) {
 		if (strncmp(name, best[i], strlen(best[i])) == 0)
@@ -331,7 +332,7 @@ static void sys_wwid(const char *root, const char *name, char wwid[BLKDEV_WWID_S
 
 	wwid[0] = 0;
 	sys_partition(root, name, number);
-	for (size_t i = 0; i < sizeof(places) / sizeof(places[0]) && wwid[0] == 0; i++)
+	for (size_t i = 0; i < ARRAY_SIZE(places) && wwid[0] == 0; i++)
 		sys_line(root, name, places[i][number[0] != 0], wwid);
 	length = strlen(wwid);
 	if (length != 0 && number[0] != 0 &&

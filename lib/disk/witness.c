@@ -15,6 +15,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/util.h"
 #include "sys/clock.h"
 #include "disk/handshake.h"
 #include "wire/certdate.h"
@@ -187,7 +188,7 @@ static const char *explain(const char *text, bool psk)
 		{ "magic", "what answers is no witness: check host and port" },
 	};
 
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		if (strstr(text, table[i].part) != NULL)
 			return table[i].meaning;
 	}

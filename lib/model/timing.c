@@ -1,15 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "base/util.h"
 #include "model/timing.h"
-
-static uint32_t lesser(uint32_t a, uint32_t b)
-{
-	return a < b ? a : b;
-}
-
-static uint32_t greater(uint32_t a, uint32_t b)
-{
-	return a > b ? a : b;
-}
 
 uint32_t timing_dead_ms(uint32_t token_ms)
 {
@@ -17,7 +8,7 @@ uint32_t timing_dead_ms(uint32_t token_ms)
 
 	if (dead_ms > DEAD_MS_MAX)
 		return DEAD_MS_MAX;
-	return greater((uint32_t)dead_ms, DEAD_MS_LEAST);
+	return max_u32((uint32_t)dead_ms, DEAD_MS_LEAST);
 }
 
 /* T9. This is far longer than a multipath failover or the upgrade of a package takes. */
@@ -25,7 +16,7 @@ uint32_t timing_evict_base_ms(const struct policy *p)
 {
 	struct timings t = timing_of(p);
 
-	return greater(10 * p->dead_ms, (uint32_t)timing_takeover_ms(&t));
+	return max_u32(10 * p->dead_ms, (uint32_t)timing_takeover_ms(&t));
 }
 
 static void timing_derive_others(struct policy *p)
@@ -39,7 +30,8 @@ static void timing_derive_others(struct policy *p)
 	/* T5: the last answer for an undecided ring needs one poll, and must arrive before
 	 * votequorum's own timer ends. A tenth of the wait allows for a late wake-up. */
 	if (p->margin_ms == 0)
-		p->margin_ms = lesser(p->poll_ms + p->sync_timeout_ms / 10, p->sync_timeout_ms / 2);
+		p->margin_ms = min_u32(p->poll_ms + p->sync_timeout_ms / 10,
+				       p->sync_timeout_ms / 2);
 	/* Totem detects a failure at different times on different nodes: settle_ms covers that
 	 * difference (section 5); T6. */
 	if (p->settle_ms == 0) {
@@ -47,7 +39,7 @@ static void timing_derive_others(struct policy *p)
 
 		p->settle_ms = p->sync_timeout_ms / 2;
 		if (spread != 0)
-			p->settle_ms = lesser(p->settle_ms, spread);
+			p->settle_ms = min_u32(p->settle_ms, spread);
 	}
 	/* T8: how long a write may still land depends on the same storage as dead_ms, so it
 	 * follows from dead_ms. For a multipath SAN an administrator sets dead_ms above the time
@@ -58,7 +50,7 @@ static void timing_derive_others(struct policy *p)
 		p->up_beats = UP_BEATS_DEFAULT;
 	/* A token is raised so that a guest survives its pauses. An eviction must not undo that. */
 	if (p->evict_after_ms == 0)
-		p->evict_after_ms = greater(timing_evict_base_ms(p),
+		p->evict_after_ms = max_u32(timing_evict_base_ms(p),
 					    (uint32_t)timing_detection_ms(p));
 }
 
@@ -81,8 +73,8 @@ static uint32_t timing_dead_default(const struct policy *p)
 	uint32_t wanted = timing_dead_ms(p->token_ms);
 	uint32_t dead_ms;
 
-	wanted = lesser(wanted, lesser(2 * p->timeout_ms, p->sync_timeout_ms) / STEP * STEP);
-	wanted = greater(wanted, DEAD_MS_LEAST);
+	wanted = min_u32(wanted, min_u32(2 * p->timeout_ms, p->sync_timeout_ms) / STEP * STEP);
+	wanted = max_u32(wanted, DEAD_MS_LEAST);
 	dead_ms = wanted;
 	while (!timing_dead_fits(p, dead_ms)) {
 		if (dead_ms == MADE_FOR)
@@ -140,7 +132,7 @@ uint64_t timing_ring_ms(const struct policy *p)
 	uint32_t lost_ms = p->heartbeat_ms != 0 ? p->heartbeat_ms : p->token_ms;
 
 	/* An idle ring passes its token every 0.19 token, so the timer may have run for so long. */
-	return (uint64_t)lost_ms - lesser(lost_ms, p->token_ms / 5) + p->consensus_ms;
+	return (uint64_t)lost_ms - min_u32(lost_ms, p->token_ms / 5) + p->consensus_ms;
 }
 
 uint64_t timing_quorum_kept_ms(const struct policy *p)
@@ -150,7 +142,7 @@ uint64_t timing_quorum_kept_ms(const struct policy *p)
 
 uint32_t timing_hurry_ms(const struct policy *p)
 {
-	return greater(2, p->interval_ms / 16);
+	return max_u32(2, p->interval_ms / 16);
 }
 
 enum timing_problem timing_check(const struct policy *p)

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/util.h"
 #include "sys/argwords.h"
 #include "qarbctl/convert/convert.h"
 
@@ -122,7 +123,7 @@ static bool needs_shell(const char *text)
 	if (strpbrk(text, "|&;<>()$`*?[]~#!") != NULL ||
 	    argwords_split(text, room, sizeof(room), word) != NULL)
 		return true;
-	for (size_t i = 0; i < sizeof(builtins) / sizeof(builtins[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(builtins); i++)
 		if (strcmp(word[0], builtins[i]) == 0)
 			return true;
 	return word[0][0] != '/' && strpbrk(word[0], "/=") != NULL;
@@ -144,7 +145,7 @@ struct check_config *convert_shell_check(struct convert *c, const char *program)
 	while (n != 0 && text[n - 1] == ' ')
 		n--;
 	text[n] = 0;
-	for (size_t i = 0; i < sizeof(of_bash) / sizeof(of_bash[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(of_bash); i++) {
 		if (strstr(text, of_bash[i]) == NULL)
 			continue;
 		append_word(line, text);

@@ -7,6 +7,7 @@
 #include <sys/param.h>
 
 #include "base/number.h"
+#include "base/util.h"
 #include "config/confile.h"
 #include "qarbctl/convert/convert.h"
 #include "qarbctl/timing/times.h"
@@ -178,7 +179,7 @@ static void take_rest(const struct config_items *items, struct convert *c)
 		  "left out: with it a lone survivor waits for all nodes. Instead, " COLD_START },
 	};
 
-	for (size_t i = 0; i < sizeof(notes) / sizeof(notes[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(notes); i++) {
 		const char *text = config_find(items, notes[i].key);
 
 		if (text != NULL && strcmp(text, "0") != 0)

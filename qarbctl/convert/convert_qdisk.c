@@ -9,6 +9,7 @@
 #include <sys/param.h>
 
 #include "base/number.h"
+#include "base/util.h"
 #include "qarbctl/convert/convert.h"
 #include "wire/headwire.h"
 
@@ -176,7 +177,7 @@ static void take_heuristic(xmlNode *n, uint32_t limit_s, struct convert *c)
 	k = convert_shell_check(c, program);
 	if (k == NULL)
 		return;
-	for (size_t i = 0; i < sizeof(steps_s) / sizeof(steps_s[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(steps_s); i++)
 		interval_s += limit_s > steps_s[i];
 	k->score = positive(n, "score", 1000000, 1);
 	k->interval_ms = 1000 * positive(n, "interval", QDISK_SECONDS_MAX, interval_s);
@@ -316,7 +317,7 @@ static void take_rest(xmlNode *q, struct convert *c)
 		convert_note(c, "votes=%s: left out: %s.", value,
 			     c->votes != 0 ? "they follow from the nodes'"
 					   : "corosync derives them");
-	for (size_t i = 0; i < sizeof(qdisk_notes) / sizeof(qdisk_notes[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(qdisk_notes); i++)
 		if (attribute(q, qdisk_notes[i].name, value, sizeof(value)) &&
 		    (qdisk_notes[i].unless == NULL || strcmp(value, qdisk_notes[i].unless) != 0))
 			convert_note(c, "%s=%s: %s", qdisk_notes[i].name, value,

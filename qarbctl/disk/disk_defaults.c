@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/number.h"
+#include "base/util.h"
 #include "model/timing.h"
 #include "config/confile.h"
 #include "qarbctl/disk/disk.h"
@@ -77,7 +78,7 @@ static bool read_timings(struct disk_defaults *d, char *error, size_t size)
 	bool given = false;
 
 	memset(&p, 0, sizeof(p));
-	for (size_t i = 0; i < sizeof(times) / sizeof(times[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(times); i++) {
 		if (!time_of(times[i].key, times[i].least, times[i].most, times[i].otherwise,
 			     times[i].ms, error, size))
 			return false;

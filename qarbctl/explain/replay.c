@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/crc32c.h"
+#include "base/util.h"
 #include "core/arb.h"
 #include "qarbctl/shared/ctl.h"
 #include "wire/traceline.h"
@@ -119,7 +120,7 @@ static bool replay_verifies(const struct replay *r, const char *text)
 
 	if (sscanf(text, "crc=%" SCNx32, &sum) == 1)
 		return sum == crc32c_sum(&r->arb, sizeof(r->arb));
-	for (size_t i = 0; i < sizeof(falls) / sizeof(falls[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(falls); i++)
 		(void)signal(falls[i], replay_fell);
 	return true;
 }

@@ -16,6 +16,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/util.h"
 #include "config/config.h"
 #include "qarbctl/shared/ctl.h"
 
@@ -191,12 +192,12 @@ static size_t report_shown(const char *key, const char *value)
 	size_t word = strcspn(value, " \t");
 
 	/* The name of a file is no secret, and totem's token is a time. */
-	for (size_t i = 0; i < sizeof(secret) / sizeof(secret[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(secret); i++)
 		if (strcasestr(name, secret[i]) != NULL && strcmp(name, "keyfile") != 0)
 			return 0;
 	if (strcasestr(name, "token") != NULL && strspn(value, "0123456789") != word)
 		return 0;
-	for (size_t i = 0; i < sizeof(with_blanks) / sizeof(with_blanks[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(with_blanks); i++)
 		if (strcmp(name, with_blanks[i]) == 0 &&
 		    report_is_plain(value, strlen(value), " \t"))
 			return strlen(value);
@@ -315,7 +316,7 @@ static void report_collect(struct report *r)
 	report_config(r);
 	report_run(r, "check.txt", check_main, check);
 	report_run(r, "timing.txt", timing_main, timing);
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++)
 		report_run(r, table[i].name, table[i].run, table[i].words);
 	report_file(r, "/var/lib/qarb/trace-0.txt", "trace-0.txt");
 	report_file(r, "/var/lib/qarb/trace-1.txt", "trace-1.txt");

@@ -10,6 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/util.h"
 #include "config/confile.h"
 
 static const char timeline_help[] =
@@ -173,7 +174,7 @@ static bool timeline_ago(const char *text, uint64_t *seconds)
 	if (digits == 0 || digits >= sizeof(number))
 		return false;
 	(void)snprintf(number, sizeof(number), "%.*s", (int)digits, text);
-	for (size_t i = 0; i < sizeof(units) / sizeof(units[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(units); i++) {
 		if (strcmp(text + digits, units[i].unit) != 0)
 			continue;
 		*seconds = strtoull(number, NULL, 10) * units[i].seconds;
@@ -192,7 +193,7 @@ static uint64_t timeline_time(const char *text)
 
 	if (timeline_ago(text, &seconds))
 		return seconds < (uint64_t)now ? ((uint64_t)now - seconds) * 1000U : 0;
-	for (size_t i = 0; i < sizeof(forms) / sizeof(forms[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
 		struct tm tm;
 		const char *end;
 		int day;

@@ -9,6 +9,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/util.h"
 #include "qarbctl/timeline/timeline.h"
 
 enum { LOG_PROGRAM_SIZE = 32, LOG_ASK_SECONDS = 20 };
@@ -106,7 +107,7 @@ static bool log_traced(const struct timeline *t, uint32_t node_id, uint64_t at_m
 
 static void log_take(struct timeline *t, const struct log_line *l)
 {
-	for (size_t i = 0; i < sizeof(log_phrases) / sizeof(log_phrases[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(log_phrases); i++) {
 		uint32_t node_id;
 		struct timeline_entry *e;
 

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/util.h"
 #include "client/cmap_connect.h"
 #include "qarbd/shared/corocall.h"
 
@@ -56,7 +57,7 @@ enum rc confmap_connect(void)
 	if (rc != RC_OK)
 		return rc;
 	confmap_open = true;
-	for (size_t i = 0; i < sizeof(tracked) / sizeof(tracked[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(tracked); i++) {
 		cmap_track_handle_t track;
 		int32_t what = CMAP_TRACK_ADD | CMAP_TRACK_DELETE | CMAP_TRACK_MODIFY;
 
@@ -206,10 +207,9 @@ enum rc confmap_read(struct config_items *items)
 
 	items->count = items->dropped = 0;
 	items->too_long[0] = 0;
-	for (size_t i = 0;
-	     rc == RC_OK && i < sizeof(confmap_prefixes) / sizeof(confmap_prefixes[0]); i++)
+	for (size_t i = 0; rc == RC_OK && i < ARRAY_SIZE(confmap_prefixes); i++)
 		rc = confmap_add_all(items, confmap_prefixes[i]);
-	for (size_t i = 0; rc == RC_OK && i < sizeof(confmap_keys) / sizeof(confmap_keys[0]); i++)
+	for (size_t i = 0; rc == RC_OK && i < ARRAY_SIZE(confmap_keys); i++)
 		rc = confmap_add(items, confmap_keys[i]);
 	return rc == RC_OK ? confmap_still() : rc;
 }

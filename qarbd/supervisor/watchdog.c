@@ -14,6 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/util.h"
 #include "sys/clock.h"
 #include "config/nowayout.h"
 #include "qarbd/shared/proc.h"
@@ -55,7 +56,7 @@ static int watchdog_sbd(void)
 		"/etc/systemd/system/pacemaker.service.requires/sbd.service",
 	};
 
-	for (size_t i = 0; i < sizeof(enabled) / sizeof(enabled[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(enabled); i++) {
 		struct stat st;
 
 		if (lstat(enabled[i], &st) == 0)

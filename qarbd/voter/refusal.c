@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/util.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/voter/vq.h"
 
@@ -63,7 +64,7 @@ void refusal_explain(struct refusal *r)
 	if (why == r->said_refused)
 		return;
 	r->said_refused = why;
-	for (size_t i = 0; i < sizeof(refusal_causes) / sizeof(refusal_causes[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(refusal_causes); i++)
 		if ((why & refusal_causes[i].against) != 0)
 			log_err("%s", refusal_causes[i].line);
 	if (info.against == 0)

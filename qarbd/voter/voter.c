@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "base/mutant.h"
+#include "base/util.h"
 #include "sys/clock.h"
 #include "qarbd/voter/corosync_instance.h"
 #include "qarbd/shared/proc.h"
@@ -47,11 +48,6 @@ struct voter {
 	uint64_t ahead_until_ms; /* no longer than this */
 	uint32_t ahead_polls;
 };
-
-static uint64_t lesser(uint64_t a, uint64_t b)
-{
-	return a < b ? a : b;
-}
 
 static void voter_publish(struct voter *v)
 {
@@ -339,10 +335,10 @@ static struct voter_order voter_order(struct voter *v)
 		if (vote_needs_test(&v->pub, s, now))
 			test = ringtest_ask(v->node_id);
 		order = vote_turn_on(&v->pub, s, test, now);
-		order.again_ms = lesser(order.again_ms, now + VOTER_POLL_RETRY_MS);
+		order.again_ms = min_u64(order.again_ms, now + VOTER_POLL_RETRY_MS);
 	}
 	if (vote_awaits_test(s))
-		order.again_ms = lesser(order.again_ms, now + VOTER_POLL_RETRY_MS);
+		order.again_ms = min_u64(order.again_ms, now + VOTER_POLL_RETRY_MS);
 	return order;
 }
 
@@ -548,8 +544,8 @@ static bool voter_round(struct voter *v, uint64_t *again_ms)
 			return false;
 	}
 	if (!v->state.registered)
-		*again_ms = lesser(*again_ms,
-				   v->retry_ms > now ? v->retry_ms : now + VOTER_POLL_RETRY_MS);
+		*again_ms = min_u64(*again_ms,
+				    v->retry_ms > now ? v->retry_ms : now + VOTER_POLL_RETRY_MS);
 	/* The next look comes with the next poll and needs no wake-up of its own. */
 	return true;
 }

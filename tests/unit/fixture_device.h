@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include "fixture_skip.h"
+#include "base/util.h"
 #include "disk/blkdev.h"
 
 static char fixture_folder[200];
@@ -47,7 +48,7 @@ static inline bool fixture_folder_make(void)
 {
 	const char *const places[] = { getenv("TMPDIR"), "/var/tmp", "/tmp", "build", "." };
 
-	for (size_t i = 0; i < sizeof(places) / sizeof(places[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(places); i++) {
 		char path[BLKDEV_PATH_SIZE];
 		int fd;
 

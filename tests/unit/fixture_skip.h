@@ -11,6 +11,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
+#include "base/util.h"
 
 /* Does this error mean that the kernel forbids something, or does not have it? Any other error is a
  * fault of the test. */
@@ -19,7 +20,7 @@ static inline bool skip_is_forbidden(int error)
 	static const int forbidden[] = { EPERM,	 EACCES, ENOENT,     ENODEV, ENXIO,
 					 ENOSYS, ENOTTY, EOPNOTSUPP, EUSERS, ENOSPC };
 
-	for (size_t i = 0; i < sizeof(forbidden) / sizeof(forbidden[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(forbidden); i++)
 		if (error == forbidden[i])
 			return true;
 	return false;

@@ -23,6 +23,7 @@
 #include <unistd.h>
 
 #include "fixture_device.h"
+#include "base/util.h"
 #include "wire/headwire.h"
 #include "wire/slotwire.h"
 
@@ -173,7 +174,7 @@ static inline void witness_remove_state(void)
 	};
 	char path[BLKDEV_PATH_SIZE + 32];
 
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		(void)snprintf(path, sizeof(path), "%s/%s", witness_state, names[i]);
 		(void)remove(path);
 	}

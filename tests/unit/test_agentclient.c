@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "base/util.h"
 #include "fence-bridge/agent/daemon.h"
 #include "tests/unit/fixture_firstd.h"
 
@@ -53,7 +54,7 @@ int main(void)
 		cmocka_unit_test(the_daemon_of_the_first_release_says_who_is_there),
 	};
 
-	if (!ipc_permitted(tests, sizeof(tests) / sizeof(tests[0])))
+	if (!ipc_permitted(tests, ARRAY_SIZE(tests)))
 		return 0;
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 #include <libxml/parser.h>
 
+#include "base/util.h"
 #include "fence-bridge/agent/metadata.h"
 #include "fence-bridge/agent/options.h"
 
@@ -38,7 +39,7 @@ static void refuses_what_it_cannot_mean(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(bad); i++) {
 		options_init(&options);
 		assert_int_not_equal(line(bad[i]), RC_OK);
 		assert_true(error[0] != 0);
@@ -77,12 +78,12 @@ static void verbose_is_what_fence_agents_call_true(void **state)
 
 	(void)state;
 	options_init(&options);
-	for (size_t i = 0; i < sizeof(yes) / sizeof(yes[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(yes); i++) {
 		options.verbose = false;
 		assert_int_equal(line(yes[i]), RC_OK);
 		assert_true(options.verbose);
 	}
-	for (size_t i = 0; i < sizeof(no) / sizeof(no[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(no); i++) {
 		options.verbose = true;
 		assert_int_equal(line(no[i]), RC_OK);
 		assert_false(options.verbose);

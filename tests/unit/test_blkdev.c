@@ -8,6 +8,7 @@
 
 #include "fixture_disk.h"
 #include "fixture_sysfs.h"
+#include "base/util.h"
 #include "disk/blkdev.h"
 
 static char path[BLKDEV_PATH_SIZE];
@@ -293,7 +294,7 @@ static void only_paths_to_one_device_may_have_one_label(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		char name[2][16];
 		char dev[2][24];
 

@@ -9,6 +9,7 @@
 #include <sys/sysmacros.h>
 
 #include "fixture_sysfs.h"
+#include "base/util.h"
 #include "disk/blkstack.h"
 
 /*
@@ -107,7 +108,7 @@ static void a_lock_manager_is_read_from_the_metadata(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		physical_volume(volume, cases[i].meta, cases[i].from);
 		assert_int_equal(blkstack_lvm_is_shared(volume, sizeof(volume)), cases[i].shared);
 	}
@@ -121,8 +122,8 @@ static void corrupt_metadata_is_read_within_its_bounds(void **state)
 					 AREA + 32, AREA + 40,	   AREA + 48 };
 
 	(void)state;
-	for (size_t f = 0; f < sizeof(fields) / sizeof(fields[0]); f++) {
-		for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
+	for (size_t f = 0; f < ARRAY_SIZE(fields); f++) {
+		for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 			physical_volume(volume, META("lock_type = \"dlm\"\n"), 512);
 			put_le64(volume + fields[f], wrong[i]);
 			(void)blkstack_lvm_is_shared(volume, sizeof(volume));

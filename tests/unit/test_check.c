@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl check`: each configuration has one deliberate fault, and one line must name it. */
 #include "fixture_tool.h"
+#include "base/util.h"
 #include "config/samedisk.h"
 #include "qarbctl/shared/ctl.h"
 
@@ -263,7 +264,7 @@ static void a_good_configuration_gives_no_line_but_that(void **state)
 static void each_planted_fault_has_its_one_line(void **state)
 {
 	(void)state;
-	for (size_t i = 0; i < sizeof(planted) / sizeof(planted[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(planted); i++) {
 		const struct planted *p = &planted[i];
 		const char *line = err;
 		int status;
@@ -278,7 +279,7 @@ static void each_planted_fault_has_its_one_line(void **state)
 			fail_msg("'%s': status %d, not one line '%s ... %s':\n%s%s", p->text,
 				 status, p->begin, p->words, out, err);
 	}
-	assert_true(sizeof(planted) / sizeof(planted[0]) >= 30);
+	assert_true(ARRAY_SIZE(planted) >= 30);
 }
 
 static void a_label_that_no_disk_has_is_named(void **state)
@@ -371,7 +372,7 @@ static void the_watchdog_of_sbd_outlasts_sync_timeout(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		assert_true(fixture_file("disk", 0, path));
 		assert_true(fixture_put(path, table[i].text, strlen(table[i].text), 0));
 		plant(DEVICE, "sync_timeout: 4000\n  timeout: 450\n }\n}\n"
@@ -434,7 +435,7 @@ static void times_that_are_not_given_are_named_with_what_to_write(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		char text[1024];
 
 		(void)snprintf(text, sizeof(text),
@@ -466,7 +467,7 @@ static void a_witness_on_a_node_of_the_cluster_is_warned_of(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		char text[1024];
 
 		(void)snprintf(text, sizeof(text),
@@ -515,7 +516,7 @@ static void times_of_totem_that_cost_quorum_are_named_by_check_and_timing(void *
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		char text[1024];
 
 		(void)snprintf(text, sizeof(text),
@@ -558,7 +559,7 @@ static void a_small_token_needs_a_time_for_its_links(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		char text[1024];
 
 		(void)snprintf(text, sizeof(text),

@@ -9,6 +9,7 @@
 #include <cmocka.h>
 #include <libxml/parser.h>
 
+#include "base/util.h"
 #include "fence-bridge/cibfacts.h"
 
 static struct facts facts;
@@ -118,7 +119,7 @@ static void properties_under_both_names(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		read_cib(cases[i].properties, "", UP);
 		if (facts.stonith_enabled != cases[i].enabled ||
 		    facts.says_fencing != cases[i].says_fencing ||
@@ -212,7 +213,7 @@ static void a_clean_shutdown_is_seen_in_each_of_its_stages(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		read_cib("", "", cases[i].status);
 		assert_int_equal(facts.node_count, 2);
 		assert_int_equal(facts.node[1].shutting_down, cases[i].shutting_down);

@@ -3,6 +3,7 @@
 
 #include "fixture_tool.h"
 #include "tests/unit/fixture_firstd.h"
+#include "base/util.h"
 #include "qarbctl/shared/ctl.h"
 
 static struct ipc_response response;
@@ -79,7 +80,7 @@ static void serve_named_as_ids(void)
 
 	memset(&response, 0, sizeof(response));
 	response.type = IPC_STATUS;
-	response.status.node_count = sizeof(node) / sizeof(node[0]);
+	response.status.node_count = ARRAY_SIZE(node);
 	memcpy(response.status.node, node, sizeof(node));
 	serve_response();
 }
@@ -94,11 +95,11 @@ static void a_word_that_means_two_nodes_is_refused(void **state)
 	pid_t pid = stranger_start(serve_named_as_ids);
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(bad); i++) {
 		assert_int_equal(poison_main(2, bad[i]), COMMAND_USAGE);
 		assert_int_equal(evict_main(2, bad[i]), COMMAND_USAGE);
 	}
-	for (size_t i = 0; i < sizeof(good) / sizeof(good[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(good); i++)
 		assert_int_equal(poison_main(2, good[i]), COMMAND_DONE);
 	stranger_end(pid);
 }
@@ -244,7 +245,7 @@ int main(void)
 		cmocka_unit_test(the_daemon_of_the_first_release_is_asked_in_its_version),
 	};
 
-	if (!ipc_permitted(tests, sizeof(tests) / sizeof(tests[0])))
+	if (!ipc_permitted(tests, ARRAY_SIZE(tests)))
 		return 0;
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
 }

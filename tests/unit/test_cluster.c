@@ -12,6 +12,7 @@
 
 #include <cmocka.h>
 
+#include "base/util.h"
 #include "qarbd/service/cluster.h"
 #include "sys/clock.h"
 #include "qarbd/service/confmap.h"
@@ -234,7 +235,7 @@ static void a_reload_takes_another_program_for_lost_arbiters(void **state)
 	static const char *const programs[] = { "/bin/true lost", "tell", NULL };
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(programs) / sizeof(programs[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(programs); i++) {
 		struct config_hook hook;
 
 		map.hook = programs[i];

@@ -3,6 +3,7 @@
 #include "fixture_tool.h"
 
 #include "base/number.h"
+#include "base/util.h"
 #include "cli/command.h"
 
 static void a_number_is_digits_alone(void **state)
@@ -30,7 +31,7 @@ static void a_number_is_digits_alone(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		uint64_t n = 77;
 
 		if (number_read(table[i].text, table[i].max, &n) != (table[i].number != 77) ||
@@ -110,7 +111,7 @@ static void what_is_wrong_is_named_in_one_line(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		const char *const *w = table[i].word;
 
 		refused(run(w[0], w[1], w[2], w[3], NULL), COMMAND_USAGE, table[i].line);

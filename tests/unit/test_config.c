@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "base/util.h"
 #include "model/timing.h"
 #include "config/config_check.h"
 
@@ -36,7 +37,7 @@ static int start(void **state)
 {
 	(void)state;
 	memset(&items, 0, sizeof(items));
-	for (size_t i = 0; i < sizeof(good) / sizeof(good[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(good); i++)
 		config_add(&items, good[i][0], good[i][1]);
 	return 0;
 }
@@ -109,7 +110,7 @@ static void refuses_bad_values_by_key_value_allowed_and_why(void **state)
 		{ "nodelist.node.0.nodeid", "1", "no other node" },
 	};
 
-	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		(void)start(state);
 		config_add(&items, t[i].key, t[i].value);
 		/* The problem of one value may show at another key. */
@@ -184,7 +185,7 @@ static uint64_t hash_with(const char *key, const char *value)
 
 static void every_key_is_hashed_or_listed_as_local(void **state)
 {
-	enum { COUNT = sizeof(every_key) / sizeof(every_key[0]) };
+	enum { COUNT = ARRAY_SIZE(every_key) };
 	uint64_t hash = hash_with(QARB "algorithm", "lms");
 	const char *known;
 
@@ -282,7 +283,7 @@ static void refuses_impossible_evictions(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		char key[64];
 		char line[96];
 
@@ -357,7 +358,7 @@ static void cut_off_cold_start_and_workload_take_their_words(void **state)
 	static struct config now;
 
 	assert_int_equal(config_parse(&items, &now, &problems), RC_OK);
-	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		char key[64];
 
 		(void)start(state);
@@ -396,7 +397,7 @@ static void reports_whether_only_the_votes_are_wrong(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		start(NULL);
 		config_add(&items, t[i].key, t[i].value);
 		assert_int_equal(config_parse(&items, &config, &problems), RC_REFUSED);
@@ -434,7 +435,7 @@ static void refuses_a_quorum_that_corosync_cannot_count(void **state)
 		{ "1", "1", "1", "lms", "512", "quorum.expected_votes = (512 votes" },
 	};
 
-	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		(void)start(state);
 		config_add(&items, "nodelist.node.0.quorum_votes", t[i].first);
 		config_add(&items, "nodelist.node.1.quorum_votes", t[i].second);
@@ -556,7 +557,7 @@ static void what_is_wrong_with_a_witness_names_the_key(void **state)
 		{ W1 "device", "/dev/sdz", "allowed only for type disk" },
 	};
 
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		char begin[200];
 
 		(void)start(state);
@@ -689,7 +690,7 @@ static void a_reload_refuses_what_needs_a_restart_by_key_and_reason(void **state
 		  "quorum.device.qarb.watchdog = (changed)" },
 	};
 
-	for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(bad); i++) {
 		start(state);
 		assert_int_equal(config_parse(&items, &now, &problems), RC_OK);
 		config_add(&items, bad[i][0], bad[i][1]);

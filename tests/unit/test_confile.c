@@ -9,6 +9,7 @@
 
 #include <cmocka.h>
 
+#include "base/util.h"
 #include "config/confile.h"
 
 static struct config_items items;
@@ -51,7 +52,7 @@ static void faults_in_corosync_conf_name_their_line(void **state)
 	char text[2000];
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		assert_int_equal(parse(wrong[i].text), RC_SYNTAX);
 		if (strncmp(error, wrong[i].begin, strlen(wrong[i].begin)) != 0)
 			fail_msg("entry %zu: %s", i, error);

@@ -11,6 +11,7 @@
 #include <cmocka.h>
 #include <corosync/cmap.h>
 
+#include "base/util.h"
 #include "qarbd/service/confmap.h"
 
 /* A map of a few keys; of one of them no value can be had. */
@@ -27,7 +28,7 @@ static const struct {
 	{ "config.totemconfig_reload_in_progress", NULL },
 };
 
-enum { MAP_COUNT = sizeof(map) / sizeof(map[0]) };
+enum { MAP_COUNT = ARRAY_SIZE(map) };
 
 static uint8_t flag;
 static uint8_t reading;	      /* corosync.conf, or it could not be read */
@@ -204,8 +205,8 @@ static void a_value_that_cannot_be_had_is_not_one_that_is_not_set(void **state)
 					     CS_ERR_NO_MEMORY };
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
-		for (size_t e = 0; e < sizeof(errors) / sizeof(errors[0]); e++) {
+	for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
+		for (size_t e = 0; e < ARRAY_SIZE(errors); e++) {
 			failing = keys[i];
 			error = errors[e];
 			if (confmap_read(&items) == RC_OK)

@@ -7,6 +7,7 @@
 #include <glob.h>
 
 #include "fixture_tool.h"
+#include "base/util.h"
 #include "qarbctl/shared/ctl.h"
 
 #define SAMPLES "tests/golden/convert/"
@@ -134,7 +135,7 @@ static void a_command_of_qdevice_keeps_its_words(void **state)
 	char lines[256];
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		(void)snprintf(lines, sizeof(lines), "mode: on\nexec_a: %s", t[i].command);
 		convert_qdevice_lines("", lines);
 		if (converted_check_passes() != t[i].passes)
@@ -159,7 +160,7 @@ static void a_command_of_qdevice_keeps_its_times(void **state)
 	char lines[256];
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		(void)snprintf(lines, sizeof(lines), "%s\nexec_a: /bin/true", t[i].heuristics);
 		convert_qdevice_lines(t[i].device, lines);
 		(void)snprintf(lines, sizeof(lines),
@@ -177,7 +178,7 @@ static void what_qdevice_did_not_run_is_not_run(void **state)
 					 "mode: on\nexec_a.b: /bin/false" };
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		convert_qdevice_lines("", t[i]);
 		assert_null(strstr(out, "program:"));
 		assert_non_null(strstr(out, "left out"));
@@ -198,7 +199,7 @@ static void a_line_of_qdiskd_does_what_it_did_in_its_shell(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		(void)snprintf(text, sizeof(text),
 			       "<quorumd label=\"q\"><heuristic program=\"%s\"/></quorumd>",
 			       t[i].program);
@@ -227,7 +228,7 @@ static void what_cannot_be_converted_is_refused_in_one_line(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		write_conf(t[i].text);
 		refused(call(convert_main, "convert", conf, NULL), COMMAND_FAILED, t[i].words);
 	}

@@ -9,6 +9,7 @@
 
 #include "base/crc32c.h"
 #include "base/crc32c_table.h"
+#include "base/util.h"
 
 /* One bit at a time, straight from the definition. */
 static uint32_t sum_slowly(const uint8_t *p, size_t size)
@@ -77,7 +78,7 @@ static void instruction_tables_and_definition_agree_at_every_size_and_alignment(
 			assert_int_equal(crc32c_sum(data + shift, size), sum);
 			assert_int_equal(crc32c_sum_portable(data + shift, size), sum);
 		}
-		for (size_t i = 0; i < sizeof(sizes) / sizeof(sizes[0]); i++) {
+		for (size_t i = 0; i < ARRAY_SIZE(sizes); i++) {
 			uint32_t sum = sum_slowly(data + shift, sizes[i]);
 
 			assert_int_equal(crc32c_sum(data + shift, sizes[i]), sum);
@@ -100,7 +101,7 @@ static void zeros_can_be_appended_without_being_there(void **state)
 		assert_int_equal(crc32c_append_zeros_portable(sum, count),
 				 crc32c_sum(data, 100 + count));
 	}
-	for (size_t i = 0; i < sizeof(many) / sizeof(many[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(many); i++) {
 		assert_int_equal(crc32c_append_zeros(sum, many[i]),
 				 crc32c_sum(data, 100 + many[i]));
 		assert_int_equal(crc32c_append_zeros_portable(sum, many[i]),

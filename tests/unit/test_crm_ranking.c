@@ -10,6 +10,7 @@
 
 #include <cmocka.h>
 
+#include "base/util.h"
 #include "core/core.h"
 #include "crm-snippets/facts.h"
 #include "crm-snippets/split.h"
@@ -256,7 +257,7 @@ static void shows_all_splits_into_equal_parts(void **state)
 	struct ranking r;
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct count c = { .everybody = (1U << table[i].count) - 1 };
 
 		set_up(&f, &r, table[i].count, table[i].votes);
@@ -274,7 +275,7 @@ static void shows_those_of_larger_clusters(void **state)
 	(void)state;
 	for (size_t i = 0; i < RANKING_NODES_MAX; i++)
 		r.votes[i] = 1;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct count c = { .everybody = (1U << table[i][0]) - 1 };
 
 		r.count = table[i][0];
@@ -313,7 +314,7 @@ static void delays_the_fencing_of_top_nodes_by_a_part_without_majority(void **st
 	struct ranking r;
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		set_up(&f, &r, table[i].count, 0);
 		memcpy(r.priority, table[i].priority, sizeof(table[i].priority));
 		assert_int_equal(split_delayed(&r, table[i].part), table[i].delayed);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Which silent members are evicted: evict_cut_off, and an outage that the evictor shared. */
 #include "fixture_evict.h"
+#include "base/util.h"
 
 struct silence {
 	enum cut_off key;
@@ -53,7 +54,7 @@ static void a_silent_member_is_judged_by_what_it_has_lost(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++)
 		assert_int_equal(gate_after(&cases[i]), cases[i].gate);
 }
 

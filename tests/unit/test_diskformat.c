@@ -10,6 +10,7 @@
 #include <cmocka.h>
 
 #include "fixture_disk.h"
+#include "base/util.h"
 #include "wire/headwire_layout.h"
 #include "wire/slotwire_layout.h"
 
@@ -95,7 +96,7 @@ static void the_table_of_the_header_is_the_codes(void **state)
 	};
 
 	(void)state;
-	check("Header", fields, sizeof(fields) / sizeof(fields[0]));
+	check("Header", fields, ARRAY_SIZE(fields));
 }
 
 static void the_table_of_the_slot_is_the_codes(void **state)
@@ -155,7 +156,7 @@ static void the_table_of_the_slot_is_the_codes(void **state)
 	};
 
 	(void)state;
-	check("Slot", fields, sizeof(fields) / sizeof(fields[0]));
+	check("Slot", fields, ARRAY_SIZE(fields));
 }
 
 /* The parts of the worst case, as the page adds them up. */
@@ -182,7 +183,7 @@ static void the_worst_case_adds_up(void **state)
 	assert_non_null(f);
 	page[fread(page, 1, sizeof(page) - 1, f)] = 0;
 	(void)fclose(f);
-	for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(parts); i++) {
 		const char *at = strstr(page, parts[i].name);
 
 		assert_non_null(at);

@@ -5,6 +5,7 @@
 
 #include "fixture_disk.h"
 #include "fixture_tool.h"
+#include "base/util.h"
 #include "qarbctl/disk/disk.h"
 
 static char path[BLKDEV_PATH_SIZE];
@@ -64,7 +65,7 @@ static void faults_of_corosync_conf_are_explained_in_one_line(void **state)
 
 	(void)state;
 	assert_true(fixture_file("disk", 1024 * 1024, path));
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		write_conf(table[i].text);
 		refused(disk("init", "--lab", "--label", "x", "--config", conf, path, NULL), 1,
 			table[i].phrase);

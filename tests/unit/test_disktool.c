@@ -7,6 +7,7 @@
 
 #include "fixture_disk.h"
 #include "fixture_tool.h"
+#include "base/util.h"
 #include "qarbctl/disk/disk.h"
 #include "cli/emit.h"
 
@@ -233,7 +234,7 @@ static void data_of_no_known_kind_is_overwritten_by_force_alone(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(kind) / sizeof(kind[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(kind); i++) {
 		assert_true(fixture_file("disk", 1024 * 1024, path));
 		assert_true(fixture_put(path, kind[i].data, strlen(kind[i].data), kind[i].at));
 		refused(disk("init", "--lab", "--label", "x", "--config", conf, path, NULL), 4,
@@ -496,7 +497,7 @@ static void json_is_json_whatever_a_name_holds(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		char text[200] = "";
 		FILE *f = fmemopen(text, sizeof(text), "w");
 		struct emit j;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fixture_tool.h"
+#include "base/util.h"
 #include "cli/emit.h"
 
 static const char *shown;
@@ -80,7 +81,7 @@ static void text_of_any_bytes_is_well_formed(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		shown = table[i].text;
 		assert_int_equal(call(show, "show", "xml", NULL), 0);
 		if (strstr(out, table[i].xml) == NULL)

@@ -2,6 +2,7 @@
 /* `qarbctl explain`: for every split the deciding code has the same winner as the ranking of
  * doc/protocol.md, which is written a second time here. */
 #include "fixture_tool.h"
+#include "base/util.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/explain/explain.h"
 
@@ -273,7 +274,7 @@ static void cold_start_keeps_out_parts_only_after_a_full_stop(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		cluster(2, rows[i].key, "");
 		assert_int_equal(call(explain_main, "explain", "-c", conf, rows[i].option, "-s",
 				      rows[i].split, NULL),

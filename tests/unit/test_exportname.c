@@ -9,6 +9,7 @@
 
 #include <cmocka.h>
 
+#include "base/util.h"
 #include "wire/exportname.h"
 
 static const char longest[] = "a23456789012345678901234567890123456789012345678901234567890123";
@@ -50,7 +51,7 @@ static void what_is_no_name_is_refused(void **state)
 
 	(void)state;
 	memset(&e, 0x5a, sizeof(e));
-	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		if (exportname_parse(wrong[i], &e))
 			fail_msg("'%s' is taken", wrong[i]);
 	}
@@ -73,7 +74,7 @@ static void each_name_is_read_as_it_was_written(void **state)
 	struct export_name e;
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(right) / sizeof(right[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(right); i++) {
 		if (!exportname_parse(right[i], &e))
 			fail_msg("'%s' is refused", right[i]);
 		exportname_format(&e, text);

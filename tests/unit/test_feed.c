@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "base/util.h"
 #include "fence-bridge/feed.h"
 #include "tests/unit/fixture_stranger.h"
 
@@ -40,7 +41,7 @@ int main(void)
 		cmocka_unit_test(a_qarbd_that_stands_still_is_not_waited_for),
 	};
 
-	if (!ipc_permitted(tests, sizeof(tests) / sizeof(tests[0])))
+	if (!ipc_permitted(tests, ARRAY_SIZE(tests)))
 		return 0;
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "base/util.h"
 #include "model/grant.h"
 
 static void ballots_and_numbers_are_ordered_by_counter_node_and_change(void **state)
@@ -26,7 +27,7 @@ static void ballots_and_numbers_are_ordered_by_counter_node_and_change(void **st
 		{ { UINT64_MAX, 1, 0 }, 0 },
 		{ { UINT64_MAX, UINT32_MAX, 0 }, UINT64_MAX },
 	};
-	const int count = (int)(sizeof(ascending) / sizeof(ascending[0]));
+	const int count = (int)(ARRAY_SIZE(ascending));
 
 	(void)state;
 	for (int i = 0; i < count; i++) {

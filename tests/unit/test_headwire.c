@@ -8,6 +8,7 @@
 
 #include "base/bytes.h"
 #include "base/crc32c.h"
+#include "base/util.h"
 #include "fixture_disk.h"
 #include "wire/headwire_layout.h"
 
@@ -106,7 +107,7 @@ static void rejects_values_out_of_range_although_the_sum_is_right(void **state)
 	struct disk_header h;
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		enum rc rc;
 
 		fixture_header(&h);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The configuration of the checks of a node's fitness, and `qarbctl heuristics --run`. */
 #include "fixture_tool.h"
+#include "base/util.h"
 #include "sys/argwords.h"
 #include "config/confile.h"
 #include "qarbctl/shared/ctl.h"
@@ -105,7 +106,7 @@ static void bad_keys_are_refused_in_one_line(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		configure(t[i].text);
 		refused(call(check_main, "check", "--sbd=/dev/null", "-c", conf, NULL),
 			COMMAND_FAILED, t[i].words);
@@ -162,7 +163,7 @@ static void words_are_quoted_as_for_the_shell(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		char room[256];
 		char joined[256] = "";
 		char *word[ARGWORDS_MAX + 1];
@@ -236,7 +237,7 @@ static void run_shows_how_each_check_ended(void **state)
 		  "   }\n");
 	assert_int_equal(call(heuristics_main, "heuristics", "--run", "-c", conf, NULL),
 			 COMMAND_FAILED);
-	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(t); i++)
 		if (strstr(shown(t[i].begin), t[i].words) == NULL)
 			fail_msg("'%s' is not in:\n%s", t[i].words, out);
 	assert_non_null(strstr(out, "score 2 of 7, needed are 3: this node is NOT fit"));

@@ -9,6 +9,7 @@
 
 #include <cmocka.h>
 
+#include "base/util.h"
 #include "client/ipc_connect.h"
 #include "tests/unit/fixture_stranger.h"
 
@@ -82,7 +83,7 @@ int main(void)
 		cmocka_unit_test(a_refusal_is_not_taken_for_an_absence),
 	};
 
-	if (!ipc_permitted(tests, sizeof(tests) / sizeof(tests[0])))
+	if (!ipc_permitted(tests, ARRAY_SIZE(tests)))
 		return 0;
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

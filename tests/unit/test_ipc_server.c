@@ -19,6 +19,7 @@
 #include <cmocka.h>
 
 #include "base/bytes.h"
+#include "base/util.h"
 #include "qarbd/service/ipc_server.h"
 #include "tests/unit/fixture_ipc.h"
 #include "wire/ipcwire.h"
@@ -433,7 +434,7 @@ int main(void)
 		cmocka_unit_test_teardown(a_name_that_is_taken_is_tried_again, stop),
 	};
 
-	if (!ipc_permitted(tests, sizeof(tests) / sizeof(tests[0])))
+	if (!ipc_permitted(tests, ARRAY_SIZE(tests)))
 		return 0;
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -8,6 +8,7 @@
 #include <sys/prctl.h>
 #include <sys/wait.h>
 
+#include "base/util.h"
 #include "qarbd/supervisor/lock.h"
 
 enum { TAKEN = 100 };
@@ -143,7 +144,7 @@ static void a_waiting_daemon_can_be_ended(void **state)
 	(void)state;
 	ask(&left, "qarbd-disk0", false, false);
 	assert_int_equal(outcome(&left, 5000), TAKEN + RC_OK);
-	for (size_t i = 0; i < sizeof(numbers) / sizeof(numbers[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(numbers); i++) {
 		struct asker waiting;
 
 		ask(&waiting, "qarbd", true, false);

@@ -9,6 +9,7 @@
 #include <cmocka.h>
 #include <corosync/corotypes.h>
 
+#include "base/util.h"
 #include "config/config.h"
 #include "qarbd/shared/corocall.h"
 #include "qarbd/shared/log.h"
@@ -71,7 +72,7 @@ static void a_failed_call_is_logged_once_with_the_name_that_corosync_has_for_it(
 	(void)state;
 	assert_non_null(m);
 	log_init(m, PROC_VOTER);
-	for (size_t i = 0; i < sizeof(calls) / sizeof(calls[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(calls); i++) {
 		struct log_record r = { 0 };
 
 		assert_int_equal(corocall_result(calls[i].call, calls[i].error), calls[i].rc);

@@ -6,6 +6,7 @@
 #include <linux/watchdog.h>
 #include <sys/ioctl.h>
 
+#include "base/util.h"
 #include "config/nowayout.h"
 #include "qarbd/supervisor/watchdog.h"
 
@@ -89,7 +90,7 @@ static void a_disarming_that_the_driver_refuses_is_none(void **state)
 
 	(void)state;
 	in_root("dev/watchdog1", device);
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		refusal = table[i].refusal;
 		assert_int_equal(watchdog_arm(&w, device, 5000, why, sizeof(why)), RC_OK);
 		assert_int_equal(w.timeout_ms, 7000);

@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "base/util.h"
 #include "client/peer.h"
 #include "qarbd/service/confmap.h"
 #include "qarbd/service/hellocpg.h"
@@ -165,7 +166,7 @@ static void a_stranger_that_stays_silent_holds_nobody_up(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		pid_t pid;
 		pid_t asker;
 
@@ -213,7 +214,7 @@ int main(void)
 		cmocka_unit_test(a_stranger_that_stays_silent_holds_nobody_up),
 	};
 
-	if (!ipc_permitted(tests, sizeof(tests) / sizeof(tests[0])))
+	if (!ipc_permitted(tests, ARRAY_SIZE(tests)))
 		return 0;
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

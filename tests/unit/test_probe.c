@@ -3,6 +3,7 @@
  * calculations. */
 #include "fixture_disk.h"
 #include "fixture_tool.h"
+#include "base/util.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/disk/disk_latency.h"
 
@@ -80,7 +81,7 @@ static void slots_behind_a_damaged_header_are_no_scratch(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		make_disk();
 		if (strstr(table[i].phrase, "sbd") != NULL)
 			assert_true(fixture_file("disk", sizeof(before), path));
@@ -196,7 +197,7 @@ static void dead_ms_leaves_the_beat_its_room(void **state)
 	static const uint64_t beat_ms[] = { 1, 50, 93, 94, 100, 300, 1000, 30000 };
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(beat_ms) / sizeof(beat_ms[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(beat_ms); i++) {
 		uint64_t least = disk_latency_least_dead_ms(beat_ms[i] * 1000);
 		uint64_t advised = disk_latency_advised_dead_ms(beat_ms[i] * 1000);
 
@@ -226,7 +227,7 @@ static void no_dead_ms_is_advised_that_is_refused(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		char line[200];
 
 		disk_latency_advise(table[i].beat_us, line, sizeof(line));

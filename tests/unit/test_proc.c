@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "base/util.h"
 #include "qarbd/shared/proc.h"
 
 static bool ignored(int number)
@@ -31,7 +32,7 @@ static void what_the_starting_program_ignored_or_blocked_is_undone(void **state)
 
 	(void)state;
 	(void)sigemptyset(&blocked);
-	for (size_t i = 0; i < sizeof(numbers) / sizeof(numbers[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(numbers); i++) {
 		(void)signal(numbers[i], SIG_IGN);
 		(void)sigaddset(&blocked, numbers[i]);
 	}
@@ -39,7 +40,7 @@ static void what_the_starting_program_ignored_or_blocked_is_undone(void **state)
 	assert_int_equal(sigprocmask(SIG_BLOCK, &blocked, NULL), 0);
 	proc_default_signals();
 	assert_int_equal(sigprocmask(SIG_BLOCK, NULL, &blocked), 0);
-	for (size_t i = 0; i < sizeof(numbers) / sizeof(numbers[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(numbers); i++) {
 		assert_false(ignored(numbers[i]));
 		assert_int_equal(sigismember(&blocked, numbers[i]), 0);
 	}

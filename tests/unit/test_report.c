@@ -3,6 +3,7 @@
 
 #include "fixture_tool.h"
 #include "tests/unit/fixture_ipc.h"
+#include "base/util.h"
 #include "qarbctl/shared/ctl.h"
 
 static const char secret_conf[] =
@@ -54,7 +55,7 @@ static void the_archive_has_what_a_bug_report_needs(void **state)
 	assert_int_equal(stat(archive, &st), 0);
 	assert_int_equal(st.st_mode & 0777, 0600);
 	tar("-t");
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
 		has(names[i]);
 	tar("-xO --wildcards '*/corosync.conf'");
 	assert_string_equal(listing, conf_text);
@@ -149,7 +150,7 @@ static void no_spelling_lets_a_secret_out(void **state)
 
 	(void)state;
 	fixture_path("disk", archive);
-	for (size_t i = 0; i < sizeof(t) / sizeof(t[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
 		(void)snprintf(
 			text, sizeof(text),
 			"totem {\ncluster_name: demo\ntoken: 3000\n}\n"
@@ -196,7 +197,7 @@ int main(void)
 		cmocka_unit_test(what_exists_is_not_overwritten),
 	};
 
-	if (!ipc_permitted(tests, sizeof(tests) / sizeof(tests[0])))
+	if (!ipc_permitted(tests, ARRAY_SIZE(tests)))
 		return 0;
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* sbd's settings, as `qarbctl check` and the daemon read them. */
 #include "fixture_tool.h"
+#include "base/util.h"
 #include "config/sbdfile.h"
 
 static struct config_problems warnings;
@@ -55,7 +56,7 @@ static void a_watchdog_that_does_not_outlast_a_decision_is_warned_of(void **stat
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		warnings.count = 0;
 		assert_int_equal(judge(table[i].text, table[i].sync_timeout_ms), RC_OK);
 		if (warnings.count != table[i].count)

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "fixture_evict.h"
+#include "base/util.h"
 
 static void who_reads_its_poison_stops_casting_and_does_as_configured(void **state)
 {
@@ -233,7 +234,7 @@ static void a_write_that_failed_takes_no_watchdog_back(void **state)
 	static const enum event_type kind[] = { EVENT_WATCHDOG, EVENT_LEAVE };
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(kind) / sizeof(kind[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(kind); i++) {
 		struct lab *l = lab_of(2);
 		struct event e = { .type = EVENT_WATCHDOG };
 		uint64_t until;

@@ -16,6 +16,7 @@
 #include <cmocka.h>
 #include <qb/qbloop.h>
 
+#include "base/util.h"
 #include "qarbd/service/cluster.h"
 #include "qarbd/service/recorder.h"
 #include "qarbd/service/service.h"
@@ -147,7 +148,7 @@ static void a_failed_start_is_logged_with_all_waiting_lines(void **state)
 {
 	static const char *const parts[] = { "loop", "thread", "service" };
 
-	for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(parts); i++) {
 		assert_int_equal(make_shm(state), 0);
 		failing = parts[i];
 		supervisor_says("process=qarbd-voter pid=5 signal=9: started again");

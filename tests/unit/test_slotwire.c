@@ -8,6 +8,7 @@
 
 #include "base/bytes.h"
 #include "base/crc32c.h"
+#include "base/util.h"
 #include "fixture_disk.h"
 #include "wire/slotwire_layout.h"
 
@@ -229,7 +230,7 @@ static void rejects_stores_that_no_release_writes(void **state)
 
 	(void)state;
 	fixture_uuid(uuid);
-	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		of_three_stores(&s);
 		slotwire_encode(&s, uuid, SLOT, 0, block);
 		bytes_store_u32(block + wrong[i].at, wrong[i].value);
@@ -255,7 +256,7 @@ static void rejects_a_block_of_format_2_that_holds_more(void **state)
 
 	(void)state;
 	fixture_uuid(uuid);
-	for (size_t i = 0; i < sizeof(more) / sizeof(more[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(more); i++) {
 		initial_slot(&s);
 		s.value.grant.ahead = AHEAD_ON;
 		slotwire_encode(&s, uuid, SLOT, 0, block);
@@ -310,7 +311,7 @@ static void rejects_values_out_of_range_although_the_sum_is_right(void **state)
 	(void)state;
 	memset(&s, 0x5a, sizeof(s));
 	before = s;
-	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		worst_block(block);
 		if (wrong[i].size == 1)
 			block[wrong[i].at] = (uint8_t)wrong[i].value;
@@ -564,7 +565,7 @@ static void the_newest_of_two_good_copies_is_chosen(void **state)
 	uint64_t fingerprint;
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		pair(copies, table[i].sequence[0], table[i].sequence[1]);
 		assert_int_equal(slotwire_choose(copies, uuid, SLOT, &out, &fingerprint), RC_OK);
 		assert_int_equal(out.rc, RC_OK);

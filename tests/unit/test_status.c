@@ -2,6 +2,7 @@
 /* `qarbctl status`: its text for real states, and that its forms for programs keep to
  * their schemas. */
 #include "fixture_status.h"
+#include "base/util.h"
 #include "qarbctl/status/why.h"
 
 static const uint32_t first[] = { 1 };
@@ -24,7 +25,7 @@ static void a_schema_refuses_what_it_does_not_know(void **state)
 	(void)state;
 	ring_of_all(l, 5);
 	ask(l, 0, IPC_STATUS);
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		char file[BLKDEV_PATH_SIZE];
 		char *at;
 
@@ -91,7 +92,7 @@ static void a_quorum_that_has_wrapped_around_is_an_error(void **state)
 	memset(&shown, 0, sizeof(shown));
 	shown.type = IPC_STATUS;
 	shown.status.arb.host_life = 1;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		shown.status.quorum_votes = table[i].quorum;
 		shown.status.expected_votes = table[i].expected;
 		assert_int_equal(call(show, "show", NULL), 0);
@@ -112,7 +113,7 @@ static void the_answers_come_in_their_order(void **state)
 	ask(l, 0, IPC_STATUS);
 	show_all_forms();
 	at = out;
-	for (size_t i = 0; i < sizeof(order) / sizeof(order[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(order); i++) {
 		const char *found = strstr(at, order[i]);
 
 		if (found == NULL)

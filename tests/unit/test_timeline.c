@@ -4,6 +4,7 @@
 #include <time.h>
 
 #include "fixture_tool.h"
+#include "base/util.h"
 #include "qarbctl/timeline/timeline.h"
 
 #define EVENT(type, now) "event " type " now=" now " entropy=0x1 arbiter=0"
@@ -93,7 +94,7 @@ static int remove_node(void **state)
 	static const char *const names[] = { "trace-0.txt", "trace-1.txt", "other", "log",
 					     "journalctl" };
 
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		char path[BLKDEV_PATH_SIZE];
 
 		fixture_path(names[i], path);
@@ -251,7 +252,7 @@ static void everything_since_a_time_can_be_asked_for(void **state)
 	(void)snprintf(ago, sizeof(ago), "%lldd", (long long)(time(NULL) - 1766000000) / 86400 + 2);
 	assert_int_equal(call(timeline, "timeline", "-S", ago, "-c", conf, NULL), COMMAND_DONE);
 	says("        0  one           daemon   qarbd decides from now on\n");
-	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++)
 		refused(call(timeline, "timeline", "-S", wrong[i], "-c", conf, NULL), COMMAND_USAGE,
 			"allowed is a past \"YYYY-MM-DD HH:MM:SS\"");
 }
@@ -291,7 +292,7 @@ static void what_is_no_record_is_refused(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		put("other", wrong[i].text, other);
 		refused(call(timeline, "timeline", "-c", conf, other, NULL), COMMAND_FAILED,
 			wrong[i].phrase);

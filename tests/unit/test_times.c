@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl timing`: the times that it suggests, and its text about those in force. */
 #include "fixture_tool.h"
+#include "base/util.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/timing/times.h"
 
@@ -33,7 +34,7 @@ static void a_token_has_its_times(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct times_suggestion s;
 
 		times_suggest(table[i].token, table[i].consensus, table[i].beat, &s);
@@ -87,7 +88,7 @@ static void a_token_that_is_raised_as_advised_makes_a_failover_shorter(void **st
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct policy p = { .dead_ms = table[i].dead,
 				    .timeout_ms = table[i].dead / 2,
 				    .sync_timeout_ms = table[i].dead,
@@ -214,7 +215,7 @@ static void a_suggestion_needs_a_token_and_nodes_that_are_understood(void **stat
 	size_t at;
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(token) / sizeof(token[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(token); i++) {
 		char line[64];
 
 		(void)snprintf(text, sizeof(text),
@@ -308,7 +309,7 @@ static void a_file_that_may_not_be_read_has_its_exit_code(void **state)
 	(void)state;
 	configure(1000, 450, 900, 900);
 	assert_int_equal(chmod(conf, 0), 0);
-	for (size_t i = 0; i < sizeof(commands) / sizeof(commands[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(commands); i++) {
 		not_as_root = commands[i];
 		refused(call(as_nobody, "command", "-c", conf, NULL), 5, "Permission denied");
 		refused(call(commands[i], "command", "-c", "/nonexistent", NULL), 1,

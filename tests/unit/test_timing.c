@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "base/util.h"
 #include "model/timing.h"
 
 /* token 1000 with two nodes, as doc/protocol.md section 6 has it. */
@@ -48,7 +49,7 @@ static void each_unsafe_value_is_named(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct policy p;
 
 		two_nodes(&p);
@@ -66,7 +67,7 @@ static void a_settle_time_beyond_the_wait_of_corosync_is_unsafe(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(values) / sizeof(values[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(values); i++) {
 		struct policy p;
 
 		two_nodes(&p);
@@ -201,7 +202,7 @@ static void without_dead_ms_it_follows_from_the_token_and_what_is_given(void **s
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct policy p;
 
 		memset(&p, 0, sizeof(p));
@@ -238,7 +239,7 @@ static void what_fits_a_dead_ms_of_900_fits_without_one(void **state)
 		{ offsetof(struct policy, evict_after_ms), 2043 },
 		{ offsetof(struct policy, evict_after_ms), 42000 },
 	};
-	enum { GIVEN = sizeof(given) / sizeof(given[0]) };
+	enum { GIVEN = ARRAY_SIZE(given) };
 	uint32_t accepted = 0;
 
 	(void)state;

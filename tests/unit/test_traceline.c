@@ -9,6 +9,7 @@
 
 #include "fixture_disk.h"
 #include "fixture_trace.h"
+#include "base/util.h"
 
 static char again[TRACELINE_SIZE];
 
@@ -333,7 +334,7 @@ static void wrong_lines_are_refused_at_the_column_of_the_fault(void **state)
 	uint32_t column;
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		size_t length = strlen(wrong[i].text);
 
 		column = 0;

@@ -10,6 +10,7 @@
 
 #include "fixture_disk.h"
 #include "fixture_trace.h"
+#include "base/util.h"
 
 static void read_event(struct event *e, uint64_t mask)
 {
@@ -154,7 +155,7 @@ static void wrong_slots_of_a_read_are_refused(void **state)
 	uint32_t column;
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		int length = snprintf(text, sizeof(text),
 				      "event read_done now=1 entropy=0x0 arbiter=0 token=1 "
 				      "outcome=done start=0 end=1 mask=0x3%s",

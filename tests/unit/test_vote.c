@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "base/util.h"
 #include "model/vote.h"
 
 enum { NOW = 10000, UNTIL = 10400, REPEAT = 150 };
@@ -285,7 +286,7 @@ static void no_other_ring_is_answered_by_a_decision_ahead(void **state)
 	struct desk d;
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(others); i++) {
 		decided_ahead(&d);
 		d.s.members = others[i];
 		never_yes(&d);
@@ -413,7 +414,7 @@ static void a_yes_that_may_have_met_the_end_of_the_timer_is_unconfirmed(void **s
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(yes) / sizeof(yes[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(yes); i++) {
 		struct desk d;
 
 		decided_yes(&d);

@@ -17,6 +17,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/util.h"
 #include "sys/clock.h"
 #include "qarbd/voter/corosync_instance.h"
 #include "qarbd/shared/log.h"
@@ -409,7 +410,7 @@ static void a_refusal_is_explained_by_its_key_once_and_ends(void **state)
 	/* skip the warnings about missing permissions */
 	while (queue_take(&shm->says[PROC_VOTER].queue, &r, sizeof(r)) != 0)
 		;
-	for (size_t i = 0; i < sizeof(why) / sizeof(why[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(why); i++) {
 		uint32_t lines = 0;
 
 		atomic_store(&played->refuse, why[i].refuse);

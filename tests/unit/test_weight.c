@@ -3,6 +3,7 @@
  * whatever a name contains. */
 #include "fixture_tool.h"
 #include "tests/unit/fixture_stranger.h"
+#include "base/util.h"
 #include "qarbctl/shared/ctl.h"
 
 static void a_number_below_zero_is_no_option(void **state)
@@ -63,7 +64,7 @@ int main(void)
 		cmocka_unit_test(a_list_for_programs_is_json_whatever_a_name_holds),
 	};
 
-	if (!ipc_permitted(tests, sizeof(tests) / sizeof(tests[0])))
+	if (!ipc_permitted(tests, ARRAY_SIZE(tests)))
 		return 0;
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
 }

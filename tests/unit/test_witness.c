@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "fixture_witness.h"
+#include "base/util.h"
 #include "disk/blkdev.h"
 
 #define NODE1 "demo/node/1/0000000000000001"
@@ -34,7 +35,7 @@ static int end(void **state)
 
 	(void)state;
 	witness_kill();
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
 		drop(names[i]);
 	(void)rmdir(witness_state);
 	return 0;
@@ -107,7 +108,7 @@ static void a_name_that_is_none_is_refused(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		if (raw_connect(names[i]))
 			fail_msg("'%s' is served", names[i]);
 	}

@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "base/util.h"
 #include "wire/witnessaddr.h"
 
 static void what_is_wrong_is_explained(void **state)
@@ -41,7 +42,7 @@ static void what_is_wrong_is_explained(void **state)
 	struct witness_address a;
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		const char *why = witnessaddr_parse(table[i].text, &a);
 
 		if (!why || !strstr(why, table[i].why))
@@ -61,7 +62,7 @@ static void each_text_is_written_as_it_was_read(void **state)
 	char text[200];
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		assert_null(witnessaddr_parse(table[i], &a));
 		assert_true(witnessaddr_format(&a, text, sizeof(text)));
 		assert_string_equal(text, table[i]);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/check.h"
+#include "base/util.h"
 #include "tests/sim/runner/tape.h"
 
 /* ---- single operations ---- */
@@ -556,7 +557,7 @@ void fault_later(struct world *w, uint64_t at, enum op op, uint32_t node, uint32
 void fault_hook(struct world *w, uint32_t watched, enum op op, uint32_t target, uint32_t param,
 		int64_t before_us, uint64_t after_us)
 {
-	for (uint32_t i = 0; i < sizeof(w->plan.hook) / sizeof(w->plan.hook[0]); i++) {
+	for (uint32_t i = 0; i < ARRAY_SIZE(w->plan.hook); i++) {
 		if (w->plan.hook[i].node != 0)
 			continue;
 		w->plan.hook[i].node = watched + 1;
@@ -572,7 +573,7 @@ void fault_hook(struct world *w, uint32_t watched, enum op op, uint32_t target, 
 void fault_ring(struct world *w, uint64_t members, uint64_t at)
 {
 	trouble_ring(w, at);
-	for (uint32_t i = 0; i < sizeof(w->plan.hook) / sizeof(w->plan.hook[0]); i++) {
+	for (uint32_t i = 0; i < ARRAY_SIZE(w->plan.hook); i++) {
 		int64_t before_us = w->plan.hook[i].before_us;
 		uint64_t from = (int64_t)at > before_us ? (uint64_t)((int64_t)at - before_us) : 0;
 

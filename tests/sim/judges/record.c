@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "tests/sim/world/world.h"
+#include "base/util.h"
 
 /* Which of two blocks of one node is newer, as its readers must see it? */
 static bool newer(const struct blob *a, const struct blob *b)
@@ -67,7 +68,7 @@ bool record_may_go_on_from(const struct world *w, const struct node *n, const st
  * in: before, the same of the block that this store held until now. */
 static uint64_t said_at(struct world *w, struct landings *all, struct blob *b, uint64_t before)
 {
-	struct said *s = &all->said[b->content % (sizeof(all->said) / sizeof(all->said[0]))];
+	struct said *s = &all->said[b->content % (ARRAY_SIZE(all->said))];
 	bool newest = all->newest == NULL || slot_newer(&b->slot, &all->newest->slot);
 
 	if (newest) {
@@ -133,7 +134,7 @@ uint64_t record_most(const struct world *w, const uint64_t value[ARBITERS_MAX])
 	for (uint32_t s = 0; s < w->stores; s++) {
 		uint64_t v = value[s];
 
-		for (uint32_t i = 0; i < sizeof(top) / sizeof(top[0]); i++) {
+		for (uint32_t i = 0; i < ARRAY_SIZE(top); i++) {
 			uint64_t lower = v < top[i] ? v : top[i];
 
 			top[i] = v < top[i] ? top[i] : v;

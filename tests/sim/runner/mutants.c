@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/mutant.h"
+#include "base/util.h"
 #include "tests/sim/runner/runs.h"
 
 #ifdef MUTANT_ENABLE
@@ -281,7 +282,7 @@ static int share(const struct options *o, uint32_t job)
 {
 	int missed = 0;
 
-	for (uint32_t i = job; i < sizeof(rules) / sizeof(rules[0]); i += o->jobs) {
+	for (uint32_t i = job; i < ARRAY_SIZE(rules); i += o->jobs) {
 		const struct mutant_rule *t = &rules[i];
 
 		if (!mutant_select(t->name)) {
@@ -298,7 +299,7 @@ static int share(const struct options *o, uint32_t job)
 
 bool mutants_run(const struct options *o, int *passed, int *failed)
 {
-	const int all = (int)(sizeof(rules) / sizeof(rules[0]));
+	const int all = (int)(ARRAY_SIZE(rules));
 	int missed = 0, status;
 
 	fflush(stdout);

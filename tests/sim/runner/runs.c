@@ -8,6 +8,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/util.h"
 #include "qarb-commit.h"
 #include "tests/sim/runner/runs.h"
 #include "tests/sim/runner/tape.h"
@@ -282,7 +283,7 @@ static bool counts(const struct options *o, uint32_t cover)
 						 COVER_WRITE_LOST };
 	bool several = o->stores_any || o->stores > 1;
 
-	for (uint32_t i = 0; i < sizeof(disks_only) / sizeof(disks_only[0]); i++)
+	for (uint32_t i = 0; i < ARRAY_SIZE(disks_only); i++)
 		if (o->witness && cover == disks_only[i])
 			return false;
 	if (cover >= COVER_STORES_FIRST)

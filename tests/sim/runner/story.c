@@ -39,6 +39,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/util.h"
 #include "model/timing.h"
 #include "tests/sim/runner/runs.h"
 #include "wire/tracename.h"
@@ -97,7 +98,7 @@ static const struct {
 
 const char *story_word(enum op op)
 {
-	for (size_t i = 0; i < sizeof(op_name) / sizeof(op_name[0]); i++)
+	for (size_t i = 0; i < ARRAY_SIZE(op_name); i++)
 		if (op_name[i].op == op)
 			return op_name[i].name;
 	return NULL;
@@ -482,7 +483,7 @@ static bool happen(struct story *s, const char *what)
 		s->ended = true;
 		return true;
 	}
-	for (size_t i = 0; i < sizeof(op_name) / sizeof(op_name[0]); i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(op_name); i++) {
 		if (strcmp(what, op_name[i].name) != 0)
 			continue;
 		if (op_name[i].op == OP_SPLIT)
