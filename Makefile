@@ -240,13 +240,16 @@ $(BUILD)/$(1)/lib$(2).list: FORCE
 		printf '%s\n' '$(call library-src,$(2))' >$$@
 endef
 
+# A unit test replaces a function by defining __wrap_NAME.
+wraps = $$(nm $(1) | sed -n 's/.* T __wrap_/-Wl,--wrap=/p')
+
 # link VARIANT,PROGRAM,OBJECTS,LIBRARIES,PKGS
 define link_rule
 $(BUILD)/$(1)/$(2): $(3) $(foreach r,$(4),$(BUILD)/$(1)/lib$(r).a) | $(or $(PRESENT.$(1)),pkgs-present)
 	$$(call SHOW,LD,$$@)mkdir -p $$(@D) && \
 	$$(CC.$(call flavour-of,$(1))) $$(OPT.$(call flavour-of,$(1))) $$(BASE_LDFLAGS) $$(LDFLAGS) \
 		-o $$@.$$$$$$$$ $(3) -Wl,--start-group $(foreach r,$(4),$(BUILD)/$(1)/lib$(r).a) \
-		-Wl,--end-group $$(LDFLAGS.$(notdir $(2))) $$(LD.$(call flavour-of,$(1))) \
+		-Wl,--end-group $(if $(filter unit/%,$(2)),$$(call wraps,$$<)) $$(LDFLAGS.$(notdir $(2))) $$(LD.$(call flavour-of,$(1))) \
 		$$(call pkg-libs,$(5)) && mv -f $$@.$$$$$$$$ $$@
 endef
 
