@@ -13,7 +13,8 @@ static int usage(void)
 {
 	fputs("usage: sim --seed N [OPTION...] [--verbose] [--only K,K,...]\n"
 	      "       sim --reduce N [OPTION...]\n"
-	      "       sim --runs N [OPTION...] [--first-seed S] [--jobs J] [--list] [--nodes-from "
+	      "       sim --runs N [OPTION...] [--first-seed S] [--jobs J] [--list] [--digest] "
+	      "[--nodes-from "
 	      "N] "
 	      "[--nodes-to N]\n"
 	      "       sim --check | --mutants [--stories FOLDER] | --bench [--stores N] | "
@@ -103,6 +104,8 @@ static bool parse(struct options *o, int argc, char **argv)
 			o->bench = true;
 		else if (strcmp(argv[i], "--selftest") == 0)
 			o->selftest = true;
+		else if (strcmp(argv[i], "--digest") == 0)
+			o->digest = true;
 		else if (strcmp(argv[i], "--list") == 0)
 			o->list = true;
 		else if (strcmp(argv[i], "--witness") == 0)

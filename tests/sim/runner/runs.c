@@ -116,6 +116,8 @@ bool runs_one(const struct options *o, uint64_t seed, FILE *out, bool verbose, s
 	w->cover[COVER_MIXED] += w->witnesses != 0 && w->witnesses != (1u << w->stores) - 1;
 	w->trace = out;
 	w->verbose = verbose;
+	w->digesting = o->digest;
+	w->digest = seed;
 	world_open(w, seed, fit_class(w, nodes_of(o, seed)));
 	schedule_plan(w);
 	w->tape = o->tape;
@@ -123,6 +125,7 @@ bool runs_one(const struct options *o, uint64_t seed, FILE *out, bool verbose, s
 		tape_start(w);
 	queue_run(w, w->plan.end_at);
 	res->runs++;
+	res->digest += w->digest;
 	res->steps += w->steps;
 	res->yes_polls += w->yes_polls;
 	for (uint32_t i = 0; i < COVER_COUNT; i++)
@@ -256,6 +259,7 @@ static bool share(const struct options *o, bool stop, struct result *total)
 			continue;
 		}
 		total->runs += res.runs;
+		total->digest += res.digest;
 		total->steps += res.steps;
 		total->yes_polls += res.yes_polls;
 		total->failures += res.failures;
@@ -297,6 +301,9 @@ static void print_figures(const struct options *o, const struct result *r, doubl
 	       "polls\n",
 	       (unsigned long long)r->runs, took, (double)r->runs / took, o->jobs,
 	       (unsigned long long)r->steps, (unsigned long long)r->yes_polls);
+	if (o->digest)
+		printf("digest of %llu schedules: %016llx\n", (unsigned long long)r->runs,
+		       (unsigned long long)r->digest);
 	for (uint32_t i = 0; i < COVER_COUNT; i++)
 		if (counts(o, i))
 			printf("%10llu %s\n", (unsigned long long)r->cover[i], cover_name[i]);

@@ -18,7 +18,7 @@ struct options {
 	bool small; /* the mix has only 2 and 3 nodes: a missing rule shows soonest there */
 	uint32_t jobs;
 	int class; /* -1: a mix */
-	bool verbose, check, mutants, bench, update, selftest, seeded, list, reduce;
+	bool verbose, check, mutants, bench, update, selftest, seeded, list, reduce, digest;
 	const char *mutant, *story, *golden, *stories;
 	const char *only;  /* only these faults of the seed, by number */
 	struct tape *tape; /* of the schedules, or NULL */
@@ -26,6 +26,7 @@ struct options {
 
 struct result {
 	uint64_t runs, steps, yes_polls;
+	uint64_t digest; /* the sum over the schedules, so their order has no effect */
 	uint64_t cover[COVER_COUNT];
 	uint64_t outside[OUTSIDE_COUNT];
 	uint64_t failed_seed, failed_at; /* valid with failed */

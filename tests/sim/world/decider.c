@@ -164,6 +164,8 @@ static void decider_step(struct world *w, struct node *n, struct event *e)
 		contents_read(w, n, e->arbiter_index, &e->u.io);
 	}
 	arb_step(n->decider.arb, e, &out);
+	if (w->digesting)
+		digest_actions(w, n, &out);
 	for (uint32_t i = 0; i < out.count; i++)
 		order[i] = i;
 	for (uint32_t i = out.count; i > 1 && !w->story; i--) {

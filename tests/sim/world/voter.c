@@ -77,6 +77,8 @@ void voter_poll_handled(struct world *w, struct node *n, const struct ev *e)
 		bool cast = n->vq.cast;
 
 		p->ok = vq_poll(w, n, &p->ring, p->answer == ANSWER_YES);
+		if (w->digesting)
+			digest_poll(w, n, p);
 		if (p->ok)
 			check_poll(w, n, p->answer == ANSWER_YES, p->start_us);
 		check_counts(w);

@@ -115,8 +115,10 @@ struct world {
 		uint64_t pair, at;
 	} outside_told; /* the last of them in the trace */
 	uint64_t yes_polls;
+	uint64_t digest; /* of all decisions so far */
 	/* trace */
 	bool verbose;
+	bool digesting;
 	FILE *trace;	   /* NULL: none */
 	struct tape *tape; /* NULL: nobody asks which faults there are */
 };
@@ -145,6 +147,10 @@ static inline bool class_any_day(const struct world *w)
 {
 	return !w->story && (w->class == CLASS_WILD || w->class == CLASS_DIRECTED);
 }
+
+/* digest.c */
+void digest_actions(struct world *w, const struct node *n, const struct actions *out);
+void digest_poll(struct world *w, const struct node *n, const struct poll *p);
 
 /* cluster.c: its timings, algorithm, votes and workload, and nodes that cannot cast */
 enum { CLUSTER_TIMINGS = 5 };
