@@ -41,8 +41,6 @@ write_commands()
 			case $word in -* | update | install) ;; *) dpkg -s "$word" >/dev/null || exit 100 ;; esac
 		done
 	END
-	# The source is there already.
-	printf '#!/bin/sh\n[ "$1 $3" = "clone qarb" ] || exec /usr/bin/git "$@"\n' >"$LAB_DIR/user/git"
 	printf '#!/bin/sh\n[ "${1%%%%:*}" = root@arbiter.example.org ] && cp "/run/lab/ssh${1#*:}" "$2"\n' \
 		>"$LAB_DIR/user/scp"
 	cat >"$LAB_DIR/user/systemctl" <<-END

@@ -58,7 +58,7 @@ follow() {
 	local command
 	command=$(sed -n 's/^    //p' "$lab/trees/qarb/$1" | grep -m 1 -e "$3") || return 1
 	echo "$2# $command ${4:-}"
-	on "$2" sh -c "cd && ${command//…/san1} ${4:-}"
+	on "$2" sh -c "cd && ${command//DEVICE//dev/disk/by-id/san1} ${4:-}"
 }
 
 # ---- questions
