@@ -36,7 +36,7 @@ scene_renewed()
 	[[ -n $now && $now != "$3" ]]
 }
 
-# Kill a process of qarbd. The guardian restarts it.
+# Kill a process of qarbd. The supervisor restarts it.
 scene_kill()
 {
 	local node=$1 name=$2 old
@@ -53,14 +53,14 @@ scene_stop()
 	lab_fault_signal "$1" CONT "$2"
 }
 
-# Restart a daemon whose guardian is gone, like the service manager does.
-scene_guardian_killed()
+# Restart a daemon whose supervisor is gone, like the service manager does.
+scene_supervisor_killed()
 {
 	local p
 	lab_stamp "$1" fault voter-dead
 	lab_fault_signal "$1" KILL qarbd
 	for p in qarbd-decider qarbd-voter qarbd-disk0 qarbd-service; do
-		lab_require 10 "$p on $1 ends without its guardian" lab_not_running "$1" "$p"
+		lab_require 10 "$p on $1 ends without its supervisor" lab_not_running "$1" "$p"
 	done
 	lab_require 10 "$1 has no vote without qarbd" lab_votes_not "$1"
 	sleep 1

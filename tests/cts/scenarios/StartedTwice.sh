@@ -35,7 +35,7 @@ scenario()
 	# What an ended daemon leaves behind is waited for, in the foreground, too.
 	lab_signal node1 STOP qarbd-service
 	lab_signal node1 KILL qarbd
-	lab_require 5 "the voter has ended with its guardian" lab_not_running node1 qarbd-voter
+	lab_require 5 "the voter has ended with its supervisor" lab_not_running node1 qarbd-voter
 	started 124 "qarbd: waiting: a process of another qarbd still runs: qarbd-service (pid " \
 		timeout -s INT 2 "$LAB_QARBD"
 	lab_require 2 "no qarbd runs on node1" lab_not_running node1 qarbd

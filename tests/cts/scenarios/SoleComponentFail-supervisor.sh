@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The guardian is killed on the sole survivor, which gets quorum back when qarbd starts again"
+SCENARIO_TEXT="The supervisor is killed on the sole survivor, which gets quorum back when qarbd starts again"
 LAB_DEVICE=qarb
 
 scenario()

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The guardian is stopped for 5 s and continued"
+SCENARIO_TEXT="The supervisor is stopped on the sole survivor, which keeps quorum"
 LAB_DEVICE=qarb
 
 scenario()
 {
-	scene_component_stop qarbd
+	scene_sole_stop_keeps qarbd
 }
