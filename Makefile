@@ -161,7 +161,7 @@ pkg-memo = $(if $(filter undefined,$(origin memo.$(1).$(subst $() ,+,$(2)))),$(e
 pkg-cflags = $(if $(strip $(1)),$(patsubst -I%,-isystem %,$(call pkg-memo,--cflags,$(strip $(1)))))
 pkg-libs = $(if $(strip $(1)),$(call pkg-memo,--libs,$(strip $(1))))
 
-folder-of = $(patsubst %/,%,$(dir $(1)))
+folder-of = $(if $(filter lib/core/%,$(1)),lib/core,$(patsubst %/,%,$(dir $(1))))
 
 # compile-flags VARIANT,SOURCE
 compile-flags = $(BASE_CFLAGS) $(OPT.$(call flavour-of,$(1))) $(WARNINGS) $(WERROR_FLAG) \
