@@ -22,7 +22,7 @@ lab_arbiter_names()
 			witnesses=$((witnesses + 1))
 			[[ $witnesses == 1 ]] && echo witness || echo "witness$witnesses"
 			;;
-		*) lab_fail "LAB_ARBITERS=$LAB_ARBITERS: allowed are disk and witness, with commas between" ;;
+		*) lab_fail "LAB_ARBITERS=$LAB_ARBITERS: must be disk or witness, with commas between" ;;
 		esac
 	done
 }
@@ -145,7 +145,7 @@ scene_arbiters_lost()
 	lab_arbiters_lose $(lab_arbiters_last "$LAB_LOST")
 }
 
-# The arbiters are lost for the same time while node1 is alone. Its vote has no long hold.
+# The arbiters are lost for the same time while node1 is alone. Its vote has no extended lease.
 scene_arbiters_lost_alone()
 {
 	scene_sole

@@ -96,7 +96,7 @@ lab_device_conf()
 		END
 		;;
 	*)
-		lab_fail "LAB_DEVICE=$LAB_DEVICE: allowed are none, absent, qarb and net"
+		lab_fail "LAB_DEVICE=$LAB_DEVICE: must be none, absent, qarb or net"
 		;;
 	esac
 }
@@ -197,7 +197,7 @@ lab_reload()
 	lab_take corosync.conf "$1"
 }
 
-# Use a file of the test cluster's folder as corosync.conf from now on: lab_take FILE "what changes"
+# Use a file of the test cluster's directory as corosync.conf from now on: lab_take FILE "what changes"
 lab_take()
 {
 	local n
@@ -397,7 +397,7 @@ lab_start_under_dc()
 		--parameter-value Started >/dev/null
 }
 
-# Stop the cluster on a node in order, as an administrator would.
+# Stop the cluster on a node cleanly, as an administrator would.
 lab_cluster_stop()
 {
 	local node=$1

@@ -134,7 +134,7 @@ scene_health_unfailed()
 scene_health_kept()
 {
 	lab_require 10 "attributes of $1 can be set" lab_in "$1" attrd_updater --name '#health-qarb' --update yellow
-	lab_require 20 "$1 is told to be green again" lab_attribute_is node2 "$1" '#health-qarb' green
+	lab_require 20 "$1 is reported green again" lab_attribute_is node2 "$1" '#health-qarb' green
 	sleep 10
 	scene_health_unfailed
 }

@@ -14,7 +14,7 @@ FITNESS_ROUTER="heuristics {
 # interval_ms + timeout_ms: nodes may notice the same failure this far apart.
 FITNESS_SPREAD_MS=1900
 
-# LAB_HANGING checks. All except two wait for ever, one floods its output, and one leaves processes behind.
+# LAB_HANGING checks. All except two wait forever, one floods its output, and one leaves processes behind.
 lab_hanging_checks()
 {
 	local i

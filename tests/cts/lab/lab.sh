@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2034
 #
 # A test cluster ("lab"): N cluster nodes on one machine. This file makes, describes and removes a lab. The
-# other files of this folder have nodes and cables (nodes.sh), the cluster software (cluster.sh), disks
+# other files of this directory have nodes and cables (nodes.sh), the cluster software (cluster.sh), disks
 # (disk.sh, witness.sh, arbiters.sh), fencing hardware (bmc.sh), and faults (faults.sh).
 #
 # Everything of a lab is below LAB_DIR, or in namespaces of processes that are listed there, or on loop devices
@@ -411,5 +411,5 @@ lab_leftovers()
 	grep -s "$LAB_DIR" /proc/self/mounts | sed 's/^/mount /' || :
 	losetup -l -n -O NAME,BACK-FILE | grep "$LAB_ID" | sed 's/^/loop /' || :
 	[[ ! -s $LAB_DIR/zrams ]] || sed 's/^/zram /' "$LAB_DIR/zrams"
-	[[ ! -e /dev/shm/$LAB_ID ]] || echo "folder /dev/shm/$LAB_ID"
+	[[ ! -e /dev/shm/$LAB_ID ]] || echo "directory /dev/shm/$LAB_ID"
 }

@@ -65,7 +65,7 @@ rounds_plan()
 		daemon-stop daemon-kill daemon-kill node-freeze power-off evict evict
 	first=$ROUNDS_WORD
 	rounds_step 0 "$first" "$ROUND_TARGET"
-	# A hanging write lands when the path of the dead node is given up. The takeover time then begins anew,
+	# A hanging write lands when the path of the dead node is given up. The takeover time then begins again,
 	# so the vote may come later than sync_timeout.
 	[[ $first != disk-stall ]] || ROUND_STEADY=''
 	rounds_pick 0 1 1 1 1 2 2

@@ -22,7 +22,7 @@
 
 enum { KEYS_MAX = 512, ITERATORS_MAX = 8 };
 
-static const char *folder(void)
+static const char *directory(void)
 {
 	const char *dir = getenv("STANDIN_DIR");
 
@@ -42,7 +42,7 @@ static int connect_as(enum standin_kind kind)
 	struct standin_message m = { .kind = kind, .node_id = own_id() };
 	int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0);
 
-	snprintf(a.sun_path, sizeof(a.sun_path), "%s/socket", folder());
+	snprintf(a.sun_path, sizeof(a.sun_path), "%s/socket", directory());
 	if (fd >= 0 && (connect(fd, (struct sockaddr *)&a, sizeof(a)) != 0 ||
 			send(fd, &m, sizeof(m), MSG_NOSIGNAL) != (ssize_t)sizeof(m))) {
 		close(fd);
@@ -223,7 +223,7 @@ __attribute__((constructor)) static void map_read(void)
 	char path[256], line[600], id[16];
 	FILE *f;
 
-	snprintf(path, sizeof(path), "%s/cmap", folder());
+	snprintf(path, sizeof(path), "%s/cmap", directory());
 	f = fopen(path, "re");
 	while (f && fgets(line, sizeof(line), f)) {
 		char *value = strchr(line, ' ');
@@ -310,7 +310,7 @@ cs_error_t cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t *value)
 
 static void number_path(char *path, size_t size, const char *key)
 {
-	snprintf(path, size, "%s/%s-%" PRIu32, folder(), key, own_id());
+	snprintf(path, size, "%s/%s-%" PRIu32, directory(), key, own_id());
 }
 
 cs_error_t cmap_get_uint64(cmap_handle_t handle, const char *key, uint64_t *value)

@@ -26,7 +26,7 @@ answers_are_valid()
 answers_say()
 {
 	lab_in "$1" "$LAB_QARBCTL" "$2" --output-as=json | jq -e "$3" >/dev/null ||
-		lab_blame told "$2 on $1 does not say $3: $(lab_in "$1" "$LAB_QARBCTL" "$2")"
+		lab_blame reported "$2 on $1 does not say $3: $(lab_in "$1" "$LAB_QARBCTL" "$2")"
 }
 
 # The text for people names every node's X; as the JSON does for programs.
@@ -35,7 +35,7 @@ timing_text_says()
 	local said
 	said=$(lab_in "$1" "$LAB_QARBCTL" timing)
 	[[ $(grep -c -E '^  ([12]) +1703 ms  node\1, slowest recent heartbeat [0-9]+ ms$' <<<"$said") == 2 ]] ||
-		lab_blame told "timing on $1 does not tell X of both nodes: $said"
+		lab_blame reported "timing on $1 does not tell X of both nodes: $said"
 }
 
 scenario()

@@ -67,7 +67,7 @@ generated()
 	finds "after generate"
 }
 
-# Plants a fault for every rule but stonith-disabled. That fault comes last, because without fencing the check
+# Plants a fault forevery rule but stonith-disabled. That fault comes last, because without fencing the check
 # does not look at the fencing devices. The second and third service are on node1's side by now, so that the
 # fourth shares the nodes with them.
 plant()

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="One node's corosync.conf has another tie_breaker: both nodes tell which one differs, once, until it is mended; no vote is lost"
+SCENARIO_TEXT="One node's corosync.conf has another tie_breaker: both nodes tell which one differs, once, until it is corrected; no vote is lost"
 LAB_DEVICE=qarb
 LAB_PACEMAKER=no
 LAB_FENCING=no
@@ -25,8 +25,8 @@ scenario()
 	lab_require 5 "node1 takes the reload" lab_reload_taken
 	lab_require 10 "node1 tells that node2 differs" differs_is_shown node1 2
 	lab_require 10 "node2 tells that node1 differs" differs_is_shown node2 1
-	lab_demand 5 told "the log of node1 tells it" scene_logged node1 "configuration-differs .*node=2"
-	lab_demand 5 told "the log of node2 tells it" scene_logged node2 "configuration-differs .*node=1"
+	lab_demand 5 reported "the log of node1 tells it" scene_logged node1 "configuration-differs .*node=2"
+	lab_demand 5 reported "the log of node2 tells it" scene_logged node2 "configuration-differs .*node=1"
 	sleep 3
 	[[ $(scene_log_lines node1 configuration-differs) -eq 1 ]] || lab_fail "node1 repeats itself"
 	lab_reload "the same on both"

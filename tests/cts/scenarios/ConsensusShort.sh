@@ -24,7 +24,7 @@ fail_over()
 	lab_require 30 "node2 has quorum in its own ring" lab_ring_is_quorate node2 "$since" 2
 	(($(lab_without_quorum_ms node2 "$since") == 0)) || seen=loses
 	[[ $predicted == "$1" && $seen == "$1" ]] ||
-		lab_blame told "the survivor $seen its quorum (expected: $1), and qarbctl check says that it $predicted it"
+		lab_blame reported "the survivor $seen its quorum (expected: $1), and qarbctl check says that it $predicted it"
 }
 
 scenario()

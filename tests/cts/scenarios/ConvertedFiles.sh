@@ -30,7 +30,7 @@ run_with()
 {
 	local name=${1##*/} n checks
 	"$LAB_QARBCTL" convert "$1" >"$LAB_DIR/quorum.conf" 2>>"$LAB_DIR/log/convert.log" ||
-		lab_blame told "convert $name: $(tail -n 1 "$LAB_DIR/log/convert.log")"
+		lab_blame reported "convert $name: $(tail -n 1 "$LAB_DIR/log/convert.log")"
 	lab_corosync_conf | sed '/^quorum {/,/^}/d' >"$LAB_DIR/copy.conf"
 	sed -E "s#^( *)(disk|witness): .*#\1disk: $LAB_DISK_NODE#" "$LAB_DIR/quorum.conf" >>"$LAB_DIR/copy.conf"
 	for n in node1 node2; do
@@ -45,7 +45,7 @@ run_with()
 	for n in node1 node2; do
 		lab_demand 40 voted "$n has the vote with $name" lab_votes "$n"
 		[[ $(lab_status "$n" | jq .heuristics.checks) == "$checks" ]] ||
-			lab_blame told "$name: $n does not run its $checks checks"
+			lab_blame reported "$name: $n does not run its $checks checks"
 	done
 }
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="qarbd is stopped in order, then corosync, as when the node shuts down; the other decides without waiting"
+SCENARIO_TEXT="qarbd is stopped cleanly, then corosync, as when the node shuts down; the other decides without waiting"
 LAB_DEVICE=qarb
 LAB_PACEMAKER=no
 LAB_FENCING=no

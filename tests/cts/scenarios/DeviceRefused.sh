@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The device is configured for a corosync that began with auto_tie_breaker: it is told which key forbids it, and works when corosync was started again"
+SCENARIO_TEXT="The device is configured for a corosync that began with auto_tie_breaker: the log names the key that forbids it, and works when corosync was started again"
 LAB_DEVICE=absent
 LAB_QUORUM="    auto_tie_breaker: 1"
 LAB_RESTART=yes

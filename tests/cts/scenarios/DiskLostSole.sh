@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The disk hangs for 5 s on the sole survivor, which has no long hold: it loses quorum and gets it back"
+SCENARIO_TEXT="The disk hangs for 5 s on the sole survivor, which has no extended lease: it loses quorum and gets it back"
 LAB_DEVICE=qarb
 LAB_QARB=outage_ms:0
 LAB_DISK=faulty

@@ -27,7 +27,7 @@ scenario()
 		lab_in node1 "$LAB_QARBCTL" disk init --label lab --cluster lab --nodes 1,2 "$LAB_DISK_NODE" \
 			>>"$LAB_DIR/log/disk-init.log" 2>&1 || lab_fail "disk init: $(tail -n 1 "$LAB_DIR/log/disk-init.log")"
 		lab_stamp node1 fault disk-replaced
-		lab_demand 10 told "node1 says that it is another disk" scene_logged node1 \
+		lab_demand 10 reported "node1 says that it is another disk" scene_logged node1 \
 			"another quorum disk than the one that was used: not used until the daemon restarts"
 	else
 		lab_disk_replug node1

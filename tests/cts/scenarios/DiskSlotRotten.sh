@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="A copy of the header rots beside running daemons and is written anew; a dead node's slot rots: nobody guesses, the vote goes; disk repair shows it, refuses a living node's, clears it, and the vote is back"
+SCENARIO_TEXT="A copy of the header rots beside running daemons and is written again; a dead node's slot rots: nobody guesses, the vote goes; disk repair shows it, refuses a living node's, clears it, and the vote is back"
 LAB_DEVICE=qarb
 LAB_NODES=3
 LAB_PACEMAKER=no

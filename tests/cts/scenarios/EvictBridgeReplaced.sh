@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The bridge is killed while an order waits for the fencer: the next one is told of the order, and the node is fenced once"
+SCENARIO_TEXT="The bridge is killed while an order waits for the fencer: the next one gets the order, and the node is fenced once"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
 LAB_DISK=faulty

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="qarbd is stopped in order on one node, as by an upgrade, for longer than evict_after: nobody is evicted"
+SCENARIO_TEXT="qarbd is stopped cleanly on one node, as by an upgrade, for longer than evict_after: nobody is evicted"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
 LAB_EVICT_AFTER=4000

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="Failback: a dry run changes nothing, refusals, --force, and a kill in the middle leaves no move for ever"
+SCENARIO_TEXT="Failback: a dry run changes nothing, refusals, --force, and a kill in the middle leaves no move forever"
 LAB_DEVICE=qarb
 LAB_SERVICE_NODE=node1
 LAB_FORCE=

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The router is gone for every node, with on_loss: reboot: nobody stops, and the last node goes on when the other one dies"
+SCENARIO_TEXT="The router is gone forevery node, with on_loss: reboot: nobody stops, and the last node goes on when the other one dies"
 LAB_DEVICE=qarb
 LAB_QARB="on_loss: reboot
 $FITNESS_ROUTER"

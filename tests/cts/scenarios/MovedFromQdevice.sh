@@ -53,7 +53,7 @@ scenario()
 	done
 	both_vote qarb
 	lab_require 10 "node1 runs the check of corosync-qdevice" lab_is_fit node1
-	[[ $(lab_status node1 | jq .heuristics.checks) == 1 ]] || lab_blame told "the check was not converted"
+	[[ $(lab_status node1 | jq .heuristics.checks) == 1 ]] || lab_blame reported "the check was not converted"
 	lab_in node1 crm_attribute --name maintenance-mode --delete
 	sleep 3
 	lab_in node1 crm_attribute --name maintenance-mode --update true

@@ -13,7 +13,7 @@ scenario()
 	lab_disk_stall node1
 	lab_disk_stall node2
 	sleep 3
-	# Once the new ring exists, the long hold does not count. The two nodes are quorate by their own votes.
+	# Once the new ring exists, the extended lease does not count. The two nodes are quorate by their own votes.
 	# The time that corosync needs to notice that is reported below, but not judged.
 	lab_expect unsteady node1
 	lab_expect service stop:node1? start:node1?

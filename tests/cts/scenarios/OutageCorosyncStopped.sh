@@ -23,7 +23,7 @@ scenario()
 	lab_disk_repair node1
 	lab_running node2 qarbd-decider || lab_fail "qarbd on node2 has ended"
 	sleep 1
-	# The node that comes back ends the long hold.
+	# The node that comes back ends the extended lease.
 	lab_expect maycease node1
 	lab_corosync_start node2
 	lab_require 30 "both nodes have the vote" scene_group_serves 1,2

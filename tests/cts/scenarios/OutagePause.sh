@@ -12,13 +12,13 @@ pause_is_shown()
 	said=$(lab_status node1)
 	jq -e '.vote and .vote_left_ms > 5000 and
 		[.attention[] | select(.level != "info") | .id] == ["outage"]' <<<"$said" >/dev/null ||
-		lab_blame told "status in the pause: $(jq -c '[.vote, .vote_left_ms, .attention]' <<<"$said")"
+		lab_blame reported "status in the pause: $(jq -c '[.vote, .vote_left_ms, .attention]' <<<"$said")"
 	said=$(lab_in node1 "$LAB_QARBCTL" status)
 	grep -q 'keeps it for [0-9]* ms more (outage_ms)' <<<"$said" ||
-		lab_blame told "status does not say how long the vote lasts: $said"
-	lab_attribute_is node1 node1 qarb-arbiters 1 || lab_blame told "health counts the arbiter as lost"
-	lab_attribute_is node1 node1 qarb-vote 1 || lab_blame told "health counts the vote as lost"
-	! lab_attribute_is node1 node1 '#health-qarb' red || lab_blame told "health is red"
+		lab_blame reported "status does not say how long the vote lasts: $said"
+	lab_attribute_is node1 node1 qarb-arbiters 1 || lab_blame reported "health counts the arbiter as lost"
+	lab_attribute_is node1 node1 qarb-vote 1 || lab_blame reported "health counts the vote as lost"
+	! lab_attribute_is node1 node1 '#health-qarb' red || lab_blame reported "health is red"
 }
 
 scenario()

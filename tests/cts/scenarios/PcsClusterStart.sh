@@ -16,8 +16,8 @@ systemctl_by_hand()
 			#!/bin/sh
 			echo \"\$*\" >>/run/systemctl.log
 			unit=
-			for folder in /lib/systemd/system /etc/systemd/system; do
-				[ ! -e \$folder/\$2 ] || unit=\$folder/\$2
+			for directory in /lib/systemd/system /etc/systemd/system; do
+				[ ! -e \$directory/\$2 ] || unit=\$directory/\$2
 			done
 			ended()
 			{

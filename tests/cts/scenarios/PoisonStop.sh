@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="on_poison: stop: a node that reads its poison stops Pacemaker, then corosync; its service moves in order"
+SCENARIO_TEXT="on_poison: stop: a node that reads its poison stops Pacemaker, then corosync; its service moves cleanly"
 LAB_DEVICE=qarb
 LAB_QARB="on_poison: stop"
 

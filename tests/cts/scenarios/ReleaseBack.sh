@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="qarbd is stopped in order on one node after the other, and both are started again with a release that reads slots of format 1 only: both have the vote again"
+SCENARIO_TEXT="qarbd is stopped cleanly on one node after the other, and both are started again with a release that reads slots of format 1 only: both have the vote again"
 # The earlier release is built first.
 SCENARIO_SECONDS=900
 LAB_DEVICE=qarb

@@ -48,7 +48,7 @@ upgrade_both()
 	lab_expect steady node2
 	agents_go_on
 	lab_upgrade node1
-	lab_require 20 "the weight of node1 is told again" lab_slot_weighs node2 node1 10
+	lab_require 20 "the weight of node1 is reported again" lab_slot_weighs node2 node1 10
 	scene_stayed node1 node2
 }
 

@@ -8,7 +8,7 @@ LAB_BRIDGE=yes
 LAB_ARBITERS=disk,disk,disk
 LAB_DISK=faulty
 LAB_EARLIER=d884a20
-LAB_ANEW=yes
+LAB_REINIT=yes
 
 scenario_prepare() { lab_earlier_build; }
 
@@ -37,7 +37,7 @@ change_together()
 	lab_release_stop node1
 	lab_release_stop node2
 	lab_install node1 "$1"
-	[[ $LAB_ANEW == no ]] || lab_disk_format --force
+	[[ $LAB_REINIT == no ]] || lab_disk_format --force
 	lab_device_start node1
 	lab_device_start node2
 	for n in node1 node2; do
@@ -52,7 +52,7 @@ scenario()
 	scene_stays node1 node2
 	lab_expect steady node1 node2
 	change_alone today
-	lab_demand 1 told "node2 says why it has no vote" scene_logged node2 used-with-other-arbiters
+	lab_demand 1 reported "node2 says why it has no vote" scene_logged node2 used-with-other-arbiters
 	change_together today
 	scene_arbiters_lost
 	sleep 3

@@ -10,15 +10,15 @@ status_is() { lab_status node1 | jq -e "$1" >/dev/null; }
 # is_named ID TEXT: by status under this id, and by the log.
 is_named()
 {
-	lab_demand 10 told "status names $2" status_is "any(.attention[]; .id == \"$1\")"
-	lab_demand 5 told "the log names $2" scene_logged node1 "$2"
+	lab_demand 10 reported "status names $2" status_is "any(.attention[]; .id == \"$1\")"
+	lab_demand 5 reported "the log names $2" scene_logged node1 "$2"
 }
 
 undo()
 {
 	LAB_TOKEN=1000 LAB_TOTEM='' LAB_NODE_VOTES='1 1' LAB_DEVICE_VOTES=1
 	lab_reload "as at the start"
-	lab_demand 10 told "status is clean again" status_is '.vote and .attention == []'
+	lab_demand 10 reported "status is clean again" status_is '.vote and .attention == []'
 }
 
 scenario()
@@ -28,7 +28,7 @@ scenario()
 	LAB_TOKEN=30000
 	lab_reload "a longer token"
 	is_named times "totem.token = 30000: "
-	lab_demand 5 told "evictions wait for totem" status_is '.policy.evict_after_ms == 66000'
+	lab_demand 5 reported "evictions wait for totem" status_is '.policy.evict_after_ms == 66000'
 	undo
 	LAB_TOTEM="consensus: 200"
 	lab_reload "a short consensus"

@@ -36,7 +36,7 @@ scenario()
 	done
 	sleep 3
 	for n in node1 node2; do
-		scene_slot_has "$n" d 13500 || lab_blame told "$n took a time that corosync does not count by"
+		scene_slot_has "$n" d 13500 || lab_blame reported "$n took a time that corosync does not count by"
 		[[ $(scene_log_lines "$n" "corosync refused to reload") -eq 1 ]] || lab_fail "$n repeats itself"
 	done
 	echo "totem {" | reload_refused

@@ -18,7 +18,7 @@ scenario()
 	scene_times 750 375 750
 	# The takeover time of the longer times is 3.4 s. The slot publishes the longer times until it is over.
 	sleep 2
-	scene_slot_has node1 hold 750 || lab_blame told "node1 forgot its longer hold too early"
+	scene_slot_has node1 hold 750 || lab_blame reported "node1 forgot its longer hold too early"
 	lab_require 10 "node1 tells of the shorter hold" scene_slot_has node1 hold 375
 	lab_require 10 "node2 tells of the shorter D" scene_slot_has node2 d 1125
 	sleep 1

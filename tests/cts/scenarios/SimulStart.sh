@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="All 3 nodes are stopped in order and started together: every one has the vote"
+SCENARIO_TEXT="All 3 nodes are stopped cleanly and started together: every one has the vote"
 LAB_DEVICE=qarb
 LAB_NODES=3
 LAB_PACEMAKER=no

@@ -32,7 +32,7 @@ scenario()
 		lab_stamp lab fault disk-emptied disk0
 		dd if=/dev/zero of="$(<"$LAB_DIR/disk/common.dev")" bs=1M count=1 \
 			oflag=direct conv=notrunc,fsync status=none
-		lab_demand 5 told "the status names the emptied disk" emptied_is_named
+		lab_demand 5 reported "the status names the emptied disk" emptied_is_named
 	fi
 	sleep 4
 	lab_expect maycease node1 node2

@@ -32,7 +32,7 @@ scenario()
 	lab_in node2 "$LAB_QARBCTL" timing --output-as=json |
 		jq -e --argjson x "$SUGGESTED_X" --argjson dead "$LAB_DEAD_MS" \
 			'.running and .timings.dead_ms == $dead and [.nodes[].x_ms] == [$x, $x]' >/dev/null ||
-		lab_blame told "timing of the running daemon does not say what was suggested"
+		lab_blame reported "timing of the running daemon does not say what was suggested"
 	sleep 3
 	lab_expect maycease node2
 	from=$(lab_now_ns)

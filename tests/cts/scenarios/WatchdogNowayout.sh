@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="qarbd is stopped in order, and the watchdog's driver does not disarm it (nowayout): the log says that the node is reset before it is"
+SCENARIO_TEXT="qarbd is stopped cleanly, and the watchdog's driver does not disarm it (nowayout): the log says that the node is reset before it is"
 LAB_DEVICE=qarb
 LAB_PACEMAKER=no
 LAB_FENCING=no

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="qarbd is stopped in order on a node with an armed watchdog, and started again: the watchdog is disarmed and does not fire"
+SCENARIO_TEXT="qarbd is stopped cleanly on a node with an armed watchdog, and started again: the watchdog is disarmed and does not fire"
 LAB_DEVICE=qarb
 LAB_REBOOTS=yes
 LAB_PRELOAD=$LAB_BIN/shim_watchdog.so

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="One of three disks fails, and qarbd is stopped in order on a node with an armed watchdog: it is disarmed and does not fire"
+SCENARIO_TEXT="One of three disks fails, and qarbd is stopped cleanly on a node with an armed watchdog: it is disarmed and does not fire"
 LAB_DEVICE=qarb
 LAB_PACEMAKER=no
 LAB_FENCING=no

@@ -27,8 +27,8 @@ scenario()
 		lab_demand 5 novote "$n has no vote" lab_votes_not "$n"
 	done
 	lab_expect novote node1 node2
-	lab_demand 10 told "node1 says what is wrong" scene_logged node1 "the certificate of the witness has expired"
-	lab_demand 5 told "the witness says what is wrong" lab_witness_said "server-cert.pem: expired on"
+	lab_demand 10 reported "node1 says what is wrong" scene_logged node1 "the certificate of the witness has expired"
+	lab_demand 5 reported "the witness says what is wrong" lab_witness_said "server-cert.pem: expired on"
 	# Both lines may be there already, and the audit needs samples.
 	sleep 1
 	lab_expect mayvote node1 node2

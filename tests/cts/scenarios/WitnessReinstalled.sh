@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The witness is installed anew and has forgotten everything: it is not used until it has a new disk and the daemons were restarted, and the log says each step"
+SCENARIO_TEXT="The witness is installed again and has forgotten everything: it is not used until it has a new disk and the daemons were restarted, and the log says each step"
 LAB_DEVICE=qarb
 LAB_DISK=witness
 LAB_PACEMAKER=no
@@ -19,12 +19,12 @@ scenario()
 	lab_expect novote node1 node2
 	[[ $LAB_REINSTALLED == no ]] || lab_in witness find "$LAB_WITNESS_STATE" -mindepth 1 -delete
 	lab_witness_start
-	lab_demand 10 told "node1 says that the keys are others" scene_logged node1 \
+	lab_demand 10 reported "node1 says that the keys are others" scene_logged node1 \
 		"the witness does not know the keys of this node"
 	lab_witness_keys
-	lab_demand 10 told "node1 says that there is no disk" scene_logged node1 "no quorum disk: see qarbctl disk init"
+	lab_demand 10 reported "node1 says that there is no disk" scene_logged node1 "no quorum disk: see qarbctl disk init"
 	lab_disk_format
-	lab_demand 10 told "node1 says that it is another disk" scene_logged node1 \
+	lab_demand 10 reported "node1 says that it is another disk" scene_logged node1 \
 		"another quorum disk than the one that was used: not used until the daemon restarts"
 	sleep 3
 	lab_expect mayvote node1 node2
