@@ -1,70 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * model: facts that the core reports when something changes. The log sink renders them; tests never
- * read the text.
- */
+/* model: the events that the core logs. note_table.h lists them. */
 #ifndef QARB_MODEL_NOTE_H
 #define QARB_MODEL_NOTE_H
 
 #include <stdint.h>
 
 enum note_id {
-	NOTE_VOTE_YES = 0, /* a: ring seq */
-	NOTE_VOTE_NO,	   /* a: ring seq, b: enum vote_reason */
-	NOTE_VOTE_SILENT,  /* a: ring seq */
-	NOTE_LEADING,	   /* a: ballot counter */
-	NOTE_LEADER,	   /* a: node id of the new leader (0: none), b: ballot counter */
-	NOTE_DEPOSED,	   /* a: node id of the higher ballot */
-	NOTE_REVOKED,	   /* a: ballot counter, b: k, c: pending set, d: heir's ring seq */
-	NOTE_GRANTED,	   /* a: ballot counter, b: k, c: set, d: ring seq */
-	/* a: set of slots that may still cast, b: ms until their takeover time is over */
-	NOTE_WAITING,
-	NOTE_PEER_UP,	/* a: node id, b: incarnation */
-	NOTE_PEER_DEAD, /* a: node id, b: ms since its last change */
-	NOTE_PEER_LEFT, /* a: node id */
-	NOTE_DISK_OPENED,
-	NOTE_DISK_CLOSED, /* a: enum rc */
-	NOTE_DISK_READY,  /* a: own slot index; beats begin */
-	/* a: ms since the last complete visit, or since visits began: the hold passed */
-	NOTE_DISK_LOST,
-	NOTE_DISK_BACK,	    /* a: ms since the visit before */
-	NOTE_WRITE_UNKNOWN, /* a: ms outstanding */
-	NOTE_WRITE_FAILED,
-	NOTE_READ_FAILED,
-	NOTE_SLOT_UNREADABLE,	/* a: slot index, b: enum rc */
-	NOTE_SLOT_FOREIGN,	/* a: own slot index: another daemon writes it, so it is refused */
-	NOTE_SLOT_LOST,		/* a: own slot index: no copy verifies: needs disk repair */
-	NOTE_NO_SLOT,		/* a: own node id: not in the slot map */
-	NOTE_DISK_ROLLED_BACK,	/* a: slot index */
-	NOTE_OWN_NOT_READ_BACK, /* a: sequence written, b: sequence read */
-	NOTE_NOT_SHARED,	/* a: node id that is in the ring but not on this disk */
-	NOTE_SHARED_AGAIN,
-	NOTE_POLL_LATE,	  /* a: ms the poll took */
-	NOTE_COROSYNC_UP, /* a: host life */
-	NOTE_COROSYNC_GONE,
-	NOTE_CONFIG_DIFFERS, /* a: node id with another configuration hash */
-	NOTE_HOLD_CARRIED,   /* a: ms left: a restarted daemon must resume or stop until then */
-	NOTE_LEFT,
-	NOTE_SLOT_GIVEN,      /* a: node id, b: slot index, c: node id that had it before */
-	NOTE_SLOTS_FULL,      /* a: node id that gets no slot (0: all have one now), b: slots */
-	NOTE_EVICT_ORDERED,   /* a: node id, b: incarnation, c: enum evict_why */
-	NOTE_EVICT_HELD,      /* a: node id, b: enum evict_why, c: enum evict_gate */
-	NOTE_EVICT_WITHDRAWN, /* a: node id, b: incarnation */
-	NOTE_EVICT_DONE,      /* a: node id, b: incarnation, c: ms since the order */
-	NOTE_EVICT_FAILED,    /* a: node id, b: incarnation, c: attempts */
-	NOTE_EVICT_GAVE_UP,   /* a: node id, b: incarnation, c: attempts */
-	NOTE_POISONED,	      /* a: node id that ordered it, b: enum self_act */
-	NOTE_VOTE_LOST,	      /* a: ms without the vote, b: enum self_act */
-	NOTE_BRIDGE_UP,
-	NOTE_BRIDGE_GONE,
-	NOTE_ARBITERS_DIFFER, /* a: node id that has more arbiters, b: the number of one of them */
-	NOTE_NEXT_DECIDED,    /* a: set that may go on in its next ring, b: present ring seq */
-	NOTE_NEXT_WITHDRAWN,  /* a: set, b: present ring seq */
-	NOTE_OUTDONE,	      /* a: ms for which other nodes were fit, b: enum self_act */
-	/* a: number of arbiters that this one was used with, b: of those configured here */
-	NOTE_OTHER_SET,
-	NOTE_SLOTS_DIFFER, /* several arbiters were initialised for different nodes */
-	NOTE_COLD_START,   /* a: ring seq */
+#define LOG_EVENT(id, ...) id,
+#include "model/note_table.h"
+#undef LOG_EVENT
 	NOTE_COUNT
 };
 
@@ -89,7 +33,62 @@ enum vote_reason {
 
 struct note {
 	enum note_id id;
-	uint64_t a, b, c, d;
+	uint64_t a, b, c, d; /* in the order of note_type.value */
 };
+
+/* The levels of syslog, in its order. qarbd(8) says what each one is used for. */
+enum log_level { LEVEL_CRIT = 0, LEVEL_ERR, LEVEL_WARNING, LEVEL_NOTICE, LEVEL_INFO, LEVEL_DEBUG };
+
+/* The column "kind" of `qarbctl timeline`. */
+enum timeline_kind {
+	TIMELINE_RING = 0,
+	TIMELINE_QUORUM,
+	TIMELINE_VOTE,
+	TIMELINE_GRANT,
+	TIMELINE_NODE,
+	TIMELINE_ARBITER,
+	TIMELINE_FENCING,
+	TIMELINE_DAEMON,
+	TIMELINE_KIND_COUNT
+};
+
+enum note_value_kind {
+	VALUE_NUMBER = 0,
+	VALUE_HEX,
+	VALUE_NODE,  /* a node id */
+	VALUE_SLOTS, /* one bit per slot */
+	VALUE_REASON,
+	VALUE_RC,
+	VALUE_EVICT_WHY,
+	VALUE_EVICT_GATE,
+	VALUE_SELF_ACT,
+};
+
+enum note_flag {
+	PER_ARBITER = 1, /* the log line names the arbiter */
+	THROTTLED = 2,	 /* a lasting failure can repeat the event, so it is logged once a minute */
+};
+
+enum { NOTE_VALUES = 4 };
+
+/* A row of note_table.h. Its log line is `word: advice arbiter=NAME key=value ...`. */
+struct note_type {
+	enum log_level level;
+	const char *word;
+	uint32_t flags;
+	struct {
+		const char *key; /* NULL: the value is not shown */
+		enum note_value_kind kind;
+	} value[NOTE_VALUES];
+	const char *advice;
+	struct {
+		enum timeline_kind kind;
+		const char
+			*text; /* may contain {arbiter} and {key}; NULL: the event is not shown */
+	} timeline;
+	const struct note_type *if_zero; /* is logged instead if the first value is 0 */
+};
+
+extern const struct note_type note_types[NOTE_COUNT];
 
 #endif

@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
+#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -60,16 +61,24 @@ const char *timeline_who(const struct timeline *t, const struct timeline_entry *
 	return e->node_id != 0 ? timeline_node(t, e->node_id, room) : e->host;
 }
 
-void timeline_put_nodes(const struct timeline *t, char *text, size_t size, const struct members *m)
+void timeline_append(char text[TIMELINE_TEXT_SIZE], const char *format, ...)
+{
+	size_t at = strlen(text);
+	va_list ap;
+
+	va_start(ap, format);
+	(void)vsnprintf(text + at, TIMELINE_TEXT_SIZE - at, format, ap);
+	va_end(ap);
+}
+
+void timeline_append_nodes(const struct timeline *t, char text[TIMELINE_TEXT_SIZE],
+			   const char *prefix, const struct members *m)
 {
 	char room[NAME_SIZE];
 
-	for (uint32_t i = 0; i < m->count; i++) {
-		size_t at = strlen(text);
-
-		(void)snprintf(text + at, size - at, "%s%s", i == 0 ? "" : ", ",
-			       timeline_node(t, m->node_id[i], room));
-	}
+	for (uint32_t i = 0; i < m->count; i++)
+		timeline_append(text, "%s%s", i == 0 ? prefix : ", ",
+				timeline_node(t, m->node_id[i], room));
 }
 
 /* ---- what is read ---- */
@@ -224,7 +233,7 @@ static void timeline_print_head(const struct timeline *t, const struct timeline_
 
 	if (localtime_r(&at, &tm) != NULL)
 		(void)strftime(when, sizeof(when), "%Y-%m-%d %H:%M:%S", &tm);
-	timeline_put_nodes(t, nodes, sizeof(nodes), &w->lost);
+	timeline_append_nodes(t, nodes, "", &w->lost);
 	if (w->lost.count == 0) {
 		(void)printf("0 ms: %s.%03u\n", when, (unsigned int)(w->zero_ms % 1000));
 		return;

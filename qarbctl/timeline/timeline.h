@@ -6,22 +6,11 @@
 #ifndef QARBCTL_TIMELINE_TIMELINE_H
 #define QARBCTL_TIMELINE_TIMELINE_H
 
+#include "model/note.h"
 #include "model/vote.h"
 #include "qarbctl/shared/ctl.h"
 
 enum { TIMELINE_TEXT_SIZE = 240 };
-
-enum timeline_kind {
-	TIMELINE_RING = 0,
-	TIMELINE_QUORUM,
-	TIMELINE_VOTE,
-	TIMELINE_GRANT,
-	TIMELINE_NODE,
-	TIMELINE_ARBITER,
-	TIMELINE_FENCING,
-	TIMELINE_DAEMON,
-	TIMELINE_KIND_COUNT
-};
 
 /* What happened, for the code that finds the failover and leaves out repetitions. */
 enum timeline_fact {
@@ -81,8 +70,11 @@ const char *timeline_kind_word(enum timeline_kind kind);
 const char *timeline_node(const struct timeline *t, uint32_t node_id, char room[NAME_SIZE]);
 const char *timeline_who(const struct timeline *t, const struct timeline_entry *e,
 			 char room[NAME_SIZE]);
-/* Append names of nodes to text. in: size, of text. */
-void timeline_put_nodes(const struct timeline *t, char *text, size_t size, const struct members *m);
+void timeline_append(char text[TIMELINE_TEXT_SIZE], const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
+/* Append the prefix and the names of the nodes. If there are no nodes, append nothing. */
+void timeline_append_nodes(const struct timeline *t, char text[TIMELINE_TEXT_SIZE],
+			   const char *prefix, const struct members *m);
 
 /* Read a trace.  in: f, at its start.  out: why, unless RC_OK.
  * returns: RC_OK | RC_PARTIAL: some lines are damaged | RC_SYNTAX: it is none. */

@@ -90,21 +90,18 @@ static void timeline_without(const struct members *a, const struct members *b, s
 static void timeline_describe_ring(const struct timeline *t, struct timeline_entry *e,
 				   const struct timeline_last *last)
 {
-	struct members come = { .count = 0 };
+	struct members joined = { .count = 0 };
 
-	(void)snprintf(e->text, sizeof(e->text), "ring %u.%llx: ", e->ring.node_id,
-		       (unsigned long long)e->ring.seq);
-	timeline_put_nodes(t, e->text, sizeof(e->text), &e->members);
+	e->text[0] = 0;
+	timeline_append(e->text, "ring %u.%llx: ", e->ring.node_id,
+			(unsigned long long)e->ring.seq);
+	timeline_append_nodes(t, e->text, "", &e->members);
 	if (!last->viewed)
 		return;
 	timeline_without(&last->members, &e->members, &e->lost);
-	timeline_without(&e->members, &last->members, &come);
-	if (e->lost.count != 0)
-		(void)strncat(e->text, "; without ", sizeof(e->text) - strlen(e->text) - 1);
-	timeline_put_nodes(t, e->text, sizeof(e->text), &e->lost);
-	if (come.count != 0)
-		(void)strncat(e->text, "; new: ", sizeof(e->text) - strlen(e->text) - 1);
-	timeline_put_nodes(t, e->text, sizeof(e->text), &come);
+	timeline_without(&e->members, &last->members, &joined);
+	timeline_append_nodes(t, e->text, "; without ", &e->lost);
+	timeline_append_nodes(t, e->text, "; new: ", &joined);
 }
 
 static bool timeline_fenced_before(const struct timeline *t, size_t count,

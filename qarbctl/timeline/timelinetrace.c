@@ -22,121 +22,56 @@ struct trace_source {
 	uint32_t slot_node[ARBITERS_MAX][NODES_MAX];
 };
 
-/* Placeholders: $a the arbiter; $n the node a; $s and $c the nodes of the slots a and c; $m and
- * $b the numbers a and b; $r the reason b; $g the condition c that forbids an eviction; $x the
- * action b. Other notes are left out. */
-static const struct {
-	enum timeline_kind kind;
-	const char *text;
-} trace_notes[NOTE_COUNT] = {
-	[NOTE_VOTE_NO] = { TIMELINE_VOTE, "votes \"no\": $r" },
-	[NOTE_VOTE_SILENT] = { TIMELINE_VOTE, "awaits the decision" },
-	[NOTE_LEADING] = { TIMELINE_GRANT, "$a: this node leads" },
-	[NOTE_DEPOSED] = { TIMELINE_GRANT, "$a: this node leads no more" },
-	[NOTE_REVOKED] = { TIMELINE_GRANT, "$a: the grant is revoked, a new one is decided" },
-	[NOTE_GRANTED] = { TIMELINE_GRANT, "$a: the vote is granted to $c" },
-	[NOTE_WAITING] = { TIMELINE_GRANT,
-			   "$a: waits until $s cannot vote any more, at most $b ms" },
-	[NOTE_NEXT_DECIDED] = { TIMELINE_GRANT, "$a: $s may go on in the next ring" },
-	[NOTE_NEXT_WITHDRAWN] = { TIMELINE_GRANT, "$a: the next ring is undecided again" },
-	[NOTE_PEER_UP] = { TIMELINE_NODE, "$a: $n is live" },
-	[NOTE_PEER_DEAD] = { TIMELINE_NODE, "$a: $n is dead, silent for $b ms" },
-	[NOTE_PEER_LEFT] = { TIMELINE_NODE, "$a: $n has left in order" },
-	[NOTE_DISK_CLOSED] = { TIMELINE_ARBITER, "$a is not there" },
-	[NOTE_DISK_READY] = { TIMELINE_ARBITER, "$a is in use" },
-	[NOTE_DISK_LOST] = { TIMELINE_ARBITER, "$a is lost: no answer for $m ms" },
-	[NOTE_DISK_BACK] = { TIMELINE_ARBITER, "$a is back after $m ms" },
-	[NOTE_WRITE_UNKNOWN] = { TIMELINE_ARBITER, "$a has not answered a write for $m ms" },
-	[NOTE_WRITE_FAILED] = { TIMELINE_ARBITER, "$a: a write failed" },
-	[NOTE_READ_FAILED] = { TIMELINE_ARBITER, "$a: a read failed" },
-	[NOTE_SLOT_FOREIGN] = { TIMELINE_ARBITER,
-				"$a is out of use: another daemon writes its slot" },
-	[NOTE_SLOT_LOST] = { TIMELINE_ARBITER, "$a is out of use: the own slot is damaged" },
-	[NOTE_DISK_ROLLED_BACK] = { TIMELINE_ARBITER, "$a shows an older state, and is not used "
-						      "until the newer one is back" },
-	[NOTE_OWN_NOT_READ_BACK] = { TIMELINE_ARBITER, "$a is out of use: it loses writes" },
-	[NOTE_NOT_SHARED] = { TIMELINE_ARBITER, "$a is not shared with $n" },
-	[NOTE_SHARED_AGAIN] = { TIMELINE_ARBITER, "$a is shared again" },
-	[NOTE_POLL_LATE] = { TIMELINE_VOTE, "corosync took the vote after $m ms only" },
-	[NOTE_COROSYNC_UP] = { TIMELINE_DAEMON, "corosync runs" },
-	[NOTE_COROSYNC_GONE] = { TIMELINE_DAEMON, "corosync is gone" },
-	[NOTE_ARBITERS_DIFFER] = { TIMELINE_VOTE, "$n has more arbiters: no vote" },
-	[NOTE_LEFT] = { TIMELINE_DAEMON, "qarbd has left in order" },
-	[NOTE_EVICT_ORDERED] = { TIMELINE_FENCING, "the eviction of $n is ordered" },
-	[NOTE_EVICT_HELD] = { TIMELINE_FENCING, "the eviction of $n is held up: $g" },
-	[NOTE_EVICT_WITHDRAWN] = { TIMELINE_FENCING, "the eviction of $n is withdrawn" },
-	[NOTE_EVICT_DONE] = { TIMELINE_FENCING, "$n is evicted" },
-	[NOTE_EVICT_FAILED] = { TIMELINE_FENCING, "the eviction of $n failed and is tried again" },
-	[NOTE_EVICT_GAVE_UP] = { TIMELINE_FENCING, "the eviction of $n is given up" },
-	[NOTE_POISONED] = { TIMELINE_FENCING, "$n ordered this node to end: $x" },
-	[NOTE_VOTE_LOST] = { TIMELINE_VOTE, "without the vote for $m ms: $x" },
-	[NOTE_OUTDONE] = { TIMELINE_VOTE, "not fit for $m ms while others are: $x" },
-	[NOTE_OTHER_SET] = { TIMELINE_ARBITER,
-			     "$a is out of use: it was used with other arbiters" },
-	[NOTE_SLOTS_DIFFER] = { TIMELINE_ARBITER,
-				"no decision: the arbiters were initialised for different nodes" },
-	[NOTE_COLD_START] = { TIMELINE_VOTE, "no vote: cold_start waits for more nodes" },
-};
-
 /* ---- texts ---- */
 
-static void trace_put(char *text, const char *more)
-{
-	size_t at = strlen(text);
-
-	(void)snprintf(text + at, TIMELINE_TEXT_SIZE - at, "%s", more);
-}
-
-static void trace_put_number(char *text, uint64_t number)
-{
-	char digits[24];
-
-	(void)snprintf(digits, sizeof(digits), "%" PRIu64, number);
-	trace_put(text, digits);
-}
-
-static void trace_put_slots(struct trace_source *s, char *text, uint32_t arbiter, uint64_t slots)
+static void trace_append_slots(struct trace_source *s, char *text, uint32_t arbiter, uint64_t slots)
 {
 	struct members m = { .count = 0 };
 
 	for (uint32_t i = 0; i < NODES_MAX; i++)
 		if ((slots & slot_bit(i)) != 0 && s->slot_node[arbiter][i] != 0)
 			(void)members_add(&m, s->slot_node[arbiter][i]);
-	if (slots == 0)
-		trace_put(text, "nobody");
-	else if (m.count == 0)
-		trace_put(text, "unknown nodes");
-	timeline_put_nodes(s->t, text, TIMELINE_TEXT_SIZE, &m);
+	if (m.count == 0)
+		timeline_append(text, "%s", slots == 0 ? "nobody" : "unknown nodes");
+	timeline_append_nodes(s->t, text, "", &m);
 }
 
-static void trace_put_arbiter(struct trace_source *s, char *text, uint32_t arbiter)
+static void trace_append_value(struct trace_source *s, char *text, uint32_t arbiter,
+			       enum note_value_kind kind, uint64_t value)
 {
-	const char *name = s->t->names.arbiter[arbiter].name;
-
-	trace_put(text, name[0] != 0 ? name : "arbiter ");
-	if (name[0] == 0)
-		trace_put_number(text, arbiter + 1);
-}
-
-static void trace_put_value(struct trace_source *s, char *text, char what, const struct action *a)
-{
-	const struct note *n = &a->u.note;
 	char room[NAME_SIZE];
 
-	if (what == 'a')
-		trace_put_arbiter(s, text, a->arbiter_index);
-	else if (what == 'n')
-		trace_put(text, timeline_node(s->t, (uint32_t)n->a, room));
-	else if (what == 's' || what == 'c')
-		trace_put_slots(s, text, a->arbiter_index, what == 's' ? n->a : n->c);
-	else if (what == 'm' || what == 'b')
-		trace_put_number(text, what == 'm' ? n->a : n->b);
-	else if (what == 'r')
-		trace_put(text, status_reason((enum vote_reason)n->b));
-	else if (what == 'g')
-		trace_put(text, evict_gate_text((enum evict_gate)n->c));
+	if (kind == VALUE_NODE)
+		timeline_append(text, "%s", timeline_node(s->t, (uint32_t)value, room));
+	else if (kind == VALUE_SLOTS)
+		trace_append_slots(s, text, arbiter, value);
+	else if (kind == VALUE_REASON)
+		timeline_append(text, "%s", status_reason((enum vote_reason)value));
+	else if (kind == VALUE_EVICT_GATE)
+		timeline_append(text, "%s", evict_gate_text((enum evict_gate)value));
+	else if (kind == VALUE_SELF_ACT)
+		timeline_append(text, "%s", self_act_text((enum self_act)value));
 	else
-		trace_put(text, self_act_text((enum self_act)n->b));
+		timeline_append(text, "%" PRIu64, value);
+}
+
+/* Append what {key} stands for in the timeline text of a log event. */
+static void trace_append_key(struct trace_source *s, char *text, const struct action *a,
+			     const char *key)
+{
+	const struct note *n = &a->u.note;
+	const struct note_type *type = &note_types[n->id];
+	const uint64_t values[NOTE_VALUES] = { n->a, n->b, n->c, n->d };
+	const char *arbiter = s->t->names.arbiter[a->arbiter_index].name;
+
+	if (strcmp(key, "arbiter") == 0 && arbiter[0] != 0)
+		timeline_append(text, "%s", arbiter);
+	else if (strcmp(key, "arbiter") == 0)
+		timeline_append(text, "arbiter %u", a->arbiter_index + 1);
+	for (int i = 0; i < NOTE_VALUES; i++)
+		if (type->value[i].key != NULL && strcmp(key, type->value[i].key) == 0)
+			trace_append_value(s, text, a->arbiter_index, type->value[i].kind,
+					   values[i]);
 }
 
 /* ---- entries ---- */
@@ -153,19 +88,21 @@ static struct timeline_entry *trace_add(struct trace_source *s, enum timeline_ki
 static void trace_note(struct trace_source *s, const struct action *a)
 {
 	const struct note *n = &a->u.note;
-	const char *from = (unsigned int)n->id < NOTE_COUNT ? trace_notes[n->id].text : NULL;
+	const char *from = note_types[n->id].timeline.text;
 	struct timeline_entry *e;
 
-	if (from == NULL || a->arbiter_index >= ARBITERS_MAX)
+	if (from == NULL)
 		return;
-	e = trace_add(s, trace_notes[n->id].kind, s->now_ms);
+	e = trace_add(s, note_types[n->id].timeline.kind, s->now_ms);
 	for (; *from != 0; from++) {
-		const char one[2] = { *from, 0 };
+		char key[32];
 
-		if (*from == '$')
-			trace_put_value(s, e->text, *++from, a);
-		else
-			trace_put(e->text, one);
+		if (sscanf(from, "{%31[a-z_]", key) == 1) {
+			trace_append_key(s, e->text, a, key);
+			from += strlen(key) + 1;
+		} else {
+			timeline_append(e->text, "%c", *from);
+		}
 	}
 	if (n->id == NOTE_PEER_DEAD) {
 		e->fact = FACT_DEAD;
@@ -188,8 +125,8 @@ static void trace_action(struct trace_source *s)
 	} else if (a->type == ACTION_SELF) {
 		struct timeline_entry *e = trace_add(s, TIMELINE_FENCING, s->now_ms);
 
-		(void)snprintf(e->text, sizeof(e->text), "this node is to end itself: %s",
-			       self_act_text(a->u.self));
+		timeline_append(e->text, "this node is to end itself: %s",
+				self_act_text(a->u.self));
 	}
 }
 
@@ -203,8 +140,7 @@ static void trace_poll(struct trace_source *s, const struct event_poll *p)
 	e->fact = FACT_POLL;
 	e->ring = p->ring;
 	e->yes = p->answer == ANSWER_YES;
-	(void)snprintf(e->text, sizeof(e->text), "corosync has the vote \"%s\"",
-		       e->yes ? "yes" : "no");
+	timeline_append(e->text, "corosync has the vote \"%s\"", e->yes ? "yes" : "no");
 }
 
 static void trace_fenced(struct trace_source *s, const struct fencing_seen *f)
@@ -215,9 +151,8 @@ static void trace_fenced(struct trace_source *s, const struct fencing_seen *f)
 	e->fact = FACT_FENCED;
 	e->about = f->node_id;
 	e->yes = f->result == FENCING_DONE && f->action != FENCE_ON;
-	(void)snprintf(e->text, sizeof(e->text), "fencing of %s (%s): %s",
-		       timeline_node(s->t, f->node_id, room), tracename_fence[f->action],
-		       tracename_fencing[f->result]);
+	timeline_append(e->text, "fencing of %s (%s): %s", timeline_node(s->t, f->node_id, room),
+			tracename_fence[f->action], tracename_fencing[f->result]);
 }
 
 static void trace_learn_slots(struct trace_source *s, const struct event *v)
@@ -247,13 +182,12 @@ static void trace_event(struct trace_source *s)
 		e = trace_add(s, TIMELINE_QUORUM, s->now_ms);
 		e->fact = FACT_QUORATE;
 		e->yes = v->u.quorate;
-		(void)snprintf(e->text, sizeof(e->text), "%s", e->yes ? "quorate" : "not quorate");
+		timeline_append(e->text, "%s", e->yes ? "quorate" : "not quorate");
 	} else if (v->type == EVENT_POLL_DONE) {
 		trace_poll(s, &v->u.poll);
 	} else if (v->type == EVENT_FENCED) {
 		trace_fenced(s, &v->u.fencing);
-	} else if ((v->type == EVENT_DISK_OPENED || v->type == EVENT_READ_DONE) &&
-		   v->arbiter_index < ARBITERS_MAX) {
+	} else if (v->type == EVENT_DISK_OPENED || v->type == EVENT_READ_DONE) {
 		trace_learn_slots(s, v);
 	}
 }
@@ -265,7 +199,7 @@ static void trace_begin(struct trace_source *s)
 	s->node_id = s->item.begin.node_id;
 	s->now_ms = s->item.begin.start_ms;
 	e = trace_add(s, TIMELINE_DAEMON, s->now_ms);
-	(void)snprintf(e->text, sizeof(e->text), "qarbd decides from now on");
+	timeline_append(e->text, "qarbd decides from now on");
 }
 
 /* ---- lines ---- */

@@ -118,16 +118,15 @@ static void service_write_say(struct service *s, uint32_t source, struct log_rec
 
 static void service_write_note(struct service *s, const struct note_record *r)
 {
-	char line[512];
-	char name[THROTTLE_NAME_SIZE];
-	uint32_t arbiter = render_of_arbiter(r->note.id) && r->arbiter_index < ARBITERS_MAX
+	const struct note_type *type = &note_types[r->note.id];
+	uint32_t arbiter = (type->flags & PER_ARBITER) != 0 && r->arbiter_index < ARBITERS_MAX
 				   ? r->arbiter_index
 				   : THROTTLE_OF_NONE;
 	enum log_level level;
+	char line[512];
 
-	render_name(r->note.id, name, sizeof(name));
-	if (!s->m->debug && render_repeats(r->note.id) &&
-	    !throttle_take(&s->m->logged.throttle, arbiter, (uint32_t)r->note.id + 1, name,
+	if (!s->m->debug && (type->flags & THROTTLED) != 0 &&
+	    !throttle_take(&s->m->logged.throttle, arbiter, (uint32_t)r->note.id + 1, type->word,
 			   r->now_ms))
 		return;
 	level = render_note(r, &s->config, line, sizeof(line));
@@ -151,7 +150,8 @@ static void service_write_log(struct service *s)
 				  &s->m->logged.dropped[i]);
 	}
 	while (queue_take(&s->m->notes.queue, &note, sizeof(note)) == sizeof(note))
-		service_write_note(s, &note);
+		if ((unsigned int)note.note.id < NOTE_COUNT)
+			service_write_note(s, &note);
 	service_drop_line("notes", atomic_load(&s->m->notes.queue.dropped),
 			  &s->m->logged.notes_dropped);
 	service_write_counts(s, false);

@@ -9,10 +9,6 @@
 
 #include "qarbd/shared/shm.h"
 
-/* crit: we stop; err: arbitration impaired; warning: recovered; notice: vote, leader or eviction
- * changed; info: a peer appears or vanishes; debug: per beat. */
-enum log_level { LEVEL_CRIT = 0, LEVEL_ERR, LEVEL_WARNING, LEVEL_NOTICE, LEVEL_INFO, LEVEL_DEBUG };
-
 void log_init(struct shm *m, uint32_t source);
 /* Same, for the calling thread alone. */
 void log_init_thread(uint32_t source);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The core's notes as lines of the log. */
+/* The table of log events, and the log lines that are made from it. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -10,6 +10,7 @@
 #include <cmocka.h>
 
 #include "qarbd/service/render.h"
+#include "wire/tracename.h"
 
 static char line[512];
 
@@ -26,18 +27,47 @@ static enum log_level render(enum note_id id, uint64_t a, uint64_t b)
 	return render_note(&r, &c, line, sizeof(line));
 }
 
-static void every_note_has_a_fact_of_its_own(void **state)
+static void every_event_has_its_own_words(void **state)
 {
-	char name[80];
-	char other[80];
-
 	(void)state;
 	for (int i = 0; i < NOTE_COUNT; i++) {
-		render_name((enum note_id)i, name, sizeof(name));
-		assert_string_not_equal(name, "note");
 		for (int k = 0; k < i; k++) {
-			render_name((enum note_id)k, other, sizeof(other));
-			assert_string_not_equal(name, other);
+			assert_string_not_equal(note_types[i].word, note_types[k].word);
+			assert_string_not_equal(tracename_note[i], tracename_note[k]);
+		}
+	}
+}
+
+static void every_reason_has_a_word(void **state)
+{
+	(void)state;
+	for (uint64_t reason = 0; reason < REASON_COUNT; reason++) {
+		(void)render(NOTE_VOTE_NO, 4, reason);
+		assert_int_equal(strspn(line, "abcdefghijklmnopqrstuvwxyz-=4 "), strlen(line));
+	}
+}
+
+static bool has_key(const struct note_type *type, const char *key)
+{
+	for (int i = 0; i < NOTE_VALUES; i++)
+		if (type->value[i].key != NULL && strcmp(type->value[i].key, key) == 0)
+			return true;
+	return strcmp(key, "arbiter") == 0 && (type->flags & PER_ARBITER) != 0;
+}
+
+static void timeline_texts_use_only_the_keys_of_their_event(void **state)
+{
+	(void)state;
+	for (int i = 0; i < NOTE_COUNT; i++) {
+		const char *at = note_types[i].timeline.text;
+
+		for (; at != NULL && (at = strchr(at, '{')) != NULL; at++) {
+			char key[32];
+			char end;
+
+			if (sscanf(at, "{%31[a-z_]%c", key, &end) != 2 || end != '}' ||
+			    !has_key(&note_types[i], key))
+				fail_msg("%s has no value for %s", note_types[i].word, at);
 		}
 	}
 }
@@ -63,7 +93,7 @@ static void the_leader_that_is_gone_is_not_called_node_0(void **state)
 	assert_string_equal(line, "no-leader arbiter=san1 ballot=8");
 }
 
-/* The daemon goes on by itself, and a restart would make it forget the rollback. */
+/* The daemon resumes automatically, and a restart would make it forget the rollback. */
 static void a_rollback_does_not_ask_for_a_restart(void **state)
 {
 	(void)state;
@@ -75,7 +105,9 @@ static void a_rollback_does_not_ask_for_a_restart(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(every_note_has_a_fact_of_its_own),
+		cmocka_unit_test(every_event_has_its_own_words),
+		cmocka_unit_test(every_reason_has_a_word),
+		cmocka_unit_test(timeline_texts_use_only_the_keys_of_their_event),
 		cmocka_unit_test(a_node_without_a_slot_is_an_error_and_its_end_is_none),
 		cmocka_unit_test(the_leader_that_is_gone_is_not_called_node_0),
 		cmocka_unit_test(a_rollback_does_not_ask_for_a_restart),
