@@ -18,21 +18,20 @@ char *apply_patch(xmlNode *old, xmlNode *next)
 {
 	char before[SCRATCH_SIZE], after[SCRATCH_SIZE];
 	const char *const command[] = { "crm_diff", "--original", before, "--new", after, NULL };
-	const char *epoch = facts_attribute(old, "epoch");
+	const char *epoch = dom_attribute(old, "epoch");
 	/* Of a CIB without a version, as somebody writes it, crm_diff prints the whole, which
 	 * cibadmin does not always take. */
 	static const char version[] = " crm_feature_set=\"3.1.0\"";
-	bool lent = facts_attribute(old, "crm_feature_set") == NULL;
+	bool lent = dom_attribute(old, "crm_feature_set") == NULL;
 	char *text, *mark;
 	int rc;
 
 	/* The CIB manager takes a patch only if it leads to a higher version. */
-	facts_set(next, "epoch",
-		  text_make("%ld", (epoch != NULL ? strtol(epoch, NULL, 10) : 0) + 1));
-	facts_set(next, "num_updates", "0");
+	dom_set(next, "epoch", text_make("%ld", (epoch != NULL ? strtol(epoch, NULL, 10) : 0) + 1));
+	dom_set(next, "num_updates", "0");
 	if (lent) {
-		facts_set(old, "crm_feature_set", "3.1.0");
-		facts_set(next, "crm_feature_set", "3.1.0");
+		dom_set(old, "crm_feature_set", "3.1.0");
+		dom_set(next, "crm_feature_set", "3.1.0");
 	}
 	scratch_save(old->doc, before);
 	scratch_save(next->doc, after);
@@ -60,7 +59,7 @@ static void write_patch(const char *text, char path[SCRATCH_SIZE])
 
 /* Run a tool that changes the CIB (flags: RUNNER_CHANGES) or the shadow CIB.  in: what, is printed
  * where it fails.  returns: false: the CIB is another. */
-static bool run(const char *const command[], unsigned int flags, const char *what)
+static bool run_tool(const char *const command[], unsigned int flags, const char *what)
 {
 	char *output;
 	int rc = runner_run(command, RUNNER_ERRORS | flags, &output);
@@ -77,7 +76,7 @@ static bool run(const char *const command[], unsigned int flags, const char *wha
 }
 
 /* What crm_verify says to the shadow CIB, to be freed. */
-static char *verify(void)
+static char *verify_shadow(void)
 {
 	static const char *const command[] = { "crm_verify", "--live-check", "-VV", NULL };
 	char *output;
@@ -91,18 +90,18 @@ static char *verify(void)
 }
 
 /* Try the patch in a shadow CIB.  returns: false: the CIB is another. */
-static bool rehearse(const char *const patch[])
+static bool try_in_shadow(const char *const patch[])
 {
 	static const char *const create[] = { "crm_shadow", "--batch", "--force",
 					      "--create",   "qarb",    NULL };
 	char *before, *after, *rest;
 	bool taken;
 
-	(void)run(create, 0, "no shadow CIB could be made");
+	(void)run_tool(create, 0, "no shadow CIB could be made");
 	(void)setenv("CIB_shadow", "qarb", 1);
-	before = verify();
-	taken = run(patch, 0, "the shadow CIB does not take the change");
-	rest = after = verify();
+	before = verify_shadow();
+	taken = run_tool(patch, 0, "the shadow CIB does not take the change");
+	rest = after = verify_shadow();
 	/* A cluster in trouble makes crm_verify complain of the trouble: the change must not add to
 	 * it. */
 	for (const char *line; taken && (line = strsep(&rest, "\n")) != NULL;) {
@@ -127,11 +126,12 @@ bool apply_plan(const char *path, xmlNode *old, xmlNode *next)
 	write_patch(text, file);
 	free(text);
 	/* crm_shadow keeps its copies there; a name of our own is not seen by anybody else. */
-	(void)setenv("CIB_shadow_dir", scratch_folder(), 1);
+	(void)setenv("CIB_shadow_dir", scratch_directory(), 1);
 	(void)unsetenv("CIB_shadow");
 	if (path != NULL)
 		(void)setenv("CIB_file", path, 1);
-	taken = rehearse(patch) && run(patch, RUNNER_CHANGES, "the CIB does not take the change");
+	taken = try_in_shadow(patch) &&
+		run_tool(patch, RUNNER_CHANGES, "the CIB does not take the change");
 	if (taken)
 		(void)printf("applied\n");
 	/* crm_simulate looks there as well, if the CIB is looked at again. */

@@ -27,37 +27,37 @@ static const struct rule {
 	const char *id;
 	enum severity severity; /* the highest it reports */
 	const char *title;
-	void (*judge)(struct facts *f, struct findings *out);
+	void (*check)(struct cluster_config *cfg, struct findings *out);
 } check_rules[] = {
-	{ "stonith-disabled", SEVERITY_ERROR, "fencing is switched off", stonith_disabled_judge },
-	{ "no-quorum-ignore", SEVERITY_ERROR, "no-quorum-policy=ignore", no_quorum_ignore_judge },
-	{ "node-unfenced", SEVERITY_ERROR, "a node without a fencing device", node_unfenced_judge },
+	{ "stonith-disabled", SEVERITY_ERROR, "fencing is switched off", stonith_disabled_check },
+	{ "no-quorum-ignore", SEVERITY_ERROR, "no-quorum-policy=ignore", no_quorum_ignore_check },
+	{ "node-unfenced", SEVERITY_ERROR, "a node without a fencing device", node_unfenced_check },
 	{ "fence-qarb-alone", SEVERITY_WARNING, "fence_qarb is a node's only fencing",
-	  fence_qarb_alone_judge },
+	  fence_qarb_alone_check },
 	{ "sbd-timeout", SEVERITY_ERROR, "sync_timeout not below sbd's watchdog",
-	  sbd_timeout_judge },
+	  sbd_timeout_check },
 	{ "node-names", SEVERITY_ERROR, "node names of CIB and corosync.conf differ",
-	  node_names_judge },
+	  node_names_check },
 	{ "tie-breaker-location", SEVERITY_WARNING,
-	  "location scores against the direction of tie_breaker", tie_breaker_location_judge },
+	  "location scores against the direction of tie_breaker", tie_breaker_location_check },
 	{ "stickiness-failback", SEVERITY_WARNING,
 	  "failback that nobody asked for: services move when a node returns",
-	  stickiness_failback_judge },
+	  stickiness_failback_check },
 	{ "stickiness-separates", SEVERITY_WARNING,
-	  "stickiness keeps a service from following a promoted role", stickiness_separates_judge },
+	  "stickiness keeps a service from following a promoted role", stickiness_separates_check },
 	{ "infinity-preference", SEVERITY_ERROR, "INFINITY preferences that defeat failover",
-	  infinity_preference_judge },
+	  infinity_preference_check },
 	{ "move-leftover", SEVERITY_WARNING, "location constraints left behind by a move",
-	  move_leftover_judge },
+	  move_leftover_check },
 	{ "workload-colocation", SEVERITY_ERROR,
 	  "workload agent that does not follow its service, or that its service needs",
-	  workload_colocation_judge },
+	  workload_colocation_check },
 	{ "fencing-delay", SEVERITY_WARNING,
-	  "priority-fencing-delay contradicts the arbiter's ranking", fencing_delay_judge },
+	  "priority-fencing-delay contradicts the arbiter's ranking", fencing_delay_check },
 	{ "device-delay", SEVERITY_WARNING, "a fence device's delay only makes failovers longer",
-	  device_delay_judge },
+	  device_delay_check },
 	{ "drbd-fence", SEVERITY_WARNING, "DRBD forbids the promotion on other nodes",
-	  drbd_fence_judge },
+	  drbd_fence_check },
 };
 enum { CHECK_RULES = ARRAY_SIZE(check_rules) };
 
@@ -72,7 +72,7 @@ static bool is_wanted(const char *id, char *const *words)
 }
 
 /* returns: whether all words are rules. */
-static bool judge_words(char *const *words)
+static bool check_rule_names(char *const *words)
 {
 	for (; *words != NULL; words++) {
 		size_t i = 0;
@@ -87,14 +87,14 @@ static bool judge_words(char *const *words)
 	return true;
 }
 
-static void take_sbd(struct facts *f, const char *path)
+static void read_sbd(struct cluster_config *cfg, const char *path)
 {
-	if (path != NULL && facts_take_sbd(f, path) != RC_OK)
+	if (path != NULL && cluster_read_sbd(cfg, path) != RC_OK)
 		crm_end(COMMAND_FAILED, "%s: cannot be read", path);
 	/* Debian's place, then that of the others; sbd may also not be there at all. */
-	if (path == NULL && facts_take_sbd(f, "/etc/default/sbd") != RC_OK &&
-	    facts_take_sbd(f, "/etc/sysconfig/sbd") != RC_OK)
-		f->sbd_watchdog_ms = 0;
+	if (path == NULL && cluster_read_sbd(cfg, "/etc/default/sbd") != RC_OK &&
+	    cluster_read_sbd(cfg, "/etc/sysconfig/sbd") != RC_OK)
+		cfg->sbd_watchdog_ms = 0;
 }
 
 int check_main(int argc, char **argv)
@@ -112,12 +112,12 @@ int check_main(int argc, char **argv)
 	};
 	const struct command_line line = { "check", check_help, options, 0, CHECK_RULES, NULL };
 	struct findings all = { .count = 0 };
-	struct facts f;
+	struct cluster_config cfg;
 	int code = command_read(&line, &argc, &argv);
 
 	if (code != COMMAND_GO_ON)
 		return code;
-	if (!judge_words(argv))
+	if (!check_rule_names(argv))
 		return COMMAND_USAGE;
 	for (size_t i = 0; i < CHECK_RULES && list; i++)
 		(void)printf("%-20s %-8s %s\n", check_rules[i].id,
@@ -126,14 +126,14 @@ int check_main(int argc, char **argv)
 		return COMMAND_DONE;
 	runner_catch();
 	/* The rules know one schema: the newest. */
-	crm_open(&in, true, &f);
-	take_sbd(&f, sbd);
-	if (f.corosync == NULL)
+	crm_open(&in, true, &cfg);
+	read_sbd(&cfg, sbd);
+	if (cfg.corosync == NULL)
 		crm_say("no corosync.conf: rules about tie_breaker and node names are silent");
 	for (size_t i = 0; i < CHECK_RULES; i++) {
 		all.rule = check_rules[i].id;
 		if (is_wanted(all.rule, argv))
-			check_rules[i].judge(&f, &all);
+			check_rules[i].check(&cfg, &all);
 	}
 	findings_print(&all, form);
 	if (finding_count(&all, SEVERITY_ERROR) != 0)
@@ -142,6 +142,6 @@ int check_main(int argc, char **argv)
 		code = finding_count(&all, SEVERITY_WARNING) != 0 ? CRM_FOUND_WARNING
 								  : COMMAND_DONE;
 	findings_free(&all);
-	facts_free(&f);
+	cluster_free(&cfg);
 	return code;
 }

@@ -92,8 +92,7 @@ static xmlNode *read_cib(const char *path)
 	const char *name = path != NULL ? path : "the live CIB";
 	xmlNode *root = doc != NULL ? xmlDocGetRootElement(doc) : NULL;
 
-	if (root == NULL || !facts_is_named(root, "cib") ||
-	    facts_first(root, "configuration") == NULL)
+	if (root == NULL || !dom_is(root, "cib") || dom_find(root, "configuration") == NULL)
 		crm_end(COMMAND_FAILED, "%s: not a CIB in XML", name);
 	/* Entities of its own would have us read other names than Pacemaker does. */
 	if (root->doc->intSubset != NULL)
@@ -117,23 +116,22 @@ static const struct config_items *read_config(const char *path)
 }
 
 /* Names and ids become words of commands, ours and those that we print. */
-static void judge_names(const struct facts *f)
+static void check_names(const struct cluster_config *cfg)
 {
 	static const char *const keys[] = { "id", "uname", "rsc", "node" };
 	static const char rule[] = "a name must not begin with \"-\" or have control characters";
 
-	for (xmlNode *x = f->configuration; x != NULL; x = facts_next(f->configuration, x)) {
+	for (xmlNode *x = cfg->configuration; x != NULL; x = dom_next(cfg->configuration, x)) {
 		for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
-			const char *name = facts_attribute(x, keys[i]);
+			const char *name = dom_attribute(x, keys[i]);
 
 			if (name != NULL && !text_is_usable(name))
 				crm_end(COMMAND_FAILED, "the CIB's <%s id=\"%s\">: %s=\"%s\": %s",
-					(const char *)x->name, facts_xml_id(x), keys[i], name,
-					rule);
+					(const char *)x->name, dom_id(x), keys[i], name, rule);
 		}
 	}
-	for (size_t i = 0; i < f->node_count; i++) {
-		const char *name = f->node[i].corosync_name;
+	for (size_t i = 0; i < cfg->node_count; i++) {
+		const char *name = cfg->node[i].corosync_name;
 
 		if (name != NULL && !text_is_usable(name))
 			crm_end(COMMAND_FAILED, "corosync.conf: nodelist.node.name = %s: %s", name,
@@ -141,13 +139,13 @@ static void judge_names(const struct facts *f)
 	}
 }
 
-void crm_open(const struct crm_input *in, bool newest, struct facts *f)
+void crm_open(const struct crm_input *in, bool newest, struct cluster_config *cfg)
 {
 	const struct config_items *items = read_config(in->config);
 	xmlNode *cib = read_cib(in->cib);
 
 	if (newest)
 		schema_upgrade(&cib);
-	facts_take(cib, items, f);
-	judge_names(f);
+	cluster_load(cib, items, cfg);
+	check_names(cfg);
 }

@@ -8,7 +8,7 @@
 #include <libxml/parser.h>
 
 #include "cli/command.h"
-#include "crm-snippets/facts.h"
+#include "crm-snippets/cluster_config.h"
 
 /* Exit codes of check, beside those of all programs. */
 enum { CRM_FOUND_WARNING = 6, CRM_FOUND_ERROR = 7 };
@@ -41,8 +41,8 @@ void crm_say(const char *format, ...) __attribute__((format(printf, 1, 2)));
 _Noreturn void crm_end(int code, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Read CIB and corosync.conf, and take the facts; ends the program where that cannot be, and where
  * a name is in them that no command could contain.  in: newest, bring the CIB into the form of the
- * newest schema.  out: f, to be given to facts_free(); f->corosync is NULL where the default file
- * does not exist and none was named. */
-void crm_open(const struct crm_input *in, bool newest, struct facts *f);
+ * newest schema.  out: cfg, to be given to cluster_free(); cfg->corosync is NULL where the default
+ * file does not exist and none was named. */
+void crm_open(const struct crm_input *in, bool newest, struct cluster_config *cfg);
 
 #endif

@@ -15,7 +15,7 @@
 #include "crm-snippets/text.h"
 
 enum {
-	FAILBACK_LOOK_MS = 100,
+	FAILBACK_POLL_MS = 100,
 	FAILBACK_TIMEOUT_S = 300,
 	FAILBACK_TIMEOUT_MIN_S = 10,
 	FAILBACK_TIMEOUT_MAX_S = 86400,
@@ -40,37 +40,36 @@ static const char failback_help[] =
 	"5 not permitted.\n";
 
 /* Is it something that is in one place? */
-static void take_resource(struct failback *b)
+static void find_resource(struct failback *b)
 {
 	const xmlNode *parent;
 
-	b->xml = facts_resource(b->f, b->rsc);
+	b->xml = cluster_resource(b->cfg, b->rsc);
 	if (b->xml == NULL)
 		crm_end(COMMAND_FAILED, "%s: no such resource", b->rsc);
 	parent = b->xml->parent;
-	if (facts_is_named(b->xml, "bundle") || facts_is_named(parent, "bundle"))
+	if (dom_is(b->xml, "bundle") || dom_is(parent, "bundle"))
 		crm_end(COMMAND_FAILED, "%s is %s: bundles cannot be moved", b->rsc,
-			facts_is_named(parent, "bundle") ? "in a bundle" : "a bundle");
-	if (!facts_is_named(parent, "resources"))
+			dom_is(parent, "bundle") ? "in a bundle" : "a bundle");
+	if (!dom_is(parent, "resources"))
 		crm_end(COMMAND_FAILED, "%s is part of %s: name that instead", b->rsc,
-			facts_xml_id(parent));
-	b->promotable = facts_is_promotable(b->f, b->xml);
-	if (b->promotable && !schema_has_promoted(b->f->cib))
+			dom_id(parent));
+	b->promotable = cluster_is_promotable(b->cfg, b->xml);
+	if (b->promotable && !schema_has_promoted(b->cfg->cib))
 		crm_end(COMMAND_UNSAFE,
 			"refused: the CIB's schema %s has no role Promoted, which crm_resource "
 			"moves: cibadmin --upgrade --force gives it a newer one",
-			schema_name(b->f->cib));
-	if (!b->promotable && !facts_is_named(b->xml, "primitive") &&
-	    !facts_is_named(b->xml, "group"))
+			schema_name(b->cfg->cib));
+	if (!b->promotable && !dom_is(b->xml, "primitive") && !dom_is(b->xml, "group"))
 		crm_end(COMMAND_FAILED, "%s runs on several nodes: there is nothing to move",
 			b->rsc);
 }
 
 /* The node that was named, as the CIB writes it: so do Pacemaker's tools.  Else the one with the
  * highest score. */
-static void take_target(struct failback *b)
+static void find_target(struct failback *b)
 {
-	const struct fact_node *node = b->to != NULL ? facts_node(b->f, b->to) : NULL;
+	const struct cluster_node *node = b->to != NULL ? cluster_find_node(b->cfg, b->to) : NULL;
 	struct score_list list;
 	int best = -1;
 
@@ -80,12 +79,12 @@ static void take_target(struct failback *b)
 		b->to = node->name;
 		return;
 	}
-	list = scores_of(b->f, b->xml, b->promotable);
-	for (size_t i = 0; i < b->f->node_count; i++) {
-		int score = scores_on(&list, b->f->node[i].name);
+	list = scores_of(b->cfg, b->xml, b->promotable);
+	for (size_t i = 0; i < b->cfg->node_count; i++) {
+		int score = scores_on(&list, b->cfg->node[i].name);
 
 		if (score >= best)
-			b->to = score > best ? b->f->node[i].name : NULL;
+			b->to = score > best ? b->cfg->node[i].name : NULL;
 		best = score > best ? score : best;
 	}
 	if (b->to == NULL)
@@ -94,7 +93,7 @@ static void take_target(struct failback *b)
 }
 
 /* returns: COMMAND_DONE, or COMMAND_UNSAFE with the reasons said. */
-static int weigh(const struct findings *all, bool force)
+static int report_objections(const struct findings *all, bool force)
 {
 	int code = COMMAND_DONE;
 	bool warned = false;
@@ -121,7 +120,7 @@ struct failback_watch {
 	uint64_t up_ms;	   /* end of the last look */
 	const char *printed;
 	/* If the resource is at the target: what is left of the plan. */
-	const struct failback_step *undone;
+	const struct failback_step *pending;
 };
 
 /* returns: is all of it at the target, and the rest of the plan done? */
@@ -130,25 +129,26 @@ static bool watch_once(const struct failback *b, struct failback_watch *w)
 	struct failback_place p = { .node = "", .text = "crm_mon does not show the cluster" };
 	uint64_t at_ms = runner_now_ms();
 	int rc;
-	xmlDoc *doc = failback_look(NULL, RUNNER_RETURNS, &rc);
+	xmlDoc *doc = failback_read_status(NULL, RUNNER_RETURNS, &rc);
 	bool there = false;
 
 	if (doc != NULL) {
 		p = failback_place(b, xmlDocGetRootElement(doc));
-		there = p.settled && facts_name_is(p.node, b->to);
-		w->undone = there ? failback_undone(b, w->plan, xmlDocGetRootElement(doc)) : NULL;
+		there = p.settled && cluster_same_name(p.node, b->to);
+		w->pending = there ? failback_pending_step(b, w->plan, xmlDocGetRootElement(doc))
+				   : NULL;
 	}
 	xmlFreeDoc(doc);
-	if (there && w->undone != NULL)
-		p.text = text_make("%s; waiting for: %s %s on %s", p.text, w->undone->op,
-				   facts_xml_id(w->undone->primitive), w->undone->node);
+	if (there && w->pending != NULL)
+		p.text = text_make("%s; waiting for: %s %s on %s", p.text, w->pending->op,
+				   dom_id(w->pending->primitive), w->pending->node);
 	if (p.text != w->printed && !runner_stopped()) {
 		w->printed = p.text;
 		(void)printf("%6.1f s  %s\n", (double)(at_ms - w->start_ms) / 1000, p.text);
 		(void)fflush(stdout);
 	}
 	w->up_ms = runner_now_ms();
-	return there && w->undone == NULL;
+	return there && w->pending == NULL;
 }
 
 /* ", including a, b": the other resources that the plan interrupts. */
@@ -158,8 +158,8 @@ static const char *others_text(const struct failback *b, const struct failback_p
 	const char *text = "";
 
 	for (size_t i = 0; i < plan->count; i++)
-		if (facts_outermost(plan->step[i].primitive) != b->xml)
-			finding_add_id(&others, facts_xml_id(plan->step[i].primitive));
+		if (cluster_outermost(plan->step[i].primitive) != b->xml)
+			finding_add_id(&others, dom_id(plan->step[i].primitive));
 	if (others.id_count != 0)
 		text = text_make(", including %s", finding_ids(&others));
 	free(others.xml_id);
@@ -168,7 +168,7 @@ static const char *others_text(const struct failback *b, const struct failback_p
 
 /* Whatever has become of the move: what of it is in the CIB.  in: code, of constraining; cleared,
  * of releasing. */
-static void report_end(const struct failback *b, const struct failback_step *undone,
+static void report_end(const struct failback *b, const struct failback_step *pending,
 		       const char *why, int code, int cleared)
 {
 	const char *line = "no constraint is left";
@@ -180,9 +180,9 @@ static void report_end(const struct failback *b, const struct failback_step *und
 				 b->timeout_s, failback_clear_command(b->rsc, b->to));
 	else if (code == COMMAND_DONE || runner_stopped())
 		line = "the constraint was removed";
-	if (why != NULL && undone != NULL)
+	if (why != NULL && pending != NULL)
 		crm_say("%s: %s runs on %s, but this was not yet done: %s %s on %s; %s", why,
-			b->rsc, b->to, undone->op, facts_xml_id(undone->primitive), undone->node,
+			b->rsc, b->to, pending->op, dom_id(pending->primitive), pending->node,
 			line);
 	else if (why != NULL)
 		crm_say("%s: %s was not yet on %s; %s", why, b->rsc, b->to, line);
@@ -190,10 +190,10 @@ static void report_end(const struct failback *b, const struct failback_step *und
 		crm_say("%s", line);
 }
 
-static int move(const struct failback *b, const struct failback_plan *plan)
+static int move_and_wait(const struct failback *b, const struct failback_plan *plan)
 {
 	struct failback_watch w = { .plan = plan, .start_ms = runner_now_ms() };
-	struct timespec rest = { 0, FAILBACK_LOOK_MS * 1000000L };
+	struct timespec rest = { 0, FAILBACK_POLL_MS * 1000000L };
 	const char *why = NULL;
 	bool there = false;
 	int code, cleared;
@@ -219,11 +219,11 @@ static int move(const struct failback *b, const struct failback_plan *plan)
 		why = runner_stopped()	     ? "interrupted"
 		      : code == COMMAND_DONE ? "given up"
 					     : "failed";
-	report_end(b, w.undone, why, code, cleared);
+	report_end(b, w.pending, why, code, cleared);
 	return there ? cleared : COMMAND_FAILED;
 }
 
-static int failback(struct failback *b, bool dry_run, bool force)
+static int failback_run(struct failback *b, bool dry_run, bool force)
 {
 	struct findings all = { .count = 0 };
 	struct failback_plan plan = { NULL, 0 };
@@ -231,22 +231,22 @@ static int failback(struct failback *b, bool dry_run, bool force)
 	int code;
 	xmlDoc *doc;
 
-	take_resource(b);
-	take_target(b);
-	doc = failback_look(b->cib, 0, &code);
+	find_resource(b);
+	find_target(b);
+	doc = failback_read_status(b->cib, 0, &code);
 	if (doc == NULL)
 		crm_end(runner_exit(code), "crm_mon does not show the cluster");
 	p = failback_place(b, xmlDocGetRootElement(doc));
 	(void)printf("%s: %s\n", b->rsc, p.text);
-	if (p.settled && facts_name_is(p.node, b->to)) {
+	if (p.settled && cluster_same_name(p.node, b->to)) {
 		(void)printf("%s is on %s already: nothing to do\n", b->rsc, b->to);
 	} else {
-		failback_judge(b, xmlDocGetRootElement(doc), &all);
-		failback_try(b, &plan, &all);
+		failback_check(b, xmlDocGetRootElement(doc), &all);
+		failback_simulate(b, &plan, &all);
 		(void)fflush(stdout);
-		code = weigh(&all, force);
+		code = report_objections(&all, force);
 		if (code == COMMAND_DONE && !dry_run)
-			code = move(b, &plan);
+			code = move_and_wait(b, &plan);
 	}
 	free(plan.step);
 	findings_free(&all);
@@ -273,7 +273,7 @@ int failback_main(int argc, char **argv)
 	const struct command_line line = {
 		"failback", failback_help, options, 1, 1, "one RESOURCE"
 	};
-	struct facts f;
+	struct cluster_config cfg;
 	int code = command_read(&line, &argc, &argv);
 
 	if (code != COMMAND_GO_ON)
@@ -283,10 +283,10 @@ int failback_main(int argc, char **argv)
 						     "with --dry-run");
 	b.rsc = argv[0];
 	b.cib = in.cib;
-	b.f = &f;
+	b.cfg = &cfg;
 	runner_catch();
-	crm_open(&in, false, &f);
-	code = failback(&b, dry_run, force);
-	facts_free(&f);
+	crm_open(&in, false, &cfg);
+	code = failback_run(&b, dry_run, force);
+	cluster_free(&cfg);
 	return code;
 }

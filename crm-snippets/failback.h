@@ -15,7 +15,7 @@ struct failback {
 	const char *cib; /* NULL: the live one */
 	uint64_t timeout_s;
 	bool promotable;
-	struct facts *f;
+	struct cluster_config *cfg;
 	xmlNode *xml; /* of the resource */
 };
 
@@ -38,24 +38,24 @@ struct failback_plan {
 	size_t count;
 };
 
-/* ---- failback_look.c ---- */
+/* ---- failback_read_status.c ---- */
 
 /* What crm_mon shows, or of a CIB in a file.  in: flags, of enum runner_flags.  out: code, of
  * crm_mon. returns: a document, to be freed; NULL: it does not show the cluster. */
-xmlDoc *failback_look(const char *cib, unsigned int flags, int *code);
+xmlDoc *failback_read_status(const char *cib, unsigned int flags, int *code);
 /* in: root, an element that holds a <resources> of Pacemaker's tools. */
 struct failback_place failback_place(const struct failback *b, xmlNode *root);
 /* returns: the first step of a plan whose result is not shown below root; NULL: all are done. */
-const struct failback_step *failback_undone(const struct failback *b,
-					    const struct failback_plan *plan, xmlNode *root);
+const struct failback_step *failback_pending_step(const struct failback *b,
+						  const struct failback_plan *plan, xmlNode *root);
 /* Is a primitive not to run (not to be promoted), by its target-role? */
 bool failback_is_off(const struct failback *b, const xmlNode *primitive);
 
-/* ---- failback_try.c ---- */
+/* ---- failback_simulate.c ---- */
 
 /* Simulate the move and then the end of its constraint; prints what would be done in its order.
  * out: plan; all, what speaks against it. */
-void failback_try(const struct failback *b, struct failback_plan *plan, struct findings *all);
+void failback_simulate(const struct failback *b, struct failback_plan *plan, struct findings *all);
 /* Put the resource to its target by a constraint that ends by itself; take that away again.
  * in: cib, a file to do it in, where nothing may fail; NULL: the live CIB.  returns: an exit code,
  * said already. */
@@ -65,9 +65,9 @@ int failback_release(const struct failback *b, const char *cib);
  * in: node, NULL: of all nodes. */
 const char *failback_clear_command(const char *rsc, const char *node);
 
-/* ---- failback_judge.c ---- */
+/* ---- failback_check.c ---- */
 
 /* All objections to the target that need no simulation.  in: shown, by crm_mon. */
-void failback_judge(const struct failback *b, xmlNode *shown, struct findings *all);
+void failback_check(const struct failback *b, xmlNode *shown, struct findings *all);
 
 #endif

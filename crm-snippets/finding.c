@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "cli/emit.h"
-#include "crm-snippets/facts.h"
+#include "crm-snippets/cluster_config.h"
 #include "crm-snippets/text.h"
 
 const char *finding_severity_text(enum severity severity)
@@ -134,20 +134,20 @@ static void print_json(const struct findings *all)
 
 static void print_xml(const struct findings *all)
 {
-	xmlDoc *doc = xmlNewDoc(facts_xml("1.0"));
-	xmlNode *root = xmlNewNode(NULL, facts_xml("qarb-result"));
+	xmlDoc *doc = xmlNewDoc(dom_text("1.0"));
+	xmlNode *root = xmlNewNode(NULL, dom_text("qarb-result"));
 
 	xmlDocSetRootElement(doc, root);
-	facts_set(root, "request", "qarb-crm check");
+	dom_set(root, "request", "qarb-crm check");
 	for (size_t i = 0; i < all->count; i++) {
 		const struct finding *f = &all->finding[i];
-		xmlNode *x = facts_add(root, "finding", "rule", f->rule, "severity",
-				       finding_severity_text(f->severity), NULL);
+		xmlNode *x = dom_add(root, "finding", "rule", f->rule, "severity",
+				     finding_severity_text(f->severity), NULL);
 
 		for (size_t k = 0; k < f->id_count; k++)
-			facts_add(x, "element", "xml-id", f->xml_id[k], NULL);
-		xmlNewTextChild(x, NULL, facts_xml("reason"), facts_xml(f->reason));
-		xmlNewTextChild(x, NULL, facts_xml("remedy"), facts_xml(f->remedy));
+			dom_add(x, "element", "xml-id", f->xml_id[k], NULL);
+		xmlNewTextChild(x, NULL, dom_text("reason"), dom_text(f->reason));
+		xmlNewTextChild(x, NULL, dom_text("remedy"), dom_text(f->remedy));
 	}
 	(void)xmlDocFormatDump(stdout, doc, 1);
 	xmlFreeDoc(doc);

@@ -30,7 +30,7 @@ static const char generate_help[] =
 	"would\n"
 	"contradict the arbitration, 5 not permitted.\n";
 
-enum { GENERATE_LOOKS = 5 }; /* at a CIB that others change before the change of it is made */
+enum { GENERATE_ATTEMPTS = 5 }; /* at a CIB that others change before the change of it is made */
 
 enum format { FORMAT_CRMSH = 0, FORMAT_PCS, FORMAT_XML, FORMAT_NONE };
 
@@ -57,9 +57,10 @@ static void print_line(enum format form, const char *format, ...)
 }
 
 /* Print one change.  returns: the command that makes it, for crm or pcs. */
-static const char *describe(const struct plan *p, const struct plan_change *c, enum format form)
+static const char *describe_change(const struct plan *p, const struct plan_change *c,
+				   enum format form)
 {
-	const char *id = text_word(c->id), *score = facts_score_text(c->score);
+	const char *id = text_word(c->id), *score = cluster_score_text(c->score);
 	const char *rsc = text_word(c->rsc != NULL ? c->rsc : p->rsc);
 	const char *node = text_word(c->node != NULL ? c->node : "");
 	const char *more = c->discovery != NULL
@@ -95,14 +96,14 @@ static const char *describe(const struct plan *p, const struct plan_change *c, e
 	abort();
 }
 
-static void judge_for_crm(const struct plan *p)
+static void check_crmsh_names(const struct plan *p)
 {
 	for (size_t i = 0; i < p->count; i++) {
 		const struct plan_change *c = &p->change[i];
 		const char *const names[] = { c->id, c->node, c->rsc != NULL ? c->rsc : p->rsc };
 
 		for (size_t k = 0; k < ARRAY_SIZE(names); k++)
-			if (names[k] != NULL && !text_is_for_crm(names[k]))
+			if (names[k] != NULL && !text_suits_crmsh(names[k]))
 				crm_end(COMMAND_FAILED,
 					"crm does not take the name %s: use --format=pcs, "
 					"--format=xml or --apply",
@@ -111,22 +112,22 @@ static void judge_for_crm(const struct plan *p)
 }
 
 /* Print a plan.  in: form, FORMAT_NONE: what it changes alone. */
-static void print_plan(const struct facts *f, const struct plan *p, enum format form)
+static void print_plan(const struct cluster_config *cfg, const struct plan *p, enum format form)
 {
 	const char *commands = "";
 	char *patch;
 
 	if (form == FORMAT_CRMSH)
-		judge_for_crm(p);
+		check_crmsh_names(p);
 	if (p->count == 0)
 		print_line(form, "%s is as it should be: nothing to change", text_word(p->rsc));
 	for (size_t i = 0; i < p->count; i++)
-		commands = text_make("%s%s\n", commands, describe(p, &p->change[i], form));
+		commands = text_make("%s%s\n", commands, describe_change(p, &p->change[i], form));
 	if (form == FORMAT_CRMSH || form == FORMAT_PCS)
 		(void)fputs(commands, stdout);
 	if (form != FORMAT_XML || p->count == 0)
 		return;
-	patch = apply_patch(f->cib, p->next.cib);
+	patch = apply_patch(cfg->cib, p->next.cib);
 	(void)fputs(patch, stdout);
 	free(patch);
 }
@@ -164,37 +165,37 @@ int generate_main(int argc, char **argv)
 						     "'qarb-crm generate --help')");
 	runner_catch();
 	/* Each result of a monitor makes the CIB another one. */
-	for (int looks = 1; !done; looks++) {
+	for (int attempt = 1; !done; attempt++) {
 		struct plan p = { .rsc = rsc,
 				  .policy = (enum plan_policy)policy,
 				  .prefer = prefer };
-		struct facts f;
+		struct cluster_config cfg;
 
-		if (looks > GENERATE_LOOKS)
+		if (attempt > GENERATE_ATTEMPTS)
 			crm_end(COMMAND_FAILED,
 				"the CIB was changed %d times while it was looked at: nothing was "
 				"changed",
-				GENERATE_LOOKS);
-		if (looks > 1)
+				GENERATE_ATTEMPTS);
+		if (attempt > 1)
 			crm_say("the CIB was changed meanwhile: looking at it again");
-		crm_open(&in, false, &f);
-		if (f.corosync == NULL)
+		crm_open(&in, false, &cfg);
+		if (cfg.corosync == NULL)
 			crm_end(COMMAND_FAILED,
 				"/etc/corosync/corosync.conf: not there; --config FILE "
 				"names another");
-		if (trial_is_too_large(&f))
+		if (trial_is_too_large(&cfg))
 			crm_end(COMMAND_UNSAFE,
 				"refused: the cluster is too large to simulate a change: the limit "
 				"is %s",
 				trial_limit_text());
-		why = plan_make(&f, &p);
+		why = plan_make(&cfg, &p);
 		if (why != NULL)
 			crm_end(COMMAND_UNSAFE, "refused: %s%s", why,
 				p.instead != NULL ? text_make("; %s", p.instead) : "");
-		print_plan(&f, &p, apply ? FORMAT_NONE : (enum format)format);
-		done = !apply || p.count == 0 || apply_plan(in.cib, f.cib, p.next.cib);
+		print_plan(&cfg, &p, apply ? FORMAT_NONE : (enum format)format);
+		done = !apply || p.count == 0 || apply_plan(in.cib, cfg.cib, p.next.cib);
 		plan_free(&p);
-		facts_free(&f);
+		cluster_free(&cfg);
 	}
 	return COMMAND_DONE;
 }

@@ -26,7 +26,7 @@ void plan_add_change(struct plan *p, struct plan_change c)
 }
 
 /* The nodes that are preferred, in their order; then those that only keep a location. */
-struct wish {
+struct preference {
 	size_t count, preferred;
 	const char *node[PLAN_NODES_MAX];
 	const char *discovery[PLAN_NODES_MAX]; /* NULL: the default */
@@ -34,7 +34,7 @@ struct wish {
 
 /* Scores of the promoted role are added to those of the agent, which must go on to decide: one for
  * each place. */
-static int wish_score(const struct plan *p, const struct wish *w, size_t place)
+static int preference_score(const struct plan *p, const struct preference *w, size_t place)
 {
 	if (place >= w->preferred)
 		return 0;
@@ -46,24 +46,26 @@ static int wish_score(const struct plan *p, const struct wish *w, size_t place)
 }
 
 /* The nodes in the tie-breaker's order. */
-static void wish_by_tie(const struct facts *f, struct wish *w)
+static void preference_by_tie(const struct cluster_config *cfg, struct preference *w)
 {
-	for (size_t i = 0; i < f->node_count && w->count < PLAN_NODES_MAX; i++) {
+	for (size_t i = 0; i < cfg->node_count && w->count < PLAN_NODES_MAX; i++) {
 		size_t at = w->count++;
 
-		for (; at > 0 && facts_tie_sorts(f, &f->node[i], facts_node(f, w->node[at - 1]));
+		for (; at > 0 && cluster_tie_before(cfg, &cfg->node[i],
+						    cluster_find_node(cfg, w->node[at - 1]));
 		     at--)
 			w->node[at] = w->node[at - 1];
-		w->node[at] = f->node[i].name;
+		w->node[at] = cfg->node[i].name;
 	}
 }
 
-static void wish_by_list(const struct facts *f, const char *list, struct wish *w)
+static void preference_by_list(const struct cluster_config *cfg, const char *list,
+			       struct preference *w)
 {
 	while (*list != 0) {
 		size_t length = strcspn(list, ",");
 		const char *name = text_make("%.*s", (int)length, list);
-		const struct fact_node *n = facts_node(f, name);
+		const struct cluster_node *n = cluster_find_node(cfg, name);
 
 		if (n == NULL)
 			crm_end(COMMAND_FAILED, "--prefer: the cluster has no node '%s'", name);
@@ -77,9 +79,10 @@ static void wish_by_list(const struct facts *f, const char *list, struct wish *w
 }
 
 /* No preference opens a node on which the service may not run. */
-static void wish_allowed(struct facts *f, const struct plan *p, struct wish *w)
+static void preference_allowed(struct cluster_config *cfg, const struct plan *p,
+			       struct preference *w)
 {
-	struct score_list list = scores_of(f, facts_resource(f, p->rsc), false);
+	struct score_list list = scores_of(cfg, cluster_resource(cfg, p->rsc), false);
 	size_t n = 0;
 
 	for (size_t i = 0; i < w->count; i++) {
@@ -114,7 +117,7 @@ static const char *location_id(const struct plan *p, const char *node)
 /* returns: a location's resource-discovery, NULL: the default. */
 static const char *discovery_of(const xmlNode *constraint)
 {
-	const char *value = facts_attribute(constraint, "resource-discovery");
+	const char *value = dom_attribute(constraint, "resource-discovery");
 
 	return value != NULL && strcmp(value, "always") != 0 ? value : NULL;
 }
@@ -126,15 +129,15 @@ static bool is_replaced(xmlNode *constraint, const struct plan *p)
 {
 	bool promoted = false;
 
-	if (!facts_says(constraint, "rsc", p->rsc) || move_leftover_is(constraint) ||
-	    (discovery_of(constraint) != NULL && facts_attribute(constraint, "node") == NULL))
+	if (!dom_has(constraint, "rsc", p->rsc) || move_leftover_is(constraint) ||
+	    (discovery_of(constraint) != NULL && dom_attribute(constraint, "node") == NULL))
 		return false;
-	for (xmlNode *x = constraint; x != NULL; x = facts_next(constraint, x)) {
-		bool fixed = x == constraint || x->type != XML_ELEMENT_NODE ||
-			     facts_is_named(x, "rule") || facts_says(x, "attribute", "#uname");
+	for (xmlNode *x = constraint; x != NULL; x = dom_next(constraint, x)) {
+		bool fixed = x == constraint || x->type != XML_ELEMENT_NODE || dom_is(x, "rule") ||
+			     dom_has(x, "attribute", "#uname");
 
-		promoted = promoted || facts_is_promoted(facts_attribute(x, "role"));
-		if (!fixed || cibvalue_score(facts_attribute(x, "score")) < 0)
+		promoted = promoted || cluster_is_promoted(dom_attribute(x, "role"));
+		if (!fixed || cibvalue_score(dom_attribute(x, "score")) < 0)
 			return false;
 	}
 	return promoted == p->promoted;
@@ -142,54 +145,57 @@ static bool is_replaced(xmlNode *constraint, const struct plan *p)
 
 /* A location may do more than give a score: in an opt-in cluster it allows its node, and its
  * resource-discovery stops probes (never) or forbids all other nodes (exclusive).  Keep that. */
-static void wish_keep(const struct facts *f, const struct plan *p, struct wish *w)
+static void preference_keep(const struct cluster_config *cfg, const struct plan *p,
+			    struct preference *w)
 {
 	bool opt_in = !p->promoted &&
-		      cibvalue_truth(facts_property(f, "symmetric-cluster", NULL)) == 0;
+		      cibvalue_truth(cluster_property(cfg, "symmetric-cluster", NULL)) == 0;
 
-	for (size_t k = 0; k < f->location.count && w->preferred != 0; k++) {
-		xmlNode *old = f->location.node[k];
-		const char *node = facts_attribute(old, "node"), *discovery = discovery_of(old);
+	for (size_t k = 0; k < cfg->location.count && w->preferred != 0; k++) {
+		xmlNode *old = cfg->location.node[k];
+		const char *node = dom_attribute(old, "node"), *discovery = discovery_of(old);
 		size_t i = 0;
 
 		if (node == NULL || !is_replaced(old, p) || (discovery == NULL && !opt_in))
 			continue;
-		while (i < w->count && !facts_name_is(node, w->node[i]))
+		while (i < w->count && !cluster_same_name(node, w->node[i]))
 			i++;
 		if (i == PLAN_NODES_MAX)
 			continue;
 		if (i == w->count)
 			w->node[w->count++] = node;
-		if (w->discovery[i] == NULL || facts_says(old, "resource-discovery", "exclusive"))
+		if (w->discovery[i] == NULL || dom_has(old, "resource-discovery", "exclusive"))
 			w->discovery[i] = discovery;
 	}
 }
 
 /* Who made it does not matter where it says what is wished of one node.
  * returns: its place in the wish, else w->count. */
-static size_t wished_place(const xmlNode *constraint, const struct plan *p, const struct wish *w)
+static size_t preference_index(const xmlNode *constraint, const struct plan *p,
+			       const struct preference *w)
 {
-	const char *node = facts_attribute(constraint, "node");
-	const char *score = facts_attribute(constraint, "score");
+	const char *node = dom_attribute(constraint, "node");
+	const char *score = dom_attribute(constraint, "score");
 	size_t i = 0;
 
-	while (i < w->count && (node == NULL || score == NULL || !facts_name_is(node, w->node[i]) ||
-				cibvalue_score(score) != wish_score(p, w, i) ||
-				(w->discovery[i] != NULL &&
-				 !facts_says(constraint, "resource-discovery", w->discovery[i]))))
+	while (i < w->count &&
+	       (node == NULL || score == NULL || !cluster_same_name(node, w->node[i]) ||
+		cibvalue_score(score) != preference_score(p, w, i) ||
+		(w->discovery[i] != NULL &&
+		 !dom_has(constraint, "resource-discovery", w->discovery[i]))))
 		i++;
 	return i;
 }
 
 /* Put the wish in the place of all that it replaces. */
-static void plan_locations(struct plan *p, const struct wish *w)
+static void plan_locations(struct plan *p, const struct preference *w)
 {
-	xmlNode *section = facts_section(&p->next, "constraints");
+	xmlNode *section = cluster_section(&p->next, "constraints");
 	bool kept[PLAN_NODES_MAX] = { false };
 
 	for (size_t i = 0; i < p->next.location.count; i++) {
 		xmlNode *old = p->next.location.node[i];
-		size_t place = wished_place(old, p, w);
+		size_t place = preference_index(old, p, w);
 
 		if (!is_replaced(old, p))
 			continue;
@@ -197,50 +203,51 @@ static void plan_locations(struct plan *p, const struct wish *w)
 			kept[place] = true;
 			continue;
 		}
-		plan_add_change(p,
-				(struct plan_change){ .kind = PLAN_REMOVE_LOCATION,
-						      .id = text_make("%s", facts_xml_id(old)) });
-		facts_remove(old);
+		plan_add_change(p, (struct plan_change){ .kind = PLAN_REMOVE_LOCATION,
+							 .id = text_make("%s", dom_id(old)) });
+		dom_remove(old);
 	}
-	facts_renew(&p->next);
+	cluster_reload(&p->next);
 	for (size_t i = 0; i < w->count && section != NULL; i++) {
 		struct plan_change c = { .kind = PLAN_ADD_LOCATION,
 					 .id = location_id(p, w->node[i]),
 					 .node = w->node[i],
 					 .discovery = w->discovery[i],
-					 .score = wish_score(p, w, i) };
+					 .score = preference_score(p, w, i) };
 		xmlNode *x;
 
 		if (kept[i])
 			continue;
 		plan_add_change(p, c);
-		x = facts_add(section, "rsc_location", "id", c.id, "rsc", p->rsc, NULL);
+		x = dom_add(section, "rsc_location", "id", c.id, "rsc", p->rsc, NULL);
 		if (p->promoted)
-			facts_set(x, "role", p->role);
-		facts_set(x, "node", c.node);
-		facts_set(x, "score", facts_score_text(c.score));
+			dom_set(x, "role", p->role);
+		dom_set(x, "node", c.node);
+		dom_set(x, "score", cluster_score_text(c.score));
 		if (c.discovery != NULL)
-			facts_set(x, "resource-discovery", c.discovery);
-		facts_renew(&p->next);
+			dom_set(x, "resource-discovery", c.discovery);
+		cluster_reload(&p->next);
 	}
 }
 
 /* Change a new copy of the CIB.  in: stickiness, -1: as it is. */
-static void change(const struct facts *f, struct plan *p, const struct wish *w, int stickiness)
+static void change_copy(const struct cluster_config *cfg, struct plan *p,
+			const struct preference *w, int stickiness)
 {
 	plan_free(p);
-	facts_take(xmlDocGetRootElement(xmlCopyDoc(f->cib->doc, 1)), f->corosync, &p->next);
+	cluster_load(xmlDocGetRootElement(xmlCopyDoc(cfg->cib->doc, 1)), cfg->corosync, &p->next);
 	if (w->count != 0)
 		plan_locations(p, w);
 	if (stickiness >= 0)
-		plan_stickiness(p, facts_resource(&p->next, p->rsc), stickiness);
+		plan_stickiness(p, cluster_resource(&p->next, p->rsc), stickiness);
 }
 
 /* returns: a refusal if Pacemaker's scores allow a resource a node in one CIB and not the other. */
-static const char *judge_allowed(struct facts *from, struct facts *to, const char *harm)
+static const char *check_allowed(struct cluster_config *from, struct cluster_config *to,
+				 const char *harm)
 {
-	for (xmlNode *x = facts_section(from, "resources")->children; x != NULL; x = x->next) {
-		xmlNode *same = facts_resource(to, facts_xml_id(x));
+	for (xmlNode *x = cluster_section(from, "resources")->children; x != NULL; x = x->next) {
+		xmlNode *same = cluster_resource(to, dom_id(x));
 		struct score_list was, is;
 
 		if (same == NULL)
@@ -249,25 +256,25 @@ static const char *judge_allowed(struct facts *from, struct facts *to, const cha
 		is = scores_of(to, same, false);
 		for (size_t i = 0; i < was.count; i++)
 			if (was.score[i].value >= 0 && scores_on(&is, was.score[i].node) < 0)
-				return text_make("%s would %s on %s", facts_xml_id(x), harm,
+				return text_make("%s would %s on %s", dom_id(x), harm,
 						 was.score[i].node);
 	}
 	return NULL;
 }
 
 /* What would be made must not contradict the arbitration.  returns: a refusal, or NULL. */
-static const char *judge(struct facts *f, struct plan *p)
+static const char *check_plan(struct cluster_config *cfg, struct plan *p)
 {
-	xmlNode *rsc = facts_resource(&p->next, p->rsc);
+	xmlNode *rsc = cluster_resource(&p->next, p->rsc);
 	struct findings all = { .count = 0 };
-	const char *why = judge_allowed(&p->next, f, "become allowed");
+	const char *why = check_allowed(&p->next, cfg, "become allowed");
 
 	if (why == NULL)
-		why = judge_allowed(f, &p->next, "no longer be allowed");
-	infinity_judge(&p->next, rsc, &all);
+		why = check_allowed(cfg, &p->next, "no longer be allowed");
+	infinity_check_service(&p->next, rsc, &all);
 	/* Services that share the nodes on purpose may also stay where they are. */
 	if (p->policy != PLAN_STICKY || p->prefer != NULL || !tie_breaker_is_shared(&p->next))
-		tie_breaker_judge(&p->next, rsc, &all);
+		tie_breaker_check_service(&p->next, rsc, &all);
 	if (why == NULL && all.count != 0) {
 		why = text_make("%s (%s)", all.finding[0].reason,
 				all.finding[0].id_count != 0 ? finding_ids(&all.finding[0])
@@ -280,27 +287,28 @@ static const char *judge(struct facts *f, struct plan *p)
 
 /* Find the stickiness that does no harm: what depends on another service by a finite score must be
  * able to follow it. */
-static const char *search(struct facts *f, struct plan *p, const struct wish *w)
+static const char *search_stickiness(struct cluster_config *cfg, struct plan *p,
+				     const struct preference *w)
 {
 	static const int sticky[] = { SCORE_INFINITY, 100000, 10000, 1000, 100, 10, 1 };
 	static const int follow[] = { -1, PLAN_STICKINESS, 1000, 600, 300, 100, 10 };
 	const int *values = p->policy == PLAN_STICKY ? sticky : follow;
-	const char *service = facts_xml_id(facts_outermost(facts_resource(f, p->rsc)));
+	const char *service = dom_id(cluster_outermost(cluster_resource(cfg, p->rsc)));
 	const char *why = NULL;
 
 	for (size_t i = 0; i < ARRAY_SIZE(sticky); i++) {
 		const char *harm;
 
-		change(f, p, w, values[i]);
+		change_copy(cfg, p, w, values[i]);
 		harm = plan_check_stickiness(p);
 		if (harm == NULL && i == 0)
-			harm = judge(f, p);
+			harm = check_plan(cfg, p);
 		if (harm != NULL)
 			return harm;
-		harm = trial_harm(f, &p->next, service);
+		harm = trial_find_harm(cfg, &p->next, service);
 		if (harm == NULL)
 			return NULL;
-		p->late = p->until_ms != 0 && trial_work_ms() > p->until_ms;
+		p->late = p->until_ms != 0 && trial_cpu_ms() > p->until_ms;
 		if (p->late)
 			return harm;
 		/* With less it may only move more often. */
@@ -308,36 +316,36 @@ static const char *search(struct facts *f, struct plan *p, const struct wish *w)
 			why = harm;
 	}
 	if (p->policy == PLAN_STICKY)
-		p->instead = stickiness_of_others(f, facts_resource(f, service));
+		p->instead = stickiness_of_others(cfg, cluster_resource(cfg, service));
 	return why;
 }
 
-const char *plan_make(struct facts *f, struct plan *p)
+const char *plan_make(struct cluster_config *cfg, struct plan *p)
 {
-	xmlNode *old = facts_resource(f, p->rsc);
-	struct wish w = { 0 };
+	xmlNode *old = cluster_resource(cfg, p->rsc);
+	struct preference w = { 0 };
 
 	if (old == NULL)
 		crm_end(COMMAND_FAILED, "the CIB has no resource '%s'", p->rsc);
-	if (facts_is_agent(f, facts_first(old, "primitive"), "stonith:"))
+	if (cluster_is_agent(cfg, dom_find(old, "primitive"), "stonith:"))
 		return text_make("%s is a fencing device: it fences from wherever it can", p->rsc);
 	if (p->prefer != NULL)
-		wish_by_list(f, p->prefer, &w);
-	else if (p->policy == PLAN_FOLLOW && f->tie == FACT_TIE_NONE)
+		preference_by_list(cfg, p->prefer, &w);
+	else if (p->policy == PLAN_FOLLOW && cfg->tie == CLUSTER_TIE_NONE)
 		return "corosync.conf has no quorum device, so there is no tie_breaker to follow";
 	else if (p->policy == PLAN_FOLLOW)
-		wish_by_tie(f, &w);
-	wish_allowed(f, p, &w);
-	p->promoted = facts_is_promotable(f, old);
-	p->role = schema_has_promoted(f->cib) ? "Promoted" : "Master";
-	wish_keep(f, p, &w);
-	return search(f, p, &w);
+		preference_by_tie(cfg, &w);
+	preference_allowed(cfg, p, &w);
+	p->promoted = cluster_is_promotable(cfg, old);
+	p->role = schema_has_promoted(cfg->cib) ? "Promoted" : "Master";
+	preference_keep(cfg, p, &w);
+	return search_stickiness(cfg, p, &w);
 }
 
 void plan_free(struct plan *p)
 {
 	if (p->next.cib != NULL)
-		facts_free(&p->next);
+		cluster_free(&p->next);
 	free(p->change);
 	p->change = NULL;
 	p->count = 0;

@@ -3,7 +3,7 @@
 #ifndef QARB_CRM_PLAN_H
 #define QARB_CRM_PLAN_H
 
-#include "crm-snippets/facts.h"
+#include "crm-snippets/cluster_config.h"
 
 enum plan_policy { PLAN_STICKY = 0, PLAN_FOLLOW };
 enum plan_kind { PLAN_ADD_LOCATION = 0, PLAN_REMOVE_LOCATION, PLAN_SET_STICKINESS };
@@ -21,21 +21,21 @@ struct plan_change {
 struct plan {
 	const char *rsc;
 	enum plan_policy policy;
-	const char *prefer;  /* "node2,node1", NULL: not given */
-	uint64_t until_ms;   /* of trial_work_ms(): the search ends then; 0: never */
-	bool late;	     /* it was refused only because of until_ms */
-	const char *instead; /* a remedy for the refusal, or NULL */
-	bool promoted;	     /* the preferences are of the promoted role */
-	const char *role;    /* what the CIB's schema calls that */
-	struct facts next;   /* of the new CIB: the old one with all changes made */
+	const char *prefer;	    /* "node2,node1", NULL: not given */
+	uint64_t until_ms;	    /* of trial_cpu_ms(): the search ends then; 0: never */
+	bool late;		    /* it was refused only because of until_ms */
+	const char *instead;	    /* a remedy for the refusal, or NULL */
+	bool promoted;		    /* the preferences are of the promoted role */
+	const char *role;	    /* what the CIB's schema calls that */
+	struct cluster_config next; /* of the new CIB: the old one with all changes made */
 	struct plan_change *change;
 	size_t count;
 };
 
 /* Ends the program where there is no such resource or node, or prefer names a forbidden one.  in:
- * f, of the old CIB, not too large for a trial; p with rsc, policy, prefer and until_ms.  out: p,
+ * cfg, of the old CIB, not too large for a trial; p with rsc, policy, prefer and until_ms.  out: p,
  * to be given to plan_free(); p->change, none if all is well.  returns: a refusal, or NULL. */
-const char *plan_make(struct facts *f, struct plan *p);
+const char *plan_make(struct cluster_config *cfg, struct plan *p);
 void plan_free(struct plan *p);
 
 /* ---- for the parts of it ---- */

@@ -7,7 +7,7 @@
 static bool has_pair(const xmlNode *set, const char *attribute, const char *id)
 {
 	for (const xmlNode *x = set->children; x != NULL && id != NULL; x = x->next)
-		if (facts_is_named(x, "nvpair") && facts_says(x, attribute, id))
+		if (dom_is(x, "nvpair") && dom_has(x, attribute, id))
 			return true;
 	return false;
 }
@@ -21,13 +21,13 @@ static xmlNode *own_set(xmlNode *rsc, const char *xml_id)
 	bool shared = false;
 
 	for (xmlNode *x = rsc->children; x != NULL; x = x->next) {
-		if (!facts_is_named(x, "meta_attributes"))
+		if (!dom_is(x, "meta_attributes"))
 			continue;
-		if (facts_attribute(x, "id-ref") != NULL || has_pair(x, "id-ref", xml_id))
+		if (dom_attribute(x, "id-ref") != NULL || has_pair(x, "id-ref", xml_id))
 			shared = true;
 		else if (has_pair(x, "id", xml_id))
 			return x;
-		else if (first == NULL && facts_first(x, "rule") == NULL)
+		else if (first == NULL && dom_find(x, "rule") == NULL)
 			first = x;
 	}
 	return shared && xml_id != NULL ? NULL : first;
@@ -35,7 +35,7 @@ static xmlNode *own_set(xmlNode *rsc, const char *xml_id)
 
 const char *plan_unused_id(const struct plan *p, const char *id)
 {
-	while (facts_by_id(&p->next, id) != NULL)
+	while (cluster_by_id(&p->next, id) != NULL)
 		id = text_make("qarb-%s", id);
 	return id;
 }
@@ -43,72 +43,72 @@ const char *plan_unused_id(const struct plan *p, const char *id)
 /* A new one; above all others, one of which may be shared and say otherwise. */
 static xmlNode *add_set(const struct plan *p, xmlNode *rsc)
 {
-	const char *id = text_make("%s-meta_attributes", facts_xml_id(rsc));
+	const char *id = text_make("%s-meta_attributes", dom_id(rsc));
 	bool others = false;
 
 	for (const xmlNode *x = rsc->children; x != NULL; x = x->next)
-		others = others || facts_is_named(x, "meta_attributes");
+		others = others || dom_is(x, "meta_attributes");
 	if (others)
-		return facts_add(rsc, "meta_attributes", "id",
-				 plan_unused_id(p, text_make("qarb-%s", id)), "score", "INFINITY",
-				 NULL);
-	return facts_add(rsc, "meta_attributes", "id", plan_unused_id(p, id), NULL);
+		return dom_add(rsc, "meta_attributes", "id",
+			       plan_unused_id(p, text_make("qarb-%s", id)), "score", "INFINITY",
+			       NULL);
+	return dom_add(rsc, "meta_attributes", "id", plan_unused_id(p, id), NULL);
 }
 
 /* The nvpair of a set that says the stickiness; a new one if there is none. */
-static xmlNode *take_pair(const struct plan *p, xmlNode *set, const char *rsc)
+static xmlNode *find_pair(const struct plan *p, xmlNode *set, const char *rsc)
 {
 	for (xmlNode *x = set->children; x != NULL; x = x->next)
-		if (facts_is_named(x, "nvpair") && facts_says(x, "name", "resource-stickiness") &&
-		    facts_xml_id(x) != NULL)
+		if (dom_is(x, "nvpair") && dom_has(x, "name", "resource-stickiness") &&
+		    dom_id(x) != NULL)
 			return x;
-	return facts_add(set, "nvpair", "id",
-			 plan_unused_id(p, text_make("qarb-%s-resource-stickiness", rsc)), "name",
-			 "resource-stickiness", NULL);
+	return dom_add(set, "nvpair", "id",
+		       plan_unused_id(p, text_make("qarb-%s-resource-stickiness", rsc)), "name",
+		       "resource-stickiness", NULL);
 }
 
 /* Set what one resource, group or clone itself says; nothing where it says this already. */
 static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 {
 	const char *before_id;
-	const char *before = facts_nvpair(&p->next, rsc, "meta_attributes", "resource-stickiness",
-					  &before_id);
+	const char *before = cluster_nvpair(&p->next, rsc, "meta_attributes", "resource-stickiness",
+					    &before_id);
 	xmlNode *set, *pair;
 
 	if (before != NULL && cibvalue_score(before) == wanted)
 		return;
 	set = own_set(rsc, before_id);
-	pair = take_pair(p, set != NULL ? set : add_set(p, rsc), facts_xml_id(rsc));
+	pair = find_pair(p, set != NULL ? set : add_set(p, rsc), dom_id(rsc));
 	plan_add_change(p, (struct plan_change){
 				   .kind = PLAN_SET_STICKINESS,
-				   .id = facts_xml_id(pair),
-				   .rsc = facts_xml_id(rsc),
+				   .id = dom_id(pair),
+				   .rsc = dom_id(rsc),
 				   /* What follows overwrites it. */
 				   .before = before != NULL ? text_make("%s", before) : NULL,
 				   .score = wanted,
 			   });
-	facts_set(pair, "value", facts_score_text(wanted));
+	dom_set(pair, "value", cluster_score_text(wanted));
 }
 
 void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 {
-	bool heeded = facts_is_named(rsc, "bundle"); /* what it contains has no say */
+	bool inherited = dom_is(rsc, "bundle"); /* what it contains has no say */
 	xmlNode *next = rsc;
 
 	do {
 		const xmlNode *holder = next;
 
-		if (heeded || !facts_is_named(holder, "primitive"))
+		if (inherited || !dom_is(holder, "primitive"))
 			continue;
-		while (holder != rsc && facts_nvpair(&p->next, holder, "meta_attributes",
-						     "resource-stickiness", NULL) == NULL)
+		while (holder != rsc && cluster_nvpair(&p->next, holder, "meta_attributes",
+						       "resource-stickiness", NULL) == NULL)
 			holder = holder->parent;
-		heeded = holder == rsc;
-	} while ((next = facts_next(rsc, next)) != NULL);
-	if (heeded)
+		inherited = holder == rsc;
+	} while ((next = dom_next(rsc, next)) != NULL);
+	if (inherited)
 		set_stickiness(p, rsc, wanted);
-	for (xmlNode *x = rsc->children; x != NULL && !heeded; x = x->next)
-		if (facts_is_named(x, "primitive") || facts_is_named(x, "group"))
+	for (xmlNode *x = rsc->children; x != NULL && !inherited; x = x->next)
+		if (dom_is(x, "primitive") || dom_is(x, "group"))
 			plan_stickiness(p, x, wanted);
 }
 
@@ -116,8 +116,8 @@ const char *plan_check_stickiness(const struct plan *p)
 {
 	for (size_t i = 0; i < p->count; i++) {
 		const struct plan_change *c = &p->change[i];
-		const char *now = facts_nvpair(&p->next, facts_resource(&p->next, c->rsc),
-					       "meta_attributes", "resource-stickiness", NULL);
+		const char *now = cluster_nvpair(&p->next, cluster_resource(&p->next, c->rsc),
+						 "meta_attributes", "resource-stickiness", NULL);
 
 		if (c->kind == PLAN_SET_STICKINESS && now != NULL &&
 		    cibvalue_score(now) != c->score)

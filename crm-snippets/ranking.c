@@ -9,8 +9,8 @@
 
 enum { RANKING_WEIGHT = 1 }; /* of a workload agent that names none */
 
-struct look {
-	const struct facts *f;
+struct context {
+	const struct cluster_config *cfg;
 	struct ranking *r;
 	struct places at[2]; /* where everything runs now, and where Pacemaker would have it */
 };
@@ -20,7 +20,7 @@ static size_t index_of(const struct ranking *r, const char *name)
 {
 	size_t i = 0;
 
-	while (i < r->count && !facts_name_is(r->node[i]->name, name))
+	while (i < r->count && !cluster_same_name(r->node[i]->name, name))
 		i++;
 	return i;
 }
@@ -29,7 +29,7 @@ enum run { RUN_NOT = 0, RUN_STARTED, RUN_PROMOTED };
 
 /* How a primitive, or each instance of it, runs on each node.  What does not run yet is where
  * Pacemaker would start it. */
-static void runs_of(const struct look *l, const xmlNode *primitive, enum run *runs)
+static void runs_of(const struct context *l, const xmlNode *primitive, enum run *runs)
 {
 	bool some = false;
 
@@ -49,17 +49,17 @@ static void runs_of(const struct look *l, const xmlNode *primitive, enum run *ru
 }
 
 /* If it is unknown where a service runs, suppose the place that contradicts if any does. */
-static size_t place_last(const struct look *l)
+static size_t place_last(const struct context *l)
 {
 	size_t last = 0;
 
 	for (size_t i = 1; i < l->r->count; i++)
-		if (facts_tie_prefers(l->f, l->r->node[last], l->r->node[i]))
+		if (cluster_tie_prefers(l->cfg, l->r->node[last], l->r->node[i]))
 			last = i;
 	return last;
 }
 
-static size_t place_of(const struct look *l, const xmlNode *rsc)
+static size_t place_of(const struct context *l, const xmlNode *rsc)
 {
 	enum run runs[RANKING_NODES_MAX];
 	size_t place = 0;
@@ -72,7 +72,7 @@ static size_t place_of(const struct look *l, const xmlNode *rsc)
 
 /* Pacemaker adds the priority of each instance to its node, and one more for a promoted one. Before
  * a clone has started it counts as even, but for the promoted instance. */
-static void add_clone(const struct look *l, const xmlNode *rsc, long priority)
+static void add_clone(const struct context *l, const xmlNode *rsc, long priority)
 {
 	enum run runs[RANKING_NODES_MAX];
 	bool started = false;
@@ -84,23 +84,23 @@ static void add_clone(const struct look *l, const xmlNode *rsc, long priority)
 		started = true;
 		l->r->priority[i] += priority + (runs[i] == RUN_PROMOTED ? 1 : 0);
 	}
-	if (!started && facts_is_promotable(l->f, rsc))
+	if (!started && cluster_is_promotable(l->cfg, rsc))
 		l->r->priority[place_of(l, rsc)]++;
 }
 
-static void add_resource(const struct look *l, const xmlNode *rsc)
+static void add_resource(const struct context *l, const xmlNode *rsc)
 {
-	long priority = cibvalue_score(facts_meta(l->f, rsc, "priority", NULL));
-	const char *weight = facts_nvpair(l->f, rsc, "instance_attributes", "weight", NULL);
+	long priority = cibvalue_score(cluster_meta(l->cfg, rsc, "priority", NULL));
+	const char *weight = cluster_nvpair(l->cfg, rsc, "instance_attributes", "weight", NULL);
 
-	if (facts_is_cloned(rsc)) {
+	if (cluster_is_cloned(rsc)) {
 		if (priority != 0)
 			add_clone(l, rsc, priority);
 		return;
 	}
 	if (priority != 0)
 		l->r->priority[place_of(l, rsc)] += priority;
-	if (facts_is_agent(l->f, rsc, "ocf:qarb:workload"))
+	if (cluster_is_agent(l->cfg, rsc, "ocf:qarb:workload"))
 		l->r->weight[place_of(l, rsc)] += weight ? strtol(weight, NULL, 10)
 							 : RANKING_WEIGHT;
 }
@@ -117,46 +117,46 @@ static void add_reports(struct ranking *r, const xmlNode *cib, bool weighs)
 }
 
 /* Let Pacemaker start what does not run yet; what does not care goes to the last place. */
-static void look(struct look *l)
+static void simulate_placement(struct context *l)
 {
-	bool runs = simulate_has_state(l->f);
+	bool runs = simulate_has_state(l->cfg);
 	struct trial_step step = { .event = TRIAL_START };
-	xmlDoc *cib = simulate_copy(l->f, !runs);
-	xmlNode *constraints = facts_first(xmlDocGetRootElement(cib), "constraints");
+	xmlDoc *cib = simulate_copy(l->cfg, !runs);
+	xmlNode *constraints = dom_find(xmlDocGetRootElement(cib), "constraints");
 
 	if (constraints != NULL)
-		facts_add(constraints, "rsc_location", "id", "qarb-last", "rsc-pattern", ".*",
-			  "score", "1", "node", l->r->node[place_last(l)]->name, NULL);
-	(void)trial_step(l->f, cib, runs ? 1 : TRIAL_ROUNDS, &step);
-	l->at[0] = simulate_places(l->f,
-				   facts_first(xmlDocGetRootElement(step.shown), "cluster_status"));
+		dom_add(constraints, "rsc_location", "id", "qarb-last", "rsc-pattern", ".*",
+			"score", "1", "node", l->r->node[place_last(l)]->name, NULL);
+	(void)trial_step(l->cfg, cib, runs ? 1 : TRIAL_ROUNDS, &step);
+	l->at[0] = simulate_places(l->cfg,
+				   dom_find(xmlDocGetRootElement(step.shown), "cluster_status"));
 	l->at[1] = step.at;
-	for (size_t i = 0; i < l->f->primitive.count; i++)
-		add_resource(l, l->f->primitive.node[i]);
+	for (size_t i = 0; i < l->cfg->primitive.count; i++)
+		add_resource(l, l->cfg->primitive.node[i]);
 	/* If nothing runs yet, take the CIB after the simulated start. */
 	cib = !runs || l->at[0].count == 0 ? scratch_read(step.cib) : NULL;
-	if (l->f->qarb)
-		add_reports(l->r, cib != NULL ? xmlDocGetRootElement(cib) : l->f->cib,
-			    l->f->workload_auto);
+	if (l->cfg->qarb)
+		add_reports(l->r, cib != NULL ? xmlDocGetRootElement(cib) : l->cfg->cib,
+			    l->cfg->workload_auto);
 	xmlFreeDoc(cib);
 	free(l->at[0].place);
 	trial_step_free(&step);
 }
 
-bool ranking_take(const struct facts *f, struct ranking *r)
+bool ranking_compute(const struct cluster_config *cfg, struct ranking *r)
 {
-	struct look l = { .f = f, .r = r };
+	struct context l = { .cfg = cfg, .r = r };
 
 	memset(r, 0, sizeof(*r));
-	for (size_t i = 0; i < f->node_count; i++) {
-		if (!f->node[i].in_corosync || f->node[i].id == 0)
+	for (size_t i = 0; i < cfg->node_count; i++) {
+		if (!cfg->node[i].in_corosync || cfg->node[i].id == 0)
 			continue;
-		if (r->count == RANKING_NODES_MAX || trial_is_too_large(f))
+		if (r->count == RANKING_NODES_MAX || trial_is_too_large(cfg))
 			return false;
-		r->votes[r->count] = (long)f->node[i].votes;
-		r->node[r->count++] = &f->node[i];
+		r->votes[r->count] = (long)cfg->node[i].votes;
+		r->node[r->count++] = &cfg->node[i];
 	}
 	if (r->count != 0)
-		look(&l);
+		simulate_placement(&l);
 	return true;
 }

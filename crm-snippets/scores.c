@@ -26,23 +26,23 @@ struct scores {
 };
 
 /* Make of a constraint for the promoted role one for the resource.  returns: false: it is none. */
-static bool take_role_away(xmlNode *constraint)
+static bool strip_promoted_role(xmlNode *constraint)
 {
 	bool promoted = false;
 
-	for (xmlNode *x = constraint; x != NULL; x = facts_next(constraint, x)) {
-		promoted = promoted || facts_is_promoted(facts_attribute(x, "role"));
-		xmlUnsetProp(x, facts_xml("role"));
+	for (xmlNode *x = constraint; x != NULL; x = dom_next(constraint, x)) {
+		promoted = promoted || cluster_is_promoted(dom_attribute(x, "role"));
+		xmlUnsetProp(x, dom_text("role"));
 	}
 	return promoted;
 }
 
 /* Is it about a passing state, capacity or an agent's opinion, and not where a resource may run? */
-static bool is_passing(const xmlNode *pair)
+static bool is_transient(const xmlNode *pair)
 {
 	static const char *const names[] = { "standby", "maintenance", "placement-strategy",
 					     "container" };
-	const char *name = facts_is_named(pair, "nvpair") ? facts_attribute(pair, "name") : NULL;
+	const char *name = dom_is(pair, "nvpair") ? dom_attribute(pair, "name") : NULL;
 
 	for (size_t i = 0; name != NULL && i < ARRAY_SIZE(names); i++)
 		if (strcmp(name, names[i]) == 0)
@@ -52,32 +52,31 @@ static bool is_passing(const xmlNode *pair)
 }
 
 /* Does a location go with the node that leads the cluster, whichever that is? */
-static bool follows_leader(xmlNode *location)
+static bool follows_dc(xmlNode *location)
 {
-	for (xmlNode *x = location; x != NULL; x = facts_next(location, x))
-		if (facts_says(x, "attribute", "#is_dc"))
+	for (xmlNode *x = location; x != NULL; x = dom_next(location, x))
+		if (dom_has(x, "attribute", "#is_dc"))
 			return true;
 	return false;
 }
 
 /* Leave only what says where a resource may run by itself; what a move or DRBD has left has a rule
  * of its own. */
-static void strip(xmlNode *cib, bool promoted)
+static void keep_only_locations(xmlNode *cib, bool promoted)
 {
 	xmlNode *next;
 
 	for (xmlNode *x = cib; x != NULL; x = next) {
-		bool constraint = x->type == XML_ELEMENT_NODE &&
-				  facts_is_named(x->parent, "constraints");
+		bool constraint = x->type == XML_ELEMENT_NODE && dom_is(x->parent, "constraints");
 
-		if ((constraint && (!facts_is_named(x, "rsc_location") || follows_leader(x) ||
-				    move_leftover_is(x) || drbd_fence_is(x) ||
-				    (promoted && !take_role_away(x)))) ||
-		    is_passing(x)) {
-			next = facts_after(cib, x);
-			facts_remove(x);
+		if ((constraint &&
+		     (!dom_is(x, "rsc_location") || follows_dc(x) || move_leftover_is(x) ||
+		      drbd_fence_is(x) || (promoted && !strip_promoted_role(x)))) ||
+		    is_transient(x)) {
+			next = dom_skip(cib, x);
+			dom_remove(x);
 		} else {
-			next = facts_next(cib, x);
+			next = dom_next(cib, x);
 		}
 	}
 }
@@ -86,17 +85,17 @@ static void strip(xmlNode *cib, bool promoted)
  * clone's score is the highest of theirs. */
 static void add_score(struct score_table *t, const xmlNode *x)
 {
-	const char *shown = facts_xml_id(x), *node = facts_attribute(x, "node");
-	const xmlChar *id = facts_xml(text_make("%.*s", (int)strcspn(shown, ":"), shown));
+	const char *shown = dom_id(x), *node = dom_attribute(x, "node");
+	const xmlChar *id = dom_text(text_make("%.*s", (int)strcspn(shown, ":"), shown));
 	struct score_list *list = xmlHashLookup(t->list, id);
-	int value = cibvalue_score(facts_attribute(x, "score"));
+	int value = cibvalue_score(dom_attribute(x, "score"));
 	size_t i = 0;
 
 	if (list == NULL) {
 		list = facts_grow(NULL, 1, sizeof(*list));
 		(void)xmlHashAddEntry(t->list, id, list);
 	}
-	while (i < list->count && !facts_name_is(list->score[i].node, node))
+	while (i < list->count && !cluster_same_name(list->score[i].node, node))
 		i++;
 	if (i == list->count) {
 		list->score = facts_grow(list->score, ++list->count, sizeof(*list->score));
@@ -106,42 +105,42 @@ static void add_score(struct score_table *t, const xmlNode *x)
 	}
 }
 
-static void ask(const struct facts *f, bool promoted, struct score_table *t)
+static void compute_table(const struct cluster_config *cfg, bool promoted, struct score_table *t)
 {
-	xmlDoc *cib = simulate_copy(f, true);
+	xmlDoc *cib = simulate_copy(cfg, true);
 	xmlNode *root;
 
-	strip(xmlDocGetRootElement(cib), promoted);
+	keep_only_locations(xmlDocGetRootElement(cib), promoted);
 	scratch_save(cib, t->cib);
 	xmlFreeDoc(cib);
-	trial_show("computing where resources may run", promoted, 2);
+	trial_progress("computing where resources may run", promoted, 2);
 	t->shown = simulate(t->cib, NULL);
-	trial_show("", 0, 0);
+	trial_progress("", 0, 0);
 	t->list = xmlHashCreate(1024);
 	root = xmlDocGetRootElement(t->shown);
-	for (xmlNode *x = root; x != NULL; x = facts_next(root, x)) {
-		const char *by = facts_attribute(x, "function");
+	for (xmlNode *x = root; x != NULL; x = dom_next(root, x)) {
+		const char *by = dom_attribute(x, "function");
 
 		/* What it shows for groups and clones is about a part of the constraints. */
-		if (facts_is_named(x, "node_weight") && by != NULL &&
+		if (dom_is(x, "node_weight") && by != NULL &&
 		    (strstr(by, "primitive_") != NULL || strstr(by, "bundle_") != NULL))
 			add_score(t, x);
 	}
 }
 
-static struct scores *scores_take(struct facts *f)
+static struct scores *scores_compute(struct cluster_config *cfg)
 {
-	if (f->scores != NULL)
-		return f->scores;
-	f->scores = facts_grow(NULL, 1, sizeof(*f->scores));
-	ask(f, false, &f->scores->all);
-	if (facts_has_promotable(f))
-		ask(f, true, &f->scores->promoted);
-	f->scores->plain = true;
-	for (size_t i = 0; i < f->location.count; i++)
-		if (facts_resource(f, facts_attribute(f->location.node[i], "rsc")) == NULL)
-			f->scores->plain = false;
-	return f->scores;
+	if (cfg->scores != NULL)
+		return cfg->scores;
+	cfg->scores = facts_grow(NULL, 1, sizeof(*cfg->scores));
+	compute_table(cfg, false, &cfg->scores->all);
+	if (cluster_has_promotable(cfg))
+		compute_table(cfg, true, &cfg->scores->promoted);
+	cfg->scores->plain = true;
+	for (size_t i = 0; i < cfg->location.count; i++)
+		if (cluster_resource(cfg, dom_attribute(cfg->location.node[i], "rsc")) == NULL)
+			cfg->scores->plain = false;
+	return cfg->scores;
 }
 
 static void free_list(void *list, const xmlChar *unused)
@@ -162,14 +161,13 @@ void scores_free(struct scores *s)
 	free(s);
 }
 
-struct score_list scores_of(struct facts *f, xmlNode *rsc, bool promoted)
+struct score_list scores_of(struct cluster_config *cfg, xmlNode *rsc, bool promoted)
 {
-	const struct scores *s = scores_take(f);
+	const struct scores *s = scores_compute(cfg);
 	xmlHashTable *table = promoted ? s->promoted.list : s->all.list;
 	/* A group goes where its first member does, with the scores of all. */
-	const char *id = facts_xml_id(
-		facts_is_named(rsc, "bundle") ? rsc : facts_first(rsc, "primitive"));
-	const struct score_list *list = xmlHashLookup(table, facts_xml(id));
+	const char *id = dom_id(dom_is(rsc, "bundle") ? rsc : dom_find(rsc, "primitive"));
+	const struct score_list *list = xmlHashLookup(table, dom_text(id));
 
 	return list != NULL ? *list : (struct score_list){ NULL, 0 };
 }
@@ -177,56 +175,57 @@ struct score_list scores_of(struct facts *f, xmlNode *rsc, bool promoted)
 int scores_on(const struct score_list *list, const char *node)
 {
 	for (size_t i = 0; i < list->count; i++)
-		if (facts_name_is(list->score[i].node, node))
+		if (cluster_same_name(list->score[i].node, node))
 			return list->score[i].value;
 	return -SCORE_INFINITY;
 }
 
-static void add_plain(const struct facts *f, const char *rsc, bool bans, struct finding *x)
+static void add_plain(const struct cluster_config *cfg, const char *rsc, bool bans,
+		      struct finding *x)
 {
-	for (size_t i = 0; i < f->location.count; i++) {
-		xmlNode *l = f->location.node[i], *rule;
+	for (size_t i = 0; i < cfg->location.count; i++) {
+		xmlNode *l = cfg->location.node[i], *rule;
 
-		if (!facts_says(l, "rsc", rsc) || move_leftover_is(l) || drbd_fence_is(l))
+		if (!dom_has(l, "rsc", rsc) || move_leftover_is(l) || drbd_fence_is(l))
 			continue;
-		rule = facts_first(l, "rule");
-		if (!bans || cibvalue_score(facts_attribute(rule != NULL ? rule : l, "score")) < 0)
-			finding_add_id(x, facts_xml_id(l));
+		rule = dom_find(l, "rule");
+		if (!bans || cibvalue_score(dom_attribute(rule != NULL ? rule : l, "score")) < 0)
+			finding_add_id(x, dom_id(l));
 	}
 }
 
 /* The same as crm_resource resolves it. */
-static void add_ids(const struct facts *f, const char *cib, const char *rsc, bool bans,
+static void add_ids(const struct cluster_config *cfg, const char *cib, const char *rsc, bool bans,
 		    struct finding *x)
 {
 	xmlDoc *doc = simulate_constraints(cib, rsc);
-	const xmlNode *list = facts_first(xmlDocGetRootElement(doc), "constraints");
+	const xmlNode *list = dom_find(xmlDocGetRootElement(doc), "constraints");
 
 	/* It shows the last one first. */
 	for (const xmlNode *l = list != NULL ? list->last : NULL; l != NULL; l = l->prev) {
 		const xmlNode *by;
 
-		if (!facts_is_named(l, "rsc_location") ||
-		    (bans && cibvalue_score(facts_attribute(l, "score")) >= 0))
+		if (!dom_is(l, "rsc_location") ||
+		    (bans && cibvalue_score(dom_attribute(l, "score")) >= 0))
 			continue;
 		/* It names the rule where there is one. */
-		by = facts_by_id(f, facts_xml_id(l));
-		while (by != NULL && !facts_is_named(by, "rsc_location"))
+		by = cluster_by_id(cfg, dom_id(l));
+		while (by != NULL && !dom_is(by, "rsc_location"))
 			by = by->parent;
-		finding_add_id(x, facts_xml_id(by != NULL ? by : l));
+		finding_add_id(x, dom_id(by != NULL ? by : l));
 	}
 	xmlFreeDoc(doc);
 }
 
-void scores_add_ids(struct facts *f, xmlNode *rsc, bool bans, struct finding *x)
+void scores_add_ids(struct cluster_config *cfg, xmlNode *rsc, bool bans, struct finding *x)
 {
-	const struct scores *s = scores_take(f);
+	const struct scores *s = scores_compute(cfg);
 
 	if (s->plain) {
-		add_plain(f, facts_xml_id(rsc), bans, x);
+		add_plain(cfg, dom_id(rsc), bans, x);
 		return;
 	}
-	add_ids(f, s->all.cib, facts_xml_id(rsc), bans, x);
-	if (facts_is_promotable(f, rsc))
-		add_ids(f, s->promoted.cib, facts_xml_id(rsc), bans, x);
+	add_ids(cfg, s->all.cib, dom_id(rsc), bans, x);
+	if (cluster_is_promotable(cfg, rsc))
+		add_ids(cfg, s->promoted.cib, dom_id(rsc), bans, x);
 }

@@ -7,7 +7,7 @@
 #ifndef QARB_CRM_SCORES_H
 #define QARB_CRM_SCORES_H
 
-#include "crm-snippets/facts.h"
+#include "crm-snippets/cluster_config.h"
 #include "crm-snippets/finding.h"
 
 /* Below 0 the resource does not run there. */
@@ -23,11 +23,11 @@ struct score_list {
 };
 
 /* in: rsc, any resource; promoted, how it likes to be promoted there. */
-struct score_list scores_of(struct facts *f, xmlNode *rsc, bool promoted);
+struct score_list scores_of(struct cluster_config *cfg, xmlNode *rsc, bool promoted);
 int scores_on(const struct score_list *list, const char *node);
 /* Add the ids of a resource's location constraints, also those for its promoted role.  in: bans,
  * only those that forbid a node. */
-void scores_add_ids(struct facts *f, xmlNode *rsc, bool bans, struct finding *x);
+void scores_add_ids(struct cluster_config *cfg, xmlNode *rsc, bool bans, struct finding *x);
 /* in: s, may be NULL. */
 void scores_free(struct scores *s);
 

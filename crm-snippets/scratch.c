@@ -13,7 +13,7 @@ enum { SCRATCH_FILES = 8 };
 
 static char scratch_path[SCRATCH_SIZE - 32]; /* "": there is none */
 
-const char *scratch_folder(void)
+const char *scratch_directory(void)
 {
 	const char *parent = secure_getenv("TMPDIR");
 	char path[sizeof(scratch_path)];
@@ -33,7 +33,7 @@ void scratch_name(char path[SCRATCH_SIZE])
 {
 	static unsigned int count;
 
-	(void)snprintf(path, SCRATCH_SIZE, "%s/%u.xml", scratch_folder(), count++);
+	(void)snprintf(path, SCRATCH_SIZE, "%s/%u.xml", scratch_directory(), count++);
 }
 
 void scratch_save(xmlDoc *doc, char path[SCRATCH_SIZE])

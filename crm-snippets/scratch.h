@@ -9,7 +9,7 @@
 enum { SCRATCH_SIZE = 256 };
 
 /* The folder, in TMPDIR, else /tmp; made when it is needed first.  Call runner_catch() before. */
-const char *scratch_folder(void);
+const char *scratch_directory(void);
 /* The path of a new file in it. */
 void scratch_name(char path[SCRATCH_SIZE]);
 /* Write a new file in it. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* crm-snippets: what the fence bridge of a node reports for the ranking, by the bridge's own code.
- * This is a file of its own because both programs have a struct facts. */
+ * This is a file of its own because both programs have a struct cluster_config. */
 #ifndef QARB_CRM_SERVES_H
 #define QARB_CRM_SERVES_H
 

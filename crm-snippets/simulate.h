@@ -3,7 +3,7 @@
 #ifndef QARB_CRM_SIMULATE_H
 #define QARB_CRM_SIMULATE_H
 
-#include "crm-snippets/facts.h"
+#include "crm-snippets/cluster_config.h"
 #include "crm-snippets/scratch.h"
 
 /* Let crm_simulate do what the scheduler plans for a CIB; ends the program if it cannot.  in: from,
@@ -13,17 +13,17 @@ xmlDoc *simulate(const char *from, char to[SCRATCH_SIZE]);
 
 /* A copy of a CIB to simulate with.  in: fresh, let all nodes be up and no resource run yet; each
  * instance of a promotable clone may be promoted then.  returns: the copy, to be freed. */
-xmlDoc *simulate_copy(const struct facts *f, bool fresh);
+xmlDoc *simulate_copy(const struct cluster_config *cfg, bool fresh);
 /* The <node_state> of a node in a CIB; NULL: there is none. */
-xmlNode *simulate_state(xmlNode *cib, const struct fact_node *n);
+xmlNode *simulate_state(xmlNode *cib, const struct cluster_node *n);
 /* Has anything run yet, according to the CIB? */
-bool simulate_has_state(const struct facts *f);
+bool simulate_has_state(const struct cluster_config *cfg);
 /* Give a resource, or rsc_defaults, a meta attribute that outweighs all others.  in: to, a copy. */
 void simulate_set_meta(xmlNode *to, const char *name, const char *value);
 
 /* The resource that crm_simulate means by an id: instances of clones have a number behind theirs.
  * returns: NULL if the CIB does not have it. */
-xmlNode *simulate_resource(const struct facts *f, const char *shown);
+xmlNode *simulate_resource(const struct cluster_config *cfg, const char *shown);
 
 /* A primitive, or an instance of it, on one node. */
 struct place {
@@ -42,7 +42,7 @@ struct places {
 
 /* What is active below an element that crm_simulate or crm_mon show.  in: root, may be NULL.  The
  * names of nodes live as long as its document. */
-struct places simulate_places(const struct facts *f, xmlNode *root);
+struct places simulate_places(const struct cluster_config *cfg, xmlNode *root);
 
 /* What crm_resource lists of the constraints of a resource, and of what it is colocated with; sets,
  * tags and templates are resolved.  in: cib, a file.  returns: a document, to be freed; NULL: there
@@ -63,6 +63,7 @@ struct colocations {
 	size_t count;
 };
 
-struct colocations simulate_colocations(const struct facts *f, const char *cib, xmlNode *rsc);
+struct colocations simulate_colocations(const struct cluster_config *cfg, const char *cib,
+					xmlNode *rsc);
 
 #endif

@@ -1,53 +1,56 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "crm-snippets/split.h"
 
-static bool has(unsigned part, size_t i)
+static bool part_has(unsigned part, size_t i)
 {
 	return (part & 1U << i) != 0;
 }
 
-static unsigned everybody(const struct ranking *r)
+static unsigned all_nodes(const struct ranking *r)
 {
 	return (1U << r->count) - 1;
 }
 
-static long sum(const struct ranking *r, const long *values, unsigned part)
+static long part_sum(const struct ranking *r, const long *values, unsigned part)
 {
 	long total = 0;
 
 	for (size_t i = 0; i < r->count; i++)
-		if (has(part, i))
+		if (part_has(part, i))
 			total += values[i];
 	return total;
 }
 
 /* The part with the node that comes first in the tie-breaker's order. */
-static bool tie_prefers(const struct facts *f, const struct ranking *r, unsigned a, unsigned b)
+static bool tie_prefers(const struct cluster_config *cfg, const struct ranking *r, unsigned a,
+			unsigned b)
 {
 	size_t first = r->count;
 
 	for (size_t i = 0; i < r->count; i++)
-		if (has(a | b, i) &&
-		    (first == r->count || facts_tie_sorts(f, r->node[i], r->node[first])))
+		if (part_has(a | b, i) &&
+		    (first == r->count || cluster_tie_before(cfg, r->node[i], r->node[first])))
 			first = i;
-	return f->tie != FACT_TIE_NONE && has(a, first);
+	return cfg->tie != CLUSTER_TIE_NONE && part_has(a, first);
 }
 
-static bool contends(const struct facts *f, const struct ranking *r, unsigned part)
+static bool can_win(const struct cluster_config *cfg, const struct ranking *r, unsigned part)
 {
-	return !f->halves || 2 * sum(r, r->votes, part) >= sum(r, r->votes, everybody(r));
+	return !cfg->halves ||
+	       2 * part_sum(r, r->votes, part) >= part_sum(r, r->votes, all_nodes(r));
 }
 
 /* Does the arbiter rank a above b?  The parts have no node in common and one each at least. */
-static bool prefers(const struct facts *f, const struct ranking *r, unsigned a, unsigned b)
+static bool arbiter_prefers(const struct cluster_config *cfg, const struct ranking *r, unsigned a,
+			    unsigned b)
 {
-	long votes = sum(r, r->votes, a) - sum(r, r->votes, b);
-	long weight = f->workload ? sum(r, r->weight, a) - sum(r, r->weight, b) : 0;
+	long votes = part_sum(r, r->votes, a) - part_sum(r, r->votes, b);
+	long weight = cfg->workload ? part_sum(r, r->weight, a) - part_sum(r, r->weight, b) : 0;
 	int active = __builtin_popcount(a) - __builtin_popcount(b);
 	bool able = (a & ~r->unable) != 0;
 
-	if (contends(f, r, a) != contends(f, r, b))
-		return contends(f, r, a);
+	if (can_win(cfg, r, a) != can_win(cfg, r, b))
+		return can_win(cfg, r, a);
 	if (able != ((b & ~r->unable) != 0))
 		return able;
 	if (votes != 0)
@@ -57,24 +60,26 @@ static bool prefers(const struct facts *f, const struct ranking *r, unsigned a, 
 	/* Before the split all nodes were in the ring that had the vote. */
 	if (active != 0)
 		return active > 0;
-	return tie_prefers(f, r, a, b);
+	return tie_prefers(cfg, r, a, b);
 }
 
-size_t split_winner(const struct facts *f, const struct ranking *r, const struct split *s)
+size_t split_winner(const struct cluster_config *cfg, const struct ranking *r,
+		    const struct split *s)
 {
 	size_t best = 0;
 
 	for (size_t k = 1; k < s->count; k++)
-		if (prefers(f, r, s->part[k], s->part[best]))
+		if (arbiter_prefers(cfg, r, s->part[k], s->part[best]))
 			best = k;
-	return f->tie != FACT_TIE_NONE && contends(f, r, s->part[best]) ? best : s->count;
+	return cfg->tie != CLUSTER_TIE_NONE && can_win(cfg, r, s->part[best]) ? best : s->count;
 }
 
 /* Every criterion ranks a part at least as high as any part within it, so who wins at all wins
  * against single nodes. */
-bool split_won_by(const struct facts *f, const struct ranking *r, unsigned part, struct split *s)
+bool split_won_by(const struct cluster_config *cfg, const struct ranking *r, unsigned part,
+		  struct split *s)
 {
-	if (part == 0 || part == everybody(r) || !contends(f, r, part))
+	if (part == 0 || part == all_nodes(r) || !can_win(cfg, r, part))
 		return false;
 	s->count = 1;
 	s->part[0] = part;
@@ -82,11 +87,11 @@ bool split_won_by(const struct facts *f, const struct ranking *r, unsigned part,
 		unsigned node = 1U << i;
 		size_t k = 1;
 
-		if (has(part, i))
+		if (part_has(part, i))
 			continue;
-		if (!prefers(f, r, part, node))
+		if (!arbiter_prefers(cfg, r, part, node))
 			return false;
-		while (k < s->count && !prefers(f, r, part, s->part[k] | node))
+		while (k < s->count && !arbiter_prefers(cfg, r, part, s->part[k] | node))
 			k++;
 		if (k == s->count)
 			s->part[s->count++] = 0;
@@ -113,7 +118,7 @@ unsigned split_delayed(const struct ranking *r, unsigned part)
 	for (size_t i = 0; i < r->count; i++)
 		if (r->priority[i] == top)
 			of_top |= 1U << i;
-	if (of_top == everybody(r) || (size_t)__builtin_popcount(part) > r->count / 2)
+	if (of_top == all_nodes(r) || (size_t)__builtin_popcount(part) > r->count / 2)
 		return 0;
 	return of_top & ~part;
 }
@@ -121,7 +126,7 @@ unsigned split_delayed(const struct ranking *r, unsigned part)
 bool split_favoured(const struct ranking *r, unsigned part)
 {
 	for (size_t i = 0; i < r->count; i++)
-		if (has(part, i) && r->priority[i] == top_priority(r))
+		if (part_has(part, i) && r->priority[i] == top_priority(r))
 			return true;
 	return false;
 }
@@ -137,7 +142,7 @@ struct walk {
 
 /* Put node i and all that follow into every part that has room, and into the first of the empty
  * ones: so no split comes twice.  It calls itself for the next node, at most 16 times. */
-static bool put(struct walk *w, size_t i)
+static bool place_node(struct walk *w, size_t i)
 {
 	bool taken = i == w->r->count && w->take(&w->split, w->data);
 
@@ -147,7 +152,7 @@ static bool put(struct walk *w, size_t i)
 		if (w->votes[k] + w->r->votes[i] <= w->share) {
 			w->split.part[k] |= 1U << i;
 			w->votes[k] += w->r->votes[i];
-			taken = put(w, i + 1);
+			taken = place_node(w, i + 1);
 			w->votes[k] -= w->r->votes[i];
 			w->split.part[k] = before;
 		}
@@ -160,14 +165,14 @@ static bool put(struct walk *w, size_t i)
 bool split_each(const struct ranking *r, bool (*take)(const struct split *s, void *data),
 		void *data)
 {
-	long all = sum(r, r->votes, everybody(r));
+	long all = part_sum(r, r->votes, all_nodes(r));
 	struct walk w = { .r = r, .take = take, .data = data };
 	bool taken = false;
 
 	for (size_t n = 2; n <= r->count && all != 0 && !taken; n++) {
 		w.split.count = n;
 		w.share = all / (long)n;
-		taken = all % (long)n == 0 && put(&w, 0);
+		taken = all % (long)n == 0 && place_node(&w, 0);
 	}
 	return taken;
 }

@@ -8,16 +8,16 @@
 #include <libxml/tree.h>
 #include <libxml/dict.h>
 
-#include "crm-snippets/facts.h"
+#include "crm-snippets/cluster_config.h"
 
 /* No locale decides this: the shell that reads the word may have another one. */
 static const char text_harmless[] = "abcdefghijklmnopqrstuvwxyz"
 				    "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 				    "0123456789._:=+-";
 
-static char *make(const char *format, va_list ap) __attribute__((format(printf, 1, 0)));
+static char *format_text(const char *format, va_list ap) __attribute__((format(printf, 1, 0)));
 
-static char *make(const char *format, va_list ap)
+static char *format_text(const char *format, va_list ap)
 {
 	char *text;
 
@@ -26,14 +26,14 @@ static char *make(const char *format, va_list ap)
 	return text;
 }
 
-static const char *keep(char *text)
+static const char *intern_text(char *text)
 {
 	static xmlDict *all;
 	const xmlChar *kept;
 
 	if (all == NULL)
 		all = xmlDictCreate();
-	kept = xmlDictLookup(all, facts_xml(text), -1);
+	kept = xmlDictLookup(all, dom_text(text), -1);
 	if (kept == NULL)
 		abort();
 	free(text);
@@ -46,7 +46,7 @@ const char *text_make(const char *format, ...)
 	va_list ap;
 
 	va_start(ap, format);
-	text = keep(make(format, ap));
+	text = intern_text(format_text(format, ap));
 	va_end(ap);
 	return text;
 }
@@ -64,11 +64,11 @@ static size_t control_length(const char *text)
 
 const char *text_line(const char *format, va_list ap)
 {
-	char *line = make(format, ap);
+	char *line = format_text(format, ap);
 
 	for (char *c = line; *c != 0; c++)
 		memset(c, '?', control_length(c));
-	return keep(line);
+	return intern_text(line);
 }
 
 const char *text_word(const char *text)
@@ -93,7 +93,7 @@ bool text_is_usable(const char *name)
 	return true;
 }
 
-bool text_is_for_crm(const char *name)
+bool text_suits_crmsh(const char *name)
 {
 	for (const char *c = name; *c != 0; c++)
 		if ((unsigned char)*c < 0x80 && (strchr(text_harmless, *c) == NULL ||

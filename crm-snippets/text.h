@@ -19,6 +19,6 @@ const char *text_word(const char *text);
  * option then, and not if it has control characters, because a line may end at one of them. */
 bool text_is_usable(const char *name);
 /* Does crm take this name?  It splits its arguments again, and may then change another object. */
-bool text_is_for_crm(const char *name);
+bool text_suits_crmsh(const char *name);
 
 #endif

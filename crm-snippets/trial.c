@@ -22,47 +22,47 @@ static bool is_interruption(const char *action)
 }
 
 /* returns: is anything done at all? */
-static bool take_actions(const struct facts *f, struct trial_step *s)
+static bool read_actions(const struct cluster_config *cfg, struct trial_step *s)
 {
-	xmlNode *root = facts_first(xmlDocGetRootElement(s->shown), "actions");
+	xmlNode *root = dom_find(xmlDocGetRootElement(s->shown), "actions");
 	bool busy = false;
 
-	for (xmlNode *x = root; x != NULL; x = facts_next(root, x)) {
+	for (xmlNode *x = root; x != NULL; x = dom_next(root, x)) {
 		xmlNode *service;
 
-		if (!facts_is_named(x, "rsc_action"))
+		if (!dom_is(x, "rsc_action"))
 			continue;
 		busy = true;
-		service = facts_outermost(simulate_resource(f, facts_attribute(x, "resource")));
-		if (service != NULL && facts_is_service(f, service) &&
-		    is_interruption(facts_attribute(x, "action")) &&
-		    !facts_list_has(&s->interrupted, service))
-			facts_list_add(&s->interrupted, service);
+		service = cluster_outermost(simulate_resource(cfg, dom_attribute(x, "resource")));
+		if (service != NULL && cluster_is_service(cfg, service) &&
+		    is_interruption(dom_attribute(x, "action")) &&
+		    !dom_list_has(&s->interrupted, service))
+			dom_list_add(&s->interrupted, service);
 	}
 	return busy;
 }
 
 /* in: s, with its node.  returns: the node's state, a new one where it returns for the first time;
  * NULL: there is none, as of a remote node. */
-static xmlNode *state_of(const struct facts *f, xmlNode *cib, const struct trial_step *s)
+static xmlNode *state_of(const struct cluster_config *cfg, xmlNode *cib, const struct trial_step *s)
 {
-	const struct fact_node *n = s->node != NULL ? facts_node(f, s->node) : NULL;
+	const struct cluster_node *n = s->node != NULL ? cluster_find_node(cfg, s->node) : NULL;
 	xmlNode *state = n != NULL && n->in_cib ? simulate_state(cib, n) : NULL;
 
 	if (state != NULL || n == NULL || s->event != TRIAL_RETURNS)
 		return state;
-	return facts_add(facts_first(cib, "status"), "node_state", "id", n->xml_id, "uname",
-			 n->name, NULL);
+	return dom_add(dom_find(cib, "status"), "node_state", "id", n->xml_id, "uname", n->name,
+		       NULL);
 }
 
 /* The cluster has another leader if this one is lost.  in: lost, its node_state. */
-static void change_leader(xmlNode *root, const xmlNode *lost)
+static void change_dc(xmlNode *root, const xmlNode *lost)
 {
-	if (!facts_says(root, "dc-uuid", facts_xml_id(lost)))
+	if (!dom_has(root, "dc-uuid", dom_id(lost)))
 		return;
 	for (const xmlNode *x = lost->parent->children; x != NULL; x = x->next) {
-		if (x != lost && facts_says(x, "crmd", "online")) {
-			facts_set(root, "dc-uuid", facts_xml_id(x));
+		if (x != lost && dom_has(x, "crmd", "online")) {
+			dom_set(root, "dc-uuid", dom_id(x));
 			return;
 		}
 	}
@@ -77,36 +77,36 @@ static void change_state(xmlNode *state, bool up)
 						 { "expected", "down", "member" } };
 
 	while (state->children != NULL)
-		facts_remove(state->children);
+		dom_remove(state->children);
 	for (size_t i = 0; i < ARRAY_SIZE(states); i++)
-		facts_set(state, states[i][0], states[i][up ? 2 : 1]);
+		dom_set(state, states[i][0], states[i][up ? 2 : 1]);
 }
 
 /* The agent on this node says that its instance is not fit any more. */
-static void spoil(xmlNode *state, const char *primitive)
+static void forbid_promotion(xmlNode *state, const char *primitive)
 {
 	const char *name = text_make("master-%s", primitive);
 
-	for (xmlNode *x = state; x != NULL; x = facts_next(state, x))
-		if (facts_is_named(x, "nvpair") && facts_says(x, "name", name))
-			facts_set(x, "value", "-INFINITY");
+	for (xmlNode *x = state; x != NULL; x = dom_next(state, x))
+		if (dom_is(x, "nvpair") && dom_has(x, "name", name))
+			dom_set(x, "value", "-INFINITY");
 }
 
-int trial_step(const struct facts *f, xmlDoc *cib, int rounds, struct trial_step *s)
+int trial_step(const struct cluster_config *cfg, xmlDoc *cib, int rounds, struct trial_step *s)
 {
 	xmlNode *root = xmlDocGetRootElement(cib);
-	xmlNode *state = state_of(f, root, s);
+	xmlNode *state = state_of(cfg, root, s);
 	int took = 0;
 	bool busy = true;
 
 	if (state != NULL && s->event == TRIAL_LOST)
-		change_leader(root, state);
+		change_dc(root, state);
 	if (state != NULL && s->event == TRIAL_TAKEN_OVER)
-		spoil(state, s->promoted);
+		forbid_promotion(state, s->promoted);
 	else if (state != NULL)
 		change_state(state, s->event == TRIAL_RETURNS);
 	/* Else crm_simulate would judge the CIB anew after each action. */
-	facts_set(root, "validate-with", "none");
+	dom_set(root, "validate-with", "none");
 	scratch_save(cib, s->cib);
 	xmlFreeDoc(cib);
 	for (int round = 0; round < rounds && busy; round++) {
@@ -116,15 +116,15 @@ int trial_step(const struct facts *f, xmlDoc *cib, int rounds, struct trial_step
 		xmlFreeDoc(s->shown);
 		s->shown = simulate(last, s->cib);
 		(void)unlink(last);
-		busy = take_actions(f, s);
+		busy = read_actions(cfg, s);
 		took += busy;
 	}
 	if (rounds == 0) {
 		s->shown = simulate(s->cib, NULL);
-		(void)take_actions(f, s);
+		(void)read_actions(cfg, s);
 	}
-	s->at = simulate_places(f, facts_first(xmlDocGetRootElement(s->shown),
-					       "revised_cluster_status"));
+	s->at = simulate_places(cfg,
+				dom_find(xmlDocGetRootElement(s->shown), "revised_cluster_status"));
 	return took;
 }
 
@@ -137,10 +137,11 @@ void trial_step_free(struct trial_step *s)
 }
 
 /* Take a step and keep it.  in: after, the number of the step that it follows. */
-static void add_step(const struct facts *f, struct trial *t, size_t after, struct trial_step s)
+static void add_step(const struct cluster_config *cfg, struct trial *t, size_t after,
+		     struct trial_step s)
 {
 	s.after = after;
-	(void)trial_step(f, scratch_read(t->step[after].cib), t->rounds, &s);
+	(void)trial_step(cfg, scratch_read(t->step[after].cib), t->rounds, &s);
 	t->step = facts_grow(t->step, t->count + 1, sizeof(*t->step));
 	t->step[t->count++] = s;
 }
@@ -148,15 +149,15 @@ static void add_step(const struct facts *f, struct trial *t, size_t after, struc
 /* in: s, the cluster before anything happens. */
 static bool is_online(const struct trial_step *s, const char *name)
 {
-	xmlNode *x = facts_first(xmlDocGetRootElement(s->shown), "revised_cluster_status");
+	xmlNode *x = dom_find(xmlDocGetRootElement(s->shown), "revised_cluster_status");
 
-	for (x = facts_first(facts_first(x, "nodes"), "node"); x != NULL; x = x->next)
-		if (facts_is_named(x, "node") && facts_name_is(facts_attribute(x, "name"), name))
-			return facts_says(x, "online", "true");
+	for (x = dom_find(dom_find(x, "nodes"), "node"); x != NULL; x = x->next)
+		if (dom_is(x, "node") && cluster_same_name(dom_attribute(x, "name"), name))
+			return dom_has(x, "online", "true");
 	return false;
 }
 
-void trial_show(const char *what, size_t done, size_t all)
+void trial_progress(const char *what, size_t done, size_t all)
 {
 	if (isatty(STDERR_FILENO) == 0)
 		return;
@@ -166,13 +167,13 @@ void trial_show(const char *what, size_t done, size_t all)
 		(void)fputs("\r\033[K", stderr);
 }
 
-bool trial_is_too_large(const struct facts *f)
+bool trial_is_too_large(const struct cluster_config *cfg)
 {
-	return f->node_count * f->primitive.count > TRIAL_SIZE_MAX ||
-	       f->primitive.count > TRIAL_RESOURCES_MAX;
+	return cfg->node_count * cfg->primitive.count > TRIAL_SIZE_MAX ||
+	       cfg->primitive.count > TRIAL_RESOURCES_MAX;
 }
 
-uint64_t trial_work_ms(void)
+uint64_t trial_cpu_ms(void)
 {
 	struct tms used;
 
@@ -186,80 +187,81 @@ const char *trial_limit_text(void)
 			 TRIAL_RESOURCES_MAX);
 }
 
-static bool has_remote_node(const struct facts *f)
+static bool has_remote_node(const struct cluster_config *cfg)
 {
-	xmlNode *x = f->configuration;
+	xmlNode *x = cfg->configuration;
 
-	while (x != NULL && !facts_says(x, "name", "remote-node") &&
-	       !(facts_is_named(x, "primitive") && facts_says(x, "type", "remote")))
-		x = facts_next(f->configuration, x);
+	while (x != NULL && !dom_has(x, "name", "remote-node") &&
+	       !(dom_is(x, "primitive") && dom_has(x, "type", "remote")))
+		x = dom_next(cfg->configuration, x);
 	return x != NULL;
 }
 
-static void start(const struct facts *f, struct trial *t)
+static void simulate_start(const struct cluster_config *cfg, struct trial *t)
 {
 	struct trial_step s = { .event = TRIAL_START };
-	int took = trial_step(f, simulate_copy(f, !simulate_has_state(f)), TRIAL_ROUNDS, &s);
+	int took = trial_step(cfg, simulate_copy(cfg, !simulate_has_state(cfg)), TRIAL_ROUNDS, &s);
 	/* A promotion comes after the start, in a transition of its own, and so does what is in a
 	 * bundle. */
-	bool late = facts_has_promotable(f) || facts_first(f->configuration, "bundle") != NULL;
+	bool late = cluster_has_promotable(cfg) || dom_find(cfg->configuration, "bundle") != NULL;
 
 	t->step = facts_grow(NULL, 1, sizeof(*t->step));
 	t->step[t->count++] = s;
 	/* What does not come to rest now will not later. */
 	t->rounds = took == TRIAL_ROUNDS || (took < 2 && !late) ? 1 : TRIAL_ROUNDS;
-	t->restless = took == TRIAL_ROUNDS || has_remote_node(f);
+	t->unstable = took == TRIAL_ROUNDS || has_remote_node(cfg);
 }
 
 /* Take the next steps: the loss of a node and its return, or that another node takes over a
  * promoted role.  returns: false: that was all. */
-static bool go_on(const struct facts *f, struct trial *t)
+static bool simulate_next(const struct cluster_config *cfg, struct trial *t)
 {
 	size_t i = t->next++;
 
-	trial_show("simulating the loss of each node", i, f->node_count);
-	if (i < f->node_count) {
-		const char *node = f->node[i].name;
+	trial_progress("simulating the loss of each node", i, cfg->node_count);
+	if (i < cfg->node_count) {
+		const char *node = cfg->node[i].name;
 		bool up = is_online(&t->step[0], node);
 
 		if (up)
-			add_step(f, t, 0, (struct trial_step){ .event = TRIAL_LOST, .node = node });
-		if (f->node[i].in_cib)
-			add_step(f, t, up ? t->count - 1 : 0,
+			add_step(cfg, t, 0,
+				 (struct trial_step){ .event = TRIAL_LOST, .node = node });
+		if (cfg->node[i].in_cib)
+			add_step(cfg, t, up ? t->count - 1 : 0,
 				 (struct trial_step){ .event = TRIAL_RETURNS, .node = node });
 		return true;
 	}
-	i -= f->node_count;
+	i -= cfg->node_count;
 	if (i < t->step[0].at.count) {
 		const struct place *p = &t->step[0].at.place[i];
 
 		if (p->promoted && p->service[0] != 0)
-			add_step(f, t, 0,
+			add_step(cfg, t, 0,
 				 (struct trial_step){ .event = TRIAL_TAKEN_OVER,
 						      .node = p->node,
-						      .promoted = facts_xml_id(p->primitive) });
+						      .promoted = dom_id(p->primitive) });
 		return true;
 	}
 	return false;
 }
 
 /* returns: a trial that has begun. */
-static struct trial *begin(struct facts *f)
+static struct trial *trial_begin(struct cluster_config *cfg)
 {
-	if (f->trial == NULL) {
-		f->trial = facts_grow(NULL, 1, sizeof(*f->trial));
-		start(f, f->trial);
+	if (cfg->trial == NULL) {
+		cfg->trial = facts_grow(NULL, 1, sizeof(*cfg->trial));
+		simulate_start(cfg, cfg->trial);
 	}
-	return f->trial;
+	return cfg->trial;
 }
 
-const struct trial *trial_of(struct facts *f)
+const struct trial *trial_of(struct cluster_config *cfg)
 {
-	if (trial_is_too_large(f))
+	if (trial_is_too_large(cfg))
 		return NULL;
-	while (go_on(f, begin(f)))
+	while (simulate_next(cfg, trial_begin(cfg)))
 		;
-	return f->trial;
+	return cfg->trial;
 }
 
 void trial_free(struct trial *t)
@@ -291,7 +293,7 @@ bool trial_runs(const struct trial_step *s, const char *service, const char *nod
 {
 	for (size_t i = 0; i < s->at.count; i++)
 		if (strcmp(s->at.place[i].service, service) == 0 &&
-		    (node == NULL || facts_name_is(s->at.place[i].node, node)))
+		    (node == NULL || cluster_same_name(s->at.place[i].node, node)))
 			return true;
 	return false;
 }
@@ -299,7 +301,7 @@ bool trial_runs(const struct trial_step *s, const char *service, const char *nod
 bool trial_interrupts(const struct trial_step *s, const char *service)
 {
 	for (size_t i = 0; i < s->interrupted.count; i++)
-		if (strcmp(facts_xml_id(s->interrupted.node[i]), service) == 0)
+		if (strcmp(dom_id(s->interrupted.node[i]), service) == 0)
 			return true;
 	return false;
 }
@@ -316,7 +318,7 @@ bool trial_is_with(const struct trial_step *s, const char *one, const char *othe
 		promoted = promoted || p->promoted;
 		for (size_t k = 0; k < s->at.count; k++) {
 			if (strcmp(s->at.place[k].service, one) != 0 ||
-			    !facts_name_is(s->at.place[k].node, p->node))
+			    !cluster_same_name(s->at.place[k].node, p->node))
 				continue;
 			beside = true;
 			beside_promoted = beside_promoted || p->promoted;
@@ -332,7 +334,7 @@ static const struct trial_step *same_step(const struct trial *t, const struct tr
 
 		if (x->event == s->event &&
 		    (s->promoted != NULL ? strcmp(x->promoted, s->promoted) == 0
-					 : s->node == NULL || facts_name_is(x->node, s->node)))
+					 : s->node == NULL || cluster_same_name(x->node, s->node)))
 			return x;
 	}
 	return NULL;
@@ -342,7 +344,7 @@ static const struct trial_step *same_step(const struct trial *t, const struct tr
 static bool is_bound(const struct colocations *all, const xmlNode *service, int sign)
 {
 	for (size_t i = 0; i < all->count; i++)
-		if (facts_outermost(all->colocation[i].with) == service &&
+		if (cluster_outermost(all->colocation[i].with) == service &&
 		    sign * all->colocation[i].score > 0)
 			return true;
 	return false;
@@ -366,7 +368,7 @@ static const char *harm_in_step(const struct trial_step *was, const struct trial
 }
 
 /* The same of one step and all services. */
-static const char *first_harm(const struct facts *f, const struct trial *before,
+static const char *first_harm(const struct cluster_config *cfg, const struct trial *before,
 			      const struct trial_step *is, const struct colocations *bound,
 			      const char *changed)
 {
@@ -375,29 +377,29 @@ static const char *first_harm(const struct facts *f, const struct trial *before,
 	if (is->event == TRIAL_RETURNS && trial_interrupts(is, changed))
 		return text_make("%s, %s would be interrupted all the same", when_text(is),
 				 changed);
-	for (size_t i = 0; i < f->service.count && was != NULL; i++) {
-		const xmlNode *x = f->service.node[i];
-		const char *harm = harm_in_step(was, is, changed, facts_xml_id(x),
-						is_bound(bound, x, 1), is_bound(bound, x, -1));
+	for (size_t i = 0; i < cfg->service.count && was != NULL; i++) {
+		const xmlNode *x = cfg->service.node[i];
+		const char *harm = harm_in_step(was, is, changed, dom_id(x), is_bound(bound, x, 1),
+						is_bound(bound, x, -1));
 
 		if (harm != NULL)
-			return text_make("%s, %s %s, unlike now", when_text(is), facts_xml_id(x),
-					 harm);
+			return text_make("%s, %s %s, unlike now", when_text(is), dom_id(x), harm);
 	}
 	return NULL;
 }
 
-const char *trial_harm(struct facts *was, struct facts *is, const char *service)
+const char *trial_find_harm(struct cluster_config *was, struct cluster_config *is,
+			    const char *service)
 {
 	const struct trial *before = trial_of(was);
-	struct trial *after = begin(is);
+	struct trial *after = trial_begin(is);
 	struct colocations bound = simulate_colocations(was, before->step[0].cib,
-							facts_resource(was, service));
+							cluster_resource(was, service));
 	const char *text = NULL;
 	size_t i = 0;
 
 	/* Most changes that do harm do it early: no step is taken in vain. */
-	while (text == NULL && (i < after->count || go_on(is, after)))
+	while (text == NULL && (i < after->count || simulate_next(is, after)))
 		if (i < after->count)
 			text = first_harm(was, before, &after->step[i++], &bound, service);
 	free(bound.colocation);

@@ -26,9 +26,9 @@ struct bonds {
 	size_t count;
 };
 
-const struct bonds *workload_bonds(struct facts *f);
+const struct bonds *workload_bonds(struct cluster_config *cfg);
 /* Does an agent follow a service, so that ties do? */
-bool workload_follows(struct facts *f, xmlNode *service);
+bool workload_follows(struct cluster_config *cfg, xmlNode *service);
 
 /* What a service would weigh with `workload: auto`. */
 enum workload_auto {
@@ -37,7 +37,7 @@ enum workload_auto {
 	WORKLOAD_COUNTS,
 };
 
-enum workload_auto workload_auto_of(const struct facts *f, xmlNode *service);
+enum workload_auto workload_auto_of(const struct cluster_config *cfg, xmlNode *service);
 /* in: b, may be NULL. */
 void workload_free(struct bonds *b);
 

@@ -7,7 +7,7 @@
 #include "base/mutant.h"
 #include "base/util.h"
 
-const struct facts_node *facts_find(const struct facts *f, const char *name)
+const struct cibnode *cluster_state_find(const struct cluster_state *f, const char *name)
 {
 	for (uint32_t i = 0; i < f->node_count; i++)
 		if (strcmp(f->node[i].name, name) == 0)
@@ -15,13 +15,13 @@ const struct facts_node *facts_find(const struct facts *f, const char *name)
 	return NULL;
 }
 
-const char *bridge_name_problem(const struct facts *f, const char *name, uint32_t node_id)
+const char *bridge_name_problem(const struct cluster_state *f, const char *name, uint32_t node_id)
 {
-	const struct facts_node *n;
+	const struct cibnode *n;
 
 	if (name[0] == 0)
 		return "corosync's nodelist gives the node no name";
-	n = facts_find(f, name);
+	n = cluster_state_find(f, name);
 	if (n == NULL)
 		return "Pacemaker has no node of the name that corosync's nodelist gives";
 	if (n->node_id != node_id)
@@ -29,10 +29,10 @@ const char *bridge_name_problem(const struct facts *f, const char *name, uint32_
 	return NULL;
 }
 
-const char *bridge_disabled_text(const struct facts *f)
+const char *bridge_disabled_text(const struct cluster_state *f)
 {
-	return f->says_fencing ? "fencing is disabled in Pacemaker (fencing-enabled=false)"
-			       : "fencing is disabled in Pacemaker (stonith-enabled=false)";
+	return f->off_by_new_name ? "fencing is disabled in Pacemaker (fencing-enabled=false)"
+				  : "fencing is disabled in Pacemaker (stonith-enabled=false)";
 }
 
 static const char *bridge_name_of(const struct bridge *b, uint32_t node_id)
@@ -57,23 +57,23 @@ void bridge_init(struct bridge *b)
 	memset(b, 0, sizeof(*b));
 }
 
-void bridge_take_facts(struct bridge *b, const struct facts *f)
+void bridge_set_cib(struct bridge *b, const struct cluster_state *f)
 {
-	b->facts = *f;
+	b->cib = *f;
 }
 
-void bridge_look(struct bridge *b)
+void bridge_reread_history(struct bridge *b)
 {
-	b->look_at_all = true;
-	b->look_ms = 0;
+	b->history_wanted = true;
+	b->history_ms = 0;
 }
 
-static void bridge_say(struct bridge_entry *e, const char *text)
+static void bridge_set_text(struct bridge_entry *e, const char *text)
 {
 	(void)snprintf(e->text, sizeof(e->text), "%s", text);
 }
 
-static void bridge_enter(struct bridge_entry *e, enum bridge_phase phase, uint64_t now_ms)
+static void bridge_set_phase(struct bridge_entry *e, enum bridge_phase phase, uint64_t now_ms)
 {
 	e->phase = phase;
 	e->phase_ms = now_ms;
@@ -95,7 +95,7 @@ static struct bridge_entry *bridge_find(struct bridge *b, const struct evict_ord
 }
 
 /* A free entry, or the oldest that has ended and is not listed any more. */
-static struct bridge_entry *bridge_room(struct bridge *b)
+static struct bridge_entry *bridge_new_entry(struct bridge *b)
 {
 	struct bridge_entry *oldest = NULL;
 
@@ -115,10 +115,10 @@ static struct bridge_entry *bridge_room(struct bridge *b)
  * the same incarnation is not fenced twice. */
 static void bridge_withdraw(struct bridge_entry *e, uint64_t now_ms)
 {
-	if (e->phase != BRIDGE_WAITING && e->phase != BRIDGE_LOOKING)
+	if (e->phase != BRIDGE_WAITING && e->phase != BRIDGE_CHECKING)
 		return;
-	bridge_say(e, "");
-	bridge_enter(e, BRIDGE_WITHDRAWN, now_ms);
+	bridge_set_text(e, "");
+	bridge_set_phase(e, BRIDGE_WITHDRAWN, now_ms);
 }
 
 /* The order may be older than this process. */
@@ -130,16 +130,16 @@ static void bridge_begin(struct bridge_entry *e, const struct evict_order *o, ui
 	e->since_ms = given_ms < now_ms ? given_ms : now_ms;
 	e->failed_count = 0;
 	e->next_ms = 0;
-	bridge_say(e, "");
-	bridge_enter(e, BRIDGE_WAITING, now_ms);
+	bridge_set_text(e, "");
+	bridge_set_phase(e, BRIDGE_WAITING, now_ms);
 }
 
-static void bridge_list(struct bridge *b, uint64_t now_ms, const struct evict_order *o)
+static void bridge_take_order(struct bridge *b, uint64_t now_ms, const struct evict_order *o)
 {
 	struct bridge_entry *e = bridge_find(b, o);
 
 	if (e == NULL) {
-		e = bridge_room(b);
+		e = bridge_new_entry(b);
 		if (e == NULL)
 			return; /* more outstanding requests than nodes */
 		memset(e, 0, sizeof(*e));
@@ -156,7 +156,7 @@ static void bridge_list(struct bridge *b, uint64_t now_ms, const struct evict_or
 
 void bridge_take_answer(struct bridge *b, uint64_t now_ms, const struct evict_answer *a)
 {
-	b->feed = true;
+	b->qarbd = true;
 	b->answered_ms = now_ms;
 	b->answer = *a;
 	memmove(b->seen, b->seen + b->reported_count,
@@ -175,20 +175,20 @@ void bridge_take_answer(struct bridge *b, uint64_t now_ms, const struct evict_an
 		e->listed = false;
 		bridge_withdraw(e, now_ms);
 	}
-	b->underway.own_id = a->own_node_id;
+	b->pending.own_id = a->own_node_id;
 	for (uint32_t k = 0; k < a->node_count; k++)
-		underway_origin(&b->underway, now_ms, a->node[k].node_id, a->node[k].gone);
+		pending_set_origin_gone(&b->pending, now_ms, a->node[k].node_id, a->node[k].gone);
 	for (uint32_t k = 0; k < a->orders.count; k++)
 		if (a->orders.order[k].node_id != a->own_node_id)
-			bridge_list(b, now_ms, &a->orders.order[k]);
+			bridge_take_order(b, now_ms, &a->orders.order[k]);
 }
 
-void bridge_lose_feed(struct bridge *b)
+void bridge_lose_qarbd(struct bridge *b)
 {
 	/* A restarted daemon does not know the earlier reports: send the whole history again. */
-	b->feed = false;
+	b->qarbd = false;
 	b->reported_count = 0;
-	bridge_look(b);
+	bridge_reread_history(b);
 }
 
 /* The fencer is gone. A fencing that it had begun may go on at another node: ask the next fencer
@@ -196,20 +196,20 @@ void bridge_lose_feed(struct bridge *b)
 void bridge_set_fencer(struct bridge *b, uint64_t now_ms, bool connected)
 {
 	b->fencer = connected;
-	bridge_look(b);
+	bridge_reread_history(b);
 	if (!connected)
-		underway_lose_fencer(&b->underway);
+		pending_lose_fencer(&b->pending);
 	for (uint32_t i = 0; i < BRIDGE_ENTRIES && !connected; i++) {
 		struct bridge_entry *e = &b->entry[i];
 
-		if (e->phase != BRIDGE_ASKED && e->phase != BRIDGE_LOOKING)
+		if (e->phase != BRIDGE_ASKED && e->phase != BRIDGE_CHECKING)
 			continue;
 		e->pending_elsewhere = false;
 		e->next_ms = e->phase == BRIDGE_ASKED ? now_ms + BRIDGE_ORPHAN_MS : 0;
 		if (!RULE(a_fencing_is_retried))
 			e->next_ms = UINT64_MAX;
-		bridge_say(e, "the fencer went away");
-		bridge_enter(e, e->listed ? BRIDGE_WAITING : BRIDGE_WITHDRAWN, now_ms);
+		bridge_set_text(e, "the fencer went away");
+		bridge_set_phase(e, e->listed ? BRIDGE_WAITING : BRIDGE_WITHDRAWN, now_ms);
 	}
 }
 
@@ -223,9 +223,9 @@ static void bridge_fail(struct bridge_entry *e, uint64_t now_ms, const char *tex
 		pause_ms *= 2;
 	e->failed_count++;
 	e->next_ms = now_ms + (pause_ms < BRIDGE_PAUSE_MS_MAX ? pause_ms : BRIDGE_PAUSE_MS_MAX);
-	bridge_say(e, text);
-	bridge_enter(e, e->listed && !e->order.withdrawn ? BRIDGE_WAITING : BRIDGE_WITHDRAWN,
-		     now_ms);
+	bridge_set_text(e, text);
+	bridge_set_phase(e, e->listed && !e->order.withdrawn ? BRIDGE_WAITING : BRIDGE_WITHDRAWN,
+			 now_ms);
 	if (!RULE(a_fencing_is_retried))
 		e->next_ms = UINT64_MAX;
 }
@@ -238,8 +238,8 @@ void bridge_result(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok, c
 		if (e->phase != BRIDGE_ASKED || e->token != token)
 			continue;
 		if (ok) {
-			bridge_say(e, "");
-			bridge_enter(e, BRIDGE_DONE, now_ms);
+			bridge_set_text(e, "");
+			bridge_set_phase(e, BRIDGE_DONE, now_ms);
 		} else {
 			bridge_fail(e, now_ms, text[0] != 0 ? text : "the fencer failed");
 		}
@@ -248,12 +248,12 @@ void bridge_result(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok, c
 
 static uint64_t bridge_answer_ms(const struct bridge *b)
 {
-	return RULE(the_history_counts) ? (uint64_t)b->facts.stonith_timeout_ms + BRIDGE_ANSWER_MS
+	return RULE(the_history_counts) ? (uint64_t)b->cib.stonith_timeout_ms + BRIDGE_ANSWER_MS
 					: BRIDGE_PAUSE_MS;
 }
 
 /* Keep it for the next sync with the daemon. */
-static void bridge_keep(struct bridge *b, const struct bridge_seen *s)
+static void bridge_queue_fencing(struct bridge *b, const struct bridge_seen *s)
 {
 	for (uint32_t i = 0; i < b->seen_count; i++) {
 		const struct fencing_seen *f = &b->seen[i].fencing;
@@ -274,17 +274,17 @@ static void bridge_keep(struct bridge *b, const struct bridge_seen *s)
 	b->seen[b->seen_count++] = *s;
 }
 
-void bridge_see(struct bridge *b, uint64_t now_ms, const struct bridge_seen *s)
+void bridge_take_fencing(struct bridge *b, uint64_t now_ms, const struct bridge_seen *s)
 {
 	const struct fencing_seen *f = &s->fencing;
 	uint32_t node_id = bridge_id_of(b, s->name);
 
 	if (f->action != FENCE_ON)
-		underway_see(&b->underway, now_ms, node_id, bridge_id_of(b, s->origin), f);
+		pending_update(&b->pending, now_ms, node_id, bridge_id_of(b, s->origin), f);
 	if (f->result == FENCING_STARTED &&
-	    now_ms >= underway_end_ms(&b->underway, node_id, bridge_answer_ms(b)))
+	    now_ms >= pending_end_ms(&b->pending, node_id, bridge_answer_ms(b)))
 		return;
-	bridge_keep(b, s);
+	bridge_queue_fencing(b, s);
 	if (f->action == FENCE_ON)
 		return;
 	for (uint32_t i = 0; i < BRIDGE_ENTRIES; i++) {
@@ -302,8 +302,8 @@ void bridge_see(struct bridge *b, uint64_t now_ms, const struct bridge_seen *s)
 			if (e->phase == BRIDGE_DONE || f->at_ms < e->since_ms ||
 			    !RULE(the_history_counts))
 				break;
-			bridge_say(e, "");
-			bridge_enter(e, BRIDGE_DONE, now_ms);
+			bridge_set_text(e, "");
+			bridge_set_phase(e, BRIDGE_DONE, now_ms);
 			break;
 		case FENCING_FAILED: /* our own request ends in bridge_result() */
 		case FENCING_RESULT_COUNT:
@@ -313,11 +313,11 @@ void bridge_see(struct bridge *b, uint64_t now_ms, const struct bridge_seen *s)
 }
 
 /* Report a fencing that will never end as failed. */
-static void bridge_bury(struct bridge *b, uint64_t now_ms)
+static void bridge_expire_pending(struct bridge *b, uint64_t now_ms)
 {
 	uint32_t node_id;
 
-	while ((node_id = underway_bury(&b->underway, now_ms, bridge_answer_ms(b))) != 0) {
+	while ((node_id = pending_expire(&b->pending, now_ms, bridge_answer_ms(b))) != 0) {
 		struct bridge_seen s;
 
 		memset(&s, 0, sizeof(s));
@@ -325,7 +325,7 @@ static void bridge_bury(struct bridge *b, uint64_t now_ms)
 		s.fencing.action = FENCE_REBOOT;
 		s.fencing.result = FENCING_FAILED;
 		s.fencing.at_ms = now_ms;
-		bridge_keep(b, &s);
+		bridge_queue_fencing(b, &s);
 	}
 }
 
@@ -334,23 +334,23 @@ void bridge_history(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok)
 	for (uint32_t i = 0; i < BRIDGE_ENTRIES; i++) {
 		struct bridge_entry *e = &b->entry[i];
 
-		if (e->phase != BRIDGE_LOOKING || e->token != token)
+		if (e->phase != BRIDGE_CHECKING || e->token != token)
 			continue;
 		if (!ok) {
 			bridge_fail(e, now_ms, "the fencer's history cannot be read");
 		} else if (e->pending_elsewhere && RULE(the_history_counts)) {
 			e->next_ms = now_ms + BRIDGE_PAUSE_MS;
-			bridge_say(e, "a fencing of the node is under way");
-			bridge_enter(e, BRIDGE_WAITING, now_ms);
+			bridge_set_text(e, "a fencing of the node is under way");
+			bridge_set_phase(e, BRIDGE_WAITING, now_ms);
 		} else {
-			bridge_enter(e, BRIDGE_LOOKING, now_ms);
+			bridge_set_phase(e, BRIDGE_CHECKING, now_ms);
 		}
 		return;
 	}
 	if (!ok) {
 		/* The history of all nodes was asked for. */
-		b->look_at_all = true;
-		b->look_ms = now_ms + BRIDGE_PAUSE_MS;
+		b->history_wanted = true;
+		b->history_ms = now_ms + BRIDGE_PAUSE_MS;
 	}
 }
 
@@ -360,22 +360,22 @@ void bridge_history(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok)
 static const char *bridge_obstacle(const struct bridge *b, const struct bridge_entry *e,
 				   uint64_t now_ms)
 {
-	const struct facts_node *n;
+	const struct cibnode *n;
 	const char *name = bridge_name_of(b, e->order.node_id);
 	const char *problem;
 
-	if (!b->feed || now_ms - b->answered_ms > BRIDGE_STALE_MS)
+	if (!b->qarbd || now_ms - b->answered_ms > BRIDGE_STALE_MS)
 		return "qarbd does not repeat the order";
 	if ((!b->answer.voting && RULE(the_evictor_has_the_vote)) || !b->answer.evict)
 		return "this node does not hold the vote";
-	if (!b->facts.known)
+	if (!b->cib.known)
 		return "the CIB is not readable";
-	if (!b->facts.stonith_enabled)
-		return bridge_disabled_text(&b->facts);
-	problem = bridge_name_problem(&b->facts, name, e->order.node_id);
+	if (!b->cib.stonith_enabled)
+		return bridge_disabled_text(&b->cib);
+	problem = bridge_name_problem(&b->cib, name, e->order.node_id);
 	if (problem != NULL)
 		return problem;
-	n = facts_find(&b->facts, name);
+	n = cluster_state_find(&b->cib, name);
 	if (n != NULL && n->shutting_down && RULE(a_shutdown_forbids_eviction))
 		return "the node is shutting down";
 	if (n != NULL && n->controller_left && RULE(a_shutdown_forbids_eviction))
@@ -390,15 +390,15 @@ static void bridge_give_up(struct bridge_entry *e, uint64_t now_ms, const char *
 	char text[EVICT_TEXT_SIZE];
 
 	(void)snprintf(text, sizeof(text), "%s", why);
-	bridge_say(e, text);
-	bridge_enter(e, BRIDGE_GIVEN_UP, now_ms);
+	bridge_set_text(e, text);
+	bridge_set_phase(e, BRIDGE_GIVEN_UP, now_ms);
 }
 
 /* Does this fencing fulfil the order? returns: whether it does. */
-static bool bridge_end(struct bridge *b, struct bridge_entry *e, uint64_t now_ms)
+static bool bridge_give_up_if_due(struct bridge *b, struct bridge_entry *e, uint64_t now_ms)
 {
-	const char *problem = b->facts.known
-				      ? bridge_name_problem(&b->facts,
+	const char *problem = b->cib.known
+				      ? bridge_name_problem(&b->cib,
 							    bridge_name_of(b, e->order.node_id),
 							    e->order.node_id)
 				      : NULL;
@@ -412,22 +412,22 @@ static bool bridge_end(struct bridge *b, struct bridge_entry *e, uint64_t now_ms
 	return true;
 }
 
-static void bridge_ask(struct bridge *b, struct bridge_entry *e, uint64_t now_ms,
-		       struct bridge_action *a)
+static void bridge_request(struct bridge *b, struct bridge_entry *e, uint64_t now_ms,
+			   struct bridge_action *a)
 {
 	(void)snprintf(a->name, sizeof(a->name), "%s", bridge_name_of(b, e->order.node_id));
 	if (e->phase == BRIDGE_WAITING) {
 		a->type = BRIDGE_ASK_HISTORY;
 		e->pending_elsewhere = false;
-		bridge_enter(e, BRIDGE_LOOKING, now_ms);
+		bridge_set_phase(e, BRIDGE_CHECKING, now_ms);
 	} else {
 		a->type = BRIDGE_ASK_FENCE;
 		a->fence = e->order.action;
-		a->timeout_s = (b->facts.stonith_timeout_ms + 999) / 1000;
+		a->timeout_s = (b->cib.stonith_timeout_ms + 999) / 1000;
 		/* Only a fencing after the order counts. The daemon has judged the earlier ones. */
 		a->tolerance_s = (uint32_t)((now_ms - e->since_ms) / 1000) + 1;
 		e->asked_count++;
-		bridge_enter(e, BRIDGE_ASKED, now_ms);
+		bridge_set_phase(e, BRIDGE_ASKED, now_ms);
 	}
 	a->token = e->token = ++b->token;
 }
@@ -440,21 +440,21 @@ static void bridge_step(struct bridge *b, struct bridge_entry *e, uint64_t now_m
 
 	if (e->phase == BRIDGE_ASKED && now_ms - e->phase_ms >= bridge_answer_ms(b))
 		bridge_fail(e, now_ms, "the fencer does not answer");
-	if (e->phase != BRIDGE_WAITING && e->phase != BRIDGE_LOOKING)
+	if (e->phase != BRIDGE_WAITING && e->phase != BRIDGE_CHECKING)
 		return;
-	if (bridge_end(b, e, now_ms))
+	if (bridge_give_up_if_due(b, e, now_ms))
 		return;
 	if ((e->phase == BRIDGE_WAITING && now_ms < e->next_ms) ||
-	    (e->phase == BRIDGE_LOOKING && e->token != 0))
+	    (e->phase == BRIDGE_CHECKING && e->token != 0))
 		return;
 	obstacle = bridge_obstacle(b, e, now_ms);
 	if (obstacle != NULL) {
-		bridge_say(e, obstacle);
+		bridge_set_text(e, obstacle);
 		e->next_ms = now_ms + BRIDGE_PAUSE_MS / 4;
-		bridge_enter(e, BRIDGE_WAITING, now_ms);
+		bridge_set_phase(e, BRIDGE_WAITING, now_ms);
 		return;
 	}
-	bridge_ask(b, e, now_ms, a);
+	bridge_request(b, e, now_ms, a);
 }
 
 struct bridge_action bridge_next(struct bridge *b, uint64_t now_ms)
@@ -462,9 +462,9 @@ struct bridge_action bridge_next(struct bridge *b, uint64_t now_ms)
 	struct bridge_action a;
 
 	memset(&a, 0, sizeof(a));
-	bridge_bury(b, now_ms);
-	if (b->look_at_all && b->fencer && b->feed && now_ms >= b->look_ms) {
-		b->look_at_all = false;
+	bridge_expire_pending(b, now_ms);
+	if (b->history_wanted && b->fencer && b->qarbd && now_ms >= b->history_ms) {
+		b->history_wanted = false;
 		a.type = BRIDGE_ASK_HISTORY;
 		a.token = ++b->token;
 		return a;
@@ -477,9 +477,9 @@ struct bridge_action bridge_next(struct bridge *b, uint64_t now_ms)
 
 uint64_t bridge_deadline_ms(const struct bridge *b)
 {
-	uint64_t least = b->look_at_all && b->fencer && b->feed ? b->look_ms : UINT64_MAX;
+	uint64_t least = b->history_wanted && b->fencer && b->qarbd ? b->history_ms : UINT64_MAX;
 
-	least = min_u64(least, underway_deadline_ms(&b->underway, bridge_answer_ms(b)));
+	least = min_u64(least, pending_deadline_ms(&b->pending, bridge_answer_ms(b)));
 	for (uint32_t i = 0; i < BRIDGE_ENTRIES; i++) {
 		const struct bridge_entry *e = &b->entry[i];
 
@@ -487,7 +487,7 @@ uint64_t bridge_deadline_ms(const struct bridge *b)
 		case BRIDGE_WAITING:
 			least = min_u64(least, min_u64(e->next_ms, e->order.deadline_ms));
 			break;
-		case BRIDGE_LOOKING:
+		case BRIDGE_CHECKING:
 			least = min_u64(least, e->token == 0 ? 0 : e->order.deadline_ms);
 			break;
 		case BRIDGE_ASKED:
@@ -509,7 +509,7 @@ static enum evict_progress bridge_progress(const struct bridge_entry *e)
 {
 	switch (e->phase) {
 	case BRIDGE_WAITING:
-	case BRIDGE_LOOKING:
+	case BRIDGE_CHECKING:
 		return e->failed_count > 0 ? EVICT_FAILED : EVICT_ACCEPTED;
 	case BRIDGE_ASKED:
 		return EVICT_REQUESTED;
@@ -527,12 +527,12 @@ static enum evict_progress bridge_progress(const struct bridge_entry *e)
 static void bridge_report_facts(const struct bridge *b, struct bridge_facts *out)
 {
 	out->fencer = b->fencer;
-	out->known = b->facts.known;
-	out->fencing_enabled = b->facts.stonith_enabled;
-	out->maintenance = b->facts.maintenance;
+	out->known = b->cib.known;
+	out->fencing_enabled = b->cib.stonith_enabled;
+	out->maintenance = b->cib.maintenance;
 	for (uint32_t i = 0; i < b->answer.node_count; i++) {
 		const struct evict_node *n = &b->answer.node[i];
-		const struct facts_node *f = facts_find(&b->facts, n->name);
+		const struct cibnode *f = cluster_state_find(&b->cib, n->name);
 		struct node_facts *o = &out->node[out->count++];
 
 		o->node_id = n->node_id;

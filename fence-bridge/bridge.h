@@ -12,8 +12,8 @@
 #ifndef QARB_FENCE_BRIDGE_BRIDGE_H
 #define QARB_FENCE_BRIDGE_BRIDGE_H
 
-#include "fence-bridge/facts.h"
-#include "fence-bridge/underway.h"
+#include "fence-bridge/cluster_state.h"
+#include "fence-bridge/pending.h"
 #include "wire/evictwire.h"
 
 enum {
@@ -23,16 +23,16 @@ enum {
 	BRIDGE_PAUSE_MS = 1000, /* after the first failure; doubled after each further one */
 	BRIDGE_PAUSE_MS_MAX = 8000,
 	BRIDGE_ANSWER_MS = 15000, /* how long its answer may take after its own timeout */
-	BRIDGE_ORPHAN_MS = UNDERWAY_AGENT_MS,
+	BRIDGE_ORPHAN_MS = PENDING_AGENT_MS,
 	BRIDGE_NAME_MS = 5000, /* after so long a missing name counts as unknown */
 };
 
 enum bridge_phase {
 	BRIDGE_FREE = 0,
-	BRIDGE_WAITING, /* for the fencer, for facts, or for the end of a pause */
-	BRIDGE_LOOKING, /* the history was asked for; token 0: it was read, ask for the fencing */
-	BRIDGE_ASKED,	/* the fencer works on it */
-	BRIDGE_DONE,	/* fenced, by any node */
+	BRIDGE_WAITING,	 /* for the fencer, for facts, or for the end of a pause */
+	BRIDGE_CHECKING, /* the history was asked for; token 0: it was read, ask for the fencing */
+	BRIDGE_ASKED,	 /* the fencer works on it */
+	BRIDGE_DONE,	 /* fenced, by any node */
 	BRIDGE_GIVEN_UP,
 	BRIDGE_WITHDRAWN, /* by the daemon, and no fencing is under way */
 };
@@ -60,24 +60,24 @@ struct bridge_seen {
 
 struct bridge {
 	bool fencer;	      /* connected */
-	bool feed;	      /* qarbd has answered */
+	bool qarbd;	      /* qarbd has answered */
 	uint64_t answered_ms; /* when */
 	uint64_t token;
-	bool look_at_all; /* the whole history must be read */
-	uint64_t look_ms; /* not before this time */
-	struct facts facts;
+	bool history_wanted; /* the whole history must be read */
+	uint64_t history_ms; /* not before this time */
+	struct cluster_state cib;
 	struct evict_answer answer;
 	struct bridge_entry entry[BRIDGE_ENTRIES];
 	uint32_t seen_count;
 	uint32_t reported_count; /* how many of them are in the last sync */
 	struct bridge_seen seen[BRIDGE_SEEN_MAX];
-	struct underway underway;
+	struct pending_fencings pending;
 };
 
 enum bridge_action_type {
 	BRIDGE_NOTHING = 0,
-	BRIDGE_ASK_HISTORY, /* read the history of `name`, or of all if it is empty: bridge_see()
-			     * for each fencing, then bridge_history() */
+	BRIDGE_ASK_HISTORY, /* read the history of `name`, or of all if it is empty:
+			     * bridge_take_fencing() for each fencing, then bridge_history() */
 	BRIDGE_ASK_FENCE,   /* the answer is bridge_result() */
 };
 
@@ -91,18 +91,18 @@ struct bridge_action {
 };
 
 void bridge_init(struct bridge *b);
-void bridge_take_facts(struct bridge *b, const struct facts *f);
+void bridge_set_cib(struct bridge *b, const struct cluster_state *f);
 /* Take an answer of qarbd with RC_OK. */
 void bridge_take_answer(struct bridge *b, uint64_t now_ms, const struct evict_answer *a);
 /* The connection to qarbd is lost: no new request is made. */
-void bridge_lose_feed(struct bridge *b);
+void bridge_lose_qarbd(struct bridge *b);
 void bridge_set_fencer(struct bridge *b, uint64_t now_ms, bool connected);
 /* The history has changed: read it again. */
-void bridge_look(struct bridge *b);
+void bridge_reread_history(struct bridge *b);
 /* The answer to BRIDGE_ASK_FENCE. */
 void bridge_result(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok, const char *text);
 /* A fencing of any node, from a notification or from the history. */
-void bridge_see(struct bridge *b, uint64_t now_ms, const struct bridge_seen *s);
+void bridge_take_fencing(struct bridge *b, uint64_t now_ms, const struct bridge_seen *s);
 /* The answer to BRIDGE_ASK_HISTORY is complete, or failed. */
 void bridge_history(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok);
 
@@ -116,8 +116,8 @@ void bridge_make_sync(struct bridge *b, struct evict_sync *s);
 
 /* in: name, that corosync has for this id. returns: NULL if Pacemaker has the same, else a line
  * that says what differs. */
-const char *bridge_name_problem(const struct facts *f, const char *name, uint32_t node_id);
+const char *bridge_name_problem(const struct cluster_state *f, const char *name, uint32_t node_id);
 /* in: f, of a cluster without fencing. returns: the property that switches it off. */
-const char *bridge_disabled_text(const struct facts *f);
+const char *bridge_disabled_text(const struct cluster_state *f);
 
 #endif

@@ -3,12 +3,12 @@
 #ifndef QARB_FENCE_BRIDGE_CIBFACTS_H
 #define QARB_FENCE_BRIDGE_CIBFACTS_H
 
-#include "fence-bridge/facts.h"
+#include "fence-bridge/cluster_state.h"
 
 struct _xmlNode;
 
 /* in: cib, its root element, borrowed for the call.  out: f, all of it; known is set only if this
  * was a CIB with a configuration. */
-void cibfacts_read(struct _xmlNode *cib, struct facts *f);
+void cluster_state_read(struct _xmlNode *cib, struct cluster_state *f);
 
 #endif

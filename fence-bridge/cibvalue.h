@@ -50,7 +50,7 @@ static inline int cibvalue_score(const char *text)
 
 /* Of the attribute crmd of a node_state. Pacemaker before 2.1.7 writes a word. Later ones write the
  * time of joining, and 0 if the node is not there. */
-static inline bool cibvalue_there(const char *text)
+static inline bool cibvalue_online(const char *text)
 {
 	return text != NULL && (strcmp(text, "online") == 0 || strtoll(text, NULL, 10) > 0);
 }

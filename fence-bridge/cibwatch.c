@@ -32,15 +32,15 @@ static void cibwatch_on_diff(const char *event, xmlNode *msg)
 
 static void cibwatch_on_answer(xmlNode *msg, int call_id, int rc, xmlNode *output, void *user)
 {
-	static struct facts f; /* large */
+	static struct cluster_state f; /* large */
 
 	(void)msg;
 	(void)call_id;
 	(void)user;
 	memset(&f, 0, sizeof(f));
 	if (rc == pcmk_ok)
-		cibfacts_read(output, &f);
-	cibwatch_handlers.facts(&f);
+		cluster_state_read(output, &f);
+	cibwatch_handlers.state(&f);
 }
 
 void cibwatch_disconnect(void)
@@ -87,10 +87,10 @@ enum rc cibwatch_query(void)
 	return RC_OK;
 }
 
-void cibwatch_read_saved(struct facts *f)
+void cibwatch_read_saved(struct cluster_state *f)
 {
 	xmlNode *cib = cibxml_read(CRM_CONFIG_DIR "/cib.xml");
 
-	cibfacts_read(cib, f);
+	cluster_state_read(cib, f);
 	cibxml_free(cib);
 }

@@ -7,12 +7,13 @@
 #define QARB_FENCE_BRIDGE_CIBWATCH_H
 
 #include "base/rc.h"
-#include "fence-bridge/facts.h"
+#include "fence-bridge/cluster_state.h"
 
 struct cibwatch_handlers {
-	void (*lost)(void);		      /* connect again later */
-	void (*changed)(void);		      /* ask with cibwatch_query() */
-	void (*facts)(const struct facts *f); /* the answer; known is false if there was none */
+	void (*lost)(void);    /* connect again later */
+	void (*changed)(void); /* ask with cibwatch_query() */
+	void (*state)(
+		const struct cluster_state *f); /* the answer; known is false if there was none */
 };
 
 /* returns: RC_OK | RC_AGAIN: the CIB manager is not there. */
@@ -22,6 +23,6 @@ void cibwatch_disconnect(void);
 RC_MUST_CHECK enum rc cibwatch_query(void);
 /* out: f, from the file in which Pacemaker saves its configuration. It has no status. known is
  * false if there is no such file. */
-void cibwatch_read_saved(struct facts *f);
+void cibwatch_read_saved(struct cluster_state *f);
 
 #endif

@@ -19,7 +19,7 @@ enum {
 };
 
 static stonith_t *fencer_api;
-static bool fencer_owes; /* an answer: the library waits for it before the next request */
+static bool fencer_answer_overdue; /* an answer: the library waits for it before the next request */
 static struct fencer_handlers fencer_handlers;
 
 static enum fence_action fencer_action(const char *text)
@@ -98,7 +98,7 @@ enum rc fencer_connect(const struct fencer_handlers *h)
 
 	fencer_disconnect();
 	fencer_handlers = *h;
-	fencer_owes = false;
+	fencer_answer_overdue = false;
 	fencer_api = stonith_api_new();
 	if (fencer_api == NULL)
 		return RC_AGAIN;
@@ -121,9 +121,9 @@ static bool fencer_connected(void)
 
 void fencer_fence(const struct bridge_action *a)
 {
-	int rc = fencer_owes ? -ETIMEDOUT : -ENOTCONN;
+	int rc = fencer_answer_overdue ? -ETIMEDOUT : -ENOTCONN;
 
-	if (fencer_connected() && !fencer_owes)
+	if (fencer_connected() && !fencer_answer_overdue)
 		rc = fencer_api->cmds->fence(fencer_api, st_opt_none, a->name,
 					     a->fence == FENCE_OFF ? "off" : "reboot",
 					     (int)a->timeout_s, (int)a->tolerance_s);
@@ -223,8 +223,8 @@ enum rc fencer_history(const char *name)
 		return RC_AGAIN;
 	rc = fencer_api->cmds->history(fencer_api, st_opt_sync_call, name[0] == 0 ? NULL : name,
 				       &all, FENCER_ANSWER_S - FENCER_LIBRARY_S);
-	fencer_owes = rc != pcmk_ok && rc != -ENODEV;
-	if (fencer_owes)
+	fencer_answer_overdue = rc != pcmk_ok && rc != -ENODEV;
+	if (fencer_answer_overdue)
 		return RC_AGAIN;
 	all = fencer_sort(all);
 	for (const stonith_history_t *h = all; h != NULL; h = h->next)

@@ -16,7 +16,7 @@
 #include "base/mutant.h"
 #include "fence-bridge/bridge.h"
 #include "fence-bridge/cibwatch.h"
-#include "fence-bridge/feed.h"
+#include "fence-bridge/qarbd_link.h"
 #include "fence-bridge/fencer.h"
 #include "fence-bridge/now.h"
 #include "fence-bridge/log.h"
@@ -27,10 +27,10 @@ enum {
 	MAIN_CIB_MS = 100, /* many changes of the CIB come at once */
 };
 
-enum main_source { MAIN_FEED = 0, MAIN_FENCER, MAIN_CIB, MAIN_SOURCES };
+enum main_source { MAIN_QARBD = 0, MAIN_FENCER, MAIN_CIB, MAIN_SOURCES };
 
 static const char *const main_source_names[MAIN_SOURCES] = {
-	[MAIN_FEED] = "qarbd",
+	[MAIN_QARBD] = "qarbd",
 	[MAIN_FENCER] = "Pacemaker's fencer",
 	[MAIN_CIB] = "Pacemaker's CIB",
 };
@@ -39,9 +39,9 @@ static struct {
 	GMainLoop *loop;
 	struct bridge bridge;
 	struct serving serving;
-	struct facts saved;	/* from Pacemaker's file */
-	bool old_daemon;	/* it has refused a sync of this version */
-	struct evict_sync last; /* what was reported last */
+	struct cluster_state saved; /* from Pacemaker's file */
+	bool old_daemon;	    /* it has refused a sync of this version */
+	struct evict_sync last;	    /* what was reported last */
 	bool reported;
 	bool connected[MAIN_SOURCES];
 	bool met[MAIN_SOURCES];	   /* "connected" was logged last */
@@ -50,15 +50,15 @@ static struct {
 	enum rc silent;		   /* why qarbd gave no answer; logged once */
 	bool cib_asked;
 	bool cib_changed;
-	guint feed_watch;
+	guint qarbd_watch;
 	guint deadline;
 	guint run;
 	struct bridge_entry logged[BRIDGE_ENTRIES];
 } m;
 
-static void main_want(void);
+static void main_schedule_run(void);
 
-static void main_set(enum main_source s, bool there)
+static void main_set_connected(enum main_source s, bool there)
 {
 	if (there && !m.met[s])
 		bridge_log(LOG_NOTICE, "connected to %s", main_source_names[s]);
@@ -72,21 +72,21 @@ static void main_set(enum main_source s, bool there)
 
 static void main_fencer_lost(void)
 {
-	main_set(MAIN_FENCER, false);
+	main_set_connected(MAIN_FENCER, false);
 	bridge_set_fencer(&m.bridge, now_boottime_ms(), false);
-	main_want();
+	main_schedule_run();
 }
 
 static void main_fencer_changed(void)
 {
-	bridge_look(&m.bridge);
-	main_want();
+	bridge_reread_history(&m.bridge);
+	main_schedule_run();
 }
 
 static void main_fencer_seen(const struct bridge_seen *s)
 {
-	bridge_see(&m.bridge, now_boottime_ms(), s);
-	main_want();
+	bridge_take_fencing(&m.bridge, now_boottime_ms(), s);
+	main_schedule_run();
 }
 
 static void main_fencer_result(uint64_t token, bool ok, const char *text)
@@ -94,7 +94,7 @@ static void main_fencer_result(uint64_t token, bool ok, const char *text)
 	bridge_log(ok ? LOG_NOTICE : LOG_WARNING, "request %llu: %s", (unsigned long long)token,
 		   ok ? "fenced" : text);
 	bridge_result(&m.bridge, now_boottime_ms(), token, ok, text);
-	main_want();
+	main_schedule_run();
 }
 
 static void main_connect_fencer(void)
@@ -107,10 +107,10 @@ static void main_connect_fencer(void)
 	};
 	bool there = fencer_connect(&handlers) == RC_OK;
 
-	main_set(MAIN_FENCER, there);
+	main_set_connected(MAIN_FENCER, there);
 	if (there) {
 		bridge_set_fencer(&m.bridge, now_boottime_ms(), true);
-		main_want();
+		main_schedule_run();
 	}
 }
 
@@ -120,7 +120,7 @@ static void main_update_serving(void)
 {
 	enum unable before = m.serving.now.unable;
 
-	serving_update(&m.serving, now_boottime_ms(), &m.bridge.facts, &m.saved,
+	serving_update(&m.serving, now_boottime_ms(), &m.bridge.cib, &m.saved,
 		       m.bridge.answer.own_node_id);
 	if (m.serving.now.unable == before)
 		return;
@@ -131,22 +131,22 @@ static void main_update_serving(void)
 			   unable_words[m.serving.now.unable]);
 }
 
-static void main_no_facts(void)
+static void main_forget_cib(void)
 {
-	static const struct facts none; /* known is false */
+	static const struct cluster_state none; /* known is false */
 
-	bridge_take_facts(&m.bridge, &none);
-	main_want();
+	bridge_set_cib(&m.bridge, &none);
+	main_schedule_run();
 }
 
 static void main_cib_lost(void)
 {
 	m.cib_asked = false;
-	main_set(MAIN_CIB, false);
-	main_no_facts();
+	main_set_connected(MAIN_CIB, false);
+	main_forget_cib();
 }
 
-static gboolean main_cib_ask(gpointer user)
+static gboolean main_cib_query(gpointer user)
 {
 	(void)user;
 	if (!m.connected[MAIN_CIB] || m.cib_asked || !m.cib_changed)
@@ -161,26 +161,26 @@ static gboolean main_cib_ask(gpointer user)
 static void main_cib_changed(void)
 {
 	if (!m.cib_changed)
-		(void)g_timeout_add(MAIN_CIB_MS, main_cib_ask, NULL);
+		(void)g_timeout_add(MAIN_CIB_MS, main_cib_query, NULL);
 	m.cib_changed = true;
 }
 
-static void main_cib_facts(const struct facts *f)
+static void main_cib_state(const struct cluster_state *f)
 {
-	const struct facts *old = &m.bridge.facts;
+	const struct cluster_state *old = &m.bridge.cib;
 
 	if (f->known && !f->stonith_enabled && (!old->known || old->stonith_enabled))
 		bridge_log(LOG_ERR, "%s: nobody can be evicted", bridge_disabled_text(f));
 	else if (f->known && f->stonith_enabled && old->known && !old->stonith_enabled)
 		bridge_log(LOG_NOTICE, "fencing is enabled in Pacemaker");
 	m.cib_asked = false;
-	bridge_take_facts(&m.bridge, f);
+	bridge_set_cib(&m.bridge, f);
 	main_update_serving();
 	if (m.cib_changed || !f->known) {
 		m.cib_changed = true;
-		(void)g_timeout_add(MAIN_CIB_MS, main_cib_ask, NULL);
+		(void)g_timeout_add(MAIN_CIB_MS, main_cib_query, NULL);
 	}
-	main_want();
+	main_schedule_run();
 }
 
 static void main_connect_cib(void)
@@ -188,51 +188,51 @@ static void main_connect_cib(void)
 	static const struct cibwatch_handlers handlers = {
 		.lost = main_cib_lost,
 		.changed = main_cib_changed,
-		.facts = main_cib_facts,
+		.state = main_cib_state,
 	};
 	bool there = cibwatch_connect(&handlers) == RC_OK;
 
-	main_set(MAIN_CIB, there);
+	main_set_connected(MAIN_CIB, there);
 	if (!there)
 		return;
 	m.cib_changed = true;
 	m.cib_asked = false;
-	(void)main_cib_ask(NULL);
+	(void)main_cib_query(NULL);
 }
 
 /* ---- qarbd ---- */
 
-static void main_feed_lost(void)
+static void main_qarbd_lost(void)
 {
-	if (m.feed_watch != 0)
-		(void)g_source_remove(m.feed_watch);
-	m.feed_watch = 0;
+	if (m.qarbd_watch != 0)
+		(void)g_source_remove(m.qarbd_watch);
+	m.qarbd_watch = 0;
 	m.reported = false;
-	feed_disconnect();
-	main_set(MAIN_FEED, false);
-	bridge_lose_feed(&m.bridge);
+	qarbd_link_disconnect();
+	main_set_connected(MAIN_QARBD, false);
+	bridge_lose_qarbd(&m.bridge);
 }
 
-static gboolean main_feed_news(gint fd, GIOCondition condition, gpointer user)
+static gboolean main_on_qarbd_event(gint fd, GIOCondition condition, gpointer user)
 {
-	enum rc rc = feed_news();
+	enum rc rc = qarbd_link_poll();
 
 	(void)fd;
 	(void)user;
 	if (rc == RC_OK) {
 		m.reported = false;
-		main_want();
+		main_schedule_run();
 	} else if (rc == RC_GONE || (condition & (G_IO_HUP | G_IO_ERR)) != 0) {
-		m.feed_watch = 0;
-		main_feed_lost();
+		m.qarbd_watch = 0;
+		main_qarbd_lost();
 		return G_SOURCE_REMOVE;
 	}
 	return G_SOURCE_CONTINUE;
 }
 
-static void main_connect_feed(void)
+static void main_connect_qarbd(void)
 {
-	enum rc rc = feed_connect();
+	enum rc rc = qarbd_link_connect();
 
 	if (rc == RC_REFUSED && m.refused != rc)
 		bridge_log(LOG_ERR, "qarbd's IPC is not permitted, or a process that is not root's "
@@ -240,20 +240,20 @@ static void main_connect_feed(void)
 	if (rc == RC_REFUSED)
 		m.refused = rc;
 	if (rc != RC_OK) {
-		main_set(MAIN_FEED, false);
+		main_set_connected(MAIN_QARBD, false);
 		return;
 	}
 	/* The connection is logged with the first answer. A qarbd of another version would
 	 * otherwise be logged again and again. */
-	m.connected[MAIN_FEED] = true;
+	m.connected[MAIN_QARBD] = true;
 	m.old_daemon = false;
 	m.reported = false;
-	m.feed_watch = g_unix_fd_add(feed_fd(), G_IO_IN | G_IO_HUP | G_IO_ERR, main_feed_news,
-				     NULL);
-	main_want();
+	m.qarbd_watch = g_unix_fd_add(qarbd_link_fd(), G_IO_IN | G_IO_HUP | G_IO_ERR,
+				      main_on_qarbd_event, NULL);
+	main_schedule_run();
 }
 
-static void main_refused(const struct evict_answer *a)
+static void main_log_refusal(const struct evict_answer *a)
 {
 	if (a->rc != m.refused)
 		bridge_log(LOG_WARNING, "qarbd does not take reports: %s",
@@ -277,11 +277,11 @@ static void main_sync(void)
 	enum rc rc;
 
 	main_make_sync(s);
-	rc = feed_sync(s, &answer);
+	rc = qarbd_link_sync(s, &answer);
 	if (rc == RC_OK && answer.rc == RC_BADVERSION && !m.old_daemon) {
 		m.old_daemon = true;
 		main_make_sync(s);
-		rc = feed_sync(s, &answer);
+		rc = qarbd_link_sync(s, &answer);
 	}
 	if (rc != RC_OK) {
 		if (rc != m.silent)
@@ -289,18 +289,18 @@ static void main_sync(void)
 				   rc == RC_BADVERSION ? "it is of another version: restart both"
 						       : rc_text(rc));
 		m.silent = rc;
-		main_feed_lost();
+		main_qarbd_lost();
 		return;
 	}
 	m.silent = RC_OK;
-	main_set(MAIN_FEED, true);
+	main_set_connected(MAIN_QARBD, true);
 	m.reported = true;
 	if (answer.rc == RC_OK) {
 		m.refused = RC_OK;
 		bridge_take_answer(&m.bridge, now_boottime_ms(), &answer);
 	} else {
-		main_refused(&answer);
-		bridge_lose_feed(&m.bridge);
+		main_log_refusal(&answer);
+		bridge_lose_qarbd(&m.bridge);
 	}
 }
 
@@ -314,7 +314,7 @@ static void main_log_entries(void)
 		static const char *const texts[] = {
 			[BRIDGE_FREE] = "forgotten",
 			[BRIDGE_WAITING] = "waiting",
-			[BRIDGE_LOOKING] = "looking at the history",
+			[BRIDGE_CHECKING] = "looking at the history",
 			[BRIDGE_ASKED] = "asked the fencer",
 			[BRIDGE_DONE] = "fenced",
 			[BRIDGE_GIVEN_UP] = "given up",
@@ -326,7 +326,7 @@ static void main_log_entries(void)
 		    (e->phase == old->phase && strcmp(e->text, old->text) == 0 &&
 		     e->order.incarnation == old->order.incarnation))
 			continue;
-		if (e->phase != BRIDGE_LOOKING)
+		if (e->phase != BRIDGE_CHECKING)
 			bridge_log(level ? LOG_ERR : LOG_NOTICE,
 				   "eviction node=%u incarnation=%016llx attempts=%u: %s%s%s",
 				   e->order.node_id, (unsigned long long)e->order.incarnation,
@@ -336,7 +336,7 @@ static void main_log_entries(void)
 	}
 }
 
-static void main_act(const struct bridge_action *a)
+static void main_perform(const struct bridge_action *a)
 {
 	if (a->type == BRIDGE_ASK_FENCE) {
 		bridge_log(LOG_NOTICE, "request %llu: %s %s", (unsigned long long)a->token,
@@ -351,7 +351,7 @@ static gboolean main_on_deadline(gpointer user)
 {
 	(void)user;
 	m.deadline = 0;
-	main_want();
+	main_schedule_run();
 	return G_SOURCE_REMOVE;
 }
 
@@ -367,7 +367,7 @@ static void main_set_deadline(void)
 					   main_on_deadline, NULL);
 }
 
-static bool main_has_news(void)
+static bool main_has_changes(void)
 {
 	static struct evict_sync s;
 
@@ -385,40 +385,40 @@ static gboolean main_run(gpointer user)
 
 	(void)user;
 	m.run = 0;
-	if (m.connected[MAIN_FEED] && main_has_news())
+	if (m.connected[MAIN_QARBD] && main_has_changes())
 		main_sync();
 	do {
 		a = bridge_next(&m.bridge, now_boottime_ms());
 		if (a.type != BRIDGE_NOTHING)
-			main_act(&a);
+			main_perform(&a);
 	} while (a.type != BRIDGE_NOTHING);
 	main_log_entries();
-	if (m.connected[MAIN_FEED] && main_has_news())
+	if (m.connected[MAIN_QARBD] && main_has_changes())
 		main_sync();
 	main_set_deadline();
 	return G_SOURCE_REMOVE;
 }
 
 /* Run when the libraries have returned. */
-static void main_want(void)
+static void main_schedule_run(void)
 {
 	if (m.run == 0)
 		m.run = g_idle_add(main_run, NULL);
 }
 
-static gboolean main_beat(gpointer user)
+static gboolean main_on_sync_timer(gpointer user)
 {
 	(void)user;
 	m.reported = false;
-	main_want();
+	main_schedule_run();
 	return G_SOURCE_CONTINUE;
 }
 
 static gboolean main_connect(gpointer user)
 {
 	(void)user;
-	if (!m.connected[MAIN_FEED])
-		main_connect_feed();
+	if (!m.connected[MAIN_QARBD])
+		main_connect_qarbd();
 	if (!m.connected[MAIN_CIB])
 		main_connect_cib();
 	if (!m.connected[MAIN_FENCER])
@@ -426,7 +426,7 @@ static gboolean main_connect(gpointer user)
 	return G_SOURCE_CONTINUE;
 }
 
-static gboolean main_end(gpointer user)
+static gboolean main_on_signal(gpointer user)
 {
 	(void)user;
 	g_main_loop_quit(m.loop);
@@ -496,13 +496,13 @@ int main(int argc, char **argv)
 	bridge_init(&m.bridge);
 	cibwatch_read_saved(&m.saved);
 	m.loop = g_main_loop_new(NULL, FALSE);
-	(void)g_unix_signal_add(SIGTERM, main_end, NULL);
-	(void)g_unix_signal_add(SIGINT, main_end, NULL);
+	(void)g_unix_signal_add(SIGTERM, main_on_signal, NULL);
+	(void)g_unix_signal_add(SIGINT, main_on_signal, NULL);
 	(void)g_timeout_add(MAIN_CONNECT_MS, main_connect, NULL);
-	(void)g_timeout_add(EVICTWIRE_SYNC_MS / 2, main_beat, NULL);
+	(void)g_timeout_add(EVICTWIRE_SYNC_MS / 2, main_on_sync_timer, NULL);
 	(void)main_connect(NULL);
 	g_main_loop_run(m.loop);
-	feed_disconnect();
+	qarbd_link_disconnect();
 	fencer_disconnect();
 	cibwatch_disconnect();
 	return 0;

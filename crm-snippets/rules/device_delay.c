@@ -21,27 +21,27 @@ static bool is_delay(const char *value)
 	return false;
 }
 
-void device_delay_judge(struct facts *f, struct findings *out)
+void device_delay_check(struct cluster_config *cfg, struct findings *out)
 {
 	static const char *const names[] = { "pcmk_delay_max", "pcmk_delay_base", "delay" };
 
-	for (size_t i = 0; i < f->primitive.count && f->model != NULL; i++) {
-		const xmlNode *device = f->primitive.node[i];
+	for (size_t i = 0; i < cfg->primitive.count && cfg->model != NULL; i++) {
+		const xmlNode *device = cfg->primitive.node[i];
 
 		for (size_t k = 0; k < ARRAY_SIZE(names); k++) {
 			const char *id;
-			const char *value = facts_nvpair(f, device, "instance_attributes", names[k],
-							 &id);
+			const char *value = cluster_nvpair(cfg, device, "instance_attributes",
+							   names[k], &id);
 			struct finding *x;
 
-			if (!facts_is_agent(f, device, "stonith:") || !is_delay(value))
+			if (!cluster_is_agent(cfg, device, "stonith:") || !is_delay(value))
 				continue;
 			x = finding_new(out, SEVERITY_WARNING, id);
 			finding_set_reason(x,
 					   "%s=%s of %s only makes failovers longer: with an "
 					   "arbiter, two nodes never fence each other",
-					   names[k], value, facts_xml_id(device));
-			finding_set_remedy(x, "remove %s from %s", names[k], facts_xml_id(device));
+					   names[k], value, dom_id(device));
+			finding_set_remedy(x, "remove %s from %s", names[k], dom_id(device));
 		}
 	}
 }

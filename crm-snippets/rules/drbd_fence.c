@@ -10,18 +10,18 @@
 bool drbd_fence_is(const xmlNode *constraint)
 {
 	static const char prefix[] = "drbd-fence-by-handler";
-	const char *id = facts_xml_id(constraint);
+	const char *id = dom_id(constraint);
 
-	return facts_is_named(constraint, "rsc_location") && id != NULL &&
+	return dom_is(constraint, "rsc_location") && id != NULL &&
 	       strncmp(id, prefix, sizeof(prefix) - 1) == 0;
 }
 
 /* The rule has an expression "ATTRIBUTE ne VALUE" for each node, or site, with good data. */
-bool drbd_fence_spares(xmlNode *constraint, const char *node)
+bool drbd_fence_allows(xmlNode *constraint, const char *node)
 {
-	for (xmlNode *x = constraint; x != NULL; x = facts_next(constraint, x))
-		if (facts_says(x, "attribute", "#uname") && facts_attribute(x, "value") != NULL &&
-		    facts_name_is(facts_attribute(x, "value"), node))
+	for (xmlNode *x = constraint; x != NULL; x = dom_next(constraint, x))
+		if (dom_has(x, "attribute", "#uname") && dom_attribute(x, "value") != NULL &&
+		    cluster_same_name(dom_attribute(x, "value"), node))
 			return true;
 	return false;
 }
@@ -30,23 +30,22 @@ const char *drbd_fence_text(xmlNode *constraint)
 {
 	const char *places = "";
 
-	for (xmlNode *x = constraint; x != NULL; x = facts_next(constraint, x))
-		if (facts_is_named(x, "expression") && facts_attribute(x, "value") != NULL)
+	for (xmlNode *x = constraint; x != NULL; x = dom_next(constraint, x))
+		if (dom_is(x, "expression") && dom_attribute(x, "value") != NULL)
 			places = text_make("%s%s%s", places, places[0] != 0 ? ", " : "only on ",
-					   facts_attribute(x, "value"));
-	return text_make("DRBD's constraint %s allows %s to be promoted %s",
-			 facts_xml_id(constraint), facts_attribute(constraint, "rsc"),
-			 places[0] != 0 ? places : "nowhere");
+					   dom_attribute(x, "value"));
+	return text_make("DRBD's constraint %s allows %s to be promoted %s", dom_id(constraint),
+			 dom_attribute(constraint, "rsc"), places[0] != 0 ? places : "nowhere");
 }
 
-void drbd_fence_judge(struct facts *f, struct findings *out)
+void drbd_fence_check(struct cluster_config *cfg, struct findings *out)
 {
-	for (size_t i = 0; i < f->location.count; i++) {
-		xmlNode *constraint = f->location.node[i];
-		const char *id = facts_xml_id(constraint);
+	for (size_t i = 0; i < cfg->location.count; i++) {
+		xmlNode *constraint = cfg->location.node[i];
+		const char *id = dom_id(constraint);
 		struct finding *x;
 
-		if (!drbd_fence_is(constraint) || facts_attribute(constraint, "rsc") == NULL)
+		if (!drbd_fence_is(constraint) || dom_attribute(constraint, "rsc") == NULL)
 			continue;
 		x = finding_new(out, SEVERITY_WARNING, id);
 		finding_set_reason(x, "%s: no other node can take over",

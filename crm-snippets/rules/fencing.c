@@ -10,9 +10,9 @@
 
 /* What is meant for one node. */
 struct fencing {
-	struct fact_list device; /* that may fence it */
-	struct fact_list level;	 /* if it has any, nothing outside them is used */
-	size_t qarb_devices;	 /* of the agent fence_qarb */
+	struct dom_list device; /* that may fence it */
+	struct dom_list level;	/* if it has any, nothing outside them is used */
+	size_t qarb_devices;	/* of the agent fence_qarb */
 };
 
 static bool is_name(const char *text, size_t length, const char *name)
@@ -56,17 +56,19 @@ static bool map_has(const char *map, const char *name)
 	return false;
 }
 
-static const char *parameter(const struct facts *f, const xmlNode *device, const char *name)
+static const char *parameter(const struct cluster_config *cfg, const xmlNode *device,
+			     const char *name)
 {
-	return facts_nvpair(f, device, "instance_attributes", name, NULL);
+	return cluster_nvpair(cfg, device, "instance_attributes", name, NULL);
 }
 
-static bool device_may_fence(const struct facts *f, const xmlNode *device, const char *node)
+static bool device_may_fence(const struct cluster_config *cfg, const xmlNode *device,
+			     const char *node)
 {
-	const char *list = parameter(f, device, "pcmk_host_list");
-	const char *map = parameter(f, device, "pcmk_host_map");
-	const char *check = parameter(f, device, "pcmk_host_check");
-	const char *role = facts_meta(f, device, "target-role", NULL);
+	const char *list = parameter(cfg, device, "pcmk_host_list");
+	const char *map = parameter(cfg, device, "pcmk_host_map");
+	const char *check = parameter(cfg, device, "pcmk_host_check");
+	const char *role = cluster_meta(cfg, device, "target-role", NULL);
 
 	if (role != NULL && strcasecmp(role, "Stopped") == 0)
 		return false;
@@ -82,13 +84,13 @@ static bool device_may_fence(const struct facts *f, const xmlNode *device, const
 
 static bool level_is_for(const xmlNode *level, const char *node)
 {
-	const char *target = facts_attribute(level, "target");
-	const char *pattern = facts_attribute(level, "target-pattern");
+	const char *target = dom_attribute(level, "target");
+	const char *pattern = dom_attribute(level, "target-pattern");
 	regex_t regex;
 	bool matches;
 
 	if (target != NULL)
-		return facts_name_is(target, node);
+		return cluster_same_name(target, node);
 	/* Levels by node attribute are decided at run time. */
 	if (pattern == NULL || regcomp(&regex, pattern, REG_EXTENDED | REG_ICASE | REG_NOSUB) != 0)
 		return false;
@@ -98,10 +100,10 @@ static bool level_is_for(const xmlNode *level, const char *node)
 }
 
 /* Is a device in one of these levels? */
-static bool levels_name(const struct fact_list *level, const char *device)
+static bool levels_name(const struct dom_list *level, const char *device)
 {
 	for (size_t i = 0; i < level->count; i++) {
-		const char *devices = facts_attribute(level->node[i], "devices");
+		const char *devices = dom_attribute(level->node[i], "devices");
 
 		if (devices != NULL && list_has(devices, device))
 			return true;
@@ -110,25 +112,25 @@ static bool levels_name(const struct fact_list *level, const char *device)
 }
 
 /* What only a device itself knows (dynamic lists) counts as "may". */
-static struct fencing fencing_of(const struct facts *f, const char *node)
+static struct fencing fencing_of(const struct cluster_config *cfg, const char *node)
 {
-	const xmlNode *levels = facts_section(f, "fencing-topology");
+	const xmlNode *levels = cluster_section(cfg, "fencing-topology");
 	struct fencing x = { .qarb_devices = 0 };
 
 	for (xmlNode *l = levels != NULL ? levels->children : NULL; l != NULL; l = l->next)
-		if (facts_is_named(l, "fencing-level") && level_is_for(l, node))
-			facts_list_add(&x.level, l);
-	for (size_t i = 0; i < f->primitive.count; i++) {
-		xmlNode *device = f->primitive.node[i];
+		if (dom_is(l, "fencing-level") && level_is_for(l, node))
+			dom_list_add(&x.level, l);
+	for (size_t i = 0; i < cfg->primitive.count; i++) {
+		xmlNode *device = cfg->primitive.node[i];
 
 		/* fence_kdump only finds out that a node is writing its memory to a disk. */
-		if (!facts_is_agent(f, device, "stonith:") ||
-		    facts_is_agent(f, device, "stonith:fence_kdump") ||
-		    !device_may_fence(f, device, node) ||
-		    (x.level.count != 0 && !levels_name(&x.level, facts_xml_id(device))))
+		if (!cluster_is_agent(cfg, device, "stonith:") ||
+		    cluster_is_agent(cfg, device, "stonith:fence_kdump") ||
+		    !device_may_fence(cfg, device, node) ||
+		    (x.level.count != 0 && !levels_name(&x.level, dom_id(device))))
 			continue;
-		facts_list_add(&x.device, device);
-		x.qarb_devices += facts_is_agent(f, device, "stonith:fence_qarb");
+		dom_list_add(&x.device, device);
+		x.qarb_devices += cluster_is_agent(cfg, device, "stonith:fence_qarb");
 	}
 	return x;
 }
@@ -139,41 +141,42 @@ static bool is_watchdog_off(const char *timeout)
 }
 
 /* Watchdog self-fencing (sbd) stands in for a device, unless either name switches it off. */
-static bool is_by_watchdog(const struct facts *f)
+static bool is_by_watchdog(const struct cluster_config *cfg)
 {
-	const char *timeout = facts_property(f, "fencing-watchdog-timeout", NULL);
-	const char *old = facts_property(f, "stonith-watchdog-timeout", NULL);
+	const char *timeout = cluster_property(cfg, "fencing-watchdog-timeout", NULL);
+	const char *old = cluster_property(cfg, "stonith-watchdog-timeout", NULL);
 
-	return cibvalue_truth(facts_property(f, "have-watchdog", NULL)) == 1 &&
+	return cibvalue_truth(cluster_property(cfg, "have-watchdog", NULL)) == 1 &&
 	       (timeout != NULL || old != NULL) && !is_watchdog_off(timeout) &&
 	       !is_watchdog_off(old);
 }
 
 /* Look at the fencing of each node of the CIB, unless it is switched off.  judge: returns what is
  * wrong with it, a new finding, or NULL. */
-static void judge_nodes(const struct facts *f,
-			struct finding *(*judge)(const struct fact_node *n, const struct fencing *x,
-						 struct findings *out),
+static void check_nodes(const struct cluster_config *cfg,
+			struct finding *(*check)(const struct cluster_node *n,
+						 const struct fencing *x, struct findings *out),
 			struct findings *out)
 {
 	const char *name, *value;
 
-	for (size_t i = 0; i < f->node_count && facts_is_fenced(f, &name, &value, NULL); i++) {
-		struct fencing x = fencing_of(f, f->node[i].name);
-		struct finding *found = f->node[i].in_cib ? judge(&f->node[i], &x, out) : NULL;
+	for (size_t i = 0; i < cfg->node_count && cluster_has_fencing(cfg, &name, &value, NULL);
+	     i++) {
+		struct fencing x = fencing_of(cfg, cfg->node[i].name);
+		struct finding *found = cfg->node[i].in_cib ? check(&cfg->node[i], &x, out) : NULL;
 
 		for (size_t k = 0; k < x.device.count && found != NULL; k++)
-			finding_add_id(found, facts_xml_id(x.device.node[k]));
+			finding_add_id(found, dom_id(x.device.node[k]));
 		for (size_t k = 0; k < x.level.count && found != NULL; k++)
-			finding_add_id(found, facts_xml_id(x.level.node[k]));
+			finding_add_id(found, dom_id(x.level.node[k]));
 		free(x.device.node);
 		free(x.level.node);
 	}
 }
 
 /* A node that nothing can fence blocks the recovery of everything that ran on it. */
-static struct finding *judge_none(const struct fact_node *n, const struct fencing *x,
-				  struct findings *out)
+static struct finding *check_unfenced(const struct cluster_node *n, const struct fencing *x,
+				      struct findings *out)
 {
 	struct finding *found;
 
@@ -191,8 +194,8 @@ static struct finding *judge_none(const struct fact_node *n, const struct fencin
 
 /* fence_qarb asks the victim to reset itself and waits for its watchdog: good as a last level, no
  * replacement for a device that cuts the power from outside. */
-static struct finding *judge_qarb(const struct fact_node *n, const struct fencing *x,
-				  struct findings *out)
+static struct finding *check_qarb_alone(const struct cluster_node *n, const struct fencing *x,
+					struct findings *out)
 {
 	struct finding *found;
 
@@ -210,23 +213,23 @@ static struct finding *judge_qarb(const struct fact_node *n, const struct fencin
 	return found;
 }
 
-void node_unfenced_judge(struct facts *f, struct findings *out)
+void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
 {
-	if (!is_by_watchdog(f))
-		judge_nodes(f, judge_none, out);
+	if (!is_by_watchdog(cfg))
+		check_nodes(cfg, check_unfenced, out);
 }
 
-void fence_qarb_alone_judge(struct facts *f, struct findings *out)
+void fence_qarb_alone_check(struct cluster_config *cfg, struct findings *out)
 {
-	judge_nodes(f, judge_qarb, out);
+	check_nodes(cfg, check_qarb_alone, out);
 }
 
-void stonith_disabled_judge(struct facts *f, struct findings *out)
+void stonith_disabled_check(struct cluster_config *cfg, struct findings *out)
 {
 	const char *name, *value, *id;
 	struct finding *x;
 
-	if (facts_is_fenced(f, &name, &value, &id))
+	if (cluster_has_fencing(cfg, &name, &value, &id))
 		return;
 	x = finding_new(out, SEVERITY_ERROR, id);
 	finding_set_reason(x,

@@ -10,8 +10,8 @@
 #include "crm-snippets/split.h"
 #include "crm-snippets/text.h"
 
-struct look {
-	const struct facts *f;
+struct context {
+	const struct cluster_config *cfg;
 	const struct ranking *r;
 	struct findings *out;
 };
@@ -27,18 +27,19 @@ static const char *part_text(const struct ranking *r, unsigned part)
 	return text;
 }
 
-static void report(const struct look *l, const struct split *s, size_t winner,
-		   enum severity severity)
+static void report_split(const struct context *l, const struct split *s, size_t winner,
+			 enum severity severity)
 {
-	const char *id, *delay = facts_property(l->f, "priority-fencing-delay", &id);
+	const char *id, *delay = cluster_property(l->cfg, "priority-fencing-delay", &id);
 	struct finding *x = finding_new(l->out, severity, id);
 	const char *first = part_text(l->r, s->part[winner]), *parts = first;
 
 	for (size_t k = 0; k < s->count; k++)
 		if (k != winner)
 			parts = text_make("%s | %s", parts, part_text(l->r, s->part[k]));
-	for (size_t i = 0; i < l->f->primitive.count; i++)
-		if (cibvalue_score(facts_meta(l->f, l->f->primitive.node[i], "priority", &id)) != 0)
+	for (size_t i = 0; i < l->cfg->primitive.count; i++)
+		if (cibvalue_score(
+			    cluster_meta(l->cfg, l->cfg->primitive.node[i], "priority", &id)) != 0)
 			finding_add_id(x, id);
 	finding_set_reason(x,
 			   "in the split %s the arbiter prefers %s, while priority-fencing-delay "
@@ -46,7 +47,7 @@ static void report(const struct look *l, const struct split *s, size_t winner,
 			   parts, first, part_text(l->r, split_delayed(l->r, s->part[winner])),
 			   split_favoured(l->r, s->part[winner]) ? " as well" : "",
 			   (double)cibvalue_ms(delay) / 1000);
-	if (severity == SEVERITY_WARNING && l->f->workload_auto)
+	if (severity == SEVERITY_WARNING && l->cfg->workload_auto)
 		finding_set_remedy(x,
 				   "remove priority-fencing-delay: with an arbiter only one part "
 				   "fences, and \"workload: auto\" already weighs the priorities");
@@ -61,43 +62,43 @@ static void report(const struct look *l, const struct split *s, size_t winner,
 }
 
 /* Do the arbiter and the delay favour different parts of a split into equal ones? */
-static bool judge_even(const struct split *s, void *data)
+static bool check_even_split(const struct split *s, void *data)
 {
-	const struct look *l = data;
-	size_t winner = split_winner(l->f, l->r, s);
+	const struct context *l = data;
+	size_t winner = split_winner(l->cfg, l->r, s);
 
 	if (winner == s->count || split_favoured(l->r, s->part[winner]) ||
 	    split_delayed(l->r, s->part[winner]) == 0)
 		return false;
-	report(l, s, winner, SEVERITY_WARNING);
+	report_split(l, s, winner, SEVERITY_WARNING);
 	return true;
 }
 
 /* The winner of some split has its fencing delayed, although (favoured) it has a node of the
  * highest priority itself. */
-static bool judge_any(const struct look *l, bool favoured)
+static bool check_any_split(const struct context *l, bool favoured)
 {
 	struct split s;
 
 	for (unsigned part = 1; part < (1U << l->r->count) - 1; part++) {
 		if (split_delayed(l->r, part) == 0 || split_favoured(l->r, part) != favoured ||
-		    !split_won_by(l->f, l->r, part, &s))
+		    !split_won_by(l->cfg, l->r, part, &s))
 			continue;
-		report(l, &s, 0, SEVERITY_INFO);
+		report_split(l, &s, 0, SEVERITY_INFO);
 		return true;
 	}
 	return false;
 }
 
-void fencing_delay_judge(struct facts *f, struct findings *out)
+void fencing_delay_check(struct cluster_config *cfg, struct findings *out)
 {
-	const char *delay = facts_property(f, "priority-fencing-delay", NULL);
+	const char *delay = cluster_property(cfg, "priority-fencing-delay", NULL);
 	struct ranking r;
-	struct look l = { f, &r, out };
+	struct context l = { cfg, &r, out };
 
-	if (delay == NULL || cibvalue_ms(delay) <= 0 || f->tie == FACT_TIE_NONE ||
-	    !ranking_take(f, &r) || r.count < 2)
+	if (delay == NULL || cibvalue_ms(delay) <= 0 || cfg->tie == CLUSTER_TIE_NONE ||
+	    !ranking_compute(cfg, &r) || r.count < 2)
 		return;
-	if (!split_each(&r, judge_even, &l) && !judge_any(&l, false))
-		(void)judge_any(&l, true);
+	if (!split_each(&r, check_even_split, &l) && !check_any_split(&l, false))
+		(void)check_any_split(&l, true);
 }

@@ -5,27 +5,27 @@
 #include "crm-snippets/scores.h"
 #include "crm-snippets/trial.h"
 
-static const char *only_node(struct facts *f, xmlNode *rsc)
+static const char *only_node(struct cluster_config *cfg, xmlNode *rsc)
 {
-	struct score_list list = scores_of(f, rsc, false);
+	struct score_list list = scores_of(cfg, rsc, false);
 	const char *only = NULL;
 
 	for (size_t i = 0; i < list.count; i++) {
 		if (list.score[i].value < 0)
 			continue;
-		if (only != NULL && !facts_name_is(only, list.score[i].node))
+		if (only != NULL && !cluster_same_name(only, list.score[i].node))
 			return NULL;
 		only = list.score[i].node;
 	}
-	return f->node_count > 1 ? only : NULL;
+	return cfg->node_count > 1 ? only : NULL;
 }
 
-const char *infinity_wanted_node(struct facts *f, xmlNode *rsc)
+const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc)
 {
 	const char *wanted = NULL;
 
 	for (int promoted = 0; promoted < 2; promoted++) {
-		struct score_list list = scores_of(f, rsc, promoted != 0);
+		struct score_list list = scores_of(cfg, rsc, promoted != 0);
 
 		for (size_t i = 0; i < list.count; i++)
 			if (list.score[i].value >= SCORE_INFINITY)
@@ -34,51 +34,51 @@ const char *infinity_wanted_node(struct facts *f, xmlNode *rsc)
 	return wanted;
 }
 
-void infinity_judge(struct facts *f, xmlNode *rsc, struct findings *out)
+void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct findings *out)
 {
-	const char *id = facts_xml_id(rsc), *only = only_node(f, rsc), *other = only, *more = "";
+	const char *id = dom_id(rsc), *only = only_node(cfg, rsc), *other = only, *more = "";
 	struct finding *x;
 
-	if (only == NULL || !facts_is_service(f, rsc))
+	if (only == NULL || !cluster_is_service(cfg, rsc))
 		return;
 	x = finding_new(out, SEVERITY_ERROR, NULL);
-	scores_add_ids(f, rsc, true, x);
-	for (size_t i = 0; i < f->node_count && other == only; i++)
-		if (!facts_name_is(f->node[i].name, only))
-			other = f->node[i].name;
+	scores_add_ids(cfg, rsc, true, x);
+	for (size_t i = 0; i < cfg->node_count && other == only; i++)
+		if (!cluster_same_name(cfg->node[i].name, only))
+			other = cfg->node[i].name;
 	finding_set_reason(x, "%s may run on %s alone: there is nowhere to fail over to", id, only);
 	if (x->id_count != 0) {
 		finding_set_remedy(x, "remove what forbids the other nodes, or give it a score of "
 				      "0 or more");
 		return;
 	}
-	scores_add_ids(f, rsc, false, x);
+	scores_add_ids(cfg, rsc, false, x);
 	for (size_t i = 0; i < x->id_count; i++)
-		if (facts_says(facts_by_id(f, x->xml_id[i]), "resource-discovery", "exclusive"))
+		if (dom_has(cluster_by_id(cfg, x->xml_id[i]), "resource-discovery", "exclusive"))
 			more = " and resource-discovery=exclusive";
 	finding_set_remedy(x, "add a location constraint for %s on %s, with a score of 0 or more%s",
 			   id, other, more);
 }
 
-void infinity_preference_judge(struct facts *f, struct findings *out)
+void infinity_preference_check(struct cluster_config *cfg, struct findings *out)
 {
-	const struct trial *trial = trial_of(f);
+	const struct trial *trial = trial_of(cfg);
 
-	for (size_t i = 0; i < f->service.count; i++) {
-		xmlNode *rsc = f->service.node[i];
-		const char *id = facts_xml_id(rsc), *wanted = infinity_wanted_node(f, rsc);
+	for (size_t i = 0; i < cfg->service.count; i++) {
+		xmlNode *rsc = cfg->service.node[i];
+		const char *id = dom_id(rsc), *wanted = infinity_wanted_node(cfg, rsc);
 
-		infinity_judge(f, rsc, out);
+		infinity_check_service(cfg, rsc, out);
 		for (size_t k = 0; trial != NULL && k < trial->count; k++) {
 			const struct trial_step *s = &trial->step[k];
 			struct finding *x;
 
-			if (wanted == NULL || only_node(f, rsc) != NULL ||
-			    s->event != TRIAL_RETURNS || !facts_name_is(s->node, wanted) ||
+			if (wanted == NULL || only_node(cfg, rsc) != NULL ||
+			    s->event != TRIAL_RETURNS || !cluster_same_name(s->node, wanted) ||
 			    !trial_interrupts(s, id))
 				continue;
 			x = finding_new(out, SEVERITY_WARNING, NULL);
-			scores_add_ids(f, rsc, false, x);
+			scores_add_ids(cfg, rsc, false, x);
 			finding_set_reason(
 				x,
 				"%s prefers %s by INFINITY, which no stickiness outweighs: when %s "

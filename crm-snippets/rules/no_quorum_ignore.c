@@ -4,10 +4,10 @@
 
 #include "crm-snippets/rules/rules.h"
 
-void no_quorum_ignore_judge(struct facts *f, struct findings *out)
+void no_quorum_ignore_check(struct cluster_config *cfg, struct findings *out)
 {
 	const char *id;
-	const char *value = facts_property(f, "no-quorum-policy", &id);
+	const char *value = cluster_property(cfg, "no-quorum-policy", &id);
 	struct finding *x;
 
 	if (value == NULL || strcasecmp(value, "ignore") != 0)

@@ -3,26 +3,26 @@
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/text.h"
 
-static void judge_nameless(const struct facts *f, struct findings *out)
+static void check_nameless(const struct cluster_config *cfg, struct findings *out)
 {
 	struct finding *x;
 
-	if (f->nameless_count == 0)
+	if (cfg->nameless_count == 0)
 		return;
 	x = finding_new(out, SEVERITY_WARNING, NULL);
-	for (size_t i = 0; i < f->node_count; i++)
-		if (f->node[i].in_corosync && f->node[i].corosync_name == NULL)
-			finding_add_id(x, f->node[i].xml_id);
+	for (size_t i = 0; i < cfg->node_count; i++)
+		if (cfg->node[i].in_corosync && cfg->node[i].corosync_name == NULL)
+			finding_add_id(x, cfg->node[i].xml_id);
 	finding_set_reason(x,
 			   "corosync.conf's nodelist has %u node%s without a name: evictions and "
 			   "fence_qarb, which know nodes by name, cannot identify such a node",
-			   f->nameless_count, f->nameless_count == 1 ? "" : "s");
+			   cfg->nameless_count, cfg->nameless_count == 1 ? "" : "s");
 	finding_set_remedy(x, "add \"name:\", the name that Pacemaker has (crm_node --name on the "
 			      "node), to each node, and corosync-cfgtool -R");
 }
 
 /* in: n, of the CIB: one that has never joined is not there yet, and nothing contradicts. */
-static void judge_node(const struct fact_node *n, struct findings *out)
+static void check_node(const struct cluster_node *n, struct findings *out)
 {
 	const char *word = text_word(n->name);
 	struct finding *x;
@@ -36,7 +36,7 @@ static void judge_node(const struct fact_node *n, struct findings *out)
 				   "add it to the nodelist, or crm_node --remove %s if it has gone "
 				   "for good",
 				   word);
-	} else if (n->corosync_name != NULL && !facts_name_is(n->name, n->corosync_name)) {
+	} else if (n->corosync_name != NULL && !cluster_same_name(n->name, n->corosync_name)) {
 		x = finding_new(out, SEVERITY_ERROR, n->xml_id);
 		finding_set_reason(x, "node %u is %s in the CIB and %s in corosync.conf", n->id,
 				   n->name, n->corosync_name);
@@ -57,14 +57,14 @@ static void judge_node(const struct fact_node *n, struct findings *out)
 	}
 }
 
-void node_names_judge(struct facts *f, struct findings *out)
+void node_names_check(struct cluster_config *cfg, struct findings *out)
 {
 	bool listed = false;
 
-	for (size_t i = 0; i < f->node_count; i++)
-		listed = listed || f->node[i].in_corosync;
-	for (size_t i = 0; i < f->node_count && listed; i++)
-		if (f->node[i].in_cib)
-			judge_node(&f->node[i], out);
-	judge_nameless(f, out);
+	for (size_t i = 0; i < cfg->node_count; i++)
+		listed = listed || cfg->node[i].in_corosync;
+	for (size_t i = 0; i < cfg->node_count && listed; i++)
+		if (cfg->node[i].in_cib)
+			check_node(&cfg->node[i], out);
+	check_nameless(cfg, out);
 }

@@ -4,33 +4,33 @@
 #include "crm-snippets/rules/rules.h"
 
 /* Which of its two names counts depends on Pacemaker's version: take the shorter timeout. */
-static const char *timeout_name(const struct facts *f)
+static const char *timeout_name(const struct cluster_config *cfg)
 {
 	static const char name[] = "fencing-watchdog-timeout", old[] = "stonith-watchdog-timeout";
-	const char *text = facts_property(f, name, NULL);
-	long long ms = cibvalue_ms(text), old_ms = cibvalue_ms(facts_property(f, old, NULL));
+	const char *text = cluster_property(cfg, name, NULL);
+	long long ms = cibvalue_ms(text), old_ms = cibvalue_ms(cluster_property(cfg, old, NULL));
 
 	return text == NULL || (old_ms > 0 && (ms <= 0 || old_ms < ms)) ? old : name;
 }
 
-void sbd_timeout_judge(struct facts *f, struct findings *out)
+void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 {
-	const char *timeout_id, *have_id, *name = timeout_name(f);
-	const char *text = facts_property(f, name, &timeout_id);
-	bool armed = cibvalue_truth(facts_property(f, "have-watchdog", &have_id)) == 1;
+	const char *timeout_id, *have_id, *name = timeout_name(cfg);
+	const char *text = cluster_property(cfg, name, &timeout_id);
+	bool armed = cibvalue_truth(cluster_property(cfg, "have-watchdog", &have_id)) == 1;
 	long long fencing_ms = text ? cibvalue_ms(text) : 0;
-	uint32_t watchdog_ms = f->sbd_watchdog_ms;
+	uint32_t watchdog_ms = cfg->sbd_watchdog_ms;
 	struct finding *x;
 
-	if (f->model == NULL || (!armed && fencing_ms == 0))
+	if (cfg->model == NULL || (!armed && fencing_ms == 0))
 		return;
 	/* sbd then goes by the header of its disk, which only `sbd dump` shows. */
-	if (f->sbd_disk)
+	if (cfg->sbd_disk)
 		return;
 	/* Pacemaker's own rule: this property is twice the watchdog's timeout. */
 	if (watchdog_ms == 0 && fencing_ms > 0)
 		watchdog_ms = (uint32_t)(fencing_ms / 2);
-	if (watchdog_ms == 0 || watchdog_ms > f->sync_timeout_ms)
+	if (watchdog_ms == 0 || watchdog_ms > cfg->sync_timeout_ms)
 		return;
 	/* The CIB shows neither name: the administrator's Pacemaker may be of either kind. */
 	if (text == NULL)
@@ -41,8 +41,8 @@ void sbd_timeout_judge(struct facts *f, struct findings *out)
 		x,
 		"sbd's watchdog (%u ms%s%s) is not longer than the quorum device's sync_timeout "
 		"(%u ms): a node that still waits for its decision is reset",
-		watchdog_ms, f->sbd_watchdog_ms ? "" : ", half of ", f->sbd_watchdog_ms ? "" : name,
-		f->sync_timeout_ms);
+		watchdog_ms, cfg->sbd_watchdog_ms ? "" : ", half of ",
+		cfg->sbd_watchdog_ms ? "" : name, cfg->sync_timeout_ms);
 	finding_set_remedy(x,
 			   "set SBD_WATCHDOG_TIMEOUT above sync_timeout and %s to twice that, or "
 			   "lower quorum.device.sync_timeout (qarbctl timing suggests one)",

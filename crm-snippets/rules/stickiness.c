@@ -13,7 +13,7 @@
 /* Services that move when a node returns, and what keeps them in their place. */
 struct failback_case {
 	const struct trial_step *step;
-	struct fact_list moved;
+	struct dom_list moved;
 	const char *stickiness; /* NULL: none does */
 	bool everywhere;	/* it must be the default of all resources */
 };
@@ -21,102 +21,101 @@ struct failback_case {
 /* Take the step once more after a change: the moved services, or all that say nothing else,
  * are as sticky.  in: value, NULL: instead, no service makes room for another one; rounds, as of
  * trial_step().  returns: what happens, to be given to trial_step_free(). */
-static struct trial_step try_change(const struct facts *f, const struct failback_case *c,
+static struct trial_step try_change(const struct cluster_config *cfg, const struct failback_case *c,
 				    const char *value, int rounds)
 {
 	struct trial_step now = { .event = c->step->event,
 				  .node = c->step->node,
 				  .promoted = c->step->promoted };
-	xmlDoc *cib = scratch_read(f->trial->step[c->step->after].cib);
-	xmlNode *root = facts_first(xmlDocGetRootElement(cib), "configuration"), *next;
+	xmlDoc *cib = scratch_read(cfg->trial->step[c->step->after].cib);
+	xmlNode *root = dom_find(xmlDocGetRootElement(cib), "configuration"), *next;
 
 	for (xmlNode *x = root; x != NULL; x = next) {
-		next = facts_next(root, x);
-		if (value == NULL && facts_is_named(x, "rsc_colocation") &&
-		    cibvalue_score(facts_attribute(x, "score")) < 0) {
-			next = facts_after(root, x);
-			facts_remove(x);
-		} else if (value != NULL && !c->everywhere && facts_is_named(x, "primitive") &&
-			   facts_list_has(&c->moved,
-					  facts_outermost(facts_resource(f, facts_xml_id(x))))) {
+		next = dom_next(root, x);
+		if (value == NULL && dom_is(x, "rsc_colocation") &&
+		    cibvalue_score(dom_attribute(x, "score")) < 0) {
+			next = dom_skip(root, x);
+			dom_remove(x);
+		} else if (value != NULL && !c->everywhere && dom_is(x, "primitive") &&
+			   dom_list_has(&c->moved,
+					cluster_outermost(cluster_resource(cfg, dom_id(x))))) {
 			simulate_set_meta(x, "resource-stickiness", value);
 		}
 	}
 	if (value != NULL && c->everywhere) {
-		xmlNode *defaults = facts_first(root, "rsc_defaults");
+		xmlNode *defaults = dom_find(root, "rsc_defaults");
 
-		simulate_set_meta(defaults != NULL ? defaults
-						   : facts_add(root, "rsc_defaults", NULL),
+		simulate_set_meta(defaults != NULL ? defaults : dom_add(root, "rsc_defaults", NULL),
 				  "resource-stickiness", value);
 	}
-	(void)trial_step(f, cib, rounds, &now);
+	(void)trial_step(cfg, cib, rounds, &now);
 	return now;
 }
 
 /* Does everything that moved stay with this stickiness, and is nothing else interrupted for it?
  * Most values that are too low show that in the plan. */
-static bool helps(const struct facts *f, const struct failback_case *c, const char *value)
+static bool prevents_move(const struct cluster_config *cfg, const struct failback_case *c,
+			  const char *value)
 {
-	const int rounds[] = { 0, f->trial->rounds };
+	const int rounds[] = { 0, cfg->trial->rounds };
 	bool good = true;
 
 	for (size_t k = 0; k < 2 && good && rounds[k] != 1; k++) {
-		struct trial_step now = try_change(f, c, value, rounds[k]);
+		struct trial_step now = try_change(cfg, c, value, rounds[k]);
 
 		for (size_t i = 0; i < now.interrupted.count; i++)
-			good = good &&
-			       trial_interrupts(c->step, facts_xml_id(now.interrupted.node[i])) &&
-			       !facts_list_has(&c->moved, now.interrupted.node[i]);
+			good = good && trial_interrupts(c->step, dom_id(now.interrupted.node[i])) &&
+			       !dom_list_has(&c->moved, now.interrupted.node[i]);
 		trial_step_free(&now);
 	}
 	return good;
 }
 
 /* A service that only makes room for another one is where it should be. */
-static void leave_out_room(const struct facts *f, struct failback_case *c)
+static void drop_yielding_services(const struct cluster_config *cfg, struct failback_case *c)
 {
 	struct trial_step now;
 	size_t n = 0;
-	xmlNode *x = f->configuration;
+	xmlNode *x = cfg->configuration;
 
-	while (x != NULL && !(facts_is_named(x, "rsc_colocation") &&
-			      cibvalue_score(facts_attribute(x, "score")) < 0))
-		x = facts_next(f->configuration, x);
+	while (x != NULL &&
+	       !(dom_is(x, "rsc_colocation") && cibvalue_score(dom_attribute(x, "score")) < 0))
+		x = dom_next(cfg->configuration, x);
 	if (x == NULL)
 		return;
-	now = try_change(f, c, NULL, f->trial->rounds);
+	now = try_change(cfg, c, NULL, cfg->trial->rounds);
 	for (size_t i = 0; i < c->moved.count; i++)
-		if (facts_list_has(&now.interrupted, c->moved.node[i]))
+		if (dom_list_has(&now.interrupted, c->moved.node[i]))
 			c->moved.node[n++] = c->moved.node[i];
 	c->moved.count = n;
 	trial_step_free(&now);
 }
 
-static void find_remedy(const struct facts *f, struct failback_case *c)
+static void find_remedy(const struct cluster_config *cfg, struct failback_case *c)
 {
 	static const char *const values[] = { "100", "1000", "10000", "INFINITY" };
 
 	/* What the highest one does not help, none does. */
-	c->everywhere = !helps(f, c, "INFINITY");
-	if (c->everywhere && !helps(f, c, "INFINITY"))
+	c->everywhere = !prevents_move(cfg, c, "INFINITY");
+	if (c->everywhere && !prevents_move(cfg, c, "INFINITY"))
 		return;
 	for (size_t i = 0; i < ARRAY_SIZE(values) && c->stickiness == NULL; i++)
-		if (helps(f, c, values[i]))
+		if (prevents_move(cfg, c, values[i]))
 			c->stickiness = values[i];
 }
 
 /* "a, b and c": the services that moved.  in: back, those to the node that returns; others, the
  * rest, and all of them where they may move on. */
-static const char *names_of(const struct facts *f, const struct failback_case *c, bool back,
-			    bool others)
+static const char *names_of(const struct cluster_config *cfg, const struct failback_case *c,
+			    bool back, bool others)
 {
 	const char *names = "", *last = NULL;
 
 	for (size_t i = 0; i < c->moved.count; i++) {
-		const char *id = facts_xml_id(c->moved.node[i]);
+		const char *id = dom_id(c->moved.node[i]);
 
-		if (!(!f->trial->restless && trial_runs(c->step, id, c->step->node) ? back
-										    : others))
+		if (!(!cfg->trial->unstable && trial_runs(c->step, id, c->step->node) ? back
+										      : others))
 			continue;
 		if (last != NULL)
 			names = text_make("%s%s%s", names, names[0] != 0 ? ", " : "", last);
@@ -128,43 +127,44 @@ static const char *names_of(const struct facts *f, const struct failback_case *c
 }
 
 /* in: c, with a stickiness. */
-static const char *remedy_text(const struct facts *f, const struct failback_case *c)
+static const char *remedy_text(const struct cluster_config *cfg, const struct failback_case *c)
 {
 	if (c->everywhere)
 		return text_make("set resource-stickiness to %s for all resources (rsc_defaults)",
 				 c->stickiness);
-	return text_make("set resource-stickiness of %s to %s", names_of(f, c, true, true),
+	return text_make("set resource-stickiness of %s to %s", names_of(cfg, c, true, true),
 			 c->stickiness);
 }
 
-const char *stickiness_of_others(struct facts *f, const xmlNode *service)
+const char *stickiness_of_others(struct cluster_config *cfg, const xmlNode *service)
 {
-	const struct trial *t = trial_of(f);
+	const struct trial *t = trial_of(cfg);
 
 	for (size_t i = 1; t != NULL && i < t->count; i++) {
 		struct failback_case c = { .step = &t->step[i], .moved = t->step[i].interrupted };
 
-		if (c.step->event != TRIAL_RETURNS || !facts_list_has(&c.moved, service))
+		if (c.step->event != TRIAL_RETURNS || !dom_list_has(&c.moved, service))
 			continue;
-		find_remedy(f, &c);
+		find_remedy(cfg, &c);
 		if (c.stickiness != NULL && (c.everywhere || c.moved.count > 1))
-			return remedy_text(f, &c);
+			return remedy_text(cfg, &c);
 	}
 	return NULL;
 }
 
-static void report(struct facts *f, const struct failback_case *c, struct findings *out)
+static void report_failback(struct cluster_config *cfg, const struct failback_case *c,
+			    struct findings *out)
 {
 	struct finding *x = finding_new(
 		out, c->stickiness != NULL ? SEVERITY_WARNING : SEVERITY_INFO, NULL);
-	const char *back = names_of(f, c, true, false), *others = names_of(f, c, false, true);
+	const char *back = names_of(cfg, c, true, false), *others = names_of(cfg, c, false, true);
 	const char *reason = "";
 
 	for (size_t i = 0; i < c->moved.count; i++) {
 		const char *id;
 
-		scores_add_ids(f, c->moved.node[i], false, x);
-		if (facts_meta(f, c->moved.node[i], "resource-stickiness", &id) != NULL)
+		scores_add_ids(cfg, c->moved.node[i], false, x);
+		if (cluster_meta(cfg, c->moved.node[i], "resource-stickiness", &id) != NULL)
 			finding_add_id(x, id);
 	}
 	if (back[0] != 0)
@@ -179,58 +179,59 @@ static void report(struct facts *f, const struct failback_case *c, struct findin
 		finding_set_remedy(x, "nothing, if it makes room for another service; no "
 				      "resource-stickiness keeps it without moving others");
 	else
-		finding_set_remedy(x, "%s", remedy_text(f, c));
+		finding_set_remedy(x, "%s", remedy_text(cfg, c));
 }
 
 /* Does another rule report it, or is it as somebody wanted it? */
-static bool is_explained(struct facts *f, xmlNode *service, const char *node, bool shared)
+static bool is_explained(struct cluster_config *cfg, xmlNode *service, const char *node,
+			 bool shared)
 {
-	struct score_list list = scores_of(f, service, facts_is_promotable(f, service));
-	const char *wanted = infinity_wanted_node(f, service);
+	struct score_list list = scores_of(cfg, service, cluster_is_promotable(cfg, service));
+	const char *wanted = infinity_wanted_node(cfg, service);
 	int here = scores_on(&list, node);
 
-	for (size_t i = 0; i < f->location.count; i++)
-		if (move_leftover_is(f->location.node[i]) &&
-		    facts_outermost(facts_resource(f, facts_attribute(f->location.node[i],
-								      "rsc"))) == service)
+	for (size_t i = 0; i < cfg->location.count; i++)
+		if (move_leftover_is(cfg->location.node[i]) &&
+		    cluster_outermost(cluster_resource(cfg, dom_attribute(cfg->location.node[i],
+									  "rsc"))) == service)
 			return true;
 	for (size_t i = 0; i < list.count && shared; i++)
 		if (list.score[i].value < here)
 			return true;
-	return wanted != NULL && facts_name_is(wanted, node);
+	return wanted != NULL && cluster_same_name(wanted, node);
 }
 
-void stickiness_failback_judge(struct facts *f, struct findings *out)
+void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 {
-	const struct trial *t = trial_of(f);
-	struct fact_list seen = { NULL, 0 };
-	bool shared = tie_breaker_is_shared(f);
+	const struct trial *t = trial_of(cfg);
+	struct dom_list seen = { NULL, 0 };
+	bool shared = tie_breaker_is_shared(cfg);
 	struct finding *x;
 
 	for (size_t i = 1; t != NULL && i < t->count; i++) {
 		const struct trial_step *s = &t->step[i];
 		struct failback_case c = { .step = s };
 
-		trial_show("looking for a remedy", i, t->count);
+		trial_progress("looking for a remedy", i, t->count);
 		for (size_t k = 0; s->event == TRIAL_RETURNS && k < s->interrupted.count; k++) {
 			xmlNode *service = s->interrupted.node[k];
 
-			if (facts_list_has(&seen, service) ||
-			    is_explained(f, service, s->node, shared))
+			if (dom_list_has(&seen, service) ||
+			    is_explained(cfg, service, s->node, shared))
 				continue;
-			facts_list_add(&seen, service);
-			facts_list_add(&c.moved, service);
+			dom_list_add(&seen, service);
+			dom_list_add(&c.moved, service);
 		}
 		if (c.moved.count != 0)
-			leave_out_room(f, &c);
+			drop_yielding_services(cfg, &c);
 		if (c.moved.count != 0) {
-			find_remedy(f, &c);
-			report(f, &c, out);
+			find_remedy(cfg, &c);
+			report_failback(cfg, &c, out);
 		}
 		free(c.moved.node);
 	}
 	free(seen.node);
-	trial_show("", 0, 0);
+	trial_progress("", 0, 0);
 	if (t != NULL)
 		return;
 	x = finding_new(out, SEVERITY_WARNING, NULL);
@@ -238,18 +239,18 @@ void stickiness_failback_judge(struct facts *f, struct findings *out)
 		x,
 		"%zu nodes with %zu resources are too many to simulate the loss of each node: "
 		"whether services move when one returns is not known",
-		f->node_count, f->primitive.count);
+		cfg->node_count, cfg->primitive.count);
 	finding_set_remedy(x, "check a part of the cluster; the limit is %s", trial_limit_text());
 }
 
 /* With this stickiness, is a service with the leader after a step, and is the leader interrupted
  * no more than before? */
-static bool follows(const struct facts *f, const struct trial_step *s, xmlNode *service,
-		    const char *leader, int value)
+static bool follows_leader(const struct cluster_config *cfg, const struct trial_step *s,
+			   xmlNode *service, const char *leader, int value)
 {
 	const struct failback_case c = { .step = s, .moved = { &service, 1 } };
-	struct trial_step now = try_change(f, &c, facts_score_text(value), f->trial->rounds);
-	bool good = trial_is_with(&now, facts_xml_id(service), leader) &&
+	struct trial_step now = try_change(cfg, &c, cluster_score_text(value), cfg->trial->rounds);
+	bool good = trial_is_with(&now, dom_id(service), leader) &&
 		    (trial_interrupts(s, leader) || !trial_interrupts(&now, leader));
 
 	trial_step_free(&now);
@@ -257,22 +258,23 @@ static bool follows(const struct facts *f, const struct trial_step *s, xmlNode *
 }
 
 /* Advise the highest power of ten with which it follows, also after each node's return. */
-static void advise(const struct facts *f, const struct trial_step *s, xmlNode *service,
-		   const char *leader, uint64_t until_ms, struct finding *x)
+static void advise_stickiness(const struct cluster_config *cfg, const struct trial_step *s,
+			      xmlNode *service, const char *leader, uint64_t until_ms,
+			      struct finding *x)
 {
-	const char *id = facts_xml_id(service);
+	const char *id = dom_id(service);
 	int value = SCORE_INFINITY / 10;
 
-	while (value != 0 && trial_work_ms() < until_ms && !follows(f, s, service, leader, value))
+	while (value != 0 && trial_cpu_ms() < until_ms &&
+	       !follows_leader(cfg, s, service, leader, value))
 		value /= 10;
 	finding_set_remedy(x, "set resource-stickiness of %s%s to %d",
-			   facts_is_named(service, "primitive") ? "" : "each primitive in ", id,
-			   value);
-	for (s = f->trial->step; s < f->trial->step + f->trial->count; s++)
-		if (trial_work_ms() >= until_ms)
+			   dom_is(service, "primitive") ? "" : "each primitive in ", id, value);
+	for (s = cfg->trial->step; s < cfg->trial->step + cfg->trial->count; s++)
+		if (trial_cpu_ms() >= until_ms)
 			finding_set_remedy(x, "none was simulated, because that takes too long");
 		else if (s->event == TRIAL_RETURNS && trial_is_with(s, id, leader) &&
-			 !follows(f, s, service, leader, value))
+			 !follows_leader(cfg, s, service, leader, value))
 			finding_set_remedy(x,
 					   "none was found: with stickiness %d, %s or %s moves "
 					   "when %s returns; look at their location scores",
@@ -280,48 +282,48 @@ static void advise(const struct facts *f, const struct trial_step *s, xmlNode *s
 }
 
 /* Stickiness is the cause if a service that stays behind in a takeover follows without any. */
-static void judge_takeover(const struct facts *f, const struct trial_step *s, uint64_t until_ms,
-			   struct fact_list *seen, struct findings *out)
+static void check_takeover(const struct cluster_config *cfg, const struct trial_step *s,
+			   uint64_t until_ms, struct dom_list *seen, struct findings *out)
 {
-	xmlNode *clone = facts_outermost(facts_resource(f, s->promoted));
-	struct colocations all = simulate_colocations(f, f->trial->step[0].cib, clone);
-	const char *leader = facts_xml_id(clone);
+	xmlNode *clone = cluster_outermost(cluster_resource(cfg, s->promoted));
+	struct colocations all = simulate_colocations(cfg, cfg->trial->step[0].cib, clone);
+	const char *leader = dom_id(clone);
 
-	for (size_t i = 0; i < all.count && trial_work_ms() < until_ms; i++) {
+	for (size_t i = 0; i < all.count && trial_cpu_ms() < until_ms; i++) {
 		const struct colocation *c = &all.colocation[i];
-		xmlNode *service = facts_outermost(c->with);
-		const char *id = facts_xml_id(service), *pair;
+		xmlNode *service = cluster_outermost(c->with);
+		const char *id = dom_id(service), *pair;
 		struct finding *x;
 
-		if (!c->promoted || c->score <= 0 || facts_list_has(seen, service) ||
+		if (!c->promoted || c->score <= 0 || dom_list_has(seen, service) ||
 		    !trial_runs(s, id, s->node) || trial_is_with(s, id, leader) ||
-		    !follows(f, s, service, leader, 0))
+		    !follows_leader(cfg, s, service, leader, 0))
 			continue;
-		facts_list_add(seen, service);
+		dom_list_add(seen, service);
 		x = finding_new(out, SEVERITY_WARNING, c->id);
-		if (facts_meta(f, facts_first(service, "primitive"), "resource-stickiness",
-			       &pair) != NULL)
+		if (cluster_meta(cfg, dom_find(service, "primitive"), "resource-stickiness",
+				 &pair) != NULL)
 			finding_add_id(x, pair);
 		finding_set_reason(x,
 				   "when another node takes over %s from %s, %s stays behind: its "
 				   "stickiness outweighs the colocation (%s)",
-				   s->promoted, s->node, id, facts_score_text(c->score));
-		advise(f, s, service, leader, until_ms, x);
+				   s->promoted, s->node, id, cluster_score_text(c->score));
+		advise_stickiness(cfg, s, service, leader, until_ms, x);
 	}
 	free(all.colocation);
 }
 
-void stickiness_separates_judge(struct facts *f, struct findings *out)
+void stickiness_separates_check(struct cluster_config *cfg, struct findings *out)
 {
-	const struct trial *t = trial_of(f);
-	uint64_t until_ms = trial_work_ms() + TRIAL_REMEDY_MS;
-	struct fact_list seen = { NULL, 0 };
+	const struct trial *t = trial_of(cfg);
+	uint64_t until_ms = trial_cpu_ms() + TRIAL_REMEDY_MS;
+	struct dom_list seen = { NULL, 0 };
 
-	for (size_t i = 0; t != NULL && i < t->count && trial_work_ms() < until_ms; i++)
+	for (size_t i = 0; t != NULL && i < t->count && trial_cpu_ms() < until_ms; i++)
 		if (t->step[i].event == TRIAL_TAKEN_OVER)
-			judge_takeover(f, &t->step[i], until_ms, &seen, out);
+			check_takeover(cfg, &t->step[i], until_ms, &seen, out);
 	free(seen.node);
-	if (t != NULL ? trial_work_ms() < until_ms : !facts_has_promotable(f))
+	if (t != NULL ? trial_cpu_ms() < until_ms : !cluster_has_promotable(cfg))
 		return;
 	finding_add(out, SEVERITY_INFO, "not every takeover was simulated: that takes too long");
 	finding_set_remedy(&out->finding[out->count - 1], "check a part of the cluster");

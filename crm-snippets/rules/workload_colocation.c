@@ -8,27 +8,28 @@
 #include "crm-snippets/trial.h"
 #include "crm-snippets/workload.h"
 
-static struct finding *report(const struct bond *b, enum severity severity, struct findings *out)
+static struct finding *report_bond(const struct bond *b, enum severity severity,
+				   struct findings *out)
 {
-	struct finding *x = finding_new(out, severity, facts_xml_id(b->agent));
+	struct finding *x = finding_new(out, severity, dom_id(b->agent));
 
-	finding_add_id(x, facts_xml_id(b->service));
+	finding_add_id(x, dom_id(b->service));
 	return x;
 }
 
 /* Does a service run if the cluster starts with its agent switched off? */
-static bool runs_without(const struct facts *f, const char *service, const char *agent)
+static bool runs_without(const struct cluster_config *cfg, const char *service, const char *agent)
 {
 	struct trial_step step = { .event = TRIAL_START };
-	xmlDoc *cib = simulate_copy(f, true);
-	xmlNode *root = xmlDocGetRootElement(cib), *x = facts_first(root, "primitive");
+	xmlDoc *cib = simulate_copy(cfg, true);
+	xmlNode *root = xmlDocGetRootElement(cib), *x = dom_find(root, "primitive");
 	bool runs;
 
-	while (x != NULL && (!facts_is_named(x, "primitive") || !facts_says(x, "id", agent)))
-		x = facts_next(root, x);
+	while (x != NULL && (!dom_is(x, "primitive") || !dom_has(x, "id", agent)))
+		x = dom_next(root, x);
 	if (x != NULL)
 		simulate_set_meta(x, "target-role", "Stopped");
-	(void)trial_step(f, cib, TRIAL_ROUNDS, &step);
+	(void)trial_step(cfg, cib, TRIAL_ROUNDS, &step);
 	runs = trial_runs(&step, service, NULL);
 	trial_step_free(&step);
 	return runs;
@@ -36,18 +37,18 @@ static bool runs_without(const struct facts *f, const char *service, const char 
 
 /* A service is to do without its agent, whose failure would be the service's else.
  * returns: has the service been seen to need it? */
-static bool judge_dependent(struct facts *f, const struct bond *b, struct findings *out)
+static bool check_dependent(struct cluster_config *cfg, const struct bond *b, struct findings *out)
 {
-	const struct trial *t = trial_of(f);
-	const char *id = facts_xml_id(b->agent), *name = facts_xml_id(b->service);
-	const char *top = facts_xml_id(facts_outermost(b->service));
+	const struct trial *t = trial_of(cfg);
+	const char *id = dom_id(b->agent), *name = dom_id(b->service);
+	const char *top = dom_id(cluster_outermost(b->service));
 	struct finding *x;
 
 	/* In maintenance mode, for example, the service does not start with its agent either. */
-	if (t == NULL || !trial_runs(&t->step[0], top, NULL) || runs_without(f, top, id) ||
-	    !runs_without(f, top, ""))
+	if (t == NULL || !trial_runs(&t->step[0], top, NULL) || runs_without(cfg, top, id) ||
+	    !runs_without(cfg, top, ""))
 		return false;
-	x = report(b, SEVERITY_WARNING, out);
+	x = report_bond(b, SEVERITY_WARNING, out);
 	finding_set_reason(
 		x,
 		"%s needs the workload agent %s: where the agent does not run, the service "
@@ -60,34 +61,36 @@ static bool judge_dependent(struct facts *f, const struct bond *b, struct findin
 }
 
 /* By Pacemaker's own default what is colocated by INFINITY moves together when one of it fails. */
-static void judge_critical(const struct facts *f, const struct bond *b, struct findings *out)
+static void check_critical(const struct cluster_config *cfg, const struct bond *b,
+			   struct findings *out)
 {
-	const char *critical = facts_meta(f, b->agent, "critical", NULL);
-	const char *missing = facts_nvpair(f, b->agent, "instance_attributes", "on_missing", NULL);
+	const char *critical = cluster_meta(cfg, b->agent, "critical", NULL);
+	const char *missing = cluster_nvpair(cfg, b->agent, "instance_attributes", "on_missing",
+					     NULL);
 	struct finding *x;
 
 	/* on_missing: somebody wants the service to follow the agent. */
 	if ((critical != NULL && cibvalue_truth(critical) != 1) ||
 	    (missing != NULL && strcasecmp(missing, "error") == 0))
 		return;
-	x = report(b, SEVERITY_WARNING, out);
+	x = report_bond(b, SEVERITY_WARNING, out);
 	finding_set_reason(x,
 			   "the workload agent %s is critical: where it fails, Pacemaker moves or "
 			   "stops %s as well",
-			   facts_xml_id(b->agent), facts_xml_id(b->service));
+			   dom_id(b->agent), dom_id(b->service));
 	finding_set_remedy(x,
 			   "give it \"meta critical=false\"; or on_missing=error, if the service "
 			   "is not to run where its weight cannot be reported");
 }
 
-static void judge_bond(const struct bond *b, struct findings *out)
+static void check_bond(const struct bond *b, struct findings *out)
 {
-	const char *id = facts_xml_id(b->agent), *name = facts_xml_id(b->service);
+	const char *id = dom_id(b->agent), *name = dom_id(b->service);
 	struct finding *x;
 
 	if (b->kind == BOND_FIRM)
 		return;
-	x = report(b, b->kind == BOND_NONE ? SEVERITY_ERROR : SEVERITY_WARNING, out);
+	x = report_bond(b, b->kind == BOND_NONE ? SEVERITY_ERROR : SEVERITY_WARNING, out);
 	if (b->kind == BOND_NONE) {
 		finding_set_reason(x,
 				   "the workload agent %s is bound to no service: ties follow the "
@@ -113,10 +116,11 @@ static void judge_bond(const struct bond *b, struct findings *out)
 }
 
 /* Does it run, and keep reporting the weight? */
-static void judge_agent(const struct facts *f, const struct bond *b, struct findings *out)
+static void check_agent(const struct cluster_config *cfg, const struct bond *b,
+			struct findings *out)
 {
-	const char *id = facts_xml_id(b->agent);
-	const char *role = facts_nvpair(f, b->agent, "meta_attributes", "target-role", NULL);
+	const char *id = dom_id(b->agent);
+	const char *role = cluster_nvpair(cfg, b->agent, "meta_attributes", "target-role", NULL);
 	struct finding *x;
 
 	if (!b->monitored) {
@@ -138,16 +142,16 @@ static void judge_agent(const struct facts *f, const struct bond *b, struct find
 	}
 }
 
-void workload_colocation_judge(struct facts *f, struct findings *out)
+void workload_colocation_check(struct cluster_config *cfg, struct findings *out)
 {
-	const struct bonds *all = workload_bonds(f);
+	const struct bonds *all = workload_bonds(cfg);
 
 	for (size_t i = 0; i < all->count; i++) {
 		const struct bond *b = &all->bond[i];
 
-		judge_bond(b, out);
-		if (b->kind != BOND_NONE && !judge_dependent(f, b, out) && b->kind == BOND_FIRM)
-			judge_critical(f, b, out);
-		judge_agent(f, b, out);
+		check_bond(b, out);
+		if (b->kind != BOND_NONE && !check_dependent(cfg, b, out) && b->kind == BOND_FIRM)
+			check_critical(cfg, b, out);
+		check_agent(cfg, b, out);
 	}
 }

@@ -20,7 +20,7 @@
 /* Exit codes of fence agents. */
 enum { AGENT_SUCCEEDED = 0, AGENT_FAILED = 1, AGENT_IS_OFF = 2 };
 
-enum { AGENT_LOOK_MS = 200, AGENT_ERROR_SIZE = 256 };
+enum { AGENT_POLL_MS = 200, AGENT_ERROR_SIZE = 256 };
 
 static struct ipc_status agent_status; /* large */
 
@@ -48,7 +48,7 @@ static uint64_t agent_now_ms(void)
 
 static void agent_pause(void)
 {
-	const struct timespec t = { .tv_nsec = AGENT_LOOK_MS * 1000000L };
+	const struct timespec t = { .tv_nsec = AGENT_POLL_MS * 1000000L };
 
 	(void)nanosleep(&t, NULL);
 }
@@ -92,8 +92,8 @@ static bool agent_target(const struct agent_options *o, uint32_t *node_id)
 /* ---- off and reboot ---- */
 
 /* Could a success ever be proven for this node? */
-static bool agent_may_begin(const struct agent_options *o, enum verdict v,
-			    const struct verdict_facts *f)
+static bool agent_can_fence(const struct agent_options *o, enum verdict v,
+			    const struct verdict_evidence *f)
 {
 	if (v == VERDICT_NO_SLOT || v == VERDICT_NEVER || v == VERDICT_LEFT) {
 		agent_say("%s: refused: %s", o->plug, verdict_text(v));
@@ -116,7 +116,7 @@ static bool agent_may_begin(const struct agent_options *o, enum verdict v,
 	return true;
 }
 
-struct agent_hunt {
+struct agent_fencing {
 	const struct agent_options *options;
 	uint32_t node_id;
 	struct verdict_memory memory;
@@ -127,9 +127,9 @@ struct agent_hunt {
 };
 
 /* Order the present incarnation to end, each one once. A restarted daemon needs a new order. */
-static void agent_poison(struct agent_hunt *h)
+static void agent_poison(struct agent_fencing *h)
 {
-	uint64_t incarnation = verdict_poison(&h->memory, agent_status.arb.now_ms);
+	uint64_t incarnation = verdict_poison_target(&h->memory, agent_status.arb.now_ms);
 
 	if (incarnation == h->poisoned || incarnation == 0)
 		return;
@@ -141,7 +141,7 @@ static void agent_poison(struct agent_hunt *h)
 }
 
 /* returns: whether the fencing is over, with the exit code. */
-static bool agent_judge(struct agent_hunt *h, enum verdict v, int *code)
+static bool agent_is_finished(struct agent_fencing *h, enum verdict v, int *code)
 {
 	const struct agent_options *o = h->options;
 
@@ -156,17 +156,17 @@ static bool agent_judge(struct agent_hunt *h, enum verdict v, int *code)
 			  o->plug, o->unsafe_silence_s);
 		return true;
 	}
-	if (v == VERDICT_REBORN && o->action == AGENT_OFF) {
+	if (v == VERDICT_REBOOTED && o->action == AGENT_OFF) {
 		agent_say("%s: it ended and is back: use reboot", o->plug);
 		*code = AGENT_FAILED;
 	}
-	return v == VERDICT_REBORN;
+	return v == VERDICT_REBOOTED;
 }
 
 static int agent_fence(const struct agent_options *o)
 {
-	struct agent_hunt h = { .options = o, .last = VERDICT_RUNNING };
-	struct verdict_facts f;
+	struct agent_fencing h = { .options = o, .last = VERDICT_RUNNING };
+	struct verdict_evidence f;
 	uint64_t unsafe_ms = (uint64_t)o->unsafe_silence_s * 1000;
 	enum verdict v;
 	int code;
@@ -178,10 +178,10 @@ static int agent_fence(const struct agent_options *o)
 		agent_say("%s: refused: a node does not fence itself", o->plug);
 		return AGENT_FAILED;
 	}
-	v = verdict_judge(&agent_status.arb, h.node_id, &h.memory, unsafe_ms, &f);
-	if (!agent_may_begin(o, v, &f))
+	v = verdict_evaluate(&agent_status.arb, h.node_id, &h.memory, unsafe_ms, &f);
+	if (!agent_can_fence(o, v, &f))
 		return AGENT_FAILED;
-	while (!agent_judge(&h, v, &code)) {
+	while (!agent_is_finished(&h, v, &code)) {
 		/* Repeat an order that failed. A failed status is no reason to stop. */
 		h.trouble[0] = 0;
 		agent_poison(&h);
@@ -194,17 +194,17 @@ static int agent_fence(const struct agent_options *o)
 		agent_pause();
 		if (daemon_status(&agent_status, h.trouble, sizeof(h.trouble)) != RC_OK)
 			continue;
-		v = verdict_judge(&agent_status.arb, h.node_id, &h.memory, unsafe_ms, &f);
+		v = verdict_evaluate(&agent_status.arb, h.node_id, &h.memory, unsafe_ms, &f);
 	}
 	return code;
 }
 
 /* ---- the others ---- */
 
-static int agent_show(const struct agent_options *o)
+static int agent_power_status(const struct agent_options *o)
 {
 	struct verdict_memory memory = { 0 };
-	struct verdict_facts f;
+	struct verdict_evidence f;
 	uint32_t node_id;
 	enum verdict v;
 
@@ -213,8 +213,8 @@ static int agent_show(const struct agent_options *o)
 	if (node_id == agent_status.arb.node_id)
 		v = VERDICT_RUNNING;
 	else
-		v = verdict_judge(&agent_status.arb, node_id, &memory,
-				  (uint64_t)o->unsafe_silence_s * 1000, &f);
+		v = verdict_evaluate(&agent_status.arb, node_id, &memory,
+				     (uint64_t)o->unsafe_silence_s * 1000, &f);
 	if (o->action == AGENT_ON && v != VERDICT_RUNNING) {
 		agent_say("%s: a node cannot be switched on through quorum disks (%s)", o->plug,
 			  verdict_text(v));
@@ -277,7 +277,7 @@ static int agent_run(const struct agent_options *o)
 		return agent_fence(o);
 	case AGENT_ON:
 	case AGENT_STATUS:
-		return agent_show(o);
+		return agent_power_status(o);
 	case AGENT_MONITOR:
 		return agent_monitor();
 	case AGENT_LIST:

@@ -5,10 +5,10 @@
 
 /* A daemon that runs with corosync shows it within one or two heartbeats. After this time it
  * counts as one without corosync, and may be ordered to end. */
-enum { VERDICT_UNMET_MS = 10000 };
+enum { VERDICT_UNCONNECTED_MS = 10000 };
 
 /* Clocks of two nodes differ by at most 1 % each way (doc/protocol.md section 1). */
-static uint64_t verdict_by_own_clock(uint64_t ms)
+static uint64_t verdict_add_drift(uint64_t ms)
 {
 	return ms + (ms * 21 + 999) / 1000;
 }
@@ -63,14 +63,14 @@ static const struct peer_status *verdict_slot(const struct arb_status *s, uint32
 
 /* Is the slot of the life that is to end? A daemon can survive its corosync, and meets one only
  * after its start. */
-static bool verdict_same(const struct verdict_memory *m, const struct peer_status *p)
+static bool verdict_is_target(const struct verdict_memory *m, const struct peer_status *p)
 {
-	bool other_host = m->life.host_life != 0 && p->host_life != 0 &&
-			  p->host_life != m->life.host_life;
+	bool other_host = m->instance.host_life != 0 && p->host_life != 0 &&
+			  p->host_life != m->instance.host_life;
 
-	if (p->incarnation == m->life.incarnation)
-		return !(m->unmet && other_host);
-	return m->life.host_life != 0 && p->host_life == m->life.host_life;
+	if (p->incarnation == m->instance.incarnation)
+		return !(m->unconnected && other_host);
+	return m->instance.host_life != 0 && p->host_life == m->instance.host_life;
 }
 
 /* Is it a later life? A restart of qarbd alone is none. If the new qarbd has not met its corosync
@@ -78,39 +78,41 @@ static bool verdict_same(const struct verdict_memory *m, const struct peer_statu
 static bool verdict_is_later(const struct verdict_memory *m, uint32_t disk,
 			     const struct peer_status *p)
 {
-	return m->at_work && (m->showed >> disk & 1) != 0 && m->life.host_life != 0 &&
-	       p->host_life != 0 && !verdict_same(m, p) &&
+	return m->at_work && (m->seen_on >> disk & 1) != 0 && m->instance.host_life != 0 &&
+	       p->host_life != 0 && !verdict_is_target(m, p) &&
 	       (p->state == SLOT_STARTING || p->state == SLOT_RUNNING);
 }
 
 /* Does this slot change, and may it be of the life that is to end? */
-static bool verdict_works(const struct verdict_memory *m, const struct peer_status *p)
+static bool verdict_is_active(const struct verdict_memory *m, const struct peer_status *p)
 {
-	return p->at_work &&
-	       (!m->at_work || verdict_same(m, p) || m->life.host_life == 0 || p->host_life == 0);
+	return p->at_work && (!m->at_work || verdict_is_target(m, p) ||
+			      m->instance.host_life == 0 || p->host_life == 0);
 }
 
-static void verdict_adopt(struct verdict_memory *m, const struct peer_status *p, uint64_t now_ms)
+static void verdict_set_target(struct verdict_memory *m, const struct peer_status *p,
+			       uint64_t now_ms)
 {
-	bool known = m->at_work && m->life.host_life != 0;
-	bool other = p->incarnation != m->life.incarnation;
+	bool known = m->at_work && m->instance.host_life != 0;
+	bool other = p->incarnation != m->instance.incarnation;
 
 	/* Each disk must show this itself, because a disk may still have the slot of an older
 	 * daemon or an older corosync. */
-	if (other || p->host_life != m->life.host_life)
-		m->showed = 0;
+	if (other || p->host_life != m->instance.host_life)
+		m->seen_on = 0;
 	if (other)
-		m->came_ms = known ? now_ms : 0;
+		m->appeared_ms = known ? now_ms : 0;
 	if (p->host_life != 0 || !known)
-		m->life.host_life = p->host_life;
-	m->unmet = p->host_life == 0 && (m->unmet || other);
-	m->life.incarnation = p->incarnation;
+		m->instance.host_life = p->host_life;
+	m->unconnected = p->host_life == 0 && (m->unconnected || other);
+	m->instance.incarnation = p->incarnation;
 	m->at_work = p->at_work;
 }
 
 /* Find the life that is to end: the one that was seen at work. If none was, it is the one whose
  * slot changed last. */
-static void verdict_remember(const struct arb_status *s, uint32_t node_id, struct verdict_memory *m)
+static void verdict_find_target(const struct arb_status *s, uint32_t node_id,
+				struct verdict_memory *m)
 {
 	const struct peer_status *last = NULL, *works = NULL;
 
@@ -121,40 +123,42 @@ static void verdict_remember(const struct arb_status *s, uint32_t node_id, struc
 			continue;
 		if (last == NULL || p->silent_ms < last->silent_ms)
 			last = p;
-		if (verdict_works(m, p) && (works == NULL || p->silent_ms < works->silent_ms))
+		if (verdict_is_active(m, p) && (works == NULL || p->silent_ms < works->silent_ms))
 			works = p;
 	}
 	if (works != NULL)
-		verdict_adopt(m, works, s->now_ms);
-	else if (m->life.incarnation == 0 && last != NULL)
-		verdict_adopt(m, last, s->now_ms);
+		verdict_set_target(m, works, s->now_ms);
+	else if (m->instance.incarnation == 0 && last != NULL)
+		verdict_set_target(m, last, s->now_ms);
 	for (uint32_t i = 0; i < s->arbiter_count; i++) {
 		const struct peer_status *p = verdict_slot(s, i, node_id);
 
-		if (p != NULL && verdict_same(m, p))
-			m->showed |= (uint64_t)1 << i;
+		if (p != NULL && verdict_is_target(m, p))
+			m->seen_on |= (uint64_t)1 << i;
 	}
 }
 
 static void verdict_add(struct verdict_sum *sum, const struct peer_status *p,
-			const struct verdict_memory *m, struct verdict_facts *facts)
+			const struct verdict_memory *m, struct verdict_evidence *evidence)
 {
 	sum->seen++;
 	sum->never += p->state == SLOT_NEVER;
 	sum->live += p->at_work;
 	/* The slot of an older daemon only shows how long it has been silent. A daemon that
 	 * restarted in the same life may have died before it was seen at work. */
-	if (p->state == SLOT_NEVER || (m->at_work && p->incarnation != m->life.incarnation &&
-				       !(p->state == SLOT_STARTING && verdict_same(m, p))))
+	if (p->state == SLOT_NEVER || (m->at_work && p->incarnation != m->instance.incarnation &&
+				       !(p->state == SLOT_STARTING && verdict_is_target(m, p))))
 		return;
 	sum->left += p->state == SLOT_LEAVING;
-	facts->watchdog_armed = (sum->counted == 0 || facts->watchdog_armed) && p->watchdog_armed;
-	if (p->watchdog_ms > facts->watchdog_ms)
-		facts->watchdog_ms = p->watchdog_ms;
+	evidence->watchdog_armed = (sum->counted == 0 || evidence->watchdog_armed) &&
+				   p->watchdog_armed;
+	if (p->watchdog_ms > evidence->watchdog_ms)
+		evidence->watchdog_ms = p->watchdog_ms;
 	sum->counted++;
 }
 
-static enum verdict verdict_of(const struct verdict_sum *sum, const struct verdict_facts *facts,
+static enum verdict verdict_of(const struct verdict_sum *sum,
+			       const struct verdict_evidence *evidence,
 			       const struct verdict_memory *m, bool member, uint64_t unsafe_ms)
 {
 	if (sum->seen == 0)
@@ -165,49 +169,52 @@ static enum verdict verdict_of(const struct verdict_sum *sum, const struct verdi
 		return VERDICT_LEFT;
 	/* A node that was seen at work, has left the ring and is silent is dead. That holds even
 	 * if its next life has joined and reaches no disk. */
-	if ((!member || (m->at_work && m->was_out)) && facts->watchdog_armed &&
-	    facts->watchdog_ms > 0 && facts->silent_ms >= verdict_by_own_clock(facts->watchdog_ms))
+	if ((!member || (m->at_work && m->was_out)) && evidence->watchdog_armed &&
+	    evidence->watchdog_ms > 0 &&
+	    evidence->silent_ms >= verdict_add_drift(evidence->watchdog_ms))
 		return VERDICT_DEAD;
-	if (!member && unsafe_ms > 0 && facts->silent_ms >= unsafe_ms)
+	if (!member && unsafe_ms > 0 && evidence->silent_ms >= unsafe_ms)
 		return VERDICT_UNSAFE;
 	return sum->live > 0 ? VERDICT_RUNNING : VERDICT_SILENT;
 }
 
-enum verdict verdict_judge(const struct arb_status *s, uint32_t node_id, struct verdict_memory *m,
-			   uint64_t unsafe_ms, struct verdict_facts *facts)
+enum verdict verdict_evaluate(const struct arb_status *s, uint32_t node_id,
+			      struct verdict_memory *m, uint64_t unsafe_ms,
+			      struct verdict_evidence *evidence)
 {
 	struct verdict_sum sum;
-	bool reborn = false, member = members_contain(&s->view.members, node_id);
+	bool rebooted = false, member = members_contain(&s->view.members, node_id);
 
 	memset(&sum, 0, sizeof(sum));
-	memset(facts, 0, sizeof(*facts));
+	memset(evidence, 0, sizeof(*evidence));
 	for (uint32_t i = 0; i < s->arbiter_count; i++) {
 		const struct peer_status *p = verdict_slot(s, i, node_id);
 
-		reborn = reborn || (p != NULL && verdict_is_later(m, i, p));
+		rebooted = rebooted || (p != NULL && verdict_is_later(m, i, p));
 	}
-	if (reborn)
-		return VERDICT_REBORN;
-	verdict_remember(s, node_id, m);
+	if (rebooted)
+		return VERDICT_REBOOTED;
+	verdict_find_target(s, node_id, m);
 	m->was_out = m->was_out || !member;
 	for (uint32_t i = 0; i < s->arbiter_count; i++) {
 		const struct peer_status *p = verdict_slot(s, i, node_id);
 
 		if (p != NULL) {
 			sum.proven_ms[sum.disks] = verdict_proven_ms(s, &s->disk[i], p);
-			verdict_add(&sum, p, m, facts);
+			verdict_add(&sum, p, m, evidence);
 		}
 		sum.disks++;
 	}
-	facts->silent_ms = verdict_majority_ms(sum.proven_ms, sum.disks);
-	return verdict_of(&sum, facts, m, member, unsafe_ms);
+	evidence->silent_ms = verdict_majority_ms(sum.proven_ms, sum.disks);
+	return verdict_of(&sum, evidence, m, member, unsafe_ms);
 }
 
-uint64_t verdict_poison(const struct verdict_memory *m, uint64_t now_ms)
+uint64_t verdict_poison_target(const struct verdict_memory *m, uint64_t now_ms)
 {
-	if (m->unmet && m->came_ms != 0 && now_ms - m->came_ms < VERDICT_UNMET_MS)
+	if (m->unconnected && m->appeared_ms != 0 &&
+	    now_ms - m->appeared_ms < VERDICT_UNCONNECTED_MS)
 		return 0;
-	return m->life.incarnation;
+	return m->instance.incarnation;
 }
 
 const char *verdict_text(enum verdict v)
@@ -227,7 +234,7 @@ const char *verdict_text(enum verdict v)
 		return "it is dead: its watchdog has fired";
 	case VERDICT_UNSAFE:
 		return "it has been silent for as long as unsafe_silence says";
-	case VERDICT_REBORN:
+	case VERDICT_REBOOTED:
 		return "it has begun a new life";
 	}
 	return "?";

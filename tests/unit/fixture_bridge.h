@@ -9,13 +9,13 @@ enum { START_MS = 1000000, LIFE = 77 };
 
 /* Large: one for all tests. Each test initialises it. */
 static struct bridge bridge;
-static struct facts facts;
+static struct cluster_state facts;
 static struct evict_answer answer;
 static uint64_t now_ms;
 
 static inline void add_node(uint32_t node_id, const char *name)
 {
-	struct facts_node *f = &facts.node[facts.node_count++];
+	struct cibnode *f = &facts.node[facts.node_count++];
 	struct evict_node *n = &answer.node[answer.node_count++];
 
 	(void)snprintf(f->name, sizeof(f->name), "%s", name);
@@ -42,7 +42,7 @@ static inline int setup(void **state)
 	answer.voting = true;
 	answer.own_node_id = 1;
 	bridge_init(&bridge);
-	bridge_take_facts(&bridge, &facts);
+	bridge_set_cib(&bridge, &facts);
 	bridge_set_fencer(&bridge, now_ms, true);
 	bridge_take_answer(&bridge, now_ms, &answer);
 	return 0;
@@ -109,7 +109,7 @@ static inline void see_led(const char *name, const char *origin, enum fence_acti
 	s.fencing.action = action;
 	s.fencing.result = result;
 	s.fencing.at_ms = at_ms;
-	bridge_see(&bridge, now_ms, &s);
+	bridge_take_fencing(&bridge, now_ms, &s);
 }
 
 static inline void see(const char *name, enum fence_action action, enum fencing_result result,

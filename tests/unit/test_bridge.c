@@ -148,7 +148,7 @@ static void a_lost_daemon_takes_its_orders_with_it(void **state)
 	(void)state;
 	order(2, LIFE);
 	send_answer();
-	bridge_lose_feed(&bridge);
+	bridge_lose_qarbd(&bridge);
 	assert_nothing();
 	now_ms += 500;
 	assert_nothing();
@@ -193,7 +193,7 @@ static void no_answer_of_the_fencer_is_not_waited_for_without_end(void **state)
 {
 	(void)state;
 	facts.stonith_timeout_ms = 20000;
-	bridge_take_facts(&bridge, &facts);
+	bridge_set_cib(&bridge, &facts);
 	order(2, LIFE);
 	send_answer();
 	(void)asks("beta");

@@ -12,20 +12,20 @@
 
 #include "base/util.h"
 #include "core/core.h"
-#include "crm-snippets/facts.h"
+#include "crm-snippets/cluster_config.h"
 #include "crm-snippets/split.h"
 
 enum { NODES = 4, WEIGHTS = 3 }; /* 0, 1 and 2 on every node */
 
-static struct fact_node nodes[NODES];
+static struct cluster_node nodes[NODES];
 
-static void set_up(struct facts *f, struct ranking *r, size_t count, unsigned votes)
+static void set_up(struct cluster_config *f, struct ranking *r, size_t count, unsigned votes)
 {
 	memset(f, 0, sizeof(*f));
 	memset(r, 0, sizeof(*r));
 	f->node = nodes;
 	f->node_count = count;
-	f->tie = FACT_TIE_LOWEST;
+	f->tie = CLUSTER_TIE_LOWEST;
 	f->workload = true;
 	r->count = count;
 	for (size_t i = 0; i < count; i++) {
@@ -76,7 +76,7 @@ static void contend(struct contender *c, const struct ranking *r, unsigned part)
 }
 
 /* returns: the number of parts: none. */
-static size_t core_winner(struct arb *a, const struct facts *f, const struct ranking *r,
+static size_t core_winner(struct arb *a, const struct cluster_config *f, const struct ranking *r,
 			  const struct split *s)
 {
 	static struct choice c;
@@ -86,9 +86,9 @@ static size_t core_winner(struct arb *a, const struct facts *f, const struct ran
 
 	a->policy.workload = f->workload;
 	a->policy.algorithm = f->halves ? ALGORITHM_FFSPLIT : ALGORITHM_LMS;
-	a->policy.tie_breaker = f->tie == FACT_TIE_HIGHEST ? TIE_HIGHEST
-				: f->tie == FACT_TIE_NODE  ? TIE_NODE
-							   : TIE_LOWEST;
+	a->policy.tie_breaker = f->tie == CLUSTER_TIE_HIGHEST ? TIE_HIGHEST
+				: f->tie == CLUSTER_TIE_NODE  ? TIE_NODE
+							      : TIE_LOWEST;
 	a->policy.tie_node_id = f->tie_node;
 	a->nodes.count = (uint32_t)r->count;
 	a->map.count = (uint32_t)r->count;
@@ -105,8 +105,8 @@ static size_t core_winner(struct arb *a, const struct facts *f, const struct ran
 }
 
 /* Each split of one cluster; won: the parts that win any. */
-static unsigned compare_splits(struct arb *a, const struct facts *f, const struct ranking *r,
-			       bool *won)
+static unsigned compare_splits(struct arb *a, const struct cluster_config *f,
+			       const struct ranking *r, bool *won)
 {
 	unsigned compared = 0;
 	struct split s;
@@ -126,7 +126,7 @@ static unsigned compare_splits(struct arb *a, const struct facts *f, const struc
 }
 
 /* A part is said to win if there is any split that the core gives to it, and then by one such. */
-static void compare_won(struct arb *a, const struct facts *f, const struct ranking *r,
+static void compare_won(struct arb *a, const struct cluster_config *f, const struct ranking *r,
 			const bool *won)
 {
 	for (unsigned part = 0; part < 1U << r->count; part++) {
@@ -147,7 +147,7 @@ static void compare_won(struct arb *a, const struct facts *f, const struct ranki
 }
 
 /* All weights on all nodes. */
-static unsigned compare_weights(struct arb *a, const struct facts *f, struct ranking *r)
+static unsigned compare_weights(struct arb *a, const struct cluster_config *f, struct ranking *r)
 {
 	unsigned combinations = 1, compared = 0;
 
@@ -171,7 +171,7 @@ static void foretells_every_split(void **state)
 {
 	struct arb *a = calloc(1, sizeof(*a));
 	unsigned compared = 0;
-	struct facts f;
+	struct cluster_config f;
 	struct ranking r;
 
 	(void)state;
@@ -183,9 +183,9 @@ static void foretells_every_split(void **state)
 				set_up(&f, &r, count, how / 4);
 				f.workload = how % 2 != 0;
 				f.halves = how / 2 % 2 != 0;
-				f.tie = tie == 0   ? FACT_TIE_LOWEST
-					: tie == 1 ? FACT_TIE_HIGHEST
-						   : FACT_TIE_NODE;
+				f.tie = tie == 0   ? CLUSTER_TIE_LOWEST
+					: tie == 1 ? CLUSTER_TIE_HIGHEST
+						   : CLUSTER_TIE_NODE;
 				f.tie_node = 10 * (tie - 1);
 				compared += compare_weights(a, &f, &r);
 			}
@@ -200,7 +200,7 @@ static void foretells_the_splits_with_nodes_in_standby(void **state)
 {
 	struct arb *a = calloc(1, sizeof(*a));
 	unsigned compared = 0;
-	struct facts f;
+	struct cluster_config f;
 	struct ranking r;
 
 	(void)state;
@@ -220,7 +220,7 @@ static void foretells_the_splits_with_nodes_in_standby(void **state)
 
 /* Counters for the splits that were shown. */
 struct count {
-	unsigned everybody; /* all nodes, as a part */
+	unsigned all_nodes; /* all nodes, as a part */
 	unsigned splits;
 	unsigned last; /* to end at */
 };
@@ -235,7 +235,7 @@ static bool count_split(const struct split *s, void *data)
 		assert_int_equal(all & s->part[k], 0);
 		all |= s->part[k];
 	}
-	assert_int_equal(all, c->everybody);
+	assert_int_equal(all, c->all_nodes);
 	return ++c->splits == c->last;
 }
 
@@ -253,12 +253,12 @@ static void shows_all_splits_into_equal_parts(void **state)
 		{ 4, 0x3, 3 },		      /* 2+1 : 2+1 twice, 2 : 2 : 1+1 */
 		{ 4, 0x7, 0 },
 	};
-	struct facts f;
+	struct cluster_config f;
 	struct ranking r;
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		struct count c = { .everybody = (1U << table[i].count) - 1 };
+		struct count c = { .all_nodes = (1U << table[i].count) - 1 };
 
 		set_up(&f, &r, table[i].count, table[i].votes);
 		assert_false(split_each(&r, count_split, &c));
@@ -276,7 +276,7 @@ static void shows_those_of_larger_clusters(void **state)
 	for (size_t i = 0; i < RANKING_NODES_MAX; i++)
 		r.votes[i] = 1;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		struct count c = { .everybody = (1U << table[i][0]) - 1 };
+		struct count c = { .all_nodes = (1U << table[i][0]) - 1 };
 
 		r.count = table[i][0];
 		assert_false(split_each(&r, count_split, &c));
@@ -286,7 +286,7 @@ static void shows_those_of_larger_clusters(void **state)
 
 static void ends_at_the_split_that_is_taken(void **state)
 {
-	struct count c = { .everybody = 0x3f, .last = 7 };
+	struct count c = { .all_nodes = 0x3f, .last = 7 };
 	struct ranking r = { .count = 6, .votes = { 1, 1, 1, 1, 1, 1 } };
 
 	(void)state;
@@ -310,7 +310,7 @@ static void delays_the_fencing_of_top_nodes_by_a_part_without_majority(void **st
 		{ 3, { 5, 0, 0 }, 0x2, 0x1, false },	{ 3, { 5, 0, 0 }, 0x6, 0x0, false },
 		{ 3, { 5, 5, 0 }, 0x1, 0x2, true },
 	};
-	struct facts f;
+	struct cluster_config f;
 	struct ranking r;
 
 	(void)state;

@@ -12,24 +12,24 @@
 enum { NODE = 7, HOUR_MS = 3600000 };
 
 static struct serving serving;
-static struct facts live, saved;
+static struct cluster_state live, saved;
 static uint64_t now_ms;
 
-static const struct facts_serving gone = { .sight = FACTS_UNSEEN };
-static const struct facts_serving unjoined = { .sight = FACTS_UNJOINED };
-static const struct facts_serving idle = { .sight = FACTS_CLEAR };
-static const struct facts_serving busy = { .sight = FACTS_CLEAR, .weight = 3, .running = true };
-static const struct facts_serving detached = {
-	.sight = FACTS_CLEAR, .weight = 3, .running = true, .unmanaged = true, .detached = true
+static const struct node_serving gone = { .phase = CIBNODE_MISSING };
+static const struct node_serving unjoined = { .phase = CIBNODE_UNJOINED };
+static const struct node_serving idle = { .phase = CIBNODE_PROBED };
+static const struct node_serving busy = { .phase = CIBNODE_PROBED, .weight = 3, .running = true };
+static const struct node_serving detached = {
+	.phase = CIBNODE_PROBED, .weight = 3, .running = true, .unmanaged = true, .detached = true
 };
 
-static void set(struct facts *f, struct facts_serving s)
+static void set(struct cluster_state *f, struct node_serving s)
 {
-	f->known = s.sight != FACTS_UNSEEN;
+	f->known = s.phase != CIBNODE_MISSING;
 	f->node_count = 2;
 	f->node[0].node_id = NODE - 1;
-	f->node[0].serving = (struct facts_serving){ .sight = FACTS_CLEAR,
-						     .unable = UNABLE_STANDBY };
+	f->node[0].serving = (struct node_serving){ .phase = CIBNODE_PROBED,
+						    .unable = UNABLE_STANDBY };
 	f->node[1].node_id = NODE;
 	f->node[1].serving = s;
 }
@@ -64,7 +64,7 @@ static void a_cluster_without_pacemaker_is_not_judged(void **state)
 static void a_new_bridge_waits_before_it_calls_pacemaker_stopped(void **state)
 {
 	(void)state;
-	AFTER(SERVING_DOUBT_MS - 1, gone, UNABLE_NO, 0);
+	AFTER(SERVING_GRACE_MS - 1, gone, UNABLE_NO, 0);
 	AFTER(1, gone, UNABLE_STOPPED, 0);
 	AFTER(HOUR_MS, unjoined, UNABLE_STOPPED, 0);
 	AFTER(0, idle, UNABLE_NO, 0);
@@ -81,19 +81,19 @@ static void a_restart_of_a_daemon_or_a_long_election_changes_nothing(void **stat
 {
 	(void)state;
 	AFTER(0, busy, UNABLE_NO, 3);
-	AFTER(SERVING_DOUBT_MS - 1, gone, UNABLE_NO, 3);
+	AFTER(SERVING_GRACE_MS - 1, gone, UNABLE_NO, 3);
 	AFTER(HOUR_MS, unjoined, UNABLE_NO, 3);
 	AFTER(0, idle, UNABLE_NO, 0);
 }
 
 static void a_shutdown_counts_at_once_and_until_the_node_is_back(void **state)
 {
-	struct facts_serving leaving = busy;
+	struct node_serving leaving = busy;
 
 	(void)state;
 	leaving.unable = UNABLE_SHUTDOWN;
 	AFTER(0, leaving, UNABLE_SHUTDOWN, 3);
-	AFTER(SERVING_DOUBT_MS - 1, gone, UNABLE_SHUTDOWN, 3);
+	AFTER(SERVING_GRACE_MS - 1, gone, UNABLE_SHUTDOWN, 3);
 	AFTER(1, gone, UNABLE_STOPPED, 0);
 }
 
@@ -101,29 +101,29 @@ static void a_shutdown_that_was_not_seen_counts_later(void **state)
 {
 	(void)state;
 	AFTER(0, busy, UNABLE_NO, 3);
-	AFTER(SERVING_DOUBT_MS, gone, UNABLE_STOPPED, 0);
+	AFTER(SERVING_GRACE_MS, gone, UNABLE_STOPPED, 0);
 }
 
 static void services_outlast_a_stop_in_maintenance(void **state)
 {
-	const struct facts_serving unprobed = { .sight = FACTS_UNPROBED,
-						.unable = UNABLE_MAINTENANCE };
+	const struct node_serving unprobed = { .phase = CIBNODE_UNPROBED,
+					       .unable = UNABLE_MAINTENANCE };
 
 	(void)state;
 	AFTER(0, detached, UNABLE_NO, 3);
 	AFTER(HOUR_MS, gone, UNABLE_NO, 3);
 	AFTER(HOUR_MS, unjoined, UNABLE_NO, 3);
-	AFTER(SERVING_DOUBT_MS - 1, unprobed, UNABLE_NO, 3);
+	AFTER(SERVING_GRACE_MS - 1, unprobed, UNABLE_NO, 3);
 	AFTER(1, unprobed, UNABLE_MAINTENANCE, 0);
 }
 
 static void an_idle_node_that_is_stopped_in_maintenance_does_not_serve(void **state)
 {
-	const struct facts_serving maintained = { .sight = FACTS_CLEAR, .unmanaged = true };
+	const struct node_serving maintained = { .phase = CIBNODE_PROBED, .unmanaged = true };
 
 	(void)state;
 	AFTER(0, maintained, UNABLE_NO, 0);
-	AFTER(SERVING_DOUBT_MS, gone, UNABLE_STOPPED, 0);
+	AFTER(SERVING_GRACE_MS, gone, UNABLE_STOPPED, 0);
 }
 
 int main(void)

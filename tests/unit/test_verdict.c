@@ -13,7 +13,7 @@ enum { TARGET = 2, LIFE = 500, HOST = 900, WATCHDOG_MS = 10000, DEAD_MS = 1000 }
 
 /* Large. */
 static struct arb_status status;
-static struct verdict_facts facts;
+static struct verdict_evidence facts;
 static struct verdict_memory memory;
 
 static struct peer_status *peer(uint32_t disk)
@@ -56,7 +56,7 @@ static void fall_silent(uint32_t disk, uint64_t ms)
 
 static enum verdict judge(void)
 {
-	return verdict_judge(&status, TARGET, &memory, 0, &facts);
+	return verdict_evaluate(&status, TARGET, &memory, 0, &facts);
 }
 
 static void a_running_node_is_running(void **state)
@@ -64,7 +64,7 @@ static void a_running_node_is_running(void **state)
 	(void)state;
 	look_at(1);
 	assert_int_equal(judge(), VERDICT_RUNNING);
-	assert_true(memory.life.incarnation == LIFE && memory.life.host_life == HOST);
+	assert_true(memory.instance.incarnation == LIFE && memory.instance.host_life == HOST);
 	assert_true(facts.watchdog_armed);
 	assert_int_equal(facts.watchdog_ms, WATCHDOG_MS);
 	assert_int_equal(facts.silent_ms, 0);
@@ -191,16 +191,16 @@ static void a_later_life_needs_another_daemon_and_another_corosync(void **state)
 	assert_int_equal(judge(), VERDICT_RUNNING);
 	show(0, LIFE + 1, HOST, true);
 	assert_int_equal(judge(), VERDICT_RUNNING); /* a daemon that was restarted */
-	assert_int_equal(memory.life.incarnation, LIFE + 1);
+	assert_int_equal(memory.instance.incarnation, LIFE + 1);
 	show(0, LIFE + 2, 0, true); /* it has not met its corosync yet */
 	assert_int_equal(judge(), VERDICT_RUNNING);
-	assert_int_equal(memory.life.incarnation, LIFE + 2);
+	assert_int_equal(memory.instance.incarnation, LIFE + 2);
 	show(0, LIFE + 2, HOST, true);
 	assert_int_equal(judge(), VERDICT_RUNNING);
 	show(0, LIFE + 3, HOST + 1, true);
-	assert_int_equal(judge(), VERDICT_REBORN);
+	assert_int_equal(judge(), VERDICT_REBOOTED);
 	peer(0)->state = SLOT_RUNNING;
-	assert_int_equal(judge(), VERDICT_REBORN);
+	assert_int_equal(judge(), VERDICT_REBOOTED);
 	memset(&memory, 0, sizeof(memory));
 	assert_int_equal(judge(), VERDICT_RUNNING);
 }
@@ -214,7 +214,7 @@ static void a_life_is_later_also_if_its_corosync_shows_late(void **state)
 	assert_int_equal(judge(), VERDICT_RUNNING);
 	show(0, LIFE + 1, HOST + 1, true);
 	/* The daemon is the same as a look ago, which was not known to be another life. */
-	assert_int_equal(judge(), VERDICT_REBORN);
+	assert_int_equal(judge(), VERDICT_REBOOTED);
 }
 
 static void a_daemon_outlives_its_corosync(void **state)
@@ -229,7 +229,7 @@ static void a_daemon_outlives_its_corosync(void **state)
 	show(0, LIFE + 1, HOST + 1, true);
 	assert_int_equal(judge(), VERDICT_RUNNING);
 	show(0, LIFE + 2, HOST + 2, true);
-	assert_int_equal(judge(), VERDICT_REBORN);
+	assert_int_equal(judge(), VERDICT_REBOOTED);
 }
 
 /* Disk 2 was lost earlier. It shows an older daemon with the present corosync, or an older corosync
@@ -311,7 +311,7 @@ static void what_is_not_known_is_no_later_life(void **state)
 	show(0, LIFE + 2, HOST, true);
 	assert_int_equal(judge(), VERDICT_RUNNING);
 	show(0, LIFE + 3, HOST + 1, true);
-	assert_int_equal(judge(), VERDICT_REBORN);
+	assert_int_equal(judge(), VERDICT_REBOOTED);
 }
 
 /* A disk that the node has no path to goes on showing a life that ended long ago. */
@@ -323,17 +323,17 @@ static void what_an_older_life_left_behind_is_no_later_one(void **state)
 		show(stale, LIFE - 1, HOST - 1, false);
 		peer(stale)->silent_ms = 86400000;
 		assert_int_equal(judge(), VERDICT_RUNNING);
-		assert_int_equal(memory.life.incarnation, LIFE);
+		assert_int_equal(memory.instance.incarnation, LIFE);
 		assert_int_equal(judge(), VERDICT_RUNNING);
 		/* This node has just found the disk. */
 		peer(stale)->silent_ms = 0;
 		assert_int_equal(judge(), VERDICT_RUNNING);
-		assert_int_equal(memory.life.incarnation, LIFE);
+		assert_int_equal(memory.instance.incarnation, LIFE);
 		/* Now the node writes to it, too, as the life that it is. */
 		show(stale, LIFE, HOST, true);
 		assert_int_equal(judge(), VERDICT_RUNNING);
 		show(stale, LIFE + 1, HOST + 1, true);
-		assert_int_equal(judge(), VERDICT_REBORN);
+		assert_int_equal(judge(), VERDICT_REBOOTED);
 	}
 }
 
@@ -348,9 +348,9 @@ static void a_life_that_was_not_seen_at_work_has_no_later_one(void **state)
 	assert_int_equal(judge(), VERDICT_SILENT);
 	show(0, LIFE, HOST, true);
 	assert_int_equal(judge(), VERDICT_RUNNING);
-	assert_int_equal(memory.life.incarnation, LIFE);
+	assert_int_equal(memory.instance.incarnation, LIFE);
 	show(0, LIFE + 1, HOST + 1, true);
-	assert_int_equal(judge(), VERDICT_REBORN);
+	assert_int_equal(judge(), VERDICT_REBOOTED);
 }
 
 static void what_an_older_life_said_of_itself_counts_no_more(void **state)
@@ -388,7 +388,7 @@ static void a_member_of_the_own_ring_is_not_dead(void **state)
 	status.view.members.node_id[0] = 1;
 	status.view.members.node_id[1] = TARGET;
 	assert_int_equal(judge(), VERDICT_SILENT);
-	assert_int_equal(verdict_judge(&status, TARGET, &memory, 30000, &facts), VERDICT_SILENT);
+	assert_int_equal(verdict_evaluate(&status, TARGET, &memory, 30000, &facts), VERDICT_SILENT);
 	status.view.members.count = 1;
 	assert_int_equal(judge(), VERDICT_DEAD);
 }
@@ -402,7 +402,7 @@ static void who_left_or_never_ran_reads_no_poison(void **state)
 	assert_int_equal(judge(), VERDICT_LEFT);
 	peer(0)->state = SLOT_NEVER;
 	assert_int_equal(judge(), VERDICT_NEVER);
-	assert_int_equal(verdict_judge(&status, 7, &memory, 0, &facts), VERDICT_NO_SLOT);
+	assert_int_equal(verdict_evaluate(&status, 7, &memory, 0, &facts), VERDICT_NO_SLOT);
 }
 
 /* It may be the next life of the node, whose corosync is not there yet. */
@@ -412,21 +412,21 @@ static void a_daemon_that_came_during_the_hunt_is_poisoned_when_its_corosync_is_
 	look_at(1);
 	status.now_ms = 1000;
 	(void)judge();
-	assert_true(verdict_poison(&memory, status.now_ms) == LIFE);
+	assert_true(verdict_poison_target(&memory, status.now_ms) == LIFE);
 	peer(0)->incarnation = LIFE + 1;
 	peer(0)->host_life = 0;
 	peer(0)->state = SLOT_STARTING;
 	status.now_ms = 2000;
 	assert_int_equal(judge(), VERDICT_RUNNING);
-	assert_true(verdict_poison(&memory, 2000) == 0);
-	assert_true(verdict_poison(&memory, 11999) == 0);
+	assert_true(verdict_poison_target(&memory, 2000) == 0);
+	assert_true(verdict_poison_target(&memory, 11999) == 0);
 	/* It has none. */
-	assert_true(verdict_poison(&memory, 12000) == LIFE + 1);
+	assert_true(verdict_poison_target(&memory, 12000) == LIFE + 1);
 	/* It is of the same host. */
 	peer(0)->host_life = HOST;
 	status.now_ms = 2200;
 	(void)judge();
-	assert_true(verdict_poison(&memory, 2200) == LIFE + 1);
+	assert_true(verdict_poison_target(&memory, 2200) == LIFE + 1);
 }
 
 /* The order is for the node as it was then, however far its start had got. */
@@ -437,7 +437,7 @@ static void a_daemon_without_a_corosync_is_poisoned_at_once_when_the_hunt_begins
 	peer(0)->host_life = 0;
 	status.now_ms = 1000;
 	(void)judge();
-	assert_true(verdict_poison(&memory, 1000) == LIFE);
+	assert_true(verdict_poison_target(&memory, 1000) == LIFE);
 }
 
 static void what_is_called_unsafe_counts_only_when_asked_for(void **state)
@@ -446,13 +446,13 @@ static void what_is_called_unsafe_counts_only_when_asked_for(void **state)
 	look_at(1);
 	peer(0)->watchdog_armed = false;
 	fall_silent(0, 29999);
-	assert_int_equal(verdict_judge(&status, TARGET, &memory, 30000, &facts), VERDICT_SILENT);
+	assert_int_equal(verdict_evaluate(&status, TARGET, &memory, 30000, &facts), VERDICT_SILENT);
 	fall_silent(0, 30000);
-	assert_int_equal(verdict_judge(&status, TARGET, &memory, 30000, &facts), VERDICT_UNSAFE);
+	assert_int_equal(verdict_evaluate(&status, TARGET, &memory, 30000, &facts), VERDICT_UNSAFE);
 	assert_int_equal(judge(), VERDICT_SILENT);
 	/* A watchdog that has fired is proof all the same. */
 	peer(0)->watchdog_armed = true;
-	assert_int_equal(verdict_judge(&status, TARGET, &memory, 30000, &facts), VERDICT_DEAD);
+	assert_int_equal(verdict_evaluate(&status, TARGET, &memory, 30000, &facts), VERDICT_DEAD);
 }
 
 /* The node loses its power before the new daemon was seen at work. */

@@ -3,7 +3,7 @@
  * The fence agent's verdict in a random simulation. A node with a watchdog loses its power, its
  * disks, its links, its daemon or its corosync, boots again and reads poison. The agent sees it
  * through disks, some of which fail. A node that the agent calls dead must have ended. So must the
- * earlier life of a node that it calls reborn, except in the two cases that the manual names
+ * earlier life of a node that it calls rebooted, except in the two cases that the manual names
  * (doc/fence_qarb.8).
  */
 #include <setjmp.h>
@@ -116,7 +116,7 @@ static struct world {
 } world;
 
 static struct {
-	uint32_t dead, reborn, reborn_anew, running, silent, left, other;
+	uint32_t dead, rebooted, reborn_anew, running, silent, left, other;
 } met;
 
 static struct arb_status status; /* large */
@@ -430,7 +430,7 @@ static void world_until(uint64_t ms)
 		world_step();
 }
 
-/* The boot that must end. If a boot showed itself within dead_ms before the agent began, the agent
+/* The boot that must end. If a boot seen_on itself within dead_ms before the agent began, the agent
  * cannot tell it from the previous one, which it knows. */
 static uint32_t hunted_boot(void)
 {
@@ -457,7 +457,7 @@ static void count_end(enum verdict v)
 static enum verdict hunt(uint64_t seed)
 {
 	struct verdict_memory memory;
-	struct verdict_facts facts;
+	struct verdict_evidence facts;
 	uint64_t begun_ms = world.now_ms;
 	uint32_t boot = hunted_boot();
 	enum verdict v = VERDICT_SILENT;
@@ -467,20 +467,20 @@ static enum verdict hunt(uint64_t seed)
 		bool goes_on = world.target.power && world.target.boot == boot;
 
 		fill_status();
-		v = verdict_judge(&status, TARGET, &memory, 0, &facts);
+		v = verdict_evaluate(&status, TARGET, &memory, 0, &facts);
 		if (v == VERDICT_DEAD && goes_on)
 			fail_msg("seed %llu: dead at %llu ms, and it runs",
 				 (unsigned long long)seed, (unsigned long long)world.now_ms);
-		if (v == VERDICT_REBORN && goes_on && !both_anew())
-			fail_msg("seed %llu: reborn at %llu ms, and it runs on",
+		if (v == VERDICT_REBOOTED && goes_on && !both_anew())
+			fail_msg("seed %llu: rebooted at %llu ms, and it runs on",
 				 (unsigned long long)seed, (unsigned long long)world.now_ms);
-		met.reborn_anew += v == VERDICT_REBORN && goes_on;
-		if (v == VERDICT_DEAD || v == VERDICT_REBORN)
+		met.reborn_anew += v == VERDICT_REBOOTED && goes_on;
+		if (v == VERDICT_DEAD || v == VERDICT_REBOOTED)
 			break;
-		world.poisoned = verdict_poison(&memory, status.now_ms);
+		world.poisoned = verdict_poison_target(&memory, status.now_ms);
 	}
 	met.dead += v == VERDICT_DEAD;
-	met.reborn += v == VERDICT_REBORN;
+	met.rebooted += v == VERDICT_REBOOTED;
 	count_end(v);
 	return v;
 }
@@ -495,13 +495,13 @@ static void who_is_called_dead_or_reborn_has_ended(void **state)
 	}
 	/* Nothing is shown by a world in which none of it happened. */
 	assert_true(met.dead > HUNTS / 20);
-	assert_true(met.reborn > HUNTS / 20);
+	assert_true(met.rebooted > HUNTS / 20);
 	assert_true(met.running > HUNTS / 20);
 	assert_true(met.silent > HUNTS / 100);
 	assert_true(met.left > HUNTS / 500);
-	print_message("dead %u, reborn %u (%u restarts of daemon and corosync), running %u, "
+	print_message("dead %u, rebooted %u (%u restarts of daemon and corosync), running %u, "
 		      "silent %u, left %u, other %u\n",
-		      met.dead, met.reborn, met.reborn_anew, met.running, met.silent, met.left,
+		      met.dead, met.rebooted, met.reborn_anew, met.running, met.silent, met.left,
 		      met.other);
 }
 
@@ -519,7 +519,7 @@ static void who_loses_its_power_is_found_dead(void **state)
 /* That it ended shows by its silence, or by its next life where that comes sooner. */
 static void who_reads_poison_is_found_dead_or_reborn(void **state)
 {
-	uint32_t reborn = 0;
+	uint32_t rebooted = 0;
 
 	(void)state;
 	for (uint64_t seed = 1; seed <= HUNTS / 10; seed++) {
@@ -529,12 +529,12 @@ static void who_reads_poison_is_found_dead_or_reborn(void **state)
 		world_until(5000 + chance_below(1000));
 		world.weather.poison_works = true;
 		v = hunt(seed);
-		assert_true(v == VERDICT_REBORN || v == VERDICT_DEAD);
+		assert_true(v == VERDICT_REBOOTED || v == VERDICT_DEAD);
 		/* Its next life is left alone. */
 		assert_in_range(world.target.boot, 1, 2);
-		reborn += v == VERDICT_REBORN;
+		rebooted += v == VERDICT_REBOOTED;
 	}
-	assert_true(reborn > HUNTS / 20);
+	assert_true(rebooted > HUNTS / 20);
 }
 
 int main(void)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/feed.h"
+#include "fence-bridge/qarbd_link.h"
 
 #include <errno.h>
 #include <qb/qbipcc.h>
@@ -7,24 +7,25 @@
 
 #include "client/ipc_connect.h"
 
-enum { FEED_WAIT_MS = 1000 };
+enum { QARBD_LINK_WAIT_MS = 1000 };
 
-struct feed_message {
+struct qarbd_link_message {
 	struct qb_ipc_request_header head;
 	uint8_t data[EVICTWIRE_SIZE];
 };
 
-struct feed_answer {
+struct qarbd_link_answer {
 	struct qb_ipc_response_header head;
 	uint8_t data[EVICTWIRE_SIZE];
 };
 
-static qb_ipcc_connection_t *feed_connection;
+static qb_ipcc_connection_t *qarbd_link_connection;
 
-enum rc feed_connect(void)
+enum rc qarbd_link_connect(void)
 {
-	feed_disconnect();
-	switch (ipc_connect(sizeof(struct feed_answer), FEED_WAIT_MS, &feed_connection)) {
+	qarbd_link_disconnect();
+	switch (ipc_connect(sizeof(struct qarbd_link_answer), QARBD_LINK_WAIT_MS,
+			    &qarbd_link_connection)) {
 	case IPC_CONNECT_DONE:
 		return RC_OK;
 	case IPC_CONNECT_FORBIDDEN:
@@ -37,31 +38,31 @@ enum rc feed_connect(void)
 	return RC_AGAIN;
 }
 
-void feed_disconnect(void)
+void qarbd_link_disconnect(void)
 {
-	if (feed_connection != NULL)
-		qb_ipcc_disconnect(feed_connection);
-	feed_connection = NULL;
+	if (qarbd_link_connection != NULL)
+		qb_ipcc_disconnect(qarbd_link_connection);
+	qarbd_link_connection = NULL;
 }
 
-int feed_fd(void)
+int qarbd_link_fd(void)
 {
 	int fd = -1;
 
-	if (feed_connection == NULL || qb_ipcc_fd_get(feed_connection, &fd) != 0)
+	if (qarbd_link_connection == NULL || qb_ipcc_fd_get(qarbd_link_connection, &fd) != 0)
 		return -1;
 	return fd;
 }
 
-enum rc feed_news(void)
+enum rc qarbd_link_poll(void)
 {
 	struct qb_ipc_response_header head[8];
 	enum rc rc = RC_AGAIN;
 
-	if (feed_connection == NULL)
+	if (qarbd_link_connection == NULL)
 		return RC_GONE;
 	for (;;) {
-		ssize_t n = qb_ipcc_event_recv(feed_connection, head, sizeof(head), 0);
+		ssize_t n = qb_ipcc_event_recv(qarbd_link_connection, head, sizeof(head), 0);
 
 		if (n == -EAGAIN || n == -ETIMEDOUT || n == -EINTR)
 			return rc;
@@ -72,15 +73,15 @@ enum rc feed_news(void)
 	}
 }
 
-enum rc feed_sync(const struct evict_sync *s, struct evict_answer *a)
+enum rc qarbd_link_sync(const struct evict_sync *s, struct evict_answer *a)
 {
-	static struct feed_message request;
-	static struct feed_answer answer;
+	static struct qarbd_link_message request;
+	static struct qarbd_link_answer answer;
 	struct iovec v = { .iov_base = &request };
 	size_t size = evictwire_encode_sync(s, request.data, sizeof(request.data));
 	ssize_t n;
 
-	if (feed_connection == NULL)
+	if (qarbd_link_connection == NULL)
 		return RC_GONE;
 	if (size == 0)
 		return RC_TOOSMALL;
@@ -88,7 +89,8 @@ enum rc feed_sync(const struct evict_sync *s, struct evict_answer *a)
 	request.head.id = EVICTWIRE_SYNC_ID;
 	request.head.size = (int32_t)(sizeof(request.head) + size);
 	v.iov_len = (size_t)request.head.size;
-	n = qb_ipcc_sendv_recv(feed_connection, &v, 1, &answer, sizeof(answer), FEED_WAIT_MS);
+	n = qb_ipcc_sendv_recv(qarbd_link_connection, &v, 1, &answer, sizeof(answer),
+			       QARBD_LINK_WAIT_MS);
 	if (n == -ETIMEDOUT || n == -EAGAIN)
 		return RC_TIMEOUT;
 	if (n <= (ssize_t)sizeof(answer.head) || answer.head.id != EVICTWIRE_SYNC_ID)

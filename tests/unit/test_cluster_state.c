@@ -12,14 +12,14 @@
 #include "base/util.h"
 #include "fence-bridge/cibfacts.h"
 
-static struct facts facts;
+static struct cluster_state facts;
 
 static void read_text(const char *text)
 {
 	xmlDoc *doc = xmlReadMemory(text, (int)strlen(text), "cib", NULL, 0);
 
 	assert_non_null(doc);
-	cibfacts_read(xmlDocGetRootElement(doc), &facts);
+	cluster_state_read(xmlDocGetRootElement(doc), &facts);
 	xmlFreeDoc(doc);
 }
 
@@ -57,7 +57,7 @@ static void what_is_no_cib_is_not_known(void **state)
 	assert_false(facts.known);
 	read_text("<cib/>");
 	assert_false(facts.known);
-	cibfacts_read(NULL, &facts);
+	cluster_state_read(NULL, &facts);
 	assert_false(facts.known);
 }
 

@@ -5,16 +5,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "fence-bridge/cibable.h"
+#include "fence-bridge/cibnode.h"
 #include "fence-bridge/cibvalue.h"
 #include "fence-bridge/cibxml.h"
 
-enum { CIBFACTS_STONITH_TIMEOUT_MS = 60000 }; /* Pacemaker's default */
+enum { CLUSTER_STATE_STONITH_TIMEOUT_MS = 60000 }; /* Pacemaker's default */
 
 /* Read a cluster property that Pacemaker 3.0.2 has renamed. The old name counts if no set has the
  * new one. */
-static const char *cibfacts_renamed(const struct _xmlNode *sets, const char *name,
-				    const char *old_name)
+static const char *cluster_state_renamed(const struct _xmlNode *sets, const char *name,
+					 const char *old_name)
 {
 	const char *value = cibxml_property(sets, "cluster_property_set", name);
 
@@ -22,12 +22,12 @@ static const char *cibfacts_renamed(const struct _xmlNode *sets, const char *nam
 }
 
 /* For a cluster property that is on by default. Pacemaker ignores a value that is no boolean. */
-static bool cibfacts_is_off(const struct _xmlNode *sets, const char *name)
+static bool cluster_state_is_off(const struct _xmlNode *sets, const char *name)
 {
 	return cibvalue_truth(cibxml_property(sets, "cluster_property_set", name)) == 0;
 }
 
-static struct facts_node *cibfacts_node(struct facts *f, const char *uname)
+static struct cibnode *cluster_state_node(struct cluster_state *f, const char *uname)
 {
 	for (uint32_t i = 0; i < f->node_count; i++)
 		if (strcmp(f->node[i].name, uname) == 0)
@@ -35,16 +35,16 @@ static struct facts_node *cibfacts_node(struct facts *f, const char *uname)
 	return NULL;
 }
 
-static void cibfacts_read_nodes(const struct _xmlNode *cib, struct facts *f)
+static void cluster_state_read_nodes(const struct _xmlNode *cib, struct cluster_state *f)
 {
-	struct cibload_cluster cluster;
+	struct cibusage_cluster cluster;
 
-	cibload_open(&cluster, cib);
+	cibusage_open(&cluster, cib);
 	for (CIBXML_EACH(n, cibxml_child(cluster.configuration, "nodes"), "node")) {
 		const char *uname = cibxml_attribute(n, "uname");
 		const char *id = cibxml_attribute(n, "id");
 		const char *type = cibxml_attribute(n, "type");
-		struct facts_node *fact;
+		struct cibnode *fact;
 
 		if (uname == NULL || strlen(uname) >= NAME_SIZE || f->node_count == NODES_MAX)
 			continue;
@@ -57,13 +57,13 @@ static void cibfacts_read_nodes(const struct _xmlNode *cib, struct facts *f)
 		fact->maintenance = f->maintenance ||
 				    cibvalue_truth(cibxml_property(n, "instance_attributes",
 								   "maintenance")) == 1;
-		fact->serving = cibable_read(&cluster, n);
+		fact->serving = cibnode_serving(&cluster, n);
 	}
-	cibload_close(&cluster);
+	cibusage_close(&cluster);
 }
 
-static void cibfacts_read_state(const struct _xmlNode *state, bool all_maintained,
-				struct facts_node *fact)
+static void cluster_state_read_state(const struct _xmlNode *state, bool all_maintained,
+				     struct cibnode *fact)
 {
 	const struct _xmlNode *transient = cibxml_child(state, "transient_attributes");
 	const char *expected = cibxml_attribute(state, "expected");
@@ -77,11 +77,11 @@ static void cibfacts_read_state(const struct _xmlNode *state, bool all_maintaine
 	fact->shutting_down = shutdown != NULL && strtoll(shutdown, NULL, 10) > 0;
 	/* If a controller has crashed, it is still expected, and Pacemaker fences the node
 	 * itself. */
-	fact->controller_left = !cibvalue_there(cibxml_attribute(state, "crmd")) &&
+	fact->controller_left = !cibvalue_online(cibxml_attribute(state, "crmd")) &&
 				(expected == NULL || strcmp(expected, "member") != 0);
 }
 
-void cibfacts_read(struct _xmlNode *cib, struct facts *f)
+void cluster_state_read(struct _xmlNode *cib, struct cluster_state *f)
 {
 	const struct _xmlNode *configuration;
 	const struct _xmlNode *status;
@@ -97,25 +97,26 @@ void cibfacts_read(struct _xmlNode *cib, struct facts *f)
 	properties = cibxml_child(configuration, "crm_config");
 	/* Pacemaker before 3.0.2 reads only the old name, later ones prefer the new one, and
 	 * during an upgrade either may decide. So each name can switch fencing off. */
-	f->says_fencing = cibfacts_is_off(properties, "fencing-enabled");
-	f->stonith_enabled = !f->says_fencing && !cibfacts_is_off(properties, "stonith-enabled");
+	f->off_by_new_name = cluster_state_is_off(properties, "fencing-enabled");
+	f->stonith_enabled = !f->off_by_new_name &&
+			     !cluster_state_is_off(properties, "stonith-enabled");
 	f->maintenance = cibvalue_truth(cibxml_property(properties, "cluster_property_set",
 							"maintenance-mode")) == 1;
 	timeout_ms = cibvalue_ms(
-		cibfacts_renamed(properties, "fencing-timeout", "stonith-timeout"));
+		cluster_state_renamed(properties, "fencing-timeout", "stonith-timeout"));
 	f->stonith_timeout_ms = timeout_ms > 0 && timeout_ms < 86400000
 					? (uint32_t)timeout_ms
-					: CIBFACTS_STONITH_TIMEOUT_MS;
-	cibfacts_read_nodes(cib, f);
+					: CLUSTER_STATE_STONITH_TIMEOUT_MS;
+	cluster_state_read_nodes(cib, f);
 	status = cibxml_child(cib, "status");
 	for (uint32_t i = 0; i < f->node_count; i++)
 		f->node[i].controller_left = true; /* unless its state says something else */
 	for (CIBXML_EACH(n, status, "node_state")) {
 		const char *uname = cibxml_attribute(n, "uname");
-		struct facts_node *fact = uname == NULL ? NULL : cibfacts_node(f, uname);
+		struct cibnode *fact = uname == NULL ? NULL : cluster_state_node(f, uname);
 
 		if (fact != NULL)
-			cibfacts_read_state(n, f->maintenance, fact);
+			cluster_state_read_state(n, f->maintenance, fact);
 	}
 	f->known = true;
 }

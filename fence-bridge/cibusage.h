@@ -4,15 +4,15 @@
  * CIB. A *service* is a resource that is interrupted if its node is lost: not a fencing device, not
  * an agent of qarb, and not a copy of a clone that runs everywhere. Pure.
  */
-#ifndef QARB_FENCE_BRIDGE_CIBLOAD_H
-#define QARB_FENCE_BRIDGE_CIBLOAD_H
+#ifndef QARB_FENCE_BRIDGE_CIBUSAGE_H
+#define QARB_FENCE_BRIDGE_CIBUSAGE_H
 
 #include <stdint.h>
 
 #include "fence-bridge/cibxml.h"
 
 /* What all nodes share. It borrows from the CIB. */
-struct cibload_cluster {
+struct cibusage_cluster {
 	struct _xmlHashTable *ids;
 	const struct _xmlNode *configuration, *status;
 	int node_count;
@@ -20,7 +20,7 @@ struct cibload_cluster {
 	bool unmanaged;	 /* Pacemaker leaves a service running when it stops */
 };
 
-struct cibload {
+struct cibusage {
 	bool probed;		      /* the node has a history */
 	bool failed;		      /* an operation with on-fail=standby has failed */
 	uint32_t running;	      /* services, also those on its guest nodes */
@@ -28,11 +28,11 @@ struct cibload {
 	uint32_t weight; /* the sum of their priorities if any service has one, else their number */
 };
 
-/* in: cib, its root element.  out: c, to be released with cibload_close(). */
-void cibload_open(struct cibload_cluster *c, const struct _xmlNode *cib);
-void cibload_close(struct cibload_cluster *c);
+/* in: cib, its root element.  out: c, to be released with cibusage_close(). */
+void cibusage_open(struct cibusage_cluster *c, const struct _xmlNode *cib);
+void cibusage_close(struct cibusage_cluster *c);
 
 /* in: state, the node's element node_state, or NULL. */
-struct cibload cibload_of(const struct cibload_cluster *c, const struct _xmlNode *state);
+struct cibusage cibusage_of(const struct cibusage_cluster *c, const struct _xmlNode *state);
 
 #endif

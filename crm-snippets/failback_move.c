@@ -82,7 +82,7 @@ static void add_step(struct failback_plan *plan, struct failback_step s)
 	size_t i = 0;
 
 	while (i < plan->count && (plan->step[i].primitive != s.primitive ||
-				   !facts_name_is(plan->step[i].node, s.node)))
+				   !cluster_same_name(plan->step[i].node, s.node)))
 		i++;
 	if (i == plan->count)
 		plan->step = facts_grow(plan->step, ++plan->count, sizeof(*plan->step));
@@ -90,30 +90,29 @@ static void add_step(struct failback_plan *plan, struct failback_step s)
 }
 
 /* Print the steps and keep them.  in: transition, may be NULL. */
-static void take_steps(const struct failback *b, const xmlNode *transition,
+static void read_steps(const struct failback *b, const xmlNode *transition,
 		       struct failback_plan *plan)
 {
 	int n = 0;
 
 	for (const xmlNode *x = transition != NULL ? transition->children : NULL; x != NULL;
 	     x = x->next) {
-		const char *op = facts_attribute(x, "op");
-		const char *rsc = facts_attribute(x, "resource");
-		const char *node = facts_attribute(x, "node");
+		const char *op = dom_attribute(x, "op");
+		const char *rsc = dom_attribute(x, "resource");
+		const char *node = dom_attribute(x, "node");
 		xmlNode *primitive;
 
-		if (!facts_is_named(x, "fencing_action") &&
-		    (rsc == NULL || node == NULL || !is_step(op)))
+		if (!dom_is(x, "fencing_action") && (rsc == NULL || node == NULL || !is_step(op)))
 			continue;
 		if (n++ == 0)
 			(void)printf("moving %s to %s would:\n", b->rsc, b->to);
 		if (rsc == NULL) {
-			(void)printf("  %d. fence %s (%s)\n", n, facts_attribute(x, "target"), op);
+			(void)printf("  %d. fence %s (%s)\n", n, dom_attribute(x, "target"), op);
 			continue;
 		}
 		(void)printf("  %d. %s %s on %s\n", n, op, rsc, node);
 		/* The CIB does not have the containers and addresses that a bundle creates. */
-		primitive = simulate_resource(b->f, rsc);
+		primitive = simulate_resource(b->cfg, rsc);
 		if (primitive != NULL)
 			add_step(plan, (struct failback_step){ primitive, text_make("%s", op),
 							       text_make("%s", node) });
@@ -122,51 +121,51 @@ static void take_steps(const struct failback *b, const xmlNode *transition,
 
 /* Let the cluster do what a CIB says.  in, out: cib, its file.  out: plan, NULL: do not show it.
  * returns: where the resource is then. */
-static struct failback_place go_on(const struct failback *b, char cib[SCRATCH_SIZE],
-				   struct failback_plan *plan)
+static struct failback_place simulate_next(const struct failback *b, char cib[SCRATCH_SIZE],
+					   struct failback_plan *plan)
 {
 	char next[SCRATCH_SIZE];
 	xmlDoc *doc = simulate(cib, next);
 	xmlNode *root = xmlDocGetRootElement(doc);
-	struct failback_place p = failback_place(b, facts_first(root, "revised_cluster_status"));
+	struct failback_place p = failback_place(b, dom_find(root, "revised_cluster_status"));
 
 	if (plan != NULL)
-		take_steps(b, facts_first(root, "transition"), plan);
+		read_steps(b, dom_find(root, "transition"), plan);
 	memcpy(cib, next, sizeof(next));
 	xmlFreeDoc(doc);
 	return p;
 }
 
 /* Name DRBD's constraints that keep the resource, or what it must run with, from the target. */
-static void blame_drbd(const struct failback *b, const char *cib, struct findings *all)
+static void report_drbd_constraints(const struct failback *b, const char *cib, struct findings *all)
 {
-	struct colocations bound = simulate_colocations(b->f, cib, b->xml);
+	struct colocations bound = simulate_colocations(b->cfg, cib, b->xml);
 
-	for (size_t i = 0; i < b->f->location.count; i++) {
-		xmlNode *constraint = b->f->location.node[i];
-		const xmlNode *rsc = facts_resource(b->f, facts_attribute(constraint, "rsc"));
+	for (size_t i = 0; i < b->cfg->location.count; i++) {
+		xmlNode *constraint = b->cfg->location.node[i];
+		const xmlNode *rsc = cluster_resource(b->cfg, dom_attribute(constraint, "rsc"));
 		bool needed = rsc == b->xml;
 
 		for (size_t k = 0; k < bound.count; k++)
-			needed = needed || (facts_outermost(bound.colocation[k].with) == rsc &&
+			needed = needed || (cluster_outermost(bound.colocation[k].with) == rsc &&
 					    bound.colocation[k].score >= SCORE_INFINITY);
-		if (needed && drbd_fence_is(constraint) && !drbd_fence_spares(constraint, b->to))
+		if (needed && drbd_fence_is(constraint) && !drbd_fence_allows(constraint, b->to))
 			finding_add(all, SEVERITY_ERROR, "%s; DRBD removes it after the resync",
 				    drbd_fence_text(constraint));
 	}
 	free(bound.colocation);
 }
 
-void failback_try(const struct failback *b, struct failback_plan *plan, struct findings *all)
+void failback_simulate(const struct failback *b, struct failback_plan *plan, struct findings *all)
 {
 	char cib[SCRATCH_SIZE];
 	struct failback_place p;
 
-	scratch_save(b->f->cib->doc, cib);
+	scratch_save(b->cfg->cib->doc, cib);
 	(void)failback_constrain(b, cib);
-	p = go_on(b, cib, plan);
-	if (!facts_name_is(p.node, b->to)) {
-		blame_drbd(b, cib, all);
+	p = simulate_next(b, cib, plan);
+	if (!cluster_same_name(p.node, b->to)) {
+		report_drbd_constraints(b, cib, all);
 		finding_add(all, SEVERITY_ERROR,
 			    "Pacemaker would not put %s there: constraints, bans or "
 			    "failures forbid it (%s)",
@@ -177,8 +176,8 @@ void failback_try(const struct failback *b, struct failback_plan *plan, struct f
 		return;
 	/* The constraint is taken away when the resource is there: does it stay? */
 	(void)failback_release(b, cib);
-	p = go_on(b, cib, NULL);
-	if (p.node[0] != 0 && !facts_name_is(p.node, b->to))
+	p = simulate_next(b, cib, NULL);
+	if (p.node[0] != 0 && !cluster_same_name(p.node, b->to))
 		finding_add(all, SEVERITY_WARNING,
 			    "%s would go to %s again as soon as the move is over: its "
 			    "stickiness is not above the difference of its scores",

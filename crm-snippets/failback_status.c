@@ -8,7 +8,7 @@
 #include "crm-snippets/simulate.h"
 #include "crm-snippets/text.h"
 
-xmlDoc *failback_look(const char *cib, unsigned int flags, int *code)
+xmlDoc *failback_read_status(const char *cib, unsigned int flags, int *code)
 {
 	const char *const command[] = { "env",
 					text_make("CIB_file=%s", cib != NULL ? cib : ""),
@@ -22,7 +22,7 @@ xmlDoc *failback_look(const char *cib, unsigned int flags, int *code)
 
 bool failback_is_off(const struct failback *b, const xmlNode *primitive)
 {
-	const char *role = facts_meta(b->f, primitive, "target-role", NULL);
+	const char *role = cluster_meta(b->cfg, primitive, "target-role", NULL);
 
 	return role != NULL && (strcasecmp(role, "Stopped") == 0 ||
 				(b->promotable && (strcasecmp(role, "Unpromoted") == 0 ||
@@ -39,7 +39,7 @@ static void add_text(struct failback_place *p, const char *id, const char *what,
 static const char *node_of(const struct failback *b, const struct places *all,
 			   const xmlNode *primitive, struct failback_place *p)
 {
-	const char *id = facts_xml_id(primitive), *node = "";
+	const char *id = dom_id(primitive), *node = "";
 	size_t count = 0;
 
 	for (size_t i = 0; i < all->count; i++) {
@@ -65,14 +65,14 @@ static const char *node_of(const struct failback *b, const struct places *all,
 
 struct failback_place failback_place(const struct failback *b, xmlNode *root)
 {
-	struct places all = simulate_places(b->f, facts_first(root, "resources"));
+	struct places all = simulate_places(b->cfg, dom_find(root, "resources"));
 	struct failback_place p = { .node = "", .settled = true, .text = "" };
 	bool first = true, off = false;
 
-	for (xmlNode *x = b->xml; x != NULL; x = facts_next(b->xml, x)) {
+	for (xmlNode *x = b->xml; x != NULL; x = dom_next(b->xml, x)) {
 		const char *node;
 
-		if (!facts_is_named(x, "primitive"))
+		if (!dom_is(x, "primitive"))
 			continue;
 		/* Members of a group run only after all that are before them. */
 		off = off || failback_is_off(b, x);
@@ -93,7 +93,7 @@ static bool is_done(const struct failback_step *s, const struct places *all)
 
 	for (size_t i = 0; i < all->count; i++) {
 		if (all->place[i].primitive != s->primitive ||
-		    !facts_name_is(all->place[i].node, s->node))
+		    !cluster_same_name(all->place[i].node, s->node))
 			continue;
 		at = &all->place[i];
 		if (at->pending != NULL)
@@ -106,10 +106,10 @@ static bool is_done(const struct failback_step *s, const struct places *all)
 	return at != NULL && !at->failed && (at->promoted || strcmp(s->op, "promote") != 0);
 }
 
-const struct failback_step *failback_undone(const struct failback *b,
-					    const struct failback_plan *plan, xmlNode *root)
+const struct failback_step *failback_pending_step(const struct failback *b,
+						  const struct failback_plan *plan, xmlNode *root)
 {
-	struct places all = simulate_places(b->f, facts_first(root, "resources"));
+	struct places all = simulate_places(b->cfg, dom_find(root, "resources"));
 	size_t i = 0;
 
 	while (i < plan->count && is_done(&plan->step[i], &all))

@@ -1,27 +1,27 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/cibload.h"
+#include "fence-bridge/cibusage.h"
 
 #include <limits.h>
 #include <stdio.h>
 
 #include "fence-bridge/cibvalue.h"
 
-enum { CIBLOAD_ID_SIZE = 256 };
+enum { CIBUSAGE_ID_SIZE = 256 };
 
 /* Exit codes of OCF agents. */
 enum { OCF_OK = 0, OCF_STOPPED = 7, OCF_PROMOTED = 8, OCF_DEGRADED = 190, OCF_DEGRADED_PROMOTED };
 
 enum role { ROLE_UNKNOWN = 0, ROLE_STOPPED, ROLE_STARTED, ROLE_PROMOTED, ROLE_FAILED };
 
-static long long cibload_number(const char *text, long long otherwise)
+static long long cibusage_number(const char *text, long long otherwise)
 {
 	return text == NULL ? otherwise : strtoll(text, NULL, 10);
 }
 
 /* ---- the configuration ---- */
 
-static const struct _xmlNode *cibload_template(const struct cibload_cluster *c,
-					       const struct _xmlNode *rsc)
+static const struct _xmlNode *cibusage_template(const struct cibusage_cluster *c,
+						const struct _xmlNode *rsc)
 {
 	const struct _xmlNode *template = cibxml_find(c->ids, cibxml_attribute(rsc, "template"));
 
@@ -29,14 +29,14 @@ static const struct _xmlNode *cibload_template(const struct cibload_cluster *c,
 }
 
 /* A meta attribute: of the resource, its template, its group, clone or bundle, or the default. */
-static const char *cibload_meta(const struct cibload_cluster *c, const struct _xmlNode *rsc,
-				const char *name)
+static const char *cibusage_meta(const struct cibusage_cluster *c, const struct _xmlNode *rsc,
+				 const char *name)
 {
 	for (; rsc != NULL && !cibxml_is(rsc, "resources"); rsc = cibxml_parent(rsc)) {
 		const char *value = cibxml_setting(c->ids, rsc, "meta_attributes", name);
 
 		if (value == NULL && cibxml_attribute(rsc, "template") != NULL)
-			value = cibxml_setting(c->ids, cibload_template(c, rsc), "meta_attributes",
+			value = cibxml_setting(c->ids, cibusage_template(c, rsc), "meta_attributes",
 					       name);
 		if (value != NULL)
 			return value;
@@ -45,19 +45,19 @@ static const char *cibload_meta(const struct cibload_cluster *c, const struct _x
 			      "meta_attributes", name);
 }
 
-static bool cibload_is_set(const struct cibload_cluster *c, const struct _xmlNode *rsc,
-			   const char *name)
+static bool cibusage_is_set(const struct cibusage_cluster *c, const struct _xmlNode *rsc,
+			    const char *name)
 {
-	return cibvalue_truth(cibload_meta(c, rsc, name)) == 1;
+	return cibvalue_truth(cibusage_meta(c, rsc, name)) == 1;
 }
 
-static bool cibload_unmanaged(const struct cibload_cluster *c, const struct _xmlNode *rsc)
+static bool cibusage_unmanaged(const struct cibusage_cluster *c, const struct _xmlNode *rsc)
 {
-	return cibvalue_truth(cibload_meta(c, rsc, "is-managed")) == 0 ||
-	       cibload_is_set(c, rsc, "maintenance");
+	return cibvalue_truth(cibusage_meta(c, rsc, "is-managed")) == 0 ||
+	       cibusage_is_set(c, rsc, "maintenance");
 }
 
-static const struct _xmlNode *cibload_container(const struct _xmlNode *bundle)
+static const struct _xmlNode *cibusage_container(const struct _xmlNode *bundle)
 {
 	const struct _xmlNode *container = cibxml_child(bundle, "podman");
 
@@ -67,30 +67,31 @@ static const struct _xmlNode *cibload_container(const struct _xmlNode *bundle)
 }
 
 /* In a bundle the primitive is the service. The container is, if there is no primitive. */
-static enum role cibload_bundle_role(const struct cibload_cluster *c, const struct _xmlNode *bundle)
+static enum role cibusage_bundle_role(const struct cibusage_cluster *c,
+				      const struct _xmlNode *bundle)
 {
-	const struct _xmlNode *container = cibload_container(bundle);
+	const struct _xmlNode *container = cibusage_container(bundle);
 	const char *promoted = cibxml_attribute(container, "promoted-max");
 
-	if (cibload_number(promoted != NULL ? promoted : cibxml_attribute(container, "masters"),
-			   0) > 0)
+	if (cibusage_number(promoted != NULL ? promoted : cibxml_attribute(container, "masters"),
+			    0) > 0)
 		return ROLE_PROMOTED;
-	if (cibload_number(cibxml_attribute(container, "replicas"), 1) < c->node_count ||
-	    cibload_number(cibxml_attribute(container, "replicas-per-host"), 1) > 1)
+	if (cibusage_number(cibxml_attribute(container, "replicas"), 1) < c->node_count ||
+	    cibusage_number(cibxml_attribute(container, "replicas-per-host"), 1) > 1)
 		return ROLE_STARTED;
 	return ROLE_UNKNOWN;
 }
 
 /* in: rsc, any element. returns: the role in which it is a service; ROLE_UNKNOWN: in none. */
-static enum role cibload_service_role(const struct cibload_cluster *c, const struct _xmlNode *rsc)
+static enum role cibusage_service_role(const struct cibusage_cluster *c, const struct _xmlNode *rsc)
 {
 	const struct _xmlNode *agent, *top = cibxml_parent(rsc);
 
 	if (cibxml_is(rsc, "bundle") && cibxml_child(rsc, "primitive") == NULL)
-		return cibload_bundle_role(c, rsc);
+		return cibusage_bundle_role(c, rsc);
 	if (!cibxml_is(rsc, "primitive"))
 		return ROLE_UNKNOWN;
-	agent = cibload_template(c, rsc);
+	agent = cibusage_template(c, rsc);
 	if (cibxml_has(agent, "class", "stonith") || cibxml_has(agent, "provider", "qarb"))
 		return ROLE_UNKNOWN;
 	if (cibxml_is(top, "group"))
@@ -98,12 +99,12 @@ static enum role cibload_service_role(const struct cibload_cluster *c, const str
 	if (cibxml_is(top, "resources"))
 		return ROLE_STARTED;
 	if (cibxml_is(top, "bundle"))
-		return cibload_bundle_role(c, top);
-	if (cibxml_is(top, "master") || cibload_is_set(c, top, "promotable"))
+		return cibusage_bundle_role(c, top);
+	if (cibxml_is(top, "master") || cibusage_is_set(c, top, "promotable"))
 		return ROLE_PROMOTED;
-	if (cibload_is_set(c, top, "globally-unique") ||
-	    cibload_number(cibload_meta(c, top, "clone-node-max"), 1) > 1 ||
-	    cibload_number(cibload_meta(c, top, "clone-max"), INT_MAX) < c->node_count)
+	if (cibusage_is_set(c, top, "globally-unique") ||
+	    cibusage_number(cibusage_meta(c, top, "clone-node-max"), 1) > 1 ||
+	    cibusage_number(cibusage_meta(c, top, "clone-max"), INT_MAX) < c->node_count)
 		return ROLE_STARTED;
 	return ROLE_UNKNOWN;
 }
@@ -112,11 +113,11 @@ static enum role cibload_service_role(const struct cibload_cluster *c, const str
  * containers of a bundle "BUNDLE-podman-N".
  * out: guest, the name of the node that the resource provides, or empty.
  * returns: the primitive or the bundle; NULL: it is not configured. */
-static const struct _xmlNode *cibload_resource(const struct cibload_cluster *c, const char *id,
-					       char guest[CIBLOAD_ID_SIZE])
+static const struct _xmlNode *cibusage_resource(const struct cibusage_cluster *c, const char *id,
+						char guest[CIBUSAGE_ID_SIZE])
 {
 	const struct _xmlNode *rsc;
-	char name[CIBLOAD_ID_SIZE];
+	char name[CIBUSAGE_ID_SIZE];
 	char *number, *kind;
 
 	guest[0] = 0;
@@ -125,9 +126,9 @@ static const struct _xmlNode *cibload_resource(const struct cibload_cluster *c, 
 	(void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(id, ":"), id);
 	rsc = cibxml_find(c->ids, name);
 	if (cibxml_is(rsc, "primitive")) {
-		const char *node = cibload_meta(c, rsc, "remote-node");
+		const char *node = cibusage_meta(c, rsc, "remote-node");
 
-		(void)snprintf(guest, CIBLOAD_ID_SIZE, "%s", node != NULL ? node : "");
+		(void)snprintf(guest, CIBUSAGE_ID_SIZE, "%s", node != NULL ? node : "");
 		return rsc;
 	}
 	number = strrchr(name, '-');
@@ -136,18 +137,18 @@ static const struct _xmlNode *cibload_resource(const struct cibload_cluster *c, 
 		return NULL;
 	*kind++ = *number++ = 0;
 	rsc = cibxml_find(c->ids, name);
-	if (!cibxml_is(rsc, "bundle") || !cibxml_is(cibload_container(rsc), kind))
+	if (!cibxml_is(rsc, "bundle") || !cibxml_is(cibusage_container(rsc), kind))
 		return NULL;
-	(void)snprintf(guest, CIBLOAD_ID_SIZE, "%.200s-%.20s", name, number);
+	(void)snprintf(guest, CIBUSAGE_ID_SIZE, "%.200s-%.20s", name, number);
 	return rsc;
 }
 
 /* in: op, of the history. returns: the on-fail that is configured for it, never NULL. */
-static const char *cibload_on_fail(const struct cibload_cluster *c, const struct _xmlNode *rsc,
-				   const struct _xmlNode *op)
+static const char *cibusage_on_fail(const struct cibusage_cluster *c, const struct _xmlNode *rsc,
+				    const struct _xmlNode *op)
 {
-	const struct _xmlNode *owners[] = { rsc, cibload_template(c, rsc) };
-	long long interval_ms = cibload_number(cibxml_attribute(op, "interval"), 0);
+	const struct _xmlNode *owners[] = { rsc, cibusage_template(c, rsc) };
+	long long interval_ms = cibusage_number(cibxml_attribute(op, "interval"), 0);
 	const char *value = NULL;
 
 	for (size_t i = 0; i < 2; i++) {
@@ -170,12 +171,12 @@ static const char *cibload_on_fail(const struct cibload_cluster *c, const struct
 
 /* ---- the history ---- */
 
-static bool cibload_pending(const struct _xmlNode *op)
+static bool cibusage_pending(const struct _xmlNode *op)
 {
 	return cibxml_has(op, "op-status", "-1");
 }
 
-static enum role cibload_monitored(const struct _xmlNode *op, long long rc)
+static enum role cibusage_monitored(const struct _xmlNode *op, long long rc)
 {
 	const char *key = cibxml_attribute(op, "transition-key"); /* ACTION:GRAPH:EXPECTED:UUID */
 	enum role role = rc == OCF_OK ? ROLE_STARTED : ROLE_PROMOTED;
@@ -189,22 +190,22 @@ static enum role cibload_monitored(const struct _xmlNode *op, long long rc)
 		key = strchr(key, ':');
 		key = key == NULL ? NULL : key + 1;
 	}
-	return rc == cibload_number(key, rc) ? role : ROLE_FAILED;
+	return rc == cibusage_number(key, rc) ? role : ROLE_FAILED;
 }
 
 /* The role after one operation. A pending one counts as if it had succeeded, but a resource that
  * migrates stays on its source until it has left. */
-static enum role cibload_role_after(const struct _xmlNode *op)
+static enum role cibusage_role_after(const struct _xmlNode *op)
 {
-	long long rc = cibload_number(cibxml_attribute(op, "rc-code"), -1);
-	bool pending = cibload_pending(op);
+	long long rc = cibusage_number(cibxml_attribute(op, "rc-code"), -1);
+	bool pending = cibusage_pending(op);
 
 	if (rc == OCF_DEGRADED || rc == OCF_DEGRADED_PROMOTED)
 		rc = rc == OCF_DEGRADED ? OCF_OK : OCF_PROMOTED;
 	if (cibxml_has(op, "op-status", "1") || cibxml_has(op, "operation", "notify"))
 		return ROLE_UNKNOWN; /* cancelled, or without effect */
 	if (cibxml_has(op, "operation", "monitor"))
-		return pending ? ROLE_UNKNOWN : cibload_monitored(op, rc);
+		return pending ? ROLE_UNKNOWN : cibusage_monitored(op, rc);
 	if (!pending && rc != OCF_OK)
 		return ROLE_FAILED;
 	if (cibxml_has(op, "operation", "stop") ||
@@ -214,21 +215,21 @@ static enum role cibload_role_after(const struct _xmlNode *op)
 }
 
 /* The role after the newest operation.  out: failed, set if one demands standby. */
-static enum role cibload_role(const struct cibload_cluster *c, const struct _xmlNode *rsc,
-			      const struct _xmlNode *history, bool *failed)
+static enum role cibusage_role(const struct cibusage_cluster *c, const struct _xmlNode *rsc,
+			       const struct _xmlNode *history, bool *failed)
 {
 	long long newest_call = -1, newest_s = 0;
 	enum role role = ROLE_STOPPED;
 
 	for (CIBXML_EACH(op, history, "lrm_rsc_op")) {
-		long long call = cibload_pending(op)
+		long long call = cibusage_pending(op)
 					 ? LLONG_MAX
-					 : cibload_number(cibxml_attribute(op, "call-id"), 0);
-		long long at_s = cibload_number(cibxml_attribute(op, "last-rc-change"), 0);
-		enum role after = cibload_role_after(op);
-		const char *on_fail = after == ROLE_FAILED ? cibload_on_fail(c, rsc, op) : "";
+					 : cibusage_number(cibxml_attribute(op, "call-id"), 0);
+		long long at_s = cibusage_number(cibxml_attribute(op, "last-rc-change"), 0);
+		enum role after = cibusage_role_after(op);
+		const char *on_fail = after == ROLE_FAILED ? cibusage_on_fail(c, rsc, op) : "";
 
-		if (strcasecmp(on_fail, "standby") == 0 && !cibload_unmanaged(c, rsc))
+		if (strcasecmp(on_fail, "standby") == 0 && !cibusage_unmanaged(c, rsc))
 			*failed = true;
 		/* All results of a recurring monitor have the same call. */
 		if (after == ROLE_UNKNOWN || strcasecmp(on_fail, "ignore") == 0 ||
@@ -244,23 +245,23 @@ static enum role cibload_role(const struct cibload_cluster *c, const struct _xml
 }
 
 /* Add one resource of a history.  returns: the node_state of the guest node that it runs. */
-static const struct _xmlNode *cibload_add(const struct cibload_cluster *c,
-					  const struct _xmlNode *history, struct cibload *load)
+static const struct _xmlNode *cibusage_add(const struct cibusage_cluster *c,
+					   const struct _xmlNode *history, struct cibusage *load)
 {
-	char guest[CIBLOAD_ID_SIZE];
-	const struct _xmlNode *rsc = cibload_resource(c, cibxml_attribute(history, "id"), guest);
-	enum role role = rsc == NULL ? ROLE_STOPPED : cibload_role(c, rsc, history, &load->failed);
+	char guest[CIBUSAGE_ID_SIZE];
+	const struct _xmlNode *rsc = cibusage_resource(c, cibxml_attribute(history, "id"), guest);
+	enum role role = rsc == NULL ? ROLE_STOPPED : cibusage_role(c, rsc, history, &load->failed);
 	enum role needed;
 
 	if (role != ROLE_STARTED && role != ROLE_PROMOTED)
 		return NULL;
-	needed = cibload_service_role(c, rsc);
+	needed = cibusage_service_role(c, rsc);
 	if (needed != ROLE_UNKNOWN && role >= needed) {
-		int points = c->priorities ? cibvalue_score(cibload_meta(c, rsc, "priority")) : 1;
+		int points = c->priorities ? cibvalue_score(cibusage_meta(c, rsc, "priority")) : 1;
 
 		load->running++;
-		load->unmanaged += cibload_unmanaged(c, rsc);
-		load->tolerant += cibload_is_set(c, rsc, "allow-unhealthy-nodes");
+		load->unmanaged += cibusage_unmanaged(c, rsc);
+		load->tolerant += cibusage_is_set(c, rsc, "allow-unhealthy-nodes");
 		if (points > 0 && __builtin_add_overflow(load->weight, points, &load->weight))
 			load->weight = UINT32_MAX;
 	}
@@ -270,28 +271,28 @@ static const struct _xmlNode *cibload_add(const struct cibload_cluster *c,
 	return NULL;
 }
 
-static const struct _xmlNode *cibload_histories(const struct _xmlNode *state)
+static const struct _xmlNode *cibusage_histories(const struct _xmlNode *state)
 {
 	return cibxml_child(cibxml_child(state, "lrm"), "lrm_resources");
 }
 
-struct cibload cibload_of(const struct cibload_cluster *c, const struct _xmlNode *state)
+struct cibusage cibusage_of(const struct cibusage_cluster *c, const struct _xmlNode *state)
 {
-	struct cibload load = { 0 };
+	struct cibusage load = { 0 };
 
-	for (CIBXML_EACH(history, cibload_histories(state), "lrm_resource")) {
-		const struct _xmlNode *guest = cibload_add(c, history, &load);
+	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource")) {
+		const struct _xmlNode *guest = cibusage_add(c, history, &load);
 		bool failed = load.failed;
 
 		load.probed = true;
-		for (CIBXML_EACH(inner, cibload_histories(guest), "lrm_resource"))
-			(void)cibload_add(c, inner, &load);
+		for (CIBXML_EACH(inner, cibusage_histories(guest), "lrm_resource"))
+			(void)cibusage_add(c, inner, &load);
 		load.failed = failed; /* a failure there puts the guest in standby, not its host */
 	}
 	return load;
 }
 
-void cibload_open(struct cibload_cluster *c, const struct _xmlNode *cib)
+void cibusage_open(struct cibusage_cluster *c, const struct _xmlNode *cib)
 {
 	const struct _xmlNode *resources;
 
@@ -303,14 +304,15 @@ void cibload_open(struct cibload_cluster *c, const struct _xmlNode *cib)
 		c->node_count += !cibxml_has(node, "type", "remote");
 	resources = cibxml_child(c->configuration, "resources");
 	for (const struct _xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
-		if (cibload_service_role(c, n) == ROLE_UNKNOWN)
+		if (cibusage_service_role(c, n) == ROLE_UNKNOWN)
 			continue;
-		c->priorities = c->priorities || cibvalue_score(cibload_meta(c, n, "priority")) > 0;
-		c->unmanaged = c->unmanaged || cibload_unmanaged(c, n);
+		c->priorities = c->priorities ||
+				cibvalue_score(cibusage_meta(c, n, "priority")) > 0;
+		c->unmanaged = c->unmanaged || cibusage_unmanaged(c, n);
 	}
 }
 
-void cibload_close(struct cibload_cluster *c)
+void cibusage_close(struct cibusage_cluster *c)
 {
 	cibxml_index_free(c->ids);
 	c->ids = NULL;

@@ -3,8 +3,8 @@
  * crm-snippets: what the rules and the generator need to know of a cluster, taken from its CIB and
  * its corosync.conf.  Strings point into the CIB or the items and live as long as these.
  */
-#ifndef QARB_CRM_FACTS_H
-#define QARB_CRM_FACTS_H
+#ifndef QARB_CRM_CLUSTER_CONFIG_H
+#define QARB_CRM_CLUSTER_CONFIG_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -19,7 +19,7 @@
 
 enum { SCORE_INFINITY = CIBVALUE_INFINITY };
 
-struct fact_node {
+struct cluster_node {
 	const char *name;	   /* as the CIB has it, else as corosync has it */
 	const char *corosync_name; /* NULL: not given */
 	const char *xml_id;	   /* of the CIB's <node>, NULL if there is none */
@@ -31,31 +31,36 @@ struct fact_node {
 	bool in_corosync;
 };
 
-enum fact_tie { FACT_TIE_NONE = 0, FACT_TIE_LOWEST, FACT_TIE_HIGHEST, FACT_TIE_NODE };
+enum cluster_tie {
+	CLUSTER_TIE_NONE = 0,
+	CLUSTER_TIE_LOWEST,
+	CLUSTER_TIE_HIGHEST,
+	CLUSTER_TIE_NODE
+};
 
 /* XML elements in document order. */
-struct fact_list {
+struct dom_list {
 	xmlNode **node;
 	size_t count;
 };
 
-struct facts {
+struct cluster_config {
 	xmlNode *cib; /* the facts own its document */
 	xmlNode *configuration;
 	xmlHashTable *by_id; /* the elements of the configuration, not references to them */
-	struct fact_list primitive, location; /* all of them */
+	struct dom_list primitive, location; /* all of them */
 	/* The outermost resources that somebody uses: no fencing devices, no workload agents. */
-	struct fact_list service;
+	struct dom_list service;
 	/* What Pacemaker says, which is asked when it is needed first; NULL until then. */
 	struct scores *scores;
 	struct trial *trial;
 	struct bonds *bonds;
 	const struct config_items *corosync; /* NULL: unknown */
-	struct fact_node *node;		     /* cluster members alone, no remote ones */
+	struct cluster_node *node;	     /* cluster members alone, no remote ones */
 	size_t node_count;
 	uint32_t nameless_count; /* in corosync.conf's nodelist */
 	const char *model;	 /* of the quorum device, NULL: none */
-	enum fact_tie tie;
+	enum cluster_tie tie;
 	uint32_t tie_node;
 	bool workload;		  /* weights decide ties first */
 	bool workload_auto;	  /* running resources have a weight without an agent */
@@ -67,40 +72,39 @@ struct facts {
 };
 
 /* in: cib, a whole <cib>, which the facts own from now on; corosync may be NULL. */
-void facts_take(xmlNode *cib, const struct config_items *corosync, struct facts *f);
+void cluster_load(xmlNode *cib, const struct config_items *corosync, struct cluster_config *cfg);
 /* Take them anew after a change of the CIB. */
-void facts_renew(struct facts *f);
-void facts_free(struct facts *f);
+void cluster_reload(struct cluster_config *cfg);
+void cluster_free(struct cluster_config *cfg);
 /* Read SBD_WATCHDOG_TIMEOUT and SBD_DEVICE of sbd's configuration file.
  * returns: RC_OK | RC_NOTFOUND. */
-RC_MUST_CHECK enum rc facts_take_sbd(struct facts *f, const char *path);
+RC_MUST_CHECK enum rc cluster_read_sbd(struct cluster_config *cfg, const char *path);
 
 /* ---- XML ---- */
 
-void facts_list_add(struct fact_list *list, xmlNode *xml);
-bool facts_list_has(const struct fact_list *list, const xmlNode *xml);
-/* The next node in document order below root; facts_after(): and not below x either. */
-xmlNode *facts_next(const xmlNode *root, xmlNode *x);
-xmlNode *facts_after(const xmlNode *root, xmlNode *x);
+void dom_list_add(struct dom_list *list, xmlNode *xml);
+bool dom_list_has(const struct dom_list *list, const xmlNode *xml);
+/* The next node in document order below root; dom_skip(): and not below x either. */
+xmlNode *dom_next(const xmlNode *root, xmlNode *x);
+xmlNode *dom_skip(const xmlNode *root, xmlNode *x);
 /* The first element of this name at or below root, which may be NULL; NULL if there is none. */
-xmlNode *facts_first(xmlNode *root, const char *name);
+xmlNode *dom_find(xmlNode *root, const char *name);
 /* Is xml, which may be NULL, an element of this name? */
-bool facts_is_named(const xmlNode *xml, const char *name);
+bool dom_is(const xmlNode *xml, const char *name);
 /* An attribute; NULL if it, or xml, is not there. */
-const char *facts_attribute(const xmlNode *xml, const char *name);
-const char *facts_xml_id(const xmlNode *xml);
+const char *dom_attribute(const xmlNode *xml, const char *name);
+const char *dom_id(const xmlNode *xml);
 /* Has xml an attribute of this value? */
-bool facts_says(const xmlNode *xml, const char *name, const char *value);
-void facts_set(xmlNode *xml, const char *name, const char *value);
+bool dom_has(const xmlNode *xml, const char *name, const char *value);
+void dom_set(xmlNode *xml, const char *name, const char *value);
 /* A new element below parent.  in: names of attributes, each with its value behind it, then NULL.
  */
-#define facts_add(parent, name, ...)                                                               \
-	facts_add_with(parent, name, (const char *const[]){ __VA_ARGS__ })
-xmlNode *facts_add_with(xmlNode *parent, const char *name, const char *const attributes[]);
-void facts_remove(xmlNode *xml);
+#define dom_add(parent, name, ...) dom_add_with(parent, name, (const char *const[]){ __VA_ARGS__ })
+xmlNode *dom_add_with(xmlNode *parent, const char *name, const char *const attributes[]);
+void dom_remove(xmlNode *xml);
 
 /* Text as libxml2 types it: UTF-8 bytes. */
-static inline const xmlChar *facts_xml(const char *text)
+static inline const xmlChar *dom_text(const char *text)
 {
 	return (const xmlChar *)text;
 }
@@ -108,56 +112,59 @@ static inline const xmlChar *facts_xml(const char *text)
 /* ---- the configuration ---- */
 
 /* A section of it, as "constraints"; NULL if there is none. */
-xmlNode *facts_section(const struct facts *f, const char *name);
+xmlNode *cluster_section(const struct cluster_config *cfg, const char *name);
 /* The element with this id, which may be NULL; NULL if there is none. */
-xmlNode *facts_by_id(const struct facts *f, const char *id);
+xmlNode *cluster_by_id(const struct cluster_config *cfg, const char *id);
 /* A cluster property that is set without a rule.  out: xml_id (may be NULL), of its nvpair. */
-const char *facts_property(const struct facts *f, const char *name, const char **xml_id);
+const char *cluster_property(const struct cluster_config *cfg, const char *name,
+			     const char **xml_id);
 /* Is fencing on?  Pacemaker before 3.0.2 reads only the old name of a property, and later ones
  * prefer the new name, so the worse value counts.  out: name, of the property that switches it off;
  * its value and xml_id. */
-bool facts_is_fenced(const struct facts *f, const char **name, const char **value,
-		     const char **xml_id);
+bool cluster_has_fencing(const struct cluster_config *cfg, const char **name, const char **value,
+			 const char **xml_id);
 
 /* ---- resources ---- */
 
 /* The primitive, group, clone or bundle with this id. */
-xmlNode *facts_resource(const struct facts *f, const char *id);
+xmlNode *cluster_resource(const struct cluster_config *cfg, const char *id);
 /* The resource itself, or the outermost of those around it. */
-xmlNode *facts_outermost(xmlNode *rsc);
+xmlNode *cluster_outermost(xmlNode *rsc);
 /* Is the resource, or anything in it, a service that somebody uses? */
-bool facts_is_service(const struct facts *f, xmlNode *rsc);
+bool cluster_is_service(const struct cluster_config *cfg, xmlNode *rsc);
 /* A resource's own instance attribute or meta attribute.  set: instance_attributes or
  * meta_attributes.  Templates count; surrounding resources do not. */
-const char *facts_nvpair(const struct facts *f, const xmlNode *rsc, const char *set,
-			 const char *name, const char **xml_id);
+const char *cluster_nvpair(const struct cluster_config *cfg, const xmlNode *rsc, const char *set,
+			   const char *name, const char **xml_id);
 /* A meta attribute as it takes effect: own, of the group or clone around it, rsc_defaults. */
-const char *facts_meta(const struct facts *f, const xmlNode *rsc, const char *name,
-		       const char **xml_id);
+const char *cluster_meta(const struct cluster_config *cfg, const xmlNode *rsc, const char *name,
+			 const char **xml_id);
 /* Is it a primitive of this agent, or of its template's?  in: "ocf:qarb:workload"; "stonith:" are
  * all of that class. */
-bool facts_is_agent(const struct facts *f, const xmlNode *rsc, const char *agent);
+bool cluster_is_agent(const struct cluster_config *cfg, const xmlNode *rsc, const char *agent);
 /* Is it a clone or a bundle, or in one? */
-bool facts_is_cloned(const xmlNode *rsc);
+bool cluster_is_cloned(const xmlNode *rsc);
 /* Has the cluster a clone of which instances are promoted? */
-bool facts_has_promotable(const struct facts *f);
+bool cluster_has_promotable(const struct cluster_config *cfg);
 /* Is it, or the clone around it, one of which instances are promoted? */
-bool facts_is_promotable(const struct facts *f, const xmlNode *rsc);
+bool cluster_is_promotable(const struct cluster_config *cfg, const xmlNode *rsc);
 /* Is this the promoted role, by either of its names?  in: role, may be NULL. */
-bool facts_is_promoted(const char *role);
+bool cluster_is_promoted(const char *role);
 
 /* ---- nodes, the tie-breaker, scores ---- */
 
-struct fact_node *facts_node(const struct facts *f, const char *name);
-bool facts_name_is(const char *a, const char *b);
+struct cluster_node *cluster_find_node(const struct cluster_config *cfg, const char *name);
+bool cluster_same_name(const char *a, const char *b);
 /* Does the tie-breaker decide for a where a and b are on different sides? */
-bool facts_tie_prefers(const struct facts *f, const struct fact_node *a, const struct fact_node *b);
+bool cluster_tie_prefers(const struct cluster_config *cfg, const struct cluster_node *a,
+			 const struct cluster_node *b);
 /* Is a before b in its order, which goes on by id behind a node that it names? */
-bool facts_tie_sorts(const struct facts *f, const struct fact_node *a, const struct fact_node *b);
+bool cluster_tie_before(const struct cluster_config *cfg, const struct cluster_node *a,
+			const struct cluster_node *b);
 /* The tie_breaker as the configuration reads: "lowest", "highest" or "node 2". */
-const char *facts_tie_text(const struct facts *f);
+const char *cluster_tie_text(const struct cluster_config *cfg);
 /* A score as Pacemaker writes it. */
-const char *facts_score_text(int score);
+const char *cluster_score_text(int score);
 
 /* Make an array longer, or end the program.  Its last element is zeroed. */
 void *facts_grow(void *array, size_t count, size_t size);

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * fence bridge: facts about Pacemaker that matter for an eviction and for the ranking. cibfacts.c
- * reads them from the CIB, bridge.c and serving.c use them.
+ * fence bridge: facts about Pacemaker that matter for an eviction and for the ranking.
+ * cluster_state.c reads them from the CIB, bridge.c and serving.c use them.
  */
-#ifndef QARB_FENCE_BRIDGE_FACTS_H
-#define QARB_FENCE_BRIDGE_FACTS_H
+#ifndef QARB_FENCE_BRIDGE_CLUSTER_STATE_H
+#define QARB_FENCE_BRIDGE_CLUSTER_STATE_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -13,16 +13,16 @@
 #include "model/unable.h"
 
 /* How well a CIB shows what runs on a node. */
-enum facts_sight {
-	FACTS_UNSEEN = 0, /* there is no CIB, or it lacks the node */
-	FACTS_UNJOINED,	  /* its controller has not joined a DC */
-	FACTS_UNPROBED,	  /* it has joined, but has no history of resources */
-	FACTS_CLEAR,
+enum cibnode_phase {
+	CIBNODE_MISSING = 0, /* there is no CIB, or it lacks the node */
+	CIBNODE_UNJOINED,    /* its controller has not joined a DC */
+	CIBNODE_UNPROBED,    /* it has joined, but has no history of resources */
+	CIBNODE_PROBED,
 };
 
-/* cibload.h says what a service is. */
-struct facts_serving {
-	enum facts_sight sight;
+/* cibusage.h says what a service is. */
+struct node_serving {
+	enum cibnode_phase phase;
 	enum unable unable;
 	uint32_t weight;
 	bool running;	/* a service runs on the node */
@@ -30,7 +30,7 @@ struct facts_serving {
 	bool detached;	/* such a service runs there */
 };
 
-struct facts_node {
+struct cibnode {
 	char name[NAME_SIZE]; /* Pacemaker's */
 	uint32_t node_id;     /* the id that Pacemaker has from corosync; 0: a remote node, or not
 				 readable */
@@ -38,20 +38,20 @@ struct facts_node {
 	bool shutting_down;   /* transient attribute `shutdown` */
 	bool controller_left; /* was up before in this status section, and is not in the group now
 			       */
-	struct facts_serving serving;
+	struct node_serving serving;
 };
 
-struct facts {
+struct cluster_state {
 	bool known; /* false: there is no CIB yet, and nothing below counts */
 	bool stonith_enabled;
-	bool says_fencing;	     /* off by fencing-enabled, its name since Pacemaker 3.0.2 */
+	bool off_by_new_name;	     /* off by fencing-enabled, its name since Pacemaker 3.0.2 */
 	bool maintenance;	     /* of the cluster */
 	uint32_t stonith_timeout_ms; /* the cluster property, or Pacemaker's default of 60 s */
 	uint32_t node_count;
-	struct facts_node node[NODES_MAX];
+	struct cibnode node[NODES_MAX];
 };
 
 /* returns: the node of this name, or NULL. */
-const struct facts_node *facts_find(const struct facts *f, const char *name);
+const struct cibnode *cluster_state_find(const struct cluster_state *f, const char *name);
 
 #endif

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/underway.h"
+#include "fence-bridge/pending.h"
 
 #include <stddef.h>
 
-static uint64_t end_of(const struct underway_item *p, uint64_t longest_ms)
+static uint64_t end_of(const struct pending_fencing *p, uint64_t longest_ms)
 {
 	uint64_t late_ms = p->since_ms + longest_ms;
-	uint64_t gone_ms = p->gone_ms + UNDERWAY_AGENT_MS;
+	uint64_t gone_ms = p->gone_ms + PENDING_AGENT_MS;
 
 	if (p->since_ms == 0 || p->ours)
 		return UINT64_MAX;
 	return p->gone_ms != 0 && gone_ms < late_ms ? gone_ms : late_ms;
 }
 
-static struct underway_item *item_of(struct underway *u, uint32_t node_id)
+static struct pending_fencing *item_of(struct pending_fencings *u, uint32_t node_id)
 {
 	for (uint32_t i = 0; i < NODES_MAX && node_id != 0; i++) {
 		if (u->item[i].node_id == 0)
@@ -25,10 +25,10 @@ static struct underway_item *item_of(struct underway *u, uint32_t node_id)
 }
 
 /* When a node has ended, its fencer leads no fencing any more. */
-static void origin_fenced(struct underway *u, uint32_t node_id, uint64_t at_ms)
+static void origin_fenced(struct pending_fencings *u, uint32_t node_id, uint64_t at_ms)
 {
 	for (uint32_t i = 0; i < NODES_MAX && u->item[i].node_id != 0; i++) {
-		struct underway_item *p = &u->item[i];
+		struct pending_fencing *p = &u->item[i];
 
 		if (p->origin_id != node_id || p->since_ms == 0 || at_ms < p->since_ms)
 			continue;
@@ -38,10 +38,11 @@ static void origin_fenced(struct underway *u, uint32_t node_id, uint64_t at_ms)
 	}
 }
 
-void underway_origin(struct underway *u, uint64_t now_ms, uint32_t node_id, bool gone)
+void pending_set_origin_gone(struct pending_fencings *u, uint64_t now_ms, uint32_t node_id,
+			     bool gone)
 {
 	for (uint32_t i = 0; i < NODES_MAX && u->item[i].node_id != 0; i++) {
-		struct underway_item *p = &u->item[i];
+		struct pending_fencing *p = &u->item[i];
 
 		if (p->origin_id != node_id || p->since_ms == 0 || p->fenced)
 			continue;
@@ -52,10 +53,10 @@ void underway_origin(struct underway *u, uint64_t now_ms, uint32_t node_id, bool
 	}
 }
 
-void underway_see(struct underway *u, uint64_t now_ms, uint32_t node_id, uint32_t origin_id,
-		  const struct fencing_seen *f)
+void pending_update(struct pending_fencings *u, uint64_t now_ms, uint32_t node_id,
+		    uint32_t origin_id, const struct fencing_seen *f)
 {
-	struct underway_item *p = item_of(u, node_id);
+	struct pending_fencing *p = item_of(u, node_id);
 
 	if (p == NULL)
 		return;
@@ -70,18 +71,18 @@ void underway_see(struct underway *u, uint64_t now_ms, uint32_t node_id, uint32_
 		p->origin_id = origin_id;
 		p->gone_ms = 0;
 		p->fenced = false;
-		p->buried = false;
+		p->expired = false;
 		p->ours = origin_id != 0 && origin_id == u->own_id;
 	}
 }
 
-void underway_lose_fencer(struct underway *u)
+void pending_lose_fencer(struct pending_fencings *u)
 {
 	for (uint32_t i = 0; i < NODES_MAX && u->item[i].node_id != 0; i++)
 		u->item[i].ours = false;
 }
 
-uint64_t underway_end_ms(const struct underway *u, uint32_t node_id, uint64_t longest_ms)
+uint64_t pending_end_ms(const struct pending_fencings *u, uint32_t node_id, uint64_t longest_ms)
 {
 	for (uint32_t i = 0; i < NODES_MAX && u->item[i].node_id != 0; i++) {
 		if (u->item[i].node_id == node_id)
@@ -90,25 +91,25 @@ uint64_t underway_end_ms(const struct underway *u, uint32_t node_id, uint64_t lo
 	return UINT64_MAX;
 }
 
-uint32_t underway_bury(struct underway *u, uint64_t now_ms, uint64_t longest_ms)
+uint32_t pending_expire(struct pending_fencings *u, uint64_t now_ms, uint64_t longest_ms)
 {
 	for (uint32_t i = 0; i < NODES_MAX && u->item[i].node_id != 0; i++) {
-		if (u->item[i].buried || now_ms < end_of(&u->item[i], longest_ms))
+		if (u->item[i].expired || now_ms < end_of(&u->item[i], longest_ms))
 			continue;
-		u->item[i].buried = true;
+		u->item[i].expired = true;
 		return u->item[i].node_id;
 	}
 	return 0;
 }
 
-uint64_t underway_deadline_ms(const struct underway *u, uint64_t longest_ms)
+uint64_t pending_deadline_ms(const struct pending_fencings *u, uint64_t longest_ms)
 {
 	uint64_t least = UINT64_MAX;
 
 	for (uint32_t i = 0; i < NODES_MAX && u->item[i].node_id != 0; i++) {
 		uint64_t end_ms = end_of(&u->item[i], longest_ms);
 
-		if (!u->item[i].buried && end_ms < least)
+		if (!u->item[i].expired && end_ms < least)
 			least = end_ms;
 	}
 	return least;

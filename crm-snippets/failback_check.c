@@ -8,43 +8,43 @@
 #include "crm-snippets/runner.h"
 #include "crm-snippets/text.h"
 
-static void judge_node(const struct failback *b, xmlNode *shown, struct findings *all)
+static void check_node(const struct failback *b, xmlNode *shown, struct findings *all)
 {
-	const xmlNode *nodes = facts_first(shown, "nodes");
+	const xmlNode *nodes = dom_find(shown, "nodes");
 	const xmlNode *x = nodes != NULL ? nodes->children : NULL;
 
 	while (x != NULL &&
-	       !(facts_is_named(x, "node") && facts_name_is(facts_attribute(x, "name"), b->to)))
+	       !(dom_is(x, "node") && cluster_same_name(dom_attribute(x, "name"), b->to)))
 		x = x->next;
-	if (!facts_says(facts_first(shown, "current_dc"), "with_quorum", "true"))
+	if (!dom_has(dom_find(shown, "current_dc"), "with_quorum", "true"))
 		finding_add(all, SEVERITY_ERROR, "the cluster has no quorum here");
-	if (!facts_says(x, "online", "true") || facts_says(x, "unclean", "true") ||
-	    facts_says(x, "pending", "true"))
+	if (!dom_has(x, "online", "true") || dom_has(x, "unclean", "true") ||
+	    dom_has(x, "pending", "true"))
 		finding_add(all, SEVERITY_ERROR, "%s is not online", b->to);
-	else if (facts_says(x, "shutdown", "true"))
+	else if (dom_has(x, "shutdown", "true"))
 		finding_add(all, SEVERITY_ERROR, "%s is being shut down", b->to);
-	if (facts_says(x, "standby", "true") || facts_says(x, "standby_onfail", "true"))
+	if (dom_has(x, "standby", "true") || dom_has(x, "standby_onfail", "true"))
 		finding_add(all, SEVERITY_ERROR, "%s is in standby", b->to);
-	if (facts_says(x, "maintenance", "true"))
+	if (dom_has(x, "maintenance", "true"))
 		finding_add(all, SEVERITY_ERROR, "%s is in maintenance", b->to);
 }
 
 /* Add the attributes of the target below a section whose names are not in the list yet. */
-static void add_attributes(const struct failback *b, xmlNode *section, struct fact_list *list)
+static void add_attributes(const struct failback *b, xmlNode *section, struct dom_list *list)
 {
 	xmlNode *owner = section != NULL ? section->children : NULL;
 
-	while (owner != NULL && (facts_attribute(owner, "uname") == NULL ||
-				 !facts_name_is(facts_attribute(owner, "uname"), b->to)))
+	while (owner != NULL && (dom_attribute(owner, "uname") == NULL ||
+				 !cluster_same_name(dom_attribute(owner, "uname"), b->to)))
 		owner = owner->next;
-	for (xmlNode *x = owner; x != NULL; x = facts_next(owner, x)) {
-		const char *name = facts_is_named(x, "nvpair") ? facts_attribute(x, "name") : NULL;
-		bool known = name == NULL || facts_first(x->parent, "rule") != NULL;
+	for (xmlNode *x = owner; x != NULL; x = dom_next(owner, x)) {
+		const char *name = dom_is(x, "nvpair") ? dom_attribute(x, "name") : NULL;
+		bool known = name == NULL || dom_find(x->parent, "rule") != NULL;
 
 		for (size_t i = 0; i < list->count && !known; i++)
-			known = facts_says(list->node[i], "name", name);
+			known = dom_has(list->node[i], "name", name);
 		if (!known)
-			facts_list_add(list, x);
+			dom_list_add(list, x);
 	}
 }
 
@@ -52,7 +52,7 @@ static void add_attributes(const struct failback *b, xmlNode *section, struct fa
 static bool is_own(const struct failback *b, const char *id)
 {
 	id = text_make("%.*s", (int)strcspn(id, ":#"), id);
-	return facts_outermost(facts_resource(b->f, id)) == b->xml;
+	return cluster_outermost(cluster_resource(b->cfg, id)) == b->xml;
 }
 
 /* Does qarbd here see the target live and able to vote on its arbiters?
@@ -61,28 +61,27 @@ static int ask_qarbd(const struct failback *b)
 {
 	static const char *const command[] = { "qarbctl", "status", "--output-as=xml", NULL };
 	/* The arbiter knows nodes by corosync's names. */
-	const struct fact_node *n = facts_node(b->f, b->to);
+	const struct cluster_node *n = cluster_find_node(b->cfg, b->to);
 	const char *name = n != NULL && n->corosync_name != NULL ? n->corosync_name : b->to;
 	int rc, answer = -1;
 	xmlDoc *doc = runner_read(command, RUNNER_LOOKS, &rc);
 	xmlNode *root = xmlDocGetRootElement(doc);
 
-	for (xmlNode *x = root; x != NULL; x = facts_next(root, x))
-		if (facts_is_named(x, "node") && facts_is_named(x->parent->parent, "arbiter") &&
-		    facts_name_is(facts_attribute(x, "name"), name))
-			answer = answer != 0 &&
-				 cibvalue_truth(facts_attribute(x, "available")) == 1;
+	for (xmlNode *x = root; x != NULL; x = dom_next(root, x))
+		if (dom_is(x, "node") && dom_is(x->parent->parent, "arbiter") &&
+		    cluster_same_name(dom_attribute(x, "name"), name))
+			answer = answer != 0 && cibvalue_truth(dom_attribute(x, "available")) == 1;
 	xmlFreeDoc(doc);
 	return answer;
 }
 
-static void judge_vote(const struct failback *b, const char *vote, struct findings *all)
+static void check_vote(const struct failback *b, const char *vote, struct findings *all)
 {
 	int available;
 
 	if (vote != NULL && strcmp(vote, "0") == 0)
 		finding_add(all, SEVERITY_ERROR, "%s does not have the arbiters' vote", b->to);
-	if (vote != NULL || b->cib != NULL || !b->f->qarb)
+	if (vote != NULL || b->cib != NULL || !b->cfg->qarb)
 		return;
 	available = ask_qarbd(b);
 	if (available == 0)
@@ -94,18 +93,18 @@ static void judge_vote(const struct failback *b, const char *vote, struct findin
 }
 
 /* What agents and Pacemaker have noted about the target, whether the cluster looks at it or not. */
-static void judge_attributes(const struct failback *b, struct findings *all)
+static void check_attributes(const struct failback *b, struct findings *all)
 {
-	struct fact_list list = { NULL, 0 };
+	struct dom_list list = { NULL, 0 };
 	const char *vote = NULL;
 	bool scored = !b->promotable;
 
 	/* What lives until the node leaves outweighs what is permanent. */
-	add_attributes(b, facts_first(b->f->cib, "status"), &list);
-	add_attributes(b, facts_section(b->f, "nodes"), &list);
+	add_attributes(b, dom_find(b->cfg->cib, "status"), &list);
+	add_attributes(b, cluster_section(b->cfg, "nodes"), &list);
 	for (size_t i = 0; i < list.count; i++) {
-		const char *name = facts_attribute(list.node[i], "name");
-		const char *value = facts_attribute(list.node[i], "value");
+		const char *name = dom_attribute(list.node[i], "name");
+		const char *value = dom_attribute(list.node[i], "value");
 		int score = cibvalue_score(value);
 
 		if (value == NULL)
@@ -133,20 +132,20 @@ static void judge_attributes(const struct failback *b, struct findings *all)
 	}
 	if (!scored)
 		finding_add(all, SEVERITY_ERROR, "%s has no promotion score on %s", b->rsc, b->to);
-	judge_vote(b, vote, all);
+	check_vote(b, vote, all);
 	free(list.node);
 }
 
 /* What an earlier move or ban has left: without an end it would fight with ours; and ours takes
  * away an earlier one, and a ban from the target: not behind anybody's back. */
-static void judge_leftover(const struct failback *b, xmlNode *constraint, struct findings *all)
+static void check_leftover(const struct failback *b, xmlNode *constraint, struct findings *all)
 {
 	/* crm_resource has two ways to write a node. */
-	const xmlNode *uname = facts_first(constraint, "expression");
-	const char *node = facts_attribute(uname != NULL ? uname : constraint,
-					   uname != NULL ? "value" : "node");
-	const char *id = facts_xml_id(constraint);
-	bool over, target = node != NULL && facts_name_is(node, b->to);
+	const xmlNode *uname = dom_find(constraint, "expression");
+	const char *node = dom_attribute(uname != NULL ? uname : constraint,
+					 uname != NULL ? "value" : "node");
+	const char *id = dom_id(constraint);
+	bool over, target = node != NULL && cluster_same_name(node, b->to);
 	const char *end = move_leftover_end(constraint, &over);
 
 	if (end == NULL)
@@ -163,28 +162,28 @@ static void judge_leftover(const struct failback *b, xmlNode *constraint, struct
 			    node, end);
 }
 
-static void judge_managed(const struct failback *b, xmlNode *shown, struct findings *all)
+static void check_managed(const struct failback *b, xmlNode *shown, struct findings *all)
 {
-	const char *managed = facts_meta(b->f, b->xml, "is-managed", NULL);
-	const char *maintenance = facts_meta(b->f, b->xml, "maintenance", NULL);
-	const xmlNode *first = facts_first(b->xml, "primitive");
+	const char *managed = cluster_meta(b->cfg, b->xml, "is-managed", NULL);
+	const char *maintenance = cluster_meta(b->cfg, b->xml, "maintenance", NULL);
+	const xmlNode *first = dom_find(b->xml, "primitive");
 
 	if (failback_is_off(b, first))
 		finding_add(all, SEVERITY_ERROR, "%s is switched off (target-role is %s)", b->rsc,
-			    facts_meta(b->f, first, "target-role", NULL));
-	if (facts_says(facts_first(shown, "cluster_options"), "maintenance-mode", "true"))
+			    cluster_meta(b->cfg, first, "target-role", NULL));
+	if (dom_has(dom_find(shown, "cluster_options"), "maintenance-mode", "true"))
 		finding_add(all, SEVERITY_ERROR, "the cluster is in maintenance");
 	else if (cibvalue_truth(managed) == 0 || cibvalue_truth(maintenance) == 1)
 		finding_add(all, SEVERITY_ERROR, "%s is not managed", b->rsc);
 }
 
-void failback_judge(const struct failback *b, xmlNode *shown, struct findings *all)
+void failback_check(const struct failback *b, xmlNode *shown, struct findings *all)
 {
-	judge_node(b, shown, all);
-	judge_managed(b, shown, all);
-	for (size_t i = 0; i < b->f->location.count; i++)
-		if (move_leftover_is(b->f->location.node[i]) &&
-		    facts_says(b->f->location.node[i], "rsc", b->rsc))
-			judge_leftover(b, b->f->location.node[i], all);
-	judge_attributes(b, all);
+	check_node(b, shown, all);
+	check_managed(b, shown, all);
+	for (size_t i = 0; i < b->cfg->location.count; i++)
+		if (move_leftover_is(b->cfg->location.node[i]) &&
+		    dom_has(b->cfg->location.node[i], "rsc", b->rsc))
+			check_leftover(b, b->cfg->location.node[i], all);
+	check_attributes(b, all);
 }

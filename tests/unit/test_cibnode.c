@@ -38,7 +38,7 @@ struct row {
 	const char *edit[10];
 };
 
-static struct facts facts;
+static struct cluster_state facts;
 
 static void edit_element(xmlNode *n, const char *text)
 {
@@ -73,7 +73,7 @@ static void edit(xmlDoc *doc, const char *path, const char *text)
 }
 
 /* returns: what node2 serves. */
-static struct facts_serving read_cib(const char *file, const char *const *edits)
+static struct node_serving read_cib(const char *file, const char *const *edits)
 {
 	char path[100];
 	xmlNode *cib;
@@ -83,19 +83,19 @@ static struct facts_serving read_cib(const char *file, const char *const *edits)
 	assert_non_null(cib);
 	for (; edits != NULL && edits[0] != NULL; edits += 2)
 		edit(cib->doc, edits[0], edits[1]);
-	cibfacts_read(cib, &facts);
+	cluster_state_read(cib, &facts);
 	cibxml_free(cib);
 	assert_int_equal(facts.node_count, 2);
 	return facts.node[1].serving;
 }
 
-enum field { UNABLE, WEIGHT, SIGHT };
+enum field { UNABLE, WEIGHT, PHASE };
 
 static void check_rows(const char *file, enum field field, const struct row *rows, size_t count)
 {
 	for (const struct row *r = rows; r < rows + count; r++) {
-		struct facts_serving s = read_cib(file, r->edit);
-		const unsigned got[] = { s.unable, s.weight, s.sight };
+		struct node_serving s = read_cib(file, r->edit);
+		const unsigned got[] = { s.unable, s.weight, s.phase };
 
 		if (got[field] != r->expected)
 			fail_msg("%s: %u, but expected %u", r->what, got[field], r->expected);
@@ -315,16 +315,16 @@ static void guests_and_bundles_count_for_their_host(void **state)
 static void only_a_node_that_has_joined_and_was_probed_is_clear(void **state)
 {
 	static const struct row rows[] = {
-		{ "as it is", FACTS_CLEAR, { NULL } },
-		{ "since Pacemaker 2.1.7", FACTS_CLEAR, { "//node_state", "crmd=1798292801" } },
-		{ "no controller", FACTS_UNJOINED, { "//node_state", "crmd=0" } },
-		{ "an election", FACTS_UNJOINED, { "//node_state", "join=pending" } },
-		{ "no status", FACTS_UNJOINED, { "//status", "" } },
-		{ "refreshed", FACTS_UNPROBED, { "//lrm", "" } },
+		{ "as it is", CIBNODE_PROBED, { NULL } },
+		{ "since Pacemaker 2.1.7", CIBNODE_PROBED, { "//node_state", "crmd=1798292801" } },
+		{ "no controller", CIBNODE_UNJOINED, { "//node_state", "crmd=0" } },
+		{ "an election", CIBNODE_UNJOINED, { "//node_state", "join=pending" } },
+		{ "no status", CIBNODE_UNJOINED, { "//status", "" } },
+		{ "refreshed", CIBNODE_UNPROBED, { "//lrm", "" } },
 	};
 
 	(void)state;
-	CHECK_ROWS("running", SIGHT, rows);
+	CHECK_ROWS("running", PHASE, rows);
 }
 
 int main(void)

@@ -7,15 +7,15 @@
 #include <cmocka.h>
 
 #include "base/util.h"
-#include "fence-bridge/feed.h"
+#include "fence-bridge/qarbd_link.h"
 #include "tests/unit/fixture_stranger.h"
 
 static enum rc connect_served_by(void (*other)(void))
 {
 	pid_t pid = stranger_start(other);
-	enum rc rc = feed_connect();
+	enum rc rc = qarbd_link_connect();
 
-	feed_disconnect();
+	qarbd_link_disconnect();
 	stranger_end(pid);
 	return rc;
 }

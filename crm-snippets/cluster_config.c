@@ -1,0 +1,300 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "crm-snippets/cluster_config.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/util.h"
+#include "crm-snippets/scores.h"
+#include "crm-snippets/text.h"
+#include "crm-snippets/trial.h"
+#include "crm-snippets/workload.h"
+
+enum {
+	CLUSTER_SYNC_TIMEOUT_MS = 30000, /* votequorum's own default */
+	CLUSTER_KEY_SIZE = 64,
+};
+
+void *facts_grow(void *array, size_t count, size_t size)
+{
+	char *grown = reallocarray(array, count, size);
+
+	if (grown == NULL)
+		abort();
+	memset(grown + (count - 1) * size, 0, size);
+	return grown;
+}
+
+bool cluster_same_name(const char *a, const char *b)
+{
+	/* Pacemaker compares node names without regard to case. */
+	return strcasecmp(a, b) == 0;
+}
+
+struct cluster_node *cluster_find_node(const struct cluster_config *cfg, const char *name)
+{
+	for (size_t i = 0; i < cfg->node_count; i++)
+		if (cluster_same_name(cfg->node[i].name, name))
+			return &cfg->node[i];
+	return NULL;
+}
+
+const char *cluster_score_text(int score)
+{
+	if (score >= SCORE_INFINITY)
+		return "INFINITY";
+	return score <= -SCORE_INFINITY ? "-INFINITY" : text_make("%d", score);
+}
+
+static struct cluster_node *add_node(struct cluster_config *cfg)
+{
+	cfg->node = facts_grow(cfg->node, cfg->node_count + 1, sizeof(*cfg->node));
+	return &cfg->node[cfg->node_count++];
+}
+
+static uint32_t number_of(const char *text)
+{
+	char *end;
+	unsigned long value;
+
+	if (text == NULL || !isdigit((unsigned char)text[0]))
+		return 0;
+	errno = 0;
+	value = strtoul(text, &end, 10);
+	return errno != 0 || *end != 0 || value > UINT32_MAX ? 0 : (uint32_t)value;
+}
+
+static void take_cib_nodes(struct cluster_config *cfg)
+{
+	const xmlNode *nodes = cluster_section(cfg, "nodes");
+
+	for (const xmlNode *x = nodes != NULL ? nodes->children : NULL; x != NULL; x = x->next) {
+		const char *name = dom_attribute(x, "uname");
+		struct cluster_node *n;
+
+		if (name == NULL || dom_has(x, "type", "remote"))
+			continue;
+		n = add_node(cfg);
+		n->name = name;
+		n->xml_id = dom_id(x);
+		n->xml = x;
+		n->id = number_of(n->xml_id);
+		n->in_cib = true;
+	}
+}
+
+static const char *corosync_key(const struct cluster_config *cfg, unsigned number, const char *key)
+{
+	char text[CLUSTER_KEY_SIZE];
+
+	(void)snprintf(text, sizeof(text), "nodelist.node.%u.%s", number, key);
+	return config_find(cfg->corosync, text);
+}
+
+/* Nodes are matched by id, which cannot be written in two ways, else by name. */
+static void read_corosync_nodes(struct cluster_config *cfg)
+{
+	for (unsigned i = 0;; i++) {
+		const char *name = corosync_key(cfg, i, "name");
+		const char *votes = corosync_key(cfg, i, "quorum_votes");
+		uint32_t id = number_of(corosync_key(cfg, i, "nodeid"));
+		struct cluster_node *n = NULL;
+
+		if (name == NULL && id == 0 && corosync_key(cfg, i, "ring0_addr") == NULL)
+			return;
+		if (name == NULL)
+			cfg->nameless_count++;
+		for (size_t k = 0; k < cfg->node_count && id != 0 && n == NULL; k++)
+			if (cfg->node[k].id == id)
+				n = &cfg->node[k];
+		if (n == NULL && name != NULL)
+			n = cluster_find_node(cfg, name);
+		if (n == NULL && name == NULL)
+			continue;
+		if (n == NULL) {
+			n = add_node(cfg);
+			n->name = name;
+			n->id = id;
+		}
+		if (n->id == 0)
+			n->id = id;
+		n->corosync_name = name;
+		n->corosync_id = id;
+		n->votes = votes != NULL ? number_of(votes) : 1;
+		n->in_corosync = true;
+	}
+}
+
+static void read_device(struct cluster_config *cfg)
+{
+	char key[CLUSTER_KEY_SIZE + CONFIG_VALUE_SIZE];
+	const char *text;
+	bool known = false;
+
+	cfg->sync_timeout_ms = CLUSTER_SYNC_TIMEOUT_MS;
+	cfg->model = config_find(cfg->corosync, "quorum.device.model");
+	if (cfg->model == NULL)
+		return;
+	text = config_find(cfg->corosync, "quorum.device.sync_timeout");
+	if (number_of(text) != 0)
+		cfg->sync_timeout_ms = number_of(text);
+	(void)snprintf(key, sizeof(key), "quorum.device.%s.algorithm", cfg->model);
+	text = config_find(cfg->corosync, key);
+	cfg->halves = text != NULL && strcmp(text, "ffsplit") == 0;
+	(void)snprintf(key, sizeof(key), "quorum.device.%s.tie_breaker", cfg->model);
+	text = config_find(cfg->corosync, key);
+	cfg->tie = CLUSTER_TIE_LOWEST;
+	if (text != NULL && strcmp(text, "highest") == 0) {
+		cfg->tie = CLUSTER_TIE_HIGHEST;
+	} else if (number_of(text) != 0) {
+		cfg->tie = CLUSTER_TIE_NODE;
+		cfg->tie_node = number_of(text);
+	}
+	/* As the arbiter does for a node that nobody has. */
+	for (size_t i = 0; i < cfg->node_count && !known; i++)
+		known = cfg->node[i].id == cfg->tie_node;
+	if (cfg->tie == CLUSTER_TIE_NODE && !known)
+		cfg->tie = CLUSTER_TIE_LOWEST;
+	cfg->qarb = strcmp(cfg->model, "qarb") == 0;
+	if (cfg->qarb) {
+		text = config_find(cfg->corosync, "quorum.device.qarb.workload");
+		cfg->workload = text == NULL || strcmp(text, "off") != 0;
+		cfg->workload_auto = text != NULL && strcmp(text, "auto") == 0;
+	}
+}
+
+/* References carry the id of another element, and a remote node that of its resource. */
+static bool has_own_id(const xmlNode *x)
+{
+	static const char *const others[] = { "resource_ref", "obj_ref", "node" };
+
+	for (size_t i = 0; i < ARRAY_SIZE(others); i++)
+		if (dom_is(x, others[i]))
+			return false;
+	return dom_id(x) != NULL;
+}
+
+static void read_elements(struct cluster_config *cfg)
+{
+	xmlNode *resources = cluster_section(cfg, "resources");
+
+	cfg->by_id = xmlHashCreate(1024);
+	if (cfg->by_id == NULL)
+		abort();
+	for (xmlNode *x = cfg->configuration; x != NULL; x = dom_next(cfg->configuration, x)) {
+		if (has_own_id(x))
+			(void)xmlHashAddEntry(cfg->by_id, dom_text(dom_id(x)), x);
+		if (dom_is(x, "primitive"))
+			dom_list_add(&cfg->primitive, x);
+		if (dom_is(x, "rsc_location"))
+			dom_list_add(&cfg->location, x);
+	}
+	for (xmlNode *x = resources != NULL ? resources->children : NULL; x != NULL; x = x->next)
+		if (cluster_resource(cfg, dom_id(x)) == x && cluster_is_service(cfg, x))
+			dom_list_add(&cfg->service, x);
+}
+
+void cluster_load(xmlNode *cib, const struct config_items *corosync, struct cluster_config *cfg)
+{
+	memset(cfg, 0, sizeof(*cfg));
+	cfg->cib = cib;
+	cfg->configuration = dom_find(cib, "configuration");
+	cfg->corosync = corosync;
+	read_elements(cfg);
+	take_cib_nodes(cfg);
+	if (corosync != NULL) {
+		read_corosync_nodes(cfg);
+		read_device(cfg);
+	}
+}
+
+/* All but the CIB. */
+static void free_tables(struct cluster_config *cfg)
+{
+	scores_free(cfg->scores);
+	trial_free(cfg->trial);
+	workload_free(cfg->bonds);
+	xmlHashFree(cfg->by_id, NULL);
+	free(cfg->primitive.node);
+	free(cfg->service.node);
+	free(cfg->location.node);
+	free(cfg->node);
+}
+
+void cluster_reload(struct cluster_config *cfg)
+{
+	free_tables(cfg);
+	cluster_load(cfg->cib, cfg->corosync, cfg);
+}
+
+void cluster_free(struct cluster_config *cfg)
+{
+	free_tables(cfg);
+	xmlFreeDoc(cfg->cib->doc);
+}
+
+/* The value that a line assigns to key, behind its quote, or NULL. */
+static const char *assigned(const char *line, const char *key)
+{
+	size_t n = strlen(key);
+
+	if (strncmp(line, key, n) != 0 || line[n] != '=')
+		return NULL;
+	line += n + 1;
+	return line + (*line == '"' || *line == '\'');
+}
+
+enum rc cluster_read_sbd(struct cluster_config *cfg, const char *path)
+{
+	char line[512];
+	FILE *file = fopen(path, "re");
+
+	if (file == NULL)
+		return RC_NOTFOUND;
+	while (fgets(line, sizeof(line), file) != NULL) {
+		const char *timeout = assigned(line, "SBD_WATCHDOG_TIMEOUT");
+		const char *device = assigned(line, "SBD_DEVICE");
+
+		if (timeout != NULL)
+			cfg->sbd_watchdog_ms = (uint32_t)strtoul(timeout, NULL, 10) * 1000;
+		if (device != NULL)
+			cfg->sbd_disk = strchr("\"' \t\r\n", *device) == NULL; /* not empty */
+	}
+	(void)fclose(file);
+	return RC_OK;
+}
+
+bool cluster_tie_prefers(const struct cluster_config *cfg, const struct cluster_node *a,
+			 const struct cluster_node *b)
+{
+	if (a->id == 0 || b->id == 0)
+		return false;
+	switch (cfg->tie) {
+	case CLUSTER_TIE_NONE:
+		return false;
+	case CLUSTER_TIE_LOWEST:
+		return a->id < b->id;
+	case CLUSTER_TIE_HIGHEST:
+		return a->id > b->id;
+	case CLUSTER_TIE_NODE:
+		return a->id == cfg->tie_node && b->id != cfg->tie_node;
+	}
+	return false;
+}
+
+bool cluster_tie_before(const struct cluster_config *cfg, const struct cluster_node *a,
+			const struct cluster_node *b)
+{
+	return cluster_tie_prefers(cfg, a, b) || (!cluster_tie_prefers(cfg, b, a) && a->id < b->id);
+}
+
+const char *cluster_tie_text(const struct cluster_config *cfg)
+{
+	static const char *const names[] = { "none", "lowest", "highest" };
+
+	return cfg->tie == CLUSTER_TIE_NODE ? text_make("node %u", cfg->tie_node) : names[cfg->tie];
+}
