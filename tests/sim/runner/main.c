@@ -13,15 +13,12 @@ static int usage(void)
 {
 	fputs("usage: sim --seed N [OPTION...] [--verbose] [--only K,K,...]\n"
 	      "       sim --reduce N [OPTION...]\n"
-	      "       sim --runs N [OPTION...] [--first-seed S] [--jobs J] [--list] [--digest] "
-	      "[--nodes-from "
-	      "N] "
-	      "[--nodes-to N]\n"
-	      "       sim --check | --mutants [--stories FOLDER] | --bench [--stores N] | "
-	      "--selftest\n"
+	      "       sim --runs N [OPTION...] [--first-seed S] [--jobs J] [--list] [--digest]\n"
+	      "                    [--coverage] [--nodes-from N] [--nodes-to N]\n"
+	      "       sim --mutants [--stories DIRECTORY] | --bench [--arbiters N] | --selftest\n"
 	      "       sim STORY.txt [--golden FILE] [--update] [--verbose]\n"
-	      "OPTION: --nodes N, --small, --stores N|any, --witness, --class C, --plain, --mutant "
-	      "M\n",
+	      "OPTION: --nodes N, --small, --arbiters N|any (or --stores), --witness, --class C,\n"
+	      "        --plain, --mutant M\n",
 	      stderr);
 	return 2;
 }
@@ -37,6 +34,7 @@ static bool number(const char *text, uint64_t *value)
 
 static bool option_value(struct options *o, const char *name, const char *value)
 {
+	bool arbiters = strcmp(name, "--arbiters") == 0 || strcmp(name, "--stores") == 0;
 	uint64_t n = 0;
 
 	if (strcmp(name, "--golden") == 0) {
@@ -61,7 +59,7 @@ static bool option_value(struct options *o, const char *name, const char *value)
 				o->class = i;
 		return o->class >= 0;
 	}
-	if (strcmp(name, "--stores") == 0 && strcmp(value, "any") == 0) {
+	if (arbiters && strcmp(value, "any") == 0) {
 		o->stores_any = true;
 		return true;
 	}
@@ -77,7 +75,7 @@ static bool option_value(struct options *o, const char *name, const char *value)
 		o->first = n;
 	} else if (strcmp(name, "--jobs") == 0 && n >= 1 && n <= 16) {
 		o->jobs = (uint32_t)n;
-	} else if (strcmp(name, "--stores") == 0 && n >= 1 && n <= ARBITERS_MAX) {
+	} else if (arbiters && n >= 1 && n <= ARBITERS_MAX) {
 		o->stores = (uint32_t)n;
 	} else if (strcmp(name, "--nodes") == 0 && n >= 1 && n <= NODES_MAX) {
 		o->nodes = (uint32_t)n;
@@ -96,8 +94,8 @@ static bool parse(struct options *o, int argc, char **argv)
 	for (int i = 1; i < argc; i++) {
 		if (strcmp(argv[i], "--verbose") == 0)
 			o->verbose = true;
-		else if (strcmp(argv[i], "--check") == 0)
-			o->check = true;
+		else if (strcmp(argv[i], "--coverage") == 0)
+			o->coverage = true;
 		else if (strcmp(argv[i], "--mutants") == 0)
 			o->mutants = true;
 		else if (strcmp(argv[i], "--bench") == 0)
@@ -149,7 +147,7 @@ static int bench(struct options *o)
 	o->jobs = 1;
 	o->nodes = 2;
 	o->runs = 1000;
-	return runs_many(o, COVER_COUNT) ? 0 : 1;
+	return runs_many(o) ? 0 : 1;
 }
 
 int main(int argc, char **argv)
@@ -159,8 +157,6 @@ int main(int argc, char **argv)
 			     .jobs = 2,
 			     .class = -1,
 			     .stories = "tests/sim/stories" };
-	int passed = 0, failed = 0;
-	struct options other;
 
 	/* The next schedule needs the memory that this one frees. To return it to the kernel,
 	 * which clears it again, took a quarter of the time. */
@@ -189,25 +185,9 @@ int main(int argc, char **argv)
 		return o.only != NULL ? reduce_only(&o) : one_seed(&o);
 	if (o.bench)
 		return bench(&o);
-	if (o.check) {
-		o.runs = o.runs != 0 ? o.runs : CHECK_RUNS;
-		*(runs_many(&o, 0) ? &passed : &failed) += 1;
-		/* These schedules need to show only what is special about them. */
-		other = o;
-		other.witness = true;
-		other.runs /= 4;
-		*(runs_many(&other, COVER_WITNESS_FIRST) ? &passed : &failed) += 1;
-		other = o;
-		other.stores_any = true;
-		other.runs /= 10;
-		*(runs_many(&other, COVER_STORES_FIRST) ? &passed : &failed) += 1;
-		mutants_run(&o, &passed, &failed);
-		printf("%d passed, %d failed, 0 skipped\n", passed, failed);
-		return failed != 0;
-	}
 	if (o.mutants)
-		return mutants_run(&o, &passed, &failed) ? 0 : 1;
+		return mutants_run(&o) ? 0 : 1;
 	if (o.runs != 0)
-		return runs_many(&o, COVER_COUNT) ? 0 : 1;
+		return runs_many(&o) ? 0 : 1;
 	return usage();
 }

@@ -297,10 +297,10 @@ static int share(const struct options *o, uint32_t job)
 	return missed;
 }
 
-bool mutants_run(const struct options *o, int *passed, int *failed)
+bool mutants_run(const struct options *o)
 {
-	const int all = (int)(ARRAY_SIZE(rules));
-	int missed = 0, status;
+	bool found = true;
+	int status;
 
 	fflush(stdout);
 	for (uint32_t j = 0; j < o->jobs; j++) {
@@ -311,26 +311,22 @@ bool mutants_run(const struct options *o, int *passed, int *failed)
 			exit(1);
 		}
 		if (pid == 0) {
-			missed = share(o, j);
+			found = share(o, j) == 0;
 			fflush(stdout);
-			_exit(missed);
+			_exit(found ? 0 : 1);
 		}
 	}
 	while (wait(&status) > 0)
-		missed += WIFEXITED(status) ? WEXITSTATUS(status) : all;
-	missed = missed > all ? all : missed;
-	*passed += all - missed;
-	*failed += missed;
-	return missed == 0;
+		found = found && status == 0;
+	return found;
 }
 
 #else
 
-bool mutants_run(const struct options *o, int *passed, int *failed)
+bool mutants_run(const struct options *o)
 {
-	(void)o, (void)passed;
+	(void)o;
 	printf("FAILED: this build has no mutants, use build/release-mutants/sim\n");
-	*failed += 1;
 	return false;
 }
 

@@ -160,9 +160,9 @@ void runs_print_options(const struct options *o)
 	if (o->witness)
 		printf(" --witness");
 	if (o->stores_any)
-		printf(" --stores any");
+		printf(" --arbiters any");
 	else if (o->stores > 1)
-		printf(" --stores %u", o->stores);
+		printf(" --arbiters %u", o->stores);
 	if (o->plain)
 		printf(" --plain");
 	if (o->small)
@@ -312,8 +312,15 @@ static void print_figures(const struct options *o, const struct result *r, doubl
 		       outside_text[i]);
 }
 
-/* in: need, the first of the things that must have happened. */
-bool runs_many(const struct options *o, uint32_t need)
+/* Schedules with a witness or several arbiters need to cover only what is special about them. */
+static uint32_t first_required(const struct options *o)
+{
+	if (o->stores_any || o->stores > 1)
+		return COVER_STORES_FIRST;
+	return o->witness ? COVER_WITNESS_FIRST : 0;
+}
+
+bool runs_many(const struct options *o)
 {
 	static struct result r;
 	double start = runs_seconds();
@@ -326,7 +333,7 @@ bool runs_many(const struct options *o, uint32_t need)
 		printf("%llu of %llu schedules failed\n", (unsigned long long)r.failures,
 		       (unsigned long long)r.runs);
 	}
-	for (uint32_t i = need; i < COVER_RARE_FIRST; i++)
+	for (uint32_t i = first_required(o); o->coverage && i < COVER_RARE_FIRST; i++)
 		if (r.cover[i] == 0 && counts(o, i)) {
 			printf("FAILED: never happened: %s\n", cover_name[i]);
 			ok = false;

@@ -18,7 +18,7 @@ struct options {
 	bool small; /* the mix has only 2 and 3 nodes: a missing rule shows soonest there */
 	uint32_t jobs;
 	int class; /* -1: a mix */
-	bool verbose, check, mutants, bench, update, selftest, seeded, list, reduce, digest;
+	bool verbose, coverage, mutants, bench, update, selftest, seeded, list, reduce, digest;
 	const char *mutant, *story, *golden, *stories;
 	const char *only;  /* only these faults of the seed, by number */
 	struct tape *tape; /* of the schedules, or NULL */
@@ -44,8 +44,8 @@ double runs_seconds(void);
  * returns: whether no rule was violated. */
 bool runs_one(const struct options *o, uint64_t seed, FILE *out, bool verbose, struct result *res);
 /* Run many schedules, and print what happened in them.
- * in: need, from this number of schedules on everything that is counted must have happened. */
-bool runs_many(const struct options *o, uint32_t need);
+ * returns: whether all passed and, with --coverage, every counted situation happened. */
+bool runs_many(const struct options *o);
 /* The options that make a seed the same schedule again, and the end of the line. */
 void runs_print_options(const struct options *o);
 /* The end of the trace of a schedule that failed, and how to repeat it. */
@@ -58,7 +58,7 @@ int reduce_only(const struct options *o); /* o->seed with the faults o->only */
 
 /* ---- mutants.c: every deliberate fault must be found. returns: whether all were. ---- */
 
-bool mutants_run(const struct options *o, int *passed, int *failed);
+bool mutants_run(const struct options *o);
 
 /* ---- story.c ---- */
 
