@@ -295,8 +295,8 @@ LDFLAGS.nbdkit-qarb-plugin.so := -shared -Wl,--exclude-libs,ALL
 WITNESS := $(BUILD)/witness/qarb-witness $(BUILD)/witness/nbdkit-qarb-plugin.so
 define witness_rules
 $(call variant_rules,witness)
-$(call link_rule,witness,qarb-witness,$(call objs,witness,$(MAIN.witness)),witness cli wire model base,)
-$(call link_rule,witness,nbdkit-qarb-plugin.so,$(call objs,witness,witness/plugin.c),witness wire model base,)
+$(call link_rule,witness,qarb-witness,$(call objs,witness,$(MAIN.witness)),witness cli sys wire model base,)
+$(call link_rule,witness,nbdkit-qarb-plugin.so,$(call objs,witness,witness/plugin.c),witness sys wire model base,)
 endef
 $(eval $(witness_rules))
 

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/check.h"
+#include "sys/clock.h"
 #include "witness/judge.h"
 #include "witness/log.h"
 #include "witness/progress.h"
@@ -18,7 +19,7 @@
 
 enum {
 	PAST_STARTS = 8,
-	NOTE_S = 10, /* how often the progress of the slots is recorded */
+	NOTE_MS = 10000, /* how often the progress of the slots is recorded */
 };
 
 struct cluster;
@@ -53,9 +54,9 @@ struct cluster {
 	pthread_cond_t wrote;
 	struct session *first;
 	struct store_disk disk;
-	uint64_t writing; /* slots with a block that is on its way to the file */
-	uint64_t doubt;	  /* slots with a failed write: the file may have anything there */
-	time_t noted_s;	  /* CLOCK_MONOTONIC; 0: not since the disk was read */
+	uint64_t writing;  /* slots with a block that is on its way to the file */
+	uint64_t doubt;	   /* slots with a failed write: the file may have anything there */
+	uint64_t noted_ms; /* 0: not since the disk was read */
 	struct past past[NODES_MAX];
 };
 
@@ -128,9 +129,9 @@ static struct cluster *cluster_get(const char *name)
 }
 
 /* Record how far the slots of its disk have come. */
-static void note_progress(struct cluster *c, time_t now_s)
+static void note_progress(struct cluster *c, uint64_t now_ms)
 {
-	c->noted_s = now_s;
+	c->noted_ms = now_ms;
 	progress_note(session_folder, c->name, c->disk.image);
 }
 
@@ -143,8 +144,8 @@ static void cluster_put(struct cluster *c)
 	while (*at != c)
 		at = &(*at)->next;
 	*at = c->next;
-	if (c->noted_s != 0 && store_is_there(&c->disk))
-		note_progress(c, c->noted_s);
+	if (c->noted_ms != 0 && store_is_there(&c->disk))
+		note_progress(c, c->noted_ms);
 	store_unload(&c->disk);
 	(void)pthread_cond_destroy(&c->wrote);
 	(void)pthread_mutex_destroy(&c->lock);
@@ -334,7 +335,7 @@ static void reload(struct cluster *c)
 	for (struct session *s = c->first; s != NULL; s = s->next)
 		s->ended = true;
 	c->doubt = 0;
-	c->noted_s = 0;
+	c->noted_ms = 0;
 	if (store_load(session_folder, c->name, &now, &why) == 0) {
 		store_unload(&c->disk);
 		c->disk = now;
@@ -425,13 +426,12 @@ static uint64_t slots_of(uint32_t size, uint64_t offset)
 /* in: the cluster's lock is held; s has written. */
 static void after_write(const struct session *s)
 {
-	struct timespec now;
+	uint64_t now_ms = clock_now_ms();
 
-	(void)clock_gettime(CLOCK_MONOTONIC, &now);
 	/* A repaired slot may have a lower sequence than before. */
-	if (s->cluster->noted_s == 0 || now.tv_sec >= s->cluster->noted_s + NOTE_S ||
+	if (s->cluster->noted_ms == 0 || now_ms >= s->cluster->noted_ms + NOTE_MS ||
 	    s->name.role == EXPORT_REPAIR)
-		note_progress(s->cluster, now.tv_sec);
+		note_progress(s->cluster, now_ms);
 }
 
 /* in: the cluster's lock is held; it is released while the file is written. */
@@ -495,7 +495,7 @@ static int make_disk(struct session *s)
 	store_unload(&c->disk);
 	c->disk = now;
 	c->doubt = 0;
-	c->noted_s = 0;
+	c->noted_ms = 0;
 	for (struct session *other = c->first; other != NULL; other = other->next)
 		other->ended = other != s;
 	s->fresh = NULL;

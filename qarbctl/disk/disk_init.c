@@ -10,6 +10,7 @@
 #include "disk/blkstack.h"
 #include "config/config.h"
 #include "qarbctl/disk/disk.h"
+#include "sys/clock.h"
 #include "wire/slotwire.h"
 
 enum {
@@ -279,14 +280,6 @@ static uint32_t longest_interval_ms(uint8_t *disk)
 	return longest;
 }
 
-static void sleep_ms(uint64_t ms)
-{
-	struct timespec t = { (time_t)(ms / 1000), (long)(ms % 1000) * 1000000 };
-
-	while (nanosleep(&t, &t) != 0 && errno == EINTR)
-		;
-}
-
 /* A slot that changes belongs to a node that uses the disk now. --force alone is not enough then.
  */
 static int check_silent(struct init *i, int fd)
@@ -308,7 +301,7 @@ static int check_silent(struct init *i, int fd)
 	if (wait_ms > WATCH_SAID_MS)
 		(void)fprintf(stderr, "%s: watching its slots for %llu ms\n", i->device,
 			      (unsigned long long)wait_ms);
-	sleep_ms(wait_ms);
+	clock_sleep_ms(wait_ms);
 	rc = blkdev_read(fd, i->then, HEADWIRE_DISK_SIZE, 0);
 	if (rc != RC_OK)
 		return disk_refuse_rc(rc, i->device);

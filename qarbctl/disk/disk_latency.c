@@ -3,13 +3,13 @@
 #include <inttypes.h>
 #include <signal.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "base/number.h"
 #include "qarbctl/disk/disk.h"
 #include "cli/emit.h"
 #include "qarbctl/disk/disk_latency.h"
+#include "sys/clock.h"
 
 enum {
 	SECONDS_DEFAULT = 60,
@@ -43,14 +43,6 @@ static void end_early(int number)
 {
 	(void)number;
 	probe_ended = 1;
-}
-
-static uint64_t now_us(void)
-{
-	struct timespec t;
-
-	(void)clock_gettime(CLOCK_MONOTONIC, &t);
-	return (uint64_t)t.tv_sec * 1000000 + (uint64_t)t.tv_nsec / 1000;
 }
 
 void disk_latency_add(struct disk_latency *s, uint64_t us)
@@ -257,7 +249,7 @@ static int prepare(struct probe *p, int fd)
 
 static bool timed(struct probe *p, struct disk_latency *s, enum rc rc, uint64_t start_us)
 {
-	uint64_t end_us = now_us();
+	uint64_t end_us = clock_now_us();
 
 	if (rc != RC_OK) {
 		p->failed++;
@@ -273,23 +265,22 @@ static bool timed(struct probe *p, struct disk_latency *s, enum rc rc, uint64_t 
 /* Write a block, then read all slots, as a heartbeat does. */
 static void one_beat(struct probe *p, int fd)
 {
-	uint64_t start_us = now_us();
+	uint64_t start_us = clock_now_us();
 	uint64_t read_us;
 	bool good = true;
 
 	if (p->write)
 		good = timed(p, &p->written, blkdev_write(fd, p->block, BLOCK, p->scratch),
 			     start_us);
-	read_us = now_us();
+	read_us = clock_now_us();
 	if (!timed(p, &p->read, blkdev_read(fd, p->slots, p->read_size, p->read_offset), read_us))
 		good = false;
 	if (good)
-		disk_latency_add(&p->beat, now_us() - start_us);
+		disk_latency_add(&p->beat, clock_now_us() - start_us);
 }
 
 static int measure(struct probe *p, int fd)
 {
-	static const struct timespec pace = { 0, PACE_MS * 1000000L };
 	struct sigaction action, before;
 	uint64_t end_us;
 	enum rc rc = RC_OK;
@@ -302,11 +293,11 @@ static int measure(struct probe *p, int fd)
 	action.sa_handler = end_early;
 	probe_ended = 0;
 	(void)sigaction(SIGINT, &action, &before);
-	p->last_end_us = now_us();
+	p->last_end_us = clock_now_us();
 	end_us = p->last_end_us + p->seconds * 1000000;
-	while (!probe_ended && now_us() < end_us) {
+	while (!probe_ended && clock_now_us() < end_us) {
 		one_beat(p, fd);
-		(void)nanosleep(&pace, NULL);
+		clock_sleep_ms(PACE_MS);
 	}
 	(void)sigaction(SIGINT, &before, NULL);
 	if (p->beat.count == 0)

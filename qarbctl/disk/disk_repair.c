@@ -8,8 +8,10 @@
 #include <unistd.h>
 
 #include "base/bytes.h"
+#include "base/util.h"
 #include "model/timing.h"
 #include "qarbctl/disk/disk.h"
+#include "sys/clock.h"
 
 enum { BYTES_SHOWN = 64, LOOKS_PER_INTERVAL = 2, LOOK_MS_MIN = 20, LOOK_MS_MAX = 500 };
 
@@ -259,38 +261,26 @@ static int check_ring(struct repair *r)
 	return COMMAND_DONE;
 }
 
-static uint64_t now_ms(void)
-{
-	struct timespec t;
-
-	(void)clock_gettime(CLOCK_BOOTTIME, &t);
-	return (uint64_t)t.tv_sec * 1000 + (uint64_t)t.tv_nsec / 1000000;
-}
-
 /* While the slot is corrupt, no node completes a heartbeat. So after the takeover time no node
  * has a vote by this disk, not even one that this command cannot see. */
 static int watch(struct repair *r, uint32_t slot_index)
 {
 	struct timings times = r->found.times;
 	uint64_t takeover_ms;
-	uint64_t look_ms = r->found.times.interval_ms / LOOKS_PER_INTERVAL;
+	uint64_t look_ms = max_u64(times.interval_ms / LOOKS_PER_INTERVAL, LOOK_MS_MIN);
 	uint64_t end_ms;
 	size_t offset = (size_t)headwire_slot_offset(&r->h, slot_index, 0);
-	struct timespec pause;
 
 	/* The owner may serve alone, with the long hold of outage_ms. */
-	times.hold_ms = times.hold_ms < r->outage_ms ? r->outage_ms : times.hold_ms;
+	times.hold_ms = max_u32(times.hold_ms, r->outage_ms);
 	takeover_ms = timing_takeover_ms(&times);
-	end_ms = now_ms() + takeover_ms;
-	look_ms = look_ms < LOOK_MS_MIN ? LOOK_MS_MIN : look_ms;
-	look_ms = look_ms > LOOK_MS_MAX ? LOOK_MS_MAX : look_ms;
-	pause = (struct timespec){ 0, (long)look_ms * 1000000 };
+	end_ms = clock_now_ms() + takeover_ms;
 	(void)printf("watching it for the takeover time, %llu ms\n",
 		     (unsigned long long)takeover_ms);
 	(void)fflush(stdout);
 	for (;;) {
 		/* The last look begins when the takeover time is over. */
-		bool last = now_ms() >= end_ms;
+		bool last = clock_now_ms() >= end_ms;
 		enum rc rc = blkdev_read(r->fd, r->then + offset,
 					 (size_t)SLOTWIRE_COPIES * SLOTWIRE_SIZE, offset);
 
@@ -302,7 +292,7 @@ static int watch(struct repair *r, uint32_t slot_index)
 					      r->device, slot_index, r->node_id);
 		if (last)
 			return COMMAND_DONE;
-		(void)nanosleep(&pause, NULL);
+		clock_sleep_ms(min_u64(look_ms, LOOK_MS_MAX));
 	}
 }
 

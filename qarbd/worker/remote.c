@@ -6,8 +6,8 @@
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
+#include "base/util.h"
 #include "disk/blkdev.h"
 #include "sys/clock.h"
 #include "qarbd/shared/proc.h"
@@ -44,11 +44,10 @@ static struct {
 /* A witness that cannot be reached may have a new address, so its name is looked up each second. */
 static void wait_for_next_lookup(void)
 {
-	static const struct timespec second = { 1, 0 };
 	uint32_t waited_s = 0;
 
 	do
-		(void)nanosleep(&second, NULL);
+		clock_sleep_ms(1000);
 	while (++waited_s < REMOTE_RESOLVE_S && atomic_load(&resolved.reached));
 }
 
@@ -108,7 +107,6 @@ static bool take_hosts(struct remote *r)
 /* Right after a start the lookup is still under way, and that is no fault. */
 static void wait_for_hosts(struct remote *r)
 {
-	static const struct timespec pause = { 0, 2000000 };
 	uint64_t end_ms = clock_now_ms() + REMOTE_LOOKUP_MS;
 
 	while (!take_hosts(r)) {
@@ -118,7 +116,7 @@ static void wait_for_hosts(struct remote *r)
 				       r->address.host[0]);
 			return;
 		}
-		(void)nanosleep(&pause, NULL);
+		clock_sleep_ms(2);
 	}
 }
 
@@ -282,10 +280,7 @@ static bool wait_some(struct remote *r)
 	uint64_t now_ms = clock_now_ms();
 
 	while (now_ms < end_ms && !is_over(r)) {
-		uint64_t left = end_ms - now_ms < REMOTE_LOOK_MS ? end_ms - now_ms : REMOTE_LOOK_MS;
-		struct timespec t = { 0, (long)left * 1000000 };
-
-		(void)nanosleep(&t, NULL);
+		clock_sleep_ms(min_u64(end_ms - now_ms, REMOTE_LOOK_MS));
 		now_ms = clock_now_ms();
 	}
 	return !r->must_end(r->context);
