@@ -10,6 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "sys/smallfile.h"
 #include "wire/certdate.h"
 #include "witness/options.h"
 
@@ -18,24 +19,10 @@ enum {
 	KEYS_WARN_S = 30 * 24 * 3600, /* before a certificate expires */
 };
 
-/* in: size bytes.  returns: whether all of it is on the disk. */
-static bool put_file(const char *path, const char *text)
-{
-	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-	bool good;
-
-	if (fd < 0)
-		return false;
-	good = write(fd, text, strlen(text)) == (ssize_t)strlen(text) && fsync(fd) == 0;
-	(void)close(fd);
-	return good;
-}
-
 /* One key for all nodes of all clusters: psktool(1) makes more, by name. */
 static int make_key(const char *path)
 {
 	uint8_t secret[KEYS_SECRET_SIZE];
-	char part[PATH_MAX];
 	char text[8 + 2 * KEYS_SECRET_SIZE] = "qarb:";
 
 	if (getrandom(secret, sizeof(secret), 0) != sizeof(secret))
@@ -43,10 +30,7 @@ static int make_key(const char *path)
 	for (size_t i = 0; i < sizeof(secret); i++)
 		(void)snprintf(text + 5 + 2 * i, sizeof(text) - 5 - 2 * i, "%02x", secret[i]);
 	(void)strcat(text, "\n");
-	if ((size_t)snprintf(part, sizeof(part), "%s.new", path) >= sizeof(part))
-		return command_refuse(COMMAND_FAILED, "%s: too long", path);
-	(void)unlink(part);
-	if (!put_file(part, text) || rename(part, path) != 0)
+	if (!smallfile_replace(AT_FDCWD, path, text, 0600))
 		return command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));
 	(void)fprintf(stderr,
 		      "qarb-witness: a key was made: every node needs %s in /etc/qarb/tls/\n",

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/bytes.h"
+#include "sys/smallfile.h"
 #include "witness/judge.h"
 
 enum {
@@ -43,15 +44,10 @@ void progress_read(int folder, const char *cluster, uint64_t sequence[NODES_MAX]
 	uint8_t bytes[PROGRESS_SIZE];
 	char name[PROGRESS_NAME_SIZE];
 	ssize_t n;
-	int fd;
 
 	memset(sequence, 0, NODES_MAX * sizeof(*sequence));
 	file_name(cluster, name);
-	fd = openat(folder, name, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
-	if (fd < 0)
-		return;
-	n = pread(fd, bytes, sizeof(bytes), 0);
-	(void)close(fd);
+	n = smallfile_read(folder, name, O_NOFOLLOW, bytes, sizeof(bytes));
 	for (uint32_t i = 0; i < NODES_MAX && n == (ssize_t)sizeof(bytes); i++)
 		sequence[i] = bytes_load_u64(bytes + (size_t)8 * i);
 }

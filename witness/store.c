@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "base/bytes.h"
+#include "sys/smallfile.h"
 #include "wire/exportname.h"
 #include "witness/judge.h"
 #include "witness/progress.h"
@@ -85,45 +86,25 @@ static bool id_is_known(int folder, const char *cluster, int disk)
 	char name[STORE_NAME_SIZE];
 	char id[STORE_ID_SIZE];
 	ssize_t n;
-	int fd;
 
 	file_name(cluster, ".id", name);
-	fd = openat(folder, name, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
-	if (fd < 0)
-		return false;
-	n = read(fd, known, sizeof(known) - 1);
-	(void)close(fd);
+	n = smallfile_read(folder, name, O_NOFOLLOW, known, sizeof(known) - 1);
 	if (n <= 0 || id_of(disk, id) != 0)
 		return false;
 	known[n] = 0;
 	return strcmp(known, id) == 0;
 }
 
-/* Write a small file and give it its name when it is durable. */
 static int put_id(int folder, const char *cluster, int disk)
 {
 	char name[STORE_NAME_SIZE];
-	char part[STORE_NAME_SIZE];
 	char id[STORE_ID_SIZE];
 	int error = id_of(disk, id);
-	int fd;
 
 	if (error != 0)
 		return error;
 	file_name(cluster, ".id", name);
-	file_name(cluster, ".idnew", part);
-	fd = openat(folder, part, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
-	if (fd < 0)
-		return errno;
-	errno = EIO;
-	if (write(fd, id, strlen(id)) != (ssize_t)strlen(id) || fsync(fd) != 0)
-		error = errno;
-	(void)close(fd);
-	if (error == 0 && (renameat(folder, part, folder, name) != 0 || fsync(folder) != 0))
-		error = errno;
-	if (error != 0)
-		(void)unlinkat(folder, part, 0);
-	return error;
+	return smallfile_replace(folder, name, id, 0600) && fsync(folder) == 0 ? 0 : errno;
 }
 
 /* ---- disks ---- */

@@ -2,6 +2,7 @@
 #include "disk/witness.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <libnbd.h>
 #include <netdb.h>
 #include <netinet/in.h>
@@ -18,6 +19,7 @@
 #include "base/util.h"
 #include "sys/clock.h"
 #include "disk/handshake.h"
+#include "sys/smallfile.h"
 #include "wire/certdate.h"
 
 enum {
@@ -71,18 +73,13 @@ enum rc witness_resolve(const struct witness_address *a, struct witness_hosts *h
 /* The first name in the file is the one that this node uses. */
 static bool keys_user(const char *path, char user[WITNESS_USER_SIZE])
 {
-	char line[WITNESS_USER_SIZE + 256] = "";
-	FILE *f = fopen(path, "re");
+	ssize_t n = smallfile_read(AT_FDCWD, path, 0, user, WITNESS_USER_SIZE);
+	char *colon = n > 0 ? memchr(user, ':', (size_t)n) : NULL;
 
-	if (f == NULL)
+	if (colon == NULL || colon == user)
 		return false;
-	if (fgets(line, sizeof(line), f) == NULL)
-		line[0] = 0;
-	(void)fclose(f);
-	if (strchr(line, ':') == NULL || line[0] == ':')
-		return false;
-	*strchr(line, ':') = 0;
-	return snprintf(user, WITNESS_USER_SIZE, "%s", line) < WITNESS_USER_SIZE;
+	*colon = 0;
+	return strchr(user, '\n') == NULL;
 }
 
 /* With an expired certificate the witness would only break off the connection.

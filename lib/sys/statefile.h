@@ -12,8 +12,8 @@
 
 /* out: line, without its end.
  * returns: RC_OK | RC_NOTFOUND: there is no such file, or it has not exactly one line that fits. */
-RC_MUST_CHECK enum rc statefile_read(const char *folder, const char *name, char *line, size_t size);
+RC_MUST_CHECK enum rc statefile_read(const char *dir, const char *name, char *line, size_t size);
 /* Replace the whole file. returns: RC_OK | RC_IO: the file is as it was before. */
-RC_MUST_CHECK enum rc statefile_write(const char *folder, const char *name, const char *line);
+RC_MUST_CHECK enum rc statefile_write(const char *dir, const char *name, const char *line);
 
 #endif
