@@ -13,6 +13,7 @@
 #include "crm-snippets/schema.h"
 #include "crm-snippets/scores.h"
 #include "crm-snippets/text.h"
+#include "sys/clock.h"
 
 enum {
 	FAILBACK_POLL_MS = 100,
@@ -127,7 +128,7 @@ struct failback_watch {
 static bool watch_once(const struct failback *b, struct failback_watch *w)
 {
 	struct failback_place p = { .node = "", .text = "crm_mon does not show the cluster" };
-	uint64_t at_ms = runner_now_ms();
+	uint64_t at_ms = clock_now_ms();
 	int rc;
 	xmlDoc *doc = failback_read_status(NULL, RUNNER_RETURNS, &rc);
 	bool there = false;
@@ -147,7 +148,7 @@ static bool watch_once(const struct failback *b, struct failback_watch *w)
 		(void)printf("%6.1f s  %s\n", (double)(at_ms - w->start_ms) / 1000, p.text);
 		(void)fflush(stdout);
 	}
-	w->up_ms = runner_now_ms();
+	w->up_ms = clock_now_ms();
 	return there && w->pending == NULL;
 }
 
@@ -192,7 +193,7 @@ static void report_end(const struct failback *b, const struct failback_step *pen
 
 static int move_and_wait(const struct failback *b, const struct failback_plan *plan)
 {
-	struct failback_watch w = { .plan = plan, .start_ms = runner_now_ms() };
+	struct failback_watch w = { .plan = plan, .start_ms = clock_now_ms() };
 	struct timespec rest = { 0, FAILBACK_POLL_MS * 1000000L };
 	const char *why = NULL;
 	bool there = false;
@@ -203,7 +204,7 @@ static int move_and_wait(const struct failback *b, const struct failback_plan *p
 	if (code == COMMAND_NOT_PERMITTED) /* for what comes first, so nothing was done */
 		return code;
 	while (code == COMMAND_DONE && !there && !runner_stopped() &&
-	       runner_now_ms() - w.start_ms < b->timeout_s * 1000) {
+	       clock_now_ms() - w.start_ms < b->timeout_s * 1000) {
 		there = watch_once(b, &w);
 		if (!there)
 			(void)nanosleep(&rest, NULL);

@@ -12,6 +12,8 @@
 
 #include <libxml/tree.h>
 
+#include "sys/child.h"
+
 enum runner_flags {
 	RUNNER_ERRORS = 1,   /* its complaints belong to its output; else they are dropped */
 	RUNNER_CHANGES = 2,  /* it changes something that must not stay half done */
@@ -23,9 +25,10 @@ enum runner_flags {
 };
 
 enum runner_code {
-	RUNNER_NOT_RUN = -1,
-	RUNNER_STOPPED = -2, /* somebody ends this program, so the tool was ended or not begun */
-	RUNNER_LATE = -3,    /* it took too long and was ended */
+	RUNNER_NOT_RUN = CHILD_NOT_RUN,
+	RUNNER_STOPPED = CHILD_INTERRUPTED, /* somebody ends this program, so the tool was ended or
+					       not begun */
+	RUNNER_LATE = CHILD_TIMED_OUT,	    /* it took too long and was ended */
 };
 
 /* From here on a signal does not end us at once: the tool that runs is ended, and what must not
@@ -35,9 +38,6 @@ void runner_catch(void);
 bool runner_stopped(void);
 /* If so, end the program: nothing has been changed. */
 void runner_heed(void);
-
-/* Of the monotonic clock. */
-uint64_t runner_now_ms(void);
 
 /* Run a program without a shell.  flags: of enum runner_flags.  out: output, what it prints, to be
  * freed.  returns: its exit code, 128 and the signal that ended it, or of enum runner_code. */

@@ -12,13 +12,14 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/utsname.h>
-#include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "base/util.h"
 #include "config/config.h"
 #include "qarbctl/shared/ctl.h"
+#include "sys/child.h"
+#include "sys/smallfile.h"
 
 static const char report_help[] =
 	"Usage: qarbctl report [--config=FILE] [ARCHIVE]\n"
@@ -36,7 +37,7 @@ enum {
 	/* A shorter text could be part of an ordinary word. */
 	SECRET_SHORTEST = 5,
 	SECRET_SURE = 12,
-	RUN_SECONDS = 30,
+	RUN_MS = 30000,
 };
 
 struct report {
@@ -96,19 +97,13 @@ static void report_add(struct report *r, const char *name)
 	(void)fwrite(zeros, 1, (TAR_BLOCK - r->size % TAR_BLOCK) % TAR_BLOCK, r->archive);
 }
 
-static void report_read(struct report *r, FILE *f)
-{
-	r->size = fread(r->data, 1, sizeof(r->data), f);
-	(void)fclose(f);
-}
-
 /* Add a file. If it cannot be read, add the reason. */
 static void report_file(struct report *r, const char *path, const char *name)
 {
-	FILE *f = fopen(path, "re");
+	ssize_t n = smallfile_read(AT_FDCWD, path, 0, r->data, sizeof(r->data));
 
-	if (f != NULL)
-		report_read(r, f);
+	if (n >= 0)
+		r->size = (size_t)n;
 	else
 		r->size = (size_t)snprintf(r->data, sizeof(r->data), "%s: %s\n", path,
 					   strerror(errno));
@@ -128,38 +123,17 @@ static int report_execute(int argc, char **argv)
 static void report_run(struct report *r, const char *name, int (*run)(int argc, char **argv),
 		       const char *const *words)
 {
-	char copy[4][PATH_MAX];
-	char *argv[5] = { NULL };
-	FILE *f = tmpfile();
-	int argc = 0;
-	pid_t pid;
+	const struct child_options o = { .function = run,
+					 .output_max = sizeof(r->data) - 1,
+					 .timeout_ms = RUN_MS };
+	char *text;
 
-	for (; argc < 4 && words[argc] != NULL; argc++) {
-		(void)snprintf(copy[argc], sizeof(copy[argc]), "%s", words[argc]);
-		argv[argc] = copy[argc];
-	}
-	(void)fflush(NULL);
-	pid = f != NULL ? fork() : -1;
-	if (pid == 0) {
-		int code = COMMAND_FAILED;
-
-		(void)alarm(RUN_SECONDS);
-		if (dup2(fileno(f), 1) == 1 && dup2(fileno(f), 2) == 2)
-			code = run(argc, argv);
-		(void)fflush(stdout);
-		_exit(code);
-	}
-	if (pid < 0) {
-		r->size = (size_t)snprintf(r->data, sizeof(r->data), "not run: %s\n",
-					   strerror(errno));
-		if (f != NULL)
-			(void)fclose(f);
-	} else {
-		while (waitpid(pid, NULL, 0) < 0 && errno == EINTR)
-			continue;
-		rewind(f);
-		report_read(r, f);
-	}
+	if (child_run(words, &o, &text) == CHILD_NOT_RUN)
+		(void)snprintf(r->data, sizeof(r->data), "not run: %s\n", strerror(errno));
+	else
+		(void)snprintf(r->data, sizeof(r->data), "%s", text);
+	r->size = strlen(r->data);
+	free(text);
 	report_add(r, name);
 }
 

@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "sys/child.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/util.h"
+#include "sys/clock.h"
+
+enum {
+	CHILD_TERM_MS = 2000, /* from SIGTERM to SIGKILL, and from SIGKILL to giving up */
+	CHILD_POLL_MS = 50,
+};
+
+struct child {
+	const struct child_options *o;
+	pid_t pid;
+	int fd; /* the child's output; -1 after its end */
+	FILE *text;
+	size_t room; /* how many more bytes are kept */
+};
+
+/* Runs in the child. in: failed, gets errno if the program cannot be executed. */
+static _Noreturn void child_exec(char **argv, const struct child_options *o, int output, int failed)
+{
+	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
+	int code = 0;
+	sigset_t none;
+
+	if (o->interrupt != NULL)
+		(void)setpgid(0, 0);
+	/* Blocked and ignored signals are inherited. */
+	(void)sigemptyset(&none);
+	(void)sigprocmask(SIG_SETMASK, &none, NULL);
+	(void)signal(SIGPIPE, SIG_DFL);
+	(void)signal(SIGXFSZ, SIG_DFL);
+	if (null >= 0 && dup2(o->drop_stdout ? null : output, STDOUT_FILENO) >= 0 &&
+	    dup2(o->drop_stderr ? null : output, STDERR_FILENO) >= 0) {
+		if (o->function != NULL) {
+			(void)close(failed);
+			(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+			while (argv[code] != NULL)
+				code++;
+			code = o->function(code, argv);
+			(void)fflush(stdout);
+			_exit(code);
+		}
+		if (dup2(null, STDIN_FILENO) >= 0)
+			(void)execvp(argv[0], argv);
+	}
+	code = errno;
+	(void)!write(failed, &code, sizeof(code));
+	_exit(127);
+}
+
+/* returns: 0 or an errno. c->fd is open or -1 in either case. */
+static int child_start(struct child *c, const char *const argv[])
+{
+	int output[2];
+	int failed[2];
+	int error;
+
+	/* If SIGCHLD is ignored, waitpid() returns no status. */
+	(void)signal(SIGCHLD, SIG_DFL);
+	/* A function would write what is still buffered a second time. */
+	if (c->o->function != NULL)
+		(void)fflush(NULL);
+	if (pipe2(output, O_CLOEXEC) != 0)
+		return errno;
+	c->fd = output[0];
+	(void)fcntl(c->fd, F_SETFL, O_NONBLOCK);
+	if (pipe2(failed, O_CLOEXEC) != 0) {
+		(void)close(output[1]);
+		return errno;
+	}
+	c->pid = fork();
+	if (c->pid == 0)
+		child_exec((char **)(uintptr_t)argv, c->o, output[1], failed[1]);
+	error = c->pid < 0 ? errno : 0;
+	(void)close(output[1]);
+	(void)close(failed[1]);
+	if (TEMP_FAILURE_RETRY(read(failed[0], &error, sizeof(error))) > 0)
+		(void)TEMP_FAILURE_RETRY(waitpid(c->pid, NULL, 0));
+	(void)close(failed[0]);
+	return error;
+}
+
+/* returns: whether there was any output to read. */
+static bool child_read(struct child *c)
+{
+	char data[16384];
+	ssize_t n = c->fd >= 0 ? read(c->fd, data, sizeof(data)) : 0;
+
+	if (n > 0) {
+		c->room -= fwrite(data, 1, (size_t)min_u64((size_t)n, c->room), c->text);
+	} else if (c->fd >= 0 && (n == 0 || errno != EAGAIN)) {
+		(void)close(c->fd);
+		c->fd = -1;
+	}
+	return n > 0;
+}
+
+/* returns: whether the child has exited by end_ms. An interrupt shortens the wait if asked for. */
+static bool child_wait(struct child *c, uint64_t end_ms, bool interruptible, int *status)
+{
+	while (waitpid(c->pid, status, WNOHANG) != c->pid) {
+		struct pollfd p = { .fd = c->fd, .events = POLLIN };
+
+		if (interruptible && *c->o->interrupt != 0)
+			end_ms = min_u64(end_ms, clock_now_ms() + c->o->grace_ms);
+		if (clock_now_ms() >= end_ms)
+			return false;
+		(void)poll(&p, 1, c->fd >= 0 ? CHILD_POLL_MS : 2);
+		(void)child_read(c);
+	}
+	/* Do not wait for the end of the output: a grandchild may keep the pipe open. */
+	end_ms = clock_now_ms() + CHILD_TERM_MS;
+	while (child_read(c) && clock_now_ms() < end_ms)
+		continue;
+	return true;
+}
+
+/* returns: as child_run(). */
+static int child_finish(struct child *c)
+{
+	bool has_group = c->o->interrupt != NULL;
+	int status = 0;
+	int code;
+
+	if (child_wait(c, clock_now_ms() + c->o->timeout_ms, has_group, &status))
+		return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+	code = has_group && *c->o->interrupt != 0 ? CHILD_INTERRUPTED : CHILD_TIMED_OUT;
+	for (int i = 0; i < 2; i++) {
+		(void)kill(has_group ? -c->pid : c->pid, i == 0 ? SIGTERM : SIGKILL);
+		if (child_wait(c, clock_now_ms() + CHILD_TERM_MS, false, &status))
+			break;
+	}
+	return code;
+}
+
+int child_run(const char *const argv[], const struct child_options *o, char **output)
+{
+	struct child c = { .o = o,
+			   .fd = -1,
+			   .room = o->output_max != 0 ? o->output_max : SIZE_MAX };
+	int error = child_start(&c, argv);
+	int code = CHILD_NOT_RUN;
+	size_t size;
+
+	*output = NULL;
+	if (error == 0) {
+		c.text = open_memstream(output, &size);
+		if (c.text == NULL)
+			abort();
+		code = child_finish(&c);
+		if (ferror(c.text) != 0 || fclose(c.text) != 0)
+			abort();
+	}
+	if (c.fd >= 0)
+		(void)close(c.fd);
+	errno = error;
+	return code;
+}

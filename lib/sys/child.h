@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Run a child process with a timeout, wait for it, and collect its output. This is for command-line
+ * tools. The daemon must not wait, so it uses checkrun.h.
+ */
+#ifndef QARB_SYS_CHILD_H
+#define QARB_SYS_CHILD_H
+
+#include <signal.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct child_options {
+	/* Call this function in the child instead of executing argv[0]. */
+	int (*function)(int argc, char **argv);
+	/* Discard the stream. By default both streams are collected as one text. */
+	bool drop_stdout;
+	bool drop_stderr;
+	size_t output_max; /* the rest of the output is discarded; 0: no limit */
+	uint32_t timeout_ms;
+	/* If set, the child gets its own process group, so that Ctrl-C does not reach it. Once a
+	 * signal handler sets *interrupt, the child has at most grace_ms left. */
+	const volatile sig_atomic_t *interrupt;
+	uint32_t grace_ms;
+};
+
+enum {
+	CHILD_NOT_RUN = -1, /* errno has the reason */
+	CHILD_INTERRUPTED = -2,
+	CHILD_TIMED_OUT = -3,
+};
+
+/* A child that is out of time gets SIGTERM, and SIGKILL 2 s later.
+ * in: argv, ended by NULL; argv[0] is searched in PATH, and no shell is involved.
+ * out: output, ended by NUL, for the caller to free; NULL if the child was not started.
+ * returns: the exit status, 128 plus the number of a fatal signal, or one of the codes above. */
+int child_run(const char *const argv[], const struct child_options *o, char **output);
+
+#endif
