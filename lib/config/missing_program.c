@@ -8,10 +8,11 @@
 
 #include "sys/argwords.h"
 #include "config/config_check.h"
+#include "sys/checkrun.h"
 
 static bool missing_program_found(const char *program)
 {
-	const char *at = MISSING_PROGRAM_PATH;
+	const char *at = CHECKRUN_PATH;
 
 	if (program[0] == '/')
 		return access(program, X_OK) == 0;

@@ -5,9 +5,6 @@
 
 #include "config/config.h"
 
-/* The folders that are searched for a program without a path. */
-#define MISSING_PROGRAM_PATH "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-
 /* out: warnings, with one more line for each check whose program cannot be run here. */
 void missing_program_warn(const struct config *c, struct config_problems *warnings);
 

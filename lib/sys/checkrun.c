@@ -18,7 +18,6 @@
 
 #include "sys/argwords.h"
 #include "sys/clock.h"
-#include "config/missing_program.h"
 
 enum {
 	CHECKRUN_FD = 3, /* of the outcome, in the process that runs the check */
@@ -73,7 +72,7 @@ static void checkrun_signals(void)
 static void checkrun_environment(const struct check_config *c, const char *const *more)
 {
 	(void)clearenv();
-	(void)setenv("PATH", MISSING_PROGRAM_PATH, 1);
+	(void)setenv("PATH", CHECKRUN_PATH, 1);
 	(void)setenv("LC_ALL", "C.UTF-8", 1);
 	(void)setenv("HOME", "/", 1);
 	if (more == NULL)

@@ -11,6 +11,9 @@
 
 #include "model/fitness.h"
 
+/* The directories that are searched for a program that is given without a path. */
+#define CHECKRUN_PATH "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+
 struct checkrun {
 	pid_t pid; /* 0: none */
 	int fd;	   /* readable when the outcome is there, and when the run has ended */
