@@ -355,7 +355,6 @@ static void config_take_tie_breaker(struct config_parser *p)
 
 static void config_take_own(struct config_parser *p)
 {
-	enum { WORKLOAD_AGENT, WORKLOAD_AUTO, WORKLOAD_ON, WORKLOAD_OFF };
 	struct policy *policy = &p->c->policy;
 	uint32_t workload = config_get_word(p, QARB "workload", "agent|auto|on|off", WORKLOAD_AGENT,
 					    "where the weights come from that decide a tie");

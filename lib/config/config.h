@@ -17,7 +17,6 @@ enum {
 	CONFIG_ITEMS_MAX = 1024,
 	CONFIG_PROBLEMS_MAX = 32,
 	CONFIG_LINE_SIZE = 400,
-	CONFIG_MS_MAX = 3600000, /* of any time */
 };
 
 struct config_item {

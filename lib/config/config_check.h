@@ -4,13 +4,11 @@
 #define QARB_CONFIG_CONFIG_CHECK_H
 
 #include "config/config.h"
-
-#define QARB "quorum.device.qarb."
+#include "model/config_key.h"
 
 enum {
 	CONFIG_TIMEOUT_DEFAULT = 10000, /* votequorum's own */
 	CONFIG_SYNC_DEFAULT = 30000,
-	CONFIG_VOTES_MAX = 1000000,
 };
 
 struct config_parser {

@@ -8,8 +8,6 @@
 #include "base/util.h"
 #include "config/config_check.h"
 
-#define DEVICE "quorum.device."
-
 enum { STRAY_WORD_MAX = 32, STRAY_DISTANCE_MAX = 2 };
 
 /* All keys that votequorum reads there. */

@@ -50,13 +50,13 @@ static const char *const progress_texts[EVICT_PROGRESS_COUNT] = {
 	[EVICT_WITHDRAWN] = "withdrawn",
 };
 
-static const char *const action_texts[FENCE_ACTION_COUNT] = {
+const char *const fence_action_words[FENCE_ACTION_COUNT] = {
 	[FENCE_REBOOT] = "reboot",
 	[FENCE_OFF] = "off",
 	[FENCE_ON] = "on",
 };
 
-static const char *const act_texts[SELF_ACT_COUNT] = {
+const char *const self_act_words[SELF_ACT_COUNT] = {
 	[SELF_NOTHING] = "nothing",
 	[SELF_STOP] = "stop",
 	[SELF_REBOOT] = "reboot",
@@ -84,10 +84,10 @@ const char *evict_progress_text(enum evict_progress progress)
 
 const char *fence_action_text(enum fence_action action)
 {
-	return text_of(action_texts, FENCE_ACTION_COUNT, (uint32_t)action);
+	return text_of(fence_action_words, FENCE_ACTION_COUNT, (uint32_t)action);
 }
 
 const char *self_act_text(enum self_act act)
 {
-	return text_of(act_texts, SELF_ACT_COUNT, (uint32_t)act);
+	return text_of(self_act_words, SELF_ACT_COUNT, (uint32_t)act);
 }

@@ -188,6 +188,8 @@ struct evict_status {
 const char *evict_gate_text(enum evict_gate gate);
 const char *evict_why_text(enum evict_why why);
 const char *evict_progress_text(enum evict_progress progress);
+extern const char *const fence_action_words[FENCE_ACTION_COUNT];
+extern const char *const self_act_words[SELF_ACT_COUNT];
 const char *fence_action_text(enum fence_action action);
 const char *self_act_text(enum self_act act);
 

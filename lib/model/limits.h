@@ -16,7 +16,8 @@ enum {
 	POISON_MAX = 16,  /* orders one node has outstanding */
 	NAME_SIZE = 64,	  /* arbiter, cluster, label and node names with their NUL */
 	UUID_SIZE = 16,
-	SLOT_NONE = 255, /* "no slot index" in a uint8_t */
+	WITNESSADDR_PORT = 10809, /* the default, which is that of NBD */
+	SLOT_NONE = 255,	  /* "no slot index" in a uint8_t */
 };
 
 #endif

@@ -127,6 +127,11 @@ uint64_t timing_detection_ms(const struct policy *p)
 	return (uint64_t)p->token_ms + p->consensus_ms;
 }
 
+uint64_t timing_evict_earliest_ms(const struct policy *p)
+{
+	return timing_detection_ms(p) + p->dead_ms;
+}
+
 uint64_t timing_ring_ms(const struct policy *p)
 {
 	uint32_t lost_ms = p->heartbeat_ms != 0 ? p->heartbeat_ms : p->token_ms;

@@ -53,6 +53,11 @@ uint32_t timing_watchdog_ms(const struct policy *p, uint32_t timeout_ms);
 /* Totem's own detection of a dead node: token + consensus.  The totem values of p must be known. */
 uint64_t timing_detection_ms(const struct policy *p);
 
+/* The shortest silence after which a member is evicted, whatever evict_after_ms is: token +
+ * consensus + dead_ms. A paused node may return until totem gives it up. dead_ms covers the time
+ * between its last heartbeat and the start of the pause. */
+uint64_t timing_evict_earliest_ms(const struct policy *p);
+
 /* From the death of a node to the next ring, at the earliest. */
 uint64_t timing_ring_ms(const struct policy *p);
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "wire/codec.h"
+#include "wire/policywire.h"
 
 static const char magic[] = "QIPC";
 
@@ -111,54 +112,6 @@ static void walk_value(struct codec *l, struct agreed_state *v)
 	count = codec_count(l, &v->map.count, NODES_MAX);
 	for (uint32_t i = 0; i < count; i++)
 		codec_u32(l, &v->map.node_id[i]);
-}
-
-static void walk_policy(struct codec *l, struct policy *p)
-{
-	uint32_t count;
-
-	CODEC_ENUM(l, enum algorithm, p->algorithm, ALGORITHM_FFSPLIT);
-	CODEC_ENUM(l, enum tie_breaker, p->tie_breaker, TIE_NODE);
-	codec_u32(l, &p->tie_node_id);
-	codec_bool(l, &p->workload);
-	codec_u32(l, &p->timeout_ms);
-	codec_u32(l, &p->sync_timeout_ms);
-	codec_u32(l, &p->token_ms);
-	codec_u32(l, &p->consensus_ms);
-	codec_u32(l, &p->dead_ms);
-	codec_u32(l, &p->interval_ms);
-	codec_u32(l, &p->hold_ms);
-	codec_u32(l, &p->poll_ms);
-	codec_u32(l, &p->settle_ms);
-	codec_u32(l, &p->late_ms);
-	codec_u32(l, &p->up_beats);
-	codec_u32(l, &p->margin_ms);
-	if (has(l, SINCE_AHEAD)) {
-		codec_u32(l, &p->outage_ms);
-		codec_bool(l, &p->poll_ahead);
-	}
-	count = codec_count(l, &p->arbiter_count, ARBITERS_MAX);
-	/* One byte for each arbiter is reserved. It is zero. */
-	for (uint32_t i = 0; i < count; i++)
-		(void)codec_small(l, 0, 0);
-	codec_bool(l, &p->evict);
-	codec_bool(l, &p->evict_in_maintenance);
-	codec_bool(l, &p->evict_on_score);
-	CODEC_ENUM(l, enum fence_action, p->evict_action, FENCE_ACTION_COUNT - 1);
-	codec_u32(l, &p->evict_after_ms);
-	CODEC_ENUM(l, enum self_act, p->on_loss, SELF_ACT_COUNT - 1);
-	CODEC_ENUM(l, enum self_act, p->on_poison, SELF_ACT_COUNT - 1);
-	codec_u64(l, &p->hash);
-	if (!has(l, SINCE_ABLE)) {
-		if (l->reading)
-			p->evict_cut_off = CUT_OFF_ON;
-		return;
-	}
-	codec_bool(l, &p->workload_auto);
-	CODEC_ENUM(l, enum cold_start, p->cold_start, COLD_START_ALL);
-	CODEC_ENUM(l, enum cut_off, p->evict_cut_off, CUT_OFF_OFF);
-	codec_u32(l, &p->witnesses);
-	codec_u32(l, &p->heartbeat_ms);
 }
 
 static void walk_publication(struct codec *l, struct publication *p)
@@ -400,7 +353,7 @@ static uint32_t walk_arb_status(struct codec *l, struct arb_status *s)
 	walk_reason(l, &s->reason);
 	count = codec_count(l, &s->arbiter_count, ARBITERS_MAX);
 	(void)codec_count(l, &s->grants, ARBITERS_MAX);
-	walk_policy(l, &s->policy);
+	policywire_walk(l, &s->policy);
 	walk_evict(l, &s->evict);
 	for (uint32_t i = 0; i < count; i++)
 		walk_disk_status(l, &s->disk[i]);

@@ -202,7 +202,7 @@ static void walk_action(struct traceline *t, struct line_codec *l, struct action
 		TRACEVALUE_ENUM(l, "gate", tracename_gate, a->u.verdict.gate);
 		return;
 	case ACTION_SELF:
-		TRACEVALUE_ENUM(l, "self", tracename_self, a->u.self);
+		TRACEVALUE_ENUM(l, "self", self_act_words, a->u.self);
 		return;
 	case ACTION_NOTE:
 		tracevalue_note(l, &a->u.note);

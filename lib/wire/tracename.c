@@ -65,17 +65,6 @@ const char *const tracename_rc[RC_COUNT] = {
 	[RC_UNSAFE] = "unsafe",
 };
 
-const char *const tracename_algorithm[ALGORITHM_FFSPLIT + 1] = {
-	[ALGORITHM_LMS] = "lms",
-	[ALGORITHM_FFSPLIT] = "ffsplit",
-};
-
-const char *const tracename_tie_breaker[TIE_NODE + 1] = {
-	[TIE_LOWEST] = "lowest",
-	[TIE_HIGHEST] = "highest",
-	[TIE_NODE] = "node",
-};
-
 const char *const tracename_outcome[IO_UNKNOWN + 1] = {
 	[IO_DONE] = "done",
 	[IO_FAILED] = "failed",
@@ -88,22 +77,10 @@ const char *const tracename_answer[ANSWER_YES + 1] = {
 	[ANSWER_YES] = "yes",
 };
 
-const char *const tracename_fence[FENCE_ACTION_COUNT] = {
-	[FENCE_REBOOT] = "reboot",
-	[FENCE_OFF] = "off",
-	[FENCE_ON] = "on",
-};
-
 const char *const tracename_fencing[FENCING_RESULT_COUNT] = {
 	[FENCING_STARTED] = "started",
 	[FENCING_DONE] = "done",
 	[FENCING_FAILED] = "failed",
-};
-
-const char *const tracename_self[SELF_ACT_COUNT] = {
-	[SELF_NOTHING] = "nothing",
-	[SELF_STOP] = "stop",
-	[SELF_REBOOT] = "reboot",
 };
 
 const char *const tracename_why[EVICT_WHY_COUNT] = {
@@ -123,18 +100,6 @@ const char *const tracename_progress[EVICT_PROGRESS_COUNT] = {
 const char *const tracename_ask[EVICT_ASK_COUNT] = {
 	[EVICT_ASK_EVICT] = "evict",
 	[EVICT_ASK_POISON] = "poison",
-};
-
-const char *const tracename_cut_off[CUT_OFF_OFF + 1] = {
-	[CUT_OFF_AUTO] = "auto",
-	[CUT_OFF_ON] = "on",
-	[CUT_OFF_OFF] = "off",
-};
-
-const char *const tracename_cold_start[COLD_START_ALL + 1] = {
-	[COLD_START_ANY] = "any",
-	[COLD_START_LAST] = "last",
-	[COLD_START_ALL] = "all",
 };
 
 const char *const tracename_gate[EVICT_GATE_COUNT] = {

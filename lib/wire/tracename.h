@@ -11,18 +11,12 @@ extern const char *const tracename_event[EVENT_TYPE_COUNT];
 extern const char *const tracename_action[ACTION_TYPE_COUNT];
 extern const char *const tracename_note[NOTE_COUNT];
 extern const char *const tracename_rc[RC_COUNT];
-extern const char *const tracename_algorithm[ALGORITHM_FFSPLIT + 1];
-extern const char *const tracename_tie_breaker[TIE_NODE + 1];
 extern const char *const tracename_outcome[IO_UNKNOWN + 1];
 extern const char *const tracename_answer[ANSWER_YES + 1];
-extern const char *const tracename_fence[FENCE_ACTION_COUNT];
 extern const char *const tracename_fencing[FENCING_RESULT_COUNT];
-extern const char *const tracename_self[SELF_ACT_COUNT];
 extern const char *const tracename_why[EVICT_WHY_COUNT];
 extern const char *const tracename_progress[EVICT_PROGRESS_COUNT];
 extern const char *const tracename_ask[EVICT_ASK_COUNT];
-extern const char *const tracename_cut_off[CUT_OFF_OFF + 1];
-extern const char *const tracename_cold_start[COLD_START_ALL + 1];
 extern const char *const tracename_gate[EVICT_GATE_COUNT];
 
 #endif

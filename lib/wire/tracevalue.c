@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "wire/tracevalue.h"
 
+#include <stdio.h>
+
+#include "model/config_key.h"
 #include "wire/tracename.h"
 
 void tracevalue_ring(struct line_codec *l, struct ring_id *r)
@@ -60,58 +63,56 @@ static void walk_timings(struct line_codec *l, struct timings *t)
 	line_codec_u32(l, "interval", &t->interval_ms);
 }
 
-/* The format has a type for each arbiter. To the core a witness is a disk, too. */
-static void tracevalue_arbiter(struct line_codec *l)
+static void tracevalue_member(struct line_codec *l, const struct config_key *k, struct policy *p)
 {
-	static const char *const types[] = { "disk" };
-	uint32_t type = 0;
+	uint32_t value = config_key_get(k, p);
+	uint64_t wide = value;
 
-	line_codec_key(l, "type");
-	line_codec_name(l, types, 1, &type);
+	if (k->size == sizeof(bool) || k->words == NULL) {
+		line_codec_number(l, &wide, k->size == sizeof(bool) ? 1 : UINT32_MAX);
+		value = (uint32_t)wide;
+	} else {
+		line_codec_name(l, k->words, k->word_count, &value);
+	}
+	config_key_set(k, p, value);
+}
+
+/* A member that the first release did not have is left out while it is 0, so that old traces stay
+ * valid. A bool is only its name. */
+static void tracevalue_later_member(struct line_codec *l, const struct config_key *k,
+				    struct policy *p)
+{
+	bool flag = k->size == sizeof(bool);
+	char name[NAME_SIZE];
+
+	(void)snprintf(name, sizeof(name), " %s%s", k->trace != NULL ? k->trace : k->member,
+		       flag ? "" : "=");
+	if (!line_codec_option(l, name, config_key_get(k, p) != 0))
+		config_key_set(k, p, 0);
+	else if (flag)
+		config_key_set(k, p, true);
+	else
+		tracevalue_member(l, k, p);
 }
 
 void tracevalue_policy(struct line_codec *l, struct policy *p)
 {
-	TRACEVALUE_ENUM(l, "algorithm", tracename_algorithm, p->algorithm);
-	TRACEVALUE_ENUM(l, "tie_breaker", tracename_tie_breaker, p->tie_breaker);
-	line_codec_u32(l, "tie_node", &p->tie_node_id);
-	line_codec_bool(l, "workload", &p->workload);
-	line_codec_u32(l, "timeout", &p->timeout_ms);
-	line_codec_u32(l, "sync_timeout", &p->sync_timeout_ms);
-	line_codec_u32(l, "token", &p->token_ms);
-	line_codec_u32(l, "consensus", &p->consensus_ms);
-	line_codec_u32(l, "dead", &p->dead_ms);
-	line_codec_u32(l, "interval", &p->interval_ms);
-	line_codec_u32(l, "hold", &p->hold_ms);
-	line_codec_u32(l, "poll", &p->poll_ms);
-	line_codec_u32(l, "settle", &p->settle_ms);
-	line_codec_u32(l, "late", &p->late_ms);
-	line_codec_u32(l, "up_beats", &p->up_beats);
-	line_codec_u32(l, "margin", &p->margin_ms);
-	line_codec_u32(l, "arbiters", &p->arbiter_count);
-	if (p->arbiter_count > ARBITERS_MAX)
-		l->failed = true;
-	for (uint32_t i = 0; i < p->arbiter_count && !l->failed; i++)
-		tracevalue_arbiter(l);
-	line_codec_bool(l, "evict", &p->evict);
-	line_codec_bool(l, "in_maintenance", &p->evict_in_maintenance);
-	line_codec_bool(l, "on_score", &p->evict_on_score);
-	TRACEVALUE_ENUM(l, "action", tracename_fence, p->evict_action);
-	line_codec_u32(l, "after", &p->evict_after_ms);
-	TRACEVALUE_ENUM(l, "on_loss", tracename_self, p->on_loss);
-	TRACEVALUE_ENUM(l, "on_poison", tracename_self, p->on_poison);
+	FOR_EACH_KEY (k) {
+		if (!k->in_policy || k->since != 0 || k == &config_keys[KEY_hash])
+			continue;
+		line_codec_key(l, k->trace != NULL ? k->trace : k->member);
+		tracevalue_member(l, k, p);
+		if (k != &config_keys[KEY_arbiter_count])
+			continue;
+		/* The format has a type for each arbiter. To the core a witness is a disk, too. */
+		l->failed |= p->arbiter_count > ARBITERS_MAX;
+		for (uint32_t i = 0; i < p->arbiter_count && !l->failed; i++)
+			line_codec_text(l, " type=disk");
+	}
 	line_codec_hex(l, "hash", &p->hash);
-	/* Lines of releases without these settings do not have the fields. */
-	if (line_codec_option(l, " outages", p->outage_ms != 0))
-		line_codec_u32(l, "up_to", &p->outage_ms);
-	p->poll_ahead = line_codec_option(l, " ahead", p->poll_ahead);
-	p->workload_auto = line_codec_option(l, " workload_auto", p->workload_auto);
-	if (line_codec_option(l, " cold", p->cold_start != COLD_START_ANY))
-		TRACEVALUE_ENUM(l, "start", tracename_cold_start, p->cold_start);
-	if (line_codec_option(l, " cut_off", p->evict_cut_off != CUT_OFF_AUTO))
-		TRACEVALUE_ENUM(l, "evict", tracename_cut_off, p->evict_cut_off);
-	if (line_codec_option(l, " witnesses", p->witnesses != 0))
-		line_codec_u32(l, "set", &p->witnesses);
+	FOR_EACH_KEY (k)
+		if (k->since != 0 && !(k->flags & KEY_NOT_TRACED))
+			tracevalue_later_member(l, k, p);
 }
 
 void tracevalue_facts(struct line_codec *l, struct disk_facts *f)
@@ -197,7 +198,7 @@ void tracevalue_report(struct line_codec *l, struct evict_report *r)
 void tracevalue_fencing(struct line_codec *l, struct fencing_seen *f)
 {
 	line_codec_u32(l, "node", &f->node_id);
-	TRACEVALUE_ENUM(l, "action", tracename_fence, f->action);
+	TRACEVALUE_ENUM(l, "action", fence_action_words, f->action);
 	TRACEVALUE_ENUM(l, "result", tracename_fencing, f->result);
 	line_codec_u64(l, "at", &f->at_ms);
 }
@@ -213,7 +214,7 @@ void tracevalue_order(struct line_codec *l, struct action *a)
 	line_codec_u32(l, "node", &o->node_id);
 	line_codec_hex(l, "incarnation", &o->incarnation);
 	line_codec_u64(l, "deadline", &o->deadline_ms);
-	TRACEVALUE_ENUM(l, "action", tracename_fence, o->action);
+	TRACEVALUE_ENUM(l, "action", fence_action_words, o->action);
 	TRACEVALUE_ENUM(l, "why", tracename_why, o->why);
 	line_codec_bool(l, "withdrawn", &o->withdrawn);
 }

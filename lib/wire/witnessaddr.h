@@ -18,7 +18,6 @@
 enum {
 	WITNESSADDR_HOSTS_MAX = 4,
 	WITNESSADDR_HOST_SIZE = 128,
-	WITNESSADDR_PORT = 10809, /* of NBD */
 };
 
 struct witness_address {

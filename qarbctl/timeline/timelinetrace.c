@@ -152,7 +152,7 @@ static void trace_fenced(struct trace_source *s, const struct fencing_seen *f)
 	e->about = f->node_id;
 	e->yes = f->result == FENCING_DONE && f->action != FENCE_ON;
 	timeline_append(e->text, "fencing of %s (%s): %s", timeline_node(s->t, f->node_id, room),
-			tracename_fence[f->action], tracename_fencing[f->result]);
+			fence_action_words[f->action], tracename_fencing[f->result]);
 }
 
 static void trace_learn_slots(struct trace_source *s, const struct event *v)

@@ -560,7 +560,6 @@ static void new_values_reach_release_0_2_as_values_that_it_knows(void **state)
 static void the_walk_knows_the_model_of_today(void **state)
 {
 	(void)state;
-	assert_int_equal(sizeof(struct policy), 120);
 	assert_int_equal(sizeof(struct evict_status), 2968);
 	assert_int_equal(sizeof(struct peer_status), 112);
 	assert_int_equal(sizeof(struct decision_view), 80);
@@ -570,8 +569,9 @@ static void the_walk_knows_the_model_of_today(void **state)
 	assert_int_equal(sizeof(struct disk_status) - NODES_MAX * sizeof(struct peer_status) -
 				 sizeof(struct decision_status),
 			 1336);
-	assert_int_equal(sizeof(struct arb_status) - ARBITERS_MAX * sizeof(struct disk_status),
-			 3760);
+	assert_int_equal(sizeof(struct arb_status) - ARBITERS_MAX * sizeof(struct disk_status) -
+				 sizeof(struct policy),
+			 3640);
 }
 
 int main(void)

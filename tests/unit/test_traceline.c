@@ -393,7 +393,6 @@ static void what_was_read_is_written_again_letter_by_letter(void **state)
 static void the_walk_knows_the_model_of_today(void **state)
 {
 	(void)state;
-	assert_int_equal(sizeof(struct policy), 120);
 	assert_int_equal(sizeof(struct publication), 328);
 	assert_int_equal(sizeof(struct event_poll), 48);
 	assert_int_equal(sizeof(struct disk_facts), 296);

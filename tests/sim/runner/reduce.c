@@ -11,6 +11,7 @@
 #include "qarb-commit.h"
 #include "tests/sim/runner/runs.h"
 #include "tests/sim/runner/tape.h"
+#include "model/config_key.h"
 #include "wire/tracename.h"
 
 /* ---- as a story ---- */
@@ -179,9 +180,10 @@ static void tell_policy(FILE *out, const struct world *w)
 	if (w->wait_for_all)
 		fputs("wait-for-all yes\n", out);
 	if (p->cold_start != COLD_START_ANY)
-		fprintf(out, "cold-start %s\n", tracename_cold_start[p->cold_start]);
+		fprintf(out, "cold-start %s\n", config_key_word(KEY_cold_start, p->cold_start));
 	if (p->evict_cut_off != CUT_OFF_AUTO)
-		fprintf(out, "evict-cut-off %s\n", tracename_cut_off[p->evict_cut_off]);
+		fprintf(out, "evict-cut-off %s\n",
+			config_key_word(KEY_evict_cut_off, p->evict_cut_off));
 	tell_those(out, "standby", w, standby);
 	if (p->evict)
 		fprintf(out, "evict %u\n", p->evict_after_ms);

@@ -42,6 +42,7 @@
 #include "base/util.h"
 #include "model/timing.h"
 #include "tests/sim/runner/runs.h"
+#include "model/config_key.h"
 #include "wire/tracename.h"
 
 static const struct {
@@ -297,9 +298,11 @@ static bool setting(struct story *s, const char *key, const char *value)
 			       : bad(s, "no such node", value);
 	}
 	if (strcmp(key, "evict-cut-off") == 0)
-		return one_of(s, tracename_cut_off, CUT_OFF_OFF + 1, value, &s->cut_off);
+		return one_of(s, config_keys[KEY_evict_cut_off].words, CUT_OFF_OFF + 1, value,
+			      &s->cut_off);
 	if (strcmp(key, "cold-start") == 0)
-		return one_of(s, tracename_cold_start, COLD_START_ALL + 1, value, &s->cold_start);
+		return one_of(s, config_keys[KEY_cold_start].words, COLD_START_ALL + 1, value,
+			      &s->cold_start);
 	if (strcmp(key, "unlisted") == 0)
 		return ids(s, &s->unlisted, value);
 	if (strcmp(key, "votes") == 0)
