@@ -436,7 +436,7 @@ static uint64_t config_hash_settings(uint64_t hash, const struct config *c)
 	return hash;
 }
 
-uint64_t config_hash(const struct config *c, uint32_t evict_after_ms)
+uint64_t config_hash(const struct config *c)
 {
 	const struct policy *p = &c->policy;
 	const uint32_t numbers[] = {
@@ -457,7 +457,7 @@ uint64_t config_hash(const struct config *c, uint32_t evict_after_ms)
 		c->nodes.count,
 		c->device_votes,
 		p->evict ? 1U : 0U,
-		evict_after_ms,
+		c->hashed_evict_after_ms,
 		(uint32_t)p->evict_action,
 		p->evict_in_maintenance ? 1U : 0U,
 		(uint32_t)p->on_poison,
@@ -521,9 +521,10 @@ enum rc config_parse(const struct config_items *items, struct config *c,
 	timing_derive(&c->policy);
 	config_check_times(&c->policy, problems);
 	/* Earlier releases derive evict_after_ms without totem's times, and hash that. */
-	c->policy.hash = config_hash(c, config_find(items, QARB "evict_after_ms") != NULL
-						? c->policy.evict_after_ms
-						: timing_evict_base_ms(&c->policy));
+	c->hashed_evict_after_ms = config_find(items, QARB "evict_after_ms") != NULL
+					   ? c->policy.evict_after_ms
+					   : timing_evict_base_ms(&c->policy);
+	c->policy.hash = config_hash(c);
 	if (!config_has_device(items))
 		config_want_device(problems);
 	return problems->count == 0 ? RC_OK : RC_REFUSED;

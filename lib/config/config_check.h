@@ -19,9 +19,8 @@ struct config_parser {
 
 void config_problem(struct config_problems *problems, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
-/* Of everything that must be the same on all nodes.
- * in: evict_after_ms, which counts in place of the value in c. */
-uint64_t config_hash(const struct config *c, uint32_t evict_after_ms);
+/* Of everything that must be the same on all nodes. */
+uint64_t config_hash(const struct config *c);
 /* in: fallback, taken when the key is not there; words, "a|b|c".
  * returns: a time or number; the index of the word. */
 uint32_t config_get_ms(struct config_parser *p, const char *key, uint32_t fallback);

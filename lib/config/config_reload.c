@@ -75,7 +75,7 @@ bool config_follow_corosync(const struct config_items *items, const struct confi
 	 * sync_timeout. */
 	config_limit(&p->margin_ms, p->sync_timeout_ms / 2);
 	config_limit(&p->settle_ms, p->sync_timeout_ms / 2);
-	p->hash = config_hash(next, p->evict_after_ms);
+	p->hash = config_hash(next);
 	return true;
 }
 
@@ -95,6 +95,6 @@ bool config_follow_longest(const struct config_items *items, const struct config
 		*next = *now;
 		return false;
 	}
-	p->hash = config_hash(next, p->evict_after_ms);
+	p->hash = config_hash(next);
 	return true;
 }

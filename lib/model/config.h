@@ -56,6 +56,7 @@ struct config {
 #define KEY(...)
 #include "model/config_keys.def"
 	uint32_t self_fence_count;
+	uint32_t hashed_evict_after_ms; /* stands for policy.evict_after_ms in the hash */
 	uint32_t own_node_id;
 	struct nodelist nodes;
 	char node_name[NODES_MAX][NAME_SIZE]; /* of nodes.node_id[i]; may be empty */

@@ -738,6 +738,22 @@ static void what_corosync_takes_of_a_refused_reload_is_reckoned_with(void **stat
 	assert_false(config_follow_corosync(&items, &now, &config));
 }
 
+/* With a long token, the default of evict_after_ms is not the value that is hashed. */
+static void the_hash_returns_when_a_refused_reload_restores_the_times(void **state)
+{
+	static struct config first, second;
+
+	(void)state;
+	config_add(&items, "totem.token", "30000");
+	assert_int_equal(config_parse(&items, &first, &problems), RC_OK);
+	config_add(&items, QARB "priority", "100");
+	config_add(&items, "quorum.device.timeout", "500");
+	assert_true(config_follow_corosync(&items, &first, &second));
+	config_add(&items, "quorum.device.timeout", "450");
+	assert_true(config_follow_corosync(&items, &second, &config));
+	assert_int_equal(config.policy.hash, first.policy.hash);
+}
+
 /* The map has lost keys, so it is unknown which times votequorum uses. */
 static void after_a_reload_that_corosync_refused_the_longer_times_count(void **state)
 {
@@ -795,6 +811,8 @@ int main(void)
 		cmocka_unit_test_setup(a_reload_refuses_what_needs_a_restart_by_key_and_reason,
 				       start),
 		cmocka_unit_test_setup(what_corosync_takes_of_a_refused_reload_is_reckoned_with,
+				       start),
+		cmocka_unit_test_setup(the_hash_returns_when_a_refused_reload_restores_the_times,
 				       start),
 		cmocka_unit_test_setup(after_a_reload_that_corosync_refused_the_longer_times_count,
 				       start),
