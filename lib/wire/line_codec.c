@@ -5,19 +5,14 @@
 
 static const char digits[] = "0123456789abcdef";
 
-void line_codec_init_write(struct line_codec *l, char *out, size_t size)
+struct line_codec line_codec_writer(char *out, size_t size)
 {
-	memset(l, 0, sizeof(*l));
-	l->out = out;
-	l->size = size;
+	return (struct line_codec){ .out = out, .size = size };
 }
 
-void line_codec_init_read(struct line_codec *l, const char *in, size_t size)
+struct line_codec line_codec_reader(const char *in, size_t size)
 {
-	memset(l, 0, sizeof(*l));
-	l->reading = true;
-	l->in = in;
-	l->size = size;
+	return (struct line_codec){ .reading = true, .in = in, .size = size };
 }
 
 static void put(struct line_codec *l, const char *p, size_t size)
@@ -28,13 +23,6 @@ static void put(struct line_codec *l, const char *p, size_t size)
 	}
 	memcpy(l->out + l->at, p, size);
 	l->at += size;
-}
-
-static bool next_is(const struct line_codec *l, const char *text)
-{
-	size_t size = strlen(text);
-
-	return !l->failed && size <= l->size - l->at && memcmp(l->in + l->at, text, size) == 0;
 }
 
 void line_codec_text(struct line_codec *l, const char *text)
@@ -54,15 +42,15 @@ void line_codec_text(struct line_codec *l, const char *text)
 
 bool line_codec_option(struct line_codec *l, const char *text, bool write)
 {
-	if (!l->reading) {
-		if (write)
-			put(l, text, strlen(text));
-		return write;
-	}
-	if (!next_is(l, text))
-		return false;
-	l->at += strlen(text);
-	return true;
+	size_t size = strlen(text);
+	bool present = write;
+
+	if (l->reading)
+		present = !l->failed && size <= l->size - l->at &&
+			  memcmp(l->in + l->at, text, size) == 0;
+	if (present)
+		line_codec_text(l, text);
+	return present;
 }
 
 static int digit_value(char c, uint32_t base)
@@ -120,6 +108,12 @@ void line_codec_number(struct line_codec *l, uint64_t *v, uint64_t max)
 		read_number(l, v, max, 10);
 	else
 		write_number(l, *v, 10);
+}
+
+uint32_t line_codec_small(struct line_codec *l, uint64_t v, uint32_t max)
+{
+	line_codec_number(l, &v, max);
+	return (uint32_t)v;
 }
 
 void line_codec_number_hex(struct line_codec *l, uint64_t *v, uint64_t max)
@@ -220,20 +214,14 @@ void line_codec_hex(struct line_codec *l, const char *key, uint64_t *v)
 
 void line_codec_u32(struct line_codec *l, const char *key, uint32_t *v)
 {
-	uint64_t wide = *v;
-
 	line_codec_key(l, key);
-	line_codec_number(l, &wide, UINT32_MAX);
-	*v = (uint32_t)wide;
+	*v = line_codec_small(l, *v, UINT32_MAX);
 }
 
 void line_codec_bool(struct line_codec *l, const char *key, bool *v)
 {
-	uint64_t wide = *v;
-
 	line_codec_key(l, key);
-	line_codec_number(l, &wide, 1);
-	*v = wide != 0;
+	*v = line_codec_small(l, *v, 1) != 0;
 }
 
 bool line_codec_end(struct line_codec *l)

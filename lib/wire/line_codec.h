@@ -20,8 +20,8 @@ struct line_codec {
 	size_t at; /* reading and failed: the byte that was not expected */
 };
 
-void line_codec_init_write(struct line_codec *l, char *out, size_t size);
-void line_codec_init_read(struct line_codec *l, const char *in, size_t size);
+struct line_codec line_codec_writer(char *out, size_t size);
+struct line_codec line_codec_reader(const char *in, size_t size);
 
 /* Exactly this text. */
 void line_codec_text(struct line_codec *l, const char *text);
@@ -31,6 +31,8 @@ void line_codec_text(struct line_codec *l, const char *text);
 bool line_codec_option(struct line_codec *l, const char *text, bool write);
 /* A decimal number up to max, without a key. */
 void line_codec_number(struct line_codec *l, uint64_t *v, uint64_t max);
+/* The same for a field of a narrower type.  returns: v when writing, the number when reading. */
+uint32_t line_codec_small(struct line_codec *l, uint64_t v, uint32_t max);
 /* A hexadecimal number without a key and without 0x. */
 void line_codec_number_hex(struct line_codec *l, uint64_t *v, uint64_t max);
 /* `size` bytes as two hexadecimal digits each. */

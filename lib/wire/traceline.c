@@ -39,20 +39,6 @@ static void walk_arbiter(struct line_codec *l, uint32_t *arbiter_index)
 		l->failed = true;
 }
 
-static void walk_fitness(struct line_codec *l, struct event *e)
-{
-	uint64_t spread = e->u.fitness.spread_ms;
-
-	line_codec_u32(l, "score", &e->u.fitness.score);
-	line_codec_u32(l, "score_max", &e->u.fitness.score_max);
-	line_codec_bool(l, "fit", &e->u.fitness.fit);
-	/* Older traces have no spread. */
-	if (line_codec_option(l, " spread=", spread != 0)) {
-		line_codec_number(l, &spread, UINT32_MAX);
-		e->u.fitness.spread_ms = (uint32_t)spread;
-	}
-}
-
 /* The fields that belong to the event's type. */
 static void walk_event_fields(struct traceline *t, struct line_codec *l, struct event *e)
 {
@@ -74,8 +60,7 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 		return;
 	case EVENT_PEER_DEVICE:
 		line_codec_u32(l, "node", &e->u.device.node_id);
-		line_codec_bool(l, "registered", &e->u.device.registered);
-		return;
+		__attribute__((fallthrough));
 	case EVENT_DEVICE:
 		line_codec_bool(l, "registered", &e->u.device.registered);
 		return;
@@ -83,7 +68,12 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 		line_codec_bool(l, "quorate", &e->u.quorate);
 		return;
 	case EVENT_FITNESS:
-		walk_fitness(l, e);
+		line_codec_u32(l, "score", &e->u.fitness.score);
+		line_codec_u32(l, "score_max", &e->u.fitness.score_max);
+		line_codec_bool(l, "fit", &e->u.fitness.fit);
+		if (line_codec_option(l, " spread=", e->u.fitness.spread_ms != 0))
+			e->u.fitness.spread_ms = line_codec_small(l, e->u.fitness.spread_ms,
+								  UINT32_MAX);
 		return;
 	case EVENT_WEIGHT:
 		line_codec_u32(l, "weight", &e->u.weight);
@@ -150,17 +140,13 @@ static void walk_write_slot(struct traceline *t, struct line_codec *l, struct ac
 			    struct slot *block)
 {
 	struct slot *last = &t->written[a->arbiter_index];
-	uint64_t copy = a->u.write.copy;
-	uint64_t slot_index = a->u.write.slot_index;
 
 	line_codec_key(l, "copy");
-	line_codec_number(l, &copy, 1);
+	a->u.write.copy = (uint8_t)line_codec_small(l, a->u.write.copy, 1);
 	line_codec_key(l, "index");
-	line_codec_number(l, &slot_index, NODES_MAX - 1);
+	a->u.write.slot_index = (uint8_t)line_codec_small(l, a->u.write.slot_index, NODES_MAX - 1);
 	line_codec_key(l, "slot");
 	traceslot_walk(l, last, block);
-	a->u.write.copy = (uint8_t)copy;
-	a->u.write.slot_index = (uint8_t)slot_index;
 	if (l->failed)
 		return;
 	if (l->reading)
@@ -214,8 +200,6 @@ static void walk_action(struct traceline *t, struct line_codec *l, struct action
 	l->failed = true;
 }
 
-_Static_assert(TRACELINE_FORMAT == 1, "the first line of a trace names its format");
-
 static void walk_begin(struct line_codec *l, struct trace_begin *b)
 {
 	line_codec_text(l, " format=1");
@@ -227,9 +211,8 @@ static void walk_begin(struct line_codec *l, struct trace_begin *b)
 size_t traceline_write_begin(const struct trace_begin *b, char *line, size_t size)
 {
 	struct trace_begin copy = *b;
-	struct line_codec l;
+	struct line_codec l = line_codec_writer(line, size);
 
-	line_codec_init_write(&l, line, size);
 	line_codec_text(&l, "begin");
 	walk_begin(&l, &copy);
 	return l.failed ? 0 : l.at;
@@ -238,9 +221,8 @@ size_t traceline_write_begin(const struct trace_begin *b, char *line, size_t siz
 size_t traceline_write_event(struct traceline *t, const struct event *e, char *line, size_t size)
 {
 	struct event copy = *e;
-	struct line_codec l;
+	struct line_codec l = line_codec_writer(line, size);
 
-	line_codec_init_write(&l, line, size);
 	line_codec_text(&l, "event ");
 	walk_event(t, &l, &copy);
 	return l.failed ? 0 : l.at;
@@ -251,11 +233,10 @@ size_t traceline_write_action(struct traceline *t, const struct action *a, const
 {
 	struct action copy = *a;
 	struct slot block_copy;
-	struct line_codec l;
+	struct line_codec l = line_codec_writer(line, size);
 
 	if (a->type == ACTION_WRITE_SLOT)
 		memcpy(&block_copy, block, sizeof(block_copy));
-	line_codec_init_write(&l, line, size);
 	line_codec_text(&l, "action ");
 	walk_action(t, &l, &copy, &block_copy);
 	return l.failed ? 0 : l.at;
@@ -264,10 +245,9 @@ size_t traceline_write_action(struct traceline *t, const struct action *a, const
 enum rc traceline_read(struct traceline *t, const char *line, size_t length,
 		       struct trace_item *item, uint32_t *column)
 {
-	struct line_codec l;
+	struct line_codec l = line_codec_reader(line, length);
 
 	memset(item, 0, sizeof(*item));
-	line_codec_init_read(&l, line, length);
 	if (line_codec_option(&l, "begin", false)) {
 		item->kind = TRACE_BEGIN;
 		walk_begin(&l, &item->begin);

@@ -18,11 +18,8 @@
 #include "model/action.h"
 #include "model/event.h"
 
-enum {
-	TRACELINE_FORMAT = 1,
-	/* The longest line: a read in which every byte of every slot changed. */
-	TRACELINE_SIZE = 4096 + NODES_MAX * 4200,
-};
+/* The longest line: a read in which every byte of every slot changed. */
+enum { TRACELINE_SIZE = 4096 + NODES_MAX * 4200 };
 
 /* The last content written for each arbiter. About 1 MiB: never an automatic variable. */
 struct traceline {

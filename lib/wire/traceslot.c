@@ -99,35 +99,39 @@ void traceslot_walk(struct line_codec *l, struct slot *old, const struct slot *s
 		write_changes(l, old, s);
 }
 
+/* The result of reading one slot, after its index: "=ok,COPY,CHANGES" or "=ERROR".
+ * in and out: r; old, as for traceslot_walk(). */
+static void walk_result(struct line_codec *l, struct slot *old, struct slot_read *r)
+{
+	uint32_t rc = (uint32_t)r->rc;
+
+	line_codec_text(l, "=");
+	line_codec_name(l, tracename_rc, RC_COUNT, &rc);
+	r->rc = (enum rc)rc;
+	if (rc != RC_OK) {
+		memset(&r->slot, 0, sizeof(r->slot));
+		r->copy = 0;
+		return;
+	}
+	line_codec_text(l, ",");
+	r->copy = (uint8_t)line_codec_small(l, r->copy, 1);
+	line_codec_text(l, ",");
+	traceslot_walk(l, old, &r->slot);
+}
+
 void traceslot_read(struct slot_read *last, struct line_codec *l, struct event *e)
 {
 	uint64_t done = 0;
 
 	e->u.io.slots = last;
-	while (!l->failed && line_codec_option(l, " s", false)) {
-		uint64_t i = 0;
-		uint32_t rc = 0;
-		uint64_t copy = 0;
+	while (line_codec_option(l, " s", false)) {
+		uint32_t i = line_codec_small(l, 0, NODES_MAX - 1);
 
-		line_codec_number(l, &i, NODES_MAX - 1);
-		line_codec_text(l, "=");
-		line_codec_name(l, tracename_rc, RC_COUNT, &rc);
-		/* Ascending, and slots of this read only. */
-		if ((e->u.io.mask >> i & 1) == 0 || done >> i != 0)
+		/* The indexes must ascend, and belong to this read. */
+		if ((e->u.io.mask & slot_bit(i)) == 0 || done >> i != 0)
 			l->failed = true;
-		if (l->failed)
-			return;
-		done |= slot_bit((uint32_t)i);
-		if (rc == RC_OK) {
-			line_codec_text(l, ",");
-			line_codec_number(l, &copy, 1);
-			line_codec_text(l, ",");
-			traceslot_walk(l, &last[i].slot, NULL);
-		} else {
-			memset(&last[i].slot, 0, sizeof(last[i].slot));
-		}
-		last[i].rc = (enum rc)rc;
-		last[i].copy = (uint8_t)copy;
+		done |= slot_bit(i);
+		walk_result(l, &last[i].slot, &last[i]);
 	}
 }
 
@@ -141,23 +145,15 @@ static bool same_read(const struct slot_read *a, const struct slot_read *b)
 void traceslot_write(struct slot_read *last, struct line_codec *l, const struct event *e)
 {
 	for (uint64_t rest = e->u.io.mask; rest != 0; rest &= rest - 1) {
-		uint64_t i = (uint64_t)__builtin_ctzll(rest);
-		const struct slot_read *r = &e->u.io.slots[i];
-		uint32_t rc = (uint32_t)r->rc;
-		uint64_t copy = r->copy;
+		uint32_t i = (uint32_t)__builtin_ctzll(rest);
+		struct slot_read r;
 
-		if (same_read(r, &last[i]))
+		if (same_read(&e->u.io.slots[i], &last[i]))
 			continue;
+		r = e->u.io.slots[i];
 		line_codec_text(l, " s");
-		line_codec_number(l, &i, NODES_MAX - 1);
-		line_codec_text(l, "=");
-		line_codec_name(l, tracename_rc, RC_COUNT, &rc);
-		if (r->rc != RC_OK)
-			continue;
-		line_codec_text(l, ",");
-		line_codec_number(l, &copy, 1);
-		line_codec_text(l, ",");
-		traceslot_walk(l, &last[i].slot, &r->slot);
+		(void)line_codec_small(l, i, NODES_MAX - 1);
+		walk_result(l, &last[i].slot, &r);
 	}
 	if (l->failed)
 		return;
