@@ -5,7 +5,6 @@
  */
 #include <errno.h>
 #include <fcntl.h>
-#include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/mutant.h"
+#include "cli/command.h"
 #include "sys/clock.h"
 #include "config/config.h"
 #include "qarbd/service/configured.h"
@@ -30,13 +30,13 @@
 
 #define RUN_DIR "/run/qarb"
 
-enum { EXIT_USAGE = 2 };
-
 struct options {
 	bool foreground;
 	bool debug;
 	bool test;
+	bool version;
 	const char *config; /* NULL: not given */
+	const char *mutant;
 };
 
 static const char main_help[] =
@@ -56,63 +56,40 @@ static const char main_help[] =
 	"\n"
 	"Exit status: 0 done, 1 failed, 2 usage.\n";
 
-/* returns: whether to go on; if not, status is the exit status. */
-static bool main_options(int argc, char **argv, struct options *o, int *status)
+/* returns: COMMAND_GO_ON, or the exit status. */
+static int main_options(int argc, char **argv, struct options *o)
 {
-	static const struct option longs[] = {
-		{ "foreground", no_argument, NULL, 'f' },
-		{ "debug", no_argument, NULL, 'd' },
-		{ "test", no_argument, NULL, 't' },
-		{ "config", required_argument, NULL, 'c' },
-		{ "version", no_argument, NULL, 'V' },
-		{ "help", no_argument, NULL, 'h' },
+	const struct command_option options[] = {
+		{ "foreground", 'f', .flag = &o->foreground },
+		{ "debug", 'd', .flag = &o->debug },
+		{ "test", 't', .flag = &o->test },
+		{ "config", 'c', .text = &o->config },
+		{ "version", 'V', .flag = &o->version },
 #ifdef MUTANT_ENABLE
-		{ "mutant", required_argument, NULL, 'M' },
+		{ "mutant", 0, .text = &o->mutant },
 #endif
-		{ NULL, 0, NULL, 0 },
+		{ 0 },
 	};
-	int c;
+	const struct command_line line = { "", main_help, options, 0, 0, NULL };
+	int status;
 
-	*status = EXIT_USAGE;
-	while ((c = getopt_long(argc, argv, "fdtc:Vh", longs, NULL)) != -1) {
-		if (c == 'f') {
-			o->foreground = true;
-		} else if (c == 'd') {
-			o->debug = true;
-		} else if (c == 't') {
-			o->test = true;
-		} else if (c == 'c') {
-			o->config = optarg;
+	command_program = "qarbd";
+	status = command_read(&line, &argc, &argv);
+	if (status != COMMAND_GO_ON)
+		return status;
+	if (o->version) {
+		(void)printf("qarbd %s\n", QARB_VERSION);
+		return COMMAND_DONE;
+	}
 #ifdef MUTANT_ENABLE
-		} else if (c == 'M') {
-			if (!mutant_select(strdup(optarg))) {
-				(void)fprintf(stderr, "qarbd: no fault '%s' in this build\n",
-					      optarg);
-				return false;
-			}
+	/* Copy the name, because proc_name() overwrites the arguments. */
+	if (o->mutant != NULL && !mutant_select(strdup(o->mutant)))
+		return command_refuse(COMMAND_USAGE, "no fault '%s' in this build", o->mutant);
 #endif
-		} else if (c == 'V') {
-			(void)printf("qarbd %s\n", QARB_VERSION);
-			*status = 0;
-			return false;
-		} else if (c == 'h') {
-			(void)fputs(main_help, stdout);
-			*status = 0;
-			return false;
-		} else {
-			(void)fputs("Try 'qarbd --help'.\n", stderr);
-			return false;
-		}
-	}
-	if (optind < argc) {
-		(void)fprintf(stderr, "qarbd: unexpected argument '%s'\n", argv[optind]);
-		return false;
-	}
-	if (o->config != NULL && !o->test) {
-		(void)fputs("qarbd: -c is for -t: the daemon asks the running corosync\n", stderr);
-		return false;
-	}
-	return true;
+	if (o->config != NULL && !o->test)
+		return command_refuse(COMMAND_USAGE, "-c requires -t: the daemon reads its "
+						     "configuration from the running corosync");
+	return COMMAND_GO_ON;
 }
 
 static int main_test(const char *path)
@@ -125,10 +102,8 @@ static int main_test(const char *path)
 
 	if (items == NULL)
 		return EXIT_FAILURE;
-	if (confile_read(path, items, error, sizeof(error)) != RC_OK) {
-		(void)fprintf(stderr, "qarbd: %s\n", error);
-		return EXIT_FAILURE;
-	}
+	if (confile_read(path, items, error, sizeof(error)) != RC_OK)
+		return command_refuse(COMMAND_FAILED, "%s", error);
 	if (config_parse(items, &config, &problems) == RC_OK) {
 		(void)printf("%s: good: %u nodes, %u arbiters, dead_ms %u\n", path,
 			     config.nodes.count, config.policy.arbiter_count,
@@ -210,7 +185,8 @@ int main(int argc, char **argv)
 	proc_default_signals();
 	if (!stdfds_fill(O_RDWR))
 		return EXIT_FAILURE;
-	if (!main_options(argc, argv, &o, &status))
+	status = main_options(argc, argv, &o);
+	if (status != COMMAND_GO_ON)
 		return status;
 	if (o.test)
 		return main_test(o.config != NULL ? o.config : "/etc/corosync/corosync.conf");
@@ -233,10 +209,9 @@ int main(int argc, char **argv)
 	proc_small_stack();
 	(void)umask(027);
 	m = shm_create();
-	if (m == NULL || pipe2(ends, O_CLOEXEC) != 0) {
-		(void)fprintf(stderr, "qarbd: no memory or descriptors: %s\n", strerror(errno));
-		return EXIT_FAILURE;
-	}
+	if (m == NULL || pipe2(ends, O_CLOEXEC) != 0)
+		return command_refuse(COMMAND_FAILED, "out of memory or file descriptors: %s",
+				      strerror(errno));
 	main_take_over(m);
 	m->foreground = o.foreground;
 	m->debug = o.debug;
