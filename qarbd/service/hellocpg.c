@@ -53,24 +53,9 @@ static void hellocpg_on_message(cpg_handle_t handle, const struct cpg_name *grou
 	hellocpg_take(&r, hellocpg_user);
 }
 
-static void hellocpg_on_members(cpg_handle_t handle, const struct cpg_name *group,
-				const struct cpg_address *members, size_t member_count,
-				const struct cpg_address *left, size_t left_count,
-				const struct cpg_address *joined, size_t joined_count)
-{
-	(void)handle;
-	(void)group;
-	(void)members;
-	(void)member_count;
-	(void)left;
-	(void)left_count;
-	(void)joined;
-	(void)joined_count;
-}
-
 enum rc hellocpg_connect(void (*take)(const struct hello_record *r, void *user), void *user)
 {
-	cpg_callbacks_t callbacks = { hellocpg_on_message, hellocpg_on_members };
+	cpg_callbacks_t callbacks = { hellocpg_on_message, NULL };
 	struct cpg_name group = { .length = 4, .value = "qarb" };
 	enum rc rc;
 

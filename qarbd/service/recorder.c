@@ -41,15 +41,20 @@ static void recorder_path(char *path, size_t size)
 	(void)snprintf(path, size, "/var/lib/qarb/trace-%u.txt", recorder->index);
 }
 
+static void recorder_close_file(void)
+{
+	if (recorder->fd >= 0)
+		(void)close(recorder->fd);
+	recorder->fd = -1;
+}
+
 static void recorder_fail(const char *what)
 {
 	if (!recorder->failed)
 		log_warning("flight recorder: %s: %s: nothing is recorded", what, strerror(errno));
 	recorder->failed = true;
 	recorder->retry_ms = clock_now_ms() + RECORDER_RETRY_MS;
-	if (recorder->fd >= 0)
-		(void)close(recorder->fd);
-	recorder->fd = -1;
+	recorder_close_file();
 	/* The next attempt takes the same file, because the other one is all that is left. */
 	recorder->index = (recorder->index + RECORDER_FILES - 1) % RECORDER_FILES;
 }
@@ -58,8 +63,7 @@ static void recorder_begin_file(void)
 {
 	char path[64];
 
-	if (recorder->fd >= 0)
-		(void)close(recorder->fd);
+	recorder_close_file();
 	recorder->index = (recorder->index + 1) % RECORDER_FILES;
 	recorder->size = 0;
 	recorder_path(path, sizeof(path));
@@ -164,7 +168,7 @@ void recorder_take(void)
 	}
 	if (recorder->size >= RECORDER_SIZE_MAX)
 		recorder_want_snapshot();
-	if (recorder->fd < 0 && recorder->failed && clock_now_ms() >= recorder->retry_ms) {
+	if (clock_now_ms() >= recorder_retry_ms()) {
 		recorder->retry_ms = clock_now_ms() + RECORDER_RETRY_MS;
 		recorder->wanted = false;
 		recorder_want_snapshot();
@@ -191,9 +195,6 @@ enum rc recorder_flush(char *path, size_t size)
 void recorder_close(void)
 {
 	recorder_take();
-	if (recorder == NULL)
-		return;
-	if (recorder->fd >= 0)
-		(void)close(recorder->fd);
-	recorder->fd = -1;
+	if (recorder != NULL)
+		recorder_close_file();
 }

@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/util.h"
 #include "qarbd/service/blackbox.h"
 #include "sys/clock.h"
 #include "qarbd/service/cluster.h"
@@ -73,13 +74,10 @@ static void service_on_timer(void *user)
 /* Both come a minute after their cause, so a timer that is set is never too late. */
 static void service_set_timer(struct service *s)
 {
-	uint64_t retry_ms = recorder_retry_ms();
-	uint64_t due_ms = throttle_due_ms(&s->m->logged.throttle);
+	uint64_t due_ms = min_u64(recorder_retry_ms(), throttle_due_ms(&s->m->logged.throttle));
 	uint64_t now_ms = clock_now_ms();
 	qb_loop_timer_handle handle;
 
-	if (retry_ms < due_ms)
-		due_ms = retry_ms;
 	if (due_ms == UINT64_MAX || s->timer_ms != 0)
 		return;
 	if (qb_loop_timer_add(s->loop, QB_LOOP_LOW,
@@ -89,31 +87,26 @@ static void service_set_timer(struct service *s)
 		s->timer_ms = due_ms;
 }
 
-static void service_write_say(struct service *s, uint32_t source, struct log_record *r)
+static void service_write_line(struct service *s, uint32_t source, struct log_record *r)
 {
+	uint32_t arbiter = THROTTLE_OF_NONE;
+	const char *counter = NULL; /* set if a lasting failure can repeat this line */
 	char name[THROTTLE_NAME_SIZE];
 
 	r->text[sizeof(r->text) - 1] = 0;
-	if (!s->m->debug && source >= PROC_DISK0 && source < PROC_COUNT &&
-	    !throttle_take(&s->m->logged.throttle, source - PROC_DISK0, throttle_key(r->text),
-			   "device-lines", r->now_ms))
-		return;
-	/* A check may pass and fail in turns. */
-	if (!s->m->debug && source == PROC_CHECKS &&
-	    !throttle_take(&s->m->logged.throttle, THROTTLE_OF_NONE, throttle_key(r->text),
-			   "check-lines", r->now_ms))
-		return;
-	/* A process that exits at once is restarted each second. */
-	if (source == PROC_SUPERVISOR && sscanf(r->text, "process=%14s", name) == 1 &&
-	    !throttle_take(&s->m->logged.throttle, THROTTLE_OF_NONE, throttle_key(r->text),
-			   strcat(name, "-restarts"), r->now_ms))
-		return;
-	/* So is a process that could not be forked, or that lacks something that it needs. */
-	if (strncmp(r->text, "cannot start", 12) == 0 &&
-	    !throttle_take(&s->m->logged.throttle, THROTTLE_OF_NONE, throttle_key(r->text),
-			   "failed-starts", r->now_ms))
-		return;
-	log_sink_write((enum log_level)r->level, r->text);
+	if (!s->m->debug && source >= PROC_DISK0 && source < PROC_COUNT) {
+		arbiter = source - PROC_DISK0;
+		counter = "device-lines";
+	} else if (!s->m->debug && source == PROC_CHECKS) {
+		counter = "check-lines";
+	} else if (source == PROC_SUPERVISOR && sscanf(r->text, "process=%14s", name) == 1) {
+		counter = strcat(name, "-restarts");
+	} else if (strncmp(r->text, "cannot start", 12) == 0) {
+		counter = "failed-starts";
+	}
+	if (counter == NULL || throttle_take(&s->m->logged.throttle, arbiter, throttle_key(r->text),
+					     counter, r->now_ms))
+		log_sink_write((enum log_level)r->level, r->text);
 }
 
 static void service_write_note(struct service *s, const struct note_record *r)
@@ -139,13 +132,13 @@ static void service_write_note(struct service *s, const struct note_record *r)
 static void service_write_log(struct service *s)
 {
 	struct note_record note;
-	struct log_record say_line;
+	struct log_record line;
 
 	if (LATEST_COUNT(&s->m->config) != s->config_count)
 		s->config_count = LATEST_GET(&s->m->config, &s->config);
 	for (uint32_t i = 0; i < PROC_SOURCES; i++) {
-		while (queue_take(&s->m->says[i].queue, &say_line, sizeof(say_line)) != 0)
-			service_write_say(s, i, &say_line);
+		while (queue_take(&s->m->says[i].queue, &line, sizeof(line)) != 0)
+			service_write_line(s, i, &line);
 		service_drop_line("lines", atomic_load(&s->m->says[i].queue.dropped),
 				  &s->m->logged.dropped[i]);
 	}

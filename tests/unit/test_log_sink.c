@@ -57,6 +57,8 @@ static void write_both(bool debug, char *text, size_t size)
 	assert_true(saved >= 0 && dup2(fileno(f), STDERR_FILENO) >= 0);
 	log_sink_open(true, debug);
 	log_sink_write(LEVEL_INFO, "ours");
+	for (int level = LEVEL_CRIT; level <= LEVEL_DEBUG; level++)
+		log_sink_write((enum log_level)level, (char[]){ (char)('0' + level), 0 });
 	qb_log(LOG_DEBUG, "%s", "of libqb");
 	log_sink_close();
 	assert_true(dup2(saved, STDERR_FILENO) >= 0);
@@ -79,6 +81,21 @@ static void debugging_shows_what_libqb_says_too(void **state)
 	write_both(true, text, sizeof(text));
 	assert_non_null(strstr(text, "ours"));
 	assert_non_null(strstr(text, "of libqb"));
+}
+
+static void each_line_is_logged_at_its_own_level(void **state)
+{
+	static const char *const lines[] = { "crit    0\n", "error   1\n", "warning 2\n",
+					     "notice  3\n", "info    4\n", "debug   5\n" };
+	char text[4096];
+
+	(void)state;
+	(void)unsetenv("JOURNAL_STREAM");
+	write_both(true, text, sizeof(text));
+	for (int level = LEVEL_CRIT; level <= LEVEL_DEBUG; level++)
+		assert_non_null(strstr(text, lines[level]));
+	write_both(false, text, sizeof(text));
+	assert_null(strstr(text, lines[LEVEL_DEBUG]));
 }
 
 /* The process that feeds the watchdog writes this line. So a syslog that reads nothing must
@@ -117,6 +134,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_direct_line_never_waits),
 		cmocka_unit_test(debugging_shows_what_libqb_says_too),
+		cmocka_unit_test(each_line_is_logged_at_its_own_level),
 		cmocka_unit_test(only_the_file_that_systemd_names_is_its_journal),
 	};
 
