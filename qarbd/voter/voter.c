@@ -265,13 +265,14 @@ static bool voter_poll(struct voter *v, enum answer answer, bool forced_no, enum
 			v->state.polled_answer == ANSWER_YES &&
 			v->state.polled_generation == v->pub.generation;
 
+	/* If this process is killed during the poll, its successor reports this copy. */
 	v->m->open_poll = e;
 	*rc = vq_poll(voter_device, answer == ANSWER_YES, &v->state.ring);
 	e.end_ms = clock_now_ms();
 	e.ok = *rc == RC_OK;
 	if (e.ok && answer == ANSWER_YES)
 		vote_yes_returned(&v->pub, &v->state, e.start_ms, e.end_ms);
-	e.turning_on = vote_turning_on(&v->state);
+	e.turning_on = vote_turning_on(&v->state); /* a slow poll changes it */
 	v->state.polled = e.ok;
 	v->state.polled_generation = v->pub.generation;
 	v->state.polled_answer = answer;

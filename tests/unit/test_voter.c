@@ -680,7 +680,7 @@ static void a_yes_under_way_when_the_voter_was_killed_counts_as_polled(void **st
 	begin_voter();
 	wait_polls(false, 1);
 	while (queue_take(&shm->polls.queue, &e, sizeof(e)) == sizeof(e))
-		found = found || (e.answer == ANSWER_YES && e.ok);
+		found = found || (e.answer == ANSWER_YES && e.ok && e.turning_on);
 	assert_true(found);
 }
 
