@@ -231,6 +231,16 @@ bool proc_start_ticks(int32_t pid, uint64_t *ticks)
 	return true;
 }
 
+int32_t proc_next(DIR *proc)
+{
+	const struct dirent *e;
+
+	while (proc != NULL && (e = readdir(proc)) != NULL)
+		if (e->d_name[0] >= '1' && e->d_name[0] <= '9')
+			return (int32_t)strtol(e->d_name, NULL, 10);
+	return 0;
+}
+
 bool proc_has_open(int32_t pid, const char *path)
 {
 	char folder[32];

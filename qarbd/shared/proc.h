@@ -6,6 +6,7 @@
 #ifndef QARBD_SHARED_PROC_H
 #define QARBD_SHARED_PROC_H
 
+#include <dirent.h>
 #include <stdatomic.h>
 #include <stdint.h>
 
@@ -43,6 +44,8 @@ RC_MUST_CHECK bool proc_start_ticks(int32_t pid, uint64_t *ticks);
 
 enum { PROC_NAME_SIZE = 64 };
 
+/* in: proc, the open directory /proc, or NULL.  returns: the next pid in it; 0 at the end. */
+int32_t proc_next(DIR *proc);
 /* Does a process have this file open?
  * in: path, without links. Only the names of open files are compared: looking at the files
  * themselves could hang with their filesystem. */

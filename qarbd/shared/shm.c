@@ -66,17 +66,16 @@ void shm_touch(struct shm *m, uint32_t disks)
 void shm_wake(const struct shm *m, uint32_t source)
 {
 	uint64_t one = 1;
-	ssize_t done = write(m->wake_fd[source], &one, sizeof(one));
 
-	(void)done; /* fails only when the counter is full: the reader is awake then */
+	/* This fails only if the counter is full, and then the reader is awake. */
+	(void)!write(m->wake_fd[source], &one, sizeof(one));
 }
 
 void shm_drain(int fd)
 {
 	uint64_t count;
-	ssize_t done = read(fd, &count, sizeof(count));
 
-	(void)done;
+	(void)!read(fd, &count, sizeof(count));
 }
 
 bool shm_must_end(const struct shm *m)

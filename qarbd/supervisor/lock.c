@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbd/supervisor/lock.h"
 
-#include <ctype.h>
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -32,7 +30,7 @@ static enum lock_rank lock_rank(int32_t pid, const char *name, int32_t superviso
 enum rc lock_holder(const char *path, int32_t supervisor, char *holder, size_t size)
 {
 	enum lock_rank best = LOCK_NOTHING;
-	const struct dirent *e;
+	int32_t pid;
 	char real[PATH_MAX];
 	DIR *d;
 
@@ -40,12 +38,11 @@ enum rc lock_holder(const char *path, int32_t supervisor, char *holder, size_t s
 	if (realpath(path, real) == NULL)
 		return RC_AGAIN;
 	d = opendir("/proc");
-	while (d != NULL && (e = readdir(d)) != NULL) {
-		int32_t pid = (int32_t)strtol(e->d_name, NULL, 10);
+	while ((pid = proc_next(d)) != 0) {
 		enum lock_rank rank;
 		char name[PROC_NAME_SIZE];
 
-		if (!isdigit((unsigned char)e->d_name[0]) || !proc_has_open(pid, real))
+		if (!proc_has_open(pid, real))
 			continue;
 		proc_name_of(pid, name);
 		rank = lock_rank(pid, name, supervisor);

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbd/supervisor/self_fence.h"
 
-#include <ctype.h>
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -34,13 +32,11 @@ void self_fence_open(struct self_fence *s, const char *sysrq)
 }
 
 /* Read /proc/PID/status.
- * in: pid, also "self".
  * out: uid, the real one; depth, how many of the pid namespaces that /proc shows the process is in.
  * It is one, unless the process is in a container.
  * returns: RC_OK | RC_NOTFOUND: the process has ended | RC_REFUSED: it cannot be found out. */
-static enum rc self_fence_look(const char *pid, uint32_t *uid, uint32_t *depth)
+static enum rc self_fence_look(const char *path, uint32_t *uid, uint32_t *depth)
 {
-	char path[64];
 	char line[256];
 	bool has_uid = false;
 	enum rc rc;
@@ -49,7 +45,6 @@ static enum rc self_fence_look(const char *pid, uint32_t *uid, uint32_t *depth)
 	errno = 0;
 	*uid = UINT32_MAX;
 	*depth = 1; /* of a kernel without namespaces */
-	(void)snprintf(path, sizeof(path), "/proc/%.20s/status", pid);
 	f = fopen(path, "re");
 	while (f != NULL && fgets(line, sizeof(line), f) != NULL) {
 		char *rest = NULL;
@@ -74,41 +69,40 @@ static enum rc self_fence_look(const char *pid, uint32_t *uid, uint32_t *depth)
 /* Does this process belong to the cluster stack of this node? Any user can give a process any name,
  * even to a set-user-id program. Only the real uid shows who started it. The host also sees the
  * processes of its containers, and those do not count. */
-static enum rc self_fence_is_meant(const char *pid)
+static enum rc self_fence_is_meant(int32_t pid)
 {
+	char path[32];
 	uint32_t uid;
 	uint32_t depth;
 	uint32_t own_uid;
 	uint32_t own_depth;
-	enum rc rc = self_fence_look(pid, &uid, &depth);
+	enum rc rc;
 
+	(void)snprintf(path, sizeof(path), "/proc/%d/status", (int)pid);
+	rc = self_fence_look(path, &uid, &depth);
 	if (rc != RC_OK)
 		return rc;
-	if (self_fence_look("self", &own_uid, &own_depth) != RC_OK || own_depth != 1)
+	if (self_fence_look("/proc/self/status", &own_uid, &own_depth) != RC_OK || own_depth != 1)
 		return RC_REFUSED;
 	return depth == 1 && (uid == 0 || uid == own_uid) ? RC_OK : RC_NOTFOUND;
 }
 
 int self_fence_find(const char *name)
 {
-	const struct dirent *e;
+	int32_t one;
 	int pid = 0;
 	DIR *d = opendir("/proc");
 
 	if (d == NULL)
 		return SELF_FENCE_UNKNOWN;
-	while (pid <= 0 && (e = readdir(d)) != NULL) {
+	while (pid <= 0 && (one = proc_next(d)) != 0) {
 		char comm[PROC_NAME_SIZE];
-		int one;
 		enum rc rc;
 
-		if (!isdigit((unsigned char)e->d_name[0]))
-			continue;
-		one = (int)strtol(e->d_name, NULL, 10);
 		proc_name_of(one, comm);
 		if (strcmp(comm, name) != 0)
 			continue;
-		rc = self_fence_is_meant(e->d_name);
+		rc = self_fence_is_meant(one);
 		if (rc != RC_NOTFOUND)
 			pid = rc == RC_OK ? one : SELF_FENCE_UNKNOWN;
 	}

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/mutant.h"
+#include "base/util.h"
 #include "qarbd/checks/checker.h"
 #include "sys/clock.h"
 #include "qarbd/decider/decider.h"
@@ -56,25 +57,30 @@ struct supervisor {
 	char watchdog_said[160];
 };
 
-static const char *supervisor_proc_name(uint32_t id, char *room, size_t size)
+static const struct {
+	const char *name;
+	void (*run)(struct shm *m);
+} supervisor_procs[PROC_DISK0] = {
+	[PROC_DECIDER] = { "qarbd-decider", decider_run },
+	[PROC_VOTER] = { "qarbd-voter", voter_run },
+	[PROC_SERVICE] = { "qarbd-service", service_run },
+	[PROC_CHECKS] = { "qarbd-checks", checker_run },
+};
+
+/* returns: a name that is valid until the next call. */
+static const char *supervisor_proc_name(uint32_t id)
 {
-	if (id == PROC_DECIDER)
-		return "qarbd-decider";
-	if (id == PROC_VOTER)
-		return "qarbd-voter";
-	if (id == PROC_SERVICE)
-		return "qarbd-service";
-	if (id == PROC_CHECKS)
-		return "qarbd-checks";
-	(void)snprintf(room, size, "qarbd-disk%u", id - PROC_DISK0);
-	return room;
+	static char name[24];
+
+	if (id < PROC_DISK0)
+		return supervisor_procs[id].name;
+	(void)snprintf(name, sizeof(name), "qarbd-disk%u", id - PROC_DISK0);
+	return name;
 }
 
 /* The life of a child, from its first instruction on. */
 static _Noreturn void supervisor_child(struct supervisor *g, uint32_t id)
 {
-	char room[16];
-
 	(void)close(g->life_fd);
 	(void)close(g->signal_fd);
 	/* Kept, it would have who waits go on waiting when the supervisor is gone. */
@@ -90,16 +96,10 @@ static _Noreturn void supervisor_child(struct supervisor *g, uint32_t id)
 	(void)signal(SIGTERM, SIG_IGN);
 	(void)signal(SIGHUP, SIG_IGN);
 	(void)signal(SIGPIPE, SIG_IGN);
-	proc_name(supervisor_proc_name(id, room, sizeof(room)));
+	proc_name(supervisor_proc_name(id));
 	log_init(g->m, id);
-	if (id == PROC_DECIDER)
-		decider_run(g->m);
-	else if (id == PROC_VOTER)
-		voter_run(g->m);
-	else if (id == PROC_SERVICE)
-		service_run(g->m);
-	else if (id == PROC_CHECKS)
-		checker_run(g->m);
+	if (id < PROC_DISK0)
+		supervisor_procs[id].run(g->m);
 	else
 		worker_run(g->m, id - PROC_DISK0);
 	_exit(0);
@@ -109,8 +109,7 @@ static _Noreturn void supervisor_child(struct supervisor *g, uint32_t id)
 static void supervisor_cannot_start(struct supervisor *g, uint32_t id, int reason)
 {
 	char line[SHM_LOG_SIZE];
-	char room[16];
-	const char *name = supervisor_proc_name(id, room, sizeof(room));
+	const char *name = supervisor_proc_name(id);
 	uint64_t now = clock_now_ms();
 
 	(void)snprintf(line, sizeof(line), "cannot start %s: %s: trying again", name,
@@ -215,7 +214,6 @@ static void supervisor_end_io(struct supervisor *g, uint32_t arbiter_index)
 
 static void supervisor_reap(struct supervisor *g)
 {
-	char room[16];
 	int status;
 	pid_t pid;
 
@@ -228,7 +226,7 @@ static void supervisor_reap(struct supervisor *g)
 			atomic_store(&g->m->proc[i].pid, 0);
 			if (g->stop_ms == 0)
 				log_warning("process=%s pid=%d %s=%d: started again",
-					    supervisor_proc_name(i, room, sizeof(room)), (int)pid,
+					    supervisor_proc_name(i), (int)pid,
 					    WIFSIGNALED(status) ? "signal" : "exit",
 					    WIFSIGNALED(status) ? WTERMSIG(status)
 								: WEXITSTATUS(status));
@@ -240,13 +238,11 @@ static void supervisor_reap(struct supervisor *g)
 
 static void supervisor_arm(struct supervisor *g, const struct config *c, uint64_t now)
 {
-	uint32_t wanted_ms = 2 * c->policy.dead_ms;
+	uint32_t wanted_ms = max_u32(2 * c->policy.dead_ms, SUPERVISOR_WATCHDOG_MS);
 	char why[sizeof(g->watchdog_said)];
 	enum rc rc;
 
 	g->watchdog_retry_ms = now + SUPERVISOR_RETRY_MS;
-	if (wanted_ms < SUPERVISOR_WATCHDOG_MS)
-		wanted_ms = SUPERVISOR_WATCHDOG_MS;
 	rc = watchdog_arm(&g->watchdog, c->watchdog, wanted_ms, why, sizeof(why));
 	if (rc == RC_OK) {
 		log_notice("watchdog=%s armed timeout_ms=%u", c->watchdog, g->watchdog.timeout_ms);
@@ -271,7 +267,7 @@ static int supervisor_watch(struct supervisor *g, const struct config *c)
 	if (g->watchdog.fd < 0 && fresh && g->stop_ms == 0 && now >= g->watchdog_retry_ms)
 		supervisor_arm(g, c, now);
 	else if (g->watchdog.fd >= 0 && fresh && g->self.phase != SELF_FENCE_FENCE)
-		watchdog_feed(&g->watchdog, now);
+		watchdog_feed(&g->watchdog);
 	return SUPERVISOR_FEED_MS;
 }
 
@@ -294,12 +290,6 @@ static int supervisor_self(struct supervisor *g)
 	if (due != UINT64_MAX && (watch < 0 || due < now + (uint64_t)watch))
 		return due > now ? (int)(due - now) : 0;
 	return watch;
-}
-
-static void supervisor_wake_all(const struct supervisor *g)
-{
-	for (uint32_t i = 0; i < PROC_SOURCES; i++)
-		shm_wake(g->m, i);
 }
 
 /* returns: whether a signal asks for the end. */
@@ -348,14 +338,30 @@ static bool supervisor_alone(const struct supervisor *g)
 	return true;
 }
 
-static void supervisor_wait_for_ends(struct supervisor *g)
+/* Kill all processes except one. in: spared, or PROC_COUNT. */
+static void supervisor_kill(const struct supervisor *g, uint32_t spared)
+{
+	for (uint32_t i = 0; i < PROC_COUNT; i++) {
+		int32_t pid = atomic_load(&g->m->proc[i].pid);
+
+		if (pid != 0 && i != spared)
+			(void)kill(pid, SIGKILL);
+	}
+}
+
+static void supervisor_end_all(struct supervisor *g)
 {
 	uint64_t until = clock_now_ms() + SUPERVISOR_END_MS;
 
+	atomic_store(&g->m->ending, 1);
+	for (uint32_t i = 0; i < PROC_SOURCES; i++)
+		shm_wake(g->m, i);
 	while (!supervisor_alone(g) && clock_now_ms() < until) {
 		(void)supervisor_take_signals(g);
 		supervisor_wait(g, 100);
 	}
+	/* A worker that hangs in the kernel stays behind with the lock until its device answers. */
+	supervisor_kill(g, PROC_COUNT);
 }
 
 /* Is this node the only one of its ring, and quorate by the device's vote?  Then nobody is left
@@ -421,16 +427,9 @@ static void supervisor_end_silently(struct supervisor *g)
 {
 	log_notice("this node holds the vote alone: it keeps the vote if qarbd is started "
 		   "again within quorum.device.timeout");
-	for (uint32_t i = 0; i < PROC_COUNT; i++) {
-		int32_t pid = atomic_load(&g->m->proc[i].pid);
-
-		if (pid != 0 && i != PROC_SERVICE)
-			(void)kill(pid, SIGKILL);
-	}
 	/* The service, which has lines to write, ends by itself. */
-	atomic_store(&g->m->ending, 1);
-	supervisor_wake_all(g);
-	supervisor_wait_for_ends(g);
+	supervisor_kill(g, PROC_SERVICE);
+	supervisor_end_all(g);
 }
 
 /* A quorum device is registered when the ring has formed. corosync 3.1 then writes its answer to
@@ -453,16 +452,6 @@ static void supervisor_let_register(struct supervisor *g)
 	}
 }
 
-static void supervisor_kill_rest(const struct supervisor *g)
-{
-	for (uint32_t i = 0; i < PROC_COUNT; i++) {
-		int32_t pid = atomic_load(&g->m->proc[i].pid);
-
-		if (pid != 0)
-			(void)kill(pid, SIGKILL);
-	}
-}
-
 static void supervisor_stop(struct supervisor *g)
 {
 	uint64_t until = clock_now_ms() + supervisor_leave_ms(g);
@@ -475,28 +464,18 @@ static void supervisor_stop(struct supervisor *g)
 		/* Somebody may have come meanwhile. */
 		if (supervisor_sole_holder(g)) {
 			supervisor_end_silently(g);
-			supervisor_kill_rest(g);
 			return;
 		}
 		until = clock_now_ms() + supervisor_leave_ms(g);
 	}
 	atomic_store(&g->m->leaving, 1);
-	shm_wake(g->m, PROC_DECIDER);
-	while (atomic_load(&g->m->left) == 0 && clock_now_ms() < until) {
-		(void)supervisor_take_signals(g);
-		(void)supervisor_start_missing(g);
-		supervisor_wait(g, 100);
-	}
+	supervisor_wait_for_slots(g, &g->m->left, until);
 	g->stopped_late = atomic_load(&g->m->left) == 0 && supervisor_leave_ms(g) != 0;
 	if (g->stopped_late)
 		log_err("the clean stop took too long: the other nodes wait for the takeover time");
 	supervisor_disarm(g);
 	supervisor_let_register(g);
-	atomic_store(&g->m->ending, 1);
-	supervisor_wake_all(g);
-	supervisor_wait_for_ends(g);
-	/* A worker that hangs in the kernel stays behind with the lock until its device answers. */
-	supervisor_kill_rest(g);
+	supervisor_end_all(g);
 }
 
 /* It feeds the watchdog and ends the node: neither a busy machine nor dead storage, from which a
@@ -545,9 +524,7 @@ int supervisor_run(struct shm *m, int life_fd, int ready_fd)
 	/* Who waited for the start may be gone. */
 	(void)signal(SIGPIPE, SIG_IGN);
 	if (ready_fd >= 0) {
-		ssize_t done = write(ready_fd, "", 1);
-
-		(void)done;
+		(void)!write(ready_fd, "", 1);
 		(void)close(ready_fd);
 		g->ready_fd = -1;
 	}

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbd/supervisor/watchdog.h"
 
-#include <ctype.h>
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -15,34 +13,20 @@
 #include <unistd.h>
 
 #include "base/util.h"
-#include "sys/clock.h"
 #include "config/nowayout.h"
-#include "qarbd/shared/proc.h"
 #include "qarbd/supervisor/self_fence.h"
 
-int watchdog_holder(const char *device, char *name, size_t size)
+int watchdog_holder(const char *device, char name[PROC_NAME_SIZE])
 {
-	const struct dirent *e;
 	char real[PATH_MAX];
-	int pid = 0;
-	DIR *d;
+	DIR *d = realpath(device, real) != NULL ? opendir("/proc") : NULL;
+	int32_t pid = proc_next(d);
 
-	name[0] = 0;
-	if (realpath(device, real) == NULL)
-		return 0;
-	d = opendir("/proc");
-	while (d != NULL && pid == 0 && (e = readdir(d)) != NULL) {
-		int32_t one = (int32_t)strtol(e->d_name, NULL, 10);
-		char found[PROC_NAME_SIZE];
-
-		if (!isdigit((unsigned char)e->d_name[0]) || !proc_has_open(one, real))
-			continue;
-		pid = one;
-		proc_name_of(pid, found);
-		(void)snprintf(name, size, "%s", found);
-	}
+	while (pid != 0 && !proc_has_open(pid, real))
+		pid = proc_next(d);
 	if (d != NULL)
 		(void)closedir(d);
+	proc_name_of(pid, name);
 	return pid;
 }
 
@@ -69,7 +53,7 @@ enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms,
 		     size_t size)
 {
 	struct watchdog_info info;
-	char name[64];
+	char name[PROC_NAME_SIZE];
 	int seconds = (int)((wanted_ms + 999) / 1000);
 	int in_force = 0;
 	int holder;
@@ -85,7 +69,7 @@ enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms,
 	}
 	w->fd = open(device, O_WRONLY | O_CLOEXEC);
 	if (w->fd < 0 && errno == EBUSY) {
-		holder = watchdog_holder(device, name, sizeof(name));
+		holder = watchdog_holder(device, name);
 		(void)snprintf(why, size, "in use by %s (pid %d)",
 			       holder != 0 ? name : "a process that cannot be seen", holder);
 		return RC_BUSY;
@@ -106,31 +90,26 @@ enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms,
 		in_force = seconds;
 	w->timeout_ms = (uint32_t)in_force * 1000;
 	w->nowayout = nowayout_is(NULL, device);
-	watchdog_feed(w, clock_now_ms());
+	watchdog_feed(w);
 	return RC_OK;
 }
 
-void watchdog_feed(struct watchdog *w, uint64_t now_ms)
+void watchdog_feed(const struct watchdog *w)
 {
-	if (w->fd < 0)
-		return;
-	if (ioctl(w->fd, WDIOC_KEEPALIVE, 0) == 0)
-		w->fed_ms = now_ms;
+	(void)ioctl(w->fd, WDIOC_KEEPALIVE, 0);
 }
 
 enum rc watchdog_disarm(struct watchdog *w)
 {
 	int off = WDIOS_DISABLECARD;
 	bool refused;
-	ssize_t done;
 
 	if (w->fd < 0)
 		return RC_OK;
 	/* A driver that does not know this request is disarmed by the character below, unless it
 	 * has nowayout. */
 	refused = ioctl(w->fd, WDIOC_SETOPTIONS, &off) != 0 && (errno == EBUSY || w->nowayout);
-	done = write(w->fd, "V", 1);
-	(void)done;
+	(void)!write(w->fd, "V", 1);
 	(void)close(w->fd);
 	w->fd = -1;
 	return refused ? RC_REFUSED : RC_OK;

@@ -8,16 +8,11 @@
 #ifndef QARBD_SUPERVISOR_WATCHDOG_H
 #define QARBD_SUPERVISOR_WATCHDOG_H
 
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include "base/rc.h"
+#include "qarbd/shared/proc.h"
 
 struct watchdog {
 	int fd; /* -1: not armed */
 	uint32_t timeout_ms;
-	uint64_t fed_ms;
 	bool nowayout; /* the kernel reports that nothing can disarm it */
 };
 
@@ -27,7 +22,7 @@ struct watchdog {
  * watchdog of this node | RC_NOTFOUND | RC_BADVALUE, not a watchdog. */
 RC_MUST_CHECK enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms,
 				   char *why, size_t size);
-void watchdog_feed(struct watchdog *w, uint64_t now_ms);
+void watchdog_feed(const struct watchdog *w);
 /* Hand the device back disarmed. If the process ends without this call, the watchdog fires.
  * returns: RC_OK | RC_REFUSED, the driver does not allow disarming: the watchdog fires unless a
  * process arms it again in time. */
@@ -35,6 +30,6 @@ RC_MUST_CHECK enum rc watchdog_disarm(struct watchdog *w);
 
 /* The process that holds the device open.  out: name, empty when it cannot be found.
  * returns: its pid, 0. */
-int watchdog_holder(const char *device, char *name, size_t size);
+int watchdog_holder(const char *device, char name[PROC_NAME_SIZE]);
 
 #endif

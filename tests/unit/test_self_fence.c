@@ -315,7 +315,7 @@ static void a_watchdog_that_is_none_is_refused_with_a_reason(void **state)
 	assert_string_equal(why, "not a watchdog");
 	assert_int_equal(w.fd, -1);
 	/* Neither harms what is not there. */
-	watchdog_feed(&w, 1);
+	watchdog_feed(&w);
 	assert_int_equal(watchdog_disarm(&w), RC_OK);
 }
 
@@ -343,10 +343,10 @@ static void the_holder_of_a_device_is_named(void **state)
 	(void)state;
 	assert_non_null(f);
 	(void)prctl(PR_GET_NAME, (unsigned long)own, 0, 0, 0);
-	assert_int_equal(watchdog_holder(trigger, name, sizeof(name)), getpid());
+	assert_int_equal(watchdog_holder(trigger, name), getpid());
 	assert_string_equal(name, own);
 	(void)fclose(f);
-	assert_int_equal(watchdog_holder(trigger, name, sizeof(name)), 0);
+	assert_int_equal(watchdog_holder(trigger, name), 0);
 }
 
 /* Hold a descriptor of a filesystem whose server hangs: a process that looks at the file
@@ -390,7 +390,7 @@ static void a_file_that_hangs_does_not_hold_up_the_search_for_a_holder(void **st
 	(void)!read(ends[0], &error, sizeof(error));
 	seeker = error == 0 ? fork() : -1;
 	if (seeker == 0) {
-		(void)watchdog_holder(trigger, name, sizeof(name));
+		(void)watchdog_holder(trigger, name);
 		_exit(0);
 	}
 	for (int i = 0; i < 100 && seeker > 0 && !ended; i++) {
