@@ -7,17 +7,20 @@
 
 static const char cmap_connect_name[] = "cmap";
 
-enum rc cmap_connect(uint64_t *handle)
+enum rc cmap_connect(uint64_t *handle, unsigned int *error)
 {
 	/* Check this first: the library waits for ever for a listener that does not answer. */
 	enum rc rc = peer_name_check(cmap_connect_name);
 	int fd = -1;
 
+	*error = CS_OK;
 	if (rc != RC_OK)
 		return rc;
-	if (cmap_initialize(handle) != CS_OK)
+	*error = cmap_initialize(handle);
+	if (*error != CS_OK)
 		return RC_GONE;
-	rc = cmap_fd_get(*handle, &fd) == CS_OK ? peer_check(fd, cmap_connect_name) : RC_GONE;
+	*error = cmap_fd_get(*handle, &fd);
+	rc = *error == CS_OK ? peer_check(fd, cmap_connect_name) : RC_GONE;
 	if (rc != RC_OK)
 		(void)cmap_finalize(*handle);
 	return rc == RC_AGAIN ? RC_GONE : rc;

@@ -9,8 +9,9 @@
 #include "base/rc.h"
 
 /* out: handle, a cmap_handle_t, for cmap_finalize(); undefined unless RC_OK.
+ * out: error, the cs_error_t of a library call that failed, or CS_OK.
  * returns: RC_OK | RC_REFUSED: another user's process listens in the place of corosync | RC_GONE:
  * no corosync answers. */
-RC_MUST_CHECK enum rc cmap_connect(uint64_t *handle);
+RC_MUST_CHECK enum rc cmap_connect(uint64_t *handle, unsigned int *error);
 
 #endif

@@ -65,10 +65,11 @@ static uint32_t ask_outage(cmap_handle_t handle)
 enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
 {
 	cmap_handle_t handle;
+	unsigned int error;
 	enum rc rc;
 
 	memset(ring, 0, sizeof(*ring));
-	rc = cmap_connect(&handle);
+	rc = cmap_connect(&handle, &error);
 	/* Something listens but cannot be asked: corosync may be running. */
 	ring->silent = rc != RC_OK && rc != RC_GONE;
 	if (rc != RC_OK)

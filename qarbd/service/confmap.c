@@ -52,8 +52,10 @@ enum rc confmap_connect(void)
 		"config.reload_in_progress",
 		"config.totemconfig_reload_in_progress",
 	};
-	enum rc rc = cmap_connect(&confmap_handle);
+	unsigned int error;
+	enum rc rc = cmap_connect(&confmap_handle, &error);
 
+	(void)corocall_result("cmap_initialize", error);
 	if (rc != RC_OK)
 		return rc;
 	confmap_open = true;

@@ -14,8 +14,10 @@ enum rc corosync_instance_get(uint64_t fresh, uint64_t *life)
 	cmap_handle_t handle;
 	uint64_t found = 0;
 	cs_error_t e;
-	enum rc rc = cmap_connect(&handle);
+	unsigned int error;
+	enum rc rc = cmap_connect(&handle, &error);
 
+	(void)corocall_result("cmap_initialize", error);
 	if (rc != RC_OK)
 		return rc;
 	e = cmap_get_uint64(handle, corosync_instance_key, &found);

@@ -41,7 +41,7 @@ static struct config_items items;
 static struct config_problems problems;
 static struct config config;
 
-enum rc __wrap_cmap_connect(uint64_t *handle);
+enum rc __wrap_cmap_connect(uint64_t *handle, unsigned int *cause);
 cs_error_t __wrap_cmap_finalize(cmap_handle_t handle);
 cs_error_t __wrap_cmap_track_add(cmap_handle_t handle, const char *key, int32_t type,
 				 cmap_notify_fn_t notify, void *user, cmap_track_handle_t *track);
@@ -53,8 +53,9 @@ cs_error_t __wrap_cmap_iter_next(cmap_handle_t handle, cmap_iter_handle_t iter, 
 				 size_t *size, cmap_value_types_t *type);
 cs_error_t __wrap_cmap_iter_finalize(cmap_handle_t handle, cmap_iter_handle_t iter);
 
-enum rc __wrap_cmap_connect(uint64_t *handle)
+enum rc __wrap_cmap_connect(uint64_t *handle, unsigned int *cause)
 {
+	*cause = CS_OK;
 	*handle = 1;
 	return RC_OK;
 }

@@ -23,8 +23,9 @@ static struct {
 	int32_t reloaded;   /* outcome of the last reload; 0: there was none */
 } ring = { .cluster = "demo", .outage = "0" };
 
-enum rc cmap_connect(uint64_t *handle)
+enum rc cmap_connect(uint64_t *handle, unsigned int *error)
 {
+	*error = CS_OK;
 	*handle = 1;
 	return ring.runs ? RC_OK : RC_GONE;
 }
