@@ -1,40 +1,30 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbd/supervisor/supervisor.h"
 
-#include <errno.h>
 #include <poll.h>
 #include <sched.h>
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/signalfd.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/mutant.h"
 #include "base/util.h"
-#include "qarbd/checks/checker.h"
 #include "sys/clock.h"
-#include "qarbd/decider/decider.h"
+#include "qarbd/supervisor/children.h"
 #include "qarbd/supervisor/notify.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/supervisor/self_fence.h"
-#include "qarbd/service/service.h"
-#include "qarbd/service/log_sink.h"
-#include "qarbd/voter/voter.h"
 #include "qarbd/supervisor/watchdog.h"
-#include "qarbd/worker/worker.h"
 
 enum {
-	SUPERVISOR_BURST = 10,	       /* starts of one process without delay */
-	SUPERVISOR_REFILL_MS = 1000,   /* one more start after each */
 	SUPERVISOR_LEAVE_MS = 10000,   /* for the clean stop, at least */
 	SUPERVISOR_END_MS = 3000,      /* for processes to end by themselves */
 	SUPERVISOR_ANSWER_MS = 120000, /* for corosync, which forms a ring before it answers */
 	SUPERVISOR_FEED_MS = 250,      /* between looks whether the watchdog may be fed */
 	SUPERVISOR_RETRY_MS = 5000,    /* between attempts to arm it */
-	SUPERVISOR_LOG_MS = 60000,     /* between lines that it logs directly */
 	SUPERVISOR_WATCHDOG_MS = 5000, /* its timeout at least */
 };
 
@@ -44,12 +34,8 @@ struct supervisor {
 	int signal_fd;
 	int ready_fd; /* who started the daemon waits at its other end; -1: nobody does */
 	sigset_t signals_before;
-	struct {
-		uint32_t tokens;
-		uint64_t refill_ms;
-	} rate[PROC_COUNT];
-	uint64_t next_log_ms; /* a failed start of the service is not logged before this time */
-	uint64_t stop_ms;     /* 0: running; else when the clean stop began */
+	struct children children;
+	uint64_t stop_ms; /* 0: running; else when the clean stop began */
 	bool stopped_late;
 	struct self_fence self;
 	struct watchdog watchdog;
@@ -57,30 +43,12 @@ struct supervisor {
 	char watchdog_said[160];
 };
 
-static const struct {
-	const char *name;
-	void (*run)(struct shm *m);
-} supervisor_procs[PROC_DISK0] = {
-	[PROC_DECIDER] = { "qarbd-decider", decider_run },
-	[PROC_VOTER] = { "qarbd-voter", voter_run },
-	[PROC_SERVICE] = { "qarbd-service", service_run },
-	[PROC_CHECKS] = { "qarbd-checks", checker_run },
-};
+static struct supervisor supervisor;
 
-/* returns: a name that is valid until the next call. */
-static const char *supervisor_proc_name(uint32_t id)
+static void supervisor_after_fork(void)
 {
-	static char name[24];
+	const struct supervisor *g = &supervisor;
 
-	if (id < PROC_DISK0)
-		return supervisor_procs[id].name;
-	(void)snprintf(name, sizeof(name), "qarbd-disk%u", id - PROC_DISK0);
-	return name;
-}
-
-/* The life of a child, from its first instruction on. */
-static _Noreturn void supervisor_child(struct supervisor *g, uint32_t id)
-{
 	(void)close(g->life_fd);
 	(void)close(g->signal_fd);
 	/* Kept, it would have who waits go on waiting when the supervisor is gone. */
@@ -91,147 +59,6 @@ static _Noreturn void supervisor_child(struct supervisor *g, uint32_t id)
 	if (g->watchdog.fd >= 0)
 		(void)close(g->watchdog.fd);
 	(void)sigprocmask(SIG_SETMASK, &g->signals_before, NULL);
-	/* A terminal's interrupt reaches the whole group: the supervisor leads the stop. */
-	(void)signal(SIGINT, SIG_IGN);
-	(void)signal(SIGTERM, SIG_IGN);
-	(void)signal(SIGHUP, SIG_IGN);
-	(void)signal(SIGPIPE, SIG_IGN);
-	proc_name(supervisor_proc_name(id));
-	log_init(g->m, id);
-	if (id < PROC_DISK0)
-		supervisor_procs[id].run(g->m);
-	else
-		worker_run(g->m, id - PROC_DISK0);
-	_exit(0);
-}
-
-/* in: reason, of errno. */
-static void supervisor_cannot_start(struct supervisor *g, uint32_t id, int reason)
-{
-	char line[SHM_LOG_SIZE];
-	const char *name = supervisor_proc_name(id);
-	uint64_t now = clock_now_ms();
-
-	(void)snprintf(line, sizeof(line), "cannot start %s: %s: trying again", name,
-		       strerror(reason));
-	log_err("%s", line);
-	/* Without a service nobody writes the queued log lines. */
-	if (id != PROC_SERVICE || now < g->next_log_ms)
-		return;
-	g->next_log_ms = now + SUPERVISOR_LOG_MS;
-	log_sink_direct(NULL, LEVEL_ERR, line);
-}
-
-static void supervisor_start(struct supervisor *g, uint32_t id)
-{
-	struct shm_proc *proc = &g->m->proc[id];
-	pid_t pid;
-
-	if (g->rate[id].tokens == 0)
-		return;
-	g->rate[id].tokens--;
-	pid = fork();
-	if (pid == 0)
-		supervisor_child(g, id);
-	if (pid < 0) {
-		supervisor_cannot_start(g, id, errno);
-		g->rate[id].tokens = 0;
-		return;
-	}
-	atomic_store(&proc->pid, pid);
-	atomic_fetch_add(&proc->starts, 1);
-	atomic_store(&proc->started_ms, clock_now_ms());
-	shm_wake(g->m, id);
-}
-
-/* One start more for each second, up to the burst. */
-static void supervisor_refill(struct supervisor *g)
-{
-	uint64_t now = clock_now_ms();
-
-	for (uint32_t i = 0; i < PROC_COUNT; i++) {
-		if (g->rate[i].tokens >= SUPERVISOR_BURST)
-			g->rate[i].refill_ms = now + SUPERVISOR_REFILL_MS;
-		while (g->rate[i].tokens < SUPERVISOR_BURST && now >= g->rate[i].refill_ms) {
-			g->rate[i].tokens++;
-			g->rate[i].refill_ms += SUPERVISOR_REFILL_MS;
-		}
-	}
-}
-
-static bool supervisor_wanted(const struct supervisor *g, uint32_t id)
-{
-	struct config config;
-	struct config_hook hook;
-
-	if (id < PROC_CHECKS)
-		return true;
-	if (id == PROC_CHECKS && LATEST_GET(&g->m->hook, &hook) != 0 && hook.program[0] != 0)
-		return true;
-	/* If there ever were checks, the process stays, to publish that there are none now. */
-	if (id == PROC_CHECKS)
-		return LATEST_COUNT(&g->m->fitness) != 0 ||
-		       (LATEST_GET(&g->m->config, &config) != 0 && config.heuristics.count != 0);
-	return LATEST_GET(&g->m->config, &config) != 0 &&
-	       id - PROC_DISK0 < config.policy.arbiter_count;
-}
-
-/* returns: whether a process that is wanted waits for its turn. */
-static bool supervisor_start_missing(struct supervisor *g)
-{
-	bool waiting = false;
-
-	supervisor_refill(g);
-	for (uint32_t i = 0; i < PROC_COUNT; i++) {
-		if (atomic_load(&g->m->proc[i].pid) != 0 || !supervisor_wanted(g, i))
-			continue;
-		if (!RULE(a_process_is_restarted) && atomic_load(&g->m->proc[i].starts) != 0)
-			continue;
-		supervisor_start(g, i);
-		waiting = waiting || atomic_load(&g->m->proc[i].pid) == 0;
-	}
-	return waiting;
-}
-
-/* The kernel lets a process be reaped when all of its I/O has ended: what this worker had taken on
- * is over, and whether it reached the disk is not known. */
-static void supervisor_end_io(struct supervisor *g, uint32_t arbiter_index)
-{
-	struct shm_diskio *diskio = &g->m->diskio[arbiter_index];
-	struct shm_io *io[2] = { &diskio->write, &diskio->read };
-
-	for (int i = 0; i < 2; i++) {
-		uint64_t number = atomic_load(&io[i]->submitted);
-
-		if (number == atomic_load(&io[i]->ended))
-			continue;
-		io[i]->rc = RC_GONE;
-		io[i]->end_ms = clock_now_ms();
-		atomic_store(&io[i]->ended, number);
-	}
-	shm_wake(g->m, PROC_DECIDER);
-}
-
-static void supervisor_reap(struct supervisor *g)
-{
-	int status;
-	pid_t pid;
-
-	while ((pid = waitpid(-1, &status, WNOHANG)) > 0) {
-		for (uint32_t i = 0; i < PROC_COUNT; i++) {
-			if (atomic_load(&g->m->proc[i].pid) != pid)
-				continue;
-			if (i >= PROC_DISK0)
-				supervisor_end_io(g, i - PROC_DISK0);
-			atomic_store(&g->m->proc[i].pid, 0);
-			if (g->stop_ms == 0)
-				log_warning("process=%s pid=%d %s=%d: started again",
-					    supervisor_proc_name(i), (int)pid,
-					    WIFSIGNALED(status) ? "signal" : "exit",
-					    WIFSIGNALED(status) ? WTERMSIG(status)
-								: WEXITSTATUS(status));
-		}
-	}
 }
 
 /* ---- the watchdog and the own end ---- */
@@ -302,7 +129,7 @@ static bool supervisor_take_signals(struct supervisor *g)
 		if (info.ssi_signo == SIGTERM || info.ssi_signo == SIGINT)
 			end = true;
 	}
-	supervisor_reap(g);
+	children_reap(&g->children, g->stop_ms != 0);
 	return end;
 }
 
@@ -330,25 +157,6 @@ static uint64_t supervisor_leave_ms(const struct supervisor *g)
 	return 2 * (uint64_t)config.policy.dead_ms + SUPERVISOR_LEAVE_MS;
 }
 
-static bool supervisor_alone(const struct supervisor *g)
-{
-	for (uint32_t i = 0; i < PROC_COUNT; i++)
-		if (atomic_load(&g->m->proc[i].pid) != 0)
-			return false;
-	return true;
-}
-
-/* Kill all processes except one. in: spared, or PROC_COUNT. */
-static void supervisor_kill(const struct supervisor *g, uint32_t spared)
-{
-	for (uint32_t i = 0; i < PROC_COUNT; i++) {
-		int32_t pid = atomic_load(&g->m->proc[i].pid);
-
-		if (pid != 0 && i != spared)
-			(void)kill(pid, SIGKILL);
-	}
-}
-
 static void supervisor_end_all(struct supervisor *g)
 {
 	uint64_t until = clock_now_ms() + SUPERVISOR_END_MS;
@@ -356,12 +164,12 @@ static void supervisor_end_all(struct supervisor *g)
 	atomic_store(&g->m->ending, 1);
 	for (uint32_t i = 0; i < PROC_SOURCES; i++)
 		shm_wake(g->m, i);
-	while (!supervisor_alone(g) && clock_now_ms() < until) {
+	while (!children_all_ended(&g->children) && clock_now_ms() < until) {
 		(void)supervisor_take_signals(g);
 		supervisor_wait(g, 100);
 	}
 	/* A worker that hangs in the kernel stays behind with the lock until its device answers. */
-	supervisor_kill(g, PROC_COUNT);
+	children_kill(&g->children, PROC_COUNT);
 }
 
 /* Is this node the only one of its ring, and quorate by the device's vote?  Then nobody is left
@@ -399,7 +207,7 @@ static void supervisor_wait_for_slots(struct supervisor *g, const _Atomic uint32
 	shm_wake(g->m, PROC_DECIDER);
 	while (atomic_load(say_so) == 0 && clock_now_ms() < until) {
 		(void)supervisor_take_signals(g);
-		(void)supervisor_start_missing(g);
+		(void)children_start_missing(&g->children);
 		supervisor_wait(g, 10);
 	}
 }
@@ -428,7 +236,7 @@ static void supervisor_end_silently(struct supervisor *g)
 	log_notice("this node holds the vote alone: it keeps the vote if qarbd is started "
 		   "again within quorum.device.timeout");
 	/* The service, which has lines to write, ends by itself. */
-	supervisor_kill(g, PROC_SERVICE);
+	children_kill(&g->children, PROC_SERVICE);
 	supervisor_end_all(g);
 }
 
@@ -492,7 +300,6 @@ static void supervisor_urgent(struct shm *m)
 int supervisor_run(struct shm *m, int life_fd, int ready_fd)
 {
 	bool ready = false;
-	static struct supervisor supervisor;
 	struct supervisor *g = &supervisor;
 	sigset_t signals;
 	bool contained;
@@ -518,9 +325,8 @@ int supervisor_run(struct shm *m, int life_fd, int ready_fd)
 			   "that would reboot the host");
 	g->watchdog.fd = -1;
 	supervisor_urgent(m);
-	for (uint32_t i = 0; i < PROC_COUNT; i++)
-		g->rate[i].tokens = SUPERVISOR_BURST;
-	(void)supervisor_start_missing(g);
+	g->children = (struct children){ .m = m, .after_fork = supervisor_after_fork };
+	(void)children_start_missing(&g->children);
 	/* Who waited for the start may be gone. */
 	(void)signal(SIGPIPE, SIG_IGN);
 	if (ready_fd >= 0) {
@@ -534,7 +340,7 @@ int supervisor_run(struct shm *m, int life_fd, int ready_fd)
 		if (supervisor_take_signals(g) || g->self.phase == SELF_FENCE_STOPPED)
 			break;
 		ready = ready || notify_ready();
-		waiting = supervisor_start_missing(g);
+		waiting = children_start_missing(&g->children);
 		supervisor_wait(g, waiting || !ready ? 100 : -1);
 	}
 	supervisor_stop(g);

@@ -1,0 +1,210 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/supervisor/children.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/mutant.h"
+#include "qarbd/checks/checker.h"
+#include "qarbd/decider/decider.h"
+#include "qarbd/service/log_sink.h"
+#include "qarbd/service/service.h"
+#include "qarbd/shared/proc.h"
+#include "qarbd/voter/voter.h"
+#include "qarbd/worker/worker.h"
+#include "sys/clock.h"
+
+enum {
+	CHILDREN_BURST = 10,	   /* starts of one process without a delay */
+	CHILDREN_REFILL_MS = 1000, /* between further starts */
+	CHILDREN_LOG_MS = 60000,   /* between lines that are sent directly to syslog */
+};
+
+static const struct {
+	const char *name;
+	void (*run)(struct shm *m);
+} children_procs[PROC_DISK0] = {
+	[PROC_DECIDER] = { "qarbd-decider", decider_run },
+	[PROC_VOTER] = { "qarbd-voter", voter_run },
+	[PROC_SERVICE] = { "qarbd-service", service_run },
+	[PROC_CHECKS] = { "qarbd-checks", checker_run },
+};
+
+/* returns: a name that is valid until the next call. */
+static const char *children_proc_name(uint32_t id)
+{
+	static char name[24];
+
+	if (id < PROC_DISK0)
+		return children_procs[id].name;
+	(void)snprintf(name, sizeof(name), "qarbd-disk%u", id - PROC_DISK0);
+	return name;
+}
+
+/* The life of a child, from its first instruction on. */
+static _Noreturn void children_run(struct children *c, uint32_t id)
+{
+	c->after_fork();
+	/* A terminal's interrupt reaches the whole group: the supervisor leads the stop. */
+	(void)signal(SIGINT, SIG_IGN);
+	(void)signal(SIGTERM, SIG_IGN);
+	(void)signal(SIGHUP, SIG_IGN);
+	(void)signal(SIGPIPE, SIG_IGN);
+	proc_name(children_proc_name(id));
+	log_init(c->m, id);
+	if (id < PROC_DISK0)
+		children_procs[id].run(c->m);
+	else
+		worker_run(c->m, id - PROC_DISK0);
+	_exit(0);
+}
+
+/* in: reason, of errno. */
+static void children_cannot_start(struct children *c, uint32_t id, int reason)
+{
+	char line[SHM_LOG_SIZE];
+	const char *name = children_proc_name(id);
+	uint64_t now = clock_now_ms();
+
+	(void)snprintf(line, sizeof(line), "cannot start %s: %s: trying again", name,
+		       strerror(reason));
+	log_err("%s", line);
+	/* Without a service nobody writes the queued log lines. */
+	if (id != PROC_SERVICE || now < c->next_log_ms)
+		return;
+	c->next_log_ms = now + CHILDREN_LOG_MS;
+	log_sink_direct(NULL, LEVEL_ERR, line);
+}
+
+static void children_start(struct children *c, uint32_t id)
+{
+	struct shm_proc *proc = &c->m->proc[id];
+	pid_t pid;
+
+	if (c->rate[id].used == CHILDREN_BURST)
+		return;
+	c->rate[id].used++;
+	pid = fork();
+	if (pid == 0)
+		children_run(c, id);
+	if (pid < 0) {
+		children_cannot_start(c, id, errno);
+		c->rate[id].used = CHILDREN_BURST;
+		return;
+	}
+	atomic_store(&proc->pid, pid);
+	atomic_fetch_add(&proc->starts, 1);
+	atomic_store(&proc->started_ms, clock_now_ms());
+	shm_wake(c->m, id);
+}
+
+/* One start more for each second, up to the burst. */
+static void children_refill(struct children *c)
+{
+	uint64_t now = clock_now_ms();
+
+	for (uint32_t i = 0; i < PROC_COUNT; i++) {
+		if (c->rate[i].used == 0)
+			c->rate[i].refill_ms = now + CHILDREN_REFILL_MS;
+		while (c->rate[i].used != 0 && now >= c->rate[i].refill_ms) {
+			c->rate[i].used--;
+			c->rate[i].refill_ms += CHILDREN_REFILL_MS;
+		}
+	}
+}
+
+static bool children_wanted(const struct children *c, uint32_t id)
+{
+	struct config config;
+	struct config_hook hook;
+
+	if (id < PROC_CHECKS)
+		return true;
+	if (id == PROC_CHECKS && LATEST_GET(&c->m->hook, &hook) != 0 && hook.program[0] != 0)
+		return true;
+	/* If there ever were checks, the process stays, to publish that there are none now. */
+	if (id == PROC_CHECKS)
+		return LATEST_COUNT(&c->m->fitness) != 0 ||
+		       (LATEST_GET(&c->m->config, &config) != 0 && config.heuristics.count != 0);
+	return LATEST_GET(&c->m->config, &config) != 0 &&
+	       id - PROC_DISK0 < config.policy.arbiter_count;
+}
+
+bool children_start_missing(struct children *c)
+{
+	bool waiting = false;
+
+	children_refill(c);
+	for (uint32_t i = 0; i < PROC_COUNT; i++) {
+		if (atomic_load(&c->m->proc[i].pid) != 0 || !children_wanted(c, i))
+			continue;
+		if (!RULE(a_process_is_restarted) && atomic_load(&c->m->proc[i].starts) != 0)
+			continue;
+		children_start(c, i);
+		waiting = waiting || atomic_load(&c->m->proc[i].pid) == 0;
+	}
+	return waiting;
+}
+
+/* The kernel lets a process be reaped when all of its I/O has ended: what this worker had taken on
+ * is over, and whether it reached the disk is not known. */
+static void children_end_io(struct children *c, uint32_t arbiter_index)
+{
+	struct shm_diskio *diskio = &c->m->diskio[arbiter_index];
+	struct shm_io *io[2] = { &diskio->write, &diskio->read };
+
+	for (int i = 0; i < 2; i++) {
+		uint64_t number = atomic_load(&io[i]->submitted);
+
+		if (number == atomic_load(&io[i]->ended))
+			continue;
+		io[i]->rc = RC_GONE;
+		io[i]->end_ms = clock_now_ms();
+		atomic_store(&io[i]->ended, number);
+	}
+	shm_wake(c->m, PROC_DECIDER);
+}
+
+void children_reap(struct children *c, bool stopping)
+{
+	int status;
+	pid_t pid;
+
+	while ((pid = waitpid(-1, &status, WNOHANG)) > 0) {
+		for (uint32_t i = 0; i < PROC_COUNT; i++) {
+			if (atomic_load(&c->m->proc[i].pid) != pid)
+				continue;
+			if (i >= PROC_DISK0)
+				children_end_io(c, i - PROC_DISK0);
+			atomic_store(&c->m->proc[i].pid, 0);
+			if (!stopping)
+				log_warning("process=%s pid=%d %s=%d: started again",
+					    children_proc_name(i), (int)pid,
+					    WIFSIGNALED(status) ? "signal" : "exit",
+					    WIFSIGNALED(status) ? WTERMSIG(status)
+								: WEXITSTATUS(status));
+		}
+	}
+}
+
+bool children_all_ended(const struct children *c)
+{
+	for (uint32_t i = 0; i < PROC_COUNT; i++)
+		if (atomic_load(&c->m->proc[i].pid) != 0)
+			return false;
+	return true;
+}
+
+void children_kill(const struct children *c, uint32_t spared)
+{
+	for (uint32_t i = 0; i < PROC_COUNT; i++) {
+		int32_t pid = atomic_load(&c->m->proc[i].pid);
+
+		if (pid != 0 && i != spared)
+			(void)kill(pid, SIGKILL);
+	}
+}
