@@ -1,0 +1,258 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/voter/session.h"
+
+#include <string.h>
+
+#include "base/mutant.h"
+#include "qarbd/shared/log.h"
+#include "qarbd/shared/proc.h"
+#include "qarbd/voter/corosync_instance.h"
+#include "qarbd/voter/ringtest.h"
+#include "qarbd/voter/vq.h"
+#include "sys/clock.h"
+
+enum {
+	/* After a lost connection, retry faster for a while: other nodes may be waiting to learn
+	 * whether this corosync has ended. */
+	SESSION_LOST_MS = 2000,
+	SESSION_LOST_RETRY_MS = 20,
+	SESSION_INFO_MS = 1000, /* between calls of session_refresh() */
+};
+
+void session_publish(struct voter *v)
+{
+	LATEST_PUT(&v->m->voter, &v->report);
+	shm_wake(v->m, PROC_DECIDER);
+}
+
+/* A broken connection proves nothing, because the registration belongs to the device's name and
+ * survives the connection. A host life ends with the corosync process, and before that with its
+ * votequorum. An orderly corosync unloads votequorum first of all, with its listener, and never
+ * loads it again. It may then take long to exit while the other nodes wait. So corosync is gone if
+ * a listener that existed in this host life does not exist now. */
+static bool session_corosync_gone(const struct voter_report *r)
+{
+	uint64_t ticks;
+
+	if (r->listened && vq_probe() == RC_NOTFOUND)
+		return true;
+	/* Unknown is not gone. */
+	return r->corosync_pid != 0 && r->corosync_start != 0 &&
+	       proc_start_ticks(r->corosync_pid, &ticks) && ticks != r->corosync_start;
+}
+
+/* A predecessor was killed while its poll was outstanding. Until corosync has answered this
+ * process, it may still take that poll, and the decider holds back its writes. Then a yes counts as
+ * polled, and a "no" proves nothing. */
+static void session_end_open_poll(struct voter *v)
+{
+	struct event_poll e = v->m->open_poll;
+
+	if (atomic_load(&v->m->poll_started_ms) == 0)
+		return;
+	e.end_ms = clock_now_ms();
+	e.ok = e.answer == ANSWER_YES;
+	queue_put(&v->m->polls.queue, &e, sizeof(e));
+	atomic_store(&v->m->poll_started_ms, 0);
+	shm_wake(v->m, PROC_DECIDER);
+}
+
+static void session_check_gone(struct voter *v)
+{
+	if (v->report.host_life == 0 || !session_corosync_gone(&v->report))
+		return;
+	memset(&v->report, 0, sizeof(v->report));
+	session_publish(v);
+	session_end_open_poll(v);
+}
+
+void session_disconnect(struct voter *v)
+{
+	vq_close();
+	v->connected = false;
+	memset(&v->state, 0, sizeof(v->state));
+	v->lost_ms = clock_now_ms();
+	v->retry_ms = v->lost_ms + SESSION_LOST_RETRY_MS;
+	v->report.connected = false;
+	session_publish(v);
+	session_check_gone(v);
+}
+
+/* A node that stays a member keeps its flag until it is looked at again. */
+static void session_take_members(struct voter *v, const struct members *members)
+{
+	struct voter_report before = v->report;
+
+	v->report.members = *members;
+	for (uint32_t i = 0; i < members->count; i++) {
+		v->report.peer_registered[i] = false;
+		for (uint32_t k = 0; k < before.members.count; k++)
+			if (before.members.node_id[k] == members->node_id[i])
+				v->report.peer_registered[i] = before.peer_registered[k];
+	}
+	for (uint32_t i = members->count; i < NODES_MAX; i++)
+		v->report.peer_registered[i] = false;
+}
+
+bool session_dispatch(struct voter *v)
+{
+	struct vq_news news = { 0 };
+
+	if (vq_dispatch(&news) != RC_OK)
+		return false;
+	if (news.ring_changed && !ring_same(&news.ring, &v->state.ring)) {
+		v->state.ring = news.ring;
+		v->state.members = news.members;
+		v->state.polled = false;
+		v->report.ring = news.ring;
+		ringtest_new_ring();
+	}
+	if (news.ring_changed) {
+		session_take_members(v, &news.members);
+		v->info_ms = 0;
+	}
+	if (news.quorate_changed) {
+		v->report.quorate = news.quorate;
+		v->info_ms = 0;
+	}
+	/* votequorum takes the vote of its own node from its own messages, too. Those of a broken
+	 * ring arrive after the synchronisation of the next one, and replace a newer poll. That
+	 * shows as a change of the quorum, so repeat the answer at once. */
+	if (news.quorate_changed)
+		v->state.polled = false;
+	if (news.ring_changed || news.quorate_changed)
+		session_publish(v);
+	ringtest_dispatch();
+	return true;
+}
+
+static void session_explain_busy(struct voter *v)
+{
+	if (v->report.other_device[0] == 0) {
+		refusal_other_name(v->report.other_device);
+		session_publish(v);
+	}
+	refusal_explain_busy(&v->refusal, v->report.other_device);
+}
+
+/* A registration during a synchronisation aborts each corosync that has never heard of this node.
+ * One in a broken ring waits, and corosync writes to freed memory if this process is killed
+ * meanwhile. If a device is registered already, corosync answers at once and sends nothing. */
+bool session_may_register(const struct voter *v)
+{
+	struct vq_info info;
+
+	return !RULE(registration_waits_for_the_ring) ||
+	       (vq_getinfo(0, &info) == RC_OK && info.registered) ||
+	       ringtest_ask(v->node_id) == RING_TEST_PASSED;
+}
+
+bool session_register(struct voter *v)
+{
+	enum rc rc = RC_BUSY;
+
+	atomic_store(&v->m->registering, 1);
+	if (!v->refusal.said_busy || RULE(a_registration_is_retried))
+		rc = vq_register(SESSION_DEVICE);
+	atomic_store(&v->m->registering, 0);
+	v->retry_ms = clock_now_ms() + SESSION_RETRY_MS;
+	if (rc == RC_GONE)
+		return false;
+	if (rc == RC_BUSY)
+		session_explain_busy(v);
+	if (rc == RC_REFUSED)
+		refusal_explain(&v->refusal);
+	if (rc != RC_OK)
+		return true;
+	refusal_end(&v->refusal);
+	v->state.registered = true;
+	v->report.registered = true;
+	v->report.other_device[0] = 0;
+	v->info_ms = 0;
+	session_publish(v);
+	return true;
+}
+
+void session_connect(struct voter *v)
+{
+	uint64_t life = 0;
+	struct vq_info info;
+	enum rc rc;
+
+	v->retry_ms = clock_now_ms();
+	v->retry_ms += v->report.host_life != 0 && v->retry_ms < v->lost_ms + SESSION_LOST_MS
+			       ? SESSION_LOST_RETRY_MS
+			       : SESSION_RETRY_MS;
+	if (!RULE(corosync_is_retried))
+		v->retry_ms = UINT64_MAX;
+	rc = vq_connect();
+	if (rc == RC_REFUSED && !v->said_stranger)
+		log_err("a process that is not root's listens in the place of corosync's "
+			"votequorum: it is ignored");
+	v->said_stranger = rc == RC_REFUSED;
+	if (rc != RC_OK) {
+		session_check_gone(v);
+		return;
+	}
+	/* The answer to getinfo proves that this corosync existed before the number was read, and
+	 * still does. So the number belongs to this very process. */
+	if (corosync_instance_get(proc_random(), &life) != RC_OK || vq_getinfo(0, &info) != RC_OK ||
+	    vq_track() != RC_OK) {
+		vq_close();
+		return;
+	}
+	v->connected = true;
+	session_end_open_poll(v);
+	memset(&v->state, 0, sizeof(v->state));
+	v->state.host_life = life;
+	v->state.unguided_ms = vote_unguided_ms(v->start_ms, v->hold_ms, clock_now_ms(),
+						v->poll_ms);
+	if (v->report.host_life != life)
+		memset(&v->report, 0, sizeof(v->report));
+	v->report.host_life = life;
+	v->report.connected = true;
+	v->report.listened = vq_probe() == RC_OK;
+	v->report.corosync_pid = vq_server_pid();
+	if (!proc_start_ticks(v->report.corosync_pid, &v->report.corosync_start))
+		v->report.corosync_start = 0;
+	v->retry_ms = 0;
+	session_publish(v);
+	if (!session_dispatch(v))
+		session_disconnect(v);
+}
+
+bool session_refresh(struct voter *v)
+{
+	struct voter_report before = v->report;
+	struct vq_info info;
+	enum rc rc;
+
+	v->info_ms = clock_now_ms() + SESSION_INFO_MS;
+	ringtest_open();
+	for (uint32_t i = 0; i < v->report.members.count; i++) {
+		uint32_t id = v->report.members.node_id[i];
+
+		rc = vq_getinfo(id, &info);
+		if (rc == RC_GONE)
+			return false;
+		if (rc != RC_OK)
+			continue;
+		v->report.peer_registered[i] = info.registered;
+		if (id != v->node_id)
+			continue;
+		v->report.cast_vote = info.cast_vote;
+		v->report.total_votes = info.total_votes;
+		v->report.quorum_votes = info.quorum_votes;
+		v->report.expected_votes = info.expected_votes;
+		v->report.device_votes = info.device_votes;
+		/* The flag may belong to another device. */
+		info.registered = info.registered && strcmp(info.device_name, SESSION_DEVICE) == 0;
+		if (v->state.registered != info.registered) {
+			v->state.registered = v->report.registered = info.registered;
+			v->retry_ms = 0;
+		}
+	}
+	if (memcmp(&before, &v->report, sizeof(before)) != 0)
+		session_publish(v);
+	return true;
+}

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The voter's session with votequorum: it connects, registers the quorum device, tracks the
+ * membership, and reports all of that to the decider. A function that returns bool returns false
+ * when the connection is lost.
+ */
+#ifndef QARBD_VOTER_SESSION_H
+#define QARBD_VOTER_SESSION_H
+
+#include "qarbd/shared/shm.h"
+#include "qarbd/voter/refusal.h"
+
+#define SESSION_DEVICE "qarb"
+
+enum { SESSION_RETRY_MS = 200 }; /* between attempts to connect or to register */
+
+struct voter {
+	struct shm *m;
+	struct voter_state state;
+	struct voter_report report;
+	bool connected;
+	struct refusal refusal;
+	bool said_stranger;
+	uint64_t lost_ms;  /* when the last connection was lost */
+	uint64_t info_ms;  /* next look at the flags */
+	uint64_t retry_ms; /* next attempt to connect or to register */
+	uint64_t start_ms;
+	uint32_t node_id;
+	uint32_t hold_ms;
+	uint32_t poll_ms;
+	struct publication pub;
+	bool ahead;		 /* the ring that is expected next is being polled for */
+	uint64_t ahead_until_ms; /* no longer than this */
+	uint32_t ahead_polls;
+};
+
+/* Try once. On success v->connected is set. */
+void session_connect(struct voter *v);
+void session_disconnect(struct voter *v);
+/* Process votequorum's notifications of a new ring or a changed quorum. */
+bool session_dispatch(struct voter *v);
+/* Is it safe to register the quorum device now? */
+bool session_may_register(const struct voter *v);
+bool session_register(struct voter *v);
+/* Read the flags and votes of all members again. */
+bool session_refresh(struct voter *v);
+/* Pass v->report to the decider. */
+void session_publish(struct voter *v);
+
+#endif
