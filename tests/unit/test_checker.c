@@ -5,9 +5,11 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <time.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -15,6 +17,7 @@
 #include "qarbd/checks/checker.h"
 #include "sys/clock.h"
 #include "qarbd/shared/log.h"
+#include "qarbd/shared/proc.h"
 
 static struct shm *m;
 static struct checker c;
@@ -89,6 +92,30 @@ static uint32_t lines(void)
 	return n;
 }
 
+/* Run until there are this many lines, and then until each process whose pid is among them has
+ * ended. Such a process sleeps for longer than this waits. */
+static void wait_killed(uint32_t wanted)
+{
+	uint64_t until_ms = clock_now_ms() + 5000;
+	char line[32];
+	FILE *f;
+
+	while (lines() < wanted && clock_now_ms() < until_ms)
+		run(5);
+	f = fopen(marks, "re");
+	assert_non_null(f);
+	for (uint32_t i = 0; i < wanted; i++) {
+		uint64_t ticks;
+
+		assert_non_null(fgets(line, sizeof(line), f));
+		while (!proc_start_ticks((int32_t)strtol(line, NULL, 10), &ticks) || ticks != 0) {
+			assert_true(clock_now_ms() < until_ms);
+			run(5);
+		}
+	}
+	(void)fclose(f);
+}
+
 static struct fitness published(void)
 {
 	struct fitness f;
@@ -100,11 +127,17 @@ static struct fitness published(void)
 static void checks_run_at_their_interval_and_publish_their_score(void **state)
 {
 	(void)state;
-	add("good", "echo x >>$M", 100);
+	add("good", "echo x >>$M", 5000);
 	add("bad", "false", 100);
-	checker_take(&c, &h, clock_now_ms());
-	run(1050);
-	assert_in_range(lines(), 6, 11);
+	checker_take(&c, &h, 1000);
+	/* This clock stands still while a check runs. */
+	for (uint64_t now_ms = 1000; now_ms <= 2050; now_ms += 10) {
+		do {
+			checker_round(&c, now_ms);
+			(void)usleep(200);
+		} while (c.run[0].pid != 0 || c.run[1].pid != 0);
+	}
+	assert_int_equal(lines(), 11);
 	assert_true(published().known && published().fit);
 	assert_int_equal(published().score, 1);
 	assert_int_equal(published().score_max, 2);
@@ -114,15 +147,14 @@ static void checks_run_at_their_interval_and_publish_their_score(void **state)
 static void a_check_that_is_late_is_killed_with_all_that_it_started(void **state)
 {
 	(void)state;
-	add("late", "export M; (setsid sh -c 'trap \"\" TERM; sleep 1; echo x >>$M' &); sleep 9",
-	    80);
+	add("late",
+	    "export M; (setsid sh -c 'trap \"\" TERM; echo $$ >>$M; exec sleep 9' &); sleep 9", 80);
 	checker_take(&c, &h, clock_now_ms());
 	run(300);
 	assert_true(published().known);
 	assert_false(published().fit);
 	assert_int_equal(c.states.check[0].last.result, CHECK_LATE);
-	run(1500);
-	assert_int_equal(lines(), 0);
+	wait_killed(2);
 }
 
 static void ten_checks_that_hang_hold_up_nothing(void **state)
@@ -166,20 +198,20 @@ static void a_reload_goes_on_with_what_is_the_same(void **state)
 	(void)state;
 	add("stays", "echo x >>$M; sleep 9", 5000);
 	h.check[0].interval_ms = 5000;
-	add("goes", "sleep 1; echo x >>$M", 5000);
+	add("goes", "echo $$ >>$M; exec sleep 9", 9000);
 	checker_take(&c, &h, clock_now_ms());
 	before = runner(0);
-	run(100);
+	for (int i = 0; i < 1000 && lines() < 2; i++)
+		run(5);
 	h.count = 1;
 	h.check[0].score = 7;
 	add("comes", "echo x >>$M", 100);
 	checker_take(&c, &h, clock_now_ms());
-	run(1500);
+	wait_killed(4);
 	assert_int_equal(c.run[0].pid, before);
 	assert_int_equal(published().score_max, 8);
-	/* There is one line of the check that stays, and those of the new one. The removed
-	 * check was killed. */
-	assert_in_range(lines(), 2, 17);
+	/* The first two lines are from before the reload. The new check wrote the others. */
+	assert_in_range(lines(), 4, 17);
 	assert_int_equal(c.states.check[0].runs, 0);
 	assert_string_equal(c.states.check[1].name, "comes");
 }

@@ -27,6 +27,8 @@
 #include "qarbd/service/log_sink.h"
 #include "qarbd/voter/voter.h"
 
+enum { CLOCK_SPEED = 5 }; /* the supervisor's clock runs this much faster */
+
 static struct shm *m;
 static pid_t supervisor;
 
@@ -42,6 +44,8 @@ static bool no_service; /* no process can be made for it */
 static bool slow_ring;	/* corosync answers the voter late */
 static bool in_container;
 
+uint64_t __real_clock_now_ms(void);
+uint64_t __wrap_clock_now_ms(void);
 pid_t __real_fork(void);
 pid_t __wrap_fork(void);
 void __wrap_log_sink_direct(const char *path, enum log_level level, const char *text);
@@ -66,6 +70,11 @@ static void stay(struct shm *shm)
 {
 	for (int i = 0; i < 1000 && atomic_load(&shm->ending) == 0; i++)
 		pause_ms(10);
+}
+
+uint64_t __wrap_clock_now_ms(void)
+{
+	return __real_clock_now_ms() * CLOCK_SPEED;
 }
 
 pid_t __wrap_fork(void)
@@ -95,7 +104,7 @@ void __wrap_voter_run(struct shm *shm)
 {
 	if (slow_ring) {
 		atomic_store(&shm->registering, 1);
-		pause_ms(5000);
+		pause_ms(5000 / CLOCK_SPEED);
 		atomic_store(&seen->registered, 1);
 		atomic_store(&shm->registering, 0);
 	}

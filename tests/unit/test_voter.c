@@ -38,7 +38,10 @@ struct played {
 	_Atomic bool up;
 	_Atomic bool listening;
 	_Atomic int32_t pid;
-	_Atomic uint32_t poll_takes_ms;
+	_Atomic uint64_t skipped_ms; /* is added to the clock */
+	_Atomic uint32_t rounds;     /* how often the voter has begun to wait */
+	_Atomic uint32_t slow_polls; /* so many polls take 3 P each */
+	_Atomic bool poll_hangs;
 	_Atomic uint64_t ring_seq;
 	_Atomic bool alone;	     /* node 1 is its only member */
 	_Atomic bool unnamed;	     /* the newest ring was not announced yet */
@@ -68,6 +71,14 @@ static int life_ends[2];
 /* ---- what the voter calls ---- */
 
 static uint64_t announced_seq;
+
+uint64_t __real_clock_now_ms(void);
+uint64_t __wrap_clock_now_ms(void);
+
+uint64_t __wrap_clock_now_ms(void)
+{
+	return __real_clock_now_ms() + atomic_load(&played->skipped_ms);
+}
 
 enum rc vq_connect(void)
 {
@@ -156,7 +167,12 @@ enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring)
 	uint32_t n = atomic_load(&played->count);
 
 	(void)name;
-	(void)usleep(atomic_load(&played->poll_takes_ms) * 1000U);
+	if (atomic_load(&played->poll_hangs))
+		(void)sleep(60);
+	if (atomic_load(&played->slow_polls) != 0) {
+		atomic_fetch_sub(&played->slow_polls, 1);
+		atomic_fetch_add(&played->skipped_ms, 3 * (uint64_t)P);
+	}
 	if (!atomic_load(&played->up))
 		return RC_GONE;
 	if (atomic_load(&played->refuse) != 0)
@@ -192,6 +208,7 @@ void ringtest_open(void)
 
 int ringtest_fd(void)
 {
+	atomic_fetch_add(&played->rounds, 1);
 	return -1;
 }
 
@@ -265,6 +282,22 @@ static int end(void **state)
 	(void)close(played->fd);
 	(void)munmap(played, sizeof(*played));
 	return 0;
+}
+
+/* Advance the clock in small steps, and let the voter run after each one. */
+static void pass_ms(uint64_t ms)
+{
+	for (uint64_t until = clock_now_ms() + ms; clock_now_ms() < until;) {
+		uint32_t rounds = atomic_load(&played->rounds);
+
+		atomic_fetch_add(&played->skipped_ms, 20);
+		/* The first round may have begun before the clock was advanced. */
+		for (int i = 0; atomic_load(&played->rounds) < rounds + 2; i++) {
+			assert_true(i < 50000);
+			shm_wake(shm, PROC_VOTER);
+			(void)usleep(100);
+		}
+	}
 }
 
 static uint32_t ahead_ms = 60000;
@@ -378,7 +411,7 @@ static void another_device_is_named_and_ours_comes_back_when_it_is_gone(void **s
 	publish(1, ANSWER_NO, 8, 0);
 	wait_registered(false);
 	assert_true(said("'Qdevice'", &lines));
-	(void)usleep(700000);
+	pass_ms(700);
 	assert_false(report().registered);
 	assert_int_equal(queue_take(&shm->says[PROC_VOTER].queue, &(struct log_record){ 0 },
 				    sizeof(struct log_record)),
@@ -427,7 +460,7 @@ static void nothing_is_polled_before_something_is_published(void **state)
 {
 	(void)state;
 	wait_connected();
-	(void)usleep(300000);
+	pass_ms(300);
 	assert_int_equal(atomic_load(&played->count), 0);
 }
 
@@ -501,7 +534,7 @@ static void a_new_ring_is_not_polled_for_with_the_old_answer(void **state)
 	while (report().ring.seq != 12)
 		(void)usleep(1000);
 	before = atomic_load(&played->count);
-	(void)usleep(400000);
+	pass_ms(400);
 	assert_int_equal(atomic_load(&played->count), before);
 	publish(2, ANSWER_YES, 12, 60000);
 	wait_polls(true, before + 1);
@@ -543,10 +576,10 @@ static void polling_for_a_ring_that_does_not_form_ends(void **state)
 	ahead_ms = 500;
 	publish_next(1, ANSWER_YES, 8, 60000, &alone);
 	ahead_ms = 60000;
-	(void)usleep(1500000);
+	pass_ms(1500);
 	before = atomic_load(&played->other_ring);
 	assert_int_not_equal(before, 0);
-	(void)usleep(200000);
+	pass_ms(200);
 	assert_int_equal(atomic_load(&played->other_ring), before);
 }
 
@@ -559,7 +592,7 @@ static void a_ring_that_was_decided_ahead_is_polled_for_at_once(void **state)
 	wait_connected();
 	publish_next(1, ANSWER_YES, 8, 60000, &both);
 	wait_polls(true, 1);
-	(void)usleep(100000);
+	pass_ms(100);
 	assert_int_equal(atomic_load(&played->other_ring), 0);
 	new_ring(12);
 	while (report().ring.seq != 12)
@@ -583,10 +616,9 @@ static void a_yes_that_took_long_is_kept_while_its_time_lasts(void **state)
 {
 	(void)state;
 	wait_connected();
-	atomic_store(&played->poll_takes_ms, 3 * P);
+	atomic_store(&played->slow_polls, 2);
 	publish(1, ANSWER_YES, 8, 60000);
 	wait_polls(true, 1);
-	atomic_store(&played->poll_takes_ms, 0);
 	wait_polls(true, 3);
 	assert_int_equal(polls(false), 0);
 }
@@ -617,10 +649,9 @@ static void a_yes_that_outlasts_its_publication_is_taken_back(void **state)
 
 	(void)state;
 	wait_connected();
-	atomic_store(&played->poll_takes_ms, 3 * P);
+	atomic_store(&played->slow_polls, 2);
 	publish(1, ANSWER_YES, 8, 2 * P);
 	wait_polls(true, 1);
-	atomic_store(&played->poll_takes_ms, 0);
 	wait_polls(false, 1);
 	while (queue_take(&shm->polls.queue, &e, sizeof(e)) == sizeof(e)) {
 		late_yes = late_yes || (e.answer == ANSWER_YES && e.end_ms - e.start_ms > P);
@@ -638,7 +669,7 @@ static void a_broken_connection_proves_nothing(void **state)
 	new_ring(8);
 	while (report().connected)
 		(void)usleep(1000);
-	(void)usleep(300000);
+	pass_ms(300);
 	assert_true(report().host_life == LIFE);
 	atomic_store(&played->up, true);
 	while (!report().connected)
@@ -668,14 +699,14 @@ static void a_yes_under_way_when_the_voter_was_killed_counts_as_polled(void **st
 
 	(void)state;
 	wait_connected();
-	atomic_store(&played->poll_takes_ms, 60000);
+	atomic_store(&played->poll_hangs, true);
 	publish(1, ANSWER_YES, 8, 60000);
 	while (atomic_load(&shm->poll_started_ms) == 0)
 		(void)usleep(1000);
 	(void)usleep(50000);
 	kill_voter();
 	assert_true(atomic_load(&shm->poll_started_ms) != 0);
-	atomic_store(&played->poll_takes_ms, 0);
+	atomic_store(&played->poll_hangs, false);
 	publish(2, ANSWER_NO, 8, 0);
 	begin_voter();
 	wait_polls(false, 1);
@@ -713,9 +744,9 @@ static void the_device_is_registered_only_in_a_ring_that_carries_messages(void *
 	atomic_store(&played->registered, false);
 	atomic_store(&played->ring_test, RING_TEST_SYNC);
 	begin_voter();
-	(void)usleep(200000);
+	pass_ms(200);
 	atomic_store(&played->ring_test, RING_TEST_WAIT);
-	(void)usleep(200000);
+	pass_ms(200);
 	assert_false(atomic_load(&played->registered));
 	atomic_store(&played->ring_test, RING_TEST_PASSED);
 	publish(1, ANSWER_NO, 8, 0);
@@ -779,6 +810,8 @@ static void a_stop_in_a_broken_ring_leaves_the_device_registered(void **state)
 {
 	(void)state;
 	begin_to_leave();
+	pass_ms(20);
+	atomic_fetch_add(&played->skipped_ms, 2000);
 	wait_ended();
 	assert_true(atomic_load(&played->registered));
 }
