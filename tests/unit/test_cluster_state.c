@@ -93,7 +93,7 @@ static void properties_under_both_names(void **state)
 {
 	static const struct {
 		const char *properties;
-		bool enabled, says_fencing;
+		bool enabled, off_by_new_name;
 		uint32_t timeout_ms;
 	} cases[] = {
 		{ SET("p", NVPAIR("fencing-enabled", "false") NVPAIR("fencing-timeout", "90s")),
@@ -122,10 +122,10 @@ static void properties_under_both_names(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		read_cib(cases[i].properties, "", UP);
 		if (facts.stonith_enabled != cases[i].enabled ||
-		    facts.says_fencing != cases[i].says_fencing ||
+		    facts.off_by_new_name != cases[i].off_by_new_name ||
 		    facts.stonith_timeout_ms != cases[i].timeout_ms)
 			fail_msg("%s: %d, %d, %u ms", cases[i].properties, facts.stonith_enabled,
-				 facts.says_fencing, facts.stonith_timeout_ms);
+				 facts.off_by_new_name, facts.stonith_timeout_ms);
 	}
 }
 
