@@ -35,3 +35,10 @@ summary() {
 	echo "$passed passed, $failed failed, $skipped skipped"
 	[ "$failed" = 0 ] && [ "$passed" != 0 ]
 }
+
+# Ends a short run: the rest of the script is slow and seldom finds anything.
+end_short_run() {
+	[ -n "$short" ] || return 0
+	summary
+	exit
+}

@@ -1,0 +1,128 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=sh
+#
+# Shared by the tests of the resource agents: mocks of qarbctl and of Pacemaker's tools, and assertions.
+
+# shellcheck source=tests/golden/crm/lib.sh
+. "$(dirname "$0")/lib.sh"
+agents=$here/../../../agents
+mkdir "$tmp/bin" "$tmp/state"
+: >"$tmp/told"
+: >"$tmp/corosync.conf"
+echo 0 >"$tmp/code"
+echo false >"$tmp/maintenance"
+: >"$tmp/until-reboot"
+
+# They note what they are told, and answer what a file says.
+cat >"$tmp/bin/qarbctl" <<-END
+	#!/bin/sh
+	echo "\$*" >>"$tmp/told"
+	[ "\$1" != status ] || cat "$tmp/status"
+	[ ! -e "$tmp/complaint" ] || cat "$tmp/complaint" >&2
+	exit "\$(cat "$tmp/code")"
+END
+cat >"$tmp/bin/attrd_updater" <<-END
+	#!/bin/sh
+	[ ! -e "$tmp/hangs" ] || sleep 25
+	[ ! -e "$tmp/gone" ] || exit 1
+	echo "attribute \$*" >>"$tmp/told"
+	case \$* in *qarb-vote*) [ ! -e "$tmp/fails" ] ;; esac
+END
+cat >"$tmp/bin/crm_attribute" <<-END
+	#!/bin/sh
+	[ ! -e "$tmp/slow" ] || sleep 2
+	case \$* in
+	*maintenance-mode*) cat "$tmp/maintenance" ;;
+	*"--lifetime reboot --name maintenance"*) cat "$tmp/until-reboot" ;;
+	esac
+END
+# A file system that is full, a machine without memory.
+for tool in mv awk; do
+	cat >"$tmp/bin/$tool" <<-END
+		#!/bin/sh
+		[ ! -e "$tmp/no-$tool" ] || exit 1
+		exec $(command -v "$tool") "\$@"
+	END
+done
+cp "$tmp/bin/crm_attribute" "$tmp/bin/crm_resource"
+cp "$tmp/bin/crm_attribute" "$tmp/bin/crm_node"
+chmod +x "$tmp/bin"/*
+
+# What is to run an agent, if anything.
+around=
+
+# agent NAME ACTION [VARIABLE=VALUE...]
+agent() {
+	name=$1 action=$2
+	shift 2
+	$around env PATH="$tmp/bin:$PATH" QARB_AGENT_LIB="$agents/qarb-agent.sh" HA_RSCTMP="$tmp/state" \
+		QARB_COROSYNC_CONF="$tmp/corosync.conf" OCF_RESOURCE_INSTANCE="try-$name" \
+		OCF_RESKEY_qarbctl="$tmp/bin/qarbctl" "$@" "$agents/$name" "$action" 2>"$tmp/errors"
+}
+
+# answers NAME CODE AGENT ACTION [VARIABLE=VALUE...]: one counted statement.
+answers() {
+	name=$1 want=$2
+	shift 2
+	agent "$@" >"$tmp/out"
+	got=$?
+	judge "$name: code $got, not $want" [ $got = "$want" ]
+}
+
+judge() {
+	text=$1
+	shift
+	if "$@"; then
+		passed=$((passed + 1))
+	else
+		failed=$((failed + 1))
+		echo "FAILED  $text"
+		sed 's/^/    /' "$tmp/errors"
+	fi
+}
+
+# told NAME LINE: the last thing told; then everything is forgotten.
+told() {
+	last=$(grep -v '^status' "$tmp/told" | tail -n 1)
+	judge "$1: told '$last', not '$2'" [ "$last" = "$2" ]
+	: >"$tmp/told"
+}
+
+says() { judge "$1: does not say '$2'" grep -qF -- "$2" "$tmp/errors"; }
+
+# status VOTE ARBITER...: as qarbctl prints it; an arbiter is PHASE:SHARED:AGE:LEADER.
+status() {
+	printf '{\n  "warning": "",\n  "cluster": "a,\\"vote\\":false",\n  "vote": %s,\n  "arbiters": [' "$1"
+	shift
+	comma=
+	for a in "$@"; do
+		IFS=: read -r phase shared age leader <<-END
+			$a
+		END
+		printf '%s\n    {\n      "name": "san",\n      "phase": "%s",\n      "shared": %s,\n' \
+			"$comma" "$phase" "$shared"
+		printf '      "beat_age_ms": %s,\n      "leader": %s,\n      "nodes": [\n' "$age" "$leader"
+		printf '        {\n          "node_id": %s,\n          "name": "node%s",\n          "slot": 0\n        }%s\n' \
+			1 1 , 2 2 ''
+		printf '      ]\n    }'
+		comma=,
+	done
+	printf '\n  ],\n  "timings": {\n    "dead_ms": 900,\n    "hold_ms": 450\n  }\n}\n'
+}
+
+# look NAME COLOUR VOTE ARBITERS LEADER [VARIABLE=VALUE]: what one look tells.
+look() {
+	looked=$1 expected="#health-qarb=$2 qarb-vote=$3 qarb-arbiters=$4 qarb-leader=$5 qarb-score=${score:-0} "
+	shift 5
+	: >"$tmp/told"
+	answers "$looked" 0 health monitor "$@"
+	seen=$(sed -n 's/^attribute --name \([^ ]*\) --update \([^ ]*\) --delay 0$/\1=\2/p' "$tmp/told" | tr '\n' ' ')
+	judge "$looked: told $seen" [ "$seen" = "$expected" ]
+	: >"$tmp/told"
+}
+
+# colour COLOUR VOTE ARBITERS LEADER: what is told of the status when a second look confirms it.
+colour() {
+	answers "a first look at $*" 0 health monitor OCF_RESKEY_dampening=0
+	look "a second look at $*" "$@" OCF_RESKEY_dampening=0
+}
