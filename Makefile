@@ -519,7 +519,17 @@ DROPINS := $(notdir $(wildcard systemd/qarbd.service.d/*.conf))
 # Not for systemd to find: an administrator copies them where they are needed.
 STANDINS := $(notdir $(wildcard systemd/standin/*.service))
 TEMPLATES := $(wildcard crm-snippets/templates/*)
-SCHEMAS := $(wildcard doc/schema/*)
+# The schemas of qarbctl's JSON and XML are printed by a program that runs qarbctl's own output code.
+SCHEMAS := $(addprefix $(BUILD)/schema/,common.rng \
+	$(foreach c,status why timing timeline heuristics,qarbctl-$(c).rng qarbctl-$(c).schema.json))
+$(eval $(call link_rule,release,generate-schema,$(call objs,release,doc/schema/generate.c),tool $(filter-out daemon,$(DAEMON_ROOMS)),$(ALL_PKGS)))
+$(BUILD)/schema/qarbctl-%: $(BUILD)/release/generate-schema
+	$(call SHOW,GEN,$@)mkdir -p $(@D) && $< $(@F) >$@.$$$$ && mv -f $@.$$$$ $@
+$(BUILD)/schema/common.rng: doc/schema/common.rng
+	$(call SHOW,GEN,$@)mkdir -p $(@D) && cp $< $@
+.PHONY: schemas
+schemas install unit-build test lab-build: $(SCHEMAS)
+export QARB_SCHEMAS := $(abspath $(BUILD))/schema
 include completion/module.mk monitoring/module.mk
 # The places are written into units and agents by sed, and into commands of the shell and of systemd:
 # what one of them would read otherwise is refused before anything is installed.

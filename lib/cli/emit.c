@@ -6,8 +6,6 @@
 #include "base/check.h"
 #include "cli/utf8.h"
 
-enum { EMIT_API_VERSION = 1 };
-
 /* XML 1.0 has no way to write some characters: they become U+FFFD, too. */
 static void emit_xml_text(FILE *f, const char *text)
 {

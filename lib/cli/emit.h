@@ -13,7 +13,7 @@
 
 #include "cli/command.h"
 
-enum { EMIT_DEPTH_MAX = 12 };
+enum { EMIT_API_VERSION = 1, EMIT_DEPTH_MAX = 16 };
 
 struct emit {
 	FILE *f;

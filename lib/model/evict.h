@@ -155,35 +155,6 @@ struct evict_verdict {
 	enum evict_gate gate; /* EVICT_GATE_OPEN: ordered */
 };
 
-/* One eviction for status: it is ordered, or due but held up. */
-struct evict_item {
-	uint32_t node_id;
-	enum evict_why why;
-	uint64_t incarnation;
-	bool ordered;
-	enum evict_gate gate;	      /* not ordered: what forbids it */
-	enum evict_progress progress; /* ordered */
-	uint32_t attempts;
-	uint64_t since_ms; /* how long it has been due or ordered */
-	char text[EVICT_TEXT_SIZE];
-};
-
-struct poison_item {
-	uint32_t node_id;
-	bool written; /* complete rounds on most disks show it */
-	uint64_t incarnation;
-};
-
-struct evict_status {
-	bool bridge, fencer, known, fencing_enabled, maintenance;
-	bool poisoned;	      /* this node has read its own poison */
-	uint32_t watchdog_ms; /* as declared in the slot; 0: none is armed */
-	uint32_t count;
-	struct evict_item item[EVICT_ORDERS_MAX];
-	uint32_t poison_count;
-	struct poison_item poison[POISON_MAX];
-};
-
 /* returns: texts of one line, never NULL. */
 const char *evict_gate_text(enum evict_gate gate);
 const char *evict_why_text(enum evict_why why);

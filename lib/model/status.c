@@ -3,6 +3,16 @@
 
 #include <stddef.h>
 
+const char *const answer_words[] = { "silent", "no", "yes" };
+const char *const slot_state_words[] = { "never", "starting", "running", "left" };
+const char *const cast_kind_words[] = { "none", "grant", "unknown" };
+const char *const disk_phase_words[] = { "closed", "adopting", "beating", "out" };
+const char *const rank_step_words[] = { "none", "only",	    "able",   "fitness",
+					"size", "workload", "active", "tie_breaker" };
+const char *const wait_kind_words[] = { "nothing",   "classification", "restart",    "settle",
+					"contender", "hello",	       "old-holders" };
+const char *const decision_kind_words[] = { "none", "grant", "growth" };
+
 const struct peer_status *disk_status_peer(const struct disk_status *d, uint32_t node_id)
 {
 	for (uint32_t i = 0; i < NODES_MAX; i++)

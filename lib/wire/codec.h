@@ -51,6 +51,12 @@ void codec_raw(struct codec *l, void *v, size_t size);
 /* Length and letters, without the NUL; `size` bytes in memory, filled with zeros. */
 void codec_text(struct codec *l, char *v, size_t size);
 
+#define CODEC(l, field)                                                                            \
+	_Generic((field), bool                                                                     \
+		 : codec_bool, uint32_t                                                            \
+		 : codec_u32, uint64_t                                                             \
+		 : codec_u64)((l), &(field))
+
 /* A value of an enum whose highest is `last`. */
 #define CODEC_ENUM(l, type, field, last)                                                           \
 	do {                                                                                       \

@@ -20,9 +20,15 @@
 #include "model/weight.h"
 #include "model/status.h"
 
+/* Each release that changes a message has a new version. No release had the versions 6 and 7. */
+enum ipcwire_version {
+	IPCWIRE_OLDEST = 5, /* release 0.1.0 */
+	IPCWIRE_0_2 = 8,
+	IPCWIRE_0_3 = 9,
+	IPCWIRE_VERSION = IPCWIRE_0_3,
+};
+
 enum {
-	IPCWIRE_VERSION = 9, /* one more for each release that changes a message */
-	IPCWIRE_OLDEST = 5,  /* of the first release */
 	IPCWIRE_HEADER_SIZE = 16,
 	IPCWIRE_REQUEST_SIZE = 256, /* the longest */
 	IPCWIRE_RESPONSE_SIZE = 64 * 1024,
@@ -60,21 +66,11 @@ struct ipc_request {
 };
 
 struct ipc_latency {
-	uint64_t count;
-	uint64_t last_us;
-	uint64_t p50_us;
-	uint64_t p99_us;
-	uint64_t max_us;
+	LATENCY_FIELDS(STATUS_DECLARE)
 };
 
 struct ipc_disk {
-	char name[NAME_SIZE]; /* of the arbiter */
-	char label[NAME_SIZE];
-	char device[IPCWIRE_DEVICE_SIZE];
-	uint8_t uuid[UUID_SIZE];
-	enum rc rc; /* why it is not open; RC_OK: it is */
-	struct ipc_latency read;
-	struct ipc_latency write;
+	DEVICE_FIELDS(STATUS_DECLARE)
 };
 
 struct ipc_node {
@@ -101,18 +97,7 @@ enum ipc_wait_for_all { IPC_WFA_OFF = 0, IPC_WFA_ON, IPC_WFA_WAITING };
  * of a decision. A `why` has these inputs, and in addition only the names of nodes,
  * arbiters and grants. */
 struct ipc_status {
-	char cluster_name[NAME_SIZE];
-	char other_device[NAME_SIZE]; /* that votequorum has registered; empty: none known */
-	enum ipc_wait_for_all wait_for_all;
-	uint32_t quorum_votes;		 /* as votequorum counts */
-	uint32_t expected_votes;	 /* likewise; 0: neither is known */
-	bool config_refused;		 /* by qarbd or by corosync: an older one is in force */
-	struct fitness fitness;		 /* of this node */
-	char failing[IPCWIRE_TEXT_SIZE]; /* names of its checks that fail */
-	uint32_t node_count;
-	struct ipc_node node[NODES_MAX];
-	struct arb_status arb;
-	struct ipc_disk disk[ARBITERS_MAX]; /* arb.arbiter_count of them */
+	SERVICE_FIELDS(STATUS_DECLARE)
 };
 
 struct ipc_weight {

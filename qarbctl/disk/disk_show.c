@@ -145,7 +145,7 @@ static void put_slot(const struct slot *s)
 	put_set(v->pending, &v->map);
 	(void)fputs("; map ", stdout);
 	put_map(&v->map);
-	(void)printf("\n  casts: %s", status_cast(s->cast));
+	(void)printf("\n  casts: %s", COMMAND_WORD(cast_kind_words, s->cast));
 	if (s->cast == CAST_GRANT) {
 		(void)putchar(' ');
 		put_number(&s->cast_number);
@@ -301,7 +301,7 @@ static void json_slot(struct emit *j, const struct slot *s)
 	json_number(j, "bal", &s->bal);
 	json_number(j, "seen", &s->seen);
 	json_value(j, &s->value);
-	emit_text(j, "cast", status_cast(s->cast));
+	emit_text(j, "cast", COMMAND_WORD(cast_kind_words, s->cast));
 	json_number(j, "cast_number", &s->cast_number);
 	/* Always zero; the field stays for programs that read it. */
 	emit_list(j, "other");

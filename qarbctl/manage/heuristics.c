@@ -8,7 +8,7 @@
 
 #include "sys/checkrun.h"
 #include "qarbctl/shared/ctl.h"
-#include "cli/emit.h"
+#include "qarbctl/status/statustext.h"
 
 static const char heuristics_help[] =
 	"Usage: qarbctl heuristics [--run] [--config=FILE] [--output-as=text|xml|json]\n"
@@ -71,44 +71,44 @@ static void emit_check(struct emit *e, const struct ipc_check *c)
 	char what[128];
 
 	describe(&c->state.last, what, sizeof(what));
-	emit_object(e, "check");
-	emit_text(e, "name", c->config.name);
-	emit_text(e, "program", c->config.program);
-	emit_bool(e, "shell", c->config.shell);
-	emit_number(e, "score", c->config.score);
-	emit_number(e, "interval_ms", c->config.interval_ms);
-	emit_number(e, "timeout_ms", c->config.timeout_ms);
-	emit_number(e, "tko", c->config.tko);
-	emit_bool(e, "passes", c->state.passes);
-	emit_number(e, "in_a_row", c->state.row);
-	emit_number(e, "runs", c->state.runs);
-	emit_number(e, "failures", c->state.failures);
-	emit_text(e, "last", what);
-	emit_optional(e, "age_ms", c->age_ms, c->age_ms != UINT64_MAX);
-	emit_optional(e, "took_ms", c->state.last.took_ms, c->age_ms != UINT64_MAX);
-	emit_text(e, "output", c->state.last.output);
-	emit_close(e);
+	field_open(e, FIELD_OBJECT, "check", "One check.");
+	FIELD(e, "name", c->config.name, "Name of the check's section.");
+	FIELD(e, "program", c->config.program, "The program and its arguments.");
+	FIELD(e, "shell", c->config.shell, "Whether the program is a shell command.");
+	FIELD(e, "score", c->config.score, "Score that a passing check adds.");
+	FIELD(e, "interval_ms", c->config.interval_ms, "Time from one start to the next.");
+	FIELD(e, "timeout_ms", c->config.timeout_ms, "A run that takes longer fails.");
+	FIELD(e, "tko", c->config.tko, "Consecutive results needed to change the state.");
+	FIELD(e, "passes", c->state.passes, "Whether the check's score counts.");
+	FIELD(e, "in_a_row", c->state.row, "Consecutive results that contradict the state.");
+	FIELD(e, "runs", c->state.runs, "Number of runs since the daemon started.");
+	FIELD(e, "failures", c->state.failures, "Number of those runs that failed.");
+	FIELD(e, "last", what, "Result of the last run, as free text.");
+	FIELD(e, "age_ms", FIELD_UNLESS(UINT64_MAX, c->age_ms), "Time since the last run ended.");
+	FIELD(e, "took_ms", FIELD_IF(c->age_ms != UINT64_MAX, c->state.last.took_ms),
+	      "Duration of the last run. Null, like age_ms, before the first result.");
+	FIELD(e, "output", c->state.last.output, "Last line of the output.");
+	field_close(e);
 }
 
-static void show(const struct ipc_checks *all, enum command_form form)
+void heuristics_emit(const struct ipc_checks *all, enum command_form form)
 {
-	const struct fitness *f = &all->fitness;
 	struct emit e;
 
-	if (form == FORM_TEXT) {
-		print_text(all);
-		return;
-	}
-	emit_begin(&e, form, stdout, "heuristics");
-	emit_number(&e, "score", f->score);
-	emit_number(&e, "score_max", f->score_max);
-	emit_number(&e, "min_score", f->min_score);
-	emit_bool(&e, "known", f->known);
-	emit_bool(&e, "fit", f->fit);
-	emit_list(&e, "checks");
+	field_begin(&e, form, "heuristics");
+	status_emit_fitness(&e, &all->fitness);
+	field_open(&e, FIELD_LIST, "checks", "All checks, sorted by name.");
 	for (uint32_t i = 0; i < all->count; i++)
 		emit_check(&e, &all->check[i]);
-	emit_end(&e);
+	field_end(&e);
+}
+
+static void print_checks(const struct ipc_checks *all, enum command_form form)
+{
+	if (form == FORM_TEXT)
+		print_text(all);
+	else
+		heuristics_emit(all, form);
 }
 
 /* ---- running them here ---- */
@@ -163,7 +163,7 @@ static int run_here(const char *path, enum command_form form)
 		all.check[i].state = states.check[i];
 	}
 	fitness_judge(h, &states, &all.fitness);
-	show(&all, form);
+	print_checks(&all, form);
 	return all.fitness.fit ? COMMAND_DONE : COMMAND_FAILED;
 }
 
@@ -191,6 +191,6 @@ int heuristics_main(int argc, char **argv)
 				      "--config goes with --run: the daemon has its own");
 	exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_HEURISTICS }, &r);
 	if (exit_code == COMMAND_DONE)
-		show(&r.checks, form);
+		print_checks(&r.checks, form);
 	return exit_code;
 }

@@ -18,25 +18,10 @@ static const char status_help[] =
 	"\n"
 	"  -o, --output-as=FORM  text (default), xml, json or prometheus\n";
 
-const char *status_node_name(const struct ipc_status *s, uint32_t node_id)
-{
-	for (uint32_t i = 0; i < s->node_count; i++)
-		if (s->node[i].node_id == node_id && s->node[i].name[0] != 0)
-			return s->node[i].name;
-	return "-";
-}
-
-/* Times in a status are absolute, with its own present time. */
-static uint64_t status_left(const struct ipc_status *s, uint64_t until_ms)
-{
-	return until_ms > s->arb.now_ms ? until_ms - s->arb.now_ms : 0;
-}
-
 static void status_vote(const struct ipc_status *s)
 {
 	const struct arb_status *a = &s->arb;
 	const struct publication *p = &a->publication;
-	bool counts = p->answer == ANSWER_YES && p->until_ms > a->now_ms;
 
 	(void)printf("node %u (%s) of cluster %s\n", a->node_id, status_node_name(s, a->node_id),
 		     s->cluster_name[0] != 0 ? s->cluster_name : "-");
@@ -44,7 +29,7 @@ static void status_vote(const struct ipc_status *s)
 		(void)printf("vote: none, corosync is not running\n");
 	else if (!a->registered)
 		(void)printf("vote: none, the quorum device is not registered with corosync\n");
-	else if (counts)
+	else if (status_has_vote(s))
 		(void)printf("vote: YES, held by this node (ring %u.%" PRIx64 ", %s)\n",
 			     p->ring.node_id, p->ring.seq, a->quorate ? "quorate" : "not quorate");
 	else
@@ -59,16 +44,11 @@ static void status_vote(const struct ipc_status *s)
 /* Print what asks for attention. */
 static void status_facts(const struct ipc_status *s)
 {
-	static struct facts facts;
+	const struct facts *facts = statusfacts_collect(s);
 
-	statusfacts_collect(s, &facts);
-	for (uint32_t i = 0; i < facts.count; i++) {
-		const struct fact *f = &facts.fact[i];
-
-		(void)printf("%s: %s%s%s\n", statusfacts_level(f->level),
-			     f->arbiter != NULL ? f->arbiter : "", f->arbiter != NULL ? ": " : "",
-			     f->text);
-	}
+	for (const struct fact *f = facts->fact; f < facts->fact + facts->count; f++)
+		(void)printf("%s: %s%s%s\n", fact_level_words[f->level], f->arbiter,
+			     f->arbiter[0] != 0 ? ": " : "", f->text);
 }
 
 void status_print_nodes(const uint32_t *node_id, uint64_t set)
@@ -158,8 +138,8 @@ static void status_peers(const struct ipc_status *s, const struct disk_status *d
 		(void)printf("  %-5u %-16s %-5s %-9s %-14s ring %u.%-6" PRIx64
 			     " cast %-7s weight %u%s",
 			     p->node_id, status_node_name(s, p->node_id), p->live ? "live" : life,
-			     status_slot_state(p->state), seen, p->ring.node_id, p->ring.seq,
-			     status_cast(p->cast), p->weight,
+			     slot_state_words[p->state], seen, p->ring.node_id, p->ring.seq,
+			     cast_kind_words[p->cast], p->weight,
 			     p->fit || !p->live ? "" : ", not fit");
 		if (p->live && p->unable != UNABLE_NO)
 			(void)printf(", cannot run resources (%s)", unable_words[p->unable]);
@@ -186,13 +166,13 @@ static void status_decision(const struct ipc_status *s, const struct disk_status
 
 static void status_evictions(const struct ipc_response *r)
 {
-	enum { SINCE_TOTEM_FIRST = 9 }; /* the version of IPC whose daemons wait for totem */
 	const struct ipc_status *s = &r->status;
 	const struct evict_status *e = &s->arb.evict;
-	uint64_t totem_ms = timing_detection_ms(&s->arb.policy) + s->arb.policy.dead_ms;
+	uint64_t totem_ms = timing_evict_earliest_ms(&s->arb.policy);
 	uint64_t after_ms = s->arb.policy.evict_after_ms;
 
-	if (r->version >= SINCE_TOTEM_FIRST && totem_ms > after_ms)
+	/* Daemons of earlier releases do not wait for totem. */
+	if (r->version >= IPCWIRE_0_3 && totem_ms > after_ms)
 		after_ms = totem_ms;
 	if (e->poisoned)
 		(void)printf("POISONED: another node has ordered this one to end\n");

@@ -1,306 +1,287 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A status for programs.  doc/schema has the schemas. */
+/* `qarbctl status` and `qarbctl why` as JSON or XML. This file nests the objects; most of their
+ * fields are rows of model/status_fields.h. */
+#include "model/config_key.h"
 #include "model/timing.h"
-#include "cli/emit.h"
 #include "qarbctl/status/statusfacts.h"
 #include "qarbctl/status/statustext.h"
+#include "qarbctl/status/why.h"
 
-void status_emit_ring(struct emit *e, const char *key, const struct ring_id *ring)
+#define EMIT_FIELD(key, value, about) FIELD(e, key, value, about);
+#define EMIT_ROW(kind, ...) STATUS_ROW_##kind(STATUS_SKIP, EMIT_FIELD, STATUS_SKIP, __VA_ARGS__)
+#define EMIT_FIELDS(list, record)                                                                  \
+	do {                                                                                       \
+		__typeof__(record) *r __attribute__((unused)) = &(record);                         \
+		list(EMIT_ROW)                                                                     \
+	} while (0)
+
+static const char *const wait_for_all_words[] = { "off", "on", "waiting" };
+static const char *const arbiter_type_words[] = { "disk" };
+static const char *const workload_words[] = { "off", "agent", "auto" };
+
+/* The value of a configuration key that is one of several words. */
+static struct field_value field_key(enum config_key_id id, uint32_t value)
 {
-	emit_object(e, key);
-	emit_number(e, "node_id", ring->node_id);
-	emit_number(e, "seq", ring->seq);
-	emit_close(e);
+	return (struct field_value){ .type = FIELD_TYPE_WORD,
+				     .text = config_key_word(id, value),
+				     .words = config_keys[id].words,
+				     .word_count = config_keys[id].word_count };
 }
 
-void status_emit_set(struct emit *e, const char *key, const uint32_t *node_id, uint64_t set)
+static void emit_ring(struct emit *e, const struct ring_id *ring)
 {
-	emit_list(e, key);
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		if ((set & slot_bit(i)) != 0)
-			emit_node_id(e, node_id[i]);
-	}
-	emit_close(e);
+	field_open(e, FIELD_OBJECT, "ring", "ID of a corosync ring.");
+	FIELD(e, "node_id", ring->node_id, "ID of the ring's representative.");
+	FIELD(e, "seq", ring->seq, "Sequence number of the ring.");
+	field_close(e);
 }
 
-static void emit_latency(struct emit *e, const char *key, const struct ipc_latency *l)
+/* A set of slots, as the list of their nodes. */
+static void emit_set(struct emit *e, const char *key, const uint32_t *node_of_slot, uint64_t set,
+		     const char *about)
 {
-	emit_object(e, key);
-	emit_number(e, "count", l->count);
-	emit_number(e, "last_us", l->last_us);
-	emit_number(e, "p50_us", l->p50_us);
-	emit_number(e, "p99_us", l->p99_us);
-	emit_number(e, "max_us", l->max_us);
-	emit_close(e);
+	uint32_t node_id[NODES_MAX] = { 0 };
+	uint32_t count = 0;
+
+	for (; set != 0; set &= set - 1)
+		node_id[count++] = node_of_slot[__builtin_ctzll(set)];
+	field_node_ids(e, key, node_id, count, about);
 }
 
-static void emit_peer(struct emit *e, const struct ipc_status *s, const struct peer_status *p,
-		      uint32_t slot)
-{
-	bool read = p->silent_ms != UINT64_MAX;
-
-	emit_object(e, "node");
-	emit_number(e, "node_id", p->node_id);
-	emit_text(e, "name", status_node_name(s, p->node_id));
-	emit_number(e, "slot", slot);
-	emit_text(e, "state", status_slot_state(p->state));
-	emit_bool(e, "live", p->live);
-	emit_bool(e, "available", p->available);
-	emit_bool(e, "classified", p->classified);
-	emit_bool(e, "registered", p->registered);
-	emit_bool(e, "fit", p->fit);
-	emit_number(e, "score", p->score);
-	emit_number(e, "score_max", p->score_max);
-	emit_bool(e, "same_view", p->same_view);
-	emit_text(e, "cast", status_cast(p->cast));
-	emit_optional(e, "silent_ms", p->silent_ms, read);
-	emit_number(e, "x_ms", p->takeover_ms);
-	emit_optional(e, "beat_ms_max", p->beat_ms_max, read);
-	emit_number(e, "weight", p->weight);
-	emit_text(e, "unable", unable_words[p->unable]);
-	emit_bool(e, "watchdog_armed", p->watchdog_armed);
-	emit_number(e, "watchdog_ms", p->watchdog_ms);
-	emit_hex(e, "incarnation", p->incarnation);
-	emit_hex(e, "config_hash", p->config_hash);
-	status_emit_ring(e, "ring", &p->ring);
-	emit_close(e);
-}
-
-void status_emit_grant(struct emit *e, const struct agreed_state *v)
+static void emit_grant(struct emit *e, const struct agreed_state *v)
 {
 	const struct grant *g = &v->grant;
 
-	emit_object(e, "grant");
-	emit_number(e, "ballot", g->number.ballot.counter);
-	emit_number(e, "ballot_node_id", g->number.ballot.node_id);
-	emit_number(e, "k", g->number.k);
-	status_emit_ring(e, "ring", &g->ring);
-	emit_list(e, "members");
-	for (uint32_t i = 0; i < g->members.count; i++)
-		emit_node_id(e, g->members.node_id[i]);
-	emit_close(e);
-	status_emit_set(e, "set", v->map.node_id, g->set);
-	status_emit_set(e, "pending", v->map.node_id, v->pending);
-	emit_close(e);
+	field_open(e, FIELD_OBJECT, "grant", "The grant that was accepted last.");
+	FIELD(e, "ballot", g->number.ballot.counter, "Ballot of the leader that proposed it.");
+	FIELD(e, "ballot_node_id", g->number.ballot.node_id, "Node ID of that leader.");
+	FIELD(e, "k", g->number.k, "Number of the proposal within that ballot.");
+	emit_ring(e, &g->ring);
+	field_node_ids(e, "members", g->members.node_id, g->members.count, "Members of the ring.");
+	emit_set(e, "set", v->map.node_id, g->set, "Nodes that have the vote.");
+	emit_set(e, "pending", v->map.node_id, v->pending,
+		 "Nodes that may still have an old vote.");
+	field_close(e);
 }
 
-static void emit_decision(struct emit *e, const struct ipc_status *s, const struct disk_status *d)
+static void emit_latency(struct emit *e, const char *key, const struct ipc_latency *latency)
 {
-	const struct decision_status *n = &d->decision;
-	bool decided = n->at_ms != 0;
-
-	emit_object(e, "decision");
-	emit_optional(e, "age_ms", s->arb.now_ms - n->at_ms, decided);
-	emit_text(e, "kind", status_decision_kind(n->kind));
-	emit_text(e, "step", status_rank_word(n->step));
-	emit_text(e, "because", status_rank(n->step));
-	emit_bool(e, "own", n->own);
-	emit_optional(e, "by_node_id", n->by_node_id, decided);
-	status_emit_ring(e, "ring", &n->ring);
-	status_emit_set(e, "set", d->accepted.map.node_id, n->set);
-	emit_close(e);
+	field_open(e, FIELD_OBJECT, key, "Latency of this node's requests to the arbiter.");
+	EMIT_FIELDS(LATENCY_FIELDS, *latency);
+	field_close(e);
 }
 
-static void emit_arbiter(struct emit *e, const struct ipc_status *s, uint32_t index)
+static void emit_arbiter(struct emit *e, const struct ipc_status *s, uint32_t i)
 {
-	const struct disk_status *d = &s->arb.disk[index];
-	const struct ipc_disk *c = &s->disk[index];
+	const struct disk_status *d = &s->arb.disk[i];
 
-	emit_object(e, "arbiter");
-	emit_text(e, "name", c->name);
-	emit_text(e, "type", "disk");
-	emit_text(e, "device", c->device);
-	emit_text(e, "label", c->label);
-	emit_text(e, "phase", status_phase_word(d->phase));
-	emit_text(e, "open", rc_text(c->rc));
-	emit_bool(e, "shared", d->shared);
-	emit_bool(e, "usable", status_usable(s, index));
-	emit_bool(e, "casting", d->casting);
-	emit_optional(e, "hold_left_ms",
-		      d->hold_until_ms > s->arb.now_ms ? d->hold_until_ms - s->arb.now_ms : 0,
-		      d->hold_until_ms != 0);
-	emit_number(e, "hold_in_use_ms", d->hold_ms);
-	emit_number(e, "beats", d->beats);
-	emit_optional(e, "beat_age_ms", d->beat_age_ms, d->beat_age_ms != UINT64_MAX);
-	emit_bool(e, "write_outstanding", d->write_outstanding);
-	emit_number(e, "write_age_ms", d->write_age_ms);
-	emit_optional(e, "own_slot", d->own_slot, d->own_slot != SLOT_NONE);
-	emit_bool(e, "leading", d->leading);
-	emit_optional(e, "leader", d->leader_node_id, d->leader_node_id != 0);
-	emit_text(e, "waiting", status_wait(d->waiting));
-	emit_optional(e, "waiting_left_ms",
-		      d->waiting_until_ms > s->arb.now_ms ? d->waiting_until_ms - s->arb.now_ms : 0,
-		      d->waiting_until_ms != 0);
-	status_emit_grant(e, &d->accepted);
-	emit_list(e, "nodes");
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		if (d->peer[i].node_id != 0)
-			emit_peer(e, s, &d->peer[i], i);
+	field_open(e, FIELD_OBJECT, "arbiter", "One arbiter.");
+	EMIT_FIELDS(ARBITER_FIELDS, *d);
+	EMIT_FIELDS(DEVICE_FIELDS, s->disk[i]);
+	emit_grant(e, &d->accepted);
+	field_open(e, FIELD_LIST, "nodes", "All nodes that have a slot.");
+	for (uint32_t slot = 0; slot < NODES_MAX; slot++) {
+		if (d->peer[slot].node_id == 0)
+			continue;
+		field_open(e, FIELD_OBJECT, "node", "One node, as its slot shows it.");
+		EMIT_FIELDS(PEER_FIELDS, d->peer[slot]);
+		emit_ring(e, &d->peer[slot].ring);
+		field_close(e);
 	}
-	emit_close(e);
-	emit_decision(e, s, d);
-	emit_latency(e, "write", &c->write);
-	emit_latency(e, "read", &c->read);
-	emit_close(e);
+	field_close(e);
+	field_open(e, FIELD_OBJECT, "decision", "The last decision.");
+	EMIT_FIELDS(DECISION_FIELDS, d->decision);
+	emit_ring(e, &d->decision.ring);
+	emit_set(e, "set", d->accepted.map.node_id, d->decision.set, "Nodes that got the vote.");
+	field_close(e);
+	emit_latency(e, "write", &s->disk[i].write);
+	emit_latency(e, "read", &s->disk[i].read);
+	field_close(e);
 }
 
-static void emit_facts(struct emit *e, const struct ipc_status *s)
+void status_emit_fitness(struct emit *e, const struct fitness *fitness)
 {
-	static struct facts facts;
-
-	statusfacts_collect(s, &facts);
-	emit_list(e, "attention");
-	for (uint32_t i = 0; i < facts.count; i++) {
-		const struct fact *f = &facts.fact[i];
-
-		emit_object(e, "fact");
-		emit_text(e, "level", statusfacts_level(f->level));
-		emit_text(e, "id", f->id);
-		emit_text(e, "arbiter", f->arbiter != NULL ? f->arbiter : "");
-		emit_optional(e, "node_id", f->node_id, f->node_id != 0);
-		emit_text(e, "text", f->text);
-		emit_close(e);
-	}
-	emit_close(e);
+	EMIT_FIELDS(FITNESS_FIELDS, *fitness);
 }
 
-static void emit_bridge(struct emit *e, const struct ipc_status *s)
+static void emit_policy(struct emit *e, const struct policy *p)
 {
-	static const char *const cut_off[] = { "auto", "on", "off" };
-	const struct policy *p = &s->arb.policy;
-	const struct evict_status *v = &s->arb.evict;
-
-	emit_object(e, "policy");
-	emit_bool(e, "evict", p->evict);
-	emit_bool(e, "evict_on_score", p->evict_on_score);
-	emit_text(e, "evict_action", fence_action_text(p->evict_action));
-	emit_text(e, "on_loss", self_act_text(p->on_loss));
-	emit_text(e, "on_poison", self_act_text(p->on_poison));
-	emit_number(e, "evict_after_ms", p->evict_after_ms);
-	emit_text(e, "evict_cut_off", COMMAND_WORD(cut_off, p->evict_cut_off));
-	emit_text(e, "cold_start", status_cold_start(p->cold_start));
-	emit_text(e, "workload", !p->workload ? "off" : p->workload_auto ? "auto" : "agent");
-	emit_close(e);
-	emit_object(e, "bridge");
-	emit_bool(e, "connected", v->bridge);
-	emit_bool(e, "fencer", v->fencer);
-	emit_bool(e, "known", v->known);
-	emit_bool(e, "fencing_enabled", v->fencing_enabled);
-	emit_bool(e, "maintenance", v->maintenance);
-	emit_close(e);
-}
-
-static void emit_fitness(struct emit *e, const struct ipc_status *s)
-{
-	const struct fitness *f = &s->fitness;
-
-	emit_object(e, "heuristics");
-	emit_number(e, "checks", f->count);
-	emit_number(e, "score", f->score);
-	emit_number(e, "score_max", f->score_max);
-	emit_number(e, "min_score", f->min_score);
-	emit_bool(e, "known", f->known);
-	emit_bool(e, "fit", f->fit);
-	emit_bool(e, "outdone", s->arb.outdone);
-	emit_text(e, "failing", s->failing);
-	emit_close(e);
+	field_open(e, FIELD_OBJECT, "policy", "Settings in use. See qarb.conf(5).");
+	FIELD(e, "evict", p->evict, "Whether nodes are evicted.");
+	FIELD(e, "evict_on_score", p->evict_on_score, "Whether unfit nodes are evicted too.");
+	FIELD(e, "evict_action", fence_action_text(p->evict_action), "Fence action to request.");
+	FIELD(e, "on_loss", self_act_text(p->on_loss), "Self-fencing after the vote is lost.");
+	FIELD(e, "on_poison", self_act_text(p->on_poison), "Self-fencing on a peer's order.");
+	FIELD(e, "evict_after_ms", p->evict_after_ms, "Silence after which a node is evicted.");
+	FIELD(e, "evict_cut_off", field_key(KEY_evict_cut_off, p->evict_cut_off),
+	      "Whether a member is evicted that has lost only its arbiters.");
+	FIELD(e, "cold_start", field_key(KEY_cold_start, p->cold_start),
+	      "Which partition may get the first vote after the whole cluster was down.");
+	FIELD(e, "workload", FIELD_WORD(workload_words, p->workload ? 1 + p->workload_auto : 0),
+	      "Source of the weights.");
+	field_close(e);
 }
 
 static void emit_evictions(struct emit *e, const struct ipc_status *s)
 {
-	const struct evict_status *v = &s->arb.evict;
+	const struct evict_status *evict = &s->arb.evict;
 
-	emit_list(e, "evictions");
-	for (uint32_t i = 0; i < v->count; i++) {
-		const struct evict_item *t = &v->item[i];
+	field_open(e, FIELD_OBJECT, "bridge", "The fence bridge and its view of Pacemaker.");
+	EMIT_FIELDS(EVICT_FIELDS, *evict);
+	field_close(e);
+	field_open(e, FIELD_LIST, "evictions", "Evictions that are running, recent or blocked.");
+	for (uint32_t i = 0; i < evict->count; i++) {
+		field_open(e, FIELD_OBJECT, "eviction", "One eviction.");
+		EMIT_FIELDS(EVICTION_FIELDS, evict->item[i]);
+		field_close(e);
+	}
+	field_close(e);
+	field_open(e, FIELD_LIST, "poison", "This node's orders to others to fence themselves.");
+	for (uint32_t i = 0; i < evict->poison_count; i++) {
+		field_open(e, FIELD_OBJECT, "order", "One order.");
+		EMIT_FIELDS(POISON_FIELDS, evict->poison[i]);
+		field_close(e);
+	}
+	field_close(e);
+}
 
-		emit_object(e, "eviction");
-		emit_number(e, "node_id", t->node_id);
-		emit_text(e, "node", status_node_name(s, t->node_id));
-		emit_text(e, "why", evict_why_text(t->why));
-		emit_bool(e, "ordered", t->ordered);
-		emit_text(e, "state", t->ordered ? evict_progress_text(t->progress) : "held-up");
-		emit_text(e, "reason", t->ordered ? t->text : evict_gate_text(t->gate));
-		emit_number(e, "attempts", t->attempts);
-		emit_number(e, "age_ms", t->since_ms);
-		emit_hex(e, "incarnation", t->incarnation);
-		emit_close(e);
+static void emit_facts(struct emit *e, const struct facts *facts)
+{
+	field_open(e, FIELD_LIST, "attention", "Errors, warnings and notices.");
+	for (const struct fact *f = facts->fact; f < facts->fact + facts->count; f++) {
+		field_open(e, FIELD_OBJECT, "fact", "One error, warning or notice.");
+		FIELD(e, "level", FIELD_WORD(fact_level_words, f->level), "Severity.");
+		FIELD(e, "id", field_name(f->id), "Stable name, listed in qarbctl(8).");
+		FIELD(e, "arbiter", f->arbiter, "The arbiter concerned, or empty.");
+		FIELD(e, "node_id", FIELD_UNLESS(0, f->node_id), "The node concerned, if any.");
+		FIELD(e, "text", f->text, "The message, as free text.");
+		field_close(e);
 	}
-	emit_close(e);
-	emit_list(e, "poison");
-	for (uint32_t i = 0; i < v->poison_count; i++) {
-		emit_object(e, "order");
-		emit_number(e, "node_id", v->poison[i].node_id);
-		emit_bool(e, "written", v->poison[i].written);
-		emit_hex(e, "incarnation", v->poison[i].incarnation);
-		emit_close(e);
-	}
-	emit_close(e);
+	field_close(e);
 }
 
 void status_emit_times(struct emit *e, const struct policy *p)
 {
 	struct timings t = timing_of(p);
 
-	emit_object(e, "timings");
-	emit_number(e, "dead_ms", p->dead_ms);
-	emit_number(e, "interval_ms", p->interval_ms);
-	emit_number(e, "hold_ms", p->hold_ms);
-	emit_number(e, "outage_ms", p->outage_ms);
-	emit_number(e, "poll_ms", p->poll_ms);
-	emit_number(e, "settle_ms", p->settle_ms);
-	emit_number(e, "margin_ms", p->margin_ms);
-	emit_number(e, "late_ms", p->late_ms);
-	emit_number(e, "timeout_ms", p->timeout_ms);
-	emit_number(e, "sync_timeout_ms", p->sync_timeout_ms);
-	emit_number(e, "token_ms", p->token_ms);
-	emit_number(e, "consensus_ms", p->consensus_ms);
-	emit_number(e, "x_ms", timing_takeover_ms(&t));
-	emit_number(e, "detection_ms", timing_detection_ms(p));
-	emit_close(e);
+	field_open(e, FIELD_OBJECT, "timings", "Times in use. See qarbctl timing.");
+	FIELD(e, "dead_ms", p->dead_ms, "Silence after which a node counts as dead.");
+	FIELD(e, "interval_ms", p->interval_ms, "Time between heartbeats.");
+	FIELD(e, "hold_ms", p->hold_ms, "Normal lease, counted from the start of a heartbeat.");
+	FIELD(e, "outage_ms", p->outage_ms, "Extended lease of a node that has the vote alone.");
+	FIELD(e, "poll_ms", p->poll_ms, "How long a call to votequorum may block.");
+	FIELD(e, "settle_ms", p->settle_ms, "Longest wait for all nodes to report the same ring.");
+	FIELD(e, "margin_ms", p->margin_ms,
+	      "An undecided node votes no this long before sync_timeout.");
+	FIELD(e, "late_ms", p->late_ms, "How long a failed write can still reach the arbiter.");
+	FIELD(e, "timeout_ms", p->timeout_ms, "quorum.device.timeout");
+	FIELD(e, "sync_timeout_ms", p->sync_timeout_ms, "quorum.device.sync_timeout");
+	FIELD(e, "token_ms", p->token_ms, "Totem's token timeout.");
+	FIELD(e, "consensus_ms", p->consensus_ms, "Totem's consensus timeout.");
+	FIELD(e, "x_ms", timing_takeover_ms(&t), "Takeover time of this node.");
+	FIELD(e, "detection_ms", timing_detection_ms(p), "Corosync's time to detect a dead node.");
+	field_close(e);
 }
 
-void status_emit(const struct ipc_response *r, enum command_form form)
+void status_emit(const struct ipc_response *response, enum command_form form)
 {
-	static const char *const wait_for_all[] = { "off", "on", "waiting" };
-	const struct ipc_status *s = &r->status;
-	const struct arb_status *a = &s->arb;
-	const struct publication *p = &a->publication;
-	bool yes = p->answer == ANSWER_YES && p->until_ms > a->now_ms;
-	struct emit e;
+	const struct ipc_status *s = &response->status;
+	const struct members *members = &s->arb.view.members;
+	struct emit e[1];
 
-	emit_begin(&e, form, stdout, "status");
-	emit_text(&e, "warning", r->text);
-	emit_text(&e, "cluster", s->cluster_name);
-	emit_number(&e, "node_id", a->node_id);
-	emit_text(&e, "node", status_node_name(s, a->node_id));
-	emit_bool(&e, "vote", yes);
-	emit_text(&e, "answer", status_answer(p->answer));
-	emit_text(&e, "reason", status_reason(a->reason));
-	emit_optional(&e, "vote_left_ms", yes ? p->until_ms - a->now_ms : 0, yes);
-	emit_bool(&e, "corosync", a->host_life != 0);
-	emit_bool(&e, "registered", a->registered);
-	emit_bool(&e, "quorate", a->quorate);
-	emit_text(&e, "wait_for_all", wait_for_all[s->wait_for_all]);
-	emit_bool(&e, "leaving", a->leaving);
-	emit_hex(&e, "incarnation", a->incarnation);
-	emit_hex(&e, "config_hash", a->policy.hash);
-	emit_number(&e, "grants", a->grants);
-	emit_bool(&e, "poisoned", a->evict.poisoned);
-	emit_number(&e, "watchdog_ms", a->evict.watchdog_ms);
-	status_emit_ring(&e, "ring", &a->view.ring);
-	emit_list(&e, "members");
-	for (uint32_t i = 0; i < a->view.members.count; i++)
-		emit_node_id(&e, a->view.members.node_id[i]);
-	emit_close(&e);
-	emit_list(&e, "arbiters");
-	for (uint32_t i = 0; i < a->arbiter_count && i < ARBITERS_MAX; i++)
-		emit_arbiter(&e, s, i);
-	emit_close(&e);
-	emit_fitness(&e, s);
-	emit_bridge(&e, s);
-	emit_evictions(&e, s);
-	emit_facts(&e, s);
-	status_emit_times(&e, &a->policy);
-	emit_end(&e);
+	field_begin(e, form, "status");
+	FIELD(e, "warning", response->text, "Why this status is out of date, or empty.");
+	EMIT_FIELDS(ARB_FIELDS, s->arb);
+	EMIT_FIELDS(SERVICE_FIELDS, *s);
+	emit_ring(e, &s->arb.view.ring);
+	field_node_ids(e, "members", members->node_id, members->count, "Members of the ring.");
+	field_open(e, FIELD_LIST, "arbiters", "All arbiters, sorted by name.");
+	for (uint32_t i = 0; i < s->arb.arbiter_count; i++)
+		emit_arbiter(e, s, i);
+	field_close(e);
+	field_open(e, FIELD_OBJECT, "heuristics", "The heuristics of this node.");
+	FIELD(e, "checks", s->fitness.count, "Number of checks.");
+	status_emit_fitness(e, &s->fitness);
+	FIELD(e, "outdone", s->arb.outdone,
+	      "Whether this node is unfit while another node is fit.");
+	FIELD(e, "failing", s->failing, "Names of the checks that fail.");
+	field_close(e);
+	emit_policy(e, &s->arb.policy);
+	emit_evictions(e, s);
+	emit_facts(e, statusfacts_collect(s));
+	status_emit_times(e, &s->arb.policy);
+	field_end(e);
+}
+
+static void emit_member(struct emit *e, const struct ipc_status *s, const struct decision_status *n,
+			uint32_t slot, bool counted)
+{
+	uint64_t bit = slot_bit(slot);
+
+	field_open(e, FIELD_OBJECT, "node", "One member.");
+	FIELD(e, "node_id", n->node_id[slot], "ID of the node.");
+	FIELD(e, "name", status_node_name(s, n->node_id[slot]), "Name of the node.");
+	FIELD(e, "votes", n->votes[slot], "The node's quorum_votes.");
+	FIELD(e, "weight", n->weight[slot], "Weight of the node's workload.");
+	FIELD(e, "counted", counted, "Whether the node is live, available and reports this ring.");
+	FIELD(e, "live", (bool)(n->live & bit), "Whether its slot changed within dead_ms.");
+	FIELD(e, "available", (bool)(n->available & bit), "Whether the node could use the vote.");
+	FIELD(e, "active", (bool)(n->before & bit), "Whether the node had the vote before.");
+	FIELD(e, "fit", (bool)(n->fit & bit), "Whether it has the minimum heuristics score.");
+	FIELD(e, "unable", FIELD_WORD(unable_words, n->unable[slot]),
+	      "Why the node cannot run resources. no: it can, or unknown.");
+	field_close(e);
+}
+
+static void emit_ranking(struct emit *e, const struct ipc_status *s,
+			 const struct decision_status *decision)
+{
+	field_open(e, FIELD_OPTIONAL, "decision", "The last decision and its inputs.");
+	EMIT_FIELDS(RANKING_FIELDS, *decision);
+	emit_ring(e, &decision->ring);
+	emit_set(e, "set", decision->node_id, decision->set, "Nodes that got the vote.");
+	emit_set(e, "before", decision->node_id, decision->before, "Nodes that had it before.");
+	field_open(e, FIELD_LIST, "contenders", "The partitions.");
+	for (uint32_t i = 0; i < decision->count; i++) {
+		const struct decision_view *v = &decision->view[i];
+
+		field_open(e, FIELD_OBJECT, "contender", "One partition.");
+		FIELD(e, "wins", (bool)(i == decision->winner), "Whether the partition won.");
+		EMIT_FIELDS(CONTENDER_FIELDS, *v);
+		emit_ring(e, &v->ring);
+		field_open(e, FIELD_LIST, "members", "The members that have a slot.");
+		for (uint32_t slot = 0; slot < NODES_MAX; slot++)
+			if (((v->listed | v->set) & slot_bit(slot)) != 0)
+				emit_member(e, s, decision, slot, (v->set & slot_bit(slot)) != 0);
+		field_close(e);
+		field_close(e);
+	}
+	field_close(e);
+	field_close(e);
+}
+
+void why_emit(const struct ipc_response *response, enum command_form form)
+{
+	const struct ipc_status *s = &response->status;
+	struct emit e[1];
+
+	field_begin(e, form, "why");
+	FIELD(e, "warning", response->text, "Why this answer is out of date, or empty.");
+	FIELD(e, "cluster", s->cluster_name, "Name of the cluster (totem.cluster_name).");
+	FIELD(e, "node_id", s->arb.node_id, "ID of this node.");
+	field_open(e, FIELD_LIST, "arbiters", "All arbiters, sorted by name.");
+	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
+		const struct disk_status *d = &s->arb.disk[i];
+		bool decided = d->decision.at_ms != 0;
+
+		field_open(e, FIELD_OBJECT, "arbiter", "One arbiter.");
+		FIELD(e, "name", s->disk[i].name, "Name of the arbiter in the configuration.");
+		FIELD(e, "decided", decided, "Whether there was a decision since qarbd started.");
+		FIELD(e, "leader", FIELD_UNLESS(0, d->leader_node_id), "The leader, if known.");
+		emit_grant(e, &d->accepted);
+		if (decided)
+			emit_ranking(e, s, &d->decision);
+		field_close(e);
+	}
+	field_end(e);
 }

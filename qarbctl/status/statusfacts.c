@@ -7,8 +7,11 @@
 #include <string.h>
 
 #include "config/config.h"
+#include "model/config_key.h"
 #include "qarbctl/status/statustext.h"
 #include "wire/witnessaddr.h"
+
+const char *const fact_level_words[] = { "info", "warning", "error" };
 
 struct where {
 	const struct ipc_status *s;
@@ -30,7 +33,7 @@ static void add_fact(const struct where *w, enum fact_level level, const char *i
 	w->f->count++;
 	f->level = level;
 	f->id = id;
-	f->arbiter = w->index < ARBITERS_MAX ? w->s->disk[w->index].name : NULL;
+	f->arbiter = w->index < ARBITERS_MAX ? w->s->disk[w->index].name : "";
 	f->node_id = node_id;
 	va_start(ap, format);
 	(void)vsnprintf(f->text, sizeof(f->text), format, ap);
@@ -150,7 +153,7 @@ static void look_at_cold_start(const struct where *w)
 		add_fact(w, FACT_WARNING, "cold-start", 0,
 			 "cold_start = %s: no vote until %s; missing: %s; to start without them, "
 			 "make sure that they are off, set cold_start: any and reload",
-			 status_cold_start(mode),
+			 config_key_word(KEY_cold_start, mode),
 			 mode == COLD_START_ALL ? "all nodes are up"
 						: "a node is up that had the vote last",
 			 name_missing(&missing, w->s)[0] != 0 ? missing.text : "none");
@@ -411,11 +414,12 @@ static bool is_news(const struct ipc_status *s, uint32_t index)
 	return true;
 }
 
-void statusfacts_collect(const struct ipc_status *s, struct facts *f)
+const struct facts *statusfacts_collect(const struct ipc_status *s)
 {
-	struct where w = { s, f, ARBITERS_MAX };
+	static struct facts facts;
+	struct where w = { s, &facts, ARBITERS_MAX };
 
-	f->count = 0;
+	facts.count = 0;
 	look_at_corosync(&w);
 	look_at_cold_start(&w);
 	look_at_times(&w);
@@ -437,15 +441,5 @@ void statusfacts_collect(const struct ipc_status *s, struct facts *f)
 		look_at_peers(&w);
 		look_at_configurations(&w);
 	}
-}
-
-const char *statusfacts_level(enum fact_level level)
-{
-	static const char *const words[] = {
-		[FACT_INFO] = "info",
-		[FACT_WARNING] = "warning",
-		[FACT_ERROR] = "error",
-	};
-
-	return COMMAND_WORD(words, level);
+	return &facts;
 }

@@ -14,7 +14,7 @@ enum { FACTS_MAX = 512, FACT_TEXT_SIZE = 480 };
 struct fact {
 	enum fact_level level;
 	const char *id;	     /* does not change between releases */
-	const char *arbiter; /* NULL: it concerns the whole node */
+	const char *arbiter; /* empty: it concerns the whole node */
 	uint32_t node_id;    /* 0: of none */
 	char text[FACT_TEXT_SIZE];
 };
@@ -24,8 +24,9 @@ struct facts {
 	struct fact fact[FACTS_MAX];
 };
 
-/* Too large for the stack: about 250 KiB. */
-void statusfacts_collect(const struct ipc_status *s, struct facts *f);
-const char *statusfacts_level(enum fact_level level);
+extern const char *const fact_level_words[FACT_ERROR + 1];
+
+/* The result is valid until the next call. */
+const struct facts *statusfacts_collect(const struct ipc_status *s);
 
 #endif

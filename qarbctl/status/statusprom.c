@@ -1,225 +1,147 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A status in the text format of Prometheus (exposition format 0.0.4). */
+/* `qarbctl status` in the Prometheus text format 0.0.4. Most metrics are rows of
+ * model/status_fields.h. */
 #include <inttypes.h>
-#include <stdio.h>
+#include <string.h>
 
+#include "cli/utf8.h"
 #include "qarbctl/status/statusfacts.h"
 #include "qarbctl/status/statustext.h"
-#include "cli/utf8.h"
 
-static void metric(const char *name, const char *help)
+static void print_header(const char *name, const char *help)
 {
 	(void)printf("# HELP qarb_%s %s\n# TYPE qarb_%s gauge\n", name, help, name);
 }
 
-static void label(const char *name, const char *value, bool first)
+static void print_label_value(const char *value)
 {
-	(void)printf("%s%s=\"", first ? "{" : ",", name);
+	(void)putchar('"');
 	while (*value != 0) {
 		size_t length = utf8_length(value);
 
-		if (length == 0) {
+		if (length == 0)
 			(void)fputs("\xef\xbf\xbd", stdout);
-			length = 1;
-		} else if (*value == '\n') {
+		else if (*value == '\n')
 			(void)fputs("\\n", stdout);
-		} else if (*value == '"' || *value == '\\') {
+		else if (*value == '"' || *value == '\\')
 			(void)printf("\\%c", *value);
-		} else {
+		else
 			(void)fwrite(value, 1, length, stdout);
-		}
-		value += length;
+		value += length != 0 ? length : 1;
 	}
 	(void)putchar('"');
 }
 
-static void seconds(uint64_t ms)
+/* Print a sample of one arbiter, or of one node on it if node_id is not 0. Without a status the
+ * sample has no labels. */
+static void print_sample(const char *name, struct field_value value, const struct ipc_status *s,
+			 uint32_t arbiter, uint32_t node_id)
 {
-	(void)printf("} %" PRIu64 ".%03" PRIu64 "\n", ms / 1000, ms % 1000);
-}
-
-static void number(uint64_t n)
-{
-	(void)printf("} %" PRIu64 "\n", n);
-}
-
-static void of_arbiter(const struct ipc_status *s, const char *name, uint32_t index)
-{
+	if (value.null)
+		return;
 	(void)printf("qarb_%s", name);
-	label("arbiter", s->disk[index].name, true);
+	if (s != NULL) {
+		(void)printf("{arbiter=");
+		print_label_value(s->disk[arbiter].name);
+		if (node_id != 0) {
+			(void)printf(",node_id=\"%u\",node=", node_id);
+			print_label_value(status_node_name(s, node_id));
+		}
+		(void)putchar('}');
+	}
+	if (strstr(name, "_seconds") != NULL)
+		(void)printf(" %" PRIu64 ".%03" PRIu64 "\n", value.number / 1000,
+			     value.number % 1000);
+	else
+		(void)printf(" %" PRIu64 "\n", value.number);
 }
 
-static void of_node(const struct ipc_status *s, const char *name, uint32_t index,
-		    const struct peer_status *p)
-{
-	char id[16];
-
-	of_arbiter(s, name, index);
-	(void)snprintf(id, sizeof(id), "%u", p->node_id);
-	label("node_id", id, false);
-	label("node", status_node_name(s, p->node_id), false);
-}
-
-static uint64_t left(const struct ipc_status *s, uint64_t until_ms)
-{
-	return until_ms > s->arb.now_ms ? until_ms - s->arb.now_ms : 0;
-}
-
-static void print_arbiters(const struct ipc_status *s)
-{
-	uint32_t count = s->arb.arbiter_count;
-
-	metric("arbiter_granting", "1: this arbiter grants this node the vote now");
-	for (uint32_t i = 0; i < count; i++) {
-		const struct disk_status *d = &s->arb.disk[i];
-
-		of_arbiter(s, "arbiter_granting", i);
-		number(d->casting && left(s, d->hold_until_ms) != 0 ? 1 : 0);
+/* All samples of a metric must follow its header. So each row loops over its records. */
+#define NODE_METRIC(name, value, help)                                                             \
+	print_header(name, help);                                                                  \
+	print_sample(name, FIELD_VALUE(value), NULL, 0, 0);
+#define ARBITER_METRIC(name, value, help)                                                          \
+	print_header(name, help);                                                                  \
+	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {                                      \
+		__typeof__(*records) *r __attribute__((unused)) = &records[i];                     \
+		print_sample(name, FIELD_VALUE(value), s, i, 0);                                   \
 	}
-	metric("arbiter_hold_left_seconds", "until the hold of its grant passes");
-	for (uint32_t i = 0; i < count; i++) {
-		of_arbiter(s, "arbiter_hold_left_seconds", i);
-		seconds(left(s, s->arb.disk[i].hold_until_ms));
-	}
-	metric("arbiter_usable", "1: it is shared, and a heartbeat was complete within hold_ms");
-	for (uint32_t i = 0; i < count; i++) {
-		of_arbiter(s, "arbiter_usable", i);
-		number(status_usable(s, i) ? 1 : 0);
-	}
-	metric("arbiter_beat_age_seconds", "since the start of the last completed beat");
-	for (uint32_t i = 0; i < count; i++) {
-		if (s->arb.disk[i].beat_age_ms == UINT64_MAX)
-			continue;
-		of_arbiter(s, "arbiter_beat_age_seconds", i);
-		seconds(s->arb.disk[i].beat_age_ms);
-	}
-	metric("arbiter_leader_node_id", "who leads on it; 0: nobody is known to");
-	for (uint32_t i = 0; i < count; i++) {
-		of_arbiter(s, "arbiter_leader_node_id", i);
-		number(s->arb.disk[i].leader_node_id);
-	}
-	metric("arbiter_decision_age_seconds", "since the last decision");
-	for (uint32_t i = 0; i < count; i++) {
-		if (s->arb.disk[i].decision.at_ms == 0)
-			continue;
-		of_arbiter(s, "arbiter_decision_age_seconds", i);
-		seconds(s->arb.now_ms - s->arb.disk[i].decision.at_ms);
-	}
-}
+#define PEER_METRIC(name, value, help)                                                             \
+	print_header(name, help);                                                                  \
+	for (uint32_t i = 0; i < s->arb.arbiter_count; i++)                                        \
+		for (uint32_t slot = 0; slot < NODES_MAX; slot++) {                                \
+			const struct peer_status *r = &s->arb.disk[i].peer[slot];                  \
+			if (r->node_id != 0)                                                       \
+				print_sample(name, FIELD_VALUE(value), s, i, r->node_id);          \
+		}
+#define NODE_ROW(kind, ...) STATUS_ROW_##kind(STATUS_SKIP, STATUS_SKIP, NODE_METRIC, __VA_ARGS__)
+#define ARBITER_ROW(kind, ...)                                                                     \
+	STATUS_ROW_##kind(STATUS_SKIP, STATUS_SKIP, ARBITER_METRIC, __VA_ARGS__)
+#define PEER_ROW(kind, ...) STATUS_ROW_##kind(STATUS_SKIP, STATUS_SKIP, PEER_METRIC, __VA_ARGS__)
+/* Print the metrics of a list. `variable` is the name by which its rows find their data. */
+#define PRINT_METRICS(list, row, variable, data)                                                   \
+	do {                                                                                       \
+		__typeof__(*(data)) *(variable) __attribute__((unused)) = (data);                  \
+		list(row)                                                                          \
+	} while (0)
 
-/* Prometheus expects seconds. The older metric in microseconds stays for those who use it. */
-static void print_latencies(const struct ipc_status *s, const char *name, const char *help,
-			    bool in_seconds)
+/* Prometheus expects seconds. The metric in microseconds stays because it is released. */
+static void print_latencies(const struct ipc_status *s, const char *name, bool in_seconds)
 {
 	static const char *const quantile[] = { "0.5", "0.99", "1" };
 
-	metric(name, help);
+	print_header(name, "Latency of this node's requests since the I/O process started.");
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
-		for (int k = 0; k < 2; k++) {
-			const struct ipc_latency *l = k == 0 ? &s->disk[i].write : &s->disk[i].read;
-			const uint64_t value[] = { l->p50_us, l->p99_us, l->max_us };
+		for (int read = 0; read <= 1; read++) {
+			const struct ipc_latency *l = read ? &s->disk[i].read : &s->disk[i].write;
+			const uint64_t us[] = { l->p50_us, l->p99_us, l->max_us };
 
-			for (size_t q = 0; q < 3; q++) {
-				of_arbiter(s, name, i);
-				label("op", k == 0 ? "write" : "read", false);
-				label("quantile", quantile[q], false);
+			for (size_t q = 0; q < ARRAY_SIZE(us); q++) {
+				(void)printf("qarb_%s{arbiter=", name);
+				print_label_value(s->disk[i].name);
+				(void)printf(",op=\"%s\",quantile=\"%s\"} ",
+					     read ? "read" : "write", quantile[q]);
 				if (in_seconds)
-					(void)printf("} %" PRIu64 ".%06" PRIu64 "\n",
-						     value[q] / 1000000, value[q] % 1000000);
+					(void)printf("%" PRIu64 ".%06" PRIu64 "\n", us[q] / 1000000,
+						     us[q] % 1000000);
 				else
-					number(value[q]);
+					(void)printf("%" PRIu64 "\n", us[q]);
 			}
 		}
 	}
 }
 
-static void print_nodes(const struct ipc_status *s)
+static void print_attention(const struct facts *facts)
 {
-	static const char *const name[] = { "node_live",   "node_available", "node_silent_seconds",
-					    "node_weight", "node_fit",	     "node_score" };
-	static const char *const help[] = { "1: its slot changed within dead_ms",
-					    "1: it could use a grant",
-					    "since its slot changed last",
-					    "of the workload there",
-					    "1: its checks give the score that it needs",
-					    "of its checks" };
+	uint32_t count[ARRAY_SIZE(fact_level_words)] = { 0 };
 
-	for (size_t k = 0; k < 6; k++) {
-		metric(name[k], help[k]);
-		for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
-			/* An arbiter that does not answer shows no node as live. */
-			bool usable = status_usable(s, i);
-
-			for (uint32_t n = 0; n < NODES_MAX; n++) {
-				const struct peer_status *p = &s->arb.disk[i].peer[n];
-
-				if (p->node_id == 0 || (k == 2 && p->silent_ms == UINT64_MAX))
-					continue;
-				of_node(s, name[k], i, p);
-				if (k == 2)
-					seconds(p->silent_ms);
-				else
-					number(k == 0	? usable && p->live
-					       : k == 1 ? usable && p->available
-					       : k == 3 ? p->weight
-					       : k == 4 ? p->fit
-							: p->score);
-			}
-		}
-	}
-}
-
-static void print_attention(const struct ipc_status *s)
-{
-	static struct facts facts;
-
-	statusfacts_collect(s, &facts);
-	metric("attention", "lines of qarbctl status that ask for attention");
-	for (enum fact_level level = FACT_INFO; level <= FACT_ERROR; level++) {
-		uint64_t count = 0;
-
-		for (uint32_t i = 0; i < facts.count; i++)
-			count += facts.fact[i].level == level ? 1 : 0;
-		(void)printf("qarb_attention");
-		label("level", statusfacts_level(level), true);
-		number(count);
-	}
-}
-
-static void plain(const char *name, const char *help, uint64_t value)
-{
-	metric(name, help);
-	(void)printf("qarb_%s %" PRIu64 "\n", name, value);
+	for (uint32_t i = 0; i < facts->count; i++)
+		count[facts->fact[i].level]++;
+	print_header("attention", "Number of errors, warnings and notices in qarbctl status.");
+	for (size_t level = 0; level < ARRAY_SIZE(count); level++)
+		(void)printf("qarb_attention{level=\"%s\"} %u\n", fact_level_words[level],
+			     count[level]);
 }
 
 void status_prometheus_up(bool up)
 {
-	plain("up", "1: qarbd runs on this node", up ? 1 : 0);
+	NODE_METRIC("up", up, "Whether qarbd is running on this node.")
 }
 
-void status_prometheus(const struct ipc_response *r)
+void status_prometheus(const struct ipc_response *response)
 {
-	const struct ipc_status *s = &r->status;
-	const struct publication *p = &s->arb.publication;
+	const struct ipc_status *s = &response->status;
+	bool stale = response->text[0] != 0;
 
-	plain("stale", "1: the deciding process does not answer, this is the last known state",
-	      r->text[0] != 0 ? 1 : 0);
-	plain("vote", "1: this node holds the vote of the quorum device",
-	      p->answer == ANSWER_YES && p->until_ms > s->arb.now_ms ? 1 : 0);
-	plain("quorate", "1: votequorum says so", s->arb.quorate ? 1 : 0);
-	plain("registered", "1: the quorum device is registered", s->arb.registered ? 1 : 0);
-	plain("arbiters", "configured", s->arb.arbiter_count);
-	plain("arbiters_granting", "that grant this node the vote", s->arb.grants);
-	plain("fit", "1: the checks of this node give the score that it needs, or there are none",
-	      s->fitness.fit ? 1 : 0);
-	plain("outdone", "1: this node is not fit, and others are", s->arb.outdone ? 1 : 0);
-	plain("score", "of the checks that pass", s->fitness.score);
-	plain("score_needed", "to be fit", s->fitness.min_score);
-	plain("score_possible", "of all checks", s->fitness.score_max);
-	print_arbiters(s);
-	print_nodes(s);
-	print_latencies(s, "disk_latency_seconds",
-			"of this node's requests since its disk process began", true);
-	print_latencies(s, "disk_latency_microseconds", "the same in microseconds", false);
-	print_attention(s);
+	NODE_METRIC("stale", stale, "Whether these values are old because the decider hangs.")
+	PRINT_METRICS(ARB_FIELDS, NODE_ROW, r, &s->arb);
+	PRINT_METRICS(SERVICE_FIELDS, NODE_ROW, r, s);
+	PRINT_METRICS(FITNESS_FIELDS, NODE_ROW, r, &s->fitness);
+	PRINT_METRICS(EVICT_FIELDS, NODE_ROW, r, &s->arb.evict);
+	PRINT_METRICS(ARBITER_FIELDS, ARBITER_ROW, records, s->arb.disk);
+	PRINT_METRICS(DEVICE_FIELDS, ARBITER_ROW, records, s->disk);
+	PEER_FIELDS(PEER_ROW)
+	print_latencies(s, "disk_latency_seconds", true);
+	print_latencies(s, "disk_latency_microseconds", false);
+	print_attention(statusfacts_collect(s));
 }

@@ -53,29 +53,6 @@ const char *status_phase(const struct ipc_status *s, uint32_t index)
 	return "?";
 }
 
-const char *status_slot_state(enum slot_state state)
-{
-	static const char *const words[] = {
-		[SLOT_NEVER] = "never",
-		[SLOT_STARTING] = "starting",
-		[SLOT_RUNNING] = "running",
-		[SLOT_LEAVING] = "left",
-	};
-
-	return COMMAND_WORD(words, state);
-}
-
-const char *status_cast(enum cast_kind cast)
-{
-	static const char *const words[] = {
-		[CAST_NONE] = "none",
-		[CAST_GRANT] = "grant",
-		[CAST_UNKNOWN] = "unknown",
-	};
-
-	return COMMAND_WORD(words, cast);
-}
-
 const char *status_rank(enum rank_step step)
 {
 	static const char *const words[] = {
@@ -92,89 +69,23 @@ const char *status_rank(enum rank_step step)
 	return COMMAND_WORD(words, step);
 }
 
-const char *status_rank_word(enum rank_step step)
+const char *status_node_name(const struct ipc_status *s, uint32_t node_id)
 {
-	static const char *const words[] = {
-		[RANK_NONE] = "none",	  [RANK_ONLY] = "only",
-		[RANK_ABLE] = "able",	  [RANK_FITNESS] = "fitness",
-		[RANK_SIZE] = "size",	  [RANK_WORKLOAD] = "workload",
-		[RANK_ACTIVE] = "active", [RANK_TIE_BREAKER] = "tie_breaker",
-	};
-
-	return COMMAND_WORD(words, step);
+	for (uint32_t i = 0; i < s->node_count; i++)
+		if (s->node[i].node_id == node_id && s->node[i].name[0] != 0)
+			return s->node[i].name;
+	return "-";
 }
 
-const char *status_phase_word(enum disk_phase phase)
+uint64_t status_left(const struct ipc_status *s, uint64_t until_ms)
 {
-	static const char *const words[] = {
-		[DISK_CLOSED] = "closed",
-		[DISK_ADOPTING] = "adopting",
-		[DISK_BEATING] = "beating",
-		[DISK_OUT] = "out",
-	};
-
-	return COMMAND_WORD(words, phase);
+	return until_ms > s->arb.now_ms ? until_ms - s->arb.now_ms : 0;
 }
 
-const char *status_answer(enum answer answer)
+bool status_has_vote(const struct ipc_status *s)
 {
-	static const char *const words[] = {
-		[ANSWER_SILENT] = "silent",
-		[ANSWER_NO] = "no",
-		[ANSWER_YES] = "yes",
-	};
-
-	return COMMAND_WORD(words, answer);
-}
-
-const char *status_decision_kind(enum decision_kind kind)
-{
-	static const char *const words[] = {
-		[DECISION_NONE] = "none",
-		[DECISION_GRANT] = "grant",
-		[DECISION_GROWTH] = "growth",
-	};
-
-	return COMMAND_WORD(words, kind);
-}
-
-const char *status_wait(enum wait_kind kind)
-{
-	static const char *const words[] = {
-		[WAIT_NONE] = "nothing",	[WAIT_CLASSIFY] = "classification",
-		[WAIT_RESTART] = "restart",	[WAIT_SETTLE] = "settle",
-		[WAIT_CONTENDER] = "contender", [WAIT_HELLO] = "hello",
-		[WAIT_HOLDERS] = "old-holders",
-	};
-
-	return COMMAND_WORD(words, kind);
-}
-
-const char *status_algorithm(enum algorithm algorithm)
-{
-	return algorithm == ALGORITHM_FFSPLIT ? "ffsplit" : "lms";
-}
-
-const char *status_tie_breaker(enum tie_breaker tie_breaker)
-{
-	static const char *const words[] = {
-		[TIE_LOWEST] = "lowest",
-		[TIE_HIGHEST] = "highest",
-		[TIE_NODE] = "node",
-	};
-
-	return COMMAND_WORD(words, tie_breaker);
-}
-
-const char *status_cold_start(enum cold_start cold_start)
-{
-	static const char *const words[] = {
-		[COLD_START_ANY] = "any",
-		[COLD_START_LAST] = "last",
-		[COLD_START_ALL] = "all",
-	};
-
-	return COMMAND_WORD(words, cold_start);
+	return s->arb.publication.answer == ANSWER_YES &&
+	       s->arb.publication.until_ms > s->arb.now_ms;
 }
 
 bool status_one_decision(const struct ipc_status *s)

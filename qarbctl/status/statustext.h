@@ -3,34 +3,24 @@
 #ifndef QARBCTL_STATUS_STATUSTEXT_H
 #define QARBCTL_STATUS_STATUSTEXT_H
 
-#include "cli/emit.h"
+#include "qarbctl/shared/field.h"
 #include "wire/ipcwire.h"
 
 const char *status_reason(enum vote_reason reason);
 /* Did the arbiter of this index answer within hold_ms? One that was lost keeps its phase. */
 bool status_usable(const struct ipc_status *s, uint32_t index);
 const char *status_phase(const struct ipc_status *s, uint32_t index);
-const char *status_slot_state(enum slot_state state);
-const char *status_cast(enum cast_kind cast);
 const char *status_rank(enum rank_step step);
-/* For programs: one word. */
-const char *status_rank_word(enum rank_step step);
-const char *status_phase_word(enum disk_phase phase);
-const char *status_answer(enum answer answer);
-const char *status_decision_kind(enum decision_kind kind);
-const char *status_wait(enum wait_kind kind);
-const char *status_algorithm(enum algorithm algorithm);
-const char *status_tie_breaker(enum tie_breaker tie_breaker);
-const char *status_cold_start(enum cold_start cold_start);
+/* returns: the time from the status until until_ms; 0 if that time has passed. */
+uint64_t status_left(const struct ipc_status *s, uint64_t until_ms);
+bool status_has_vote(const struct ipc_status *s);
 const char *status_node_name(const struct ipc_status *s, uint32_t node_id);
 
 /* Names of keys are stable; times are durations in milliseconds.
  * in: form, FORM_JSON or FORM_XML. */
 void status_emit(const struct ipc_response *r, enum command_form form);
-void status_emit_ring(struct emit *e, const char *key, const struct ring_id *ring);
-/* in: node_id, by slot. */
-void status_emit_set(struct emit *e, const char *key, const uint32_t *node_id, uint64_t set);
-void status_emit_grant(struct emit *e, const struct agreed_state *v);
+void heuristics_emit(const struct ipc_checks *all, enum command_form form);
+void status_emit_fitness(struct emit *e, const struct fitness *fitness);
 void status_emit_times(struct emit *e, const struct policy *p);
 /* The only metric that is printed if the daemon does not run. */
 void status_prometheus_up(bool up);

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "model/config_key.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/status/why.h"
 
@@ -148,14 +149,14 @@ static void print_view(const struct ipc_status *s, const struct decision_status 
 static void print_policy(const struct decision_status *n)
 {
 	(void)printf("  rules: algorithm %s, workload %s, tie_breaker ",
-		     status_algorithm(n->algorithm),
+		     config_key_word(KEY_algorithm, n->algorithm),
 		     n->workload_auto ? "auto"
 		     : n->workload    ? "on"
 				      : "off");
 	if (n->tie_breaker == TIE_NODE)
 		(void)printf("node %u", n->tie_node_id);
 	else
-		(void)printf("%s", status_tie_breaker(n->tie_breaker));
+		(void)printf("%s", config_key_word(KEY_tie_breaker, n->tie_breaker));
 	(void)printf("; %" PRIu64 " votes in all; had the vote before: ", n->votes_all);
 	status_print_nodes(n->node_id, n->before);
 	(void)printf("\n");

@@ -34,17 +34,8 @@ enum {
 
 /* ---- words ---- */
 
-const char *timeline_kind_word(enum timeline_kind kind)
-{
-	static const char *const words[TIMELINE_KIND_COUNT] = {
-		[TIMELINE_RING] = "ring",	[TIMELINE_QUORUM] = "quorum",
-		[TIMELINE_VOTE] = "vote",	[TIMELINE_GRANT] = "grant",
-		[TIMELINE_NODE] = "node",	[TIMELINE_ARBITER] = "arbiter",
-		[TIMELINE_FENCING] = "fencing", [TIMELINE_DAEMON] = "daemon",
-	};
-
-	return words[kind];
-}
+const char *const timeline_kind_words[] = { "ring", "quorum",  "vote",	  "grant",
+					    "node", "arbiter", "fencing", "daemon" };
 
 const char *timeline_node(const struct timeline *t, uint32_t node_id, char room[NAME_SIZE])
 {
@@ -259,7 +250,7 @@ static void timeline_print(const struct timeline *t, const struct timeline_windo
 		char room[NAME_SIZE];
 
 		(void)printf("%9" PRIu64 "  %-12s  %-7s  %s\n", e->at_ms - w->zero_ms,
-			     timeline_who(t, e, room), timeline_kind_word(e->kind), e->text);
+			     timeline_who(t, e, room), timeline_kind_words[e->kind], e->text);
 	}
 }
 

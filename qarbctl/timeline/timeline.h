@@ -65,7 +65,7 @@ struct timeline_window {
 
 /* returns: a new entry with these values, to be filled in; never NULL. */
 struct timeline_entry *timeline_add(struct timeline *t, enum timeline_kind kind, uint64_t at_ms);
-const char *timeline_kind_word(enum timeline_kind kind);
+extern const char *const timeline_kind_words[TIMELINE_KIND_COUNT];
 /* out: room.  returns: the node's name, or "node N" in room. */
 const char *timeline_node(const struct timeline *t, uint32_t node_id, char room[NAME_SIZE]);
 const char *timeline_who(const struct timeline *t, const struct timeline_entry *e,

@@ -246,7 +246,7 @@ void timing_print(const struct timing_view *v)
 
 static void emit_live(struct emit *e, const struct timing_view *v)
 {
-	emit_list(e, "nodes");
+	field_open(e, FIELD_LIST, "nodes", "The running daemon's view of the nodes.");
 	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count && i < ARBITERS_MAX;
 	     i++) {
 		for (uint32_t k = 0; k < NODES_MAX; k++) {
@@ -254,16 +254,16 @@ static void emit_live(struct emit *e, const struct timing_view *v)
 
 			if (p->node_id == 0)
 				continue;
-			emit_object(e, "node");
-			emit_text(e, "arbiter", v->live->disk[i].name);
-			emit_number(e, "node_id", p->node_id);
-			emit_bool(e, "live", p->live);
-			emit_number(e, "x_ms", p->takeover_ms);
-			emit_number(e, "beat_ms_max", p->beat_ms_max);
-			emit_close(e);
+			field_open(e, FIELD_OBJECT, "node", "One node on one arbiter.");
+			FIELD(e, "arbiter", v->live->disk[i].name, "Name of the arbiter.");
+			FIELD(e, "node_id", p->node_id, "ID of the node.");
+			FIELD(e, "live", p->live, "Whether its slot changed within dead_ms.");
+			FIELD(e, "x_ms", p->takeover_ms, "Takeover time of the node.");
+			FIELD(e, "beat_ms_max", p->beat_ms_max, "Slowest recent heartbeat, or 0.");
+			field_close(e);
 		}
 	}
-	emit_close(e);
+	field_close(e);
 }
 
 static void emit_advance(struct emit *e, const struct timing_view *v, const struct policy *p,
@@ -273,15 +273,17 @@ static void emit_advance(struct emit *e, const struct timing_view *v, const stru
 	char change[240];
 
 	advice(v, p, takeover_ms, change, sizeof(change));
-	emit_object(e, "advance");
-	emit_bool(e, "in_time", a.in_time);
-	emit_number(e, "decided_ms", a.decided_ms);
-	emit_number(e, "ring_ms", a.ring_ms);
-	emit_number(e, "left_ms", a.in_time ? a.ring_ms - a.decided_ms : 0);
-	emit_number(e, "missing_ms", a.missing_ms);
-	emit_text(e, "change", change);
-	emit_bool(e, "keeps_quorum", a.decided_ms <= timing_quorum_kept_ms(p));
-	emit_close(e);
+	field_open(e, FIELD_OBJECT, "advance", "Deciding ahead. Times count from a power loss.");
+	FIELD(e, "in_time", a.in_time, "Whether the survivors agree before the next ring forms.");
+	FIELD(e, "decided_ms", a.decided_ms, "Latest time at which the survivors agree.");
+	FIELD(e, "ring_ms", a.ring_ms, "Earliest time at which corosync forms the next ring.");
+	FIELD(e, "left_ms", a.in_time ? a.ring_ms - a.decided_ms : 0,
+	      "Time from the decision to the ring; 0 if the decision is late.");
+	FIELD(e, "missing_ms", a.missing_ms, "How late the decision is, or 0.");
+	FIELD(e, "change", change, "Advice for deciding in time, as free text, or empty.");
+	FIELD(e, "keeps_quorum", (bool)(a.decided_ms <= timing_quorum_kept_ms(p)),
+	      "False if a survivor can lose quorum while it waits for the vote.");
+	field_close(e);
 }
 
 void timing_emit(const struct timing_view *v, enum command_form form)
@@ -291,28 +293,35 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 	struct timings t = timing_of(s);
 	struct emit e;
 
-	emit_begin(&e, form, stdout, "timing");
-	emit_text(&e, "source", v->source);
-	emit_bool(&e, "running", v->live != NULL);
-	emit_number(&e, "x_ms_max", v->takeover_ms_max);
-	emit_number(&e, "worst_decision_ms", times_worst_decision_ms(p));
-	emit_number(&e, "decision_limit_ms", times_decision_limit_ms(p));
-	emit_number(&e, "failover_ms", times_failover_ms(p, v->takeover_ms_max, v->beat_ms_max));
-	emit_number(&e, "stale_flag_ms", times_stale_ms(p));
+	field_begin(&e, form, "timing");
+	FIELD(&e, "source", v->source, "Where the times come from, as free text.");
+	FIELD(&e, "running", (bool)(v->live != NULL), "Whether a running daemon uses these times.");
+	FIELD(&e, "x_ms_max", v->takeover_ms_max, "Longest takeover time of a live node.");
+	FIELD(&e, "worst_decision_ms", times_worst_decision_ms(p),
+	      "Longest time for a decision if no node is dead.");
+	FIELD(&e, "decision_limit_ms", times_decision_limit_ms(p),
+	      "How long corosync waits for a decision.");
+	FIELD(&e, "failover_ms", times_failover_ms(p, v->takeover_ms_max, v->beat_ms_max),
+	      "Time from a node's power loss until the survivors have the vote.");
+	FIELD(&e, "stale_flag_ms", times_stale_ms(p),
+	      "How long a node that was frozen may report its old quorum.");
 	status_emit_times(&e, p);
 	emit_live(&e, v);
 	emit_advance(&e, v, p, v->takeover_ms_max);
 	if (v->suggest) {
-		emit_object(&e, "suggestion");
-		emit_number(&e, "dead_ms", s->dead_ms);
-		emit_number(&e, "timeout_ms", s->timeout_ms);
-		emit_number(&e, "sync_timeout_ms", s->sync_timeout_ms);
-		emit_number(&e, "x_ms", timing_takeover_ms(&t));
-		emit_number(&e, "failover_ms",
-			    times_failover_ms(s, timing_takeover_ms(&t), v->beat_ms_max));
-		emit_text(&e, "because", timing_bound(v->suggestion.bound));
+		field_open(&e, FIELD_OPTIONAL, "suggestion",
+			   "With --suggest: times that suit the token and the slowest heartbeat.");
+		FIELD(&e, "dead_ms", s->dead_ms, "Silence after which a node counts as dead.");
+		FIELD(&e, "timeout_ms", s->timeout_ms, "quorum.device.timeout");
+		FIELD(&e, "sync_timeout_ms", s->sync_timeout_ms, "quorum.device.sync_timeout");
+		FIELD(&e, "x_ms", timing_takeover_ms(&t), "Takeover time with these times.");
+		FIELD(&e, "failover_ms",
+		      times_failover_ms(s, timing_takeover_ms(&t), v->beat_ms_max),
+		      "Failover time with these times.");
+		FIELD(&e, "because", timing_bound(v->suggestion.bound),
+		      "What determines this dead_ms, as free text.");
 		emit_advance(&e, v, s, timing_takeover_ms(&t));
-		emit_close(&e);
+		field_close(&e);
 	}
-	emit_end(&e);
+	field_end(&e);
 }

@@ -58,40 +58,50 @@ static inline int show(int argc, char **argv)
 	return 0;
 }
 
-static inline int validate(const char *form, const char *file)
+/* Starting a validator is slow. So answers are saved, and validated together at the end. */
+static inline void save_for_validation(const char *form)
 {
-	char words[2 * BLKDEV_PATH_SIZE];
-
-	(void)snprintf(words, sizeof(words), "tests/schema-validate %s %s %s 2>/dev/null", form,
-		       shown.type == IPC_WHY ? "why" : "status", file);
-	return system(words);
-}
-
-static inline void is_valid(const char *form)
-{
-	char file[BLKDEV_PATH_SIZE];
+	static unsigned count;
+	char from[BLKDEV_PATH_SIZE], to[BLKDEV_PATH_SIZE], name[32];
 
 	assert_int_equal(call(show, "show", form, NULL), 0);
-	fixture_path("out", file);
-	if (validate(form, file) != 0)
-		fail_msg("not what the schema of %s says:\n%s", form, out);
+	(void)snprintf(name, sizeof(name), "%u.%s", count++, form);
+	fixture_path("out", from);
+	fixture_path(name, to);
+	assert_int_equal(rename(from, to), 0);
+}
+
+/* A program that saves answers has this as its last test. */
+static inline void all_answers_match_their_schemas(void **state)
+{
+	char directory[BLKDEV_PATH_SIZE];
+
+	(void)state;
+	fixture_path("", directory);
+	assert_int_equal(setenv("SAVED", directory, 1), 0);
+	assert_int_equal(setenv("COMMAND", shown.type == IPC_WHY ? "why" : "status", 1), 0);
+	assert_int_equal(
+		system("failed=0; for form in xml json; do "
+		       "tests/schema-validate $form $COMMAND \"$SAVED\"*.$form || failed=1; "
+		       "rm -f \"$SAVED\"*.$form; done; exit $failed"),
+		0);
 }
 
 /* Print both forms for programs and then the text, which stays in `out`. */
 static inline void show_all_forms(void)
 {
-	is_valid("xml");
-	is_valid("json");
+	save_for_validation("xml");
+	save_for_validation("json");
 	assert_int_equal(call(show, "show", NULL), 0);
 }
 
-static inline void says(const char *phrase)
+static inline void assert_printed(const char *phrase)
 {
 	if (strstr(out, phrase) == NULL)
 		fail_msg("no '%s' in:\n%s", phrase, out);
 }
 
-static inline void says_not(const char *phrase)
+static inline void assert_not_printed(const char *phrase)
 {
 	if (strstr(out, phrase) != NULL)
 		fail_msg("'%s' in:\n%s", phrase, out);

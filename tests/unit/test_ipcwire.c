@@ -129,31 +129,29 @@ static void fullest_status(struct ipc_response *r)
 		d->write_age_ms = 27;
 		d->own_slot = SLOT_NONE;
 		for (uint32_t n = 0; n < NODES_MAX; n++) {
-			d->peer[n] = (struct peer_status){
-				n + 1,
-				SLOT_LEAVING,
-				true,
-				true,
-				true,
-				true,
-				true,
-				fixture_u64(n),
-				fixture_u64(n + 1),
-				28,
-				fixture_u64(n),
-				{ 29, 30, 0 },
-				31,
-				CAST_UNKNOWN,
-				true,
-				UINT32_MAX,
-				true,
-				true,
-				fixture_u32(n + 2),
-				fixture_u32(n + 3),
-				fixture_u64(n + 1),
-				fixture_u32(n),
-				UNABLE_UNHEALTHY,
-			};
+			d->peer[n] = (struct peer_status){ .node_id = n + 1,
+							   .state = SLOT_LEAVING,
+							   .live = true,
+							   .at_work = true,
+							   .available = true,
+							   .classified = true,
+							   .same_view = true,
+							   .incarnation = fixture_u64(n),
+							   .host_life = fixture_u64(n + 1),
+							   .silent_ms = 28,
+							   .takeover_ms = fixture_u64(n),
+							   .ring = { 29, 30, 0 },
+							   .weight = 31,
+							   .cast = CAST_UNKNOWN,
+							   .watchdog_armed = true,
+							   .watchdog_ms = UINT32_MAX,
+							   .registered = true,
+							   .fit = true,
+							   .score = fixture_u32(n + 2),
+							   .score_max = fixture_u32(n + 3),
+							   .config_hash = fixture_u64(n + 1),
+							   .beat_ms_max = fixture_u32(n),
+							   .unable = UNABLE_UNHEALTHY };
 		}
 		d->waiting = WAIT_HOLDERS;
 		d->waiting_slots = fixture_u64(i);
@@ -192,21 +190,21 @@ static void fullest_inputs(struct decision_status *n)
 	n->winner = NODES_MAX;
 	n->count = NODES_MAX;
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		n->view[i] = (struct decision_view){ { fixture_u64(i), fixture_u32(i), 0 },
-						     fixture_u64(i + 1),
-						     fixture_u64(i + 2),
-						     fixture_u64(i + 3),
-						     fixture_u64(i + 4),
-						     NODES_MAX,
-						     i,
-						     fixture_u32(i + 5),
-						     fixture_u32(i + 6),
-						     true,
-						     true,
-						     true,
-						     true,
-						     true,
-						     RANK_TIE_BREAKER };
+		n->view[i] = (struct decision_view){ .ring = { fixture_u64(i), fixture_u32(i), 0 },
+						     .listed = fixture_u64(i + 1),
+						     .set = fixture_u64(i + 2),
+						     .votes = fixture_u64(i + 3),
+						     .weight = fixture_u64(i + 4),
+						     .member_count = NODES_MAX,
+						     .active = i,
+						     .low = fixture_u32(i + 5),
+						     .high = fixture_u32(i + 6),
+						     .consistent = true,
+						     .superseded = true,
+						     .contends = true,
+						     .serves = true,
+						     .cold = true,
+						     .step = RANK_TIE_BREAKER };
 		n->node_id[i] = fixture_u32(i + 7);
 		n->votes[i] = fixture_u32(i + 8);
 		n->weight[i] = fixture_u32(i + 9);
@@ -278,6 +276,9 @@ static void rejects_another_version_an_unknown_type_and_a_wrong_size(void **stat
 	assert_int_equal(q.version, IPCWIRE_VERSION + 1);
 	assert_int_equal(ipcwire_encode_request(&q, message, sizeof(message)), 0);
 	bytes_store_u32(message + 4, IPCWIRE_OLDEST - 1);
+	assert_int_equal(ipcwire_decode_request(message, size, &q), RC_BADVERSION);
+	/* No release had this version. */
+	bytes_store_u32(message + 4, IPCWIRE_0_2 - 1);
 	assert_int_equal(ipcwire_decode_request(message, size, &q), RC_BADVERSION);
 	bytes_store_u32(message + 4, IPCWIRE_VERSION);
 	bytes_store_u32(message + 8, 0);
@@ -497,7 +498,8 @@ static void what_is_sent_to_every_older_reader_is_read_back(void **state)
 	static uint8_t again[IPCWIRE_RESPONSE_SIZE];
 
 	(void)state;
-	for (uint32_t version = IPCWIRE_OLDEST; version < IPCWIRE_VERSION; version++) {
+	for (uint32_t version = IPCWIRE_OLDEST; version < IPCWIRE_VERSION;
+	     version = version == IPCWIRE_OLDEST ? IPCWIRE_0_2 : version + 1) {
 		for (uint32_t why = 0; why <= 1; why++) {
 			size_t size;
 
@@ -555,23 +557,15 @@ static void new_values_reach_release_0_2_as_values_that_it_knows(void **state)
 	assert_int_equal(s->policy.evict_cut_off, CUT_OFF_ON);
 }
 
-/* If one of these fails, the model has changed: add the new field to the walk, and then
- * correct the size. */
+/* These structs are not declared by a table. If one has changed, send the new member in
+ * wire/statuswire.c, and then correct the size. */
 static void the_walk_knows_the_model_of_today(void **state)
 {
 	(void)state;
-	assert_int_equal(sizeof(struct evict_status), 2968);
-	assert_int_equal(sizeof(struct peer_status), 112);
-	assert_int_equal(sizeof(struct decision_view), 80);
-	assert_int_equal(sizeof(struct decision_status) - NODES_MAX * sizeof(struct decision_view),
-			 1144);
 	assert_int_equal(sizeof(struct agreed_state), 1216); /* the set of arbiters is not sent */
-	assert_int_equal(sizeof(struct disk_status) - NODES_MAX * sizeof(struct peer_status) -
-				 sizeof(struct decision_status),
-			 1336);
-	assert_int_equal(sizeof(struct arb_status) - ARBITERS_MAX * sizeof(struct disk_status) -
-				 sizeof(struct policy),
-			 3640);
+	assert_int_equal(sizeof(struct publication), 328);
+	assert_int_equal(sizeof(struct view), 288);
+	assert_int_equal(sizeof(struct fitness), 24);
 }
 
 int main(void)

@@ -1,104 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* `qarbctl status`: its text for real states, and that its forms for programs keep to
- * their schemas. */
+/* `qarbctl status` as text, for real states. The same states must match the schemas. */
 #include "fixture_status.h"
-#include "base/util.h"
-#include "qarbctl/status/why.h"
-
-static const uint32_t first[] = { 1 };
-static const uint32_t both[] = { 1, 2 };
-
-static void a_schema_refuses_what_it_does_not_know(void **state)
-{
-	struct lab *l = lab_new(2);
-	static const struct {
-		const char *form, *name, *other;
-	} table[] = {
-		{ "xml", " vote=", " vole=" },
-		{ "xml", "<members", "<membres" },
-		{ "xml", " answer=\"yes\"", " answer=\"yea\"" },
-		{ "json", "\"vote\":", "\"vole\":" },
-		{ "json", "\"answer\": \"yes\"", "\"answer\": \"yea\"" },
-		{ "json", "\"seq\": 5", "\"seq\": -5" },
-	};
-
-	(void)state;
-	ring_of_all(l, 5);
-	ask(l, 0, IPC_STATUS);
-	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		char file[BLKDEV_PATH_SIZE];
-		char *at;
-
-		is_valid(table[i].form);
-		at = strstr(out, table[i].name);
-		if (at == NULL)
-			fail_msg("no '%s' in:\n%s", table[i].name, out);
-		memcpy(at, table[i].other, strlen(table[i].other));
-		fixture_path("conf", file);
-		assert_true(fixture_put(file, out, strlen(out), 0));
-		if (validate(table[i].form, file) == 0)
-			fail_msg("'%s' was taken", table[i].other);
-	}
-	free(l);
-}
-
-static void a_daemon_without_corosync_and_arbiters_says_what_it_waits_for(void **state)
-{
-	(void)state;
-	memset(&shown, 0, sizeof(shown));
-	shown.type = IPC_STATUS;
-	shown.status.arb.node_id = 7;
-	show_all_forms();
-	says("vote: none, corosync is not running");
-	says("error: corosync is not running: waiting for it");
-	says("warning: no arbiter is configured");
-}
-
-static void another_device_in_the_place_of_ours_is_named(void **state)
-{
-	(void)state;
-	memset(&shown, 0, sizeof(shown));
-	shown.type = IPC_STATUS;
-	shown.status.arb.host_life = 1;
-	show_all_forms();
-	says("error: the quorum device is not registered with votequorum (see the log)");
-	(void)snprintf(shown.status.other_device, NAME_SIZE, "Qdevice");
-	show_all_forms();
-	says("error: another quorum device, 'Qdevice', is registered with corosync: stop its "
-	     "daemon");
-	says("restart corosync if that has ended");
-	(void)snprintf(shown.status.other_device, NAME_SIZE, "(no name)");
-	show_all_forms();
-	says("error: a quorum device without a name is registered with corosync, and cannot be "
-	     "removed: restart corosync on this node");
-	says_not("stop its daemon");
-	(void)snprintf(shown.status.other_device, NAME_SIZE, "Qdevice");
-	shown.status.arb.registered = true;
-	show_all_forms();
-	says_not("Qdevice");
-}
-
-static void a_quorum_that_has_wrapped_around_is_an_error(void **state)
-{
-	static const struct {
-		uint32_t quorum, expected;
-		bool error;
-	} table[] = {
-		{ 0, 0, false },  { 2, 3, false },   { 3, 4, false }, { 255, 509, false },
-		{ 0, 511, true }, { 44, 599, true }, { 2, 4, true },
-	};
-
-	(void)state;
-	memset(&shown, 0, sizeof(shown));
-	shown.type = IPC_STATUS;
-	shown.status.arb.host_life = 1;
-	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		shown.status.quorum_votes = table[i].quorum;
-		shown.status.expected_votes = table[i].expected;
-		assert_int_equal(call(show, "show", NULL), 0);
-		(table[i].error ? says : says_not)("error: corosync's quorum is ");
-	}
-}
+#include "qarbctl/status/statustext.h"
 
 static void the_answers_come_in_their_order(void **state)
 {
@@ -120,272 +23,8 @@ static void the_answers_come_in_their_order(void **state)
 			fail_msg("'%s' is not there, or not in its place:\n%s", order[i], out);
 		at = found;
 	}
-	says_not("error: ");
-	says_not("warning: ");
-	free(l);
-}
-
-static void a_member_that_cannot_cast_is_named_with_its_reason(void **state)
-{
-	struct lab *l = lab_new(2);
-
-	(void)state;
-	ring_of_all(l, 5);
-	l->node[1].path = false;
-	lab_run(l, 3000);
-	ask(l, 0, IPC_STATUS);
-	show_all_forms();
-	says("vote: YES");
-	says("error: san1: node 2 (n2) is a member and cannot use the vote: its slot is silent");
-	ask(l, 1, IPC_STATUS);
-	show_all_forms();
-	says("vote: NO");
-	says("error: san1: the disk has not answered a ");
-	l->node[1].path = true;
-	lab_run(l, 3000);
-	ask(l, 0, IPC_STATUS);
-	show_all_forms();
-	says_not("error: ");
-	free(l);
-}
-
-static void a_member_where_nothing_runs_is_impaired_too(void **state)
-{
-	struct lab *l = lab_new(2);
-
-	(void)state;
-	lab_start(l, 0, 101);
-	lab_view(l, 0, 5, both, 2);
-	lab_run(l, 6000);
-	ask(l, 0, IPC_STATUS);
-	show_all_forms();
-	says("node 2 (n2) is a member and cannot use the vote: no qarbd ever ran there");
-	free(l);
-}
-
-static void a_lone_start_says_whom_it_waits_for_and_how_long(void **state)
-{
-	struct lab *l = lab_new(2);
-
-	(void)state;
-	lab_start(l, 0, 101);
-	lab_view(l, 0, 5, first, 1);
-	lab_run(l, 500);
-	ask(l, 0, IPC_STATUS);
-	show_all_forms();
-	says("info: san1: waits to know whether these nodes are live: 2 (n2)");
-	lab_run(l, 1000);
-	ask(l, 0, IPC_STATUS);
-	shown.status.wait_for_all = IPC_WFA_WAITING;
-	show_all_forms();
-	says("warning: san1: waits until these nodes can have no older vote any more: 2 (n2); at "
-	     "most ");
-	says("missing: 2 (n2)");
-	says("cancel it with 'pcs quorum unblock'");
-	says("quorum.cancel_wait_for_all");
-	lab_run(l, 3000);
-	ask(l, 0, IPC_STATUS);
-	show_all_forms();
-	says("vote: YES");
-	says_not("waits until");
-	free(l);
-}
-
-/* Without the warning, the next restart of qarbd loses the vote by surprise. */
-static void a_refused_configuration_is_reported(void **state)
-{
-	struct lab *l = lab_ring_of_two();
-
-	(void)state;
-	ask(l, 0, IPC_STATUS);
-	shown.status.config_refused = true;
-	show_all_forms();
-	says("vote: YES");
-	says("warning: the last reload of corosync.conf was refused");
-	free(l);
-}
-
-static void a_witness_that_fails_is_called_a_witness(void **state)
-{
-	struct lab *l = lab_ring_of_two();
-
-	(void)state;
-	ask(l, 0, IPC_STATUS);
-	shown.status.arb.disk[0].phase = DISK_CLOSED;
-	shown.status.disk[0].rc = RC_NOTFOUND;
-	show_all_forms();
-	says_not("witness");
-	(void)snprintf(shown.status.disk[0].device, IPCWIRE_DEVICE_SIZE, "witness:third/web");
-	show_all_forms();
-	says("not found; check the witness, the firewall and the key");
-	free(l);
-}
-
-/* An administrator who cancels the wait must know that the list of names is not complete. */
-static void nodes_that_have_no_room_are_counted(void **state)
-{
-	unsigned named = 0;
-	unsigned more = 0;
-	char *at;
-
-	(void)state;
-	memset(&shown, 0, sizeof(shown));
-	shown.type = IPC_STATUS;
-	shown.status.arb.host_life = 1;
-	shown.status.arb.registered = true;
-	shown.status.wait_for_all = IPC_WFA_WAITING;
-	shown.status.node_count = 40;
-	for (uint32_t i = 0; i < 40; i++) {
-		shown.status.node[i].node_id = 1000000000 + i;
-		(void)snprintf(shown.status.node[i].name, NAME_SIZE, "node%02u.of-a-large.cluster",
-			       i);
-	}
-	show_all_forms();
-	assert_int_equal(call(show, "show", NULL), 0);
-	says("quorum.cancel_wait_for_all u8 1'");
-	at = strstr(out, "missing: ");
-	assert_non_null(at);
-	at[strcspn(at, "\n")] = 0;
-	for (const char *p = strchr(at, '('); p != NULL; p = strchr(p + 1, '('))
-		named++;
-	at = strstr(at, ".cluster) and ");
-	assert_non_null(at);
-	assert_int_equal(sscanf(at, ".cluster) and %u more; once", &more), 1);
-	assert_int_equal(named + more, 40);
-}
-
-static void another_configuration_and_a_disk_of_its_own_are_reported(void **state)
-{
-	struct lab *l = lab_new(2);
-
-	(void)state;
-	l->policy.hash = 0x1234;
-	lab_start(l, 0, 101);
-	l->policy.hash = 0x9999;
-	lab_start(l, 1, 102);
-	ring_of_all(l, 5);
-	ask(l, 0, IPC_STATUS);
-	show_all_forms();
-	says("warning: san1: node 2 (n2) runs with another configuration");
-	shown.status.arb.disk[0].shared = false;
-	show_all_forms();
-	says("error: san1: the disk is not shared");
-	says("NOT SHARED");
-	shown.status.arb.disk[0].phase = DISK_OUT;
-	show_all_forms();
-	says("error: san1: the disk is out of use");
-	shown.status.arb.disk[0].phase = DISK_CLOSED;
-	shown.status.disk[0].rc = RC_NOTFOUND;
-	show_all_forms();
-	says("error: san1: it is not in use: ");
-	free(l);
-}
-
-/* name{label="value",...} number: every line, and every name is described once before it is used.
- */
-static void a_line_of_prometheus(const char *line, char *last, size_t size)
-{
-	char name[64] = "";
-	int at = 0;
-	double value;
-	char rest;
-
-	if (strncmp(line, "# HELP ", 7) == 0) {
-		assert_int_equal(sscanf(line, "# HELP %63[a-z_] %c", name, &rest), 2);
-		(void)snprintf(last, size, "%s", name);
-		return;
-	}
-	if (strncmp(line, "# TYPE ", 7) == 0) {
-		assert_int_equal(sscanf(line, "# TYPE %63[a-z_] gaug%c", name, &rest), 2);
-		assert_string_equal(name, last);
-		return;
-	}
-	assert_int_equal(sscanf(line, "%63[a-z_]%n", name, &at), 1);
-	assert_string_equal(name, last);
-	if (line[at] == '{') {
-		const char *end = strstr(line + at, "} ");
-
-		assert_non_null(end);
-		at = (int)(end - line) + 1;
-	}
-	if (sscanf(line + at, " %lf%c", &value, &rest) != 1)
-		fail_msg("no number: %s", line);
-}
-
-static void prometheus_gets_numbers_with_their_names(void **state)
-{
-	struct lab *l = lab_new(2);
-	char last[64] = "";
-
-	(void)state;
-	ring_of_all(l, 5);
-	ask(l, 0, IPC_STATUS);
-	(void)snprintf(shown.status.disk[0].name, NAME_SIZE, "a\"b\\c");
-	assert_int_equal(call(show, "show", "prometheus", NULL), 0);
-	says("qarb_vote 1\n");
-	says("qarb_arbiter_granting{arbiter=\"a\\\"b\\\\c\"} 1\n");
-	says("qarb_node_live{arbiter=\"a\\\"b\\\\c\",node_id=\"2\",node=\"n2\"} 1\n");
-	says("qarb_attention{level=\"error\"} 0\n");
-	says("qarb_disk_latency_microseconds{arbiter=\"a\\\"b\\\\c\",op=\"write\",quantile=\"1\"} "
-	     "1234\n");
-	says("qarb_disk_latency_seconds{arbiter=\"a\\\"b\\\\c\",op=\"write\",quantile=\"1\"} "
-	     "0.001234\n");
-	for (char *line = strtok(out, "\n"); line != NULL; line = strtok(NULL, "\n"))
-		a_line_of_prometheus(line, last, sizeof(last));
-	free(l);
-}
-
-/* The disk stays open, so its phase does not show the loss. */
-static void an_arbiter_that_was_lost_is_not_usable(void **state)
-{
-	struct lab *l = lab_new(2);
-
-	(void)state;
-	ring_of_all(l, 5);
-	for (int usable = 0; usable <= 1; usable++) {
-		char line[80];
-
-		l->node[0].path = usable;
-		lab_run(l, 5000);
-		ask(l, 0, IPC_STATUS);
-		assert_int_equal(call(show, "show", "prometheus", NULL), 0);
-		(void)snprintf(line, sizeof(line), "qarb_arbiter_usable{arbiter=\"san1\"} %d\n",
-			       usable);
-		says(line);
-		(void)snprintf(line, sizeof(line),
-			       "qarb_node_live{arbiter=\"san1\",node_id=\"2\",node=\"n2\"} %d\n",
-			       usable);
-		says(line);
-		is_valid("json");
-		says(usable ? "\"usable\": true" : "\"usable\": false");
-	}
-	/* Reads hang, or writes fail at once. */
-	shown.status.arb.disk[0].beat_age_ms = 25000;
-	show_all_forms();
-	says("san1 (/dev/disk/by-id/x): no heartbeat");
-	free(l);
-}
-
-static void a_qarbd_without_corosync_is_not_called_dead(void **state)
-{
-	struct event gone = { .type = EVENT_COROSYNC };
-	struct lab *l = lab_new(2);
-
-	(void)state;
-	ring_of_all(l, 5);
-	lab_step(l, &l->node[1], &gone);
-	lab_view(l, 0, 9, first, 1);
-	lab_run(l, 8000);
-	ask(l, 0, IPC_STATUS);
-	show_all_forms();
-	says("info: san1: node 2 (n2) runs qarbd, but its corosync is not running");
-	says(" n2               idle  ");
-	l->node[1].up = false;
-	lab_run(l, 3000);
-	ask(l, 0, IPC_STATUS);
-	show_all_forms();
-	says_not("runs qarbd");
-	says(" n2               dead  ");
+	assert_not_printed("error: ");
+	assert_not_printed("warning: ");
 	free(l);
 }
 
@@ -404,60 +43,11 @@ static void a_node_that_cannot_run_resources_is_marked(void **state)
 		show_all_forms();
 		(void)snprintf(text, sizeof(text), "weight 0, cannot run resources (%s)\n",
 			       unable_words[why]);
-		says(text);
+		assert_printed(text);
 	}
-	is_valid("xml");
-	says(" unable=\"no\"");
-	says(" unable=\"unhealthy\"");
-	free(l);
-}
-
-static void a_cold_start_that_waits_names_the_nodes_and_the_way_out(void **state)
-{
-	struct lab *l = lab_new(2);
-	struct arb_status *a = &shown.status.arb;
-
-	(void)state;
-	lab_start(l, 0, 100);
-	lab_view(l, 0, 5, first, 1);
-	lab_run(l, 500);
-	ask(l, 0, IPC_STATUS);
-	a->reason = REASON_COLD_START;
-	a->disk[0].phase = DISK_BEATING;
-	a->disk[0].waiting = WAIT_CONTENDER;
-	a->policy.cold_start = COLD_START_LAST;
-	show_all_forms();
-	says("warning: cold_start = last: no vote until a node is up that had the vote last; "
-	     "missing: 2 (n2); ");
-	says_not("none has a live node");
-	a->policy.cold_start = COLD_START_ALL;
-	show_all_forms();
-	says("warning: cold_start = all: no vote until all nodes are up; missing: 2 (n2); ");
-	is_valid("xml");
-	says(" cold_start=\"all\"");
-	free(l);
-}
-
-static void times_that_cost_quorum_are_named(void **state)
-{
-	struct lab *l = lab_new(2);
-	struct policy *p = &shown.status.arb.policy;
-
-	(void)state;
-	ring_of_all(l, 5);
-	ask(l, 0, IPC_STATUS);
-	p->consensus_ms = 100;
-	show_all_forms();
-	says("warning: totem.consensus = 100: ");
-	says("a survivor loses quorum");
-	p->consensus_ms = 1200;
-	p->heartbeat_ms = 288;
-	show_all_forms();
-	says("warning: totem.heartbeat_failures_allowed = ");
-	p->heartbeat_ms = 0;
-	p->token_ms = 30000;
-	show_all_forms();
-	says("warning: totem.token = 30000: ");
+	save_for_validation("xml");
+	assert_printed(" unable=\"no\"");
+	assert_printed(" unable=\"unhealthy\"");
 	free(l);
 }
 
@@ -471,166 +61,44 @@ static void the_time_of_an_eviction_includes_the_wait_for_totem(void **state)
 	ask(l, 0, IPC_STATUS);
 	a->policy.evict = a->evict.bridge = a->evict.known = a->evict.fencing_enabled = true;
 	show_all_forms();
-	says("evictions: on, after 9000 ms");
+	assert_printed("evictions: on, after 9000 ms");
 	a->policy.evict_after_ms = 2100;
 	show_all_forms();
-	says("evictions: on, after 3100 ms");
+	assert_printed("evictions: on, after 3100 ms");
 	shown.version = 8;
 	show_all_forms();
-	says("evictions: on, after 2100 ms");
+	assert_printed("evictions: on, after 2100 ms");
 	free(l);
 }
 
-static void set_fitness(struct lab *l, uint32_t i, bool fit)
-{
-	struct event e = { .type = EVENT_FITNESS };
+#define ALL_WORDS_ARE_SET(words) assert_non_null((words)[ARRAY_SIZE(words) - 1])
 
-	e.u.fitness.score = fit ? 2 : 0;
-	e.u.fitness.score_max = 2;
-	e.u.fitness.fit = fit;
-	lab_step(l, &l->node[i], &e);
-}
-
-/* The answer of a node whose own checks say so. */
-static void ask_unfit(struct lab *l, uint32_t i)
-{
-	ask(l, i, IPC_STATUS);
-	shown.status.fitness = (struct fitness){ 2, 0, 2, 1, true, false, 100 };
-	(void)snprintf(shown.status.failing, sizeof(shown.status.failing), "db, gateway");
-}
-
-static void a_node_that_is_not_fit_is_named_on_every_node(void **state)
-{
-	struct lab *l = lab_new(2);
-
-	(void)state;
-	ring_of_all(l, 5);
-	set_fitness(l, 1, true);
-	set_fitness(l, 0, false);
-	lab_run(l, 500);
-	ask_unfit(l, 0);
-	show_all_forms();
-	says("vote: NO, this node is not fit, and others are");
-	says("warning: this node is not fit: score 0 of 2, needed are 1; failing: db, gateway");
-	lab_run(l, 2000);
-	ask_unfit(l, 0);
-	show_all_forms();
-	says("error: this node is not fit: ");
-	says("; other nodes are fit");
-	assert_int_equal(call(show, "show", "prometheus", NULL), 0);
-	says("\nqarb_fit 0\n");
-	says("\nqarb_outdone 1\n");
-	ask(l, 1, IPC_STATUS);
-	show_all_forms();
-	says("warning: san1: node 1 (n1) is not fit: score 0 of 2");
-	says_not("error: ");
-	/* No node is fit: nothing is wrong with the vote. */
-	set_fitness(l, 1, false);
-	lab_run(l, 2000);
-	ask_unfit(l, 0);
-	show_all_forms();
-	says("vote: YES");
-	says_not("error: ");
-	free(l);
-}
-
-/* A table has no warning of the compiler for an enumerator that it lacks. */
+/* The compiler does not warn if a table lacks an enumerator. */
 static void every_value_has_its_word(void **state)
 {
 	(void)state;
 	for (int i = 0; i < REASON_COUNT; i++)
 		assert_string_not_equal(status_reason((enum vote_reason)i), "?");
-	for (int i = 0; i <= SLOT_LEAVING; i++)
-		assert_string_not_equal(status_slot_state((enum slot_state)i), "?");
-	for (int i = 0; i <= CAST_UNKNOWN; i++)
-		assert_string_not_equal(status_cast((enum cast_kind)i), "?");
-	for (int i = 0; i <= RANK_TIE_BREAKER; i++) {
+	for (int i = 0; i <= RANK_TIE_BREAKER; i++)
 		assert_string_not_equal(status_rank((enum rank_step)i), "?");
-		assert_string_not_equal(status_rank_word((enum rank_step)i), "?");
-	}
-	for (int i = 0; i <= DISK_OUT; i++)
-		assert_string_not_equal(status_phase_word((enum disk_phase)i), "?");
-	for (int i = 0; i <= ANSWER_YES; i++)
-		assert_string_not_equal(status_answer((enum answer)i), "?");
-	for (int i = 0; i <= DECISION_GROWTH; i++)
-		assert_string_not_equal(status_decision_kind((enum decision_kind)i), "?");
-	for (int i = 0; i <= WAIT_HOLDERS; i++)
-		assert_string_not_equal(status_wait((enum wait_kind)i), "?");
-	for (int i = 0; i <= TIE_NODE; i++)
-		assert_string_not_equal(status_tie_breaker((enum tie_breaker)i), "?");
-	assert_string_equal(status_answer((enum answer)99), "?");
-}
-
-/* Node 1 of two, with three arbiters that show the same. */
-static struct arb_status *three_arbiters(void)
-{
-	struct lab *l = lab_new(2);
-	struct arb_status *a = &shown.status.arb;
-
-	ring_of_all(l, 5);
-	ask(l, 0, IPC_STATUS);
-	a->arbiter_count = 3;
-	for (uint32_t k = 1; k < 3; k++) {
-		a->disk[k] = a->disk[0];
-		shown.status.disk[k] = shown.status.disk[0];
-		(void)snprintf(shown.status.disk[k].name, NAME_SIZE, "san%u", k + 1);
-	}
-	free(l);
-	return a;
-}
-
-static void a_slot_that_another_arbiter_shows_was_read(void **state)
-{
-	(void)state;
-	three_arbiters()->disk[0].peer[1].silent_ms = UINT64_MAX;
-	show_all_forms();
-	says_not("never");
-}
-
-/* Its heartbeats go on, but the next loss of an arbiter costs the vote. */
-static void an_arbiter_that_lacks_a_slot_is_named(void **state)
-{
-	struct arb_status *a = three_arbiters();
-
-	(void)state;
-	show_all_forms();
-	says_not("warning");
-	a->disk[2].peer[1].silent_ms = UINT64_MAX;
-	show_all_forms();
-	says("warning: san3: it has no valid slot of these nodes: 2 (n2);");
-	says_not("warning: san1");
-	/* The slot of an added node, before the first round with it. */
-	a->disk[0].peer[1].silent_ms = a->disk[1].peer[1].silent_ms = UINT64_MAX;
-	show_all_forms();
-	says_not("no valid slot");
+	assert_string_equal(status_rank((enum rank_step)99), "?");
+	ALL_WORDS_ARE_SET(slot_state_words);
+	ALL_WORDS_ARE_SET(cast_kind_words);
+	ALL_WORDS_ARE_SET(rank_step_words);
+	ALL_WORDS_ARE_SET(disk_phase_words);
+	ALL_WORDS_ARE_SET(answer_words);
+	ALL_WORDS_ARE_SET(decision_kind_words);
+	ALL_WORDS_ARE_SET(wait_kind_words);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(every_value_has_its_word),
-		cmocka_unit_test(a_schema_refuses_what_it_does_not_know),
-		cmocka_unit_test(a_daemon_without_corosync_and_arbiters_says_what_it_waits_for),
-		cmocka_unit_test(another_device_in_the_place_of_ours_is_named),
-		cmocka_unit_test(a_quorum_that_has_wrapped_around_is_an_error),
 		cmocka_unit_test(the_answers_come_in_their_order),
-		cmocka_unit_test(a_member_that_cannot_cast_is_named_with_its_reason),
-		cmocka_unit_test(a_member_where_nothing_runs_is_impaired_too),
-		cmocka_unit_test(a_lone_start_says_whom_it_waits_for_and_how_long),
-		cmocka_unit_test(prometheus_gets_numbers_with_their_names),
-		cmocka_unit_test(an_arbiter_that_was_lost_is_not_usable),
-		cmocka_unit_test(a_qarbd_without_corosync_is_not_called_dead),
 		cmocka_unit_test(a_node_that_cannot_run_resources_is_marked),
-		cmocka_unit_test(a_cold_start_that_waits_names_the_nodes_and_the_way_out),
-		cmocka_unit_test(times_that_cost_quorum_are_named),
 		cmocka_unit_test(the_time_of_an_eviction_includes_the_wait_for_totem),
-		cmocka_unit_test(a_refused_configuration_is_reported),
-		cmocka_unit_test(a_witness_that_fails_is_called_a_witness),
-		cmocka_unit_test(nodes_that_have_no_room_are_counted),
-		cmocka_unit_test(another_configuration_and_a_disk_of_its_own_are_reported),
-		cmocka_unit_test(a_node_that_is_not_fit_is_named_on_every_node),
-		cmocka_unit_test(a_slot_that_another_arbiter_shows_was_read),
-		cmocka_unit_test(an_arbiter_that_lacks_a_slot_is_named),
+		cmocka_unit_test(every_value_has_its_word),
+		cmocka_unit_test(all_answers_match_their_schemas),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

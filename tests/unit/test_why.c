@@ -51,7 +51,7 @@ static const struct decision_status *decided(struct lab *l, uint32_t i)
 }
 
 /* The node that decided knows the step. The others have read the same disk. */
-static void all_say(struct lab *l, enum rank_step step, uint64_t set, uint32_t contenders)
+static void assert_all_show(struct lab *l, enum rank_step step, uint64_t set, uint32_t contenders)
 {
 	uint32_t own = 0;
 
@@ -64,13 +64,13 @@ static void all_say(struct lab *l, enum rank_step step, uint64_t set, uint32_t c
 		own += n->own ? 1 : 0;
 		if (n->step != step || n->set != set || n->count != contenders ||
 		    n->winner >= n->count || n->view[n->winner].set != set)
-			fail_msg("node %u: not %s:\n%s", i + 1, status_rank_word(step), out);
+			fail_msg("node %u: not %s:\n%s", i + 1, rank_step_words[step], out);
 	}
 	assert_int_equal(own, 1);
 	show_all_forms();
 }
 
-static void nothing_is_said_of_a_decision_before_there_is_one(void **state)
+static void no_decision_is_shown_before_there_is_one(void **state)
 {
 	struct lab *l = lab_new(2);
 
@@ -78,7 +78,7 @@ static void nothing_is_said_of_a_decision_before_there_is_one(void **state)
 	lab_start(l, 0, 101);
 	ask(l, 0, IPC_WHY);
 	show_all_forms();
-	says("nothing was decided since this daemon started");
+	assert_printed("nothing was decided since this daemon started");
 	free(l);
 }
 
@@ -88,14 +88,15 @@ static void a_tie_is_broken_by_the_tie_breaker(void **state)
 
 	(void)state;
 	split(l, 6, 1, 2, 0);
-	all_say(l, RANK_TIE_BREAKER, 1, 2);
-	says("because: tie_breaker");
-	says("rules: algorithm lms, workload on, tie_breaker lowest; 2 votes in all; had the vote "
-	     "before: 1, 2");
-	says("ring 1.6: votes 1, weight 0, active 1  <- wins");
-	says("ring 2.7: votes 1, weight 0, active 1\n");
-	says("counted: node 2 (n2), votes 1, weight 0, had the vote before");
-	says("loses by tie_breaker lowest: node 2 against 1");
+	assert_all_show(l, RANK_TIE_BREAKER, 1, 2);
+	assert_printed("because: tie_breaker");
+	assert_printed("rules: algorithm lms, workload on, tie_breaker lowest; 2 votes in all; had "
+		       "the vote "
+		       "before: 1, 2");
+	assert_printed("ring 1.6: votes 1, weight 0, active 1  <- wins");
+	assert_printed("ring 2.7: votes 1, weight 0, active 1\n");
+	assert_printed("counted: node 2 (n2), votes 1, weight 0, had the vote before");
+	assert_printed("loses by tie_breaker lowest: node 2 against 1");
 	free(l);
 }
 
@@ -105,8 +106,8 @@ static void the_larger_part_wins_by_size(void **state)
 
 	(void)state;
 	split(l, 6, 1, 6, 0);
-	all_say(l, RANK_SIZE, 6, 2);
-	says("loses by size: 1 votes against 2");
+	assert_all_show(l, RANK_SIZE, 6, 2);
+	assert_printed("loses by size: 1 votes against 2");
 	free(l);
 }
 
@@ -118,9 +119,9 @@ static void the_heavier_part_wins_by_workload(void **state)
 	weigh(l, 1, 10);
 	lab_run(l, 1000);
 	split(l, 6, 1, 2, 0);
-	all_say(l, RANK_WORKLOAD, 2, 2);
-	says("counted: node 2 (n2), votes 1, weight 10");
-	says("loses by workload: weight 0 against 10");
+	assert_all_show(l, RANK_WORKLOAD, 2, 2);
+	assert_printed("counted: node 2 (n2), votes 1, weight 10");
+	assert_printed("loses by workload: weight 0 against 10");
 	free(l);
 }
 
@@ -131,24 +132,24 @@ static void of_three_parts_the_nearest_rival_shows_the_step(void **state)
 
 	(void)state;
 	split(l, 6, 3, 12, 0);
-	all_say(l, RANK_TIE_BREAKER, 12, 2);
+	assert_all_show(l, RANK_TIE_BREAKER, 12, 2);
 	free(l);
 	l = lab_granted(4, TIE_LOWEST);
 	split(l, 6, 1, 2, 12);
-	all_say(l, RANK_SIZE, 12, 3);
+	assert_all_show(l, RANK_SIZE, 12, 3);
 	free(l);
 }
 
-static void whoever_held_the_grant_wins_by_active(void **state)
+static void the_previous_holders_win_by_active(void **state)
 {
 	struct lab *l = lab_granted(4, TIE_HIGHEST);
 
 	(void)state;
 	split(l, 6, 7, 8, 0);
-	all_say(l, RANK_SIZE, 7, 2);
+	assert_all_show(l, RANK_SIZE, 7, 2);
 	split(l, 8, 3, 12, 0);
-	all_say(l, RANK_ACTIVE, 3, 2);
-	says("loses by active: 1 nodes that had the vote before against 2");
+	assert_all_show(l, RANK_ACTIVE, 3, 2);
+	assert_printed("loses by active: 1 nodes that had the vote before against 2");
 	free(l);
 }
 
@@ -161,13 +162,13 @@ static void a_survivor_was_the_only_partition(void **state)
 	lab_run(l, 2200);
 	view(l, 6, 1);
 	lab_run(l, 3000);
-	all_say(l, RANK_ONLY, 1, 1);
-	says("because: it was the only partition");
+	assert_all_show(l, RANK_ONLY, 1, 1);
+	assert_printed("because: it was the only partition");
 	free(l);
 }
 
 /* The ring is granted to who can use it; the other one is added when it comes. */
-static void who_comes_later_is_added_by_growth(void **state)
+static void a_late_node_is_added_by_growth(void **state)
 {
 	static const uint32_t both[] = { 1, 2 };
 	struct lab *l = lab_new(2);
@@ -180,7 +181,7 @@ static void who_comes_later_is_added_by_growth(void **state)
 	n = decided(l, 0);
 	assert_int_equal(n->set, 1);
 	assert_int_equal(n->kind, DECISION_GRANT);
-	says("not counted: node 2 (n2), not live on this disk");
+	assert_printed("not counted: node 2 (n2), not live on this disk");
 	lab_start(l, 1, 102);
 	lab_view(l, 1, 5, both, 2);
 	lab_run(l, 3000);
@@ -189,12 +190,12 @@ static void who_comes_later_is_added_by_growth(void **state)
 		assert_int_equal(n->kind, DECISION_GROWTH);
 		assert_int_equal(n->step, RANK_NONE);
 		assert_int_equal(n->set, 3);
-		says("a member joined: ring 1.5, nodes 1, 2");
+		assert_printed("a member joined: ring 1.5, nodes 1, 2");
 	}
 	free(l);
 }
 
-static void ffsplit_says_who_has_less_than_half(void **state)
+static void ffsplit_names_the_partition_with_less_than_half(void **state)
 {
 	struct lab *l = lab_new(4);
 
@@ -202,8 +203,8 @@ static void ffsplit_says_who_has_less_than_half(void **state)
 	l->policy.algorithm = ALGORITHM_FFSPLIT;
 	ring_of_all(l, 5);
 	split(l, 6, 1, 14, 0);
-	all_say(l, RANK_ONLY, 14, 2);
-	says("does not take part: ffsplit: less than half of all votes");
+	assert_all_show(l, RANK_ONLY, 14, 2);
+	assert_printed("does not take part: ffsplit: less than half of all votes");
 	free(l);
 }
 
@@ -219,12 +220,13 @@ static void a_node_in_standby_loses_against_a_smaller_part(void **state)
 	lab_step(l, &l->node[1], &e);
 	lab_run(l, 1000);
 	split(l, 6, 3, 4, 0);
-	all_say(l, RANK_ABLE, 4, 2);
-	says("node 1 (n1), votes 1, weight 0, had the vote before, cannot run resources: it is in "
-	     "standby\n");
-	says("cannot run resources: its Pacemaker is stopped or has not joined\n");
-	says("node 3 (n3), votes 1, weight 0, had the vote before\n");
-	says("loses by able: none of its nodes can run resources");
+	assert_all_show(l, RANK_ABLE, 4, 2);
+	assert_printed("node 1 (n1), votes 1, weight 0, had the vote before, cannot run resources: "
+		       "it is in "
+		       "standby\n");
+	assert_printed("cannot run resources: its Pacemaker is stopped or has not joined\n");
+	assert_printed("node 3 (n3), votes 1, weight 0, had the vote before\n");
+	assert_printed("loses by able: none of its nodes can run resources");
 	free(l);
 }
 
@@ -240,10 +242,10 @@ static void automatic_weights_are_named_as_such(void **state)
 	lab_step(l, &l->node[1], &e);
 	lab_run(l, 1000);
 	split(l, 6, 1, 2, 0);
-	all_say(l, RANK_WORKLOAD, 2, 2);
-	says("workload auto");
-	says("weights: of the services that Pacemaker runs");
-	says("loses by workload: weight 0 against 4");
+	assert_all_show(l, RANK_WORKLOAD, 2, 2);
+	assert_printed("workload auto");
+	assert_printed("weights: of the services that Pacemaker runs");
+	assert_printed("loses by workload: weight 0 against 4");
 	free(l);
 }
 
@@ -259,7 +261,8 @@ static void a_partition_that_cold_start_keeps_out_is_named(void **state)
 	lab_run(l, 10000);
 	ask(l, 0, IPC_WHY);
 	show_all_forms();
-	says("this node has no vote: the cluster was down, and cold_start waits for other nodes");
+	assert_printed("this node has no vote: the cluster was down, and cold_start waits for "
+		       "other nodes");
 	free(l);
 	n.view[0] = (struct decision_view){ .set = 1, .cold = true };
 	assert_non_null(strstr(why_not_ranked(&n, &n.view[0]), "cold_start"));
@@ -268,18 +271,19 @@ static void a_partition_that_cold_start_keeps_out_is_named(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(nothing_is_said_of_a_decision_before_there_is_one),
+		cmocka_unit_test(no_decision_is_shown_before_there_is_one),
 		cmocka_unit_test(a_tie_is_broken_by_the_tie_breaker),
 		cmocka_unit_test(the_larger_part_wins_by_size),
 		cmocka_unit_test(the_heavier_part_wins_by_workload),
 		cmocka_unit_test(of_three_parts_the_nearest_rival_shows_the_step),
-		cmocka_unit_test(whoever_held_the_grant_wins_by_active),
+		cmocka_unit_test(the_previous_holders_win_by_active),
 		cmocka_unit_test(a_survivor_was_the_only_partition),
-		cmocka_unit_test(who_comes_later_is_added_by_growth),
-		cmocka_unit_test(ffsplit_says_who_has_less_than_half),
+		cmocka_unit_test(a_late_node_is_added_by_growth),
+		cmocka_unit_test(ffsplit_names_the_partition_with_less_than_half),
 		cmocka_unit_test(a_node_in_standby_loses_against_a_smaller_part),
 		cmocka_unit_test(automatic_weights_are_named_as_such),
 		cmocka_unit_test(a_partition_that_cold_start_keeps_out_is_named),
+		cmocka_unit_test(all_answers_match_their_schemas),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

@@ -1,0 +1,248 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * generate qarbctl-COMMAND.rng | qarbctl-COMMAND.schema.json
+ *
+ * Prints that schema. The build runs this program; it is not installed. It passes a sample answer
+ * to the command's own output code, and replaces qarbctl/shared/field.c with functions that
+ * describe each field instead of printing its value. The sample must have every optional object,
+ * and at least one item in every list.
+ */
+#include <string.h>
+
+#include "base/check.h"
+#include "qarbctl/status/why.h"
+#include "qarbctl/timeline/timeline.h"
+#include "qarbctl/timing/timing.h"
+
+enum { KEYS_MAX = 128 };
+
+static const struct {
+	const char *rng; /* defined in common.rng */
+	const char *json;
+	const char *pattern;
+} types[] = {
+	[FIELD_TYPE_BOOL] = { "bool", "boolean", NULL },
+	[FIELD_TYPE_U32] = { "u32", "integer", NULL },
+	[FIELD_TYPE_U64] = { "u64", "integer", NULL },
+	[FIELD_TYPE_ID] = { "id", "string", "^0x[0-9a-f]{1,16}$" },
+	[FIELD_TYPE_TEXT] = { "text", "string", NULL },
+	[FIELD_TYPE_NAME] = { "name", "string", "^[a-z-]+$" },
+	[FIELD_TYPE_WORD] = { NULL, "string", NULL },
+};
+
+/* The open objects and lists. */
+static struct level {
+	enum field_group group;
+	uint32_t count;
+	const char *required[KEYS_MAX];
+} levels[EMIT_DEPTH_MAX], *top = levels;
+static bool rng;
+/* Only the first item of a list is described. Inside a later item, this is the nesting depth. */
+static uint32_t skipping;
+
+#define RNG_LINE(format, ...)                                                                      \
+	(void)printf("%*s" format "\n", 2 * (int)(top - levels) + 4, "", __VA_ARGS__)
+
+static void require(const char *key)
+{
+	CHECK(top->count < KEYS_MAX);
+	top->required[top->count++] = key;
+}
+
+static void json_words(struct emit *e, const char *key, const char *const *words, size_t count)
+{
+	emit_list(e, key);
+	for (size_t i = 0; i < count; i++)
+		emit_text(e, NULL, words[i]);
+	emit_close(e);
+}
+
+static void json_value(struct emit *e, const char *key, struct field_value v, const char *about)
+{
+	emit_object(e, key);
+	emit_text(e, "description", about);
+	if (v.nullable)
+		json_words(e, "type", (const char *[]){ types[v.type].json, "null" }, 2);
+	else
+		emit_text(e, "type", types[v.type].json);
+	if (v.type == FIELD_TYPE_U32 || v.type == FIELD_TYPE_U64)
+		emit_number(e, "minimum", 0);
+	if (v.type == FIELD_TYPE_U32)
+		emit_number(e, "maximum", UINT32_MAX);
+	if (types[v.type].pattern != NULL)
+		emit_text(e, "pattern", types[v.type].pattern);
+	if (v.type == FIELD_TYPE_WORD)
+		json_words(e, "enum", v.words, v.word_count);
+	emit_close(e);
+}
+
+static void json_begin_properties(struct emit *e)
+{
+	emit_text(e, "type", "object");
+	emit_bool(e, "additionalProperties", false);
+	emit_object(e, "properties");
+}
+
+static void rng_attribute(const char *key, struct field_value v)
+{
+	const char *begin = v.nullable ? "<optional>" : "";
+	const char *end = v.nullable ? "</optional>" : "";
+
+	if (v.type != FIELD_TYPE_WORD) {
+		RNG_LINE("%s<attribute name=\"%s\"><ref name=\"%s\"/></attribute>%s", begin, key,
+			 types[v.type].rng, end);
+		return;
+	}
+	RNG_LINE("%s<attribute name=\"%s\"><choice>", begin, key);
+	for (size_t i = 0; i < v.word_count; i++)
+		RNG_LINE("  <value>%s</value>", v.words[i]);
+	RNG_LINE("</choice></attribute>%s", end);
+}
+
+void field_put(struct emit *e, const char *key, struct field_value value, const char *about)
+{
+	if (skipping != 0)
+		return;
+	require(key);
+	if (rng)
+		rng_attribute(key, value);
+	else
+		json_value(e, key, value, about);
+}
+
+void field_node_ids(struct emit *e, const char *key, const uint32_t *node_id, uint32_t count,
+		    const char *about)
+{
+	(void)node_id;
+	(void)count;
+	field_open(e, FIELD_LIST, key, about);
+	if (rng)
+		field_open(e, FIELD_OBJECT, "node", "");
+	FIELD(e, rng ? "node_id" : "items", field_u32(0), "A node ID.");
+	if (rng)
+		field_close(e);
+	field_close(e);
+}
+
+void field_open(struct emit *e, enum field_group group, const char *key, const char *about)
+{
+	bool item = top->group == FIELD_LIST;
+
+	if (skipping != 0 || (item && top->count != 0)) {
+		skipping++;
+		return;
+	}
+	if (group != FIELD_OPTIONAL)
+		require(key);
+	if (rng) {
+		RNG_LINE("%s<element name=\"%s\">%s", group == FIELD_OPTIONAL ? "<optional>" : "",
+			 key, group == FIELD_LIST ? "<zeroOrMore>" : "");
+	} else {
+		emit_object(e, item ? "items" : key);
+		emit_text(e, "description", about);
+		if (group == FIELD_LIST)
+			emit_text(e, "type", "array");
+		else
+			json_begin_properties(e);
+	}
+	CHECK(top + 1 < levels + ARRAY_SIZE(levels));
+	*++top = (struct level){ .group = group };
+}
+
+void field_close(struct emit *e)
+{
+	const struct level *l = top;
+
+	if (skipping != 0) {
+		skipping--;
+		return;
+	}
+	CHECK(l->count != 0); /* the sample has an empty list */
+	top -= top != levels;
+	if (rng) {
+		RNG_LINE("%s</element>%s", l->group == FIELD_LIST ? "</zeroOrMore>" : "",
+			 l->group == FIELD_OPTIONAL ? "</optional>" : "");
+		return;
+	}
+	if (l->group != FIELD_LIST) {
+		emit_close(e);
+		json_words(e, "required", l->required, l->count);
+	}
+	emit_close(e);
+}
+
+void field_begin(struct emit *e, enum command_form form, const char *command)
+{
+	const char *const commands[] = { command };
+
+	rng = form == FORM_XML;
+	require("api_version");
+	if (rng) {
+		(void)printf("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
+			     "<!-- SPDX-License-Identifier: GPL-2.0-or-later -->\n"
+			     "<!-- qarbctl-%s.schema.json describes these fields. -->\n"
+			     "<grammar xmlns=\"http://relaxng.org/ns/structure/1.0\">\n"
+			     "  <include href=\"common.rng\"/>\n"
+			     "  <start><element name=\"qarb-result\">\n"
+			     "    <attribute name=\"api_version\"><value>%d</value></attribute>\n",
+			     command, EMIT_API_VERSION);
+	} else {
+		emit_begin(e, FORM_JSON, stdout, NULL);
+		emit_object(e, NULL);
+		emit_text(e, "$schema", "http://json-schema.org/draft-07/schema#");
+		emit_text(e, "$comment", "SPDX-License-Identifier: GPL-2.0-or-later");
+		json_begin_properties(e);
+		emit_object(e, "api_version");
+		emit_text(e, "description",
+			  "Fields may be added within a version, but none changes.");
+		emit_number(e, "const", EMIT_API_VERSION);
+		emit_close(e);
+	}
+	FIELD(e, "command", FIELD_WORD(commands, 0), "The qarbctl command.");
+}
+
+void field_end(struct emit *e)
+{
+	while (top != levels)
+		field_close(e);
+	field_close(e);
+	if (rng)
+		(void)printf("  </start>\n</grammar>\n");
+	else
+		emit_end(e);
+}
+
+static const struct ipc_response *sample_response(void)
+{
+	static struct ipc_response r = { .checks.count = 1 };
+	struct arb_status *a = &r.status.arb;
+
+	a->arbiter_count = a->evict.count = a->evict.poison_count = 1;
+	a->disk[0].peer[0].node_id = 1;
+	a->disk[0].decision = (struct decision_status){ .at_ms = 1, .count = 1, .view[0].set = 1 };
+	return &r;
+}
+
+int main(int argc, char **argv)
+{
+	static struct timeline_entry entry;
+	static struct timeline timeline = { .count = 1, .entry = &entry };
+	const struct ipc_response *r = sample_response();
+	struct timing_view timing = { .source = "", .live = &r->status, .suggest = true };
+	const char *file = argc == 2 ? argv[1] : "";
+	enum command_form form = strstr(file, ".rng") != NULL ? FORM_XML : FORM_JSON;
+
+	if (strstr(file, "qarbctl-status.") != NULL)
+		status_emit(r, form);
+	else if (strstr(file, "qarbctl-why.") != NULL)
+		why_emit(r, form);
+	else if (strstr(file, "qarbctl-heuristics.") != NULL)
+		heuristics_emit(&r->checks, form);
+	else if (strstr(file, "qarbctl-timing.") != NULL)
+		timing_emit(&timing, form);
+	else if (strstr(file, "qarbctl-timeline.") != NULL)
+		timeline_emit(&timeline, &(struct timeline_window){ .end = 1 }, form);
+	else
+		return command_refuse(COMMAND_USAGE, "no schema is named '%s'", file);
+	return command_end(COMMAND_DONE);
+}
