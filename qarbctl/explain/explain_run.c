@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/arb.h"
+#include "model/feed.h"
 #include "model/timing.h"
 #include "qarbctl/explain/explain.h"
 
@@ -14,7 +15,9 @@ enum {
 /* One node: its decider, its voter, and its requests to the disk. */
 struct node {
 	struct arb arb;
-	struct actions out;
+	struct explain *x;
+	struct feed feed;
+	struct voter_report corosync;
 	bool up;
 	bool write_due, read_due;
 	uint64_t token, submit_ms;
@@ -23,8 +26,6 @@ struct node {
 	uint64_t mask;
 	struct publication pub;
 	struct voter_state voter;
-	uint32_t weight;
-	bool quorate;
 	bool cold;	 /* it has noted that cold_start keeps it from the vote */
 	uint64_t yes_ms; /* since when the last answer is yes; 0: it is not */
 };
@@ -40,26 +41,30 @@ struct world {
 struct explain {
 	const struct config *c;
 	struct policy policy;
+	struct actions out;
 	struct slot_read read[NODES_MAX];
 	size_t size;
 	struct world *whole; /* the state with all nodes in one ring */
 	struct world *now;
 };
 
-static void step(struct explain *x, struct node *n, struct event *e)
+static void node_step(void *user, struct event *e)
 {
+	struct node *n = user;
+	struct explain *x = n->x;
+
 	e->now_ms = x->now->now_ms;
 	/* The nodes must not all draw the same number. */
 	e->entropy = x->now->now_ms * 2654435761u + (uint64_t)(n - x->now->node) * 40503u;
-	n->out.count = 0;
-	arb_step(&n->arb, e, &n->out);
-	for (uint32_t i = 0; i < n->out.count; i++) {
-		const struct action *a = &n->out.action[i];
+	x->out.count = 0;
+	arb_step(&n->arb, e, &x->out);
+	for (uint32_t i = 0; i < x->out.count; i++) {
+		const struct action *a = &x->out.action[i];
 
 		if (a->type == ACTION_WRITE_SLOT) {
 			n->write_due = true;
 			n->token = a->token;
-			n->block = n->out.block[0];
+			n->block = x->out.block[0];
 			n->copy = a->u.write.copy;
 			n->slot_index = a->u.write.slot_index;
 			n->submit_ms = x->now->now_ms;
@@ -80,14 +85,12 @@ static void step(struct explain *x, struct node *n, struct event *e)
 static void finish_io(struct explain *x, struct node *n)
 {
 	struct world *w = x->now;
-	struct event e;
+	struct event e = {
+		.u.io = { .token = n->token, .start_ms = n->submit_ms, .end_ms = w->now_ms }
+	};
 
 	if ((!n->write_due && !n->read_due) || n->submit_ms == w->now_ms)
 		return;
-	memset(&e, 0, sizeof(e));
-	e.u.io.token = n->token;
-	e.u.io.start_ms = n->submit_ms;
-	e.u.io.end_ms = w->now_ms;
 	if (n->write_due) {
 		n->write_due = false;
 		w->disk[n->slot_index] = n->block;
@@ -95,9 +98,7 @@ static void finish_io(struct explain *x, struct node *n)
 		e.type = EVENT_WRITE_DONE;
 	} else {
 		n->read_due = false;
-		for (uint64_t rest = n->mask; rest != 0; rest &= rest - 1) {
-			uint32_t k = (uint32_t)__builtin_ctzll(rest);
-
+		for (uint8_t k = slot_first(n->mask); k < NODES_MAX; k = slot_next(n->mask, k)) {
 			x->read[k].rc = RC_OK;
 			x->read[k].copy = w->newest[k];
 			x->read[k].slot = w->disk[k];
@@ -106,14 +107,13 @@ static void finish_io(struct explain *x, struct node *n)
 		e.u.io.mask = n->mask;
 		e.u.io.slots = x->read;
 	}
-	step(x, n, &e);
+	node_step(n, &e);
 }
 
 static void poll_vote(struct explain *x, struct node *n)
 {
 	uint64_t now_ms = x->now->now_ms;
 	struct voter_order o = vote_judge(&n->pub, &n->voter, now_ms);
-	struct event e;
 
 	if (o.answer == ANSWER_SILENT)
 		return;
@@ -126,21 +126,16 @@ static void poll_vote(struct explain *x, struct node *n)
 		n->yes_ms = 0;
 	else if (n->yes_ms == 0)
 		n->yes_ms = now_ms;
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_POLL_DONE;
-	e.u.poll.generation = n->pub.generation;
-	e.u.poll.ring = n->voter.ring;
-	e.u.poll.answer = o.answer;
-	e.u.poll.ok = true;
-	e.u.poll.start_ms = e.u.poll.end_ms = now_ms;
-	step(x, n, &e);
+	node_step(n, &(struct event){ .type = EVENT_POLL_DONE,
+				      .u.poll = { .generation = n->pub.generation,
+						  .ring = n->voter.ring,
+						  .answer = o.answer,
+						  .ok = true,
+						  .start_ms = now_ms,
+						  .end_ms = now_ms } });
 	/* A node that has had quorum is not cold any more. */
-	if (n->quorate == (n->yes_ms != 0))
-		return;
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_QUORATE;
-	e.u.quorate = n->quorate = !n->quorate;
-	step(x, n, &e);
+	n->corosync.quorate = o.answer == ANSWER_YES;
+	feed_corosync(&n->feed, &n->corosync);
 }
 
 static void run_ms(struct explain *x)
@@ -149,80 +144,50 @@ static void run_ms(struct explain *x)
 
 	for (uint32_t i = 0; i < w->count; i++) {
 		struct node *n = &w->node[i];
-		struct event tick;
 
 		if (!n->up)
 			continue;
 		finish_io(x, n);
-		if (w->now_ms >= arb_deadline_ms(&n->arb)) {
-			memset(&tick, 0, sizeof(tick));
-			step(x, n, &tick);
-		}
+		if (w->now_ms >= arb_deadline_ms(&n->arb))
+			node_step(n, &(struct event){ .type = EVENT_TICK });
 		poll_vote(x, n);
 	}
 	w->now_ms++;
 }
 
-static void give_view(struct explain *x, struct node *n, uint64_t seq, const struct members *m)
+static void enter_ring(struct node *n, uint64_t seq, const struct members *m)
 {
-	struct event e;
-
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_VIEW;
-	e.u.view.ring.seq = seq;
-	e.u.view.ring.node_id = m->node_id[0];
-	e.u.view.members = *m;
-	n->voter.ring = e.u.view.ring;
-	n->voter.polled = false;
+	n->voter.ring = n->corosync.ring = (struct ring_id){ .seq = seq, .node_id = m->node_id[0] };
+	n->corosync.members = *m;
 	/* An earlier poll does not count for the new ring. */
+	n->voter.polled = false;
 	n->yes_ms = 0;
-	step(x, n, &e);
+	feed_corosync(&n->feed, &n->corosync);
 }
 
-/* in: life, another number for each boot. */
-static void start_node(struct explain *x, uint32_t i, uint32_t weight, uint32_t life)
+/* in: boot, how often the node has started before. */
+static void start_node(struct explain *x, uint32_t i, uint32_t weight, uint32_t boot)
 {
 	const struct nodelist *list = &x->c->nodes;
 	struct node *n = &x->now->node[i];
-	struct identity me = { list->node_id[i], 7000 + life * NODES_MAX + i, x->now->now_ms };
-	struct event e;
+	struct identity me = { list->node_id[i], 7000 + boot * NODES_MAX + i, x->now->now_ms };
+	struct event opened = { .type = EVENT_DISK_OPENED,
+				.u.facts = { .slot_count = NODES_MAX,
+					     .timings = timing_of(&x->policy),
+					     .map.count = list->count } };
 
 	memset(n, 0, sizeof(*n));
 	arb_init(&n->arb, &me);
+	n->x = x;
+	n->feed = (struct feed){ .emit = node_step, .user = n, .node_id = me.node_id };
 	n->up = true;
-	n->weight = weight;
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_CONFIG;
-	e.u.policy = x->policy;
-	step(x, n, &e);
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_NODELIST;
-	e.u.nodelist = *list;
-	step(x, n, &e);
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_COROSYNC;
-	e.u.host_life = 100 + life * NODES_MAX + i;
-	n->voter.host_life = e.u.host_life;
-	n->voter.registered = true;
-	step(x, n, &e);
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_DEVICE;
-	e.u.device.registered = true;
-	step(x, n, &e);
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_WEIGHT;
-	e.u.weight = weight;
-	step(x, n, &e);
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_PUBLICATION;
-	step(x, n, &e);
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_DISK_OPENED;
-	e.u.facts.slot_count = NODES_MAX;
-	e.u.facts.timings = timing_of(&x->policy);
-	e.u.facts.map.count = list->count;
-	memcpy(e.u.facts.map.node_id, list->node_id, sizeof(e.u.facts.map.node_id));
-	step(x, n, &e);
+	n->voter.host_life = n->corosync.host_life = 100 + boot * NODES_MAX + i;
+	n->voter.registered = n->corosync.registered = true;
+	feed_config(&n->feed, &x->policy, list, false, 0);
+	feed_start(&n->feed, NULL, &n->corosync, &n->pub);
+	feed_weight(&n->feed, weight);
+	memcpy(opened.u.facts.map.node_id, list->node_id, sizeof(list->node_id));
+	node_step(n, &opened);
 }
 
 static bool casts(const struct node *n)
@@ -265,7 +230,7 @@ static bool begin(struct explain *x, const uint32_t *weight)
 	for (uint32_t i = 0; i < w->count; i++)
 		start_node(x, i, weight[i], 0);
 	for (uint32_t i = 0; i < w->count; i++)
-		give_view(x, &w->node[i], FIRST_RING, &all);
+		enter_ring(&w->node[i], FIRST_RING, &all);
 	end_ms = w->now_ms + patience_ms(&x->policy);
 	while (w->now_ms < end_ms && yes < w->count) {
 		run_ms(x);
@@ -360,23 +325,16 @@ static void find_step(const struct explain *x, const struct explain_split *s, ui
 }
 
 /* Set whether a node is fit and can run resources. */
-static void set_state(struct explain *x, uint32_t i, const struct explain_split *s)
+static void set_state(struct node *n, const struct explain_split *s)
 {
-	uint32_t node_id = x->c->nodes.node_id[i];
-	struct event e;
+	static const struct bridge_record standby = { .facts.unable = UNABLE_STANDBY };
+	bool fit = !members_contain(&s->unfit, n->feed.node_id);
+	struct fitness fitness = { .known = true, .fit = fit, .score = fit, .score_max = 1 };
 
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_FITNESS;
-	e.u.fitness.score_max = 1;
-	e.u.fitness.fit = !members_contain(&s->unfit, node_id);
-	e.u.fitness.score = e.u.fitness.fit ? 1 : 0;
 	if (s->unfit.count != 0)
-		step(x, &x->now->node[i], &e);
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_BRIDGE;
-	e.u.bridge.unable = UNABLE_STANDBY;
-	if (members_contain(&s->unable, node_id))
-		step(x, &x->now->node[i], &e);
+		feed_fitness(&n->feed, &fitness);
+	if (members_contain(&s->unable, n->feed.node_id))
+		feed_bridge(&n->feed, &standby);
 }
 
 /* All but the last nodes lose their power, then those too. Then all nodes boot. */
@@ -387,12 +345,12 @@ static void power_cycle(struct explain *x, const struct members *last)
 	for (uint32_t i = 0; i < w->count; i++) {
 		w->node[i].up = members_contain(last, x->c->nodes.node_id[i]);
 		if (w->node[i].up)
-			give_view(x, &w->node[i], FIRST_RING + 1, last);
+			enter_ring(&w->node[i], FIRST_RING + 1, last);
 	}
 	run_for(x, patience_ms(&x->policy));
 	w->now_ms += patience_ms(&x->policy);
 	for (uint32_t i = 0; i < w->count; i++)
-		start_node(x, i, w->node[i].weight, 1);
+		start_node(x, i, w->node[i].feed.weight, 1);
 }
 
 void explain_run(struct explain *x, const struct explain_split *s, struct explain_result *r)
@@ -406,7 +364,7 @@ void explain_run(struct explain *x, const struct explain_split *s, struct explai
 	if (s->last.count != 0)
 		power_cycle(x, &s->last);
 	for (uint32_t i = 0; i < w->count; i++)
-		set_state(x, i, s);
+		set_state(&w->node[i], s);
 	/* Let every running node read that. */
 	if (s->last.count == 0 && s->unfit.count + s->unable.count != 0)
 		run_for(x, 10 * (uint64_t)x->policy.interval_ms);
@@ -417,7 +375,7 @@ void explain_run(struct explain *x, const struct explain_split *s, struct explai
 		if (k == s->count)
 			w->node[i].up = false;
 		else
-			give_view(x, &w->node[i], FIRST_RING + 2 + k, &s->part[k]);
+			enter_ring(&w->node[i], FIRST_RING + 2 + k, &s->part[k]);
 	}
 	end_ms = split_ms + patience_ms(&x->policy);
 	/* The node that ran last may have left a long hold in its slot. */

@@ -15,27 +15,15 @@ struct decider {
 	struct shm *m;
 	struct arb arb;
 	struct actions actions;
-	struct event event; /* the one being stepped */
-	struct config config;
+	struct feed feed;
 	uint64_t entropy;
-	/* what was passed to the core */
-	uint64_t config_count;
-	bool restarted_passed; /* the predecessor's publication */
-	bool leave_passed;
-	bool brief_passed;
-	uint64_t voter_count;
-	struct weight_table leases; /* own copy, out of which they lapse */
-	uint64_t leases_count;
-	uint32_t weight_passed;
-	uint64_t fitness_count;
-	struct voter_report voter_passed;
-	struct voter_report report; /* being compared with it */
-	bool view_passed;
-	bool device_passed;
-	uint64_t bridge_count;
-	struct bridge_record bridge_passed;
-	struct bridge_record bridge; /* being compared with it */
-	uint32_t watchdog_passed;
+	/* Copies of values in shared memory, and how often each value had changed by then. */
+	struct config config;
+	struct voter_report voter;
+	struct weight_table weights;
+	struct bridge_record bridge;
+	uint64_t config_count, voter_count, weights_count, bridge_count, fitness_count;
+	bool normal_lease; /* the core was configured without the extended lease */
 	struct evict_order order[EVICT_ORDERS_MAX]; /* as the core placed them */
 	struct evict_orders orders;		    /* as published to the service */
 	struct publication published;
@@ -51,8 +39,5 @@ struct decider {
 
 /* The process' whole life; returns when it must end. */
 void decider_run(struct shm *m);
-
-/* Step the core with d->event and carry out what it asks for. */
-void decider_step(struct decider *d);
 
 #endif

@@ -16,6 +16,12 @@ static void diskio_wake(const struct diskio *p)
 	shm_wake(p->m, PROC_DISK0 + p->arbiter_index);
 }
 
+void diskio_configure(struct diskio *p, const struct policy *policy)
+{
+	p->patience_ms = policy->hold_ms / 2;
+	p->late_ms = policy->late_ms;
+}
+
 void diskio_init(struct diskio *p, struct shm *m, uint32_t arbiter_index,
 		 const struct policy *policy)
 {
@@ -24,8 +30,7 @@ void diskio_init(struct diskio *p, struct shm *m, uint32_t arbiter_index,
 	p->shared = &m->diskio[arbiter_index];
 	p->buffer = m->buffer[arbiter_index];
 	p->arbiter_index = arbiter_index;
-	p->patience_ms = policy->hold_ms / 2;
-	p->late_ms = policy->late_ms;
+	diskio_configure(p, policy);
 	p->poll_ms = policy->poll_ms;
 	p->several = policy->arbiter_count > 1;
 	/* A predecessor may have been killed between its request and the wake-up. */
@@ -148,6 +153,7 @@ void diskio_read(struct diskio *p, uint64_t token, uint64_t mask, uint64_t now_m
 
 static void diskio_event(const struct diskio *p, struct event *e, enum event_type type)
 {
+	memset(e, 0, sizeof(*e));
 	e->type = type;
 	e->arbiter_index = p->arbiter_index;
 }
@@ -156,7 +162,6 @@ static void diskio_io_event(const struct diskio *p, struct event *e, enum event_
 			    uint64_t token, const struct shm_io *io)
 {
 	diskio_event(p, e, type);
-	memset(&e->u.io, 0, sizeof(e->u.io));
 	e->u.io.token = token;
 	e->u.io.outcome = io->rc == RC_OK ? IO_DONE : IO_FAILED;
 	e->u.io.start_ms = io->start_ms;

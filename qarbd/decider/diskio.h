@@ -55,6 +55,8 @@ struct diskio {
 
 void diskio_init(struct diskio *p, struct shm *m, uint32_t arbiter_index,
 		 const struct policy *policy);
+/* Take over the times of a reloaded configuration. */
+void diskio_configure(struct diskio *p, const struct policy *policy);
 /* Is a poll outstanding for so long that no block may be written? */
 bool diskio_poll_hangs(const struct diskio *p, uint64_t now_ms);
 void diskio_write(struct diskio *p, uint64_t token, uint8_t slot_index, uint8_t copy,

@@ -95,24 +95,6 @@ enum rc ipc_bridge_open(struct shm *m, void *loop)
 	return RC_OK;
 }
 
-static void ipc_bridge_take_fencing(const struct fencing_seen *f)
-{
-	struct bridge_record *r = &bridge->record;
-	uint32_t i = 0;
-
-	if (f->node_id == 0 || f->action == FENCE_ON || f->result >= FENCING_RESULT_COUNT)
-		return;
-	while (i < r->fenced_count && r->fenced[i].node_id != f->node_id)
-		i++;
-	if (i == NODES_MAX)
-		return;
-	if (i == r->fenced_count)
-		r->fenced_count++;
-	r->fenced[i].node_id = f->node_id;
-	if (f->at_ms > r->fenced[i].at_ms[f->result])
-		r->fenced[i].at_ms[f->result] = f->at_ms;
-}
-
 static void ipc_bridge_take(void)
 {
 	struct bridge_record *r = &bridge->record;
@@ -124,7 +106,7 @@ static void ipc_bridge_take(void)
 	memset(r->report, 0, sizeof(r->report));
 	memcpy(r->report, s->report, s->report_count * sizeof(s->report[0]));
 	for (uint32_t i = 0; i < s->fencing_count; i++)
-		ipc_bridge_take_fencing(&s->fencing[i]);
+		bridge_record_add(r, &s->fencing[i]);
 	ipc_bridge_publish();
 }
 

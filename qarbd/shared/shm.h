@@ -13,7 +13,7 @@
 #include <sys/types.h>
 
 #include "model/config.h"
-#include "model/event.h"
+#include "model/feed.h"
 #include "model/weight.h"
 #include "model/note.h"
 #include "model/status.h"
@@ -93,26 +93,6 @@ struct shm_diskio {
 		write_failed_ms; /* worker; main, of a predecessor: end of the last failed one */
 };
 
-/* What the voter knows about corosync. */
-struct voter_report {
-	uint64_t host_life; /* 0: that corosync is known to be gone */
-	bool registered;
-	bool connected; /* for status only: it does not show whether corosync is gone */
-	bool quorate;
-	struct ring_id ring;
-	struct members members;
-	bool peer_registered[NODES_MAX]; /* as members.node_id */
-	bool cast_vote;			 /* what votequorum counts for this node now */
-	uint32_t total_votes;
-	uint32_t quorum_votes;
-	uint32_t expected_votes;
-	uint32_t device_votes;
-	bool listened; /* votequorum's listener was seen while connected */
-	int32_t corosync_pid;
-	uint64_t corosync_start;      /* of /proc/PID/stat: tells a pid from its successor */
-	char other_device[NAME_SIZE]; /* registered in the place of ours; empty: none known */
-};
-
 struct note_record {
 	uint64_t now_ms;
 	uint32_t arbiter_index;
@@ -122,19 +102,6 @@ struct note_record {
 struct hello_record {
 	uint32_t arbiter_index;
 	struct event_hello hello;
-};
-
-/* Everything that the fence bridge has reported, as states: a newly started decider gets all of
- * it. */
-struct bridge_record {
-	struct bridge_facts facts;
-	uint32_t report_count;
-	struct evict_report report[EVICT_ORDERS_MAX];
-	uint32_t fenced_count;
-	struct {
-		uint32_t node_id;
-		uint64_t at_ms[FENCING_RESULT_COUNT]; /* of the latest of each; 0: none */
-	} fenced[NODES_MAX];
 };
 
 struct log_record {

@@ -17,6 +17,7 @@
 #include <cmocka.h>
 
 #include "core/arb.h"
+#include "model/feed.h"
 #include "model/timing.h"
 
 enum { ARBS_MAX = 4 };
@@ -24,6 +25,8 @@ enum { ARBS_MAX = 4 };
 struct one {
 	struct arb arb;
 	struct actions out;
+	struct lab *lab;
+	struct feed feed;
 	bool up;   /* the process runs */
 	bool path; /* it reaches the disk */
 	bool old;  /* it publishes that it can read only format 1 */
@@ -141,19 +144,26 @@ static inline struct lab *lab_new(uint32_t count)
 	return l;
 }
 
+static inline void lab_emit(void *user, struct event *e)
+{
+	struct one *n = user;
+
+	lab_step(n->lab, n, e);
+}
+
 static inline void lab_view(struct lab *l, uint32_t i, uint64_t seq, const uint32_t *ids,
 			    uint32_t n)
 {
-	struct event e = { .type = EVENT_VIEW };
+	struct voter_report r = { .host_life = l->node[i].host_life,
+				  .registered = true,
+				  .ring = { .seq = seq, .node_id = ids[0] } };
 
-	e.u.view.ring.seq = seq;
-	e.u.view.ring.node_id = ids[0];
 	for (uint32_t k = 0; k < n; k++)
-		(void)members_add(&e.u.view.members, ids[k]);
-	l->node[i].voter.ring = e.u.view.ring;
-	l->node[i].voter.members = e.u.view.members;
+		(void)members_add(&r.members, ids[k]);
+	l->node[i].voter.ring = r.ring;
+	l->node[i].voter.members = r.members;
 	l->node[i].voter.polled = false;
-	lab_step(l, &l->node[i], &e);
+	feed_corosync(&l->node[i].feed, &r);
 }
 
 /* Start the deciding process of node index i. Its corosync runs with this host life, and is in
@@ -162,42 +172,26 @@ static inline void lab_start(struct lab *l, uint32_t i, uint64_t host_life)
 {
 	struct one *n = &l->node[i];
 	struct identity me = { i + 1, 7777 + i + l->now_ms * 16, l->now_ms };
-	struct publication pub = n->pub;
-	struct event e = { .type = EVENT_CONFIG };
+	struct voter_report corosync = { .host_life = host_life, .registered = true };
+	struct publication left = n->pub;
+	struct nodelist nodes = { .count = l->count };
 
 	arb_init(&n->arb, &me);
+	n->lab = l;
+	n->feed = (struct feed){ .emit = lab_emit, .user = n, .node_id = me.node_id };
 	n->up = n->path = true;
 	n->write_due = n->read_due = n->left = false;
-	e.u.policy = l->policy;
-	lab_step(l, n, &e);
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_NODELIST;
-	e.u.nodelist.count = l->count;
 	for (uint32_t k = 0; k < l->count; k++) {
-		e.u.nodelist.node_id[k] = k + 1;
-		e.u.nodelist.votes[k] = 1;
+		nodes.node_id[k] = k + 1;
+		nodes.votes[k] = 1;
 	}
-	lab_step(l, n, &e);
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_COROSYNC;
-	e.u.host_life = host_life;
 	if (n->host_life != host_life)
 		memset(&n->voter, 0, sizeof(n->voter));
 	n->host_life = n->voter.host_life = host_life;
 	n->voter.registered = true;
-	lab_step(l, n, &e);
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_DEVICE;
-	e.u.device.registered = true;
-	lab_step(l, n, &e);
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_PUBLICATION;
-	e.u.publication = pub;
-	lab_step(l, n, &e);
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_DISK_OPENED;
-	e.u.facts = l->facts;
-	lab_step(l, n, &e);
+	feed_config(&n->feed, &l->policy, &nodes, false, 0);
+	feed_start(&n->feed, NULL, &corosync, &left);
+	lab_step(l, n, &(struct event){ .type = EVENT_DISK_OPENED, .u.facts = l->facts });
 }
 
 static inline void lab_io(struct lab *l, struct one *n)

@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "model/feed.h"
+
+#include <string.h>
+
+#include "base/util.h"
+#include "model/timing.h"
+
+#define EMIT(f, ...) (f)->emit((f)->user, &(struct event){ .type = __VA_ARGS__ })
+
+/* How long after its last feeding the watchdog fires; 0: none is armed. */
+static uint32_t watchdog_fires_ms(const struct policy *policy, uint32_t timeout_ms)
+{
+	return timeout_ms != 0 ? timing_watchdog_ms(policy, timeout_ms) : 0;
+}
+
+void feed_watchdog(struct feed *f, const struct policy *policy, uint32_t timeout_ms)
+{
+	uint32_t watchdog_ms = watchdog_fires_ms(policy, timeout_ms);
+
+	if (watchdog_ms == f->watchdog_ms)
+		return;
+	f->watchdog_ms = watchdog_ms;
+	EMIT(f, EVENT_WATCHDOG, .u.watchdog_ms = watchdog_ms);
+}
+
+void feed_config(struct feed *f, const struct policy *policy, const struct nodelist *nodes,
+		 bool normal_lease, uint32_t watchdog_timeout_ms)
+{
+	struct event e = { .type = EVENT_CONFIG, .u.policy = *policy };
+
+	/* With a longer lease the watchdog is fed for longer. The first block that publishes the
+	 * new lease must publish the new watchdog time too. */
+	if (f->watchdog_ms != 0 && watchdog_fires_ms(policy, watchdog_timeout_ms) > f->watchdog_ms)
+		feed_watchdog(f, policy, watchdog_timeout_ms);
+	if (normal_lease)
+		e.u.policy.outage_ms = 0;
+	f->emit(f->user, &e);
+	EMIT(f, EVENT_NODELIST, .u.nodelist = *nodes);
+}
+
+/* A node outside the ring has no device. */
+static bool has_device(const struct voter_report *r, uint32_t node_id)
+{
+	for (uint32_t i = 0; i < r->members.count; i++)
+		if (r->members.node_id[i] == node_id)
+			return r->peer_registered[i];
+	return false;
+}
+
+/* Emit an event for each peer in m whose device has changed to `registered`. */
+static void feed_peers(struct feed *f, const struct voter_report *r, const struct members *m,
+		       bool registered)
+{
+	for (uint32_t i = 0; i < m->count; i++) {
+		uint32_t id = m->node_id[i];
+
+		if (id != f->node_id && has_device(r, id) == registered &&
+		    has_device(&f->voter, id) != registered)
+			EMIT(f, EVENT_PEER_DEVICE, .u.device = { id, registered });
+	}
+}
+
+void feed_corosync(struct feed *f, const struct voter_report *r)
+{
+	struct voter_report *known = &f->voter;
+	bool new_instance = r->host_life != known->host_life;
+
+	if (new_instance) {
+		EMIT(f, EVENT_COROSYNC, .u.host_life = r->host_life);
+		memset(known, 0, sizeof(*known));
+	}
+	if (r->host_life == 0)
+		return;
+	if (new_instance || r->registered != known->registered)
+		EMIT(f, EVENT_DEVICE, .u.device.registered = r->registered);
+	if (!ring_none(&r->ring) &&
+	    (!ring_same(&r->ring, &known->ring) || !members_same(&r->members, &known->members)))
+		EMIT(f, EVENT_VIEW, .u.view = { r->ring, r->members });
+	feed_peers(f, r, &known->members, false);
+	feed_peers(f, r, &r->members, true);
+	if (new_instance || r->quorate != known->quorate)
+		EMIT(f, EVENT_QUORATE, .u.quorate = r->quorate);
+	*known = *r;
+}
+
+void feed_start(struct feed *f, const struct heuristics *h, const struct voter_report *r,
+		const struct publication *left)
+{
+	/* Until the checks have results the node is fit with a score of 0. So it does not count as
+	 * a node that has passed them once. */
+	if (h != NULL && h->count != 0) {
+		struct fitness pending = { .known = true, .fit = true };
+
+		for (uint32_t i = 0; i < h->count; i++)
+			pending.score_max += h->check[i].score;
+		feed_fitness(f, &pending);
+	}
+	feed_corosync(f, r);
+	/* The core publishes nothing before this event, so it is also sent at the first start. */
+	EMIT(f, EVENT_PUBLICATION, .u.publication = *left);
+}
+
+void feed_weight(struct feed *f, uint32_t weight)
+{
+	if (weight == f->weight)
+		return;
+	f->weight = weight;
+	EMIT(f, EVENT_WEIGHT, .u.weight = weight);
+}
+
+void feed_fitness(struct feed *f, const struct fitness *fitness)
+{
+	if (fitness->known)
+		EMIT(f, EVENT_FITNESS,
+		     .u.fitness = { .score = fitness->score,
+				    .score_max = fitness->score_max,
+				    .fit = fitness->fit,
+				    .spread_ms = fitness->spread_ms });
+}
+
+void feed_bridge(struct feed *f, const struct bridge_record *r)
+{
+	const struct bridge_record *known = &f->bridge;
+
+	/* Fencings and facts protect a node. They come before the reports, for which the next
+	 * eviction may be waiting. */
+	for (uint32_t i = 0; i < min_u32(r->fenced_count, NODES_MAX); i++) {
+		for (uint32_t k = 0; k < FENCING_RESULT_COUNT; k++) {
+			uint64_t known_ms = i < known->fenced_count ? known->fenced[i].at_ms[k] : 0;
+
+			if (r->fenced[i].at_ms[k] != known_ms)
+				EMIT(f, EVENT_FENCED,
+				     .u.fencing = { .node_id = r->fenced[i].node_id,
+						    .action = FENCE_REBOOT,
+						    .result = (enum fencing_result)k,
+						    .at_ms = r->fenced[i].at_ms[k] });
+		}
+	}
+	if (memcmp(&r->facts, &known->facts, sizeof(r->facts)) != 0)
+		EMIT(f, EVENT_BRIDGE, .u.bridge = r->facts);
+	for (uint32_t i = 0; i < min_u32(r->report_count, EVICT_ORDERS_MAX); i++)
+		if (memcmp(&r->report[i], &known->report[i], sizeof(r->report[i])) != 0)
+			EMIT(f, EVENT_EVICT_REPORT, .u.report = r->report[i]);
+	memcpy(&f->bridge, r, sizeof(*r));
+}
+
+void feed_leave(struct feed *f)
+{
+	if (f->leaving)
+		return;
+	f->leaving = true;
+	EMIT(f, EVENT_LEAVE);
+}
+
+void bridge_record_add(struct bridge_record *r, const struct fencing_seen *seen)
+{
+	uint32_t i = 0;
+
+	if (seen->node_id == 0 || seen->action == FENCE_ON || seen->result >= FENCING_RESULT_COUNT)
+		return;
+	while (i < r->fenced_count && r->fenced[i].node_id != seen->node_id)
+		i++;
+	if (i == NODES_MAX)
+		return;
+	if (i == r->fenced_count)
+		r->fenced_count++;
+	r->fenced[i].node_id = seen->node_id;
+	r->fenced[i].at_ms[seen->result] = max_u64(r->fenced[i].at_ms[seen->result], seen->at_ms);
+}
