@@ -320,7 +320,8 @@ static void unfit(struct world *w, struct node *n, uint32_t ms)
 		return;
 	TRACE(w, "node %u: its heuristics %s", n->id, ms != 0 ? "fail" : "are well");
 	n->unfit = ms != 0;
-	decider_tell_fit(w, n);
+	n->decider.fitness_changed = true;
+	decider_wake(w, n);
 	if (ms != 0)
 		fault_later(w, until(w, ms), OP_UNFIT, n->index, 0);
 }
@@ -391,7 +392,7 @@ void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint3
 	case OP_WEIGHT:
 		TRACE(w, "node %u: workload %u", n->id, param);
 		n->weight = param;
-		decider_tell_weight(w, n);
+		decider_wake(w, n);
 		break;
 	case OP_UNFIT:
 		unfit(w, n, param);

@@ -83,8 +83,9 @@ static void check_elected(struct world *w, const struct node *n, const struct no
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		const struct node *x = &w->node[i];
 
-		if (x != t && x->id < n->id && proc_runs(x, PROC_DECIDER) && !x->decider.leaving &&
-		    x->vq.ring == n->vq.ring && x->vq.cast && x->vq.yes_ring == x->vq.ring &&
+		if (x != t && x->id < n->id && proc_runs(x, PROC_DECIDER) &&
+		    !x->decider.feed.leaving && x->vq.ring == n->vq.ring && x->vq.cast &&
+		    x->vq.yes_ring == x->vq.ring &&
 		    w->now > x->vq.cast_at + (uint64_t)w->interval_ms * 3000 && !x->vq.frozen &&
 		    x->worker[0].disk == n->worker[0].disk && w->now > x->vq.ring_at + long_us &&
 		    w->now > x->history.steady_at + long_us &&

@@ -56,8 +56,6 @@ static void tell_reload(struct world *w, const struct node *n, const struct conf
 void config_reload(struct world *w, struct node *n, uint32_t longer)
 {
 	struct conf c = config_times(w, n, longer), *now = &n->conf;
-	bool watched = n->dog.held;
-	bool first = c.hold_ms >= now->hold_ms && c.interval_ms >= now->interval_ms;
 
 	if (now->timeout_ms == c.timeout_ms && now->hold_ms == c.hold_ms &&
 	    now->interval_ms == c.interval_ms)
@@ -76,12 +74,8 @@ void config_reload(struct world *w, struct node *n, uint32_t longer)
 	*now = c;
 	if (w->now <= n->vq.d_until)
 		n->vq.d_until = check_d_until(n);
-	/* The watchdog hears first of longer times, and last of shorter ones. */
-	if (watched && first)
-		watchdog_tell(w, n);
-	decider_tell_config(w, n);
-	if (watched && !first)
-		watchdog_tell(w, n);
+	n->decider.config_changed = true;
+	decider_wake(w, n);
 }
 
 struct policy config_policy(const struct world *w, const struct node *n)
@@ -159,8 +153,6 @@ uint32_t config_quorum(const struct world *w, const struct node *n)
 /* Its message makes the others count anew. */
 void config_list(struct world *w, struct node *n)
 {
-	struct event e = { .type = EVENT_NODELIST };
-
 	if (w->change.any && n->conf.listed == (all_nodes(w) & ~w->unlisted))
 		return;
 	take_list(w, n);
@@ -169,6 +161,14 @@ void config_list(struct world *w, struct node *n)
 	if (n->vq.up && n->vq.ring >= 0)
 		queue_push(w, w->now + totem_rotation_us(w), EV_NODEINFO, n->index, n->vq.epoch,
 			   (uint64_t)n->vq.ring);
-	e.u.nodelist = config_nodelist(w, n);
-	decider_post(w, n, &e, CHANNEL_NEWS);
+	/* The feed sends the whole configuration again, and that starts a round at once. A story
+	 * sends only the list, so that its faults can be timed against the regular rounds. */
+	if (w->story) {
+		struct event e = { .type = EVENT_NODELIST, .u.nodelist = config_nodelist(w, n) };
+
+		decider_post(w, n, &e, CHANNEL_NEWS);
+		return;
+	}
+	n->decider.config_changed = true;
+	decider_wake(w, n);
 }

@@ -8,6 +8,7 @@
 #define QARB_SIM_DAEMON_H
 
 #include "core/arb.h"
+#include "model/feed.h"
 #include "tests/sim/world/clock.h"
 
 struct ev;
@@ -49,12 +50,15 @@ enum { KEPT_MAX = 16 };
 
 struct decider {
 	struct arb *arb;
+	struct world *world;
+	struct feed feed;
+	bool started;			      /* feed_start() has returned */
+	bool config_changed, fitness_changed; /* since the feed last saw them */
 	uint64_t timer_at;
 	uint64_t deadline_ms, deadline_at; /* the last one that was computed */
 	uint32_t *inbox;		   /* of w->mail.event, while the process is stopped */
 	uint32_t inbox_count, inbox_room;
 	uint64_t channel_at[2 + 2 * ARBITERS_MAX];
-	bool leaving;
 	uint64_t on_at; /* it went on after it was stopped */
 	uint64_t hello_lost_until;
 	struct event_poll kept[KEPT_MAX]; /* reports of the voter that wait for the next decider */
@@ -120,7 +124,8 @@ void decider_post(struct world *w, struct node *n, struct event *e, enum channel
 void decider_start(struct world *w, struct node *n);
 void decider_continue(struct world *w, struct node *n);
 void decider_tick(struct world *w, struct node *n);
-void decider_leave(struct world *w, struct node *n);
+/* A state that the decider reads has changed. */
+void decider_wake(struct world *w, struct node *n);
 void decider_event(struct world *w, struct node *n, const struct ev *e);
 /* Open the store for a new decider if nothing of its predecessor can land any more. */
 void decider_try_open(struct world *w, struct worker *k);
@@ -128,11 +133,6 @@ void decider_open_disk(struct world *w, struct worker *k, uint32_t epoch);
 void decider_take_hello(struct world *w, struct node *n, uint32_t post);
 void decider_flush_hello(struct world *w, struct node *n);
 void decider_drop_inbox(struct world *w, struct node *n);
-void decider_tell_weight(struct world *w, struct node *n);
-void decider_tell_fit(struct world *w, struct node *n);
-void decider_tell_config(struct world *w, struct node *n);
-/* Which devices of other nodes are registered.  now: at a start, not as a message. */
-void decider_tell_peers(struct world *w, struct node *n, uint64_t changed, bool now);
 
 /* voter.c */
 void voter_start(struct world *w, struct node *n);

@@ -149,14 +149,14 @@ static void apply(struct world *w, struct node *n, const struct action *a,
 	}
 }
 
-static void decider_step(struct world *w, struct node *n, struct event *e)
+static void step_core(struct world *w, struct node *n, struct event *e, uint64_t entropy)
 {
 	static struct actions out;
 	uint32_t order[ACTIONS_MAX];
 	uint32_t epoch = n->proc[PROC_DECIDER].epoch;
 
 	e->now_ms = clock_local_ms(w, n);
-	e->entropy = rng_next(&w->rng);
+	e->entropy = entropy;
 	out.count = 0;
 	out.notes_dropped = 0;
 	if (e->type == EVENT_READ_DONE) {
@@ -181,6 +181,95 @@ static void decider_step(struct world *w, struct node *n, struct event *e)
 		watchdog_alive(w, n);
 		decider_arm(w, n);
 	}
+}
+
+static void decider_step(struct world *w, struct node *n, struct event *e)
+{
+	step_core(w, n, e, rng_next(&w->rng));
+}
+
+/* With a new corosync instance or configuration, the feed also sends values that have not changed.
+ * They draw no random number, because each draw shifts all later ones, and the times in many
+ * stories are tuned to those. */
+static bool repeats_a_value(const struct decider *d, const struct event *e)
+{
+	return d->started &&
+	       (e->type == EVENT_NODELIST ||
+		(e->type == EVENT_DEVICE && e->u.device.registered == d->feed.voter.registered) ||
+		(e->type == EVENT_QUORATE && e->u.quorate == d->feed.voter.quorate));
+}
+
+static void decider_emit(void *user, struct event *e)
+{
+	struct node *n = user;
+	struct world *w = n->decider.world;
+
+	/* An earlier event of the same pass may have ended the process. */
+	if (n->proc[PROC_DECIDER].alive)
+		step_core(w, n, e,
+			  repeats_a_value(&n->decider, e) ? w->rng.state : rng_next(&w->rng));
+}
+
+static struct voter_report voter_report(const struct world *w, const struct known *known)
+{
+	struct voter_report r = { .host_life = known->life,
+				  .registered = known->registered,
+				  .quorate = known->quorate };
+	uint32_t k = 0;
+
+	if (known->ring < 0)
+		return r;
+	r.ring = w->net.ring[known->ring].id;
+	r.members = totem_members(w, w->net.ring[known->ring].members);
+	for (uint32_t i = 0; i < w->nodes; i++)
+		if ((w->net.ring[known->ring].members & slot_bit(i)) != 0)
+			r.peer_registered[k++] = (known->peers_registered & slot_bit(i)) != 0;
+	return r;
+}
+
+static uint32_t watchdog_timeout_ms(const struct world *w, const struct node *n)
+{
+	return n->dog.held ? w->evict.dog_ms : 0;
+}
+
+static void decider_feed_config(struct world *w, struct node *n)
+{
+	struct policy policy = config_policy(w, n);
+	struct nodelist nodes = config_nodelist(w, n);
+
+	n->decider.config_changed = false;
+	feed_config(&n->decider.feed, &policy, &nodes, false, watchdog_timeout_ms(w, n));
+}
+
+/* Like the daemon's decider, look at the latest state of all other processes. */
+static void decider_feed(struct world *w, struct node *n)
+{
+	struct decider *d = &n->decider;
+	struct voter_report report = voter_report(w, &n->voter.known);
+	struct fitness fitness = {
+		.known = true, .fit = !n->unfit, .score = !n->unfit, .score_max = 1
+	};
+	struct policy policy = config_policy(w, n);
+
+	if (d->config_changed)
+		decider_feed_config(w, n);
+	feed_corosync(&d->feed, &report);
+	feed_weight(&d->feed, n->weight);
+	if (d->fitness_changed)
+		feed_fitness(&d->feed, &fitness);
+	d->fitness_changed = false;
+	feed_bridge(&d->feed, &n->fence.bridge);
+	if (n->dog.held)
+		feed_watchdog(&d->feed, &policy, w->evict.dog_ms);
+}
+
+/* A tick in the mail is a wake-up from decider_wake(). */
+static void decider_take(struct world *w, struct node *n, struct event *e)
+{
+	if (e->type == EVENT_TICK)
+		decider_feed(w, n);
+	else
+		decider_step(w, n, e);
 }
 
 void decider_tick(struct world *w, struct node *n)
@@ -232,6 +321,11 @@ void decider_post(struct world *w, struct node *n, struct event *e, uint32_t cha
 	queue_push(w, at, EV_DECIDER_EVENT, n->index, n->proc[PROC_DECIDER].epoch, k);
 }
 
+void decider_wake(struct world *w, struct node *n)
+{
+	decider_post(w, n, &(struct event){ .type = EVENT_TICK }, CHANNEL_NEWS);
+}
+
 void decider_event(struct world *w, struct node *n, const struct ev *e)
 {
 	uint32_t k = (uint32_t)e->arg;
@@ -257,7 +351,7 @@ void decider_event(struct world *w, struct node *n, const struct ev *e)
 	}
 	/* The step reads this event before its actions can use the same place. */
 	post_give(w, k);
-	decider_step(w, n, &w->mail.event[k]);
+	decider_take(w, n, &w->mail.event[k]);
 }
 
 static bool of_worker(const struct event *e)
@@ -300,106 +394,16 @@ void decider_continue(struct world *w, struct node *n)
 		memmove(n->decider.inbox, n->decider.inbox + 1,
 			n->decider.inbox_count * sizeof(*n->decider.inbox));
 		post_give(w, k);
-		decider_step(w, n, &w->mail.event[k]);
+		decider_take(w, n, &w->mail.event[k]);
 	}
 	if (n->proc[PROC_DECIDER].alive)
 		decider_tick(w, n);
 }
 
-void decider_tell_config(struct world *w, struct node *n)
-{
-	struct event e = { .type = EVENT_CONFIG };
-
-	e.u.policy = config_policy(w, n);
-	decider_post(w, n, &e, CHANNEL_NEWS);
-}
-
-static void fitness(const struct node *n, struct event *e)
-{
-	e->u.fitness.score_max = 1;
-	e->u.fitness.score = n->unfit ? 0 : 1;
-	e->u.fitness.fit = !n->unfit;
-}
-
-void decider_tell_fit(struct world *w, struct node *n)
-{
-	struct event e = { .type = EVENT_FITNESS };
-
-	fitness(n, &e);
-	decider_post(w, n, &e, CHANNEL_NEWS);
-}
-
-static void decider_tell(struct world *w, struct node *n, enum event_type type)
-{
-	static struct event e;
-
-	memset(&e, 0, sizeof(e));
-	e.type = type;
-	switch (type) {
-	case EVENT_CONFIG:
-		e.u.policy = config_policy(w, n);
-		break;
-	case EVENT_NODELIST:
-		e.u.nodelist = config_nodelist(w, n);
-		break;
-	case EVENT_WEIGHT:
-		e.u.weight = n->weight;
-		break;
-	case EVENT_FITNESS:
-		fitness(n, &e);
-		break;
-	case EVENT_COROSYNC:
-		e.u.host_life = n->voter.known.life;
-		break;
-	case EVENT_VIEW:
-		e.u.view.ring = w->net.ring[n->voter.known.ring].id;
-		e.u.view.members = totem_members(w, w->net.ring[n->voter.known.ring].members);
-		break;
-	case EVENT_DEVICE:
-		e.u.device.node_id = n->id;
-		e.u.device.registered = n->voter.known.registered;
-		break;
-	case EVENT_QUORATE:
-		e.u.quorate = n->voter.known.quorate;
-		break;
-	case EVENT_PUBLICATION:
-		e.u.publication = n->voter.page;
-		break;
-	default:
-		CHECK(false);
-	}
-	decider_step(w, n, &e);
-}
-
-void decider_tell_peers(struct world *w, struct node *n, uint64_t changed, bool now)
-{
-	static struct event e;
-
-	for (uint32_t i = 0; i < w->nodes; i++) {
-		if (i == n->index || (changed & slot_bit(i)) == 0)
-			continue;
-		memset(&e, 0, sizeof(e));
-		e.type = EVENT_PEER_DEVICE;
-		e.u.device.node_id = w->node[i].id;
-		e.u.device.registered = (n->voter.known.peers_registered & slot_bit(i)) != 0;
-		if (now)
-			decider_step(w, n, &e);
-		else
-			decider_post(w, n, &e, CHANNEL_NEWS);
-	}
-}
-
-/* The workload of this node changed. */
-void decider_tell_weight(struct world *w, struct node *n)
-{
-	struct event e = { .type = EVENT_WEIGHT };
-
-	e.u.weight = n->weight;
-	decider_post(w, n, &e, CHANNEL_NEWS);
-}
-
 void decider_start(struct world *w, struct node *n)
 {
+	struct voter_report report = voter_report(w, &n->voter.known);
+	struct publication left = n->voter.page;
 	struct identity me;
 
 	if (n->proc[PROC_DECIDER].alive || !proc_runs(n, PROC_SUPERVISOR))
@@ -408,7 +412,6 @@ void decider_start(struct world *w, struct node *n)
 	n->proc[PROC_DECIDER].stopped = false;
 	n->proc[PROC_DECIDER].epoch++;
 	n->decider.timer_at = 0;
-	n->decider.leaving = false;
 	memset(n->decider.channel_at, 0, sizeof(n->decider.channel_at));
 	n->incarnation = rng_next(&w->rng) | 1;
 	check_restart(w, n);
@@ -418,21 +421,12 @@ void decider_start(struct world *w, struct node *n)
 	me.incarnation = n->incarnation;
 	me.now_ms = clock_local_ms(w, n);
 	arb_init(n->decider.arb, &me);
-	decider_tell(w, n, EVENT_CONFIG);
-	decider_tell(w, n, EVENT_NODELIST);
-	if (n->weight != 0)
-		decider_tell(w, n, EVENT_WEIGHT);
-	if (n->unfit)
-		decider_tell(w, n, EVENT_FITNESS);
-	if (n->voter.known.life != 0) {
-		decider_tell(w, n, EVENT_COROSYNC);
-		if (n->voter.known.ring >= 0)
-			decider_tell(w, n, EVENT_VIEW);
-		decider_tell(w, n, EVENT_DEVICE);
-		decider_tell_peers(w, n, n->voter.known.peers_registered, true);
-		decider_tell(w, n, EVENT_QUORATE);
-	}
-	decider_tell(w, n, EVENT_PUBLICATION);
+	n->decider.world = w;
+	n->decider.feed = (struct feed){ .emit = decider_emit, .user = n, .node_id = n->id };
+	n->decider.started = false;
+	decider_feed_config(w, n);
+	feed_start(&n->decider.feed, NULL, &report, &left);
+	n->decider.started = true;
 	for (uint32_t i = 0; i < n->decider.kept_count; i++) {
 		struct event e = { .type = EVENT_POLL_DONE, .u.poll = n->decider.kept[i] };
 
@@ -440,6 +434,8 @@ void decider_start(struct world *w, struct node *n)
 	}
 	n->decider.kept_count = 0;
 	fencing_start(w, n);
+	n->decider.fitness_changed = n->unfit;
+	decider_feed(w, n);
 	for (uint32_t s = 0; s < w->stores; s++) {
 		n->worker[s].open_due = true;
 		n->worker[s].closed_told = false;
@@ -524,13 +520,4 @@ void decider_drop_inbox(struct world *w, struct node *n)
 		post_give(w, n->decider.inbox[i]);
 	}
 	n->decider.inbox_count = 0;
-}
-
-void decider_leave(struct world *w, struct node *n)
-{
-	static struct event e;
-
-	memset(&e, 0, offsetof(struct event, u));
-	e.type = EVENT_LEAVE;
-	decider_step(w, n, &e);
 }

@@ -46,50 +46,40 @@ struct node *fencing_node(struct world *w, uint32_t id)
 	return NULL;
 }
 
-static void post_fenced(struct world *w, struct node *n, const struct node *t)
+/* The bridge of n reports that t was fenced at that time. */
+static void post_fenced(struct world *w, struct node *n, const struct node *t, uint64_t at)
 {
-	struct event e;
+	struct fencing_seen seen = { .node_id = t->id,
+				     .result = FENCING_DONE,
+				     .at_ms = clock_local_us(n, at) / 1000 };
 
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_FENCED;
-	e.u.fencing.node_id = t->id;
-	e.u.fencing.result = FENCING_DONE;
-	e.u.fencing.at_ms = clock_local_us(n, t->fence.at) / 1000;
-	decider_post(w, n, &e, CHANNEL_NEWS);
+	bridge_record_add(&n->fence.bridge, &seen);
+	decider_wake(w, n);
 }
 
 /* Pacemaker fences the nodes that left the ring. It may use a fabric that cuts other paths than
  * ours, or an administrator confirms it by hand. Then the node lives on, and its votes count. */
 void fencing_ring(struct world *w, struct node *n, uint64_t members)
 {
-	struct event e;
-
 	if (!w->evict.fabric || w->plan.calm)
 		return;
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		if ((members & slot_bit(i)) != 0 || rng_chance(&w->evict.rng, 3000))
 			continue;
 		w->cover[COVER_FABRIC]++;
-		memset(&e, 0, sizeof(e));
-		e.type = EVENT_FENCED;
-		e.u.fencing.node_id = w->node[i].id;
-		e.u.fencing.result = FENCING_DONE;
-		e.u.fencing.at_ms = clock_local_ms(w, n);
-		decider_post(w, n, &e, CHANNEL_NEWS);
+		post_fenced(w, n, &w->node[i], w->now);
 	}
 }
 
 static void post_bridge(struct world *w, struct node *n)
 {
-	struct event e;
+	struct bridge_facts *facts = &n->fence.bridge.facts;
 
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_BRIDGE;
-	e.u.bridge.connected = e.u.bridge.fencer = e.u.bridge.known = true;
-	e.u.bridge.fencing_enabled = !w->evict.disabled;
-	e.u.bridge.unable = n->standby ? UNABLE_STANDBY : UNABLE_NO;
-	e.u.bridge.maintenance = w->evict.maintenance;
-	decider_post(w, n, &e, CHANNEL_NEWS);
+	facts->connected = facts->fencer = facts->known = true;
+	facts->fencing_enabled = !w->evict.disabled;
+	facts->unable = n->standby ? UNABLE_STANDBY : UNABLE_NO;
+	facts->maintenance = w->evict.maintenance;
+	decider_wake(w, n);
 }
 
 void fencing_allowed(struct world *w, bool maintenance, bool fencing)
@@ -102,20 +92,21 @@ void fencing_allowed(struct world *w, bool maintenance, bool fencing)
 		post_bridge(w, &w->node[i]);
 }
 
-/* A new decider hears what the bridge knows, and of the watchdog that the supervisor holds. */
+/* A new decider gets what the bridge knows about Pacemaker and about earlier fencings. */
 void fencing_start(struct world *w, struct node *n)
 {
 	n->history.poison_at = 0;
 	n->history.poisoned = 0;
 	n->history.started_at = w->now;
 	memset(n->fence.order, 0, sizeof(n->fence.order));
+	memset(&n->fence.bridge, 0, sizeof(n->fence.bridge));
 	for (uint32_t i = 0; i < w->nodes && w->policy.evict; i++)
 		if (w->node[i].fence.at != 0)
-			post_fenced(w, n, &w->node[i]);
+			post_fenced(w, n, &w->node[i], w->node[i].fence.at);
 	if (w->policy.evict || n->standby)
 		post_bridge(w, n);
 	if (n->dog.held)
-		watchdog_tell(w, n);
+		decider_wake(w, n);
 }
 
 /* ---- the bridge and its fencer ---- */
@@ -146,19 +137,18 @@ void fencing_order(struct world *w, struct node *n, const struct action *a)
 	try_later(w, n, place, rng_range(&w->evict.rng, 5 * MS, 1500 * MS));
 }
 
-static void report(struct world *w, struct node *n, const struct evict_order *o,
-		   enum evict_progress progress)
+static void report(struct world *w, struct node *n, uint32_t place, enum evict_progress progress)
 {
-	struct event e;
+	const struct evict_order *o = &n->fence.order[place];
+	struct evict_report *r = &n->fence.bridge.report[place];
 
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_EVICT_REPORT;
-	e.u.report.id = o->id;
-	e.u.report.node_id = o->node_id;
-	e.u.report.incarnation = o->incarnation;
-	e.u.report.progress = progress;
-	e.u.report.attempts = 1;
-	decider_post(w, n, &e, CHANNEL_NEWS);
+	n->fence.bridge.report_count = EVICT_ORDERS_MAX;
+	r->attempts = r->id == o->id ? r->attempts + 1 : 1;
+	r->id = o->id;
+	r->node_id = o->node_id;
+	r->incarnation = o->incarnation;
+	r->progress = progress;
+	decider_wake(w, n);
 }
 
 void fencing_power_cycle(struct world *w, struct node *t, uint64_t us)
@@ -184,8 +174,8 @@ static void fence(struct world *w, struct node *n, uint32_t place)
 		fencing_power_cycle(w, t, rng_range(&w->evict.rng, SEC, 4 * SEC));
 	for (uint32_t i = 0; i < w->nodes; i++)
 		if (w->node[i].power)
-			post_fenced(w, &w->node[i], t);
-	report(w, n, o, EVICT_DONE);
+			post_fenced(w, &w->node[i], t, w->now);
+	report(w, n, place, EVICT_DONE);
 }
 
 static void attempt(struct world *w, struct node *n, const struct ev *e)
@@ -199,11 +189,11 @@ static void attempt(struct world *w, struct node *n, const struct ev *e)
 	    o->id != e->arg >> PLACE_BITS)
 		return;
 	if (o->withdrawn) {
-		report(w, n, o, EVICT_WITHDRAWN);
+		report(w, n, place, EVICT_WITHDRAWN);
 	} else if (!voting || rng_chance(&w->evict.rng, 2500)) {
 		if (voting) {
 			w->cover[COVER_FENCE_FAILED]++;
-			report(w, n, o, EVICT_FAILED);
+			report(w, n, place, EVICT_FAILED);
 		}
 		try_later(w, n, place, rng_range(&w->evict.rng, 200 * MS, SEC));
 	} else {

@@ -7,6 +7,7 @@
 #define QARB_SIM_FENCING_H
 
 #include "core/arb.h"
+#include "model/feed.h"
 #include "tests/sim/world/random.h"
 
 struct ev;
@@ -22,6 +23,7 @@ struct fencing {
 };
 
 struct fence {
+	struct bridge_record bridge;		    /* what the bridge of this node has reported */
 	struct evict_order order[EVICT_ORDERS_MAX]; /* by this node */
 	uint64_t order_at[EVICT_ORDERS_MAX];
 	uint64_t incarnation; /* the last one that was fenced, when, and the node that ordered it */
@@ -49,7 +51,6 @@ void fencing_allowed(struct world *w, bool maintenance, bool fencing);
 void fencing_event(struct world *w, const struct ev *e);
 
 /* watchdog.c */
-void watchdog_tell(struct world *w, struct node *n);
 void watchdog_alive(struct world *w, struct node *n); /* after each step of the core */
 /* The supervisor, which fed the watchdog, does not run any more. */
 void watchdog_unfed(struct world *w, struct node *n);

@@ -203,11 +203,10 @@ void proc_start_daemon(struct world *w, struct node *n)
 
 void proc_leave(struct world *w, struct node *n)
 {
-	if (!proc_runs(n, PROC_DECIDER) || n->decider.leaving)
+	if (!proc_runs(n, PROC_DECIDER) || n->decider.feed.leaving)
 		return;
 	TRACE(w, "node %u: asked to leave", n->id);
-	n->decider.leaving = true;
-	decider_leave(w, n);
+	feed_leave(&n->decider.feed);
 }
 
 void proc_stop(struct world *w, struct node *n, enum proc_id p, uint64_t for_us)

@@ -270,28 +270,17 @@ static void forget(const struct world *w, struct node *n)
 
 static void voter_lost_corosync(struct world *w, struct node *n)
 {
-	struct event e = { .type = EVENT_COROSYNC };
-
 	memset(&n->voter.vs, 0, sizeof(n->voter.vs));
 	forget(w, n);
-	decider_post(w, n, &e, CHANNEL_NEWS);
+	decider_wake(w, n);
 	queue_push(w, w->now + 20 * MS, EV_VOTER_CONNECT, n->index, n->proc[PROC_VOTER].epoch, 0);
-}
-
-static void voter_news_ring(struct world *w, struct node *n)
-{
-	struct event e = { .type = EVENT_VIEW };
-
-	n->voter.known.ring = n->vq.ring;
-	e.u.view.ring = w->net.ring[n->vq.ring].id;
-	e.u.view.members = totem_members(w, w->net.ring[n->vq.ring].members);
-	decider_post(w, n, &e, CHANNEL_NEWS);
-	fencing_ring(w, n, w->net.ring[n->vq.ring].members);
 }
 
 static void voter_news(struct world *w, struct node *n)
 {
 	struct vq *v = &n->vq;
+	struct known *known = &n->voter.known;
+	uint64_t peers = (known->peers_registered ^ v->peers_registered) & ~slot_bit(n->index);
 
 	if (n->voter.vs.host_life == 0 || v->frozen)
 		return;
@@ -305,33 +294,25 @@ static void voter_news(struct world *w, struct node *n)
 		n->voter.vs.polled = false;
 		n->voter.probe_at = n->voter.probe_back_at = 0;
 	}
-	if (v->ring >= 0 && n->voter.known.ring != v->ring)
-		voter_news_ring(w, n);
-	n->voter.vs.registered = v->registered;
-	if (n->voter.known.registered != v->registered) {
-		struct event e = { .type = EVENT_DEVICE };
-
-		n->voter.known.registered = v->registered;
-		e.u.device.node_id = n->id;
-		e.u.device.registered = v->registered;
-		decider_post(w, n, &e, CHANNEL_NEWS);
+	if (v->ring >= 0 && known->ring != v->ring) {
+		known->ring = v->ring;
+		decider_wake(w, n);
+		fencing_ring(w, n, w->net.ring[v->ring].members);
 	}
-	if (n->voter.known.peers_registered != v->peers_registered) {
-		uint64_t changed = n->voter.known.peers_registered ^ v->peers_registered;
-
+	if (known->registered != v->registered)
+		decider_wake(w, n);
+	n->voter.vs.registered = known->registered = v->registered;
+	if (known->peers_registered != v->peers_registered)
 		n->history.peers_at = w->now;
-		n->voter.known.peers_registered = v->peers_registered;
-		decider_tell_peers(w, n, changed, false);
-	}
+	for (uint8_t i = slot_first(peers); i < NODES_MAX; i = slot_next(peers, i))
+		decider_wake(w, n);
+	known->peers_registered = v->peers_registered;
 	decider_flush_hello(w, n);
-	if (n->voter.known.quorate != v->told) {
-		struct event e = { .type = EVENT_QUORATE };
-
+	if (known->quorate != v->told) {
 		n->history.quorate_at = w->now;
-		n->voter.known.quorate = v->told;
+		known->quorate = v->told;
 		n->voter.vs.polled = false; /* an old message may have replaced the last poll */
-		e.u.quorate = v->told;
-		decider_post(w, n, &e, CHANNEL_NEWS);
+		decider_wake(w, n);
 	}
 	voter_wake(w, n);
 }
@@ -369,12 +350,9 @@ static void voter_connect(struct world *w, struct node *n)
 	if (n->voter.started_at < n->voter.ipc_hang_until)
 		n->voter.on_at = w->now;
 	if (n->voter.known.life != n->vq.life) {
-		struct event e = { .type = EVENT_COROSYNC };
-
 		forget(w, n);
 		n->voter.known.life = n->vq.life;
-		e.u.host_life = n->vq.life;
-		decider_post(w, n, &e, CHANNEL_NEWS);
+		decider_wake(w, n);
 	}
 	if (!n->vq.registered)
 		vq_register(w, n);

@@ -1,21 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* sim: the watchdog that each supervisor feeds. */
-#include <string.h>
-
-#include "model/timing.h"
 #include "tests/sim/world/world.h"
-
-/* The watchdog that the supervisor holds, with the times that the node has now. */
-void watchdog_tell(struct world *w, struct node *n)
-{
-	struct policy p = config_policy(w, n);
-	struct event e;
-
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_WATCHDOG;
-	e.u.watchdog_ms = timing_watchdog_ms(&p, w->evict.dog_ms);
-	decider_post(w, n, &e, CHANNEL_NEWS);
-}
 
 /* The supervisor feeds the watchdog until the hold of the last round has passed. */
 void watchdog_alive(struct world *w, struct node *n)
@@ -30,7 +15,7 @@ void watchdog_alive(struct world *w, struct node *n)
 	}
 	if (!n->dog.held) {
 		n->dog.held = true;
-		watchdog_tell(w, n);
+		decider_wake(w, n);
 	}
 	n->dog.armed = true;
 	n->dog.at = clock_global_us(n, until_ms) + (uint64_t)w->evict.dog_ms * 1000;
