@@ -3,48 +3,63 @@
 #include "fixture_status.h"
 #include "qarbctl/status/statustext.h"
 
+/* Spoil one answer for each row. The validator must name each of these files. */
+static void assert_all_refused(const char *form, const char *const (*table)[2], size_t count)
+{
+	char command[2 * BLKDEV_PATH_SIZE], file[BLKDEV_PATH_SIZE], name[32];
+	FILE *f;
+
+	for (size_t i = 0; i < count; i++) {
+		char *at;
+
+		save_for_validation(form);
+		at = strstr(out, table[i][0]);
+		assert_non_null(at);
+		memcpy(at, table[i][1], strlen(table[i][1]));
+		(void)snprintf(name, sizeof(name), "%zu.bad", i);
+		assert_true(fixture_file(name, 0, file) && fixture_put(file, out, strlen(out), 0));
+	}
+	fixture_path("*.bad", file);
+	assert_int_equal(setenv("BAD", file, 1), 0);
+	(void)snprintf(command, sizeof(command),
+		       "tests/schema-validate %s status $BAD 2>&1; e=$?; rm $BAD; exit $e", form);
+	f = popen(command, "re");
+	assert_non_null(f);
+	err[fread(err, 1, sizeof(err) - 1, f)] = 0;
+	assert_int_not_equal(pclose(f), 0);
+	for (size_t i = 0; i < count; i++) {
+		(void)snprintf(name, sizeof(name), "/%zu.bad:", i);
+		if (strstr(err, name) == NULL)
+			fail_msg("'%s' was accepted:\n%s", table[i][1], err);
+	}
+}
+
 static void a_schema_refuses_what_it_does_not_know(void **state)
 {
-	struct lab *l = lab_new(2);
-	static const struct {
-		const char *form, *name, *other;
-	} table[] = {
-		{ "xml", " vote=", " vole=" },
-		{ "xml", "<members", "<membres" },
-		{ "xml", " answer=\"yes\"", " answer=\"yea\"" },
-		{ "json", "\"vote\":", "\"vole\":" },
-		{ "json", "\"answer\": \"yes\"", "\"answer\": \"yea\"" },
-		{ "json", "\"seq\": 5", "\"seq\": -5" },
+	static const char *const xml[][2] = {
+		{ " vote=", " vole=" },
+		{ "<members", "<membres" },
+		{ " answer=\"yes\"", " answer=\"yea\"" },
 	};
+	static const char *const json[][2] = {
+		{ "\"vote\":", "\"vole\":" },
+		{ "\"answer\": \"yes\"", "\"answer\": \"yea\"" },
+		{ "\"seq\": 5", "\"seq\":-5" },
+	};
+	struct lab *l = lab_new(2);
 
 	(void)state;
 	ring_of_all(l, 5);
 	ask(l, 0, IPC_STATUS);
-	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		char file[BLKDEV_PATH_SIZE], words[3 * BLKDEV_PATH_SIZE];
-		char *at;
-
-		save_for_validation(table[i].form);
-		at = strstr(out, table[i].name);
-		if (at == NULL)
-			fail_msg("no '%s' in:\n%s", table[i].name, out);
-		memcpy(at, table[i].other, strlen(table[i].other));
-		assert_true(fixture_file("conf", 0, file));
-		assert_true(fixture_put(file, out, strlen(out), 0));
-		(void)snprintf(words, sizeof(words),
-			       "tests/schema-validate %s status %s 2>&1 | grep -qF %s",
-			       table[i].form, file, file);
-		if (system(words) != 0)
-			fail_msg("'%s' was accepted", table[i].other);
-	}
+	assert_all_refused("xml", xml, ARRAY_SIZE(xml));
+	assert_all_refused("json", json, ARRAY_SIZE(json));
 	free(l);
 }
 
 /* grep prints each field of release 0.2.0 that is missing or has another type now. */
 static void every_released_field_is_still_there(void **state)
 {
-	int status = system("for c in status why timing timeline heuristics; do "
-			    "tests/schema-validate fields $c; done | "
+	int status = system("tests/schema-validate fields status why timing timeline heuristics | "
 			    "grep -vxFf - tests/golden/status/fields-0.2.0");
 
 	(void)state;
