@@ -7,6 +7,9 @@
 #include "model/config.h"
 #include "model/status_fields.h"
 
+/* Stands for the name of another quorum device that was registered with an empty name. */
+#define DEVICE_WITHOUT_NAME "(no name)"
+
 enum disk_phase {
 	DISK_CLOSED = 0,
 	DISK_ADOPTING, /* the own slot is read, and watched for another writer */

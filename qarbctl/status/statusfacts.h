@@ -11,6 +11,12 @@ enum fact_level { FACT_INFO = 0, FACT_WARNING, FACT_ERROR };
 
 enum { FACTS_MAX = 512, FACT_TEXT_SIZE = 480 };
 
+/* The rows of facts.def, followed by a row whose id is NULL. */
+extern const struct fact_type {
+	const char *id;
+	enum fact_level level;
+} fact_types[];
+
 struct fact {
 	enum fact_level level;
 	const char *id;	     /* does not change between releases */

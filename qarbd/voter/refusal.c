@@ -10,7 +10,6 @@
 
 /* An old message of votequorum can bring back the flag of a device that was unregistered, but not
  * its name. Such a device can be neither used nor unregistered. */
-static const char refusal_no_name[] = "(no name)";
 
 void refusal_other_name(char name[NAME_SIZE])
 {
@@ -18,7 +17,7 @@ void refusal_other_name(char name[NAME_SIZE])
 	const char *other = vq_getinfo(0, &info) == RC_OK ? info.device_name : "?";
 
 	(void)snprintf(name, NAME_SIZE, "%.*s", NAME_SIZE - 1,
-		       other[0] != 0 ? other : refusal_no_name);
+		       other[0] != 0 ? other : DEVICE_WITHOUT_NAME);
 }
 
 void refusal_explain_busy(struct refusal *r, const char *other)
@@ -26,7 +25,7 @@ void refusal_explain_busy(struct refusal *r, const char *other)
 	if (r->said_busy)
 		return;
 	r->said_busy = true;
-	if (strcmp(other, refusal_no_name) == 0)
+	if (strcmp(other, DEVICE_WITHOUT_NAME) == 0)
 		log_err("a quorum device without a name is registered with corosync: restart "
 			"corosync on this node");
 	else

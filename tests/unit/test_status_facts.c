@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The errors, warnings and notices of `qarbctl status`. */
 #include "fixture_status.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/statusfacts.h"
 
 static const uint32_t first[] = { 1 };
 static const uint32_t both[] = { 1, 2 };
@@ -397,6 +397,40 @@ static void an_arbiter_that_lacks_a_slot_is_named(void **state)
 	assert_not_printed("no valid slot");
 }
 
+/* The list in qarbctl(8) has the ids of facts.def, and no others. */
+static void the_manual_lists_every_id(void **state)
+{
+	FILE *f = fopen("doc/qarbctl.8", "re");
+	bool listed[64] = { false };
+	char *rest = NULL;
+	char *list;
+
+	(void)state;
+	assert_non_null(f);
+	out[fread(out, 1, sizeof(out) - 1, f)] = 0;
+	(void)fclose(f);
+	list = strstr(out, "one of these names:");
+	assert_non_null(list);
+	*strstr(list, "\n.El") = 0;
+	for (char *line = strtok_r(list, "\n", &rest); line != NULL;
+	     line = strtok_r(NULL, "\n", &rest)) {
+		if (strncmp(line, ".It ", 4) != 0)
+			continue;
+		for (char *id = strtok(line + 4, " ,"); id != NULL; id = strtok(NULL, " ,")) {
+			bool known = false;
+
+			for (size_t i = 0; fact_types[i].id != NULL && i < ARRAY_SIZE(listed); i++)
+				if (strcmp(fact_types[i].id, id) == 0)
+					known = listed[i] = true;
+			if (!known)
+				fail_msg("facts.def has no %s", id);
+		}
+	}
+	for (size_t i = 0; fact_types[i].id != NULL; i++)
+		if (i >= ARRAY_SIZE(listed) || !listed[i])
+			fail_msg("qarbctl(8) does not list %s", fact_types[i].id);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -416,6 +450,7 @@ int main(void)
 		cmocka_unit_test(a_node_that_is_not_fit_is_named_on_every_node),
 		cmocka_unit_test(a_slot_that_another_arbiter_shows_was_read),
 		cmocka_unit_test(an_arbiter_that_lacks_a_slot_is_named),
+		cmocka_unit_test(the_manual_lists_every_id),
 		cmocka_unit_test(all_answers_match_their_schemas),
 	};
 

@@ -60,6 +60,7 @@ static const char *read_literal(const char *at, char *text)
 			*text++ = *at;
 		}
 		at += 1 + strspn(at + 1, " \t\n");
+		at += strncmp(at, "PRIu64 ", 7) == 0 ? 7 : 0;
 	}
 	*text = 0;
 	return at;
@@ -72,9 +73,10 @@ static bool starts_with(const char *text, const char *prefix)
 
 static bool begins_a_warning(const char *at)
 {
-	static const char *const marks[] = { "log_crit(", "log_err(",	   "log_warning(",
-					     "LEVEL_ERR", "LEVEL_WARNING", "LEVEL_CRIT",
-					     "LOG_ERR",	  "LOG_WARNING" };
+	static const char *const marks[] = { "log_crit(",   "log_err(",	     "log_warning(",
+					     "LEVEL_ERR",   "LEVEL_WARNING", "LEVEL_CRIT",
+					     "LOG_ERR",	    "LOG_WARNING",   "FACT_ERROR",
+					     "FACT_WARNING" };
 
 	for (size_t i = 0; i < ARRAY_SIZE(marks); i++)
 		if (starts_with(at, marks[i]))
@@ -136,7 +138,7 @@ static int read_all(void **state)
 
 	(void)state;
 	assert_int_equal(
-		glob("{qarbd,qarbd/*,fence-bridge,qarbctl/status,qarbctl/shared,lib/*}/*.c",
+		glob("{qarbd,qarbd/*,fence-bridge,qarbctl/status,qarbctl/shared,lib/*}/*.{c,def}",
 		     GLOB_BRACE, NULL, &sources),
 		0);
 	for (size_t i = 0; i < sources.gl_pathc; i++)
