@@ -2,11 +2,11 @@
 # shellcheck shell=bash
 #
 # Completion of qarbctl, qarb-crm and qarb-witness for bash. Commands, options and their values are
-# read from what the program prints for --help, so that they are those of the installed version.
+# read from the output of --help, so that they match the installed version.
 
-# _qarb_offers PATH WANT: what a help text, on standard input, offers behind PATH, one word a line.
+# _qarb_offers PATH WANT: read a help text and print the words that may follow PATH, one per line.
 # PATH is the program and the commands that were typed. WANT is "commands", "options", or an option
-# whose values are asked for; then "/" stands for a value that the help does not list.
+# whose values are wanted. For an option, "/" means that the help does not list its values.
 _qarb_offers()
 {
 	awk -v path="$1" -v want="$2" '
@@ -24,7 +24,7 @@ _qarb_offers()
 		return name
 	}
 
-	# A line behind "Usage:". Only those that begin with the path say what may follow it.
+	# Parse a "Usage:" line. Only lines that begin with the path are relevant.
 	function usage(line,  word, count, i)
 	{
 		count = split(line, word, " ")
@@ -58,8 +58,8 @@ _qarb_offers()
 	}
 	{ in_usage = 0 }
 
-	# One help may be for several commands. Then a line that begins with a command comes before the
-	# options of that command.
+	# If one help text covers several commands, a line that begins with a command introduces the options
+	# of that command.
 	/^[a-z]/ && has(siblings, $1) { section = $1 }
 
 	table && /^  [a-z]+  / { commands = commands "|" $1 }
@@ -108,7 +108,7 @@ _qarb_complete()
 	for ((i = 1; i < COMP_CWORD; i++)); do
 		_qarb_offers "$path" commands <<<"$help" | grep -qxF -e "${COMP_WORDS[i]}" || break
 		path+=" ${COMP_WORDS[i]}"
-		# The help of a command may already be for the commands behind it.
+		# The help of a command may already cover its subcommands.
 		[[ $help == *" $path "* ]] || help=$("$program" "${COMP_WORDS[i]}" --help 2>/dev/null) || return 0
 	done
 

@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# install-check.sh FOLDER: install each package of `make deb` in FOLDER into a fresh Debian tree of its own, and let it do
+# install-check.sh DIRECTORY: install each package of `make deb` in DIRECTORY into a fresh Debian tree of its own, and let it do
 # its job there: a witness serves, and a node gets its vote. Then the same for a node that is built from a clone, as
 # doc/procedures.md says. Needs root, debootstrap, and some 2 GiB under TMPDIR (/var/tmp). Ends with "N passed, ...".
 
@@ -31,7 +31,7 @@ unmount() {
 }
 trap 'unmount || true; fresh_cleanup' EXIT
 
-# The nodes' network, where nothing but themselves is. apt-get uses this machine's.
+# The nodes' network, which has no other hosts. apt-get uses this machine's.
 : >"$work/net"
 unshare --net="$work/net" ip link set lo up
 
@@ -39,8 +39,8 @@ unshare --net="$work/net" ip link set lo up
 step() {
 	local text=$1
 	shift
-	"$@" >"$work/said" 2>&1 || {
-		tail -n 30 "$work/said"
+	"$@" >"$work/out" 2>&1 || {
+		tail -n 30 "$work/out"
 		tail -n 30 "$work"/*.log
 		echo "FAILED  $text"
 		echo "$passed passed, 1 failed, 0 skipped"
@@ -116,7 +116,7 @@ has_pages() { on doc test -s /usr/share/doc/qarb/install.md; }
 
 # ---- what they are for
 
-# systemd makes the folder that its unit names.
+# systemd makes the directory that its unit names.
 witness_serves() {
 	mkdir "$work/trees/witness/root/var/lib/qarb-witness"
 	start witness qarb-witness -f
