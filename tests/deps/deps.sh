@@ -1,12 +1,11 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Install what qarb is built and tested with (tests/deps/packages), and change nothing else on the machine. No
-# service is started, and none is newly enabled for the next boot. Files in an existing /etc/corosync stay as
-# they are. Does nothing if everything is installed.
+# deps.sh [GROUP...]: install these groups of tests/deps/packages, or all groups, and change nothing else on the
+# machine. No service is started or enabled. Files in an existing /etc/corosync stay as they are.
 #
-# A run that was killed leaves its notes in /var/lib/qarb-deps, and the next run cleans up after it. DEPS_ROOT
-# is for the tests: the folder whose usr/, etc/ and var/ replace those of the machine.
+# If a run is killed, its notes stay in /var/lib/qarb-deps and the next run cleans up. DEPS_ROOT is for the
+# tests: the directory whose usr/, etc/ and var/ replace those of the machine.
 
 set -u
 here=$(cd "$(dirname "$0")" && pwd)
@@ -17,7 +16,7 @@ notes=$root/var/lib/qarb-deps
 mark='Written by make deps of qarb, removed when it is done.'
 list=${DEPS_LIST:-$here/packages}
 
-say() {
+report() {
 	echo "make deps: $*"
 }
 
@@ -27,7 +26,6 @@ die() {
 }
 
 missing_packages() {
-	wanted=$(sed 's/#.*//' "$list") || exit 1
 	# shellcheck disable=SC2086 # a list of words
 	present=$(dpkg-query -W -f '${db:Status-Status} ${Package}\n' $wanted 2>/dev/null |
 		sed -n 's/^installed //p')
@@ -47,7 +45,7 @@ disable_new() {
 	names=
 	while read -r link; do
 		case $link in
-		# What any Debian may come to need at its boot is not ours to judge.
+		# The machine itself may need these at boot.
 		*/S??dbus | */S??procps | */S??udev | */S??kmod | */dbus.service | */dbus.socket) continue ;;
 		"$root"/etc/rc*)
 			# A K link tells upgrades that the administrator does not want it started.
@@ -62,7 +60,7 @@ disable_new() {
 		case " $names " in *" $name "*) ;; *) names="$names $name" ;; esac
 	done <"$notes/new"
 	if [ -n "$names" ]; then
-		say "not enabled for the next boot:$names"
+		report "not enabled for the next boot:$names"
 		[ ! -d "$root/run/systemd/system" ] || systemctl daemon-reload || :
 	fi
 }
@@ -73,7 +71,7 @@ restore_corosync() {
 		file=$root/etc/corosync${copy#"$notes/corosync"}
 		cmp -s "$copy" "$file" && continue
 		cp -a "$copy" "$file"
-		say "put back $file"
+		report "put back $file"
 	done
 }
 
@@ -101,7 +99,7 @@ prepare() {
 	if [ -d "$root/etc/corosync" ]; then
 		cp -a "$root/etc/corosync" "$notes/corosync" || exit 1
 	fi
-	# Under its name only when complete: tidy believes what it finds.
+	# Rename the list when it is complete, because tidy() disables every service that is not on it.
 	enabled_links | sort >"$notes/enabled.part" || exit 1
 	mv "$notes/enabled.part" "$notes/enabled"
 	printf '#!/bin/sh\n# %s\nexit 101\n' "$mark" >"$notes/policy" || exit 1
@@ -112,16 +110,52 @@ prepare() {
 	cp "$notes/policy" "$policy" || exit 1
 }
 
+# Copy apt-get's output to the log, and report every 25th package of each step. It ignores signals, so that
+# apt-get can always write.
+show_progress() {
+	trap '' INT TERM HUP
+	total='?' step=''
+	while IFS= read -r line; do
+		printf '%s\n' "$line" >>"$notes/log"
+		case $line in
+		*' upgraded, '*' newly installed'*)
+			total=${line#* upgraded, }
+			total=$((${line%% *} + ${total%% *}))
+			continue
+			;;
+		Get:*) now=downloaded ;;
+		'Unpacking '*) now=unpacked ;;
+		'Setting up '*) now=configured ;;
+		*) continue ;;
+		esac
+		[ "$now" = "$step" ] || count=0
+		step=$now count=$((count + 1))
+		[ $((count % 25)) != 0 ] || report "$step $count of $total packages"
+	done
+}
+
+apt_failed() {
+	tail -n 20 "$notes/log" >&2
+	die "$*"
+}
+
 install_packages() {
-	export DEBIAN_FRONTEND=noninteractive
-	apt-get -q update </dev/null || die "apt-get update failed"
-	# shellcheck disable=SC2086 # a list of words
-	apt-get -q install -y --no-install-recommends -o Dpkg::Options::=--force-confdef \
-		-o Dpkg::Options::=--force-confold $missing </dev/null ||
-		die "apt-get could not install all of: $missing"
+	export DEBIAN_FRONTEND=noninteractive LC_ALL=C.UTF-8
+	report "installing $missing"
+	apt-get -q update </dev/null >"$notes/log" 2>&1 || apt_failed "apt-get update failed"
+	{
+		# shellcheck disable=SC2086 # a list of words
+		apt-get -q install -y --no-install-recommends -o Dpkg::Options::=--force-confdef \
+			-o Dpkg::Options::=--force-confold $missing </dev/null 2>&1 && : >"$notes/installed"
+	} | show_progress
+	[ -e "$notes/installed" ] || apt_failed "apt-get could not install all of: $missing"
 }
 
 [ -r "$list" ] || die "$list cannot be read"
+for group; do
+	grep -q "^$group:" "$list" || die "$list has no group $group"
+done
+wanted=$(sed -nE "s/#.*//;s/^($(echo "${*:-[a-z]+}" | tr ' ' '|'))://p" "$list" | xargs -n 1 | sort -u)
 missing=$(missing_packages)
 if [ -z "$missing" ] && [ ! -e "$notes" ] && [ ! -e "$saved" ]; then
 	exit 0
@@ -135,17 +169,16 @@ tidy
 # Another run may have done the work while this one waited.
 missing=$(missing_packages)
 [ -n "$missing" ] || exit 0
-command -v apt-get >/dev/null || die "no apt-get here; install by hand: $missing"
+command -v apt-get >/dev/null || die "apt-get is missing; install the equivalent of these Debian packages: $missing"
 
-# The shell runs a signal's trap only after its child has ended: apt-get, which gets the
-# interrupt of a terminal too, never works on without the policy.
+# The shell runs a signal's trap only after its child has exited. So apt-get never runs without the policy.
 trap tidy EXIT
 trap 'exit 129' HUP
 trap 'exit 130' INT
 trap 'exit 143' TERM
 prepare
-# apt-get's children must not keep the lock should they stay.
+# Children of apt-get that keep running must not inherit the lock.
 install_packages 9>&-
 missing=$(missing_packages)
 [ -z "$missing" ] || die "still not installed: $missing"
-say "done"
+report "done"

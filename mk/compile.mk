@@ -1,0 +1,119 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# How to compile and link. Every output is written under a temporary name and then renamed, so that two
+# runs of make in one tree never see a half-written file.
+
+ifeq ($(origin CC),default)
+CC := gcc
+endif
+CLANG ?= clang
+ifeq ($(CI),true)
+WERROR ?= 1
+endif
+
+# A variant is a directory below $(BUILD) with its own flags. With "-mutants" after its name it also has
+# the deliberate faults, which tests select at run time (lib/base/mutant.h).
+SANITIZE     := -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
+OPT.release  := -O2
+OPT.debug    := -O0
+OPT.asan     := -O1 $(SANITIZE)
+OPT.witness  := -O2 -fPIC -fvisibility=hidden
+# For the simulator: long runs, and the comparison of two compilers.
+OPT.fast     := -O3 -march=native -flto=auto
+OPT.fast8    := $(OPT.fast) -DQARB_NODES_MAX=8
+OPT.clang    := -O2
+OPT.msan     := -O1 -fsanitize=memory -fsanitize-memory-track-origins -fno-omit-frame-pointer
+# For the fuzzers.
+OPT.fuzz     := -O1 $(SANITIZE) -fsanitize=fuzzer-no-link
+OPT.fuzzcov  := -O1 -fsanitize=fuzzer-no-link -fprofile-instr-generate -fcoverage-mapping
+OPT.fuzzmsan := -O1 -fsanitize=memory -fsanitize=fuzzer-no-link -fno-omit-frame-pointer
+
+FLAVORS       := release debug asan release-mutants debug-mutants asan-mutants
+SIM_VARIANTS  := fast fast8 clang-mutants msan-mutants
+FUZZ_VARIANTS := fuzz fuzzcov fuzzmsan
+
+WARNINGS := -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wstrict-prototypes -Wmissing-prototypes \
+	-Wcast-qual -Wwrite-strings -Wundef -Wformat=2 -Wvla -Wimplicit-fallthrough -Wnull-dereference \
+	$(if $(filter 1,$(WERROR)),-Werror)
+BASE_CFLAGS   := -std=gnu11 -g -fno-strict-aliasing -fstack-protector-strong -pthread
+BASE_CPPFLAGS := -D_GNU_SOURCE -DQARB_VERSION='"$(VERSION)"' -I. -Ilib -I$(BUILD)/include
+BASE_LDFLAGS  := -Wl,--as-needed -Wl,-z,relro,-z,now -pthread
+# A packager's own level takes precedence: defining the macro twice causes a warning.
+FORTIFY := $(if $(findstring _FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS)),,-U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2)
+
+# Functions of a variant. Link-time optimisation needs the compiler's own archiver.
+compiler = $(if $(filter clang% msan% fuzz%,$1),$(CLANG),$(CC))
+archiver = $(if $(filter fast%,$1),gcc-ar,$(AR))
+options  = $(OPT.$(1:-mutants=))
+
+# module PATH: the directory whose PKGS and CFLAGS apply, such as lib/core, qarbd or tests/unit.
+module = $(subst $() ,/,$(wordlist 1,$(if $(filter lib/% tests/%,$1),2,1),$(subst /, ,$1)))
+
+# compile-flags VARIANT,SOURCE. Installed programs do not check the core's invariants. The pure libraries
+# are not fortified, because they must not call into the C library's checks.
+compile-flags = $(strip $(BASE_CFLAGS) $(call options,$1) $(WARNINGS) $(CFLAGS.$(call module,$2)) \
+	$(if $(filter %-mutants,$1),-DMUTANT_ENABLE) $(if $(filter release witness,$1),,-DQARB_INVARIANTS) \
+	$(if $(filter release% witness,$1),$(if $(filter $(PURE:%=lib/%),$(call module,$2)),,$(FORTIFY))) \
+	$(BASE_CPPFLAGS) $(CPPFLAGS) $(CFLAGS) $(call pkg-cflags,$(PKGS.$(call module,$2))))
+
+# pkg-config runs only when a recipe needs its answer, so each target needs only the libraries that it uses.
+# Third-party headers are system headers, because they do not pass our warnings.
+missing-pkgs = $(strip $(shell for p in $1; do $(PKG_CONFIG) --exists $$p 2>/dev/null || echo $$p; done))
+require-pkgs = $(if $(call missing-pkgs,$1),$(error missing libraries (as pkg-config names them): \
+	$(call missing-pkgs,$1). On Debian, "make deps" installs them))
+pkg-config = $(if $2,$(shell $(PKG_CONFIG) $1 $2 2>/dev/null)$(if $(filter 0,$(.SHELLSTATUS)),,$(call require-pkgs,$2)))
+pkg-cflags = $(patsubst -I%,-isystem %,$(call pkg-config,--cflags,$1))
+
+# Functions of a library. The agent's directory lies within the bridge's, but is no part of it.
+directory = $(or $(DIR.$1),lib/$1)
+sources   = $(filter-out %/main.c $(if $(filter bridge,$1),$(DIR.agent)/%), \
+	$(wildcard $(call directory,$1)/*.c $(call directory,$1)/*/*.c))
+pkgs-of-libraries = $(sort $(foreach l,$1,$(PKGS.$(call module,$(call directory,$l)))))
+
+# Parts of recipes. V=1 shows whole commands, which tools that read a package's build log expect.
+show     = $(if $(filter-out 0,$V),,@printf '  %-6s %s\n' $1 $@;) mkdir -p $(@D) &&
+tmp      = $@.$$$$
+finish   = && mv -f $(tmp) $@ || { rm -f $(tmp); exit 1; }
+# record TEXT: write the target only if its text has changed, so that only then its dependents are rebuilt.
+record   = @mkdir -p $(@D); text='$(subst ','\'',$1)'; \
+	printf '%s\n' "$$text" | cmp -s - $@ || printf '%s\n' "$$text" >$@
+.PHONY: FORCE
+
+$(BUILD)/include/qarb-commit.h: FORCE
+	$(call record,#define QARB_COMMIT "$(shell packaging/commit)")
+
+# variant-rules VARIANT
+define variant-rules
+$(BUILD)/$1/obj/%.o: %.c $(BUILD)/$1/flags | $(BUILD)/include/qarb-commit.h
+	$$(call show,CC) $(call compiler,$1) $$(call compile-flags,$1,$$<) -MD -MP -MF $$(@:.o=.d) -MT $$@ \
+		-c -o $$(tmp) $$< $$(finish)
+$(BUILD)/$1/flags: FORCE
+	$$(call record,$(call compiler,$1) $$(filter-out -Werror,$$(call compile-flags,$1,-)))
+endef
+
+# library-rules VARIANT,LIBRARY. The list of sources rebuilds the library when a source was removed.
+define library-rules
+$(BUILD)/$1/lib$2.a: $(SOURCES.$2:%.c=$(BUILD)/$1/obj/%.o) $(BUILD)/$1/lib$2.list
+	$$(call show,AR) $(call archiver,$1) rcs $$(tmp) $$(filter %.o,$$^) $$(finish)
+$(BUILD)/$1/lib$2.list: FORCE
+	$$(call record,$(SOURCES.$2))
+endef
+
+# link VARIANT,PROGRAM,SOURCES,LIBRARIES[,FLAGS]
+link = $(eval $(link-rule))
+define link-rule
+$(BUILD)/$1/$2: $(3:%.c=$(BUILD)/$1/obj/%.o) $(4:%=$(BUILD)/$1/lib%.a)
+	$$(call show,LD) $(call compiler,$1) $(call options,$1) $$(BASE_LDFLAGS) $$(LDFLAGS) -o $$(tmp) \
+		$$(filter %.o,$$^) -Wl,--start-group $$(filter %.a,$$^) -Wl,--end-group $5 $$(LDFLAGS.$$(@F)) \
+		$$(call pkg-config,--libs,$$(sort $$(PKGS.$$(call module,$(firstword $3))) $$(call pkgs-of-libraries,$4))) \
+		$$(finish)
+endef
+
+# program VARIANT,PROGRAM
+program = $(call link,$1,$2,$(DIR.$(firstword $(LIBS.$2)))/main.c,$(LIBS.$2))
+
+$(foreach l,$(LIBRARIES),$(eval SOURCES.$l := $(call sources,$l)))
+$(foreach v,$(FLAVORS) witness $(SIM_VARIANTS) $(FUZZ_VARIANTS),$(eval $(call variant-rules,$v)) \
+	$(foreach l,$(LIBRARIES),$(eval $(call library-rules,$v,$l))))
+
+-include $(shell find $(wildcard $(BUILD)/*/obj $(BUILD)/tidy) /dev/null -name '*.d')

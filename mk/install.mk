@@ -1,0 +1,153 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# What is installed where, and packages. A new file also needs a line in debian/PACKAGE.install and in
+# packaging/qarb.spec.in.
+
+prefix         ?= /usr/local
+exec_prefix    ?= $(prefix)
+sbindir        ?= $(exec_prefix)/sbin
+mandir         ?= $(prefix)/share/man
+docdir         ?= $(prefix)/share/doc/qarb
+pkgdatadir     ?= $(prefix)/share/qarb
+schemadir      ?= $(pkgdatadir)/schema
+completionsdir ?= $(prefix)/share/bash-completion/completions
+optionsdir     ?= /etc/default
+ocfdir         ?= /usr/lib/ocf
+plugindir      ?= /usr/lib/nagios/plugins
+unitdir        ?= $(or $(shell $(PKG_CONFIG) --variable=systemdsystemunitdir systemd 2>/dev/null),/lib/systemd/system)
+# qarb-witness looks for its plugin here.
+witnesslibdir  := $(dir $(sbindir))lib/qarb
+INSTALL        ?= install
+XSLTPROC       ?= xsltproc
+
+# These paths end up in sed scripts, shell commands and systemd units, so special characters are refused.
+# DESTDIR may have a "~", because rpm puts the package's version into it.
+bad-path = $(shell LC_ALL=C; case '$(subst ','\'',$1)' in (*[!A-Za-z0-9/._+:=-]* | [!/]*) echo bad ;; esac)
+ifneq ($(filter install% uninstall%,$(MAKECMDGOALS)),)
+$(foreach v,sbindir unitdir optionsdir docdir pkgdatadir schemadir mandir ocfdir plugindir completionsdir, \
+	$(if $(call bad-path,$($v)),$(error $v=$($v): must be an absolute path of letters, digits and . _ + : = -)))
+$(if $(call bad-path,/$(subst ~,,$(DESTDIR))),$(error DESTDIR=$(DESTDIR): must consist of letters, digits and / . _ + : = - ~))
+endif
+
+# sed scripts: fill in @sbindir@ and the like, and adapt the links to pages that all lie in one directory.
+FILL  = $(foreach v,sbindir docdir optionsdir pkgdatadir,s,@$v@,$($v),g;) s,@version@,$(VERSION),g
+LINKS = s,](doc/,](,g;s,](\.\./README,](README,g
+
+AGENTS := workload health
+AGENT_MANUAL_DATE := November 23, 2026
+# only-pacemaker FILES: those that belong to Pacemaker's programs.
+only-pacemaker = $(filter $(foreach p,$(PACEMAKER_PROGRAMS),%/$p.8 %/$p.service),$1)
+UNITS   := $(wildcard systemd/*.service)
+MANUALS := $(wildcard doc/*.8)
+SCHEMAS := $(addprefix $(BUILD)/schema/,common.rng \
+	$(foreach c,status why timing timeline heuristics,qarbctl-$c.rng qarbctl-$c.schema.json))
+
+# The files of each part. $1 is "put" or "remove", with these arguments:
+#   DIRECTORY,MODE,SOURCES[,SED SCRIPT[,INSTALLED NAME]]
+define files.node
+$(call $1,$(sbindir),755,$(BUILD)/release/qarbd $(BUILD)/release/qarbctl $(BUILD)/release/qarb-check)
+$(call $1,$(unitdir),644,$(filter-out $(call only-pacemaker,$(UNITS)),$(UNITS)),$(FILL))
+$(call $1,$(mandir)/man5,644,$(wildcard doc/*.5))
+$(call $1,$(mandir)/man8,644,$(filter-out $(call only-pacemaker,$(MANUALS)),$(MANUALS)))
+$(call $1,$(docdir),644,README.md LICENSE $(wildcard doc/*.md),$(LINKS))
+$(call $1,$(docdir)/monitoring,644,monitoring/qarb.rules.yml monitoring/qarb-dashboard.json)
+$(call $1,$(schemadir),644,$(SCHEMAS))
+$(call $1,$(pkgdatadir),644,systemd/standin/corosync-qdevice.service,$(FILL))
+$(call $1,$(pkgdatadir),755,systemd/standin/qdevice-stop,$(FILL))
+$(call $1,$(completionsdir),644,completion/qarb.bash,,qarbctl)
+$(call $1,$(completionsdir),644,completion/qarb.bash,,qarb-crm)
+endef
+
+define files.pacemaker
+$(call $1,$(sbindir),755,$(PACEMAKER_PROGRAMS:%=$(BUILD)/release/%))
+$(call $1,$(unitdir),644,$(call only-pacemaker,$(UNITS)),$(FILL))
+$(call $1,$(unitdir)/qarbd.service.d,644,$(wildcard systemd/qarbd.service.d/*.conf),$(FILL))
+$(call $1,$(mandir)/man8,644,$(call only-pacemaker,$(MANUALS)))
+$(call $1,$(mandir)/man7,644,$(AGENT_MANUALS))
+$(call $1,$(docdir)/templates,644,$(wildcard crm-snippets/templates/*))
+$(call files.agents,$1,$(ocfdir))
+endef
+
+# The shared functions go first, because a new agent needs the new ones. They are sourced, so they lose "#!".
+define files.agents
+$(call $1,$2/resource.d/qarb,644,agents/qarb-agent.sh,1d;$(FILL),.qarb-agent)
+$(call $1,$2/resource.d/qarb,755,$(AGENTS:%=agents/%),$(FILL))
+endef
+
+define files.witness
+$(call $1,$(sbindir),755,$(BUILD)/witness/qarb-witness)
+$(call $1,$(witnesslibdir),644,$(BUILD)/witness/nbdkit-qarb-plugin.so)
+$(call $1,$(unitdir),644,systemd/witness/qarb-witness.service,$(FILL))
+$(call $1,$(mandir)/man8,644,doc/qarb-witness.8)
+$(call $1,$(completionsdir),644,completion/qarb.bash,,qarb-witness)
+endef
+
+# Replaces corosync-qdevice, so that pcs finds the service that it starts and the tool that it asks.
+define files.qdevice
+$(call $1,$(unitdir),644,systemd/standin/corosync-qdevice.service,$(FILL))
+$(call $1,$(unitdir)/corosync-qdevice.service.d,644,systemd/standin/corosync-qdevice.service.d/qarbd.conf,$(FILL))
+$(call $1,$(sbindir),755,systemd/standin/corosync-qdevice-tool,$(FILL))
+$(call $1,$(mandir)/man8,644,systemd/standin/corosync-qdevice-tool.8)
+endef
+
+# For Nagios and Icinga.
+files.plugin = $(call $1,$(plugindir),755,monitoring/check_qarb,$(FILL))
+
+# Each file is renamed into place, because a running script is still being read.
+put = $(INSTALL) -d $(DESTDIR)$1 && for f in $3; do name=$(or $5,$${f##*/}); new=$(DESTDIR)$1/.new-$$name; \
+	$(if $4,sed '$4' $$f >$$new && chmod $2 $$new,$(INSTALL) -m $2 $$f $$new) && \
+	mv -f $$new $(DESTDIR)$1/$$name || exit 1; done
+remove = rm -f $(addprefix $(DESTDIR)$1/,$(or $5,$(notdir $3)))
+
+PARTS := node pacemaker witness qdevice plugin
+AGENT_MANUALS := $(AGENTS:%=$(BUILD)/man/ocf_qarb_%.7)
+.PHONY: install uninstall $(PARTS:%=install-%) $(PARTS:%=uninstall-%) schemas dist deb rpm
+
+install: program-libraries install-node $(if $(WITH_PACEMAKER),install-pacemaker)
+	$(report-left-out)
+install-node: $(addprefix $(BUILD)/release/,qarbd qarbctl qarb-check) $(SCHEMAS)
+install-pacemaker: $(PACEMAKER_PROGRAMS:%=$(BUILD)/release/%) $(AGENT_MANUALS)
+install-witness: $(WITNESS)
+$(PARTS:%=install-%): install-%:
+	$(call files.$*,put)
+
+uninstall: uninstall-node uninstall-pacemaker
+	rmdir $(addprefix $(DESTDIR),$(docdir)/templates $(docdir)/monitoring $(docdir) $(schemadir) $(pkgdatadir) \
+		$(unitdir)/qarbd.service.d $(ocfdir)/resource.d/qarb) 2>/dev/null || :
+$(PARTS:%=uninstall-%): uninstall-%:
+	$(call files.$*,remove)
+
+$(BUILD)/release/qarb-check: agents/qarb-check Makefile
+	$(call show,GEN) sed 's,@version@,$(VERSION),g' $< >$(tmp) && chmod 755 $(tmp) $(finish)
+
+# The schemas of qarbctl's JSON and XML are printed by a program that runs qarbctl's own output code.
+schemas: $(SCHEMAS)
+$(call link,release,generate-schema,doc/schema/generate.c,$(LIBS.qarbctl))
+$(BUILD)/schema/qarbctl-%: $(BUILD)/release/generate-schema
+	$(call show,GEN) $< $(@F) >$(tmp) $(finish)
+$(BUILD)/schema/common.rng: doc/schema/common.rng
+	$(call show,GEN) cp $< $(tmp) $(finish)
+
+# The agents as the tests run them: they call the qarbctl of the build.
+BUILT_AGENTS := $(addprefix $(BUILD)/ocf/resource.d/qarb/,.qarb-agent $(AGENTS))
+$(BUILT_AGENTS): override DESTDIR :=
+$(BUILT_AGENTS): override sbindir := $(abspath $(BUILD))/release
+$(BUILT_AGENTS) &: $(AGENTS:%=agents/%) agents/qarb-agent.sh Makefile
+	@$(call files.agents,put,$(BUILD)/ocf)
+
+# An agent's manual page is made from its metadata, and names the installed qarbctl.
+$(BUILD)/man/sbindir: FORCE
+	$(call record,$(sbindir))
+$(BUILD)/man/ocf_qarb_%.7: agents/% agents/qarb-agent.sh agents/manual.xsl Makefile $(BUILD)/man/sbindir
+	$(call show,MAN) sed '$(FILL)' $< | QARB_AGENT_LIB=agents/qarb-agent.sh sh -s meta-data | \
+		$(XSLTPROC) --novalid --nonet --stringparam date '$(AGENT_MANUAL_DATE)' agents/manual.xsl - | \
+		sed 's/\([a-z0-9)]\)\. \([A-Z]\)/\1.\n\2/g' | fold -s -w 80 | sed 's/ $$//' >$(tmp) && \
+		test -s $(tmp) $(finish)
+
+# The tarball and the packages contain the last commit, without uncommitted changes.
+dist:
+	@packaging/dist '$(VERSION)' '$(BUILD)'
+deb:
+	@tarball=$$(packaging/dist '$(VERSION)' '$(BUILD)') && packaging/deb "$$tarball" '$(BUILD)/deb'
+rpm:
+	@tarball=$$(packaging/dist '$(VERSION)' '$(BUILD)') && packaging/rpm "$$tarball" '$(BUILD)/rpm' $(RPMBUILD_OPTIONS)

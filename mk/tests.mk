@@ -1,0 +1,160 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Test programs, and the targets that run them. doc/testing.md describes each stage.
+
+export QARB_SCHEMAS := $(abspath $(BUILD))/schema
+
+PKGS.tests/unit  := cmocka
+PKGS.tests/cts   := libqb libvotequorum libcmap libcpg libquorum libcfg
+PKGS.tests/bench := $(PKGS.tests/cts)
+
+# Unit tests. A test is linked with the libraries whose headers it includes, so that a test of the pure
+# libraries needs nothing but cmocka. A test replaces a function by defining __wrap_NAME.
+UNIT_TESTS := $(basename $(notdir $(wildcard tests/unit/test_*.c)))
+tests-including = $(basename $(notdir $(shell grep -lE '^#include [<"]($1)' tests/unit/test_*.c)))
+AGENT_TESTS   := $(call tests-including,fence-bridge/agent/)
+CRM_TESTS     := $(call tests-including,crm-snippets/)
+BRIDGE_TESTS  := $(filter-out $(AGENT_TESTS),$(call tests-including,fence-bridge/|crm-snippets/))
+SYSTEM_TESTS  := $(call tests-including,(qarbd|qarbctl|crm-snippets|cli|client|config|disk|sys)/)
+WITNESS_TESTS := $(call tests-including,fixture_witness\.h)
+PURE_TESTS    := $(filter-out $(AGENT_TESTS) $(BRIDGE_TESTS) $(SYSTEM_TESTS) $(WITNESS_TESTS),$(UNIT_TESTS))
+unit-libraries = $(if $(filter $1,$(CRM_TESTS)),crm) $(if $(filter $1,$(BRIDGE_TESTS)),bridge) \
+	$(if $(filter $1,$(AGENT_TESTS)),agent) $(if $(filter $1,$(SYSTEM_TESTS)),tool daemon) \
+	$(if $(filter $1,$(PURE_TESTS)),$(PURE),$(SHARED))
+wrap-flags = $$(nm $< | sed -n 's/.* T __wrap_/-Wl,--wrap=/p')
+$(foreach t,$(UNIT_TESTS),$(eval LIBS.$t := $(call unit-libraries,$t)) \
+	$(foreach v,$(FLAVORS),$(call link,$v,unit/$t,tests/unit/$t.c,$(LIBS.$t),$$(wrap-flags))))
+$(foreach v,$(FLAVORS),$(patsubst %,$(BUILD)/$v/obj/tests/unit/%.o,$(filter-out $(PURE_TESTS),$(UNIT_TESTS)))): \
+	PKGS.tests/unit += $(PKGS.qarbd) $(PKGS.qarbctl) $(if $(WITH_PACEMAKER),$(PKGS.fence-bridge))
+
+# unit-tests VARIANT: all that can be built on this machine.
+unit-tests = $(addprefix $(BUILD)/$1/unit/,$(filter-out $(if $(NO_NBDKIT),$(WITNESS_TESTS)) \
+	$(if $(WITH_PACEMAKER),,$(AGENT_TESTS) $(BRIDGE_TESTS)),$(UNIT_TESTS)))
+
+# The simulator runs the witness's own code for its decisions. That file does not need nbdkit.
+$(BUILD)/%/obj/witness/judge.o: PKGS.witness :=
+SIM_SOURCES := $(wildcard tests/sim/*/*.c) witness/judge.c
+SIM := $(BUILD)/$(FLAVOR)-mutants/sim
+$(foreach v,$(FLAVORS) $(SIM_VARIANTS),$(call link,$v,sim,$(SIM_SOURCES),$(PURE)))
+
+# Fuzzers. FUZZ_EXTRA.NAME lists the sources that a fuzzer needs from outside lib/.
+FUZZERS := $(basename $(notdir $(wildcard tests/fuzz/fuzz_*.c)))
+FUZZ_HELPERS := $(filter-out tests/fuzz/fuzz_%,$(wildcard tests/fuzz/*.c))
+FUZZ_EXTRA.fuzz_hello := qarbd/service/hellocpg.c
+$(foreach v,$(FUZZ_VARIANTS),$(foreach f,$(FUZZERS), \
+	$(call link,$v,$f,tests/fuzz/$f.c $(FUZZ_HELPERS) $(FUZZ_EXTRA.$f),config sys $(PURE),-fsanitize=fuzzer)))
+
+# Helpers of the test clusters: programs (lab*.c), and libraries for LD_PRELOAD (shim_*.c).
+LAB_PROGRAMS := $(basename $(notdir $(wildcard tests/cts/lab/lab*.c)))
+LAB_SHIMS    := $(basename $(notdir $(wildcard tests/cts/lab/shim_*.c)))
+LAB_EXTRA.labaudit := tests/cts/lab/records.c
+$(foreach p,$(LAB_PROGRAMS),$(call link,release,cts/$p,tests/cts/lab/$p.c $(LAB_EXTRA.$p),$(LIBS.qarbd)))
+$(call link,release,bench/standin,tests/bench/standin.c,tool $(LIBS.qarbd))
+$(BUILD)/release/cts/%.so: tests/cts/lab/%.c
+	$(call show,CC) $(CC) -std=gnu11 -O2 -g $(WARNINGS) -fPIC -shared $(BASE_CPPFLAGS) -o $(tmp) $< -ldl $(finish)
+
+# What each stage runs.
+QUICK_TESTS := $(PURE_TESTS:%=$(BUILD)/$(FLAVOR)-mutants/unit/%)
+quick-build: $(QUICK_TESTS) $(SIM)
+unit-build: witness schemas $(call unit-tests,asan)
+sim-build: $(SIM)
+sim-long-build: $(BUILD)/fast/sim $(BUILD)/fast8/sim
+fuzz-build: $(FUZZERS:%=$(BUILD)/fuzz/%)
+demo-build: $(BUILT_AGENTS) $(addprefix $(BUILD)/release/,qarbd qarbctl $(LAB_PROGRAMS:%=cts/%))
+lab-build: demo-build witness schemas \
+	$(addprefix $(BUILD)/release/,$(PROGRAMS) qarb-check $(LAB_SHIMS:%=cts/%.so)) \
+	$(addprefix $(BUILD)/release-mutants/,$(filter qarbd qarb-fence-bridge,$(PROGRAMS)))
+check-build: lab-build unit-build sim-build fuzz-build $(BUILD)/asan/qarb-crm
+
+# build TARGETS: build with all processors, and print progress instead of each file.
+build = +@tests/progress building $(MAKE) $(if $(filter -j%,$(MAKEFLAGS)),,-j$(JOBS)) $1
+# tests/run-check runs targets and adds up their results. In "A/B", B runs at the same time as A.
+run-check = MAKE='$(MAKE)' tests/run-check
+# LONG=1 selects the long form of the stages that have one.
+long = $(if $(LONG),--long)
+
+deps:
+	@tests/deps/deps.sh
+host-free:
+	@tests/deps/host-free
+
+quick:
+	@$(CC) --version >/dev/null 2>&1 && $(PKG_CONFIG) --exists cmocka 2>/dev/null || { \
+		echo 'make quick needs a C compiler, pkg-config and cmocka.' \
+		'On Debian: apt-get install gcc libc6-dev pkg-config libcmocka-dev' >&2; exit 1; }
+	@$(run-check) quick-build quick-unit/quick-sim
+quick-unit: $(QUICK_TESTS)
+	@tests/run-unit $^
+quick-sim: $(SIM)
+	@tests/sim/check --quick --jobs $(JOBS) $<
+
+check: host-free
+	@tests/deps/deps.sh build headers cluster witness check
+	@$(run-check) check-build $(if $(PACEMAKER_HEADERS),check-headers) check-unit/check-sim \
+		check-crm,check-vqsim,check-deps/check-fuzz check-cts-short
+check-long: host-free deps
+	@LONG=1 $(run-check) check-build lint $(if $(PACEMAKER_HEADERS),check-headers) test $(addprefix check-,deps unit \
+		crm templates model sim sim-long vqsim msan fuzz systemd cts-short cts cts cts pairs)
+
+# For package builds: needs no root, installs nothing, and uses no network except loopback.
+test: schemas $(if $(NO_NBDKIT),,witness) $(call unit-tests,release)
+	@tests/run-unit $(call unit-tests,release)
+check-unit: unit-build
+	@tests/run-unit $(call unit-tests,asan)
+check-sim: $(SIM)
+	@tests/sim/check $(long) --jobs $(JOBS) $<
+check-sim-long: sim-long-build
+	@tests/sim/long $(BUILD)/fast/sim $(BUILD)/fast8/sim
+check-vqsim: $(BUILD)/release/qarbctl
+	@tests/vqsim/run $<
+check-crm: $(BUILD)/asan/qarb-crm
+	@tests/golden/crm/all $(long) $<
+check-templates: $(BUILD)/release/qarb-crm
+	@tests/golden/crm/templates $<
+check-deps:
+	@tests/deps/test-deps
+check-model:
+	@tests/model/run
+
+check-fuzz: $(FUZZERS:%=$(BUILD)/fuzz/%)
+	@FUZZ_SECONDS=$(or $(FUZZ_SECONDS),$(if $(LONG),20,4)) tests/run-fuzz $^
+fuzz: FUZZ_SECONDS ?= 600
+fuzz fuzz-report: fuzz-build $(FUZZERS:%=$(BUILD)/fuzzcov/%)
+	@FUZZ_SECONDS=$(FUZZ_SECONDS) tests/run-fuzz --report '$(BUILD)/fuzzcov' $(FUZZERS:%=$(BUILD)/fuzz/%)
+
+# The memory sanitizer finds reads of uninitialised memory. A seed must give the same run with gcc and clang.
+same-as-gcc = tests/sim/same $(BUILD)/$1-mutants/sim $(BUILD)/release-mutants/sim --jobs $(JOBS)
+check-msan: $(foreach v,msan clang release,$(BUILD)/$v-mutants/sim) $(FUZZERS:%=$(BUILD)/fuzzmsan/%)
+	@$(call same-as-gcc,msan) --runs 300
+	@$(call same-as-gcc,clang) --runs 5000
+	@$(call same-as-gcc,clang) --runs 1000 --stores any
+	@FUZZ_SECONDS=$(or $(FUZZ_SECONDS),10) tests/run-fuzz $(FUZZERS:%=$(BUILD)/fuzzmsan/%)
+
+check-cts-short: host-free lab-build
+	@tests/cts/run --check --jobs $(if $(LONG),1,2)
+check-cts: host-free lab-build
+	@tests/cts/run
+check-pairs: host-free lab-build
+	@tests/cts/run --without each
+check-systemd check-pcs: host-free deps
+	@tests/systemd/run --jobs 2
+
+demo: host-free
+	@tests/deps/deps.sh build cluster
+	$(call build,demo-build)
+	@tests/cts/demo
+demo-witness: host-free
+	@tests/deps/deps.sh build cluster witness
+	$(call build,demo-build witness)
+	@tests/cts/demo --witness
+
+BENCHMARKS := bench-failover bench-outage bench-cost bench-scale
+$(BENCHMARKS): bench-%: host-free
+	$(call build,lab-build $(BUILD)/release/bench/standin)
+	@tests/bench/$*
+bench-sim: $(BUILD)/fast/sim
+	@for n in 1 3 5; do $< --bench --stores $$n | sed -n "s/^[0-9]* schedules/$$n arbiters: &/p"; done
+
+.PHONY: deps host-free quick check test fuzz fuzz-report demo demo-witness $(BENCHMARKS) bench-sim \
+	$(addsuffix -build,quick unit sim sim-long fuzz demo lab check) quick-unit quick-sim $(addprefix check-,long \
+	unit sim sim-long vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs)
