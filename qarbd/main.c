@@ -20,10 +20,8 @@
 #include "qarbd/worker/late_write.h"
 #include "qarbd/supervisor/supervisor.h"
 #include "qarbd/supervisor/lock.h"
-#include "config/missing_program.h"
 #include "config/nowayout.h"
 #include "qarbd/shared/proc.h"
-#include "config/samedisk.h"
 #include "qarbd/shared/log.h"
 #include "config/sbdfile.h"
 #include "sys/stdfds.h"
@@ -97,7 +95,6 @@ static int main_test(const char *path)
 	struct config_items *items = calloc(1, sizeof(*items));
 	struct config_problems problems;
 	struct config config;
-	struct config_hook hook;
 	char error[CONFIG_LINE_SIZE];
 
 	if (items == NULL)
@@ -109,10 +106,7 @@ static int main_test(const char *path)
 			     config.nodes.count, config.policy.arbiter_count,
 			     config.policy.dead_ms);
 		config_warn(items, &config, &problems);
-		samedisk_warn(&config, &problems);
-		missing_program_warn(&config, &problems);
-		config_hook(items, &hook);
-		missing_program_warn_hook(&hook, &problems);
+		config_warn_local(&config, &problems);
 		(void)!sbdfile_warn(NULL, NULL, &config.policy, &problems);
 		nowayout_warn(NULL, &config, &problems);
 		confile_show(stdout, "warning: ", &problems);

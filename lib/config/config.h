@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Turns flat keys into a checked and complete struct config. The keys are those of cmap,
- * or those of corosync.conf with its sections joined by dots. Pure: confile.c and confmap.c
- * read the keys.
+ * Turns flat keys into a validated and complete struct config. The keys are those of cmap
+ * (confmap.c), or those of corosync.conf with its sections joined by dots (confile.c).
+ * model/config_keys.def lists them.
  */
 #ifndef QARB_CONFIG_CONFIG_H
 #define QARB_CONFIG_CONFIG_H
@@ -24,102 +24,85 @@ struct config_item {
 	char value[CONFIG_VALUE_SIZE];
 };
 
-/* Keys in any order; the last value of a repeated key counts. About half a MiB: never an
- * automatic variable. */
+/* Keys in any order. The struct has about half a MiB, so never put it on the stack. */
 struct config_items {
 	uint32_t count;
-	uint32_t dropped;		/* did not fit */
-	char too_long[CONFIG_KEY_SIZE]; /* a key whose value does not fit; empty: there is none */
-	char twice[CONFIG_KEY_SIZE];	/* one of the device that a file has more than once */
+	uint32_t dropped;		/* keys that did not fit */
+	char too_long[CONFIG_KEY_SIZE]; /* a key whose value did not fit, or empty */
+	char twice[CONFIG_KEY_SIZE];	/* a key of the device that a file repeats, or empty */
 	struct config_item item[CONFIG_ITEMS_MAX];
 };
 
-/* One line for each problem: `key = value: allowed ...: why`. */
+/* Errors or warnings, one line each: `key = value: what is wrong`. */
 struct config_problems {
-	uint32_t count; /* may be above CONFIG_PROBLEMS_MAX: the rest is not kept */
-	uint32_t votes; /* of these: device votes that do not fit the algorithm */
+	uint32_t count; /* may be above CONFIG_PROBLEMS_MAX: further lines are dropped */
+	uint32_t votes; /* how many of the problems are votes that do not fit the algorithm */
 	char line[CONFIG_PROBLEMS_MAX][CONFIG_LINE_SIZE];
 };
 
+/* Add a key, or replace its value. */
 void config_add(struct config_items *items, const char *key, const char *value);
-/* returns: the value, NULL if the key is not there. */
+/* returns: the value, NULL if the key is not given. */
 const char *config_find(const struct config_items *items, const char *key);
-
-/* Every different NAME of the keys prefix.NAME.anything, in the order of the items.
- * in and out: at, 0 at first.  returns: false when there is no more. */
+/* returns: whether a quorum device of any model is configured. */
+bool config_has_device(const struct config_items *items);
+/* Iterate over the distinct NAMEs of the keys prefix.NAME.anything, in the order of the items.
+ * in and out: at, 0 at first.  returns: false after the last name. */
 bool config_next_name(const struct config_items *items, const char *prefix, uint32_t *at,
 		      char *name, size_t size);
-/* A whole number up to max, without sign, blanks or unit. */
-bool config_number(const char *text, uint64_t max, uint64_t *number);
-/* Copy a name that is shown in tables and typed by people: no blanks, no control characters.
- * returns: whether it is valid and fits. */
+/* Copy a name, which must not have blanks or control characters.
+ * returns: whether the name is valid and fits. */
 bool config_copy_name(char *to, size_t size, const char *from);
+void config_problem(struct config_problems *problems, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
 
-/* Check and complete the configuration. The running corosync's own values
- * (runtime.config.totem.token, ...consensus, runtime.votequorum.this_node_id) count if they are
- * given. Otherwise they are derived in the same way as corosync does it.
- * out: c, meaningful only on RC_OK and with config_only_votes(); problems, all of them.
+/* Validate and complete the configuration. The values of a running corosync (runtime.*) are used if
+ * they are given. Otherwise they are derived in the same way as corosync derives them.
+ * out: c, valid only on RC_OK or if config_only_votes(); problems, all of them.
  * returns: RC_OK | RC_REFUSED. */
 RC_MUST_CHECK enum rc config_parse(const struct config_items *items, struct config *c,
 				   struct config_problems *problems);
-
-/* The program that is run when an arbiter is lost or is back (qarbd/checks/arbhook.h). It is not
- * in struct config, because no decision needs it and nodes may differ in it. */
-struct config_hook {
-	char program[CHECK_PROGRAM_SIZE]; /* with its arguments; empty: none */
-};
-
-/* in: items, which config_parse() has accepted. */
-void config_hook(const struct config_items *items, struct config_hook *hook);
-
-/* Read only totem's times, from a configuration that may otherwise be refused.
- * out: c, its nodes and policy.token_ms and consensus_ms; problems, those of the node list and of
- * these times. */
-void config_totem(const struct config_items *items, struct config *c,
-		  struct config_problems *problems);
-
-/* Does the file name a quorum device of any model? */
-bool config_has_device(const struct config_items *items);
-
-/* Are the device's votes the only reason for the refusal? Wrong votes affect which partition
- * can be quorate, but never make two partitions quorate, because votequorum needs a majority of
- * all votes. So a cluster that has run with them goes on, and logs that. Then c of
- * config_parse() is complete. */
+/* Are wrong votes the only reason for the refusal? They affect which partition can be quorate. But
+ * they never make two partitions quorate, because votequorum needs a majority of all votes. So a
+ * cluster that has run before continues with them, and logs an error. */
 bool config_only_votes(const struct config_problems *problems);
 
-/* Check the times of a policy that timing_derive() completed.
- * out: problems, with one more line if a time is unsafe or impossible. */
+/* Read only the node list and totem's times. The rest of the configuration may be invalid.
+ * out: c; problems, those of the node list and of these times. */
+void config_totem(const struct config_items *items, struct config *c,
+		  struct config_problems *problems);
+/* returns: the sum of the votes of all nodes. */
+uint32_t config_total_votes(const struct config *c);
+/* Add a problem if a time is unsafe or impossible.  in: y, completed by timing_derive(). */
 void config_check_times(const struct policy *y, struct config_problems *problems);
 
 /* Warn of settings that are valid but not recommended.
- * in: c, which config_parse() made of items.
- * out: warnings, a line each, `key = value: why`. */
+ * in: c, the result of config_parse() for items.  out: warnings, emptied first. */
 void config_warn(const struct config_items *items, const struct config *c,
 		 struct config_problems *warnings);
-
-/* The part of config_warn() about times that can cost quorum. It needs only the policy.
- * in and out: warnings, with at most one more line.  returns: whether it added one. */
+/* The part of config_warn() about times that can cost quorum.
+ * returns: whether it added a warning. */
 bool config_warn_quorum(const struct policy *y, struct config_problems *warnings);
+/* Add a warning for each disk path and each program that this node cannot use. */
+void config_warn_local(const struct config *c, struct config_problems *warnings);
+/* Add a warning for each label that no disk has. This reads every disk, so it needs root. */
+void config_warn_labels(const struct config *c, struct config_problems *warnings);
 
-/* May `next` replace `now` in a running daemon?
+/* Check whether `next` may replace `now` in a running daemon.
  * out: problems, one line for each change that needs a restart.
  * returns: RC_OK | RC_REFUSED. */
 RC_MUST_CHECK enum rc config_reload_check(const struct config *now, const struct config *next,
 					  struct config_problems *problems);
-
-/* corosync takes quorum.device.timeout and sync_timeout from every reload, even from one that is
- * refused here, and votequorum uses them.
- * in: items, refused; now, in force.
- * out: next, `now` with these two values as corosync has them.
- * returns: whether that differs from `now`. */
+/* votequorum takes quorum.device.timeout and sync_timeout from every reload, even if qarbd refuses
+ * the reload.
+ * in: items, the refused keys; now, the configuration in force.
+ * out: next, a copy of `now` with these two values as corosync has them.
+ * returns: whether next differs from now. */
 bool config_follow_corosync(const struct config_items *items, const struct config *now,
 			    struct config *next);
-/* corosync refused a reload and has deleted keys from its map. votequorum goes on with the times
- * that it had, but takes those of the map when another key of the map is changed. It is not known
- * which times it uses, so allow for the longer ones.
- * in: items, of that map; now, in force.
- * out: next, `now` with the longer times.
- * returns: whether that differs from `now`. */
+/* The same after corosync has refused a reload and deleted keys from cmap. votequorum keeps its old
+ * times, but takes those of cmap as soon as another key changes. It is not known which times
+ * votequorum uses, so next gets the longer ones. */
 bool config_follow_longest(const struct config_items *items, const struct config *now,
 			   struct config *next);
 

@@ -1,22 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Keys of a quorum device that no program reads: misspelt, of another device, or
- * misplaced. */
+/* Finds keys that no program reads: misspelt keys, misplaced keys, and keys of another device. */
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/util.h"
-#include "config/config_check.h"
+#include "config/config_parser.h"
 
-enum { STRAY_WORD_MAX = 32, STRAY_DISTANCE_MAX = 2 };
+enum { STRAY_WORD_MAX = 32, STRAY_DISTANCE_MAX = 2, STRAY_HINT_SIZE = 64 };
 
-/* All keys that votequorum reads there. */
-static const char *const stray_device[] = {
-	"model", "votes", "timeout", "sync_timeout", "master_wins",
-};
+static bool stray_begins(const char *key, const char *prefix)
+{
+	return strncmp(key, prefix, strlen(prefix)) == 0;
+}
 
-/* returns: how many letters must be changed, added or left out; more than STRAY_DISTANCE_MAX for
- * long words. */
+/* returns: the edit distance without regard to case; more than STRAY_DISTANCE_MAX for long words.
+ */
 static uint32_t stray_distance(const char *a, const char *b)
 {
 	uint32_t row[STRAY_WORD_MAX + 1];
@@ -43,120 +42,139 @@ static uint32_t stray_distance(const char *a, const char *b)
 	return row[lb];
 }
 
-/* returns: the key that was meant, NULL: there is none like it. */
-static const char *stray_meant(const char *word)
+/* returns: the last word of a row's name, if the key is in the same section; otherwise NULL. */
+static const char *stray_sibling(const char *name, const char *key)
 {
-	const char *best = NULL;
+	const char *word = strrchr(name, '.') + 1;
+
+	for (; name < word; name++) {
+		if (*name == '*')
+			key += strcspn(key, ".");
+		else if (*name != *key++)
+			return NULL;
+	}
+	return strchr(key, '.') == NULL ? word : NULL;
+}
+
+/* out: hint, which names a similar key of the same section, or is empty.
+ * returns: the row of the key, NULL if there is none. */
+static const struct config_key *stray_find(const char *key, char hint[STRAY_HINT_SIZE])
+{
+	const char *last = strrchr(key, '.') + 1;
 	uint32_t nearest = STRAY_DISTANCE_MAX + 1;
 
-	for (size_t i = 0; i < ARRAY_SIZE(stray_device); i++) {
-		uint32_t n = stray_distance(word, stray_device[i]);
+	hint[0] = 0;
+	FOR_EACH_KEY (k) {
+		const char *word = k->name != NULL ? stray_sibling(k->name, key) : NULL;
 
-		if (n < nearest) {
-			nearest = n;
-			best = stray_device[i];
+		if (word != NULL && strcmp(word, last) == 0)
+			return k;
+		if (word != NULL && !(k->flags & KEY_RESERVED) &&
+		    stray_distance(last, word) < nearest) {
+			nearest = stray_distance(last, word);
+			(void)snprintf(hint, STRAY_HINT_SIZE, "; did you mean %s?", word);
 		}
 	}
-	return best;
+	return NULL;
 }
 
-static bool is_known(const char *word)
+void config_check_keys(struct config_parser *p)
 {
-	for (size_t i = 0; i < ARRAY_SIZE(stray_device); i++)
-		if (strcmp(word, stray_device[i]) == 0)
-			return true;
-	return false;
+	/* These sections hold only named sections. A missing name is reported once for each. */
+	static const char *const section[] = { QARB "arbiter.", QARB "heuristics." };
+	static const char *const sample[] = { "arbiter { san1 { ... } }",
+					      "heuristics { ping { ... } }" };
+	const struct config_items *items = p->items;
+	bool reported[ARRAY_SIZE(section)] = { false };
+	char hint[STRAY_HINT_SIZE];
+
+	for (const struct config_item *i = items->item; i < items->item + items->count; i++) {
+		size_t s = stray_begins(i->key, section[0]) ? 0 : 1;
+		const struct config_key *k;
+
+		if (!stray_begins(i->key, QARB))
+			continue;
+		k = stray_find(i->key, hint);
+		if (k != NULL) {
+			if (k->flags & KEY_RESERVED)
+				config_problem(p->problems,
+					       "%s = %s: not available in this version: remove it",
+					       i->key, i->value);
+		} else if (!stray_begins(i->key, section[s]) ||
+			   strchr(i->key + strlen(section[s]), '.') != NULL) {
+			config_problem(
+				p->problems,
+				"%s = %s: unknown key: must be one of the keys in qarb.conf(5)%s",
+				i->key, i->value, hint);
+		} else if (!reported[s]) {
+			reported[s] = true;
+			config_problem(p->problems,
+				       "%s = %s: a name is missing: the key must be in a named "
+				       "section, as in %s",
+				       i->key, i->value, sample[s]);
+		}
+	}
+	if (items->dropped != 0)
+		config_problem(
+			p->problems,
+			"quorum.device.qarb = (%u keys too many): there must be at most %d keys",
+			items->dropped, CONFIG_ITEMS_MAX);
+	if (items->too_long[0] != 0)
+		config_problem(p->problems, "%s = (too long): must have at most %d characters",
+			       items->too_long, CONFIG_VALUE_SIZE - 1);
 }
 
-/* A key directly in the device's section.  in: word, behind the prefix. */
-static void warn_of_key(const struct config_item *item, const char *word, struct config_problems *w)
+/* in: item, a key directly in the section quorum.device. */
+static void stray_warn_of_key(const struct config_item *item, struct config_problems *w)
 {
-	char own[CONFIG_KEY_SIZE + sizeof(QARB)];
-	const char *meant = stray_meant(word);
+	char moved[CONFIG_KEY_SIZE + sizeof(QARB)];
+	char hint[STRAY_HINT_SIZE];
 
-	(void)snprintf(own, sizeof(own), QARB "%s", word);
-	if (config_key_known(own))
+	(void)snprintf(moved, sizeof(moved), QARB "%s", item->key + strlen(DEVICE));
+	if (stray_find(moved, hint) != NULL)
 		config_problem(w, "%s = %s: has no effect there: it belongs in the section qarb",
 			       item->key, item->value);
-	else if (meant != NULL)
-		config_problem(w, "%s = %s: has no effect: there is no such key; %s was meant?",
-			       item->key, item->value, meant);
-	else
-		config_problem(w, "%s = %s: has no effect: there is no such key", item->key,
-			       item->value);
+	else if (stray_find(item->key, hint) == NULL)
+		config_problem(w, "%s = %s: has no effect: there is no such key%s", item->key,
+			       item->value, hint);
 }
 
-/* Report a section once, whatever is in it. in: length, of its name in the item's key. */
-static bool is_first(const struct config_items *items, uint32_t at, size_t length)
+/* Warn once of a section, at its first key.  in: length, of the section's name in that key. */
+static void stray_warn_of_section(const struct config_items *items, const char *key, size_t length,
+				  const char *why, struct config_problems *w)
 {
-	for (uint32_t i = 0; i < at; i++)
-		if (strncmp(items->item[i].key, items->item[at].key, length + 1) == 0)
-			return false;
-	return true;
-}
+	const struct config_item *first = items->item;
 
-static void warn_of_section(const char *section, struct config_problems *w)
-{
-	if (strcmp(section, DEVICE "heuristics") == 0)
-		config_problem(w,
-			       "%s = (section): has no effect with qarb: it is corosync-qdevice's: "
-			       "qarbctl convert prints the same checks for the section qarb",
-			       section);
-	else if (strcmp(section, DEVICE "net") == 0)
-		config_problem(w,
-			       "%s = (section): has no effect with qarb: it is corosync-qdevice's",
-			       section);
-	else
-		config_problem(w, "%s = (section): has no effect: there is no such section",
-			       section);
-}
-
-/* in: the item at `at`, whose key begins with "quorum.device." */
-static void look_at_device(const struct config_items *items, uint32_t at, struct config_problems *w)
-{
-	const struct config_item *item = &items->item[at];
-	const char *word = item->key + sizeof(DEVICE) - 1;
-	const char *dot = strchr(word, '.');
-	char section[CONFIG_KEY_SIZE];
-	size_t length;
-
-	if (dot == NULL) {
-		if (!is_known(word))
-			warn_of_key(item, word, w);
-		return;
-	}
-	length = (size_t)(dot - item->key);
-	if (strncmp(item->key, QARB, sizeof(QARB) - 1) == 0 || !is_first(items, at, length))
-		return;
-	(void)snprintf(section, sizeof(section), "%.*s", (int)length, item->key);
-	warn_of_section(section, w);
-}
-
-/* returns: the length of a key up to a section `qarb` that is in the wrong place; 0:
- * there is none. */
-static size_t misplaced(const char *key)
-{
-	const char *at = strncmp(key, "qarb.", 5) == 0 ? key : strstr(key, ".qarb.");
-
-	if (at == NULL || strncmp(key, QARB, sizeof(QARB) - 1) == 0 ||
-	    strcmp(key, "qarb.host_life") == 0)
-		return 0;
-	return (size_t)(at - key) + (at == key ? 4 : 5);
+	while (strncmp(first->key, key, length + 1) != 0)
+		first++;
+	if (first->key == key)
+		config_problem(w, "%.*s = (section): has no effect: %s", (int)length, key, why);
 }
 
 void config_warn_strays(const struct config_items *items, struct config_problems *warnings)
 {
 	for (uint32_t i = 0; i < items->count; i++) {
 		const char *key = items->item[i].key;
-		size_t length = misplaced(key);
+		const char *qarb = stray_begins(key, "qarb.") ? key : strstr(key, ".qarb.");
+		const char *why = "there is no such section";
+		const char *dot = NULL;
 
-		if (length != 0 && is_first(items, i, length))
-			config_problem(
-				warnings,
-				"%.*s = (section): has no effect there: allowed is inside of "
-				"quorum.device",
-				(int)length, key);
-		else if (length == 0 && strncmp(key, DEVICE, sizeof(DEVICE) - 1) == 0)
-			look_at_device(items, i, warnings);
+		if (stray_begins(key, QARB) || strcmp(key, "qarb.host_life") == 0)
+			continue;
+		if (qarb != NULL) {
+			dot = strchr(qarb + 1, '.');
+			why = "it must be inside quorum.device";
+		} else if (stray_begins(key, DEVICE)) {
+			dot = strchr(key + strlen(DEVICE), '.');
+			if (dot == NULL)
+				stray_warn_of_key(&items->item[i], warnings);
+			else if (stray_begins(key, DEVICE "net."))
+				why = "only corosync-qdevice reads it";
+			else if (stray_begins(key, DEVICE "heuristics."))
+				why = "only corosync-qdevice reads it; qarbctl convert translates "
+				      "its checks";
+		}
+		if (dot != NULL)
+			stray_warn_of_section(items, key, (size_t)(dot - key), why, warnings);
 	}
 }

@@ -13,7 +13,7 @@
 enum {
 	CONFILE_DEPTH_MAX = 16,
 	CONFILE_KEY_MIN = 3,
-	CONFILE_LINE_SIZE = 511, /* with the end of the line one more, which is corosync's limit */
+	CONFILE_LINE_SIZE = 511, /* corosync's limit is 512 with the newline */
 	CONFILE_FILE_MAX = 1024 * 1024,
 };
 
@@ -26,7 +26,7 @@ struct confile {
 	size_t prefix_length[CONFILE_DEPTH_MAX]; /* of the sections around each depth */
 	char prefix[CONFIG_KEY_SIZE];		 /* "quorum.device." */
 	unsigned node_count;			 /* nodelist.node sections so far */
-	unsigned node_lists;			 /* sections nodelist after one with nodes */
+	unsigned node_lists;			 /* nodelist sections after one that had nodes */
 };
 
 static enum rc confile_fault(struct confile *f, const char *format, ...)
@@ -44,8 +44,8 @@ static enum rc confile_fault(struct confile *f, const char *format, ...)
 	return RC_SYNTAX;
 }
 
-/* in and out: p, a text.  returns: it without white space at both ends. */
-static char *trimmed(char *p)
+/* Remove white space at both ends, in place. */
+static char *confile_trim(char *p)
 {
 	size_t length;
 
@@ -57,10 +57,10 @@ static char *trimmed(char *p)
 	return p;
 }
 
-/* corosync leaves out what stands between a section's name and its brace: `quorum: {`. */
+/* corosync ignores colons and blanks between a section's name and its brace: `quorum: {`. */
 static char *section_name(char *text)
 {
-	char *name = trimmed(text);
+	char *name = confile_trim(text);
 	size_t length = strlen(name);
 
 	while (length > 1 && strchr(": \t", name[length - 1]) != NULL)
@@ -77,10 +77,11 @@ static enum rc open_section(struct confile *f, const char *name)
 	if (length == 0 && strcmp(name, "nodelist") == 0)
 		f->node_lists += f->node_count != 0;
 	if (node && f->node_lists != 0)
-		return confile_fault(f, "a node in a second section nodelist: corosync would "
-					"replace the first one: write all nodes into one section");
+		return confile_fault(f,
+				     "a node in a second section nodelist: corosync would replace "
+				     "the nodes of the first one: put all nodes into one section");
 	if (name[0] == 0)
-		return confile_fault(f, "'{' without a section's name");
+		return confile_fault(f, "'{' without a section name");
 	if (f->depth == CONFILE_DEPTH_MAX)
 		return confile_fault(f, "sections are nested deeper than %d", CONFILE_DEPTH_MAX);
 	f->prefix_length[f->depth++] = length;
@@ -90,13 +91,13 @@ static enum rc open_section(struct confile *f, const char *name)
 	else
 		n = snprintf(f->prefix + length, sizeof(f->prefix) - length, "%s.", name);
 	if (n < 0 || (size_t)n >= sizeof(f->prefix) - length)
-		return confile_fault(f, "the sections' names are too long");
+		return confile_fault(f, "the section names are too long");
 	return RC_OK;
 }
 
-/* corosync takes the last one, in silence.  A key of two values is the one to be shown: where a
- * block was copied the others may well be the same. */
-static void note_twice(struct config_items *items, const char *key, const char *value)
+/* corosync silently uses the last value of a repeated key. Prefer to report a key with two
+ * different values, because the other keys of a copied block are often equal. */
+static void record_repeated_key(struct config_items *items, const char *key, const char *value)
 {
 	const char *before = config_find(items, key);
 
@@ -109,16 +110,16 @@ static void note_twice(struct config_items *items, const char *key, const char *
 /* returns: whether text begins with U+00A0, which looks like a blank and comes from web pages.
  * corosync since 3.1.8 removes its second byte at the end of a value, so that an upgrade changes
  * the value. */
-static bool hard_space(const char *text)
+static bool is_hard_space(const char *text)
 {
 	return strncmp(text, "\xc2\xa0", 2) == 0;
 }
 
-/* What corosync's cmap takes for a key: with any other, corosync does not start. */
+/* Check a key against the rules of cmap. With an invalid key corosync does not start. */
 static enum rc check_key(struct confile *f, const char *key)
 {
-	static const char allowed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				      "0123456789._-/:";
+	static const char allowed[] =
+		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-/:";
 	const char *wrong;
 
 	if (strlen(key) < CONFILE_KEY_MIN)
@@ -127,13 +128,13 @@ static enum rc check_key(struct confile *f, const char *key)
 	wrong = key + strspn(key, allowed);
 	if (wrong[0] == 0)
 		return RC_OK;
-	if (hard_space(wrong))
-		return confile_fault(f,
-				     "the key %s has a non-breaking space (U+00A0): write a blank "
-				     "in its place",
-				     key);
+	if (is_hard_space(wrong))
+		return confile_fault(
+			f, "the key %s has a non-breaking space (U+00A0): replace it with a blank",
+			key);
 	return confile_fault(
-		f, "the key %s has a character that is no letter, digit or one of . _ - / :", key);
+		f, "the key %s has a character that is not a letter, a digit or one of . _ - / :",
+		key);
 }
 
 static enum rc take_key(struct confile *f, const char *name, const char *value)
@@ -151,7 +152,7 @@ static enum rc take_key(struct confile *f, const char *name, const char *value)
 	rc = check_key(f, key);
 	if (rc != RC_OK)
 		return rc;
-	if (hard_space(value) || (strlen(value) > 1 && hard_space(value + strlen(value) - 2)))
+	if (is_hard_space(value) || (strlen(value) > 1 && is_hard_space(value + strlen(value) - 2)))
 		return confile_fault(f,
 				     "the value of %s begins or ends with a non-breaking space "
 				     "(U+00A0): remove it",
@@ -159,17 +160,17 @@ static enum rc take_key(struct confile *f, const char *name, const char *value)
 	if (strlen(value) >= CONFIG_VALUE_SIZE)
 		return confile_fault(f, "the value of %s is longer than %d characters", key,
 				     CONFIG_VALUE_SIZE - 1);
-	note_twice(f->items, key, value);
+	record_repeated_key(f->items, key, value);
 	config_add(f->items, key, value);
 	if (f->items->dropped != dropped)
 		return confile_fault(f, "more than %d keys", CONFIG_ITEMS_MAX);
 	return RC_OK;
 }
 
-/* As corosync reads a line: a brace that opens counts first, then a colon, then one that closes. */
+/* Like corosync, look first for an opening brace, then for a colon, then for a closing brace. */
 static enum rc take_line(struct confile *f, char *raw)
 {
-	char *line = trimmed(raw);
+	char *line = confile_trim(raw);
 	char *mark;
 
 	if (line[0] == 0 || line[0] == '#')
@@ -177,14 +178,14 @@ static enum rc take_line(struct confile *f, char *raw)
 	mark = strchr(line, '{');
 	if (mark) {
 		*mark = 0;
-		if (trimmed(mark + 1)[0] != 0)
-			return confile_fault(f, "text behind '{'");
+		if (confile_trim(mark + 1)[0] != 0)
+			return confile_fault(f, "text after '{'");
 		return open_section(f, section_name(line));
 	}
 	mark = strchr(line, ':');
 	if (mark) {
 		*mark = 0;
-		return take_key(f, trimmed(line), trimmed(mark + 1));
+		return take_key(f, confile_trim(line), confile_trim(mark + 1));
 	}
 	if (strcmp(line, "}") == 0) {
 		if (f->depth == 0)
@@ -217,7 +218,7 @@ enum rc confile_parse(const char *text, size_t size, struct config_items *items,
 		if (length >= sizeof(line))
 			return confile_fault(&f, "longer than %d bytes", CONFILE_LINE_SIZE - 1);
 		if (memchr(text + at, 0, length))
-			return confile_fault(&f, "a NUL byte: this is no text");
+			return confile_fault(&f, "a NUL byte: this is not a text file");
 		memcpy(line, text + at, length);
 		line[length] = 0;
 		rc = take_line(&f, line);
@@ -242,7 +243,7 @@ enum rc confile_load(const char *path, char **text, size_t *size, char *error, s
 			return RC_NOTFOUND;
 		return errno == EACCES || errno == EPERM ? RC_REFUSED : RC_IO;
 	}
-	/* Not static: what a process that locks its memory never uses would be locked with it. */
+	/* A static buffer would be locked in every process that locks its memory. */
 	*text = malloc(CONFILE_FILE_MAX + 1);
 	*size = *text ? fread(*text, 1, CONFILE_FILE_MAX + 1, file) : 0;
 	if (!*text || ferror(file)) {

@@ -9,8 +9,8 @@
  * returns: whether it could be read. */
 typedef bool sbdfile_ask(const char *device, uint32_t *seconds);
 
-/* in: path, NULL for /etc/default/sbd or /etc/sysconfig/sbd, which need not exist; ask, NULL if no
- * disk may be waited for: then an sbd with disks is not checked.
+/* in: path, NULL for /etc/default/sbd or /etc/sysconfig/sbd, which need not exist; ask, NULL if the
+ * caller must not wait for a disk: then an sbd with disks is not checked.
  * out: warnings, with one more line if the watchdog fires before sync_timeout, or if its time is
  * not known.
  * returns: RC_OK | RC_NOTFOUND, RC_IO: the given path cannot be opened or read. */

@@ -9,9 +9,7 @@
 
 #include "disk/blkdev.h"
 #include "config/confile.h"
-#include "config/missing_program.h"
 #include "config/nowayout.h"
-#include "config/samedisk.h"
 #include "config/sbdfile.h"
 #include "qarbctl/manage/corosync_check.h"
 #include "qarbctl/shared/ctl.h"
@@ -121,7 +119,6 @@ int check_main(int argc, char **argv)
 	const char *path = NULL;
 	const char *sbd = NULL;
 	char copy[CHECK_COPY_SIZE];
-	struct config_hook hook;
 	struct stat file;
 	enum check_place place;
 	const struct command_option options[] = {
@@ -158,12 +155,9 @@ int check_main(int argc, char **argv)
 		(void)printf("warning: this machine is not in the node list: run this on a node, "
 			     "too, to know whether corosync starts\n");
 	config_warn(&check_items, &check_config, &check_problems);
-	samedisk_warn(&check_config, &check_problems);
+	config_warn_local(&check_config, &check_problems);
 	if (place == CHECK_HERE && geteuid() == 0)
-		samedisk_warn_of_labels(&check_config, &check_problems);
-	missing_program_warn(&check_config, &check_problems);
-	config_hook(&check_items, &hook);
-	missing_program_warn_hook(&hook, &check_problems);
+		config_warn_labels(&check_config, &check_problems);
 	if (sbdfile_warn(sbd, check_ask_sbd, &check_config.policy, &check_problems) != RC_OK)
 		status = command_refuse(COMMAND_FAILED, "%s: cannot be read", sbd);
 	nowayout_warn(NULL, &check_config, &check_problems);

@@ -28,7 +28,7 @@ static void arbhook_start(struct arbhook *h, uint32_t i)
 
 	for (uint32_t k = 0; k < h->config.policy.arbiter_count; k++)
 		n += h->state[k] == ARBHOOK_LOST ? 1 : 0;
-	(void)snprintf(program.program, sizeof(program.program), "%s", h->hook.program);
+	(void)snprintf(program.program, sizeof(program.program), "%s", h->config.on_arbiter);
 	(void)snprintf(event, sizeof(event), "QARB_EVENT=%s", arbhook_word(h, i));
 	(void)snprintf(arbiter, sizeof(arbiter), "QARB_ARBITER=%s", h->config.arbiter[i].name);
 	(void)snprintf(cluster, sizeof(cluster), "QARB_CLUSTER=%s", h->config.cluster_name);
@@ -134,15 +134,15 @@ void arbhook_open(struct arbhook *h, struct shm *m)
 
 void arbhook_round(struct arbhook *h, uint64_t now_ms)
 {
-	if (LATEST_GET(&h->m->config, &h->config) == 0 || LATEST_GET(&h->m->hook, &h->hook) == 0)
+	if (LATEST_GET(&h->m->config, &h->config) == 0)
 		return;
-	if (h->hook.program[0] != 0)
+	if (h->config.on_arbiter[0] != 0)
 		arbhook_look(h, now_ms);
-	if (h->hook.program[0] != 0 || h->run.pid != 0)
+	if (h->config.on_arbiter[0] != 0 || h->run.pid != 0)
 		arbhook_run(h);
 }
 
 uint64_t arbhook_due_ms(const struct arbhook *h)
 {
-	return h->hook.program[0] != 0 ? h->due_ms : UINT64_MAX;
+	return h->config.on_arbiter[0] != 0 ? h->due_ms : UINT64_MAX;
 }

@@ -29,7 +29,6 @@ struct arbhook {
 	uint32_t timeout_ms;	      /* of a run */
 	uint32_t looks[ARBITERS_MAX]; /* looks in a row that contradict the state below */
 	enum arbhook_state state[ARBITERS_MAX];
-	struct config_hook hook;
 	struct config config;
 	struct arb_status status;
 	struct checkrun run; /* one at a time */

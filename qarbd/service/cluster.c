@@ -204,19 +204,6 @@ static enum rc cluster_read(struct cluster *c)
 	return RC_OK;
 }
 
-/* returns: whether the program to run when an arbiter is lost has changed. */
-static bool cluster_take_hook(struct cluster *c)
-{
-	struct config_hook now;
-	struct config_hook next;
-
-	config_hook(&c->items, &next);
-	if (LATEST_GET(&c->m->hook, &now) != 0 && strcmp(now.program, next.program) == 0)
-		return false;
-	LATEST_PUT(&c->m->hook, &next);
-	return true;
-}
-
 static void cluster_take_config(struct cluster *c)
 {
 	enum rc rc = cluster_read(c);
@@ -248,7 +235,7 @@ static void cluster_take_config(struct cluster *c)
 		log_notice("the configuration is good again");
 	if (!c->votes)
 		c->problems_logged = 0;
-	if (!cluster_take_hook(c) && running && memcmp(&c->now, &c->next, sizeof(c->now)) == 0)
+	if (running && memcmp(&c->now, &c->next, sizeof(c->now)) == 0)
 		return;
 	if (running)
 		log_notice("configuration reloaded");

@@ -140,7 +140,6 @@ struct shm {
 	_Atomic uint32_t brief_wanted; /* hold the vote for no longer than the ordinary hold */
 
 	/* service */
-	LATEST_OF(struct config_hook, hook); /* complete before config */
 	LATEST_OF(struct config, config);
 	_Atomic uint32_t waits_for;	 /* enum shm_wait */
 	_Atomic uint32_t wait_for_all;	 /* enum ipc_wait_for_all */

@@ -120,16 +120,14 @@ static void children_refill(struct children *c)
 static bool children_wanted(const struct children *c, uint32_t id)
 {
 	struct config config;
-	struct config_hook hook;
 
 	if (id < PROC_CHECKS)
-		return true;
-	if (id == PROC_CHECKS && LATEST_GET(&c->m->hook, &hook) != 0 && hook.program[0] != 0)
 		return true;
 	/* If there ever were checks, the process stays, to publish that there are none now. */
 	if (id == PROC_CHECKS)
 		return LATEST_COUNT(&c->m->fitness) != 0 ||
-		       (LATEST_GET(&c->m->config, &config) != 0 && config.heuristics.count != 0);
+		       (LATEST_GET(&c->m->config, &config) != 0 &&
+			(config.heuristics.count != 0 || config.on_arbiter[0] != 0));
 	return LATEST_GET(&c->m->config, &config) != 0 &&
 	       id - PROC_DISK0 < config.policy.arbiter_count;
 }

@@ -28,7 +28,7 @@ static char text[4096];
 /* in: more, a line of sh that is run first. */
 static void configure(const char *more)
 {
-	struct config_hook hook;
+	static struct config c;
 	char script[2048];
 
 	(void)snprintf(
@@ -39,9 +39,9 @@ static void configure(const char *more)
 	assert_true(fixture_file("program", 0, program));
 	assert_true(fixture_put(program, script, strlen(script), 0));
 	assert_int_equal(chmod(program, 0700), 0);
-	memset(&hook, 0, sizeof(hook));
-	(void)snprintf(hook.program, sizeof(hook.program), "%.200s 'two words'", program);
-	LATEST_PUT(&m->hook, &hook);
+	assert_int_not_equal(LATEST_GET(&m->config, &c), 0);
+	(void)snprintf(c.on_arbiter, sizeof(c.on_arbiter), "%.200s 'two words'", program);
+	LATEST_PUT(&m->config, &c);
 }
 
 static int start(void **state)

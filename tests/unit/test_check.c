@@ -2,7 +2,7 @@
 /* `qarbctl check`: each configuration has one deliberate fault, and one line must name it. */
 #include "fixture_tool.h"
 #include "base/util.h"
-#include "config/samedisk.h"
+#include "config/config.h"
 #include "qarbctl/shared/ctl.h"
 
 /* A regular file may be a quorum disk, and every machine has this one. */
@@ -91,31 +91,33 @@ static const struct planted {
 } planted[] = {
 	/* Settings that forbid a device. */
 	{ QUORUM, "two_node: 1", 1, "quorum.two_node = 1: ", "both halves" },
-	{ QUORUM, "auto_tie_breaker: 1", 1, "quorum.auto_tie_breaker = 1: ", "allowed is 0" },
+	{ QUORUM, "auto_tie_breaker: 1", 1, "quorum.auto_tie_breaker = 1: ", "must be 0" },
 	{ QUORUM, "last_man_standing: 1", 1, "quorum.last_man_standing = 1: ", "lms" },
-	{ QUORUM, "allow_downscale: 1", 1, "quorum.allow_downscale = 1: ", "allowed is 0" },
+	{ QUORUM, "allow_downscale: 1", 1, "quorum.allow_downscale = 1: ", "must be 0" },
 	{ QUORUM, "provider: none", 1, "quorum.provider = none: ", "corosync_votequorum" },
-	{ DEVICE, "master_wins: 1", 1, "quorum.device.master_wins = 1: ", "quorum by itself" },
+	{ DEVICE, "master_wins: 1", 1,
+	  "quorum.device.master_wins = 1: ", "alone gives a node quorum" },
 	{ DEVICE, "model: net", 1, "quorum.device.model = net: ", "another device" },
 	/* Votes and algorithms. */
-	{ DEVICE, "votes: 2", 1, "quorum.device.votes = 2: ", "allowed is 1, or leaving it out" },
+	{ DEVICE, "votes: 2", 1, "quorum.device.votes = 2: ", "must be 1, or left out" },
 	{ DEVICE, "votes: many", 1, "quorum.device.votes = many: ", "whole number" },
-	{ DEVICE, "votes: 0", 1, "quorum.device.votes = 0: ", "allowed is 1, or leaving it out" },
+	{ DEVICE, "votes: 0", 1, "quorum.device.votes = 0: ", "must be 1, or left out" },
 	{ QARB, "algorithm: ffsplit", 1, "quorum.device.votes = (not given): ", "with ffsplit" },
-	{ QARB, "algorithm: 50:50", 1, "quorum.device.qarb.algorithm = 50:50: ", "lms|ffsplit" },
+	{ QARB, "algorithm: 50:50", 1, "quorum.device.qarb.algorithm = 50:50: ", "lms, ffsplit" },
 	{ NODES,
 	  NODE(1, "") NODE(2, "") NODE(7, "") "}\nquorum {\n device {\n  votes: 1\n  qarb {\n"
 					      "   algorithm: ffsplit\n  }\n }\n",
-	  0, "warning: quorum.device.qarb.algorithm = ffsplit: ", "3 votes have no halves" },
+	  0, "warning: quorum.device.qarb.algorithm = ffsplit: ",
+	  "3 votes cannot split into equal halves" },
 	{ QARB, "tie_breaker: 3", 1, "quorum.device.qarb.tie_breaker = 3: ", "node list" },
 	{ QARB, "tie_breaker: first", 1, "quorum.device.qarb.tie_breaker = first: ", "lowest" },
-	{ QARB, "workload: yes", 1, "quorum.device.qarb.workload = yes: ", "on|off" },
+	{ QARB, "workload: yes", 1, "quorum.device.qarb.workload = yes: ", "on, off" },
 	{ QUORUM, "expected_votes: 3", 1,
 	  "quorum.expected_votes = 3: ", "corosync does not start" },
 	{ QUORUM, "expected_votes: 2\n device {\n  votes: 1\n }", 1,
-	  "quorum.expected_votes = 2: ", "allowed is 3, or leaving it out" },
+	  "quorum.expected_votes = 2: ", "must be 3, or left out" },
 	{ QUORUM, "expected_votes: 4\n device {\n  votes: 1\n }", 1,
-	  "quorum.expected_votes = 4: ", "allowed is 3, or leaving it out" },
+	  "quorum.expected_votes = 4: ", "must be 3, or left out" },
 	{ QUORUM, "expected_votes: 3\n device {\n  votes: 1\n }", 0,
 	  "warning: quorum.expected_votes = 3: ", "leave it out" },
 	{ QUORUM, "wait_for_all: 1", 0,
@@ -123,28 +125,29 @@ static const struct planted {
 	{ QUORUM, "wait_for_all: 1", 0,
 	  "warning: quorum.wait_for_all = 1: ", "arbiter is down: use cold_start" },
 	{ QUORUM, "wait_for_all: no", 1, "quorum.wait_for_all = no: ", "whole number" },
-	{ QUORUM, "two_node: no", 1, "quorum.two_node = no: ", "allowed is 0" },
+	{ QUORUM, "two_node: no", 1, "quorum.two_node = no: ", "must be 0" },
 	/* Keys that no program reads. */
 	{ DEVICE, "sync_timeot: 900", 0,
-	  "warning: quorum.device.sync_timeot = 900: ", "sync_timeout was meant" },
+	  "warning: quorum.device.sync_timeot = 900: ", "did you mean sync_timeout?" },
 	{ DEVICE, "Timeout: 450", 0,
-	  "warning: quorum.device.Timeout = 450: ", "timeout was meant" },
+	  "warning: quorum.device.Timeout = 450: ", "did you mean timeout?" },
 	{ DEVICE, "colour: red", 0, "warning: quorum.device.colour = red: ", "no such key" },
 	{ DEVICE, "disk: san1", 0, "warning: quorum.device.disk = san1: ", "in the section qarb" },
 	{ DEVICE, "heuristics {\n   mode: on\n   exec_x: /bin/true\n  }", 0,
 	  "warning: quorum.device.heuristics = (section): ", "qarbctl convert" },
 	{ DEVICE, "net {\n   host: q\n   tls: off\n  }", 0,
-	  "warning: quorum.device.net = (section): ", "corosync-qdevice's" },
+	  "warning: quorum.device.net = (section): ", "only corosync-qdevice reads it" },
 	{ QUORUM, "qarb {\n  dead_ms: 900\n  disk: x\n }", 0,
-	  "warning: quorum.qarb = (section): ", "inside of quorum.device" },
+	  "warning: quorum.qarb = (section): ", "inside quorum.device" },
 	{ TOTEM, "}\nqarb {\n dead_ms: 900", 0, "warning: qarb = (section): ", "quorum.device" },
 	/* Times. */
 	{ DEVICE, "sync_timeout: 500", 1, "quorum.device.sync_timeout = 500: ", "too late" },
 	{ DEVICE, "sync_timeout: 200", 1, "quorum.device.sync_timeout = 200: ", "hold_ms" },
-	{ DEVICE, "timeout: 10000", 0, "warning: X = ", "loses quorum for a while" },
-	{ DEVICE, "sync_timeout: 2000", 0, "warning: X = ", "each failover takes longer" },
+	{ DEVICE, "timeout: 10000", 0, "warning: takeover time = ", "loses quorum for a while" },
+	{ DEVICE, "sync_timeout: 2000", 0,
+	  "warning: takeover time = ", "each failover takes longer" },
 	{ DEVICE, "timeout: 100", 1, "quorum.device.timeout = 100: ", "forgets the vote" },
-	{ DEVICE, "timeout: 1s", 1, "quorum.device.timeout = 1s: ", "without unit" },
+	{ DEVICE, "timeout: 1s", 1, "quorum.device.timeout = 1s: ", "without a unit" },
 	{ QARB, "dead_ms: 249", 1, "quorum.device.qarb.dead_ms = 249: ", "250" },
 	{ QARB, "interval_ms: 400", 1, "quorum.device.qarb.interval_ms = 400: ", "miss several" },
 	{ QARB, "hold_ms: 901", 1, "", "hold_ms" },
@@ -166,11 +169,11 @@ static const struct planted {
 	  "warning: quorum.device.qarb.arbiter.san1.device = /dev/null: ", "not a block device" },
 	{ SAN1, "device: /dev/null # LUN 7", 0,
 	  "warning: quorum.device.qarb.arbiter.san1.device = /dev/null # LUN 7: ",
-	  "no comments behind a value" },
+	  "no comments after a value" },
 	{ SAN1, "}\n san2 {\n  type: disk\n  device: " A_FILE, 1,
 	  "quorum.device.qarb.arbiter.san2.device = ", "must not count twice" },
 	{ SAN1, "}\n san2 {\n  type: disk\n  label: y", 0,
-	  "warning: quorum.device.qarb.arbiter = ", "tolerate no more" },
+	  "warning: quorum.device.qarb.arbiter = ", "tolerates no more" },
 	{ QARB, "watchdog: /dev/watchdog", 0,
 	  "warning: quorum.device.qarb.watchdog = /dev/watchdog: ", "every node is reset" },
 	{ QARB, "on_loss: reboot", 0,
@@ -211,11 +214,11 @@ static const struct planted {
 	{ NODES, NODE(1, "quorum_votes: x") NODE(2, ""), 1,
 	  "nodelist.node.0.quorum_votes = x: ", "votes of one node" },
 	{ NODES, NODE(1, "quorum_votes: 3") NODE(2, ""), 1,
-	  "quorum.device.votes = (not given): ", "allowed is 3: corosync" },
+	  "quorum.device.votes = (not given): ", "must be 3: corosync" },
 	{ NODES, NODE(1, "quorum_votes: 2") NODE(2, "quorum_votes: 2"), 1,
-	  "quorum.device.votes = (not given): ", "allowed is 3: corosync" },
+	  "quorum.device.votes = (not given): ", "must be 3: corosync" },
 	{ NODES, NODE(1, "quorum_votes: 3") NODE(2, "") "}\nquorum {\n device {\n  votes: 2\n }\n",
-	  1, "quorum.device.votes = 2: ", "allowed is 3: with lms" },
+	  1, "quorum.device.votes = 2: ", "must be 3: with lms" },
 	{ NODES, NODE(1, "quorum_votes: 3") NODE(2, "") "}\nquorum {\n device {\n  votes: 3\n }\n",
 	  0, "warning: nodelist.node.quorum_votes = (unequal): ", "more votes wins" },
 	{ NODES, NODE(1, ""), 0, "warning: nodelist.node = (one): ", "needs no arbiter" },
@@ -227,14 +230,13 @@ static const struct planted {
 	{ NODES, NAMED(1, "name: a") NAMED(2, "name: " LONG LONG), 0,
 	  "warning: nodelist.node.1.name = " LONG LONG ": not used: ", "up to 63 characters" },
 	{ NODES, NAMED(1, "name: a") NAMED(2, "name: a"), 0,
-	  "warning: nodelist.node.name = a: nodes 1 and 2 have it", "commands" },
+	  "warning: nodelist.node.name = a: nodes 1 and 2 have this name", "commands" },
 	{ NODES, NAMED(1, "name: 2") NAMED(2, "name: b"), 0,
-	  "warning: nodelist.node.name = 2: node 1 has it, and it is the id of node 2",
-	  "commands" },
+	  "warning: nodelist.node.name = 2: the name of node 1 is the id of node 2", "commands" },
 	/* Keys and the rest. */
 	{ QARB, "dead: 900", 1, "quorum.device.qarb.dead = 900: ", "unknown key" },
-	{ QARB, "evict_on_score: yes", 1, "quorum.device.qarb.evict_on_score = yes: ", "on|off" },
-	{ QARB, "scheduler: idle", 1, "quorum.device.qarb.scheduler = idle: ", "rr|fifo|other" },
+	{ QARB, "evict_on_score: yes", 1, "quorum.device.qarb.evict_on_score = yes: ", "off, on" },
+	{ QARB, "scheduler: idle", 1, "quorum.device.qarb.scheduler = idle: ", "rr, fifo, other" },
 	{ QARB, "scheduler: other", 0, "warning: quorum.device.qarb.scheduler = other: ", "late" },
 	{ QARB, "priority: 100", 1, "quorum.device.qarb.priority = 100: ", "99" },
 	{ TOTEM, "cluster_name:", 0, "warning: totem.cluster_name = (not given): ", "other" },
@@ -292,7 +294,7 @@ static void a_label_that_no_disk_has_is_named(void **state)
 	struct config_problems found = { .count = 0 };
 
 	(void)state;
-	samedisk_warn_of_labels(&c, &found);
+	config_warn_labels(&c, &found);
 	assert_int_equal(found.count, 1);
 	assert_non_null(strstr(found.line[0],
 			       "arbiter.disk: no disk of this node has the label "
@@ -331,7 +333,7 @@ static void a_name_that_the_kernel_gives_anew_is_warned_of(void **state)
 	(void)state;
 	plant(SAN1, "device: /dev/sd0");
 	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
-	assert_non_null(strstr(out, "san1.device = /dev/sd0: the name may be another disk's"));
+	assert_non_null(strstr(out, "san1.device = /dev/sd0: this name may refer to another disk"));
 	assert_non_null(strstr(out, "san1.device = /dev/sd0: there is no such device"));
 	assert_int_equal(lines_of(out), 3);
 }
@@ -406,7 +408,7 @@ static void the_time_in_the_header_of_sbds_disk_counts(void **state)
 	plant(DEVICE, "sync_timeout: 4000\n  timeout: 450\n }\n}\n"
 		      "totem {\n token: 6000\n}\nquorum {\n device {");
 	assert_int_equal(call(check_main, "check", "--sbd", path, "--config", conf, NULL), 0);
-	assert_non_null(strstr(out, "its timeout (watchdog) is 4 s: allowed is above 4000 ms"));
+	assert_non_null(strstr(out, "its timeout (watchdog) is 4 s: must be above 4000 ms"));
 	assert_int_equal(lines_of(out), 2);
 	(void)unlink(device);
 }
@@ -418,18 +420,18 @@ static void times_that_are_not_given_are_named_with_what_to_write(void **state)
 		const char *line;
 	} table[] = {
 		{ "",
-		  "timeout = (not given): corosync then takes 10000, and 30000 for sync_timeout, "
-		  "so that a takeover from a dead node takes 41.3 s, and a survivor can lose "
-		  "quorum: write timeout: 375 and "
+		  "timeout = (not given): corosync then uses 10000, and 30000 for sync_timeout, "
+		  "so a takeover from a dead node takes 41.3 s, and a survivor can lose "
+		  "quorum: set timeout: 375 and "
 		  "sync_timeout: 750\n" },
 		{ "timeout: 375\n",
-		  "sync_timeout = (not given): corosync then takes 30000, so that a "
-		  "takeover from a dead node takes 31.5 s, and a survivor can lose quorum: write "
+		  "sync_timeout = (not given): corosync then uses 30000, so a "
+		  "takeover from a dead node takes 31.5 s, and a survivor can lose quorum: set "
 		  "sync_timeout: "
 		  "750\n" },
 		{ "sync_timeout: 900\n",
-		  "timeout = (not given): corosync then takes 10000, so that a "
-		  "takeover from a dead node takes 11.6 s, and a survivor can lose quorum: write "
+		  "timeout = (not given): corosync then uses 10000, so a "
+		  "takeover from a dead node takes 11.6 s, and a survivor can lose quorum: set "
 		  "timeout: "
 		  "375\n" },
 	};
@@ -497,7 +499,7 @@ static void times_of_totem_that_cost_quorum_are_named_by_check_and_timing(void *
 		{ "consensus: 200", "totem.consensus = 200: ", "a survivor loses quorum" },
 		{ "consensus: 1200", "totem.consensus = 1200: ", "a survivor can lose quorum" },
 		{ "consensus: 3000", NULL, NULL },
-		{ "token: 1000", "X = 5107 ms: ", "a survivor loses quorum" },
+		{ "token: 1000", "takeover time = 5107 ms: ", "a survivor loses quorum" },
 		{ "heartbeat_failures_allowed: 1",
 		  "totem.heartbeat_failures_allowed = (a timer of 764 ms): ",
 		  "can lose quorum for a while: remove" },

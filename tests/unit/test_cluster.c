@@ -236,13 +236,13 @@ static void a_reload_takes_another_program_for_lost_arbiters(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(programs); i++) {
-		struct config_hook hook;
+		static struct config now;
 
 		map.hook = programs[i];
 		reload(all, false);
 		assert_true(logged("configuration reloaded"));
-		assert_int_not_equal(LATEST_GET(&m->hook, &hook), 0);
-		assert_string_equal(hook.program, programs[i] != NULL ? programs[i] : "");
+		assert_int_not_equal(LATEST_GET(&m->config, &now), 0);
+		assert_string_equal(now.on_arbiter, programs[i] != NULL ? programs[i] : "");
 	}
 	reload(all, false);
 	assert_false(logged("configuration reloaded"));
@@ -253,7 +253,7 @@ static void what_was_read_during_a_reload_is_read_again(void **state)
 {
 	uint32_t reads = atomic_load(&map.reads);
 	uint64_t configs = LATEST_COUNT(&m->config);
-	struct config_hook hook;
+	static struct config now;
 
 	(void)state;
 	map.hook = "/bin/true before";
@@ -261,8 +261,8 @@ static void what_was_read_during_a_reload_is_read_again(void **state)
 	reload(all, false);
 	wait_for_reads(reads + 2);
 	assert_int_equal(LATEST_COUNT(&m->config), configs + 1);
-	assert_int_not_equal(LATEST_GET(&m->hook, &hook), 0);
-	assert_string_equal(hook.program, "/bin/true after");
+	assert_int_not_equal(LATEST_GET(&m->config, &now), 0);
+	assert_string_equal(now.on_arbiter, "/bin/true after");
 }
 
 /* In this order: they are the life of one daemon. */

@@ -10,7 +10,7 @@
 
 #include "base/util.h"
 #include "model/timing.h"
-#include "config/config_check.h"
+#include "config/config_parser.h"
 
 static struct config_items items;
 static struct config_problems problems;
@@ -61,8 +61,7 @@ static void refused(const char *begin, const char *words)
 	if (strncmp(problems.line[0], begin, strlen(begin)) != 0 ||
 	    strstr(problems.line[0], words) == NULL)
 		fail_msg("'%s' is not '%s ... %s'", problems.line[0], begin, words);
-	assert_true(strstr(problems.line[0], "allowed") != NULL ||
-		    strstr(problems.line[0], "must be") != NULL);
+	assert_non_null(strstr(problems.line[0], "must be"));
 }
 
 static void refuses_bad_values_by_key_value_allowed_and_why(void **state)
@@ -74,9 +73,9 @@ static void refuses_bad_values_by_key_value_allowed_and_why(void **state)
 	} t[] = {
 		{ "quorum.provider", "none", "votequorum counts" },
 		{ "quorum.device.model", "net", "qarb" },
-		{ "quorum.device.master_wins", "1", "by itself" },
-		{ "quorum.device.votes", "2", "allowed is 1" },
-		{ "quorum.device.timeout", "1s", "without unit" },
+		{ "quorum.device.master_wins", "1", "alone gives a node quorum" },
+		{ "quorum.device.votes", "2", "must be 1" },
+		{ "quorum.device.timeout", "1s", "without a unit" },
 		{ "quorum.device.timeout", "0", "whole number" },
 		{ "quorum.device.timeout", "100", "forgets the vote" },
 		{ "quorum.device.sync_timeout", "200", "until an old one has ended" },
@@ -91,14 +90,14 @@ static void refuses_bad_values_by_key_value_allowed_and_why(void **state)
 		{ "quorum.device.qarb.late_ms", "20", "hold_ms" },
 		{ "quorum.device.qarb.outage_ms", "600001", "0 to 600000" },
 		{ "quorum.device.qarb.outage_ms", "30s", "0 to 600000" },
-		{ "quorum.device.qarb.poll_ahead", "1", "on|off" },
-		{ "quorum.device.qarb.algorithm", "50:50", "lms|ffsplit" },
+		{ "quorum.device.qarb.poll_ahead", "1", "off, on" },
+		{ "quorum.device.qarb.algorithm", "50:50", "lms, ffsplit" },
 		{ "quorum.device.qarb.algorithm", "ffsplit", "" },
 		{ "quorum.device.qarb.tie_breaker", "3", "node" },
-		{ "quorum.device.qarb.workload", "yes", "agent|auto|on|off" },
-		{ "quorum.device.qarb.cold_start", "on", "any|last|all" },
-		{ "quorum.device.qarb.evict_cut_off", "yes", "auto|on|off" },
-		{ "quorum.device.qarb.scheduler", "idle", "rr|fifo|other" },
+		{ "quorum.device.qarb.workload", "yes", "agent, auto, on, off" },
+		{ "quorum.device.qarb.cold_start", "on", "any, last, all" },
+		{ "quorum.device.qarb.evict_cut_off", "yes", "auto, on, off" },
+		{ "quorum.device.qarb.scheduler", "idle", "rr, fifo, other" },
 		{ "quorum.device.qarb.priority", "100", "99" },
 		{ "quorum.device.qarb.on_arbiter", "", "a program" },
 		{ "quorum.device.qarb.on_arbiter", "bin/tell", "relative path" },
@@ -119,7 +118,7 @@ static void refuses_bad_values_by_key_value_allowed_and_why(void **state)
 		if (strstr(problems.line[0], t[i].words) == NULL)
 			fail_msg("%s = %s: '%s' lacks '%s'", t[i].key, t[i].value, problems.line[0],
 				 t[i].words);
-		assert_non_null(strstr(problems.line[0], "allowed"));
+		assert_non_null(strstr(problems.line[0], "must be"));
 		assert_non_null(strstr(problems.line[0], " = "));
 	}
 }
@@ -187,7 +186,6 @@ static void every_key_is_hashed_or_listed_as_local(void **state)
 {
 	enum { COUNT = ARRAY_SIZE(every_key) };
 	uint64_t hash = hash_with(QARB "algorithm", "lms");
-	const char *known;
 
 	(void)state;
 	for (size_t i = 0; i < COUNT; i++) {
@@ -198,9 +196,12 @@ static void every_key_is_hashed_or_listed_as_local(void **state)
 		    (hash_with(key, every_key[i].value) == hash) != every_key[i].local)
 			fail_msg("%s is %s the hash", key, every_key[i].local ? "in" : "not in");
 	}
-	for (size_t k = 0; (known = config_known_key(k)) != NULL; k++) {
+	FOR_EACH_KEY (k) {
+		const char *known = k->name;
 		size_t i = 0;
 
+		if (known == NULL || strncmp(known, QARB, strlen(QARB)) != 0 || strchr(known, '*'))
+			continue;
 		while (i < COUNT && strcmp(known + strlen(QARB), every_key[i].key) != 0)
 			i++;
 		if (i == COUNT)
@@ -269,12 +270,12 @@ static void refuses_impossible_evictions(void **state)
 	static const struct {
 		const char *key, *value, *why;
 	} wrong[] = {
-		{ "evict", "yes", "on|off" },
+		{ "evict", "yes", "off, on" },
 		{ "evict_after_ms", "5", "takeover time" },
-		{ "evict_action", "on", "reboot|off" },
-		{ "evict_in_maintenance", "1", "on|off: whether nodes are evicted even in" },
-		{ "on_loss", "halt", "nothing|stop|reboot" },
-		{ "on_poison", "nothing", "stop|reboot" },
+		{ "evict_action", "on", "reboot, off" },
+		{ "evict_in_maintenance", "1", "off, on (whether nodes are evicted even in" },
+		{ "on_loss", "halt", "nothing, stop, reboot" },
+		{ "on_poison", "nothing", "stop, reboot" },
 		{ "self_fence", "reset", "sysrq and reboot" },
 		{ "self_fence", "reboot reboot", "sysrq and reboot" },
 		{ "self_fence", " ", "sysrq and reboot" },
@@ -553,8 +554,8 @@ static void what_is_wrong_with_a_witness_names_the_key(void **state)
 		{ W1 "port", "0", "1 to 65535" },
 		{ W1 "port", "nbd", "1 to 65535" },
 		{ W1 "export", "../x", "letters, digits" },
-		{ W1 "tls", "maybe", "on|off" },
-		{ W1 "device", "/dev/sdz", "allowed only for type disk" },
+		{ W1 "tls", "maybe", "off, on" },
+		{ W1 "device", "/dev/sdz", "only for type disk" },
 	};
 
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
@@ -572,11 +573,10 @@ static void what_is_wrong_with_a_witness_names_the_key(void **state)
 	refused(W1 "host = (not given):", "a host is needed");
 	config_add(&items, W1 "host", "192.0.2.1");
 	config_add(&items, "totem.cluster_name", "a/b");
-	refused(W1 "export = (not given):", "totem.cluster_name = a/b is none");
+	refused(W1 "export = (not given):", "totem.cluster_name = a/b is not a name");
 	(void)start(state);
 	config_add(&items, "quorum.device.qarb.arbiter.san1.host", "192.0.2.1");
-	refused("quorum.device.qarb.arbiter.san1.host = 192.0.2.1:",
-		"allowed only for type witness");
+	refused("quorum.device.qarb.arbiter.san1.host = 192.0.2.1:", "only for type witness");
 	(void)start(state);
 	config_add(&items, "quorum.device.qarb.witness", "a:0");
 	refused("quorum.device.qarb.witness = a:0:", "a port is");

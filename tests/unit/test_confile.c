@@ -36,7 +36,7 @@ static void faults_in_corosync_conf_name_their_line(void **state)
 		{ "}\n", "line 1: '}' closes" },
 		{ "\n\n{\n", "line 3: '{' without" },
 		{ "a {\nb {\n}\n", "line 3: the section a is not closed" },
-		{ "a { b: 1 }\n", "line 1: text behind" },
+		{ "a { b: 1 }\n", "line 1: text after" },
 		{ "a {\n : 1\n}\n", "line 2: ':' without" },
 		{ "{\n}\n", "line 1: '{' without" },
 		{ "totem {\n\xc2\xa0version: 2\n}\n",

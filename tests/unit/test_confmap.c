@@ -228,7 +228,7 @@ static void a_value_that_is_too_long_is_named_and_refused(void **state)
 	assert_int_equal(config_parse(&items, &config, &problems), RC_REFUSED);
 	for (uint32_t i = 0; i < problems.count; i++)
 		if (strncmp(problems.line[i], "nodelist.node.0.nodeid = ", 25) == 0 &&
-		    strstr(problems.line[i], "allowed are 255 characters") != NULL)
+		    strstr(problems.line[i], "at most 255 characters") != NULL)
 			failing = NULL;
 	assert_null(failing);
 	assert_int_equal(confmap_read(&items), RC_OK);

@@ -54,13 +54,13 @@ static void faults_of_corosync_conf_are_explained_in_one_line(void **state)
 		  "quorum.device.timeout = 4294967295: allowed is a whole number from 1 to "
 		  "3600000" },
 		{ "quorum {\n device {\n  qarb {\n   interval_ms: 1000000\n  }\n }\n}\n",
-		  "quorum.device.qarb.interval_ms = 1000000: allowed is 10 to 750 (dead_ms / 3)" },
+		  "quorum.device.qarb.interval_ms = 1000000: must be 10 to 750 (dead_ms / 3)" },
 		{ "quorum {\n device {\n  qarb {\n   interval_ms: 4294967295\n  }\n }\n}\n",
 		  "interval_ms = 4294967295: allowed is a whole number from 1 to 3600000" },
 		{ "quorum {\n device {\n  timeout: 100\n  qarb {\n   hold_ms: 0\n  }\n }\n}\n",
 		  "hold_ms = 0: allowed is a whole number from 1 to 3600000" },
 		{ "quorum {\n device {\n  timeout: 50\n  sync_timeout: 900\n }\n}\n",
-		  "quorum.device.timeout = 50: allowed is 80 or more" },
+		  "quorum.device.timeout = 50: must be at least 80" },
 	};
 
 	(void)state;

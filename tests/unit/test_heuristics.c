@@ -88,10 +88,11 @@ static void bad_keys_are_refused_in_one_line(void **state)
 		{ CHECK("     program: x\n     interval_ms: 99\n"),
 		  HEURISTICS "gw.interval_ms = ", "100 to" },
 		{ CHECK("     program: x\n     timeout_ms: 2001\n"),
-		  HEURISTICS "gw.timeout_ms = ", "1 to 2000" },
-		{ CHECK("     program: x\n     tko: 0\n"), HEURISTICS "gw.tko = 0: ", "in a row" },
+		  HEURISTICS "gw.timeout_ms = ", "at most 2000 (interval_ms)" },
+		{ CHECK("     program: x\n     tko: 0\n"),
+		  HEURISTICS "gw.tko = 0: ", "consecutive failures" },
 		{ CHECK("     program: x\n     shell: maybe\n"),
-		  HEURISTICS "gw.shell = maybe: ", "no|yes" },
+		  HEURISTICS "gw.shell = maybe: ", "no, yes" },
 		{ CHECK("     program: x\n     exec: y\n"),
 		  HEURISTICS "gw.exec = y: ", "unknown key" },
 		{ "   heuristics {\n    min_score: 2\n    gw {\n     program: x\n    }\n   }\n",
@@ -102,7 +103,7 @@ static void bad_keys_are_refused_in_one_line(void **state)
 		{ "   gateway: 192.0.2.1; reboot\n", "quorum.device.qarb.gateway = ", "addresses" },
 		{ "   gateway: 192.0.2.1\n   heuristics {\n    gateway {\n     program: x\n    }\n"
 		  "   }\n",
-		  "quorum.device.qarb.gateway = ", "leave it out" },
+		  "quorum.device.qarb.gateway = ", "remove this key" },
 	};
 
 	(void)state;
@@ -147,7 +148,7 @@ static void more_checks_than_there_is_room_for_are_refused(void **state)
 	(void)snprintf(text + strlen(text), sizeof(text) - strlen(text), "   }\n");
 	configure(text);
 	refused(call(check_main, "check", "--sbd=/dev/null", "-c", conf, NULL), COMMAND_FAILED,
-		"allowed are 16 checks");
+		"at most 16 checks");
 }
 
 static void words_are_quoted_as_for_the_shell(void **state)

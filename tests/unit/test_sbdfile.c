@@ -77,7 +77,7 @@ static void with_disks_the_time_of_the_first_that_can_be_read_counts(void **stat
 	assert_int_equal(judge(two, 7000), RC_OK);
 	assert_int_equal(warnings.count, 1);
 	assert_non_null(strstr(warnings.line[0], "SBD_DEVICE = /dev/y: its timeout (watchdog) is "
-						 "7 s: allowed is above 7000 ms"));
+						 "7 s: must be above 7000 ms"));
 	assert_int_equal(judge("SBD_DEVICE=/dev/x\n", 100), RC_OK);
 	assert_int_equal(warnings.count, 2);
 	assert_non_null(strstr(warnings.line[1], "SBD_DEVICE = /dev/x: cannot be read here"));
@@ -90,7 +90,7 @@ static void what_is_no_number_is_shown_as_it_is(void **state)
 	warnings.count = 0;
 	assert_int_equal(judge("SBD_WATCHDOG_TIMEOUT=\"0.5\"\n", 1000), RC_OK);
 	assert_non_null(strstr(warnings.line[0], "SBD_WATCHDOG_TIMEOUT = \"0.5\" ("));
-	assert_non_null(strstr(warnings.line[0], "allowed is a whole number of seconds"));
+	assert_non_null(strstr(warnings.line[0], "must be a whole number of seconds"));
 	warnings.count = 0;
 	assert_int_equal(judge("", 6000), RC_OK);
 	assert_non_null(strstr(warnings.line[0], "SBD_WATCHDOG_TIMEOUT = (not given: 5) ("));

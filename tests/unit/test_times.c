@@ -221,7 +221,7 @@ static void a_suggestion_needs_a_token_and_nodes_that_are_understood(void **stat
 		(void)snprintf(text, sizeof(text),
 			       "totem {\n token: %s\n}\nnodelist {\n node {\n  nodeid: 1\n }\n}\n",
 			       token[i]);
-		(void)snprintf(line, sizeof(line), "totem.token = %s: allowed is", token[i]);
+		(void)snprintf(line, sizeof(line), "totem.token = %s: must be", token[i]);
 		write_conf(text);
 		refused(call(timing_main, "timing", "-s", "-c", conf, NULL), 1, line);
 	}
@@ -231,7 +231,7 @@ static void a_suggestion_needs_a_token_and_nodes_that_are_understood(void **stat
 				       i);
 	(void)snprintf(text + at, sizeof(text) - at, "}\n");
 	write_conf(text);
-	refused(call(timing_main, "timing", "-s", "-c", conf, NULL), 1, "allowed are 64 nodes");
+	refused(call(timing_main, "timing", "-s", "-c", conf, NULL), 1, "at most 64 nodes");
 }
 
 static void a_short_consensus_and_totems_heartbeat_are_counted(void **state)

@@ -17,8 +17,8 @@ scenario()
 	LAB_TIE=sideways
 	scene_times 100 6000 9000
 	for n in node1 node2; do
-		lab_require 5 "$n names dead_ms" scene_logged "$n" "dead_ms = 100: allowed is a whole number from 250"
-		lab_require 5 "$n names tie_breaker" scene_logged "$n" "tie_breaker = sideways: allowed is"
+		lab_require 5 "$n names dead_ms" scene_logged "$n" "dead_ms = 100: must be a whole number from 250"
+		lab_require 5 "$n names tie_breaker" scene_logged "$n" "tie_breaker = sideways: must be"
 		lab_require 5 "$n refuses it" scene_logged "$n" "configuration refused"
 		lab_demand 5 reported "$n tells of the D that corosync has now" scene_slot_has "$n" d 15000
 		lab_demand 5 reported "status on $n warns of it" refusal_shown "$n" true

@@ -13,7 +13,7 @@ scenario()
 	scene_times 1500 750 1500
 	lab_require 5 "node1 tells of the longer hold" scene_slot_has node1 hold 750
 	lab_require 5 "node2 tells of the longer hold" scene_slot_has node2 hold 750
-	lab_require 5 "node1 warns of the long takeover time" scene_logged node1 "X = 3405 ms: the takeover time is longer than"
+	lab_require 5 "node1 warns of the long takeover time" scene_logged node1 "takeover time = 3405 ms: longer than"
 	sleep 3
 	scene_times 750 375 750
 	# The takeover time of the longer times is 3.4 s. The slot publishes the longer times until it is over.

@@ -20,7 +20,7 @@ scenario()
 	LAB_DEVICE_VOTES=2
 	lab_reload "votes: 2"
 	for n in node1 node2; do
-		lab_require 5 "$n names the votes" scene_logged "$n" "quorum.device.votes = 2: allowed is 1"
+		lab_require 5 "$n names the votes" scene_logged "$n" "quorum.device.votes = 2: must be 1"
 		lab_require 5 "$n refuses the reload" scene_logged "$n" "the old one stays in force"
 	done
 	[[ $LAB_MARK == yes ]] || lab_in node2 rm /var/lib/qarb/configured
