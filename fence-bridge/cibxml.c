@@ -105,7 +105,8 @@ static const char *cibxml_value(xmlHashTable *ids, const xmlNode *set, const cha
 	for (CIBXML_EACH(n, set, "nvpair")) {
 		const xmlNode *pair = cibxml_resolve(ids, n);
 
-		if (cibxml_has(pair, "name", name))
+		/* A reference may have a name of its own. */
+		if (cibxml_has(cibxml_attribute(n, "name") != NULL ? n : pair, "name", name))
 			return cibxml_attribute(pair, "value");
 	}
 	return NULL;

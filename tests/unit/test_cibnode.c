@@ -294,6 +294,10 @@ static void if_a_service_has_a_priority_only_priorities_count(void **state)
 		  6,
 		  { ID("vm-meta"), PAIR("priority", "3"), ID("server"),
 		    "<meta_attributes id-ref='vm-meta'/>" } },
+		{ "id-ref of an nvpair, under another name",
+		  4,
+		  { ID("vm-meta"), "<nvpair id='four' name='other' value='4'/>", ID("server"),
+		    META("<nvpair id-ref='four' name='priority'/>") } },
 	};
 
 	(void)state;
