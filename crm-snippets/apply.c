@@ -18,11 +18,11 @@ char *apply_patch(xmlNode *old, xmlNode *next)
 {
 	char before[SCRATCH_SIZE], after[SCRATCH_SIZE];
 	const char *const command[] = { "crm_diff", "--original", before, "--new", after, NULL };
-	const char *epoch = dom_attribute(old, "epoch");
+	const char *epoch = cibxml_attribute(old, "epoch");
 	/* Of a CIB without a version, as somebody writes it, crm_diff prints the whole, which
 	 * cibadmin does not always take. */
 	static const char version[] = " crm_feature_set=\"3.1.0\"";
-	bool lent = dom_attribute(old, "crm_feature_set") == NULL;
+	bool lent = cibxml_attribute(old, "crm_feature_set") == NULL;
 	char *text, *mark;
 	int rc;
 

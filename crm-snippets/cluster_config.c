@@ -1,14 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "crm-snippets/cluster_config.h"
 
-#include <ctype.h>
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-#include "base/util.h"
+#include "base/number.h"
 #include "crm-snippets/scores.h"
 #include "crm-snippets/text.h"
 #include "crm-snippets/trial.h"
@@ -58,29 +56,22 @@ static struct cluster_node *add_node(struct cluster_config *cfg)
 
 static uint32_t number_of(const char *text)
 {
-	char *end;
-	unsigned long value;
+	uint64_t value;
 
-	if (text == NULL || !isdigit((unsigned char)text[0]))
-		return 0;
-	errno = 0;
-	value = strtoul(text, &end, 10);
-	return errno != 0 || *end != 0 || value > UINT32_MAX ? 0 : (uint32_t)value;
+	return text != NULL && number_read(text, UINT32_MAX, &value) ? (uint32_t)value : 0;
 }
 
 static void take_cib_nodes(struct cluster_config *cfg)
 {
-	const xmlNode *nodes = cluster_section(cfg, "nodes");
-
-	for (const xmlNode *x = nodes != NULL ? nodes->children : NULL; x != NULL; x = x->next) {
-		const char *name = dom_attribute(x, "uname");
+	for (CIBXML_EACH(x, cluster_section(cfg, "nodes"), "node")) {
+		const char *name = cibxml_attribute(x, "uname");
 		struct cluster_node *n;
 
-		if (name == NULL || dom_has(x, "type", "remote"))
+		if (name == NULL || cibxml_has(x, "type", "remote"))
 			continue;
 		n = add_node(cfg);
 		n->name = name;
-		n->xml_id = dom_id(x);
+		n->xml_id = cibxml_id(x);
 		n->xml = x;
 		n->id = number_of(n->xml_id);
 		n->in_cib = true;
@@ -167,34 +158,21 @@ static void read_device(struct cluster_config *cfg)
 	}
 }
 
-/* References carry the id of another element, and a remote node that of its resource. */
-static bool has_own_id(const xmlNode *x)
-{
-	static const char *const others[] = { "resource_ref", "obj_ref", "node" };
-
-	for (size_t i = 0; i < ARRAY_SIZE(others); i++)
-		if (dom_is(x, others[i]))
-			return false;
-	return dom_id(x) != NULL;
-}
-
 static void read_elements(struct cluster_config *cfg)
 {
 	xmlNode *resources = cluster_section(cfg, "resources");
 
-	cfg->by_id = xmlHashCreate(1024);
+	cfg->by_id = cibxml_index(cfg->configuration);
 	if (cfg->by_id == NULL)
 		abort();
-	for (xmlNode *x = cfg->configuration; x != NULL; x = dom_next(cfg->configuration, x)) {
-		if (has_own_id(x))
-			(void)xmlHashAddEntry(cfg->by_id, dom_text(dom_id(x)), x);
-		if (dom_is(x, "primitive"))
+	for (xmlNode *x = cfg->configuration; x != NULL; x = cibxml_walk(cfg->configuration, x)) {
+		if (cibxml_is(x, "primitive"))
 			dom_list_add(&cfg->primitive, x);
-		if (dom_is(x, "rsc_location"))
+		if (cibxml_is(x, "rsc_location"))
 			dom_list_add(&cfg->location, x);
 	}
 	for (xmlNode *x = resources != NULL ? resources->children : NULL; x != NULL; x = x->next)
-		if (cluster_resource(cfg, dom_id(x)) == x && cluster_is_service(cfg, x))
+		if (cluster_resource(cfg, cibxml_id(x)) == x && cluster_is_service(cfg, x))
 			dom_list_add(&cfg->service, x);
 }
 

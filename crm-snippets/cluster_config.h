@@ -10,12 +10,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include <libxml/hash.h>
-#include <libxml/tree.h>
-
 #include "base/rc.h"
-#include "fence-bridge/cibvalue.h"
 #include "config/config.h"
+#include "crm-snippets/dom.h"
+#include "fence-bridge/cibvalue.h"
 
 enum { SCORE_INFINITY = CIBVALUE_INFINITY };
 
@@ -36,12 +34,6 @@ enum cluster_tie {
 	CLUSTER_TIE_LOWEST,
 	CLUSTER_TIE_HIGHEST,
 	CLUSTER_TIE_NODE
-};
-
-/* XML elements in document order. */
-struct dom_list {
-	xmlNode **node;
-	size_t count;
 };
 
 struct cluster_config {
@@ -80,41 +72,11 @@ void cluster_free(struct cluster_config *cfg);
  * returns: RC_OK | RC_NOTFOUND. */
 RC_MUST_CHECK enum rc cluster_read_sbd(struct cluster_config *cfg, const char *path);
 
-/* ---- XML ---- */
-
-void dom_list_add(struct dom_list *list, xmlNode *xml);
-bool dom_list_has(const struct dom_list *list, const xmlNode *xml);
-/* The next node in document order below root; dom_skip(): and not below x either. */
-xmlNode *dom_next(const xmlNode *root, xmlNode *x);
-xmlNode *dom_skip(const xmlNode *root, xmlNode *x);
-/* The first element of this name at or below root, which may be NULL; NULL if there is none. */
-xmlNode *dom_find(xmlNode *root, const char *name);
-/* Is xml, which may be NULL, an element of this name? */
-bool dom_is(const xmlNode *xml, const char *name);
-/* An attribute; NULL if it, or xml, is not there. */
-const char *dom_attribute(const xmlNode *xml, const char *name);
-const char *dom_id(const xmlNode *xml);
-/* Has xml an attribute of this value? */
-bool dom_has(const xmlNode *xml, const char *name, const char *value);
-void dom_set(xmlNode *xml, const char *name, const char *value);
-/* A new element below parent.  in: names of attributes, each with its value behind it, then NULL.
- */
-#define dom_add(parent, name, ...) dom_add_with(parent, name, (const char *const[]){ __VA_ARGS__ })
-xmlNode *dom_add_with(xmlNode *parent, const char *name, const char *const attributes[]);
-void dom_remove(xmlNode *xml);
-
-/* Text as libxml2 types it: UTF-8 bytes. */
-static inline const xmlChar *dom_text(const char *text)
-{
-	return (const xmlChar *)text;
-}
-
 /* ---- the configuration ---- */
 
 /* A section of it, as "constraints"; NULL if there is none. */
 xmlNode *cluster_section(const struct cluster_config *cfg, const char *name);
-/* The element with this id, which may be NULL; NULL if there is none. */
-xmlNode *cluster_by_id(const struct cluster_config *cfg, const char *id);
+
 /* A cluster property that is set without a rule.  out: xml_id (may be NULL), of its nvpair. */
 const char *cluster_property(const struct cluster_config *cfg, const char *name,
 			     const char **xml_id);

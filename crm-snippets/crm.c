@@ -92,7 +92,7 @@ static xmlNode *read_cib(const char *path)
 	const char *name = path != NULL ? path : "the live CIB";
 	xmlNode *root = doc != NULL ? xmlDocGetRootElement(doc) : NULL;
 
-	if (root == NULL || !dom_is(root, "cib") || dom_find(root, "configuration") == NULL)
+	if (root == NULL || !cibxml_is(root, "cib") || dom_find(root, "configuration") == NULL)
 		crm_end(COMMAND_FAILED, "%s: not a CIB in XML", name);
 	/* Entities of its own would have us read other names than Pacemaker does. */
 	if (root->doc->intSubset != NULL)
@@ -121,13 +121,13 @@ static void check_names(const struct cluster_config *cfg)
 	static const char *const keys[] = { "id", "uname", "rsc", "node" };
 	static const char rule[] = "a name must not begin with \"-\" or have control characters";
 
-	for (xmlNode *x = cfg->configuration; x != NULL; x = dom_next(cfg->configuration, x)) {
+	for (xmlNode *x = cfg->configuration; x != NULL; x = cibxml_walk(cfg->configuration, x)) {
 		for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
-			const char *name = dom_attribute(x, keys[i]);
+			const char *name = cibxml_attribute(x, keys[i]);
 
 			if (name != NULL && !text_is_usable(name))
 				crm_end(COMMAND_FAILED, "the CIB's <%s id=\"%s\">: %s=\"%s\": %s",
-					(const char *)x->name, dom_id(x), keys[i], name, rule);
+					(const char *)x->name, cibxml_id(x), keys[i], name, rule);
 		}
 	}
 	for (size_t i = 0; i < cfg->node_count; i++) {

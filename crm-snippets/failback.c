@@ -5,7 +5,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <time.h>
 
 #include "crm-snippets/crm.h"
@@ -49,19 +48,19 @@ static void find_resource(struct failback *b)
 	if (b->xml == NULL)
 		crm_end(COMMAND_FAILED, "%s: no such resource", b->rsc);
 	parent = b->xml->parent;
-	if (dom_is(b->xml, "bundle") || dom_is(parent, "bundle"))
+	if (cibxml_is(b->xml, "bundle") || cibxml_is(parent, "bundle"))
 		crm_end(COMMAND_FAILED, "%s is %s: bundles cannot be moved", b->rsc,
-			dom_is(parent, "bundle") ? "in a bundle" : "a bundle");
-	if (!dom_is(parent, "resources"))
+			cibxml_is(parent, "bundle") ? "in a bundle" : "a bundle");
+	if (!cibxml_is(parent, "resources"))
 		crm_end(COMMAND_FAILED, "%s is part of %s: name that instead", b->rsc,
-			dom_id(parent));
+			cibxml_id(parent));
 	b->promotable = cluster_is_promotable(b->cfg, b->xml);
 	if (b->promotable && !schema_has_promoted(b->cfg->cib))
 		crm_end(COMMAND_UNSAFE,
 			"refused: the CIB's schema %s has no role Promoted, which crm_resource "
 			"moves: cibadmin --upgrade --force gives it a newer one",
 			schema_name(b->cfg->cib));
-	if (!b->promotable && !dom_is(b->xml, "primitive") && !dom_is(b->xml, "group"))
+	if (!b->promotable && !cibxml_is(b->xml, "primitive") && !cibxml_is(b->xml, "group"))
 		crm_end(COMMAND_FAILED, "%s runs on several nodes: there is nothing to move",
 			b->rsc);
 }
@@ -142,7 +141,7 @@ static bool watch_once(const struct failback *b, struct failback_watch *w)
 	xmlFreeDoc(doc);
 	if (there && w->pending != NULL)
 		p.text = text_make("%s; waiting for: %s %s on %s", p.text, w->pending->op,
-				   dom_id(w->pending->primitive), w->pending->node);
+				   cibxml_id(w->pending->primitive), w->pending->node);
 	if (p.text != w->printed && !runner_stopped()) {
 		w->printed = p.text;
 		(void)printf("%6.1f s  %s\n", (double)(at_ms - w->start_ms) / 1000, p.text);
@@ -160,7 +159,7 @@ static const char *others_text(const struct failback *b, const struct failback_p
 
 	for (size_t i = 0; i < plan->count; i++)
 		if (cluster_outermost(plan->step[i].primitive) != b->xml)
-			finding_add_id(&others, dom_id(plan->step[i].primitive));
+			finding_add_id(&others, cibxml_id(plan->step[i].primitive));
 	if (others.id_count != 0)
 		text = text_make(", including %s", finding_ids(&others));
 	free(others.xml_id);
@@ -183,7 +182,7 @@ static void report_end(const struct failback *b, const struct failback_step *pen
 		line = "the constraint was removed";
 	if (why != NULL && pending != NULL)
 		crm_say("%s: %s runs on %s, but this was not yet done: %s %s on %s; %s", why,
-			b->rsc, b->to, pending->op, dom_id(pending->primitive), pending->node,
+			b->rsc, b->to, pending->op, cibxml_id(pending->primitive), pending->node,
 			line);
 	else if (why != NULL)
 		crm_say("%s: %s was not yet on %s; %s", why, b->rsc, b->to, line);

@@ -10,22 +10,20 @@
 
 static void check_node(const struct failback *b, xmlNode *shown, struct findings *all)
 {
-	const xmlNode *nodes = dom_find(shown, "nodes");
-	const xmlNode *x = nodes != NULL ? nodes->children : NULL;
+	const xmlNode *x = cibxml_child(dom_find(shown, "nodes"), "node");
 
-	while (x != NULL &&
-	       !(dom_is(x, "node") && cluster_same_name(dom_attribute(x, "name"), b->to)))
-		x = x->next;
-	if (!dom_has(dom_find(shown, "current_dc"), "with_quorum", "true"))
+	while (x != NULL && !cluster_same_name(cibxml_attribute(x, "name"), b->to))
+		x = cibxml_next(x);
+	if (!cibxml_has(dom_find(shown, "current_dc"), "with_quorum", "true"))
 		finding_add(all, SEVERITY_ERROR, "the cluster has no quorum here");
-	if (!dom_has(x, "online", "true") || dom_has(x, "unclean", "true") ||
-	    dom_has(x, "pending", "true"))
+	if (!cibxml_has(x, "online", "true") || cibxml_has(x, "unclean", "true") ||
+	    cibxml_has(x, "pending", "true"))
 		finding_add(all, SEVERITY_ERROR, "%s is not online", b->to);
-	else if (dom_has(x, "shutdown", "true"))
+	else if (cibxml_has(x, "shutdown", "true"))
 		finding_add(all, SEVERITY_ERROR, "%s is being shut down", b->to);
-	if (dom_has(x, "standby", "true") || dom_has(x, "standby_onfail", "true"))
+	if (cibxml_has(x, "standby", "true") || cibxml_has(x, "standby_onfail", "true"))
 		finding_add(all, SEVERITY_ERROR, "%s is in standby", b->to);
-	if (dom_has(x, "maintenance", "true"))
+	if (cibxml_has(x, "maintenance", "true"))
 		finding_add(all, SEVERITY_ERROR, "%s is in maintenance", b->to);
 }
 
@@ -34,15 +32,15 @@ static void add_attributes(const struct failback *b, xmlNode *section, struct do
 {
 	xmlNode *owner = section != NULL ? section->children : NULL;
 
-	while (owner != NULL && (dom_attribute(owner, "uname") == NULL ||
-				 !cluster_same_name(dom_attribute(owner, "uname"), b->to)))
+	while (owner != NULL && (cibxml_attribute(owner, "uname") == NULL ||
+				 !cluster_same_name(cibxml_attribute(owner, "uname"), b->to)))
 		owner = owner->next;
-	for (xmlNode *x = owner; x != NULL; x = dom_next(owner, x)) {
-		const char *name = dom_is(x, "nvpair") ? dom_attribute(x, "name") : NULL;
+	for (xmlNode *x = owner; x != NULL; x = cibxml_walk(owner, x)) {
+		const char *name = cibxml_is(x, "nvpair") ? cibxml_attribute(x, "name") : NULL;
 		bool known = name == NULL || dom_find(x->parent, "rule") != NULL;
 
 		for (size_t i = 0; i < list->count && !known; i++)
-			known = dom_has(list->node[i], "name", name);
+			known = cibxml_has(list->node[i], "name", name);
 		if (!known)
 			dom_list_add(list, x);
 	}
@@ -67,10 +65,11 @@ static int ask_qarbd(const struct failback *b)
 	xmlDoc *doc = runner_read(command, RUNNER_LOOKS, &rc);
 	xmlNode *root = xmlDocGetRootElement(doc);
 
-	for (xmlNode *x = root; x != NULL; x = dom_next(root, x))
-		if (dom_is(x, "node") && dom_is(x->parent->parent, "arbiter") &&
-		    cluster_same_name(dom_attribute(x, "name"), name))
-			answer = answer != 0 && cibvalue_truth(dom_attribute(x, "available")) == 1;
+	for (xmlNode *x = root; x != NULL; x = cibxml_walk(root, x))
+		if (cibxml_is(x, "node") && cibxml_is(x->parent->parent, "arbiter") &&
+		    cluster_same_name(cibxml_attribute(x, "name"), name))
+			answer = answer != 0 &&
+				 cibvalue_truth(cibxml_attribute(x, "available")) == 1;
 	xmlFreeDoc(doc);
 	return answer;
 }
@@ -103,8 +102,8 @@ static void check_attributes(const struct failback *b, struct findings *all)
 	add_attributes(b, dom_find(b->cfg->cib, "status"), &list);
 	add_attributes(b, cluster_section(b->cfg, "nodes"), &list);
 	for (size_t i = 0; i < list.count; i++) {
-		const char *name = dom_attribute(list.node[i], "name");
-		const char *value = dom_attribute(list.node[i], "value");
+		const char *name = cibxml_attribute(list.node[i], "name");
+		const char *value = cibxml_attribute(list.node[i], "value");
 		int score = cibvalue_score(value);
 
 		if (value == NULL)
@@ -142,9 +141,9 @@ static void check_leftover(const struct failback *b, xmlNode *constraint, struct
 {
 	/* crm_resource has two ways to write a node. */
 	const xmlNode *uname = dom_find(constraint, "expression");
-	const char *node = dom_attribute(uname != NULL ? uname : constraint,
-					 uname != NULL ? "value" : "node");
-	const char *id = dom_id(constraint);
+	const char *node = cibxml_attribute(uname != NULL ? uname : constraint,
+					    uname != NULL ? "value" : "node");
+	const char *id = cibxml_id(constraint);
 	bool over, target = node != NULL && cluster_same_name(node, b->to);
 	const char *end = move_leftover_end(constraint, &over);
 
@@ -171,7 +170,7 @@ static void check_managed(const struct failback *b, xmlNode *shown, struct findi
 	if (failback_is_off(b, first))
 		finding_add(all, SEVERITY_ERROR, "%s is switched off (target-role is %s)", b->rsc,
 			    cluster_meta(b->cfg, first, "target-role", NULL));
-	if (dom_has(dom_find(shown, "cluster_options"), "maintenance-mode", "true"))
+	if (cibxml_has(dom_find(shown, "cluster_options"), "maintenance-mode", "true"))
 		finding_add(all, SEVERITY_ERROR, "the cluster is in maintenance");
 	else if (cibvalue_truth(managed) == 0 || cibvalue_truth(maintenance) == 1)
 		finding_add(all, SEVERITY_ERROR, "%s is not managed", b->rsc);
@@ -183,7 +182,7 @@ void failback_check(const struct failback *b, xmlNode *shown, struct findings *a
 	check_managed(b, shown, all);
 	for (size_t i = 0; i < b->cfg->location.count; i++)
 		if (move_leftover_is(b->cfg->location.node[i]) &&
-		    dom_has(b->cfg->location.node[i], "rsc", b->rsc))
+		    cibxml_has(b->cfg->location.node[i], "rsc", b->rsc))
 			check_leftover(b, b->cfg->location.node[i], all);
 	check_attributes(b, all);
 }

@@ -97,17 +97,18 @@ static void read_steps(const struct failback *b, const xmlNode *transition,
 
 	for (const xmlNode *x = transition != NULL ? transition->children : NULL; x != NULL;
 	     x = x->next) {
-		const char *op = dom_attribute(x, "op");
-		const char *rsc = dom_attribute(x, "resource");
-		const char *node = dom_attribute(x, "node");
+		const char *op = cibxml_attribute(x, "op");
+		const char *rsc = cibxml_attribute(x, "resource");
+		const char *node = cibxml_attribute(x, "node");
 		xmlNode *primitive;
 
-		if (!dom_is(x, "fencing_action") && (rsc == NULL || node == NULL || !is_step(op)))
+		if (!cibxml_is(x, "fencing_action") &&
+		    (rsc == NULL || node == NULL || !is_step(op)))
 			continue;
 		if (n++ == 0)
 			(void)printf("moving %s to %s would:\n", b->rsc, b->to);
 		if (rsc == NULL) {
-			(void)printf("  %d. fence %s (%s)\n", n, dom_attribute(x, "target"), op);
+			(void)printf("  %d. fence %s (%s)\n", n, cibxml_attribute(x, "target"), op);
 			continue;
 		}
 		(void)printf("  %d. %s %s on %s\n", n, op, rsc, node);
@@ -143,7 +144,7 @@ static void report_drbd_constraints(const struct failback *b, const char *cib, s
 
 	for (size_t i = 0; i < b->cfg->location.count; i++) {
 		xmlNode *constraint = b->cfg->location.node[i];
-		const xmlNode *rsc = cluster_resource(b->cfg, dom_attribute(constraint, "rsc"));
+		const xmlNode *rsc = cluster_resource(b->cfg, cibxml_attribute(constraint, "rsc"));
 		bool needed = rsc == b->xml;
 
 		for (size_t k = 0; k < bound.count; k++)

@@ -39,7 +39,7 @@ static void add_text(struct failback_place *p, const char *id, const char *what,
 static const char *node_of(const struct failback *b, const struct places *all,
 			   const xmlNode *primitive, struct failback_place *p)
 {
-	const char *id = dom_id(primitive), *node = "";
+	const char *id = cibxml_id(primitive), *node = "";
 	size_t count = 0;
 
 	for (size_t i = 0; i < all->count; i++) {
@@ -69,10 +69,10 @@ struct failback_place failback_place(const struct failback *b, xmlNode *root)
 	struct failback_place p = { .node = "", .settled = true, .text = "" };
 	bool first = true, off = false;
 
-	for (xmlNode *x = b->xml; x != NULL; x = dom_next(b->xml, x)) {
+	for (xmlNode *x = b->xml; x != NULL; x = cibxml_walk(b->xml, x)) {
 		const char *node;
 
-		if (!dom_is(x, "primitive"))
+		if (!cibxml_is(x, "primitive"))
 			continue;
 		/* Members of a group run only after all that are before them. */
 		off = off || failback_is_off(b, x);

@@ -117,7 +117,7 @@ static const char *location_id(const struct plan *p, const char *node)
 /* returns: a location's resource-discovery, NULL: the default. */
 static const char *discovery_of(const xmlNode *constraint)
 {
-	const char *value = dom_attribute(constraint, "resource-discovery");
+	const char *value = cibxml_attribute(constraint, "resource-discovery");
 
 	return value != NULL && strcmp(value, "always") != 0 ? value : NULL;
 }
@@ -129,15 +129,15 @@ static bool is_replaced(xmlNode *constraint, const struct plan *p)
 {
 	bool promoted = false;
 
-	if (!dom_has(constraint, "rsc", p->rsc) || move_leftover_is(constraint) ||
-	    (discovery_of(constraint) != NULL && dom_attribute(constraint, "node") == NULL))
+	if (!cibxml_has(constraint, "rsc", p->rsc) || move_leftover_is(constraint) ||
+	    (discovery_of(constraint) != NULL && cibxml_attribute(constraint, "node") == NULL))
 		return false;
-	for (xmlNode *x = constraint; x != NULL; x = dom_next(constraint, x)) {
-		bool fixed = x == constraint || x->type != XML_ELEMENT_NODE || dom_is(x, "rule") ||
-			     dom_has(x, "attribute", "#uname");
+	for (xmlNode *x = constraint; x != NULL; x = cibxml_walk(constraint, x)) {
+		bool fixed = x == constraint || cibxml_is(x, "rule") ||
+			     cibxml_has(x, "attribute", "#uname");
 
-		promoted = promoted || cluster_is_promoted(dom_attribute(x, "role"));
-		if (!fixed || cibvalue_score(dom_attribute(x, "score")) < 0)
+		promoted = promoted || cluster_is_promoted(cibxml_attribute(x, "role"));
+		if (!fixed || cibvalue_score(cibxml_attribute(x, "score")) < 0)
 			return false;
 	}
 	return promoted == p->promoted;
@@ -153,7 +153,7 @@ static void preference_keep(const struct cluster_config *cfg, const struct plan 
 
 	for (size_t k = 0; k < cfg->location.count && w->preferred != 0; k++) {
 		xmlNode *old = cfg->location.node[k];
-		const char *node = dom_attribute(old, "node"), *discovery = discovery_of(old);
+		const char *node = cibxml_attribute(old, "node"), *discovery = discovery_of(old);
 		size_t i = 0;
 
 		if (node == NULL || !is_replaced(old, p) || (discovery == NULL && !opt_in))
@@ -164,7 +164,7 @@ static void preference_keep(const struct cluster_config *cfg, const struct plan 
 			continue;
 		if (i == w->count)
 			w->node[w->count++] = node;
-		if (w->discovery[i] == NULL || dom_has(old, "resource-discovery", "exclusive"))
+		if (w->discovery[i] == NULL || cibxml_has(old, "resource-discovery", "exclusive"))
 			w->discovery[i] = discovery;
 	}
 }
@@ -174,15 +174,15 @@ static void preference_keep(const struct cluster_config *cfg, const struct plan 
 static size_t preference_index(const xmlNode *constraint, const struct plan *p,
 			       const struct preference *w)
 {
-	const char *node = dom_attribute(constraint, "node");
-	const char *score = dom_attribute(constraint, "score");
+	const char *node = cibxml_attribute(constraint, "node");
+	const char *score = cibxml_attribute(constraint, "score");
 	size_t i = 0;
 
 	while (i < w->count &&
 	       (node == NULL || score == NULL || !cluster_same_name(node, w->node[i]) ||
 		cibvalue_score(score) != preference_score(p, w, i) ||
 		(w->discovery[i] != NULL &&
-		 !dom_has(constraint, "resource-discovery", w->discovery[i]))))
+		 !cibxml_has(constraint, "resource-discovery", w->discovery[i]))))
 		i++;
 	return i;
 }
@@ -204,7 +204,7 @@ static void plan_locations(struct plan *p, const struct preference *w)
 			continue;
 		}
 		plan_add_change(p, (struct plan_change){ .kind = PLAN_REMOVE_LOCATION,
-							 .id = text_make("%s", dom_id(old)) });
+							 .id = text_make("%s", cibxml_id(old)) });
 		dom_remove(old);
 	}
 	cluster_reload(&p->next);
@@ -247,7 +247,7 @@ static const char *check_allowed(struct cluster_config *from, struct cluster_con
 				 const char *harm)
 {
 	for (xmlNode *x = cluster_section(from, "resources")->children; x != NULL; x = x->next) {
-		xmlNode *same = cluster_resource(to, dom_id(x));
+		xmlNode *same = cluster_resource(to, cibxml_id(x));
 		struct score_list was, is;
 
 		if (same == NULL)
@@ -256,7 +256,7 @@ static const char *check_allowed(struct cluster_config *from, struct cluster_con
 		is = scores_of(to, same, false);
 		for (size_t i = 0; i < was.count; i++)
 			if (was.score[i].value >= 0 && scores_on(&is, was.score[i].node) < 0)
-				return text_make("%s would %s on %s", dom_id(x), harm,
+				return text_make("%s would %s on %s", cibxml_id(x), harm,
 						 was.score[i].node);
 	}
 	return NULL;
@@ -293,7 +293,7 @@ static const char *search_stickiness(struct cluster_config *cfg, struct plan *p,
 	static const int sticky[] = { SCORE_INFINITY, 100000, 10000, 1000, 100, 10, 1 };
 	static const int follow[] = { -1, PLAN_STICKINESS, 1000, 600, 300, 100, 10 };
 	const int *values = p->policy == PLAN_STICKY ? sticky : follow;
-	const char *service = dom_id(cluster_outermost(cluster_resource(cfg, p->rsc)));
+	const char *service = cibxml_id(cluster_outermost(cluster_resource(cfg, p->rsc)));
 	const char *why = NULL;
 
 	for (size_t i = 0; i < ARRAY_SIZE(sticky); i++) {

@@ -6,8 +6,8 @@
 /* Has a set a pair with this id, or (attribute: "id-ref") a reference to it? */
 static bool has_pair(const xmlNode *set, const char *attribute, const char *id)
 {
-	for (const xmlNode *x = set->children; x != NULL && id != NULL; x = x->next)
-		if (dom_is(x, "nvpair") && dom_has(x, attribute, id))
+	for (CIBXML_EACH(x, set, "nvpair"))
+		if (cibxml_has(x, attribute, id))
 			return true;
 	return false;
 }
@@ -20,10 +20,8 @@ static xmlNode *own_set(xmlNode *rsc, const char *xml_id)
 	xmlNode *first = NULL;
 	bool shared = false;
 
-	for (xmlNode *x = rsc->children; x != NULL; x = x->next) {
-		if (!dom_is(x, "meta_attributes"))
-			continue;
-		if (dom_attribute(x, "id-ref") != NULL || has_pair(x, "id-ref", xml_id))
+	for (CIBXML_EACH(x, rsc, "meta_attributes")) {
+		if (cibxml_attribute(x, "id-ref") != NULL || has_pair(x, "id-ref", xml_id))
 			shared = true;
 		else if (has_pair(x, "id", xml_id))
 			return x;
@@ -35,7 +33,7 @@ static xmlNode *own_set(xmlNode *rsc, const char *xml_id)
 
 const char *plan_unused_id(const struct plan *p, const char *id)
 {
-	while (cluster_by_id(&p->next, id) != NULL)
+	while (cibxml_find(p->next.by_id, id) != NULL)
 		id = text_make("qarb-%s", id);
 	return id;
 }
@@ -43,12 +41,9 @@ const char *plan_unused_id(const struct plan *p, const char *id)
 /* A new one; above all others, one of which may be shared and say otherwise. */
 static xmlNode *add_set(const struct plan *p, xmlNode *rsc)
 {
-	const char *id = text_make("%s-meta_attributes", dom_id(rsc));
-	bool others = false;
+	const char *id = text_make("%s-meta_attributes", cibxml_id(rsc));
 
-	for (const xmlNode *x = rsc->children; x != NULL; x = x->next)
-		others = others || dom_is(x, "meta_attributes");
-	if (others)
+	if (cibxml_child(rsc, "meta_attributes") != NULL)
 		return dom_add(rsc, "meta_attributes", "id",
 			       plan_unused_id(p, text_make("qarb-%s", id)), "score", "INFINITY",
 			       NULL);
@@ -58,9 +53,8 @@ static xmlNode *add_set(const struct plan *p, xmlNode *rsc)
 /* The nvpair of a set that says the stickiness; a new one if there is none. */
 static xmlNode *find_pair(const struct plan *p, xmlNode *set, const char *rsc)
 {
-	for (xmlNode *x = set->children; x != NULL; x = x->next)
-		if (dom_is(x, "nvpair") && dom_has(x, "name", "resource-stickiness") &&
-		    dom_id(x) != NULL)
+	for (CIBXML_EACH(x, set, "nvpair"))
+		if (cibxml_has(x, "name", "resource-stickiness") && cibxml_id(x) != NULL)
 			return x;
 	return dom_add(set, "nvpair", "id",
 		       plan_unused_id(p, text_make("qarb-%s-resource-stickiness", rsc)), "name",
@@ -78,11 +72,11 @@ static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 	if (before != NULL && cibvalue_score(before) == wanted)
 		return;
 	set = own_set(rsc, before_id);
-	pair = find_pair(p, set != NULL ? set : add_set(p, rsc), dom_id(rsc));
+	pair = find_pair(p, set != NULL ? set : add_set(p, rsc), cibxml_id(rsc));
 	plan_add_change(p, (struct plan_change){
 				   .kind = PLAN_SET_STICKINESS,
-				   .id = dom_id(pair),
-				   .rsc = dom_id(rsc),
+				   .id = cibxml_id(pair),
+				   .rsc = cibxml_id(rsc),
 				   /* What follows overwrites it. */
 				   .before = before != NULL ? text_make("%s", before) : NULL,
 				   .score = wanted,
@@ -92,23 +86,23 @@ static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 
 void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 {
-	bool inherited = dom_is(rsc, "bundle"); /* what it contains has no say */
+	bool inherited = cibxml_is(rsc, "bundle"); /* what it contains has no say */
 	xmlNode *next = rsc;
 
 	do {
 		const xmlNode *holder = next;
 
-		if (inherited || !dom_is(holder, "primitive"))
+		if (inherited || !cibxml_is(holder, "primitive"))
 			continue;
 		while (holder != rsc && cluster_nvpair(&p->next, holder, "meta_attributes",
 						       "resource-stickiness", NULL) == NULL)
 			holder = holder->parent;
 		inherited = holder == rsc;
-	} while ((next = dom_next(rsc, next)) != NULL);
+	} while ((next = cibxml_walk(rsc, next)) != NULL);
 	if (inherited)
 		set_stickiness(p, rsc, wanted);
 	for (xmlNode *x = rsc->children; x != NULL && !inherited; x = x->next)
-		if (dom_is(x, "primitive") || dom_is(x, "group"))
+		if (cibxml_is(x, "primitive") || cibxml_is(x, "group"))
 			plan_stickiness(p, x, wanted);
 }
 

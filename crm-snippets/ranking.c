@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crm-snippets/serves.h"
 #include "crm-snippets/split.h"
 #include "crm-snippets/trial.h"
+#include "fence-bridge/cibnode.h"
 
 enum { RANKING_WEIGHT = 1 }; /* of a workload agent that names none */
 
@@ -108,12 +108,18 @@ static void add_resource(const struct context *l, const xmlNode *rsc)
 /* Add what the fence bridge of each node would report of a CIB. */
 static void add_reports(struct ranking *r, const xmlNode *cib, bool weighs)
 {
-	for (size_t i = 0; i < r->count; i++) {
-		struct serves s = serves_of(cib, r->node[i]->xml);
+	struct cibusage_cluster cluster;
 
-		r->unable |= s.able ? 0 : 1U << i;
+	cibusage_open(&cluster, cib);
+	for (size_t i = 0; i < r->count; i++) {
+		struct node_serving s = cibnode_serving(&cluster, r->node[i]->xml);
+
+		/* Without Pacemaker, a node serves only what was left running. */
+		if (s.unable != UNABLE_NO || (s.phase == CIBNODE_UNJOINED && !s.detached))
+			r->unable |= 1U << i;
 		r->weight[i] += weighs ? s.weight : 0;
 	}
+	cibusage_close(&cluster);
 }
 
 /* Let Pacemaker start what does not run yet; what does not care goes to the last place. */

@@ -14,7 +14,7 @@
 
 const char *schema_name(const xmlNode *cib)
 {
-	const char *name = dom_attribute(cib, "validate-with");
+	const char *name = cibxml_attribute(cib, "validate-with");
 
 	return name != NULL ? name : "none";
 }

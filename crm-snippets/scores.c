@@ -30,8 +30,8 @@ static bool strip_promoted_role(xmlNode *constraint)
 {
 	bool promoted = false;
 
-	for (xmlNode *x = constraint; x != NULL; x = dom_next(constraint, x)) {
-		promoted = promoted || cluster_is_promoted(dom_attribute(x, "role"));
+	for (xmlNode *x = constraint; x != NULL; x = cibxml_walk(constraint, x)) {
+		promoted = promoted || cluster_is_promoted(cibxml_attribute(x, "role"));
 		xmlUnsetProp(x, dom_text("role"));
 	}
 	return promoted;
@@ -42,7 +42,7 @@ static bool is_transient(const xmlNode *pair)
 {
 	static const char *const names[] = { "standby", "maintenance", "placement-strategy",
 					     "container" };
-	const char *name = dom_is(pair, "nvpair") ? dom_attribute(pair, "name") : NULL;
+	const char *name = cibxml_is(pair, "nvpair") ? cibxml_attribute(pair, "name") : NULL;
 
 	for (size_t i = 0; name != NULL && i < ARRAY_SIZE(names); i++)
 		if (strcmp(name, names[i]) == 0)
@@ -54,8 +54,8 @@ static bool is_transient(const xmlNode *pair)
 /* Does a location go with the node that leads the cluster, whichever that is? */
 static bool follows_dc(xmlNode *location)
 {
-	for (xmlNode *x = location; x != NULL; x = dom_next(location, x))
-		if (dom_has(x, "attribute", "#is_dc"))
+	for (xmlNode *x = location; x != NULL; x = cibxml_walk(location, x))
+		if (cibxml_has(x, "attribute", "#is_dc"))
 			return true;
 	return false;
 }
@@ -67,16 +67,17 @@ static void keep_only_locations(xmlNode *cib, bool promoted)
 	xmlNode *next;
 
 	for (xmlNode *x = cib; x != NULL; x = next) {
-		bool constraint = x->type == XML_ELEMENT_NODE && dom_is(x->parent, "constraints");
+		bool constraint = x->type == XML_ELEMENT_NODE &&
+				  cibxml_is(x->parent, "constraints");
 
 		if ((constraint &&
-		     (!dom_is(x, "rsc_location") || follows_dc(x) || move_leftover_is(x) ||
+		     (!cibxml_is(x, "rsc_location") || follows_dc(x) || move_leftover_is(x) ||
 		      drbd_fence_is(x) || (promoted && !strip_promoted_role(x)))) ||
 		    is_transient(x)) {
 			next = dom_skip(cib, x);
 			dom_remove(x);
 		} else {
-			next = dom_next(cib, x);
+			next = cibxml_walk(cib, x);
 		}
 	}
 }
@@ -85,10 +86,10 @@ static void keep_only_locations(xmlNode *cib, bool promoted)
  * clone's score is the highest of theirs. */
 static void add_score(struct score_table *t, const xmlNode *x)
 {
-	const char *shown = dom_id(x), *node = dom_attribute(x, "node");
+	const char *shown = cibxml_id(x), *node = cibxml_attribute(x, "node");
 	const xmlChar *id = dom_text(text_make("%.*s", (int)strcspn(shown, ":"), shown));
 	struct score_list *list = xmlHashLookup(t->list, id);
-	int value = cibvalue_score(dom_attribute(x, "score"));
+	int value = cibvalue_score(cibxml_attribute(x, "score"));
 	size_t i = 0;
 
 	if (list == NULL) {
@@ -118,11 +119,11 @@ static void compute_table(const struct cluster_config *cfg, bool promoted, struc
 	trial_progress("", 0, 0);
 	t->list = xmlHashCreate(1024);
 	root = xmlDocGetRootElement(t->shown);
-	for (xmlNode *x = root; x != NULL; x = dom_next(root, x)) {
-		const char *by = dom_attribute(x, "function");
+	for (xmlNode *x = root; x != NULL; x = cibxml_walk(root, x)) {
+		const char *by = cibxml_attribute(x, "function");
 
 		/* What it shows for groups and clones is about a part of the constraints. */
-		if (dom_is(x, "node_weight") && by != NULL &&
+		if (cibxml_is(x, "node_weight") && by != NULL &&
 		    (strstr(by, "primitive_") != NULL || strstr(by, "bundle_") != NULL))
 			add_score(t, x);
 	}
@@ -138,7 +139,7 @@ static struct scores *scores_compute(struct cluster_config *cfg)
 		compute_table(cfg, true, &cfg->scores->promoted);
 	cfg->scores->plain = true;
 	for (size_t i = 0; i < cfg->location.count; i++)
-		if (cluster_resource(cfg, dom_attribute(cfg->location.node[i], "rsc")) == NULL)
+		if (cluster_resource(cfg, cibxml_attribute(cfg->location.node[i], "rsc")) == NULL)
 			cfg->scores->plain = false;
 	return cfg->scores;
 }
@@ -166,7 +167,7 @@ struct score_list scores_of(struct cluster_config *cfg, xmlNode *rsc, bool promo
 	const struct scores *s = scores_compute(cfg);
 	xmlHashTable *table = promoted ? s->promoted.list : s->all.list;
 	/* A group goes where its first member does, with the scores of all. */
-	const char *id = dom_id(dom_is(rsc, "bundle") ? rsc : dom_find(rsc, "primitive"));
+	const char *id = cibxml_id(cibxml_is(rsc, "bundle") ? rsc : dom_find(rsc, "primitive"));
 	const struct score_list *list = xmlHashLookup(table, dom_text(id));
 
 	return list != NULL ? *list : (struct score_list){ NULL, 0 };
@@ -186,11 +187,11 @@ static void add_plain(const struct cluster_config *cfg, const char *rsc, bool ba
 	for (size_t i = 0; i < cfg->location.count; i++) {
 		xmlNode *l = cfg->location.node[i], *rule;
 
-		if (!dom_has(l, "rsc", rsc) || move_leftover_is(l) || drbd_fence_is(l))
+		if (!cibxml_has(l, "rsc", rsc) || move_leftover_is(l) || drbd_fence_is(l))
 			continue;
 		rule = dom_find(l, "rule");
-		if (!bans || cibvalue_score(dom_attribute(rule != NULL ? rule : l, "score")) < 0)
-			finding_add_id(x, dom_id(l));
+		if (!bans || cibvalue_score(cibxml_attribute(rule != NULL ? rule : l, "score")) < 0)
+			finding_add_id(x, cibxml_id(l));
 	}
 }
 
@@ -205,14 +206,14 @@ static void add_ids(const struct cluster_config *cfg, const char *cib, const cha
 	for (const xmlNode *l = list != NULL ? list->last : NULL; l != NULL; l = l->prev) {
 		const xmlNode *by;
 
-		if (!dom_is(l, "rsc_location") ||
-		    (bans && cibvalue_score(dom_attribute(l, "score")) >= 0))
+		if (!cibxml_is(l, "rsc_location") ||
+		    (bans && cibvalue_score(cibxml_attribute(l, "score")) >= 0))
 			continue;
 		/* It names the rule where there is one. */
-		by = cluster_by_id(cfg, dom_id(l));
-		while (by != NULL && !dom_is(by, "rsc_location"))
+		by = cibxml_find(cfg->by_id, cibxml_id(l));
+		while (by != NULL && !cibxml_is(by, "rsc_location"))
 			by = by->parent;
-		finding_add_id(x, dom_id(by != NULL ? by : l));
+		finding_add_id(x, cibxml_id(by != NULL ? by : l));
 	}
 	xmlFreeDoc(doc);
 }
@@ -222,10 +223,10 @@ void scores_add_ids(struct cluster_config *cfg, xmlNode *rsc, bool bans, struct 
 	const struct scores *s = scores_compute(cfg);
 
 	if (s->plain) {
-		add_plain(cfg, dom_id(rsc), bans, x);
+		add_plain(cfg, cibxml_id(rsc), bans, x);
 		return;
 	}
-	add_ids(cfg, s->all.cib, dom_id(rsc), bans, x);
+	add_ids(cfg, s->all.cib, cibxml_id(rsc), bans, x);
 	if (cluster_is_promotable(cfg, rsc))
-		add_ids(cfg, s->promoted.cib, dom_id(rsc), bans, x);
+		add_ids(cfg, s->promoted.cib, cibxml_id(rsc), bans, x);
 }

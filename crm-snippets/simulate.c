@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "crm-snippets/simulate.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include <crm/common/results.h>
@@ -47,12 +46,12 @@ xmlDoc *simulate(const char *from, char to[SCRATCH_SIZE])
 static void add_promotion_scores(const struct cluster_config *cfg, const xmlNode *node,
 				 xmlNode *state)
 {
-	const char *id = dom_id(state);
+	const char *id = cibxml_id(state);
 	xmlNode *all = dom_add(state, "transient_attributes", "id", id, NULL);
 
 	all = dom_add(all, "instance_attributes", "id", text_make("qarb-%s", id), NULL);
 	for (size_t i = 0; i < cfg->primitive.count; i++) {
-		const char *rsc = dom_id(cfg->primitive.node[i]);
+		const char *rsc = cibxml_id(cfg->primitive.node[i]);
 		const char *name, *kept;
 
 		if (!cluster_is_promotable(cfg, cfg->primitive.node[i]))
@@ -67,10 +66,8 @@ static void add_promotion_scores(const struct cluster_config *cfg, const xmlNode
 /* All nodes are up, and nothing has run. */
 static void reset_status(const struct cluster_config *cfg, xmlNode *cib)
 {
-	xmlNode *status = cib->children;
+	xmlNode *status = cibxml_child(cib, "status");
 
-	while (status != NULL && !dom_is(status, "status"))
-		status = status->next;
 	if (status != NULL)
 		dom_remove(status);
 	status = dom_add(cib, "status", NULL);
@@ -88,7 +85,7 @@ xmlNode *simulate_state(xmlNode *cib, const struct cluster_node *n)
 {
 	xmlNode *x = dom_find(cib, "node_state");
 
-	while (x != NULL && !dom_has(x, "id", n->xml_id) && !dom_has(x, "uname", n->name))
+	while (x != NULL && !cibxml_has(x, "id", n->xml_id) && !cibxml_has(x, "uname", n->name))
 		x = x->next;
 	return x;
 }
@@ -125,10 +122,8 @@ xmlDoc *simulate_copy(const struct cluster_config *cfg, bool fresh)
 
 bool simulate_has_state(const struct cluster_config *cfg)
 {
-	xmlNode *status = dom_find(cfg->cib, "status");
-
-	for (const xmlNode *x = status != NULL ? status->children : NULL; x != NULL; x = x->next)
-		if (dom_is(x, "node_state") && x->children != NULL)
+	for (CIBXML_EACH(x, dom_find(cfg->cib, "status"), "node_state"))
+		if (x->children != NULL)
 			return true;
 	return false;
 }
@@ -151,34 +146,35 @@ xmlNode *simulate_resource(const struct cluster_config *cfg, const char *shown)
  * as "Starting".  returns: NULL if nothing is under way. */
 static const char *pending_of(const xmlNode *shown)
 {
-	const char *role = dom_attribute(shown, "role");
+	const char *role = cibxml_attribute(shown, "role");
 
-	return role != NULL && strstr(role, "ing") != NULL ? role : dom_attribute(shown, "pending");
+	return role != NULL && strstr(role, "ing") != NULL ? role
+							   : cibxml_attribute(shown, "pending");
 }
 
 struct places simulate_places(const struct cluster_config *cfg, xmlNode *root)
 {
 	struct places all = { NULL, 0 };
 
-	for (xmlNode *x = root; x != NULL; x = dom_next(root, x)) {
+	for (xmlNode *x = root; x != NULL; x = cibxml_walk(root, x)) {
 		const xmlNode *shown = x->parent;
 		xmlNode *primitive, *top;
 
-		if (!dom_is(x, "node") || !dom_is(shown, "resource") ||
-		    !dom_has(shown, "active", "true"))
+		if (!cibxml_is(x, "node") || !cibxml_is(shown, "resource") ||
+		    !cibxml_has(shown, "active", "true"))
 			continue;
-		primitive = simulate_resource(cfg, dom_id(shown));
+		primitive = simulate_resource(cfg, cibxml_id(shown));
 		if (primitive == NULL)
 			continue;
 		top = cluster_outermost(primitive);
 		all.place = facts_grow(all.place, all.count + 1, sizeof(*all.place));
 		all.place[all.count++] = (struct place){
 			.primitive = primitive,
-			.service = cluster_is_service(cfg, top) ? dom_id(top) : "",
-			.node = dom_attribute(x, "name"),
+			.service = cluster_is_service(cfg, top) ? cibxml_id(top) : "",
+			.node = cibxml_attribute(x, "name"),
 			.pending = pending_of(shown),
-			.promoted = cluster_is_promoted(dom_attribute(shown, "role")),
-			.failed = dom_has(shown, "failed", "true"),
+			.promoted = cluster_is_promoted(cibxml_attribute(shown, "role")),
+			.failed = cibxml_has(shown, "failed", "true"),
 		};
 	}
 	return all;
@@ -205,13 +201,13 @@ struct colocations simulate_colocations(const struct cluster_config *cfg, const 
 	static const char *const ends[][2] = { { "rsc", "rsc-role" },
 					       { "with-rsc", "with-rsc-role" } };
 	struct colocations all = { NULL, 0 };
-	xmlDoc *doc = simulate_constraints(cib, dom_id(rsc));
+	xmlDoc *doc = simulate_constraints(cib, cibxml_id(rsc));
 	xmlNode *root = xmlDocGetRootElement(doc);
 
-	for (xmlNode *x = root; x != NULL; x = dom_next(root, x)) {
-		for (size_t i = 0; i < 2 && dom_is(x, "rsc_colocation"); i++) {
-			xmlNode *with = cluster_resource(cfg, dom_attribute(x, ends[i][0]));
-			const char *role = dom_attribute(x, ends[i][1]);
+	for (xmlNode *x = root; x != NULL; x = cibxml_walk(root, x)) {
+		for (size_t i = 0; i < 2 && cibxml_is(x, "rsc_colocation"); i++) {
+			xmlNode *with = cluster_resource(cfg, cibxml_attribute(x, ends[i][0]));
+			const char *role = cibxml_attribute(x, ends[i][1]);
 
 			if (with == NULL || cluster_outermost(with) == cluster_outermost(rsc))
 				continue;
@@ -220,9 +216,10 @@ struct colocations simulate_colocations(const struct cluster_config *cfg, const 
 			all.colocation[all.count++] = (struct colocation){
 				.with = with,
 				.role = role != NULL ? text_make("%s", role) : NULL,
-				.id = text_make("%s", dom_id(x)),
-				.promoted = cluster_is_promoted(dom_attribute(x, ends[1 - i][1])),
-				.score = cibvalue_score(dom_attribute(x, "score")),
+				.id = text_make("%s", cibxml_id(x)),
+				.promoted = cluster_is_promoted(
+					cibxml_attribute(x, ends[1 - i][1])),
+				.score = cibvalue_score(cibxml_attribute(x, "score")),
 			};
 		}
 	}

@@ -27,15 +27,16 @@ static bool read_actions(const struct cluster_config *cfg, struct trial_step *s)
 	xmlNode *root = dom_find(xmlDocGetRootElement(s->shown), "actions");
 	bool busy = false;
 
-	for (xmlNode *x = root; x != NULL; x = dom_next(root, x)) {
+	for (xmlNode *x = root; x != NULL; x = cibxml_walk(root, x)) {
 		xmlNode *service;
 
-		if (!dom_is(x, "rsc_action"))
+		if (!cibxml_is(x, "rsc_action"))
 			continue;
 		busy = true;
-		service = cluster_outermost(simulate_resource(cfg, dom_attribute(x, "resource")));
+		service = cluster_outermost(
+			simulate_resource(cfg, cibxml_attribute(x, "resource")));
 		if (service != NULL && cluster_is_service(cfg, service) &&
-		    is_interruption(dom_attribute(x, "action")) &&
+		    is_interruption(cibxml_attribute(x, "action")) &&
 		    !dom_list_has(&s->interrupted, service))
 			dom_list_add(&s->interrupted, service);
 	}
@@ -58,11 +59,11 @@ static xmlNode *state_of(const struct cluster_config *cfg, xmlNode *cib, const s
 /* The cluster has another leader if this one is lost.  in: lost, its node_state. */
 static void change_dc(xmlNode *root, const xmlNode *lost)
 {
-	if (!dom_has(root, "dc-uuid", dom_id(lost)))
+	if (!cibxml_has(root, "dc-uuid", cibxml_id(lost)))
 		return;
 	for (const xmlNode *x = lost->parent->children; x != NULL; x = x->next) {
-		if (x != lost && dom_has(x, "crmd", "online")) {
-			dom_set(root, "dc-uuid", dom_id(x));
+		if (x != lost && cibxml_has(x, "crmd", "online")) {
+			dom_set(root, "dc-uuid", cibxml_id(x));
 			return;
 		}
 	}
@@ -87,8 +88,8 @@ static void forbid_promotion(xmlNode *state, const char *primitive)
 {
 	const char *name = text_make("master-%s", primitive);
 
-	for (xmlNode *x = state; x != NULL; x = dom_next(state, x))
-		if (dom_is(x, "nvpair") && dom_has(x, "name", name))
+	for (xmlNode *x = state; x != NULL; x = cibxml_walk(state, x))
+		if (cibxml_is(x, "nvpair") && cibxml_has(x, "name", name))
 			dom_set(x, "value", "-INFINITY");
 }
 
@@ -151,9 +152,9 @@ static bool is_online(const struct trial_step *s, const char *name)
 {
 	xmlNode *x = dom_find(xmlDocGetRootElement(s->shown), "revised_cluster_status");
 
-	for (x = dom_find(dom_find(x, "nodes"), "node"); x != NULL; x = x->next)
-		if (dom_is(x, "node") && cluster_same_name(dom_attribute(x, "name"), name))
-			return dom_has(x, "online", "true");
+	for (CIBXML_EACH(n, dom_find(x, "nodes"), "node"))
+		if (cluster_same_name(cibxml_attribute(n, "name"), name))
+			return cibxml_has(n, "online", "true");
 	return false;
 }
 
@@ -191,9 +192,9 @@ static bool has_remote_node(const struct cluster_config *cfg)
 {
 	xmlNode *x = cfg->configuration;
 
-	while (x != NULL && !dom_has(x, "name", "remote-node") &&
-	       !(dom_is(x, "primitive") && dom_has(x, "type", "remote")))
-		x = dom_next(cfg->configuration, x);
+	while (x != NULL && !cibxml_has(x, "name", "remote-node") &&
+	       !(cibxml_is(x, "primitive") && cibxml_has(x, "type", "remote")))
+		x = cibxml_walk(cfg->configuration, x);
 	return x != NULL;
 }
 
@@ -239,7 +240,7 @@ static bool simulate_next(const struct cluster_config *cfg, struct trial *t)
 			add_step(cfg, t, 0,
 				 (struct trial_step){ .event = TRIAL_TAKEN_OVER,
 						      .node = p->node,
-						      .promoted = dom_id(p->primitive) });
+						      .promoted = cibxml_id(p->primitive) });
 		return true;
 	}
 	return false;
@@ -301,7 +302,7 @@ bool trial_runs(const struct trial_step *s, const char *service, const char *nod
 bool trial_interrupts(const struct trial_step *s, const char *service)
 {
 	for (size_t i = 0; i < s->interrupted.count; i++)
-		if (strcmp(dom_id(s->interrupted.node[i]), service) == 0)
+		if (strcmp(cibxml_id(s->interrupted.node[i]), service) == 0)
 			return true;
 	return false;
 }
@@ -379,11 +380,12 @@ static const char *first_harm(const struct cluster_config *cfg, const struct tri
 				 changed);
 	for (size_t i = 0; i < cfg->service.count && was != NULL; i++) {
 		const xmlNode *x = cfg->service.node[i];
-		const char *harm = harm_in_step(was, is, changed, dom_id(x), is_bound(bound, x, 1),
-						is_bound(bound, x, -1));
+		const char *harm = harm_in_step(was, is, changed, cibxml_id(x),
+						is_bound(bound, x, 1), is_bound(bound, x, -1));
 
 		if (harm != NULL)
-			return text_make("%s, %s %s, unlike now", when_text(is), dom_id(x), harm);
+			return text_make("%s, %s %s, unlike now", when_text(is), cibxml_id(x),
+					 harm);
 	}
 	return NULL;
 }

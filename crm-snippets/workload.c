@@ -2,7 +2,6 @@
 #include "crm-snippets/workload.h"
 
 #include <stdlib.h>
-#include <string.h>
 #include <strings.h>
 
 #include "crm-snippets/text.h"
@@ -11,29 +10,23 @@
 /* Where a resource runs, a monitor for the role Stopped does not watch it. */
 static bool is_recurring_monitor(const xmlNode *op)
 {
-	const char *role = dom_attribute(op, "role");
+	const char *role = cibxml_attribute(op, "role");
 
-	return dom_has(op, "name", "monitor") && dom_attribute(op, "interval") != NULL &&
-	       cibvalue_ms(dom_attribute(op, "interval")) != 0 &&
-	       cibvalue_truth(dom_attribute(op, "enabled")) != 0 &&
+	return cibxml_has(op, "name", "monitor") && cibxml_attribute(op, "interval") != NULL &&
+	       cibvalue_ms(cibxml_attribute(op, "interval")) != 0 &&
+	       cibvalue_truth(cibxml_attribute(op, "enabled")) != 0 &&
 	       (role == NULL || strcasecmp(role, "Stopped") != 0);
 }
 
 /* Has a primitive, or its template, a recurring monitor? */
 static bool is_monitored(const struct cluster_config *cfg, const xmlNode *rsc)
 {
-	const xmlNode *template = cluster_by_id(cfg, dom_attribute(rsc, "template"));
+	const xmlNode *template = cibxml_template(cfg->by_id, rsc);
 
-	for (const xmlNode *x = rsc->children; x != NULL; x = x->next) {
-		const char *reference = dom_attribute(x, "id-ref");
-		const xmlNode *all = reference != NULL ? cluster_by_id(cfg, reference) : x;
-
-		if (!dom_is(all, "operations"))
-			continue;
-		for (const xmlNode *op = all->children; op != NULL; op = op->next)
-			if (dom_is(op, "op") && is_recurring_monitor(op))
+	for (CIBXML_EACH(operations, rsc, "operations"))
+		for (CIBXML_EACH(op, cibxml_resolve(cfg->by_id, operations), "op"))
+			if (is_recurring_monitor(op))
 				return true;
-	}
 	return template != NULL && is_monitored(cfg, template);
 }
 
@@ -55,7 +48,7 @@ static struct bond bond_of(const struct cluster_config *cfg, const char *cib, xm
 	struct bond b = { .agent = agent, .monitored = is_monitored(cfg, agent) };
 	struct colocations all;
 
-	if (dom_is(agent->parent, "group") && cluster_is_service(cfg, agent->parent)) {
+	if (cibxml_is(agent->parent, "group") && cluster_is_service(cfg, agent->parent)) {
 		b.service = cluster_outermost(agent);
 		b.kind = BOND_FIRM;
 		return b;
@@ -139,12 +132,12 @@ enum workload_auto workload_auto_of(const struct cluster_config *cfg, xmlNode *s
 	struct cibusage_cluster c;
 	struct cibusage load;
 
-	for (xmlNode *x = service; x != NULL; x = dom_next(service, x))
-		if (dom_is(x, "primitive"))
-			add_history(histories, dom_id(x));
-		else if (dom_is(x->parent, "bundle") && dom_attribute(x, "image") != NULL)
-			add_history(histories,
-				    text_make("%s-%s-0", dom_id(x->parent), (const char *)x->name));
+	for (xmlNode *x = service; x != NULL; x = cibxml_walk(service, x))
+		if (cibxml_is(x, "primitive"))
+			add_history(histories, cibxml_id(x));
+		else if (cibxml_is(x->parent, "bundle") && cibxml_attribute(x, "image") != NULL)
+			add_history(histories, text_make("%s-%s-0", cibxml_id(x->parent),
+							 (const char *)x->name));
 	cibusage_open(&c, cfg->cib);
 	load = cibusage_of(&c, state);
 	cibusage_close(&c);

@@ -5,8 +5,8 @@
 
 struct cibnode_xml {
 	const struct cibusage_cluster *c;
-	const struct _xmlNode *properties;
-	const struct _xmlNode *node, *transient; /* parents of its sets of attributes */
+	const xmlNode *properties;
+	const xmlNode *node, *transient; /* parents of its sets of attributes */
 };
 
 static const char *cibnode_property(const struct cibnode_xml *a, const char *name)
@@ -45,7 +45,7 @@ static int cibnode_health_score(const struct cibnode_xml *a, const char *strateg
 /* Only -INFINITY bans for certain. Preferences and stickiness can outweigh a finite score. */
 static bool cibnode_unhealthy(const struct cibnode_xml *a)
 {
-	const struct _xmlNode *owners[] = { a->transient, a->node };
+	const xmlNode *owners[] = { a->transient, a->node };
 	const char *strategy = cibnode_property(a, "node-health-strategy");
 	long long sum = 0;
 
@@ -54,8 +54,7 @@ static bool cibnode_unhealthy(const struct cibnode_xml *a)
 	if (strcasecmp(strategy, "progressive") == 0)
 		sum = cibvalue_score(cibnode_property(a, "node-health-base"));
 	for (size_t i = 0; i < 2; i++) {
-		for (const struct _xmlNode *n = owners[i]; n != NULL;
-		     n = cibxml_walk(owners[i], n)) {
+		for (const xmlNode *n = owners[i]; n != NULL; n = cibxml_walk(owners[i], n)) {
 			const char *name = cibxml_attribute(n, "name");
 			const char *value = cibxml_attribute(n, "value");
 			int score;
@@ -84,15 +83,15 @@ static enum unable cibnode_reason(const struct cibnode_xml *a, const struct cibu
 	return load->tolerant == 0 && cibnode_unhealthy(a) ? UNABLE_UNHEALTHY : UNABLE_NO;
 }
 
-struct node_serving cibnode_serving(const struct cibusage_cluster *c, const struct _xmlNode *node)
+struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlNode *node)
 {
 	struct cibnode_xml a = { c, cibxml_child(c->configuration, "crm_config"), node, NULL };
-	const struct _xmlNode *state = cibxml_child(c->status, "node_state");
+	const xmlNode *state = cibxml_child(c->status, "node_state");
 	struct node_serving s = { .phase = CIBNODE_UNJOINED };
 	struct cibusage load;
 	bool maintenance;
 
-	while (state != NULL && !cibxml_has(state, "id", cibxml_attribute(node, "id")))
+	while (state != NULL && !cibxml_has(state, "id", cibxml_id(node)))
 		state = cibxml_next(state);
 	a.transient = cibxml_child(state, "transient_attributes");
 	load = cibusage_of(c, state);

@@ -7,6 +7,6 @@
 #include "fence-bridge/cluster_state.h"
 
 /* in: node, an element of the section "nodes". */
-struct node_serving cibnode_serving(const struct cibusage_cluster *c, const struct _xmlNode *node);
+struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlNode *node);
 
 #endif

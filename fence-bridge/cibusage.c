@@ -20,46 +20,34 @@ static long long cibusage_number(const char *text, long long otherwise)
 
 /* ---- the configuration ---- */
 
-static const struct _xmlNode *cibusage_template(const struct cibusage_cluster *c,
-						const struct _xmlNode *rsc)
+static const xmlNode *cibusage_template(const struct cibusage_cluster *c, const xmlNode *rsc)
 {
-	const struct _xmlNode *template = cibxml_find(c->ids, cibxml_attribute(rsc, "template"));
+	const xmlNode *template = cibxml_template(c->ids, rsc);
 
 	return template != NULL ? template : rsc;
 }
 
 /* A meta attribute: of the resource, its template, its group, clone or bundle, or the default. */
-static const char *cibusage_meta(const struct cibusage_cluster *c, const struct _xmlNode *rsc,
+static const char *cibusage_meta(const struct cibusage_cluster *c, const xmlNode *rsc,
 				 const char *name)
 {
-	for (; rsc != NULL && !cibxml_is(rsc, "resources"); rsc = cibxml_parent(rsc)) {
-		const char *value = cibxml_setting(c->ids, rsc, "meta_attributes", name);
-
-		if (value == NULL && cibxml_attribute(rsc, "template") != NULL)
-			value = cibxml_setting(c->ids, cibusage_template(c, rsc), "meta_attributes",
-					       name);
-		if (value != NULL)
-			return value;
-	}
-	return cibxml_setting(c->ids, cibxml_child(c->configuration, "rsc_defaults"),
-			      "meta_attributes", name);
+	return cibxml_attribute(cibxml_meta(c->ids, c->configuration, rsc, name), "value");
 }
 
-static bool cibusage_is_set(const struct cibusage_cluster *c, const struct _xmlNode *rsc,
-			    const char *name)
+static bool cibusage_is_set(const struct cibusage_cluster *c, const xmlNode *rsc, const char *name)
 {
 	return cibvalue_truth(cibusage_meta(c, rsc, name)) == 1;
 }
 
-static bool cibusage_unmanaged(const struct cibusage_cluster *c, const struct _xmlNode *rsc)
+static bool cibusage_unmanaged(const struct cibusage_cluster *c, const xmlNode *rsc)
 {
 	return cibvalue_truth(cibusage_meta(c, rsc, "is-managed")) == 0 ||
 	       cibusage_is_set(c, rsc, "maintenance");
 }
 
-static const struct _xmlNode *cibusage_container(const struct _xmlNode *bundle)
+static const xmlNode *cibusage_container(const xmlNode *bundle)
 {
-	const struct _xmlNode *container = cibxml_child(bundle, "podman");
+	const xmlNode *container = cibxml_child(bundle, "podman");
 
 	if (container == NULL)
 		container = cibxml_child(bundle, "docker");
@@ -67,10 +55,9 @@ static const struct _xmlNode *cibusage_container(const struct _xmlNode *bundle)
 }
 
 /* In a bundle the primitive is the service. The container is, if there is no primitive. */
-static enum role cibusage_bundle_role(const struct cibusage_cluster *c,
-				      const struct _xmlNode *bundle)
+static enum role cibusage_bundle_role(const struct cibusage_cluster *c, const xmlNode *bundle)
 {
-	const struct _xmlNode *container = cibusage_container(bundle);
+	const xmlNode *container = cibusage_container(bundle);
 	const char *promoted = cibxml_attribute(container, "promoted-max");
 
 	if (cibusage_number(promoted != NULL ? promoted : cibxml_attribute(container, "masters"),
@@ -83,9 +70,9 @@ static enum role cibusage_bundle_role(const struct cibusage_cluster *c,
 }
 
 /* in: rsc, any element. returns: the role in which it is a service; ROLE_UNKNOWN: in none. */
-static enum role cibusage_service_role(const struct cibusage_cluster *c, const struct _xmlNode *rsc)
+static enum role cibusage_service_role(const struct cibusage_cluster *c, const xmlNode *rsc)
 {
-	const struct _xmlNode *agent, *top = cibxml_parent(rsc);
+	const xmlNode *agent, *top = rsc->parent;
 
 	if (cibxml_is(rsc, "bundle") && cibxml_child(rsc, "primitive") == NULL)
 		return cibusage_bundle_role(c, rsc);
@@ -95,7 +82,7 @@ static enum role cibusage_service_role(const struct cibusage_cluster *c, const s
 	if (cibxml_has(agent, "class", "stonith") || cibxml_has(agent, "provider", "qarb"))
 		return ROLE_UNKNOWN;
 	if (cibxml_is(top, "group"))
-		top = cibxml_parent(top);
+		top = top->parent;
 	if (cibxml_is(top, "resources"))
 		return ROLE_STARTED;
 	if (cibxml_is(top, "bundle"))
@@ -113,10 +100,10 @@ static enum role cibusage_service_role(const struct cibusage_cluster *c, const s
  * containers of a bundle "BUNDLE-podman-N".
  * out: guest, the name of the node that the resource provides, or empty.
  * returns: the primitive or the bundle; NULL: it is not configured. */
-static const struct _xmlNode *cibusage_resource(const struct cibusage_cluster *c, const char *id,
-						char guest[CIBUSAGE_ID_SIZE])
+static const xmlNode *cibusage_resource(const struct cibusage_cluster *c, const char *id,
+					char guest[CIBUSAGE_ID_SIZE])
 {
-	const struct _xmlNode *rsc;
+	const xmlNode *rsc;
 	char name[CIBUSAGE_ID_SIZE];
 	char *number, *kind;
 
@@ -144,10 +131,10 @@ static const struct _xmlNode *cibusage_resource(const struct cibusage_cluster *c
 }
 
 /* in: op, of the history. returns: the on-fail that is configured for it, never NULL. */
-static const char *cibusage_on_fail(const struct cibusage_cluster *c, const struct _xmlNode *rsc,
-				    const struct _xmlNode *op)
+static const char *cibusage_on_fail(const struct cibusage_cluster *c, const xmlNode *rsc,
+				    const xmlNode *op)
 {
-	const struct _xmlNode *owners[] = { rsc, cibusage_template(c, rsc) };
+	const xmlNode *owners[] = { rsc, cibusage_template(c, rsc) };
 	long long interval_ms = cibusage_number(cibxml_attribute(op, "interval"), 0);
 	const char *value = NULL;
 
@@ -171,12 +158,12 @@ static const char *cibusage_on_fail(const struct cibusage_cluster *c, const stru
 
 /* ---- the history ---- */
 
-static bool cibusage_pending(const struct _xmlNode *op)
+static bool cibusage_pending(const xmlNode *op)
 {
 	return cibxml_has(op, "op-status", "-1");
 }
 
-static enum role cibusage_monitored(const struct _xmlNode *op, long long rc)
+static enum role cibusage_monitored(const xmlNode *op, long long rc)
 {
 	const char *key = cibxml_attribute(op, "transition-key"); /* ACTION:GRAPH:EXPECTED:UUID */
 	enum role role = rc == OCF_OK ? ROLE_STARTED : ROLE_PROMOTED;
@@ -195,7 +182,7 @@ static enum role cibusage_monitored(const struct _xmlNode *op, long long rc)
 
 /* The role after one operation. A pending one counts as if it had succeeded, but a resource that
  * migrates stays on its source until it has left. */
-static enum role cibusage_role_after(const struct _xmlNode *op)
+static enum role cibusage_role_after(const xmlNode *op)
 {
 	long long rc = cibusage_number(cibxml_attribute(op, "rc-code"), -1);
 	bool pending = cibusage_pending(op);
@@ -215,8 +202,8 @@ static enum role cibusage_role_after(const struct _xmlNode *op)
 }
 
 /* The role after the newest operation.  out: failed, set if one demands standby. */
-static enum role cibusage_role(const struct cibusage_cluster *c, const struct _xmlNode *rsc,
-			       const struct _xmlNode *history, bool *failed)
+static enum role cibusage_role(const struct cibusage_cluster *c, const xmlNode *rsc,
+			       const xmlNode *history, bool *failed)
 {
 	long long newest_call = -1, newest_s = 0;
 	enum role role = ROLE_STOPPED;
@@ -245,11 +232,11 @@ static enum role cibusage_role(const struct cibusage_cluster *c, const struct _x
 }
 
 /* Add one resource of a history.  returns: the node_state of the guest node that it runs. */
-static const struct _xmlNode *cibusage_add(const struct cibusage_cluster *c,
-					   const struct _xmlNode *history, struct cibusage *load)
+static const xmlNode *cibusage_add(const struct cibusage_cluster *c, const xmlNode *history,
+				   struct cibusage *load)
 {
 	char guest[CIBUSAGE_ID_SIZE];
-	const struct _xmlNode *rsc = cibusage_resource(c, cibxml_attribute(history, "id"), guest);
+	const xmlNode *rsc = cibusage_resource(c, cibxml_id(history), guest);
 	enum role role = rsc == NULL ? ROLE_STOPPED : cibusage_role(c, rsc, history, &load->failed);
 	enum role needed;
 
@@ -271,17 +258,17 @@ static const struct _xmlNode *cibusage_add(const struct cibusage_cluster *c,
 	return NULL;
 }
 
-static const struct _xmlNode *cibusage_histories(const struct _xmlNode *state)
+static const xmlNode *cibusage_histories(const xmlNode *state)
 {
 	return cibxml_child(cibxml_child(state, "lrm"), "lrm_resources");
 }
 
-struct cibusage cibusage_of(const struct cibusage_cluster *c, const struct _xmlNode *state)
+struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *state)
 {
 	struct cibusage load = { 0 };
 
 	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource")) {
-		const struct _xmlNode *guest = cibusage_add(c, history, &load);
+		const xmlNode *guest = cibusage_add(c, history, &load);
 		bool failed = load.failed;
 
 		load.probed = true;
@@ -292,9 +279,9 @@ struct cibusage cibusage_of(const struct cibusage_cluster *c, const struct _xmlN
 	return load;
 }
 
-void cibusage_open(struct cibusage_cluster *c, const struct _xmlNode *cib)
+void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib)
 {
-	const struct _xmlNode *resources;
+	const xmlNode *resources;
 
 	memset(c, 0, sizeof(*c));
 	c->configuration = cibxml_child(cib, "configuration");
@@ -303,7 +290,7 @@ void cibusage_open(struct cibusage_cluster *c, const struct _xmlNode *cib)
 	for (CIBXML_EACH(node, cibxml_child(c->configuration, "nodes"), "node"))
 		c->node_count += !cibxml_has(node, "type", "remote");
 	resources = cibxml_child(c->configuration, "resources");
-	for (const struct _xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
+	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
 		if (cibusage_service_role(c, n) == ROLE_UNKNOWN)
 			continue;
 		c->priorities = c->priorities ||
@@ -314,6 +301,6 @@ void cibusage_open(struct cibusage_cluster *c, const struct _xmlNode *cib)
 
 void cibusage_close(struct cibusage_cluster *c)
 {
-	cibxml_index_free(c->ids);
+	xmlHashFree(c->ids, NULL);
 	c->ids = NULL;
 }

@@ -13,8 +13,8 @@
 
 /* What all nodes share. It borrows from the CIB. */
 struct cibusage_cluster {
-	struct _xmlHashTable *ids;
-	const struct _xmlNode *configuration, *status;
+	xmlHashTable *ids;
+	const xmlNode *configuration, *status;
 	int node_count;
 	bool priorities; /* a service has a positive priority */
 	bool unmanaged;	 /* Pacemaker leaves a service running when it stops */
@@ -29,10 +29,10 @@ struct cibusage {
 };
 
 /* in: cib, its root element.  out: c, to be released with cibusage_close(). */
-void cibusage_open(struct cibusage_cluster *c, const struct _xmlNode *cib);
+void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib);
 void cibusage_close(struct cibusage_cluster *c);
 
 /* in: state, the node's element node_state, or NULL. */
-struct cibusage cibusage_of(const struct cibusage_cluster *c, const struct _xmlNode *state);
+struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *state);
 
 #endif

@@ -4,9 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <libxml/hash.h>
 #include <libxml/parser.h>
-#include <libxml/tree.h>
 
 #include "fence-bridge/cibvalue.h"
 
@@ -17,7 +15,9 @@ bool cibxml_is(const xmlNode *n, const char *name)
 
 const char *cibxml_attribute(const xmlNode *n, const char *name)
 {
-	for (const xmlAttr *a = n == NULL ? NULL : n->properties; a != NULL; a = a->next)
+	if (n == NULL || n->type != XML_ELEMENT_NODE)
+		return NULL;
+	for (const xmlAttr *a = n->properties; a != NULL; a = a->next)
 		if (strcmp((const char *)a->name, name) == 0)
 			return a->children != NULL ? (const char *)a->children->content : "";
 	return NULL;
@@ -30,9 +30,9 @@ bool cibxml_has(const xmlNode *n, const char *name, const char *value)
 	return found != NULL && value != NULL && strcmp(found, value) == 0;
 }
 
-xmlNode *cibxml_parent(const xmlNode *n)
+const char *cibxml_id(const xmlNode *n)
 {
-	return n == NULL ? NULL : n->parent;
+	return cibxml_attribute(n, "id");
 }
 
 static xmlNode *cibxml_first(xmlNode *n, const char *name)
@@ -72,7 +72,7 @@ xmlHashTable *cibxml_index(const xmlNode *configuration)
 
 	for (xmlNode *n = cibxml_walk(configuration, configuration); n != NULL;
 	     n = cibxml_walk(configuration, n)) {
-		const char *id = cibxml_attribute(n, "id");
+		const char *id = cibxml_id(n);
 
 		/* These may repeat the id of a resource. */
 		if (id != NULL && !cibxml_is(n, "node") && !cibxml_is(n, "resource_ref") &&
@@ -80,11 +80,6 @@ xmlHashTable *cibxml_index(const xmlNode *configuration)
 			(void)xmlHashAddEntry(ids, (const xmlChar *)id, n);
 	}
 	return ids;
-}
-
-void cibxml_index_free(xmlHashTable *ids)
-{
-	xmlHashFree(ids, NULL);
 }
 
 xmlNode *cibxml_find(xmlHashTable *ids, const char *id)
@@ -99,53 +94,80 @@ const xmlNode *cibxml_resolve(xmlHashTable *ids, const xmlNode *n)
 	return named != NULL ? named : n;
 }
 
-/* The value of a name in one set of nvpairs, or NULL. */
-static const char *cibxml_value(xmlHashTable *ids, const xmlNode *set, const char *name)
+const xmlNode *cibxml_template(xmlHashTable *ids, const xmlNode *rsc)
+{
+	return cibxml_find(ids, cibxml_attribute(rsc, "template"));
+}
+
+/* returns: the nvpair for a name in one set, or NULL. */
+static const xmlNode *cibxml_pair_in_set(xmlHashTable *ids, const xmlNode *set, const char *name)
 {
 	for (CIBXML_EACH(n, set, "nvpair")) {
 		const xmlNode *pair = cibxml_resolve(ids, n);
 
 		/* A reference may have a name of its own. */
 		if (cibxml_has(cibxml_attribute(n, "name") != NULL ? n : pair, "name", name))
-			return cibxml_attribute(pair, "value");
+			return cibxml_attribute(pair, "value") != NULL ? pair : NULL;
 	}
 	return NULL;
 }
 
 /* If there are several sets, Pacemaker uses its own bootstrap set first, then the set with the
  * highest score. */
-static const char *cibxml_best(xmlHashTable *ids, const xmlNode *sets, const char *kind,
-			       const char *name, bool rules_hold)
+static const xmlNode *cibxml_best(xmlHashTable *ids, const xmlNode *sets, const char *kind,
+				  const char *name, bool rules_hold)
 {
-	const char *best = NULL;
+	const xmlNode *best = NULL;
 	int best_score = 0;
 
 	for (CIBXML_EACH(n, sets, kind)) {
 		const xmlNode *set = cibxml_resolve(ids, n);
-		const char *value = cibxml_value(ids, set, name);
+		const xmlNode *pair = cibxml_pair_in_set(ids, set, name);
 		int points = cibvalue_score(cibxml_attribute(set, "score"));
 
-		if (value == NULL || (!rules_hold && cibxml_child(set, "rule") != NULL))
+		if (pair == NULL || (!rules_hold && cibxml_child(set, "rule") != NULL))
 			continue;
 		if (cibxml_has(set, "id", "cib-bootstrap-options"))
-			return value;
+			return pair;
 		if (best == NULL || points > best_score) {
-			best = value;
+			best = pair;
 			best_score = points;
 		}
 	}
 	return best;
 }
 
-const char *cibxml_property(const xmlNode *sets, const char *kind, const char *name)
-{
-	return cibxml_best(NULL, sets, kind, name, true);
-}
-
-const char *cibxml_setting(xmlHashTable *ids, const xmlNode *sets, const char *kind,
+const xmlNode *cibxml_pair(xmlHashTable *ids, const xmlNode *owner, const char *kind,
 			   const char *name)
 {
-	return cibxml_best(ids, sets, kind, name, false);
+	const xmlNode *pair = cibxml_best(ids, owner, kind, name, false);
+
+	return pair != NULL ? pair
+			    : cibxml_best(ids, cibxml_template(ids, owner), kind, name, false);
+}
+
+const char *cibxml_setting(xmlHashTable *ids, const xmlNode *owner, const char *kind,
+			   const char *name)
+{
+	return cibxml_attribute(cibxml_pair(ids, owner, kind, name), "value");
+}
+
+const char *cibxml_property(const xmlNode *owner, const char *kind, const char *name)
+{
+	return cibxml_attribute(cibxml_best(NULL, owner, kind, name, true), "value");
+}
+
+const xmlNode *cibxml_meta(xmlHashTable *ids, const xmlNode *configuration, const xmlNode *rsc,
+			   const char *name)
+{
+	for (; rsc != NULL && !cibxml_is(rsc, "resources"); rsc = rsc->parent) {
+		const xmlNode *pair = cibxml_pair(ids, rsc, "meta_attributes", name);
+
+		if (pair != NULL)
+			return pair;
+	}
+	return cibxml_pair(ids, cibxml_child(configuration, "rsc_defaults"), "meta_attributes",
+			   name);
 }
 
 xmlNode *cibxml_read(const char *path)

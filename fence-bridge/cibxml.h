@@ -1,49 +1,59 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * fence bridge: finds elements and values in the XML of the CIB. Every element that is passed may
- * be NULL. Results are borrowed from the document, and NULL if there is none.
+ * Finds elements and values in the XML of a CIB, for the fence bridge and qarb-crm. Any element
+ * argument may be NULL. Results point into the document, and are NULL if nothing is found.
  */
 #ifndef QARB_FENCE_BRIDGE_CIBXML_H
 #define QARB_FENCE_BRIDGE_CIBXML_H
 
 #include <stdbool.h>
 
-struct _xmlNode;
-struct _xmlHashTable;
+#include <libxml/hash.h>
+#include <libxml/tree.h>
 
-bool cibxml_is(const struct _xmlNode *n, const char *name);
-const char *cibxml_attribute(const struct _xmlNode *n, const char *name);
-bool cibxml_has(const struct _xmlNode *n, const char *name, const char *value);
-struct _xmlNode *cibxml_parent(const struct _xmlNode *n);
-struct _xmlNode *cibxml_child(const struct _xmlNode *parent, const char *name);
+/* Is n an element with this name? */
+bool cibxml_is(const xmlNode *n, const char *name);
+const char *cibxml_attribute(const xmlNode *n, const char *name);
+const char *cibxml_id(const xmlNode *n);
+/* Does n have an attribute with this value? */
+bool cibxml_has(const xmlNode *n, const char *name, const char *value);
+xmlNode *cibxml_child(const xmlNode *parent, const char *name);
 /* The next sibling with the same name. */
-struct _xmlNode *cibxml_next(const struct _xmlNode *n);
-/* The element below root that follows n in the document. Begin with n == root. */
-struct _xmlNode *cibxml_walk(const struct _xmlNode *root, const struct _xmlNode *n);
+xmlNode *cibxml_next(const xmlNode *n);
+/* The element below root that follows n in document order. Begin with n == root. */
+xmlNode *cibxml_walk(const xmlNode *root, const xmlNode *n);
 
-/* for (CIBXML_EACH(n, parent, name)) goes through the children with this name. */
+/* for (CIBXML_EACH(n, parent, name)) iterates over the children with this name. */
 #define CIBXML_EACH(n, parent, name)                                                               \
-	const struct _xmlNode *n = cibxml_child(parent, name);                                     \
+	xmlNode *n = cibxml_child(parent, name);                                                   \
 	(n) != NULL;                                                                               \
 	(n) = cibxml_next(n)
 
-/* An index of the elements by their ids, to be freed with cibxml_index_free(). Without memory it
- * is NULL, and then nothing is found in it. */
-struct _xmlHashTable *cibxml_index(const struct _xmlNode *configuration);
-void cibxml_index_free(struct _xmlHashTable *ids);
-struct _xmlNode *cibxml_find(struct _xmlHashTable *ids, const char *id);
+/* Index the elements by id. Free the result with xmlHashFree(). It is NULL if there is no memory,
+ * and lookups then find nothing. */
+xmlHashTable *cibxml_index(const xmlNode *configuration);
+xmlNode *cibxml_find(xmlHashTable *ids, const char *id);
 /* returns: the element that the id-ref of n names, or else n. */
-const struct _xmlNode *cibxml_resolve(struct _xmlHashTable *ids, const struct _xmlNode *n);
+const xmlNode *cibxml_resolve(xmlHashTable *ids, const xmlNode *n);
+/* The template that a resource is based on. */
+const xmlNode *cibxml_template(xmlHashTable *ids, const xmlNode *rsc);
 
-/* A value from sets of nvpairs, as if every rule of a set held.
- * in: sets, their parent; kind, their element's name. */
-const char *cibxml_property(const struct _xmlNode *sets, const char *kind, const char *name);
-/* The same, but sets with a rule are skipped, and id-ref is followed. */
-const char *cibxml_setting(struct _xmlHashTable *ids, const struct _xmlNode *sets, const char *kind,
+/* The nvpair that takes effect for a name. Sets with a rule are skipped, and id-ref is followed.
+ * in: owner, the parent of the sets, whose template also counts; kind, the sets' element name. */
+const xmlNode *cibxml_pair(xmlHashTable *ids, const xmlNode *owner, const char *kind,
+			   const char *name);
+/* The value of that nvpair. */
+const char *cibxml_setting(xmlHashTable *ids, const xmlNode *owner, const char *kind,
+			   const char *name);
+/* Like cibxml_setting(), but every rule is assumed to be true, and id-ref is not followed. */
+const char *cibxml_property(const xmlNode *owner, const char *kind, const char *name);
+/* The nvpair of a meta attribute: from the resource, its group, clone or bundle, or rsc_defaults.
+ */
+const xmlNode *cibxml_meta(xmlHashTable *ids, const xmlNode *configuration, const xmlNode *rsc,
 			   const char *name);
 
-/* Read a file. returns: its root element, to be freed with cibxml_free(); NULL: no XML there. */
-struct _xmlNode *cibxml_read(const char *path);
-void cibxml_free(struct _xmlNode *root);
+/* Read a file. returns: its root element, to be freed with cibxml_free(); NULL if it is not XML. */
+xmlNode *cibxml_read(const char *path);
+void cibxml_free(xmlNode *root);
 
 #endif

@@ -13,7 +13,7 @@ enum { CLUSTER_STATE_STONITH_TIMEOUT_MS = 60000 }; /* Pacemaker's default */
 
 /* Read a cluster property that Pacemaker 3.0.2 has renamed. The old name counts if no set has the
  * new one. */
-static const char *cluster_state_renamed(const struct _xmlNode *sets, const char *name,
+static const char *cluster_state_renamed(const xmlNode *sets, const char *name,
 					 const char *old_name)
 {
 	const char *value = cibxml_property(sets, "cluster_property_set", name);
@@ -22,7 +22,7 @@ static const char *cluster_state_renamed(const struct _xmlNode *sets, const char
 }
 
 /* For a cluster property that is on by default. Pacemaker ignores a value that is no boolean. */
-static bool cluster_state_is_off(const struct _xmlNode *sets, const char *name)
+static bool cluster_state_is_off(const xmlNode *sets, const char *name)
 {
 	return cibvalue_truth(cibxml_property(sets, "cluster_property_set", name)) == 0;
 }
@@ -35,14 +35,14 @@ static struct cibnode *cluster_state_node(struct cluster_state *f, const char *u
 	return NULL;
 }
 
-static void cluster_state_read_nodes(const struct _xmlNode *cib, struct cluster_state *f)
+static void cluster_state_read_nodes(const xmlNode *cib, struct cluster_state *f)
 {
 	struct cibusage_cluster cluster;
 
 	cibusage_open(&cluster, cib);
 	for (CIBXML_EACH(n, cibxml_child(cluster.configuration, "nodes"), "node")) {
 		const char *uname = cibxml_attribute(n, "uname");
-		const char *id = cibxml_attribute(n, "id");
+		const char *id = cibxml_id(n);
 		const char *type = cibxml_attribute(n, "type");
 		struct cibnode *fact;
 
@@ -62,10 +62,10 @@ static void cluster_state_read_nodes(const struct _xmlNode *cib, struct cluster_
 	cibusage_close(&cluster);
 }
 
-static void cluster_state_read_state(const struct _xmlNode *state, bool all_maintained,
+static void cluster_state_read_state(const xmlNode *state, bool all_maintained,
 				     struct cibnode *fact)
 {
-	const struct _xmlNode *transient = cibxml_child(state, "transient_attributes");
+	const xmlNode *transient = cibxml_child(state, "transient_attributes");
 	const char *expected = cibxml_attribute(state, "expected");
 	const char *shutdown = cibxml_property(transient, "instance_attributes", "shutdown");
 	const char *maintenance = cibxml_property(transient, "instance_attributes", "maintenance");
@@ -81,11 +81,11 @@ static void cluster_state_read_state(const struct _xmlNode *state, bool all_main
 				(expected == NULL || strcmp(expected, "member") != 0);
 }
 
-void cluster_state_read(struct _xmlNode *cib, struct cluster_state *f)
+void cluster_state_read(xmlNode *cib, struct cluster_state *f)
 {
-	const struct _xmlNode *configuration;
-	const struct _xmlNode *status;
-	const struct _xmlNode *properties;
+	const xmlNode *configuration;
+	const xmlNode *status;
+	const xmlNode *properties;
 	long long timeout_ms;
 
 	memset(f, 0, sizeof(*f));

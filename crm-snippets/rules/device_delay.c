@@ -40,8 +40,8 @@ void device_delay_check(struct cluster_config *cfg, struct findings *out)
 			finding_set_reason(x,
 					   "%s=%s of %s only makes failovers longer: with an "
 					   "arbiter, two nodes never fence each other",
-					   names[k], value, dom_id(device));
-			finding_set_remedy(x, "remove %s from %s", names[k], dom_id(device));
+					   names[k], value, cibxml_id(device));
+			finding_set_remedy(x, "remove %s from %s", names[k], cibxml_id(device));
 		}
 	}
 }

@@ -10,18 +10,18 @@
 bool drbd_fence_is(const xmlNode *constraint)
 {
 	static const char prefix[] = "drbd-fence-by-handler";
-	const char *id = dom_id(constraint);
+	const char *id = cibxml_id(constraint);
 
-	return dom_is(constraint, "rsc_location") && id != NULL &&
+	return cibxml_is(constraint, "rsc_location") && id != NULL &&
 	       strncmp(id, prefix, sizeof(prefix) - 1) == 0;
 }
 
 /* The rule has an expression "ATTRIBUTE ne VALUE" for each node, or site, with good data. */
 bool drbd_fence_allows(xmlNode *constraint, const char *node)
 {
-	for (xmlNode *x = constraint; x != NULL; x = dom_next(constraint, x))
-		if (dom_has(x, "attribute", "#uname") && dom_attribute(x, "value") != NULL &&
-		    cluster_same_name(dom_attribute(x, "value"), node))
+	for (xmlNode *x = constraint; x != NULL; x = cibxml_walk(constraint, x))
+		if (cibxml_has(x, "attribute", "#uname") && cibxml_attribute(x, "value") != NULL &&
+		    cluster_same_name(cibxml_attribute(x, "value"), node))
 			return true;
 	return false;
 }
@@ -30,22 +30,22 @@ const char *drbd_fence_text(xmlNode *constraint)
 {
 	const char *places = "";
 
-	for (xmlNode *x = constraint; x != NULL; x = dom_next(constraint, x))
-		if (dom_is(x, "expression") && dom_attribute(x, "value") != NULL)
+	for (xmlNode *x = constraint; x != NULL; x = cibxml_walk(constraint, x))
+		if (cibxml_is(x, "expression") && cibxml_attribute(x, "value") != NULL)
 			places = text_make("%s%s%s", places, places[0] != 0 ? ", " : "only on ",
-					   dom_attribute(x, "value"));
-	return text_make("DRBD's constraint %s allows %s to be promoted %s", dom_id(constraint),
-			 dom_attribute(constraint, "rsc"), places[0] != 0 ? places : "nowhere");
+					   cibxml_attribute(x, "value"));
+	return text_make("DRBD's constraint %s allows %s to be promoted %s", cibxml_id(constraint),
+			 cibxml_attribute(constraint, "rsc"), places[0] != 0 ? places : "nowhere");
 }
 
 void drbd_fence_check(struct cluster_config *cfg, struct findings *out)
 {
 	for (size_t i = 0; i < cfg->location.count; i++) {
 		xmlNode *constraint = cfg->location.node[i];
-		const char *id = dom_id(constraint);
+		const char *id = cibxml_id(constraint);
 		struct finding *x;
 
-		if (!drbd_fence_is(constraint) || dom_attribute(constraint, "rsc") == NULL)
+		if (!drbd_fence_is(constraint) || cibxml_attribute(constraint, "rsc") == NULL)
 			continue;
 		x = finding_new(out, SEVERITY_WARNING, id);
 		finding_set_reason(x, "%s: no other node can take over",

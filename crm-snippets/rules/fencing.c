@@ -84,8 +84,8 @@ static bool device_may_fence(const struct cluster_config *cfg, const xmlNode *de
 
 static bool level_is_for(const xmlNode *level, const char *node)
 {
-	const char *target = dom_attribute(level, "target");
-	const char *pattern = dom_attribute(level, "target-pattern");
+	const char *target = cibxml_attribute(level, "target");
+	const char *pattern = cibxml_attribute(level, "target-pattern");
 	regex_t regex;
 	bool matches;
 
@@ -103,7 +103,7 @@ static bool level_is_for(const xmlNode *level, const char *node)
 static bool levels_name(const struct dom_list *level, const char *device)
 {
 	for (size_t i = 0; i < level->count; i++) {
-		const char *devices = dom_attribute(level->node[i], "devices");
+		const char *devices = cibxml_attribute(level->node[i], "devices");
 
 		if (devices != NULL && list_has(devices, device))
 			return true;
@@ -114,11 +114,10 @@ static bool levels_name(const struct dom_list *level, const char *device)
 /* What only a device itself knows (dynamic lists) counts as "may". */
 static struct fencing fencing_of(const struct cluster_config *cfg, const char *node)
 {
-	const xmlNode *levels = cluster_section(cfg, "fencing-topology");
 	struct fencing x = { .qarb_devices = 0 };
 
-	for (xmlNode *l = levels != NULL ? levels->children : NULL; l != NULL; l = l->next)
-		if (dom_is(l, "fencing-level") && level_is_for(l, node))
+	for (CIBXML_EACH(l, cluster_section(cfg, "fencing-topology"), "fencing-level"))
+		if (level_is_for(l, node))
 			dom_list_add(&x.level, l);
 	for (size_t i = 0; i < cfg->primitive.count; i++) {
 		xmlNode *device = cfg->primitive.node[i];
@@ -127,7 +126,7 @@ static struct fencing fencing_of(const struct cluster_config *cfg, const char *n
 		if (!cluster_is_agent(cfg, device, "stonith:") ||
 		    cluster_is_agent(cfg, device, "stonith:fence_kdump") ||
 		    !device_may_fence(cfg, device, node) ||
-		    (x.level.count != 0 && !levels_name(&x.level, dom_id(device))))
+		    (x.level.count != 0 && !levels_name(&x.level, cibxml_id(device))))
 			continue;
 		dom_list_add(&x.device, device);
 		x.qarb_devices += cluster_is_agent(cfg, device, "stonith:fence_qarb");
@@ -166,9 +165,9 @@ static void check_nodes(const struct cluster_config *cfg,
 		struct finding *found = cfg->node[i].in_cib ? check(&cfg->node[i], &x, out) : NULL;
 
 		for (size_t k = 0; k < x.device.count && found != NULL; k++)
-			finding_add_id(found, dom_id(x.device.node[k]));
+			finding_add_id(found, cibxml_id(x.device.node[k]));
 		for (size_t k = 0; k < x.level.count && found != NULL; k++)
-			finding_add_id(found, dom_id(x.level.node[k]));
+			finding_add_id(found, cibxml_id(x.level.node[k]));
 		free(x.device.node);
 		free(x.level.node);
 	}

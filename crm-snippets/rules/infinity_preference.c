@@ -36,7 +36,7 @@ const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc)
 
 void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct findings *out)
 {
-	const char *id = dom_id(rsc), *only = only_node(cfg, rsc), *other = only, *more = "";
+	const char *id = cibxml_id(rsc), *only = only_node(cfg, rsc), *other = only, *more = "";
 	struct finding *x;
 
 	if (only == NULL || !cluster_is_service(cfg, rsc))
@@ -54,7 +54,8 @@ void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct fin
 	}
 	scores_add_ids(cfg, rsc, false, x);
 	for (size_t i = 0; i < x->id_count; i++)
-		if (dom_has(cluster_by_id(cfg, x->xml_id[i]), "resource-discovery", "exclusive"))
+		if (cibxml_has(cibxml_find(cfg->by_id, x->xml_id[i]), "resource-discovery",
+			       "exclusive"))
 			more = " and resource-discovery=exclusive";
 	finding_set_remedy(x, "add a location constraint for %s on %s, with a score of 0 or more%s",
 			   id, other, more);
@@ -66,7 +67,7 @@ void infinity_preference_check(struct cluster_config *cfg, struct findings *out)
 
 	for (size_t i = 0; i < cfg->service.count; i++) {
 		xmlNode *rsc = cfg->service.node[i];
-		const char *id = dom_id(rsc), *wanted = infinity_wanted_node(cfg, rsc);
+		const char *id = cibxml_id(rsc), *wanted = infinity_wanted_node(cfg, rsc);
 
 		infinity_check_service(cfg, rsc, out);
 		for (size_t k = 0; trial != NULL && k < trial->count; k++) {

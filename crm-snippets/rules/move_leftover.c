@@ -10,7 +10,7 @@
 
 bool move_leftover_is(const xmlNode *constraint)
 {
-	const char *id = dom_is(constraint, "rsc_location") ? dom_id(constraint) : NULL;
+	const char *id = cibxml_is(constraint, "rsc_location") ? cibxml_id(constraint) : NULL;
 
 	return id != NULL &&
 	       (strncmp(id, "cli-prefer-", 11) == 0 || strncmp(id, "cli-ban-", 8) == 0 ||
@@ -19,7 +19,7 @@ bool move_leftover_is(const xmlNode *constraint)
 
 const char *move_leftover_end(xmlNode *constraint, bool *over)
 {
-	const char *end = dom_attribute(dom_find(constraint, "date_expression"), "end");
+	const char *end = cibxml_attribute(dom_find(constraint, "date_expression"), "end");
 	crm_time_t *now = crm_time_new(NULL);
 	crm_time_t *then = end != NULL ? crm_time_new(end) : NULL;
 
@@ -33,14 +33,14 @@ void move_leftover_check(struct cluster_config *cfg, struct findings *out)
 {
 	for (size_t i = 0; i < cfg->location.count; i++) {
 		xmlNode *constraint = cfg->location.node[i];
-		const char *rsc = dom_attribute(constraint, "rsc");
+		const char *rsc = cibxml_attribute(constraint, "rsc");
 		bool over;
 		const char *end = move_leftover_end(constraint, &over);
 		struct finding *x;
 
 		if (!move_leftover_is(constraint) || rsc == NULL || (end != NULL && !over))
 			continue;
-		x = finding_new(out, end ? SEVERITY_INFO : SEVERITY_WARNING, dom_id(constraint));
+		x = finding_new(out, end ? SEVERITY_INFO : SEVERITY_WARNING, cibxml_id(constraint));
 		if (end != NULL)
 			finding_set_reason(
 				x, "a move or ban of %s left this behind; its lifetime ended at %s",

@@ -31,14 +31,14 @@ static struct trial_step try_change(const struct cluster_config *cfg, const stru
 	xmlNode *root = dom_find(xmlDocGetRootElement(cib), "configuration"), *next;
 
 	for (xmlNode *x = root; x != NULL; x = next) {
-		next = dom_next(root, x);
-		if (value == NULL && dom_is(x, "rsc_colocation") &&
-		    cibvalue_score(dom_attribute(x, "score")) < 0) {
+		next = cibxml_walk(root, x);
+		if (value == NULL && cibxml_is(x, "rsc_colocation") &&
+		    cibvalue_score(cibxml_attribute(x, "score")) < 0) {
 			next = dom_skip(root, x);
 			dom_remove(x);
-		} else if (value != NULL && !c->everywhere && dom_is(x, "primitive") &&
+		} else if (value != NULL && !c->everywhere && cibxml_is(x, "primitive") &&
 			   dom_list_has(&c->moved,
-					cluster_outermost(cluster_resource(cfg, dom_id(x))))) {
+					cluster_outermost(cluster_resource(cfg, cibxml_id(x))))) {
 			simulate_set_meta(x, "resource-stickiness", value);
 		}
 	}
@@ -64,7 +64,8 @@ static bool prevents_move(const struct cluster_config *cfg, const struct failbac
 		struct trial_step now = try_change(cfg, c, value, rounds[k]);
 
 		for (size_t i = 0; i < now.interrupted.count; i++)
-			good = good && trial_interrupts(c->step, dom_id(now.interrupted.node[i])) &&
+			good = good &&
+			       trial_interrupts(c->step, cibxml_id(now.interrupted.node[i])) &&
 			       !dom_list_has(&c->moved, now.interrupted.node[i]);
 		trial_step_free(&now);
 	}
@@ -78,9 +79,9 @@ static void drop_yielding_services(const struct cluster_config *cfg, struct fail
 	size_t n = 0;
 	xmlNode *x = cfg->configuration;
 
-	while (x != NULL &&
-	       !(dom_is(x, "rsc_colocation") && cibvalue_score(dom_attribute(x, "score")) < 0))
-		x = dom_next(cfg->configuration, x);
+	while (x != NULL && !(cibxml_is(x, "rsc_colocation") &&
+			      cibvalue_score(cibxml_attribute(x, "score")) < 0))
+		x = cibxml_walk(cfg->configuration, x);
 	if (x == NULL)
 		return;
 	now = try_change(cfg, c, NULL, cfg->trial->rounds);
@@ -112,7 +113,7 @@ static const char *names_of(const struct cluster_config *cfg, const struct failb
 	const char *names = "", *last = NULL;
 
 	for (size_t i = 0; i < c->moved.count; i++) {
-		const char *id = dom_id(c->moved.node[i]);
+		const char *id = cibxml_id(c->moved.node[i]);
 
 		if (!(!cfg->trial->unstable && trial_runs(c->step, id, c->step->node) ? back
 										      : others))
@@ -192,8 +193,8 @@ static bool is_explained(struct cluster_config *cfg, xmlNode *service, const cha
 
 	for (size_t i = 0; i < cfg->location.count; i++)
 		if (move_leftover_is(cfg->location.node[i]) &&
-		    cluster_outermost(cluster_resource(cfg, dom_attribute(cfg->location.node[i],
-									  "rsc"))) == service)
+		    cluster_outermost(cluster_resource(cfg, cibxml_attribute(cfg->location.node[i],
+									     "rsc"))) == service)
 			return true;
 	for (size_t i = 0; i < list.count && shared; i++)
 		if (list.score[i].value < here)
@@ -250,7 +251,7 @@ static bool follows_leader(const struct cluster_config *cfg, const struct trial_
 {
 	const struct failback_case c = { .step = s, .moved = { &service, 1 } };
 	struct trial_step now = try_change(cfg, &c, cluster_score_text(value), cfg->trial->rounds);
-	bool good = trial_is_with(&now, dom_id(service), leader) &&
+	bool good = trial_is_with(&now, cibxml_id(service), leader) &&
 		    (trial_interrupts(s, leader) || !trial_interrupts(&now, leader));
 
 	trial_step_free(&now);
@@ -262,14 +263,14 @@ static void advise_stickiness(const struct cluster_config *cfg, const struct tri
 			      xmlNode *service, const char *leader, uint64_t until_ms,
 			      struct finding *x)
 {
-	const char *id = dom_id(service);
+	const char *id = cibxml_id(service);
 	int value = SCORE_INFINITY / 10;
 
 	while (value != 0 && trial_cpu_ms() < until_ms &&
 	       !follows_leader(cfg, s, service, leader, value))
 		value /= 10;
 	finding_set_remedy(x, "set resource-stickiness of %s%s to %d",
-			   dom_is(service, "primitive") ? "" : "each primitive in ", id, value);
+			   cibxml_is(service, "primitive") ? "" : "each primitive in ", id, value);
 	for (s = cfg->trial->step; s < cfg->trial->step + cfg->trial->count; s++)
 		if (trial_cpu_ms() >= until_ms)
 			finding_set_remedy(x, "none was simulated, because that takes too long");
@@ -287,12 +288,12 @@ static void check_takeover(const struct cluster_config *cfg, const struct trial_
 {
 	xmlNode *clone = cluster_outermost(cluster_resource(cfg, s->promoted));
 	struct colocations all = simulate_colocations(cfg, cfg->trial->step[0].cib, clone);
-	const char *leader = dom_id(clone);
+	const char *leader = cibxml_id(clone);
 
 	for (size_t i = 0; i < all.count && trial_cpu_ms() < until_ms; i++) {
 		const struct colocation *c = &all.colocation[i];
 		xmlNode *service = cluster_outermost(c->with);
-		const char *id = dom_id(service), *pair;
+		const char *id = cibxml_id(service), *pair;
 		struct finding *x;
 
 		if (!c->promoted || c->score <= 0 || dom_list_has(seen, service) ||

@@ -68,7 +68,7 @@ static const char *bind_text(const struct cluster_config *cfg, const char *id)
 
 void tie_breaker_check_service(struct cluster_config *cfg, xmlNode *rsc, struct findings *out)
 {
-	const char *id = dom_id(rsc), *tie = cluster_tie_text(cfg);
+	const char *id = cibxml_id(rsc), *tie = cluster_tie_text(cfg);
 	const char *role = cluster_is_promotable(cfg, rsc) ? " (promoted)" : "";
 	struct finding *x;
 	struct clash c;
@@ -155,14 +155,15 @@ void tie_breaker_location_check(struct cluster_config *cfg, struct findings *out
 		else
 			tie_breaker_check_service(cfg, rsc, out);
 		if (by_scores && !shared)
-			advise_generate(cfg, dom_id(rsc), until_ms, &out->finding[out->count - 1]);
+			advise_generate(cfg, cibxml_id(rsc), until_ms,
+					&out->finding[out->count - 1]);
 	}
 	if (against.count == 0)
 		return;
 	/* Some services are on the tie-breaker's side and some are not, as somebody wanted it. */
 	x = finding_new(out, SEVERITY_INFO, NULL);
 	for (size_t i = 0; i < against.count; i++)
-		finding_add_id(x, dom_id(against.node[i]));
+		finding_add_id(x, cibxml_id(against.node[i]));
 	finding_set_reason(
 		x,
 		"the services prefer different nodes: a tie interrupts those that prefer "

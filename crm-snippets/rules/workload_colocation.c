@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The workload agent shows where the service runs only as long as it runs there itself, and only as
  * long as its monitor renews the weight. */
-#include <string.h>
 #include <strings.h>
 
 #include "crm-snippets/rules/rules.h"
@@ -11,9 +10,9 @@
 static struct finding *report_bond(const struct bond *b, enum severity severity,
 				   struct findings *out)
 {
-	struct finding *x = finding_new(out, severity, dom_id(b->agent));
+	struct finding *x = finding_new(out, severity, cibxml_id(b->agent));
 
-	finding_add_id(x, dom_id(b->service));
+	finding_add_id(x, cibxml_id(b->service));
 	return x;
 }
 
@@ -25,8 +24,8 @@ static bool runs_without(const struct cluster_config *cfg, const char *service, 
 	xmlNode *root = xmlDocGetRootElement(cib), *x = dom_find(root, "primitive");
 	bool runs;
 
-	while (x != NULL && (!dom_is(x, "primitive") || !dom_has(x, "id", agent)))
-		x = dom_next(root, x);
+	while (x != NULL && (!cibxml_is(x, "primitive") || !cibxml_has(x, "id", agent)))
+		x = cibxml_walk(root, x);
 	if (x != NULL)
 		simulate_set_meta(x, "target-role", "Stopped");
 	(void)trial_step(cfg, cib, TRIAL_ROUNDS, &step);
@@ -40,8 +39,8 @@ static bool runs_without(const struct cluster_config *cfg, const char *service, 
 static bool check_dependent(struct cluster_config *cfg, const struct bond *b, struct findings *out)
 {
 	const struct trial *t = trial_of(cfg);
-	const char *id = dom_id(b->agent), *name = dom_id(b->service);
-	const char *top = dom_id(cluster_outermost(b->service));
+	const char *id = cibxml_id(b->agent), *name = cibxml_id(b->service);
+	const char *top = cibxml_id(cluster_outermost(b->service));
 	struct finding *x;
 
 	/* In maintenance mode, for example, the service does not start with its agent either. */
@@ -77,7 +76,7 @@ static void check_critical(const struct cluster_config *cfg, const struct bond *
 	finding_set_reason(x,
 			   "the workload agent %s is critical: where it fails, Pacemaker moves or "
 			   "stops %s as well",
-			   dom_id(b->agent), dom_id(b->service));
+			   cibxml_id(b->agent), cibxml_id(b->service));
 	finding_set_remedy(x,
 			   "give it \"meta critical=false\"; or on_missing=error, if the service "
 			   "is not to run where its weight cannot be reported");
@@ -85,7 +84,7 @@ static void check_critical(const struct cluster_config *cfg, const struct bond *
 
 static void check_bond(const struct bond *b, struct findings *out)
 {
-	const char *id = dom_id(b->agent), *name = dom_id(b->service);
+	const char *id = cibxml_id(b->agent), *name = cibxml_id(b->service);
 	struct finding *x;
 
 	if (b->kind == BOND_FIRM)
@@ -119,7 +118,7 @@ static void check_bond(const struct bond *b, struct findings *out)
 static void check_agent(const struct cluster_config *cfg, const struct bond *b,
 			struct findings *out)
 {
-	const char *id = dom_id(b->agent);
+	const char *id = cibxml_id(b->agent);
 	const char *role = cluster_nvpair(cfg, b->agent, "meta_attributes", "target-role", NULL);
 	struct finding *x;
 

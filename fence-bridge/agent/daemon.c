@@ -2,7 +2,6 @@
 #include "fence-bridge/agent/daemon.h"
 
 #include <stdio.h>
-#include <string.h>
 
 #include "client/ipc_request.h"
 

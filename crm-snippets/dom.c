@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "crm-snippets/dom.h"
+
+#include "crm-snippets/crm.h"
+
+void dom_list_add(struct dom_list *list, xmlNode *xml)
+{
+	list->node = facts_grow(list->node, list->count + 1, sizeof(xmlNode *));
+	list->node[list->count++] = xml;
+}
+
+bool dom_list_has(const struct dom_list *list, const xmlNode *xml)
+{
+	for (size_t i = 0; i < list->count; i++)
+		if (list->node[i] == xml)
+			return true;
+	return false;
+}
+
+xmlNode *dom_skip(const xmlNode *root, xmlNode *x)
+{
+	while (x != root && x->next == NULL)
+		x = x->parent;
+	return x == root ? NULL : x->next;
+}
+
+xmlNode *dom_find(xmlNode *root, const char *name)
+{
+	xmlNode *x = root;
+
+	while (x != NULL && !cibxml_is(x, name))
+		x = cibxml_walk(root, x);
+	return x;
+}
+
+void dom_set(xmlNode *xml, const char *name, const char *value)
+{
+	xmlSetProp(xml, dom_text(name), dom_text(value));
+}
+
+xmlNode *dom_add_with(xmlNode *parent, const char *name, const char *const attributes[])
+{
+	xmlNode *x = xmlNewChild(parent, NULL, dom_text(name), NULL);
+
+	for (; *attributes != NULL; attributes += 2)
+		dom_set(x, attributes[0], attributes[1]);
+	return x;
+}
+
+void dom_remove(xmlNode *xml)
+{
+	xmlUnlinkNode(xml);
+	xmlFreeNode(xml);
+}
