@@ -7,6 +7,7 @@
 #include "crm-snippets/crm.h"
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/runner.h"
+#include "crm-snippets/text.h"
 
 static const char check_help[] =
 	"Usage: qarb-crm check [OPTION]... [RULE]...\n"
@@ -60,16 +61,6 @@ static const struct rule {
 	  drbd_fence_check },
 };
 enum { CHECK_RULES = ARRAY_SIZE(check_rules) };
-
-/* in: words, ended by NULL; none stands for all. */
-static bool is_wanted(const char *id, char *const *words)
-{
-	bool wanted = *words == NULL;
-
-	for (; *words != NULL; words++)
-		wanted = wanted || strcmp(id, *words) == 0;
-	return wanted;
-}
 
 /* returns: whether all words are rules. */
 static bool check_rule_names(char *const *words)
@@ -132,7 +123,7 @@ int check_main(int argc, char **argv)
 		crm_say("no corosync.conf: rules about tie_breaker and node names are silent");
 	for (size_t i = 0; i < CHECK_RULES; i++) {
 		all.rule = check_rules[i].id;
-		if (is_wanted(all.rule, argv))
+		if (argc == 0 || text_is_in(all.rule, (const char *const *)argv))
 			check_rules[i].check(&cfg, &all);
 	}
 	findings_print(&all, form);

@@ -17,16 +17,6 @@ enum {
 	CLUSTER_KEY_SIZE = 64,
 };
 
-void *facts_grow(void *array, size_t count, size_t size)
-{
-	char *grown = reallocarray(array, count, size);
-
-	if (grown == NULL)
-		abort();
-	memset(grown + (count - 1) * size, 0, size);
-	return grown;
-}
-
 bool cluster_same_name(const char *a, const char *b)
 {
 	/* Pacemaker compares node names without regard to case. */
@@ -48,12 +38,6 @@ const char *cluster_score_text(int score)
 	return score <= -SCORE_INFINITY ? "-INFINITY" : text_make("%d", score);
 }
 
-static struct cluster_node *add_node(struct cluster_config *cfg)
-{
-	cfg->node = facts_grow(cfg->node, cfg->node_count + 1, sizeof(*cfg->node));
-	return &cfg->node[cfg->node_count++];
-}
-
 static uint32_t number_of(const char *text)
 {
 	uint64_t value;
@@ -69,7 +53,7 @@ static void take_cib_nodes(struct cluster_config *cfg)
 
 		if (name == NULL || cibxml_has(x, "type", "remote"))
 			continue;
-		n = add_node(cfg);
+		n = ARRAY_APPEND(cfg->node, cfg->node_count);
 		n->name = name;
 		n->xml_id = cibxml_id(x);
 		n->xml = x;
@@ -107,7 +91,7 @@ static void read_corosync_nodes(struct cluster_config *cfg)
 		if (n == NULL && name == NULL)
 			continue;
 		if (n == NULL) {
-			n = add_node(cfg);
+			n = ARRAY_APPEND(cfg->node, cfg->node_count);
 			n->name = name;
 			n->id = id;
 		}

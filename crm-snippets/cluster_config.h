@@ -12,6 +12,7 @@
 
 #include "base/rc.h"
 #include "config/config.h"
+#include "crm-snippets/array.h"
 #include "crm-snippets/dom.h"
 #include "fence-bridge/cibvalue.h"
 
@@ -127,8 +128,5 @@ bool cluster_tie_before(const struct cluster_config *cfg, const struct cluster_n
 const char *cluster_tie_text(const struct cluster_config *cfg);
 /* A score as Pacemaker writes it. */
 const char *cluster_score_text(int score);
-
-/* Make an array longer, or end the program.  Its last element is zeroed. */
-void *facts_grow(void *array, size_t count, size_t size);
 
 #endif

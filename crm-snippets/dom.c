@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "crm-snippets/dom.h"
 
-#include "crm-snippets/crm.h"
+#include "crm-snippets/array.h"
 
 void dom_list_add(struct dom_list *list, xmlNode *xml)
 {
-	list->node = facts_grow(list->node, list->count + 1, sizeof(xmlNode *));
+	list->node = array_grow(list->node, list->count + 1, sizeof(xmlNode *));
 	list->node[list->count++] = xml;
 }
 

@@ -110,19 +110,19 @@ static void check_attributes(const struct failback *b, struct findings *all)
 			continue;
 		if (strcmp(name, "qarb-vote") == 0)
 			vote = value;
-		if (strncmp(name, "#health", 7) == 0 &&
+		if (text_starts_with(name, "#health") &&
 		    (score < 0 || strcasecmp(value, "red") == 0))
 			finding_add(all, SEVERITY_ERROR, "the health of %s is %s (%s)", b->to,
 				    value, name);
-		if (strncmp(name, "#health", 7) == 0 && strcasecmp(value, "yellow") == 0)
+		if (text_starts_with(name, "#health") && strcasecmp(value, "yellow") == 0)
 			finding_add(all, SEVERITY_WARNING, "the health of %s is %s (%s)", b->to,
 				    value, name);
-		if (strncmp(name, "fail-count-", 11) == 0 && score != 0 && is_own(b, name + 11))
+		if (text_starts_with(name, "fail-count-") && score != 0 && is_own(b, name + 11))
 			finding_add(all, SEVERITY_WARNING,
 				    "%.*s has failed on %s before (fail count %s); "
 				    "crm_resource --cleanup forgets it",
 				    (int)strcspn(name + 11, ":#"), name + 11, b->to, value);
-		if (!b->promotable || strncmp(name, "master-", 7) != 0 || !is_own(b, name + 7))
+		if (!b->promotable || !text_starts_with(name, "master-") || !is_own(b, name + 7))
 			continue;
 		scored = true;
 		if (score < 0)
@@ -151,11 +151,11 @@ static void check_leftover(const struct failback *b, xmlNode *constraint, struct
 		finding_add(all, SEVERITY_ERROR,
 			    "an earlier move or ban has left %s; %s removes it", id,
 			    failback_clear_command(b->rsc, NULL));
-	else if (!over && strncmp(id, "cli-ban-", 8) == 0 && target)
+	else if (!over && text_starts_with(id, "cli-ban-") && target)
 		finding_add(all, SEVERITY_ERROR,
 			    "%s is banned from %s by %s until %s; %s removes it", b->rsc, b->to, id,
 			    end, failback_clear_command(b->rsc, b->to));
-	else if (!over && strncmp(id, "cli-prefer-", 11) == 0 && node != NULL && !target)
+	else if (!over && text_starts_with(id, "cli-prefer-") && node != NULL && !target)
 		finding_add(all, SEVERITY_WARNING,
 			    "an earlier move keeps %s on %s until %s, which this one ends", b->rsc,
 			    node, end);

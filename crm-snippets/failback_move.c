@@ -6,7 +6,6 @@
 
 #include <crm/common/results.h>
 
-#include "base/util.h"
 #include "crm-snippets/failback.h"
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/runner.h"
@@ -67,13 +66,8 @@ const char *failback_clear_command(const char *rsc, const char *node)
 
 static bool is_step(const char *op)
 {
-	static const char *const steps[] = { "start",  "stop",	     "promote",
-					     "demote", "migrate_to", "migrate_from" };
-
-	for (size_t i = 0; i < ARRAY_SIZE(steps); i++)
-		if (op != NULL && strcmp(op, steps[i]) == 0)
-			return true;
-	return false;
+	return text_is_one_of(op, "start", "stop", "promote", "demote", "migrate_to",
+			      "migrate_from");
 }
 
 /* A later step replaces an earlier one for the same primitive and node. */
@@ -85,7 +79,7 @@ static void add_step(struct failback_plan *plan, struct failback_step s)
 				   !cluster_same_name(plan->step[i].node, s.node)))
 		i++;
 	if (i == plan->count)
-		plan->step = facts_grow(plan->step, ++plan->count, sizeof(*plan->step));
+		plan->step = array_grow(plan->step, ++plan->count, sizeof(*plan->step));
 	plan->step[i] = s;
 }
 

@@ -20,8 +20,7 @@ struct finding *finding_new(struct findings *all, enum severity severity, const 
 {
 	struct finding *f;
 
-	all->finding = facts_grow(all->finding, all->count + 1, sizeof(*all->finding));
-	f = &all->finding[all->count++];
+	f = ARRAY_APPEND(all->finding, all->count);
 	f->rule = all->rule;
 	f->severity = severity;
 	finding_add_id(f, xml_id);
@@ -44,8 +43,7 @@ void finding_add_id(struct finding *f, const char *xml_id)
 	for (size_t i = 0; i < f->id_count; i++)
 		if (strcmp(f->xml_id[i], xml_id) == 0)
 			return;
-	f->xml_id = facts_grow(f->xml_id, f->id_count + 1, sizeof(*f->xml_id));
-	f->xml_id[f->id_count++] = text_make("%s", xml_id);
+	*ARRAY_APPEND(f->xml_id, f->id_count) = text_make("%s", xml_id);
 }
 
 const char *finding_ids(const struct finding *f)
@@ -53,7 +51,7 @@ const char *finding_ids(const struct finding *f)
 	const char *text = "";
 
 	for (size_t i = 0; i < f->id_count; i++)
-		text = text_make("%s%s%s", text, i == 0 ? "" : ", ", f->xml_id[i]);
+		text = text_join(text, ", ", f->xml_id[i]);
 	return text;
 }
 

@@ -19,12 +19,6 @@ enum {
 	PLAN_NODES_MAX = 100,
 };
 
-void plan_add_change(struct plan *p, struct plan_change c)
-{
-	p->change = facts_grow(p->change, p->count + 1, sizeof(*p->change));
-	p->change[p->count++] = c;
-}
-
 /* The nodes that are preferred, in their order; then those that only keep a location. */
 struct preference {
 	size_t count, preferred;
@@ -203,8 +197,9 @@ static void plan_locations(struct plan *p, const struct preference *w)
 			kept[place] = true;
 			continue;
 		}
-		plan_add_change(p, (struct plan_change){ .kind = PLAN_REMOVE_LOCATION,
-							 .id = text_make("%s", cibxml_id(old)) });
+		*ARRAY_APPEND(p->change, p->count) = (struct plan_change){
+			.kind = PLAN_REMOVE_LOCATION, .id = text_make("%s", cibxml_id(old))
+		};
 		dom_remove(old);
 	}
 	cluster_reload(&p->next);
@@ -218,7 +213,7 @@ static void plan_locations(struct plan *p, const struct preference *w)
 
 		if (kept[i])
 			continue;
-		plan_add_change(p, c);
+		*ARRAY_APPEND(p->change, p->count) = c;
 		x = dom_add(section, "rsc_location", "id", c.id, "rsc", p->rsc, NULL);
 		if (p->promoted)
 			dom_set(x, "role", p->role);

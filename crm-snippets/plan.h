@@ -38,11 +38,8 @@ struct plan {
 const char *plan_make(struct cluster_config *cfg, struct plan *p);
 void plan_free(struct plan *p);
 
-/* ---- for the parts of it ---- */
+/* ---- plan_stickiness.c ---- */
 
-void plan_add_change(struct plan *p, struct plan_change c);
-
-/* plan_stickiness.c */
 /* An id that nothing in the new CIB has yet: the usual one may be in use. */
 const char *plan_unused_id(const struct plan *p, const char *id);
 /* What a member says itself counts, and not what its group or clone says: the stickiness is set

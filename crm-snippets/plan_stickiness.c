@@ -73,14 +73,14 @@ static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 		return;
 	set = own_set(rsc, before_id);
 	pair = find_pair(p, set != NULL ? set : add_set(p, rsc), cibxml_id(rsc));
-	plan_add_change(p, (struct plan_change){
-				   .kind = PLAN_SET_STICKINESS,
-				   .id = cibxml_id(pair),
-				   .rsc = cibxml_id(rsc),
-				   /* What follows overwrites it. */
-				   .before = before != NULL ? text_make("%s", before) : NULL,
-				   .score = wanted,
-			   });
+	*ARRAY_APPEND(p->change, p->count) = (struct plan_change){
+		.kind = PLAN_SET_STICKINESS,
+		.id = cibxml_id(pair),
+		.rsc = cibxml_id(rsc),
+		/* What follows overwrites it. */
+		.before = before != NULL ? text_make("%s", before) : NULL,
+		.score = wanted,
+	};
 	dom_set(pair, "value", cluster_score_text(wanted));
 }
 

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/util.h"
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/simulate.h"
 #include "crm-snippets/text.h"
@@ -40,15 +39,10 @@ static bool strip_promoted_role(xmlNode *constraint)
 /* Is it about a passing state, capacity or an agent's opinion, and not where a resource may run? */
 static bool is_transient(const xmlNode *pair)
 {
-	static const char *const names[] = { "standby", "maintenance", "placement-strategy",
-					     "container" };
 	const char *name = cibxml_is(pair, "nvpair") ? cibxml_attribute(pair, "name") : NULL;
 
-	for (size_t i = 0; name != NULL && i < ARRAY_SIZE(names); i++)
-		if (strcmp(name, names[i]) == 0)
-			return true;
-	return name != NULL &&
-	       (strncmp(name, "#health", 7) == 0 || strncmp(name, "master-", 7) == 0);
+	return text_is_one_of(name, "standby", "maintenance", "placement-strategy", "container") ||
+	       text_starts_with(name, "#health") || text_starts_with(name, "master-");
 }
 
 /* Does a location go with the node that leads the cluster, whichever that is? */
@@ -93,13 +87,13 @@ static void add_score(struct score_table *t, const xmlNode *x)
 	size_t i = 0;
 
 	if (list == NULL) {
-		list = facts_grow(NULL, 1, sizeof(*list));
+		list = array_grow(NULL, 1, sizeof(*list));
 		(void)xmlHashAddEntry(t->list, id, list);
 	}
 	while (i < list->count && !cluster_same_name(list->score[i].node, node))
 		i++;
 	if (i == list->count) {
-		list->score = facts_grow(list->score, ++list->count, sizeof(*list->score));
+		list->score = array_grow(list->score, ++list->count, sizeof(*list->score));
 		list->score[i] = (struct score){ node, value };
 	} else if (strchr(shown, ':') != NULL && value > list->score[i].value) {
 		list->score[i].value = value;
@@ -133,7 +127,7 @@ static struct scores *scores_compute(struct cluster_config *cfg)
 {
 	if (cfg->scores != NULL)
 		return cfg->scores;
-	cfg->scores = facts_grow(NULL, 1, sizeof(*cfg->scores));
+	cfg->scores = array_grow(NULL, 1, sizeof(*cfg->scores));
 	compute_table(cfg, false, &cfg->scores->all);
 	if (cluster_has_promotable(cfg))
 		compute_table(cfg, true, &cfg->scores->promoted);

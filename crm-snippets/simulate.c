@@ -167,8 +167,7 @@ struct places simulate_places(const struct cluster_config *cfg, xmlNode *root)
 		if (primitive == NULL)
 			continue;
 		top = cluster_outermost(primitive);
-		all.place = facts_grow(all.place, all.count + 1, sizeof(*all.place));
-		all.place[all.count++] = (struct place){
+		*ARRAY_APPEND(all.place, all.count) = (struct place){
 			.primitive = primitive,
 			.service = cluster_is_service(cfg, top) ? cibxml_id(top) : "",
 			.node = cibxml_attribute(x, "name"),
@@ -211,9 +210,7 @@ struct colocations simulate_colocations(const struct cluster_config *cfg, const 
 
 			if (with == NULL || cluster_outermost(with) == cluster_outermost(rsc))
 				continue;
-			all.colocation = facts_grow(all.colocation, all.count + 1,
-						    sizeof(*all.colocation));
-			all.colocation[all.count++] = (struct colocation){
+			*ARRAY_APPEND(all.colocation, all.count) = (struct colocation){
 				.with = with,
 				.role = role != NULL ? text_make("%s", role) : NULL,
 				.id = text_make("%s", cibxml_id(x)),

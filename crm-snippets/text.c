@@ -6,9 +6,8 @@
 #include <string.h>
 
 #include <libxml/tree.h>
-#include <libxml/dict.h>
 
-#include "crm-snippets/cluster_config.h"
+#include "crm-snippets/dom.h"
 
 /* No locale decides this: the shell that reads the word may have another one. */
 static const char text_harmless[] = "abcdefghijklmnopqrstuvwxyz"
@@ -49,6 +48,23 @@ const char *text_make(const char *format, ...)
 	text = intern_text(format_text(format, ap));
 	va_end(ap);
 	return text;
+}
+
+const char *text_join(const char *list, const char *separator, const char *item)
+{
+	return text_make("%s%s%s", list, list[0] != 0 ? separator : "", item);
+}
+
+bool text_starts_with(const char *text, const char *prefix)
+{
+	return text != NULL && strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+bool text_is_in(const char *text, const char *const words[])
+{
+	while (text != NULL && *words != NULL && strcmp(text, *words) != 0)
+		words++;
+	return text != NULL && *words != NULL;
 }
 
 /* returns: how many bytes the control character takes that the text begins with, 0 if it begins

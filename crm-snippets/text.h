@@ -12,6 +12,14 @@ const char *text_make(const char *format, ...) __attribute__((format(printf, 1, 
 /* The same, kept on its line: each byte of a control character becomes "?". */
 const char *text_line(const char *format, va_list ap) __attribute__((format(printf, 1, 0)));
 
+/* Append an item to a list, with the separator in between unless the list is empty. */
+const char *text_join(const char *list, const char *separator, const char *item);
+
+/* For both of these, text may be NULL. */
+bool text_starts_with(const char *text, const char *prefix);
+#define text_is_one_of(text, ...) text_is_in(text, (const char *const[]){ __VA_ARGS__, NULL })
+bool text_is_in(const char *text, const char *const words[]);
+
 /* A text as one word of a shell command: unchanged if all of its characters are harmless, else in
  * single quotes. */
 const char *text_word(const char *text);

@@ -12,13 +12,7 @@
 
 static bool is_interruption(const char *action)
 {
-	static const char *const all[] = { "move",    "stop",	"restart",
-					   "recover", "demote", "re-promote" };
-
-	for (size_t i = 0; action != NULL && i < ARRAY_SIZE(all); i++)
-		if (strcmp(action, all[i]) == 0)
-			return true;
-	return false;
+	return text_is_one_of(action, "move", "stop", "restart", "recover", "demote", "re-promote");
 }
 
 /* returns: is anything done at all? */
@@ -143,8 +137,7 @@ static void add_step(const struct cluster_config *cfg, struct trial *t, size_t a
 {
 	s.after = after;
 	(void)trial_step(cfg, scratch_read(t->step[after].cib), t->rounds, &s);
-	t->step = facts_grow(t->step, t->count + 1, sizeof(*t->step));
-	t->step[t->count++] = s;
+	*ARRAY_APPEND(t->step, t->count) = s;
 }
 
 /* in: s, the cluster before anything happens. */
@@ -206,8 +199,7 @@ static void simulate_start(const struct cluster_config *cfg, struct trial *t)
 	 * bundle. */
 	bool late = cluster_has_promotable(cfg) || dom_find(cfg->configuration, "bundle") != NULL;
 
-	t->step = facts_grow(NULL, 1, sizeof(*t->step));
-	t->step[t->count++] = s;
+	*ARRAY_APPEND(t->step, t->count) = s;
 	/* What does not come to rest now will not later. */
 	t->rounds = took == TRIAL_ROUNDS || (took < 2 && !late) ? 1 : TRIAL_ROUNDS;
 	t->unstable = took == TRIAL_ROUNDS || has_remote_node(cfg);
@@ -250,7 +242,7 @@ static bool simulate_next(const struct cluster_config *cfg, struct trial *t)
 static struct trial *trial_begin(struct cluster_config *cfg)
 {
 	if (cfg->trial == NULL) {
-		cfg->trial = facts_grow(NULL, 1, sizeof(*cfg->trial));
+		cfg->trial = array_grow(NULL, 1, sizeof(*cfg->trial));
 		simulate_start(cfg, cfg->trial);
 	}
 	return cfg->trial;

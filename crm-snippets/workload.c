@@ -75,7 +75,7 @@ const struct bonds *workload_bonds(struct cluster_config *cfg)
 
 	if (cfg->bonds != NULL)
 		return cfg->bonds;
-	cfg->bonds = facts_grow(NULL, 1, sizeof(*cfg->bonds));
+	cfg->bonds = array_grow(NULL, 1, sizeof(*cfg->bonds));
 	for (size_t i = 0; i < cfg->primitive.count; i++) {
 		struct bonds *all = cfg->bonds;
 		struct bond *b;
@@ -84,8 +84,7 @@ const struct bonds *workload_bonds(struct cluster_config *cfg)
 			continue;
 		if (cib[0] == 0)
 			scratch_save(cfg->cib->doc, cib);
-		all->bond = facts_grow(all->bond, all->count + 1, sizeof(*all->bond));
-		b = &all->bond[all->count++];
+		b = ARRAY_APPEND(all->bond, all->count);
 		*b = bond_of(cfg, cib, cfg->primitive.node[i]);
 		if (b->kind == BOND_FIRM && !cluster_is_cloned(b->service))
 			b->beyond = simulate_colocations(cfg, cib, cluster_outermost(b->service));

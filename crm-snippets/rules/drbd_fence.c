@@ -2,18 +2,14 @@
 /* When DRBD loses its peer, its fence-peer handler forbids the promotion on every node with stale
  * data. Another handler removes the constraint after the resync. If that fails, the constraint
  * stays, and the next failover has no target. */
-#include <string.h>
 
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/text.h"
 
 bool drbd_fence_is(const xmlNode *constraint)
 {
-	static const char prefix[] = "drbd-fence-by-handler";
-	const char *id = cibxml_id(constraint);
-
-	return cibxml_is(constraint, "rsc_location") && id != NULL &&
-	       strncmp(id, prefix, sizeof(prefix) - 1) == 0;
+	return cibxml_is(constraint, "rsc_location") &&
+	       text_starts_with(cibxml_id(constraint), "drbd-fence-by-handler");
 }
 
 /* The rule has an expression "ATTRIBUTE ne VALUE" for each node, or site, with good data. */

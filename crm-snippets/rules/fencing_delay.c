@@ -23,7 +23,7 @@ static const char *part_text(const struct ranking *r, unsigned part)
 
 	for (size_t i = 0; i < r->count; i++)
 		if ((part & 1U << i) != 0)
-			text = text_make("%s%s%s", text, text[0] != 0 ? "," : "", r->node[i]->name);
+			text = text_join(text, ",", r->node[i]->name);
 	return text;
 }
 

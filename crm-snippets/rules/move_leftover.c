@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* crm_resource --move and --ban (and crm, pcs through it) leave a constraint behind, which stays
  * until somebody clears it, unless it was given a lifetime. */
-#include <string.h>
 
 #include <crm/common/iso8601.h>
 
@@ -12,9 +11,8 @@ bool move_leftover_is(const xmlNode *constraint)
 {
 	const char *id = cibxml_is(constraint, "rsc_location") ? cibxml_id(constraint) : NULL;
 
-	return id != NULL &&
-	       (strncmp(id, "cli-prefer-", 11) == 0 || strncmp(id, "cli-ban-", 8) == 0 ||
-		strncmp(id, "cli-standby-", 12) == 0);
+	return text_starts_with(id, "cli-prefer-") || text_starts_with(id, "cli-ban-") ||
+	       text_starts_with(id, "cli-standby-");
 }
 
 const char *move_leftover_end(xmlNode *constraint, bool *over)

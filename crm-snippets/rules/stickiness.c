@@ -119,12 +119,10 @@ static const char *names_of(const struct cluster_config *cfg, const struct failb
 										      : others))
 			continue;
 		if (last != NULL)
-			names = text_make("%s%s%s", names, names[0] != 0 ? ", " : "", last);
+			names = text_join(names, ", ", last);
 		last = id;
 	}
-	if (last == NULL)
-		return names;
-	return text_make("%s%s%s", names, names[0] != 0 ? " and " : "", last);
+	return last != NULL ? text_join(names, " and ", last) : "";
 }
 
 /* in: c, with a stickiness. */
