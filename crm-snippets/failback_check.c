@@ -15,16 +15,16 @@ static void check_node(const struct failback *b, xmlNode *shown, struct findings
 	while (x != NULL && !cluster_same_name(cibxml_attribute(x, "name"), b->to))
 		x = cibxml_next(x);
 	if (!cibxml_has(dom_find(shown, "current_dc"), "with_quorum", "true"))
-		finding_add(all, SEVERITY_ERROR, "the cluster has no quorum here");
+		finding_add(all, SEVERITY_ERROR, NULL, "the cluster has no quorum here");
 	if (!cibxml_has(x, "online", "true") || cibxml_has(x, "unclean", "true") ||
 	    cibxml_has(x, "pending", "true"))
-		finding_add(all, SEVERITY_ERROR, "%s is not online", b->to);
+		finding_add(all, SEVERITY_ERROR, NULL, "%s is not online", b->to);
 	else if (cibxml_has(x, "shutdown", "true"))
-		finding_add(all, SEVERITY_ERROR, "%s is being shut down", b->to);
+		finding_add(all, SEVERITY_ERROR, NULL, "%s is being shut down", b->to);
 	if (cibxml_has(x, "standby", "true") || cibxml_has(x, "standby_onfail", "true"))
-		finding_add(all, SEVERITY_ERROR, "%s is in standby", b->to);
+		finding_add(all, SEVERITY_ERROR, NULL, "%s is in standby", b->to);
 	if (cibxml_has(x, "maintenance", "true"))
-		finding_add(all, SEVERITY_ERROR, "%s is in maintenance", b->to);
+		finding_add(all, SEVERITY_ERROR, NULL, "%s is in maintenance", b->to);
 }
 
 /* Add the attributes of the target below a section whose names are not in the list yet. */
@@ -79,15 +79,16 @@ static void check_vote(const struct failback *b, const char *vote, struct findin
 	int available;
 
 	if (vote != NULL && strcmp(vote, "0") == 0)
-		finding_add(all, SEVERITY_ERROR, "%s does not have the arbiters' vote", b->to);
+		finding_add(all, SEVERITY_ERROR, NULL, "%s does not have the arbiters' vote",
+			    b->to);
 	if (vote != NULL || b->cib != NULL || !b->cfg->qarb)
 		return;
 	available = ask_qarbd(b);
 	if (available == 0)
-		finding_add(all, SEVERITY_ERROR,
+		finding_add(all, SEVERITY_ERROR, NULL,
 			    "%s is not available on the arbiters, see qarbctl status", b->to);
 	else if (available < 0)
-		finding_add(all, SEVERITY_WARNING,
+		finding_add(all, SEVERITY_WARNING, NULL,
 			    "qarbd here does not report whether %s reaches the arbiters", b->to);
 }
 
@@ -112,13 +113,13 @@ static void check_attributes(const struct failback *b, struct findings *all)
 			vote = value;
 		if (text_starts_with(name, "#health") &&
 		    (score < 0 || strcasecmp(value, "red") == 0))
-			finding_add(all, SEVERITY_ERROR, "the health of %s is %s (%s)", b->to,
+			finding_add(all, SEVERITY_ERROR, NULL, "the health of %s is %s (%s)", b->to,
 				    value, name);
 		if (text_starts_with(name, "#health") && strcasecmp(value, "yellow") == 0)
-			finding_add(all, SEVERITY_WARNING, "the health of %s is %s (%s)", b->to,
-				    value, name);
+			finding_add(all, SEVERITY_WARNING, NULL, "the health of %s is %s (%s)",
+				    b->to, value, name);
 		if (text_starts_with(name, "fail-count-") && score != 0 && is_own(b, name + 11))
-			finding_add(all, SEVERITY_WARNING,
+			finding_add(all, SEVERITY_WARNING, NULL,
 				    "%.*s has failed on %s before (fail count %s); "
 				    "crm_resource --cleanup forgets it",
 				    (int)strcspn(name + 11, ":#"), name + 11, b->to, value);
@@ -126,11 +127,12 @@ static void check_attributes(const struct failback *b, struct findings *all)
 			continue;
 		scored = true;
 		if (score < 0)
-			finding_add(all, SEVERITY_ERROR, "the promotion score of %s on %s is %s",
-				    b->rsc, b->to, value);
+			finding_add(all, SEVERITY_ERROR, NULL,
+				    "the promotion score of %s on %s is %s", b->rsc, b->to, value);
 	}
 	if (!scored)
-		finding_add(all, SEVERITY_ERROR, "%s has no promotion score on %s", b->rsc, b->to);
+		finding_add(all, SEVERITY_ERROR, NULL, "%s has no promotion score on %s", b->rsc,
+			    b->to);
 	check_vote(b, vote, all);
 	free(list.node);
 }
@@ -148,15 +150,15 @@ static void check_leftover(const struct failback *b, xmlNode *constraint, struct
 	const char *end = move_leftover_end(constraint, &over);
 
 	if (end == NULL)
-		finding_add(all, SEVERITY_ERROR,
+		finding_add(all, SEVERITY_ERROR, NULL,
 			    "an earlier move or ban has left %s; %s removes it", id,
 			    failback_clear_command(b->rsc, NULL));
 	else if (!over && text_starts_with(id, "cli-ban-") && target)
-		finding_add(all, SEVERITY_ERROR,
+		finding_add(all, SEVERITY_ERROR, NULL,
 			    "%s is banned from %s by %s until %s; %s removes it", b->rsc, b->to, id,
 			    end, failback_clear_command(b->rsc, b->to));
 	else if (!over && text_starts_with(id, "cli-prefer-") && node != NULL && !target)
-		finding_add(all, SEVERITY_WARNING,
+		finding_add(all, SEVERITY_WARNING, NULL,
 			    "an earlier move keeps %s on %s until %s, which this one ends", b->rsc,
 			    node, end);
 }
@@ -168,12 +170,12 @@ static void check_managed(const struct failback *b, xmlNode *shown, struct findi
 	const xmlNode *first = dom_find(b->xml, "primitive");
 
 	if (failback_is_off(b, first))
-		finding_add(all, SEVERITY_ERROR, "%s is switched off (target-role is %s)", b->rsc,
-			    cluster_meta(b->cfg, first, "target-role", NULL));
+		finding_add(all, SEVERITY_ERROR, NULL, "%s is switched off (target-role is %s)",
+			    b->rsc, cluster_meta(b->cfg, first, "target-role", NULL));
 	if (cibxml_has(dom_find(shown, "cluster_options"), "maintenance-mode", "true"))
-		finding_add(all, SEVERITY_ERROR, "the cluster is in maintenance");
+		finding_add(all, SEVERITY_ERROR, NULL, "the cluster is in maintenance");
 	else if (cibvalue_truth(managed) == 0 || cibvalue_truth(maintenance) == 1)
-		finding_add(all, SEVERITY_ERROR, "%s is not managed", b->rsc);
+		finding_add(all, SEVERITY_ERROR, NULL, "%s is not managed", b->rsc);
 }
 
 void failback_check(const struct failback *b, xmlNode *shown, struct findings *all)

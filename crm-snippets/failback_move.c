@@ -145,7 +145,8 @@ static void report_drbd_constraints(const struct failback *b, const char *cib, s
 			needed = needed || (cluster_outermost(bound.colocation[k].with) == rsc &&
 					    bound.colocation[k].score >= SCORE_INFINITY);
 		if (needed && drbd_fence_is(constraint) && !drbd_fence_allows(constraint, b->to))
-			finding_add(all, SEVERITY_ERROR, "%s; DRBD removes it after the resync",
+			finding_add(all, SEVERITY_ERROR, NULL,
+				    "%s; DRBD removes it after the resync",
 				    drbd_fence_text(constraint));
 	}
 	free(bound.colocation);
@@ -161,7 +162,7 @@ void failback_simulate(const struct failback *b, struct failback_plan *plan, str
 	p = simulate_next(b, cib, plan);
 	if (!cluster_same_name(p.node, b->to)) {
 		report_drbd_constraints(b, cib, all);
-		finding_add(all, SEVERITY_ERROR,
+		finding_add(all, SEVERITY_ERROR, NULL,
 			    "Pacemaker would not put %s there: constraints, bans or "
 			    "failures forbid it (%s)",
 			    b->rsc, p.text);
@@ -173,7 +174,7 @@ void failback_simulate(const struct failback *b, struct failback_plan *plan, str
 	(void)failback_release(b, cib);
 	p = simulate_next(b, cib, NULL);
 	if (p.node[0] != 0 && !cluster_same_name(p.node, b->to))
-		finding_add(all, SEVERITY_WARNING,
+		finding_add(all, SEVERITY_WARNING, NULL,
 			    "%s would go to %s again as soon as the move is over: its "
 			    "stickiness is not above the difference of its scores",
 			    b->rsc, p.node);

@@ -16,24 +16,19 @@ const char *finding_severity_text(enum severity severity)
 	return names[severity];
 }
 
-struct finding *finding_new(struct findings *all, enum severity severity, const char *xml_id)
+struct finding *finding_add(struct findings *all, enum severity severity, const char *xml_id,
+			    const char *format, ...)
 {
-	struct finding *f;
+	struct finding *f = ARRAY_APPEND(all->finding, all->count);
+	va_list ap;
 
-	f = ARRAY_APPEND(all->finding, all->count);
 	f->rule = all->rule;
 	f->severity = severity;
 	finding_add_id(f, xml_id);
-	return f;
-}
-
-void finding_add(struct findings *all, enum severity severity, const char *format, ...)
-{
-	va_list ap;
-
 	va_start(ap, format);
-	finding_new(all, severity, NULL)->reason = text_line(format, ap);
+	f->reason = text_line(format, ap);
 	va_end(ap);
+	return f;
 }
 
 void finding_add_id(struct finding *f, const char *xml_id)
@@ -53,15 +48,6 @@ const char *finding_ids(const struct finding *f)
 	for (size_t i = 0; i < f->id_count; i++)
 		text = text_join(text, ", ", f->xml_id[i]);
 	return text;
-}
-
-void finding_set_reason(struct finding *f, const char *format, ...)
-{
-	va_list ap;
-
-	va_start(ap, format);
-	f->reason = text_line(format, ap);
-	va_end(ap);
 }
 
 void finding_set_remedy(struct finding *f, const char *format, ...)

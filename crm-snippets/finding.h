@@ -24,17 +24,15 @@ struct findings {
 	size_t count;
 };
 
-/* in: xml_id, as of finding_add_id().  returns: a new finding, valid until the next call. */
-struct finding *finding_new(struct findings *all, enum severity severity, const char *xml_id);
-/* One that has a reason alone. */
-void finding_add(struct findings *all, enum severity severity, const char *format, ...)
-	__attribute__((format(printf, 3, 4)));
+/* Add a finding with its reason. in: xml_id, of the element at fault, or NULL.
+ * returns: the finding, valid until the next call. */
+struct finding *finding_add(struct findings *all, enum severity severity, const char *xml_id,
+			    const char *format, ...) __attribute__((format(printf, 4, 5)));
 /* An element that is at fault; NULL and what is there already are left out. */
 void finding_add_id(struct finding *f, const char *xml_id);
 /* "a, b". */
 const char *finding_ids(const struct finding *f);
-void finding_set_reason(struct finding *f, const char *format, ...)
-	__attribute__((format(printf, 2, 3)));
+
 void finding_set_remedy(struct finding *f, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 const char *finding_severity_text(enum severity severity);

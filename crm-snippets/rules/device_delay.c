@@ -36,11 +36,10 @@ void device_delay_check(struct cluster_config *cfg, struct findings *out)
 
 			if (!cluster_is_agent(cfg, device, "stonith:") || !is_delay(value))
 				continue;
-			x = finding_new(out, SEVERITY_WARNING, id);
-			finding_set_reason(x,
-					   "%s=%s of %s only makes failovers longer: with an "
-					   "arbiter, two nodes never fence each other",
-					   names[k], value, cibxml_id(device));
+			x = finding_add(out, SEVERITY_WARNING, id,
+					"%s=%s of %s only makes failovers longer: with an "
+					"arbiter, two nodes never fence each other",
+					names[k], value, cibxml_id(device));
 			finding_set_remedy(x, "remove %s from %s", names[k], cibxml_id(device));
 		}
 	}

@@ -43,9 +43,8 @@ void drbd_fence_check(struct cluster_config *cfg, struct findings *out)
 
 		if (!drbd_fence_is(constraint) || cibxml_attribute(constraint, "rsc") == NULL)
 			continue;
-		x = finding_new(out, SEVERITY_WARNING, id);
-		finding_set_reason(x, "%s: no other node can take over",
-				   drbd_fence_text(constraint));
+		x = finding_add(out, SEVERITY_WARNING, id, "%s: no other node can take over",
+				drbd_fence_text(constraint));
 		finding_set_remedy(
 			x,
 			"wait: DRBD removes it after the resync. If \"drbdadm status\" "

@@ -41,12 +41,12 @@ void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct fin
 
 	if (only == NULL || !cluster_is_service(cfg, rsc))
 		return;
-	x = finding_new(out, SEVERITY_ERROR, NULL);
+	x = finding_add(out, SEVERITY_ERROR, NULL,
+			"%s may run on %s alone: there is nowhere to fail over to", id, only);
 	scores_add_ids(cfg, rsc, true, x);
 	for (size_t i = 0; i < cfg->node_count && other == only; i++)
 		if (!cluster_same_name(cfg->node[i].name, only))
 			other = cfg->node[i].name;
-	finding_set_reason(x, "%s may run on %s alone: there is nowhere to fail over to", id, only);
 	if (x->id_count != 0) {
 		finding_set_remedy(x, "remove what forbids the other nodes, or give it a score of "
 				      "0 or more");
@@ -78,13 +78,12 @@ void infinity_preference_check(struct cluster_config *cfg, struct findings *out)
 			    s->event != TRIAL_RETURNS || !cluster_same_name(s->node, wanted) ||
 			    !trial_interrupts(s, id))
 				continue;
-			x = finding_new(out, SEVERITY_WARNING, NULL);
-			scores_add_ids(cfg, rsc, false, x);
-			finding_set_reason(
-				x,
+			x = finding_add(
+				out, SEVERITY_WARNING, NULL,
 				"%s prefers %s by INFINITY, which no stickiness outweighs: when %s "
 				"returns, %s moves back to it and is stopped for that",
 				id, wanted, wanted, id);
+			scores_add_ids(cfg, rsc, false, x);
 			finding_set_remedy(x, "replace INFINITY by a finite score, and set "
 					      "resource-stickiness above it");
 		}

@@ -9,14 +9,13 @@ static void check_nameless(const struct cluster_config *cfg, struct findings *ou
 
 	if (cfg->nameless_count == 0)
 		return;
-	x = finding_new(out, SEVERITY_WARNING, NULL);
+	x = finding_add(out, SEVERITY_WARNING, NULL,
+			"corosync.conf's nodelist has %u node%s without a name: evictions and "
+			"fence_qarb, which know nodes by name, cannot identify such a node",
+			cfg->nameless_count, cfg->nameless_count == 1 ? "" : "s");
 	for (size_t i = 0; i < cfg->node_count; i++)
 		if (cfg->node[i].in_corosync && cfg->node[i].corosync_name == NULL)
 			finding_add_id(x, cfg->node[i].xml_id);
-	finding_set_reason(x,
-			   "corosync.conf's nodelist has %u node%s without a name: evictions and "
-			   "fence_qarb, which know nodes by name, cannot identify such a node",
-			   cfg->nameless_count, cfg->nameless_count == 1 ? "" : "s");
 	finding_set_remedy(x, "add \"name:\", the name that Pacemaker has (crm_node --name on the "
 			      "node), to each node, and corosync-cfgtool -R");
 }
@@ -28,18 +27,17 @@ static void check_node(const struct cluster_node *n, struct findings *out)
 	struct finding *x;
 
 	if (!n->in_corosync) {
-		x = finding_new(out, SEVERITY_WARNING, n->xml_id);
-		finding_set_reason(x,
-				   "%s (node %u) is in the CIB but not in corosync.conf's nodelist",
-				   n->name, n->id);
+		x = finding_add(out, SEVERITY_WARNING, n->xml_id,
+				"%s (node %u) is in the CIB but not in corosync.conf's nodelist",
+				n->name, n->id);
 		finding_set_remedy(x,
 				   "add it to the nodelist, or crm_node --remove %s if it has gone "
 				   "for good",
 				   word);
 	} else if (n->corosync_name != NULL && !cluster_same_name(n->name, n->corosync_name)) {
-		x = finding_new(out, SEVERITY_ERROR, n->xml_id);
-		finding_set_reason(x, "node %u is %s in the CIB and %s in corosync.conf", n->id,
-				   n->name, n->corosync_name);
+		x = finding_add(out, SEVERITY_ERROR, n->xml_id,
+				"node %u is %s in the CIB and %s in corosync.conf", n->id, n->name,
+				n->corosync_name);
 		finding_set_remedy(x,
 				   "use one name: that of corosync.conf's nodelist is what "
 				   "Pacemaker takes at its next start; then crm_node --remove %s",
@@ -47,9 +45,9 @@ static void check_node(const struct cluster_node *n, struct findings *out)
 	}
 	/* Matched by name: no node of the CIB has the id. */
 	if (n->corosync_id != 0 && n->corosync_id != n->id) {
-		x = finding_new(out, SEVERITY_ERROR, n->xml_id);
-		finding_set_reason(x, "%s is node %u in the CIB and node %u in corosync.conf",
-				   n->name, n->id, n->corosync_id);
+		x = finding_add(out, SEVERITY_ERROR, n->xml_id,
+				"%s is node %u in the CIB and node %u in corosync.conf", n->name,
+				n->id, n->corosync_id);
 		finding_set_remedy(x,
 				   "give it back its nodeid in corosync.conf; or stop Pacemaker on "
 				   "it and crm_node --remove %s, before it joins by the new one",

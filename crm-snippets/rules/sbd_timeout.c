@@ -35,14 +35,13 @@ void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 	/* The CIB shows neither name: the administrator's Pacemaker may be of either kind. */
 	if (text == NULL)
 		name = "stonith-watchdog-timeout (fencing-watchdog-timeout since Pacemaker 3.0.2)";
-	x = finding_new(out, SEVERITY_ERROR, timeout_id);
-	finding_add_id(x, have_id);
-	finding_set_reason(
-		x,
+	x = finding_add(
+		out, SEVERITY_ERROR, timeout_id,
 		"sbd's watchdog (%u ms%s%s) is not longer than the quorum device's sync_timeout "
 		"(%u ms): a node that still waits for its decision is reset",
 		watchdog_ms, cfg->sbd_watchdog_ms ? "" : ", half of ",
 		cfg->sbd_watchdog_ms ? "" : name, cfg->sync_timeout_ms);
+	finding_add_id(x, have_id);
 	finding_set_remedy(x,
 			   "set SBD_WATCHDOG_TIMEOUT above sync_timeout and %s to twice that, or "
 			   "lower quorum.device.sync_timeout (qarbctl timing suggests one)",

@@ -154,18 +154,10 @@ const char *stickiness_of_others(struct cluster_config *cfg, const xmlNode *serv
 static void report_failback(struct cluster_config *cfg, const struct failback_case *c,
 			    struct findings *out)
 {
-	struct finding *x = finding_new(
-		out, c->stickiness != NULL ? SEVERITY_WARNING : SEVERITY_INFO, NULL);
+	struct finding *x;
 	const char *back = names_of(cfg, c, true, false), *others = names_of(cfg, c, false, true);
 	const char *reason = "";
 
-	for (size_t i = 0; i < c->moved.count; i++) {
-		const char *id;
-
-		scores_add_ids(cfg, c->moved.node[i], false, x);
-		if (cluster_meta(cfg, c->moved.node[i], "resource-stickiness", &id) != NULL)
-			finding_add_id(x, id);
-	}
 	if (back[0] != 0)
 		reason = strstr(back, " and ") == NULL
 				 ? text_make(" %s moves back to it and is stopped for that", back)
@@ -173,7 +165,15 @@ static void report_failback(struct cluster_config *cfg, const struct failback_ca
 	if (others[0] != 0)
 		reason = text_make("%s%s interrupted: %s", reason,
 				   reason[0] != 0 ? "; also" : " services are", others);
-	finding_set_reason(x, "when %s returns,%s", c->step->node, reason);
+	x = finding_add(out, c->stickiness != NULL ? SEVERITY_WARNING : SEVERITY_INFO, NULL,
+			"when %s returns,%s", c->step->node, reason);
+	for (size_t i = 0; i < c->moved.count; i++) {
+		const char *id;
+
+		scores_add_ids(cfg, c->moved.node[i], false, x);
+		if (cluster_meta(cfg, c->moved.node[i], "resource-stickiness", &id) != NULL)
+			finding_add_id(x, id);
+	}
 	if (c->stickiness == NULL)
 		finding_set_remedy(x, "nothing, if it makes room for another service; no "
 				      "resource-stickiness keeps it without moving others");
@@ -233,9 +233,8 @@ void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 	trial_progress("", 0, 0);
 	if (t != NULL)
 		return;
-	x = finding_new(out, SEVERITY_WARNING, NULL);
-	finding_set_reason(
-		x,
+	x = finding_add(
+		out, SEVERITY_WARNING, NULL,
 		"%zu nodes with %zu resources are too many to simulate the loss of each node: "
 		"whether services move when one returns is not known",
 		cfg->node_count, cfg->primitive.count);
@@ -299,14 +298,13 @@ static void check_takeover(const struct cluster_config *cfg, const struct trial_
 		    !follows_leader(cfg, s, service, leader, 0))
 			continue;
 		dom_list_add(seen, service);
-		x = finding_new(out, SEVERITY_WARNING, c->id);
+		x = finding_add(out, SEVERITY_WARNING, c->id,
+				"when another node takes over %s from %s, %s stays behind: its "
+				"stickiness outweighs the colocation (%s)",
+				s->promoted, s->node, id, cluster_score_text(c->score));
 		if (cluster_meta(cfg, dom_find(service, "primitive"), "resource-stickiness",
 				 &pair) != NULL)
 			finding_add_id(x, pair);
-		finding_set_reason(x,
-				   "when another node takes over %s from %s, %s stays behind: its "
-				   "stickiness outweighs the colocation (%s)",
-				   s->promoted, s->node, id, cluster_score_text(c->score));
 		advise_stickiness(cfg, s, service, leader, until_ms, x);
 	}
 	free(all.colocation);
@@ -317,6 +315,7 @@ void stickiness_separates_check(struct cluster_config *cfg, struct findings *out
 	const struct trial *t = trial_of(cfg);
 	uint64_t until_ms = trial_cpu_ms() + TRIAL_REMEDY_MS;
 	struct dom_list seen = { NULL, 0 };
+	struct finding *x;
 
 	for (size_t i = 0; t != NULL && i < t->count && trial_cpu_ms() < until_ms; i++)
 		if (t->step[i].event == TRIAL_TAKEN_OVER)
@@ -324,6 +323,7 @@ void stickiness_separates_check(struct cluster_config *cfg, struct findings *out
 	free(seen.node);
 	if (t != NULL ? trial_cpu_ms() < until_ms : !cluster_has_promotable(cfg))
 		return;
-	finding_add(out, SEVERITY_INFO, "not every takeover was simulated: that takes too long");
-	finding_set_remedy(&out->finding[out->count - 1], "check a part of the cluster");
+	x = finding_add(out, SEVERITY_INFO, NULL,
+			"not every takeover was simulated: that takes too long");
+	finding_set_remedy(x, "check a part of the cluster");
 }

@@ -75,27 +75,27 @@ void tie_breaker_check_service(struct cluster_config *cfg, xmlNode *rsc, struct 
 
 	if (!find_open_clash(cfg, rsc, &c))
 		return;
-	x = finding_new(out, SEVERITY_WARNING, NULL);
-	scores_add_ids(cfg, rsc, c.winner_score < 0, x);
 	if (c.winner_score < 0) {
-		finding_set_reason(
-			x, "%s%s may not run on %s, but tie_breaker (%s) decides a tie for %s", id,
-			role, c.winner->name, tie, c.winner->name);
+		x = finding_add(out, SEVERITY_WARNING, NULL,
+				"%s%s may not run on %s, but tie_breaker (%s) decides a tie for %s",
+				id, role, c.winner->name, tie, c.winner->name);
 		finding_set_remedy(
 			x,
 			"choose a tie_breaker that decides for a node of %s (tie_breaker: "
 			"%s), or %s",
 			id, cfg->tie == CLUSTER_TIE_HIGHEST ? "lowest" : "highest",
 			bind_text(cfg, id));
-		return;
+	} else {
+		x = finding_add(
+			out, SEVERITY_WARNING, NULL,
+			"%s%s prefers %s (%s) to %s (%s), but tie_breaker (%s) decides a tie "
+			"between them for %s",
+			id, role, c.liked->name, cluster_score_text(c.like_score), c.winner->name,
+			cluster_score_text(c.winner_score), tie, c.winner->name);
+		finding_set_remedy(x, "let the scores fall in tie_breaker's direction, or %s",
+				   bind_text(cfg, id));
 	}
-	finding_set_reason(x,
-			   "%s%s prefers %s (%s) to %s (%s), but tie_breaker (%s) decides a tie "
-			   "between them for %s",
-			   id, role, c.liked->name, cluster_score_text(c.like_score),
-			   c.winner->name, cluster_score_text(c.winner_score), tie, c.winner->name);
-	finding_set_remedy(x, "let the scores fall in tie_breaker's direction, or %s",
-			   bind_text(cfg, id));
+	scores_add_ids(cfg, rsc, c.winner_score < 0, x);
 }
 
 /* Advise the command only if its plan passes. */
@@ -161,14 +161,12 @@ void tie_breaker_location_check(struct cluster_config *cfg, struct findings *out
 	if (against.count == 0)
 		return;
 	/* Some services are on the tie-breaker's side and some are not, as somebody wanted it. */
-	x = finding_new(out, SEVERITY_INFO, NULL);
+	x = finding_add(out, SEVERITY_INFO, NULL,
+			"the services prefer different nodes: a tie interrupts those that prefer "
+			"another one than tie_breaker does (%zu)",
+			against.count);
 	for (size_t i = 0; i < against.count; i++)
 		finding_add_id(x, cibxml_id(against.node[i]));
-	finding_set_reason(
-		x,
-		"the services prefer different nodes: a tie interrupts those that prefer "
-		"another one than tie_breaker does (%zu)",
-		against.count);
 	finding_set_remedy(
 		x, "nothing, if they share the nodes on purpose; with %s wins",
 		cfg->workload_auto

@@ -7,15 +7,6 @@
 #include "crm-snippets/trial.h"
 #include "crm-snippets/workload.h"
 
-static struct finding *report_bond(const struct bond *b, enum severity severity,
-				   struct findings *out)
-{
-	struct finding *x = finding_new(out, severity, cibxml_id(b->agent));
-
-	finding_add_id(x, cibxml_id(b->service));
-	return x;
-}
-
 /* Does a service run if the cluster starts with its agent switched off? */
 static bool runs_without(const struct cluster_config *cfg, const char *service, const char *agent)
 {
@@ -47,12 +38,11 @@ static bool check_dependent(struct cluster_config *cfg, const struct bond *b, st
 	if (t == NULL || !trial_runs(&t->step[0], top, NULL) || runs_without(cfg, top, id) ||
 	    !runs_without(cfg, top, ""))
 		return false;
-	x = report_bond(b, SEVERITY_WARNING, out);
-	finding_set_reason(
-		x,
-		"%s needs the workload agent %s: where the agent does not run, the service "
-		"does not",
-		name, id);
+	x = finding_add(out, SEVERITY_WARNING, cibxml_id(b->agent),
+			"%s needs the workload agent %s: where the agent does not run, the service "
+			"does not",
+			name, id);
+	finding_add_id(x, cibxml_id(b->service));
 	finding_set_remedy(x,
 			   "let the agent depend on the service instead: behind it in a group, or "
 			   "colocated with it and ordered after it");
@@ -72,11 +62,11 @@ static void check_critical(const struct cluster_config *cfg, const struct bond *
 	if ((critical != NULL && cibvalue_truth(critical) != 1) ||
 	    (missing != NULL && strcasecmp(missing, "error") == 0))
 		return;
-	x = report_bond(b, SEVERITY_WARNING, out);
-	finding_set_reason(x,
-			   "the workload agent %s is critical: where it fails, Pacemaker moves or "
-			   "stops %s as well",
-			   cibxml_id(b->agent), cibxml_id(b->service));
+	x = finding_add(out, SEVERITY_WARNING, cibxml_id(b->agent),
+			"the workload agent %s is critical: where it fails, Pacemaker moves or "
+			"stops %s as well",
+			cibxml_id(b->agent), cibxml_id(b->service));
+	finding_add_id(x, cibxml_id(b->service));
 	finding_set_remedy(x,
 			   "give it \"meta critical=false\"; or on_missing=error, if the service "
 			   "is not to run where its weight cannot be reported");
@@ -89,29 +79,29 @@ static void check_bond(const struct bond *b, struct findings *out)
 
 	if (b->kind == BOND_FIRM)
 		return;
-	x = report_bond(b, b->kind == BOND_NONE ? SEVERITY_ERROR : SEVERITY_WARNING, out);
 	if (b->kind == BOND_NONE) {
-		finding_set_reason(x,
-				   "the workload agent %s is bound to no service: ties follow the "
-				   "agent, not the service",
-				   id);
+		x = finding_add(out, SEVERITY_ERROR, id,
+				"the workload agent %s is bound to no service: ties follow the "
+				"agent, not the service",
+				id);
 		finding_set_remedy(x, "put it into the service's group behind the service, or "
 				      "colocate it with the service by INFINITY");
 	} else if (b->kind == BOND_ROLE) {
-		finding_set_reason(x,
-				   "the workload agent %s is not colocated with the promoted role "
-				   "of %s: it may run, and pull ties, beside a copy that is not "
-				   "promoted",
-				   id, name);
+		x = finding_add(out, SEVERITY_WARNING, id,
+				"the workload agent %s is not colocated with the promoted role "
+				"of %s: it may run, and pull ties, beside a copy that is not "
+				"promoted",
+				id, name);
 		finding_set_remedy(x, "colocate it with the role Promoted of %s by INFINITY", name);
 	} else {
-		finding_set_reason(x,
-				   "the workload agent %s is colocated with %s by a finite score: "
-				   "it may run, and pull ties, elsewhere",
-				   id, name);
+		x = finding_add(out, SEVERITY_WARNING, id,
+				"the workload agent %s is colocated with %s by a finite score: "
+				"it may run, and pull ties, elsewhere",
+				id, name);
 		finding_set_remedy(x, "give the colocation the score INFINITY, or put both into "
 				      "one group");
 	}
+	finding_add_id(x, name);
 }
 
 /* Does it run, and keep reporting the weight? */
@@ -123,20 +113,18 @@ static void check_agent(const struct cluster_config *cfg, const struct bond *b,
 	struct finding *x;
 
 	if (!b->monitored) {
-		x = finding_new(out, SEVERITY_WARNING, id);
-		finding_set_reason(x,
-				   "the workload agent %s has no recurring monitor, which renews "
-				   "its weight: it lapses soon after the start (start_lease), and "
-				   "ties then follow nothing",
-				   id);
+		x = finding_add(out, SEVERITY_WARNING, id,
+				"the workload agent %s has no recurring monitor, which renews "
+				"its weight: it lapses soon after the start (start_lease), and "
+				"ties then follow nothing",
+				id);
 		finding_set_remedy(x, "give it \"op monitor interval=10s\"");
 	}
 	if (role != NULL && strcasecmp(role, "Stopped") == 0) {
-		x = finding_new(out, SEVERITY_WARNING, id);
-		finding_set_reason(x,
-				   "the workload agent %s is stopped by its target-role: no weight "
-				   "is reported",
-				   id);
+		x = finding_add(out, SEVERITY_WARNING, id,
+				"the workload agent %s is stopped by its target-role: no weight "
+				"is reported",
+				id);
 		finding_set_remedy(x, "start it, or remove it");
 	}
 }
