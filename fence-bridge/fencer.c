@@ -10,7 +10,7 @@
 #include <crm/stonith-ng.h>
 
 #include "base/util.h"
-#include "fence-bridge/now.h"
+#include "sys/clock.h"
 
 enum {
 	FENCER_ANSWER_S = 1,   /* for a request that the fencer answers from memory */
@@ -62,7 +62,7 @@ static void fencer_on_fence(stonith_t *st, stonith_event_t *event)
 		       event->origin == NULL ? "" : event->origin);
 	s.fencing.action = fencer_action(event->action);
 	s.fencing.result = event->result == pcmk_ok ? FENCING_DONE : FENCING_FAILED;
-	s.fencing.at_ms = now_boottime_ms();
+	s.fencing.at_ms = clock_now_ms();
 	fencer_handlers.seen(&s);
 }
 
@@ -144,7 +144,7 @@ static uint64_t fencer_when_ms(const stonith_history_t *h)
 {
 	struct timespec wall;
 	int64_t age_ms;
-	uint64_t now_ms = now_boottime_ms();
+	uint64_t now_ms = clock_now_ms();
 
 	(void)clock_gettime(CLOCK_REALTIME, &wall);
 	age_ms = ((int64_t)wall.tv_sec - (int64_t)h->completed) * 1000 +
@@ -179,8 +179,7 @@ static void fencer_report(const stonith_history_t *h)
 		s.fencing.result = FENCING_STARTED;
 		break;
 	}
-	s.fencing.at_ms = s.fencing.result == FENCING_STARTED ? now_boottime_ms()
-							      : fencer_when_ms(h);
+	s.fencing.at_ms = s.fencing.result == FENCING_STARTED ? clock_now_ms() : fencer_when_ms(h);
 	fencer_handlers.seen(&s);
 }
 

@@ -17,9 +17,9 @@
 #include "fence-bridge/cibwatch.h"
 #include "fence-bridge/qarbd_link.h"
 #include "fence-bridge/fencer.h"
-#include "fence-bridge/now.h"
 #include "fence-bridge/log.h"
 #include "fence-bridge/serving.h"
+#include "sys/clock.h"
 
 enum {
 	MAIN_CONNECT_MS = 500,
@@ -72,7 +72,7 @@ static void main_set_connected(enum main_source s, bool there)
 static void main_fencer_lost(void)
 {
 	main_set_connected(MAIN_FENCER, false);
-	bridge_set_fencer(&m.bridge, now_boottime_ms(), false);
+	bridge_set_fencer(&m.bridge, clock_now_ms(), false);
 	main_schedule_run();
 }
 
@@ -84,7 +84,7 @@ static void main_fencer_changed(void)
 
 static void main_fencer_seen(const struct bridge_seen *s)
 {
-	bridge_take_fencing(&m.bridge, now_boottime_ms(), s);
+	bridge_take_fencing(&m.bridge, clock_now_ms(), s);
 	main_schedule_run();
 }
 
@@ -92,7 +92,7 @@ static void main_fencer_result(uint64_t token, bool ok, const char *text)
 {
 	bridge_log(ok ? LOG_NOTICE : LOG_WARNING, "request %llu: %s", (unsigned long long)token,
 		   ok ? "fenced" : text);
-	bridge_result(&m.bridge, now_boottime_ms(), token, ok, text);
+	bridge_result(&m.bridge, clock_now_ms(), token, ok, text);
 	main_schedule_run();
 }
 
@@ -108,7 +108,7 @@ static void main_connect_fencer(void)
 
 	main_set_connected(MAIN_FENCER, there);
 	if (there) {
-		bridge_set_fencer(&m.bridge, now_boottime_ms(), true);
+		bridge_set_fencer(&m.bridge, clock_now_ms(), true);
 		main_schedule_run();
 	}
 }
@@ -119,7 +119,7 @@ static void main_update_serving(void)
 {
 	enum unable before = m.serving.now.unable;
 
-	serving_update(&m.serving, now_boottime_ms(), &m.bridge.cib, &m.saved,
+	serving_update(&m.serving, clock_now_ms(), &m.bridge.cib, &m.saved,
 		       m.bridge.answer.own_node_id);
 	if (m.serving.now.unable == before)
 		return;
@@ -296,7 +296,7 @@ static void main_sync(void)
 	m.reported = true;
 	if (answer.rc == RC_OK) {
 		m.refused = RC_OK;
-		bridge_take_answer(&m.bridge, now_boottime_ms(), &answer);
+		bridge_take_answer(&m.bridge, clock_now_ms(), &answer);
 	} else {
 		main_log_refusal(&answer);
 		bridge_lose_qarbd(&m.bridge);
@@ -343,7 +343,7 @@ static void main_perform(const struct bridge_action *a)
 		fencer_fence(a);
 		return;
 	}
-	bridge_history(&m.bridge, now_boottime_ms(), a->token, fencer_history(a->name) == RC_OK);
+	bridge_history(&m.bridge, clock_now_ms(), a->token, fencer_history(a->name) == RC_OK);
 }
 
 static gboolean main_on_deadline(gpointer user)
@@ -356,7 +356,7 @@ static gboolean main_on_deadline(gpointer user)
 
 static void main_set_deadline(void)
 {
-	uint64_t at_ms = bridge_deadline_ms(&m.bridge), now_ms = now_boottime_ms();
+	uint64_t at_ms = bridge_deadline_ms(&m.bridge), now_ms = clock_now_ms();
 
 	if (m.deadline != 0)
 		(void)g_source_remove(m.deadline);
@@ -387,7 +387,7 @@ static gboolean main_run(gpointer user)
 	if (m.connected[MAIN_QARBD] && main_has_changes())
 		main_sync();
 	do {
-		a = bridge_next(&m.bridge, now_boottime_ms());
+		a = bridge_next(&m.bridge, clock_now_ms());
 		if (a.type != BRIDGE_NOTHING)
 			main_perform(&a);
 	} while (a.type != BRIDGE_NOTHING);

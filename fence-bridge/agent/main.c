@@ -9,13 +9,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "fence-bridge/agent/daemon.h"
 #include "fence-bridge/agent/metadata.h"
 #include "fence-bridge/agent/options.h"
 #include "fence-bridge/agent/verdict.h"
+#include "sys/clock.h"
 
 /* Exit codes of fence agents. */
 enum { AGENT_SUCCEEDED = 0, AGENT_FAILED = 1, AGENT_IS_OFF = 2 };
@@ -36,21 +36,6 @@ static void agent_say(const char *format, ...)
 	(void)vfprintf(stderr, format, list);
 	(void)fprintf(stderr, "\n");
 	va_end(list);
-}
-
-static uint64_t agent_now_ms(void)
-{
-	struct timespec t;
-
-	(void)clock_gettime(CLOCK_BOOTTIME, &t);
-	return (uint64_t)t.tv_sec * 1000 + (uint64_t)t.tv_nsec / 1000000;
-}
-
-static void agent_pause(void)
-{
-	const struct timespec t = { .tv_nsec = AGENT_POLL_MS * 1000000L };
-
-	(void)nanosleep(&t, NULL);
 }
 
 /* ---- which node ---- */
@@ -171,7 +156,7 @@ static int agent_fence(const struct agent_options *o)
 	enum verdict v;
 	int code;
 
-	h.end_ms = agent_now_ms() + (uint64_t)o->power_timeout_s * 1000;
+	h.end_ms = clock_now_ms() + (uint64_t)o->power_timeout_s * 1000;
 	if (!agent_target(o, &h.node_id))
 		return AGENT_FAILED;
 	if (h.node_id == agent_status.arb.node_id) {
@@ -185,13 +170,13 @@ static int agent_fence(const struct agent_options *o)
 		/* Repeat an order that failed. A failed status is no reason to stop. */
 		h.trouble[0] = 0;
 		agent_poison(&h);
-		if (agent_now_ms() >= h.end_ms) {
+		if (clock_now_ms() >= h.end_ms) {
 			agent_say("%s: not known to be dead after %u s: %s%s%s", o->plug,
 				  o->power_timeout_s, verdict_text(h.last),
 				  h.trouble[0] != 0 ? "; " : "", h.trouble);
 			return AGENT_FAILED;
 		}
-		agent_pause();
+		clock_sleep_ms(AGENT_POLL_MS);
 		if (daemon_status(&agent_status, h.trouble, sizeof(h.trouble)) != RC_OK)
 			continue;
 		v = verdict_evaluate(&agent_status.arb, h.node_id, &h.memory, unsafe_ms, &f);
