@@ -4,7 +4,7 @@
  * bridge.c decides. This file makes the connections, renews them, and passes events on. It uses
  * GLib's main loop, because Pacemaker's libraries need it.
  */
-#include <getopt.h>
+#include <errno.h>
 #include <glib-unix.h>
 #include <glib.h>
 #include <signal.h>
@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "base/mutant.h"
+#include "cli/command.h"
 #include "fence-bridge/bridge.h"
 #include "fence-bridge/cibwatch.h"
 #include "fence-bridge/qarbd_link.h"
@@ -432,66 +433,51 @@ static gboolean main_on_signal(gpointer user)
 	return G_SOURCE_CONTINUE;
 }
 
-static void main_usage(FILE *out)
-{
-	(void)fprintf(out, "usage: qarb-fence-bridge [-f] [-d]\n"
-			   "  -f, --foreground  do not become a daemon, log to standard error too\n"
-			   "  -d, --debug       log more\n"
-			   "  -V, --version     print the version and end\n"
-			   "  -h, --help        print this and end\n");
-}
+static const char main_help[] =
+	"Usage: qarb-fence-bridge [OPTION]...\n"
+	"Pass qarbd's evictions to Pacemaker's fencer.\n"
+	"\n"
+	"  -f, --foreground  stay in the foreground, and also log to standard error\n"
+	"  -d, --debug       log debug messages\n"
+	"  -V, --version     print the version and exit\n"
+	"  -h, --help        print this and exit\n";
 
 int main(int argc, char **argv)
 {
-	static const struct option options[] = {
-		{ "foreground", no_argument, NULL, 'f' },
-		{ "debug", no_argument, NULL, 'd' },
-		{ "version", no_argument, NULL, 'V' },
-		{ "help", no_argument, NULL, 'h' },
+	bool foreground = false, debug = false, version = false;
 #ifdef MUTANT_ENABLE
-		{ "mutant", required_argument, NULL, 'M' },
+	const char *mutant = NULL;
 #endif
-		{ NULL, 0, NULL, 0 },
+	const struct command_option options[] = {
+		{ .name = "foreground", .letter = 'f', .flag = &foreground },
+		{ .name = "debug", .letter = 'd', .flag = &debug },
+		{ .name = "version", .letter = 'V', .flag = &version },
+#ifdef MUTANT_ENABLE
+		{ .name = "mutant", .text = &mutant },
+#endif
+		{ .name = NULL },
 	};
-	bool foreground = false, debug = false;
-	int c;
+	const struct command_line line = { "", main_help, options, 0, 0, NULL };
+	char *program = argv[0];
+	int code;
 
-	while ((c = getopt_long(argc, argv, "fdVh", options, NULL)) != -1) {
-		switch (c) {
-		case 'f':
-			foreground = true;
-			break;
-		case 'd':
-			debug = true;
-			break;
-		case 'V':
-			(void)printf("qarb-fence-bridge %s\n", QARB_VERSION);
-			return 0;
-		case 'h':
-			main_usage(stdout);
-			return 0;
+	command_program = "qarb-fence-bridge";
+	code = command_read(&line, &argc, &argv);
+	if (code != COMMAND_GO_ON)
+		return code;
+	if (version) {
+		(void)printf("qarb-fence-bridge %s\n", QARB_VERSION);
+		return COMMAND_DONE;
+	}
 #ifdef MUTANT_ENABLE
-		case 'M':
-			if (mutant_select(optarg))
-				break;
-			(void)fprintf(stderr, "qarb-fence-bridge: no fault '%s' here\n", optarg);
-			return 2;
+	if (mutant != NULL && !mutant_select(mutant))
+		return command_refuse(COMMAND_USAGE, "--mutant=%s: no such fault", mutant);
 #endif
-		default:
-			(void)fputs("Try 'qarb-fence-bridge --help'.\n", stderr);
-			return 2;
-		}
-	}
-	if (optind != argc) {
-		(void)fprintf(stderr, "qarb-fence-bridge: %s: unexpected\n", argv[optind]);
-		return 2;
-	}
-	if (!foreground && daemon(0, 0) != 0) {
-		perror("qarb-fence-bridge: cannot become a daemon");
-		return 1;
-	}
+	if (!foreground && daemon(0, 0) != 0)
+		return command_refuse(COMMAND_FAILED, "cannot become a daemon: %s",
+				      strerror(errno));
 	(void)signal(SIGPIPE, SIG_IGN);
-	bridge_log_open(foreground, debug, argv[0]);
+	bridge_log_open(foreground, debug, program);
 	bridge_init(&m.bridge);
 	cibwatch_read_saved(&m.saved);
 	m.loop = g_main_loop_new(NULL, FALSE);

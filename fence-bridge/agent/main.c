@@ -4,13 +4,12 @@
  * until the node is certainly dead (verdict.h). The local qarbd writes the order and reads the
  * disks, because only one process may write a slot.
  */
-#include <getopt.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
+#include "base/util.h"
+#include "cli/command.h"
 #include "fence-bridge/agent/daemon.h"
 #include "fence-bridge/agent/metadata.h"
 #include "fence-bridge/agent/options.h"
@@ -24,21 +23,21 @@ enum { AGENT_POLL_MS = 200, AGENT_ERROR_SIZE = 256 };
 
 static struct ipc_status agent_status; /* large */
 
-static void agent_say(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* Pacemaker logs standard error, and shows it as the reason for a failed fencing. */
+#define agent_log(...) (void)command_refuse(AGENT_FAILED, __VA_ARGS__)
 
-/* Pacemaker logs standard error, and shows it as the reason of a failed fencing. */
-static void agent_say(const char *format, ...)
+/* Fetch a fresh agent_status, or log why that fails. */
+static bool agent_read_status(void)
 {
-	va_list list;
+	char error[AGENT_ERROR_SIZE];
+	bool ok = daemon_status(&agent_status, error, sizeof(error)) == RC_OK;
 
-	va_start(list, format);
-	(void)fprintf(stderr, "fence_qarb: ");
-	(void)vfprintf(stderr, format, list);
-	(void)fprintf(stderr, "\n");
-	va_end(list);
+	if (!ok)
+		agent_log("%s", error);
+	return ok;
 }
 
-/* ---- which node ---- */
+/* ---- finding the node ---- */
 
 static uint32_t agent_find(const struct ipc_status *s, const char *plug)
 {
@@ -58,19 +57,15 @@ static uint32_t agent_find(const struct ipc_status *s, const char *plug)
 /* out: node_id, of the parameter plug, from a fresh status. */
 static bool agent_target(const struct agent_options *o, uint32_t *node_id)
 {
-	char error[AGENT_ERROR_SIZE];
-
 	if (o->plug[0] == 0) {
-		agent_say("plug is missing: which node?");
+		agent_log("plug is missing: which node?");
 		return false;
 	}
-	if (daemon_status(&agent_status, error, sizeof(error)) != RC_OK) {
-		agent_say("%s", error);
+	if (!agent_read_status())
 		return false;
-	}
 	*node_id = agent_find(&agent_status, o->plug);
 	if (*node_id == 0)
-		agent_say("%s: corosync's nodelist has no such node", o->plug);
+		agent_log("%s: corosync's nodelist has no such node", o->plug);
 	return *node_id != 0;
 }
 
@@ -81,19 +76,19 @@ static bool agent_can_fence(const struct agent_options *o, enum verdict v,
 			    const struct verdict_evidence *f)
 {
 	if (v == VERDICT_NO_SLOT || v == VERDICT_NEVER || v == VERDICT_LEFT) {
-		agent_say("%s: refused: %s", o->plug, verdict_text(v));
+		agent_log("%s: refused: %s", o->plug, verdict_text(v));
 		return false;
 	}
 	if (o->unsafe_silence_s > 0)
 		return true;
 	if (!f->watchdog_armed) {
-		agent_say("%s: refused: it has no armed watchdog, so that its silence would prove "
+		agent_log("%s: refused: it has no armed watchdog, so that its silence would prove "
 			  "nothing (watchdog: DEVICE in quorum.device.qarb)",
 			  o->plug);
 		return false;
 	}
 	if (agent_status.arb.policy.on_poison != SELF_REBOOT) {
-		agent_say("%s: refused: with on_poison: stop a node that reads poison goes on "
+		agent_log("%s: refused: with on_poison: stop a node that reads poison goes on "
 			  "running",
 			  o->plug);
 		return false;
@@ -122,7 +117,7 @@ static void agent_poison(struct agent_fencing *h)
 		return;
 	h->poisoned = incarnation;
 	if (h->options->verbose)
-		agent_say("%s: ordered to end itself", h->options->plug);
+		agent_log("%s: ordered to end itself", h->options->plug);
 }
 
 /* returns: whether the fencing is over, with the exit code. */
@@ -131,18 +126,18 @@ static bool agent_is_finished(struct agent_fencing *h, enum verdict v, int *code
 	const struct agent_options *o = h->options;
 
 	if (v != h->last && o->verbose)
-		agent_say("%s: %s", o->plug, verdict_text(v));
+		agent_log("%s: %s", o->plug, verdict_text(v));
 	h->last = v;
 	*code = AGENT_SUCCEEDED;
 	if (v == VERDICT_DEAD)
 		return true;
 	if (v == VERDICT_UNSAFE) {
-		agent_say("%s: called dead after %u s of silence without proof (unsafe_silence)",
+		agent_log("%s: called dead after %u s of silence without proof (unsafe_silence)",
 			  o->plug, o->unsafe_silence_s);
 		return true;
 	}
 	if (v == VERDICT_REBOOTED && o->action == AGENT_OFF) {
-		agent_say("%s: it ended and is back: use reboot", o->plug);
+		agent_log("%s: it ended and is back: use reboot", o->plug);
 		*code = AGENT_FAILED;
 	}
 	return v == VERDICT_REBOOTED;
@@ -159,10 +154,9 @@ static int agent_fence(const struct agent_options *o)
 	h.end_ms = clock_now_ms() + (uint64_t)o->power_timeout_s * 1000;
 	if (!agent_target(o, &h.node_id))
 		return AGENT_FAILED;
-	if (h.node_id == agent_status.arb.node_id) {
-		agent_say("%s: refused: a node does not fence itself", o->plug);
-		return AGENT_FAILED;
-	}
+	if (h.node_id == agent_status.arb.node_id)
+		return command_refuse(AGENT_FAILED, "%s: refused: a node does not fence itself",
+				      o->plug);
 	v = verdict_evaluate(&agent_status.arb, h.node_id, &h.memory, unsafe_ms, &f);
 	if (!agent_can_fence(o, v, &f))
 		return AGENT_FAILED;
@@ -170,12 +164,11 @@ static int agent_fence(const struct agent_options *o)
 		/* Repeat an order that failed. A failed status is no reason to stop. */
 		h.trouble[0] = 0;
 		agent_poison(&h);
-		if (clock_now_ms() >= h.end_ms) {
-			agent_say("%s: not known to be dead after %u s: %s%s%s", o->plug,
-				  o->power_timeout_s, verdict_text(h.last),
-				  h.trouble[0] != 0 ? "; " : "", h.trouble);
-			return AGENT_FAILED;
-		}
+		if (clock_now_ms() >= h.end_ms)
+			return command_refuse(AGENT_FAILED,
+					      "%s: not known to be dead after %u s: %s%s%s",
+					      o->plug, o->power_timeout_s, verdict_text(h.last),
+					      h.trouble[0] != 0 ? "; " : "", h.trouble);
 		clock_sleep_ms(AGENT_POLL_MS);
 		if (daemon_status(&agent_status, h.trouble, sizeof(h.trouble)) != RC_OK)
 			continue;
@@ -200,11 +193,10 @@ static int agent_power_status(const struct agent_options *o)
 	else
 		v = verdict_evaluate(&agent_status.arb, node_id, &memory,
 				     (uint64_t)o->unsafe_silence_s * 1000, &f);
-	if (o->action == AGENT_ON && v != VERDICT_RUNNING) {
-		agent_say("%s: a node cannot be switched on through quorum disks (%s)", o->plug,
-			  verdict_text(v));
-		return AGENT_FAILED;
-	}
+	if (o->action == AGENT_ON && v != VERDICT_RUNNING)
+		return command_refuse(AGENT_FAILED,
+				      "%s: a node cannot be switched on through quorum disks (%s)",
+				      o->plug, verdict_text(v));
 	if (v == VERDICT_RUNNING) {
 		(void)printf("Status: ON\n");
 		return AGENT_SUCCEEDED;
@@ -213,18 +205,13 @@ static int agent_power_status(const struct agent_options *o)
 		(void)printf("Status: OFF\n");
 		return AGENT_IS_OFF;
 	}
-	agent_say("%s: %s", o->plug, verdict_text(v));
-	return AGENT_FAILED;
+	return command_refuse(AGENT_FAILED, "%s: %s", o->plug, verdict_text(v));
 }
 
 static int agent_list(void)
 {
-	char error[AGENT_ERROR_SIZE];
-
-	if (daemon_status(&agent_status, error, sizeof(error)) != RC_OK) {
-		agent_say("%s", error);
+	if (!agent_read_status())
 		return AGENT_FAILED;
-	}
 	for (uint32_t i = 0; i < agent_status.node_count; i++)
 		if (agent_status.node[i].node_id != agent_status.arb.node_id &&
 		    agent_status.node[i].name[0] != 0)
@@ -237,12 +224,9 @@ static int agent_monitor(void)
 {
 	const struct arb_status *s = &agent_status.arb;
 	uint32_t fit = 0;
-	char error[AGENT_ERROR_SIZE];
 
-	if (daemon_status(&agent_status, error, sizeof(error)) != RC_OK) {
-		agent_say("%s", error);
+	if (!agent_read_status())
 		return AGENT_FAILED;
-	}
 	for (uint32_t i = 0; i < s->arbiter_count; i++) {
 		const struct disk_status *d = &s->disk[i];
 
@@ -250,8 +234,8 @@ static int agent_monitor(void)
 	}
 	if (2 * fit > s->arbiter_count)
 		return AGENT_SUCCEEDED;
-	agent_say("only %u of %u quorum disks work on this node", fit, s->arbiter_count);
-	return AGENT_FAILED;
+	return command_refuse(AGENT_FAILED, "only %u of %u quorum disks work on this node", fit,
+			      s->arbiter_count);
 }
 
 static int agent_run(const struct agent_options *o)
@@ -279,21 +263,18 @@ static int agent_run(const struct agent_options *o)
 
 /* ---- options ---- */
 
-static void agent_usage(FILE *out)
-{
-	(void)fprintf(
-		out,
-		"usage: fence_qarb [-o ACTION] [-n NODE] [OPTION...], or name=value lines on "
-		"standard input\n"
-		"  -o, --action=ACTION         reboot (default), off, on, status, list, monitor,\n"
-		"                              metadata, validate-all\n"
-		"  -n, --plug=NODE             name in corosync.conf, or node id\n"
-		"  -t, --power-timeout=SECONDS how long to wait for the proof of death (50)\n"
-		"      --unsafe-silence=SECONDS UNSAFE: so much silence counts as death (0: "
-		"never)\n"
-		"  -v, --verbose               say what is waited for\n"
-		"  -V, --version  -h, --help\n");
-}
+static const char agent_help[] =
+	"Usage: fence_qarb [-o ACTION] [-n NODE] [OPTION]...\n"
+	"Without arguments, name=value lines are read from standard input.\n"
+	"\n"
+	"  -o, --action=ACTION      reboot (default), off, on, status, list, monitor,\n"
+	"                           metadata or validate-all\n"
+	"  -n, --plug=NODE          node name in corosync.conf, or node id\n"
+	"  -t, --power-timeout=SEC  how long to wait for proof that the node is dead (default 50)\n"
+	"  --unsafe-silence=SEC     UNSAFE: assume that a node is dead after SEC of silence\n"
+	"  -v, --verbose            print what the agent is waiting for\n"
+	"  -V, --version            print the version and exit\n"
+	"  -h, --help               print this and exit\n";
 
 static bool agent_read_input(struct agent_options *o)
 {
@@ -310,58 +291,41 @@ static bool agent_read_input(struct agent_options *o)
 	}
 	free(line);
 	if (!good)
-		agent_say("%s", error);
+		agent_log("%s", error);
 	return good;
 }
 
-/* returns: -1: go on; else the exit code. */
+/* returns: COMMAND_GO_ON, or the exit code. */
 static int agent_read_arguments(struct agent_options *o, int argc, char **argv)
 {
-	static const struct option options[] = {
-		{ "action", required_argument, NULL, 'o' },
-		{ "plug", required_argument, NULL, 'n' },
-		{ "power-timeout", required_argument, NULL, 't' },
-		{ "unsafe-silence", required_argument, NULL, 'u' },
-		{ "verbose", no_argument, NULL, 'v' },
-		{ "version", no_argument, NULL, 'V' },
-		{ "help", no_argument, NULL, 'h' },
-		{ NULL, 0, NULL, 0 },
+	static const char *const names[] = { "action", "plug", "power_timeout", "unsafe_silence" };
+	const char *values[ARRAY_SIZE(names)] = { NULL };
+	bool version = false;
+	const struct command_option options[] = {
+		{ .name = "action", .letter = 'o', .text = &values[0] },
+		{ .name = "plug", .letter = 'n', .text = &values[1] },
+		{ .name = "power-timeout", .letter = 't', .text = &values[2] },
+		{ .name = "unsafe-silence", .text = &values[3] },
+		{ .name = "verbose", .letter = 'v', .flag = &o->verbose },
+		{ .name = "version", .letter = 'V', .flag = &version },
+		{ .name = NULL },
 	};
-	char error[AGENT_ERROR_SIZE] = "";
-	enum rc rc = RC_OK;
-	int c;
+	const struct command_line line = { "", agent_help, options, 0, 0, NULL };
+	char error[AGENT_ERROR_SIZE];
+	int code = command_read(&line, &argc, &argv);
 
-	while (rc == RC_OK && (c = getopt_long(argc, argv, "o:n:t:vVh", options, NULL)) != -1) {
-		switch (c) {
-		case 'o':
-			rc = options_set(o, "action", optarg, error, sizeof(error));
-			break;
-		case 'n':
-			rc = options_set(o, "plug", optarg, error, sizeof(error));
-			break;
-		case 't':
-			rc = options_set(o, "power_timeout", optarg, error, sizeof(error));
-			break;
-		case 'u':
-			rc = options_set(o, "unsafe_silence", optarg, error, sizeof(error));
-			break;
-		case 'v':
-			o->verbose = true;
-			break;
-		case 'V':
-			(void)printf("fence_qarb %s\n", QARB_VERSION);
-			return AGENT_SUCCEEDED;
-		case 'h':
-			agent_usage(stdout);
-			return AGENT_SUCCEEDED;
-		default:
-			return AGENT_FAILED;
-		}
+	/* Not COMMAND_USAGE: from a fence agent, exit code 2 means that the node is off. */
+	if (code != COMMAND_GO_ON)
+		return code == COMMAND_DONE ? AGENT_SUCCEEDED : AGENT_FAILED;
+	if (version) {
+		(void)printf("fence_qarb %s\n", QARB_VERSION);
+		return AGENT_SUCCEEDED;
 	}
-	if (rc == RC_OK && optind == argc)
-		return -1;
-	agent_say("%s%s", rc != RC_OK ? error : argv[optind], rc != RC_OK ? "" : ": unexpected");
-	return AGENT_FAILED;
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
+		if (values[i] != NULL &&
+		    options_set(o, names[i], values[i], error, sizeof(error)) != RC_OK)
+			return command_refuse(AGENT_FAILED, "%s", error);
+	return COMMAND_GO_ON;
 }
 
 int main(int argc, char **argv)
@@ -369,10 +333,11 @@ int main(int argc, char **argv)
 	struct agent_options o;
 	int code;
 
+	command_program = "fence_qarb";
 	options_init(&o);
 	if (argc > 1) {
 		code = agent_read_arguments(&o, argc, argv);
-		if (code >= 0)
+		if (code != COMMAND_GO_ON)
 			return code;
 	} else if (!agent_read_input(&o)) {
 		return AGENT_FAILED;

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "base/util.h"
 #include "fence-bridge/agent/options.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
+
+#include "base/number.h"
+#include "base/util.h"
 
 enum {
 	OPTIONS_POWER_TIMEOUT_S = 50, /* below the 60 s that Pacemaker gives an agent */
@@ -26,19 +28,13 @@ void options_init(struct agent_options *o)
 static enum rc options_seconds(const char *name, const char *value, uint32_t least, uint32_t *out,
 			       char *error, size_t size)
 {
-	uint32_t n = 0;
+	uint64_t n;
 
-	for (const char *p = value; *p != 0; p++) {
-		if (*p < '0' || *p > '9' || n > OPTIONS_SECONDS_MAX)
-			goto bad;
-		n = n * 10 + (uint32_t)(*p - '0');
+	if (number_read(value, OPTIONS_SECONDS_MAX, &n) && n >= least) {
+		*out = (uint32_t)n;
+		return RC_OK;
 	}
-	if (value[0] == 0 || n < least || n > OPTIONS_SECONDS_MAX)
-		goto bad;
-	*out = n;
-	return RC_OK;
-bad:
-	(void)snprintf(error, size, "%s=%.40s: allowed are %u to %u seconds", name, value, least,
+	(void)snprintf(error, size, "%s=%.40s: must be %u to %u seconds", name, value, least,
 		       (unsigned)OPTIONS_SECONDS_MAX);
 	return RC_BADVALUE;
 }
