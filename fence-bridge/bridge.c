@@ -7,14 +7,6 @@
 #include "base/mutant.h"
 #include "base/util.h"
 
-const struct cibnode *cluster_state_find(const struct cluster_state *f, const char *name)
-{
-	for (uint32_t i = 0; i < f->node_count; i++)
-		if (strcmp(f->node[i].name, name) == 0)
-			return &f->node[i];
-	return NULL;
-}
-
 const char *bridge_name_problem(const struct cluster_state *f, const char *name, uint32_t node_id)
 {
 	const struct cibnode *n;

@@ -1,12 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fence-bridge/cibnode.h"
 
+#include <stdio.h>
+
 #include "fence-bridge/cibvalue.h"
 
 struct cibnode_xml {
 	const struct cibusage_cluster *c;
 	const xmlNode *properties;
 	const xmlNode *node, *transient; /* parents of its sets of attributes */
+	/* Rules are not evaluated. For an eviction they count as true, so that a set with a rule
+	 * can still protect the node. For the ranking such sets are ignored. */
+	bool assume_rules;
 };
 
 static const char *cibnode_property(const struct cibnode_xml *a, const char *name)
@@ -14,13 +19,27 @@ static const char *cibnode_property(const struct cibnode_xml *a, const char *nam
 	return cibxml_setting(a->c->ids, a->properties, "cluster_property_set", name);
 }
 
+static const char *cibnode_lookup(const struct cibnode_xml *a, const xmlNode *owner,
+				  const char *name)
+{
+	return a->assume_rules ? cibxml_property(owner, "instance_attributes", name)
+			       : cibxml_setting(a->c->ids, owner, "instance_attributes", name);
+}
+
 /* An attribute that lasts until the next boot comes first, whatever its value is. */
 static const char *cibnode_attribute(const struct cibnode_xml *a, const char *name)
 {
-	const char *value = cibxml_setting(a->c->ids, a->transient, "instance_attributes", name);
+	const char *value = cibnode_lookup(a, a->transient, name);
 
-	return value != NULL ? value
-			     : cibxml_setting(a->c->ids, a->node, "instance_attributes", name);
+	return value != NULL ? value : cibnode_lookup(a, a->node, name);
+}
+
+/* Is the node, or the whole cluster, in maintenance mode? */
+static bool cibnode_in_maintenance(const struct cibnode_xml *a)
+{
+	return cibvalue_truth(cibnode_attribute(a, "maintenance")) == 1 ||
+	       cibvalue_truth(cibxml_property(a->properties, "cluster_property_set",
+					      "maintenance-mode")) == 1;
 }
 
 static int cibnode_health_score(const struct cibnode_xml *a, const char *strategy,
@@ -85,7 +104,8 @@ static enum unable cibnode_reason(const struct cibnode_xml *a, const struct cibu
 
 struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlNode *node)
 {
-	struct cibnode_xml a = { c, cibxml_child(c->configuration, "crm_config"), node, NULL };
+	struct cibnode_xml a = { c, cibxml_child(c->configuration, "crm_config"), node, NULL,
+				 false };
 	const xmlNode *state = cibxml_child(c->status, "node_state");
 	struct node_serving s = { .phase = CIBNODE_UNJOINED };
 	struct cibusage load;
@@ -95,9 +115,7 @@ struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlN
 		state = cibxml_next(state);
 	a.transient = cibxml_child(state, "transient_attributes");
 	load = cibusage_of(c, state);
-	maintenance = cibvalue_truth(cibnode_attribute(&a, "maintenance")) == 1 ||
-		      cibvalue_truth(cibxml_property(a.properties, "cluster_property_set",
-						     "maintenance-mode")) == 1;
+	maintenance = cibnode_in_maintenance(&a);
 	if (cibxml_has(state, "join", "member") && cibvalue_online(cibxml_attribute(state, "crmd")))
 		s.phase = load.probed ? CIBNODE_PROBED : CIBNODE_UNPROBED;
 	s.unmanaged = maintenance || c->unmanaged;
@@ -107,4 +125,30 @@ struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlN
 	s.unable = s.detached ? UNABLE_NO : cibnode_reason(&a, &load);
 	s.weight = load.weight;
 	return s;
+}
+
+void cibnode_read(const struct cibusage_cluster *c, const xmlNode *node, struct cibnode *out)
+{
+	struct cibnode_xml a = { c, cibxml_child(c->configuration, "crm_config"), node, NULL,
+				 true };
+
+	(void)snprintf(out->name, sizeof(out->name), "%s", cibxml_attribute(node, "uname"));
+	out->node_id = (uint32_t)cibvalue_number(cibxml_id(node), 0);
+	out->controller_left = true; /* unless it has a node_state */
+	for (CIBXML_EACH(state, c->status, "node_state")) {
+		const xmlNode *transient = cibxml_child(state, "transient_attributes");
+
+		if (!cibxml_has(state, "uname", out->name))
+			continue;
+		if (cibnode_lookup(&a, transient, "maintenance") != NULL)
+			a.transient = transient;
+		out->shutting_down = cibvalue_number(cibnode_lookup(&a, transient, "shutdown"), 0) >
+				     0;
+		/* A controller that has crashed is still expected, and Pacemaker fences its node.
+		 */
+		out->controller_left = !cibvalue_online(cibxml_attribute(state, "crmd")) &&
+				       !cibxml_has(state, "expected", "member");
+	}
+	out->maintenance = cibnode_in_maintenance(&a);
+	out->serving = cibnode_serving(c, node);
 }

@@ -9,4 +9,7 @@
 /* in: node, an element of the section "nodes". */
 struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlNode *node);
 
+/* in: node, as above, with a uname. out: out, which must be zeroed before. */
+void cibnode_read(const struct cibusage_cluster *c, const xmlNode *node, struct cibnode *out);
+
 #endif

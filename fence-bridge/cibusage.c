@@ -13,11 +13,6 @@ enum { OCF_OK = 0, OCF_STOPPED = 7, OCF_PROMOTED = 8, OCF_DEGRADED = 190, OCF_DE
 
 enum role { ROLE_UNKNOWN = 0, ROLE_STOPPED, ROLE_STARTED, ROLE_PROMOTED, ROLE_FAILED };
 
-static long long cibusage_number(const char *text, long long otherwise)
-{
-	return text == NULL ? otherwise : strtoll(text, NULL, 10);
-}
-
 /* ---- the configuration ---- */
 
 static const xmlNode *cibusage_template(const struct cibusage_cluster *c, const xmlNode *rsc)
@@ -60,11 +55,11 @@ static enum role cibusage_bundle_role(const struct cibusage_cluster *c, const xm
 	const xmlNode *container = cibusage_container(bundle);
 	const char *promoted = cibxml_attribute(container, "promoted-max");
 
-	if (cibusage_number(promoted != NULL ? promoted : cibxml_attribute(container, "masters"),
+	if (cibvalue_number(promoted != NULL ? promoted : cibxml_attribute(container, "masters"),
 			    0) > 0)
 		return ROLE_PROMOTED;
-	if (cibusage_number(cibxml_attribute(container, "replicas"), 1) < c->node_count ||
-	    cibusage_number(cibxml_attribute(container, "replicas-per-host"), 1) > 1)
+	if (cibvalue_number(cibxml_attribute(container, "replicas"), 1) < c->node_count ||
+	    cibvalue_number(cibxml_attribute(container, "replicas-per-host"), 1) > 1)
 		return ROLE_STARTED;
 	return ROLE_UNKNOWN;
 }
@@ -90,8 +85,8 @@ static enum role cibusage_service_role(const struct cibusage_cluster *c, const x
 	if (cibxml_is(top, "master") || cibusage_is_set(c, top, "promotable"))
 		return ROLE_PROMOTED;
 	if (cibusage_is_set(c, top, "globally-unique") ||
-	    cibusage_number(cibusage_meta(c, top, "clone-node-max"), 1) > 1 ||
-	    cibusage_number(cibusage_meta(c, top, "clone-max"), INT_MAX) < c->node_count)
+	    cibvalue_number(cibusage_meta(c, top, "clone-node-max"), 1) > 1 ||
+	    cibvalue_number(cibusage_meta(c, top, "clone-max"), INT_MAX) < c->node_count)
 		return ROLE_STARTED;
 	return ROLE_UNKNOWN;
 }
@@ -135,7 +130,7 @@ static const char *cibusage_on_fail(const struct cibusage_cluster *c, const xmlN
 				    const xmlNode *op)
 {
 	const xmlNode *owners[] = { rsc, cibusage_template(c, rsc) };
-	long long interval_ms = cibusage_number(cibxml_attribute(op, "interval"), 0);
+	long long interval_ms = cibvalue_number(cibxml_attribute(op, "interval"), 0);
 	const char *value = NULL;
 
 	for (size_t i = 0; i < 2; i++) {
@@ -177,14 +172,14 @@ static enum role cibusage_monitored(const xmlNode *op, long long rc)
 		key = strchr(key, ':');
 		key = key == NULL ? NULL : key + 1;
 	}
-	return rc == cibusage_number(key, rc) ? role : ROLE_FAILED;
+	return rc == cibvalue_number(key, rc) ? role : ROLE_FAILED;
 }
 
 /* The role after one operation. A pending one counts as if it had succeeded, but a resource that
  * migrates stays on its source until it has left. */
 static enum role cibusage_role_after(const xmlNode *op)
 {
-	long long rc = cibusage_number(cibxml_attribute(op, "rc-code"), -1);
+	long long rc = cibvalue_number(cibxml_attribute(op, "rc-code"), -1);
 	bool pending = cibusage_pending(op);
 
 	if (rc == OCF_DEGRADED || rc == OCF_DEGRADED_PROMOTED)
@@ -211,8 +206,8 @@ static enum role cibusage_role(const struct cibusage_cluster *c, const xmlNode *
 	for (CIBXML_EACH(op, history, "lrm_rsc_op")) {
 		long long call = cibusage_pending(op)
 					 ? LLONG_MAX
-					 : cibusage_number(cibxml_attribute(op, "call-id"), 0);
-		long long at_s = cibusage_number(cibxml_attribute(op, "last-rc-change"), 0);
+					 : cibvalue_number(cibxml_attribute(op, "call-id"), 0);
+		long long at_s = cibvalue_number(cibxml_attribute(op, "last-rc-change"), 0);
 		enum role after = cibusage_role_after(op);
 		const char *on_fail = after == ROLE_FAILED ? cibusage_on_fail(c, rsc, op) : "";
 

@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+
 #include "base/util.h"
 
 enum { CIBVALUE_INFINITY = 1000000 }; /* a score, Pacemaker's */
@@ -25,10 +26,15 @@ static inline int cibvalue_truth(const char *text)
 	};
 
 	for (int truth = 0; truth < 2 && text != NULL; truth++)
-		for (size_t i = 0; i < sizeof(words[0]) / sizeof(words[0][0]); i++)
+		for (size_t i = 0; i < ARRAY_SIZE(words[0]); i++)
 			if (strcasecmp(text, words[truth][i]) == 0)
 				return truth;
 	return -1;
+}
+
+static inline long long cibvalue_number(const char *text, long long if_null)
+{
+	return text == NULL ? if_null : strtoll(text, NULL, 10);
 }
 
 /* returns: the number, limited to +-CIBVALUE_INFINITY; 0: text is no number, or NULL. */

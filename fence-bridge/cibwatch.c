@@ -8,7 +8,7 @@
 #include <crm/common/results.h>
 #include <crm_config.h>
 
-#include "fence-bridge/cibfacts.h"
+#include "fence-bridge/cluster_state.h"
 #include "fence-bridge/cibxml.h"
 
 enum { CIBWATCH_ANSWER_S = 10 };

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/cibfacts.h"
+#include "fence-bridge/cluster_state.h"
 
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "fence-bridge/cibnode.h"
@@ -27,10 +25,10 @@ static bool cluster_state_is_off(const xmlNode *sets, const char *name)
 	return cibvalue_truth(cibxml_property(sets, "cluster_property_set", name)) == 0;
 }
 
-static struct cibnode *cluster_state_node(struct cluster_state *f, const char *uname)
+const struct cibnode *cluster_state_find(const struct cluster_state *f, const char *name)
 {
 	for (uint32_t i = 0; i < f->node_count; i++)
-		if (strcmp(f->node[i].name, uname) == 0)
+		if (strcmp(f->node[i].name, name) == 0)
 			return &f->node[i];
 	return NULL;
 }
@@ -42,49 +40,21 @@ static void cluster_state_read_nodes(const xmlNode *cib, struct cluster_state *f
 	cibusage_open(&cluster, cib);
 	for (CIBXML_EACH(n, cibxml_child(cluster.configuration, "nodes"), "node")) {
 		const char *uname = cibxml_attribute(n, "uname");
-		const char *id = cibxml_id(n);
 		const char *type = cibxml_attribute(n, "type");
-		struct cibnode *fact;
 
 		if (uname == NULL || strlen(uname) >= NAME_SIZE || f->node_count == NODES_MAX)
 			continue;
 		/* Skip remote and guest nodes: they are no members of corosync. */
 		if (type != NULL && strcmp(type, "member") != 0 && strcmp(type, "normal") != 0)
 			continue;
-		fact = &f->node[f->node_count++];
-		(void)snprintf(fact->name, sizeof(fact->name), "%s", uname);
-		fact->node_id = id == NULL ? 0 : (uint32_t)strtoul(id, NULL, 10);
-		fact->maintenance = f->maintenance ||
-				    cibvalue_truth(cibxml_property(n, "instance_attributes",
-								   "maintenance")) == 1;
-		fact->serving = cibnode_serving(&cluster, n);
+		cibnode_read(&cluster, n, &f->node[f->node_count++]);
 	}
 	cibusage_close(&cluster);
 }
 
-static void cluster_state_read_state(const xmlNode *state, bool all_maintained,
-				     struct cibnode *fact)
-{
-	const xmlNode *transient = cibxml_child(state, "transient_attributes");
-	const char *expected = cibxml_attribute(state, "expected");
-	const char *shutdown = cibxml_property(transient, "instance_attributes", "shutdown");
-	const char *maintenance = cibxml_property(transient, "instance_attributes", "maintenance");
-
-	/* An attribute that lasts until the next boot comes first for Pacemaker, whatever its
-	 * value is. */
-	if (maintenance != NULL)
-		fact->maintenance = all_maintained || cibvalue_truth(maintenance) == 1;
-	fact->shutting_down = shutdown != NULL && strtoll(shutdown, NULL, 10) > 0;
-	/* If a controller has crashed, it is still expected, and Pacemaker fences the node
-	 * itself. */
-	fact->controller_left = !cibvalue_online(cibxml_attribute(state, "crmd")) &&
-				(expected == NULL || strcmp(expected, "member") != 0);
-}
-
-void cluster_state_read(xmlNode *cib, struct cluster_state *f)
+void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 {
 	const xmlNode *configuration;
-	const xmlNode *status;
 	const xmlNode *properties;
 	long long timeout_ms;
 
@@ -108,15 +78,5 @@ void cluster_state_read(xmlNode *cib, struct cluster_state *f)
 					? (uint32_t)timeout_ms
 					: CLUSTER_STATE_STONITH_TIMEOUT_MS;
 	cluster_state_read_nodes(cib, f);
-	status = cibxml_child(cib, "status");
-	for (uint32_t i = 0; i < f->node_count; i++)
-		f->node[i].controller_left = true; /* unless its state says something else */
-	for (CIBXML_EACH(n, status, "node_state")) {
-		const char *uname = cibxml_attribute(n, "uname");
-		struct cibnode *fact = uname == NULL ? NULL : cluster_state_node(f, uname);
-
-		if (fact != NULL)
-			cluster_state_read_state(n, f->maintenance, fact);
-	}
 	f->known = true;
 }

@@ -51,6 +51,10 @@ struct cluster_state {
 	struct cibnode node[NODES_MAX];
 };
 
+struct _xmlNode;
+
+/* in: cib, the root element. out: f; known is false unless cib is a CIB with a configuration. */
+void cluster_state_read(const struct _xmlNode *cib, struct cluster_state *f);
 /* returns: the node of this name, or NULL. */
 const struct cibnode *cluster_state_find(const struct cluster_state *f, const char *name);
 

@@ -11,7 +11,7 @@
 #include <libxml/parser.h>
 #include <libxml/xpath.h>
 
-#include "fence-bridge/cibfacts.h"
+#include "fence-bridge/cluster_state.h"
 #include "fence-bridge/cibxml.h"
 
 #define PAIR(name, value) "<nvpair name='" name "' value='" value "'/>"
