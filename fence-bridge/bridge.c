@@ -60,13 +60,12 @@ void bridge_reread_history(struct bridge *b)
 	b->history_ms = 0;
 }
 
-static void bridge_set_text(struct bridge_entry *e, const char *text)
+/* in: text, the reason, which may be e->text; NULL: keep the reason. */
+static void bridge_set_phase(struct bridge_entry *e, enum bridge_phase phase, uint64_t now_ms,
+			     const char *text)
 {
-	(void)snprintf(e->text, sizeof(e->text), "%s", text);
-}
-
-static void bridge_set_phase(struct bridge_entry *e, enum bridge_phase phase, uint64_t now_ms)
-{
+	if (text != NULL && text != e->text)
+		(void)snprintf(e->text, sizeof(e->text), "%s", text);
 	e->phase = phase;
 	e->phase_ms = now_ms;
 	e->token = 0;
@@ -109,8 +108,7 @@ static void bridge_withdraw(struct bridge_entry *e, uint64_t now_ms)
 {
 	if (e->phase != BRIDGE_WAITING && e->phase != BRIDGE_CHECKING)
 		return;
-	bridge_set_text(e, "");
-	bridge_set_phase(e, BRIDGE_WITHDRAWN, now_ms);
+	bridge_set_phase(e, BRIDGE_WITHDRAWN, now_ms, "");
 }
 
 /* The order may be older than this process. */
@@ -122,8 +120,7 @@ static void bridge_begin(struct bridge_entry *e, const struct evict_order *o, ui
 	e->since_ms = given_ms < now_ms ? given_ms : now_ms;
 	e->failed_count = 0;
 	e->next_ms = 0;
-	bridge_set_text(e, "");
-	bridge_set_phase(e, BRIDGE_WAITING, now_ms);
+	bridge_set_phase(e, BRIDGE_WAITING, now_ms, "");
 }
 
 static void bridge_take_order(struct bridge *b, uint64_t now_ms, const struct evict_order *o)
@@ -200,8 +197,8 @@ void bridge_set_fencer(struct bridge *b, uint64_t now_ms, bool connected)
 		e->next_ms = e->phase == BRIDGE_ASKED ? now_ms + BRIDGE_ORPHAN_MS : 0;
 		if (!RULE(a_fencing_is_retried))
 			e->next_ms = UINT64_MAX;
-		bridge_set_text(e, "the fencer went away");
-		bridge_set_phase(e, e->listed ? BRIDGE_WAITING : BRIDGE_WITHDRAWN, now_ms);
+		bridge_set_phase(e, e->listed ? BRIDGE_WAITING : BRIDGE_WITHDRAWN, now_ms,
+				 "the fencer went away");
 	}
 }
 
@@ -215,9 +212,8 @@ static void bridge_fail(struct bridge_entry *e, uint64_t now_ms, const char *tex
 		pause_ms *= 2;
 	e->failed_count++;
 	e->next_ms = now_ms + (pause_ms < BRIDGE_PAUSE_MS_MAX ? pause_ms : BRIDGE_PAUSE_MS_MAX);
-	bridge_set_text(e, text);
 	bridge_set_phase(e, e->listed && !e->order.withdrawn ? BRIDGE_WAITING : BRIDGE_WITHDRAWN,
-			 now_ms);
+			 now_ms, text);
 	if (!RULE(a_fencing_is_retried))
 		e->next_ms = UINT64_MAX;
 }
@@ -230,8 +226,7 @@ void bridge_result(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok, c
 		if (e->phase != BRIDGE_ASKED || e->token != token)
 			continue;
 		if (ok) {
-			bridge_set_text(e, "");
-			bridge_set_phase(e, BRIDGE_DONE, now_ms);
+			bridge_set_phase(e, BRIDGE_DONE, now_ms, "");
 		} else {
 			bridge_fail(e, now_ms, text[0] != 0 ? text : "the fencer failed");
 		}
@@ -294,8 +289,7 @@ void bridge_take_fencing(struct bridge *b, uint64_t now_ms, const struct bridge_
 			if (e->phase == BRIDGE_DONE || f->at_ms < e->since_ms ||
 			    !RULE(the_history_counts))
 				break;
-			bridge_set_text(e, "");
-			bridge_set_phase(e, BRIDGE_DONE, now_ms);
+			bridge_set_phase(e, BRIDGE_DONE, now_ms, "");
 			break;
 		case FENCING_FAILED: /* our own request ends in bridge_result() */
 		case FENCING_RESULT_COUNT:
@@ -310,13 +304,11 @@ static void bridge_expire_pending(struct bridge *b, uint64_t now_ms)
 	uint32_t node_id;
 
 	while ((node_id = pending_expire(&b->pending, now_ms, bridge_answer_ms(b))) != 0) {
-		struct bridge_seen s;
+		struct bridge_seen s = { .fencing = { .action = FENCE_REBOOT,
+						      .result = FENCING_FAILED,
+						      .at_ms = now_ms } };
 
-		memset(&s, 0, sizeof(s));
 		(void)snprintf(s.name, sizeof(s.name), "%s", bridge_name_of(b, node_id));
-		s.fencing.action = FENCE_REBOOT;
-		s.fencing.result = FENCING_FAILED;
-		s.fencing.at_ms = now_ms;
 		bridge_queue_fencing(b, &s);
 	}
 }
@@ -332,10 +324,10 @@ void bridge_history(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok)
 			bridge_fail(e, now_ms, "the fencer's history cannot be read");
 		} else if (e->pending_elsewhere && RULE(the_history_counts)) {
 			e->next_ms = now_ms + BRIDGE_PAUSE_MS;
-			bridge_set_text(e, "a fencing of the node is under way");
-			bridge_set_phase(e, BRIDGE_WAITING, now_ms);
+			bridge_set_phase(e, BRIDGE_WAITING, now_ms,
+					 "a fencing of the node is under way");
 		} else {
-			bridge_set_phase(e, BRIDGE_CHECKING, now_ms);
+			bridge_set_phase(e, BRIDGE_CHECKING, now_ms, NULL);
 		}
 		return;
 	}
@@ -377,15 +369,6 @@ static const char *bridge_obstacle(const struct bridge *b, const struct bridge_e
 	return NULL;
 }
 
-static void bridge_give_up(struct bridge_entry *e, uint64_t now_ms, const char *why)
-{
-	char text[EVICT_TEXT_SIZE];
-
-	(void)snprintf(text, sizeof(text), "%s", why);
-	bridge_set_text(e, text);
-	bridge_set_phase(e, BRIDGE_GIVEN_UP, now_ms);
-}
-
 /* Does this fencing fulfil the order? returns: whether it does. */
 static bool bridge_give_up_if_due(struct bridge *b, struct bridge_entry *e, uint64_t now_ms)
 {
@@ -396,9 +379,10 @@ static bool bridge_give_up_if_due(struct bridge *b, struct bridge_entry *e, uint
 				      : NULL;
 
 	if (problem != NULL && now_ms - e->since_ms >= BRIDGE_NAME_MS)
-		bridge_give_up(e, now_ms, problem);
+		bridge_set_phase(e, BRIDGE_GIVEN_UP, now_ms, problem);
 	else if (now_ms >= e->order.deadline_ms)
-		bridge_give_up(e, now_ms, e->text[0] != 0 ? e->text : "no answer in time");
+		bridge_set_phase(e, BRIDGE_GIVEN_UP, now_ms,
+				 e->text[0] != 0 ? e->text : "no answer in time");
 	else
 		return false;
 	return true;
@@ -411,7 +395,7 @@ static void bridge_request(struct bridge *b, struct bridge_entry *e, uint64_t no
 	if (e->phase == BRIDGE_WAITING) {
 		a->type = BRIDGE_ASK_HISTORY;
 		e->pending_elsewhere = false;
-		bridge_set_phase(e, BRIDGE_CHECKING, now_ms);
+		bridge_set_phase(e, BRIDGE_CHECKING, now_ms, NULL);
 	} else {
 		a->type = BRIDGE_ASK_FENCE;
 		a->fence = e->order.action;
@@ -419,7 +403,7 @@ static void bridge_request(struct bridge *b, struct bridge_entry *e, uint64_t no
 		/* Only a fencing after the order counts. The daemon has judged the earlier ones. */
 		a->tolerance_s = (uint32_t)((now_ms - e->since_ms) / 1000) + 1;
 		e->asked_count++;
-		bridge_set_phase(e, BRIDGE_ASKED, now_ms);
+		bridge_set_phase(e, BRIDGE_ASKED, now_ms, NULL);
 	}
 	a->token = e->token = ++b->token;
 }
@@ -441,9 +425,8 @@ static void bridge_step(struct bridge *b, struct bridge_entry *e, uint64_t now_m
 		return;
 	obstacle = bridge_obstacle(b, e, now_ms);
 	if (obstacle != NULL) {
-		bridge_set_text(e, obstacle);
 		e->next_ms = now_ms + BRIDGE_PAUSE_MS / 4;
-		bridge_set_phase(e, BRIDGE_WAITING, now_ms);
+		bridge_set_phase(e, BRIDGE_WAITING, now_ms, obstacle);
 		return;
 	}
 	bridge_request(b, e, now_ms, a);

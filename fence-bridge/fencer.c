@@ -31,6 +31,20 @@ static enum fence_action fencer_action(const char *text)
 	return FENCE_REBOOT;
 }
 
+/* in: client, origin and action may be NULL. */
+static struct bridge_seen fencer_describe(const char *target, const char *client,
+					  const char *origin, const char *action)
+{
+	struct bridge_seen s = { .fencing = { .action = fencer_action(action),
+					      .at_ms = clock_now_ms() } };
+
+	(void)snprintf(s.name, sizeof(s.name), "%s", target);
+	(void)snprintf(s.fencing.client, sizeof(s.fencing.client), "%s",
+		       client == NULL ? "" : client);
+	(void)snprintf(s.origin, sizeof(s.origin), "%s", origin == NULL ? "" : origin);
+	return s;
+}
+
 static void fencer_on_lost(stonith_t *st, stonith_event_t *event)
 {
 	(void)event;
@@ -54,15 +68,8 @@ static void fencer_on_fence(stonith_t *st, stonith_event_t *event)
 	(void)st;
 	if (event == NULL || event->target == NULL)
 		return;
-	memset(&s, 0, sizeof(s));
-	(void)snprintf(s.name, sizeof(s.name), "%s", event->target);
-	(void)snprintf(s.fencing.client, sizeof(s.fencing.client), "%s",
-		       event->client_origin == NULL ? "" : event->client_origin);
-	(void)snprintf(s.origin, sizeof(s.origin), "%s",
-		       event->origin == NULL ? "" : event->origin);
-	s.fencing.action = fencer_action(event->action);
+	s = fencer_describe(event->target, event->client_origin, event->origin, event->action);
 	s.fencing.result = event->result == pcmk_ok ? FENCING_DONE : FENCING_FAILED;
-	s.fencing.at_ms = clock_now_ms();
 	fencer_handlers.seen(&s);
 }
 
@@ -158,28 +165,15 @@ static uint64_t fencer_when_ms(const stonith_history_t *h)
 
 static void fencer_report(const stonith_history_t *h)
 {
-	struct bridge_seen s;
+	struct bridge_seen s = fencer_describe(h->target, h->client, h->origin, h->action);
 
-	memset(&s, 0, sizeof(s));
-	(void)snprintf(s.name, sizeof(s.name), "%s", h->target);
-	(void)snprintf(s.fencing.client, sizeof(s.fencing.client), "%s",
-		       h->client == NULL ? "" : h->client);
-	(void)snprintf(s.origin, sizeof(s.origin), "%s", h->origin == NULL ? "" : h->origin);
-	s.fencing.action = fencer_action(h->action);
-	switch (h->state) {
-	case st_done:
-		s.fencing.result = FENCING_DONE;
-		break;
-	case st_failed:
-		s.fencing.result = FENCING_FAILED;
-		break;
-	case st_duplicate: /* the request that it was merged with is reported */
+	if (h->state == st_duplicate) /* the request that it was merged with is reported */
 		return;
-	default:
-		s.fencing.result = FENCING_STARTED;
-		break;
+	s.fencing.result = FENCING_STARTED;
+	if (h->state == st_done || h->state == st_failed) {
+		s.fencing.result = h->state == st_done ? FENCING_DONE : FENCING_FAILED;
+		s.fencing.at_ms = fencer_when_ms(h);
 	}
-	s.fencing.at_ms = s.fencing.result == FENCING_STARTED ? clock_now_ms() : fencer_when_ms(h);
 	fencer_handlers.seen(&s);
 }
 
