@@ -17,18 +17,10 @@ enum {
 	TIMELINE_SAME_FENCING_MS = 2000,
 };
 
-/* The last state of a node. */
+/* A node's most recent entry of each fact; NULL: none yet. */
 struct timeline_last {
 	uint32_t node_id;
-	uint64_t life;
-	bool viewed;
-	struct ring_id ring;
-	struct members members;
-	bool counted;
-	bool quorate;
-	bool polled;
-	struct ring_id polled_ring;
-	bool yes;
+	const struct timeline_entry *entry[FACT_COUNT];
 };
 
 struct timeline_entry *timeline_add(struct timeline *t, enum timeline_kind kind, uint64_t at_ms)
@@ -88,7 +80,7 @@ static void timeline_without(const struct members *a, const struct members *b, s
 }
 
 static void timeline_describe_ring(const struct timeline *t, struct timeline_entry *e,
-				   const struct timeline_last *last)
+				   const struct timeline_entry *before)
 {
 	struct members joined = { .count = 0 };
 
@@ -96,10 +88,10 @@ static void timeline_describe_ring(const struct timeline *t, struct timeline_ent
 	timeline_append(e->text, "ring %u.%llx: ", e->ring.node_id,
 			(unsigned long long)e->ring.seq);
 	timeline_append_nodes(t, e->text, "", &e->members);
-	if (!last->viewed)
+	if (before == NULL)
 		return;
-	timeline_without(&last->members, &e->members, &e->lost);
-	timeline_without(&e->members, &last->members, &joined);
+	timeline_without(&before->members, &e->members, &e->lost);
+	timeline_without(&e->members, &before->members, &joined);
 	timeline_append_nodes(t, e->text, "; without ", &e->lost);
 	timeline_append_nodes(t, e->text, "; new: ", &joined);
 }
@@ -118,49 +110,25 @@ static bool timeline_fenced_before(const struct timeline *t, size_t count,
 static bool timeline_repeats(const struct timeline *t, size_t count, struct timeline_entry *e,
 			     struct timeline_last *last)
 {
-	struct timeline_last before = *last;
+	const struct timeline_entry *before = last->entry[e->fact];
+	bool same = before != NULL && before->yes == e->yes && ring_same(&before->ring, &e->ring) &&
+		    members_same(&before->members, &e->members);
 
-	switch (e->fact) {
-	case FACT_RING:
-		if (last->viewed && ring_same(&last->ring, &e->ring) &&
-		    members_same(&last->members, &e->members))
-			return true;
-		timeline_describe_ring(t, e, last);
-		last->viewed = true;
-		last->ring = e->ring;
-		last->members = e->members;
-		return false;
-	case FACT_LIFE:
-		/* A node that has booted is alone at first, but has not lost a node. */
-		last->viewed = last->viewed && last->life == e->life;
-		last->life = e->life;
-		return false;
-	case FACT_QUORATE:
-		last->counted = true;
-		last->quorate = e->yes;
-		return before.counted && before.quorate == e->yes;
-	case FACT_POLL:
-		last->polled = true;
-		last->polled_ring = e->ring;
-		last->yes = e->yes;
-		return before.polled && before.yes == e->yes &&
-		       ring_same(&before.polled_ring, &e->ring);
-	case FACT_FENCED:
+	if (e->fact == FACT_RING && !same)
+		timeline_describe_ring(t, e, before);
+	/* A node that has booted is alone at first, but it has not lost another node. */
+	if (e->fact == FACT_LIFE && (before == NULL || before->life != e->life))
+		last->entry[FACT_RING] = NULL;
+	if (e->fact == FACT_FENCED)
 		return timeline_fenced_before(t, count, e);
-	case FACT_NONE:
-	case FACT_DEAD:
-	case FACT_LEFT:
-		return false;
-	}
-	return false;
+	return same && (e->fact == FACT_RING || e->fact == FACT_QUORATE || e->fact == FACT_POLL);
 }
 
 void timeline_settle(struct timeline *t)
 {
-	static struct timeline_last last[NODES_MAX];
+	struct timeline_last last[NODES_MAX] = { 0 };
 	size_t count = 0;
 
-	memset(last, 0, sizeof(last));
 	if (t->count != 0)
 		qsort(t->entry, t->count, sizeof(*t->entry), timeline_compare);
 	for (size_t i = 0; i < t->count; i++) {
@@ -169,6 +137,8 @@ void timeline_settle(struct timeline *t)
 
 		if (of != NULL && timeline_repeats(t, count, e, of))
 			continue;
+		if (of != NULL)
+			of->entry[e->fact] = &t->entry[count];
 		t->entry[count++] = *e;
 	}
 	t->count = count;

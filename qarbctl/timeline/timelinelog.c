@@ -1,18 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Reads events from logs with lines as `journalctl -o short-unix` prints them:
  * `SECONDS.FRACTION HOST PROGRAM[PID]: TEXT`. */
-#include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/util.h"
 #include "qarbctl/timeline/timeline.h"
+#include "sys/child.h"
 
-enum { LOG_PROGRAM_SIZE = 32, LOG_ASK_SECONDS = 20 };
+enum { LOG_PROGRAM_SIZE = 32, LOG_JOURNAL_MS = 20000 };
 
 /* The lines that are shown. Lines of qarbd count only if no trace goes back so far. */
 static const struct {
@@ -143,44 +141,27 @@ enum rc timelinelog_read(struct timeline *t, FILE *f)
 	return rc;
 }
 
-static _Noreturn void log_journal(uint64_t from_ms, uint64_t to_ms, int output)
+void timelinelog_ask(struct timeline *t, uint64_t from_ms, uint64_t to_ms)
 {
-	int nothing = open("/dev/null", O_RDWR | O_CLOEXEC);
+	const struct child_options o = { .drop_stderr = true, .timeout_ms = LOG_JOURNAL_MS };
 	char since[40];
 	char until[40];
+	const char *const argv[] = { "journalctl", "--quiet",
+				     "--no-pager", "--output=short-unix",
+				     "-tcorosync", "-tpacemaker-fenced",
+				     "-tqarbd",	   since,
+				     until,	   NULL };
+	char *text;
+	FILE *f;
 
 	(void)snprintf(since, sizeof(since), "--since=@%" PRIu64, from_ms / 1000);
 	(void)snprintf(until, sizeof(until), "--until=@%" PRIu64, to_ms / 1000 + 1);
-	(void)dup2(nothing, STDIN_FILENO);
-	(void)dup2(output, STDOUT_FILENO);
-	(void)dup2(nothing, STDERR_FILENO);
-	(void)alarm(LOG_ASK_SECONDS);
-	(void)execlp("journalctl", "journalctl", "--quiet", "--no-pager", "--output=short-unix",
-		     "-t", "corosync", "-t", "pacemaker-fenced", "-t", "qarbd", since, until,
-		     (char *)NULL);
-	_exit(127);
-}
-
-void timelinelog_ask(struct timeline *t, uint64_t from_ms, uint64_t to_ms)
-{
-	int ends[2];
-	pid_t pid;
-	FILE *f;
-
-	if (pipe2(ends, O_CLOEXEC) != 0)
-		return;
-	pid = fork();
-	if (pid == 0)
-		log_journal(from_ms, to_ms, ends[1]);
-	(void)close(ends[1]);
-	f = fdopen(ends[0], "r");
-	/* It is no error if a node has no journal. */
-	if (f != NULL && pid > 0)
+	/* A node without a journal is not an error. */
+	(void)child_run(argv, &o, &text);
+	f = text != NULL ? fmemopen(text, strlen(text), "r") : NULL;
+	if (f != NULL) {
 		(void)!timelinelog_read(t, f);
-	if (f != NULL)
 		(void)fclose(f);
-	else
-		(void)close(ends[0]);
-	while (pid > 0 && waitpid(pid, NULL, 0) < 0 && errno == EINTR)
-		continue;
+	}
+	free(text);
 }

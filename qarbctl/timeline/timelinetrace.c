@@ -192,16 +192,6 @@ static void trace_event(struct trace_source *s)
 	}
 }
 
-static void trace_begin(struct trace_source *s)
-{
-	struct timeline_entry *e;
-
-	s->node_id = s->item.begin.node_id;
-	s->now_ms = s->item.begin.start_ms;
-	e = trace_add(s, TIMELINE_DAEMON, s->now_ms);
-	timeline_append(e->text, "qarbd decides from now on");
-}
-
 /* ---- lines ---- */
 
 /* out: why, if the line cannot be read. */
@@ -236,12 +226,16 @@ static enum rc trace_line(struct trace_source *s, const char *line, size_t lengt
 			       s->line_number);
 		return RC_SYNTAX;
 	}
-	if (s->item.kind == TRACE_BEGIN)
-		trace_begin(s);
-	else if (s->item.kind == TRACE_EVENT)
+	if (s->item.kind == TRACE_EVENT) {
 		trace_event(s);
-	else
+	} else if (s->item.kind == TRACE_ACTION) {
 		trace_action(s);
+	} else {
+		s->node_id = s->item.begin.node_id;
+		s->now_ms = s->item.begin.start_ms;
+		timeline_append(trace_add(s, TIMELINE_DAEMON, s->now_ms)->text,
+				"qarbd decides from now on");
+	}
 	return RC_OK;
 }
 
@@ -260,18 +254,14 @@ enum rc timelinetrace_read(struct timeline *t, FILE *f, char *why, size_t size)
 	memset(s, 0, sizeof(*s));
 	s->t = t;
 	while (rc != RC_SYNTAX && (n = getline(&line, &room, f)) > 0) {
-		char what[200];
-
 		s->line_number++;
 		/* The last line may be cut if the recorder was killed. */
 		if (line[n - 1] != '\n')
 			break;
 		line[n - 1] = 0;
-		if (trace_line(s, line, (size_t)n - 1, what, sizeof(what)) == RC_OK)
-			continue;
-		if (rc == RC_OK)
-			(void)snprintf(why, size, "%s", what);
-		rc = t->count != first ? RC_PARTIAL : RC_SYNTAX;
+		/* Only the first error is reported. */
+		if (trace_line(s, line, (size_t)n - 1, why, rc == RC_OK ? size : 0) != RC_OK)
+			rc = t->count != first ? RC_PARTIAL : RC_SYNTAX;
 	}
 	free(line);
 	/* In a file that begins with a snapshot, the first write shows the id of the node. */
