@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/wait.h>
 
+#include "base/util.h"
 #include "qarbd/checks/arbhook.h"
 #include "sys/clock.h"
 #include "qarbd/shared/log.h"
@@ -110,7 +111,7 @@ uint64_t checker_due_ms(const struct checker *c)
 	uint64_t due_ms = UINT64_MAX;
 
 	for (uint32_t i = 0; i < c->now.count; i++)
-		due_ms = c->due_ms[i] < due_ms ? c->due_ms[i] : due_ms;
+		due_ms = min_u64(due_ms, c->due_ms[i]);
 	return due_ms;
 }
 
@@ -186,7 +187,7 @@ static void checker_wait(const struct checker *c, const struct arbhook *h)
 		{ .fd = c->m->wake_fd[PROC_CHECKS], .events = POLLIN },
 		{ .fd = c->m->life_fd, .events = POLLIN },
 	};
-	uint64_t due_ms = checker_due_ms(c);
+	uint64_t due_ms = min_u64(checker_due_ms(c), arbhook_due_ms(h));
 	uint64_t now_ms = clock_now_ms();
 	int timeout_ms = -1;
 
@@ -196,8 +197,6 @@ static void checker_wait(const struct checker *c, const struct arbhook *h)
 	}
 	p[CHECKS_MAX + 2].fd = h->run.pid != 0 ? h->run.fd : -1;
 	p[CHECKS_MAX + 2].events = POLLIN;
-	if (arbhook_due_ms(h) < due_ms)
-		due_ms = arbhook_due_ms(h);
 	if (due_ms != UINT64_MAX)
 		timeout_ms = due_ms > now_ms ? (int)(due_ms - now_ms) : 0;
 	if (poll(p, CHECKS_MAX + 3, timeout_ms) > 0 && p[0].revents != 0)

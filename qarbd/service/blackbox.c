@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbd/service/blackbox.h"
 
-#include <dirent.h>
 #include <errno.h>
+#include <glob.h>
 #include <qb/qblog.h>
 #include <signal.h>
 #include <stdio.h>
-#include <string.h>
 #include <syslog.h>
 #include <unistd.h>
 
@@ -15,23 +14,16 @@ enum { BLACKBOX_SIZE = 128 * 1024 };
 /* libqb keeps the blackbox in files that name their process. The files of a killed process stay. */
 static void blackbox_clean(void)
 {
-	static const char folder[] = "/dev/shm/";
-	DIR *d = opendir(folder);
-	struct dirent *e;
-	char path[512];
+	glob_t files;
 	int pid;
 
-	while (d != NULL && (e = readdir(d)) != NULL) {
-		char tail[16] = "";
-
-		if (sscanf(e->d_name, "qb-qarbd-%d-%8s", &pid, tail) != 2 ||
-		    strcmp(tail, "blackbox") != 0 || kill(pid, 0) == 0 || errno != ESRCH)
-			continue;
-		(void)snprintf(path, sizeof(path), "%s%s", folder, e->d_name);
-		(void)unlink(path);
-	}
-	if (d != NULL)
-		(void)closedir(d);
+	if (glob("/dev/shm/qb-qarbd-*-blackbox*", GLOB_NOSORT, NULL, &files) != 0)
+		return;
+	for (size_t i = 0; i < files.gl_pathc; i++)
+		if (sscanf(files.gl_pathv[i], "/dev/shm/qb-qarbd-%d", &pid) == 1 &&
+		    kill(pid, 0) != 0 && errno == ESRCH)
+			(void)unlink(files.gl_pathv[i]);
+	globfree(&files);
 }
 
 void blackbox_open(void)

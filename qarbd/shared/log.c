@@ -3,7 +3,6 @@
 
 #include <stdarg.h>
 #include <stdio.h>
-#include <time.h>
 
 #include "base/mutant.h"
 #include "sys/clock.h"
@@ -47,10 +46,7 @@ void log_at(enum log_level level, const char *format, ...)
 	queue_put(&log_shm->says[source].queue, &r,
 		  (uint32_t)(offsetof(struct log_record, text) + (size_t)n + 1));
 	shm_wake(log_shm, PROC_SERVICE);
-	if (MUTANT(say_blocks) && source != PROC_SERVICE) {
-		static const struct timespec pause = { .tv_nsec = 1000000 };
-
-		while (queue_waiting(&log_shm->says[source].queue) != 0)
-			(void)nanosleep(&pause, NULL);
-	}
+	while (MUTANT(say_blocks) && source != PROC_SERVICE &&
+	       queue_waiting(&log_shm->says[source].queue) != 0)
+		clock_sleep_ms(1);
 }

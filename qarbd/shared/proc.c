@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbd/shared/proc.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <sched.h>
 #include <signal.h>
@@ -17,8 +17,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "sys/clock.h"
 #include "qarbd/shared/log.h"
+#include "sys/smallfile.h"
 
 enum {
 	/* corosync's dispatch functions keep a message of 1 MiB on the stack. */
@@ -199,22 +199,14 @@ bool proc_start_ticks(int32_t pid, uint64_t *ticks)
 {
 	char path[64];
 	char text[512];
-	char *at;
-	unsigned long long start = 0;
+	const char *at;
 	ssize_t n;
-	int fd;
 
 	*ticks = 0;
 	(void)snprintf(path, sizeof(path), "/proc/%d/stat", (int)pid);
-	fd = open(path, O_RDONLY | O_CLOEXEC);
-	if (fd < 0)
-		return errno == ENOENT || errno == ESRCH;
-	n = read(fd, text, sizeof(text) - 1);
-	if (n < 0 && errno == ESRCH)
-		n = 0;
-	(void)close(fd);
+	n = smallfile_read(AT_FDCWD, path, 0, text, sizeof(text) - 1);
 	if (n <= 0)
-		return n == 0;
+		return n == 0 || errno == ENOENT || errno == ESRCH;
 	text[n] = 0;
 	at = strrchr(text, ')'); /* the name before it may contain anything */
 	if (at == NULL || at[1] == 0)
@@ -225,10 +217,7 @@ bool proc_start_ticks(int32_t pid, uint64_t *ticks)
 	at++;
 	for (int field = 3; field < 22 && at != NULL; field++)
 		at = strchr(at + 1, ' ');
-	if (at == NULL || sscanf(at, "%llu", &start) != 1)
-		return false;
-	*ticks = start;
-	return true;
+	return at != NULL && sscanf(at, "%" SCNu64, ticks) == 1;
 }
 
 int32_t proc_next(DIR *proc)
@@ -267,15 +256,9 @@ bool proc_has_open(int32_t pid, const char *path)
 void proc_name_of(int32_t pid, char name[PROC_NAME_SIZE])
 {
 	char path[32];
-	FILE *f;
 
-	name[0] = 0;
 	(void)snprintf(path, sizeof(path), "/proc/%d/comm", (int)pid);
-	f = fopen(path, "re");
-	if (f != NULL && fgets(name, PROC_NAME_SIZE, f) != NULL)
-		name[strcspn(name, "\n")] = 0;
-	if (f != NULL)
-		(void)fclose(f);
+	(void)smallfile_read_line(path, name, PROC_NAME_SIZE);
 }
 
 uint64_t proc_random(void)

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "qarbd/shared/proc.h"
+#include "sys/smallfile.h"
 
 /* How well a process that has the file open explains who holds the lock. */
 enum lock_rank { LOCK_NOTHING = 0, LOCK_CHILD, LOCK_DISK, LOCK_SUPERVISOR };
@@ -60,16 +61,10 @@ enum rc lock_holder(const char *path, int32_t supervisor, char *holder, size_t s
 static int32_t lock_supervisor(const char *folder)
 {
 	char path[PATH_MAX];
-	int pid = 0;
-	FILE *f;
+	char pid[32];
 
 	(void)snprintf(path, sizeof(path), "%s/qarbd.pid", folder);
-	f = fopen(path, "re");
-	if (f != NULL && fscanf(f, "%d", &pid) != 1)
-		pid = 0;
-	if (f != NULL)
-		(void)fclose(f);
-	return pid;
+	return smallfile_read_line(path, pid, sizeof(pid)) ? (int32_t)strtol(pid, NULL, 10) : 0;
 }
 
 static enum rc lock_fault(const char *path)
@@ -123,14 +118,11 @@ enum rc lock_take(const char *folder, bool wait)
 enum rc lock_name_supervisor(const char *folder)
 {
 	char path[PATH_MAX];
-	char pid[32];
 	int fd;
-	int n;
 
 	(void)snprintf(path, sizeof(path), "%s/qarbd.pid", folder);
 	fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
-	n = snprintf(pid, sizeof(pid), "%d\n", (int)getpid());
-	if (fd < 0 || write(fd, pid, (size_t)n) != n)
+	if (fd < 0 || dprintf(fd, "%d\n", (int)getpid()) < 0)
 		return lock_fault(path);
 	(void)close(fd);
 	return RC_OK;

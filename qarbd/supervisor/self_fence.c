@@ -13,6 +13,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "model/config_key.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
 
@@ -143,14 +144,13 @@ enum rc self_fence_sysrq(const struct self_fence *s)
 /* No sync before the reboot: it could hang for as long as the storage does. */
 static void self_fence_reboot(struct self_fence *s, const struct config *c, uint64_t now_ms)
 {
-	static const char *const words[SELF_FENCE_MAX] = { "sysrq", "reboot" };
 	enum self_fence_method method;
 
 	if (c->self_fence_count == 0)
 		return;
 	method = s->contained ? SELF_FENCE_REBOOT : c->self_fence[s->tried % c->self_fence_count];
 	if (s->tried < c->self_fence_count)
-		log_crit("rebooting this node: %s", words[method]);
+		log_crit("rebooting this node: %s", config_key_word(KEY_self_fence, method));
 	if (method == SELF_FENCE_SYSRQ)
 		(void)self_fence_sysrq(s);
 	else

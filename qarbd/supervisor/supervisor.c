@@ -188,16 +188,13 @@ static void supervisor_disarm(struct supervisor *g)
 {
 	if (g->watchdog.fd < 0)
 		return;
-	if (atomic_load(&g->m->unwatched) != 0) {
-		if (watchdog_disarm(&g->watchdog) != RC_OK)
-			log_crit("the watchdog cannot be disarmed (nowayout): it resets this node "
-				 "in "
-				 "%u ms unless qarbd is started again before",
-				 g->watchdog.timeout_ms);
-		return;
-	}
-	log_crit(
-		"the disk still says that this node has an armed watchdog: it will reset the node");
+	if (atomic_load(&g->m->unwatched) == 0)
+		log_crit("the disk still says that this node has an armed watchdog: it will reset "
+			 "the node");
+	else if (watchdog_disarm(&g->watchdog) != RC_OK)
+		log_crit("the watchdog cannot be disarmed (nowayout): it resets this node in %u ms "
+			 "unless qarbd is started again before",
+			 g->watchdog.timeout_ms);
 }
 
 /* Wait until the decider has answered, with everybody at work as before. */
@@ -210,13 +207,6 @@ static void supervisor_wait_for_slots(struct supervisor *g, const _Atomic uint32
 		(void)children_start_missing(&g->children);
 		supervisor_wait(g, 10);
 	}
-}
-
-/* The last holder's slot is what the next one waits for, also after both were rebooted. */
-static void supervisor_shorten(struct supervisor *g, uint64_t until)
-{
-	atomic_store(&g->m->brief_wanted, 1);
-	supervisor_wait_for_slots(g, &g->m->brief, until);
 }
 
 static void supervisor_unwatch(struct supervisor *g, uint64_t until)
@@ -267,7 +257,10 @@ static void supervisor_stop(struct supervisor *g)
 	g->stop_ms = clock_now_ms();
 	notify_stopping();
 	if (supervisor_sole_holder(g)) {
-		supervisor_shorten(g, until);
+		/* The next holder waits for the lease in this node's slot, even after both nodes
+		 * have rebooted. So return from the extended lease to the normal one. */
+		atomic_store(&g->m->brief_wanted, 1);
+		supervisor_wait_for_slots(g, &g->m->brief, until);
 		supervisor_unwatch(g, until);
 		/* Somebody may have come meanwhile. */
 		if (supervisor_sole_holder(g)) {

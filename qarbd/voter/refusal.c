@@ -38,16 +38,13 @@ void refusal_explain_busy(struct refusal *r, const char *other)
 /* votequorum reads two_node at each reload, and the other options only at its start. */
 static const struct {
 	uint32_t against;
-	const char *line;
+	const char *key;
+	const char *remedy;
 } refusal_causes[] = {
-	{ VQ_TWO_NODE, "quorum.two_node = 1: corosync refuses a quorum device beside it: remove it "
-		       "and reload" },
-	{ VQ_LAST_MAN_STANDING, "quorum.last_man_standing = 1: corosync refuses a quorum device, "
-				"as long as it runs: remove it and start corosync again" },
-	{ VQ_AUTO_TIE_BREAKER, "quorum.auto_tie_breaker = 1: corosync refuses a quorum device, as "
-			       "long as it runs: remove it and start corosync again" },
-	{ VQ_ALLOW_DOWNSCALE, "quorum.allow_downscale = 1: corosync refuses a quorum device, as "
-			      "long as it runs: remove it and start corosync again" },
+	{ VQ_TWO_NODE, "two_node", "reload" },
+	{ VQ_LAST_MAN_STANDING, "last_man_standing", "restart corosync" },
+	{ VQ_AUTO_TIE_BREAKER, "auto_tie_breaker", "restart corosync" },
+	{ VQ_ALLOW_DOWNSCALE, "allow_downscale", "restart corosync" },
 };
 
 enum { REFUSAL_VOTES = 1 << 30 };
@@ -65,7 +62,9 @@ void refusal_explain(struct refusal *r)
 	r->said_refused = why;
 	for (size_t i = 0; i < ARRAY_SIZE(refusal_causes); i++)
 		if ((why & refusal_causes[i].against) != 0)
-			log_err("%s", refusal_causes[i].line);
+			log_err("quorum.%s = 1: corosync refuses a quorum device with this option: "
+				"remove it and %s",
+				refusal_causes[i].key, refusal_causes[i].remedy);
 	if (info.against == 0)
 		log_err("quorum.device.votes: corosync refuses a quorum device whose votes it "
 			"cannot derive: remove quorum.expected_votes, write "

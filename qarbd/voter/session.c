@@ -84,14 +84,12 @@ static void session_take_members(struct voter *v, const struct members *members)
 	struct voter_report before = v->report;
 
 	v->report.members = *members;
+	memset(v->report.peer_registered, 0, sizeof(v->report.peer_registered));
 	for (uint32_t i = 0; i < members->count; i++) {
-		v->report.peer_registered[i] = false;
 		for (uint32_t k = 0; k < before.members.count; k++)
 			if (before.members.node_id[k] == members->node_id[i])
 				v->report.peer_registered[i] = before.peer_registered[k];
 	}
-	for (uint32_t i = members->count; i < NODES_MAX; i++)
-		v->report.peer_registered[i] = false;
 }
 
 bool session_dispatch(struct voter *v)
@@ -107,21 +105,19 @@ bool session_dispatch(struct voter *v)
 		v->report.ring = news.ring;
 		ringtest_new_ring();
 	}
-	if (news.ring_changed) {
+	if (news.ring_changed)
 		session_take_members(v, &news.members);
-		v->info_ms = 0;
-	}
-	if (news.quorate_changed) {
-		v->report.quorate = news.quorate;
-		v->info_ms = 0;
-	}
 	/* votequorum takes the vote of its own node from its own messages, too. Those of a broken
 	 * ring arrive after the synchronisation of the next one, and replace a newer poll. That
 	 * shows as a change of the quorum, so repeat the answer at once. */
-	if (news.quorate_changed)
+	if (news.quorate_changed) {
+		v->report.quorate = news.quorate;
 		v->state.polled = false;
-	if (news.ring_changed || news.quorate_changed)
+	}
+	if (news.ring_changed || news.quorate_changed) {
+		v->info_ms = 0;
 		session_publish(v);
+	}
 	ringtest_dispatch();
 	return true;
 }

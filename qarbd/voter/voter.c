@@ -201,10 +201,9 @@ static void voter_wait(struct voter *v, uint64_t until_ms)
 		{ .fd = ringtest_fd(), .events = POLLIN },
 	};
 	uint64_t now = clock_now_ms();
-	uint64_t ms = until_ms > now ? until_ms - now : 0;
+	uint64_t ms = until_ms > now ? min_u64(until_ms - now, 1000) : 0;
 	struct timespec t = { .tv_nsec = VOTER_AHEAD_US * 1000L };
 
-	ms = ms > 1000 ? 1000 : ms;
 	if (!v->ahead || now >= v->ahead_until_ms) {
 		t.tv_sec = (time_t)(ms / 1000);
 		t.tv_nsec = (long)(ms % 1000) * 1000000L;
@@ -258,9 +257,7 @@ static bool voter_round(struct voter *v, uint64_t *again_ms)
 {
 	uint64_t now;
 
-	if (!session_dispatch(v))
-		return false;
-	if (!voter_judge(v, again_ms))
+	if (!session_dispatch(v) || !voter_judge(v, again_ms))
 		return false;
 	now = clock_now_ms();
 	/* Registering waits for a message to return through the ring, so never do it
@@ -269,9 +266,8 @@ static bool voter_round(struct voter *v, uint64_t *again_ms)
 		if (!session_register(v))
 			return false;
 		*again_ms = now;
-	} else if (now >= v->info_ms) {
-		if (!session_refresh(v))
-			return false;
+	} else if (now >= v->info_ms && !session_refresh(v)) {
+		return false;
 	}
 	if (!v->state.registered)
 		*again_ms = min_u64(*again_ms,

@@ -134,7 +134,6 @@ enum rc vq_getinfo(uint32_t node_id, struct vq_info *out)
 	memset(out, 0, sizeof(*out));
 	out->registered = (info.flags & VOTEQUORUM_INFO_QDEVICE_REGISTERED) != 0;
 	out->cast_vote = (info.flags & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE) != 0;
-	out->quorate = (info.flags & VOTEQUORUM_INFO_QUORATE) != 0;
 	if ((info.flags & VOTEQUORUM_INFO_TWONODE) != 0)
 		out->against |= VQ_TWO_NODE;
 	if ((info.flags & VOTEQUORUM_INFO_LAST_MAN_STANDING) != 0)

@@ -32,7 +32,6 @@ enum vq_against {
 struct vq_info {
 	bool registered;
 	bool cast_vote;
-	bool quorate;
 	uint32_t total_votes;
 	uint32_t quorum_votes;
 	uint32_t expected_votes;
