@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Qarbd. main reads the command line, takes the lock that allows one daemon a node, makes
- * the shared memory and becomes the supervisor. Only main exits.
+ * qarbd reads the command line, takes the lock that allows one daemon per node, creates the shared
+ * memory and becomes the supervisor.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -39,20 +39,20 @@ struct options {
 
 static const char main_help[] =
 	"Usage: qarbd [OPTION]...\n"
-	"Quorum arbiter for corosync: decides through shared disks which partition of the\n"
-	"cluster is given the quorum device's vote.\n"
+	"Quorum arbiter for corosync: uses shared disks or witnesses to decide which\n"
+	"partition of the cluster gets the quorum device's vote.\n"
 	"\n"
 	"  -f, --foreground     stay in the foreground, log to standard error as well\n"
-	"  -d, --debug          log every repeated line, and what libqb says\n"
-	"  -t, --test           check the configuration, print what is wrong, and exit\n"
+	"  -d, --debug          also log repeated lines and libqb's messages\n"
+	"  -t, --test           check the configuration and exit\n"
 	"  -c, --config=FILE    the file that -t checks (default /etc/corosync/corosync.conf)\n"
 #ifdef MUTANT_ENABLE
 	"      --mutant=NAME    run with a deliberate fault (test builds only)\n"
 #endif
 	"  -V, --version        print the version and exit\n"
-	"  -h, --help           print this and exit\n"
+	"  -h, --help           print this help and exit\n"
 	"\n"
-	"Exit status: 0 done, 1 failed, 2 usage.\n";
+	"Exit status: 0 success, 1 failure, 2 usage error.\n";
 
 /* returns: COMMAND_GO_ON, or the exit status. */
 static int main_options(int argc, char **argv, struct options *o)
@@ -90,7 +90,7 @@ static int main_options(int argc, char **argv, struct options *o)
 	return COMMAND_GO_ON;
 }
 
-static int main_test(const char *path)
+static int main_check_config(const char *path)
 {
 	struct config_items *items = calloc(1, sizeof(*items));
 	struct config_problems problems;
@@ -116,9 +116,8 @@ static int main_test(const char *path)
 	return EXIT_FAILURE;
 }
 
-/* Go to the background.
- * returns: -1 in the daemon's process, which writes to ready_fd when everything is started;
- * otherwise the exit status of the process that was called. */
+/* Fork into the background. The parent waits until the child writes to ready_fd.
+ * returns: -1 in the child; the exit status in the parent. */
 static int main_background(int *ready_fd)
 {
 	int ends[2];
@@ -153,16 +152,16 @@ static void main_detach(void)
 		(void)close(fd);
 }
 
-/* A write of a predecessor may still land (doc/protocol.md section 13, T8). */
-static void main_take_over(struct shm *m)
+/* A failed write of the previous daemon may still reach the disk (T8 in doc/protocol.md#timing). */
+static void main_inherit_late_write(struct shm *m)
 {
 	uint64_t since_ms;
 
 	m->late_write_fd = late_write_open(RUN_DIR "/write-failed", clock_now_ms(), &since_ms);
 	if (m->late_write_fd < 0)
 		(void)fprintf(stderr,
-			      "qarbd: %s: %s: what failed before this start is not known, the "
-			      "first beat waits for late_ms\n",
+			      "qarbd: %s: %s: earlier write failures are unknown, so the first "
+			      "heartbeat is delayed by late_ms\n",
 			      RUN_DIR "/write-failed", strerror(errno));
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
 		atomic_store(&m->diskio[i].write_failed_ms, since_ms);
@@ -183,12 +182,13 @@ int main(int argc, char **argv)
 	if (status != COMMAND_GO_ON)
 		return status;
 	if (o.test)
-		return main_test(o.config != NULL ? o.config : "/etc/corosync/corosync.conf");
+		return main_check_config(o.config != NULL ? o.config
+							  : "/etc/corosync/corosync.conf");
 	(void)mkdir(RUN_DIR, 0755);
 	(void)mkdir(STATE_DIR, 0750);
-	/* Take the lock in the caller's own process: a key at the terminal can end that one. The
-	 * lock goes along with the fork. A service manager's daemon replaces one that was
-	 * started by hand. */
+	/* Take the lock before forking, so that Ctrl-C can interrupt the wait. The child inherits
+	 * the lock. With --foreground (as under systemd), wait for a daemon that was started by
+	 * hand. */
 	if (lock_take(RUN_DIR, o.foreground) != RC_OK)
 		return EXIT_FAILURE;
 	if (!o.foreground) {
@@ -196,7 +196,7 @@ int main(int argc, char **argv)
 		if (status >= 0)
 			return status;
 	}
-	if (lock_name_supervisor(RUN_DIR) != RC_OK)
+	if (lock_write_pid(RUN_DIR) != RC_OK)
 		return EXIT_FAILURE;
 	proc_init(argc, argv);
 	proc_name("qarbd");
@@ -206,13 +206,13 @@ int main(int argc, char **argv)
 	if (m == NULL || pipe2(ends, O_CLOEXEC) != 0)
 		return command_refuse(COMMAND_FAILED, "out of memory or file descriptors: %s",
 				      strerror(errno));
-	main_take_over(m);
+	main_inherit_late_write(m);
 	m->foreground = o.foreground;
 	m->debug = o.debug;
 	m->life_fd = ends[0];
 	if (!o.foreground)
 		main_detach();
 	status = supervisor_run(m, ends[1], ready_fd);
-	lock_unname_supervisor(RUN_DIR);
+	lock_remove_pid(RUN_DIR);
 	return status;
 }

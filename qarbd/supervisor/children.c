@@ -45,11 +45,11 @@ static const char *children_proc_name(uint32_t id)
 	return name;
 }
 
-/* The life of a child, from its first instruction on. */
-static _Noreturn void children_run(struct children *c, uint32_t id)
+static _Noreturn void children_run_child(struct children *c, uint32_t id)
 {
 	c->after_fork();
-	/* A terminal's interrupt reaches the whole group: the supervisor leads the stop. */
+	/* Ctrl-C reaches the whole process group, but only the supervisor may start the
+	 * shutdown. */
 	(void)signal(SIGINT, SIG_IGN);
 	(void)signal(SIGTERM, SIG_IGN);
 	(void)signal(SIGHUP, SIG_IGN);
@@ -63,17 +63,16 @@ static _Noreturn void children_run(struct children *c, uint32_t id)
 	_exit(0);
 }
 
-/* in: reason, of errno. */
-static void children_cannot_start(struct children *c, uint32_t id, int reason)
+static void children_log_failed_start(struct children *c, uint32_t id, int error)
 {
 	char line[SHM_LOG_SIZE];
 	const char *name = children_proc_name(id);
 	uint64_t now = clock_now_ms();
 
 	(void)snprintf(line, sizeof(line), "cannot start %s: %s: trying again", name,
-		       strerror(reason));
+		       strerror(error));
 	log_err("%s", line);
-	/* Without a service nobody writes the queued log lines. */
+	/* Without the service, no process writes the queued log lines. */
 	if (id != PROC_SERVICE || now < c->next_log_ms)
 		return;
 	c->next_log_ms = now + CHILDREN_LOG_MS;
@@ -90,9 +89,9 @@ static void children_start(struct children *c, uint32_t id)
 	c->rate[id].used++;
 	pid = fork();
 	if (pid == 0)
-		children_run(c, id);
+		children_run_child(c, id);
 	if (pid < 0) {
-		children_cannot_start(c, id, errno);
+		children_log_failed_start(c, id, errno);
 		c->rate[id].used = CHILDREN_BURST;
 		return;
 	}
@@ -102,7 +101,7 @@ static void children_start(struct children *c, uint32_t id)
 	shm_wake(c->m, id);
 }
 
-/* One start more for each second, up to the burst. */
+/* Allow one more start for each second that has passed, up to CHILDREN_BURST. */
 static void children_refill(struct children *c)
 {
 	uint64_t now = clock_now_ms();
@@ -123,7 +122,8 @@ static bool children_wanted(const struct children *c, uint32_t id)
 
 	if (id < PROC_CHECKS)
 		return true;
-	/* If there ever were checks, the process stays, to publish that there are none now. */
+	/* If checks were ever configured, the process must stay to publish that there are none
+	 * now. */
 	if (id == PROC_CHECKS)
 		return LATEST_COUNT(&c->m->fitness) != 0 ||
 		       (LATEST_GET(&c->m->config, &config) != 0 &&
@@ -148,8 +148,8 @@ bool children_start_missing(struct children *c)
 	return waiting;
 }
 
-/* The kernel lets a process be reaped when all of its I/O has ended: what this worker had taken on
- * is over, and whether it reached the disk is not known. */
+/* Fail the outstanding requests of a dead worker. A process can be reaped only after all its I/O
+ * has ended, so none is in flight, but a write may or may not have reached the disk. */
 static void children_end_io(struct children *c, uint32_t arbiter_index)
 {
 	struct shm_diskio *diskio = &c->m->diskio[arbiter_index];

@@ -14,7 +14,7 @@
 #include "qarbd/shared/proc.h"
 #include "sys/smallfile.h"
 
-/* How well a process that has the file open explains who holds the lock. */
+/* Several processes have the lock file open. The message names the one with the highest rank. */
 enum lock_rank { LOCK_NOTHING = 0, LOCK_CHILD, LOCK_DISK, LOCK_SUPERVISOR };
 
 static enum lock_rank lock_rank(int32_t pid, const char *name, int32_t supervisor)
@@ -57,30 +57,30 @@ enum rc lock_holder(const char *path, int32_t supervisor, char *holder, size_t s
 	return best == LOCK_SUPERVISOR ? RC_BUSY : RC_AGAIN;
 }
 
-/* returns: 0 when there is none. */
-static int32_t lock_supervisor(const char *folder)
+/* returns: the pid in the pid file, or 0. */
+static int32_t lock_read_pid(const char *dir)
 {
 	char path[PATH_MAX];
 	char pid[32];
 
-	(void)snprintf(path, sizeof(path), "%s/qarbd.pid", folder);
+	(void)snprintf(path, sizeof(path), "%s/qarbd.pid", dir);
 	return smallfile_read_line(path, pid, sizeof(pid)) ? (int32_t)strtol(pid, NULL, 10) : 0;
 }
 
-static enum rc lock_fault(const char *path)
+static enum rc lock_print_errno(const char *path)
 {
 	(void)fprintf(stderr, "qarbd: %s: %s\n", path, strerror(errno));
 	return RC_IO;
 }
 
-/* returns: whether to wait. */
-static bool lock_print_holder(const char *folder, const char *path, bool wait)
+/* returns: whether the caller should wait for the lock. */
+static bool lock_print_holder(const char *dir, const char *path, bool wait)
 {
 	char holder[LOCK_HOLDER_SIZE];
-	bool runs = lock_holder(path, lock_supervisor(folder), holder, sizeof(holder)) == RC_BUSY;
+	bool runs = lock_holder(path, lock_read_pid(dir), holder, sizeof(holder)) == RC_BUSY;
 
 	if (runs && !wait)
-		(void)fprintf(stderr, "qarbd: it runs already: %s holds %s\n", holder, path);
+		(void)fprintf(stderr, "qarbd: already running: %s holds %s\n", holder, path);
 	else if (runs)
 		(void)fprintf(stderr, "qarbd: waiting: another qarbd runs: %s holds %s\n", holder,
 			      path);
@@ -88,50 +88,49 @@ static bool lock_print_holder(const char *folder, const char *path, bool wait)
 		(void)fprintf(stderr,
 			      "qarbd: waiting: a process of another qarbd still runs: %s holds "
 			      "%s\n",
-			      holder[0] != 0 ? holder : "one that cannot be seen", path);
+			      holder[0] != 0 ? holder : "an unknown process", path);
 	return wait || !runs;
 }
 
-enum rc lock_take(const char *folder, bool wait)
+enum rc lock_take(const char *dir, bool wait)
 {
 	char path[PATH_MAX];
 	int fd;
 
-	(void)snprintf(path, sizeof(path), "%s/qarbd.lock", folder);
-	/* Any user who can read the file can lock it, and would keep every later daemon
-	 * from starting. */
+	(void)snprintf(path, sizeof(path), "%s/qarbd.lock", dir);
+	/* Mode 0600: any user who can read the file could lock it and keep qarbd from starting. */
 	fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 	if (fd < 0 || fchmod(fd, 0600) != 0)
-		return lock_fault(path);
+		return lock_print_errno(path);
 	if (flock(fd, LOCK_EX | LOCK_NB) == 0)
 		return RC_OK;
-	if (!lock_print_holder(folder, path, wait)) {
+	if (!lock_print_holder(dir, path, wait)) {
 		(void)close(fd);
 		return RC_BUSY;
 	}
 	while (flock(fd, LOCK_EX) != 0)
 		if (errno != EINTR)
-			return lock_fault(path);
+			return lock_print_errno(path);
 	return RC_OK;
 }
 
-enum rc lock_name_supervisor(const char *folder)
+enum rc lock_write_pid(const char *dir)
 {
 	char path[PATH_MAX];
 	int fd;
 
-	(void)snprintf(path, sizeof(path), "%s/qarbd.pid", folder);
+	(void)snprintf(path, sizeof(path), "%s/qarbd.pid", dir);
 	fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
 	if (fd < 0 || dprintf(fd, "%d\n", (int)getpid()) < 0)
-		return lock_fault(path);
+		return lock_print_errno(path);
 	(void)close(fd);
 	return RC_OK;
 }
 
-void lock_unname_supervisor(const char *folder)
+void lock_remove_pid(const char *dir)
 {
 	char path[PATH_MAX];
 
-	(void)snprintf(path, sizeof(path), "%s/qarbd.pid", folder);
+	(void)snprintf(path, sizeof(path), "%s/qarbd.pid", dir);
 	(void)unlink(path);
 }

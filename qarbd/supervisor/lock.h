@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The lock that allows one daemon a node. All processes of the daemon hold it. If one
- * process of a former daemon is left, such as a disk worker that hangs in the kernel, its I/O may
- * still land and its voter may still poll.
+ * The lock that allows only one daemon per node. All processes of the daemon hold it. A process
+ * that is left over from an earlier daemon therefore blocks the start: a hanging disk worker could
+ * still write, and a voter could still poll.
  */
 #ifndef QARBD_SUPERVISOR_LOCK_H
 #define QARBD_SUPERVISOR_LOCK_H
@@ -15,23 +15,21 @@
 
 enum { LOCK_HOLDER_SIZE = 64 };
 
-/* Which process holds the lock?
- * in: path of the lock; supervisor, the pid from the pid file, 0: none.
- * out: holder, "qarbd (pid 5)": the supervisor of a running daemon, otherwise a process that a
- * former one left behind, preferably a disk worker; empty if none can be seen. Other processes that
- * wait for the lock also have the file open, and are skipped. returns: RC_BUSY: a daemon runs |
- * RC_AGAIN: no daemon runs, but something of one is left. */
+/* Find the process that holds the lock. Processes that only wait for the lock are skipped.
+ * in: path, of the lock; supervisor, the pid from the pid file, or 0.
+ * out: holder, such as "qarbd (pid 5)", or empty. It is the supervisor if one runs, otherwise a
+ * leftover process, preferably a disk worker.
+ * returns: RC_BUSY: a daemon runs | RC_AGAIN: only leftover processes run. */
 RC_MUST_CHECK enum rc lock_holder(const char *path, int32_t supervisor, char *holder, size_t size);
 
-/* Take the lock. If another process holds it, one line on standard error names it.
- * in: folder of the lock and the pid file; wait, even for a running daemon. The remains of a former
- * daemon are always waited for.
+/* Take the lock. If another process holds it, print that process on standard error.
+ * in: dir, which contains the lock and the pid file; wait, whether to wait for a running daemon.
+ * The function always waits for leftover processes of an earlier daemon.
  * returns: RC_OK | RC_BUSY: a daemon runs | RC_IO: the reason is on standard error. */
-RC_MUST_CHECK enum rc lock_take(const char *folder, bool wait);
+RC_MUST_CHECK enum rc lock_take(const char *dir, bool wait);
 
-/* Write the pid file. It names the process that has the lock and leads the others.
- * returns: RC_OK | RC_IO: the reason is on standard error. */
-RC_MUST_CHECK enum rc lock_name_supervisor(const char *folder);
-void lock_unname_supervisor(const char *folder);
+/* Write the supervisor's pid file.  returns: RC_OK | RC_IO: the reason is on standard error. */
+RC_MUST_CHECK enum rc lock_write_pid(const char *dir);
+void lock_remove_pid(const char *dir);
 
 #endif

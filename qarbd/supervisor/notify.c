@@ -9,7 +9,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-/* returns: false when the manager's queue is full: try again later. */
+/* returns: false if the caller should try again later, usually because systemd's queue is full. */
 static bool notify_send(const char *text)
 {
 	struct sockaddr_un a = { .sun_family = AF_UNIX };

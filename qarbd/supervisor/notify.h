@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Reports the state of the start to systemd, if systemd asked for it
- * (sd_notify(3)'s datagram). */
+/* Notifies systemd with the protocol of sd_notify(3), if NOTIFY_SOCKET is set. */
 #ifndef QARBD_SUPERVISOR_NOTIFY_H
 #define QARBD_SUPERVISOR_NOTIFY_H
 
@@ -8,7 +7,7 @@
 
 #include "base/rc.h"
 
-/* Never waits. returns: false if the report could not be sent: try again later. */
+/* Never blocks.  returns: false if the caller should try again later. */
 RC_MUST_CHECK bool notify_ready(void);
 void notify_stopping(void);
 

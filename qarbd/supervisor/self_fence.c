@@ -18,10 +18,10 @@
 #include "qarbd/shared/log.h"
 
 enum {
-	SELF_FENCE_LOOK_MS = 200,    /* between looks whether a process has ended */
-	SELF_FENCE_SIGNAL_MS = 5000, /* a signal that was lost is sent again */
-	SELF_FENCE_METHOD_MS = 1000, /* a method that works at all works within this time */
-	SELF_FENCE_AGAIN_MS = 10000,
+	SELF_FENCE_CHECK_MS = 200,   /* between checks whether a process has exited */
+	SELF_FENCE_SIGNAL_MS = 5000, /* SIGTERM is repeated, in case it was lost */
+	SELF_FENCE_METHOD_MS = 1000, /* after this time the next method is tried */
+	SELF_FENCE_AGAIN_MS = 10000, /* pause after all methods have failed */
 };
 
 void self_fence_open(struct self_fence *s, const char *sysrq)
@@ -33,10 +33,10 @@ void self_fence_open(struct self_fence *s, const char *sysrq)
 }
 
 /* Read /proc/PID/status.
- * out: uid, the real one; depth, how many of the pid namespaces that /proc shows the process is in.
- * It is one, unless the process is in a container.
- * returns: RC_OK | RC_NOTFOUND: the process has ended | RC_REFUSED: it cannot be found out. */
-static enum rc self_fence_look(const char *path, uint32_t *uid, uint32_t *depth)
+ * out: uid, the real uid; depth, the number of nested pid namespaces that the process is in,
+ * counted from that of /proc. It is 1 unless the process runs in a container.
+ * returns: RC_OK | RC_NOTFOUND: the process has exited | RC_REFUSED: the file is unreadable. */
+static enum rc self_fence_read_status(const char *path, uint32_t *uid, uint32_t *depth)
 {
 	char line[256];
 	bool has_uid = false;
@@ -45,7 +45,7 @@ static enum rc self_fence_look(const char *path, uint32_t *uid, uint32_t *depth)
 
 	errno = 0;
 	*uid = UINT32_MAX;
-	*depth = 1; /* of a kernel without namespaces */
+	*depth = 1; /* a kernel without namespaces has no NSpid line */
 	f = fopen(path, "re");
 	while (f != NULL && fgets(line, sizeof(line), f) != NULL) {
 		char *rest = NULL;
@@ -67,10 +67,10 @@ static enum rc self_fence_look(const char *path, uint32_t *uid, uint32_t *depth)
 	return rc;
 }
 
-/* Does this process belong to the cluster stack of this node? Any user can give a process any name,
- * even to a set-user-id program. Only the real uid shows who started it. The host also sees the
- * processes of its containers, and those do not count. */
-static enum rc self_fence_is_meant(int32_t pid)
+/* Does the process belong to this node's cluster stack? Its name proves nothing, because any user
+ * can run a program under any name, even a set-user-id program. Only the real uid shows who started
+ * it. Processes in containers on this host do not count. */
+static enum rc self_fence_check_owner(int32_t pid)
 {
 	char path[32];
 	uint32_t uid;
@@ -80,10 +80,11 @@ static enum rc self_fence_is_meant(int32_t pid)
 	enum rc rc;
 
 	(void)snprintf(path, sizeof(path), "/proc/%d/status", (int)pid);
-	rc = self_fence_look(path, &uid, &depth);
+	rc = self_fence_read_status(path, &uid, &depth);
 	if (rc != RC_OK)
 		return rc;
-	if (self_fence_look("/proc/self/status", &own_uid, &own_depth) != RC_OK || own_depth != 1)
+	if (self_fence_read_status("/proc/self/status", &own_uid, &own_depth) != RC_OK ||
+	    own_depth != 1)
 		return RC_REFUSED;
 	return depth == 1 && (uid == 0 || uid == own_uid) ? RC_OK : RC_NOTFOUND;
 }
@@ -103,7 +104,7 @@ int self_fence_find(const char *name)
 		proc_name_of(one, comm);
 		if (strcmp(comm, name) != 0)
 			continue;
-		rc = self_fence_is_meant(one);
+		rc = self_fence_check_owner(one);
 		if (rc != RC_NOTFOUND)
 			pid = rc == RC_OK ? one : SELF_FENCE_UNKNOWN;
 	}
@@ -126,7 +127,7 @@ void self_fence_begin(struct self_fence *s, enum self_act act, uint64_t now_ms)
 		s->tried = 0;
 	} else if (act == SELF_STOP && s->phase == SELF_FENCE_NONE) {
 		s->phase = SELF_FENCE_PACEMAKER;
-		log_crit("stopping the cluster stack of this node: Pacemaker first");
+		log_crit("stopping the cluster stack of this node: first Pacemaker, then corosync");
 	} else {
 		return;
 	}
@@ -161,10 +162,10 @@ static void self_fence_reboot(struct self_fence *s, const struct config *c, uint
 								   : SELF_FENCE_AGAIN_MS);
 }
 
-/* End one program.
- * returns: whether it is gone. If that is unknown it counts as running: after stop_timeout_ms the
- * node reboots. */
-static bool self_fence_end(struct self_fence *s, const char *name, uint64_t now_ms)
+/* Send SIGTERM to a program.
+ * returns: whether it has exited. If that is unknown, the program counts as running, and the node
+ * reboots after stop_timeout_ms. */
+static bool self_fence_terminate(struct self_fence *s, const char *name, uint64_t now_ms)
 {
 	int pid = self_fence_find(name);
 
@@ -189,13 +190,13 @@ uint64_t self_fence_step(struct self_fence *s, const struct config *c, uint64_t 
 	case SELF_FENCE_STOPPED:
 		return UINT64_MAX;
 	case SELF_FENCE_PACEMAKER:
-		if (!self_fence_end(s, "pacemakerd", now_ms))
+		if (!self_fence_terminate(s, "pacemakerd", now_ms))
 			break;
 		s->phase = SELF_FENCE_COROSYNC;
 		s->next_ms = now_ms;
 		break;
 	case SELF_FENCE_COROSYNC:
-		if (!self_fence_end(s, "corosync", now_ms))
+		if (!self_fence_terminate(s, "corosync", now_ms))
 			break;
 		s->phase = SELF_FENCE_STOPPED;
 		log_crit("the cluster stack of this node is stopped");
@@ -205,5 +206,5 @@ uint64_t self_fence_step(struct self_fence *s, const struct config *c, uint64_t 
 			self_fence_reboot(s, c, now_ms);
 		return s->next_ms;
 	}
-	return now_ms + SELF_FENCE_LOOK_MS;
+	return now_ms + SELF_FENCE_CHECK_MS;
 }

@@ -20,125 +20,127 @@
 #include "qarbd/supervisor/watchdog.h"
 
 enum {
-	SUPERVISOR_LEAVE_MS = 10000,   /* for the clean stop, at least */
-	SUPERVISOR_END_MS = 3000,      /* for processes to end by themselves */
-	SUPERVISOR_ANSWER_MS = 120000, /* for corosync, which forms a ring before it answers */
-	SUPERVISOR_FEED_MS = 250,      /* between looks whether the watchdog may be fed */
-	SUPERVISOR_RETRY_MS = 5000,    /* between attempts to arm it */
-	SUPERVISOR_WATCHDOG_MS = 5000, /* its timeout at least */
+	SUPERVISOR_SHUTDOWN_MS = 10000, /* minimum time allowed for a clean shutdown */
+	SUPERVISOR_END_MS = 3000,	/* time for the children to exit before they are killed */
+	SUPERVISOR_ANSWER_MS = 120000,	/* longest wait for a pending registration */
+	SUPERVISOR_FEED_MS = 250,	/* between checks whether to feed the watchdog */
+	SUPERVISOR_RETRY_MS = 5000,	/* between attempts to arm the watchdog */
+	SUPERVISOR_WATCHDOG_MS = 5000,	/* minimum timeout of the watchdog */
 };
 
 struct supervisor {
 	struct shm *m;
 	int life_fd;
 	int signal_fd;
-	int ready_fd; /* who started the daemon waits at its other end; -1: nobody does */
+	int ready_fd; /* the parent process waits on this pipe; -1: no parent waits */
 	sigset_t signals_before;
 	struct children children;
-	uint64_t stop_ms; /* 0: running; else when the clean stop began */
+	uint64_t stop_ms; /* when the shutdown began; 0: still running */
 	bool stopped_late;
 	struct self_fence self;
 	struct watchdog watchdog;
 	uint64_t watchdog_retry_ms;
-	char watchdog_said[160];
+	char watchdog_logged[160];
 };
 
 static struct supervisor supervisor;
 
 static void supervisor_after_fork(void)
 {
-	const struct supervisor *g = &supervisor;
+	const struct supervisor *s = &supervisor;
 
-	(void)close(g->life_fd);
-	(void)close(g->signal_fd);
-	/* Kept, it would have who waits go on waiting when the supervisor is gone. */
-	if (g->ready_fd >= 0)
-		(void)close(g->ready_fd);
-	if (g->self.sysrq_fd >= 0)
-		(void)close(g->self.sysrq_fd);
-	if (g->watchdog.fd >= 0)
-		(void)close(g->watchdog.fd);
-	(void)sigprocmask(SIG_SETMASK, &g->signals_before, NULL);
+	(void)close(s->life_fd);
+	(void)close(s->signal_fd);
+	/* Close it, or the parent keeps waiting after the supervisor has died. */
+	if (s->ready_fd >= 0)
+		(void)close(s->ready_fd);
+	if (s->self.sysrq_fd >= 0)
+		(void)close(s->self.sysrq_fd);
+	if (s->watchdog.fd >= 0)
+		(void)close(s->watchdog.fd);
+	(void)sigprocmask(SIG_SETMASK, &s->signals_before, NULL);
 }
 
-/* ---- the watchdog and the own end ---- */
+/* ---- watchdog and self-fencing ---- */
 
-static void supervisor_arm(struct supervisor *g, const struct config *c, uint64_t now)
+static void supervisor_arm_watchdog(struct supervisor *s, const struct config *c, uint64_t now)
 {
 	uint32_t wanted_ms = max_u32(2 * c->policy.dead_ms, SUPERVISOR_WATCHDOG_MS);
-	char why[sizeof(g->watchdog_said)];
+	char why[sizeof(s->watchdog_logged)];
 	enum rc rc;
 
-	g->watchdog_retry_ms = now + SUPERVISOR_RETRY_MS;
-	rc = watchdog_arm(&g->watchdog, c->watchdog, wanted_ms, why, sizeof(why));
+	s->watchdog_retry_ms = now + SUPERVISOR_RETRY_MS;
+	rc = watchdog_arm(&s->watchdog, c->watchdog, wanted_ms, why, sizeof(why));
 	if (rc == RC_OK) {
-		log_notice("watchdog=%s armed timeout_ms=%u", c->watchdog, g->watchdog.timeout_ms);
-		g->watchdog_said[0] = 0;
-		atomic_store(&g->m->watchdog_ms, g->watchdog.timeout_ms);
-		shm_wake(g->m, PROC_DECIDER);
-	} else if (strcmp(why, g->watchdog_said) != 0) {
-		log_err("watchdog=%s: %s: this node is not watched", c->watchdog, why);
-		(void)snprintf(g->watchdog_said, sizeof(g->watchdog_said), "%s", why);
+		log_notice("watchdog=%s armed timeout_ms=%u", c->watchdog, s->watchdog.timeout_ms);
+		s->watchdog_logged[0] = 0;
+		atomic_store(&s->m->watchdog_ms, s->watchdog.timeout_ms);
+		shm_wake(s->m, PROC_DECIDER);
+	} else if (strcmp(why, s->watchdog_logged) != 0) {
+		log_err("watchdog=%s: %s: this node runs without a watchdog", c->watchdog, why);
+		(void)snprintf(s->watchdog_logged, sizeof(s->watchdog_logged), "%s", why);
 	}
 }
 
-/* Armed by the first beat, fed until the hold of the last one is over: a node whose beats stopped
- * is reset within the timeout after it.  returns: ms until the next look, -1: no need. */
-static int supervisor_watch(struct supervisor *g, const struct config *c)
+/* The first heartbeat arms the watchdog. It is fed until the lease of the last heartbeat expires,
+ * so a node whose heartbeats stop is reset one timeout later.
+ * returns: ms until the next call; -1: no watchdog is configured. */
+static int supervisor_feed_watchdog(struct supervisor *s, const struct config *c)
 {
 	uint64_t now = clock_now_ms();
-	bool fresh = now < atomic_load(&g->m->alive_until_ms);
+	bool lease_valid = now < atomic_load(&s->m->alive_until_ms);
 
 	if (c->watchdog[0] == 0)
 		return -1;
-	if (g->watchdog.fd < 0 && fresh && g->stop_ms == 0 && now >= g->watchdog_retry_ms)
-		supervisor_arm(g, c, now);
-	else if (g->watchdog.fd >= 0 && fresh && g->self.phase != SELF_FENCE_FENCE)
-		watchdog_feed(&g->watchdog);
+	if (s->watchdog.fd < 0 && lease_valid && s->stop_ms == 0 && now >= s->watchdog_retry_ms)
+		supervisor_arm_watchdog(s, c, now);
+	else if (s->watchdog.fd >= 0 && lease_valid && s->self.phase != SELF_FENCE_FENCE)
+		watchdog_feed(&s->watchdog);
 	return SUPERVISOR_FEED_MS;
 }
 
-/* returns: ms until something is due, -1: nothing is. */
-static int supervisor_self(struct supervisor *g)
+/* Feed the watchdog and carry out self-fencing.  returns: ms until the next call; -1: none is
+ * due. */
+static int supervisor_guard_node(struct supervisor *s)
 {
 	static struct config config;
-	uint32_t act = atomic_load(&g->m->self_wanted);
+	uint32_t act = atomic_load(&s->m->self_wanted);
 	uint64_t due;
 	uint64_t now;
 	int watch;
 
-	if (LATEST_GET(&g->m->config, &config) == 0)
+	if (LATEST_GET(&s->m->config, &config) == 0)
 		return -1;
-	watch = supervisor_watch(g, &config);
+	watch = supervisor_feed_watchdog(s, &config);
 	now = clock_now_ms();
 	if (act == SELF_STOP || act == SELF_REBOOT)
-		self_fence_begin(&g->self, (enum self_act)act, now);
-	due = self_fence_step(&g->self, &config, now);
+		self_fence_begin(&s->self, (enum self_act)act, now);
+	due = self_fence_step(&s->self, &config, now);
 	if (due != UINT64_MAX && (watch < 0 || due < now + (uint64_t)watch))
 		return due > now ? (int)(due - now) : 0;
 	return watch;
 }
 
-/* returns: whether a signal asks for the end. */
-static bool supervisor_take_signals(struct supervisor *g)
+/* returns: whether a signal requests a shutdown. */
+static bool supervisor_take_signals(struct supervisor *s)
 {
 	struct signalfd_siginfo info;
 	bool end = false;
 
-	while (read(g->signal_fd, &info, sizeof(info)) == (ssize_t)sizeof(info)) {
+	while (read(s->signal_fd, &info, sizeof(info)) == (ssize_t)sizeof(info)) {
 		if (info.ssi_signo == SIGTERM || info.ssi_signo == SIGINT)
 			end = true;
 	}
-	children_reap(&g->children, g->stop_ms != 0);
+	children_reap(&s->children, s->stop_ms != 0);
 	return end;
 }
 
-static void supervisor_wait(struct supervisor *g, int timeout_ms)
+static void supervisor_wait(struct supervisor *s, int timeout_ms)
 {
-	int self_ms = supervisor_self(g);
+	int self_ms = supervisor_guard_node(s);
 	struct pollfd p[2] = {
-		{ .fd = g->signal_fd, .events = POLLIN },
-		{ .fd = g->m->wake_fd[PROC_SUPERVISOR], .events = POLLIN },
+		{ .fd = s->signal_fd, .events = POLLIN },
+		{ .fd = s->m->wake_fd[PROC_SUPERVISOR], .events = POLLIN },
 	};
 
 	if (self_ms >= 0 && (timeout_ms < 0 || self_ms < timeout_ms))
@@ -147,142 +149,144 @@ static void supervisor_wait(struct supervisor *g, int timeout_ms)
 		shm_drain(p[1].fd);
 }
 
-/* How long the clean stop may take: the decider first has to say "no" and to write it down. */
-static uint64_t supervisor_leave_ms(const struct supervisor *g)
+/* How long a clean shutdown may take. The decider must first withdraw the vote and record that on
+ * the arbiters. */
+static uint64_t supervisor_shutdown_ms(const struct supervisor *s)
 {
 	struct config config;
 
-	if (LATEST_GET(&g->m->config, &config) == 0 || LATEST_COUNT(&g->m->publication) == 0)
+	if (LATEST_GET(&s->m->config, &config) == 0 || LATEST_COUNT(&s->m->publication) == 0)
 		return 0; /* nothing was ever decided */
-	return 2 * (uint64_t)config.policy.dead_ms + SUPERVISOR_LEAVE_MS;
+	return 2 * (uint64_t)config.policy.dead_ms + SUPERVISOR_SHUTDOWN_MS;
 }
 
-static void supervisor_end_all(struct supervisor *g)
+static void supervisor_end_all(struct supervisor *s)
 {
 	uint64_t until = clock_now_ms() + SUPERVISOR_END_MS;
 
-	atomic_store(&g->m->ending, 1);
+	atomic_store(&s->m->ending, 1);
 	for (uint32_t i = 0; i < PROC_SOURCES; i++)
-		shm_wake(g->m, i);
-	while (!children_all_ended(&g->children) && clock_now_ms() < until) {
-		(void)supervisor_take_signals(g);
-		supervisor_wait(g, 100);
+		shm_wake(s->m, i);
+	while (!children_all_ended(&s->children) && clock_now_ms() < until) {
+		(void)supervisor_take_signals(s);
+		supervisor_wait(s, 100);
 	}
-	/* A worker that hangs in the kernel stays behind with the lock until its device answers. */
-	children_kill(&g->children, PROC_COUNT);
+	/* A worker that hangs in the kernel survives this, and holds the lock until its device
+	 * answers. */
+	children_kill(&s->children, PROC_COUNT);
 }
 
-/* Is this node the only one of its ring, and quorate by the device's vote?  Then nobody is left
- * whom a "no" would help, and it would cost quorum, and the services, at each restart. */
-static bool supervisor_sole_holder(const struct supervisor *g)
+/* Is this node alone in its ring, and quorate thanks to the device's vote? Then giving up the vote
+ * helps no other node, and every restart of qarbd would cost quorum and stop the services. */
+static bool supervisor_sole_holder(const struct supervisor *s)
 {
 	struct voter_report r;
 
-	return RULE(a_sole_holder_keeps_its_vote) && LATEST_GET(&g->m->voter, &r) != 0 &&
+	return RULE(a_sole_holder_keeps_its_vote) && LATEST_GET(&s->m->voter, &r) != 0 &&
 	       r.connected && r.members.count == 1 && r.cast_vote && r.quorate;
 }
 
-/* Only who has said on the disks that nothing watches it goes unwatched: others take the silence of
- * a watched node for its death. */
-static void supervisor_disarm(struct supervisor *g)
+/* Disarm only after this node's slots say "no watchdog". While they say otherwise, the other nodes
+ * assume that a silent node has been reset. */
+static void supervisor_disarm_watchdog(struct supervisor *s)
 {
-	if (g->watchdog.fd < 0)
+	if (s->watchdog.fd < 0)
 		return;
-	if (atomic_load(&g->m->unwatched) == 0)
-		log_crit("the disk still says that this node has an armed watchdog: it will reset "
-			 "the node");
-	else if (watchdog_disarm(&g->watchdog) != RC_OK)
-		log_crit("the watchdog cannot be disarmed (nowayout): it resets this node in %u ms "
-			 "unless qarbd is started again before",
-			 g->watchdog.timeout_ms);
+	if (atomic_load(&s->m->unwatched) == 0)
+		log_crit("the watchdog stays armed and will reset this node: the shutdown could "
+			 "not be recorded on the arbiters");
+	else if (watchdog_disarm(&s->watchdog) != RC_OK)
+		log_crit("the watchdog cannot be disarmed (nowayout): it will reset this node in "
+			 "%u ms unless qarbd is restarted first",
+			 s->watchdog.timeout_ms);
 }
 
-/* Wait until the decider has answered, with everybody at work as before. */
-static void supervisor_wait_for_slots(struct supervisor *g, const _Atomic uint32_t *say_so,
-				      uint64_t until)
+/* Wake the decider and wait until it sets the flag. Children that die are still restarted. */
+static void supervisor_wait_for_decider(struct supervisor *s, const _Atomic uint32_t *flag,
+					uint64_t until)
 {
-	shm_wake(g->m, PROC_DECIDER);
-	while (atomic_load(say_so) == 0 && clock_now_ms() < until) {
-		(void)supervisor_take_signals(g);
-		(void)children_start_missing(&g->children);
-		supervisor_wait(g, 10);
+	shm_wake(s->m, PROC_DECIDER);
+	while (atomic_load(flag) == 0 && clock_now_ms() < until) {
+		(void)supervisor_take_signals(s);
+		(void)children_start_missing(&s->children);
+		supervisor_wait(s, 10);
 	}
 }
 
-static void supervisor_unwatch(struct supervisor *g, uint64_t until)
+static void supervisor_retire_watchdog(struct supervisor *s, uint64_t until)
 {
-	if (g->watchdog.fd < 0)
+	if (s->watchdog.fd < 0)
 		return;
-	atomic_store(&g->m->watchdog_ms, 0);
-	atomic_store(&g->m->unwatched, 0); /* what was answered before the request is none */
-	supervisor_wait_for_slots(g, &g->m->unwatched, until);
-	supervisor_disarm(g);
+	atomic_store(&s->m->watchdog_ms, 0);
+	atomic_store(&s->m->unwatched, 0); /* discard an answer that predates this request */
+	supervisor_wait_for_decider(s, &s->m->unwatched, until);
+	supervisor_disarm_watchdog(s);
 }
 
-/* End as if all processes were killed. That is safe: corosync counts the last yes for `timeout`,
- * the slot goes on naming the grant, and a successor that comes in time takes both over. */
-static void supervisor_end_silently(struct supervisor *g)
+/* Exit without giving up the vote, as if all processes had been killed. This is safe: corosync
+ * counts the last yes for `timeout`, and the slot still names the grant. A daemon that starts in
+ * time takes both over. */
+static void supervisor_exit_with_vote(struct supervisor *s)
 {
 	log_notice("this node holds the vote alone: it keeps the vote if qarbd is started "
 		   "again within quorum.device.timeout");
-	/* The service, which has lines to write, ends by itself. */
-	children_kill(&g->children, PROC_SERVICE);
-	supervisor_end_all(g);
+	/* Spare the service, which still has log lines to write. */
+	children_kill(&s->children, PROC_SERVICE);
+	supervisor_end_all(s);
 }
 
-/* A quorum device is registered when the ring has formed. corosync 3.1 then writes its answer to
- * the voter's connection without a look whether that still exists: if the voter was killed
- * meanwhile, corosync may crash. */
-static void supervisor_let_register(struct supervisor *g)
+/* corosync answers a registration only after the ring has formed. corosync 3.1 does not check
+ * whether the voter's connection still exists then, and may crash if the voter was killed. */
+static void supervisor_await_registration(struct supervisor *s)
 {
 	uint64_t since_ms = clock_now_ms();
-	bool said = false;
+	bool logged = false;
 
-	while (RULE(a_registration_is_awaited) && atomic_load(&g->m->registering) != 0 &&
-	       atomic_load(&g->m->proc[PROC_VOTER].pid) != 0 &&
+	while (RULE(a_registration_is_awaited) && atomic_load(&s->m->registering) != 0 &&
+	       atomic_load(&s->m->proc[PROC_VOTER].pid) != 0 &&
 	       clock_now_ms() < since_ms + SUPERVISOR_ANSWER_MS) {
-		if (!said && clock_now_ms() >= since_ms + 1000) {
-			log_notice("the stop waits until corosync has formed a ring");
-			said = true;
+		if (!logged && clock_now_ms() >= since_ms + 1000) {
+			log_notice("the shutdown waits until corosync has formed a ring");
+			logged = true;
 		}
-		(void)supervisor_take_signals(g);
-		supervisor_wait(g, 100);
+		(void)supervisor_take_signals(s);
+		supervisor_wait(s, 100);
 	}
 }
 
-static void supervisor_stop(struct supervisor *g)
+static void supervisor_stop(struct supervisor *s)
 {
-	uint64_t until = clock_now_ms() + supervisor_leave_ms(g);
+	uint64_t until = clock_now_ms() + supervisor_shutdown_ms(s);
 
-	g->stop_ms = clock_now_ms();
+	s->stop_ms = clock_now_ms();
 	notify_stopping();
-	if (supervisor_sole_holder(g)) {
+	if (supervisor_sole_holder(s)) {
 		/* The next holder waits for the lease in this node's slot, even after both nodes
 		 * have rebooted. So return from the extended lease to the normal one. */
-		atomic_store(&g->m->brief_wanted, 1);
-		supervisor_wait_for_slots(g, &g->m->brief, until);
-		supervisor_unwatch(g, until);
-		/* Somebody may have come meanwhile. */
-		if (supervisor_sole_holder(g)) {
-			supervisor_end_silently(g);
+		atomic_store(&s->m->brief_wanted, 1);
+		supervisor_wait_for_decider(s, &s->m->brief, until);
+		supervisor_retire_watchdog(s, until);
+		/* Another node may have joined meanwhile. */
+		if (supervisor_sole_holder(s)) {
+			supervisor_exit_with_vote(s);
 			return;
 		}
-		until = clock_now_ms() + supervisor_leave_ms(g);
+		until = clock_now_ms() + supervisor_shutdown_ms(s);
 	}
-	atomic_store(&g->m->leaving, 1);
-	supervisor_wait_for_slots(g, &g->m->left, until);
-	g->stopped_late = atomic_load(&g->m->left) == 0 && supervisor_leave_ms(g) != 0;
-	if (g->stopped_late)
-		log_err("the clean stop took too long: the other nodes wait for the takeover time");
-	supervisor_disarm(g);
-	supervisor_let_register(g);
-	supervisor_end_all(g);
+	atomic_store(&s->m->leaving, 1);
+	supervisor_wait_for_decider(s, &s->m->left, until);
+	s->stopped_late = atomic_load(&s->m->left) == 0 && supervisor_shutdown_ms(s) != 0;
+	if (s->stopped_late)
+		log_err("the clean shutdown could not be recorded in time: the other nodes must "
+			"wait for the takeover time");
+	supervisor_disarm_watchdog(s);
+	supervisor_await_registration(s);
+	supervisor_end_all(s);
 }
 
-/* It feeds the watchdog and ends the node: neither a busy machine nor dead storage, from which a
- * page would have to come back, must keep it from that.  What is forked starts as an ordinary
- * process again. */
-static void supervisor_urgent(struct shm *m)
+/* The supervisor feeds the watchdog and reboots the node. It must not be delayed by CPU load, or by
+ * a page that has to be read from dead storage. The children inherit neither setting. */
+static void supervisor_raise_priority(struct shm *m)
 {
 	struct sched_param p = { .sched_priority = 1 };
 
@@ -293,13 +297,13 @@ static void supervisor_urgent(struct shm *m)
 int supervisor_run(struct shm *m, int life_fd, int ready_fd)
 {
 	bool ready = false;
-	struct supervisor *g = &supervisor;
+	struct supervisor *s = &supervisor;
 	sigset_t signals;
 	bool contained;
 
-	g->m = m;
-	g->life_fd = life_fd;
-	g->ready_fd = ready_fd;
+	s->m = m;
+	s->life_fd = life_fd;
+	s->ready_fd = ready_fd;
 	log_init(m, PROC_SUPERVISOR);
 	log_notice("started version=%s", QARB_VERSION);
 	(void)sigemptyset(&signals);
@@ -307,35 +311,35 @@ int supervisor_run(struct shm *m, int life_fd, int ready_fd)
 	(void)sigaddset(&signals, SIGINT);
 	(void)sigaddset(&signals, SIGHUP);
 	(void)sigaddset(&signals, SIGCHLD);
-	(void)sigprocmask(SIG_BLOCK, &signals, &g->signals_before);
-	g->signal_fd = signalfd(-1, &signals, SFD_NONBLOCK | SFD_CLOEXEC);
-	if (g->signal_fd < 0)
+	(void)sigprocmask(SIG_BLOCK, &signals, &s->signals_before);
+	s->signal_fd = signalfd(-1, &signals, SFD_NONBLOCK | SFD_CLOEXEC);
+	if (s->signal_fd < 0)
 		return 1;
 	contained = self_fence_contained();
-	self_fence_open(&g->self, contained ? NULL : "/proc/sysrq-trigger");
+	self_fence_open(&s->self, contained ? NULL : "/proc/sysrq-trigger");
 	if (contained)
-		log_notice("this is a container: it never reboots itself by sysrq, because "
+		log_notice("running in a container: self-fencing does not use sysrq, because "
 			   "that would reboot the host");
-	g->watchdog.fd = -1;
-	supervisor_urgent(m);
-	g->children = (struct children){ .m = m, .after_fork = supervisor_after_fork };
-	(void)children_start_missing(&g->children);
-	/* Who waited for the start may be gone. */
+	s->watchdog.fd = -1;
+	supervisor_raise_priority(m);
+	s->children = (struct children){ .m = m, .after_fork = supervisor_after_fork };
+	(void)children_start_missing(&s->children);
+	/* The parent that waited for the start may have exited. */
 	(void)signal(SIGPIPE, SIG_IGN);
 	if (ready_fd >= 0) {
 		(void)!write(ready_fd, "", 1);
 		(void)close(ready_fd);
-		g->ready_fd = -1;
+		s->ready_fd = -1;
 	}
 	for (;;) {
 		bool waiting;
 
-		if (supervisor_take_signals(g) || g->self.phase == SELF_FENCE_STOPPED)
+		if (supervisor_take_signals(s) || s->self.phase == SELF_FENCE_STOPPED)
 			break;
 		ready = ready || notify_ready();
-		waiting = children_start_missing(&g->children);
-		supervisor_wait(g, waiting || !ready ? 100 : -1);
+		waiting = children_start_missing(&s->children);
+		supervisor_wait(s, waiting || !ready ? 100 : -1);
 	}
-	supervisor_stop(g);
-	return g->stopped_late ? 1 : 0;
+	supervisor_stop(s);
+	return s->stopped_late ? 1 : 0;
 }

@@ -30,10 +30,10 @@ int watchdog_holder(const char *device, char name[PROC_NAME_SIZE])
 	return pid;
 }
 
-/* If two programs feed one watchdog, or feed two watchdogs for different disks, each resets the
- * node for reasons of the other.
- * returns: 0: there is no sbd | SELF_FENCE_UNKNOWN | anything else: there is. */
-static int watchdog_sbd(void)
+/* qarbd must not use a watchdog together with sbd: each program would reset the node for its own
+ * reasons, even if they use different devices.
+ * returns: 0: no sbd | SELF_FENCE_UNKNOWN | any other value: sbd is enabled or running. */
+static int watchdog_find_sbd(void)
 {
 	static const char *const enabled[] = {
 		"/etc/systemd/system/corosync.service.requires/sbd.service",
@@ -57,13 +57,13 @@ enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms,
 	int seconds = (int)((wanted_ms + 999) / 1000);
 	int in_force = 0;
 	int holder;
-	int sbd = watchdog_sbd();
+	int sbd = watchdog_find_sbd();
 
 	w->fd = -1;
 	if (sbd != 0) {
 		(void)snprintf(why, size, "%s",
 			       sbd == SELF_FENCE_UNKNOWN
-				       ? "it cannot be told whether sbd runs on this node"
+				       ? "cannot determine whether sbd runs on this node"
 				       : "sbd is configured on this node and feeds its watchdog");
 		return RC_REFUSED;
 	}
@@ -71,7 +71,7 @@ enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms,
 	if (w->fd < 0 && errno == EBUSY) {
 		holder = watchdog_holder(device, name);
 		(void)snprintf(why, size, "in use by %s (pid %d)",
-			       holder != 0 ? name : "a process that cannot be seen", holder);
+			       holder != 0 ? name : "an unknown process", holder);
 		return RC_BUSY;
 	}
 	if (w->fd < 0) {
@@ -106,8 +106,8 @@ enum rc watchdog_disarm(struct watchdog *w)
 
 	if (w->fd < 0)
 		return RC_OK;
-	/* A driver that does not know this request is disarmed by the character below, unless it
-	 * has nowayout. */
+	/* If the driver does not support this request, writing "V" disarms it, unless it has
+	 * nowayout. */
 	refused = ioctl(w->fd, WDIOC_SETOPTIONS, &off) != 0 && (errno == EBUSY || w->nowayout);
 	(void)!write(w->fd, "V", 1);
 	(void)close(w->fd);

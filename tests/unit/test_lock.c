@@ -38,7 +38,7 @@ static void ask(struct asker *a, const char *name, bool wait, bool leads)
 		(void)close(said[1]);
 		(void)close(outcome[0]);
 		byte = (char)(TAKEN + (int)lock_take(fixture_folder, wait));
-		if (leads && lock_name_supervisor(fixture_folder) != RC_OK)
+		if (leads && lock_write_pid(fixture_folder) != RC_OK)
 			_exit(1);
 		if (write(outcome[1], &byte, 1) != 1)
 			_exit(1);
@@ -105,7 +105,7 @@ static void a_second_daemon_waits_only_if_it_is_asked_to(void **state)
 	ask(&waiting, "qarbd", true, false);
 	assert_names(said(&waiting), "waiting: another qarbd runs", &daemon, "qarbd");
 	ask(&second, "qarbd", false, false);
-	assert_names(said(&second), "it runs already", &daemon, "qarbd");
+	assert_names(said(&second), "already running", &daemon, "qarbd");
 	assert_int_equal(outcome(&second, 5000), TAKEN + RC_BUSY);
 	end(&second, SIGKILL);
 	assert_int_equal(outcome(&waiting, 200), 0);
@@ -185,7 +185,7 @@ static int remove_files(void **state)
 
 	(void)snprintf(path, sizeof(path), "%s/qarbd.lock", fixture_folder);
 	(void)unlink(path);
-	lock_unname_supervisor(fixture_folder);
+	lock_remove_pid(fixture_folder);
 	return remove_folder(state);
 }
 

@@ -265,7 +265,7 @@ static void where_sbd_may_run_unseen_no_watchdog_is_armed(void **state)
 	(void)state;
 	(void)snprintf(forbidden, sizeof(forbidden), "/proc");
 	assert_int_equal(watchdog_arm(&w, trigger, 5000, why, sizeof(why)), RC_REFUSED);
-	assert_string_equal(why, "it cannot be told whether sbd runs on this node");
+	assert_string_equal(why, "cannot determine whether sbd runs on this node");
 }
 
 /* Only that of the host reboots by sysrq. */

@@ -26,7 +26,7 @@ scenario()
 	lab_expect steady node1 node2
 	lab_expect casting node2
 	pid=$(lab_pids_of node1 qarbd)
-	started 1 "qarbd: it runs already: qarbd (pid $pid) holds" timeout -s INT 5 "$LAB_QARBD"
+	started 1 "qarbd: already running: qarbd (pid $pid) holds" timeout -s INT 5 "$LAB_QARBD"
 	for signal in INT TERM; do
 		started 124 "qarbd: waiting: another qarbd runs: qarbd (pid $pid) holds" \
 			timeout -s "$signal" 1 "$LAB_QARBD" -f
