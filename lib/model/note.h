@@ -16,9 +16,9 @@ enum vote_reason {
 	REASON_NONE = 0,
 	REASON_STARTING,     /* no corosync, or no ring yet */
 	REASON_NOT_GRANTED,  /* the accepted grant does not name this node */
-	REASON_REVOKED,	     /* the accepted value is a revocation for another ring */
-	REASON_HOLD_PASSED,  /* no round was completed within a hold */
-	REASON_SYNC_TIMEOUT, /* no decision in time for corosync's sync */
+	REASON_REVOKED,	     /* the grant was revoked in favour of another ring */
+	REASON_HOLD_PASSED,  /* no round was completed within the lease */
+	REASON_SYNC_TIMEOUT, /* no decision within corosync's sync_timeout */
 	REASON_NO_ARBITER,   /* no majority of arbiters is reachable */
 	REASON_UNFIT,	     /* other nodes are fit */
 	REASON_LEAVING,
@@ -27,7 +27,7 @@ enum vote_reason {
 	REASON_UNDECIDED,
 	REASON_GRANTED,
 	REASON_ARBITERS_DIFFER, /* another node of the ring has more arbiters than this one */
-	REASON_COLD_START,	/* cold_start keeps this ring from the first vote */
+	REASON_COLD_START,	/* cold_start denies this ring the first vote */
 	REASON_COUNT
 };
 

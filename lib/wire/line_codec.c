@@ -15,7 +15,7 @@ struct line_codec line_codec_reader(const char *in, size_t size)
 	return (struct line_codec){ .reading = true, .in = in, .size = size };
 }
 
-static void put(struct line_codec *l, const char *p, size_t size)
+static void write_text(struct line_codec *l, const char *p, size_t size)
 {
 	if (l->failed || size > l->size - l->at) {
 		l->failed = true;
@@ -28,10 +28,10 @@ static void put(struct line_codec *l, const char *p, size_t size)
 void line_codec_text(struct line_codec *l, const char *text)
 {
 	if (!l->reading) {
-		put(l, text, strlen(text));
+		write_text(l, text, strlen(text));
 		return;
 	}
-	/* One byte after the other, so that `at` shows which one was not expected. */
+	/* Compare byte by byte, so that `at` stops at the unexpected byte. */
 	for (; *text && !l->failed; text++) {
 		if (l->at < l->size && l->in[l->at] == *text)
 			l->at++;
@@ -75,7 +75,7 @@ static void read_number(struct line_codec *l, uint64_t *v, uint64_t max, uint32_
 
 		if (digit < 0)
 			break;
-		/* A leading zero is a second spelling. */
+		/* Reject leading zeros, so that each number has only one spelling. */
 		if ((l->at == begin + 1 && l->in[begin] == '0') || (uint64_t)digit > max ||
 		    value > (max - (uint64_t)digit) / base) {
 			l->failed = true;
@@ -99,7 +99,7 @@ static void write_number(struct line_codec *l, uint64_t v, uint32_t base)
 		text[--at] = digits[v % base];
 		v /= base;
 	} while (v != 0);
-	put(l, text + at, sizeof(text) - at);
+	write_text(l, text + at, sizeof(text) - at);
 }
 
 void line_codec_number(struct line_codec *l, uint64_t *v, uint64_t max)
@@ -130,7 +130,7 @@ void line_codec_bytes(struct line_codec *l, uint8_t *v, size_t size)
 		if (!l->reading) {
 			const char pair[2] = { digits[v[i] >> 4], digits[v[i] & 15] };
 
-			put(l, pair, sizeof(pair));
+			write_text(l, pair, sizeof(pair));
 			continue;
 		}
 		v[i] = 0;
@@ -148,7 +148,7 @@ void line_codec_bytes(struct line_codec *l, uint8_t *v, size_t size)
 	}
 }
 
-static bool word_byte(char c)
+static bool is_name_char(char c)
 {
 	return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_';
 }
@@ -179,7 +179,7 @@ void line_codec_name(struct line_codec *l, const char *const *names, uint32_t co
 		*v = l->failed ? 0 : (uint32_t)number;
 		return;
 	}
-	while (l->at + size < l->size && word_byte(l->in[l->at + size]))
+	while (l->at + size < l->size && is_name_char(l->in[l->at + size]))
 		size++;
 	for (uint32_t i = 0; i < count; i++) {
 		if (names[i] && strlen(names[i]) == size &&

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * wire: one line of text for each event that the core took and each action that it asked for. The
- * lines are complete: feeding the events again reproduces the run bit for bit.
+ * wire: one line of text for each event that the core received and each action that it returned.
+ * The lines are complete: replaying the events reproduces the run bit for bit.
  *
  *	begin format=1 node=1 incarnation=0x1f start=5000
  *	event read_done now=5130 entropy=0x7 arbiter=0 token=3 ... s0=ok,1,38:0a/40:02
  *	action read arbiter=0 token=4 mask=0x3
  *
- * For a slot a line has only the bytes of its block that differ from the last read on the same
- * arbiter. So writer and reader keep the same state, and neither may skip a line.
+ * A slot is recorded as the bytes that differ from its previous read on the same arbiter. So the
+ * writer and the reader both keep that state, and neither may skip a line.
  */
 #ifndef QARB_WIRE_TRACELINE_H
 #define QARB_WIRE_TRACELINE_H
@@ -21,7 +21,7 @@
 /* The longest line: a read in which every byte of every slot changed. */
 enum { TRACELINE_SIZE = 4096 + NODES_MAX * 4200 };
 
-/* The last content written for each arbiter. About 1 MiB: never an automatic variable. */
+/* The slots as the previous lines left them. About 1 MiB, so never put it on the stack. */
 struct traceline {
 	struct slot_read read[ARBITERS_MAX][NODES_MAX];
 	struct slot written[ARBITERS_MAX];
@@ -29,7 +29,7 @@ struct traceline {
 
 enum trace_kind { TRACE_BEGIN = 0, TRACE_EVENT, TRACE_ACTION };
 
-/* What arb_init() was given. */
+/* The arguments of arb_init(). */
 struct trace_begin {
 	uint32_t node_id;
 	uint64_t incarnation;
@@ -39,25 +39,25 @@ struct trace_begin {
 struct trace_item {
 	enum trace_kind kind;
 	struct trace_begin begin;
-	struct event event; /* u.io.slots points into the codec state: until the next line */
+	struct event event; /* u.io.slots is valid until the next line is read */
 	struct action action;
 	struct slot block; /* of ACTION_WRITE_SLOT */
 };
 
 void traceline_init(struct traceline *t);
 
-/* out: line, at most size bytes, not terminated.
- * returns: its length without newline; 0 when it did not fit (never with TRACELINE_SIZE) or when a
- * value is outside its range; the state is then as before. */
+/* out: line, at most size bytes, without a newline or NUL.
+ * returns: its length; 0, with the state unchanged, if a value is out of range or the line does not
+ * fit (it always fits into TRACELINE_SIZE). */
 size_t traceline_write_begin(const struct trace_begin *b, char *line, size_t size);
 size_t traceline_write_event(struct traceline *t, const struct event *e, char *line, size_t size);
 /* in: block, of ACTION_WRITE_SLOT; otherwise it is not used and may be NULL. */
 size_t traceline_write_action(struct traceline *t, const struct action *a, const struct slot *block,
 			      char *line, size_t size);
 
-/* in: line, length bytes without newline. Empty lines and comments (#) are for the caller.
- * out: item; on failure column, counted from 1, of the first byte that was not expected.
- * returns: RC_OK | RC_SYNTAX, after which t cannot be used any more. */
+/* in: line, `length` bytes without a newline. The caller must skip empty lines and comments (#).
+ * out: item; on failure, column is the position of the first unexpected byte, counted from 1.
+ * returns: RC_OK | RC_SYNTAX, after which t must be initialised again. */
 RC_MUST_CHECK enum rc traceline_read(struct traceline *t, const char *line, size_t length,
 				     struct trace_item *item, uint32_t *column);
 

@@ -6,7 +6,7 @@
 #include "model/action.h"
 #include "model/event.h"
 
-/* A value that was added without a name here is spelt with its number. */
+/* A value that has no name here is written as its number. */
 extern const char *const tracename_event[EVENT_TYPE_COUNT];
 extern const char *const tracename_action[ACTION_TYPE_COUNT];
 extern const char *const tracename_note[NOTE_COUNT];

@@ -9,42 +9,42 @@
 #include "wire/slotwire_layout.h"
 #include "wire/tracename.h"
 
-/* Equal bytes between two changes are repeated if there are at most this many, because a new change
- * costs about as much text. */
+/* Two changes are merged if at most this many equal bytes lie between them, because starting a new
+ * change takes about as much text. */
 enum { GAP = 2 };
 
 static const uint8_t no_uuid[UUID_SIZE];
 
-static void block_of(const struct slot *s, uint8_t *block)
+static void encode_slot(const struct slot *s, uint8_t *block)
 {
 	slotwire_encode(s, no_uuid, 0, 0, block);
 }
 
 static void write_changes(struct line_codec *l, const struct slot *old, const struct slot *s)
 {
-	uint8_t was[SLOTWIRE_SIZE];
-	uint8_t is[SLOTWIRE_SIZE];
+	uint8_t before[SLOTWIRE_SIZE];
+	uint8_t after[SLOTWIRE_SIZE];
 	const char *between = "";
 	uint32_t at = 0;
 
-	block_of(old, was);
-	block_of(s, is);
+	encode_slot(old, before);
+	encode_slot(s, after);
 	while (at < AT_TAIL) {
 		uint32_t end = at + 1;
 		uint64_t offset = at;
 
-		if (was[at] == is[at]) {
+		if (before[at] == after[at]) {
 			at++;
 			continue;
 		}
 		for (uint32_t i = end; i < AT_TAIL && i - end <= GAP; i++) {
-			if (was[i] != is[i])
+			if (before[i] != after[i])
 				end = i + 1;
 		}
 		line_codec_text(l, between);
 		line_codec_number_hex(l, &offset, AT_TAIL);
 		line_codec_text(l, ":");
-		line_codec_bytes(l, is + at, end - at);
+		line_codec_bytes(l, after + at, end - at);
 		between = "/";
 		at = end;
 	}
@@ -53,14 +53,14 @@ static void write_changes(struct line_codec *l, const struct slot *old, const st
 		line_codec_text(l, "-");
 }
 
-/* in and out: s, what it was before and is now. */
+/* Apply the changes in the line to s. */
 static void read_changes(struct line_codec *l, struct slot *s)
 {
 	uint8_t block[SLOTWIRE_SIZE];
 	uint64_t offset = 0;
 	uint64_t end = 0;
 
-	block_of(s, block);
+	encode_slot(s, block);
 	if (line_codec_option(l, "-", false))
 		return;
 	do {
@@ -83,7 +83,8 @@ static void read_changes(struct line_codec *l, struct slot *s)
 	} while (!l->failed && line_codec_option(l, "/", false));
 	if (l->failed)
 		return;
-	/* slotwire_decode() checks every slot, including one that came as text. */
+	/* Add the checksum, so that slotwire_decode() can validate the slot like one from a
+	 * disk. */
 	bytes_store_u32(block + AT_SUM, crc32c_sum(block, AT_SUM));
 	if (slotwire_decode(block, no_uuid, 0, 0, s) != RC_OK)
 		l->failed = true;

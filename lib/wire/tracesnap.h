@@ -6,9 +6,10 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* out: text, without a NUL. returns: its length, which is less than room; 0: it does not fit. */
+/* out: text, without a NUL.  returns: its length, less than room; 0 if it does not fit. */
 size_t tracesnap_write(const void *state, size_t size, char *text, size_t room);
-/* in: text, needs no NUL. out: state. returns: whether the text holds exactly size bytes. */
+/* in: text, which needs no NUL.  out: state.  returns: whether the text encodes exactly size
+ * bytes. */
 bool tracesnap_read(const char *text, size_t length, void *state, size_t size);
 
 #endif

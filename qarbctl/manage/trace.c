@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Qarbctl trace. */
+/* qarbctl trace: flushes the flight recorder. */
 #include <stdio.h>
-#include <string.h>
 
 #include "qarbctl/shared/ctl.h"
 
 static const char trace_help[] =
 	"Usage: qarbctl trace\n"
-	"Have the flight recorder written to disk and print the name of its newest file, for\n"
-	"'qarbctl replay'.\n";
+	"Flush the flight recorder and print the name of its newest file, which\n"
+	"'qarbctl replay' can read.\n";
 
 int trace_main(int argc, char **argv)
 {

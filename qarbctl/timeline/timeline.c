@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Qarbctl timeline: what happened in the last failover, in milliseconds. */
+/* qarbctl timeline: the events of the last failover, in milliseconds. */
 #include "qarbctl/timeline/timeline.h"
 
 #include <errno.h>
@@ -17,39 +17,37 @@
 static const char timeline_help[] =
 	"Usage: qarbctl timeline [--since=TIME] [--config=FILE] [--output-as=text|xml|json]\n"
 	"                        [FILE]...\n"
-	"Show what happened in the last failover, in milliseconds: rings, votes, grants and\n"
-	"fencings.  The flight recorder and the journal of this node are read, and each FILE: the\n"
-	"flight recorder of another node, or what 'journalctl -o short-unix' printed there.\n"
+	"Show the rings, votes, grants and fencing of the last failover, with times in\n"
+	"milliseconds.  The command reads this node's flight recorder and journal.  Each FILE is\n"
+	"another node's flight recorder, or its output of 'journalctl -o short-unix'.\n"
 	"\n"
-	"  -S, --since=TIME      everything since then: \"YYYY-MM-DD HH:MM:SS\", HH:MM, or a time\n"
-	"                        ago such as 90s, 30min, 2h or 1d\n"
-	"  -c, --config=FILE     for the names of nodes (default /etc/corosync/corosync.conf)\n"
+	"  -S, --since=TIME      show all events since TIME: \"YYYY-MM-DD HH:MM:SS\", HH:MM, or "
+	"an\n"
+	"                        age such as 90s, 30min, 2h or 1d\n"
+	"  -c, --config=FILE     take node names from FILE (default /etc/corosync/corosync.conf)\n"
 	"  -o, --output-as=FORM  text (default), xml or json\n";
 
 enum {
-	TIMELINE_AROUND_MS =
-		60000, /* how much of the journal is read before and after the recorded events */
-	TIMELINE_LOGS_MS = 7 * 86400 * 1000,
+	TIMELINE_AROUND_MS = 60000, /* journal to read before and after the recorded events */
+	TIMELINE_LOGS_MS = 7 * 86400 * 1000, /* journal to read if no failover is recorded */
 };
-
-/* ---- words ---- */
 
 const char *const timeline_kind_words[] = { "ring", "quorum",  "vote",	  "grant",
 					    "node", "arbiter", "fencing", "daemon" };
 
-const char *timeline_node(const struct timeline *t, uint32_t node_id, char room[NAME_SIZE])
+const char *timeline_node(const struct timeline *t, uint32_t node_id, char buffer[NAME_SIZE])
 {
 	for (uint32_t i = 0; i < t->names.nodes.count; i++)
 		if (t->names.nodes.node_id[i] == node_id && t->names.node_name[i][0] != 0)
 			return t->names.node_name[i];
-	(void)snprintf(room, NAME_SIZE, "node %" PRIu32, node_id);
-	return room;
+	(void)snprintf(buffer, NAME_SIZE, "node %" PRIu32, node_id);
+	return buffer;
 }
 
-const char *timeline_who(const struct timeline *t, const struct timeline_entry *e,
-			 char room[NAME_SIZE])
+const char *timeline_source(const struct timeline *t, const struct timeline_entry *e,
+			    char buffer[NAME_SIZE])
 {
-	return e->node_id != 0 ? timeline_node(t, e->node_id, room) : e->host;
+	return e->node_id != 0 ? timeline_node(t, e->node_id, buffer) : e->host;
 }
 
 void timeline_append(char text[TIMELINE_TEXT_SIZE], const char *format, ...)
@@ -65,17 +63,17 @@ void timeline_append(char text[TIMELINE_TEXT_SIZE], const char *format, ...)
 void timeline_append_nodes(const struct timeline *t, char text[TIMELINE_TEXT_SIZE],
 			   const char *prefix, const struct members *m)
 {
-	char room[NAME_SIZE];
+	char buffer[NAME_SIZE];
 
 	for (uint32_t i = 0; i < m->count; i++)
 		timeline_append(text, "%s%s", i == 0 ? prefix : ", ",
-				timeline_node(t, m->node_id[i], room));
+				timeline_node(t, m->node_id[i], buffer));
 }
 
-/* ---- what is read ---- */
+/* ---- input ---- */
 
-/* Names are optional: without a good file the ids are shown. */
-static int timeline_names(struct timeline *t, const char *path)
+/* Names are optional: without a valid configuration, node ids are shown. */
+static int timeline_read_names(struct timeline *t, const char *path)
 {
 	static struct config_items items;
 	static struct config_problems problems;
@@ -119,19 +117,19 @@ static int timeline_read(struct timeline *t, const char *path)
 		return COMMAND_DONE;
 	if (why[0] == 0)
 		(void)snprintf(why, sizeof(why),
-			       "line 1: allowed is what journalctl -o short-unix prints");
+			       "line 1: must be output of journalctl -o short-unix");
 	return command_refuse(rc == RC_PARTIAL ? COMMAND_DONE : COMMAND_FAILED, "%s: %s", path,
 			      why);
 }
 
-/* in: folder, with the flight recorder of this node, which may not exist yet. */
-static int timeline_read_own(struct timeline *t, const char *folder)
+/* in: dir, which contains this node's flight recorder. Its files may not exist yet. */
+static int timeline_read_own(struct timeline *t, const char *dir)
 {
 	for (int i = 0; i < 2; i++) {
 		char path[300];
 		int status;
 
-		(void)snprintf(path, sizeof(path), "%s/trace-%d.txt", folder, i);
+		(void)snprintf(path, sizeof(path), "%s/trace-%d.txt", dir, i);
 		if (access(path, F_OK) != 0 && errno == ENOENT)
 			continue;
 		status = timeline_read(t, path);
@@ -142,25 +140,25 @@ static int timeline_read_own(struct timeline *t, const char *folder)
 	return COMMAND_DONE;
 }
 
-/* The journal has other events, and it goes back further than the recorder. */
+/* The journal has additional events, and goes back further than the flight recorder. */
 static void timeline_read_journal(struct timeline *t, uint64_t since_ms)
 {
 	uint64_t now_ms = (uint64_t)time(NULL) * 1000U;
 	struct timeline_window w;
 
 	if (since_ms != 0)
-		timelinelog_ask(t, since_ms, now_ms);
+		timelinelog_read_journal(t, since_ms, now_ms);
 	else if (timeline_choose(t, 0, &w))
-		timelinelog_ask(t, w.zero_ms - TIMELINE_AROUND_MS,
-				t->entry[w.end - 1].at_ms + TIMELINE_AROUND_MS);
+		timelinelog_read_journal(t, w.zero_ms - TIMELINE_AROUND_MS,
+					 t->entry[w.end - 1].at_ms + TIMELINE_AROUND_MS);
 	else
-		timelinelog_ask(t, now_ms - TIMELINE_LOGS_MS, now_ms);
+		timelinelog_read_journal(t, now_ms - TIMELINE_LOGS_MS, now_ms);
 	timeline_settle(t);
 }
 
-/* ---- the time that is asked for ---- */
+/* ---- --since ---- */
 
-static bool timeline_ago(const char *text, uint64_t *seconds)
+static bool timeline_parse_ago(const char *text, uint64_t *seconds)
 {
 	static const struct {
 		const char *unit;
@@ -183,15 +181,15 @@ static bool timeline_ago(const char *text, uint64_t *seconds)
 	return false;
 }
 
-/* returns: ms since 1970; 0: text is no time, or one in the future. */
-static uint64_t timeline_time(const char *text)
+/* returns: ms since 1970; 0 if the text is not a time, or is in the future. */
+static uint64_t timeline_parse_time(const char *text)
 {
 	static const char *const forms[] = { "%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M", "%Y-%m-%d",
 					     "%H:%M:%S", "%H:%M" };
 	time_t now = time(NULL);
 	uint64_t seconds;
 
-	if (timeline_ago(text, &seconds))
+	if (timeline_parse_ago(text, &seconds))
 		return seconds < (uint64_t)now ? ((uint64_t)now - seconds) * 1000U : 0;
 	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
 		struct tm tm;
@@ -213,7 +211,7 @@ static uint64_t timeline_time(const char *text)
 	return 0;
 }
 
-/* ---- what is shown ---- */
+/* ---- output ---- */
 
 static void timeline_print_head(const struct timeline *t, const struct timeline_window *w)
 {
@@ -247,15 +245,14 @@ static void timeline_print(const struct timeline *t, const struct timeline_windo
 	(void)printf("\n%9s  %-12s  %-7s  %s\n", "ms", "node", "kind", "event");
 	for (size_t i = w->first; i < w->end; i++) {
 		const struct timeline_entry *e = &t->entry[i];
-		char room[NAME_SIZE];
+		char buffer[NAME_SIZE];
 
 		(void)printf("%9" PRIu64 "  %-12s  %-7s  %s\n", e->at_ms - w->zero_ms,
-			     timeline_who(t, e, room), timeline_kind_words[e->kind], e->text);
+			     timeline_source(t, e, buffer), timeline_kind_words[e->kind], e->text);
 	}
 }
 
-/* Make the daemon write the flight recorder. If it does not run, the files are shown as they are.
- */
+/* Ask the daemon to flush the flight recorder. It is not an error if the daemon is not running. */
 static int timeline_flush(void)
 {
 	static struct ipc_response r;
@@ -264,22 +261,22 @@ static int timeline_flush(void)
 	return exit_code == COMMAND_NOT_PERMITTED ? exit_code : COMMAND_DONE;
 }
 
-/* in: config, a path; file, logs and traces of other nodes. */
-static int timeline_collect(struct timeline *t, const char *folder, const char *config, int count,
+/* in: config, the path of corosync.conf; file, the logs and traces of other nodes. */
+static int timeline_collect(struct timeline *t, const char *dir, const char *config, int count,
 			    char **file)
 {
-	int exit_code = timeline_names(t, config);
+	int exit_code = timeline_read_names(t, config);
 
-	if (exit_code == COMMAND_DONE && folder == NULL)
+	if (exit_code == COMMAND_DONE && dir == NULL)
 		exit_code = timeline_flush();
 	if (exit_code == COMMAND_DONE)
-		exit_code = timeline_read_own(t, folder != NULL ? folder : "/var/lib/qarb");
+		exit_code = timeline_read_own(t, dir != NULL ? dir : "/var/lib/qarb");
 	for (int i = 0; i < count && exit_code == COMMAND_DONE; i++)
 		exit_code = timeline_read(t, file[i]);
 	return exit_code;
 }
 
-int timeline_run(const char *folder, int argc, char **argv)
+int timeline_run(const char *dir, int argc, char **argv)
 {
 	static struct timeline timeline;
 	struct timeline *t = &timeline;
@@ -300,22 +297,21 @@ int timeline_run(const char *folder, int argc, char **argv)
 	if (exit_code != COMMAND_GO_ON)
 		return exit_code;
 	if (since != NULL)
-		since_ms = timeline_time(since);
+		since_ms = timeline_parse_time(since);
 	if (since != NULL && since_ms == 0)
-		return command_refuse(
-			COMMAND_USAGE,
-			"--since=%s: allowed is a past \"YYYY-MM-DD HH:MM:SS\", HH:MM, "
-			"or a time ago such as 90s, 30min, 2h or 1d",
-			since);
+		return command_refuse(COMMAND_USAGE,
+				      "--since=%s: must be a past time (\"YYYY-MM-DD HH:MM:SS\" or "
+				      "HH:MM), or an age such as 90s, 30min, 2h or 1d",
+				      since);
 	free(t->entry);
 	memset(t, 0, sizeof(*t));
-	exit_code = timeline_collect(t, folder, config, argc, argv);
+	exit_code = timeline_collect(t, dir, config, argc, argv);
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
 	timeline_settle(t);
 	timeline_read_journal(t, since_ms);
 	if (t->full)
-		return command_refuse(COMMAND_FAILED, "no memory");
+		return command_refuse(COMMAND_FAILED, "out of memory");
 	(void)timeline_choose(t, since_ms, &w);
 	if (form != FORM_TEXT)
 		timeline_emit(t, &w, form);

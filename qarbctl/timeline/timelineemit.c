@@ -28,12 +28,12 @@ void timeline_emit(const struct timeline *t, const struct timeline_window *w,
 	field_open(&e, FIELD_LIST, "events", "All events, oldest first.");
 	for (size_t i = w->first; i < w->end; i++) {
 		const struct timeline_entry *n = &t->entry[i];
-		char room[NAME_SIZE];
+		char buffer[NAME_SIZE];
 
 		field_open(&e, FIELD_OBJECT, "event", "An event that one node recorded or logged.");
 		FIELD(&e, "ms", n->at_ms - w->zero_ms, "Time since zero_unix_ms.");
 		FIELD(&e, "node_id", FIELD_UNLESS(0, n->node_id), "ID of that node, if known.");
-		FIELD(&e, "node", timeline_who(t, n, room), "Name of that node.");
+		FIELD(&e, "node", timeline_source(t, n, buffer), "Name of that node.");
 		FIELD(&e, "kind", FIELD_WORD(timeline_kind_words, n->kind),
 		      "Subject of the event.");
 		FIELD(&e, "text", n->text, "The event, as free text.");

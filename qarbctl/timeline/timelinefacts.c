@@ -6,14 +6,14 @@
 #include "qarbctl/timeline/timeline.h"
 
 enum {
-	/* Events after a loss belong to the failover until a pause is as long as this. Fencing
-	 * takes time, and the node may come back. */
+	/* Events after the loss of a node belong to the failover until there is a pause of this
+	 * length. Fencing takes time, and the node may come back. */
 	TIMELINE_PAUSE_MS = 120000,
-	/* The log may have lines of totem from before the new ring. */
+	/* How long before the new ring totem's log lines are shown. */
 	TIMELINE_BEFORE_MS = 60000,
-	/* A sign of life that is older than this belongs to another event. */
+	/* An older sign of life belongs to an earlier incident. */
 	TIMELINE_SILENT_MS = 600000,
-	/* A daemon that was restarted records Pacemaker's history once more. */
+	/* A restarted daemon records Pacemaker's fencing history again, at about the same times. */
 	TIMELINE_SAME_FENCING_MS = 2000,
 };
 
@@ -28,14 +28,14 @@ struct timeline_entry *timeline_add(struct timeline *t, enum timeline_kind kind,
 	static struct timeline_entry lost;
 	struct timeline_entry *e = &lost;
 
-	if (t->count == t->room && !t->full) {
-		size_t room = t->room == 0 ? 1024 : 2 * t->room;
-		struct timeline_entry *more = realloc(t->entry, room * sizeof(*more));
+	if (t->count == t->capacity && !t->full) {
+		size_t capacity = t->capacity == 0 ? 1024 : 2 * t->capacity;
+		struct timeline_entry *more = realloc(t->entry, capacity * sizeof(*more));
 
 		t->full = more == NULL;
 		if (more != NULL) {
 			t->entry = more;
-			t->room = room;
+			t->capacity = capacity;
 		}
 	}
 	if (!t->full)
@@ -71,12 +71,13 @@ static struct timeline_last *timeline_last(struct timeline_last *last, uint32_t 
 	return &last[i];
 }
 
-/* out: some: the nodes of a that are not in b. */
-static void timeline_without(const struct members *a, const struct members *b, struct members *some)
+/* out: difference, the nodes of a that are not in b. */
+static void timeline_without(const struct members *a, const struct members *b,
+			     struct members *difference)
 {
 	for (uint32_t i = 0; i < a->count; i++)
 		if (!members_contain(b, a->node_id[i]))
-			(void)members_add(some, a->node_id[i]);
+			(void)members_add(difference, a->node_id[i]);
 }
 
 static void timeline_describe_ring(const struct timeline *t, struct timeline_entry *e,
@@ -106,7 +107,7 @@ static bool timeline_fenced_before(const struct timeline *t, size_t count,
 	return false;
 }
 
-/* in: count, of the entries that are kept so far. returns: whether this one is a repetition. */
+/* in: count, the number of entries kept so far.  returns: whether e is a repetition. */
 static bool timeline_repeats(const struct timeline *t, size_t count, struct timeline_entry *e,
 			     struct timeline_last *last)
 {
@@ -161,7 +162,7 @@ static bool timeline_voted(const struct timeline *t, const struct ring_id *ring,
 }
 
 /* returns: the index of the last ring that lost a node; t->count: none. */
-static size_t timeline_loss(const struct timeline *t)
+static size_t timeline_find_loss(const struct timeline *t)
 {
 	size_t found = t->count;
 	bool voted = false;
@@ -197,7 +198,7 @@ static uint64_t timeline_seen_ms(const struct timeline *t, const struct timeline
 	return seen_ms;
 }
 
-static void timeline_measure(const struct timeline *t, struct timeline_window *w)
+static void timeline_find_fencing(const struct timeline *t, struct timeline_window *w)
 {
 	for (size_t i = w->end; i-- > w->first;) {
 		const struct timeline_entry *e = &t->entry[i];
@@ -219,8 +220,8 @@ static bool timeline_choose_since(const struct timeline *t, uint64_t since_ms,
 	return true;
 }
 
-/* Is it a line of totem that led to this ring? */
-static bool timeline_warns(const struct timeline_entry *e, const struct timeline_entry *ring)
+/* Is this a log line of totem from shortly before the ring? */
+static bool timeline_led_to_ring(const struct timeline_entry *e, const struct timeline_entry *ring)
 {
 	return e->kind == TIMELINE_RING && e->fact == FACT_NONE &&
 	       e->at_ms + TIMELINE_BEFORE_MS > ring->at_ms;
@@ -228,7 +229,7 @@ static bool timeline_warns(const struct timeline_entry *e, const struct timeline
 
 bool timeline_choose(const struct timeline *t, uint64_t since_ms, struct timeline_window *w)
 {
-	size_t loss = timeline_loss(t);
+	size_t loss = timeline_find_loss(t);
 	const struct timeline_entry *ring;
 
 	memset(w, 0, sizeof(*w));
@@ -244,13 +245,14 @@ bool timeline_choose(const struct timeline *t, uint64_t since_ms, struct timelin
 	w->seen = w->zero_ms != 0;
 	w->first = loss;
 	for (size_t i = loss; i-- > 0 && t->entry[i].at_ms + TIMELINE_SILENT_MS > ring->at_ms;)
-		if (w->seen ? t->entry[i].at_ms >= w->zero_ms : timeline_warns(&t->entry[i], ring))
+		if (w->seen ? t->entry[i].at_ms >= w->zero_ms
+			    : timeline_led_to_ring(&t->entry[i], ring))
 			w->first = i;
 	if (!w->seen)
 		w->zero_ms = t->entry[w->first].at_ms;
 	for (w->end = loss + 1; w->end < t->count; w->end++)
 		if (t->entry[w->end].at_ms > t->entry[w->end - 1].at_ms + TIMELINE_PAUSE_MS)
 			break;
-	timeline_measure(t, w);
+	timeline_find_fencing(t, w);
 	return true;
 }

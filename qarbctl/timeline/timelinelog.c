@@ -12,7 +12,7 @@
 
 enum { LOG_PROGRAM_SIZE = 32, LOG_JOURNAL_MS = 20000 };
 
-/* The lines that are shown. Lines of qarbd count only if no trace goes back so far. */
+/* The log lines that are shown. qarbd's lines are shown only for times that no trace covers. */
 static const struct {
 	const char *program;
 	const char *phrase;
@@ -39,7 +39,7 @@ struct log_line {
 	const char *text;
 };
 
-/* returns: whether it is such a line. */
+/* returns: whether the line has the format of journalctl. */
 static bool log_split(char *line, struct log_line *l)
 {
 	unsigned long long seconds = 0;
@@ -54,13 +54,13 @@ static bool log_split(char *line, struct log_line *l)
 	if (l->text == NULL)
 		return false;
 	l->text += 2 + strspn(l->text + 2, " ");
-	/* Microseconds; the last three digits are cut. */
+	/* Truncate the microseconds to milliseconds. */
 	fraction[3] = 0;
 	l->at_ms = seconds * 1000U + strtoull(fraction, NULL, 10);
 	return true;
 }
 
-/* in: e->text, such as "A new membership (1.d) was formed. Members left: 2 3" */
+/* Parse a line such as "A new membership (1.d) was formed. Members left: 2 3". */
 static void log_learn_left(struct timeline_entry *e)
 {
 	const char *ring = strstr(e->text, "A new membership (");
@@ -80,7 +80,7 @@ static void log_learn_left(struct timeline_entry *e)
 	e->fact = FACT_LEFT;
 }
 
-/* returns: 0: not known. */
+/* returns: the node id of the host; 0 if it is unknown. */
 static uint32_t log_node(const struct timeline *t, const char *host)
 {
 	char own[NAME_SIZE] = "";
@@ -103,7 +103,7 @@ static bool log_traced(const struct timeline *t, uint32_t node_id, uint64_t at_m
 	return false;
 }
 
-static void log_take(struct timeline *t, const struct log_line *l)
+static void log_add_entry(struct timeline *t, const struct log_line *l)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(log_phrases); i++) {
 		uint32_t node_id;
@@ -129,11 +129,11 @@ enum rc timelinelog_read(struct timeline *t, FILE *f)
 	enum rc rc = RC_OK;
 	struct log_line l;
 	char *line = NULL;
-	size_t room = 0;
+	size_t capacity = 0;
 
-	for (bool first = true; rc == RC_OK && getline(&line, &room, f) > 0; first = false) {
+	for (bool first = true; rc == RC_OK && getline(&line, &capacity, f) > 0; first = false) {
 		if (log_split(line, &l))
-			log_take(t, &l);
+			log_add_entry(t, &l);
 		else if (first && strncmp(line, "-- ", 3) != 0)
 			rc = RC_SYNTAX;
 	}
@@ -141,7 +141,7 @@ enum rc timelinelog_read(struct timeline *t, FILE *f)
 	return rc;
 }
 
-void timelinelog_ask(struct timeline *t, uint64_t from_ms, uint64_t to_ms)
+void timelinelog_read_journal(struct timeline *t, uint64_t from_ms, uint64_t to_ms)
 {
 	const struct child_options o = { .drop_stderr = true, .timeout_ms = LOG_JOURNAL_MS };
 	char since[40];

@@ -22,8 +22,6 @@ struct trace_source {
 	uint32_t slot_node[ARBITERS_MAX][NODES_MAX];
 };
 
-/* ---- texts ---- */
-
 static void trace_append_slots(struct trace_source *s, char *text, uint32_t arbiter, uint64_t slots)
 {
 	struct members m = { .count = 0 };
@@ -39,10 +37,10 @@ static void trace_append_slots(struct trace_source *s, char *text, uint32_t arbi
 static void trace_append_value(struct trace_source *s, char *text, uint32_t arbiter,
 			       enum note_value_kind kind, uint64_t value)
 {
-	char room[NAME_SIZE];
+	char buffer[NAME_SIZE];
 
 	if (kind == VALUE_NODE)
-		timeline_append(text, "%s", timeline_node(s->t, (uint32_t)value, room));
+		timeline_append(text, "%s", timeline_node(s->t, (uint32_t)value, buffer));
 	else if (kind == VALUE_SLOTS)
 		trace_append_slots(s, text, arbiter, value);
 	else if (kind == VALUE_REASON)
@@ -73,8 +71,6 @@ static void trace_append_key(struct trace_source *s, char *text, const struct ac
 			trace_append_value(s, text, a->arbiter_index, type->value[i].kind,
 					   values[i]);
 }
-
-/* ---- entries ---- */
 
 static struct timeline_entry *trace_add(struct trace_source *s, enum timeline_kind kind,
 					uint64_t at_ms)
@@ -125,7 +121,7 @@ static void trace_action(struct trace_source *s)
 	} else if (a->type == ACTION_SELF) {
 		struct timeline_entry *e = trace_add(s, TIMELINE_FENCING, s->now_ms);
 
-		timeline_append(e->text, "this node is to end itself: %s",
+		timeline_append(e->text, "this node must fence itself: %s",
 				self_act_text(a->u.self));
 	}
 }
@@ -146,12 +142,12 @@ static void trace_poll(struct trace_source *s, const struct event_poll *p)
 static void trace_fenced(struct trace_source *s, const struct fencing_seen *f)
 {
 	struct timeline_entry *e = trace_add(s, TIMELINE_FENCING, f->at_ms);
-	char room[NAME_SIZE];
+	char buffer[NAME_SIZE];
 
 	e->fact = FACT_FENCED;
 	e->about = f->node_id;
 	e->yes = f->result == FENCING_DONE && f->action != FENCE_ON;
-	timeline_append(e->text, "fencing of %s (%s): %s", timeline_node(s->t, f->node_id, room),
+	timeline_append(e->text, "fencing of %s (%s): %s", timeline_node(s->t, f->node_id, buffer),
 			fence_action_words[f->action], tracename_fencing[f->result]);
 }
 
@@ -192,8 +188,6 @@ static void trace_event(struct trace_source *s)
 	}
 }
 
-/* ---- lines ---- */
-
 /* out: why, if the line cannot be read. */
 static enum rc trace_line(struct trace_source *s, const char *line, size_t length, char *why,
 			  size_t size)
@@ -214,16 +208,17 @@ static enum rc trace_line(struct trace_source *s, const char *line, size_t lengt
 	if (traceline_read(&s->reader, line, length, &s->item, &column) != RC_OK) {
 		s->damaged = true;
 		(void)snprintf(why, size,
-			       "line %" PRIu64 ", column %u: allowed are lines of qarb's flight "
-			       "recorder, or what journalctl -o short-unix prints",
+			       "line %" PRIu64 ", column %u: must be a line of qarb's flight "
+			       "recorder, or output of journalctl -o short-unix",
 			       s->line_number, column);
 		return RC_SYNTAX;
 	}
 	if (!s->dated) {
-		(void)snprintf(why, size,
-			       "line %" PRIu64 ": no time of day stands before it: it was recorded "
-			       "by an older qarbd",
-			       s->line_number);
+		(void)snprintf(
+			why, size,
+			"line %" PRIu64
+			": the trace has no time of day, because it was recorded by an older qarbd",
+			s->line_number);
 		return RC_SYNTAX;
 	}
 	if (s->item.kind == TRACE_EVENT) {
@@ -234,13 +229,13 @@ static enum rc trace_line(struct trace_source *s, const char *line, size_t lengt
 		s->node_id = s->item.begin.node_id;
 		s->now_ms = s->item.begin.start_ms;
 		timeline_append(trace_add(s, TIMELINE_DAEMON, s->now_ms)->text,
-				"qarbd decides from now on");
+				"the decider has started");
 	}
 	return RC_OK;
 }
 
-/* After a loss of power the last lines of the file can be damaged. The lines before them can be
- * read, and those that a later daemon has appended. */
+/* After a power loss the last lines of the file can be corrupt. The lines before them are still
+ * read, and so are those that a later daemon has appended. */
 enum rc timelinetrace_read(struct timeline *t, FILE *f, char *why, size_t size)
 {
 	static struct trace_source source;
@@ -248,14 +243,14 @@ enum rc timelinetrace_read(struct timeline *t, FILE *f, char *why, size_t size)
 	size_t first = t->count;
 	enum rc rc = RC_OK;
 	char *line = NULL;
-	size_t room = 0;
+	size_t capacity = 0;
 	ssize_t n;
 
 	memset(s, 0, sizeof(*s));
 	s->t = t;
-	while (rc != RC_SYNTAX && (n = getline(&line, &room, f)) > 0) {
+	while (rc != RC_SYNTAX && (n = getline(&line, &capacity, f)) > 0) {
 		s->line_number++;
-		/* The last line may be cut if the recorder was killed. */
+		/* The last line may be truncated if the recorder was killed. */
 		if (line[n - 1] != '\n')
 			break;
 		line[n - 1] = 0;

@@ -251,10 +251,10 @@ static void everything_since_a_time_can_be_asked_for(void **state)
 	assert_string_equal(out, "nothing is recorded since then\n");
 	(void)snprintf(ago, sizeof(ago), "%lldd", (long long)(time(NULL) - 1766000000) / 86400 + 2);
 	assert_int_equal(call(timeline, "timeline", "-S", ago, "-c", conf, NULL), COMMAND_DONE);
-	says("        0  one           daemon   qarbd decides from now on\n");
+	says("        0  one           daemon   the decider has started\n");
 	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++)
 		refused(call(timeline, "timeline", "-S", wrong[i], "-c", conf, NULL), COMMAND_USAGE,
-			"allowed is a past \"YYYY-MM-DD HH:MM:SS\"");
+			"must be a past time (\"YYYY-MM-DD HH:MM:SS\"");
 }
 
 /* A node that lost its power may have anything at the end of a file. */
@@ -272,8 +272,8 @@ static void what_stands_before_and_behind_damage_is_shown(void **state)
 	put("trace-0.txt", damaged, path);
 	assert_int_equal(call(timeline, "timeline", "-c", conf, "-S", "2025-12-01", NULL),
 			 COMMAND_DONE);
-	says("        0  one           daemon   qarbd decides from now on\n"
-	     "     2000  one           daemon   qarbd decides from now on\n");
+	says("        0  one           daemon   the decider has started\n"
+	     "     2000  one           daemon   the decider has started\n");
 	says_not("ring");
 	assert_non_null(strstr(err, "trace-0.txt: line 3, column 7: "));
 	assert_ptr_equal(strchr(err, '\n'), err + strlen(err) - 1);
@@ -285,10 +285,10 @@ static void what_is_no_record_is_refused(void **state)
 		const char *text;
 		const char *phrase;
 	} wrong[] = {
-		{ "planted\n", "/other: line 1, column 1: allowed are lines of qarb's flight" },
+		{ "planted\n", "/other: line 1, column 1: must be a line of qarb's flight" },
 		{ "begin format=1 node=1 incarnation=0x1f start=5\n", "by an older qarbd" },
 		{ "2025-12-17 19:33 a log of another form\n",
-		  "line 1: allowed is what journalctl" },
+		  "line 1: must be output of journalctl" },
 	};
 
 	(void)state;
