@@ -12,8 +12,6 @@ static const char *arbhook_word(const struct arbhook *h, uint32_t i)
 	return h->state[i] == ARBHOOK_LOST ? "lost" : "back";
 }
 
-/* ---- the program ---- */
-
 static void arbhook_start(struct arbhook *h, uint32_t i)
 {
 	struct check_config program = { .name = "on_arbiter", .timeout_ms = h->timeout_ms };
@@ -35,8 +33,8 @@ static void arbhook_start(struct arbhook *h, uint32_t i)
 	(void)snprintf(node, sizeof(node), "QARB_NODE_ID=%u", h->config.own_node_id);
 	(void)snprintf(count, sizeof(count), "QARB_ARBITERS=%u", h->config.policy.arbiter_count);
 	(void)snprintf(lost, sizeof(lost), "QARB_ARBITERS_LOST=%u", n);
-	h->of = i;
-	/* Record the event whatever happens to the program: a program that fails would fail
+	h->running_for = i;
+	/* Mark the event as reported even if the program fails, because it would only fail
 	 * again. */
 	atomic_store(&h->m->arbiter_reported[i], (uint32_t)h->state[i]);
 	if (!checkrun_start(&program, more, &h->run))
@@ -44,13 +42,13 @@ static void arbhook_start(struct arbhook *h, uint32_t i)
 			   h->config.arbiter[i].name, arbhook_word(h, i), strerror(errno));
 }
 
-static void arbhook_end(const struct arbhook *h, const struct check_outcome *o)
+static void arbhook_log_outcome(const struct arbhook *h, const struct check_outcome *o)
 {
 	char what[96];
 
 	checkrun_describe(o, what, sizeof(what));
 	log_at(o->result == CHECK_PASSED ? LEVEL_INFO : LEVEL_NOTICE,
-	       "on_arbiter arbiter=%s: %s%s%s", h->config.arbiter[h->of].name, what,
+	       "on_arbiter arbiter=%s: %s%s%s", h->config.arbiter[h->running_for].name, what,
 	       o->output[0] != 0 ? ": " : "", o->output);
 }
 
@@ -61,7 +59,7 @@ static void arbhook_run(struct arbhook *h)
 	struct check_outcome o;
 
 	while (h->run.pid != 0 && checkrun_take(&h->run, &o))
-		arbhook_end(h, &o);
+		arbhook_log_outcome(h, &o);
 	for (uint32_t i = 0; i < h->config.policy.arbiter_count && h->run.pid == 0; i++) {
 		uint32_t reported = atomic_load(&h->m->arbiter_reported[i]);
 
@@ -74,10 +72,8 @@ static void arbhook_run(struct arbhook *h)
 	}
 }
 
-/* ---- the arbiters ---- */
-
-/* The same condition as in `qarbctl status`: does the arbiter answer within the hold, and
- * count for votes? */
+/* The same condition as in `qarbctl status`: does the arbiter answer within the lease, and does it
+ * count for the vote? */
 static bool arbhook_works(const struct arb_status *s, uint32_t i)
 {
 	const struct disk_status *d = &s->disk[i];
@@ -85,37 +81,37 @@ static bool arbhook_works(const struct arb_status *s, uint32_t i)
 	return d->phase == DISK_BEATING && d->shared && d->beat_age_ms < s->policy.hold_ms;
 }
 
-static void arbhook_judge(struct arbhook *h)
+static void arbhook_update_states(struct arbhook *h)
 {
 	const struct arb_status *s = &h->status;
 
-	/* A node that is stopping gives up its arbiters: that is no loss. */
+	/* A node that shuts down releases its arbiters, which is not a loss. */
 	if (s->leaving || s->arbiter_count != h->config.policy.arbiter_count)
 		return;
 	for (uint32_t i = 0; i < s->arbiter_count && i < ARBITERS_MAX; i++) {
 		enum arbhook_state seen = arbhook_works(s, i) ? ARBHOOK_WORKS : ARBHOOK_LOST;
-		uint32_t needed = h->state[i] != ARBHOOK_UNKNOWN ? ARBHOOK_LOOKS
+		uint32_t needed = h->state[i] != ARBHOOK_UNKNOWN ? ARBHOOK_SAMPLES
 				  : seen == ARBHOOK_WORKS	 ? 1
-								 : ARBHOOK_LOOKS_AT_START;
+								 : ARBHOOK_SAMPLES_AT_START;
 
-		h->looks[i] = seen == h->state[i] ? 0 : h->looks[i] + 1;
-		if (h->looks[i] < needed)
+		h->samples[i] = seen == h->state[i] ? 0 : h->samples[i] + 1;
+		if (h->samples[i] < needed)
 			continue;
 		h->state[i] = seen;
-		h->looks[i] = 0;
+		h->samples[i] = 0;
 	}
 }
 
-/* Take the report that was requested a second ago, and request the next one. If the deciding
- * process does not answer, nothing is known about its arbiters. */
-static void arbhook_look(struct arbhook *h, uint64_t now_ms)
+/* Process the report that was requested a second ago, and request the next one. While the decider
+ * does not answer, the state of the arbiters is unknown. */
+static void arbhook_sample(struct arbhook *h, uint64_t now_ms)
 {
 	if (now_ms < h->due_ms)
 		return;
-	h->due_ms = now_ms + ARBHOOK_LOOK_MS;
+	h->due_ms = now_ms + ARBHOOK_SAMPLE_MS;
 	if (h->asked != 0 && atomic_load(&h->m->report_done) >= h->asked &&
 	    LATEST_GET(&h->m->report, &h->status) != 0)
-		arbhook_judge(h);
+		arbhook_update_states(h);
 	if (h->asked != 0 && atomic_load(&h->m->report_done) < h->asked)
 		return;
 	h->asked = atomic_fetch_add(&h->m->report_wanted, 1) + 1;
@@ -127,7 +123,7 @@ void arbhook_open(struct arbhook *h, struct shm *m)
 	memset(h, 0, sizeof(*h));
 	h->m = m;
 	h->timeout_ms = ARBHOOK_TIMEOUT_MS;
-	/* A predecessor has already reported this. */
+	/* Start from the states that the previous process has reported. */
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
 		h->state[i] = (enum arbhook_state)atomic_load(&m->arbiter_reported[i]);
 }
@@ -137,7 +133,7 @@ void arbhook_round(struct arbhook *h, uint64_t now_ms)
 	if (LATEST_GET(&h->m->config, &h->config) == 0)
 		return;
 	if (h->config.on_arbiter[0] != 0)
-		arbhook_look(h, now_ms);
+		arbhook_sample(h, now_ms);
 	if (h->config.on_arbiter[0] != 0 || h->run.pid != 0)
 		arbhook_run(h);
 }

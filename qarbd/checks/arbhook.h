@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Runs a program of the administrator when an arbiter is lost, and when it is back
- * (quorum.device.qarb.on_arbiter). This is a part of the process that runs checks. Each
- * second it requests the state that `qarbctl status` shows. The deciding process knows
- * nothing of the program.
+ * Runs the administrator's program (quorum.device.qarb.on_arbiter) when an arbiter is lost or back.
+ * This code runs in the checks process. Once per second it requests the state that `qarbctl status`
+ * shows, so the decider knows nothing about the program.
  */
 #ifndef QARBD_CHECKS_ARBHOOK_H
 #define QARBD_CHECKS_ARBHOOK_H
@@ -13,10 +12,10 @@
 #include "qarbd/shared/shm.h"
 
 enum {
-	ARBHOOK_LOOK_MS = 1000,	    /* between two looks at the arbiters */
-	ARBHOOK_TIMEOUT_MS = 30000, /* then the program is killed, with all that it started */
-	ARBHOOK_LOOKS = 2, /* this many looks must agree, so that a short pause is no loss */
-	ARBHOOK_LOOKS_AT_START = 10,
+	ARBHOOK_SAMPLE_MS = 1000,   /* between two samples of the arbiters' state */
+	ARBHOOK_TIMEOUT_MS = 30000, /* then the program and its children are killed */
+	ARBHOOK_SAMPLES = 2, /* samples that must agree, so that a short pause is not a loss */
+	ARBHOOK_SAMPLES_AT_START = 10,
 };
 
 /* The last state of an arbiter that the program was run for. */
@@ -24,21 +23,21 @@ enum arbhook_state { ARBHOOK_UNKNOWN = 0, ARBHOOK_WORKS, ARBHOOK_LOST };
 
 struct arbhook {
 	struct shm *m;
-	uint64_t asked; /* the report that was asked for */
+	uint64_t asked; /* number of the requested report */
 	uint64_t due_ms;
-	uint32_t timeout_ms;	      /* of a run */
-	uint32_t looks[ARBITERS_MAX]; /* looks in a row that contradict the state below */
+	uint32_t timeout_ms;		/* of a run */
+	uint32_t samples[ARBITERS_MAX]; /* consecutive samples that differ from `state` */
 	enum arbhook_state state[ARBITERS_MAX];
 	struct config config;
 	struct arb_status status;
-	struct checkrun run; /* one at a time */
-	uint32_t of;	     /* the arbiter that it is about */
+	struct checkrun run;  /* one at a time */
+	uint32_t running_for; /* index of the arbiter that `run` is about */
 };
 
 void arbhook_open(struct arbhook *h, struct shm *m);
-/* Look at the arbiters when that is due, take what has ended, and start what is to be run. */
+/* Sample the arbiters if that is due, collect a finished program, and start the next one. */
 void arbhook_round(struct arbhook *h, uint64_t now_ms);
-/* returns: when something is due again; UINT64_MAX: no program is configured. */
+/* returns: when to call arbhook_round() again; UINT64_MAX: no program is configured. */
 uint64_t arbhook_due_ms(const struct arbhook *h);
 
 #endif

@@ -15,9 +15,7 @@
 
 enum { CHECKER_SOON_MS = 5 };
 
-/* ---- reports ---- */
-
-static void checker_say(const struct check_state *s)
+static void checker_log_change(const struct check_state *s)
 {
 	char what[96];
 
@@ -33,17 +31,18 @@ static void checker_publish(struct checker *c)
 {
 	struct fitness f;
 
-	/* This process may run only for the program on_arbiter. */
+	/* No checks are configured: the process only runs for on_arbiter. */
 	if (c->now.count == 0 && LATEST_COUNT(&c->m->fitness) == 0)
 		return;
 	LATEST_PUT(&c->m->checks, &c->states);
 	fitness_judge(&c->now, &c->states, &f);
 	if (LATEST_COUNT(&c->m->fitness) != 0 && memcmp(&f, &c->published, sizeof(f)) == 0)
 		return;
-	/* While a first result is missing, it may still change the verdict. */
+	/* Log nothing until every check has a first result, because that result may change the
+	 * verdict. */
 	if (f.known && (f.fit != c->published.fit || !c->published.known) && f.count != 0) {
 		if (!f.fit)
-			log_err("this node is not fit: score=%u of %u, needed are %u", f.score,
+			log_err("this node is not fit: score=%u of %u, minimum %u", f.score,
 				f.score_max, f.min_score);
 		else if (c->published.known)
 			log_notice("this node is fit again: score=%u of %u", f.score, f.score_max);
@@ -53,40 +52,38 @@ static void checker_publish(struct checker *c)
 	shm_wake(c->m, PROC_DECIDER);
 }
 
-/* ---- the runs ---- */
-
-static void checker_end(struct checker *c, uint32_t i, const struct check_outcome *o,
-			uint64_t now_ms)
+static void checker_record(struct checker *c, uint32_t i, const struct check_outcome *o,
+			   uint64_t now_ms)
 {
 	if (fitness_take(&c->states.check[i], &c->now.check[i], o, now_ms))
-		checker_say(&c->states.check[i]);
+		checker_log_change(&c->states.check[i]);
 }
 
 /* The check is due, but its previous run was killed and still waits in the kernel. That counts as
  * another failure. */
-static void checker_stuck(struct checker *c, uint32_t i, uint64_t now_ms)
+static void checker_record_stuck(struct checker *c, uint32_t i, uint64_t now_ms)
 {
 	struct check_outcome o = { .result = CHECK_LATE };
 
 	o.took_ms = c->now.check[i].timeout_ms;
 	(void)snprintf(o.output, sizeof(o.output),
-		       "the run before was killed and still waits in the kernel");
-	checker_end(c, i, &o, now_ms);
+		       "the previous run was killed and still hangs in the kernel");
+	checker_record(c, i, &o, now_ms);
 }
 
-/* returns: ms until it is due again. */
-static uint32_t checker_begin(struct checker *c, uint32_t i, uint64_t now_ms)
+/* returns: ms until the check is due again. */
+static uint32_t checker_start_check(struct checker *c, uint32_t i, uint64_t now_ms)
 {
 	struct check_outcome o = { .result = CHECK_NOT_STARTED };
 
-	/* The outcome of the previous run is due at this very moment. */
+	/* The previous run is about to finish or time out. */
 	if (c->run[i].pid != 0 && !c->run[i].outcome_taken)
 		return CHECKER_SOON_MS;
 	if (c->run[i].pid != 0) {
-		checker_stuck(c, i, now_ms);
+		checker_record_stuck(c, i, now_ms);
 	} else if (!checkrun_start(&c->now.check[i], NULL, &c->run[i])) {
 		o.code = errno;
-		checker_end(c, i, &o, now_ms);
+		checker_record(c, i, &o, now_ms);
 	}
 	return c->now.check[i].interval_ms;
 }
@@ -97,11 +94,11 @@ void checker_round(struct checker *c, uint64_t now_ms)
 
 	for (uint32_t i = 0; i < c->now.count; i++) {
 		while (c->run[i].pid != 0 && checkrun_take(&c->run[i], &o))
-			checker_end(c, i, &o, now_ms);
+			checker_record(c, i, &o, now_ms);
 		if (now_ms < c->due_ms[i])
 			continue;
 		/* After a pause of this process, missed runs are not made up for. */
-		c->due_ms[i] = now_ms + checker_begin(c, i, now_ms);
+		c->due_ms[i] = now_ms + checker_start_check(c, i, now_ms);
 	}
 	checker_publish(c);
 }
@@ -115,10 +112,8 @@ uint64_t checker_due_ms(const struct checker *c)
 	return due_ms;
 }
 
-/* ---- the configuration ---- */
-
 /* returns: whether both run the same program; scores and times may differ. */
-static bool checker_same(const struct check_config *a, const struct check_config *b)
+static bool checker_same_program(const struct check_config *a, const struct check_config *b)
 {
 	return strcmp(a->name, b->name) == 0 && strcmp(a->program, b->program) == 0 &&
 	       a->shell == b->shell;
@@ -138,7 +133,7 @@ void checker_take(struct checker *c, const struct heuristics *next, uint64_t now
 		fitness_begin(&c->states.check[i], &next->check[i]);
 		c->due_ms[i] = now_ms;
 		for (uint32_t k = 0; k < old.now.count; k++) {
-			if (!checker_same(&next->check[i], &old.now.check[k]))
+			if (!checker_same_program(&next->check[i], &old.now.check[k]))
 				continue;
 			c->states.check[i] = old.states.check[k];
 			c->states.check[i].score = next->check[i].score;
@@ -152,9 +147,7 @@ void checker_take(struct checker *c, const struct heuristics *next, uint64_t now
 		checkrun_drop(&old.run[k]);
 }
 
-/* ---- the process ---- */
-
-static void checker_config(struct checker *c)
+static void checker_update_config(struct checker *c)
 {
 	static struct config config;
 	uint64_t count = LATEST_COUNT(&c->m->config);
@@ -167,18 +160,18 @@ static void checker_config(struct checker *c)
 		checker_take(c, &config.heuristics, clock_now_ms());
 }
 
-/* Take over the results of a predecessor for unchanged checks: they need not prove
- * themselves again. */
+/* Keep the previous process's results for unchanged checks, so that they need not pass again. */
 static void checker_inherit(struct checker *c)
 {
-	static struct check_states left;
+	static struct check_states previous;
 
-	if (LATEST_GET(&c->m->fitness, &c->published) == 0 || LATEST_GET(&c->m->checks, &left) == 0)
+	if (LATEST_GET(&c->m->fitness, &c->published) == 0 ||
+	    LATEST_GET(&c->m->checks, &previous) == 0)
 		return;
 	for (uint32_t i = 0; i < c->states.count; i++)
-		for (uint32_t k = 0; k < left.count; k++)
-			if (strcmp(c->states.check[i].name, left.check[k].name) == 0)
-				c->states.check[i] = left.check[k];
+		for (uint32_t k = 0; k < previous.count; k++)
+			if (strcmp(c->states.check[i].name, previous.check[k].name) == 0)
+				c->states.check[i] = previous.check[k];
 }
 
 static void checker_wait(const struct checker *c, const struct arbhook *h)
@@ -215,16 +208,16 @@ void checker_run(struct shm *m)
 	}
 	c->m = m;
 	arbhook_open(h, m);
-	checker_config(c);
+	checker_update_config(c);
 	checker_inherit(c);
 	while (!shm_must_end(m)) {
-		checker_config(c);
+		checker_update_config(c);
 		checker_round(c, clock_now_ms());
 		arbhook_round(h, clock_now_ms());
 		checker_wait(c, h);
-		/* Reap runs that were given up. */
+		/* Reap abandoned runs. */
 		while (waitpid(-1, NULL, WNOHANG) > 0)
 			;
 	}
-	/* The process that runs a check notices the end of this process, and kills the check. */
+	/* Running checks need no cleanup: each runner kills its check when this process exits. */
 }

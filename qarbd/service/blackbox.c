@@ -11,7 +11,8 @@
 
 enum { BLACKBOX_SIZE = 128 * 1024 };
 
-/* libqb keeps the blackbox in files that name their process. The files of a killed process stay. */
+/* libqb keeps the blackbox in files that are named after the pid. Remove those of dead
+ * processes. */
 static void blackbox_clean(void)
 {
 	glob_t files;

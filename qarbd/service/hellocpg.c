@@ -11,8 +11,8 @@
 enum {
 	HELLO_MAGIC = 0x48524151, /* "QARH" */
 	HELLO_VERSION = 1,
-	HELLO_VERSION_CUT_OFF =
-		2, /* earlier releases would look for its block, and must ignore it */
+	/* A hello that names no block. Its version makes older releases ignore it. */
+	HELLO_VERSION_CUT_OFF = 2,
 	HELLO_SIZE = 4 + 4 + 4 + 4 + UUID_SIZE + 8 + 8,
 };
 
@@ -46,7 +46,7 @@ static void hellocpg_on_message(cpg_handle_t handle, const struct cpg_name *grou
 	bytes_get_raw(&b, r.hello.uuid, UUID_SIZE);
 	r.hello.incarnation = bytes_get_u64(&b);
 	r.hello.sequence = bytes_get_u64(&b);
-	/* corosync names the sender: no node can speak for another one. */
+	/* corosync supplies the sender's id, so no node can send a hello for another node. */
 	if (!bytes_reader_done(&b) || magic != HELLO_MAGIC || version != hellocpg_version(&r) ||
 	    r.arbiter_index >= ARBITERS_MAX || r.hello.node_id != node_id)
 		return;

@@ -26,7 +26,7 @@ bool log_sink_is_journal(int fd, const char *stream)
 	       st.st_dev == device && st.st_ino == inode;
 }
 
-/* Any user can make libqb repeat its messages about new connections without end: drop them. */
+/* Drop libqb's messages about new connections: any user could flood the log with them. */
 static void log_sink_filter(struct qb_log_callsite *site)
 {
 	if (strcmp(site->filename, "ipc_setup.c") == 0)
@@ -80,8 +80,8 @@ void log_sink_direct(const char *path, enum log_level level, const char *text)
 	int fd;
 
 	(void)snprintf(a.sun_path, sizeof(a.sun_path), "%s", path != NULL ? path : "/dev/log");
-	/* Leave out the time, which syslog adds: computing it would need the file of the time
-	 * zone. */
+	/* Let syslog add the time: formatting it here would read the time zone file, which may
+	 * block. */
 	(void)snprintf(line, sizeof(line), "<%d>qarbd[%d]: %s",
 		       LOG_DAEMON | log_sink_priority(level), (int)getpid(), text);
 	fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);

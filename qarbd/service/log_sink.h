@@ -7,11 +7,10 @@
 
 #include "qarbd/shared/log.h"
 
-/* Is the open file fd connected to systemd's journal? The journal already has the lines of syslog.
- * in: stream, the environment variable JOURNAL_STREAM; NULL: not set. */
+/* Is fd connected to systemd's journal? Then writing to it would duplicate the syslog lines.
+ * in: stream, the environment variable JOURNAL_STREAM, or NULL. */
 bool log_sink_is_journal(int fd, const char *stream);
-/* in: foreground, log to standard error, too; debug, also libqb's messages about its
- * connections. */
+/* in: foreground, also log to standard error; debug, also log libqb's own messages. */
 void log_sink_open(bool foreground, bool debug);
 void log_sink_close(void);
 void log_sink_write(enum log_level level, const char *text);

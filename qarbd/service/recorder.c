@@ -15,9 +15,10 @@
 
 enum {
 	RECORDER_FILES = 2,
-	RECORDER_RETRY_MS = 60000,	     /* after a failure */
-	RECORDER_SIZE_MAX = 4 * 1024 * 1024, /* of one file: then the other one is begun */
-	RECORDER_SET_MS = 5, /* a larger difference means that the time of day was set */
+	RECORDER_RETRY_MS = 60000, /* after a failure */
+	RECORDER_SIZE_MAX = 4 * 1024 *
+			    1024, /* per file; then the recorder switches to the other file */
+	RECORDER_SET_MS = 5,	  /* a larger change means that the system clock was set */
 };
 
 struct recorder {
@@ -25,11 +26,11 @@ struct recorder {
 	int fd;	     /* -1: none */
 	bool failed; /* the failure was logged */
 	uint64_t retry_ms;
-	bool headed; /* the file has a line that a replay can begin with */
-	bool wanted; /* a snapshot was asked for */
+	bool has_header; /* the file has a line that a replay can begin with */
+	bool wanted;	 /* a snapshot was requested */
 	uint32_t index;
 	uint64_t size;
-	uint64_t day_ms; /* as the file has it */
+	uint64_t day_ms; /* the last value written to the file */
 	char line[TRACELINE_SIZE + 1];
 };
 
@@ -55,7 +56,7 @@ static void recorder_fail(const char *what)
 	recorder->failed = true;
 	recorder->retry_ms = clock_now_ms() + RECORDER_RETRY_MS;
 	recorder_close_file();
-	/* The next attempt takes the same file, because the other one is all that is left. */
+	/* Retry with the same file, because the other one holds the only remaining trace. */
 	recorder->index = (recorder->index + RECORDER_FILES - 1) % RECORDER_FILES;
 }
 
@@ -81,8 +82,8 @@ static void recorder_want_snapshot(void)
 	shm_wake(recorder->m, PROC_DECIDER);
 }
 
-/* returns: when a file of a former daemon was last written, 0 when there is none. */
-static int64_t recorder_age(uint32_t index)
+/* returns: the modification time of the file; 0 if it does not exist. */
+static int64_t recorder_mtime(uint32_t index)
 {
 	char path[64];
 	struct stat st;
@@ -94,7 +95,7 @@ static int64_t recorder_age(uint32_t index)
 
 void recorder_open(struct shm *m)
 {
-	int64_t age[RECORDER_FILES];
+	int64_t mtime[RECORDER_FILES];
 
 	recorder = calloc(1, sizeof(*recorder));
 	if (recorder == NULL)
@@ -102,27 +103,27 @@ void recorder_open(struct shm *m)
 	recorder->m = m;
 	recorder->fd = -1;
 	for (uint32_t i = 0; i < RECORDER_FILES; i++)
-		age[i] = recorder_age(i);
-	/* Keep the newer file: the next one to be written is the other one. */
-	recorder->index = age[0] > age[1] ? 0 : 1;
+		mtime[i] = recorder_mtime(i);
+	/* Keep the newer file, and overwrite the older one next. */
+	recorder->index = mtime[0] > mtime[1] ? 0 : 1;
 	if (LATEST_COUNT(&m->config) != 0)
-		recorder_want_snapshot(); /* the decider runs: its trace has begun without us */
+		recorder_want_snapshot(); /* the decider's trace has already begun */
 }
 
 static bool recorder_write(const char *text, size_t length)
 {
 	if (write(recorder->fd, text, length) != (ssize_t)length) {
 		recorder_fail("write");
-		recorder->headed = false;
+		recorder->has_header = false;
 		return false;
 	}
 	recorder->size += length;
 	return true;
 }
 
-/* The times of the lines count from the boot of this node. With the time of day in addition,
- * `qarbctl timeline` can merge the traces of several nodes. A replay skips this comment. */
-static bool recorder_note_day(void)
+/* Times in the trace count from this node's boot. Record the offset to the time of day, so that
+ * `qarbctl timeline` can merge the traces of several nodes. A replay skips this comment line. */
+static bool recorder_write_day(void)
 {
 	uint64_t day_ms = clock_day_ms();
 	int64_t change_ms = (int64_t)(day_ms - recorder->day_ms);
@@ -144,11 +145,11 @@ static void recorder_line(uint32_t length)
 	if (head && (recorder->fd < 0 || recorder->size >= RECORDER_SIZE_MAX)) {
 		recorder_begin_file();
 		recorder->wanted = false;
-		recorder->headed = true;
+		recorder->has_header = true;
 	}
-	if (recorder->fd < 0 || !recorder->headed)
+	if (recorder->fd < 0 || !recorder->has_header)
 		return;
-	if (!recorder_note_day() || !recorder_write(recorder->line, length))
+	if (!recorder_write_day() || !recorder_write(recorder->line, length))
 		return;
 	if (recorder->failed)
 		log_info("flight recorder: recording again");

@@ -9,11 +9,11 @@
 #include "qarbd/shared/shm.h"
 
 void recorder_open(struct shm *m);
-/* Write the waiting lines, if there are enough for a write. */
+/* Write the queued trace lines to the file. */
 void recorder_take(void);
-/* returns: when recorder_take() tries again after a failure, UINT64_MAX: nothing has failed. */
+/* returns: when recorder_take() retries after a failure; UINT64_MAX: nothing has failed. */
 uint64_t recorder_retry_ms(void);
-/* Have everything on disk.  out: path of the newest file. */
+/* Write all queued lines.  out: path, of the newest file, or the reason for a failure. */
 enum rc recorder_flush(char *path, size_t size);
 void recorder_close(void);
 

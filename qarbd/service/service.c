@@ -32,7 +32,7 @@ static void service_set_timer(struct service *s);
 
 static const char service_blackbox[] = "/var/lib/qarb/blackbox";
 
-static void service_drop_line(const char *what, uint64_t now, uint64_t *before)
+static void service_log_dropped(const char *what, uint64_t now, uint64_t *before)
 {
 	char line[SHM_LOG_SIZE];
 
@@ -44,7 +44,7 @@ static void service_drop_line(const char *what, uint64_t now, uint64_t *before)
 	log_sink_write(LEVEL_WARNING, line);
 }
 
-/* in: all, also counts whose minute is not over. */
+/* Log how often lines were repeated.  in: all, also log counts whose minute is not over. */
 static void service_write_counts(struct service *s, bool all)
 {
 	char counts[320];
@@ -71,7 +71,8 @@ static void service_on_timer(void *user)
 	service_set_timer(s);
 }
 
-/* Both come a minute after their cause, so a timer that is set is never too late. */
+/* Both deadlines are one minute after their cause, so a timer that is already set is early
+ * enough. */
 static void service_set_timer(struct service *s)
 {
 	uint64_t due_ms = min_u64(recorder_retry_ms(), throttle_due_ms(&s->m->logged.throttle));
@@ -124,7 +125,7 @@ static void service_write_note(struct service *s, const struct note_record *r)
 		return;
 	level = render_note(r, &s->config, line, sizeof(line));
 	log_sink_write(level, line);
-	/* Arbitration is impaired: keep what led to it. */
+	/* After an error, save the log lines that led to it. */
 	if (level <= LEVEL_ERR)
 		blackbox_save(service_blackbox);
 }
@@ -139,14 +140,14 @@ static void service_write_log(struct service *s)
 	for (uint32_t i = 0; i < PROC_SOURCES; i++) {
 		while (queue_take(&s->m->says[i].queue, &line, sizeof(line)) != 0)
 			service_write_line(s, i, &line);
-		service_drop_line("lines", atomic_load(&s->m->says[i].queue.dropped),
-				  &s->m->logged.dropped[i]);
+		service_log_dropped("lines", atomic_load(&s->m->says[i].queue.dropped),
+				    &s->m->logged.dropped[i]);
 	}
 	while (queue_take(&s->m->notes.queue, &note, sizeof(note)) == sizeof(note))
 		if ((unsigned int)note.note.id < NOTE_COUNT)
 			service_write_note(s, &note);
-	service_drop_line("notes", atomic_load(&s->m->notes.queue.dropped),
-			  &s->m->logged.notes_dropped);
+	service_log_dropped("notes", atomic_load(&s->m->notes.queue.dropped),
+			    &s->m->logged.notes_dropped);
 	service_write_counts(s, false);
 }
 
@@ -177,7 +178,7 @@ static int32_t service_on_end(int32_t fd, int32_t revents, void *user)
 	return -1;
 }
 
-/* returns: whether everything that the service needs is there; if not, the reason was logged. */
+/* returns: false, after logging the reason, if the service cannot start. */
 static bool service_start(struct service *s)
 {
 	struct shm *m = s->m;
@@ -189,15 +190,15 @@ static bool service_start(struct service *s)
 	}
 	recorder_open(m);
 	if (cluster_start(m) != RC_OK) {
-		log_err("cannot start qarbd-service: no thread for corosync: memory, or the "
-			"limit of processes");
+		log_err("cannot start qarbd-service: cannot create the thread for corosync: out of "
+			"memory, or too many processes");
 		return false;
 	}
 	if (ipc_server_open(m, s->loop) != RC_OK ||
 	    qb_loop_poll_add(s->loop, QB_LOOP_MED, m->wake_fd[PROC_SERVICE], POLLIN, s,
 			     service_on_wake) != 0 ||
 	    qb_loop_poll_add(s->loop, QB_LOOP_HIGH, m->life_fd, POLLIN, s, service_on_end) != 0) {
-		log_err("cannot start qarbd-service: no memory or descriptors");
+		log_err("cannot start qarbd-service: out of memory or file descriptors");
 		return false;
 	}
 	return true;
@@ -211,9 +212,9 @@ void service_run(struct shm *m)
 
 	s->m = m;
 	log_sink_open(m->foreground, m->debug);
-	/* Write no log before the thread for corosync runs: without that thread there is no vote,
-	 * and a log may block. The exception is a service whose predecessor died before it had
-	 * written anything. */
+	/* Start the thread for corosync before writing any log line: there is no vote without that
+	 * thread, and logging may block. But if the previous service died while starting, write the
+	 * log first, or it might never be written. */
 	if (m->logged.starting)
 		service_write_log(s);
 	m->logged.starting = true;
@@ -223,7 +224,7 @@ void service_run(struct shm *m)
 		shm_wake(m, PROC_SERVICE);
 		qb_loop_run(s->loop);
 	}
-	/* No other process writes the waiting lines, even if the service does nothing else. */
+	/* Write the queued lines even after a failed start, because no other process does. */
 	service_write_log(s);
 	if (started)
 		service_write_counts(s, true);

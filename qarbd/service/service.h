@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The service process: logs, status over IPC, the flight recorder, and a thread for
- * corosync's configuration and hellos. It may allocate and wait, because the vote does not
- * depend on it.
+ * The service process writes the log and the flight recorder, and answers IPC requests. A second
+ * thread reads corosync's configuration and exchanges hellos. The service may allocate and block,
+ * because the vote does not depend on it.
  */
 #ifndef QARBD_SERVICE_SERVICE_H
 #define QARBD_SERVICE_SERVICE_H
 
 #include "qarbd/shared/shm.h"
 
-/* The process' whole life; returns when it must end. */
+/* The main function of the process. It returns when the process must exit. */
 void service_run(struct shm *m);
 
 #endif

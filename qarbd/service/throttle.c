@@ -93,6 +93,6 @@ uint32_t throttle_key(const char *text)
 		if (*text < '0' || *text > '9')
 			key = (key ^ (unsigned char)*text) * 0x01000193U;
 	}
-	/* Above the ids of notes, never 0. */
+	/* The top bit keeps the key apart from 0 and from the keys of log events. */
 	return key | 0x80000000U;
 }

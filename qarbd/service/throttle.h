@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Limits how much an arbiter that keeps failing writes to the log. The first line of each
- * kind is written at once. If the same kind comes again within a minute it is counted, and one line
- * a minute has the counts. Pure: the caller passes the time.
+ * Keeps a lasting failure from flooding the log. The first line of each kind is logged at once.
+ * Repeats within a minute are only counted, and one line per minute reports the counts.
  */
 #ifndef QARBD_SERVICE_THROTTLE_H
 #define QARBD_SERVICE_THROTTLE_H
@@ -15,7 +14,7 @@
 
 enum {
 	THROTTLE_MS = 60000,
-	/* kinds of one arbiter; any more are counted together with the last one */
+	/* per arbiter; further kinds are counted together with the last one */
 	THROTTLE_KINDS_MAX = 16,
 	THROTTLE_NAME_SIZE = 32,
 	THROTTLE_OF_NONE = ARBITERS_MAX, /* an index for lines that belong to no arbiter */
@@ -28,28 +27,27 @@ struct throttle_kind {
 	char name[THROTTLE_NAME_SIZE];
 };
 
-/* All zero: nothing was written yet. */
+/* The initial state is all zero. */
 struct throttle {
 	struct {
-		uint64_t due_ms; /* of the next line of counts; 0: nothing is held */
+		uint64_t due_ms; /* when the counts are logged; 0: nothing is counted */
 		struct throttle_kind kind[THROTTLE_KINDS_MAX];
 	} arbiter[THROTTLE_OF_NONE + 1];
 };
 
-/* Ask to write a line of this kind.
- * in: key, not 0; name, for the line of counts.
- * returns: whether to write the line; if not, it is counted. */
+/* in: key, identifies the kind of line, not 0; name, labels its count.
+ * returns: whether to log the line; if not, the line is counted. */
 bool throttle_take(struct throttle *t, uint32_t arbiter_index, uint32_t key, const char *name,
 		   uint64_t now_ms);
-/* Take out the counts of one arbiter whose minute is over.
- * in: all, also counts whose minute is not over.
- * out: arbiter_index; text, "read-failed=59 ...".
- * returns: false if there is none (any more). */
+/* Get and reset the counts of one arbiter whose minute is over.
+ * in: all, do not wait for the minute to be over.
+ * out: arbiter_index; text, such as "read-failed=59 ...".
+ * returns: false if no counts are left. */
 bool throttle_counts(struct throttle *t, uint64_t now_ms, bool all, uint32_t *arbiter_index,
 		     char *text, size_t size);
-/* returns: when throttle_counts() has something; UINT64_MAX: nothing is counted. */
+/* returns: when to call throttle_counts(); UINT64_MAX: nothing is counted. */
 uint64_t throttle_due_ms(const struct throttle *t);
-/* returns: a key for a line of text; numbers in the text make no difference. */
+/* returns: a key for a line of text. Lines that differ only in their digits get the same key. */
 uint32_t throttle_key(const char *text);
 
 #endif

@@ -8,7 +8,7 @@
 
 enum { COROCALL_CALLS = 32 }; /* more than the daemon uses */
 
-/* returns: whether the call has another result than the last time. */
+/* returns: whether the result differs from the previous result of the same function. */
 static bool corocall_changed(const char *call, unsigned int error)
 {
 	static _Thread_local struct {
@@ -49,7 +49,7 @@ enum rc corocall_result(const char *call, unsigned int error)
 {
 	enum rc rc = corocall_rc(error);
 
-	/* Each clean stop of corosync ends the connections, so that is not worth a warning. */
+	/* Every clean shutdown of corosync closes the connections, so that is not a warning. */
 	if (error != CS_ERR_TRY_AGAIN && corocall_changed(call, error) && error != CS_OK)
 		log_at(rc == RC_GONE ? LEVEL_INFO : LEVEL_WARNING,
 		       "corosync-call-failed call=%s error=%s", call,

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The latest value of something in shared memory, with one writing process and any number of
- * readers.
+ * A value in shared memory with one writing process and any number of readers.
  *
- * There are two copies and a count: copy (count & 1) is valid. A writer that is killed in the
- * middle leaves the copy that readers use untouched. So its successor and all readers go on,
- * whereas a plain seqlock would leave them waiting.
+ * There are two copies and a count; copy (count & 1) is valid. If the writer is killed during an
+ * update, the valid copy stays intact, and both the readers and the restarted writer can continue.
+ * With a plain seqlock they would wait forever.
  */
 #ifndef QARBD_SHARED_LATEST_H
 #define QARBD_SHARED_LATEST_H
@@ -16,7 +15,7 @@
 #include <stdint.h>
 
 struct latest {
-	_Atomic uint64_t count; /* of values put; 0: none yet */
+	_Atomic uint64_t count; /* number of updates */
 };
 
 /* Declares the latest value `name` with its two copies. */
@@ -33,9 +32,9 @@ struct latest {
 
 void latest_put(struct latest *p, void *copies, const void *value, size_t size);
 
-/* out: value, untouched when nothing was ever put.  returns: the count of the value read; 0 when
- * none was put, or when a writer was faster than eight attempts (never at the rates of this
- * daemon). */
+/* out: value, unchanged if there was no update yet.
+ * returns: the count of the value; 0 if there was no update yet, or if the writer interfered with
+ * eight attempts in a row (which does not happen at this daemon's rates). */
 uint64_t latest_get(const struct latest *p, const void *copies, void *value, size_t size);
 
 #endif

@@ -10,7 +10,7 @@
 #include "qarbd/shared/shm.h"
 
 void log_init(struct shm *m, uint32_t source);
-/* Same, for the calling thread alone. */
+/* Give the calling thread its own queue. */
 void log_init_thread(uint32_t source);
 void log_at(enum log_level level, const char *format, ...) __attribute__((format(printf, 2, 3)));
 

@@ -24,7 +24,7 @@ enum {
 	/* corosync's dispatch functions keep a message of 1 MiB on the stack. */
 	PROC_STACK_LIMIT = 2048 * 1024,
 	PROC_STACK_TOUCHED = 192 * 1024,
-	PROC_IOPRIO_WHO = 1,		/* a process */
+	PROC_IOPRIO_WHO = 1,		/* IOPRIO_WHO_PROCESS */
 	PROC_IOPRIO_RT = (1 << 13) | 0, /* class real-time, highest level */
 };
 
@@ -37,8 +37,8 @@ void proc_init(int argc, char **argv)
 	size_t count = 0;
 	char **copy;
 
-	/* The environment lies behind the arguments. Move it away, to make room for
-	 * longer names. */
+	/* The environment follows the arguments in memory. Copy it elsewhere, to make room for
+	 * longer process names. */
 	while (environ[count] != NULL)
 		count++;
 	copy = calloc(count + 1, sizeof(*copy));
@@ -76,8 +76,7 @@ void proc_default_signals(void)
 	for (int number = 1; number <= SIGRTMAX; number++) {
 		struct sigaction now;
 
-		/* A handler that exists at the start belongs to one of the program's own
-		 * libraries. */
+		/* Reset only ignored signals: a handler can only come from one of our libraries. */
 		if (number != SIGHUP && sigaction(number, NULL, &now) == 0 &&
 		    now.sa_handler == SIG_IGN)
 			(void)signal(number, SIG_DFL);
@@ -99,15 +98,15 @@ void proc_small_stack(void)
 #ifndef __SANITIZE_ADDRESS__
 static void proc_touch_stack(void)
 {
-	volatile unsigned char room[PROC_STACK_TOUCHED];
+	volatile unsigned char stack[PROC_STACK_TOUCHED];
 
-	for (size_t i = 0; i < sizeof(room); i += 1024)
-		room[i] = 0;
+	for (size_t i = 0; i < sizeof(stack); i += 1024)
+		stack[i] = 0;
 }
 
-/* Bring in every page of the program and its libraries, and every writable page that is ours alone.
- * Leave out mappings that are shared with others, such as buffers and corosync's message rings.
- * They would count megabytes that this process never looks at. */
+/* Fault in all private mappings: the program, its libraries and their data. Skip shared mappings,
+ * such as buffers and corosync's IPC rings, because they would lock megabytes that this process
+ * never uses. */
 static void proc_touch_mappings(void)
 {
 	FILE *f = fopen("/proc/self/maps", "re");
@@ -136,18 +135,18 @@ static void proc_touch_mappings(void)
 }
 #endif
 
-/* Restarted and further processes are refused in the same way: warn only once. */
-static bool proc_first(_Atomic uint32_t *warned, uint32_t bit)
+/* All processes of the daemon get the same refusals, so each warning is logged only once. */
+static bool proc_first_warning(_Atomic uint32_t *warned, uint32_t bit)
 {
 	return (atomic_fetch_or(warned, bit) & bit) == 0;
 }
 
-static void proc_oom(_Atomic uint32_t *warned)
+static void proc_avoid_oom_kill(_Atomic uint32_t *warned)
 {
 	int fd = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
 	bool done = fd >= 0 && write(fd, "-1000", 5) == 5;
 
-	if (!done && proc_first(warned, 8))
+	if (!done && proc_first_warning(warned, 8))
 		log_warning(
 			"oom_score_adj -1000 not permitted: the kernel may kill this process when "
 			"memory is short");
@@ -164,16 +163,16 @@ void proc_schedule(const struct config *c, _Atomic uint32_t *warned)
 		policy = SCHED_OTHER;
 		p.sched_priority = 0;
 	}
-	if (sched_setscheduler(0, policy, &p) != 0 && proc_first(warned, 2))
-		log_warning("scheduler %s, priority %u not permitted (%s): going on without",
+	if (sched_setscheduler(0, policy, &p) != 0 && proc_first_warning(warned, 2))
+		log_warning("scheduler %s, priority %u not permitted (%s): continuing without it",
 			    policy == SCHED_RR ? "rr" : "fifo", c->priority, strerror(errno));
 }
 
 void proc_lock_memory(_Atomic uint32_t *warned)
 {
-	/* The sanitizer's shadow is terabytes of address space, which must not be touched. */
+	/* The sanitizer's shadow memory spans terabytes, and must not be touched. */
 #ifndef __SANITIZE_ADDRESS__
-	if (mlockall(MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT) != 0 && proc_first(warned, 1))
+	if (mlockall(MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT) != 0 && proc_first_warning(warned, 1))
 		log_warning("memory cannot be locked (%s): paging may delay the vote",
 			    strerror(errno));
 	proc_touch_stack();
@@ -189,10 +188,10 @@ void proc_realtime(const struct config *c, _Atomic uint32_t *warned)
 	if (c->scheduler != SCHEDULER_OTHER)
 		proc_schedule(c, warned);
 	if (syscall(SYS_ioprio_set, PROC_IOPRIO_WHO, 0, PROC_IOPRIO_RT) != 0 &&
-	    proc_first(warned, 4))
-		log_warning("real-time I/O priority not permitted (%s): going on without",
+	    proc_first_warning(warned, 4))
+		log_warning("real-time I/O priority not permitted (%s): continuing without it",
 			    strerror(errno));
-	proc_oom(warned);
+	proc_avoid_oom_kill(warned);
 }
 
 bool proc_start_ticks(int32_t pid, uint64_t *ticks)
@@ -232,14 +231,14 @@ int32_t proc_next(DIR *proc)
 
 bool proc_has_open(int32_t pid, const char *path)
 {
-	char folder[32];
+	char dir[32];
 	char name[PATH_MAX];
 	const struct dirent *e;
 	bool found = false;
 	DIR *d;
 
-	(void)snprintf(folder, sizeof(folder), "/proc/%d/fd", (int)pid);
-	d = opendir(folder);
+	(void)snprintf(dir, sizeof(dir), "/proc/%d/fd", (int)pid);
+	d = opendir(dir);
 	while (d != NULL && !found && (e = readdir(d)) != NULL) {
 		ssize_t n = readlinkat(dirfd(d), e->d_name, name, sizeof(name) - 1);
 

@@ -13,11 +13,11 @@
 #include <stdint.h>
 
 struct queue {
-	_Atomic uint64_t head;	  /* bytes ever put */
-	_Atomic uint64_t tail;	  /* bytes ever taken */
+	_Atomic uint64_t head;	  /* total bytes written */
+	_Atomic uint64_t tail;	  /* total bytes read */
 	_Atomic uint64_t dropped; /* records that did not fit */
-	uint32_t size;		  /* of data, a power of two */
-	uint32_t offset;	  /* of data from this struct */
+	uint32_t size;		  /* size of the data area, a power of two */
+	uint32_t offset;	  /* offset of the data area from this struct */
 };
 
 /* Declares the queue `name` with its data. */
@@ -29,17 +29,16 @@ struct queue {
 
 #define QUEUE_INIT(q) queue_init(&(q)->queue, (q)->data, sizeof((q)->data))
 
-/* in: data, behind q in the same mapping; size, a power of two. */
+/* in: data, located after q in the same mapping; size, a power of two. */
 void queue_init(struct queue *q, const unsigned char *data, size_t size);
 
-/* Producer.  returns: false when it did not fit; it is then counted as dropped. */
+/* returns: false if the record does not fit; it is then counted as dropped. */
 bool queue_put(struct queue *q, const void *record, uint32_t size);
 
-/* Consumer.  out: record, at most `size` bytes.  returns: bytes of the record, 0 when empty; a
- * longer record is cut. */
+/* out: record, truncated to `size` bytes.  returns: the bytes copied; 0 if the queue is empty. */
 uint32_t queue_take(struct queue *q, void *record, uint32_t size);
 
-/* returns: bytes waiting. */
+/* returns: the number of bytes in the queue. */
 uint64_t queue_waiting(const struct queue *q);
 
 #endif

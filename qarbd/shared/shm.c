@@ -45,7 +45,7 @@ struct shm *shm_create(void)
 
 void shm_keep_buffers(struct shm *m, uint32_t from, uint32_t keep)
 {
-	/* Leave the pointers as they are: they are shared, and no process uses those of others. */
+	/* Do not clear the pointers: they are in shared memory, and other processes use them. */
 	for (uint32_t i = from; i < ARBITERS_MAX; i++)
 		if (i != keep)
 			(void)munmap(m->buffer[i], SHM_BUFFER_SIZE);

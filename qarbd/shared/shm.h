@@ -2,10 +2,10 @@
 /*
  * All data that the processes of the daemon exchange.
  *
- * main makes one mapping before it forks any process. The mapping survives every process except the
- * supervisor. Each member has exactly one writing process, which is named at the member; queue
- * members have one writer and one reader. Every process has one eventfd, by which others wake it. A
- * woken process looks at all of its sources, so lost, repeated or late wake-ups do no harm.
+ * main() creates one mapping before it forks, so the data survives the restart of any child. Each
+ * member has exactly one writing process, which the comments name. A queue has one writer and one
+ * reader. Each process has an eventfd, which the others use to wake it. A process that is woken
+ * checks all its inputs, so lost, repeated or late wake-ups do no harm.
  */
 #ifndef QARBD_SHARED_SHM_H
 #define QARBD_SHARED_SHM_H
@@ -32,7 +32,7 @@ enum proc_id {
 	PROC_DISK0,
 	PROC_COUNT = PROC_DISK0 + ARBITERS_MAX,
 	PROC_SUPERVISOR = PROC_COUNT,
-	PROC_CLUSTER, /* the service's thread that talks to corosync: not a process, but a source */
+	PROC_CLUSTER, /* the service's thread for corosync, which has its own log queue */
 	PROC_SOURCES,
 };
 
@@ -48,7 +48,7 @@ enum {
 	SHM_TRACE_SIZE = 1 << 19,
 };
 
-/* Supervisor. */
+/* Written by the supervisor. */
 struct shm_proc {
 	_Atomic int32_t pid; /* 0: not running */
 	_Atomic uint32_t starts;
@@ -69,7 +69,7 @@ struct shm_io {
 	uint64_t end_ms;
 };
 
-/* Worker. */
+/* Written by the worker. */
 struct shm_disk {
 	bool open;
 	enum rc rc; /* why it is not open */
@@ -81,16 +81,15 @@ struct shm_disk {
 
 struct shm_diskio {
 	LATEST_OF(struct shm_disk, disk); /* worker */
-	struct shm_io write;		  /* both sides in turn */
+	struct shm_io write;		  /* decider and worker in turn */
 	struct shm_io read;
 	struct latency write_latency; /* worker */
 	struct latency read_latency;
-	_Atomic uint64_t
-		claim; /* worker: of the UUID of the disk that it opens or has open; 0: none */
-	_Atomic uint64_t named; /* service: of the UUID of the disk that another node uses for this
-				   arbiter; 0: not known */
-	_Atomic uint64_t
-		write_failed_ms; /* worker; main, of a predecessor: end of the last failed one */
+	/* These two identify a disk by a number that is derived from its UUID; 0: none. */
+	_Atomic uint64_t claim; /* worker: the disk that it is opening or has open */
+	_Atomic uint64_t named; /* service: the disk that another node uses for this arbiter */
+	/* worker, and main for the previous daemon: when the last failed write ended */
+	_Atomic uint64_t write_failed_ms;
 };
 
 struct note_record {
@@ -110,10 +109,10 @@ struct log_record {
 	char text[SHM_LOG_SIZE];
 };
 
-/* What the service has already logged, for messages that are logged once, or once a minute. If the
- * service is restarted each second, it goes on where the previous one was. */
+/* State for messages that are logged once, or once per minute. It is in shared memory so that a
+ * service that keeps restarting does not repeat them. */
 struct shm_logged {
-	bool starting; /* it starts, or died while starting */
+	bool starting; /* the service is starting, or died while starting */
 	struct throttle throttle;
 	uint64_t dropped[PROC_SOURCES];
 	uint64_t notes_dropped;
@@ -126,39 +125,39 @@ struct shm {
 	uint64_t start;		   /* random, new at each start of the daemon; never 0 */
 	int wake_fd[PROC_SOURCES]; /* eventfd by enum proc_id */
 	int life_fd; /* read end of a pipe whose other end only the supervisor holds */
-	uint8_t *buffer[ARBITERS_MAX]; /* SHM_BUFFER_SIZE each: to write, then to read */
-	int late_write_fd;	       /* of late_write_open() */
+	uint8_t *buffer[ARBITERS_MAX]; /* SHM_BUFFER_SIZE each: the write buffer, then the read
+					  buffer */
+	int late_write_fd;	       /* from late_write_open() */
 
 	_Atomic uint32_t warned; /* the warnings that proc_realtime() has logged */
 
 	/* supervisor */
 	struct shm_proc proc[PROC_COUNT];
-	_Atomic uint32_t leaving; /* SIGTERM came: leave cleanly */
+	_Atomic uint32_t leaving; /* SIGTERM was received: shut down cleanly */
 	_Atomic uint32_t ending;  /* finish at once and exit */
 	/* timeout of the watchdog that the slot must publish; 0: none */
 	_Atomic uint32_t watchdog_ms;
-	_Atomic uint32_t brief_wanted; /* hold the vote for no longer than the ordinary hold */
+	_Atomic uint32_t brief_wanted; /* return from the extended lease to the normal one */
 
 	/* service */
 	LATEST_OF(struct config, config);
 	_Atomic uint32_t waits_for;	 /* enum shm_wait */
 	_Atomic uint32_t wait_for_all;	 /* enum ipc_wait_for_all */
-	_Atomic uint32_t config_refused; /* 1: the last reload was, by qarbd or by corosync */
-	_Atomic uint64_t report_wanted;	 /* counts requests; those of checks, too */
+	_Atomic uint32_t config_refused; /* 1: qarbd or corosync refused the last reload */
+	_Atomic uint64_t report_wanted;	 /* counts requests for a report; checks writes it too */
 	QUEUE_OF(1 << 14, hellos);	 /* to the decider */
-	LATEST_OF(struct weight_table, leases); /* weights of what runs here */
-	_Atomic uint64_t
-		snapshot_wanted; /* counts requests for a line that a trace can begin with */
+	LATEST_OF(struct weight_table, leases); /* weights of the resources on this node */
+	_Atomic uint64_t snapshot_wanted;	/* counts requests for a snapshot in the trace */
 	LATEST_OF(struct bridge_record, bridge);
 	struct shm_logged logged;
 	QUEUE_OF(1 << 12, asks); /* struct evict_request, to the decider */
 
 	/* voter */
 	_Atomic uint64_t poll_started_ms; /* 0: no poll is outstanding */
-	struct event_poll open_poll;	  /* the one that is; only a voter's successor reads it */
+	struct event_poll open_poll;	  /* the outstanding poll, for a restarted voter */
 	LATEST_OF(struct voter_report, voter);
 	QUEUE_OF(1 << 16, polls);     /* struct event_poll, to the decider */
-	_Atomic uint32_t registering; /* corosync has yet to answer: do not kill the voter now */
+	_Atomic uint32_t registering; /* a registration is pending: do not kill the voter */
 
 	/* checks */
 	LATEST_OF(struct fitness, fitness);
@@ -169,15 +168,15 @@ struct shm {
 	LATEST_OF(struct publication, publication);
 	LATEST_OF(struct arb_status, report);
 	_Atomic uint64_t report_done; /* the request that the report answers */
-	_Atomic uint32_t left;	      /* the clean stop is complete */
+	_Atomic uint32_t left;	      /* the clean shutdown is complete */
 	_Atomic uint32_t unwatched;   /* all slots publish that no watchdog is armed */
-	/* they publish no longer hold than the ordinary one, as brief_wanted asks */
+	/* All slots publish the normal lease again. This answers brief_wanted. */
 	_Atomic uint32_t brief;
 	QUEUE_OF(1 << 15, notes);		/* to the service */
 	LATEST_OF(struct evict_orders, orders); /* in force, to the service */
 	QUEUE_OF(1 << 12, verdicts);		/* struct evict_verdict, to the service */
 	_Atomic uint64_t alive_until_ms; /* arb_alive_until_ms(), to the supervisor's watchdog */
-	_Atomic uint32_t self_wanted;	 /* enum self_act, to the supervisor; never taken back */
+	_Atomic uint32_t self_wanted;	 /* enum self_act, to the supervisor; never reset */
 	LATEST_OF(struct hello_record, hello[ARBITERS_MAX]); /* to the service's cluster thread */
 	QUEUE_OF(SHM_TRACE_SIZE, trace); /* lines for the flight recorder, to the service */
 
@@ -185,15 +184,16 @@ struct shm {
 	QUEUE_OF(1 << 13, says[PROC_SOURCES]); /* each source's log lines, to the service */
 };
 
-/* returns: the mapping with its eventfds, NULL when memory or descriptors are missing. */
+/* returns: the mapping with its eventfds; NULL if memory or file descriptors ran out. */
 struct shm *shm_create(void);
-/* Unmap the buffers of the disks from `from` on, except that of `keep` (ARBITERS_MAX: keep none).
- * Then locking memory does not lock what this process never uses. */
+/* Unmap the buffers of the arbiters from index `from` on, except that of `keep` (ARBITERS_MAX: keep
+ * none), so that this process does not lock memory that it never uses. */
 void shm_keep_buffers(struct shm *m, uint32_t from, uint32_t keep);
-/* Bring in every page that the decider works with, including the buffers of that many disks. */
+/* Fault in every page that the decider uses, including the buffers of the first `disks`
+ * arbiters. */
 void shm_touch(struct shm *m, uint32_t disks);
 void shm_wake(const struct shm *m, uint32_t source);
-/* Empty a wake-up descriptor. */
+/* Reset an eventfd after a wake-up. */
 void shm_drain(int fd);
 /* returns: whether the supervisor is gone or wants this process to end. */
 bool shm_must_end(const struct shm *m);

@@ -6,10 +6,10 @@
 #include "client/cmap_connect.h"
 #include "qarbd/shared/corocall.h"
 
-/* Outside `quorum.`, which a reload of corosync.conf prunes. */
+/* The key is not under `quorum.`, because a reload of corosync.conf deletes unknown keys there. */
 static const char corosync_instance_key[] = "qarb.host_life";
 
-enum rc corosync_instance_get(uint64_t fresh, uint64_t *life)
+enum rc corosync_instance_get(uint64_t fresh, uint64_t *instance)
 {
 	cmap_handle_t handle;
 	uint64_t found = 0;
@@ -29,6 +29,6 @@ enum rc corosync_instance_get(uint64_t fresh, uint64_t *life)
 	(void)cmap_finalize(handle);
 	if (corocall_result("cmap:qarb.host_life", e) != RC_OK || found == 0)
 		return RC_AGAIN;
-	*life = found;
+	*instance = found;
 	return RC_OK;
 }

@@ -22,22 +22,23 @@ void refusal_other_name(char name[NAME_SIZE])
 
 void refusal_explain_busy(struct refusal *r, const char *other)
 {
-	if (r->said_busy)
+	if (r->logged_busy)
 		return;
-	r->said_busy = true;
+	r->logged_busy = true;
 	if (strcmp(other, DEVICE_WITHOUT_NAME) == 0)
 		log_err("a quorum device without a name is registered with corosync: restart "
 			"corosync on this node");
 	else
-		log_err("another quorum device, '%s', is registered with corosync on this node or "
-			"another: stop its daemon (usually corosync-qdevice), or restart "
-			"corosync if that has ended: only one can vote: trying again quietly",
+		log_err("another quorum device, '%s', is registered with corosync on this or "
+			"another node, and only one can vote: stop its daemon (usually "
+			"corosync-qdevice); if that daemon no longer runs, restart corosync; qarbd "
+			"keeps retrying",
 			other);
 }
 
 /* votequorum reads two_node at each reload, and the other options only at its start. */
 static const struct {
-	uint32_t against;
+	uint32_t conflicts;
 	const char *key;
 	const char *remedy;
 } refusal_causes[] = {
@@ -56,26 +57,26 @@ void refusal_explain(struct refusal *r)
 
 	if (vq_getinfo(0, &info) != RC_OK)
 		return;
-	why = info.against != 0 ? info.against : REFUSAL_VOTES;
-	if (why == r->said_refused)
+	why = info.conflicts != 0 ? info.conflicts : REFUSAL_VOTES;
+	if (why == r->logged_refusal)
 		return;
-	r->said_refused = why;
+	r->logged_refusal = why;
 	for (size_t i = 0; i < ARRAY_SIZE(refusal_causes); i++)
-		if ((why & refusal_causes[i].against) != 0)
+		if ((why & refusal_causes[i].conflicts) != 0)
 			log_err("quorum.%s = 1: corosync refuses a quorum device with this option: "
 				"remove it and %s",
 				refusal_causes[i].key, refusal_causes[i].remedy);
-	if (info.against == 0)
+	if (info.conflicts == 0)
 		log_err("quorum.device.votes: corosync refuses a quorum device whose votes it "
-			"cannot derive: remove quorum.expected_votes, write "
-			"quorum.device.votes if the nodes have unequal votes, and reload");
+			"cannot calculate: remove quorum.expected_votes, set quorum.device.votes "
+			"if the nodes have unequal votes, and reload");
 }
 
 void refusal_end(struct refusal *r)
 {
-	if (!r->said_busy && r->said_refused == 0)
+	if (!r->logged_busy && r->logged_refusal == 0)
 		return;
-	log_notice("corosync has taken the quorum device");
-	r->said_busy = false;
-	r->said_refused = 0;
+	log_notice("corosync has accepted the quorum device");
+	r->logged_busy = false;
+	r->logged_refusal = 0;
 }

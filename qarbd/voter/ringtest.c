@@ -11,22 +11,23 @@
 #include "qarbd/shared/log.h"
 
 enum {
-	RINGTEST_FRESH_MS =
-		100, /* a message may be as old as the last call; then it proves nothing */
+	/* A message may have come back right after the previous call. If that call is older than
+	 * this, the message proves nothing about the present. */
+	RINGTEST_FRESH_MS = 100,
 	RINGTEST_REPEAT_MS = 500, /* an overloaded corosync drops messages */
 };
 
 static struct {
 	cpg_handle_t handle;
 	bool open;
-	bool synchronised; /* corosync has taken a message since it announced the ring */
+	bool synchronised; /* corosync has accepted a message since it announced the ring */
 	uint32_t node_id;
-	uint64_t number;  /* of the last message */
+	uint64_t number;  /* of the last message sent */
 	uint64_t awaited; /* this message or a later one passes the test; 0: no test is under way */
 	uint64_t sent_ms;
 	uint64_t asked_ms;
 	bool back;
-	bool said_stranger;
+	bool logged_impostor;
 } ringtest;
 
 static void ringtest_on_message(cpg_handle_t handle, const struct cpg_name *group, uint32_t node_id,
@@ -49,7 +50,7 @@ void ringtest_new_ring(void)
 	ringtest.awaited = 0;
 }
 
-/* During a synchronisation this would block on a connection from before it. */
+/* During a synchronisation this call blocks if the connection is older than the synchronisation. */
 static void ringtest_close(void)
 {
 	if (ringtest.open)
@@ -70,10 +71,10 @@ static cs_error_t ringtest_join(void)
 	if (ringtest.open)
 		return CS_OK;
 	rc = peer_name_check("cpg");
-	if (rc == RC_REFUSED && !ringtest.said_stranger)
-		log_err("a process that is not root's listens in the place of corosync's "
-			"cpg: the vote cannot be turned on");
-	ringtest.said_stranger = rc == RC_REFUSED;
+	if (rc == RC_REFUSED && !ringtest.logged_impostor)
+		log_err("a non-root process listens on corosync's socket for cpg: the vote cannot "
+			"be turned on");
+	ringtest.logged_impostor = rc == RC_REFUSED;
 	if (rc != RC_OK || COROCALL(cpg_initialize, &ringtest.handle, &callbacks) != RC_OK)
 		return CS_ERR_LIBRARY;
 	ringtest.open = true;
@@ -115,7 +116,8 @@ enum ring_test ringtest_ask(uint32_t own_node_id)
 		return RING_TEST_WAIT;
 	if (back)
 		ringtest.awaited = 0;
-	/* After a message has come back, this one shows that no synchronisation has begun since. */
+	/* After a message has come back, sending another one shows that no synchronisation has
+	 * begun. */
 	e = ringtest_join();
 	if (e == CS_OK)
 		e = ringtest_send();

@@ -25,25 +25,25 @@ void session_publish(struct voter *v)
 	shm_wake(v->m, PROC_DECIDER);
 }
 
-/* A broken connection proves nothing, because the registration belongs to the device's name and
- * survives the connection. A host life ends with the corosync process, and before that with its
- * votequorum. An orderly corosync unloads votequorum first of all, with its listener, and never
- * loads it again. It may then take long to exit while the other nodes wait. So corosync is gone if
- * a listener that existed in this host life does not exist now. */
+/* Has this corosync instance ended? A lost connection does not prove that, because the registration
+ * belongs to the device's name and survives the connection. An instance ends when the process exits
+ * or, earlier, when it unloads votequorum. A corosync that shuts down cleanly unloads votequorum
+ * first and never loads it again, but may then take long to exit while the other nodes wait. So the
+ * instance has also ended if votequorum's listening socket existed and is now gone. */
 static bool session_corosync_gone(const struct voter_report *r)
 {
 	uint64_t ticks;
 
 	if (r->listened && vq_probe() == RC_NOTFOUND)
 		return true;
-	/* Unknown is not gone. */
+	/* If the state of the process is unknown, assume that it still runs. */
 	return r->corosync_pid != 0 && r->corosync_start != 0 &&
 	       proc_start_ticks(r->corosync_pid, &ticks) && ticks != r->corosync_start;
 }
 
-/* A predecessor was killed while its poll was outstanding. Until corosync has answered this
- * process, it may still take that poll, and the decider holds back its writes. Then a yes counts as
- * polled, and a "no" proves nothing. */
+/* Report the poll that was outstanding when the previous voter was killed. Until corosync has
+ * answered this process, it may still accept that poll, and the decider holds back its writes. The
+ * outcome is unknown, so a yes is reported as accepted and a "no" as failed. */
 static void session_end_open_poll(struct voter *v)
 {
 	struct event_poll e = v->m->open_poll;
@@ -78,7 +78,7 @@ void session_disconnect(struct voter *v)
 	session_check_gone(v);
 }
 
-/* A node that stays a member keeps its flag until it is looked at again. */
+/* A node that stays a member keeps its flag until the next refresh. */
 static void session_take_members(struct voter *v, const struct members *members)
 {
 	struct voter_report before = v->report;
@@ -94,27 +94,27 @@ static void session_take_members(struct voter *v, const struct members *members)
 
 bool session_dispatch(struct voter *v)
 {
-	struct vq_news news = { 0 };
+	struct vq_changes changes = { 0 };
 
-	if (vq_dispatch(&news) != RC_OK)
+	if (vq_dispatch(&changes) != RC_OK)
 		return false;
-	if (news.ring_changed && !ring_same(&news.ring, &v->state.ring)) {
-		v->state.ring = news.ring;
-		v->state.members = news.members;
+	if (changes.ring_changed && !ring_same(&changes.ring, &v->state.ring)) {
+		v->state.ring = changes.ring;
+		v->state.members = changes.members;
 		v->state.polled = false;
-		v->report.ring = news.ring;
+		v->report.ring = changes.ring;
 		ringtest_new_ring();
 	}
-	if (news.ring_changed)
-		session_take_members(v, &news.members);
-	/* votequorum takes the vote of its own node from its own messages, too. Those of a broken
-	 * ring arrive after the synchronisation of the next one, and replace a newer poll. That
-	 * shows as a change of the quorum, so repeat the answer at once. */
-	if (news.quorate_changed) {
-		v->report.quorate = news.quorate;
+	if (changes.ring_changed)
+		session_take_members(v, &changes.members);
+	/* votequorum also reads this node's vote from the messages that it sent itself. Messages
+	 * that were queued in a broken ring arrive after the next synchronisation, and overwrite a
+	 * newer poll. This shows as a change of the quorum, so repeat the poll at once. */
+	if (changes.quorate_changed) {
+		v->report.quorate = changes.quorate;
 		v->state.polled = false;
 	}
-	if (news.ring_changed || news.quorate_changed) {
+	if (changes.ring_changed || changes.quorate_changed) {
 		v->info_ms = 0;
 		session_publish(v);
 	}
@@ -131,9 +131,10 @@ static void session_explain_busy(struct voter *v)
 	refusal_explain_busy(&v->refusal, v->report.other_device);
 }
 
-/* A registration during a synchronisation aborts each corosync that has never heard of this node.
- * One in a broken ring waits, and corosync writes to freed memory if this process is killed
- * meanwhile. If a device is registered already, corosync answers at once and sends nothing. */
+/* A registration during a synchronisation aborts every corosync that has never heard of this node.
+ * A registration in a broken ring blocks, and corosync writes to freed memory if this process is
+ * killed meanwhile. If a device is already registered, corosync answers at once and sends no
+ * message, so that is always safe. */
 bool session_may_register(const struct voter *v)
 {
 	struct vq_info info;
@@ -148,7 +149,7 @@ bool session_register(struct voter *v)
 	enum rc rc = RC_BUSY;
 
 	atomic_store(&v->m->registering, 1);
-	if (!v->refusal.said_busy || RULE(a_registration_is_retried))
+	if (!v->refusal.logged_busy || RULE(a_registration_is_retried))
 		rc = vq_register(SESSION_DEVICE);
 	atomic_store(&v->m->registering, 0);
 	v->retry_ms = clock_now_ms() + SESSION_RETRY_MS;
@@ -171,7 +172,7 @@ bool session_register(struct voter *v)
 
 void session_connect(struct voter *v)
 {
-	uint64_t life = 0;
+	uint64_t instance = 0;
 	struct vq_info info;
 	enum rc rc;
 
@@ -182,30 +183,30 @@ void session_connect(struct voter *v)
 	if (!RULE(corosync_is_retried))
 		v->retry_ms = UINT64_MAX;
 	rc = vq_connect();
-	if (rc == RC_REFUSED && !v->said_stranger)
-		log_err("a process that is not root's listens in the place of corosync's "
-			"votequorum: it is ignored");
-	v->said_stranger = rc == RC_REFUSED;
+	if (rc == RC_REFUSED && !v->logged_impostor)
+		log_err("a non-root process listens on corosync's socket for votequorum: ignoring "
+			"it");
+	v->logged_impostor = rc == RC_REFUSED;
 	if (rc != RC_OK) {
 		session_check_gone(v);
 		return;
 	}
-	/* The answer to getinfo proves that this corosync existed before the number was read, and
-	 * still does. So the number belongs to this very process. */
-	if (corosync_instance_get(proc_random(), &life) != RC_OK || vq_getinfo(0, &info) != RC_OK ||
-	    vq_track() != RC_OK) {
+	/* The connection was opened before the instance number was read, and getinfo shows that it
+	 * still works afterwards. So the number belongs to this corosync process. */
+	if (corosync_instance_get(proc_random(), &instance) != RC_OK ||
+	    vq_getinfo(0, &info) != RC_OK || vq_track() != RC_OK) {
 		vq_close();
 		return;
 	}
 	v->connected = true;
 	session_end_open_poll(v);
 	memset(&v->state, 0, sizeof(v->state));
-	v->state.host_life = life;
+	v->state.host_life = instance;
 	v->state.unguided_ms = vote_unguided_ms(v->start_ms, v->hold_ms, clock_now_ms(),
 						v->poll_ms);
-	if (v->report.host_life != life)
+	if (v->report.host_life != instance)
 		memset(&v->report, 0, sizeof(v->report));
-	v->report.host_life = life;
+	v->report.host_life = instance;
 	v->report.connected = true;
 	v->report.listened = vq_probe() == RC_OK;
 	v->report.corosync_pid = vq_server_pid();

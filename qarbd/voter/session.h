@@ -20,17 +20,17 @@ struct voter {
 	struct voter_report report;
 	bool connected;
 	struct refusal refusal;
-	bool said_stranger;
+	bool logged_impostor;
 	uint64_t lost_ms;  /* when the last connection was lost */
-	uint64_t info_ms;  /* next look at the flags */
+	uint64_t info_ms;  /* when session_refresh() is due */
 	uint64_t retry_ms; /* next attempt to connect or to register */
 	uint64_t start_ms;
 	uint32_t node_id;
 	uint32_t hold_ms;
 	uint32_t poll_ms;
 	struct publication pub;
-	bool ahead;		 /* the ring that is expected next is being polled for */
-	uint64_t ahead_until_ms; /* no longer than this */
+	bool ahead;		 /* polling for the ring that is expected next */
+	uint64_t ahead_until_ms; /* when polling ahead ends */
 	uint32_t ahead_polls;
 };
 

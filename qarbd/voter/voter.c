@@ -14,12 +14,12 @@
 #include "qarbd/voter/vq.h"
 
 enum {
-	VOTER_POLL_RETRY_MS = 20, /* after a poll that corosync did not take */
-	VOTER_END_MS = 2000,	  /* for the ring at a stop; the supervisor waits for 3 s */
-	VOTER_AHEAD_US = 250,	  /* between two polls for the ring that is expected next */
+	VOTER_POLL_RETRY_MS = 20, /* after a poll that corosync rejected */
+	VOTER_END_MS = 2000,  /* wait for a working ring at shutdown; the supervisor allows 3 s */
+	VOTER_AHEAD_US = 250, /* between two polls for the ring that is expected next */
 };
 
-/* Poll once and report it.  returns: whether corosync took it. */
+/* Poll once and report the result to the decider.  returns: whether corosync accepted the poll. */
 static bool voter_poll(struct voter *v, enum answer answer, bool forced_no, enum rc *rc)
 {
 	struct event_poll e = { .generation = v->pub.generation,
@@ -44,20 +44,20 @@ static bool voter_poll(struct voter *v, enum answer answer, bool forced_no, enum
 	v->state.polled_answer = answer;
 	v->state.polled_ms = e.start_ms;
 	v->state.forced_no = forced_no;
-	/* If a report does not fit while the decider stands still, it is a "no" (voter_has_room()),
-	 * and another "no" follows. */
+	/* The queue can be full only if the decider is stalled. A report that is dropped then is a
+	 * "no" (see voter_has_room()), and another "no" will follow. */
 	queue_put(&v->m->polls.queue, &e, sizeof(e));
 	if (e.ok)
 		refusal_end(&v->refusal);
-	/* A yes that was repeated in time changes nothing: the decider finds it in its next
+	/* A yes that was repeated in time changes nothing, so it can wait for the decider's next
 	 * round. */
 	if (!repeated || !e.ok || e.end_ms > e.start_ms + v->pub.poll_ms)
 		shm_wake(v->m, PROC_DECIDER);
 	return e.ok;
 }
 
-/* Is there room for the reports of another yes and of the "no" that may have to follow? If the
- * decider missed a yes, that yes would be counted for longer than the decider assumes. */
+/* Does the queue have room to report another yes and the "no" that may have to follow? If the
+ * decider missed a yes, corosync would count the vote for longer than the decider assumes. */
 static bool voter_has_room(const struct voter *v)
 {
 	const struct queue *r = &v->m->polls.queue;
@@ -65,9 +65,9 @@ static bool voter_has_room(const struct voter *v)
 	return queue_waiting(r) + 4 * (sizeof(struct event_poll) + sizeof(uint32_t)) <= r->size;
 }
 
-/* The hold may have ended, or the answer may have changed, while the yes was being polled.
- * returns: false when the connection is gone. */
-static bool voter_check_again(struct voter *v)
+/* The lease may have expired, or the answer may have changed, during the poll of a yes.
+ * returns: false if the connection is lost. */
+static bool voter_withdraw_late_yes(struct voter *v)
 {
 	enum rc rc;
 
@@ -76,8 +76,8 @@ static bool voter_check_again(struct voter *v)
 	       voter_poll(v, ANSWER_NO, true, &rc) || rc != RC_GONE;
 }
 
-/* What to poll now by the newest publication. */
-static struct voter_order voter_order(struct voter *v)
+/* Decide what to poll now, based on the decider's latest publication. */
+static struct voter_order voter_next_order(struct voter *v)
 {
 	struct voter_state *s = &v->state;
 	enum ring_test test = RING_TEST_WAIT;
@@ -95,7 +95,7 @@ static struct voter_order voter_order(struct voter *v)
 		order.answer = ANSWER_NO;
 		order.forced_no = true;
 	}
-	/* An old message or its timer may have turned the vote off, so ask votequorum. */
+	/* An old message or votequorum's timer may have turned the vote off, so ask votequorum. */
 	if (order.answer != ANSWER_YES || vq_getinfo(0, &info) != RC_OK || info.cast_vote) {
 		s->asks_cover = false;
 	} else {
@@ -109,12 +109,12 @@ static struct voter_order voter_order(struct voter *v)
 	return order;
 }
 
-/* Judge and poll until nothing is due.  out: again_ms, when to judge again.
- * returns: false when the connection is gone. */
-static bool voter_judge_polls(struct voter *v, uint64_t *again_ms)
+/* Poll until nothing is due.
+ * out: again_ms, when to call this again.  returns: false if the connection is lost. */
+static bool voter_poll_current(struct voter *v, uint64_t *again_ms)
 {
 	for (int round = 0; round < 4; round++) {
-		struct voter_order order = voter_order(v);
+		struct voter_order order = voter_next_order(v);
 		enum rc rc;
 
 		*again_ms = order.again_ms;
@@ -131,15 +131,15 @@ static bool voter_judge_polls(struct voter *v, uint64_t *again_ms)
 				    (rc == RC_REFUSED ? SESSION_RETRY_MS : VOTER_POLL_RETRY_MS);
 			return rc != RC_GONE;
 		}
-		if (order.answer == ANSWER_YES && !voter_check_again(v))
+		if (order.answer == ANSWER_YES && !voter_withdraw_late_yes(v))
 			return false;
 	}
 	return true;
 }
 
-/* Poll yes for the ring that is expected next. votequorum refuses each poll until it has that ring,
- * and then finds the answer at once, so that corosync's sync does not wait.
- * returns: false when the connection is gone. */
+/* Poll yes for the ring that is expected next. votequorum rejects these polls until that ring has
+ * formed. Then it has the answer at once, and corosync's synchronisation need not wait.
+ * returns: false if the connection is lost. */
 static bool voter_poll_ahead(struct voter *v)
 {
 	uint64_t now = clock_now_ms();
@@ -169,24 +169,24 @@ static bool voter_poll_ahead(struct voter *v)
 	e.ok = true;
 	queue_put(&v->m->polls.queue, &e, sizeof(e));
 	shm_wake(v->m, PROC_DECIDER);
-	/* The news of that ring is on its way. */
+	/* Stop polling ahead: votequorum is about to announce that ring. */
 	v->ahead_until_ms = now;
-	return voter_check_again(v);
+	return voter_withdraw_late_yes(v);
 }
 
-/* For the decider a poll is outstanding from before the publication is read. It ends after a yes
- * was checked once more and, if late, taken back. After poll_ms the decider holds back its
- * writes. So wherever this process is stopped in between, the takeover time of the other nodes
- * still covers it. */
-static bool voter_judge(struct voter *v, uint64_t *again_ms)
+/* The decider must see a poll as outstanding from before the publication is read until a yes has
+ * been checked again and, if it was late, withdrawn. If that takes longer than poll_ms, the decider
+ * stops writing. So even if this process is paused at any point in between, the other nodes'
+ * takeover time still covers the vote. */
+static bool voter_poll_all(struct voter *v, uint64_t *again_ms)
 {
 	uint64_t start_ms = clock_now_ms();
 	bool connected;
 
 	atomic_store(&v->m->poll_started_ms, start_ms);
-	connected = voter_judge_polls(v, again_ms) && voter_poll_ahead(v);
+	connected = voter_poll_current(v, again_ms) && voter_poll_ahead(v);
 	atomic_store(&v->m->poll_started_ms, 0);
-	/* A write that waits for this can be held back only after poll_ms. */
+	/* The decider holds back a write only after poll_ms, so only then must it be woken. */
 	if (clock_now_ms() >= start_ms + v->pub.poll_ms)
 		shm_wake(v->m, PROC_DECIDER);
 	return connected;
@@ -212,8 +212,8 @@ static void voter_wait(struct voter *v, uint64_t until_ms)
 		shm_drain(v->m->wake_fd[PROC_VOTER]);
 }
 
-/* Unregister only in a ring that carries messages. Otherwise a poll that waits in the broken ring
- * arrives after the unregistration, and leaves a device without a name. */
+/* Unregister only while the ring delivers messages. Otherwise a poll that is queued in the broken
+ * ring arrives after the unregistration, and leaves a device without a name. */
 static void voter_unregister(struct voter *v)
 {
 	uint64_t until_ms = clock_now_ms() + VOTER_END_MS;
@@ -224,21 +224,21 @@ static void voter_unregister(struct voter *v)
 		struct pollfd p = { .fd = ringtest_fd(), .events = POLLIN };
 
 		if (clock_now_ms() >= until_ms) {
-			log_notice("the quorum device stays registered, because corosync "
-				   "forms a new ring");
+			log_notice("the quorum device stays registered, because corosync is "
+				   "forming a new ring");
 			return;
 		}
 		(void)poll(&p, 1, VOTER_POLL_RETRY_MS);
 		if (!session_dispatch(v))
 			return;
-		/* The synchronisation of a new ring waits for this. */
+		/* The synchronisation of a new ring waits for a poll. */
 		if (!v->state.polled)
 			(void)voter_poll(v, ANSWER_NO, true, &rc);
 	}
 	rc = vq_unregister(SESSION_DEVICE);
 }
 
-/* The daemon ends, or its supervisor is gone: none of our yes may remain counted. */
+/* The daemon shuts down, or the supervisor has died: corosync must stop counting the vote. */
 static void voter_finish(struct voter *v)
 {
 	enum rc rc;
@@ -252,16 +252,15 @@ static void voter_finish(struct voter *v)
 	vq_close();
 }
 
-/* One round of the loop while connected.  returns: false when the connection is gone. */
+/* One iteration of the main loop while connected.  returns: false if the connection is lost. */
 static bool voter_round(struct voter *v, uint64_t *again_ms)
 {
 	uint64_t now;
 
-	if (!session_dispatch(v) || !voter_judge(v, again_ms))
+	if (!session_dispatch(v) || !voter_poll_all(v, again_ms))
 		return false;
 	now = clock_now_ms();
-	/* Registering waits for a message to return through the ring, so never do it
-	 * before judging. */
+	/* Registering blocks until a message has gone round the ring, so always poll first. */
 	if (!v->state.registered && now >= v->retry_ms && session_may_register(v)) {
 		if (!session_register(v))
 			return false;
@@ -272,7 +271,7 @@ static bool voter_round(struct voter *v, uint64_t *again_ms)
 	if (!v->state.registered)
 		*again_ms = min_u64(*again_ms,
 				    v->retry_ms > now ? v->retry_ms : now + VOTER_POLL_RETRY_MS);
-	/* The next look comes with the next poll and needs no wake-up of its own. */
+	/* The next refresh happens with the next poll, and needs no wake-up of its own. */
 	return true;
 }
 
@@ -284,7 +283,7 @@ void voter_run(struct shm *m)
 	uint64_t config_count;
 
 	v->m = m;
-	atomic_store(&m->registering, 0); /* of a predecessor that was killed */
+	atomic_store(&m->registering, 0); /* a killed predecessor may have left it set */
 	while ((config_count = LATEST_GET(&m->config, &config)) == 0) {
 		if (shm_must_end(m))
 			return;

@@ -9,10 +9,10 @@
 #include "client/peer.h"
 #include "qarbd/shared/corocall.h"
 
-static const char vq_name[] = "votequorum"; /* that libqb listens on */
+static const char vq_name[] = "votequorum"; /* name of the libqb socket */
 static votequorum_handle_t vq_handle;
 static bool vq_open;
-static struct vq_news *vq_target; /* of the dispatch that runs */
+static struct vq_changes *vq_target; /* where the running vq_dispatch() collects changes */
 
 static void vq_on_quorum(votequorum_handle_t handle, uint64_t context, uint32_t quorate,
 			 uint32_t count, votequorum_node_t nodes[])
@@ -25,8 +25,8 @@ static void vq_on_quorum(votequorum_handle_t handle, uint64_t context, uint32_t 
 	vq_target->quorate = quorate != 0;
 }
 
-/* This comes at the start of corosync's sync. From here on polls for the previous ring
- * are refused. */
+/* Called at the start of corosync's synchronisation. From now on, polls for the previous ring are
+ * rejected. */
 static void vq_on_nodelist(votequorum_handle_t handle, uint64_t context, votequorum_ring_id_t ring,
 			   uint32_t count, uint32_t nodes[])
 {
@@ -45,7 +45,7 @@ enum rc vq_connect(void)
 		.votequorum_quorum_notify_fn = vq_on_quorum,
 		.votequorum_nodelist_notify_fn = vq_on_nodelist,
 	};
-	/* Check the listener first: the library waits for ever for one that does not answer. */
+	/* Check the listener first: the library waits forever if the listener does not answer. */
 	enum rc rc = peer_name_check(vq_name);
 
 	if (rc != RC_OK)
@@ -109,11 +109,11 @@ enum rc vq_track(void)
 	return COROCALL(votequorum_trackstart, vq_handle, 0, CS_TRACK_CURRENT | CS_TRACK_CHANGES);
 }
 
-enum rc vq_dispatch(struct vq_news *news)
+enum rc vq_dispatch(struct vq_changes *changes)
 {
 	cs_error_t e;
 
-	vq_target = news;
+	vq_target = changes;
 	e = votequorum_dispatch(vq_handle, CS_DISPATCH_ALL);
 	vq_target = NULL;
 	return e == CS_ERR_TRY_AGAIN ? RC_OK : corocall_result("votequorum_dispatch", e);
@@ -127,7 +127,7 @@ enum rc vq_getinfo(uint32_t node_id, struct vq_info *out)
 
 	memset(&info, 0, sizeof(info));
 	e = votequorum_getinfo(vq_handle, node_id, &info);
-	/* A new member is not known until its information has arrived. */
+	/* A new member is unknown until its node information has arrived. */
 	rc = e == CS_ERR_NOT_EXIST ? RC_NOTFOUND : corocall_result("votequorum_getinfo", e);
 	if (rc != RC_OK)
 		return rc;
@@ -135,13 +135,13 @@ enum rc vq_getinfo(uint32_t node_id, struct vq_info *out)
 	out->registered = (info.flags & VOTEQUORUM_INFO_QDEVICE_REGISTERED) != 0;
 	out->cast_vote = (info.flags & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE) != 0;
 	if ((info.flags & VOTEQUORUM_INFO_TWONODE) != 0)
-		out->against |= VQ_TWO_NODE;
+		out->conflicts |= VQ_TWO_NODE;
 	if ((info.flags & VOTEQUORUM_INFO_LAST_MAN_STANDING) != 0)
-		out->against |= VQ_LAST_MAN_STANDING;
+		out->conflicts |= VQ_LAST_MAN_STANDING;
 	if ((info.flags & VOTEQUORUM_INFO_AUTO_TIE_BREAKER) != 0)
-		out->against |= VQ_AUTO_TIE_BREAKER;
+		out->conflicts |= VQ_AUTO_TIE_BREAKER;
 	if ((info.flags & VOTEQUORUM_INFO_ALLOW_DOWNSCALE) != 0)
-		out->against |= VQ_ALLOW_DOWNSCALE;
+		out->conflicts |= VQ_ALLOW_DOWNSCALE;
 	out->total_votes = info.total_votes;
 	out->quorum_votes = info.quorum;
 	out->expected_votes = info.highest_expected;
@@ -156,6 +156,6 @@ enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring)
 	votequorum_ring_id_t id = { .nodeid = ring->node_id, .seq = ring->seq };
 	cs_error_t e = votequorum_qdevice_poll(vq_handle, name, yes ? 1 : 0, id);
 
-	/* A poll for another ring is part of the normal work. */
+	/* A poll for another ring is rejected in normal operation, so it is not logged. */
 	return e == CS_ERR_MESSAGE_ERROR ? RC_AGAIN : corocall_result("votequorum_qdevice_poll", e);
 }

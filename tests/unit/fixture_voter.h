@@ -51,7 +51,7 @@ struct played {
 	_Atomic uint32_t other_ring; /* polls for a ring that is not there */
 	_Atomic bool counted;	     /* a change of the quorum was not announced yet */
 	_Atomic bool other;	     /* another device is registered */
-	_Atomic uint32_t refuse;     /* bits of enum vq_against, or REFUSE_VOTES */
+	_Atomic uint32_t refuse;     /* bits of enum vq_conflict, or REFUSE_VOTES */
 	_Atomic bool nameless;	     /* the other device has no name */
 	_Atomic bool registered;
 	_Atomic bool cast;
@@ -130,7 +130,7 @@ enum rc vq_track(void)
 	return RC_OK;
 }
 
-enum rc vq_dispatch(struct vq_news *news)
+enum rc vq_dispatch(struct vq_changes *changes)
 {
 	uint64_t seq = atomic_load(&played->ring_seq);
 	uint64_t count;
@@ -139,14 +139,14 @@ enum rc vq_dispatch(struct vq_news *news)
 		count = 0;
 	if (!atomic_load(&played->up))
 		return RC_GONE;
-	news->quorate_changed = atomic_exchange(&played->counted, false);
+	changes->quorate_changed = atomic_exchange(&played->counted, false);
 	if (seq != announced_seq && !atomic_load(&played->unnamed)) {
 		announced_seq = seq;
-		news->ring_changed = true;
-		news->ring = (struct ring_id){ .seq = seq, .node_id = 1 };
-		news->members = (struct members){ .count = 2, .node_id = { 1, 2 } };
+		changes->ring_changed = true;
+		changes->ring = (struct ring_id){ .seq = seq, .node_id = 1 };
+		changes->members = (struct members){ .count = 2, .node_id = { 1, 2 } };
 		if (atomic_load(&played->alone))
-			news->members = (struct members){ .count = 1, .node_id = { 1 } };
+			changes->members = (struct members){ .count = 1, .node_id = { 1 } };
 	}
 	return RC_OK;
 }
@@ -157,7 +157,7 @@ enum rc vq_getinfo(uint32_t node_id, struct vq_info *info)
 	memset(info, 0, sizeof(*info));
 	info->registered = atomic_load(&played->registered) && atomic_load(&played->refuse) == 0;
 	info->cast_vote = atomic_load(&played->cast);
-	info->against = atomic_load(&played->refuse) & ~(uint32_t)REFUSE_VOTES;
+	info->conflicts = atomic_load(&played->refuse) & ~(uint32_t)REFUSE_VOTES;
 	(void)snprintf(info->device_name, sizeof(info->device_name), "%s",
 		       atomic_load(&played->other) ? "Qdevice" : "qarb");
 	if (atomic_load(&played->nameless))
@@ -198,10 +198,10 @@ enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring)
 	return RC_OK;
 }
 
-enum rc corosync_instance_get(uint64_t fresh, uint64_t *life)
+enum rc corosync_instance_get(uint64_t fresh, uint64_t *instance)
 {
 	(void)fresh;
-	*life = LIFE;
+	*instance = LIFE;
 	return RC_OK;
 }
 

@@ -93,7 +93,7 @@ static void look(uint32_t count, uint32_t silent)
 	for (uint32_t i = 0; i < count; i++) {
 		LATEST_PUT(&m->report, &s);
 		atomic_store(&m->report_done, atomic_load(&m->report_wanted));
-		now_ms += ARBHOOK_LOOK_MS;
+		now_ms += ARBHOOK_SAMPLE_MS;
 		arbhook_round(&h, now_ms);
 	}
 }
@@ -148,7 +148,7 @@ static void an_arbiter_that_is_not_there_at_the_start_is_lost_after_a_while(void
 {
 	(void)state;
 	configure("");
-	look(ARBHOOK_LOOKS_AT_START, 4);
+	look(ARBHOOK_SAMPLES_AT_START, 4);
 	assert_string_equal(hook_output(), "");
 	look(1, 4);
 	assert_string_equal(hook_output(), "two words: san2 lost, 1 of 3, demo 7\n");
@@ -195,7 +195,7 @@ static void who_does_not_answer_says_nothing_of_the_arbiters(void **state)
 	look(3, 0);
 	look(1, 7);
 	for (int i = 0; i < 20; i++) {
-		now_ms += ARBHOOK_LOOK_MS;
+		now_ms += ARBHOOK_SAMPLE_MS;
 		arbhook_round(&h, now_ms);
 	}
 	assert_string_equal(hook_output(), "");
@@ -220,7 +220,7 @@ static void without_a_program_nobody_is_asked(void **state)
 {
 	(void)state;
 	for (int i = 0; i < 5; i++)
-		arbhook_round(&h, now_ms += ARBHOOK_LOOK_MS);
+		arbhook_round(&h, now_ms += ARBHOOK_SAMPLE_MS);
 	assert_int_equal(atomic_load(&m->report_wanted), 0);
 	assert_true(arbhook_due_ms(&h) == UINT64_MAX);
 }

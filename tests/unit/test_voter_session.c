@@ -47,7 +47,7 @@ static void another_device_is_named_and_ours_comes_back_when_it_is_gone(void **s
 			 0);
 	atomic_store(&played->other, false);
 	wait_registered(true);
-	assert_true(said("has taken the quorum device", &lines));
+	assert_true(said("has accepted the quorum device", &lines));
 	wait_polls(false, 1);
 }
 

@@ -24,7 +24,7 @@ scenario()
 		lab_signal "$n" TERM corosync
 		lab_require 20 "corosync on $n ends" lab_not_running "$n" corosync
 		lab_corosync_start "$n"
-		lab_require 20 "$n has the device" scene_logged "$n" "has taken the quorum device"
+		lab_require 20 "$n has the device" scene_logged "$n" "has accepted the quorum device"
 	done
 	scene_both_vote
 	for n in node1 node2; do

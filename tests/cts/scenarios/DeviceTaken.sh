@@ -35,7 +35,7 @@ scenario()
 		lab_require 20 "corosync-qdevice on $n ends" lab_not_running "$n" corosync-qdevice
 	done
 	for n in node1 node2; do
-		lab_require 20 "$n has the device" scene_logged "$n" "has taken the quorum device"
+		lab_require 20 "$n has the device" scene_logged "$n" "has accepted the quorum device"
 		lab_require 20 "$n has the vote of qarbd" lab_votes "$n"
 		[[ $(scene_log_lines "$n" "quorum device, '.*', is registered") -eq 1 ]] ||
 			lab_fail "$n repeats itself"
