@@ -140,7 +140,6 @@ static void join(struct step *st, struct arbiter *s)
 	s->phase = DISK_BEATING;
 	s->io = VISIT_IDLE;
 	s->due_ms = 0;
-	s->taken = true;
 	s->ready_ms = st->now_ms;
 	step_note(st, NOTE_DISK_READY, st->a->own_slot, 0);
 }
@@ -311,11 +310,12 @@ void adopt_read_soon(struct step *st)
  * read of another slot says nothing about this one. */
 static void find_own_slot(struct arb *a, const struct slot_map *map)
 {
+	uint8_t before = a->own_slot;
+
 	a->map = *map;
 	a->own_slot = slot_map_find(map, a->node_id);
-	if (a->own_slot == a->watched_slot || !RULE(another_slot_is_read_anew))
+	if (a->own_slot == before || !RULE(another_slot_is_read_anew))
 		return;
-	a->watched_slot = a->own_slot;
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++)
 		a->arbiter[i].watched_since_ms = a->arbiter[i].watched_ms = 0;
 }

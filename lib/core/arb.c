@@ -155,8 +155,6 @@ static void take_arbiter_event(struct step *st, const struct event *e)
 	st->arbiter_index = e->arbiter_index;
 	if (e->type == EVENT_DISK_OPENED)
 		arbiter_open(st, s, &e->u.facts);
-	else if (e->type == EVENT_DISK_CLOSED)
-		arbiter_close(st, s, e->u.rc);
 	else if (e->type == EVENT_WRITE_DONE)
 		arbiter_write_done(st, s, &e->u.io);
 	else if (e->type == EVENT_READ_DONE)
@@ -172,6 +170,7 @@ static void take_event(struct step *st, const struct event *e)
 
 	switch (e->type) {
 	case EVENT_TICK:
+	case EVENT_DISK_CLOSED: /* only for the trace: the arbiter was not open before either */
 		break;
 	case EVENT_CONFIG:
 		times_config(st, &e->u.policy);
@@ -206,7 +205,6 @@ static void take_event(struct step *st, const struct event *e)
 		a->weight = e->u.weight;
 		break;
 	case EVENT_DISK_OPENED:
-	case EVENT_DISK_CLOSED:
 	case EVENT_WRITE_DONE:
 	case EVENT_READ_DONE:
 		take_arbiter_event(st, e);

@@ -52,7 +52,6 @@ struct arbiter {
 	struct disk_facts facts;
 	enum visit_phase io;
 	enum read_purpose purpose; /* of the read outstanding */
-	bool taken;		   /* the own slot was taken over here: later it is only reopened */
 	bool landed;		   /* the last block that was submitted is known to be there */
 	bool not_shared;
 	bool own_older;	  /* the last read of the own slot showed less than had landed */
@@ -73,7 +72,6 @@ struct arbiter {
 	uint64_t visit_begin_ms;   /* write_ms of the last visit that was complete */
 	uint64_t read_ms;	   /* its read was submitted */
 	uint64_t read_taken_ms;	   /* the core took its result; 0: no visit was complete */
-	uint64_t late_until_ms;	   /* a write outstanding at the last close may land until then */
 	uint64_t hello_due_ms;
 	uint64_t cut_off_due_ms; /* of the next hello that says that this arbiter is lost */
 	/* adopt.c: until the own slot is taken over */
@@ -378,7 +376,6 @@ struct arb {
 	/* the slots: any visit may change the map, but peer and scan wait for a complete round */
 	struct disk_facts facts; /* the header of one arbiter of the set */
 	uint8_t own_slot;
-	uint8_t watched_slot;	    /* adopt.c: own_slot at the last read, also after a close */
 	struct proposal_id map_bal; /* of the value that holds the map below */
 	struct slot_map map;	    /* of the highest value ever read */
 	struct arbiter_set set;	    /* of that value; count 0: one arbiter, or no value is known */

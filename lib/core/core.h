@@ -142,7 +142,6 @@ void ahead_next(const struct step *st, struct members *next);
 
 /* --- arbiter.c: writes and reads of one arbiter */
 void arbiter_open(struct step *st, struct arbiter *s, const struct disk_facts *facts);
-void arbiter_close(struct step *st, struct arbiter *s, enum rc rc);
 /* Out of use until the daemon restarts. */
 void arbiter_out(struct step *st, struct arbiter *s);
 /* Read again where a read is due. */
@@ -192,7 +191,6 @@ void round_looked(struct step *st, struct arbiter *s, const struct event_io *io,
 uint64_t round_look_ms(const struct step *st, uint64_t start_ms);
 /* This arbiter must take the block once more, or is out of use. in: due_ms, when; 0: as before. */
 void round_again(struct step *st, struct arbiter *s, uint64_t due_ms);
-void round_reopened(struct step *st, struct arbiter *s);
 /* The own slot belongs to another node: no arbiter is written any more. */
 void round_out(struct step *st);
 /* The newest block of slot i, among this read and everything that other arbiters showed. */

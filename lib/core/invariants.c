@@ -11,7 +11,7 @@ static void check_io(const struct arb *a)
 		const struct arbiter *s = &a->arbiter[i];
 
 		if (s->phase == DISK_BEATING) {
-			CHECK(a->round.ready && a->own_slot < NODES_MAX && s->taken);
+			CHECK(a->round.ready && a->own_slot < NODES_MAX);
 			CHECK(s->round <= a->round.number);
 		}
 		if (s->purpose != READ_ROUND)

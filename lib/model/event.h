@@ -21,7 +21,7 @@ enum event_type {
 	EVENT_FITNESS, /* result of the checks; fit with a score of 0: no check has passed yet */
 	EVENT_WEIGHT,  /* weight of the workload on this node */
 	EVENT_DISK_OPENED, /* arbiter: facts; no I/O of a predecessor can land any more */
-	EVENT_DISK_CLOSED, /* arbiter: device vanished or was never there; rc says why */
+	EVENT_DISK_CLOSED, /* arbiter, rc: it cannot be opened; never after EVENT_DISK_OPENED */
 	EVENT_WRITE_DONE,  /* arbiter, token, io */
 	EVENT_READ_DONE,   /* arbiter, token, io */
 	EVENT_POLL_DONE,   /* poll */

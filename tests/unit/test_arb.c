@@ -274,30 +274,6 @@ static void a_corosync_that_ended_is_not_waited_for(void **state)
 	free(l);
 }
 
-static void a_disk_that_closes_during_adoption_is_adopted_anew(void **state)
-{
-	struct lab *l = lab_new(2);
-	struct event e = { .type = EVENT_DISK_CLOSED };
-
-	(void)state;
-	l->disk[0].state = SLOT_RUNNING;
-	l->disk[0].host_life = 5;
-	l->disk[0].timings = timing_of(&l->policy);
-	lab_start(l, 0, 101);
-	lab_run(l, 300);
-	e.u.rc = RC_GONE;
-	lab_step(l, &l->node[0], &e);
-	l->node[0].write_due = l->node[0].read_due = false;
-	memset(&e, 0, sizeof(e));
-	e.type = EVENT_DISK_OPENED;
-	e.u.facts = l->facts;
-	lab_step(l, &l->node[0], &e);
-	lab_run(l, 4000);
-	assert_int_equal(l->disk[0].node_id, 1);
-	assert_true(lab_noted(&l->node[0], NOTE_DISK_READY));
-	free(l);
-}
-
 /* Node 1 was fenced and boots alone; node 2 goes on in the ring of both, its vote counted. */
 static struct lab *lab_booted(void)
 {
@@ -418,32 +394,6 @@ static void a_daemon_that_dies_at_its_start_makes_nobody_wait_for_ever(void **st
 	free(l);
 }
 
-/* The disk comes or goes, so no request is outstanding any more. */
-static void set_open(struct lab *l, uint32_t i, bool open)
-{
-	struct event e = { .type = open ? EVENT_DISK_OPENED : EVENT_DISK_CLOSED };
-
-	if (open)
-		e.u.facts = l->facts;
-	l->node[i].write_due = l->node[i].read_due = false;
-	lab_step(l, &l->node[i], &e);
-}
-
-static void a_node_ends_although_its_disk_returns_meanwhile(void **state)
-{
-	struct lab *l = lab_ring_of_two();
-	struct event leave = { .type = EVENT_LEAVE };
-
-	(void)state;
-	set_open(l, 1, false);
-	lab_step(l, &l->node[1], &leave);
-	set_open(l, 1, true);
-	lab_run(l, 5000);
-	assert_true(l->node[1].left);
-	assert_int_equal(l->disk[1].state, SLOT_LEAVING);
-	free(l);
-}
-
 /* One of three arbiters is away, and another one falls out. When the first one is back, the other
  * nodes would believe that this node still leads. */
 static void who_has_too_few_arbiters_does_not_say_that_it_leads(void **state)
@@ -472,7 +422,7 @@ static void who_missed_the_last_grant_is_no_member_of_it(void **state)
 
 	(void)state;
 	lab_form(l, 3);
-	set_open(l, 0, false);
+	l->node[0].path = false;
 	lab_view(l, 0, 6, first, 1);
 	lab_view(l, 1, 6, &three[1], 2);
 	lab_view(l, 2, 6, &three[1], 2);
@@ -486,7 +436,7 @@ static void who_missed_the_last_grant_is_no_member_of_it(void **state)
 		lab_run(l, 1);
 	assert_int_equal(l->disk[2].value.grant.set, 0);
 	l->node[2].up = false;
-	set_open(l, 0, true);
+	l->node[0].path = true;
 	lab_run(l, 6000);
 	assert_int_equal(l->node[1].last_poll, ANSWER_YES);
 	assert_int_equal(l->node[0].last_poll, ANSWER_NO);
@@ -599,7 +549,6 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_own_slot_that_does_not_read_back_puts_the_disk_out_of_use),
-		cmocka_unit_test(a_disk_that_closes_during_adoption_is_adopted_anew),
 		cmocka_unit_test(a_corosync_that_ended_is_not_waited_for),
 		cmocka_unit_test(a_stall_of_the_whole_disk_moves_no_grant),
 		cmocka_unit_test(a_restarted_holder_keeps_the_vote_against_the_other_partition),
@@ -619,7 +568,6 @@ int main(void)
 		cmocka_unit_test(who_was_rebooted_is_no_member_of_the_last_grant),
 		cmocka_unit_test(a_daemon_that_starts_again_and_again_makes_nobody_wait_for_ever),
 		cmocka_unit_test(a_daemon_that_dies_at_its_start_makes_nobody_wait_for_ever),
-		cmocka_unit_test(a_node_ends_although_its_disk_returns_meanwhile),
 		cmocka_unit_test(who_has_too_few_arbiters_does_not_say_that_it_leads),
 		cmocka_unit_test(who_missed_the_last_grant_is_no_member_of_it),
 		cmocka_unit_test(growth_names_nobody_anew),

@@ -102,7 +102,6 @@ static void a_watchdog_stays_armed_while_the_disk_says_so(void **state)
 {
 	struct lab *l = lab_of(2);
 	struct event armed = { .type = EVENT_WATCHDOG };
-	struct event closed = { .type = EVENT_DISK_CLOSED };
 	struct event leave = { .type = EVENT_LEAVE };
 
 	(void)state;
@@ -110,8 +109,12 @@ static void a_watchdog_stays_armed_while_the_disk_says_so(void **state)
 	send_event(l, 1, &armed);
 	lab_run(l, 200);
 	assert_true(l->disk[1].watchdog_armed);
-	closed.u.rc = RC_GONE;
-	send_event(l, 1, &closed);
+	/* The disk loses a write, so the node stops using it. */
+	while (!l->node[1].read_due)
+		lab_run(l, 1);
+	l->disk[1].sequence--;
+	lab_run(l, 1);
+	assert_true(lab_noted(&l->node[1], NOTE_OWN_NOT_READ_BACK));
 	send_event(l, 1, &leave);
 	lab_run(l, 3000);
 	assert_true(l->node[1].left);

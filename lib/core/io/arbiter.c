@@ -87,53 +87,19 @@ void arbiter_open(struct step *st, struct arbiter *s, const struct disk_facts *f
 {
 	struct arb *a = st->a;
 
-	if (s->phase == DISK_OUT)
+	if (s->phase != DISK_CLOSED)
 		return;
-	if (s->taken && memcmp(facts->uuid, s->facts.uuid, UUID_SIZE) != 0) {
-		/* Another disk has the same name, while votes rest on the old one. */
-		arbiter_out(st, s);
-		return;
-	}
 	s->facts = *facts;
-	if (s->taken) {
-		/* The same disk is back: this process still holds its full state. */
-		s->phase = DISK_BEATING;
-		s->io = VISIT_IDLE;
-		s->due_ms = max_u64(st->now_ms, s->late_until_ms);
-		round_reopened(st, s);
-	} else {
-		if (!a->round.ready && a->set.count == 0) {
-			a->facts = *facts;
-			a->map = facts->map;
-			/* Other arbiters may wait for this header (judge_set). */
-			adopt_read_soon(st);
-		}
-		s->phase = DISK_ADOPTING;
-		s->io = VISIT_READ_WAIT;
-		s->due_ms = st->now_ms;
-		s->watched_since_ms = 0;
-		s->watched_ms = 0;
-		s->verified = 0;
+	if (!a->round.ready && a->set.count == 0) {
+		a->facts = *facts;
+		a->map = facts->map;
+		/* Other arbiters may wait for this header (judge_set). */
+		adopt_read_soon(st);
 	}
+	s->phase = DISK_ADOPTING;
+	s->io = VISIT_READ_WAIT;
+	s->due_ms = st->now_ms;
 	step_note(st, NOTE_DISK_OPENED, 0, 0);
-}
-
-void arbiter_close(struct step *st, struct arbiter *s, enum rc rc)
-{
-	struct arb *a = st->a;
-
-	if (s->phase == DISK_CLOSED || s->phase == DISK_OUT)
-		return;
-	step_note(st, NOTE_DISK_CLOSED, (uint64_t)rc, 0);
-	if (s->io == VISIT_WRITING || s->io == VISIT_LATE || s->purpose == READ_FAILED)
-		s->late_until_ms = st->now_ms + a->policy.late_ms;
-	/* A slot that was not taken over yet is not ours to write. */
-	if (!a->round.ready)
-		a->own_slot = SLOT_NONE;
-	s->phase = DISK_CLOSED;
-	s->purpose = READ_ROUND;
-	s->own_older = false;
-	round_again(st, s, 0);
 }
 
 void arbiter_out(struct step *st, struct arbiter *s)

@@ -203,14 +203,6 @@ void round_again(struct step *st, struct arbiter *s, uint64_t due_ms)
 		r->due_ms = due_ms;
 }
 
-void round_reopened(struct step *st, struct arbiter *s)
-{
-	struct round *r = &st->a->round;
-
-	if (!r->open)
-		r->due_ms = min_u64(r->due_ms, s->due_ms);
-}
-
 bool round_all_shown(const struct arb *a, uint32_t arbiters, uint64_t used)
 {
 	uint64_t corrupt = 0;
