@@ -24,7 +24,7 @@ static void wait(struct step *st, struct arbiter *s)
 
 static void refuse(struct step *st, struct arbiter *s, enum note_id id)
 {
-	step_note(st, id, st->a->own_slot, 0);
+	step_log_arbiter(st, s, id, st->a->own_slot);
 	arbiter_out(st, s);
 }
 
@@ -41,7 +41,7 @@ static void carry_lapse(struct step *st, const struct slot *own)
 	a->vote.restart_hold_ms = a->start_ms + a->policy.hold_ms;
 }
 
-static void carry_cast(struct step *st)
+static void carry_cast(struct step *st, const struct arbiter *s)
 {
 	struct arb *a = st->a;
 	struct slot *own = &a->round.own;
@@ -60,9 +60,9 @@ static void carry_cast(struct step *st)
 	a->vote.counting = true;
 	a->vote.counting_life = a->host_life;
 	a->vote.restart_hold_ms = max_u64(a->start_ms + a->policy.hold_ms, vote_left_ms(a));
-	step_note(st, NOTE_HOLD_CARRIED,
-		  a->vote.restart_hold_ms > st->now_ms ? a->vote.restart_hold_ms - st->now_ms : 0,
-		  0);
+	step_log_arbiter(st, s, NOTE_HOLD_CARRIED,
+			 a->vote.restart_hold_ms > st->now_ms ? a->vote.restart_hold_ms - st->now_ms
+							      : 0);
 }
 
 /* If the hold, the poll time or the counted time is shorter now, publish the shorter one only after
@@ -82,7 +82,8 @@ static struct timings in_force(struct step *st, const struct timings *old)
 }
 
 /* in: block, the newest of the own slot; best, the highest value; NULL: there is none. */
-static void adopt(struct step *st, const struct slot *block, const struct agreed_state *best)
+static void adopt(struct step *st, const struct arbiter *s, const struct slot *block,
+		  const struct agreed_state *best)
 {
 	struct arb *a = st->a;
 	struct slot *own = &a->round.own;
@@ -123,7 +124,7 @@ static void adopt(struct step *st, const struct slot *block, const struct agreed
 		memset(own->poison, 0, sizeof(own->poison));
 	}
 	own->view = a->view;
-	carry_cast(st);
+	carry_cast(st, s);
 	own->host_life = a->host_life;
 	a->round.written = *own;
 	a->round.ready = true;
@@ -141,7 +142,7 @@ static void join(struct step *st, struct arbiter *s)
 	s->io = VISIT_IDLE;
 	s->due_ms = 0;
 	s->ready_ms = st->now_ms;
-	step_note(st, NOTE_DISK_READY, st->a->own_slot, 0);
+	step_log_arbiter(st, s, NOTE_DISK_READY, st->a->own_slot);
 }
 
 /* If a new block of this node appears, another daemon runs under the same node id. A new block of
@@ -252,27 +253,26 @@ static bool map_is_known(const struct arb *a, uint32_t ready, uint64_t *looked_m
 
 /* Take over the own slot when enough arbiters were read, because a single one may have missed its
  * newest block. */
-static void adopt_if_enough(struct step *st, const struct event_io *io, const struct slot *newest)
+static void adopt_if_enough(struct step *st, struct arbiter *s, const struct event_io *io,
+			    const struct slot *newest)
 {
 	struct arb *a = st->a;
-	uint32_t before = st->arbiter_index;
 	uint64_t looked_ms;
 	uint32_t ready = ready_arbiters(st, &looked_ms);
 
 	if ((!round_enough(a, ready) || !map_is_known(a, ready, &looked_ms)) &&
 	    RULE(most_arbiters_show_the_own_slot)) {
-		wait(st, &a->arbiter[before]);
+		wait(st, s);
 		return;
 	}
-	adopt(st, newest, register_value(a, io));
+	adopt(st, s, newest, register_value(a, io));
 	a->round.looked_ms = looked_ms;
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		/* An arbiter that is being read joins when that read has ended. */
-		st->arbiter_index = i;
-		if ((ready & 1U << i) != 0 && (i == before || a->arbiter[i].io != VISIT_READING))
+		if ((ready & 1U << i) != 0 &&
+		    (&a->arbiter[i] == s || a->arbiter[i].io != VISIT_READING))
 			join(st, &a->arbiter[i]);
 	}
-	st->arbiter_index = before;
 	adopt_read_soon(st); /* the first round may need the others */
 }
 
@@ -284,7 +284,8 @@ static void own_slot_corrupt(struct step *st, struct arbiter *s, const struct ev
 	struct arb *a = st->a;
 
 	if (!s->read_faulty)
-		step_note(st, NOTE_SLOT_UNREADABLE, a->own_slot, io->slots[a->own_slot].rc);
+		step_log_arbiter(st, s, NOTE_SLOT_UNREADABLE, a->own_slot,
+				 io->slots[a->own_slot].rc);
 	s->read_faulty = true;
 	if (!a->round.ready) {
 		round_remember(a, io, s->verified, st->now_ms);
@@ -364,7 +365,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	}
 	if (a->own_slot == SLOT_NONE) {
 		if (!s->read_faulty)
-			step_note(st, NOTE_NO_SLOT, a->node_id, 0);
+			step_log_arbiter(st, s, NOTE_NO_SLOT, a->node_id);
 		s->read_faulty = true;
 		wait(st, s);
 		return;
@@ -429,6 +430,6 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	else
 		s->read_faulty = false;
 	s->watched_ms = max_u64(st->now_ms, 1);
-	adopt_if_enough(st, io, newest);
+	adopt_if_enough(st, s, io, newest);
 	round_remember(a, io, used, st->now_ms);
 }

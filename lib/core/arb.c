@@ -3,10 +3,10 @@
 
 #include "core/core.h"
 
-/* Notes are dropped first: the last places of a batch are kept for real actions. */
-enum { ACTIONS_KEPT = 32 };
+/* Log events are dropped first: the last places of a batch are reserved for other actions. */
+enum { ACTIONS_RESERVED = 32 };
 
-struct action *step_action(struct step *st, enum action_type type)
+struct action *step_action(struct step *st, const struct arbiter *s, enum action_type type)
 {
 	struct action *action;
 
@@ -14,31 +14,19 @@ struct action *step_action(struct step *st, enum action_type type)
 	action = &st->out->action[st->out->count++];
 	memset(action, 0, sizeof(*action));
 	action->type = type;
-	action->arbiter_index = st->arbiter_index;
+	if (s != NULL)
+		action->arbiter_index = arbiter_index(st->a, s);
+	else if (round_several(st->a))
+		action->arbiter_index = ARBITERS_MAX;
 	return action;
 }
 
-void step_note4(struct step *st, enum note_id id, const uint64_t v[4])
+void step_log_event(struct step *st, const struct arbiter *s, const struct note *event)
 {
-	struct action *action;
-
-	if (st->out->count >= ACTIONS_MAX - ACTIONS_KEPT) {
+	if (st->out->count >= ACTIONS_MAX - ACTIONS_RESERVED)
 		st->out->notes_dropped++;
-		return;
-	}
-	action = step_action(st, ACTION_NOTE);
-	action->u.note.id = id;
-	action->u.note.a = v[0];
-	action->u.note.b = v[1];
-	action->u.note.c = v[2];
-	action->u.note.d = v[3];
-}
-
-void step_note(struct step *st, enum note_id id, uint64_t a, uint64_t b)
-{
-	const uint64_t v[4] = { a, b, 0, 0 };
-
-	step_note4(st, id, v);
+	else
+		step_action(st, s, ACTION_NOTE)->u.note = *event;
 }
 
 void arb_init(struct arb *a, const struct identity *me)
@@ -152,7 +140,6 @@ static void take_arbiter_event(struct step *st, const struct event *e)
 	if (e->arbiter_index >= st->a->policy.arbiter_count)
 		return;
 	s = &st->a->arbiter[e->arbiter_index];
-	st->arbiter_index = e->arbiter_index;
 	if (e->type == EVENT_DISK_OPENED)
 		arbiter_open(st, s, &e->u.facts);
 	else if (e->type == EVENT_WRITE_DONE)
@@ -161,7 +148,6 @@ static void take_arbiter_event(struct step *st, const struct event *e)
 		arbiter_read_done(st, s, &e->u.io);
 	else if (e->type == EVENT_HELLO)
 		hello_take(st, s, &e->u.hello);
-	st->arbiter_index = round_common(st->a);
 }
 
 static void take_event(struct step *st, const struct event *e)
@@ -257,13 +243,13 @@ static void leave_run(struct step *st)
 	     (!ahead_left(st) && st->now_ms < a->leave_until_ms)))
 		return;
 	a->left = true;
-	step_note(st, NOTE_LEFT, 0, 0);
-	(void)step_action(st, ACTION_LEFT);
+	step_log(st, NOTE_LEFT);
+	(void)step_action(st, NULL, ACTION_LEFT);
 }
 
 void arb_step(struct arb *a, const struct event *e, struct actions *out)
 {
-	struct step st = { a, out, e->now_ms, e->entropy, round_common(a), false, false };
+	struct step st = { a, out, e->now_ms, e->entropy, false, false };
 
 	/* Events come from several sources. If their time goes back, the clock stands
 	 * still instead. */
@@ -277,7 +263,6 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	take_event(&st, e);
 	if (!a->configured)
 		return;
-	st.arbiter_index = round_common(a);
 	/* cast_clear() needs to know from vote_run() whether a yes is counted. round_run() follows
 	 * all that changes the own slot, because it may begin to write it. */
 	times_run(&st);

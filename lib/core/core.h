@@ -53,15 +53,29 @@ struct step {
 	struct actions *out;
 	uint64_t now_ms;
 	uint64_t entropy;
-	uint32_t arbiter_index; /* the arbiter being worked on; round_common(): none */
-	bool voting;		/* the answer published before this step was yes */
-	bool early;		/* deciding by an older read: may revoke, must not grant */
+	bool voting; /* the answer published before this step was yes */
+	bool early;  /* deciding by an older read: may revoke, must not grant */
 };
 
 /* --- arb.c */
-struct action *step_action(struct step *st, enum action_type type);
-void step_note(struct step *st, enum note_id id, uint64_t a, uint64_t b);
-void step_note4(struct step *st, enum note_id id, const uint64_t v[4]);
+/* Append an action. s is the arbiter that the action is for, or NULL. */
+struct action *step_action(struct step *st, const struct arbiter *s, enum action_type type);
+void step_log_event(struct step *st, const struct arbiter *s, const struct note *event);
+/* Log an event: its id, and up to four values (model/note.h). */
+#define step_log_arbiter(st, s, ...) step_log_event(st, s, &(struct note){ .id = __VA_ARGS__ })
+#define step_log(st, ...) step_log_arbiter(st, NULL, __VA_ARGS__)
+
+static inline uint32_t arbiter_index(const struct arb *a, const struct arbiter *s)
+{
+	return (uint32_t)(s - a->arbiter);
+}
+
+/* A set of arbiters is a uint32_t with one bit for each. */
+static inline uint32_t arbiter_bit(const struct arb *a, const struct arbiter *s)
+{
+	return 1U << arbiter_index(a, s);
+}
+
 /* Put the state of this node into its next block.  returns: whether that has changed the block. */
 bool step_own_state(struct arb *a);
 
@@ -154,8 +168,8 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 /* When the write of the last complete visit began; before the first one, when visits began. */
 uint64_t arbiter_last_ms(const struct arbiter *s);
 /* Has it had no complete visit for a hold, nor a read of a starting daemon? One that was visited in
- * the present round is not lost: it waits for the others.  in: index, of the arbiter. */
-bool arbiter_lost(const struct step *st, uint32_t index);
+ * the present round is not lost: it waits for the others. */
+bool arbiter_lost(const struct step *st, const struct arbiter *s);
 /* Is it usable, and did its last read have no fault? */
 bool arbiter_sound(const struct arbiter *s);
 /* Is it one of the arbiters that belong together, as far as they are known? If not, it may be a new
@@ -220,8 +234,6 @@ bool round_sound(const struct arb *a);
 bool round_shared(const struct arb *a);
 bool round_possible(const struct arb *a);
 bool round_landed(const struct arb *a);
-/* The arbiter_index of notes that are about the decision and not about one arbiter. */
-uint32_t round_common(const struct arb *a);
 
 /* --- adopt.c: from an opened arbiter to the first own round */
 /* Arbiters that wait for their next read are read at once. */

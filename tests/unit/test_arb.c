@@ -400,7 +400,7 @@ static void who_has_too_few_arbiters_does_not_say_that_it_leads(void **state)
 {
 	static struct arb a;
 	static struct actions out;
-	struct step st = { .a = &a, .out = &out, .now_ms = 1000, .arbiter_index = 1 };
+	struct step st = { .a = &a, .out = &out, .now_ms = 1000 };
 
 	(void)state;
 	a.policy.arbiter_count = 3;

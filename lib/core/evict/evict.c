@@ -81,7 +81,7 @@ static void watch_slot(struct step *st, uint8_t i)
 static void tell(struct step *st, const struct eviction *e)
 {
 	struct arb *a = st->a;
-	struct action *action = step_action(st, ACTION_EVICT);
+	struct action *action = step_action(st, NULL, ACTION_EVICT);
 
 	action->u.evict.place = (uint32_t)(e - a->evictor.eviction);
 	action->u.evict.order = e->order;
@@ -89,11 +89,8 @@ static void tell(struct step *st, const struct eviction *e)
 
 static void note_end(struct step *st, const struct eviction *e, enum note_id id)
 {
-	const uint64_t v[4] = { e->order.node_id, e->order.incarnation,
-				id == NOTE_EVICT_DONE ? st->now_ms - e->ordered_ms : e->attempts,
-				0 };
-
-	step_note4(st, id, v);
+	step_log(st, id, e->order.node_id, e->order.incarnation,
+		 id == NOTE_EVICT_DONE ? st->now_ms - e->ordered_ms : e->attempts);
 }
 
 /* The order has ended for this daemon. It stays on the list as withdrawn until the bridge has
@@ -120,7 +117,7 @@ static void let_go(struct step *st, struct eviction *e)
 	if (!e->sent)
 		return;
 	e->sent = false;
-	action = step_action(st, ACTION_EVICT);
+	action = step_action(st, NULL, ACTION_EVICT);
 	action->u.evict.place = (uint32_t)(e - a->evictor.eviction);
 }
 
@@ -146,7 +143,6 @@ static void order(struct step *st, const struct target *t, enum evict_why why)
 	struct arb *a = st->a;
 	struct evictor *v = &a->evictor;
 	struct eviction *e = place_for(v, t->node_id, t->incarnation);
-	const uint64_t facts[4] = { t->node_id, t->incarnation, (uint64_t)why, 0 };
 
 	if (e == NULL)
 		return;
@@ -162,7 +158,7 @@ static void order(struct step *st, const struct target *t, enum evict_why why)
 	e->order.why = why;
 	e->ordered_ms = st->now_ms;
 	poison_write(st, t->node_id, t->incarnation);
-	step_note4(st, NOTE_EVICT_ORDERED, facts);
+	step_log(st, NOTE_EVICT_ORDERED, t->node_id, t->incarnation, (uint64_t)why);
 }
 
 /* Does the target run as another incarnation, or is it leaving? */
@@ -267,7 +263,6 @@ static void hold_up(struct step *st, const struct target *t, enum evict_why why,
 {
 	struct arb *a = st->a;
 	struct held *h = held_of(&a->evictor, t->node_id);
-	const uint64_t facts[4] = { t->node_id, (uint64_t)why, (uint64_t)gate, 0 };
 	bool same;
 
 	if (h == NULL)
@@ -283,7 +278,7 @@ static void hold_up(struct step *st, const struct target *t, enum evict_why why,
 	h->gate = gate;
 	/* The orders of this node have notes of their own. */
 	if (gate != EVICT_GATE_FENCING && gate != EVICT_GATE_TWICE)
-		step_note4(st, NOTE_EVICT_HELD, facts);
+		step_log(st, NOTE_EVICT_HELD, t->node_id, (uint64_t)why, (uint64_t)gate);
 }
 
 static void release(struct step *st, uint32_t node_id)
@@ -395,7 +390,7 @@ void evict_bridge(struct step *st, const struct bridge_facts *f)
 	struct evictor *v = &a->evictor;
 
 	if (f->connected != v->facts.connected)
-		step_note(st, f->connected ? NOTE_BRIDGE_UP : NOTE_BRIDGE_GONE, 0, 0);
+		step_log(st, f->connected ? NOTE_BRIDGE_UP : NOTE_BRIDGE_GONE);
 	v->facts = *f;
 }
 
@@ -501,7 +496,7 @@ void evict_ask(struct step *st, const struct evict_request *q)
 		if (gate == EVICT_GATE_OPEN)
 			order(st, &t, EVICT_ADMIN);
 	}
-	verdict = &step_action(st, ACTION_VERDICT)->u.verdict;
+	verdict = &step_action(st, NULL, ACTION_VERDICT)->u.verdict;
 	verdict->number = q->number;
 	verdict->gate = gate;
 }

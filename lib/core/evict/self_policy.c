@@ -10,7 +10,7 @@
 static void act(struct step *st, enum self_act what)
 {
 	if (what != SELF_NOTHING)
-		step_action(st, ACTION_SELF)->u.self = what;
+		step_action(st, NULL, ACTION_SELF)->u.self = what;
 }
 
 void self_policy_read(struct step *st)
@@ -31,7 +31,7 @@ void self_policy_read(struct step *st)
 			    s->poison[k].incarnation != a->incarnation)
 				continue;
 			a->evictor.poisoned = true;
-			step_note(st, NOTE_POISONED, s->node_id, (uint64_t)a->policy.on_poison);
+			step_log(st, NOTE_POISONED, s->node_id, (uint64_t)a->policy.on_poison);
 			act(st, RULE(poison_is_obeyed) ? a->policy.on_poison : SELF_NOTHING);
 			break;
 		}
@@ -83,7 +83,7 @@ static void self_policy_fitness(struct step *st)
 	    st->now_ms < a->outdone_ms + fitness_patience_ms(a))
 		return;
 	v->unfit_acted = true;
-	step_note(st, NOTE_OUTDONE, st->now_ms - a->outdone_ms, (uint64_t)a->policy.on_loss);
+	step_log(st, NOTE_OUTDONE, st->now_ms - a->outdone_ms, (uint64_t)a->policy.on_loss);
 	act(st, a->policy.on_loss);
 }
 
@@ -114,7 +114,7 @@ void self_policy_run(struct step *st)
 	    !RULE(a_lost_vote_has_consequences))
 		return;
 	v->acted = true;
-	step_note(st, NOTE_VOTE_LOST, st->now_ms - v->lost_ms, (uint64_t)a->policy.on_loss);
+	step_log(st, NOTE_VOTE_LOST, st->now_ms - v->lost_ms, (uint64_t)a->policy.on_loss);
 	act(st, a->policy.on_loss);
 }
 

@@ -57,5 +57,5 @@ void cold_round(struct step *st)
 	}
 	a->cold_barred = set != 0 && cold_bars(a, set, &a->view.members);
 	if (a->cold_barred && !before)
-		step_note(st, NOTE_COLD_START, a->view.ring.seq, 0);
+		step_log(st, NOTE_COLD_START, a->view.ring.seq);
 }

@@ -454,8 +454,8 @@ static void move_grant(struct step *st, const struct choice *c, const struct con
 	wait_for(a, WAIT_HOLDERS, left, wait_until_ms);
 	if (wait_until_ms != a->leader.wait_until_ms) {
 		if (a->leader.wait_until_ms == 0)
-			step_note(st, NOTE_WAITING, left,
-				  wait_until_ms - min_u64(wait_until_ms, st->now_ms));
+			step_log(st, NOTE_WAITING, left,
+				 wait_until_ms - min_u64(wait_until_ms, st->now_ms));
 		a->leader.wait_until_ms = wait_until_ms;
 	}
 	a->round.due_ms = min_u64(a->round.due_ms, max_u64(wait_until_ms, st->now_ms + 1));

@@ -14,13 +14,12 @@ uint64_t arbiter_last_ms(const struct arbiter *s)
 									      : s->ready_ms;
 }
 
-bool arbiter_lost(const struct step *st, uint32_t index)
+bool arbiter_lost(const struct step *st, const struct arbiter *s)
 {
 	const struct arb *a = st->a;
-	const struct arbiter *s = &a->arbiter[index];
 	uint64_t since_ms = max_u64(arbiter_last_ms(s), max_u64(s->answered_ms, a->start_ms));
 
-	return !(a->round.open && (a->round.visited & 1U << index) != 0) &&
+	return !(a->round.open && (a->round.visited & arbiter_bit(a, s)) != 0) &&
 	       st->now_ms >= since_ms + a->policy.hold_ms;
 }
 
@@ -47,7 +46,7 @@ static uint64_t mask_in_use(const struct arb *a)
 void arbiter_write(struct step *st, struct arbiter *s)
 {
 	struct arb *a = st->a;
-	struct action *action = step_action(st, ACTION_WRITE_SLOT);
+	struct action *action = step_action(st, s, ACTION_WRITE_SLOT);
 	uint8_t copy = (uint8_t)(1 - s->copy_complete); /* never the newest known-complete one */
 
 	if (!RULE(a_complete_copy_is_kept))
@@ -62,13 +61,13 @@ void arbiter_write(struct step *st, struct arbiter *s)
 	action->token = s->token;
 	action->u.write.copy = copy;
 	action->u.write.slot_index = a->own_slot;
-	st->out->block[st->arbiter_index] = a->round.written;
-	st->out->block[st->arbiter_index].sequence = s->sequence;
+	st->out->block[action->arbiter_index] = a->round.written;
+	st->out->block[action->arbiter_index].sequence = s->sequence;
 }
 
 static void read_slots(struct step *st, struct arbiter *s, uint64_t mask)
 {
-	struct action *action = step_action(st, ACTION_READ);
+	struct action *action = step_action(st, s, ACTION_READ);
 
 	s->io = VISIT_READING;
 	s->token = ++st->a->token_last;
@@ -99,7 +98,7 @@ void arbiter_open(struct step *st, struct arbiter *s, const struct disk_facts *f
 	s->phase = DISK_ADOPTING;
 	s->io = VISIT_READ_WAIT;
 	s->due_ms = st->now_ms;
-	step_note(st, NOTE_DISK_OPENED, 0, 0);
+	step_log_arbiter(st, s, NOTE_DISK_OPENED);
 }
 
 void arbiter_out(struct step *st, struct arbiter *s)
@@ -138,12 +137,12 @@ void arbiter_write_done(struct step *st, struct arbiter *s, const struct event_i
 	case IO_UNKNOWN:
 		/* The write has neither completed nor failed: write nothing more while it is
 		 * outstanding (S5). */
-		step_note(st, NOTE_WRITE_UNKNOWN, st->now_ms - s->write_ms, 0);
+		step_log_arbiter(st, s, NOTE_WRITE_UNKNOWN, st->now_ms - s->write_ms);
 		break;
 	case IO_FAILED:
 		/* The write may still land within the transport's time limit. Read the
 		 * arbiter after that. */
-		step_note(st, NOTE_WRITE_FAILED, 0, 0);
+		step_log_arbiter(st, s, NOTE_WRITE_FAILED);
 		s->io = VISIT_LATE;
 		s->due_ms = st->now_ms + st->a->policy.late_ms;
 		break;
@@ -199,7 +198,8 @@ void arbiter_note_unverified(struct step *st, struct arbiter *s, const struct ev
 			     uint64_t bad)
 {
 	if (!s->read_faulty)
-		step_note(st, NOTE_SLOT_UNREADABLE, slot_first(bad), io->slots[slot_first(bad)].rc);
+		step_log_arbiter(st, s, NOTE_SLOT_UNREADABLE, slot_first(bad),
+				 io->slots[slot_first(bad)].rc);
 	s->read_faulty = true;
 }
 
@@ -278,7 +278,7 @@ static bool arbiter_belongs(struct step *st, struct arbiter *s, const struct eve
 	if (verdict == NOT_KNOWN_YET) {
 		read_again(st, s, false);
 	} else if (verdict == FOREIGN) {
-		step_note(st, NOTE_OTHER_SET, set->count, a->policy.arbiter_count);
+		step_log_arbiter(st, s, NOTE_OTHER_SET, set->count, a->policy.arbiter_count);
 		arbiter_out(st, s);
 	}
 	return verdict == BELONGS;
@@ -317,15 +317,15 @@ static bool own_read_back(struct step *st, struct arbiter *s, const struct slot 
 	if (s->purpose == READ_LOOK || !RULE(a_rollback_is_noticed) ||
 	    shows_newest(st->a, s, shown))
 		return true;
-	step_note(st, NOTE_OWN_NOT_READ_BACK, s->sequence, shown->sequence);
+	step_log_arbiter(st, s, NOTE_OWN_NOT_READ_BACK, s->sequence, shown->sequence);
 	arbiter_out(st, s);
 	return false;
 }
 
 /* The own slot was given to another node: do not write one more block. */
-static void lose_slot(struct step *st)
+static void lose_slot(struct step *st, const struct arbiter *s)
 {
-	step_note(st, NOTE_NO_SLOT, st->a->node_id, 0);
+	step_log_arbiter(st, s, NOTE_NO_SLOT, st->a->node_id);
 	round_out(st);
 }
 
@@ -350,7 +350,7 @@ static bool still_ours(struct step *st, struct arbiter *s, const struct event_io
 
 	s->purpose = READ_ROUND;
 	if (map->node_id[a->own_slot] != a->node_id || written_by_another(a, s, shown)) {
-		lose_slot(st);
+		lose_slot(st, s);
 		return false;
 	}
 	if (!look)
@@ -376,7 +376,7 @@ static void own_corrupt(struct step *st, struct arbiter *s, const struct event_i
 	/* An older map proves nothing: it may be from the time before this node got the slot. */
 	if (map->node_id[a->own_slot] != a->node_id &&
 	    number_compare(&scan->bal, &a->round.own.seen) > 0) {
-		lose_slot(st);
+		lose_slot(st, s);
 		return;
 	}
 	/* If the last read showed an older own block, the disk may have been rolled back. Rewriting
@@ -385,7 +385,7 @@ static void own_corrupt(struct step *st, struct arbiter *s, const struct event_i
 		read_again(st, s, false);
 		return;
 	}
-	step_note(st, NOTE_SLOT_UNREADABLE, a->own_slot, io->slots[a->own_slot].rc);
+	step_log_arbiter(st, s, NOTE_SLOT_UNREADABLE, a->own_slot, io->slots[a->own_slot].rc);
 	s->purpose = READ_ROUND;
 	s->verified = arbiter_verified(a, io, slot_map_used(map), map);
 	look_learns(st->a, io, scan);
@@ -402,7 +402,7 @@ static void visited(struct step *st, struct arbiter *s, const struct event_io *i
 	/* The visit that ends a pause began before the pause. Only the next visit shows that the
 	 * pause is over. */
 	if (s->lost_noted && st->now_ms < s->write_ms + st->a->policy.hold_ms) {
-		step_note(st, NOTE_DISK_BACK, st->now_ms - arbiter_last_ms(s), 0);
+		step_log_arbiter(st, s, NOTE_DISK_BACK, st->now_ms - arbiter_last_ms(s));
 		s->lost_noted = false;
 	}
 	s->io = VISIT_IDLE;
@@ -429,7 +429,7 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 		return; /* a slow read delays nothing but itself */
 	if (io->outcome == IO_FAILED) {
 		if (!s->read_faulty)
-			step_note(st, NOTE_READ_FAILED, 0, 0);
+			step_log_arbiter(st, s, NOTE_READ_FAILED);
 		s->read_faulty = true;
 		s->io = VISIT_READ_WAIT;
 		s->due_ms = st->now_ms + a->policy.interval_ms;
@@ -469,7 +469,7 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 		 * it. Its writer repairs that, so read again first. A disk that was really rolled
 		 * back never completes a visit. */
 		if (s->rolled_back_reads == 1)
-			step_note(st, NOTE_DISK_ROLLED_BACK, bad, 0);
+			step_log_arbiter(st, s, NOTE_DISK_ROLLED_BACK, bad);
 		read_again(st, s, s->rolled_back_reads == 0);
 		if (s->rolled_back_reads < 2)
 			s->rolled_back_reads++;

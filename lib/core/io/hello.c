@@ -12,16 +12,12 @@
  * node does not vote. */
 static void not_shared(struct step *st, struct arbiter *s, uint32_t node_id)
 {
-	uint32_t index = st->arbiter_index;
-
 	s->not_shared = true;
-	step_note(st, NOTE_NOT_SHARED, node_id, 0);
+	step_log_arbiter(st, s, NOTE_NOT_SHARED, node_id);
 	if (round_shared(st->a))
 		return;
-	st->arbiter_index = round_common(st->a);
 	register_resign(st);
 	cast_stop(st);
-	st->arbiter_index = index;
 }
 
 static void match(struct step *st, struct arbiter *s, struct shown *w, uint64_t read_ms)
@@ -71,13 +67,13 @@ void hello_shown(struct step *st, struct arbiter *s, const struct event_io *io, 
 	if (!s->not_shared || open)
 		return;
 	s->not_shared = false;
-	step_note(st, NOTE_SHARED_AGAIN, 0, 0);
+	step_log_arbiter(st, s, NOTE_SHARED_AGAIN);
 }
 
 static void take_cut_off(struct step *st, const struct arbiter *s, struct peer *p)
 {
 	const struct arb *a = st->a;
-	bool witness = (a->policy.witnesses & 1U << st->arbiter_index) != 0;
+	bool witness = (a->policy.witnesses & arbiter_bit(st->a, s)) != 0;
 
 	p->cut_off_ms = st->now_ms;
 	if (witness || s->phase != DISK_BEATING || s->lost_noted)
@@ -133,7 +129,7 @@ static void send_when_due(struct step *st, const struct arbiter *s, uint64_t seq
 
 	if (st->now_ms < *due_ms)
 		return;
-	action = step_action(st, ACTION_HELLO);
+	action = step_action(st, s, ACTION_HELLO);
 	action->u.hello.node_id = a->node_id;
 	memcpy(action->u.hello.uuid, s->facts.uuid, UUID_SIZE);
 	action->u.hello.incarnation = a->incarnation;
@@ -151,12 +147,10 @@ void hello_run(struct step *st)
 	struct arb *a = st->a;
 
 	for (uint32_t i = 0; i < a->policy.arbiter_count && a->view.members.count > 1; i++) {
-		st->arbiter_index = i;
-		if (arbiter_lost(st, i))
+		if (arbiter_lost(st, &a->arbiter[i]))
 			send_when_due(st, &a->arbiter[i], HELLO_CUT_OFF,
 				      &a->arbiter[i].cut_off_due_ms);
 	}
-	st->arbiter_index = round_common(a);
 }
 
 uint64_t hello_deadline_ms(const struct arb *a)

@@ -191,7 +191,7 @@ void round_again(struct step *st, struct arbiter *s, uint64_t due_ms)
 	struct round *r = &a->round;
 
 	s->io = VISIT_IDLE;
-	r->visited &= ~(1U << st->arbiter_index);
+	r->visited &= ~(arbiter_bit(st->a, s));
 	/* If no other arbiter takes part, the round begins anew with the newest block. */
 	if (r->visited != 0 || arbiters_that(a, is_busy) != 0) {
 		s->due_ms = due_ms;
@@ -221,11 +221,11 @@ bool round_all_shown(const struct arb *a, uint32_t arbiters, uint64_t used)
 }
 
 /* This read belongs to the present round. */
-static void count_read(const struct step *st, const struct event_io *io)
+static void count_read(struct step *st, const struct arbiter *s, const struct event_io *io)
 {
 	struct round *r = &st->a->round;
 
-	r->visited |= 1U << st->arbiter_index;
+	r->visited |= arbiter_bit(st->a, s);
 	r->read_ms = r->read_ms == 0 ? io->start_ms : min_u64(r->read_ms, io->start_ms);
 }
 
@@ -246,13 +246,13 @@ void round_looked(struct step *st, struct arbiter *s, const struct event_io *io,
 
 	/* This look followed a failed write: the arbiter speaks only for itself. */
 	if (!r->look) {
-		if (round_enough(a, 1U << st->arbiter_index))
+		if (round_enough(a, arbiter_bit(st->a, s)))
 			r->looked_ms = round_look_ms(st, io->start_ms);
 		round_again(st, s, due_ms);
 		return;
 	}
 	s->io = VISIT_IDLE;
-	count_read(st, io);
+	count_read(st, s, io);
 	drop_foreign(a);
 	/* A corrupt slot may hide the newest map, or a block of another owner. The look stays open,
 	 * and an arbiter that lacks a slot is read again after an interval. */
@@ -270,14 +270,10 @@ void round_looked(struct step *st, struct arbiter *s, const struct event_io *io,
 
 void round_out(struct step *st)
 {
-	uint32_t before = st->arbiter_index;
-
 	for (uint32_t i = 0; i < st->a->policy.arbiter_count; i++) {
-		st->arbiter_index = i;
 		if (st->a->arbiter[i].phase == DISK_BEATING)
 			arbiter_out(st, &st->a->arbiter[i]);
 	}
-	st->arbiter_index = before;
 }
 
 static void begin(struct step *st)
@@ -320,7 +316,6 @@ void round_run(struct step *st)
 	if (a->left)
 		return;
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
-		st->arbiter_index = i;
 		arbiter_run(st, &a->arbiter[i]);
 		if (st->now_ms >= repeat_ms(a, &a->arbiter[i]))
 			r->visited &= ~(1U << i);
@@ -333,7 +328,6 @@ void round_run(struct step *st)
 	for (uint32_t i = 0; i < a->policy.arbiter_count && r->open; i++) {
 		struct arbiter *s = &a->arbiter[i];
 
-		st->arbiter_index = i;
 		if ((r->visited & 1U << i) != 0 || !is_free(st, s))
 			continue;
 		if (r->look)
@@ -341,7 +335,6 @@ void round_run(struct step *st)
 		else
 			arbiter_write(st, s);
 	}
-	st->arbiter_index = round_common(a);
 }
 
 uint64_t round_deadline_ms(const struct arb *a)
@@ -522,7 +515,6 @@ void round_visited(struct step *st, struct arbiter *s, const struct event_io *io
 {
 	struct arb *a = st->a;
 	struct round *r = &a->round;
-	uint32_t before = st->arbiter_index;
 	bool part = r->open && !r->look && s->round == r->number;
 
 	r->news_since_ms = news_since_ms(st, s);
@@ -532,25 +524,18 @@ void round_visited(struct step *st, struct arbiter *s, const struct event_io *io
 				 ? max_u64(r->read_end_ms, io->end_ms)
 				 : io->end_ms;
 	if (part)
-		count_read(st, io);
+		count_read(st, s, io);
 	read_all_slots(a, used);
 	drop_foreign(a);
 	if (!part || !round_all_shown(a, counted(a), used)) {
 		round_remember(a, io, used, r->news_since_ms);
 		return;
 	}
-	st->arbiter_index = round_common(a);
 	register_scan_round(a, io, used);
 	if (a->scan.bal_slot != SLOT_NONE)
 		used |= slot_bit(a->scan.bal_slot);
 	complete(st, io, used);
 	r->newer_mask = 0;
-	st->arbiter_index = before;
-}
-
-uint32_t round_common(const struct arb *a)
-{
-	return round_several(a) ? ARBITERS_MAX : 0;
 }
 
 bool round_has_own_start(const struct arb *a)

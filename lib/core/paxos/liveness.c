@@ -117,11 +117,11 @@ static void note_edges(struct step *st, struct peer *p)
 		return;
 	p->noted_up = up;
 	if (up)
-		step_note(st, NOTE_PEER_UP, p->slot.node_id, p->slot.incarnation);
+		step_log(st, NOTE_PEER_UP, p->slot.node_id, p->slot.incarnation);
 	else if (p->slot.state == SLOT_LEAVING)
-		step_note(st, NOTE_PEER_LEFT, p->slot.node_id, 0);
+		step_log(st, NOTE_PEER_LEFT, p->slot.node_id);
 	else
-		step_note(st, NOTE_PEER_DEAD, p->slot.node_id, st->now_ms - p->first_end_ms);
+		step_log(st, NOTE_PEER_DEAD, p->slot.node_id, st->now_ms - p->first_end_ms);
 }
 
 /* dead_ms, and at least three rounds of a node that (still) has a slower configuration. A node that
@@ -154,7 +154,7 @@ static void compare_config(struct step *st, struct peer *p)
 	if (p->differs_noted || st->now_ms - p->differs_ms < a->policy.dead_ms)
 		return;
 	p->differs_noted = true;
-	step_note(st, NOTE_CONFIG_DIFFERS, p->slot.node_id, 0);
+	step_log(st, NOTE_CONFIG_DIFFERS, p->slot.node_id);
 }
 
 /* Was this block written after the first one of its incarnation was read? With several arbiters the

@@ -79,16 +79,15 @@ static bool within(const struct agreed_state *before, const struct agreed_state 
 static void note_value(struct step *st, const struct agreed_state *before,
 		       const struct agreed_state *v)
 {
-	const uint64_t facts[4] = { v->grant.number.ballot.counter, v->grant.number.k,
-				    v->grant.set != 0 ? v->grant.set : v->pending,
-				    v->grant.ring.seq };
+	const struct grant *g = &v->grant;
 
-	if (v->grant.ahead == AHEAD_ON)
-		step_note(st, NOTE_NEXT_DECIDED, v->grant.set, v->grant.ring.seq);
-	else if (v->grant.ahead == AHEAD_WITHDRAWN)
-		step_note(st, NOTE_NEXT_WITHDRAWN, v->grant.set, v->grant.ring.seq);
+	if (g->ahead == AHEAD_ON)
+		step_log(st, NOTE_NEXT_DECIDED, g->set, g->ring.seq);
+	else if (g->ahead == AHEAD_WITHDRAWN)
+		step_log(st, NOTE_NEXT_WITHDRAWN, g->set, g->ring.seq);
 	else if (!within(before, v))
-		step_note4(st, v->grant.set != 0 ? NOTE_GRANTED : NOTE_REVOKED, facts);
+		step_log(st, g->set != 0 ? NOTE_GRANTED : NOTE_REVOKED, g->number.ballot.counter,
+			 g->number.k, g->set != 0 ? g->set : v->pending, g->ring.seq);
 }
 
 /* A grant that only grows does not count as another one. */
@@ -265,7 +264,7 @@ static void commit_current(struct step *st)
 	struct proposal_id bal = { a->round.own.leading, 1 };
 
 	if (best == NULL && !same_slots(a)) {
-		step_note(st, NOTE_SLOTS_DIFFER, 0, 0);
+		step_log(st, NOTE_SLOTS_DIFFER);
 		register_resign(st);
 		return;
 	}
@@ -290,7 +289,7 @@ static void lead_read(struct step *st)
 	struct arb *a = st->a;
 
 	if (ballot_compare(&a->scan.mbal, &a->round.own.leading) > 0) {
-		step_note(st, NOTE_DEPOSED, a->scan.mbal.node_id, a->scan.mbal.counter);
+		step_log(st, NOTE_DEPOSED, a->scan.mbal.node_id, a->scan.mbal.counter);
 		register_resign(st);
 		return;
 	}
@@ -305,7 +304,7 @@ static void lead_read(struct step *st)
 		if (number_compare(&a->round.written.bal, &a->round.own.bal) != 0)
 			break;
 		if (a->round.own.bal.k == 1)
-			step_note(st, NOTE_LEADING, a->round.own.leading.counter, 0);
+			step_log(st, NOTE_LEADING, a->round.own.leading.counter);
 		a->leader.phase = LEAD_STEADY;
 		accept(st, &a->round.own.bal, &a->round.own.value);
 		break;
@@ -326,7 +325,7 @@ static void note_leader(struct step *st)
 	if (leader == a->leader.noted_node_id)
 		return;
 	a->leader.noted_node_id = leader;
-	step_note(st, NOTE_LEADER, leader, a->scan.mbal.counter);
+	step_log(st, NOTE_LEADER, leader, a->scan.mbal.counter);
 }
 
 /* Every later leader finds the accepted value, so no node takes over the older value in the own

@@ -115,7 +115,7 @@ void slots_run(struct step *st)
 		news = true;
 	}
 	if (without != a->leader.noted_without)
-		step_note(st, NOTE_SLOTS_FULL, without, a->facts.slot_count);
+		step_log(st, NOTE_SLOTS_FULL, without, a->facts.slot_count);
 	a->leader.noted_without = without;
 	if (news && !RULE(the_map_is_agreed_on))
 		a->round.own.value.map = v.map;
@@ -126,9 +126,7 @@ void slots_run(struct step *st)
 void slots_note(struct step *st, const struct slot_map *before, const struct slot_map *now)
 {
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		const uint64_t facts[4] = { now->node_id[i], i, before->node_id[i], 0 };
-
 		if (now->node_id[i] != before->node_id[i])
-			step_note4(st, NOTE_SLOT_GIVEN, facts);
+			step_log(st, NOTE_SLOT_GIVEN, now->node_id[i], i, before->node_id[i]);
 	}
 }

@@ -198,13 +198,13 @@ static void note_vote(struct step *st, const struct decision *d)
 
 	switch (d->answer) {
 	case ANSWER_YES:
-		step_note(st, NOTE_VOTE_YES, a->view.ring.seq, 0);
+		step_log(st, NOTE_VOTE_YES, a->view.ring.seq);
 		break;
 	case ANSWER_NO:
-		step_note(st, NOTE_VOTE_NO, a->view.ring.seq, (uint64_t)d->reason);
+		step_log(st, NOTE_VOTE_NO, a->view.ring.seq, (uint64_t)d->reason);
 		break;
 	case ANSWER_SILENT:
-		step_note(st, NOTE_VOTE_SILENT, a->view.ring.seq, 0);
+		step_log(st, NOTE_VOTE_SILENT, a->view.ring.seq);
 		break;
 	}
 }
@@ -305,7 +305,7 @@ static void publish(struct step *st, const struct decision *d)
 	} else if (news && d->answer == ANSWER_NO) {
 		a->vote.no_generation = p->generation;
 	}
-	step_action(st, ACTION_PUBLISH)->u.publication = *p;
+	step_action(st, NULL, ACTION_PUBLISH)->u.publication = *p;
 }
 
 static void note_lost_arbiters(struct step *st)
@@ -316,13 +316,11 @@ static void note_lost_arbiters(struct step *st)
 		struct arbiter *s = &a->arbiter[i];
 
 		if (s->phase != DISK_BEATING || s->lost_noted || arbiter_last_ms(s) == 0 ||
-		    !arbiter_lost(st, i))
+		    !arbiter_lost(st, s))
 			continue;
-		st->arbiter_index = i;
 		s->lost_noted = true;
-		step_note(st, NOTE_DISK_LOST, st->now_ms - arbiter_last_ms(s), 0);
+		step_log_arbiter(st, s, NOTE_DISK_LOST, st->now_ms - arbiter_last_ms(s));
 	}
-	st->arbiter_index = round_common(a);
 }
 
 void vote_run(struct step *st)
@@ -366,7 +364,7 @@ void vote_poll_done(struct step *st, const struct event_poll *p)
 	if (this_life)
 		cover_poll_done(st, p);
 	if (p->end_ms - p->start_ms > a->policy.poll_ms)
-		step_note(st, NOTE_POLL_LATE, p->end_ms - p->start_ms, 0);
+		step_log(st, NOTE_POLL_LATE, p->end_ms - p->start_ms);
 	/* A yes returned late, after the counted time had ended the earlier vote. votequorum counts
 	 * it again, or may do so, and the slots must not claim otherwise. */
 	if (((p->answer == ANSWER_YES && p->ok) || doubt) && !a->vote.counting &&
@@ -397,7 +395,7 @@ void vote_hello(struct step *st, uint32_t arbiter_index, const struct event_hell
 		return;
 	a->vote.other_list_node_id = h->node_id;
 	a->vote.other_list_incarnation = h->incarnation;
-	step_note(st, NOTE_ARBITERS_DIFFER, h->node_id, arbiter_index + 1);
+	step_log(st, NOTE_ARBITERS_DIFFER, h->node_id, arbiter_index + 1);
 }
 
 void vote_corosync(struct step *st, uint64_t host_life)
@@ -406,9 +404,9 @@ void vote_corosync(struct step *st, uint64_t host_life)
 
 	if (host_life == 0) {
 		if (a->host_life != 0)
-			step_note(st, NOTE_COROSYNC_GONE, 0, 0);
+			step_log(st, NOTE_COROSYNC_GONE);
 	} else if (host_life != a->host_life) {
-		step_note(st, NOTE_COROSYNC_UP, host_life, 0);
+		step_log(st, NOTE_COROSYNC_UP, host_life);
 	}
 	/* Another host life, or the news that there is none, proves that the corosync which counted
 	 * our vote is gone. */
