@@ -16,24 +16,22 @@ static const uint64_t SEQUENCE_SKIP = UINT64_C(1) << 20;
  * sequences of earlier starts. */
 static const uint64_t SEQUENCE_HEALED = UINT64_C(1) << 40;
 
-static void wait(struct step *st, struct arbiter *s)
+static void wait(const struct arb *a, struct arbiter *s)
 {
 	s->io = VISIT_READ_WAIT;
-	s->due_ms = st->now_ms + st->a->policy.interval_ms;
+	s->due_ms = a->now_ms + a->policy.interval_ms;
 }
 
 static void refuse(struct step *st, struct arbiter *s, enum note_id id)
 {
 	step_log_arbiter(st, s, id, st->a->own_slot);
-	arbiter_out(st, s);
+	arbiter_out(st->a, s);
 }
 
 /* If a predecessor did not shut down cleanly, only a timeout may have ended its yes. Nobody knows
  * whether corosync counts that yes again. So this daemon stays silent for no longer than a hold. */
-static void carry_lapse(struct step *st, const struct slot *own)
+static void carry_lapse(struct arb *a, const struct slot *own)
 {
-	struct arb *a = st->a;
-
 	if (own->host_life == 0 || own->host_life != a->host_life || own->state == SLOT_LEAVING ||
 	    !a->vote.counting || !RULE(a_restart_knows_the_lapse))
 		return;
@@ -52,7 +50,7 @@ static void carry_cast(struct step *st, const struct arbiter *s)
 	}
 	if (own->cast == CAST_NONE) {
 		memset(&own->cast_number, 0, sizeof(own->cast_number));
-		carry_lapse(st, own);
+		carry_lapse(a, own);
 		return;
 	}
 	if (own->host_life == 0)
@@ -61,23 +59,22 @@ static void carry_cast(struct step *st, const struct arbiter *s)
 	a->vote.counting_life = a->host_life;
 	a->vote.restart_hold_ms = max_u64(a->start_ms + a->policy.hold_ms, vote_left_ms(a));
 	step_log_arbiter(st, s, NOTE_HOLD_CARRIED,
-			 a->vote.restart_hold_ms > st->now_ms ? a->vote.restart_hold_ms - st->now_ms
-							      : 0);
+			 a->vote.restart_hold_ms > a->now_ms ? a->vote.restart_hold_ms - a->now_ms
+							     : 0);
 }
 
 /* If the hold, the poll time or the counted time is shorter now, publish the shorter one only after
  * the old takeover time. Until then the predecessor's yes may be polled and counted by its own
  * times (section 1). */
-static struct timings in_force(struct step *st, const struct timings *old)
+static struct timings in_force(struct arb *a, const struct timings *old)
 {
-	struct arb *a = st->a;
 	struct timings t = timing_of(&a->wanted);
 
 	a->times.due_ms = 0;
 	if (a->round.own.cast == CAST_NONE)
 		return t;
-	a->times.due_ms = st->now_ms + timing_takeover_ms(old);
-	times_old_d(st, old->counted_ms);
+	a->times.due_ms = a->now_ms + timing_takeover_ms(old);
+	times_old_d(a, old->counted_ms);
 	return times_longest(&t, old);
 }
 
@@ -111,10 +108,10 @@ static void adopt(struct step *st, const struct arbiter *s, const struct slot *b
 	 * runs only one. */
 	if (own->host_life != 0 && own->host_life != a->host_life)
 		own->cast = CAST_NONE;
-	own->timings = in_force(st, &own->timings);
+	own->timings = in_force(a, &own->timings);
 	a->outage.carried = own->timings.hold_ms > a->wanted.hold_ms;
 	own->config_hash = a->wanted.hash;
-	(void)step_own_state(a);
+	(void)own_state_update(a);
 	own->reads = READS_AHEAD | READS_CUT_OFF;
 	if (round_several(a))
 		own->order.claim = a->round.claim_seen + 1;
@@ -128,20 +125,20 @@ static void adopt(struct step *st, const struct arbiter *s, const struct slot *b
 	own->host_life = a->host_life;
 	a->round.written = *own;
 	a->round.ready = true;
-	a->round.ready_ms = st->now_ms;
-	a->round.due_ms = st->now_ms;
-	round_fast_until(a, st->now_ms + a->policy.settle_ms);
+	a->round.ready_ms = a->now_ms;
+	a->round.due_ms = a->now_ms;
+	round_fast_until(a, a->now_ms + a->policy.settle_ms);
 }
 
 /* From now on this arbiter takes part.  in: s->sequence, that of the newest block there. */
 static void join(struct step *st, struct arbiter *s)
 {
 	s->taken_sequence = s->sequence + SEQUENCE_SKIP;
-	s->sequence = s->taken_sequence + st->now_ms;
+	s->sequence = s->taken_sequence + st->a->now_ms;
 	s->phase = DISK_BEATING;
 	s->io = VISIT_IDLE;
 	s->due_ms = 0;
-	s->ready_ms = st->now_ms;
+	s->ready_ms = st->a->now_ms;
 	step_log_arbiter(st, s, NOTE_DISK_READY, st->a->own_slot);
 }
 
@@ -149,17 +146,17 @@ static void join(struct step *st, struct arbiter *s)
  * the slot's former owner only begins the watch anew.
  * in: newest, of the own slot on any arbiter.
  * returns: whether to go on watching. */
-static bool watch(struct step *st, struct arbiter *s, const struct event_io *io,
-		  const struct slot *newest)
+static bool watch_own_slot(struct step *st, struct arbiter *s, const struct event_io *io,
+			   const struct slot *newest)
 {
-	const struct arb *a = st->a;
+	struct arb *a = st->a;
 	const struct slot *shown = &io->slots[a->own_slot].slot;
 	bool same = shown->incarnation == s->watched_incarnation &&
 		    shown->sequence == s->watched_sequence;
 
 	if (s->watched_since_ms == 0 ||
 	    (!same && shown->node_id != a->node_id && RULE(a_former_owner_is_waited_for))) {
-		s->watched_since_ms = max_u64(st->now_ms, 1);
+		s->watched_since_ms = max_u64(a->now_ms, 1);
 		s->watched_ms = 0;
 		s->watched_incarnation = shown->incarnation;
 		s->watched_sequence = shown->sequence;
@@ -174,7 +171,7 @@ static bool watch(struct step *st, struct arbiter *s, const struct event_io *io,
 	if (newest->state == SLOT_NEVER || newest->host_life == a->host_life ||
 	    (newest->state == SLOT_LEAVING && newest->cast == CAST_NONE))
 		return false;
-	return round_look_ms(st, io->start_ms) <
+	return round_look_ms(a, io->start_ms) <
 	       s->watched_since_ms + timing_takeover_ms(&newest->timings);
 }
 
@@ -197,31 +194,31 @@ static bool was_given_away(const struct arb *a, const struct event_io *io, const
 
 /* A slot that this node has never written, or that it gets back, belongs to it once the map that
  * says so is agreed on. */
-static bool not_given_yet(struct arb *a, const struct event_io *io, const struct slot *newest)
+static bool await_own_slot(struct arb *a, const struct event_io *io, const struct slot *newest)
 {
 	uint64_t used = slot_map_used(&a->map);
 	struct agreed_state agreed;
 
 	if (!slots_unwritten(a, &a->map, newest, a->own_slot) && !was_given_away(a, io, newest))
 		return false;
-	return arbiter_verified(a, io, used, &a->map) != used || !register_agreed(a, io, &agreed) ||
+	return arbiter_verified(a, io, used, &a->map) != used ||
+	       !register_confirm(a, io, &agreed) ||
 	       slot_map_find(&agreed.map, a->node_id) != a->own_slot;
 }
 
 /* out: looked_ms, the oldest of these reads.
  * returns: the arbiters, by bit, whose own slot was read recently and need no more watching. */
-static uint32_t ready_arbiters(const struct step *st, uint64_t *looked_ms)
+static uint32_t ready_arbiters(const struct arb *a, uint64_t *looked_ms)
 {
-	const struct arb *a = st->a;
 	uint32_t set = 0;
 
-	*looked_ms = st->now_ms;
+	*looked_ms = a->now_ms;
 
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		const struct arbiter *s = &a->arbiter[i];
 
 		if (s->phase != DISK_ADOPTING || s->watched_ms == 0 || !arbiter_in_set(a, s) ||
-		    st->now_ms - s->watched_ms > 2 * (uint64_t)a->policy.interval_ms)
+		    a->now_ms - s->watched_ms > 2 * (uint64_t)a->policy.interval_ms)
 			continue;
 		set |= 1U << i;
 		*looked_ms = min_u64(*looked_ms, s->looked_ms);
@@ -258,11 +255,11 @@ static void adopt_if_enough(struct step *st, struct arbiter *s, const struct eve
 {
 	struct arb *a = st->a;
 	uint64_t looked_ms;
-	uint32_t ready = ready_arbiters(st, &looked_ms);
+	uint32_t ready = ready_arbiters(a, &looked_ms);
 
 	if ((!round_enough(a, ready) || !map_is_known(a, ready, &looked_ms)) &&
 	    RULE(most_arbiters_show_the_own_slot)) {
-		wait(st, s);
+		wait(a, s);
 		return;
 	}
 	adopt(st, s, newest, register_value(a, io));
@@ -273,7 +270,7 @@ static void adopt_if_enough(struct step *st, struct arbiter *s, const struct eve
 		    (&a->arbiter[i] == s || a->arbiter[i].io != VISIT_READING))
 			join(st, &a->arbiter[i]);
 	}
-	adopt_read_soon(st); /* the first round may need the others */
+	adopt_read_soon(a); /* the first round may need the others */
 }
 
 /* Both copies of the own slot are corrupt on this arbiter, but other arbiters have its content.
@@ -288,8 +285,8 @@ static void own_slot_corrupt(struct step *st, struct arbiter *s, const struct ev
 				 io->slots[a->own_slot].rc);
 	s->read_faulty = true;
 	if (!a->round.ready) {
-		round_remember(a, io, s->verified, st->now_ms);
-		wait(st, s);
+		round_remember(a, io, s->verified, a->now_ms);
+		wait(a, s);
 		return;
 	}
 	s->sequence = a->round.own.order.claim * SEQUENCE_HEALED;
@@ -297,13 +294,13 @@ static void own_slot_corrupt(struct step *st, struct arbiter *s, const struct ev
 	join(st, s);
 }
 
-void adopt_read_soon(struct step *st)
+void adopt_read_soon(struct arb *a)
 {
-	for (uint32_t i = 0; i < st->a->policy.arbiter_count; i++) {
-		struct arbiter *s = &st->a->arbiter[i];
+	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
+		struct arbiter *s = &a->arbiter[i];
 
 		if (s->phase == DISK_ADOPTING && s->io == VISIT_READ_WAIT)
-			s->due_ms = st->now_ms;
+			s->due_ms = a->now_ms;
 	}
 }
 
@@ -333,10 +330,9 @@ static void forget_earlier_reads(struct arb *a, const struct arbiter *s)
 
 /* With several arbiters the newest map counts, even if it has no slot for this node. If it has more
  * slots, the other arbiters must show these as well. */
-static void learn_map(struct step *st, const struct arbiter *s, const struct event_io *io,
+static void learn_map(struct arb *a, const struct arbiter *s, const struct event_io *io,
 		      const struct read_summary *scan)
 {
-	struct arb *a = st->a;
 	uint64_t before = slot_map_used(&a->map);
 	bool first = a->set.count == 0;
 
@@ -346,7 +342,7 @@ static void learn_map(struct step *st, const struct arbiter *s, const struct eve
 		forget_earlier_reads(a, s);
 	register_learn(a, io, scan);
 	if (first || slot_map_used(&a->map) != before)
-		adopt_read_soon(st);
+		adopt_read_soon(a);
 }
 
 void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
@@ -360,14 +356,14 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	const struct slot *newest;
 
 	if (!a->round.ready) {
-		learn_map(st, s, io, scan);
+		learn_map(a, s, io, scan);
 		find_own_slot(a, map);
 	}
 	if (a->own_slot == SLOT_NONE) {
 		if (!s->read_faulty)
 			step_log_arbiter(st, s, NOTE_NO_SLOT, a->node_id);
 		s->read_faulty = true;
-		wait(st, s);
+		wait(a, s);
 		return;
 	}
 	r = &io->slots[a->own_slot];
@@ -375,16 +371,16 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	 * node, which may stay older than that of the arbiter until it has joined. */
 	if ((io->mask & slot_bit(a->own_slot)) == 0 ||
 	    (!a->round.ready && (used & ~io->mask) != 0)) {
-		wait(st, s);
-		s->due_ms = st->now_ms;
+		wait(a, s);
+		s->due_ms = a->now_ms;
 		return;
 	}
 	s->verified = arbiter_verified(a, io, used & io->mask, map);
-	s->looked_ms = round_look_ms(st, io->start_ms);
+	s->looked_ms = round_look_ms(a, io->start_ms);
 	if (r->rc != RC_OK && round_several(a)) {
 		/* The arbiters that are ready may have waited for these slots. */
 		if (s->verified != before)
-			adopt_read_soon(st);
+			adopt_read_soon(a);
 		own_slot_corrupt(st, s, io);
 		return;
 	}
@@ -398,8 +394,8 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	/* The slot's former owner may have written on while this read hung. */
 	if (a->round.ready && r->slot.node_id != a->node_id && io->start_ms < a->round.ready_ms &&
 	    RULE(a_former_owner_is_read_again)) {
-		wait(st, s);
-		s->due_ms = st->now_ms;
+		wait(a, s);
+		s->due_ms = a->now_ms;
 		return;
 	}
 	if (a->round.ready) {
@@ -412,24 +408,24 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	register_scan_round(a, io, used);
 	a->round.claim_seen = max_u64(a->round.claim_seen, r->slot.order.claim);
 	newest = round_shows(a, io, a->own_slot);
-	if (not_given_yet(a, io, newest)) {
-		round_remember(a, io, used, st->now_ms);
-		wait(st, s);
+	if (await_own_slot(a, io, newest)) {
+		round_remember(a, io, used, a->now_ms);
+		wait(a, s);
 		return;
 	}
 	/* Without the host life nobody knows whether the casts in the slot are still counted:
 	 * write nothing. */
-	if (a->host_life == 0 || watch(st, s, io, newest)) {
-		round_remember(a, io, used, st->now_ms);
+	if (a->host_life == 0 || watch_own_slot(st, s, io, newest)) {
+		round_remember(a, io, used, a->now_ms);
 		if (s->phase == DISK_ADOPTING)
-			wait(st, s);
+			wait(a, s);
 		return;
 	}
 	if (round_several(a) && (used & ~s->verified) != 0)
 		arbiter_note_unverified(st, s, io, used & ~s->verified);
 	else
 		s->read_faulty = false;
-	s->watched_ms = max_u64(st->now_ms, 1);
+	s->watched_ms = max_u64(a->now_ms, 1);
 	adopt_if_enough(st, s, io, newest);
-	round_remember(a, io, used, st->now_ms);
+	round_remember(a, io, used, a->now_ms);
 }

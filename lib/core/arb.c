@@ -35,7 +35,7 @@ void arb_init(struct arb *a, const struct identity *me)
 	a->node_id = me->node_id;
 	a->incarnation = me->incarnation;
 	a->start_ms = me->now_ms;
-	a->last_ms = me->now_ms;
+	a->now_ms = me->now_ms;
 	a->fit = true;
 	/* Nobody knows what a predecessor polled. Until a publication, a slot or the counted time
 	 * says otherwise, votequorum may be counting its yes. */
@@ -50,22 +50,21 @@ static void take_view(struct step *st, const struct event *e)
 
 	for (uint32_t i = 0; i < e->u.view.members.count; i++) {
 		if (!members_contain(&a->view.members, e->u.view.members.node_id[i]))
-			evict_joined(st, e->u.view.members.node_id[i]);
+			evict_joined(a, e->u.view.members.node_id[i]);
 	}
 	a->view.ring = e->u.view.ring;
 	a->view.members = e->u.view.members;
 	a->view.incarnation = a->incarnation;
-	a->view_ms = st->now_ms;
-	vote_view_changed(st);
-	cast_view_changed(st);
+	a->view_ms = a->now_ms;
+	vote_view_changed(a);
+	cast_view_changed(a);
 	grant_view_changed(st);
-	if (vote_granted(st))
+	if (vote_granted(a))
 		a->vote.entered = a->view.ring;
 }
 
-static void take_peer_device(struct step *st, uint32_t node_id, bool registered)
+static void take_peer_device(struct arb *a, uint32_t node_id, bool registered)
 {
-	struct arb *a = st->a;
 	struct members *m = &a->registered_peers;
 	struct members kept = { 0 };
 
@@ -79,8 +78,8 @@ static void take_peer_device(struct step *st, uint32_t node_id, bool registered)
 	 * to look for (S6). */
 	if (kept.count > m->count) {
 		hello_again(a);
-		round_now(st);
-		evict_joined(st, node_id);
+		round_now(a);
+		evict_joined(a, node_id);
 	}
 	*m = kept;
 }
@@ -93,7 +92,7 @@ static uint32_t own_weight(const struct arb *a)
 	return (uint32_t)min_u64(a->weight + found, UINT32_MAX);
 }
 
-bool step_own_state(struct arb *a)
+bool own_state_update(struct arb *a)
 {
 	struct slot *own = &a->round.own;
 	uint32_t watchdog_ms = times_watchdog_ms(a, own);
@@ -115,22 +114,20 @@ bool step_own_state(struct arb *a)
 	return news;
 }
 
-static void take_leave(struct step *st)
+static void take_leave(struct arb *a)
 {
-	struct arb *a = st->a;
-
 	if (a->leaving)
 		return;
 	a->leaving = true;
-	a->leave_until_ms = st->now_ms + 2 * (uint64_t)a->policy.dead_ms;
+	a->leave_until_ms = a->now_ms + 2 * (uint64_t)a->policy.dead_ms;
 	if (!a->round.ready)
 		return;
-	register_resign(st);
-	cast_stop(st);
+	register_resign(a);
+	cast_stop(a);
 	a->round.own.state = SLOT_LEAVING;
 	if (a->round.own.value.grant.ahead != AHEAD_NONE)
 		round_fast_until(a, a->leave_until_ms);
-	round_now(st);
+	round_now(a);
 }
 
 static void take_arbiter_event(struct step *st, const struct event *e)
@@ -147,7 +144,7 @@ static void take_arbiter_event(struct step *st, const struct event *e)
 	else if (e->type == EVENT_READ_DONE)
 		arbiter_read_done(st, s, &e->u.io);
 	else if (e->type == EVENT_HELLO)
-		hello_take(st, s, &e->u.hello);
+		hello_take(st->a, s, &e->u.hello);
 }
 
 static void take_event(struct step *st, const struct event *e)
@@ -159,7 +156,7 @@ static void take_event(struct step *st, const struct event *e)
 	case EVENT_DISK_CLOSED: /* only for the trace: the arbiter was not open before either */
 		break;
 	case EVENT_CONFIG:
-		times_config(st, &e->u.policy);
+		times_config(a, &e->u.policy);
 		break;
 	case EVENT_NODELIST:
 		a->nodes = e->u.nodelist;
@@ -174,7 +171,7 @@ static void take_event(struct step *st, const struct event *e)
 		a->registered = e->u.device.registered;
 		break;
 	case EVENT_PEER_DEVICE:
-		take_peer_device(st, e->u.device.node_id, e->u.device.registered);
+		take_peer_device(a, e->u.device.node_id, e->u.device.registered);
 		break;
 	case EVENT_QUORATE:
 		a->quorate = e->u.quorate;
@@ -199,14 +196,14 @@ static void take_event(struct step *st, const struct event *e)
 		vote_poll_done(st, &e->u.poll);
 		break;
 	case EVENT_PUBLICATION:
-		vote_publication(st, &e->u.publication);
+		vote_publication(a, &e->u.publication);
 		break;
 	case EVENT_HELLO:
 		vote_hello(st, e->arbiter_index, &e->u.hello);
 		take_arbiter_event(st, e);
 		break;
 	case EVENT_LEAVE:
-		take_leave(st);
+		take_leave(a);
 		break;
 	case EVENT_BRIDGE:
 		evict_bridge(st, &e->u.bridge);
@@ -240,7 +237,7 @@ static void leave_run(struct step *st)
 	if (round_usable(a) &&
 	    (!round_landed(a) || !round_has_own_start(a) || written->state != SLOT_LEAVING ||
 	     written->cast != CAST_NONE || !ballot_none(&written->leading) ||
-	     (!ahead_left(st) && st->now_ms < a->leave_until_ms)))
+	     (!ahead_clear(a) && a->now_ms < a->leave_until_ms)))
 		return;
 	a->left = true;
 	step_log(st, NOTE_LEFT);
@@ -249,36 +246,37 @@ static void leave_run(struct step *st)
 
 void arb_step(struct arb *a, const struct event *e, struct actions *out)
 {
-	struct step st = { a, out, e->now_ms, e->entropy, false, false };
+	struct step st = { a, out, e->entropy, false, false };
+	uint64_t now_ms;
 
 	/* Events come from several sources. If their time goes back, the clock stands
 	 * still instead. */
-	st.now_ms = max_u64(st.now_ms, a->last_ms);
+	now_ms = max_u64(e->now_ms, a->now_ms);
 	/* Section 5: if the loop slept for longer than two intervals, a full round must complete
 	 * before a hold is extended or voting begins. */
-	if (a->configured && st.now_ms - a->last_ms > 2 * (uint64_t)a->policy.interval_ms)
-		a->gap_ms = st.now_ms;
-	a->last_ms = st.now_ms;
+	if (a->configured && now_ms - a->now_ms > 2 * (uint64_t)a->policy.interval_ms)
+		a->gap_ms = now_ms;
+	a->now_ms = now_ms;
 	st.voting = a->vote.publication.answer == ANSWER_YES;
 	take_event(&st, e);
 	if (!a->configured)
 		return;
 	/* cast_clear() needs to know from vote_run() whether a yes is counted. round_run() follows
 	 * all that changes the own slot, because it may begin to write it. */
-	times_run(&st);
-	outage_run(&st);
-	fitness_run(&st);
-	if (step_own_state(a))
-		round_now(&st);
+	times_run(a);
+	outage_run(a);
+	fitness_run(a);
+	if (own_state_update(a))
+		round_now(a);
 	vote_run(&st);
 	self_policy_run(&st);
 	evict_run(&st);
 	hello_run(&st);
-	cast_clear(&st);
+	cast_clear(a);
 	round_run(&st);
 	leave_run(&st);
 #ifdef QARB_INVARIANTS
-	invariants_check(&st);
+	invariants_check(a, out);
 #endif
 }
 
@@ -287,6 +285,6 @@ uint64_t arb_deadline_ms(const struct arb *a)
 	if (!a->configured)
 		return UINT64_MAX;
 	/* If the loop slept for more than two intervals, every wake-up would look like a stop. */
-	return min_u64(min_u64(a->last_ms + a->policy.interval_ms, round_deadline_ms(a)),
+	return min_u64(min_u64(a->now_ms + a->policy.interval_ms, round_deadline_ms(a)),
 		       min_u64(vote_deadline(a), hello_deadline_ms(a)));
 }

@@ -340,7 +340,7 @@ struct arb {
 	uint32_t node_id;
 	uint64_t incarnation;
 	uint64_t start_ms;
-	uint64_t last_ms; /* time of the last event */
+	uint64_t now_ms; /* time of the present event; between steps, of the last one */
 	/* when the loop woke up after sleeping too long: only rounds that began later count */
 	uint64_t gap_ms;
 	uint64_t token_last;

@@ -22,7 +22,7 @@
  *    Some node must still be able to lead: without a leader no new ring gets the vote.
  *  - A reason not to vote belongs in may_hold() of cast.c and decide() of vote.c. is_loss() of
  *    self_policy.c says whether on_loss follows.
- *  - A new field of the slot is set in step_own_state(), and stored by wire/slotwire.c.
+ *  - A new field of the slot is set in own_state_update(), and stored by wire/slotwire.c.
  *
  * "Section N" and S1 to S6 are in doc/protocol.md. T1 to T9 are in doc/safety.md.
  *
@@ -51,7 +51,6 @@ struct contender;
 struct step {
 	struct arb *a;
 	struct actions *out;
-	uint64_t now_ms;
 	uint64_t entropy;
 	bool voting; /* the answer published before this step was yes */
 	bool early;  /* deciding by an older read: may revoke, must not grant */
@@ -77,29 +76,29 @@ static inline uint32_t arbiter_bit(const struct arb *a, const struct arbiter *s)
 }
 
 /* Put the state of this node into its next block.  returns: whether that has changed the block. */
-bool step_own_state(struct arb *a);
+bool own_state_update(struct arb *a);
 
 /* --- invariants.c */
-void invariants_check(const struct step *st);
+void invariants_check(const struct arb *a, const struct actions *out);
 
 /* --- times.c: a configuration that changes while votes rest on its times */
-void times_config(struct step *st, const struct policy *p);
+void times_config(struct arb *a, const struct policy *p);
 /* A round was completed. */
-void times_complete(struct step *st);
+void times_complete(struct arb *a);
 /* A round is about to write a new block. */
 void times_next_block(struct arb *a);
 /* Use the longer times as soon as the slot has published them. */
-void times_run(struct step *st);
+void times_run(struct arb *a);
 struct timings times_longest(const struct timings *a, const struct timings *b);
 /* votequorum's timer may have been armed with this counted time. */
-void times_old_d(struct step *st, uint64_t old_counted_ms);
+void times_old_d(struct arb *a, uint64_t old_counted_ms);
 /* The counted time to reckon with: the longest that votequorum's timer may be armed with. */
 uint64_t times_counted_ms(const struct arb *a);
 /* What the own slot is to publish about the watchdog (T7), together with the times in `own`. */
 uint32_t times_watchdog_ms(const struct arb *a, const struct slot *own);
 
 /* --- fitness.c: nodes that are not fit give way to those that are */
-void fitness_run(struct step *st);
+void fitness_run(struct arb *a);
 /* Is a node known to be fit? While its score is 0 no check has passed yet, and `fit` is only
  * assumed. A node without checks is always fit. */
 bool fitness_proven(bool fit, uint32_t score, uint32_t score_max);
@@ -108,18 +107,18 @@ bool fitness_outdone(const struct arb *a);
 /* For this long another node may not have noticed yet what this node has. */
 uint64_t fitness_patience_ms(const struct arb *a);
 /* As leader: has the granted ring been without a fit node for long, while another ring has one? */
-bool fitness_ring_outdone(const struct step *st, const struct choice *c,
-			  const struct contender *own);
+bool fitness_ring_yields(const struct arb *a);
+void fitness_watch_ring(struct arb *a, const struct choice *c, const struct contender *own);
 
 /* --- outage.c: a pause of the disk while no other node could have the vote */
 /* A round was completed: may the hold be long? */
-void outage_round(struct step *st);
+void outage_round(struct arb *a);
 /* End the long hold at once. */
-void outage_end(struct step *st);
+void outage_end(struct arb *a);
 /* A reload has shortened the usual hold. A recall that is still open must now wait for that one. */
-void outage_hold_shortened(struct step *st);
+void outage_hold_shortened(struct arb *a);
 /* Publish the short hold once the voter has polled by it. */
-void outage_run(struct step *st);
+void outage_run(struct arb *a);
 /* returns: the hold in use. */
 uint32_t outage_hold_ms(const struct arb *a);
 /* returns: the times that the own slot is to publish. */
@@ -131,33 +130,33 @@ uint32_t cover_ms(const struct arb *a);
 /* How much longer a queued yes may wait than the own slot covers after the end of the hold. */
 uint32_t cover_lacking_ms(const struct arb *a);
 /* May an earlier yes still replace what this poll said? */
-bool cover_doubts(const struct step *st, const struct event_poll *p);
-void cover_poll_done(struct step *st, const struct event_poll *p);
+bool cover_doubts(const struct arb *a, const struct event_poll *p);
+void cover_poll_done(struct arb *a, const struct event_poll *p);
 
 /* --- ahead.c: the decision on a ring that has not formed yet */
 /* As leader, while the granted ring `own` stands.  returns: nothing else may be decided now. */
 bool ahead_run(struct step *st, const struct contender *own);
 /* As leader: the ring that was decided ahead forms.  returns: nothing else may be decided now. */
-bool ahead_arrives(struct step *st, const struct choice *c);
+bool ahead_grant_new_ring(struct step *st, const struct choice *c);
 /* A node that leaves must not leave a block that earlier releases cannot read.
  * returns: false while the newest block still has a decision ahead. */
-bool ahead_left(struct step *st);
+bool ahead_clear(struct arb *a);
 /* A round was completed, and its read was taken. */
 void ahead_round(struct arb *a);
 /* May this node go on casting in its new ring, because of a decision made before the
  * ring formed? */
-bool ahead_enters(const struct step *st);
+bool ahead_enters(const struct arb *a);
 /* Does v decide ahead that the node of this slot may cast in this view? */
 bool ahead_names(const struct agreed_state *v, uint8_t slot_index, const struct view *view,
 		 uint64_t host_life);
 /* out: next, the members of the later ring in which a yes may be polled; empty: there is
  * no such ring. */
-void ahead_next(const struct step *st, struct members *next);
+void ahead_next(const struct arb *a, struct members *next);
 
 /* --- arbiter.c: writes and reads of one arbiter */
 void arbiter_open(struct step *st, struct arbiter *s, const struct disk_facts *facts);
 /* Out of use until the daemon restarts. */
-void arbiter_out(struct step *st, struct arbiter *s);
+void arbiter_out(struct arb *a, struct arbiter *s);
 /* Read again where a read is due. */
 void arbiter_run(struct step *st, struct arbiter *s);
 void arbiter_write(struct step *st, struct arbiter *s);
@@ -169,7 +168,7 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 uint64_t arbiter_last_ms(const struct arbiter *s);
 /* Has it had no complete visit for a hold, nor a read of a starting daemon? One that was visited in
  * the present round is not lost: it waits for the others. */
-bool arbiter_lost(const struct step *st, const struct arbiter *s);
+bool arbiter_lost(const struct arb *a, const struct arbiter *s);
 /* Is it usable, and did its last read have no fault? */
 bool arbiter_sound(const struct arbiter *s);
 /* Is it one of the arbiters that belong together, as far as they are known? If not, it may be a new
@@ -189,7 +188,7 @@ const struct slot_map *arbiter_map(const struct arb *a, const struct event_io *i
 void round_run(struct step *st);
 uint64_t round_deadline_ms(const struct arb *a);
 /* Begin the next round as soon as possible, because the own slot has news for the other nodes. */
-void round_now(struct step *st);
+void round_now(struct arb *a);
 /* Let rounds follow each other at once until this time. */
 void round_fast_until(struct arb *a, uint64_t until_ms);
 /* When the last complete round began; before the first one, when rounds began. */
@@ -199,14 +198,14 @@ uint64_t round_last_ms(const struct arb *a);
 void round_visited(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used);
 /* This arbiter showed that the own slot is still ours, or that both of its copies are corrupt.
  * in: due_ms, when the next write is due. */
-void round_looked(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t due_ms);
+void round_looked(struct arb *a, struct arbiter *s, const struct event_io *io, uint64_t due_ms);
 /* How old is what a read shows of the own slot? It is dated by the start of the read, because a
  * read may hang, or wait for a decider that stands still. */
-uint64_t round_look_ms(const struct step *st, uint64_t start_ms);
+uint64_t round_look_ms(const struct arb *a, uint64_t start_ms);
 /* This arbiter must take the block once more, or is out of use. in: due_ms, when; 0: as before. */
-void round_again(struct step *st, struct arbiter *s, uint64_t due_ms);
+void round_again(struct arb *a, struct arbiter *s, uint64_t due_ms);
 /* The own slot belongs to another node: no arbiter is written any more. */
-void round_out(struct step *st);
+void round_out(struct arb *a);
 /* The newest block of slot i, among this read and everything that other arbiters showed. */
 const struct slot *round_shows(const struct arb *a, const struct event_io *io, uint8_t i);
 /* Keep what was seen: the next complete round may come without this arbiter. in: since_ms, when the
@@ -214,7 +213,7 @@ const struct slot *round_shows(const struct arb *a, const struct event_io *io, u
 void round_remember(struct arb *a, const struct event_io *io, uint64_t used, uint64_t since_ms);
 /* How old may the block be that round_shows() names, when it is shown for the first time? 0: it is
  * new. */
-uint64_t round_found_ms(const struct step *st, const struct event_io *io, uint8_t i);
+uint64_t round_found_ms(const struct arb *a, const struct event_io *io, uint8_t i);
 /* Does the present block have a number that only this start of the daemon can have? Only then may a
  * vote rest on it (struct block_order in model/slot.h). Always true with one arbiter. */
 bool round_has_own_start(const struct arb *a);
@@ -237,14 +236,14 @@ bool round_landed(const struct arb *a);
 
 /* --- adopt.c: from an opened arbiter to the first own round */
 /* Arbiters that wait for their next read are read at once. */
-void adopt_read_soon(struct step *st);
+void adopt_read_soon(struct arb *a);
 void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		const struct read_summary *scan);
 
 /* --- hello.c: is each arbiter the same for all nodes? */
 enum { HELLO_INTERVAL_MS = 1000, HELLO_GAP_MS = 3 * HELLO_INTERVAL_MS };
 void hello_shown(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used);
-void hello_take(struct step *st, struct arbiter *s, const struct event_hello *h);
+void hello_take(struct arb *a, struct arbiter *s, const struct event_hello *h);
 void hello_send(struct step *st, struct arbiter *s);
 /* Keep answering while arbiters are lost, so that no other node takes this one for dead. */
 void hello_run(struct step *st);
@@ -273,9 +272,9 @@ bool peer_unclassified(const struct arb *a, uint8_t i);
  * has left, or has no corosync. */
 bool peer_stopped(const struct slot *s);
 /* The slowest recent round of any live node. */
-uint32_t liveness_beat_ms_max(const struct step *st);
+uint32_t liveness_beat_ms_max(const struct arb *a);
 /* The takeover time of the node in slot i, by the times that its own slot publishes. */
-uint64_t peer_takeover_ms(const struct step *st, uint8_t i);
+uint64_t peer_takeover_ms(const struct arb *a, uint8_t i);
 
 /* --- register.c: ballots */
 /* Find the highest mbal, bal and seen among the slots of mask in one read. */
@@ -291,15 +290,15 @@ void register_learn(struct arb *a, const struct event_io *io, const struct read_
 const struct agreed_state *register_value(const struct arb *a, const struct event_io *io);
 /* Take one complete round: accept a value, commit a proposal, or be deposed. */
 void register_read(struct step *st);
-void register_lead(struct step *st);
-void register_resign(struct step *st);
-void register_propose(struct step *st, const struct agreed_state *v);
+void register_lead(struct arb *a);
+void register_resign(struct arb *a);
+void register_propose(struct arb *a, const struct agreed_state *v);
 /* The highest value of the last complete round, agreed on or not; NULL: there is none. */
 const struct agreed_state *register_highest(const struct arb *a);
 
 /* This node has no slot of its own yet: is the highest value agreed on? With one arbiter this
  * remembers the value, and the next read confirms it.  out: value, on true. */
-bool register_agreed(struct arb *a, const struct event_io *io, struct agreed_state *value);
+bool register_confirm(struct arb *a, const struct event_io *io, struct agreed_state *value);
 
 /* --- slots.c: which node has which slot */
 /* Has the owner of slot i, by map, never written it?  in: s, what the slot shows. */
@@ -334,13 +333,13 @@ struct choice {
 	uint64_t before;
 	struct contender contender[NODES_MAX];
 };
-void choice_collect(const struct step *st, struct choice *c);
+void choice_collect(const struct arb *a, struct choice *c);
 /* returns: index of the best contender or -1.  out: step, what put the best above the next. */
-int choice_best(const struct step *st, const struct choice *c, enum rank_step *step);
-bool choice_contends(const struct step *st, const struct contender *c);
-/* returns: the step by which a and b differ in rank. */
-enum rank_step choice_differ(const struct step *st, const struct contender *a,
-			     const struct contender *b);
+int choice_best(const struct arb *a, const struct choice *c, enum rank_step *step);
+bool choice_contends(const struct arb *a, const struct contender *c);
+/* returns: the step by which x and y differ in rank. */
+enum rank_step choice_differ(const struct arb *a, const struct contender *x,
+			     const struct contender *y);
 /* returns: false for a node that was removed from the node list; it has no votes. */
 bool choice_node_votes(const struct arb *a, uint32_t node_id, uint32_t *votes);
 uint64_t choice_all_votes(const struct arb *a);
@@ -362,11 +361,12 @@ void cold_round(struct step *st);
 /* --- grant.c: what a leader decides */
 void grant_run(struct step *st);
 /* Grant the ring of w to all nodes that report it. */
-void grant_give(struct step *st, const struct choice *c, const struct contender *w);
+void grant_give(struct step *st, const struct choice *c, const struct contender *w,
+		const struct contender *best, uint64_t set);
 /* The number of what this leader proposes next. */
 struct proposal_id grant_next_number(const struct arb *a);
 /* Has every node of set certainly stopped casting by grants older than this leader's value? */
-bool grant_all_stopped(const struct step *st, uint64_t set);
+bool grant_all_stopped(const struct arb *a, uint64_t set);
 /* The own ring changed. If it is already clear that the grant must be revoked, revoke it in the
  * same write that publishes the new ring. */
 void grant_view_changed(struct step *st);
@@ -377,28 +377,28 @@ bool without_silence(const struct arb *a, const struct peer *p);
 /* All live members of the ring, also those that do not report it. */
 uint64_t without_reports(const struct arb *a, const struct contender *w);
 /* Count the listed members, whether or not they can cast.  in: old, those of the grant before. */
-void without_availability(const struct step *st, uint64_t old, struct contender *c);
+void without_availability(const struct arb *a, uint64_t old, struct contender *c);
 
 /* --- why.c: the reasons of a decision, for status */
 /* A leader proposes to revoke in favour of w, to grant to w, or to add nodes to the grant of w.
  * in: best, the first of the ranking; NULL: there was none. */
-void why_propose(const struct step *st, const struct choice *c, const struct contender *w,
+void why_propose(struct arb *a, const struct choice *c, const struct contender *w,
 		 const struct contender *best, enum decision_kind kind);
 /* A grant is about to be accepted. */
-void why_accept(const struct step *st, const struct agreed_state *v);
+void why_accept(struct arb *a, const struct agreed_state *v);
 
 /* --- cast.c: may this node vote by the accepted grant? */
-void cast_round(struct step *st);
-void cast_stop(struct step *st);
-void cast_view_changed(struct step *st);
-void cast_clear(struct step *st);
+void cast_round(struct arb *a);
+void cast_stop(struct arb *a);
+void cast_view_changed(struct arb *a);
+void cast_clear(struct arb *a);
 /* The accepted decision for the current ring. */
-enum vote_reason cast_verdict(const struct step *st);
+enum vote_reason cast_verdict(const struct arb *a);
 
 /* --- evict.c: which node is evicted, by which node, and why not */
 /* A node joined the own ring, or registered its device. What its slot showed before says nothing
  * about the node as it is now. */
-void evict_joined(struct step *st, uint32_t node_id);
+void evict_joined(struct arb *a, uint32_t node_id);
 /* One round was completed. */
 void evict_read(struct step *st);
 void evict_run(struct step *st);
@@ -429,10 +429,10 @@ struct target {
 	uint64_t last_ms;     /* end of the first read of its last write */
 	uint64_t due_ms;      /* since when it is due */
 };
-void gate_survey(const struct step *st, uint32_t node_id, struct target *t);
+void gate_survey(const struct arb *a, uint32_t node_id, struct target *t);
 /* returns: whether t gives a reason of its own. */
 bool gate_due(const struct target *t, enum evict_why *why);
-enum evict_gate gate_judge(const struct step *st, const struct target *t, enum evict_why why);
+enum evict_gate gate_judge(const struct arb *a, const struct target *t, enum evict_why why);
 const struct node_facts *gate_facts(const struct arb *a, uint32_t node_id);
 
 /* --- poison.c: the poison orders in the own slots */
@@ -440,9 +440,9 @@ bool poison_has(const struct poison *list, uint32_t count, uint32_t node_id, uin
 /* returns: whether the own slot has room for one more. */
 bool poison_room(const struct arb *a);
 /* Into the own slot; the next round follows at once. */
-void poison_write(struct step *st, uint32_t node_id, uint64_t incarnation);
+void poison_write(struct arb *a, uint32_t node_id, uint64_t incarnation);
 /* Drop the poison of a victim that has a new incarnation, or no slot any more. */
-void poison_expire(struct step *st);
+void poison_expire(struct arb *a);
 void poison_status(const struct arb *a, struct evict_status *s);
 
 /* --- self_policy.c: the node that is poisoned or loses its vote */
@@ -456,18 +456,18 @@ void self_policy_run(struct step *st);
 /* --- vote.c: the own vote */
 void vote_run(struct step *st);
 /* Does the accepted grant allow a yes in the present ring now? */
-bool vote_granted(const struct step *st);
-void vote_view_changed(struct step *st);
+bool vote_granted(const struct arb *a);
+void vote_view_changed(struct arb *a);
 /* May the voter still act on a decision ahead that was published in the present ring? */
 bool vote_ahead_left(const struct arb *a);
 /* Was a yes polled in the present ring because it was decided ahead? */
 bool vote_entered(const struct arb *a);
 /* This step publishes less than before: r stays open until the voter knows. */
-void vote_recall(struct step *st, struct recall *r);
+void vote_recall(struct arb *a, struct recall *r);
 void vote_poll_done(struct step *st, const struct event_poll *p);
 void vote_corosync(struct step *st, uint64_t host_life);
 void vote_hello(struct step *st, uint32_t arbiter_index, const struct event_hello *h);
-void vote_publication(struct step *st, const struct publication *p);
+void vote_publication(struct arb *a, const struct publication *p);
 uint64_t vote_deadline(const struct arb *a);
 /* The end of the yes that a predecessor published for the present corosync; 0: there is none. */
 uint64_t vote_left_ms(const struct arb *a);

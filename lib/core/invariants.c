@@ -65,28 +65,27 @@ static void check_leader(const struct arb *a)
 }
 
 /* A vote rests on a grant that was accepted, and on a block that shows it (S3). */
-static void check_vote(const struct step *st)
+static void check_vote(const struct arb *a)
 {
-	const struct arb *a = st->a;
 	const struct publication *p = &a->vote.publication;
 
 	if (a->cast.active) {
 		CHECK(a->reg.accepted_valid && round_shared(a));
 		CHECK(a->round.own.cast == CAST_GRANT && a->round.written.cast == CAST_GRANT);
-		CHECK(a->cast.hold_until_ms > st->now_ms);
+		CHECK(a->cast.hold_until_ms > a->now_ms);
 	}
 	if (p->answer == ANSWER_YES && a->vote.publication_known)
-		CHECK(a->vote.counting && p->until_ms > st->now_ms);
+		CHECK(a->vote.counting && p->until_ms > a->now_ms);
 }
 
-void invariants_check(const struct step *st)
+void invariants_check(const struct arb *a, const struct actions *out)
 {
 	/* A deliberate fault may break any of these rules. */
 	if (MUTANT_SELECTED)
 		return;
-	check_io(st->a);
-	check_requests(st->out);
-	check_blocks(st->a);
-	check_leader(st->a);
-	check_vote(st);
+	check_io(a);
+	check_requests(out);
+	check_blocks(a);
+	check_leader(a);
+	check_vote(a);
 }

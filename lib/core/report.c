@@ -97,7 +97,7 @@ static void report_arbiter(const struct arb *a, const struct arbiter *st, uint64
 void arb_report(const struct arb *a, uint64_t now_ms, struct arb_status *s)
 {
 	memset(s, 0, sizeof(*s));
-	now_ms = max_u64(now_ms, a->last_ms);
+	now_ms = max_u64(now_ms, a->now_ms);
 	s->now_ms = now_ms;
 	s->node_id = a->node_id;
 	s->incarnation = a->incarnation;

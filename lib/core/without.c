@@ -25,9 +25,8 @@ uint64_t without_reports(const struct arb *a, const struct contender *w)
 	return set;
 }
 
-void without_availability(const struct step *st, uint64_t old, struct contender *c)
+void without_availability(const struct arb *a, uint64_t old, struct contender *c)
 {
-	const struct arb *a = st->a;
 	const struct members *m = &c->view.members;
 	uint32_t votes;
 
@@ -38,7 +37,7 @@ void without_availability(const struct step *st, uint64_t old, struct contender 
 	for (uint32_t i = 0; i < m->count; i++) {
 		uint8_t k = slot_map_find(&a->map, m->node_id[i]);
 
-		(void)choice_node_votes(st->a, m->node_id[i], &votes);
+		(void)choice_node_votes(a, m->node_id[i], &votes);
 		c->votes += votes;
 		c->fit_votes = c->votes;
 		if (k != SLOT_NONE && (old & slot_bit(k)) != 0)

@@ -399,8 +399,6 @@ static void a_daemon_that_dies_at_its_start_makes_nobody_wait_for_ever(void **st
 static void who_has_too_few_arbiters_does_not_say_that_it_leads(void **state)
 {
 	static struct arb a;
-	static struct actions out;
-	struct step st = { .a = &a, .out = &out, .now_ms = 1000 };
 
 	(void)state;
 	a.policy.arbiter_count = 3;
@@ -408,7 +406,7 @@ static void who_has_too_few_arbiters_does_not_say_that_it_leads(void **state)
 	a.arbiter[1].phase = a.arbiter[2].phase = DISK_BEATING;
 	a.leader.phase = LEAD_STEADY;
 	a.round.own.leading.counter = 7;
-	arbiter_out(&st, &a.arbiter[1]);
+	arbiter_out(&a, &a.arbiter[1]);
 	assert_int_equal(a.leader.phase, LEAD_NONE);
 	assert_true(ballot_none(&a.round.own.leading));
 }

@@ -22,9 +22,8 @@ static bool is_open(const struct eviction *e)
 
 /* ---- what is remembered of slots ---- */
 
-static void watch_defiance(struct step *st, uint8_t i)
+static void watch_defiance(struct arb *a, uint8_t i)
 {
-	struct arb *a = st->a;
 	struct peer *p = &a->peer[i];
 	const struct slot *s = &p->slot;
 	const struct grant *g = &a->reg.accepted.grant;
@@ -39,7 +38,7 @@ static void watch_defiance(struct step *st, uint8_t i)
 	if (!a->reg.accepted_valid || g->set == 0 || (g->set & slot_bit(i)) != 0 ||
 	    s->state != SLOT_RUNNING || s->cast != CAST_GRANT ||
 	    number_compare(&s->cast_number, &g->number) >= 0 ||
-	    st->now_ms < since_ms + peer_takeover_ms(st, i)) {
+	    a->now_ms < since_ms + peer_takeover_ms(a, i)) {
 		p->defy_incarnation = 0;
 		return;
 	}
@@ -49,9 +48,8 @@ static void watch_defiance(struct step *st, uint8_t i)
 	p->defy_beats = s->beats;
 }
 
-static void watch_slot(struct step *st, uint8_t i)
+static void watch_slot(struct arb *a, uint8_t i)
 {
-	struct arb *a = st->a;
 	struct peer *p = &a->peer[i];
 	/* What this node did not watch, or found only after a pause in reading, may be old. */
 	bool watched = (a->round.unseen_ms == 0 && p->unseen_ms == 0) ||
@@ -65,15 +63,15 @@ static void watch_slot(struct step *st, uint8_t i)
 		p->fit_incarnation = p->slot.incarnation;
 	unfit = unfit && p->fit_incarnation == p->slot.incarnation;
 
-	watch_defiance(st, i);
+	watch_defiance(a, i);
 	if (!unfit)
 		p->unfit_since_ms = 0;
 	else if (p->unfit_since_ms == 0)
-		p->unfit_since_ms = st->now_ms;
+		p->unfit_since_ms = a->now_ms;
 	if (p->slot.poison_count == 0)
 		p->poison_seen_ms = 0;
 	else if (p->poison_seen_ms == 0)
-		p->poison_seen_ms = st->now_ms;
+		p->poison_seen_ms = a->now_ms;
 }
 
 /* ---- orders ---- */
@@ -90,7 +88,7 @@ static void tell(struct step *st, const struct eviction *e)
 static void note_end(struct step *st, const struct eviction *e, enum note_id id)
 {
 	step_log(st, id, e->order.node_id, e->order.incarnation,
-		 id == NOTE_EVICT_DONE ? st->now_ms - e->ordered_ms : e->attempts);
+		 id == NOTE_EVICT_DONE ? st->a->now_ms - e->ordered_ms : e->attempts);
 }
 
 /* The order has ended for this daemon. It stays on the list as withdrawn until the bridge has
@@ -149,15 +147,15 @@ static void order(struct step *st, const struct target *t, enum evict_why why)
 	if (e->sent)
 		let_go(st, e);
 	memset(e, 0, sizeof(*e));
-	v->last_id = max_u64(v->last_id + 1, st->now_ms);
+	v->last_id = max_u64(v->last_id + 1, a->now_ms);
 	e->order.id = v->last_id;
 	e->order.node_id = t->node_id;
 	e->order.incarnation = t->incarnation;
-	e->order.deadline_ms = st->now_ms + EVICT_DEADLINE_MS;
+	e->order.deadline_ms = a->now_ms + EVICT_DEADLINE_MS;
 	e->order.action = a->policy.evict_action;
 	e->order.why = why;
-	e->ordered_ms = st->now_ms;
-	poison_write(st, t->node_id, t->incarnation);
+	e->ordered_ms = a->now_ms;
+	poison_write(a, t->node_id, t->incarnation);
 	step_log(st, NOTE_EVICT_ORDERED, t->node_id, t->incarnation, (uint64_t)why);
 }
 
@@ -174,9 +172,8 @@ static bool target_moved_on(const struct peer *p, const struct eviction *e)
 /* Must the order be withdrawn? Reasons are the target's next incarnation or its shutdown, the loss
  * of the vote, and maintenance mode unless the fencer is working on the request. Before the fencer
  * is asked, a new ring and Pacemaker's shutdown of the target count, too. */
-static bool taken_back(const struct step *st, const struct eviction *e)
+static bool taken_back(const struct arb *a, const struct eviction *e)
 {
-	const struct arb *a = st->a;
 	const struct node_facts *n = gate_facts(a, e->order.node_id);
 	bool asked = e->progress == EVICT_REQUESTED || e->progress == EVICT_FAILED;
 	uint8_t k = slot_map_find(&a->map, e->order.node_id);
@@ -208,11 +205,11 @@ static void run_one(struct step *st, struct eviction *e)
 	if (!is_open(e)) {
 		if (!e->ended && e->sent &&
 		    (!a->evictor.facts.connected ||
-		     st->now_ms >= e->order.deadline_ms + DEADLINE_GRACE_MS))
+		     a->now_ms >= e->order.deadline_ms + DEADLINE_GRACE_MS))
 			let_go(st, e);
 		return;
 	}
-	if (taken_back(st, e)) {
+	if (taken_back(a, e)) {
 		end(st, e, EVICT_WITHDRAWN);
 		if (e->sent)
 			tell(st, e);
@@ -221,11 +218,11 @@ static void run_one(struct step *st, struct eviction *e)
 	/* Actions of one batch have no order: the vote must have been published in an
 	 * earlier step. */
 	if (!e->sent && e->shown &&
-	    ((st->voting && vote_granted(st) && a->quorate) || !RULE(the_evictor_has_the_vote))) {
+	    ((st->voting && vote_granted(a) && a->quorate) || !RULE(the_evictor_has_the_vote))) {
 		e->sent = true;
 		tell(st, e);
 	}
-	if (st->now_ms >= e->order.deadline_ms + DEADLINE_GRACE_MS) {
+	if (a->now_ms >= e->order.deadline_ms + DEADLINE_GRACE_MS) {
 		end(st, e, EVICT_GAVE_UP);
 		let_go(st, e);
 	}
@@ -271,7 +268,7 @@ static void hold_up(struct step *st, const struct target *t, enum evict_why why,
 	if (same && h->gate == gate)
 		return;
 	if (!same)
-		h->since_ms = st->now_ms;
+		h->since_ms = a->now_ms;
 	h->node_id = t->node_id;
 	h->incarnation = t->incarnation;
 	h->why = why;
@@ -281,9 +278,8 @@ static void hold_up(struct step *st, const struct target *t, enum evict_why why,
 		step_log(st, NOTE_EVICT_HELD, t->node_id, (uint64_t)why, (uint64_t)gate);
 }
 
-static void release(struct step *st, uint32_t node_id)
+static void release(struct arb *a, uint32_t node_id)
 {
-	struct arb *a = st->a;
 	struct held *h = held_of(&a->evictor, node_id);
 
 	uint32_t last = 0;
@@ -303,12 +299,12 @@ static void consider(struct step *st, uint32_t node_id)
 	enum evict_why why = EVICT_DEAD;
 	enum evict_gate gate;
 
-	gate_survey(st, node_id, &t);
+	gate_survey(a, node_id, &t);
 	/* The last complete round is too old to judge by: an eviction that was held up still is. */
 	if (a->policy.evict && !t.fresh)
 		return;
 	if (!a->policy.evict || !gate_due(&t, &why)) {
-		release(st, node_id);
+		release(a, node_id);
 		return;
 	}
 	/* Do not report these evictions as held up. A node that left or never ran gives no reason.
@@ -316,33 +312,31 @@ static void consider(struct step *st, uint32_t node_id)
 	if ((t.state != SLOT_RUNNING && RULE(only_running_nodes_are_evicted)) ||
 	    (why == EVICT_DEAD && !members_contain(&a->view.members, node_id) &&
 	     RULE(only_members_are_evicted))) {
-		release(st, node_id);
+		release(a, node_id);
 		return;
 	}
-	gate = gate_judge(st, &t, why);
-	if (gate == EVICT_GATE_OPEN && !poison_room(st->a))
+	gate = gate_judge(a, &t, why);
+	if (gate == EVICT_GATE_OPEN && !poison_room(a))
 		gate = EVICT_GATE_FULL;
 	if (gate == EVICT_GATE_OPEN) {
-		release(st, node_id);
+		release(a, node_id);
 		order(st, &t, why);
 	} else {
 		hold_up(st, &t, why, gate);
 	}
 }
 
-void evict_joined(struct step *st, uint32_t node_id)
+void evict_joined(struct arb *a, uint32_t node_id)
 {
-	struct arb *a = st->a;
 	uint8_t k = slot_map_find(&a->map, node_id);
 
 	if (k != SLOT_NONE)
-		a->peer[k].joined_ms = st->now_ms;
+		a->peer[k].joined_ms = a->now_ms;
 }
 
 /* Nodes without any sign of trouble need no survey. */
-static bool suspicious(const struct step *st, uint8_t i)
+static bool suspicious(const struct arb *a, uint8_t i)
 {
-	const struct arb *a = st->a;
 	const struct peer *p = &a->peer[i];
 	const struct evictor *v = &a->evictor;
 
@@ -364,8 +358,8 @@ void evict_read(struct step *st)
 	a->evictor.shown_count = a->round.written.poison_count;
 	memcpy(a->evictor.shown, a->round.written.poison, sizeof(a->evictor.shown));
 	if (a->round.unseen_ms >= a->policy.hold_ms)
-		v->back_ms = st->now_ms;
-	poison_expire(st);
+		v->back_ms = a->now_ms;
+	poison_expire(a);
 	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++) {
 		struct eviction *e = &v->eviction[i];
 
@@ -376,8 +370,8 @@ void evict_read(struct step *st)
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
 		if (i == a->own_slot || !a->peer[i].read)
 			continue;
-		watch_slot(st, i);
-		if (suspicious(st, i))
+		watch_slot(a, i);
+		if (suspicious(a, i))
 			consider(st, a->map.node_id[i]);
 	}
 }
@@ -461,9 +455,8 @@ void evict_fenced(struct step *st, const struct fencing_seen *f)
 	}
 }
 
-static enum evict_gate ask_poison(struct step *st, const struct target *t)
+static enum evict_gate ask_poison(struct arb *a, const struct target *t)
 {
-	struct arb *a = st->a;
 	if (a->policy.arbiter_count == 0)
 		return EVICT_GATE_NO_DISKS;
 	if (t->node_id == a->node_id)
@@ -474,9 +467,9 @@ static enum evict_gate ask_poison(struct step *st, const struct target *t)
 		return EVICT_GATE_OWN_BEAT;
 	if (t->incarnation == 0)
 		return EVICT_GATE_NOT_SEEN;
-	if (!poison_room(st->a))
+	if (!poison_room(a))
 		return EVICT_GATE_FULL;
-	poison_write(st, t->node_id, t->incarnation);
+	poison_write(a, t->node_id, t->incarnation);
 	return EVICT_GATE_OPEN;
 }
 
@@ -486,11 +479,11 @@ void evict_ask(struct step *st, const struct evict_request *q)
 	enum evict_gate gate;
 	struct target t;
 
-	gate_survey(st, q->node_id, &t);
+	gate_survey(st->a, q->node_id, &t);
 	if (q->ask == EVICT_ASK_POISON) {
-		gate = ask_poison(st, &t);
+		gate = ask_poison(st->a, &t);
 	} else {
-		gate = gate_judge(st, &t, EVICT_ADMIN);
+		gate = gate_judge(st->a, &t, EVICT_ADMIN);
 		if (gate == EVICT_GATE_OPEN && !poison_room(st->a))
 			gate = EVICT_GATE_FULL;
 		if (gate == EVICT_GATE_OPEN)

@@ -42,9 +42,8 @@ static bool wrote(const struct arb *a, uint8_t slot_index, uint32_t node_id)
 
 /* If the dead nodes of the ring have more votes than the live ones, this side may have
  * lost the disk. */
-static bool outweighed(const struct step *st)
+static bool outweighed(const struct arb *a)
 {
-	const struct arb *a = st->a;
 	const struct members *m = &a->view.members;
 	uint64_t live = 0;
 	uint64_t dead = 0;
@@ -58,7 +57,7 @@ static bool outweighed(const struct step *st)
 		/* A node that was not read recently does not count as live. After a pause in
 		 * reading, a block that is found may be as old as the pause. */
 		if (k == a->own_slot ||
-		    st->now_ms + a->peer[k].unseen_ms < a->peer[k].first_end_ms + a->policy.dead_ms)
+		    a->now_ms + a->peer[k].unseen_ms < a->peer[k].first_end_ms + a->policy.dead_ms)
 			live += votes_of(a, m->node_id[i]);
 		else
 			dead += votes_of(a, m->node_id[i]);
@@ -68,9 +67,8 @@ static bool outweighed(const struct step *st)
 
 /* Does the slot of another node order the same eviction? Its order counts only while that node is
  * alive and the order is recent. */
-static bool other_evicts(const struct step *st, uint32_t node_id, uint64_t incarnation)
+static bool other_evicts(const struct arb *a, uint32_t node_id, uint64_t incarnation)
 {
-	const struct arb *a = st->a;
 	uint64_t used = slot_map_used(&a->map);
 
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
@@ -82,8 +80,8 @@ static bool other_evicts(const struct step *st, uint32_t node_id, uint64_t incar
 			if (p->slot.poison[k].node_id != node_id ||
 			    p->slot.poison[k].incarnation != incarnation)
 				continue;
-			if ((st->now_ms < p->heard_ms + a->policy.dead_ms + AUTHOR_GRACE_MS &&
-			     st->now_ms < p->poison_seen_ms + EVICT_TAKEOVER_MS) ||
+			if ((a->now_ms < p->heard_ms + a->policy.dead_ms + AUTHOR_GRACE_MS &&
+			     a->now_ms < p->poison_seen_ms + EVICT_TAKEOVER_MS) ||
 			    !RULE(a_silent_evictor_is_replaced))
 				return true;
 		}
@@ -102,29 +100,27 @@ static uint64_t written_ms(const struct peer *p)
 
 /* A silent slot may only mean that the node lacks its arbiters. An earlier release does not say
  * so, and may be late for that reason as well. */
-static void survey_answers(const struct step *st, const struct peer *p, uint64_t need_ms,
+static void survey_answers(const struct arb *a, const struct peer *p, uint64_t need_ms,
 			   struct target *t)
 {
-	const struct arb *a = st->a;
 	enum cut_off evict = a->policy.evict_cut_off;
 	bool answers = p->cut_off_ms != 0 &&
-		       st->now_ms < p->cut_off_ms + HELLO_INTERVAL_MS + need_ms;
+		       a->now_ms < p->cut_off_ms + HELLO_INTERVAL_MS + need_ms;
 	/* A disk that only pauses while the witnesses are away is not lost. */
 	bool lost_disk = p->disk_lost_ms != 0 && p->cut_off_ms <= p->disk_lost_ms + HELLO_GAP_MS &&
-			 st->now_ms >= p->disk_since_ms + need_ms / 2;
+			 a->now_ms >= p->disk_since_ms + need_ms / 2;
 
 	t->cut_off = answers && (evict == CUT_OFF_OFF || (evict == CUT_OFF_AUTO && !lost_disk));
 	t->late = (answers || !slot_reads(&p->slot, READS_CUT_OFF)) &&
 		  written_ms(p) < a->evictor.back_ms &&
-		  st->now_ms < a->evictor.back_ms + EVICT_SHARED_OUTAGE_MS;
+		  a->now_ms < a->evictor.back_ms + EVICT_SHARED_OUTAGE_MS;
 }
 
-static void survey_slot(const struct step *st, uint8_t i, struct target *t)
+static void survey_slot(const struct arb *a, uint8_t i, struct target *t)
 {
-	const struct arb *a = st->a;
 	const struct policy *policy = &a->policy;
 	const struct peer *p = &a->peer[i];
-	uint64_t takeover_ms = peer_takeover_ms(st, i);
+	uint64_t takeover_ms = peer_takeover_ms(a, i);
 	uint64_t need_ms = max_u64(policy->evict_after_ms, takeover_ms);
 	uint64_t silent_ms = p->heard_ms;
 
@@ -132,19 +128,19 @@ static void survey_slot(const struct step *st, uint8_t i, struct target *t)
 	 * it. dead_ms covers the time between its last block and the start of the pause. */
 	if (RULE(totem_gives_up_first))
 		need_ms = max_u64(need_ms, timing_detection_ms(policy) + policy->dead_ms);
-	survey_answers(st, p, need_ms, t);
+	survey_answers(a, p, need_ms, t);
 	t->matched = hello_matched(a, i);
 	t->last_ms = p->first_end_ms;
 	t->incarnation = p->slot.incarnation;
 	t->state = p->slot.state;
-	t->outweighed = outweighed(st);
+	t->outweighed = outweighed(a);
 	/* A member may have restarted between two rings of the same nodes. Before its silence
 	 * counts, it gets the time to take over its slot, which may be its takeover time. */
 	if (written_ms(p) < a->view_ms && RULE(members_have_time_to_start))
 		silent_ms = max_u64(silent_ms, a->view_ms + takeover_ms + policy->dead_ms);
 	/* heard_ms leaves out the time in which this node did not read: that silence
 	 * proves nothing. */
-	if (st->now_ms >= silent_ms + need_ms) {
+	if (a->now_ms >= silent_ms + need_ms) {
 		t->silent = true;
 		t->due_ms = silent_ms + need_ms;
 	}
@@ -155,15 +151,14 @@ static void survey_slot(const struct step *st, uint8_t i, struct target *t)
 	}
 	/* The other node may not have noticed yet that this one is no fitter. */
 	need_ms = max_u64(policy->evict_after_ms, fitness_patience_ms(a));
-	if (p->unfit_since_ms != 0 && st->now_ms >= p->unfit_since_ms + need_ms) {
+	if (p->unfit_since_ms != 0 && a->now_ms >= p->unfit_since_ms + need_ms) {
 		t->unfit = true;
 		t->due_ms = max_u64(t->due_ms, p->unfit_since_ms + need_ms);
 	}
 }
 
-void gate_survey(const struct step *st, uint32_t node_id, struct target *t)
+void gate_survey(const struct arb *a, uint32_t node_id, struct target *t)
 {
-	const struct arb *a = st->a;
 	uint8_t k = slot_map_find(&a->map, node_id);
 	const struct peer *p;
 
@@ -175,16 +170,15 @@ void gate_survey(const struct step *st, uint32_t node_id, struct target *t)
 	t->known = true;
 	t->fresh = round_usable(a) && round_shared(a) && a->round.complete_begin_ms != 0 &&
 		   p->read &&
-		   (st->now_ms <=
-			    a->round.complete_begin_ms + 2 * (uint64_t)a->policy.interval_ms ||
+		   (a->now_ms <= a->round.complete_begin_ms + 2 * (uint64_t)a->policy.interval_ms ||
 		    !RULE(the_evictor_reads_its_arbiters));
 	if (t->fresh && wrote(a, k, node_id))
-		survey_slot(st, k, t);
+		survey_slot(a, k, t);
 	/* If the node came back after its last block, it has a new life that was not seen yet. That
 	 * life needs time to start. */
 	t->ran = t->incarnation != 0 && p->ran_incarnation == t->incarnation &&
 		 (written_ms(p) >= p->joined_ms || !RULE(members_have_time_to_start));
-	t->other_evicts = other_evicts(st, node_id, t->incarnation);
+	t->other_evicts = other_evicts(a, node_id, t->incarnation);
 }
 
 bool gate_due(const struct target *t, enum evict_why *why)
@@ -202,9 +196,8 @@ bool gate_due(const struct target *t, enum evict_why *why)
 
 /* Only one node requests the eviction: the live granted node with the lowest id. If nothing
  * happens, the others follow in turn. */
-static bool elected(const struct step *st, const struct target *t)
+static bool elected(const struct arb *a, const struct target *t)
 {
-	const struct arb *a = st->a;
 	uint64_t rank = 0;
 
 	if (!a->cast.active)
@@ -215,13 +208,12 @@ static bool elected(const struct step *st, const struct target *t)
 		    a->map.node_id[i] < a->node_id && peer_live(a, i))
 			rank++;
 	}
-	return st->now_ms >= t->due_ms + rank * EVICT_TAKEOVER_MS;
+	return a->now_ms >= t->due_ms + rank * EVICT_TAKEOVER_MS;
 }
 
 /* Gates of this node itself and of what it reads. */
-static enum evict_gate judge_self(const struct step *st, const struct target *t, enum evict_why why)
+static enum evict_gate judge_self(const struct arb *a, const struct target *t, enum evict_why why)
 {
-	const struct arb *a = st->a;
 	bool in_ring = members_contain(&a->view.members, t->node_id);
 
 	if (!a->policy.evict)
@@ -234,7 +226,7 @@ static enum evict_gate judge_self(const struct step *st, const struct target *t,
 		return EVICT_GATE_UNKNOWN_NODE;
 	if (a->leaving || a->evictor.poisoned)
 		return EVICT_GATE_LEAVING_SELF;
-	if ((!vote_granted(st) || a->gives_way) && RULE(the_evictor_has_the_vote))
+	if ((!vote_granted(a) || a->gives_way) && RULE(the_evictor_has_the_vote))
 		return EVICT_GATE_NO_VOTE;
 	if (!a->quorate && RULE(the_evictor_is_quorate))
 		return EVICT_GATE_NOT_QUORATE;
@@ -262,9 +254,8 @@ static enum evict_gate judge_self(const struct step *st, const struct target *t,
 	return EVICT_GATE_OPEN;
 }
 
-static enum evict_gate judge_fencing(const struct step *st, const struct target *t)
+static enum evict_gate judge_fencing(const struct arb *a, const struct target *t)
 {
-	const struct arb *a = st->a;
 	const struct evictor *v = &a->evictor;
 
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
@@ -275,7 +266,7 @@ static enum evict_gate judge_fencing(const struct step *st, const struct target 
 		if (!RULE(a_fencing_under_way_counts))
 			continue;
 		if (f->started_ms > f->done_ms && f->started_ms > f->failed_ms &&
-		    st->now_ms < f->started_ms + EVICT_TAKEOVER_MS)
+		    a->now_ms < f->started_ms + EVICT_TAKEOVER_MS)
 			return EVICT_GATE_FENCING;
 		if (f->done_ms != 0 && f->done_ms + FENCED_SLACK_MS >= t->last_ms)
 			return EVICT_GATE_FENCED;
@@ -284,11 +275,10 @@ static enum evict_gate judge_fencing(const struct step *st, const struct target 
 }
 
 /* Gates of what the bridge reported of Pacemaker. */
-static enum evict_gate judge_facts(const struct step *st, const struct target *t)
+static enum evict_gate judge_facts(const struct arb *a, const struct target *t)
 {
-	const struct arb *a = st->a;
 	const struct bridge_facts *f = &a->evictor.facts;
-	const struct node_facts *n = gate_facts(st->a, t->node_id);
+	const struct node_facts *n = gate_facts(a, t->node_id);
 
 	if (!f->connected)
 		return EVICT_GATE_NO_BRIDGE;
@@ -301,13 +291,11 @@ static enum evict_gate judge_facts(const struct step *st, const struct target *t
 		return EVICT_GATE_MAINTENANCE;
 	if (n != NULL && n->shutting_down && RULE(a_shutdown_forbids_eviction))
 		return EVICT_GATE_SHUTTING_DOWN;
-	return judge_fencing(st, t);
+	return judge_fencing(a, t);
 }
 
-static enum evict_gate judge_orders(const struct step *st, const struct target *t,
-				    enum evict_why why)
+static enum evict_gate judge_orders(const struct arb *a, const struct target *t, enum evict_why why)
 {
-	const struct arb *a = st->a;
 	const struct evictor *v = &a->evictor;
 	bool room = false;
 
@@ -326,18 +314,18 @@ static enum evict_gate judge_orders(const struct step *st, const struct target *
 		    (e->progress == EVICT_GAVE_UP && why != EVICT_ADMIN))
 			return EVICT_GATE_TWICE;
 	}
-	if (RULE(one_node_evicts) && (t->other_evicts || (why != EVICT_ADMIN && !elected(st, t))))
+	if (RULE(one_node_evicts) && (t->other_evicts || (why != EVICT_ADMIN && !elected(a, t))))
 		return EVICT_GATE_NOT_ELECTED;
 	return room ? EVICT_GATE_OPEN : EVICT_GATE_FULL;
 }
 
-enum evict_gate gate_judge(const struct step *st, const struct target *t, enum evict_why why)
+enum evict_gate gate_judge(const struct arb *a, const struct target *t, enum evict_why why)
 {
-	enum evict_gate gate = judge_self(st, t, why);
+	enum evict_gate gate = judge_self(a, t, why);
 
 	if (gate == EVICT_GATE_OPEN)
-		gate = judge_facts(st, t);
+		gate = judge_facts(a, t);
 	if (gate == EVICT_GATE_OPEN)
-		gate = judge_orders(st, t, why);
+		gate = judge_orders(a, t, why);
 	return gate;
 }

@@ -26,23 +26,21 @@ bool poison_room(const struct arb *a)
 	return a->round.own.poison_count < POISON_MAX;
 }
 
-void poison_write(struct step *st, uint32_t node_id, uint64_t incarnation)
+void poison_write(struct arb *a, uint32_t node_id, uint64_t incarnation)
 {
-	struct slot *own = &st->a->round.own;
+	struct slot *own = &a->round.own;
 
-	if (!round_usable(st->a) || own->poison_count == POISON_MAX ||
+	if (!round_usable(a) || own->poison_count == POISON_MAX ||
 	    poison_has(own->poison, own->poison_count, node_id, incarnation))
 		return;
 	own->poison[own->poison_count].node_id = node_id;
 	own->poison[own->poison_count].incarnation = incarnation;
 	own->poison_count++;
-	round_now(st);
+	round_now(a);
 }
 
-void poison_expire(struct step *st)
+void poison_expire(struct arb *a)
 {
-	struct arb *a = st->a;
-
 	for (uint32_t i = a->round.own.poison_count; i > 0; i--) {
 		const struct poison *p = &a->round.own.poison[i - 1];
 		uint8_t k = slot_map_find(&a->map, p->node_id);
@@ -51,7 +49,7 @@ void poison_expire(struct step *st)
 		    (!a->peer[k].read || a->peer[k].slot.incarnation == p->incarnation))
 			continue;
 		drop(&a->round.own, i - 1);
-		round_now(st);
+		round_now(a);
 	}
 }
 

@@ -80,10 +80,10 @@ static void self_policy_fitness(struct step *st)
 	if (a->fit)
 		v->unfit_acted = false;
 	if (a->outdone_ms == 0 || !a->was_fit || v->unfit_acted ||
-	    st->now_ms < a->outdone_ms + fitness_patience_ms(a))
+	    a->now_ms < a->outdone_ms + fitness_patience_ms(a))
 		return;
 	v->unfit_acted = true;
-	step_log(st, NOTE_OUTDONE, st->now_ms - a->outdone_ms, (uint64_t)a->policy.on_loss);
+	step_log(st, NOTE_OUTDONE, a->now_ms - a->outdone_ms, (uint64_t)a->policy.on_loss);
 	act(st, a->policy.on_loss);
 }
 
@@ -108,20 +108,20 @@ void self_policy_run(struct step *st)
 	if (a->vote.publication.answer != ANSWER_NO || !v->held_vote || !is_loss(a->vote.reason))
 		return;
 	if (v->lost_ms == 0)
-		v->lost_ms = max_u64(st->now_ms, 1);
+		v->lost_ms = max_u64(a->now_ms, 1);
 	/* The other nodes need dead_ms to find this one dead. */
-	if (v->acted || st->now_ms < v->lost_ms + a->policy.dead_ms ||
+	if (v->acted || a->now_ms < v->lost_ms + a->policy.dead_ms ||
 	    !RULE(a_lost_vote_has_consequences))
 		return;
 	v->acted = true;
-	step_log(st, NOTE_VOTE_LOST, st->now_ms - v->lost_ms, (uint64_t)a->policy.on_loss);
+	step_log(st, NOTE_VOTE_LOST, a->now_ms - v->lost_ms, (uint64_t)a->policy.on_loss);
 	act(st, a->policy.on_loss);
 }
 
 uint64_t arb_alive_until_ms(const struct arb *a)
 {
 	if (!RULE(the_watchdog_needs_rounds))
-		return a->last_ms + a->policy.hold_ms;
+		return a->now_ms + a->policy.hold_ms;
 	/* A poisoned node must reboot. If the reboot fails, the watchdog must fire: do
 	 * not feed it. */
 	if ((a->evictor.poisoned && a->policy.on_poison == SELF_REBOOT) || !round_usable(a) ||

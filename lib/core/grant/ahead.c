@@ -59,43 +59,39 @@ bool ahead_names(const struct agreed_state *v, uint8_t slot_index, const struct 
 /* ---- the leader ---- */
 
 /* Write the later format only when every node that may start again can read it. */
-static bool everybody_reads(const struct step *st)
+static bool everybody_reads(const struct arb *a)
 {
-	const struct arb *a = st->a;
 	uint64_t used = slot_map_used(&a->map);
 	uint32_t votes;
 
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
-		if (choice_node_votes(st->a, a->map.node_id[i], &votes) &&
+		if (choice_node_votes(a, a->map.node_id[i], &votes) &&
 		    (!a->peer[i].read || !slot_reads(&a->peer[i].slot, READS_AHEAD)))
 			return false;
 	}
 	return true;
 }
 
-/* Has every node outside the set stopped, or been silent for its takeover time? If
- * only time is missing, the next round begins when that time ends: the decision must come
- * before the ring. */
-static bool others_stopped(const struct step *st, uint64_t set)
+/* Wait until every node outside the set has stopped, or has been silent for its takeover time. The
+ * next round begins when that time ends, because the decision must come before the ring forms.
+ * returns: whether the wait goes on. */
+static bool await_others(struct arb *a, uint64_t set)
 {
-	struct arb *a = st->a;
 	uint64_t others = slot_map_used(&a->map) & ~set;
 
 	for (uint8_t i = slot_first(others); i < NODES_MAX; i = slot_next(others, i)) {
 		const struct peer *p = &a->peer[i];
-		uint64_t stopped_ms = p->first_end_ms + peer_takeover_ms(st, i);
+		uint64_t stopped_ms = p->first_end_ms + peer_takeover_ms(a, i);
 
 		if (!p->read)
-			return false;
-		if (peer_stopped(&p->slot))
+			return true;
+		if (peer_stopped(&p->slot) || a->scan.start_ms >= stopped_ms)
 			continue;
-		if (a->scan.start_ms >= stopped_ms)
-			continue;
-		if (st->now_ms < stopped_ms)
+		if (a->now_ms < stopped_ms)
 			a->round.due_ms = min_u64(a->round.due_ms, stopped_ms);
-		return false;
+		return true;
 	}
-	return true;
+	return false;
 }
 
 static void propose(struct step *st, uint64_t set, uint64_t pending, enum ahead ahead)
@@ -113,7 +109,7 @@ static void propose(struct step *st, uint64_t set, uint64_t pending, enum ahead 
 		if ((value_named(&v) & slot_bit(i)) == 0)
 			v.grant.host_life[i] = 0;
 	}
-	register_propose(st, &v);
+	register_propose(a, &v);
 }
 
 bool ahead_run(struct step *st, const struct contender *own)
@@ -125,19 +121,19 @@ bool ahead_run(struct step *st, const struct contender *own)
 	uint64_t gone = value_named(v) & ~left;
 
 	if (g->ahead == AHEAD_ON) {
-		if (!a->policy.poll_ahead || left != g->set || !others_stopped(st, g->set) ||
-		    !everybody_reads(st))
+		if (!a->policy.poll_ahead || left != g->set || await_others(a, g->set) ||
+		    !everybody_reads(a))
 			propose(st, g->set, v->pending,
 				RULE(a_decision_ahead_is_withdrawn) ? AHEAD_WITHDRAWN : AHEAD_NONE);
 		return true;
 	}
 	if (g->ahead == AHEAD_WITHDRAWN) {
-		if (grant_all_stopped(st, g->set))
+		if (grant_all_stopped(a, g->set))
 			propose(st, g->set, v->pending, AHEAD_NONE);
 		return true;
 	}
 	if (!a->policy.poll_ahead || gone == 0 || left == 0 || own->set != left ||
-	    !choice_contends(st, own) || !everybody_reads(st) || !others_stopped(st, left)) {
+	    !choice_contends(a, own) || !everybody_reads(a) || await_others(a, left)) {
 		/* The pending nodes may cast again: take the narrowing back as a whole. */
 		if (v->pending == 0 || !RULE(a_narrowing_is_taken_back))
 			return false;
@@ -146,7 +142,7 @@ bool ahead_run(struct step *st, const struct contender *own)
 	}
 	if (left != g->set && RULE(ahead_takes_two_steps))
 		propose(st, left, gone, AHEAD_NONE);
-	else if (grant_all_stopped(st, gone) || !RULE(ahead_takes_two_steps))
+	else if (grant_all_stopped(a, gone) || !RULE(ahead_takes_two_steps))
 		propose(st, left, 0, AHEAD_ON);
 	return true;
 }
@@ -163,7 +159,7 @@ static bool on_their_way(const struct arb *a, uint64_t rest)
 	return true;
 }
 
-bool ahead_arrives(struct step *st, const struct choice *c)
+bool ahead_grant_new_ring(struct step *st, const struct choice *c)
 {
 	struct arb *a = st->a;
 	const struct agreed_state *v = &a->round.own.value;
@@ -179,7 +175,7 @@ bool ahead_arrives(struct step *st, const struct choice *c)
 		if ((w->set & ~v->grant.set) != 0 || !on_their_way(a, rest))
 			return false;
 		if (rest == 0)
-			grant_give(st, c, w);
+			grant_give(st, c, w, w, w->set);
 		return true;
 	}
 	return false;
@@ -187,17 +183,16 @@ bool ahead_arrives(struct step *st, const struct choice *c)
 
 /* The next leader withdraws a decision ahead that still stands. If every other node has certainly
  * stopped, nobody can use the decision, and it ends here. */
-bool ahead_left(struct step *st)
+bool ahead_clear(struct arb *a)
 {
-	struct arb *a = st->a;
 	struct grant *g = &a->round.own.value.grant;
 
 	/* With several arbiters, earlier releases cannot read the blocks anyway. */
 	if (round_several(a))
 		return true;
-	if (g->ahead != AHEAD_NONE && others_stopped(st, slot_bit(a->own_slot))) {
+	if (g->ahead != AHEAD_NONE && !await_others(a, slot_bit(a->own_slot))) {
 		g->ahead = AHEAD_NONE;
-		round_now(st);
+		round_now(a);
 	}
 	return a->round.written.value.grant.ahead == AHEAD_NONE;
 }
@@ -206,14 +201,12 @@ bool ahead_left(struct step *st)
 
 /* A complete round showed the decision in the own slot and nothing newer on the arbiters, and no
  * read since has found a fault. */
-static bool ready(const struct step *st)
+static bool ready(const struct arb *a)
 {
-	const struct arb *a = st->a;
-
 	return a->cast.active && a->reg.accepted_valid &&
 	       (a->cast.ahead_shown || !RULE(a_decision_ahead_is_shown_first)) &&
 	       (round_sound(a) || !RULE(ahead_needs_a_good_read)) &&
-	       st->now_ms < a->cast.hold_until_ms && a->reg.accepted.grant.ahead == AHEAD_ON;
+	       a->now_ms < a->cast.hold_until_ms && a->reg.accepted.grant.ahead == AHEAD_ON;
 }
 
 void ahead_round(struct arb *a)
@@ -225,22 +218,19 @@ void ahead_round(struct arb *a)
 			      number_compare(&a->scan.bal, &a->reg.accepted_bal) <= 0;
 }
 
-bool ahead_enters(const struct step *st)
+bool ahead_enters(const struct arb *a)
 {
-	const struct arb *a = st->a;
 	const struct agreed_state *best = register_highest(a);
 
-	return ready(st) && best != NULL &&
+	return ready(a) && best != NULL &&
 	       ahead_names(&a->reg.accepted, a->own_slot, &a->view, a->host_life) &&
 	       ahead_names(best, a->own_slot, &a->view, a->host_life);
 }
 
-void ahead_next(const struct step *st, struct members *next)
+void ahead_next(const struct arb *a, struct members *next)
 {
-	const struct arb *a = st->a;
-
 	memset(next, 0, sizeof(*next));
-	if (a->policy.poll_ahead && ready(st) &&
+	if (a->policy.poll_ahead && ready(a) &&
 	    ring_same(&a->reg.accepted.grant.ring, &a->view.ring))
 		*next = nodes_of(&a->reg.accepted);
 }

@@ -109,14 +109,13 @@ static uint64_t served_before(const struct arb *a, const struct choice *c)
 	return still_up(a, &a->reg.older, a->reg.older.set);
 }
 
-static void count_in(const struct step *st, struct contender *c, uint8_t i)
+static void count_in(const struct arb *a, struct contender *c, uint8_t i)
 {
-	const struct arb *a = st->a;
 	const struct slot *s = &a->peer[i].slot;
 	uint32_t votes;
 
 	c->set |= slot_bit(i);
-	if (choice_node_votes(st->a, s->node_id, &votes))
+	if (choice_node_votes(a, s->node_id, &votes))
 		c->listed = true;
 	if (!RULE(votes_are_counted))
 		votes = 1;
@@ -143,9 +142,8 @@ static bool serves(const struct arb *a, const struct contender *c, bool some_fit
 	return false;
 }
 
-void choice_collect(const struct step *st, struct choice *c)
+void choice_collect(const struct arb *a, struct choice *c)
 {
-	const struct arb *a = st->a;
 	uint64_t used = slot_map_used(&a->map);
 	bool some_fit = false;
 
@@ -166,21 +164,21 @@ void choice_collect(const struct step *st, struct choice *c)
 			of->view = view;
 		}
 		if (peer_available(a, i))
-			count_in(st, of, i);
+			count_in(a, of, i);
 	}
 	c->before = served_before(a, c);
 	for (uint32_t k = 0; k < c->count; k++) {
 		c->contender[k].active = (uint32_t)__builtin_popcountll(c->contender[k].set &
 									c->before);
 		if (!RULE(only_available_nodes_are_ranked))
-			without_availability(st, c->before, &c->contender[k]);
+			without_availability(a, c->before, &c->contender[k]);
 		compare_reports(a, used, &c->contender[k]);
 		c->contender[k].cold = c->contender[k].set != 0 &&
 				       cold_bars(a, c->contender[k].set,
 						 &c->contender[k].view.members);
 		if (!c->contender[k].consistent)
 			c->settled = false;
-		if (c->contender[k].fit_votes != 0 && choice_contends(st, &c->contender[k]))
+		if (c->contender[k].fit_votes != 0 && choice_contends(a, &c->contender[k]))
 			some_fit = true;
 	}
 	for (uint32_t k = 0; k < c->count; k++)
@@ -196,91 +194,88 @@ uint64_t choice_all_votes(const struct arb *a)
 	return sum;
 }
 
-bool choice_contends(const struct step *st, const struct contender *c)
+bool choice_contends(const struct arb *a, const struct contender *c)
 {
-	const struct arb *a = st->a;
-
 	if (c->set == 0 || !c->listed || c->superseded || c->cold)
 		return false;
 	return a->policy.algorithm != ALGORITHM_FFSPLIT || !RULE(ffsplit_needs_half) ||
-	       2 * c->votes >= choice_all_votes(st->a);
+	       2 * c->votes >= choice_all_votes(a);
 }
 
-static bool has_node(const struct step *st, const struct contender *c, uint32_t node_id)
+static bool has_node(const struct arb *a, const struct contender *c, uint32_t node_id)
 {
-	const struct arb *a = st->a;
 	uint8_t i = slot_map_find(&a->map, node_id);
 
 	return i != SLOT_NONE && (c->set & slot_bit(i)) != 0;
 }
 
-static bool tie_prefers(const struct step *st, const struct contender *a, const struct contender *b)
+static bool tie_prefers(const struct arb *a, const struct contender *x, const struct contender *y)
 {
-	const struct policy *p = &st->a->policy;
+	const struct policy *p = &a->policy;
 
 	switch (p->tie_breaker) {
 	case TIE_HIGHEST:
-		return a->high > b->high;
+		return x->high > y->high;
 	case TIE_NODE:
-		if (has_node(st, a, p->tie_node_id) != has_node(st, b, p->tie_node_id))
-			return has_node(st, a, p->tie_node_id);
-		return a->low < b->low;
+		if (has_node(a, x, p->tie_node_id) != has_node(a, y, p->tie_node_id))
+			return has_node(a, x, p->tie_node_id);
+		return x->low < y->low;
 	case TIE_LOWEST:
 		break;
 	}
-	return a->low < b->low;
+	return x->low < y->low;
 }
 
-/* returns: whether a ranks above b, and the step that says so. */
-static bool prefers(const struct step *st, const struct contender *a, const struct contender *b,
+/* returns: whether x ranks above y, and the step that says so. */
+static bool prefers(const struct arb *a, const struct contender *x, const struct contender *y,
 		    enum rank_step *step)
 {
 	/* If only one partition has fit nodes, the next step says so. */
-	if (a->serves != b->serves && (a->fit_votes == 0) == (b->fit_votes == 0)) {
+	if (x->serves != y->serves && (x->fit_votes == 0) == (y->fit_votes == 0)) {
 		*step = RANK_ABLE;
-		return a->serves;
+		return x->serves;
 	}
 	/* Fit votes rank before all votes. If the same partition also has more votes, the step is
 	 * its size. */
-	if (a->fit_votes != b->fit_votes &&
-	    (a->votes == b->votes || (a->fit_votes > b->fit_votes) != (a->votes > b->votes))) {
+	if (x->fit_votes != y->fit_votes &&
+	    (x->votes == y->votes || (x->fit_votes > y->fit_votes) != (x->votes > y->votes))) {
 		*step = RANK_FITNESS;
-		return a->fit_votes > b->fit_votes;
+		return x->fit_votes > y->fit_votes;
 	}
-	if (a->votes != b->votes) {
+	if (x->votes != y->votes) {
 		*step = RANK_SIZE;
-		return (a->votes > b->votes) == RULE(more_votes_win);
+		return (x->votes > y->votes) == RULE(more_votes_win);
 	}
-	if (st->a->policy.workload && a->weight != b->weight) {
+	if (a->policy.workload && x->weight != y->weight) {
 		*step = RANK_WORKLOAD;
-		return a->weight > b->weight;
+		return x->weight > y->weight;
 	}
-	if (a->active != b->active) {
+	if (x->active != y->active) {
 		*step = RANK_ACTIVE;
-		return a->active > b->active;
+		return x->active > y->active;
 	}
 	*step = RANK_TIE_BREAKER;
-	return tie_prefers(st, a, b) == RULE(the_tie_breaker_decides);
+	return tie_prefers(a, x, y) == RULE(the_tie_breaker_decides);
 }
 
-enum rank_step choice_differ(const struct step *st, const struct contender *a,
-			     const struct contender *b)
+enum rank_step choice_differ(const struct arb *a, const struct contender *x,
+			     const struct contender *y)
 {
 	enum rank_step step;
 
-	(void)prefers(st, a, b, &step);
+	(void)prefers(a, x, y, &step);
 	return step;
 }
 
 /* Prefer views that all their live members report. Take an inconsistent view only if there is no
  * other: a member whose corosync or daemon hangs must not keep the others from serving. */
-static bool ranked(const struct step *st, const struct contender *c, int pass)
+static bool ranked(const struct arb *a, const struct contender *c, int pass)
 {
-	return choice_contends(st, c) && (pass != 0 || c->consistent);
+	return choice_contends(a, c) && (pass != 0 || c->consistent);
 }
 
 /* out: step, what puts the best above the one that comes nearest to it. */
-int choice_best(const struct step *st, const struct choice *c, enum rank_step *step)
+int choice_best(const struct arb *a, const struct choice *c, enum rank_step *step)
 {
 	enum rank_step by;
 	int best = -1;
@@ -290,16 +285,16 @@ int choice_best(const struct step *st, const struct choice *c, enum rank_step *s
 		for (uint32_t i = 0; i < c->count; i++) {
 			const struct contender *it = &c->contender[i];
 
-			if (ranked(st, it, pass) &&
-			    (best < 0 || prefers(st, it, &c->contender[best], &by)))
+			if (ranked(a, it, pass) &&
+			    (best < 0 || prefers(a, it, &c->contender[best], &by)))
 				best = (int)i;
 		}
 		for (uint32_t i = 0; i < c->count && best >= 0; i++) {
-			if (!ranked(st, &c->contender[i], pass))
+			if (!ranked(a, &c->contender[i], pass))
 				continue;
 			by = (int)i == best
 				     ? RANK_ONLY
-				     : choice_differ(st, &c->contender[best], &c->contender[i]);
+				     : choice_differ(a, &c->contender[best], &c->contender[i]);
 			if (by > *step)
 				*step = by;
 		}

@@ -45,15 +45,14 @@ static bool ring_suffices(const struct arb *a)
 
 /* In a ring that needs the device's votes all nodes keep them. If the node where Pacemaker decides
  * lost its quorum, the services of the fit nodes would stop, too. */
-void fitness_run(struct step *st)
+void fitness_run(struct arb *a)
 {
-	struct arb *a = st->a;
 	bool outdone = fitness_outdone(a);
 
 	if (!outdone)
 		a->outdone_ms = 0;
 	else if (a->outdone_ms == 0)
-		a->outdone_ms = max_u64(st->now_ms, 1);
+		a->outdone_ms = max_u64(a->now_ms, 1);
 	a->gives_way = outdone && ring_suffices(a);
 }
 
@@ -62,20 +61,23 @@ uint64_t fitness_patience_ms(const struct arb *a)
 	return (uint64_t)a->spread_ms + a->policy.dead_ms;
 }
 
-bool fitness_ring_outdone(const struct step *st, const struct choice *c,
-			  const struct contender *own)
+void fitness_watch_ring(struct arb *a, const struct choice *c, const struct contender *own)
 {
-	struct arb *a = st->a;
 	bool outdone = false;
 
 	for (uint32_t i = 0; i < c->count && own->fit_votes == 0; i++) {
 		const struct contender *o = &c->contender[i];
 
-		outdone = outdone || (o->fit_votes != 0 && o->consistent && choice_contends(st, o));
+		outdone = outdone || (o->fit_votes != 0 && o->consistent && choice_contends(a, o));
 	}
 	if (!outdone)
 		a->leader.outdone_ms = 0;
 	else if (a->leader.outdone_ms == 0)
-		a->leader.outdone_ms = max_u64(st->now_ms, 1);
-	return outdone && st->now_ms >= a->leader.outdone_ms + fitness_patience_ms(st->a);
+		a->leader.outdone_ms = max_u64(a->now_ms, 1);
+}
+
+bool fitness_ring_yields(const struct arb *a)
+{
+	return a->leader.outdone_ms != 0 &&
+	       a->now_ms >= a->leader.outdone_ms + fitness_patience_ms(a);
 }

@@ -17,9 +17,8 @@ struct proposal_id grant_next_number(const struct arb *a)
 
 /* Has this node certainly stopped casting? That is judged by the last complete read, which began
  * after this leader's revocation was written. */
-static bool stopped(const struct step *st, uint8_t i)
+static bool stopped(const struct arb *a, uint8_t i)
 {
-	const struct arb *a = st->a;
 	const struct peer *p = &a->peer[i];
 
 	if (!p->read)
@@ -32,33 +31,32 @@ static bool stopped(const struct step *st, uint8_t i)
 	    number_compare(&p->slot.cast_number, &a->round.own.value.grant.number) >= 0)
 		return true;
 	return RULE(silence_ends_a_vote) &&
-	       a->scan.start_ms >= p->first_end_ms + peer_takeover_ms(st, i);
+	       a->scan.start_ms >= p->first_end_ms + peer_takeover_ms(a, i);
 }
 
 /* returns: the slots of set that may still cast; wait_until_ms: when the takeover time of the last
  * of them is over. */
-static uint64_t may_cast(const struct step *st, uint64_t set, uint64_t *wait_until_ms)
+static uint64_t may_cast(const struct arb *a, uint64_t set, uint64_t *wait_until_ms)
 {
-	const struct arb *a = st->a;
 	uint64_t left = 0;
 
 	*wait_until_ms = 0;
 	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
-		if (stopped(st, i))
+		if (stopped(a, i))
 			continue;
 		left |= slot_bit(i);
 		if (a->peer[i].read)
 			*wait_until_ms = max_u64(*wait_until_ms,
-						 a->peer[i].first_end_ms + peer_takeover_ms(st, i));
+						 a->peer[i].first_end_ms + peer_takeover_ms(a, i));
 	}
 	return left;
 }
 
-bool grant_all_stopped(const struct step *st, uint64_t set)
+bool grant_all_stopped(const struct arb *a, uint64_t set)
 {
 	uint64_t wait_until_ms;
 
-	return may_cast(st, set, &wait_until_ms) == 0;
+	return may_cast(a, set, &wait_until_ms) == 0;
 }
 
 /* For status: why the leader cannot decide yet. */
@@ -71,15 +69,11 @@ static void wait_for(struct arb *a, enum wait_kind kind, uint64_t slots, uint64_
 
 /* A grant that grows takes the host lives of the nodes that report the ring. The other nodes of the
  * old set keep theirs, because they may have rebooted since. */
-static void propose_grant(struct step *st, const struct contender *w, uint64_t set,
-			  uint64_t reports)
+static void propose_grant(struct arb *a, const struct contender *w, uint64_t set, uint64_t reports)
 {
-	struct arb *a = st->a;
 	struct agreed_state v = a->round.own.value;
 	const struct grant *old = &a->round.own.value.grant;
 
-	if (st->early)
-		return;
 	memset(&v.grant, 0, sizeof(v.grant));
 	v.grant.number = grant_next_number(a);
 	v.grant.ring = w->view.ring;
@@ -91,23 +85,25 @@ static void propose_grant(struct step *st, const struct contender *w, uint64_t s
 		v.grant.host_life[i] = named ? a->peer[i].slot.host_life : old->host_life[i];
 	}
 	v.pending = 0;
-	register_propose(st, &v);
+	register_propose(a, &v);
 	a->leader.stuck_since_ms = 0;
 	a->leader.wait_until_ms = 0;
 	a->leader.rival_since_ms = 0;
 }
 
-void grant_give(struct step *st, const struct choice *c, const struct contender *w)
+void grant_give(struct step *st, const struct choice *c, const struct contender *w,
+		const struct contender *best, uint64_t set)
 {
-	why_propose(st, c, w, w, DECISION_GRANT);
-	propose_grant(st, w, w->set, w->set);
+	if (st->early)
+		return;
+	why_propose(st->a, c, w, best, DECISION_GRANT);
+	propose_grant(st->a, w, set, set);
 }
 
 /* Propose the empty grant in favour of the heir's ring. All nodes that may be casting
  * become pending. */
-static void propose_revocation(struct step *st, const struct contender *heir)
+static void propose_revocation(struct arb *a, const struct contender *heir)
 {
-	struct arb *a = st->a;
 	struct agreed_state v = a->round.own.value;
 
 	v.pending = value_named(&v);
@@ -122,7 +118,7 @@ static void propose_revocation(struct step *st, const struct contender *heir)
 		if ((v.pending & slot_bit(i)) == 0 || !RULE(a_revocation_keeps_host_lives))
 			v.grant.host_life[i] = 0;
 	}
-	register_propose(st, &v);
+	register_propose(a, &v);
 	a->leader.rival_since_ms = 0;
 }
 
@@ -135,79 +131,61 @@ static bool revoked_for(const struct arb *a, const struct contender *w)
 	       members_same(&g->members, &w->view.members);
 }
 
-/* A granted ring is kept while one of its granted nodes is live and available in it. In addition,
- * every live member must report this ring, or one that this ring superseded. A ring is not kept if
- * none of its nodes is fit while another ring has a fit node. */
-static const struct contender *kept(const struct step *st, const struct choice *c)
+/* The slots of w that the current grant names. */
+static uint64_t holders_in(const struct arb *a, const struct contender *w)
 {
-	const struct arb *a = st->a;
-	const struct grant *g = &a->round.own.value.grant;
-	const struct contender *own = choice_find(c, &g->ring, &g->members);
-	uint64_t used = slot_map_used(&a->map);
-	bool holder = false;
+	uint64_t set = 0;
 
-	if (g->set == 0 || own == NULL)
-		return NULL;
-	for (uint8_t i = slot_first(own->set); i < NODES_MAX; i = slot_next(own->set, i)) {
+	for (uint8_t i = slot_first(w->set); i < NODES_MAX; i = slot_next(w->set, i)) {
 		const struct slot *s = &a->peer[i].slot;
 
-		if (grant_names(g, i, &s->view, s->host_life))
-			holder = true;
+		if (grant_names(&a->round.own.value.grant, i, &s->view, s->host_life))
+			set |= slot_bit(i);
 	}
-	if (!holder || own->superseded || fitness_ring_outdone(st, c, own))
-		return NULL;
+	return set;
+}
+
+/* Does a live member of the granted ring report another ring that is not superseded? */
+static bool ring_has_split(const struct arb *a, const struct choice *c, const struct contender *own)
+{
+	uint64_t used = slot_map_used(&a->map);
+
 	for (uint32_t k = 0; k < c->count; k++) {
 		const struct contender *o = &c->contender[k];
-		bool inside = false;
 
 		if (o == own || o->superseded)
 			continue;
 		for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
 			if (peer_live(a, i) &&
 			    ring_same(&a->peer[i].slot.view.ring, &o->view.ring) &&
-			    members_contain(&g->members, a->peer[i].slot.node_id))
-				inside = true;
+			    members_contain(&own->view.members, a->peer[i].slot.node_id))
+				return true;
 		}
-		if (inside)
-			return NULL;
 	}
-	return own;
+	return false;
 }
 
 /* Add the nodes that report the granted ring now. The new set contains the old one, so one
  * commit is enough. */
-static void grow(struct step *st, const struct choice *c, const struct contender *own)
+static void grant_grow(struct step *st, const struct choice *c, const struct contender *own)
 {
-	struct arb *a = st->a;
-	const struct grant *g = &a->round.own.value.grant;
-	uint64_t set = g->set;
-	bool news = false;
-
-	a->leader.stuck_since_ms = 0;
-	for (uint8_t i = slot_first(own->set); i < NODES_MAX; i = slot_next(own->set, i)) {
-		const struct slot *s = &a->peer[i].slot;
-
-		if (!grant_names(g, i, &s->view, s->host_life))
-			news = true;
-	}
-	if (!news)
+	if (st->early)
 		return;
-	why_propose(st, c, own, NULL, DECISION_GROWTH);
-	propose_grant(st, own, set | own->set, own->set);
+	why_propose(st->a, c, own, NULL, DECISION_GROWTH);
+	propose_grant(st->a, own, st->a->round.own.value.grant.set | own->set, own->set);
 }
 
 /* A daemon that restarts keeps its vote (section 5). For a moment its node is neither live nor
  * available, but its grant is not touched for at most dead_ms. */
-static bool holder_restarts(const struct step *st)
+static bool holder_restarts(const struct arb *a)
 {
-	const struct arb *a = st->a;
 	const struct grant *g = &a->round.own.value.grant;
 
 	for (uint8_t i = slot_first(g->set); i < NODES_MAX; i = slot_next(g->set, i)) {
 		const struct peer *p = &a->peer[i];
 
 		if (p->read && p->alive && p->starting_ms != 0 &&
-		    st->now_ms - p->starting_ms < a->policy.dead_ms && p->slot.cast == CAST_GRANT &&
+		    a->now_ms - p->starting_ms < a->policy.dead_ms && p->slot.cast == CAST_GRANT &&
 		    p->slot.host_life == g->host_life[i])
 			return true;
 	}
@@ -219,9 +197,8 @@ static bool holder_restarts(const struct step *st)
  * the ring an interval before this node. A wait that begins in that last interval gets the rest of
  * it.
  * returns: UINT64_MAX if corosync's own wait is over already. */
-static uint64_t sync_end_ms(const struct step *st, uint64_t since_ms)
+static uint64_t sync_end_ms(const struct arb *a, uint64_t since_ms)
 {
-	const struct arb *a = st->a;
 	const struct policy *p = &a->policy;
 	uint64_t settled_ms = a->view_ms + p->settle_ms;
 	uint64_t end_ms = a->view_ms + p->sync_timeout_ms - p->margin_ms - p->interval_ms;
@@ -232,42 +209,34 @@ static uint64_t sync_end_ms(const struct step *st, uint64_t since_ms)
 	return since_ms < end_ms ? end_ms : UINT64_MAX;
 }
 
-/* Do not let a returning node delay the newest ring past corosync's sync timeout. It may only be
- * back to read its poison and exit. */
-static bool hold_up(const struct step *st, uint8_t i)
+/* Wait until each node is known to be live or dead. A returning node must not delay the newest ring
+ * past corosync's sync timeout, because it may only be back to read its poison and exit.
+ * returns: the slots that are still awaited. */
+static uint64_t await_classification(struct arb *a)
 {
-	struct arb *a = st->a;
-	const struct peer *p = &a->peer[i];
-	uint64_t end_ms = sync_end_ms(st, p->watch_ms);
-
-	if (!p->read || !p->returns || end_ms == UINT64_MAX || !RULE(returning_nodes_delay_nothing))
-		return true;
-	if (st->now_ms >= end_ms)
-		return false;
-	a->round.due_ms = min_u64(a->round.due_ms, end_ms);
-	return true;
-}
-
-/* returns: the slots that must be classified before anything is decided. */
-static uint64_t unclassified(const struct step *st)
-{
-	const struct arb *a = st->a;
 	uint64_t used = slot_map_used(&a->map);
 	uint64_t set = 0;
 
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
-		if (i != a->own_slot && peer_unclassified(a, i) && hold_up(st, i))
-			set |= slot_bit(i);
+		const struct peer *p = &a->peer[i];
+		uint64_t end_ms = UINT64_MAX;
+
+		if (i == a->own_slot || !peer_unclassified(a, i))
+			continue;
+		if (p->read && p->returns && RULE(returning_nodes_delay_nothing))
+			end_ms = sync_end_ms(a, p->watch_ms);
+		if (a->now_ms >= end_ms)
+			continue;
+		a->round.due_ms = min_u64(a->round.due_ms, end_ms);
+		set |= slot_bit(i);
 	}
 	return set;
 }
 
 /* Decide nothing until end_ms. returns: whether that time is still to come. */
-static bool wait_until(const struct step *st, uint64_t end_ms)
+static bool await_time(struct arb *a, uint64_t end_ms)
 {
-	struct arb *a = st->a;
-
-	if (st->now_ms >= end_ms)
+	if (a->now_ms >= end_ms)
 		return false;
 	a->round.due_ms = min_u64(a->round.due_ms, end_ms);
 	wait_for(a, WAIT_SETTLE, 0, end_ms);
@@ -275,12 +244,11 @@ static bool wait_until(const struct step *st, uint64_t end_ms)
 }
 
 /* A wait that began at since_ms ends after settle_ms, and before the newest ring's silence ends. */
-static bool settle_runs(const struct step *st, uint64_t since_ms)
+static bool await_settling(struct arb *a, uint64_t since_ms)
 {
-	const struct arb *a = st->a;
 	uint64_t end_ms = since_ms + a->policy.settle_ms;
 
-	return wait_until(st, min_u64(end_ms, sync_end_ms(st, since_ms)));
+	return await_time(a, min_u64(end_ms, sync_end_ms(a, since_ms)));
 }
 
 /* The nodes of the last granted set, and of the ring for which it was decided, without those of w.
@@ -301,10 +269,8 @@ static uint64_t survivors(const struct arb *a, const struct contender *w, uint64
 /* A node of the last grant that still shows a broken ring is alive. If the winner has no node of
  * the last grant, for example because it has just booted, it must wait. It waits until totem has
  * formed the survivors' new ring: for the detection time and settle_ms after the last change. */
-static bool await_survivors(const struct step *st, const struct choice *c,
-			    const struct contender *w)
+static bool await_survivors(struct arb *a, const struct choice *c, const struct contender *w)
 {
-	struct arb *a = st->a;
 	const struct policy *p = &a->policy;
 	uint64_t before = choice_before(a);
 	uint64_t end_ms = a->leader.unsettled_ms;
@@ -331,7 +297,7 @@ static bool await_survivors(const struct step *st, const struct choice *c,
 		awaited = awaited || (in != NULL && !in->consistent);
 	}
 	end_ms += timing_detection_ms(p) + p->settle_ms;
-	if (!awaited || !RULE(survivors_are_awaited) || !wait_until(st, end_ms))
+	if (!awaited || !RULE(survivors_are_awaited) || !await_time(a, end_ms))
 		return false;
 	/* This wait ends automatically. If the leader resigned, the wait would only begin anew. */
 	a->leader.stuck_since_ms = 0;
@@ -342,26 +308,23 @@ static bool await_survivors(const struct step *st, const struct choice *c,
 /* A booting node may have a ring before the survivors have theirs, so the time to settle may be
  * over too early. The members that do not report the ring yet get that time from when the ring
  * first appeared. */
-static bool await_members(const struct step *st, const struct contender *w)
+static bool await_members(struct arb *a, const struct contender *w)
 {
-	struct arb *a = st->a;
 	uint64_t since_ms = UINT64_MAX;
 
 	if (w->consistent || revoked_for(a, w) || !RULE(late_members_are_awaited))
 		return false;
 	for (uint8_t i = slot_first(w->set); i < NODES_MAX; i = slot_next(w->set, i))
 		since_ms = min_u64(since_ms, a->peer[i].view_ms);
-	if (since_ms == UINT64_MAX || !settle_runs(st, since_ms))
+	if (since_ms == UINT64_MAX || !await_settling(a, since_ms))
 		return false;
 	round_fast_until(a, since_ms + a->policy.settle_ms);
 	return true;
 }
 
 /* S6: the first grant of a ring of several registered nodes waits for their hellos. */
-static bool await_hellos(const struct step *st, const struct contender *w)
+static bool await_hellos(struct arb *a, const struct contender *w)
 {
-	struct arb *a = st->a;
-
 	if (!ring_same(&w->view.ring, &a->view.ring))
 		return false;
 	/* A claim that the arbiters do not show ends when they show it, or with "not shared". */
@@ -371,17 +334,16 @@ static bool await_hellos(const struct step *st, const struct contender *w)
 		return false;
 	if (!ring_same(&a->leader.first_ring, &w->view.ring)) {
 		a->leader.first_ring = w->view.ring;
-		a->leader.first_ring_ms = st->now_ms;
+		a->leader.first_ring_ms = a->now_ms;
 	}
-	return settle_runs(st, a->leader.first_ring_ms);
+	return await_settling(a, a->leader.first_ring_ms);
 }
 
 /* The heir of a revocation stays the winner, unless its view dissolved, none of its nodes can use
  * the grant any more, or another ring has led the ranking for settle_ms. */
-static const struct contender *keep_heir(const struct step *st, const struct choice *c,
-					 const struct contender *best)
+static const struct contender *choose_successor(struct arb *a, const struct choice *c,
+						const struct contender *best)
 {
-	struct arb *a = st->a;
 	const struct grant *g = &a->round.own.value.grant;
 	const struct contender *heir = choice_find(c, &g->ring, &g->members);
 
@@ -392,18 +354,17 @@ static const struct contender *keep_heir(const struct step *st, const struct cho
 	}
 	if (a->leader.rival_since_ms == 0 || !ring_same(&a->leader.rival, &best->view.ring)) {
 		a->leader.rival = best->view.ring;
-		a->leader.rival_since_ms = st->now_ms;
+		a->leader.rival_since_ms = a->now_ms;
 	}
-	if (st->now_ms - a->leader.rival_since_ms >= a->policy.settle_ms)
+	if (a->now_ms - a->leader.rival_since_ms >= a->policy.settle_ms)
 		return best;
 	return heir;
 }
 
 /* Every wait of a leader has a limit. But a leader may be stuck because of a bug, or of a disk that
  * shows its content to only one node. Then it resigns, and another node may try. */
-static void stuck(struct step *st)
+static void stuck(struct arb *a)
 {
-	struct arb *a = st->a;
 	const struct policy *p = &a->policy;
 	uint64_t used = slot_map_used(&a->map);
 	uint64_t patience_ms = max_u64(3 * (uint64_t)p->settle_ms,
@@ -411,16 +372,16 @@ static void stuck(struct step *st)
 					       p->settle_ms);
 
 	if (a->leader.stuck_since_ms == 0)
-		a->leader.stuck_since_ms = st->now_ms;
-	if (st->now_ms - a->leader.stuck_since_ms < patience_ms)
+		a->leader.stuck_since_ms = a->now_ms;
+	if (a->now_ms - a->leader.stuck_since_ms < patience_ms)
 		return;
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
 		if (i != a->own_slot && peer_live(a, i)) {
-			register_resign(st);
+			register_resign(a);
 			return;
 		}
 	}
-	a->leader.stuck_since_ms = st->now_ms;
+	a->leader.stuck_since_ms = a->now_ms;
 }
 
 static void move_grant(struct step *st, const struct choice *c, const struct contender *w,
@@ -432,34 +393,56 @@ static void move_grant(struct step *st, const struct choice *c, const struct con
 	uint64_t left = 0, wait_until_ms = 0;
 	/* Wait for the hellos while the takeover time runs. One after the other would take longer
 	 * than corosync's sync timeout. */
-	bool hellos = await_hellos(st, w);
+	bool hellos = await_hellos(a, w);
 
 	if (others != 0 && RULE(old_holders_are_awaited)) {
 		if (!revoked_for(a, w)) {
-			why_propose(st, c, w, best, DECISION_NONE);
-			propose_revocation(st, w);
+			why_propose(a, c, w, best, DECISION_NONE);
+			propose_revocation(a, w);
 			return;
 		}
-		left = may_cast(st, others, &wait_until_ms);
+		left = may_cast(a, others, &wait_until_ms);
 	}
 	if (left == 0) {
 		if (hellos) {
 			wait_for(a, WAIT_HELLO, 0, a->leader.waiting_until_ms);
 			return;
 		}
-		why_propose(st, c, w, best, DECISION_GRANT);
-		propose_grant(st, w, set, set);
+		grant_give(st, c, w, best, set);
 		return;
 	}
 	wait_for(a, WAIT_HOLDERS, left, wait_until_ms);
 	if (wait_until_ms != a->leader.wait_until_ms) {
 		if (a->leader.wait_until_ms == 0)
 			step_log(st, NOTE_WAITING, left,
-				 wait_until_ms - min_u64(wait_until_ms, st->now_ms));
+				 wait_until_ms - min_u64(wait_until_ms, a->now_ms));
 		a->leader.wait_until_ms = wait_until_ms;
 	}
-	a->round.due_ms = min_u64(a->round.due_ms, max_u64(wait_until_ms, st->now_ms + 1));
-	stuck(st);
+	a->round.due_ms = min_u64(a->round.due_ms, max_u64(wait_until_ms, a->now_ms + 1));
+	stuck(a);
+}
+
+/* A ring keeps its grant while one of its granted nodes is live and available in it, unless the
+ * ring has split or must yield to a fitter one.
+ * returns: whether the grant is kept. */
+static bool keep_grant(struct step *st, const struct choice *c)
+{
+	struct arb *a = st->a;
+	const struct grant *g = &a->round.own.value.grant;
+	const struct contender *own = choice_find(c, &g->ring, &g->members);
+
+	if (own == NULL || holders_in(a, own) == 0 || own->superseded)
+		return false;
+	fitness_watch_ring(a, c, own);
+	if (fitness_ring_yields(a) || ring_has_split(a, c, own))
+		return false;
+	a->leader.unsettled_ms = 0;
+	if (ahead_run(st, own) || await_classification(a) != 0)
+		return true;
+	a->leader.stuck_since_ms = 0;
+	if (holders_in(a, own) != own->set)
+		grant_grow(st, c, own);
+	return true;
 }
 
 void grant_run(struct step *st)
@@ -474,45 +457,36 @@ void grant_run(struct step *st)
 	if (a->leader.phase != LEAD_STEADY)
 		return;
 	wait_for(a, WAIT_NONE, 0, 0);
-	choice_collect(st, &c);
-	if (ahead_arrives(st, &c))
+	choice_collect(a, &c);
+	if (ahead_grant_new_ring(st, &c) || keep_grant(st, &c))
 		return;
-	w = kept(st, &c);
-	if (w != NULL) {
-		a->leader.unsettled_ms = 0;
-		if (ahead_run(st, w))
-			return;
-		if (unclassified(st) == 0)
-			grow(st, &c, w);
-		return;
-	}
-	if (holder_restarts(st)) {
+	if (holder_restarts(a)) {
 		wait_for(a, WAIT_RESTART, 0, 0);
-		stuck(st);
+		stuck(a);
 		return;
 	}
 	if (!c.settled && a->leader.unsettled_ms == 0) {
-		a->leader.unsettled_ms = max_u64(st->now_ms, 1);
-		round_fast_until(a, st->now_ms + a->policy.settle_ms);
+		a->leader.unsettled_ms = max_u64(a->now_ms, 1);
+		round_fast_until(a, a->now_ms + a->policy.settle_ms);
 	} else if (c.settled) {
 		a->leader.unsettled_ms = 0;
 	}
-	open = unclassified(st);
+	open = await_classification(a);
 	if (open != 0) {
 		wait_for(a, WAIT_CLASSIFY, open, 0);
-		stuck(st);
+		stuck(a);
 		return;
 	}
-	if (!c.settled && settle_runs(st, a->leader.unsettled_ms))
+	if (!c.settled && await_settling(a, a->leader.unsettled_ms))
 		return;
-	best = choice_best(st, &c, &step);
+	best = choice_best(a, &c, &step);
 	if (best < 0) {
 		wait_for(a, WAIT_CONTENDER, 0, 0);
-		stuck(st);
+		stuck(a);
 		return;
 	}
-	w = keep_heir(st, &c, &c.contender[best]);
-	if (await_survivors(st, &c, w) || await_members(st, w))
+	w = choose_successor(a, &c, &c.contender[best]);
+	if (await_survivors(a, &c, w) || await_members(a, w))
 		return;
 	move_grant(st, &c, w, &c.contender[best]);
 }
@@ -529,7 +503,7 @@ void grant_view_changed(struct step *st)
 	    ring_none(&a->view.ring))
 		return;
 	a->peer[a->own_slot].slot.view = a->view;
-	a->peer[a->own_slot].view_ms = st->now_ms;
+	a->peer[a->own_slot].view_ms = a->now_ms;
 	st->early = true;
 	grant_run(st);
 	st->early = false;

@@ -7,10 +7,8 @@
 
 #include "core/core.h"
 
-static void copy_view(const struct step *st, const struct contender *of, struct decision_view *to)
+static void copy_view(const struct arb *a, const struct contender *of, struct decision_view *to)
 {
-	const struct arb *a = st->a;
-
 	to->ring = of->view.ring;
 	to->set = of->set;
 	to->votes = of->votes;
@@ -21,7 +19,7 @@ static void copy_view(const struct step *st, const struct contender *of, struct 
 	to->high = of->high;
 	to->consistent = of->consistent;
 	to->superseded = of->superseded;
-	to->contends = choice_contends(st, of);
+	to->contends = choice_contends(a, of);
 	to->serves = of->serves;
 	to->cold = of->cold;
 	for (uint32_t i = 0; i < of->view.members.count; i++) {
@@ -32,15 +30,13 @@ static void copy_view(const struct step *st, const struct contender *of, struct 
 	}
 }
 
-static void copy_nodes(const struct step *st, struct decision_status *n)
+static void copy_nodes(const struct arb *a, struct decision_status *n)
 {
-	const struct arb *a = st->a;
-
 	for (uint8_t i = 0; i < NODES_MAX && i < a->map.count; i++) {
 		if (a->map.node_id[i] == 0)
 			continue;
 		n->node_id[i] = a->map.node_id[i];
-		(void)choice_node_votes(st->a, n->node_id[i], &n->votes[i]);
+		(void)choice_node_votes(a, n->node_id[i], &n->votes[i]);
 		n->weight[i] = a->peer[i].slot.weight;
 		n->unable[i] = slot_unable(&a->peer[i].slot);
 		if (peer_live(a, i))
@@ -53,30 +49,29 @@ static void copy_nodes(const struct step *st, struct decision_status *n)
 }
 
 /* in: w, one of c or NULL. */
-static void copy_inputs(const struct step *st, const struct choice *c, const struct contender *w,
+static void copy_inputs(const struct arb *a, const struct choice *c, const struct contender *w,
 			struct decision_status *n)
 {
-	const struct arb *a = st->a;
 	const struct policy *p = &a->policy;
-	bool first_choice = w != NULL && choice_contends(st, w) && w->consistent;
+	bool first_choice = w != NULL && choice_contends(a, w) && w->consistent;
 
 	memset(n, 0, sizeof(*n));
-	n->asked_ms = st->now_ms;
+	n->asked_ms = a->now_ms;
 	n->algorithm = p->algorithm;
 	n->tie_breaker = p->tie_breaker;
 	n->tie_node_id = p->tie_node_id;
 	n->workload = p->workload;
 	n->workload_auto = p->workload_auto;
-	n->votes_all = choice_all_votes(st->a);
+	n->votes_all = choice_all_votes(a);
 	n->before = c->before;
-	copy_nodes(st, n);
+	copy_nodes(a, n);
 	n->count = c->count;
 	n->winner = c->count;
 	n->step = w != NULL ? RANK_ONLY : RANK_NONE;
 	for (uint32_t i = 0; i < c->count; i++) {
 		const struct contender *it = &c->contender[i];
 
-		copy_view(st, it, &n->view[i]);
+		copy_view(a, it, &n->view[i]);
 		if (it == w) {
 			n->winner = i;
 			continue;
@@ -84,28 +79,25 @@ static void copy_inputs(const struct step *st, const struct choice *c, const str
 		/* An inconsistent view was not compared where a consistent one won. */
 		if (w == NULL || !n->view[i].contends || (first_choice && !it->consistent))
 			continue;
-		n->view[i].step = choice_differ(st, w, it);
+		n->view[i].step = choice_differ(a, w, it);
 		if (n->view[i].step > n->step)
 			n->step = n->view[i].step;
 	}
 }
 
-void why_propose(const struct step *st, const struct choice *c, const struct contender *w,
+void why_propose(struct arb *a, const struct choice *c, const struct contender *w,
 		 const struct contender *best, enum decision_kind kind)
 {
-	struct arb *a = st->a;
 	struct decision_status *n = &a->leader.proposed;
 	bool promised = n->kind == DECISION_NONE && n->asked_ms != 0 &&
 			ring_same(&n->ring, &w->view.ring);
 
-	if (kind != DECISION_NONE && st->early)
-		return; /* nothing is granted by an older read */
 	/* The reasons were recorded when the revocation was proposed: the grant that follows
 	 * adds nothing. */
 	if (kind == DECISION_GRANT && promised) {
 		n->heir_kept = w != best;
 	} else {
-		copy_inputs(st, c, w, n);
+		copy_inputs(a, c, w, n);
 		n->ring = w->view.ring;
 		if (kind == DECISION_GROWTH)
 			n->step = RANK_NONE;
@@ -117,9 +109,8 @@ void why_propose(const struct step *st, const struct choice *c, const struct con
 	}
 }
 
-void why_accept(const struct step *st, const struct agreed_state *v)
+void why_accept(struct arb *a, const struct agreed_state *v)
 {
-	struct arb *a = st->a;
 	const struct grant *g = &v->grant;
 	const struct grant *old = &a->reg.accepted.grant;
 	struct decision_status *n = &a->decision;
@@ -132,13 +123,13 @@ void why_accept(const struct step *st, const struct agreed_state *v)
 	if (own) {
 		*n = a->leader.proposed;
 	} else {
-		choice_collect(st, &c);
-		copy_inputs(st, &c, choice_find(&c, &g->ring, &g->members), n);
+		choice_collect(a, &c);
+		copy_inputs(a, &c, choice_find(&c, &g->ring, &g->members), n);
 		n->kind = same_ring ? DECISION_GROWTH : DECISION_GRANT;
 		if (same_ring)
 			n->step = RANK_NONE;
 	}
-	n->at_ms = st->now_ms;
+	n->at_ms = a->now_ms;
 	n->ring = g->ring;
 	n->set = g->set;
 	n->by_node_id = g->number.ballot.node_id;

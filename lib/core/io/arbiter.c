@@ -14,13 +14,12 @@ uint64_t arbiter_last_ms(const struct arbiter *s)
 									      : s->ready_ms;
 }
 
-bool arbiter_lost(const struct step *st, const struct arbiter *s)
+bool arbiter_lost(const struct arb *a, const struct arbiter *s)
 {
-	const struct arb *a = st->a;
 	uint64_t since_ms = max_u64(arbiter_last_ms(s), max_u64(s->answered_ms, a->start_ms));
 
 	return !(a->round.open && (a->round.visited & arbiter_bit(a, s)) != 0) &&
-	       st->now_ms >= since_ms + a->policy.hold_ms;
+	       a->now_ms >= since_ms + a->policy.hold_ms;
 }
 
 bool arbiter_sound(const struct arbiter *s)
@@ -56,7 +55,7 @@ void arbiter_write(struct step *st, struct arbiter *s)
 	s->round = a->round.number;
 	s->io = VISIT_WRITING;
 	s->purpose = READ_ROUND;
-	s->write_ms = st->now_ms;
+	s->write_ms = a->now_ms;
 	s->token = ++a->token_last;
 	action->token = s->token;
 	action->u.write.copy = copy;
@@ -93,31 +92,29 @@ void arbiter_open(struct step *st, struct arbiter *s, const struct disk_facts *f
 		a->facts = *facts;
 		a->map = facts->map;
 		/* Other arbiters may wait for this header (judge_set). */
-		adopt_read_soon(st);
+		adopt_read_soon(a);
 	}
 	s->phase = DISK_ADOPTING;
 	s->io = VISIT_READ_WAIT;
-	s->due_ms = st->now_ms;
+	s->due_ms = a->now_ms;
 	step_log_arbiter(st, s, NOTE_DISK_OPENED);
 }
 
-void arbiter_out(struct step *st, struct arbiter *s)
+void arbiter_out(struct arb *a, struct arbiter *s)
 {
-	struct arb *a = st->a;
-
 	s->phase = DISK_OUT;
 	s->landed = false;
 	s->purpose = READ_ROUND;
-	round_again(st, s, 0);
+	round_again(a, s, 0);
 	if (round_usable(a))
 		return;
-	register_resign(st);
-	cast_stop(st);
+	register_resign(a);
+	cast_stop(a);
 }
 
 void arbiter_run(struct step *st, struct arbiter *s)
 {
-	if ((s->phase != DISK_ADOPTING && s->phase != DISK_BEATING) || st->now_ms < s->due_ms)
+	if ((s->phase != DISK_ADOPTING && s->phase != DISK_BEATING) || st->a->now_ms < s->due_ms)
 		return;
 	if (s->io == VISIT_LATE) {
 		/* The failed write cannot land any more. Find out whether it did: other nodes may
@@ -137,14 +134,14 @@ void arbiter_write_done(struct step *st, struct arbiter *s, const struct event_i
 	case IO_UNKNOWN:
 		/* The write has neither completed nor failed: write nothing more while it is
 		 * outstanding (S5). */
-		step_log_arbiter(st, s, NOTE_WRITE_UNKNOWN, st->now_ms - s->write_ms);
+		step_log_arbiter(st, s, NOTE_WRITE_UNKNOWN, st->a->now_ms - s->write_ms);
 		break;
 	case IO_FAILED:
 		/* The write may still land within the transport's time limit. Read the
 		 * arbiter after that. */
 		step_log_arbiter(st, s, NOTE_WRITE_FAILED);
 		s->io = VISIT_LATE;
-		s->due_ms = st->now_ms + st->a->policy.late_ms;
+		s->due_ms = st->a->now_ms + st->a->policy.late_ms;
 		break;
 	case IO_DONE:
 		s->landed = true;
@@ -155,11 +152,10 @@ void arbiter_write_done(struct step *st, struct arbiter *s, const struct event_i
 }
 
 /* The first repetition comes soon, because most causes are writes in progress. */
-static void read_again(struct step *st, struct arbiter *s, bool first)
+static void read_again(const struct arb *a, struct arbiter *s, bool first)
 {
 	s->io = VISIT_READ_WAIT;
-	s->due_ms = st->now_ms +
-		    (first ? timing_hurry_ms(&st->a->policy) : st->a->policy.interval_ms);
+	s->due_ms = a->now_ms + (first ? timing_hurry_ms(&a->policy) : a->policy.interval_ms);
 }
 
 /* S5: was the disk rolled back, or does it not behave as assumed? Then a slot shows an older block
@@ -206,8 +202,8 @@ void arbiter_note_unverified(struct step *st, struct arbiter *s, const struct ev
 /* A slot that cannot be verified could hide a newer value: repeat the read. With several arbiters
  * the others may show that slot.
  * returns: whether to go on without these slots. */
-static bool go_on_without(struct step *st, struct arbiter *s, uint64_t bad,
-			  const struct event_io *io)
+static bool check_verified(struct step *st, struct arbiter *s, uint64_t bad,
+			   const struct event_io *io)
 {
 	bool first = !s->read_faulty;
 
@@ -216,7 +212,7 @@ static bool go_on_without(struct step *st, struct arbiter *s, uint64_t bad,
 	arbiter_note_unverified(st, s, io, bad);
 	if (round_several(st->a) && !first)
 		return true;
-	read_again(st, s, first);
+	read_again(st->a, s, first);
 	return false;
 }
 
@@ -262,10 +258,10 @@ static enum belonging judge_arbiter(const struct arb *a, const struct arbiter *s
 
 /* Does this arbiter belong to the set that the highest value names? If not, it is taken out of use.
  * If that is not known yet, it is read again later. */
-static bool arbiter_belongs(struct step *st, struct arbiter *s, const struct event_io *io,
-			    const struct read_summary *scan)
+static bool check_membership(struct step *st, struct arbiter *s, const struct event_io *io,
+			     const struct read_summary *scan)
 {
-	const struct arb *a = st->a;
+	struct arb *a = st->a;
 	const struct arbiter_set *set = &a->set;
 	enum belonging verdict;
 
@@ -276,10 +272,10 @@ static bool arbiter_belongs(struct step *st, struct arbiter *s, const struct eve
 		return true;
 	verdict = judge_arbiter(a, s, set);
 	if (verdict == NOT_KNOWN_YET) {
-		read_again(st, s, false);
+		read_again(a, s, false);
 	} else if (verdict == FOREIGN) {
 		step_log_arbiter(st, s, NOTE_OTHER_SET, set->count, a->policy.arbiter_count);
-		arbiter_out(st, s);
+		arbiter_out(a, s);
 	}
 	return verdict == BELONGS;
 }
@@ -312,13 +308,13 @@ static bool shows_older(const struct arb *a, const struct arbiter *s, const stru
 }
 
 /* S6: does the arbiter show what this node wrote? */
-static bool own_read_back(struct step *st, struct arbiter *s, const struct slot *shown)
+static bool check_read_back(struct step *st, struct arbiter *s, const struct slot *shown)
 {
 	if (s->purpose == READ_LOOK || !RULE(a_rollback_is_noticed) ||
 	    shows_newest(st->a, s, shown))
 		return true;
 	step_log_arbiter(st, s, NOTE_OWN_NOT_READ_BACK, s->sequence, shown->sequence);
-	arbiter_out(st, s);
+	arbiter_out(st->a, s);
 	return false;
 }
 
@@ -326,7 +322,7 @@ static bool own_read_back(struct step *st, struct arbiter *s, const struct slot 
 static void lose_slot(struct step *st, const struct arbiter *s)
 {
 	step_log_arbiter(st, s, NOTE_NO_SLOT, st->a->node_id);
-	round_out(st);
+	round_out(st->a);
 }
 
 /* Has another node written the own slot since this daemon took it over? The map may have given the
@@ -341,8 +337,8 @@ static bool written_by_another(const struct arb *a, const struct arbiter *s,
 }
 
 /* returns: whether this read belongs to a round, and not to a look before one. */
-static bool still_ours(struct step *st, struct arbiter *s, const struct event_io *io,
-		       const struct slot_map *map)
+static bool check_ownership(struct step *st, struct arbiter *s, const struct event_io *io,
+			    const struct slot_map *map)
 {
 	struct arb *a = st->a;
 	const struct slot *shown = &io->slots[a->own_slot].slot;
@@ -355,7 +351,7 @@ static bool still_ours(struct step *st, struct arbiter *s, const struct event_io
 	}
 	if (!look)
 		return true;
-	round_looked(st, s, io, st->now_ms);
+	round_looked(a, s, io, a->now_ms);
 	return false;
 }
 
@@ -371,7 +367,7 @@ static void look_learns(struct arb *a, const struct event_io *io, const struct r
 static void own_corrupt(struct step *st, struct arbiter *s, const struct event_io *io,
 			const struct read_summary *scan, const struct slot_map *map)
 {
-	const struct arb *a = st->a;
+	struct arb *a = st->a;
 
 	/* An older map proves nothing: it may be from the time before this node got the slot. */
 	if (map->node_id[a->own_slot] != a->node_id &&
@@ -382,14 +378,14 @@ static void own_corrupt(struct step *st, struct arbiter *s, const struct event_i
 	/* If the last read showed an older own block, the disk may have been rolled back. Rewriting
 	 * our own slot would hide that without repairing the others. */
 	if (s->own_older && RULE(a_rollback_is_not_hidden)) {
-		read_again(st, s, false);
+		read_again(a, s, false);
 		return;
 	}
 	step_log_arbiter(st, s, NOTE_SLOT_UNREADABLE, a->own_slot, io->slots[a->own_slot].rc);
 	s->purpose = READ_ROUND;
 	s->verified = arbiter_verified(a, io, slot_map_used(map), map);
-	look_learns(st->a, io, scan);
-	round_looked(st, s, io, st->now_ms + timing_hurry_ms(&a->policy));
+	look_learns(a, io, scan);
+	round_looked(a, s, io, a->now_ms + timing_hurry_ms(&a->policy));
 }
 
 /* This read has passed all checks that concern one arbiter alone. */
@@ -401,8 +397,8 @@ static void visited(struct step *st, struct arbiter *s, const struct event_io *i
 	register_learn(st->a, io, scan);
 	/* The visit that ends a pause began before the pause. Only the next visit shows that the
 	 * pause is over. */
-	if (s->lost_noted && st->now_ms < s->write_ms + st->a->policy.hold_ms) {
-		step_log_arbiter(st, s, NOTE_DISK_BACK, st->now_ms - arbiter_last_ms(s));
+	if (s->lost_noted && st->a->now_ms < s->write_ms + st->a->policy.hold_ms) {
+		step_log_arbiter(st, s, NOTE_DISK_BACK, st->a->now_ms - arbiter_last_ms(s));
 		s->lost_noted = false;
 	}
 	s->io = VISIT_IDLE;
@@ -432,13 +428,13 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 			step_log_arbiter(st, s, NOTE_READ_FAILED);
 		s->read_faulty = true;
 		s->io = VISIT_READ_WAIT;
-		s->due_ms = st->now_ms + a->policy.interval_ms;
+		s->due_ms = a->now_ms + a->policy.interval_ms;
 		return;
 	}
 	if (s->phase == DISK_ADOPTING)
-		s->answered_ms = st->now_ms;
+		s->answered_ms = a->now_ms;
 	register_scan(io, io->mask, &scan);
-	if (!arbiter_belongs(st, s, io, &scan))
+	if (!check_membership(st, s, io, &scan))
 		return;
 	if (s->phase == DISK_ADOPTING) {
 		adopt_read(st, s, io, &scan);
@@ -459,9 +455,9 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 	}
 	s->own_older = shows_older(a, s, &own->slot);
 	shown = arbiter_verified(a, io, used, map);
-	if (!go_on_without(st, s, used & ~shown, io))
+	if (!check_verified(st, s, used & ~shown, io))
 		return;
-	if (!own_read_back(st, s, &own->slot))
+	if (!check_read_back(st, s, &own->slot))
 		return;
 	bad = rolled_back(a, s, io, shown, &scan);
 	if (bad != SLOT_NONE) {
@@ -470,7 +466,7 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 		 * back never completes a visit. */
 		if (s->rolled_back_reads == 1)
 			step_log_arbiter(st, s, NOTE_DISK_ROLLED_BACK, bad);
-		read_again(st, s, s->rolled_back_reads == 0);
+		read_again(a, s, s->rolled_back_reads == 0);
 		if (s->rolled_back_reads < 2)
 			s->rolled_back_reads++;
 		return;
@@ -480,6 +476,6 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 	if (shown == used)
 		s->read_faulty = false;
 	look_learns(a, io, &scan);
-	if (still_ours(st, s, io, map))
+	if (check_ownership(st, s, io, map))
 		visited(st, s, io, used, &scan);
 }

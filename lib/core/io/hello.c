@@ -16,8 +16,8 @@ static void not_shared(struct step *st, struct arbiter *s, uint32_t node_id)
 	step_log_arbiter(st, s, NOTE_NOT_SHARED, node_id);
 	if (round_shared(st->a))
 		return;
-	register_resign(st);
-	cast_stop(st);
+	register_resign(st->a);
+	cast_stop(st->a);
 }
 
 static void match(struct step *st, struct arbiter *s, struct shown *w, uint64_t read_ms)
@@ -32,7 +32,7 @@ static void match(struct step *st, struct arbiter *s, struct shown *w, uint64_t 
 	}
 	/* A read that began before the oldest unconfirmed hello need not show its block. */
 	if (!s->not_shared && read_ms >= w->hello_since_ms &&
-	    st->now_ms >= w->hello_since_ms + timing_takeover_ms(&st->a->round.own.timings))
+	    st->a->now_ms >= w->hello_since_ms + timing_takeover_ms(&st->a->round.own.timings))
 		not_shared(st, s, w->node_id);
 }
 
@@ -70,22 +70,20 @@ void hello_shown(struct step *st, struct arbiter *s, const struct event_io *io, 
 	step_log_arbiter(st, s, NOTE_SHARED_AGAIN);
 }
 
-static void take_cut_off(struct step *st, const struct arbiter *s, struct peer *p)
+static void take_cut_off(struct arb *a, const struct arbiter *s, struct peer *p)
 {
-	const struct arb *a = st->a;
-	bool witness = (a->policy.witnesses & arbiter_bit(st->a, s)) != 0;
+	bool witness = (a->policy.witnesses & arbiter_bit(a, s)) != 0;
 
-	p->cut_off_ms = st->now_ms;
+	p->cut_off_ms = a->now_ms;
 	if (witness || s->phase != DISK_BEATING || s->lost_noted)
 		return;
-	if (p->disk_lost_ms == 0 || st->now_ms > p->disk_lost_ms + HELLO_GAP_MS)
-		p->disk_since_ms = st->now_ms;
-	p->disk_lost_ms = st->now_ms;
+	if (p->disk_lost_ms == 0 || a->now_ms > p->disk_lost_ms + HELLO_GAP_MS)
+		p->disk_since_ms = a->now_ms;
+	p->disk_lost_ms = a->now_ms;
 }
 
-void hello_take(struct step *st, struct arbiter *s, const struct event_hello *h)
+void hello_take(struct arb *a, struct arbiter *s, const struct event_hello *h)
 {
-	struct arb *a = st->a;
 	uint8_t i = slot_map_find(&a->map, h->node_id);
 	bool same = memcmp(h->uuid, s->facts.uuid, UUID_SIZE) == 0;
 	struct shown *w;
@@ -93,7 +91,7 @@ void hello_take(struct step *st, struct arbiter *s, const struct event_hello *h)
 	if (i == SLOT_NONE || i == a->own_slot)
 		return;
 	if (h->sequence == HELLO_CUT_OFF) {
-		take_cut_off(st, s, &a->peer[i]);
+		take_cut_off(a, s, &a->peer[i]);
 		return;
 	}
 	if (s->phase != DISK_BEATING || !RULE(hellos_are_matched))
@@ -103,7 +101,7 @@ void hello_take(struct step *st, struct arbiter *s, const struct event_hello *h)
 	if (w->heard_incarnation != h->incarnation) {
 		w->heard_incarnation = h->incarnation;
 		s->hello_due_ms = 0;
-		round_now(st);
+		round_now(a);
 	}
 	if (same && w->read && w->incarnation == h->incarnation && w->sequence >= h->sequence) {
 		w->matched = true;
@@ -114,7 +112,7 @@ void hello_take(struct step *st, struct arbiter *s, const struct event_hello *h)
 	if (w->hello_since_ms != 0 && w->hello_incarnation == h->incarnation)
 		return;
 	if (w->hello_since_ms == 0)
-		w->hello_since_ms = max_u64(st->now_ms, 1);
+		w->hello_since_ms = max_u64(a->now_ms, 1);
 	w->hello_node_id = h->node_id;
 	w->hello_incarnation = h->incarnation;
 	w->hello_sequence = same ? h->sequence : UINT64_MAX;
@@ -124,17 +122,17 @@ void hello_take(struct step *st, struct arbiter *s, const struct event_hello *h)
 static void send_when_due(struct step *st, const struct arbiter *s, uint64_t sequence,
 			  uint64_t *due_ms)
 {
-	const struct arb *a = st->a;
+	struct arb *a = st->a;
 	struct action *action;
 
-	if (st->now_ms < *due_ms)
+	if (a->now_ms < *due_ms)
 		return;
 	action = step_action(st, s, ACTION_HELLO);
 	action->u.hello.node_id = a->node_id;
 	memcpy(action->u.hello.uuid, s->facts.uuid, UUID_SIZE);
 	action->u.hello.incarnation = a->incarnation;
 	action->u.hello.sequence = sequence;
-	*due_ms = st->now_ms + HELLO_INTERVAL_MS;
+	*due_ms = a->now_ms + HELLO_INTERVAL_MS;
 }
 
 void hello_send(struct step *st, struct arbiter *s)
@@ -147,7 +145,7 @@ void hello_run(struct step *st)
 	struct arb *a = st->a;
 
 	for (uint32_t i = 0; i < a->policy.arbiter_count && a->view.members.count > 1; i++) {
-		if (arbiter_lost(st, &a->arbiter[i]))
+		if (arbiter_lost(a, &a->arbiter[i]))
 			send_when_due(st, &a->arbiter[i], HELLO_CUT_OFF,
 				      &a->arbiter[i].cut_off_due_ms);
 	}
@@ -158,7 +156,7 @@ uint64_t hello_deadline_ms(const struct arb *a)
 	uint64_t deadline_ms = UINT64_MAX;
 
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
-		if (a->arbiter[i].cut_off_due_ms > a->last_ms)
+		if (a->arbiter[i].cut_off_due_ms > a->now_ms)
 			deadline_ms = min_u64(deadline_ms, a->arbiter[i].cut_off_due_ms);
 	}
 	return deadline_ms;

@@ -111,14 +111,14 @@ uint64_t round_last_ms(const struct arb *a)
 		       : r->ready_ms;
 }
 
-void round_now(struct step *st)
+void round_now(struct arb *a)
 {
-	struct round *r = &st->a->round;
+	struct round *r = &a->round;
 
 	if (r->open)
 		r->again = true;
 	else
-		r->due_ms = min_u64(r->due_ms, st->now_ms);
+		r->due_ms = min_u64(r->due_ms, a->now_ms);
 }
 
 void round_fast_until(struct arb *a, uint64_t until_ms)
@@ -126,37 +126,36 @@ void round_fast_until(struct arb *a, uint64_t until_ms)
 	a->round.hurry_until_ms = max_u64(a->round.hurry_until_ms, until_ms);
 }
 
-uint64_t round_look_ms(const struct step *st, uint64_t start_ms)
+uint64_t round_look_ms(const struct arb *a, uint64_t start_ms)
 {
-	return RULE(a_look_is_as_old_as_its_start) ? start_ms : st->now_ms;
+	return RULE(a_look_is_as_old_as_its_start) ? start_ms : a->now_ms;
 }
 
 /* After a silence of the takeover time the own slot may have been given to another node. So read
  * the slot before writing it again. */
-static bool must_look(const struct step *st)
+static bool must_look(const struct arb *a)
 {
-	const struct round *r = &st->a->round;
-	uint64_t silent_ms = st->now_ms - r->looked_ms;
+	const struct round *r = &a->round;
+	uint64_t silent_ms = a->now_ms - r->looked_ms;
 
 	if (!r->ready || !RULE(a_silent_node_looks_first))
 		return false;
 	/* The other nodes go by the times that they have seen in the slot. */
 	return silent_ms > timing_takeover_ms(&r->own.timings) ||
 	       silent_ms > timing_takeover_ms(&r->written.timings) ||
-	       (r->complete_begin_ms != 0 && silent_ms > timing_takeover_ms(&st->a->times.shown));
+	       (r->complete_begin_ms != 0 && silent_ms > timing_takeover_ms(&a->times.shown));
 }
 
 /* Must the open round be given up? One that writes makes way for a look that is due. A look that
  * waits for all arbiters is repeated, because other nodes may have agreed on a value meanwhile. */
-static bool is_overdue(const struct step *st)
+static bool is_overdue(const struct arb *a)
 {
-	const struct arb *a = st->a;
 	const struct round *r = &a->round;
 
 	if (!r->look)
-		return must_look(st);
+		return must_look(a);
 	return round_needs_all(a) && r->read_ms != 0 &&
-	       st->now_ms >= r->look_begin_ms + a->policy.dead_ms &&
+	       a->now_ms >= r->look_begin_ms + a->policy.dead_ms &&
 	       RULE(a_first_value_is_looked_for);
 }
 
@@ -168,9 +167,9 @@ static bool is_busy(const struct arb *a, const struct arbiter *s)
 }
 
 /* Is it free for the block of the present round? */
-static bool is_free(const struct step *st, const struct arbiter *s)
+static bool is_free(const struct arb *a, const struct arbiter *s)
 {
-	return s->phase == DISK_BEATING && st->now_ms >= s->due_ms && s->io == VISIT_IDLE;
+	return s->phase == DISK_BEATING && a->now_ms >= s->due_ms && s->io == VISIT_IDLE;
 }
 
 /* A visit does not count in full if a slot did not verify, or if the arbiter is not shared. That
@@ -185,13 +184,12 @@ static uint64_t repeat_ms(const struct arb *a, const struct arbiter *s)
 	return s->read_taken_ms + a->policy.interval_ms;
 }
 
-void round_again(struct step *st, struct arbiter *s, uint64_t due_ms)
+void round_again(struct arb *a, struct arbiter *s, uint64_t due_ms)
 {
-	struct arb *a = st->a;
 	struct round *r = &a->round;
 
 	s->io = VISIT_IDLE;
-	r->visited &= ~(arbiter_bit(st->a, s));
+	r->visited &= ~(arbiter_bit(a, s));
 	/* If no other arbiter takes part, the round begins anew with the newest block. */
 	if (r->visited != 0 || arbiters_that(a, is_busy) != 0) {
 		s->due_ms = due_ms;
@@ -221,11 +219,11 @@ bool round_all_shown(const struct arb *a, uint32_t arbiters, uint64_t used)
 }
 
 /* This read belongs to the present round. */
-static void count_read(struct step *st, const struct arbiter *s, const struct event_io *io)
+static void count_read(struct arb *a, const struct arbiter *s, const struct event_io *io)
 {
-	struct round *r = &st->a->round;
+	struct round *r = &a->round;
 
-	r->visited |= arbiter_bit(st->a, s);
+	r->visited |= arbiter_bit(a, s);
 	r->read_ms = r->read_ms == 0 ? io->start_ms : min_u64(r->read_ms, io->start_ms);
 }
 
@@ -239,20 +237,19 @@ static void drop_foreign(struct arb *a)
 	}
 }
 
-void round_looked(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t due_ms)
+void round_looked(struct arb *a, struct arbiter *s, const struct event_io *io, uint64_t due_ms)
 {
-	struct arb *a = st->a;
 	struct round *r = &a->round;
 
 	/* This look followed a failed write: the arbiter speaks only for itself. */
 	if (!r->look) {
-		if (round_enough(a, arbiter_bit(st->a, s)))
-			r->looked_ms = round_look_ms(st, io->start_ms);
-		round_again(st, s, due_ms);
+		if (round_enough(a, arbiter_bit(a, s)))
+			r->looked_ms = round_look_ms(a, io->start_ms);
+		round_again(a, s, due_ms);
 		return;
 	}
 	s->io = VISIT_IDLE;
-	count_read(st, s, io);
+	count_read(a, s, io);
 	drop_foreign(a);
 	/* A corrupt slot may hide the newest map, or a block of another owner. The look stays open,
 	 * and an arbiter that lacks a slot is read again after an interval. */
@@ -260,25 +257,24 @@ void round_looked(struct step *st, struct arbiter *s, const struct event_io *io,
 	    (round_several(a) && !round_all_shown(a, r->visited, slot_map_used(&a->map)) &&
 	     RULE(a_look_verifies_all_slots))) {
 		if (r->open)
-			r->due_ms = st->now_ms + a->policy.interval_ms;
+			r->due_ms = a->now_ms + a->policy.interval_ms;
 		return;
 	}
 	r->open = false;
-	r->looked_ms = round_look_ms(st, r->read_ms);
+	r->looked_ms = round_look_ms(a, r->read_ms);
 	r->due_ms = due_ms;
 }
 
-void round_out(struct step *st)
+void round_out(struct arb *a)
 {
-	for (uint32_t i = 0; i < st->a->policy.arbiter_count; i++) {
-		if (st->a->arbiter[i].phase == DISK_BEATING)
-			arbiter_out(st, &st->a->arbiter[i]);
+	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
+		if (a->arbiter[i].phase == DISK_BEATING)
+			arbiter_out(a, &a->arbiter[i]);
 	}
 }
 
-static void begin(struct step *st)
+static void begin(struct arb *a)
 {
-	struct arb *a = st->a;
 	struct round *r = &a->round;
 	bool looked = r->look;
 	struct slot next;
@@ -287,9 +283,9 @@ static void begin(struct step *st)
 	r->again = false;
 	r->visited = 0;
 	r->read_ms = 0;
-	r->look = must_look(st);
+	r->look = must_look(a);
 	if (r->look) {
-		r->look_begin_ms = st->now_ms;
+		r->look_begin_ms = a->now_ms;
 		return;
 	}
 	r->number++;
@@ -300,7 +296,7 @@ static void begin(struct step *st)
 	if (looked && r->claimed && memcmp(&next, &r->written, sizeof(next)) == 0 &&
 	    RULE(a_look_brings_no_new_block))
 		return;
-	r->begin_ms = st->now_ms;
+	r->begin_ms = a->now_ms;
 	if (r->claimed)
 		next.order.count = ++r->own.order.count;
 	times_next_block(a);
@@ -317,18 +313,18 @@ void round_run(struct step *st)
 		return;
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		arbiter_run(st, &a->arbiter[i]);
-		if (st->now_ms >= repeat_ms(a, &a->arbiter[i]))
+		if (a->now_ms >= repeat_ms(a, &a->arbiter[i]))
 			r->visited &= ~(1U << i);
-		some = some || is_free(st, &a->arbiter[i]);
+		some = some || is_free(a, &a->arbiter[i]);
 	}
-	if (some && r->open && is_overdue(st))
+	if (some && r->open && is_overdue(a))
 		r->open = false;
-	if (some && !r->open && st->now_ms >= r->due_ms)
-		begin(st);
+	if (some && !r->open && a->now_ms >= r->due_ms)
+		begin(a);
 	for (uint32_t i = 0; i < a->policy.arbiter_count && r->open; i++) {
 		struct arbiter *s = &a->arbiter[i];
 
-		if ((r->visited & 1U << i) != 0 || !is_free(st, s))
+		if ((r->visited & 1U << i) != 0 || !is_free(a, s))
 			continue;
 		if (r->look)
 			arbiter_look(st, s);
@@ -383,22 +379,22 @@ static uint64_t pause_ms(const struct arb *a)
 
 /* When were the blocks written that this arbiter shows for the first time? After the read before.
  * If that read was slow, it showed what was there at some moment between its start and its end. */
-static uint64_t news_since_ms(const struct step *st, const struct arbiter *s)
+static uint64_t news_since_ms(const struct arb *a, const struct arbiter *s)
 {
-	if (st->a->round.complete_end_ms == 0)
-		return st->now_ms;
-	return s->read_taken_ms - s->read_ms > pause_ms(st->a) ? s->read_ms : s->read_taken_ms;
+	if (a->round.complete_end_ms == 0)
+		return a->now_ms;
+	return s->read_taken_ms - s->read_ms > pause_ms(a) ? s->read_ms : s->read_taken_ms;
 }
 
-uint64_t round_found_ms(const struct step *st, const struct event_io *io, uint8_t i)
+uint64_t round_found_ms(const struct arb *a, const struct event_io *io, uint8_t i)
 {
-	const struct round *r = &st->a->round;
+	const struct round *r = &a->round;
 	/* What was remembered, this read only repeats. */
 	bool known = (r->newer_mask & slot_bit(i)) != 0 &&
-		     slot_same_block(&r->newer[i], round_shows(st->a, io, i));
+		     slot_same_block(&r->newer[i], round_shows(a, io, i));
 	uint64_t since_ms = known ? r->newer_since_ms[i] : r->news_since_ms;
 
-	return st->now_ms - since_ms > pause_ms(st->a) ? st->now_ms - since_ms : 0;
+	return a->now_ms - since_ms > pause_ms(a) ? a->now_ms - since_ms : 0;
 }
 
 void round_remember(struct arb *a, const struct event_io *io, uint64_t used, uint64_t since_ms)
@@ -422,26 +418,25 @@ void round_remember(struct arb *a, const struct event_io *io, uint64_t used, uin
 }
 
 /* How long did this node not read? */
-static void look_back(const struct step *st)
+static void look_back(struct arb *a)
 {
-	struct round *r = &st->a->round;
+	struct round *r = &a->round;
 
-	r->unseen_ms = r->complete_end_ms == 0 ? 0 : st->now_ms - r->complete_end_ms;
-	if (r->unseen_ms <= pause_ms(st->a))
+	r->unseen_ms = r->complete_end_ms == 0 ? 0 : a->now_ms - r->complete_end_ms;
+	if (r->unseen_ms <= pause_ms(a))
 		r->unseen_ms = 0;
-	r->complete_end_ms = st->now_ms;
+	r->complete_end_ms = a->now_ms;
 }
 
-static void count_round(struct step *st)
+static void count_round(struct arb *a)
 {
-	struct arb *a = st->a;
 	struct round *r = &a->round;
 	/* The time before a look says nothing about the speed of the arbiters. */
-	uint64_t took_ms = st->now_ms - max_u64(r->begin_ms, r->look_begin_ms);
+	uint64_t took_ms = a->now_ms - max_u64(r->begin_ms, r->look_begin_ms);
 
 	r->open = false;
-	look_back(st);
-	r->looked_ms = round_look_ms(st, r->read_ms);
+	look_back(a);
+	r->looked_ms = round_look_ms(a, r->read_ms);
 	r->complete_begin_ms = r->begin_ms;
 	r->due_ms = r->begin_ms + a->policy.interval_ms;
 	r->own.beats++;
@@ -468,8 +463,8 @@ static void complete(struct step *st, const struct event_io *io, uint64_t used)
 	struct arb *a = st->a;
 	struct round *r = &a->round;
 
-	count_round(st);
-	times_complete(st);
+	count_round(a);
+	times_complete(a);
 	liveness_take_round(st, io, used); /* which nodes are alive */
 	register_read(st);		   /* which value is agreed on */
 	if (round_shared(a)) {
@@ -478,17 +473,17 @@ static void complete(struct step *st, const struct event_io *io, uint64_t used)
 	}
 	self_policy_read(st); /* must this node go? */
 	/* cast_round() needs gives_way as of this round. */
-	fitness_run(st);
-	cast_round(st); /* may this node vote? */
+	fitness_run(a);
+	cast_round(a); /* may this node vote? */
 	cold_round(st);
 	/* A node that has just read that its grant is revoked, or that gives way, must not evict
 	 * any more. So this comes after the vote. */
 	evict_read(st);
 	election_run(st); /* does it try to lead? */
-	if (st->now_ms < r->hurry_until_ms)
-		r->due_ms = min_u64(r->due_ms, st->now_ms + timing_hurry_ms(&a->policy));
+	if (a->now_ms < r->hurry_until_ms)
+		r->due_ms = min_u64(r->due_ms, a->now_ms + timing_hurry_ms(&a->policy));
 	if (r->again)
-		r->due_ms = st->now_ms;
+		r->due_ms = a->now_ms;
 	r->again = false;
 }
 
@@ -517,14 +512,14 @@ void round_visited(struct step *st, struct arbiter *s, const struct event_io *io
 	struct round *r = &a->round;
 	bool part = r->open && !r->look && s->round == r->number;
 
-	r->news_since_ms = news_since_ms(st, s);
+	r->news_since_ms = news_since_ms(a, s);
 	s->read_ms = io->start_ms;
-	s->read_taken_ms = st->now_ms;
+	s->read_taken_ms = a->now_ms;
 	r->read_end_ms = RULE(silence_counts_from_the_last_read)
 				 ? max_u64(r->read_end_ms, io->end_ms)
 				 : io->end_ms;
 	if (part)
-		count_read(st, s, io);
+		count_read(a, s, io);
 	read_all_slots(a, used);
 	drop_foreign(a);
 	if (!part || !round_all_shown(a, counted(a), used)) {

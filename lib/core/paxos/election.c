@@ -8,9 +8,8 @@
 #include "core/core.h"
 
 /* Live nodes with a lower node id than the own. */
-static uint32_t own_rank(const struct step *st)
+static uint32_t own_rank(const struct arb *a)
 {
-	const struct arb *a = st->a;
 	uint64_t used = slot_map_used(&a->map);
 	uint32_t rank = 0;
 
@@ -22,25 +21,23 @@ static uint32_t own_rank(const struct step *st)
 }
 
 /* (rank + 1) x 2 x the slowest round, plus jitter, because two nodes may compute the same rank. */
-static uint64_t back_off_ms(const struct step *st)
+static uint64_t back_off_ms(const struct arb *a, uint64_t entropy)
 {
-	uint64_t unit_ms = 2 * (uint64_t)liveness_beat_ms_max(st);
+	uint64_t unit_ms = 2 * (uint64_t)liveness_beat_ms_max(a);
 
-	return (own_rank(st) + 1) * unit_ms + st->entropy % (unit_ms / 4 + 1);
+	return (own_rank(a) + 1) * unit_ms + entropy % (unit_ms / 4 + 1);
 }
 
 /* How long a leader may be silent: half of dead_ms, and at least three of the slowest rounds. */
-static uint64_t silence_ms(const struct step *st)
+static uint64_t silence_ms(const struct arb *a)
 {
-	const struct arb *a = st->a;
 	const struct policy *p = &a->policy;
 
-	return max_u64(p->dead_ms / 2, 3 * ((uint64_t)liveness_beat_ms_max(st) + p->interval_ms));
+	return max_u64(p->dead_ms / 2, 3 * ((uint64_t)liveness_beat_ms_max(a) + p->interval_ms));
 }
 
-static bool led(const struct step *st)
+static bool led(const struct arb *a)
 {
-	const struct arb *a = st->a;
 	const struct peer *p;
 
 	if (a->scan.mbal_slot == SLOT_NONE)
@@ -48,17 +45,15 @@ static bool led(const struct step *st)
 	p = &a->peer[a->scan.mbal_slot];
 	if (ballot_compare(&p->slot.leading, &a->scan.mbal) != 0)
 		return false;
-	return st->now_ms - p->first_end_ms < silence_ms(st);
+	return a->now_ms - p->first_end_ms < silence_ms(a);
 }
 
 /* Begin the next round, and with it this node's candidacy, at the end of the back-off. */
-static void wake(struct step *st)
+static void wake(struct arb *a)
 {
-	struct arb *a = st->a;
-
 	if (!a->round.open)
 		a->round.due_ms = min_u64(a->round.due_ms,
-					  max_u64(a->leader.elect_at_ms, st->now_ms));
+					  max_u64(a->leader.elect_at_ms, a->now_ms));
 }
 
 void election_run(struct step *st)
@@ -68,22 +63,23 @@ void election_run(struct step *st)
 	if (a->leader.phase != LEAD_NONE || a->round.own.state != SLOT_RUNNING || a->leaving ||
 	    !round_shared(a))
 		return;
-	if (led(st)) {
+	if (led(a)) {
 		a->leader.elect_at_ms = 0;
 		return;
 	}
 	if (a->leader.elect_at_ms == 0 ||
 	    ballot_compare(&a->scan.mbal, &a->leader.elect_mbal) != 0) {
-		a->leader.elect_at_ms = st->now_ms + back_off_ms(st);
+		a->leader.elect_at_ms = a->now_ms + back_off_ms(a, st->entropy);
 		a->leader.elect_mbal = a->scan.mbal;
 	}
 	/* The back-off was based on the slowest round. As that one fades, the back-off
 	 * becomes shorter. */
-	a->leader.elect_at_ms = min_u64(a->leader.elect_at_ms, st->now_ms + back_off_ms(st));
-	if (st->now_ms >= a->leader.elect_at_ms) {
+	a->leader.elect_at_ms = min_u64(a->leader.elect_at_ms,
+					a->now_ms + back_off_ms(a, st->entropy));
+	if (a->now_ms >= a->leader.elect_at_ms) {
 		a->leader.elect_at_ms = 0;
-		register_lead(st);
+		register_lead(a);
 		return;
 	}
-	wake(st);
+	wake(a);
 }

@@ -69,9 +69,8 @@ bool peer_stopped(const struct slot *s)
 	       (s->cast == CAST_NONE && (s->state == SLOT_LEAVING || no_ring));
 }
 
-uint64_t peer_takeover_ms(const struct step *st, uint8_t i)
+uint64_t peer_takeover_ms(const struct arb *a, uint8_t i)
 {
-	const struct arb *a = st->a;
 	struct timings t = a->peer[i].slot.timings;
 
 	if (t.hold_ms == 0 && t.counted_ms == 0)
@@ -87,9 +86,8 @@ uint64_t peer_takeover_ms(const struct step *st, uint8_t i)
 	return RULE(x_is_whole) ? timing_takeover_ms(&t) : timing_takeover_ms(&t) / 2;
 }
 
-uint32_t liveness_beat_ms_max(const struct step *st)
+uint32_t liveness_beat_ms_max(const struct arb *a)
 {
-	const struct arb *a = st->a;
 	uint32_t beat_ms = timing_hurry_ms(&a->policy);
 	uint64_t used = slot_map_used(&a->map);
 
@@ -121,15 +119,14 @@ static void note_edges(struct step *st, struct peer *p)
 	else if (p->slot.state == SLOT_LEAVING)
 		step_log(st, NOTE_PEER_LEFT, p->slot.node_id);
 	else
-		step_log(st, NOTE_PEER_DEAD, p->slot.node_id, st->now_ms - p->first_end_ms);
+		step_log(st, NOTE_PEER_DEAD, p->slot.node_id, st->a->now_ms - p->first_end_ms);
 }
 
 /* dead_ms, and at least three rounds of a node that (still) has a slower configuration. A node that
  * may go on voting for longer is not called dead before its hold ends. Otherwise it would have to
  * stop serving when its disk is back. */
-static uint64_t dead_after_ms(const struct step *st, const struct peer *p)
+static uint64_t dead_after_ms(const struct arb *a, const struct peer *p)
 {
-	const struct arb *a = st->a;
 	uint64_t dead_ms = max_u64(a->policy.dead_ms, 3 * (uint64_t)p->slot.timings.interval_ms);
 
 	if (p->slot.cast == CAST_GRANT && RULE(a_holder_lives_for_its_hold))
@@ -150,8 +147,8 @@ static void compare_config(struct step *st, struct peer *p)
 		return;
 	}
 	if (p->differs_ms == 0)
-		p->differs_ms = max_u64(st->now_ms, 1);
-	if (p->differs_noted || st->now_ms - p->differs_ms < a->policy.dead_ms)
+		p->differs_ms = max_u64(a->now_ms, 1);
+	if (p->differs_noted || a->now_ms - p->differs_ms < a->policy.dead_ms)
 		return;
 	p->differs_noted = true;
 	step_log(st, NOTE_CONFIG_DIFFERS, p->slot.node_id);
@@ -167,12 +164,11 @@ static bool written_since(const struct arb *a, const struct peer *p, const struc
 
 /* How old may the new block of slot i be? It was written after the block before it, if this node
  * has seen the same daemon write that one. */
-static uint64_t age_ms(const struct step *st, const struct event_io *io, uint8_t i)
+static uint64_t age_ms(const struct arb *a, const struct event_io *io, uint8_t i)
 {
-	const struct arb *a = st->a;
 	const struct peer *p = &a->peer[i];
-	uint64_t found_ms = round_found_ms(st, io, i);
-	uint64_t before_ms = st->now_ms - p->first_end_ms + p->unseen_ms;
+	uint64_t found_ms = round_found_ms(a, io, i);
+	uint64_t before_ms = a->now_ms - p->first_end_ms + p->unseen_ms;
 
 	if (!round_several(a) || !p->read || p->ran_incarnation != p->slot.incarnation ||
 	    round_shows(a, io, i)->incarnation != p->slot.incarnation ||
@@ -186,7 +182,7 @@ static void update_one(struct step *st, const struct event_io *io, uint8_t i)
 	struct arb *a = st->a;
 	const struct slot *s = round_shows(a, io, i);
 	struct peer *p = &a->peer[i];
-	uint64_t dead_ms = dead_after_ms(st, p);
+	uint64_t dead_ms = dead_after_ms(a, p);
 	/* Another arbiter may have shown this block, by a read that ended later than io. */
 	uint64_t end_ms = max_u64(a->round.read_end_ms, 1);
 	bool changed = !p->read || !slot_same_block(s, &p->slot);
@@ -195,12 +191,12 @@ static void update_one(struct step *st, const struct event_io *io, uint8_t i)
 		bool first = !p->read || s->node_id != p->slot.node_id;
 		bool was_dead = !first && p->classified && !p->alive;
 
-		p->unseen_ms = age_ms(st, io, i);
+		p->unseen_ms = age_ms(a, io, i);
 		if (first || s->incarnation != p->slot.incarnation ||
 		    end_ms - p->first_end_ms >= dead_ms)
 			p->back_ms = end_ms;
 		if (first || !ring_same(&s->view.ring, &p->slot.view.ring))
-			p->view_ms = st->now_ms;
+			p->view_ms = a->now_ms;
 		if (first || s->incarnation != p->slot.incarnation)
 			p->first_beats = s->beats;
 		else if (s->state == SLOT_RUNNING && written_since(a, p, s))
@@ -215,16 +211,16 @@ static void update_one(struct step *st, const struct event_io *io, uint8_t i)
 		else if (p->starting_ms == 0)
 			p->starting_ms = p->first_end_ms;
 		if (first || was_dead)
-			watch_begin(p, !first, st->now_ms);
+			watch_begin(p, !first, a->now_ms);
 	} else {
 		/* Only observed silence proves death. Otherwise, after a stall of the whole disk,
 		 * the first node to read would find all others dead and take over their vote. */
-		p->heard_ms = min_u64(p->heard_ms + a->round.unseen_ms, st->now_ms);
-		p->watch_ms = min_u64(p->watch_ms + a->round.unseen_ms, st->now_ms);
-		if (st->now_ms - p->heard_ms >= dead_ms)
+		p->heard_ms = min_u64(p->heard_ms + a->round.unseen_ms, a->now_ms);
+		p->watch_ms = min_u64(p->watch_ms + a->round.unseen_ms, a->now_ms);
+		if (a->now_ms - p->heard_ms >= dead_ms)
 			p->alive = false;
 	}
-	if (!p->classified && (st->now_ms - p->watch_ms >= dead_ms ||
+	if (!p->classified && (a->now_ms - p->watch_ms >= dead_ms ||
 			       (p->alive && s->incarnation == p->watch_incarnation &&
 				s->beats >= p->watch_beats + a->policy.up_beats)))
 		p->classified = true;

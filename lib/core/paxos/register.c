@@ -114,11 +114,11 @@ static void accept(struct step *st, const struct proposal_id *bal, const struct 
 		bool same = within(&a->reg.accepted, v);
 
 		note_value(st, &a->reg.accepted, v);
-		a->reg.accept_ms = st->now_ms;
+		a->reg.accept_ms = a->now_ms;
 		if (v->grant.set != 0)
 			remember_grant(a, &v->grant);
 		if (v->grant.set != 0 && !same)
-			why_accept(st, v);
+			why_accept(a, v);
 	}
 	a->reg.accepted = *v;
 	if (number_compare(bal, &a->round.own.seen) > 0)
@@ -146,7 +146,7 @@ static void accept_second(struct step *st)
 	if (!RULE(a_second_read_confirms))
 		accept(st, &r->candidate_bal, &r->candidate);
 	/* The second read of a new value must not wait for a whole interval. */
-	round_fast_until(a, st->now_ms + timing_hurry_ms(&a->policy) + 1);
+	round_fast_until(a, a->now_ms + timing_hurry_ms(&a->policy) + 1);
 }
 
 /* Accept, with several arbiters: copy the value into the own slot. The value is committed when a
@@ -172,7 +172,7 @@ static void accept_copy(struct step *st)
 	own->value = *best;
 	if (!RULE(a_value_is_copied_first))
 		accept(st, &own->bal, &own->value);
-	round_now(st);
+	round_now(a);
 }
 
 const struct agreed_state *register_value(const struct arb *a, const struct event_io *io)
@@ -180,7 +180,7 @@ const struct agreed_state *register_value(const struct arb *a, const struct even
 	return a->scan.bal_slot == SLOT_NONE ? NULL : &round_shows(a, io, a->scan.bal_slot)->value;
 }
 
-bool register_agreed(struct arb *a, const struct event_io *io, struct agreed_state *value)
+bool register_confirm(struct arb *a, const struct event_io *io, struct agreed_state *value)
 {
 	struct agreement *r = &a->reg;
 	const struct agreed_state *best = register_value(a, io);
@@ -204,21 +204,18 @@ bool register_agreed(struct arb *a, const struct event_io *io, struct agreed_sta
 	return false;
 }
 
-void register_resign(struct step *st)
+void register_resign(struct arb *a)
 {
-	struct arb *a = st->a;
-
 	if (a->leader.phase == LEAD_NONE && ballot_none(&a->round.own.leading))
 		return;
 	a->leader.phase = LEAD_NONE;
 	memset(&a->round.own.leading, 0, sizeof(a->round.own.leading));
 	a->leader.elect_at_ms = 0;
-	round_now(st);
+	round_now(a);
 }
 
-void register_lead(struct step *st)
+void register_lead(struct arb *a)
 {
-	struct arb *a = st->a;
 	struct ballot b = { 0 };
 
 	b.counter = max_u64(max_u64(a->scan.mbal.counter, a->scan.bal.ballot.counter),
@@ -231,17 +228,15 @@ void register_lead(struct step *st)
 	a->leader.stuck_since_ms = 0;
 	a->leader.unsettled_ms = 0;
 	a->leader.rival_since_ms = 0;
-	round_now(st);
+	round_now(a);
 }
 
-void register_propose(struct step *st, const struct agreed_state *v)
+void register_propose(struct arb *a, const struct agreed_state *v)
 {
-	struct arb *a = st->a;
-
 	a->round.own.value = *v;
 	a->round.own.bal.k++;
 	a->leader.phase = LEAD_COMMIT;
-	round_now(st);
+	round_now(a);
 }
 
 /* The first value takes the slots that all arbiters were initialised with. */
@@ -265,7 +260,7 @@ static void commit_current(struct step *st)
 
 	if (best == NULL && !same_slots(a)) {
 		step_log(st, NOTE_SLOTS_DIFFER);
-		register_resign(st);
+		register_resign(a);
 		return;
 	}
 	if (best != NULL) {
@@ -281,7 +276,7 @@ static void commit_current(struct step *st)
 	}
 	a->round.own.bal = bal;
 	a->leader.phase = LEAD_COMMIT;
-	round_now(st);
+	round_now(a);
 }
 
 static void lead_read(struct step *st)
@@ -290,7 +285,7 @@ static void lead_read(struct step *st)
 
 	if (ballot_compare(&a->scan.mbal, &a->round.own.leading) > 0) {
 		step_log(st, NOTE_DEPOSED, a->scan.mbal.node_id, a->scan.mbal.counter);
-		register_resign(st);
+		register_resign(a);
 		return;
 	}
 	/* Only a read of the round that wrote the ballot or the proposal counts. */
@@ -331,16 +326,14 @@ static void note_leader(struct step *st)
 /* Every later leader finds the accepted value, so no node takes over the older value in the own
  * slot any more. That value then needs no mark that only format 2 can hold. Without the mark a
  * release that reads only format 1 can read the block after a downgrade. */
-static void drop_superseded(struct step *st)
+static void drop_superseded(struct arb *a)
 {
-	struct arb *a = st->a;
-
 	if (round_several(a) || a->leader.phase != LEAD_NONE ||
 	    a->round.own.value.grant.ahead == AHEAD_NONE || !a->reg.accepted_valid ||
 	    number_compare(&a->reg.accepted_bal, &a->round.own.bal) <= 0)
 		return;
 	a->round.own.value.grant.ahead = AHEAD_NONE;
-	round_now(st);
+	round_now(a);
 }
 
 void register_read(struct step *st)
@@ -353,6 +346,6 @@ void register_read(struct step *st)
 		accept_second(st);
 	if (a->leader.phase != LEAD_NONE)
 		lead_read(st);
-	drop_superseded(st);
+	drop_superseded(a);
 	note_leader(st);
 }

@@ -38,30 +38,28 @@ bool slots_unwritten(const struct arb *a, const struct slot_map *map, const stru
 
 /* The owner is gone from the cluster and has certainly stopped. Nothing that it wrote can land any
  * more, and no vote of it can be counted. */
-static bool abandoned(const struct step *st, const struct slot_map *map, uint8_t i)
+static bool abandoned(const struct arb *a, const struct slot_map *map, uint8_t i)
 {
-	const struct arb *a = st->a;
 	const struct agreed_state *v = &a->round.own.value;
 	const struct peer *p = &a->peer[i];
 
-	if (i == a->own_slot || listed(st->a, map->node_id[i]) || !p->read || p->alive)
+	if (i == a->own_slot || listed(a, map->node_id[i]) || !p->read || p->alive)
 		return false;
 	if ((value_named(v) & slot_bit(i)) != 0 && RULE(holders_keep_their_slots))
 		return false;
 	return a->scan.start_ms >=
-	       p->first_end_ms + max_u64(peer_takeover_ms(st, i), a->wanted.late_ms);
+	       p->first_end_ms + max_u64(peer_takeover_ms(a, i), a->wanted.late_ms);
 }
 
 /* The lowest slot that was never used, else the one abandoned for the longest time. */
-static uint8_t slot_for_one_more(const struct step *st, const struct slot_map *map)
+static uint8_t slot_for_one_more(const struct arb *a, const struct slot_map *map)
 {
-	const struct arb *a = st->a;
 	uint8_t best = SLOT_NONE;
 
 	for (uint8_t i = 0; i < NODES_MAX && i < a->facts.slot_count; i++) {
 		if (map->node_id[i] == 0)
 			return i;
-		if (abandoned(st, map, i) &&
+		if (abandoned(a, map, i) &&
 		    (best == SLOT_NONE || a->peer[i].first_end_ms < a->peer[best].first_end_ms))
 			best = i;
 	}
@@ -71,17 +69,17 @@ static uint8_t slot_for_one_more(const struct step *st, const struct slot_map *m
 /* With one arbiter, a block does not verify if its node has another slot (slots_unwritten), and
  * then no round is complete. So a node that is added again can only get the slot back that still
  * shows its block. */
-static uint8_t slot_for(const struct step *st, const struct slot_map *map, uint32_t node_id)
+static uint8_t slot_for(const struct arb *a, const struct slot_map *map, uint32_t node_id)
 {
-	uint64_t used = round_several(st->a) ? 0 : slot_map_used(map);
+	uint64_t used = round_several(a) ? 0 : slot_map_used(map);
 
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
-		const struct shown *w = &st->a->arbiter[0].shown[i];
+		const struct shown *w = &a->arbiter[0].shown[i];
 
 		if (w->read && w->node_id == node_id)
-			return abandoned(st, map, i) ? i : SLOT_NONE;
+			return abandoned(a, map, i) ? i : SLOT_NONE;
 	}
-	return slot_for_one_more(st, map);
+	return slot_for_one_more(a, map);
 }
 
 void slots_run(struct step *st)
@@ -105,7 +103,7 @@ void slots_run(struct step *st)
 
 		if (slot_map_find(&v.map, nodes->node_id[k]) != SLOT_NONE)
 			continue;
-		i = slot_for(st, &v.map, nodes->node_id[k]);
+		i = slot_for(a, &v.map, nodes->node_id[k]);
 		if (i == SLOT_NONE) {
 			without = nodes->node_id[k];
 			continue;
@@ -120,7 +118,7 @@ void slots_run(struct step *st)
 	if (news && !RULE(the_map_is_agreed_on))
 		a->round.own.value.map = v.map;
 	else if (news)
-		register_propose(st, &v);
+		register_propose(a, &v);
 }
 
 void slots_note(struct step *st, const struct slot_map *before, const struct slot_map *now)

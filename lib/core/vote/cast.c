@@ -8,56 +8,48 @@
 #include "base/mutant.h"
 #include "core/core.h"
 
-static bool may_hold(const struct step *st)
+static bool may_hold(const struct arb *a)
 {
-	const struct arb *a = st->a;
-
 	return round_usable(a) && round_shared(a) && a->vote.other_list_node_id == 0 &&
 	       !a->leaving && !a->gives_way && a->registered &&
 	       (!a->evictor.poisoned || !RULE(poisoned_nodes_do_not_vote)) && a->host_life != 0 &&
 	       a->round.own.state == SLOT_RUNNING;
 }
 
-static bool names_me(const struct step *st, const struct agreed_state *v)
+static bool names_me(const struct arb *a, const struct agreed_state *v)
 {
-	const struct arb *a = st->a;
-
 	if (!RULE(a_grant_is_for_one_ring))
 		return v != NULL && (v->grant.set & slot_bit(a->own_slot)) != 0;
 	return v != NULL && (grant_names(&v->grant, a->own_slot, &a->view, a->host_life) ||
 			     ahead_names(v, a->own_slot, &a->view, a->host_life));
 }
 
-void cast_stop(struct step *st)
+void cast_stop(struct arb *a)
 {
-	struct arb *a = st->a;
-
 	if (!a->cast.active)
 		return;
 	a->cast.active = false;
-	a->cast.stop_ms = st->now_ms;
-	outage_end(st);
+	a->cast.stop_ms = a->now_ms;
+	outage_end(a);
 }
 
-void cast_view_changed(struct step *st)
+void cast_view_changed(struct arb *a)
 {
-	struct arb *a = st->a;
-
 	/* If the new ring was decided ahead, the vote goes on in it. Otherwise the old yes stays
 	 * counted until the new ring is decided. Until then rounds go on extending its hold, and
 	 * nothing is polled. */
-	if (!ahead_enters(st)) {
+	if (!ahead_enters(a)) {
 		a->cast.active = false;
-		a->cast.stop_ms = st->now_ms;
-		outage_end(st);
+		a->cast.stop_ms = a->now_ms;
+		outage_end(a);
 	}
 	a->cast.view_visible = false;
 	hello_again(a);
 	a->round.own.view = a->view;
 	if (!round_usable(a))
 		return;
-	round_fast_until(a, st->now_ms + a->policy.sync_timeout_ms);
-	round_now(st);
+	round_fast_until(a, a->now_ms + a->policy.sync_timeout_ms);
+	round_now(a);
 }
 
 /* A yes is polled until a hold after the start of the last complete round. */
@@ -68,29 +60,27 @@ static uint64_t hold_end_ms(const struct arb *a)
 
 /* Going on: a complete round extends the hold of the vote that votequorum counts, if the highest
  * value still names this node. A round also does so while a new ring is undecided. */
-static void extend(struct step *st)
+static void extend(struct arb *a)
 {
-	struct arb *a = st->a;
 	bool fresh = a->round.complete_begin_ms >= a->gap_ms;
 
 	if (!fresh)
 		return;
 	if (a->cast.active) {
-		if (names_me(st, register_highest(a)))
+		if (names_me(a, register_highest(a)))
 			a->cast.hold_until_ms = hold_end_ms(a);
 		return;
 	}
 	if (a->vote.counting && a->vote.restart_hold_ms == 0 && a->round.own.cast == CAST_GRANT &&
 	    (a->vote.publication.answer == ANSWER_SILENT || vote_entered(a)) &&
-	    a->policy.hold_ms != 0 && a->cast.hold_until_ms > st->now_ms)
+	    a->policy.hold_ms != 0 && a->cast.hold_until_ms > a->now_ms)
 		a->cast.hold_until_ms = hold_end_ms(a);
 }
 
 /* Starting: the slot publishes cast = g, and the read of that round shows no higher mbal and no
  * newer value. */
-static void start(struct step *st)
+static void start(struct arb *a)
 {
-	struct arb *a = st->a;
 	const struct proposal_id *number = &a->reg.accepted.grant.number;
 
 	/* No node casts by a grant that still waits for another node to stop. */
@@ -98,14 +88,14 @@ static void start(struct step *st)
 		return;
 	/* The slot shows the withdrawal of a decision ahead only after the voter has
 	 * heard of it. */
-	if (a->reg.accepted.grant.ahead == AHEAD_WITHDRAWN && vote_ahead_left(st->a) &&
+	if (a->reg.accepted.grant.ahead == AHEAD_WITHDRAWN && vote_ahead_left(a) &&
 	    RULE(a_withdrawal_is_heard_first))
 		return;
 	if (a->round.own.cast != CAST_GRANT ||
 	    number_compare(&a->round.own.cast_number, number) != 0) {
 		a->round.own.cast = CAST_GRANT;
 		a->round.own.cast_number = *number;
-		round_now(st);
+		round_now(a);
 		if (!RULE(a_cast_is_written_first)) {
 			a->cast.active = true;
 			a->cast.hold_until_ms = hold_end_ms(a);
@@ -149,68 +139,59 @@ static bool outlived(const struct arb *a)
 	       (best != NULL && leaves_out(a, best));
 }
 
-void cast_round(struct step *st)
+void cast_round(struct arb *a)
 {
-	struct arb *a = st->a;
-
 	if (!a->cast.view_visible && a->round.written.view.incarnation == a->incarnation &&
 	    ring_same(&a->round.written.view.ring, &a->view.ring)) {
 		a->cast.view_visible = true;
 		a->cast.view_bal = a->scan.bal;
 	}
-	outage_round(st);
+	outage_round(a);
 	ahead_round(a);
-	extend(st);
-	if (!may_hold(st)) {
-		cast_stop(st);
+	extend(a);
+	if (!may_hold(a)) {
+		cast_stop(a);
 		return;
 	}
-	if (a->reg.accepted_valid && names_me(st, &a->reg.accepted) && !outlived(a))
-		start(st);
+	if (a->reg.accepted_valid && names_me(a, &a->reg.accepted) && !outlived(a))
+		start(a);
 	else
-		cast_stop(st);
+		cast_stop(a);
 }
 
 /* Clear `cast` only when no vote of ours can be counted any more. */
-void cast_clear(struct step *st)
+void cast_clear(struct arb *a)
 {
-	struct arb *a = st->a;
-
 	if (!round_usable(a) || a->round.own.cast == CAST_NONE || a->cast.active)
 		return;
 	if (a->vote.counting ||
-	    (may_hold(st) && a->reg.accepted_valid && names_me(st, &a->reg.accepted)))
+	    (may_hold(a) && a->reg.accepted_valid && names_me(a, &a->reg.accepted)))
 		return;
 	a->round.own.cast = CAST_NONE;
 	memset(&a->round.own.cast_number, 0, sizeof(a->round.own.cast_number));
-	round_now(st);
+	round_now(a);
 }
 
 /* No round was completed for a hold, or none at all since rounds began. Whatever is decided, this
  * node would not learn it in time. */
-static bool out_of_touch(const struct step *st)
+static bool out_of_touch(const struct arb *a)
 {
-	const struct arb *a = st->a;
-
 	if (!RULE(a_vote_has_a_hold))
 		return false;
 	return round_last_ms(a) != 0 && RULE(a_hold_ends_the_silence) &&
-	       st->now_ms >= round_last_ms(a) + a->policy.hold_ms;
+	       a->now_ms >= round_last_ms(a) + a->policy.hold_ms;
 }
 
 /* This node was in the older ring that g is for. So g was decided before the leader read our new
  * view, whenever g landed, and says nothing about the new ring. */
-static bool superseded(const struct step *st, const struct grant *g)
+static bool superseded(const struct arb *a, const struct grant *g)
 {
-	const struct arb *a = st->a;
-
 	return g->ring.seq < a->view.ring.seq && members_contain(&g->members, a->node_id) &&
 	       RULE(older_rings_say_nothing);
 }
 
-enum vote_reason cast_verdict(const struct step *st)
+enum vote_reason cast_verdict(const struct arb *a)
 {
-	const struct arb *a = st->a;
 	const struct grant *g = &a->reg.accepted.grant;
 
 	if (!round_shared(a))
@@ -219,11 +200,11 @@ enum vote_reason cast_verdict(const struct step *st)
 		return REASON_NO_ARBITER;
 	if (a->cast.active)
 		return REASON_GRANTED;
-	if (out_of_touch(st))
+	if (out_of_touch(a))
 		return REASON_NO_ARBITER;
 	if (outlived(a))
 		return REASON_NOT_GRANTED;
-	if (!a->reg.accepted_valid || !a->cast.view_visible || names_me(st, &a->reg.accepted))
+	if (!a->reg.accepted_valid || !a->cast.view_visible || names_me(a, &a->reg.accepted))
 		return REASON_UNDECIDED;
 	if (g->set == 0) {
 		/* A revocation in favour of a ring without this node asks this node to stop. */
@@ -233,7 +214,7 @@ enum vote_reason cast_verdict(const struct step *st)
 	}
 	/* Vote "no" only because of a grant that was first proposed after the own view was visible.
 	 * An older grant says nothing about the new ring. */
-	if (number_compare(&g->number, &a->cast.view_bal) > 0 && !superseded(st, g))
+	if (number_compare(&g->number, &a->cast.view_bal) > 0 && !superseded(a, g))
 		return REASON_NOT_GRANTED;
 	return REASON_UNDECIDED;
 }

@@ -33,18 +33,17 @@ uint32_t cover_lacking_ms(const struct arb *a)
 
 /* Like the cover, the doubt has an end. Otherwise a node whose corosync never forms a ring again
  * would keep the vote from all others. */
-bool cover_doubts(const struct step *st, const struct event_poll *p)
+bool cover_doubts(const struct arb *a, const struct event_poll *p)
 {
-	const struct arb *a = st->a;
 	uint64_t yes_ms = max_u64(a->vote.yes_ended_ms, a->start_ms);
 
 	return p->turning_on && RULE(an_unconfirmed_yes_may_return) &&
-	       st->now_ms < yes_ms + times_counted_ms(a) + queued_ms(a);
+	       a->now_ms < yes_ms + times_counted_ms(a) + queued_ms(a);
 }
 
-void cover_poll_done(struct step *st, const struct event_poll *p)
+void cover_poll_done(struct arb *a, const struct event_poll *p)
 {
-	struct yes_cover *c = &st->a->cover;
+	struct yes_cover *c = &a->cover;
 	bool before = c->on;
 
 	if (p->turning_on) {
@@ -52,10 +51,10 @@ void cover_poll_done(struct step *st, const struct event_poll *p)
 	} else if (c->wanted) {
 		/* Until it has polled by the next publication, the voter may begin again. */
 		c->wanted = false;
-		vote_recall(st, &c->recall);
+		vote_recall(a, &c->recall);
 	} else if (!c->recall.open) {
 		c->on = false;
 	}
 	if (c->on != before)
-		round_now(st);
+		round_now(a);
 }

@@ -32,9 +32,8 @@ struct timings outage_timings(const struct arb *a)
 
 /* Does this node hold the vote alone, and has every other node certainly stopped? A node in the own
  * ring has not: it is about to write its first block. */
-static bool nobody_else(const struct step *st)
+static bool nobody_else(const struct arb *a)
 {
-	const struct arb *a = st->a;
 	uint64_t set = a->reg.accepted.grant.set;
 	uint64_t others = slot_map_used(&a->map) & ~set;
 
@@ -51,78 +50,71 @@ static bool nobody_else(const struct step *st)
 			return false;
 		if (peer_stopped(&p->slot))
 			continue;
-		if (st->now_ms < p->first_end_ms + peer_takeover_ms(st, i))
+		if (a->now_ms < p->first_end_ms + peer_takeover_ms(a, i))
 			return false;
 	}
 	return true;
 }
 
 /* The slot may publish the short hold once the voter has polled by it. */
-static void recall_long(struct step *st)
+static void recall_long(struct arb *a)
 {
-	struct arb *a = st->a;
-
 	a->outage.shorten = true;
-	vote_recall(st, &a->outage.recall);
+	vote_recall(a, &a->outage.recall);
 	/* If the voter reports nothing, the slot publishes the long hold until its takeover
 	 * time is over. */
 	a->times.due_ms = max_u64(a->times.due_ms,
-				  st->now_ms + timing_takeover_ms(&a->round.own.timings));
+				  a->now_ms + timing_takeover_ms(&a->round.own.timings));
 	if (!RULE(a_short_hold_is_heard_first))
 		a->outage.recall.open = false;
 }
 
-static void use_short(struct step *st)
+static void use_short(struct arb *a)
 {
-	struct arb *a = st->a;
-
 	a->cast.hold_until_ms = min_u64(a->cast.hold_until_ms,
 					round_last_ms(a) + a->policy.hold_ms);
-	recall_long(st);
+	recall_long(a);
 }
 
-void outage_end(struct step *st)
+void outage_end(struct arb *a)
 {
-	if (!st->a->outage.on)
+	if (!a->outage.on)
 		return;
-	st->a->outage.on = false;
-	use_short(st);
+	a->outage.on = false;
+	use_short(a);
 }
 
-void outage_hold_shortened(struct step *st)
+void outage_hold_shortened(struct arb *a)
 {
-	if (st->a->outage.shorten)
-		use_short(st);
+	if (a->outage.shorten)
+		use_short(a);
 }
 
 /* The long hold of a predecessor is needed for as long as the vote rests on the
  * predecessor's yes. */
-static void end_carried(struct step *st)
+static void end_carried(struct arb *a)
 {
-	struct arb *a = st->a;
-
 	if (!a->outage.carried || !a->cast.active || a->vote.restart_hold_ms != 0 ||
 	    a->vote.publication.answer != ANSWER_YES)
 		return;
 	a->outage.carried = false;
-	recall_long(st);
+	recall_long(a);
 }
 
-void outage_round(struct step *st)
+void outage_round(struct arb *a)
 {
-	struct arb *a = st->a;
-	bool alone = nobody_else(st);
+	bool alone = nobody_else(a);
 
 	/* The round that ends a pause began before the pause, so its short hold is over already.
 	 * Wait for the next round. */
 	if (a->outage.on && !alone && RULE(a_pause_ends_one_round_later) &&
-	    st->now_ms >= round_last_ms(a) + a->policy.hold_ms / 2) {
-		round_now(st);
+	    a->now_ms >= round_last_ms(a) + a->policy.hold_ms / 2) {
+		round_now(a);
 		return;
 	}
 	if (!alone) {
-		outage_end(st);
-		end_carried(st);
+		outage_end(a);
+		end_carried(a);
 		return;
 	}
 	a->outage.on = true;
@@ -131,12 +123,11 @@ void outage_round(struct step *st)
 	if (a->round.own.timings.hold_ms >= a->wanted.outage_ms)
 		return;
 	a->round.own.timings.hold_ms = a->wanted.outage_ms;
-	round_now(st);
+	round_now(a);
 }
 
-void outage_run(struct step *st)
+void outage_run(struct arb *a)
 {
-	struct arb *a = st->a;
 	struct timings *own = &a->round.own.timings;
 
 	if (!a->outage.shorten || a->outage.recall.open)
@@ -145,5 +136,5 @@ void outage_run(struct step *st)
 	own->hold_ms = (uint32_t)min_u64(own->hold_ms,
 					 max_u64(a->wanted.hold_ms, a->policy.hold_ms));
 	if (round_usable(a))
-		round_now(st);
+		round_now(a);
 }

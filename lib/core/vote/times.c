@@ -50,16 +50,13 @@ static void use_shorter(struct policy *now, const struct policy *before)
 }
 
 /* May a vote rest on what the own slot publishes, now or after the next round? */
-static bool vote_rests(const struct step *st)
+static bool vote_rests(const struct arb *a)
 {
-	const struct arb *a = st->a;
-
-	return round_usable(a) || a->cast.active || st->now_ms < a->cast.hold_until_ms;
+	return round_usable(a) || a->cast.active || a->now_ms < a->cast.hold_until_ms;
 }
 
-static void publish(struct step *st)
+static void publish(struct arb *a)
 {
-	struct arb *a = st->a;
 	struct timings wanted = outage_timings(a);
 	struct timings before = a->round.own.timings;
 
@@ -68,12 +65,12 @@ static void publish(struct step *st)
 	a->round.own.timings = times_longest(&before, &wanted);
 	if (!covers(&wanted, &before))
 		a->times.due_ms = max_u64(a->times.due_ms,
-					  st->now_ms + timing_takeover_ms(&a->round.own.timings));
+					  a->now_ms + timing_takeover_ms(&a->round.own.timings));
 	if (!RULE(shorter_times_are_published_late))
 		a->round.own.timings = wanted;
 	a->round.own.config_hash = a->wanted.hash;
 	if (round_usable(a))
-		round_now(st);
+		round_now(a);
 }
 
 static void take_first(struct arb *a, const struct policy *p)
@@ -84,9 +81,8 @@ static void take_first(struct arb *a, const struct policy *p)
 	a->round.own.config_hash = p->hash;
 }
 
-void times_config(struct step *st, const struct policy *p)
+void times_config(struct arb *a, const struct policy *p)
 {
-	struct arb *a = st->a;
 	struct policy before = a->policy;
 	uint64_t before_counted_ms = times_counted_ms(a);
 
@@ -97,19 +93,17 @@ void times_config(struct step *st, const struct policy *p)
 	a->policy = a->wanted = *p;
 	if (RULE(longer_times_are_used_late))
 		use_shorter(&a->policy, &before);
-	times_old_d(st, before_counted_ms);
-	publish(st);
+	times_old_d(a, before_counted_ms);
+	publish(a);
 	if (a->policy.hold_ms < before.hold_ms)
-		outage_hold_shortened(st);
+		outage_hold_shortened(a);
 	a->times.wait = true;
 }
 
-void times_complete(struct step *st)
+void times_complete(struct arb *a)
 {
-	struct arb *a = st->a;
-
 	a->times.shown = a->round.written.timings;
-	if (a->times.due_ms != 0 && st->now_ms >= a->times.due_ms) {
+	if (a->times.due_ms != 0 && a->now_ms >= a->times.due_ms) {
 		a->round.own.timings = outage_timings(a);
 		a->times.due_ms = 0;
 		a->outage.shorten = false;
@@ -136,36 +130,33 @@ static bool published(const struct arb *a, const struct timings *t)
 	return covers(&a->times.shown, t) && covers(&a->round.written.timings, t);
 }
 
-void times_run(struct step *st)
+void times_run(struct arb *a)
 {
-	struct arb *a = st->a;
 	struct timings wanted = timing_of(&a->wanted);
 
 	if (!a->times.wait)
 		return;
-	if (vote_rests(st) && !published(a, &wanted))
+	if (vote_rests(a) && !published(a, &wanted))
 		return;
 	a->times.wait = false;
 	a->policy = a->wanted;
 }
 
 /* votequorum's timer runs to its end with the time that it was armed with. */
-void times_old_d(struct step *st, uint64_t old_counted_ms)
+void times_old_d(struct arb *a, uint64_t old_counted_ms)
 {
-	struct arb *a = st->a;
-
 	if (old_counted_ms <= times_counted_ms(a))
 		return;
 	a->times.old_counted_ms = old_counted_ms;
-	a->times.old_d_until_ms = st->now_ms + old_counted_ms + old_counted_ms / 50 + 1;
+	a->times.old_d_until_ms = a->now_ms + old_counted_ms + old_counted_ms / 50 + 1;
 }
 
 uint64_t times_counted_ms(const struct arb *a)
 {
 	uint64_t counted_ms = (uint64_t)a->wanted.timeout_ms + a->wanted.sync_timeout_ms;
 
-	return a->last_ms < a->times.old_d_until_ms ? max_u64(counted_ms, a->times.old_counted_ms)
-						    : counted_ms;
+	return a->now_ms < a->times.old_d_until_ms ? max_u64(counted_ms, a->times.old_counted_ms)
+						   : counted_ms;
 }
 
 static uint32_t beyond(uint32_t told, uint32_t wanted)

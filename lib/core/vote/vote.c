@@ -22,9 +22,9 @@ static uint64_t held_until_ms(const struct arb *a)
 	return a->round.own.cast == CAST_GRANT ? a->cast.hold_until_ms : 0;
 }
 
-bool vote_granted(const struct step *st)
+bool vote_granted(const struct arb *a)
 {
-	return granted_until_ms(st->a) > st->now_ms;
+	return granted_until_ms(a) > a->now_ms;
 }
 
 /* T2: votequorum counts nothing once the counted time has passed since the last poll returned,
@@ -72,10 +72,8 @@ static void counting_begins(struct arb *a)
 /* A ring was formed after a timeout had ended the counting. The vote that this node took for
  * expired may be counted there. For a device that is not registered nothing is counted, and no "no"
  * could be polled to end the wait of other nodes. */
-void vote_view_changed(struct step *st)
+void vote_view_changed(struct arb *a)
 {
-	struct arb *a = st->a;
-
 	if (lapsed(a) && a->registered)
 		counting_begins(a);
 }
@@ -90,14 +88,13 @@ static uint64_t silence_until_ms(const struct arb *a)
 }
 
 /* Why is this ring decided against this node? REASON_UNDECIDED while it is not. */
-static enum vote_reason verdict(const struct step *st)
+static enum vote_reason verdict(const struct arb *a)
 {
-	const struct arb *a = st->a;
-	enum vote_reason r = cast_verdict(st);
+	enum vote_reason r = cast_verdict(a);
 
 	/* A daemon that has just started gives its arbiters hold_ms to open. */
 	if (r == REASON_GRANTED || (r == REASON_NO_ARBITER && round_possible(a) &&
-				    st->now_ms < a->start_ms + a->policy.hold_ms))
+				    a->now_ms < a->start_ms + a->policy.hold_ms))
 		return REASON_UNDECIDED;
 	return r;
 }
@@ -114,11 +111,10 @@ struct decision {
 };
 
 /* The answer for a ring that is not granted now. */
-static struct decision without_grant(const struct step *st)
+static struct decision without_grant(const struct arb *a)
 {
-	const struct arb *a = st->a;
 	const struct publication *p = &a->vote.publication;
-	struct decision no = { ANSWER_NO, verdict(st), 0 };
+	struct decision no = { ANSWER_NO, verdict(a), 0 };
 	struct decision silent = { ANSWER_SILENT, REASON_UNDECIDED, silence_until_ms(a) };
 	bool same_ring = p->host_life == a->host_life && ring_same(&p->ring, &a->view.ring);
 
@@ -129,23 +125,23 @@ static struct decision without_grant(const struct step *st)
 	 * that time. */
 	if (vote_entered(a) && no.reason == REASON_UNDECIDED && round_sound(a) &&
 	    (a->vote.restart_hold_ms == 0 || !RULE(a_restart_polls_no_yes_of_its_own)) &&
-	    a->vote.counting && held_until_ms(a) != 0 && st->now_ms < silent.until_ms &&
+	    a->vote.counting && held_until_ms(a) != 0 && a->now_ms < silent.until_ms &&
 	    (!same_ring || p->answer != ANSWER_NO) && RULE(an_entered_ring_keeps_its_yes)) {
 		silent.answer = ANSWER_YES;
 		return silent;
 	}
 	if (same_ring && p->answer == ANSWER_YES) {
 		/* Keep a predecessor's yes unchanged until its own end. */
-		if (a->vote.restart_hold_ms != 0 && st->now_ms < p->until_ms &&
-		    st->now_ms < a->vote.restart_hold_ms &&
+		if (a->vote.restart_hold_ms != 0 && a->now_ms < p->until_ms &&
+		    a->now_ms < a->vote.restart_hold_ms &&
 		    (no.reason == REASON_UNDECIDED || no.reason == REASON_NO_ARBITER)) {
 			silent.answer = ANSWER_YES;
 			silent.until_ms = p->until_ms;
 			return silent;
 		}
 		if (no.reason == REASON_UNDECIDED)
-			no.reason = held_until_ms(a) > st->now_ms ? REASON_NOT_GRANTED
-								  : REASON_HOLD_PASSED;
+			no.reason = held_until_ms(a) > a->now_ms ? REASON_NOT_GRANTED
+								 : REASON_HOLD_PASSED;
 		return no;
 	}
 	if (same_ring && p->answer == ANSWER_NO) {
@@ -160,17 +156,16 @@ static struct decision without_grant(const struct step *st)
 		no.reason = REASON_HOLD_PASSED;
 		return no;
 	}
-	if (st->now_ms < silent.until_ms && RULE(an_undecided_ring_waits))
+	if (a->now_ms < silent.until_ms && RULE(an_undecided_ring_waits))
 		return silent;
-	no.reason = a->vote.counting && held_until_ms(a) != 0 && st->now_ms >= held_until_ms(a)
+	no.reason = a->vote.counting && held_until_ms(a) != 0 && a->now_ms >= held_until_ms(a)
 			    ? REASON_HOLD_PASSED
 			    : REASON_SYNC_TIMEOUT;
 	return no;
 }
 
-static struct decision decide(const struct step *st)
+static struct decision decide(const struct arb *a)
 {
-	const struct arb *a = st->a;
 	struct decision d = { ANSWER_NO, REASON_NONE, 0 };
 	uint64_t until_ms = granted_until_ms(a);
 
@@ -182,12 +177,12 @@ static struct decision decide(const struct step *st)
 		d.reason = REASON_UNFIT;
 	} else if (a->vote.other_list_node_id != 0) {
 		d.reason = REASON_ARBITERS_DIFFER;
-	} else if (until_ms > st->now_ms) {
+	} else if (until_ms > a->now_ms) {
 		d.answer = ANSWER_YES;
 		d.reason = REASON_GRANTED;
 		d.until_ms = until_ms;
 	} else {
-		d = without_grant(st);
+		d = without_grant(a);
 	}
 	return d;
 }
@@ -218,13 +213,11 @@ static uint32_t poll_in_use_ms(const struct arb *a)
 	return a->policy.poll_ms;
 }
 
-void vote_recall(struct step *st, struct recall *r)
+void vote_recall(struct arb *a, struct recall *r)
 {
-	struct arb *a = st->a;
-
 	r->open = true;
 	r->generation = a->vote.publication.generation + 1;
-	r->since_ms = st->now_ms;
+	r->since_ms = a->now_ms;
 	a->vote.republish = true;
 }
 
@@ -246,18 +239,17 @@ static void recall_heard(struct recall *r, const struct event_poll *p)
 }
 
 /* The ring in which a yes may be polled as soon as it forms. */
-static void publish_next(struct step *st, const struct decision *d)
+static void publish_next(struct arb *a, const struct decision *d)
 {
-	struct arb *a = st->a;
 	struct publication *p = &a->vote.publication;
 	struct members next = { 0 };
 
 	if (d->answer == ANSWER_YES)
-		ahead_next(st, &next);
+		ahead_next(a, &next);
 	if (members_same(&next, &p->next))
 		return;
 	if (p->next.count != 0 && ring_same(&p->ring, &a->view.ring))
-		vote_recall(st, &a->vote.ahead);
+		vote_recall(a, &a->vote.ahead);
 	a->vote.republish = true;
 	p->next = next;
 	/* At the end of the detection time totem has formed the ring, or it never will. In that
@@ -276,7 +268,7 @@ static void publish(struct step *st, const struct decision *d)
 	uint32_t turn_on_ms = cover_lacking_ms(a);
 
 	a->vote.reason = d->reason;
-	publish_next(st, d);
+	publish_next(a, d);
 	if (p->turn_on_ms != turn_on_ms)
 		a->vote.republish = true;
 	if (!news && !a->vote.republish && p->until_ms == d->until_ms && p->poll_ms == poll_ms &&
@@ -288,7 +280,7 @@ static void publish(struct step *st, const struct decision *d)
 		note_vote(st, d);
 	a->vote.republish = false;
 	if (p->answer == ANSWER_YES && d->answer != ANSWER_YES)
-		a->vote.yes_ended_ms = min_u64(st->now_ms, p->until_ms) + p->poll_ms;
+		a->vote.yes_ended_ms = min_u64(a->now_ms, p->until_ms) + p->poll_ms;
 	p->answer = d->answer;
 	p->ring = a->view.ring;
 	p->host_life = a->host_life;
@@ -316,10 +308,10 @@ static void note_lost_arbiters(struct step *st)
 		struct arbiter *s = &a->arbiter[i];
 
 		if (s->phase != DISK_BEATING || s->lost_noted || arbiter_last_ms(s) == 0 ||
-		    !arbiter_lost(st, s))
+		    !arbiter_lost(a, s))
 			continue;
 		s->lost_noted = true;
-		step_log_arbiter(st, s, NOTE_DISK_LOST, st->now_ms - arbiter_last_ms(s));
+		step_log_arbiter(st, s, NOTE_DISK_LOST, a->now_ms - arbiter_last_ms(s));
 	}
 }
 
@@ -329,11 +321,11 @@ void vote_run(struct step *st)
 	struct decision d;
 
 	/* A vote whose hold has passed has stopped for good: casting begins anew. */
-	if (a->cast.active && st->now_ms >= a->cast.hold_until_ms)
-		cast_stop(st);
+	if (a->cast.active && a->now_ms >= a->cast.hold_until_ms)
+		cast_stop(a);
 	note_lost_arbiters(st);
 	if (a->vote.counting && a->vote.publication.answer != ANSWER_YES &&
-	    st->now_ms >= counted_until_ms(a))
+	    a->now_ms >= counted_until_ms(a))
 		counting_lapses(a);
 	if (!a->vote.publication_known)
 		return;
@@ -344,7 +336,7 @@ void vote_run(struct step *st)
 		d.reason = a->leaving ? REASON_LEAVING : REASON_STARTING;
 		d.until_ms = 0;
 	} else {
-		d = decide(st);
+		d = decide(a);
 	}
 	publish(st, &d);
 }
@@ -353,7 +345,7 @@ void vote_poll_done(struct step *st, const struct event_poll *p)
 {
 	struct arb *a = st->a;
 	bool this_life = p->generation >= a->vote.life_generation;
-	bool doubt = this_life && cover_doubts(st, p);
+	bool doubt = this_life && cover_doubts(a, p);
 
 	a->vote.poll_end_ms = max_u64(a->vote.poll_end_ms, p->end_ms);
 	if (p->answer == ANSWER_YES && p->ok && p->ahead && this_life)
@@ -362,7 +354,7 @@ void vote_poll_done(struct step *st, const struct event_poll *p)
 	recall_heard(&a->outage.recall, p);
 	recall_heard(&a->cover.recall, p);
 	if (this_life)
-		cover_poll_done(st, p);
+		cover_poll_done(a, p);
 	if (p->end_ms - p->start_ms > a->policy.poll_ms)
 		step_log(st, NOTE_POLL_LATE, p->end_ms - p->start_ms);
 	/* A yes returned late, after the counted time had ended the earlier vote. votequorum counts
@@ -421,17 +413,15 @@ void vote_corosync(struct step *st, uint64_t host_life)
 	a->registered = a->quorate = a->warm = a->cold_barred = false;
 	memset(&a->view, 0, sizeof(a->view));
 	memset(&a->registered_peers, 0, sizeof(a->registered_peers));
-	cast_view_changed(st);
+	cast_view_changed(a);
 	if (host_life != 0)
 		a->round.own.host_life = host_life;
 }
 
 /* in: p, what is published when this daemon starts; all zero at the very first start. The daemon
  * publishes nothing before this event. */
-void vote_publication(struct step *st, const struct publication *p)
+void vote_publication(struct arb *a, const struct publication *p)
 {
-	struct arb *a = st->a;
-
 	a->vote.publication_known = true;
 	a->vote.publication = *p;
 	/* Reports of the voter that the predecessor has not read may follow. */
