@@ -16,9 +16,9 @@ static const uint64_t SEQUENCE_SKIP = UINT64_C(1) << 20;
  * sequences of earlier starts. */
 static const uint64_t SEQUENCE_HEALED = UINT64_C(1) << 40;
 
-static void wait(const struct arb *a, struct arbiter *s)
+static void read_later(const struct arb *a, struct arbiter *s)
 {
-	s->io = VISIT_READ_WAIT;
+	s->io = CYCLE_READ_WAIT;
 	s->due_ms = a->now_ms + a->policy.interval_ms;
 }
 
@@ -35,8 +35,8 @@ static void carry_lapse(struct arb *a, const struct slot *own)
 	if (own->host_life == 0 || own->host_life != a->host_life || own->state == SLOT_LEAVING ||
 	    !a->vote.counting || !RULE(a_restart_knows_the_lapse))
 		return;
-	a->vote.counting_life = a->host_life;
-	a->vote.restart_hold_ms = a->start_ms + a->policy.hold_ms;
+	a->vote.counting_instance = a->host_life;
+	a->vote.restart_lease_ms = a->start_ms + a->policy.hold_ms;
 }
 
 static void carry_cast(struct step *st, const struct arbiter *s)
@@ -56,17 +56,17 @@ static void carry_cast(struct step *st, const struct arbiter *s)
 	if (own->host_life == 0)
 		return; /* as disk init wrote it: no vote of ours was ever based on this slot */
 	a->vote.counting = true;
-	a->vote.counting_life = a->host_life;
-	a->vote.restart_hold_ms = max_u64(a->start_ms + a->policy.hold_ms, vote_left_ms(a));
+	a->vote.counting_instance = a->host_life;
+	a->vote.restart_lease_ms = max_u64(a->start_ms + a->policy.hold_ms, vote_left_ms(a));
 	step_log_arbiter(st, s, NOTE_HOLD_CARRIED,
-			 a->vote.restart_hold_ms > a->now_ms ? a->vote.restart_hold_ms - a->now_ms
-							     : 0);
+			 a->vote.restart_lease_ms > a->now_ms ? a->vote.restart_lease_ms - a->now_ms
+							      : 0);
 }
 
 /* If the hold, the poll time or the counted time is shorter now, publish the shorter one only after
  * the old takeover time. Until then the predecessor's yes may be polled and counted by its own
  * times (section 1). */
-static struct timings in_force(struct arb *a, const struct timings *old)
+static struct timings times_adopt(struct arb *a, const struct timings *old)
 {
 	struct timings t = timing_of(&a->wanted);
 
@@ -74,13 +74,13 @@ static struct timings in_force(struct arb *a, const struct timings *old)
 	if (a->round.own.cast == CAST_NONE)
 		return t;
 	a->times.due_ms = a->now_ms + timing_takeover_ms(old);
-	times_old_d(a, old->counted_ms);
+	times_keep_counted(a, old->counted_ms);
 	return times_longest(&t, old);
 }
 
 /* in: block, the newest of the own slot; best, the highest value; NULL: there is none. */
-static void adopt(struct step *st, const struct arbiter *s, const struct slot *block,
-		  const struct agreed_state *best)
+static void adopt_block(struct step *st, const struct arbiter *s, const struct slot *block,
+			const struct agreed_state *best)
 {
 	struct arb *a = st->a;
 	struct slot *own = &a->round.own;
@@ -94,7 +94,7 @@ static void adopt(struct step *st, const struct arbiter *s, const struct slot *b
 		own->host_life = 0;
 		own->cast = CAST_NONE;
 		own->seen = a->scan.bal;
-		if (round_several(a)) {
+		if (several_arbiters(a)) {
 			own->bal = a->scan.bal;
 			own->value = *best;
 		}
@@ -108,12 +108,12 @@ static void adopt(struct step *st, const struct arbiter *s, const struct slot *b
 	 * runs only one. */
 	if (own->host_life != 0 && own->host_life != a->host_life)
 		own->cast = CAST_NONE;
-	own->timings = in_force(a, &own->timings);
-	a->outage.carried = own->timings.hold_ms > a->wanted.hold_ms;
+	own->timings = times_adopt(a, &own->timings);
+	a->extended.carried = own->timings.hold_ms > a->wanted.hold_ms;
 	own->config_hash = a->wanted.hash;
 	(void)own_state_update(a);
 	own->reads = READS_AHEAD | READS_CUT_OFF;
-	if (round_several(a))
+	if (several_arbiters(a))
 		own->order.claim = a->round.claim_seen + 1;
 	/* Poison stays until its victim's incarnation changes, even if the sender restarts. */
 	if (!RULE(a_restart_keeps_poison)) {
@@ -131,12 +131,12 @@ static void adopt(struct step *st, const struct arbiter *s, const struct slot *b
 }
 
 /* From now on this arbiter takes part.  in: s->sequence, that of the newest block there. */
-static void join(struct step *st, struct arbiter *s)
+static void join_rounds(struct step *st, struct arbiter *s)
 {
 	s->taken_sequence = s->sequence + SEQUENCE_SKIP;
 	s->sequence = s->taken_sequence + st->a->now_ms;
 	s->phase = DISK_BEATING;
-	s->io = VISIT_IDLE;
+	s->io = CYCLE_IDLE;
 	s->due_ms = 0;
 	s->ready_ms = st->a->now_ms;
 	step_log_arbiter(st, s, NOTE_DISK_READY, st->a->own_slot);
@@ -171,7 +171,7 @@ static bool watch_own_slot(struct step *st, struct arbiter *s, const struct even
 	if (newest->state == SLOT_NEVER || newest->host_life == a->host_life ||
 	    (newest->state == SLOT_LEAVING && newest->cast == CAST_NONE))
 		return false;
-	return round_look_ms(a, io->start_ms) <
+	return round_read_date_ms(a, io->start_ms) <
 	       s->watched_since_ms + timing_takeover_ms(&newest->timings);
 }
 
@@ -182,7 +182,7 @@ static bool was_given_away(const struct arb *a, const struct event_io *io, const
 	uint64_t used = slot_map_used(&a->map);
 
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
-		const struct slot *s = round_shows(a, io, i);
+		const struct slot *s = blocks_newest(a, io, i);
 
 		if (number_compare(&s->bal, &own->seen) > 0 &&
 		    number_compare(&s->bal, &a->scan.seen) == 0 &&
@@ -199,20 +199,19 @@ static bool await_own_slot(struct arb *a, const struct event_io *io, const struc
 	uint64_t used = slot_map_used(&a->map);
 	struct agreed_state agreed;
 
-	if (!slots_unwritten(a, &a->map, newest, a->own_slot) && !was_given_away(a, io, newest))
+	if (!blocks_unwritten(a, &a->map, newest, a->own_slot) && !was_given_away(a, io, newest))
 		return false;
-	return arbiter_verified(a, io, used, &a->map) != used ||
-	       !register_confirm(a, io, &agreed) ||
+	return blocks_verified(a, io, used, &a->map) != used || !register_confirm(a, io, &agreed) ||
 	       slot_map_find(&agreed.map, a->node_id) != a->own_slot;
 }
 
-/* out: looked_ms, the oldest of these reads.
+/* out: owned_ms, the oldest of these reads.
  * returns: the arbiters, by bit, whose own slot was read recently and need no more watching. */
-static uint32_t ready_arbiters(const struct arb *a, uint64_t *looked_ms)
+static uint32_t ready_arbiters(const struct arb *a, uint64_t *owned_ms)
 {
 	uint32_t set = 0;
 
-	*looked_ms = a->now_ms;
+	*owned_ms = a->now_ms;
 
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		const struct arbiter *s = &a->arbiter[i];
@@ -221,20 +220,20 @@ static uint32_t ready_arbiters(const struct arb *a, uint64_t *looked_ms)
 		    a->now_ms - s->watched_ms > 2 * (uint64_t)a->policy.interval_ms)
 			continue;
 		set |= 1U << i;
-		*looked_ms = min_u64(*looked_ms, s->looked_ms);
+		*owned_ms = min_u64(*owned_ms, s->owned_ms);
 	}
 	return set;
 }
 
 /* A slot that is corrupt, or that was not read, may hide a newer map. An arbiter that is not ready
  * still counts for the slots that it has shown.
- * in: ready, the arbiters by bit.  in/out: looked_ms, the oldest of the reads that count. */
-static bool map_is_known(const struct arb *a, uint32_t ready, uint64_t *looked_ms)
+ * in: ready, the arbiters by bit.  in/out: owned_ms, the oldest of the reads that count. */
+static bool map_is_known(const struct arb *a, uint32_t ready, uint64_t *owned_ms)
 {
 	uint64_t used = slot_map_used(&a->map);
 	uint32_t read = ready;
 
-	if (!round_several(a) || round_all_shown(a, ready, used) ||
+	if (!several_arbiters(a) || majority_verified(a, ready, used) ||
 	    !RULE(a_start_verifies_all_slots))
 		return true;
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
@@ -243,9 +242,9 @@ static bool map_is_known(const struct arb *a, uint32_t ready, uint64_t *looked_m
 		if (s->phase != DISK_ADOPTING || s->verified == 0 || !arbiter_in_set(a, s))
 			continue;
 		read |= 1U << i;
-		*looked_ms = min_u64(*looked_ms, s->looked_ms);
+		*owned_ms = min_u64(*owned_ms, s->owned_ms);
 	}
-	return round_all_shown(a, read, used);
+	return majority_verified(a, read, used);
 }
 
 /* Take over the own slot when enough arbiters were read, because a single one may have missed its
@@ -254,29 +253,29 @@ static void adopt_if_enough(struct step *st, struct arbiter *s, const struct eve
 			    const struct slot *newest)
 {
 	struct arb *a = st->a;
-	uint64_t looked_ms;
-	uint32_t ready = ready_arbiters(a, &looked_ms);
+	uint64_t owned_ms;
+	uint32_t ready = ready_arbiters(a, &owned_ms);
 
-	if ((!round_enough(a, ready) || !map_is_known(a, ready, &looked_ms)) &&
+	if ((!is_majority(a, ready) || !map_is_known(a, ready, &owned_ms)) &&
 	    RULE(most_arbiters_show_the_own_slot)) {
-		wait(a, s);
+		read_later(a, s);
 		return;
 	}
-	adopt(st, s, newest, register_value(a, io));
-	a->round.looked_ms = looked_ms;
+	adopt_block(st, s, newest, blocks_highest_value(a, io));
+	a->round.owned_ms = owned_ms;
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		/* An arbiter that is being read joins when that read has ended. */
 		if ((ready & 1U << i) != 0 &&
-		    (&a->arbiter[i] == s || a->arbiter[i].io != VISIT_READING))
-			join(st, &a->arbiter[i]);
+		    (&a->arbiter[i] == s || a->arbiter[i].io != CYCLE_READING))
+			join_rounds(st, &a->arbiter[i]);
 	}
-	adopt_read_soon(a); /* the first round may need the others */
+	arbiter_hurry_adoption(a); /* the first round may need the others */
 }
 
 /* Both copies of the own slot are corrupt on this arbiter, but other arbiters have its content.
  * Once the content is known it is written here again, with a sequence above any that this arbiter
  * may have shown. */
-static void own_slot_corrupt(struct step *st, struct arbiter *s, const struct event_io *io)
+static void repair_own_slot(struct step *st, struct arbiter *s, const struct event_io *io)
 {
 	struct arb *a = st->a;
 
@@ -285,21 +284,21 @@ static void own_slot_corrupt(struct step *st, struct arbiter *s, const struct ev
 				 io->slots[a->own_slot].rc);
 	s->read_faulty = true;
 	if (!a->round.ready) {
-		round_remember(a, io, s->verified, a->now_ms);
-		wait(a, s);
+		blocks_remember(a, io, s->verified, a->now_ms);
+		read_later(a, s);
 		return;
 	}
 	s->sequence = a->round.own.order.claim * SEQUENCE_HEALED;
 	s->copy_complete = 0;
-	join(st, s);
+	join_rounds(st, s);
 }
 
-void adopt_read_soon(struct arb *a)
+void arbiter_hurry_adoption(struct arb *a)
 {
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		struct arbiter *s = &a->arbiter[i];
 
-		if (s->phase == DISK_ADOPTING && s->io == VISIT_READ_WAIT)
+		if (s->phase == DISK_ADOPTING && s->io == CYCLE_READ_WAIT)
 			s->due_ms = a->now_ms;
 	}
 }
@@ -336,20 +335,20 @@ static void learn_map(struct arb *a, const struct arbiter *s, const struct event
 	uint64_t before = slot_map_used(&a->map);
 	bool first = a->set.count == 0;
 
-	if (!round_several(a) || scan->bal_slot == SLOT_NONE)
+	if (!several_arbiters(a) || scan->bal_slot == SLOT_NONE)
 		return;
 	if (first)
 		forget_earlier_reads(a, s);
-	register_learn(a, io, scan);
+	blocks_learn(a, io, scan);
 	if (first || slot_map_used(&a->map) != before)
-		adopt_read_soon(a);
+		arbiter_hurry_adoption(a);
 }
 
 void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		const struct read_summary *scan)
 {
 	struct arb *a = st->a;
-	const struct slot_map *map = arbiter_map(a, io, scan);
+	const struct slot_map *map = blocks_map(a, io, scan);
 	uint64_t used = slot_map_used(map);
 	uint64_t before = s->verified;
 	const struct slot_read *r;
@@ -363,7 +362,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		if (!s->read_faulty)
 			step_log_arbiter(st, s, NOTE_NO_SLOT, a->node_id);
 		s->read_faulty = true;
-		wait(a, s);
+		read_later(a, s);
 		return;
 	}
 	r = &io->slots[a->own_slot];
@@ -371,21 +370,21 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	 * node, which may stay older than that of the arbiter until it has joined. */
 	if ((io->mask & slot_bit(a->own_slot)) == 0 ||
 	    (!a->round.ready && (used & ~io->mask) != 0)) {
-		wait(a, s);
+		read_later(a, s);
 		s->due_ms = a->now_ms;
 		return;
 	}
-	s->verified = arbiter_verified(a, io, used & io->mask, map);
-	s->looked_ms = round_look_ms(a, io->start_ms);
-	if (r->rc != RC_OK && round_several(a)) {
+	s->verified = blocks_verified(a, io, used & io->mask, map);
+	s->owned_ms = round_read_date_ms(a, io->start_ms);
+	if (r->rc != RC_OK && several_arbiters(a)) {
 		/* The arbiters that are ready may have waited for these slots. */
 		if (s->verified != before)
-			adopt_read_soon(a);
-		own_slot_corrupt(st, s, io);
+			arbiter_hurry_adoption(a);
+		repair_own_slot(st, s, io);
 		return;
 	}
 	if (r->rc != RC_OK || (r->slot.node_id != a->node_id &&
-			       !slots_unwritten(a, &a->map, &r->slot, a->own_slot))) {
+			       !blocks_unwritten(a, &a->map, &r->slot, a->own_slot))) {
 		refuse(st, s, NOTE_SLOT_LOST);
 		return;
 	}
@@ -394,38 +393,38 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	/* The slot's former owner may have written on while this read hung. */
 	if (a->round.ready && r->slot.node_id != a->node_id && io->start_ms < a->round.ready_ms &&
 	    RULE(a_former_owner_is_read_again)) {
-		wait(a, s);
+		read_later(a, s);
 		s->due_ms = a->now_ms;
 		return;
 	}
 	if (a->round.ready) {
 		/* The state is already known: this arbiter joins later than the others. */
 		s->read_faulty = false;
-		join(st, s);
+		join_rounds(st, s);
 		return;
 	}
-	register_learn(a, io, scan);
-	register_scan_round(a, io, used);
+	blocks_learn(a, io, scan);
+	blocks_summarize_round(a, io, used);
 	a->round.claim_seen = max_u64(a->round.claim_seen, r->slot.order.claim);
-	newest = round_shows(a, io, a->own_slot);
+	newest = blocks_newest(a, io, a->own_slot);
 	if (await_own_slot(a, io, newest)) {
-		round_remember(a, io, used, a->now_ms);
-		wait(a, s);
+		blocks_remember(a, io, used, a->now_ms);
+		read_later(a, s);
 		return;
 	}
 	/* Without the host life nobody knows whether the casts in the slot are still counted:
 	 * write nothing. */
 	if (a->host_life == 0 || watch_own_slot(st, s, io, newest)) {
-		round_remember(a, io, used, a->now_ms);
+		blocks_remember(a, io, used, a->now_ms);
 		if (s->phase == DISK_ADOPTING)
-			wait(a, s);
+			read_later(a, s);
 		return;
 	}
-	if (round_several(a) && (used & ~s->verified) != 0)
-		arbiter_note_unverified(st, s, io, used & ~s->verified);
+	if (several_arbiters(a) && (used & ~s->verified) != 0)
+		arbiter_log_unverified(st, s, io, used & ~s->verified);
 	else
 		s->read_faulty = false;
 	s->watched_ms = max_u64(a->now_ms, 1);
 	adopt_if_enough(st, s, io, newest);
-	round_remember(a, io, used, a->now_ms);
+	blocks_remember(a, io, used, a->now_ms);
 }

@@ -16,7 +16,7 @@ struct action *step_action(struct step *st, const struct arbiter *s, enum action
 	action->type = type;
 	if (s != NULL)
 		action->arbiter_index = arbiter_index(st->a, s);
-	else if (round_several(st->a))
+	else if (several_arbiters(st->a))
 		action->arbiter_index = ARBITERS_MAX;
 	return action;
 }
@@ -99,9 +99,10 @@ bool own_state_update(struct arb *a)
 	uint32_t weight = own_weight(a);
 	uint32_t hints = (uint32_t)a->evictor.facts.unable | cold_hint(a);
 	bool registered = self_policy_registered(a);
-	bool news = own->registered != registered || own->fit != a->fit || own->score != a->score ||
-		    own->score_max != a->score_max || own->weight != weight ||
-		    own->watchdog_ms != watchdog_ms || own->hints != hints;
+	bool changed = own->registered != registered || own->fit != a->fit ||
+		       own->score != a->score || own->score_max != a->score_max ||
+		       own->weight != weight || own->watchdog_ms != watchdog_ms ||
+		       own->hints != hints;
 
 	own->registered = registered;
 	own->fit = a->fit;
@@ -111,7 +112,7 @@ bool own_state_update(struct arb *a)
 	own->hints = hints;
 	own->watchdog_armed = watchdog_ms != 0;
 	own->watchdog_ms = watchdog_ms;
-	return news;
+	return changed;
 }
 
 static void take_leave(struct arb *a)
@@ -261,10 +262,10 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	take_event(&st, e);
 	if (!a->configured)
 		return;
-	/* cast_clear() needs to know from vote_run() whether a yes is counted. round_run() follows
-	 * all that changes the own slot, because it may begin to write it. */
+	/* cast_clear() needs to know from vote_run() whether a yes is counted. heartbeat_run()
+	 * follows all that changes the own slot, because it may begin to write it. */
 	times_run(a);
-	outage_run(a);
+	lease_run(a);
 	fitness_run(a);
 	if (own_state_update(a))
 		round_now(a);
@@ -273,7 +274,7 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	evict_run(&st);
 	hello_run(&st);
 	cast_clear(a);
-	round_run(&st);
+	heartbeat_run(&st);
 	leave_run(&st);
 #ifdef QARB_INVARIANTS
 	invariants_check(a, out);
@@ -285,6 +286,6 @@ uint64_t arb_deadline_ms(const struct arb *a)
 	if (!a->configured)
 		return UINT64_MAX;
 	/* If the loop slept for more than two intervals, every wake-up would look like a stop. */
-	return min_u64(min_u64(a->now_ms + a->policy.interval_ms, round_deadline_ms(a)),
-		       min_u64(vote_deadline(a), hello_deadline_ms(a)));
+	return min_u64(min_u64(a->now_ms + a->policy.interval_ms, heartbeat_deadline_ms(a)),
+		       min_u64(vote_deadline_ms(a), hello_deadline_ms(a)));
 }

@@ -16,18 +16,18 @@
 
 /* ---- arbiter.c: one arbiter, a disk or a witness, as a place that keeps blocks ---- */
 
-enum visit_phase {
-	VISIT_IDLE = 0,
-	VISIT_WRITING,
-	VISIT_LATE, /* a write failed: nothing is written until it cannot land any more */
-	VISIT_READING,
-	VISIT_READ_WAIT, /* the read failed or was incomplete: it is repeated alone */
+enum cycle_phase {
+	CYCLE_IDLE = 0,
+	CYCLE_WRITING,
+	CYCLE_LATE, /* a write failed: nothing is written until it cannot land any more */
+	CYCLE_READING,
+	CYCLE_READ_WAIT, /* the read failed or was incomplete: it is repeated alone */
 };
 
 enum read_purpose {
 	READ_ROUND = 0, /* the second half of a round */
 	READ_FAILED,	/* did the write that failed land after all? */
-	READ_LOOK,	/* is the own slot still ours to write? */
+	READ_OWNERSHIP, /* is the own slot still ours to write? */
 };
 
 /* What this arbiter showed of one slot, and what the slot's owner claimed in its hellos (S6).
@@ -50,13 +50,13 @@ struct shown {
 struct arbiter {
 	enum disk_phase phase;
 	struct disk_facts facts;
-	enum visit_phase io;
+	enum cycle_phase io;
 	enum read_purpose purpose; /* of the read outstanding */
 	bool landed;		   /* the last block that was submitted is known to be there */
 	bool not_shared;
 	bool own_older;	  /* the last read of the own slot showed less than had landed */
 	bool read_faulty; /* the last read failed, or had a slot that did not verify */
-	bool lost_noted;
+	bool lost_logged;
 	uint8_t rolled_back_reads; /* reads in a row that showed less than was seen before */
 	uint8_t copy_complete;	   /* holds the newest block that is known to be complete */
 	uint64_t round;		   /* the one whose block was written last */
@@ -65,11 +65,11 @@ struct arbiter {
 	uint64_t token;		   /* of the I/O outstanding */
 	uint64_t mask;		   /* slots of the last read */
 	uint64_t verified;	   /* of them, those that verified */
-	uint64_t visit_verified;   /* the same in the last complete visit */
+	uint64_t cycle_verified;   /* the same in the last complete visit */
 	uint64_t due_ms;	   /* of the next I/O */
 	uint64_t write_ms;	   /* the last write was emitted */
 	uint64_t ready_ms;	   /* the own slot was taken over */
-	uint64_t visit_begin_ms;   /* write_ms of the last visit that was complete */
+	uint64_t cycle_begin_ms;   /* write_ms of the last visit that was complete */
 	uint64_t read_ms;	   /* its read was submitted */
 	uint64_t read_taken_ms;	   /* the core took its result; 0: no visit was complete */
 	uint64_t hello_due_ms;
@@ -79,7 +79,7 @@ struct arbiter {
 	uint64_t watched_sequence;
 	uint64_t watched_incarnation;
 	uint64_t watched_ms;  /* end of the last read that found nothing to wait for; 0: none */
-	uint64_t looked_ms;   /* start of the last read of all slots */
+	uint64_t owned_ms;    /* start of the last read of all slots */
 	uint64_t answered_ms; /* end of the last read, whatever it showed */
 	struct shown shown[NODES_MAX];
 };
@@ -90,9 +90,9 @@ struct round {
 	struct slot own;     /* what the next round will write */
 	struct slot written; /* what the present or last round writes */
 	uint64_t number;     /* of that round */
-	uint32_t visited;    /* arbiters, by bit, that took this block and then showed all slots */
+	uint32_t finished;   /* arbiters, by bit, that took this block and then showed all slots */
 	bool open;	     /* not complete yet */
-	bool look;	     /* it writes nothing: it only checks that the own slot is still ours */
+	bool checking;	     /* it writes nothing: it only checks that the own slot is still ours */
 	bool again;	     /* the next one follows at once */
 	bool ready;	     /* the own slot was taken over */
 	bool claimed;	     /* several arbiters: this start has a number of its own */
@@ -105,14 +105,14 @@ struct round {
 	uint64_t ready_ms;	 /* the own slot was taken over, and rounds began */
 	uint64_t complete_begin_ms; /* begin_ms of the last complete round */
 	uint64_t complete_end_ms;
-	uint64_t look_begin_ms; /* the present or last look began */
-	uint64_t looked_ms;	/* the own slot was ours then, as enough arbiters showed */
-	uint64_t unseen_ms;	/* pause in reading before that round; 0: none */
+	uint64_t check_begin_ms; /* the present or last look began */
+	uint64_t owned_ms;	 /* the own slot was ours then, as enough arbiters showed */
+	uint64_t unseen_ms;	 /* pause in reading before that round; 0: none */
 	/* the blocks that the present visit shows first may have been written since then */
-	uint64_t news_since_ms;
+	uint64_t written_since_ms;
 	/* newer blocks of slots than the last complete round showed, from other arbiters */
 	uint64_t newer_mask;
-	uint64_t newer_since_ms[NODES_MAX]; /* news_since_ms of the visit that showed it */
+	uint64_t newer_since_ms[NODES_MAX]; /* written_since_ms of the visit that showed it */
 	struct slot newer[NODES_MAX];
 };
 
@@ -122,7 +122,7 @@ struct peer {
 	bool read;	      /* ever verified */
 	bool classified;      /* known to be live or dead */
 	bool alive;	      /* its slot has changed within dead_ms */
-	bool noted_up;	      /* edge memory of the notes */
+	bool logged_up;	      /* edge memory of the notes */
 	uint64_t starting_ms; /* since when it is starting; 0: it is not */
 	uint64_t heard_ms;    /* first_end_ms plus the time in which this node did not read */
 	/* end of the first read that showed this incarnation, or the end of a silence */
@@ -136,7 +136,7 @@ struct peer {
 	uint64_t watch_beats; /* its beats counter then */
 	uint64_t watch_incarnation;
 	uint64_t differs_ms; /* since when its configuration differs; 0: it does not */
-	bool differs_noted;
+	bool differs_logged;
 	/* eviction (evict.c) */
 	uint64_t ran_incarnation; /* the incarnation that this daemon has seen running */
 	uint64_t first_beats;	  /* the beats of the first block of this incarnation */
@@ -191,8 +191,8 @@ struct leader {
 	enum lead_phase phase;
 	uint64_t elect_at_ms;
 	struct ballot elect_mbal;  /* the highest mbal when the back-off began */
-	uint32_t noted_node_id;	   /* the leader that was logged last */
-	uint32_t noted_without;	   /* a node for which there is no slot */
+	uint32_t logged_node_id;   /* the leader that was logged last */
+	uint32_t logged_no_slot;   /* a node for which there is no slot */
 	uint64_t stuck_since_ms;   /* the leader wants to decide and cannot */
 	uint64_t unsettled_ms;	   /* since when live members contradict each other */
 	struct ring_id first_ring; /* the ring that waits for its first grant (S6) */
@@ -201,7 +201,7 @@ struct leader {
 	struct ring_id rival;	/* the ring that leads the ranking instead of the heir's */
 	uint64_t rival_since_ms;
 	/* since when the granted ring has no fit node while another ring has one */
-	uint64_t outdone_ms;
+	uint64_t less_fit_ms;
 	/* for status */
 	enum wait_kind waiting;
 	uint64_t waiting_slots;
@@ -219,11 +219,11 @@ struct leader {
 struct casting {
 	/* it votes: the casting sequence is complete for the current ring, and still holds */
 	bool active;
-	bool ahead_shown;	/* the last complete round showed the own cast of the accepted
-				 * value, and nothing newer */
-	uint64_t stop_ms;	/* when casting was stopped: only a round that began later counts */
-	uint64_t hold_until_ms; /* end of the hold of the votes that the grant allowed; 0: none */
-	bool view_visible;	/* a complete round wrote the present view */
+	bool ahead_shown; /* the last complete round showed the own cast of the accepted
+			   * value, and nothing newer */
+	uint64_t stop_ms; /* when casting was stopped: only a round that began later counts */
+	uint64_t lease_until_ms; /* end of the hold of the votes that the grant allowed; 0: none */
+	bool view_visible;	 /* a complete round wrote the present view */
 	struct proposal_id view_bal; /* highest bal in the read of that round */
 };
 
@@ -244,11 +244,11 @@ struct times {
 	struct timings shown; /* the shortest since the last complete round */
 	uint64_t
 		old_counted_ms; /* a longer counted time: votequorum's timer may be armed with it */
-	uint64_t old_d_until_ms;
+	uint64_t old_counted_until_ms;
 };
 
 /* A long hold while no other node could have the vote. */
-struct outage {
+struct extended_lease {
 	bool on;
 	bool shorten; /* the hold is short again, but the slot still publishes the long one */
 	bool carried; /* the previous daemon published the long hold */
@@ -272,18 +272,18 @@ struct vote {
 	/* a node of the own ring that is configured with more arbiters; 0: there is none */
 	uint32_t other_list_node_id;
 	uint64_t other_list_incarnation;
-	bool counting;		/* votequorum may be counting a yes of this node */
-	uint64_t counting_life; /* host life of the corosync that may count it */
+	bool counting;		    /* votequorum may be counting a yes of this node */
+	uint64_t counting_instance; /* host life of the corosync that may count it */
 	/* the same, if only a timeout ended the counting; 0: a "no" did, or it still counts */
-	uint64_t lapsed_life;
-	uint64_t life_generation; /* older generations were for an earlier corosync */
-	uint64_t no_generation;	  /* a "no" of this or a later generation ends the counting */
-	uint64_t poll_end_ms;	  /* return of the last poll */
-	bool republish;		  /* the next publication needs a new generation */
-	struct recall ahead;	  /* a published decision ahead that does not stand any more */
-	struct ring_id entered;	  /* a yes was polled in this ring because of such a decision */
+	uint64_t lapsed_instance;
+	uint64_t instance_generation; /* older generations were for an earlier corosync */
+	uint64_t no_generation;	      /* a "no" of this or a later generation ends the counting */
+	uint64_t poll_end_ms;	      /* return of the last poll */
+	bool republish;		      /* the next publication needs a new generation */
+	struct recall ahead;	      /* a published decision ahead that does not stand any more */
+	struct ring_id entered;	      /* a yes was polled in this ring because of such a decision */
 	/* a predecessor's vote lasts until then: without a new yes it becomes "no" */
-	uint64_t restart_hold_ms;
+	uint64_t restart_lease_ms;
 };
 
 /* ---- evict.c, gate.c, poison.c, self_policy.c ---- */
@@ -311,7 +311,7 @@ struct fenced {
 
 /* A node whose eviction is due but held up by a gate. It is kept for status, and so that each
  * change is logged once. */
-struct held {
+struct blocked {
 	uint32_t node_id; /* 0: free */
 	enum evict_why why;
 	enum evict_gate gate;
@@ -323,7 +323,7 @@ struct evictor {
 	struct bridge_facts facts;
 	struct eviction eviction[EVICT_ORDERS_MAX];
 	struct fenced fenced[NODES_MAX];
-	struct held held[NODES_MAX];
+	struct blocked blocked[NODES_MAX];
 	uint64_t last_id;
 	uint64_t back_ms;     /* the end of this node's last outage of the arbiters; 0: none */
 	uint32_t shown_count; /* poison orders that the last complete round wrote */
@@ -362,9 +362,9 @@ struct arb {
 	bool was_fit; /* its checks have passed since this daemon started */
 	uint32_t score, score_max;
 	uint32_t spread_ms; /* how much later other nodes may notice the same failure */
-	bool gives_way;	    /* it does not vote, because another node is fit */
+	bool yields;	    /* it does not vote, because another node is fit */
 	/* since when this node is not fit while another one is; 0: it is not so */
-	uint64_t outdone_ms;
+	uint64_t less_fit_ms;
 	uint32_t weight;
 	/* the end of this daemon */
 	bool leaving;
@@ -387,7 +387,7 @@ struct arb {
 	struct decision_status decision; /* the last one, for status */
 	struct casting cast;
 	struct times times;
-	struct outage outage;
+	struct extended_lease extended;
 	struct yes_cover cover;
 	struct vote vote;
 	struct evictor evictor;

@@ -91,7 +91,7 @@ void times_next_block(struct arb *a);
 void times_run(struct arb *a);
 struct timings times_longest(const struct timings *a, const struct timings *b);
 /* votequorum's timer may have been armed with this counted time. */
-void times_old_d(struct arb *a, uint64_t old_counted_ms);
+void times_keep_counted(struct arb *a, uint64_t old_counted_ms);
 /* The counted time to reckon with: the longest that votequorum's timer may be armed with. */
 uint64_t times_counted_ms(const struct arb *a);
 /* What the own slot is to publish about the watchdog (T7), together with the times in `own`. */
@@ -103,7 +103,7 @@ void fitness_run(struct arb *a);
  * assumed. A node without checks is always fit. */
 bool fitness_proven(bool fit, uint32_t score, uint32_t score_max);
 /* Is this node not fit while another one is? */
-bool fitness_outdone(const struct arb *a);
+bool less_fit_than_peer(const struct arb *a);
 /* For this long another node may not have noticed yet what this node has. */
 uint64_t fitness_patience_ms(const struct arb *a);
 /* As leader: has the granted ring been without a fit node for long, while another ring has one? */
@@ -112,17 +112,17 @@ void fitness_watch_ring(struct arb *a, const struct choice *c, const struct cont
 
 /* --- outage.c: a pause of the disk while no other node could have the vote */
 /* A round was completed: may the hold be long? */
-void outage_round(struct arb *a);
+void lease_round(struct arb *a);
 /* End the long hold at once. */
-void outage_end(struct arb *a);
+void lease_end_extension(struct arb *a);
 /* A reload has shortened the usual hold. A recall that is still open must now wait for that one. */
-void outage_hold_shortened(struct arb *a);
+void lease_shortened(struct arb *a);
 /* Publish the short hold once the voter has polled by it. */
-void outage_run(struct arb *a);
+void lease_run(struct arb *a);
 /* returns: the hold in use. */
-uint32_t outage_hold_ms(const struct arb *a);
+uint32_t lease_ms(const struct arb *a);
 /* returns: the times that the own slot is to publish. */
-struct timings outage_timings(const struct arb *a);
+struct timings lease_timings(const struct arb *a);
 
 /* --- cover.c: a yes that waits in votequorum's queue may come back */
 /* What the next block adds to the counted time. */
@@ -161,7 +161,7 @@ void arbiter_out(struct arb *a, struct arbiter *s);
 void arbiter_run(struct step *st, struct arbiter *s);
 void arbiter_write(struct step *st, struct arbiter *s);
 /* Read without a write before. */
-void arbiter_look(struct step *st, struct arbiter *s);
+void arbiter_check_ownership(struct step *st, struct arbiter *s);
 void arbiter_write_done(struct step *st, struct arbiter *s, const struct event_io *io);
 void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io *io);
 /* When the write of the last complete visit began; before the first one, when visits began. */
@@ -175,18 +175,18 @@ bool arbiter_sound(const struct arbiter *s);
  * disk: it does not count, and its next read refuses it. */
 bool arbiter_in_set(const struct arb *a, const struct arbiter *s);
 /* returns: the slots in use that could be verified. */
-uint64_t arbiter_verified(const struct arb *a, const struct event_io *io, uint64_t used,
-			  const struct slot_map *map);
+uint64_t blocks_verified(const struct arb *a, const struct event_io *io, uint64_t used,
+			 const struct slot_map *map);
 /* Log the first of the `bad` slots, unless the last read was faulty too. `bad` is not empty. */
-void arbiter_note_unverified(struct step *st, struct arbiter *s, const struct event_io *io,
-			     uint64_t bad);
+void arbiter_log_unverified(struct step *st, struct arbiter *s, const struct event_io *io,
+			    uint64_t bad);
 /* The slot map of the highest known value: this read is judged by it. in: scan, of this read. */
-const struct slot_map *arbiter_map(const struct arb *a, const struct event_io *io,
-				   const struct read_summary *scan);
+const struct slot_map *blocks_map(const struct arb *a, const struct event_io *io,
+				  const struct read_summary *scan);
 
 /* --- round.c: the heartbeat over all arbiters */
-void round_run(struct step *st);
-uint64_t round_deadline_ms(const struct arb *a);
+void heartbeat_run(struct step *st);
+uint64_t heartbeat_deadline_ms(const struct arb *a);
 /* Begin the next round as soon as possible, because the own slot has news for the other nodes. */
 void round_now(struct arb *a);
 /* Let rounds follow each other at once until this time. */
@@ -195,37 +195,38 @@ void round_fast_until(struct arb *a, uint64_t until_ms);
 uint64_t round_last_ms(const struct arb *a);
 /* A visit has ended, perhaps that of an earlier round. This may complete the present round.
  * in: io, without the slots that did not verify in its mask. */
-void round_visited(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used);
+void round_cycle_done(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used);
 /* This arbiter showed that the own slot is still ours, or that both of its copies are corrupt.
  * in: due_ms, when the next write is due. */
-void round_looked(struct arb *a, struct arbiter *s, const struct event_io *io, uint64_t due_ms);
+void round_ownership_checked(struct arb *a, struct arbiter *s, const struct event_io *io,
+			     uint64_t due_ms);
 /* How old is what a read shows of the own slot? It is dated by the start of the read, because a
  * read may hang, or wait for a decider that stands still. */
-uint64_t round_look_ms(const struct arb *a, uint64_t start_ms);
+uint64_t round_read_date_ms(const struct arb *a, uint64_t start_ms);
 /* This arbiter must take the block once more, or is out of use. in: due_ms, when; 0: as before. */
 void round_again(struct arb *a, struct arbiter *s, uint64_t due_ms);
 /* The own slot belongs to another node: no arbiter is written any more. */
 void round_out(struct arb *a);
 /* The newest block of slot i, among this read and everything that other arbiters showed. */
-const struct slot *round_shows(const struct arb *a, const struct event_io *io, uint8_t i);
+const struct slot *blocks_newest(const struct arb *a, const struct event_io *io, uint8_t i);
 /* Keep what was seen: the next complete round may come without this arbiter. in: since_ms, when the
  * blocks may have been written that this read shows for the first time. */
-void round_remember(struct arb *a, const struct event_io *io, uint64_t used, uint64_t since_ms);
-/* How old may the block be that round_shows() names, when it is shown for the first time? 0: it is
- * new. */
-uint64_t round_found_ms(const struct arb *a, const struct event_io *io, uint8_t i);
+void blocks_remember(struct arb *a, const struct event_io *io, uint64_t used, uint64_t since_ms);
+/* How old may the block be that blocks_newest() names, when it is shown for the first time? 0: it
+ * is new. */
+uint64_t blocks_age_ms(const struct arb *a, const struct event_io *io, uint8_t i);
 /* Does the present block have a number that only this start of the daemon can have? Only then may a
  * vote rest on it (struct block_order in model/slot.h). Always true with one arbiter. */
 bool round_has_own_start(const struct arb *a);
-bool round_several(const struct arb *a);
+bool several_arbiters(const struct arb *a);
 /* Are there several arbiters, and is no value known to be agreed on? */
-bool round_needs_all(const struct arb *a);
+bool majority_needs_all(const struct arb *a);
 /* in: arbiters, by bit.
  * returns: whether they are enough. That is more than half of all, or all of them until a first
  * value is agreed on. */
-bool round_enough(const struct arb *a, uint32_t arbiters);
+bool is_majority(const struct arb *a, uint32_t arbiters);
 /* Was each of these slots verified on enough of these arbiters, in their last reads? */
-bool round_all_shown(const struct arb *a, uint32_t arbiters, uint64_t used);
+bool majority_verified(const struct arb *a, uint32_t arbiters, uint64_t used);
 /* Are enough arbiters usable, sound, shared by the nodes, not out of use for good? Have enough of
  * them taken the newest block? */
 bool round_usable(const struct arb *a);
@@ -236,13 +237,13 @@ bool round_landed(const struct arb *a);
 
 /* --- adopt.c: from an opened arbiter to the first own round */
 /* Arbiters that wait for their next read are read at once. */
-void adopt_read_soon(struct arb *a);
+void arbiter_hurry_adoption(struct arb *a);
 void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		const struct read_summary *scan);
 
 /* --- hello.c: is each arbiter the same for all nodes? */
 enum { HELLO_INTERVAL_MS = 1000, HELLO_GAP_MS = 3 * HELLO_INTERVAL_MS };
-void hello_shown(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used);
+void hello_check_read(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used);
 void hello_take(struct arb *a, struct arbiter *s, const struct event_hello *h);
 void hello_send(struct step *st, struct arbiter *s);
 /* Keep answering while arbiters are lost, so that no other node takes this one for dead. */
@@ -278,18 +279,18 @@ uint64_t peer_takeover_ms(const struct arb *a, uint8_t i);
 
 /* --- register.c: ballots */
 /* Find the highest mbal, bal and seen among the slots of mask in one read. */
-void register_scan(const struct event_io *io, uint64_t mask, struct read_summary *scan);
+void blocks_summarize(const struct event_io *io, uint64_t mask, struct read_summary *scan);
 /* The same of a complete round, into a->scan: of each slot the newest block that any arbiter
  * showed.
  */
-void register_scan_round(struct arb *a, const struct event_io *io, uint64_t used);
+void blocks_summarize_round(struct arb *a, const struct event_io *io, uint64_t used);
 /* Learn from the highest known value which node has which slot, and which arbiters belong
  * together. */
-void register_learn(struct arb *a, const struct event_io *io, const struct read_summary *scan);
+void blocks_learn(struct arb *a, const struct event_io *io, const struct read_summary *scan);
 /* The value that a->scan found, before that read is in a->peer; NULL: there is none. */
-const struct agreed_state *register_value(const struct arb *a, const struct event_io *io);
+const struct agreed_state *blocks_highest_value(const struct arb *a, const struct event_io *io);
 /* Take one complete round: accept a value, commit a proposal, or be deposed. */
-void register_read(struct step *st);
+void register_round(struct step *st);
 void register_lead(struct arb *a);
 void register_resign(struct arb *a);
 void register_propose(struct arb *a, const struct agreed_state *v);
@@ -302,8 +303,8 @@ bool register_confirm(struct arb *a, const struct event_io *io, struct agreed_st
 
 /* --- slots.c: which node has which slot */
 /* Has the owner of slot i, by map, never written it?  in: s, what the slot shows. */
-bool slots_unwritten(const struct arb *a, const struct slot_map *map, const struct slot *s,
-		     uint8_t i);
+bool blocks_unwritten(const struct arb *a, const struct slot_map *map, const struct slot *s,
+		      uint8_t i);
 /* As leader: give a slot to each node of the node list that has none. */
 void slots_run(struct step *st);
 void slots_note(struct step *st, const struct slot_map *before, const struct slot_map *now);
@@ -364,7 +365,7 @@ void grant_run(struct step *st);
 void grant_give(struct step *st, const struct choice *c, const struct contender *w,
 		const struct contender *best, uint64_t set);
 /* The number of what this leader proposes next. */
-struct proposal_id grant_next_number(const struct arb *a);
+struct proposal_id register_next_number(const struct arb *a);
 /* Has every node of set certainly stopped casting by grants older than this leader's value? */
 bool grant_all_stopped(const struct arb *a, uint64_t set);
 /* The own ring changed. If it is already clear that the grant must be revoked, revoke it in the
@@ -400,7 +401,7 @@ enum vote_reason cast_verdict(const struct arb *a);
  * about the node as it is now. */
 void evict_joined(struct arb *a, uint32_t node_id);
 /* One round was completed. */
-void evict_read(struct step *st);
+void evict_round(struct step *st);
 void evict_run(struct step *st);
 void evict_bridge(struct step *st, const struct bridge_facts *f);
 void evict_report(struct step *st, const struct evict_report *r);
@@ -432,7 +433,7 @@ struct target {
 void gate_survey(const struct arb *a, uint32_t node_id, struct target *t);
 /* returns: whether t gives a reason of its own. */
 bool gate_due(const struct target *t, enum evict_why *why);
-enum evict_gate gate_judge(const struct arb *a, const struct target *t, enum evict_why why);
+enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evict_why why);
 const struct node_facts *gate_facts(const struct arb *a, uint32_t node_id);
 
 /* --- poison.c: the poison orders in the own slots */
@@ -447,7 +448,7 @@ void poison_status(const struct arb *a, struct evict_status *s);
 
 /* --- self_policy.c: the node that is poisoned or loses its vote */
 /* A complete read was taken: does it contain the own poison? */
-void self_policy_read(struct step *st);
+void self_policy_round(struct step *st);
 /* Is the own slot to say that the device is registered? With several arbiters a poisoned node
  * denies that, so that no leader grants it the vote. */
 bool self_policy_registered(const struct arb *a);
@@ -459,16 +460,16 @@ void vote_run(struct step *st);
 bool vote_granted(const struct arb *a);
 void vote_view_changed(struct arb *a);
 /* May the voter still act on a decision ahead that was published in the present ring? */
-bool vote_ahead_left(const struct arb *a);
+bool cast_ahead_outstanding(const struct arb *a);
 /* Was a yes polled in the present ring because it was decided ahead? */
-bool vote_entered(const struct arb *a);
+bool cast_entered_ahead(const struct arb *a);
 /* This step publishes less than before: r stays open until the voter knows. */
-void vote_recall(struct arb *a, struct recall *r);
+void recall_begin(struct arb *a, struct recall *r);
 void vote_poll_done(struct step *st, const struct event_poll *p);
 void vote_corosync(struct step *st, uint64_t host_life);
 void vote_hello(struct step *st, uint32_t arbiter_index, const struct event_hello *h);
 void vote_publication(struct arb *a, const struct publication *p);
-uint64_t vote_deadline(const struct arb *a);
+uint64_t vote_deadline_ms(const struct arb *a);
 /* The end of the yes that a predecessor published for the present corosync; 0: there is none. */
 uint64_t vote_left_ms(const struct arb *a);
 

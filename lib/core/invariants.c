@@ -15,7 +15,7 @@ static void check_io(const struct arb *a)
 			CHECK(s->round <= a->round.number);
 		}
 		if (s->purpose != READ_ROUND)
-			CHECK(s->io == VISIT_READING || s->io == VISIT_READ_WAIT);
+			CHECK(s->io == CYCLE_READING || s->io == CYCLE_READ_WAIT);
 	}
 }
 
@@ -72,7 +72,7 @@ static void check_vote(const struct arb *a)
 	if (a->cast.active) {
 		CHECK(a->reg.accepted_valid && round_shared(a));
 		CHECK(a->round.own.cast == CAST_GRANT && a->round.written.cast == CAST_GRANT);
-		CHECK(a->cast.hold_until_ms > a->now_ms);
+		CHECK(a->cast.lease_until_ms > a->now_ms);
 	}
 	if (p->answer == ANSWER_YES && a->vote.publication_known)
 		CHECK(a->vote.counting && p->until_ms > a->now_ms);

@@ -9,8 +9,8 @@
  * slot that did not verify there counts as not read. */
 static uint64_t silent_ms(const struct arb *a, const struct arbiter *at, uint8_t i, uint64_t now_ms)
 {
-	if (!a->peer[i].read || (round_several(a) && at->visit_begin_ms != 0 &&
-				 (at->visit_verified & slot_bit(i)) == 0))
+	if (!a->peer[i].read || (several_arbiters(a) && at->cycle_begin_ms != 0 &&
+				 (at->cycle_verified & slot_bit(i)) == 0))
 		return UINT64_MAX;
 	if ((a->round.newer_mask & slot_bit(i)) != 0)
 		return 0;
@@ -45,7 +45,7 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 	s->watchdog_armed = p->slot.watchdog_armed;
 	s->watchdog_ms = p->slot.watchdog_ms;
 	/* A poisoned node denies its device (self_policy_registered), which is not missing. */
-	s->registered = p->slot.registered || (round_several(a) && peer_poisoned(a, &p->slot));
+	s->registered = p->slot.registered || (several_arbiters(a) && peer_poisoned(a, &p->slot));
 	s->fit = p->slot.fit;
 	s->score = p->slot.score;
 	s->score_max = p->slot.score_max;
@@ -55,35 +55,35 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 }
 
 /* A single arbiter always counts. Of several, those count that took part within a hold. */
-static bool reached(const struct arb *a, const struct arbiter *s, uint64_t now_ms)
+static bool is_reachable(const struct arb *a, const struct arbiter *s, uint64_t now_ms)
 {
-	return !round_several(a) ||
-	       (s->visit_begin_ms != 0 && now_ms - s->visit_begin_ms < outage_hold_ms(a));
+	return !several_arbiters(a) ||
+	       (s->cycle_begin_ms != 0 && now_ms - s->cycle_begin_ms < lease_ms(a));
 }
 
 /* Report one arbiter, together with what all of them share: one register and one decision. */
-static void report_arbiter(const struct arb *a, const struct arbiter *st, uint64_t now_ms,
+static void report_arbiter(const struct arb *a, const struct arbiter *at, uint64_t now_ms,
 			   struct disk_status *s)
 {
-	s->phase = st->phase;
-	s->shared = !st->not_shared;
+	s->phase = at->phase;
+	s->shared = !at->not_shared;
 	s->beats = a->round.own.beats;
-	s->beat_age_ms = st->visit_begin_ms != 0 ? now_ms - st->visit_begin_ms : UINT64_MAX;
-	s->leader_node_id = a->leader.noted_node_id;
+	s->beat_age_ms = at->cycle_begin_ms != 0 ? now_ms - at->cycle_begin_ms : UINT64_MAX;
+	s->leader_node_id = a->leader.logged_node_id;
 	s->leading = a->leader.phase == LEAD_COMMIT || a->leader.phase == LEAD_STEADY;
 	s->accepted = a->reg.accepted;
 	s->accepted_bal = a->reg.accepted_bal;
-	s->casting = a->cast.active && reached(a, st, now_ms);
-	s->hold_until_ms = a->cast.active ? a->cast.hold_until_ms : 0;
-	s->hold_ms = outage_hold_ms(a);
-	s->write_outstanding = st->io == VISIT_WRITING;
-	s->write_age_ms = st->io == VISIT_WRITING ? now_ms - st->write_ms : 0;
+	s->casting = a->cast.active && is_reachable(a, at, now_ms);
+	s->hold_until_ms = a->cast.active ? a->cast.lease_until_ms : 0;
+	s->hold_ms = lease_ms(a);
+	s->write_outstanding = at->io == CYCLE_WRITING;
+	s->write_age_ms = at->io == CYCLE_WRITING ? now_ms - at->write_ms : 0;
 	s->own_slot = a->own_slot;
 	for (uint8_t i = 0; i < NODES_MAX; i++) {
 		if (i >= a->map.count || a->map.node_id[i] == 0)
 			continue;
 		report_peer(a, i, now_ms, &s->peer[i]);
-		s->peer[i].silent_ms = silent_ms(a, st, i, now_ms);
+		s->peer[i].silent_ms = silent_ms(a, at, i, now_ms);
 	}
 	if (RULE(decisions_are_reported))
 		s->decision = a->decision;
@@ -106,7 +106,7 @@ void arb_report(const struct arb *a, uint64_t now_ms, struct arb_status *s)
 	s->registered = a->registered;
 	s->quorate = a->quorate;
 	s->leaving = a->leaving;
-	s->outdone = a->outdone_ms != 0 && now_ms >= a->outdone_ms + fitness_patience_ms(a);
+	s->outdone = a->less_fit_ms != 0 && now_ms >= a->less_fit_ms + fitness_patience_ms(a);
 	s->publication = a->vote.publication;
 	s->reason = a->vote.reason;
 	if (a->cold_barred && !a->leaving && now_ms < round_last_ms(a) + a->policy.hold_ms)
@@ -116,7 +116,7 @@ void arb_report(const struct arb *a, uint64_t now_ms, struct arb_status *s)
 	evict_status(a, now_ms, &s->evict);
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		report_arbiter(a, &a->arbiter[i], now_ms, &s->disk[i]);
-		if (s->disk[i].casting && a->cast.hold_until_ms > now_ms)
+		if (s->disk[i].casting && a->cast.lease_until_ms > now_ms)
 			s->grants++;
 	}
 }

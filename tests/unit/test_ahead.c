@@ -310,9 +310,9 @@ static void a_hold_that_is_shortened_twice_covers_the_published_yes(void **state
 	(void)state;
 	l->policy.outage_ms = 0;
 	lab_policy(l, n);
-	for (int i = 0; i < 10 && !n->arb.outage.shorten; i++)
+	for (int i = 0; i < 10 && !n->arb.extended.shorten; i++)
 		lab_io(l, n);
-	assert_true(n->arb.outage.recall.open);
+	assert_true(n->arb.extended.recall.open);
 	n->path = false;
 	l->policy.hold_ms -= 100;
 	lab_policy(l, n);

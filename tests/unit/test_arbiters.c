@@ -331,7 +331,7 @@ static void a_claim_alone_does_not_disarm_the_watchdog(void **state)
 	paths[1][1].takes_ms = 3;
 	paths[1][2].takes_ms = NEVER_MS;
 	start(l, 1, 102, 0);
-	for (uint32_t t = 0; t < 100 && a->round.visited == 0; t++)
+	for (uint32_t t = 0; t < 100 && a->round.finished == 0; t++)
 		lab_run(l, 1);
 	/* The process stands still. Then it must look, and writes no further block yet. */
 	l->now_ms += 3000;
@@ -455,7 +455,7 @@ static void an_old_read_does_not_contradict_a_hello(void **state)
 	struct event e = { .type = EVENT_HELLO };
 
 	(void)state;
-	while (l->node[0].arb.arbiter[0].io != VISIT_READING)
+	while (l->node[0].arb.arbiter[0].io != CYCLE_READING)
 		lab_run(l, 1);
 	paths[0][0].takes_ms = 3000;
 	stale = stores[0];

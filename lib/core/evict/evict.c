@@ -76,7 +76,7 @@ static void watch_slot(struct arb *a, uint8_t i)
 
 /* ---- orders ---- */
 
-static void tell(struct step *st, const struct eviction *e)
+static void send_order(struct step *st, const struct eviction *e)
 {
 	struct arb *a = st->a;
 	struct action *action = step_action(st, NULL, ACTION_EVICT);
@@ -85,7 +85,7 @@ static void tell(struct step *st, const struct eviction *e)
 	action->u.evict.order = e->order;
 }
 
-static void note_end(struct step *st, const struct eviction *e, enum note_id id)
+static void log_result(struct step *st, const struct eviction *e, enum note_id id)
 {
 	step_log(st, id, e->order.node_id, e->order.incarnation,
 		 id == NOTE_EVICT_DONE ? st->a->now_ms - e->ordered_ms : e->attempts);
@@ -93,20 +93,20 @@ static void note_end(struct step *st, const struct eviction *e, enum note_id id)
 
 /* The order has ended for this daemon. It stays on the list as withdrawn until the bridge has
  * ended it, too. */
-static void end(struct step *st, struct eviction *e, enum evict_progress progress)
+static void end_eviction(struct step *st, struct eviction *e, enum evict_progress progress)
 {
 	e->progress = progress;
 	e->order.withdrawn = true;
 	e->ended = e->ended || !e->sent;
-	note_end(st, e,
-		 progress == EVICT_DONE	     ? NOTE_EVICT_DONE
-		 : progress == EVICT_GAVE_UP ? NOTE_EVICT_GAVE_UP
-					     : NOTE_EVICT_WITHDRAWN);
+	log_result(st, e,
+		   progress == EVICT_DONE      ? NOTE_EVICT_DONE
+		   : progress == EVICT_GAVE_UP ? NOTE_EVICT_GAVE_UP
+					       : NOTE_EVICT_WITHDRAWN);
 }
 
 /* Take the order off the bridge's list. Its place keeps what status shows until the place is
  * needed. */
-static void let_go(struct step *st, struct eviction *e)
+static void remove_order(struct step *st, struct eviction *e)
 {
 	struct arb *a = st->a;
 	struct action *action;
@@ -136,7 +136,7 @@ static struct eviction *place_for(struct evictor *v, uint32_t node_id, uint64_t 
 	return best;
 }
 
-static void order(struct step *st, const struct target *t, enum evict_why why)
+static void order_eviction(struct step *st, const struct target *t, enum evict_why why)
 {
 	struct arb *a = st->a;
 	struct evictor *v = &a->evictor;
@@ -145,7 +145,7 @@ static void order(struct step *st, const struct target *t, enum evict_why why)
 	if (e == NULL)
 		return;
 	if (e->sent)
-		let_go(st, e);
+		remove_order(st, e);
 	memset(e, 0, sizeof(*e));
 	v->last_id = max_u64(v->last_id + 1, a->now_ms);
 	e->order.id = v->last_id;
@@ -172,7 +172,7 @@ static bool target_moved_on(const struct peer *p, const struct eviction *e)
 /* Must the order be withdrawn? Reasons are the target's next incarnation or its shutdown, the loss
  * of the vote, and maintenance mode unless the fencer is working on the request. Before the fencer
  * is asked, a new ring and Pacemaker's shutdown of the target count, too. */
-static bool taken_back(const struct arb *a, const struct eviction *e)
+static bool must_withdraw(const struct arb *a, const struct eviction *e)
 {
 	const struct node_facts *n = gate_facts(a, e->order.node_id);
 	bool asked = e->progress == EVICT_REQUESTED || e->progress == EVICT_FAILED;
@@ -199,20 +199,20 @@ static bool taken_back(const struct arb *a, const struct eviction *e)
 	return n != NULL && n->shutting_down && RULE(a_shutdown_forbids_eviction);
 }
 
-static void run_one(struct step *st, struct eviction *e)
+static void run_eviction(struct step *st, struct eviction *e)
 {
 	struct arb *a = st->a;
 	if (!is_open(e)) {
 		if (!e->ended && e->sent &&
 		    (!a->evictor.facts.connected ||
 		     a->now_ms >= e->order.deadline_ms + DEADLINE_GRACE_MS))
-			let_go(st, e);
+			remove_order(st, e);
 		return;
 	}
-	if (taken_back(a, e)) {
-		end(st, e, EVICT_WITHDRAWN);
+	if (must_withdraw(a, e)) {
+		end_eviction(st, e, EVICT_WITHDRAWN);
 		if (e->sent)
-			tell(st, e);
+			send_order(st, e);
 		return;
 	}
 	/* Actions of one batch have no order: the vote must have been published in an
@@ -220,11 +220,11 @@ static void run_one(struct step *st, struct eviction *e)
 	if (!e->sent && e->shown &&
 	    ((st->voting && vote_granted(a) && a->quorate) || !RULE(the_evictor_has_the_vote))) {
 		e->sent = true;
-		tell(st, e);
+		send_order(st, e);
 	}
 	if (a->now_ms >= e->order.deadline_ms + DEADLINE_GRACE_MS) {
-		end(st, e, EVICT_GAVE_UP);
-		let_go(st, e);
+		end_eviction(st, e, EVICT_GAVE_UP);
+		remove_order(st, e);
 	}
 }
 
@@ -239,27 +239,27 @@ void evict_run(struct step *st)
 	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++) {
 		if (v->eviction[i].order.id != 0 &&
 		    (is_open(&v->eviction[i]) || !v->eviction[i].ended))
-			run_one(st, &v->eviction[i]);
+			run_eviction(st, &v->eviction[i]);
 	}
 }
 
 /* ---- who is due ---- */
 
-static struct held *held_of(struct evictor *v, uint32_t node_id)
+static struct blocked *blocked_entry(struct evictor *v, uint32_t node_id)
 {
 	/* The list has no gaps. */
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		if (v->held[i].node_id == node_id || v->held[i].node_id == 0)
-			return &v->held[i];
+		if (v->blocked[i].node_id == node_id || v->blocked[i].node_id == 0)
+			return &v->blocked[i];
 	}
 	return NULL;
 }
 
-static void hold_up(struct step *st, const struct target *t, enum evict_why why,
-		    enum evict_gate gate)
+static void record_blocked(struct step *st, const struct target *t, enum evict_why why,
+			   enum evict_gate gate)
 {
 	struct arb *a = st->a;
-	struct held *h = held_of(&a->evictor, t->node_id);
+	struct blocked *h = blocked_entry(&a->evictor, t->node_id);
 	bool same;
 
 	if (h == NULL)
@@ -278,21 +278,21 @@ static void hold_up(struct step *st, const struct target *t, enum evict_why why,
 		step_log(st, NOTE_EVICT_HELD, t->node_id, (uint64_t)why, (uint64_t)gate);
 }
 
-static void release(struct arb *a, uint32_t node_id)
+static void clear_blocked(struct arb *a, uint32_t node_id)
 {
-	struct held *h = held_of(&a->evictor, node_id);
+	struct blocked *h = blocked_entry(&a->evictor, node_id);
 
 	uint32_t last = 0;
 
 	if (h == NULL || h->node_id == 0)
 		return;
-	while (last + 1 < NODES_MAX && a->evictor.held[last + 1].node_id != 0)
+	while (last + 1 < NODES_MAX && a->evictor.blocked[last + 1].node_id != 0)
 		last++;
-	*h = a->evictor.held[last];
-	memset(&a->evictor.held[last], 0, sizeof(*h));
+	*h = a->evictor.blocked[last];
+	memset(&a->evictor.blocked[last], 0, sizeof(*h));
 }
 
-static void consider(struct step *st, uint32_t node_id)
+static void consider_eviction(struct step *st, uint32_t node_id)
 {
 	struct arb *a = st->a;
 	struct target t;
@@ -304,7 +304,7 @@ static void consider(struct step *st, uint32_t node_id)
 	if (a->policy.evict && !t.fresh)
 		return;
 	if (!a->policy.evict || !gate_due(&t, &why)) {
-		release(a, node_id);
+		clear_blocked(a, node_id);
 		return;
 	}
 	/* Do not report these evictions as held up. A node that left or never ran gives no reason.
@@ -312,17 +312,17 @@ static void consider(struct step *st, uint32_t node_id)
 	if ((t.state != SLOT_RUNNING && RULE(only_running_nodes_are_evicted)) ||
 	    (why == EVICT_DEAD && !members_contain(&a->view.members, node_id) &&
 	     RULE(only_members_are_evicted))) {
-		release(a, node_id);
+		clear_blocked(a, node_id);
 		return;
 	}
-	gate = gate_judge(a, &t, why);
+	gate = gate_check(a, &t, why);
 	if (gate == EVICT_GATE_OPEN && !poison_room(a))
 		gate = EVICT_GATE_FULL;
 	if (gate == EVICT_GATE_OPEN) {
-		release(a, node_id);
-		order(st, &t, why);
+		clear_blocked(a, node_id);
+		order_eviction(st, &t, why);
 	} else {
-		hold_up(st, &t, why, gate);
+		record_blocked(st, &t, why, gate);
 	}
 }
 
@@ -335,21 +335,21 @@ void evict_joined(struct arb *a, uint32_t node_id)
 }
 
 /* Nodes without any sign of trouble need no survey. */
-static bool suspicious(const struct arb *a, uint8_t i)
+static bool is_suspicious(const struct arb *a, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];
 	const struct evictor *v = &a->evictor;
 
 	if (!p->alive || p->defy_incarnation != 0 || p->unfit_since_ms != 0)
 		return true;
-	for (uint32_t k = 0; k < NODES_MAX && v->held[k].node_id != 0; k++) {
-		if (v->held[k].node_id == a->map.node_id[i])
+	for (uint32_t k = 0; k < NODES_MAX && v->blocked[k].node_id != 0; k++) {
+		if (v->blocked[k].node_id == a->map.node_id[i])
 			return true;
 	}
 	return false;
 }
 
-void evict_read(struct step *st)
+void evict_round(struct step *st)
 {
 	struct arb *a = st->a;
 	struct evictor *v = &a->evictor;
@@ -371,8 +371,8 @@ void evict_read(struct step *st)
 		if (i == a->own_slot || !a->peer[i].read)
 			continue;
 		watch_slot(a, i);
-		if (suspicious(a, i))
-			consider(st, a->map.node_id[i]);
+		if (is_suspicious(a, i))
+			consider_eviction(st, a->map.node_id[i]);
 	}
 }
 
@@ -405,14 +405,14 @@ void evict_report(struct step *st, const struct evict_report *r)
 			e->attempts = r->attempts;
 			memcpy(e->text, r->text, sizeof(e->text));
 			if (failed)
-				note_end(st, e, NOTE_EVICT_FAILED);
+				log_result(st, e, NOTE_EVICT_FAILED);
 			if (over)
-				end(st, e, r->progress);
+				end_eviction(st, e, r->progress);
 			else
 				e->progress = r->progress;
 		}
 		if (over && !e->ended)
-			let_go(st, e);
+			remove_order(st, e);
 	}
 }
 
@@ -449,9 +449,9 @@ void evict_fenced(struct step *st, const struct fencing_seen *f)
 
 		if (!is_open(e) || e->order.node_id != f->node_id || f->at_ms < e->ordered_ms)
 			continue;
-		end(st, e, EVICT_DONE);
+		end_eviction(st, e, EVICT_DONE);
 		if (e->sent)
-			tell(st, e);
+			send_order(st, e);
 	}
 }
 
@@ -483,11 +483,11 @@ void evict_ask(struct step *st, const struct evict_request *q)
 	if (q->ask == EVICT_ASK_POISON) {
 		gate = ask_poison(st->a, &t);
 	} else {
-		gate = gate_judge(st->a, &t, EVICT_ADMIN);
+		gate = gate_check(st->a, &t, EVICT_ADMIN);
 		if (gate == EVICT_GATE_OPEN && !poison_room(st->a))
 			gate = EVICT_GATE_FULL;
 		if (gate == EVICT_GATE_OPEN)
-			order(st, &t, EVICT_ADMIN);
+			order_eviction(st, &t, EVICT_ADMIN);
 	}
 	verdict = &step_action(st, NULL, ACTION_VERDICT)->u.verdict;
 	verdict->number = q->number;
@@ -524,7 +524,7 @@ void evict_status(const struct arb *a, uint64_t now_ms, struct evict_status *s)
 		memcpy(item->text, e->text, sizeof(item->text));
 	}
 	for (uint32_t i = 0; i < NODES_MAX && s->count < EVICT_ORDERS_MAX; i++) {
-		const struct held *h = &v->held[i];
+		const struct blocked *h = &v->blocked[i];
 		struct evict_item *item = &s->item[s->count];
 
 		if (h->node_id == 0 || h->gate == EVICT_GATE_FENCING || h->gate == EVICT_GATE_TWICE)

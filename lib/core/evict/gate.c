@@ -35,14 +35,14 @@ static uint64_t votes_of(const struct arb *a, uint32_t node_id)
 
 /* Has this node written its slot? A slot that was given to the node shows the last block of its
  * former owner until then. That block says nothing about this node. */
-static bool wrote(const struct arb *a, uint8_t slot_index, uint32_t node_id)
+static bool has_written(const struct arb *a, uint8_t slot_index, uint32_t node_id)
 {
 	return a->peer[slot_index].slot.node_id == node_id || !RULE(only_own_blocks_count);
 }
 
 /* If the dead nodes of the ring have more votes than the live ones, this side may have
  * lost the disk. */
-static bool outweighed(const struct arb *a)
+static bool dead_outweigh_live(const struct arb *a)
 {
 	const struct members *m = &a->view.members;
 	uint64_t live = 0;
@@ -51,7 +51,7 @@ static bool outweighed(const struct arb *a)
 	for (uint32_t i = 0; i < m->count; i++) {
 		uint8_t k = slot_map_find(&a->map, m->node_id[i]);
 
-		if (k == SLOT_NONE || !a->peer[k].read || !wrote(a, k, m->node_id[i]) ||
+		if (k == SLOT_NONE || !a->peer[k].read || !has_written(a, k, m->node_id[i]) ||
 		    a->peer[k].slot.state == SLOT_NEVER)
 			continue;
 		/* A node that was not read recently does not count as live. After a pause in
@@ -133,7 +133,7 @@ static void survey_slot(const struct arb *a, uint8_t i, struct target *t)
 	t->last_ms = p->first_end_ms;
 	t->incarnation = p->slot.incarnation;
 	t->state = p->slot.state;
-	t->outweighed = outweighed(a);
+	t->outweighed = dead_outweigh_live(a);
 	/* A member may have restarted between two rings of the same nodes. Before its silence
 	 * counts, it gets the time to take over its slot, which may be its takeover time. */
 	if (written_ms(p) < a->view_ms && RULE(members_have_time_to_start))
@@ -172,7 +172,7 @@ void gate_survey(const struct arb *a, uint32_t node_id, struct target *t)
 		   p->read &&
 		   (a->now_ms <= a->round.complete_begin_ms + 2 * (uint64_t)a->policy.interval_ms ||
 		    !RULE(the_evictor_reads_its_arbiters));
-	if (t->fresh && wrote(a, k, node_id))
+	if (t->fresh && has_written(a, k, node_id))
 		survey_slot(a, k, t);
 	/* If the node came back after its last block, it has a new life that was not seen yet. That
 	 * life needs time to start. */
@@ -196,7 +196,7 @@ bool gate_due(const struct target *t, enum evict_why *why)
 
 /* Only one node requests the eviction: the live granted node with the lowest id. If nothing
  * happens, the others follow in turn. */
-static bool elected(const struct arb *a, const struct target *t)
+static bool is_elected(const struct arb *a, const struct target *t)
 {
 	uint64_t rank = 0;
 
@@ -212,7 +212,7 @@ static bool elected(const struct arb *a, const struct target *t)
 }
 
 /* Gates of this node itself and of what it reads. */
-static enum evict_gate judge_self(const struct arb *a, const struct target *t, enum evict_why why)
+static enum evict_gate check_local(const struct arb *a, const struct target *t, enum evict_why why)
 {
 	bool in_ring = members_contain(&a->view.members, t->node_id);
 
@@ -226,7 +226,7 @@ static enum evict_gate judge_self(const struct arb *a, const struct target *t, e
 		return EVICT_GATE_UNKNOWN_NODE;
 	if (a->leaving || a->evictor.poisoned)
 		return EVICT_GATE_LEAVING_SELF;
-	if ((!vote_granted(a) || a->gives_way) && RULE(the_evictor_has_the_vote))
+	if ((!vote_granted(a) || a->yields) && RULE(the_evictor_has_the_vote))
 		return EVICT_GATE_NO_VOTE;
 	if (!a->quorate && RULE(the_evictor_is_quorate))
 		return EVICT_GATE_NOT_QUORATE;
@@ -254,7 +254,7 @@ static enum evict_gate judge_self(const struct arb *a, const struct target *t, e
 	return EVICT_GATE_OPEN;
 }
 
-static enum evict_gate judge_fencing(const struct arb *a, const struct target *t)
+static enum evict_gate check_fencing(const struct arb *a, const struct target *t)
 {
 	const struct evictor *v = &a->evictor;
 
@@ -275,7 +275,7 @@ static enum evict_gate judge_fencing(const struct arb *a, const struct target *t
 }
 
 /* Gates of what the bridge reported of Pacemaker. */
-static enum evict_gate judge_facts(const struct arb *a, const struct target *t)
+static enum evict_gate check_pacemaker(const struct arb *a, const struct target *t)
 {
 	const struct bridge_facts *f = &a->evictor.facts;
 	const struct node_facts *n = gate_facts(a, t->node_id);
@@ -291,10 +291,10 @@ static enum evict_gate judge_facts(const struct arb *a, const struct target *t)
 		return EVICT_GATE_MAINTENANCE;
 	if (n != NULL && n->shutting_down && RULE(a_shutdown_forbids_eviction))
 		return EVICT_GATE_SHUTTING_DOWN;
-	return judge_fencing(a, t);
+	return check_fencing(a, t);
 }
 
-static enum evict_gate judge_orders(const struct arb *a, const struct target *t, enum evict_why why)
+static enum evict_gate check_orders(const struct arb *a, const struct target *t, enum evict_why why)
 {
 	const struct evictor *v = &a->evictor;
 	bool room = false;
@@ -314,18 +314,18 @@ static enum evict_gate judge_orders(const struct arb *a, const struct target *t,
 		    (e->progress == EVICT_GAVE_UP && why != EVICT_ADMIN))
 			return EVICT_GATE_TWICE;
 	}
-	if (RULE(one_node_evicts) && (t->other_evicts || (why != EVICT_ADMIN && !elected(a, t))))
+	if (RULE(one_node_evicts) && (t->other_evicts || (why != EVICT_ADMIN && !is_elected(a, t))))
 		return EVICT_GATE_NOT_ELECTED;
 	return room ? EVICT_GATE_OPEN : EVICT_GATE_FULL;
 }
 
-enum evict_gate gate_judge(const struct arb *a, const struct target *t, enum evict_why why)
+enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evict_why why)
 {
-	enum evict_gate gate = judge_self(a, t, why);
+	enum evict_gate gate = check_local(a, t, why);
 
 	if (gate == EVICT_GATE_OPEN)
-		gate = judge_facts(a, t);
+		gate = check_pacemaker(a, t);
 	if (gate == EVICT_GATE_OPEN)
-		gate = judge_orders(a, t, why);
+		gate = check_orders(a, t, why);
 	return gate;
 }

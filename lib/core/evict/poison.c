@@ -15,7 +15,7 @@ bool poison_has(const struct poison *list, uint32_t count, uint32_t node_id, uin
 	return false;
 }
 
-static void drop(struct slot *s, uint32_t i)
+static void drop_poison(struct slot *s, uint32_t i)
 {
 	s->poison[i] = s->poison[--s->poison_count];
 	memset(&s->poison[s->poison_count], 0, sizeof(s->poison[0]));
@@ -48,7 +48,7 @@ void poison_expire(struct arb *a)
 		if (k != SLOT_NONE &&
 		    (!a->peer[k].read || a->peer[k].slot.incarnation == p->incarnation))
 			continue;
-		drop(&a->round.own, i - 1);
+		drop_poison(&a->round.own, i - 1);
 		round_now(a);
 	}
 }

@@ -7,13 +7,13 @@
 
 #include "core/core.h"
 
-static void act(struct step *st, enum self_act what)
+static void self_fence(struct step *st, enum self_act what)
 {
 	if (what != SELF_NOTHING)
 		step_action(st, NULL, ACTION_SELF)->u.self = what;
 }
 
-void self_policy_read(struct step *st)
+void self_policy_round(struct step *st)
 {
 	struct arb *a = st->a;
 	uint64_t used = slot_map_used(&a->map);
@@ -32,7 +32,7 @@ void self_policy_read(struct step *st)
 				continue;
 			a->evictor.poisoned = true;
 			step_log(st, NOTE_POISONED, s->node_id, (uint64_t)a->policy.on_poison);
-			act(st, RULE(poison_is_obeyed) ? a->policy.on_poison : SELF_NOTHING);
+			self_fence(st, RULE(poison_is_obeyed) ? a->policy.on_poison : SELF_NOTHING);
 			break;
 		}
 	}
@@ -40,7 +40,7 @@ void self_policy_read(struct step *st)
 
 bool self_policy_registered(const struct arb *a)
 {
-	return a->registered && !(a->evictor.poisoned && round_several(a));
+	return a->registered && !(a->evictor.poisoned && several_arbiters(a));
 }
 
 /* on_loss follows a "no" if the arbiters are lost, or if a decision went against this node. */
@@ -79,12 +79,12 @@ static void self_policy_fitness(struct step *st)
 
 	if (a->fit)
 		v->unfit_acted = false;
-	if (a->outdone_ms == 0 || !a->was_fit || v->unfit_acted ||
-	    a->now_ms < a->outdone_ms + fitness_patience_ms(a))
+	if (a->less_fit_ms == 0 || !a->was_fit || v->unfit_acted ||
+	    a->now_ms < a->less_fit_ms + fitness_patience_ms(a))
 		return;
 	v->unfit_acted = true;
-	step_log(st, NOTE_OUTDONE, a->now_ms - a->outdone_ms, (uint64_t)a->policy.on_loss);
-	act(st, a->policy.on_loss);
+	step_log(st, NOTE_OUTDONE, a->now_ms - a->less_fit_ms, (uint64_t)a->policy.on_loss);
+	self_fence(st, a->policy.on_loss);
 }
 
 void self_policy_run(struct step *st)
@@ -115,7 +115,7 @@ void self_policy_run(struct step *st)
 		return;
 	v->acted = true;
 	step_log(st, NOTE_VOTE_LOST, a->now_ms - v->lost_ms, (uint64_t)a->policy.on_loss);
-	act(st, a->policy.on_loss);
+	self_fence(st, a->policy.on_loss);
 }
 
 uint64_t arb_alive_until_ms(const struct arb *a)
@@ -129,20 +129,20 @@ uint64_t arb_alive_until_ms(const struct arb *a)
 		return 0;
 	/* The first block only claims a start. Other nodes may take it for an earlier start's
 	 * claim, and this node for silent. */
-	if (round_several(a) && a->round.own.beats < 2)
+	if (several_arbiters(a) && a->round.own.beats < 2)
 		return 0;
-	return a->round.complete_begin_ms + outage_hold_ms(a);
+	return a->round.complete_begin_ms + lease_ms(a);
 }
 
 bool arb_brief(const struct arb *a)
 {
 	const struct round *r = &a->round;
-	uint64_t short_ms = max_u64(a->wanted.hold_ms, a->policy.hold_ms);
+	uint64_t normal_ms = max_u64(a->wanted.hold_ms, a->policy.hold_ms);
 
 	if (!round_usable(a))
 		return true;
-	return r->own.beats != 0 && r->own.timings.hold_ms <= short_ms &&
-	       r->written.timings.hold_ms <= short_ms && round_landed(a);
+	return r->own.beats != 0 && r->own.timings.hold_ms <= normal_ms &&
+	       r->written.timings.hold_ms <= normal_ms && round_landed(a);
 }
 
 /* Before the first own round nobody knows what the predecessor's slot publishes. After a failed

@@ -59,7 +59,7 @@ bool ahead_names(const struct agreed_state *v, uint8_t slot_index, const struct 
 /* ---- the leader ---- */
 
 /* Write the later format only when every node that may start again can read it. */
-static bool everybody_reads(const struct arb *a)
+static bool all_read_format_2(const struct arb *a)
 {
 	uint64_t used = slot_map_used(&a->map);
 	uint32_t votes;
@@ -94,14 +94,14 @@ static bool await_others(struct arb *a, uint64_t set)
 	return false;
 }
 
-static void propose(struct step *st, uint64_t set, uint64_t pending, enum ahead ahead)
+static void propose_ahead(struct step *st, uint64_t set, uint64_t pending, enum ahead ahead)
 {
 	struct arb *a = st->a;
 	struct agreed_state v = a->round.own.value;
 
 	if (st->early)
 		return;
-	v.grant.number = grant_next_number(a);
+	v.grant.number = register_next_number(a);
 	v.grant.set = set;
 	v.grant.ahead = ahead;
 	v.pending = pending;
@@ -122,34 +122,35 @@ bool ahead_run(struct step *st, const struct contender *own)
 
 	if (g->ahead == AHEAD_ON) {
 		if (!a->policy.poll_ahead || left != g->set || await_others(a, g->set) ||
-		    !everybody_reads(a))
-			propose(st, g->set, v->pending,
-				RULE(a_decision_ahead_is_withdrawn) ? AHEAD_WITHDRAWN : AHEAD_NONE);
+		    !all_read_format_2(a))
+			propose_ahead(st, g->set, v->pending,
+				      RULE(a_decision_ahead_is_withdrawn) ? AHEAD_WITHDRAWN
+									  : AHEAD_NONE);
 		return true;
 	}
 	if (g->ahead == AHEAD_WITHDRAWN) {
 		if (grant_all_stopped(a, g->set))
-			propose(st, g->set, v->pending, AHEAD_NONE);
+			propose_ahead(st, g->set, v->pending, AHEAD_NONE);
 		return true;
 	}
 	if (!a->policy.poll_ahead || gone == 0 || left == 0 || own->set != left ||
-	    !choice_contends(a, own) || !everybody_reads(a) || await_others(a, left)) {
+	    !choice_contends(a, own) || !all_read_format_2(a) || await_others(a, left)) {
 		/* The pending nodes may cast again: take the narrowing back as a whole. */
 		if (v->pending == 0 || !RULE(a_narrowing_is_taken_back))
 			return false;
-		propose(st, g->set | v->pending, 0, AHEAD_NONE);
+		propose_ahead(st, g->set | v->pending, 0, AHEAD_NONE);
 		return true;
 	}
 	if (left != g->set && RULE(ahead_takes_two_steps))
-		propose(st, left, gone, AHEAD_NONE);
+		propose_ahead(st, left, gone, AHEAD_NONE);
 	else if (grant_all_stopped(a, gone) || !RULE(ahead_takes_two_steps))
-		propose(st, left, 0, AHEAD_ON);
+		propose_ahead(st, left, 0, AHEAD_ON);
 	return true;
 }
 
 /* Does every node of the decided set that does not report the new ring yet still report
  * the old one? */
-static bool on_their_way(const struct arb *a, uint64_t rest)
+static bool still_in_old_ring(const struct arb *a, uint64_t rest)
 {
 	for (uint8_t i = slot_first(rest); i < NODES_MAX; i = slot_next(rest, i)) {
 		if (!peer_live(a, i) ||
@@ -172,7 +173,7 @@ bool ahead_grant_new_ring(struct step *st, const struct choice *c)
 
 		if (w->set == 0 || !decides_for(v, &w->view))
 			continue;
-		if ((w->set & ~v->grant.set) != 0 || !on_their_way(a, rest))
+		if ((w->set & ~v->grant.set) != 0 || !still_in_old_ring(a, rest))
 			return false;
 		if (rest == 0)
 			grant_give(st, c, w, w, w->set);
@@ -188,7 +189,7 @@ bool ahead_clear(struct arb *a)
 	struct grant *g = &a->round.own.value.grant;
 
 	/* With several arbiters, earlier releases cannot read the blocks anyway. */
-	if (round_several(a))
+	if (several_arbiters(a))
 		return true;
 	if (g->ahead != AHEAD_NONE && !await_others(a, slot_bit(a->own_slot))) {
 		g->ahead = AHEAD_NONE;
@@ -201,12 +202,12 @@ bool ahead_clear(struct arb *a)
 
 /* A complete round showed the decision in the own slot and nothing newer on the arbiters, and no
  * read since has found a fault. */
-static bool ready(const struct arb *a)
+static bool ahead_is_ready(const struct arb *a)
 {
 	return a->cast.active && a->reg.accepted_valid &&
 	       (a->cast.ahead_shown || !RULE(a_decision_ahead_is_shown_first)) &&
 	       (round_sound(a) || !RULE(ahead_needs_a_good_read)) &&
-	       a->now_ms < a->cast.hold_until_ms && a->reg.accepted.grant.ahead == AHEAD_ON;
+	       a->now_ms < a->cast.lease_until_ms && a->reg.accepted.grant.ahead == AHEAD_ON;
 }
 
 void ahead_round(struct arb *a)
@@ -222,7 +223,7 @@ bool ahead_enters(const struct arb *a)
 {
 	const struct agreed_state *best = register_highest(a);
 
-	return ready(a) && best != NULL &&
+	return ahead_is_ready(a) && best != NULL &&
 	       ahead_names(&a->reg.accepted, a->own_slot, &a->view, a->host_life) &&
 	       ahead_names(best, a->own_slot, &a->view, a->host_life);
 }
@@ -230,7 +231,7 @@ bool ahead_enters(const struct arb *a)
 void ahead_next(const struct arb *a, struct members *next)
 {
 	memset(next, 0, sizeof(*next));
-	if (a->policy.poll_ahead && ready(a) &&
+	if (a->policy.poll_ahead && ahead_is_ready(a) &&
 	    ring_same(&a->reg.accepted.grant.ring, &a->view.ring))
 		*next = nodes_of(&a->reg.accepted);
 }

@@ -45,7 +45,7 @@ static struct contender *contender_of(struct choice *c, const struct view *view)
 	return &c->contender[c->count++];
 }
 
-static bool members_meet(const struct members *a, const struct members *b)
+static bool members_overlap(const struct members *a, const struct members *b)
 {
 	for (uint32_t i = 0, k = 0; i < a->count && k < b->count;) {
 		if (a->node_id[i] == b->node_id[k])
@@ -72,7 +72,7 @@ static void compare_reports(const struct arb *a, uint64_t used, struct contender
 		if (members_contain(&c->view.members, s->node_id))
 			c->consistent = false;
 		if (s->view.ring.seq > c->view.ring.seq &&
-		    members_meet(&s->view.members, &c->view.members)) {
+		    members_overlap(&s->view.members, &c->view.members)) {
 			c->superseded = true;
 			c->consistent = false;
 		}
@@ -109,7 +109,7 @@ static uint64_t served_before(const struct arb *a, const struct choice *c)
 	return still_up(a, &a->reg.older, a->reg.older.set);
 }
 
-static void count_in(const struct arb *a, struct contender *c, uint8_t i)
+static void add_node(const struct arb *a, struct contender *c, uint8_t i)
 {
 	const struct slot *s = &a->peer[i].slot;
 	uint32_t votes;
@@ -130,7 +130,7 @@ static void count_in(const struct arb *a, struct contender *c, uint8_t i)
 }
 
 /* A node that is not fit cannot serve either, unless no node is fit. */
-static bool serves(const struct arb *a, const struct contender *c, bool some_fit)
+static bool can_serve(const struct arb *a, const struct contender *c, bool some_fit)
 {
 	for (uint8_t i = slot_first(c->set); i < NODES_MAX; i = slot_next(c->set, i)) {
 		const struct slot *s = &a->peer[i].slot;
@@ -164,7 +164,7 @@ void choice_collect(const struct arb *a, struct choice *c)
 			of->view = view;
 		}
 		if (peer_available(a, i))
-			count_in(a, of, i);
+			add_node(a, of, i);
 	}
 	c->before = served_before(a, c);
 	for (uint32_t k = 0; k < c->count; k++) {
@@ -182,7 +182,7 @@ void choice_collect(const struct arb *a, struct choice *c)
 			some_fit = true;
 	}
 	for (uint32_t k = 0; k < c->count; k++)
-		c->contender[k].serves = serves(a, &c->contender[k], some_fit);
+		c->contender[k].serves = can_serve(a, &c->contender[k], some_fit);
 }
 
 uint64_t choice_all_votes(const struct arb *a)
@@ -227,8 +227,8 @@ static bool tie_prefers(const struct arb *a, const struct contender *x, const st
 }
 
 /* returns: whether x ranks above y, and the step that says so. */
-static bool prefers(const struct arb *a, const struct contender *x, const struct contender *y,
-		    enum rank_step *step)
+static bool ranks_above(const struct arb *a, const struct contender *x, const struct contender *y,
+			enum rank_step *step)
 {
 	/* If only one partition has fit nodes, the next step says so. */
 	if (x->serves != y->serves && (x->fit_votes == 0) == (y->fit_votes == 0)) {
@@ -263,13 +263,13 @@ enum rank_step choice_differ(const struct arb *a, const struct contender *x,
 {
 	enum rank_step step;
 
-	(void)prefers(a, x, y, &step);
+	(void)ranks_above(a, x, y, &step);
 	return step;
 }
 
 /* Prefer views that all their live members report. Take an inconsistent view only if there is no
  * other: a member whose corosync or daemon hangs must not keep the others from serving. */
-static bool ranked(const struct arb *a, const struct contender *c, int pass)
+static bool is_ranked(const struct arb *a, const struct contender *c, int pass)
 {
 	return choice_contends(a, c) && (pass != 0 || c->consistent);
 }
@@ -285,12 +285,12 @@ int choice_best(const struct arb *a, const struct choice *c, enum rank_step *ste
 		for (uint32_t i = 0; i < c->count; i++) {
 			const struct contender *it = &c->contender[i];
 
-			if (ranked(a, it, pass) &&
-			    (best < 0 || prefers(a, it, &c->contender[best], &by)))
+			if (is_ranked(a, it, pass) &&
+			    (best < 0 || ranks_above(a, it, &c->contender[best], &by)))
 				best = (int)i;
 		}
 		for (uint32_t i = 0; i < c->count && best >= 0; i++) {
-			if (!ranked(a, &c->contender[i], pass))
+			if (!is_ranked(a, &c->contender[i], pass))
 				continue;
 			by = (int)i == best
 				     ? RANK_ONLY

@@ -11,7 +11,7 @@ bool fitness_proven(bool fit, uint32_t score, uint32_t score_max)
 	return fit && (score != 0 || score_max == 0);
 }
 
-bool fitness_outdone(const struct arb *a)
+bool less_fit_than_peer(const struct arb *a)
 {
 	uint64_t used = slot_map_used(&a->map);
 
@@ -47,13 +47,13 @@ static bool ring_suffices(const struct arb *a)
  * lost its quorum, the services of the fit nodes would stop, too. */
 void fitness_run(struct arb *a)
 {
-	bool outdone = fitness_outdone(a);
+	bool less_fit = less_fit_than_peer(a);
 
-	if (!outdone)
-		a->outdone_ms = 0;
-	else if (a->outdone_ms == 0)
-		a->outdone_ms = max_u64(a->now_ms, 1);
-	a->gives_way = outdone && ring_suffices(a);
+	if (!less_fit)
+		a->less_fit_ms = 0;
+	else if (a->less_fit_ms == 0)
+		a->less_fit_ms = max_u64(a->now_ms, 1);
+	a->yields = less_fit && ring_suffices(a);
 }
 
 uint64_t fitness_patience_ms(const struct arb *a)
@@ -63,21 +63,22 @@ uint64_t fitness_patience_ms(const struct arb *a)
 
 void fitness_watch_ring(struct arb *a, const struct choice *c, const struct contender *own)
 {
-	bool outdone = false;
+	bool less_fit = false;
 
 	for (uint32_t i = 0; i < c->count && own->fit_votes == 0; i++) {
 		const struct contender *o = &c->contender[i];
 
-		outdone = outdone || (o->fit_votes != 0 && o->consistent && choice_contends(a, o));
+		less_fit = less_fit ||
+			   (o->fit_votes != 0 && o->consistent && choice_contends(a, o));
 	}
-	if (!outdone)
-		a->leader.outdone_ms = 0;
-	else if (a->leader.outdone_ms == 0)
-		a->leader.outdone_ms = max_u64(a->now_ms, 1);
+	if (!less_fit)
+		a->leader.less_fit_ms = 0;
+	else if (a->leader.less_fit_ms == 0)
+		a->leader.less_fit_ms = max_u64(a->now_ms, 1);
 }
 
 bool fitness_ring_yields(const struct arb *a)
 {
-	return a->leader.outdone_ms != 0 &&
-	       a->now_ms >= a->leader.outdone_ms + fitness_patience_ms(a);
+	return a->leader.less_fit_ms != 0 &&
+	       a->now_ms >= a->leader.less_fit_ms + fitness_patience_ms(a);
 }

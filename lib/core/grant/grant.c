@@ -7,7 +7,7 @@
 
 #include "core/core.h"
 
-struct proposal_id grant_next_number(const struct arb *a)
+struct proposal_id register_next_number(const struct arb *a)
 {
 	struct proposal_id n = a->round.own.bal;
 
@@ -17,7 +17,7 @@ struct proposal_id grant_next_number(const struct arb *a)
 
 /* Has this node certainly stopped casting? That is judged by the last complete read, which began
  * after this leader's revocation was written. */
-static bool stopped(const struct arb *a, uint8_t i)
+static bool has_stopped(const struct arb *a, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];
 
@@ -42,7 +42,7 @@ static uint64_t may_cast(const struct arb *a, uint64_t set, uint64_t *wait_until
 
 	*wait_until_ms = 0;
 	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
-		if (stopped(a, i))
+		if (has_stopped(a, i))
 			continue;
 		left |= slot_bit(i);
 		if (a->peer[i].read)
@@ -60,7 +60,7 @@ bool grant_all_stopped(const struct arb *a, uint64_t set)
 }
 
 /* For status: why the leader cannot decide yet. */
-static void wait_for(struct arb *a, enum wait_kind kind, uint64_t slots, uint64_t until_ms)
+static void report_wait(struct arb *a, enum wait_kind kind, uint64_t slots, uint64_t until_ms)
 {
 	a->leader.waiting = kind;
 	a->leader.waiting_slots = slots;
@@ -75,7 +75,7 @@ static void propose_grant(struct arb *a, const struct contender *w, uint64_t set
 	const struct grant *old = &a->round.own.value.grant;
 
 	memset(&v.grant, 0, sizeof(v.grant));
-	v.grant.number = grant_next_number(a);
+	v.grant.number = register_next_number(a);
 	v.grant.ring = w->view.ring;
 	v.grant.members = w->view.members;
 	v.grant.set = set;
@@ -102,17 +102,17 @@ void grant_give(struct step *st, const struct choice *c, const struct contender 
 
 /* Propose the empty grant in favour of the heir's ring. All nodes that may be casting
  * become pending. */
-static void propose_revocation(struct arb *a, const struct contender *heir)
+static void propose_revocation(struct arb *a, const struct contender *successor)
 {
 	struct agreed_state v = a->round.own.value;
 
 	v.pending = value_named(&v);
 	v.grant.ahead = AHEAD_NONE;
 	if (!RULE(all_holders_are_pending))
-		v.pending &= ~heir->set;
-	v.grant.number = grant_next_number(a);
-	v.grant.ring = heir->view.ring;
-	v.grant.members = heir->view.members;
+		v.pending &= ~successor->set;
+	v.grant.number = register_next_number(a);
+	v.grant.ring = successor->view.ring;
+	v.grant.members = successor->view.members;
 	v.grant.set = 0;
 	for (uint8_t i = 0; i < NODES_MAX; i++) {
 		if ((v.pending & slot_bit(i)) == 0 || !RULE(a_revocation_keeps_host_lives))
@@ -239,7 +239,7 @@ static bool await_time(struct arb *a, uint64_t end_ms)
 	if (a->now_ms >= end_ms)
 		return false;
 	a->round.due_ms = min_u64(a->round.due_ms, end_ms);
-	wait_for(a, WAIT_SETTLE, 0, end_ms);
+	report_wait(a, WAIT_SETTLE, 0, end_ms);
 	return true;
 }
 
@@ -253,7 +253,7 @@ static bool await_settling(struct arb *a, uint64_t since_ms)
 
 /* The nodes of the last granted set, and of the ring for which it was decided, without those of w.
  * The ring counts because the grant may have named only the node that had it first, and died. */
-static uint64_t survivors(const struct arb *a, const struct contender *w, uint64_t set)
+static uint64_t survivor_slots(const struct arb *a, const struct contender *w, uint64_t set)
 {
 	const struct members *m = &a->reg.accepted.grant.members;
 
@@ -282,7 +282,7 @@ static bool await_survivors(struct arb *a, const struct choice *c, const struct 
 	/* The leader that revoked in favour of w had no survivors to wait for any more. */
 	if (revoked_for(a, w) && RULE(an_heir_waits_once))
 		return false;
-	before = survivors(a, w, before);
+	before = survivor_slots(a, w, before);
 	for (uint8_t i = slot_first(before); i < NODES_MAX; i = slot_next(before, i)) {
 		const struct peer *of = &a->peer[i];
 		const struct contender *in;
@@ -345,10 +345,10 @@ static const struct contender *choose_successor(struct arb *a, const struct choi
 						const struct contender *best)
 {
 	const struct grant *g = &a->round.own.value.grant;
-	const struct contender *heir = choice_find(c, &g->ring, &g->members);
+	const struct contender *successor = choice_find(c, &g->ring, &g->members);
 
-	if (g->set != 0 || ring_none(&g->ring) || heir == NULL || heir == best || heir->set == 0 ||
-	    heir->superseded || !heir->consistent) {
+	if (g->set != 0 || ring_none(&g->ring) || successor == NULL || successor == best ||
+	    successor->set == 0 || successor->superseded || !successor->consistent) {
 		a->leader.rival_since_ms = 0;
 		return best;
 	}
@@ -358,12 +358,12 @@ static const struct contender *choose_successor(struct arb *a, const struct choi
 	}
 	if (a->now_ms - a->leader.rival_since_ms >= a->policy.settle_ms)
 		return best;
-	return heir;
+	return successor;
 }
 
 /* Every wait of a leader has a limit. But a leader may be stuck because of a bug, or of a disk that
  * shows its content to only one node. Then it resigns, and another node may try. */
-static void stuck(struct arb *a)
+static void resign_if_stuck(struct arb *a)
 {
 	const struct policy *p = &a->policy;
 	uint64_t used = slot_map_used(&a->map);
@@ -405,13 +405,13 @@ static void move_grant(struct step *st, const struct choice *c, const struct con
 	}
 	if (left == 0) {
 		if (hellos) {
-			wait_for(a, WAIT_HELLO, 0, a->leader.waiting_until_ms);
+			report_wait(a, WAIT_HELLO, 0, a->leader.waiting_until_ms);
 			return;
 		}
 		grant_give(st, c, w, best, set);
 		return;
 	}
-	wait_for(a, WAIT_HOLDERS, left, wait_until_ms);
+	report_wait(a, WAIT_HOLDERS, left, wait_until_ms);
 	if (wait_until_ms != a->leader.wait_until_ms) {
 		if (a->leader.wait_until_ms == 0)
 			step_log(st, NOTE_WAITING, left,
@@ -419,7 +419,7 @@ static void move_grant(struct step *st, const struct choice *c, const struct con
 		a->leader.wait_until_ms = wait_until_ms;
 	}
 	a->round.due_ms = min_u64(a->round.due_ms, max_u64(wait_until_ms, a->now_ms + 1));
-	stuck(a);
+	resign_if_stuck(a);
 }
 
 /* A ring keeps its grant while one of its granted nodes is live and available in it, unless the
@@ -456,13 +456,13 @@ void grant_run(struct step *st)
 
 	if (a->leader.phase != LEAD_STEADY)
 		return;
-	wait_for(a, WAIT_NONE, 0, 0);
+	report_wait(a, WAIT_NONE, 0, 0);
 	choice_collect(a, &c);
 	if (ahead_grant_new_ring(st, &c) || keep_grant(st, &c))
 		return;
 	if (holder_restarts(a)) {
-		wait_for(a, WAIT_RESTART, 0, 0);
-		stuck(a);
+		report_wait(a, WAIT_RESTART, 0, 0);
+		resign_if_stuck(a);
 		return;
 	}
 	if (!c.settled && a->leader.unsettled_ms == 0) {
@@ -473,16 +473,16 @@ void grant_run(struct step *st)
 	}
 	open = await_classification(a);
 	if (open != 0) {
-		wait_for(a, WAIT_CLASSIFY, open, 0);
-		stuck(a);
+		report_wait(a, WAIT_CLASSIFY, open, 0);
+		resign_if_stuck(a);
 		return;
 	}
 	if (!c.settled && await_settling(a, a->leader.unsettled_ms))
 		return;
 	best = choice_best(a, &c, &step);
 	if (best < 0) {
-		wait_for(a, WAIT_CONTENDER, 0, 0);
-		stuck(a);
+		report_wait(a, WAIT_CONTENDER, 0, 0);
+		resign_if_stuck(a);
 		return;
 	}
 	w = choose_successor(a, &c, &c.contender[best]);

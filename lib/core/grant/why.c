@@ -89,12 +89,12 @@ void why_propose(struct arb *a, const struct choice *c, const struct contender *
 		 const struct contender *best, enum decision_kind kind)
 {
 	struct decision_status *n = &a->leader.proposed;
-	bool promised = n->kind == DECISION_NONE && n->asked_ms != 0 &&
+	bool recorded = n->kind == DECISION_NONE && n->asked_ms != 0 &&
 			ring_same(&n->ring, &w->view.ring);
 
 	/* The reasons were recorded when the revocation was proposed: the grant that follows
 	 * adds nothing. */
-	if (kind == DECISION_GRANT && promised) {
+	if (kind == DECISION_GRANT && recorded) {
 		n->heir_kept = w != best;
 	} else {
 		copy_inputs(a, c, w, n);

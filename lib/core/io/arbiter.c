@@ -10,7 +10,7 @@
 
 uint64_t arbiter_last_ms(const struct arbiter *s)
 {
-	return s->visit_begin_ms != 0 || !RULE(contact_counts_from_the_start) ? s->visit_begin_ms
+	return s->cycle_begin_ms != 0 || !RULE(contact_counts_from_the_start) ? s->cycle_begin_ms
 									      : s->ready_ms;
 }
 
@@ -18,7 +18,7 @@ bool arbiter_lost(const struct arb *a, const struct arbiter *s)
 {
 	uint64_t since_ms = max_u64(arbiter_last_ms(s), max_u64(s->answered_ms, a->start_ms));
 
-	return !(a->round.open && (a->round.visited & arbiter_bit(a, s)) != 0) &&
+	return !(a->round.open && (a->round.finished & arbiter_bit(a, s)) != 0) &&
 	       a->now_ms >= since_ms + a->policy.hold_ms;
 }
 
@@ -53,7 +53,7 @@ void arbiter_write(struct step *st, struct arbiter *s)
 	s->sequence++;
 	s->landed = false;
 	s->round = a->round.number;
-	s->io = VISIT_WRITING;
+	s->io = CYCLE_WRITING;
 	s->purpose = READ_ROUND;
 	s->write_ms = a->now_ms;
 	s->token = ++a->token_last;
@@ -68,16 +68,16 @@ static void read_slots(struct step *st, struct arbiter *s, uint64_t mask)
 {
 	struct action *action = step_action(st, s, ACTION_READ);
 
-	s->io = VISIT_READING;
+	s->io = CYCLE_READING;
 	s->token = ++st->a->token_last;
 	s->mask = mask;
 	action->token = s->token;
 	action->u.mask = mask;
 }
 
-void arbiter_look(struct step *st, struct arbiter *s)
+void arbiter_check_ownership(struct step *st, struct arbiter *s)
 {
-	s->purpose = READ_LOOK;
+	s->purpose = READ_OWNERSHIP;
 	read_slots(st, s, mask_in_use(st->a));
 }
 
@@ -92,10 +92,10 @@ void arbiter_open(struct step *st, struct arbiter *s, const struct disk_facts *f
 		a->facts = *facts;
 		a->map = facts->map;
 		/* Other arbiters may wait for this header (judge_set). */
-		adopt_read_soon(a);
+		arbiter_hurry_adoption(a);
 	}
 	s->phase = DISK_ADOPTING;
-	s->io = VISIT_READ_WAIT;
+	s->io = CYCLE_READ_WAIT;
 	s->due_ms = a->now_ms;
 	step_log_arbiter(st, s, NOTE_DISK_OPENED);
 }
@@ -116,19 +116,19 @@ void arbiter_run(struct step *st, struct arbiter *s)
 {
 	if ((s->phase != DISK_ADOPTING && s->phase != DISK_BEATING) || st->a->now_ms < s->due_ms)
 		return;
-	if (s->io == VISIT_LATE) {
+	if (s->io == CYCLE_LATE) {
 		/* The failed write cannot land any more. Find out whether it did: other nodes may
 		 * have seen the block already, and repeating it could tear it. */
 		s->purpose = READ_FAILED;
 		read_slots(st, s, mask_in_use(st->a));
-	} else if (s->io == VISIT_READ_WAIT) {
+	} else if (s->io == CYCLE_READ_WAIT) {
 		read_slots(st, s, mask_in_use(st->a));
 	}
 }
 
 void arbiter_write_done(struct step *st, struct arbiter *s, const struct event_io *io)
 {
-	if (s->io != VISIT_WRITING || io->token != s->token)
+	if (s->io != CYCLE_WRITING || io->token != s->token)
 		return;
 	switch (io->outcome) {
 	case IO_UNKNOWN:
@@ -140,7 +140,7 @@ void arbiter_write_done(struct step *st, struct arbiter *s, const struct event_i
 		/* The write may still land within the transport's time limit. Read the
 		 * arbiter after that. */
 		step_log_arbiter(st, s, NOTE_WRITE_FAILED);
-		s->io = VISIT_LATE;
+		s->io = CYCLE_LATE;
 		s->due_ms = st->a->now_ms + st->a->policy.late_ms;
 		break;
 	case IO_DONE:
@@ -154,14 +154,15 @@ void arbiter_write_done(struct step *st, struct arbiter *s, const struct event_i
 /* The first repetition comes soon, because most causes are writes in progress. */
 static void read_again(const struct arb *a, struct arbiter *s, bool first)
 {
-	s->io = VISIT_READ_WAIT;
+	s->io = CYCLE_READ_WAIT;
 	s->due_ms = a->now_ms + (first ? timing_hurry_ms(&a->policy) : a->policy.interval_ms);
 }
 
 /* S5: was the disk rolled back, or does it not behave as assumed? Then a slot shows an older block
  * than this arbiter already showed, or a `seen` is above the highest bal. */
-static uint8_t rolled_back(const struct arb *a, const struct arbiter *s, const struct event_io *io,
-			   uint64_t used, const struct read_summary *scan)
+static uint8_t rolled_back_slot(const struct arb *a, const struct arbiter *s,
+				const struct event_io *io, uint64_t used,
+				const struct read_summary *scan)
 {
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
 		const struct shown *before = &s->shown[i];
@@ -177,21 +178,21 @@ static uint8_t rolled_back(const struct arb *a, const struct arbiter *s, const s
 	return SLOT_NONE;
 }
 
-uint64_t arbiter_verified(const struct arb *a, const struct event_io *io, uint64_t used,
-			  const struct slot_map *map)
+uint64_t blocks_verified(const struct arb *a, const struct event_io *io, uint64_t used,
+			 const struct slot_map *map)
 {
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
 		const struct slot_read *r = &io->slots[i];
 
 		if (r->rc != RC_OK ||
-		    (r->slot.node_id != map->node_id[i] && !slots_unwritten(a, map, &r->slot, i)))
+		    (r->slot.node_id != map->node_id[i] && !blocks_unwritten(a, map, &r->slot, i)))
 			used &= ~slot_bit(i);
 	}
 	return used;
 }
 
-void arbiter_note_unverified(struct step *st, struct arbiter *s, const struct event_io *io,
-			     uint64_t bad)
+void arbiter_log_unverified(struct step *st, struct arbiter *s, const struct event_io *io,
+			    uint64_t bad)
 {
 	if (!s->read_faulty)
 		step_log_arbiter(st, s, NOTE_SLOT_UNREADABLE, slot_first(bad),
@@ -209,27 +210,27 @@ static bool check_verified(struct step *st, struct arbiter *s, uint64_t bad,
 
 	if (bad == 0)
 		return true;
-	arbiter_note_unverified(st, s, io, bad);
-	if (round_several(st->a) && !first)
+	arbiter_log_unverified(st, s, io, bad);
+	if (several_arbiters(st->a) && !first)
 		return true;
 	read_again(st->a, s, first);
 	return false;
 }
 
-const struct slot_map *arbiter_map(const struct arb *a, const struct event_io *io,
-				   const struct read_summary *scan)
+const struct slot_map *blocks_map(const struct arb *a, const struct event_io *io,
+				  const struct read_summary *scan)
 {
 	if (scan->bal_slot != SLOT_NONE &&
-	    (!round_several(a) || number_compare(&scan->bal, &a->map_bal) > 0))
+	    (!several_arbiters(a) || number_compare(&scan->bal, &a->map_bal) > 0))
 		return &io->slots[scan->bal_slot].slot.value.map;
-	return round_several(a) ? &a->map : &a->facts.map;
+	return several_arbiters(a) ? &a->map : &a->facts.map;
 }
 
-enum belonging { BELONGS, FOREIGN, NOT_KNOWN_YET };
+enum membership { BELONGS, FOREIGN, NOT_KNOWN_YET };
 
 /* An arbiter that is left from an earlier set has a value that names it, perhaps with a higher
  * ballot. So believe a set only if the headers of more than half of the own arbiters are in it. */
-static enum belonging judge_set(const struct arb *a, const struct arbiter_set *set)
+static enum membership set_membership(const struct arb *a, const struct arbiter_set *set)
 {
 	uint32_t count = a->policy.arbiter_count, named = 0, unopened = 0;
 
@@ -246,14 +247,14 @@ static enum belonging judge_set(const struct arb *a, const struct arbiter_set *s
 	return 2 * (named + unopened) > count ? NOT_KNOWN_YET : FOREIGN;
 }
 
-static enum belonging judge_arbiter(const struct arb *a, const struct arbiter *s,
-				    const struct arbiter_set *set)
+static enum membership arbiter_membership(const struct arb *a, const struct arbiter *s,
+					  const struct arbiter_set *set)
 {
-	if (!round_several(a))
+	if (!several_arbiters(a))
 		return set->count == 0 ? BELONGS : FOREIGN;
 	if (set->count != a->policy.arbiter_count || !arbiter_set_has(set, s->facts.uuid))
 		return FOREIGN;
-	return set == &a->set ? BELONGS : judge_set(a, set);
+	return set == &a->set ? BELONGS : set_membership(a, set);
 }
 
 /* Does this arbiter belong to the set that the highest value names? If not, it is taken out of use.
@@ -263,14 +264,14 @@ static bool check_membership(struct step *st, struct arbiter *s, const struct ev
 {
 	struct arb *a = st->a;
 	const struct arbiter_set *set = &a->set;
-	enum belonging verdict;
+	enum membership verdict;
 
 	if (scan->bal_slot != SLOT_NONE &&
 	    (set->count == 0 || number_compare(&scan->bal, &a->map_bal) > 0))
 		set = &io->slots[scan->bal_slot].slot.value.set;
 	else if (set->count == 0)
 		return true;
-	verdict = judge_arbiter(a, s, set);
+	verdict = arbiter_membership(a, s, set);
 	if (verdict == NOT_KNOWN_YET) {
 		read_again(a, s, false);
 	} else if (verdict == FOREIGN) {
@@ -288,14 +289,15 @@ static bool shows_newest(const struct arb *a, const struct arbiter *s, const str
 /* The first read after a failed write. If the write landed after all, the visit goes on. If not,
  * the write is repeated to the same copy, but only when this read has shown that the slot is still
  * ours. The slot may have been given to another node in the meantime. */
-static void look_for_failed(const struct arb *a, struct arbiter *s, const struct slot_read *own)
+static void resolve_failed_write(const struct arb *a, struct arbiter *s,
+				 const struct slot_read *own)
 {
 	if (own->rc == RC_OK && shows_newest(a, s, &own->slot)) {
 		s->landed = true;
 		s->copy_complete = own->copy;
 		s->purpose = READ_ROUND;
 	} else {
-		s->purpose = READ_LOOK;
+		s->purpose = READ_OWNERSHIP;
 	}
 }
 
@@ -310,7 +312,7 @@ static bool shows_older(const struct arb *a, const struct arbiter *s, const stru
 /* S6: does the arbiter show what this node wrote? */
 static bool check_read_back(struct step *st, struct arbiter *s, const struct slot *shown)
 {
-	if (s->purpose == READ_LOOK || !RULE(a_rollback_is_noticed) ||
+	if (s->purpose == READ_OWNERSHIP || !RULE(a_rollback_is_noticed) ||
 	    shows_newest(st->a, s, shown))
 		return true;
 	step_log_arbiter(st, s, NOTE_OWN_NOT_READ_BACK, s->sequence, shown->sequence);
@@ -333,7 +335,7 @@ static bool written_by_another(const struct arb *a, const struct arbiter *s,
 	if (shown->node_id == a->node_id || !RULE(a_slot_that_comes_back_is_lost))
 		return false;
 	return shown->sequence > s->taken_sequence ||
-	       (round_several(a) && shown->order.start >= a->round.own.order.claim);
+	       (several_arbiters(a) && shown->order.start >= a->round.own.order.claim);
 }
 
 /* returns: whether this read belongs to a round, and not to a look before one. */
@@ -342,7 +344,7 @@ static bool check_ownership(struct step *st, struct arbiter *s, const struct eve
 {
 	struct arb *a = st->a;
 	const struct slot *shown = &io->slots[a->own_slot].slot;
-	bool look = s->purpose == READ_LOOK;
+	bool look = s->purpose == READ_OWNERSHIP;
 
 	s->purpose = READ_ROUND;
 	if (map->node_id[a->own_slot] != a->node_id || written_by_another(a, s, shown)) {
@@ -351,21 +353,22 @@ static bool check_ownership(struct step *st, struct arbiter *s, const struct eve
 	}
 	if (!look)
 		return true;
-	round_looked(a, s, io, a->now_ms);
+	round_ownership_checked(a, s, io, a->now_ms);
 	return false;
 }
 
 /* A look may be the first read that shows an agreed value, or slots that were added. */
-static void look_learns(struct arb *a, const struct event_io *io, const struct read_summary *scan)
+static void learn_from_check(struct arb *a, const struct event_io *io,
+			     const struct read_summary *scan)
 {
-	if (round_needs_all(a) || (round_several(a) && RULE(a_look_learns_the_map)))
-		register_learn(a, io, scan);
+	if (majority_needs_all(a) || (several_arbiters(a) && RULE(a_look_learns_the_map)))
+		blocks_learn(a, io, scan);
 }
 
 /* Both copies of the own slot are corrupt. The full state is still in memory, so the slot can be
  * written again. */
-static void own_corrupt(struct step *st, struct arbiter *s, const struct event_io *io,
-			const struct read_summary *scan, const struct slot_map *map)
+static void repair_own_slot(struct step *st, struct arbiter *s, const struct event_io *io,
+			    const struct read_summary *scan, const struct slot_map *map)
 {
 	struct arb *a = st->a;
 
@@ -383,9 +386,9 @@ static void own_corrupt(struct step *st, struct arbiter *s, const struct event_i
 	}
 	step_log_arbiter(st, s, NOTE_SLOT_UNREADABLE, a->own_slot, io->slots[a->own_slot].rc);
 	s->purpose = READ_ROUND;
-	s->verified = arbiter_verified(a, io, slot_map_used(map), map);
-	look_learns(a, io, scan);
-	round_looked(a, s, io, a->now_ms + timing_hurry_ms(&a->policy));
+	s->verified = blocks_verified(a, io, slot_map_used(map), map);
+	learn_from_check(a, io, scan);
+	round_ownership_checked(a, s, io, a->now_ms + timing_hurry_ms(&a->policy));
 }
 
 /* This read has passed all checks that concern one arbiter alone. */
@@ -394,19 +397,19 @@ static void visited(struct step *st, struct arbiter *s, const struct event_io *i
 {
 	struct event_io good = *io;
 
-	register_learn(st->a, io, scan);
+	blocks_learn(st->a, io, scan);
 	/* The visit that ends a pause began before the pause. Only the next visit shows that the
 	 * pause is over. */
-	if (s->lost_noted && st->a->now_ms < s->write_ms + st->a->policy.hold_ms) {
+	if (s->lost_logged && st->a->now_ms < s->write_ms + st->a->policy.hold_ms) {
 		step_log_arbiter(st, s, NOTE_DISK_BACK, st->a->now_ms - arbiter_last_ms(s));
-		s->lost_noted = false;
+		s->lost_logged = false;
 	}
-	s->io = VISIT_IDLE;
-	s->visit_begin_ms = s->write_ms;
-	s->visit_verified = s->verified;
-	hello_shown(st, s, io, used);
+	s->io = CYCLE_IDLE;
+	s->cycle_begin_ms = s->write_ms;
+	s->cycle_verified = s->verified;
+	hello_check_read(st, s, io, used);
 	good.mask &= ~(used & ~s->verified);
-	round_visited(st, s, &good, used);
+	round_cycle_done(st, s, &good, used);
 	hello_send(st, s);
 }
 
@@ -419,7 +422,7 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 	uint64_t used, shown;
 	uint8_t bad;
 
-	if (s->io != VISIT_READING || io->token != s->token)
+	if (s->io != CYCLE_READING || io->token != s->token)
 		return;
 	if (io->outcome == IO_UNKNOWN)
 		return; /* a slow read delays nothing but itself */
@@ -427,13 +430,13 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 		if (!s->read_faulty)
 			step_log_arbiter(st, s, NOTE_READ_FAILED);
 		s->read_faulty = true;
-		s->io = VISIT_READ_WAIT;
+		s->io = CYCLE_READ_WAIT;
 		s->due_ms = a->now_ms + a->policy.interval_ms;
 		return;
 	}
 	if (s->phase == DISK_ADOPTING)
 		s->answered_ms = a->now_ms;
-	register_scan(io, io->mask, &scan);
+	blocks_summarize(io, io->mask, &scan);
 	if (!check_membership(st, s, io, &scan))
 		return;
 	if (s->phase == DISK_ADOPTING) {
@@ -441,8 +444,8 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 		return;
 	}
 	if (s->purpose == READ_FAILED)
-		look_for_failed(a, s, &io->slots[a->own_slot]);
-	map = arbiter_map(a, io, &scan);
+		resolve_failed_write(a, s, &io->slots[a->own_slot]);
+	map = blocks_map(a, io, &scan);
 	used = slot_map_used(map);
 	if ((used & ~io->mask) != 0) {
 		read_slots(st, s, io->mask | used);
@@ -450,16 +453,16 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 	}
 	own = &io->slots[a->own_slot];
 	if (own->rc != RC_OK) {
-		own_corrupt(st, s, io, &scan, map);
+		repair_own_slot(st, s, io, &scan, map);
 		return;
 	}
 	s->own_older = shows_older(a, s, &own->slot);
-	shown = arbiter_verified(a, io, used, map);
+	shown = blocks_verified(a, io, used, map);
 	if (!check_verified(st, s, used & ~shown, io))
 		return;
 	if (!check_read_back(st, s, &own->slot))
 		return;
-	bad = rolled_back(a, s, io, shown, &scan);
+	bad = rolled_back_slot(a, s, io, shown, &scan);
 	if (bad != SLOT_NONE) {
 		/* A block may have landed in spite of its error, and its repetition may have torn
 		 * it. Its writer repairs that, so read again first. A disk that was really rolled
@@ -475,7 +478,7 @@ void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io
 	s->verified = shown;
 	if (shown == used)
 		s->read_faulty = false;
-	look_learns(a, io, &scan);
+	learn_from_check(a, io, &scan);
 	if (check_ownership(st, s, io, map))
 		visited(st, s, io, used, &scan);
 }

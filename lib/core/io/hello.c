@@ -20,7 +20,7 @@ static void not_shared(struct step *st, struct arbiter *s, uint32_t node_id)
 	cast_stop(st->a);
 }
 
-static void match(struct step *st, struct arbiter *s, struct shown *w, uint64_t read_ms)
+static void check_hello(struct step *st, struct arbiter *s, struct shown *w, uint64_t read_ms)
 {
 	/* Sequences also grow across restarts, so the block of a later incarnation confirms an
 	 * older hello. */
@@ -36,7 +36,7 @@ static void match(struct step *st, struct arbiter *s, struct shown *w, uint64_t 
 		not_shared(st, s, w->node_id);
 }
 
-void hello_shown(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used)
+void hello_check_read(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used)
 {
 	bool open = false;
 
@@ -61,7 +61,7 @@ void hello_shown(struct step *st, struct arbiter *s, const struct event_io *io, 
 		if (i == st->a->own_slot)
 			w->matched = true;
 		if (w->hello_since_ms != 0)
-			match(st, s, w, io->start_ms);
+			check_hello(st, s, w, io->start_ms);
 		open = open || w->hello_since_ms != 0;
 	}
 	if (!s->not_shared || open)
@@ -75,7 +75,7 @@ static void take_cut_off(struct arb *a, const struct arbiter *s, struct peer *p)
 	bool witness = (a->policy.witnesses & arbiter_bit(a, s)) != 0;
 
 	p->cut_off_ms = a->now_ms;
-	if (witness || s->phase != DISK_BEATING || s->lost_noted)
+	if (witness || s->phase != DISK_BEATING || s->lost_logged)
 		return;
 	if (p->disk_lost_ms == 0 || a->now_ms > p->disk_lost_ms + HELLO_GAP_MS)
 		p->disk_since_ms = a->now_ms;
@@ -174,7 +174,7 @@ bool hello_matched(const struct arb *a, uint8_t slot_index)
 
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++)
 		arbiters |= a->arbiter[i].shown[slot_index].matched ? 1U << i : 0;
-	return round_enough(a, arbiters) || !RULE(hellos_are_matched);
+	return is_majority(a, arbiters) || !RULE(hellos_are_matched);
 }
 
 bool hello_ring_matched(const struct arb *a)
@@ -205,7 +205,7 @@ bool hello_pending(const struct arb *a)
 			continue;
 		for (uint32_t k = 0; k < a->policy.arbiter_count; k++)
 			clear |= a->arbiter[k].shown[slot_index].hello_since_ms == 0 ? 1U << k : 0;
-		if (!round_enough(a, clear))
+		if (!is_majority(a, clear))
 			return true;
 	}
 	return false;

@@ -11,26 +11,26 @@
 
 /* ---- how many arbiters ---- */
 
-bool round_several(const struct arb *a)
+bool several_arbiters(const struct arb *a)
 {
 	return a->policy.arbiter_count > 1;
 }
 
 /* The first value says which arbiters belong together. Until a value is agreed on, all arbiters are
  * needed. Otherwise two nodes with different lists could each agree on a first value. */
-bool round_needs_all(const struct arb *a)
+bool majority_needs_all(const struct arb *a)
 {
-	return round_several(a) && !a->agreed && RULE(the_first_value_needs_all);
+	return several_arbiters(a) && !a->agreed && RULE(the_first_value_needs_all);
 }
 
 static uint32_t needed(const struct arb *a)
 {
 	uint32_t count = a->policy.arbiter_count;
 
-	return round_needs_all(a) ? count : count / 2 + 1;
+	return majority_needs_all(a) ? count : count / 2 + 1;
 }
 
-bool round_enough(const struct arb *a, uint32_t arbiters)
+bool is_majority(const struct arb *a, uint32_t arbiters)
 {
 	return (uint32_t)__builtin_popcount(arbiters) >= needed(a);
 }
@@ -77,27 +77,27 @@ static bool is_landed(const struct arb *a, const struct arbiter *s)
 
 bool round_usable(const struct arb *a)
 {
-	return round_enough(a, arbiters_that(a, is_usable));
+	return is_majority(a, arbiters_that(a, is_usable));
 }
 
 bool round_possible(const struct arb *a)
 {
-	return round_enough(a, arbiters_that(a, is_possible));
+	return is_majority(a, arbiters_that(a, is_possible));
 }
 
 bool round_sound(const struct arb *a)
 {
-	return round_enough(a, arbiters_that(a, is_sound));
+	return is_majority(a, arbiters_that(a, is_sound));
 }
 
 bool round_shared(const struct arb *a)
 {
-	return round_enough(a, arbiters_that(a, is_shared));
+	return is_majority(a, arbiters_that(a, is_shared));
 }
 
 bool round_landed(const struct arb *a)
 {
-	return round_enough(a, arbiters_that(a, is_landed));
+	return is_majority(a, arbiters_that(a, is_landed));
 }
 
 /* ---- when ---- */
@@ -126,17 +126,17 @@ void round_fast_until(struct arb *a, uint64_t until_ms)
 	a->round.hurry_until_ms = max_u64(a->round.hurry_until_ms, until_ms);
 }
 
-uint64_t round_look_ms(const struct arb *a, uint64_t start_ms)
+uint64_t round_read_date_ms(const struct arb *a, uint64_t start_ms)
 {
 	return RULE(a_look_is_as_old_as_its_start) ? start_ms : a->now_ms;
 }
 
 /* After a silence of the takeover time the own slot may have been given to another node. So read
  * the slot before writing it again. */
-static bool must_look(const struct arb *a)
+static bool ownership_check_due(const struct arb *a)
 {
 	const struct round *r = &a->round;
-	uint64_t silent_ms = a->now_ms - r->looked_ms;
+	uint64_t silent_ms = a->now_ms - r->owned_ms;
 
 	if (!r->ready || !RULE(a_silent_node_looks_first))
 		return false;
@@ -152,10 +152,10 @@ static bool is_overdue(const struct arb *a)
 {
 	const struct round *r = &a->round;
 
-	if (!r->look)
-		return must_look(a);
-	return round_needs_all(a) && r->read_ms != 0 &&
-	       a->now_ms >= r->look_begin_ms + a->policy.dead_ms &&
+	if (!r->checking)
+		return ownership_check_due(a);
+	return majority_needs_all(a) && r->read_ms != 0 &&
+	       a->now_ms >= r->check_begin_ms + a->policy.dead_ms &&
 	       RULE(a_first_value_is_looked_for);
 }
 
@@ -163,13 +163,13 @@ static bool is_overdue(const struct arb *a)
 
 static bool is_busy(const struct arb *a, const struct arbiter *s)
 {
-	return s->phase == DISK_BEATING && s->round == a->round.number && s->io != VISIT_IDLE;
+	return s->phase == DISK_BEATING && s->round == a->round.number && s->io != CYCLE_IDLE;
 }
 
 /* Is it free for the block of the present round? */
 static bool is_free(const struct arb *a, const struct arbiter *s)
 {
-	return s->phase == DISK_BEATING && a->now_ms >= s->due_ms && s->io == VISIT_IDLE;
+	return s->phase == DISK_BEATING && a->now_ms >= s->due_ms && s->io == CYCLE_IDLE;
 }
 
 /* A visit does not count in full if a slot did not verify, or if the arbiter is not shared. That
@@ -177,7 +177,7 @@ static bool is_free(const struct arb *a, const struct arbiter *s)
  * returns: when; UINT64_MAX: it need not be. */
 static uint64_t repeat_ms(const struct arb *a, const struct arbiter *s)
 {
-	if (a->round.open && a->round.look)
+	if (a->round.open && a->round.checking)
 		return (slot_map_used(&a->map) & ~s->verified) != 0 ? a->round.due_ms : UINT64_MAX;
 	if (!a->round.open || (!s->read_faulty && !s->not_shared))
 		return UINT64_MAX;
@@ -188,10 +188,10 @@ void round_again(struct arb *a, struct arbiter *s, uint64_t due_ms)
 {
 	struct round *r = &a->round;
 
-	s->io = VISIT_IDLE;
-	r->visited &= ~(arbiter_bit(a, s));
+	s->io = CYCLE_IDLE;
+	r->finished &= ~(arbiter_bit(a, s));
 	/* If no other arbiter takes part, the round begins anew with the newest block. */
-	if (r->visited != 0 || arbiters_that(a, is_busy) != 0) {
+	if (r->finished != 0 || arbiters_that(a, is_busy) != 0) {
 		s->due_ms = due_ms;
 		return;
 	}
@@ -201,7 +201,7 @@ void round_again(struct arb *a, struct arbiter *s, uint64_t due_ms)
 		r->due_ms = due_ms;
 }
 
-bool round_all_shown(const struct arb *a, uint32_t arbiters, uint64_t used)
+bool majority_verified(const struct arb *a, uint32_t arbiters, uint64_t used)
 {
 	uint64_t corrupt = 0;
 
@@ -212,10 +212,10 @@ bool round_all_shown(const struct arb *a, uint32_t arbiters, uint64_t used)
 
 		for (uint32_t k = 0; k < a->policy.arbiter_count; k++)
 			good |= (a->arbiter[k].verified & slot_bit(i)) != 0 ? 1U << k : 0;
-		if (!round_enough(a, arbiters & good))
+		if (!is_majority(a, arbiters & good))
 			return false;
 	}
-	return round_enough(a, arbiters);
+	return is_majority(a, arbiters);
 }
 
 /* This read belongs to the present round. */
@@ -223,7 +223,7 @@ static void count_read(struct arb *a, const struct arbiter *s, const struct even
 {
 	struct round *r = &a->round;
 
-	r->visited |= arbiter_bit(a, s);
+	r->finished |= arbiter_bit(a, s);
 	r->read_ms = r->read_ms == 0 ? io->start_ms : min_u64(r->read_ms, io->start_ms);
 }
 
@@ -233,35 +233,36 @@ static void drop_foreign(struct arb *a)
 {
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		if (!arbiter_in_set(a, &a->arbiter[i]) && RULE(only_arbiters_of_the_set_count))
-			a->round.visited &= ~(1U << i);
+			a->round.finished &= ~(1U << i);
 	}
 }
 
-void round_looked(struct arb *a, struct arbiter *s, const struct event_io *io, uint64_t due_ms)
+void round_ownership_checked(struct arb *a, struct arbiter *s, const struct event_io *io,
+			     uint64_t due_ms)
 {
 	struct round *r = &a->round;
 
 	/* This look followed a failed write: the arbiter speaks only for itself. */
-	if (!r->look) {
-		if (round_enough(a, arbiter_bit(a, s)))
-			r->looked_ms = round_look_ms(a, io->start_ms);
+	if (!r->checking) {
+		if (is_majority(a, arbiter_bit(a, s)))
+			r->owned_ms = round_read_date_ms(a, io->start_ms);
 		round_again(a, s, due_ms);
 		return;
 	}
-	s->io = VISIT_IDLE;
+	s->io = CYCLE_IDLE;
 	count_read(a, s, io);
 	drop_foreign(a);
 	/* A corrupt slot may hide the newest map, or a block of another owner. The look stays open,
 	 * and an arbiter that lacks a slot is read again after an interval. */
-	if (!round_enough(a, r->visited) ||
-	    (round_several(a) && !round_all_shown(a, r->visited, slot_map_used(&a->map)) &&
+	if (!is_majority(a, r->finished) ||
+	    (several_arbiters(a) && !majority_verified(a, r->finished, slot_map_used(&a->map)) &&
 	     RULE(a_look_verifies_all_slots))) {
 		if (r->open)
 			r->due_ms = a->now_ms + a->policy.interval_ms;
 		return;
 	}
 	r->open = false;
-	r->looked_ms = round_look_ms(a, r->read_ms);
+	r->owned_ms = round_read_date_ms(a, r->read_ms);
 	r->due_ms = due_ms;
 }
 
@@ -273,19 +274,19 @@ void round_out(struct arb *a)
 	}
 }
 
-static void begin(struct arb *a)
+static void begin_round(struct arb *a)
 {
 	struct round *r = &a->round;
-	bool looked = r->look;
+	bool was_checking = r->checking;
 	struct slot next;
 
 	r->open = true;
 	r->again = false;
-	r->visited = 0;
+	r->finished = 0;
 	r->read_ms = 0;
-	r->look = must_look(a);
-	if (r->look) {
-		r->look_begin_ms = a->now_ms;
+	r->checking = ownership_check_due(a);
+	if (r->checking) {
+		r->check_begin_ms = a->now_ms;
 		return;
 	}
 	r->number++;
@@ -293,7 +294,7 @@ static void begin(struct arb *a)
 	next.timings.counted_ms += cover_ms(a);
 	/* A round that made way for a look goes on with its block and its age, unless there is
 	 * news. Otherwise a node that can write only to a minority would never be silent. */
-	if (looked && r->claimed && memcmp(&next, &r->written, sizeof(next)) == 0 &&
+	if (was_checking && r->claimed && memcmp(&next, &r->written, sizeof(next)) == 0 &&
 	    RULE(a_look_brings_no_new_block))
 		return;
 	r->begin_ms = a->now_ms;
@@ -303,7 +304,7 @@ static void begin(struct arb *a)
 	r->written = next;
 }
 
-void round_run(struct step *st)
+void heartbeat_run(struct step *st)
 {
 	struct arb *a = st->a;
 	struct round *r = &a->round;
@@ -314,26 +315,26 @@ void round_run(struct step *st)
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		arbiter_run(st, &a->arbiter[i]);
 		if (a->now_ms >= repeat_ms(a, &a->arbiter[i]))
-			r->visited &= ~(1U << i);
+			r->finished &= ~(1U << i);
 		some = some || is_free(a, &a->arbiter[i]);
 	}
 	if (some && r->open && is_overdue(a))
 		r->open = false;
 	if (some && !r->open && a->now_ms >= r->due_ms)
-		begin(a);
+		begin_round(a);
 	for (uint32_t i = 0; i < a->policy.arbiter_count && r->open; i++) {
 		struct arbiter *s = &a->arbiter[i];
 
-		if ((r->visited & 1U << i) != 0 || !is_free(a, s))
+		if ((r->finished & 1U << i) != 0 || !is_free(a, s))
 			continue;
-		if (r->look)
-			arbiter_look(st, s);
+		if (r->checking)
+			arbiter_check_ownership(st, s);
 		else
 			arbiter_write(st, s);
 	}
 }
 
-uint64_t round_deadline_ms(const struct arb *a)
+uint64_t heartbeat_deadline_ms(const struct arb *a)
 {
 	const struct round *r = &a->round;
 	uint64_t deadline_ms = UINT64_MAX;
@@ -343,13 +344,13 @@ uint64_t round_deadline_ms(const struct arb *a)
 
 		if (s->phase != DISK_BEATING && s->phase != DISK_ADOPTING)
 			continue;
-		if (s->io == VISIT_LATE || s->io == VISIT_READ_WAIT)
+		if (s->io == CYCLE_LATE || s->io == CYCLE_READ_WAIT)
 			deadline_ms = min_u64(deadline_ms, s->due_ms);
-		else if (s->io == VISIT_IDLE && !r->open)
+		else if (s->io == CYCLE_IDLE && !r->open)
 			deadline_ms = min_u64(deadline_ms, max_u64(r->due_ms, s->due_ms));
-		else if (s->io == VISIT_IDLE && (r->visited & 1U << i) == 0)
+		else if (s->io == CYCLE_IDLE && (r->finished & 1U << i) == 0)
 			deadline_ms = min_u64(deadline_ms, s->due_ms);
-		else if (s->io == VISIT_IDLE)
+		else if (s->io == CYCLE_IDLE)
 			deadline_ms = min_u64(deadline_ms, repeat_ms(a, s));
 	}
 	return deadline_ms;
@@ -357,7 +358,7 @@ uint64_t round_deadline_ms(const struct arb *a)
 
 /* ---- what the arbiters showed ---- */
 
-const struct slot *round_shows(const struct arb *a, const struct event_io *io, uint8_t i)
+const struct slot *blocks_newest(const struct arb *a, const struct event_io *io, uint8_t i)
 {
 	const struct round *r = &a->round;
 	const struct slot *s = &a->peer[i].slot;
@@ -379,29 +380,29 @@ static uint64_t pause_ms(const struct arb *a)
 
 /* When were the blocks written that this arbiter shows for the first time? After the read before.
  * If that read was slow, it showed what was there at some moment between its start and its end. */
-static uint64_t news_since_ms(const struct arb *a, const struct arbiter *s)
+static uint64_t written_since_ms(const struct arb *a, const struct arbiter *s)
 {
 	if (a->round.complete_end_ms == 0)
 		return a->now_ms;
 	return s->read_taken_ms - s->read_ms > pause_ms(a) ? s->read_ms : s->read_taken_ms;
 }
 
-uint64_t round_found_ms(const struct arb *a, const struct event_io *io, uint8_t i)
+uint64_t blocks_age_ms(const struct arb *a, const struct event_io *io, uint8_t i)
 {
 	const struct round *r = &a->round;
 	/* What was remembered, this read only repeats. */
 	bool known = (r->newer_mask & slot_bit(i)) != 0 &&
-		     slot_same_block(&r->newer[i], round_shows(a, io, i));
-	uint64_t since_ms = known ? r->newer_since_ms[i] : r->news_since_ms;
+		     slot_same_block(&r->newer[i], blocks_newest(a, io, i));
+	uint64_t since_ms = known ? r->newer_since_ms[i] : r->written_since_ms;
 
 	return a->now_ms - since_ms > pause_ms(a) ? a->now_ms - since_ms : 0;
 }
 
-void round_remember(struct arb *a, const struct event_io *io, uint64_t used, uint64_t since_ms)
+void blocks_remember(struct arb *a, const struct event_io *io, uint64_t used, uint64_t since_ms)
 {
 	struct round *r = &a->round;
 
-	if (!round_several(a))
+	if (!several_arbiters(a))
 		return;
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
 		const struct slot *s = &io->slots[i].slot;
@@ -418,7 +419,7 @@ void round_remember(struct arb *a, const struct event_io *io, uint64_t used, uin
 }
 
 /* How long did this node not read? */
-static void look_back(struct arb *a)
+static void measure_pause(struct arb *a)
 {
 	struct round *r = &a->round;
 
@@ -432,11 +433,11 @@ static void count_round(struct arb *a)
 {
 	struct round *r = &a->round;
 	/* The time before a look says nothing about the speed of the arbiters. */
-	uint64_t took_ms = a->now_ms - max_u64(r->begin_ms, r->look_begin_ms);
+	uint64_t took_ms = a->now_ms - max_u64(r->begin_ms, r->check_begin_ms);
 
 	r->open = false;
-	look_back(a);
-	r->looked_ms = round_look_ms(a, r->read_ms);
+	measure_pause(a);
+	r->owned_ms = round_read_date_ms(a, r->read_ms);
 	r->complete_begin_ms = r->begin_ms;
 	r->due_ms = r->begin_ms + a->policy.interval_ms;
 	r->own.beats++;
@@ -447,7 +448,7 @@ static void count_round(struct arb *a)
 		r->own.state = SLOT_RUNNING;
 		r->again = true;
 	}
-	if (!round_several(a) || r->claimed)
+	if (!several_arbiters(a) || r->claimed)
 		return;
 	/* No other start can have this number now: from here on the blocks are numbered within
 	 * it. */
@@ -466,19 +467,19 @@ static void complete(struct step *st, const struct event_io *io, uint64_t used)
 	count_round(a);
 	times_complete(a);
 	liveness_take_round(st, io, used); /* which nodes are alive */
-	register_read(st);		   /* which value is agreed on */
+	register_round(st);		   /* which value is agreed on */
 	if (round_shared(a)) {
 		grant_run(st); /* as leader: which nodes may vote */
 		slots_run(st); /* as leader: which node has which slot */
 	}
-	self_policy_read(st); /* must this node go? */
-	/* cast_round() needs gives_way as of this round. */
+	self_policy_round(st); /* must this node go? */
+	/* cast_round() needs yields as of this round. */
 	fitness_run(a);
 	cast_round(a); /* may this node vote? */
 	cold_round(st);
 	/* A node that has just read that its grant is revoked, or that gives way, must not evict
 	 * any more. So this comes after the vote. */
-	evict_read(st);
+	evict_round(st);
 	election_run(st); /* does it try to lead? */
 	if (a->now_ms < r->hurry_until_ms)
 		r->due_ms = min_u64(r->due_ms, a->now_ms + timing_hurry_ms(&a->policy));
@@ -489,11 +490,11 @@ static void complete(struct step *st, const struct event_io *io, uint64_t used)
 
 /* An arbiter that does not show what other nodes write there does not count while enough others are
  * left. If too few are left it counts, so that rounds go on, but then nothing is decided. */
-static uint32_t counted(const struct arb *a)
+static uint32_t counting_arbiters(const struct arb *a)
 {
 	uint32_t shared = arbiters_that(a, is_shared);
 
-	return round_enough(a, shared) ? a->round.visited & shared : a->round.visited;
+	return is_majority(a, shared) ? a->round.finished & shared : a->round.finished;
 }
 
 /* Another arbiter showed a newer map. If not all of its slots were read on an arbiter, that arbiter
@@ -502,31 +503,31 @@ static void read_all_slots(struct arb *a, uint64_t used)
 {
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		if ((used & ~a->arbiter[i].mask) != 0)
-			a->round.visited &= ~(1U << i);
+			a->round.finished &= ~(1U << i);
 	}
 }
 
-void round_visited(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used)
+void round_cycle_done(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used)
 {
 	struct arb *a = st->a;
 	struct round *r = &a->round;
-	bool part = r->open && !r->look && s->round == r->number;
+	bool in_round = r->open && !r->checking && s->round == r->number;
 
-	r->news_since_ms = news_since_ms(a, s);
+	r->written_since_ms = written_since_ms(a, s);
 	s->read_ms = io->start_ms;
 	s->read_taken_ms = a->now_ms;
 	r->read_end_ms = RULE(silence_counts_from_the_last_read)
 				 ? max_u64(r->read_end_ms, io->end_ms)
 				 : io->end_ms;
-	if (part)
+	if (in_round)
 		count_read(a, s, io);
 	read_all_slots(a, used);
 	drop_foreign(a);
-	if (!part || !round_all_shown(a, counted(a), used)) {
-		round_remember(a, io, used, r->news_since_ms);
+	if (!in_round || !majority_verified(a, counting_arbiters(a), used)) {
+		blocks_remember(a, io, used, r->written_since_ms);
 		return;
 	}
-	register_scan_round(a, io, used);
+	blocks_summarize_round(a, io, used);
 	if (a->scan.bal_slot != SLOT_NONE)
 		used |= slot_bit(a->scan.bal_slot);
 	complete(st, io, used);
@@ -537,5 +538,5 @@ bool round_has_own_start(const struct arb *a)
 {
 	const struct slot *written = &a->round.written;
 
-	return !round_several(a) || (!slot_only_claims(written) && written->order.count != 0);
+	return !several_arbiters(a) || (!slot_only_claims(written) && written->order.count != 0);
 }

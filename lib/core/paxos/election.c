@@ -29,14 +29,14 @@ static uint64_t back_off_ms(const struct arb *a, uint64_t entropy)
 }
 
 /* How long a leader may be silent: half of dead_ms, and at least three of the slowest rounds. */
-static uint64_t silence_ms(const struct arb *a)
+static uint64_t leader_timeout_ms(const struct arb *a)
 {
 	const struct policy *p = &a->policy;
 
 	return max_u64(p->dead_ms / 2, 3 * ((uint64_t)liveness_beat_ms_max(a) + p->interval_ms));
 }
 
-static bool led(const struct arb *a)
+static bool has_leader(const struct arb *a)
 {
 	const struct peer *p;
 
@@ -45,7 +45,7 @@ static bool led(const struct arb *a)
 	p = &a->peer[a->scan.mbal_slot];
 	if (ballot_compare(&p->slot.leading, &a->scan.mbal) != 0)
 		return false;
-	return a->now_ms - p->first_end_ms < silence_ms(a);
+	return a->now_ms - p->first_end_ms < leader_timeout_ms(a);
 }
 
 /* Begin the next round, and with it this node's candidacy, at the end of the back-off. */
@@ -63,7 +63,7 @@ void election_run(struct step *st)
 	if (a->leader.phase != LEAD_NONE || a->round.own.state != SLOT_RUNNING || a->leaving ||
 	    !round_shared(a))
 		return;
-	if (led(a)) {
+	if (has_leader(a)) {
 		a->leader.elect_at_ms = 0;
 		return;
 	}

@@ -46,7 +46,8 @@ bool peer_available(const struct arb *a, uint8_t i)
 
 	if (!peer_live(a, i) || !s->registered)
 		return false;
-	return (round_several(a) && RULE(only_poison_that_was_read_counts)) || !peer_poisoned(a, s);
+	return (several_arbiters(a) && RULE(only_poison_that_was_read_counts)) ||
+	       !peer_poisoned(a, s);
 }
 
 /* Nobody waits for a slot that is only starting or leaving, or that was given to a node which has
@@ -107,13 +108,13 @@ static void watch_begin(struct peer *p, bool returns, uint64_t now_ms)
 	p->watch_incarnation = p->slot.incarnation;
 }
 
-static void note_edges(struct step *st, struct peer *p)
+static void log_liveness(struct step *st, struct peer *p)
 {
 	bool up = p->classified && p->alive && p->slot.state == SLOT_RUNNING;
 
-	if (up == p->noted_up || !p->classified)
+	if (up == p->logged_up || !p->classified)
 		return;
-	p->noted_up = up;
+	p->logged_up = up;
 	if (up)
 		step_log(st, NOTE_PEER_UP, p->slot.node_id, p->slot.incarnation);
 	else if (p->slot.state == SLOT_LEAVING)
@@ -143,14 +144,14 @@ static void compare_config(struct step *st, struct peer *p)
 	if (!p->alive || p->slot.state != SLOT_RUNNING || p->slot.config_hash == a->wanted.hash ||
 	    !RULE(configurations_are_compared)) {
 		p->differs_ms = 0;
-		p->differs_noted = false;
+		p->differs_logged = false;
 		return;
 	}
 	if (p->differs_ms == 0)
 		p->differs_ms = max_u64(a->now_ms, 1);
-	if (p->differs_noted || a->now_ms - p->differs_ms < a->policy.dead_ms)
+	if (p->differs_logged || a->now_ms - p->differs_ms < a->policy.dead_ms)
 		return;
-	p->differs_noted = true;
+	p->differs_logged = true;
 	step_log(st, NOTE_CONFIG_DIFFERS, p->slot.node_id);
 }
 
@@ -159,28 +160,28 @@ static void compare_config(struct step *st, struct peer *p)
  * the next block proves nothing, but the one after it does. */
 static bool written_since(const struct arb *a, const struct peer *p, const struct slot *s)
 {
-	return !round_several(a) || s->beats >= p->first_beats + 2;
+	return !several_arbiters(a) || s->beats >= p->first_beats + 2;
 }
 
 /* How old may the new block of slot i be? It was written after the block before it, if this node
  * has seen the same daemon write that one. */
-static uint64_t age_ms(const struct arb *a, const struct event_io *io, uint8_t i)
+static uint64_t block_age_ms(const struct arb *a, const struct event_io *io, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];
-	uint64_t found_ms = round_found_ms(a, io, i);
+	uint64_t found_ms = blocks_age_ms(a, io, i);
 	uint64_t before_ms = a->now_ms - p->first_end_ms + p->unseen_ms;
 
-	if (!round_several(a) || !p->read || p->ran_incarnation != p->slot.incarnation ||
-	    round_shows(a, io, i)->incarnation != p->slot.incarnation ||
+	if (!several_arbiters(a) || !p->read || p->ran_incarnation != p->slot.incarnation ||
+	    blocks_newest(a, io, i)->incarnation != p->slot.incarnation ||
 	    !RULE(a_block_is_younger_than_the_last))
 		return found_ms;
 	return before_ms > 2 * (uint64_t)a->policy.interval_ms ? min_u64(found_ms, before_ms) : 0;
 }
 
-static void update_one(struct step *st, const struct event_io *io, uint8_t i)
+static void update_peer(struct step *st, const struct event_io *io, uint8_t i)
 {
 	struct arb *a = st->a;
-	const struct slot *s = round_shows(a, io, i);
+	const struct slot *s = blocks_newest(a, io, i);
 	struct peer *p = &a->peer[i];
 	uint64_t dead_ms = dead_after_ms(a, p);
 	/* Another arbiter may have shown this block, by a read that ended later than io. */
@@ -191,7 +192,7 @@ static void update_one(struct step *st, const struct event_io *io, uint8_t i)
 		bool first = !p->read || s->node_id != p->slot.node_id;
 		bool was_dead = !first && p->classified && !p->alive;
 
-		p->unseen_ms = age_ms(a, io, i);
+		p->unseen_ms = block_age_ms(a, io, i);
 		if (first || s->incarnation != p->slot.incarnation ||
 		    end_ms - p->first_end_ms >= dead_ms)
 			p->back_ms = end_ms;
@@ -229,7 +230,7 @@ static void update_one(struct step *st, const struct event_io *io, uint8_t i)
 		p->classified = true;
 	}
 	if (!own_slot(a, i)) {
-		note_edges(st, p);
+		log_liveness(st, p);
 		compare_config(st, p);
 	}
 }
@@ -237,6 +238,6 @@ static void update_one(struct step *st, const struct event_io *io, uint8_t i)
 void liveness_take_round(struct step *st, const struct event_io *io, uint64_t used)
 {
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
-		update_one(st, io, i);
+		update_peer(st, io, i);
 	}
 }

@@ -29,7 +29,7 @@ static void scan_slot(struct read_summary *scan, const struct slot *s, uint8_t i
 		scan->seen = s->seen;
 }
 
-void register_scan(const struct event_io *io, uint64_t mask, struct read_summary *scan)
+void blocks_summarize(const struct event_io *io, uint64_t mask, struct read_summary *scan)
 {
 	scan_begin(scan, io->start_ms);
 	for (uint8_t i = slot_first(mask); i < NODES_MAX; i = slot_next(mask, i)) {
@@ -38,16 +38,16 @@ void register_scan(const struct event_io *io, uint64_t mask, struct read_summary
 	}
 }
 
-void register_scan_round(struct arb *a, const struct event_io *io, uint64_t used)
+void blocks_summarize_round(struct arb *a, const struct event_io *io, uint64_t used)
 {
 	uint64_t mask = io->mask | used;
 
 	scan_begin(&a->scan, a->round.read_ms);
 	for (uint8_t i = slot_first(mask); i < NODES_MAX; i = slot_next(mask, i))
-		scan_slot(&a->scan, round_shows(a, io, i), i);
+		scan_slot(&a->scan, blocks_newest(a, io, i), i);
 }
 
-void register_learn(struct arb *a, const struct event_io *io, const struct read_summary *scan)
+void blocks_learn(struct arb *a, const struct event_io *io, const struct read_summary *scan)
 {
 	const struct agreed_state *v;
 
@@ -66,7 +66,7 @@ const struct agreed_state *register_highest(const struct arb *a)
 }
 
 /* Does v grant the same ring as before, and no additional node? */
-static bool within(const struct agreed_state *before, const struct agreed_state *v)
+static bool only_narrows(const struct agreed_state *before, const struct agreed_state *v)
 {
 	const struct grant *old = &before->grant;
 
@@ -76,8 +76,8 @@ static bool within(const struct agreed_state *before, const struct agreed_state 
 }
 
 /* in: before, the value accepted last. */
-static void note_value(struct step *st, const struct agreed_state *before,
-		       const struct agreed_state *v)
+static void log_value(struct step *st, const struct agreed_state *before,
+		      const struct agreed_state *v)
 {
 	const struct grant *g = &v->grant;
 
@@ -85,7 +85,7 @@ static void note_value(struct step *st, const struct agreed_state *before,
 		step_log(st, NOTE_NEXT_DECIDED, g->set, g->ring.seq);
 	else if (g->ahead == AHEAD_WITHDRAWN)
 		step_log(st, NOTE_NEXT_WITHDRAWN, g->set, g->ring.seq);
-	else if (!within(before, v))
+	else if (!only_narrows(before, v))
 		step_log(st, g->set != 0 ? NOTE_GRANTED : NOTE_REVOKED, g->number.ballot.counter,
 			 g->number.k, g->set != 0 ? g->set : v->pending, g->ring.seq);
 }
@@ -99,7 +99,8 @@ static void remember_grant(struct arb *a, const struct grant *g)
 	a->reg.newest = *g;
 }
 
-static void accept(struct step *st, const struct proposal_id *bal, const struct agreed_state *v)
+static void accept_value(struct step *st, const struct proposal_id *bal,
+			 const struct agreed_state *v)
 {
 	struct arb *a = st->a;
 
@@ -111,9 +112,9 @@ static void accept(struct step *st, const struct proposal_id *bal, const struct 
 	a->reg.accepted_valid = true;
 	a->reg.accepted_bal = *bal;
 	if (number_compare(&v->grant.number, &a->reg.accepted.grant.number) != 0) {
-		bool same = within(&a->reg.accepted, v);
+		bool same = only_narrows(&a->reg.accepted, v);
 
-		note_value(st, &a->reg.accepted, v);
+		log_value(st, &a->reg.accepted, v);
 		a->reg.accept_ms = a->now_ms;
 		if (v->grant.set != 0)
 			remember_grant(a, &v->grant);
@@ -128,14 +129,14 @@ static void accept(struct step *st, const struct proposal_id *bal, const struct 
 /* Accept, with one arbiter: one read shows a value with the highest bal. The value is
  * committed when a second read, which began after the first one ended, shows no mbal greater
  * than its ballot. */
-static void accept_second(struct step *st)
+static void accept_by_second_read(struct step *st)
 {
 	struct arb *a = st->a;
 	const struct agreed_state *best = register_highest(a);
 	struct agreement *r = &a->reg;
 
 	if (r->candidate_valid && ballot_compare(&a->scan.mbal, &r->candidate_bal.ballot) <= 0)
-		accept(st, &r->candidate_bal, &r->candidate);
+		accept_value(st, &r->candidate_bal, &r->candidate);
 	if (best == NULL)
 		return;
 	if (r->candidate_valid && number_compare(&a->scan.bal, &r->candidate_bal) == 0)
@@ -144,7 +145,7 @@ static void accept_second(struct step *st)
 	r->candidate_bal = a->scan.bal;
 	r->candidate = *best;
 	if (!RULE(a_second_read_confirms))
-		accept(st, &r->candidate_bal, &r->candidate);
+		accept_value(st, &r->candidate_bal, &r->candidate);
 	/* The second read of a new value must not wait for a whole interval. */
 	round_fast_until(a, a->now_ms + timing_hurry_ms(&a->policy) + 1);
 }
@@ -153,7 +154,7 @@ static void accept_second(struct step *st)
  * round that carried the copy shows no mbal greater than its ballot. A value that only some
  * arbiters show may be lost together with its writer. A value that this node has copied to most
  * arbiters is safe. */
-static void accept_copy(struct step *st)
+static void accept_by_copy(struct step *st)
 {
 	struct arb *a = st->a;
 	struct slot *own = &a->round.own;
@@ -165,31 +166,32 @@ static void accept_copy(struct step *st)
 	if (!number_none(&written->bal) && round_has_own_start(a) &&
 	    (ballot_compare(&a->scan.mbal, &written->bal.ballot) <= 0 ||
 	     !RULE(a_copy_is_confirmed)))
-		accept(st, &written->bal, &written->value);
+		accept_value(st, &written->bal, &written->value);
 	if (best == NULL || number_compare(&a->scan.bal, &own->bal) <= 0)
 		return;
 	own->bal = a->scan.bal;
 	own->value = *best;
 	if (!RULE(a_value_is_copied_first))
-		accept(st, &own->bal, &own->value);
+		accept_value(st, &own->bal, &own->value);
 	round_now(a);
 }
 
-const struct agreed_state *register_value(const struct arb *a, const struct event_io *io)
+const struct agreed_state *blocks_highest_value(const struct arb *a, const struct event_io *io)
 {
-	return a->scan.bal_slot == SLOT_NONE ? NULL : &round_shows(a, io, a->scan.bal_slot)->value;
+	return a->scan.bal_slot == SLOT_NONE ? NULL
+					     : &blocks_newest(a, io, a->scan.bal_slot)->value;
 }
 
 bool register_confirm(struct arb *a, const struct event_io *io, struct agreed_state *value)
 {
 	struct agreement *r = &a->reg;
-	const struct agreed_state *best = register_value(a, io);
+	const struct agreed_state *best = blocks_highest_value(a, io);
 
 	if (best == NULL)
 		return false;
 	/* A node without a slot cannot copy the value. But a node with a slot did, and
 	 * accepted the value. */
-	if (round_several(a)) {
+	if (several_arbiters(a)) {
 		*value = *best;
 		return number_compare(&a->scan.seen, &a->scan.bal) == 0;
 	}
@@ -240,7 +242,7 @@ void register_propose(struct arb *a, const struct agreed_state *v)
 }
 
 /* The first value takes the slots that all arbiters were initialised with. */
-static bool same_slots(const struct arb *a)
+static bool initial_maps_agree(const struct arb *a)
 {
 	for (uint32_t i = 1; i < a->policy.arbiter_count; i++) {
 		if (memcmp(&a->arbiter[i].facts.map, &a->arbiter[0].facts.map,
@@ -258,7 +260,7 @@ static void commit_current(struct step *st)
 	struct agreed_state *v = &a->round.own.value;
 	struct proposal_id bal = { a->round.own.leading, 1 };
 
-	if (best == NULL && !same_slots(a)) {
+	if (best == NULL && !initial_maps_agree(a)) {
 		step_log(st, NOTE_SLOTS_DIFFER);
 		register_resign(a);
 		return;
@@ -271,7 +273,7 @@ static void commit_current(struct step *st)
 		v->map = a->facts.map;
 		v->pending = slot_map_used(&a->facts.map);
 		v->grant.number = bal;
-		for (uint32_t i = 0; i < a->policy.arbiter_count && round_several(a); i++)
+		for (uint32_t i = 0; i < a->policy.arbiter_count && several_arbiters(a); i++)
 			memcpy(v->set.uuid[v->set.count++], a->arbiter[i].facts.uuid, UUID_SIZE);
 	}
 	a->round.own.bal = bal;
@@ -279,7 +281,7 @@ static void commit_current(struct step *st)
 	round_now(a);
 }
 
-static void lead_read(struct step *st)
+static void advance_leader(struct step *st)
 {
 	struct arb *a = st->a;
 
@@ -301,7 +303,7 @@ static void lead_read(struct step *st)
 		if (a->round.own.bal.k == 1)
 			step_log(st, NOTE_LEADING, a->round.own.leading.counter);
 		a->leader.phase = LEAD_STEADY;
-		accept(st, &a->round.own.bal, &a->round.own.value);
+		accept_value(st, &a->round.own.bal, &a->round.own.value);
 		break;
 	case LEAD_NONE:
 	case LEAD_STEADY:
@@ -309,7 +311,7 @@ static void lead_read(struct step *st)
 	}
 }
 
-static void note_leader(struct step *st)
+static void log_leader(struct step *st)
 {
 	struct arb *a = st->a;
 	uint32_t leader = 0;
@@ -317,9 +319,9 @@ static void note_leader(struct step *st)
 	if (a->scan.mbal_slot != SLOT_NONE &&
 	    ballot_compare(&a->peer[a->scan.mbal_slot].slot.leading, &a->scan.mbal) == 0)
 		leader = a->scan.mbal.node_id;
-	if (leader == a->leader.noted_node_id)
+	if (leader == a->leader.logged_node_id)
 		return;
-	a->leader.noted_node_id = leader;
+	a->leader.logged_node_id = leader;
 	step_log(st, NOTE_LEADER, leader, a->scan.mbal.counter);
 }
 
@@ -328,7 +330,7 @@ static void note_leader(struct step *st)
  * release that reads only format 1 can read the block after a downgrade. */
 static void drop_superseded(struct arb *a)
 {
-	if (round_several(a) || a->leader.phase != LEAD_NONE ||
+	if (several_arbiters(a) || a->leader.phase != LEAD_NONE ||
 	    a->round.own.value.grant.ahead == AHEAD_NONE || !a->reg.accepted_valid ||
 	    number_compare(&a->reg.accepted_bal, &a->round.own.bal) <= 0)
 		return;
@@ -336,16 +338,16 @@ static void drop_superseded(struct arb *a)
 	round_now(a);
 }
 
-void register_read(struct step *st)
+void register_round(struct step *st)
 {
 	struct arb *a = st->a;
 
-	if (round_several(a))
-		accept_copy(st);
+	if (several_arbiters(a))
+		accept_by_copy(st);
 	else
-		accept_second(st);
+		accept_by_second_read(st);
 	if (a->leader.phase != LEAD_NONE)
-		lead_read(st);
+		advance_leader(st);
 	drop_superseded(a);
-	note_leader(st);
+	log_leader(st);
 }

@@ -22,15 +22,15 @@ static bool listed(const struct arb *a, uint32_t node_id)
 
 /* Has the owner never written this slot? Then the slot is blank, as disk init left it, or has the
  * last block of its former owner. A slot that disk init wrote for a node is never blank again. */
-bool slots_unwritten(const struct arb *a, const struct slot_map *map, const struct slot *s,
-		     uint8_t i)
+bool blocks_unwritten(const struct arb *a, const struct slot_map *map, const struct slot *s,
+		      uint8_t i)
 {
 	if (s->node_id == map->node_id[i])
 		return false;
 	if (s->node_id == 0)
 		return s->sequence == 0 && a->facts.map.node_id[i] == 0;
 	/* While this arbiter was away, the former owner may have returned to another slot. */
-	if (round_several(a) && s->value.map.node_id[i] == s->node_id &&
+	if (several_arbiters(a) && s->value.map.node_id[i] == s->node_id &&
 	    RULE(an_old_block_of_a_slot_is_read))
 		return true;
 	return slot_map_find(map, s->node_id) == SLOT_NONE;
@@ -38,7 +38,7 @@ bool slots_unwritten(const struct arb *a, const struct slot_map *map, const stru
 
 /* The owner is gone from the cluster and has certainly stopped. Nothing that it wrote can land any
  * more, and no vote of it can be counted. */
-static bool abandoned(const struct arb *a, const struct slot_map *map, uint8_t i)
+static bool is_abandoned(const struct arb *a, const struct slot_map *map, uint8_t i)
 {
 	const struct agreed_state *v = &a->round.own.value;
 	const struct peer *p = &a->peer[i];
@@ -59,25 +59,25 @@ static uint8_t slot_for_one_more(const struct arb *a, const struct slot_map *map
 	for (uint8_t i = 0; i < NODES_MAX && i < a->facts.slot_count; i++) {
 		if (map->node_id[i] == 0)
 			return i;
-		if (abandoned(a, map, i) &&
+		if (is_abandoned(a, map, i) &&
 		    (best == SLOT_NONE || a->peer[i].first_end_ms < a->peer[best].first_end_ms))
 			best = i;
 	}
 	return best;
 }
 
-/* With one arbiter, a block does not verify if its node has another slot (slots_unwritten), and
+/* With one arbiter, a block does not verify if its node has another slot (blocks_unwritten), and
  * then no round is complete. So a node that is added again can only get the slot back that still
  * shows its block. */
 static uint8_t slot_for(const struct arb *a, const struct slot_map *map, uint32_t node_id)
 {
-	uint64_t used = round_several(a) ? 0 : slot_map_used(map);
+	uint64_t used = several_arbiters(a) ? 0 : slot_map_used(map);
 
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
 		const struct shown *w = &a->arbiter[0].shown[i];
 
 		if (w->read && w->node_id == node_id)
-			return abandoned(a, map, i) ? i : SLOT_NONE;
+			return is_abandoned(a, map, i) ? i : SLOT_NONE;
 	}
 	return slot_for_one_more(a, map);
 }
@@ -88,8 +88,8 @@ void slots_run(struct step *st)
 	const struct nodelist *nodes = &a->nodes;
 	const struct agreed_state *own = &a->round.own.value;
 	struct agreed_state v;
-	uint32_t without = 0;
-	bool news = false;
+	uint32_t no_slot = 0;
+	bool changed = false;
 
 	/* Between a revocation and its grant, nothing else may cost a round trip. There is one
 	 * exception: if no ring can win, the missing votes may be those of nodes without a slot. */
@@ -105,19 +105,19 @@ void slots_run(struct step *st)
 			continue;
 		i = slot_for(a, &v.map, nodes->node_id[k]);
 		if (i == SLOT_NONE) {
-			without = nodes->node_id[k];
+			no_slot = nodes->node_id[k];
 			continue;
 		}
 		v.map.node_id[i] = nodes->node_id[k];
 		v.map.count = (uint32_t)max_u64(v.map.count, (uint64_t)i + 1);
-		news = true;
+		changed = true;
 	}
-	if (without != a->leader.noted_without)
-		step_log(st, NOTE_SLOTS_FULL, without, a->facts.slot_count);
-	a->leader.noted_without = without;
-	if (news && !RULE(the_map_is_agreed_on))
+	if (no_slot != a->leader.logged_no_slot)
+		step_log(st, NOTE_SLOTS_FULL, no_slot, a->facts.slot_count);
+	a->leader.logged_no_slot = no_slot;
+	if (changed && !RULE(the_map_is_agreed_on))
 		a->round.own.value.map = v.map;
-	else if (news)
+	else if (changed)
 		register_propose(a, &v);
 }
 

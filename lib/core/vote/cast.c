@@ -8,15 +8,15 @@
 #include "base/mutant.h"
 #include "core/core.h"
 
-static bool may_hold(const struct arb *a)
+static bool may_vote(const struct arb *a)
 {
 	return round_usable(a) && round_shared(a) && a->vote.other_list_node_id == 0 &&
-	       !a->leaving && !a->gives_way && a->registered &&
+	       !a->leaving && !a->yields && a->registered &&
 	       (!a->evictor.poisoned || !RULE(poisoned_nodes_do_not_vote)) && a->host_life != 0 &&
 	       a->round.own.state == SLOT_RUNNING;
 }
 
-static bool names_me(const struct arb *a, const struct agreed_state *v)
+static bool names_this_node(const struct arb *a, const struct agreed_state *v)
 {
 	if (!RULE(a_grant_is_for_one_ring))
 		return v != NULL && (v->grant.set & slot_bit(a->own_slot)) != 0;
@@ -30,7 +30,7 @@ void cast_stop(struct arb *a)
 		return;
 	a->cast.active = false;
 	a->cast.stop_ms = a->now_ms;
-	outage_end(a);
+	lease_end_extension(a);
 }
 
 void cast_view_changed(struct arb *a)
@@ -41,7 +41,7 @@ void cast_view_changed(struct arb *a)
 	if (!ahead_enters(a)) {
 		a->cast.active = false;
 		a->cast.stop_ms = a->now_ms;
-		outage_end(a);
+		lease_end_extension(a);
 	}
 	a->cast.view_visible = false;
 	hello_again(a);
@@ -53,33 +53,33 @@ void cast_view_changed(struct arb *a)
 }
 
 /* A yes is polled until a hold after the start of the last complete round. */
-static uint64_t hold_end_ms(const struct arb *a)
+static uint64_t lease_end_ms(const struct arb *a)
 {
-	return round_last_ms(a) + (RULE(a_vote_has_a_hold) ? outage_hold_ms(a) : 3600000);
+	return round_last_ms(a) + (RULE(a_vote_has_a_hold) ? lease_ms(a) : 3600000);
 }
 
 /* Going on: a complete round extends the hold of the vote that votequorum counts, if the highest
  * value still names this node. A round also does so while a new ring is undecided. */
-static void extend(struct arb *a)
+static void renew_lease(struct arb *a)
 {
 	bool fresh = a->round.complete_begin_ms >= a->gap_ms;
 
 	if (!fresh)
 		return;
 	if (a->cast.active) {
-		if (names_me(a, register_highest(a)))
-			a->cast.hold_until_ms = hold_end_ms(a);
+		if (names_this_node(a, register_highest(a)))
+			a->cast.lease_until_ms = lease_end_ms(a);
 		return;
 	}
-	if (a->vote.counting && a->vote.restart_hold_ms == 0 && a->round.own.cast == CAST_GRANT &&
-	    (a->vote.publication.answer == ANSWER_SILENT || vote_entered(a)) &&
-	    a->policy.hold_ms != 0 && a->cast.hold_until_ms > a->now_ms)
-		a->cast.hold_until_ms = hold_end_ms(a);
+	if (a->vote.counting && a->vote.restart_lease_ms == 0 && a->round.own.cast == CAST_GRANT &&
+	    (a->vote.publication.answer == ANSWER_SILENT || cast_entered_ahead(a)) &&
+	    a->policy.hold_ms != 0 && a->cast.lease_until_ms > a->now_ms)
+		a->cast.lease_until_ms = lease_end_ms(a);
 }
 
 /* Starting: the slot publishes cast = g, and the read of that round shows no higher mbal and no
  * newer value. */
-static void start(struct arb *a)
+static void start_casting(struct arb *a)
 {
 	const struct proposal_id *number = &a->reg.accepted.grant.number;
 
@@ -88,7 +88,7 @@ static void start(struct arb *a)
 		return;
 	/* The slot shows the withdrawal of a decision ahead only after the voter has
 	 * heard of it. */
-	if (a->reg.accepted.grant.ahead == AHEAD_WITHDRAWN && vote_ahead_left(a) &&
+	if (a->reg.accepted.grant.ahead == AHEAD_WITHDRAWN && cast_ahead_outstanding(a) &&
 	    RULE(a_withdrawal_is_heard_first))
 		return;
 	if (a->round.own.cast != CAST_GRANT ||
@@ -98,7 +98,7 @@ static void start(struct arb *a)
 		round_now(a);
 		if (!RULE(a_cast_is_written_first)) {
 			a->cast.active = true;
-			a->cast.hold_until_ms = hold_end_ms(a);
+			a->cast.lease_until_ms = lease_end_ms(a);
 		}
 		return;
 	}
@@ -112,7 +112,7 @@ static void start(struct arb *a)
 	    number_compare(&a->scan.bal, &a->reg.accepted_bal) > 0)
 		return;
 	a->cast.active = true;
-	a->cast.hold_until_ms = hold_end_ms(a);
+	a->cast.lease_until_ms = lease_end_ms(a);
 }
 
 /* v names the nodes that it grants, or those that a revocation waits for. Is this node missing
@@ -129,7 +129,7 @@ static bool leaves_out(const struct arb *a, const struct agreed_state *v)
  * revocation after that waits only for the nodes of that grant. So if this node is missing, it was
  * taken for dead while it and its clock stood still (section 1). Its vote ends now, in whatever
  * ring, whether or not the value is agreed on. */
-static bool outlived(const struct arb *a)
+static bool was_presumed_dead(const struct arb *a)
 {
 	const struct agreed_state *best = register_highest(a);
 
@@ -146,15 +146,15 @@ void cast_round(struct arb *a)
 		a->cast.view_visible = true;
 		a->cast.view_bal = a->scan.bal;
 	}
-	outage_round(a);
+	lease_round(a);
 	ahead_round(a);
-	extend(a);
-	if (!may_hold(a)) {
+	renew_lease(a);
+	if (!may_vote(a)) {
 		cast_stop(a);
 		return;
 	}
-	if (a->reg.accepted_valid && names_me(a, &a->reg.accepted) && !outlived(a))
-		start(a);
+	if (a->reg.accepted_valid && names_this_node(a, &a->reg.accepted) && !was_presumed_dead(a))
+		start_casting(a);
 	else
 		cast_stop(a);
 }
@@ -165,7 +165,7 @@ void cast_clear(struct arb *a)
 	if (!round_usable(a) || a->round.own.cast == CAST_NONE || a->cast.active)
 		return;
 	if (a->vote.counting ||
-	    (may_hold(a) && a->reg.accepted_valid && names_me(a, &a->reg.accepted)))
+	    (may_vote(a) && a->reg.accepted_valid && names_this_node(a, &a->reg.accepted)))
 		return;
 	a->round.own.cast = CAST_NONE;
 	memset(&a->round.own.cast_number, 0, sizeof(a->round.own.cast_number));
@@ -184,7 +184,7 @@ static bool out_of_touch(const struct arb *a)
 
 /* This node was in the older ring that g is for. So g was decided before the leader read our new
  * view, whenever g landed, and says nothing about the new ring. */
-static bool superseded(const struct arb *a, const struct grant *g)
+static bool is_for_older_ring(const struct arb *a, const struct grant *g)
 {
 	return g->ring.seq < a->view.ring.seq && members_contain(&g->members, a->node_id) &&
 	       RULE(older_rings_say_nothing);
@@ -202,9 +202,9 @@ enum vote_reason cast_verdict(const struct arb *a)
 		return REASON_GRANTED;
 	if (out_of_touch(a))
 		return REASON_NO_ARBITER;
-	if (outlived(a))
+	if (was_presumed_dead(a))
 		return REASON_NOT_GRANTED;
-	if (!a->reg.accepted_valid || !a->cast.view_visible || names_me(a, &a->reg.accepted))
+	if (!a->reg.accepted_valid || !a->cast.view_visible || names_this_node(a, &a->reg.accepted))
 		return REASON_UNDECIDED;
 	if (g->set == 0) {
 		/* A revocation in favour of a ring without this node asks this node to stop. */
@@ -214,7 +214,7 @@ enum vote_reason cast_verdict(const struct arb *a)
 	}
 	/* Vote "no" only because of a grant that was first proposed after the own view was visible.
 	 * An older grant says nothing about the new ring. */
-	if (number_compare(&g->number, &a->cast.view_bal) > 0 && !superseded(a, g))
+	if (number_compare(&g->number, &a->cast.view_bal) > 0 && !is_for_older_ring(a, g))
 		return REASON_NOT_GRANTED;
 	return REASON_UNDECIDED;
 }

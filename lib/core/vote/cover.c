@@ -51,7 +51,7 @@ void cover_poll_done(struct arb *a, const struct event_poll *p)
 	} else if (c->wanted) {
 		/* Until it has polled by the next publication, the voter may begin again. */
 		c->wanted = false;
-		vote_recall(a, &c->recall);
+		recall_begin(a, &c->recall);
 	} else if (!c->recall.open) {
 		c->on = false;
 	}

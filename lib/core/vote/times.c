@@ -10,18 +10,8 @@
 
 #include "core/core.h"
 
-static uint32_t longer(uint32_t a, uint32_t b)
-{
-	return a > b ? a : b;
-}
-
-static uint32_t shorter(uint32_t a, uint32_t b)
-{
-	return a < b ? a : b;
-}
-
 /* Is every time of a at least as long as that of b? */
-static bool covers(const struct timings *a, const struct timings *b)
+static bool times_cover(const struct timings *a, const struct timings *b)
 {
 	return a->hold_ms >= b->hold_ms && a->poll_ms >= b->poll_ms &&
 	       a->counted_ms >= b->counted_ms && a->interval_ms >= b->interval_ms;
@@ -29,9 +19,9 @@ static bool covers(const struct timings *a, const struct timings *b)
 
 struct timings times_longest(const struct timings *a, const struct timings *b)
 {
-	struct timings t = { longer(a->hold_ms, b->hold_ms), longer(a->poll_ms, b->poll_ms),
-			     longer(a->counted_ms, b->counted_ms),
-			     longer(a->interval_ms, b->interval_ms) };
+	struct timings t = { max_u32(a->hold_ms, b->hold_ms), max_u32(a->poll_ms, b->poll_ms),
+			     max_u32(a->counted_ms, b->counted_ms),
+			     max_u32(a->interval_ms, b->interval_ms) };
 
 	return t;
 }
@@ -39,31 +29,31 @@ struct timings times_longest(const struct timings *a, const struct timings *b)
 /* Use the shorter one of each time until the longer ones may be used. */
 static void use_shorter(struct policy *now, const struct policy *before)
 {
-	now->hold_ms = shorter(now->hold_ms, before->hold_ms);
-	now->poll_ms = shorter(now->poll_ms, before->poll_ms);
-	now->interval_ms = shorter(now->interval_ms, before->interval_ms);
-	now->timeout_ms = shorter(now->timeout_ms, before->timeout_ms);
-	now->sync_timeout_ms = shorter(now->sync_timeout_ms, before->sync_timeout_ms);
+	now->hold_ms = min_u32(now->hold_ms, before->hold_ms);
+	now->poll_ms = min_u32(now->poll_ms, before->poll_ms);
+	now->interval_ms = min_u32(now->interval_ms, before->interval_ms);
+	now->timeout_ms = min_u32(now->timeout_ms, before->timeout_ms);
+	now->sync_timeout_ms = min_u32(now->sync_timeout_ms, before->sync_timeout_ms);
 	/* These were computed for their own sync_timeout. */
-	now->margin_ms = shorter(now->margin_ms, before->margin_ms);
-	now->settle_ms = shorter(now->settle_ms, before->settle_ms);
+	now->margin_ms = min_u32(now->margin_ms, before->margin_ms);
+	now->settle_ms = min_u32(now->settle_ms, before->settle_ms);
 }
 
 /* May a vote rest on what the own slot publishes, now or after the next round? */
 static bool vote_rests(const struct arb *a)
 {
-	return round_usable(a) || a->cast.active || a->now_ms < a->cast.hold_until_ms;
+	return round_usable(a) || a->cast.active || a->now_ms < a->cast.lease_until_ms;
 }
 
-static void publish(struct arb *a)
+static void publish_times(struct arb *a)
 {
-	struct timings wanted = outage_timings(a);
+	struct timings wanted = lease_timings(a);
 	struct timings before = a->round.own.timings;
 
 	/* A vote that was polled by the earlier times may still be counted by them: publish the
 	 * longer ones. */
 	a->round.own.timings = times_longest(&before, &wanted);
-	if (!covers(&wanted, &before))
+	if (!times_cover(&wanted, &before))
 		a->times.due_ms = max_u64(a->times.due_ms,
 					  a->now_ms + timing_takeover_ms(&a->round.own.timings));
 	if (!RULE(shorter_times_are_published_late))
@@ -93,10 +83,10 @@ void times_config(struct arb *a, const struct policy *p)
 	a->policy = a->wanted = *p;
 	if (RULE(longer_times_are_used_late))
 		use_shorter(&a->policy, &before);
-	times_old_d(a, before_counted_ms);
-	publish(a);
+	times_keep_counted(a, before_counted_ms);
+	publish_times(a);
 	if (a->policy.hold_ms < before.hold_ms)
-		outage_hold_shortened(a);
+		lease_shortened(a);
 	a->times.wait = true;
 }
 
@@ -104,9 +94,9 @@ void times_complete(struct arb *a)
 {
 	a->times.shown = a->round.written.timings;
 	if (a->times.due_ms != 0 && a->now_ms >= a->times.due_ms) {
-		a->round.own.timings = outage_timings(a);
+		a->round.own.timings = lease_timings(a);
 		a->times.due_ms = 0;
-		a->outage.shorten = false;
+		a->extended.shorten = false;
 	}
 }
 
@@ -116,18 +106,18 @@ void times_next_block(struct arb *a)
 	struct timings *shown = &a->times.shown;
 	const struct timings *last = &a->round.written.timings;
 
-	if (!round_several(a))
+	if (!several_arbiters(a))
 		return;
-	shown->hold_ms = shorter(shown->hold_ms, last->hold_ms);
-	shown->poll_ms = shorter(shown->poll_ms, last->poll_ms);
-	shown->counted_ms = shorter(shown->counted_ms, last->counted_ms);
-	shown->interval_ms = shorter(shown->interval_ms, last->interval_ms);
+	shown->hold_ms = min_u32(shown->hold_ms, last->hold_ms);
+	shown->poll_ms = min_u32(shown->poll_ms, last->poll_ms);
+	shown->counted_ms = min_u32(shown->counted_ms, last->counted_ms);
+	shown->interval_ms = min_u32(shown->interval_ms, last->interval_ms);
 }
 
 /* Do both the last complete round and the block that may still land publish t? */
-static bool published(const struct arb *a, const struct timings *t)
+static bool times_are_published(const struct arb *a, const struct timings *t)
 {
-	return covers(&a->times.shown, t) && covers(&a->round.written.timings, t);
+	return times_cover(&a->times.shown, t) && times_cover(&a->round.written.timings, t);
 }
 
 void times_run(struct arb *a)
@@ -136,32 +126,33 @@ void times_run(struct arb *a)
 
 	if (!a->times.wait)
 		return;
-	if (vote_rests(a) && !published(a, &wanted))
+	if (vote_rests(a) && !times_are_published(a, &wanted))
 		return;
 	a->times.wait = false;
 	a->policy = a->wanted;
 }
 
 /* votequorum's timer runs to its end with the time that it was armed with. */
-void times_old_d(struct arb *a, uint64_t old_counted_ms)
+void times_keep_counted(struct arb *a, uint64_t old_counted_ms)
 {
 	if (old_counted_ms <= times_counted_ms(a))
 		return;
 	a->times.old_counted_ms = old_counted_ms;
-	a->times.old_d_until_ms = a->now_ms + old_counted_ms + old_counted_ms / 50 + 1;
+	a->times.old_counted_until_ms = a->now_ms + old_counted_ms + old_counted_ms / 50 + 1;
 }
 
 uint64_t times_counted_ms(const struct arb *a)
 {
 	uint64_t counted_ms = (uint64_t)a->wanted.timeout_ms + a->wanted.sync_timeout_ms;
 
-	return a->now_ms < a->times.old_d_until_ms ? max_u64(counted_ms, a->times.old_counted_ms)
-						   : counted_ms;
+	return a->now_ms < a->times.old_counted_until_ms
+		       ? max_u64(counted_ms, a->times.old_counted_ms)
+		       : counted_ms;
 }
 
-static uint32_t beyond(uint32_t told, uint32_t wanted)
+static uint32_t excess_ms(uint32_t published_ms, uint32_t wanted)
 {
-	return told > wanted ? told - wanted : 0;
+	return published_ms > wanted ? published_ms - wanted : 0;
 }
 
 /* If the slot still publishes a longer hold, that hold may be used again without another round. The
@@ -169,7 +160,7 @@ static uint32_t beyond(uint32_t told, uint32_t wanted)
 uint32_t times_watchdog_ms(const struct arb *a, const struct slot *own)
 {
 	struct timings wanted = timing_of(&a->wanted);
-	uint64_t hold_ms = beyond(own->timings.hold_ms, wanted.hold_ms);
+	uint64_t hold_ms = excess_ms(own->timings.hold_ms, wanted.hold_ms);
 
 	/* A node that leaves disarms its watchdog once its slot has published that. */
 	if (a->leaving || a->evictor.watchdog_ms == 0)
@@ -177,5 +168,5 @@ uint32_t times_watchdog_ms(const struct arb *a, const struct slot *own)
 	if (!RULE(the_watchdog_covers_old_times))
 		return a->evictor.watchdog_ms;
 	return a->evictor.watchdog_ms + (uint32_t)timing_clocks_ms(hold_ms) +
-	       beyond(own->timings.interval_ms, wanted.interval_ms);
+	       excess_ms(own->timings.interval_ms, wanted.interval_ms);
 }

@@ -11,15 +11,15 @@
 /* Until when does the accepted grant allow a yes in the present ring?  0: it does not. */
 static uint64_t granted_until_ms(const struct arb *a)
 {
-	return a->cast.active ? a->cast.hold_until_ms : 0;
+	return a->cast.active ? a->cast.lease_until_ms : 0;
 }
 
 /* Until when may votequorum go on counting what it counts, without a new yes? */
 static uint64_t held_until_ms(const struct arb *a)
 {
-	if (a->vote.restart_hold_ms != 0)
-		return a->vote.restart_hold_ms;
-	return a->round.own.cast == CAST_GRANT ? a->cast.hold_until_ms : 0;
+	if (a->vote.restart_lease_ms != 0)
+		return a->vote.restart_lease_ms;
+	return a->round.own.cast == CAST_GRANT ? a->cast.lease_until_ms : 0;
 }
 
 bool vote_granted(const struct arb *a)
@@ -43,8 +43,8 @@ static uint64_t counted_until_ms(const struct arb *a)
 static void counting_ends(struct arb *a)
 {
 	a->vote.counting = false;
-	a->vote.restart_hold_ms = 0;
-	a->vote.lapsed_life = 0;
+	a->vote.restart_lease_ms = 0;
+	a->vote.lapsed_instance = 0;
 }
 
 /* The counting ended by a timeout alone, without a "no". If the voter stood still, corosync may
@@ -52,19 +52,19 @@ static void counting_ends(struct arb *a)
 static void counting_lapses(struct arb *a)
 {
 	counting_ends(a);
-	a->vote.lapsed_life = RULE(a_lapse_is_not_trusted) ? a->vote.counting_life : 0;
+	a->vote.lapsed_instance = RULE(a_lapse_is_not_trusted) ? a->vote.counting_instance : 0;
 }
 
-static bool lapsed(const struct arb *a)
+static bool has_lapsed(const struct arb *a)
 {
-	return a->vote.lapsed_life != 0 && a->vote.lapsed_life == a->host_life;
+	return a->vote.lapsed_instance != 0 && a->vote.lapsed_instance == a->host_life;
 }
 
 /* A vote that is not known to have ended may be counted: the slots must not claim otherwise. */
 static void counting_begins(struct arb *a)
 {
 	a->vote.counting = true;
-	a->vote.counting_life = a->host_life;
+	a->vote.counting_instance = a->host_life;
 	if (a->round.own.cast == CAST_NONE)
 		a->round.own.cast = CAST_UNKNOWN;
 }
@@ -74,7 +74,7 @@ static void counting_begins(struct arb *a)
  * could be polled to end the wait of other nodes. */
 void vote_view_changed(struct arb *a)
 {
-	if (lapsed(a) && a->registered)
+	if (has_lapsed(a) && a->registered)
 		counting_begins(a);
 }
 
@@ -88,7 +88,7 @@ static uint64_t silence_until_ms(const struct arb *a)
 }
 
 /* Why is this ring decided against this node? REASON_UNDECIDED while it is not. */
-static enum vote_reason verdict(const struct arb *a)
+static enum vote_reason refusal_reason(const struct arb *a)
 {
 	enum vote_reason r = cast_verdict(a);
 
@@ -99,7 +99,7 @@ static enum vote_reason verdict(const struct arb *a)
 	return r;
 }
 
-bool vote_entered(const struct arb *a)
+bool cast_entered_ahead(const struct arb *a)
 {
 	return !ring_none(&a->vote.entered) && ring_same(&a->vote.entered, &a->view.ring);
 }
@@ -114,7 +114,7 @@ struct decision {
 static struct decision without_grant(const struct arb *a)
 {
 	const struct publication *p = &a->vote.publication;
-	struct decision no = { ANSWER_NO, verdict(a), 0 };
+	struct decision no = { ANSWER_NO, refusal_reason(a), 0 };
 	struct decision silent = { ANSWER_SILENT, REASON_UNDECIDED, silence_until_ms(a) };
 	bool same_ring = p->host_life == a->host_life && ring_same(&p->ring, &a->view.ring);
 
@@ -123,8 +123,8 @@ static struct decision without_grant(const struct arb *a)
 	 * any more and would forget a yes that is not repeated. So the yes lasts for as long as the
 	 * silence that it replaces. A restarted daemon stays silent: it has no block that covers
 	 * that time. */
-	if (vote_entered(a) && no.reason == REASON_UNDECIDED && round_sound(a) &&
-	    (a->vote.restart_hold_ms == 0 || !RULE(a_restart_polls_no_yes_of_its_own)) &&
+	if (cast_entered_ahead(a) && no.reason == REASON_UNDECIDED && round_sound(a) &&
+	    (a->vote.restart_lease_ms == 0 || !RULE(a_restart_polls_no_yes_of_its_own)) &&
 	    a->vote.counting && held_until_ms(a) != 0 && a->now_ms < silent.until_ms &&
 	    (!same_ring || p->answer != ANSWER_NO) && RULE(an_entered_ring_keeps_its_yes)) {
 		silent.answer = ANSWER_YES;
@@ -132,8 +132,8 @@ static struct decision without_grant(const struct arb *a)
 	}
 	if (same_ring && p->answer == ANSWER_YES) {
 		/* Keep a predecessor's yes unchanged until its own end. */
-		if (a->vote.restart_hold_ms != 0 && a->now_ms < p->until_ms &&
-		    a->now_ms < a->vote.restart_hold_ms &&
+		if (a->vote.restart_lease_ms != 0 && a->now_ms < p->until_ms &&
+		    a->now_ms < a->vote.restart_lease_ms &&
 		    (no.reason == REASON_UNDECIDED || no.reason == REASON_NO_ARBITER)) {
 			silent.answer = ANSWER_YES;
 			silent.until_ms = p->until_ms;
@@ -152,7 +152,7 @@ static struct decision without_grant(const struct arb *a)
 	if (no.reason != REASON_UNDECIDED)
 		return no;
 	/* Silence would leave the old yes in place. */
-	if (lapsed(a)) {
+	if (has_lapsed(a)) {
 		no.reason = REASON_HOLD_PASSED;
 		return no;
 	}
@@ -164,7 +164,7 @@ static struct decision without_grant(const struct arb *a)
 	return no;
 }
 
-static struct decision decide(const struct arb *a)
+static struct decision decide_answer(const struct arb *a)
 {
 	struct decision d = { ANSWER_NO, REASON_NONE, 0 };
 	uint64_t until_ms = granted_until_ms(a);
@@ -173,7 +173,7 @@ static struct decision decide(const struct arb *a)
 		d.reason = REASON_LEAVING;
 	} else if (a->evictor.poisoned && RULE(poisoned_nodes_do_not_vote)) {
 		d.reason = REASON_POISONED;
-	} else if (a->gives_way) {
+	} else if (a->yields) {
 		d.reason = REASON_UNFIT;
 	} else if (a->vote.other_list_node_id != 0) {
 		d.reason = REASON_ARBITERS_DIFFER;
@@ -187,7 +187,7 @@ static struct decision decide(const struct arb *a)
 	return d;
 }
 
-static void note_vote(struct step *st, const struct decision *d)
+static void log_vote(struct step *st, const struct decision *d)
 {
 	struct arb *a = st->a;
 
@@ -208,12 +208,12 @@ static void note_vote(struct step *st, const struct decision *d)
  * it is shorter, because the slot may not publish the longer one yet. */
 static uint32_t poll_in_use_ms(const struct arb *a)
 {
-	if (a->vote.restart_hold_ms != 0 && a->vote.publication.poll_ms != 0)
+	if (a->vote.restart_lease_ms != 0 && a->vote.publication.poll_ms != 0)
 		return (uint32_t)min_u64(a->vote.publication.poll_ms, a->policy.poll_ms);
 	return a->policy.poll_ms;
 }
 
-void vote_recall(struct arb *a, struct recall *r)
+void recall_begin(struct arb *a, struct recall *r)
 {
 	r->open = true;
 	r->generation = a->vote.publication.generation + 1;
@@ -221,7 +221,7 @@ void vote_recall(struct arb *a, struct recall *r)
 	a->vote.republish = true;
 }
 
-bool vote_ahead_left(const struct arb *a)
+bool cast_ahead_outstanding(const struct arb *a)
 {
 	/* The voter may know the next ring before this process does, and may have polled yes
 	 * there. */
@@ -249,7 +249,7 @@ static void publish_next(struct arb *a, const struct decision *d)
 	if (members_same(&next, &p->next))
 		return;
 	if (p->next.count != 0 && ring_same(&p->ring, &a->view.ring))
-		vote_recall(a, &a->vote.ahead);
+		recall_begin(a, &a->vote.ahead);
 	a->vote.republish = true;
 	p->next = next;
 	/* At the end of the detection time totem has formed the ring, or it never will. In that
@@ -257,27 +257,27 @@ static void publish_next(struct arb *a, const struct decision *d)
 	p->ahead_ms = next.count != 0 ? (uint32_t)timing_detection_ms(&a->policy) : 0;
 }
 
-static void publish(struct step *st, const struct decision *d)
+static void publish_answer(struct step *st, const struct decision *d)
 {
 	struct arb *a = st->a;
 	struct publication *p = &a->vote.publication;
 	uint32_t repeat_ms = a->policy.timeout_ms / 3;
 	uint32_t poll_ms = poll_in_use_ms(a);
-	bool news = p->answer != d->answer || p->host_life != a->host_life ||
-		    !ring_same(&p->ring, &a->view.ring) || p->generation == 0;
+	bool changed = p->answer != d->answer || p->host_life != a->host_life ||
+		       !ring_same(&p->ring, &a->view.ring) || p->generation == 0;
 	uint32_t turn_on_ms = cover_lacking_ms(a);
 
 	a->vote.reason = d->reason;
 	publish_next(a, d);
 	if (p->turn_on_ms != turn_on_ms)
 		a->vote.republish = true;
-	if (!news && !a->vote.republish && p->until_ms == d->until_ms && p->poll_ms == poll_ms &&
+	if (!changed && !a->vote.republish && p->until_ms == d->until_ms && p->poll_ms == poll_ms &&
 	    p->repeat_ms == repeat_ms)
 		return;
-	if (news || a->vote.republish)
+	if (changed || a->vote.republish)
 		p->generation++;
-	if (news)
-		note_vote(st, d);
+	if (changed)
+		log_vote(st, d);
 	a->vote.republish = false;
 	if (p->answer == ANSWER_YES && d->answer != ANSWER_YES)
 		a->vote.yes_ended_ms = min_u64(a->now_ms, p->until_ms) + p->poll_ms;
@@ -290,11 +290,11 @@ static void publish(struct step *st, const struct decision *d)
 	p->turn_on_ms = turn_on_ms;
 	if (d->answer == ANSWER_YES) {
 		a->vote.counting = true;
-		a->vote.counting_life = a->host_life;
-		a->vote.lapsed_life = 0;
+		a->vote.counting_instance = a->host_life;
+		a->vote.lapsed_instance = 0;
 		if (d->reason == REASON_GRANTED)
-			a->vote.restart_hold_ms = 0;
-	} else if (news && d->answer == ANSWER_NO) {
+			a->vote.restart_lease_ms = 0;
+	} else if (changed && d->answer == ANSWER_NO) {
 		a->vote.no_generation = p->generation;
 	}
 	step_action(st, NULL, ACTION_PUBLISH)->u.publication = *p;
@@ -307,10 +307,10 @@ static void note_lost_arbiters(struct step *st)
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		struct arbiter *s = &a->arbiter[i];
 
-		if (s->phase != DISK_BEATING || s->lost_noted || arbiter_last_ms(s) == 0 ||
+		if (s->phase != DISK_BEATING || s->lost_logged || arbiter_last_ms(s) == 0 ||
 		    !arbiter_lost(a, s))
 			continue;
-		s->lost_noted = true;
+		s->lost_logged = true;
 		step_log_arbiter(st, s, NOTE_DISK_LOST, a->now_ms - arbiter_last_ms(s));
 	}
 }
@@ -321,7 +321,7 @@ void vote_run(struct step *st)
 	struct decision d;
 
 	/* A vote whose hold has passed has stopped for good: casting begins anew. */
-	if (a->cast.active && a->now_ms >= a->cast.hold_until_ms)
+	if (a->cast.active && a->now_ms >= a->cast.lease_until_ms)
 		cast_stop(a);
 	note_lost_arbiters(st);
 	if (a->vote.counting && a->vote.publication.answer != ANSWER_YES &&
@@ -336,31 +336,31 @@ void vote_run(struct step *st)
 		d.reason = a->leaving ? REASON_LEAVING : REASON_STARTING;
 		d.until_ms = 0;
 	} else {
-		d = decide(a);
+		d = decide_answer(a);
 	}
-	publish(st, &d);
+	publish_answer(st, &d);
 }
 
 void vote_poll_done(struct step *st, const struct event_poll *p)
 {
 	struct arb *a = st->a;
-	bool this_life = p->generation >= a->vote.life_generation;
-	bool doubt = this_life && cover_doubts(a, p);
+	bool this_instance = p->generation >= a->vote.instance_generation;
+	bool doubt = this_instance && cover_doubts(a, p);
 
 	a->vote.poll_end_ms = max_u64(a->vote.poll_end_ms, p->end_ms);
-	if (p->answer == ANSWER_YES && p->ok && p->ahead && this_life)
+	if (p->answer == ANSWER_YES && p->ok && p->ahead && this_instance)
 		a->vote.entered = p->ring;
 	recall_heard(&a->vote.ahead, p);
-	recall_heard(&a->outage.recall, p);
+	recall_heard(&a->extended.recall, p);
 	recall_heard(&a->cover.recall, p);
-	if (this_life)
+	if (this_instance)
 		cover_poll_done(a, p);
 	if (p->end_ms - p->start_ms > a->policy.poll_ms)
 		step_log(st, NOTE_POLL_LATE, p->end_ms - p->start_ms);
 	/* A yes returned late, after the counted time had ended the earlier vote. votequorum counts
 	 * it again, or may do so, and the slots must not claim otherwise. */
 	if (((p->answer == ANSWER_YES && p->ok) || doubt) && !a->vote.counting &&
-	    a->host_life != 0 && this_life) {
+	    a->host_life != 0 && this_instance) {
 		counting_begins(a);
 		a->vote.no_generation = max_u64(a->vote.no_generation, p->generation);
 	}
@@ -402,11 +402,12 @@ void vote_corosync(struct step *st, uint64_t host_life)
 	}
 	/* Another host life, or the news that there is none, proves that the corosync which counted
 	 * our vote is gone. */
-	if (a->vote.counting && a->vote.counting_life != 0 && a->vote.counting_life != host_life)
+	if (a->vote.counting && a->vote.counting_instance != 0 &&
+	    a->vote.counting_instance != host_life)
 		counting_ends(a);
 	if (host_life == a->host_life)
 		return;
-	a->vote.life_generation = a->vote.publication.generation + 1;
+	a->vote.instance_generation = a->vote.publication.generation + 1;
 	a->host_life = host_life;
 	memset(&a->vote.entered, 0, sizeof(a->vote.entered));
 	memset(&a->cover, 0, sizeof(a->cover));
@@ -427,18 +428,18 @@ void vote_publication(struct arb *a, const struct publication *p)
 	/* Reports of the voter that the predecessor has not read may follow. */
 	a->vote.no_generation = p->generation;
 	if (p->host_life != a->host_life && RULE(old_reports_are_of_the_old_corosync))
-		a->vote.life_generation = p->generation + 1;
+		a->vote.instance_generation = p->generation + 1;
 	/* Only a timeout may have ended the yes before this "no": nobody knows whether the
 	 * "no" was polled. */
 	if (p->answer == ANSWER_NO && !ring_none(&p->ring) && RULE(an_unheard_no_is_repeated))
-		a->vote.counting_life = a->vote.lapsed_life = p->host_life;
+		a->vote.counting_instance = a->vote.lapsed_instance = p->host_life;
 	if (p->answer != ANSWER_YES)
 		return;
 	a->vote.counting = true;
-	a->vote.counting_life = p->host_life;
-	if (a->vote.restart_hold_ms == 0)
-		a->vote.restart_hold_ms = a->start_ms + a->policy.hold_ms;
-	a->vote.restart_hold_ms = max_u64(a->vote.restart_hold_ms, vote_left_ms(a));
+	a->vote.counting_instance = p->host_life;
+	if (a->vote.restart_lease_ms == 0)
+		a->vote.restart_lease_ms = a->start_ms + a->policy.hold_ms;
+	a->vote.restart_lease_ms = max_u64(a->vote.restart_lease_ms, vote_left_ms(a));
 }
 
 uint64_t vote_left_ms(const struct arb *a)
@@ -452,7 +453,7 @@ uint64_t vote_left_ms(const struct arb *a)
 		       : 0;
 }
 
-uint64_t vote_deadline(const struct arb *a)
+uint64_t vote_deadline_ms(const struct arb *a)
 {
 	uint64_t deadline_ms = UINT64_MAX;
 	const struct publication *p = &a->vote.publication;
