@@ -16,66 +16,10 @@ static const uint64_t SEQUENCE_SKIP = UINT64_C(1) << 20;
  * sequences of earlier starts. */
 static const uint64_t SEQUENCE_HEALED = UINT64_C(1) << 40;
 
-static void read_later(const struct arb *a, struct arbiter *s)
-{
-	s->io = CYCLE_READ_WAIT;
-	s->due_ms = a->now_ms + a->policy.interval_ms;
-}
-
 static void refuse(struct step *st, struct arbiter *s, enum note_id id)
 {
 	step_log_arbiter(st, s, id, st->a->own_slot);
-	arbiter_out(st->a, s);
-}
-
-/* If a predecessor did not shut down cleanly, only a timeout may have ended its yes. Nobody knows
- * whether corosync counts that yes again. So this daemon stays silent for no longer than a hold. */
-static void carry_lapse(struct arb *a, const struct slot *own)
-{
-	if (own->host_life == 0 || own->host_life != a->host_life || own->state == SLOT_LEAVING ||
-	    !a->vote.counting || !RULE(a_restart_knows_the_lapse))
-		return;
-	a->vote.counting_instance = a->host_life;
-	a->vote.restart_lease_ms = a->start_ms + a->policy.hold_ms;
-}
-
-static void carry_cast(struct step *st, const struct arbiter *s)
-{
-	struct arb *a = st->a;
-	struct slot *own = &a->round.own;
-
-	if (!RULE(a_restart_knows_the_cast)) {
-		own->cast = CAST_NONE;
-		a->vote.counting = false;
-	}
-	if (own->cast == CAST_NONE) {
-		memset(&own->cast_number, 0, sizeof(own->cast_number));
-		carry_lapse(a, own);
-		return;
-	}
-	if (own->host_life == 0)
-		return; /* as disk init wrote it: no vote of ours was ever based on this slot */
-	a->vote.counting = true;
-	a->vote.counting_instance = a->host_life;
-	a->vote.restart_lease_ms = max_u64(a->start_ms + a->policy.hold_ms, vote_left_ms(a));
-	step_log_arbiter(st, s, NOTE_HOLD_CARRIED,
-			 a->vote.restart_lease_ms > a->now_ms ? a->vote.restart_lease_ms - a->now_ms
-							      : 0);
-}
-
-/* If the hold, the poll time or the counted time is shorter now, publish the shorter one only after
- * the old takeover time. Until then the predecessor's yes may be polled and counted by its own
- * times (section 1). */
-static struct timings times_adopt(struct arb *a, const struct timings *old)
-{
-	struct timings t = timing_of(&a->wanted);
-
-	a->times.due_ms = 0;
-	if (a->round.own.cast == CAST_NONE)
-		return t;
-	a->times.due_ms = a->now_ms + timing_takeover_ms(old);
-	times_keep_counted(a, old->counted_ms);
-	return times_longest(&t, old);
+	node_drop_arbiter(st->a, s);
 }
 
 /* in: block, the newest of the own slot; best, the highest value; NULL: there is none. */
@@ -108,10 +52,8 @@ static void adopt_block(struct step *st, const struct arbiter *s, const struct s
 	 * runs only one. */
 	if (own->host_life != 0 && own->host_life != a->host_life)
 		own->cast = CAST_NONE;
-	own->timings = times_adopt(a, &own->timings);
-	a->extended.carried = own->timings.hold_ms > a->wanted.hold_ms;
-	own->config_hash = a->wanted.hash;
-	(void)own_state_update(a);
+	times_adopt(a);
+	(void)node_update_block(a);
 	own->reads = READS_AHEAD | READS_CUT_OFF;
 	if (several_arbiters(a))
 		own->order.claim = a->round.claim_seen + 1;
@@ -121,7 +63,7 @@ static void adopt_block(struct step *st, const struct arbiter *s, const struct s
 		memset(own->poison, 0, sizeof(own->poison));
 	}
 	own->view = a->view;
-	carry_cast(st, s);
+	vote_adopt(st, s);
 	own->host_life = a->host_life;
 	a->round.written = *own;
 	a->round.ready = true;
@@ -258,7 +200,7 @@ static void adopt_if_enough(struct step *st, struct arbiter *s, const struct eve
 
 	if ((!is_majority(a, ready) || !map_is_known(a, ready, &owned_ms)) &&
 	    RULE(most_arbiters_show_the_own_slot)) {
-		read_later(a, s);
+		arbiter_read_later(a, s, a->policy.interval_ms);
 		return;
 	}
 	adopt_block(st, s, newest, blocks_highest_value(a, io));
@@ -279,28 +221,15 @@ static void repair_own_slot(struct step *st, struct arbiter *s, const struct eve
 {
 	struct arb *a = st->a;
 
-	if (!s->read_faulty)
-		step_log_arbiter(st, s, NOTE_SLOT_UNREADABLE, a->own_slot,
-				 io->slots[a->own_slot].rc);
-	s->read_faulty = true;
+	arbiter_log_unverified(st, s, io, slot_bit(a->own_slot));
 	if (!a->round.ready) {
 		blocks_remember(a, io, s->verified, a->now_ms);
-		read_later(a, s);
+		arbiter_read_later(a, s, a->policy.interval_ms);
 		return;
 	}
 	s->sequence = a->round.own.order.claim * SEQUENCE_HEALED;
 	s->copy_complete = 0;
 	join_rounds(st, s);
-}
-
-void arbiter_hurry_adoption(struct arb *a)
-{
-	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
-		struct arbiter *s = &a->arbiter[i];
-
-		if (s->phase == DISK_ADOPTING && s->io == CYCLE_READ_WAIT)
-			s->due_ms = a->now_ms;
-	}
 }
 
 /* The own slot by this map. An arbiter that was away may have shown an older map before. What was
@@ -329,40 +258,38 @@ static void forget_earlier_reads(struct arb *a, const struct arbiter *s)
 
 /* With several arbiters the newest map counts, even if it has no slot for this node. If it has more
  * slots, the other arbiters must show these as well. */
-static void learn_map(struct arb *a, const struct arbiter *s, const struct event_io *io,
-		      const struct read_summary *scan)
+static void learn_map(struct arb *a, const struct arbiter *s, const struct read *read)
 {
 	uint64_t before = slot_map_used(&a->map);
 	bool first = a->set.count == 0;
 
-	if (!several_arbiters(a) || scan->bal_slot == SLOT_NONE)
+	if (!several_arbiters(a) || read->scan.bal_slot == SLOT_NONE)
 		return;
 	if (first)
 		forget_earlier_reads(a, s);
-	blocks_learn(a, io, scan);
+	blocks_learn(a, read);
 	if (first || slot_map_used(&a->map) != before)
 		arbiter_hurry_adoption(a);
 }
 
-void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
-		const struct read_summary *scan)
+void adopt_read(struct step *st, struct arbiter *s, const struct read *read)
 {
 	struct arb *a = st->a;
-	const struct slot_map *map = blocks_map(a, io, scan);
-	uint64_t used = slot_map_used(map);
+	const struct event_io *io = &read->io;
+	uint64_t used = read->used;
 	uint64_t before = s->verified;
 	const struct slot_read *r;
 	const struct slot *newest;
 
 	if (!a->round.ready) {
-		learn_map(a, s, io, scan);
-		find_own_slot(a, map);
+		learn_map(a, s, read);
+		find_own_slot(a, read->map);
 	}
 	if (a->own_slot == SLOT_NONE) {
 		if (!s->read_faulty)
 			step_log_arbiter(st, s, NOTE_NO_SLOT, a->node_id);
 		s->read_faulty = true;
-		read_later(a, s);
+		arbiter_read_later(a, s, a->policy.interval_ms);
 		return;
 	}
 	r = &io->slots[a->own_slot];
@@ -370,11 +297,10 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	 * node, which may stay older than that of the arbiter until it has joined. */
 	if ((io->mask & slot_bit(a->own_slot)) == 0 ||
 	    (!a->round.ready && (used & ~io->mask) != 0)) {
-		read_later(a, s);
-		s->due_ms = a->now_ms;
+		arbiter_read_later(a, s, 0);
 		return;
 	}
-	s->verified = blocks_verified(a, io, used & io->mask, map);
+	s->verified = blocks_verified(a, io, used & io->mask, read->map);
 	s->owned_ms = round_read_date_ms(a, io->start_ms);
 	if (r->rc != RC_OK && several_arbiters(a)) {
 		/* The arbiters that are ready may have waited for these slots. */
@@ -393,8 +319,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	/* The slot's former owner may have written on while this read hung. */
 	if (a->round.ready && r->slot.node_id != a->node_id && io->start_ms < a->round.ready_ms &&
 	    RULE(a_former_owner_is_read_again)) {
-		read_later(a, s);
-		s->due_ms = a->now_ms;
+		arbiter_read_later(a, s, 0);
 		return;
 	}
 	if (a->round.ready) {
@@ -403,13 +328,13 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 		join_rounds(st, s);
 		return;
 	}
-	blocks_learn(a, io, scan);
+	blocks_learn(a, read);
 	blocks_summarize_round(a, io, used);
 	a->round.claim_seen = max_u64(a->round.claim_seen, r->slot.order.claim);
 	newest = blocks_newest(a, io, a->own_slot);
 	if (await_own_slot(a, io, newest)) {
 		blocks_remember(a, io, used, a->now_ms);
-		read_later(a, s);
+		arbiter_read_later(a, s, a->policy.interval_ms);
 		return;
 	}
 	/* Without the host life nobody knows whether the casts in the slot are still counted:
@@ -417,7 +342,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct event_io *io,
 	if (a->host_life == 0 || watch_own_slot(st, s, io, newest)) {
 		blocks_remember(a, io, used, a->now_ms);
 		if (s->phase == DISK_ADOPTING)
-			read_later(a, s);
+			arbiter_read_later(a, s, a->policy.interval_ms);
 		return;
 	}
 	if (several_arbiters(a) && (used & ~s->verified) != 0)

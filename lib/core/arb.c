@@ -1,33 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/* core: one step. This file passes each event to its layer, and calls the layers in their order. */
 #include <string.h>
 
 #include "core/core.h"
-
-/* Log events are dropped first: the last places of a batch are reserved for other actions. */
-enum { ACTIONS_RESERVED = 32 };
-
-struct action *step_action(struct step *st, const struct arbiter *s, enum action_type type)
-{
-	struct action *action;
-
-	CHECK(st->out->count < ACTIONS_MAX);
-	action = &st->out->action[st->out->count++];
-	memset(action, 0, sizeof(*action));
-	action->type = type;
-	if (s != NULL)
-		action->arbiter_index = arbiter_index(st->a, s);
-	else if (several_arbiters(st->a))
-		action->arbiter_index = ARBITERS_MAX;
-	return action;
-}
-
-void step_log_event(struct step *st, const struct arbiter *s, const struct note *event)
-{
-	if (st->out->count >= ACTIONS_MAX - ACTIONS_RESERVED)
-		st->out->notes_dropped++;
-	else
-		step_action(st, s, ACTION_NOTE)->u.note = *event;
-}
 
 void arb_init(struct arb *a, const struct identity *me)
 {
@@ -57,10 +32,7 @@ static void take_view(struct step *st, const struct event *e)
 	a->view.incarnation = a->incarnation;
 	a->view_ms = a->now_ms;
 	vote_view_changed(a);
-	cast_view_changed(a);
 	grant_view_changed(st);
-	if (vote_granted(a))
-		a->vote.entered = a->view.ring;
 }
 
 static void take_peer_device(struct arb *a, uint32_t node_id, bool registered)
@@ -84,51 +56,59 @@ static void take_peer_device(struct arb *a, uint32_t node_id, bool registered)
 	*m = kept;
 }
 
-/* The weights that agents report, and that of the resources which the fence bridge has found. */
-static uint32_t own_weight(const struct arb *a)
+/* All decisions that follow a complete round. Their order is part of the protocol. */
+static void complete_round(struct step *st, const struct read *r)
 {
-	uint64_t found = a->policy.workload_auto ? a->evictor.facts.weight : 0;
+	struct arb *a = st->a;
+	struct agreed_state previous;
 
-	return (uint32_t)min_u64(a->weight + found, UINT32_MAX);
+	times_complete(a);
+	liveness_take_round(st, &r->io, r->used); /* which nodes are alive? */
+	if (register_round(st, &previous))	  /* which value is agreed on? */
+		why_accept(a, &previous);
+	if (majority_is(a, ARBITER_SHARED)) {
+		grant_run(st); /* as leader: which nodes may vote? */
+		slots_run(st); /* as leader: which node has which slot? */
+	}
+	self_policy_round(st); /* is this node poisoned? */
+	fitness_run(a);	       /* must this node yield to a fitter one? */
+	cast_round(a);	       /* may this node vote? */
+	cold_round(st);
+	/* A node that has just lost its vote must not evict, so this comes after cast_round(). */
+	evict_round(st);
+	election_run(st); /* should this node try to lead? */
+	round_end(a);
 }
 
-bool own_state_update(struct arb *a)
+static void take_read(struct step *st, struct arbiter *s, const struct event_io *io)
 {
-	struct slot *own = &a->round.own;
-	uint32_t watchdog_ms = times_watchdog_ms(a, own);
-	uint32_t weight = own_weight(a);
-	uint32_t hints = (uint32_t)a->evictor.facts.unable | cold_hint(a);
-	bool registered = self_policy_registered(a);
-	bool changed = own->registered != registered || own->fit != a->fit ||
-		       own->score != a->score || own->score_max != a->score_max ||
-		       own->weight != weight || own->watchdog_ms != watchdog_ms ||
-		       own->hints != hints;
+	struct arb *a = st->a;
+	struct read r = { .io = *io };
 
-	own->registered = registered;
-	own->fit = a->fit;
-	own->score = a->score;
-	own->score_max = a->score_max;
-	own->weight = weight;
-	own->hints = hints;
-	own->watchdog_armed = watchdog_ms != 0;
-	own->watchdog_ms = watchdog_ms;
-	return changed;
-}
-
-static void take_leave(struct arb *a)
-{
-	if (a->leaving)
-		return;
-	a->leaving = true;
-	a->leave_until_ms = a->now_ms + 2 * (uint64_t)a->policy.dead_ms;
-	if (!a->round.ready)
-		return;
-	register_resign(a);
-	cast_stop(a);
-	a->round.own.state = SLOT_LEAVING;
-	if (a->round.own.value.grant.ahead != AHEAD_NONE)
-		round_fast_until(a, a->leave_until_ms);
-	round_now(a);
+	switch (arbiter_read_done(st, s, &r)) {
+	case READ_HANDLED:
+		break;
+	case READ_FOR_ADOPTION:
+		adopt_read(st, s, &r);
+		break;
+	case READ_BAD_ARBITER:
+		node_drop_arbiter(a, s);
+		break;
+	case READ_SLOT_LOST:
+		step_log_arbiter(st, s, NOTE_NO_SLOT, a->node_id);
+		for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
+			if (a->arbiter[i].phase == DISK_BEATING)
+				node_drop_arbiter(a, &a->arbiter[i]);
+		}
+		break;
+	case READ_CYCLE_DONE:
+		if (hello_check_read(st, s, &r) && !majority_is(a, ARBITER_SHARED))
+			node_step_down(a);
+		if (round_cycle_done(a, s, &r))
+			complete_round(st, &r);
+		hello_send(st, s);
+		break;
+	}
 }
 
 static void take_arbiter_event(struct step *st, const struct event *e)
@@ -143,7 +123,7 @@ static void take_arbiter_event(struct step *st, const struct event *e)
 	else if (e->type == EVENT_WRITE_DONE)
 		arbiter_write_done(st, s, &e->u.io);
 	else if (e->type == EVENT_READ_DONE)
-		arbiter_read_done(st, s, &e->u.io);
+		take_read(st, s, &e->u.io);
 	else if (e->type == EVENT_HELLO)
 		hello_take(st->a, s, &e->u.hello);
 }
@@ -204,7 +184,7 @@ static void take_event(struct step *st, const struct event *e)
 		take_arbiter_event(st, e);
 		break;
 	case EVENT_LEAVE:
-		take_leave(a);
+		node_leave(a);
 		break;
 	case EVENT_BRIDGE:
 		evict_bridge(st, &e->u.bridge);
@@ -225,24 +205,6 @@ static void take_event(struct step *st, const struct event *e)
 		CHECK(false);
 		break;
 	}
-}
-
-/* A clean shutdown is complete when no vote of ours is counted and the arbiters show that. */
-static void leave_run(struct step *st)
-{
-	struct arb *a = st->a;
-	const struct slot *written = &a->round.written;
-
-	if (!a->leaving || a->left || a->vote.counting)
-		return;
-	if (round_usable(a) &&
-	    (!round_landed(a) || !round_has_own_start(a) || written->state != SLOT_LEAVING ||
-	     written->cast != CAST_NONE || !ballot_none(&written->leading) ||
-	     (!ahead_clear(a) && a->now_ms < a->leave_until_ms)))
-		return;
-	a->left = true;
-	step_log(st, NOTE_LEFT);
-	(void)step_action(st, NULL, ACTION_LEFT);
 }
 
 void arb_step(struct arb *a, const struct event *e, struct actions *out)
@@ -267,15 +229,16 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	times_run(a);
 	lease_run(a);
 	fitness_run(a);
-	if (own_state_update(a))
+	if (node_update_block(a))
 		round_now(a);
+	arbiter_log_lost(&st);
 	vote_run(&st);
 	self_policy_run(&st);
 	evict_run(&st);
 	hello_run(&st);
 	cast_clear(a);
-	heartbeat_run(&st);
-	leave_run(&st);
+	heartbeat_run(&st, cover_ms(a));
+	node_leave_run(&st);
 #ifdef QARB_INVARIANTS
 	invariants_check(a, out);
 #endif

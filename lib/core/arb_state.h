@@ -87,9 +87,10 @@ struct arbiter {
 /* ---- round.c: the heartbeat over all arbiters ---- */
 
 struct round {
-	struct slot own;     /* what the next round will write */
-	struct slot written; /* what the present or last round writes */
-	uint64_t number;     /* of that round */
+	struct slot own;	  /* what the next round will write */
+	struct slot written;	  /* what the present or last round writes */
+	uint64_t number;	  /* of that round */
+	struct timings published; /* the shortest times written since the last complete round */
 	uint32_t finished;   /* arbiters, by bit, that took this block and then showed all slots */
 	bool open;	     /* not complete yet */
 	bool checking;	     /* it writes nothing: it only checks that the own slot is still ours */
@@ -240,8 +241,7 @@ struct recall {
 
 struct times {
 	bool wait; /* longer times are configured; they are used when the slot has published them */
-	uint64_t due_ms;      /* the slot may stop publishing the earlier, longer times then */
-	struct timings shown; /* the shortest since the last complete round */
+	uint64_t due_ms; /* the slot may stop publishing the earlier, longer times then */
 	uint64_t
 		old_counted_ms; /* a longer counted time: votequorum's timer may be armed with it */
 	uint64_t old_counted_until_ms;

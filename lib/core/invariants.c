@@ -70,7 +70,7 @@ static void check_vote(const struct arb *a)
 	const struct publication *p = &a->vote.publication;
 
 	if (a->cast.active) {
-		CHECK(a->reg.accepted_valid && round_shared(a));
+		CHECK(a->reg.accepted_valid && majority_is(a, ARBITER_SHARED));
 		CHECK(a->round.own.cast == CAST_GRANT && a->round.written.cast == CAST_GRANT);
 		CHECK(a->cast.lease_until_ms > a->now_ms);
 	}

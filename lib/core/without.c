@@ -28,7 +28,6 @@ uint64_t without_reports(const struct arb *a, const struct contender *w)
 void without_availability(const struct arb *a, uint64_t old, struct contender *c)
 {
 	const struct members *m = &c->view.members;
-	uint32_t votes;
 
 	if (c->set == 0)
 		return;
@@ -37,8 +36,7 @@ void without_availability(const struct arb *a, uint64_t old, struct contender *c
 	for (uint32_t i = 0; i < m->count; i++) {
 		uint8_t k = slot_map_find(&a->map, m->node_id[i]);
 
-		(void)choice_node_votes(a, m->node_id[i], &votes);
-		c->votes += votes;
+		c->votes += node_votes(a, m->node_id[i]);
 		c->fit_votes = c->votes;
 		if (k != SLOT_NONE && (old & slot_bit(k)) != 0)
 			c->active++;

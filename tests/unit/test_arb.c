@@ -406,7 +406,7 @@ static void who_has_too_few_arbiters_does_not_say_that_it_leads(void **state)
 	a.arbiter[1].phase = a.arbiter[2].phase = DISK_BEATING;
 	a.leader.phase = LEAD_STEADY;
 	a.round.own.leading.counter = 7;
-	arbiter_out(&a, &a.arbiter[1]);
+	node_drop_arbiter(&a, &a.arbiter[1]);
 	assert_int_equal(a.leader.phase, LEAD_NONE);
 	assert_true(ballot_none(&a.round.own.leading));
 }

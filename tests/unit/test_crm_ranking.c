@@ -80,7 +80,6 @@ static size_t core_winner(struct arb *a, const struct cluster_config *f, const s
 			  const struct split *s)
 {
 	static struct choice c;
-	enum rank_step by;
 	int best;
 
 	a->policy.workload = f->workload;
@@ -99,7 +98,7 @@ static size_t core_winner(struct arb *a, const struct cluster_config *f, const s
 	c.count = (uint32_t)s->count;
 	for (size_t k = 0; k < s->count; k++)
 		contend(&c.contender[k], r, s->part[k]);
-	best = choice_best(a, &c, &by);
+	best = choice_best(a, &c);
 	return best < 0 ? s->count : (size_t)best;
 }
 

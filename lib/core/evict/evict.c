@@ -9,7 +9,7 @@
  */
 #include <string.h>
 
-#include "core/core.h"
+#include "core/evict/evict.h"
 
 /* The bridge has this long after its deadline to report the result. */
 enum { DEADLINE_GRACE_MS = 5000 };
@@ -181,7 +181,7 @@ static bool must_withdraw(const struct arb *a, const struct eviction *e)
 	if (a->leaving || a->evictor.poisoned || !a->policy.evict ||
 	    (a->vote.publication.answer == ANSWER_NO && RULE(the_evictor_has_the_vote)))
 		return true;
-	if (k != SLOT_NONE && round_usable(a) && target_moved_on(&a->peer[k], e))
+	if (k != SLOT_NONE && majority_is(a, ARBITER_USABLE) && target_moved_on(&a->peer[k], e))
 		return true;
 	/* After a failure the next attempt is a new request. */
 	if (e->progress != EVICT_REQUESTED && n != NULL && n->maintenance &&

@@ -5,7 +5,7 @@
  */
 #include <string.h>
 
-#include "core/core.h"
+#include "core/evict/evict.h"
 
 /* Pacemaker's fencing history has whole seconds. */
 enum { FENCED_SLACK_MS = 2000 };
@@ -21,16 +21,6 @@ const struct node_facts *gate_facts(const struct arb *a, uint32_t node_id)
 			return &f->node[i];
 	}
 	return NULL;
-}
-
-/* A node that is in the ring but not in the node list has no votes. */
-static uint64_t votes_of(const struct arb *a, uint32_t node_id)
-{
-	for (uint32_t i = 0; i < a->nodes.count; i++) {
-		if (a->nodes.node_id[i] == node_id)
-			return a->nodes.votes[i];
-	}
-	return 0;
 }
 
 /* Has this node written its slot? A slot that was given to the node shows the last block of its
@@ -58,9 +48,9 @@ static bool dead_outweigh_live(const struct arb *a)
 		 * reading, a block that is found may be as old as the pause. */
 		if (k == a->own_slot ||
 		    a->now_ms + a->peer[k].unseen_ms < a->peer[k].first_end_ms + a->policy.dead_ms)
-			live += votes_of(a, m->node_id[i]);
+			live += node_votes(a, m->node_id[i]);
 		else
-			dead += votes_of(a, m->node_id[i]);
+			dead += node_votes(a, m->node_id[i]);
 	}
 	return dead > live;
 }
@@ -168,8 +158,8 @@ void gate_survey(const struct arb *a, uint32_t node_id, struct target *t)
 		return;
 	p = &a->peer[k];
 	t->known = true;
-	t->fresh = round_usable(a) && round_shared(a) && a->round.complete_begin_ms != 0 &&
-		   p->read &&
+	t->fresh = majority_is(a, ARBITER_USABLE) && majority_is(a, ARBITER_SHARED) &&
+		   a->round.complete_begin_ms != 0 && p->read &&
 		   (a->now_ms <= a->round.complete_begin_ms + 2 * (uint64_t)a->policy.interval_ms ||
 		    !RULE(the_evictor_reads_its_arbiters));
 	if (t->fresh && has_written(a, k, node_id))

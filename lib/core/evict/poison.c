@@ -4,16 +4,7 @@
  */
 #include <string.h>
 
-#include "core/core.h"
-
-bool poison_has(const struct poison *list, uint32_t count, uint32_t node_id, uint64_t incarnation)
-{
-	for (uint32_t i = 0; i < count; i++) {
-		if (list[i].node_id == node_id && list[i].incarnation == incarnation)
-			return true;
-	}
-	return false;
-}
+#include "core/evict/evict.h"
 
 static void drop_poison(struct slot *s, uint32_t i)
 {
@@ -30,7 +21,7 @@ void poison_write(struct arb *a, uint32_t node_id, uint64_t incarnation)
 {
 	struct slot *own = &a->round.own;
 
-	if (!round_usable(a) || own->poison_count == POISON_MAX ||
+	if (!majority_is(a, ARBITER_USABLE) || own->poison_count == POISON_MAX ||
 	    poison_has(own->poison, own->poison_count, node_id, incarnation))
 		return;
 	own->poison[own->poison_count].node_id = node_id;

@@ -3,9 +3,7 @@
  * core: the node that loses (doc/protocol.md section 9): its own poison, the loss of its vote, and
  * how long its watchdog may be fed.
  */
-#include <string.h>
-
-#include "core/core.h"
+#include "core/evict/evict.h"
 
 static void self_fence(struct step *st, enum self_act what)
 {
@@ -124,8 +122,8 @@ uint64_t arb_alive_until_ms(const struct arb *a)
 		return a->now_ms + a->policy.hold_ms;
 	/* A poisoned node must reboot. If the reboot fails, the watchdog must fire: do
 	 * not feed it. */
-	if ((a->evictor.poisoned && a->policy.on_poison == SELF_REBOOT) || !round_usable(a) ||
-	    a->round.complete_begin_ms == 0)
+	if ((a->evictor.poisoned && a->policy.on_poison == SELF_REBOOT) ||
+	    !majority_is(a, ARBITER_USABLE) || a->round.complete_begin_ms == 0)
 		return 0;
 	/* The first block only claims a start. Other nodes may take it for an earlier start's
 	 * claim, and this node for silent. */
@@ -139,10 +137,10 @@ bool arb_brief(const struct arb *a)
 	const struct round *r = &a->round;
 	uint64_t normal_ms = max_u64(a->wanted.hold_ms, a->policy.hold_ms);
 
-	if (!round_usable(a))
+	if (!majority_is(a, ARBITER_USABLE))
 		return true;
 	return r->own.beats != 0 && r->own.timings.hold_ms <= normal_ms &&
-	       r->written.timings.hold_ms <= normal_ms && round_landed(a);
+	       r->written.timings.hold_ms <= normal_ms && majority_is(a, ARBITER_UP_TO_DATE);
 }
 
 /* Before the first own round nobody knows what the predecessor's slot publishes. After a failed
@@ -152,6 +150,6 @@ bool arb_unwatched(const struct arb *a)
 	const struct round *r = &a->round;
 
 	return (r->own.beats != 0 && r->own.watchdog_ms == 0 && r->written.watchdog_ms == 0 &&
-		round_landed(a) && round_has_own_start(a)) ||
+		majority_is(a, ARBITER_UP_TO_DATE) && round_has_own_start(a)) ||
 	       !RULE(disarming_is_published_first);
 }

@@ -14,11 +14,9 @@
  * When a silent node is back, the leader first withdraws the decision and adds the node later,
  * because a holder may already have entered the next ring.
  */
-#include <string.h>
+#include "core/grant/grant.h"
 
-#include "core/core.h"
-
-static struct members nodes_of(const struct agreed_state *v)
+struct members ahead_members(const struct agreed_state *v)
 {
 	struct members m = { 0 };
 
@@ -44,7 +42,7 @@ static bool decides_for(const struct agreed_state *v, const struct view *view)
 
 	if (v->grant.ahead != AHEAD_ON || view->ring.seq <= v->grant.ring.seq)
 		return false;
-	nodes = nodes_of(v);
+	nodes = ahead_members(v);
 	return members_same(&nodes, &view->members) ||
 	       (!RULE(ahead_is_for_the_whole_set) && only_of(&nodes, &view->members));
 }
@@ -56,16 +54,13 @@ bool ahead_names(const struct agreed_state *v, uint8_t slot_index, const struct 
 	       v->grant.host_life[slot_index] == host_life && decides_for(v, view);
 }
 
-/* ---- the leader ---- */
-
 /* Write the later format only when every node that may start again can read it. */
 static bool all_read_format_2(const struct arb *a)
 {
 	uint64_t used = slot_map_used(&a->map);
-	uint32_t votes;
 
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
-		if (choice_node_votes(a, a->map.node_id[i], &votes) &&
+		if (node_listed(a, a->map.node_id[i]) &&
 		    (!a->peer[i].read || !slot_reads(&a->peer[i].slot, READS_AHEAD)))
 			return false;
 	}
@@ -88,7 +83,7 @@ static bool await_others(struct arb *a, uint64_t set)
 		if (peer_stopped(&p->slot) || a->scan.start_ms >= stopped_ms)
 			continue;
 		if (a->now_ms < stopped_ms)
-			a->round.due_ms = min_u64(a->round.due_ms, stopped_ms);
+			round_wake_at(a, stopped_ms);
 		return true;
 	}
 	return false;
@@ -129,7 +124,7 @@ bool ahead_run(struct step *st, const struct contender *own)
 		return true;
 	}
 	if (g->ahead == AHEAD_WITHDRAWN) {
-		if (grant_all_stopped(a, g->set))
+		if (propose_all_stopped(a, g->set))
 			propose_ahead(st, g->set, v->pending, AHEAD_NONE);
 		return true;
 	}
@@ -143,7 +138,7 @@ bool ahead_run(struct step *st, const struct contender *own)
 	}
 	if (left != g->set && RULE(ahead_takes_two_steps))
 		propose_ahead(st, left, gone, AHEAD_NONE);
-	else if (grant_all_stopped(a, gone) || !RULE(ahead_takes_two_steps))
+	else if (propose_all_stopped(a, gone) || !RULE(ahead_takes_two_steps))
 		propose_ahead(st, left, 0, AHEAD_ON);
 	return true;
 }
@@ -176,7 +171,7 @@ bool ahead_grant_new_ring(struct step *st, const struct choice *c)
 		if ((w->set & ~v->grant.set) != 0 || !still_in_old_ring(a, rest))
 			return false;
 		if (rest == 0)
-			grant_give(st, c, w, w, w->set);
+			propose_grant(st, c, w, w, w->set);
 		return true;
 	}
 	return false;
@@ -196,42 +191,4 @@ bool ahead_clear(struct arb *a)
 		round_now(a);
 	}
 	return a->round.written.value.grant.ahead == AHEAD_NONE;
-}
-
-/* ---- a holder ---- */
-
-/* A complete round showed the decision in the own slot and nothing newer on the arbiters, and no
- * read since has found a fault. */
-static bool ahead_is_ready(const struct arb *a)
-{
-	return a->cast.active && a->reg.accepted_valid &&
-	       (a->cast.ahead_shown || !RULE(a_decision_ahead_is_shown_first)) &&
-	       (round_sound(a) || !RULE(ahead_needs_a_good_read)) &&
-	       a->now_ms < a->cast.lease_until_ms && a->reg.accepted.grant.ahead == AHEAD_ON;
-}
-
-void ahead_round(struct arb *a)
-{
-	a->cast.ahead_shown = a->reg.accepted_valid && a->round.written.cast == CAST_GRANT &&
-			      number_compare(&a->round.written.cast_number,
-					     &a->reg.accepted.grant.number) == 0 &&
-			      ballot_compare(&a->scan.mbal, &a->reg.accepted_bal.ballot) <= 0 &&
-			      number_compare(&a->scan.bal, &a->reg.accepted_bal) <= 0;
-}
-
-bool ahead_enters(const struct arb *a)
-{
-	const struct agreed_state *best = register_highest(a);
-
-	return ahead_is_ready(a) && best != NULL &&
-	       ahead_names(&a->reg.accepted, a->own_slot, &a->view, a->host_life) &&
-	       ahead_names(best, a->own_slot, &a->view, a->host_life);
-}
-
-void ahead_next(const struct arb *a, struct members *next)
-{
-	memset(next, 0, sizeof(*next));
-	if (a->policy.poll_ahead && ahead_is_ready(a) &&
-	    ring_same(&a->reg.accepted.grant.ring, &a->view.ring))
-		*next = nodes_of(&a->reg.accepted);
 }

@@ -4,19 +4,7 @@
  */
 #include <string.h>
 
-#include "core/core.h"
-
-bool choice_node_votes(const struct arb *a, uint32_t node_id, uint32_t *votes)
-{
-	for (uint32_t i = 0; i < a->nodes.count; i++) {
-		if (a->nodes.node_id[i] == node_id) {
-			*votes = a->nodes.votes[i];
-			return true;
-		}
-	}
-	*votes = 0;
-	return false;
-}
+#include "core/grant/grant.h"
 
 static bool view_same(const struct view *a, const struct view *b)
 {
@@ -79,43 +67,28 @@ static void compare_reports(const struct arb *a, uint64_t used, struct contender
 	}
 }
 
-/* returns: set, without the nodes that have rebooted since g. */
-static uint64_t still_up(const struct arb *a, const struct grant *g, uint64_t set)
-{
-	if (!RULE(a_reboot_ends_activity))
-		return set;
-	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
-		if (a->peer[i].slot.host_life != g->host_life[i])
-			set &= ~slot_bit(i);
-	}
-	return set;
-}
-
-uint64_t choice_before(const struct arb *a)
-{
-	return still_up(a, &a->reg.accepted.grant, value_named(&a->reg.accepted));
-}
-
 /* The last grant may name only a node that was the first to have its ring, and then died. Then the
  * grant of the ring before counts, because the survivors were in it. */
-static uint64_t served_before(const struct arb *a, const struct choice *c)
+static uint64_t served_before(const struct arb *a, const struct agreed_state *last,
+			      const struct choice *c)
 {
-	uint64_t before = choice_before(a), contending = 0;
+	uint64_t before = peer_not_restarted(a, &last->grant, value_named(last));
+	uint64_t contending = 0;
 
 	for (uint32_t k = 0; k < c->count; k++)
 		contending |= c->contender[k].set;
 	if ((before & contending) != 0 || !RULE(the_ring_before_counts))
 		return before;
-	return still_up(a, &a->reg.older, a->reg.older.set);
+	return peer_not_restarted(a, &a->reg.older, a->reg.older.set);
 }
 
 static void add_node(const struct arb *a, struct contender *c, uint8_t i)
 {
 	const struct slot *s = &a->peer[i].slot;
-	uint32_t votes;
+	uint32_t votes = node_votes(a, s->node_id);
 
 	c->set |= slot_bit(i);
-	if (choice_node_votes(a, s->node_id, &votes))
+	if (node_listed(a, s->node_id))
 		c->listed = true;
 	if (!RULE(votes_are_counted))
 		votes = 1;
@@ -142,7 +115,7 @@ static bool can_serve(const struct arb *a, const struct contender *c, bool some_
 	return false;
 }
 
-void choice_collect(const struct arb *a, struct choice *c)
+void choice_collect(const struct arb *a, const struct agreed_state *last, struct choice *c)
 {
 	uint64_t used = slot_map_used(&a->map);
 	bool some_fit = false;
@@ -166,7 +139,7 @@ void choice_collect(const struct arb *a, struct choice *c)
 		if (peer_available(a, i))
 			add_node(a, of, i);
 	}
-	c->before = served_before(a, c);
+	c->before = served_before(a, last, c);
 	for (uint32_t k = 0; k < c->count; k++) {
 		c->contender[k].active = (uint32_t)__builtin_popcountll(c->contender[k].set &
 									c->before);
@@ -174,7 +147,7 @@ void choice_collect(const struct arb *a, struct choice *c)
 			without_availability(a, c->before, &c->contender[k]);
 		compare_reports(a, used, &c->contender[k]);
 		c->contender[k].cold = c->contender[k].set != 0 &&
-				       cold_bars(a, c->contender[k].set,
+				       cold_bars(a, last, c->contender[k].set,
 						 &c->contender[k].view.members);
 		if (!c->contender[k].consistent)
 			c->settled = false;
@@ -185,21 +158,12 @@ void choice_collect(const struct arb *a, struct choice *c)
 		c->contender[k].serves = can_serve(a, &c->contender[k], some_fit);
 }
 
-uint64_t choice_all_votes(const struct arb *a)
-{
-	uint64_t sum = 0;
-
-	for (uint32_t i = 0; i < a->nodes.count; i++)
-		sum += a->nodes.votes[i];
-	return sum;
-}
-
 bool choice_contends(const struct arb *a, const struct contender *c)
 {
 	if (c->set == 0 || !c->listed || c->superseded || c->cold)
 		return false;
 	return a->policy.algorithm != ALGORITHM_FFSPLIT || !RULE(ffsplit_needs_half) ||
-	       2 * c->votes >= choice_all_votes(a);
+	       2 * c->votes >= node_votes_total(a);
 }
 
 static bool has_node(const struct arb *a, const struct contender *c, uint32_t node_id)
@@ -269,34 +233,18 @@ enum rank_step choice_differ(const struct arb *a, const struct contender *x,
 
 /* Prefer views that all their live members report. Take an inconsistent view only if there is no
  * other: a member whose corosync or daemon hangs must not keep the others from serving. */
-static bool is_ranked(const struct arb *a, const struct contender *c, int pass)
-{
-	return choice_contends(a, c) && (pass != 0 || c->consistent);
-}
-
-/* out: step, what puts the best above the one that comes nearest to it. */
-int choice_best(const struct arb *a, const struct choice *c, enum rank_step *step)
+int choice_best(const struct arb *a, const struct choice *c)
 {
 	enum rank_step by;
 	int best = -1;
 
-	*step = RANK_NONE;
 	for (int pass = 0; pass < 2 && best < 0; pass++) {
 		for (uint32_t i = 0; i < c->count; i++) {
 			const struct contender *it = &c->contender[i];
 
-			if (is_ranked(a, it, pass) &&
+			if (choice_contends(a, it) && (pass != 0 || it->consistent) &&
 			    (best < 0 || ranks_above(a, it, &c->contender[best], &by)))
 				best = (int)i;
-		}
-		for (uint32_t i = 0; i < c->count && best >= 0; i++) {
-			if (!is_ranked(a, &c->contender[i], pass))
-				continue;
-			by = (int)i == best
-				     ? RANK_ONLY
-				     : choice_differ(a, &c->contender[best], &c->contender[i]);
-			if (by > *step)
-				*step = by;
 		}
 	}
 	return best;

@@ -4,7 +4,7 @@
  * Cold start). A node is cold until it has had quorum since its corosync started. cold_start limits
  * only a partition whose nodes are all cold, so it never holds up a cluster that runs.
  */
-#include "core/core.h"
+#include "core/grant/grant.h"
 
 uint32_t cold_hint(const struct arb *a)
 {
@@ -27,7 +27,8 @@ static bool has_all_nodes(const struct arb *a, const struct members *m)
 	return true;
 }
 
-bool cold_bars(const struct arb *a, uint64_t set, const struct members *members)
+bool cold_bars(const struct arb *a, const struct agreed_state *last, uint64_t set,
+	       const struct members *members)
 {
 	if (a->policy.cold_start == COLD_START_ANY || !RULE(cold_starts_are_limited))
 		return false;
@@ -35,10 +36,11 @@ bool cold_bars(const struct arb *a, uint64_t set, const struct members *members)
 		if ((a->peer[i].slot.hints & HINT_COLD) == 0)
 			return false;
 	}
-	if (a->policy.cold_start == COLD_START_LAST && (set & value_named(&a->reg.accepted)) != 0)
+	if (a->policy.cold_start == COLD_START_LAST && (set & value_named(last)) != 0)
 		return false;
 	/* A node may have been granted the vote, and still wait for its quorum. */
-	return (set & choice_before(a)) == 0 && !has_all_nodes(a, members);
+	return peer_not_restarted(a, &last->grant, set & value_named(last)) == 0 &&
+	       !has_all_nodes(a, members);
 }
 
 void cold_round(struct step *st)
@@ -55,7 +57,7 @@ void cold_round(struct step *st)
 		if (peer_available(a, i) && ring_same(&a->peer[i].slot.view.ring, &a->view.ring))
 			set |= slot_bit(i);
 	}
-	a->cold_barred = set != 0 && cold_bars(a, set, &a->view.members);
+	a->cold_barred = set != 0 && cold_bars(a, &a->reg.accepted, set, &a->view.members);
 	if (a->cold_barred && !before)
 		step_log(st, NOTE_COLD_START, a->view.ring.seq);
 }

@@ -3,7 +3,7 @@
  * core: a node that is not fit gives way to one that is (doc/protocol.md section 17). Fitness
  * compares nodes. If no node is fit, none could serve better, and all go on as if they were fit.
  */
-#include "core/core.h"
+#include "core/grant/grant.h"
 
 /* The configured min_score is never 0, so checks cannot pass with a score of 0. */
 bool fitness_proven(bool fit, uint32_t score, uint32_t score_max)
@@ -11,7 +11,8 @@ bool fitness_proven(bool fit, uint32_t score, uint32_t score_max)
 	return fit && (score != 0 || score_max == 0);
 }
 
-bool less_fit_than_peer(const struct arb *a)
+/* Is this node unfit while another node is fit? */
+static bool less_fit_than_peer(const struct arb *a)
 {
 	uint64_t used = slot_map_used(&a->map);
 
@@ -19,7 +20,7 @@ bool less_fit_than_peer(const struct arb *a)
 		return false;
 	if (!RULE(fitness_compares_nodes))
 		return true;
-	if (!round_usable(a) || !round_shared(a))
+	if (!majority_is(a, ARBITER_USABLE) || !majority_is(a, ARBITER_SHARED))
 		return false;
 	for (uint8_t k = slot_first(used); k < NODES_MAX; k = slot_next(used, k)) {
 		if (k != a->own_slot && a->peer[k].slot.fit && peer_available(a, k))
@@ -32,7 +33,7 @@ bool less_fit_than_peer(const struct arb *a)
  * together, and with ffsplit it has one vote. */
 static bool ring_suffices(const struct arb *a)
 {
-	uint64_t all = choice_all_votes(a);
+	uint64_t all = node_votes_total(a);
 	uint64_t quorum = a->policy.algorithm == ALGORITHM_LMS ? all : (all + 1) / 2 + 1;
 	uint64_t ring = 0;
 

@@ -3,61 +3,7 @@
  * core: what a leader decides: to keep, grow, revoke or give the grant (doc/protocol.md section 5,
  * Changing and Whom to grant).
  */
-#include <string.h>
-
-#include "core/core.h"
-
-struct proposal_id register_next_number(const struct arb *a)
-{
-	struct proposal_id n = a->round.own.bal;
-
-	n.k++;
-	return n;
-}
-
-/* Has this node certainly stopped casting? That is judged by the last complete read, which began
- * after this leader's revocation was written. */
-static bool has_stopped(const struct arb *a, uint8_t i)
-{
-	const struct peer *p = &a->peer[i];
-
-	if (!p->read)
-		return false;
-	if (!RULE(fencing_shortens_nothing) && without_silence(a, p))
-		return true;
-	if (p->slot.cast == CAST_NONE)
-		return true;
-	if (p->slot.cast == CAST_GRANT &&
-	    number_compare(&p->slot.cast_number, &a->round.own.value.grant.number) >= 0)
-		return true;
-	return RULE(silence_ends_a_vote) &&
-	       a->scan.start_ms >= p->first_end_ms + peer_takeover_ms(a, i);
-}
-
-/* returns: the slots of set that may still cast; wait_until_ms: when the takeover time of the last
- * of them is over. */
-static uint64_t may_cast(const struct arb *a, uint64_t set, uint64_t *wait_until_ms)
-{
-	uint64_t left = 0;
-
-	*wait_until_ms = 0;
-	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
-		if (has_stopped(a, i))
-			continue;
-		left |= slot_bit(i);
-		if (a->peer[i].read)
-			*wait_until_ms = max_u64(*wait_until_ms,
-						 a->peer[i].first_end_ms + peer_takeover_ms(a, i));
-	}
-	return left;
-}
-
-bool grant_all_stopped(const struct arb *a, uint64_t set)
-{
-	uint64_t wait_until_ms;
-
-	return may_cast(a, set, &wait_until_ms) == 0;
-}
+#include "core/grant/grant.h"
 
 /* For status: why the leader cannot decide yet. */
 static void report_wait(struct arb *a, enum wait_kind kind, uint64_t slots, uint64_t until_ms)
@@ -65,61 +11,6 @@ static void report_wait(struct arb *a, enum wait_kind kind, uint64_t slots, uint
 	a->leader.waiting = kind;
 	a->leader.waiting_slots = slots;
 	a->leader.waiting_until_ms = until_ms;
-}
-
-/* A grant that grows takes the host lives of the nodes that report the ring. The other nodes of the
- * old set keep theirs, because they may have rebooted since. */
-static void propose_grant(struct arb *a, const struct contender *w, uint64_t set, uint64_t reports)
-{
-	struct agreed_state v = a->round.own.value;
-	const struct grant *old = &a->round.own.value.grant;
-
-	memset(&v.grant, 0, sizeof(v.grant));
-	v.grant.number = register_next_number(a);
-	v.grant.ring = w->view.ring;
-	v.grant.members = w->view.members;
-	v.grant.set = set;
-	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
-		bool named = (reports & slot_bit(i)) != 0;
-
-		v.grant.host_life[i] = named ? a->peer[i].slot.host_life : old->host_life[i];
-	}
-	v.pending = 0;
-	register_propose(a, &v);
-	a->leader.stuck_since_ms = 0;
-	a->leader.wait_until_ms = 0;
-	a->leader.rival_since_ms = 0;
-}
-
-void grant_give(struct step *st, const struct choice *c, const struct contender *w,
-		const struct contender *best, uint64_t set)
-{
-	if (st->early)
-		return;
-	why_propose(st->a, c, w, best, DECISION_GRANT);
-	propose_grant(st->a, w, set, set);
-}
-
-/* Propose the empty grant in favour of the heir's ring. All nodes that may be casting
- * become pending. */
-static void propose_revocation(struct arb *a, const struct contender *successor)
-{
-	struct agreed_state v = a->round.own.value;
-
-	v.pending = value_named(&v);
-	v.grant.ahead = AHEAD_NONE;
-	if (!RULE(all_holders_are_pending))
-		v.pending &= ~successor->set;
-	v.grant.number = register_next_number(a);
-	v.grant.ring = successor->view.ring;
-	v.grant.members = successor->view.members;
-	v.grant.set = 0;
-	for (uint8_t i = 0; i < NODES_MAX; i++) {
-		if ((v.pending & slot_bit(i)) == 0 || !RULE(a_revocation_keeps_host_lives))
-			v.grant.host_life[i] = 0;
-	}
-	register_propose(a, &v);
-	a->leader.rival_since_ms = 0;
 }
 
 /* returns: the value is a revocation in favour of w. */
@@ -163,16 +54,6 @@ static bool ring_has_split(const struct arb *a, const struct choice *c, const st
 		}
 	}
 	return false;
-}
-
-/* Add the nodes that report the granted ring now. The new set contains the old one, so one
- * commit is enough. */
-static void grant_grow(struct step *st, const struct choice *c, const struct contender *own)
-{
-	if (st->early)
-		return;
-	why_propose(st->a, c, own, NULL, DECISION_GROWTH);
-	propose_grant(st->a, own, st->a->round.own.value.grant.set | own->set, own->set);
 }
 
 /* A daemon that restarts keeps its vote (section 5). For a moment its node is neither live nor
@@ -227,7 +108,7 @@ static uint64_t await_classification(struct arb *a)
 			end_ms = sync_end_ms(a, p->watch_ms);
 		if (a->now_ms >= end_ms)
 			continue;
-		a->round.due_ms = min_u64(a->round.due_ms, end_ms);
+		round_wake_at(a, end_ms);
 		set |= slot_bit(i);
 	}
 	return set;
@@ -238,7 +119,7 @@ static bool await_time(struct arb *a, uint64_t end_ms)
 {
 	if (a->now_ms >= end_ms)
 		return false;
-	a->round.due_ms = min_u64(a->round.due_ms, end_ms);
+	round_wake_at(a, end_ms);
 	report_wait(a, WAIT_SETTLE, 0, end_ms);
 	return true;
 }
@@ -272,7 +153,8 @@ static uint64_t survivor_slots(const struct arb *a, const struct contender *w, u
 static bool await_survivors(struct arb *a, const struct choice *c, const struct contender *w)
 {
 	const struct policy *p = &a->policy;
-	uint64_t before = choice_before(a);
+	uint64_t before = peer_not_restarted(a, &a->reg.accepted.grant,
+					     value_named(&a->reg.accepted));
 	uint64_t end_ms = a->leader.unsettled_ms;
 	bool awaited = false;
 
@@ -401,14 +283,14 @@ static void move_grant(struct step *st, const struct choice *c, const struct con
 			propose_revocation(a, w);
 			return;
 		}
-		left = may_cast(a, others, &wait_until_ms);
+		left = propose_still_casting(a, others, &wait_until_ms);
 	}
 	if (left == 0) {
 		if (hellos) {
 			report_wait(a, WAIT_HELLO, 0, a->leader.waiting_until_ms);
 			return;
 		}
-		grant_give(st, c, w, best, set);
+		propose_grant(st, c, w, best, set);
 		return;
 	}
 	report_wait(a, WAIT_HOLDERS, left, wait_until_ms);
@@ -418,7 +300,7 @@ static void move_grant(struct step *st, const struct choice *c, const struct con
 				 wait_until_ms - min_u64(wait_until_ms, a->now_ms));
 		a->leader.wait_until_ms = wait_until_ms;
 	}
-	a->round.due_ms = min_u64(a->round.due_ms, max_u64(wait_until_ms, a->now_ms + 1));
+	round_wake_at(a, max_u64(wait_until_ms, a->now_ms + 1));
 	resign_if_stuck(a);
 }
 
@@ -441,7 +323,7 @@ static bool keep_grant(struct step *st, const struct choice *c)
 		return true;
 	a->leader.stuck_since_ms = 0;
 	if (holders_in(a, own) != own->set)
-		grant_grow(st, c, own);
+		propose_growth(st, c, own);
 	return true;
 }
 
@@ -449,7 +331,6 @@ void grant_run(struct step *st)
 {
 	struct arb *a = st->a;
 	const struct contender *w;
-	enum rank_step step;
 	struct choice c;
 	uint64_t open;
 	int best;
@@ -457,7 +338,7 @@ void grant_run(struct step *st)
 	if (a->leader.phase != LEAD_STEADY)
 		return;
 	report_wait(a, WAIT_NONE, 0, 0);
-	choice_collect(a, &c);
+	choice_collect(a, &a->reg.accepted, &c);
 	if (ahead_grant_new_ring(st, &c) || keep_grant(st, &c))
 		return;
 	if (holder_restarts(a)) {
@@ -479,7 +360,7 @@ void grant_run(struct step *st)
 	}
 	if (!c.settled && await_settling(a, a->leader.unsettled_ms))
 		return;
-	best = choice_best(a, &c, &step);
+	best = choice_best(a, &c);
 	if (best < 0) {
 		report_wait(a, WAIT_CONTENDER, 0, 0);
 		resign_if_stuck(a);
@@ -498,7 +379,7 @@ void grant_view_changed(struct step *st)
 	struct arb *a = st->a;
 
 	/* Only between two rounds. */
-	if (!round_usable(a) || a->round.open || !round_shared(a) ||
+	if (!majority_is(a, ARBITER_USABLE) || a->round.open || !majority_is(a, ARBITER_SHARED) ||
 	    a->leader.phase != LEAD_STEADY || a->round.own.state != SLOT_RUNNING ||
 	    ring_none(&a->view.ring))
 		return;

@@ -5,7 +5,7 @@
  */
 #include <string.h>
 
-#include "core/core.h"
+#include "core/grant/grant.h"
 
 static void copy_view(const struct arb *a, const struct contender *of, struct decision_view *to)
 {
@@ -36,7 +36,7 @@ static void copy_nodes(const struct arb *a, struct decision_status *n)
 		if (a->map.node_id[i] == 0)
 			continue;
 		n->node_id[i] = a->map.node_id[i];
-		(void)choice_node_votes(a, n->node_id[i], &n->votes[i]);
+		n->votes[i] = node_votes(a, n->node_id[i]);
 		n->weight[i] = a->peer[i].slot.weight;
 		n->unable[i] = slot_unable(&a->peer[i].slot);
 		if (peer_live(a, i))
@@ -62,7 +62,7 @@ static void copy_inputs(const struct arb *a, const struct choice *c, const struc
 	n->tie_node_id = p->tie_node_id;
 	n->workload = p->workload;
 	n->workload_auto = p->workload_auto;
-	n->votes_all = choice_all_votes(a);
+	n->votes_all = node_votes_total(a);
 	n->before = c->before;
 	copy_nodes(a, n);
 	n->count = c->count;
@@ -103,16 +103,14 @@ void why_propose(struct arb *a, const struct choice *c, const struct contender *
 			n->step = RANK_NONE;
 	}
 	n->kind = kind;
-	if (kind != DECISION_NONE) {
-		a->leader.proposed_number = a->round.own.bal;
-		a->leader.proposed_number.k++;
-	}
+	if (kind != DECISION_NONE)
+		a->leader.proposed_number = register_next_number(a);
 }
 
-void why_accept(struct arb *a, const struct agreed_state *v)
+void why_accept(struct arb *a, const struct agreed_state *previous)
 {
-	const struct grant *g = &v->grant;
-	const struct grant *old = &a->reg.accepted.grant;
+	const struct grant *g = &a->reg.accepted.grant;
+	const struct grant *old = &previous->grant;
 	struct decision_status *n = &a->decision;
 	bool own = g->number.ballot.node_id == a->node_id &&
 		   number_compare(&a->leader.proposed_number, &g->number) == 0;
@@ -123,7 +121,7 @@ void why_accept(struct arb *a, const struct agreed_state *v)
 	if (own) {
 		*n = a->leader.proposed;
 	} else {
-		choice_collect(a, &c);
+		choice_collect(a, previous, &c);
 		copy_inputs(a, &c, choice_find(&c, &g->ring, &g->members), n);
 		n->kind = same_ring ? DECISION_GROWTH : DECISION_GRANT;
 		if (same_ring)

@@ -4,11 +4,10 @@
  * visit writes the block of the present round, waits for its completion, and then reads all slots
  * in use.
  */
-#include <string.h>
+#include "core/io/io.h"
 
-#include "core/core.h"
-
-uint64_t arbiter_last_ms(const struct arbiter *s)
+/* When the last complete cycle began; before the first one, when the slot was taken over. */
+static uint64_t arbiter_last_ms(const struct arbiter *s)
 {
 	return s->cycle_begin_ms != 0 || !RULE(contact_counts_from_the_start) ? s->cycle_begin_ms
 									      : s->ready_ms;
@@ -22,15 +21,19 @@ bool arbiter_lost(const struct arb *a, const struct arbiter *s)
 	       a->now_ms >= since_ms + a->policy.hold_ms;
 }
 
-bool arbiter_sound(const struct arbiter *s)
+void arbiter_log_lost(struct step *st)
 {
-	return s->phase == DISK_BEATING && !s->own_older && !s->read_faulty &&
-	       s->rolled_back_reads == 0;
-}
+	struct arb *a = st->a;
 
-bool arbiter_in_set(const struct arb *a, const struct arbiter *s)
-{
-	return a->set.count == 0 || arbiter_set_has(&a->set, s->facts.uuid);
+	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
+		struct arbiter *s = &a->arbiter[i];
+
+		if (s->phase != DISK_BEATING || s->lost_logged || arbiter_last_ms(s) == 0 ||
+		    !arbiter_lost(a, s))
+			continue;
+		s->lost_logged = true;
+		step_log_arbiter(st, s, NOTE_DISK_LOST, a->now_ms - arbiter_last_ms(s));
+	}
 }
 
 static uint64_t mask_in_use(const struct arb *a)
@@ -81,6 +84,16 @@ void arbiter_check_ownership(struct step *st, struct arbiter *s)
 	read_slots(st, s, mask_in_use(st->a));
 }
 
+void arbiter_hurry_adoption(struct arb *a)
+{
+	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
+		struct arbiter *s = &a->arbiter[i];
+
+		if (s->phase == DISK_ADOPTING && s->io == CYCLE_READ_WAIT)
+			s->due_ms = a->now_ms;
+	}
+}
+
 void arbiter_open(struct step *st, struct arbiter *s, const struct disk_facts *facts)
 {
 	struct arb *a = st->a;
@@ -95,8 +108,7 @@ void arbiter_open(struct step *st, struct arbiter *s, const struct disk_facts *f
 		arbiter_hurry_adoption(a);
 	}
 	s->phase = DISK_ADOPTING;
-	s->io = CYCLE_READ_WAIT;
-	s->due_ms = a->now_ms;
+	arbiter_read_later(a, s, 0);
 	step_log_arbiter(st, s, NOTE_DISK_OPENED);
 }
 
@@ -106,10 +118,6 @@ void arbiter_out(struct arb *a, struct arbiter *s)
 	s->landed = false;
 	s->purpose = READ_ROUND;
 	round_again(a, s, 0);
-	if (round_usable(a))
-		return;
-	register_resign(a);
-	cast_stop(a);
 }
 
 void arbiter_run(struct step *st, struct arbiter *s)
@@ -151,44 +159,57 @@ void arbiter_write_done(struct step *st, struct arbiter *s, const struct event_i
 	}
 }
 
-/* The first repetition comes soon, because most causes are writes in progress. */
-static void read_again(const struct arb *a, struct arbiter *s, bool first)
+void arbiter_read_later(const struct arb *a, struct arbiter *s, uint64_t delay_ms)
 {
 	s->io = CYCLE_READ_WAIT;
-	s->due_ms = a->now_ms + (first ? timing_hurry_ms(&a->policy) : a->policy.interval_ms);
+	s->due_ms = a->now_ms + delay_ms;
 }
 
-/* S5: was the disk rolled back, or does it not behave as assumed? Then a slot shows an older block
- * than this arbiter already showed, or a `seen` is above the highest bal. */
-static uint8_t rolled_back_slot(const struct arb *a, const struct arbiter *s,
-				const struct event_io *io, uint64_t used,
-				const struct read_summary *scan)
+/* The first repetition comes soon, because the usual cause is a write in progress. */
+static void read_again(const struct arb *a, struct arbiter *s, bool first)
 {
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	arbiter_read_later(a, s, first ? timing_hurry_ms(&a->policy) : a->policy.interval_ms);
+}
+
+/* S5: find a slot with an older block than this arbiter showed before, or a `seen` above the
+ * highest bal. Both mean that the arbiter was rolled back, or does not behave like a disk. returns:
+ * the slot, or SLOT_NONE. */
+static uint8_t rolled_back_slot(const struct arb *a, const struct arbiter *s, const struct read *r,
+				uint64_t verified)
+{
+	if (!RULE(a_rollback_is_noticed))
+		return SLOT_NONE;
+	for (uint8_t i = slot_first(verified); i < NODES_MAX; i = slot_next(verified, i)) {
 		const struct shown *before = &s->shown[i];
-		const struct slot *now = &io->slots[i].slot;
+		const struct slot *now = &r->io.slots[i].slot;
 
 		if (!before->read || (now->node_id != before->node_id && now->node_id != 0))
 			continue; /* the slot was given to another node */
-		if (now->sequence < before->sequence && RULE(a_rollback_is_noticed))
+		if (now->sequence < before->sequence)
 			return i;
 	}
-	if (number_compare(&scan->seen, &scan->bal) > 0 && RULE(a_rollback_is_noticed))
-		return a->own_slot;
-	return SLOT_NONE;
+	return number_compare(&r->scan.seen, &r->scan.bal) > 0 ? a->own_slot : SLOT_NONE;
 }
 
-uint64_t blocks_verified(const struct arb *a, const struct event_io *io, uint64_t used,
-			 const struct slot_map *map)
+/* A block may land although its write failed, and the repeated write may then tear it. Its writer
+ * repairs that, so only the second bad read is logged. An arbiter that was really rolled back never
+ * completes a cycle.
+ * returns: whether the read shows no rollback. */
+static bool check_rollback(struct step *st, struct arbiter *s, const struct read *r,
+			   uint64_t verified)
 {
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
-		const struct slot_read *r = &io->slots[i];
+	uint8_t bad = rolled_back_slot(st->a, s, r, verified);
 
-		if (r->rc != RC_OK ||
-		    (r->slot.node_id != map->node_id[i] && !blocks_unwritten(a, map, &r->slot, i)))
-			used &= ~slot_bit(i);
+	if (bad == SLOT_NONE) {
+		s->rolled_back_reads = 0;
+		return true;
 	}
-	return used;
+	if (s->rolled_back_reads == 1)
+		step_log_arbiter(st, s, NOTE_DISK_ROLLED_BACK, bad);
+	read_again(st->a, s, s->rolled_back_reads == 0);
+	if (s->rolled_back_reads < 2)
+		s->rolled_back_reads++;
+	return false;
 }
 
 void arbiter_log_unverified(struct step *st, struct arbiter *s, const struct event_io *io,
@@ -215,15 +236,6 @@ static bool check_verified(struct step *st, struct arbiter *s, uint64_t bad,
 		return true;
 	read_again(st->a, s, first);
 	return false;
-}
-
-const struct slot_map *blocks_map(const struct arb *a, const struct event_io *io,
-				  const struct read_summary *scan)
-{
-	if (scan->bal_slot != SLOT_NONE &&
-	    (!several_arbiters(a) || number_compare(&scan->bal, &a->map_bal) > 0))
-		return &io->slots[scan->bal_slot].slot.value.map;
-	return several_arbiters(a) ? &a->map : &a->facts.map;
 }
 
 enum membership { BELONGS, FOREIGN, NOT_KNOWN_YET };
@@ -257,28 +269,13 @@ static enum membership arbiter_membership(const struct arb *a, const struct arbi
 	return set == &a->set ? BELONGS : set_membership(a, set);
 }
 
-/* Does this arbiter belong to the set that the highest value names? If not, it is taken out of use.
- * If that is not known yet, it is read again later. */
-static bool check_membership(struct step *st, struct arbiter *s, const struct event_io *io,
-			     const struct read_summary *scan)
+/* The set of arbiters that the highest known value names; NULL if no value is known. */
+static const struct arbiter_set *newest_set(const struct arb *a, const struct read *r)
 {
-	struct arb *a = st->a;
-	const struct arbiter_set *set = &a->set;
-	enum membership verdict;
-
-	if (scan->bal_slot != SLOT_NONE &&
-	    (set->count == 0 || number_compare(&scan->bal, &a->map_bal) > 0))
-		set = &io->slots[scan->bal_slot].slot.value.set;
-	else if (set->count == 0)
-		return true;
-	verdict = arbiter_membership(a, s, set);
-	if (verdict == NOT_KNOWN_YET) {
-		read_again(a, s, false);
-	} else if (verdict == FOREIGN) {
-		step_log_arbiter(st, s, NOTE_OTHER_SET, set->count, a->policy.arbiter_count);
-		arbiter_out(a, s);
-	}
-	return verdict == BELONGS;
+	if (r->scan.bal_slot != SLOT_NONE &&
+	    (a->set.count == 0 || number_compare(&r->scan.bal, &a->map_bal) > 0))
+		return &r->io.slots[r->scan.bal_slot].slot.value.set;
+	return a->set.count != 0 ? &a->set : NULL;
 }
 
 static bool shows_newest(const struct arb *a, const struct arbiter *s, const struct slot *shown)
@@ -309,24 +306,6 @@ static bool shows_older(const struct arb *a, const struct arbiter *s, const stru
 	return !shows_newest(a, s, shown);
 }
 
-/* S6: does the arbiter show what this node wrote? */
-static bool check_read_back(struct step *st, struct arbiter *s, const struct slot *shown)
-{
-	if (s->purpose == READ_OWNERSHIP || !RULE(a_rollback_is_noticed) ||
-	    shows_newest(st->a, s, shown))
-		return true;
-	step_log_arbiter(st, s, NOTE_OWN_NOT_READ_BACK, s->sequence, shown->sequence);
-	arbiter_out(st->a, s);
-	return false;
-}
-
-/* The own slot was given to another node: do not write one more block. */
-static void lose_slot(struct step *st, const struct arbiter *s)
-{
-	step_log_arbiter(st, s, NOTE_NO_SLOT, st->a->node_id);
-	round_out(st->a);
-}
-
 /* Has another node written the own slot since this daemon took it over? The map may have given the
  * slot back by now, but the state in memory is older than that block. */
 static bool written_by_another(const struct arb *a, const struct arbiter *s,
@@ -338,147 +317,124 @@ static bool written_by_another(const struct arb *a, const struct arbiter *s,
 	       (several_arbiters(a) && shown->order.start >= a->round.own.order.claim);
 }
 
-/* returns: whether this read belongs to a round, and not to a look before one. */
-static bool check_ownership(struct step *st, struct arbiter *s, const struct event_io *io,
-			    const struct slot_map *map)
-{
-	struct arb *a = st->a;
-	const struct slot *shown = &io->slots[a->own_slot].slot;
-	bool look = s->purpose == READ_OWNERSHIP;
-
-	s->purpose = READ_ROUND;
-	if (map->node_id[a->own_slot] != a->node_id || written_by_another(a, s, shown)) {
-		lose_slot(st, s);
-		return false;
-	}
-	if (!look)
-		return true;
-	round_ownership_checked(a, s, io, a->now_ms);
-	return false;
-}
-
-/* A look may be the first read that shows an agreed value, or slots that were added. */
-static void learn_from_check(struct arb *a, const struct event_io *io,
-			     const struct read_summary *scan)
+/* An ownership check may be the first read that shows an agreed value, or slots that were added. */
+static void learn_from_check(struct arb *a, const struct read *r)
 {
 	if (majority_needs_all(a) || (several_arbiters(a) && RULE(a_look_learns_the_map)))
-		blocks_learn(a, io, scan);
+		blocks_learn(a, r);
 }
 
-/* Both copies of the own slot are corrupt. The full state is still in memory, so the slot can be
- * written again. */
-static void repair_own_slot(struct step *st, struct arbiter *s, const struct event_io *io,
-			    const struct read_summary *scan, const struct slot_map *map)
+/* Both copies of this node's slot are corrupt. The full state is still in memory, so the slot can
+ * be written again. */
+static enum read_result repair_own_slot(struct step *st, struct arbiter *s, const struct read *r)
 {
 	struct arb *a = st->a;
 
 	/* An older map proves nothing: it may be from the time before this node got the slot. */
-	if (map->node_id[a->own_slot] != a->node_id &&
-	    number_compare(&scan->bal, &a->round.own.seen) > 0) {
-		lose_slot(st, s);
-		return;
-	}
-	/* If the last read showed an older own block, the disk may have been rolled back. Rewriting
-	 * our own slot would hide that without repairing the others. */
+	if (r->map->node_id[a->own_slot] != a->node_id &&
+	    number_compare(&r->scan.bal, &a->round.own.seen) > 0)
+		return READ_SLOT_LOST;
+	/* If the last read showed an older block of this node, the arbiter may have been rolled
+	 * back. Rewriting this slot would hide that without repairing the other slots. */
 	if (s->own_older && RULE(a_rollback_is_not_hidden)) {
 		read_again(a, s, false);
-		return;
+		return READ_HANDLED;
 	}
-	step_log_arbiter(st, s, NOTE_SLOT_UNREADABLE, a->own_slot, io->slots[a->own_slot].rc);
+	step_log_arbiter(st, s, NOTE_SLOT_UNREADABLE, a->own_slot, r->io.slots[a->own_slot].rc);
 	s->purpose = READ_ROUND;
-	s->verified = blocks_verified(a, io, slot_map_used(map), map);
-	learn_from_check(a, io, scan);
-	round_ownership_checked(a, s, io, a->now_ms + timing_hurry_ms(&a->policy));
+	s->verified = blocks_verified(a, &r->io, r->used, r->map);
+	learn_from_check(a, r);
+	round_ownership_checked(a, s, &r->io, a->now_ms + timing_hurry_ms(&a->policy));
+	return READ_HANDLED;
 }
 
-/* This read has passed all checks that concern one arbiter alone. */
-static void visited(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used,
-		    const struct read_summary *scan)
+static void finish_cycle(struct step *st, struct arbiter *s, struct read *r)
 {
-	struct event_io good = *io;
+	struct arb *a = st->a;
 
-	blocks_learn(st->a, io, scan);
-	/* The visit that ends a pause began before the pause. Only the next visit shows that the
-	 * pause is over. */
-	if (s->lost_logged && st->a->now_ms < s->write_ms + st->a->policy.hold_ms) {
-		step_log_arbiter(st, s, NOTE_DISK_BACK, st->a->now_ms - arbiter_last_ms(s));
+	blocks_learn(a, r);
+	/* The cycle that ends an outage began before the outage. Only the next cycle shows that the
+	 * arbiter is back. */
+	if (s->lost_logged && a->now_ms < s->write_ms + a->policy.hold_ms) {
+		step_log_arbiter(st, s, NOTE_DISK_BACK, a->now_ms - arbiter_last_ms(s));
 		s->lost_logged = false;
 	}
 	s->io = CYCLE_IDLE;
 	s->cycle_begin_ms = s->write_ms;
 	s->cycle_verified = s->verified;
-	hello_check_read(st, s, io, used);
-	good.mask &= ~(used & ~s->verified);
-	round_cycle_done(st, s, &good, used);
-	hello_send(st, s);
+	r->io.mask &= ~(r->used & ~s->verified);
 }
 
-void arbiter_read_done(struct step *st, struct arbiter *s, const struct event_io *io)
+/* All checks of a read that need only this arbiter. This node has taken over its slot here. */
+static enum read_result check_read(struct step *st, struct arbiter *s, struct read *r)
 {
 	struct arb *a = st->a;
-	const struct slot_read *own;
-	const struct slot_map *map;
-	struct read_summary scan;
-	uint64_t used, shown;
-	uint8_t bad;
+	const struct slot_read *own = &r->io.slots[a->own_slot];
+	uint64_t verified;
+	bool checking;
 
-	if (s->io != CYCLE_READING || io->token != s->token)
-		return;
-	if (io->outcome == IO_UNKNOWN)
-		return; /* a slow read delays nothing but itself */
-	if (io->outcome == IO_FAILED) {
+	if (s->purpose == READ_FAILED)
+		resolve_failed_write(a, s, own);
+	if ((r->used & ~r->io.mask) != 0) {
+		read_slots(st, s, r->io.mask | r->used);
+		return READ_HANDLED;
+	}
+	if (own->rc != RC_OK)
+		return repair_own_slot(st, s, r);
+	s->own_older = shows_older(a, s, &own->slot);
+	verified = blocks_verified(a, &r->io, r->used, r->map);
+	if (!check_verified(st, s, r->used & ~verified, &r->io))
+		return READ_HANDLED;
+	checking = s->purpose == READ_OWNERSHIP;
+	/* S6: the arbiter must show what this node has just written. */
+	if (!checking && !shows_newest(a, s, &own->slot) && RULE(a_rollback_is_noticed)) {
+		step_log_arbiter(st, s, NOTE_OWN_NOT_READ_BACK, s->sequence, own->slot.sequence);
+		return READ_BAD_ARBITER;
+	}
+	if (!check_rollback(st, s, r, verified))
+		return READ_HANDLED;
+	s->verified = verified;
+	if (verified == r->used)
+		s->read_faulty = false;
+	learn_from_check(a, r);
+	s->purpose = READ_ROUND;
+	if (r->map->node_id[a->own_slot] != a->node_id || written_by_another(a, s, &own->slot))
+		return READ_SLOT_LOST;
+	if (checking) {
+		round_ownership_checked(a, s, &r->io, a->now_ms);
+		return READ_HANDLED;
+	}
+	finish_cycle(st, s, r);
+	return READ_CYCLE_DONE;
+}
+
+enum read_result arbiter_read_done(struct step *st, struct arbiter *s, struct read *r)
+{
+	struct arb *a = st->a;
+	const struct arbiter_set *set;
+
+	if (s->io != CYCLE_READING || r->io.token != s->token || r->io.outcome == IO_UNKNOWN)
+		return READ_HANDLED;
+	if (r->io.outcome == IO_FAILED) {
 		if (!s->read_faulty)
 			step_log_arbiter(st, s, NOTE_READ_FAILED);
 		s->read_faulty = true;
-		s->io = CYCLE_READ_WAIT;
-		s->due_ms = a->now_ms + a->policy.interval_ms;
-		return;
+		read_again(a, s, false);
+		return READ_HANDLED;
 	}
 	if (s->phase == DISK_ADOPTING)
 		s->answered_ms = a->now_ms;
-	blocks_summarize(io, io->mask, &scan);
-	if (!check_membership(st, s, io, &scan))
-		return;
-	if (s->phase == DISK_ADOPTING) {
-		adopt_read(st, s, io, &scan);
-		return;
+	blocks_summarize(a, r);
+	set = newest_set(a, r);
+	switch (set == NULL ? BELONGS : arbiter_membership(a, s, set)) {
+	case NOT_KNOWN_YET:
+		read_again(a, s, false);
+		return READ_HANDLED;
+	case FOREIGN:
+		step_log_arbiter(st, s, NOTE_OTHER_SET, set->count, a->policy.arbiter_count);
+		return READ_BAD_ARBITER;
+	case BELONGS:
+		break;
 	}
-	if (s->purpose == READ_FAILED)
-		resolve_failed_write(a, s, &io->slots[a->own_slot]);
-	map = blocks_map(a, io, &scan);
-	used = slot_map_used(map);
-	if ((used & ~io->mask) != 0) {
-		read_slots(st, s, io->mask | used);
-		return;
-	}
-	own = &io->slots[a->own_slot];
-	if (own->rc != RC_OK) {
-		repair_own_slot(st, s, io, &scan, map);
-		return;
-	}
-	s->own_older = shows_older(a, s, &own->slot);
-	shown = blocks_verified(a, io, used, map);
-	if (!check_verified(st, s, used & ~shown, io))
-		return;
-	if (!check_read_back(st, s, &own->slot))
-		return;
-	bad = rolled_back_slot(a, s, io, shown, &scan);
-	if (bad != SLOT_NONE) {
-		/* A block may have landed in spite of its error, and its repetition may have torn
-		 * it. Its writer repairs that, so read again first. A disk that was really rolled
-		 * back never completes a visit. */
-		if (s->rolled_back_reads == 1)
-			step_log_arbiter(st, s, NOTE_DISK_ROLLED_BACK, bad);
-		read_again(a, s, s->rolled_back_reads == 0);
-		if (s->rolled_back_reads < 2)
-			s->rolled_back_reads++;
-		return;
-	}
-	s->rolled_back_reads = 0;
-	s->verified = shown;
-	if (shown == used)
-		s->read_faulty = false;
-	learn_from_check(a, io, &scan);
-	if (check_ownership(st, s, io, map))
-		visited(st, s, io, used, &scan);
+	return s->phase == DISK_ADOPTING ? READ_FOR_ADOPTION : check_read(st, s, r);
 }

@@ -6,19 +6,7 @@
  */
 #include <string.h>
 
-#include "core/core.h"
-
-/* A block of another node is missing on this arbiter. If too few shared arbiters are left, this
- * node does not vote. */
-static void not_shared(struct step *st, struct arbiter *s, uint32_t node_id)
-{
-	s->not_shared = true;
-	step_log_arbiter(st, s, NOTE_NOT_SHARED, node_id);
-	if (round_shared(st->a))
-		return;
-	register_resign(st->a);
-	cast_stop(st->a);
-}
+#include "core/io/io.h"
 
 static void check_hello(struct step *st, struct arbiter *s, struct shown *w, uint64_t read_ms)
 {
@@ -32,16 +20,19 @@ static void check_hello(struct step *st, struct arbiter *s, struct shown *w, uin
 	}
 	/* A read that began before the oldest unconfirmed hello need not show its block. */
 	if (!s->not_shared && read_ms >= w->hello_since_ms &&
-	    st->a->now_ms >= w->hello_since_ms + timing_takeover_ms(&st->a->round.own.timings))
-		not_shared(st, s, w->node_id);
+	    st->a->now_ms >= w->hello_since_ms + timing_takeover_ms(&st->a->round.own.timings)) {
+		s->not_shared = true;
+		step_log_arbiter(st, s, NOTE_NOT_SHARED, w->node_id);
+	}
 }
 
-void hello_check_read(struct step *st, struct arbiter *s, const struct event_io *io, uint64_t used)
+bool hello_check_read(struct step *st, struct arbiter *s, const struct read *r)
 {
+	bool was_shared = !s->not_shared;
 	bool open = false;
 
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
-		const struct slot *slot = &io->slots[i].slot;
+	for (uint8_t i = slot_first(r->used); i < NODES_MAX; i = slot_next(r->used, i)) {
+		const struct slot *slot = &r->io.slots[i].slot;
 		struct shown *w = &s->shown[i];
 
 		/* This node may have had an old map when the hello came. */
@@ -61,13 +52,14 @@ void hello_check_read(struct step *st, struct arbiter *s, const struct event_io 
 		if (i == st->a->own_slot)
 			w->matched = true;
 		if (w->hello_since_ms != 0)
-			check_hello(st, s, w, io->start_ms);
+			check_hello(st, s, w, r->io.start_ms);
 		open = open || w->hello_since_ms != 0;
 	}
-	if (!s->not_shared || open)
-		return;
-	s->not_shared = false;
-	step_log_arbiter(st, s, NOTE_SHARED_AGAIN);
+	if (s->not_shared && !open) {
+		s->not_shared = false;
+		step_log_arbiter(st, s, NOTE_SHARED_AGAIN);
+	}
+	return was_shared && s->not_shared;
 }
 
 static void take_cut_off(struct arb *a, const struct arbiter *s, struct peer *p)

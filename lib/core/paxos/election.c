@@ -3,9 +3,7 @@
  * core: when to try to lead (doc/protocol.md section 4). There is no lease, and taking over early
  * is safe. So everything here only keeps the nodes from disturbing each other.
  */
-#include <string.h>
-
-#include "core/core.h"
+#include "core/paxos/paxos.h"
 
 /* Live nodes with a lower node id than the own. */
 static uint32_t own_rank(const struct arb *a)
@@ -52,8 +50,7 @@ static bool has_leader(const struct arb *a)
 static void wake(struct arb *a)
 {
 	if (!a->round.open)
-		a->round.due_ms = min_u64(a->round.due_ms,
-					  max_u64(a->leader.elect_at_ms, a->now_ms));
+		round_wake_at(a, max_u64(a->leader.elect_at_ms, a->now_ms));
 }
 
 void election_run(struct step *st)
@@ -61,7 +58,7 @@ void election_run(struct step *st)
 	struct arb *a = st->a;
 
 	if (a->leader.phase != LEAD_NONE || a->round.own.state != SLOT_RUNNING || a->leaving ||
-	    !round_shared(a))
+	    !majority_is(a, ARBITER_SHARED))
 		return;
 	if (has_leader(a)) {
 		a->leader.elect_at_ms = 0;

@@ -3,7 +3,7 @@
  * core: which nodes are alive, and which have certainly been silent (doc/protocol.md
  * sections 1 and 5).
  */
-#include "core/core.h"
+#include "core/paxos/paxos.h"
 
 static bool own_slot(const struct arb *a, uint32_t i)
 {
@@ -240,4 +240,15 @@ void liveness_take_round(struct step *st, const struct event_io *io, uint64_t us
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
 		update_peer(st, io, i);
 	}
+}
+
+uint64_t peer_not_restarted(const struct arb *a, const struct grant *g, uint64_t set)
+{
+	if (!RULE(a_reboot_ends_activity))
+		return set;
+	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
+		if (a->peer[i].slot.host_life != g->host_life[i])
+			set &= ~slot_bit(i);
+	}
+	return set;
 }

@@ -5,60 +5,7 @@
  */
 #include <string.h>
 
-#include "core/core.h"
-
-static void scan_begin(struct read_summary *scan, uint64_t start_ms)
-{
-	memset(scan, 0, sizeof(*scan));
-	scan->mbal_slot = SLOT_NONE;
-	scan->bal_slot = SLOT_NONE;
-	scan->start_ms = start_ms;
-}
-
-static void scan_slot(struct read_summary *scan, const struct slot *s, uint8_t i)
-{
-	if (ballot_compare(&s->mbal, &scan->mbal) > 0) {
-		scan->mbal = s->mbal;
-		scan->mbal_slot = i;
-	}
-	if (number_compare(&s->bal, &scan->bal) > 0) {
-		scan->bal = s->bal;
-		scan->bal_slot = i;
-	}
-	if (number_compare(&s->seen, &scan->seen) > 0)
-		scan->seen = s->seen;
-}
-
-void blocks_summarize(const struct event_io *io, uint64_t mask, struct read_summary *scan)
-{
-	scan_begin(scan, io->start_ms);
-	for (uint8_t i = slot_first(mask); i < NODES_MAX; i = slot_next(mask, i)) {
-		if (io->slots[i].rc == RC_OK)
-			scan_slot(scan, &io->slots[i].slot, i);
-	}
-}
-
-void blocks_summarize_round(struct arb *a, const struct event_io *io, uint64_t used)
-{
-	uint64_t mask = io->mask | used;
-
-	scan_begin(&a->scan, a->round.read_ms);
-	for (uint8_t i = slot_first(mask); i < NODES_MAX; i = slot_next(mask, i))
-		scan_slot(&a->scan, blocks_newest(a, io, i), i);
-}
-
-void blocks_learn(struct arb *a, const struct event_io *io, const struct read_summary *scan)
-{
-	const struct agreed_state *v;
-
-	a->agreed = a->agreed || !number_none(&scan->seen);
-	if (scan->bal_slot == SLOT_NONE || number_compare(&scan->bal, &a->map_bal) <= 0)
-		return;
-	v = &io->slots[scan->bal_slot].slot.value;
-	a->map_bal = scan->bal;
-	a->map = v->map;
-	a->set = v->set;
-}
+#include "core/paxos/paxos.h"
 
 const struct agreed_state *register_highest(const struct arb *a)
 {
@@ -73,6 +20,14 @@ static bool only_narrows(const struct agreed_state *before, const struct agreed_
 	return v->grant.set != 0 && (v->grant.set & ~old->set) == 0 &&
 	       ring_same(&old->ring, &v->grant.ring) &&
 	       members_same(&old->members, &v->grant.members);
+}
+
+static void log_slots(struct step *st, const struct slot_map *before, const struct slot_map *now)
+{
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		if (now->node_id[i] != before->node_id[i])
+			step_log(st, NOTE_SLOT_GIVEN, now->node_id[i], i, before->node_id[i]);
+	}
 }
 
 /* in: before, the value accepted last. */
@@ -107,19 +62,15 @@ static void accept_value(struct step *st, const struct proposal_id *bal,
 	if (a->reg.accepted_valid && number_compare(bal, &a->reg.accepted_bal) <= 0)
 		return;
 	if (a->reg.accepted_valid)
-		slots_note(st, &a->reg.accepted.map, &v->map);
+		log_slots(st, &a->reg.accepted.map, &v->map);
 	a->agreed = true;
 	a->reg.accepted_valid = true;
 	a->reg.accepted_bal = *bal;
 	if (number_compare(&v->grant.number, &a->reg.accepted.grant.number) != 0) {
-		bool same = only_narrows(&a->reg.accepted, v);
-
 		log_value(st, &a->reg.accepted, v);
 		a->reg.accept_ms = a->now_ms;
 		if (v->grant.set != 0)
 			remember_grant(a, &v->grant);
-		if (v->grant.set != 0 && !same)
-			why_accept(a, v);
 	}
 	a->reg.accepted = *v;
 	if (number_compare(bal, &a->round.own.seen) > 0)
@@ -176,12 +127,6 @@ static void accept_by_copy(struct step *st)
 	round_now(a);
 }
 
-const struct agreed_state *blocks_highest_value(const struct arb *a, const struct event_io *io)
-{
-	return a->scan.bal_slot == SLOT_NONE ? NULL
-					     : &blocks_newest(a, io, a->scan.bal_slot)->value;
-}
-
 bool register_confirm(struct arb *a, const struct event_io *io, struct agreed_state *value)
 {
 	struct agreement *r = &a->reg;
@@ -233,10 +178,18 @@ void register_lead(struct arb *a)
 	round_now(a);
 }
 
+struct proposal_id register_next_number(const struct arb *a)
+{
+	struct proposal_id n = a->round.own.bal;
+
+	n.k++;
+	return n;
+}
+
 void register_propose(struct arb *a, const struct agreed_state *v)
 {
 	a->round.own.value = *v;
-	a->round.own.bal.k++;
+	a->round.own.bal = register_next_number(a);
 	a->leader.phase = LEAD_COMMIT;
 	round_now(a);
 }
@@ -338,10 +291,11 @@ static void drop_superseded(struct arb *a)
 	round_now(a);
 }
 
-void register_round(struct step *st)
+bool register_round(struct step *st, struct agreed_state *previous)
 {
 	struct arb *a = st->a;
 
+	*previous = a->reg.accepted;
 	if (several_arbiters(a))
 		accept_by_copy(st);
 	else
@@ -350,4 +304,6 @@ void register_round(struct step *st)
 		advance_leader(st);
 	drop_superseded(a);
 	log_leader(st);
+	return number_compare(&a->reg.accepted.grant.number, &previous->grant.number) != 0 &&
+	       a->reg.accepted.grant.set != 0 && !only_narrows(previous, &a->reg.accepted);
 }

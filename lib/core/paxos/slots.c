@@ -7,34 +7,7 @@
  * removed node stays bound by the last block in it. So a newer map always contains the slots of an
  * older one, and no reader misses a ballot because it uses another map than the writer.
  */
-#include <string.h>
-
-#include "core/core.h"
-
-static bool listed(const struct arb *a, uint32_t node_id)
-{
-	for (uint32_t i = 0; i < a->nodes.count; i++) {
-		if (a->nodes.node_id[i] == node_id)
-			return true;
-	}
-	return false;
-}
-
-/* Has the owner never written this slot? Then the slot is blank, as disk init left it, or has the
- * last block of its former owner. A slot that disk init wrote for a node is never blank again. */
-bool blocks_unwritten(const struct arb *a, const struct slot_map *map, const struct slot *s,
-		      uint8_t i)
-{
-	if (s->node_id == map->node_id[i])
-		return false;
-	if (s->node_id == 0)
-		return s->sequence == 0 && a->facts.map.node_id[i] == 0;
-	/* While this arbiter was away, the former owner may have returned to another slot. */
-	if (several_arbiters(a) && s->value.map.node_id[i] == s->node_id &&
-	    RULE(an_old_block_of_a_slot_is_read))
-		return true;
-	return slot_map_find(map, s->node_id) == SLOT_NONE;
-}
+#include "core/paxos/paxos.h"
 
 /* The owner is gone from the cluster and has certainly stopped. Nothing that it wrote can land any
  * more, and no vote of it can be counted. */
@@ -43,7 +16,7 @@ static bool is_abandoned(const struct arb *a, const struct slot_map *map, uint8_
 	const struct agreed_state *v = &a->round.own.value;
 	const struct peer *p = &a->peer[i];
 
-	if (i == a->own_slot || listed(a, map->node_id[i]) || !p->read || p->alive)
+	if (i == a->own_slot || node_listed(a, map->node_id[i]) || !p->read || p->alive)
 		return false;
 	if ((value_named(v) & slot_bit(i)) != 0 && RULE(holders_keep_their_slots))
 		return false;
@@ -119,12 +92,4 @@ void slots_run(struct step *st)
 		a->round.own.value.map = v.map;
 	else if (changed)
 		register_propose(a, &v);
-}
-
-void slots_note(struct step *st, const struct slot_map *before, const struct slot_map *now)
-{
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		if (now->node_id[i] != before->node_id[i])
-			step_log(st, NOTE_SLOT_GIVEN, now->node_id[i], i, before->node_id[i]);
-	}
 }

@@ -5,13 +5,12 @@
  */
 #include <string.h>
 
-#include "base/mutant.h"
-#include "core/core.h"
+#include "core/vote/vote.h"
 
 static bool may_vote(const struct arb *a)
 {
-	return round_usable(a) && round_shared(a) && a->vote.other_list_node_id == 0 &&
-	       !a->leaving && !a->yields && a->registered &&
+	return majority_is(a, ARBITER_USABLE) && majority_is(a, ARBITER_SHARED) &&
+	       a->vote.other_list_node_id == 0 && !a->leaving && !a->yields && a->registered &&
 	       (!a->evictor.poisoned || !RULE(poisoned_nodes_do_not_vote)) && a->host_life != 0 &&
 	       a->round.own.state == SLOT_RUNNING;
 }
@@ -22,6 +21,61 @@ static bool names_this_node(const struct arb *a, const struct agreed_state *v)
 		return v != NULL && (v->grant.set & slot_bit(a->own_slot)) != 0;
 	return v != NULL && (grant_names(&v->grant, a->own_slot, &a->view, a->host_life) ||
 			     ahead_names(v, a->own_slot, &a->view, a->host_life));
+}
+
+/* A complete round showed the decision in the own slot and nothing newer on the arbiters, and no
+ * read since has found a fault. */
+static bool ahead_is_ready(const struct arb *a)
+{
+	return a->cast.active && a->reg.accepted_valid &&
+	       (a->cast.ahead_shown || !RULE(a_decision_ahead_is_shown_first)) &&
+	       (majority_is(a, ARBITER_HEALTHY) || !RULE(ahead_needs_a_good_read)) &&
+	       a->now_ms < a->cast.lease_until_ms && a->reg.accepted.grant.ahead == AHEAD_ON;
+}
+
+/* After each complete round. */
+static void ahead_round(struct arb *a)
+{
+	a->cast.ahead_shown = a->reg.accepted_valid && a->round.written.cast == CAST_GRANT &&
+			      number_compare(&a->round.written.cast_number,
+					     &a->reg.accepted.grant.number) == 0 &&
+			      ballot_compare(&a->scan.mbal, &a->reg.accepted_bal.ballot) <= 0 &&
+			      number_compare(&a->scan.bal, &a->reg.accepted_bal) <= 0;
+}
+
+/* May this node go on casting in its new ring, because that ring was decided ahead? */
+static bool ahead_enters(const struct arb *a)
+{
+	const struct agreed_state *best = register_highest(a);
+
+	return ahead_is_ready(a) && best != NULL &&
+	       ahead_names(&a->reg.accepted, a->own_slot, &a->view, a->host_life) &&
+	       ahead_names(best, a->own_slot, &a->view, a->host_life);
+}
+
+void cast_next_ring(const struct arb *a, struct members *next)
+{
+	memset(next, 0, sizeof(*next));
+	if (a->policy.poll_ahead && ahead_is_ready(a) &&
+	    ring_same(&a->reg.accepted.grant.ring, &a->view.ring))
+		*next = ahead_members(&a->reg.accepted);
+}
+
+bool cast_entered_ahead(const struct arb *a)
+{
+	return !ring_none(&a->vote.entered) && ring_same(&a->vote.entered, &a->view.ring);
+}
+
+/* May the voter still act on a decision ahead that was published in the present ring? */
+static bool cast_ahead_outstanding(const struct arb *a)
+{
+	/* The voter may know the next ring before this process does, and may have polled yes
+	 * there. */
+	bool entered = a->vote.entered.seq > a->view.ring.seq;
+
+	return a->vote.ahead.open || entered ||
+	       (a->vote.publication.next.count != 0 &&
+		ring_same(&a->vote.publication.ring, &a->view.ring));
 }
 
 void cast_stop(struct arb *a)
@@ -46,7 +100,7 @@ void cast_view_changed(struct arb *a)
 	a->cast.view_visible = false;
 	hello_again(a);
 	a->round.own.view = a->view;
-	if (!round_usable(a))
+	if (!majority_is(a, ARBITER_USABLE))
 		return;
 	round_fast_until(a, a->now_ms + a->policy.sync_timeout_ms);
 	round_now(a);
@@ -162,7 +216,7 @@ void cast_round(struct arb *a)
 /* Clear `cast` only when no vote of ours can be counted any more. */
 void cast_clear(struct arb *a)
 {
-	if (!round_usable(a) || a->round.own.cast == CAST_NONE || a->cast.active)
+	if (!majority_is(a, ARBITER_USABLE) || a->round.own.cast == CAST_NONE || a->cast.active)
 		return;
 	if (a->vote.counting ||
 	    (may_vote(a) && a->reg.accepted_valid && names_this_node(a, &a->reg.accepted)))
@@ -194,9 +248,9 @@ enum vote_reason cast_verdict(const struct arb *a)
 {
 	const struct grant *g = &a->reg.accepted.grant;
 
-	if (!round_shared(a))
+	if (!majority_is(a, ARBITER_SHARED))
 		return REASON_NOT_SHARED;
-	if (!round_usable(a))
+	if (!majority_is(a, ARBITER_USABLE))
 		return REASON_NO_ARBITER;
 	if (a->cast.active)
 		return REASON_GRANTED;

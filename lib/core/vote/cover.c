@@ -8,7 +8,7 @@
  * publishes a longer counted time, the cover, and a "no" proves nothing. A long hold
  * covers such a yes by itself, so a lone node can turn its vote on while the arbiter pauses.
  */
-#include "core/core.h"
+#include "core/vote/vote.h"
 
 /* Until the next ring has formed and its synchronisation has ended. */
 static uint32_t queued_ms(const struct arb *a)
@@ -24,7 +24,7 @@ uint32_t cover_ms(const struct arb *a)
 uint32_t cover_lacking_ms(const struct arb *a)
 {
 	uint32_t counted_ms = timing_of(&a->wanted).counted_ms + queued_ms(a);
-	bool published = a->times.shown.counted_ms >= counted_ms &&
+	bool published = a->round.published.counted_ms >= counted_ms &&
 			 a->round.written.timings.counted_ms >= counted_ms;
 
 	return (a->cover.wanted && published) || !RULE(a_queued_yes_is_waited_for) ? 0

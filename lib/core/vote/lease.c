@@ -8,11 +8,11 @@
  * When the hold becomes short again it is used at once, but published only after the voter has
  * polled by it. From then on no vote rests on the longer hold.
  */
-#include "core/core.h"
+#include "core/vote/vote.h"
 
 uint32_t lease_ms(const struct arb *a)
 {
-	uint64_t shown_ms = min_u64(a->times.shown.hold_ms, a->round.written.timings.hold_ms);
+	uint64_t shown_ms = min_u64(a->round.published.hold_ms, a->round.written.timings.hold_ms);
 
 	if (!a->extended.on)
 		return a->policy.hold_ms;
@@ -38,7 +38,7 @@ static bool votes_alone(const struct arb *a)
 	uint64_t others = slot_map_used(&a->map) & ~set;
 
 	if (a->wanted.outage_ms <= a->wanted.hold_ms || !a->cast.active || !a->reg.accepted_valid ||
-	    !round_shared(a) || others == 0)
+	    !majority_is(a, ARBITER_SHARED) || others == 0)
 		return false;
 	if (set != slot_bit(a->own_slot) && RULE(a_long_hold_is_for_one_node))
 		return false;
@@ -135,6 +135,6 @@ void lease_run(struct arb *a)
 	a->extended.shorten = false;
 	own->hold_ms = (uint32_t)min_u64(own->hold_ms,
 					 max_u64(a->wanted.hold_ms, a->policy.hold_ms));
-	if (round_usable(a))
+	if (majority_is(a, ARBITER_USABLE))
 		round_now(a);
 }

@@ -6,9 +6,7 @@
  * round has published it. A shorter time is used at once, and published when the takeover time of
  * the longer one is over. corosync changes the counted time automatically and at once.
  */
-#include <string.h>
-
-#include "core/core.h"
+#include "core/vote/vote.h"
 
 /* Is every time of a at least as long as that of b? */
 static bool times_cover(const struct timings *a, const struct timings *b)
@@ -17,7 +15,7 @@ static bool times_cover(const struct timings *a, const struct timings *b)
 	       a->counted_ms >= b->counted_ms && a->interval_ms >= b->interval_ms;
 }
 
-struct timings times_longest(const struct timings *a, const struct timings *b)
+static struct timings times_longest(const struct timings *a, const struct timings *b)
 {
 	struct timings t = { max_u32(a->hold_ms, b->hold_ms), max_u32(a->poll_ms, b->poll_ms),
 			     max_u32(a->counted_ms, b->counted_ms),
@@ -42,7 +40,8 @@ static void use_shorter(struct policy *now, const struct policy *before)
 /* May a vote rest on what the own slot publishes, now or after the next round? */
 static bool vote_rests(const struct arb *a)
 {
-	return round_usable(a) || a->cast.active || a->now_ms < a->cast.lease_until_ms;
+	return majority_is(a, ARBITER_USABLE) || a->cast.active ||
+	       a->now_ms < a->cast.lease_until_ms;
 }
 
 static void publish_times(struct arb *a)
@@ -59,7 +58,7 @@ static void publish_times(struct arb *a)
 	if (!RULE(shorter_times_are_published_late))
 		a->round.own.timings = wanted;
 	a->round.own.config_hash = a->wanted.hash;
-	if (round_usable(a))
+	if (majority_is(a, ARBITER_USABLE))
 		round_now(a);
 }
 
@@ -69,6 +68,15 @@ static void take_first(struct arb *a, const struct policy *p)
 	a->configured = true;
 	a->round.own.timings = timing_of(p);
 	a->round.own.config_hash = p->hash;
+}
+
+/* votequorum's timer runs to its end with the time that it was armed with. */
+static void times_keep_counted(struct arb *a, uint64_t old_counted_ms)
+{
+	if (old_counted_ms <= times_counted_ms(a))
+		return;
+	a->times.old_counted_ms = old_counted_ms;
+	a->times.old_counted_until_ms = a->now_ms + old_counted_ms + old_counted_ms / 50 + 1;
 }
 
 void times_config(struct arb *a, const struct policy *p)
@@ -92,7 +100,6 @@ void times_config(struct arb *a, const struct policy *p)
 
 void times_complete(struct arb *a)
 {
-	a->times.shown = a->round.written.timings;
 	if (a->times.due_ms != 0 && a->now_ms >= a->times.due_ms) {
 		a->round.own.timings = lease_timings(a);
 		a->times.due_ms = 0;
@@ -100,24 +107,10 @@ void times_complete(struct arb *a)
 	}
 }
 
-/* The block before may stand on a minority of the arbiters, and other nodes may go by its times. */
-void times_next_block(struct arb *a)
-{
-	struct timings *shown = &a->times.shown;
-	const struct timings *last = &a->round.written.timings;
-
-	if (!several_arbiters(a))
-		return;
-	shown->hold_ms = min_u32(shown->hold_ms, last->hold_ms);
-	shown->poll_ms = min_u32(shown->poll_ms, last->poll_ms);
-	shown->counted_ms = min_u32(shown->counted_ms, last->counted_ms);
-	shown->interval_ms = min_u32(shown->interval_ms, last->interval_ms);
-}
-
 /* Do both the last complete round and the block that may still land publish t? */
 static bool times_are_published(const struct arb *a, const struct timings *t)
 {
-	return times_cover(&a->times.shown, t) && times_cover(&a->round.written.timings, t);
+	return times_cover(&a->round.published, t) && times_cover(&a->round.written.timings, t);
 }
 
 void times_run(struct arb *a)
@@ -130,15 +123,6 @@ void times_run(struct arb *a)
 		return;
 	a->times.wait = false;
 	a->policy = a->wanted;
-}
-
-/* votequorum's timer runs to its end with the time that it was armed with. */
-void times_keep_counted(struct arb *a, uint64_t old_counted_ms)
-{
-	if (old_counted_ms <= times_counted_ms(a))
-		return;
-	a->times.old_counted_ms = old_counted_ms;
-	a->times.old_counted_until_ms = a->now_ms + old_counted_ms + old_counted_ms / 50 + 1;
 }
 
 uint64_t times_counted_ms(const struct arb *a)
@@ -169,4 +153,22 @@ uint32_t times_watchdog_ms(const struct arb *a, const struct slot *own)
 		return a->evictor.watchdog_ms;
 	return a->evictor.watchdog_ms + (uint32_t)timing_clocks_ms(hold_ms) +
 	       excess_ms(own->timings.interval_ms, wanted.interval_ms);
+}
+
+/* The predecessor's yes may still be polled and counted with the predecessor's times. So times that
+ * are shorter now are published only after the old takeover time. */
+void times_adopt(struct arb *a)
+{
+	struct slot *own = &a->round.own;
+	struct timings old = own->timings;
+
+	own->timings = timing_of(&a->wanted);
+	own->config_hash = a->wanted.hash;
+	a->times.due_ms = 0;
+	if (own->cast != CAST_NONE) {
+		a->times.due_ms = a->now_ms + timing_takeover_ms(&old);
+		times_keep_counted(a, old.counted_ms);
+		own->timings = times_longest(&own->timings, &old);
+	}
+	a->extended.carried = own->timings.hold_ms > a->wanted.hold_ms;
 }

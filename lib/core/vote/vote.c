@@ -5,8 +5,7 @@
  */
 #include <string.h>
 
-#include "base/mutant.h"
-#include "core/core.h"
+#include "core/vote/vote.h"
 
 /* Until when does the accepted grant allow a yes in the present ring?  0: it does not. */
 static uint64_t granted_until_ms(const struct arb *a)
@@ -76,6 +75,9 @@ void vote_view_changed(struct arb *a)
 {
 	if (has_lapsed(a) && a->registered)
 		counting_begins(a);
+	cast_view_changed(a);
+	if (vote_granted(a))
+		a->vote.entered = a->view.ring;
 }
 
 static uint64_t silence_until_ms(const struct arb *a)
@@ -93,15 +95,10 @@ static enum vote_reason refusal_reason(const struct arb *a)
 	enum vote_reason r = cast_verdict(a);
 
 	/* A daemon that has just started gives its arbiters hold_ms to open. */
-	if (r == REASON_GRANTED || (r == REASON_NO_ARBITER && round_possible(a) &&
+	if (r == REASON_GRANTED || (r == REASON_NO_ARBITER && majority_is(a, ARBITER_POSSIBLE) &&
 				    a->now_ms < a->start_ms + a->policy.hold_ms))
 		return REASON_UNDECIDED;
 	return r;
-}
-
-bool cast_entered_ahead(const struct arb *a)
-{
-	return !ring_none(&a->vote.entered) && ring_same(&a->vote.entered, &a->view.ring);
 }
 
 struct decision {
@@ -123,7 +120,8 @@ static struct decision without_grant(const struct arb *a)
 	 * any more and would forget a yes that is not repeated. So the yes lasts for as long as the
 	 * silence that it replaces. A restarted daemon stays silent: it has no block that covers
 	 * that time. */
-	if (cast_entered_ahead(a) && no.reason == REASON_UNDECIDED && round_sound(a) &&
+	if (cast_entered_ahead(a) && no.reason == REASON_UNDECIDED &&
+	    majority_is(a, ARBITER_HEALTHY) &&
 	    (a->vote.restart_lease_ms == 0 || !RULE(a_restart_polls_no_yes_of_its_own)) &&
 	    a->vote.counting && held_until_ms(a) != 0 && a->now_ms < silent.until_ms &&
 	    (!same_ring || p->answer != ANSWER_NO) && RULE(an_entered_ring_keeps_its_yes)) {
@@ -213,31 +211,6 @@ static uint32_t poll_in_use_ms(const struct arb *a)
 	return a->policy.poll_ms;
 }
 
-void recall_begin(struct arb *a, struct recall *r)
-{
-	r->open = true;
-	r->generation = a->vote.publication.generation + 1;
-	r->since_ms = a->now_ms;
-	a->vote.republish = true;
-}
-
-bool cast_ahead_outstanding(const struct arb *a)
-{
-	/* The voter may know the next ring before this process does, and may have polled yes
-	 * there. */
-	bool entered = a->vote.entered.seq > a->view.ring.seq;
-
-	return a->vote.ahead.open || entered ||
-	       (a->vote.publication.next.count != 0 &&
-		ring_same(&a->vote.publication.ring, &a->view.ring));
-}
-
-static void recall_heard(struct recall *r, const struct event_poll *p)
-{
-	if (r->open && p->generation >= r->generation && p->start_ms >= r->since_ms)
-		r->open = false;
-}
-
 /* The ring in which a yes may be polled as soon as it forms. */
 static void publish_next(struct arb *a, const struct decision *d)
 {
@@ -245,7 +218,7 @@ static void publish_next(struct arb *a, const struct decision *d)
 	struct members next = { 0 };
 
 	if (d->answer == ANSWER_YES)
-		ahead_next(a, &next);
+		cast_next_ring(a, &next);
 	if (members_same(&next, &p->next))
 		return;
 	if (p->next.count != 0 && ring_same(&p->ring, &a->view.ring))
@@ -300,21 +273,6 @@ static void publish_answer(struct step *st, const struct decision *d)
 	step_action(st, NULL, ACTION_PUBLISH)->u.publication = *p;
 }
 
-static void note_lost_arbiters(struct step *st)
-{
-	struct arb *a = st->a;
-
-	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
-		struct arbiter *s = &a->arbiter[i];
-
-		if (s->phase != DISK_BEATING || s->lost_logged || arbiter_last_ms(s) == 0 ||
-		    !arbiter_lost(a, s))
-			continue;
-		s->lost_logged = true;
-		step_log_arbiter(st, s, NOTE_DISK_LOST, a->now_ms - arbiter_last_ms(s));
-	}
-}
-
 void vote_run(struct step *st)
 {
 	struct arb *a = st->a;
@@ -323,7 +281,6 @@ void vote_run(struct step *st)
 	/* A vote whose hold has passed has stopped for good: casting begins anew. */
 	if (a->cast.active && a->now_ms >= a->cast.lease_until_ms)
 		cast_stop(a);
-	note_lost_arbiters(st);
 	if (a->vote.counting && a->vote.publication.answer != ANSWER_YES &&
 	    a->now_ms >= counted_until_ms(a))
 		counting_lapses(a);
@@ -419,6 +376,19 @@ void vote_corosync(struct step *st, uint64_t host_life)
 		a->round.own.host_life = host_life;
 }
 
+/* The end of the yes that a predecessor published for this corosync instance; 0 if there is none.
+ */
+static uint64_t vote_left_ms(const struct arb *a)
+{
+	const struct publication *p = &a->vote.publication;
+
+	/* The predecessor's slot publishes that hold. */
+	return p->answer == ANSWER_YES && p->host_life == a->host_life &&
+			       RULE(a_restart_keeps_the_long_hold)
+		       ? p->until_ms
+		       : 0;
+}
+
 /* in: p, what is published when this daemon starts; all zero at the very first start. The daemon
  * publishes nothing before this event. */
 void vote_publication(struct arb *a, const struct publication *p)
@@ -442,17 +412,6 @@ void vote_publication(struct arb *a, const struct publication *p)
 	a->vote.restart_lease_ms = max_u64(a->vote.restart_lease_ms, vote_left_ms(a));
 }
 
-uint64_t vote_left_ms(const struct arb *a)
-{
-	const struct publication *p = &a->vote.publication;
-
-	/* The predecessor's slot publishes that hold. */
-	return p->answer == ANSWER_YES && p->host_life == a->host_life &&
-			       RULE(a_restart_keeps_the_long_hold)
-		       ? p->until_ms
-		       : 0;
-}
-
 uint64_t vote_deadline_ms(const struct arb *a)
 {
 	uint64_t deadline_ms = UINT64_MAX;
@@ -463,4 +422,39 @@ uint64_t vote_deadline_ms(const struct arb *a)
 	if (a->vote.counting && p->answer != ANSWER_YES)
 		deadline_ms = min_u64(deadline_ms, counted_until_ms(a));
 	return deadline_ms;
+}
+
+/* If a predecessor did not shut down cleanly, only a timeout may have ended its yes. Nobody knows
+ * whether corosync counts that yes again. So this daemon stays silent for no longer than a hold. */
+static void carry_lapse(struct arb *a, const struct slot *own)
+{
+	if (own->host_life == 0 || own->host_life != a->host_life || own->state == SLOT_LEAVING ||
+	    !a->vote.counting || !RULE(a_restart_knows_the_lapse))
+		return;
+	a->vote.counting_instance = a->host_life;
+	a->vote.restart_lease_ms = a->start_ms + a->policy.hold_ms;
+}
+
+void vote_adopt(struct step *st, const struct arbiter *s)
+{
+	struct arb *a = st->a;
+	struct slot *own = &a->round.own;
+
+	if (!RULE(a_restart_knows_the_cast)) {
+		own->cast = CAST_NONE;
+		a->vote.counting = false;
+	}
+	if (own->cast == CAST_NONE) {
+		memset(&own->cast_number, 0, sizeof(own->cast_number));
+		carry_lapse(a, own);
+		return;
+	}
+	if (own->host_life == 0)
+		return; /* as disk init wrote it: no vote of ours was ever based on this slot */
+	a->vote.counting = true;
+	a->vote.counting_instance = a->host_life;
+	a->vote.restart_lease_ms = max_u64(a->start_ms + a->policy.hold_ms, vote_left_ms(a));
+	step_log_arbiter(st, s, NOTE_HOLD_CARRIED,
+			 a->vote.restart_lease_ms > a->now_ms ? a->vote.restart_lease_ms - a->now_ms
+							      : 0);
 }

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * core, lowest layer: helpers for all other layers. doc/core.md describes the layers and the terms.
+ *
+ * The first parameter shows what a function of the core may do. With `const struct arb` it only
+ * answers a question. With `struct arb` it changes the state. With `struct step` it may also emit
+ * actions. A set of arbiters is a uint32_t and a set of slots is a uint64_t, with one bit for each.
+ */
+#ifndef QARB_CORE_COMMON_H
+#define QARB_CORE_COMMON_H
+
+#include "base/check.h"
+#include "base/util.h"
+#include "core/arb.h"
+#include "core/without.h"
+#include "model/timing.h"
+
+/* One call of arb_step(). */
+struct step {
+	struct arb *a;
+	struct actions *out;
+	uint64_t entropy;
+	bool voting; /* the answer published before this step was yes */
+	bool early;  /* the leader decides without a new read: it may revoke, but not grant */
+};
+
+/* --- step.c */
+/* Append an action. s is the arbiter that the action is for, or NULL. */
+struct action *step_action(struct step *st, const struct arbiter *s, enum action_type type);
+void step_log_event(struct step *st, const struct arbiter *s, const struct note *event);
+/* Log an event. The arguments are its id and up to four values (model/note.h). */
+#define step_log_arbiter(st, s, ...) step_log_event(st, s, &(struct note){ .id = __VA_ARGS__ })
+#define step_log(st, ...) step_log_arbiter(st, NULL, __VA_ARGS__)
+
+/* --- majority.c */
+enum arbiter_trait {
+	ARBITER_POSSIBLE,   /* not permanently out of use */
+	ARBITER_USABLE,	    /* this node has taken over its slot there */
+	ARBITER_HEALTHY,    /* usable, and its last read had no fault */
+	ARBITER_BUSY,	    /* usable, and working on the present round */
+	ARBITER_SHARED,	    /* no block that another node claims to have written is missing */
+	ARBITER_UP_TO_DATE, /* it has this node's newest block */
+};
+
+uint32_t arbiters_that_are(const struct arb *a, enum arbiter_trait trait);
+/* Are these arbiters enough? That is more than half, or all while majority_needs_all(). */
+bool is_majority(const struct arb *a, uint32_t arbiters);
+bool majority_is(const struct arb *a, enum arbiter_trait trait);
+bool majority_needs_all(const struct arb *a);
+/* Did each slot of `used` verify on a majority of arbiters, counting only `arbiters`? */
+bool majority_verified(const struct arb *a, uint32_t arbiters, uint64_t used);
+/* Does s belong to the cluster's set of arbiters? True while that set is unknown. An arbiter
+ * outside the set does not count, and its next read takes it out of use. */
+bool arbiter_in_set(const struct arb *a, const struct arbiter *s);
+
+static inline bool several_arbiters(const struct arb *a)
+{
+	return a->policy.arbiter_count > 1;
+}
+
+static inline uint32_t arbiter_index(const struct arb *a, const struct arbiter *s)
+{
+	return (uint32_t)(s - a->arbiter);
+}
+
+static inline uint32_t arbiter_bit(const struct arb *a, const struct arbiter *s)
+{
+	return 1U << arbiter_index(a, s);
+}
+
+/* --- nodes.c */
+bool node_listed(const struct arb *a, uint32_t node_id);
+/* A node that is not in the node list has no votes. */
+uint32_t node_votes(const struct arb *a, uint32_t node_id);
+uint64_t node_votes_total(const struct arb *a);
+/* The slots of those members that have one. */
+uint64_t node_slots(const struct arb *a, const struct members *m);
+bool poison_has(const struct poison *list, uint32_t count, uint32_t node_id, uint64_t incarnation);
+
+#endif

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* core: corosync's node list, and lists of nodes. */
+#include "core/common/common.h"
+
+bool node_listed(const struct arb *a, uint32_t node_id)
+{
+	for (uint32_t i = 0; i < a->nodes.count; i++) {
+		if (a->nodes.node_id[i] == node_id)
+			return true;
+	}
+	return false;
+}
+
+uint32_t node_votes(const struct arb *a, uint32_t node_id)
+{
+	for (uint32_t i = 0; i < a->nodes.count; i++) {
+		if (a->nodes.node_id[i] == node_id)
+			return a->nodes.votes[i];
+	}
+	return 0;
+}
+
+uint64_t node_votes_total(const struct arb *a)
+{
+	uint64_t sum = 0;
+
+	for (uint32_t i = 0; i < a->nodes.count; i++)
+		sum += a->nodes.votes[i];
+	return sum;
+}
+
+uint64_t node_slots(const struct arb *a, const struct members *m)
+{
+	uint64_t set = 0;
+
+	for (uint32_t i = 0; i < m->count; i++) {
+		uint8_t k = slot_map_find(&a->map, m->node_id[i]);
+
+		if (k != SLOT_NONE)
+			set |= slot_bit(k);
+	}
+	return set;
+}
+
+bool poison_has(const struct poison *list, uint32_t count, uint32_t node_id, uint64_t incarnation)
+{
+	for (uint32_t i = 0; i < count; i++) {
+		if (list[i].node_id == node_id && list[i].incarnation == incarnation)
+			return true;
+	}
+	return false;
+}

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* core: the actions and log events of one step. */
+#include <string.h>
+
+#include "core/common/common.h"
+
+/* Log events are dropped first: the last places of a batch are reserved for other actions. */
+enum { ACTIONS_RESERVED = 32 };
+
+struct action *step_action(struct step *st, const struct arbiter *s, enum action_type type)
+{
+	struct action *action;
+
+	CHECK(st->out->count < ACTIONS_MAX);
+	action = &st->out->action[st->out->count++];
+	memset(action, 0, sizeof(*action));
+	action->type = type;
+	if (s != NULL)
+		action->arbiter_index = arbiter_index(st->a, s);
+	else if (several_arbiters(st->a))
+		action->arbiter_index = ARBITERS_MAX;
+	return action;
+}
+
+void step_log_event(struct step *st, const struct arbiter *s, const struct note *event)
+{
+	if (st->out->count >= ACTIONS_MAX - ACTIONS_RESERVED)
+		st->out->notes_dropped++;
+	else
+		step_action(st, s, ACTION_NOTE)->u.note = *event;
+}

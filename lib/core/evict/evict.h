@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* core, eviction: having another node fenced, and the self-fencing of this node. */
+#ifndef QARB_CORE_EVICT_H
+#define QARB_CORE_EVICT_H
+
+#include "core/vote/vote.h"
+
+/* --- poison.c: the poison orders in this node's slot */
+bool poison_room(const struct arb *a);
+/* Add an order, and begin the next round at once. */
+void poison_write(struct arb *a, uint32_t node_id, uint64_t incarnation);
+/* Drop the orders whose target has a new incarnation, or no longer has a slot. */
+void poison_expire(struct arb *a);
+void poison_status(const struct arb *a, struct evict_status *s);
+
+/* --- gate.c: what forbids an eviction */
+/* What the slots show about one node. */
+struct target {
+	uint32_t node_id;
+	bool known;   /* it has a slot */
+	bool fresh;   /* the fields below are from a recent round */
+	bool matched; /* the arbiters are known to be shared with the node */
+	bool silent;  /* for evict_after_ms, and for its takeover time */
+	bool cut_off; /* it still sends hellos, and evict_cut_off tolerates what it has lost */
+	bool late;    /* it is not back yet from an outage that this node had too */
+	bool defying; /* it casts although the grant excludes it */
+	bool unfit;
+	bool ran;	   /* this daemon has seen it running */
+	bool outweighed;   /* the dead members of the ring have more votes than the live ones */
+	bool other_evicts; /* another node has recently poisoned this incarnation */
+	enum slot_state state;
+	uint64_t incarnation; /* the one that wrote last */
+	uint64_t last_ms;     /* end of the first read that showed its last block */
+	uint64_t due_ms;      /* since when its eviction is due */
+};
+
+void gate_survey(const struct arb *a, uint32_t node_id, struct target *t);
+/* Is there a reason to evict t?  out: why, if there is. */
+bool gate_due(const struct target *t, enum evict_why *why);
+/* returns: the first gate that forbids the eviction, or EVICT_GATE_OPEN. */
+enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evict_why why);
+/* What the fence bridge has reported about the node; NULL if nothing. */
+const struct node_facts *gate_facts(const struct arb *a, uint32_t node_id);
+
+/* --- evict.c: eviction orders, from the first sign of trouble to their end */
+/* A node has joined this node's ring, or has registered its device. Its earlier blocks do not
+ * describe its present state. */
+void evict_joined(struct arb *a, uint32_t node_id);
+/* After a complete round: order the evictions that are due. */
+void evict_round(struct step *st);
+void evict_run(struct step *st);
+void evict_bridge(struct step *st, const struct bridge_facts *f);
+void evict_report(struct step *st, const struct evict_report *r);
+void evict_fenced(struct step *st, const struct fencing_seen *f);
+void evict_ask(struct step *st, const struct evict_request *q);
+void evict_status(const struct arb *a, uint64_t now_ms, struct evict_status *s);
+
+/* --- self_policy.c: this node is poisoned, or loses its vote */
+/* After a complete round: obey a poison order for this node. */
+void self_policy_round(struct step *st);
+/* Should this node's slot publish that the device is registered? With several arbiters a poisoned
+ * node denies that, so that no leader grants it the vote. */
+bool self_policy_registered(const struct arb *a);
+void self_policy_run(struct step *st);
+
+#endif

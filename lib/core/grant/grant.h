@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* core, grants: the leader chooses the ring that gets the vote, and proposes the grant for it. */
+#ifndef QARB_CORE_GRANT_H
+#define QARB_CORE_GRANT_H
+
+#include "core/paxos/paxos.h"
+
+/* A ring that at least one live node reports. */
+struct contender {
+	struct view view;
+	uint64_t set; /* live, available nodes that report exactly this view */
+	uint64_t votes;
+	uint64_t fit_votes; /* the votes of the fit nodes in set */
+	uint64_t weight;
+	uint32_t active;    /* how many nodes of set are in choice.before */
+	uint32_t low, high; /* lowest and highest node id in set */
+	bool serves;	    /* a node of set can run resources, and is fit if any node is */
+	bool cold;	    /* cold_start denies it the vote */
+	bool listed;	    /* a node of set is in the node list */
+	bool consistent;    /* every live member reports it */
+	bool superseded;    /* one of its members is in a newer ring that another node reports */
+};
+
+struct choice {
+	uint32_t count;
+	bool settled; /* every contender is consistent */
+	/* the active nodes: they were in the last grant, and their corosync has not restarted since
+	 */
+	uint64_t before;
+	struct contender contender[NODES_MAX];
+};
+
+/* --- cold.c: the first vote after the whole cluster was down */
+/* The bits that this node adds to the hints in its slot. */
+uint32_t cold_hint(const struct arb *a);
+/* block is the last one that the previous daemon wrote. */
+void cold_adopt(struct arb *a, const struct slot *block);
+/* Does cold_start deny the vote to `set`, in a ring of these members? `last` has the last grant. */
+bool cold_bars(const struct arb *a, const struct agreed_state *last, uint64_t set,
+	       const struct members *members);
+/* After a complete round: record for status and log whether this node's ring is denied the vote. */
+void cold_round(struct step *st);
+
+/* --- choice.c: the contenders and their ranking */
+/* Fill c. `last` has the last grant. */
+void choice_collect(const struct arb *a, const struct agreed_state *last, struct choice *c);
+/* returns: the index of the best contender, or -1 if none may have the vote. */
+int choice_best(const struct arb *a, const struct choice *c);
+/* May c have the vote at all? */
+bool choice_contends(const struct arb *a, const struct contender *c);
+/* The first step of the ranking at which x and y differ. */
+enum rank_step choice_differ(const struct arb *a, const struct contender *x,
+			     const struct contender *y);
+const struct contender *choice_find(const struct choice *c, const struct ring_id *ring,
+				    const struct members *members);
+
+/* --- fitness.c: unfit nodes yield to fit ones */
+void fitness_run(struct arb *a);
+/* Is a node known to be fit? While its score is 0 no check has passed yet, and `fit` is only
+ * assumed. A node without checks is always fit. */
+bool fitness_proven(bool fit, uint32_t score, uint32_t score_max);
+/* How long another node may need to notice a failure that this node has noticed. */
+uint64_t fitness_patience_ms(const struct arb *a);
+/* As leader: record since when the granted ring `own` has no fit node while another ring has one.
+ */
+void fitness_watch_ring(struct arb *a, const struct choice *c, const struct contender *own);
+/* Has that lasted so long that the granted ring must yield? */
+bool fitness_ring_yields(const struct arb *a);
+
+/* --- why.c: the reasons for a decision, for status */
+/* The leader proposes a revocation in favour of w, a grant to w, or more nodes for the grant of w.
+ * best is the first of the ranking, or NULL. */
+void why_propose(struct arb *a, const struct choice *c, const struct contender *w,
+		 const struct contender *best, enum decision_kind kind);
+/* A new grant was accepted. It replaced the one in `previous`. */
+void why_accept(struct arb *a, const struct agreed_state *previous);
+
+/* --- propose.c: the leader's proposals */
+/* The slots of `set` that may still cast by a grant older than the leader's value.
+ * out: wait_until_ms, when the last of their takeover times ends. */
+uint64_t propose_still_casting(const struct arb *a, uint64_t set, uint64_t *wait_until_ms);
+bool propose_all_stopped(const struct arb *a, uint64_t set);
+/* Grant the ring of w to the nodes of `set`. best is the first of the ranking. */
+void propose_grant(struct step *st, const struct choice *c, const struct contender *w,
+		   const struct contender *best, uint64_t set);
+void propose_growth(struct step *st, const struct choice *c, const struct contender *own);
+void propose_revocation(struct arb *a, const struct contender *successor);
+
+/* --- ahead.c: the decision for a ring that has not formed yet */
+/* As leader, while the granted ring `own` exists.  returns: true if nothing else may be decided. */
+bool ahead_run(struct step *st, const struct contender *own);
+/* As leader: grant the ring that was decided ahead, once all its nodes report it.
+ * returns: true if nothing else may be decided. */
+bool ahead_grant_new_ring(struct step *st, const struct choice *c);
+/* On shutdown: remove a decision ahead from this node's block, because earlier releases cannot read
+ * such a block.  returns: whether the last written block is free of it. */
+bool ahead_clear(struct arb *a);
+/* The members of the ring for which v decides ahead. */
+struct members ahead_members(const struct agreed_state *v);
+/* Does v decide ahead that the node of this slot may cast in this view? */
+bool ahead_names(const struct agreed_state *v, uint8_t slot_index, const struct view *view,
+		 uint64_t host_life);
+
+/* --- grant.c: keep, grow, revoke or give the grant */
+void grant_run(struct step *st);
+/* This node's ring has changed. If it is already clear that the grant must be revoked, revoke it in
+ * the same write that publishes the new ring. */
+void grant_view_changed(struct step *st);
+
+#endif

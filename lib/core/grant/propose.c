@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * core: the values that a leader proposes, and the condition for leaving a node out of them
+ * (doc/protocol.md#changing-the-grant).
+ */
+#include <string.h>
+
+#include "core/grant/grant.h"
+
+/* Has this node certainly stopped casting? That is judged by the last complete read, which began
+ * after this leader's revocation was written. */
+static bool has_stopped(const struct arb *a, uint8_t i)
+{
+	const struct peer *p = &a->peer[i];
+
+	if (!p->read)
+		return false;
+	if (!RULE(fencing_shortens_nothing) && without_silence(a, p))
+		return true;
+	if (p->slot.cast == CAST_NONE)
+		return true;
+	if (p->slot.cast == CAST_GRANT &&
+	    number_compare(&p->slot.cast_number, &a->round.own.value.grant.number) >= 0)
+		return true;
+	return RULE(silence_ends_a_vote) &&
+	       a->scan.start_ms >= p->first_end_ms + peer_takeover_ms(a, i);
+}
+
+/* returns: the slots of set that may still cast; wait_until_ms: when the takeover time of the last
+ * of them is over. */
+uint64_t propose_still_casting(const struct arb *a, uint64_t set, uint64_t *wait_until_ms)
+{
+	uint64_t left = 0;
+
+	*wait_until_ms = 0;
+	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
+		if (has_stopped(a, i))
+			continue;
+		left |= slot_bit(i);
+		if (a->peer[i].read)
+			*wait_until_ms = max_u64(*wait_until_ms,
+						 a->peer[i].first_end_ms + peer_takeover_ms(a, i));
+	}
+	return left;
+}
+
+bool propose_all_stopped(const struct arb *a, uint64_t set)
+{
+	uint64_t wait_until_ms;
+
+	return propose_still_casting(a, set, &wait_until_ms) == 0;
+}
+
+/* A grant that grows takes the host lives of the nodes that report the ring. The other nodes of the
+ * old set keep theirs, because they may have rebooted since. */
+static void propose_set(struct arb *a, const struct contender *w, uint64_t set, uint64_t reports)
+{
+	struct agreed_state v = a->round.own.value;
+	const struct grant *old = &a->round.own.value.grant;
+
+	memset(&v.grant, 0, sizeof(v.grant));
+	v.grant.number = register_next_number(a);
+	v.grant.ring = w->view.ring;
+	v.grant.members = w->view.members;
+	v.grant.set = set;
+	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
+		bool named = (reports & slot_bit(i)) != 0;
+
+		v.grant.host_life[i] = named ? a->peer[i].slot.host_life : old->host_life[i];
+	}
+	v.pending = 0;
+	register_propose(a, &v);
+	a->leader.stuck_since_ms = 0;
+	a->leader.wait_until_ms = 0;
+	a->leader.rival_since_ms = 0;
+}
+
+void propose_grant(struct step *st, const struct choice *c, const struct contender *w,
+		   const struct contender *best, uint64_t set)
+{
+	if (st->early)
+		return;
+	why_propose(st->a, c, w, best, DECISION_GRANT);
+	propose_set(st->a, w, set, set);
+}
+
+/* Add the nodes that report the granted ring now. The new set contains the old one, so one
+ * commit is enough. */
+void propose_growth(struct step *st, const struct choice *c, const struct contender *own)
+{
+	if (st->early)
+		return;
+	why_propose(st->a, c, own, NULL, DECISION_GROWTH);
+	propose_set(st->a, own, st->a->round.own.value.grant.set | own->set, own->set);
+}
+
+/* Propose the empty grant in favour of the heir's ring. All nodes that may be casting
+ * become pending. */
+void propose_revocation(struct arb *a, const struct contender *successor)
+{
+	struct agreed_state v = a->round.own.value;
+
+	v.pending = value_named(&v);
+	v.grant.ahead = AHEAD_NONE;
+	if (!RULE(all_holders_are_pending))
+		v.pending &= ~successor->set;
+	v.grant.number = register_next_number(a);
+	v.grant.ring = successor->view.ring;
+	v.grant.members = successor->view.members;
+	v.grant.set = 0;
+	for (uint8_t i = 0; i < NODES_MAX; i++) {
+		if ((v.pending & slot_bit(i)) == 0 || !RULE(a_revocation_keeps_host_lives))
+			v.grant.host_life[i] = 0;
+	}
+	register_propose(a, &v);
+	a->leader.rival_since_ms = 0;
+}

@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * core: what reads show. With several arbiters, each may show a different block of one slot. The
+ * newest block counts, whichever arbiter showed it (doc/protocol.md#arbiters).
+ */
+#include <string.h>
+
+#include "core/io/io.h"
+
+static void scan_begin(struct read_summary *scan, uint64_t start_ms)
+{
+	memset(scan, 0, sizeof(*scan));
+	scan->mbal_slot = SLOT_NONE;
+	scan->bal_slot = SLOT_NONE;
+	scan->start_ms = start_ms;
+}
+
+static void scan_slot(struct read_summary *scan, const struct slot *s, uint8_t i)
+{
+	if (ballot_compare(&s->mbal, &scan->mbal) > 0) {
+		scan->mbal = s->mbal;
+		scan->mbal_slot = i;
+	}
+	if (number_compare(&s->bal, &scan->bal) > 0) {
+		scan->bal = s->bal;
+		scan->bal_slot = i;
+	}
+	if (number_compare(&s->seen, &scan->seen) > 0)
+		scan->seen = s->seen;
+}
+
+void blocks_summarize(const struct arb *a, struct read *r)
+{
+	const struct event_io *io = &r->io;
+
+	scan_begin(&r->scan, io->start_ms);
+	for (uint8_t i = slot_first(io->mask); i < NODES_MAX; i = slot_next(io->mask, i)) {
+		if (io->slots[i].rc == RC_OK)
+			scan_slot(&r->scan, &io->slots[i].slot, i);
+	}
+	if (r->scan.bal_slot != SLOT_NONE &&
+	    (!several_arbiters(a) || number_compare(&r->scan.bal, &a->map_bal) > 0))
+		r->map = &io->slots[r->scan.bal_slot].slot.value.map;
+	else
+		r->map = several_arbiters(a) ? &a->map : &a->facts.map;
+	r->used = slot_map_used(r->map);
+}
+
+void blocks_summarize_round(struct arb *a, const struct event_io *io, uint64_t used)
+{
+	uint64_t mask = io->mask | used;
+
+	scan_begin(&a->scan, a->round.read_ms);
+	for (uint8_t i = slot_first(mask); i < NODES_MAX; i = slot_next(mask, i))
+		scan_slot(&a->scan, blocks_newest(a, io, i), i);
+}
+
+void blocks_learn(struct arb *a, const struct read *r)
+{
+	const struct read_summary *scan = &r->scan;
+	const struct agreed_state *v;
+
+	a->agreed = a->agreed || !number_none(&scan->seen);
+	if (scan->bal_slot == SLOT_NONE || number_compare(&scan->bal, &a->map_bal) <= 0)
+		return;
+	v = &r->io.slots[scan->bal_slot].slot.value;
+	a->map_bal = scan->bal;
+	a->map = v->map;
+	a->set = v->set;
+}
+
+const struct agreed_state *blocks_highest_value(const struct arb *a, const struct event_io *io)
+{
+	return a->scan.bal_slot == SLOT_NONE ? NULL
+					     : &blocks_newest(a, io, a->scan.bal_slot)->value;
+}
+
+/* Has the owner never written this slot? Then the slot is blank, as disk init left it, or has the
+ * last block of its former owner. A slot that disk init wrote for a node is never blank again. */
+bool blocks_unwritten(const struct arb *a, const struct slot_map *map, const struct slot *s,
+		      uint8_t i)
+{
+	if (s->node_id == map->node_id[i])
+		return false;
+	if (s->node_id == 0)
+		return s->sequence == 0 && a->facts.map.node_id[i] == 0;
+	/* While this arbiter was away, the former owner may have returned to another slot. */
+	if (several_arbiters(a) && s->value.map.node_id[i] == s->node_id &&
+	    RULE(an_old_block_of_a_slot_is_read))
+		return true;
+	return slot_map_find(map, s->node_id) == SLOT_NONE;
+}
+
+uint64_t blocks_verified(const struct arb *a, const struct event_io *io, uint64_t used,
+			 const struct slot_map *map)
+{
+	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+		const struct slot_read *r = &io->slots[i];
+
+		if (r->rc != RC_OK ||
+		    (r->slot.node_id != map->node_id[i] && !blocks_unwritten(a, map, &r->slot, i)))
+			used &= ~slot_bit(i);
+	}
+	return used;
+}
+
+const struct slot *blocks_newest(const struct arb *a, const struct event_io *io, uint8_t i)
+{
+	const struct round *r = &a->round;
+	const struct slot *s = &a->peer[i].slot;
+
+	if ((r->newer_mask & slot_bit(i)) != 0 && (!a->peer[i].read || slot_newer(&r->newer[i], s)))
+		s = &r->newer[i];
+	if ((io->mask & slot_bit(i)) == 0 || io->slots[i].rc != RC_OK)
+		return s;
+	/* Two starts may make the same claim. Keep the known block then. Otherwise the slot would
+	 * seem to change each time that another arbiter completes a round. */
+	return s->order.claim == 0 || slot_newer(&io->slots[i].slot, s) ? &io->slots[i].slot : s;
+}
+
+uint64_t blocks_age_ms(const struct arb *a, const struct event_io *io, uint8_t i)
+{
+	const struct round *r = &a->round;
+	/* What was remembered, this read only repeats. */
+	bool known = (r->newer_mask & slot_bit(i)) != 0 &&
+		     slot_same_block(&r->newer[i], blocks_newest(a, io, i));
+	uint64_t since_ms = known ? r->newer_since_ms[i] : r->written_since_ms;
+
+	return a->now_ms - since_ms > round_pause_ms(a) ? a->now_ms - since_ms : 0;
+}
+
+void blocks_remember(struct arb *a, const struct event_io *io, uint64_t used, uint64_t since_ms)
+{
+	struct round *r = &a->round;
+
+	if (!several_arbiters(a))
+		return;
+	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+		const struct slot *s = &io->slots[i].slot;
+
+		if ((io->mask & slot_bit(i)) == 0 || io->slots[i].rc != RC_OK ||
+		    ((r->newer_mask & slot_bit(i)) != 0
+			     ? !slot_newer(s, &r->newer[i])
+			     : a->peer[i].read && !slot_newer(s, &a->peer[i].slot)))
+			continue;
+		r->newer[i] = *s;
+		r->newer_since_ms[i] = since_ms;
+		r->newer_mask |= slot_bit(i);
+	}
+}

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* core: when a round begins, and which arbiters get its block (doc/protocol.md#rounds). */
+#include <string.h>
+
+#include "core/io/io.h"
+
+/* After a silence of the takeover time the own slot may have been given to another node. So read
+ * the slot before writing it again. */
+static bool ownership_check_due(const struct arb *a)
+{
+	const struct round *r = &a->round;
+	uint64_t silent_ms = a->now_ms - r->owned_ms;
+
+	if (!r->ready || !RULE(a_silent_node_looks_first))
+		return false;
+	/* The other nodes go by the times that they have seen in the slot. */
+	return silent_ms > timing_takeover_ms(&r->own.timings) ||
+	       silent_ms > timing_takeover_ms(&r->written.timings) ||
+	       (r->complete_begin_ms != 0 && silent_ms > timing_takeover_ms(&a->round.published));
+}
+
+/* Must the open round be given up? One that writes makes way for a look that is due. A look that
+ * waits for all arbiters is repeated, because other nodes may have agreed on a value meanwhile. */
+static bool is_overdue(const struct arb *a)
+{
+	const struct round *r = &a->round;
+
+	if (!r->checking)
+		return ownership_check_due(a);
+	return majority_needs_all(a) && r->read_ms != 0 &&
+	       a->now_ms >= r->check_begin_ms + a->policy.dead_ms &&
+	       RULE(a_first_value_is_looked_for);
+}
+
+/* Is it free for the block of the present round? */
+static bool is_free(const struct arb *a, const struct arbiter *s)
+{
+	return s->phase == DISK_BEATING && a->now_ms >= s->due_ms && s->io == CYCLE_IDLE;
+}
+
+/* A visit does not count in full if a slot did not verify, or if the arbiter is not shared. That
+ * may pass. So if the other arbiters do not complete the round or the look, it is repeated.
+ * returns: when; UINT64_MAX: it need not be. */
+static uint64_t repeat_ms(const struct arb *a, const struct arbiter *s)
+{
+	if (a->round.open && a->round.checking)
+		return (slot_map_used(&a->map) & ~s->verified) != 0 ? a->round.due_ms : UINT64_MAX;
+	if (!a->round.open || (!s->read_faulty && !s->not_shared))
+		return UINT64_MAX;
+	return s->read_taken_ms + a->policy.interval_ms;
+}
+
+/* The block before may stand on a minority of the arbiters, and other nodes may go by its times. */
+static void keep_shortest_times(struct arb *a)
+{
+	struct timings *shown = &a->round.published;
+	const struct timings *last = &a->round.written.timings;
+
+	if (!several_arbiters(a))
+		return;
+	shown->hold_ms = min_u32(shown->hold_ms, last->hold_ms);
+	shown->poll_ms = min_u32(shown->poll_ms, last->poll_ms);
+	shown->counted_ms = min_u32(shown->counted_ms, last->counted_ms);
+	shown->interval_ms = min_u32(shown->interval_ms, last->interval_ms);
+}
+
+static void begin_round(struct arb *a, uint32_t cover_ms)
+{
+	struct round *r = &a->round;
+	bool was_checking = r->checking;
+	struct slot next;
+
+	r->open = true;
+	r->again = false;
+	r->finished = 0;
+	r->read_ms = 0;
+	r->checking = ownership_check_due(a);
+	if (r->checking) {
+		r->check_begin_ms = a->now_ms;
+		return;
+	}
+	r->number++;
+	next = r->own;
+	next.timings.counted_ms += cover_ms;
+	/* A round that made way for a look goes on with its block and its age, unless there is
+	 * news. Otherwise a node that can write only to a minority would never be silent. */
+	if (was_checking && r->claimed && memcmp(&next, &r->written, sizeof(next)) == 0 &&
+	    RULE(a_look_brings_no_new_block))
+		return;
+	r->begin_ms = a->now_ms;
+	if (r->claimed)
+		next.order.count = ++r->own.order.count;
+	keep_shortest_times(a);
+	r->written = next;
+}
+
+void heartbeat_run(struct step *st, uint32_t cover_ms)
+{
+	struct arb *a = st->a;
+	struct round *r = &a->round;
+	bool some = false;
+
+	if (a->left)
+		return;
+	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
+		arbiter_run(st, &a->arbiter[i]);
+		if (a->now_ms >= repeat_ms(a, &a->arbiter[i]))
+			r->finished &= ~(1U << i);
+		some = some || is_free(a, &a->arbiter[i]);
+	}
+	if (some && r->open && is_overdue(a))
+		r->open = false;
+	if (some && !r->open && a->now_ms >= r->due_ms)
+		begin_round(a, cover_ms);
+	for (uint32_t i = 0; i < a->policy.arbiter_count && r->open; i++) {
+		struct arbiter *s = &a->arbiter[i];
+
+		if ((r->finished & 1U << i) != 0 || !is_free(a, s))
+			continue;
+		if (r->checking)
+			arbiter_check_ownership(st, s);
+		else
+			arbiter_write(st, s);
+	}
+}
+
+uint64_t heartbeat_deadline_ms(const struct arb *a)
+{
+	const struct round *r = &a->round;
+	uint64_t deadline_ms = UINT64_MAX;
+
+	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
+		const struct arbiter *s = &a->arbiter[i];
+
+		if (s->phase != DISK_BEATING && s->phase != DISK_ADOPTING)
+			continue;
+		if (s->io == CYCLE_LATE || s->io == CYCLE_READ_WAIT)
+			deadline_ms = min_u64(deadline_ms, s->due_ms);
+		else if (s->io == CYCLE_IDLE && !r->open)
+			deadline_ms = min_u64(deadline_ms, max_u64(r->due_ms, s->due_ms));
+		else if (s->io == CYCLE_IDLE && (r->finished & 1U << i) == 0)
+			deadline_ms = min_u64(deadline_ms, s->due_ms);
+		else if (s->io == CYCLE_IDLE)
+			deadline_ms = min_u64(deadline_ms, repeat_ms(a, s));
+	}
+	return deadline_ms;
+}
