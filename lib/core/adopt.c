@@ -58,10 +58,8 @@ static void adopt_block(struct step *st, const struct arbiter *s, const struct s
 	if (several_arbiters(a))
 		own->order.claim = a->round.claim_seen + 1;
 	/* Poison stays until its victim's incarnation changes, even if the sender restarts. */
-	if (!RULE(a_restart_keeps_poison)) {
-		own->poison_count = 0;
-		memset(own->poison, 0, sizeof(own->poison));
-	}
+	if (!RULE(a_restart_keeps_poison))
+		without_old_poison(own);
 	own->view = a->view;
 	vote_adopt(st, s);
 	own->host_life = a->host_life;
@@ -108,8 +106,8 @@ static bool watch_own_slot(struct step *st, struct arbiter *s, const struct even
 		refuse(st, s, NOTE_SLOT_FOREIGN);
 		return true;
 	}
-	if (!RULE(an_earlier_life_is_taken_over) && newest->host_life != 0)
-		return newest->host_life != a->host_life;
+	if (!RULE(an_earlier_life_is_taken_over) && without_adoption(a, newest))
+		return true;
 	if (newest->state == SLOT_NEVER || newest->host_life == a->host_life ||
 	    (newest->state == SLOT_LEAVING && newest->cast == CAST_NONE))
 		return false;

@@ -220,7 +220,7 @@ struct leader {
 struct casting {
 	/* it votes: the casting sequence is complete for the current ring, and still holds */
 	bool active;
-	bool ahead_shown; /* the last complete round showed the own cast of the accepted
+	bool confirmed;	  /* the last complete round showed the own cast of the accepted
 			   * value, and nothing newer */
 	uint64_t stop_ms; /* when casting was stopped: only a round that began later counts */
 	uint64_t lease_until_ms; /* end of the hold of the votes that the grant allowed; 0: none */

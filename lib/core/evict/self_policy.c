@@ -16,7 +16,7 @@ void self_policy_round(struct step *st)
 	struct arb *a = st->a;
 	uint64_t used = slot_map_used(&a->map);
 
-	if (MUTANT(disobedient))
+	if (!RULE(poison_is_read))
 		return;
 	for (uint8_t i = slot_first(used); i < NODES_MAX && !a->evictor.poisoned;
 	     i = slot_next(used, i)) {
@@ -119,7 +119,7 @@ void self_policy_run(struct step *st)
 uint64_t arb_alive_until_ms(const struct arb *a)
 {
 	if (!RULE(the_watchdog_needs_rounds))
-		return a->now_ms + a->policy.hold_ms;
+		return without_rounds_alive_ms(a);
 	/* A poisoned node must reboot. If the reboot fails, the watchdog must fire: do
 	 * not feed it. */
 	if ((a->evictor.poisoned && a->policy.on_poison == SELF_REBOOT) ||

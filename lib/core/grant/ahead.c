@@ -25,16 +25,6 @@ struct members ahead_members(const struct agreed_state *v)
 	return m;
 }
 
-/* With the rule "ahead_is_for_the_whole_set" switched off, some nodes of the set are enough. */
-static bool only_of(const struct members *all, const struct members *m)
-{
-	for (uint32_t i = 0; i < m->count; i++) {
-		if (!members_contain(all, m->node_id[i]))
-			return false;
-	}
-	return m->count != 0;
-}
-
 /* Is view a later ring of exactly the nodes that v decides for? */
 static bool decides_for(const struct agreed_state *v, const struct view *view)
 {
@@ -44,7 +34,7 @@ static bool decides_for(const struct agreed_state *v, const struct view *view)
 		return false;
 	nodes = ahead_members(v);
 	return members_same(&nodes, &view->members) ||
-	       (!RULE(ahead_is_for_the_whole_set) && only_of(&nodes, &view->members));
+	       (!RULE(ahead_is_for_the_whole_set) && without_whole_set(&nodes, &view->members));
 }
 
 bool ahead_names(const struct agreed_state *v, uint8_t slot_index, const struct view *view,

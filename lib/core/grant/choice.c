@@ -85,13 +85,11 @@ static uint64_t served_before(const struct arb *a, const struct agreed_state *la
 static void add_node(const struct arb *a, struct contender *c, uint8_t i)
 {
 	const struct slot *s = &a->peer[i].slot;
-	uint32_t votes = node_votes(a, s->node_id);
+	uint32_t votes = RULE(votes_are_counted) ? node_votes(a, s->node_id) : without_votes();
 
 	c->set |= slot_bit(i);
 	if (node_listed(a, s->node_id))
 		c->listed = true;
-	if (!RULE(votes_are_counted))
-		votes = 1;
 	c->votes += votes;
 	if (s->fit || !RULE(fitness_is_ranked))
 		c->fit_votes += votes;
@@ -208,7 +206,7 @@ static bool ranks_above(const struct arb *a, const struct contender *x, const st
 	}
 	if (x->votes != y->votes) {
 		*step = RANK_SIZE;
-		return (x->votes > y->votes) == RULE(more_votes_win);
+		return x->votes > y->votes;
 	}
 	if (a->policy.workload && x->weight != y->weight) {
 		*step = RANK_WORKLOAD;
@@ -219,7 +217,7 @@ static bool ranks_above(const struct arb *a, const struct contender *x, const st
 		return x->active > y->active;
 	}
 	*step = RANK_TIE_BREAKER;
-	return tie_prefers(a, x, y) == RULE(the_tie_breaker_decides);
+	return tie_prefers(a, x, y);
 }
 
 enum rank_step choice_differ(const struct arb *a, const struct contender *x,
@@ -231,11 +229,18 @@ enum rank_step choice_differ(const struct arb *a, const struct contender *x,
 	return step;
 }
 
+static bool is_better(const struct arb *a, const struct contender *x, const struct contender *y)
+{
+	enum rank_step step;
+	bool above = ranks_above(a, x, y, &step);
+
+	return MUTANT_SELECTED ? without_ranking(above, step) : above;
+}
+
 /* Prefer views that all their live members report. Take an inconsistent view only if there is no
  * other: a member whose corosync or daemon hangs must not keep the others from serving. */
 int choice_best(const struct arb *a, const struct choice *c)
 {
-	enum rank_step by;
 	int best = -1;
 
 	for (int pass = 0; pass < 2 && best < 0; pass++) {
@@ -243,7 +248,7 @@ int choice_best(const struct arb *a, const struct choice *c)
 			const struct contender *it = &c->contender[i];
 
 			if (choice_contends(a, it) && (pass != 0 || it->consistent) &&
-			    (best < 0 || ranks_above(a, it, &c->contender[best], &by)))
+			    (best < 0 || is_better(a, it, &c->contender[best])))
 				best = (int)i;
 		}
 	}

@@ -103,7 +103,7 @@ void propose_revocation(struct arb *a, const struct contender *successor)
 	v.pending = value_named(&v);
 	v.grant.ahead = AHEAD_NONE;
 	if (!RULE(all_holders_are_pending))
-		v.pending &= ~successor->set;
+		without_all_pending(&v, successor);
 	v.grant.number = register_next_number(a);
 	v.grant.ring = successor->view.ring;
 	v.grant.members = successor->view.members;

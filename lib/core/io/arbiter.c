@@ -49,10 +49,10 @@ void arbiter_write(struct step *st, struct arbiter *s)
 {
 	struct arb *a = st->a;
 	struct action *action = step_action(st, s, ACTION_WRITE_SLOT);
-	uint8_t copy = (uint8_t)(1 - s->copy_complete); /* never the newest known-complete one */
+	uint8_t copy = s->copy_complete;
 
-	if (!RULE(a_complete_copy_is_kept))
-		copy = s->copy_complete;
+	if (RULE(a_complete_copy_is_kept))
+		copy = (uint8_t)(1 - copy);
 	s->sequence++;
 	s->landed = false;
 	s->round = a->round.number;

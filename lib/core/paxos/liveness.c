@@ -78,13 +78,7 @@ uint64_t peer_takeover_ms(const struct arb *a, uint8_t i)
 		t = a->facts.timings;
 	if (t.hold_ms == 0 && t.counted_ms == 0)
 		t = timing_of(&a->policy);
-	if (!RULE(x_covers_sync_timeout))
-		t.counted_ms -= (uint32_t)min_u64(t.counted_ms, a->policy.sync_timeout_ms);
-	if (!RULE(x_is_that_of_the_silent_node))
-		t = timing_of(&a->policy);
-	if (!RULE(x_covers_the_hold))
-		t.hold_ms = 0;
-	return RULE(x_is_whole) ? timing_takeover_ms(&t) : timing_takeover_ms(&t) / 2;
+	return MUTANT_SELECTED ? without_takeover_ms(a, t) : timing_takeover_ms(&t);
 }
 
 uint32_t liveness_beat_ms_max(const struct arb *a)

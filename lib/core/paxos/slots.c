@@ -89,7 +89,7 @@ void slots_run(struct step *st)
 		step_log(st, NOTE_SLOTS_FULL, no_slot, a->facts.slot_count);
 	a->leader.logged_no_slot = no_slot;
 	if (changed && !RULE(the_map_is_agreed_on))
-		a->round.own.value.map = v.map;
+		without_agreement(a, &v.map);
 	else if (changed)
 		register_propose(a, &v);
 }

@@ -18,7 +18,7 @@ static bool may_vote(const struct arb *a)
 static bool names_this_node(const struct arb *a, const struct agreed_state *v)
 {
 	if (!RULE(a_grant_is_for_one_ring))
-		return v != NULL && (v->grant.set & slot_bit(a->own_slot)) != 0;
+		return without_ring(a, v);
 	return v != NULL && (grant_names(&v->grant, a->own_slot, &a->view, a->host_life) ||
 			     ahead_names(v, a->own_slot, &a->view, a->host_life));
 }
@@ -28,19 +28,19 @@ static bool names_this_node(const struct arb *a, const struct agreed_state *v)
 static bool ahead_is_ready(const struct arb *a)
 {
 	return a->cast.active && a->reg.accepted_valid &&
-	       (a->cast.ahead_shown || !RULE(a_decision_ahead_is_shown_first)) &&
+	       (a->cast.confirmed || !RULE(a_decision_ahead_is_shown_first)) &&
 	       (majority_is(a, ARBITER_HEALTHY) || !RULE(ahead_needs_a_good_read)) &&
 	       a->now_ms < a->cast.lease_until_ms && a->reg.accepted.grant.ahead == AHEAD_ON;
 }
 
 /* After each complete round. */
-static void ahead_round(struct arb *a)
+static void confirm_cast(struct arb *a)
 {
-	a->cast.ahead_shown = a->reg.accepted_valid && a->round.written.cast == CAST_GRANT &&
-			      number_compare(&a->round.written.cast_number,
-					     &a->reg.accepted.grant.number) == 0 &&
-			      ballot_compare(&a->scan.mbal, &a->reg.accepted_bal.ballot) <= 0 &&
-			      number_compare(&a->scan.bal, &a->reg.accepted_bal) <= 0;
+	a->cast.confirmed = a->reg.accepted_valid && a->round.written.cast == CAST_GRANT &&
+			    number_compare(&a->round.written.cast_number,
+					   &a->reg.accepted.grant.number) == 0 &&
+			    ballot_compare(&a->scan.mbal, &a->reg.accepted_bal.ballot) <= 0 &&
+			    number_compare(&a->scan.bal, &a->reg.accepted_bal) <= 0;
 }
 
 /* May this node go on casting in its new ring, because that ring was decided ahead? */
@@ -109,7 +109,7 @@ void cast_view_changed(struct arb *a)
 /* A yes is polled until a hold after the start of the last complete round. */
 static uint64_t lease_end_ms(const struct arb *a)
 {
-	return round_last_ms(a) + (RULE(a_vote_has_a_hold) ? lease_ms(a) : 3600000);
+	return round_last_ms(a) + (RULE(a_vote_has_a_hold) ? lease_ms(a) : without_lease_ms());
 }
 
 /* Going on: a complete round extends the hold of the vote that votequorum counts, if the highest
@@ -150,21 +150,12 @@ static void start_casting(struct arb *a)
 		a->round.own.cast = CAST_GRANT;
 		a->round.own.cast_number = *number;
 		round_now(a);
-		if (!RULE(a_cast_is_written_first)) {
-			a->cast.active = true;
-			a->cast.lease_until_ms = lease_end_ms(a);
-		}
+		if (RULE(a_cast_is_written_first))
+			return;
+	} else if (a->cast.active || !a->cast.confirmed || !round_has_own_start(a) ||
+		   a->round.complete_begin_ms < max_u64(a->cast.stop_ms, a->gap_ms)) {
 		return;
 	}
-	if (a->cast.active)
-		return;
-	if (!round_has_own_start(a) || a->round.written.cast != CAST_GRANT ||
-	    number_compare(&a->round.written.cast_number, number) != 0 ||
-	    a->round.complete_begin_ms < a->cast.stop_ms || a->round.complete_begin_ms < a->gap_ms)
-		return;
-	if (ballot_compare(&a->scan.mbal, &a->reg.accepted_bal.ballot) > 0 ||
-	    number_compare(&a->scan.bal, &a->reg.accepted_bal) > 0)
-		return;
 	a->cast.active = true;
 	a->cast.lease_until_ms = lease_end_ms(a);
 }
@@ -201,7 +192,7 @@ void cast_round(struct arb *a)
 		a->cast.view_bal = a->scan.bal;
 	}
 	lease_round(a);
-	ahead_round(a);
+	confirm_cast(a);
 	renew_lease(a);
 	if (!may_vote(a)) {
 		cast_stop(a);

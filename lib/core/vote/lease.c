@@ -12,13 +12,14 @@
 
 uint32_t lease_ms(const struct arb *a)
 {
-	uint64_t shown_ms = min_u64(a->round.published.hold_ms, a->round.written.timings.hold_ms);
+	uint32_t extended_ms = a->wanted.outage_ms;
 
 	if (!a->extended.on)
 		return a->policy.hold_ms;
-	if (!RULE(a_long_hold_is_published_first))
-		shown_ms = a->wanted.outage_ms;
-	return (uint32_t)max_u64(a->policy.hold_ms, min_u64(shown_ms, a->wanted.outage_ms));
+	if (RULE(a_long_hold_is_published_first))
+		extended_ms = min_u32(extended_ms, min_u32(a->round.published.hold_ms,
+							   a->round.written.timings.hold_ms));
+	return max_u32(a->policy.hold_ms, extended_ms);
 }
 
 struct timings lease_timings(const struct arb *a)
@@ -65,8 +66,6 @@ static void recall_extended(struct arb *a)
 	 * time is over. */
 	a->times.due_ms = max_u64(a->times.due_ms,
 				  a->now_ms + timing_takeover_ms(&a->round.own.timings));
-	if (!RULE(a_short_hold_is_heard_first))
-		a->extended.recall.open = false;
 }
 
 static void use_normal_lease(struct arb *a)
@@ -130,7 +129,7 @@ void lease_run(struct arb *a)
 {
 	struct timings *own = &a->round.own.timings;
 
-	if (!a->extended.shorten || a->extended.recall.open)
+	if (!a->extended.shorten || (a->extended.recall.open && RULE(a_short_hold_is_heard_first)))
 		return;
 	a->extended.shorten = false;
 	own->hold_ms = (uint32_t)min_u64(own->hold_ms,

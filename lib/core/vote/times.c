@@ -48,15 +48,14 @@ static void publish_times(struct arb *a)
 {
 	struct timings wanted = lease_timings(a);
 	struct timings before = a->round.own.timings;
+	struct timings longest = times_longest(&before, &wanted);
 
 	/* A vote that was polled by the earlier times may still be counted by them: publish the
 	 * longer ones. */
-	a->round.own.timings = times_longest(&before, &wanted);
 	if (!times_cover(&wanted, &before))
 		a->times.due_ms = max_u64(a->times.due_ms,
-					  a->now_ms + timing_takeover_ms(&a->round.own.timings));
-	if (!RULE(shorter_times_are_published_late))
-		a->round.own.timings = wanted;
+					  a->now_ms + timing_takeover_ms(&longest));
+	a->round.own.timings = RULE(shorter_times_are_published_late) ? longest : wanted;
 	a->round.own.config_hash = a->wanted.hash;
 	if (majority_is(a, ARBITER_USABLE))
 		round_now(a);

@@ -440,10 +440,8 @@ void vote_adopt(struct step *st, const struct arbiter *s)
 	struct arb *a = st->a;
 	struct slot *own = &a->round.own;
 
-	if (!RULE(a_restart_knows_the_cast)) {
-		own->cast = CAST_NONE;
-		a->vote.counting = false;
-	}
+	if (!RULE(a_restart_knows_the_cast))
+		without_old_cast(a);
 	if (own->cast == CAST_NONE) {
 		memset(&own->cast_number, 0, sizeof(own->cast_number));
 		carry_lapse(a, own);

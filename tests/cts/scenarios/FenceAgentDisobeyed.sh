@@ -7,7 +7,7 @@ LAB_REBOOTS=yes
 LAB_PRELOAD=$LAB_BIN/shim_watchdog.so
 LAB_QARB="watchdog: /dev/watchdog-lab"
 LAB_QARBD=$LAB_BUILD/release-mutants/qarbd
-LAB_QARBD_OPTIONS=--mutant=disobedient
+LAB_QARBD_OPTIONS=--mutant=poison_is_read
 SCENARIO_SECONDS=300
 
 scenario()

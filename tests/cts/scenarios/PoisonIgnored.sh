@@ -4,7 +4,7 @@ SCENARIO_TEXT="A node is built to ignore its poison and goes on; the fencer evic
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
 LAB_QARBD=$LAB_BUILD/release-mutants/qarbd
-LAB_QARBD_OPTIONS=--mutant=disobedient
+LAB_QARBD_OPTIONS=--mutant=poison_is_read
 LAB_REBOOTS=yes
 
 scenario()
