@@ -32,6 +32,15 @@ void step_log_event(struct step *st, const struct arbiter *s, const struct note 
 #define step_log_arbiter(st, s, ...) step_log_event(st, s, &(struct note){ .id = __VA_ARGS__ })
 #define step_log(st, ...) step_log_arbiter(st, NULL, __VA_ARGS__)
 
+/* Keep in *since_ms the time at which a condition became true, and 0 while it is false. */
+static inline void track_since(uint64_t *since_ms, bool condition, uint64_t now_ms)
+{
+	if (!condition)
+		*since_ms = 0;
+	else if (*since_ms == 0)
+		*since_ms = max_u64(now_ms, 1);
+}
+
 /* --- majority.c */
 enum arbiter_trait {
 	ARBITER_POSSIBLE,   /* not permanently out of use */

@@ -14,12 +14,6 @@
 /* The bridge has this long after its deadline to report the result. */
 enum { DEADLINE_GRACE_MS = 5000 };
 
-static bool is_open(const struct eviction *e)
-{
-	return e->order.id != 0 && e->progress != EVICT_DONE && e->progress != EVICT_GAVE_UP &&
-	       e->progress != EVICT_WITHDRAWN;
-}
-
 /* ---- what is remembered of slots ---- */
 
 static void watch_defiance(struct arb *a, uint8_t i)
@@ -64,14 +58,8 @@ static void watch_slot(struct arb *a, uint8_t i)
 	unfit = unfit && p->fit_incarnation == p->slot.incarnation;
 
 	watch_defiance(a, i);
-	if (!unfit)
-		p->unfit_since_ms = 0;
-	else if (p->unfit_since_ms == 0)
-		p->unfit_since_ms = a->now_ms;
-	if (p->slot.poison_count == 0)
-		p->poison_seen_ms = 0;
-	else if (p->poison_seen_ms == 0)
-		p->poison_seen_ms = a->now_ms;
+	track_since(&p->unfit_since_ms, unfit, a->now_ms);
+	track_since(&p->poison_seen_ms, p->slot.poison_count != 0, a->now_ms);
 }
 
 /* ---- orders ---- */
@@ -130,7 +118,7 @@ static struct eviction *place_for(struct evictor *v, uint32_t node_id, uint64_t 
 		if (e->order.id != 0 && e->order.node_id == node_id &&
 		    e->order.incarnation == incarnation)
 			return e;
-		if (e->order.id == 0 || (!is_open(e) && e->ended))
+		if (e->order.id == 0 || (!eviction_is_open(e) && e->ended))
 			best = best == NULL || e->order.id < best->order.id ? e : best;
 	}
 	return best;
@@ -202,7 +190,7 @@ static bool must_withdraw(const struct arb *a, const struct eviction *e)
 static void run_eviction(struct step *st, struct eviction *e)
 {
 	struct arb *a = st->a;
-	if (!is_open(e)) {
+	if (!eviction_is_open(e)) {
 		if (!e->ended && e->sent &&
 		    (!a->evictor.facts.connected ||
 		     a->now_ms >= e->order.deadline_ms + DEADLINE_GRACE_MS))
@@ -238,7 +226,7 @@ void evict_run(struct step *st)
 		return;
 	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++) {
 		if (v->eviction[i].order.id != 0 &&
-		    (is_open(&v->eviction[i]) || !v->eviction[i].ended))
+		    (eviction_is_open(&v->eviction[i]) || !v->eviction[i].ended))
 			run_eviction(st, &v->eviction[i]);
 	}
 }
@@ -316,8 +304,6 @@ static void consider_eviction(struct step *st, uint32_t node_id)
 		return;
 	}
 	gate = gate_check(a, &t, why);
-	if (gate == EVICT_GATE_OPEN && !poison_room(a))
-		gate = EVICT_GATE_FULL;
 	if (gate == EVICT_GATE_OPEN) {
 		clear_blocked(a, node_id);
 		order_eviction(st, &t, why);
@@ -363,8 +349,8 @@ void evict_round(struct step *st)
 	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++) {
 		struct eviction *e = &v->eviction[i];
 
-		if (is_open(e) && poison_has(a->evictor.shown, a->evictor.shown_count,
-					     e->order.node_id, e->order.incarnation))
+		if (eviction_is_open(e) && poison_has(a->evictor.shown, a->evictor.shown_count,
+						      e->order.node_id, e->order.incarnation))
 			e->shown = true;
 	}
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
@@ -401,7 +387,7 @@ void evict_report(struct step *st, const struct evict_report *r)
 
 		if (e->order.id == 0 || e->order.id != r->id)
 			continue;
-		if (is_open(e)) {
+		if (eviction_is_open(e)) {
 			e->attempts = r->attempts;
 			memcpy(e->text, r->text, sizeof(e->text));
 			if (failed)
@@ -447,7 +433,8 @@ void evict_fenced(struct step *st, const struct fencing_seen *f)
 	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++) {
 		struct eviction *e = &v->eviction[i];
 
-		if (!is_open(e) || e->order.node_id != f->node_id || f->at_ms < e->ordered_ms)
+		if (!eviction_is_open(e) || e->order.node_id != f->node_id ||
+		    f->at_ms < e->ordered_ms)
 			continue;
 		end_eviction(st, e, EVICT_DONE);
 		if (e->sent)
@@ -484,8 +471,6 @@ void evict_ask(struct step *st, const struct evict_request *q)
 		gate = ask_poison(st->a, &t);
 	} else {
 		gate = gate_check(st->a, &t, EVICT_ADMIN);
-		if (gate == EVICT_GATE_OPEN && !poison_room(st->a))
-			gate = EVICT_GATE_FULL;
 		if (gate == EVICT_GATE_OPEN)
 			order_eviction(st, &t, EVICT_ADMIN);
 	}

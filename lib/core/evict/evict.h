@@ -34,6 +34,8 @@ struct target {
 	uint64_t due_ms;      /* since when its eviction is due */
 };
 
+/* Is the order still in progress for this daemon? */
+bool eviction_is_open(const struct eviction *e);
 void gate_survey(const struct arb *a, uint32_t node_id, struct target *t);
 /* Is there a reason to evict t?  out: why, if there is. */
 bool gate_due(const struct target *t, enum evict_why *why);

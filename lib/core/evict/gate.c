@@ -12,6 +12,12 @@ enum { FENCED_SLACK_MS = 2000 };
 /* The bridge of a dead evictor starts no attempt once the daemon's last answer is two syncs old. */
 enum { AUTHOR_GRACE_MS = 3000 };
 
+bool eviction_is_open(const struct eviction *e)
+{
+	return e->order.id != 0 && e->progress != EVICT_DONE && e->progress != EVICT_GAVE_UP &&
+	       e->progress != EVICT_WITHDRAWN;
+}
+
 const struct node_facts *gate_facts(const struct arb *a, uint32_t node_id)
 {
 	const struct bridge_facts *f = &a->evictor.facts;
@@ -64,17 +70,12 @@ static bool other_evicts(const struct arb *a, uint32_t node_id, uint64_t incarna
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
 		const struct peer *p = &a->peer[i];
 
-		if (i == a->own_slot || !p->read)
+		if (i == a->own_slot || !peer_poisons(p, node_id, incarnation))
 			continue;
-		for (uint32_t k = 0; k < p->slot.poison_count; k++) {
-			if (p->slot.poison[k].node_id != node_id ||
-			    p->slot.poison[k].incarnation != incarnation)
-				continue;
-			if ((a->now_ms < p->heard_ms + a->policy.dead_ms + AUTHOR_GRACE_MS &&
-			     a->now_ms < p->poison_seen_ms + EVICT_TAKEOVER_MS) ||
-			    !RULE(a_silent_evictor_is_replaced))
-				return true;
-		}
+		if ((a->now_ms < p->heard_ms + a->policy.dead_ms + AUTHOR_GRACE_MS &&
+		     a->now_ms < p->poison_seen_ms + EVICT_TAKEOVER_MS) ||
+		    !RULE(a_silent_evictor_is_replaced))
+			return true;
 	}
 	return false;
 }
@@ -291,8 +292,7 @@ static enum evict_gate check_orders(const struct arb *a, const struct target *t,
 
 	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++) {
 		const struct eviction *e = &v->eviction[i];
-		bool open = e->order.id != 0 && e->progress != EVICT_DONE &&
-			    e->progress != EVICT_GAVE_UP && e->progress != EVICT_WITHDRAWN;
+		bool open = eviction_is_open(e);
 
 		room = room || e->order.id == 0 || (!open && e->ended);
 		if (e->order.id == 0 || e->order.node_id != t->node_id ||
@@ -306,7 +306,7 @@ static enum evict_gate check_orders(const struct arb *a, const struct target *t,
 	}
 	if (RULE(one_node_evicts) && (t->other_evicts || (why != EVICT_ADMIN && !is_elected(a, t))))
 		return EVICT_GATE_NOT_ELECTED;
-	return room ? EVICT_GATE_OPEN : EVICT_GATE_FULL;
+	return room && poison_room(a) ? EVICT_GATE_OPEN : EVICT_GATE_FULL;
 }
 
 enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evict_why why)

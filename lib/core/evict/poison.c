@@ -21,7 +21,7 @@ void poison_write(struct arb *a, uint32_t node_id, uint64_t incarnation)
 {
 	struct slot *own = &a->round.own;
 
-	if (!majority_is(a, ARBITER_USABLE) || own->poison_count == POISON_MAX ||
+	if (!majority_is(a, ARBITER_USABLE) || !poison_room(a) ||
 	    poison_has(own->poison, own->poison_count, node_id, incarnation))
 		return;
 	own->poison[own->poison_count].node_id = node_id;

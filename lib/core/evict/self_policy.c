@@ -16,23 +16,16 @@ void self_policy_round(struct step *st)
 	struct arb *a = st->a;
 	uint64_t used = slot_map_used(&a->map);
 
-	if (!RULE(poison_is_read))
+	if (a->evictor.poisoned || !RULE(poison_is_read))
 		return;
-	for (uint8_t i = slot_first(used); i < NODES_MAX && !a->evictor.poisoned;
-	     i = slot_next(used, i)) {
-		const struct slot *s = &a->peer[i].slot;
-
-		if (i == a->own_slot || !a->peer[i].read)
+	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+		if (i == a->own_slot || !peer_poisons(&a->peer[i], a->node_id, a->incarnation))
 			continue;
-		for (uint32_t k = 0; k < s->poison_count; k++) {
-			if (s->poison[k].node_id != a->node_id ||
-			    s->poison[k].incarnation != a->incarnation)
-				continue;
-			a->evictor.poisoned = true;
-			step_log(st, NOTE_POISONED, s->node_id, (uint64_t)a->policy.on_poison);
-			self_fence(st, RULE(poison_is_obeyed) ? a->policy.on_poison : SELF_NOTHING);
-			break;
-		}
+		a->evictor.poisoned = true;
+		step_log(st, NOTE_POISONED, a->peer[i].slot.node_id, (uint64_t)a->policy.on_poison);
+		if (RULE(poison_is_obeyed))
+			self_fence(st, a->policy.on_poison);
+		return;
 	}
 }
 

@@ -2,8 +2,6 @@
 /*
  * core: the contending views and their ranking (doc/protocol.md section 5, Whom to grant).
  */
-#include <string.h>
-
 #include "core/grant/grant.h"
 
 static bool view_same(const struct view *a, const struct view *b)
@@ -29,7 +27,7 @@ static struct contender *contender_of(struct choice *c, const struct view *view)
 		if (view_same(&c->contender[i].view, view))
 			return &c->contender[i];
 	}
-	c->contender[c->count].view = *view;
+	c->contender[c->count] = (struct contender){ .view = *view };
 	return &c->contender[c->count++];
 }
 
@@ -123,33 +121,25 @@ void choice_collect(const struct arb *a, const struct agreed_state *last, struct
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
 		const struct slot *s = &a->peer[i].slot;
 		struct contender *of;
-		uint32_t before = c->count;
 
 		if (!peer_live(a, i))
 			continue;
 		of = contender_of(c, &s->view);
-		if (c->count != before) {
-			struct view view = of->view;
-
-			memset(of, 0, sizeof(*of));
-			of->view = view;
-		}
 		if (peer_available(a, i))
 			add_node(a, of, i);
 	}
 	c->before = served_before(a, last, c);
 	for (uint32_t k = 0; k < c->count; k++) {
-		c->contender[k].active = (uint32_t)__builtin_popcountll(c->contender[k].set &
-									c->before);
+		struct contender *it = &c->contender[k];
+
+		it->active = (uint32_t)__builtin_popcountll(it->set & c->before);
 		if (!RULE(only_available_nodes_are_ranked))
-			without_availability(a, c->before, &c->contender[k]);
-		compare_reports(a, used, &c->contender[k]);
-		c->contender[k].cold = c->contender[k].set != 0 &&
-				       cold_bars(a, last, c->contender[k].set,
-						 &c->contender[k].view.members);
-		if (!c->contender[k].consistent)
+			without_availability(a, c->before, it);
+		compare_reports(a, used, it);
+		it->cold = it->set != 0 && cold_bars(a, last, it->set, &it->view.members);
+		if (!it->consistent)
 			c->settled = false;
-		if (c->contender[k].fit_votes != 0 && choice_contends(a, &c->contender[k]))
+		if (it->fit_votes != 0 && choice_contends(a, it))
 			some_fit = true;
 	}
 	for (uint32_t k = 0; k < c->count; k++)

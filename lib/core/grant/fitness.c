@@ -50,10 +50,7 @@ void fitness_run(struct arb *a)
 {
 	bool less_fit = less_fit_than_peer(a);
 
-	if (!less_fit)
-		a->less_fit_ms = 0;
-	else if (a->less_fit_ms == 0)
-		a->less_fit_ms = max_u64(a->now_ms, 1);
+	track_since(&a->less_fit_ms, less_fit, a->now_ms);
 	a->yields = less_fit && ring_suffices(a);
 }
 
@@ -72,10 +69,7 @@ void fitness_watch_ring(struct arb *a, const struct choice *c, const struct cont
 		less_fit = less_fit ||
 			   (o->fit_votes != 0 && o->consistent && choice_contends(a, o));
 	}
-	if (!less_fit)
-		a->leader.less_fit_ms = 0;
-	else if (a->leader.less_fit_ms == 0)
-		a->leader.less_fit_ms = max_u64(a->now_ms, 1);
+	track_since(&a->leader.less_fit_ms, less_fit, a->now_ms);
 }
 
 bool fitness_ring_yields(const struct arb *a)

@@ -132,21 +132,6 @@ static bool await_settling(struct arb *a, uint64_t since_ms)
 	return await_time(a, min_u64(end_ms, sync_end_ms(a, since_ms)));
 }
 
-/* The nodes of the last granted set, and of the ring for which it was decided, without those of w.
- * The ring counts because the grant may have named only the node that had it first, and died. */
-static uint64_t survivor_slots(const struct arb *a, const struct contender *w, uint64_t set)
-{
-	const struct members *m = &a->reg.accepted.grant.members;
-
-	for (uint32_t i = 0; i < m->count && RULE(survivors_are_of_the_ring); i++) {
-		uint8_t k = slot_map_find(&a->map, m->node_id[i]);
-
-		if (k != SLOT_NONE)
-			set |= slot_bit(k);
-	}
-	return set & ~w->set;
-}
-
 /* A node of the last grant that still shows a broken ring is alive. If the winner has no node of
  * the last grant, for example because it has just booted, it must wait. It waits until totem has
  * formed the survivors' new ring: for the detection time and settle_ms after the last change. */
@@ -164,7 +149,11 @@ static bool await_survivors(struct arb *a, const struct choice *c, const struct 
 	/* The leader that revoked in favour of w had no survivors to wait for any more. */
 	if (revoked_for(a, w) && RULE(an_heir_waits_once))
 		return false;
-	before = survivor_slots(a, w, before);
+	/* The whole ring counts, because its grant may have named only the node that reported the
+	 * ring first, and that node may have died. */
+	if (RULE(survivors_are_of_the_ring))
+		before |= node_slots(a, &a->reg.accepted.grant.members);
+	before &= ~w->set;
 	for (uint8_t i = slot_first(before); i < NODES_MAX; i = slot_next(before, i)) {
 		const struct peer *of = &a->peer[i];
 		const struct contender *in;
@@ -346,12 +335,9 @@ void grant_run(struct step *st)
 		resign_if_stuck(a);
 		return;
 	}
-	if (!c.settled && a->leader.unsettled_ms == 0) {
-		a->leader.unsettled_ms = max_u64(a->now_ms, 1);
+	if (!c.settled && a->leader.unsettled_ms == 0)
 		round_fast_until(a, a->now_ms + a->policy.settle_ms);
-	} else if (c.settled) {
-		a->leader.unsettled_ms = 0;
-	}
+	track_since(&a->leader.unsettled_ms, !c.settled, a->now_ms);
 	open = await_classification(a);
 	if (open != 0) {
 		report_wait(a, WAIT_CLASSIFY, open, 0);

@@ -22,12 +22,7 @@ static void copy_view(const struct arb *a, const struct contender *of, struct de
 	to->contends = choice_contends(a, of);
 	to->serves = of->serves;
 	to->cold = of->cold;
-	for (uint32_t i = 0; i < of->view.members.count; i++) {
-		uint8_t slot = slot_map_find(&a->map, of->view.members.node_id[i]);
-
-		if (slot != SLOT_NONE)
-			to->listed |= slot_bit(slot);
-	}
+	to->listed = node_slots(a, &of->view.members);
 }
 
 static void copy_nodes(const struct arb *a, struct decision_status *n)

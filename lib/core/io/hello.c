@@ -171,15 +171,10 @@ bool hello_matched(const struct arb *a, uint8_t slot_index)
 
 bool hello_ring_matched(const struct arb *a)
 {
-	const struct members *m = &a->view.members;
+	uint64_t set = node_slots(a, &a->view.members) & node_slots(a, &a->registered_peers);
 
-	for (uint32_t i = 0; i < m->count; i++) {
-		uint8_t slot_index = slot_map_find(&a->map, m->node_id[i]);
-
-		if (slot_index == SLOT_NONE || slot_index == a->own_slot ||
-		    !members_contain(&a->registered_peers, m->node_id[i]))
-			continue;
-		if (!hello_matched(a, slot_index))
+	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
+		if (i != a->own_slot && !hello_matched(a, i))
 			return false;
 	}
 	return true;
@@ -187,16 +182,13 @@ bool hello_ring_matched(const struct arb *a)
 
 bool hello_pending(const struct arb *a)
 {
-	const struct members *m = &a->view.members;
+	uint64_t set = node_slots(a, &a->view.members);
 
-	for (uint32_t i = 0; i < m->count; i++) {
-		uint8_t slot_index = slot_map_find(&a->map, m->node_id[i]);
+	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
 		uint32_t clear = 0;
 
-		if (slot_index == SLOT_NONE)
-			continue;
 		for (uint32_t k = 0; k < a->policy.arbiter_count; k++)
-			clear |= a->arbiter[k].shown[slot_index].hello_since_ms == 0 ? 1U << k : 0;
+			clear |= a->arbiter[k].shown[i].hello_since_ms == 0 ? 1U << k : 0;
 		if (!is_majority(a, clear))
 			return true;
 	}

@@ -46,13 +46,6 @@ static bool has_leader(const struct arb *a)
 	return a->now_ms - p->first_end_ms < leader_timeout_ms(a);
 }
 
-/* Begin the next round, and with it this node's candidacy, at the end of the back-off. */
-static void wake(struct arb *a)
-{
-	if (!a->round.open)
-		round_wake_at(a, max_u64(a->leader.elect_at_ms, a->now_ms));
-}
-
 void election_run(struct step *st)
 {
 	struct arb *a = st->a;
@@ -76,7 +69,7 @@ void election_run(struct step *st)
 	if (a->now_ms >= a->leader.elect_at_ms) {
 		a->leader.elect_at_ms = 0;
 		register_lead(a);
-		return;
+	} else {
+		round_wake_at(a, a->leader.elect_at_ms);
 	}
-	wake(a);
 }

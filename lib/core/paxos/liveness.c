@@ -5,11 +5,6 @@
  */
 #include "core/paxos/paxos.h"
 
-static bool own_slot(const struct arb *a, uint32_t i)
-{
-	return a->own_slot == i;
-}
-
 bool peer_live(const struct arb *a, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];
@@ -20,20 +15,18 @@ bool peer_live(const struct arb *a, uint8_t i)
 	       s->incarnation != 0 && !ring_none(&s->view.ring);
 }
 
+bool peer_poisons(const struct peer *p, uint32_t node_id, uint64_t incarnation)
+{
+	return p->read && poison_has(p->slot.poison, p->slot.poison_count, node_id, incarnation);
+}
+
 bool peer_poisoned(const struct arb *a, const struct slot *s)
 {
 	uint64_t used = slot_map_used(&a->map);
 
 	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
-		const struct slot *by = &a->peer[i].slot;
-
-		if (!a->peer[i].read)
-			continue;
-		for (uint32_t k = 0; k < by->poison_count; k++) {
-			if (by->poison[k].node_id == s->node_id &&
-			    by->poison[k].incarnation == s->incarnation)
-				return true;
-		}
+		if (peer_poisons(&a->peer[i], s->node_id, s->incarnation))
+			return true;
 	}
 	return false;
 }
@@ -201,10 +194,7 @@ static void update_peer(struct step *st, const struct event_io *io, uint8_t i)
 		p->first_end_ms = end_ms;
 		p->heard_ms = p->first_end_ms;
 		p->alive = !first;
-		if (s->state != SLOT_STARTING)
-			p->starting_ms = 0;
-		else if (p->starting_ms == 0)
-			p->starting_ms = p->first_end_ms;
+		track_since(&p->starting_ms, s->state == SLOT_STARTING, end_ms);
 		if (first || was_dead)
 			watch_begin(p, !first, a->now_ms);
 	} else {
@@ -219,11 +209,10 @@ static void update_peer(struct step *st, const struct event_io *io, uint8_t i)
 			       (p->alive && s->incarnation == p->watch_incarnation &&
 				s->beats >= p->watch_beats + a->policy.up_beats)))
 		p->classified = true;
-	if (own_slot(a, i)) {
+	if (i == a->own_slot) {
 		p->alive = true;
 		p->classified = true;
-	}
-	if (!own_slot(a, i)) {
+	} else {
 		log_liveness(st, p);
 		compare_config(st, p);
 	}
@@ -231,9 +220,8 @@ static void update_peer(struct step *st, const struct event_io *io, uint8_t i)
 
 void liveness_take_round(struct step *st, const struct event_io *io, uint64_t used)
 {
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i))
 		update_peer(st, io, i);
-	}
 }
 
 uint64_t peer_not_restarted(const struct arb *a, const struct grant *g, uint64_t set)

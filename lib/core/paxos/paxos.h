@@ -12,6 +12,8 @@ void liveness_take_round(struct step *st, const struct event_io *io, uint64_t us
 uint32_t liveness_beat_ms_max(const struct arb *a);
 /* Is the node known to be alive, is its daemon running, and does it report a ring? */
 bool peer_live(const struct arb *a, uint8_t i);
+/* Does p's slot hold a poison order for this incarnation? */
+bool peer_poisons(const struct peer *p, uint32_t node_id, uint64_t incarnation);
 /* Does any slot hold a poison order for the writer of this block? */
 bool peer_poisoned(const struct arb *a, const struct slot *s);
 /* Could the node use a grant? It must be live, have a registered device and not be poisoned. */
