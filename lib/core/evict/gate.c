@@ -118,7 +118,7 @@ static void survey_slot(const struct arb *a, uint8_t i, struct target *t)
 	/* A node that only pauses is a member until totem gives it up, and then Pacemaker fences
 	 * it. dead_ms covers the time between its last block and the start of the pause. */
 	if (RULE(totem_gives_up_first))
-		need_ms = max_u64(need_ms, timing_detection_ms(policy) + policy->dead_ms);
+		need_ms = max_u64(need_ms, timing_evict_earliest_ms(policy));
 	survey_answers(a, p, need_ms, t);
 	t->matched = hello_matched(a, i);
 	t->last_ms = p->first_end_ms;
