@@ -1,140 +1,137 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim: the events that a run must have met; otherwise it proves nothing. cover.c has
- * their names. */
+/* sim: the situations that are counted. A run that never meets one proves nothing about it. */
 #ifndef QARB_SIM_COVER_H
 #define QARB_SIM_COVER_H
 
-enum cover {
-	COVER_JUDGED_S1,
-	COVER_JUDGED_S23,
-	COVER_JUDGED_S45,
-	COVER_JUDGED_S6,
-	COVER_JUDGED_L1,
-	COVER_JUDGED_L2,
-	COVER_JUDGED_V,
-	COVER_SPLIT,
-	COVER_PENDING,
-	COVER_TWO_LEADERS,
-	COVER_PATH_ERROR,
-	COVER_PATH_HANG,
-	COVER_STALL,
-	COVER_UNKNOWN_LANDED,
-	COVER_TORN_SEEN,
-	COVER_PROC_STOPPED,
-	COVER_SUPERVISOR_DIED,
-	COVER_FROZEN,
-	COVER_SUSPENDED,
-	COVER_PAUSED,
-	COVER_CLOCKS_APART,
-	COVER_RESTART_CASTING,
-	COVER_X_NEEDED,
-	COVER_POLL_OVERRAN,
-	COVER_GROWTH,
-	COVER_REVOCATION,
-	COVER_LATE_LANDED,
-	COVER_WRITE_HELD,
-	COVER_STALE_RING_POLL,
-	COVER_SYNC_REARMED,
-	COVER_RING_LOST,
-	COVER_RING_AGAIN,
-	COVER_RING_OTHERS,
-	COVER_RING_BELIEVED,
-	COVER_CODEC,
-	COVER_FAILOVER,
-	COVER_PRIVATE,
-	COVER_EVICTED,
-	COVER_FENCE_FAILED,
-	COVER_FENCE_LATE,
-	COVER_EVICT_WITHDRAWN,
-	COVER_POISONED,
-	COVER_WATCHDOG,
-	COVER_SPLIT_MANY,
-	COVER_FLAP,
-	COVER_APART,
-	COVER_RESPLIT,
-	COVER_BY_VOTES,
-	COVER_BY_WEIGHT,
-	COVER_BY_ACTIVE,
-	COVER_BY_LOWEST,
-	COVER_BY_HIGHEST,
-	COVER_BY_NODE,
-	COVER_BELOW_HALF,
-	COVER_LAST_MAN,
-	COVER_LEADER_LOST,
-	COVER_IMPAIRED,
-	COVER_ABSENT,
-	COVER_UNREGISTERED,
-	COVER_WAITED_FOR_ALL,
-	COVER_STANDING,
-	COVER_ALONE,
-	COVER_LARGE,
-	COVER_SLOWER,
-	COVER_FABRIC,
-	COVER_ADDED,
-	COVER_EVICT_LATE,
-	COVER_UNFIT,
-	COVER_UNSEEN,
-	COVER_INQUORATE,
-	COVER_LONGER_UNTOLD,
-	COVER_SHORTER_TOLD,
-	COVER_LOOKED,
-	COVER_WRITE_LOST,
-	COVER_LEFT_ARMED,
-	COVER_DEAF,
-	COVER_DEAF_ALL,
-	COVER_AWAY,
-	COVER_AWAY_RING,
-	COVER_LOOP_SHORT,
-	COVER_LOOP_LONG,
-	COVER_BOOTED,
-	COVER_BOOTED_GENTLE,
-	COVER_ROTTEN,
-	COVER_STRAY,
-	COVER_BACK,
-	COVER_SPOILED,
-	COVER_SLOWER_BEATS,
-	COVER_LISTED,
-	COVER_LISTED_AGAIN,
-	COVER_ENTERED_EARLY,
-	COVER_UNLISTED,
-	COVER_UNLISTED_RUNNING,
-	COVER_MAP_CHANGED,
-	COVER_SLOT_GIVEN,
-	COVER_AHEAD,
-	COVER_AHEAD_WITHDRAWN,
-	COVER_POLLED_AHEAD,
-	COVER_ENTERED_AHEAD,
-	COVER_LONG_HOLD,
-	COVER_LONG_HOLD_USED,
-	/* of schedules with a witness alone */
-	COVER_CONNECTED,
-	COVER_WITNESS_FIRST = COVER_CONNECTED,
-	COVER_REPLY_LOST,
-	COVER_BROKEN_ONE_SIDE,
-	COVER_OVER_REFUSED,
-	COVER_BUFFERED,
-	COVER_WITNESS_PAUSED,
-	COVER_WITNESS_RESTARTED,
-	/* of schedules with several stores alone */
-	COVER_STORE_FAILED,
-	COVER_STORES_FIRST = COVER_STORE_FAILED,
-	COVER_STORE_HUNG,
-	COVER_STORE_SLOW,
-	COVER_ONE_SHARED,
-	COVER_WITHOUT_STORE,
-	COVER_STORE_LAST,
-	COVER_MIXED,
-	COVER_FIRST_START,
-	COVER_DAMAGED,
-	/* too rare to be demanded of a short run */
-	COVER_MOVED,
-	COVER_RARE_FIRST = COVER_MOVED,
-	COVER_EMPTIED_BLANK,
-	COVER_OLD_YES,
-	COVER_BY_ABLE,
-	COVER_COUNT
-};
+#define COVER_TABLE(X)                                                                             \
+	X(JUDGED_S1, "S1 judged: counts by two nodes or more")                                     \
+	X(JUDGED_S23, "S2 and S3 judged: yes polls that were taken")                               \
+	X(JUDGED_S45, "S4 and S5 judged: blocks that were submitted")                              \
+	X(JUDGED_S6, "S6 judged: times at which nobody may cast")                                  \
+	X(JUDGED_L1, "L1 judged: nodes at a deadline")                                             \
+	X(JUDGED_L2, "L2 judged: counts of a quorum that must last")                               \
+	X(JUDGED_V, "V judged: evictions that were ordered")                                       \
+	X(SPLIT, "splits")                                                                         \
+	X(PENDING, "values with pending not empty")                                                \
+	X(TWO_LEADERS, "two slots leading at once")                                                \
+	X(PATH_ERROR, "paths to the disk that fail")                                               \
+	X(PATH_HANG, "paths to the disk that hang")                                                \
+	X(STALL, "disks that stall")                                                               \
+	X(UNKNOWN_LANDED, "unknown writes that landed")                                            \
+	X(TORN_SEEN, "torn copies read")                                                           \
+	X(PROC_STOPPED, "processes that stand still for a while")                                  \
+	X(SUPERVISOR_DIED, "guardians that die")                                                   \
+	X(FROZEN, "nodes that are frozen")                                                         \
+	X(SUSPENDED, "nodes that are suspended")                                                   \
+	X(PAUSED, "guests that are paused")                                                        \
+	X(CLOCKS_APART, "schedules with clocks 1 % too fast and 1 % too slow")                     \
+	X(RESTART_CASTING, "restarts while casting")                                               \
+	X(X_NEEDED, "grants that needed X")                                                        \
+	X(POLL_OVERRAN, "polls that overran P")                                                    \
+	X(GROWTH, "grants that grew")                                                              \
+	X(REVOCATION, "revocations")                                                               \
+	X(LATE_LANDED, "writes that landed after their failure")                                   \
+	X(WRITE_HELD, "writes held back by a poll")                                                \
+	X(STALE_RING_POLL, "polls of a stale ring")                                                \
+	X(SYNC_REARMED, "sync timers armed again with a yes")                                      \
+	X(RING_LOST, "ring sequences that are lost")                                               \
+	X(RING_AGAIN, "rings of an id that was used before")                                       \
+	X(RING_OTHERS, "such rings of other members")                                              \
+	X(RING_BELIEVED, "nodes that believe to be in the older one of two rings of one id")       \
+	X(CODEC, "blocks through the codec")                                                       \
+	X(FAILOVER, "grants that moved to another ring")                                           \
+	X(PRIVATE, "schedules with private copies")                                                \
+	X(EVICTED, "evictions carried out")                                                        \
+	X(FENCE_FAILED, "fencings that fail")                                                      \
+	X(FENCE_LATE, "fencings that come later than X after their order")                         \
+	X(EVICT_WITHDRAWN, "evictions withdrawn")                                                  \
+	X(POISONED, "nodes that read their poison")                                                \
+	X(WATCHDOG, "nodes reset by their watchdog")                                               \
+	X(SPLIT_MANY, "splits in three or more")                                                   \
+	X(FLAP, "links that flap")                                                                 \
+	X(APART, "nodes that do not hear each other while others hear both")                       \
+	X(RESPLIT, "merges split again at once")                                                   \
+	X(BY_VOTES, "contests won by votes against the number of nodes")                           \
+	X(BY_WEIGHT, "contests won by workload")                                                   \
+	X(BY_ACTIVE, "contests won by members of the last grant")                                  \
+	X(BY_LOWEST, "contests won by the lowest node")                                            \
+	X(BY_HIGHEST, "contests won by the highest node")                                          \
+	X(BY_NODE, "contests won by the named node")                                               \
+	X(BELOW_HALF, "splits in which nobody has half of the votes")                              \
+	X(LAST_MAN, "losses of all nodes but one")                                                 \
+	X(LEADER_LOST, "losses of a leader among many")                                            \
+	X(IMPAIRED, "nodes without a path to the disk")                                            \
+	X(ABSENT, "nodes without the daemon")                                                      \
+	X(UNREGISTERED, "nodes whose device is not registered")                                    \
+	X(WAITED_FOR_ALL, "quorums refused by wait_for_all")                                       \
+	X(STANDING, "faults while a split stands")                                                 \
+	X(ALONE, "clusters of one node")                                                           \
+	X(LARGE, "clusters of 16 nodes and more")                                                  \
+	X(SLOWER, "nodes with longer times than others")                                           \
+	X(FABRIC, "fencings that kill nobody")                                                     \
+	X(ADDED, "nodes added after disk init")                                                    \
+	X(UNFIT, "evictions of nodes that live and are unfit")                                     \
+	X(WRITE_LOST, "writes reported done and not on the disk")                                  \
+	X(LEFT_ARMED, "watchdogs left armed at a clean stop")                                      \
+	X(DEAF, "deciders killed while their voter stands still and has missed a ring")            \
+	X(DEAF_ALL, "daemons killed while their voter stands still and has missed a ring")         \
+	X(AWAY, "devices taken away in mid-run")                                                   \
+	X(AWAY_RING, "devices registered again in a later ring")                                   \
+	X(LOOP_SHORT, "daemons that start again and again sooner than T, something being cut or "  \
+		      "a ring broken")                                                             \
+	X(LOOP_LONG,                                                                               \
+	  "daemons that start again and again later than T, something being cut or a ring broken") \
+	X(BOOTED, "deaths while a node has booted in a ring of its own and the others have not "   \
+		  "got theirs")                                                                    \
+	X(BOOTED_GENTLE, "such deaths after which the others must go on serving")                  \
+	X(ROTTEN, "copies that rot")                                                               \
+	X(STRAY, "writes that land in another place")                                              \
+	X(BACK, "copies that go back to what they held")                                           \
+	X(SPOILED, "disks that must be repaired or made anew")                                     \
+	X(SLOWER_BEATS, "reloads with a longer interval, T and settle")                            \
+	X(LISTED, "nodes added to the node list in mid-run")                                       \
+	X(LISTED_AGAIN, "nodes added to the node list again")                                      \
+	X(ENTERED_EARLY, "nodes that start before all others have reloaded the list with them")    \
+	X(UNLISTED, "nodes taken out of the node list")                                            \
+	X(UNLISTED_RUNNING, "nodes taken out of the node list while they run")                     \
+	X(MAP_CHANGED, "changes of the slot map")                                                  \
+	X(SLOT_GIVEN, "slots given to another node")                                               \
+	X(AHEAD, "decisions on a ring that had not formed")                                        \
+	X(AHEAD_WITHDRAWN, "such decisions that were withdrawn")                                   \
+	X(POLLED_AHEAD, "yes polls for a ring before votequorum named it")                         \
+	X(ENTERED_AHEAD, "yes polls in a ring because it was decided ahead")                       \
+	X(LONG_HOLD, "slots that publish a long hold")                                             \
+	X(LONG_HOLD_USED, "yes published for longer than the short hold")                          \
+	/* only with a witness */                                                                  \
+	X(CONNECTED, "connections to a witness")                                                   \
+	X(REPLY_LOST, "answers of a witness that are lost")                                        \
+	X(BROKEN_ONE_SIDE, "connections that break on one side")                                   \
+	X(OVER_REFUSED, "requests of a connection that another one has followed")                  \
+	X(BUFFERED, "requests in the buffers of a paused witness")                                 \
+	X(WITNESS_PAUSED, "pauses of a witness")                                                   \
+	X(WITNESS_RESTARTED, "restarts of a witness")                                              \
+	/* only with several arbiters */                                                           \
+	X(STORE_FAILED, "stores that fail for all nodes")                                          \
+	X(STORE_HUNG, "stores that hang for all nodes")                                            \
+	X(STORE_SLOW, "stores that are slow for all nodes")                                        \
+	X(ONE_SHARED, "pairs of nodes that share one of several stores")                           \
+	X(WITHOUT_STORE, "yes polls while a minority of the stores is away")                       \
+	X(STORE_LAST, "losses of a minority of the stores with the last split or loss of power")   \
+	X(MIXED, "schedules with disks and witnesses")                                             \
+	X(FIRST_START, "very first starts with faults")                                            \
+	X(DAMAGED, "slots without a valid copy on one of several stores")                          \
+	/* too rare to be required */                                                              \
+	X(MOVED, "nodes that return to another slot")                                              \
+	X(EMPTIED_BLANK, "schedules in which an emptied store shows a slot as unwritten")          \
+	X(OLD_YES, "yes messages that come back after a later poll")                               \
+	X(BY_ABLE, "splits that the only side with a node outside standby has won")
 
-extern const char *const cover_name[COVER_COUNT];
+#define COVER_ID(id, text) COVER_##id,
+enum cover {
+	COVER_TABLE(COVER_ID) COVER_COUNT,
+	COVER_WITNESS_FIRST = COVER_CONNECTED,
+	COVER_STORES_FIRST = COVER_STORE_FAILED,
+	COVER_RARE_FIRST = COVER_MOVED,
+};
 
 #endif

@@ -10,13 +10,11 @@
 
 #include "core/arb.h"
 #include "tests/sim/judges/cover.h"
-#include "tests/sim/world/config.h"
 
 struct blob;
 struct node;
 struct worker;
 struct world;
-struct wr;
 
 /* The first violation of a rule ends a schedule. */
 struct violation {
@@ -27,36 +25,22 @@ struct violation {
 
 /* ---- record.c: what a node wrote to each store, and what it read there ---- */
 
-struct shorter {
-	uint64_t at_ms;
-	uint64_t takeover_ms; /* takeover time that the slot published then */
-	uint32_t counted_ms;  /* counted time that was configured until then */
-};
-
-/* Of one node and one store.  Times in ms are of the node's own clock. */
+/* Of one node and one arbiter. Times in _ms are by the node's clock, those in _at by the world's.
+ */
 struct record {
-	/* blocks.c */
-	struct blob *submitted, *landed; /* newest by sequence */
+	struct blob *submitted, *landed; /* the newest by sequence */
 	bool has_submitted, has_landed;
-	bool replaced; /* `landed` was on the disk that stood here before */
-	bool done;     /* in this life of the decider, a write was reported done */
-	uint64_t done_sequence;
-	uint64_t failed_ms; /* 0: the last write did not fail */
-	uint32_t life;	    /* of the store that all of this is about */
-	/* record.c */
-	uint64_t landed_at; /* by the world's clock */
-	uint64_t fresh_at;  /* when the contents of that block first landed on any store */
-	/* slot_contents.c */
-	uint64_t submit_ms; /* of the newest block */
-	uint64_t read_ms;   /* the last read ended; 0: none in this life */
-	uint64_t read_at;   /* and began, by the world's clock */
-	uint64_t before_at; /* the one before it began */
-	uint64_t look_ms;   /* the last read began */
-	struct shorter shorter[SHORTER_COUNT];
-	uint64_t corrupted_at; /* the last loss on a disk before a first read, or one after a pause
-				*/
-	bool wrote;	       /* since that read */
-	bool denied;	       /* the disk does not show the newest block */
+	bool replaced;		/* `landed` was on the disk that has been replaced since */
+	uint32_t life;		/* of the arbiter that this record is about */
+	uint64_t done_sequence; /* of the last write that was reported as done */
+	uint64_t submit_ms;	/* of the newest block */
+	uint64_t landed_at;
+	uint64_t fresh_at;	   /* when the contents of that block first landed on any arbiter */
+	uint64_t read_ms;	   /* end of the last read; 0: this decider has not read yet */
+	uint64_t look_ms, read_at; /* start of the last read */
+	uint64_t before_at;	   /* start of the read before it */
+	/* The last corruption that this node cannot have noticed, because it was not reading. */
+	uint64_t corrupted_at;
 };
 
 /* Of one node with several stores: when its blocks first landed on any of them. */
@@ -70,19 +54,14 @@ struct landings {
 };
 
 void record_landed(struct world *w, const struct worker *k, struct blob *b);
+void record_read(struct world *w, struct node *n, uint32_t store, const struct event_io *io);
+/* returns: hold_ms + poll_ms, as the slot of n publishes them on a majority. */
+uint64_t record_late_ms(const struct world *w, const struct node *n);
 /* returns: the newest block of n on any store, or NULL. */
 const struct blob *record_last(const struct world *w, const struct node *n);
-/* Do more than half of the stores hold a block of n? If not, a reader may take it for a node that
- * never wrote. */
-bool record_on_most(const struct world *w, const struct node *n);
 /* returns: the block that landed last, even if the store was replaced since; or NULL.  What was
  * decided by it stays right. */
 const struct blob *record_shown(const struct record *r);
-/* The same, as readers see it. The claim of a later start changes nothing for them if it is ordered
- * before the last block of its predecessor. */
-const struct blob *record_seen(const struct node *n, uint32_t store);
-/* A restarted daemon goes on from the newest block of any majority of the stores. Can that be b? */
-bool record_may_go_on_from(const struct world *w, const struct node *n, const struct blob *b);
 /* returns: the incarnation in the block that n submitted last. */
 uint64_t record_incarnation(const struct world *w, const struct node *n);
 /* A round writes the same contents to several stores. b takes over the contents of the last block
@@ -98,7 +77,6 @@ uint64_t record_most_at(const struct world *w, const struct node *n, size_t offs
 
 void check_submit(struct world *w, struct node *n, const struct action *a, struct blob *b);
 void check_landed(struct world *w, const struct worker *k, struct blob *b);
-void check_write_end(struct world *w, struct node *n, const struct wr *wr);
 void check_restart(struct world *w, struct node *n);
 /* A new decider opens the store: is it the one that its node has written? */
 void check_opened(const struct worker *k);
@@ -139,6 +117,7 @@ bool agreement_any(const struct world *w); /* does a store show that a value was
 /* ---- votes.c: which votes may be polled and counted (S1, S2, S3) ---- */
 
 void check_poll(struct world *w, struct node *n, bool yes, uint64_t start_us);
+void check_publication(struct world *w, const struct node *n, const struct publication *p);
 /* Until when a yes may be counted that was polled last at n->vq.poll_at, by n's present times. */
 uint64_t check_d_until(const struct node *n);
 void check_counts(struct world *w); /* after any change of a counted vote or of a ring */
@@ -166,24 +145,11 @@ bool outside_unsighted(const struct world *w, const struct node *n);
 bool outside_blind(const struct world *w, const struct node *n);
 bool outside_forgetful(const struct world *w, const struct node *n);
 
-/* ---- slot_contents.c: the contents of a slot, and how its node judges a read (T1, S4, S6) ---- */
-
-/* One of n's times becomes shorter now. */
-void contents_shorter(const struct world *w, struct node *n, enum shorter_kind kind);
-void contents_submit(struct world *w, struct node *n, uint32_t store, struct blob *b);
-/* n takes the result of a read, before it judges it. */
-void contents_read(struct world *w, struct node *n, uint32_t store, const struct event_io *io);
-void contents_publish(struct world *w, struct node *n, const struct publication *p);
-/* hold_ms + poll_ms, as its slot publishes them on most stores. */
-uint64_t contents_late_ms(const struct world *w, const struct node *n);
-/* A write that was reported done never lands. */
-void contents_lost(struct world *w, struct worker *k);
-
 /* ---- slots.c: which slot belongs to which node (S4) ---- */
 
 struct owners {
-	struct proposal_id bal, agreed_bal;
-	struct slot_map map, agreed; /* the newest on the disk; the newest that was accepted */
+	struct proposal_id bal;
+	struct slot_map map; /* the newest on any arbiter */
 };
 
 /* Which slot a node has. */
@@ -194,8 +160,6 @@ struct place {
 };
 
 void slots_open(struct world *w);
-/* Before b is n's newest block. */
-void slots_submit(const struct record *r, struct blob *b);
 void slots_landed(struct world *w, const struct worker *k, const struct blob *b);
 bool slots_may_write(const struct node *n, uint32_t store, uint8_t slot_index);
 uint64_t slots_bit(const struct node *n); /* of its slot; 0: it has none */
@@ -213,25 +177,19 @@ struct starts {
 struct history {
 	uint64_t landed_at;    /* when the newest contents on most stores first landed */
 	uint64_t shown_at;     /* since when most stores hold them */
-	uint64_t written_at;   /* a block, on any store */
 	uint64_t started_at;   /* the decider */
 	uint64_t steady_at;    /* its blocks have followed each other since then */
-	uint64_t quorate_at;   /* its flag changed */
-	uint64_t peers_at;     /* the list of registered devices changed */
 	uint64_t fit_at;       /* its blocks say that it is fit; 0: they do not */
 	uint64_t cast_at;      /* the newest block that casts anything */
 	uint64_t poison_at;    /* poison of its present incarnation landed on most stores; 0: no */
 	uint32_t poisoned;     /* the stores that hold it */
-	uint64_t longer_ms;    /* its last reload that made a time longer, by its clock */
 	uint64_t published_by; /* the decider that published last */
-	uint32_t evicts;       /* the nodes that it evicts in this step */
 };
 
 /* A block of n is submitted: which nodes does it poison? */
 void eviction_submit(struct world *w, struct node *n, uint32_t store, const struct slot *s);
 void eviction_landed(struct world *w, const struct worker *k, const struct blob *b);
 void eviction_ordered(struct world *w, struct node *n, const struct evict_order *o);
-void eviction_step(struct world *w, struct node *n); /* after each step of the core */
 void eviction_poll(struct world *w, struct node *n, uint64_t start_us);
 void eviction_dog(struct world *w, const struct node *n, uint64_t number);
 /* Exactly these nodes were fenced until now, each once. */

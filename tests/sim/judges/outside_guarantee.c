@@ -18,7 +18,7 @@ const char *const outside_text[OUTSIDE_COUNT] = {
 /* Does the hold last that a daemon has which was restarted at that time? */
 static bool within_hold(const struct world *w, const struct node *n, uint64_t started_at)
 {
-	return w->now < started_at + contents_late_ms(w, n) * 1020;
+	return w->now < started_at + record_late_ms(w, n) * 1020;
 }
 
 /* Its voter was started a moment ago, and may use the hold of a restarted daemon. */
@@ -116,7 +116,7 @@ void outside_thawed(const struct world *w, struct node *n)
 	if (n->clock.still == STILL_PAUSED) {
 		for (uint32_t s = 0; s < w->stores; s++)
 			v->blind[s] = BLIND;
-		ms = contents_late_ms(w, n) * 102 / 100 + 3 * (uint64_t)n->conf.poll_ms;
+		ms = record_late_ms(w, n) * 102 / 100 + 3 * (uint64_t)n->conf.poll_ms;
 	}
 	v->thawed_until = w->now + ms * 1000;
 	if (v->thawed_until < until)

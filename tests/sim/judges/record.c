@@ -26,41 +26,9 @@ const struct blob *record_last(const struct world *w, const struct node *n)
 	return last;
 }
 
-bool record_on_most(const struct world *w, const struct node *n)
-{
-	uint32_t count = 0;
-
-	for (uint32_t s = 0; s < w->stores; s++)
-		count += n->record[s].has_landed;
-	return 2 * count > w->stores;
-}
-
 const struct blob *record_shown(const struct record *r)
 {
 	return r->has_landed || r->replaced ? r->landed : NULL;
-}
-
-const struct blob *record_seen(const struct node *n, uint32_t store)
-{
-	const struct blob *b = record_shown(&n->record[store]);
-	const struct blob *newest = n->landings.newest;
-
-	if (b != NULL && slot_only_claims(&b->slot) &&
-	    b->slot.order.claim > newest->slot.order.claim)
-		return newest;
-	return b;
-}
-
-bool record_may_go_on_from(const struct world *w, const struct node *n, const struct blob *b)
-{
-	uint32_t count = 0;
-
-	for (uint32_t s = 0; s < w->stores; s++) {
-		const struct blob *other = record_shown(&n->record[s]);
-
-		count += other == NULL || !slot_newer(&other->slot, &b->slot);
-	}
-	return 2 * count > w->stores;
 }
 
 /* returns: when a store first said what b says.  A copy that comes late is no sign of life. Nor is
@@ -151,4 +119,36 @@ uint64_t record_most_at(const struct world *w, const struct node *n, size_t offs
 	for (uint32_t s = 0; s < w->stores; s++)
 		value[s] = *(const uint64_t *)((const char *)&n->record[s] + offset);
 	return record_most(w, value);
+}
+
+uint64_t record_late_ms(const struct world *w, const struct node *n)
+{
+	uint64_t late_ms[ARBITERS_MAX] = { 0 }, most_ms;
+
+	for (uint32_t s = 0; s < w->stores; s++) {
+		const struct record *r = &n->record[s];
+
+		if (r->has_landed && r->landed->slot.timings.hold_ms != 0)
+			late_ms[s] = (uint64_t)r->landed->slot.timings.hold_ms +
+				     r->landed->slot.timings.poll_ms;
+	}
+	most_ms = record_most(w, late_ms);
+	return most_ms != 0 ? most_ms : (uint64_t)w->policy.hold_ms + w->policy.poll_ms;
+}
+
+void record_read(struct world *w, struct node *n, uint32_t store, const struct event_io *io)
+{
+	struct record *r = &n->record[store];
+
+	if (io->outcome != IO_DONE)
+		return;
+	if (r->read_ms == 0 ||
+	    (w->corruption.any && clock_local_ms(w, n) > r->read_ms + w->policy.dead_ms))
+		r->corrupted_at = w->corruption.at;
+	if (n->vq.blind[store] >= BLIND_WROTE && io->start_ms >= r->submit_ms)
+		outside_sighted(w, n, store);
+	r->read_ms = clock_local_ms(w, n);
+	r->before_at = r->read_at;
+	r->read_at = clock_global_us(n, io->start_ms);
+	r->look_ms = io->start_ms;
 }

@@ -116,7 +116,7 @@ void check_poll(struct world *w, struct node *n, bool yes, uint64_t start_us)
 		return;
 	w->yes_polls++;
 	eviction_poll(w, n, start_us);
-	v->late = w->now - start_us > contents_late_ms(w, n) * 1000;
+	v->late = w->now - start_us > record_late_ms(w, n) * 1000;
 	v->overdue = clock_local_ms(w, n) > n->voter.poll.until_ms + n->conf.poll_ms ||
 		     (v->paused && !outside_unsighted(w, n) && start_us <= v->thawed_at);
 	if (!v->frozen && start_us > v->thawed_at && !outside_blind(w, n))
@@ -135,6 +135,27 @@ void check_poll(struct world *w, struct node *n, bool yes, uint64_t start_us)
 	keep_number(w, n);
 	if (!v->late && !outside_forgetful(w, n))
 		check_cast(w, n);
+}
+
+/* T1: a yes must rest on times that the slot publishes on a majority of the arbiters. */
+void check_publication(struct world *w, const struct node *n, const struct publication *p)
+{
+	uint64_t until_ms[ARBITERS_MAX] = { 0 }, poll_ms[ARBITERS_MAX] = { 0 };
+
+	if (p->answer != ANSWER_YES)
+		return;
+	w->cover[COVER_LONG_HOLD_USED] += p->until_ms >
+					  clock_local_ms(w, n) + 2 * (uint64_t)n->conf.hold_ms;
+	for (uint32_t s = 0; s < w->stores; s++) {
+		const struct blob *b = record_shown(&n->record[s]);
+
+		if (b == NULL)
+			continue;
+		until_ms[s] = b->submit_ms + b->slot.timings.hold_ms;
+		poll_ms[s] = b->slot.timings.poll_ms;
+	}
+	if (p->until_ms > record_most(w, until_ms) || p->poll_ms > record_most(w, poll_ms))
+		fail(w, "T1: node %u publishes yes with longer times than its slot shows", n->id);
 }
 
 uint64_t check_d_until(const struct node *n)

@@ -16,6 +16,9 @@
 const char *const runs_class[CLASS_PRIVATE + 1] = { "wild", "directed", "gentle", "freeze",
 						    "private" };
 
+#define COVER_TEXT(id, text) text,
+static const char *const cover_name[COVER_COUNT] = { COVER_TABLE(COVER_TEXT) };
+
 double runs_seconds(void)
 {
 	struct timespec t;

@@ -61,15 +61,6 @@ void config_reload(struct world *w, struct node *n, uint32_t longer)
 	    now->interval_ms == c.interval_ms)
 		return;
 	tell_reload(w, n, &c);
-	if (c.timeout_ms < now->timeout_ms)
-		contents_shorter(w, n, SHORTER_D);
-	if (c.hold_ms < now->hold_ms)
-		contents_shorter(w, n, SHORTER_HOLD);
-	if (c.interval_ms < now->interval_ms)
-		contents_shorter(w, n, SHORTER_INTERVAL);
-	if (c.timeout_ms > now->timeout_ms || c.hold_ms > now->hold_ms ||
-	    c.interval_ms > now->interval_ms)
-		n->history.longer_ms = clock_local_ms(w, n);
 	w->cover[COVER_SLOWER_BEATS] += c.interval_ms > now->interval_ms;
 	*now = c;
 	if (w->now <= n->vq.d_until)

@@ -11,10 +11,6 @@ struct world;
 /* Which times of one node are longer than those of the others. */
 enum longer { LONGER_D = 1, LONGER_H = 2, LONGER_T = 4 /* interval, dead_ms and settle_ms */ };
 
-/* The times that can become shorter again. The slot publishes the shorter time only when the
- * takeover time of the longer one is over. */
-enum shorter_kind { SHORTER_HOLD, SHORTER_D, SHORTER_INTERVAL, SHORTER_COUNT };
-
 struct conf {
 	uint32_t timeout_ms, sync_timeout_ms, hold_ms, poll_ms, interval_ms, dead_ms, settle_ms;
 	uint64_t listed;		 /* by node index */

@@ -59,7 +59,6 @@ struct decider {
 	uint32_t *inbox;		   /* of w->mail.event, while the process is stopped */
 	uint32_t inbox_count, inbox_room;
 	uint64_t channel_at[2 + 2 * ARBITERS_MAX];
-	uint64_t on_at; /* it went on after it was stopped */
 	uint64_t hello_lost_until;
 	struct event_poll kept[KEPT_MAX]; /* reports of the voter that wait for the next decider */
 	uint32_t kept_count;

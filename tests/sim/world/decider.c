@@ -37,7 +37,8 @@ static void publish(struct world *w, struct node *n, const struct publication *p
 	if (p->answer != n->voter.page.answer || !ring_same(&p->ring, &n->voter.page.ring))
 		TRACE(w, "node %u: publishes %s for ring %u.%llu", n->id, answer[p->answer],
 		      p->ring.node_id, (unsigned long long)p->ring.seq);
-	contents_publish(w, n, p);
+	n->history.published_by = n->incarnation;
+	check_publication(w, n, p);
 	n->voter.page = *p;
 	/* The voter's own timer notices if only the end of the hold has changed. */
 	if (news || w->story || rng_below(&w->rng, 8) == 0)
@@ -161,7 +162,7 @@ static void step_core(struct world *w, struct node *n, struct event *e, uint64_t
 	out.notes_dropped = 0;
 	if (e->type == EVENT_READ_DONE) {
 		read_deliver(w, n, e);
-		contents_read(w, n, e->arbiter_index, &e->u.io);
+		record_read(w, n, e->arbiter_index, &e->u.io);
 	}
 	arb_step(n->decider.arb, e, &out);
 	if (w->digesting)
@@ -177,7 +178,6 @@ static void step_core(struct world *w, struct node *n, struct event *e, uint64_t
 	for (uint32_t i = 0; i < out.count; i++)
 		apply(w, n, &out.action[order[i]], &out);
 	if (n->proc[PROC_DECIDER].alive && n->proc[PROC_DECIDER].epoch == epoch) {
-		eviction_step(w, n);
 		watchdog_alive(w, n);
 		decider_arm(w, n);
 	}
@@ -381,7 +381,6 @@ static void sort_inbox(const struct world *w, struct decider *d)
 
 void decider_continue(struct world *w, struct node *n)
 {
-	n->decider.on_at = w->now;
 	sort_inbox(w, &n->decider);
 	/* Timer first or mail first: both happen. */
 	if (!w->story && rng_chance(&w->rng, 5000))

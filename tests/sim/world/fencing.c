@@ -166,9 +166,7 @@ static void fence(struct world *w, struct node *n, uint32_t place)
 	TRACE(w, "node %u: fenced for node %u", t->id, n->id);
 	w->cover[COVER_EVICTED]++;
 	w->cover[COVER_FENCE_LATE] += w->now > n->fence.order_at[place] + w->takeover_ms * MS;
-	t->fence.incarnation = o->incarnation;
 	t->fence.at = w->now;
-	t->fence.by = n->index;
 	t->fence.count++;
 	if (t->power)
 		fencing_power_cycle(w, t, rng_range(&w->evict.rng, SEC, 4 * SEC));

@@ -26,10 +26,8 @@ struct fence {
 	struct bridge_record bridge;		    /* what the bridge of this node has reported */
 	struct evict_order order[EVICT_ORDERS_MAX]; /* by this node */
 	uint64_t order_at[EVICT_ORDERS_MAX];
-	uint64_t incarnation; /* the last one that was fenced, when, and the node that ordered it */
-	uint64_t at;
-	uint32_t by;
-	uint32_t count;
+	uint64_t at;	/* when this node was last fenced */
+	uint32_t count; /* how often it was fenced */
 };
 
 struct dog {

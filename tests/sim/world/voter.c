@@ -260,10 +260,8 @@ void voter_notify(struct world *w, struct node *n)
 }
 
 /* The corosync that reported this has ended. */
-static void forget(const struct world *w, struct node *n)
+static void forget(struct node *n)
 {
-	if (n->voter.known.quorate)
-		n->history.quorate_at = w->now;
 	memset(&n->voter.known, 0, sizeof(n->voter.known));
 	n->voter.known.ring = -1;
 }
@@ -271,7 +269,7 @@ static void forget(const struct world *w, struct node *n)
 static void voter_lost_corosync(struct world *w, struct node *n)
 {
 	memset(&n->voter.vs, 0, sizeof(n->voter.vs));
-	forget(w, n);
+	forget(n);
 	decider_wake(w, n);
 	queue_push(w, w->now + 20 * MS, EV_VOTER_CONNECT, n->index, n->proc[PROC_VOTER].epoch, 0);
 }
@@ -302,14 +300,11 @@ static void voter_news(struct world *w, struct node *n)
 	if (known->registered != v->registered)
 		decider_wake(w, n);
 	n->voter.vs.registered = known->registered = v->registered;
-	if (known->peers_registered != v->peers_registered)
-		n->history.peers_at = w->now;
 	for (uint8_t i = slot_first(peers); i < NODES_MAX; i = slot_next(peers, i))
 		decider_wake(w, n);
 	known->peers_registered = v->peers_registered;
 	decider_flush_hello(w, n);
 	if (known->quorate != v->told) {
-		n->history.quorate_at = w->now;
 		known->quorate = v->told;
 		n->voter.vs.polled = false; /* an old message may have replaced the last poll */
 		decider_wake(w, n);
@@ -350,7 +345,7 @@ static void voter_connect(struct world *w, struct node *n)
 	if (n->voter.started_at < n->voter.ipc_hang_until)
 		n->voter.on_at = w->now;
 	if (n->voter.known.life != n->vq.life) {
-		forget(w, n);
+		forget(n);
 		n->voter.known.life = n->vq.life;
 		decider_wake(w, n);
 	}

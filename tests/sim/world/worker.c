@@ -128,6 +128,14 @@ static void wr_fail(struct world *w, struct wr *wr, uint64_t report_at, bool may
 	}
 }
 
+/* The write is reported as done, but never reaches its place. */
+static void write_lost(struct world *w, struct worker *k)
+{
+	TRACE(w, "node %u: %s loses a write", k->node->id, store_text(w, k->store, "the disk"));
+	w->cover[COVER_WRITE_LOST]++;
+	k->lied_to = true;
+}
+
 static void wr_fate(struct world *w, struct wr *wr)
 {
 	struct worker *k = wr->worker;
@@ -163,12 +171,12 @@ static void wr_fate(struct world *w, struct wr *wr)
 		break;
 	case WF_LOST:
 		land_never(wr);
-		contents_lost(w, k);
+		write_lost(w, k);
 		break;
 	case WF_STRAY:
 		wr->stray = true;
 		wr_push(w, wr, w->now + lat / 2, EV_WRITE_LAND);
-		contents_lost(w, k);
+		write_lost(w, k);
 		break;
 	case WF_UNKNOWN_FAILS:
 		end += half_hold + rng_below(&w->rng, 4 * half_hold);
@@ -280,8 +288,8 @@ static void wr_report(struct world *w, struct wr *wr, enum io_outcome outcome)
 	e.u.io.outcome = outcome;
 	e.u.io.start_ms = wr->start_ms;
 	e.u.io.end_ms = clock_local_ms(w, n);
-	if (outcome != IO_UNKNOWN)
-		check_write_end(w, n, wr);
+	if (outcome == IO_DONE)
+		n->record[wr->worker->store].done_sequence = wr->blob->slot.sequence;
 	decider_post(w, n, &e, CHANNEL_WRITE);
 }
 
