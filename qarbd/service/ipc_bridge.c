@@ -7,13 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "qarbd/service/ipc_server.h"
 #include "sys/clock.h"
 #include "wire/evictwire.h"
-
-struct bridge_answer {
-	struct qb_ipc_response_header head;
-	uint8_t data[EVICTWIRE_SIZE];
-};
 
 struct bridge {
 	struct shm *m;
@@ -28,7 +24,7 @@ struct bridge {
 	struct bridge_record record; /* as last published to the decider */
 	struct evict_sync sync;
 	struct evict_answer answer;
-	struct bridge_answer message;
+	uint8_t body[EVICTWIRE_SIZE];
 	struct config config;
 	struct arb_status report; /* at most two syncs old; otherwise it is not used */
 };
@@ -144,22 +140,6 @@ static void ipc_bridge_fill(void)
 	bridge->orders_count = LATEST_GET(&bridge->m->orders, &a->orders);
 }
 
-static void ipc_bridge_send(qb_ipcs_connection_t *c)
-{
-	struct bridge_answer *m = &bridge->message;
-	size_t n = evictwire_encode_answer(&bridge->answer, m->data, sizeof(m->data));
-
-	if (n == 0) {
-		qb_ipcs_disconnect(c);
-		return;
-	}
-	m->head.id = EVICTWIRE_SYNC_ID;
-	m->head.error = 0;
-	m->head.size = (int32_t)(sizeof(m->head) + n);
-	if (qb_ipcs_response_send(c, m, sizeof(m->head) + n) < 0)
-		qb_ipcs_disconnect(c);
-}
-
 void ipc_bridge_sync(void *connection, const uint8_t *data, size_t size, bool may_order)
 {
 	struct evict_answer *a = &bridge->answer;
@@ -183,7 +163,8 @@ void ipc_bridge_sync(void *connection, const uint8_t *data, size_t size, bool ma
 		ipc_bridge_take();
 		ipc_bridge_fill();
 	}
-	ipc_bridge_send(connection);
+	ipc_server_reply(connection, EVICTWIRE_SYNC_ID, bridge->body,
+			 evictwire_encode_answer(a, bridge->body, sizeof(bridge->body)));
 }
 
 void ipc_bridge_closed(const void *connection)

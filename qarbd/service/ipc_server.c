@@ -8,12 +8,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/mutant.h"
 #include "sys/clock.h"
 #include "qarbd/service/recorder.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/service/ipc_bridge.h"
-#include "qarbd/service/ipc_checks.h"
+#include "qarbd/service/ipc_status.h"
 #include "qarbd/service/ipc_accept.h"
 #include "qarbd/service/ipc_acl.h"
 #include "qarbd/service/ipc_weight.h"
@@ -29,17 +28,11 @@ enum {
 	IPC_SERVER_REFUSED_MS = 60000, /* between lines about clients that are refused */
 };
 
-struct ipc_server_answer {
-	struct qb_ipc_response_header head;
-	uint8_t data[IPCWIRE_RESPONSE_SIZE];
-};
-
 /* Large buffers, allocated by the process that uses them, because the other processes lock
  * their memory. */
 struct ipc_server_room {
-	struct ipc_server_answer answer;
-	struct ipc_response text;
-	struct ipc_response status;
+	uint8_t body[IPCWIRE_RESPONSE_SIZE];
+	struct ipc_response response;
 	struct config config;
 };
 
@@ -126,90 +119,35 @@ static int32_t ipc_server_on_closed(qb_ipcs_connection_t *c)
 
 /* ---- answers ---- */
 
-/* Answer a client of an earlier release in its own version. */
+void ipc_server_reply(void *connection, int32_t id, uint8_t *body, size_t size)
+{
+	struct qb_ipc_response_header head = { .id = id, .size = (int32_t)(sizeof(head) + size) };
+	const struct iovec parts[] = { { &head, sizeof(head) }, { body, size } };
+
+	if (size == 0 || qb_ipcs_response_sendv(connection, parts, 2) < 0)
+		qb_ipcs_disconnect(connection);
+}
+
+/* Each client is answered in the version in which it asked. */
 static void ipc_server_send(qb_ipcs_connection_t *c, struct ipc_response *r)
 {
-	struct ipc_server_answer *answer = &ipc_server_room->answer;
-	size_t n;
+	uint8_t *body = ipc_server_room->body;
 
 	r->version = ipc_server_version(c);
-	n = ipcwire_encode_response(r, answer->data, sizeof(answer->data));
-	if (n == 0) {
-		qb_ipcs_disconnect(c);
-		return;
-	}
-	answer->head.id = (int32_t)r->type;
-	answer->head.error = 0;
-	answer->head.size = (int32_t)(sizeof(answer->head) + n);
-	if (qb_ipcs_response_send(c, answer, sizeof(answer->head) + n) < 0)
-		qb_ipcs_disconnect(c);
+	ipc_server_reply(c, (int32_t)r->type, body,
+			 ipcwire_encode_response(r, body, IPCWIRE_RESPONSE_SIZE));
 }
 
 static void ipc_server_send_text(qb_ipcs_connection_t *c, enum ipc_type type, enum rc rc,
 				 const char *text)
 {
-	struct ipc_response *r = &ipc_server_room->text;
+	struct ipc_response *r = &ipc_server_room->response;
 
 	memset(r, 0, sizeof(*r));
 	r->type = type;
 	r->rc = rc;
 	(void)snprintf(r->text, sizeof(r->text), "%s", text);
 	ipc_server_send(c, r);
-}
-
-static struct ipc_latency ipc_server_latency(const struct latency *l)
-{
-	struct latency_summary s = latency_summarize(l);
-
-	return (struct ipc_latency){ .count = s.count,
-				     .last_us = s.last_us,
-				     .p50_us = s.p50_us,
-				     .p99_us = s.p99_us,
-				     .max_us = s.max_us };
-}
-
-static void ipc_server_fill_disk(struct ipc_disk *d, const struct arbiter_config *c, uint32_t index)
-{
-	const struct shm_diskio *diskio = &ipc_server_shm->diskio[index];
-	struct shm_disk disk;
-
-	(void)snprintf(d->name, sizeof(d->name), "%s", c->name);
-	(void)snprintf(d->label, sizeof(d->label), "%s", c->label);
-	(void)snprintf(d->device, sizeof(d->device), "%s", c->device);
-	d->rc = RC_NOTFOUND;
-	d->read = ipc_server_latency(&diskio->read_latency);
-	d->write = ipc_server_latency(&diskio->write_latency);
-	if (LATEST_GET(&diskio->disk, &disk) == 0)
-		return;
-	d->rc = disk.open ? RC_OK : disk.rc;
-	if (!disk.open)
-		return;
-	(void)snprintf(d->label, sizeof(d->label), "%s", disk.label);
-	(void)snprintf(d->device, sizeof(d->device), "%s", disk.path);
-	memcpy(d->uuid, disk.facts.uuid, UUID_SIZE);
-}
-
-static void ipc_server_fill_status(struct ipc_status *s, const struct config *config)
-{
-	static struct voter_report voter;
-
-	if (LATEST_GET(&ipc_server_shm->voter, &voter) != 0) {
-		memcpy(s->other_device, voter.other_device, sizeof(s->other_device));
-		s->quorum_votes = voter.quorum_votes;
-		s->expected_votes = voter.expected_votes;
-	}
-	memcpy(s->cluster_name, config->cluster_name, sizeof(s->cluster_name));
-	if (RULE(wait_for_all_is_reported))
-		s->wait_for_all = (enum ipc_wait_for_all)atomic_load(&ipc_server_shm->wait_for_all);
-	s->config_refused = atomic_load(&ipc_server_shm->config_refused) != 0;
-	ipc_checks_status(ipc_server_shm, s);
-	s->node_count = config->nodes.count;
-	for (uint32_t i = 0; i < config->nodes.count; i++) {
-		s->node[i].node_id = config->nodes.node_id[i];
-		memcpy(s->node[i].name, config->node_name[i], NAME_SIZE);
-	}
-	for (uint32_t i = 0; i < s->arb.arbiter_count && i < config->policy.arbiter_count; i++)
-		ipc_server_fill_disk(&s->disk[i], &config->arbiter[i], i);
 }
 
 /* in: late, the decider did not answer in time. */
@@ -222,7 +160,7 @@ static void ipc_server_send_status(const struct ipc_server_waiting *w, bool late
 		[SHM_WAIT_CORRECTION] = "waiting: corosync.conf was refused: 'qarbctl check' says "
 					"why",
 	};
-	struct ipc_response *r = &ipc_server_room->status;
+	struct ipc_response *r = &ipc_server_room->response;
 	struct config *config = &ipc_server_room->config;
 
 	if (LATEST_GET(&ipc_server_shm->config, config) == 0) {
@@ -242,7 +180,7 @@ static void ipc_server_send_status(const struct ipc_server_waiting *w, bool late
 			       "the deciding process does not answer: this is %llu ms "
 			       "old",
 			       (unsigned long long)(clock_now_ms() - r->status.arb.now_ms));
-	ipc_server_fill_status(&r->status, config);
+	ipc_status_fill(ipc_server_shm, &r->status, config);
 	ipc_server_send(w->c, r);
 }
 
@@ -291,52 +229,41 @@ static void ipc_server_want_status(qb_ipcs_connection_t *c, enum ipc_type type)
 
 /* ---- requests ---- */
 
-static void ipc_server_weight(qb_ipcs_connection_t *c, const struct ipc_request *q)
-{
-	ipc_weight_answer(q, clock_now_ms(), &ipc_server_room->text);
-	ipc_server_send(c, &ipc_server_room->text);
-}
-
 static bool ipc_server_is_order(enum ipc_type type)
 {
 	return type == IPC_WEIGHT || type == IPC_WEIGHT_CLEAR || type == IPC_EVICT ||
 	       type == IPC_POISON;
 }
 
-static void ipc_server_answer_order(uint32_t i, enum rc rc, const char *text)
+/* Answer the client that gave this order, if it still waits. */
+static void ipc_server_answer_order(uint64_t number, enum rc rc, const char *text)
 {
-	qb_ipcs_connection_t *c = ipc_server_asking[i].c;
+	for (uint32_t i = 0; i < IPC_SERVER_ASKING_MAX; i++) {
+		qb_ipcs_connection_t *c = ipc_server_asking[i].c;
 
-	ipc_server_asking[i].c = NULL;
-	qb_ipcs_connection_ref(c);
-	ipc_server_send_text(c, ipc_server_asking[i].type, rc, text);
-	qb_ipcs_connection_unref(c);
+		if (c == NULL || ipc_server_asking[i].number != number)
+			continue;
+		ipc_server_asking[i].c = NULL;
+		qb_ipcs_connection_ref(c);
+		ipc_server_send_text(c, ipc_server_asking[i].type, rc, text);
+		qb_ipcs_connection_unref(c);
+	}
 }
 
-static void ipc_server_on_late(void *user)
+static void ipc_server_on_late(void *number)
 {
-	uint64_t number = (uint64_t)(uintptr_t)user;
-
-	for (uint32_t i = 0; i < IPC_SERVER_ASKING_MAX; i++)
-		if (ipc_server_asking[i].c != NULL && ipc_server_asking[i].number == number)
-			ipc_server_answer_order(
-				i, RC_TIMEOUT,
-				"the deciding process does not answer: the order may "
-				"still be taken");
+	ipc_server_answer_order(
+		(uintptr_t)number, RC_TIMEOUT,
+		"the deciding process does not answer: the order may still be taken");
 }
 
 void ipc_server_verdicts(void)
 {
 	struct evict_verdict v;
 
-	while (queue_take(&ipc_server_shm->verdicts.queue, &v, sizeof(v)) == sizeof(v)) {
-		for (uint32_t i = 0; i < IPC_SERVER_ASKING_MAX; i++)
-			if (ipc_server_asking[i].c != NULL &&
-			    ipc_server_asking[i].number == v.number)
-				ipc_server_answer_order(
-					i, v.gate == EVICT_GATE_OPEN ? RC_OK : RC_UNSAFE,
+	while (queue_take(&ipc_server_shm->verdicts.queue, &v, sizeof(v)) == sizeof(v))
+		ipc_server_answer_order(v.number, v.gate == EVICT_GATE_OPEN ? RC_OK : RC_UNSAFE,
 					evict_gate_text(v.gate));
-	}
 }
 
 static void ipc_server_order(qb_ipcs_connection_t *c, const struct ipc_request *q)
@@ -382,12 +309,13 @@ static void ipc_server_request(qb_ipcs_connection_t *c, const struct ipc_request
 	case IPC_WEIGHT:
 	case IPC_WEIGHT_CLEAR:
 	case IPC_WEIGHT_LIST:
-		ipc_server_weight(c, q);
+		ipc_weight_answer(q, clock_now_ms(), &ipc_server_room->response);
+		ipc_server_send(c, &ipc_server_room->response);
 		break;
 	case IPC_HEURISTICS:
-		ipc_checks_answer(ipc_server_shm, clock_now_ms(), &ipc_server_room->config,
-				  &ipc_server_room->text);
-		ipc_server_send(c, &ipc_server_room->text);
+		ipc_status_checks(ipc_server_shm, clock_now_ms(), &ipc_server_room->config,
+				  &ipc_server_room->response);
+		ipc_server_send(c, &ipc_server_room->response);
 		break;
 	case IPC_VERSION:
 		ipc_server_send_text(c, q->type, RC_OK, QARB_VERSION);

@@ -16,6 +16,9 @@ RC_MUST_CHECK enum rc ipc_server_open(struct shm *m, void *loop);
 void ipc_server_report_ready(void);
 /* Pass on the decider's verdicts on manual orders. */
 void ipc_server_verdicts(void);
+/* Send an encoded message to a qb_ipcs_connection_t. The client is disconnected if that fails, or
+ * if size is 0. */
+void ipc_server_reply(void *connection, int32_t id, uint8_t *body, size_t size);
 void ipc_server_close(void);
 
 #endif

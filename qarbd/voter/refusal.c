@@ -10,7 +10,6 @@
 
 /* An old message of votequorum can bring back the flag of a device that was unregistered, but not
  * its name. Such a device can be neither used nor unregistered. */
-
 void refusal_other_name(char name[NAME_SIZE])
 {
 	struct vq_info info;

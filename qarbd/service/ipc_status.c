@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/service/ipc_status.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/mutant.h"
+
+static void fill_fitness(const struct shm *m, struct ipc_status *s)
+{
+	struct check_states states;
+	size_t at = 0;
+
+	if (LATEST_GET(&m->fitness, &s->fitness) == 0) {
+		s->fitness.fit = s->fitness.known = true;
+		return;
+	}
+	if (LATEST_GET(&m->checks, &states) == 0)
+		return;
+	for (uint32_t i = 0; i < states.count && at < sizeof(s->failing); i++)
+		if (!states.check[i].passes)
+			at += (size_t)snprintf(s->failing + at, sizeof(s->failing) - at, "%s%s",
+					       at == 0 ? "" : ", ", states.check[i].name);
+}
+
+static struct ipc_latency summarize(const struct latency *l)
+{
+	struct latency_summary s = latency_summarize(l);
+
+	return (struct ipc_latency){ .count = s.count,
+				     .last_us = s.last_us,
+				     .p50_us = s.p50_us,
+				     .p99_us = s.p99_us,
+				     .max_us = s.max_us };
+}
+
+static void fill_arbiter(const struct shm *m, struct ipc_disk *d, const struct arbiter_config *c,
+			 uint32_t index)
+{
+	const struct shm_diskio *diskio = &m->diskio[index];
+	struct shm_disk disk;
+
+	(void)snprintf(d->name, sizeof(d->name), "%s", c->name);
+	(void)snprintf(d->label, sizeof(d->label), "%s", c->label);
+	(void)snprintf(d->device, sizeof(d->device), "%s", c->device);
+	d->rc = RC_NOTFOUND;
+	d->read = summarize(&diskio->read_latency);
+	d->write = summarize(&diskio->write_latency);
+	if (LATEST_GET(&diskio->disk, &disk) == 0)
+		return;
+	d->rc = disk.open ? RC_OK : disk.rc;
+	if (!disk.open)
+		return;
+	(void)snprintf(d->label, sizeof(d->label), "%s", disk.label);
+	(void)snprintf(d->device, sizeof(d->device), "%s", disk.path);
+	memcpy(d->uuid, disk.facts.uuid, UUID_SIZE);
+}
+
+void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct config *config)
+{
+	static struct voter_report voter;
+
+	if (LATEST_GET(&m->voter, &voter) != 0) {
+		memcpy(s->other_device, voter.other_device, sizeof(s->other_device));
+		s->quorum_votes = voter.quorum_votes;
+		s->expected_votes = voter.expected_votes;
+	}
+	memcpy(s->cluster_name, config->cluster_name, sizeof(s->cluster_name));
+	if (RULE(wait_for_all_is_reported))
+		s->wait_for_all = (enum ipc_wait_for_all)atomic_load(&m->wait_for_all);
+	s->config_refused = atomic_load(&m->config_refused) != 0;
+	fill_fitness(m, s);
+	s->node_count = config->nodes.count;
+	for (uint32_t i = 0; i < config->nodes.count; i++) {
+		s->node[i].node_id = config->nodes.node_id[i];
+		memcpy(s->node[i].name, config->node_name[i], NAME_SIZE);
+	}
+	for (uint32_t i = 0; i < s->arb.arbiter_count && i < config->policy.arbiter_count; i++)
+		fill_arbiter(m, &s->disk[i], &config->arbiter[i], i);
+}
+
+static const struct check_config *find_check(const struct heuristics *h, const char *name)
+{
+	for (uint32_t i = 0; i < h->count; i++)
+		if (strcmp(h->check[i].name, name) == 0)
+			return &h->check[i];
+	return NULL;
+}
+
+void ipc_status_checks(const struct shm *m, uint64_t now_ms, struct config *config,
+		       struct ipc_response *r)
+{
+	static struct check_states states;
+
+	memset(r, 0, sizeof(*r));
+	r->type = IPC_HEURISTICS;
+	r->rc = RC_OK;
+	r->checks.fitness.fit = r->checks.fitness.known = true;
+	/* Without a configuration there is no process for checks either. */
+	if (LATEST_GET(&m->config, config) == 0 || LATEST_GET(&m->checks, &states) == 0)
+		return;
+	(void)LATEST_GET(&m->fitness, &r->checks.fitness);
+	for (uint32_t i = 0; i < states.count; i++) {
+		const struct check_config *c = find_check(&config->heuristics,
+							  states.check[i].name);
+		struct ipc_check *to = &r->checks.check[r->checks.count];
+
+		/* The check was removed a moment ago. */
+		if (c == NULL)
+			continue;
+		to->config = *c;
+		to->state = states.check[i];
+		to->age_ms = to->state.ended_ms == 0 ? UINT64_MAX
+						     : now_ms - states.check[i].ended_ms;
+		r->checks.count++;
+	}
+}
