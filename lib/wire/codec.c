@@ -5,48 +5,48 @@
 
 enum { MAGIC_SIZE = 4 };
 
-void codec_begin_write(struct codec *l, const char *magic, uint32_t version, uint32_t type,
-		       uint8_t *out, size_t size)
+static bool version_exists(const struct codec_format *format, uint32_t version)
 {
-	memset(l, 0, sizeof(*l));
-	l->version = version;
-	bytes_writer_init(&l->w, out, size);
-	bytes_put_raw(&l->w, magic, MAGIC_SIZE);
-	bytes_put_u32(&l->w, version);
-	bytes_put_u32(&l->w, type);
-	/* The size, still to be filled in. */
-	bytes_put_u32(&l->w, 0);
+	return version < 32 && (format->versions >> version & 1) != 0;
 }
 
-size_t codec_end_write(const struct codec *l)
+size_t codec_encode(const struct codec_format *format, uint32_t version, uint32_t type,
+		    const void *value, uint8_t *out, size_t size)
 {
-	if (l->failed || l->w.failed)
+	struct codec l = { .version = version, .type = type };
+
+	if (!version_exists(format, version))
 		return 0;
-	bytes_store_u32(l->w.data + CODEC_HEADER_SIZE - 4, (uint32_t)l->w.at);
-	return l->w.at;
+	bytes_writer_init(&l.w, out, size);
+	bytes_put_raw(&l.w, format->magic, MAGIC_SIZE);
+	bytes_put_u32(&l.w, version);
+	bytes_put_u32(&l.w, type);
+	bytes_put_u32(&l.w, 0); /* the size, filled in below */
+	format->walk(&l, (void *)(uintptr_t)value);
+	if (l.failed || l.w.failed)
+		return 0;
+	bytes_store_u32(out + CODEC_HEADER_SIZE - 4, (uint32_t)l.w.at);
+	return l.w.at;
 }
 
-enum rc codec_begin_read(struct codec *l, const char *magic, uint32_t oldest, uint32_t newest,
-			 const uint8_t *data, size_t size, uint32_t *type)
+enum rc codec_decode(const struct codec_format *format, const uint8_t *data, size_t size,
+		     uint32_t *version, void *value)
 {
-	uint8_t found[MAGIC_SIZE];
+	struct codec l = { .reading = true };
+	uint8_t magic[MAGIC_SIZE];
 
-	memset(l, 0, sizeof(*l));
-	l->reading = true;
-	bytes_reader_init(&l->r, data, size);
-	bytes_get_raw(&l->r, found, sizeof(found));
-	if (memcmp(found, magic, sizeof(found)) != 0)
+	bytes_reader_init(&l.r, data, size);
+	bytes_get_raw(&l.r, magic, sizeof(magic));
+	if (memcmp(magic, format->magic, sizeof(magic)) != 0)
 		return RC_BADMAGIC;
-	l->version = bytes_get_u32(&l->r);
-	if (l->version < oldest || l->version > newest)
+	*version = l.version = bytes_get_u32(&l.r);
+	if (!version_exists(format, l.version))
 		return RC_BADVERSION;
-	*type = bytes_get_u32(&l->r);
-	return bytes_get_u32(&l->r) == size ? RC_OK : RC_BADVALUE;
-}
-
-enum rc codec_end_read(const struct codec *l)
-{
-	return !l->failed && bytes_reader_done(&l->r) ? RC_OK : RC_BADVALUE;
+	l.type = bytes_get_u32(&l.r);
+	if (bytes_get_u32(&l.r) != size)
+		return RC_BADVALUE;
+	format->walk(&l, value);
+	return !l.failed && bytes_reader_done(&l.r) ? RC_OK : RC_BADVALUE;
 }
 
 void codec_u32(struct codec *l, uint32_t *v)

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * wire: one walk over the fields of a binary message that either writes or reads them, so that the
- * two directions cannot differ.  A message begins with a header of CODEC_HEADER_SIZE bytes
- * (magic, version, type, size of the whole message) and has no open end.
+ * Encodes and decodes the binary messages between the daemon and its clients. One function walks
+ * the fields of a message in both directions, so the encoder and the decoder cannot differ. Every
+ * message begins with a header: magic, version, type and total size.
  */
 #ifndef QARB_WIRE_CODEC_H
 #define QARB_WIRE_CODEC_H
@@ -17,27 +17,29 @@
 enum { CODEC_HEADER_SIZE = 16 };
 
 struct codec {
-	uint32_t version; /* of the message */
+	uint32_t version;
+	uint32_t type; /* the walk must validate it */
 	bool reading;
-	bool failed; /* a value outside its range */
+	bool failed; /* a value was out of range */
 	struct bytes_reader r;
 	struct bytes_writer w;
 };
 
-/* in: magic, 4 letters; out, borrowed until codec_end_write(). */
-void codec_begin_write(struct codec *l, const char *magic, uint32_t version, uint32_t type,
-		       uint8_t *out, size_t size);
-/* returns: bytes written; 0: they did not fit or a value is outside its range. */
-size_t codec_end_write(const struct codec *l);
+struct codec_format {
+	const char *magic; /* 4 characters */
+	uint32_t versions; /* bit n is set if version n exists */
+	/* When encoding, this function must not change the value. */
+	void (*walk)(struct codec *l, void *value);
+};
 
-/* in: oldest and newest, versions that are read; data, borrowed until codec_end_read().
- * out: l->version, also on RC_BADVERSION; type, as found, not judged.
- * returns: RC_OK | RC_BADMAGIC | RC_BADVERSION | RC_BADVALUE. */
-RC_MUST_CHECK enum rc codec_begin_read(struct codec *l, const char *magic, uint32_t oldest,
-				       uint32_t newest, const uint8_t *data, size_t size,
-				       uint32_t *type);
-/* returns: RC_OK: every byte was read and every value is in its range | RC_BADVALUE. */
-RC_MUST_CHECK enum rc codec_end_read(const struct codec *l);
+/* returns: the size of the message. 0 if it does not fit, if a value is out of range, or if the
+ * version does not exist. */
+size_t codec_encode(const struct codec_format *format, uint32_t version, uint32_t type,
+		    const void *value, uint8_t *out, size_t size);
+/* The caller has zeroed the value. *version is also set on RC_BADVERSION.
+ * returns: RC_OK | RC_BADMAGIC | RC_BADVERSION | RC_BADVALUE (wrong size, or out of range). */
+RC_MUST_CHECK enum rc codec_decode(const struct codec_format *format, const uint8_t *data,
+				   size_t size, uint32_t *version, void *value);
 
 void codec_u32(struct codec *l, uint32_t *v);
 void codec_u64(struct codec *l, uint64_t *v);

@@ -7,8 +7,6 @@
 
 enum { TYPE_SYNC = 1, TYPE_ANSWER };
 
-static const char magic[] = "QEVT";
-
 _Static_assert((int)EVICTWIRE_HEADER_SIZE == (int)CODEC_HEADER_SIZE, "one header");
 
 static void walk_facts(struct codec *l, struct bridge_facts *f)
@@ -28,10 +26,12 @@ static void walk_facts(struct codec *l, struct bridge_facts *f)
 	}
 }
 
-static void walk_sync(struct codec *l, struct evict_sync *s)
+static void walk_sync(struct codec *l, void *value)
 {
+	struct evict_sync *s = value;
 	uint32_t count;
 
+	l->failed = l->type != TYPE_SYNC;
 	walk_facts(l, &s->facts);
 	count = codec_count(l, &s->report_count, EVICT_ORDERS_MAX);
 	for (uint32_t i = 0; i < count; i++) {
@@ -56,6 +56,8 @@ static void walk_sync(struct codec *l, struct evict_sync *s)
 	}
 	if (l->version == EVICTWIRE_OLDEST)
 		return;
+	if (l->reading)
+		s->has_serving = true;
 	CODEC_ENUM(l, enum unable, s->facts.unable, UNABLE_COUNT - 1);
 	codec_u32(l, &s->facts.weight);
 }
@@ -74,10 +76,12 @@ static void walk_order(struct codec *l, struct evict_order *o)
 		l->failed = true;
 }
 
-static void walk_answer(struct codec *l, struct evict_answer *a)
+static void walk_answer(struct codec *l, void *value)
 {
+	struct evict_answer *a = value;
 	uint32_t count;
 
+	l->failed = l->type != TYPE_ANSWER;
 	CODEC_ENUM(l, enum rc, a->rc, RC_COUNT - 1);
 	codec_text(l, a->text, sizeof(a->text));
 	codec_bool(l, &a->evict);
@@ -94,65 +98,34 @@ static void walk_answer(struct codec *l, struct evict_answer *a)
 		walk_order(l, &a->orders.order[i]);
 }
 
-static enum rc begin_read(struct codec *l, uint32_t type, const uint8_t *data, size_t size)
-{
-	uint32_t found = 0;
-	enum rc rc = codec_begin_read(l, magic, EVICTWIRE_OLDEST,
-				      type == TYPE_SYNC ? EVICTWIRE_VERSION : EVICTWIRE_OLDEST,
-				      data, size, &found);
-
-	return rc == RC_OK && found != type ? RC_BADVALUE : rc;
-}
+static const struct codec_format sync_format = { "QEVT",
+						 1u << EVICTWIRE_OLDEST | 1u << EVICTWIRE_VERSION,
+						 walk_sync };
+static const struct codec_format answer_format = { "QEVT", 1u << EVICTWIRE_OLDEST, walk_answer };
 
 size_t evictwire_encode_sync(const struct evict_sync *s, uint8_t *out, size_t size)
 {
-	/* The walk writes back only what it read, and in this direction it reads nothing. */
-	union {
-		const struct evict_sync *in;
-		struct evict_sync *walked;
-	} u = { s };
-	struct codec l;
-
-	codec_begin_write(&l, magic, s->has_serving ? EVICTWIRE_VERSION : EVICTWIRE_OLDEST,
-			  TYPE_SYNC, out, size);
-	walk_sync(&l, u.walked);
-	return codec_end_write(&l);
+	return codec_encode(&sync_format, s->has_serving ? EVICTWIRE_VERSION : EVICTWIRE_OLDEST,
+			    TYPE_SYNC, s, out, size);
 }
 
 size_t evictwire_encode_answer(const struct evict_answer *a, uint8_t *out, size_t size)
 {
-	union {
-		const struct evict_answer *in;
-		struct evict_answer *walked;
-	} u = { a };
-	struct codec l;
-
-	codec_begin_write(&l, magic, EVICTWIRE_OLDEST, TYPE_ANSWER, out, size);
-	walk_answer(&l, u.walked);
-	return codec_end_write(&l);
+	return codec_encode(&answer_format, EVICTWIRE_OLDEST, TYPE_ANSWER, a, out, size);
 }
 
 enum rc evictwire_decode_sync(const uint8_t *data, size_t size, struct evict_sync *s)
 {
-	struct codec l;
-	enum rc rc = begin_read(&l, TYPE_SYNC, data, size);
+	uint32_t version;
 
 	memset(s, 0, sizeof(*s));
-	if (rc != RC_OK)
-		return rc;
-	s->has_serving = l.version != EVICTWIRE_OLDEST;
-	walk_sync(&l, s);
-	return codec_end_read(&l);
+	return codec_decode(&sync_format, data, size, &version, s);
 }
 
 enum rc evictwire_decode_answer(const uint8_t *data, size_t size, struct evict_answer *a)
 {
-	struct codec l;
-	enum rc rc = begin_read(&l, TYPE_ANSWER, data, size);
+	uint32_t version;
 
 	memset(a, 0, sizeof(*a));
-	if (rc != RC_OK)
-		return rc;
-	walk_answer(&l, a);
-	return codec_end_read(&l);
+	return codec_decode(&answer_format, data, size, &version, a);
 }
