@@ -65,14 +65,6 @@ void status_print_nodes(const uint32_t *node_id, uint64_t set)
 	}
 }
 
-/* How many arbiters have a decision of their own. */
-static uint32_t status_decisions(const struct ipc_status *s)
-{
-	uint32_t count = status_one_decision(s) ? 1 : s->arb.arbiter_count;
-
-	return count < ARBITERS_MAX ? count : ARBITERS_MAX;
-}
-
 static void status_grant(const struct ipc_status *s, const struct disk_status *d, const char *space)
 {
 	(void)printf("%sgranted: ring %u.%" PRIx64 ", nodes ", space,
@@ -95,13 +87,14 @@ static void status_grant(const struct ipc_status *s, const struct disk_status *d
 static void status_arbiters(const struct ipc_status *s)
 {
 	const struct arb_status *a = &s->arb;
+	bool shared = status_decision_count(s) < a->arbiter_count;
 
 	if (a->arbiter_count == 0)
 		(void)printf("arbiters: none configured: waiting, the vote is \"no\"\n");
 	else
 		(void)printf("arbiters: %u of %u grant it, more than half are needed\n", a->grants,
 			     a->arbiter_count);
-	for (uint32_t i = 0; i < a->arbiter_count && i < ARBITERS_MAX; i++) {
+	for (uint32_t i = 0; i < a->arbiter_count; i++) {
 		const struct disk_status *d = &a->disk[i];
 
 		(void)printf("  %s (%s): %s", s->disk[i].name,
@@ -116,10 +109,10 @@ static void status_arbiters(const struct ipc_status *s)
 		if (d->beat_age_ms != UINT64_MAX)
 			(void)printf(", last heartbeat %" PRIu64 " ms ago", d->beat_age_ms);
 		(void)printf("\n");
-		if (!status_one_decision(s))
+		if (!shared)
 			status_grant(s, d, "    ");
 	}
-	if (status_one_decision(s))
+	if (shared)
 		status_grant(s, &a->disk[0], "  ");
 }
 
@@ -246,8 +239,8 @@ void status_print_head(const struct ipc_response *r)
 	status_vote(s);
 	status_facts(s);
 	status_arbiters(s);
-	for (uint32_t i = 0; i < status_decisions(s); i++) {
-		if (status_one_decision(s))
+	for (uint32_t i = 0; i < status_decision_count(s); i++) {
+		if (status_decision_count(s) < s->arb.arbiter_count)
 			(void)printf("nodes:\n");
 		else
 			(void)printf("nodes on %s:\n", s->disk[i].name);
@@ -262,7 +255,7 @@ void status_print(const struct ipc_response *r)
 	struct timings t = timing_of(p);
 
 	status_print_head(r);
-	for (uint32_t i = 0; i < status_decisions(s); i++)
+	for (uint32_t i = 0; i < status_decision_count(s); i++)
 		status_decision(s, &s->arb.disk[i]);
 	status_fitness(s);
 	status_evictions(r);
@@ -272,7 +265,7 @@ void status_print(const struct ipc_response *r)
 		     p->dead_ms, p->interval_ms, p->hold_ms, p->poll_ms, p->settle_ms,
 		     p->timeout_ms, p->sync_timeout_ms, timing_takeover_ms(&t),
 		     timing_detection_ms(p));
-	for (uint32_t i = 0; i < s->arb.arbiter_count && i < ARBITERS_MAX; i++) {
+	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
 		(void)printf("latencies on %s:\n", s->disk[i].name);
 		status_latency("write", &s->disk[i].write);
 		status_latency("read", &s->disk[i].read);

@@ -327,16 +327,12 @@ static void check_configurations(const struct scope *w)
 	}
 }
 
-/* Arbiters that decide together show the same nodes and the same decision: it is reported once. */
+/* The facts of a decision are reported once, with the first working arbiter that shows it. */
 static bool is_first_with_its_decision(const struct ipc_status *s, uint32_t index)
 {
-	const struct disk_status *d = s->arb.disk;
-
-	for (uint32_t i = 0; i < index; i++) {
-		if (d[i].phase == DISK_BEATING &&
-		    number_compare(&d[i].accepted_bal, &d[index].accepted_bal) == 0)
+	for (uint32_t i = 0; i < index; i++)
+		if (s->arb.disk[i].phase == DISK_BEATING && status_repeats_decision(s, index, i))
 			return false;
-	}
 	return true;
 }
 

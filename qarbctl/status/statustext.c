@@ -88,24 +88,27 @@ bool status_has_vote(const struct ipc_status *s)
 	       s->arb.publication.until_ms > s->arb.now_ms;
 }
 
-bool status_one_decision(const struct ipc_status *s)
+bool status_repeats_decision(const struct ipc_status *s, uint32_t index, uint32_t earlier)
 {
-	const struct arb_status *a = &s->arb;
+	return number_compare(&s->arb.disk[index].accepted_bal,
+			      &s->arb.disk[earlier].accepted_bal) == 0;
+}
 
-	for (uint32_t i = 1; i < a->arbiter_count && i < ARBITERS_MAX; i++) {
-		if (number_compare(&a->disk[i].accepted_bal, &a->disk[0].accepted_bal) != 0 ||
-		    a->disk[i].leader_node_id != a->disk[0].leader_node_id)
-			return false;
-	}
-	return a->arbiter_count > 1;
+uint32_t status_decision_count(const struct ipc_status *s)
+{
+	for (uint32_t i = 1; i < s->arb.arbiter_count; i++)
+		if (!status_repeats_decision(s, i, 0) ||
+		    s->arb.disk[i].leader_node_id != s->arb.disk[0].leader_node_id)
+			return s->arb.arbiter_count;
+	return min_u32(s->arb.arbiter_count, 1);
 }
 
 uint64_t status_silent_ms(const struct ipc_status *s, const struct disk_status *d, uint32_t i)
 {
-	uint32_t count = status_one_decision(s) ? s->arb.arbiter_count : 0;
+	uint32_t count = status_decision_count(s) == 1 ? s->arb.arbiter_count : 0;
 	uint64_t silent_ms = d->peer[i].silent_ms;
 
-	for (uint32_t k = 0; k < count && k < ARBITERS_MAX && silent_ms == UINT64_MAX; k++)
+	for (uint32_t k = 0; k < count && silent_ms == UINT64_MAX; k++)
 		silent_ms = s->arb.disk[k].peer[i].silent_ms;
 	return silent_ms;
 }

@@ -31,8 +31,11 @@ void status_print_nodes(const uint32_t *node_id, uint64_t set);
 void status_print_head(const struct ipc_response *r);
 void status_print(const struct ipc_response *r);
 
-/* Do several arbiters keep one register?  In the first release each decided for itself. */
-bool status_one_decision(const struct ipc_status *s);
+/* A status has a copy of the decision for each arbiter. The copies differ only if the daemon is of
+ * release 0.1.0, where each arbiter had its own decision. */
+bool status_repeats_decision(const struct ipc_status *s, uint32_t index, uint32_t earlier);
+/* returns: 1 if all copies agree, otherwise the number of arbiters. */
+uint32_t status_decision_count(const struct ipc_status *s);
 /* How long slot i has been silent. One that does not verify on d may do so on another arbiter of
  * the same decision.  returns: UINT64_MAX if none shows it. */
 uint64_t status_silent_ms(const struct ipc_status *s, const struct disk_status *d, uint32_t i);

@@ -193,7 +193,7 @@ static void print_decision(const struct ipc_status *s, const struct disk_status 
 			     n->by_node_id);
 	print_policy(n);
 	(void)printf("  partitions: %u\n", n->count);
-	for (uint32_t i = 0; i < n->count && i < NODES_MAX; i++)
+	for (uint32_t i = 0; i < n->count; i++)
 		print_view(s, n, i);
 }
 
@@ -208,10 +208,8 @@ void why_print(const struct ipc_response *r)
 		(void)printf("this node has no vote: %s\n", status_reason(s->arb.reason));
 	if (s->arb.arbiter_count == 0)
 		(void)printf("no arbiter is configured: nothing is decided\n");
-	for (uint32_t i = 0; i < s->arb.arbiter_count && i < ARBITERS_MAX; i++) {
-		/* Arbiters that decide together have one decision. */
-		if (i != 0 &&
-		    number_compare(&s->arb.disk[i].accepted_bal, &s->arb.disk[0].accepted_bal) == 0)
+	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
+		if (i != 0 && status_repeats_decision(s, i, 0))
 			continue;
 		(void)printf("%s:\n", s->disk[i].name);
 		if (s->arb.disk[i].decision.at_ms == 0)
@@ -232,10 +230,9 @@ int why_main(int argc, char **argv)
 	static struct ipc_response r;
 	int exit_code = command_read(&line, &argc, &argv);
 
-	if (exit_code == COMMAND_GO_ON)
-		exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_WHY }, &r);
-	else
+	if (exit_code != COMMAND_GO_ON)
 		return exit_code;
+	exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_WHY }, &r);
 	if (exit_code == COMMAND_DONE && form == FORM_TEXT)
 		why_print(&r);
 	else if (exit_code == COMMAND_DONE)
