@@ -115,7 +115,7 @@ static void serve_refusal(void)
 /* A file for Prometheus that is empty looks like one that was never written. */
 static void prometheus_learns_whether_the_daemon_runs(void **state)
 {
-	static const char up[] = "# HELP qarb_up 1: qarbd runs on this node\n"
+	static const char up[] = "# HELP qarb_up Whether qarbd is running on this node.\n"
 				 "# TYPE qarb_up gauge\n"
 				 "qarb_up ";
 	pid_t pid;
