@@ -89,7 +89,7 @@ static void take(const struct hello_record *r, void *user)
 }
 
 /* returns: whether a message of this sender was taken. */
-static bool told(uint8_t *message, size_t size, uint32_t sender)
+static bool delivered(uint8_t *message, size_t size, uint32_t sender)
 {
 	was_taken = false;
 	deliver(1, NULL, sender, 0, message, size);
@@ -100,9 +100,9 @@ static void check(uint8_t *message, size_t size)
 {
 	uint32_t sender = size < AT_NODE + 4 ? 0 : bytes_load_u32(message + AT_NODE);
 
-	if (told(message, size, sender + 1))
+	if (delivered(message, size, sender + 1))
 		abort();
-	if (!told(message, size, sender))
+	if (!delivered(message, size, sender))
 		return;
 	if (taken.hello.node_id != sender || taken.arbiter_index >= ARBITERS_MAX ||
 	    hellocpg_send(&taken) != RC_OK || sent_size != size || memcmp(sent, message, size) != 0)
@@ -117,7 +117,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		abort();
 	if (size > HELLO_SIZE_MAX)
 		size = HELLO_SIZE_MAX;
-	/* Of the very size, so that a read behind its end is noticed. */
+	/* Allocate the exact size, so that a read past the end is detected. */
 	message = malloc(size ? size : 1);
 	if (message == NULL)
 		return 0;

@@ -118,7 +118,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		size_t length = end ? (size_t)(end - text) : size;
 
 		check_snapshot(text, length);
-		/* After a fault the state is good for nothing more: the next line begins anew. */
+		/* After an error the state is unusable, so the next line starts from a fresh one.
+		 */
 		if (!check(text, length))
 			begin();
 		length += end ? 1 : 0;

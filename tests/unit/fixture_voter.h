@@ -30,14 +30,14 @@
 
 enum {
 	REFUSE_VOTES = 1 << 20,
-	LIFE = 0x1234,
+	INSTANCE = 0x1234,
 	POLLS_MAX = 1024,
 	REPEAT = 60,
 	P = 250,
 	HOLD_MS = 600,
 };
 
-struct played {
+struct mock {
 	_Atomic bool up;
 	_Atomic bool listening;
 	_Atomic int32_t pid;
@@ -66,7 +66,7 @@ struct played {
 	int fd;
 };
 
-static struct played *played;
+static struct mock *mock;
 static struct shm *shm;
 static pid_t voter_pid;
 static int life_ends[2];
@@ -80,13 +80,13 @@ uint64_t __wrap_clock_now_ms(void);
 
 uint64_t __wrap_clock_now_ms(void)
 {
-	return __real_clock_now_ms() + atomic_load(&played->skipped_ms);
+	return __real_clock_now_ms() + atomic_load(&mock->skipped_ms);
 }
 
 enum rc vq_connect(void)
 {
 	announced_seq = 0;
-	return atomic_load(&played->up) ? RC_OK : RC_GONE;
+	return atomic_load(&mock->up) ? RC_OK : RC_GONE;
 }
 
 void vq_close(void)
@@ -95,33 +95,33 @@ void vq_close(void)
 
 int vq_fd(void)
 {
-	return played->fd;
+	return mock->fd;
 }
 
 int32_t vq_server_pid(void)
 {
-	return atomic_load(&played->pid);
+	return atomic_load(&mock->pid);
 }
 
 enum rc vq_probe(void)
 {
-	return atomic_load(&played->listening) ? RC_OK : RC_NOTFOUND;
+	return atomic_load(&mock->listening) ? RC_OK : RC_NOTFOUND;
 }
 
 enum rc vq_register(const char *name)
 {
 	if (strcmp(name, "qarb") != 0)
 		return RC_BUSY;
-	if (atomic_load(&played->refuse) != 0)
+	if (atomic_load(&mock->refuse) != 0)
 		return RC_REFUSED;
-	atomic_store(&played->registered, true);
-	return atomic_load(&played->other) ? RC_BUSY : RC_OK;
+	atomic_store(&mock->registered, true);
+	return atomic_load(&mock->other) ? RC_BUSY : RC_OK;
 }
 
 enum rc vq_unregister(const char *name)
 {
 	(void)name;
-	atomic_store(&played->registered, false);
+	atomic_store(&mock->registered, false);
 	return RC_OK;
 }
 
@@ -132,20 +132,20 @@ enum rc vq_track(void)
 
 enum rc vq_dispatch(struct vq_changes *changes)
 {
-	uint64_t seq = atomic_load(&played->ring_seq);
+	uint64_t seq = atomic_load(&mock->ring_seq);
 	uint64_t count;
 
-	if (read(played->fd, &count, sizeof(count)) < 0)
+	if (read(mock->fd, &count, sizeof(count)) < 0)
 		count = 0;
-	if (!atomic_load(&played->up))
+	if (!atomic_load(&mock->up))
 		return RC_GONE;
-	changes->quorate_changed = atomic_exchange(&played->counted, false);
-	if (seq != announced_seq && !atomic_load(&played->unnamed)) {
+	changes->quorate_changed = atomic_exchange(&mock->counted, false);
+	if (seq != announced_seq && !atomic_load(&mock->unnamed)) {
 		announced_seq = seq;
 		changes->ring_changed = true;
 		changes->ring = (struct ring_id){ .seq = seq, .node_id = 1 };
 		changes->members = (struct members){ .count = 2, .node_id = { 1, 2 } };
-		if (atomic_load(&played->alone))
+		if (atomic_load(&mock->alone))
 			changes->members = (struct members){ .count = 1, .node_id = { 1 } };
 	}
 	return RC_OK;
@@ -155,45 +155,45 @@ enum rc vq_getinfo(uint32_t node_id, struct vq_info *info)
 {
 	(void)node_id;
 	memset(info, 0, sizeof(*info));
-	info->registered = atomic_load(&played->registered) && atomic_load(&played->refuse) == 0;
-	info->cast_vote = atomic_load(&played->cast);
-	info->conflicts = atomic_load(&played->refuse) & ~(uint32_t)REFUSE_VOTES;
+	info->registered = atomic_load(&mock->registered) && atomic_load(&mock->refuse) == 0;
+	info->cast_vote = atomic_load(&mock->cast);
+	info->conflicts = atomic_load(&mock->refuse) & ~(uint32_t)REFUSE_VOTES;
 	(void)snprintf(info->device_name, sizeof(info->device_name), "%s",
-		       atomic_load(&played->other) ? "Qdevice" : "qarb");
-	if (atomic_load(&played->nameless))
+		       atomic_load(&mock->other) ? "Qdevice" : "qarb");
+	if (atomic_load(&mock->nameless))
 		info->device_name[0] = 0;
-	return atomic_load(&played->up) ? RC_OK : RC_GONE;
+	return atomic_load(&mock->up) ? RC_OK : RC_GONE;
 }
 
 enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring)
 {
-	uint32_t n = atomic_load(&played->count);
+	uint32_t n = atomic_load(&mock->count);
 
 	(void)name;
-	if (atomic_load(&played->poll_hangs))
+	if (atomic_load(&mock->poll_hangs))
 		(void)sleep(60);
-	if (atomic_load(&played->slow_polls) != 0) {
-		atomic_fetch_sub(&played->slow_polls, 1);
-		atomic_fetch_add(&played->skipped_ms, 3 * (uint64_t)P);
+	if (atomic_load(&mock->slow_polls) != 0) {
+		atomic_fetch_sub(&mock->slow_polls, 1);
+		atomic_fetch_add(&mock->skipped_ms, 3 * (uint64_t)P);
 	}
-	if (!atomic_load(&played->up))
+	if (!atomic_load(&mock->up))
 		return RC_GONE;
-	if (atomic_load(&played->refuse) != 0)
+	if (atomic_load(&mock->refuse) != 0)
 		return RC_REFUSED;
-	if (atomic_load(&played->other))
+	if (atomic_load(&mock->other))
 		return RC_NOTFOUND;
-	if (ring->seq != atomic_load(&played->ring_seq)) {
-		atomic_fetch_add(&played->other_ring, 1);
+	if (ring->seq != atomic_load(&mock->ring_seq)) {
+		atomic_fetch_add(&mock->other_ring, 1);
 		return RC_AGAIN;
 	}
-	atomic_store(&played->cast, yes);
-	if (yes && atomic_exchange(&played->breaks, false))
-		atomic_store(&played->ring_test, RING_TEST_WAIT);
+	atomic_store(&mock->cast, yes);
+	if (yes && atomic_exchange(&mock->breaks, false))
+		atomic_store(&mock->ring_test, RING_TEST_WAIT);
 	if (n < POLLS_MAX) {
-		played->poll[n].yes = yes;
-		played->poll[n].seq = ring->seq;
-		played->poll[n].at_ms = clock_now_ms();
-		atomic_store(&played->count, n + 1);
+		mock->poll[n].yes = yes;
+		mock->poll[n].seq = ring->seq;
+		mock->poll[n].at_ms = clock_now_ms();
+		atomic_store(&mock->count, n + 1);
 	}
 	return RC_OK;
 }
@@ -201,7 +201,7 @@ enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring)
 enum rc corosync_instance_get(uint64_t fresh, uint64_t *instance)
 {
 	(void)fresh;
-	*instance = LIFE;
+	*instance = INSTANCE;
 	return RC_OK;
 }
 
@@ -211,7 +211,7 @@ void ringtest_open(void)
 
 int ringtest_fd(void)
 {
-	atomic_fetch_add(&played->rounds, 1);
+	atomic_fetch_add(&mock->rounds, 1);
 	return -1;
 }
 
@@ -226,7 +226,7 @@ void ringtest_new_ring(void)
 enum ring_test ringtest_ask(uint32_t own_node_id)
 {
 	(void)own_node_id;
-	return atomic_load(&played->ring_test);
+	return atomic_load(&mock->ring_test);
 }
 
 /* ---- what the tests do ---- */
@@ -254,15 +254,14 @@ static int start(void **state)
 	static struct config config;
 
 	(void)state;
-	played = mmap(NULL, sizeof(*played), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1,
-		      0);
-	assert_true(played != MAP_FAILED);
-	played->fd = eventfd(0, EFD_NONBLOCK);
-	atomic_store(&played->up, true);
-	atomic_store(&played->listening, true);
-	atomic_store(&played->pid, (int32_t)getpid());
-	atomic_store(&played->ring_seq, 8);
-	atomic_store(&played->ring_test, RING_TEST_PASSED);
+	mock = mmap(NULL, sizeof(*mock), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	assert_true(mock != MAP_FAILED);
+	mock->fd = eventfd(0, EFD_NONBLOCK);
+	atomic_store(&mock->up, true);
+	atomic_store(&mock->listening, true);
+	atomic_store(&mock->pid, (int32_t)getpid());
+	atomic_store(&mock->ring_seq, 8);
+	atomic_store(&mock->ring_test, RING_TEST_PASSED);
 	shm = shm_create();
 	assert_non_null(shm);
 	assert_int_equal(pipe(life_ends), 0);
@@ -282,8 +281,8 @@ static int end(void **state)
 		kill_voter();
 	(void)close(life_ends[0]);
 	(void)close(life_ends[1]);
-	(void)close(played->fd);
-	(void)munmap(played, sizeof(*played));
+	(void)close(mock->fd);
+	(void)munmap(mock, sizeof(*mock));
 	return 0;
 }
 
@@ -291,11 +290,11 @@ static int end(void **state)
 static void pass_ms(uint64_t ms)
 {
 	for (uint64_t until = clock_now_ms() + ms; clock_now_ms() < until;) {
-		uint32_t rounds = atomic_load(&played->rounds);
+		uint32_t rounds = atomic_load(&mock->rounds);
 
-		atomic_fetch_add(&played->skipped_ms, 20);
+		atomic_fetch_add(&mock->skipped_ms, 20);
 		/* The first round may have begun before the clock was advanced. */
-		for (int i = 0; atomic_load(&played->rounds) < rounds + 2; i++) {
+		for (int i = 0; atomic_load(&mock->rounds) < rounds + 2; i++) {
 			assert_true(i < 50000);
 			shm_wake(shm, PROC_VOTER);
 			(void)usleep(100);
@@ -315,7 +314,7 @@ static void publish_next(uint64_t generation, enum answer answer, uint64_t seq, 
 	p.generation = generation;
 	p.answer = answer;
 	p.ring = (struct ring_id){ .seq = seq, .node_id = 1 };
-	p.host_life = LIFE;
+	p.host_life = INSTANCE;
 	p.until_ms = clock_now_ms() + for_ms;
 	p.poll_ms = P;
 	p.repeat_ms = REPEAT;
@@ -336,16 +335,16 @@ static void new_ring(uint64_t seq)
 {
 	uint64_t one = 1;
 
-	atomic_store(&played->ring_seq, seq);
-	assert_int_equal(write(played->fd, &one, sizeof(one)), sizeof(one));
+	atomic_store(&mock->ring_seq, seq);
+	assert_int_equal(write(mock->fd, &one, sizeof(one)), sizeof(one));
 }
 
 static uint32_t polls(bool yes)
 {
 	uint32_t n = 0;
 
-	for (uint32_t i = 0; i < atomic_load(&played->count); i++)
-		n += played->poll[i].yes == yes ? 1 : 0;
+	for (uint32_t i = 0; i < atomic_load(&mock->count); i++)
+		n += mock->poll[i].yes == yes ? 1 : 0;
 	return n;
 }
 
@@ -374,7 +373,7 @@ static void wait_connected(void)
 	while (!(report().registered && report().ring.seq != 0) && clock_now_ms() < until)
 		(void)usleep(1000);
 	assert_true(report().registered);
-	assert_true(report().host_life == LIFE);
+	assert_true(report().host_life == INSTANCE);
 }
 
 static void wait_ended(void)

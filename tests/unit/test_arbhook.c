@@ -77,8 +77,8 @@ static int end(void **state)
 	return 0;
 }
 
-/* So many looks, while the deciding process says that these arbiters do not answer. */
-static void look(uint32_t count, uint32_t silent)
+/* Take `count` samples while the decider reports that the `silent` arbiters do not answer. */
+static void sample(uint32_t count, uint32_t silent)
 {
 	static struct arb_status s;
 
@@ -122,12 +122,12 @@ static void the_program_is_run_for_a_loss_and_for_the_return(void **state)
 {
 	(void)state;
 	configure("");
-	look(3, 0);
+	sample(3, 0);
 	assert_string_equal(hook_output(), "");
-	look(3, 2);
+	sample(3, 2);
 	assert_string_equal(hook_output(), "two words: san1 lost, 1 of 3, demo 7\n");
-	look(5, 2);
-	look(3, 0);
+	sample(5, 2);
+	sample(3, 0);
 	assert_string_equal(hook_output(), "two words: san1 lost, 1 of 3, demo 7\n"
 					   "two words: san1 back, 0 of 3, demo 7\n");
 }
@@ -136,10 +136,10 @@ static void a_short_pause_is_no_loss(void **state)
 {
 	(void)state;
 	configure("");
-	look(3, 0);
+	sample(3, 0);
 	for (int i = 0; i < 5; i++) {
-		look(1, 7);
-		look(1, 0);
+		sample(1, 7);
+		sample(1, 0);
 	}
 	assert_string_equal(hook_output(), "");
 }
@@ -148,9 +148,9 @@ static void an_arbiter_that_is_not_there_at_the_start_is_lost_after_a_while(void
 {
 	(void)state;
 	configure("");
-	look(ARBHOOK_SAMPLES_AT_START, 4);
+	sample(ARBHOOK_SAMPLES_AT_START, 4);
 	assert_string_equal(hook_output(), "");
-	look(1, 4);
+	sample(1, 4);
 	assert_string_equal(hook_output(), "two words: san2 lost, 1 of 3, demo 7\n");
 }
 
@@ -162,11 +162,11 @@ static void one_runs_at_a_time(void **state)
 	(void)state;
 	configure("mkdir \"$0.lock\" || exit 1\n"
 		  "while [ ! -e \"${0%/*}/go\" ]; do sleep 0.02; done\nrmdir \"$0.lock\"");
-	look(3, 0);
-	look(3, 3);
-	look(3, 2);
-	look(3, 3);
-	look(3, 6);
+	sample(3, 0);
+	sample(3, 3);
+	sample(3, 2);
+	sample(3, 3);
+	sample(3, 6);
 	assert_true(fixture_file("go", 0, go));
 	assert_string_equal(hook_output(), "two words: san0 lost, 2 of 3, demo 7\n"
 					   "two words: san0 back, 2 of 3, demo 7\n"
@@ -181,19 +181,19 @@ static void a_program_that_hangs_is_killed(void **state)
 	(void)state;
 	configure("sleep 60");
 	h.timeout_ms = 200;
-	look(3, 0);
-	look(3, 1);
+	sample(3, 0);
+	sample(3, 1);
 	assert_string_equal(hook_output(), "");
 	assert_int_not_equal(queue_take(&m->says[PROC_CHECKS].queue, &r, sizeof(r)), 0);
 	assert_non_null(strstr(r.text, "on_arbiter arbiter=san0: timed out after "));
 }
 
-static void who_does_not_answer_says_nothing_of_the_arbiters(void **state)
+static void a_silent_decider_causes_no_event(void **state)
 {
 	(void)state;
 	configure("");
-	look(3, 0);
-	look(1, 7);
+	sample(3, 0);
+	sample(1, 7);
 	for (int i = 0; i < 20; i++) {
 		now_ms += ARBHOOK_SAMPLE_MS;
 		arbhook_round(&h, now_ms);
@@ -201,17 +201,17 @@ static void who_does_not_answer_says_nothing_of_the_arbiters(void **state)
 	assert_string_equal(hook_output(), "");
 }
 
-static void a_restarted_process_says_nothing_twice(void **state)
+static void a_restarted_process_reports_nothing_twice(void **state)
 {
 	(void)state;
 	configure("");
-	look(3, 0);
-	look(3, 1);
+	sample(3, 0);
+	sample(3, 1);
 	(void)hook_output();
 	arbhook_open(&h, m);
-	look(20, 1);
+	sample(20, 1);
 	assert_string_equal(hook_output(), "two words: san0 lost, 1 of 3, demo 7\n");
-	look(3, 0);
+	sample(3, 0);
 	assert_string_equal(hook_output(), "two words: san0 lost, 1 of 3, demo 7\n"
 					   "two words: san0 back, 0 of 3, demo 7\n");
 }
@@ -236,9 +236,9 @@ int main(void)
 			end),
 		cmocka_unit_test_setup_teardown(one_runs_at_a_time, start, end),
 		cmocka_unit_test_setup_teardown(a_program_that_hangs_is_killed, start, end),
-		cmocka_unit_test_setup_teardown(who_does_not_answer_says_nothing_of_the_arbiters,
-						start, end),
-		cmocka_unit_test_setup_teardown(a_restarted_process_says_nothing_twice, start, end),
+		cmocka_unit_test_setup_teardown(a_silent_decider_causes_no_event, start, end),
+		cmocka_unit_test_setup_teardown(a_restarted_process_reports_nothing_twice, start,
+						end),
 		cmocka_unit_test_setup_teardown(without_a_program_nobody_is_asked, start, end),
 	};
 

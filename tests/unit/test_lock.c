@@ -16,16 +16,16 @@ enum { TAKEN = 100 };
 /* A process that asks for the lock. */
 struct asker {
 	pid_t pid;
-	int said;    /* its standard error */
-	int outcome; /* one byte when lock_take() has returned: TAKEN and its rc */
+	int stderr_fd; /* its standard error */
+	int outcome;   /* one byte when lock_take() has returned: TAKEN and its rc */
 };
 
 static void ask(struct asker *a, const char *name, bool wait, bool leads)
 {
-	int said[2];
+	int stderr_fd[2];
 	int outcome[2];
 
-	assert_int_equal(pipe(said), 0);
+	assert_int_equal(pipe(stderr_fd), 0);
 	assert_int_equal(pipe(outcome), 0);
 	a->pid = fork();
 	assert_true(a->pid >= 0);
@@ -34,8 +34,8 @@ static void ask(struct asker *a, const char *name, bool wait, bool leads)
 
 		(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
 		(void)prctl(PR_SET_NAME, (unsigned long)name, 0, 0, 0);
-		(void)dup2(said[1], STDERR_FILENO);
-		(void)close(said[1]);
+		(void)dup2(stderr_fd[1], STDERR_FILENO);
+		(void)close(stderr_fd[1]);
 		(void)close(outcome[0]);
 		byte = (char)(TAKEN + (int)lock_take(fixture_folder, wait));
 		if (leads && lock_write_pid(fixture_folder) != RC_OK)
@@ -45,9 +45,9 @@ static void ask(struct asker *a, const char *name, bool wait, bool leads)
 		for (;;)
 			(void)pause();
 	}
-	(void)close(said[1]);
+	(void)close(stderr_fd[1]);
 	(void)close(outcome[1]);
-	a->said = said[0];
+	a->stderr_fd = stderr_fd[0];
 	a->outcome = outcome[0];
 }
 
@@ -61,11 +61,11 @@ static int outcome(const struct asker *a, int ms)
 }
 
 /* The output of the process; an empty text if there is none within a second. */
-static const char *said(const struct asker *a)
+static const char *read_stderr(const struct asker *a)
 {
 	static char text[512];
-	struct pollfd p = { .fd = a->said, .events = POLLIN };
-	ssize_t n = poll(&p, 1, 1000) == 1 ? read(a->said, text, sizeof(text) - 1) : 0;
+	struct pollfd p = { .fd = a->stderr_fd, .events = POLLIN };
+	ssize_t n = poll(&p, 1, 1000) == 1 ? read(a->stderr_fd, text, sizeof(text) - 1) : 0;
 
 	text[n > 0 ? n : 0] = 0;
 	return text;
@@ -78,16 +78,16 @@ static void end(struct asker *a, int number)
 	assert_int_equal(kill(a->pid, number), 0);
 	assert_int_equal(waitpid(a->pid, &status, 0), a->pid);
 	assert_true(WIFSIGNALED(status) && WTERMSIG(status) == number);
-	(void)close(a->said);
+	(void)close(a->stderr_fd);
 	(void)close(a->outcome);
 }
 
-static void assert_names(const char *line, const char *begin, const struct asker *who,
+static void assert_names(const char *line, const char *begin, const struct asker *process,
 			 const char *name)
 {
 	char holder[LOCK_HOLDER_SIZE];
 
-	(void)snprintf(holder, sizeof(holder), ": %s (pid %d) holds ", name, (int)who->pid);
+	(void)snprintf(holder, sizeof(holder), ": %s (pid %d) holds ", name, (int)process->pid);
 	if (strstr(line, begin) == NULL || strstr(line, holder) == NULL ||
 	    strchr(line, '\n') != line + strlen(line) - 1)
 		fail_msg("'%s': not one line with '%s' and '%s'", line, begin, holder);
@@ -103,9 +103,9 @@ static void a_second_daemon_waits_only_if_it_is_asked_to(void **state)
 	ask(&daemon, "qarbd", false, true);
 	assert_int_equal(outcome(&daemon, 5000), TAKEN + RC_OK);
 	ask(&waiting, "qarbd", true, false);
-	assert_names(said(&waiting), "waiting: another qarbd runs", &daemon, "qarbd");
+	assert_names(read_stderr(&waiting), "waiting: another qarbd runs", &daemon, "qarbd");
 	ask(&second, "qarbd", false, false);
-	assert_names(said(&second), "already running", &daemon, "qarbd");
+	assert_names(read_stderr(&second), "already running", &daemon, "qarbd");
 	assert_int_equal(outcome(&second, 5000), TAKEN + RC_BUSY);
 	end(&second, SIGKILL);
 	assert_int_equal(outcome(&waiting, 200), 0);
@@ -121,14 +121,14 @@ static void what_is_left_of_a_daemon_is_named_and_waited_for(void **state)
 	struct asker waiting;
 
 	(void)state;
-	/* The pid file of one that was killed stays behind. */
+	/* The pid file of a killed daemon remains. */
 	ask(&first, "qarbd", false, true);
 	assert_int_equal(outcome(&first, 5000), TAKEN + RC_OK);
 	end(&first, SIGKILL);
 	ask(&left, "qarbd-disk1", false, false);
 	assert_int_equal(outcome(&left, 5000), TAKEN + RC_OK);
 	ask(&waiting, "qarbd", false, false);
-	assert_names(said(&waiting), "waiting: a process of another qarbd still runs", &left,
+	assert_names(read_stderr(&waiting), "waiting: a process of another qarbd still runs", &left,
 		     "qarbd-disk1");
 	assert_int_equal(outcome(&waiting, 200), 0);
 	end(&left, SIGKILL);
@@ -148,13 +148,13 @@ static void a_waiting_daemon_can_be_ended(void **state)
 		struct asker waiting;
 
 		ask(&waiting, "qarbd", true, false);
-		assert_string_not_equal(said(&waiting), "");
+		assert_string_not_equal(read_stderr(&waiting), "");
 		end(&waiting, numbers[i]);
 	}
 	end(&left, SIGKILL);
 }
 
-static void a_disk_is_named_before_others_and_who_waits_never(void **state)
+static void a_disk_worker_is_named_first_and_a_waiting_daemon_never(void **state)
 {
 	char path[BLKDEV_PATH_SIZE];
 	char holder[LOCK_HOLDER_SIZE];
@@ -165,11 +165,11 @@ static void a_disk_is_named_before_others_and_who_waits_never(void **state)
 	ask(&one[0], "qarbd-decider", true, false);
 	assert_int_equal(outcome(&one[0], 5000), TAKEN + RC_OK);
 	ask(&one[1], "qarbd", true, false);
-	assert_string_not_equal(said(&one[1]), "");
+	assert_string_not_equal(read_stderr(&one[1]), "");
 	assert_int_equal(lock_holder(path, 0, holder, sizeof(holder)), RC_AGAIN);
 	assert_non_null(strstr(holder, "qarbd-decider (pid "));
 	ask(&one[2], "qarbd-disk2", true, false);
-	assert_string_not_equal(said(&one[2]), "");
+	assert_string_not_equal(read_stderr(&one[2]), "");
 	assert_int_equal(lock_holder(path, 0, holder, sizeof(holder)), RC_AGAIN);
 	assert_non_null(strstr(holder, "qarbd-disk2 (pid "));
 	assert_int_equal(lock_holder(path, one[0].pid, holder, sizeof(holder)), RC_BUSY);
@@ -195,7 +195,7 @@ int main(void)
 		cmocka_unit_test(a_second_daemon_waits_only_if_it_is_asked_to),
 		cmocka_unit_test(what_is_left_of_a_daemon_is_named_and_waited_for),
 		cmocka_unit_test(a_waiting_daemon_can_be_ended),
-		cmocka_unit_test(a_disk_is_named_before_others_and_who_waits_never),
+		cmocka_unit_test(a_disk_worker_is_named_first_and_a_waiting_daemon_never),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_files);

@@ -69,7 +69,7 @@ static void write_both(bool debug, char *text, size_t size)
 	(void)fclose(f);
 }
 
-static void debugging_shows_what_libqb_says_too(void **state)
+static void debugging_also_shows_the_messages_of_libqb(void **state)
 {
 	char text[4096];
 
@@ -103,15 +103,15 @@ static void each_line_is_logged_at_its_own_level(void **state)
 static void a_direct_line_never_waits(void **state)
 {
 	struct sockaddr_un a = { .sun_family = AF_UNIX };
-	char folder[] = "/tmp/qarb-test-XXXXXX";
+	char dir[] = "/tmp/qarb-test-XXXXXX";
 	char expected[80];
 	char text[256];
 	ssize_t n;
 	int sink = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 
 	(void)state;
-	assert_non_null(mkdtemp(folder));
-	(void)snprintf(a.sun_path, sizeof(a.sun_path), "%s/log", folder);
+	assert_non_null(mkdtemp(dir));
+	(void)snprintf(a.sun_path, sizeof(a.sun_path), "%s/log", dir);
 	log_sink_direct(a.sun_path, LEVEL_ERR, "nobody is there");
 	assert_int_equal(bind(sink, (struct sockaddr *)&a, sizeof(a)), 0);
 	(void)alarm(20);
@@ -126,14 +126,14 @@ static void a_direct_line_never_waits(void **state)
 	assert_string_equal(text, expected);
 	(void)close(sink);
 	(void)unlink(a.sun_path);
-	(void)rmdir(folder);
+	(void)rmdir(dir);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_direct_line_never_waits),
-		cmocka_unit_test(debugging_shows_what_libqb_says_too),
+		cmocka_unit_test(debugging_also_shows_the_messages_of_libqb),
 		cmocka_unit_test(each_line_is_logged_at_its_own_level),
 		cmocka_unit_test(only_the_file_that_systemd_names_is_its_journal),
 	};

@@ -21,7 +21,7 @@ int __real_open(const char *path, int flags, ...);
 int __wrap_open(const char *path, int flags, mode_t mode);
 uint64_t __wrap_clock_day_ms(void);
 
-/* The recorder's folder is the one of the test. */
+/* The recorder writes to the test's directory. */
 int __wrap_open(const char *path, int flags, mode_t mode)
 {
 	char file[BLKDEV_PATH_SIZE];

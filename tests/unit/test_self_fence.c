@@ -166,8 +166,8 @@ static void a_process_is_found_by_its_name_alone(void **state)
 	assert_int_equal(self_fence_find("qarbtest-found"), 0);
 }
 
-/* Any user can start a process of any name.  Of one that cannot be dumped even the folder in /proc
- * is root's. */
+/* Any user can start a process of any name.  Of one that cannot be dumped even the directory in
+ * /proc is root's. */
 static void what_another_user_has_started_is_not_meant(void **state)
 {
 	int ends[2];

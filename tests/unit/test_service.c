@@ -129,7 +129,7 @@ static void run_service(void)
 }
 
 /* A line of the supervisor's, as it is when it starts the service once more. */
-static void supervisor_says(const char *text)
+static void supervisor_logs(const char *text)
 {
 	log_init(m, PROC_SUPERVISOR);
 	log_warning("%s", text);
@@ -151,7 +151,7 @@ static void a_failed_start_is_logged_with_all_waiting_lines(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(parts); i++) {
 		assert_int_equal(make_shm(state), 0);
 		failing = parts[i];
-		supervisor_says("process=qarbd-voter pid=5 signal=9: started again");
+		supervisor_logs("process=qarbd-voter pid=5 signal=9: started again");
 		run_service();
 		if (count_of("process=qarbd-voter") != 1 || count_of("cannot start ") != 1)
 			fail_msg("without %s: '%s'", parts[i], log_text);
@@ -164,7 +164,7 @@ static void a_failed_start_is_logged_once_a_minute_and_counted(void **state)
 	(void)state;
 	failing = "thread";
 	for (int i = 0; i < 20; i++) {
-		supervisor_says("process=qarbd-service pid=5 exit=0: started again");
+		supervisor_logs("process=qarbd-service pid=5 exit=0: started again");
 		run_service();
 	}
 	assert_int_equal(count_of("process=qarbd-service"), 1);
@@ -182,7 +182,7 @@ static void the_vote_does_not_wait_for_the_log(void **state)
 {
 	(void)state;
 	failing = "no log";
-	supervisor_says("process=qarbd-service pid=5 signal=9: started again");
+	supervisor_logs("process=qarbd-service pid=5 signal=9: started again");
 	run_service();
 	assert_int_equal(count_of("process=qarbd-service"), 1);
 }
@@ -191,10 +191,10 @@ static void after_a_death_at_the_start_waiting_lines_are_logged_first(void **sta
 {
 	(void)state;
 	failing = "all";
-	supervisor_says("started");
+	supervisor_logs("started");
 	run_service();
 	assert_string_equal(log_text, "");
-	supervisor_says("process=qarbd-service pid=5 signal=9: started again");
+	supervisor_logs("process=qarbd-service pid=5 signal=9: started again");
 	run_service();
 	assert_int_equal(count_of("process=qarbd-service"), 1);
 }

@@ -58,7 +58,7 @@ static const char journal[] =
 
 /* clang-format on */
 
-static char folder[BLKDEV_PATH_SIZE];
+static char dir[BLKDEV_PATH_SIZE];
 static char other[BLKDEV_PATH_SIZE];
 
 static void put(const char *name, const char *text, char path[BLKDEV_PATH_SIZE])
@@ -70,7 +70,7 @@ static void put(const char *name, const char *text, char path[BLKDEV_PATH_SIZE])
 /* As qarbctl has it, with the recorder and the journal of a test. */
 static int timeline(int argc, char **argv)
 {
-	return timeline_run(folder, argc, argv);
+	return timeline_run(dir, argc, argv);
 }
 
 static int make_node(void **state)
@@ -81,7 +81,7 @@ static int make_node(void **state)
 		return -1;
 	(void)setenv("TZ", "UTC", 1);
 	programs = "/nonexistent";
-	fixture_path("", folder);
+	fixture_path("", dir);
 	put("trace-0.txt", survivor, path);
 	write_conf(
 		"totem {\n cluster_name: demo\n}\nnodelist {\n node {\n  nodeid: 1\n  name: one\n"
@@ -113,16 +113,16 @@ static void have_journal(const char *text)
 	(void)snprintf(script, sizeof(script), "#!/bin/sh\nexec /bin/cat '%s'\n", path);
 	put("journalctl", script, path);
 	assert_int_equal(chmod(path, 0700), 0);
-	programs = folder;
+	programs = dir;
 }
 
-static void says(const char *phrase)
+static void expect(const char *phrase)
 {
 	if (strstr(out, phrase) == NULL)
 		fail_msg("no '%s' in:\n%s%s", phrase, out, err);
 }
 
-static void says_not(const char *phrase)
+static void expect_not(const char *phrase)
 {
 	if (strstr(out, phrase) != NULL)
 		fail_msg("'%s' in:\n%s", phrase, out);
@@ -156,13 +156,13 @@ static void another_node_comes_in_by_the_time_of_day(void **state)
 	assert_int_equal(call(timeline, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
 	/* The node that voted is the survivor, although the other one lost a node, too, and
 	 * later. */
-	says("lost: two\n");
-	says("    64990  two           ring     ring 2.e: two; without one\n"
-	     "    65000  one           ring     ring 1.11: one, two; new: two\n");
+	expect("lost: two\n");
+	expect("    64990  two           ring     ring 2.e: two; without one\n"
+	       "    65000  one           ring     ring 1.11: one, two; new: two\n");
 }
 
 /* An hour later the node has booted, and is alone at first. */
-static void who_boots_has_lost_nobody(void **state)
+static void a_booting_node_has_lost_no_other_node(void **state)
 {
 	static const char booted[] =
 		"# day_ms=1766003600000\n"
@@ -174,10 +174,10 @@ static void who_boots_has_lost_nobody(void **state)
 	(void)state;
 	put("trace-1.txt", booted, path);
 	assert_int_equal(call(timeline, "timeline", "-c", conf, NULL), COMMAND_DONE);
-	says("lost: two\n0 ms: 2025-12-17 19:33:40.000, the last sign of life\n");
+	expect("lost: two\n0 ms: 2025-12-17 19:33:40.000, the last sign of life\n");
 	assert_int_equal(call(timeline, "timeline", "-c", conf, "-S", "2025-12-01", NULL),
 			 COMMAND_DONE);
-	says("ring 1.14: one\n");
+	expect("ring 1.14: one\n");
 }
 
 static void the_journal_shows_what_led_to_it(void **state)
@@ -185,11 +185,12 @@ static void the_journal_shows_what_led_to_it(void **state)
 	(void)state;
 	have_journal(journal);
 	assert_int_equal(call(timeline, "timeline", "-c", conf, NULL), COMMAND_DONE);
-	says("      750  one           ring     corosync: [TOTEM ] Token has not been received");
-	says("     2001  one           fencing  pacemaker-fenced: notice: Requesting peer fencing");
-	says_not("tells nothing");
+	expect("      750  one           ring     corosync: [TOTEM ] Token has not been received");
+	expect("     2001  one           fencing  pacemaker-fenced: notice: Requesting peer "
+	       "fencing");
+	expect_not("tells nothing");
 	/* The trace has it. */
-	says_not("qarbd: granted");
+	expect_not("qarbd: granted");
 }
 
 /* The recorder is overwritten within an hour. */
@@ -204,8 +205,8 @@ static void where_no_trace_is_left_a_log_does(void **state)
 	assert_string_equal(out, "no loss of a node is recorded\n");
 	put("other", journal + strcspn(journal, "\n") + 1, other);
 	assert_int_equal(call(timeline, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
-	says("lost: two\n0 ms: 2025-12-17 19:33:40.750\nnew ring: 449 ms\nvote: none recorded\n");
-	says("      453  one           grant    qarbd: granted arbiter=san ballot=1");
+	expect("lost: two\n0 ms: 2025-12-17 19:33:40.750\nnew ring: 449 ms\nvote: none recorded\n");
+	expect("      453  one           grant    qarbd: granted arbiter=san ballot=1");
 }
 
 static void the_answer_for_programs_fits_its_schema(void **state)
@@ -242,23 +243,23 @@ static void everything_since_a_time_can_be_asked_for(void **state)
 	(void)state;
 	assert_int_equal(call(timeline, "timeline", "-c", conf, "-S", "2025-12-18", NULL),
 			 COMMAND_DONE);
-	says("        0  one           arbiter  arbiter 1 is lost: no answer for 451 ms\n");
-	says_not("ring");
+	expect("        0  one           arbiter  arbiter 1 is lost: no answer for 451 ms\n");
+	expect_not("ring");
 	assert_int_equal(call(timeline, "timeline", "-S", "2025-12-17 19:34:45", "-c", conf, NULL),
 			 COMMAND_DONE);
-	says("0 ms: 2025-12-17 19:34:45.000\n");
+	expect("0 ms: 2025-12-17 19:34:45.000\n");
 	assert_int_equal(call(timeline, "timeline", "--since=-1s", "-c", conf, NULL), COMMAND_DONE);
 	assert_string_equal(out, "nothing is recorded since then\n");
 	(void)snprintf(ago, sizeof(ago), "%lldd", (long long)(time(NULL) - 1766000000) / 86400 + 2);
 	assert_int_equal(call(timeline, "timeline", "-S", ago, "-c", conf, NULL), COMMAND_DONE);
-	says("        0  one           daemon   the decider has started\n");
+	expect("        0  one           daemon   the decider has started\n");
 	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++)
 		refused(call(timeline, "timeline", "-S", wrong[i], "-c", conf, NULL), COMMAND_USAGE,
 			"must be a past time (\"YYYY-MM-DD HH:MM:SS\"");
 }
 
 /* A node that lost its power may have anything at the end of a file. */
-static void what_stands_before_and_behind_damage_is_shown(void **state)
+static void lines_before_and_after_corruption_are_shown(void **state)
 {
 	static const char damaged[] =
 		"# day_ms=1766000000000\n"
@@ -272,9 +273,9 @@ static void what_stands_before_and_behind_damage_is_shown(void **state)
 	put("trace-0.txt", damaged, path);
 	assert_int_equal(call(timeline, "timeline", "-c", conf, "-S", "2025-12-01", NULL),
 			 COMMAND_DONE);
-	says("        0  one           daemon   the decider has started\n"
-	     "     2000  one           daemon   the decider has started\n");
-	says_not("ring");
+	expect("        0  one           daemon   the decider has started\n"
+	       "     2000  one           daemon   the decider has started\n");
+	expect_not("ring");
 	assert_non_null(strstr(err, "trace-0.txt: line 3, column 7: "));
 	assert_ptr_equal(strchr(err, '\n'), err + strlen(err) - 1);
 }
@@ -310,7 +311,8 @@ int main(void)
 						make_node, remove_node),
 		cmocka_unit_test_setup_teardown(another_node_comes_in_by_the_time_of_day, make_node,
 						remove_node),
-		cmocka_unit_test_setup_teardown(who_boots_has_lost_nobody, make_node, remove_node),
+		cmocka_unit_test_setup_teardown(a_booting_node_has_lost_no_other_node, make_node,
+						remove_node),
 		cmocka_unit_test_setup_teardown(the_journal_shows_what_led_to_it, make_node,
 						remove_node),
 		cmocka_unit_test_setup_teardown(where_no_trace_is_left_a_log_does, make_node,
@@ -319,7 +321,7 @@ int main(void)
 						remove_node),
 		cmocka_unit_test_setup_teardown(everything_since_a_time_can_be_asked_for, make_node,
 						remove_node),
-		cmocka_unit_test_setup_teardown(what_stands_before_and_behind_damage_is_shown,
+		cmocka_unit_test_setup_teardown(lines_before_and_after_corruption_are_shown,
 						make_node, remove_node),
 		cmocka_unit_test_setup_teardown(what_is_no_record_is_refused, make_node,
 						remove_node),

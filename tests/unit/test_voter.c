@@ -8,7 +8,7 @@ static void nothing_is_polled_before_something_is_published(void **state)
 	(void)state;
 	wait_connected();
 	pass_ms(300);
-	assert_int_equal(atomic_load(&played->count), 0);
+	assert_int_equal(atomic_load(&mock->count), 0);
 }
 
 static void a_silence_is_kept_and_ends_with_no(void **state)
@@ -21,7 +21,7 @@ static void a_silence_is_kept_and_ends_with_no(void **state)
 	publish(1, ANSWER_SILENT, 8, 300);
 	wait_polls(false, 1);
 	assert_int_equal(polls(true), 0);
-	assert_true(played->poll[0].at_ms + 1 >= until);
+	assert_true(mock->poll[0].at_ms + 1 >= until);
 }
 
 static void a_yes_is_polled_at_once_and_repeated(void **state)
@@ -31,7 +31,7 @@ static void a_yes_is_polled_at_once_and_repeated(void **state)
 	publish(1, ANSWER_YES, 8, 60000);
 	wait_polls(true, 4);
 	assert_int_equal(polls(false), 0);
-	assert_int_equal(played->poll[0].seq, 8);
+	assert_int_equal(mock->poll[0].seq, 8);
 }
 
 static void the_answer_is_repeated_at_once_when_the_quorum_changes(void **state)
@@ -39,7 +39,7 @@ static void the_answer_is_repeated_at_once_when_the_quorum_changes(void **state)
 	struct publication p = { .generation = 1,
 				 .answer = ANSWER_NO,
 				 .ring = { .seq = 8, .node_id = 1 },
-				 .host_life = LIFE,
+				 .host_life = INSTANCE,
 				 .poll_ms = P,
 				 .repeat_ms = 60000 };
 
@@ -48,12 +48,12 @@ static void the_answer_is_repeated_at_once_when_the_quorum_changes(void **state)
 	LATEST_PUT(&shm->publication, &p);
 	shm_wake(shm, PROC_VOTER);
 	wait_polls(false, 1);
-	atomic_store(&played->counted, true);
+	atomic_store(&mock->counted, true);
 	new_ring(8);
 	wait_polls(false, 2);
 }
 
-static void a_yes_ends_by_itself_when_the_decider_is_silent(void **state)
+static void a_yes_expires_when_the_decider_is_silent(void **state)
 {
 	uint64_t until;
 
@@ -62,11 +62,11 @@ static void a_yes_ends_by_itself_when_the_decider_is_silent(void **state)
 	until = clock_now_ms() + 250;
 	publish(1, ANSWER_YES, 8, 250);
 	wait_polls(false, 1);
-	for (uint32_t i = 0; i < atomic_load(&played->count); i++)
-		if (played->poll[i].yes)
-			assert_true(played->poll[i].at_ms <= until + P);
+	for (uint32_t i = 0; i < atomic_load(&mock->count); i++)
+		if (mock->poll[i].yes)
+			assert_true(mock->poll[i].at_ms <= until + P);
 	/* And stays ended. */
-	assert_false(played->poll[atomic_load(&played->count) - 1].yes);
+	assert_false(mock->poll[atomic_load(&mock->count) - 1].yes);
 }
 
 static void a_new_ring_is_not_polled_for_with_the_old_answer(void **state)
@@ -80,15 +80,15 @@ static void a_new_ring_is_not_polled_for_with_the_old_answer(void **state)
 	new_ring(12);
 	while (report().ring.seq != 12)
 		(void)usleep(1000);
-	before = atomic_load(&played->count);
+	before = atomic_load(&mock->count);
 	pass_ms(400);
-	assert_int_equal(atomic_load(&played->count), before);
+	assert_int_equal(atomic_load(&mock->count), before);
 	publish(2, ANSWER_YES, 12, 60000);
 	wait_polls(true, before + 1);
-	assert_int_equal(played->poll[before].seq, 12);
+	assert_int_equal(mock->poll[before].seq, 12);
 }
 
-static void who_is_left_alone_polls_for_the_next_ring_before_it_forms(void **state)
+static void a_sole_survivor_polls_for_the_next_ring_before_it_forms(void **state)
 {
 	static const struct members alone = { 1, { 1 } };
 	struct event_poll e;
@@ -98,13 +98,13 @@ static void who_is_left_alone_polls_for_the_next_ring_before_it_forms(void **sta
 	wait_connected();
 	publish_next(1, ANSWER_YES, 8, 60000, &alone);
 	wait_polls(true, 1);
-	for (int i = 0; i < 5000 && atomic_load(&played->other_ring) < 20; i++)
+	for (int i = 0; i < 5000 && atomic_load(&mock->other_ring) < 20; i++)
 		(void)usleep(1000);
-	assert_true(atomic_load(&played->other_ring) >= 20);
+	assert_true(atomic_load(&mock->other_ring) >= 20);
 	/* The ring is there, and votequorum has not named it. */
-	atomic_store(&played->unnamed, true);
-	atomic_store(&played->alone, true);
-	atomic_store(&played->ring_seq, 12);
+	atomic_store(&mock->unnamed, true);
+	atomic_store(&mock->alone, true);
+	atomic_store(&mock->ring_seq, 12);
 	for (int i = 0; i < 5000 && !ahead; i++) {
 		while (queue_take(&shm->polls.queue, &e, sizeof(e)) == sizeof(e))
 			ahead = ahead || (e.ahead && e.ok && e.ring.seq == 12);
@@ -124,10 +124,10 @@ static void polling_for_a_ring_that_does_not_form_ends(void **state)
 	publish_next(1, ANSWER_YES, 8, 60000, &alone);
 	ahead_ms = 60000;
 	pass_ms(1500);
-	before = atomic_load(&played->other_ring);
+	before = atomic_load(&mock->other_ring);
 	assert_int_not_equal(before, 0);
 	pass_ms(200);
-	assert_int_equal(atomic_load(&played->other_ring), before);
+	assert_int_equal(atomic_load(&mock->other_ring), before);
 }
 
 static void a_ring_that_was_decided_ahead_is_polled_for_at_once(void **state)
@@ -140,17 +140,17 @@ static void a_ring_that_was_decided_ahead_is_polled_for_at_once(void **state)
 	publish_next(1, ANSWER_YES, 8, 60000, &both);
 	wait_polls(true, 1);
 	pass_ms(100);
-	assert_int_equal(atomic_load(&played->other_ring), 0);
+	assert_int_equal(atomic_load(&mock->other_ring), 0);
 	new_ring(12);
 	while (report().ring.seq != 12)
 		(void)usleep(1000);
-	before = atomic_load(&played->count);
+	before = atomic_load(&mock->count);
 	wait_polls(true, polls(true) + 1);
-	assert_int_equal(played->poll[before].seq, 12);
+	assert_int_equal(mock->poll[before].seq, 12);
 }
 
 /* Its decider was stopped before it knew of this corosync, which may count a dead daemon's yes. */
-static void without_any_publication_the_voter_says_no_by_itself(void **state)
+static void without_any_publication_the_voter_polls_no(void **state)
 {
 	(void)state;
 	wait_connected();
@@ -163,7 +163,7 @@ static void a_yes_that_took_long_is_kept_while_its_time_lasts(void **state)
 {
 	(void)state;
 	wait_connected();
-	atomic_store(&played->slow_polls, 2);
+	atomic_store(&mock->slow_polls, 2);
 	publish(1, ANSWER_YES, 8, 60000);
 	wait_polls(true, 1);
 	wait_polls(true, 3);
@@ -196,7 +196,7 @@ static void a_yes_that_outlasts_its_publication_is_taken_back(void **state)
 
 	(void)state;
 	wait_connected();
-	atomic_store(&played->slow_polls, 2);
+	atomic_store(&mock->slow_polls, 2);
 	publish(1, ANSWER_YES, 8, 2 * P);
 	wait_polls(true, 1);
 	wait_polls(false, 1);
@@ -215,14 +215,14 @@ static void a_yes_under_way_when_the_voter_was_killed_counts_as_polled(void **st
 
 	(void)state;
 	wait_connected();
-	atomic_store(&played->poll_hangs, true);
+	atomic_store(&mock->poll_hangs, true);
 	publish(1, ANSWER_YES, 8, 60000);
 	while (atomic_load(&shm->poll_started_ms) == 0)
 		(void)usleep(1000);
 	(void)usleep(50000);
 	kill_voter();
 	assert_true(atomic_load(&shm->poll_started_ms) != 0);
-	atomic_store(&played->poll_hangs, false);
+	atomic_store(&mock->poll_hangs, false);
 	publish(2, ANSWER_NO, 8, 0);
 	begin_voter();
 	wait_polls(false, 1);
@@ -241,7 +241,7 @@ static void a_dead_supervisor_ends_the_yes_and_the_voter(void **state)
 	(void)close(life_ends[1]);
 	life_ends[1] = -1;
 	wait_ended();
-	assert_false(played->poll[atomic_load(&played->count) - 1].yes);
+	assert_false(mock->poll[atomic_load(&mock->count) - 1].yes);
 }
 
 /* returns: the last report of a poll. */
@@ -259,17 +259,17 @@ static void a_yes_waits_for_the_ring_and_is_reported_until_it_is_confirmed(void 
 {
 	(void)state;
 	wait_connected();
-	atomic_store(&played->ring_test, RING_TEST_WAIT);
+	atomic_store(&mock->ring_test, RING_TEST_WAIT);
 	publish(1, ANSWER_YES, 8, 60000);
 	wait_polls(false, 3);
 	assert_int_equal(polls(true), 0);
-	atomic_store(&played->breaks, true);
-	atomic_store(&played->ring_test, RING_TEST_PASSED);
+	atomic_store(&mock->breaks, true);
+	atomic_store(&mock->ring_test, RING_TEST_PASSED);
 	wait_polls(true, 1);
 	publish(2, ANSWER_NO, 8, 0);
 	wait_polls(false, polls(false) + 2);
 	assert_true(last_report().turning_on);
-	atomic_store(&played->ring_test, RING_TEST_PASSED);
+	atomic_store(&mock->ring_test, RING_TEST_PASSED);
 	wait_polls(false, polls(false) + 3);
 	assert_false(last_report().turning_on);
 }
@@ -281,12 +281,12 @@ int main(void)
 		VOTER_TEST(a_silence_is_kept_and_ends_with_no),
 		VOTER_TEST(a_yes_is_polled_at_once_and_repeated),
 		VOTER_TEST(the_answer_is_repeated_at_once_when_the_quorum_changes),
-		VOTER_TEST(a_yes_ends_by_itself_when_the_decider_is_silent),
+		VOTER_TEST(a_yes_expires_when_the_decider_is_silent),
 		VOTER_TEST(a_new_ring_is_not_polled_for_with_the_old_answer),
-		VOTER_TEST(who_is_left_alone_polls_for_the_next_ring_before_it_forms),
+		VOTER_TEST(a_sole_survivor_polls_for_the_next_ring_before_it_forms),
 		VOTER_TEST(polling_for_a_ring_that_does_not_form_ends),
 		VOTER_TEST(a_ring_that_was_decided_ahead_is_polled_for_at_once),
-		VOTER_TEST(without_any_publication_the_voter_says_no_by_itself),
+		VOTER_TEST(without_any_publication_the_voter_polls_no),
 		VOTER_TEST(a_yes_that_took_long_is_kept_while_its_time_lasts),
 		VOTER_TEST(a_yes_is_not_polled_when_its_report_finds_no_room),
 		VOTER_TEST(a_yes_that_outlasts_its_publication_is_taken_back),

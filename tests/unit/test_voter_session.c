@@ -4,7 +4,7 @@
 #include "qarbd/voter/voter.h"
 
 /* returns: whether a line that holds the words was logged since the last call, within a while. */
-static bool said(const char *words, uint32_t *lines)
+static bool logged(const char *words, uint32_t *lines)
 {
 	uint64_t until = clock_now_ms() + 3000;
 	struct log_record r;
@@ -36,18 +36,18 @@ static void another_device_is_named_and_ours_comes_back_when_it_is_gone(void **s
 
 	(void)state;
 	wait_connected();
-	atomic_store(&played->other, true);
+	atomic_store(&mock->other, true);
 	publish(1, ANSWER_NO, 8, 0);
 	wait_registered(false);
-	assert_true(said("'Qdevice'", &lines));
+	assert_true(logged("'Qdevice'", &lines));
 	pass_ms(700);
 	assert_false(report().registered);
 	assert_int_equal(queue_take(&shm->says[PROC_VOTER].queue, &(struct log_record){ 0 },
 				    sizeof(struct log_record)),
 			 0);
-	atomic_store(&played->other, false);
+	atomic_store(&mock->other, false);
 	wait_registered(true);
-	assert_true(said("has accepted the quorum device", &lines));
+	assert_true(logged("has accepted the quorum device", &lines));
 	wait_polls(false, 1);
 }
 
@@ -75,12 +75,12 @@ static void a_refusal_is_explained_by_its_key_once_and_ends(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(why); i++) {
 		uint32_t lines = 0;
 
-		atomic_store(&played->refuse, why[i].refuse);
-		assert_true(said(why[i].key, &lines));
+		atomic_store(&mock->refuse, why[i].refuse);
+		assert_true(logged(why[i].key, &lines));
 		assert_int_equal(lines, 1);
 	}
 	wait_registered(false);
-	atomic_store(&played->refuse, 0);
+	atomic_store(&mock->refuse, 0);
 	wait_registered(true);
 	wait_polls(true, polls(true) + 1);
 }
@@ -89,16 +89,16 @@ static void a_broken_connection_proves_nothing(void **state)
 {
 	(void)state;
 	wait_connected();
-	atomic_store(&played->up, false);
+	atomic_store(&mock->up, false);
 	new_ring(8);
 	while (report().connected)
 		(void)usleep(1000);
 	pass_ms(300);
-	assert_true(report().host_life == LIFE);
-	atomic_store(&played->up, true);
+	assert_true(report().host_life == INSTANCE);
+	atomic_store(&mock->up, true);
 	while (!report().connected)
 		(void)usleep(1000);
-	assert_true(report().host_life == LIFE);
+	assert_true(report().host_life == INSTANCE);
 }
 
 static void a_votequorum_that_no_longer_listens_is_gone(void **state)
@@ -107,8 +107,8 @@ static void a_votequorum_that_no_longer_listens_is_gone(void **state)
 
 	(void)state;
 	wait_connected();
-	atomic_store(&played->listening, false);
-	atomic_store(&played->up, false);
+	atomic_store(&mock->listening, false);
+	atomic_store(&mock->up, false);
 	new_ring(8);
 	until = clock_now_ms() + 5000;
 	while (report().host_life != 0 && clock_now_ms() < until)
@@ -120,17 +120,17 @@ static void the_device_is_registered_only_in_a_ring_that_carries_messages(void *
 {
 	(void)state;
 	kill_voter();
-	atomic_store(&played->registered, false);
-	atomic_store(&played->ring_test, RING_TEST_SYNC);
+	atomic_store(&mock->registered, false);
+	atomic_store(&mock->ring_test, RING_TEST_SYNC);
 	begin_voter();
 	pass_ms(200);
-	atomic_store(&played->ring_test, RING_TEST_WAIT);
+	atomic_store(&mock->ring_test, RING_TEST_WAIT);
 	pass_ms(200);
-	assert_false(atomic_load(&played->registered));
-	atomic_store(&played->ring_test, RING_TEST_PASSED);
+	assert_false(atomic_load(&mock->registered));
+	atomic_store(&mock->ring_test, RING_TEST_PASSED);
 	publish(1, ANSWER_NO, 8, 0);
 	wait_polls(false, 1);
-	assert_true(atomic_load(&played->registered));
+	assert_true(atomic_load(&mock->registered));
 }
 
 /* The synchronisation may be waiting for its poll. */
@@ -139,7 +139,7 @@ static void a_restarted_voter_takes_its_device_over_during_a_synchronisation(voi
 	(void)state;
 	wait_connected();
 	kill_voter();
-	atomic_store(&played->ring_test, RING_TEST_SYNC);
+	atomic_store(&mock->ring_test, RING_TEST_SYNC);
 	publish(1, ANSWER_YES, 8, 60000);
 	begin_voter();
 	wait_polls(true, 1);
@@ -148,7 +148,7 @@ static void a_restarted_voter_takes_its_device_over_during_a_synchronisation(voi
 static void begin_to_leave(void)
 {
 	wait_connected();
-	atomic_store(&played->ring_test, RING_TEST_WAIT);
+	atomic_store(&mock->ring_test, RING_TEST_WAIT);
 	atomic_store(&shm->left, 1);
 	atomic_store(&shm->ending, 1);
 	shm_wake(shm, PROC_VOTER);
@@ -160,9 +160,9 @@ static void a_stop_in_a_broken_ring_leaves_the_device_registered(void **state)
 	(void)state;
 	begin_to_leave();
 	pass_ms(20);
-	atomic_fetch_add(&played->skipped_ms, 2000);
+	atomic_fetch_add(&mock->skipped_ms, 2000);
 	wait_ended();
-	assert_true(atomic_load(&played->registered));
+	assert_true(atomic_load(&mock->registered));
 }
 
 static void a_stop_answers_the_next_ring_and_then_unregisters(void **state)
@@ -170,12 +170,12 @@ static void a_stop_answers_the_next_ring_and_then_unregisters(void **state)
 	(void)state;
 	begin_to_leave();
 	new_ring(12);
-	while (played->poll[atomic_load(&played->count) - 1].seq != 12)
+	while (mock->poll[atomic_load(&mock->count) - 1].seq != 12)
 		wait_polls(false, polls(false) + 1);
-	assert_true(atomic_load(&played->registered));
-	atomic_store(&played->ring_test, RING_TEST_PASSED);
+	assert_true(atomic_load(&mock->registered));
+	atomic_store(&mock->ring_test, RING_TEST_PASSED);
 	wait_ended();
-	assert_false(atomic_load(&played->registered));
+	assert_false(atomic_load(&mock->registered));
 }
 
 static void a_device_without_a_name_asks_for_a_restart_of_corosync(void **state)
@@ -184,10 +184,10 @@ static void a_device_without_a_name_asks_for_a_restart_of_corosync(void **state)
 
 	(void)state;
 	wait_connected();
-	atomic_store(&played->nameless, true);
-	atomic_store(&played->other, true);
+	atomic_store(&mock->nameless, true);
+	atomic_store(&mock->other, true);
 	publish(1, ANSWER_NO, 8, 0);
-	assert_true(said("restart corosync on this node", &lines));
+	assert_true(logged("restart corosync on this node", &lines));
 	assert_string_equal(report().other_device, "(no name)");
 }
 
