@@ -6,9 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <sys/stat.h>
-#include <sys/un.h>
 #include <syslog.h>
 #include <unistd.h>
 
@@ -31,12 +29,6 @@ static void log_sink_filter(struct qb_log_callsite *site)
 {
 	if (strcmp(site->filename, "ipc_setup.c") == 0)
 		site->targets = 0;
-}
-
-static uint8_t log_sink_priority(enum log_level level)
-{
-	_Static_assert(LOG_CRIT + LEVEL_DEBUG == LOG_DEBUG, "the levels are those of syslog");
-	return (uint8_t)(LOG_CRIT + level);
 }
 
 /* Without debug, of libqb's own messages only the errors are logged. */
@@ -70,23 +62,6 @@ void log_sink_close(void)
 
 void log_sink_write(enum log_level level, const char *text)
 {
-	qb_log(log_sink_priority(level), "%s", text);
-}
-
-void log_sink_direct(const char *path, enum log_level level, const char *text)
-{
-	struct sockaddr_un a = { .sun_family = AF_UNIX };
-	char line[SHM_LOG_SIZE + 64];
-	int fd;
-
-	(void)snprintf(a.sun_path, sizeof(a.sun_path), "%s", path != NULL ? path : "/dev/log");
-	/* Let syslog add the time: formatting it here would read the time zone file, which may
-	 * block. */
-	(void)snprintf(line, sizeof(line), "<%d>qarbd[%d]: %s",
-		       LOG_DAEMON | log_sink_priority(level), (int)getpid(), text);
-	fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-	if (fd < 0)
-		return;
-	(void)sendto(fd, line, strlen(line), MSG_NOSIGNAL, (struct sockaddr *)&a, sizeof(a));
-	(void)close(fd);
+	_Static_assert(LOG_CRIT + LEVEL_DEBUG == LOG_DEBUG, "the levels are those of syslog");
+	qb_log((uint8_t)(LOG_CRIT + level), "%s", text);
 }

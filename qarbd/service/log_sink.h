@@ -15,9 +15,4 @@ void log_sink_open(bool foreground, bool debug);
 void log_sink_close(void);
 void log_sink_write(enum log_level level, const char *text);
 
-/* Write one line to syslog without the service, for processes that must never wait. If syslog does
- * not take the line at once, the line is lost.
- * in: path of syslog's socket, NULL for /dev/log. */
-void log_sink_direct(const char *path, enum log_level level, const char *text);
-
 #endif

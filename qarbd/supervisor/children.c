@@ -11,9 +11,10 @@
 #include "base/mutant.h"
 #include "qarbd/checks/checker.h"
 #include "qarbd/decider/decider.h"
-#include "qarbd/service/log_sink.h"
 #include "qarbd/service/service.h"
+#include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
+#include "qarbd/supervisor/notify.h"
 #include "qarbd/voter/voter.h"
 #include "qarbd/worker/worker.h"
 #include "sys/clock.h"
@@ -76,7 +77,7 @@ static void children_log_failed_start(struct children *c, uint32_t id, int error
 	if (id != PROC_SERVICE || now < c->next_log_ms)
 		return;
 	c->next_log_ms = now + CHILDREN_LOG_MS;
-	log_sink_direct(NULL, LEVEL_ERR, line);
+	notify_syslog("/dev/log", line);
 }
 
 static void children_start(struct children *c, uint32_t id)

@@ -3,17 +3,19 @@
 
 #include <errno.h>
 #include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/un.h>
+#include <syslog.h>
 #include <unistd.h>
 
-/* returns: false if the caller should try again later, usually because systemd's queue is full. */
-static bool notify_send(const char *text)
+/* returns: false if the caller should try again later, usually because the receiver's queue is
+ * full. */
+static bool notify_send(const char *path, const char *text)
 {
 	struct sockaddr_un a = { .sun_family = AF_UNIX };
-	const char *path = getenv("NOTIFY_SOCKET");
 	size_t length = path != NULL ? strlen(path) : 0;
 	bool taken;
 	int fd;
@@ -35,10 +37,21 @@ static bool notify_send(const char *text)
 
 bool notify_ready(void)
 {
-	return notify_send("READY=1");
+	return notify_send(getenv("NOTIFY_SOCKET"), "READY=1");
 }
 
 void notify_stopping(void)
 {
-	(void)notify_send("STOPPING=1");
+	(void)notify_send(getenv("NOTIFY_SOCKET"), "STOPPING=1");
+}
+
+void notify_syslog(const char *path, const char *text)
+{
+	char line[512];
+
+	/* Let syslog add the time: formatting it here would read the time zone file, which may
+	 * block. */
+	(void)snprintf(line, sizeof(line), "<%d>qarbd[%d]: %s", LOG_DAEMON | LOG_ERR, (int)getpid(),
+		       text);
+	(void)notify_send(path, line);
 }

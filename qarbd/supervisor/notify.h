@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Notifies systemd with the protocol of sd_notify(3), if NOTIFY_SOCKET is set. */
+/* The datagrams that the supervisor sends to systemd and to syslog. Sending never blocks. */
 #ifndef QARBD_SUPERVISOR_NOTIFY_H
 #define QARBD_SUPERVISOR_NOTIFY_H
 
@@ -7,8 +7,11 @@
 
 #include "base/rc.h"
 
-/* Never blocks.  returns: false if the caller should try again later. */
+/* As sd_notify(3).  returns: false if the caller should try again later. */
 RC_MUST_CHECK bool notify_ready(void);
 void notify_stopping(void);
+/* Log an error without the service process. If syslog is not ready for it, the line is lost.
+ * in: path, of syslog's socket. */
+void notify_syslog(const char *path, const char *text);
 
 #endif

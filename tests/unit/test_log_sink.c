@@ -9,9 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <sys/stat.h>
-#include <sys/un.h>
 #include <unistd.h>
 
 #include <cmocka.h>
@@ -98,41 +96,9 @@ static void each_line_is_logged_at_its_own_level(void **state)
 	assert_null(strstr(text, lines[LEVEL_DEBUG]));
 }
 
-/* The process that feeds the watchdog writes this line. So a syslog that reads nothing must
- * not delay it. */
-static void a_direct_line_never_waits(void **state)
-{
-	struct sockaddr_un a = { .sun_family = AF_UNIX };
-	char dir[] = "/tmp/qarb-test-XXXXXX";
-	char expected[80];
-	char text[256];
-	ssize_t n;
-	int sink = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-
-	(void)state;
-	assert_non_null(mkdtemp(dir));
-	(void)snprintf(a.sun_path, sizeof(a.sun_path), "%s/log", dir);
-	log_sink_direct(a.sun_path, LEVEL_ERR, "nobody is there");
-	assert_int_equal(bind(sink, (struct sockaddr *)&a, sizeof(a)), 0);
-	(void)alarm(20);
-	for (int i = 0; i < 2000; i++)
-		log_sink_direct(a.sun_path, LEVEL_ERR, "cannot start it");
-	(void)alarm(0);
-	n = recv(sink, text, sizeof(text) - 1, 0);
-	assert_true(n > 0);
-	text[n] = 0;
-	/* daemon.err */
-	(void)snprintf(expected, sizeof(expected), "<27>qarbd[%d]: cannot start it", (int)getpid());
-	assert_string_equal(text, expected);
-	(void)close(sink);
-	(void)unlink(a.sun_path);
-	(void)rmdir(dir);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_direct_line_never_waits),
 		cmocka_unit_test(debugging_also_shows_the_messages_of_libqb),
 		cmocka_unit_test(each_line_is_logged_at_its_own_level),
 		cmocka_unit_test(only_the_file_that_systemd_names_is_its_journal),

@@ -77,9 +77,41 @@ static void readiness_is_not_reported_until_the_manager_has_taken_it(void **stat
 	assert_string_equal(text, "READY=1");
 }
 
+/* The process that feeds the watchdog writes this line. So a syslog that reads nothing must
+ * not delay it. */
+static void a_direct_line_never_waits(void **state)
+{
+	struct sockaddr_un a = { .sun_family = AF_UNIX };
+	char dir[] = "/tmp/qarb-test-XXXXXX";
+	char expected[80];
+	char text[256];
+	ssize_t n;
+	int sink = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+
+	(void)state;
+	assert_non_null(mkdtemp(dir));
+	(void)snprintf(a.sun_path, sizeof(a.sun_path), "%s/log", dir);
+	notify_syslog(a.sun_path, "nobody is there");
+	assert_int_equal(bind(sink, (struct sockaddr *)&a, sizeof(a)), 0);
+	(void)alarm(20);
+	for (int i = 0; i < 2000; i++)
+		notify_syslog(a.sun_path, "cannot start it");
+	(void)alarm(0);
+	n = recv(sink, text, sizeof(text) - 1, 0);
+	assert_true(n > 0);
+	text[n] = 0;
+	/* daemon.err */
+	(void)snprintf(expected, sizeof(expected), "<27>qarbd[%d]: cannot start it", (int)getpid());
+	assert_string_equal(text, expected);
+	(void)close(sink);
+	(void)unlink(a.sun_path);
+	(void)rmdir(dir);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_direct_line_never_waits),
 		cmocka_unit_test(without_a_manager_there_is_nobody_to_notify),
 		cmocka_unit_test_setup_teardown(
 			readiness_is_not_reported_until_the_manager_has_taken_it, listen_as_manager,

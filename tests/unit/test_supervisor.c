@@ -24,7 +24,7 @@
 #include "qarbd/shared/proc.h"
 #include "qarbd/supervisor/self_fence.h"
 #include "qarbd/service/service.h"
-#include "qarbd/service/log_sink.h"
+#include "qarbd/supervisor/notify.h"
 #include "qarbd/voter/voter.h"
 
 enum { CLOCK_SPEED = 5 }; /* the supervisor's clock runs this much faster */
@@ -48,7 +48,7 @@ uint64_t __real_clock_now_ms(void);
 uint64_t __wrap_clock_now_ms(void);
 pid_t __real_fork(void);
 pid_t __wrap_fork(void);
-void __wrap_log_sink_direct(const char *path, enum log_level level, const char *text);
+void __wrap_notify_syslog(const char *path, const char *text);
 void __wrap_decider_run(struct shm *shm);
 void __wrap_voter_run(struct shm *shm);
 void __wrap_service_run(struct shm *shm);
@@ -87,10 +87,9 @@ pid_t __wrap_fork(void)
 	return -1;
 }
 
-void __wrap_log_sink_direct(const char *path, enum log_level level, const char *text)
+void __wrap_notify_syslog(const char *path, const char *text)
 {
-	assert_null(path);
-	assert_int_equal(level, LEVEL_ERR);
+	assert_string_equal(path, "/dev/log");
 	(void)snprintf(seen->line, sizeof(seen->line), "%s", text);
 	atomic_fetch_add(&seen->logged, 1);
 }
