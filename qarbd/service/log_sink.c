@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbd/service/log_sink.h"
 
+#include <errno.h>
+#include <glob.h>
 #include <inttypes.h>
 #include <qb/qblog.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,7 +13,7 @@
 #include <syslog.h>
 #include <unistd.h>
 
-#include "qarbd/service/blackbox.h"
+enum { LOG_SINK_BLACKBOX_SIZE = 128 * 1024 };
 
 bool log_sink_is_journal(int fd, const char *stream)
 {
@@ -44,6 +47,32 @@ static void log_sink_enable(int32_t target, const char *format, bool debug)
 	(void)qb_log_ctl(target, QB_LOG_CONF_ENABLED, QB_TRUE);
 }
 
+/* libqb keeps the blackbox in files that are named after the pid. Remove those of dead
+ * processes. */
+static void log_sink_clean_blackboxes(void)
+{
+	glob_t files;
+	int pid;
+
+	if (glob("/dev/shm/qb-qarbd-*-blackbox*", GLOB_NOSORT, NULL, &files) != 0)
+		return;
+	for (size_t i = 0; i < files.gl_pathc; i++)
+		if (sscanf(files.gl_pathv[i], "/dev/shm/qb-qarbd-%d", &pid) == 1 &&
+		    kill(pid, 0) != 0 && errno == ESRCH)
+			(void)unlink(files.gl_pathv[i]);
+	globfree(&files);
+}
+
+static void log_sink_open_blackbox(void)
+{
+	log_sink_clean_blackboxes();
+	(void)qb_log_filter_ctl(QB_LOG_BLACKBOX, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FILE, "*",
+				LOG_DEBUG);
+	(void)qb_log_ctl(QB_LOG_BLACKBOX, QB_LOG_CONF_SIZE, LOG_SINK_BLACKBOX_SIZE);
+	(void)qb_log_ctl(QB_LOG_BLACKBOX, QB_LOG_CONF_THREADED, QB_FALSE);
+	(void)qb_log_ctl(QB_LOG_BLACKBOX, QB_LOG_CONF_ENABLED, QB_TRUE);
+}
+
 void log_sink_open(bool foreground, bool debug)
 {
 	qb_log_init("qarbd", LOG_DAEMON, debug ? LOG_DEBUG : LOG_INFO);
@@ -52,7 +81,7 @@ void log_sink_open(bool foreground, bool debug)
 	log_sink_enable(QB_LOG_SYSLOG, "%b", debug);
 	if (foreground && !log_sink_is_journal(STDERR_FILENO, getenv("JOURNAL_STREAM")))
 		log_sink_enable(QB_LOG_STDERR, "%T %7p %b", debug);
-	blackbox_open();
+	log_sink_open_blackbox();
 }
 
 void log_sink_close(void)
@@ -64,4 +93,10 @@ void log_sink_write(enum log_level level, const char *text)
 {
 	_Static_assert(LOG_CRIT + LEVEL_DEBUG == LOG_DEBUG, "the levels are those of syslog");
 	qb_log((uint8_t)(LOG_CRIT + level), "%s", text);
+}
+
+void log_sink_save_blackbox(const char *path)
+{
+	(void)unlink(path);
+	(void)qb_log_blackbox_write_to_file(path);
 }

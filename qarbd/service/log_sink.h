@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The log, through libqb: syslog, and standard error in the foreground. */
+/* The log, through libqb: syslog, the blackbox, and standard error in the foreground. */
 #ifndef QARBD_SERVICE_LOG_SINK_H
 #define QARBD_SERVICE_LOG_SINK_H
 
@@ -14,5 +14,7 @@ bool log_sink_is_journal(int fd, const char *stream);
 void log_sink_open(bool foreground, bool debug);
 void log_sink_close(void);
 void log_sink_write(enum log_level level, const char *text);
+/* Write the last lines of all levels to a file, for qb-blackbox(8). */
+void log_sink_save_blackbox(const char *path);
 
 #endif

@@ -10,7 +10,6 @@
 #include <unistd.h>
 
 #include "base/util.h"
-#include "qarbd/service/blackbox.h"
 #include "sys/clock.h"
 #include "qarbd/service/cluster.h"
 #include "qarbd/service/recorder.h"
@@ -127,7 +126,7 @@ static void service_write_note(struct service *s, const struct note_record *r)
 	log_sink_write(level, line);
 	/* After an error, save the log lines that led to it. */
 	if (level <= LEVEL_ERR)
-		blackbox_save(service_blackbox);
+		log_sink_save_blackbox(service_blackbox);
 }
 
 static void service_write_log(struct service *s)

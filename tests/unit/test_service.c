@@ -39,7 +39,7 @@ void __wrap_log_sink_open(bool foreground, bool debug);
 void __wrap_log_sink_write(enum log_level level, const char *text);
 void __wrap_log_sink_close(void);
 void __wrap_recorder_open(struct shm *shm);
-void __wrap_blackbox_save(const char *path);
+void __wrap_log_sink_save_blackbox(const char *path);
 
 static bool fails(const char *what)
 {
@@ -98,7 +98,7 @@ void __wrap_recorder_open(struct shm *shm)
 	(void)shm;
 }
 
-void __wrap_blackbox_save(const char *path)
+void __wrap_log_sink_save_blackbox(const char *path)
 {
 	(void)path;
 }
