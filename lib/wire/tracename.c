@@ -71,12 +71,6 @@ const char *const tracename_outcome[IO_UNKNOWN + 1] = {
 	[IO_UNKNOWN] = "unknown",
 };
 
-const char *const tracename_answer[ANSWER_YES + 1] = {
-	[ANSWER_SILENT] = "silent",
-	[ANSWER_NO] = "no",
-	[ANSWER_YES] = "yes",
-};
-
 const char *const tracename_fencing[FENCING_RESULT_COUNT] = {
 	[FENCING_STARTED] = "started",
 	[FENCING_DONE] = "done",

@@ -12,7 +12,6 @@ extern const char *const tracename_action[ACTION_TYPE_COUNT];
 extern const char *const tracename_note[NOTE_COUNT];
 extern const char *const tracename_rc[RC_COUNT];
 extern const char *const tracename_outcome[IO_UNKNOWN + 1];
-extern const char *const tracename_answer[ANSWER_YES + 1];
 extern const char *const tracename_fencing[FENCING_RESULT_COUNT];
 extern const char *const tracename_why[EVICT_WHY_COUNT];
 extern const char *const tracename_progress[EVICT_PROGRESS_COUNT];

@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "model/config_key.h"
+#include "model/status.h"
 #include "wire/tracename.h"
 
 void tracevalue_ring(struct line_codec *l, struct ring_id *r)
@@ -127,7 +128,7 @@ void tracevalue_facts(struct line_codec *l, struct disk_facts *f)
 void tracevalue_publication(struct line_codec *l, struct publication *p)
 {
 	line_codec_u64(l, "generation", &p->generation);
-	TRACEVALUE_ENUM(l, "answer", tracename_answer, p->answer);
+	TRACEVALUE_ENUM(l, "answer", answer_words, p->answer);
 	tracevalue_ring(l, &p->ring);
 	line_codec_hex(l, "life", &p->host_life);
 	line_codec_u64(l, "until", &p->until_ms);
@@ -145,7 +146,7 @@ void tracevalue_poll(struct line_codec *l, struct event_poll *p)
 {
 	line_codec_u64(l, "generation", &p->generation);
 	tracevalue_ring(l, &p->ring);
-	TRACEVALUE_ENUM(l, "answer", tracename_answer, p->answer);
+	TRACEVALUE_ENUM(l, "answer", answer_words, p->answer);
 	line_codec_bool(l, "ok", &p->ok);
 	line_codec_u64(l, "start", &p->start_ms);
 	line_codec_u64(l, "end", &p->end_ms);

@@ -17,6 +17,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "model/config_key.h"
 #include "qarbd/shared/log.h"
 #include "sys/smallfile.h"
 
@@ -165,7 +166,7 @@ void proc_schedule(const struct config *c, _Atomic uint32_t *warned)
 	}
 	if (sched_setscheduler(0, policy, &p) != 0 && proc_first_warning(warned, 2))
 		log_warning("scheduler %s, priority %u not permitted (%s): continuing without it",
-			    policy == SCHED_RR ? "rr" : "fifo", c->priority, strerror(errno));
+			    config_key_word(KEY_scheduler, c->scheduler), c->priority, strerror(errno));
 }
 
 void proc_lock_memory(_Atomic uint32_t *warned)
