@@ -83,42 +83,34 @@ static void supervisor_arm_watchdog(struct supervisor *s, const struct config *c
 }
 
 /* The first heartbeat arms the watchdog. It is fed until the lease of the last heartbeat expires,
- * so a node whose heartbeats stop is reset one timeout later.
- * returns: ms until the next call; -1: no watchdog is configured. */
-static int supervisor_feed_watchdog(struct supervisor *s, const struct config *c)
+ * so a node whose heartbeats stop is reset one timeout later. */
+static void supervisor_feed_watchdog(struct supervisor *s, const struct config *c)
 {
 	uint64_t now = clock_now_ms();
-	bool lease_valid = now < atomic_load(&s->m->alive_until_ms);
 
-	if (c->watchdog[0] == 0)
-		return -1;
-	if (s->watchdog.fd < 0 && lease_valid && s->stop_ms == 0 && now >= s->watchdog_retry_ms)
+	if (now >= atomic_load(&s->m->alive_until_ms))
+		return;
+	if (s->watchdog.fd < 0 && s->stop_ms == 0 && now >= s->watchdog_retry_ms)
 		supervisor_arm_watchdog(s, c, now);
-	else if (s->watchdog.fd >= 0 && lease_valid && s->self.phase != SELF_FENCE_FENCE)
+	else if (s->watchdog.fd >= 0 && s->self.phase != SELF_FENCE_FENCE)
 		watchdog_feed(&s->watchdog);
-	return SUPERVISOR_FEED_MS;
 }
 
-/* Feed the watchdog and carry out self-fencing.  returns: ms until the next call; -1: none is
- * due. */
-static int supervisor_guard_node(struct supervisor *s)
+/* Feed the watchdog and carry out self-fencing.
+ * returns: when to call again; UINT64_MAX: nothing is due. */
+static uint64_t supervisor_guard_node(struct supervisor *s)
 {
 	static struct config config;
-	uint32_t act = atomic_load(&s->m->self_wanted);
-	uint64_t due;
-	uint64_t now;
-	int watch;
+	uint64_t feed_ms = UINT64_MAX;
 
 	if (LATEST_GET(&s->m->config, &config) == 0)
-		return -1;
-	watch = supervisor_feed_watchdog(s, &config);
-	now = clock_now_ms();
-	if (act == SELF_STOP || act == SELF_REBOOT)
-		self_fence_begin(&s->self, (enum self_act)act, now);
-	due = self_fence_step(&s->self, &config, now);
-	if (due != UINT64_MAX && (watch < 0 || due < now + (uint64_t)watch))
-		return due > now ? (int)(due - now) : 0;
-	return watch;
+		return UINT64_MAX;
+	if (config.watchdog[0] != 0) {
+		supervisor_feed_watchdog(s, &config);
+		feed_ms = clock_now_ms() + SUPERVISOR_FEED_MS;
+	}
+	self_fence_begin(&s->self, (enum self_act)atomic_load(&s->m->self_wanted), clock_now_ms());
+	return min_u64(feed_ms, self_fence_step(&s->self, &config, clock_now_ms()));
 }
 
 /* returns: whether a signal requests a shutdown. */
@@ -137,14 +129,15 @@ static bool supervisor_take_signals(struct supervisor *s)
 
 static void supervisor_wait(struct supervisor *s, int timeout_ms)
 {
-	int self_ms = supervisor_guard_node(s);
+	uint64_t due_ms = supervisor_guard_node(s);
+	uint64_t now = clock_now_ms();
 	struct pollfd p[2] = {
 		{ .fd = s->signal_fd, .events = POLLIN },
 		{ .fd = s->m->wake_fd[PROC_SUPERVISOR], .events = POLLIN },
 	};
 
-	if (self_ms >= 0 && (timeout_ms < 0 || self_ms < timeout_ms))
-		timeout_ms = self_ms;
+	if (due_ms < (timeout_ms < 0 ? UINT64_MAX : now + (uint64_t)timeout_ms))
+		timeout_ms = due_ms > now ? (int)(due_ms - now) : 0;
 	if (poll(p, 2, timeout_ms) > 0 && p[1].revents != 0)
 		shm_drain(p[1].fd);
 }
@@ -331,14 +324,9 @@ int supervisor_run(struct shm *m, int life_fd, int ready_fd)
 		(void)close(ready_fd);
 		s->ready_fd = -1;
 	}
-	for (;;) {
-		bool waiting;
-
-		if (supervisor_take_signals(s) || s->self.phase == SELF_FENCE_STOPPED)
-			break;
+	while (!supervisor_take_signals(s) && s->self.phase != SELF_FENCE_STOPPED) {
 		ready = ready || notify_ready();
-		waiting = children_start_missing(&s->children);
-		supervisor_wait(s, waiting || !ready ? 100 : -1);
+		supervisor_wait(s, children_start_missing(&s->children) || !ready ? 100 : -1);
 	}
 	supervisor_stop(s);
 	return s->stopped_late ? 1 : 0;
