@@ -9,8 +9,6 @@
 
 void config_check_times(const struct policy *y, struct config_problems *problems)
 {
-	struct timings t = timing_of(y);
-
 	switch (timing_check(y)) {
 	case TIMING_OK:
 	case TIMING_PROBLEM_COUNT:
@@ -73,7 +71,7 @@ void config_check_times(const struct policy *y, struct config_problems *problems
 		config_problem(problems,
 			       QARB "evict_after_ms = %u: must be at least %llu (the takeover "
 				    "time): until then the node may still have the vote",
-			       y->evict_after_ms, (unsigned long long)timing_takeover_ms(&t));
+			       y->evict_after_ms, (unsigned long long)timing_own_takeover_ms(y));
 		break;
 	case TIMING_LATE_RANGE:
 		config_problem(problems,

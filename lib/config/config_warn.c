@@ -176,9 +176,7 @@ static void warn_of_arbiters(const struct config_items *items, const struct conf
  * read, and the disk accesses of the decision get one more interval. */
 static uint64_t warn_decided_ms(const struct policy *y)
 {
-	struct timings t = timing_of(y);
-
-	return timing_takeover_ms(&t) + 2 * (uint64_t)y->interval_ms;
+	return timing_own_takeover_ms(y) + 2 * (uint64_t)y->interval_ms;
 }
 
 /* votequorum's default times are much longer than an arbiter needs.
@@ -220,8 +218,7 @@ static bool warn_of_missing_times(const struct config_items *items, const struct
 static bool warn_of_late_vote(const struct policy *y, struct config_problems *w)
 {
 	struct policy plain = *y;
-	struct timings t = timing_of(y);
-	unsigned long long takeover = timing_takeover_ms(&t);
+	unsigned long long takeover = timing_own_takeover_ms(y);
 	unsigned long long decided = warn_decided_ms(y);
 	unsigned long long kept = timing_quorum_kept_ms(y);
 	const char *harm = takeover > kept ? "loses" : "can lose";
@@ -257,13 +254,11 @@ static bool warn_of_late_vote(const struct policy *y, struct config_problems *w)
 
 bool config_warn_quorum(const struct policy *y, struct config_problems *warnings)
 {
-	struct timings t = timing_of(y);
-
 	if (warn_of_late_vote(y, warnings))
 		return true;
 	/* With the suggested times, the takeover time is 1.7 tokens, and 0.7 with the shortest
 	 * consensus. */
-	if (y->token_ms <= timing_takeover_ms(&t) * 3 / 2 || y->dead_ms == DEAD_MS_MAX)
+	if (y->token_ms <= timing_own_takeover_ms(y) * 3 / 2 || y->dead_ms == DEAD_MS_MAX)
 		return false;
 	config_problem(warnings,
 		       "totem.token = %u: the times of qarb suit a shorter token: a node that "
@@ -276,8 +271,7 @@ bool config_warn_quorum(const struct policy *y, struct config_problems *warnings
 static void warn_of_times(const struct config_items *items, const struct config *c,
 			  struct config_problems *w)
 {
-	struct timings t = timing_of(&c->policy);
-	unsigned long long takeover = timing_takeover_ms(&t);
+	unsigned long long takeover = timing_own_takeover_ms(&c->policy);
 	unsigned long long detection = timing_detection_ms(&c->policy);
 
 	if (takeover > detection && warn_of_missing_times(items, &c->policy, takeover, w))

@@ -14,9 +14,7 @@ uint32_t timing_dead_ms(uint32_t token_ms)
 /* T9. This is far longer than a multipath failover or the upgrade of a package takes. */
 uint32_t timing_evict_base_ms(const struct policy *p)
 {
-	struct timings t = timing_of(p);
-
-	return max_u32(10 * p->dead_ms, (uint32_t)timing_takeover_ms(&t));
+	return max_u32(10 * p->dead_ms, (uint32_t)timing_own_takeover_ms(p));
 }
 
 static void timing_derive_others(struct policy *p)
@@ -33,7 +31,7 @@ static void timing_derive_others(struct policy *p)
 		p->margin_ms = min_u32(p->poll_ms + p->sync_timeout_ms / 10,
 				       p->sync_timeout_ms / 2);
 	/* Totem detects a failure at different times on different nodes: settle_ms covers that
-	 * difference (section 5); T6. */
+	 * difference (T6). */
 	if (p->settle_ms == 0) {
 		uint32_t spread = p->token_ms + p->consensus_ms;
 
@@ -48,7 +46,7 @@ static void timing_derive_others(struct policy *p)
 		p->late_ms = 2 * p->dead_ms;
 	if (p->up_beats == 0)
 		p->up_beats = UP_BEATS_DEFAULT;
-	/* A token is raised so that a guest survives its pauses. An eviction must not undo that. */
+	/* Administrators raise the token to let a guest survive pauses, so never evict sooner. */
 	if (p->evict_after_ms == 0)
 		p->evict_after_ms = max_u32(timing_evict_base_ms(p),
 					    (uint32_t)timing_detection_ms(p));
@@ -65,11 +63,11 @@ static bool timing_dead_fits(const struct policy *p, uint32_t dead_ms)
 
 /* The default of dead_ms. It follows from the token, but the configured times have priority:
  * timeout must be at least half of dead_ms, and sync_timeout at least all of it. Any other
- * configured time may need a longer or a shorter dead_ms. A configuration without dead_ms may have
- * been made for 900, so the nearest value that fits is searched in that direction. */
+ * configured time may need a longer or a shorter dead_ms. A configuration that is valid with 900,
+ * the default of release 0.1.0, must stay valid. So search towards 900 for a value that fits. */
 static uint32_t timing_dead_default(const struct policy *p)
 {
-	enum { MADE_FOR = 900, STEP = 10 };
+	enum { OLD_DEFAULT = 900, STEP = 10 };
 	uint32_t wanted = timing_dead_ms(p->token_ms);
 	uint32_t dead_ms;
 
@@ -77,9 +75,9 @@ static uint32_t timing_dead_default(const struct policy *p)
 	wanted = max_u32(wanted, DEAD_MS_LEAST);
 	dead_ms = wanted;
 	while (!timing_dead_fits(p, dead_ms)) {
-		if (dead_ms == MADE_FOR)
+		if (dead_ms == OLD_DEFAULT)
 			return wanted;
-		dead_ms = dead_ms < MADE_FOR ? dead_ms + STEP : dead_ms - STEP;
+		dead_ms = dead_ms < OLD_DEFAULT ? dead_ms + STEP : dead_ms - STEP;
 	}
 	return dead_ms;
 }
@@ -115,6 +113,13 @@ uint64_t timing_takeover_ms(const struct timings *t)
 	return timing_clocks_ms(sum) + t->interval_ms;
 }
 
+uint64_t timing_own_takeover_ms(const struct policy *p)
+{
+	struct timings t = timing_of(p);
+
+	return timing_takeover_ms(&t);
+}
+
 uint32_t timing_watchdog_ms(const struct policy *p, uint32_t timeout_ms)
 {
 	uint64_t sum = (uint64_t)timeout_ms + p->hold_ms; /* T7 */
@@ -136,7 +141,7 @@ uint64_t timing_ring_ms(const struct policy *p)
 {
 	uint32_t lost_ms = p->heartbeat_ms != 0 ? p->heartbeat_ms : p->token_ms;
 
-	/* An idle ring passes its token every 0.19 token, so the timer may have run for so long. */
+	/* An idle ring passes its token every 0.19 token, so the timer may already be that old. */
 	return (uint64_t)lost_ms - min_u32(lost_ms, p->token_ms / 5) + p->consensus_ms;
 }
 
@@ -152,11 +157,9 @@ uint32_t timing_hurry_ms(const struct policy *p)
 
 enum timing_problem timing_check(const struct policy *p)
 {
-	struct timings t;
-
 	if (p->dead_ms < DEAD_MS_MIN || p->dead_ms > DEAD_MS_MAX)
 		return TIMING_DEAD_RANGE;
-	/* T3, T4, T6, T8 and T9 of doc/protocol.md section 13. */
+	/* T3, T4, T6, T8 and T9 of doc/safety.md#times. */
 	if (p->interval_ms < 10 || p->interval_ms > p->dead_ms / 3)
 		return TIMING_INTERVAL_RANGE;
 	if (p->hold_ms < 3 * p->interval_ms || p->hold_ms > p->dead_ms ||
@@ -170,16 +173,15 @@ enum timing_problem timing_check(const struct policy *p)
 	if ((uint64_t)p->settle_ms + p->margin_ms >= p->sync_timeout_ms)
 		return TIMING_SETTLE_RANGE;
 	/* The worst case without a dead node: the time to settle, three round trips of the leader,
-	 * and a round and a poll of the other nodes (section 6). If all is well each of these takes
-	 * at most an interval. */
+	 * and a round and a poll of the other nodes (doc/protocol.md#timing). Normally each of
+	 * these takes at most an interval. */
 	if (p->sync_timeout_ms < (uint64_t)p->settle_ms + p->margin_ms + p->interval_ms)
 		return TIMING_SYNC_RANGE;
 	if (p->up_beats < 1 || p->up_beats > 20)
 		return TIMING_UP_BEATS_RANGE;
 	if (p->late_ms < p->hold_ms)
 		return TIMING_LATE_RANGE;
-	t = timing_of(p);
-	if (p->evict_after_ms < timing_takeover_ms(&t))
+	if (p->evict_after_ms < timing_own_takeover_ms(p))
 		return TIMING_EVICT_RANGE;
 	return TIMING_OK;
 }

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * model: the derived times and their reasons (doc/protocol.md sections 1 and 6).  All milliseconds.
- */
+/* model: the derived times and their reasons (doc/protocol.md#timing), in milliseconds. */
 #ifndef QARB_MODEL_TIMING_H
 #define QARB_MODEL_TIMING_H
 
@@ -29,43 +27,45 @@ uint32_t timing_dead_ms(uint32_t token_ms);
  * the configured times. The result is not checked. */
 void timing_derive(struct policy *p);
 
-/* The default of evict_after_ms, unless totem needs longer to give a node up. */
+/* The default of evict_after_ms, unless totem needs longer to declare a node dead. */
 uint32_t timing_evict_base_ms(const struct policy *p);
 
-/* The hold, the poll time, the counted time and the interval of p. */
+/* The times of p that a slot publishes: lease, poll time, counted time and interval. */
 struct timings timing_of(const struct policy *p);
 
-/* When a time of ms is over on one node's clock, it is certainly over on another one's
- * after the returned time. Each clock is within 1 % of the truth, and 1.01 / 0.99 < 1.021
+/* How long a node must wait to be sure that ms have passed on the clock of another
+ * node. Each clock is within 1 % of the truth, and 1.01 / 0.99 < 1.021
  * (T1). Rounded up. */
 uint64_t timing_clocks_ms(uint64_t ms);
 
-/* The takeover time: 1.021 (hold + poll time + counted time) + interval, rounded up. If a slot
+/* The takeover time: 1.021 (lease + poll time + counted time) + interval, rounded up. If a slot
  * shows the same block as a read that ended at least that long ago, its node is
  * certainly not casting. */
 uint64_t timing_takeover_ms(const struct timings *t);
+/* The takeover time of a node that runs with this policy. */
+uint64_t timing_own_takeover_ms(const struct policy *p);
 
-/* A node feeds its watchdog while its last complete round is younger than a hold. So a node
+/* A node feeds its watchdog while its last complete round is younger than a lease. So a node
  * whose watchdog has this timeout is dead when its slot was silent for 1.021 (timeout +
- * hold) + interval. */
+ * lease) + interval. */
 uint32_t timing_watchdog_ms(const struct policy *p, uint32_t timeout_ms);
 
 /* Totem's own detection of a dead node: token + consensus.  The totem values of p must be known. */
 uint64_t timing_detection_ms(const struct policy *p);
 
 /* The shortest silence after which a member is evicted, whatever evict_after_ms is: token +
- * consensus + dead_ms. A paused node may return until totem gives it up. dead_ms covers the time
- * between its last heartbeat and the start of the pause. */
+ * consensus + dead_ms. A paused node may return until totem declares it dead. dead_ms covers the
+ * time between its last heartbeat and the start of the pause. */
 uint64_t timing_evict_earliest_ms(const struct policy *p);
 
 /* From the death of a node to the next ring, at the earliest. */
 uint64_t timing_ring_ms(const struct policy *p);
 
 /* From the death of a node until a survivor that still has no decision answers "no", at the
- * earliest. A survivor that needs the vote then loses quorum until the decision is there. */
+ * earliest. A survivor that needs the vote then loses quorum until the decision is made. */
 uint64_t timing_quorum_kept_ms(const struct policy *p);
 
-/* The pace of rounds while a decision is awaited: the pause between the end of one and the next. */
+/* The pause between two rounds while a node waits for a decision. */
 uint32_t timing_hurry_ms(const struct policy *p);
 
 enum timing_problem {

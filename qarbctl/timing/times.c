@@ -3,9 +3,11 @@
 
 #include <string.h>
 
+#include "base/util.h"
 #include "qarbctl/disk/disk_latency.h"
 
-static void complete(uint32_t token_ms, uint32_t consensus_ms, uint32_t dead_ms, struct policy *p)
+static void times_policy_for(uint32_t token_ms, uint32_t consensus_ms, uint32_t dead_ms,
+			     struct policy *p)
 {
 	memset(p, 0, sizeof(*p));
 	p->token_ms = token_ms;
@@ -18,10 +20,9 @@ static void complete(uint32_t token_ms, uint32_t consensus_ms, uint32_t dead_ms,
 
 static bool decided_ahead(const struct policy *p, uint32_t beat_ms)
 {
-	struct timings t = timing_of(p);
-	struct times_advance a = times_advance(p, timing_takeover_ms(&t), beat_ms);
+	struct times_advance a = times_advance(p, timing_own_takeover_ms(p), beat_ms);
 
-	/* Keep a twentieth in reserve, as the times for totem's default consensus do. */
+	/* Keep 5 % in reserve, like the times that suit totem's default consensus. */
 	return a.decided_ms <= a.ring_ms - a.ring_ms / 20;
 }
 
@@ -37,17 +38,17 @@ void times_suggest(uint32_t token_ms, uint32_t consensus_ms, uint32_t slowest_be
 		s->bound = TIMES_BY_LEAST;
 	else if (of_token_ms > DEAD_MS_MAX)
 		s->bound = TIMES_BY_MOST;
-	complete(token_ms, consensus_ms, dead_ms, &s->policy);
+	times_policy_for(token_ms, consensus_ms, dead_ms, &s->policy);
 	while (dead_ms > DEAD_MS_LEAST && !decided_ahead(&s->policy, slowest_beat_ms)) {
 		dead_ms -= 10;
 		s->bound = TIMES_BY_DETECTION;
-		complete(token_ms, consensus_ms, dead_ms, &s->policy);
+		times_policy_for(token_ms, consensus_ms, dead_ms, &s->policy);
 	}
 	if (slowest_beat_ms != 0 && storage_ms > dead_ms) {
-		dead_ms = storage_ms < DEAD_MS_MAX ? (uint32_t)storage_ms : DEAD_MS_MAX;
+		dead_ms = (uint32_t)min_u64(storage_ms, DEAD_MS_MAX);
 		s->bound = TIMES_BY_STORAGE;
 	}
-	complete(token_ms, consensus_ms, dead_ms, &s->policy);
+	times_policy_for(token_ms, consensus_ms, dead_ms, &s->policy);
 }
 
 uint64_t times_worst_decision_ms(const struct policy *p)
@@ -66,7 +67,7 @@ static uint64_t times_raise_ms(const struct policy *p, uint64_t takeover_ms, uin
 			       const struct times_advance *a)
 {
 	uint64_t detection_ms = timing_detection_ms(p);
-	/* By default the consensus is 1.2 times the token. Then a millisecond more makes
+	/* By default the consensus is 1.2 times the token. Then a token that is 1 ms longer makes
 	 * detection 2.2 ms longer, and the next ring 2 ms later. */
 	uint64_t in_time = a->by_token ? (a->missing_ms + 1) / 2 : a->missing_ms;
 	uint64_t longer_ms = a->by_token ? in_time * 11 / 5 : in_time;
@@ -80,10 +81,7 @@ static uint64_t times_raise_ms(const struct policy *p, uint64_t takeover_ms, uin
 /* From the loss of power to the vote, if the survivors agree too late for the next ring. */
 static uint64_t late_failover_ms(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms)
 {
-	uint64_t detection_ms = timing_detection_ms(p);
-
-	return (takeover_ms > detection_ms ? takeover_ms : detection_ms) +
-	       times_round_trips_ms(p, beat_ms);
+	return max_u64(takeover_ms, timing_detection_ms(p)) + times_round_trips_ms(p, beat_ms);
 }
 
 struct times_advance times_advance(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms)
@@ -112,9 +110,4 @@ uint64_t times_failover_ms(const struct policy *p, uint64_t takeover_ms, uint32_
 uint64_t times_round_trips_ms(const struct policy *p, uint32_t beat_ms)
 {
 	return beat_ms != 0 ? 4 * (uint64_t)beat_ms : p->interval_ms;
-}
-
-uint64_t times_stale_ms(const struct policy *p)
-{
-	return timing_detection_ms(p);
 }

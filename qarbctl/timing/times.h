@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What follows from the times of a configuration, and which times suit a cluster. Pure. */
+/* Computes failover times from a configuration, and suggests times for a cluster. */
 #ifndef QARBCTL_TIMING_TIMES_H
 #define QARBCTL_TIMING_TIMES_H
 
@@ -7,13 +7,13 @@
 
 enum {
 	/* If corosync waits for the vote, Pacemaker may sleep for a second or two. On average a
-	 * failover takes so much longer. */
+	 * failover takes this much longer. */
 	TIMES_LATE_COSTS_MS = 1000,
 };
 
 enum times_bound {
 	TIMES_BY_TOKEN = 0, /* three quarters of the token */
-	TIMES_BY_DETECTION, /* with a larger one the survivors would agree too late */
+	TIMES_BY_DETECTION, /* with a larger dead_ms the survivors would agree too late */
 	TIMES_BY_LEAST,	    /* DEAD_MS_LEAST */
 	TIMES_BY_STORAGE,   /* what the slowest heartbeat needs */
 	TIMES_BY_MOST,	    /* DEAD_MS_MAX */
@@ -21,7 +21,7 @@ enum times_bound {
 
 struct times_suggestion {
 	struct policy policy;	/* dead_ms, timeout, sync_timeout and what follows from them */
-	enum times_bound bound; /* what decided */
+	enum times_bound bound; /* what determined dead_ms */
 };
 
 /* in: token_ms, consensus_ms; slowest_beat_ms of the storage, 0: not known.
@@ -51,13 +51,11 @@ struct times_advance {
 /* in: takeover_ms, takeover time of the dead node; beat_ms, slowest heartbeat, 0: not known. */
 struct times_advance times_advance(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms);
 
-/* From the loss of power of a node until the survivors have the vote.  in: as times_advance(). */
+/* From the loss of power of a node until the survivors have the vote.  in: as for times_advance().
+ */
 uint64_t times_failover_ms(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms);
 /* The decision itself: three rounds of the leader and a heartbeat of the others. in: beat_ms,
  * slowest heartbeat; 0: not known, interval_ms is taken. */
 uint64_t times_round_trips_ms(const struct policy *p, uint32_t beat_ms);
-/* How long a node that was frozen may show its old quorum: until corosync has formed its next
- * ring. */
-uint64_t times_stale_ms(const struct policy *p);
 
 #endif

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Qarbctl timing. */
+/* qarbctl timing: finds the times to show, in the running daemon or in a file. */
 #include "qarbctl/timing/timing.h"
 
 #include <stdio.h>
 
+#include "base/util.h"
 #include "config/confile.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/shared/totem.h"
@@ -15,15 +16,13 @@ static const char timing_help[] =
 	"runs, they are those of the configuration file.\n"
 	"\n"
 	"  -s, --suggest         show the times that suit the cluster's token instead\n"
-	"  -c, --config=FILE     judge this file, not the running cluster\n"
+	"  -c, --config=FILE     read this file instead of asking the daemon\n"
 	"  -o, --output-as=FORM  text (default), xml or json\n";
 
 void timing_view_complete(struct timing_view *v)
 {
-	struct timings t = timing_of(&v->policy);
-
 	v->beat_ms_max = 0;
-	v->takeover_ms_max = timing_takeover_ms(&t);
+	v->takeover_ms_max = timing_own_takeover_ms(&v->policy);
 	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count && i < ARBITERS_MAX;
 	     i++) {
 		for (uint32_t k = 0; k < NODES_MAX; k++) {
@@ -31,41 +30,32 @@ void timing_view_complete(struct timing_view *v)
 
 			if (p->node_id == 0 || !p->live)
 				continue;
-			/* No failover waits for the long hold of a node that serves alone. */
+			/* No failover waits for the extended lease of a lone node. */
 			if (p->node_id == v->live->arb.node_id &&
 			    v->live->arb.disk[i].hold_ms > v->policy.hold_ms)
 				continue;
-			if (p->beat_ms_max > v->beat_ms_max)
-				v->beat_ms_max = p->beat_ms_max;
-			if (p->takeover_ms > v->takeover_ms_max)
-				v->takeover_ms_max = p->takeover_ms;
+			v->beat_ms_max = max_u32(v->beat_ms_max, p->beat_ms_max);
+			v->takeover_ms_max = max_u64(v->takeover_ms_max, p->takeover_ms);
 		}
 	}
 	times_suggest(v->policy.token_ms, v->policy.consensus_ms, v->beat_ms_max, &v->suggestion);
 	v->suggestion.policy.heartbeat_ms = v->policy.heartbeat_ms;
 }
 
-/* Read only the times of totem. The rest of the file may be wrong: people ask for a suggestion
+/* Require only the times of totem. The rest of the file may be wrong: people ask for a suggestion
  * before they configure the device, or because its times are refused. */
-static int timing_totem_of(const char *path, struct policy *p)
+static int timing_read_totem(const char *path, struct config *config)
 {
 	static struct config_items items;
 	static struct config_problems problems;
-	static struct config config;
 	static struct config totem;
 	int status = ctl_read(path, &items);
 
-	if (status != COMMAND_DONE)
+	if (status != COMMAND_DONE || config_parse(&items, config, &problems) == RC_OK)
 		return status;
-	if (config_parse(&items, &config, &problems) != RC_OK) {
-		config_totem(&items, &totem, &problems);
-		if (problems.count != 0) {
-			confile_show(stderr, "", &problems);
-			return COMMAND_FAILED;
-		}
-	}
-	*p = config.policy;
-	return COMMAND_DONE;
+	config_totem(&items, &totem, &problems);
+	confile_show(stderr, "", &problems);
+	return problems.count == 0 ? COMMAND_DONE : COMMAND_FAILED;
 }
 
 static int timing_from_file(const char *path, struct timing_view *v)
@@ -75,16 +65,11 @@ static int timing_from_file(const char *path, struct timing_view *v)
 	static char source[400];
 	uint32_t token_ms;
 	uint32_t consensus_ms;
-	int status;
+	int status = v->suggest ? timing_read_totem(path, &config) : ctl_config(path, &config);
 
-	if (v->suggest)
-		status = timing_totem_of(path != NULL ? path : file, &v->policy);
-	else
-		status = ctl_config(path, &config);
 	if (status != COMMAND_DONE)
 		return status;
-	if (!v->suggest)
-		v->policy = config.policy;
+	v->policy = config.policy;
 	(void)snprintf(source, sizeof(source), "%s", path != NULL ? path : file);
 	v->source = source;
 	if (path == NULL && totem_ask(&token_ms, &consensus_ms) == RC_OK) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What `qarbctl timing` shows, in words and for programs. */
+/* What `qarbctl timing` shows, as text and as XML or JSON. */
 #ifndef QARBCTL_TIMING_TIMING_H
 #define QARBCTL_TIMING_TIMING_H
 
@@ -8,11 +8,11 @@
 
 struct timing_view {
 	struct policy policy;
-	const char *source;	       /* where it comes from */
-	const struct ipc_status *live; /* of the running daemon; NULL: none was asked */
+	const char *source;	       /* where the policy comes from */
+	const struct ipc_status *live; /* of the running daemon; NULL for a file */
 	uint32_t beat_ms_max;	       /* slowest recent beat of a live slot; 0: not known */
-	uint64_t takeover_ms_max;      /* of any node's slot, of the policy without live slots */
-	bool suggest;		       /* it is asked for */
+	uint64_t takeover_ms_max;      /* the longest of the policy and all live slots */
+	bool suggest;		       /* --suggest was given */
 	struct times_suggestion suggestion;
 };
 
@@ -20,6 +20,5 @@ struct timing_view {
 void timing_view_complete(struct timing_view *v);
 void timing_print(const struct timing_view *v);
 void timing_emit(const struct timing_view *v, enum command_form form);
-const char *timing_bound(enum times_bound bound);
 
 #endif

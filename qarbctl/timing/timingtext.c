@@ -5,68 +5,66 @@
 #include "config/config.h"
 #include "qarbctl/timing/timing.h"
 
-const char *timing_bound(enum times_bound bound)
+static const char *timing_bound(enum times_bound bound)
 {
 	static const char *const words[] = {
-		[TIMES_BY_TOKEN] =
-			"three quarters of the token: the survivors of a dead node agree before "
-			"corosync's next membership",
-		[TIMES_BY_DETECTION] =
-			"the largest with which the survivors of a dead node agree before "
-			"corosync's next membership",
-		[TIMES_BY_LEAST] = "the least with which a busy machine does not look dead",
+		[TIMES_BY_TOKEN] = "three quarters of the token: the survivors of a dead node "
+				   "agree before corosync's next membership",
+		[TIMES_BY_DETECTION] = "the largest value with which the survivors of a dead node "
+				       "agree before corosync's next membership",
+		[TIMES_BY_LEAST] =
+			"the smallest value with which a busy machine does not look dead",
 		[TIMES_BY_STORAGE] =
-			"what the slowest recent heartbeat needs, with room for one that takes "
-			"twice as long",
-		[TIMES_BY_MOST] = "the largest that is allowed",
+			"enough for a heartbeat that takes twice as long as the slowest recent one",
+		[TIMES_BY_MOST] = "the maximum",
 	};
 
 	return COMMAND_WORD(words, bound);
 }
 
-static void line(const char *name, uint64_t ms, const char *why)
+static void print_time(const char *name, uint64_t ms, const char *why)
 {
 	(void)printf("  %-14s %7" PRIu64 " ms  %s\n", name, ms, why);
 }
 
 static void print_values(const struct policy *p)
 {
-	struct timings t = timing_of(p);
-
 	(void)printf("totem\n");
-	line("token", p->token_ms, "after this silence corosync suspects a node");
-	line("consensus", p->consensus_ms, "then the others agree on a new membership");
-	line("detection", timing_detection_ms(p),
-	     "token + consensus: corosync has noticed that a node is dead");
+	print_time("token", p->token_ms, "after this silence corosync suspects a node");
+	print_time("consensus", p->consensus_ms, "then the others agree on a new membership");
+	print_time("detection", timing_detection_ms(p),
+		   "token + consensus: corosync has noticed that a node is dead");
 	if (p->heartbeat_ms != 0)
-		line("heartbeat", p->heartbeat_ms,
-		     "heartbeat_failures_allowed: some nodes suspect a node after this silence");
+		print_time(
+			"heartbeat", p->heartbeat_ms,
+			"heartbeat_failures_allowed: some nodes suspect a node after this silence");
 	(void)printf("votequorum\n");
-	line("timeout", p->timeout_ms,
-	     "corosync forgets a vote that is not renewed within this time");
-	line("sync_timeout", p->sync_timeout_ms,
-	     "a new membership waits so long for the first vote");
+	print_time("timeout", p->timeout_ms,
+		   "corosync forgets a vote that is not renewed within this time");
+	print_time("sync_timeout", p->sync_timeout_ms,
+		   "how long a new membership waits for the first vote");
 	(void)printf("qarb\n");
-	line("dead_ms", p->dead_ms, "a node that writes nothing for so long counts as dead");
-	line("interval_ms", p->interval_ms, "dead_ms / 8: a node writes a heartbeat so often");
-	line("hold_ms", p->hold_ms,
-	     "dead_ms / 2: a node has the vote for so long after its last heartbeat");
-	line("poll_ms", p->poll_ms,
-	     "dead_ms / 10: if corosync takes longer for an answer, no heartbeat is written");
-	line("settle_ms", p->settle_ms,
-	     "the smaller of detection and sync_timeout / 2: nodes may notice a split so far "
-	     "apart");
-	line("margin_ms", p->margin_ms,
-	     "poll_ms + sync_timeout / 10: without a decision the answer is \"no\" so long before "
-	     "sync_timeout");
-	line("late_ms", p->late_ms,
-	     "2 dead_ms: for so long after an error a write may still reach the disk");
-	line("takeover (X)", timing_takeover_ms(&t),
-	     "1.021 (hold_ms + poll_ms + timeout + sync_timeout) + interval_ms: a node that was "
-	     "silent for so long has no vote");
+	print_time("dead_ms", p->dead_ms,
+		   "a node without a heartbeat for this long counts as dead");
+	print_time("interval_ms", p->interval_ms, "dead_ms / 8: time between heartbeats");
+	print_time("hold_ms", p->hold_ms,
+		   "dead_ms / 2: how long a node keeps the vote after its last heartbeat");
+	print_time("poll_ms", p->poll_ms,
+		   "dead_ms / 10: how long a call to votequorum may block before heartbeats stop");
+	print_time("settle_ms", p->settle_ms,
+		   "the smaller of detection and sync_timeout / 2: how long a decision waits for "
+		   "all nodes to notice a split");
+	print_time("margin_ms", p->margin_ms,
+		   "poll_ms + sync_timeout / 10: an undecided node answers \"no\" this long before "
+		   "sync_timeout");
+	print_time("late_ms", p->late_ms,
+		   "2 * dead_ms: how long after an error a write may still reach the disk");
+	print_time("takeover (X)", timing_own_takeover_ms(p),
+		   "1.021 * (hold_ms + poll_ms + timeout + sync_timeout) + interval_ms: a node "
+		   "that was silent for this long has no vote");
 }
 
-static void print_live_x(const struct timing_view *v)
+static void print_live_takeover(const struct timing_view *v)
 {
 	for (uint32_t i = 0; i < v->live->arb.arbiter_count && i < ARBITERS_MAX; i++) {
 		const struct disk_status *d = &v->live->arb.disk[i];
@@ -87,15 +85,14 @@ static void print_live_x(const struct timing_view *v)
 	}
 }
 
-/* What to change if the survivors agree too late. in: p and takeover_ms, to be judged. out: text;
+/* What to change if the survivors agree too late. in: p and takeover_ms, to be checked. out: text;
  * empty if there is nothing to change. */
-static void advice(const struct timing_view *v, const struct policy *p, uint64_t takeover_ms,
-		   char *text, size_t size)
+static void timing_advice(const struct timing_view *v, const struct policy *p, uint64_t takeover_ms,
+			  char *text, size_t size)
 {
 	const struct policy *s = &v->suggestion.policy;
 	struct times_advance a = times_advance(p, takeover_ms, v->beat_ms_max);
-	struct timings t = timing_of(s);
-	struct times_advance with = times_advance(s, timing_takeover_ms(&t), v->beat_ms_max);
+	struct times_advance with = times_advance(s, timing_own_takeover_ms(s), v->beat_ms_max);
 	char token[60] = "";
 	char more[40] = "";
 
@@ -109,16 +106,17 @@ static void advice(const struct timing_view *v, const struct policy *p, uint64_t
 	(void)snprintf(text, size, "%s", token);
 	if (with.missing_ms >= a.missing_ms)
 		return;
-	/* Only timeout and sync_timeout are too long, such as their defaults. */
+	/* Only timeout and sync_timeout are too long, for example because they are not given. */
 	if (p->dead_ms == s->dead_ms && with.raise_ms == 0) {
-		(void)snprintf(text, size, "write timeout: %u and sync_timeout: %u", s->timeout_ms,
+		(void)snprintf(text, size, "set timeout: %u and sync_timeout: %u", s->timeout_ms,
 			       s->sync_timeout_ms);
 		return;
 	}
 	if (with.raise_ms != 0)
-		(void)snprintf(more, sizeof(more), "by %" PRIu64 " ms, and ", with.raise_ms);
+		(void)snprintf(more, sizeof(more), "raise it by %" PRIu64 " ms and ",
+			       with.raise_ms);
 	(void)snprintf(text, size,
-		       "%s%swhere the storage allows it, %swrite dead_ms: %u, timeout: %u and "
+		       "%s%sif the storage is fast enough, %sset dead_ms: %u, timeout: %u and "
 		       "sync_timeout: %u",
 		       token, token[0] != 0 ? ", or, " : "", more, s->dead_ms, s->timeout_ms,
 		       s->sync_timeout_ms);
@@ -135,7 +133,7 @@ static void print_advance(const struct timing_view *v, const struct policy *p, u
 		" ms %s corosync's next membership, which takes %" PRIu64 " ms or more",
 		a.in_time ? a.ring_ms - a.decided_ms : a.missing_ms,
 		a.in_time ? "before" : "too late for", a.ring_ms);
-	line("advance", a.decided_ms, why);
+	print_time("advance", a.decided_ms, why);
 }
 
 static void print_change(const struct timing_view *v, const struct policy *p, uint64_t takeover_ms)
@@ -147,7 +145,7 @@ static void print_change(const struct timing_view *v, const struct policy *p, ui
 	warnings.count = 0;
 	if (config_warn_quorum(p, &warnings))
 		(void)printf("warning: %s\n", warnings.line[0]);
-	advice(v, p, takeover_ms, change, sizeof(change));
+	timing_advice(v, p, takeover_ms, change, sizeof(change));
 	if (takeover_ms > detection_ms)
 		(void)printf("warning: the takeover time is %" PRIu64
 			     " ms longer than corosync needs to notice a dead node, and so is each "
@@ -164,12 +162,12 @@ static void print_meaning(const struct timing_view *v)
 	uint64_t trips_ms = times_round_trips_ms(p, v->beat_ms_max);
 	char why[160];
 
-	(void)printf("what follows\n");
+	(void)printf("results\n");
 	(void)snprintf(why, sizeof(why),
 		       "settle_ms + interval_ms, if no node is dead; corosync waits for %" PRIu64
 		       " ms",
 		       times_decision_limit_ms(p));
-	line("decision", times_worst_decision_ms(p), why);
+	print_time("decision", times_worst_decision_ms(p), why);
 	print_advance(v, p, v->takeover_ms_max);
 	if (times_advance(p, v->takeover_ms_max, v->beat_ms_max).in_time)
 		(void)snprintf(why, sizeof(why),
@@ -185,13 +183,13 @@ static void print_meaning(const struct timing_view *v)
 				? "detection, and the takeover time is over by then"
 				: "the takeover time, which is longer than detection",
 			trips_ms);
-	line("failover", times_failover_ms(p, v->takeover_ms_max, v->beat_ms_max), why);
-	line("pause", p->timeout_ms - p->timeout_ms / 3,
-	     "2/3 of timeout: if its machine pauses for longer, a node that needs the vote can "
-	     "lose "
-	     "quorum for a moment");
-	line("stale flag", times_stale_ms(p),
-	     "a node that was frozen (corosync, kernel, virtual machine) may, when it goes on,");
+	print_time("failover", times_failover_ms(p, v->takeover_ms_max, v->beat_ms_max), why);
+	print_time("pause", p->timeout_ms - p->timeout_ms / 3,
+		   "2/3 of timeout: if its machine pauses for longer, a node that needs the vote "
+		   "can lose quorum for a moment");
+	print_time("stale flag", timing_detection_ms(p),
+		   "a node that resumes after a freeze (of corosync, the kernel or a virtual "
+		   "machine) may");
 	(void)printf("  %-14s %7s     show its old quorum until corosync's next membership: token "
 		     "+ consensus.\n  %-14s %7s     Only fencing and watchdogs close that gap\n",
 		     "", "", "", "");
@@ -201,31 +199,30 @@ static void print_meaning(const struct timing_view *v)
 static void print_suggestion(const struct timing_view *v)
 {
 	const struct policy *p = &v->suggestion.policy;
-	struct timings t = timing_of(p);
-	uint64_t takeover_ms = timing_takeover_ms(&t);
+	uint64_t takeover_ms = timing_own_takeover_ms(p);
 
 	(void)printf("suggestion for token %u ms, consensus %u ms\n", p->token_ms, p->consensus_ms);
-	line("dead_ms", p->dead_ms, timing_bound(v->suggestion.bound));
-	line("timeout", p->timeout_ms,
-	     "half of dead_ms: the vote is renewed three times within it");
-	line("sync_timeout", p->sync_timeout_ms,
-	     "the same as dead_ms: a decision takes less, and the vote of a dead node ends soon");
-	line("takeover (X)", takeover_ms,
-	     takeover_ms <= timing_detection_ms(p)
-		     ? "over before corosync has noticed a dead node"
-		     : "longer than corosync needs to notice a dead node, and so is each failover");
+	print_time("dead_ms", p->dead_ms, timing_bound(v->suggestion.bound));
+	print_time("timeout", p->timeout_ms,
+		   "half of dead_ms: the vote is renewed three times within this time");
+	print_time("sync_timeout", p->sync_timeout_ms,
+		   "the same as dead_ms: a decision takes less time, and the vote of a dead node "
+		   "ends soon");
+	print_time("takeover (X)", takeover_ms,
+		   takeover_ms <= timing_detection_ms(p)
+			   ? "over before corosync has noticed a dead node"
+			   : "longer than corosync needs to notice a dead node, and so is each "
+			     "failover");
 	print_advance(v, p, takeover_ms);
-	line("failover", times_failover_ms(p, takeover_ms, v->beat_ms_max),
-	     "from the loss of power of a node to the vote of the survivors");
+	print_time("failover", times_failover_ms(p, takeover_ms, v->beat_ms_max),
+		   "from the loss of power of a node to the vote of the survivors");
 	if (v->beat_ms_max == 0)
-		(void)printf("  how fast the storage is was not known here: see 'qarbctl disk "
-			     "probe'\n");
+		(void)printf("  the speed of the storage is not known: see 'qarbctl disk probe'\n");
 	print_change(v, p, takeover_ms);
 	if (p->consensus_ms < p->token_ms)
-		(void)printf(
-			"note: leave out totem.consensus and lower the token instead: that "
-			"tolerates longer pauses, and with three or more nodes corosync needs a "
-			"consensus above the token\n");
+		(void)printf("note: leave out totem.consensus and lower the token instead: that "
+			     "tolerates longer pauses, and with three or more nodes corosync needs "
+			     "a consensus above the token\n");
 	(void)printf("quorum {\n  device {\n    timeout: %u\n    sync_timeout: %u\n    qarb {\n"
 		     "      dead_ms: %u\n    }\n  }\n}\n",
 		     p->timeout_ms, p->sync_timeout_ms, p->dead_ms);
@@ -240,7 +237,7 @@ void timing_print(const struct timing_view *v)
 	}
 	print_values(&v->policy);
 	if (v->live != NULL)
-		print_live_x(v);
+		print_live_takeover(v);
 	print_meaning(v);
 }
 
@@ -272,7 +269,7 @@ static void emit_advance(struct emit *e, const struct timing_view *v, const stru
 	struct times_advance a = times_advance(p, takeover_ms, v->beat_ms_max);
 	char change[240];
 
-	advice(v, p, takeover_ms, change, sizeof(change));
+	timing_advice(v, p, takeover_ms, change, sizeof(change));
 	field_open(e, FIELD_OBJECT, "advance", "Deciding ahead. Times count from a power loss.");
 	FIELD(e, "in_time", a.in_time, "Whether the survivors agree before the next ring forms.");
 	FIELD(e, "decided_ms", a.decided_ms, "Latest time at which the survivors agree.");
@@ -290,7 +287,6 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 {
 	const struct policy *p = &v->policy;
 	const struct policy *s = &v->suggestion.policy;
-	struct timings t = timing_of(s);
 	struct emit e;
 
 	field_begin(&e, form, "timing");
@@ -303,7 +299,7 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 	      "How long corosync waits for a decision.");
 	FIELD(&e, "failover_ms", times_failover_ms(p, v->takeover_ms_max, v->beat_ms_max),
 	      "Time from a node's power loss until the survivors have the vote.");
-	FIELD(&e, "stale_flag_ms", times_stale_ms(p),
+	FIELD(&e, "stale_flag_ms", timing_detection_ms(p),
 	      "How long a node that was frozen may report its old quorum.");
 	status_emit_times(&e, p);
 	emit_live(&e, v);
@@ -314,13 +310,13 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 		FIELD(&e, "dead_ms", s->dead_ms, "Silence after which a node counts as dead.");
 		FIELD(&e, "timeout_ms", s->timeout_ms, "quorum.device.timeout");
 		FIELD(&e, "sync_timeout_ms", s->sync_timeout_ms, "quorum.device.sync_timeout");
-		FIELD(&e, "x_ms", timing_takeover_ms(&t), "Takeover time with these times.");
+		FIELD(&e, "x_ms", timing_own_takeover_ms(s), "Takeover time with these times.");
 		FIELD(&e, "failover_ms",
-		      times_failover_ms(s, timing_takeover_ms(&t), v->beat_ms_max),
+		      times_failover_ms(s, timing_own_takeover_ms(s), v->beat_ms_max),
 		      "Failover time with these times.");
 		FIELD(&e, "because", timing_bound(v->suggestion.bound),
 		      "What determines this dead_ms, as free text.");
-		emit_advance(&e, v, s, timing_takeover_ms(&t));
+		emit_advance(&e, v, s, timing_own_takeover_ms(s));
 		field_close(&e);
 	}
 	field_end(&e);

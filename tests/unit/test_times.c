@@ -165,14 +165,14 @@ static void a_file_is_judged_where_it_is_named(void **state)
 	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
 	says("the survivors agree 269 ms too late for corosync's next membership");
 	says("failover          2313 ms");
-	says("\nto shorten a failover by a second or two: raise totem.token by 140 ms, or, where "
-	     "the storage allows it, write dead_ms: 750, timeout: 375 and sync_timeout: 750\n");
+	says("\nto shorten a failover by a second or two: raise totem.token by 140 ms, or, if "
+	     "the storage is fast enough, set dead_ms: 750, timeout: 375 and sync_timeout: 750\n");
 	configure(300, 450, 900, 900);
 	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
 	says("the takeover time, which is longer than detection");
 	says("warning: the takeover time is 1383 ms longer than corosync needs to notice a dead "
-	     "node, and so is each failover: raise totem.token by 840 ms, or, where the storage "
-	     "allows it, by 110 ms, and write dead_ms: 320");
+	     "node, and so is each failover: raise totem.token by 840 ms, or, if the storage "
+	     "is fast enough, raise it by 110 ms and set dead_ms: 320");
 	refused(call(timing_main, "timing", "-o", "yaml", NULL), 2, "text, xml or json");
 	refused(call(timing_main, "timing", "-c", "/nonexistent/x", NULL), 1, "/nonexistent/x");
 }
@@ -186,7 +186,7 @@ static void missing_times_are_named_alone(void **state)
 		   " device {\n  model: qarb\n  qarb {\n"
 		   "   disk: x\n  }\n }\n}\n");
 	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
-	says("and so is each failover: write timeout: 1125 and sync_timeout: 2250\n");
+	says("and so is each failover: set timeout: 1125 and sync_timeout: 2250\n");
 }
 
 static void a_suggestion_does_not_need_a_good_configuration(void **state)
@@ -200,7 +200,7 @@ static void a_suggestion_does_not_need_a_good_configuration(void **state)
 	says("sync_timeout       750 ms");
 	configure(300, 10, 10, 900);
 	assert_int_equal(call(timing_main, "timing", "--suggest", "-c", conf, NULL), 0);
-	says("dead_ms            320 ms  the least");
+	says("dead_ms            320 ms  the smallest");
 	says("timeout            160 ms");
 	says("sync_timeout       320 ms");
 	says("longer than corosync needs");
