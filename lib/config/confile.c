@@ -232,9 +232,11 @@ enum rc confile_parse(const char *text, size_t size, struct config_items *items,
 
 enum rc confile_load(const char *path, char **text, size_t *size, char *error, size_t error_size)
 {
-	FILE *file = fopen(path, "re");
+	FILE *file = path != NULL ? fopen(path, "re") : stdin;
 	enum rc rc = RC_OK;
 
+	if (path == NULL)
+		path = "-";
 	error[0] = 0;
 	*text = NULL;
 	if (!file) {
@@ -258,7 +260,8 @@ enum rc confile_load(const char *path, char **text, size_t *size, char *error, s
 		free(*text);
 		*text = NULL;
 	}
-	(void)fclose(file);
+	if (file != stdin)
+		(void)fclose(file);
 	return rc;
 }
 

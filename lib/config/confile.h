@@ -17,7 +17,8 @@
 RC_MUST_CHECK enum rc confile_read(const char *path, struct config_items *items, char *error,
 				   size_t error_size);
 
-/* Read the file without parsing it.  out: text, size bytes, to be freed by the caller; NULL unless
+/* Read the file without parsing it.  in: path, NULL for standard input.
+ * out: text, size bytes, to be freed by the caller; NULL unless
  * RC_OK.  error and returns: as confile_read(). */
 RC_MUST_CHECK enum rc confile_load(const char *path, char **text, size_t *size, char *error,
 				   size_t error_size);

@@ -1,27 +1,25 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Qarbctl convert. */
+/* qarbctl convert: reads the file and prints the result. */
 #include "qarbctl/convert/convert.h"
 
 #include <ctype.h>
-#include <errno.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "config/confile.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/timing/times.h"
 
-enum { CONVERT_FILE_MAX = 1024 * 1024, CONVERT_COLUMNS = 78, CONVERT_WORD_MAX = 240 };
+enum { CONVERT_COLUMNS = 78, CONVERT_WORD_MAX = 240 };
 
 static const char convert_help[] =
 	"Usage: qarbctl convert FILE\n"
 	"Print the section quorum of corosync.conf for qarb, made from a cluster.conf with\n"
-	"<quorumd>, or from a corosync.conf with `model: net`.  A comment names each thing that\n"
-	"has no equivalent, or that is done in another way.  FILE is not changed; - is standard\n"
+	"<quorumd>, or from a corosync.conf with `model: net`.  Comments name the settings that\n"
+	"have no equivalent or work differently.  FILE is not changed; - is standard\n"
 	"input.\n";
-
-/* ---- what is printed ---- */
 
 /* A command between backticks stays in one line, so that it can be copied. */
 static size_t word_length(const char *text)
@@ -33,7 +31,7 @@ static size_t word_length(const char *text)
 	return strcspn(text, " \t\r\n");
 }
 
-/* Break the text into short lines: corosync does not start with one that is too long. */
+/* Break the text into short lines: corosync does not start if a line is too long. */
 static void print_comment(const char *text)
 {
 	size_t column = 0;
@@ -91,39 +89,29 @@ static void print_all(const struct convert *c)
 	struct times_suggestion s;
 
 	times_suggest(c->token_ms, c->consensus_ms, 0, &s);
-	print_comment("In corosync.conf, put this in the place of the section quorum.");
+	print_comment("In corosync.conf, replace the section quorum with this one.");
 	for (uint32_t i = 0; i < c->note_count; i++)
 		print_comment(c->note[i]);
 	if (c->heuristics.count != 0)
-		print_comment(
-			"Every healthy node must pass the checks. Remove a check that passes "
-			"only where a service runs or is promoted, and write `workload: auto` "
-			"or use ocf:qarb:workload instead.");
+		print_comment("Every healthy node must pass the checks. Remove a check that passes "
+			      "only where a service runs or is promoted, and write `workload: "
+			      "auto` or use ocf:qarb:workload instead.");
 	(void)printf("quorum {\n  provider: corosync_votequorum\n  device {\n    model: qarb\n"
 		     "    timeout: %u\n    sync_timeout: %u\n",
 		     s.policy.timeout_ms, s.policy.sync_timeout_ms);
 	if (c->votes != 0)
 		(void)printf("    votes: %u\n", c->votes);
-	(void)printf("    qarb {\n      dead_ms: %u\n", s.policy.dead_ms);
-	for (uint32_t i = 0; i < c->key_count; i++)
-		(void)printf("      %s: %s\n", c->key[i].key, c->key[i].value);
+	(void)printf("    qarb {\n      dead_ms: %u\n%s", s.policy.dead_ms, c->keys);
 	print_heuristics(&c->heuristics);
 	(void)printf("    }\n  }\n}\n");
 }
 
-/* ---- what is collected ---- */
-
-void convert_key(struct convert *c, const char *key, const char *format, ...)
+void convert_key(struct convert *c, enum config_key_id id, const char *value)
 {
-	va_list ap;
+	size_t used = strlen(c->keys);
 
-	if (c->key_count == CONVERT_KEYS_MAX)
-		return;
-	(void)snprintf(c->key[c->key_count].key, sizeof(c->key[0].key), "%s", key);
-	va_start(ap, format);
-	(void)vsnprintf(c->key[c->key_count].value, sizeof(c->key[0].value), format, ap);
-	va_end(ap);
-	c->key_count++;
+	(void)snprintf(c->keys + used, sizeof(c->keys) - used, "      %s: %.*s\n",
+		       config_keys[id].name + strlen(QARB), CONFIG_VALUE_SIZE - 1, value);
 }
 
 void convert_note(struct convert *c, const char *format, ...)
@@ -135,35 +123,6 @@ void convert_note(struct convert *c, const char *format, ...)
 	va_start(ap, format);
 	(void)vsnprintf(c->note[c->note_count++], CONVERT_NOTE_SIZE, format, ap);
 	va_end(ap);
-}
-
-/* ---- the command ---- */
-
-/* A file, or standard input.  out: text, to be freed.  returns: an exit code. */
-static int read_all(const char *path, char **text, size_t *size)
-{
-	FILE *f = strcmp(path, "-") == 0 ? stdin : fopen(path, "re");
-	bool failed;
-	int error;
-
-	*text = NULL;
-	if (f == NULL)
-		return command_refuse(errno == EACCES || errno == EPERM ? COMMAND_NOT_PERMITTED
-									: COMMAND_FAILED,
-				      "%s: %s", path, strerror(errno));
-	*text = malloc(CONVERT_FILE_MAX + 1);
-	errno = 0;
-	*size = *text != NULL ? fread(*text, 1, CONVERT_FILE_MAX + 1, f) : 0;
-	error = errno != 0 ? errno : ENOMEM;
-	failed = *text == NULL || ferror(f) != 0;
-	if (f != stdin)
-		(void)fclose(f);
-	if (failed)
-		return command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(error));
-	if (*size > CONVERT_FILE_MAX)
-		return command_refuse(COMMAND_FAILED, "%s: longer than %d bytes", path,
-				      CONVERT_FILE_MAX);
-	return COMMAND_DONE;
 }
 
 /* XML begins with <, perhaps after a byte order mark and blanks. */
@@ -191,16 +150,17 @@ int convert_main(int argc, char **argv)
 
 	if (exit_code != COMMAND_GO_ON)
 		return exit_code;
-	exit_code = read_all(argv[0], &text, &size);
-	if (exit_code == COMMAND_DONE) {
-		memset(&c, 0, sizeof(c));
-		rc = is_xml(text, size) ? convert_qdisk(text, size, &c, error, sizeof(error))
-					: convert_qdevice(text, size, &c, error, sizeof(error));
-		if (rc == RC_OK)
-			print_all(&c);
-		else
-			exit_code = command_refuse(COMMAND_FAILED, "%s: %s", argv[0], error);
-	}
+	rc = confile_load(strcmp(argv[0], "-") != 0 ? argv[0] : NULL, &text, &size, error,
+			  sizeof(error));
+	if (rc != RC_OK)
+		return command_refuse(rc == RC_REFUSED ? COMMAND_NOT_PERMITTED : COMMAND_FAILED,
+				      "%s", error);
+	memset(&c, 0, sizeof(c));
+	rc = is_xml(text, size) ? convert_qdisk(text, size, &c, error, sizeof(error))
+				: convert_qdevice(text, size, &c, error, sizeof(error));
 	free(text);
-	return exit_code;
+	if (rc != RC_OK)
+		return command_refuse(COMMAND_FAILED, "%s: %s", argv[0], error);
+	print_all(&c);
+	return COMMAND_DONE;
 }

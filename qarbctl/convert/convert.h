@@ -1,36 +1,31 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* From the configuration of another quorum device to that of qarb. */
+/* Translates the configuration of another quorum device into that of qarb. */
 #ifndef QARBCTL_CONVERT_CONVERT_H
 #define QARBCTL_CONVERT_CONVERT_H
 
 #include "config/config.h"
+#include "model/config_key.h"
 
 enum {
-	CONVERT_KEYS_MAX = 24,
 	CONVERT_NOTES_MAX = 64,
 	CONVERT_NOTE_SIZE = 1024,
 };
 
-/* What is to be printed. */
+/* The result of a conversion. */
 struct convert {
 	uint32_t token_ms;
 	uint32_t consensus_ms;
-	uint32_t votes; /* of the device; 0: left out */
-	uint32_t key_count;
-	struct {
-		char key[32];
-		char value[CONFIG_VALUE_SIZE];
-	} key[CONVERT_KEYS_MAX]; /* of the section qarb */
+	uint32_t votes;			  /* of the device; 0: left out */
+	char keys[4 * CONFIG_VALUE_SIZE]; /* lines of the section qarb */
 	struct heuristics heuristics;
 	uint32_t note_count;
 	char note[CONVERT_NOTES_MAX][CONVERT_NOTE_SIZE]; /* each becomes a comment */
 };
 
-void convert_key(struct convert *c, const char *key, const char *format, ...)
-	__attribute__((format(printf, 3, 4)));
+void convert_key(struct convert *c, enum config_key_id id, const char *value);
 void convert_note(struct convert *c, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Add a check from a line for /bin/sh, as qdiskd ran it. returns: the check, with default score and
- * times; NULL: it is left out, and a note says why. */
+ * times; NULL: it is left out, and a note explains why. */
 struct check_config *convert_shell_check(struct convert *c, const char *program);
 /* The same from a command of corosync-qdevice, which splits it into words and runs no shell. */
 struct check_config *convert_exec_check(struct convert *c, const char *name, const char *command);

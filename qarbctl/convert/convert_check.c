@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A command of another quorum device as a check of qarb. */
+/* Translates a heuristic command of another quorum device into a check of qarb. */
 #include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,7 +9,6 @@
 #include "sys/argwords.h"
 #include "qarbctl/convert/convert.h"
 
-/* Behind the last slash. */
 static const char *base_name(const char *path)
 {
 	const char *slash = strrchr(path, '/');
@@ -40,7 +39,7 @@ static void choose_name(const struct heuristics *h, const char *wanted, char *na
 		(void)snprintf(name, size, "%s%u", n != 0 ? clean : "check", i);
 }
 
-/* in: word, of the program. returns: a name for the check. */
+/* in: word, the words of the command. returns: a name for the check. */
 static const char *name_of(char *const *word)
 {
 	const char *program = word[0] != NULL ? base_name(word[0]) : "";
@@ -57,12 +56,11 @@ static void into_script(struct convert *c, struct check_config *k, const char *p
 	memcpy(name, k->name, sizeof(name));
 	(void)snprintf(k->program, sizeof(k->program), "/etc/qarb/%s", name);
 	k->shell = false;
-	convert_note(
-		c,
-		"heuristic %s: corosync.conf cannot hold its program, because of a brace or its "
-		"length. Write it as one line into the script %s on every node, after a line "
-		"#!/bin/sh, and make that executable (chmod 755):",
-		k->name, k->program);
+	convert_note(c,
+		     "heuristic %s: its program is too long for corosync.conf, or contains a "
+		     "brace. Write it as one line into the script %s on every node, after a line "
+		     "#!/bin/sh, and make that executable (chmod 755):",
+		     k->name, k->program);
 	convert_note(c, "%s", program);
 }
 
@@ -112,7 +110,7 @@ static void append_word(char *line, const char *word)
 		(void)snprintf(line + n, CONVERT_NOTE_SIZE - n, "%s", quote);
 }
 
-/* Does a line do something else if it is only split into words? */
+/* Would the line behave differently if it were only split into words? */
 static bool needs_shell(const char *text)
 {
 	static const char *const builtins[] = { ".",	":",	"cd",	"command", "eval",
@@ -185,8 +183,8 @@ struct check_config *convert_exec_check(struct convert *c, const char *name, con
 	if (word[0] != 0 && strchr(word, '/') == NULL)
 		convert_note(
 			c,
-			"heuristic %s: by default corosync-qdevice does not search for a "
-			"program, so this check may always have failed. qarbd searches for it.",
+			"heuristic %s: by default corosync-qdevice does not search for a program, "
+			"so this check may always have failed. qarbd searches for it.",
 			name);
 	/* An empty word ends the command. A relative path begins in the root directory. */
 	for (bool first = true; word[0] != 0; first = false) {
@@ -197,8 +195,8 @@ struct check_config *convert_exec_check(struct convert *c, const char *name, con
 	return add_check(c, name, line, false);
 }
 
-/* "-c3" or "-c 3".  returns: the number, fallback where there is none. */
-static double option(char *const *word, const char *name, double fallback)
+/* Find "-c3" or "-c 3".  returns: the number, or fallback if the option is not given. */
+static double option_value(char *const *word, const char *name, double fallback)
 {
 	for (; *word != NULL; word++) {
 		const char *value = *word + 2;
@@ -224,8 +222,9 @@ uint32_t convert_run_ms(const struct check_config *k)
 	if (k->shell || argwords_split(k->program, room, sizeof(room), word) != NULL ||
 	    strncmp(base_name(word[0]), "ping", 4) != 0)
 		return 0;
-	seconds = (option(word, "-c", 1) - 1) * option(word, "-i", 1) + option(word, "-W", 1);
-	limit = option(word, "-w", seconds);
+	seconds = (option_value(word, "-c", 1) - 1) * option_value(word, "-i", 1) +
+		  option_value(word, "-W", 1);
+	limit = option_value(word, "-w", seconds);
 	seconds = limit < seconds ? limit : seconds;
 	return seconds > 0 && seconds < 3600 ? (uint32_t)(seconds * 1000) : 0;
 }

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Corosync.conf(5) with corosync-qdevice and `model: net`. */
+/* Translates a corosync.conf for corosync-qdevice with `model: net`. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <sys/param.h>
 
 #include "base/number.h"
 #include "base/util.h"
@@ -12,43 +11,26 @@
 #include "qarbctl/convert/convert.h"
 #include "qarbctl/timing/times.h"
 
-#define DEVICE "quorum.device."
 #define NET DEVICE "net."
 #define HEURISTICS DEVICE "heuristics."
 #define COLD_START                                                                                 \
 	"write `cold_start: all` to start only with all nodes, or `cold_start: last` to keep a "   \
 	"node with stale data from starting alone"
 
-/* corosync-qdevice's defaults for the device's timeout and sync_timeout. */
-enum { QDEVICE_TIMEOUT_MS = 10000, QDEVICE_SYNC_TIMEOUT_MS = 30000, CHECK_INTERVAL_MIN_MS = 100 };
-
-static const char *value(const struct config_items *items, const char *key, const char *fallback)
+static const char *text_or(const struct config_items *items, const char *key, const char *fallback)
 {
 	const char *text = config_find(items, key);
 
 	return text != NULL && text[0] != 0 ? text : fallback;
 }
 
-/* ---- nodes and votes ---- */
-
-static void take_votes(const struct config *of, bool lms, struct convert *c)
-{
-	uint32_t votes = 0;
-
-	for (uint32_t i = 0; i < of->nodes.count; i++)
-		votes += of->nodes.votes[i];
-	if (!lms)
-		c->votes = 1;
-	else if (votes != of->nodes.count && votes > 1)
-		c->votes = votes - 1;
-}
-
 static void take_algorithm(const struct config_items *items, const struct config *of,
 			   struct convert *c)
 {
-	const char *algorithm = value(items, NET "algorithm", "ffsplit");
-	const char *tie = value(items, NET "tie_breaker", "lowest");
+	const char *algorithm = text_or(items, NET "algorithm", "ffsplit");
+	const char *tie = text_or(items, NET "tie_breaker", "lowest");
 	bool lms = strcasecmp(algorithm, "ffsplit") != 0;
+	uint32_t votes = config_total_votes(of);
 
 	/* With two nodes both algorithms do the same. */
 	if (!lms && of->nodes.count == 2) {
@@ -56,74 +38,76 @@ static void take_algorithm(const struct config_items *items, const struct config
 		convert_note(c,
 			     "algorithm: ffsplit became lms, which does the same with two nodes.");
 	} else if (lms && strcasecmp(algorithm, "lms") != 0) {
-		convert_note(c, "algorithm: %s: qarb has lms and ffsplit: lms is taken.",
+		convert_note(c, "algorithm: %s: qarb has only lms and ffsplit, so lms is used.",
 			     algorithm);
 	}
-	convert_key(c, "algorithm", "%s", lms ? "lms" : "ffsplit");
-	take_votes(of, lms, c);
+	convert_key(c, KEY_algorithm,
+		    config_key_word(KEY_algorithm, lms ? ALGORITHM_LMS : ALGORITHM_FFSPLIT));
+	if (!lms)
+		c->votes = 1;
+	else if (votes != of->nodes.count && votes > 1)
+		c->votes = votes - 1;
 	if (strcasecmp(tie, "lowest") != 0)
-		convert_key(c, "tie_breaker", "%s",
-			    strcasecmp(tie, "highest") == 0 ? "highest" : tie);
+		convert_key(c, KEY_tie_breaker,
+			    strcasecmp(tie, "highest") == 0
+				    ? config_key_word(KEY_tie_breaker, TIE_HIGHEST)
+				    : tie);
 }
-
-/* ---- the third machine ---- */
 
 static void take_host(const struct config_items *items, struct convert *c)
 {
-	const char *host = value(items, NET "host", "");
+	const char *host = text_or(items, NET "host", "");
+	char bracketed[CONFIG_VALUE_SIZE + 2];
 
 	if (host[0] == 0) {
 		convert_note(
-			c,
-			"net.host is not given: write the third machine's name behind witness:.");
+			c, "net.host is not given: set witness to the name of the third machine.");
 		host = "witness.invalid";
 	}
-	convert_key(c, "witness", strchr(host, ':') != NULL ? "[%s]" : "%s", host);
+	(void)snprintf(bracketed, sizeof(bracketed), "[%s]", host);
+	convert_key(c, KEY_witness, strchr(host, ':') != NULL ? bracketed : host);
 	convert_note(
 		c,
-		"host: %s: install qarb-witness on that machine, see qarb-witness(8): it takes the "
-		"place of corosync-qnetd, and both can run there. `disk: LABEL` uses a shared disk "
-		"instead.",
+		"host: %s: install qarb-witness on that machine, see qarb-witness(8): it replaces "
+		"corosync-qnetd, and both can run there. `disk: LABEL` uses a shared disk instead.",
 		host);
-	if (strcasecmp(value(items, NET "tls", "on"), "off") == 0)
-		convert_note(
-			c, "tls: off: the witness uses TLS. Without keys, write an arbiter of type "
-			   "witness with `tls: off`.");
+	if (strcasecmp(text_or(items, NET "tls", "on"), "off") == 0)
+		convert_note(c, "tls: off: the witness uses TLS. Without keys, write an arbiter of "
+				"type witness with `tls: off`.");
 	else
 		convert_note(c, "tls: the witness has keys of its own: those of corosync-qnetd are "
 				"not used.");
 }
 
-/* ---- heuristics ---- */
-
-static uint32_t milliseconds(const struct config_items *items, const char *key, uint32_t fallback)
+static uint32_t ms_or(const struct config_items *items, const char *key, uint32_t fallback)
 {
 	uint64_t n = 0;
 
-	return number_read(value(items, key, ""), CONFIG_MS_MAX, &n) && n != 0 ? (uint32_t)n
-									       : fallback;
+	return number_read(text_or(items, key, ""), CONFIG_MS_MAX, &n) && n != 0 ? (uint32_t)n
+										 : fallback;
 }
 
 /* The times in force: those of the heuristics default to multiples of the device's.
  * in: sync, the checks ran only when the membership changed. */
 static void take_check_times(const struct config_items *items, bool sync, struct check_config *k)
 {
-	uint32_t device_ms = milliseconds(items, DEVICE "timeout", QDEVICE_TIMEOUT_MS);
-	uint32_t sync_ms = milliseconds(items, DEVICE "sync_timeout", QDEVICE_SYNC_TIMEOUT_MS);
-	uint32_t interval_ms = sync ? 0 : milliseconds(items, HEURISTICS "interval", 3 * device_ms);
+	uint32_t device_ms = ms_or(items, DEVICE "timeout", config_keys[KEY_timeout_ms].fallback);
+	uint32_t sync_ms = ms_or(items, DEVICE "sync_timeout",
+				 config_keys[KEY_sync_timeout_ms].fallback);
+	uint32_t interval_ms = sync ? 0 : ms_or(items, HEURISTICS "interval", 3 * device_ms);
 
-	k->timeout_ms = sync ? milliseconds(items, HEURISTICS "sync_timeout", sync_ms / 2)
-			     : milliseconds(items, HEURISTICS "timeout", device_ms / 2);
-	/* Here a run must end before the next one begins. */
-	k->interval_ms = MAX(MAX(MIN(interval_ms, CONFIG_MS_MAX), k->timeout_ms),
-			     CHECK_INTERVAL_MIN_MS);
+	k->timeout_ms = sync ? ms_or(items, HEURISTICS "sync_timeout", sync_ms / 2)
+			     : ms_or(items, HEURISTICS "timeout", device_ms / 2);
+	/* In qarb a run must end before the next one begins. */
+	k->interval_ms = max_u32(max_u32(min_u32(interval_ms, CONFIG_MS_MAX), k->timeout_ms),
+				 config_keys[KEY_check_interval_ms].min);
 	k->tko = 1;
 }
 
 static void take_heuristics(const struct config_items *items, struct convert *c)
 {
 	static const char exec[] = HEURISTICS "exec_";
-	const char *mode = value(items, HEURISTICS "mode", "off");
+	const char *mode = text_or(items, HEURISTICS "mode", "off");
 	bool sync = strcasecmp(mode, "sync") == 0;
 	struct heuristics *h = &c->heuristics;
 
@@ -153,12 +137,10 @@ static void take_heuristics(const struct config_items *items, struct convert *c)
 		convert_note(
 			c,
 			"heuristics: corosync-qdevice ran them %s when the membership changed. "
-			"Here they run every %u ms, and a split is decided by their last "
-			"result. For a more recent result, lower interval_ms and timeout_ms.",
+			"Here they run every %u ms, and a split is decided by their last result. "
+			"For a more recent result, lower interval_ms and timeout_ms.",
 			sync ? "only" : "also", h->check[0].interval_ms);
 }
-
-/* ---- everything else ---- */
 
 static void take_rest(const struct config_items *items, struct convert *c)
 {
@@ -169,12 +151,13 @@ static void take_rest(const struct config_items *items, struct convert *c)
 		{ NET "port", "the witness has its own port, 10809" },
 		{ NET "connect_timeout", "not needed" },
 		{ NET "force_ip_version", "not needed: all addresses are tried at once" },
-		{ NET "keep_active_partition_tie_breaker", "always on, behind the weights" },
+		{ NET "keep_active_partition_tie_breaker",
+		  "always on, but the weights decide first" },
 		{ "quorum.expected_votes", "left out: corosync derives it" },
 		{ "quorum.two_node",
-		  "left out: the arbiter takes its place. It implied wait_for_all: " COLD_START },
-		{ "quorum.auto_tie_breaker", "left out: the arbiter takes its place" },
-		{ "quorum.last_man_standing", "left out: algorithm lms does it" },
+		  "left out: the arbiter replaces it. It implied wait_for_all: " COLD_START },
+		{ "quorum.auto_tie_breaker", "left out: the arbiter replaces it" },
+		{ "quorum.last_man_standing", "left out: algorithm lms replaces it" },
 		{ "quorum.wait_for_all",
 		  "left out: with it a lone survivor waits for all nodes. Instead, " COLD_START },
 	};
@@ -187,14 +170,14 @@ static void take_rest(const struct config_items *items, struct convert *c)
 	}
 }
 
-/* in: key, a time; ms, what is written in its place. */
+/* in: key, a time; ms, the value that replaces it. */
 static void take_time(const struct config_items *items, const char *key, uint32_t ms,
 		      struct convert *c)
 {
 	const char *text = config_find(items, key);
 
 	if (text != NULL && strtoul(text, NULL, 10) != ms)
-		convert_note(c, "%s: %s: the times below suit totem's token.", key, text);
+		convert_note(c, "%s: %s: replaced: the times below suit totem's token.", key, text);
 }
 
 enum rc convert_qdevice(const char *text, size_t size, struct convert *c, char *error,
@@ -217,10 +200,9 @@ enum rc convert_qdevice(const char *text, size_t size, struct convert *c, char *
 		return rc;
 	model = config_find(&items, DEVICE "model");
 	if (model == NULL || strcasecmp(model, "net") != 0) {
-		(void)snprintf(
-			error, error_size,
-			"quorum.device.model = %s: allowed is net: there is nothing to convert",
-			model != NULL ? model : "(not given)");
+		(void)snprintf(error, error_size,
+			       "quorum.device.model = %s: must be net: there is nothing to convert",
+			       model != NULL ? model : "(not given)");
 		return RC_NOTFOUND;
 	}
 	config_totem(&items, &of, &problems);

@@ -1,29 +1,29 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Cluster.conf(5) of cman, with a quorum disk as in its qdisk(5). */
+/* Translates a cluster.conf of cman with a quorum disk as in qdisk(5). */
+#include <ctype.h>
 #include <libxml/parser.h>
 #include <libxml/tree.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <sys/param.h>
 
 #include "base/number.h"
 #include "base/util.h"
 #include "qarbctl/convert/convert.h"
 #include "wire/headwire.h"
 
-enum { QDISK_TOKEN_MS = 3000, QDISK_TOKEN_NODE_MS = 650, QDISK_SECONDS_MAX = 3600 };
+enum { QDISK_SECONDS_MAX = 3600 };
 /* qdiskd's defaults for <quorumd>. */
 enum { QDISK_INTERVAL_S = 1, QDISK_TKO = 10, QDISK_TKO_MIN = 3 };
 
-/* Capitals and small letters are the same. */
+/* Names are compared without regard to case. */
 static bool is_named(const xmlNode *n, const char *name)
 {
 	return n->type == XML_ELEMENT_NODE && strcasecmp((const char *)n->name, name) == 0;
 }
 
-static xmlNode *find(xmlNode *n, const char *name)
+static xmlNode *xml_find(xmlNode *n, const char *name)
 {
 	/* Walk through the document in its order, without recursion. */
 	for (xmlNode *at = n; at != NULL;) {
@@ -40,8 +40,8 @@ static xmlNode *find(xmlNode *n, const char *name)
 	return NULL;
 }
 
-/* out: text, empty where the attribute is not there.  returns: whether it is. */
-static bool attribute(xmlNode *n, const char *name, char *text, size_t size)
+/* out: text, empty if the attribute is missing.  returns: whether the attribute exists. */
+static bool xml_attribute(xmlNode *n, const char *name, char *text, size_t size)
 {
 	text[0] = 0;
 	for (const xmlAttr *a = n->properties; a != NULL; a = a->next) {
@@ -58,42 +58,38 @@ static bool attribute(xmlNode *n, const char *name, char *text, size_t size)
 }
 
 /* returns: the number, or fallback if there is no valid one. */
-static uint32_t number(xmlNode *n, const char *name, uint32_t max, uint32_t fallback)
+static uint32_t xml_number(xmlNode *n, const char *name, uint32_t max, uint32_t fallback)
 {
 	char text[64];
 	uint64_t value = 0;
 
-	if (!attribute(n, name, text, sizeof(text)) || !number_read(text, max, &value))
+	if (!xml_attribute(n, name, text, sizeof(text)) || !number_read(text, max, &value))
 		return fallback;
 	return (uint32_t)value;
 }
 
-/* As number(), where 0 also stands for the default. */
-static uint32_t positive(xmlNode *n, const char *name, uint32_t max, uint32_t fallback)
+/* As xml_number(), where 0 also stands for the default. */
+static uint32_t xml_positive(xmlNode *n, const char *name, uint32_t max, uint32_t fallback)
 {
-	uint32_t value = number(n, name, max, 0);
+	uint32_t value = xml_number(n, name, max, 0);
 
 	return value != 0 ? value : fallback;
 }
 
 static uint32_t interval_s_of(xmlNode *q)
 {
-	return positive(q, "interval", QDISK_SECONDS_MAX, QDISK_INTERVAL_S);
+	return xml_positive(q, "interval", QDISK_SECONDS_MAX, QDISK_INTERVAL_S);
 }
 
 static uint32_t tko_of(xmlNode *q)
 {
-	uint32_t tko = positive(q, "tko", 1000, QDISK_TKO);
-
-	return MAX(tko, QDISK_TKO_MIN);
+	return max_u32(xml_positive(q, "tko", 1000, QDISK_TKO), QDISK_TKO_MIN);
 }
-
-/* ---- nodes ---- */
 
 /* Count the nodes and their votes. The token of totem depends on the count. */
 static void take_nodes(xmlNode *root, struct convert *c)
 {
-	xmlNode *list = find(root, "clusternodes");
+	xmlNode *list = xml_find(root, "clusternodes");
 	uint32_t count = 0;
 	uint32_t votes = 0;
 
@@ -101,9 +97,10 @@ static void take_nodes(xmlNode *root, struct convert *c)
 		if (!is_named(n, "clusternode"))
 			continue;
 		count++;
-		votes += number(n, "votes", 1000, 1);
+		votes += xml_number(n, "votes", 1000, 1);
 	}
-	c->token_ms = QDISK_TOKEN_MS + (count > 2 ? (count - 2) * QDISK_TOKEN_NODE_MS : 0);
+	c->token_ms = config_keys[KEY_token].fallback +
+		      (max_u32(count, 2) - 2) * config_keys[KEY_token_coefficient].fallback;
 	c->consensus_ms = c->token_ms + c->token_ms / 5;
 	if (votes == count)
 		return;
@@ -112,56 +109,42 @@ static void take_nodes(xmlNode *root, struct convert *c)
 		     "The nodes have unequal votes: give each its quorum_votes in the nodelist.");
 }
 
-/* ---- the disk ---- */
+/* Replace the characters that qarb does not allow in a label. */
+static void adapt_label(const char *old, char label[NAME_SIZE], struct convert *c)
+{
+	(void)snprintf(label, NAME_SIZE, "%.*s", NAME_SIZE - 1, old);
+	for (char *at = label; *at != 0; at++)
+		if (!isalnum((unsigned char)*at) && strchr("._-", *at) == NULL)
+			*at = '-';
+	if (!headwire_label_allowed(label))
+		(void)snprintf(label, NAME_SIZE, "quorum");
+	if (strcmp(old, label) != 0)
+		convert_note(c, "The label '%s' becomes %s.", old, label);
+}
 
 static void take_disk(xmlNode *root, xmlNode *q, struct convert *c)
 {
 	char device[CONFIG_VALUE_SIZE];
-	char label[CONFIG_VALUE_SIZE];
-	char cluster[NAME_SIZE];
-	xmlNode *top = find(root, "cluster");
+	char old[CONFIG_VALUE_SIZE];
+	char label[NAME_SIZE] = "";
+	xmlNode *top = xml_find(root, "cluster");
 
-	(void)attribute(q, "device", device, sizeof(device));
-	if (attribute(q, "label", label, sizeof(label)) && label[0] != 0) {
-		char old[CONFIG_VALUE_SIZE];
-
-		(void)snprintf(old, sizeof(old), "%s", label);
-		label[NAME_SIZE - 1] = 0;
-		for (char *at = label; *at != 0; at++)
-			if (strchr("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
-				   "0123456789._-",
-				   *at) == NULL)
-				*at = '-';
-		if (!headwire_label_allowed(label))
-			(void)snprintf(label, sizeof(label), "quorum");
-		if (strcmp(old, label) != 0)
-			convert_note(c, "The label '%s' is written %s now.", old, label);
-	} else if (device[0] == '/') {
-		convert_key(c, "disk", "%s", device);
-		convert_note(c,
-			     "The disk must be initialized again, which destroys what is on it: "
-			     "`qarbctl "
-			     "disk init --label NAME %s`",
-			     device);
-		return;
-	} else {
-		if (top != NULL && attribute(top, "name", cluster, sizeof(cluster)) &&
-		    headwire_label_allowed(cluster))
-			(void)snprintf(label, sizeof(label), "%s", cluster);
-		else
+	(void)xml_attribute(q, "device", device, sizeof(device));
+	if (xml_attribute(q, "label", old, sizeof(old)) && old[0] != 0) {
+		adapt_label(old, label, c);
+	} else if (device[0] != '/') {
+		if (top == NULL || !xml_attribute(top, "name", label, sizeof(label)) ||
+		    !headwire_label_allowed(label))
 			(void)snprintf(label, sizeof(label), "quorum");
 		convert_note(c, "quorumd names neither a device nor a label: %s is a proposal.",
 			     label);
 	}
-	convert_key(c, "disk", "%s", label);
+	convert_key(c, KEY_disk, label[0] != 0 ? label : device);
 	convert_note(c,
 		     "The disk must be initialized again, which destroys what is on it: `qarbctl "
-		     "disk init "
-		     "--label %s %s`",
-		     label, device[0] == '/' ? device : "DEVICE");
+		     "disk init --label %s %s`",
+		     label[0] != 0 ? label : "NAME", device[0] == '/' ? device : "DEVICE");
 }
-
-/* ---- heuristics ---- */
 
 /* The last releases of qdiskd derive a heuristic's defaults from the time that a run may take.
  * Earlier ones had no such limit, an interval of 2 s and a tko of 1. */
@@ -173,15 +156,15 @@ static void take_heuristic(xmlNode *n, uint32_t limit_s, struct convert *c)
 	uint32_t interval_s = 1;
 	uint32_t run_ms;
 
-	(void)attribute(n, "program", program, sizeof(program));
+	(void)xml_attribute(n, "program", program, sizeof(program));
 	k = convert_shell_check(c, program);
 	if (k == NULL)
 		return;
 	for (size_t i = 0; i < ARRAY_SIZE(steps_s); i++)
 		interval_s += limit_s > steps_s[i];
-	k->score = positive(n, "score", 1000000, 1);
-	k->interval_ms = 1000 * positive(n, "interval", QDISK_SECONDS_MAX, interval_s);
-	k->tko = positive(n, "tko", 1000, MIN(limit_s / interval_s, 1000));
+	k->score = xml_positive(n, "score", 1000000, 1);
+	k->interval_ms = 1000 * xml_positive(n, "interval", QDISK_SECONDS_MAX, interval_s);
+	k->tko = xml_positive(n, "tko", 1000, min_u32(limit_s / interval_s, 1000));
 	run_ms = convert_run_ms(k);
 	if (run_ms >= k->interval_ms) {
 		k->interval_ms = run_ms + 1000;
@@ -189,11 +172,10 @@ static void take_heuristic(xmlNode *n, uint32_t limit_s, struct convert *c)
 			c, "heuristic %s: a run takes up to %u ms, so the interval is longer now.",
 			k->name, run_ms);
 	} else if (run_ms == 0 && k->interval_ms / 1000 < limit_s) {
-		convert_note(
-			c,
-			"heuristic %s: qdiskd allowed a run at least %u s. Here it fails after "
-			"%u s: if it can take longer, raise interval_ms and timeout_ms.",
-			k->name, limit_s, k->interval_ms / 1000);
+		convert_note(c,
+			     "heuristic %s: qdiskd allowed a run at least %u s. Here it fails "
+			     "after %u s: if it can take longer, raise interval_ms and timeout_ms.",
+			     k->name, limit_s, k->interval_ms / 1000);
 	}
 	k->timeout_ms = k->interval_ms;
 }
@@ -208,17 +190,15 @@ static void take_heuristics(xmlNode *q, struct convert *c)
 			take_heuristic(n, interval_s_of(q) * (tko_of(q) - 1), c);
 	for (uint32_t i = 0; i < h->count; i++)
 		sum += h->check[i].score;
-	h->min_score = number(q, "min_score", UINT32_MAX, 0);
+	h->min_score = xml_number(q, "min_score", UINT32_MAX, 0);
 	if (h->min_score <= sum || h->count == 0)
 		return;
-	convert_note(c,
-		     "min_score=%u was above the sum of all scores, so that no node was ever fit: "
-		     "left out.",
-		     h->min_score);
+	convert_note(
+		c,
+		"min_score=%u was above the sum of all scores, so no node was ever fit: left out.",
+		h->min_score);
 	h->min_score = 0;
 }
-
-/* ---- everything else ---- */
 
 /* Options that need no key in qarb, or another one. */
 static const struct {
@@ -227,79 +207,79 @@ static const struct {
 	const char *note;
 } qdisk_notes[] = {
 	{ "stop_cman", "0",
-	  "a node without its disk joins the cluster and has no vote of the device. If it must not "
-	  "join: `systemctl edit corosync` and a line ConditionPathExists= in [Unit] with the path "
-	  "of the disk." },
+	  "a node without its disk joins the cluster, but does not get the vote of the device. To "
+	  "keep it from joining, run `systemctl edit corosync` and set ConditionPathExists= in "
+	  "[Unit] to the path of the disk." },
 	{ "paranoid", "0",
 	  "`watchdog: /dev/watchdog` resets a node whose disks do not answer in time. Use it with "
 	  "three disks: with one, its outage resets every node." },
-	{ "io_timeout", "0", "as paranoid: see watchdog in qarb.conf(5)." },
+	{ "io_timeout", "0", "like paranoid: see watchdog in qarb.conf(5)." },
 	{ "master_wins", NULL,
 	  "not needed: tie_breaker, and the weight of what runs on a node, decide between equal "
 	  "halves." },
 	{ "max_error_cycles", "0", "not needed: a disk that fails is tried again forever." },
 	{ "status_file", NULL, "`qarbctl status` shows it, with --output-as=json for programs." },
-	{ "log_level", NULL, "qarbd logs by syslog's own levels." },
+	{ "log_level", NULL, "qarbd uses the usual levels of syslog." },
 	{ "log_facility", NULL, "qarbd logs to the facility daemon." },
 	{ "tko_up", NULL, "follows from dead_ms." },
 	{ "upgrade_wait", NULL, "follows from dead_ms." },
 	{ "master_wait", NULL, "follows from dead_ms." },
-	{ "use_uptime", NULL, "always so." },
+	{ "use_uptime", NULL, "not needed: qarb always uses a monotonic clock." },
 	{ "cman_label", NULL, "not needed: votequorum calls the device Qdevice." },
 };
 
 /* qdiskd rebooted a node that lost its score. With qarb the fit nodes have it fenced. */
-static void take_ends(xmlNode *q, struct convert *c)
+static void take_reboots(xmlNode *q, struct convert *c)
 {
-	bool kills = number(q, "allow_kill", 1, 1) != 0;
-	bool reboots = number(q, "reboot", 1, 1) != 0;
+	bool kills = xml_number(q, "allow_kill", 1, 1) != 0;
+	bool reboots = xml_number(q, "reboot", 1, 1) != 0;
 
 	if (!kills)
-		convert_key(c, "evict", "off");
+		convert_key(c, KEY_evict, config_key_word(KEY_evict, false));
 	if (c->heuristics.count == 0 || !reboots)
 		return;
 	if (kills) {
-		convert_key(c, "evict_on_score", "on");
-		convert_note(
-			c,
-			"reboot: qdiskd rebooted a node whose score was too low. Here such a node "
-			"is fenced by nodes that are fit (evict_on_score), and by nobody where no "
-			"node is. Fencing must be configured in Pacemaker.");
+		convert_key(c, KEY_evict_on_score, config_key_word(KEY_evict_on_score, true));
+		convert_note(c,
+			     "reboot: qdiskd rebooted a node whose score was too low. With qarb, "
+			     "the fit nodes fence such a node (evict_on_score). If no node is fit, "
+			     "none is fenced. Fencing must be configured in Pacemaker.");
 	} else {
 		convert_note(
 			c,
 			"reboot: qdiskd rebooted a node whose score was too low. `on_loss: reboot` "
-			"does it, but also when the disk is lost: use it with three disks.");
+			"does the same, but also when the disk is lost: use it with three disks.");
 	}
 }
 
 static void take_schedule(xmlNode *q, struct convert *c)
 {
 	char scheduler[32];
-	uint32_t priority = number(q, "priority", 99, 0);
+	char text[16];
+	uint32_t priority = xml_number(q, "priority", 99, 0);
 
-	if (attribute(q, "scheduler", scheduler, sizeof(scheduler)) &&
+	if (xml_attribute(q, "scheduler", scheduler, sizeof(scheduler)) &&
 	    strcasecmp(scheduler, "fifo") == 0)
-		convert_key(c, "scheduler", "fifo");
+		convert_key(c, KEY_scheduler, config_key_word(KEY_scheduler, SCHEDULER_FIFO));
 	else if (strcasecmp(scheduler, "other") == 0)
 		convert_note(c, "scheduler=other: left out: on a busy machine it costs the vote.");
+	(void)snprintf(text, sizeof(text), "%u", priority);
 	if (priority > 1)
-		convert_key(c, "priority", "%u", priority);
+		convert_key(c, KEY_priority, text);
 }
 
 static void take_times(xmlNode *root, xmlNode *q, struct convert *c)
 {
-	xmlNode *totem = find(root, "totem");
+	xmlNode *totem = xml_find(root, "totem");
 	char value[CONFIG_VALUE_SIZE];
 
 	for (const xmlAttr *a = totem != NULL ? totem->properties : NULL; a != NULL; a = a->next)
-		if (attribute(totem, (const char *)a->name, value, sizeof(value)))
-			convert_note(
-				c, "totem %s=%s: left out: %s.", (const char *)a->name, value,
-				strcasecmp((const char *)a->name, "token") == 0
-					? "qdiskd needed a long token, and qarb does not. Keep "
-					  "it only for storage or nodes that pause"
-					: "see corosync.conf(5)");
+		if (xml_attribute(totem, (const char *)a->name, value, sizeof(value)))
+			convert_note(c, "totem %s=%s: left out: %s.", (const char *)a->name, value,
+				     strcasecmp((const char *)a->name, "token") == 0
+					     ? "qdiskd needed a long token, and qarb does not. "
+					       "Keep it only for storage or nodes that pause"
+					     : "see corosync.conf(5)");
 	convert_note(c,
 		     "With interval=%u and tko=%u a node was dead after %u s. The times below suit "
 		     "totem's default token. If the storage needs longer to recover from a failed "
@@ -311,14 +291,14 @@ static void take_rest(xmlNode *q, struct convert *c)
 {
 	char value[CONFIG_VALUE_SIZE];
 
-	take_ends(q, c);
+	take_reboots(q, c);
 	take_schedule(q, c);
-	if (attribute(q, "votes", value, sizeof(value)))
+	if (xml_attribute(q, "votes", value, sizeof(value)))
 		convert_note(c, "votes=%s: left out: %s.", value,
-			     c->votes != 0 ? "they follow from the nodes'"
+			     c->votes != 0 ? "they follow from the votes of the nodes"
 					   : "corosync derives them");
 	for (size_t i = 0; i < ARRAY_SIZE(qdisk_notes); i++)
-		if (attribute(q, qdisk_notes[i].name, value, sizeof(value)) &&
+		if (xml_attribute(q, qdisk_notes[i].name, value, sizeof(value)) &&
 		    (qdisk_notes[i].unless == NULL || strcmp(value, qdisk_notes[i].unless) != 0))
 			convert_note(c, "%s=%s: %s", qdisk_notes[i].name, value,
 				     qdisk_notes[i].note);
@@ -331,11 +311,11 @@ enum rc convert_qdisk(const char *text, size_t size, struct convert *c, char *er
 				    XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
 	const xmlError *why = xmlGetLastError();
 	xmlNode *root = doc != NULL ? xmlDocGetRootElement(doc) : NULL;
-	xmlNode *q = root != NULL ? find(root, "quorumd") : NULL;
+	xmlNode *q = root != NULL ? xml_find(root, "quorumd") : NULL;
 	enum rc rc = RC_OK;
 
 	if (root == NULL) {
-		(void)snprintf(error, error_size, "line %d: no XML: %.*s",
+		(void)snprintf(error, error_size, "line %d: invalid XML: %.*s",
 			       why != NULL ? why->line : 0,
 			       why != NULL ? (int)strcspn(why->message, "\n") : 0,
 			       why != NULL ? why->message : "");

@@ -2,7 +2,7 @@
 /*
  * `qarbctl convert` with files as they occur (tests/golden/convert). The expected output for
  * NAME.conf is NAME.expected, which is a valid configuration without a warning. UPDATE=1 writes the
- * expected texts anew.
+ * expected texts again.
  */
 #include <glob.h>
 
@@ -26,7 +26,7 @@ static const char *load(const char *path)
 	return text;
 }
 
-/* The sample's own nodes as far as corosync.conf has them; cluster.conf's are written down here. */
+/* Make a whole corosync.conf. A cluster.conf gets a node list that matches its nodes. */
 static void complete(const char *path, const char *section)
 {
 	static char whole[2 * OUTPUT_SIZE];
@@ -50,7 +50,7 @@ static void complete(const char *path, const char *section)
 	write_conf(whole);
 }
 
-static void judge(const char *path)
+static void check_sample(const char *path)
 {
 	char expected[BLKDEV_PATH_SIZE];
 	static char printed[OUTPUT_SIZE];
@@ -71,8 +71,8 @@ static void judge(const char *path)
 	complete(path, printed);
 	if (call(check_main, "check", "--sbd=/dev/null", "-c", conf, NULL) != COMMAND_DONE)
 		fail_msg("%s: what is printed is refused: %s", path, err);
-	/* Of unequal votes the nodes are the cause, of a named node the administrator,
-	 * and of programs this machine. */
+	/* Some warnings are not caused by the conversion: those about the nodes, about a
+	 * tie_breaker that names a node, and about programs that this machine lacks. */
 	for (const char *at = strstr(out, "warning: quorum"); at != NULL;
 	     at = strstr(at + 1, "warning: quorum"))
 		if (strstr(at, "tie_breaker") == NULL && strstr(at, "on this node") == NULL)
@@ -87,7 +87,7 @@ static void every_form_becomes_a_good_configuration(void **state)
 	assert_int_equal(glob(SAMPLES "*.conf", 0, NULL, &found), 0);
 	assert_true(found.gl_pathc >= 15);
 	for (size_t i = 0; i < found.gl_pathc; i++)
-		judge(found.gl_pathv[i]);
+		check_sample(found.gl_pathv[i]);
 	globfree(&found);
 }
 
@@ -216,12 +216,12 @@ static void what_cannot_be_converted_is_refused_in_one_line(void **state)
 		const char *text;
 		const char *words;
 	} t[] = {
-		{ "<cluster><quorumd></cluster>", "line 1: no XML: " },
+		{ "<cluster><quorumd></cluster>", "line 1: invalid XML: " },
 		{ "<cluster name=\"a\"/>", "no <quorumd>" },
 		{ "<?xml version=\"1.0\"?>\n<!DOCTYPE a [<!ENTITY b SYSTEM "
 		  "\"/etc/passwd\">]>\n<a>&b;</a>",
 		  "no <quorumd>" },
-		{ "quorum {\n device {\n  model: qarb\n }\n}\n", "model = qarb: allowed is net" },
+		{ "quorum {\n device {\n  model: qarb\n }\n}\n", "model = qarb: must be net" },
 		{ "quorum {\n}\n", "model = (not given)" },
 		{ "quorum {\n", "not closed" },
 		{ "", "model = (not given)" },
