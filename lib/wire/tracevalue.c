@@ -18,8 +18,7 @@ void tracevalue_ring(struct line_codec *l, struct ring_id *r)
 	r->node_id = (uint32_t)node_id;
 }
 
-/* A list of node ids as 1,2,3 or "-"; with votes as 1:1,2:1.
- * in: ascending, whether the model wants the list sorted (a map is not; 0 is a free slot). */
+/* A list of node ids as 1,2,3 or "-"; with votes as 1:1,2:1. */
 void tracevalue_nodes(struct line_codec *l, const char *key, uint32_t *count, uint32_t *node_id,
 		      uint32_t *votes, bool ascending)
 {
@@ -186,7 +185,7 @@ void tracevalue_bridge(struct line_codec *l, struct bridge_facts *f)
 	}
 }
 
-/* The bridge's text for people decides nothing, so it is not recorded. */
+/* The text of the report affects no decision, so it is not recorded. */
 void tracevalue_report(struct line_codec *l, struct evict_report *r)
 {
 	line_codec_u64(l, "id", &r->id);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire: each value of the model as words of a trace line, for both directions. */
+/* wire: writes and reads the values of the model as words of a trace line. */
 #ifndef QARB_WIRE_TRACEVALUE_H
 #define QARB_WIRE_TRACEVALUE_H
 
@@ -9,7 +9,7 @@
 #include "model/event.h"
 #include "wire/line_codec.h"
 
-/* Enums are walked as numbers; the compiler chooses the width of an enum. */
+/* Write or read an enum by the names of its values. */
 #define TRACEVALUE_ENUM(l, key, names, field)                                                      \
 	do {                                                                                       \
 		uint32_t number_ = (uint32_t)(field);                                              \
@@ -20,7 +20,7 @@
 		_Static_assert(sizeof(field) == sizeof(number_), "an enum of another width");      \
 	} while (0)
 
-/* in: ascending, whether the model wants the list sorted (a map is not; 0 is a free slot). */
+/* in: ascending, whether the list must be sorted. A slot map is not, and has 0 for a free slot. */
 void tracevalue_nodes(struct line_codec *l, const char *key, uint32_t *count, uint32_t *node_id,
 		      uint32_t *votes, bool ascending);
 void tracevalue_ring(struct line_codec *l, struct ring_id *r);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Qarbctl check. */
+/* qarbctl check: validates a configuration file and warns of risky settings. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,17 +17,17 @@
 
 enum { CHECK_COPY_SIZE = 64 };
 
-/* Is the file for this machine?  Corosync knows, where it is installed. */
+/* Whether this machine is in the node list. Only an installed corosync can find that out. */
 enum check_place { CHECK_UNKNOWN, CHECK_HERE, CHECK_ELSEWHERE };
 
 static const char check_help[] =
 	"Usage: qarbctl check [--config=FILE] [--sbd=FILE]\n"
 	"Check the configuration: one line for each error and each warning.\n"
-	"Root also asks corosync, where it is installed, whether it starts with it.\n"
+	"For root, an installed corosync is also asked whether it accepts the file.\n"
 	"\n"
-	"  -c, --config=FILE     (default /etc/corosync/corosync.conf)\n"
+	"  -c, --config=FILE     the file to check (default /etc/corosync/corosync.conf)\n"
 	"  -s, --sbd=FILE        sbd's settings, whose watchdog must outlast a decision\n"
-	"                        (default /etc/default/sbd or /etc/sysconfig/sbd, if there)\n";
+	"                        (default /etc/default/sbd or /etc/sysconfig/sbd)\n";
 
 static struct config_items check_items;
 static struct config_problems check_problems;
@@ -51,8 +51,8 @@ static bool check_ask_sbd(const char *device, uint32_t *seconds)
 	return known;
 }
 
-/* A rule of corosync, checked here for users who cannot ask corosync. returns: whether the file
- * keeps it. */
+/* corosync limits node ids with knet. Check that here for users who cannot run corosync -t.
+ * returns: whether the ids are valid. */
 static bool check_node_ids(const struct config_items *items, const struct config *c)
 {
 	const char *transport = config_find(items, "totem.transport");
@@ -63,7 +63,7 @@ static bool check_node_ids(const struct config_items *items, const struct config
 		if (c->nodes.node_id[i] <= UINT16_MAX)
 			continue;
 		(void)fprintf(stderr,
-			      "nodelist.node.nodeid = %u: allowed is up to %u with knet, which is "
+			      "nodelist.node.nodeid = %u: must be at most %u with knet, which is "
 			      "corosync's transport unless totem.transport names another\n",
 			      c->nodes.node_id[i], (unsigned int)UINT16_MAX);
 		return false;
@@ -71,8 +71,8 @@ static bool check_node_ids(const struct config_items *items, const struct config
 	return true;
 }
 
-/* A pipe can be read only once, and corosync reads the file after this program: it gets a copy.
- * in: path, of no regular file. out: copy, a path that lasts as long as this process.
+/* A pipe can be read only once, so make a copy for corosync, which reads the file later.
+ * in: path, which is not a regular file. out: copy, a path that lasts as long as this process.
  * returns: as ctl_read(). */
 static int check_read_once(const char *path, char copy[CHECK_COPY_SIZE])
 {
@@ -96,7 +96,7 @@ static int check_read_once(const char *path, char copy[CHECK_COPY_SIZE])
 		    : command_refuse(COMMAND_FAILED, "%s: no memory for a copy", path);
 }
 
-/* Ask corosync. out: place. returns: the exit code. */
+/* Run corosync -t. out: place. returns: the exit code. */
 static int check_ask_corosync(const char *path, enum check_place *place)
 {
 	char why[COROSYNC_CHECK_WHY_SIZE];
@@ -152,8 +152,8 @@ int check_main(int argc, char **argv)
 		     check_config.nodes.count == 1 ? "" : "s", check_config.policy.arbiter_count,
 		     check_config.policy.arbiter_count == 1 ? "" : "s");
 	if (place == CHECK_ELSEWHERE)
-		(void)printf("warning: this machine is not in the node list: run this on a node, "
-			     "too, to know whether corosync starts\n");
+		(void)printf("warning: this machine is not in the node list: also run this command "
+			     "on a node to find out whether corosync starts\n");
 	config_warn(&check_items, &check_config, &check_problems);
 	config_warn_local(&check_config, &check_problems);
 	if (place == CHECK_HERE && geteuid() == 0)

@@ -20,8 +20,8 @@
 enum {
 	CLUSTER_RETRY_MS = 500,
 	CLUSTER_QUIET_MS = 200, /* a reload changes keys one by one */
-	CLUSTER_NOTE_MS = 60000,
-	CLUSTER_STACK = 2048 * 1024, /* corosync's dispatch keeps 1 MiB there */
+	CLUSTER_RECORD_MS = 60000,
+	CLUSTER_STACK = 2048 * 1024, /* corosync's dispatch needs 1 MiB of stack */
 };
 
 struct cluster {
@@ -32,35 +32,35 @@ struct cluster {
 	uint64_t retry_ms;
 	uint64_t hello_count[ARBITERS_MAX];
 	uint64_t disk_count[ARBITERS_MAX];
-	uint64_t note_again_ms;	  /* a disk's UUID could not be recorded: try again then */
+	uint64_t record_again_ms; /* a disk's UUID could not be recorded: try again then */
 	uint32_t problems_logged; /* so that each refusal is logged once */
 	uint32_t warnings_logged;
 	struct confmap_reload last; /* corosync's last reload */
 	struct confmap_reload last_logged;
-	bool votes;	   /* the cluster goes on with device votes that do not fit */
+	bool votes;	   /* the cluster continues with device votes that do not fit */
 	struct config now; /* in force */
 	struct config next;
 	struct config_problems problems;
 	struct config_items items;
 };
 
-_Static_assert((int)CONFIG_LINE_SIZE <= (int)SHM_LOG_SIZE, "a problem's end says what is allowed");
+_Static_assert((int)CONFIG_LINE_SIZE <= (int)SHM_LOG_SIZE, "a problem must fit into a log line");
 
 /* returns: whether these lines differ from those that were logged last. */
-static bool cluster_news(const struct config_problems *p, uint32_t *logged)
+static bool cluster_lines_changed(const struct config_problems *p, uint32_t *logged)
 {
 	uint32_t now = p->count == 0 ? 0 : 0x811c9dc5U;
-	bool news;
+	bool changed;
 
 	for (uint32_t i = 0; i < p->count && i < CONFIG_PROBLEMS_MAX; i++)
 		for (const char *t = p->line[i]; *t != 0; t++)
 			now = (now ^ (unsigned char)*t) * 0x01000193U;
-	news = now != *logged;
+	changed = now != *logged;
 	*logged = now;
-	return news;
+	return changed;
 }
 
-static void cluster_say_lines(const struct config_problems *p, enum log_level level)
+static void cluster_log_lines(const struct config_problems *p, enum log_level level)
 {
 	for (uint32_t i = 0; i < p->count && i < CONFIG_PROBLEMS_MAX; i++)
 		log_at(level, "%s", p->line[i]);
@@ -87,13 +87,13 @@ static void cluster_refuse(struct cluster *c, bool running)
 	if (!running)
 		atomic_store(&c->m->waits_for, device ? SHM_WAIT_CORRECTION : SHM_WAIT_DEVICE);
 	if (!running && !device) {
-		if (cluster_news(&c->problems, &c->problems_logged))
-			log_notice("corosync.conf has no quorum device yet: qarbd waits for "
-				   "one of model qarb");
+		if (cluster_lines_changed(&c->problems, &c->problems_logged))
+			log_notice("corosync.conf has no quorum device yet: qarbd waits for one of "
+				   "model qarb");
 		return;
 	}
-	if (cluster_news(&c->problems, &c->problems_logged)) {
-		cluster_say_lines(&c->problems, LEVEL_ERR);
+	if (cluster_lines_changed(&c->problems, &c->problems_logged)) {
+		cluster_log_lines(&c->problems, LEVEL_ERR);
 		log_err("configuration refused (%u problem%s): %s", count, count == 1 ? "" : "s",
 			running ? "the old one stays in force" : "qarbd waits for a correct one");
 	}
@@ -101,8 +101,7 @@ static void cluster_refuse(struct cluster *c, bool running)
 	    !config_follow_corosync(&c->items, &c->now, &c->next))
 		return;
 	log_warning("corosync uses quorum.device.timeout = %u and sync_timeout = %u of the refused "
-		    "file: "
-		    "qarbd allows for them",
+		    "file: qarbd takes them into account",
 		    c->next.policy.timeout_ms, c->next.policy.sync_timeout_ms);
 	cluster_put_config(c);
 }
@@ -112,19 +111,19 @@ static void cluster_warn(struct cluster *c)
 	config_warn(&c->items, &c->next, &c->problems);
 	(void)!sbdfile_warn(NULL, NULL, &c->next.policy, &c->problems);
 	nowayout_warn(NULL, &c->next, &c->problems);
-	if (cluster_news(&c->problems, &c->warnings_logged))
-		cluster_say_lines(&c->problems, LEVEL_WARNING);
+	if (cluster_lines_changed(&c->problems, &c->warnings_logged))
+		cluster_log_lines(&c->problems, LEVEL_WARNING);
 }
 
-/* A cluster that has run before goes on with device votes that do not fit its algorithm. */
-static bool cluster_goes_on(struct cluster *c)
+/* A cluster that has run before continues with device votes that do not fit its algorithm. */
+static bool cluster_tolerates_votes(struct cluster *c)
 {
 	if (!config_only_votes(&c->problems) || !configured_before(STATE_DIR, c->next.cluster_name))
 		return false;
-	if (cluster_news(&c->problems, &c->problems_logged)) {
-		cluster_say_lines(&c->problems, LEVEL_ERR);
-		log_err("the cluster has run before and goes on with these votes: correct "
-			"them soon, because the wrong partition may become quorate");
+	if (cluster_lines_changed(&c->problems, &c->problems_logged)) {
+		cluster_log_lines(&c->problems, LEVEL_ERR);
+		log_err("the cluster has run before and goes on with these votes: correct them "
+			"soon, because the wrong partition may become quorate");
 	}
 	return true;
 }
@@ -134,18 +133,18 @@ static void cluster_mark(const struct cluster *c)
 	if (configured_before(STATE_DIR, c->next.cluster_name))
 		return;
 	if (configured_mark(STATE_DIR, c->next.cluster_name) != RC_OK)
-		log_warning(STATE_DIR "/configured cannot be written: the next start will not "
-				      "know that the cluster has run before");
+		log_warning(STATE_DIR "/configured cannot be written: the next start will not know "
+				      "that the cluster has run before");
 }
 
 static void cluster_explain_reload(struct cluster *c, bool running)
 {
-	static const char remedy[] = "correct corosync.conf, look at it with corosync -t, and run "
-				     "corosync-cfgtool -R";
-	static const char keeps[] = "the old one stays in force, but a qarbd that is started "
-				    "before a reload succeeds waits for that";
-	static const char waits[] = "parts of the one in force may be missing, and nothing is "
-				    "started before a reload succeeds";
+	static const char remedy[] =
+		"correct corosync.conf, check it with corosync -t, and run corosync-cfgtool -R";
+	static const char keeps[] = "the old one stays in force, but a restarted qarbd would wait "
+				    "until a reload succeeds";
+	static const char waits[] =
+		"parts of it may be missing, so qarbd waits until a reload succeeds";
 	const struct confmap_reload *last = &c->last;
 	const struct confmap_reload logged = c->last_logged;
 
@@ -161,9 +160,9 @@ static void cluster_explain_reload(struct cluster *c, bool running)
 		log_notice("corosync has reloaded its configuration");
 }
 
-/* Did corosync refuse a reload? Then votequorum goes on with its old values, and so must qarbd.
+/* Did corosync refuse a reload? Then votequorum keeps its old values, and so must qarbd.
  * returns: whether the map must be ignored. */
-static bool cluster_keeps(struct cluster *c, bool running)
+static bool cluster_ignores_map(struct cluster *c, bool running)
 {
 	cluster_explain_reload(c, running);
 	if (!c->last.refused && !c->last.unread)
@@ -177,8 +176,7 @@ static bool cluster_keeps(struct cluster *c, bool running)
 	if (!config_follow_longest(&c->items, &c->now, &c->next))
 		return true;
 	log_warning("corosync may now use quorum.device.timeout = %u and sync_timeout = %u: qarbd "
-		    "allows "
-		    "for them",
+		    "takes them into account",
 		    c->next.policy.timeout_ms, c->next.policy.sync_timeout_ms);
 	cluster_put_config(c);
 	return true;
@@ -212,12 +210,12 @@ static void cluster_take_config(struct cluster *c)
 	c->read_ms = rc == RC_OK ? 0 : clock_now_ms() + CLUSTER_QUIET_MS;
 	if (rc != RC_OK)
 		return;
-	if (cluster_keeps(c, running)) {
+	if (cluster_ignores_map(c, running)) {
 		atomic_store(&c->m->config_refused, running);
 		return;
 	}
 	rc = config_parse(&c->items, &c->next, &c->problems);
-	c->votes = rc != RC_OK && (!running || c->votes) && cluster_goes_on(c);
+	c->votes = rc != RC_OK && (!running || c->votes) && cluster_tolerates_votes(c);
 	if (c->votes)
 		rc = RC_OK;
 	if (rc == RC_OK && c->next.own_node_id == 0) {
@@ -245,9 +243,9 @@ static void cluster_take_config(struct cluster *c)
 	cluster_warn(c);
 }
 
-/* A disk that is found by its label is found by its UUID from its first use on. The disk's own
- * process does not record the UUID, because the state folder may be on storage that hangs. */
-static void cluster_note_disks(struct cluster *c)
+/* After its first use, a disk with a label is found by its UUID. The disk's own
+ * process does not record the UUID, because the state directory may be on storage that hangs. */
+static void cluster_record_disks(struct cluster *c)
 {
 	for (uint32_t i = 0; i < c->now.policy.arbiter_count; i++) {
 		const char *label = c->now.arbiter[i].label;
@@ -256,7 +254,7 @@ static void cluster_note_disks(struct cluster *c)
 		bool known;
 
 		if (label[0] == 0 || LATEST_COUNT(&c->m->diskio[i].disk) == c->disk_count[i] ||
-		    clock_now_ms() < c->note_again_ms)
+		    clock_now_ms() < c->record_again_ms)
 			continue;
 		c->disk_count[i] = LATEST_GET(&c->m->diskio[i].disk, &disk);
 		if (!disk.open)
@@ -264,19 +262,17 @@ static void cluster_note_disks(struct cluster *c)
 		known = blkdev_recall(NULL, label, c->now.cluster_name, before) == RC_OK;
 		if (known && memcmp(before, disk.facts.uuid, UUID_SIZE) == 0)
 			continue;
-		if (known && c->note_again_ms == 0)
+		if (known && c->record_again_ms == 0)
 			log_notice("arbiter=%s label=%s: this node uses the new disk of this "
-				   "label, as "
-				   "another node does",
+				   "label, as another node does",
 				   c->now.arbiter[i].name, label);
 		if (blkdev_note(NULL, label, c->now.cluster_name, disk.facts.uuid) == RC_OK)
 			continue;
-		if (c->note_again_ms == 0)
-			log_warning(STATE_DIR
-				    "/disk-%s cannot be written: at the next start this node "
-				    "accepts any disk of this label",
+		if (c->record_again_ms == 0)
+			log_warning(STATE_DIR "/disk-%s cannot be written: at the next start this "
+					      "node accepts any disk of this label",
 				    label);
-		c->note_again_ms = clock_now_ms() + CLUSTER_NOTE_MS;
+		c->record_again_ms = clock_now_ms() + CLUSTER_RECORD_MS;
 		c->disk_count[i] = 0;
 	}
 }
@@ -352,7 +348,7 @@ static void cluster_round(struct cluster *c)
 	if (c->map && c->read_ms != 0 && clock_now_ms() >= c->read_ms)
 		cluster_take_config(c);
 	cluster_send_hellos(c);
-	cluster_note_disks(c);
+	cluster_record_disks(c);
 	p[0] = (struct pollfd){ .fd = c->m->wake_fd[PROC_CLUSTER], .events = POLLIN };
 	p[1] = (struct pollfd){ .fd = c->map ? confmap_fd() : -1, .events = POLLIN };
 	p[2] = (struct pollfd){ .fd = c->group ? hellocpg_fd() : -1, .events = POLLIN };

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Has this node run with a valid configuration of its cluster before? A mark in the state
- * folder records that.
+ * directory records that.
  */
 #ifndef QARBD_SERVICE_CONFIGURED_H
 #define QARBD_SERVICE_CONFIGURED_H
@@ -11,10 +11,10 @@
 #include "base/rc.h"
 #include "sys/statefile.h"
 
-/* in: folder, the state folder; cluster_name, may be empty.
+/* in: directory, the state directory; cluster_name, may be empty.
  * returns: whether there is a mark for this cluster; an unreadable mark counts as none. */
-bool configured_before(const char *folder, const char *cluster_name);
+bool configured_before(const char *directory, const char *cluster_name);
 /* returns: RC_OK | RC_IO: there is no mark, or the previous one is unchanged. */
-RC_MUST_CHECK enum rc configured_mark(const char *folder, const char *cluster_name);
+RC_MUST_CHECK enum rc configured_mark(const char *directory, const char *cluster_name);
 
 #endif

@@ -18,7 +18,7 @@ static const char *const confmap_keys[] = {
 
 static cmap_handle_t confmap_handle;
 static bool confmap_open;
-static bool *confmap_changed; /* of the dispatch that runs */
+static bool *confmap_changed; /* set by the callback during a dispatch */
 
 static void confmap_on_change(cmap_handle_t handle, cmap_track_handle_t track, int32_t event,
 			      const char *key, struct cmap_notify_value new_value,
@@ -101,10 +101,10 @@ enum rc confmap_dispatch(bool *changed)
 	return e == CS_OK || e == CS_ERR_TRY_AGAIN ? RC_OK : RC_GONE;
 }
 
-/* in: e, of a call that asked for a value.
+/* in: e, the result of a call that gets a value.
  * returns: RC_OK, even if the key is not set | RC_AGAIN | RC_GONE: it is unknown whether
  * the key is set. */
-static enum rc confmap_asked(cs_error_t e)
+static enum rc confmap_get_result(cs_error_t e)
 {
 	if (corocall_result("cmap_get", e == CS_ERR_NOT_EXIST ? CS_OK : e) == RC_OK)
 		return RC_OK;
@@ -132,13 +132,13 @@ static enum rc confmap_add(struct config_items *items, const char *key)
 
 	memset(&v, 0, sizeof(v));
 	e = cmap_get(confmap_handle, key, &v, &size, &type);
-	/* corosync reports in this way that the value is larger than the buffer. */
+	/* This error means that the value is larger than the buffer. */
 	if (e == CS_ERR_INVALID_PARAM) {
 		(void)snprintf(items->too_long, sizeof(items->too_long), "%s", key);
 		return RC_OK;
 	}
 	if (e != CS_OK)
-		return confmap_asked(e);
+		return confmap_get_result(e);
 	switch ((int)type) {
 	case CMAP_VALUETYPE_STRING:
 		v.text[sizeof(v.text) - 1] = 0;
@@ -176,10 +176,10 @@ static enum rc confmap_add(struct config_items *items, const char *key)
 }
 
 /* returns: RC_OK | RC_AGAIN: a reload is under way | RC_GONE. */
-static enum rc confmap_still(void)
+static enum rc confmap_no_reload(void)
 {
 	uint8_t flag = 0;
-	enum rc rc = confmap_asked(
+	enum rc rc = confmap_get_result(
 		cmap_get_uint8(confmap_handle, "config.reload_in_progress", &flag));
 
 	return rc == RC_OK && flag != 0 ? RC_AGAIN : rc;
@@ -205,7 +205,7 @@ static enum rc confmap_add_all(struct config_items *items, const char *prefix)
 
 enum rc confmap_read(struct config_items *items)
 {
-	enum rc rc = confmap_still();
+	enum rc rc = confmap_no_reload();
 
 	items->count = items->dropped = 0;
 	items->too_long[0] = 0;
@@ -213,7 +213,7 @@ enum rc confmap_read(struct config_items *items)
 		rc = confmap_add_all(items, confmap_prefixes[i]);
 	for (size_t i = 0; rc == RC_OK && i < ARRAY_SIZE(confmap_keys); i++)
 		rc = confmap_add(items, confmap_keys[i]);
-	return rc == RC_OK ? confmap_still() : rc;
+	return rc == RC_OK ? confmap_no_reload() : rc;
 }
 
 /* corosync sets the second flag before it reads the file, and the first one after reading it. It
@@ -224,13 +224,13 @@ enum rc confmap_last_reload(struct confmap_reload *last)
 	size_t size = sizeof(status);
 	cmap_value_types_t type;
 	uint8_t reading = 0;
-	enum rc rc = confmap_still();
+	enum rc rc = confmap_no_reload();
 
 	if (rc == RC_OK)
-		rc = confmap_asked(
+		rc = confmap_get_result(
 			cmap_get(confmap_handle, "config.reload_status", &status, &size, &type));
 	if (rc == RC_OK)
-		rc = confmap_asked(cmap_get_uint8(
+		rc = confmap_get_result(cmap_get_uint8(
 			confmap_handle, "config.totemconfig_reload_in_progress", &reading));
 	if (rc == RC_OK)
 		*last = (struct confmap_reload){ .refused = status != CS_OK,
@@ -248,5 +248,5 @@ enum rc confmap_wait_for_all(uint32_t *waits)
 		*waits = status != 0 ? 2 : 1;
 	else if (e == CS_ERR_NOT_EXIST)
 		*waits = 0;
-	return confmap_asked(e);
+	return confmap_get_result(e);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The configuration as the running corosync has it in cmap, over one connection. For the
- * service's thread that may wait for corosync.
+ * Reads the configuration of the running corosync from cmap, over one connection. The calls may
+ * block, so only the thread of cluster.c uses them.
  */
 #ifndef QARBD_SERVICE_CONFMAP_H
 #define QARBD_SERVICE_CONFMAP_H
@@ -13,19 +13,19 @@
 RC_MUST_CHECK enum rc confmap_connect(void);
 void confmap_close(void);
 int confmap_fd(void);
-/* Take corosync's notifications.
+/* Handle corosync's notifications.
  * out: changed, set if a key changed that the configuration depends on.
  * returns: RC_OK | RC_GONE. */
 RC_MUST_CHECK enum rc confmap_dispatch(bool *changed);
 /* Read all keys.
  * returns: RC_OK | RC_AGAIN: a reload is in progress, or corosync is busy | RC_GONE: a value could
- * not be read. Unless RC_OK, the items are no configuration. */
+ * not be read. Unless RC_OK, the items are incomplete. */
 RC_MUST_CHECK enum rc confmap_read(struct config_items *items);
 
 /* The result of corosync's last reload of corosync.conf. */
 struct confmap_reload {
 	/* corosync refused the new values. Before that it had deleted from the map what the
-	 * new file lacks. It goes on with its old values, so the map no longer shows what
+	 * new file lacks. corosync keeps its old values, so the map no longer shows what
 	 * corosync runs with. */
 	bool refused;
 	/* corosync could not read the file. The map is unchanged. But until a later reload succeeds
@@ -33,11 +33,11 @@ struct confmap_reload {
 	bool unread;
 };
 
-/* out: last, as before unless RC_OK.  returns: RC_OK | RC_AGAIN: a reload is under way | RC_GONE.
+/* out: last, unchanged unless RC_OK.  returns: RC_OK | RC_AGAIN: a reload is under way | RC_GONE.
  */
 RC_MUST_CHECK enum rc confmap_last_reload(struct confmap_reload *last);
 /* Does votequorum wait for all nodes?
- * out: waits, 0: it is not configured to | 1: not any more | 2: it waits; unchanged unless RC_OK.
+ * out: waits, 0: wait_for_all is off | 1: the wait is over | 2: it waits; unchanged unless RC_OK.
  * returns: RC_OK | RC_AGAIN | RC_GONE. */
 RC_MUST_CHECK enum rc confmap_wait_for_all(uint32_t *waits);
 

@@ -22,7 +22,7 @@ scenario()
 	reload_refused
 	lab_device_stop node1
 	lab_device_start node1
-	lab_require 10 "node1 says that it waits" scene_logged node1 "nothing is started before a reload succeeds"
+	lab_require 10 "node1 says that it waits" scene_logged node1 "so qarbd waits until a reload succeeds"
 	sleep 2
 	lab_votes_not node1 || lab_blame voted "node1 votes with what corosync has left of the arbiters"
 	lab_votes node2 || lab_blame voted "node2, which was not restarted, has lost the vote"
