@@ -1,86 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl check`: each configuration has one deliberate fault, and one line must name it. */
-#include "fixture_tool.h"
-#include "base/util.h"
-#include "config/config.h"
+#include "fixture_check.h"
 #include "qarbctl/shared/ctl.h"
-
-/* A regular file may be a quorum disk, and every machine has this one. */
-#define A_FILE "/proc/version"
-
-static char path[BLKDEV_PATH_SIZE];
-static uid_t user; /* as the command sees it, whoever runs the test */
-
-uid_t __wrap_geteuid(void);
-enum rc __wrap_blkdev_find_label(const char *root, const char *label,
-				 const struct blkdev_known *known, char *found, char *other,
-				 size_t size);
-
-/* The disks of this machine are not read. */
-enum rc __wrap_blkdev_find_label(const char *root, const char *label,
-				 const struct blkdev_known *known, char *found, char *other,
-				 size_t size)
-{
-	(void)root;
-	(void)known;
-	(void)size;
-	found[0] = other[0] = 0;
-	return strcmp(label, "on-no-disk") == 0 ? RC_NOTFOUND : RC_OK;
-}
-
-uid_t __wrap_geteuid(void)
-{
-	return user;
-}
-
-static const char *const good_nodes =
-	" node {\n  nodeid: 1\n  name: a\n }\n node {\n  nodeid: 2\n  name: b\n }\n";
-
-enum place { TOTEM, QUORUM, DEVICE, QARB, SAN1, NODES, PLACES };
-
-/* returns: good, a line `key: value`, or nothing where text has a line of this key; in: here, it is
- * looked for before the first brace alone. */
-static const char *unless(const char *text, bool here, const char *good)
-{
-	size_t length = strcspn(good, ":") + 1;
-
-	while (text[0] != 0) {
-		text += strspn(text, " \n");
-		if (strncmp(text, good, length) == 0)
-			return "";
-		if (here && strpbrk(text, "{}\n") != NULL && strpbrk(text, "{}\n")[0] != '\n')
-			break;
-		text += strcspn(text, "\n");
-	}
-	return good;
-}
-
-/* A key given twice is a fault of its own: a planted line is in the place of the good one. */
-static void plant(enum place place, const char *text)
-{
-	static char whole[8192];
-	const char *at[PLACES] = { "", "", "", "", "", "" };
-	const char *san1 = place == SAN1 ? text : "";
-
-	at[place] = text;
-	(void)snprintf(whole, sizeof(whole),
-		       "totem {\n version: 2\n cluster_name: demo\n token: 1000\n %s\n}\n"
-		       "quorum {\n provider: corosync_votequorum\n %s\n device {\n  %s\n"
-		       "  %s\n  %s\n  %s\n  qarb {\n   %s\n   %s\n"
-		       "   arbiter {\n    san1 {\n     %s\n     %s\n     %s\n    }\n   }\n  }\n"
-		       " }\n}\nnodelist {\n%s}\n",
-		       at[TOTEM], at[QUORUM], unless(text, false, "model: qarb"),
-		       unless(text, false, "timeout: 450"),
-		       unless(text, false, "sync_timeout: 900"), at[DEVICE],
-		       unless(text, false, "dead_ms: 900"), at[QARB],
-		       unless(san1, true, "type: disk"), unless(san1, true, "device: " A_FILE),
-		       at[SAN1], place == NODES ? text : good_nodes);
-	write_conf(whole);
-}
-
-#define NODE(id, more) " node {\n  nodeid: " #id "\n  name: n" #id "\n  " more "\n }\n"
-#define LONG "a123456789a123456789a123456789a123456789"
-#define NAMED(id, name) " node {\n  nodeid: " #id "\n  " name "\n }\n"
 
 static const struct planted {
 	enum place place;
@@ -245,20 +166,11 @@ static const struct planted {
 	{ TOTEM, "frob", 1, "qarbctl: ", "line" },
 };
 
-static uint32_t lines_of(const char *text)
-{
-	uint32_t n = 0;
-
-	for (; (text = strchr(text, '\n')) != NULL; text++)
-		n++;
-	return n;
-}
-
 static void a_good_configuration_gives_no_line_but_that(void **state)
 {
 	(void)state;
 	plant(TOTEM, "");
-	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
+	assert_int_equal(check(), 0);
 	assert_string_equal(out, "configuration good: 2 nodes, 1 arbiter\n");
 	assert_string_equal(err, "");
 }
@@ -272,7 +184,7 @@ static void each_planted_fault_has_its_one_line(void **state)
 		int status;
 
 		plant(p->place, p->text);
-		status = call(check_main, "check", "--config", conf, NULL);
+		status = check();
 		if (p->status == 0)
 			line = strchr(out, '\n') == NULL ? out : strchr(out, '\n') + 1;
 		if (status != p->status || lines_of(line) != 1 ||
@@ -284,29 +196,12 @@ static void each_planted_fault_has_its_one_line(void **state)
 	assert_true(ARRAY_SIZE(planted) >= 30);
 }
 
-static void a_label_that_no_disk_has_is_named(void **state)
-{
-	static const struct config c = {
-		.policy.arbiter_count = 2,
-		.arbiter = { { .name = "disk", .label = "on-no-disk" },
-			     { .name = "w1", .device = "witness:arbiter.example.org" } },
-	};
-	struct config_problems found = { .count = 0 };
-
-	(void)state;
-	config_warn_labels(&c, &found);
-	assert_int_equal(found.count, 1);
-	assert_non_null(strstr(found.line[0],
-			       "arbiter.disk: no disk of this node has the label "
-			       "on-no-disk: 'qarbctl disk init --label on-no-disk "));
-}
-
 static void without_evictions_names_are_not_missed(void **state)
 {
 	(void)state;
 	plant(NODES, NAMED(1, "") NAMED(2, "") "}\nquorum {\n device {\n  qarb {\n   evict: off\n"
 					       "  }\n }\n");
-	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
+	assert_int_equal(check(), 0);
 	assert_int_equal(lines_of(out), 1);
 }
 
@@ -314,7 +209,7 @@ static void other_transports_take_large_node_ids(void **state)
 {
 	(void)state;
 	plant(NODES, NODE(1, "") NODE(65536, "") "}\ntotem {\n transport: udpu\n");
-	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
+	assert_int_equal(check(), 0);
 	assert_int_equal(lines_of(out), 1);
 }
 
@@ -323,133 +218,9 @@ static void a_tie_breaker_of_one_node_is_for_two(void **state)
 	(void)state;
 	plant(NODES, NODE(1, "") NODE(2, "") NODE(7, "") "}\nquorum {\n device {\n  qarb {\n"
 							 "   tie_breaker: 2\n  }\n }\n");
-	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
+	assert_int_equal(check(), 0);
 	assert_non_null(strstr(out, "tie_breaker = 2: names one of 3 nodes"));
 	assert_int_equal(lines_of(out), 2);
-}
-
-static void a_name_that_the_kernel_gives_anew_is_warned_of(void **state)
-{
-	(void)state;
-	plant(SAN1, "device: /dev/sd0");
-	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
-	assert_non_null(strstr(out, "san1.device = /dev/sd0: this name may refer to another disk"));
-	assert_non_null(strstr(out, "san1.device = /dev/sd0: there is no such device"));
-	assert_int_equal(lines_of(out), 3);
-}
-
-static void one_disk_by_two_paths_is_warned_of(void **state)
-{
-	char text[2 * BLKDEV_PATH_SIZE];
-	char folder[BLKDEV_PATH_SIZE];
-
-	(void)state;
-	assert_true(fixture_file("disk", 4096, path));
-	fixture_path(".", folder);
-	(void)snprintf(
-		text, sizeof(text),
-		"device: %.200s\n    }\n    san2 {\n     type: disk\n     device: %.200s/disk",
-		path, folder);
-	plant(SAN1, text);
-	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
-	assert_non_null(strstr(out, "warning: quorum.device.qarb.arbiter.san2.device = "));
-	assert_non_null(strstr(out, "the same disk as that of arbiter san1"));
-	/* A path that does not exist is compared only as text. */
-	(void)unlink(path);
-	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
-	assert_null(strstr(out, "the same disk"));
-}
-
-static void the_watchdog_of_sbd_outlasts_sync_timeout(void **state)
-{
-	static const struct {
-		const char *text;
-		bool warned;
-	} table[] = {
-		{ "", false },
-		{ "#SBD_WATCHDOG_TIMEOUT=1\n", false },
-		{ "SBD_WATCHDOG_TIMEOUT=5\n", false },
-		{ "SBD_WATCHDOG_TIMEOUT=\"5\"\nSBD_WATCHDOG_TIMEOUT='2'\n", true },
-		{ "SBD_DEVICE=''\n SBD_WATCHDOG_TIMEOUT=4\n", true },
-	};
-
-	(void)state;
-	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		assert_true(fixture_file("disk", 0, path));
-		assert_true(fixture_put(path, table[i].text, strlen(table[i].text), 0));
-		plant(DEVICE, "sync_timeout: 4000\n  timeout: 450\n }\n}\n"
-			      "totem {\n token: 6000\n}\nquorum {\n device {");
-		assert_int_equal(call(check_main, "check", "--sbd", path, "--config", conf, NULL),
-				 0);
-		if ((strstr(out, "SBD_WATCHDOG_TIMEOUT = ") != NULL) != table[i].warned ||
-		    lines_of(out) != (table[i].warned ? 2u : 1u))
-			fail_msg("'%s':\n%s%s", table[i].text, out, err);
-	}
-	refused(call(check_main, "check", "--sbd", "/nonexistent", "--config", "/nonexistent",
-		     NULL),
-		1, "/nonexistent");
-	assert_int_equal(call(check_main, "check", "--sbd", "/", "--config", conf, NULL), 1);
-	assert_non_null(strstr(err, "/: cannot be read"));
-}
-
-/* As `sbd create` writes it: the time is at byte 16, in the network's byte order. */
-static void the_time_in_the_header_of_sbds_disk_counts(void **state)
-{
-	static const char header[20] = "SBD_SBD_\x02\xff\0\0\0\0\x02\0\0\0\0\x04";
-	char device[BLKDEV_PATH_SIZE];
-	char text[BLKDEV_PATH_SIZE + 64];
-
-	(void)state;
-	assert_true(fixture_file("sbd", 4096, device));
-	assert_true(fixture_put(device, header, sizeof(header), 0));
-	(void)snprintf(text, sizeof(text), "SBD_DEVICE=\"%s\"\nSBD_WATCHDOG_TIMEOUT=60\n", device);
-	assert_true(fixture_file("disk", 0, path));
-	assert_true(fixture_put(path, text, strlen(text), 0));
-	plant(DEVICE, "sync_timeout: 4000\n  timeout: 450\n }\n}\n"
-		      "totem {\n token: 6000\n}\nquorum {\n device {");
-	assert_int_equal(call(check_main, "check", "--sbd", path, "--config", conf, NULL), 0);
-	assert_non_null(strstr(out, "its timeout (watchdog) is 4 s: must be above 4000 ms"));
-	assert_int_equal(lines_of(out), 2);
-	(void)unlink(device);
-}
-
-static void times_that_are_not_given_are_named_with_what_to_write(void **state)
-{
-	static const struct {
-		const char *keys;
-		const char *line;
-	} table[] = {
-		{ "",
-		  "timeout = (not given): corosync then uses 10000, and 30000 for sync_timeout, "
-		  "so a takeover from a dead node takes 41.3 s, and a survivor can lose "
-		  "quorum: set timeout: 375 and "
-		  "sync_timeout: 750\n" },
-		{ "timeout: 375\n",
-		  "sync_timeout = (not given): corosync then uses 30000, so a "
-		  "takeover from a dead node takes 31.5 s, and a survivor can lose quorum: set "
-		  "sync_timeout: "
-		  "750\n" },
-		{ "sync_timeout: 900\n",
-		  "timeout = (not given): corosync then uses 10000, so a "
-		  "takeover from a dead node takes 11.6 s, and a survivor can lose quorum: set "
-		  "timeout: "
-		  "375\n" },
-	};
-
-	(void)state;
-	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		char text[1024];
-
-		(void)snprintf(text, sizeof(text),
-			       "totem {\n cluster_name: demo\n token: 1000\n}\nquorum {\n"
-			       " provider: corosync_votequorum\n device {\n  model: qarb\n  %s\n"
-			       "  qarb {\n   disk: san1\n  }\n }\n}\nnodelist {\n%s}\n",
-			       table[i].keys, good_nodes);
-		write_conf(text);
-		assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
-		if (lines_of(out) != 2 || strstr(out, table[i].line) == NULL)
-			fail_msg("'%s': no '%s' in:\n%s", table[i].keys, table[i].line, out);
-	}
 }
 
 static void a_witness_on_a_node_of_the_cluster_is_warned_of(void **state)
@@ -470,241 +241,16 @@ static void a_witness_on_a_node_of_the_cluster_is_warned_of(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		char text[1024];
+		char witness[64];
 
-		(void)snprintf(text, sizeof(text),
-			       "totem {\n cluster_name: demo\n}\nquorum {\n"
-			       " provider: corosync_votequorum\n device {\n  model: qarb\n"
-			       "  timeout: 1125\n  sync_timeout: 2250\n  qarb {\n   witness: %s\n"
-			       "  }\n }\n}\nnodelist {\n%s}\n",
-			       table[i].witness,
+		(void)snprintf(witness, sizeof(witness), "witness: %s", table[i].witness);
+		write_sections("", "timeout: 1125\nsync_timeout: 2250", witness,
 			       NODE(1, "ring1_addr: 2001:db8::1")
 				       NAMED(2, "name: n2.example.org\n  ring0_addr: 192.0.2.2"));
-		write_conf(text);
-		assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
+		assert_int_equal(check(), 0);
 		if (lines_of(out) != (table[i].warned ? 2u : 1u) ||
 		    (strstr(out, ": this is a node of the cluster: ") != NULL) != table[i].warned)
 			fail_msg("'%s':\n%s", table[i].witness, out);
-	}
-}
-
-/* With the times that suit a token of 3000. */
-static void times_of_totem_that_cost_quorum_are_named_by_check_and_timing(void **state)
-{
-	static const struct {
-		const char *totem;
-		const char *begin; /* NULL: no warning */
-		const char *harm;
-	} table[] = {
-		{ "consensus: 200", "totem.consensus = 200: ", "a survivor loses quorum" },
-		{ "consensus: 1200", "totem.consensus = 1200: ", "a survivor can lose quorum" },
-		{ "consensus: 3000", NULL, NULL },
-		{ "token: 1000", "takeover time = 5107 ms: ", "a survivor loses quorum" },
-		{ "heartbeat_failures_allowed: 1",
-		  "totem.heartbeat_failures_allowed = (a timer of 764 ms): ",
-		  "can lose quorum for a while: remove" },
-		{ "heartbeat_failures_allowed: 3",
-		  "totem.heartbeat_failures_allowed = (a timer of 2192 ms): ",
-		  "can lose quorum for a while if the machine is busy" },
-		{ "heartbeat_failures_allowed: 3\n token_retransmit: 50\n max_network_delay: 10",
-		  "totem.heartbeat_failures_allowed = (a timer of 160 ms): ", "can lose quorum" },
-		/* Totem switches a timer off that is not shorter than the token. */
-		{ "heartbeat_failures_allowed: 5", NULL, NULL },
-		{ "token: 7000", NULL, NULL },
-		{ "token: 10000", "totem.token = 10000: ", "loses quorum if it pauses" },
-		{ "token: 30000",
-		  "totem.token = 30000: ", "loses quorum if it pauses for 1125 ms" },
-		{ "consensus: 20000", NULL, NULL },
-	};
-
-	(void)state;
-	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		char text[1024];
-
-		(void)snprintf(text, sizeof(text),
-			       "totem {\n cluster_name: demo\n %s\n}\nquorum {\n"
-			       " provider: corosync_votequorum\n device {\n  model: qarb\n"
-			       "  timeout: 1125\n  sync_timeout: 2250\n  qarb {\n   disk: san1\n"
-			       "   dead_ms: 2250\n  }\n }\n}\nnodelist {\n%s}\n",
-			       table[i].totem, good_nodes);
-		write_conf(text);
-		for (int timing = 0; timing <= 1; timing++) {
-			const char *line;
-
-			assert_int_equal(call(timing ? timing_main : check_main, "command",
-					      "--config", conf, NULL),
-					 0);
-			line = strstr(out, "warning: ");
-			if (table[i].begin == NULL
-				    ? line != NULL
-				    : line == NULL || strstr(line, table[i].harm) == NULL ||
-					      strstr(line, table[i].begin) != strchr(line, ' ') + 1)
-				fail_msg("'%s':\n%s", table[i].totem, out);
-		}
-	}
-}
-
-static void a_small_token_needs_a_time_for_its_links(void **state)
-{
-	static const struct {
-		const char *totem;
-		bool warned;
-	} table[] = {
-		{ "token: 430", true },
-		{ "token: 999", true },
-		{ "token: 1000", false },
-		{ "", false },
-		{ "token: 430\n transport: knet", true },
-		{ "token: 430\n transport: udpu", false },
-		{ "token: 430\n interface {\n  knet_ping_timeout: 1000\n }", false },
-		{ "token: 430\n interface {\n  knet_ping_interval: 1000\n }", true },
-	};
-
-	(void)state;
-	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		char text[1024];
-
-		(void)snprintf(text, sizeof(text),
-			       "totem {\n cluster_name: demo\n %s\n}\nquorum {\n"
-			       " provider: corosync_votequorum\n device {\n  model: qarb\n"
-			       "  timeout: 160\n  sync_timeout: 320\n  qarb {\n   disk: san1\n"
-			       "  }\n }\n}\nnodelist {\n%s}\n",
-			       table[i].totem, good_nodes);
-		write_conf(text);
-		assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
-		/* These times are too short for the default token, which has a line of its own. */
-		if (lines_of(out) != (table[i].warned || table[i].totem[0] == 0 ? 2u : 1u) ||
-		    (strstr(out, "knet_ping_timeout = (not given): ") != NULL) != table[i].warned)
-			fail_msg("'%s':\n%s", table[i].totem, out);
-	}
-}
-
-/* dead_ms follows the storage, so totem's token must become longer. */
-static void a_failover_of_multipath_takes_a_longer_token(void **state)
-{
-	static const char multipath[] = "dead_ms: 25000\n  }\n  timeout: 12500\n"
-					"  sync_timeout: 25000\n }\n}\ntotem {\n token: %s\n}\n"
-					"quorum {\n device {\n  qarb {\n";
-	char text[sizeof(multipath) + 8];
-
-	(void)state;
-	(void)snprintf(text, sizeof(text), multipath, "1000");
-	plant(QARB, text);
-	assert_int_equal(call(timing_main, "timing", "--config", conf, NULL), 0);
-	assert_non_null(
-		strstr(out, "\nwarning: the takeover time is 54528 ms longer than corosync needs"));
-	assert_non_null(strstr(out, "and so is each failover: raise totem.token by 24790 ms"));
-	(void)snprintf(text, sizeof(text), multipath, "26000");
-	plant(QARB, text);
-	assert_int_equal(call(timing_main, "timing", "--config", conf, NULL), 0);
-	assert_null(strstr(out, "warning"));
-	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
-	assert_null(strstr(out, "warning"));
-}
-
-/* A program in the place of corosync, which says this and ends with this status. */
-static void put_corosync(const char *said, int status)
-{
-	static char folder[BLKDEV_PATH_SIZE];
-	char program[BLKDEV_PATH_SIZE];
-	char text[1024];
-
-	fixture_path(".", folder);
-	programs = folder;
-	assert_true(fixture_file("corosync", 0, program));
-	(void)snprintf(text, sizeof(text),
-		       "#!/bin/sh\n[ \"$1 $2\" = '-t -c' ] || exit 0\n%s\nexit %d\n", said, status);
-	assert_true(fixture_put(program, text, strlen(text), 0));
-	assert_int_equal(chmod(program, 0755), 0);
-}
-
-/* Unless a test puts another one there, corosync accepts every file. */
-static int make_folder_with_corosync(void **state)
-{
-	if (make_folder(state) != 0)
-		return -1;
-	put_corosync("", 0);
-	return 0;
-}
-
-static int restore_corosync(void **state)
-{
-	(void)state;
-	user = 0;
-	put_corosync("", 0);
-	return 0;
-}
-
-static void a_corosync_that_was_not_asked_is_reported(void **state)
-{
-	(void)state;
-	plant(TOTEM, "");
-	put_corosync("", 8);
-	user = 1000;
-	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
-	assert_string_equal(out, "configuration good: 2 nodes, 1 arbiter\n"
-				 "note: 'corosync -t' was skipped, because it needs root: "
-				 "corosync may still refuse this file\n");
-	user = 0;
-	programs = "/nonexistent";
-	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
-	assert_non_null(strstr(out, "was skipped, because corosync was not found: "));
-}
-
-static void what_corosync_does_not_start_with_is_not_good(void **state)
-{
-	(void)state;
-	plant(TOTEM, "");
-	put_corosync("", 0);
-	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
-	put_corosync("echo 'line 7: Line too long' >&2", 8);
-	refused(call(check_main, "check", "--config", conf, NULL), 1,
-		"qarbctl: corosync does not start with it: line 7: Line too long\n");
-	put_corosync("echo 'Dec 23 00:00:00 warning [MAIN  ] old' >&2\n"
-		     "echo 'Dec 23 00:00:00 error   [MAIN  ] no address' >&2\n"
-		     "echo 'Dec 23 00:00:00 error   [MAIN  ] exiting' >&2",
-		     8);
-	refused(call(check_main, "check", "--config", conf, NULL), 1,
-		"qarbctl: corosync does not start with it: no address\n");
-	/* An administrator's machine is none of the nodes. */
-	put_corosync("echo 'No valid name found for local host' >&2", 8);
-	assert_int_equal(call(check_main, "check", "--config", conf, NULL), 0);
-	assert_non_null(strstr(out, "\nwarning: this machine is not in the node list"));
-	/* It writes to its log alone. */
-	put_corosync("", 8);
-	refused(call(check_main, "check", "--config", conf, NULL), 1, "its log says why");
-}
-
-/* `check -c <(ssh node cat /etc/corosync/corosync.conf)`: corosync is to read it, too. */
-static void what_can_be_read_only_once_is_judged_as_a_file_is(void **state)
-{
-	static const char faulty[] = "quorum {\n";
-	char fifo[BLKDEV_PATH_SIZE], text[2048];
-	size_t size;
-	FILE *f;
-
-	(void)state;
-	plant(TOTEM, "");
-	f = fopen(conf, "re");
-	assert_non_null(f);
-	size = fread(text, 1, sizeof(text), f);
-	assert_int_equal(fclose(f), 0);
-	put_corosync(
-		"PATH=/usr/bin:/bin; grep -q '^nodelist' \"$3\" && exit 0; echo 'it is empty' >&2",
-		8);
-	for (int bad = 0; bad <= 1; bad++) {
-		int ends[2];
-
-		assert_int_equal(pipe(ends), 0);
-		assert_true(write(ends[1], bad ? faulty : text, bad ? sizeof(faulty) - 1 : size) >
-			    0);
-		assert_int_equal(close(ends[1]), 0);
-		(void)snprintf(fifo, sizeof(fifo), "/dev/fd/%d", ends[0]);
-		if (bad)
-			refused(call(check_main, "check", "--config", fifo, NULL), 1, fifo);
-		else
-			assert_int_equal(call(check_main, "check", "--config", fifo, NULL), 0);
-		assert_int_equal(close(ends[0]), 0);
 	}
 }
 
@@ -721,25 +267,10 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_good_configuration_gives_no_line_but_that),
 		cmocka_unit_test(each_planted_fault_has_its_one_line),
-		cmocka_unit_test(a_label_that_no_disk_has_is_named),
 		cmocka_unit_test(without_evictions_names_are_not_missed),
 		cmocka_unit_test(other_transports_take_large_node_ids),
 		cmocka_unit_test(a_tie_breaker_of_one_node_is_for_two),
-		cmocka_unit_test(a_name_that_the_kernel_gives_anew_is_warned_of),
-		cmocka_unit_test(one_disk_by_two_paths_is_warned_of),
-		cmocka_unit_test(the_watchdog_of_sbd_outlasts_sync_timeout),
-		cmocka_unit_test(the_time_in_the_header_of_sbds_disk_counts),
-		cmocka_unit_test(times_that_are_not_given_are_named_with_what_to_write),
 		cmocka_unit_test(a_witness_on_a_node_of_the_cluster_is_warned_of),
-		cmocka_unit_test(times_of_totem_that_cost_quorum_are_named_by_check_and_timing),
-		cmocka_unit_test(a_small_token_needs_a_time_for_its_links),
-		cmocka_unit_test(a_failover_of_multipath_takes_a_longer_token),
-		cmocka_unit_test_teardown(a_corosync_that_was_not_asked_is_reported,
-					  restore_corosync),
-		cmocka_unit_test_teardown(what_corosync_does_not_start_with_is_not_good,
-					  restore_corosync),
-		cmocka_unit_test_teardown(what_can_be_read_only_once_is_judged_as_a_file_is,
-					  restore_corosync),
 		cmocka_unit_test(wrong_words_are_explained_in_one_line),
 	};
 

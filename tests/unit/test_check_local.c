@@ -1,0 +1,207 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `qarbctl check`: the checks that depend on this machine's disks, sbd and corosync. */
+#include "fixture_check.h"
+#include "qarbctl/shared/ctl.h"
+
+static char path[BLKDEV_PATH_SIZE];
+
+static void a_label_that_no_disk_has_is_named(void **state)
+{
+	static const struct config c = {
+		.policy.arbiter_count = 2,
+		.arbiter = { { .name = "disk", .label = "on-no-disk" },
+			     { .name = "w1", .device = "witness:arbiter.example.org" } },
+	};
+	struct config_problems found = { .count = 0 };
+
+	(void)state;
+	config_warn_labels(&c, &found);
+	assert_int_equal(found.count, 1);
+	assert_non_null(strstr(found.line[0],
+			       "arbiter.disk: no disk of this node has the label "
+			       "on-no-disk: 'qarbctl disk init --label on-no-disk "));
+}
+
+static void an_unstable_device_name_is_warned_of(void **state)
+{
+	(void)state;
+	plant(SAN1, "device: /dev/sd0");
+	assert_int_equal(check(), 0);
+	assert_non_null(strstr(out, "san1.device = /dev/sd0: this name may refer to another disk"));
+	assert_non_null(strstr(out, "san1.device = /dev/sd0: there is no such device"));
+	assert_int_equal(lines_of(out), 3);
+}
+
+static void one_disk_by_two_paths_is_warned_of(void **state)
+{
+	char text[2 * BLKDEV_PATH_SIZE];
+	char folder[BLKDEV_PATH_SIZE];
+
+	(void)state;
+	assert_true(fixture_file("disk", 4096, path));
+	fixture_path(".", folder);
+	(void)snprintf(
+		text, sizeof(text),
+		"device: %.200s\n    }\n    san2 {\n     type: disk\n     device: %.200s/disk",
+		path, folder);
+	plant(SAN1, text);
+	assert_int_equal(check(), 0);
+	assert_non_null(strstr(out, "warning: quorum.device.qarb.arbiter.san2.device = "));
+	assert_non_null(strstr(out, "the same disk as that of arbiter san1"));
+	/* A path that does not exist is compared only as text. */
+	(void)unlink(path);
+	assert_int_equal(check(), 0);
+	assert_null(strstr(out, "the same disk"));
+}
+
+static void the_watchdog_of_sbd_outlasts_sync_timeout(void **state)
+{
+	static const struct {
+		const char *text;
+		bool warned;
+	} table[] = {
+		{ "", false },
+		{ "#SBD_WATCHDOG_TIMEOUT=1\n", false },
+		{ "SBD_WATCHDOG_TIMEOUT=5\n", false },
+		{ "SBD_WATCHDOG_TIMEOUT=\"5\"\nSBD_WATCHDOG_TIMEOUT='2'\n", true },
+		{ "SBD_DEVICE=''\n SBD_WATCHDOG_TIMEOUT=4\n", true },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
+		assert_true(fixture_file("disk", 0, path));
+		assert_true(fixture_put(path, table[i].text, strlen(table[i].text), 0));
+		plant(DEVICE, "sync_timeout: 4000\n  timeout: 450\n }\n}\n"
+			      "totem {\n token: 6000\n}\nquorum {\n device {");
+		assert_int_equal(call(check_main, "check", "--sbd", path, "--config", conf, NULL),
+				 0);
+		if ((strstr(out, "SBD_WATCHDOG_TIMEOUT = ") != NULL) != table[i].warned ||
+		    lines_of(out) != (table[i].warned ? 2u : 1u))
+			fail_msg("'%s':\n%s%s", table[i].text, out, err);
+	}
+	refused(call(check_main, "check", "--sbd", "/nonexistent", "--config", "/nonexistent",
+		     NULL),
+		1, "/nonexistent");
+	assert_int_equal(call(check_main, "check", "--sbd", "/", "--config", conf, NULL), 1);
+	assert_non_null(strstr(err, "/: cannot be read"));
+}
+
+/* As `sbd create` writes it: the time is at byte 16, in the network's byte order. */
+static void the_time_in_the_header_of_sbds_disk_counts(void **state)
+{
+	static const char header[20] = "SBD_SBD_\x02\xff\0\0\0\0\x02\0\0\0\0\x04";
+	char device[BLKDEV_PATH_SIZE];
+	char text[BLKDEV_PATH_SIZE + 64];
+
+	(void)state;
+	assert_true(fixture_file("sbd", 4096, device));
+	assert_true(fixture_put(device, header, sizeof(header), 0));
+	(void)snprintf(text, sizeof(text), "SBD_DEVICE=\"%s\"\nSBD_WATCHDOG_TIMEOUT=60\n", device);
+	assert_true(fixture_file("disk", 0, path));
+	assert_true(fixture_put(path, text, strlen(text), 0));
+	plant(DEVICE, "sync_timeout: 4000\n  timeout: 450\n }\n}\n"
+		      "totem {\n token: 6000\n}\nquorum {\n device {");
+	assert_int_equal(call(check_main, "check", "--sbd", path, "--config", conf, NULL), 0);
+	assert_non_null(strstr(out, "its timeout (watchdog) is 4 s: must be above 4000 ms"));
+	assert_int_equal(lines_of(out), 2);
+	(void)unlink(device);
+}
+
+static int restore_corosync(void **state)
+{
+	(void)state;
+	user = 0;
+	put_corosync("", 0);
+	return 0;
+}
+
+static void a_corosync_that_was_not_asked_is_reported(void **state)
+{
+	(void)state;
+	plant(TOTEM, "");
+	put_corosync("", 8);
+	user = 1000;
+	assert_int_equal(check(), 0);
+	assert_string_equal(out, "configuration good: 2 nodes, 1 arbiter\n"
+				 "note: 'corosync -t' was skipped, because it needs root: "
+				 "corosync may still refuse this file\n");
+	user = 0;
+	programs = "/nonexistent";
+	assert_int_equal(check(), 0);
+	assert_non_null(strstr(out, "was skipped, because corosync was not found: "));
+}
+
+static void what_corosync_does_not_start_with_is_not_good(void **state)
+{
+	(void)state;
+	plant(TOTEM, "");
+	put_corosync("", 0);
+	assert_int_equal(check(), 0);
+	put_corosync("echo 'line 7: Line too long' >&2", 8);
+	refused(check(), 1, "qarbctl: corosync does not start with it: line 7: Line too long\n");
+	put_corosync("echo 'Dec 23 00:00:00 warning [MAIN  ] old' >&2\n"
+		     "echo 'Dec 23 00:00:00 error   [MAIN  ] no address' >&2\n"
+		     "echo 'Dec 23 00:00:00 error   [MAIN  ] exiting' >&2",
+		     8);
+	refused(check(), 1, "qarbctl: corosync does not start with it: no address\n");
+	/* An administrator's machine is none of the nodes. */
+	put_corosync("echo 'No valid name found for local host' >&2", 8);
+	assert_int_equal(check(), 0);
+	assert_non_null(strstr(out, "\nwarning: this machine is not in the node list"));
+	/* corosync writes only to its log. */
+	put_corosync("", 8);
+	refused(check(), 1, "its log says why");
+}
+
+/* `check -c <(ssh node cat /etc/corosync/corosync.conf)`: corosync must read it, too. */
+static void a_pipe_is_checked_like_a_file(void **state)
+{
+	static const char faulty[] = "quorum {\n";
+	char fifo[BLKDEV_PATH_SIZE], text[2048];
+	size_t size;
+	FILE *f;
+
+	(void)state;
+	plant(TOTEM, "");
+	f = fopen(conf, "re");
+	assert_non_null(f);
+	size = fread(text, 1, sizeof(text), f);
+	assert_int_equal(fclose(f), 0);
+	put_corosync(
+		"PATH=/usr/bin:/bin; grep -q '^nodelist' \"$3\" && exit 0; echo 'it is empty' >&2",
+		8);
+	for (int bad = 0; bad <= 1; bad++) {
+		int ends[2];
+
+		assert_int_equal(pipe(ends), 0);
+		assert_true(write(ends[1], bad ? faulty : text, bad ? sizeof(faulty) - 1 : size) >
+			    0);
+		assert_int_equal(close(ends[1]), 0);
+		(void)snprintf(fifo, sizeof(fifo), "/dev/fd/%d", ends[0]);
+		if (bad)
+			refused(call(check_main, "check", "--config", fifo, NULL), 1, fifo);
+		else
+			assert_int_equal(call(check_main, "check", "--config", fifo, NULL), 0);
+		assert_int_equal(close(ends[0]), 0);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_teardown(a_label_that_no_disk_has_is_named, restore_corosync),
+		cmocka_unit_test_teardown(an_unstable_device_name_is_warned_of, restore_corosync),
+		cmocka_unit_test_teardown(one_disk_by_two_paths_is_warned_of, restore_corosync),
+		cmocka_unit_test_teardown(the_watchdog_of_sbd_outlasts_sync_timeout,
+					  restore_corosync),
+		cmocka_unit_test_teardown(the_time_in_the_header_of_sbds_disk_counts,
+					  restore_corosync),
+		cmocka_unit_test_teardown(a_corosync_that_was_not_asked_is_reported,
+					  restore_corosync),
+		cmocka_unit_test_teardown(what_corosync_does_not_start_with_is_not_good,
+					  restore_corosync),
+		cmocka_unit_test_teardown(a_pipe_is_checked_like_a_file, restore_corosync),
+	};
+
+	return cmocka_run_group_tests(tests, make_folder_with_corosync, remove_folder);
+}

@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The keys of disks and witnesses. */
+#include "config/config.h"
+#include "fixture_config.h"
+
+#define W1 QARB "arbiter.w1."
+
+static void no_arbiter_is_a_valid_waiting_state(void **state)
+{
+	(void)state;
+	drop("quorum.device.qarb.arbiter.san1.type");
+	drop("quorum.device.qarb.arbiter.san1.device");
+	accepted();
+	assert_int_equal(config.policy.arbiter_count, 0);
+}
+
+static void a_disk_may_be_given_flat_by_path_or_label(void **state)
+{
+	(void)state;
+	drop("quorum.device.qarb.arbiter.san1.type");
+	drop("quorum.device.qarb.arbiter.san1.device");
+	set(QARB "disk", "/dev/sdz");
+	accepted();
+	assert_string_equal(config.arbiter[0].device, "/dev/sdz");
+	set(QARB "disk", "blue");
+	accepted();
+	assert_string_equal(config.arbiter[0].device, "");
+	assert_string_equal(config.arbiter[0].label, "blue");
+}
+
+static void what_is_wrong_with_a_witness_names_the_key(void **state)
+{
+	static const struct {
+		const char *key;
+		const char *value;
+		const char *words;
+	} table[] = {
+		{ W1 "host", "", "a host is needed" },
+		{ W1 "host", "a b c d e", "4 hosts" },
+		{ W1 "host", "a/b", "a host is a name" },
+		{ W1 "host", "arbiter.example.org:10810", "a key of its own, 'port'" },
+		{ W1 "host", "2001:db8::1,192.0.2.9:10810", "a key of its own, 'port'" },
+		{ W1 "port", "0", "1 to 65535" },
+		{ W1 "port", "nbd", "1 to 65535" },
+		{ W1 "export", "../x", "letters, digits" },
+		{ W1 "tls", "maybe", "off, on" },
+		{ W1 "device", "/dev/sdz", "only for type disk" },
+	};
+
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
+		char begin[200];
+
+		(void)start(state);
+		set(W1 "type", "witness");
+		set(W1 "host", "192.0.2.1");
+		set(table[i].key, table[i].value);
+		(void)snprintf(begin, sizeof(begin), "%s = %s:", table[i].key, table[i].value);
+		refused(begin, table[i].words);
+	}
+	(void)start(state);
+	set(W1 "type", "witness");
+	refused(W1 "host = (not given):", "a host is needed");
+	set(W1 "host", "192.0.2.1");
+	set("totem.cluster_name", "a/b");
+	refused(W1 "export = (not given):", "totem.cluster_name = a/b is not a name");
+	(void)start(state);
+	set(QARB "arbiter.san1.host", "192.0.2.1");
+	refused("quorum.device.qarb.arbiter.san1.host = 192.0.2.1:", "only for type witness");
+	(void)start(state);
+	set(QARB "witness", "a:0");
+	refused("quorum.device.qarb.witness = a:0:", "a port is");
+}
+
+static void a_witness_is_a_disk_at_an_address(void **state)
+{
+	(void)state;
+	drop("quorum.device.qarb.arbiter.san1.type");
+	drop("quorum.device.qarb.arbiter.san1.device");
+	set(QARB "witness", "arbiter.example.org");
+	accepted();
+	assert_int_equal(config.policy.arbiter_count, 1);
+	assert_string_equal(config.arbiter[0].name, "witness");
+	assert_string_equal(config.arbiter[0].device, "witness:arbiter.example.org/lab");
+	set(QARB "witness", "a, b  c\td:10810");
+	accepted();
+	assert_string_equal(config.arbiter[0].device, "witness:a,b,c,d:10810/lab");
+	drop("quorum.device.qarb.witness");
+	set(W1 "type", "witness");
+	set(W1 "host", "192.0.2.10 2001:db8::1");
+	set(W1 "port", "10810");
+	set(W1 "export", "mine");
+	set(W1 "tls", "off");
+	accepted();
+	assert_string_equal(config.arbiter[0].device,
+			    "witness:192.0.2.10,[2001:db8::1]:10810/mine?tls=off");
+	problems.count = 0;
+	config_warn(&items, &config, &problems);
+	assert_non_null(strstr(problems.line[problems.count - 1], W1 "tls = off: "));
+}
+
+static void arbiters_are_numbered_by_name_whatever_the_order_of_keys(void **state)
+{
+	(void)state;
+	set(QARB "arbiter.alpha.label", "a");
+	set(QARB "arbiter.alpha.type", "disk");
+	accepted();
+	assert_int_equal(config.policy.arbiter_count, 2);
+	assert_string_equal(config.arbiter[0].name, "alpha");
+	assert_string_equal(config.arbiter[0].label, "a");
+	assert_string_equal(config.arbiter[1].name, "san1");
+	assert_int_equal(config.policy.witnesses, 0);
+	set(QARB "witness", "arbiter.example.org");
+	accepted();
+	assert_int_equal(config.policy.witnesses, 1U << 2);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup(no_arbiter_is_a_valid_waiting_state, start),
+		cmocka_unit_test_setup(a_disk_may_be_given_flat_by_path_or_label, start),
+		cmocka_unit_test_setup(what_is_wrong_with_a_witness_names_the_key, start),
+		cmocka_unit_test_setup(a_witness_is_a_disk_at_an_address, start),
+		cmocka_unit_test_setup(arbiters_are_numbered_by_name_whatever_the_order_of_keys,
+				       start),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
