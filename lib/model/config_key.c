@@ -60,13 +60,6 @@ const char *config_key_word(enum config_key_id id, uint32_t value)
 	return value < config_keys[id].word_count ? config_keys[id].words[value] : "?";
 }
 
-const char *config_workload_word(const struct policy *p)
-{
-	uint32_t source = p->workload_auto ? WORKLOAD_AUTO : WORKLOAD_AGENT;
-
-	return config_key_word(KEY_workload_source, p->workload ? source : WORKLOAD_OFF);
-}
-
 bool config_key_is_public(const char *word)
 {
 	FOR_EACH_KEY (k)

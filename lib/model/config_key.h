@@ -57,8 +57,6 @@ void config_key_set(const struct config_key *k, void *owner, uint32_t value);
 
 /* returns: the word for a value of a key, "?" if there is none. */
 const char *config_key_word(enum config_key_id id, uint32_t value);
-/* returns: the value of the key `workload` that results in this policy. */
-const char *config_workload_word(const struct policy *p);
 /* in: word, the last part of a key.  returns: whether such a key has the flag KEY_PUBLIC. */
 bool config_key_is_public(const char *word);
 
