@@ -1,34 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "base/bytes.h"
 
-/* Sixteen bytes in one register, on whatever processor. */
-typedef uint64_t lanes __attribute__((vector_size(16)));
-
-static lanes load_lanes(const uint8_t *p)
-{
-	lanes v;
-
-	memcpy(&v, p, sizeof(v));
-	return v;
-}
-
 bool bytes_all_zero(const uint8_t *p, size_t size)
 {
-	lanes a = { 0, 0 };
-	lanes b = { 0, 0 };
-	uint8_t rest = 0;
-
-	/* Half of every block is zero and read in each beat: two sums side by side. */
-	for (; size >= 64; p += 64, size -= 64) {
-		a |= load_lanes(p) | load_lanes(p + 16);
-		b |= load_lanes(p + 32) | load_lanes(p + 48);
-	}
-	for (; size >= 16; p += 16, size -= 16)
-		a |= load_lanes(p);
-	for (; size != 0; p++, size--)
-		rest |= *p;
-	a |= b;
-	return (a[0] | a[1] | rest) == 0;
+	/* Compare each byte with the next one: memcmp() is much faster than a loop. */
+	return size == 0 || (p[0] == 0 && memcmp(p, p + 1, size - 1) == 0);
 }
 
 void bytes_reader_init(struct bytes_reader *r, const uint8_t *data, size_t size)

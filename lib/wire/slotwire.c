@@ -11,15 +11,6 @@
 
 static const uint8_t magic[8] = { 'Q', 'A', 'R', 'B', 'S', 'L', 'O', 'T' };
 
-/* returns: the sum of all bytes before AT_SUM. Half of a block is zero, and the sum of zeros needs
- * no work for each byte. */
-static uint32_t sum_of(const uint8_t *block)
-{
-	if (!bytes_all_zero(block + AT_TAIL, AT_SUM - AT_TAIL))
-		return crc32c_sum(block, AT_SUM);
-	return crc32c_append_zeros(crc32c_sum(block, AT_TAIL), AT_SUM - AT_TAIL);
-}
-
 static void put_ballot(uint8_t *p, const struct ballot *b)
 {
 	bytes_store_u64(p, b->counter);
@@ -132,7 +123,7 @@ void slotwire_encode(const struct slot *s, const uint8_t uuid[UUID_SIZE], uint32
 		bytes_store_u64(p, s->poison[i].incarnation);
 		bytes_store_u32(p + 8, s->poison[i].node_id);
 	}
-	bytes_store_u32(block + AT_SUM, sum_of(block));
+	bytes_store_u32(block + AT_SUM, crc32c_sum(block, AT_SUM));
 }
 
 /* in: p, a ballot.  returns: whether its unused bytes are zero. */
@@ -367,7 +358,7 @@ static void take(const uint8_t *block, struct slot *s)
 enum rc slotwire_decode(const uint8_t *block, const uint8_t uuid[UUID_SIZE], uint32_t slot_index,
 			uint32_t copy, struct slot *s)
 {
-	enum rc rc = verify(block, sum_of(block), uuid, slot_index, copy);
+	enum rc rc = verify(block, crc32c_sum(block, AT_SUM), uuid, slot_index, copy);
 
 	if (rc == RC_OK)
 		take(block, s);
@@ -390,7 +381,7 @@ enum rc slotwire_choose(const uint8_t *copies, const uint8_t uuid[UUID_SIZE], ui
 	uint8_t newest = 0;
 
 	for (uint32_t i = 0; i < SLOTWIRE_COPIES; i++) {
-		sum[i] = sum_of(block[i]);
+		sum[i] = crc32c_sum(block[i], AT_SUM);
 		rc[i] = verify(block[i], sum[i], uuid, slot_index, i);
 	}
 	*fingerprint = (uint64_t)fingerprint_of(sum[0], block[0]) << 32 |

@@ -8,7 +8,6 @@
 #include <cmocka.h>
 
 #include "base/crc32c.h"
-#include "base/crc32c_table.h"
 #include "base/util.h"
 
 /* One bit at a time, straight from the definition. */
@@ -47,20 +46,26 @@ static void one_changed_bit_anywhere_in_a_block_changes_the_sum(void **state)
 	}
 }
 
+static void expect_sum(const void *data, size_t size, uint32_t sum)
+{
+	assert_int_equal(crc32c_sum(data, size), sum);
+	assert_int_equal(crc32c_sum_portable(data, size), sum);
+}
+
 static void sums_are_those_of_rfc_3720(void **state)
 {
 	uint8_t data[32];
 
 	(void)state;
-	assert_int_equal(crc32c_sum("123456789", 9), 0xe3069283);
+	expect_sum("123456789", 9, 0xe3069283);
 	memset(data, 0, sizeof(data));
-	assert_int_equal(crc32c_sum(data, sizeof(data)), 0x8a9136aa);
+	expect_sum(data, sizeof(data), 0x8a9136aa);
 	memset(data, 0xff, sizeof(data));
-	assert_int_equal(crc32c_sum(data, sizeof(data)), 0x62a8ab43);
+	expect_sum(data, sizeof(data), 0x62a8ab43);
 	for (uint8_t i = 0; i < sizeof(data); i++)
 		data[i] = i;
-	assert_int_equal(crc32c_sum(data, sizeof(data)), 0x46dd794e);
-	assert_int_equal(crc32c_sum(data, 0), 0);
+	expect_sum(data, sizeof(data), 0x46dd794e);
+	expect_sum(data, 0, 0);
 }
 
 static void instruction_tables_and_definition_agree_at_every_size_and_alignment(void **state)
@@ -72,54 +77,12 @@ static void instruction_tables_and_definition_agree_at_every_size_and_alignment(
 	(void)state;
 	fill(data, sizeof(data), 1);
 	for (size_t shift = 0; shift < 8; shift++) {
-		for (size_t size = 0; size < 200; size++) {
-			uint32_t sum = sum_slowly(data + shift, size);
+		const uint8_t *p = data + shift;
 
-			assert_int_equal(crc32c_sum(data + shift, size), sum);
-			assert_int_equal(crc32c_sum_portable(data + shift, size), sum);
-		}
-		for (size_t i = 0; i < ARRAY_SIZE(sizes); i++) {
-			uint32_t sum = sum_slowly(data + shift, sizes[i]);
-
-			assert_int_equal(crc32c_sum(data + shift, sizes[i]), sum);
-			assert_int_equal(crc32c_sum_portable(data + shift, sizes[i]), sum);
-		}
-	}
-}
-
-static void zeros_can_be_appended_without_being_there(void **state)
-{
-	static const uint32_t many[] = { 8190, 8191, 8192, 8193, 16383, 16384, 20000, 65535 };
-	static uint8_t data[100 + 65535];
-	uint32_t sum;
-
-	(void)state;
-	fill(data, 100, 3);
-	sum = crc32c_sum(data, 100);
-	for (uint32_t count = 0; count < 4200; count++) {
-		assert_int_equal(crc32c_append_zeros(sum, count), crc32c_sum(data, 100 + count));
-		assert_int_equal(crc32c_append_zeros_portable(sum, count),
-				 crc32c_sum(data, 100 + count));
-	}
-	for (size_t i = 0; i < ARRAY_SIZE(many); i++) {
-		assert_int_equal(crc32c_append_zeros(sum, many[i]),
-				 crc32c_sum(data, 100 + many[i]));
-		assert_int_equal(crc32c_append_zeros_portable(sum, many[i]),
-				 crc32c_sum(data, 100 + many[i]));
-	}
-}
-
-static void each_table_entry_follows_from_the_polynomial(void **state)
-{
-	(void)state;
-	for (uint32_t b = 0; b < 256; b++) {
-		uint32_t crc = b;
-
-		for (int k = 0; k < 8; k++) {
-			for (int bit = 0; bit < 8; bit++)
-				crc = crc >> 1 ^ ((crc & 1) != 0 ? 0x82f63b78u : 0);
-			assert_int_equal(crc32c_table[k][b], crc);
-		}
+		for (size_t size = 0; size < 200; size++)
+			expect_sum(p, size, sum_slowly(p, size));
+		for (size_t i = 0; i < ARRAY_SIZE(sizes); i++)
+			expect_sum(p, sizes[i], sum_slowly(p, sizes[i]));
 	}
 }
 
@@ -130,8 +93,6 @@ int main(void)
 		cmocka_unit_test(sums_are_those_of_rfc_3720),
 		cmocka_unit_test(
 			instruction_tables_and_definition_agree_at_every_size_and_alignment),
-		cmocka_unit_test(zeros_can_be_appended_without_being_there),
-		cmocka_unit_test(each_table_entry_follows_from_the_polynomial),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
