@@ -51,6 +51,7 @@ LIBS.qarb-witness      := witness cli sys wire model base
 # The pkg-config packages that a directory and its subdirectories need.
 PKGS.lib/client   := libqb libcmap
 PKGS.lib/disk     := libnbd
+PKGS.lib/sys      := gnutls
 PKGS.qarbd        := libqb libvotequorum libcmap libcpg libcorosync_common libnbd
 PKGS.qarbctl      := libqb libcmap blkid libnbd libxml-2.0
 PKGS.witness      := nbdkit

@@ -10,8 +10,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "sys/certificate.h"
 #include "sys/smallfile.h"
-#include "wire/certdate.h"
 #include "witness/options.h"
 
 enum {
@@ -42,31 +42,18 @@ static int make_key(const char *path)
  * because the administrator may replace the certificate. */
 void keys_warn(const char *state)
 {
-	char text[CERTDATE_FILE_MAX];
+	struct certificate_expiry expiry;
 	char path[PATH_MAX];
-	char date[16] = "";
-	int64_t from_s;
-	int64_t until_s;
-	size_t length;
-	struct tm tm;
-	FILE *f;
 
 	if ((size_t)snprintf(path, sizeof(path), "%s/tls/keys.psk", state) >= sizeof(path) ||
 	    access(path, F_OK) == 0)
 		return;
 	(void)snprintf(path, sizeof(path), "%s/tls/server-cert.pem", state);
-	f = fopen(path, "re");
-	if (f == NULL)
+	if (!certificate_read_expiry(path, &expiry) ||
+	    expiry.time_s >= (int64_t)time(NULL) + KEYS_WARN_S)
 		return;
-	length = fread(text, 1, sizeof(text), f);
-	(void)fclose(f);
-	if (!certdate_read(text, length, &from_s, &until_s) ||
-	    until_s >= (int64_t)time(NULL) + KEYS_WARN_S)
-		return;
-	if (gmtime_r(&(time_t){ (time_t)until_s }, &tm) != NULL)
-		(void)strftime(date, sizeof(date), "%Y-%m-%d", &tm);
 	command_warn("%s: %s on %s: no node connects after that", path,
-		     until_s < (int64_t)time(NULL) ? "expired" : "expires", date);
+		     expiry.time_s < (int64_t)time(NULL) ? "expired" : "expires", expiry.date);
 }
 
 int keys_choose(const struct witness_options *c, char *argument, uint32_t size)

@@ -17,10 +17,10 @@
 #include <unistd.h>
 
 #include "base/util.h"
+#include "sys/certificate.h"
 #include "sys/clock.h"
 #include "disk/handshake.h"
 #include "sys/smallfile.h"
-#include "wire/certdate.h"
 
 enum {
 	WITNESS_LOOK_MS = 50, /* how often a waiting call checks whether it must end */
@@ -87,27 +87,14 @@ static bool keys_user(const char *path, char user[WITNESS_USER_SIZE])
  * returns: whether the certificate has expired. */
 static bool certificate_expired(const char *folder, char *why)
 {
-	char text[CERTDATE_FILE_MAX];
+	struct certificate_expiry expiry;
 	char path[256];
-	char date[16] = "";
-	int64_t from_s;
-	int64_t until_s;
-	size_t length;
-	struct tm tm;
-	FILE *f;
 
 	(void)snprintf(path, sizeof(path), "%s/client-cert.pem", folder);
-	f = fopen(path, "re");
-	if (f == NULL)
+	if (!certificate_read_expiry(path, &expiry) || expiry.time_s >= (int64_t)time(NULL))
 		return false;
-	length = fread(text, 1, sizeof(text), f);
-	(void)fclose(f);
-	if (!certdate_read(text, length, &from_s, &until_s) || until_s >= (int64_t)time(NULL))
-		return false;
-	if (gmtime_r(&(time_t){ (time_t)until_s }, &tm) != NULL)
-		(void)strftime(date, sizeof(date), "%Y-%m-%d", &tm);
 	(void)snprintf(why, WITNESS_WHY_SIZE, "%s: this node's certificate expired on %s", path,
-		       date);
+		       expiry.date);
 	return true;
 }
 

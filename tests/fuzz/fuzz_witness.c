@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Texts about a witness from people and clients: names of exports, addresses, certificates. An
+ * Texts about a witness from people and clients: names of exports and addresses. An
  * accepted text is written again with the same meaning.
  */
 #include <stdlib.h>
 #include <string.h>
 
-#include "wire/certdate.h"
 #include "wire/exportname.h"
 #include "wire/witnessaddr.h"
 
@@ -14,7 +13,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 enum { TEXT_SIZE = 512 };
 
-static void judge_export(const char *text)
+static void check_export(const char *text)
 {
 	char again[EXPORTNAME_SIZE];
 	struct export_name e;
@@ -22,12 +21,12 @@ static void judge_export(const char *text)
 	if (!exportname_parse(text, &e))
 		return;
 	exportname_format(&e, again);
-	/* Nothing that leads out of a folder. */
+	/* Nothing that leads out of a directory. */
 	if (strcmp(text, again) != 0 || e.cluster[0] == '.' || strchr(e.cluster, '/') != NULL)
 		abort();
 }
 
-static void judge_address(const char *text)
+static void check_address(const char *text)
 {
 	char again[2 * TEXT_SIZE];
 	char twice[2 * TEXT_SIZE];
@@ -44,21 +43,12 @@ static void judge_address(const char *text)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	char text[TEXT_SIZE];
-	int64_t from_s;
-	int64_t until_s;
-	char *pem = malloc(size + 1);
 
-	/* A copy of its own length: a byte read beyond it is found. */
-	if (pem != NULL && size != 0)
-		memcpy(pem, data, size);
-	if (pem != NULL)
-		(void)certdate_read(pem, size, &from_s, &until_s);
-	free(pem);
 	if (size >= sizeof(text))
 		return 0;
 	memcpy(text, data, size);
 	text[size] = 0;
-	judge_export(text);
-	judge_address(text);
+	check_export(text);
+	check_address(text);
 	return 0;
 }

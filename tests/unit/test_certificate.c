@@ -4,11 +4,15 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <time.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
-#include "wire/certdate.h"
+#include "sys/certificate.h"
 
 /* 2020-01-01 to 2021-01-01 */
 static const char expired[] = "-----BEGIN CERTIFICATE-----\n"
@@ -36,46 +40,70 @@ static const char later[] = "-----BEGIN CERTIFICATE-----\n"
 			    "tyI=\n"
 			    "-----END CERTIFICATE-----\n";
 
-static void what_is_no_certificate_has_no_dates(void **state)
+static bool read_text(const char *text, size_t length, struct certificate_expiry *expiry)
 {
-	char text[sizeof(expired)];
-	int64_t from = 7;
-	int64_t until = 7;
+	int fd = memfd_create("pem", MFD_CLOEXEC);
+	char path[32];
+	bool found;
+
+	assert_int_equal(write(fd, text, length), length);
+	(void)snprintf(path, sizeof(path), "/proc/self/fd/%d", fd);
+	found = certificate_read_expiry(path, expiry);
+	(void)close(fd);
+	return found;
+}
+
+static void expect_expiry(const char *text, int64_t time_s, const char *date)
+{
+	struct certificate_expiry expiry;
+
+	assert_true(read_text(text, strlen(text), &expiry));
+	assert_true(expiry.time_s == time_s);
+	assert_string_equal(expiry.date, date);
+}
+
+static void what_is_no_certificate_has_no_date(void **state)
+{
+	struct certificate_expiry expiry;
 
 	(void)state;
-	assert_false(certdate_read("", 0, &from, &until));
-	assert_false(certdate_read("-----BEGIN CERTIFICATE-----", 27, &from, &until));
-	/* Cut off before its dates, wherever that is. */
+	assert_false(certificate_read_expiry("/nonexistent/cert.pem", &expiry));
+	assert_false(certificate_read_expiry("/", &expiry));
 	for (size_t length = 0; length < 140; length++)
-		assert_false(certdate_read(expired, length, &from, &until));
-	/* A bit that is another one never makes it read beyond its end. */
-	for (size_t i = 28; i < sizeof(expired) - 1; i++) {
-		memcpy(text, expired, sizeof(text));
-		text[i] = text[i] == 'A' ? '/' : 'A';
-		(void)certdate_read(text, sizeof(text) - 1, &from, &until);
-	}
-	from = until = 7;
-	assert_false(certdate_read(later, 100, &from, &until));
-	assert_true(from == 7 && until == 7);
+		assert_false(read_text(expired, length, &expiry));
 }
 
 static void both_kinds_of_dates_are_read(void **state)
 {
-	int64_t from = 0;
-	int64_t until = 0;
+	(void)state;
+	expect_expiry(expired, 1609459200, "2021-01-01");
+	/* With a 32-bit time_t, GnuTLS reports the end of 2037 for any later date. */
+	if (sizeof(time_t) > 4)
+		expect_expiry(later, 2876860801, "2061-03-01");
+}
+
+static void the_first_certificate_of_a_chain_counts_also_after_text_and_with_crlf(void **state)
+{
+	char text[4096];
+	char crlf[2 * sizeof(text)] = "";
+	char *to = crlf;
 
 	(void)state;
-	assert_true(certdate_read(expired, sizeof(expired) - 1, &from, &until));
-	assert_true(from == 1577836800 && until == 1609459200);
-	assert_true(certdate_read(later, sizeof(later) - 1, &from, &until));
-	assert_true(from == 2524607999 && until == 2876860801);
+	(void)snprintf(text, sizeof(text), "\xef\xbb\xbfSubject: CN=n\n\n%s%s", expired, later);
+	expect_expiry(text, 1609459200, "2021-01-01");
+	for (const char *p = text; *p != 0; *to++ = *p++)
+		if (*p == '\n')
+			*to++ = '\r';
+	expect_expiry(crlf, 1609459200, "2021-01-01");
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_is_no_certificate_has_no_dates),
+		cmocka_unit_test(what_is_no_certificate_has_no_date),
 		cmocka_unit_test(both_kinds_of_dates_are_read),
+		cmocka_unit_test(
+			the_first_certificate_of_a_chain_counts_also_after_text_and_with_crlf),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
