@@ -5,6 +5,7 @@
 
 #include "base/bytes.h"
 #include "base/mutant.h"
+#include "base/util.h"
 #include "wire/headwire.h"
 #include "wire/slotwire.h"
 
@@ -156,25 +157,17 @@ bool judge_went_back(const uint8_t *disk, const uint64_t sequence[NODES_MAX])
 
 const char *judge_text(enum judge_verdict verdict)
 {
-	switch (verdict) {
-	case JUDGE_TAKEN:
-		return "taken";
-	case JUDGE_READER:
-		return "this connection may only read";
-	case JUDGE_PLACE:
-		return "not whole blocks of 4096 bytes within the disk";
-	case JUDGE_NO_DISK:
-		return "there is no quorum disk yet: see qarbctl disk init";
-	case JUDGE_HEADER:
-		return "the header is written once, by qarbctl disk init";
-	case JUDGE_NO_SLOT:
-		return "not a slot of this disk for this place";
-	case JUDGE_NOT_OWN:
-		return "the slot of another node";
-	case JUDGE_OLD:
-		return "an old block: the slot holds a newer one";
-	case JUDGE_NOT_FRESH:
-		return "not a new quorum disk";
-	}
-	return "unknown";
+	static const char *const texts[] = {
+		[JUDGE_TAKEN] = "taken",
+		[JUDGE_READER] = "this connection may only read",
+		[JUDGE_PLACE] = "not whole blocks of 4096 bytes within the disk",
+		[JUDGE_NO_DISK] = "there is no quorum disk yet: see qarbctl disk init",
+		[JUDGE_HEADER] = "the header is written once, by qarbctl disk init",
+		[JUDGE_NO_SLOT] = "not a slot of this disk for this place",
+		[JUDGE_NOT_OWN] = "the slot of another node",
+		[JUDGE_OLD] = "an old block: the slot holds a newer one",
+		[JUDGE_NOT_FRESH] = "not a new quorum disk",
+	};
+
+	return (size_t)verdict < ARRAY_SIZE(texts) ? texts[verdict] : "unknown";
 }

@@ -9,6 +9,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "base/util.h"
 #include "disk/blkdev.h"
 
 enum {
@@ -27,28 +28,22 @@ bool blkstack_refused(enum blkstack_kind kind)
 
 const char *blkstack_text(enum blkstack_kind kind)
 {
-	switch (kind) {
-	case BLKSTACK_PLAIN:
-		return "a plain device";
-	case BLKSTACK_LVM:
-		return "an LVM volume: a snapshot, a move or a conversion of it stops the vote, "
-		       "and "
-		       "every node must have it active";
-	case BLKSTACK_ZRAM:
-		return "zram, memory of this node alone: no other node can share it";
-	case BLKSTACK_MD:
-		return "an MD array: its nodes do not agree on which member is in it";
-	case BLKSTACK_BCACHE:
-		return "bcache: what is in a cache of this node the others do not see";
-	case BLKSTACK_DRBD:
-		return "DRBD, a replica: in a split each side has its own";
-	case BLKSTACK_LVM_SHARED:
-		return "an LVM volume shared by lvmlockd: it is there only when there is quorum, "
-		       "which it is to give";
-	case BLKSTACK_COUNT:
-		break;
-	}
-	return "?";
+	static const char *const texts[BLKSTACK_COUNT] = {
+		[BLKSTACK_PLAIN] = "a plain device",
+		[BLKSTACK_LVM] =
+			"an LVM volume: a snapshot, a move or a conversion of it stops the vote, "
+			"and "
+			"every node must have it active",
+		[BLKSTACK_ZRAM] = "zram, memory of this node alone: no other node can share it",
+		[BLKSTACK_MD] = "an MD array: its nodes do not agree on which member is in it",
+		[BLKSTACK_BCACHE] = "bcache: what is in a cache of this node the others do not see",
+		[BLKSTACK_DRBD] = "DRBD, a replica: in a split each side has its own",
+		[BLKSTACK_LVM_SHARED] =
+			"an LVM volume shared by lvmlockd: it is there only when there is quorum, "
+			"which it is to give",
+	};
+
+	return (size_t)kind < ARRAY_SIZE(texts) ? texts[kind] : "?";
 }
 
 /* ---- LVM's metadata, as far as the lock manager's name ---- */

@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "base/check.h"
+#include "base/number.h"
+#include "base/util.h"
 #include "wire/headwire.h"
 
 bool exportname_cluster_allowed(const char *cluster)
@@ -14,99 +16,72 @@ bool exportname_cluster_allowed(const char *cluster)
 	return headwire_label_allowed(cluster);
 }
 
-/* in and out: text, behind the digits.
- * returns: whether there was a number from 1 on, spelt as exportname_format() spells it. */
-static bool take_node(const char **text, uint32_t *node_id)
-{
-	uint64_t n = 0;
-	const char *p = *text;
+/* What follows the name of the cluster. */
+static const char *const role_suffix[] = {
+	[EXPORT_READ] = "",
+	[EXPORT_NODE] = "/node/",
+	[EXPORT_REPAIR] = "/repair",
+	[EXPORT_INIT] = "/init",
+	[EXPORT_INIT_FORCE] = "/init/force",
+};
 
-	if (*p < '1' || *p > '9')
+/* Parse ID/START. Only the spelling of exportname_format() is accepted. */
+static bool parse_node(const char *text, struct export_name *e)
+{
+	static const char hex[] = "0123456789abcdef";
+	size_t length = strcspn(text, "/");
+	char digits[11] = "";
+	uint64_t node_id;
+
+	if (length >= sizeof(digits) || text[0] == '0' || text[length] != '/')
 		return false;
-	for (; *p >= '0' && *p <= '9'; p++) {
-		n = n * 10 + (uint64_t)(*p - '0');
-		if (n > UINT32_MAX)
-			return false;
-	}
-	*text = p;
-	*node_id = (uint32_t)n;
+	memcpy(digits, text, length);
+	text += length + 1;
+	if (!number_read(digits, UINT32_MAX, &node_id) || strspn(text, hex) != 16 || text[16] != 0)
+		return false;
+	e->node_id = (uint32_t)node_id;
+	for (; *text != 0; text++)
+		e->start = e->start << 4 | (uint64_t)(strchr(hex, *text) - hex);
 	return true;
 }
 
-static bool take_start(const char *text, uint64_t *start)
+static bool parse_role(const char *suffix, struct export_name *e)
 {
-	if (strlen(text) != 16)
-		return false;
-	*start = 0;
-	for (const char *p = text; *p != 0; p++) {
-		if (*p >= '0' && *p <= '9')
-			*start = *start << 4 | (uint64_t)(*p - '0');
-		else if (*p >= 'a' && *p <= 'f')
-			*start = *start << 4 | (uint64_t)(*p - 'a' + 10);
-		else
-			return false;
+	size_t length = strlen(role_suffix[EXPORT_NODE]);
+
+	e->role = EXPORT_NODE;
+	if (strncmp(suffix, role_suffix[EXPORT_NODE], length) == 0)
+		return parse_node(suffix + length, e);
+	for (size_t i = 0; i < ARRAY_SIZE(role_suffix); i++) {
+		e->role = (enum export_role)i;
+		if (strcmp(suffix, role_suffix[i]) == 0)
+			return true;
 	}
-	return true;
-}
-
-/* in: rest, behind the cluster. */
-static bool take_role(const char *rest, struct export_name *e)
-{
-	static const char node[] = "/node/";
-
-	if (rest[0] == 0)
-		e->role = EXPORT_READ;
-	else if (strcmp(rest, "/repair") == 0)
-		e->role = EXPORT_REPAIR;
-	else if (strcmp(rest, "/init") == 0)
-		e->role = EXPORT_INIT;
-	else if (strcmp(rest, "/init/force") == 0)
-		e->role = EXPORT_INIT_FORCE;
-	else if (strncmp(rest, node, sizeof(node) - 1) == 0)
-		e->role = EXPORT_NODE;
-	else
-		return false;
-	if (e->role != EXPORT_NODE)
-		return true;
-	rest += sizeof(node) - 1;
-	return take_node(&rest, &e->node_id) && *rest == '/' && take_start(rest + 1, &e->start);
+	return false;
 }
 
 bool exportname_parse(const char *text, struct export_name *e)
 {
-	struct export_name taken;
+	struct export_name parsed;
 	size_t length = strcspn(text, "/");
 
-	memset(&taken, 0, sizeof(taken));
-	if (length >= sizeof(taken.cluster))
+	memset(&parsed, 0, sizeof(parsed));
+	if (length >= sizeof(parsed.cluster))
 		return false;
-	memcpy(taken.cluster, text, length);
-	if (!exportname_cluster_allowed(taken.cluster) || !take_role(text + length, &taken))
+	memcpy(parsed.cluster, text, length);
+	if (!exportname_cluster_allowed(parsed.cluster) || !parse_role(text + length, &parsed))
 		return false;
-	*e = taken;
+	*e = parsed;
 	return true;
 }
 
 void exportname_format(const struct export_name *e, char *text)
 {
-	CHECK(exportname_cluster_allowed(e->cluster));
-	switch (e->role) {
-	case EXPORT_READ:
-		(void)snprintf(text, EXPORTNAME_SIZE, "%s", e->cluster);
-		break;
-	case EXPORT_NODE:
-		CHECK(e->node_id != 0);
-		(void)snprintf(text, EXPORTNAME_SIZE, "%s/node/%" PRIu32 "/%016" PRIx64, e->cluster,
-			       e->node_id, e->start);
-		break;
-	case EXPORT_REPAIR:
-		(void)snprintf(text, EXPORTNAME_SIZE, "%s/repair", e->cluster);
-		break;
-	case EXPORT_INIT:
-		(void)snprintf(text, EXPORTNAME_SIZE, "%s/init", e->cluster);
-		break;
-	case EXPORT_INIT_FORCE:
-		(void)snprintf(text, EXPORTNAME_SIZE, "%s/init/force", e->cluster);
-		break;
-	}
+	int length = snprintf(text, EXPORTNAME_SIZE, "%s%s", e->cluster, role_suffix[e->role]);
+
+	CHECK(exportname_cluster_allowed(e->cluster) &&
+	      (e->role != EXPORT_NODE || e->node_id != 0));
+	if (e->role == EXPORT_NODE)
+		(void)snprintf(text + length, (size_t)(EXPORTNAME_SIZE - length),
+			       "%" PRIu32 "/%016" PRIx64, e->node_id, e->start);
 }

@@ -56,53 +56,31 @@ const char *disk_rc_text(enum rc rc)
 int disk_refuse_rc(enum rc rc, const char *device)
 {
 	const char *text = disk_rc_text(rc);
-	int exit_code = COMMAND_FAILED;
 	struct stat st;
 
-	/* A witness explains itself. */
+	/* A witness gives its own reason. */
 	if (blknet_why()[0] != 0)
-		return command_refuse(exit_code, "%s: %s", device, text);
-	switch (rc) {
-	case RC_NOTFOUND:
+		return command_refuse(COMMAND_FAILED, "%s: %s", device, text);
+	if (rc == RC_REFUSED && geteuid() != 0)
+		return command_refuse(COMMAND_NOT_PERMITTED, "%s: not permitted: this needs root",
+				      device);
+	if (rc == RC_TOOSMALL)
+		return command_refuse(COMMAND_FAILED, "%s: too small: a quorum disk needs %d bytes",
+				      device, HEADWIRE_DISK_SIZE);
+	if (rc == RC_NOTFOUND)
 		text = "no such device";
-		break;
-	case RC_REFUSED:
+	else if (rc == RC_REFUSED)
 		text = "read-only, or not permitted";
-		if (geteuid() == 0)
-			break;
-		text = "not permitted: this needs root";
-		exit_code = COMMAND_NOT_PERMITTED;
-		break;
-	case RC_BUSY:
+	else if (rc == RC_BUSY)
 		text = "in use: mounted, swap, part of another device, or another qarbctl makes a "
 		       "quorum disk of it";
-		exit_code = COMMAND_UNSAFE;
-		break;
-	case RC_BADVALUE:
+	else if (rc == RC_BADVALUE && stat(device, &st) == 0 && !S_ISBLK(st.st_mode) &&
+		 !S_ISREG(st.st_mode))
+		text = "not a block device";
+	else if (rc == RC_BADVALUE)
 		text = "takes no direct input and output (O_DIRECT)";
-		if (stat(device, &st) == 0 && !S_ISBLK(st.st_mode) && !S_ISREG(st.st_mode))
-			text = "not a block device";
-		break;
-	case RC_TOOSMALL:
-		return command_refuse(exit_code, "%s: too small: a quorum disk needs %d bytes",
-				      device, HEADWIRE_DISK_SIZE);
-	case RC_OK:
-	case RC_BADMAGIC:
-	case RC_BADVERSION:
-	case RC_BADSUM:
-	case RC_BADUUID:
-	case RC_MISDIRECTED:
-	case RC_PARTIAL:
-	case RC_IO:
-	case RC_TIMEOUT:
-	case RC_GONE:
-	case RC_SYNTAX:
-	case RC_AGAIN:
-	case RC_UNSAFE:
-	case RC_COUNT:
-		break;
-	}
-	return command_refuse(exit_code, "%s: %s", device, text);
+	return command_refuse(rc == RC_BUSY ? COMMAND_UNSAFE : COMMAND_FAILED, "%s: %s", device,
+			      text);
 }
 
 int disk_load(const char *device, struct disk_image *disk, struct disk_header *h)
