@@ -83,6 +83,16 @@ int disk_refuse_rc(enum rc rc, const char *device)
 			      text);
 }
 
+enum rc disk_write_verified(int fd, const uint8_t *data, uint8_t *back, size_t size,
+			    uint64_t offset)
+{
+	enum rc rc = blkdev_write(fd, data, size, offset);
+
+	if (rc == RC_OK)
+		rc = blkdev_read(fd, back, size, offset);
+	return rc == RC_OK && memcmp(data, back, size) != 0 ? RC_BADSUM : rc;
+}
+
 int disk_load(const char *device, struct disk_image *disk, struct disk_header *h)
 {
 	struct blkdev_facts facts;

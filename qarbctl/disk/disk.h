@@ -9,6 +9,8 @@
 #include "disk/blkdev.h"
 #include "wire/headwire.h"
 
+#define DISK_CONFIG "/etc/corosync/corosync.conf"
+
 /* in: the words after "qarbctl", argv[0] being "disk".  returns: the exit code. */
 int disk_main(int argc, char **argv);
 int disk_init_main(int argc, char **argv);
@@ -37,6 +39,11 @@ const char *disk_rc_text(enum rc rc);
 
 /* Print why a device could not be opened or read.  returns: the exit code. */
 int disk_refuse_rc(enum rc rc, const char *device);
+
+/* Write data and read it back. out: back, size bytes.
+ * returns: RC_BADSUM if they differ, otherwise as blkdev_write(). */
+RC_MUST_CHECK enum rc disk_write_verified(int fd, const uint8_t *data, uint8_t *back, size_t size,
+					  uint64_t offset);
 
 /* All blocks of a quorum disk, aligned for direct input and output. */
 struct disk_image {

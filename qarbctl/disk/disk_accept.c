@@ -9,8 +9,6 @@
 #include "qarbctl/disk/disk.h"
 #include "wire/witnessaddr.h"
 
-static const char config_path[] = "/etc/corosync/corosync.conf";
-
 struct seek {
 	const uint8_t *uuid;
 	char path[BLKDEV_PATH_SIZE]; /* empty: not found */
@@ -63,7 +61,7 @@ static int read_header(const char *device, int fd, struct disk_header *h)
 		return command_refuse(COMMAND_FAILED, "%s: no quorum disk", device);
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return disk_refuse_rc(rc, device);
-	if (disk_defaults_read(config_path, false, &d, error, sizeof(error)) != RC_OK)
+	if (disk_defaults_read(DISK_CONFIG, false, &d, error, sizeof(error)) != RC_OK)
 		return command_refuse(COMMAND_FAILED, "%s", error);
 	if (d.cluster_name[0] != 0 && strcmp(d.cluster_name, h->cluster_name) != 0)
 		return command_refuse(COMMAND_FAILED,

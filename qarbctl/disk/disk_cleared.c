@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/check.h"
+#include "base/util.h"
 #include "qarbctl/disk/disk_repair.h"
 
 enum {
@@ -10,33 +11,23 @@ enum {
 	SEQUENCE_SKIP_REPAIR = 1 << 28,
 };
 
-static uint64_t higher(uint64_t a, uint64_t b)
-{
-	return a > b ? a : b;
-}
-
-static uint32_t longer(uint32_t a, uint32_t b)
-{
-	return a > b ? a : b;
-}
-
 static void find_times(struct timings *t, const struct timings *other)
 {
-	t->hold_ms = longer(t->hold_ms, other->hold_ms);
-	t->poll_ms = longer(t->poll_ms, other->poll_ms);
-	t->counted_ms = longer(t->counted_ms, other->counted_ms);
-	t->interval_ms = longer(t->interval_ms, other->interval_ms);
+	t->hold_ms = max_u32(t->hold_ms, other->hold_ms);
+	t->poll_ms = max_u32(t->poll_ms, other->poll_ms);
+	t->counted_ms = max_u32(t->counted_ms, other->counted_ms);
+	t->interval_ms = max_u32(t->interval_ms, other->interval_ms);
 }
 
 static void find_one(struct disk_repair_found *f, const struct slot *s, struct proposal_id *newest)
 {
-	f->sequence = higher(f->sequence, s->sequence);
-	f->counter = higher(f->counter, s->mbal.counter);
-	f->counter = higher(f->counter, s->leading.counter);
-	f->counter = higher(f->counter, s->bal.ballot.counter);
-	f->counter = higher(f->counter, s->seen.ballot.counter);
-	f->counter = higher(f->counter, s->cast_number.ballot.counter);
-	f->counter = higher(f->counter, s->value.grant.number.ballot.counter);
+	f->sequence = max_u64(f->sequence, s->sequence);
+	f->counter = max_u64(f->counter, s->mbal.counter);
+	f->counter = max_u64(f->counter, s->leading.counter);
+	f->counter = max_u64(f->counter, s->bal.ballot.counter);
+	f->counter = max_u64(f->counter, s->seen.ballot.counter);
+	f->counter = max_u64(f->counter, s->cast_number.ballot.counter);
+	f->counter = max_u64(f->counter, s->value.grant.number.ballot.counter);
 	f->one_of_several = f->one_of_several || s->order.claim != 0;
 	find_times(&f->times, &s->timings);
 	if (number_compare(&s->bal, newest) > 0) {
@@ -76,8 +67,8 @@ void disk_repair_make(const struct disk_repair_found *f, uint32_t node_id, uint6
 	s->state = SLOT_NEVER;
 	s->timings = f->times;
 	s->cast = CAST_UNKNOWN;
-	s->sequence = higher(f->sequence + SEQUENCE_SKIP_REPAIR, now_s << 28);
-	s->mbal.counter = higher(f->counter + COUNTER_SKIP, now_s << 20);
+	s->sequence = max_u64(f->sequence + SEQUENCE_SKIP_REPAIR, now_s << 28);
+	s->mbal.counter = max_u64(f->counter + COUNTER_SKIP, now_s << 20);
 	s->mbal.node_id = node_id;
 	s->bal.ballot = s->mbal;
 	s->bal.k = 1;

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/number.h"
+#include "base/util.h"
 #include "model/timing.h"
 #include "disk/blkstack.h"
 #include "config/config.h"
@@ -18,8 +19,6 @@ enum {
 	INTERVALS_WATCHED = 3,
 	WATCH_SAID_MS = 2000, /* a longer wait is explained */
 };
-
-static const char config_otherwise[] = "/etc/corosync/corosync.conf";
 
 struct init {
 	const char *word; /* DEVICE */
@@ -92,7 +91,7 @@ static bool parse_nodes(const char *text, struct members *m)
 static int fill_header(struct init *i)
 {
 	struct disk_header *h = &i->header;
-	const char *path = i->config ? i->config : config_otherwise;
+	const char *path = i->config ? i->config : DISK_CONFIG;
 	struct disk_defaults d;
 	char error[2 * CONFIG_LINE_SIZE];
 	/* The file is needed only for what the options do not give. */
@@ -272,10 +271,7 @@ static uint32_t longest_interval_ms(uint8_t *disk)
 			continue;
 		if (slotwire_decode(block, block + 16, n / 2, n % 2, &s) == RC_OK)
 			interval_ms = s.timings.interval_ms;
-		if (interval_ms > longest)
-			longest = interval_ms;
-		if (longest == 0)
-			longest = 1;
+		longest = max_u32(longest, max_u32(interval_ms, 1));
 	}
 	return longest;
 }
@@ -291,11 +287,10 @@ static int check_silent(struct init *i, int fd)
 	if (wait_ms == 0 || i->while_running)
 		return COMMAND_DONE;
 	rc = headwire_choose(i->now, &h);
-	if ((rc == RC_OK || rc == RC_PARTIAL) && h.facts.timings.interval_ms > wait_ms)
-		wait_ms = h.facts.timings.interval_ms;
+	if (rc == RC_OK || rc == RC_PARTIAL)
+		wait_ms = max_u64(wait_ms, h.facts.timings.interval_ms);
 	/* No daemon writes more rarely, whatever the slot says. */
-	if (wait_ms > DEAD_MS_MAX / 3)
-		wait_ms = DEAD_MS_MAX / 3;
+	wait_ms = min_u64(wait_ms, DEAD_MS_MAX / 3);
 	/* A node that starts may not have written its interval yet. */
 	wait_ms = wait_ms * INTERVALS_WATCHED + INTERVALS_WATCHED * 50;
 	if (wait_ms > WATCH_SAID_MS)
@@ -350,11 +345,8 @@ static enum rc write_image(struct init *i, int fd)
 	memset(i->then, 0, head);
 	rc = blkdev_write(fd, i->then, head, 0);
 	if (rc == RC_OK)
-		rc = blkdev_write(fd, i->now + head, HEADWIRE_DISK_SIZE - head, head);
-	if (rc == RC_OK)
-		rc = blkdev_read(fd, i->then + head, HEADWIRE_DISK_SIZE - head, head);
-	if (rc == RC_OK && memcmp(i->now + head, i->then + head, HEADWIRE_DISK_SIZE - head) != 0)
-		rc = RC_BADSUM;
+		rc = disk_write_verified(fd, i->now + head, i->then + head,
+					 HEADWIRE_DISK_SIZE - head, head);
 	if (rc == RC_OK)
 		rc = blkdev_write(fd, i->now, head, 0);
 	if (rc == RC_OK)
@@ -373,7 +365,7 @@ static void warn_of_timings(const struct init *i)
 		command_warn("quorum.device.timeout and sync_timeout are not in %s: with "
 			     "corosync's defaults a node that starts first waits %llu.%llu s for "
 			     "the others (give --config)",
-			     i->config ? i->config : config_otherwise,
+			     i->config ? i->config : DISK_CONFIG,
 			     (unsigned long long)takeover_ms / 1000,
 			     (unsigned long long)takeover_ms % 1000 / 100);
 }

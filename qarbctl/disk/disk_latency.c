@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/number.h"
+#include "base/util.h"
 #include "qarbctl/disk/disk.h"
 #include "cli/emit.h"
 #include "qarbctl/disk/disk_latency.h"
@@ -54,8 +55,7 @@ void disk_latency_add(struct disk_latency *s, uint64_t us)
 	s->bucket[bucket]++;
 	s->count++;
 	s->sum_us += us;
-	if (us > s->worst_us)
-		s->worst_us = us;
+	s->worst_us = max_u64(s->worst_us, us);
 }
 
 uint64_t disk_latency_bucket_us(uint32_t bucket)
@@ -68,13 +68,10 @@ uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille
 	uint64_t wanted = (s->count * per_mille + 999) / 1000;
 	uint64_t seen = 0;
 
-	for (uint32_t i = 0; i < DISK_LATENCY_BUCKETS; i++) {
+	for (uint32_t i = 0; i + 1 < DISK_LATENCY_BUCKETS; i++) {
 		seen += s->bucket[i];
-		if (seen >= wanted && i + 1 < DISK_LATENCY_BUCKETS &&
-		    disk_latency_bucket_us(i) < s->worst_us)
-			return disk_latency_bucket_us(i);
 		if (seen >= wanted)
-			break;
+			return min_u64(disk_latency_bucket_us(i), s->worst_us);
 	}
 	return s->worst_us;
 }
@@ -83,17 +80,13 @@ uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille
  * after dead_ms / 8 and must be complete by then. So a heartbeat may take 3/8 of dead_ms. */
 uint64_t disk_latency_least_dead_ms(uint64_t beat_us)
 {
-	uint64_t ms = (beat_us * 8 + 2999) / 3000;
-
-	return ms < DEAD_MS_MIN ? DEAD_MS_MIN : ms;
+	return max_u64((beat_us * 8 + 2999) / 3000, DEAD_MS_MIN);
 }
 
 /* Twice the worst that was seen, because a measurement rarely sees the worst. */
 uint64_t disk_latency_advised_dead_ms(uint64_t beat_us)
 {
-	uint64_t ms = (disk_latency_least_dead_ms(2 * beat_us) + 49) / 50 * 50;
-
-	return ms < DEAD_MS_MIN ? DEAD_MS_MIN : ms;
+	return (disk_latency_least_dead_ms(2 * beat_us) + 49) / 50 * 50;
 }
 
 void disk_latency_advise(uint64_t beat_us, char *text, size_t size)
@@ -153,21 +146,17 @@ static int parse_options(struct probe *p, int argc, char **argv)
 static int check_slots(const struct probe *p, int fd, uint64_t size)
 {
 	static struct disk_image image;
-	const uint8_t *disk = image.byte;
-	size_t there = HEADWIRE_DISK_SIZE;
-	const char *what = NULL;
-	enum rc rc;
+	enum rc rc = blkdev_read(fd, image.byte,
+				 (size_t)min_u64(size / BLOCK * BLOCK, HEADWIRE_DISK_SIZE), 0);
+	const char *what;
 
-	if (size < there)
-		there = (size_t)size / BLOCK * BLOCK;
-	rc = blkdev_read(fd, image.byte, there, 0);
-	if (rc == RC_OK && disk_content_remains(disk))
-		what = "a quorum disk with a damaged header";
-	else if (rc == RC_OK && disk_content_sbd(disk))
-		what = "an sbd device";
 	if (rc != RC_OK)
 		return disk_refuse_rc(rc, p->device);
-	if (what == NULL)
+	if (disk_content_remains(image.byte))
+		what = "a quorum disk with a damaged header";
+	else if (disk_content_sbd(image.byte))
+		what = "an sbd device";
+	else
 		return COMMAND_DONE;
 	return command_refuse(COMMAND_UNSAFE,
 			      "%s: --scratch %" PRIu64
@@ -256,8 +245,7 @@ static bool timed(struct probe *p, struct disk_latency *s, enum rc rc, uint64_t 
 		return false;
 	}
 	disk_latency_add(s, end_us - start_us);
-	if (end_us - p->last_end_us > p->worst_gap_us)
-		p->worst_gap_us = end_us - p->last_end_us;
+	p->worst_gap_us = max_u64(p->worst_gap_us, end_us - p->last_end_us);
 	p->last_end_us = end_us;
 	return true;
 }
@@ -281,7 +269,7 @@ static void one_beat(struct probe *p, int fd)
 
 static int measure(struct probe *p, int fd)
 {
-	struct sigaction action, before;
+	struct sigaction action = { .sa_handler = end_early }, before;
 	uint64_t end_us;
 	enum rc rc = RC_OK;
 
@@ -289,8 +277,6 @@ static int measure(struct probe *p, int fd)
 		rc = blkdev_read(fd, p->block, BLOCK, p->scratch);
 	if (rc != RC_OK)
 		return disk_refuse_rc(rc, p->device);
-	memset(&action, 0, sizeof(action));
-	action.sa_handler = end_early;
 	probe_ended = 0;
 	(void)sigaction(SIGINT, &action, &before);
 	p->last_end_us = clock_now_us();
@@ -394,10 +380,7 @@ static void sample_json(struct emit *j, const char *key, const struct disk_laten
 
 static void dead_ms_json(struct emit *j, const char *key, uint64_t dead_ms)
 {
-	if (dead_ms > DEAD_MS_MAX)
-		emit_optional(j, key, 0, false);
-	else
-		emit_number(j, key, dead_ms);
+	emit_optional(j, key, dead_ms, dead_ms <= DEAD_MS_MAX);
 }
 
 static void show_json(const struct probe *p)

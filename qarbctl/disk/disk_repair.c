@@ -168,27 +168,17 @@ static int report(const struct repair *r)
 
 /* ---- the header ---- */
 
+/* in: r->h, from a valid copy. */
 static int repair_header(struct repair *r)
 {
-	uint32_t good = 0;
-	uint32_t bad = 0;
-	uint32_t count = 0;
+	struct disk_header ignored;
+	uint32_t bad = headwire_decode(r->now, 0, &ignored) == RC_OK ? 1 : 0;
 	enum rc rc;
 
-	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++) {
-		if (headwire_decode(r->now + (size_t)copy * HEADWIRE_SIZE, copy, &r->h) == RC_OK) {
-			good = copy;
-			count++;
-		} else {
-			bad = copy;
-		}
-	}
-	if (count == HEADWIRE_COPIES) {
+	if (headwire_choose(r->now, &ignored) == RC_OK) {
 		(void)printf("%s: both copies of the header are good\n", r->device);
 		return COMMAND_DONE;
 	}
-	if (headwire_decode(r->now + (size_t)good * HEADWIRE_SIZE, good, &r->h) != RC_OK)
-		return command_refuse(COMMAND_FAILED, "%s: no header left", r->device);
 	/* Writing the header would remove fields that this program does not know. */
 	if (r->h.version != HEADWIRE_VERSION)
 		return command_refuse(COMMAND_FAILED,
@@ -196,15 +186,12 @@ static int repair_header(struct repair *r)
 				      "repair its header with a later release",
 				      r->device, r->h.version, HEADWIRE_VERSION);
 	headwire_encode(&r->h, bad, r->then);
-	rc = blkdev_write(r->fd, r->then, HEADWIRE_SIZE, (uint64_t)bad * HEADWIRE_SIZE);
-	if (rc == RC_OK)
-		rc = blkdev_read(r->fd, r->now, HEADWIRE_SIZE, (uint64_t)bad * HEADWIRE_SIZE);
-	if (rc == RC_OK && memcmp(r->now, r->then, HEADWIRE_SIZE) != 0)
-		rc = RC_BADSUM;
+	rc = disk_write_verified(r->fd, r->then, r->now, HEADWIRE_SIZE,
+				 (uint64_t)bad * HEADWIRE_SIZE);
 	if (rc != RC_OK)
 		return command_refuse(COMMAND_FAILED, "%s: header copy %u could not be written: %s",
 				      r->device, bad, disk_rc_text(rc));
-	(void)printf("%s: header copy %u restored from copy %u\n", r->device, bad, good);
+	(void)printf("%s: header copy %u restored from copy %u\n", r->device, bad, 1 - bad);
 	return COMMAND_DONE;
 }
 
@@ -319,11 +306,7 @@ static int write_slot(struct repair *r, uint32_t slot_index)
 	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
 		slotwire_encode(&s, r->h.facts.uuid, slot_index, copy,
 				r->then + offset + (size_t)copy * SLOTWIRE_SIZE);
-	rc = blkdev_write(r->fd, r->then + offset, size, offset);
-	if (rc == RC_OK)
-		rc = blkdev_read(r->fd, r->now + offset, size, offset);
-	if (rc == RC_OK && memcmp(r->now + offset, r->then + offset, size) != 0)
-		rc = RC_BADSUM;
+	rc = disk_write_verified(r->fd, r->then + offset, r->now + offset, size, offset);
 	if (rc != RC_OK)
 		return command_refuse(COMMAND_FAILED, "%s: slot %u could not be written: %s",
 				      r->device, slot_index, disk_rc_text(rc));
@@ -387,40 +370,27 @@ static int clear_slot(struct repair *r)
 	return exit_code == COMMAND_DONE ? write_slot(r, slot_index) : exit_code;
 }
 
-static int repair(struct repair *r)
+static int repair_open_disk(struct repair *r, bool writes)
 {
-	bool writes = r->header || (r->clear && r->confirmed);
-	int exit_code;
-	enum rc rc;
+	enum rc rc = blkdev_read(r->fd, r->now, HEADWIRE_DISK_SIZE, 0);
 
-	rc = writes ? blkdev_open(r->device, &r->fd) : blkdev_open_reading(r->device, &r->fd);
-	if (rc != RC_OK)
-		return disk_refuse_rc(rc, r->device);
-	rc = blkdev_read(r->fd, r->now, HEADWIRE_DISK_SIZE, 0);
 	if (rc == RC_OK && writes)
 		rc = blkdev_check_unused(r->device);
-	if (rc != RC_OK) {
-		exit_code = disk_refuse_rc(rc, r->device);
-	} else {
-		rc = headwire_choose(r->now, &r->h);
-		if (disk_content_two(r->now))
-			exit_code = command_refuse(COMMAND_UNSAFE, "%s: %s", r->device,
-						   disk_content_why(r->now, rc));
-		else if (rc != RC_OK && rc != RC_PARTIAL)
-			exit_code = command_refuse(
-				COMMAND_FAILED,
-				"%s: no copy of a header verifies (%s): nothing to "
-				"repair from, see qarbctl disk init",
-				r->device, rc_text(rc));
-		else if (r->header)
-			exit_code = repair_header(r);
-		else {
-			disk_repair_find(r->now, &r->h, &r->found);
-			exit_code = r->clear ? clear_slot(r) : report(r);
-		}
-	}
-	blkdev_close(r->fd);
-	return exit_code;
+	if (rc != RC_OK)
+		return disk_refuse_rc(rc, r->device);
+	rc = headwire_choose(r->now, &r->h);
+	if (disk_content_two(r->now))
+		return command_refuse(COMMAND_UNSAFE, "%s: %s", r->device,
+				      disk_content_why(r->now, rc));
+	if (rc != RC_OK && rc != RC_PARTIAL)
+		return command_refuse(COMMAND_FAILED,
+				      "%s: no copy of a header verifies (%s): nothing to "
+				      "repair from, see qarbctl disk init",
+				      r->device, rc_text(rc));
+	if (r->header)
+		return repair_header(r);
+	disk_repair_find(r->now, &r->h, &r->found);
+	return r->clear ? clear_slot(r) : report(r);
 }
 
 int disk_repair_main(int argc, char **argv)
@@ -429,6 +399,15 @@ int disk_repair_main(int argc, char **argv)
 	static struct disk_image then;
 	struct repair r = { .now = now.byte, .then = then.byte };
 	int exit_code = parse_options(&r, argc, argv);
+	bool writes = r.header || (r.clear && r.confirmed);
+	enum rc rc;
 
-	return exit_code == COMMAND_GO_ON ? repair(&r) : exit_code;
+	if (exit_code != COMMAND_GO_ON)
+		return exit_code;
+	rc = writes ? blkdev_open(r.device, &r.fd) : blkdev_open_reading(r.device, &r.fd);
+	if (rc != RC_OK)
+		return disk_refuse_rc(rc, r.device);
+	exit_code = repair_open_disk(&r, writes);
+	blkdev_close(r.fd);
+	return exit_code;
 }

@@ -6,8 +6,6 @@
 #include "qarbctl/disk/disk.h"
 #include "wire/witnessaddr.h"
 
-#define CONFIG "/etc/corosync/corosync.conf"
-
 /* out: cluster; empty if its name cannot be an export. */
 static void own_cluster(char cluster[NAME_SIZE])
 {
@@ -16,7 +14,7 @@ static void own_cluster(char cluster[NAME_SIZE])
 	const char *name = NULL;
 
 	cluster[0] = 0;
-	if (confile_read(CONFIG, &items, error, sizeof(error)) == RC_OK)
+	if (confile_read(DISK_CONFIG, &items, error, sizeof(error)) == RC_OK)
 		name = config_find(&items, "totem.cluster_name");
 	if (name != NULL && headwire_label_allowed(name))
 		(void)snprintf(cluster, NAME_SIZE, "%s", name);
@@ -43,7 +41,7 @@ int disk_target(const char *word, const char *cluster, char target[DISK_TARGET_S
 		return command_refuse(COMMAND_USAGE,
 				      "%s: %s has no cluster name that can be that of an export: "
 				      "give witness:HOST/EXPORT",
-				      word, CONFIG);
+				      word, DISK_CONFIG);
 	if (!witnessaddr_format(&a, target, DISK_TARGET_SIZE))
 		return command_refuse(COMMAND_USAGE, "%s: the name is too long", word);
 	return COMMAND_DONE;
