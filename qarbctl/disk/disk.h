@@ -93,8 +93,8 @@ const char *disk_content_why(const uint8_t *disk, enum rc rc);
 /* Look for what others keep on a device (libblkid).
  * out: what: "an ext4 filesystem", "a gpt partition table", empty if nothing.
  * returns: RC_OK: nothing | RC_BUSY: something | RC_IO. */
-RC_MUST_CHECK enum rc disk_probe_look(const char *device, char *what, size_t size);
-/* Remove every signature that disk_probe_look() finds.  returns: RC_OK | RC_IO. */
-RC_MUST_CHECK enum rc disk_probe_wipe(const char *device);
+RC_MUST_CHECK enum rc disk_content_signature(const char *device, char *what, size_t size);
+/* Remove every signature that disk_content_signature() finds.  returns: RC_OK | RC_IO. */
+RC_MUST_CHECK enum rc disk_content_wipe(const char *device);
 
 #endif

@@ -1,10 +1,384 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `qarbctl disk dump`: shows the header and all slots of a quorum disk. */
+#include <inttypes.h>
 #include <string.h>
-#include <unistd.h>
+#include <time.h>
 
+#include "disk/blkdev.h"
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/disk/disk_show.h"
+#include "qarbctl/status/statustext.h"
+#include "cli/emit.h"
 #include "wire/slotwire.h"
+
+struct disk_slot {
+	bool there; /* mapped, or something is written in it */
+	enum rc copy_rc[2];
+	struct slot_read read;
+};
+
+struct disk_slots {
+	enum rc header_rc[2];
+	struct disk_slot slot[NODES_MAX];
+};
+
+static const char *state_text(enum slot_state state)
+{
+	static const char *const words[] = {
+		[SLOT_NEVER] = "never started",
+		[SLOT_STARTING] = "starting",
+		[SLOT_RUNNING] = "running",
+		[SLOT_LEAVING] = "leaving",
+	};
+
+	return COMMAND_WORD(words, state);
+}
+
+static const char *ahead_text(enum ahead ahead)
+{
+	static const char *const words[] = {
+		[AHEAD_NONE] = "",
+		[AHEAD_ON] = ", also in their next ring",
+		[AHEAD_WITHDRAWN] = ", in their next ring no longer",
+	};
+
+	return COMMAND_WORD(words, ahead);
+}
+
+static void created_text(uint64_t created_s, char *text, size_t size)
+{
+	time_t t = (time_t)created_s;
+	struct tm tm;
+
+	if (!gmtime_r(&t, &tm) || strftime(text, size, "%Y-%m-%d %H:%M:%S UTC", &tm) == 0)
+		(void)snprintf(text, size, "%" PRIu64 " s since 1970", created_s);
+}
+
+/* Names were checked when they were written, but a terminal must not get control characters. */
+static void put_name(const char *name)
+{
+	for (; *name; name++)
+		(void)putchar((unsigned char)*name < 0x20 || *name == 0x7f ? '?' : *name);
+}
+
+static void put_ballot(const struct ballot *b)
+{
+	if (ballot_none(b))
+		(void)fputs("none", stdout);
+	else
+		(void)printf("%" PRIu64 ".%u", b->counter, b->node_id);
+}
+
+static void put_number(const struct proposal_id *n)
+{
+	put_ballot(&n->ballot);
+	if (!number_none(n))
+		(void)printf("/%" PRIu64, n->k);
+}
+
+static void put_ring(const struct ring_id *r, const struct members *m)
+{
+	if (ring_none(r)) {
+		(void)fputs("none", stdout);
+		return;
+	}
+	(void)printf("%u.%" PRIx64 " of", r->node_id, r->seq);
+	for (uint32_t i = 0; i < m->count; i++)
+		(void)printf("%s%u", i == 0 ? " " : ",", m->node_id[i]);
+}
+
+/* Print a set of slots as node ids. */
+static void put_set(uint64_t set, const struct slot_map *map)
+{
+	const char *between = "";
+
+	if (set == 0)
+		(void)fputs("none", stdout);
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		if ((set & slot_bit(i)) == 0)
+			continue;
+		if (i < map->count && map->node_id[i] != 0)
+			(void)printf("%s%u", between, map->node_id[i]);
+		else
+			(void)printf("%sslot %u", between, i);
+		between = ",";
+	}
+}
+
+static void put_map(const struct slot_map *map)
+{
+	const char *between = "";
+
+	for (uint32_t i = 0; i < map->count; i++) {
+		if (map->node_id[i] == 0)
+			continue;
+		(void)printf("%s%u:%u", between, i, map->node_id[i]);
+		between = " ";
+	}
+	if (between[0] == 0)
+		(void)fputs("none", stdout);
+}
+
+static void put_slot(const struct slot *s)
+{
+	const struct agreed_state *v = &s->value;
+
+	(void)printf("  incarnation %016" PRIx64 ", host life %016" PRIx64 ", %" PRIu64
+		     " beats, slowest %u ms, configuration %016" PRIx64 "\n",
+		     s->incarnation, s->host_life, s->beats, s->beat_ms_max, s->config_hash);
+	(void)printf("  hold %u, poll %u, d %u, interval %u ms\n", s->timings.hold_ms,
+		     s->timings.poll_ms, s->timings.counted_ms, s->timings.interval_ms);
+	(void)fputs("  view: ", stdout);
+	put_ring(&s->view.ring, &s->view.members);
+	(void)printf(" (written by %016" PRIx64 ")\n", s->view.incarnation);
+	(void)printf("  device %sregistered, %sfit (score %u of %u), weight %u, watchdog ",
+		     s->registered ? "" : "not ", s->fit ? "" : "not ", s->score, s->score_max,
+		     s->weight);
+	if (s->watchdog_armed)
+		(void)printf("%u ms\n", s->watchdog_ms);
+	else
+		(void)puts("off");
+	(void)fputs("  mbal ", stdout);
+	put_ballot(&s->mbal);
+	(void)fputs(", leading ", stdout);
+	put_ballot(&s->leading);
+	(void)fputs(", bal ", stdout);
+	put_number(&s->bal);
+	(void)fputs(", seen ", stdout);
+	put_number(&s->seen);
+	(void)fputs("\n  grant ", stdout);
+	put_number(&v->grant.number);
+	(void)fputs(": ring ", stdout);
+	put_ring(&v->grant.ring, &v->grant.members);
+	(void)fputs(", to ", stdout);
+	put_set(v->grant.set, &v->map);
+	(void)fputs(ahead_text(v->grant.ahead), stdout);
+	(void)fputs("; pending ", stdout);
+	put_set(v->pending, &v->map);
+	(void)fputs("; map ", stdout);
+	put_map(&v->map);
+	(void)printf("\n  casts: %s", COMMAND_WORD(cast_kind_words, s->cast));
+	if (s->cast == CAST_GRANT) {
+		(void)putchar(' ');
+		put_number(&s->cast_number);
+	}
+	(void)printf("; reads %s\n", slot_reads(s, READS_AHEAD) ? "formats 1 and 2" : "format 1");
+	for (uint32_t i = 0; i < s->poison_count; i++)
+		(void)printf("  poisons node %u, incarnation %016" PRIx64 "\n",
+			     s->poison[i].node_id, s->poison[i].incarnation);
+}
+
+static void show_text(const struct disk_header *h, const struct disk_slots *slots)
+{
+	const struct timings *t = &h->facts.timings;
+	char uuid[BLKDEV_UUID_TEXT_SIZE];
+	char created[64];
+
+	blkdev_uuid_text(h->facts.uuid, uuid);
+	created_text(h->created_s, created, sizeof(created));
+	(void)printf("label %s, cluster ", h->label);
+	put_name(h->cluster_name[0] ? h->cluster_name : "-");
+	(void)printf(", uuid %s%s\n", uuid, h->lab ? ", for tests" : "");
+	(void)printf("format %u (readable from %u), made %s\n", h->version, h->version_oldest,
+		     created);
+	(void)printf("%u slots of 2 x %u bytes from byte %" PRIu64
+		     "; at init: hold %u, poll %u, d %u, interval %u ms; map ",
+		     h->facts.slot_count, h->block_size, h->slot_offset, t->hold_ms, t->poll_ms,
+		     t->counted_ms, t->interval_ms);
+	put_map(&h->facts.map);
+	(void)printf("\nheader copies: %s, %s\n", rc_text(slots->header_rc[0]),
+		     rc_text(slots->header_rc[1]));
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		const struct disk_slot *one = &slots->slot[i];
+
+		if (!one->there)
+			continue;
+		if (one->read.rc != RC_OK) {
+			(void)printf("\nslot %u: no copy verifies (%s; %s)\n", i,
+				     rc_text(one->copy_rc[0]), rc_text(one->copy_rc[1]));
+			continue;
+		}
+		(void)printf("\nslot %u, node %u: %s, sequence %" PRIu64
+			     " in copy %u (copies: %s, %s)\n",
+			     i, one->read.slot.node_id, state_text(one->read.slot.state),
+			     one->read.slot.sequence, one->read.copy, rc_text(one->copy_rc[0]),
+			     rc_text(one->copy_rc[1]));
+		put_slot(&one->read.slot);
+	}
+}
+
+static void json_ballot(struct emit *j, const char *key, const struct ballot *b)
+{
+	emit_object(j, key);
+	emit_number(j, "counter", b->counter);
+	emit_number(j, "node", b->node_id);
+	emit_close(j);
+}
+
+static void json_number(struct emit *j, const char *key, const struct proposal_id *n)
+{
+	emit_object(j, key);
+	emit_number(j, "counter", n->ballot.counter);
+	emit_number(j, "node", n->ballot.node_id);
+	emit_number(j, "k", n->k);
+	emit_close(j);
+}
+
+static void json_ring(struct emit *j, const struct ring_id *r, const struct members *m)
+{
+	emit_object(j, "ring");
+	emit_number(j, "node", r->node_id);
+	emit_number(j, "seq", r->seq);
+	emit_close(j);
+	emit_list(j, "members");
+	for (uint32_t i = 0; i < m->count; i++)
+		emit_number(j, NULL, m->node_id[i]);
+	emit_close(j);
+}
+
+static void json_set(struct emit *j, const char *key, uint64_t set)
+{
+	emit_list(j, key);
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		if ((set & slot_bit(i)) != 0)
+			emit_number(j, NULL, i);
+	}
+	emit_close(j);
+}
+
+static void json_map(struct emit *j, const struct slot_map *map)
+{
+	emit_list(j, "map");
+	for (uint32_t i = 0; i < map->count; i++)
+		emit_number(j, NULL, map->node_id[i]);
+	emit_close(j);
+}
+
+static void json_timings(struct emit *j, const struct timings *t)
+{
+	emit_object(j, "timings_ms");
+	emit_number(j, "hold", t->hold_ms);
+	emit_number(j, "poll", t->poll_ms);
+	emit_number(j, "d", t->counted_ms);
+	emit_number(j, "interval", t->interval_ms);
+	emit_close(j);
+}
+
+static void json_value(struct emit *j, const struct agreed_state *v)
+{
+	emit_object(j, "value");
+	emit_object(j, "grant");
+	json_number(j, "number", &v->grant.number);
+	json_ring(j, &v->grant.ring, &v->grant.members);
+	json_set(j, "slots", v->grant.set);
+	emit_bool(j, "next_ring", v->grant.ahead == AHEAD_ON);
+	emit_list(j, "host_lives");
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		if ((value_named(v) & slot_bit(i)) != 0)
+			emit_digits(j, NULL, v->grant.host_life[i]);
+	}
+	emit_close(j);
+	emit_close(j);
+	json_set(j, "pending_slots", v->pending);
+	json_map(j, &v->map);
+	emit_close(j);
+}
+
+static void json_slot(struct emit *j, const struct slot *s)
+{
+	static const struct proposal_id none;
+
+	emit_number(j, "node", s->node_id);
+	emit_text(j, "state", state_text(s->state));
+	emit_digits(j, "incarnation", s->incarnation);
+	emit_digits(j, "host_life", s->host_life);
+	emit_number(j, "sequence", s->sequence);
+	emit_number(j, "beats", s->beats);
+	emit_number(j, "beat_ms_max", s->beat_ms_max);
+	json_timings(j, &s->timings);
+	emit_digits(j, "configuration", s->config_hash);
+	emit_object(j, "view");
+	json_ring(j, &s->view.ring, &s->view.members);
+	emit_digits(j, "incarnation", s->view.incarnation);
+	emit_close(j);
+	emit_bool(j, "registered", s->registered);
+	emit_bool(j, "fit", s->fit);
+	emit_number(j, "score", s->score);
+	emit_number(j, "score_max", s->score_max);
+	emit_number(j, "weight", s->weight);
+	emit_bool(j, "watchdog_armed", s->watchdog_armed);
+	emit_number(j, "watchdog_ms", s->watchdog_ms);
+	json_ballot(j, "mbal", &s->mbal);
+	json_ballot(j, "leading", &s->leading);
+	json_number(j, "bal", &s->bal);
+	json_number(j, "seen", &s->seen);
+	json_value(j, &s->value);
+	emit_text(j, "cast", COMMAND_WORD(cast_kind_words, s->cast));
+	json_number(j, "cast_number", &s->cast_number);
+	/* Always zero; the field stays for programs that read it. */
+	emit_list(j, "other");
+	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
+		json_number(j, NULL, &none);
+	emit_close(j);
+	emit_number(j, "reads_format", slot_reads(s, READS_AHEAD) ? 2 : 1);
+	emit_list(j, "poison");
+	for (uint32_t i = 0; i < s->poison_count; i++) {
+		emit_object(j, NULL);
+		emit_number(j, "node", s->poison[i].node_id);
+		emit_digits(j, "incarnation", s->poison[i].incarnation);
+		emit_close(j);
+	}
+	emit_close(j);
+}
+
+static void json_copies(struct emit *j, const enum rc rc[2])
+{
+	emit_list(j, "copies");
+	emit_text(j, NULL, rc_text(rc[0]));
+	emit_text(j, NULL, rc_text(rc[1]));
+	emit_close(j);
+}
+
+static void show_json(const struct disk_header *h, const struct disk_slots *slots)
+{
+	struct emit j;
+	char uuid[BLKDEV_UUID_TEXT_SIZE];
+
+	blkdev_uuid_text(h->facts.uuid, uuid);
+	emit_begin(&j, FORM_JSON, stdout, NULL);
+	emit_object(&j, NULL);
+	emit_object(&j, "header");
+	emit_text(&j, "label", h->label);
+	emit_text(&j, "cluster", h->cluster_name);
+	emit_text(&j, "uuid", uuid);
+	emit_number(&j, "version", h->version);
+	emit_number(&j, "version_oldest", h->version_oldest);
+	emit_bool(&j, "lab", h->lab);
+	emit_number(&j, "created", h->created_s);
+	emit_number(&j, "slot_count", h->facts.slot_count);
+	emit_number(&j, "slot_offset", h->slot_offset);
+	emit_number(&j, "block_size", h->block_size);
+	json_timings(&j, &h->facts.timings);
+	json_map(&j, &h->facts.map);
+	json_copies(&j, slots->header_rc);
+	emit_close(&j);
+	emit_list(&j, "slots");
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		const struct disk_slot *one = &slots->slot[i];
+
+		if (!one->there)
+			continue;
+		emit_object(&j, NULL);
+		emit_number(&j, "slot", i);
+		json_copies(&j, one->copy_rc);
+		emit_bool(&j, "verified", one->read.rc == RC_OK);
+		if (one->read.rc == RC_OK) {
+			emit_number(&j, "copy", one->read.copy);
+			json_slot(&j, &one->read.slot);
+		}
+		emit_close(&j);
+	}
+	emit_end(&j);
+}
 
 /* in: disk, HEADWIRE_DISK_SIZE bytes with header h. out: s, all slots that belong to a node or
  * are not empty. */
@@ -42,9 +416,9 @@ static int dump(const char *device, enum command_form output)
 	}
 	read_slots(disk.byte, &h, &slots);
 	if (output == FORM_JSON)
-		disk_show_json(&h, &slots);
+		show_json(&h, &slots);
 	else
-		disk_show_text(&h, &slots);
+		show_text(&h, &slots);
 	return COMMAND_DONE;
 }
 

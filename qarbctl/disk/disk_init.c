@@ -246,7 +246,7 @@ static int check_content(const struct init *i)
 			COMMAND_UNSAFE,
 			"%s: quorum disk with a damaged header (--force overwrites it)", i->device);
 	/* A witness holds nothing but quorum disks. */
-	rc = i->witness ? RC_OK : disk_probe_look(i->device, what, sizeof(what));
+	rc = i->witness ? RC_OK : disk_content_signature(i->device, what, sizeof(what));
 	if (rc == RC_BUSY && !i->force)
 		return command_refuse(COMMAND_UNSAFE, "%s: holds %s (--force overwrites it)",
 				      i->device, what);
@@ -385,7 +385,7 @@ static int write_disk(struct init *i)
 	h->created_s = (uint64_t)time(NULL);
 
 	errno = 0;
-	if (i->force && !i->witness && disk_probe_wipe(i->device) != RC_OK)
+	if (i->force && !i->witness && disk_content_wipe(i->device) != RC_OK)
 		return command_refuse(COMMAND_FAILED,
 				      "%s: the old signatures on it could not be removed: %s",
 				      i->device, disk_rc_text(RC_IO));

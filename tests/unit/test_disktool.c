@@ -216,7 +216,7 @@ static void what_others_keep_on_a_device_is_overwritten_by_force_alone(void **st
 		assert_int_equal(disk("init", "--force", "--lab", "--label", "x", "--config", conf,
 				      path, NULL),
 				 0);
-		assert_int_equal(disk_probe_look(path, what, sizeof(what)), RC_OK);
+		assert_int_equal(disk_content_signature(path, what, sizeof(what)), RC_OK);
 	}
 }
 
