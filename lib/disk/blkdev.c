@@ -89,7 +89,7 @@ enum rc blkdev_open_new(const char *path, bool force, int *fd)
 void blkdev_close(int fd)
 {
 	if (blknet_is(fd))
-		blknet_close(fd);
+		blknet_close();
 	else
 		(void)close(fd);
 }
@@ -204,7 +204,7 @@ enum rc blkdev_read(int fd, void *buffer, size_t size, uint64_t offset)
 	ssize_t n;
 
 	if (blknet_is(fd))
-		return blknet_read(fd, buffer, size, offset);
+		return blknet_read(buffer, size, offset);
 	do
 		n = pread(fd, buffer, size, (off_t)offset);
 	while (n < 0 && errno == EINTR);
@@ -218,7 +218,7 @@ enum rc blkdev_write(int fd, const void *buffer, size_t size, uint64_t offset)
 	ssize_t n;
 
 	if (blknet_is(fd))
-		return blknet_write(fd, buffer, size, offset);
+		return blknet_write(buffer, size, offset);
 	do
 		n = pwrite(fd, buffer, size, (off_t)offset);
 	while (n < 0 && errno == EINTR);

@@ -7,18 +7,12 @@
 #include <unistd.h>
 
 enum {
-	BLKNET_OPEN_MAX = 4,
 	BLKNET_CONNECT_MS = 5000,
 	BLKNET_REPLY_MS = 10000,
 };
 
-struct blknet {
-	bool used;
-	int fd;
-	struct witness w;
-};
-
-static struct blknet blknet_table[BLKNET_OPEN_MAX];
+static struct witness blknet_witness;
+static int blknet_fd = -1;
 static char blknet_text[WITNESS_WHY_SIZE];
 static const char *blknet_keys = WITNESS_KEYS;
 
@@ -27,28 +21,14 @@ const char *blknet_why(void)
 	return blknet_text;
 }
 
-void blknet_forget_why(void)
-{
-	blknet_text[0] = 0;
-}
-
 void blknet_use_keys(const char *folder)
 {
 	blknet_keys = folder;
 }
 
-static struct blknet *blknet_find(int fd)
-{
-	for (uint32_t i = 0; fd >= 0 && i < BLKNET_OPEN_MAX; i++) {
-		if (blknet_table[i].used && blknet_table[i].fd == fd)
-			return &blknet_table[i];
-	}
-	return NULL;
-}
-
 bool blknet_is(int fd)
 {
-	return blknet_find(fd) != NULL;
+	return fd >= 0 && fd == blknet_fd;
 }
 
 static enum rc blknet_fault(enum rc rc, const char *why)
@@ -75,15 +55,11 @@ enum rc blknet_open(const char *path, enum export_role role, int *fd)
 	struct witness_asked asked = {
 		.hosts = &hosts, .name = &name, .keys = blknet_keys, .timeout_ms = BLKNET_CONNECT_MS
 	};
-	struct blknet *n = blknet_table;
 	enum rc rc;
 
 	*fd = -1;
-	blknet_forget_why();
-	while (n < blknet_table + BLKNET_OPEN_MAX && n->used)
-		n++;
-	if (n == blknet_table + BLKNET_OPEN_MAX)
-		return blknet_fault(RC_IO, "too many witnesses at once");
+	if (blknet_fd >= 0)
+		return blknet_fault(RC_IO, "only one witness can be open at a time");
 	rc = blknet_parse(path, &a);
 	if (rc == RC_OK)
 		rc = witness_resolve(&a, &hosts, blknet_text);
@@ -92,55 +68,42 @@ enum rc blknet_open(const char *path, enum export_role role, int *fd)
 	memcpy(name.cluster, a.export, sizeof(name.cluster));
 	asked.port = a.port;
 	asked.tls = a.tls;
-	rc = witness_connect(&n->w, &asked);
+	rc = witness_connect(&blknet_witness, &asked);
 	if (rc != RC_OK)
-		return blknet_fault(rc, n->w.why);
-	blknet_forget_why();
-	n->fd = open("/dev/null", O_RDONLY | O_CLOEXEC);
-	if (n->fd < 0) {
-		witness_close(&n->w);
-		return RC_IO;
-	}
-	n->used = true;
-	*fd = n->fd;
-	return RC_OK;
+		return blknet_fault(rc, blknet_witness.why);
+	blknet_text[0] = 0;
+	*fd = blknet_fd = open("/dev/null", O_RDONLY | O_CLOEXEC);
+	if (blknet_fd >= 0)
+		return RC_OK;
+	witness_close(&blknet_witness);
+	return RC_IO;
 }
 
-void blknet_close(int fd)
+void blknet_close(void)
 {
-	struct blknet *n = blknet_find(fd);
-
-	if (n == NULL)
-		return;
-	witness_close(&n->w);
-	n->used = false;
-	(void)close(fd);
+	witness_close(&blknet_witness);
+	(void)close(blknet_fd);
+	blknet_fd = -1;
 }
 
-static enum rc blknet_end(struct blknet *n, enum rc rc)
+static enum rc blknet_end(enum rc rc)
 {
 	if (rc == RC_TIMEOUT)
-		witness_close(&n->w);
-	if (rc != RC_OK)
-		return blknet_fault(RC_IO, n->w.why);
-	blknet_forget_why();
-	return RC_OK;
+		witness_close(&blknet_witness);
+	blknet_text[0] = 0;
+	return rc == RC_OK ? RC_OK : blknet_fault(RC_IO, blknet_witness.why);
 }
 
-enum rc blknet_read(int fd, void *buffer, size_t size, uint64_t offset)
+enum rc blknet_read(void *buffer, size_t size, uint64_t offset)
 {
-	struct blknet *n = blknet_find(fd);
-
-	if (n == NULL || n->w.nbd == NULL)
+	if (blknet_witness.nbd == NULL)
 		return RC_IO;
-	return blknet_end(n, witness_read(&n->w, buffer, size, offset, BLKNET_REPLY_MS));
+	return blknet_end(witness_read(&blknet_witness, buffer, size, offset, BLKNET_REPLY_MS));
 }
 
-enum rc blknet_write(int fd, const void *buffer, size_t size, uint64_t offset)
+enum rc blknet_write(const void *buffer, size_t size, uint64_t offset)
 {
-	struct blknet *n = blknet_find(fd);
-
-	if (n == NULL || n->w.nbd == NULL)
+	if (blknet_witness.nbd == NULL)
 		return RC_IO;
-	return blknet_end(n, witness_write(&n->w, buffer, size, offset, BLKNET_REPLY_MS));
+	return blknet_end(witness_write(&blknet_witness, buffer, size, offset, BLKNET_REPLY_MS));
 }
