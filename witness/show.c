@@ -43,22 +43,13 @@ static bool is_served(const struct witness_options *c)
 	return true;
 }
 
-static void uuid_text(const uint8_t uuid[UUID_SIZE], char text[40])
-{
-	size_t at = 0;
-
-	for (uint32_t i = 0; i < UUID_SIZE; i++)
-		at += (size_t)snprintf(text + at, 40 - at, "%s%02x",
-				       i == 4 || i == 6 || i == 8 || i == 10 ? "-" : "", uuid[i]);
-}
-
 static bool list_one(void *context, const char *cluster)
 {
 	struct show *s = context;
 	struct disk_header h;
 	struct store_disk d;
 	const char *why = NULL;
-	char uuid[40];
+	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 	int error = store_load(s->folder, cluster, &d, &why);
 
 	if (s->count++ == 0)
@@ -69,7 +60,7 @@ static bool list_one(void *context, const char *cluster)
 		enum rc rc = headwire_choose(d.image, &h);
 
 		if (rc == RC_OK || rc == RC_PARTIAL) {
-			uuid_text(h.facts.uuid, uuid);
+			headwire_uuid_text(h.facts.uuid, uuid);
 			(void)printf("%-20s %-16s %-36s %u\n", cluster, h.label, uuid,
 				     h.facts.map.count);
 		} else {

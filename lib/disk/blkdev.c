@@ -17,6 +17,7 @@
 
 #include "base/util.h"
 #include "disk/blknet.h"
+#include "sys/smallfile.h"
 
 #define BY_ID "/dev/disk/by-id"
 #define SYS_BLOCK "/sys/class/block"
@@ -205,9 +206,7 @@ enum rc blkdev_read(int fd, void *buffer, size_t size, uint64_t offset)
 
 	if (blknet_is(fd))
 		return blknet_read(buffer, size, offset);
-	do
-		n = pread(fd, buffer, size, (off_t)offset);
-	while (n < 0 && errno == EINTR);
+	n = TEMP_FAILURE_RETRY(pread(fd, buffer, size, (off_t)offset));
 	if (n < 0)
 		return errno == EINVAL ? RC_BADVALUE : RC_IO;
 	return (size_t)n == size ? RC_OK : RC_TOOSMALL;
@@ -219,9 +218,7 @@ enum rc blkdev_write(int fd, const void *buffer, size_t size, uint64_t offset)
 
 	if (blknet_is(fd))
 		return blknet_write(buffer, size, offset);
-	do
-		n = pwrite(fd, buffer, size, (off_t)offset);
-	while (n < 0 && errno == EINTR);
+	n = TEMP_FAILURE_RETRY(pwrite(fd, buffer, size, (off_t)offset));
 	if (n < 0)
 		return errno == EINVAL ? RC_BADVALUE : RC_IO;
 	/* After a partial transfer errno means nothing: report EIO. */
@@ -299,29 +296,16 @@ static void sys_line(const char *root, const char *name, const char *attribute,
 		     char line[BLKDEV_WWID_SIZE])
 {
 	char path[512];
-	FILE *f = NULL;
 
 	line[0] = 0;
 	if ((size_t)snprintf(path, sizeof(path), "%s" SYS_BLOCK "/%s/%s", root, name, attribute) <
 	    sizeof(path))
-		f = fopen(path, "re");
-	if (!f)
-		return;
-	if (!fgets(line, BLKDEV_WWID_SIZE, f) || strlen(line) == BLKDEV_WWID_SIZE - 1)
-		line[0] = 0;
-	(void)fclose(f);
-	line[strcspn(line, "\n")] = 0;
-}
-
-/* The folder of a partition lies in the folder of its disk, so ".." leads to the disk.
- * out: number, empty if this is no partition. */
-static void sys_partition(const char *root, const char *name, char number[BLKDEV_WWID_SIZE])
-{
-	sys_line(root, name, "partition", number);
+		(void)smallfile_read_line(path, line, BLKDEV_WWID_SIZE - 1);
 }
 
 /* NVMe has the name of a namespace at the block device. SCSI has the name of a unit at the device
- * behind it. device-mapper has a name for each device that it made. */
+ * behind it. device-mapper has a name for each device that it made. For a partition, ".." leads to
+ * its disk. */
 static void sys_wwid(const char *root, const char *name, char wwid[BLKDEV_WWID_SIZE])
 {
 	static const char *const places[][2] = { { "wwid", "../wwid" },
@@ -331,7 +315,7 @@ static void sys_wwid(const char *root, const char *name, char wwid[BLKDEV_WWID_S
 	size_t length;
 
 	wwid[0] = 0;
-	sys_partition(root, name, number);
+	sys_line(root, name, "partition", number);
 	for (size_t i = 0; i < ARRAY_SIZE(places) && wwid[0] == 0; i++)
 		sys_line(root, name, places[i][number[0] != 0], wwid);
 	length = strlen(wwid);
@@ -365,7 +349,7 @@ static bool sys_held(const char *root, const char *name)
 {
 	char number[BLKDEV_WWID_SIZE];
 
-	sys_partition(root, name, number);
+	sys_line(root, name, "partition", number);
 	return sys_has_holder(root, name, "holders") ||
 	       (number[0] != 0 && sys_has_holder(root, name, "../holders"));
 }

@@ -130,7 +130,4 @@ RC_MUST_CHECK enum rc blkdev_recall(const char *folder, const char *label, const
 RC_MUST_CHECK enum rc blkdev_note(const char *folder, const char *label, const char *cluster_name,
 				  const uint8_t uuid[UUID_SIZE]);
 
-enum { BLKDEV_UUID_TEXT_SIZE = 37 };
-void blkdev_uuid_text(const uint8_t uuid[UUID_SIZE], char text[BLKDEV_UUID_TEXT_SIZE]);
-
 #endif

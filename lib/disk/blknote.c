@@ -1,24 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Records which disk had a label when this node last used it; a part of blkdev.h. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "disk/blkdev.h"
 #include "sys/statefile.h"
 
-enum { BLKNOTE_LINE_SIZE = BLKDEV_UUID_TEXT_SIZE + 1 + NAME_SIZE };
-
-void blkdev_uuid_text(const uint8_t uuid[UUID_SIZE], char text[BLKDEV_UUID_TEXT_SIZE])
-{
-	size_t at = 0;
-
-	for (uint32_t i = 0; i < UUID_SIZE; i++) {
-		if (i == 4 || i == 6 || i == 8 || i == 10)
-			text[at++] = '-';
-		(void)snprintf(text + at, BLKDEV_UUID_TEXT_SIZE - at, "%02x", uuid[i]);
-		at += 2;
-	}
-}
+enum { BLKNOTE_LINE_SIZE = HEADWIRE_UUID_TEXT_SIZE + 1 + NAME_SIZE };
 
 uint64_t blkdev_short_uuid(const uint8_t uuid[UUID_SIZE])
 {
@@ -28,33 +17,20 @@ uint64_t blkdev_short_uuid(const uint8_t uuid[UUID_SIZE])
 	return number | 1;
 }
 
-static int blknote_digit(char c)
+/* returns: whether text begins with a UUID as headwire_uuid_text() writes it. */
+static bool parse_uuid(const char *text, uint8_t uuid[UUID_SIZE])
 {
-	if (c >= '0' && c <= '9')
-		return c - '0';
-	return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
-}
+	char again[HEADWIRE_UUID_TEXT_SIZE];
+	const char *at = text;
 
-/* returns: whether text begins with a UUID as blkdev_uuid_text() writes it. */
-static bool blknote_uuid(const char *text, uint8_t uuid[UUID_SIZE])
-{
-	char again[BLKDEV_UUID_TEXT_SIZE];
-	size_t at = 0;
-
-	for (uint32_t i = 0; i < UUID_SIZE; i++) {
-		int high;
-		int low;
-
-		at += text[at] == '-' ? 1 : 0;
-		high = blknote_digit(text[at]);
-		low = high < 0 ? -1 : blknote_digit(text[at + 1]);
-		if (low < 0)
-			return false;
-		uuid[i] = (uint8_t)(high * 16 + low);
-		at += 2;
+	if (strlen(text) < sizeof(again) - 1)
+		return false;
+	for (uint32_t i = 0; i < UUID_SIZE; i++, at += 2) {
+		at += i == 4 || i == 6 || i == 8 || i == 10;
+		uuid[i] = (uint8_t)strtoul((const char[]){ at[0], at[1], 0 }, NULL, 16);
 	}
-	blkdev_uuid_text(uuid, again);
-	return strncmp(text, again, BLKDEV_UUID_TEXT_SIZE - 1) == 0;
+	headwire_uuid_text(uuid, again);
+	return strncmp(text, again, sizeof(again) - 1) == 0;
 }
 
 /* A label has no character that a file's name must not have (headwire_label_allowed()). */
@@ -66,14 +42,14 @@ static void blknote_name(const char *label, char name[NAME_SIZE + 8])
 enum rc blkdev_recall(const char *folder, const char *label, const char *cluster_name,
 		      uint8_t uuid[UUID_SIZE])
 {
-	const size_t length = BLKDEV_UUID_TEXT_SIZE - 1;
+	const size_t length = HEADWIRE_UUID_TEXT_SIZE - 1;
 	char line[BLKNOTE_LINE_SIZE];
 	char name[NAME_SIZE + 8];
 
 	blknote_name(label, name);
 	if (statefile_read(folder != NULL ? folder : STATE_DIR, name, line, sizeof(line)) !=
 		    RC_OK ||
-	    !blknote_uuid(line, uuid))
+	    !parse_uuid(line, uuid))
 		return RC_NOTFOUND;
 	/* A disk that this node used in another cluster says nothing about this one's. */
 	return line[length] == ' ' && strcmp(line + length + 1, cluster_name) == 0 ? RC_OK
@@ -83,12 +59,12 @@ enum rc blkdev_recall(const char *folder, const char *label, const char *cluster
 enum rc blkdev_note(const char *folder, const char *label, const char *cluster_name,
 		    const uint8_t uuid[UUID_SIZE])
 {
-	char text[BLKDEV_UUID_TEXT_SIZE];
+	char text[HEADWIRE_UUID_TEXT_SIZE];
 	char line[BLKNOTE_LINE_SIZE];
 	char name[NAME_SIZE + 8];
 
 	blknote_name(label, name);
-	blkdev_uuid_text(uuid, text);
+	headwire_uuid_text(uuid, text);
 	(void)snprintf(line, sizeof(line), "%s %s", text, cluster_name);
 	return statefile_write(folder != NULL ? folder : STATE_DIR, name, line);
 }

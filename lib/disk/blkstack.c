@@ -2,6 +2,7 @@
 #include "disk/blkstack.h"
 
 #include <dirent.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,8 +10,10 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "base/bytes.h"
 #include "base/util.h"
 #include "disk/blkdev.h"
+#include "sys/smallfile.h"
 
 enum {
 	STACK_DEVICES_MAX = 64,
@@ -48,15 +51,6 @@ const char *blkstack_text(enum blkstack_kind kind)
 
 /* ---- LVM's metadata, as far as the lock manager's name ---- */
 
-static uint64_t le64(const uint8_t *p)
-{
-	uint64_t value = 0;
-
-	for (unsigned int i = 8; i > 0; i--)
-		value = value << 8 | p[i - 1];
-	return value;
-}
-
 /* A label in one of the first sectors says where the header of a physical volume is.
  * returns: its offset, 0 if there is none. */
 static size_t lvm_header(const uint8_t *start, size_t size)
@@ -69,7 +63,7 @@ static size_t lvm_header(const uint8_t *start, size_t size)
 		if (memcmp(start + at, "LABELONE", 8) != 0 ||
 		    memcmp(start + at + 24, "LVM2 001", 8) != 0)
 			continue;
-		offset = (uint32_t)le64(start + at + 20);
+		offset = bytes_load_u32(start + at + 20);
 		return offset < LVM_SECTOR ? at + offset : 0;
 	}
 	return 0;
@@ -87,7 +81,7 @@ static size_t lvm_metadata(const uint8_t *start, size_t size)
 		return 0;
 	at += 40;
 	for (unsigned int i = 0; i < LVM_LOCATIONS_MAX && at + 16 <= size; i++, at += 16) {
-		uint64_t offset = le64(start + at);
+		uint64_t offset = bytes_load_u64(start + at);
 
 		if (data) {
 			data = offset != 0;
@@ -139,9 +133,9 @@ bool blkstack_lvm_is_shared(const uint8_t *start, size_t size)
 
 	if (at == 0 || memcmp(start + at + 4, " LVM2 x[5A%r0N*>", 16) != 0)
 		return false;
-	area_size = le64(start + at + 32);
-	from = le64(start + at + 40);
-	text_size = le64(start + at + 48);
+	area_size = bytes_load_u64(start + at + 32);
+	from = bytes_load_u64(start + at + 40);
+	text_size = bytes_load_u64(start + at + 48);
 	if (area_size > size - at)
 		area_size = size - at;
 	if (from < LVM_SECTOR || from >= area_size || text_size > area_size)
@@ -195,18 +189,11 @@ static bool sys_has(const struct walk *w, const char *name, const char *what)
 static bool is_lvm(const struct walk *w, const char *name)
 {
 	char path[STACK_PATH_SIZE];
-	char uuid[8] = "";
-	FILE *f;
+	char uuid[4];
 
-	if (!sys_path(w, name, "dm/uuid", path))
-		return false;
-	f = fopen(path, "re");
-	if (!f)
-		return false;
-	if (!fgets(uuid, sizeof(uuid), f))
-		uuid[0] = 0;
-	(void)fclose(f);
-	return strncmp(uuid, "LVM-", 4) == 0;
+	return sys_path(w, name, "dm/uuid", path) &&
+	       smallfile_read(AT_FDCWD, path, 0, uuid, sizeof(uuid)) == sizeof(uuid) &&
+	       memcmp(uuid, "LVM-", sizeof(uuid)) == 0;
 }
 
 static bool is_shared_volume(const struct walk *w, const char *name)
@@ -244,17 +231,9 @@ static void walk_to_disk(struct walk *w, const char *name, bool below_lvm)
 {
 	char path[STACK_PATH_SIZE];
 	char real[PATH_MAX];
-	char *end;
 
-	if (!sys_has(w, name, "partition") || !sys_path(w, name, "", path) || !realpath(path, real))
-		return;
-	end = strrchr(real, '/');
-	if (!end)
-		return;
-	*end = 0;
-	end = strrchr(real, '/');
-	if (end)
-		walk_add(w, end + 1, below_lvm);
+	if (sys_has(w, name, "partition") && sys_path(w, name, "..", path) && realpath(path, real))
+		walk_add(w, strrchr(real, '/') + 1, below_lvm);
 }
 
 static void walk_to_slaves(struct walk *w, const char *name, bool below_lvm)
@@ -280,14 +259,12 @@ void blkstack_look(const char *root, uint64_t dev, struct blkstack *s)
 	struct walk w = { .root = root, .found = s };
 	char path[STACK_PATH_SIZE];
 	char real[PATH_MAX];
-	const char *base;
 
 	memset(s, 0, sizeof(*s));
 	(void)snprintf(path, sizeof(path), "%s/sys/dev/block/%u:%u", root, major(dev), minor(dev));
 	if (!realpath(path, real))
 		return;
-	base = strrchr(real, '/');
-	walk_add(&w, base ? base + 1 : real, false);
+	walk_add(&w, strrchr(real, '/') + 1, false);
 	/* The loop also visits devices that it adds itself. */
 	for (unsigned int i = 0; i < w.count; i++) {
 		const char *name = w.name[i];

@@ -48,9 +48,9 @@ static void checkrun_limits(void)
 {
 	struct rlimit l;
 	int fd = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
-	ssize_t done = fd >= 0 ? write(fd, "0", 1) : 0;
 
-	(void)done;
+	if (fd >= 0)
+		(void)!write(fd, "0", 1);
 	/* The daemon's own stack is small. */
 	if (getrlimit(RLIMIT_STACK, &l) == 0) {
 		l.rlim_cur = l.rlim_max < CHECKRUN_STACK ? l.rlim_max : CHECKRUN_STACK;
@@ -93,7 +93,6 @@ static _Noreturn void checkrun_exec(const struct run *r, int output, int failed)
 	static char room[CHECK_PROGRAM_SIZE];
 	char *word[ARGWORDS_MAX + 1] = { shell, option, room, NULL };
 	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
-	ssize_t done;
 	int why;
 
 	(void)setsid();
@@ -110,8 +109,7 @@ static _Noreturn void checkrun_exec(const struct run *r, int output, int failed)
 	    dup2(output, STDOUT_FILENO) >= 0 && dup2(output, STDERR_FILENO) >= 0 && word[0] != NULL)
 		(void)execvp(word[0], word);
 	why = errno;
-	done = write(failed, &why, sizeof(why));
-	(void)done;
+	(void)!write(failed, &why, sizeof(why));
 	_exit(127);
 }
 
@@ -177,24 +175,19 @@ static bool checkrun_reap(struct run *r)
 }
 
 /* Kill every descendant of this process. Orphans become its own children, whatever they did to
- * escape.
- * returns: whether there was any. */
-static bool checkrun_kill_children(void)
+ * escape. */
+static void checkrun_kill_children(void)
 {
 	char path[64];
-	bool any = false;
 	int pid;
 	FILE *f;
 
 	(void)snprintf(path, sizeof(path), "/proc/self/task/%d/children", (int)getpid());
 	f = fopen(path, "re");
-	while (f != NULL && fscanf(f, "%d", &pid) == 1) {
+	while (f != NULL && fscanf(f, "%d", &pid) == 1)
 		(void)kill(pid, SIGKILL);
-		any = true;
-	}
 	if (f != NULL)
 		(void)fclose(f);
-	return any;
 }
 
 /* Returns when no process is left. A process that waits in the kernel, for example for a filesystem
@@ -207,7 +200,7 @@ static void checkrun_clean(struct run *r)
 	for (;;) {
 		struct pollfd p = { .fd = r->signal_fd, .events = POLLIN };
 
-		(void)checkrun_kill_children();
+		checkrun_kill_children();
 		(void)checkrun_reap(r);
 		if (waitpid(-1, NULL, WNOHANG) < 0 && errno == ECHILD)
 			return;
@@ -276,7 +269,6 @@ static _Noreturn void checkrun_run(const struct check_config *c, const char *con
 {
 	static struct run run;
 	struct run *r = &run;
-	ssize_t done;
 
 	(void)prctl(PR_SET_NAME, "qarbd-check", 0, 0, 0);
 	r->c = c;
@@ -297,10 +289,8 @@ static _Noreturn void checkrun_run(const struct check_config *c, const char *con
 	}
 	r->outcome.took_ms = (uint32_t)(clock_now_ms() - r->start_ms);
 	(void)signal(SIGPIPE, SIG_IGN);
-	if (r->outcome.result != CHECK_NONE) {
-		done = write(CHECKRUN_FD, &r->outcome, sizeof(r->outcome));
-		(void)done;
-	}
+	if (r->outcome.result != CHECK_NONE)
+		(void)!write(CHECKRUN_FD, &r->outcome, sizeof(r->outcome));
 	if (r->pid > 0)
 		checkrun_clean(r);
 	_exit(0);

@@ -180,3 +180,14 @@ enum rc headwire_choose(const uint8_t *copies, struct disk_header *h)
 		return rc[0];
 	return RC_PARTIAL;
 }
+
+void headwire_uuid_text(const uint8_t uuid[UUID_SIZE], char text[HEADWIRE_UUID_TEXT_SIZE])
+{
+	for (uint32_t i = 0; i < UUID_SIZE; i++) {
+		if (i == 4 || i == 6 || i == 8 || i == 10)
+			*text++ = '-';
+		*text++ = "0123456789abcdef"[uuid[i] >> 4];
+		*text++ = "0123456789abcdef"[uuid[i] & 15];
+	}
+	*text = 0;
+}

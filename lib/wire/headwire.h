@@ -51,4 +51,7 @@ RC_MUST_CHECK enum rc headwire_choose(const uint8_t *copies, struct disk_header 
  * contiguous, so that the slots in use are one read from headwire_slot_offset(h, 0, 0). */
 uint64_t headwire_slot_offset(const struct disk_header *h, uint32_t slot_index, uint32_t copy);
 
+enum { HEADWIRE_UUID_TEXT_SIZE = 37 };
+void headwire_uuid_text(const uint8_t uuid[UUID_SIZE], char text[HEADWIRE_UUID_TEXT_SIZE]);
+
 #endif

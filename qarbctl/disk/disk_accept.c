@@ -72,7 +72,7 @@ static int read_header(const char *device, int fd, struct disk_header *h)
 
 static int accept_disk(const char *device)
 {
-	char uuid[BLKDEV_UUID_TEXT_SIZE];
+	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 	struct disk_header h;
 	int exit_code;
 	enum rc rc;
@@ -88,7 +88,7 @@ static int accept_disk(const char *device)
 	if (blkdev_note(NULL, h.label, h.cluster_name, h.facts.uuid) != RC_OK)
 		return command_refuse(COMMAND_FAILED, "%s: the state folder cannot be written: %s",
 				      device, strerror(errno));
-	blkdev_uuid_text(h.facts.uuid, uuid);
+	headwire_uuid_text(h.facts.uuid, uuid);
 	(void)printf("%s: this node uses this disk for label '%s' now, uuid %s\n", device, h.label,
 		     uuid);
 	return COMMAND_DONE;

@@ -170,10 +170,10 @@ static void put_slot(const struct slot *s)
 static void show_text(const struct disk_header *h, const struct disk_slots *slots)
 {
 	const struct timings *t = &h->facts.timings;
-	char uuid[BLKDEV_UUID_TEXT_SIZE];
+	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 	char created[64];
 
-	blkdev_uuid_text(h->facts.uuid, uuid);
+	headwire_uuid_text(h->facts.uuid, uuid);
 	created_text(h->created_s, created, sizeof(created));
 	(void)printf("label %s, cluster ", h->label);
 	put_name(h->cluster_name[0] ? h->cluster_name : "-");
@@ -341,9 +341,9 @@ static void json_copies(struct emit *j, const enum rc rc[2])
 static void show_json(const struct disk_header *h, const struct disk_slots *slots)
 {
 	struct emit j;
-	char uuid[BLKDEV_UUID_TEXT_SIZE];
+	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 
-	blkdev_uuid_text(h->facts.uuid, uuid);
+	headwire_uuid_text(h->facts.uuid, uuid);
 	emit_begin(&j, FORM_JSON, stdout, NULL);
 	emit_object(&j, NULL);
 	emit_object(&j, "header");

@@ -373,7 +373,7 @@ static void warn_of_timings(const struct init *i)
 static int write_disk(struct init *i)
 {
 	struct disk_header *h = &i->header;
-	char uuid[BLKDEV_UUID_TEXT_SIZE];
+	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 	enum rc rc;
 	int fd;
 
@@ -401,7 +401,7 @@ static int write_disk(struct init *i)
 		return command_refuse(COMMAND_FAILED, "%s: writing: %s", i->device,
 				      disk_rc_text(rc));
 	warn_of_timings(i);
-	blkdev_uuid_text(h->facts.uuid, uuid);
+	headwire_uuid_text(h->facts.uuid, uuid);
 	(void)printf("%s: quorum disk '%s' of cluster '%s', %u nodes, uuid %s\n", i->device,
 		     h->label, h->cluster_name, h->facts.map.count, uuid);
 	if (i->block)

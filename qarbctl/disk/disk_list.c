@@ -14,9 +14,9 @@ struct list {
 
 static void show(struct list *l, const char *path, const struct disk_header *h)
 {
-	char uuid[BLKDEV_UUID_TEXT_SIZE];
+	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 
-	blkdev_uuid_text(h->facts.uuid, uuid);
+	headwire_uuid_text(h->facts.uuid, uuid);
 	if (l->output == FORM_JSON) {
 		emit_object(&l->json, NULL);
 		emit_text(&l->json, "label", h->label);

@@ -142,8 +142,7 @@ bool remote_init(struct remote *r, const char *device, uint32_t node_id, uint64_
 
 static uint32_t doubled(uint32_t ms, uint32_t times, uint32_t most)
 {
-	ms <<= times < REMOTE_DOUBLINGS ? times : REMOTE_DOUBLINGS;
-	return ms < most ? ms : most;
+	return min_u32(ms << min_u32(times, REMOTE_DOUBLINGS), most);
 }
 
 /* A path that lost a packet answers late, and a dead path never answers. So wait only for a part of
@@ -151,9 +150,7 @@ static uint32_t doubled(uint32_t ms, uint32_t times, uint32_t most)
  * witness the wait becomes longer each time. */
 static uint32_t reply_ms(const struct remote *r)
 {
-	uint32_t ms = r->hold_ms / 4 > REMOTE_REPLY_MS ? r->hold_ms / 4 : REMOTE_REPLY_MS;
-
-	return doubled(ms, r->silences, REMOTE_REPLY_MAX_MS);
+	return doubled(max_u32(r->hold_ms / 4, REMOTE_REPLY_MS), r->silences, REMOTE_REPLY_MAX_MS);
 }
 
 static enum rc note(struct remote *r, enum rc rc, const char *why)
@@ -168,9 +165,7 @@ static uint32_t again_ms(const struct remote *r)
 {
 	uint64_t ms = r->failures != 0 ? (clock_now_ms() - r->lost_ms) / REMOTE_AGAIN_PART : 0;
 
-	if (ms < REMOTE_AGAIN_MS)
-		return REMOTE_AGAIN_MS;
-	return ms < REMOTE_AGAIN_MAX_MS ? (uint32_t)ms : REMOTE_AGAIN_MAX_MS;
+	return (uint32_t)min_u64(max_u64(ms, REMOTE_AGAIN_MS), REMOTE_AGAIN_MAX_MS);
 }
 
 /* Is a new connection no longer needed? */
