@@ -3,13 +3,14 @@
 #ifndef QARB_WITNESS_LOG_H
 #define QARB_WITNESS_LOG_H
 
-#include <stdbool.h>
+#include <syslog.h>
 
 /* Write to the system log from now on. */
 void log_to_syslog(void);
 
 /* One line, without its newline.  Keeps errno. */
-void log_error(const char *format, ...) __attribute__((format(printf, 1, 2)));
-void log_info(const char *format, ...) __attribute__((format(printf, 1, 2)));
+void log_line(int level, const char *format, ...) __attribute__((format(printf, 2, 3)));
+#define log_error(...) log_line(LOG_ERR, __VA_ARGS__)
+#define log_info(...) log_line(LOG_INFO, __VA_ARGS__)
 
 #endif

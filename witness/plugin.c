@@ -145,12 +145,6 @@ static int plugin_can_fua(void *handle)
 	return NBDKIT_FUA_NATIVE;
 }
 
-static int plugin_can_flush(void *handle)
-{
-	(void)handle;
-	return 1;
-}
-
 static int plugin_flush(void *handle, uint32_t flags)
 {
 	(void)handle;
@@ -196,7 +190,6 @@ static struct nbdkit_plugin plugin = {
 	.can_write = plugin_can_write,
 	.block_size = plugin_block_size,
 	.can_fua = plugin_can_fua,
-	.can_flush = plugin_can_flush,
 	.flush = plugin_flush,
 	.pread = plugin_pread,
 	.pwrite = plugin_pwrite,

@@ -43,7 +43,7 @@ static bool is_served(const struct witness_options *c)
 	return true;
 }
 
-static bool list_one(void *context, const char *cluster)
+static void list_one(void *context, const char *cluster)
 {
 	struct show *s = context;
 	struct disk_header h;
@@ -69,7 +69,6 @@ static bool list_one(void *context, const char *cluster)
 	}
 	if (error == 0)
 		store_unload(&d);
-	return true;
 }
 
 int show_list(const struct witness_options *c)
@@ -113,15 +112,6 @@ static void show_session(void *context, const struct export_name *name, const ch
 	(void)printf("%-20s %-10s %-28s %s\n", name->cluster, who, peer, since);
 }
 
-static bool count_one(void *context, const char *cluster)
-{
-	struct show *s = context;
-
-	(void)cluster;
-	s->count++;
-	return true;
-}
-
 int show_status(const struct witness_options *c)
 {
 	struct show s;
@@ -131,7 +121,7 @@ int show_status(const struct witness_options *c)
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
 	runs = is_served(c);
-	(void)store_walk(s.folder, count_one, &s);
+	(void)store_count(s.folder, &s.count);
 	(void)printf("%s: %s, disks of %u clusters\n", c->state, runs ? "served" : "not served",
 		     s.count);
 	keys_warn(c->state);

@@ -202,7 +202,6 @@ int store_write(const struct store_disk *d, const uint8_t *data, uint32_t size, 
 int store_walk(int folder, store_see *see, void *context)
 {
 	struct dirent **entry = NULL;
-	bool more = true;
 	int count = scandirat(folder, ".", &entry, NULL, alphasort);
 
 	if (count < 0)
@@ -211,10 +210,11 @@ int store_walk(int folder, store_see *see, void *context)
 		char *name = entry[i]->d_name;
 		size_t length = strlen(name);
 
-		if (more && length > strlen(DISK) && length < STORE_NAME_SIZE &&
+		if (length > strlen(DISK) && length < STORE_NAME_SIZE &&
 		    strcmp(name + length - strlen(DISK), DISK) == 0) {
 			name[length - strlen(DISK)] = 0;
-			more = !exportname_cluster_allowed(name) || see(context, name);
+			if (exportname_cluster_allowed(name))
+				see(context, name);
 		}
 		free(entry[i]);
 	}
@@ -222,17 +222,16 @@ int store_walk(int folder, store_see *see, void *context)
 	return 0;
 }
 
-struct room {
-	const char *cluster;
-	uint32_t others;
-};
-
-static bool see_other(void *context, const char *cluster)
+static void count_disk(void *count, const char *cluster)
 {
-	struct room *r = context;
+	(void)cluster;
+	++*(uint32_t *)count;
+}
 
-	r->others += strcmp(r->cluster, cluster) != 0;
-	return true;
+int store_count(int folder, uint32_t *count)
+{
+	*count = 0;
+	return store_walk(folder, count_disk, count);
 }
 
 /* out: fd, of a file with a temporary name that holds the image durably. */
@@ -259,17 +258,19 @@ static int write_new(int folder, const char *name, const uint8_t *image, int *fd
 int store_create(int folder, const char *cluster, uint8_t *image, uint32_t clusters_max,
 		 struct store_disk *d)
 {
-	struct room room = { .cluster = cluster };
+	uint32_t count;
+	struct stat st;
 	char name[STORE_NAME_SIZE];
 	char part[STORE_NAME_SIZE];
-	int error = store_walk(folder, see_other, &room);
+	int error = store_count(folder, &count);
 	int fd = -1;
 
 	if (error != 0)
 		return error;
-	if (room.others >= clusters_max)
-		return EDQUOT;
 	file_name(cluster, DISK, name);
+	/* A disk that is replaced does not count. */
+	if (count - (fstatat(folder, name, &st, AT_SYMLINK_NOFOLLOW) == 0) >= clusters_max)
+		return EDQUOT;
 	file_name(cluster, ".new", part);
 	error = write_new(folder, part, image, &fd);
 	if (error == 0 && renameat(folder, part, folder, name) != 0)

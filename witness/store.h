@@ -55,8 +55,9 @@ int store_remove(int folder, const char *cluster);
 uint8_t *store_image_make(void);
 void store_image_free(uint8_t *image);
 
-/* Visit every cluster that has a file, by name. The walk ends when `see` returns false. */
-typedef bool store_see(void *context, const char *cluster);
+/* Visit every cluster that has a file, in the order of the names. */
+typedef void store_see(void *context, const char *cluster);
 int store_walk(int folder, store_see *see, void *context);
+int store_count(int folder, uint32_t *count);
 
 #endif
