@@ -36,13 +36,6 @@ uint8_t bytes_get_u8(struct bytes_reader *r)
 	return p ? *p : 0;
 }
 
-uint16_t bytes_get_u16(struct bytes_reader *r)
-{
-	const uint8_t *p = take(r, 2);
-
-	return p ? bytes_load_u16(p) : 0;
-}
-
 uint32_t bytes_get_u32(struct bytes_reader *r)
 {
 	const uint8_t *p = take(r, 4);
@@ -118,14 +111,6 @@ void bytes_put_u8(struct bytes_writer *w, uint8_t v)
 		*p = v;
 }
 
-void bytes_put_u16(struct bytes_writer *w, uint16_t v)
-{
-	uint8_t *p = room(w, 2);
-
-	if (p)
-		bytes_store_u16(p, v);
-}
-
 void bytes_put_u32(struct bytes_writer *w, uint32_t v)
 {
 	uint8_t *p = room(w, 4);
@@ -148,20 +133,4 @@ void bytes_put_raw(struct bytes_writer *w, const void *data, size_t size)
 
 	if (p && size != 0)
 		memcpy(p, data, size);
-}
-
-void bytes_put_text(struct bytes_writer *w, const char *text, size_t size)
-{
-	size_t length = strnlen(text, size);
-	uint8_t *p;
-
-	if (length == size) {
-		w->failed = true;
-		return;
-	}
-	p = room(w, size);
-	if (p) {
-		memset(p, 0, size);
-		memcpy(p, text, length);
-	}
 }

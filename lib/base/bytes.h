@@ -15,14 +15,6 @@
 #include <stdint.h>
 #include <string.h>
 
-static inline uint16_t bytes_load_u16(const uint8_t *p)
-{
-	uint16_t v;
-
-	memcpy(&v, p, sizeof(v));
-	return le16toh(v);
-}
-
 static inline uint32_t bytes_load_u32(const uint8_t *p)
 {
 	uint32_t v;
@@ -37,12 +29,6 @@ static inline uint64_t bytes_load_u64(const uint8_t *p)
 
 	memcpy(&v, p, sizeof(v));
 	return le64toh(v);
-}
-
-static inline void bytes_store_u16(uint8_t *p, uint16_t v)
-{
-	v = htole16(v);
-	memcpy(p, &v, sizeof(v));
 }
 
 static inline void bytes_store_u32(uint8_t *p, uint32_t v)
@@ -76,7 +62,6 @@ struct bytes_writer {
 
 void bytes_reader_init(struct bytes_reader *r, const uint8_t *data, size_t size);
 uint8_t bytes_get_u8(struct bytes_reader *r);
-uint16_t bytes_get_u16(struct bytes_reader *r);
 uint32_t bytes_get_u32(struct bytes_reader *r);
 uint64_t bytes_get_u64(struct bytes_reader *r);
 /* out: size bytes; zeros after a failure. */
@@ -89,11 +74,8 @@ bool bytes_reader_done(const struct bytes_reader *r);
 
 void bytes_writer_init(struct bytes_writer *w, uint8_t *data, size_t size);
 void bytes_put_u8(struct bytes_writer *w, uint8_t v);
-void bytes_put_u16(struct bytes_writer *w, uint16_t v);
 void bytes_put_u32(struct bytes_writer *w, uint32_t v);
 void bytes_put_u64(struct bytes_writer *w, uint64_t v);
 void bytes_put_raw(struct bytes_writer *w, const void *data, size_t size);
-/* Text with its NUL, filled with zeros to `size` bytes; text that does not fit is a failure. */
-void bytes_put_text(struct bytes_writer *w, const char *text, size_t size);
 
 #endif
