@@ -32,8 +32,8 @@ unit-tests = $(addprefix $(BUILD)/$1/unit/,$(filter-out $(if $(NO_NBDKIT),$(WITN
 	$(if $(WITH_PACEMAKER),,$(AGENT_TESTS) $(BRIDGE_TESTS)),$(UNIT_TESTS)))
 
 # The simulator runs the witness's own code for its decisions. That file does not need nbdkit.
-$(BUILD)/%/obj/witness/judge.o: PKGS.witness :=
-SIM_SOURCES := $(wildcard tests/sim/*/*.c) witness/judge.c
+$(BUILD)/%/obj/witness/write_check.o: PKGS.witness :=
+SIM_SOURCES := $(wildcard tests/sim/*/*.c) witness/write_check.c
 SIM := $(BUILD)/$(FLAVOR)-mutants/sim
 $(foreach v,$(FLAVORS) $(SIM_VARIANTS),$(call link,$v,sim,$(SIM_SOURCES),$(PURE)))
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "witness/options.h"
-#include "witness/store.h"
+#include "witness/statedir.h"
 
 enum { MAIN_PORT = 10809 };
 

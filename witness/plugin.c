@@ -14,7 +14,7 @@
 
 #include "witness/log.h"
 #include "witness/session.h"
-#include "witness/store.h"
+#include "witness/statedir.h"
 
 #define THREAD_MODEL NBDKIT_THREAD_MODEL_SERIALIZE_REQUESTS
 

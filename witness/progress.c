@@ -8,7 +8,7 @@
 
 #include "base/bytes.h"
 #include "sys/smallfile.h"
-#include "witness/judge.h"
+#include "witness/write_check.h"
 
 enum {
 	PROGRESS_NAME_SIZE = NAME_SIZE + 8,

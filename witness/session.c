@@ -11,11 +11,11 @@
 
 #include "base/check.h"
 #include "sys/clock.h"
-#include "witness/judge.h"
+#include "witness/write_check.h"
 #include "witness/log.h"
 #include "witness/progress.h"
-#include "witness/roster.h"
-#include "witness/store.h"
+#include "witness/session_list.h"
+#include "witness/statedir.h"
 
 enum {
 	PAST_STARTS = 8,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "witness/store.h"
+#include "witness/statedir.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -16,7 +16,7 @@
 #include "base/bytes.h"
 #include "sys/smallfile.h"
 #include "wire/exportname.h"
-#include "witness/judge.h"
+#include "witness/write_check.h"
 #include "witness/progress.h"
 
 #define DISK ".disk"

@@ -3,8 +3,8 @@
  * witness: decides whether a block may be written. A disk takes every block that reaches it. A
  * witness does not, so a block that was delayed for minutes changes nothing. Pure.
  */
-#ifndef QARB_WITNESS_JUDGE_H
-#define QARB_WITNESS_JUDGE_H
+#ifndef QARB_WITNESS_WRITE_CHECK_H
+#define QARB_WITNESS_WRITE_CHECK_H
 
 #include <stdbool.h>
 #include <stdint.h>

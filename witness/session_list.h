@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* witness: the file `sessions` of the state directory, in which the service lists the
  * connected clients. */
-#ifndef QARB_WITNESS_ROSTER_H
-#define QARB_WITNESS_ROSTER_H
+#ifndef QARB_WITNESS_SESSION_LIST_H
+#define QARB_WITNESS_SESSION_LIST_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "witness/roster.h"
+#include "witness/session_list.h"
 
 #include <fcntl.h>
 #include <inttypes.h>

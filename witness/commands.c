@@ -10,8 +10,8 @@
 #include <unistd.h>
 
 #include "witness/options.h"
-#include "witness/roster.h"
-#include "witness/store.h"
+#include "witness/session_list.h"
+#include "witness/statedir.h"
 
 struct show {
 	int folder;

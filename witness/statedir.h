@@ -4,8 +4,8 @@
  * CLUSTER.id says which file that is. A copy, for example one from a backup, lacks everything that
  * was written since, and must not go on as the same disk.
  */
-#ifndef QARB_WITNESS_STORE_H
-#define QARB_WITNESS_STORE_H
+#ifndef QARB_WITNESS_STATEDIR_H
+#define QARB_WITNESS_STATEDIR_H
 
 #include <stdbool.h>
 #include <stdint.h>
