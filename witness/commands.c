@@ -14,7 +14,7 @@
 #include "witness/statedir.h"
 
 struct show {
-	int folder;
+	int dir;
 	uint32_t count;
 	const char *cluster; /* of the connections that are looked for; NULL: of all */
 	uint32_t connected;
@@ -24,19 +24,19 @@ struct show {
 static int open_state(const struct witness_options *c, struct show *s)
 {
 	memset(s, 0, sizeof(*s));
-	s->folder = open(c->state, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (s->folder >= 0)
+	s->dir = open(c->state, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (s->dir >= 0)
 		return COMMAND_DONE;
 	return command_refuse(errno == EACCES ? COMMAND_NOT_PERMITTED : COMMAND_FAILED,
 			      "--state=%s: %s", c->state, strerror(errno));
 }
 
 /* Does a service use the directory? Then the lock is taken. */
-static bool is_served(const struct witness_options *c)
+static bool is_running(const struct witness_options *c)
 {
 	int fd;
 
-	if (store_open(c->state, &fd) == 0) {
+	if (statedir_open(c->state, &fd) == 0) {
 		(void)close(fd);
 		return false;
 	}
@@ -47,10 +47,10 @@ static void list_one(void *context, const char *cluster)
 {
 	struct show *s = context;
 	struct disk_header h;
-	struct store_disk d;
+	struct statedir_disk d;
 	const char *why = NULL;
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
-	int error = store_load(s->folder, cluster, &d, &why);
+	int error = statedir_load(s->dir, cluster, &d, &why);
 
 	if (s->count++ == 0)
 		(void)printf("%-20s %-16s %-36s %s\n", "CLUSTER", "LABEL", "UUID", "NODES");
@@ -68,10 +68,10 @@ static void list_one(void *context, const char *cluster)
 		}
 	}
 	if (error == 0)
-		store_unload(&d);
+		statedir_unload(&d);
 }
 
-int show_list(const struct witness_options *c)
+int commands_list(const struct witness_options *c)
 {
 	struct show s;
 	int exit_code = open_state(c, &s);
@@ -79,8 +79,8 @@ int show_list(const struct witness_options *c)
 
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
-	error = store_walk(s.folder, list_one, &s);
-	(void)close(s.folder);
+	error = statedir_walk(s.dir, list_one, &s);
+	(void)close(s.dir);
 	if (error != 0)
 		return command_refuse(COMMAND_FAILED, "%s: %s", c->state, strerror(error));
 	if (s.count == 0)
@@ -93,7 +93,7 @@ static void show_session(void *context, const struct export_name *name, const ch
 {
 	struct show *s = context;
 	char since[32] = "";
-	char who[16] = "qarbctl";
+	char client[16] = "qarbctl";
 	time_t t = (time_t)since_s;
 	struct tm tm;
 
@@ -106,13 +106,13 @@ static void show_session(void *context, const struct export_name *name, const ch
 	if (s->connected++ == 0)
 		(void)printf("%-20s %-10s %-28s %s\n", "CLUSTER", "NODE", "ADDRESS", "SINCE");
 	if (name->role == EXPORT_NODE)
-		(void)snprintf(who, sizeof(who), "%u", name->node_id);
+		(void)snprintf(client, sizeof(client), "%u", name->node_id);
 	if (localtime_r(&t, &tm) != NULL)
 		(void)strftime(since, sizeof(since), "%Y-%m-%d %H:%M:%S", &tm);
-	(void)printf("%-20s %-10s %-28s %s\n", name->cluster, who, peer, since);
+	(void)printf("%-20s %-10s %-28s %s\n", name->cluster, client, peer, since);
 }
 
-int show_status(const struct witness_options *c)
+int commands_status(const struct witness_options *c)
 {
 	struct show s;
 	int exit_code = open_state(c, &s);
@@ -120,20 +120,20 @@ int show_status(const struct witness_options *c)
 
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
-	runs = is_served(c);
-	(void)store_count(s.folder, &s.count);
+	runs = is_running(c);
+	(void)statedir_count(s.dir, &s.count);
 	(void)printf("%s: %s, disks of %u clusters\n", c->state, runs ? "served" : "not served",
 		     s.count);
 	keys_warn(c->state);
 	if (runs)
-		roster_read(s.folder, show_session, &s);
+		session_list_read(s.dir, show_session, &s);
 	if (runs && s.connected == 0)
 		(void)puts("nobody is connected");
-	(void)close(s.folder);
+	(void)close(s.dir);
 	return runs ? COMMAND_DONE : COMMAND_FAILED;
 }
 
-int show_remove(const struct witness_options *c, const char *cluster)
+int commands_remove(const struct witness_options *c, const char *cluster)
 {
 	struct show s;
 	int exit_code;
@@ -145,17 +145,17 @@ int show_remove(const struct witness_options *c, const char *cluster)
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
 	s.cluster = cluster;
-	if (is_served(c))
-		roster_read(s.folder, show_session, &s);
+	if (is_running(c))
+		session_list_read(s.dir, show_session, &s);
 	if (s.connected != 0 && !c->force) {
-		(void)close(s.folder);
+		(void)close(s.dir);
 		return command_refuse(COMMAND_UNSAFE,
 				      "%u nodes of cluster %s are connected, and would have no "
 				      "vote (--force removes its disk)",
 				      s.connected, cluster);
 	}
-	error = store_remove(s.folder, cluster);
-	(void)close(s.folder);
+	error = statedir_remove(s.dir, cluster);
+	(void)close(s.dir);
 	if (error != 0)
 		return command_refuse(COMMAND_FAILED, "cluster %s: %s", cluster,
 				      error == ENOENT ? "has no disk here" : strerror(error));

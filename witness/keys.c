@@ -20,7 +20,7 @@ enum {
 };
 
 /* One key for all nodes of all clusters: psktool(1) makes more, by name. */
-static int make_key(const char *path)
+static int generate_key(const char *path)
 {
 	uint8_t secret[KEYS_SECRET_SIZE];
 	char text[8 + 2 * KEYS_SECRET_SIZE] = "qarb:";
@@ -58,25 +58,25 @@ void keys_warn(const char *state)
 
 int keys_choose(const struct witness_options *c, char *argument, uint32_t size)
 {
-	char folder[PATH_MAX - 32];
+	char dir[PATH_MAX - 32];
 	char path[PATH_MAX];
 	int exit_code = COMMAND_DONE;
 
-	if ((size_t)snprintf(folder, sizeof(folder), "%s/tls", c->state) >= sizeof(folder) ||
+	if ((size_t)snprintf(dir, sizeof(dir), "%s/tls", c->state) >= sizeof(dir) ||
 	    size < sizeof(path) + 24)
 		return command_refuse(COMMAND_FAILED, "--state=%s: too long", c->state);
-	if (mkdir(folder, 0700) != 0 && errno != EEXIST)
-		return command_refuse(COMMAND_FAILED, "%s: %s", folder, strerror(errno));
-	(void)snprintf(path, sizeof(path), "%s/keys.psk", folder);
+	if (mkdir(dir, 0700) != 0 && errno != EEXIST)
+		return command_refuse(COMMAND_FAILED, "%s: %s", dir, strerror(errno));
+	(void)snprintf(path, sizeof(path), "%s/keys.psk", dir);
 	if (access(path, F_OK) != 0) {
-		(void)snprintf(path, sizeof(path), "%s/server-cert.pem", folder);
+		(void)snprintf(path, sizeof(path), "%s/server-cert.pem", dir);
 		if (access(path, F_OK) == 0) {
-			(void)snprintf(argument, size, "--tls-certificates=%s", folder);
+			(void)snprintf(argument, size, "--tls-certificates=%s", dir);
 			keys_warn(c->state);
 			return COMMAND_DONE;
 		}
-		(void)snprintf(path, sizeof(path), "%s/keys.psk", folder);
-		exit_code = make_key(path);
+		(void)snprintf(path, sizeof(path), "%s/keys.psk", dir);
+		exit_code = generate_key(path);
 	}
 	(void)snprintf(argument, size, "--tls-psk=%s", path);
 	return exit_code;

@@ -29,20 +29,20 @@ static const char main_help[] =
 	"5 not permitted.\n";
 
 /* in: word, what is not an option.  returns: the exit code. */
-static int run(const struct witness_options *c, int words, char **word)
+static int run_command(const struct witness_options *c, int words, char **word)
 {
 	if (words == 0)
 		return serve_run(c);
 	if (strcmp(word[0], "remove") == 0 && words == 2)
-		return show_remove(c, word[1]);
+		return commands_remove(c, word[1]);
 	if (strcmp(word[0], "remove") == 0)
 		return command_refuse(COMMAND_USAGE, "remove: one CLUSTER is needed");
 	if (words > 1)
 		return command_refuse(COMMAND_USAGE, "unexpected argument '%s'", word[1]);
 	if (strcmp(word[0], "list") == 0)
-		return show_list(c);
+		return commands_list(c);
 	if (strcmp(word[0], "status") == 0)
-		return show_status(c);
+		return commands_status(c);
 	return command_refuse(COMMAND_USAGE, "unknown command '%s'; known are list, status, remove",
 			      word[0]);
 }
@@ -51,7 +51,7 @@ int main(int argc, char **argv)
 {
 	struct witness_options o = { .state = WITNESS_STATE,
 				     .port = MAIN_PORT,
-				     .clusters = STORE_CLUSTERS_DEFAULT,
+				     .clusters = STATEDIR_CLUSTERS_DEFAULT,
 				     .tls = true };
 	const char *tls = "on";
 	bool version = false;
@@ -60,7 +60,7 @@ int main(int argc, char **argv)
 		{ "state", 0, .text = &o.state },
 		{ "listen", 0, .list = &o.listen, .most = WITNESS_LISTEN_MAX },
 		{ "port", 0, .number = &o.port, .least = 1, .most = 65535 },
-		{ "clusters", 0, .number = &o.clusters, .least = 1, .most = STORE_CLUSTERS_MAX },
+		{ "clusters", 0, .number = &o.clusters, .least = 1, .most = STATEDIR_CLUSTERS_MAX },
 		{ "tls", 0, .text = &tls },
 		{ "force", 0, .flag = &o.force },
 		{ "version", 'V', .flag = &version },
@@ -78,5 +78,5 @@ int main(int argc, char **argv)
 		return command_refuse(COMMAND_USAGE, "--tls=%s: allowed is on or off", tls);
 	if (version)
 		(void)printf("qarb-witness %s\n", QARB_VERSION);
-	return command_end(version ? COMMAND_DONE : run(&o, argc, argv));
+	return command_end(version ? COMMAND_DONE : run_command(&o, argc, argv));
 }

@@ -33,8 +33,8 @@ int keys_choose(const struct witness_options *c, char *argument, uint32_t size);
 void keys_warn(const char *state);
 
 /* The commands that show or remove disks. returns: the exit code. */
-int show_list(const struct witness_options *c);
-int show_status(const struct witness_options *c);
-int show_remove(const struct witness_options *c, const char *cluster);
+int commands_list(const struct witness_options *c);
+int commands_status(const struct witness_options *c);
+int commands_remove(const struct witness_options *c, const char *cluster);
 
 #endif

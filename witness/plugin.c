@@ -19,7 +19,7 @@
 #define THREAD_MODEL NBDKIT_THREAD_MODEL_SERIALIZE_REQUESTS
 
 static char *plugin_state;
-static unsigned int plugin_clusters = STORE_CLUSTERS_DEFAULT;
+static unsigned int plugin_clusters = STATEDIR_CLUSTERS_DEFAULT;
 
 static int plugin_config(const char *key, const char *value)
 {
@@ -31,9 +31,9 @@ static int plugin_config(const char *key, const char *value)
 	if (strcmp(key, "clusters") == 0) {
 		if (nbdkit_parse_unsigned("clusters", value, &plugin_clusters) != 0)
 			return -1;
-		if (plugin_clusters >= 1 && plugin_clusters <= STORE_CLUSTERS_MAX)
+		if (plugin_clusters >= 1 && plugin_clusters <= STATEDIR_CLUSTERS_MAX)
 			return 0;
-		nbdkit_error("clusters = %s: allowed is 1 to %d", value, STORE_CLUSTERS_MAX);
+		nbdkit_error("clusters = %s: allowed is 1 to %d", value, STATEDIR_CLUSTERS_MAX);
 		return -1;
 	}
 	if (strcmp(key, "log") == 0 && strcmp(value, "syslog") == 0) {
@@ -46,21 +46,21 @@ static int plugin_config(const char *key, const char *value)
 
 static int plugin_get_ready(void)
 {
-	int folder;
+	int dir;
 	int error;
 
 	if (plugin_state == NULL) {
 		nbdkit_error("state=DIRECTORY is needed");
 		return -1;
 	}
-	error = store_open(plugin_state, &folder);
+	error = statedir_open(plugin_state, &dir);
 	if (error != 0) {
 		nbdkit_error("%s: %s", plugin_state,
 			     error == EWOULDBLOCK ? "another qarb-witness uses it"
 						  : strerror(error));
 		return -1;
 	}
-	session_init(folder, plugin_clusters);
+	session_init(dir, plugin_clusters);
 	return 0;
 }
 

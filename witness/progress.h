@@ -14,13 +14,13 @@
 /* Record only blocks that are durable, so that the record is never ahead of the disk. The record
  * itself need not be durable. If writing it fails, only a later warning is missing.
  * in: folder, of the state; disk, HEADWIRE_DISK_SIZE bytes. */
-void progress_note(int folder, const char *cluster, const uint8_t *disk);
+void progress_save(int dir, const char *cluster, const uint8_t *disk);
 
 /* Call this before reading the disk, because another process may be writing it.
  * out: sequence, of each slot; 0 if nothing was recorded. */
-void progress_read(int folder, const char *cluster, uint64_t sequence[NODES_MAX]);
+void progress_read(int dir, const char *cluster, uint64_t sequence[NODES_MAX]);
 
 /* Call this for a new disk. */
-void progress_forget(int folder, const char *cluster);
+void progress_forget(int dir, const char *cluster);
 
 #endif

@@ -29,20 +29,21 @@ enum {
 	SERVE_SILENT_MS = 12000,
 };
 
-static bool set(int fd, int level, int option, int value)
+static bool set_option(int fd, int level, int option, int value)
 {
 	return setsockopt(fd, level, option, &value, sizeof(value)) == 0;
 }
 
 /* Accepted connections inherit these options. */
-static bool set_times(int fd)
+static bool set_socket_options(int fd)
 {
-	return set(fd, SOL_SOCKET, SO_REUSEADDR, 1) && set(fd, SOL_SOCKET, SO_KEEPALIVE, 1) &&
-	       set(fd, IPPROTO_TCP, TCP_NODELAY, 1) &&
-	       set(fd, IPPROTO_TCP, TCP_KEEPIDLE, SERVE_IDLE_S) &&
-	       set(fd, IPPROTO_TCP, TCP_KEEPINTVL, SERVE_PROBE_S) &&
-	       set(fd, IPPROTO_TCP, TCP_KEEPCNT, SERVE_PROBES) &&
-	       set(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, SERVE_SILENT_MS);
+	return set_option(fd, SOL_SOCKET, SO_REUSEADDR, 1) &&
+	       set_option(fd, SOL_SOCKET, SO_KEEPALIVE, 1) &&
+	       set_option(fd, IPPROTO_TCP, TCP_NODELAY, 1) &&
+	       set_option(fd, IPPROTO_TCP, TCP_KEEPIDLE, SERVE_IDLE_S) &&
+	       set_option(fd, IPPROTO_TCP, TCP_KEEPINTVL, SERVE_PROBE_S) &&
+	       set_option(fd, IPPROTO_TCP, TCP_KEEPCNT, SERVE_PROBES) &&
+	       set_option(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, SERVE_SILENT_MS);
 }
 
 /* returns: the socket, or -1 with errno. */
@@ -53,8 +54,8 @@ static int listen_at(const struct addrinfo *a, bool any)
 
 	if (fd < 0)
 		return -1;
-	if (set_times(fd) &&
-	    (a->ai_family != AF_INET6 || set(fd, IPPROTO_IPV6, IPV6_V6ONLY, !any)) &&
+	if (set_socket_options(fd) &&
+	    (a->ai_family != AF_INET6 || set_option(fd, IPPROTO_IPV6, IPV6_V6ONLY, !any)) &&
 	    bind(fd, a->ai_addr, a->ai_addrlen) == 0 && listen(fd, SERVE_BACKLOG) == 0)
 		return fd;
 	error = errno;

@@ -19,7 +19,7 @@
 
 enum {
 	PAST_STARTS = 8,
-	NOTE_MS = 10000, /* how often the progress of the slots is recorded */
+	SAVE_MS = 10000, /* how often the progress of the slots is recorded */
 };
 
 struct cluster;
@@ -33,12 +33,12 @@ struct session {
 	bool begun; /* it has requested a block */
 	bool ended;
 	bool writing;
-	enum judge_verdict reported; /* the reason that was logged last: one line for each change */
-	uint8_t *fresh;		     /* the image from disk init, until the disk is complete */
+	enum write_verdict reported; /* the reason that was logged last: one line for each change */
+	uint8_t *new_image;	     /* the image from disk init, until the disk is complete */
 };
 
 /* Starts of a node's daemon that a later start has replaced. They never come back. */
-struct past {
+struct start_history {
 	uint32_t node_id;
 	uint32_t count;
 	uint64_t now;
@@ -53,23 +53,23 @@ struct cluster {
 	pthread_mutex_t lock; /* of all below, and of the sessions' state */
 	pthread_cond_t wrote;
 	struct session *first;
-	struct store_disk disk;
-	uint64_t writing;  /* slots with a block that is on its way to the file */
-	uint64_t doubt;	   /* slots with a failed write: the file may have anything there */
-	uint64_t noted_ms; /* 0: not since the disk was read */
-	struct past past[NODES_MAX];
+	struct statedir_disk disk;
+	uint64_t writing;   /* slots with a block that is on its way to the file */
+	uint64_t uncertain; /* slots with a failed write: the file may have anything there */
+	uint64_t saved_ms;  /* 0: not since the disk was read */
+	struct start_history start_history[NODES_MAX];
 };
 
 /* Take this lock before a cluster's lock. */
 static pthread_mutex_t all_lock = PTHREAD_MUTEX_INITIALIZER;
 static struct cluster *clusters;
 static uint32_t session_count;
-static int session_folder = -1;
+static int session_dir = -1;
 static uint32_t session_clusters_max;
 
-void session_init(int folder, uint32_t clusters_max)
+void session_init(int dir, uint32_t clusters_max)
 {
-	session_folder = folder;
+	session_dir = dir;
 	session_clusters_max = clusters_max;
 }
 
@@ -86,20 +86,20 @@ static void unlock(pthread_mutex_t *m)
 /* ---- who is connected ---- */
 
 /* in: all_lock is held. */
-static void write_roster(void)
+static void write_session_list(void)
 {
-	struct roster r;
+	struct session_list r;
 
-	roster_begin(&r, session_folder);
+	session_list_begin(&r, session_dir);
 	for (struct cluster *c = clusters; c != NULL; c = c->next) {
 		lock(&c->lock);
 		for (const struct session *s = c->first; s != NULL; s = s->next) {
 			if (s->begun && !s->ended)
-				roster_add(&r, &s->name, s->peer, s->since_s);
+				session_list_add(&r, &s->name, s->peer, s->since_s);
 		}
 		unlock(&c->lock);
 	}
-	roster_end(&r);
+	session_list_end(&r);
 }
 
 static struct cluster *cluster_get(const char *name)
@@ -113,7 +113,7 @@ static struct cluster *cluster_get(const char *name)
 	if (c != NULL)
 		return c;
 	c = calloc(1, sizeof(*c));
-	error = c == NULL ? ENOMEM : store_load(session_folder, name, &c->disk, &why);
+	error = c == NULL ? ENOMEM : statedir_load(session_dir, name, &c->disk, &why);
 	if (error != 0) {
 		log_error("cluster %s: its disk cannot be read: %s", name, strerror(error));
 		free(c);
@@ -129,10 +129,10 @@ static struct cluster *cluster_get(const char *name)
 }
 
 /* Record how far the slots of its disk have come. */
-static void note_progress(struct cluster *c, uint64_t now_ms)
+static void save_progress(struct cluster *c, uint64_t now_ms)
 {
-	c->noted_ms = now_ms;
-	progress_note(session_folder, c->name, c->disk.image);
+	c->saved_ms = now_ms;
+	progress_save(session_dir, c->name, c->disk.image);
 }
 
 static void cluster_put(struct cluster *c)
@@ -144,9 +144,9 @@ static void cluster_put(struct cluster *c)
 	while (*at != c)
 		at = &(*at)->next;
 	*at = c->next;
-	if (c->noted_ms != 0 && store_is_there(&c->disk))
-		note_progress(c, c->noted_ms);
-	store_unload(&c->disk);
+	if (c->saved_ms != 0 && statedir_is_linked(&c->disk))
+		save_progress(c, c->saved_ms);
+	statedir_unload(&c->disk);
 	(void)pthread_cond_destroy(&c->wrote);
 	(void)pthread_mutex_destroy(&c->lock);
 	free(c);
@@ -166,8 +166,8 @@ static struct session *session_add(const struct export_name *name, const char *p
 	else
 		s = calloc(1, sizeof(*s));
 	if (s != NULL && (name->role == EXPORT_INIT || name->role == EXPORT_INIT_FORCE)) {
-		s->fresh = store_image_make();
-		if (s->fresh == NULL) {
+		s->new_image = statedir_image_make();
+		if (s->new_image == NULL) {
 			free(s);
 			s = NULL;
 		}
@@ -226,9 +226,9 @@ void session_close(struct session *s)
 	session_count--;
 	cluster_put(c);
 	if (shown)
-		write_roster();
+		write_session_list();
 	unlock(&all_lock);
-	store_image_free(s->fresh);
+	statedir_image_free(s->new_image);
 	free(s);
 }
 
@@ -244,9 +244,10 @@ bool session_may_write(const struct session *s)
  * connected last. */
 static bool start_is_new(struct cluster *c, const struct export_name *name)
 {
-	struct past *p = c->past;
+	struct start_history *p = c->start_history;
 
-	while (p < c->past + NODES_MAX - 1 && p->node_id != 0 && p->node_id != name->node_id)
+	while (p < c->start_history + NODES_MAX - 1 && p->node_id != 0 &&
+	       p->node_id != name->node_id)
 		p++;
 	if (p->node_id != name->node_id) {
 		memset(p, 0, sizeof(*p));
@@ -285,7 +286,7 @@ static void end_older(struct session *s)
 }
 
 /* in: the cluster's lock is held. */
-static int begin(struct session *s)
+static int session_begin(struct session *s)
 {
 	if (s->name.role == EXPORT_NODE && !start_is_new(s->cluster, &s->name)) {
 		log_error("cluster %s: %s: an earlier start of the daemon of node %u than the one "
@@ -306,26 +307,26 @@ static int begin(struct session *s)
 /* A failed write may be in the file, or reach it later. So write the previous content once more
  * before anything else.
  * in: the cluster's lock is held. */
-static int settle(struct cluster *c)
+static int rewrite_uncertain_slots(struct cluster *c)
 {
-	while (c->doubt != 0) {
-		uint32_t i = (uint32_t)__builtin_ctzll(c->doubt);
+	while (c->uncertain != 0) {
+		uint32_t i = (uint32_t)__builtin_ctzll(c->uncertain);
 		uint64_t offset = HEADWIRE_SLOT_OFFSET + (uint64_t)i * 2 * HEADWIRE_BLOCK_SIZE;
-		int error = store_write(&c->disk, c->disk.image + offset, 2 * HEADWIRE_BLOCK_SIZE,
-					offset);
+		int error = statedir_write(&c->disk, c->disk.image + offset,
+					   2 * HEADWIRE_BLOCK_SIZE, offset);
 
 		if (error != 0)
 			return error;
-		c->doubt &= c->doubt - 1;
+		c->uncertain &= c->uncertain - 1;
 	}
 	return 0;
 }
 
 /* The file was removed or replaced. If the new file is a disk at all, it is another disk.
  * in: the cluster's lock is held. */
-static void reload(struct cluster *c)
+static void reload_disk(struct cluster *c)
 {
-	struct store_disk now;
+	struct statedir_disk now;
 	const char *why = NULL;
 
 	log_error("cluster %s: the file %s.disk is gone: its disk is not used any more", c->name,
@@ -334,10 +335,10 @@ static void reload(struct cluster *c)
 		(void)pthread_cond_wait(&c->wrote, &c->lock);
 	for (struct session *s = c->first; s != NULL; s = s->next)
 		s->ended = true;
-	c->doubt = 0;
-	c->noted_ms = 0;
-	if (store_load(session_folder, c->name, &now, &why) == 0) {
-		store_unload(&c->disk);
+	c->uncertain = 0;
+	c->saved_ms = 0;
+	if (statedir_load(session_dir, c->name, &now, &why) == 0) {
+		statedir_unload(&c->disk);
 		c->disk = now;
 		return;
 	}
@@ -347,34 +348,34 @@ static void reload(struct cluster *c)
 }
 
 /* Check the session and the disk before each request. in: the cluster's lock is held. */
-static int enter(struct session *s)
+static int prepare_request(struct session *s)
 {
 	struct cluster *c = s->cluster;
 	int error = 0;
 
-	if (!s->ended && c->disk.fd >= 0 && !store_is_there(&c->disk))
-		reload(c);
+	if (!s->ended && c->disk.fd >= 0 && !statedir_is_linked(&c->disk))
+		reload_disk(c);
 	if (s->ended)
 		return ESHUTDOWN;
 	if (!s->begun)
-		error = begin(s);
-	if (error == 0 && c->doubt != 0)
-		error = settle(c);
+		error = session_begin(s);
+	if (error == 0 && c->uncertain != 0)
+		error = rewrite_uncertain_slots(c);
 	return error;
 }
 
-static bool within(uint32_t size, uint64_t offset)
+static bool is_within_disk(uint32_t size, uint64_t offset)
 {
 	return offset <= HEADWIRE_DISK_SIZE && size <= HEADWIRE_DISK_SIZE - offset;
 }
 
 /* The list of connected clients changes with the first request of a session. */
-static void show(bool begun, const struct session *s)
+static void list_if_begun(bool begun, const struct session *s)
 {
 	if (begun == s->begun)
 		return;
 	lock(&all_lock);
-	write_roster();
+	write_session_list();
 	unlock(&all_lock);
 }
 
@@ -384,30 +385,30 @@ int session_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset
 	bool begun = s->begun;
 	int error;
 
-	if (!within(size, offset))
+	if (!is_within_disk(size, offset))
 		return EINVAL;
-	if (s->fresh != NULL) {
-		memcpy(out, s->fresh + offset, size);
+	if (s->new_image != NULL) {
+		memcpy(out, s->new_image + offset, size);
 		return 0;
 	}
 	lock(&c->lock);
-	error = enter(s);
+	error = prepare_request(s);
 	if (error == 0)
 		memcpy(out, c->disk.image + offset, size);
 	unlock(&c->lock);
-	show(begun, s);
+	list_if_begun(begun, s);
 	return error;
 }
 
 /* A client repeats a refused request, so log only a new reason.
  * returns: the errno for the client. */
-static int refuse(struct session *s, enum judge_verdict verdict)
+static int refuse_write(struct session *s, enum write_verdict verdict)
 {
 	if (s->reported != verdict)
 		log_error("cluster %s: a block from %s is refused: %s", s->cluster->name, s->peer,
-			  judge_text(verdict));
+			  write_check_text(verdict));
 	s->reported = verdict;
-	return verdict == JUDGE_READER || verdict == JUDGE_HEADER ? EPERM : EINVAL;
+	return verdict == WRITE_READ_ONLY || verdict == WRITE_HEADER ? EPERM : EINVAL;
 }
 
 /* in: size and offset, within the disk.  returns: the slots of these blocks. */
@@ -429,9 +430,9 @@ static void after_write(const struct session *s)
 	uint64_t now_ms = clock_now_ms();
 
 	/* A repaired slot may have a lower sequence than before. */
-	if (s->cluster->noted_ms == 0 || now_ms >= s->cluster->noted_ms + NOTE_MS ||
+	if (s->cluster->saved_ms == 0 || now_ms >= s->cluster->saved_ms + SAVE_MS ||
 	    s->name.role == EXPORT_REPAIR)
-		note_progress(s->cluster, now_ms);
+		save_progress(s->cluster, now_ms);
 }
 
 /* in: the cluster's lock is held; it is released while the file is written. */
@@ -439,21 +440,21 @@ static int write_blocks(struct session *s, const uint8_t *data, uint32_t size, u
 {
 	struct cluster *c = s->cluster;
 	uint64_t slots = slots_of(size, offset);
-	enum judge_verdict verdict;
+	enum write_verdict verdict;
 	int error;
 
 	while ((c->writing & slots) != 0)
 		(void)pthread_cond_wait(&c->wrote, &c->lock);
 	if (s->ended)
 		return ESHUTDOWN;
-	verdict = judge_write(c->disk.image, &s->name, data, size, offset);
-	if (verdict != JUDGE_TAKEN)
-		return refuse(s, verdict);
-	s->reported = JUDGE_TAKEN;
+	verdict = write_check(c->disk.image, &s->name, data, size, offset);
+	if (verdict != WRITE_ACCEPTED)
+		return refuse_write(s, verdict);
+	s->reported = WRITE_ACCEPTED;
 	c->writing |= slots;
 	s->writing = true;
 	unlock(&c->lock);
-	error = store_write(&c->disk, data, size, offset);
+	error = statedir_write(&c->disk, data, size, offset);
 	lock(&c->lock);
 	s->writing = false;
 	c->writing &= ~slots;
@@ -461,7 +462,7 @@ static int write_blocks(struct session *s, const uint8_t *data, uint32_t size, u
 		memcpy(c->disk.image + offset, data, size);
 		after_write(s);
 	} else {
-		c->doubt |= slots;
+		c->uncertain |= slots;
 	}
 	CHECK(pthread_cond_broadcast(&c->wrote) == 0);
 	return error;
@@ -473,43 +474,43 @@ static int write_blocks(struct session *s, const uint8_t *data, uint32_t size, u
 static int make_disk(struct session *s)
 {
 	struct cluster *c = s->cluster;
-	struct store_disk now;
-	enum judge_verdict verdict;
-	int error = enter(s);
+	struct statedir_disk now;
+	enum write_verdict verdict;
+	int error = prepare_request(s);
 
 	if (error != 0)
 		return error;
 	if (c->disk.fd >= 0 && s->name.role != EXPORT_INIT_FORCE)
-		return refuse(s, JUDGE_HEADER);
-	verdict = judge_fresh(s->fresh, c->disk.image);
-	if (verdict != JUDGE_TAKEN)
-		return refuse(s, verdict);
+		return refuse_write(s, WRITE_HEADER);
+	verdict = write_check_new_disk(s->new_image, c->disk.image);
+	if (verdict != WRITE_ACCEPTED)
+		return refuse_write(s, verdict);
 	while (c->writing != 0)
 		(void)pthread_cond_wait(&c->wrote, &c->lock);
-	error = store_create(session_folder, c->name, s->fresh, session_clusters_max, &now);
+	error = statedir_create(session_dir, c->name, s->new_image, session_clusters_max, &now);
 	if (error == EDQUOT)
 		log_error("cluster %s: no disk is made: as many clusters as allowed, %u, have one",
 			  c->name, session_clusters_max);
 	if (error != 0)
 		return error;
-	store_unload(&c->disk);
+	statedir_unload(&c->disk);
 	c->disk = now;
-	c->doubt = 0;
-	c->noted_ms = 0;
+	c->uncertain = 0;
+	c->saved_ms = 0;
 	for (struct session *other = c->first; other != NULL; other = other->next)
 		other->ended = other != s;
-	s->fresh = NULL;
+	s->new_image = NULL;
 	s->name.role = EXPORT_READ;
 	log_info("cluster %s: a new quorum disk, made from %s", c->name, s->peer);
 	return 0;
 }
 
-static int write_fresh(struct session *s, const uint8_t *data, uint32_t size, uint64_t offset)
+static int write_new_image(struct session *s, const uint8_t *data, uint32_t size, uint64_t offset)
 {
 	int error;
 
-	memcpy(s->fresh + offset, data, size);
-	if (!judge_complete(s->fresh))
+	memcpy(s->new_image + offset, data, size);
+	if (!write_check_complete(s->new_image))
 		return 0;
 	lock(&all_lock);
 	lock(&s->cluster->lock);
@@ -525,17 +526,17 @@ int session_write(struct session *s, const uint8_t *data, uint32_t size, uint64_
 	bool begun = s->begun;
 	int error;
 
-	if (!within(size, offset))
+	if (!is_within_disk(size, offset))
 		return EINVAL;
-	if (s->fresh != NULL)
-		return write_fresh(s, data, size, offset);
+	if (s->new_image != NULL)
+		return write_new_image(s, data, size, offset);
 	lock(&c->lock);
-	error = enter(s);
+	error = prepare_request(s);
 	if (error == 0)
 		error = write_blocks(s, data, size, offset);
 	unlock(&c->lock);
 	if (error != 0 && error != EINVAL && error != EPERM && error != ESHUTDOWN)
 		log_error("cluster %s: its disk cannot be written: %s", c->name, strerror(error));
-	show(begun, s);
+	list_if_begun(begun, s);
 	return error;
 }

@@ -21,8 +21,8 @@ enum {
 
 struct session;
 
-/* in: folder, of store_open(), kept open; clusters_max, how many clusters may have a disk. */
-void session_init(int folder, uint32_t clusters_max);
+/* in: folder, of statedir_open(), kept open; clusters_max, how many clusters may have a disk. */
+void session_init(int dir, uint32_t clusters_max);
 
 /* in: name of the export; peer, the client's address, for people.
  * returns: NULL when nothing can be served, which is logged. */

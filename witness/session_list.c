@@ -6,23 +6,24 @@
 #include <string.h>
 #include <unistd.h>
 
-#define ROSTER "sessions"
-#define ROSTER_PART "sessions.new"
+#define SESSION_LIST "sessions"
+#define SESSION_LIST_PART "sessions.new"
 
-enum { ROSTER_LINE_SIZE = 256 };
+enum { SESSION_LIST_LINE_SIZE = 256 };
 
-void roster_begin(struct roster *r, int folder)
+void session_list_begin(struct session_list *r, int dir)
 {
-	int fd = openat(folder, ROSTER_PART, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW,
-			0600);
+	int fd = openat(dir, SESSION_LIST_PART,
+			O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
 
-	r->folder = folder;
+	r->dir = dir;
 	r->file = fd < 0 ? NULL : fdopen(fd, "w");
 	if (r->file == NULL && fd >= 0)
 		(void)close(fd);
 }
 
-void roster_add(struct roster *r, const struct export_name *name, const char *peer, int64_t since_s)
+void session_list_add(struct session_list *r, const struct export_name *name, const char *peer,
+		      int64_t since_s)
 {
 	char text[EXPORTNAME_SIZE];
 
@@ -31,22 +32,22 @@ void roster_add(struct roster *r, const struct export_name *name, const char *pe
 		(void)fprintf(r->file, "%s %s %" PRId64 "\n", text, peer, since_s);
 }
 
-void roster_end(struct roster *r)
+void session_list_end(struct session_list *r)
 {
 	if (r->file != NULL && fclose(r->file) == 0)
-		(void)renameat(r->folder, ROSTER_PART, r->folder, ROSTER);
+		(void)renameat(r->dir, SESSION_LIST_PART, r->dir, SESSION_LIST);
 }
 
-void roster_read(int folder, roster_see *see, void *context)
+void session_list_read(int dir, session_list_see *see, void *context)
 {
-	int fd = openat(folder, ROSTER, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
+	int fd = openat(dir, SESSION_LIST, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
 	FILE *f = fd < 0 ? NULL : fdopen(fd, "r");
-	char line[ROSTER_LINE_SIZE];
+	char line[SESSION_LIST_LINE_SIZE];
 
 	while (f != NULL && fgets(line, sizeof(line), f) != NULL) {
 		struct export_name name;
-		char text[ROSTER_LINE_SIZE];
-		char peer[ROSTER_LINE_SIZE];
+		char text[SESSION_LIST_LINE_SIZE];
+		char peer[SESSION_LIST_LINE_SIZE];
 		int64_t since_s;
 
 		if (sscanf(line, "%255s %255s %" SCNd64, text, peer, &since_s) == 3 &&

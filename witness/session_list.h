@@ -11,20 +11,20 @@
 #include "wire/exportname.h"
 
 /* A new file. It replaces the old one when it is complete. */
-struct roster {
-	int folder;
+struct session_list {
+	int dir;
 	FILE *file; /* NULL: it cannot be written; nothing depends on it */
 };
 
-void roster_begin(struct roster *r, int folder);
-void roster_add(struct roster *r, const struct export_name *name, const char *peer,
-		int64_t since_s);
-void roster_end(struct roster *r);
+void session_list_begin(struct session_list *r, int dir);
+void session_list_add(struct session_list *r, const struct export_name *name, const char *peer,
+		      int64_t since_s);
+void session_list_end(struct session_list *r);
 
 /* One connection.  in: since_s, seconds since 1970. */
-typedef void roster_see(void *context, const struct export_name *name, const char *peer,
-			int64_t since_s);
+typedef void session_list_see(void *context, const struct export_name *name, const char *peer,
+			      int64_t since_s);
 /* Read what a running service has written. */
-void roster_read(int folder, roster_see *see, void *context);
+void session_list_read(int dir, session_list_see *see, void *context);
 
 #endif

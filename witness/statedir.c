@@ -22,33 +22,33 @@
 #define DISK ".disk"
 
 enum {
-	STORE_NAME_SIZE = NAME_SIZE + 8,
-	STORE_ID_SIZE = 80,
+	STATEDIR_NAME_SIZE = NAME_SIZE + 8,
+	STATEDIR_ID_SIZE = 80,
 };
 
-static void file_name(const char *cluster, const char *ending, char name[STORE_NAME_SIZE])
+static void file_name(const char *cluster, const char *ending, char name[STATEDIR_NAME_SIZE])
 {
-	(void)snprintf(name, STORE_NAME_SIZE, "%s%s", cluster, ending);
+	(void)snprintf(name, STATEDIR_NAME_SIZE, "%s%s", cluster, ending);
 }
 
-int store_open(const char *path, int *fd)
+int statedir_open(const char *path, int *fd)
 {
-	int folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	int dir = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	int error;
 
 	*fd = -1;
-	if (folder < 0)
+	if (dir < 0)
 		return errno;
-	if (flock(folder, LOCK_EX | LOCK_NB) != 0) {
+	if (flock(dir, LOCK_EX | LOCK_NB) != 0) {
 		error = errno;
-		(void)close(folder);
+		(void)close(dir);
 		return error;
 	}
-	*fd = folder;
+	*fd = dir;
 	return 0;
 }
 
-uint8_t *store_image_make(void)
+uint8_t *statedir_image_make(void)
 {
 	/* Pages that stay zero take no memory, and a cluster uses few of the 64 slots. */
 	void *p = mmap(NULL, HEADWIRE_DISK_SIZE, PROT_READ | PROT_WRITE,
@@ -57,7 +57,7 @@ uint8_t *store_image_make(void)
 	return p == MAP_FAILED ? NULL : p;
 }
 
-void store_image_free(uint8_t *image)
+void statedir_image_free(uint8_t *image)
 {
 	if (image != NULL)
 		(void)munmap(image, HEADWIRE_DISK_SIZE);
@@ -66,7 +66,7 @@ void store_image_free(uint8_t *image)
 /* ---- which file it is ---- */
 
 /* A copy has another inode, or the same inode with another birth time. */
-static int id_of(int fd, char id[STORE_ID_SIZE])
+static int id_of(int fd, char id[STATEDIR_ID_SIZE])
 {
 	struct statx st;
 
@@ -74,37 +74,37 @@ static int id_of(int fd, char id[STORE_ID_SIZE])
 		return errno;
 	if ((st.stx_mask & STATX_BTIME) == 0)
 		memset(&st.stx_btime, 0, sizeof(st.stx_btime));
-	(void)snprintf(id, STORE_ID_SIZE, "%" PRIu64 " %" PRId64 ".%09" PRIu32 "\n",
+	(void)snprintf(id, STATEDIR_ID_SIZE, "%" PRIu64 " %" PRId64 ".%09" PRIu32 "\n",
 		       (uint64_t)st.stx_ino, (int64_t)st.stx_btime.tv_sec,
 		       (uint32_t)st.stx_btime.tv_nsec);
 	return 0;
 }
 
-static bool id_is_known(int folder, const char *cluster, int disk)
+static bool id_is_known(int dir, const char *cluster, int disk)
 {
-	char known[STORE_ID_SIZE];
-	char name[STORE_NAME_SIZE];
-	char id[STORE_ID_SIZE];
+	char known[STATEDIR_ID_SIZE];
+	char name[STATEDIR_NAME_SIZE];
+	char id[STATEDIR_ID_SIZE];
 	ssize_t n;
 
 	file_name(cluster, ".id", name);
-	n = smallfile_read(folder, name, O_NOFOLLOW, known, sizeof(known) - 1);
+	n = smallfile_read(dir, name, O_NOFOLLOW, known, sizeof(known) - 1);
 	if (n <= 0 || id_of(disk, id) != 0)
 		return false;
 	known[n] = 0;
 	return strcmp(known, id) == 0;
 }
 
-static int put_id(int folder, const char *cluster, int disk)
+static int write_id(int dir, const char *cluster, int disk)
 {
-	char name[STORE_NAME_SIZE];
-	char id[STORE_ID_SIZE];
+	char name[STATEDIR_NAME_SIZE];
+	char id[STATEDIR_ID_SIZE];
 	int error = id_of(disk, id);
 
 	if (error != 0)
 		return error;
 	file_name(cluster, ".id", name);
-	return smallfile_replace(folder, name, id, 0600) && fsync(folder) == 0 ? 0 : errno;
+	return smallfile_replace(dir, name, id, 0600) && fsync(dir) == 0 ? 0 : errno;
 }
 
 /* ---- disks ---- */
@@ -125,39 +125,39 @@ static int read_image(int fd, uint8_t *image)
 	return 0;
 }
 
-int store_load(int folder, const char *cluster, struct store_disk *d, const char **why)
+int statedir_load(int dir, const char *cluster, struct statedir_disk *d, const char **why)
 {
 	uint64_t sequence[NODES_MAX];
-	char name[STORE_NAME_SIZE];
+	char name[STATEDIR_NAME_SIZE];
 	struct stat st;
 	int error = 0;
 
 	*why = NULL;
-	progress_read(folder, cluster, sequence);
+	progress_read(dir, cluster, sequence);
 	d->fd = -1;
-	d->image = store_image_make();
+	d->image = statedir_image_make();
 	if (d->image == NULL)
 		return ENOMEM;
 	file_name(cluster, DISK, name);
-	d->fd = openat(folder, name, O_RDWR | O_DSYNC | O_CLOEXEC | O_NOFOLLOW);
+	d->fd = openat(dir, name, O_RDWR | O_DSYNC | O_CLOEXEC | O_NOFOLLOW);
 	if (d->fd < 0 && errno == ENOENT)
 		return 0;
 	if (d->fd < 0 || fstat(d->fd, &st) != 0)
 		error = errno;
 	else if (!S_ISREG(st.st_mode) || st.st_size != HEADWIRE_DISK_SIZE)
 		*why = "it is no file of 532480 bytes";
-	else if (!id_is_known(folder, cluster, d->fd))
+	else if (!id_is_known(dir, cluster, d->fd))
 		*why = "it is a copy, such as one of a backup, which does not know what was "
 		       "written since: make the disk anew by qarbctl disk init";
 	else
 		error = read_image(d->fd, d->image);
-	if (error == 0 && *why == NULL && judge_went_back(d->image, sequence)) {
+	if (error == 0 && *why == NULL && write_check_rolled_back(d->image, sequence)) {
 		*why = "it holds older blocks than this witness has acknowledged, such as those of "
 		       "a backup: make the disk anew by qarbctl disk init";
 		memset(d->image, 0, HEADWIRE_DISK_SIZE);
 	}
 	if (error != 0) {
-		store_unload(d);
+		statedir_unload(d);
 	} else if (*why != NULL) {
 		(void)close(d->fd);
 		d->fd = -1;
@@ -165,23 +165,24 @@ int store_load(int folder, const char *cluster, struct store_disk *d, const char
 	return error;
 }
 
-void store_unload(struct store_disk *d)
+void statedir_unload(struct statedir_disk *d)
 {
 	if (d->fd >= 0)
 		(void)close(d->fd);
-	store_image_free(d->image);
+	statedir_image_free(d->image);
 	d->fd = -1;
 	d->image = NULL;
 }
 
-bool store_is_there(const struct store_disk *d)
+bool statedir_is_linked(const struct statedir_disk *d)
 {
 	struct stat st;
 
 	return fstat(d->fd, &st) == 0 && st.st_nlink != 0;
 }
 
-int store_write(const struct store_disk *d, const uint8_t *data, uint32_t size, uint64_t offset)
+int statedir_write(const struct statedir_disk *d, const uint8_t *data, uint32_t size,
+		   uint64_t offset)
 {
 	uint32_t done = 0;
 
@@ -199,10 +200,10 @@ int store_write(const struct store_disk *d, const uint8_t *data, uint32_t size, 
 
 /* ---- the directory ---- */
 
-int store_walk(int folder, store_see *see, void *context)
+int statedir_walk(int dir, statedir_see *see, void *context)
 {
 	struct dirent **entry = NULL;
-	int count = scandirat(folder, ".", &entry, NULL, alphasort);
+	int count = scandirat(dir, ".", &entry, NULL, alphasort);
 
 	if (count < 0)
 		return errno;
@@ -210,7 +211,7 @@ int store_walk(int folder, store_see *see, void *context)
 		char *name = entry[i]->d_name;
 		size_t length = strlen(name);
 
-		if (length > strlen(DISK) && length < STORE_NAME_SIZE &&
+		if (length > strlen(DISK) && length < STATEDIR_NAME_SIZE &&
 		    strcmp(name + length - strlen(DISK), DISK) == 0) {
 			name[length - strlen(DISK)] = 0;
 			if (exportname_cluster_allowed(name))
@@ -228,20 +229,20 @@ static void count_disk(void *count, const char *cluster)
 	++*(uint32_t *)count;
 }
 
-int store_count(int folder, uint32_t *count)
+int statedir_count(int dir, uint32_t *count)
 {
 	*count = 0;
-	return store_walk(folder, count_disk, count);
+	return statedir_walk(dir, count_disk, count);
 }
 
 /* out: fd, of a file with a temporary name that holds the image durably. */
-static int write_new(int folder, const char *name, const uint8_t *image, int *fd)
+static int write_new(int dir, const char *name, const uint8_t *image, int *fd)
 {
-	struct store_disk d = { .image = NULL };
+	struct statedir_disk d = { .image = NULL };
 	int error;
 
-	(void)unlinkat(folder, name, 0);
-	d.fd = openat(folder, name, O_RDWR | O_CREAT | O_EXCL | O_DSYNC | O_CLOEXEC | O_NOFOLLOW,
+	(void)unlinkat(dir, name, 0);
+	d.fd = openat(dir, name, O_RDWR | O_CREAT | O_EXCL | O_DSYNC | O_CLOEXEC | O_NOFOLLOW,
 		      0600);
 	*fd = d.fd;
 	if (d.fd < 0)
@@ -249,42 +250,42 @@ static int write_new(int folder, const char *name, const uint8_t *image, int *fd
 	/* Reserve the space now, so that later writes cannot run out of it. */
 	error = posix_fallocate(d.fd, 0, HEADWIRE_DISK_SIZE);
 	if (error == 0)
-		error = store_write(&d, image, HEADWIRE_DISK_SIZE, 0);
+		error = statedir_write(&d, image, HEADWIRE_DISK_SIZE, 0);
 	if (error == 0 && fsync(d.fd) != 0)
 		error = errno;
 	return error;
 }
 
-int store_create(int folder, const char *cluster, uint8_t *image, uint32_t clusters_max,
-		 struct store_disk *d)
+int statedir_create(int dir, const char *cluster, uint8_t *image, uint32_t clusters_max,
+		    struct statedir_disk *d)
 {
 	uint32_t count;
 	struct stat st;
-	char name[STORE_NAME_SIZE];
-	char part[STORE_NAME_SIZE];
-	int error = store_count(folder, &count);
+	char name[STATEDIR_NAME_SIZE];
+	char part[STATEDIR_NAME_SIZE];
+	int error = statedir_count(dir, &count);
 	int fd = -1;
 
 	if (error != 0)
 		return error;
 	file_name(cluster, DISK, name);
 	/* A disk that is replaced does not count. */
-	if (count - (fstatat(folder, name, &st, AT_SYMLINK_NOFOLLOW) == 0) >= clusters_max)
+	if (count - (fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) == 0) >= clusters_max)
 		return EDQUOT;
 	file_name(cluster, ".new", part);
-	error = write_new(folder, part, image, &fd);
-	if (error == 0 && renameat(folder, part, folder, name) != 0)
+	error = write_new(dir, part, image, &fd);
+	if (error == 0 && renameat(dir, part, dir, name) != 0)
 		error = errno;
 	/* Without its id the file is not a disk yet. If this is interrupted, disk init must
 	 * be repeated. */
 	if (error == 0)
-		progress_forget(folder, cluster);
+		progress_forget(dir, cluster);
 	if (error == 0)
-		error = put_id(folder, cluster, fd);
+		error = write_id(dir, cluster, fd);
 	if (error != 0) {
 		if (fd >= 0)
 			(void)close(fd);
-		(void)unlinkat(folder, part, 0);
+		(void)unlinkat(dir, part, 0);
 		return error;
 	}
 	d->fd = fd;
@@ -292,16 +293,16 @@ int store_create(int folder, const char *cluster, uint8_t *image, uint32_t clust
 	return 0;
 }
 
-int store_remove(int folder, const char *cluster)
+int statedir_remove(int dir, const char *cluster)
 {
-	char name[STORE_NAME_SIZE];
+	char name[STATEDIR_NAME_SIZE];
 
 	file_name(cluster, DISK, name);
-	if (unlinkat(folder, name, 0) != 0)
+	if (unlinkat(dir, name, 0) != 0)
 		return errno;
-	progress_forget(folder, cluster);
+	progress_forget(dir, cluster);
 	file_name(cluster, ".id", name);
-	if (unlinkat(folder, name, 0) != 0 && errno != ENOENT)
+	if (unlinkat(dir, name, 0) != 0 && errno != ENOENT)
 		return errno;
-	return fsync(folder) == 0 ? 0 : errno;
+	return fsync(dir) == 0 ? 0 : errno;
 }

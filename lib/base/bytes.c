@@ -16,7 +16,7 @@ void bytes_reader_init(struct bytes_reader *r, const uint8_t *data, size_t size)
 }
 
 /* returns: where the next `size` bytes are, or NULL from the first failure on. */
-static const uint8_t *take(struct bytes_reader *r, size_t size)
+static const uint8_t *consume(struct bytes_reader *r, size_t size)
 {
 	const uint8_t *p;
 
@@ -31,28 +31,28 @@ static const uint8_t *take(struct bytes_reader *r, size_t size)
 
 uint8_t bytes_get_u8(struct bytes_reader *r)
 {
-	const uint8_t *p = take(r, 1);
+	const uint8_t *p = consume(r, 1);
 
 	return p ? *p : 0;
 }
 
 uint32_t bytes_get_u32(struct bytes_reader *r)
 {
-	const uint8_t *p = take(r, 4);
+	const uint8_t *p = consume(r, 4);
 
 	return p ? bytes_load_u32(p) : 0;
 }
 
 uint64_t bytes_get_u64(struct bytes_reader *r)
 {
-	const uint8_t *p = take(r, 8);
+	const uint8_t *p = consume(r, 8);
 
 	return p ? bytes_load_u64(p) : 0;
 }
 
 void bytes_get_raw(struct bytes_reader *r, void *out, size_t size)
 {
-	const uint8_t *p = take(r, size);
+	const uint8_t *p = consume(r, size);
 
 	if (size == 0)
 		return;
@@ -90,7 +90,7 @@ void bytes_writer_init(struct bytes_writer *w, uint8_t *data, size_t size)
 }
 
 /* returns: room for the next `size` bytes, or NULL from the first failure on. */
-static uint8_t *room(struct bytes_writer *w, size_t size)
+static uint8_t *reserve(struct bytes_writer *w, size_t size)
 {
 	uint8_t *p;
 
@@ -105,7 +105,7 @@ static uint8_t *room(struct bytes_writer *w, size_t size)
 
 void bytes_put_u8(struct bytes_writer *w, uint8_t v)
 {
-	uint8_t *p = room(w, 1);
+	uint8_t *p = reserve(w, 1);
 
 	if (p)
 		*p = v;
@@ -113,7 +113,7 @@ void bytes_put_u8(struct bytes_writer *w, uint8_t v)
 
 void bytes_put_u32(struct bytes_writer *w, uint32_t v)
 {
-	uint8_t *p = room(w, 4);
+	uint8_t *p = reserve(w, 4);
 
 	if (p)
 		bytes_store_u32(p, v);
@@ -121,7 +121,7 @@ void bytes_put_u32(struct bytes_writer *w, uint32_t v)
 
 void bytes_put_u64(struct bytes_writer *w, uint64_t v)
 {
-	uint8_t *p = room(w, 8);
+	uint8_t *p = reserve(w, 8);
 
 	if (p)
 		bytes_store_u64(p, v);
@@ -129,7 +129,7 @@ void bytes_put_u64(struct bytes_writer *w, uint64_t v)
 
 void bytes_put_raw(struct bytes_writer *w, const void *data, size_t size)
 {
-	uint8_t *p = room(w, size);
+	uint8_t *p = reserve(w, size);
 
 	if (p && size != 0)
 		memcpy(p, data, size);

@@ -44,14 +44,14 @@ void command_warn(const char *format, ...)
 
 /* A wrong word, between two parts of a sentence.  returns: the exit code. */
 static int command_misused(const char *name, const char *before, const char *word,
-			   const char *behind)
+			   const char *after)
 {
-	return command_refuse(COMMAND_USAGE, "%s%s%s (see '%s %s%s--help')", before, word, behind,
+	return command_refuse(COMMAND_USAGE, "%s%s%s (see '%s %s%s--help')", before, word, after,
 			      command_program, name, name[0] != 0 ? " " : "");
 }
 
 /* returns: the exit code if the value is not allowed. */
-static int command_take(const struct command_option *o, const char *value)
+static int command_set_value(const struct command_option *o, const char *value)
 {
 	static const char *const forms[] = { "text", "json", "xml", "prometheus", NULL };
 	const char *const *words = o->words != NULL ? o->words : forms;
@@ -140,7 +140,7 @@ static int command_option(const struct command_line *c, int code, const char *wo
 			o++;
 	if (o->unsafe && strcmp(word + 2, o->name) != 0)
 		return command_refuse(COMMAND_USAGE, "%s: --%s must be written out", word, o->name);
-	return command_take(o, optarg);
+	return command_set_value(o, optarg);
 }
 
 int command_read(const struct command_line *c, int *argc, char ***argv)

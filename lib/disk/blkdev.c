@@ -325,14 +325,14 @@ static void sys_wwid(const char *root, const char *name, char wwid[BLKDEV_WWID_S
 		wwid[0] = 0;
 }
 
-static bool sys_has_holder(const char *root, const char *name, const char *folder)
+static bool sys_has_holder(const char *root, const char *name, const char *subdir)
 {
 	char path[512];
 	const struct dirent *entry;
 	bool held = false;
 	DIR *dir;
 
-	(void)snprintf(path, sizeof(path), "%s" SYS_BLOCK "/%s/%s", root, name, folder);
+	(void)snprintf(path, sizeof(path), "%s" SYS_BLOCK "/%s/%s", root, name, subdir);
 	dir = opendir(path);
 	if (!dir)
 		return false;
@@ -430,7 +430,7 @@ static enum label_rank label_rank_of(const struct blkdev_known *known, const uin
 	return known->named == blkdev_short_uuid(uuid) ? LABEL_NAMED : LABEL_ALONE;
 }
 
-static bool see_label(void *context, const struct blkdev_seen *d)
+static bool match_label(void *context, const struct blkdev_seen *d)
 {
 	struct label_search *s = context;
 	const uint8_t *uuid = d->header->facts.uuid;
@@ -467,7 +467,7 @@ enum rc blkdev_find_label(const char *root, const char *label, const struct blkd
 				  .size = size,
 				  .rc = RC_NOTFOUND };
 
-	blkdev_scan(root, see_label, &s);
+	blkdev_scan(root, match_label, &s);
 	if (known->used && s.rank == LABEL_ALONE && s.rc != RC_NOTFOUND)
 		return RC_BADUUID;
 	return s.rc;

@@ -124,10 +124,10 @@ uint64_t blkdev_short_uuid(const uint8_t uuid[UUID_SIZE]);
  * folder.
  * in: folder, NULL except in tests.
  * returns: RC_OK | RC_NOTFOUND: none is recorded for this cluster. */
-RC_MUST_CHECK enum rc blkdev_recall(const char *folder, const char *label, const char *cluster_name,
+RC_MUST_CHECK enum rc blkdev_recall(const char *dir, const char *label, const char *cluster_name,
 				    uint8_t uuid[UUID_SIZE]);
 /* returns: RC_OK | RC_IO: the record is as it was before. */
-RC_MUST_CHECK enum rc blkdev_note(const char *folder, const char *label, const char *cluster_name,
-				  const uint8_t uuid[UUID_SIZE]);
+RC_MUST_CHECK enum rc blkdev_remember(const char *dir, const char *label, const char *cluster_name,
+				      const uint8_t uuid[UUID_SIZE]);
 
 #endif

@@ -21,9 +21,9 @@ const char *blknet_why(void)
 	return blknet_text;
 }
 
-void blknet_use_keys(const char *folder)
+void blknet_use_keys(const char *dir)
 {
-	blknet_keys = folder;
+	blknet_keys = dir;
 }
 
 bool blknet_is(int fd)
@@ -52,7 +52,7 @@ enum rc blknet_open(const char *path, enum export_role role, int *fd)
 	struct witness_hosts hosts;
 	struct witness_address a;
 	struct export_name name = { .role = role };
-	struct witness_asked asked = {
+	struct witness_params params = {
 		.hosts = &hosts, .name = &name, .keys = blknet_keys, .timeout_ms = BLKNET_CONNECT_MS
 	};
 	enum rc rc;
@@ -66,9 +66,9 @@ enum rc blknet_open(const char *path, enum export_role role, int *fd)
 	if (rc != RC_OK)
 		return rc;
 	memcpy(name.cluster, a.export, sizeof(name.cluster));
-	asked.port = a.port;
-	asked.tls = a.tls;
-	rc = witness_connect(&blknet_witness, &asked);
+	params.port = a.port;
+	params.tls = a.tls;
+	rc = witness_connect(&blknet_witness, &params);
 	if (rc != RC_OK)
 		return blknet_fault(rc, blknet_witness.why);
 	blknet_text[0] = 0;

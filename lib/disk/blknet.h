@@ -24,6 +24,6 @@ RC_MUST_CHECK enum rc blknet_write(const void *buffer, size_t size, uint64_t off
 const char *blknet_why(void);
 
 /* Tests have keys of their own.  in: folder, kept. */
-void blknet_use_keys(const char *folder);
+void blknet_use_keys(const char *dir);
 
 #endif

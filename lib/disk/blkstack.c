@@ -18,7 +18,7 @@
 enum {
 	STACK_DEVICES_MAX = 64,
 	STACK_PATH_SIZE = 512,
-	LVM_LOOK_SIZE = 1024 * 1024, /* label, header and the usual first metadata area */
+	LVM_READ_SIZE = 1024 * 1024, /* label, header and the usual first metadata area */
 	LVM_SECTOR = 512,
 	LVM_LABEL_SECTORS = 4,
 	LVM_LOCATIONS_MAX = 16,
@@ -206,9 +206,9 @@ static bool is_shared_volume(const struct walk *w, const char *name)
 	if (snprintf(path, sizeof(path), "%s/dev/%s", w->root, name) >= (int)sizeof(path) ||
 	    blkdev_open_reading(path, &fd) != RC_OK)
 		return false;
-	start = blkdev_buffer(LVM_LOOK_SIZE);
-	if (start && blkdev_read(fd, start, LVM_LOOK_SIZE, 0) == RC_OK)
-		shared = blkstack_lvm_is_shared(start, LVM_LOOK_SIZE);
+	start = blkdev_buffer(LVM_READ_SIZE);
+	if (start && blkdev_read(fd, start, LVM_READ_SIZE, 0) == RC_OK)
+		shared = blkstack_lvm_is_shared(start, LVM_READ_SIZE);
 	free(start);
 	(void)close(fd);
 	return shared;
@@ -254,7 +254,7 @@ static void walk_to_slaves(struct walk *w, const char *name, bool below_lvm)
 	(void)closedir(dir);
 }
 
-void blkstack_look(const char *root, uint64_t dev, struct blkstack *s)
+void blkstack_inspect(const char *root, uint64_t dev, struct blkstack *s)
 {
 	struct walk w = { .root = root, .found = s };
 	char path[STACK_PATH_SIZE];

@@ -34,7 +34,7 @@ struct blkstack {
  * blkdev_inspect().
  * out: s; BLKSTACK_PLAIN also if sysfs has no information. May block, because it reads the headers
  * of physical volumes. */
-void blkstack_look(const char *root, uint64_t dev, struct blkstack *s);
+void blkstack_inspect(const char *root, uint64_t dev, struct blkstack *s);
 
 /* Must a quorum disk not be on such a device? */
 bool blkstack_refused(enum blkstack_kind kind);

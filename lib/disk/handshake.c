@@ -25,7 +25,7 @@ static bool set_waiting(int fd, bool waiting)
 	       setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof(limit)) == 0;
 }
 
-static void *greet(void *context)
+static void *run_handshake(void *context)
 {
 	struct handshake *g = context;
 	const char *text;
@@ -50,7 +50,7 @@ bool handshake_begin(struct handshake *g, struct nbd_handle *nbd, int done_fd)
 	g->fd = fcntl(nbd_aio_get_fd(nbd), F_DUPFD_CLOEXEC, 0);
 	if (g->fd >= 0 && set_waiting(g->fd, true) && pthread_attr_init(&attr) == 0) {
 		g->begun = pthread_attr_setstacksize(&attr, HANDSHAKE_STACK_SIZE) == 0 &&
-			   pthread_create(&g->thread, &attr, greet, g) == 0;
+			   pthread_create(&g->thread, &attr, run_handshake, g) == 0;
 		(void)pthread_attr_destroy(&attr);
 	}
 	if (g->fd >= 0 && !g->begun)

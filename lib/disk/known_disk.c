@@ -7,7 +7,7 @@
 #include "disk/blkdev.h"
 #include "sys/statefile.h"
 
-enum { BLKNOTE_LINE_SIZE = HEADWIRE_UUID_TEXT_SIZE + 1 + NAME_SIZE };
+enum { RECORD_SIZE = HEADWIRE_UUID_TEXT_SIZE + 1 + NAME_SIZE };
 
 uint64_t blkdev_short_uuid(const uint8_t uuid[UUID_SIZE])
 {
@@ -34,21 +34,20 @@ static bool parse_uuid(const char *text, uint8_t uuid[UUID_SIZE])
 }
 
 /* A label has no character that a file's name must not have (headwire_label_allowed()). */
-static void blknote_name(const char *label, char name[NAME_SIZE + 8])
+static void record_name(const char *label, char name[NAME_SIZE + 8])
 {
 	(void)snprintf(name, NAME_SIZE + 8, "disk-%s", label);
 }
 
-enum rc blkdev_recall(const char *folder, const char *label, const char *cluster_name,
+enum rc blkdev_recall(const char *dir, const char *label, const char *cluster_name,
 		      uint8_t uuid[UUID_SIZE])
 {
 	const size_t length = HEADWIRE_UUID_TEXT_SIZE - 1;
-	char line[BLKNOTE_LINE_SIZE];
+	char line[RECORD_SIZE];
 	char name[NAME_SIZE + 8];
 
-	blknote_name(label, name);
-	if (statefile_read(folder != NULL ? folder : STATE_DIR, name, line, sizeof(line)) !=
-		    RC_OK ||
+	record_name(label, name);
+	if (statefile_read(dir != NULL ? dir : STATE_DIR, name, line, sizeof(line)) != RC_OK ||
 	    !parse_uuid(line, uuid))
 		return RC_NOTFOUND;
 	/* A disk that this node used in another cluster says nothing about this one's. */
@@ -56,15 +55,15 @@ enum rc blkdev_recall(const char *folder, const char *label, const char *cluster
 										   : RC_NOTFOUND;
 }
 
-enum rc blkdev_note(const char *folder, const char *label, const char *cluster_name,
-		    const uint8_t uuid[UUID_SIZE])
+enum rc blkdev_remember(const char *dir, const char *label, const char *cluster_name,
+			const uint8_t uuid[UUID_SIZE])
 {
 	char text[HEADWIRE_UUID_TEXT_SIZE];
-	char line[BLKNOTE_LINE_SIZE];
+	char line[RECORD_SIZE];
 	char name[NAME_SIZE + 8];
 
-	blknote_name(label, name);
+	record_name(label, name);
 	headwire_uuid_text(uuid, text);
 	(void)snprintf(line, sizeof(line), "%s %s", text, cluster_name);
-	return statefile_write(folder != NULL ? folder : STATE_DIR, name, line);
+	return statefile_write(dir != NULL ? dir : STATE_DIR, name, line);
 }

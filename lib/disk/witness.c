@@ -23,7 +23,7 @@
 #include "sys/smallfile.h"
 
 enum {
-	WITNESS_LOOK_MS = 50, /* how often a waiting call checks whether it must end */
+	WITNESS_POLL_MS = 50, /* how often a waiting call checks whether it must end */
 	WITNESS_SILENT_MS = 5000,
 	WITNESS_USER_SIZE = 64,
 };
@@ -85,12 +85,12 @@ static bool keys_user(const char *path, char user[WITNESS_USER_SIZE])
 /* With an expired certificate the witness would only break off the connection.
  * out: why.
  * returns: whether the certificate has expired. */
-static bool certificate_expired(const char *folder, char *why)
+static bool certificate_expired(const char *dir, char *why)
 {
 	struct certificate_expiry expiry;
 	char path[256];
 
-	(void)snprintf(path, sizeof(path), "%s/client-cert.pem", folder);
+	(void)snprintf(path, sizeof(path), "%s/client-cert.pem", dir);
 	if (!certificate_read_expiry(path, &expiry) || expiry.time_s >= (int64_t)time(NULL))
 		return false;
 	(void)snprintf(why, WITNESS_WHY_SIZE, "%s: this node's certificate expired on %s", path,
@@ -98,16 +98,16 @@ static bool certificate_expired(const char *folder, char *why)
 	return true;
 }
 
-static bool use_keys(struct nbd_handle *h, const char *folder)
+static bool use_keys(struct nbd_handle *h, const char *dir)
 {
 	char user[WITNESS_USER_SIZE];
 	char path[256];
 
-	if ((size_t)snprintf(path, sizeof(path), "%s/keys.psk", folder) < sizeof(path) &&
+	if ((size_t)snprintf(path, sizeof(path), "%s/keys.psk", dir) < sizeof(path) &&
 	    keys_user(path, user))
 		return nbd_set_tls_psk_file(h, path) == 0 && nbd_set_tls_username(h, user) == 0;
-	(void)snprintf(path, sizeof(path), "%s/ca-cert.pem", folder);
-	return access(path, R_OK) == 0 && nbd_set_tls_certificates(h, folder) == 0 &&
+	(void)snprintf(path, sizeof(path), "%s/ca-cert.pem", dir);
+	return access(path, R_OK) == 0 && nbd_set_tls_certificates(h, dir) == 0 &&
 	       nbd_set_tls_verify_peer(h, true) == 0;
 }
 
@@ -116,13 +116,13 @@ static bool use_keys(struct nbd_handle *h, const char *folder)
 struct attempt {
 	struct nbd_handle *nbd; /* NULL: it has failed */
 	const char *address;
-	struct handshake greeting; /* begun when the machine at the other end has answered */
+	struct handshake handshake; /* begun when the machine at the other end has answered */
 };
 
 enum { ATTEMPTS_MAX = 2 * WITNESS_ADDRESSES_MAX }; /* the first ones, and those that ask again */
 
 /* Data on its way in a failed connection is of no use: drop it. */
-static void drop(struct nbd_handle *h)
+static void abort_connection(struct nbd_handle *h)
 {
 	static const struct linger none = { .l_onoff = 1, .l_linger = 0 };
 	int fd = nbd_aio_get_fd(h);
@@ -134,23 +134,23 @@ static void drop(struct nbd_handle *h)
 
 static void drop_attempt(struct attempt *a)
 {
-	if (a->greeting.begun)
-		(void)handshake_end(&a->greeting);
+	if (a->handshake.begun)
+		(void)handshake_end(&a->handshake);
 	if (a->nbd != NULL)
-		drop(a->nbd);
+		abort_connection(a->nbd);
 	a->nbd = NULL;
 }
 
-static bool is_file(const char *folder, const char *name)
+static bool is_file(const char *dir, const char *name)
 {
 	char path[256];
 
-	(void)snprintf(path, sizeof(path), "%s/%s", folder, name);
+	(void)snprintf(path, sizeof(path), "%s/%s", dir, name);
 	return access(path, F_OK) == 0;
 }
 
 /* libnbd's messages name its functions. These texts name the key or setting to check. */
-static const char *explain(const char *text, bool psk)
+static const char *explain_error(const char *text, bool psk)
 {
 	const struct {
 		const char *part;
@@ -180,15 +180,15 @@ static const char *explain(const char *text, bool psk)
 }
 
 /* in: text, what libnbd says, or NULL. */
-static void fail(struct witness *w, const struct witness_asked *asked, struct attempt *a,
-		 const char *text)
+static void fail_attempt(struct witness *w, const struct witness_params *params, struct attempt *a,
+			 const char *text)
 {
 	/* Always report the same address, so that the text can be compared with the
 	 * previous one. */
 	if (w->why_of == NULL || a->address <= w->why_of) {
 		w->why_of = a->address;
-		(void)snprintf(w->why, sizeof(w->why), "%s port %u: %s", a->address, asked->port,
-			       text != NULL ? explain(text, is_file(asked->keys, "keys.psk"))
+		(void)snprintf(w->why, sizeof(w->why), "%s port %u: %s", a->address, params->port,
+			       text != NULL ? explain_error(text, is_file(params->keys, "keys.psk"))
 					    : "failed");
 	}
 	drop_attempt(a);
@@ -196,27 +196,27 @@ static void fail(struct witness *w, const struct witness_asked *asked, struct at
 
 /* Give the address to libnbd, which then compares it with the certificate of the witness. If libnbd
  * got a socket instead, it would verify nothing. */
-static void begin(struct witness *w, const struct witness_asked *asked, struct attempt *a)
+static void begin_attempt(struct witness *w, const struct witness_params *params, struct attempt *a)
 {
 	char name[EXPORTNAME_SIZE];
 	char port[16];
 
-	exportname_format(asked->name, name);
-	(void)snprintf(port, sizeof(port), "%u", asked->port);
+	exportname_format(params->name, name);
+	(void)snprintf(port, sizeof(port), "%u", params->port);
 	a->nbd = nbd_create();
 	if (a->nbd == NULL) {
 		(void)snprintf(w->why, sizeof(w->why), "no memory");
 		return;
 	}
 	if (nbd_set_export_name(a->nbd, name) != 0 ||
-	    nbd_set_tls(a->nbd, asked->tls ? LIBNBD_TLS_REQUIRE : LIBNBD_TLS_DISABLE) != 0 ||
-	    (asked->tls && !use_keys(a->nbd, asked->keys)) ||
+	    nbd_set_tls(a->nbd, params->tls ? LIBNBD_TLS_REQUIRE : LIBNBD_TLS_DISABLE) != 0 ||
+	    (params->tls && !use_keys(a->nbd, params->keys)) ||
 	    nbd_aio_connect_tcp(a->nbd, a->address, port) != 0)
-		fail(w, asked, a, nbd_get_error());
+		fail_attempt(w, params, a, nbd_get_error());
 }
 
 /* Has the machine at the other end answered? */
-static bool is_heard(const struct attempt *a)
+static bool is_connected(const struct attempt *a)
 {
 	struct sockaddr_storage peer;
 	socklen_t size = sizeof(peer);
@@ -226,125 +226,127 @@ static bool is_heard(const struct attempt *a)
 }
 
 /* The machine at the other end has answered, or the attempt to connect has failed. */
-static void go_on(struct witness *w, const struct witness_asked *asked, struct attempt *a)
+static void advance_attempt(struct witness *w, const struct witness_params *params,
+			    struct attempt *a)
 {
-	if (is_heard(a)) {
+	if (is_connected(a)) {
 		w->heard = true;
-		if (!handshake_begin(&a->greeting, a->nbd, w->done_fd))
-			fail(w, asked, a, "no thread for the connection");
+		if (!handshake_begin(&a->handshake, a->nbd, w->done_fd))
+			fail_attempt(w, params, a, "no thread for the connection");
 	} else if (nbd_poll(a->nbd, 0) < 0 || nbd_aio_is_dead(a->nbd) == 1 ||
 		   nbd_aio_is_closed(a->nbd) == 1) {
-		fail(w, asked, a, nbd_get_error());
+		fail_attempt(w, params, a, nbd_get_error());
 	}
 }
 
 /* Send a second request to silent addresses, even if the first attempt is connected: the other end
  * may have lost it. The first attempt goes on, because a path may just be slow. An address is given
  * up when both attempts have failed. */
-static void ask_again(struct witness *w, const struct witness_asked *asked, struct attempt *list)
+static void retry_silent_addresses(struct witness *w, const struct witness_params *params,
+				   struct attempt *list)
 {
-	struct attempt *second = list + asked->hosts->count;
+	struct attempt *second = list + params->hosts->count;
 
-	for (uint32_t i = 0; i < asked->hosts->count; i++) {
-		if ((list[i].nbd == NULL && second[i].nbd == NULL) || list[i].greeting.begun ||
-		    second[i].greeting.begun)
+	for (uint32_t i = 0; i < params->hosts->count; i++) {
+		if ((list[i].nbd == NULL && second[i].nbd == NULL) || list[i].handshake.begun ||
+		    second[i].handshake.begun)
 			continue;
 		drop_attempt(&second[i]);
-		begin(w, asked, &second[i]);
+		begin_attempt(w, params, &second[i]);
 	}
 }
 
 enum { DONE = ATTEMPTS_MAX }; /* the place of done_fd in the poll list */
 
-static void wait_some(struct witness *w, struct attempt *list, struct pollfd p[DONE + 1])
+static void wait_for_attempts(struct witness *w, struct attempt *list, struct pollfd p[DONE + 1])
 {
 	eventfd_t count;
 
 	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++) {
-		bool waits = list[i].nbd != NULL && !list[i].greeting.begun;
+		bool waits = list[i].nbd != NULL && !list[i].handshake.begun;
 
 		p[i] = (struct pollfd){ .fd = waits ? nbd_aio_get_fd(list[i].nbd) : -1,
 					.events = POLLIN };
 	}
 	p[DONE] = (struct pollfd){ .fd = w->done_fd, .events = POLLIN };
-	if (poll(p, DONE + 1, WITNESS_LOOK_MS) > 0 && p[DONE].revents != 0)
+	if (poll(p, DONE + 1, WITNESS_POLL_MS) > 0 && p[DONE].revents != 0)
 		(void)eventfd_read(w->done_fd, &count);
 }
 
 /* One look at all attempts.  out: left, how many go on.  returns: the one that is ready, or NULL.
  */
-static struct attempt *look(struct witness *w, const struct witness_asked *asked,
-			    struct attempt *list, uint32_t *left)
+static struct attempt *poll_attempts(struct witness *w, const struct witness_params *params,
+				     struct attempt *list, uint32_t *left)
 {
 	struct pollfd p[DONE + 1];
 
-	wait_some(w, list, p);
+	wait_for_attempts(w, list, p);
 	*left = 0;
 	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++) {
 		struct attempt *a = &list[i];
 
-		if (a->greeting.begun && atomic_load(&a->greeting.done)) {
-			if (handshake_end(&a->greeting))
+		if (a->handshake.begun && atomic_load(&a->handshake.done)) {
+			if (handshake_end(&a->handshake))
 				return a;
-			fail(w, asked, a, a->greeting.why);
+			fail_attempt(w, params, a, a->handshake.why);
 		}
 		/* On the loopback device the greeting may be over before the first wait. */
-		if (a->nbd != NULL && !a->greeting.begun && nbd_aio_is_ready(a->nbd) == 1)
+		if (a->nbd != NULL && !a->handshake.begun && nbd_aio_is_ready(a->nbd) == 1)
 			return a;
 		if (p[i].revents != 0)
-			go_on(w, asked, a);
+			advance_attempt(w, params, a);
 		*left += a->nbd != NULL;
 	}
 	return NULL;
 }
 
-static bool has_keys(struct witness *w, const struct witness_asked *asked)
+static bool has_keys(struct witness *w, const struct witness_params *params)
 {
 	struct nbd_handle *h = nbd_create();
-	bool good = h != NULL && (!asked->tls || use_keys(h, asked->keys));
+	bool good = h != NULL && (!params->tls || use_keys(h, params->keys));
 
 	if (h != NULL)
 		nbd_close(h);
-	if (good && asked->tls && !is_file(asked->keys, "keys.psk") &&
-	    certificate_expired(asked->keys, w->why))
+	if (good && params->tls && !is_file(params->keys, "keys.psk") &&
+	    certificate_expired(params->keys, w->why))
 		return false;
 	if (!good)
 		(void)snprintf(w->why, sizeof(w->why),
-			       "no keys in %s: copy keys.psk there from the witness", asked->keys);
+			       "no keys in %s: copy keys.psk there from the witness", params->keys);
 	return good;
 }
 
 /* returns: the attempt that is ready, NULL: none, in the time that is given. */
-static struct attempt *try_all(struct witness *w, const struct witness_asked *asked,
+static struct attempt *try_all(struct witness *w, const struct witness_params *params,
 			       struct attempt *list, bool *ending)
 {
 	uint64_t now_ms = clock_now_ms();
-	uint64_t end_ms = now_ms + asked->timeout_ms;
-	uint64_t again_ms = asked->again_ms != 0 ? now_ms + asked->again_ms : UINT64_MAX;
+	uint64_t end_ms = now_ms + params->timeout_ms;
+	uint64_t again_ms = params->again_ms != 0 ? now_ms + params->again_ms : UINT64_MAX;
 	struct attempt *ready = NULL;
 	uint32_t left = 0;
 
 	memset(list, 0, ATTEMPTS_MAX * sizeof(*list));
-	for (uint32_t i = 0; i < asked->hosts->count; i++) {
-		list[i].address = asked->hosts->address[i];
-		list[asked->hosts->count + i].address = list[i].address;
-		begin(w, asked, &list[i]);
+	for (uint32_t i = 0; i < params->hosts->count; i++) {
+		list[i].address = params->hosts->address[i];
+		list[params->hosts->count + i].address = list[i].address;
+		begin_attempt(w, params, &list[i]);
 		left += list[i].nbd != NULL;
 	}
 	while (ready == NULL && left != 0 && !*ending && now_ms < end_ms) {
 		if (now_ms >= again_ms) {
-			ask_again(w, asked, list);
-			again_ms = now_ms + asked->again_ms;
+			retry_silent_addresses(w, params, list);
+			again_ms = now_ms + params->again_ms;
 		}
-		ready = look(w, asked, list, &left);
-		*ending = asked->must_end != NULL && asked->must_end(asked->context);
+		ready = poll_attempts(w, params, list, &left);
+		*ending = params->must_end != NULL && params->must_end(params->context);
 		now_ms = clock_now_ms();
 	}
 	w->heard = w->heard && now_ms < end_ms;
 	return ready;
 }
 
-enum rc witness_connect(struct witness *w, const struct witness_asked *asked)
+enum rc witness_connect(struct witness *w, const struct witness_params *params)
 {
 	struct attempt list[ATTEMPTS_MAX];
 	unsigned int silent_ms = WITNESS_SILENT_MS;
@@ -359,10 +361,10 @@ enum rc witness_connect(struct witness *w, const struct witness_asked *asked)
 	w->nbd = NULL;
 	w->late = 0;
 	w->heard = false;
-	if (!has_keys(w, asked))
+	if (!has_keys(w, params))
 		return RC_REFUSED;
 	w->done_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
-	ready = try_all(w, asked, list, &ending);
+	ready = try_all(w, params, list, &ending);
 	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++) {
 		if (&list[i] != ready)
 			drop_attempt(&list[i]);
@@ -376,7 +378,7 @@ enum rc witness_connect(struct witness *w, const struct witness_asked *asked)
 	}
 	if (w->why[0] == 0)
 		(void)snprintf(w->why, sizeof(w->why), "%s port %u: no answer: check host and port",
-			       asked->hosts->address[0], asked->port);
+			       params->hosts->address[0], params->port);
 	return ending ? RC_GONE : RC_NOTFOUND;
 }
 
@@ -386,7 +388,7 @@ void witness_close(struct witness *w)
 	    nbd_aio_disconnect(w->nbd, 0) == 0)
 		nbd_close(w->nbd);
 	else if (w->nbd != NULL)
-		drop(w->nbd);
+		abort_connection(w->nbd);
 	w->nbd = NULL;
 	w->late = 0;
 }
@@ -394,7 +396,7 @@ void witness_close(struct witness *w)
 /* ---- blocks ---- */
 
 /* in: error, of the reply. */
-static enum rc refused(struct witness *w, int error)
+static enum rc explain_refusal(struct witness *w, int error)
 {
 	const char *text = NULL;
 	enum rc rc = RC_IO;
@@ -425,7 +427,7 @@ static enum rc refused(struct witness *w, int error)
 }
 
 /* in: cookie, of a request that was sent, or -1. */
-static enum rc finish(struct witness *w, int64_t cookie, uint32_t timeout_ms)
+static enum rc wait_for_reply(struct witness *w, int64_t cookie, uint32_t timeout_ms)
 {
 	uint64_t now_ms = clock_now_ms();
 	uint64_t end_ms = now_ms + timeout_ms;
@@ -448,13 +450,13 @@ static enum rc finish(struct witness *w, int64_t cookie, uint32_t timeout_ms)
 		w->late = cookie;
 	} else {
 		error = nbd_get_errno();
-		rc = nbd_aio_is_ready(w->nbd) == 1 ? refused(w, error) : RC_GONE;
+		rc = nbd_aio_is_ready(w->nbd) == 1 ? explain_refusal(w, error) : RC_GONE;
 		if (nbd_aio_is_ready(w->nbd) != 1)
 			(void)snprintf(w->why, sizeof(w->why), "the connection is broken: %s",
 				       error != 0 ? strerror(error) : "closed by the witness");
 	}
 	if (rc == RC_GONE) {
-		drop(w->nbd);
+		abort_connection(w->nbd);
 		w->nbd = NULL;
 	}
 	errno = error;
@@ -467,7 +469,7 @@ bool witness_answered(struct witness *w)
 	enum rc rc;
 
 	w->late = 0;
-	rc = finish(w, nbd_poll(w->nbd, 0) < 0 ? -1 : cookie, 0);
+	rc = wait_for_reply(w, nbd_poll(w->nbd, 0) < 0 ? -1 : cookie, 0);
 	if (rc != RC_OK && rc != RC_TIMEOUT)
 		witness_close(w);
 	return rc == RC_OK;
@@ -476,15 +478,15 @@ bool witness_answered(struct witness *w)
 enum rc witness_write(struct witness *w, const void *data, size_t size, uint64_t offset,
 		      uint32_t timeout_ms)
 {
-	return finish(w,
-		      nbd_aio_pwrite(w->nbd, data, size, offset, NBD_NULL_COMPLETION,
-				     LIBNBD_CMD_FLAG_FUA),
-		      timeout_ms);
+	return wait_for_reply(w,
+			      nbd_aio_pwrite(w->nbd, data, size, offset, NBD_NULL_COMPLETION,
+					     LIBNBD_CMD_FLAG_FUA),
+			      timeout_ms);
 }
 
 enum rc witness_read(struct witness *w, void *data, size_t size, uint64_t offset,
 		     uint32_t timeout_ms)
 {
-	return finish(w, nbd_aio_pread(w->nbd, data, size, offset, NBD_NULL_COMPLETION, 0),
-		      timeout_ms);
+	return wait_for_reply(w, nbd_aio_pread(w->nbd, data, size, offset, NBD_NULL_COMPLETION, 0),
+			      timeout_ms);
 }

@@ -28,7 +28,7 @@ struct witness_hosts {
 	char address[WITNESS_ADDRESSES_MAX][WITNESS_ADDRESS_SIZE];
 };
 
-struct witness_asked {
+struct witness_params {
 	const struct witness_hosts *hosts;
 	uint32_t port;
 	bool tls;
@@ -62,7 +62,7 @@ RC_MUST_CHECK enum rc witness_resolve(const struct witness_address *a, struct wi
 /* Try all addresses at once, and keep the one that answers first.
  * returns: RC_OK | RC_NOTFOUND: none answers | RC_REFUSED: the keys or the name are not accepted |
  * RC_GONE: this process must end. */
-RC_MUST_CHECK enum rc witness_connect(struct witness *w, const struct witness_asked *asked);
+RC_MUST_CHECK enum rc witness_connect(struct witness *w, const struct witness_params *params);
 void witness_close(struct witness *w);
 
 /* The data is durable when this returns RC_OK. A connection that fails is closed, and the data may

@@ -10,7 +10,7 @@ static bool is_blank(char c)
 }
 
 /* One word, which begins at *text.  out: to, behind its NUL; text, behind it. */
-static const char *take_word(const char **text, char **to)
+static const char *parse_word(const char **text, char **to)
 {
 	const char *at = *text;
 	char *out = *to;
@@ -38,10 +38,11 @@ static const char *take_word(const char **text, char **to)
 	return NULL;
 }
 
-const char *argwords_split(const char *text, char *room, size_t size, char *word[ARGWORDS_MAX + 1])
+const char *argwords_split(const char *text, char *buffer, size_t size,
+			   char *word[ARGWORDS_MAX + 1])
 {
 	const char *why = NULL;
-	char *to = room;
+	char *to = buffer;
 	size_t count = 0;
 
 	if (strlen(text) >= size)
@@ -54,7 +55,7 @@ const char *argwords_split(const char *text, char *room, size_t size, char *word
 		if (count == ARGWORDS_MAX)
 			return "it has too many words";
 		word[count++] = to;
-		why = take_word(&text, &to);
+		why = parse_word(&text, &to);
 	}
 	word[count] = NULL;
 	if (why == NULL && (count == 0 || word[0][0] == 0))

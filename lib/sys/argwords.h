@@ -13,6 +13,7 @@ enum { ARGWORDS_MAX = 64 };
 /* in: size, of room, which is enough for every shorter text.
  * out: word, into room, ended by NULL.
  * returns: NULL, or why the text is not a command line. */
-const char *argwords_split(const char *text, char *room, size_t size, char *word[ARGWORDS_MAX + 1]);
+const char *argwords_split(const char *text, char *buffer, size_t size,
+			   char *word[ARGWORDS_MAX + 1]);
 
 #endif

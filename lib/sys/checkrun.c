@@ -31,7 +31,7 @@ enum {
 /* What the process of one run knows. */
 struct run {
 	const struct check_config *c;
-	const char *const *more;
+	const char *const *extra_env;
 	uint64_t start_ms;
 	int signal_fd;
 	int output_fd; /* -1: it was closed */
@@ -69,19 +69,20 @@ static void checkrun_signals(void)
 	(void)sigprocmask(SIG_SETMASK, &none, NULL);
 }
 
-static void checkrun_environment(const struct check_config *c, const char *const *more)
+static void checkrun_environment(const struct check_config *c, const char *const *extra_env)
 {
 	(void)clearenv();
 	(void)setenv("PATH", CHECKRUN_PATH, 1);
 	(void)setenv("LC_ALL", "C.UTF-8", 1);
 	(void)setenv("HOME", "/", 1);
-	if (more == NULL)
+	if (extra_env == NULL)
 		(void)setenv("QARB_CHECK", c->name, 1);
-	for (; more != NULL && *more != NULL; more++) {
+	for (; extra_env != NULL && *extra_env != NULL; extra_env++) {
 		char name[64];
 
-		(void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(*more, "="), *more);
-		(void)setenv(name, *more + strcspn(*more, "=") + 1, 1);
+		(void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(*extra_env, "="),
+			       *extra_env);
+		(void)setenv(name, *extra_env + strcspn(*extra_env, "=") + 1, 1);
 	}
 }
 
@@ -90,19 +91,19 @@ static _Noreturn void checkrun_exec(const struct run *r, int output, int failed)
 	const struct check_config *c = r->c;
 	static char shell[] = "/bin/sh";
 	static char option[] = "-c";
-	static char room[CHECK_PROGRAM_SIZE];
-	char *word[ARGWORDS_MAX + 1] = { shell, option, room, NULL };
+	static char buffer[CHECK_PROGRAM_SIZE];
+	char *word[ARGWORDS_MAX + 1] = { shell, option, buffer, NULL };
 	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
 	int why;
 
 	(void)setsid();
 	checkrun_signals();
 	checkrun_limits();
-	checkrun_environment(c, r->more);
+	checkrun_environment(c, r->extra_env);
 	(void)umask(022);
 	if (c->shell)
-		(void)snprintf(room, sizeof(room), "%s", c->program);
-	else if (argwords_split(c->program, room, sizeof(room), word) != NULL)
+		(void)snprintf(buffer, sizeof(buffer), "%s", c->program);
+	else if (argwords_split(c->program, buffer, sizeof(buffer), word) != NULL)
 		word[0] = NULL;
 	errno = EINVAL;
 	if (chdir("/") == 0 && null >= 0 && dup2(null, STDIN_FILENO) >= 0 &&
@@ -265,14 +266,14 @@ static bool checkrun_fork(struct run *r)
 	return r->pid > 0;
 }
 
-static _Noreturn void checkrun_run(const struct check_config *c, const char *const *more)
+static _Noreturn void checkrun_run(const struct check_config *c, const char *const *extra_env)
 {
 	static struct run run;
 	struct run *r = &run;
 
 	(void)prctl(PR_SET_NAME, "qarbd-check", 0, 0, 0);
 	r->c = c;
-	r->more = more;
+	r->extra_env = extra_env;
 	r->start_ms = clock_now_ms();
 	if (!checkrun_fork(r)) {
 		r->outcome.result = CHECK_NOT_STARTED;
@@ -306,7 +307,7 @@ static void checkrun_close_rest(void)
 		(void)close(fd);
 }
 
-bool checkrun_start(const struct check_config *c, const char *const *more, struct checkrun *r)
+bool checkrun_start(const struct check_config *c, const char *const *extra_env, struct checkrun *r)
 {
 	int ends[2];
 
@@ -321,7 +322,7 @@ bool checkrun_start(const struct check_config *c, const char *const *more, struc
 		if (ends[1] != CHECKRUN_FD)
 			(void)dup3(ends[1], CHECKRUN_FD, O_CLOEXEC);
 		checkrun_close_rest();
-		checkrun_run(c, more);
+		checkrun_run(c, extra_env);
 	}
 	(void)close(ends[1]);
 	if (r->pid > 0) {

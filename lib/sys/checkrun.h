@@ -24,7 +24,7 @@ struct checkrun {
  * name.
  * out: r.
  * returns: whether the check was started; if not, errno has the reason. */
-bool checkrun_start(const struct check_config *c, const char *const *more, struct checkrun *r);
+bool checkrun_start(const struct check_config *c, const char *const *extra_env, struct checkrun *r);
 /* Call this after r->fd was readable.
  * out: outcome, on true.
  * returns: whether an outcome came; r->pid is 0 when nothing is left of the run. */

@@ -23,7 +23,7 @@ struct child {
 	pid_t pid;
 	int fd; /* the child's output; -1 after its end */
 	FILE *text;
-	size_t room; /* how many more bytes are kept */
+	size_t remaining; /* how many more bytes are kept */
 };
 
 /* Runs in the child. in: failed, gets errno if the program cannot be executed. */
@@ -98,7 +98,7 @@ static bool child_read(struct child *c)
 	ssize_t n = c->fd >= 0 ? read(c->fd, data, sizeof(data)) : 0;
 
 	if (n > 0) {
-		c->room -= fwrite(data, 1, (size_t)min_u64((size_t)n, c->room), c->text);
+		c->remaining -= fwrite(data, 1, (size_t)min_u64((size_t)n, c->remaining), c->text);
 	} else if (c->fd >= 0 && (n == 0 || errno != EAGAIN)) {
 		(void)close(c->fd);
 		c->fd = -1;
@@ -148,7 +148,7 @@ int child_run(const char *const argv[], const struct child_options *o, char **ou
 {
 	struct child c = { .o = o,
 			   .fd = -1,
-			   .room = o->output_max != 0 ? o->output_max : SIZE_MAX };
+			   .remaining = o->output_max != 0 ? o->output_max : SIZE_MAX };
 	int error = child_start(&c, argv);
 	int code = CHILD_NOT_RUN;
 	size_t size;

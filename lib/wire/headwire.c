@@ -10,7 +10,7 @@
 
 static const uint8_t magic[8] = { 'Q', 'A', 'R', 'B', 'H', 'E', 'A', 'D' };
 
-static bool alphanumeric(char c)
+static bool is_alphanumeric(char c)
 {
 	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
 }
@@ -19,10 +19,10 @@ bool headwire_label_allowed(const char *label)
 {
 	size_t length = strnlen(label, NAME_SIZE);
 
-	if (length == 0 || length == NAME_SIZE || !alphanumeric(label[0]))
+	if (length == 0 || length == NAME_SIZE || !is_alphanumeric(label[0]))
 		return false;
 	for (size_t i = 1; i < length; i++) {
-		if (!alphanumeric(label[i]) && label[i] != '.' && label[i] != '_' &&
+		if (!is_alphanumeric(label[i]) && label[i] != '.' && label[i] != '_' &&
 		    label[i] != '-')
 			return false;
 	}
@@ -99,7 +99,7 @@ void headwire_encode(const struct disk_header *h, uint32_t copy, uint8_t *block)
 }
 
 /* in: a block whose sum is right.  out: h; returns: whether its fields are allowed. */
-static bool take(const uint8_t *block, struct disk_header *h)
+static bool get_header(const uint8_t *block, struct disk_header *h)
 {
 	struct bytes_reader r;
 	uint32_t map_count = bytes_load_u32(block + HEAD_AT_MAP);
@@ -139,7 +139,7 @@ static bool take(const uint8_t *block, struct disk_header *h)
 
 enum rc headwire_decode(const uint8_t *block, uint32_t copy, struct disk_header *h)
 {
-	struct disk_header taken;
+	struct disk_header decoded;
 	uint32_t version = bytes_load_u32(block + HEAD_AT_VERSION);
 	uint32_t oldest = bytes_load_u32(block + HEAD_AT_OLDEST);
 
@@ -152,30 +152,30 @@ enum rc headwire_decode(const uint8_t *block, uint32_t copy, struct disk_header 
 		return RC_BADSUM;
 	if (bytes_load_u32(block + HEAD_AT_COPY) != copy)
 		return RC_MISDIRECTED;
-	if (!take(block, &taken))
+	if (!get_header(block, &decoded))
 		return RC_BADVALUE;
-	memcpy(h, &taken, sizeof(*h));
+	memcpy(h, &decoded, sizeof(*h));
 	return RC_OK;
 }
 
 enum rc headwire_choose(const uint8_t *copies, struct disk_header *h)
 {
-	struct disk_header taken[HEADWIRE_COPIES];
+	struct disk_header decoded[HEADWIRE_COPIES];
 	enum rc rc[HEADWIRE_COPIES];
 
 	for (uint32_t i = 0; i < HEADWIRE_COPIES; i++)
-		rc[i] = headwire_decode(copies + (size_t)HEADWIRE_SIZE * i, i, &taken[i]);
+		rc[i] = headwire_decode(copies + (size_t)HEADWIRE_SIZE * i, i, &decoded[i]);
 	if (rc[0] == RC_OK && rc[1] == RC_OK) {
 		/* The copies differ only in their number and their sum. */
-		if (memcmp(&taken[0], &taken[1], sizeof(taken[0])) != 0)
+		if (memcmp(&decoded[0], &decoded[1], sizeof(decoded[0])) != 0)
 			return RC_BADVALUE;
-		memcpy(h, &taken[0], sizeof(*h));
+		memcpy(h, &decoded[0], sizeof(*h));
 		return RC_OK;
 	}
 	if (rc[0] == RC_OK)
-		memcpy(h, &taken[0], sizeof(*h));
+		memcpy(h, &decoded[0], sizeof(*h));
 	else if (rc[1] == RC_OK)
-		memcpy(h, &taken[1], sizeof(*h));
+		memcpy(h, &decoded[1], sizeof(*h));
 	else
 		return rc[0];
 	return RC_PARTIAL;

@@ -127,7 +127,7 @@ void slotwire_encode(const struct slot *s, const uint8_t uuid[UUID_SIZE], uint32
 }
 
 /* in: p, a ballot.  returns: whether its unused bytes are zero. */
-static bool sound_ballot(const uint8_t *p)
+static bool valid_ballot(const uint8_t *p)
 {
 	return bytes_load_u32(p + 12) == 0;
 }
@@ -135,7 +135,7 @@ static bool sound_ballot(const uint8_t *p)
 /* in: p, a ring with its member list.
  * returns: whether the list is sound: bounded, ascending, unique, without node 0, and only
  * zeros behind it. */
-static bool sound_ring(const uint8_t *p)
+static bool valid_ring(const uint8_t *p)
 {
 	uint32_t count = bytes_load_u32(p + 12);
 	uint32_t last = 0;
@@ -152,13 +152,13 @@ static bool sound_ring(const uint8_t *p)
 	return bytes_all_zero(p + 16 + (size_t)4 * count, (size_t)4 * (NODES_MAX - count));
 }
 
-static bool sound_value(const uint8_t *block)
+static bool valid_value(const uint8_t *block)
 {
 	uint64_t set = bytes_load_u64(block + AT_GRANT_SET) | bytes_load_u64(block + AT_PENDING);
 	uint32_t count = bytes_load_u32(block + AT_MAP);
 	uint64_t stray = 0;
 
-	if (!sound_ballot(block + AT_GRANT_NUMBER) || !sound_ring(block + AT_GRANT_RING))
+	if (!valid_ballot(block + AT_GRANT_NUMBER) || !valid_ring(block + AT_GRANT_RING))
 		return false;
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		uint64_t outside = (set >> i & 1) - 1;
@@ -181,7 +181,7 @@ static bool sound_value(const uint8_t *block)
 
 /* The set of arbiters cannot be changed yet: a block with a changed set belongs to a
  * later release. */
-static bool sound_order(const uint8_t *block)
+static bool valid_order(const uint8_t *block)
 {
 	uint32_t count = bytes_load_u32(block + AT_STORE_COUNT);
 	size_t size = (size_t)UUID_SIZE * count;
@@ -196,23 +196,23 @@ static bool sound_order(const uint8_t *block)
 
 /* Format 1 had room for seven numbers in the same place. No release wrote any, so they
  * mean nothing. */
-static bool sound_numbers(const uint8_t *block)
+static bool valid_numbers(const uint8_t *block)
 {
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++) {
-		if (!sound_ballot(block + AT_STORES + (size_t)NUMBER_SIZE * i))
+		if (!valid_ballot(block + AT_STORES + (size_t)NUMBER_SIZE * i))
 			return false;
 	}
 	return true;
 }
 
 /* Format 2 is used only for decisions ahead and for several arbiters. */
-static bool sound_version(const uint8_t *block)
+static bool valid_version(const uint8_t *block)
 {
 	uint32_t ahead = bytes_load_u32(block + AT_AHEAD);
 
 	if (bytes_load_u32(block + AT_VERSION) == 1)
-		return ahead == AHEAD_NONE && sound_numbers(block);
-	return sound_order(block) &&
+		return ahead == AHEAD_NONE && valid_numbers(block);
+	return valid_order(block) &&
 	       bytes_all_zero(block + AT_STORE_COUNT + 4,
 			      AT_VIEW_INCARNATION - AT_STORE_COUNT - 4) &&
 	       ahead <= AHEAD_WITHDRAWN &&
@@ -220,7 +220,7 @@ static bool sound_version(const uint8_t *block)
 }
 
 /* returns: whether every field is one that the encoder writes. */
-static bool sound(const uint8_t *block)
+static bool valid_fields(const uint8_t *block)
 {
 	uint32_t poison_count = bytes_load_u32(block + AT_POISON_COUNT);
 	uint32_t unused = 0;
@@ -230,23 +230,23 @@ static bool sound(const uint8_t *block)
 	if (bytes_load_u32(block + AT_CAST) > CAST_UNKNOWN || poison_count > POISON_MAX)
 		return false;
 	unused |= bytes_load_u32(block + AT_POISON_COUNT + 4);
-	if (unused != 0 || !sound_version(block) || !sound_ballot(block + AT_MBAL) ||
-	    !sound_ballot(block + AT_LEADING) || !sound_ballot(block + AT_BAL) ||
-	    !sound_ballot(block + AT_SEEN) || !sound_ballot(block + AT_CAST_NUMBER))
+	if (unused != 0 || !valid_version(block) || !valid_ballot(block + AT_MBAL) ||
+	    !valid_ballot(block + AT_LEADING) || !valid_ballot(block + AT_BAL) ||
+	    !valid_ballot(block + AT_SEEN) || !valid_ballot(block + AT_CAST_NUMBER))
 		return false;
 	for (uint32_t i = 0; i < poison_count; i++) {
-		if (!sound_ballot(block + AT_POISON + (size_t)POISON_SIZE * i))
+		if (!valid_ballot(block + AT_POISON + (size_t)POISON_SIZE * i))
 			return false;
 	}
-	return sound_ring(block + AT_VIEW_RING) && sound_value(block) &&
+	return valid_ring(block + AT_VIEW_RING) && valid_value(block) &&
 	       bytes_all_zero(block + AT_POISON + (size_t)POISON_SIZE * poison_count,
 			      (size_t)POISON_SIZE * (POISON_MAX - poison_count)) &&
 	       bytes_all_zero(block + AT_TAIL, AT_SUM - AT_TAIL);
 }
 
 /* in: sum, the CRC of the bytes before AT_SUM.  returns: whether the block may be taken. */
-static enum rc verify(const uint8_t *block, uint32_t sum, const uint8_t *uuid, uint32_t slot_index,
-		      uint32_t copy)
+static enum rc verify_block(const uint8_t *block, uint32_t sum, const uint8_t *uuid,
+			    uint32_t slot_index, uint32_t copy)
 {
 	if (memcmp(block + AT_MAGIC, magic, sizeof(magic)) != 0)
 		return RC_BADMAGIC;
@@ -258,7 +258,7 @@ static enum rc verify(const uint8_t *block, uint32_t sum, const uint8_t *uuid, u
 		return RC_BADUUID;
 	if (block[AT_SLOT] != slot_index || block[AT_COPY] != copy)
 		return RC_MISDIRECTED;
-	return sound(block) ? RC_OK : RC_BADVALUE;
+	return valid_fields(block) ? RC_OK : RC_BADVALUE;
 }
 
 static void get_ballot(const uint8_t *p, struct ballot *b)
@@ -311,7 +311,7 @@ static void get_order(const uint8_t *block, struct slot *s)
 }
 
 /* in: a verified block. */
-static void take(const uint8_t *block, struct slot *s)
+static void get_slot(const uint8_t *block, struct slot *s)
 {
 	memset(s, 0, sizeof(*s));
 	s->node_id = bytes_load_u32(block + AT_NODE);
@@ -358,10 +358,10 @@ static void take(const uint8_t *block, struct slot *s)
 enum rc slotwire_decode(const uint8_t *block, const uint8_t uuid[UUID_SIZE], uint32_t slot_index,
 			uint32_t copy, struct slot *s)
 {
-	enum rc rc = verify(block, crc32c_sum(block, AT_SUM), uuid, slot_index, copy);
+	enum rc rc = verify_block(block, crc32c_sum(block, AT_SUM), uuid, slot_index, copy);
 
 	if (rc == RC_OK)
-		take(block, s);
+		get_slot(block, s);
 	return rc;
 }
 
@@ -382,7 +382,7 @@ enum rc slotwire_choose(const uint8_t *copies, const uint8_t uuid[UUID_SIZE], ui
 
 	for (uint32_t i = 0; i < SLOTWIRE_COPIES; i++) {
 		sum[i] = crc32c_sum(block[i], AT_SUM);
-		rc[i] = verify(block[i], sum[i], uuid, slot_index, i);
+		rc[i] = verify_block(block[i], sum[i], uuid, slot_index, i);
 	}
 	*fingerprint = (uint64_t)fingerprint_of(sum[0], block[0]) << 32 |
 		       fingerprint_of(sum[1], block[1]);
@@ -397,7 +397,7 @@ enum rc slotwire_choose(const uint8_t *copies, const uint8_t uuid[UUID_SIZE], ui
 	memset(out, 0, offsetof(struct slot_read, slot));
 	out->rc = RC_OK;
 	out->copy = newest;
-	take(block[newest], &out->slot);
+	get_slot(block[newest], &out->slot);
 	return rc[0] == RC_OK && rc[1] == RC_OK ? RC_OK : RC_PARTIAL;
 }
 

@@ -57,7 +57,7 @@ const char *witnessaddr_add_hosts(struct witness_address *a, const char *list)
 }
 
 /* in and out: text, behind the port.  returns: NULL or what is wrong. */
-static const char *take_port(const char **text, uint32_t *port)
+static const char *parse_port(const char **text, uint32_t *port)
 {
 	const char *p = *text;
 	uint32_t n = 0;
@@ -76,7 +76,7 @@ static const char *take_port(const char **text, uint32_t *port)
 }
 
 /* in and out: text, behind the hosts and the port. */
-static const char *take_hosts(const char **text, struct witness_address *a)
+static const char *parse_hosts(const char **text, struct witness_address *a)
 {
 	const char *p = *text;
 	const char *why;
@@ -101,7 +101,7 @@ static const char *take_hosts(const char **text, struct witness_address *a)
 	if (*p != 0 && *p != ':' && *p != '/' && *p != '?')
 		return bad_host;
 	*text = p + (*p == ':');
-	return *p == ':' ? take_port(text, &a->port) : NULL;
+	return *p == ':' ? parse_port(text, &a->port) : NULL;
 }
 
 const char *witnessaddr_parse(const char *text, struct witness_address *a)
@@ -114,7 +114,7 @@ const char *witnessaddr_parse(const char *text, struct witness_address *a)
 	if (!witnessaddr_is(text))
 		return "allowed is witness:HOST[:PORT][/EXPORT]";
 	text += sizeof(scheme) - 1;
-	why = take_hosts(&text, a);
+	why = parse_hosts(&text, a);
 	if (why != NULL)
 		return why;
 	if (*text == '/') {

@@ -86,7 +86,7 @@ RC_MUST_CHECK enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
 bool disk_content_remains(const uint8_t *disk);
 bool disk_content_sbd(const uint8_t *disk);
 /* Both copies of the header verify, but they belong to different disks. */
-bool disk_content_two(const uint8_t *disk);
+bool disk_content_mixed_headers(const uint8_t *disk);
 /* in: rc of headwire_choose(), neither RC_OK nor RC_PARTIAL.  returns: why it is no quorum disk. */
 const char *disk_content_why(const uint8_t *disk, enum rc rc);
 

@@ -14,7 +14,7 @@ struct seek {
 	char path[BLKDEV_PATH_SIZE]; /* empty: not found */
 };
 
-static bool see_uuid(void *context, const struct blkdev_seen *d)
+static bool match_uuid(void *context, const struct blkdev_seen *d)
 {
 	struct seek *s = context;
 
@@ -31,13 +31,13 @@ void disk_replace(const char *device, const struct disk_header *h)
 
 	if (blkdev_recall(NULL, h->label, h->cluster_name, before) != RC_OK)
 		return;
-	blkdev_scan("", see_uuid, &s);
+	blkdev_scan("", match_uuid, &s);
 	if (s.path[0] != 0)
 		command_warn(
 			"%s: this node goes on with the old disk '%s', %s, which is still there: "
 			"'qarbctl disk accept %s' replaces it",
 			device, h->label, s.path, device);
-	else if (blkdev_note(NULL, h->label, h->cluster_name, h->facts.uuid) != RC_OK)
+	else if (blkdev_remember(NULL, h->label, h->cluster_name, h->facts.uuid) != RC_OK)
 		command_warn("%s: the state folder cannot be written (%s): this node waits for the "
 			     "old disk '%s'",
 			     device, strerror(errno), h->label);
@@ -85,7 +85,7 @@ static int accept_disk(const char *device)
 	blkdev_close(fd);
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
-	if (blkdev_note(NULL, h.label, h.cluster_name, h.facts.uuid) != RC_OK)
+	if (blkdev_remember(NULL, h.label, h.cluster_name, h.facts.uuid) != RC_OK)
 		return command_refuse(COMMAND_FAILED, "%s: the state folder cannot be written: %s",
 				      device, strerror(errno));
 	headwire_uuid_text(h.facts.uuid, uuid);

@@ -25,7 +25,7 @@ bool disk_content_sbd(const uint8_t *disk)
 	return memcmp(disk, "SBD_SBD_", 8) == 0;
 }
 
-bool disk_content_two(const uint8_t *disk)
+bool disk_content_mixed_headers(const uint8_t *disk)
 {
 	struct disk_header ignored;
 
@@ -35,12 +35,12 @@ bool disk_content_two(const uint8_t *disk)
 
 const char *disk_content_why(const uint8_t *disk, enum rc rc)
 {
-	if (disk_content_two(disk))
+	if (disk_content_mixed_headers(disk))
 		return "the two copies of the header belong to different disks";
 	return rc_text(rc);
 }
 
-static void want_everything(blkid_probe probe)
+static void enable_all_probes(blkid_probe probe)
 {
 	blkid_probe_enable_superblocks(probe, 1);
 	blkid_probe_set_superblocks_flags(probe, BLKID_SUBLKS_TYPE | BLKID_SUBLKS_USAGE |
@@ -49,7 +49,7 @@ static void want_everything(blkid_probe probe)
 	blkid_probe_set_partitions_flags(probe, BLKID_PARTS_MAGIC);
 }
 
-static void describe(blkid_probe probe, char *what, size_t size)
+static void describe_signature(blkid_probe probe, char *what, size_t size)
 {
 	const char *type = "";
 	const char *usage = "";
@@ -74,10 +74,10 @@ enum rc disk_content_signature(const char *device, char *what, size_t size)
 	what[0] = 0;
 	if (!probe)
 		return RC_IO;
-	want_everything(probe);
+	enable_all_probes(probe);
 	found = blkid_do_probe(probe);
 	if (found == 0)
-		describe(probe, what, size);
+		describe_signature(probe, what, size);
 	blkid_free_probe(probe);
 	if (found == 0)
 		return RC_BUSY;
@@ -93,7 +93,7 @@ enum rc disk_content_wipe(const char *device)
 
 	if (!probe || fd < 0 || blkid_probe_set_device(probe, fd, 0, 0) != 0)
 		goto out;
-	want_everything(probe);
+	enable_all_probes(probe);
 	while ((found = blkid_do_probe(probe)) == 0) {
 		if (blkid_do_wipe(probe, 0) != 0)
 			goto out;

@@ -19,7 +19,7 @@ enum {
 static struct config_items items;
 
 /* out: v, 0 if the key is not there.  returns: whether the value is a number. */
-static bool number(const char *key, uint32_t *v, char *error, size_t size)
+static bool read_number(const char *key, uint32_t *v, char *error, size_t size)
 {
 	const char *text = config_find(&items, key);
 	uint64_t value = 0;
@@ -36,8 +36,8 @@ static bool number(const char *key, uint32_t *v, char *error, size_t size)
 }
 
 /* Same limits as in the daemon. out: ms, `otherwise` if the key is not there. */
-static bool time_of(const char *key, uint32_t least, uint32_t most, uint32_t otherwise,
-		    uint32_t *ms, char *error, size_t size)
+static bool read_time(const char *key, uint32_t least, uint32_t most, uint32_t otherwise,
+		      uint32_t *ms, char *error, size_t size)
 {
 	const char *text = config_find(&items, key);
 	uint64_t value = 0;
@@ -79,8 +79,8 @@ static bool read_timings(struct disk_defaults *d, char *error, size_t size)
 
 	memset(&p, 0, sizeof(p));
 	for (size_t i = 0; i < ARRAY_SIZE(times); i++) {
-		if (!time_of(times[i].key, times[i].least, times[i].most, times[i].otherwise,
-			     times[i].ms, error, size))
+		if (!read_time(times[i].key, times[i].least, times[i].most, times[i].otherwise,
+			       times[i].ms, error, size))
 			return false;
 		given = given || config_find(&items, times[i].key) != NULL;
 	}
@@ -118,7 +118,7 @@ static bool read_nodes(struct disk_defaults *d, char *error, size_t size)
 		(void)snprintf(key, sizeof(key), "nodelist.node.%s.name", position);
 		name = config_find(&items, key);
 		(void)snprintf(key, sizeof(key), "nodelist.node.%s.nodeid", position);
-		if (!number(key, &node_id, error, size))
+		if (!read_number(key, &node_id, error, size))
 			return false;
 		if (node_id == 0) {
 			(void)snprintf(error, size, "%s: %s%s%s needs a nodeid above 0", key,

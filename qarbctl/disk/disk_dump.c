@@ -399,7 +399,7 @@ static void read_slots(const uint8_t *disk, const struct disk_header *h, struct 
 	}
 }
 
-static int dump(const char *device, enum command_form output)
+static int dump_disk(const char *device, enum command_form output)
 {
 	static struct disk_image disk;
 	static struct disk_slots slots;
@@ -436,5 +436,5 @@ int disk_dump_main(int argc, char **argv)
 	if (exit_code != COMMAND_GO_ON)
 		return exit_code;
 	exit_code = disk_target(argv[0], NULL, target);
-	return exit_code == COMMAND_DONE ? dump(target, form) : exit_code;
+	return exit_code == COMMAND_DONE ? dump_disk(target, form) : exit_code;
 }

@@ -17,7 +17,7 @@
 enum {
 	INTERVAL_MS_UNKNOWN = 1000, /* if the slots do not have one */
 	INTERVALS_WATCHED = 3,
-	WATCH_SAID_MS = 2000, /* a longer wait is explained */
+	WATCH_ANNOUNCED_MS = 2000, /* a longer wait is explained */
 };
 
 struct init {
@@ -134,7 +134,7 @@ static int check_stack(const struct init *i, uint64_t dev)
 {
 	struct blkstack s;
 
-	blkstack_look("", dev, &s);
+	blkstack_inspect("", dev, &s);
 	if (blkstack_refused(s.kind))
 		return command_refuse(COMMAND_UNSAFE, "%s: %s is %s", i->device, s.name,
 				      blkstack_text(s.kind));
@@ -293,7 +293,7 @@ static int check_silent(struct init *i, int fd)
 	wait_ms = min_u64(wait_ms, DEAD_MS_MAX / 3);
 	/* A node that starts may not have written its interval yet. */
 	wait_ms = wait_ms * INTERVALS_WATCHED + INTERVALS_WATCHED * 50;
-	if (wait_ms > WATCH_SAID_MS)
+	if (wait_ms > WATCH_ANNOUNCED_MS)
 		(void)fprintf(stderr, "%s: watching its slots for %llu ms\n", i->device,
 			      (unsigned long long)wait_ms);
 	clock_sleep_ms(wait_ms);

@@ -215,7 +215,7 @@ static int choose_scratch(struct probe *p, int fd, const struct blkdev_facts *fa
 	return rc == RC_OK ? COMMAND_DONE : disk_refuse_rc(rc, p->device);
 }
 
-static int prepare(struct probe *p, int fd)
+static int prepare_probe(struct probe *p, int fd)
 {
 	struct blkdev_facts facts;
 	enum rc rc = blkdev_inspect(fd, &facts);
@@ -236,7 +236,7 @@ static int prepare(struct probe *p, int fd)
 	return p->write ? choose_scratch(p, fd, &facts) : COMMAND_DONE;
 }
 
-static bool timed(struct probe *p, struct disk_latency *s, enum rc rc, uint64_t start_us)
+static bool record_io(struct probe *p, struct disk_latency *s, enum rc rc, uint64_t start_us)
 {
 	uint64_t end_us = clock_now_us();
 
@@ -258,16 +258,17 @@ static void one_beat(struct probe *p, int fd)
 	bool good = true;
 
 	if (p->write)
-		good = timed(p, &p->written, blkdev_write(fd, p->block, BLOCK, p->scratch),
-			     start_us);
+		good = record_io(p, &p->written, blkdev_write(fd, p->block, BLOCK, p->scratch),
+				 start_us);
 	read_us = clock_now_us();
-	if (!timed(p, &p->read, blkdev_read(fd, p->slots, p->read_size, p->read_offset), read_us))
+	if (!record_io(p, &p->read, blkdev_read(fd, p->slots, p->read_size, p->read_offset),
+		       read_us))
 		good = false;
 	if (good)
 		disk_latency_add(&p->beat, clock_now_us() - start_us);
 }
 
-static int measure(struct probe *p, int fd)
+static int run_probe(struct probe *p, int fd)
 {
 	struct sigaction action = { .sa_handler = end_early }, before;
 	uint64_t end_us;
@@ -294,7 +295,7 @@ static int measure(struct probe *p, int fd)
 	return COMMAND_DONE;
 }
 
-static void histogram(const char *name, const struct disk_latency *s)
+static void print_histogram(const char *name, const struct disk_latency *s)
 {
 	if (s->count == 0)
 		return;
@@ -313,12 +314,12 @@ static void histogram(const char *name, const struct disk_latency *s)
 }
 
 /* Without --write, a write is assumed to take as long as a read. */
-static uint64_t judged_beat_us(const struct probe *p)
+static uint64_t worst_beat_us(const struct probe *p)
 {
 	return p->write ? p->beat.worst_us : 2 * p->read.worst_us;
 }
 
-static uint64_t header_room_ms(const struct probe *p)
+static uint64_t header_margin_ms(const struct probe *p)
 {
 	const struct timings *t = &p->header.facts.timings;
 
@@ -327,7 +328,7 @@ static uint64_t header_room_ms(const struct probe *p)
 
 static void show_text(const struct probe *p)
 {
-	uint64_t beat_us = judged_beat_us(p);
+	uint64_t beat_us = worst_beat_us(p);
 	char line[200];
 
 	(void)printf("%s: %s, reading %zu bytes at %" PRIu64, p->device,
@@ -337,8 +338,8 @@ static void show_text(const struct probe *p)
 		(void)printf(", writing back 4096 bytes at %" PRIu64 "\n", p->scratch);
 	else
 		(void)printf(", writing nothing\n");
-	histogram("read", &p->read);
-	histogram("write", &p->written);
+	print_histogram("read", &p->read);
+	print_histogram("write", &p->written);
 	(void)printf("worst gap between two completions: %.3f ms, failed: %" PRIu64 "\n",
 		     (double)p->worst_gap_us / 1000, p->failed);
 	(void)printf("worst heartbeat: %.3f ms%s\n", (double)beat_us / 1000,
@@ -353,8 +354,8 @@ static void show_text(const struct probe *p)
 		(void)printf(
 			"with the hold_ms of this disk's header (%u) a heartbeat may take %" PRIu64
 			" ms: %s\n",
-			p->header.facts.timings.hold_ms, header_room_ms(p),
-			beat_us / 1000 < header_room_ms(p) ? "enough" : "NOT enough");
+			p->header.facts.timings.hold_ms, header_margin_ms(p),
+			beat_us / 1000 < header_margin_ms(p) ? "enough" : "NOT enough");
 }
 
 static void sample_json(struct emit *j, const char *key, const struct disk_latency *s)
@@ -385,7 +386,7 @@ static void dead_ms_json(struct emit *j, const char *key, uint64_t dead_ms)
 
 static void show_json(const struct probe *p)
 {
-	uint64_t beat_us = judged_beat_us(p);
+	uint64_t beat_us = worst_beat_us(p);
 	struct emit j;
 
 	emit_begin(&j, FORM_JSON, stdout, NULL);
@@ -417,9 +418,9 @@ int disk_latency_main(int argc, char **argv)
 	rc = p.write ? blkdev_open(p.device, &fd) : blkdev_open_reading(p.device, &fd);
 	if (rc != RC_OK)
 		return disk_refuse_rc(rc, p.device);
-	exit_code = prepare(&p, fd);
+	exit_code = prepare_probe(&p, fd);
 	if (exit_code == COMMAND_DONE)
-		exit_code = measure(&p, fd);
+		exit_code = run_probe(&p, fd);
 	blkdev_close(fd);
 	if (exit_code != COMMAND_DONE)
 		return exit_code;

@@ -12,7 +12,7 @@ struct list {
 	unsigned count;
 };
 
-static void show(struct list *l, const char *path, const struct disk_header *h)
+static void print_disk(struct list *l, const char *path, const struct disk_header *h)
 {
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 
@@ -37,13 +37,13 @@ static void show(struct list *l, const char *path, const struct disk_header *h)
 	l->count++;
 }
 
-static bool show_seen(void *context, const struct blkdev_seen *d)
+static bool print_found(void *context, const struct blkdev_seen *d)
 {
-	show(context, d->path, d->header);
+	print_disk(context, d->path, d->header);
 	return true;
 }
 
-static int show_named(struct list *l, const char *word)
+static int print_named(struct list *l, const char *word)
 {
 	static struct disk_image disk;
 	char path[DISK_TARGET_SIZE];
@@ -53,7 +53,7 @@ static int show_named(struct list *l, const char *word)
 	if (exit_code == COMMAND_DONE)
 		exit_code = disk_load(path, &disk, &h);
 	if (exit_code == COMMAND_DONE)
-		show(l, path, &h);
+		print_disk(l, path, &h);
 	return exit_code;
 }
 
@@ -79,9 +79,9 @@ int disk_list_main(int argc, char **argv)
 		emit_list(&l.json, "disks");
 	}
 	if (argc == 0)
-		blkdev_scan("", show_seen, &l);
+		blkdev_scan("", print_found, &l);
 	for (int i = 0; i < argc; i++) {
-		int one = show_named(&l, argv[i]);
+		int one = print_named(&l, argv[i]);
 
 		if (one != COMMAND_DONE)
 			exit_code = one;

@@ -13,7 +13,7 @@
 #include "qarbctl/disk/disk.h"
 #include "sys/clock.h"
 
-enum { BYTES_SHOWN = 64, LOOKS_PER_INTERVAL = 2, LOOK_MS_MIN = 20, LOOK_MS_MAX = 500 };
+enum { BYTES_SHOWN = 64, READS_PER_INTERVAL = 2, PAUSE_MS_MIN = 20, PAUSE_MS_MAX = 500 };
 
 struct repair {
 	char device[DISK_TARGET_SIZE];
@@ -64,8 +64,8 @@ static const uint8_t *block_of(const struct repair *r, const uint8_t *disk, uint
 	return disk + headwire_slot_offset(&r->h, slot_index, copy);
 }
 
-static enum rc verify(const struct repair *r, const uint8_t *disk, uint32_t slot_index,
-		      uint32_t copy)
+static enum rc verify_copy(const struct repair *r, const uint8_t *disk, uint32_t slot_index,
+			   uint32_t copy)
 {
 	struct slot ignored;
 
@@ -74,20 +74,21 @@ static enum rc verify(const struct repair *r, const uint8_t *disk, uint32_t slot
 }
 
 /* The slot was given to a node that was added later and has not started yet. */
-static bool unwritten(const struct repair *r, const uint8_t *disk, uint32_t slot_index)
+static bool is_unwritten(const struct repair *r, const uint8_t *disk, uint32_t slot_index)
 {
-	return r->h.facts.map.node_id[slot_index] == 0 && verify(r, disk, slot_index, 1) != RC_OK &&
+	return r->h.facts.map.node_id[slot_index] == 0 &&
+	       verify_copy(r, disk, slot_index, 1) != RC_OK &&
 	       slotwire_blank(block_of(r, disk, slot_index, 0));
 }
 
-static bool corrupt(const struct repair *r, const uint8_t *disk, uint32_t slot_index)
+static bool is_corrupt(const struct repair *r, const uint8_t *disk, uint32_t slot_index)
 {
-	return !unwritten(r, disk, slot_index) && verify(r, disk, slot_index, 0) != RC_OK &&
-	       verify(r, disk, slot_index, 1) != RC_OK;
+	return !is_unwritten(r, disk, slot_index) && verify_copy(r, disk, slot_index, 0) != RC_OK &&
+	       verify_copy(r, disk, slot_index, 1) != RC_OK;
 }
 
 /* A release that reads only format 1 cannot read this slot. */
-static bool later_format(const struct repair *r, const uint8_t *disk, uint32_t slot_index)
+static bool has_format_2(const struct repair *r, const uint8_t *disk, uint32_t slot_index)
 {
 	uint64_t fingerprint;
 	struct slot_read newest;
@@ -99,7 +100,7 @@ static bool later_format(const struct repair *r, const uint8_t *disk, uint32_t s
 
 /* ---- the report ---- */
 
-static int report(const struct repair *r)
+static int report_damage(const struct repair *r)
 {
 	const struct slot_map *map = &r->found.map;
 	uint32_t bad = 0;
@@ -121,17 +122,17 @@ static int report(const struct repair *r)
 				copy, rc_text(rc));
 	}
 	for (uint32_t i = 0; i < map->count; i++) {
-		enum rc a = verify(r, r->now, i, 0);
-		enum rc b = verify(r, r->now, i, 1);
+		enum rc a = verify_copy(r, r->now, i, 0);
+		enum rc b = verify_copy(r, r->now, i, 1);
 
-		if (map->node_id[i] != 0 && !r->found.one_of_several && later_format(r, r->now, i))
+		if (map->node_id[i] != 0 && !r->found.one_of_several && has_format_2(r, r->now, i))
 			(void)printf("slot %u of node %u: format 2: with poll_ahead: off its qarbd "
 				     "goes back to format 1. If the node is off, and a release "
 				     "that reads only format 1 is to run: --clear-slot %u\n",
 				     i, map->node_id[i], map->node_id[i]);
 		if (map->node_id[i] == 0 || (a == RC_OK && b == RC_OK))
 			continue;
-		if (unwritten(r, r->now, i)) {
+		if (is_unwritten(r, r->now, i)) {
 			if (!bytes_all_zero(block_of(r, r->now, i, 1), SLOTWIRE_SIZE))
 				(void)printf(
 					"slot %u of node %u: its first block does not verify (%s), "
@@ -206,7 +207,7 @@ static void show_corrupt(const struct repair *r, uint32_t slot_index)
 
 		(void)printf("copy %u at byte %llu: %s\n", copy,
 			     (unsigned long long)headwire_slot_offset(&r->h, slot_index, copy),
-			     rc_text(verify(r, r->now, slot_index, copy)));
+			     rc_text(verify_copy(r, r->now, slot_index, copy)));
 		for (uint32_t i = 0; i < BYTES_SHOWN; i++)
 			(void)printf("%s%02x%s", i % 16 == 0 ? "  " : "", p[i],
 				     i % 16 == 15 ? "\n" : " ");
@@ -250,11 +251,11 @@ static int check_ring(struct repair *r)
 
 /* While the slot is corrupt, no node completes a heartbeat. So after the takeover time no node
  * has a vote by this disk, not even one that this command cannot see. */
-static int watch(struct repair *r, uint32_t slot_index)
+static int watch_slot(struct repair *r, uint32_t slot_index)
 {
 	struct timings times = r->found.times;
 	uint64_t takeover_ms;
-	uint64_t look_ms = max_u64(times.interval_ms / LOOKS_PER_INTERVAL, LOOK_MS_MIN);
+	uint64_t pause_ms = max_u64(times.interval_ms / READS_PER_INTERVAL, PAUSE_MS_MIN);
 	uint64_t end_ms;
 	size_t offset = (size_t)headwire_slot_offset(&r->h, slot_index, 0);
 
@@ -279,7 +280,7 @@ static int watch(struct repair *r, uint32_t slot_index)
 					      r->device, slot_index, r->node_id);
 		if (last)
 			return COMMAND_DONE;
-		clock_sleep_ms(min_u64(look_ms, LOOK_MS_MAX));
+		clock_sleep_ms(min_u64(pause_ms, PAUSE_MS_MAX));
 	}
 }
 
@@ -345,12 +346,12 @@ static int clear_slot(struct repair *r)
 			"%s: one of several arbiters, so no slot is cleared: start qarbd "
 			"on node %u, or stop it on all nodes and initialise all arbiters anew",
 			r->device, r->node_id);
-	if (!corrupt(r, r->now, slot_index) && !later_format(r, r->now, slot_index))
+	if (!is_corrupt(r, r->now, slot_index) && !has_format_2(r, r->now, slot_index))
 		return command_refuse(COMMAND_UNSAFE,
 				      "%s: slot %u of node %u verifies: only a corrupt one, or one "
 				      "of format 2, is cleared",
 				      r->device, slot_index, r->node_id);
-	if (!corrupt(r, r->now, slot_index))
+	if (!is_corrupt(r, r->now, slot_index))
 		exit_code = check_stopped(r);
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
@@ -363,7 +364,7 @@ static int clear_slot(struct repair *r)
 			COMMAND_UNSAFE,
 			"%s: nothing was changed: if node %u is dead, --confirm clears this slot",
 			r->device, r->node_id);
-	exit_code = watch(r, slot_index);
+	exit_code = watch_slot(r, slot_index);
 	/* The node may have joined meanwhile. */
 	if (exit_code == COMMAND_DONE)
 		exit_code = check_ring(r);
@@ -379,7 +380,7 @@ static int repair_open_disk(struct repair *r, bool writes)
 	if (rc != RC_OK)
 		return disk_refuse_rc(rc, r->device);
 	rc = headwire_choose(r->now, &r->h);
-	if (disk_content_two(r->now))
+	if (disk_content_mixed_headers(r->now))
 		return command_refuse(COMMAND_UNSAFE, "%s: %s", r->device,
 				      disk_content_why(r->now, rc));
 	if (rc != RC_OK && rc != RC_PARTIAL)
@@ -390,7 +391,7 @@ static int repair_open_disk(struct repair *r, bool writes)
 	if (r->header)
 		return repair_header(r);
 	disk_repair_find(r->now, &r->h, &r->found);
-	return r->clear ? clear_slot(r) : report(r);
+	return r->clear ? clear_slot(r) : report_damage(r);
 }
 
 int disk_repair_main(int argc, char **argv)

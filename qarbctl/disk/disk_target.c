@@ -7,7 +7,7 @@
 #include "wire/witnessaddr.h"
 
 /* out: cluster; empty if its name cannot be an export. */
-static void own_cluster(char cluster[NAME_SIZE])
+static void configured_cluster(char cluster[NAME_SIZE])
 {
 	static struct config_items items;
 	char error[CONFIG_LINE_SIZE];
@@ -34,7 +34,7 @@ int disk_target(const char *word, const char *cluster, char target[DISK_TARGET_S
 	if (why != NULL)
 		return command_refuse(COMMAND_USAGE, "%s: %s", word, why);
 	if (a.export[0] == 0 && cluster == NULL)
-		own_cluster(a.export);
+		configured_cluster(a.export);
 	else if (a.export[0] == 0 && headwire_label_allowed(cluster))
 		(void)snprintf(a.export, sizeof(a.export), "%s", cluster);
 	if (a.export[0] == 0)

@@ -8,7 +8,7 @@
 
 enum { CLIENT_WAIT_MS = 5000 };
 
-static int client_judge(enum rc rc, const struct ipc_response *r)
+static int client_check_response(enum rc rc, const struct ipc_response *r)
 {
 	if (rc == RC_BADVERSION)
 		return command_refuse(COMMAND_FAILED,
@@ -58,7 +58,7 @@ static int client_ask(const struct ipc_request *q, struct ipc_response *r, bool 
 				      "qarbd does not answer: %s", strerror(a.error));
 	if (!reported && a.rc == RC_OK && r->rc == RC_AGAIN)
 		return COMMAND_NOT_RUNNING;
-	return client_judge(a.rc, r);
+	return client_check_response(a.rc, r);
 }
 
 int ctl_ask(const struct ipc_request *q, struct ipc_response *r)

@@ -266,7 +266,7 @@ static void cluster_record_disks(struct cluster *c)
 			log_notice("arbiter=%s label=%s: this node uses the new disk of this "
 				   "label, as another node does",
 				   c->now.arbiter[i].name, label);
-		if (blkdev_note(NULL, label, c->now.cluster_name, disk.facts.uuid) == RC_OK)
+		if (blkdev_remember(NULL, label, c->now.cluster_name, disk.facts.uuid) == RC_OK)
 			continue;
 		if (c->record_again_ms == 0)
 			log_warning(STATE_DIR "/disk-%s cannot be written: at the next start this "

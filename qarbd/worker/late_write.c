@@ -8,23 +8,23 @@
 int late_write_open(const char *path, uint64_t now_ms, uint64_t *since_ms)
 {
 	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-	uint64_t noted = 0;
+	uint64_t recorded = 0;
 	ssize_t n;
 
 	*since_ms = now_ms;
 	if (fd < 0)
 		return -1;
-	n = pread(fd, &noted, sizeof(noted), 0);
+	n = pread(fd, &recorded, sizeof(recorded), 0);
 	if (n == 0)
 		*since_ms = 1;
-	else if (n == (ssize_t)sizeof(noted) && noted < now_ms)
+	else if (n == (ssize_t)sizeof(recorded) && recorded < now_ms)
 		/* otherwise the folder survived a boot, or the file is not ours */
-		*since_ms = noted;
-	late_write_note(fd, *since_ms);
+		*since_ms = recorded;
+	late_write_record(fd, *since_ms);
 	return fd;
 }
 
-void late_write_note(int fd, uint64_t now_ms)
+void late_write_record(int fd, uint64_t now_ms)
 {
 	/* If this fails nothing can be done about it: the file is in memory. */
 	if (fd >= 0 && pwrite(fd, &now_ms, sizeof(now_ms), 0) < 0)

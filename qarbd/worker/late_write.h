@@ -13,10 +13,10 @@
  * in: now_ms, by CLOCK_BOOTTIME.
  * out: since_ms, when the last write failed. At the first start since the boot that is the boot
  * itself (1), and now_ms if it cannot be known.
- * returns: a descriptor for late_write_note(), or -1 with errno set. */
+ * returns: a descriptor for late_write_record(), or -1 with errno set. */
 int late_write_open(const char *path, uint64_t now_ms, uint64_t *since_ms);
 
 /* A write has failed.  fd may be -1. */
-void late_write_note(int fd, uint64_t now_ms);
+void late_write_record(int fd, uint64_t now_ms);
 
 #endif

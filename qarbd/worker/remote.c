@@ -27,7 +27,7 @@ enum {
 	REMOTE_AGAIN_MAX_MS = 1000,
 	/* later, that pause is this part of the time that the witness has been away */
 	REMOTE_AGAIN_PART = 100,
-	REMOTE_LOOK_MS = 50,
+	REMOTE_POLL_MS = 50,
 	REMOTE_DOUBLINGS = 7,
 };
 
@@ -51,7 +51,7 @@ static void wait_for_next_lookup(void)
 	while (++waited_s < REMOTE_RESOLVE_S && atomic_load(&resolved.reached));
 }
 
-static void *resolve(void *unused)
+static void *run_resolver(void *unused)
 {
 	for (;;) {
 		struct witness_hosts hosts;
@@ -84,7 +84,7 @@ static bool start_resolver(const struct witness_address *a)
 	       pthread_attr_setschedpolicy(&attr, SCHED_OTHER) == 0 &&
 	       pthread_attr_setschedparam(&attr, &none) == 0 &&
 	       pthread_attr_setdetachstate(&attr, PTHREAD_CREATE_DETACHED) == 0 &&
-	       pthread_create(&thread, &attr, resolve, NULL) == 0;
+	       pthread_create(&thread, &attr, run_resolver, NULL) == 0;
 	(void)pthread_attr_destroy(&attr);
 	return good;
 }
@@ -140,7 +140,7 @@ bool remote_init(struct remote *r, const char *device, uint32_t node_id, uint64_
 	return r->head != NULL && start_resolver(&r->address);
 }
 
-static uint32_t doubled(uint32_t ms, uint32_t times, uint32_t most)
+static uint32_t backoff_ms(uint32_t ms, uint32_t times, uint32_t most)
 {
 	return min_u32(ms << min_u32(times, REMOTE_DOUBLINGS), most);
 }
@@ -150,10 +150,11 @@ static uint32_t doubled(uint32_t ms, uint32_t times, uint32_t most)
  * witness the wait becomes longer each time. */
 static uint32_t reply_ms(const struct remote *r)
 {
-	return doubled(max_u32(r->hold_ms / 4, REMOTE_REPLY_MS), r->silences, REMOTE_REPLY_MAX_MS);
+	return backoff_ms(max_u32(r->hold_ms / 4, REMOTE_REPLY_MS), r->timeouts,
+			  REMOTE_REPLY_MAX_MS);
 }
 
-static enum rc note(struct remote *r, enum rc rc, const char *why)
+static enum rc fail_with(struct remote *r, enum rc rc, const char *why)
 {
 	(void)snprintf(r->why, sizeof(r->why), "%s", why);
 	return rc;
@@ -169,7 +170,7 @@ static uint32_t again_ms(const struct remote *r)
 }
 
 /* Is a new connection no longer needed? */
-static bool is_over(void *context)
+static bool should_stop_connecting(void *context)
 {
 	struct remote *r = context;
 
@@ -180,25 +181,25 @@ static bool is_over(void *context)
 
 static enum rc connect_once(struct remote *r)
 {
-	struct witness_asked asked = {
+	struct witness_params asked = {
 		.hosts = &r->hosts,
 		.port = r->address.port,
 		.tls = r->address.tls,
 		.keys = r->keys,
 		.name = &r->name,
-		.timeout_ms = doubled(REMOTE_CONNECT_MS, r->failures, REMOTE_CONNECT_MAX_MS),
+		.timeout_ms = backoff_ms(REMOTE_CONNECT_MS, r->failures, REMOTE_CONNECT_MAX_MS),
 		.again_ms = again_ms(r),
-		.must_end = is_over,
+		.must_end = should_stop_connecting,
 		.context = r,
 	};
 	enum rc rc = RC_NOTFOUND;
 
 	witness_close(&r->w);
 	wait_for_hosts(r);
-	if (r->hosts.count != 0 && !is_over(r)) {
+	if (r->hosts.count != 0 && !should_stop_connecting(r)) {
 		rc = witness_connect(&r->w, &asked);
 		if (rc != RC_OK)
-			(void)note(r, rc, r->w.why);
+			(void)fail_with(r, rc, r->w.why);
 	}
 	if (!r->answered) {
 		/* Until there is another connection, the late answer may still come. */
@@ -231,7 +232,7 @@ static enum rc connect_to_disk(struct remote *r, struct disk_header *h)
 	}
 	rc = witness_read(&r->w, r->head, HEADWIRE_SLOT_OFFSET, 0, reply_ms(r));
 	if (rc != RC_OK) {
-		(void)note(r, rc, r->w.why);
+		(void)fail_with(r, rc, r->w.why);
 		witness_close(&r->w);
 		/* A witness that is busy, for example after its start, is not refusing. */
 		r->w.heard = r->w.heard && rc != RC_TIMEOUT;
@@ -240,13 +241,14 @@ static enum rc connect_to_disk(struct remote *r, struct disk_header *h)
 	r->failures = 0;
 	rc = headwire_choose(r->head, h);
 	if (rc == RC_BADMAGIC)
-		return note(r, rc, "no quorum disk: see qarbctl disk init");
+		return fail_with(r, rc, "no quorum disk: see qarbctl disk init");
 	if (rc != RC_OK && rc != RC_PARTIAL)
-		return note(r, rc, rc_text(rc));
+		return fail_with(r, rc, rc_text(rc));
 	if (r->used && memcmp(h->facts.uuid, r->uuid, UUID_SIZE) != 0)
-		return note(r, RC_BADUUID,
-			    "another quorum disk than the one that was used: not used until the "
-			    "daemon restarts");
+		return fail_with(
+			r, RC_BADUUID,
+			"another quorum disk than the one that was used: not used until the "
+			"daemon restarts");
 	return rc;
 }
 
@@ -266,16 +268,16 @@ void remote_use(struct remote *r, const uint8_t uuid[UUID_SIZE])
 
 /* Nodes that lost the same witness must not all come back at the same moment.
  * returns: false if this process must end. */
-static bool wait_some(struct remote *r)
+static bool wait_before_retry(struct remote *r)
 {
 	/* A witness that answered and then refused has work with each attempt. */
-	uint32_t ms = doubled(REMOTE_PAUSE_MS, r->failures,
-			      r->w.heard ? REMOTE_PAUSE_MAX_MS : again_ms(r));
+	uint32_t ms = backoff_ms(REMOTE_PAUSE_MS, r->failures,
+				 r->w.heard ? REMOTE_PAUSE_MAX_MS : again_ms(r));
 	uint64_t end_ms = clock_now_ms() + ms / 2 + proc_random() % (ms / 2 + 1);
 	uint64_t now_ms = clock_now_ms();
 
-	while (now_ms < end_ms && !is_over(r)) {
-		clock_sleep_ms(min_u64(end_ms - now_ms, REMOTE_LOOK_MS));
+	while (now_ms < end_ms && !should_stop_connecting(r)) {
+		clock_sleep_ms(min_u64(end_ms - now_ms, REMOTE_POLL_MS));
 		now_ms = clock_now_ms();
 	}
 	return !r->must_end(r->context);
@@ -296,17 +298,18 @@ static enum rc connect_again(struct remote *r)
 		witness_close(&r->w);
 		return RC_IO;
 	}
-	return wait_some(r) ? RC_AGAIN : RC_GONE;
+	return wait_before_retry(r) ? RC_AGAIN : RC_GONE;
 }
 
-static enum rc transfer(struct remote *r, bool writing, void *data, uint32_t size, uint64_t offset)
+static enum rc transfer_once(struct remote *r, bool writing, void *data, uint32_t size,
+			     uint64_t offset)
 {
 	enum rc rc = writing ? witness_write(&r->w, data, size, offset, reply_ms(r))
 			     : witness_read(&r->w, data, size, offset, reply_ms(r));
 
 	if (rc == RC_OK)
 		return RC_OK;
-	(void)note(r, rc, r->w.why);
+	(void)fail_with(r, rc, r->w.why);
 	if (rc == RC_TIMEOUT) {
 		r->late = r->w;
 		r->w.nbd = NULL;
@@ -318,16 +321,16 @@ enum rc remote_do(struct remote *r, bool writing, void *data, uint32_t size, uin
 {
 	uint64_t since_ms = clock_now_ms();
 
-	r->said[0] = 0;
+	r->logged[0] = 0;
 	for (;;) {
 		enum rc rc = r->w.nbd != NULL ? RC_OK : connect_again(r);
 
 		if (rc == RC_OK && !r->answered)
-			rc = transfer(r, writing, data, size, offset);
+			rc = transfer_once(r, writing, data, size, offset);
 		if (rc == RC_OK) {
 			r->answered = false;
-			r->silences = 0;
-			if (r->said[0] != 0)
+			r->timeouts = 0;
+			if (r->logged[0] != 0)
 				log_info("device=witness:%s: answers again after %llu ms",
 					 r->address.host[0],
 					 (unsigned long long)(clock_now_ms() - since_ms));
@@ -337,10 +340,10 @@ enum rc remote_do(struct remote *r, bool writing, void *data, uint32_t size, uin
 			return RC_GONE;
 		if (rc == RC_REFUSED || rc == RC_IO)
 			return RC_IO;
-		r->silences += rc == RC_TIMEOUT;
+		r->timeouts += rc == RC_TIMEOUT;
 		/* A witness that was back in the meantime may now be away for another reason. */
-		if (clock_now_ms() >= since_ms + r->hold_ms && strcmp(r->said, r->why) != 0) {
-			memcpy(r->said, r->why, sizeof(r->said));
+		if (clock_now_ms() >= since_ms + r->hold_ms && strcmp(r->logged, r->why) != 0) {
+			memcpy(r->logged, r->why, sizeof(r->logged));
 			log_warning("device=witness:%s: does not answer: %s", r->address.host[0],
 				    r->why);
 		}

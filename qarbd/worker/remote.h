@@ -28,10 +28,10 @@ struct remote {
 	bool used;
 	uint32_t failures; /* in a row, to connect */
 	uint64_t lost_ms;  /* when the first of them began */
-	uint32_t silences; /* in a row, of requests */
+	uint32_t timeouts; /* in a row, of requests */
 	uint8_t *head;	   /* HEADWIRE_SLOT_OFFSET bytes */
 	char why[WITNESS_WHY_SIZE];
-	char said[WITNESS_WHY_SIZE]; /* the reason that was logged last for the waiting request */
+	char logged[WITNESS_WHY_SIZE]; /* the reason that was logged last for the waiting request */
 };
 
 /* Begin to resolve names.

@@ -37,8 +37,8 @@ struct worker {
 	int fd;		       /* -1: not open */
 	struct remote *remote; /* a witness in the place of the device; NULL: there is a device */
 	uint64_t retry_ms;
-	bool said;
-	char said_why[WORKER_WHY_SIZE];
+	bool logged;
+	char logged_why[WORKER_WHY_SIZE];
 	struct shm_disk disk; /* as last published */
 };
 
@@ -63,11 +63,11 @@ static void worker_publish(struct worker *w)
 
 /* Judge what the device is built on. A device that works but is not recommended is logged once for
  * each opening. */
-static enum rc worker_judge_stack(struct worker *w, uint64_t dev, char *why)
+static enum rc worker_check_stack(struct worker *w, uint64_t dev, char *why)
 {
 	struct blkstack s;
 
-	blkstack_look("", dev, &s);
+	blkstack_inspect("", dev, &s);
 	if (blkstack_refused(s.kind)) {
 		(void)snprintf(why, WORKER_WHY_SIZE, "%s is %s: not used", s.name,
 			       blkstack_text(s.kind));
@@ -108,7 +108,7 @@ static bool worker_is_open(const struct worker *w)
 }
 
 /* Is this the disk of this cluster that the configuration means? out: why, as below. */
-static enum rc worker_judge_header(const struct worker *w, const struct disk_header *h, char *why)
+static enum rc worker_check_header(const struct worker *w, const struct disk_header *h, char *why)
 {
 	if (strcmp(h->cluster_name, w->cluster_name) != 0) {
 		(void)snprintf(why, WORKER_WHY_SIZE,
@@ -133,7 +133,7 @@ static enum rc worker_verify(struct worker *w, int fd, struct disk_header *h, ch
 	enum rc rc = blkdev_inspect(fd, &facts);
 
 	if (rc == RC_OK && !facts.regular)
-		rc = worker_judge_stack(w, facts.dev, why);
+		rc = worker_check_stack(w, facts.dev, why);
 	if (rc == RC_OK)
 		rc = blkdev_read_header(fd, h);
 	if (rc == RC_BADMAGIC)
@@ -147,7 +147,7 @@ static enum rc worker_verify(struct worker *w, int fd, struct disk_header *h, ch
 	}
 	if (facts.size < h->slot_offset + (uint64_t)h->facts.slot_count * SHM_PAIR_SIZE)
 		return RC_TOOSMALL;
-	return worker_judge_header(w, h, why);
+	return worker_check_header(w, h, why);
 }
 
 /* A witness takes each block only once, and no old one: nothing that a former daemon sent can
@@ -160,19 +160,19 @@ static enum rc worker_open_remote(struct worker *w, struct disk_header *h, char 
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return rc;
 	atomic_store(&w->diskio->write_failed_ms, 0);
-	return worker_judge_header(w, h, why);
+	return worker_check_header(w, h, why);
 }
 
 /* Log each reason once. If there is no more to say than rc_text(), the fault may end without help,
  * so it is a warning. */
-static void worker_explain(struct worker *w, const char *path, enum rc rc, const char *why)
+static void worker_log_failure(struct worker *w, const char *path, enum rc rc, const char *why)
 {
 	const char *text = why[0] != 0 ? why : rc_text(rc);
 
-	if (w->said && strcmp(w->said_why, text) == 0)
+	if (w->logged && strcmp(w->logged_why, text) == 0)
 		return;
-	w->said = true;
-	(void)snprintf(w->said_why, sizeof(w->said_why), "%s", text);
+	w->logged = true;
+	(void)snprintf(w->logged_why, sizeof(w->logged_why), "%s", text);
 	log_at(why[0] != 0 ? LEVEL_ERR : LEVEL_WARNING,
 	       "arbiter=%s %s=%s: %s: trying again quietly", w->config->name,
 	       path[0] != 0 ? "device" : "label", path[0] != 0 ? path : w->config->label, text);
@@ -250,7 +250,7 @@ static void worker_open(struct worker *w)
 	if (rc == RC_OK && !w->disk.open && !worker_claim(w, h.facts.uuid, why))
 		rc = RC_REFUSED;
 	if (rc != RC_OK) {
-		worker_explain(w, path, rc, why);
+		worker_log_failure(w, path, rc, why);
 		if (fd >= 0)
 			(void)close(fd);
 		if (w->remote != NULL)
@@ -266,9 +266,9 @@ static void worker_open(struct worker *w)
 	w->fd = fd;
 	if (w->remote != NULL)
 		remote_use(w->remote, h.facts.uuid);
-	if (w->said)
+	if (w->logged)
 		log_info("arbiter=%s device=%s: open", w->config->name, path);
-	w->said = false;
+	w->logged = false;
 	if (w->disk.open)
 		return;
 	w->disk.open = true;
@@ -282,7 +282,7 @@ static void worker_open(struct worker *w)
 	shm_wake(w->m, PROC_CLUSTER);
 }
 
-static bool worker_wanted(const struct shm_io *io)
+static bool worker_pending(const struct shm_io *io)
 {
 	return atomic_load(&io->submitted) != atomic_load(&io->ended);
 }
@@ -299,7 +299,8 @@ static enum rc worker_transfer(struct worker *w, const struct shm_io *io, bool w
 }
 
 /* The same for a witness. returns: also RC_GONE: this process must end. */
-static enum rc worker_ask(struct worker *w, const struct shm_io *io, bool writing, const char **why)
+static enum rc worker_transfer_remote(struct worker *w, const struct shm_io *io, bool writing,
+				      const char **why)
 {
 	*why = w->remote->why;
 	return remote_do(w->remote, writing, writing ? w->buffer : w->buffer + SHM_WRITE_SIZE,
@@ -317,12 +318,12 @@ static bool worker_do(struct worker *w, struct shm_io *io, bool writing)
 
 	/* A read that came along with a write is submitted after the write, and must be
 	 * done after it. */
-	if (number == atomic_load(&io->ended) || (!writing && worker_wanted(&w->diskio->write)))
+	if (number == atomic_load(&io->ended) || (!writing && worker_pending(&w->diskio->write)))
 		return false;
 	io->start_ms = clock_now_ms();
 	start_us = clock_now_us();
 	if (worker_is_open(w))
-		rc = w->remote != NULL ? worker_ask(w, io, writing, &why)
+		rc = w->remote != NULL ? worker_transfer_remote(w, io, writing, &why)
 				       : worker_transfer(w, io, writing, &why);
 	/* The outcome is not known, and no process waits for it. */
 	if (rc == RC_GONE)
@@ -333,24 +334,24 @@ static bool worker_do(struct worker *w, struct shm_io *io, bool writing)
 	if (io->rc != RC_OK) {
 		if (writing && w->remote == NULL) {
 			atomic_store(&w->diskio->write_failed_ms, io->end_ms);
-			late_write_note(w->m->late_write_fd, io->end_ms);
+			late_write_record(w->m->late_write_fd, io->end_ms);
 		}
-		if (!w->said)
+		if (!w->logged)
 			log_err("arbiter=%s device=%s: %s failed: %s", w->config->name,
 				w->disk.path, writing ? "write" : "read", why);
-		w->said = true;
-		(void)snprintf(w->said_why, sizeof(w->said_why), "%s", rc_text(RC_IO));
+		w->logged = true;
+		(void)snprintf(w->logged_why, sizeof(w->logged_why), "%s", rc_text(RC_IO));
 	}
 	atomic_store(&io->ended, number);
 	/* If a read came along, the decider needs it before it can use the result of this write. */
-	if (!writing || io->rc != RC_OK || !worker_wanted(&w->diskio->read))
+	if (!writing || io->rc != RC_OK || !worker_pending(&w->diskio->read))
 		shm_wake(w->m, PROC_DECIDER);
 	/* An error may come from a stale path: opening again may find the device. */
 	if (io->rc != RC_OK && clock_now_ms() >= w->retry_ms)
 		worker_open(w);
-	else if (io->rc == RC_OK && w->said) {
+	else if (io->rc == RC_OK && w->logged) {
 		log_info("arbiter=%s device=%s: works again", w->config->name, w->disk.path);
-		w->said = false;
+		w->logged = false;
 	}
 	return true;
 }

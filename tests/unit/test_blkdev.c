@@ -406,7 +406,7 @@ static void the_disk_of_a_label_is_noted_for_one_cluster(void **state)
 	for (size_t i = 0; i < UUID_SIZE; i++)
 		uuid[i] = (uint8_t)(i * 17);
 	assert_int_equal(blkdev_recall(fixture_folder, "san1", "demo", found), RC_NOTFOUND);
-	assert_int_equal(blkdev_note(fixture_folder, "san1", "demo", uuid), RC_OK);
+	assert_int_equal(blkdev_remember(fixture_folder, "san1", "demo", uuid), RC_OK);
 	assert_int_equal(blkdev_recall(fixture_folder, "san1", "demo", found), RC_OK);
 	assert_memory_equal(found, uuid, UUID_SIZE);
 	assert_int_equal(blkdev_recall(fixture_folder, "san1", "dem", found), RC_NOTFOUND);
@@ -415,9 +415,9 @@ static void the_disk_of_a_label_is_noted_for_one_cluster(void **state)
 	/* The longest names there are, and none. */
 	memset(longest, 'x', sizeof(longest) - 1);
 	longest[sizeof(longest) - 1] = 0;
-	assert_int_equal(blkdev_note(fixture_folder, longest, longest, uuid), RC_OK);
+	assert_int_equal(blkdev_remember(fixture_folder, longest, longest, uuid), RC_OK);
 	assert_int_equal(blkdev_recall(fixture_folder, longest, longest, found), RC_OK);
-	assert_int_equal(blkdev_note(fixture_folder, "san3", "", uuid), RC_OK);
+	assert_int_equal(blkdev_remember(fixture_folder, "san3", "", uuid), RC_OK);
 	assert_int_equal(blkdev_recall(fixture_folder, "san3", "", found), RC_OK);
 	/* A file that was cut, or written by hand, is no note. */
 	text("disk-san1", "00112233-4455\n");
@@ -428,7 +428,7 @@ static void the_disk_of_a_label_is_noted_for_one_cluster(void **state)
 	assert_int_equal(blkdev_recall(fixture_folder, "san1", "demo", found), RC_NOTFOUND);
 	text("disk-san1", "00112233-4455-6677-8899-aabbccddeeff demo\n");
 	assert_int_equal(blkdev_recall(fixture_folder, "san1", "demo", found), RC_OK);
-	assert_int_equal(blkdev_note("/nonexistent/folder", "san1", "demo", uuid), RC_IO);
+	assert_int_equal(blkdev_remember("/nonexistent/folder", "san1", "demo", uuid), RC_IO);
 }
 
 int main(void)

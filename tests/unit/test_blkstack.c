@@ -138,7 +138,7 @@ static void expect(unsigned int number, enum blkstack_kind kind, const char *nam
 {
 	struct blkstack s;
 
-	blkstack_look(fixture_folder, makedev(8, number), &s);
+	blkstack_inspect(fixture_folder, makedev(8, number), &s);
 	assert_int_equal(s.kind, kind);
 	assert_string_equal(s.name, name);
 }

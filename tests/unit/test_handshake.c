@@ -122,7 +122,7 @@ static enum rc try_to_connect(struct witness *w, const struct witness_hosts *hos
 {
 	static const struct export_name name = { .cluster = "demo", .role = EXPORT_READ };
 	char keys[BLKDEV_PATH_SIZE + 8];
-	struct witness_asked asked = {
+	struct witness_params asked = {
 		.hosts = hosts,
 		.port = port,
 		.tls = true,

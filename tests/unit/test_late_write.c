@@ -40,7 +40,7 @@ static uint64_t daemon_at(uint64_t now_ms, uint64_t failed_ms)
 
 	assert_true(fd >= 0);
 	if (failed_ms != 0)
-		late_write_note(fd, failed_ms);
+		late_write_record(fd, failed_ms);
 	assert_int_equal(close(fd), 0);
 	return since_ms;
 }
@@ -91,7 +91,7 @@ static void without_a_file_nothing_is_known(void **state)
 	(void)state;
 	assert_int_equal(late_write_open("/proc/there-is-no-such-folder/x", 30000, &since_ms), -1);
 	assert_int_equal(since_ms, 30000);
-	late_write_note(-1, 31000);
+	late_write_record(-1, 31000);
 }
 
 int main(void)

@@ -64,12 +64,12 @@ static const uint8_t *image(const struct store *s, uint32_t slot_index)
 	return disk;
 }
 
-static enum judge_verdict judge(const struct store *s, const struct node *n, struct blob *b)
+static enum write_verdict judge(const struct store *s, const struct node *n, struct blob *b)
 {
 	const struct export_name who = { .role = EXPORT_NODE, .node_id = n->id };
 	uint32_t place = (uint32_t)b->slot_index * SLOTWIRE_COPIES + b->copy;
 
-	return judge_write(image(s, b->slot_index), &who, blob_bytes(s, b), SLOTWIRE_SIZE,
+	return write_check(image(s, b->slot_index), &who, blob_bytes(s, b), SLOTWIRE_SIZE,
 			   HEADWIRE_SLOT_OFFSET + (uint64_t)place * HEADWIRE_BLOCK_SIZE);
 }
 
@@ -85,18 +85,18 @@ static bool takes(struct world *w, const struct store *s, const struct request *
 {
 	const struct node *n = r->worker->node;
 	bool newer = plainly_newer(s, r->blob);
-	enum judge_verdict verdict;
+	enum write_verdict verdict;
 
 	if (newer && ++w->io.codec_tick % JUDGE_SAMPLE != 0)
 		return true;
 	verdict = judge(s, n, r->blob);
-	if (newer && verdict != JUDGE_TAKEN)
+	if (newer && verdict != WRITE_ACCEPTED)
 		fail(w, "witness: a newer block of node %u is refused: %s", n->id,
-		     judge_text(verdict));
-	if (verdict == JUDGE_TAKEN)
+		     write_check_text(verdict));
+	if (verdict == WRITE_ACCEPTED)
 		return true;
 	TRACE(w, "the witness refuses block %llu of node %u: %s",
-	      (unsigned long long)r->blob->slot.sequence, n->id, judge_text(verdict));
+	      (unsigned long long)r->blob->slot.sequence, n->id, write_check_text(verdict));
 	return false;
 }
 
@@ -283,10 +283,10 @@ static bool copy_is_older(const struct world *w, const struct store *s)
 	memcpy(disk, s->witness->head, sizeof(s->witness->head));
 	for (uint32_t i = 0; i < w->nodes; i++)
 		fill(s, i, s->copy[i]);
-	judge_progress(disk, sequence);
+	write_check_sequences(disk, sequence);
 	for (uint32_t i = 0; i < w->nodes; i++)
 		fill(s, i, s->saved[i]);
-	return judge_went_back(disk, sequence);
+	return write_check_rolled_back(disk, sequence);
 }
 
 /* It finds the copy in the place of its files, and uses it only if nothing is missing. */
