@@ -116,10 +116,10 @@ const char *runner_text(int code)
 	if (code == RUNNER_STOPPED)
 		return "was interrupted";
 	if (code == RUNNER_LATE)
-		return "took too long and was ended";
+		return "timed out and was killed";
 	if (code > 128)
-		return text_make("was ended by signal %d", code - 128);
-	return text_make("ended with code %d (%s)", code, crm_exit_str((crm_exit_t)code));
+		return text_make("was killed by signal %d", code - 128);
+	return text_make("exited with code %d (%s)", code, crm_exit_str((crm_exit_t)code));
 }
 
 int runner_exit(int code)

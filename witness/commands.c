@@ -64,7 +64,7 @@ static void list_one(void *context, const char *cluster)
 			(void)printf("%-20s %-16s %-36s %u\n", cluster, h.label, uuid,
 				     h.facts.map.count);
 		} else {
-			(void)printf("%-20s no copy of the header verifies\n", cluster);
+			(void)printf("%-20s both copies of the header are corrupt\n", cluster);
 		}
 	}
 	if (error == 0)
@@ -140,7 +140,7 @@ int commands_remove(const struct witness_options *c, const char *cluster)
 	int error;
 
 	if (!exportname_cluster_allowed(cluster))
-		return command_refuse(COMMAND_USAGE, "'%s' is no name of a cluster", cluster);
+		return command_refuse(COMMAND_USAGE, "'%s' is not a valid cluster name", cluster);
 	exit_code = open_state(c, &s);
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
@@ -150,8 +150,8 @@ int commands_remove(const struct witness_options *c, const char *cluster)
 	if (s.connected != 0 && !c->force) {
 		(void)close(s.dir);
 		return command_refuse(COMMAND_UNSAFE,
-				      "%u nodes of cluster %s are connected, and would have no "
-				      "vote (--force removes its disk)",
+				      "%u nodes of cluster %s are connected and would lose the "
+				      "vote (--force removes the disk anyway)",
 				      s.connected, cluster);
 	}
 	error = statedir_remove(s.dir, cluster);
@@ -159,6 +159,6 @@ int commands_remove(const struct witness_options *c, const char *cluster)
 	if (error != 0)
 		return command_refuse(COMMAND_FAILED, "cluster %s: %s", cluster,
 				      error == ENOENT ? "has no disk here" : strerror(error));
-	(void)printf("the disk of cluster %s is removed\n", cluster);
+	(void)printf("removed the disk of cluster %s\n", cluster);
 	return COMMAND_DONE;
 }

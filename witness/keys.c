@@ -26,14 +26,14 @@ static int generate_key(const char *path)
 	char text[8 + 2 * KEYS_SECRET_SIZE] = "qarb:";
 
 	if (getrandom(secret, sizeof(secret), 0) != sizeof(secret))
-		return command_refuse(COMMAND_FAILED, "no random numbers for a key");
+		return command_refuse(COMMAND_FAILED, "cannot get random numbers for a key");
 	for (size_t i = 0; i < sizeof(secret); i++)
 		(void)snprintf(text + 5 + 2 * i, sizeof(text) - 5 - 2 * i, "%02x", secret[i]);
 	(void)strcat(text, "\n");
 	if (!smallfile_replace(AT_FDCWD, path, text, 0600))
 		return command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));
 	(void)fprintf(stderr,
-		      "qarb-witness: a key was made: every node needs %s in /etc/qarb/tls/\n",
+		      "qarb-witness: generated a key: copy %s to /etc/qarb/tls/ on every node\n",
 		      path);
 	return COMMAND_DONE;
 }
@@ -52,7 +52,7 @@ void keys_warn(const char *state)
 	if (!certificate_read_expiry(path, &expiry) ||
 	    expiry.time_s >= (int64_t)time(NULL) + KEYS_WARN_S)
 		return;
-	command_warn("%s: %s on %s: no node connects after that", path,
+	command_warn("%s: %s on %s: nodes cannot connect after that date", path,
 		     expiry.time_s < (int64_t)time(NULL) ? "expired" : "expires", expiry.date);
 }
 

@@ -11,21 +11,21 @@ static const char main_help[] =
 	"Usage: qarb-witness [-f] [OPTION]...\n"
 	"       qarb-witness list|status [--state=DIRECTORY]\n"
 	"       qarb-witness remove [--force] [--state=DIRECTORY] CLUSTER\n"
-	"Keeps the quorum disks of clusters whose nodes share none, on a machine of its own.\n"
+	"Serve quorum disks from a third machine, for clusters without shared storage.\n"
 	"\n"
 	"  -f, --foreground       stay in the foreground, log to standard error\n"
 	"      --state=DIRECTORY  where the disks and keys are (default " WITNESS_STATE ")\n"
-	"      --listen=ADDRESS   serve at this IP address only; may be given up to 8 times\n"
+	"      --listen=ADDRESS   listen on this IP address only; may be given up to 8 times\n"
 	"      --port=N           port (default 10809)\n"
 	"      --clusters=N       how many clusters may have a disk here (default 256)\n"
-	"      --tls=on|off       off: without encryption and keys\n"
-	"      --force            remove: also while nodes of the cluster are connected\n"
+	"      --tls=on|off       off: no encryption and no authentication\n"
+	"      --force            remove the disk even if nodes are connected\n"
 	"  -V, --version          print the version and exit\n"
 	"  -h, --help             print this and exit\n"
 	"\n"
-	"list shows the disks, status who is connected; remove deletes the disk of a cluster.\n"
+	"list shows the disks, status shows the connections, remove deletes a cluster's disk.\n"
 	"\n"
-	"Exit status: 0 done, 1 failed, or not served, 2 usage, 4 refused because unsafe,\n"
+	"Exit status: 0 done, 1 failed or not running, 2 usage, 4 refused because unsafe,\n"
 	"5 not permitted.\n";
 
 /* in: word, what is not an option.  returns: the exit code. */
@@ -43,8 +43,8 @@ static int run_command(const struct witness_options *c, int words, char **word)
 		return commands_list(c);
 	if (strcmp(word[0], "status") == 0)
 		return commands_status(c);
-	return command_refuse(COMMAND_USAGE, "unknown command '%s'; known are list, status, remove",
-			      word[0]);
+	return command_refuse(COMMAND_USAGE,
+			      "unknown command '%s': must be one of list, status, remove", word[0]);
 }
 
 int main(int argc, char **argv)
@@ -75,7 +75,7 @@ int main(int argc, char **argv)
 		return command_end(exit_code);
 	o.tls = strcmp(tls, "on") == 0;
 	if (!o.tls && strcmp(tls, "off") != 0)
-		return command_refuse(COMMAND_USAGE, "--tls=%s: allowed is on or off", tls);
+		return command_refuse(COMMAND_USAGE, "--tls=%s: must be on or off", tls);
 	if (version)
 		(void)printf("qarb-witness %s\n", QARB_VERSION);
 	return command_end(version ? COMMAND_DONE : run_command(&o, argc, argv));

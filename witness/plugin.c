@@ -33,14 +33,14 @@ static int plugin_config(const char *key, const char *value)
 			return -1;
 		if (plugin_clusters >= 1 && plugin_clusters <= STATEDIR_CLUSTERS_MAX)
 			return 0;
-		nbdkit_error("clusters = %s: allowed is 1 to %d", value, STATEDIR_CLUSTERS_MAX);
+		nbdkit_error("clusters = %s: must be from 1 to %d", value, STATEDIR_CLUSTERS_MAX);
 		return -1;
 	}
 	if (strcmp(key, "log") == 0 && strcmp(value, "syslog") == 0) {
 		log_to_syslog();
 		return 0;
 	}
-	nbdkit_error("%s: known are state, clusters and log=syslog", key);
+	nbdkit_error("%s: unknown parameter: must be one of state, clusters, log=syslog", key);
 	return -1;
 }
 
@@ -56,7 +56,7 @@ static int plugin_get_ready(void)
 	error = statedir_open(plugin_state, &dir);
 	if (error != 0) {
 		nbdkit_error("%s: %s", plugin_state,
-			     error == EWOULDBLOCK ? "another qarb-witness uses it"
+			     error == EWOULDBLOCK ? "in use by another qarb-witness"
 						  : strerror(error));
 		return -1;
 	}
@@ -177,10 +177,10 @@ static struct nbdkit_plugin plugin = {
 	.name = "qarb",
 	.longname = "qarb witness",
 	.version = QARB_VERSION,
-	.description = "Quorum disks of clusters, for nodes that share none.",
+	.description = "Quorum disks for clusters without shared storage.",
 	.config = plugin_config,
 	.config_help = "state=DIRECTORY   (required) where the disks are kept\n"
-		       "clusters=N        how many there may be (default 256)\n"
+		       "clusters=N        maximum number of clusters (default 256)\n"
 		       "log=syslog        write to the system log instead of standard error",
 	.get_ready = plugin_get_ready,
 	.after_fork = plugin_after_fork,

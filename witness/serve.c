@@ -75,7 +75,7 @@ static int listen_on(const char *address, uint32_t port)
 
 	(void)snprintf(service, sizeof(service), "%u", port);
 	if (getaddrinfo(address != NULL ? address : "::", service, &hints, &list) != 0) {
-		(void)command_refuse(COMMAND_USAGE, "--listen=%s: allowed is an IP address",
+		(void)command_refuse(COMMAND_USAGE, "--listen=%s: must be an IP address",
 				     address != NULL ? address : "::");
 		return -1;
 	}
@@ -198,8 +198,9 @@ int serve_run(const struct witness_options *c)
 	if (c->tls)
 		exit_code = keys_choose(c, keys, sizeof(keys));
 	else
-		command_warn("--tls=off: whoever reaches port %u can read and write every disk",
-			     (uint32_t)c->port);
+		command_warn(
+			"--tls=off: anyone who can reach port %u can read and write every disk",
+			(uint32_t)c->port);
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
 	/* A service manager may have made the sockets. */

@@ -195,8 +195,8 @@ struct session *session_open(const char *text, const char *peer)
 	struct session *s = NULL;
 
 	if (!exportname_parse(text, &name)) {
-		log_error("%s: no name of an export, which begins with that of a cluster, up to "
-			  "%d letters, digits, dots, underscores and dashes",
+		log_error("%s: invalid export name: it must begin with a cluster name of up to %d "
+			  "letters, digits, dots, underscores and dashes",
 			  peer, NAME_SIZE - 1);
 		return NULL;
 	}
@@ -289,9 +289,8 @@ static void end_older(struct session *s)
 static int session_begin(struct session *s)
 {
 	if (s->name.role == EXPORT_NODE && !start_is_new(s->cluster, &s->name)) {
-		log_error("cluster %s: %s: an earlier start of the daemon of node %u than the one "
-			  "that was connected last: refused; if it comes again, two machines have "
-			  "this node id",
+		log_error("cluster %s: %s: refused: a newer qarbd of node %u has connected since; "
+			  "if this repeats, two machines use this node id",
 			  s->cluster->name, s->peer, s->name.node_id);
 		s->ended = true;
 		return ESHUTDOWN;
@@ -329,8 +328,9 @@ static void reload_disk(struct cluster *c)
 	struct statedir_disk now;
 	const char *why = NULL;
 
-	log_error("cluster %s: the file %s.disk is gone: its disk is not used any more", c->name,
-		  c->name);
+	log_error(
+		"cluster %s: the file %s.disk was removed or replaced: the disk is no longer used",
+		c->name, c->name);
 	while (c->writing != 0)
 		(void)pthread_cond_wait(&c->wrote, &c->lock);
 	for (struct session *s = c->first; s != NULL; s = s->next)
@@ -489,7 +489,7 @@ static int make_disk(struct session *s)
 		(void)pthread_cond_wait(&c->wrote, &c->lock);
 	error = statedir_create(session_dir, c->name, s->new_image, session_clusters_max, &now);
 	if (error == EDQUOT)
-		log_error("cluster %s: no disk is made: as many clusters as allowed, %u, have one",
+		log_error("cluster %s: cannot create a disk: the limit of %u clusters is reached",
 			  c->name, session_clusters_max);
 	if (error != 0)
 		return error;
@@ -501,7 +501,7 @@ static int make_disk(struct session *s)
 		other->ended = other != s;
 	s->new_image = NULL;
 	s->name.role = EXPORT_READ;
-	log_info("cluster %s: a new quorum disk, made from %s", c->name, s->peer);
+	log_info("cluster %s: new quorum disk created by %s", c->name, s->peer);
 	return 0;
 }
 

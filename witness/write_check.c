@@ -158,13 +158,13 @@ bool write_check_rolled_back(const uint8_t *disk, const uint64_t sequence[NODES_
 const char *write_check_text(enum write_verdict verdict)
 {
 	static const char *const texts[] = {
-		[WRITE_ACCEPTED] = "taken",
+		[WRITE_ACCEPTED] = "accepted",
 		[WRITE_READ_ONLY] = "this connection may only read",
 		[WRITE_BAD_RANGE] = "not whole blocks of 4096 bytes within the disk",
 		[WRITE_NO_DISK] = "there is no quorum disk yet: see qarbctl disk init",
-		[WRITE_HEADER] = "the header is written once, by qarbctl disk init",
-		[WRITE_BAD_SLOT] = "not a slot of this disk for this place",
-		[WRITE_FOREIGN_SLOT] = "the slot of another node",
+		[WRITE_HEADER] = "the header may only be written by qarbctl disk init",
+		[WRITE_BAD_SLOT] = "not a valid slot block for this disk and offset",
+		[WRITE_FOREIGN_SLOT] = "the slot belongs to another node",
 		[WRITE_STALE] = "an old block: the slot holds a newer one",
 		[WRITE_NOT_NEW] = "not a new quorum disk",
 	};

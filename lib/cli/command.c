@@ -63,13 +63,13 @@ static int command_set_value(const struct command_option *o, const char *value)
 	} else if (o->list != NULL) {
 		if (o->list->count == o->most)
 			return command_refuse(COMMAND_USAGE,
-					      "--%s=%s: at most %" PRIu64 " are allowed", o->name,
-					      value, o->most);
+					      "--%s=%s: at most %" PRIu64 " values are allowed",
+					      o->name, value, o->most);
 		o->list->value[o->list->count++] = value;
 	} else if (o->number != NULL) {
 		if (!number_read(value, o->most, o->number) || *o->number < o->least)
 			return command_refuse(COMMAND_USAGE,
-					      "--%s=%s: allowed is %" PRIu64 " to %" PRIu64,
+					      "--%s=%s: must be from %" PRIu64 " to %" PRIu64,
 					      o->name, value, o->least, o->most);
 	} else {
 		int i = 0;
@@ -77,8 +77,8 @@ static int command_set_value(const struct command_option *o, const char *value)
 		while (words[i] != NULL && strcmp(value, words[i]) != 0)
 			i++;
 		if (words[i] == NULL || strstr(o->allowed, value) == NULL)
-			return command_refuse(COMMAND_USAGE, "--%s=%s: allowed is %s", o->name,
-					      value, o->allowed);
+			return command_refuse(COMMAND_USAGE, "--%s=%s: must be %s", o->name, value,
+					      o->allowed);
 		if (o->word != NULL)
 			*o->word = i;
 		else
@@ -130,7 +130,7 @@ static int command_option(const struct command_line *c, int code, const char *wo
 		if (code == ':' || optopt >= COMMAND_FIRST)
 			return command_misused(c->name, "'", word,
 					       code == ':' ? "' needs a value"
-							   : "': the option has no value");
+							   : "' does not take a value");
 		return command_misused(c->name, "unknown option '", word, "'");
 	}
 	if (code >= COMMAND_FIRST)
@@ -139,7 +139,8 @@ static int command_option(const struct command_line *c, int code, const char *wo
 		while (o->letter != code)
 			o++;
 	if (o->unsafe && strcmp(word + 2, o->name) != 0)
-		return command_refuse(COMMAND_USAGE, "%s: --%s must be written out", word, o->name);
+		return command_refuse(COMMAND_USAGE, "%s: --%s must not be abbreviated", word,
+				      o->name);
 	return command_set_value(o, optarg);
 }
 
@@ -152,8 +153,7 @@ int command_read(const struct command_line *c, int *argc, char ***argv)
 	int code;
 
 	if (negative != NULL)
-		return command_refuse(COMMAND_USAGE, "%s: a number below 0 is not allowed",
-				      negative);
+		return command_refuse(COMMAND_USAGE, "%s: a number must not be negative", negative);
 	command_describe(c->options, longs, letters);
 	optind = 0;
 	opterr = 0;
@@ -170,7 +170,7 @@ int command_read(const struct command_line *c, int *argc, char ***argv)
 	*argc -= optind;
 	*argv += optind;
 	if (*argc > c->most)
-		return command_misused(c->name, "'", (*argv)[c->most], "' is a word too many");
+		return command_misused(c->name, "unexpected argument '", (*argv)[c->most], "'");
 	if (*argc < c->least)
 		return command_misused(c->name, "", c->needed,
 				       c->most == 1 ? " is needed" : " are needed");

@@ -43,7 +43,7 @@ static enum rc blknet_parse(const char *path, struct witness_address *a)
 	const char *why = witnessaddr_parse(path, a);
 
 	if (why == NULL && a->export[0] == 0)
-		why = "which export? witness:HOST/EXPORT";
+		why = "the export is missing: use witness:HOST/EXPORT";
 	return why == NULL ? RC_OK : blknet_fault(RC_SYNTAX, why);
 }
 

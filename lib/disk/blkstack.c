@@ -33,17 +33,15 @@ const char *blkstack_text(enum blkstack_kind kind)
 {
 	static const char *const texts[BLKSTACK_COUNT] = {
 		[BLKSTACK_PLAIN] = "a plain device",
-		[BLKSTACK_LVM] =
-			"an LVM volume: a snapshot, a move or a conversion of it stops the vote, "
-			"and "
-			"every node must have it active",
-		[BLKSTACK_ZRAM] = "zram, memory of this node alone: no other node can share it",
-		[BLKSTACK_MD] = "an MD array: its nodes do not agree on which member is in it",
-		[BLKSTACK_BCACHE] = "bcache: what is in a cache of this node the others do not see",
-		[BLKSTACK_DRBD] = "DRBD, a replica: in a split each side has its own",
-		[BLKSTACK_LVM_SHARED] =
-			"an LVM volume shared by lvmlockd: it is there only when there is quorum, "
-			"which it is to give",
+		[BLKSTACK_LVM] = "an LVM volume: it must be active on every node, and taking a "
+				 "snapshot of it, moving it or converting it stops the vote",
+		[BLKSTACK_ZRAM] = "zram: other nodes cannot share this node's memory",
+		[BLKSTACK_MD] =
+			"an MD array: the nodes may disagree about which member disks are active",
+		[BLKSTACK_BCACHE] = "bcache: other nodes cannot see the data in this node's cache",
+		[BLKSTACK_DRBD] = "DRBD, a replica: in a network split each side has its own copy",
+		[BLKSTACK_LVM_SHARED] = "an LVM volume shared by lvmlockd: it cannot be activated "
+					"without quorum, so it cannot provide quorum",
 	};
 
 	return (size_t)kind < ARRAY_SIZE(texts) ? texts[kind] : "?";

@@ -156,20 +156,20 @@ static const char *explain_error(const char *text, bool psk)
 		const char *part;
 		const char *meaning;
 	} table[] = {
-		{ "Connection refused", "connection refused: no witness runs there: check host and "
-					"port" },
-		{ "server requires TLS", "the witness wants keys: tls: off is not for it" },
-		{ "refused TLS", "the witness has no keys: use tls: off, or start it without "
-				 "--tls=off" },
-		{ "certificate verification", "the certificate of the witness has expired, is of "
-					      "another authority, or does not "
-					      "name this address" },
-		{ "gnutls", psk ? "the witness does not know the keys of this node: copy its "
-				  "keys.psk again"
-				: "the witness does not know the certificate of this node, or it "
-				  "has expired" },
-		{ "opt_go", "the witness refuses the export: its log says why" },
-		{ "magic", "what answers is no witness: check host and port" },
+		{ "Connection refused",
+		  "connection refused: no witness is listening: check host and port" },
+		{ "server requires TLS", "the witness requires TLS: remove tls: off" },
+		{ "refused TLS",
+		  "the witness runs without TLS: use tls: off, or start it without --tls=off" },
+		{ "certificate verification",
+		  "the certificate of the witness has expired, was signed by another CA, or is not "
+		  "valid for this address" },
+		{ "gnutls",
+		  psk ? "the witness rejects this node's key: copy keys.psk from the witness again"
+		      : "the witness rejects this node's certificate: it is unknown or has "
+			"expired" },
+		{ "opt_go", "the witness refuses the export: see its log" },
+		{ "magic", "the server is not a witness: check host and port" },
 	};
 
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
@@ -205,7 +205,7 @@ static void begin_attempt(struct witness *w, const struct witness_params *params
 	(void)snprintf(port, sizeof(port), "%u", params->port);
 	a->nbd = nbd_create();
 	if (a->nbd == NULL) {
-		(void)snprintf(w->why, sizeof(w->why), "no memory");
+		(void)snprintf(w->why, sizeof(w->why), "out of memory");
 		return;
 	}
 	if (nbd_set_export_name(a->nbd, name) != 0 ||
@@ -232,7 +232,7 @@ static void advance_attempt(struct witness *w, const struct witness_params *para
 	if (is_connected(a)) {
 		w->heard = true;
 		if (!handshake_begin(&a->handshake, a->nbd, w->done_fd))
-			fail_attempt(w, params, a, "no thread for the connection");
+			fail_attempt(w, params, a, "cannot start a thread for the connection");
 	} else if (nbd_poll(a->nbd, 0) < 0 || nbd_aio_is_dead(a->nbd) == 1 ||
 		   nbd_aio_is_closed(a->nbd) == 1) {
 		fail_attempt(w, params, a, nbd_get_error());
@@ -403,20 +403,20 @@ static enum rc explain_refusal(struct witness *w, int error)
 
 	switch (error) {
 	case ESHUTDOWN:
-		text = "this connection is over: another one of this node, or another disk, has "
-		       "taken its place";
+		text = "the witness closed the session: this node has connected again, or the disk "
+		       "was replaced";
 		rc = RC_GONE;
 		break;
 	case EPERM:
-		text = "the witness refuses it: there is a quorum disk already";
+		text = "the witness refuses the write: it already has a quorum disk";
 		rc = RC_REFUSED;
 		break;
 	case EINVAL:
-		text = "the witness refuses the block: its log says why";
+		text = "the witness refuses the block: see its log";
 		rc = RC_REFUSED;
 		break;
 	case ENOSPC:
-		text = "no room on the witness: its log says whether its disk is full";
+		text = "no space left on the witness: see its log";
 		break;
 	default:
 		break;

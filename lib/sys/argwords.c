@@ -59,6 +59,6 @@ const char *argwords_split(const char *text, char *buffer, size_t size,
 	}
 	word[count] = NULL;
 	if (why == NULL && (count == 0 || word[0][0] == 0))
-		return "it names no program";
+		return "the program is missing";
 	return why;
 }

@@ -8,7 +8,7 @@
 
 static const char scheme[] = "witness:";
 
-static const char bad_host[] = "a host is a name, or an address, of up to 127 characters";
+static const char bad_host[] = "a host must be a name or an address of up to 127 characters";
 
 bool witnessaddr_is(const char *text)
 {
@@ -35,7 +35,7 @@ static const char *add_host(struct witness_address *a, const char *host, size_t 
 	if (!host_allowed(host, length))
 		return bad_host;
 	if (a->host_count == WITNESSADDR_HOSTS_MAX)
-		return "allowed are 4 hosts";
+		return "at most 4 hosts are allowed";
 	memcpy(a->host[a->host_count], host, length);
 	a->host[a->host_count++][length] = 0;
 	return NULL;
@@ -65,11 +65,11 @@ static const char *parse_port(const char **text, uint32_t *port)
 	while (*p >= '0' && *p <= '9' && n <= UINT16_MAX)
 		n = n * 10 + (uint32_t)(*p++ - '0');
 	if (*p == ',')
-		return "all hosts have the same port: write it once, after the last host";
+		return "all hosts share one port: write it once, after the last host";
 	if (strchr(p, ':') != NULL)
-		return "an IPv6 address stands in brackets: [2001:db8::1]";
+		return "an IPv6 address must be in brackets: [2001:db8::1]";
 	if (n == 0 || n > UINT16_MAX || (*p != 0 && *p != '/' && *p != '?'))
-		return "a port is a number from 1 to 65535";
+		return "the port must be a number from 1 to 65535";
 	*text = p;
 	*port = n;
 	return NULL;
@@ -112,7 +112,7 @@ const char *witnessaddr_parse(const char *text, struct witness_address *a)
 	a->port = WITNESSADDR_PORT;
 	a->tls = true;
 	if (!witnessaddr_is(text))
-		return "allowed is witness:HOST[:PORT][/EXPORT]";
+		return "must be witness:HOST[:PORT][/EXPORT]";
 	text += sizeof(scheme) - 1;
 	why = parse_hosts(&text, a);
 	if (why != NULL)
@@ -123,14 +123,14 @@ const char *witnessaddr_parse(const char *text, struct witness_address *a)
 		if (length < sizeof(a->export))
 			memcpy(a->export, text, length);
 		if (length >= sizeof(a->export) || !exportname_cluster_allowed(a->export))
-			return "an export is a name of up to 63 letters, digits, dots, underscores "
-			       "and dashes";
+			return "the export must be a name of up to 63 letters, digits, dots, "
+			       "underscores and dashes";
 		text += length;
 	}
 	if (strcmp(text, "?tls=off") == 0)
 		a->tls = false;
 	else if (*text != 0 && strcmp(text, "?tls=on") != 0)
-		return "behind the question mark: tls=on or tls=off";
+		return "the question mark must be followed by tls=on or tls=off";
 	return NULL;
 }
 

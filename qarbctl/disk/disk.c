@@ -24,25 +24,23 @@ const char disk_help[] =
 	"  --force            overwrite what DEVICE holds\n"
 	"  --while-running    overwrite a disk whose slots change, even while a cluster uses it\n"
 	"  --lab              DEVICE is a regular file: for tests only\n"
-	"list shows every quorum disk among the block devices, or the DEVICEs named.\n"
+	"list shows every quorum disk among the block devices, or the given DEVICEs.\n"
 	"dump shows the header and the slots of one disk.\n"
 	"probe measures DEVICE and shows which dead_ms it allows:\n"
 	"  --seconds N        how long (default 60)\n"
-	"  --write            also write: a block behind the slots of a quorum disk, with what is "
-	"there\n"
-	"  --scratch OFFSET   with --write: write there, to a block that nothing uses\n"
+	"  --write            also measure writes, by rewriting the block after the slots\n"
+	"  --scratch OFFSET   with --write: rewrite this block instead; it must be unused\n"
 	"  --output-as=FORM   text (default) or json\n"
 	"repair shows which blocks of a quorum disk are corrupt, and repairs them with an option:\n"
 	"  --header           restore the corrupt copy of the header from the good one\n"
 	"  --clear-slot ID    show the slot of node ID, and clear it with --confirm\n"
-	"  --confirm          clear it, after it was silent for the takeover time\n"
-	"  --all-nodes-stopped  no node of the cluster runs\n"
+	"  --confirm          clear the slot if it does not change for the takeover time\n"
+	"  --all-nodes-stopped  declare that no node of the cluster is running\n"
 	"accept makes this node use DEVICE in place of the disk that it used under the same "
 	"label.\n"
 	"\n"
 	"DEVICE may be witness:HOST[:PORT][/EXPORT], the disk that qarb-witness keeps on a third\n"
-	"machine.  EXPORT is the name of the cluster by default. ?tls=off at the end: without "
-	"keys.\n"
+	"machine.  EXPORT is the name of the cluster by default. Append ?tls=off to disable TLS.\n"
 	"\n"
 	"Exit codes: 0 done, 1 failed, 2 usage, 4 refused because unsafe, 5 not permitted.\n";
 
@@ -72,13 +70,13 @@ int disk_refuse_rc(enum rc rc, const char *device)
 	else if (rc == RC_REFUSED)
 		text = "read-only, or not permitted";
 	else if (rc == RC_BUSY)
-		text = "in use: mounted, swap, part of another device, or another qarbctl makes a "
-		       "quorum disk of it";
+		text = "in use: mounted, swap, part of another device, or being initialised by "
+		       "another qarbctl";
 	else if (rc == RC_BADVALUE && stat(device, &st) == 0 && !S_ISBLK(st.st_mode) &&
 		 !S_ISREG(st.st_mode))
 		text = "not a block device";
 	else if (rc == RC_BADVALUE)
-		text = "takes no direct input and output (O_DIRECT)";
+		text = "does not support direct I/O (O_DIRECT)";
 	return command_refuse(rc == RC_BUSY ? COMMAND_UNSAFE : COMMAND_FAILED, "%s: %s", device,
 			      text);
 }
@@ -115,7 +113,7 @@ int disk_load(const char *device, struct disk_image *disk, struct disk_header *h
 				      disk_content_why(disk->byte, rc));
 	if (facts.size >= HEADWIRE_DISK_SIZE)
 		return COMMAND_DONE;
-	return command_refuse(COMMAND_FAILED, "%s: cut off: %llu bytes, a quorum disk has %d",
+	return command_refuse(COMMAND_FAILED, "%s: truncated: %llu bytes, a quorum disk has %d",
 			      device, (unsigned long long)facts.size, HEADWIRE_DISK_SIZE);
 }
 

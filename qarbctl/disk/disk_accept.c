@@ -33,13 +33,12 @@ void disk_replace(const char *device, const struct disk_header *h)
 		return;
 	blkdev_scan("", match_uuid, &s);
 	if (s.path[0] != 0)
-		command_warn(
-			"%s: this node goes on with the old disk '%s', %s, which is still there: "
-			"'qarbctl disk accept %s' replaces it",
-			device, h->label, s.path, device);
+		command_warn("%s: this node keeps using the old disk '%s', %s, which is still "
+			     "present: 'qarbctl disk accept %s' replaces it",
+			     device, h->label, s.path, device);
 	else if (blkdev_remember(NULL, h->label, h->cluster_name, h->facts.uuid) != RC_OK)
-		command_warn("%s: the state folder cannot be written (%s): this node waits for the "
-			     "old disk '%s'",
+		command_warn("%s: the state directory cannot be written (%s): this node waits for "
+			     "the old disk '%s'",
 			     device, strerror(errno), h->label);
 }
 
@@ -65,8 +64,8 @@ static int read_header(const char *device, int fd, struct disk_header *h)
 		return command_refuse(COMMAND_FAILED, "%s", error);
 	if (d.cluster_name[0] != 0 && strcmp(d.cluster_name, h->cluster_name) != 0)
 		return command_refuse(COMMAND_FAILED,
-				      "%s: belongs to cluster '%s', this node to '%s'", device,
-				      h->cluster_name, d.cluster_name);
+				      "%s: belongs to cluster '%s', but this node belongs to '%s'",
+				      device, h->cluster_name, d.cluster_name);
 	return COMMAND_DONE;
 }
 
@@ -86,8 +85,9 @@ static int accept_disk(const char *device)
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
 	if (blkdev_remember(NULL, h.label, h.cluster_name, h.facts.uuid) != RC_OK)
-		return command_refuse(COMMAND_FAILED, "%s: the state folder cannot be written: %s",
-				      device, strerror(errno));
+		return command_refuse(COMMAND_FAILED,
+				      "%s: the state directory cannot be written: %s", device,
+				      strerror(errno));
 	headwire_uuid_text(h.facts.uuid, uuid);
 	(void)printf("%s: this node uses this disk for label '%s' now, uuid %s\n", device, h.label,
 		     uuid);

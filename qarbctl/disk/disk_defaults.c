@@ -28,7 +28,7 @@ static bool read_number(const char *key, uint32_t *v, char *error, size_t size)
 	if (!text)
 		return true;
 	if (!number_read(text, UINT32_MAX, &value)) {
-		(void)snprintf(error, size, "%s: '%s' is no number", key, text);
+		(void)snprintf(error, size, "%s: '%s' is not a number", key, text);
 		return false;
 	}
 	*v = (uint32_t)value;
@@ -47,8 +47,8 @@ static bool read_time(const char *key, uint32_t least, uint32_t most, uint32_t o
 		return true;
 	if (!number_read(text, most, &value) || value < least) {
 		(void)snprintf(error, size,
-			       "%s = %s: allowed is a whole number from %u to %u, of milliseconds",
-			       key, text, least, most);
+			       "%s = %s: must be a whole number of milliseconds from %u to %u", key,
+			       text, least, most);
 		return false;
 	}
 	*ms = (uint32_t)value;
@@ -154,10 +154,10 @@ enum rc disk_defaults_read(const char *path, bool required, struct disk_defaults
 	cluster = config_find(&items, "totem.cluster_name");
 	if (cluster && cluster[0] != 0 &&
 	    !config_copy_name(d->cluster_name, sizeof(d->cluster_name), cluster))
-		(void)snprintf(fault, sizeof(fault),
-			       "totem.cluster_name = %s: allowed are up to %d characters without "
-			       "blanks",
-			       cluster, NAME_SIZE - 1);
+		(void)snprintf(
+			fault, sizeof(fault),
+			"totem.cluster_name = %s: must be at most %d characters without blanks",
+			cluster, NAME_SIZE - 1);
 	if (fault[0] == 0 && read_nodes(d, fault, sizeof(fault)) &&
 	    read_timings(d, fault, sizeof(fault)))
 		return RC_OK;

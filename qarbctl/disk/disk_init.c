@@ -60,8 +60,8 @@ static int parse_options(struct init *i, int argc, char **argv)
 		return command_refuse(COMMAND_USAGE, "--label NAME is needed");
 	if (!headwire_label_allowed(i->label))
 		return command_refuse(COMMAND_USAGE,
-				      "--label=%s: allowed are up to 63 letters, digits, '.', '_' "
-				      "or '-', the first a letter or digit",
+				      "--label=%s: must be at most 63 letters, digits, '.', '_' or "
+				      "'-', and begin with a letter or digit",
 				      i->label);
 	i->word = argv[0];
 	return COMMAND_GO_ON;
@@ -103,17 +103,16 @@ static int fill_header(struct init *i)
 				      "%s", error);
 	if (i->nodes && !parse_nodes(i->nodes, &d.nodes))
 		return command_refuse(COMMAND_USAGE,
-				      "--nodes=%s: allowed are up to %d different node ids above "
-				      "0, with commas between",
+				      "--nodes=%s: must be a comma-separated list of at most %d "
+				      "different node ids above 0",
 				      i->nodes, NODES_MAX);
 	if (d.nodes.count == 0)
 		return command_refuse(COMMAND_FAILED, "%s: no nodelist: give --nodes ID,...", path);
 	/* A name with a line end is not printed. */
 	if (i->cluster && !config_copy_name(d.cluster_name, sizeof(d.cluster_name), i->cluster))
-		return command_refuse(
-			COMMAND_USAGE,
-			"--cluster=%s: allowed are up to 63 characters without blanks",
-			strpbrk(i->cluster, "\r\n") ? "" : i->cluster);
+		return command_refuse(COMMAND_USAGE,
+				      "--cluster=%s: must be at most 63 characters without blanks",
+				      strpbrk(i->cluster, "\r\n") ? "" : i->cluster);
 	memset(h, 0, sizeof(*h));
 	h->version = HEADWIRE_VERSION;
 	h->version_oldest = HEADWIRE_VERSION;
@@ -154,15 +153,15 @@ static int check_device(struct init *i, int fd)
 	if (facts.regular && facts.home == BLKDEV_HOME_SHARED)
 		return command_refuse(
 			COMMAND_UNSAFE,
-			"%s: a file on a network or cluster filesystem other than NFS: it is not "
-			"known when a write is safe there, and some of them need quorum themselves",
+			"%s: a file on a network or cluster filesystem other than NFS: its writes "
+			"may not be durable, and it may need quorum itself",
 			i->device);
 	if (facts.regular && facts.home == BLKDEV_HOME_NFS && i->lab)
 		return command_refuse(COMMAND_USAGE, "%s: a file on NFS: --lab is for local files",
 				      i->device);
 	if (facts.regular && facts.home == BLKDEV_HOME_NFS)
-		command_warn("%s: a file on NFS is experimental: it was never tested whether "
-			     "writes are safe there when the server or the network fails",
+		command_warn("%s: a file on NFS is experimental: it has not been tested with a "
+			     "failing server or network",
 			     i->device);
 	else if (facts.regular && !i->lab)
 		return command_refuse(COMMAND_UNSAFE,
@@ -211,8 +210,7 @@ static int check_unknown(const struct init *i)
 	if (at < HEADWIRE_DISK_SIZE)
 		return command_refuse(
 			COMMAND_UNSAFE,
-			"%s: holds data of an unknown kind, at byte %zu (--force overwrites "
-			"it)",
+			"%s: holds data of an unknown kind, at byte %zu (--force overwrites it)",
 			i->device, at);
 	return COMMAND_DONE;
 }
@@ -251,8 +249,8 @@ static int check_content(const struct init *i)
 		return command_refuse(COMMAND_UNSAFE, "%s: holds %s (--force overwrites it)",
 				      i->device, what);
 	if (rc == RC_IO)
-		return command_refuse(COMMAND_FAILED, "%s: cannot be searched for filesystems",
-				      i->device);
+		return command_refuse(COMMAND_FAILED,
+				      "%s: cannot check whether it holds a filesystem", i->device);
 	return i->force ? COMMAND_DONE : check_unknown(i);
 }
 
@@ -306,8 +304,7 @@ static int check_silent(struct init *i, int fd)
 			continue;
 		return command_refuse(COMMAND_UNSAFE,
 				      "%s: slot %u changed within %llu ms: a running cluster uses "
-				      "this disk (only "
-				      "--while-running overwrites it)",
+				      "this disk (only --while-running overwrites it)",
 				      i->device, n / 2, (unsigned long long)wait_ms);
 	}
 	return COMMAND_DONE;
@@ -378,7 +375,8 @@ static int write_disk(struct init *i)
 	int fd;
 
 	if (getrandom(h->facts.uuid, UUID_SIZE, 0) != UUID_SIZE)
-		return command_refuse(COMMAND_FAILED, "%s: no random numbers", i->device);
+		return command_refuse(COMMAND_FAILED, "%s: cannot get random numbers for the UUID",
+				      i->device);
 	/* Version 4, variant 1: a random UUID. */
 	h->facts.uuid[6] = (uint8_t)((h->facts.uuid[6] & 0x0f) | 0x40);
 	h->facts.uuid[8] = (uint8_t)((h->facts.uuid[8] & 0x3f) | 0x80);
@@ -395,7 +393,8 @@ static int write_disk(struct init *i)
 	rc = write_image(i, fd);
 	blkdev_close(fd);
 	if (rc == RC_BADSUM)
-		return command_refuse(COMMAND_FAILED, "%s: does not read back what was written",
+		return command_refuse(COMMAND_FAILED,
+				      "%s: the data read back differs from what was written",
 				      i->device);
 	if (rc != RC_OK)
 		return command_refuse(COMMAND_FAILED, "%s: writing: %s", i->device,

@@ -95,20 +95,18 @@ void disk_latency_advise(uint64_t beat_us, char *text, size_t size)
 	uint64_t advised = disk_latency_advised_dead_ms(beat_us);
 
 	if (least > DEAD_MS_MAX)
-		(void)snprintf(
-			text, size,
-			"no dead_ms is long enough for it: the longest that is allowed is %d",
-			DEAD_MS_MAX);
+		(void)snprintf(text, size,
+			       "the device is too slow for any dead_ms: the maximum is %d",
+			       DEAD_MS_MAX);
 	else if (advised > DEAD_MS_MAX)
 		(void)snprintf(text, size,
-			       "it allows dead_ms: %" PRIu64
-			       "; advised: none, because that would be longer than %d, the longest "
-			       "that is allowed",
+			       "minimum dead_ms: %" PRIu64
+			       "; advised: none, because it would exceed the maximum of %d",
 			       least, DEAD_MS_MAX);
 	else
 		(void)snprintf(text, size,
-			       "it allows dead_ms: %" PRIu64 "; advised: %" PRIu64 " or more",
-			       least, advised);
+			       "minimum dead_ms: %" PRIu64 "; advised: %" PRIu64 " or more", least,
+			       advised);
 }
 
 static int parse_options(struct probe *p, int argc, char **argv)
@@ -131,11 +129,12 @@ static int parse_options(struct probe *p, int argc, char **argv)
 	p->scratch_given = scratch != NULL;
 	if (p->scratch_given &&
 	    (!number_read(scratch, INT64_MAX, &p->scratch) || p->scratch % BLOCK != 0))
-		return command_refuse(COMMAND_USAGE,
-				      "--scratch=%s: allowed is a byte offset, a multiple of %d",
-				      scratch, BLOCK);
+		return command_refuse(
+			COMMAND_USAGE,
+			"--scratch=%s: must be a byte offset that is a multiple of %d", scratch,
+			BLOCK);
 	if (p->scratch_given && !p->write)
-		return command_refuse(COMMAND_USAGE, "--scratch is for --write");
+		return command_refuse(COMMAND_USAGE, "--scratch requires --write");
 	exit_code = disk_target(argv[0], NULL, p->device);
 	return exit_code == COMMAND_DONE ? COMMAND_GO_ON : exit_code;
 }
@@ -160,7 +159,7 @@ static int check_slots(const struct probe *p, int fd, uint64_t size)
 		return COMMAND_DONE;
 	return command_refuse(COMMAND_UNSAFE,
 			      "%s: --scratch %" PRIu64
-			      " is within %s: from %d on a block may be written",
+			      " is within %s: the offset must be at least %d",
 			      p->device, p->scratch, what, HEADWIRE_DISK_SIZE);
 }
 
@@ -175,7 +174,7 @@ static int choose_scratch(struct probe *p, int fd, const struct blkdev_facts *fa
 
 	if (facts->witness && (p->scratch_given || !p->quorum_disk))
 		return command_refuse(COMMAND_UNSAFE, "%s: %s", p->device,
-				      p->quorum_disk ? "a witness has no room for --scratch"
+				      p->quorum_disk ? "--scratch cannot be used with a witness"
 						     : "no quorum disk: see qarbctl disk init");
 	/* A witness accepts the same block again. It refuses the block if another one has
 	 * replaced it. */
@@ -184,19 +183,18 @@ static int choose_scratch(struct probe *p, int fd, const struct blkdev_facts *fa
 		return COMMAND_DONE;
 	}
 	if (!p->quorum_disk && !p->scratch_given)
-		return command_refuse(
-			COMMAND_UNSAFE,
-			"%s: no quorum disk: --write needs --scratch OFFSET, a block that "
-			"nothing uses",
-			p->device);
+		return command_refuse(COMMAND_UNSAFE,
+				      "%s: no quorum disk: --write needs --scratch OFFSET, a block "
+				      "that nothing uses",
+				      p->device);
 	if (!p->scratch_given)
 		p->scratch = HEADWIRE_DISK_SIZE;
 	if (p->quorum_disk && p->scratch < HEADWIRE_DISK_SIZE)
-		return command_refuse(COMMAND_UNSAFE,
-				      "%s: --scratch %" PRIu64
-				      " is within the quorum disk's header and "
-				      "slots, which end at %d",
-				      p->device, p->scratch, HEADWIRE_DISK_SIZE);
+		return command_refuse(
+			COMMAND_UNSAFE,
+			"%s: --scratch %" PRIu64
+			" is within the quorum disk's header and slots, which end at %d",
+			p->device, p->scratch, HEADWIRE_DISK_SIZE);
 	if (!p->scratch_given && size >= HEADWIRE_DISK_SIZE && size < HEADWIRE_DISK_SIZE + BLOCK)
 		return command_refuse(COMMAND_FAILED,
 				      "%s: large enough for a quorum disk, but --write needs %d "
@@ -289,7 +287,7 @@ static int run_probe(struct probe *p, int fd)
 	(void)sigaction(SIGINT, &before, NULL);
 	if (p->beat.count == 0)
 		return command_refuse(COMMAND_FAILED,
-				      "%s: no heartbeat was complete, %" PRIu64
+				      "%s: no heartbeat completed: %" PRIu64
 				      " reads or writes failed",
 				      p->device, p->failed);
 	return COMMAND_DONE;
@@ -347,9 +345,9 @@ static void show_text(const struct probe *p)
 	disk_latency_advise(beat_us, line, sizeof(line));
 	(void)printf("%s\n", line);
 	(void)printf("  why: a node has the vote for dead_ms / 2 after a heartbeat, and the next "
-		     "one begins after dead_ms / 8. So one may take 3/8 of\n  dead_ms. The advised "
-		     "value has room for twice the worst one seen. Path failovers count only if "
-		     "one happened now.\n");
+		     "one begins after dead_ms / 8. So a heartbeat may take 3/8 of\n  dead_ms. The "
+		     "advised value allows for twice the slowest heartbeat. A path failover is "
+		     "only included if one happened during the probe.\n");
 	if (p->quorum_disk)
 		(void)printf(
 			"with the hold_ms of this disk's header (%u) a heartbeat may take %" PRIu64

@@ -89,8 +89,7 @@ int disk_list_main(int argc, char **argv)
 	if (l.output == FORM_JSON)
 		emit_end(&l.json);
 	else if (l.count == 0 && argc == 0)
-		(void)puts(
-			"no quorum disk among the block devices; of a witness: qarbctl disk list "
-			"witness:HOST");
+		(void)puts("no quorum disk among the block devices; for a witness, run qarbctl "
+			   "disk list witness:HOST");
 	return exit_code;
 }

@@ -49,7 +49,7 @@ static int parse_options(struct repair *r, int argc, char **argv)
 	r->node_id = (uint32_t)node_id;
 	if ((r->confirmed || r->all_stopped) && !r->clear)
 		return command_refuse(COMMAND_USAGE,
-				      "--confirm and --all-nodes-stopped are for --clear-slot");
+				      "--confirm and --all-nodes-stopped require --clear-slot");
 	if (r->header && r->clear)
 		return command_refuse(
 			COMMAND_USAGE,
@@ -114,7 +114,7 @@ static int report_damage(const struct repair *r)
 		bad++;
 		if (r->h.version != HEADWIRE_VERSION)
 			(void)printf("header copy %u: %s: a disk of format %u: only a release that "
-				     "writes this format repairs its header\n",
+				     "writes this format can repair its header\n",
 				     copy, rc_text(rc), r->h.version);
 		else
 			(void)printf(
@@ -126,9 +126,9 @@ static int report_damage(const struct repair *r)
 		enum rc b = verify_copy(r, r->now, i, 1);
 
 		if (map->node_id[i] != 0 && !r->found.one_of_several && has_format_2(r, r->now, i))
-			(void)printf("slot %u of node %u: format 2: with poll_ahead: off its qarbd "
-				     "goes back to format 1. If the node is off, and a release "
-				     "that reads only format 1 is to run: --clear-slot %u\n",
+			(void)printf("slot %u of node %u: format 2: its qarbd returns to format 1 "
+				     "with poll_ahead: off. To downgrade to a release that reads "
+				     "only format 1 while the node is off, use --clear-slot %u\n",
 				     i, map->node_id[i], map->node_id[i]);
 		if (map->node_id[i] == 0 || (a == RC_OK && b == RC_OK))
 			continue;
@@ -151,14 +151,14 @@ static int report_damage(const struct repair *r)
 		bad++;
 		if (r->found.one_of_several) {
 			(void)printf(
-				"slot %u of node %u: no copy verifies (%s; %s). When qarbd runs "
-				"on that node, it repairs the slot from the other arbiters\n",
+				"slot %u of node %u: no copy verifies (%s; %s). When qarbd runs on "
+				"that node, it repairs the slot from the other arbiters\n",
 				i, map->node_id[i], rc_text(a), rc_text(b));
 			continue;
 		}
-		(void)printf("slot %u of node %u: no copy verifies (%s; %s). A qarbd that has been "
-			     "running there repairs it itself. If the node is dead, or its log has "
-			     "own-slot-unreadable: --clear-slot %u\n",
+		(void)printf("slot %u of node %u: no copy verifies (%s; %s). If qarbd was already "
+			     "running on that node, it repairs the slot automatically. If the node "
+			     "is dead, or its log has own-slot-unreadable, use --clear-slot %u\n",
 			     i, map->node_id[i], rc_text(a), rc_text(b), map->node_id[i]);
 	}
 	if (bad != 0)
@@ -225,11 +225,10 @@ static int check_ring(struct repair *r)
 
 	r->outage_ms = ring.outage_ms;
 	if (ring.runs && strcmp(ring.cluster_name, r->h.cluster_name) != 0)
-		return command_refuse(
-			COMMAND_UNSAFE,
-			"%s: this node's corosync is of cluster '%s', the disk of '%s': run "
-			"this on a node of that cluster",
-			r->device, ring.cluster_name, r->h.cluster_name);
+		return command_refuse(COMMAND_UNSAFE,
+				      "%s: this node belongs to cluster '%s', but the disk belongs "
+				      "to '%s': run this on a node of that cluster",
+				      r->device, ring.cluster_name, r->h.cluster_name);
 	if (rc != RC_OK)
 		return r->all_stopped && !ring.silent
 			       ? COMMAND_DONE
@@ -240,12 +239,13 @@ static int check_ring(struct repair *r)
 					 "stop every node and give --all-nodes-stopped",
 					 r->device, r->node_id);
 	if (ring.joined)
-		return command_refuse(COMMAND_UNSAFE,
-				      "%s: node %u is a member of the cluster: a qarbd that has "
-				      "been running there repairs its slot itself. If its log has "
-				      "own-slot-unreadable: stop qarbd and corosync on node %u, "
-				      "clear the slot from here, and start both there again",
-				      r->device, r->node_id, r->node_id);
+		return command_refuse(
+			COMMAND_UNSAFE,
+			"%s: node %u is a member of the cluster: if qarbd was already running "
+			"there, it repairs the slot automatically. If its log has "
+			"own-slot-unreadable: stop qarbd and corosync on node %u, clear the slot "
+			"from here, and start both there again",
+			r->device, r->node_id, r->node_id);
 	return COMMAND_DONE;
 }
 
@@ -276,8 +276,9 @@ static int watch_slot(struct repair *r, uint32_t slot_index)
 			return disk_refuse_rc(rc, r->device);
 		if (memcmp(r->then + offset, r->now + offset,
 			   (size_t)SLOTWIRE_COPIES * SLOTWIRE_SIZE) != 0)
-			return command_refuse(COMMAND_UNSAFE, "%s: slot %u changed: node %u runs",
-					      r->device, slot_index, r->node_id);
+			return command_refuse(COMMAND_UNSAFE,
+					      "%s: slot %u changed: node %u is running", r->device,
+					      slot_index, r->node_id);
 		if (last)
 			return COMMAND_DONE;
 		clock_sleep_ms(min_u64(pause_ms, PAUSE_MS_MAX));
@@ -296,7 +297,7 @@ static int write_slot(struct repair *r, uint32_t slot_index)
 	if (rc != RC_OK)
 		return disk_refuse_rc(rc, r->device);
 	if (memcmp(r->now + offset, r->then + offset, size) != 0)
-		return command_refuse(COMMAND_UNSAFE, "%s: slot %u changed: node %u runs",
+		return command_refuse(COMMAND_UNSAFE, "%s: slot %u changed: node %u is running",
 				      r->device, slot_index, r->node_id);
 	disk_repair_find(r->now, &r->h, &r->found);
 	if (slot_map_find(&r->found.map, r->node_id) != slot_index)
@@ -311,9 +312,9 @@ static int write_slot(struct repair *r, uint32_t slot_index)
 	if (rc != RC_OK)
 		return command_refuse(COMMAND_FAILED, "%s: slot %u could not be written: %s",
 				      r->device, slot_index, disk_rc_text(rc));
-	(void)printf("slot %u of node %u cleared: nothing granted, all nodes pending, ballot "
-		     "%llu.%u\n",
-		     slot_index, r->node_id, (unsigned long long)s.mbal.counter, s.mbal.node_id);
+	(void)printf(
+		"slot %u of node %u cleared: nothing granted, all nodes pending, ballot %llu.%u\n",
+		slot_index, r->node_id, (unsigned long long)s.mbal.counter, s.mbal.node_id);
 	return COMMAND_DONE;
 }
 
@@ -326,7 +327,7 @@ static int check_stopped(const struct repair *r)
 	    !ring.silent)
 		return COMMAND_DONE;
 	return command_refuse(COMMAND_UNSAFE,
-			      "%s: the slot of node %u is good, and of format 2: stop every node "
+			      "%s: the slot of node %u is valid and has format 2: stop every node "
 			      "and give --all-nodes-stopped to clear it",
 			      r->device, r->node_id);
 }
@@ -343,13 +344,13 @@ static int clear_slot(struct repair *r)
 	if (r->found.one_of_several)
 		return command_refuse(
 			COMMAND_UNSAFE,
-			"%s: one of several arbiters, so no slot is cleared: start qarbd "
-			"on node %u, or stop it on all nodes and initialise all arbiters anew",
+			"%s: slots cannot be cleared on one of several arbiters: start qarbd on "
+			"node %u, or stop it on all nodes and initialise all arbiters again",
 			r->device, r->node_id);
 	if (!is_corrupt(r, r->now, slot_index) && !has_format_2(r, r->now, slot_index))
 		return command_refuse(COMMAND_UNSAFE,
-				      "%s: slot %u of node %u verifies: only a corrupt one, or one "
-				      "of format 2, is cleared",
+				      "%s: slot %u of node %u is valid: only a corrupt slot or a "
+				      "slot of format 2 can be cleared",
 				      r->device, slot_index, r->node_id);
 	if (!is_corrupt(r, r->now, slot_index))
 		exit_code = check_stopped(r);
@@ -385,8 +386,8 @@ static int repair_open_disk(struct repair *r, bool writes)
 				      disk_content_why(r->now, rc));
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return command_refuse(COMMAND_FAILED,
-				      "%s: no copy of a header verifies (%s): nothing to "
-				      "repair from, see qarbctl disk init",
+				      "%s: no copy of a header verifies (%s): nothing to repair "
+				      "from, see qarbctl disk init",
 				      r->device, rc_text(rc));
 	if (r->header)
 		return repair_header(r);

@@ -39,7 +39,7 @@ int disk_target(const char *word, const char *cluster, char target[DISK_TARGET_S
 		(void)snprintf(a.export, sizeof(a.export), "%s", cluster);
 	if (a.export[0] == 0)
 		return command_refuse(COMMAND_USAGE,
-				      "%s: %s has no cluster name that can be that of an export: "
+				      "%s: %s has no cluster name that is valid as an export name: "
 				      "give witness:HOST/EXPORT",
 				      word, DISK_CONFIG);
 	if (!witnessaddr_format(&a, target, DISK_TARGET_SIZE))

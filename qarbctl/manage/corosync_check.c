@@ -31,7 +31,7 @@ static void corosync_check_choose(char *text, char why[COROSYNC_CHECK_WHY_SIZE])
 			first = line;
 	}
 	if (chosen == NULL)
-		chosen = first != NULL ? first : "its log says why";
+		chosen = first != NULL ? first : "see the log of corosync";
 	(void)snprintf(why, COROSYNC_CHECK_WHY_SIZE, "%s", chosen);
 }
 

@@ -345,7 +345,7 @@ int report_main(int argc, char **argv)
 	fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	r.archive = fd >= 0 ? fdopen(fd, "w") : NULL;
 	if (r.archive == NULL && errno == EEXIST)
-		return command_refuse(COMMAND_UNSAFE, "%s: exists already and is not overwritten",
+		return command_refuse(COMMAND_UNSAFE, "%s: already exists and is not overwritten",
 				      path);
 	if (r.archive == NULL)
 		return command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));

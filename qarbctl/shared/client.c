@@ -12,7 +12,7 @@ static int client_check_response(enum rc rc, const struct ipc_response *r)
 {
 	if (rc == RC_BADVERSION)
 		return command_refuse(COMMAND_FAILED,
-				      "the daemon is of another version: restart qarbd");
+				      "qarbd and qarbctl have different versions: restart qarbd");
 	if (rc != RC_OK)
 		return command_refuse(COMMAND_FAILED, "cannot understand the daemon's answer: %s",
 				      rc_text(rc));
@@ -29,14 +29,15 @@ static int client_unconnected(enum ipc_connect_result why, bool reported)
 	switch (why) {
 	case IPC_CONNECT_FORBIDDEN:
 		return command_refuse(COMMAND_NOT_PERMITTED,
-				      "not permitted: root and the group haclient may read");
+				      "not permitted: only root and the group haclient may read");
 	case IPC_CONNECT_UNTRUSTED:
 		return command_refuse(
 			COMMAND_FAILED,
-			"another user's process has taken the name of qarbd: it is not trusted");
+			"another user's process is listening on qarbd's socket: it is not trusted");
 	case IPC_CONNECT_TIMEOUT:
-		return command_refuse(COMMAND_FAILED,
-				      "qarbd does not answer: its service process stands still");
+		return command_refuse(
+			COMMAND_FAILED,
+			"qarbd does not answer: its service process is not responding");
 	case IPC_CONNECT_DONE:
 	case IPC_CONNECT_NO_DAEMON:
 		break;

@@ -245,10 +245,9 @@ static enum rc connect_to_disk(struct remote *r, struct disk_header *h)
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return fail_with(r, rc, rc_text(rc));
 	if (r->used && memcmp(h->facts.uuid, r->uuid, UUID_SIZE) != 0)
-		return fail_with(
-			r, RC_BADUUID,
-			"another quorum disk than the one that was used: not used until the "
-			"daemon restarts");
+		return fail_with(r, RC_BADUUID,
+				 "not the quorum disk that was used before: not used until the "
+				 "daemon restarts");
 	return rc;
 }
 

@@ -23,8 +23,8 @@ enum {
 	WORKER_WHY_SIZE = 640,
 };
 
-static const char worker_another[] = "another quorum disk than the one that was used: not used "
-				     "until the daemon restarts";
+static const char worker_another[] =
+	"not the quorum disk that was used before: not used until the daemon restarts";
 
 struct worker {
 	struct shm *m;
@@ -112,8 +112,8 @@ static enum rc worker_check_header(const struct worker *w, const struct disk_hea
 {
 	if (strcmp(h->cluster_name, w->cluster_name) != 0) {
 		(void)snprintf(why, WORKER_WHY_SIZE,
-			       "belongs to cluster '%s', this one is '%s': not used",
-			       h->cluster_name, w->cluster_name);
+			       "belongs to cluster '%s', not to '%s': not used", h->cluster_name,
+			       w->cluster_name);
 		return RC_REFUSED;
 	}
 	if (w->config->label[0] != 0 && strcmp(h->label, w->config->label) != 0)
@@ -200,11 +200,11 @@ static enum rc worker_find_label(struct worker *w, char *path, char *why)
 	else if (rc == RC_BADUUID && w->disk.open)
 		(void)snprintf(why, WORKER_WHY_SIZE, "%s", worker_another);
 	else if (rc == RC_BADUUID)
-		(void)snprintf(why, WORKER_WHY_SIZE,
-			       "%s is another disk of this label than the one that this node used "
-			       "before: not used: if it replaces that one, run 'qarbctl disk "
-			       "accept' for it",
-			       path);
+		(void)snprintf(
+			why, WORKER_WHY_SIZE,
+			"%s has this label, but is not the disk that this node used before: not "
+			"used: if it is the replacement, run 'qarbctl disk accept' on it",
+			path);
 	if (rc != RC_OK)
 		path[0] = 0;
 	return rc;

@@ -150,7 +150,7 @@ static void what_corosync_does_not_start_with_is_not_good(void **state)
 	assert_non_null(strstr(out, "\nwarning: this machine is not in the node list"));
 	/* corosync writes only to its log. */
 	put_corosync("", 8);
-	refused(check(), 1, "its log says why");
+	refused(check(), 1, "see the log of corosync");
 }
 
 /* `check -c <(ssh node cat /etc/corosync/corosync.conf)`: corosync must read it, too. */

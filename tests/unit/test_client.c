@@ -148,7 +148,7 @@ static void a_monitor_needs_a_terminal_or_shows_one_frame(void **state)
 	(void)state;
 	refused(call(monitor_main, "monitor", NULL), COMMAND_USAGE, "use --once");
 	refused(call(monitor_main, "monitor", "--once", "x", NULL), COMMAND_USAGE,
-		"a word too many");
+		"unexpected argument");
 	refused(call(monitor_main, "monitor", "--once", NULL), COMMAND_NOT_RUNNING, "not running");
 	pid = stranger_start(serve_nameless);
 	assert_int_equal(call(monitor_main, "monitor", "--once", NULL), COMMAND_DONE);
@@ -227,7 +227,7 @@ static void the_daemon_of_the_first_release_is_asked_in_its_version(void **state
 	assert_null(strstr(out, "fit"));
 	/* It has none. */
 	refused(call(heuristics_main, "heuristics", NULL), COMMAND_FAILED,
-		"of another version: restart qarbd");
+		"different versions: restart qarbd");
 	stranger_end(pid);
 }
 

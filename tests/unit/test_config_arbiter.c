@@ -37,7 +37,7 @@ static void what_is_wrong_with_a_witness_names_the_key(void **state)
 	} table[] = {
 		{ W1 "host", "", "a host is needed" },
 		{ W1 "host", "a b c d e", "4 hosts" },
-		{ W1 "host", "a/b", "a host is a name" },
+		{ W1 "host", "a/b", "a host must be a name" },
 		{ W1 "host", "arbiter.example.org:10810", "a key of its own, 'port'" },
 		{ W1 "host", "2001:db8::1,192.0.2.9:10810", "a key of its own, 'port'" },
 		{ W1 "port", "0", "1 to 65535" },
@@ -68,7 +68,7 @@ static void what_is_wrong_with_a_witness_names_the_key(void **state)
 	refused("quorum.device.qarb.arbiter.san1.host = 192.0.2.1:", "only for type witness");
 	(void)start(state);
 	set(QARB "witness", "a:0");
-	refused("quorum.device.qarb.witness = a:0:", "a port is");
+	refused("quorum.device.qarb.witness = a:0:", "the port must be");
 }
 
 static void a_witness_is_a_disk_at_an_address(void **state)

@@ -36,29 +36,31 @@ static void faults_of_corosync_conf_are_explained_in_one_line(void **state)
 		{ "totem {\n", "line 1" },
 		{ "totem {\n}\n", "no nodelist: give --nodes" },
 		{ "totem {\n cluster_name: my cluster\n}\n",
-		  "totem.cluster_name = my cluster: allowed are up to 63 characters without "
+		  "totem.cluster_name = my cluster: must be at most 63 characters without "
 		  "blanks" },
 		{ "nodelist {\n node {\n  ring0_addr: x\n }\n}\n", "needs a nodeid" },
-		{ "nodelist {\n node {\n  nodeid: x\n }\n}\n", "'x' is no number" },
+		{ "nodelist {\n node {\n  nodeid: x\n }\n}\n", "'x' is not a number" },
 		{ "nodelist {\n node {\n  nodeid: 1\n }\n node {\n  name: b\n }\n node {\n"
 		  "  nodeid: 3\n }\n}\n",
 		  "nodelist.node.1.nodeid: node 'b' needs a nodeid above 0" },
 		{ "nodelist {\n node {\n  nodeid: 1\n }\n node {\n  nodeid: 1\n }\n}\n",
 		  "1 is given twice" },
 		{ "quorum {\n device {\n  qarb {\n   dead_ms: 10\n  }\n }\n}\n",
-		  "dead_ms = 10: allowed is a whole number from 250 to 120000" },
+		  "dead_ms = 10: must be a whole number of milliseconds from 250 to 120000" },
 		{ "quorum {\n device {\n  timeout: -1\n }\n}\n",
-		  "timeout = -1: allowed is a whole number from 1 to 3600000" },
+		  "timeout = -1: must be a whole number of milliseconds from 1 to 3600000" },
 		/* Times that check and the daemon refuse. */
 		{ "quorum {\n device {\n  timeout: 4294967295\n }\n}\n",
-		  "quorum.device.timeout = 4294967295: allowed is a whole number from 1 to "
+		  "quorum.device.timeout = 4294967295: must be a whole number of milliseconds from "
+		  "1 to "
 		  "3600000" },
 		{ "quorum {\n device {\n  qarb {\n   interval_ms: 1000000\n  }\n }\n}\n",
 		  "quorum.device.qarb.interval_ms = 1000000: must be 10 to 750 (dead_ms / 3)" },
 		{ "quorum {\n device {\n  qarb {\n   interval_ms: 4294967295\n  }\n }\n}\n",
-		  "interval_ms = 4294967295: allowed is a whole number from 1 to 3600000" },
+		  "interval_ms = 4294967295: must be a whole number of milliseconds from 1 to "
+		  "3600000" },
 		{ "quorum {\n device {\n  timeout: 100\n  qarb {\n   hold_ms: 0\n  }\n }\n}\n",
-		  "hold_ms = 0: allowed is a whole number from 1 to 3600000" },
+		  "hold_ms = 0: must be a whole number of milliseconds from 1 to 3600000" },
 		{ "quorum {\n device {\n  timeout: 50\n  sync_timeout: 900\n }\n}\n",
 		  "quorum.device.timeout = 50: must be at least 80" },
 	};
@@ -79,13 +81,13 @@ static void what_destroys_is_written_out(void **state)
 	(void)state;
 	make_disk();
 	refused(disk("init", "--lab", "--label", "x", "--f", "--config", conf, path, NULL), 2,
-		"--f: --force must be written out");
+		"--f: --force must not be abbreviated");
 	refused(disk("init", "--lab", "--label", "x", "--while", "--config", conf, path, NULL), 2,
-		"--while: --while-running must be written out");
+		"--while: --while-running must not be abbreviated");
 	refused(disk("repair", "--clear-slot", "2", "--con", path, NULL), 2,
-		"--con: --confirm must be written out");
+		"--con: --confirm must not be abbreviated");
 	refused(disk("repair", "--clear-slot", "2", "--confirm", "--all", path, NULL), 2,
-		"--all: --all-nodes-stopped must be written out");
+		"--all: --all-nodes-stopped must not be abbreviated");
 	/* The others may be shortened. */
 	assert_int_equal(disk("init", "--lab", "--lab", "--label", "x", "--force", "--conf", conf,
 			      path, NULL),

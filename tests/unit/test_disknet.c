@@ -43,16 +43,16 @@ static void what_is_wrong_is_named_in_one_line(void **state)
 	char text[BLKDEV_PATH_SIZE];
 
 	(void)state;
-	refused(disk("dump", "witness:", NULL), 2, "a host is a name");
-	refused(disk("dump", "witness:127.0.0.1:0", NULL), 2, "a port is a number");
-	refused(disk("dump", "witness:127.0.0.1/a/b", NULL), 2, "an export is a name");
+	refused(disk("dump", "witness:", NULL), 2, "a host must be a name");
+	refused(disk("dump", "witness:127.0.0.1:0", NULL), 2, "the port must be a number");
+	refused(disk("dump", "witness:127.0.0.1/a/b", NULL), 2, "the export must be a name");
 	refused(disk("dump", "witness:nohost.invalid/demo", NULL), 1, "host nohost.invalid: ");
 	(void)snprintf(text, sizeof(text), "witness:127.0.0.1:%u/demo", witness_free_port());
 	refused(disk("dump", text, NULL), 1,
-		"connection refused: no witness runs there: check host "
+		"connection refused: no witness is listening: check host "
 		"and port");
 	(void)snprintf(text, sizeof(text), "%.200s?tls=off", target);
-	refused(disk("dump", text, NULL), 1, "the witness wants keys");
+	refused(disk("dump", text, NULL), 1, "the witness requires TLS");
 	refused(disk("dump", target, NULL), 1, "no quorum disk");
 	refused(disk("repair", target, NULL), 1, "see qarbctl disk init");
 	refused(disk("probe", "--write", target, NULL), 4, "no quorum disk");
@@ -72,7 +72,7 @@ static void a_node_without_the_keys_is_refused(void **state)
 	assert_true(fixture_file("keys.psk", 0, path));
 	assert_true(fixture_put(path, "qarb:0123\n", 10, 0));
 	blknet_use_keys(keys);
-	refused(disk("dump", target, NULL), 1, "the witness does not know the keys");
+	refused(disk("dump", target, NULL), 1, "the witness rejects this node's key");
 	(void)unlink(path);
 }
 
@@ -106,7 +106,7 @@ static void the_cluster_names_the_export(void **state)
 	assert_int_equal(disk("init", "--label", "w1", "--config", conf, text, NULL), 0);
 	assert_int_equal(disk("dump", target, NULL), 0);
 	refused(disk("init", "--label", "w1", "--cluster", "a/b", "--config", conf, text, NULL), 2,
-		"has no cluster name that can be");
+		"has no cluster name that is valid");
 }
 
 static void what_is_corrupt_is_repaired(void **state)

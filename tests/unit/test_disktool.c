@@ -30,11 +30,11 @@ static void wrong_words_are_explained_in_one_line(void **state)
 	refused(disk("frobnicate", NULL), 2, "unknown command 'frobnicate'");
 	refused(disk("init", path, NULL), 2, "--label NAME is needed");
 	refused(disk("init", "--label", "a b", path, NULL), 2,
-		"--label=a b: allowed are up to 63 letters");
+		"--label=a b: must be at most 63 letters");
 	refused(disk("init", "--label", NULL), 2, "'--label' needs a value");
 	refused(disk("init", "--labels", "x", path, NULL), 2, "--labels");
 	refused(disk("init", "--label", "x", NULL), 2, "one DEVICE is needed");
-	refused(disk("init", "--label", "x", path, "x", NULL), 2, "'x' is a word too many");
+	refused(disk("init", "--label", "x", path, "x", NULL), 2, "unexpected argument 'x'");
 	refused(disk("init", "--label", "x", "--config", conf, "--nodes", "1,,2", path, NULL), 2,
 		"--nodes");
 	refused(disk("init", "--label", "x", "--config", conf, "--nodes", "1,1", path, NULL), 2,
@@ -42,19 +42,19 @@ static void wrong_words_are_explained_in_one_line(void **state)
 	refused(disk("init", "--label", "x", "--config", conf, "--nodes", "4294967296", path, NULL),
 		2, "--nodes");
 	refused(disk("init", "--label", "x", "--config", conf, "--cluster", "a\nb", path, NULL), 2,
-		"allowed are up to 63 characters without blanks");
+		"must be at most 63 characters without blanks");
 	refused(disk("init", "--label", "x", "--config", conf, "--cluster", "my cluster", path,
 		     NULL),
-		2, "--cluster=my cluster: allowed are up to 63 characters");
+		2, "--cluster=my cluster: must be at most 63 characters");
 	refused(disk("init", "--label", "x", "--config", conf, "--cluster", "", path, NULL), 2,
-		"allowed are up to 63 characters without blanks");
+		"must be at most 63 characters without blanks");
 	refused(disk("dump", NULL), 2, "one DEVICE");
 	refused(disk("accept", NULL), 2, "one DEVICE");
-	refused(disk("accept", path, "x", NULL), 2, "'x' is a word too many");
+	refused(disk("accept", path, "x", NULL), 2, "unexpected argument 'x'");
 	refused(disk("accept", "--force", path, NULL), 2, "unknown option '--force'");
 	refused(disk("accept", "witness:example.org", NULL), 2, "found by its address");
-	refused(disk("dump", "--output-as=xml", path, NULL), 2, "allowed is text or json");
-	refused(disk("list", "--output-as", "yaml", NULL), 2, "allowed is text or json");
+	refused(disk("dump", "--output-as=xml", path, NULL), 2, "must be text or json");
+	refused(disk("list", "--output-as", "yaml", NULL), 2, "must be text or json");
 	refused(disk("list", "-x", NULL), 2, "unknown option '-x'");
 	refused(disk("dump", "--output-as", NULL), 2, "'--output-as' needs a value");
 	assert_int_equal(disk(NULL), 2);
@@ -185,7 +185,7 @@ static void a_real_zram_device_is_refused_even_by_force(void **state)
 	sized = put_text(size_path, "4M");
 	if (sized && access(path, F_OK) == 0)
 		refused(disk("init", "--force", "--label", "x", "--config", conf, path, NULL), 4,
-			"memory of this node alone");
+			"cannot share this node's memory");
 	assert_true(put_text("/sys/class/zram-control/hot_remove", number));
 	assert_true(sized);
 }
@@ -443,7 +443,7 @@ static void list_does_not_show_what_is_cut_off(void **state)
 	(void)state;
 	make_disk();
 	assert_int_equal(truncate(path, 300000), 0);
-	refused(disk("list", path, NULL), 1, "cut off: 300000 bytes, a quorum disk has 532480");
+	refused(disk("list", path, NULL), 1, "truncated: 300000 bytes, a quorum disk has 532480");
 }
 
 static void dump_shows_the_fullest_slot_and_a_slot_that_does_not_verify(void **state)

@@ -33,12 +33,12 @@ static void bad_words_and_areas_are_refused_in_one_line(void **state)
 	(void)state;
 	make_disk();
 	refused(call(disk_main, "disk", "probe", NULL), 2, "one DEVICE is needed");
-	refused(call(disk_main, "disk", "probe", path, "x", NULL), 2, "'x' is a word too many");
+	refused(call(disk_main, "disk", "probe", path, "x", NULL), 2, "unexpected argument 'x'");
 	refused(call(disk_main, "disk", "probe", "--seconds", "0", path, NULL), 2, "--seconds");
 	refused(call(disk_main, "disk", "probe", "--seconds", "1s", path, NULL), 2, "--seconds");
 	refused(call(disk_main, "disk", "probe", "--scratch", "5", path, NULL), 2, "--scratch");
 	refused(call(disk_main, "disk", "probe", "--scratch", "4096", path, NULL), 2,
-		"--scratch is for --write");
+		"--scratch requires --write");
 	refused(call(disk_main, "disk", "probe", "--output-as=xml", path, NULL), 2, "--output-as");
 	refused(call(disk_main, "disk", "probe", "--frob", path, NULL), 2, "--frob");
 	refused(call(disk_main, "disk", "probe", "/dev/nonexistent", NULL), 1, "no such device");
@@ -138,7 +138,7 @@ static void reading_changes_no_byte(void **state)
 	assert_non_null(strstr(out, "read: "));
 	assert_null(strstr(out, "write: "));
 	assert_non_null(strstr(out, "worst gap"));
-	assert_non_null(strstr(out, "it allows dead_ms: "));
+	assert_non_null(strstr(out, "minimum dead_ms: "));
 	assert_non_null(strstr(
 		out, "with the hold_ms of this disk's header (125) a heartbeat may take 93 ms"));
 }
@@ -216,14 +216,14 @@ static void no_dead_ms_is_advised_that_is_refused(void **state)
 		uint64_t beat_us;
 		const char *line;
 	} table[] = {
-		{ 1, "it allows dead_ms: 250; advised: 250 or more" },
-		{ 300000, "it allows dead_ms: 800; advised: 1600 or more" },
-		{ 22500000, "it allows dead_ms: 60000; advised: 120000 or more" },
-		{ 22500001, "it allows dead_ms: 60001; advised: none, " },
-		{ 45000000, "it allows dead_ms: 120000; advised: none, " },
+		{ 1, "minimum dead_ms: 250; advised: 250 or more" },
+		{ 300000, "minimum dead_ms: 800; advised: 1600 or more" },
+		{ 22500000, "minimum dead_ms: 60000; advised: 120000 or more" },
+		{ 22500001, "minimum dead_ms: 60001; advised: none, " },
+		{ 45000000, "minimum dead_ms: 120000; advised: none, " },
 		{ 45000001,
-		  "no dead_ms is long enough for it: the longest that is allowed is 120000" },
-		{ UINT64_MAX / 32, "no dead_ms is long enough for it: " },
+		  "the device is too slow for any dead_ms: the longest that is allowed is 120000" },
+		{ UINT64_MAX / 32, "the device is too slow for any dead_ms: " },
 	};
 
 	(void)state;

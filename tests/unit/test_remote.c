@@ -162,9 +162,9 @@ static void why_a_witness_is_not_used_is_said_in_one_line(void **state)
 	worker_start();
 	said("no quorum disk: see qarbctl disk init");
 	make_disk("other", NULL);
-	said("belongs to cluster 'other', this one is 'demo': not used");
+	said("belongs to cluster 'other', not to 'demo': not used");
 	witness_kill();
-	said("connection refused: no witness runs there: check host and port");
+	said("connection refused: no witness is listening: check host and port");
 	witness_start_at(port, "off");
 	make_disk("demo", "--force");
 	wait_open(&disk);
@@ -269,7 +269,7 @@ static void blocks_are_written_and_read(void **state)
 	submit(&shm->diskio[0].write, disk.slots_offset, SLOTWIRE_SIZE);
 	assert_true(ended(&p->write, 5000));
 	assert_int_equal(p->write.rc, RC_IO);
-	said("write failed: the witness refuses the block: its log says why");
+	said("write failed: the witness refuses the block: see its log");
 	assert_true(atomic_load(&p->write_failed_ms) == 0);
 }
 
@@ -396,7 +396,7 @@ static void another_reason_is_said_too(void **state)
 	submit_block(&disk, 1);
 	said("does not answer: 127.0.0.1 port ");
 	witness_start_at(port, "on");
-	said("the witness wants keys: tls: off is not for it");
+	said("the witness requires TLS: remove tls: off");
 }
 
 /* A listener at the port of the witness that says nothing: one connection fills its queue, and who
@@ -511,7 +511,7 @@ static void another_disk_is_not_taken_for_the_one_that_was_used(void **state)
 	submit_block(&disk, 1);
 	assert_true(ended(&p->write, 5000));
 	assert_int_equal(p->write.rc, RC_IO);
-	said("another quorum disk than the one that was used: not used until the daemon restarts");
+	said("not the quorum disk that was used before: not used until the daemon restarts");
 }
 
 #define with_witness(test) cmocka_unit_test_setup_teardown(test, begin, end)

@@ -183,9 +183,9 @@ static void bad_words_are_refused_in_one_line(void **state)
 	make_disk();
 	refused(call(disk_main, "disk", "repair", NULL), 2, "one DEVICE is needed");
 	refused(call(disk_main, "disk", "repair", "--clear-slot", "x", path, NULL), 2,
-		"--clear-slot=x: allowed is 1 to 4294967295");
+		"--clear-slot=x: must be from 1 to 4294967295");
 	refused(call(disk_main, "disk", "repair", "--confirm", path, NULL), 2,
-		"are for --clear-slot");
+		"require --clear-slot");
 	refused(call(disk_main, "disk", "repair", "--header", "--clear-slot", "2", path, NULL), 2,
 		"with --header first");
 	refused(call(disk_main, "disk", "repair", "--force", path, NULL), 2, "--force");
@@ -303,9 +303,10 @@ static void the_owner_must_be_out_of_the_ring(void **state)
 	shown_and_refused(repair("--confirm", NULL, NULL), "corosync does not run here");
 	ring.own = 2;
 	/* Its daemon repairs it, or began too late for that: then the line says what to do. */
-	shown_and_refused(repair("--confirm", "--all-nodes-stopped", NULL),
-			  "a qarbd that has been running there repairs its slot itself. If its log "
-			  "has own-slot-unreadable: stop qarbd and corosync on node 2");
+	shown_and_refused(
+		repair("--confirm", "--all-nodes-stopped", NULL),
+		"if qarbd was already running there, it repairs the slot automatically. If its log "
+		"has own-slot-unreadable: stop qarbd and corosync on node 2");
 	ring.own = 1;
 	ring.status = "joined";
 	shown_and_refused(repair("--confirm", "--all-nodes-stopped", NULL),
@@ -341,16 +342,16 @@ static void a_corosync_of_another_cluster_answers_for_nobody(void **state)
 		ring.cluster = other[i];
 		shown_and_refused(
 			repair("--confirm", NULL, NULL),
-			i == 0 ? "this node's corosync is of cluster 'other', the disk "
-				 "of 'demo'"
-			       : "this node's corosync is of cluster '', the disk of 'demo'");
+			i == 0 ? "this node belongs to cluster 'other', but the disk "
+				 "belongs to 'demo'"
+			       : "this node belongs to cluster '', but the disk belongs to 'demo'");
 		shown_and_refused(repair("--confirm", "--all-nodes-stopped", NULL),
-				  "this node's corosync is of cluster '");
+				  "this node belongs to cluster '");
 		/* Also of one that is in no ring yet. */
 		ring.status = NULL;
 		ring.own = 0;
 		shown_and_refused(repair("--confirm", "--all-nodes-stopped", NULL),
-				  "this node's corosync is of cluster '");
+				  "this node belongs to cluster '");
 	}
 	ring.runs = false;
 	ring.cluster = "demo";
@@ -411,7 +412,7 @@ static void a_slot_that_changes_is_not_cleared(void **state)
 	}
 	assert_true(child > 0);
 	assert_int_equal(repair("--confirm", "--all-nodes-stopped", NULL), 4);
-	assert_non_null(strstr(err, "changed: node 2 runs"));
+	assert_non_null(strstr(err, "changed: node 2 is running"));
 	assert_non_null(strstr(out, "watching it for the takeover time, 569 ms"));
 }
 

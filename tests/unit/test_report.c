@@ -184,7 +184,7 @@ static void what_exists_is_not_overwritten(void **state)
 	(void)snprintf(archive + strlen(archive), 8, "/no/no");
 	refused(call(report_main, "report", archive, NULL), COMMAND_FAILED, "/no/no: ");
 	refused(call(report_main, "report", "a", "b", NULL), COMMAND_USAGE,
-		"'b' is a word too many");
+		"unexpected argument 'b'");
 }
 
 int main(void)

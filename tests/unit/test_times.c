@@ -283,7 +283,7 @@ static void a_word_too_many_is_refused_in_one_line(void **state)
 	refused(call(status_main, "status", "san1", NULL), 2, "'san1'");
 	refused(call(why_main, "why", "-o", "json", "1", NULL), 2, "'1'");
 	refused(call(trace_main, "trace", "file", NULL), 2, "'file'");
-	refused(call(evict_main, "evict", "a", "b", NULL), 2, "'b' is a word too many");
+	refused(call(evict_main, "evict", "a", "b", NULL), 2, "unexpected argument 'b'");
 	refused(call(poison_main, "poison", NULL), 2, "one node is needed");
 	refused(call(replay_main, "replay", NULL), 2, "one file is needed");
 }

@@ -10,11 +10,11 @@ static void a_number_below_zero_is_no_option(void **state)
 {
 	(void)state;
 	refused(call(weight_main, "weight", "set", "a", "-1", NULL), 2,
-		"-1: a number below 0 is not allowed");
+		"-1: a number must not be negative");
 	refused(call(weight_main, "weight", "set", "a", "1s", NULL), 2,
 		"weight 1s: must be 0 to 4294967295");
-	refused(call(poison_main, "poison", "-1", NULL), 2, "-1: a number below 0 is not allowed");
-	refused(call(evict_main, "evict", "-12", NULL), 2, "-12: a number below 0 is not allowed");
+	refused(call(poison_main, "poison", "-1", NULL), 2, "-1: a number must not be negative");
+	refused(call(evict_main, "evict", "-12", NULL), 2, "-12: a number must not be negative");
 }
 
 static void serve_weights(void)

@@ -60,7 +60,7 @@ scenario()
 	lab_require 10 "node1 has no vote: what is not read proves nothing" lab_votes_not node1
 	lab_require 10 "node2 has no vote" lab_votes_not node2
 	corruption_is_shown || lab_fail "disk dump does not show it"
-	repair_refuses "only a corrupt one" --clear-slot 2 --confirm
+	repair_refuses "only a corrupt slot" --clear-slot 2 --confirm
 	repair_refuses "confirm" --clear-slot 3
 	[[ $LAB_REPAIR == no ]] || lab_in node1 "$LAB_QARBCTL" disk repair --clear-slot 3 --confirm "$LAB_DISK_NODE" ||
 		lab_fail "the slot of a dead node is not cleared"

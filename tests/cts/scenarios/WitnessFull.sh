@@ -9,7 +9,7 @@ init_is_refused()
 	local said
 	said=$(lab_in node1 "$LAB_QARBCTL" disk init --label other --cluster other --nodes 1,2 \
 		"$LAB_DISK_NODE/other" 2>&1) && lab_blame reported "a disk was made without room for it"
-	[[ $said == *"no room on the witness"* && $said != *$'\n'* ]] || lab_blame reported "disk init says: $said"
+	[[ $said == *"no space left on the witness"* && $said != *$'\n'* ]] || lab_blame reported "disk init says: $said"
 }
 
 scenario()

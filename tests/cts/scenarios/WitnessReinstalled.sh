@@ -20,12 +20,12 @@ scenario()
 	[[ $LAB_REINSTALLED == no ]] || lab_in witness find "$LAB_WITNESS_STATE" -mindepth 1 -delete
 	lab_witness_start
 	lab_demand 10 reported "node1 says that the keys are others" scene_logged node1 \
-		"the witness does not know the keys of this node"
+		"the witness rejects this node's key"
 	lab_witness_keys
 	lab_demand 10 reported "node1 says that there is no disk" scene_logged node1 "no quorum disk: see qarbctl disk init"
 	lab_disk_format
 	lab_demand 10 reported "node1 says that it is another disk" scene_logged node1 \
-		"another quorum disk than the one that was used: not used until the daemon restarts"
+		"not the quorum disk that was used before: not used until the daemon restarts"
 	sleep 3
 	lab_expect mayvote node1 node2
 	for n in node1 node2; do
