@@ -17,10 +17,10 @@ enum {
 	RUNNER_LIMIT_MS = 120000, /* the CIB manager's clients wait 30 s for each of their calls */
 	RUNNER_LOOK_MS = 30000,
 	RUNNER_WORK_MS = 900000,
-	RUNNER_GRACE_MS = 10000, /* for a change, when we are to end */
+	RUNNER_GRACE_MS = 10000, /* for a change to finish after a signal */
 };
 
-/* A failed write gives a better message than these signals do. */
+/* Ignore these signals, so that a failed write is reported with a proper message. */
 static const int runner_ignored[] = { SIGPIPE, SIGXFSZ };
 static const int runner_caught[] = { SIGHUP,  SIGINT,  SIGQUIT, SIGTERM,   SIGALRM,
 				     SIGUSR1, SIGUSR2, SIGXCPU, SIGVTALRM, SIGPROF };

@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * crm-snippets: Pacemaker's tools as children, and what becomes of them and us when somebody ends
- * this program.
- */
+/* Runs Pacemaker's command-line tools, and handles signals that arrive meanwhile. */
 #ifndef QARB_CRM_RUNNER_H
 #define QARB_CRM_RUNNER_H
 
@@ -15,45 +12,46 @@
 #include "sys/child.h"
 
 enum runner_flags {
-	RUNNER_ERRORS = 1,   /* its complaints belong to its output; else they are dropped */
-	RUNNER_CHANGES = 2,  /* it changes something that must not stay half done */
-	RUNNER_LOOKS = 4,    /* it answers at once where all is well */
-	RUNNER_WORKS = 8,    /* it computes, which may take minutes; its XML counts also where it
-				ends with 1, because not all could be done */
-	RUNNER_RETURNS = 16, /* also where somebody ends this program; so does what changes
-			       something */
+	RUNNER_ERRORS = 1,   /* include standard error in the output */
+	RUNNER_CHANGES = 2,  /* the tool makes a change that must not be left half done */
+	RUNNER_LOOKS = 4,    /* the tool normally answers at once: use a short timeout */
+	RUNNER_WORKS = 8,    /* the tool may take minutes; use its XML even if it exits with 1 */
+	RUNNER_RETURNS = 16, /* return after a signal, do not exit; implied by RUNNER_CHANGES */
 };
 
 enum runner_code {
 	RUNNER_NOT_RUN = CHILD_NOT_RUN,
-	RUNNER_STOPPED = CHILD_INTERRUPTED, /* somebody ends this program, so the tool was ended or
-					       not begun */
-	RUNNER_LATE = CHILD_TIMED_OUT,	    /* it took too long and was ended */
+	RUNNER_STOPPED = CHILD_INTERRUPTED, /* a signal arrived; the tool was killed or skipped */
+	RUNNER_LATE = CHILD_TIMED_OUT,	    /* the tool timed out and was killed */
 };
 
-/* From here on a signal does not end us at once: the tool that runs is ended, and what must not
- * stay is put away.  A tool that changes something gets time to be done with it. */
+/* Catch signals from now on, so that the program can stop the running tool and clean up before it
+ * exits. A tool that makes a change gets some time to finish. */
 void runner_catch(void);
-/* Has a signal come since? */
+/* returns: whether a signal has been caught. */
 bool runner_stopped(void);
-/* If so, end the program: nothing has been changed. */
+/* Exit if a signal has been caught. Call this only while nothing has been changed. */
 void runner_heed(void);
 
-/* Run a program without a shell.  flags: of enum runner_flags.  out: output, what it prints, to be
- * freed.  returns: its exit code, 128 and the signal that ended it, or of enum runner_code. */
+/* Run a program without a shell.
+ * in: flags, from enum runner_flags.
+ * out: output, for the caller to free.
+ * returns: the exit code, 128 plus the number of a fatal signal, or an enum runner_code. */
 int runner_run(const char *const argv[], unsigned int flags, char **output);
-/* The same of one that prints XML.  out: code.  returns: a document, to be freed; NULL: there is
- * none, or the tool has failed. */
+/* Like runner_run(), for a tool that prints XML.
+ * out: code.
+ * returns: a document for the caller to free, or NULL if the tool failed or printed none. */
 xmlDoc *runner_read(const char *const argv[], unsigned int flags, int *code);
-/* Show what a tool complains of, but not what it shows of the CIB: there are passwords in it. */
+/* Print a tool's error messages, but not the CIB excerpts among them, which may contain
+ * passwords. */
 void runner_complain(const char *output);
-/* "ended with code 78", as a sentence about a tool goes on. */
+/* returns: a text such as "exited with code 78", to follow the name of the tool. */
 const char *runner_text(int code);
-/* Our exit code for a tool's that is not 0. */
+/* returns: this program's exit code for the exit code of a tool that failed. */
 int runner_exit(int code);
-/* May the tool have done its work, though it does not say so? */
+/* returns: whether the tool may have made its change, although it did not report success. */
 bool runner_unsure(int code);
-/* End the program because of a tool without which it cannot go on. */
+/* Report that an essential tool has failed, and exit. */
 _Noreturn void runner_fail(const char *tool, int code);
 
 #endif

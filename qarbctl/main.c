@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Qarbctl. */
+/* qarbctl: chooses the command. */
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>

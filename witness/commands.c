@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* witness: shows what is in the state directory, and which clients are connected. */
+/* The commands list, status and remove of qarb-witness. */
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -16,7 +16,7 @@
 struct show {
 	int dir;
 	uint32_t count;
-	const char *cluster; /* of the connections that are looked for; NULL: of all */
+	const char *cluster; /* only count the nodes of this cluster; NULL: print all sessions */
 	uint32_t connected;
 };
 
@@ -31,7 +31,7 @@ static int open_state(const struct witness_options *c, struct show *s)
 			      "--state=%s: %s", c->state, strerror(errno));
 }
 
-/* Does a service use the directory? Then the lock is taken. */
+/* A running service holds the lock of the state directory. */
 static bool is_running(const struct witness_options *c)
 {
 	int fd;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* witness: the keys of TLS. */
+/* TLS keys and certificates of the witness. */
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -19,7 +19,7 @@ enum {
 	KEYS_WARN_S = 30 * 24 * 3600, /* before a certificate expires */
 };
 
-/* One key for all nodes of all clusters: psktool(1) makes more, by name. */
+/* Generate one key for all nodes of all clusters. psktool(1) can add more. */
 static int generate_key(const char *path)
 {
 	uint8_t secret[KEYS_SECRET_SIZE];
@@ -38,8 +38,8 @@ static int generate_key(const char *path)
 	return COMMAND_DONE;
 }
 
-/* Nodes do not connect to a witness with an expired certificate. The witness runs all the same,
- * because the administrator may replace the certificate. */
+/* Nodes do not connect to a witness with an expired certificate. The witness starts anyway, because
+ * the administrator may replace the certificate. */
 void keys_warn(const char *state)
 {
 	struct certificate_expiry expiry;

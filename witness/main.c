@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* witness: qarb-witness.  Reads the command line. */
+/* The command line of qarb-witness. */
 #include <string.h>
 
 #include "witness/options.h"
@@ -28,7 +28,7 @@ static const char main_help[] =
 	"Exit status: 0 done, 1 failed or not running, 2 usage, 4 refused because unsafe,\n"
 	"5 not permitted.\n";
 
-/* in: word, what is not an option.  returns: the exit code. */
+/* in: word, the arguments that are not options. returns: the exit code. */
 static int run_command(const struct witness_options *c, int words, char **word)
 {
 	if (words == 0)

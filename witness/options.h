@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* witness: the options of qarb-witness, and what it does with them. */
+/* The options and commands of qarb-witness. */
 #ifndef QARB_WITNESS_OPTIONS_H
 #define QARB_WITNESS_OPTIONS_H
 
@@ -20,16 +20,15 @@ struct witness_options {
 };
 
 /* Run nbdkit in this process, or in a child in the background.
- * returns: the exit code, if nbdkit does not run. */
+ * returns: the exit code, unless this process has become nbdkit. */
 int serve_run(const struct witness_options *c);
 
-/* Choose the keys: those in the folder `tls` of the state directory, which are made if there are
- * none.
- * out: argument, of nbdkit.
+/* Find the keys in the subdirectory `tls` of the state directory. Generate a key if there is none.
+ * out: argument, the option that passes the keys to nbdkit.
  * returns: the exit code. */
 int keys_choose(const struct witness_options *c, char *argument, uint32_t size);
 
-/* Warn of a certificate that has expired, or will within a month. */
+/* Warn if the certificate has expired or expires within 30 days. */
 void keys_warn(const char *state);
 
 /* The commands that show or remove disks. returns: the exit code. */

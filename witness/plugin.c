@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* witness: the plugin of nbdkit. nbdkit provides the sockets, TLS and the protocol. */
+/* The nbdkit plugin of the witness. nbdkit provides the sockets, TLS and the protocol. */
 #define NBDKIT_API_VERSION 2
 #include <nbdkit-plugin.h>
 
@@ -70,8 +70,8 @@ static void end_now(int signal_number)
 	_exit(0);
 }
 
-/* Acknowledged data is durable, so the process can end without preparation. nbdkit itself would
- * wait until each connection is closed, even an idle one, and serve no client in the meantime. */
+/* Acknowledged data is durable, so the process can exit at once. nbdkit would wait for every
+ * connection to close, even idle ones, and serve no client meanwhile. */
 static int plugin_after_fork(void)
 {
 	struct sigaction action = { .sa_handler = end_now };
@@ -196,6 +196,6 @@ static struct nbdkit_plugin plugin = {
 	.errno_is_preserved = 1,
 };
 
-/* nbdkit's header defines it without a declaration. */
+/* nbdkit's macro defines this function without a prototype. */
 struct nbdkit_plugin *plugin_init(void);
 NBDKIT_REGISTER_PLUGIN(plugin)

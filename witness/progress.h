@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * witness: records in the file CLUSTER.seen how far each slot of a disk has come. If a disk holds
- * less than that, it was set back to an older state, for example from a backup. Then it has lost
- * the information which node had the vote.
+ * Records the highest sequence of each slot in the file CLUSTER.seen. A disk with a lower sequence
+ * was rolled back, for example from a backup, and no longer shows which node had the vote.
  */
 #ifndef QARB_WITNESS_PROGRESS_H
 #define QARB_WITNESS_PROGRESS_H
@@ -12,15 +11,15 @@
 #include "model/limits.h"
 
 /* Record only blocks that are durable, so that the record is never ahead of the disk. The record
- * itself need not be durable. If writing it fails, only a later warning is missing.
- * in: folder, of the state; disk, HEADWIRE_DISK_SIZE bytes. */
+ * itself need not be durable. If writing it fails, a later rollback may go unnoticed.
+ * in: dir, the state directory; disk, HEADWIRE_DISK_SIZE bytes. */
 void progress_save(int dir, const char *cluster, const uint8_t *disk);
 
 /* Call this before reading the disk, because another process may be writing it.
  * out: sequence, of each slot; 0 if nothing was recorded. */
 void progress_read(int dir, const char *cluster, uint64_t sequence[NODES_MAX]);
 
-/* Call this for a new disk. */
+/* Delete the record, when the disk is replaced or removed. */
 void progress_forget(int dir, const char *cluster);
 
 #endif

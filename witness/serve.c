@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * witness: starts nbdkit. This program makes the sockets and passes them on like a service manager,
- * because a connection inherits its time limits from the listening socket. So connections that a
- * dead node leaves behind are closed within seconds.
+ * Starts nbdkit. This program creates the listening sockets and passes them on as systemd would, so
+ * that it can set TCP timeouts. Connections inherit the timeouts, and those of a dead node are
+ * closed within seconds.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -64,7 +64,7 @@ static int listen_at(const struct addrinfo *a, bool any)
 	return -1;
 }
 
-/* in: address, NULL for all of this machine.  returns: the socket, -1: the reason was printed. */
+/* in: address, NULL for all addresses. returns: the socket, or -1 after printing the reason. */
 static int listen_on(const char *address, uint32_t port)
 {
 	struct addrinfo hints = { .ai_flags = AI_PASSIVE | AI_NUMERICHOST | AI_NUMERICSERV,
@@ -90,7 +90,8 @@ static int listen_on(const char *address, uint32_t port)
 	return fd;
 }
 
-/* returns: whether all are there, from SERVE_FIRST_FD on. */
+/* Open all listening sockets, as descriptors from SERVE_FIRST_FD on.
+ * returns: whether that worked. */
 static bool listen_all(const struct witness_options *c)
 {
 	uint32_t count = c->listen.count == 0 ? 1 : c->listen.count;
@@ -116,7 +117,7 @@ static bool listen_all(const struct witness_options *c)
 	return setenv("LISTEN_FDS", text, 1) == 0;
 }
 
-/* The plugin is next to this program, if it was not installed, or in ../lib/qarb. */
+/* The plugin is next to this program in the build tree, and in ../lib/qarb when installed. */
 static bool find_plugin(char path[PATH_MAX])
 {
 	static const char *const places[] = { "", "../lib/qarb/" };
@@ -135,7 +136,7 @@ static bool find_plugin(char path[PATH_MAX])
 	return false;
 }
 
-/* returns: -1 in the process that is to serve; otherwise the exit code. */
+/* returns: -1 in the child, which continues as the server; otherwise the exit code. */
 static int go_background(void)
 {
 	pid_t pid = fork();
@@ -170,7 +171,7 @@ static int start_nbdkit(const struct witness_options *c, const char *keys)
 	argv[n++] = c->tls ? "--tls=require" : "--tls=off";
 	if (c->tls)
 		argv[n++] = keys;
-	/* A client without a certificate of the same authority is not a node. */
+	/* Only accept clients with a certificate from the same CA. */
 	if (c->tls && strncmp(keys, "--tls-certificates", 18) == 0)
 		argv[n++] = "--tls-verify-peer";
 	argv[n++] = plugin;
@@ -203,7 +204,7 @@ int serve_run(const struct witness_options *c)
 			(uint32_t)c->port);
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
-	/* A service manager may have made the sockets. */
+	/* With socket activation the sockets already exist. */
 	if ((given == NULL || strtol(given, NULL, 10) != getpid()) && !listen_all(c))
 		return COMMAND_FAILED;
 	if (!c->foreground)

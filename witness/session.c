@@ -33,11 +33,11 @@ struct session {
 	bool begun; /* it has requested a block */
 	bool ended;
 	bool writing;
-	enum write_verdict reported; /* the reason that was logged last: one line for each change */
+	enum write_verdict reported; /* the last refusal that was logged */
 	uint8_t *new_image;	     /* the image from disk init, until the disk is complete */
 };
 
-/* Starts of a node's daemon that a later start has replaced. They never come back. */
+/* The start ids of a node's daemon: the current one, and earlier ones that are now refused. */
 struct start_history {
 	uint32_t node_id;
 	uint32_t count;
@@ -50,13 +50,13 @@ struct cluster {
 	struct cluster *next;
 	char name[NAME_SIZE];
 	uint32_t sessions;
-	pthread_mutex_t lock; /* of all below, and of the sessions' state */
+	pthread_mutex_t lock; /* protects the fields below and the sessions */
 	pthread_cond_t wrote;
 	struct session *first;
 	struct statedir_disk disk;
-	uint64_t writing;   /* slots with a block that is on its way to the file */
-	uint64_t uncertain; /* slots with a failed write: the file may have anything there */
-	uint64_t saved_ms;  /* 0: not since the disk was read */
+	uint64_t writing;   /* slots that are being written to the file */
+	uint64_t uncertain; /* slots whose content is unknown after a failed write */
+	uint64_t saved_ms;  /* last save of the progress; 0: none since loading */
 	struct start_history start_history[NODES_MAX];
 };
 
@@ -83,7 +83,7 @@ static void unlock(pthread_mutex_t *m)
 	CHECK(pthread_mutex_unlock(m) == 0);
 }
 
-/* ---- who is connected ---- */
+/* ---- opening and closing sessions ---- */
 
 /* in: all_lock is held. */
 static void write_session_list(void)
@@ -128,7 +128,6 @@ static struct cluster *cluster_get(const char *name)
 	return c;
 }
 
-/* Record how far the slots of its disk have come. */
 static void save_progress(struct cluster *c, uint64_t now_ms)
 {
 	c->saved_ms = now_ms;
@@ -240,8 +239,7 @@ bool session_may_write(const struct session *s)
 /* ---- the order of a node's sessions ---- */
 
 /* in: the cluster's lock is held.
- * returns: false if this start of the node's daemon is older than the one that was
- * connected last. */
+ * returns: false if a later start of this node's daemon has already connected. */
 static bool start_is_new(struct cluster *c, const struct export_name *name)
 {
 	struct start_history *p = c->start_history;
@@ -265,8 +263,8 @@ static bool start_is_new(struct cluster *c, const struct export_name *name)
 	return true;
 }
 
-/* End the older sessions of this node. When this returns, none of their data is on its way to the
- * file, and none ever will be.
+/* End the older sessions of this node. When this returns, none of their writes is in progress, and
+ * they cannot start another one.
  * in: the cluster's lock is held. */
 static void end_older(struct session *s)
 {
@@ -281,7 +279,7 @@ static void end_older(struct session *s)
 		other->ended = true;
 		if (other->writing)
 			(void)pthread_cond_wait(&s->cluster->wrote, &s->cluster->lock);
-		other = s->cluster->first; /* it may be gone */
+		other = s->cluster->first; /* start over: the list may have changed */
 	}
 }
 
@@ -303,8 +301,8 @@ static int session_begin(struct session *s)
 
 /* ---- blocks ---- */
 
-/* A failed write may be in the file, or reach it later. So write the previous content once more
- * before anything else.
+/* A failed write may have reached the file, or may still do so. So restore the previous content
+ * before serving any other request.
  * in: the cluster's lock is held. */
 static int rewrite_uncertain_slots(struct cluster *c)
 {
@@ -321,7 +319,7 @@ static int rewrite_uncertain_slots(struct cluster *c)
 	return 0;
 }
 
-/* The file was removed or replaced. If the new file is a disk at all, it is another disk.
+/* The file was removed or replaced. End all sessions, because a new file is never the same disk.
  * in: the cluster's lock is held. */
 static void reload_disk(struct cluster *c)
 {
@@ -369,7 +367,7 @@ static bool is_within_disk(uint32_t size, uint64_t offset)
 	return offset <= HEADWIRE_DISK_SIZE && size <= HEADWIRE_DISK_SIZE - offset;
 }
 
-/* The list of connected clients changes with the first request of a session. */
+/* A session is added to the list of connected clients at its first request. */
 static void list_if_begun(bool begun, const struct session *s)
 {
 	if (begun == s->begun)
@@ -411,7 +409,7 @@ static int refuse_write(struct session *s, enum write_verdict verdict)
 	return verdict == WRITE_READ_ONLY || verdict == WRITE_HEADER ? EPERM : EINVAL;
 }
 
-/* in: size and offset, within the disk.  returns: the slots of these blocks. */
+/* in: size and offset, within the disk. returns: the set of slots in this range. */
 static uint64_t slots_of(uint32_t size, uint64_t offset)
 {
 	uint64_t slots = 0;
@@ -470,7 +468,7 @@ static int write_blocks(struct session *s, const uint8_t *data, uint32_t size, u
 
 /* ---- disk init ---- */
 
-/* The new disk is complete: it replaces the present one as a whole. in: both locks are held. */
+/* Replace the present disk with the completed new image. in: both locks are held. */
 static int make_disk(struct session *s)
 {
 	struct cluster *c = s->cluster;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* witness: the file `sessions` of the state directory, in which the service lists the
- * connected clients. */
+/* The file `sessions` in the state directory. The service lists its connected clients there, for
+ * `qarb-witness status`. */
 #ifndef QARB_WITNESS_SESSION_LIST_H
 #define QARB_WITNESS_SESSION_LIST_H
 
@@ -10,10 +10,10 @@
 
 #include "wire/exportname.h"
 
-/* A new file. It replaces the old one when it is complete. */
+/* A list that is being written. It replaces the old file when it is complete. */
 struct session_list {
 	int dir;
-	FILE *file; /* NULL: it cannot be written; nothing depends on it */
+	FILE *file; /* NULL if it could not be created, which is harmless */
 };
 
 void session_list_begin(struct session_list *r, int dir);
@@ -21,7 +21,7 @@ void session_list_add(struct session_list *r, const struct export_name *name, co
 		      int64_t since_s);
 void session_list_end(struct session_list *r);
 
-/* One connection.  in: since_s, seconds since 1970. */
+/* Called for each connection. in: since_s, seconds since 1970. */
 typedef void session_list_see(void *context, const struct export_name *name, const char *peer,
 			      int64_t since_s);
 /* Read what a running service has written. */

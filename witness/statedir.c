@@ -63,7 +63,7 @@ void statedir_image_free(uint8_t *image)
 		(void)munmap(image, HEADWIRE_DISK_SIZE);
 }
 
-/* ---- which file it is ---- */
+/* ---- the identity of a file ---- */
 
 /* A copy has another inode, or the same inode with another birth time. */
 static int id_of(int fd, char id[STATEDIR_ID_SIZE])
@@ -235,7 +235,7 @@ int statedir_count(int dir, uint32_t *count)
 	return statedir_walk(dir, count_disk, count);
 }
 
-/* out: fd, of a file with a temporary name that holds the image durably. */
+/* Write the image durably to a new file. out: fd. */
 static int write_new(int dir, const char *name, const uint8_t *image, int *fd)
 {
 	struct statedir_disk d = { .image = NULL };
@@ -276,8 +276,8 @@ int statedir_create(int dir, const char *cluster, uint8_t *image, uint32_t clust
 	error = write_new(dir, part, image, &fd);
 	if (error == 0 && renameat(dir, part, dir, name) != 0)
 		error = errno;
-	/* Without its id the file is not a disk yet. If this is interrupted, disk init must
-	 * be repeated. */
+	/* The file is not used as a disk until its id is written. After a crash before that, disk
+	 * init must be repeated. */
 	if (error == 0)
 		progress_forget(dir, cluster);
 	if (error == 0)

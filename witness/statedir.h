@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * witness: the state directory. The disk of each cluster is the file CLUSTER.disk. The file
- * CLUSTER.id says which file that is. A copy, for example one from a backup, lacks everything that
- * was written since, and must not go on as the same disk.
+ * The state directory of the witness. The disk of each cluster is the file CLUSTER.disk, and
+ * CLUSTER.id holds the inode and birth time of that file. This is how a copy, for example from a
+ * backup, is detected. A copy lacks all later writes, so it must not be used.
  */
 #ifndef QARB_WITNESS_STATEDIR_H
 #define QARB_WITNESS_STATEDIR_H
@@ -23,7 +23,7 @@ struct statedir_disk {
 	uint8_t *image;
 };
 
-/* If a call returns an errno, 0 means success.
+/* The functions that return int return 0 or an errno.
  *
  * Open the directory and take its lock.
  * out: fd, for the caller to keep open as long as it serves.
@@ -32,7 +32,7 @@ int statedir_open(const char *path, int *fd);
 
 /* out: d, with an image; why, the reason if a file exists but is not used as a disk, otherwise
  * NULL.
- * returns: ENOMEM, and errors of reading: then nothing is open. */
+ * returns: ENOMEM or a read error; nothing is left open then. */
 int statedir_load(int dir, const char *cluster, struct statedir_disk *d, const char **why);
 void statedir_unload(struct statedir_disk *d);
 
@@ -45,14 +45,14 @@ int statedir_write(const struct statedir_disk *d, const uint8_t *data, uint32_t 
 
 /* Make a disk from an image. It replaces the present file.
  * in: clusters_max, the limit for the number of disks.
- * out: d, open, with image as its own.
+ * out: d, the open disk, which now owns image.
  * returns: EDQUOT: the limit is reached; ENOSPC, ... */
 int statedir_create(int dir, const char *cluster, uint8_t *image, uint32_t clusters_max,
 		    struct statedir_disk *d);
 
 int statedir_remove(int dir, const char *cluster);
 
-/* returns: zeros of HEADWIRE_DISK_SIZE, for statedir_image_free(); NULL when there is no memory. */
+/* returns: HEADWIRE_DISK_SIZE zeroed bytes, or NULL. Free them with statedir_image_free(). */
 uint8_t *statedir_image_make(void);
 void statedir_image_free(uint8_t *image);
 

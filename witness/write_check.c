@@ -16,8 +16,8 @@ static bool read_header(const uint8_t *disk, struct disk_header *h)
 	return rc == RC_OK || rc == RC_PARTIAL;
 }
 
-/* May this block replace a copy of the header? Only if that copy is corrupt and the block agrees
- * with the other one. */
+/* A block may replace a copy of the header only if that copy is corrupt and the block agrees with
+ * the other copy. */
 static bool repairs_header(const uint8_t *disk, const uint8_t *block, uint32_t copy)
 {
 	struct disk_header there;

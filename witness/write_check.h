@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * witness: decides whether a block may be written. A disk takes every block that reaches it. A
- * witness does not, so a block that was delayed for minutes changes nothing. Pure.
+ * Decides whether a block may be written. Unlike a real disk, a witness rejects stale blocks, so a
+ * block that was delayed for minutes does no harm. These functions are pure.
  */
 #ifndef QARB_WITNESS_WRITE_CHECK_H
 #define QARB_WITNESS_WRITE_CHECK_H
@@ -17,32 +17,34 @@ enum write_verdict {
 	WRITE_BAD_RANGE,    /* not whole blocks of the disk */
 	WRITE_NO_DISK,	    /* there is no quorum disk yet */
 	WRITE_HEADER,	    /* only disk init writes the header */
-	WRITE_BAD_SLOT,	    /* the block does not verify as a slot of this disk for this place */
-	WRITE_FOREIGN_SLOT, /* the slot belongs to another node than the connected one */
-	WRITE_STALE,	    /* its sequence is not above what the slot holds */
+	WRITE_BAD_SLOT,	    /* not a valid slot block for this disk and offset */
+	WRITE_FOREIGN_SLOT, /* the slot does not belong to the connected node */
+	WRITE_STALE,	    /* the block's sequence is not higher than the slot's */
 	WRITE_NOT_NEW	    /* disk init has not written a new disk */
 };
 
-/* Judge all blocks of one request against the disk as it was before the request.
- * in: disk, HEADWIRE_DISK_SIZE bytes; who, the connected client; data, size bytes for offset. */
+/* Check all blocks of one request against the disk as it was before the request.
+ * in: disk, HEADWIRE_DISK_SIZE bytes; client, the export that it opened; data, size bytes for
+ * offset. */
 enum write_verdict write_check(const uint8_t *disk, const struct export_name *client,
 			       const uint8_t *data, uint32_t size, uint64_t offset);
 
-/* returns: whether disk init has written a disk as a whole: both copies of the header verify. */
+/* returns: whether disk init has finished, which means that both copies of the header are valid. */
 bool write_check_complete(const uint8_t *disk);
 
-/* Is this a new disk, whose slots no node has used, and not the disk that is already there?
- * in: disk, complete; before, the present disk, all zero if there is none. */
+/* Check that the disk is new: no node has used its slots, and its UUID differs from the present
+ * one.
+ * in: disk, complete; before, the present disk, or zeros if there is none. */
 enum write_verdict write_check_new_disk(const uint8_t *disk, const uint8_t *before);
 
 /* out: sequence, the highest of each slot; 0 where no copy verifies. */
 void write_check_sequences(const uint8_t *disk, uint64_t sequence[NODES_MAX]);
 
-/* returns: whether a slot holds less than this sequence. A slot with a copy that does not verify
- * does not count, because the corrupt block may be the newer one. */
+/* returns: whether any slot's sequence is lower than the given one. A slot with a corrupt copy is
+ * skipped, because that copy may be the newer one. */
 bool write_check_rolled_back(const uint8_t *disk, const uint64_t sequence[NODES_MAX]);
 
-/* returns: why, as the end of a sentence. */
+/* returns: the reason, for a log message. */
 const char *write_check_text(enum write_verdict verdict);
 
 #endif

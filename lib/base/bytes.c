@@ -15,7 +15,7 @@ void bytes_reader_init(struct bytes_reader *r, const uint8_t *data, size_t size)
 	r->failed = false;
 }
 
-/* returns: where the next `size` bytes are, or NULL from the first failure on. */
+/* returns: the next `size` bytes, or NULL once any call has failed. */
 static const uint8_t *consume(struct bytes_reader *r, size_t size)
 {
 	const uint8_t *p;
@@ -89,7 +89,7 @@ void bytes_writer_init(struct bytes_writer *w, uint8_t *data, size_t size)
 	w->failed = false;
 }
 
-/* returns: room for the next `size` bytes, or NULL from the first failure on. */
+/* returns: space for the next `size` bytes, or NULL once any call has failed. */
 static uint8_t *reserve(struct bytes_writer *w, size_t size)
 {
 	uint8_t *p;

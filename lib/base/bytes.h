@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * base: little-endian integers in bytes.
+ * Little-endian integers in byte buffers.
  *
- * bytes_load_*() and bytes_store_*() are for blocks of fixed offsets whose bounds the compiler has
- * asserted.  Everything of variable length goes through a reader or a writer: both are bounded and
- * remember their first failure, so that a caller checks once at the end.
+ * bytes_load_*() and bytes_store_*() are for fixed offsets whose bounds are checked at compile
+ * time. Data of variable length goes through a reader or a writer. Both check their bounds and
+ * remember a failure, so the caller only has to check once, at the end.
  */
 #ifndef QARB_BASE_BYTES_H
 #define QARB_BASE_BYTES_H
@@ -43,21 +43,20 @@ static inline void bytes_store_u64(uint8_t *p, uint64_t v)
 	memcpy(p, &v, sizeof(v));
 }
 
-/* in: size bytes at p.  returns: whether all are zero. */
 bool bytes_all_zero(const uint8_t *p, size_t size);
 
 struct bytes_reader {
 	const uint8_t *data; /* borrowed */
 	size_t size;
 	size_t at;
-	bool failed; /* something was asked for beyond the end; every later value is 0 */
+	bool failed; /* a read went past the end; all later reads return 0 */
 };
 
 struct bytes_writer {
 	uint8_t *data; /* borrowed */
 	size_t size;
 	size_t at;
-	bool failed; /* something did not fit; nothing is written from then on */
+	bool failed; /* a write did not fit; later writes do nothing */
 };
 
 void bytes_reader_init(struct bytes_reader *r, const uint8_t *data, size_t size);
@@ -66,10 +65,10 @@ uint32_t bytes_get_u32(struct bytes_reader *r);
 uint64_t bytes_get_u64(struct bytes_reader *r);
 /* out: size bytes; zeros after a failure. */
 void bytes_get_raw(struct bytes_reader *r, void *out, size_t size);
-/* out: text of `size` bytes on the wire, NUL-terminated with nothing but zeros behind.  Text that
- * has no NUL, or anything behind it, is a failure. */
+/* Read a field of `size` bytes that holds a string padded with zeros. The read fails if the field
+ * has no NUL, or has any other byte after the NUL. */
 void bytes_get_text(struct bytes_reader *r, char *out, size_t size);
-/* Everything was there, and nothing is left. */
+/* returns: whether all reads succeeded and all input was consumed. */
 bool bytes_reader_done(const struct bytes_reader *r);
 
 void bytes_writer_init(struct bytes_writer *w, uint8_t *data, size_t size);

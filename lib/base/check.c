@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "base/check.h"
 
-/* A debugger or a core dump reads these from the faulting frame: no I/O is made here, because the
- * caller may be the deciding process, which makes no call that can block. */
+/* Keep the arguments in the stack frame, for a debugger or a core dump. Nothing is printed, because
+ * the caller may be the decider, which must never block. */
 _Noreturn void check_fail(const char *expression, const char *file, int line)
 {
 	const char *volatile check_expression = expression;

@@ -10,7 +10,7 @@
 #include "base/check.h"
 #include "base/number.h"
 
-/* What getopt_long() returns for the first option of a table; letters are below. */
+/* getopt_long() returns this plus the index for a long option, and a letter for a short one. */
 enum { COMMAND_FIRST = 256 };
 
 const char *command_program = "qarbctl";
@@ -42,7 +42,7 @@ void command_warn(const char *format, ...)
 	va_end(ap);
 }
 
-/* A wrong word, between two parts of a sentence.  returns: the exit code. */
+/* Print a usage error about `word`, with a pointer to --help. returns: the exit code. */
 static int command_misused(const char *name, const char *before, const char *word,
 			   const char *after)
 {
@@ -50,7 +50,7 @@ static int command_misused(const char *name, const char *before, const char *wor
 			      command_program, name, name[0] != 0 ? " " : "");
 }
 
-/* returns: the exit code if the value is not allowed. */
+/* returns: COMMAND_GO_ON, or the exit code if the value is invalid. */
 static int command_set_value(const struct command_option *o, const char *value)
 {
 	static const char *const forms[] = { "text", "json", "xml", "prometheus", NULL };
@@ -87,10 +87,10 @@ static int command_set_value(const struct command_option *o, const char *value)
 	return COMMAND_GO_ON;
 }
 
-/* The table as getopt_long() wants it. */
+/* Convert the option table for getopt_long(). */
 static void command_describe(const struct command_option *o, struct option *longs, char *letters)
 {
-	*letters++ = ':'; /* reports a missing value by another code than an unknown option */
+	*letters++ = ':'; /* distinguish a missing value from an unknown option */
 	*letters++ = 'h';
 	for (int i = 0; o->name != NULL; o++, i++) {
 		int valued = o->flag == NULL ? required_argument : no_argument;
@@ -107,7 +107,7 @@ static void command_describe(const struct command_option *o, struct option *long
 	*letters = 0;
 }
 
-/* getopt_long() takes a word such as -1 for an option. */
+/* Find a negative number such as -1, which getopt_long() would report as an unknown option. */
 static const char *command_negative(int argc, char **argv)
 {
 	for (int i = 1; i < argc && strcmp(argv[i], "--") != 0; i++) {
@@ -118,7 +118,7 @@ static const char *command_negative(int argc, char **argv)
 	return NULL;
 }
 
-/* in: code, of getopt_long(), which has just read `word`. */
+/* in: code, what getopt_long() returned for `word`. */
 static int command_option(const struct command_line *c, int code, const char *word)
 {
 	const char letter[] = { '-', (char)optopt, 0 };

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * How a program reads its command line, reports errors and ends.
+ * Command-line parsing, error messages and exit codes of the tools.
  *
- * A command describes its options in a table, which says where each value goes.  Every error is one
+ * A command describes its options in a table, which says where each value goes. Every error is one
  * line on standard error that begins with the program's name.
  */
 #ifndef QARB_CLI_COMMAND_H
@@ -22,7 +22,7 @@ enum {
 	COMMAND_NOT_PERMITTED = 5,
 };
 
-/* No exit code: the command line is valid. */
+/* Not an exit code: the command line is valid, so continue. */
 enum { COMMAND_GO_ON = -1 };
 
 enum command_form { FORM_TEXT = 0, FORM_JSON, FORM_XML, FORM_PROMETHEUS };
@@ -38,25 +38,25 @@ struct command_list {
 struct command_option {
 	const char *name; /* without its dashes; NULL ends a table */
 	char letter;	  /* 0: it has none */
-	/* One of these takes the value. */
+	/* Exactly one of these pointers is set, and receives the value. */
 	bool *flag; /* set to true: the option has no value */
 	const char **text;
 	struct command_list *list; /* up to `most` values */
 	uint64_t *number;	   /* from `least` to `most` */
 	enum command_form *form;   /* one of those that `allowed` names */
-	int *word;		   /* its place in `words`, which end with NULL */
+	int *word;		   /* the index in `words`, which ends with NULL */
 	uint64_t least;
 	uint64_t most;
 	const char *const *words;
 	const char *allowed; /* such as "text or json" */
-	bool unsafe;	     /* a flag that switches a safeguard off: it cannot be shortened */
+	bool unsafe;	     /* the flag disables a safeguard, so it must not be abbreviated */
 };
 
 struct command_line {
-	const char *name; /* of the command; "": the program has one alone */
+	const char *name; /* of the subcommand; "" if the program has none */
 	const char *help;
 	const struct command_option *options;
-	/* What follows the options. */
+	/* The minimum and maximum number of arguments. */
 	int least;
 	int most;
 	const char *needed; /* such as "one DEVICE" */
@@ -65,8 +65,8 @@ struct command_line {
 /* The name of the program, which every error begins with. */
 extern const char *command_program;
 
-/* Read the words behind the name of a command.  --help is known to every command.
- * out: argc and argv, the arguments that are no options; what the options point at.
+/* Parse the options and arguments of a command. Every command has --help.
+ * out: argc and argv, the remaining arguments; the variables that the option table points to.
  * returns: COMMAND_GO_ON, or the exit code. */
 int command_read(const struct command_line *c, int *argc, char ***argv);
 
@@ -75,7 +75,8 @@ struct command_choice {
 	int (*run)(int argc, char **argv);
 };
 
-/* Run the command that argv[1] names.  in: group, the words before it, behind the program's name.
+/* Run the command that argv[1] names.
+ * in: group, the enclosing command, such as "disk", or "".
  * returns: the exit code. */
 int command_choose(const struct command_choice *choices, const char *group, const char *help,
 		   int argc, char **argv);
@@ -85,13 +86,13 @@ int command_refuse(int exit_code, const char *format, ...) __attribute__((format
 /* Print a warning. The command goes on. */
 void command_warn(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
-/* The word for an enumerator, of a table by its value.  returns: "?" for a value without a word. */
+/* Look up the name of an enum value in a table. returns: "?" if it has none. */
 #define COMMAND_WORD(words, value)                                                                 \
 	command_word(words, sizeof(words) / sizeof((words)[0]), (uint32_t)(value))
 const char *command_word(const char *const *words, size_t count, uint32_t value);
 
-/* An answer that could not be written is a failure. Otherwise a file for monitoring could be cut
- * without notice.
+/* Flush standard output, and turn a write error into a failure. Otherwise a file for monitoring
+ * could be truncated unnoticed.
  * returns: the exit code of the program. */
 int command_end(int exit_code);
 

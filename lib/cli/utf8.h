@@ -5,8 +5,8 @@
 
 #include <stddef.h>
 
-/* in: text, ended by NUL.  returns: the length of the sequence it begins with, 0 if there is none:
- * overlong ones, surrogates and numbers beyond U+10FFFF are none. */
+/* returns: the length of the first character of the string, or 0 if it is not valid UTF-8. Overlong
+ * encodings, surrogates and code points above U+10FFFF are invalid. */
 size_t utf8_length(const char *text);
 
 #endif

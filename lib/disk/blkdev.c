@@ -22,7 +22,7 @@
 #define BY_ID "/dev/disk/by-id"
 #define SYS_BLOCK "/sys/class/block"
 
-/* The longest name that the kernel writes. A name that does not fit counts as none. */
+/* Fits the longest WWID that the kernel reports. A longer one is ignored. */
 enum { BLKDEV_WWID_SIZE = 300 };
 
 static enum rc rc_of_errno(int error)
@@ -54,8 +54,8 @@ static enum rc open_with(const char *path, int flags, int *fd)
 	struct stat st;
 
 	*fd = -1;
-	/* Look at the file type first: opening another kind of device may have effects of its
-	 * own. */
+	/* Check the file type first, because opening another kind of device may have side
+	 * effects. */
 	if (stat(path, &st) != 0)
 		return rc_of_errno(errno);
 	if (!S_ISBLK(st.st_mode) && !S_ISREG(st.st_mode))
@@ -108,7 +108,7 @@ enum rc blkdev_hold(const char *path, int *fd)
 	enum rc rc;
 
 	*fd = -1;
-	/* A witness lets only one client at a time make a disk. */
+	/* No lock is needed: a witness lets only one client at a time create a disk. */
 	if (witnessaddr_is(path))
 		return RC_OK;
 	if (stat(path, &st) != 0)
@@ -117,7 +117,7 @@ enum rc blkdev_hold(const char *path, int *fd)
 	 * any namespace), swap, device-mapper or md. On a whole disk its partitions count, too. */
 	if (S_ISBLK(st.st_mode))
 		return open_with(path, O_RDONLY | O_EXCL, fd);
-	/* A network filesystem gives the lock to a single writer. */
+	/* Open for writing, because NFS grants an exclusive lock only to a writer. */
 	rc = open_with(path, O_RDWR, fd);
 	if (rc == RC_OK && flock(*fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
 		(void)close(*fd);
@@ -250,8 +250,8 @@ enum rc blkdev_read_header(int fd, struct disk_header *h)
 	return rc;
 }
 
-/* A world wide name belongs to the device itself. device-mapper's uuid names a multipath
- * device as a whole. */
+/* Rank the names in /dev/disk/by-id; lower is more stable. The device-mapper UUID comes first,
+ * because it names a multipath device as a whole. */
 static int by_id_rank(const char *name)
 {
 	static const char *const best[] = { "dm-uuid-", "wwn-", "nvme-eui.", "scsi-" };
@@ -291,7 +291,7 @@ enum rc blkdev_by_id(uint64_t dev, char *path, size_t size)
 	return RC_OK;
 }
 
-/* in: a name of SYS_BLOCK and an attribute.  out: its line, empty if it is not there. */
+/* Read a sysfs attribute of a block device. out: line, empty if the attribute is missing. */
 static void sys_line(const char *root, const char *name, const char *attribute,
 		     char line[BLKDEV_WWID_SIZE])
 {
@@ -303,9 +303,8 @@ static void sys_line(const char *root, const char *name, const char *attribute,
 		(void)smallfile_read_line(path, line, BLKDEV_WWID_SIZE - 1);
 }
 
-/* NVMe has the name of a namespace at the block device. SCSI has the name of a unit at the device
- * behind it. device-mapper has a name for each device that it made. For a partition, ".." leads to
- * its disk. */
+/* Find the WWID. NVMe has it on the block device, SCSI on the underlying device, and device-mapper
+ * has a UUID instead. For a partition, ".." leads to its disk. */
 static void sys_wwid(const char *root, const char *name, char wwid[BLKDEV_WWID_SIZE])
 {
 	static const char *const places[][2] = { { "wwid", "../wwid" },
@@ -344,7 +343,7 @@ static bool sys_has_holder(const char *root, const char *name, const char *subdi
 	return held;
 }
 
-/* Is the device one path of a multipath device, or part of another device, or on such a disk? */
+/* Is the device, or the disk of this partition, part of another device such as multipath? */
 static bool sys_held(const char *root, const char *name)
 {
 	char number[BLKDEV_WWID_SIZE];
@@ -354,7 +353,7 @@ static bool sys_held(const char *root, const char *name)
 	       (number[0] != 0 && sys_has_holder(root, name, "../holders"));
 }
 
-/* returns: whether the walk goes on. */
+/* returns: whether to continue the scan. */
 static bool scan_one(const char *root, const char *name, blkdev_see *see, void *context)
 {
 	struct disk_header h;
@@ -408,13 +407,13 @@ void blkdev_scan(const char *root, blkdev_see *see, void *context)
 		free(entry);
 }
 
-/* How strongly the facts speak for a disk with the right label. */
+/* Preference among disks that have the right label; higher is better. */
 enum label_rank { LABEL_ALONE = 0, LABEL_NAMED, LABEL_USED };
 
 struct label_search {
 	const char *label;
 	const struct blkdev_known *known;
-	enum label_rank rank; /* of the disk that was found; disks of a lower rank do not count */
+	enum label_rank rank; /* of the best disk so far */
 	char *path;
 	char *other;
 	size_t size;
@@ -441,8 +440,8 @@ static bool match_label(void *context, const struct blkdev_seen *d)
 	if (rank > s->rank)
 		s->rc = RC_NOTFOUND;
 	s->rank = rank;
-	/* The same device by another path is no second disk. A copy also has the same UUID, but
-	 * another name. */
+	/* Another path to the same device is not a second disk. A copy has the same UUID too, but a
+	 * different WWID. */
 	if (s->rc == RC_BUSY || (s->rc == RC_OK && memcmp(s->uuid, uuid, UUID_SIZE) == 0 &&
 				 s->wwid[0] != 0 && strcmp(s->wwid, d->wwid) == 0))
 		return true;

@@ -37,7 +37,7 @@ static enum rc blknet_fault(enum rc rc, const char *why)
 	return rc;
 }
 
-/* in: path.  out: a, with an export. */
+/* out: a. The path must name an export. */
 static enum rc blknet_parse(const char *path, struct witness_address *a)
 {
 	const char *why = witnessaddr_parse(path, a);

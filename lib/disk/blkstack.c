@@ -47,9 +47,9 @@ const char *blkstack_text(enum blkstack_kind kind)
 	return (size_t)kind < ARRAY_SIZE(texts) ? texts[kind] : "?";
 }
 
-/* ---- LVM's metadata, as far as the lock manager's name ---- */
+/* ---- just enough LVM metadata to find the lock type ---- */
 
-/* A label in one of the first sectors says where the header of a physical volume is.
+/* A label in one of the first sectors points to the header of the physical volume.
  * returns: its offset, 0 if there is none. */
 static size_t lvm_header(const uint8_t *start, size_t size)
 {
@@ -90,8 +90,8 @@ static size_t lvm_metadata(const uint8_t *start, size_t size)
 	return 0;
 }
 
-/* Does the text have a lock_type other than none? The text is circular: it may continue behind the
- * area's own header. */
+/* Does the metadata text have a lock_type other than none? The area is a ring buffer, so the text
+ * may wrap around and continue after the area's header. */
 static bool lvm_text_is_shared(const uint8_t *area, size_t area_size, size_t from, size_t size)
 {
 	static const char key[] = "lock_type = \"";
@@ -216,7 +216,7 @@ static enum blkstack_kind kind_by_name(const struct walk *w, const char *name)
 {
 	if (strncmp(name, "drbd", 4) == 0)
 		return BLKSTACK_DRBD;
-	/* A backing device of a cache has this folder too. */
+	/* The backing device of a cache has a bcache directory too. */
 	if (strncmp(name, "bcache", 6) == 0 || sys_has(w, name, "bcache"))
 		return BLKSTACK_BCACHE;
 	if (strncmp(name, "zram", 4) == 0)
@@ -224,7 +224,7 @@ static enum blkstack_kind kind_by_name(const struct walk *w, const char *name)
 	return sys_has(w, name, "md") ? BLKSTACK_MD : BLKSTACK_PLAIN;
 }
 
-/* The folder of a partition lies in that of its disk. */
+/* In sysfs, a partition is a subdirectory of its disk. */
 static void walk_to_disk(struct walk *w, const char *name, bool below_lvm)
 {
 	char path[STACK_PATH_SIZE];

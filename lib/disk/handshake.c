@@ -10,11 +10,11 @@
 #include <unistd.h>
 
 enum {
-	HANDSHAKE_WAIT_US = 50000, /* for an answer, before libnbd asks for it again */
+	HANDSHAKE_WAIT_US = 50000, /* how long one read may block before libnbd retries it */
 	HANDSHAKE_STACK_SIZE = 512 * 1024,
 };
 
-/* Let reads from the socket wait, or return at once. */
+/* Make reads from the socket blocking (with a timeout) or non-blocking. */
 static bool set_waiting(int fd, bool waiting)
 {
 	struct timeval limit = { 0, waiting ? HANDSHAKE_WAIT_US : 0 };
@@ -32,7 +32,7 @@ static void *run_handshake(void *context)
 
 	while (nbd_aio_is_ready(g->nbd) != 1 && nbd_poll(g->nbd, -1) >= 0)
 		continue;
-	/* libnbd keeps the text of an error for each thread. */
+	/* libnbd's error text is per thread, so copy it here. */
 	text = nbd_get_error();
 	(void)snprintf(g->why, sizeof(g->why), "%s", text != NULL ? text : "failed");
 	atomic_store(&g->done, true);

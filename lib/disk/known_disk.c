@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Records which disk had a label when this node last used it; a part of blkdev.h. */
+/* Records which disk had a label when this node last used it. See blkdev.h. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -33,7 +33,7 @@ static bool parse_uuid(const char *text, uint8_t uuid[UUID_SIZE])
 	return strncmp(text, again, sizeof(again) - 1) == 0;
 }
 
-/* A label has no character that a file's name must not have (headwire_label_allowed()). */
+/* Every valid label is safe in a file name (headwire_label_allowed()). */
 static void record_name(const char *label, char name[NAME_SIZE + 8])
 {
 	(void)snprintf(name, NAME_SIZE + 8, "disk-%s", label);
@@ -50,7 +50,7 @@ enum rc blkdev_recall(const char *dir, const char *label, const char *cluster_na
 	if (statefile_read(dir != NULL ? dir : STATE_DIR, name, line, sizeof(line)) != RC_OK ||
 	    !parse_uuid(line, uuid))
 		return RC_NOTFOUND;
-	/* A disk that this node used in another cluster says nothing about this one's. */
+	/* Ignore a record from the time when this node belonged to another cluster. */
 	return line[length] == ' ' && strcmp(line + length + 1, cluster_name) == 0 ? RC_OK
 										   : RC_NOTFOUND;
 }

@@ -70,7 +70,7 @@ enum rc witness_resolve(const struct witness_address *a, struct witness_hosts *h
 
 /* ---- keys ---- */
 
-/* The first name in the file is the one that this node uses. */
+/* This node uses the identity on the first line of the key file. */
 static bool keys_user(const char *path, char user[WITNESS_USER_SIZE])
 {
 	ssize_t n = smallfile_read(AT_FDCWD, path, 0, user, WITNESS_USER_SIZE);
@@ -82,7 +82,7 @@ static bool keys_user(const char *path, char user[WITNESS_USER_SIZE])
 	return strchr(user, '\n') == NULL;
 }
 
-/* With an expired certificate the witness would only break off the connection.
+/* The witness would reject an expired certificate without giving a reason, so check it here.
  * out: why.
  * returns: whether the certificate has expired. */
 static bool certificate_expired(const char *dir, char *why)
@@ -116,12 +116,12 @@ static bool use_keys(struct nbd_handle *h, const char *dir)
 struct attempt {
 	struct nbd_handle *nbd; /* NULL: it has failed */
 	const char *address;
-	struct handshake handshake; /* begun when the machine at the other end has answered */
+	struct handshake handshake; /* begins when the TCP connection is established */
 };
 
-enum { ATTEMPTS_MAX = 2 * WITNESS_ADDRESSES_MAX }; /* the first ones, and those that ask again */
+enum { ATTEMPTS_MAX = 2 * WITNESS_ADDRESSES_MAX }; /* a first attempt and a retry per address */
 
-/* Data on its way in a failed connection is of no use: drop it. */
+/* Close the connection with a reset, so that unsent data is discarded. */
 static void abort_connection(struct nbd_handle *h)
 {
 	static const struct linger none = { .l_onoff = 1, .l_linger = 0 };
@@ -149,7 +149,7 @@ static bool is_file(const char *dir, const char *name)
 	return access(path, F_OK) == 0;
 }
 
-/* libnbd's messages name its functions. These texts name the key or setting to check. */
+/* libnbd's errors name its internal functions. Translate them into what the user has to check. */
 static const char *explain_error(const char *text, bool psk)
 {
 	const struct {
@@ -179,12 +179,12 @@ static const char *explain_error(const char *text, bool psk)
 	return text;
 }
 
-/* in: text, what libnbd says, or NULL. */
+/* in: text, libnbd's error, or NULL. */
 static void fail_attempt(struct witness *w, const struct witness_params *params, struct attempt *a,
 			 const char *text)
 {
-	/* Always report the same address, so that the text can be compared with the
-	 * previous one. */
+	/* Always report the error of the first failed address, so that repeated errors have the
+	 * same text and are logged only once. */
 	if (w->why_of == NULL || a->address <= w->why_of) {
 		w->why_of = a->address;
 		(void)snprintf(w->why, sizeof(w->why), "%s port %u: %s", a->address, params->port,
@@ -215,7 +215,6 @@ static void begin_attempt(struct witness *w, const struct witness_params *params
 		fail_attempt(w, params, a, nbd_get_error());
 }
 
-/* Has the machine at the other end answered? */
 static bool is_connected(const struct attempt *a)
 {
 	struct sockaddr_storage peer;
@@ -225,7 +224,7 @@ static bool is_connected(const struct attempt *a)
 	       getpeername(nbd_aio_get_fd(a->nbd), (struct sockaddr *)&peer, &size) == 0;
 }
 
-/* The machine at the other end has answered, or the attempt to connect has failed. */
+/* Call this when the socket is ready: it is connected, or connecting has failed. */
 static void advance_attempt(struct witness *w, const struct witness_params *params,
 			    struct attempt *a)
 {
@@ -239,9 +238,9 @@ static void advance_attempt(struct witness *w, const struct witness_params *para
 	}
 }
 
-/* Send a second request to silent addresses, even if the first attempt is connected: the other end
- * may have lost it. The first attempt goes on, because a path may just be slow. An address is given
- * up when both attempts have failed. */
+/* Start a second attempt for each address that has not answered, in case the first request was
+ * lost. The first attempt continues, because the path may just be slow. An address is given up when
+ * both attempts have failed. */
 static void retry_silent_addresses(struct witness *w, const struct witness_params *params,
 				   struct attempt *list)
 {
@@ -256,7 +255,7 @@ static void retry_silent_addresses(struct witness *w, const struct witness_param
 	}
 }
 
-enum { DONE = ATTEMPTS_MAX }; /* the place of done_fd in the poll list */
+enum { DONE = ATTEMPTS_MAX }; /* the index of done_fd in the poll list */
 
 static void wait_for_attempts(struct witness *w, struct attempt *list, struct pollfd p[DONE + 1])
 {
@@ -273,8 +272,9 @@ static void wait_for_attempts(struct witness *w, struct attempt *list, struct po
 		(void)eventfd_read(w->done_fd, &count);
 }
 
-/* One look at all attempts.  out: left, how many go on.  returns: the one that is ready, or NULL.
- */
+/* Wait briefly, and advance all attempts.
+ * out: left, the number still running.
+ * returns: an attempt that is ready, or NULL. */
 static struct attempt *poll_attempts(struct witness *w, const struct witness_params *params,
 				     struct attempt *list, uint32_t *left)
 {
@@ -290,7 +290,7 @@ static struct attempt *poll_attempts(struct witness *w, const struct witness_par
 				return a;
 			fail_attempt(w, params, a, a->handshake.why);
 		}
-		/* On the loopback device the greeting may be over before the first wait. */
+		/* On the loopback device the handshake may be complete before the first wait. */
 		if (a->nbd != NULL && !a->handshake.begun && nbd_aio_is_ready(a->nbd) == 1)
 			return a;
 		if (p[i].revents != 0)
@@ -316,7 +316,7 @@ static bool has_keys(struct witness *w, const struct witness_params *params)
 	return good;
 }
 
-/* returns: the attempt that is ready, NULL: none, in the time that is given. */
+/* returns: the first attempt that is ready, or NULL if none is ready in time. */
 static struct attempt *try_all(struct witness *w, const struct witness_params *params,
 			       struct attempt *list, bool *ending)
 {
@@ -353,8 +353,8 @@ enum rc witness_connect(struct witness *w, const struct witness_params *params)
 	struct attempt *ready;
 	bool ending = false;
 
-	/* gnutls writes to a connection like to any file, and a closed connection
-	 * raises SIGPIPE. */
+	/* GnuTLS writes to the socket without MSG_NOSIGNAL, so a closed connection raises
+	 * SIGPIPE. */
 	(void)signal(SIGPIPE, SIG_IGN);
 	w->why[0] = 0;
 	w->why_of = NULL;
@@ -395,7 +395,7 @@ void witness_close(struct witness *w)
 
 /* ---- blocks ---- */
 
-/* in: error, of the reply. */
+/* in: error, the errno in the witness's reply. */
 static enum rc explain_refusal(struct witness *w, int error)
 {
 	const char *text = NULL;
@@ -426,7 +426,7 @@ static enum rc explain_refusal(struct witness *w, int error)
 	return rc;
 }
 
-/* in: cookie, of a request that was sent, or -1. */
+/* in: cookie, libnbd's id of the request, or -1 if sending failed. */
 static enum rc wait_for_reply(struct witness *w, int64_t cookie, uint32_t timeout_ms)
 {
 	uint64_t now_ms = clock_now_ms();

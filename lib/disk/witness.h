@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A connection to a witness, which serves a quorum disk over the network. Every call ends
- * within the time that it is given.
+ * A connection to a witness, which serves a quorum disk over the network. Every call that has a
+ * timeout returns within it.
  */
 #ifndef QARB_DISK_WITNESS_H
 #define QARB_DISK_WITNESS_H
@@ -22,7 +22,7 @@ enum {
 
 #define WITNESS_KEYS "/etc/qarb/tls"
 
-/* The addresses of the hosts. Resolving them may take long; connecting does not. */
+/* Resolved addresses. Resolving is a separate step, because it has no timeout. */
 struct witness_hosts {
 	uint32_t count;
 	char address[WITNESS_ADDRESSES_MAX][WITNESS_ADDRESS_SIZE];
@@ -32,13 +32,13 @@ struct witness_params {
 	const struct witness_hosts *hosts;
 	uint32_t port;
 	bool tls;
-	const char *keys; /* folder */
+	const char *keys; /* directory */
 	const struct export_name *name;
 	uint32_t timeout_ms;
-	/* After this time an address that has not answered gets a second request, in addition to
-	 * the first. The kernel repeats its own request only after seconds. 0: never. */
+	/* Interval for additional attempts on an address that has not answered. The kernel would
+	 * only retransmit after seconds. 0: no additional attempts. */
 	uint32_t again_ms;
-	/* Must this process end? Called while waiting; may be NULL. */
+	/* Called while waiting; returns true to abort. May be NULL. */
 	bool (*must_end)(void *context);
 	void *context;
 };
@@ -47,10 +47,10 @@ struct nbd_handle;
 
 struct witness {
 	struct nbd_handle *nbd;	    /* NULL: not connected */
-	char why[WITNESS_WHY_SIZE]; /* why the last call failed, for people */
-	const char *why_of;	    /* of connecting: the address that `why` is about */
-	bool heard;		    /* of connecting: some machine answered, even if it refused */
-	int done_fd;		    /* of connecting: for its greetings */
+	char why[WITNESS_WHY_SIZE]; /* error message of the last call */
+	const char *why_of;	    /* while connecting: the address that `why` is about */
+	bool heard;		    /* while connecting: a server answered, even if it refused */
+	int done_fd;		    /* while connecting: signalled by handshakes */
 	int64_t late;		    /* the request that was not answered in time, 0: none */
 };
 
@@ -68,14 +68,14 @@ void witness_close(struct witness *w);
 /* The data is durable when this returns RC_OK. A connection that fails is closed, and the data may
  * still arrive.
  * returns: RC_OK | RC_GONE: connect again | RC_TIMEOUT: the answer may still come, and until then
- * the connection cannot be used for anything else | RC_REFUSED: the witness does not take the data,
- * now or later | RC_IO: the witness cannot write, and errno says why. */
+ * the connection cannot be used for anything else | RC_REFUSED: the witness rejects the data, and a
+ * retry will not help | RC_IO: the witness cannot write, and errno says why. */
 RC_MUST_CHECK enum rc witness_write(struct witness *w, const void *data, size_t size,
 				    uint64_t offset, uint32_t timeout_ms);
 RC_MUST_CHECK enum rc witness_read(struct witness *w, void *data, size_t size, uint64_t offset,
 				   uint32_t timeout_ms);
 
-/* After RC_TIMEOUT. returns: whether the answer has come and reports success. */
+/* Call this after RC_TIMEOUT. returns: whether the reply has arrived and reports success. */
 bool witness_answered(struct witness *w);
 
 #endif

@@ -9,7 +9,8 @@ static bool is_blank(char c)
 	return c == ' ' || c == '\t' || c == '\n' || c == '\r';
 }
 
-/* One word, which begins at *text.  out: to, behind its NUL; text, behind it. */
+/* Copy the word at *text to *to, and advance both pointers past it.
+ * returns: NULL, or an error text. */
 static const char *parse_word(const char **text, char **to)
 {
 	const char *at = *text;

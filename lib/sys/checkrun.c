@@ -20,15 +20,15 @@
 #include "sys/clock.h"
 
 enum {
-	CHECKRUN_FD = 3, /* of the outcome, in the process that runs the check */
+	CHECKRUN_FD = 3, /* the runner process writes the outcome here */
 	CHECKRUN_READ_SIZE = 16384,
 	CHECKRUN_STACK = 8 * 1024 * 1024,
-	CHECKRUN_OLD_FILES = 1024, /* looked at by kernels without close_range() */
-	CHECKRUN_KILL_MS = 10,	   /* between attempts to kill what is left, at first */
+	CHECKRUN_OLD_FILES = 1024, /* descriptors to close if there is no close_range() */
+	CHECKRUN_KILL_MS = 10,	   /* first pause between attempts to kill descendants */
 	CHECKRUN_KILL_MAX_MS = 1000,
 };
 
-/* What the process of one run knows. */
+/* State of the runner process. */
 struct run {
 	const struct check_config *c;
 	const char *const *extra_env;
@@ -38,7 +38,7 @@ struct run {
 	int failed_fd; /* errno of an exec that failed */
 	pid_t pid;
 	struct check_outcome outcome;
-	char line[CHECK_OUTPUT_SIZE]; /* being read */
+	char line[CHECK_OUTPUT_SIZE]; /* the current, incomplete line */
 	size_t length;
 };
 
@@ -51,7 +51,7 @@ static void checkrun_limits(void)
 
 	if (fd >= 0)
 		(void)!write(fd, "0", 1);
-	/* The daemon's own stack is small. */
+	/* Do not pass on the small stack limit of the daemon. */
 	if (getrlimit(RLIMIT_STACK, &l) == 0) {
 		l.rlim_cur = l.rlim_max < CHECKRUN_STACK ? l.rlim_max : CHECKRUN_STACK;
 		(void)setrlimit(RLIMIT_STACK, &l);
@@ -114,7 +114,7 @@ static _Noreturn void checkrun_exec(const struct run *r, int output, int failed)
 	_exit(127);
 }
 
-/* ---- its output ---- */
+/* ---- the program's output ---- */
 
 /* Keep the last line that is not blank. */
 static void checkrun_keep(struct run *r, const char *text, size_t size)
@@ -146,7 +146,7 @@ static void checkrun_read(struct run *r)
 	}
 }
 
-/* ---- its end ---- */
+/* ---- the program's exit ---- */
 
 /* returns: whether the program has ended. */
 static bool checkrun_reap(struct run *r)
@@ -175,8 +175,8 @@ static bool checkrun_reap(struct run *r)
 	return ended;
 }
 
-/* Kill every descendant of this process. Orphans become its own children, whatever they did to
- * escape. */
+/* Kill all children. This process is a subreaper, so their orphans become its children and are
+ * killed by the next call. */
 static void checkrun_kill_children(void)
 {
 	char path[64];
@@ -191,8 +191,8 @@ static void checkrun_kill_children(void)
 		(void)fclose(f);
 }
 
-/* Returns when no process is left. A process that waits in the kernel, for example for a filesystem
- * that hangs, dies when the wait ends. */
+/* Kill all descendants and wait until they are gone. A process that is blocked in the kernel, for
+ * example on a hung filesystem, only dies when it is unblocked. */
 static void checkrun_clean(struct run *r)
 {
 	int pause_ms = CHECKRUN_KILL_MS;
@@ -211,7 +211,7 @@ static void checkrun_clean(struct run *r)
 	}
 }
 
-/* returns: whether an outcome is known; false: it is no longer wanted. */
+/* returns: true if there is an outcome, false if the parent has dropped the run. */
 static bool checkrun_wait(struct run *r)
 {
 	uint64_t end_ms = r->start_ms + r->c->timeout_ms;
@@ -297,7 +297,7 @@ static _Noreturn void checkrun_run(const struct check_config *c, const char *con
 	_exit(0);
 }
 
-/* ---- who wants to know ---- */
+/* ---- the parent ---- */
 
 static void checkrun_close_rest(void)
 {
@@ -317,8 +317,8 @@ bool checkrun_start(const struct check_config *c, const char *const *extra_env, 
 		return false;
 	r->pid = fork();
 	if (r->pid == 0) {
-		/* A check that hangs must not keep any file of the daemon open, least of
-		 * all its lock. */
+		/* A check that hangs must not keep any file of the daemon open, especially not the
+		 * lock file. */
 		if (ends[1] != CHECKRUN_FD)
 			(void)dup3(ends[1], CHECKRUN_FD, O_CLOEXEC);
 		checkrun_close_rest();
@@ -344,7 +344,7 @@ bool checkrun_take(struct checkrun *r, struct check_outcome *outcome)
 	}
 	if (n < 0 && (errno == EAGAIN || errno == EINTR))
 		return false;
-	/* Its pipe is closed, so it exits now. */
+	/* The runner has closed its pipe, so it is exiting and waitpid() does not block. */
 	(void)close(r->fd);
 	(void)waitpid(r->pid, NULL, 0);
 	r->fd = -1;

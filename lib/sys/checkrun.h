@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * One run of one check, in a process of its own that may block for any time. It reports
- * the outcome as soon as it is known, kills whatever the check left behind, and ends when
- * nothing is left.
+ * Runs one check without blocking the caller. A runner process starts the program, reports the
+ * outcome as soon as it is known, kills any processes that the check left behind, and then exits.
  */
 #ifndef QARB_SYS_CHECKRUN_H
 #define QARB_SYS_CHECKRUN_H
@@ -20,18 +19,18 @@ struct checkrun {
 	bool outcome_taken;
 };
 
-/* in: more, for the environment: "NAME=value", ended by NULL; NULL: only QARB_CHECK, the check's
- * name.
+/* in: extra_env, "NAME=value" strings ended by NULL. If it is NULL, QARB_CHECK is set to the name
+ * of the check.
  * out: r.
  * returns: whether the check was started; if not, errno has the reason. */
 bool checkrun_start(const struct check_config *c, const char *const *extra_env, struct checkrun *r);
-/* Call this after r->fd was readable.
+/* Call this when r->fd is readable.
  * out: outcome, on true.
- * returns: whether an outcome came; r->pid is 0 when nothing is left of the run. */
+ * returns: whether there is an outcome. r->pid becomes 0 once all processes of the run are gone. */
 bool checkrun_take(struct checkrun *r, struct check_outcome *outcome);
-/* out: text, how a run has ended. */
+/* out: text, a description of the outcome. */
 void checkrun_describe(const struct check_outcome *o, char *text, size_t size);
-/* Kill everything that is left of the run, without waiting for it. */
+/* Make the runner kill the check. This does not wait. */
 void checkrun_drop(struct checkrun *r);
 
 #endif

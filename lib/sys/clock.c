@@ -30,7 +30,7 @@ uint64_t clock_day_ms(void)
 	uint64_t after_us;
 	uint64_t day_us;
 
-	/* A pause between reading the two clocks would count as a difference between them. */
+	/* If this process is preempted between the two clocks, the offset is wrong: try again. */
 	for (int i = 0; i < CLOCK_ATTEMPTS; i++) {
 		before_us = clock_now_us();
 		day_us = clock_read_us(CLOCK_REALTIME);
@@ -38,7 +38,7 @@ uint64_t clock_day_ms(void)
 		if (after_us - before_us < CLOCK_PAUSE_US)
 			break;
 	}
-	/* A machine without a battery starts in 1970. */
+	/* A machine without a hardware clock boots in 1970. */
 	return day_us > after_us ? (day_us - after_us) / 1000U : 0;
 }
 

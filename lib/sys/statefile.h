@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Small files of one line in the state folder. */
+/* One-line files in the state directory. */
 #ifndef QARB_SYS_STATEFILE_H
 #define QARB_SYS_STATEFILE_H
 
@@ -7,13 +7,13 @@
 
 #include "base/rc.h"
 
-/* What the daemon keeps across its restarts. */
+/* Holds the state that survives a restart of the daemon. */
 #define STATE_DIR "/var/lib/qarb"
 
-/* out: line, without its end.
- * returns: RC_OK | RC_NOTFOUND: there is no such file, or it has not exactly one line that fits. */
+/* out: line, without its newline.
+ * returns: RC_OK | RC_NOTFOUND: the file is missing, or is not exactly one line that fits. */
 RC_MUST_CHECK enum rc statefile_read(const char *dir, const char *name, char *line, size_t size);
-/* Replace the whole file. returns: RC_OK | RC_IO: the file is as it was before. */
+/* Replace the file atomically. returns: RC_OK | RC_IO: the file is unchanged. */
 RC_MUST_CHECK enum rc statefile_write(const char *dir, const char *name, const char *line);
 
 #endif

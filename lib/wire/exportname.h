@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * wire: the name of an export of a witness, which says whose disk is meant and who connects:
+ * The NBD export name tells a witness which disk the client wants, and who the client is:
  *
- *   CLUSTER                  reads
- *   CLUSTER/node/ID/START    the daemon of node ID, in its start START, 16 hexadecimal digits
- *   CLUSTER/repair           qarbctl disk repair: blocks that do not verify, and slots
- *   CLUSTER/init             qarbctl disk init: makes the disk where there is none
- *   CLUSTER/init/force       the same, in the place of one that is there
+ *   CLUSTER                  read only
+ *   CLUSTER/node/ID/START    the daemon of node ID; START is 16 hexadecimal digits
+ *   CLUSTER/repair           qarbctl disk repair: may write slots and a corrupt header
+ *   CLUSTER/init             qarbctl disk init: creates the disk if there is none
+ *   CLUSTER/init/force       the same, but replaces an existing disk
  */
 #ifndef QARB_WIRE_EXPORTNAME_H
 #define QARB_WIRE_EXPORTNAME_H
@@ -31,17 +31,17 @@ struct export_name {
 	char cluster[NAME_SIZE];
 	enum export_role role;
 	uint32_t node_id; /* EXPORT_NODE; never 0 */
-	uint64_t start;	  /* EXPORT_NODE: random, of one start of the daemon */
+	uint64_t start;	  /* EXPORT_NODE: random, new at each start of the daemon */
 };
 
-/* returns: whether it may stand for CLUSTER: 1 to 63 letters, digits and . _ - , the first of them
- * a letter or digit, so that no path can be made of it. */
+/* returns: whether this is a valid CLUSTER: 1 to 63 letters, digits and . _ - characters, beginning
+ * with a letter or digit. Such a name is safe as a file name. */
 bool exportname_cluster_allowed(const char *cluster);
 
-/* out: e, written only if text is such a name.  returns: whether it is, to the letter. */
+/* out: e, written only on success. returns: whether text is a valid export name. */
 bool exportname_parse(const char *text, struct export_name *e);
 
-/* in: e, its cluster allowed.  out: text, EXPORTNAME_SIZE bytes. */
+/* in: e, with a valid cluster name. out: text, EXPORTNAME_SIZE bytes. */
 void exportname_format(const struct export_name *e, char *text);
 
 #endif

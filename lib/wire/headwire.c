@@ -29,7 +29,7 @@ bool headwire_label_allowed(const char *label)
 	return true;
 }
 
-/* in: name, size bytes.  returns: whether it ends within them and holds no control character. */
+/* returns: whether name ends within NAME_SIZE bytes and has no control character. */
 static bool name_allowed(const char *name)
 {
 	size_t length = strnlen(name, NAME_SIZE);
@@ -62,7 +62,7 @@ static bool map_allowed(const struct slot_map *map)
 	return true;
 }
 
-/* What format 1 allows. A later format that programs of format 1 may read must keep to it. */
+/* The limits of format 1. They also apply to later formats that a format 1 program may read. */
 static bool header_allowed(const struct disk_header *h)
 {
 	return headwire_label_allowed(h->label) && name_allowed(h->cluster_name) &&
@@ -98,7 +98,7 @@ void headwire_encode(const struct disk_header *h, uint32_t copy, uint8_t *block)
 	bytes_store_u32(block + HEAD_AT_SUM, crc32c_sum(block, HEAD_AT_SUM));
 }
 
-/* in: a block whose sum is right.  out: h; returns: whether its fields are allowed. */
+/* in: a block with a correct checksum. out: h. returns: whether its fields are valid. */
 static bool get_header(const uint8_t *block, struct disk_header *h)
 {
 	struct bytes_reader r;

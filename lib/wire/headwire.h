@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * wire: the header of a disk, two copies of 4096 bytes (doc/disk-format.md has the bytes), and
- * where everything lies.  Written by `qarbctl disk init`, never changed afterwards.
+ * The header of a quorum disk, in two copies of 4096 bytes, and the layout of the disk
+ * (doc/disk-format.md). `qarbctl disk init` writes the header, and it never changes afterwards.
  */
 #ifndef QARB_WIRE_HEADWIRE_H
 #define QARB_WIRE_HEADWIRE_H
@@ -20,35 +20,38 @@ enum {
 
 struct disk_header {
 	uint32_t version;
-	uint32_t version_oldest;      /* the oldest program format that reads this disk correctly */
+	uint32_t version_oldest;      /* programs of an older format must not use the disk */
 	char label[NAME_SIZE];	      /* headwire_label_allowed() */
 	char cluster_name[NAME_SIZE]; /* no control characters; may be empty */
 	uint32_t block_size;
 	uint64_t slot_offset; /* of slot 0, copy 0 */
-	uint64_t created_s;   /* CLOCK_REALTIME of the init, for people */
+	uint64_t created_s;   /* time of disk init, only for display */
 	bool lab;	      /* a regular file on a local filesystem, never a shared disk */
 	struct disk_facts facts;
 };
 
-/* in: label.  returns: whether it is 1 to NAME_SIZE - 1 of A-Z a-z 0-9 . _ - and begins with a
- * letter or digit: it is typed into corosync.conf and shown in tables. */
+/* returns: whether label is 1 to NAME_SIZE - 1 characters of A-Z a-z 0-9 . _ - and begins with a
+ * letter or digit. Labels must be easy to type into corosync.conf and to show in tables. */
 bool headwire_label_allowed(const char *label);
 
 /* in: h within the limits, its geometry that of format 1 (asserted); copy 0 or 1.
  * out: block, HEADWIRE_SIZE bytes, all written. */
 void headwire_encode(const struct disk_header *h, uint32_t copy, uint8_t *block);
 
-/* in: block, HEADWIRE_SIZE bytes; copy that it must be.  out: h, written only on RC_OK.
+/* in: block, HEADWIRE_SIZE bytes; copy, the expected copy number.
+ * out: h, written only on RC_OK.
  * returns: RC_OK | RC_BADMAGIC | RC_BADVERSION | RC_BADSUM | RC_MISDIRECTED | RC_BADVALUE. */
 RC_MUST_CHECK enum rc headwire_decode(const uint8_t *block, uint32_t copy, struct disk_header *h);
 
-/* in: copies, two consecutive blocks.  out: h, written on RC_OK and RC_PARTIAL.
- * returns: RC_OK: both verify and agree | RC_PARTIAL: one does | RC_BADVALUE: both verify and are
- * of different disks | else why copy 0 does not verify. */
+/* in: copies, two consecutive blocks.
+ * out: h, written on RC_OK and RC_PARTIAL.
+ * returns: RC_OK: both verify and agree | RC_PARTIAL: one does | RC_BADVALUE: both verify and
+ * belong to different disks | else why copy 0 does not verify. */
 RC_MUST_CHECK enum rc headwire_choose(const uint8_t *copies, struct disk_header *h);
 
-/* in: h; slot_index below NODES_MAX; copy 0 or 1.  returns: its byte offset on the disk.  Slots are
- * contiguous, so that the slots in use are one read from headwire_slot_offset(h, 0, 0). */
+/* in: h; slot_index below NODES_MAX; copy 0 or 1.
+ * returns: its byte offset on the disk. Slots are contiguous, so all slots in use can be read in
+ * one request from headwire_slot_offset(h, 0, 0). */
 uint64_t headwire_slot_offset(const struct disk_header *h, uint32_t slot_index, uint32_t copy);
 
 enum { HEADWIRE_UUID_TEXT_SIZE = 37 };

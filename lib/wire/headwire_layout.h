@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * wire: where each field of a header's copy lies.  test_headwire compares doc/disk-format.md with
- * this list.  Magic, both versions and the place of the sum never move in later formats.
+ * The offset of each field in a copy of the header. test_diskformat compares doc/disk-format.md
+ * with this list. The magic, both versions and the checksum keep their offsets in all later
+ * formats.
  */
 #ifndef QARB_WIRE_HEADWIRE_LAYOUT_H
 #define QARB_WIRE_HEADWIRE_LAYOUT_H

@@ -52,7 +52,7 @@ static void put_value(uint8_t *block, const struct agreed_state *v)
 		bytes_store_u32(block + AT_MAP + 8 + (size_t)4 * i, v->map.node_id[i]);
 }
 
-/* The set of arbiters that keep the register together, and the order of the blocks between them. */
+/* Encode the set of arbiters that share the register, and the order of blocks across them. */
 static void put_order(uint8_t *block, const struct slot *s)
 {
 	const struct arbiter_set *set = &s->value.set;
@@ -65,7 +65,7 @@ static void put_order(uint8_t *block, const struct slot *s)
 	bytes_store_u64(block + AT_CLAIM, s->order.claim);
 }
 
-/* A block is in the oldest format that can hold it. */
+/* A block is written in the oldest format that can represent it. */
 static uint32_t version_of(const struct slot *s)
 {
 	return s->value.grant.ahead == AHEAD_NONE && s->order.claim == 0 ? 1 : SLOTWIRE_VERSION;
@@ -133,8 +133,8 @@ static bool valid_ballot(const uint8_t *p)
 }
 
 /* in: p, a ring with its member list.
- * returns: whether the list is sound: bounded, ascending, unique, without node 0, and only
- * zeros behind it. */
+ * returns: whether the list is valid: bounded, strictly ascending, without node 0, and followed by
+ * zeros. */
 static bool valid_ring(const uint8_t *p)
 {
 	uint32_t count = bytes_load_u32(p + 12);
@@ -179,8 +179,7 @@ static bool valid_value(const uint8_t *block)
 			      (size_t)4 * (NODES_MAX - count));
 }
 
-/* The set of arbiters cannot be changed yet: a block with a changed set belongs to a
- * later release. */
+/* Changing the set of arbiters is not supported, so a block that records a change is rejected. */
 static bool valid_order(const uint8_t *block)
 {
 	uint32_t count = bytes_load_u32(block + AT_STORE_COUNT);
@@ -194,8 +193,7 @@ static bool valid_order(const uint8_t *block)
 	       bytes_load_u64(block + AT_CHANGES) == 0;
 }
 
-/* Format 1 had room for seven numbers in the same place. No release wrote any, so they
- * mean nothing. */
+/* In format 1 this area is reserved for seven proposal ids. Their values are ignored. */
 static bool valid_numbers(const uint8_t *block)
 {
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++) {
@@ -219,7 +217,7 @@ static bool valid_version(const uint8_t *block)
 	       (ahead != AHEAD_NONE || bytes_load_u64(block + AT_CLAIM) != 0);
 }
 
-/* returns: whether every field is one that the encoder writes. */
+/* returns: whether every field has a value that the encoder could have written. */
 static bool valid_fields(const uint8_t *block)
 {
 	uint32_t poison_count = bytes_load_u32(block + AT_POISON_COUNT);
@@ -244,7 +242,7 @@ static bool valid_fields(const uint8_t *block)
 	       bytes_all_zero(block + AT_TAIL, AT_SUM - AT_TAIL);
 }
 
-/* in: sum, the CRC of the bytes before AT_SUM.  returns: whether the block may be taken. */
+/* in: sum, the CRC of the bytes before AT_SUM. returns: RC_OK if the block is valid. */
 static enum rc verify_block(const uint8_t *block, uint32_t sum, const uint8_t *uuid,
 			    uint32_t slot_index, uint32_t copy)
 {
@@ -365,8 +363,8 @@ enum rc slotwire_decode(const uint8_t *block, const uint8_t uuid[UUID_SIZE], uin
 	return rc;
 }
 
-/* The computed sum stands for all bytes except the stored sum. In a block that verifies both are
- * equal, so combine them in a way that they do not cancel out. */
+/* The computed checksum covers all bytes except the stored one. In a valid block the two are equal,
+ * so combine them in such a way that they do not cancel out. */
 static uint32_t fingerprint_of(uint32_t sum, const uint8_t *block)
 {
 	return sum + 0x9e3779b1u * bytes_load_u32(block + AT_SUM);

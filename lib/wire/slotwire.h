@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * wire: one copy of a slot, 4096 bytes (doc/disk-format.md has the bytes).
+ * Encoding of one copy of a slot, 4096 bytes (doc/disk-format.md).
  *
  * Every field has a fixed place, large enough for 64 nodes. The encoder writes every byte. The
  * decoder accepts only what the encoder could have written, so that decoding and encoding again
@@ -13,7 +13,7 @@
 
 enum {
 	SLOTWIRE_SIZE = 4096,
-	SLOTWIRE_VERSION = 2, /* the newest that is read */
+	SLOTWIRE_VERSION = 2, /* the newest supported format */
 	SLOTWIRE_COPIES = 2,
 };
 
@@ -22,37 +22,37 @@ enum {
 void slotwire_encode(const struct slot *s, const uint8_t uuid[UUID_SIZE], uint32_t slot_index,
 		     uint32_t copy, uint8_t *block);
 
-/* in: block, SLOTWIRE_SIZE bytes, borrowed for the call, and what it must belong to.
+/* in: block, SLOTWIRE_SIZE bytes, and the disk, slot and copy that it must belong to.
  * out: s, written only on RC_OK, padding included.
  * returns: RC_OK | RC_BADMAGIC | RC_BADVERSION | RC_BADSUM | RC_BADUUID | RC_MISDIRECTED |
  * RC_BADVALUE. */
 RC_MUST_CHECK enum rc slotwire_decode(const uint8_t *block, const uint8_t uuid[UUID_SIZE],
 				      uint32_t slot_index, uint32_t copy, struct slot *s);
 
-/* Take the newest copy that verifies (doc/protocol.md section 3).
+/* Decode the newest valid copy (doc/protocol.md#slots). The core, not this function, compares
+ * node_id with the slot map.
  * in: copies, two consecutive blocks.
- * out: out, all of it: rc RC_OK with copy and slot; otherwise why copy 0 did not verify, with a
- * zero slot.
- * out: fingerprint, which changes with any byte of either copy, except for one chance in 2^32. The
- * caller reads again until both copies verify, or until the same pair was seen twice.
- * returns: RC_OK: both verify | RC_PARTIAL: one does | else out->rc.
- * The core judges whether node_id is that of the slot map. */
+ * out: out, always written: RC_OK with the copy and the slot, or else the error of copy 0 and a
+ * zeroed slot.
+ * out: fingerprint, a hash of both copies that misses a change once in 2^32 times. The caller reads
+ * again until both copies are valid, or until it gets the same fingerprint twice.
+ * returns: RC_OK: both copies are valid | RC_PARTIAL: one is | otherwise out->rc. */
 RC_MUST_CHECK enum rc slotwire_choose(const uint8_t *copies, const uint8_t uuid[UUID_SIZE],
 				      uint32_t slot_index, struct slot_read *out,
 				      uint64_t *fingerprint);
 
-/* The same for a quorum disk whose header has this map. If the map gives the slot to no node and
- * the slot is blank, it reads as node 0, never started. That is RC_OK, or RC_PARTIAL if copy 1 is
- * torn. If disk init wrote a block there, zeros mean that the block was lost; a running owner
- * writes it again. */
+/* Like slotwire_choose(), but also takes the slot map of the header. A blank slot that this map
+ * assigns to no node reads as node 0, never started. The result is then RC_OK, or RC_PARTIAL if
+ * copy 1 is torn. In an assigned slot, zeros mean that the block was lost; a running owner writes
+ * it again. */
 RC_MUST_CHECK enum rc slotwire_read(const uint8_t *copies, const uint8_t uuid[UUID_SIZE],
 				    const struct slot_map *header, uint32_t slot_index,
 				    struct slot_read *out, uint64_t *fingerprint);
 
-/* Has no write of this slot ever been completed? disk init leaves a slot without a node all zero.
- * The first owner writes copy 1 first, and copy 0 only when that write is complete. So a torn copy
- * 1 next to a zero copy 0 contains nothing that binds the owner.
- * in: copies, as slotwire_choose(), of which none verifies. */
+/* returns: whether no write to this slot has ever completed. disk init leaves an unassigned slot
+ * all zero. Its first owner writes copy 1 first, and copy 0 only after that write has completed. So
+ * if copy 0 is zero, a torn copy 1 holds no promise of the owner.
+ * in: copies, as for slotwire_choose(), with neither copy valid. */
 bool slotwire_blank(const uint8_t *copies);
 
 #endif

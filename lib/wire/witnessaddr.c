@@ -15,7 +15,7 @@ bool witnessaddr_is(const char *text)
 	return strncmp(text, scheme, sizeof(scheme) - 1) == 0;
 }
 
-/* in: host, length characters.  Names, and addresses of both kinds. */
+/* Accept the characters of host names and of IPv4 and IPv6 addresses. */
 static bool host_allowed(const char *host, size_t length)
 {
 	if (length == 0 || length >= WITNESSADDR_HOST_SIZE || host[0] == '-')
@@ -56,7 +56,7 @@ const char *witnessaddr_add_hosts(struct witness_address *a, const char *list)
 	return why == NULL && a->host_count == 0 ? "a host is needed" : why;
 }
 
-/* in and out: text, behind the port.  returns: NULL or what is wrong. */
+/* Parse the port and advance *text past it. returns: NULL, or an error text. */
 static const char *parse_port(const char **text, uint32_t *port)
 {
 	const char *p = *text;
@@ -75,7 +75,7 @@ static const char *parse_port(const char **text, uint32_t *port)
 	return NULL;
 }
 
-/* in and out: text, behind the hosts and the port. */
+/* Parse the hosts and the port, and advance *text past them. returns: NULL, or an error text. */
 static const char *parse_hosts(const char **text, struct witness_address *a)
 {
 	const char *p = *text;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Qarbctl disk accept: which of several disks with the same label this node uses. */
+/* `qarbctl disk accept`: chooses which of several disks with the same label this node uses. */
 #include <errno.h>
 #include <string.h>
 #include <unistd.h>
@@ -42,7 +42,7 @@ void disk_replace(const char *device, const struct disk_header *h)
 			     device, strerror(errno), h->label);
 }
 
-/* in: fd, open for reading. out: h, of a disk that belongs to this cluster. */
+/* in: fd, open for reading. out: h. Fails unless the disk belongs to this cluster. */
 static int read_header(const char *device, int fd, struct disk_header *h)
 {
 	char error[2 * CONFIG_LINE_SIZE];

@@ -9,7 +9,7 @@
 #include "config/confile.h"
 #include "qarbctl/disk/disk.h"
 
-/* A name that is too long is cut, and then matches no disk. */
+/* A name that is too long is truncated, and then matches no disk. */
 static bool ask_cluster(cmap_handle_t handle, struct disk_ring *ring)
 {
 	char *name = NULL;
@@ -21,8 +21,8 @@ static bool ask_cluster(cmap_handle_t handle, struct disk_ring *ring)
 	return error == CS_OK || error == CS_ERR_NOT_EXIST;
 }
 
-/* A node that this corosync has never seen has no key. That proves something only if this
- * corosync is in a membership itself. */
+/* corosync has no key for a node that it has never seen. A missing key only means "not a member" if
+ * this corosync has itself joined a membership. */
 static enum rc ask_node(cmap_handle_t handle, uint32_t node_id, bool *joined)
 {
 	char key[64];
@@ -44,8 +44,8 @@ static enum rc ask_node(cmap_handle_t handle, uint32_t node_id, bool *joined)
 	return RC_OK;
 }
 
-/* Same limits as in the daemon; the longest value if this one is refused. If corosync refused a
- * reload, it may have deleted the key, while the daemon still uses the old value. */
+/* Read outage_ms with the limits of the daemon. If in doubt, assume the maximum: after an invalid
+ * value or a failed reload, the daemon still uses an old value that is unknown here. */
 static uint32_t ask_outage(cmap_handle_t handle)
 {
 	char *text = NULL;

@@ -55,8 +55,8 @@ static bool read_time(const char *key, uint32_t least, uint32_t most, uint32_t o
 	return true;
 }
 
-/* A time that the daemon refuses is refused here, too: the other nodes would wait by it until
- * this node has written its own times. */
+/* Reject timings that the daemon would reject. The other nodes use the header's timings for a node
+ * until that node has published its own. */
 static bool read_timings(struct disk_defaults *d, char *error, size_t size)
 {
 	static struct config_problems problems;

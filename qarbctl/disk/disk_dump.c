@@ -11,7 +11,7 @@
 #include "wire/slotwire.h"
 
 struct disk_slot {
-	bool there; /* mapped, or something is written in it */
+	bool there; /* the slot is assigned to a node, or is not empty */
 	enum rc copy_rc[2];
 	struct slot_read read;
 };

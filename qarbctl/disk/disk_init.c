@@ -15,9 +15,9 @@
 #include "wire/slotwire.h"
 
 enum {
-	INTERVAL_MS_UNKNOWN = 1000, /* if the slots do not have one */
+	INTERVAL_MS_UNKNOWN = 1000, /* assumed for a slot that cannot be decoded */
 	INTERVALS_WATCHED = 3,
-	WATCH_ANNOUNCED_MS = 2000, /* a longer wait is explained */
+	WATCH_ANNOUNCED_MS = 2000, /* print a message before a longer wait */
 };
 
 struct init {
@@ -35,7 +35,7 @@ struct init {
 	bool block; /* a block device, which can be found by its label */
 	struct disk_header header;
 	int hold_fd;  /* -1: not held yet */
-	uint8_t *now; /* HEADWIRE_DISK_SIZE bytes: what is there */
+	uint8_t *now; /* HEADWIRE_DISK_SIZE bytes: the current content */
 	uint8_t *then;
 };
 
@@ -67,7 +67,7 @@ static int parse_options(struct init *i, int argc, char **argv)
 	return COMMAND_GO_ON;
 }
 
-/* in: text, ids with commas between. */
+/* in: text, a comma-separated list of node ids. */
 static bool parse_nodes(const char *text, struct members *m)
 {
 	char id[16];
@@ -87,7 +87,7 @@ static bool parse_nodes(const char *text, struct members *m)
 	}
 }
 
-/* Everything of the header but its UUID and time, from the options and corosync.conf. */
+/* Fill in the header, except for its UUID and creation time, from the options and corosync.conf. */
 static int fill_header(struct init *i)
 {
 	struct disk_header *h = &i->header;
@@ -108,7 +108,7 @@ static int fill_header(struct init *i)
 				      i->nodes, NODES_MAX);
 	if (d.nodes.count == 0)
 		return command_refuse(COMMAND_FAILED, "%s: no nodelist: give --nodes ID,...", path);
-	/* A name with a line end is not printed. */
+	/* Do not print a name that contains a line break. */
 	if (i->cluster && !config_copy_name(d.cluster_name, sizeof(d.cluster_name), i->cluster))
 		return command_refuse(COMMAND_USAGE,
 				      "--cluster=%s: must be at most 63 characters without blanks",
@@ -182,8 +182,8 @@ static int check_device(struct init *i, int fd)
 				      "%s: too small: %llu bytes, a quorum disk needs %d",
 				      i->device, (unsigned long long)facts.size,
 				      HEADWIRE_DISK_SIZE);
-	/* Hold the device to the end. If two commands run at once, the second one finds the disk
-	 * of the first. */
+	/* Keep the device claimed until the end, so that two commands cannot initialise it at
+	 * once. */
 	rc = blkdev_hold(i->device, &i->hold_fd);
 	if (rc != RC_OK)
 		return disk_refuse_rc(rc, i->device);
@@ -274,8 +274,8 @@ static uint32_t longest_interval_ms(uint8_t *disk)
 	return longest;
 }
 
-/* A slot that changes belongs to a node that uses the disk now. --force alone is not enough then.
- */
+/* Refuse if a slot changes, because a node is then using the disk. --force does not override
+ * this. */
 static int check_silent(struct init *i, int fd)
 {
 	uint64_t wait_ms = longest_interval_ms(i->now);
@@ -287,7 +287,7 @@ static int check_silent(struct init *i, int fd)
 	rc = headwire_choose(i->now, &h);
 	if (rc == RC_OK || rc == RC_PARTIAL)
 		wait_ms = max_u64(wait_ms, h.facts.timings.interval_ms);
-	/* No daemon writes more rarely, whatever the slot says. */
+	/* No daemon uses a longer interval, whatever the slot claims. */
 	wait_ms = min_u64(wait_ms, DEAD_MS_MAX / 3);
 	/* A node that starts may not have written its interval yet. */
 	wait_ms = wait_ms * INTERVALS_WATCHED + INTERVALS_WATCHED * 50;
@@ -310,8 +310,9 @@ static int check_silent(struct init *i, int fd)
 	return COMMAND_DONE;
 }
 
-/* out: disk, all HEADWIRE_DISK_SIZE bytes: nothing is granted, and every node counts as one that
- * may still vote (doc/protocol.md section 4). */
+/* Build the initial disk: nothing is granted, and every node is pending, that is, assumed to be
+ * possibly still voting (doc/protocol.md#the-register).
+ * out: disk, HEADWIRE_DISK_SIZE bytes. */
 static void make_image(const struct disk_header *h, uint8_t *disk)
 {
 	const struct slot_map *map = &h->facts.map;
@@ -332,7 +333,7 @@ static void make_image(const struct disk_header *h, uint8_t *disk)
 		headwire_encode(h, copy, disk + (size_t)copy * HEADWIRE_SIZE);
 }
 
-/* The header is written last, so a disk that was written in part is no quorum disk. */
+/* The header is written last, so that a partly written disk is not taken for a quorum disk. */
 static enum rc write_image(struct init *i, int fd)
 {
 	const size_t head = HEADWIRE_SLOT_OFFSET;
@@ -353,7 +354,7 @@ static enum rc write_image(struct init *i, int fd)
 	return rc;
 }
 
-/* The other nodes wait by the times of the header until a node has written its own. */
+/* The other nodes use the header's timings for a node until that node has published its own. */
 static void warn_of_timings(const struct init *i)
 {
 	uint64_t takeover_ms = timing_takeover_ms(&i->header.facts.timings);

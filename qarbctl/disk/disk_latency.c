@@ -15,7 +15,7 @@
 enum {
 	SECONDS_DEFAULT = 60,
 	SECONDS_MAX = 86400,
-	PACE_MS = 20, /* from the end of one heartbeat to the next; shorter than in any daemon */
+	PACE_MS = 20, /* pause between heartbeats; shorter than in any daemon */
 	BLOCK = HEADWIRE_BLOCK_SIZE,
 };
 
@@ -33,7 +33,7 @@ struct probe {
 	uint8_t *block;
 	uint8_t *slots;
 	struct disk_latency read, written, beat;
-	uint64_t worst_gap_us; /* between two completions; a pause of PACE_MS is part of it */
+	uint64_t worst_gap_us; /* between two completions, including the pause of PACE_MS */
 	uint64_t failed;
 	uint64_t last_end_us;
 };
@@ -83,7 +83,7 @@ uint64_t disk_latency_least_dead_ms(uint64_t beat_us)
 	return max_u64((beat_us * 8 + 2999) / 3000, DEAD_MS_MIN);
 }
 
-/* Twice the worst that was seen, because a measurement rarely sees the worst. */
+/* Allow for twice the slowest heartbeat, because a measurement rarely sees the worst case. */
 uint64_t disk_latency_advised_dead_ms(uint64_t beat_us)
 {
 	return (disk_latency_least_dead_ms(2 * beat_us) + 49) / 50 * 50;
@@ -163,9 +163,8 @@ static int check_slots(const struct probe *p, int fd, uint64_t size)
 			      p->device, p->scratch, what, HEADWIRE_DISK_SIZE);
 }
 
-/* The command writes back what it has read, so it destroys nothing. But it would undo what
- * another program writes to the same block meanwhile. So the block must be one that nothing uses.
- */
+/* The command writes back what it has read, so it destroys nothing. But it would undo another
+ * program's concurrent write, so the block must be unused. */
 static int choose_scratch(struct probe *p, int fd, const struct blkdev_facts *facts)
 {
 	int exit_code = COMMAND_DONE;
@@ -176,8 +175,8 @@ static int choose_scratch(struct probe *p, int fd, const struct blkdev_facts *fa
 		return command_refuse(COMMAND_UNSAFE, "%s: %s", p->device,
 				      p->quorum_disk ? "--scratch cannot be used with a witness"
 						     : "no quorum disk: see qarbctl disk init");
-	/* A witness accepts the same block again. It refuses the block if another one has
-	 * replaced it. */
+	/* This is safe on a witness: it accepts an unchanged block, and rejects the block once a
+	 * node has overwritten it. */
 	if (facts->witness) {
 		p->scratch = HEADWIRE_DISK_SIZE - BLOCK;
 		return COMMAND_DONE;

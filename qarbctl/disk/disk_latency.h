@@ -23,14 +23,16 @@ struct disk_latency {
 void disk_latency_add(struct disk_latency *s, uint64_t us);
 /* returns: the upper bound of the bucket, exclusive. */
 uint64_t disk_latency_bucket_us(uint32_t bucket);
-/* returns: an upper bound for this share of the values, at most the worst one. */
+/* returns: an upper bound for the given percentile, in thousandths; never more than the worst
+ * value. */
 uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille);
 
-/* in: beat_us, of the slowest heartbeat. returns: the smallest dead_ms with which such a
- * heartbeat does not cost the vote; the advised one. Both may be above DEAD_MS_MAX. */
+/* in: beat_us, the duration of the slowest heartbeat.
+ * returns: the smallest dead_ms that tolerates such a heartbeat, and the recommended dead_ms. Both
+ * may be above DEAD_MS_MAX. */
 uint64_t disk_latency_least_dead_ms(uint64_t beat_us);
 uint64_t disk_latency_advised_dead_ms(uint64_t beat_us);
-/* out: text, one line with both values. It names no value that a configuration may not have. */
+/* out: text, one line with both values. A value above the maximum is never suggested. */
 void disk_latency_advise(uint64_t beat_us, char *text, size_t size);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* `qarbctl disk repair`, the only command that writes blocks of other nodes
- * (doc/protocol.md S4). */
+/* `qarbctl disk repair`, the only command that writes blocks of other nodes (S4 in
+ * doc/protocol.md#invariants). */
 #include "qarbctl/disk/disk_repair.h"
 
 #include <string.h>
@@ -87,7 +87,7 @@ static bool is_corrupt(const struct repair *r, const uint8_t *disk, uint32_t slo
 	       verify_copy(r, disk, slot_index, 1) != RC_OK;
 }
 
-/* A release that reads only format 1 cannot read this slot. */
+/* returns: whether the slot is valid and has format 2, which older releases cannot read. */
 static bool has_format_2(const struct repair *r, const uint8_t *disk, uint32_t slot_index)
 {
 	uint64_t fingerprint;
@@ -215,9 +215,9 @@ static void show_corrupt(const struct repair *r, uint32_t slot_index)
 	(void)fflush(stdout);
 }
 
-/* The owner of the slot must be no member. If no corosync runs here that knows the members, the
- * operator says that all nodes are stopped. The corosync of another cluster does not count. It
- * means that this is the wrong machine or the wrong disk. */
+/* The owner of the slot must not be a member. If no local corosync knows the membership, the
+ * operator must declare that all nodes are stopped. If the local corosync belongs to another
+ * cluster, this is the wrong machine or the wrong disk. */
 static int check_ring(struct repair *r)
 {
 	struct disk_ring ring;
@@ -249,8 +249,8 @@ static int check_ring(struct repair *r)
 	return COMMAND_DONE;
 }
 
-/* While the slot is corrupt, no node completes a heartbeat. So after the takeover time no node
- * has a vote by this disk, not even one that this command cannot see. */
+/* While the slot is corrupt, no node completes a heartbeat. So after the takeover time no node has
+ * a vote from this disk, not even one that this command cannot see. */
 static int watch_slot(struct repair *r, uint32_t slot_index)
 {
 	struct timings times = r->found.times;
@@ -259,7 +259,7 @@ static int watch_slot(struct repair *r, uint32_t slot_index)
 	uint64_t end_ms;
 	size_t offset = (size_t)headwire_slot_offset(&r->h, slot_index, 0);
 
-	/* The owner may serve alone, with the long hold of outage_ms. */
+	/* The owner may be the last node and hold the extended lease (outage_ms). */
 	times.hold_ms = max_u32(times.hold_ms, r->outage_ms);
 	takeover_ms = timing_takeover_ms(&times);
 	end_ms = clock_now_ms() + takeover_ms;
@@ -267,7 +267,7 @@ static int watch_slot(struct repair *r, uint32_t slot_index)
 		     (unsigned long long)takeover_ms);
 	(void)fflush(stdout);
 	for (;;) {
-		/* The last look begins when the takeover time is over. */
+		/* The last read must begin after the takeover time is over. */
 		bool last = clock_now_ms() >= end_ms;
 		enum rc rc = blkdev_read(r->fd, r->then + offset,
 					 (size_t)SLOTWIRE_COPIES * SLOTWIRE_SIZE, offset);
@@ -318,7 +318,7 @@ static int write_slot(struct repair *r, uint32_t slot_index)
 	return COMMAND_DONE;
 }
 
-/* Running daemons use the contents of such a slot. */
+/* Running daemons rely on a valid slot, so it may only be cleared when all nodes are stopped. */
 static int check_stopped(const struct repair *r)
 {
 	struct disk_ring ring;
@@ -340,7 +340,8 @@ static int clear_slot(struct repair *r)
 	if (slot_index == SLOT_NONE)
 		return command_refuse(COMMAND_FAILED, "%s: node %u has no slot on this disk",
 				      r->device, r->node_id);
-	/* The new block would begin a register of this disk alone, and no node would use it. */
+	/* The new block would start a separate register on this one disk, which no node would
+	 * use. */
 	if (r->found.one_of_several)
 		return command_refuse(
 			COMMAND_UNSAFE,

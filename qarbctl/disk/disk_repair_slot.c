@@ -54,10 +54,10 @@ void disk_repair_find(const uint8_t *disk, const struct disk_header *h, struct d
 	}
 }
 
-/* The new block needs a higher ballot and sequence than the corrupt blocks had, and than an
- * earlier repair wrote. Both are unknown. Seconds since 1970, times more than anybody counts in a
- * second, are higher if the clock is right. If it is wrong, the highest number found plus a large
- * step is. */
+/* The new block needs a higher ballot and sequence than the corrupt blocks had, and than any
+ * earlier repair wrote. Those values are unknown, so take the larger of two bounds. One is the time
+ * of day, scaled to grow faster than any node counts. The other, in case the clock is wrong, is the
+ * highest value on the disk plus a large step. */
 void disk_repair_make(const struct disk_repair_found *f, uint32_t node_id, uint64_t now_s,
 		      struct slot *s)
 {

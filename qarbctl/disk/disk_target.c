@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* DEVICE on the command line: a path, or a witness whose export is the cluster. */
+/* The DEVICE argument: a path, or the address of a witness. */
 #include <string.h>
 
 #include "config/confile.h"
 #include "qarbctl/disk/disk.h"
 #include "wire/witnessaddr.h"
 
-/* out: cluster; empty if its name cannot be an export. */
+/* out: cluster; empty if the name is not valid as an export name. */
 static void configured_cluster(char cluster[NAME_SIZE])
 {
 	static struct config_items items;

@@ -14,7 +14,7 @@ enum {
 	COROSYNC_CHECK_OUTPUT_SIZE = 8192,
 };
 
-/* Take the first line with an error, else the first line, without the prefix of the log. */
+/* Take the first line with an error, else the first line, without its log prefix. */
 static void corosync_check_choose(char *text, char why[COROSYNC_CHECK_WHY_SIZE])
 {
 	char *rest = NULL;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Asks the daemon over libqb's IPC. */
+/* Sends a request to the daemon over libqb's IPC, and turns failures into exit codes. */
 #include <errno.h>
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What several commands of qarbctl need: the configuration, and the daemon's answers. */
+/* Helpers for the commands of qarbctl: reading the configuration, and querying the daemon. */
 #ifndef QARBCTL_SHARED_CTL_H
 #define QARBCTL_SHARED_CTL_H
 
@@ -10,20 +10,21 @@
 /* Read a configuration file.  in: path; NULL: /etc/corosync/corosync.conf.
  * returns: COMMAND_DONE, or the exit code; the reason was printed. */
 int ctl_read(const char *path, struct config_items *items);
-/* Read and judge it.  Every problem is printed.  returns: as ctl_read(). */
+/* Read and validate a configuration file. Every problem is printed. returns: as ctl_read(). */
 int ctl_config(const char *path, struct config *c);
 
-/* Ask the daemon.  out: r, good only with COMMAND_DONE.
+/* Send a request to the daemon.
+ * out: r, valid only with COMMAND_DONE.
  * returns: COMMAND_DONE, or the exit code; the reason was printed. */
 int ctl_ask(const struct ipc_request *q, struct ipc_response *r);
-/* The same, but nothing is printed if no daemon runs, or one that has no configuration yet.  Both
- * are COMMAND_NOT_RUNNING. */
+/* Like ctl_ask(), but returns COMMAND_NOT_RUNNING without a message if the daemon is not running or
+ * has no configuration yet. */
 int ctl_ask_running(const struct ipc_request *q, struct ipc_response *r);
 
 /* Write as much of a text as a terminal of this size shows. */
 void monitor_cut(FILE *to, const char *text, size_t rows, size_t columns);
 
-/* The commands.  in: argv[0], the command's name.  return: the exit code. */
+/* The commands. in: argv[0], the command's name. returns: the exit code. */
 int status_main(int argc, char **argv);
 int why_main(int argc, char **argv);
 int timing_main(int argc, char **argv);

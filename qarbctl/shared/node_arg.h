@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Find the node that a word of the command line means, by name or id. Pure. */
+/* Resolves a command-line argument to a node, by name or by id. */
 #ifndef QARBCTL_SHARED_NODE_ARG_H
 #define QARBCTL_SHARED_NODE_ARG_H
 
@@ -17,12 +17,13 @@ struct node_arg {
 };
 
 void node_arg_begin(struct node_arg *w, const char *word);
-/* One node of the cluster; name may be empty. */
+/* Call this for each node of the cluster. name may be empty. */
 void node_arg_see(struct node_arg *w, uint32_t node_id, const char *name);
 
 enum node_arg_found { NODE_ARG_ONE, NODE_ARG_NONE, NODE_ARG_TWO };
-/* Call this after all nodes. A word that means two nodes is refused, because names may be
- * numbers. out: node_id, with NODE_ARG_ONE; why, with NODE_ARG_TWO. */
+/* Call this after all nodes. A name may be a number, so an argument can match two nodes; that is an
+ * error.
+ * out: node_id, with NODE_ARG_ONE; why, with NODE_ARG_TWO. */
 enum node_arg_found node_arg_end(const struct node_arg *w, uint32_t *node_id, char *why,
 				 size_t size);
 

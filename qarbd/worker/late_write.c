@@ -18,7 +18,7 @@ int late_write_open(const char *path, uint64_t now_ms, uint64_t *since_ms)
 	if (n == 0)
 		*since_ms = 1;
 	else if (n == (ssize_t)sizeof(recorded) && recorded < now_ms)
-		/* otherwise the folder survived a boot, or the file is not ours */
+		/* A time in the future is from an earlier boot, or is garbage. */
 		*since_ms = recorded;
 	late_write_record(fd, *since_ms);
 	return fd;
@@ -26,7 +26,7 @@ int late_write_open(const char *path, uint64_t now_ms, uint64_t *since_ms)
 
 void late_write_record(int fd, uint64_t now_ms)
 {
-	/* If this fails nothing can be done about it: the file is in memory. */
+	/* An error is ignored: the file is on a tmpfs, and there is no fallback. */
 	if (fd >= 0 && pwrite(fd, &now_ms, sizeof(now_ms), 0) < 0)
 		return;
 }

@@ -3,7 +3,8 @@
 
 #include <stddef.h>
 
-/* Values below 4 have a bucket each; above, the two bits behind the highest choose the step. */
+/* Each value below 4 has its own bucket. For larger values, the two bits after the highest set bit
+ * choose one of four buckets. */
 static size_t latency_bucket(uint64_t us)
 {
 	unsigned int high;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * How long I/O takes, in a histogram of fixed size. Each doubling has four steps, so a
- * percentile is at most a quarter too high. One process adds, others read. The counters are
- * independent, so a reader may see a sample that is only partly entered.
+ * A fixed-size histogram of I/O latency. There are four buckets per power of two, so a percentile
+ * is at most 25 % too high. One process adds samples and others read. The counters are updated
+ * separately, so a reader may see part of a sample.
  */
 #ifndef QARBD_WORKER_LATENCY_H
 #define QARBD_WORKER_LATENCY_H

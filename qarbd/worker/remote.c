@@ -21,17 +21,17 @@ enum {
 	REMOTE_REPLY_MAX_MS = 2000,
 	REMOTE_CONNECT_MS = 300,
 	REMOTE_CONNECT_MAX_MS = 3000,
-	REMOTE_PAUSE_MS = 20, /* after a failure; doubled, with jitter */
+	REMOTE_PAUSE_MS = 20, /* first pause after a failure; it doubles, with jitter */
 	REMOTE_PAUSE_MAX_MS = 1000,
-	REMOTE_AGAIN_MS = 100, /* at first, the pause between attempts to reach a silent witness */
+	REMOTE_AGAIN_MS = 100, /* initial pause between attempts to reach a silent witness */
 	REMOTE_AGAIN_MAX_MS = 1000,
-	/* later, that pause is this part of the time that the witness has been away */
+	/* later, that pause is the length of the outage divided by this */
 	REMOTE_AGAIN_PART = 100,
 	REMOTE_POLL_MS = 50,
 	REMOTE_DOUBLINGS = 7,
 };
 
-/* ---- names: only a thread of its own resolves them ---- */
+/* ---- name resolution, in a separate thread ---- */
 
 static struct {
 	pthread_mutex_t lock;
@@ -69,7 +69,7 @@ static void *run_resolver(void *unused)
 	return unused;
 }
 
-/* This thread is not urgent, whatever the worker's priority. */
+/* The resolver thread does not inherit the worker's real-time priority. */
 static bool start_resolver(const struct witness_address *a)
 {
 	struct sched_param none = { .sched_priority = 0 };
@@ -104,7 +104,7 @@ static bool take_hosts(struct remote *r)
 	return answered;
 }
 
-/* Right after a start the lookup is still under way, and that is no fault. */
+/* Right after the start the first lookup is still running. That is not an error, so wait for it. */
 static void wait_for_hosts(struct remote *r)
 {
 	uint64_t end_ms = clock_now_ms() + REMOTE_LOOKUP_MS;
@@ -145,9 +145,9 @@ static uint32_t backoff_ms(uint32_t ms, uint32_t times, uint32_t most)
 	return min_u32(ms << min_u32(times, REMOTE_DOUBLINGS), most);
 }
 
-/* A path that lost a packet answers late, and a dead path never answers. So wait only for a part of
- * the hold: that leaves time to look for another path, while the answer may still come. For a slow
- * witness the wait becomes longer each time. */
+/* A path that lost a packet answers late, and a dead path never answers. So wait for only a quarter
+ * of the lease. That leaves time to try another path, while the reply may still arrive. The wait
+ * doubles with each timeout, in case the witness is just slow. */
 static uint32_t reply_ms(const struct remote *r)
 {
 	return backoff_ms(max_u32(r->hold_ms / 4, REMOTE_REPLY_MS), r->timeouts,
@@ -160,8 +160,8 @@ static enum rc fail_with(struct remote *r, enum rc rc, const char *why)
 	return rc;
 }
 
-/* An attempt costs one small packet. So try often at first, to have the vote back as soon as the
- * path is, and less often if the witness stays away. */
+/* An attempt costs one small packet. So retry often at first, to regain the vote as soon as the
+ * path is back, and less often during a long outage. */
 static uint32_t again_ms(const struct remote *r)
 {
 	uint64_t ms = r->failures != 0 ? (clock_now_ms() - r->lost_ms) / REMOTE_AGAIN_PART : 0;
@@ -169,7 +169,7 @@ static uint32_t again_ms(const struct remote *r)
 	return (uint32_t)min_u64(max_u64(ms, REMOTE_AGAIN_MS), REMOTE_AGAIN_MAX_MS);
 }
 
-/* Is a new connection no longer needed? */
+/* No new connection is needed once the late reply has arrived, or when this process must end. */
 static bool should_stop_connecting(void *context)
 {
 	struct remote *r = context;
@@ -234,7 +234,7 @@ static enum rc connect_to_disk(struct remote *r, struct disk_header *h)
 	if (rc != RC_OK) {
 		(void)fail_with(r, rc, r->w.why);
 		witness_close(&r->w);
-		/* A witness that is busy, for example after its start, is not refusing. */
+		/* A busy witness, for example one that has just started, has not refused us. */
 		r->w.heard = r->w.heard && rc != RC_TIMEOUT;
 		return RC_NOTFOUND;
 	}
@@ -269,7 +269,7 @@ void remote_use(struct remote *r, const uint8_t uuid[UUID_SIZE])
  * returns: false if this process must end. */
 static bool wait_before_retry(struct remote *r)
 {
-	/* A witness that answered and then refused has work with each attempt. */
+	/* Back off further from a witness that refuses us, because each attempt costs it work. */
 	uint32_t ms = backoff_ms(REMOTE_PAUSE_MS, r->failures,
 				 r->w.heard ? REMOTE_PAUSE_MAX_MS : again_ms(r));
 	uint64_t end_ms = clock_now_ms() + ms / 2 + proc_random() % (ms / 2 + 1);
@@ -292,7 +292,7 @@ static enum rc connect_again(struct remote *r)
 		return RC_OK;
 	if (rc == RC_GONE)
 		return rc;
-	/* The disk is not there any more, and waiting does not bring it back. */
+	/* The witness answers, but no longer has our disk. Retrying would not help. */
 	if (r->w.nbd != NULL) {
 		witness_close(&r->w);
 		return RC_IO;
@@ -340,7 +340,7 @@ enum rc remote_do(struct remote *r, bool writing, void *data, uint32_t size, uin
 		if (rc == RC_REFUSED || rc == RC_IO)
 			return RC_IO;
 		r->timeouts += rc == RC_TIMEOUT;
-		/* A witness that was back in the meantime may now be away for another reason. */
+		/* Log again when the reason changes. */
 		if (clock_now_ms() >= since_ms + r->hold_ms && strcmp(r->logged, r->why) != 0) {
 			memcpy(r->logged, r->why, sizeof(r->logged));
 			log_warning("device=witness:%s: does not answer: %s", r->address.host[0],

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A witness as the disk of a worker. A request that was sent is repeated over new
- * connections until the witness has answered it. The witness takes each block only once, and never
- * an old one, so nothing can land late. For the deciding process a witness that is away looks like
- * a disk that hangs.
+ * Lets a worker use a witness as its disk. A request is repeated over new connections until the
+ * witness answers it. The witness rejects any block that is older than the one it has, so a late
+ * write is harmless. To the decider, an unreachable witness looks like a disk that hangs.
  */
 #ifndef QARBD_WORKER_REMOTE_H
 #define QARBD_WORKER_REMOTE_H
@@ -20,29 +19,29 @@ struct remote {
 	void *context;
 	/* the connection */
 	struct witness w;
-	/* the connection before, if a request still waits for its answer there */
+	/* the previous connection, while a request still waits for its reply there */
 	struct witness late;
-	bool answered; /* that has come */
+	bool answered; /* the reply on `late` has arrived */
 	struct witness_hosts hosts;
 	uint8_t uuid[UUID_SIZE]; /* of the disk that is used */
 	bool used;
-	uint32_t failures; /* in a row, to connect */
-	uint64_t lost_ms;  /* when the first of them began */
-	uint32_t timeouts; /* in a row, of requests */
+	uint32_t failures; /* consecutive failures to connect */
+	uint64_t lost_ms;  /* when the first failed attempt began */
+	uint32_t timeouts; /* consecutive requests that timed out */
 	uint8_t *head;	   /* HEADWIRE_SLOT_OFFSET bytes */
 	char why[WITNESS_WHY_SIZE];
 	char logged[WITNESS_WHY_SIZE]; /* the reason that was logged last for the waiting request */
 };
 
-/* Begin to resolve names.
- * in: device, of a checked configuration; node_id and start of this daemon; hold_ms; must_end with
- * its context, which is called during each wait.
- * returns: false if there is no memory for it. */
+/* Start the resolver thread.
+ * in: device, from a validated configuration; node_id and start of this daemon; hold_ms; must_end
+ * with its context, which is called during each wait.
+ * returns: false if there is not enough memory. */
 bool remote_init(struct remote *r, const char *device, uint32_t node_id, uint64_t start,
 		 uint32_t hold_ms, bool (*must_end)(void *context), void *context);
 
 /* Connect, once, and read the header.
- * returns: as headwire_choose(), RC_NOTFOUND | RC_GONE | RC_REFUSED; r->why says more. */
+ * returns: as headwire_choose(), RC_NOTFOUND | RC_GONE | RC_REFUSED; r->why has the details. */
 RC_MUST_CHECK enum rc remote_open(struct remote *r, struct disk_header *h);
 /* From now on accept only this disk. */
 void remote_use(struct remote *r, const uint8_t uuid[UUID_SIZE]);

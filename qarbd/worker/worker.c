@@ -35,14 +35,14 @@ struct worker {
 	const char *cluster_name;
 	uint8_t *buffer;
 	int fd;		       /* -1: not open */
-	struct remote *remote; /* a witness in the place of the device; NULL: there is a device */
+	struct remote *remote; /* NULL unless the arbiter is a witness */
 	uint64_t retry_ms;
 	bool logged;
 	char logged_why[WORKER_WHY_SIZE];
 	struct shm_disk disk; /* as last published */
 };
 
-/* Arbiters do not change while their workers run; the priority may. */
+/* A reload cannot change the worker's arbiter, but it may change the priority and the lease. */
 static void worker_reload(struct worker *w)
 {
 	static struct config config;
@@ -61,8 +61,7 @@ static void worker_publish(struct worker *w)
 	shm_wake(w->m, PROC_DECIDER);
 }
 
-/* Judge what the device is built on. A device that works but is not recommended is logged once for
- * each opening. */
+/* Check what the device is built on. Warn about a device that works but is not recommended. */
 static enum rc worker_check_stack(struct worker *w, uint64_t dev, char *why)
 {
 	struct blkstack s;
@@ -78,10 +77,10 @@ static enum rc worker_check_stack(struct worker *w, uint64_t dev, char *why)
 	return RC_OK;
 }
 
-/* One disk must not serve as two arbiters, whatever paths and labels led to it. The second worker
- * does not use it. Each worker first claims the disk and then looks for the claims of the others.
- * So if two open it at once, at least one of them sees the other. The one with the lower number
- * keeps its claim, and the other gives way.
+/* One disk must not serve as two arbiters, whatever paths and labels lead to it. Each worker first
+ * claims the disk and then checks the claims of the others. So if two workers open it at once, at
+ * least one of them sees the other. The worker with the lower index keeps its claim, and the other
+ * one yields.
  * returns: whether the disk may be used. */
 static bool worker_claim(struct worker *w, const uint8_t *uuid, char *why)
 {
@@ -107,7 +106,8 @@ static bool worker_is_open(const struct worker *w)
 	return w->remote != NULL ? w->remote->used : w->fd >= 0;
 }
 
-/* Is this the disk of this cluster that the configuration means? out: why, as below. */
+/* Check that this is the configured disk, and that it belongs to this cluster.
+ * out: why, if rc_text() is not enough. */
 static enum rc worker_check_header(const struct worker *w, const struct disk_header *h, char *why)
 {
 	if (strcmp(h->cluster_name, w->cluster_name) != 0) {
@@ -126,7 +126,7 @@ static enum rc worker_check_header(const struct worker *w, const struct disk_hea
 	return RC_OK;
 }
 
-/* Read and judge the header of an open device. out: h; why, if rc_text() is not enough. */
+/* Read and check the header of an open device. out: h; why, if rc_text() is not enough. */
 static enum rc worker_verify(struct worker *w, int fd, struct disk_header *h, char *why)
 {
 	struct blkdev_facts facts;
@@ -150,8 +150,8 @@ static enum rc worker_verify(struct worker *w, int fd, struct disk_header *h, ch
 	return worker_check_header(w, h, why);
 }
 
-/* A witness takes each block only once, and no old one: nothing that a former daemon sent can
- * land any more. */
+/* A witness rejects old blocks, so there is no need to wait for late writes of an earlier
+ * daemon. */
 static enum rc worker_open_remote(struct worker *w, struct disk_header *h, char *why)
 {
 	enum rc rc = remote_open(w->remote, h);
@@ -163,8 +163,8 @@ static enum rc worker_open_remote(struct worker *w, struct disk_header *h, char 
 	return worker_check_header(w, h, why);
 }
 
-/* Log each reason once. If there is no more to say than rc_text(), the fault may end without help,
- * so it is a warning. */
+/* Log each reason once. A failure without a specific reason may be temporary, so it is only a
+ * warning. */
 static void worker_log_failure(struct worker *w, const char *path, enum rc rc, const char *why)
 {
 	const char *text = why[0] != 0 ? why : rc_text(rc);
@@ -178,7 +178,7 @@ static void worker_log_failure(struct worker *w, const char *path, enum rc rc, c
 	       path[0] != 0 ? "device" : "label", path[0] != 0 ? path : w->config->label, text);
 }
 
-/* A device path names the disk itself, but any other disk may have the same label. */
+/* Find the disk by its label. Unlike a device path, a label may match several disks. */
 static enum rc worker_find_label(struct worker *w, char *path, char *why)
 {
 	const char *label = w->config->label;
@@ -298,7 +298,7 @@ static enum rc worker_transfer(struct worker *w, const struct shm_io *io, bool w
 	return n == (ssize_t)io->size ? RC_OK : RC_IO;
 }
 
-/* The same for a witness. returns: also RC_GONE: this process must end. */
+/* Read or write the witness. returns: RC_OK | RC_IO | RC_GONE: this process must end. */
 static enum rc worker_transfer_remote(struct worker *w, const struct shm_io *io, bool writing,
 				      const char **why)
 {
@@ -307,7 +307,7 @@ static enum rc worker_transfer_remote(struct worker *w, const struct shm_io *io,
 			 io->size, io->offset);
 }
 
-/* Carry out what is submitted.  returns: whether there was something. */
+/* Carry out the pending request. returns: whether there was one. */
 static bool worker_do(struct worker *w, struct shm_io *io, bool writing)
 {
 	uint64_t number = atomic_load(&io->submitted);
@@ -316,8 +316,8 @@ static bool worker_do(struct worker *w, struct shm_io *io, bool writing)
 	enum rc rc = RC_IO;
 	uint64_t start_us;
 
-	/* A read that came along with a write is submitted after the write, and must be
-	 * done after it. */
+	/* A read that is paired with a write is submitted after the write, and must also run after
+	 * it. */
 	if (number == atomic_load(&io->ended) || (!writing && worker_pending(&w->diskio->write)))
 		return false;
 	io->start_ms = clock_now_ms();
@@ -325,7 +325,7 @@ static bool worker_do(struct worker *w, struct shm_io *io, bool writing)
 	if (worker_is_open(w))
 		rc = w->remote != NULL ? worker_transfer_remote(w, io, writing, &why)
 				       : worker_transfer(w, io, writing, &why);
-	/* The outcome is not known, and no process waits for it. */
+	/* This process is exiting, and nobody waits for the result. */
 	if (rc == RC_GONE)
 		return false;
 	latency_add(latency, clock_now_us() - start_us);
@@ -343,7 +343,8 @@ static bool worker_do(struct worker *w, struct shm_io *io, bool writing)
 		(void)snprintf(w->logged_why, sizeof(w->logged_why), "%s", rc_text(RC_IO));
 	}
 	atomic_store(&io->ended, number);
-	/* If a read came along, the decider needs it before it can use the result of this write. */
+	/* If a read follows this write, wake the decider only after the read: it needs both
+	 * results. */
 	if (!writing || io->rc != RC_OK || !worker_pending(&w->diskio->read))
 		shm_wake(w->m, PROC_DECIDER);
 	/* An error may come from a stale path: opening again may find the device. */
@@ -400,7 +401,7 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 		if (!remote_init(&remote, w->config->device, config.own_node_id, m->start,
 				 config.policy.hold_ms, worker_must_end, m))
 			return;
-		/* A predecessor has already judged the disk. */
+		/* The previous worker process has already checked the disk. */
 		if (w->disk.open)
 			remote_use(&remote, w->disk.facts.uuid);
 	}

@@ -9,7 +9,7 @@
 
 #include "qarbd/shared/shm.h"
 
-/* The process' whole life; returns when it must end. */
+/* The main loop of the process. It returns when the process must exit. */
 void worker_run(struct shm *m, uint32_t arbiter_index);
 
 #endif

@@ -170,7 +170,7 @@ static void the_worst_case_adds_up(void **state)
 		{ "| ballots and numbers (`mbal` to `cast_number`) |", AT_STORES - AT_MBAL },
 		{ "| several disks |", AT_VIEW_INCARNATION - AT_STORES },
 		{ "| view with 64 members |", AT_GRANT_NUMBER - AT_VIEW_INCARNATION },
-		{ "| grant with 64 members and 64 host lives |", AT_PENDING - AT_GRANT_NUMBER },
+		{ "| grant with 64 members and 64 corosync instances |", AT_PENDING - AT_GRANT_NUMBER },
 		{ "| pending and slot map of 64 nodes |", AT_POISON_COUNT - AT_PENDING },
 		{ "| 16 poison orders |", AT_TAIL - AT_POISON_COUNT },
 		{ "| **sum of the fields** |", AT_TAIL },

@@ -221,8 +221,7 @@ static void no_dead_ms_is_advised_that_is_refused(void **state)
 		{ 22500000, "minimum dead_ms: 60000; advised: 120000 or more" },
 		{ 22500001, "minimum dead_ms: 60001; advised: none, " },
 		{ 45000000, "minimum dead_ms: 120000; advised: none, " },
-		{ 45000001,
-		  "the device is too slow for any dead_ms: the longest that is allowed is 120000" },
+		{ 45000001, "the device is too slow for any dead_ms: the maximum is 120000" },
 		{ UINT64_MAX / 32, "the device is too slow for any dead_ms: " },
 	};
 

@@ -95,7 +95,7 @@ static int end(void **state)
 	return 0;
 }
 
-static void said(const char *phrase)
+static void expect_logged(const char *phrase)
 {
 	struct log_record r;
 
@@ -105,7 +105,7 @@ static void said(const char *phrase)
 				return;
 		(void)usleep(10000);
 	}
-	fail_msg("the worker did not say '%s'", phrase);
+	fail_msg("the worker did not log '%s'", phrase);
 }
 
 static void wait_open(struct shm_disk *disk)
@@ -154,21 +154,21 @@ static void submit_block(const struct shm_disk *disk, uint64_t sequence)
 	       SLOTWIRE_SIZE);
 }
 
-static void why_a_witness_is_not_used_is_said_in_one_line(void **state)
+static void why_a_witness_is_not_used_is_logged_in_one_line(void **state)
 {
 	struct shm_disk disk = { .open = false };
 
 	(void)state;
 	worker_start();
-	said("no quorum disk: see qarbctl disk init");
+	expect_logged("no quorum disk: see qarbctl disk init");
 	make_disk("other", NULL);
-	said("belongs to cluster 'other', not to 'demo': not used");
+	expect_logged("belongs to cluster 'other', not to 'demo': not used");
 	witness_kill();
-	said("connection refused: no witness is listening: check host and port");
+	expect_logged("connection refused: no witness is listening: check host and port");
 	witness_start_at(port, "off");
 	make_disk("demo", "--force");
 	wait_open(&disk);
-	said(": open");
+	expect_logged(": open");
 	assert_string_equal(disk.path, target);
 }
 
@@ -194,13 +194,13 @@ static void one_address_that_answers_is_enough(void **state)
 	(void)close(silent);
 }
 
-static void a_host_that_nobody_knows_is_said(void **state)
+static void a_host_that_nobody_knows_is_logged(void **state)
 {
 	(void)state;
 	(void)snprintf(config.arbiter[0].device, sizeof(config.arbiter[0].device),
 		       "witness:nohost.invalid/demo?tls=off");
 	worker_start();
-	said("host nohost.invalid: ");
+	expect_logged("host nohost.invalid: ");
 }
 
 static void a_healthy_start_logs_no_error_while_the_host_is_looked_up(void **state)
@@ -223,7 +223,7 @@ static void a_name_service_that_hangs_is_logged(void **state)
 	(void)state;
 	lookup_us = 60000000;
 	worker_start();
-	said("host 127.0.0.1: the name service has not answered yet");
+	expect_logged("host 127.0.0.1: the name service has not answered yet");
 }
 
 static void the_name_of_a_silent_witness_is_looked_up_again(void **state)
@@ -236,7 +236,7 @@ static void the_name_of_a_silent_witness_is_looked_up_again(void **state)
 	(void)snprintf(config.arbiter[0].device, sizeof(config.arbiter[0].device),
 		       "witness:moving.invalid:%u/demo?tls=off", port);
 	worker_start();
-	said("127.0.0.2 port ");
+	expect_logged("127.0.0.2 port ");
 	assert_int_equal(mkdir(moved, 0700), 0);
 	wait_open(&disk);
 	assert_int_equal(rmdir(moved), 0);
@@ -269,7 +269,7 @@ static void blocks_are_written_and_read(void **state)
 	submit(&shm->diskio[0].write, disk.slots_offset, SLOTWIRE_SIZE);
 	assert_true(ended(&p->write, 5000));
 	assert_int_equal(p->write.rc, RC_IO);
-	said("write failed: the witness refuses the block: see its log");
+	expect_logged("write failed: the witness refuses the block: see its log");
 	assert_true(atomic_load(&p->write_failed_ms) == 0);
 }
 
@@ -292,8 +292,8 @@ static void a_witness_that_restarts_costs_no_request(void **state)
 	assert_int_equal(p->write.rc, RC_OK);
 	/* The hold counts from the first attempt. */
 	assert_true(p->write.start_ms < start_ms + 300);
-	said("does not answer: ");
-	said("answers again after ");
+	expect_logged("does not answer: ");
+	expect_logged("answers again after ");
 }
 
 /* Hand bytes on between two connections until one of them ends.  After a SIGUSR1 the next ones to
@@ -386,7 +386,7 @@ static void an_answer_that_is_late_is_taken(void **state)
 	(void)waitpid(way, NULL, 0);
 }
 
-static void another_reason_is_said_too(void **state)
+static void another_reason_is_logged_too(void **state)
 {
 	struct shm_disk disk = { .open = false };
 
@@ -394,9 +394,9 @@ static void another_reason_is_said_too(void **state)
 	start_with_disk(&disk);
 	witness_kill();
 	submit_block(&disk, 1);
-	said("does not answer: 127.0.0.1 port ");
+	expect_logged("does not answer: 127.0.0.1 port ");
 	witness_start_at(port, "on");
-	said("the witness requires TLS: remove tls: off");
+	expect_logged("the witness requires TLS: remove tls: off");
 }
 
 /* A listener at the port of the witness that says nothing: one connection fills its queue, and who
@@ -511,7 +511,8 @@ static void another_disk_is_not_taken_for_the_one_that_was_used(void **state)
 	submit_block(&disk, 1);
 	assert_true(ended(&p->write, 5000));
 	assert_int_equal(p->write.rc, RC_IO);
-	said("not the quorum disk that was used before: not used until the daemon restarts");
+	expect_logged(
+		"not the quorum disk that was used before: not used until the daemon restarts");
 }
 
 #define with_witness(test) cmocka_unit_test_setup_teardown(test, begin, end)
@@ -519,16 +520,16 @@ static void another_disk_is_not_taken_for_the_one_that_was_used(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		with_witness(why_a_witness_is_not_used_is_said_in_one_line),
+		with_witness(why_a_witness_is_not_used_is_logged_in_one_line),
 		with_witness(one_address_that_answers_is_enough),
-		with_witness(a_host_that_nobody_knows_is_said),
+		with_witness(a_host_that_nobody_knows_is_logged),
 		with_witness(a_healthy_start_logs_no_error_while_the_host_is_looked_up),
 		with_witness(a_name_service_that_hangs_is_logged),
 		with_witness(the_name_of_a_silent_witness_is_looked_up_again),
 		with_witness(blocks_are_written_and_read),
 		with_witness(a_witness_that_restarts_costs_no_request),
 		with_witness(an_answer_that_is_late_is_taken),
-		with_witness(another_reason_is_said_too),
+		with_witness(another_reason_is_logged_too),
 		with_witness(a_witness_that_was_not_heard_is_back_at_once),
 		with_witness(a_refusal_does_not_end_the_asking),
 		with_witness(a_worker_that_dies_is_followed_by_one_that_goes_on),

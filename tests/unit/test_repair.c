@@ -202,11 +202,11 @@ static void a_good_disk_needs_nothing(void **state)
 	assert_int_equal(call(disk_main, "disk", "repair", path, NULL), 0);
 	assert_non_null(strstr(out, "nothing to repair"));
 	assert_int_equal(call(disk_main, "disk", "repair", "--header", path, NULL), 0);
-	refused(repair("--confirm", "--all-nodes-stopped", NULL), 4, "verifies");
+	refused(repair("--confirm", "--all-nodes-stopped", NULL), 4, "is valid");
 	/* One good copy is enough: its owner repairs the other. */
 	corrupt_copy(1, 0);
 	assert_int_equal(call(disk_main, "disk", "repair", path, NULL), 0);
-	refused(repair("--confirm", "--all-nodes-stopped", NULL), 4, "verifies");
+	refused(repair("--confirm", "--all-nodes-stopped", NULL), 4, "is valid");
 }
 
 /* A node died while a decision ahead stood, and a release that reads format 1 alone is to run. */
