@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl disk probe`: what it writes (nothing, or the same content), what it prints, and its
  * calculations. */
+#include "fixture_clock.h"
 #include "fixture_disk.h"
 #include "fixture_tool.h"
 #include "base/util.h"

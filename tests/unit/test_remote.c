@@ -135,7 +135,9 @@ static void submit(struct shm_io *io, uint64_t offset, uint32_t size)
 /* returns: whether it ended within ms. */
 static bool ended(const struct shm_io *io, int ms)
 {
-	for (int i = 0; i < ms && atomic_load(&io->submitted) != atomic_load(&io->ended); i++)
+	uint64_t end_ms = clock_now_ms() + (uint64_t)ms;
+
+	while (clock_now_ms() < end_ms && atomic_load(&io->submitted) != atomic_load(&io->ended))
 		(void)usleep(1000);
 	return atomic_load(&io->submitted) == atomic_load(&io->ended);
 }

@@ -5,10 +5,12 @@
 
 #include "client/cmap_connect.h"
 #include "fixture_arb.h"
+#include "fixture_clock.h"
 #include "fixture_disk.h"
 #include "fixture_tool.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/disk/disk_repair.h"
+#include "sys/clock.h"
 
 static char path[BLKDEV_PATH_SIZE];
 
@@ -360,6 +362,8 @@ static void a_corosync_of_another_cluster_answers_for_nobody(void **state)
 /* It may serve alone without its path to the disk, and nothing readable shows for how long. */
 static void an_owner_that_may_hold_the_vote_alone_is_waited_for(void **state)
 {
+	uint64_t start_ms;
+
 	(void)state;
 	make_disk();
 	corrupt_copy(1, 0);
@@ -368,7 +372,9 @@ static void an_owner_that_may_hold_the_vote_alone_is_waited_for(void **state)
 	ring.own = 1;
 	ring.status = "left";
 	ring.outage = "1000";
+	start_ms = clock_now_ms();
 	assert_int_equal(repair("--confirm", NULL, NULL), 0);
+	assert_true(clock_now_ms() >= start_ms + 1462);
 	assert_non_null(strstr(out, "watching it for the takeover time, 1462 ms"));
 	ring.outage = "0";
 	ring.runs = false;
@@ -396,22 +402,20 @@ static void after_a_refused_reload_the_longest_outage_is_reckoned_with(void **st
 	ring.runs = false;
 }
 
+static void owner_writes(void)
+{
+	assert_true(fixture_put(path, "owner", 5, headwire_slot_offset(&head, 1, 0) + 300));
+}
+
 static void a_slot_that_changes_is_not_cleared(void **state)
 {
-	pid_t child;
-
 	(void)state;
 	make_disk();
 	corrupt_copy(1, 0);
 	corrupt_copy(1, 1);
-	child = fork();
-	if (child == 0) {
-		(void)usleep(200000);
-		_exit(fixture_put(path, "owner", 5, headwire_slot_offset(&head, 1, 0) + 300) ? 0
-											     : 1);
-	}
-	assert_true(child > 0);
+	after_sleep = owner_writes;
 	assert_int_equal(repair("--confirm", "--all-nodes-stopped", NULL), 4);
+	after_sleep = NULL;
 	assert_non_null(strstr(err, "changed: node 2 is running"));
 	assert_non_null(strstr(out, "watching it for the takeover time, 569 ms"));
 }

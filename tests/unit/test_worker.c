@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Disk workers as the supervisor starts them, with files as disks: one disk never counts as
  * two arbiters. */
+#include <poll.h>
 #include <signal.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -9,6 +10,7 @@
 #include "qarbd/shared/log.h"
 #include "qarbd/worker/worker.h"
 #include "qarbctl/disk/disk.h"
+#include "sys/clock.h"
 
 enum { ROUNDS = 20 };
 
@@ -44,6 +46,23 @@ static int start(void **state)
 	return 0;
 }
 
+/* The workers' clock runs ten times as fast, so that they retry after 100 ms. */
+enum { SPEED = 10 };
+
+uint64_t __wrap_clock_now_ms(void);
+int __real_poll(struct pollfd *fds, nfds_t count, int timeout_ms);
+int __wrap_poll(struct pollfd *fds, nfds_t count, int timeout_ms);
+
+uint64_t __wrap_clock_now_ms(void)
+{
+	return clock_now_us() * SPEED / 1000;
+}
+
+int __wrap_poll(struct pollfd *fds, nfds_t count, int timeout_ms)
+{
+	return __real_poll(fds, count, timeout_ms > 0 ? timeout_ms / SPEED : timeout_ms);
+}
+
 static void worker_start(uint32_t arbiter_index)
 {
 	child[arbiter_index] = fork();
@@ -69,7 +88,7 @@ static void wait_published(uint32_t arbiter_index, struct shm_disk *disk)
 	assert_int_not_equal(LATEST_COUNT(&shm->diskio[arbiter_index].disk), 0);
 }
 
-static void said(uint32_t arbiter_index, const char *phrase)
+static void expect_logged(uint32_t arbiter_index, const char *phrase)
 {
 	struct log_record r;
 
@@ -92,12 +111,12 @@ static void the_second_arbiter_of_one_disk_does_not_use_it(void **state)
 		wait_published(1 - first, &disk);
 		assert_false(disk.open);
 		assert_int_equal(disk.rc, RC_REFUSED);
-		said(1 - first, first == 0 ? "the same disk as arbiter a: not used"
-					   : "the same disk as arbiter b: not used");
+		expect_logged(1 - first, first == 0 ? "the same disk as arbiter a: not used"
+						    : "the same disk as arbiter b: not used");
 		/* The first one keeps it when its worker dies. */
 		worker_end(first);
 		worker_start(first);
-		(void)usleep(1500000);
+		(void)usleep(4000000 / SPEED);
 		(void)LATEST_GET(&shm->diskio[1 - first].disk, &disk);
 		assert_false(disk.open);
 		(void)LATEST_GET(&shm->diskio[first].disk, &disk);
@@ -118,7 +137,7 @@ static void two_that_open_it_at_once_do_not_both_use_it_but_one_does(void **stat
 		worker_start(1);
 		wait_published(0, &a);
 		wait_published(1, &b);
-		/* Both may have given way, and try again each second. */
+		/* Both may have yielded; then they try again. */
 		for (int k = 0; k < 1000 && !a.open && !b.open; k++) {
 			(void)usleep(10000);
 			(void)LATEST_GET(&shm->diskio[0].disk, &a);
