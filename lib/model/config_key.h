@@ -48,7 +48,7 @@ struct config_key {
 extern const struct config_key config_keys[KEY_COUNT];
 
 #define FOR_EACH_KEY(k)                                                                            \
-	for (const struct config_key *k = config_keys; k < config_keys + KEY_COUNT; k++)
+	for (const struct config_key *(k) = config_keys; (k) < config_keys + KEY_COUNT; (k)++)
 
 /* Read or write a member that is a number, an enum or a bool.
  * in: owner, a struct config; a struct policy is enough for a member of the policy. */
