@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Reads single keys as the table in model/config_keys.def describes them. For lib/config. */
+/* Reads single keys as the table in model/config_keys.def describes them. */
 #ifndef QARB_CONFIG_CONFIG_PARSER_H
 #define QARB_CONFIG_CONFIG_PARSER_H
 

@@ -5,16 +5,9 @@
 #include "base/number.h"
 #include "base/util.h"
 #include "model/timing.h"
+#include "config/config_parser.h"
 #include "config/confile.h"
 #include "qarbctl/disk/disk.h"
-
-#define DEVICE "quorum.device."
-
-enum {
-	/* votequorum's own defaults. */
-	TIMEOUT_MS_DEFAULT = 10000,
-	SYNC_TIMEOUT_MS_DEFAULT = 30000,
-};
 
 static struct config_items items;
 
@@ -35,68 +28,33 @@ static bool read_number(const char *key, uint32_t *v, char *error, size_t size)
 	return true;
 }
 
-/* Same limits as in the daemon. out: ms, `otherwise` if the key is not there. */
-static bool read_time(const char *key, uint32_t least, uint32_t most, uint32_t otherwise,
-		      uint32_t *ms, char *error, size_t size)
-{
-	const char *text = config_find(&items, key);
-	uint64_t value = 0;
-
-	*ms = otherwise;
-	if (!text)
-		return true;
-	if (!number_read(text, most, &value) || value < least) {
-		(void)snprintf(error, size,
-			       "%s = %s: must be a whole number of milliseconds from %u to %u", key,
-			       text, least, most);
-		return false;
-	}
-	*ms = (uint32_t)value;
-	return true;
-}
-
 /* Reject timings that the daemon would reject. The other nodes use the header's timings for a node
  * until that node has published its own. */
 static bool read_timings(struct disk_defaults *d, char *error, size_t size)
 {
 	static struct config_problems problems;
 	static struct config config;
-	struct policy p;
-	const struct {
-		const char *key;
-		uint32_t least, most, otherwise;
-		uint32_t *ms;
-	} times[] = {
-		{ DEVICE "timeout", 1, CONFIG_MS_MAX, TIMEOUT_MS_DEFAULT, &p.timeout_ms },
-		{ DEVICE "sync_timeout", 1, CONFIG_MS_MAX, SYNC_TIMEOUT_MS_DEFAULT,
-		  &p.sync_timeout_ms },
-		{ DEVICE "qarb.dead_ms", DEAD_MS_MIN, DEAD_MS_MAX, 0, &p.dead_ms },
-		{ DEVICE "qarb.interval_ms", 1, CONFIG_MS_MAX, 0, &p.interval_ms },
-		{ DEVICE "qarb.hold_ms", 1, CONFIG_MS_MAX, 0, &p.hold_ms },
-		{ DEVICE "qarb.poll_ms", 1, CONFIG_MS_MAX, 0, &p.poll_ms },
-	};
+	static const enum config_key_id times[] = { KEY_timeout_ms, KEY_sync_timeout_ms,
+						    KEY_dead_ms,    KEY_interval_ms,
+						    KEY_hold_ms,    KEY_poll_ms };
+	struct config_parser parser = { .items = &items, .c = &config, .problems = &problems };
 	bool given = false;
 
-	memset(&p, 0, sizeof(p));
-	for (size_t i = 0; i < ARRAY_SIZE(times); i++) {
-		if (!read_time(times[i].key, times[i].least, times[i].most, times[i].otherwise,
-			       times[i].ms, error, size))
-			return false;
-		given = given || config_find(&items, times[i].key) != NULL;
-	}
-	/* Other errors in the section totem do not matter for a disk. */
+	/* Errors in the section totem do not matter for a disk. */
 	config_totem(&items, &config, &problems);
-	p.token_ms = config.policy.token_ms;
-	p.consensus_ms = config.policy.consensus_ms;
-	timing_derive(&p);
 	problems.count = 0;
+	for (size_t i = 0; i < ARRAY_SIZE(times); i++) {
+		config_take(&parser, times[i]);
+		given = given || config_text(&parser, times[i]) != NULL;
+	}
+	timing_derive(&config.policy);
 	if (given)
-		config_check_times(&p, &problems);
+		config_check_times(&config.policy, &problems);
 	if (problems.count != 0) {
 		(void)snprintf(error, size, "%s", problems.line[0]);
 		return false;
 	}
-	d->timings = timing_of(&p);
+	d->timings = timing_of(&config.policy);
 	d->timings_given = (config_find(&items, DEVICE "timeout") != NULL &&
 			    config_find(&items, DEVICE "sync_timeout") != NULL) ||
 			   (config_find(&items, "quorum.provider") != NULL &&

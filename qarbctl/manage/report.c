@@ -17,6 +17,7 @@
 
 #include "base/util.h"
 #include "config/config.h"
+#include "model/config_key.h"
 #include "qarbctl/shared/ctl.h"
 #include "sys/child.h"
 #include "sys/smallfile.h"
@@ -159,8 +160,6 @@ static bool report_is_plain(const char *text, size_t length, const char *more)
 static size_t report_shown(const char *key, const char *value)
 {
 	static const char *const secret[] = { "key", "pass", "secret", "cred" };
-	static const char *const with_blanks[] = { "gateway", "disk", "witness",     "device",
-						   "label",   "name", "cluster_name" };
 	const char *dot = strrchr(key, '.');
 	const char *name = dot != NULL ? dot + 1 : key;
 	size_t word = strcspn(value, " \t");
@@ -171,10 +170,8 @@ static size_t report_shown(const char *key, const char *value)
 			return 0;
 	if (strcasestr(name, "token") != NULL && strspn(value, "0123456789") != word)
 		return 0;
-	for (size_t i = 0; i < ARRAY_SIZE(with_blanks); i++)
-		if (strcmp(name, with_blanks[i]) == 0 &&
-		    report_is_plain(value, strlen(value), " \t"))
-			return strlen(value);
+	if (config_key_is_public(name) && report_is_plain(value, strlen(value), " \t"))
+		return strlen(value);
 	return report_is_plain(value, word, "") ? word : 0;
 }
 

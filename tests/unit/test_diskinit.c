@@ -46,21 +46,21 @@ static void faults_of_corosync_conf_are_explained_in_one_line(void **state)
 		{ "nodelist {\n node {\n  nodeid: 1\n }\n node {\n  nodeid: 1\n }\n}\n",
 		  "1 is given twice" },
 		{ "quorum {\n device {\n  qarb {\n   dead_ms: 10\n  }\n }\n}\n",
-		  "dead_ms = 10: must be a whole number of milliseconds from 250 to 120000" },
+		  "dead_ms = 10: must be a whole number from 250 to 120000" },
 		{ "quorum {\n device {\n  timeout: -1\n }\n}\n",
-		  "timeout = -1: must be a whole number of milliseconds from 1 to 3600000" },
+		  "timeout = -1: must be a whole number from 1 to 3600000" },
 		/* Times that check and the daemon refuse. */
 		{ "quorum {\n device {\n  timeout: 4294967295\n }\n}\n",
-		  "quorum.device.timeout = 4294967295: must be a whole number of milliseconds from "
+		  "quorum.device.timeout = 4294967295: must be a whole number from "
 		  "1 to "
 		  "3600000" },
 		{ "quorum {\n device {\n  qarb {\n   interval_ms: 1000000\n  }\n }\n}\n",
 		  "quorum.device.qarb.interval_ms = 1000000: must be 10 to 750 (dead_ms / 3)" },
 		{ "quorum {\n device {\n  qarb {\n   interval_ms: 4294967295\n  }\n }\n}\n",
-		  "interval_ms = 4294967295: must be a whole number of milliseconds from 1 to "
+		  "interval_ms = 4294967295: must be a whole number from 1 to "
 		  "3600000" },
 		{ "quorum {\n device {\n  timeout: 100\n  qarb {\n   hold_ms: 0\n  }\n }\n}\n",
-		  "hold_ms = 0: must be a whole number of milliseconds from 1 to 3600000" },
+		  "hold_ms = 0: must be a whole number from 1 to 3600000" },
 		{ "quorum {\n device {\n  timeout: 50\n  sync_timeout: 900\n }\n}\n",
 		  "quorum.device.timeout = 50: must be at least 80" },
 	};
