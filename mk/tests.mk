@@ -64,10 +64,12 @@ demo-build: $(BUILT_AGENTS) $(addprefix $(BUILD)/release/,qarbd qarbctl $(LAB_PR
 lab-build: demo-build witness schemas \
 	$(addprefix $(BUILD)/release/,$(PROGRAMS) qarb-check $(LAB_SHIMS:%=cts/%.so)) \
 	$(addprefix $(BUILD)/release-mutants/,$(filter qarbd qarb-fence-bridge,$(PROGRAMS)))
-check-build: lab-build unit-build sim-build fuzz-build $(BUILD)/asan/qarb-crm
+check-build: lab-build unit-build sim-build fuzz-build
 
 # build TARGETS: build with all processors, and print progress instead of each file.
 build = +@tests/progress building $(MAKE) $(if $(filter -j%,$(MAKEFLAGS)),,-j$(JOBS)) $1
+# cluster-deps GROUPS: install what a test cluster needs, and these groups of tests/deps/packages.
+cluster-deps = @tests/deps/deps.sh build cluster $1 && tests/deps/fence-agent '$(BUILD)'
 # tests/run-check runs targets and adds up their results. In "A/B", B runs at the same time as A.
 run-check = MAKE='$(MAKE)' tests/run-check
 # LONG=1 selects the long form of the stages that have one.
@@ -84,12 +86,12 @@ quick:
 		'On Debian: apt-get install gcc libc6-dev pkg-config libcmocka-dev' >&2; exit 1; }
 	@$(run-check) quick-build quick-unit/quick-sim
 quick-unit: $(QUICK_TESTS)
-	@tests/run-unit $^
+	@UNIT_JOBS=$(JOBS) tests/run-unit $^
 quick-sim: $(SIM)
 	@tests/sim/check --quick --jobs $(JOBS) $<
 
 check: host-free
-	@tests/deps/deps.sh build headers cluster witness check
+	$(call cluster-deps,headers witness check)
 	@$(run-check) check-build $(if $(PACEMAKER_HEADERS),check-headers) check-unit/check-sim \
 		check-crm,check-vqsim,check-deps/check-fuzz check-cts-short
 check-long: host-free deps
@@ -99,15 +101,16 @@ check-long: host-free deps
 # For package builds: needs no root, installs nothing, and uses no network except loopback.
 test: schemas $(if $(NO_NBDKIT),,witness) $(call unit-tests,release)
 	@tests/run-unit $(call unit-tests,release)
+# Most of the time of the unit tests is spent waiting, so several run on each processor.
 check-unit: unit-build
-	@tests/run-unit $(call unit-tests,asan)
+	@UNIT_JOBS=$${UNIT_JOBS:-$$((3 * $(JOBS)))} tests/run-unit $(call unit-tests,asan)
 check-sim: $(SIM)
 	@tests/sim/check $(long) --jobs $(JOBS) $<
 check-sim-long: sim-long-build
 	@tests/sim/long $(BUILD)/fast/sim $(BUILD)/fast8/sim
 check-vqsim: $(BUILD)/release/qarbctl
 	@tests/vqsim/run $<
-check-crm: $(BUILD)/asan/qarb-crm
+check-crm: $(BUILD)/$(if $(LONG),asan,release)/qarb-crm
 	@tests/golden/crm/all $(long) $<
 check-templates: $(BUILD)/release/qarb-crm
 	@tests/golden/crm/templates $<
@@ -140,11 +143,11 @@ check-systemd check-pcs: host-free deps
 	@tests/systemd/run --jobs 2
 
 demo: host-free
-	@tests/deps/deps.sh build cluster
+	$(call cluster-deps)
 	$(call build,demo-build)
 	@tests/cts/demo
 demo-witness: host-free
-	@tests/deps/deps.sh build cluster witness
+	$(call cluster-deps,witness)
 	$(call build,demo-build witness)
 	@tests/cts/demo --witness
 

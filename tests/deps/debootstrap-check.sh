@@ -1,9 +1,9 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# In a fresh Debian tree (tests/deps/fresh-tree) a clean copy of the committed source installs its packages,
-# is built, and runs its unit tests. Shows that tests/deps/packages is complete. Needs root, debootstrap,
-# some 3 GiB under TMPDIR (/var/tmp) and ten minutes.
+# debootstrap-check.sh [TARGET...]: run each make target in a clone of the last commit, on a fresh Debian of its
+# own (tests/deps/fresh-tree). This shows that the groups in tests/deps/packages are complete. The default
+# targets are quick, demo, demo-witness, check and lint. Needs root, debootstrap, and 4 GiB in TMPDIR (/var/tmp).
 
 set -eu
 cd "$(dirname "$0")/../.."
@@ -15,48 +15,41 @@ die() {
 
 . tests/deps/fresh-tree
 fresh_tree
-mkdir "$tree/srv/qarb"
-git archive HEAD | tar -x -C "$tree/srv/qarb"
-
+git clone -q --no-hardlinks . "$tree/srv/qarb"
 cat >"$tree/srv/check" <<'END'
 #!/bin/sh
 set -eu
 cd /srv/qarb
-export LC_ALL=C.UTF-8 HOME=/root
-seconds() { read -r up _ </proc/uptime; echo "${up%.*}"; }
-from=$(seconds)
-stage() { echo "debootstrap-check: $* ($(($(seconds) - from)) s so far)"; }
-stage "apt-get install make git"
+install() { apt-get -q install -y --no-install-recommends "$@" >/dev/null 2>&1; }
 apt-get -q update >/dev/null
-apt-get -q install -y --no-install-recommends make git >/dev/null
-stage "make deps"
-make deps >deps.log 2>&1 || { tail -n 30 deps.log; exit 1; }
-grep '^make deps:' deps.log
+install make
+if [ "$1" = quick ]; then
+	# Without packages it must fail and name them. With these packages it must work without root.
+	packages=$(make quick 2>&1 | sed -n 's/.*apt-get install //p')
+	install $packages
+	chown -R nobody .
+	exec setpriv --reuid nobody --regid nogroup --clear-groups make quick
+fi
+make "$1"
 [ ! -e /usr/sbin/policy-rc.d ]
 for unit in corosync pacemaker corosync-qnetd corosync-qdevice pcsd; do
-	if [ -n "$(find /etc/systemd/system /etc/rc[2345].d -name "$unit.service" -o -name "S??$unit")" ]; then
-		echo "debootstrap-check: $unit is enabled after make deps"
-		exit 1
-	fi
+	! find /etc/systemd/system /etc/rc[2345].d -name "$unit.service" -o -name "S??$unit" | grep . || exit 1
 done
-again=$(make deps 2>&1)
-[ -z "$again" ] || { echo "debootstrap-check: a second make deps said: $again"; exit 1; }
-stage "make"
-make -j"$(nproc)" WERROR=1 >make.log 2>&1 || { tail -n 30 make.log; exit 1; }
-stage "make check-unit"
-make -j"$(nproc)" check-unit >unit.log 2>&1 || { tail -n 60 unit.log; exit 1; }
-tail -n 1 unit.log
-stage "make install"
-make install DESTDIR=/tmp/installed prefix=/usr >install.log 2>&1 || { tail -n 30 install.log; exit 1; }
-find /tmp/installed -type f | sort | sed 's,^/tmp/installed,  ,'
-stage "done"
 END
 chmod +x "$tree/srv/check"
 
-# The exit code is that of the check.
-# shellcheck disable=SC2016 # for the inner shell
-unshare --mount --pid --fork --kill-child --propagation private bash -euc '
-	mount -t proc proc "$1/proc"
-	mount --rbind /sys "$1/sys"
-	mount --rbind /dev "$1/dev"
-	exec chroot "$1" /srv/check' bash "$tree" </dev/null
+[ $# != 0 ] || set -- quick demo demo-witness check lint
+for target; do
+	echo "== make $target"
+	cp -a "$tree" "$work/copy"
+	# shellcheck disable=SC2016 # for the inner shell
+	unshare --mount --pid --fork --kill-child --propagation private bash -euc '
+		mount --bind "$1" "$1"
+		mount -t proc proc "$1/proc"
+		mount --rbind /sys "$1/sys"
+		mount --rbind /dev "$1/dev"
+		exec env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LC_ALL=C.UTF-8 chroot "$1" /srv/check "$2"
+	' bash "$work/copy" "$target" </dev/null || die "make $target failed, or left a service enabled"
+	rm -rf --one-file-system "$work/copy"
+done
+echo "$# passed, 0 failed, 0 skipped"

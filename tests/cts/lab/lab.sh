@@ -127,6 +127,7 @@ lab_defaults()
 	: "${LAB_QARBD:=${QARB_SBINDIR:-$LAB_BUILD/release}/qarbd}"
 	: "${LAB_FENCE_BRIDGE:=${QARB_SBINDIR:-$LAB_BUILD/release}/qarb-fence-bridge}"
 	: "${LAB_FENCE_AGENT:=${QARB_SBINDIR:-$LAB_BUILD/release}/fence_qarb}"
+	: "${LAB_FENCE_IPMI:=$(command -v fence_ipmilan || echo "$LAB_BUILD/fence-agents/fence_ipmilan")}"
 	: "${LAB_QARBCTL:=${QARB_SBINDIR:-$LAB_BUILD/release}/qarbctl}"
 	: "${LAB_WITNESS:=${QARB_SBINDIR:-$LAB_BUILD/witness}/qarb-witness}"
 }
@@ -278,7 +279,7 @@ lab_start()
 {
 	local missing
 	[[ $EUID -eq 0 ]] || lab_skip "needs root"
-	missing=$(lab_missing_programs ipmi_sim fence_ipmilan pacemakerd)
+	missing=$(lab_missing_programs ipmi_sim "$LAB_FENCE_IPMI" pacemakerd)
 	[[ -z $missing ]] || lab_fail "not installed or not built:" "${missing//$'\n'/ }"
 	lab_need_kernel
 	[[ -z $LAB_SLOW_NODE || -c /dev/net/tun ]] || lab_skip "needs /dev/net/tun, for slow cables"
@@ -303,6 +304,7 @@ lab_create()
 	: >"$LAB_DIR/loops"
 	ln -s "$LAB_BIN" "$LAB_DIR/bin"
 	[[ ! -x $LAB_FENCE_AGENT ]] || ln -s "$LAB_FENCE_AGENT" "$LAB_DIR/fence_qarb"
+	[[ $LAB_FENCE_IPMI != "$LAB_BUILD"/* ]] || ln -s "$LAB_FENCE_IPMI" "$LAB_DIR/fence_ipmilan"
 	# Keep the disks and the nodes' files in memory. Otherwise a slow fsync of a busy machine would look
 	# like a quorum disk that is slow by some hundred milliseconds.
 	LAB_RAM=$LAB_DIR/ram
