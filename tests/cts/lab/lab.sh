@@ -262,6 +262,8 @@ lab_need()
 lab_need_kernel()
 {
 	lab_need namespaces unshare --mount --net --uts --ipc --pid --fork true
+	# Entering a mount namespace leaves a chroot, so commands for a node would change the real machine.
+	[[ $(nsenter -t $$ --mount stat -c %d:%i /) == "$(stat -c %d:%i /)" ]] || lab_skip "cannot run in a chroot"
 	lab_need "overlay filesystems" unshare --mount sh -e -c 'mount -t tmpfs tmpfs /mnt
 		cd /mnt
 		mkdir lower upper work all
