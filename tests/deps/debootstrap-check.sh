@@ -42,13 +42,17 @@ chmod +x "$tree/srv/check"
 for target; do
 	echo "== make $target"
 	cp -a "$tree" "$work/copy"
+	# pivot_root, because the test clusters cannot run in a chroot.
 	# shellcheck disable=SC2016 # for the inner shell
 	unshare --mount --pid --fork --kill-child --propagation private bash -euc '
 		mount --bind "$1" "$1"
 		mount -t proc proc "$1/proc"
 		mount --rbind /sys "$1/sys"
 		mount --rbind /dev "$1/dev"
-		exec env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LC_ALL=C.UTF-8 chroot "$1" /srv/check "$2"
+		cd "$1"
+		pivot_root . mnt
+		umount --lazy /mnt
+		exec env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LC_ALL=C.UTF-8 /srv/check "$2"
 	' bash "$work/copy" "$target" </dev/null || die "make $target failed, or left a service enabled"
 	rm -rf --one-file-system "$work/copy"
 done

@@ -110,28 +110,27 @@ prepare() {
 	cp "$notes/policy" "$policy" || exit 1
 }
 
-# Copy apt-get's output to the log, and report every 25th package of each step. It ignores signals, so that
+# Copy apt-get's output to the log, and report every 50th package of each step. It ignores signals, so that
 # apt-get can always write.
 show_progress() {
 	trap '' INT TERM HUP
-	total='?' step=''
+	total='?' got=0 unpacked=0 configured=0
 	while IFS= read -r line; do
 		printf '%s\n' "$line" >>"$notes/log"
 		case $line in
 		*' upgraded, '*' newly installed'*)
 			total=${line#* upgraded, }
 			total=$((${line%% *} + ${total%% *}))
-			continue
 			;;
-		Get:*) now=downloaded ;;
-		'Unpacking '*) now=unpacked ;;
-		'Setting up '*) now=configured ;;
-		*) continue ;;
+		Get:*) progress downloaded $((got += 1)) ;;
+		'Unpacking '*) progress unpacked $((unpacked += 1)) ;;
+		'Setting up '*) progress configured $((configured += 1)) ;;
 		esac
-		[ "$now" = "$step" ] || count=0
-		step=$now count=$((count + 1))
-		[ $((count % 25)) != 0 ] || report "$step $count of $total packages"
 	done
+}
+
+progress() {
+	[ $(($2 % 50)) != 0 ] || report "$1 $2 of $total packages"
 }
 
 apt_failed() {
