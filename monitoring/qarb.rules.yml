@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Alert rules for Prometheus over 'qarbctl status --output-as=prometheus'. qarbctl(8) says how the
-# metrics get there. A failover takes seconds, so that no rule waits for less than a minute.
+# Alert rules for Prometheus, based on 'qarbctl status --output-as=prometheus'. qarbctl(8) explains how the
+# metrics get there. A failover takes seconds, so every rule waits for at least a minute.
 groups:
   - name: qarb
     rules:
@@ -11,8 +11,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: qarbd does not run on {{ $labels.instance }}
-          description: The node has no vote of the quorum device. Start qarbd and look at its log.
+          summary: qarbd is not running on {{ $labels.instance }}
+          description: The node has no vote from the quorum device. Start qarbd and check its log.
 
       - alert: QarbNoStatus
         expr: qarb_up == 1 unless qarb_vote
@@ -21,7 +21,7 @@ groups:
           severity: critical
         annotations:
           summary: qarbd on {{ $labels.instance }} has no status
-          description: Corosync does not run there, or the configuration was refused. 'qarbctl status' has the reason.
+          description: Corosync is not running there, or the configuration was refused. 'qarbctl status' shows the reason.
 
       - alert: QarbStale
         expr: qarb_stale == 1
@@ -30,7 +30,7 @@ groups:
           severity: critical
         annotations:
           summary: The deciding process of qarbd hangs on {{ $labels.instance }}
-          description: The metrics show the last known state. Look at the log of qarbd.
+          description: The metrics show the last known state. Check the log of qarbd.
 
       - alert: QarbNotQuorate
         expr: qarb_quorate == 0
@@ -39,7 +39,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ $labels.instance }} has no quorum'
-          description: Pacemaker runs no resources there. 'qarbctl status' and 'qarbctl why' have the reason.
+          description: Pacemaker runs no resources there. 'qarbctl status' and 'qarbctl why' show the reason.
 
       - alert: QarbNoVote
         expr: qarb_vote == 0 and qarb_quorate == 1
@@ -57,7 +57,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.instance }} cannot use the arbiter {{ $labels.arbiter }}'
-          description: Look at the path from this node to the disk or witness.
+          description: Check the path from this node to the disk or witness.
 
       - alert: QarbError
         expr: qarb_attention{level="error"} > 0
@@ -84,4 +84,4 @@ groups:
           severity: warning
         annotations:
           summary: The metrics of qarb on {{ $labels.instance }} are old
-          description: The timer that writes them does not run, or cannot write the file.
+          description: The timer that writes them is not running, or cannot write the file.

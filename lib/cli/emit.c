@@ -6,7 +6,7 @@
 #include "base/check.h"
 #include "cli/utf8.h"
 
-/* XML 1.0 has no way to write some characters: they become U+FFFD, too. */
+/* Characters that XML 1.0 does not allow become U+FFFD, like invalid UTF-8. */
 static void emit_xml_text(FILE *f, const char *text)
 {
 	while (*text != 0) {
@@ -50,7 +50,7 @@ static void emit_json_text(FILE *f, const char *text)
 	(void)fputc('"', f);
 }
 
-/* Everything of a JSON value but the value. */
+/* Write the comma, the indentation and the key that precede a JSON value. */
 static void emit_json_key(struct emit *e, const char *key)
 {
 	if (e->depth != 0)

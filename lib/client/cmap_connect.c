@@ -9,7 +9,7 @@ static const char cmap_connect_name[] = "cmap";
 
 enum rc cmap_connect(uint64_t *handle, unsigned int *error)
 {
-	/* Check this first: the library waits for ever for a listener that does not answer. */
+	/* Check the listener first, because libcmap waits forever if it does not answer. */
 	enum rc rc = peer_name_check(cmap_connect_name);
 	int fd = -1;
 

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* client: connects to corosync's configuration map (cmap), if it is really corosync that listens.
- */
+/* Connects to corosync's configuration map (cmap), and refuses an untrusted listener. */
 #ifndef QARB_CLIENT_CMAP_CONNECT_H
 #define QARB_CLIENT_CMAP_CONNECT_H
 
@@ -10,7 +9,7 @@
 
 /* out: handle, a cmap_handle_t, for cmap_finalize(); undefined unless RC_OK.
  * out: error, the cs_error_t of a library call that failed, or CS_OK.
- * returns: RC_OK | RC_REFUSED: another user's process listens in the place of corosync | RC_GONE:
+ * returns: RC_OK | RC_REFUSED: another user's process listens instead of corosync | RC_GONE:
  * no corosync answers. */
 RC_MUST_CHECK enum rc cmap_connect(uint64_t *handle, unsigned int *error);
 

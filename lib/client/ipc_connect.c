@@ -9,8 +9,8 @@
 
 #include "client/peer.h"
 
-/* libqb cannot free a connection that is not complete. Continuing it on a socket without data
- * frees it. */
+/* libqb has no call that frees a half-open connection. But it frees one if continuing it fails, so
+ * continue on an empty socket. */
 static void ipc_connect_abandon(qb_ipcc_connection_t *c, int fd)
 {
 	int nothing = socket(AF_UNIX, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
@@ -34,8 +34,8 @@ static enum ipc_connect_result ipc_connect_why(int error)
 	}
 }
 
-/* If the service process hangs, the kernel accepts the connection, and libqb would wait for ever.
- * Also check who has bound the name, because any user can. */
+/* If the service process hangs, the kernel accepts the connection, and libqb would wait forever.
+ * Also check the listener, because any user can bind the name. */
 enum ipc_connect_result ipc_connect(size_t size, int wait_ms, struct qb_ipcc_connection **c)
 {
 	struct pollfd p = { .fd = -1, .events = POLLIN };
@@ -54,7 +54,7 @@ enum ipc_connect_result ipc_connect(size_t size, int wait_ms, struct qb_ipcc_con
 		*c = NULL;
 		return stopped;
 	}
-	error = -qb_ipcc_connect_continue(*c); /* which frees it when it fails */
+	error = -qb_ipcc_connect_continue(*c); /* frees *c on failure */
 	if (error == 0)
 		return IPC_CONNECT_DONE;
 	*c = NULL;

@@ -4,22 +4,22 @@
 #include <errno.h>
 #include <qb/qbipcc.h>
 
-struct ask_request {
+struct framed_request {
 	struct qb_ipc_request_header head;
 	uint8_t data[IPCWIRE_REQUEST_SIZE];
 };
 
-struct ask_answer {
+struct framed_answer {
 	struct qb_ipc_response_header head;
 	uint8_t data[IPCWIRE_RESPONSE_SIZE];
 };
 
-/* returns: errno; 0: there is an answer.  out: rc, what it is. */
-static int ask_once(qb_ipcc_connection_t *c, const struct ipc_request *q, int wait_ms,
-		    struct ipc_response *r, enum rc *rc)
+/* returns: 0 if an answer came, otherwise an errno. *rc is the result of decoding the answer. */
+static int exchange_once(qb_ipcc_connection_t *c, const struct ipc_request *q, int wait_ms,
+			 struct ipc_response *r, enum rc *rc)
 {
-	static struct ask_request request;
-	static struct ask_answer answer;
+	static struct framed_request request;
+	static struct framed_answer answer;
 	struct iovec v = { .iov_base = &request };
 	size_t size = ipcwire_encode_request(q, request.data, sizeof(request.data));
 	ssize_t n;
@@ -47,13 +47,13 @@ struct asked ipc_request_send(const struct ipc_request *q, int wait_ms, struct i
 	struct asked a = { .rc = RC_BADVERSION };
 	qb_ipcc_connection_t *c;
 
-	a.dial = ipc_connect(sizeof(struct ask_answer), wait_ms, &c);
+	a.dial = ipc_connect(sizeof(struct framed_answer), wait_ms, &c);
 	if (a.dial != IPC_CONNECT_DONE)
 		return a;
-	a.error = ask_once(c, q, wait_ms, r, &a.rc);
+	a.error = exchange_once(c, q, wait_ms, r, &a.rc);
 	if (a.error == 0 && a.rc == RC_BADVERSION && r->version < IPCWIRE_VERSION) {
 		again.version = r->version;
-		a.error = ask_once(c, &again, wait_ms, r, &a.rc);
+		a.error = exchange_once(c, &again, wait_ms, r, &a.rc);
 	}
 	qb_ipcc_disconnect(c);
 	return a;

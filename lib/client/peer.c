@@ -7,9 +7,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-/* returns: whether the kernel knows the listener. The uid of a socket that is not connected is
- * -1. */
-static bool peer_ask(int fd, struct ucred *peer)
+/* Get the listener's credentials. For an unconnected socket the uid is -1. */
+static bool peer_credentials(int fd, struct ucred *peer)
 {
 	socklen_t size = sizeof(*peer);
 
@@ -25,10 +24,10 @@ bool peer_trusted(int fd)
 {
 	struct ucred peer;
 
-	return peer_ask(fd, &peer) && peer_is_ours(&peer);
+	return peer_credentials(fd, &peer) && peer_is_ours(&peer);
 }
 
-/* libqb listens on the name in the abstract namespace, filled with zeros to the full size. */
+/* libqb listens on the name in the abstract namespace, padded with zeros to the full size. */
 enum rc peer_find(const char *name, int32_t *pid)
 {
 	struct sockaddr_un a = { .sun_family = AF_UNIX };
@@ -42,7 +41,7 @@ enum rc peer_find(const char *name, int32_t *pid)
 	(void)snprintf(a.sun_path + 1, sizeof(a.sun_path) - 1, "%s", name);
 	if (connect(fd, (const struct sockaddr *)&a, sizeof(a)) != 0) {
 		rc = errno == ECONNREFUSED ? RC_NOTFOUND : RC_AGAIN;
-	} else if (peer_ask(fd, &peer)) {
+	} else if (peer_credentials(fd, &peer)) {
 		rc = peer_is_ours(&peer) ? RC_OK : RC_REFUSED;
 		*pid = peer.pid;
 	}

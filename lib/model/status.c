@@ -21,7 +21,7 @@ const struct peer_status *disk_status_peer(const struct disk_status *d, uint32_t
 	return NULL;
 }
 
-/* A silence counts only up to the last visit of the arbiter. */
+/* Silence counts only up to the last time that the arbiter was read. */
 static bool shows_silence(const struct disk_status *d, uint32_t node_id)
 {
 	const struct peer_status *p = disk_status_peer(d, node_id);

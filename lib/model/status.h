@@ -12,7 +12,7 @@
 
 enum disk_phase {
 	DISK_CLOSED = 0,
-	DISK_ADOPTING, /* the own slot is read, and watched for another writer */
+	DISK_ADOPTING, /* reading this node's slot, and watching for another writer */
 	DISK_BEATING,
 	DISK_OUT, /* out of use until the daemon restarts */
 };
@@ -31,12 +31,12 @@ enum rank_step {
 /* What a leader waits for before it decides. */
 enum wait_kind {
 	WAIT_NONE = 0,
-	WAIT_CLASSIFY,	/* slots are not known to be live or dead yet */
-	WAIT_RESTART,	/* a holder of the grant restarts: at most for dead_ms */
+	WAIT_CLASSIFY,	/* some nodes are not yet known to be live or dead */
+	WAIT_RESTART,	/* a holder of the grant is restarting; at most dead_ms */
 	WAIT_SETTLE,	/* live nodes contradict each other about their rings */
 	WAIT_CONTENDER, /* no view has a live, available node (ffsplit: with half of the votes) */
-	WAIT_HELLO,	/* nodes of the ring have not shown yet that they use this arbiter */
-	WAIT_HOLDERS,	/* slots may still cast an older grant: at most for their takeover time */
+	WAIT_HELLO,	/* some members have not yet shown that they use this arbiter */
+	WAIT_HOLDERS,	/* nodes may still cast an old grant; at most their takeover time */
 };
 
 enum decision_kind {
@@ -92,11 +92,11 @@ struct arb_status {
 	ARB_FIELDS(STATUS_DECLARE)
 };
 
-/* returns: what this arbiter shows of the node, or NULL if the node has no slot there. */
+/* returns: the node's status on this arbiter, or NULL if the node has no slot there. */
 const struct peer_status *disk_status_peer(const struct disk_status *d, uint32_t node_id);
 
-/* Is the node out of the ring, and was it silent for its takeover time on more than half of the
- * arbiters? Then nothing of the node goes on, as far as this node can see. */
+/* Whether the node has left the ring and has been silent for its takeover time on a majority of the
+ * arbiters. As far as this node can see, it is then completely down. */
 bool arb_status_gone(const struct arb_status *s, uint32_t node_id);
 
 #endif

@@ -43,14 +43,14 @@ RC_MUST_CHECK enum rc codec_decode(const struct codec_format *format, const uint
 
 void codec_u32(struct codec *l, uint32_t *v);
 void codec_u64(struct codec *l, uint64_t *v);
-/* A number up to max, in one byte.  returns: it; 0 after a failure. */
+/* A number up to max, in one byte. returns: the number, or 0 if it is out of range. */
 uint32_t codec_small(struct codec *l, uint32_t v, uint32_t max);
 void codec_bool(struct codec *l, bool *v);
 /* A count up to max.
  * returns: the count; after a failure 0, so that no loop reads missing entries. */
 uint32_t codec_count(struct codec *l, uint32_t *v, uint32_t max);
 void codec_raw(struct codec *l, void *v, size_t size);
-/* Length and letters, without the NUL; `size` bytes in memory, filled with zeros. */
+/* A string as its length and its characters. When decoding, the rest of the buffer is zeroed. */
 void codec_text(struct codec *l, char *v, size_t size);
 
 #define CODEC(l, field)                                                                            \
@@ -59,7 +59,7 @@ void codec_text(struct codec *l, char *v, size_t size);
 		 : codec_u32, uint64_t                                                             \
 		 : codec_u64)((l), &(field))
 
-/* A value of an enum whose highest is `last`. */
+/* An enum whose highest value is `last`. */
 #define CODEC_ENUM(l, type, field, last)                                                           \
 	do {                                                                                       \
 		uint32_t read_ = codec_small((l), (uint32_t)(field), (uint32_t)(last));            \

@@ -71,7 +71,7 @@ static void walk_order(struct codec *l, struct evict_order *o)
 	CODEC_ENUM(l, enum fence_action, o->action, FENCE_ACTION_COUNT - 1);
 	CODEC_ENUM(l, enum evict_why, o->why, EVICT_WHY_COUNT - 1);
 	codec_bool(l, &o->withdrawn);
-	/* An order never asks for a node to be switched on, and each has its number. */
+	/* An order never asks for a node to be switched on, and its id is never 0. */
 	if (o->action == FENCE_ON || o->id == 0)
 		l->failed = true;
 }

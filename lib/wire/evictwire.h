@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * wire: the messages between the fence bridge and the daemon, inside the frames of libqb's IPC
- * (service "qarb"). doc/architecture.md, "The fence bridge", describes who sends what when.
+ * The messages between the fence bridge and the daemon, carried by libqb's IPC (service "qarb").
+ * doc/architecture.md, "The fence bridge", describes the exchange.
  *
- * There is one request and one answer, and both are states, not steps. The request holds everything
- * that the bridge knows. The answer holds all orders that are in force. So a lost, repeated or late
- * message does no harm, and either side may be restarted at any time.
+ * There is one request (the sync) and one answer, and each carries a complete state. The sync has
+ * everything that the bridge knows. The answer has all current orders. So a lost, repeated or late
+ * message does no harm, and either side may restart at any time.
  *
- * Every message has a header of 16 bytes (magic, version, type, size of the whole message) and no
- * open end. During an upgrade the two sides may be of different releases. A daemon reads every
- * earlier sync. A bridge whose sync is answered with RC_BADVERSION repeats it in the first version.
+ * During an upgrade the two sides may be from different releases. A daemon reads the syncs of all
+ * earlier releases. If a bridge gets RC_BADVERSION, it repeats the sync in the oldest version.
  */
 #ifndef QARB_WIRE_EVICTWIRE_H
 #define QARB_WIRE_EVICTWIRE_H
@@ -20,14 +19,14 @@
 #include "model/evict.h"
 
 enum {
-	EVICTWIRE_OLDEST = 2, /* of the first release. The answer has not changed since */
+	EVICTWIRE_OLDEST = 2, /* release 0.1.0; the answer still has this version */
 	EVICTWIRE_VERSION = 3,
 	EVICTWIRE_HEADER_SIZE = 16,
 	EVICTWIRE_SIZE = 16 * 1024, /* the longest message of either kind */
 	EVICTWIRE_TEXT_SIZE = 128,
-	/* Of qb_ipc_request_header.id and qb_ipc_response_header.id. */
+	/* The id in libqb's request and response headers. */
 	EVICTWIRE_SYNC_ID = 64,
-	/* An event of the daemon without a body: something has changed, so sync now. */
+	/* An event without a body, by which the daemon asks for a sync now. */
 	EVICTWIRE_NEWS_ID = 65,
 	/* The bridge syncs at least this often. After EVICTWIRE_LOST_MS without a sync it
 	 * counts as gone. */
@@ -35,7 +34,7 @@ enum {
 	EVICTWIRE_LOST_MS = 5000,
 };
 
-/* Bridge to daemon: all it knows.  Several KiB. */
+/* From the bridge to the daemon. Its size is several KiB. */
 struct evict_sync {
 	bool has_serving; /* facts has `unable` and `weight`; false: EVICTWIRE_OLDEST */
 	struct bridge_facts facts;
@@ -48,28 +47,27 @@ struct evict_sync {
 struct evict_node {
 	uint32_t node_id;
 	char name[NAME_SIZE]; /* of corosync's nodelist; may be empty */
-	bool gone;	      /* not in the ring, and silent for its takeover time on every disk */
+	bool gone; /* not in the ring, and silent for its takeover time on most arbiters */
 };
 
-/* Daemon to bridge: everything that is in force. */
+/* From the daemon to the bridge. */
 struct evict_answer {
-	enum rc rc; /* RC_OK; RC_AGAIN: the daemon has no configuration yet; RC_REFUSED: no right
-		       to; RC_BUSY: another bridge is connected */
-	char text[EVICTWIRE_TEXT_SIZE]; /* why not; may be empty */
-	bool evict;			/* false: evict: off; there are no orders */
-	bool voting; /* this node holds the vote now and is quorate; false: start no attempt */
+	enum rc rc; /* RC_OK; RC_AGAIN: the daemon has no configuration yet; RC_REFUSED: not
+		       permitted; RC_BUSY: another bridge is connected */
+	char text[EVICTWIRE_TEXT_SIZE]; /* the reason for an error, or empty */
+	bool evict;			/* false with "evict: off": there are no orders */
+	bool voting; /* this node has the vote and quorum; if not, start no fencing */
 	uint32_t own_node_id;
 	uint32_t node_count;
 	struct evict_node node[NODES_MAX];
-	struct evict_orders orders; /* an order that is not listed any more counts as withdrawn */
+	struct evict_orders orders; /* an order that is no longer listed counts as withdrawn */
 };
 
-/* out: out, at most size bytes.  returns: bytes used; 0: it did not fit or a value is outside its
- * range. */
+/* returns: the size of the message. 0 if it does not fit or a value is out of range. */
 size_t evictwire_encode_sync(const struct evict_sync *s, uint8_t *out, size_t size);
 size_t evictwire_encode_answer(const struct evict_answer *a, uint8_t *out, size_t size);
 
-/* in: size bytes.  out: all of it, meaningful on RC_OK.
+/* The result is valid only on RC_OK.
  * returns: RC_OK | RC_BADMAGIC | RC_BADVERSION | RC_BADVALUE. */
 RC_MUST_CHECK enum rc evictwire_decode_sync(const uint8_t *data, size_t size, struct evict_sync *s);
 RC_MUST_CHECK enum rc evictwire_decode_answer(const uint8_t *data, size_t size,

@@ -1,15 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * wire: the messages between qarbctl and the daemon, inside the frames of libqb's IPC.
+ * The messages between qarbctl and the daemon, carried by libqb's IPC.
  *
- * Every message has a header of 16 bytes (magic, version, type, size of the whole message). A
- * response also has an rc and a line of text. Nothing has an open end: each list has a count and a
- * limit, and no message has a byte behind its content.
+ * Every message begins with the header of wire/codec.h. A response also has an rc and a line of
+ * text. Every list has a count and a limit, and trailing bytes are refused.
  *
- * During an upgrade, a package replaces qarbctl and the fence agent while the daemon of the
- * previous release still runs. So messages of all versions since IPCWIRE_OLDEST are read and
- * written, and the newer side uses the version of the older one. Any other version is refused with
- * RC_BADVERSION.
+ * A package upgrade replaces qarbctl and the fence agent while the old daemon still runs. So the
+ * messages of all releases can be read and written, and the newer side uses the older side's
+ * version. Any other version is refused with RC_BADVERSION.
  */
 #ifndef QARB_WIRE_IPCWIRE_H
 #define QARB_WIRE_IPCWIRE_H
@@ -30,7 +28,7 @@ enum ipcwire_version {
 
 enum {
 	IPCWIRE_HEADER_SIZE = 16,
-	IPCWIRE_REQUEST_SIZE = 256, /* the longest */
+	IPCWIRE_REQUEST_SIZE = 256, /* of the longest request */
 	IPCWIRE_RESPONSE_SIZE = 64 * 1024,
 	IPCWIRE_TEXT_SIZE = 256,
 	IPCWIRE_DEVICE_SIZE = 256,
@@ -42,10 +40,10 @@ enum ipc_type {
 	IPC_WEIGHT,
 	IPC_EVICT,
 	IPC_VERSION,
-	IPC_TRACE, /* have the flight recorder written; text of the response: the file */
+	IPC_TRACE, /* flush the flight recorder; the response's text is the file name */
 	IPC_WEIGHT_CLEAR,
 	IPC_WEIGHT_LIST,
-	IPC_POISON,	/* write a node's poison into the own slot */
+	IPC_POISON,	/* write a poison for a node into this node's slot */
 	IPC_HEURISTICS, /* the checks of this node */
 	IPC_TYPE_END
 };
@@ -81,7 +79,7 @@ struct ipc_node {
 struct ipc_check {
 	struct check_config config;
 	struct check_state state;
-	uint64_t age_ms; /* since the end of the last run; UINT64_MAX: none ended yet */
+	uint64_t age_ms; /* since the end of the last run; UINT64_MAX: no run has ended yet */
 };
 
 struct ipc_checks {
@@ -93,9 +91,8 @@ struct ipc_checks {
 /* What corosync's votequorum reports about wait_for_all. */
 enum ipc_wait_for_all { IPC_WFA_OFF = 0, IPC_WFA_ON, IPC_WFA_WAITING };
 
-/* About 100 KiB: never an automatic variable. A status has everything except the inputs
- * of a decision. A `why` has these inputs, and in addition only the names of nodes,
- * arbiters and grants. */
+/* About 100 KiB, so do not put it on the stack. IPC_STATUS fills everything except the inputs of
+ * the decision. IPC_WHY fills those inputs, the grants and the names of nodes and arbiters. */
 struct ipc_status {
 	SERVICE_FIELDS(STATUS_DECLARE)
 };
@@ -116,21 +113,20 @@ struct ipc_response {
 	enum ipc_type type; /* of the request */
 	uint32_t version;   /* of the message; 0: IPCWIRE_VERSION */
 	enum rc rc;
-	char text[IPCWIRE_TEXT_SIZE]; /* why not; the version; the file of a trace; may be empty */
+	char text[IPCWIRE_TEXT_SIZE]; /* an error, a version, a file name, or empty */
 	struct ipc_weights weights;   /* IPC_WEIGHT_LIST with RC_OK only */
 	struct ipc_status status;     /* IPC_STATUS and IPC_WHY with RC_OK only */
 	struct ipc_checks checks;     /* IPC_HEURISTICS with RC_OK only */
 };
 
-/* out: out, at most size bytes.  returns: bytes used; 0: it did not fit, a value is outside its
- * range, or the version has no such message. */
+/* returns: the size of the message. 0 if it does not fit, if a value is out of range, or if the
+ * version has no such message. */
 size_t ipcwire_encode_request(const struct ipc_request *q, uint8_t *out, size_t size);
 size_t ipcwire_encode_response(const struct ipc_response *r, uint8_t *out, size_t size);
 
-/* in: size bytes.
- * out: all of it, meaningful on RC_OK; the version also on RC_BADVERSION. A value that an older
- * version does not have is set to what was true then.
- * returns: RC_OK | RC_BADMAGIC | RC_BADVERSION | RC_BADVALUE (unknown type, wrong size, value
+/* The result is valid on RC_OK. Its version is also set on RC_BADVERSION. A member that the
+ * sender's version lacks gets the value that describes that release.
+ * returns: RC_OK | RC_BADMAGIC | RC_BADVERSION | RC_BADVALUE (unknown type, wrong size, or a value
  * out of range). */
 RC_MUST_CHECK enum rc ipcwire_decode_request(const uint8_t *data, size_t size,
 					     struct ipc_request *q);

@@ -120,7 +120,7 @@ static void walk_publication(struct codec *l, struct publication *p)
 		walk_members(l, &p->next);
 		codec_u32(l, &p->ahead_ms);
 	}
-	/* turn_on_ms is only for the voter. */
+	/* turn_on_ms is not sent: only the voter uses it. */
 }
 
 /* Free slots are left out. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Qarbctl evict and poison, orders about another node. */
+/* `qarbctl evict` and `qarbctl poison`: fence another node by hand. */
 #include <stdio.h>
 
 #include "qarbctl/shared/ctl.h"
@@ -7,17 +7,15 @@
 
 static const char evict_help[] =
 	"Usage: qarbctl evict NODE\n"
-	"Have a node fenced through Pacemaker, by name or id.  The same conditions apply as\n"
-	"to an eviction by the daemon. If one of them forbids it, it is named, and the exit "
-	"status\n"
-	"is 4.  'qarbctl status' shows the progress.\n";
+	"Fence a node, given by name or ID, through Pacemaker. The conditions are the same as\n"
+	"for an automatic eviction. If one is not met, it is printed and the exit status is 4.\n"
+	"'qarbctl status' shows the progress.\n";
 
-static const char poison_help[] = "Usage: qarbctl poison NODE\n"
-				  "Order a node, by name or id, through the quorum disk to end: it "
-				  "gives up the vote and does\n"
-				  "what on_poison says.  A written order does not prove that the "
-				  "node is dead: fence_qarb(8)\n"
-				  "waits for that.\n";
+static const char poison_help[] =
+	"Usage: qarbctl poison NODE\n"
+	"Write an order for a node, given by name or ID, to the arbiters. That node then gives\n"
+	"up the vote and fences itself as on_poison specifies. A written order does not prove\n"
+	"that the node is dead; fence_qarb(8) waits until that is certain.\n";
 
 static int evict_find(const char *text, uint32_t *node_id)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Qarbctl heuristics, the checks of what this node needs to be useful. */
+/* `qarbctl heuristics`: shows or runs the checks that decide whether this node is fit. */
 #include <errno.h>
 #include <inttypes.h>
 #include <poll.h>
@@ -22,9 +22,9 @@ static const char heuristics_help[] =
 
 enum { END_MS = 500 };
 
-/* ---- what is shown ---- */
+/* ---- output ---- */
 
-static void describe(const struct check_outcome *o, char *text, size_t size)
+static void describe_outcome(const struct check_outcome *o, char *text, size_t size)
 {
 	int n = snprintf(text, size, "%s", check_result_text(o->result));
 
@@ -38,7 +38,7 @@ static void print_check(const struct ipc_check *c)
 {
 	char what[128];
 
-	describe(&c->state.last, what, sizeof(what));
+	describe_outcome(&c->state.last, what, sizeof(what));
 	(void)printf("%-16s %-6s score %-4u %s", c->config.name,
 		     c->state.passes ? "passes" : "FAILS", c->config.score, what);
 	if (c->age_ms != UINT64_MAX)
@@ -47,7 +47,7 @@ static void print_check(const struct ipc_check *c)
 		(void)printf("; %u of %u in a row", c->state.row, c->config.tko);
 	(void)printf("\n  %s%s\n", c->config.shell ? "sh -c " : "", c->config.program);
 	if (c->state.last.output[0] != 0)
-		(void)printf("  says: %s\n", c->state.last.output);
+		(void)printf("  output: %s\n", c->state.last.output);
 }
 
 static void print_text(const struct ipc_checks *all)
@@ -60,7 +60,7 @@ static void print_text(const struct ipc_checks *all)
 	}
 	for (uint32_t i = 0; i < all->count; i++)
 		print_check(&all->check[i]);
-	(void)printf("score %u of %u, needed are %u: %s\n", f->score, f->score_max, f->min_score,
+	(void)printf("score %u of %u, minimum %u: %s\n", f->score, f->score_max, f->min_score,
 		     !f->known ? "waiting for the first results"
 		     : f->fit  ? "this node is fit"
 			       : "this node is NOT fit");
@@ -70,7 +70,7 @@ static void emit_check(struct emit *e, const struct ipc_check *c)
 {
 	char what[128];
 
-	describe(&c->state.last, what, sizeof(what));
+	describe_outcome(&c->state.last, what, sizeof(what));
 	field_open(e, FIELD_OBJECT, "check", "One check.");
 	FIELD(e, "name", c->config.name, "Name of the check's section.");
 	FIELD(e, "program", c->config.program, "The program and its arguments.");
@@ -111,9 +111,9 @@ static void print_checks(const struct ipc_checks *all, enum command_form form)
 		heuristics_emit(all, form);
 }
 
-/* ---- running them here ---- */
+/* ---- running the checks without the daemon ---- */
 
-/* Run all checks at once, as the daemon does. Each ends by its own timeout. Do not wait for long
+/* Run all checks at once, as the daemon does. Each check has its own timeout. Wait only END_MS
  * for processes that hang in the kernel. */
 static void run_all(const struct heuristics *h, struct check_outcome outcome[CHECKS_MAX])
 {
@@ -143,7 +143,7 @@ static void run_all(const struct heuristics *h, struct check_outcome outcome[CHE
 	}
 }
 
-static int run_here(const char *path, enum command_form form)
+static int run_locally(const char *path, enum command_form form)
 {
 	static struct config config;
 	static struct ipc_checks all;
@@ -185,10 +185,9 @@ int heuristics_main(int argc, char **argv)
 	if (exit_code != COMMAND_GO_ON)
 		return exit_code;
 	if (run)
-		return run_here(config, form);
+		return run_locally(config, form);
 	if (config != NULL)
-		return command_refuse(COMMAND_USAGE,
-				      "--config goes with --run: the daemon has its own");
+		return command_refuse(COMMAND_USAGE, "--config requires --run");
 	exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_HEURISTICS }, &r);
 	if (exit_code == COMMAND_DONE)
 		print_checks(&r.checks, form);

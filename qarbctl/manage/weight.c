@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Qarbctl weight: the weights of what runs on this node. */
+/* `qarbctl weight`: the weights of the services on this node. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -12,16 +12,15 @@ static const char weight_help[] =
 	"Usage: qarbctl weight set INSTANCE NUMBER [--lease=MS]\n"
 	"       qarbctl weight clear INSTANCE\n"
 	"       qarbctl weight list [--output-as=FORM]\n"
-	"Weights of what runs on this node.  If a split leaves partitions of the same size, the\n"
-	"heavier one gets the vote.  In a healthy cluster weights change nothing.\n"
+	"Manage the weights of the services on this node. If a split leaves partitions of equal\n"
+	"size, the heavier one gets the vote. In a healthy cluster weights have no effect.\n"
 	"\n"
-	"  set    set the weight of one instance, 0 to 4294967295; those of several add up\n"
-	"  clear  take it back\n"
-	"  list   print the weights that the daemon has, also that of workload: auto\n"
+	"  set    set the weight of one instance, 0 to 4294967295; all weights are added up\n"
+	"  clear  remove the weight of one instance\n"
+	"  list   print all weights, including the one from workload: auto\n"
 	"\n"
-	"  -l, --lease=MS        forget it after MS milliseconds, 100 to 86400000, unless it is "
-	"set\n"
-	"                        again (default: it stays until it is cleared or qarbd ends)\n"
+	"  -l, --lease=MS        the weight expires after MS milliseconds (100 to 86400000);\n"
+	"                        by default it stays until it is cleared or qarbd exits\n"
 	"  -o, --output-as=FORM  text (default) or json\n"
 	"  -h, --help            print this and exit\n";
 
@@ -64,7 +63,8 @@ static bool weight_take_name(struct ipc_request *q, const char *name)
 		memcpy(q->u.weight.name, name, strlen(name) + 1);
 		return true;
 	}
-	(void)command_refuse(COMMAND_USAGE, "an instance has 1 to %d characters and no blanks",
+	(void)command_refuse(COMMAND_USAGE,
+			     "an instance name must have 1 to %d characters and no blanks",
 			     NAME_SIZE - 1);
 	return false;
 }

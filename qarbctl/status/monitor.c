@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Qarbctl monitor: the first part of `qarbctl status`, again each second, cut to the size
+/* `qarbctl monitor`: the first part of `qarbctl status`, refreshed every second and cut to the size
  * of the terminal. */
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,10 +14,10 @@
 
 static const char monitor_help[] =
 	"Usage: qarbctl monitor [--once]\n"
-	"Show the vote, what asks for attention, the arbiters and the nodes, again each second,\n"
-	"until Ctrl-C.  'qarbctl status' shows more.\n"
+	"Show the vote, errors and warnings, the arbiters and the nodes. Refresh them every\n"
+	"second until Ctrl-C. 'qarbctl status' shows more.\n"
 	"\n"
-	"      --once            show it once, without a terminal, for a log\n"
+	"      --once            print once and exit; needs no terminal\n"
 	"  -h, --help            print this and exit\n";
 
 static const char monitor_clear[] = "\033[H\033[2J";
@@ -39,8 +39,8 @@ static void monitor_frame(const struct ipc_response *r)
 	status_print_head(r);
 }
 
-/* returns: how many bytes of the line fit into the columns. A character of several bytes stays
- * whole. */
+/* returns: how many bytes of the line fit into the columns. A multibyte character is never split.
+ */
 static size_t monitor_fit(const char *line, size_t length, size_t columns)
 {
 	size_t at = 0;
@@ -55,7 +55,7 @@ static size_t monitor_fit(const char *line, size_t length, size_t columns)
 
 void monitor_cut(FILE *to, const char *text, size_t rows, size_t columns)
 {
-	/* The last row stays empty: a line end there would scroll the first one away. */
+	/* The last row stays empty: a newline there would scroll the first row away. */
 	for (; *text != 0 && rows > 1; rows--) {
 		size_t length = strcspn(text, "\n");
 
@@ -100,7 +100,8 @@ int monitor_main(int argc, char **argv)
 	if (exit_code != COMMAND_GO_ON)
 		return exit_code;
 	if (!once && !isatty(STDOUT_FILENO))
-		return command_refuse(COMMAND_USAGE, "standard output is no terminal: use --once");
+		return command_refuse(COMMAND_USAGE,
+				      "standard output is not a terminal: use --once");
 	if (once) {
 		exit_code = ctl_ask(&q, &r);
 		if (exit_code == COMMAND_DONE)
@@ -108,8 +109,7 @@ int monitor_main(int argc, char **argv)
 		return exit_code;
 	}
 	for (exit_code = COMMAND_DONE; ferror(stdout) == 0; (void)sleep(1)) {
-		/* An error is printed on the terminal, too. It must not stand below an old state.
-		 */
+		/* Clear the screen, so that an error does not appear below an old status. */
 		if (exit_code != COMMAND_DONE) {
 			(void)fputs(monitor_clear, stdout);
 			monitor_time();

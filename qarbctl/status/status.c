@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * Qarbctl status as text.
- */
+/* `qarbctl status`, and its text format. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -13,12 +11,12 @@
 
 static const char status_help[] =
 	"Usage: qarbctl status [--output-as=text|xml|json|prometheus]\n"
-	"Show whether this node has the vote, which arbiter grants it and for how long, which\n"
-	"nodes are live, what was decided last and why, times and latencies.\n"
+	"Show whether this node has the vote, which arbiters grant it and for how long, which\n"
+	"nodes are live, the last decision, the timings and the latencies.\n"
 	"\n"
 	"  -o, --output-as=FORM  text (default), xml, json or prometheus\n";
 
-static void status_vote(const struct ipc_status *s)
+static void print_vote(const struct ipc_status *s)
 {
 	const struct arb_status *a = &s->arb;
 	const struct publication *p = &a->publication;
@@ -38,11 +36,10 @@ static void status_vote(const struct ipc_status *s)
 			     status_reason(a->reason), a->view.ring.node_id, a->view.ring.seq,
 			     a->quorate ? "quorate" : "not quorate");
 	if (a->leaving)
-		(void)printf("      leaving: a clean stop is under way\n");
+		(void)printf("      leaving: qarbd is shutting down\n");
 }
 
-/* Print what asks for attention. */
-static void status_facts(const struct ipc_status *s)
+static void print_facts(const struct ipc_status *s)
 {
 	const struct facts *facts = statusfacts_collect(s);
 
@@ -65,16 +62,16 @@ void status_print_nodes(const uint32_t *node_id, uint64_t set)
 	}
 }
 
-static void status_grant(const struct ipc_status *s, const struct disk_status *d, const char *space)
+static void print_grant(const struct ipc_status *s, const struct disk_status *d, const char *indent)
 {
-	(void)printf("%sgranted: ring %u.%" PRIx64 ", nodes ", space,
+	(void)printf("%sgranted: ring %u.%" PRIx64 ", nodes ", indent,
 		     d->accepted.grant.ring.node_id, d->accepted.grant.ring.seq);
 	status_print_nodes(d->accepted.map.node_id, d->accepted.grant.set);
 	if (d->accepted.pending != 0) {
-		(void)printf("; may still have an older vote: ");
+		(void)printf("; may still have an old vote: ");
 		status_print_nodes(d->accepted.map.node_id, d->accepted.pending);
 	}
-	(void)printf("\n%sleader: ", space);
+	(void)printf("\n%sleader: ", indent);
 	if (d->leading)
 		(void)printf("this node\n");
 	else if (d->leader_node_id != 0)
@@ -84,16 +81,16 @@ static void status_grant(const struct ipc_status *s, const struct disk_status *d
 		(void)printf("none\n");
 }
 
-static void status_arbiters(const struct ipc_status *s)
+static void print_arbiters(const struct ipc_status *s)
 {
 	const struct arb_status *a = &s->arb;
 	bool shared = status_decision_count(s) < a->arbiter_count;
 
 	if (a->arbiter_count == 0)
-		(void)printf("arbiters: none configured: waiting, the vote is \"no\"\n");
+		(void)printf("arbiters: none configured\n");
 	else
-		(void)printf("arbiters: %u of %u grant it, more than half are needed\n", a->grants,
-			     a->arbiter_count);
+		(void)printf("arbiters: %u of %u grant the vote, more than half are needed\n",
+			     a->grants, a->arbiter_count);
 	for (uint32_t i = 0; i < a->arbiter_count; i++) {
 		const struct disk_status *d = &a->disk[i];
 
@@ -101,27 +98,28 @@ static void status_arbiters(const struct ipc_status *s)
 			     s->disk[i].device[0] != 0 ? s->disk[i].device : s->disk[i].label,
 			     status_phase(s, i));
 		if (d->casting && d->hold_until_ms > a->now_ms)
-			(void)printf(", grants this node, %" PRIu64 " ms left%s",
-				     status_left(s, d->hold_until_ms),
-				     d->hold_ms > a->policy.hold_ms
-					     ? " without an answer, as no other node can vote"
-					     : "");
+			(void)printf(
+				", grants this node, %" PRIu64 " ms left%s",
+				status_left(s, d->hold_until_ms),
+				d->hold_ms > a->policy.hold_ms
+					? " even without an answer, because no other node can vote"
+					: "");
 		if (d->beat_age_ms != UINT64_MAX)
 			(void)printf(", last heartbeat %" PRIu64 " ms ago", d->beat_age_ms);
 		(void)printf("\n");
 		if (!shared)
-			status_grant(s, d, "    ");
+			print_grant(s, d, "    ");
 	}
 	if (shared)
-		status_grant(s, &a->disk[0], "  ");
+		print_grant(s, &a->disk[0], "  ");
 }
 
-static void status_peers(const struct ipc_status *s, const struct disk_status *d)
+static void print_peers(const struct ipc_status *s, const struct disk_status *d)
 {
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		const struct peer_status *p = &d->peer[i];
 		uint64_t silent_ms = status_silent_ms(s, d, i);
-		const char *life = status_lacks_corosync(s, d, i) ? "idle" : "dead";
+		const char *not_live = status_lacks_corosync(s, d, i) ? "idle" : "dead";
 		char seen[32] = "never";
 
 		if (p->node_id == 0)
@@ -130,9 +128,9 @@ static void status_peers(const struct ipc_status *s, const struct disk_status *d
 			(void)snprintf(seen, sizeof(seen), "%" PRIu64 " ms ago", silent_ms);
 		(void)printf("  %-5u %-16s %-5s %-9s %-14s ring %u.%-6" PRIx64
 			     " cast %-7s weight %u%s",
-			     p->node_id, status_node_name(s, p->node_id), p->live ? "live" : life,
-			     slot_state_words[p->state], seen, p->ring.node_id, p->ring.seq,
-			     cast_kind_words[p->cast], p->weight,
+			     p->node_id, status_node_name(s, p->node_id),
+			     p->live ? "live" : not_live, slot_state_words[p->state], seen,
+			     p->ring.node_id, p->ring.seq, cast_kind_words[p->cast], p->weight,
 			     p->fit || !p->live ? "" : ", not fit");
 		if (p->live && p->unable != UNABLE_NO)
 			(void)printf(", cannot run resources (%s)", unable_words[p->unable]);
@@ -140,7 +138,7 @@ static void status_peers(const struct ipc_status *s, const struct disk_status *d
 	}
 }
 
-static void status_decision(const struct ipc_status *s, const struct disk_status *d)
+static void print_decision(const struct ipc_status *s, const struct disk_status *d)
 {
 	if (d->decision.at_ms == 0) {
 		(void)printf("last decision: none since this daemon started\n");
@@ -157,7 +155,7 @@ static void status_decision(const struct ipc_status *s, const struct disk_status
 			     d->decision.by_node_id, status_rank(d->decision.step));
 }
 
-static void status_evictions(const struct ipc_response *r)
+static void print_evictions(const struct ipc_response *r)
 {
 	const struct ipc_status *s = &r->status;
 	const struct evict_status *e = &s->arb.evict;
@@ -168,7 +166,7 @@ static void status_evictions(const struct ipc_response *r)
 	if (r->version >= IPCWIRE_0_3 && totem_ms > after_ms)
 		after_ms = totem_ms;
 	if (e->poisoned)
-		(void)printf("POISONED: another node has ordered this one to end\n");
+		(void)printf("POISONED: another node has ordered this node to fence itself\n");
 	if (!s->arb.policy.evict)
 		(void)printf("evictions: off\n");
 	else if (!e->bridge)
@@ -193,7 +191,7 @@ static void status_evictions(const struct ipc_response *r)
 				     evict_progress_text(t->progress), t->since_ms, t->attempts,
 				     t->text[0] != 0 ? ": " : "", t->text);
 		else
-			(void)printf("held up for %" PRIu64 " ms: %s\n", t->since_ms,
+			(void)printf("blocked for %" PRIu64 " ms: %s\n", t->since_ms,
 				     evict_gate_text(t->gate));
 	}
 	for (uint32_t i = 0; i < e->poison_count; i++)
@@ -205,13 +203,13 @@ static void status_evictions(const struct ipc_response *r)
 			     e->watchdog_ms);
 }
 
-static void status_fitness(const struct ipc_status *s)
+static void print_fitness(const struct ipc_status *s)
 {
 	const struct fitness *f = &s->fitness;
 
 	if (f->count == 0)
 		return;
-	(void)printf("heuristics: score %u of %u, needed are %u: ", f->score, f->score_max,
+	(void)printf("heuristics: score %u of %u, minimum %u: ", f->score, f->score_max,
 		     f->min_score);
 	if (!f->known)
 		(void)printf("waiting for the first results\n");
@@ -220,7 +218,7 @@ static void status_fitness(const struct ipc_status *s)
 			     s->failing[0] != 0 ? "; failing: " : "", s->failing);
 }
 
-static void status_latency(const char *what, const struct ipc_latency *l)
+static void print_latency(const char *what, const struct ipc_latency *l)
 {
 	(void)printf("  %-5s last %" PRIu64 " us, p50 %" PRIu64 " us, p99 %" PRIu64
 		     " us, max %" PRIu64 " us, %" PRIu64 " done\n",
@@ -234,17 +232,17 @@ void status_print_head(const struct ipc_response *r)
 	if (r->text[0] != 0)
 		(void)printf("warning: %s\n", r->text);
 	if (r->version < IPCWIRE_VERSION)
-		(void)printf("info: qarbd is of an earlier release than qarbctl: restart it to "
+		(void)printf("info: qarbd is from an earlier release than qarbctl: restart it to "
 			     "complete the upgrade\n");
-	status_vote(s);
-	status_facts(s);
-	status_arbiters(s);
+	print_vote(s);
+	print_facts(s);
+	print_arbiters(s);
 	for (uint32_t i = 0; i < status_decision_count(s); i++) {
 		if (status_decision_count(s) < s->arb.arbiter_count)
 			(void)printf("nodes:\n");
 		else
 			(void)printf("nodes on %s:\n", s->disk[i].name);
-		status_peers(s, &s->arb.disk[i]);
+		print_peers(s, &s->arb.disk[i]);
 	}
 }
 
@@ -256,19 +254,19 @@ void status_print(const struct ipc_response *r)
 
 	status_print_head(r);
 	for (uint32_t i = 0; i < status_decision_count(s); i++)
-		status_decision(s, &s->arb.disk[i]);
-	status_fitness(s);
-	status_evictions(r);
+		print_decision(s, &s->arb.disk[i]);
+	print_fitness(s);
+	print_evictions(r);
 	(void)printf("timings: dead %u ms, interval %u, hold %u, poll %u, settle %u, timeout %u, "
-		     "sync_timeout %u, takeover (X) %" PRIu64 ", detection of a dead node %" PRIu64
+		     "sync_timeout %u, takeover %" PRIu64 ", detection of a dead node %" PRIu64
 		     "\n",
 		     p->dead_ms, p->interval_ms, p->hold_ms, p->poll_ms, p->settle_ms,
 		     p->timeout_ms, p->sync_timeout_ms, timing_takeover_ms(&t),
 		     timing_detection_ms(p));
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
 		(void)printf("latencies on %s:\n", s->disk[i].name);
-		status_latency("write", &s->disk[i].write);
-		status_latency("read", &s->disk[i].read);
+		print_latency("write", &s->disk[i].write);
+		print_latency("read", &s->disk[i].read);
 	}
 }
 

@@ -133,14 +133,13 @@ static void check_settings(const struct scope *w)
 	if (w->s->arb.reason == REASON_COLD_START)
 		ADD(w, COLD_START, 0, config_key_word(KEY_cold_start, mode),
 		    mode == COLD_START_ALL ? "all nodes are up"
-					   : "a node is up that had the vote last",
+					   : "one of the nodes that last had the vote is up",
 		    list_missing(w->s));
 	warnings.count = 0;
 	if (config_warn_quorum(&w->s->arb.policy, &warnings))
 		ADD(w, BAD_TIMES, 0, warnings.line[0]);
 }
 
-/* The heuristics of this node. */
 static void check_fitness(const struct scope *w)
 {
 	const struct ipc_status *s = w->s;
@@ -160,7 +159,7 @@ static void check_peers(const struct scope *w)
 
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		const struct peer_status *p = &d->peer[i];
-		char score[48] = ""; /* a qarbd of the first release does not report it */
+		char score[48] = ""; /* release 0.1.0 does not publish the score */
 
 		if (p->node_id != w->s->arb.node_id && status_lacks_corosync(w->s, d, i))
 			ADD(w, PEER_WITHOUT_COROSYNC, p->node_id, p->node_id,
@@ -201,7 +200,7 @@ static void check_arbiter(const struct scope *w)
 	if (d->phase == DISK_OUT)
 		ADD(w, OUT_OF_USE, 0);
 	else if (d->phase == DISK_CLOSED)
-		ADD(w, NOT_OPEN, 0, rc == RC_OK ? "it was opened just now" : rc_text(rc),
+		ADD(w, NOT_OPEN, 0, rc == RC_OK ? "it has only just been opened" : rc_text(rc),
 		    rc == RC_OK ? "" : hint);
 	else if (!d->shared)
 		ADD(w, NOT_SHARED, 0);
@@ -241,7 +240,7 @@ static void check_wait(const struct scope *w)
 			break;
 		ADD(w, NO_CONTENDER, 0,
 		    w->s->arb.policy.algorithm == ALGORITHM_FFSPLIT
-			    ? "none has half of all votes in live nodes that can use it"
+			    ? "none has half of all votes in live, available nodes"
 			    : "none has a live node whose quorum device is registered");
 		break;
 	case WAIT_HELLO:
@@ -253,23 +252,23 @@ static void check_wait(const struct scope *w)
 	}
 }
 
-/* returns: why a member cannot use the vote that it was granted; NULL: it can. */
+/* returns: why the member in slot i cannot use the granted vote, or NULL if it can. */
 static const char *cannot_cast(const struct ipc_status *s, const struct disk_status *d, uint8_t i)
 {
 	const struct peer_status *p = &d->peer[i];
 	const struct grant *g = &d->accepted.grant;
 
-	/* With several arbiters another one may have shown the slot. */
+	/* The state may be known from another arbiter even if this one has no valid slot. */
 	if (p->silent_ms == UINT64_MAX && p->state == SLOT_NEVER)
 		return "its slot was never read";
 	if (p->state == SLOT_NEVER)
 		return "no qarbd ever ran there";
 	if (p->state == SLOT_LEAVING)
-		return "its qarbd has left";
+		return "its qarbd was shut down";
 	if (p->state == SLOT_STARTING)
 		return "its qarbd is starting";
 	if (!p->classified)
-		return "it is not known to be live yet";
+		return "it is not yet known to be live";
 	if (status_lacks_corosync(s, d, i))
 		return "its corosync is not running";
 	if (!p->live)
@@ -279,13 +278,13 @@ static const char *cannot_cast(const struct ipc_status *s, const struct disk_sta
 	if (!p->available)
 		return "it is not available";
 	if (!ring_same(&p->ring, &g->ring))
-		return "it reports another membership";
+		return "it reports a different membership";
 	if ((g->set & slot_bit(i)) == 0)
 		return "it is not in the grant yet";
 	return NULL;
 }
 
-/* Is a live node in the granted ring now? */
+/* A grant is current while a live node still reports its ring. */
 static bool grant_is_current(const struct disk_status *d)
 {
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
@@ -305,7 +304,7 @@ static void check_members(const struct scope *w)
 	for (uint32_t i = 0; i < g->members.count; i++) {
 		uint32_t node_id = g->members.node_id[i];
 		uint8_t slot = slot_map_find(&d->accepted.map, node_id);
-		const char *why = slot == SLOT_NONE ? "it has no slot on this disk"
+		const char *why = slot == SLOT_NONE ? "it has no slot on this arbiter"
 						    : cannot_cast(w->s, d, slot);
 
 		if (why != NULL)

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * Finds what asks for attention in a status, for all forms of the output.
- */
+/* Finds the errors, warnings and notices ("facts") in a status, for all output formats. */
 #ifndef QARBCTL_STATUS_STATUSFACTS_H
 #define QARBCTL_STATUS_STATUSFACTS_H
 
@@ -20,8 +18,8 @@ extern const struct fact_type {
 struct fact {
 	enum fact_level level;
 	const char *id;	     /* does not change between releases */
-	const char *arbiter; /* empty: it concerns the whole node */
-	uint32_t node_id;    /* 0: of none */
+	const char *arbiter; /* empty if the fact is about the whole node */
+	uint32_t node_id;    /* the node concerned, or 0 */
 	char text[FACT_TEXT_SIZE];
 };
 

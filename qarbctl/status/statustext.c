@@ -8,13 +8,13 @@ const char *status_reason(enum vote_reason reason)
 		[REASON_STARTING] = "starting: no grant was accepted yet",
 		[REASON_NOT_GRANTED] = "the vote is granted to others",
 		[REASON_REVOKED] = "the grant was revoked for another ring",
-		[REASON_HOLD_PASSED] = "no heartbeat was complete within hold_ms",
+		[REASON_HOLD_PASSED] = "no heartbeat completed within hold_ms",
 		[REASON_SYNC_TIMEOUT] = "no decision within sync_timeout",
 		[REASON_NO_ARBITER] = "no majority of arbiters is reachable",
-		[REASON_UNFIT] = "this node is not fit, and others are",
-		[REASON_LEAVING] = "leaving",
+		[REASON_UNFIT] = "this node is not fit, but others are",
+		[REASON_LEAVING] = "qarbd is shutting down",
 		[REASON_POISONED] = "poisoned by another node",
-		[REASON_NOT_SHARED] = "the disk is not the one that the others use",
+		[REASON_NOT_SHARED] = "the other nodes use a different arbiter",
 		[REASON_UNDECIDED] = "the new membership is not decided yet",
 		[REASON_GRANTED] = "granted",
 		[REASON_ARBITERS_DIFFER] = "another node has more arbiters than this one",
@@ -42,7 +42,7 @@ const char *status_phase(const struct ipc_status *s, uint32_t index)
 	case DISK_CLOSED:
 		return rc == RC_OK ? "not in use yet" : rc_text(rc);
 	case DISK_ADOPTING:
-		return "taking over its own slot";
+		return "taking over this node's slot";
 	case DISK_BEATING:
 		if (d->write_outstanding && d->write_age_ms > 1000)
 			return "write not answered";

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Words for the values of a status, and its forms for programs. */
+/* What the output formats of `qarbctl status` share, and their entry points. */
 #ifndef QARBCTL_STATUS_STATUSTEXT_H
 #define QARBCTL_STATUS_STATUSTEXT_H
 
@@ -7,7 +7,7 @@
 #include "wire/ipcwire.h"
 
 const char *status_reason(enum vote_reason reason);
-/* Did the arbiter of this index answer within hold_ms? One that was lost keeps its phase. */
+/* Whether the arbiter answered within hold_ms. The phase alone does not show a lost arbiter. */
 bool status_usable(const struct ipc_status *s, uint32_t index);
 const char *status_phase(const struct ipc_status *s, uint32_t index);
 const char *status_rank(enum rank_step step);
@@ -16,8 +16,7 @@ uint64_t status_left(const struct ipc_status *s, uint64_t until_ms);
 bool status_has_vote(const struct ipc_status *s);
 const char *status_node_name(const struct ipc_status *s, uint32_t node_id);
 
-/* Names of keys are stable; times are durations in milliseconds.
- * in: form, FORM_JSON or FORM_XML. */
+/* form is FORM_JSON or FORM_XML. */
 void status_emit(const struct ipc_response *r, enum command_form form);
 void heuristics_emit(const struct ipc_checks *all, enum command_form form);
 void status_emit_fitness(struct emit *e, const struct fitness *fitness);
@@ -25,9 +24,9 @@ void status_emit_times(struct emit *e, const struct policy *p);
 /* The only metric that is printed if the daemon does not run. */
 void status_prometheus_up(bool up);
 void status_prometheus(const struct ipc_response *r);
-/* in: node_id, by slot.  "nobody" for an empty set. */
+/* Print the nodes in a set of slots, or "nobody". node_id is indexed by slot. */
 void status_print_nodes(const uint32_t *node_id, uint64_t set);
-/* The first part of status: vote, attention, arbiters and nodes. */
+/* The first part of status: the vote, the warnings, the arbiters and the nodes. */
 void status_print_head(const struct ipc_response *r);
 void status_print(const struct ipc_response *r);
 
@@ -36,10 +35,11 @@ void status_print(const struct ipc_response *r);
 bool status_repeats_decision(const struct ipc_status *s, uint32_t index, uint32_t earlier);
 /* returns: 1 if all copies agree, otherwise the number of arbiters. */
 uint32_t status_decision_count(const struct ipc_status *s);
-/* How long slot i has been silent. One that does not verify on d may do so on another arbiter of
- * the same decision.  returns: UINT64_MAX if none shows it. */
+/* How long slot i has been silent. If the slot is corrupt on arbiter d, the other arbiters are
+ * used. returns: UINT64_MAX if no arbiter has a valid slot. */
 uint64_t status_silent_ms(const struct ipc_status *s, const struct disk_status *d, uint32_t i);
-/* Does the qarbd of slot i write heartbeats while it has no corosync? It is not live then. */
+/* Whether the node in slot i writes heartbeats although its corosync is down. Such a node does not
+ * count as live. */
 bool status_lacks_corosync(const struct ipc_status *s, const struct disk_status *d, uint32_t i);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Qarbctl why as text. */
+/* `qarbctl why`, and its text format. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -33,13 +33,13 @@ const char *why_unable(enum unable unable)
 		[UNABLE_MAINTENANCE] = "it is in maintenance and runs no service",
 		[UNABLE_SHUTDOWN] = "its Pacemaker is shutting down",
 		[UNABLE_STOPPED] = "its Pacemaker is stopped or has not joined",
-		[UNABLE_UNHEALTHY] = "its node health bans them",
+		[UNABLE_UNHEALTHY] = "its node health score bans resources",
 	};
 
 	return COMMAND_WORD(words, unable);
 }
 
-/* The step at which a partition lost against the winner, and both values. */
+/* Print the step at which partition v lost to the winner w, with the values of both. */
 static void print_step(const struct decision_status *n, const struct decision_view *w,
 		       const struct decision_view *v)
 {
@@ -71,8 +71,8 @@ static void print_step(const struct decision_status *n, const struct decision_vi
 		return;
 	case RANK_TIE_BREAKER:
 		if (n->tie_breaker == TIE_NODE)
-			(void)printf("      loses by tie_breaker: it is without node %u, or "
-				     "neither has it and its lowest node is %u against %u\n",
+			(void)printf("      loses by tie_breaker: it lacks node %u; if both lack "
+				     "it, the lowest node ID decides: %u against %u\n",
 				     n->tie_node_id, v->low, w->low);
 		else if (n->tie_breaker == TIE_HIGHEST)
 			(void)printf("      loses by tie_breaker highest: node %u against %u\n",
@@ -89,7 +89,7 @@ const char *why_not_ranked(const struct decision_status *n, const struct decisio
 	if (v->set == 0)
 		return "none of its members is live and available";
 	if (v->superseded)
-		return "a newer membership has taken some of its members";
+		return "some of its members have joined a newer membership";
 	if (v->cold)
 		return status_reason(REASON_COLD_START);
 	if (!v->contends)
@@ -135,13 +135,13 @@ static void print_view(const struct ipc_status *s, const struct decision_status 
 		else if ((v->listed & slot_bit(i)) != 0)
 			(void)printf("      not counted: node %u (%s), %s\n", n->node_id[i],
 				     status_node_name(s, n->node_id[i]),
-				     (n->live & slot_bit(i)) == 0 ? "not live on this disk"
+				     (n->live & slot_bit(i)) == 0 ? "not live on the arbiter"
 				     : (n->available & slot_bit(i)) == 0
 					     ? "not available"
-					     : "it reports another membership");
+					     : "it reports a different membership");
 	}
 	if (not_ranked[0] != 0)
-		(void)printf("      does not take part: %s\n", not_ranked);
+		(void)printf("      not ranked: %s\n", not_ranked);
 	else if (index != n->winner && n->winner < n->count)
 		print_step(n, &n->view[n->winner], v);
 }
@@ -157,13 +157,12 @@ static void print_policy(const struct decision_status *n)
 		(void)printf("node %u", n->tie_node_id);
 	else
 		(void)printf("%s", config_key_word(KEY_tie_breaker, n->tie_breaker));
-	(void)printf("; %" PRIu64 " votes in all; had the vote before: ", n->votes_all);
+	(void)printf("; %" PRIu64 " votes in total; had the vote before: ", n->votes_all);
 	status_print_nodes(n->node_id, n->before);
 	(void)printf("\n");
 	if (n->workload_auto)
-		(void)printf(
-			"  weights: of the services that Pacemaker runs on each node, plus what "
-			"agents have set\n");
+		(void)printf("  weights: the services that Pacemaker runs on each node, plus the "
+			     "weights that agents have set\n");
 }
 
 static void print_decision(const struct ipc_status *s, const struct disk_status *d)
@@ -177,19 +176,19 @@ static void print_decision(const struct ipc_status *s, const struct disk_status 
 	(void)printf("; %" PRIu64 " ms ago, by node %u (%s)\n", s->arb.now_ms - n->at_ms,
 		     n->by_node_id, status_node_name(s, n->by_node_id));
 	if (n->kind == DECISION_GROWTH)
-		(void)printf("  because: a member began to use the disk, and every member gets the "
-			     "vote\n");
+		(void)printf("  because: a member started to use the arbiter, and every member "
+			     "gets the vote\n");
 	else if (n->winner == n->count)
 		(void)printf("  because: not known on this node: run 'qarbctl why' on node %u\n",
 			     n->by_node_id);
 	else
 		(void)printf("  because: %s%s\n", status_rank(n->step),
-			     n->heir_kept ? "; another partition would win by now, but has not "
-					    "done so for settle_ms"
+			     n->heir_kept ? "; another partition ranks higher now, but has not yet "
+					    "led for settle_ms"
 					  : "");
 	if (!n->own)
-		(void)printf("  these facts are what this node has read; node %u has those that "
-			     "decided\n",
+		(void)printf("  this is what this node has read; node %u has the actual inputs of "
+			     "the decision\n",
 			     n->by_node_id);
 	print_policy(n);
 	(void)printf("  partitions: %u\n", n->count);
@@ -203,7 +202,7 @@ void why_print(const struct ipc_response *r)
 
 	if (r->text[0] != 0)
 		(void)printf("warning: %s\n", r->text);
-	/* If all partitions are kept out, there is no decision that could show it. */
+	/* If cold_start excludes all partitions, there is no decision that shows this. */
 	if (s->arb.reason == REASON_COLD_START)
 		(void)printf("this node has no vote: %s\n", status_reason(s->arb.reason));
 	if (s->arb.arbiter_count == 0)

@@ -10,35 +10,28 @@
 
 #include "sys/clock.h"
 
+/* A connection is pending from accept() until the client has identified itself to libqb. */
 enum {
-	/* unidentified connections; beyond this, users without permission are refused */
-	IPC_ACCEPT_STRANGERS_MAX = 16,
-	/* with those of users with permission; any more have no time limit */
-	IPC_ACCEPT_KNOCKS_MAX = 64,
-	IPC_ACCEPT_KNOCK_MS = 3000, /* the time to identify itself */
+	PENDING_UNAUTHORISED_MAX =
+		16,	  /* with this many pending, unauthorised clients are refused */
+	PENDING_MAX = 64, /* further connections are not tracked, and do not time out */
+	PENDING_TIMEOUT_MS = 3000,
 };
 
 static qb_loop_t *ipc_accept_loop;
-static bool (*ipc_accept_may_enter)(uid_t uid, gid_t gid, int fd);
-/* libqb's function that accepts, which is the first that it adds. */
-static qb_ipcs_dispatch_fn_t ipc_accept_accept;
+static bool (*is_authorised)(uid_t uid, gid_t gid, int fd);
+/* libqb's handler for the listening socket. It is the first handler that libqb adds. */
+static qb_ipcs_dispatch_fn_t libqb_accept;
 /* The socket of a client that has identified itself. libqb removes it from the loop just before it
  * calls connection_accept(). */
-static int ipc_accept_entering_fd = -1;
-static bool ipc_accept_accepting; /* ipc_accept_accept() runs: a socket added now has sent nothing
-				     yet */
-static struct ipc_accept_knock {
+static int identified_fd = -1;
+static bool in_accept; /* a socket added now is a new connection */
+static struct pending {
 	int fd;
 	uint64_t since_ms;
-} ipc_accept_knock[IPC_ACCEPT_KNOCKS_MAX];
-static uint32_t ipc_accept_knock_count;
-static bool ipc_accept_timed;
-
-/* Shut the socket down: libqb notices that and closes it. */
-static void ipc_accept_send_away(int fd)
-{
-	(void)shutdown(fd, SHUT_RDWR);
-}
+} pending[PENDING_MAX];
+static uint32_t pending_count;
+static bool timer_running;
 
 static void ipc_accept_set_timer(void);
 
@@ -47,67 +40,63 @@ static void ipc_accept_on_timer(void *user)
 	uint64_t now_ms = clock_now_ms();
 
 	(void)user;
-	for (uint32_t i = 0; i < ipc_accept_knock_count; i++)
-		if (now_ms >= ipc_accept_knock[i].since_ms + IPC_ACCEPT_KNOCK_MS)
-			ipc_accept_send_away(ipc_accept_knock[i].fd);
-	ipc_accept_timed = false;
+	for (uint32_t i = 0; i < pending_count; i++)
+		if (now_ms >= pending[i].since_ms + PENDING_TIMEOUT_MS)
+			(void)shutdown(pending[i].fd, SHUT_RDWR); /* libqb then closes it */
+	timer_running = false;
 	ipc_accept_set_timer();
 }
 
-/* The timer runs while any connection has not identified itself. */
+/* The timer runs while any connection is pending. */
 static void ipc_accept_set_timer(void)
 {
 	qb_loop_timer_handle timer;
 
-	if (ipc_accept_timed || ipc_accept_knock_count == 0)
+	if (timer_running || pending_count == 0)
 		return;
-	ipc_accept_timed = qb_loop_timer_add(ipc_accept_loop, QB_LOOP_MED,
-					     (uint64_t)IPC_ACCEPT_KNOCK_MS * QB_TIME_NS_IN_MSEC / 2,
-					     NULL, ipc_accept_on_timer, &timer) == 0;
+	timer_running = qb_loop_timer_add(ipc_accept_loop, QB_LOOP_MED,
+					  (uint64_t)PENDING_TIMEOUT_MS * QB_TIME_NS_IN_MSEC / 2,
+					  NULL, ipc_accept_on_timer, &timer) == 0;
 }
 
 /* The kernel knows the user of a connection before any data is sent. */
-static bool ipc_accept_is_stranger(int fd)
+static bool is_unauthorised(int fd)
 {
 	struct ucred peer;
 	socklen_t size = sizeof(peer);
 
 	return getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0 ||
-	       !ipc_accept_may_enter(peer.uid, peer.gid, fd);
+	       !is_authorised(peer.uid, peer.gid, fd);
 }
 
-static void ipc_accept_hear(int fd)
+static void track_pending(int fd)
 {
-	if (ipc_accept_knock_count >= IPC_ACCEPT_STRANGERS_MAX && ipc_accept_is_stranger(fd)) {
-		ipc_accept_send_away(fd);
-		return;
-	}
-	if (ipc_accept_knock_count < IPC_ACCEPT_KNOCKS_MAX)
-		ipc_accept_knock[ipc_accept_knock_count++] = (struct ipc_accept_knock){
-			fd, clock_now_ms()
-		};
+	if (pending_count >= PENDING_UNAUTHORISED_MAX && is_unauthorised(fd))
+		(void)shutdown(fd, SHUT_RDWR);
+	else if (pending_count < PENDING_MAX)
+		pending[pending_count++] = (struct pending){ fd, clock_now_ms() };
 	ipc_accept_set_timer();
 }
 
-static void ipc_accept_forget(int fd)
+static void untrack_pending(int fd)
 {
-	for (uint32_t i = 0; i < ipc_accept_knock_count; i++) {
-		if (ipc_accept_knock[i].fd != fd)
+	for (uint32_t i = 0; i < pending_count; i++) {
+		if (pending[i].fd != fd)
 			continue;
-		ipc_accept_knock[i] = ipc_accept_knock[--ipc_accept_knock_count];
+		pending[i] = pending[--pending_count];
 		return;
 	}
 }
 
-/* ---- what libqb asks of a loop ---- */
+/* ---- libqb's poll handlers ---- */
 
-static int32_t ipc_accept_on_knock(int32_t fd, int32_t revents, void *data)
+static int32_t on_listen_socket(int32_t fd, int32_t revents, void *data)
 {
 	int32_t result;
 
-	ipc_accept_accepting = true;
-	result = ipc_accept_accept(fd, revents, data);
-	ipc_accept_accepting = false;
+	in_accept = true;
+	result = libqb_accept(fd, revents, data);
+	in_accept = false;
 	return result;
 }
 
@@ -121,13 +110,13 @@ static int32_t ipc_accept_dispatch_add(enum qb_loop_priority p, int32_t fd, int3
 {
 	int32_t result;
 
-	if (ipc_accept_accept == NULL) {
-		ipc_accept_accept = fn;
-		fn = ipc_accept_on_knock;
+	if (libqb_accept == NULL) {
+		libqb_accept = fn;
+		fn = on_listen_socket;
 	}
 	result = qb_loop_poll_add(ipc_accept_loop, p, fd, events, data, fn);
-	if (result == 0 && ipc_accept_accepting)
-		ipc_accept_hear(fd);
+	if (result == 0 && in_accept)
+		track_pending(fd);
 	return result;
 }
 
@@ -139,17 +128,17 @@ static int32_t ipc_accept_dispatch_mod(enum qb_loop_priority p, int32_t fd, int3
 
 static int32_t ipc_accept_dispatch_del(int32_t fd)
 {
-	ipc_accept_forget(fd);
-	ipc_accept_entering_fd = fd;
+	untrack_pending(fd);
+	identified_fd = fd;
 	return qb_loop_poll_del(ipc_accept_loop, fd);
 }
 
-int ipc_accept_entering(void)
+int ipc_accept_current_fd(void)
 {
-	return ipc_accept_entering_fd;
+	return identified_fd;
 }
 
-void ipc_accept_open(void *loop, void *service, bool (*may_enter)(uid_t uid, gid_t gid, int fd))
+void ipc_accept_open(void *loop, void *service, bool (*authorised)(uid_t uid, gid_t gid, int fd))
 {
 	struct qb_ipcs_poll_handlers poll = {
 		.job_add = ipc_accept_job_add,
@@ -159,7 +148,7 @@ void ipc_accept_open(void *loop, void *service, bool (*may_enter)(uid_t uid, gid
 	};
 
 	ipc_accept_loop = loop;
-	ipc_accept_may_enter = may_enter;
-	ipc_accept_accept = NULL;
+	is_authorised = authorised;
+	libqb_accept = NULL;
 	qb_ipcs_poll_handlers_set(service, &poll);
 }

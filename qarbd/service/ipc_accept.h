@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Limits new connections to the IPC server "qarb". libqb keeps every connection until
- * the client has identified itself, for ever if the client sends nothing. Any user can connect,
- * and some hundreds of such connections would take all descriptors of the service. libqb would
- * then loop in accept() and log each failure. Here each client has only a moment, and users
- * without permission share only a few places. A client that the kernel shows to have permission
- * always gets in.
+ * Limits pending connections to the IPC server. libqb keeps a connection until the client has
+ * identified itself, and forever if the client sends nothing. Any user can connect, and a few
+ * hundred such connections would use up the descriptors of the service process. libqb would then
+ * loop in accept() and log each failure. So pending connections time out, and unauthorised clients
+ * share a small number of them. An authorised client is always accepted.
  */
 #ifndef QARBD_SERVICE_IPC_ACCEPT_H
 #define QARBD_SERVICE_IPC_ACCEPT_H
@@ -13,11 +12,10 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-/* in: loop, the qb_loop_t that runs; service, the qb_ipcs_service_t, not run yet; may_enter,
- * whether the server would accept this user, fd being the connection's socket. */
-void ipc_accept_open(void *loop, void *service, bool (*may_enter)(uid_t uid, gid_t gid, int fd));
-/* For connection_accept() of the service.
- * returns: the socket of the client that is to be accepted. */
-int ipc_accept_entering(void);
+/* Call this before qb_ipcs_run(). loop is a qb_loop_t, and service is a qb_ipcs_service_t.
+ * authorised() returns whether the server would accept the user at the other end of fd. */
+void ipc_accept_open(void *loop, void *service, bool (*authorised)(uid_t uid, gid_t gid, int fd));
+/* Inside the service's connection_accept(): the socket of the client in question. */
+int ipc_accept_current_fd(void);
 
 #endif

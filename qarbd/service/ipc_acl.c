@@ -11,17 +11,17 @@
 #include "sys/clock.h"
 
 enum {
-	IPC_ACL_LOOK_MS = 60000,
+	IPC_ACL_REFRESH_MS = 60000,
 	IPC_ACL_GROUPS_MAX = 1024,
 	IPC_ACL_STACK = 1024 * 1024, /* for the modules of the name service switch */
 };
 
-/* The id plus one; 0: not known. */
+/* The ID plus one, or 0 while it is unknown. */
 static _Atomic uint64_t ipc_acl_user;
 static _Atomic uint64_t ipc_acl_group;
-static _Atomic bool ipc_acl_looking;
+static _Atomic bool lookup_running;
 
-static void *ipc_acl_run(void *user)
+static void *lookup_thread(void *user)
 {
 	const struct group *g = getgrnam("haclient");
 	const struct passwd *p;
@@ -32,29 +32,29 @@ static void *ipc_acl_run(void *user)
 	p = getpwnam("hacluster");
 	if (p != NULL)
 		atomic_store(&ipc_acl_user, (uint64_t)p->pw_uid + 1);
-	atomic_store(&ipc_acl_looking, false);
+	atomic_store(&lookup_running, false);
 	return NULL;
 }
 
-void ipc_acl_look(void)
+void ipc_acl_refresh(void)
 {
 	static uint64_t last_ms;
 	uint64_t now_ms = clock_now_ms();
 	pthread_attr_t attributes;
 	pthread_t thread;
 
-	if ((last_ms != 0 && now_ms < last_ms + IPC_ACL_LOOK_MS) ||
-	    atomic_exchange(&ipc_acl_looking, true))
+	if ((last_ms != 0 && now_ms < last_ms + IPC_ACL_REFRESH_MS) ||
+	    atomic_exchange(&lookup_running, true))
 		return;
 	last_ms = now_ms;
 	if (pthread_attr_init(&attributes) != 0) {
-		atomic_store(&ipc_acl_looking, false);
+		atomic_store(&lookup_running, false);
 		return;
 	}
 	(void)pthread_attr_setstacksize(&attributes, IPC_ACL_STACK);
 	(void)pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
-	if (pthread_create(&thread, &attributes, ipc_acl_run, NULL) != 0)
-		atomic_store(&ipc_acl_looking, false);
+	if (pthread_create(&thread, &attributes, lookup_thread, NULL) != 0)
+		atomic_store(&lookup_running, false);
 	(void)pthread_attr_destroy(&attributes);
 }
 

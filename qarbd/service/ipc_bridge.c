@@ -17,10 +17,10 @@ struct bridge {
 	qb_ipcs_connection_t *c; /* NULL: none is connected */
 	uint64_t synced_ms;
 	bool timed; /* the timer runs */
-	/* what the previous answer said */
+	/* the content of the previous answer */
 	uint64_t orders_count;
 	bool voting;
-	bool news_sent;		     /* the bridge has not asked since then */
+	bool sync_requested;	     /* the event was sent, and no sync has followed yet */
 	struct bridge_record record; /* as last published to the decider */
 	struct evict_sync sync;
 	struct evict_answer answer;
@@ -37,15 +37,15 @@ static void ipc_bridge_publish(void)
 	shm_wake(bridge->m, PROC_DECIDER);
 }
 
-static void ipc_bridge_lose(void)
+static void ipc_bridge_disconnected(void)
 {
 	bridge->c = NULL;
 	memset(&bridge->record.facts, 0, sizeof(bridge->record.facts));
 	ipc_bridge_publish();
 }
 
-/* Hand out orders only while the publication is a yes that has not expired. So a decider that
- * stands still holds attempts back. */
+/* The bridge may fence only while the published vote is an unexpired yes. So a decider that hangs
+ * also stops the fencing. */
 static bool ipc_bridge_voting(void)
 {
 	struct voter_report voter;
@@ -73,7 +73,7 @@ static void ipc_bridge_on_timer(void *user)
 {
 	(void)user;
 	if (bridge->c != NULL && clock_now_ms() >= bridge->synced_ms + EVICTWIRE_LOST_MS)
-		ipc_bridge_lose();
+		ipc_bridge_disconnected();
 	ipc_bridge_wake();
 	ipc_bridge_set_timer();
 }
@@ -85,13 +85,13 @@ enum rc ipc_bridge_open(struct shm *m, void *loop)
 		return RC_AGAIN;
 	bridge->m = m;
 	bridge->loop = loop;
-	/* A restarted service goes on with the fencings that were reported to its predecessor. */
+	/* A restarted service keeps the fencings that were reported before the restart. */
 	(void)LATEST_GET(&m->bridge, &bridge->record);
-	ipc_bridge_lose();
+	ipc_bridge_disconnected();
 	return RC_OK;
 }
 
-static void ipc_bridge_take(void)
+static void ipc_bridge_record_sync(void)
 {
 	struct bridge_record *r = &bridge->record;
 	const struct evict_sync *s = &bridge->sync;
@@ -106,7 +106,7 @@ static void ipc_bridge_take(void)
 	ipc_bridge_publish();
 }
 
-/* Mark the nodes that are gone, by the previous report, and request the next report. */
+/* Mark the nodes that the last report shows as gone, and request a new report. */
 static void ipc_bridge_fill_gone(struct evict_answer *a)
 {
 	bool fresh = LATEST_GET(&bridge->m->report, &bridge->report) != 0 &&
@@ -150,17 +150,18 @@ void ipc_bridge_sync(void *connection, const uint8_t *data, size_t size, bool ma
 		(void)snprintf(a->text, sizeof(a->text), "%s", rc_text(a->rc));
 	} else if (!may_order) {
 		a->rc = RC_REFUSED;
-		(void)snprintf(a->text, sizeof(a->text), "root and hacluster may order");
+		(void)snprintf(a->text, sizeof(a->text),
+			       "only root and hacluster may connect a fence bridge");
 	} else if (bridge->c != NULL && bridge->c != connection) {
 		a->rc = RC_BUSY;
 		(void)snprintf(a->text, sizeof(a->text), "another fence bridge is connected");
 	} else {
 		bridge->c = connection;
 		bridge->synced_ms = clock_now_ms();
-		bridge->news_sent = false;
+		bridge->sync_requested = false;
 		if (!bridge->timed)
 			ipc_bridge_set_timer();
-		ipc_bridge_take();
+		ipc_bridge_record_sync();
 		ipc_bridge_fill();
 	}
 	ipc_server_reply(connection, EVICTWIRE_SYNC_ID, bridge->body,
@@ -170,17 +171,17 @@ void ipc_bridge_sync(void *connection, const uint8_t *data, size_t size, bool ma
 void ipc_bridge_closed(const void *connection)
 {
 	if (bridge->c != NULL && bridge->c == connection)
-		ipc_bridge_lose();
+		ipc_bridge_disconnected();
 }
 
 void ipc_bridge_wake(void)
 {
-	struct qb_ipc_response_header news = { .id = EVICTWIRE_NEWS_ID, .size = sizeof(news) };
+	struct qb_ipc_response_header event = { .id = EVICTWIRE_NEWS_ID, .size = sizeof(event) };
 
-	if (bridge == NULL || bridge->c == NULL || bridge->news_sent)
+	if (bridge == NULL || bridge->c == NULL || bridge->sync_requested)
 		return;
 	if (LATEST_COUNT(&bridge->m->orders) == bridge->orders_count &&
 	    bridge->voting == ipc_bridge_voting())
 		return;
-	bridge->news_sent = qb_ipcs_event_send(bridge->c, &news, sizeof(news)) >= 0;
+	bridge->sync_requested = qb_ipcs_event_send(bridge->c, &event, sizeof(event)) >= 0;
 }

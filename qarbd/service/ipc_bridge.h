@@ -8,13 +8,12 @@
 
 #include "qarbd/shared/shm.h"
 
-/* in: loop, the qb_loop_t that runs; connections below are qb_ipcs_connection_t. */
+/* loop is a qb_loop_t. The connections below are qb_ipcs_connection_t. */
 RC_MUST_CHECK enum rc ipc_bridge_open(struct shm *m, void *loop);
-/* Handle one message of a bridge, without libqb's header.
- * in: may_order, the client's permission. */
+/* Handle one sync from a bridge. data does not include libqb's header. */
 void ipc_bridge_sync(void *connection, const uint8_t *data, size_t size, bool may_order);
 void ipc_bridge_closed(const void *connection);
-/* Notify the bridge if there is news, so that it syncs. */
+/* Ask the bridge to sync if the orders or the vote have changed. */
 void ipc_bridge_wake(void);
 
 #endif

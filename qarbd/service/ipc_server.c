@@ -22,22 +22,22 @@
 enum {
 	IPC_SERVER_WAIT_MS = 300, /* for the decider's report; after that the last one is sent */
 	IPC_SERVER_WAITING_MAX = 256,
-	IPC_SERVER_ASKING_MAX = 32,
-	IPC_SERVER_VERDICT_MS = 1500,  /* for the decider's verdict of an order */
+	IPC_SERVER_ORDERS_MAX = 32,
+	IPC_SERVER_VERDICT_MS = 1500,  /* for the decider's verdict on an order */
 	IPC_SERVER_RETRY_MS = 2000,    /* between attempts to listen */
-	IPC_SERVER_REFUSED_MS = 60000, /* between lines about clients that are refused */
+	IPC_SERVER_REFUSED_MS = 60000, /* between log lines about refused clients */
 };
 
-/* Large buffers, allocated by the process that uses them, because the other processes lock
- * their memory. */
-struct ipc_server_room {
+/* These large buffers are not static, because the other processes would lock them into memory too.
+ */
+struct ipc_server_buffers {
 	uint8_t body[IPCWIRE_RESPONSE_SIZE];
 	struct ipc_response response;
 	struct config config;
 };
 
 static struct shm *ipc_server_shm;
-static struct ipc_server_room *ipc_server_room;
+static struct ipc_server_buffers *ipc_server_buffers;
 static qb_loop_t *ipc_server_loop;
 static qb_ipcs_service_t *ipc_server_service;
 static struct ipc_server_waiting {
@@ -45,33 +45,34 @@ static struct ipc_server_waiting {
 	enum ipc_type type; /* IPC_STATUS or IPC_WHY */
 } ipc_server_waiting[IPC_SERVER_WAITING_MAX];
 static uint32_t ipc_server_waiting_count;
-static uint64_t ipc_server_wanted; /* the report those wait for */
+static uint64_t ipc_server_wanted; /* the number of the report that they wait for */
 static qb_loop_timer_handle ipc_server_timer;
 /* Manual orders that wait for their verdict. */
 static struct {
 	qb_ipcs_connection_t *c; /* NULL: free */
 	uint64_t number;
 	enum ipc_type type;
-} ipc_server_asking[IPC_SERVER_ASKING_MAX];
+} ipc_server_orders[IPC_SERVER_ORDERS_MAX];
 static uint64_t ipc_server_number;
 
 /* ---- permissions ---- */
 
 /* Any user can be refused any number of times, so libqb's own line for each refusal is filtered
  * out (log_sink.c). */
-static void ipc_server_say_refused(uid_t uid)
+static void ipc_server_log_refused(uid_t uid)
 {
-	static uint64_t said_ms;
+	static uint64_t logged_ms;
 	uint64_t now_ms = clock_now_ms();
 
-	if (said_ms != 0 && now_ms < said_ms + IPC_SERVER_REFUSED_MS)
+	if (logged_ms != 0 && now_ms < logged_ms + IPC_SERVER_REFUSED_MS)
 		return;
-	said_ms = now_ms;
-	log_warning("client of uid=%u refused: root and the group haclient may ask", uid);
+	logged_ms = now_ms;
+	log_warning("client of uid=%u refused: only root and the group haclient have access", uid);
 }
 
-/* What is known about a client fits into the pointer: nothing needs to be freed. */
-static void ipc_server_know(qb_ipcs_connection_t *c, bool order, uint32_t version)
+/* A client's permission and version are stored in the context pointer itself, so nothing needs to
+ * be freed. */
+static void ipc_server_set_context(qb_ipcs_connection_t *c, bool order, uint32_t version)
 {
 	qb_ipcs_context_set(c, (void *)((uintptr_t)version << 1 | order));
 }
@@ -90,23 +91,23 @@ static int32_t ipc_server_on_accept(qb_ipcs_connection_t *c, uid_t uid, gid_t gi
 {
 	bool order = ipc_acl_may_order(uid);
 
-	if (!ipc_acl_may_read(uid, gid, ipc_accept_entering())) {
+	if (!ipc_acl_may_read(uid, gid, ipc_accept_current_fd())) {
 		/* The group may have been created after this process started. */
-		ipc_acl_look();
-		ipc_server_say_refused(uid);
+		ipc_acl_refresh();
+		ipc_server_log_refused(uid);
 		return -EACCES;
 	}
 	qb_ipcs_connection_auth_set(c, uid, gid, 0600);
-	ipc_server_know(c, order, 0);
+	ipc_server_set_context(c, order, 0);
 	return 0;
 }
 
 static int32_t ipc_server_on_closed(qb_ipcs_connection_t *c)
 {
 	ipc_bridge_closed(c);
-	for (uint32_t i = 0; i < IPC_SERVER_ASKING_MAX; i++)
-		if (ipc_server_asking[i].c == c)
-			ipc_server_asking[i].c = NULL;
+	for (uint32_t i = 0; i < IPC_SERVER_ORDERS_MAX; i++)
+		if (ipc_server_orders[i].c == c)
+			ipc_server_orders[i].c = NULL;
 	/* A client that did not wait for its answer may be in the list more than once. */
 	for (uint32_t i = 0; i < ipc_server_waiting_count;) {
 		if (ipc_server_waiting[i].c == c)
@@ -131,7 +132,7 @@ void ipc_server_reply(void *connection, int32_t id, uint8_t *body, size_t size)
 /* Each client is answered in the version in which it asked. */
 static void ipc_server_send(qb_ipcs_connection_t *c, struct ipc_response *r)
 {
-	uint8_t *body = ipc_server_room->body;
+	uint8_t *body = ipc_server_buffers->body;
 
 	r->version = ipc_server_version(c);
 	ipc_server_reply(c, (int32_t)r->type, body,
@@ -141,7 +142,7 @@ static void ipc_server_send(qb_ipcs_connection_t *c, struct ipc_response *r)
 static void ipc_server_send_text(qb_ipcs_connection_t *c, enum ipc_type type, enum rc rc,
 				 const char *text)
 {
-	struct ipc_response *r = &ipc_server_room->response;
+	struct ipc_response *r = &ipc_server_buffers->response;
 
 	memset(r, 0, sizeof(*r));
 	r->type = type;
@@ -150,18 +151,18 @@ static void ipc_server_send_text(qb_ipcs_connection_t *c, enum ipc_type type, en
 	ipc_server_send(c, r);
 }
 
-/* in: late, the decider did not answer in time. */
+/* late means that the decider did not report in time, so its previous report is sent. */
 static void ipc_server_send_status(const struct ipc_server_waiting *w, bool late)
 {
 	static const char *const waits_for[] = {
-		[SHM_WAIT_COROSYNC] = "waiting: corosync does not run on this node",
+		[SHM_WAIT_COROSYNC] = "waiting: corosync is not running on this node",
 		[SHM_WAIT_DEVICE] = "waiting: corosync.conf has no quorum device yet: add one of "
 				    "model qarb, by 'pcs quorum device add' or by hand",
-		[SHM_WAIT_CORRECTION] = "waiting: corosync.conf was refused: 'qarbctl check' says "
-					"why",
+		[SHM_WAIT_CORRECTION] =
+			"waiting: corosync.conf was refused: 'qarbctl check' shows why",
 	};
-	struct ipc_response *r = &ipc_server_room->response;
-	struct config *config = &ipc_server_room->config;
+	struct ipc_response *r = &ipc_server_buffers->response;
+	struct config *config = &ipc_server_buffers->config;
 
 	if (LATEST_GET(&ipc_server_shm->config, config) == 0) {
 		ipc_server_send_text(w->c, w->type, RC_AGAIN,
@@ -177,8 +178,7 @@ static void ipc_server_send_status(const struct ipc_server_waiting *w, bool late
 	}
 	if (late)
 		(void)snprintf(r->text, sizeof(r->text),
-			       "the deciding process does not answer: this is %llu ms "
-			       "old",
+			       "the deciding process does not answer: this status is %llu ms old",
 			       (unsigned long long)(clock_now_ms() - r->status.arb.now_ms));
 	ipc_status_fill(ipc_server_shm, &r->status, config);
 	ipc_server_send(w->c, r);
@@ -213,7 +213,7 @@ void ipc_server_report_ready(void)
 static void ipc_server_want_status(qb_ipcs_connection_t *c, enum ipc_type type)
 {
 	if (ipc_server_waiting_count == IPC_SERVER_WAITING_MAX) {
-		ipc_server_send_text(c, type, RC_BUSY, "too many clients wait");
+		ipc_server_send_text(c, type, RC_BUSY, "too many clients are waiting");
 		return;
 	}
 	/* One report answers all clients that came before it was made. A client that comes while a
@@ -238,14 +238,14 @@ static bool ipc_server_is_order(enum ipc_type type)
 /* Answer the client that gave this order, if it still waits. */
 static void ipc_server_answer_order(uint64_t number, enum rc rc, const char *text)
 {
-	for (uint32_t i = 0; i < IPC_SERVER_ASKING_MAX; i++) {
-		qb_ipcs_connection_t *c = ipc_server_asking[i].c;
+	for (uint32_t i = 0; i < IPC_SERVER_ORDERS_MAX; i++) {
+		qb_ipcs_connection_t *c = ipc_server_orders[i].c;
 
-		if (c == NULL || ipc_server_asking[i].number != number)
+		if (c == NULL || ipc_server_orders[i].number != number)
 			continue;
-		ipc_server_asking[i].c = NULL;
+		ipc_server_orders[i].c = NULL;
 		qb_ipcs_connection_ref(c);
-		ipc_server_send_text(c, ipc_server_asking[i].type, rc, text);
+		ipc_server_send_text(c, ipc_server_orders[i].type, rc, text);
 		qb_ipcs_connection_unref(c);
 	}
 }
@@ -254,7 +254,7 @@ static void ipc_server_on_late(void *number)
 {
 	ipc_server_answer_order(
 		(uintptr_t)number, RC_TIMEOUT,
-		"the deciding process does not answer: the order may still be taken");
+		"the deciding process does not answer: the order may still be carried out");
 }
 
 void ipc_server_verdicts(void)
@@ -272,20 +272,20 @@ static void ipc_server_order(qb_ipcs_connection_t *c, const struct ipc_request *
 	qb_loop_timer_handle timer;
 	uint32_t i = 0;
 
-	while (i < IPC_SERVER_ASKING_MAX && ipc_server_asking[i].c != NULL)
+	while (i < IPC_SERVER_ORDERS_MAX && ipc_server_orders[i].c != NULL)
 		i++;
 	memset(&ask, 0, sizeof(ask));
 	ask.number = ++ipc_server_number;
 	ask.node_id = q->u.evict.node_id;
 	ask.ask = q->type == IPC_POISON ? EVICT_ASK_POISON : EVICT_ASK_EVICT;
-	if (i == IPC_SERVER_ASKING_MAX ||
+	if (i == IPC_SERVER_ORDERS_MAX ||
 	    !queue_put(&ipc_server_shm->asks.queue, &ask, sizeof(ask))) {
-		ipc_server_send_text(c, q->type, RC_BUSY, "too many orders wait");
+		ipc_server_send_text(c, q->type, RC_BUSY, "too many orders are pending");
 		return;
 	}
-	ipc_server_asking[i].c = c;
-	ipc_server_asking[i].number = ask.number;
-	ipc_server_asking[i].type = q->type;
+	ipc_server_orders[i].c = c;
+	ipc_server_orders[i].number = ask.number;
+	ipc_server_orders[i].type = q->type;
 	(void)qb_loop_timer_add(ipc_server_loop, QB_LOOP_MED,
 				(uint64_t)IPC_SERVER_VERDICT_MS * QB_TIME_NS_IN_MSEC,
 				(void *)(uintptr_t)ask.number, ipc_server_on_late, &timer);
@@ -298,7 +298,7 @@ static void ipc_server_request(qb_ipcs_connection_t *c, const struct ipc_request
 
 	if (ipc_server_is_order(q->type) && !ipc_server_may_order(c)) {
 		ipc_server_send_text(c, q->type, RC_REFUSED,
-				     "not permitted: root and hacluster may order");
+				     "not permitted: only root and hacluster may give orders");
 		return;
 	}
 	switch (q->type) {
@@ -309,13 +309,13 @@ static void ipc_server_request(qb_ipcs_connection_t *c, const struct ipc_request
 	case IPC_WEIGHT:
 	case IPC_WEIGHT_CLEAR:
 	case IPC_WEIGHT_LIST:
-		ipc_weight_answer(q, clock_now_ms(), &ipc_server_room->response);
-		ipc_server_send(c, &ipc_server_room->response);
+		ipc_weight_answer(q, clock_now_ms(), &ipc_server_buffers->response);
+		ipc_server_send(c, &ipc_server_buffers->response);
 		break;
 	case IPC_HEURISTICS:
-		ipc_status_checks(ipc_server_shm, clock_now_ms(), &ipc_server_room->config,
-				  &ipc_server_room->response);
-		ipc_server_send(c, &ipc_server_room->response);
+		ipc_status_checks(ipc_server_shm, clock_now_ms(), &ipc_server_buffers->config,
+				  &ipc_server_buffers->response);
+		ipc_server_send(c, &ipc_server_buffers->response);
 		break;
 	case IPC_VERSION:
 		ipc_server_send_text(c, q->type, RC_OK, QARB_VERSION);
@@ -349,8 +349,8 @@ static int32_t ipc_server_on_message(qb_ipcs_connection_t *c, void *data, size_t
 	}
 	if (size > sizeof(head))
 		rc = ipcwire_decode_request(body, size - sizeof(head), &q);
-	/* After this answer a client of a later release asks again in the version of the answer. */
-	ipc_server_know(c, ipc_server_may_order(c), rc == RC_BADVERSION ? 0 : q.version);
+	/* A client from a later release gets RC_BADVERSION in our version, and retries in that. */
+	ipc_server_set_context(c, ipc_server_may_order(c), rc == RC_BADVERSION ? 0 : q.version);
 	if (rc == RC_OK)
 		ipc_server_request(c, &q);
 	else
@@ -385,42 +385,42 @@ static bool ipc_server_listen(void)
 }
 
 /* Any user can bind this name first: keep trying. */
-static void ipc_server_try(void *user)
+static void ipc_server_try_listen(void *user)
 {
-	static bool said;
+	static bool logged;
 	qb_loop_timer_handle timer;
 
 	(void)user;
 	if (ipc_server_listen()) {
-		if (said)
+		if (logged)
 			log_notice("status is served again");
 		return;
 	}
-	if (!said)
-		log_err("status cannot be served: the name 'qarb' is in use or not permitted: "
-			"evictions, fence_qarb and weights do not work either: trying again "
-			"quietly");
-	said = true;
+	if (!logged)
+		log_err("status cannot be served, and evictions, fence_qarb and weights do not "
+			"work: cannot bind the socket name 'qarb'; retrying silently");
+	logged = true;
 	(void)qb_loop_timer_add(ipc_server_loop, QB_LOOP_LOW,
 				(uint64_t)IPC_SERVER_RETRY_MS * QB_TIME_NS_IN_MSEC, NULL,
-				ipc_server_try, &timer);
+				ipc_server_try_listen, &timer);
 }
 
 enum rc ipc_server_open(struct shm *m, void *loop)
 {
-	ipc_server_room = calloc(1, sizeof(*ipc_server_room));
-	if (ipc_server_room == NULL)
+	ipc_server_buffers = calloc(1, sizeof(*ipc_server_buffers));
+	if (ipc_server_buffers == NULL)
 		return RC_AGAIN;
 	ipc_server_shm = m;
 	ipc_server_loop = loop;
 	ipc_weight_open(m);
-	ipc_acl_look();
+	ipc_acl_refresh();
 	ipc_server_wanted = atomic_load(&m->report_wanted);
 	if (ipc_bridge_open(m, loop) != RC_OK)
 		return RC_AGAIN;
-	/* A verdict for a former service may still come: use other numbers. */
+	/* Verdicts for the previous service process may still arrive, so do not reuse its numbers.
+	 */
 	ipc_server_number = clock_now_us();
-	ipc_server_try(NULL);
+	ipc_server_try_listen(NULL);
 	return RC_OK;
 }
 

@@ -8,8 +8,7 @@
 
 #include "qarbd/shared/shm.h"
 
-/* in: loop, the qb_loop_t that runs. Its type is not named, because our headers include no library
- * header. Listening is tried again until it succeeds.
+/* loop is a qb_loop_t. If the server cannot listen, it retries until it succeeds.
  * returns: RC_OK | RC_AGAIN: no memory. */
 RC_MUST_CHECK enum rc ipc_server_open(struct shm *m, void *loop);
 /* Answer the clients that wait for the decider's report, if the report has come. */

@@ -31,24 +31,22 @@ static void ipc_weight_set(const struct ipc_request *q, uint64_t now_ms, struct 
 	r->rc = weight_table_set(t, q->u.weight.name, q->u.weight.value, q->u.weight.lease_ms,
 				 now_ms);
 	if (r->rc == RC_BADVALUE)
-		(void)snprintf(r->text, sizeof(r->text),
-			       "weight: the instance's name or the lease is not allowed");
+		(void)snprintf(r->text, sizeof(r->text), "weight: invalid instance name or lease");
 	else if (r->rc != RC_OK)
 		(void)snprintf(r->text, sizeof(r->text),
-			       "weight: %d instances have told theirs, there is no room for more",
-			       (int)WEIGHTS_MAX);
+			       "weight: at most %d instances can have a weight", (int)WEIGHTS_MAX);
 	if (r->rc != RC_OK)
 		return;
 	after = weight_table_sum(t, now_ms);
-	/* Most requests are renewals, which are not worth a line. */
+	/* Most requests are renewals, which are not worth logging. */
 	if (after != before)
 		log_info("weight instance=%s weight=%u sum=%u", q->u.weight.name, q->u.weight.value,
 			 after);
 	ipc_weight_publish();
 }
 
-/* With workload: auto, list what the fence bridge has found, too. Its name has a blank, so
- * no instance can have it. */
+/* With workload: auto, also list the weight that the fence bridge has computed. Its name
+ * contains a blank, so it cannot clash with an instance. */
 static void ipc_weight_list_found(struct ipc_weights *w)
 {
 	static struct bridge_record bridge; /* both are large */
@@ -92,7 +90,8 @@ void ipc_weight_answer(const struct ipc_request *q, uint64_t now_ms, struct ipc_
 	} else if (q->type == IPC_WEIGHT_LIST) {
 		ipc_weight_list(now_ms, r);
 	} else if (weight_table_clear(&ipc_weight_leases, q->u.weight.name)) {
-		/* Clearing a weight that does not exist is no error: an agent may stop twice. */
+		/* Clearing a weight that does not exist is not an error: an agent may stop twice.
+		 */
 		log_info("weight instance=%s cleared sum=%u", q->u.weight.name,
 			 weight_table_sum(&ipc_weight_leases, now_ms));
 		ipc_weight_publish();

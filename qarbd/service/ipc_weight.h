@@ -10,9 +10,9 @@
 #include "qarbd/shared/shm.h"
 #include "wire/ipcwire.h"
 
-/* Go on with the weights that were reported to a predecessor. */
+/* Load the weights that were set before this process restarted. */
 void ipc_weight_open(struct shm *m);
-/* in: q, IPC_WEIGHT, IPC_WEIGHT_CLEAR or IPC_WEIGHT_LIST.  out: r, the answer. */
+/* Handle IPC_WEIGHT, IPC_WEIGHT_CLEAR or IPC_WEIGHT_LIST, and build the answer in r. */
 void ipc_weight_answer(const struct ipc_request *q, uint64_t now_ms, struct ipc_response *r);
 
 #endif

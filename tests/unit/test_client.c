@@ -219,7 +219,7 @@ static void the_daemon_of_the_first_release_is_asked_in_its_version(void **state
 	assert_non_null(strstr(out, "vote: YES, held by this node (ring 1.14, quorate)"));
 	assert_non_null(strstr(out, "grants this node, 900 ms left, last heartbeat 100 ms ago"));
 	assert_non_null(strstr(out, "size (more votes"));
-	assert_non_null(strstr(out, "info: qarbd is of an earlier release than qarbctl"));
+	assert_non_null(strstr(out, "info: qarbd is from an earlier release than qarbctl"));
 	assert_null(strstr(out, "not fit"));
 	assert_null(strstr(out, "warning"));
 	assert_int_equal(call(why_main, "why", NULL), COMMAND_DONE);

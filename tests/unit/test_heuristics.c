@@ -155,7 +155,7 @@ static void words_are_quoted_as_for_the_shell(void **state)
 {
 	static const struct {
 		const char *text;
-		const char *words; /* each behind a | */
+		const char *words; /* each after a | */
 	} t[] = {
 		{ "/bin/ping -q  192.0.2.1 ", "|/bin/ping|-q|192.0.2.1" },
 		{ "\"/opt/my checks/db\" 'a  b' c\\ d", "|/opt/my checks/db|a  b|c d" },
@@ -187,7 +187,7 @@ static const char *shown(const char *name)
 	assert_non_null(at);
 	end = strstr(at, "\n  ");
 	end = end != NULL ? strchr(end + 1, '\n') : NULL;
-	if (end != NULL && strncmp(end, "\n  says", 7) == 0)
+	if (end != NULL && strncmp(end, "\n  output", 9) == 0)
 		end = strchr(end + 1, '\n');
 	assert_non_null(end);
 	(void)snprintf(part, sizeof(part), "%.*s", (int)(end - at), at);
@@ -215,13 +215,13 @@ static void run_shows_how_each_check_ended(void **state)
 		const char *begin;
 		const char *words;
 	} t[] = {
-		{ "good             passes", "says: the last line" },
+		{ "good             passes", "output: the last line" },
 		{ "status           FAILS ", "failed (3)" },
 		{ "killed           FAILS ", "ended by a signal (9)" },
 		{ "missing          FAILS ", "cannot be run: No such file" },
 		{ "locked           FAILS ", "cannot be run: Permission denied" },
 		{ "hangs            FAILS ", "timed out in " },
-		{ "floods           passes", "says: end" },
+		{ "floods           passes", "output: end" },
 	};
 
 	(void)state;
@@ -241,7 +241,7 @@ static void run_shows_how_each_check_ended(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(t); i++)
 		if (strstr(shown(t[i].begin), t[i].words) == NULL)
 			fail_msg("'%s' is not in:\n%s", t[i].words, out);
-	assert_non_null(strstr(out, "score 2 of 7, needed are 3: this node is NOT fit"));
+	assert_non_null(strstr(out, "score 2 of 7, minimum 3: this node is NOT fit"));
 	is_valid("xml");
 	is_valid("json");
 }

@@ -231,8 +231,8 @@ static void who_asks_twice_and_leaves_is_forgotten(void **state)
 	qb_ipcc_disconnect(c);
 }
 
-/* Connections of a user who says nothing, more than the server has descriptors. */
-static void knock_without_end(void)
+/* Connections of an unauthorised user who sends nothing, more than the server has descriptors. */
+static void open_silent_connections(void)
 {
 	struct sockaddr_un a = { .sun_family = AF_UNIX, .sun_path = "\0qarb" };
 
@@ -258,7 +258,7 @@ static bool is_let_in(int ms)
 	return true;
 }
 
-static void strangers_who_say_nothing_do_not_keep_others_out(void **state)
+static void silent_unauthorised_clients_do_not_keep_others_out(void **state)
 {
 	qb_ipcc_connection_t *c = connection();
 	pid_t other;
@@ -266,7 +266,7 @@ static void strangers_who_say_nothing_do_not_keep_others_out(void **state)
 	(void)state;
 	assert_non_null(c);
 	qb_ipcc_disconnect(c);
-	other = ipc_spawn(knock_without_end);
+	other = ipc_spawn(open_silent_connections);
 	ipc_pause(1500);
 	assert_true(is_let_in(ANSWER_MS));
 	(void)kill(other, SIGKILL);
@@ -422,7 +422,7 @@ int main(void)
 						stop),
 		cmocka_unit_test_setup_teardown(who_asks_twice_and_leaves_is_forgotten, start,
 						stop),
-		cmocka_unit_test_setup_teardown(strangers_who_say_nothing_do_not_keep_others_out,
+		cmocka_unit_test_setup_teardown(silent_unauthorised_clients_do_not_keep_others_out,
 						start, stop),
 		cmocka_unit_test_setup_teardown(the_stacks_user_and_group_are_let_in, start, stop),
 		cmocka_unit_test_setup_teardown(a_database_of_users_that_is_cut_off_holds_nobody_up,

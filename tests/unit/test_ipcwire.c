@@ -288,7 +288,7 @@ static void rejects_another_version_an_unknown_type_and_a_wrong_size(void **stat
 	bytes_store_u32(message + 8, IPC_STATUS);
 	bytes_store_u32(message + 12, IPCWIRE_HEADER_SIZE + 1);
 	assert_int_equal(ipcwire_decode_request(message, size, &q), RC_BADVALUE);
-	/* Said rightly, but a status request has nothing behind its header. */
+	/* The size is right, but a status request must end after its header. */
 	message[size] = 0;
 	assert_int_equal(ipcwire_decode_request(message, size + 1, &q), RC_BADVALUE);
 }

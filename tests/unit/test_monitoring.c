@@ -6,7 +6,7 @@
 #include "fixture_status.h"
 #include "qarbctl/status/statustext.h"
 
-static char said[4096];
+static char plugin_output[4096];
 
 /* Run the plugin with a qarbctl that ends with `code` and has printed what is in `out`. */
 static int check_answer(int code, const char *words)
@@ -36,7 +36,7 @@ static int check_answer(int code, const char *words)
 		       "PATH=\"${MOCK%%/*}:$PATH\" sh monitoring/check_qarb %s 2>&1", words);
 	f = popen(line, "re");
 	assert_non_null(f);
-	said[fread(said, 1, sizeof(said) - 1, f)] = 0;
+	plugin_output[fread(plugin_output, 1, sizeof(plugin_output) - 1, f)] = 0;
 	status = pclose(f);
 	(void)unlink(mock);
 	assert_true(WIFEXITED(status));
@@ -45,8 +45,9 @@ static int check_answer(int code, const char *words)
 
 static void expect(int got, int want, const char *phrase)
 {
-	if (got != want || strstr(said, phrase) == NULL)
-		fail_msg("exit status %d, not %d, or no '%s':\n%s", got, want, phrase, said);
+	if (got != want || strstr(plugin_output, phrase) == NULL)
+		fail_msg("exit status %d, not %d, or no '%s':\n%s", got, want, phrase,
+			 plugin_output);
 }
 
 /* in: i, the node that is asked.  returns: the plugin's exit status. */
@@ -69,7 +70,7 @@ static void a_healthy_node_is_ok(void **state)
 	expect(0, 0, " arbiters_granting=1;;;0;1 san1_beat_age=");
 	expect(0, 0, " san1_write_p99=0us;;;0;");
 	/* There is only one line, because more text is not needed. */
-	assert_string_equal(strchr(said, '\n'), "\n");
+	assert_string_equal(strchr(plugin_output, '\n'), "\n");
 	free(l);
 }
 
@@ -93,7 +94,7 @@ static void what_asks_for_attention_decides_the_state(void **state)
 	free(l);
 }
 
-/* Monitoring systems read the text behind "|" as numbers. */
+/* Monitoring systems read the text after "|" as numbers. */
 static void names_stay_text(void **state)
 {
 	struct lab *l = lab_new(2);
@@ -104,9 +105,9 @@ static void names_stay_text(void **state)
 	(void)snprintf(shown.status.disk[0].name, NAME_SIZE, "a|b' \"c\\%%s");
 	shown.status.arb.disk[0].shared = false;
 	assert_int_equal(call(show, "show", "json", NULL), 0);
-	expect(check_answer(0, ""), 2, "QARB CRITICAL - a/b' \"c\\%s: the disk is not shared");
+	expect(check_answer(0, ""), 2, "QARB CRITICAL - a/b' \"c\\%s: the arbiter is not shared");
 	expect(2, 2, " a_b___c__s_beat_age=");
-	assert_ptr_equal(strchr(said, '|'), strrchr(said, '|'));
+	assert_ptr_equal(strchr(plugin_output, '|'), strrchr(plugin_output, '|'));
 	free(l);
 }
 

@@ -63,7 +63,7 @@ static enum rc ask_for_ring(void)
 	return disk_ring_ask(1, &ring);
 }
 
-/* A call that believes the stranger asks it something, and waits for ever. */
+/* A call that trusts the listener sends a request, and waits forever. */
 static void assert_refused(const char *name, enum rc (*connect)(void))
 {
 	pid_t asker;
@@ -154,8 +154,8 @@ static void whom_a_datagram_socket_does_not_name_is_asked_for_by_name(void **sta
 	(void)close(ends[1]);
 }
 
-/* The library would wait for its answer for ever. */
-static void a_stranger_that_stays_silent_holds_nobody_up(void **state)
+/* The library would wait for its answer forever. */
+static void a_silent_untrusted_listener_blocks_nobody(void **state)
 {
 	static const struct {
 		const char *name;
@@ -211,7 +211,7 @@ int main(void)
 		cmocka_unit_test(a_user_in_another_pid_namespace_is_the_same_user),
 		cmocka_unit_test(whom_a_datagram_socket_does_not_name_is_asked_for_by_name),
 		cmocka_unit_test(what_another_user_runs_is_not_corosync),
-		cmocka_unit_test(a_stranger_that_stays_silent_holds_nobody_up),
+		cmocka_unit_test(a_silent_untrusted_listener_blocks_nobody),
 	};
 
 	if (!ipc_permitted(tests, ARRAY_SIZE(tests)))

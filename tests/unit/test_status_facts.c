@@ -31,7 +31,7 @@ static void another_device_in_the_place_of_ours_is_named(void **state)
 	assert_printed(
 		"error: another quorum device, 'Qdevice', is registered with corosync: stop its "
 		"daemon");
-	assert_printed("restart corosync if that has ended");
+	assert_printed("restart corosync if that daemon has already exited");
 	(void)snprintf(shown.status.other_device, NAME_SIZE, "(no name)");
 	show_all_forms();
 	assert_printed(
@@ -83,7 +83,7 @@ static void a_member_that_cannot_cast_is_named_with_its_reason(void **state)
 	ask(l, 1, IPC_STATUS);
 	show_all_forms();
 	assert_printed("vote: NO");
-	assert_printed("error: san1: the disk has not answered a ");
+	assert_printed("error: san1: the arbiter has not answered a ");
 	l->node[1].path = true;
 	lab_run(l, 3000);
 	ask(l, 0, IPC_STATUS);
@@ -116,22 +116,23 @@ static void a_lone_start_shows_whom_it_waits_for_and_how_long(void **state)
 	lab_run(l, 500);
 	ask(l, 0, IPC_STATUS);
 	show_all_forms();
-	assert_printed("info: san1: waits to know whether these nodes are live: 2 (n2)");
+	assert_printed("info: san1: waiting to learn whether these nodes are live: 2 (n2)");
 	lab_run(l, 1000);
 	ask(l, 0, IPC_STATUS);
 	shown.status.wait_for_all = IPC_WFA_WAITING;
 	show_all_forms();
-	assert_printed("warning: san1: waits until these nodes can have no older vote any more: 2 "
+	assert_printed("warning: san1: waiting for any old vote of these nodes to expire: 2 "
 		       "(n2); at "
 		       "most ");
 	assert_printed("missing: 2 (n2)");
-	assert_printed("cancel it with 'pcs quorum unblock'");
+	assert_printed("cancel the wait with 'pcs quorum unblock'");
 	assert_printed("quorum.cancel_wait_for_all");
 	lab_run(l, 3000);
 	ask(l, 0, IPC_STATUS);
 	show_all_forms();
 	assert_printed("vote: YES");
-	assert_not_printed("waits until");
+	assert_not_printed("waiting for any old vote");
+	assert_not_printed("waiting until");
 	free(l);
 }
 
@@ -194,7 +195,7 @@ static void nodes_that_have_no_room_are_counted(void **state)
 		named++;
 	at = strstr(at, ".cluster) and ");
 	assert_non_null(at);
-	assert_int_equal(sscanf(at, ".cluster) and %u more; once", &more), 1);
+	assert_int_equal(sscanf(at, ".cluster) and %u more; if", &more), 1);
 	assert_int_equal(named + more, 40);
 }
 
@@ -210,18 +211,18 @@ static void another_configuration_and_a_disk_of_its_own_are_reported(void **stat
 	ring_of_all(l, 5);
 	ask(l, 0, IPC_STATUS);
 	show_all_forms();
-	assert_printed("warning: san1: node 2 (n2) runs with another configuration");
+	assert_printed("warning: san1: node 2 (n2) runs with a different configuration");
 	shown.status.arb.disk[0].shared = false;
 	show_all_forms();
-	assert_printed("error: san1: the disk is not shared");
+	assert_printed("error: san1: the arbiter is not shared");
 	assert_printed("NOT SHARED");
 	shown.status.arb.disk[0].phase = DISK_OUT;
 	show_all_forms();
-	assert_printed("error: san1: the disk is out of use");
+	assert_printed("error: san1: the arbiter is out of use");
 	shown.status.arb.disk[0].phase = DISK_CLOSED;
 	shown.status.disk[0].rc = RC_NOTFOUND;
 	show_all_forms();
-	assert_printed("error: san1: it is not in use: ");
+	assert_printed("error: san1: the arbiter is not in use: ");
 	free(l);
 }
 
@@ -263,9 +264,9 @@ static void a_cold_start_that_waits_names_the_nodes_and_the_way_out(void **state
 	a->disk[0].waiting = WAIT_CONTENDER;
 	a->policy.cold_start = COLD_START_LAST;
 	show_all_forms();
-	assert_printed(
-		"warning: cold_start = last: no vote until a node is up that had the vote last; "
-		"missing: 2 (n2); ");
+	assert_printed("warning: cold_start = last: no vote until one of the nodes that last had "
+		       "the vote is up; "
+		       "missing: 2 (n2); ");
 	assert_not_printed("none has a live node");
 	a->policy.cold_start = COLD_START_ALL;
 	show_all_forms();
@@ -309,7 +310,7 @@ static void set_fitness(struct lab *l, uint32_t i, bool fit)
 	lab_step(l, &l->node[i], &e);
 }
 
-/* The answer of a node whose own checks say so. */
+/* The answer of a node whose checks fail. */
 static void ask_unfit(struct lab *l, uint32_t i)
 {
 	ask(l, i, IPC_STATUS);
@@ -328,9 +329,9 @@ static void a_node_that_is_not_fit_is_named_on_every_node(void **state)
 	lab_run(l, 500);
 	ask_unfit(l, 0);
 	show_all_forms();
-	assert_printed("vote: NO, this node is not fit, and others are");
+	assert_printed("vote: NO, this node is not fit, but others are");
 	assert_printed(
-		"warning: this node is not fit: score 0 of 2, needed are 1; failing: db, gateway");
+		"warning: this node is not fit: score 0 of 2, minimum 1; failing: db, gateway");
 	lab_run(l, 2000);
 	ask_unfit(l, 0);
 	show_all_forms();
@@ -389,7 +390,7 @@ static void an_arbiter_that_lacks_a_slot_is_named(void **state)
 	assert_not_printed("warning");
 	a->disk[2].peer[1].silent_ms = UINT64_MAX;
 	show_all_forms();
-	assert_printed("warning: san3: it has no valid slot of these nodes: 2 (n2);");
+	assert_printed("warning: san3: the arbiter has no valid slot for these nodes: 2 (n2);");
 	assert_not_printed("warning: san1");
 	/* The slot of an added node, before the first round with it. */
 	a->disk[0].peer[1].silent_ms = a->disk[1].peer[1].silent_ms = UINT64_MAX;

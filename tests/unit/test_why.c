@@ -90,9 +90,10 @@ static void a_tie_is_broken_by_the_tie_breaker(void **state)
 	split(l, 6, 1, 2, 0);
 	assert_all_show(l, RANK_TIE_BREAKER, 1, 2);
 	assert_printed("because: tie_breaker");
-	assert_printed("rules: algorithm lms, workload on, tie_breaker lowest; 2 votes in all; had "
-		       "the vote "
-		       "before: 1, 2");
+	assert_printed(
+		"rules: algorithm lms, workload on, tie_breaker lowest; 2 votes in total; had "
+		"the vote "
+		"before: 1, 2");
 	assert_printed("ring 1.6: votes 1, weight 0, active 1  <- wins");
 	assert_printed("ring 2.7: votes 1, weight 0, active 1\n");
 	assert_printed("counted: node 2 (n2), votes 1, weight 0, had the vote before");
@@ -181,7 +182,7 @@ static void a_late_node_is_added_by_growth(void **state)
 	n = decided(l, 0);
 	assert_int_equal(n->set, 1);
 	assert_int_equal(n->kind, DECISION_GRANT);
-	assert_printed("not counted: node 2 (n2), not live on this disk");
+	assert_printed("not counted: node 2 (n2), not live on the arbiter");
 	lab_start(l, 1, 102);
 	lab_view(l, 1, 5, both, 2);
 	lab_run(l, 3000);
@@ -204,7 +205,7 @@ static void ffsplit_names_the_partition_with_less_than_half(void **state)
 	ring_of_all(l, 5);
 	split(l, 6, 1, 14, 0);
 	assert_all_show(l, RANK_ONLY, 14, 2);
-	assert_printed("does not take part: ffsplit: less than half of all votes");
+	assert_printed("not ranked: ffsplit: less than half of all votes");
 	free(l);
 }
 
@@ -244,7 +245,7 @@ static void automatic_weights_are_named_as_such(void **state)
 	split(l, 6, 1, 2, 0);
 	assert_all_show(l, RANK_WORKLOAD, 2, 2);
 	assert_printed("workload auto");
-	assert_printed("weights: of the services that Pacemaker runs");
+	assert_printed("weights: the services that Pacemaker runs");
 	assert_printed("loses by workload: weight 0 against 4");
 	free(l);
 }

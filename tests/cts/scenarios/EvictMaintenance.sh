@@ -11,7 +11,7 @@ maintenance() { lab_in node2 crm_attribute --type crm_config --name maintenance-
 status_says_why()
 {
 	lab_in node2 "$LAB_QARBCTL" status | grep -q \
-		'node 1 (node1), dead on the disks: held up for [0-9]* ms: the cluster or the node is in maintenance'
+		'node 1 (node1), dead on the disks: blocked for [0-9]* ms: the cluster or the node is in maintenance'
 }
 
 scenario()
@@ -23,7 +23,7 @@ scenario()
 	lab_expect steady node2
 	lab_disk_fail node1
 	scene_nobody_evicted 4
-	lab_demand 1 status "status names the eviction that is held up, and why" status_says_why
+	lab_demand 1 status "status names the eviction that is blocked, and why" status_says_why
 	# An administrator passes the same gates.
 	said=$(lab_in node2 "$LAB_QARBCTL" evict node1 2>&1) || rc=$?
 	[[ $rc -eq 4 && $said == *"in maintenance mode"* ]] ||

@@ -14,7 +14,7 @@ pause_is_shown()
 		[.attention[] | select(.level != "info") | .id] == ["outage"]' <<<"$said" >/dev/null ||
 		lab_blame reported "status in the pause: $(jq -c '[.vote, .vote_left_ms, .attention]' <<<"$said")"
 	said=$(lab_in node1 "$LAB_QARBCTL" status)
-	grep -q 'keeps it for [0-9]* ms more (outage_ms)' <<<"$said" ||
+	grep -q 'keeps it for another [0-9]* ms (outage_ms)' <<<"$said" ||
 		lab_blame reported "status does not say how long the vote lasts: $said"
 	lab_attribute_is node1 node1 qarb-arbiters 1 || lab_blame reported "health counts the arbiter as lost"
 	lab_attribute_is node1 node1 qarb-vote 1 || lab_blame reported "health counts the vote as lost"
