@@ -4,7 +4,20 @@
 #include "fixture_tool.h"
 #include "tests/unit/fixture_firstd.h"
 #include "base/util.h"
+#include "client/ipc_connect.h"
 #include "qarbctl/shared/ctl.h"
+
+/* The test of a daemon that hangs need not wait for the whole time limit. */
+static int wait_divisor = 1;
+
+enum ipc_connect_result __real_ipc_connect(size_t size, int wait_ms, struct qb_ipcc_connection **c);
+enum ipc_connect_result __wrap_ipc_connect(size_t size, int wait_ms, struct qb_ipcc_connection **c);
+
+enum ipc_connect_result __wrap_ipc_connect(size_t size, int wait_ms, struct qb_ipcc_connection **c)
+{
+	assert_in_range(wait_ms, 1, 5000);
+	return __real_ipc_connect(size, wait_ms / wait_divisor, c);
+}
 
 static struct ipc_response response;
 
@@ -31,7 +44,9 @@ static void what_another_user_runs_under_the_name_is_asked_nothing(void **state)
 static void a_qarbd_that_stands_still_is_not_waited_for(void **state)
 {
 	(void)state;
+	wait_divisor = 25;
 	assert_int_equal(ask_served_by(stranger_stand_still), COMMAND_FAILED);
+	wait_divisor = 1;
 }
 
 static void serve_response(void)

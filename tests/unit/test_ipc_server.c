@@ -60,6 +60,18 @@ struct passwd *__wrap_getpwnam(const char *name)
 	return strcmp(name, "hacluster") == 0 ? &hacluster : NULL;
 }
 
+int32_t __real_qb_loop_timer_add(qb_loop_t *l, enum qb_loop_priority p, uint64_t ns, void *data,
+				 qb_loop_timer_dispatch_fn fn, qb_loop_timer_handle *timer);
+int32_t __wrap_qb_loop_timer_add(qb_loop_t *l, enum qb_loop_priority p, uint64_t ns, void *data,
+				 qb_loop_timer_dispatch_fn fn, qb_loop_timer_handle *timer);
+
+/* Only the next attempt to listen has a timer of low priority. It runs ten times as fast here. */
+int32_t __wrap_qb_loop_timer_add(qb_loop_t *l, enum qb_loop_priority p, uint64_t ns, void *data,
+				 qb_loop_timer_dispatch_fn fn, qb_loop_timer_handle *timer)
+{
+	return __real_qb_loop_timer_add(l, p, p == QB_LOOP_LOW ? ns / 10 : ns, data, fn, timer);
+}
+
 static int32_t server_wakes(int32_t fd, int32_t revents, void *user)
 {
 	(void)revents;
