@@ -22,6 +22,7 @@
 
 /* clang-format off */
 
+/* NOLINTBEGIN(bugprone-macro-parentheses): types and declarations cannot be in parentheses. */
 /* The kinds of rows. Each is made of a member M, an output field O, a metric G, or several. */
 
 /* A bool, uint32_t or uint64_t that is printed under its own name. */
@@ -52,6 +53,7 @@
 #define STATUS_DECLARE_MEMBER(position, since, declaration, walk) declaration;
 #define STATUS_DECLARE(kind, ...) \
 	STATUS_ROW_##kind(STATUS_DECLARE_MEMBER, STATUS_SKIP, STATUS_SKIP, __VA_ARGS__)
+/* NOLINTEND(bugprone-macro-parentheses) */
 
 /* struct arb_status: this node, as the core reports it. */
 #define ARB_FIELDS(X) \

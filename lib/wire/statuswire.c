@@ -6,6 +6,7 @@
 
 enum { POSITION_MAX = 64 };
 
+/* NOLINTBEGIN(bugprone-macro-parentheses): `walk` is a statement. */
 #define WALK_MEMBER(position, since, declaration, walk)                                            \
 	case position: {                                                                           \
 		_Static_assert((position) <= POSITION_MAX, "increase POSITION_MAX");               \
@@ -14,6 +15,7 @@ enum { POSITION_MAX = 64 };
 			walk;                                                                      \
 		break;                                                                             \
 	}
+/* NOLINTEND(bugprone-macro-parentheses) */
 #define WALK_ROW(kind, ...) STATUS_ROW_##kind(WALK_MEMBER, STATUS_SKIP, STATUS_SKIP, __VA_ARGS__)
 /* Walk the members of `r` in the order of their positions. A position that is used twice does not
  * compile. */
