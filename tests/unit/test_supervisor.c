@@ -25,6 +25,7 @@
 #include "qarbd/supervisor/self_fence.h"
 #include "qarbd/service/service.h"
 #include "qarbd/supervisor/notify.h"
+#include "qarbd/supervisor/watchdog.h"
 #include "qarbd/voter/voter.h"
 
 enum { CLOCK_SPEED = 5 }; /* the supervisor's clock runs this much faster */
@@ -37,6 +38,7 @@ static struct seen {
 	_Atomic uint32_t failed; /* starts of the service that failed */
 	_Atomic uint32_t logged;
 	_Atomic uint32_t registered; /* the voter had corosync's answer */
+	_Atomic uint32_t fed;	     /* how often the watchdog was fed */
 	char line[256];
 	char trigger[64]; /* the path that it would open for sysrq */
 } * seen;
@@ -55,6 +57,9 @@ void __wrap_service_run(struct shm *shm);
 void __wrap_checker_run(struct shm *shm);
 bool __wrap_self_fence_contained(void);
 void __wrap_self_fence_open(struct self_fence *s, const char *path);
+enum rc __wrap_watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms, char *why,
+			    size_t size);
+void __wrap_watchdog_feed(const struct watchdog *w);
 void __wrap_proc_lock_memory(_Atomic uint32_t *warned);
 int __wrap_sched_setscheduler(pid_t pid, int policy, const struct sched_param *p);
 
@@ -129,6 +134,21 @@ void __wrap_self_fence_open(struct self_fence *s, const char *path)
 {
 	(void)snprintf(seen->trigger, sizeof(seen->trigger), "%s", path != NULL ? path : "none");
 	s->sysrq_fd = -1;
+}
+
+enum rc __wrap_watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms, char *why,
+			    size_t size)
+{
+	(void)snprintf(why, size, "%s", device);
+	w->fd = open("/dev/null", O_WRONLY | O_CLOEXEC);
+	w->timeout_ms = wanted_ms;
+	return RC_OK;
+}
+
+void __wrap_watchdog_feed(const struct watchdog *w)
+{
+	(void)w;
+	atomic_fetch_add(&seen->fed, 1);
 }
 
 void __wrap_proc_lock_memory(_Atomic uint32_t *warned)
@@ -267,6 +287,36 @@ static void a_voter_that_registers_is_not_killed(void **state)
 	(void)close(ready);
 }
 
+static void the_watchdog_is_fed_only_while_the_lease_is_valid(void **state)
+{
+	static const struct config config = { .watchdog = "mock" };
+	uint32_t fed;
+	int ready;
+
+	(void)state;
+	start(&ready);
+	assert_int_equal(read_ready(ready), 1);
+	LATEST_PUT(&m->config, &config);
+	shm_wake(m, PROC_SUPERVISOR);
+	pause_ms(100);
+	assert_int_equal(atomic_load(&m->watchdog_ms), 0);
+	/* Nothing wakes the supervisor from here on, except its own timeout. */
+	atomic_store(&m->alive_until_ms, UINT64_MAX);
+	for (int i = 0; i < 500 && atomic_load(&seen->fed) < 2; i++)
+		pause_ms(10);
+	atomic_store(&m->alive_until_ms, 0);
+	fed = atomic_load(&seen->fed);
+	assert_true(fed >= 2);
+	assert_int_equal(atomic_load(&m->watchdog_ms), 5000);
+	for (int i = 0; i < 20; i++) {
+		shm_wake(m, PROC_SUPERVISOR);
+		pause_ms(10);
+	}
+	/* One call may have been under way when the lease ended. */
+	assert_in_range(atomic_load(&seen->fed), fed, fed + 1);
+	(void)close(ready);
+}
+
 static const char *chosen_trigger(bool container)
 {
 	int ready;
@@ -308,6 +358,8 @@ int main(void)
 		cmocka_unit_test_teardown(the_supervisor_logs_that_the_service_cannot_be_forked,
 					  end_all),
 		cmocka_unit_test_teardown(checks_have_a_process_from_their_first_configuration_on,
+					  end_all),
+		cmocka_unit_test_teardown(the_watchdog_is_fed_only_while_the_lease_is_valid,
 					  end_all),
 		cmocka_unit_test_teardown(a_host_opens_the_trigger_of_sysrq, end_all),
 		cmocka_unit_test_teardown(a_container_opens_no_trigger, end_all),
