@@ -18,7 +18,8 @@ LOG_EVENT(NOTE_VOTE_NO, LEVEL_NOTICE, "vote-no", "vote_no", 0,
 LOG_EVENT(NOTE_VOTE_SILENT, LEVEL_NOTICE, "vote-awaits-decision", "vote_silent", 0,
 	.value = { NUMBER("ring") }, .timeline = { TIMELINE_VOTE, "awaits the decision" })
 LOG_EVENT(NOTE_LEADING, LEVEL_NOTICE, "leading", "leading", PER_ARBITER,
-	.value = { NUMBER("ballot") }, .timeline = { TIMELINE_GRANT, "{arbiter}: this node is the leader" })
+	.value = { NUMBER("ballot") },
+	.timeline = { TIMELINE_GRANT, "{arbiter}: this node is the leader" })
 LOG_EVENT(NOTE_LEADER, LEVEL_NOTICE, "leader", "leader", PER_ARBITER,
 	.value = { NODE("node"), NUMBER("ballot") },
 	.if_zero = VARIANT(LEVEL_NOTICE, "no-leader", PER_ARBITER, .value[1] = NUMBER("ballot")))
@@ -34,7 +35,8 @@ LOG_EVENT(NOTE_GRANTED, LEVEL_NOTICE, "granted", "granted", PER_ARBITER,
 LOG_EVENT(NOTE_WAITING, LEVEL_INFO, "waiting-for-old-holders", "waiting", PER_ARBITER,
 	.value = { SLOTS("slots"), NUMBER("at_most_ms") },
 	.timeline = { TIMELINE_GRANT,
-		      "{arbiter}: waits up to {at_most_ms} ms for the vote of {slots} to expire" })
+		      "{arbiter}: waits up to {at_most_ms} ms for the vote of {slots} "
+		      "to expire" })
 LOG_EVENT(NOTE_PEER_UP, LEVEL_INFO, "peer-up", "peer_up", PER_ARBITER,
 	.value = { NODE("node"), HEX("incarnation") },
 	.timeline = { TIMELINE_NODE, "{arbiter}: {node} is alive" })
@@ -42,13 +44,15 @@ LOG_EVENT(NOTE_PEER_DEAD, LEVEL_INFO, "peer-dead", "peer_dead", PER_ARBITER,
 	.value = { NODE("node"), NUMBER("silent_ms") },
 	.timeline = { TIMELINE_NODE, "{arbiter}: {node} is dead, silent for {silent_ms} ms" })
 LOG_EVENT(NOTE_PEER_LEFT, LEVEL_INFO, "peer-left", "peer_left", PER_ARBITER,
-	.value = { NODE("node") }, .timeline = { TIMELINE_NODE, "{arbiter}: {node} has left cleanly" })
+	.value = { NODE("node") },
+	.timeline = { TIMELINE_NODE, "{arbiter}: {node} has left cleanly" })
 LOG_EVENT(NOTE_DISK_OPENED, LEVEL_INFO, "disk-opened", "disk_opened", PER_ARBITER | THROTTLED)
 LOG_EVENT(NOTE_DISK_CLOSED, LEVEL_ERR, "disk-not-there", "disk_closed", PER_ARBITER | THROTTLED,
-	.value = { { "why", VALUE_RC } }, .timeline = { TIMELINE_ARBITER, "{arbiter} cannot be opened" })
+	.value = { { "why", VALUE_RC } },
+	.timeline = { TIMELINE_ARBITER, "{arbiter} cannot be opened" })
 LOG_EVENT(NOTE_DISK_READY, LEVEL_NOTICE, "disk-ready", "disk_ready", PER_ARBITER | THROTTLED,
 	.value = { NUMBER("own_slot") }, .timeline = { TIMELINE_ARBITER, "{arbiter} is in use" })
-/* The lease has expired. If no heartbeat was ever complete, the time counts from the first attempt. */
+/* The lease has expired. Without any complete heartbeat, the time counts from the first try. */
 LOG_EVENT(NOTE_DISK_LOST, LEVEL_ERR, "disk-lost", "disk_lost", PER_ARBITER | THROTTLED,
 	.value = { NUMBER("last_beat_ms") },
 	.timeline = { TIMELINE_ARBITER, "{arbiter} is lost: no answer for {last_beat_ms} ms" })
@@ -57,7 +61,8 @@ LOG_EVENT(NOTE_DISK_BACK, LEVEL_WARNING, "disk-back", "disk_back", PER_ARBITER |
 	.timeline = { TIMELINE_ARBITER, "{arbiter} is back after {gap_ms} ms" })
 LOG_EVENT(NOTE_WRITE_UNKNOWN, LEVEL_WARNING, "write-unanswered", "write_unknown",
 	PER_ARBITER | THROTTLED, .value = { NUMBER("outstanding_ms") },
-	.timeline = { TIMELINE_ARBITER, "{arbiter} has not answered a write for {outstanding_ms} ms" })
+	.timeline = { TIMELINE_ARBITER,
+		      "{arbiter} has not answered a write for {outstanding_ms} ms" })
 LOG_EVENT(NOTE_WRITE_FAILED, LEVEL_ERR, "write-failed", "write_failed", PER_ARBITER | THROTTLED,
 	.timeline = { TIMELINE_ARBITER, "{arbiter}: a write failed" })
 LOG_EVENT(NOTE_READ_FAILED, LEVEL_ERR, "read-failed", "read_failed", PER_ARBITER | THROTTLED,
@@ -66,7 +71,8 @@ LOG_EVENT(NOTE_SLOT_UNREADABLE, LEVEL_ERR, "slot-unreadable", "slot_unreadable",
 	PER_ARBITER | THROTTLED, .value = { NUMBER("slot"), { "why", VALUE_RC } })
 LOG_EVENT(NOTE_SLOT_FOREIGN, LEVEL_CRIT, "slot-written-by-another-daemon", "slot_foreign",
 	PER_ARBITER, .value = { NUMBER("slot") }, .advice = "this node no longer uses the arbiter",
-	.timeline = { TIMELINE_ARBITER, "{arbiter} is out of use: another daemon writes this node's slot" })
+	.timeline = { TIMELINE_ARBITER,
+		      "{arbiter} is out of use: another daemon writes this node's slot" })
 LOG_EVENT(NOTE_SLOT_LOST, LEVEL_CRIT, "own-slot-unreadable", "slot_lost", PER_ARBITER,
 	.value = { NUMBER("slot") },
 	.advice = "the arbiter is not used until qarbctl disk repair clears the slot",
@@ -77,7 +83,7 @@ LOG_EVENT(NOTE_DISK_ROLLED_BACK, LEVEL_CRIT, "disk-shows-an-older-state", "disk_
 	PER_ARBITER | THROTTLED, .value = { NUMBER("slot") },
 	.advice = "the arbiter is not used until the newer state is back",
 	.timeline = { TIMELINE_ARBITER,
-		      "{arbiter} shows an older state, and is not used until the newer one is back" })
+		      "{arbiter} is out of use while it shows an older state" })
 LOG_EVENT(NOTE_OWN_NOT_READ_BACK, LEVEL_CRIT, "own-write-not-read-back", "own_not_read_back",
 	PER_ARBITER, .value = { NUMBER("sequence_written"), NUMBER("sequence_read") },
 	.advice = "the arbiter is not used until the daemon restarts",
@@ -153,7 +159,8 @@ LOG_EVENT(NOTE_OUTDONE, LEVEL_ERR, "not-fit", "outdone", 0,
 LOG_EVENT(NOTE_OTHER_SET, LEVEL_CRIT, "used-with-other-arbiters", "other_set", PER_ARBITER,
 	.value = { NUMBER("of"), NUMBER("configured") },
 	.advice = "the arbiter is not used until all arbiters are initialised again",
-	.timeline = { TIMELINE_ARBITER, "{arbiter} is out of use: it was used with other arbiters" })
+	.timeline = { TIMELINE_ARBITER,
+		      "{arbiter} is out of use: it was used with other arbiters" })
 LOG_EVENT(NOTE_SLOTS_DIFFER, LEVEL_CRIT, "initialised-for-different-nodes", "slots_differ", 0,
 	.advice = "no vote until all arbiters are initialised again",
 	.timeline = { TIMELINE_ARBITER,

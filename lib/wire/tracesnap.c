@@ -7,9 +7,9 @@
 
 enum { TRACESNAP_RUN_MIN = 4 }; /* shorter runs of zeros are written byte by byte */
 
-size_t tracesnap_write(const void *state, size_t size, char *text, size_t room)
+size_t tracesnap_write(const void *state, size_t size, char *text, size_t text_size)
 {
-	struct line_codec l = line_codec_writer(text, room);
+	struct line_codec l = line_codec_writer(text, text_size);
 	const uint8_t *bytes = state;
 
 	for (size_t at = 0; at < size && !l.failed;) {
@@ -27,7 +27,7 @@ size_t tracesnap_write(const void *state, size_t size, char *text, size_t room)
 			at++;
 		}
 	}
-	return l.failed || l.at == room ? 0 : l.at;
+	return l.failed || l.at == text_size ? 0 : l.at;
 }
 
 bool tracesnap_read(const char *text, size_t length, void *state, size_t size)

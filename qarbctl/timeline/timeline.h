@@ -15,13 +15,13 @@ enum { TIMELINE_TEXT_SIZE = 240 };
 /* What happened, for the code that finds the failover and leaves out repetitions. */
 enum timeline_fact {
 	FACT_NONE = 0,
-	FACT_RING,    /* ring, members; timeline_settle() adds lost */
-	FACT_LIFE,    /* life: the corosync instance that has started */
-	FACT_QUORATE, /* yes */
-	FACT_POLL,    /* ring, yes: corosync has accepted this vote */
-	FACT_LEFT,    /* ring, lost: these nodes have left, according to a log */
-	FACT_DEAD,    /* about: the node; seen_ms: when its slot changed last */
-	FACT_FENCED,  /* about: the node; yes: it was fenced */
+	FACT_RING,     /* ring, members; timeline_settle() adds lost */
+	FACT_INSTANCE, /* instance: the corosync instance that has started */
+	FACT_QUORATE,  /* yes */
+	FACT_POLL,     /* ring, yes: corosync has accepted this vote */
+	FACT_LEFT,     /* ring, lost: these nodes have left, according to a log */
+	FACT_DEAD,     /* about: the node; seen_ms: when its slot changed last */
+	FACT_FENCED,   /* about: the node; yes: it was fenced */
 	FACT_COUNT
 };
 
@@ -37,7 +37,7 @@ struct timeline_entry {
 	struct members lost;
 	uint32_t about;
 	uint64_t seen_ms;
-	uint64_t life;
+	uint64_t instance;
 	bool yes;
 	char text[TIMELINE_TEXT_SIZE];
 };

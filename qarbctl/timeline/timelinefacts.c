@@ -118,7 +118,7 @@ static bool timeline_repeats(const struct timeline *t, size_t count, struct time
 	if (e->fact == FACT_RING && !same)
 		timeline_describe_ring(t, e, before);
 	/* A node that has booted is alone at first, but it has not lost another node. */
-	if (e->fact == FACT_LIFE && (before == NULL || before->life != e->life))
+	if (e->fact == FACT_INSTANCE && (before == NULL || before->instance != e->instance))
 		last->entry[FACT_RING] = NULL;
 	if (e->fact == FACT_FENCED)
 		return timeline_fenced_before(t, count, e);

@@ -105,8 +105,8 @@ static void trace_note(struct trace_source *s, const struct action *a)
 		e->about = (uint32_t)n->a;
 		e->seen_ms = e->at_ms - n->b;
 	} else if (n->id == NOTE_COROSYNC_UP) {
-		e->fact = FACT_LIFE;
-		e->life = n->a;
+		e->fact = FACT_INSTANCE;
+		e->instance = n->a;
 	}
 }
 

@@ -166,7 +166,8 @@ void proc_schedule(const struct config *c, _Atomic uint32_t *warned)
 	}
 	if (sched_setscheduler(0, policy, &p) != 0 && proc_first_warning(warned, 2))
 		log_warning("scheduler %s, priority %u not permitted (%s): continuing without it",
-			    config_key_word(KEY_scheduler, c->scheduler), c->priority, strerror(errno));
+			    config_key_word(KEY_scheduler, c->scheduler), c->priority,
+			    strerror(errno));
 }
 
 void proc_lock_memory(_Atomic uint32_t *warned)
