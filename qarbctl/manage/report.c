@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Qarbctl report. Makes a tar archive (ustar) with what a bug report needs. Archives are
- * sent to strangers. So keys, passwords, arguments of programs and comments of the configuration
- * are left out, also where another output quotes them.
+ * `qarbctl report`: creates a tar archive (ustar) for a bug report. The archive is sent to
+ * strangers, so it leaves out keys, passwords, program arguments and the comments of the
+ * configuration, even where another output quotes them.
  */
 #include <ctype.h>
 #include <errno.h>
@@ -35,7 +35,7 @@ enum {
 	TAR_BLOCK = 512,
 	/* A file of the flight recorder has 4 MiB. */
 	MEMBER_SIZE = 8 << 20,
-	/* A shorter text could be part of an ordinary word. */
+	/* A shorter secret could match part of an ordinary word. */
 	SECRET_SHORTEST = 5,
 	SECRET_SURE = 12,
 	RUN_MS = 30000,
@@ -50,13 +50,13 @@ struct report {
 	FILE *learned; /* writes to secrets */
 	char *secrets; /* each ends with a NUL */
 	size_t secrets_size;
-	size_t size; /* of the file in the archive that is being made */
+	size_t size; /* of the archive member in `data` */
 	char data[MEMBER_SIZE];
 	char original[MEMBER_SIZE];
 };
 
-/* A quoted secret may be cut, so search for its beginning. Search in the original, because two
- * secrets may begin alike. */
+/* Replace each known secret with asterisks. A quoted secret may be truncated, so search for its
+ * beginning. Search in an unchanged copy, because two secrets may have the same beginning. */
 static void report_hide(struct report *r)
 {
 	const char *end = r->original + r->size;
@@ -87,7 +87,7 @@ static void report_add(struct report *r, const char *name)
 	(void)snprintf(head + 116, 8, "%07o", 0);
 	(void)snprintf(head + 124, 12, "%011zo", r->size);
 	(void)snprintf(head + 136, 12, "%011llo", (unsigned long long)r->now);
-	memset(head + 148, ' ', 8); /* for the checksum, its own field is blank */
+	memset(head + 148, ' ', 8); /* the checksum is computed with blanks in its own field */
 	head[156] = '0';
 	memcpy(head + 257, "ustar\00000", 8);
 	for (size_t i = 0; i < TAR_BLOCK; i++)
@@ -119,8 +119,9 @@ static int report_execute(int argc, char **argv)
 	return COMMAND_FAILED;
 }
 
-/* Add the output of a command, also its errors. It runs in a process of its own, so that its exit
- * or a hang does not end the report. in: words, ended by NULL. */
+/* Add the output and errors of a command. The command runs in a child process, so that its exit or
+ * a hang does not end the report.
+ * in: words, ended by NULL. */
 static void report_run(struct report *r, const char *name, int (*run)(int argc, char **argv),
 		       const char *const *words)
 {
@@ -144,8 +145,8 @@ static void report_learn(struct report *r, const char *text, size_t length)
 		(void)fprintf(r->learned, "%.*s%c", (int)length, text, 0);
 }
 
-/* Is the text a name, a number, a path, an address, or a list of them?  in: more, characters that
- * are allowed in addition. */
+/* returns: whether the text looks like a name, a number, a path, an address, or a list of them.
+ * in: more, additional characters to allow. */
 static bool report_is_plain(const char *text, size_t length, const char *more)
 {
 	for (size_t i = 0; i < length; i++)
@@ -155,8 +156,8 @@ static bool report_is_plain(const char *text, size_t length, const char *more)
 	return length == 0 || text[0] != '-';
 }
 
-/* returns: how much of a value may be shown. Any key may hold a command, also a misspelled one. So
- * the shape of the value decides, and only its first word is shown. */
+/* returns: how much of a value may be shown. Any key may hold a command, even a misspelled key. So
+ * decide by the form of the value, and show at most its first word. */
 static size_t report_shown(const char *key, const char *value)
 {
 	static const char *const secret[] = { "key", "pass", "secret", "cred" };
@@ -164,7 +165,7 @@ static size_t report_shown(const char *key, const char *value)
 	const char *name = dot != NULL ? dot + 1 : key;
 	size_t word = strcspn(value, " \t");
 
-	/* The name of a file is no secret, and totem's token is a time. */
+	/* A file name is not a secret, and totem's token is a timeout. */
 	for (size_t i = 0; i < ARRAY_SIZE(secret); i++)
 		if (strcasestr(name, secret[i]) != NULL && strcmp(name, "keyfile") != 0)
 			return 0;
@@ -175,24 +176,25 @@ static size_t report_shown(const char *key, const char *value)
 	return report_is_plain(value, word, "") ? word : 0;
 }
 
-/* Learn what is left out of a line.  in: hidden, the end of value. */
+/* Remember the hidden part of a line as a secret. in: hidden, the tail of value. */
 static void report_learn_value(struct report *r, const char *key, const char *value,
 			       const char *hidden)
 {
 	char quoted[CONFIG_LINE_SIZE];
 	size_t length = (size_t)snprintf(quoted, sizeof(quoted), "%s = %s", key, value);
 
-	/* A short secret is recognized by what a complaint quotes before it. */
+	/* Recognise a short secret together with the text that an error message quotes before
+	 * it. */
 	if (strlen(hidden) < SECRET_SHORTEST && length >= SECRET_SHORTEST &&
 	    length < sizeof(quoted))
 		report_learn(r, quoted + length - SECRET_SHORTEST, SECRET_SHORTEST);
-	/* Corosync takes what is before a brace for the name of a section. */
+	/* Corosync treats the text before a brace as a section name, and may quote just that. */
 	length = strcspn(hidden, "{");
 	while (length > 0 && isblank((unsigned char)hidden[length - 1]))
 		length--;
 	report_learn(r, hidden, length);
 	report_learn(r, hidden, strlen(hidden));
-	/* Such a word may be quoted alone. */
+	/* A word of the form NAME=VALUE may be quoted on its own. */
 	for (const char *p = hidden; *p != 0; p += strspn(p, " \t")) {
 		size_t word = strcspn(p, " \t");
 
@@ -209,7 +211,7 @@ static void report_config_line(struct report *r, FILE *out, const char *line)
 	size_t length = strcspn(start, " \t:{}");
 	const char *mark = start + length + strspn(start + length, " \t");
 	const char *value = *mark != 0 ? mark + 1 + strspn(mark + 1, " \t") : mark;
-	const char *end = mark + 1; /* of what is shown */
+	const char *end = mark + 1; /* of the part that is shown */
 	char key[CONFIG_KEY_SIZE];
 
 	if (*start == '#') {
@@ -218,7 +220,8 @@ static void report_config_line(struct report *r, FILE *out, const char *line)
 	}
 	(void)snprintf(key, sizeof(key), "%.*s", (int)length, start);
 	if (*mark == 0 || strchr(":{}", *mark) == NULL || !report_is_plain(start, length, "")) {
-		/* It is not known where a value begins. A complaint quotes the line as a key. */
+		/* The start of the value is unknown here. An error message would quote the line as
+		 * a key. */
 		value = end = start;
 		report_learn(r, start, strcspn(start, ":"));
 	} else if (*mark == ':' && report_shown(key, value) != 0) {
@@ -255,7 +258,7 @@ static void report_config(struct report *r)
 		(void)fclose(in);
 	if (out != NULL)
 		(void)fclose(out);
-	/* Without the secrets nothing could be hidden. */
+	/* Without the list of secrets, nothing could be hidden. */
 	if (fclose(r->learned) != 0)
 		abort();
 	report_add(r, "corosync.conf");
@@ -283,7 +286,7 @@ static void report_collect(struct report *r)
 	const char *const timing[] = { "timing", r->given ? "--config" : NULL, r->config, NULL };
 	struct utsname u;
 
-	/* This comes first: it learns what the other outputs must not show. */
+	/* This must come first: it collects the secrets to hide in the other outputs. */
 	report_config(r);
 	report_run(r, "check.txt", check_main, check);
 	report_run(r, "timing.txt", timing_main, timing);
