@@ -292,14 +292,14 @@ static void a_witness_that_restarts_costs_no_request(void **state)
 	witness_start_at(port, "off");
 	assert_true(ended(&p->write, 5000));
 	assert_int_equal(p->write.rc, RC_OK);
-	/* The hold counts from the first attempt. */
+	/* The lease counts from the first attempt. */
 	assert_true(p->write.start_ms < start_ms + 300);
 	expect_logged("does not answer: ");
 	expect_logged("answers again after ");
 }
 
-/* Hand bytes on between two connections until one of them ends.  After a SIGUSR1 the next ones to
- * the client are late. */
+/* Relay bytes between two connections until one of them ends. After a SIGUSR1, the next reply to
+ * the client is delayed. */
 static volatile sig_atomic_t late;
 
 static void be_late(int number)
@@ -332,7 +332,7 @@ static void relay(int client, int server)
 	}
 }
 
-/* A way to the witness that takes one connection.  out: at, its port. */
+/* A proxy to the witness that accepts one connection. out: at, its port. */
 static pid_t one_connection(uint32_t *at)
 {
 	struct sockaddr_in a = { .sin_family = AF_INET };
@@ -361,7 +361,7 @@ static pid_t one_connection(uint32_t *at)
 	_exit(1);
 }
 
-/* Another connection is looked for, and there is none. */
+/* The worker tries a new connection meanwhile, but does not get one. */
 static void an_answer_that_is_late_is_taken(void **state)
 {
 	struct shm_disk disk = { .open = false };
@@ -401,8 +401,8 @@ static void another_reason_is_logged_too(void **state)
 	expect_logged("the witness requires TLS: remove tls: off");
 }
 
-/* A listener at the port of the witness that says nothing: one connection fills its queue, and who
- * asks after that gets no answer. */
+/* A listener on the witness's port that never accepts. Once its queue is full, connection requests
+ * get no answer. */
 static int be_silent(struct sockaddr_in *a)
 {
 	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -433,7 +433,7 @@ static void hear_packets(const int fds[3])
 		(void)close(fds[i]);
 }
 
-/* It takes what has waited for it at once. */
+/* Start the witness, and expect the pending write to complete at once. */
 static void witness_is_back(const struct shm_diskio *p)
 {
 	uint64_t start_ms;
@@ -445,7 +445,7 @@ static void witness_is_back(const struct shm_diskio *p)
 	assert_in_range(clock_now_ms() - start_ms, 0, 300);
 }
 
-/* The kernel sends a lost request to connect again after 1 s, 3 s, 7 s: that is not waited for. */
+/* The kernel retransmits a lost SYN after 1 s, 3 s and 7 s. The worker must not wait for that. */
 static void a_witness_that_was_not_heard_is_back_at_once(void **state)
 {
 	struct shm_disk disk = { .open = false };
@@ -517,10 +517,28 @@ static void another_disk_is_not_taken_for_the_one_that_was_used(void **state)
 		"not the quorum disk that was used before: not used until the daemon restarts");
 }
 
+static FILE *slow_run;
+
+/* The test of a silent witness has to outwait the kernel's timers, which takes 11 s. So a second
+ * process runs it at the same time as the other tests. */
+static void the_slow_test_has_passed(void **state)
+{
+	char output[8192];
+
+	(void)state;
+	assert_non_null(slow_run);
+	output[fread(output, 1, sizeof(output) - 1, slow_run)] = 0;
+	if (pclose(slow_run) != 0 || strstr(output, "[  PASSED  ] 1 test") == NULL)
+		fail_msg("%s", output);
+}
+
 #define with_witness(test) cmocka_unit_test_setup_teardown(test, begin, end)
 
-int main(void)
+int main(int argc, char **argv)
 {
+	const struct CMUnitTest slow[] = {
+		with_witness(a_witness_that_was_not_heard_is_back_at_once),
+	};
 	const struct CMUnitTest tests[] = {
 		with_witness(why_a_witness_is_not_used_is_logged_in_one_line),
 		with_witness(one_address_that_answers_is_enough),
@@ -532,11 +550,16 @@ int main(void)
 		with_witness(a_witness_that_restarts_costs_no_request),
 		with_witness(an_answer_that_is_late_is_taken),
 		with_witness(another_reason_is_logged_too),
-		with_witness(a_witness_that_was_not_heard_is_back_at_once),
 		with_witness(a_refusal_does_not_end_the_asking),
 		with_witness(a_worker_that_dies_is_followed_by_one_that_goes_on),
 		with_witness(another_disk_is_not_taken_for_the_one_that_was_used),
+		cmocka_unit_test(the_slow_test_has_passed),
 	};
+	char command[64];
 
+	if (argc > 1 && strcmp(argv[1], "--slow") == 0)
+		return cmocka_run_group_tests(slow, make_folder, remove_folder);
+	(void)snprintf(command, sizeof(command), "/proc/%d/exe --slow 2>&1", (int)getpid());
+	slow_run = popen(command, "re");
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
 }
