@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The commands list, status and remove of qarb-witness. */
 #include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -19,17 +17,6 @@ struct show {
 	const char *cluster; /* only count the nodes of this cluster; NULL: print all sessions */
 	uint32_t connected;
 };
-
-/* returns: the exit code. */
-static int open_state(const struct witness_options *c, struct show *s)
-{
-	memset(s, 0, sizeof(*s));
-	s->dir = open(c->state, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (s->dir >= 0)
-		return COMMAND_DONE;
-	return command_refuse(errno == EACCES ? COMMAND_NOT_PERMITTED : COMMAND_FAILED,
-			      "--state=%s: %s", c->state, strerror(errno));
-}
 
 /* A running service holds the lock of the state directory. */
 static bool is_running(const struct witness_options *c)
@@ -71,16 +58,11 @@ static void list_one(void *context, const char *cluster)
 		statedir_unload(&d);
 }
 
-int commands_list(const struct witness_options *c)
+int commands_list(const struct witness_options *c, int dir)
 {
-	struct show s;
-	int exit_code = open_state(c, &s);
-	int error;
+	struct show s = { .dir = dir };
+	int error = statedir_walk(dir, list_one, &s);
 
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
-	error = statedir_walk(s.dir, list_one, &s);
-	(void)close(s.dir);
 	if (error != 0)
 		return command_refuse(COMMAND_FAILED, "%s: %s", c->state, strerror(error));
 	if (s.count == 0)
@@ -112,50 +94,36 @@ static void show_session(void *context, const struct export_name *name, const ch
 	(void)printf("%-20s %-10s %-28s %s\n", name->cluster, client, peer, since);
 }
 
-int commands_status(const struct witness_options *c)
+int commands_status(const struct witness_options *c, int dir)
 {
-	struct show s;
-	int exit_code = open_state(c, &s);
-	bool runs;
+	struct show s = { .dir = dir };
+	bool runs = is_running(c);
 
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
-	runs = is_running(c);
-	(void)statedir_count(s.dir, &s.count);
+	(void)statedir_count(dir, &s.count);
 	(void)printf("%s: %s, disks of %u clusters\n", c->state, runs ? "served" : "not served",
 		     s.count);
 	keys_warn(c->state);
 	if (runs)
-		session_list_read(s.dir, show_session, &s);
+		session_list_read(dir, show_session, &s);
 	if (runs && s.connected == 0)
 		(void)puts("nobody is connected");
-	(void)close(s.dir);
 	return runs ? COMMAND_DONE : COMMAND_FAILED;
 }
 
-int commands_remove(const struct witness_options *c, const char *cluster)
+int commands_remove(const struct witness_options *c, int dir, const char *cluster)
 {
-	struct show s;
-	int exit_code;
+	struct show s = { .dir = dir };
 	int error;
 
-	if (!exportname_cluster_allowed(cluster))
-		return command_refuse(COMMAND_USAGE, "'%s' is not a valid cluster name", cluster);
-	exit_code = open_state(c, &s);
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
 	s.cluster = cluster;
 	if (is_running(c))
-		session_list_read(s.dir, show_session, &s);
-	if (s.connected != 0 && !c->force) {
-		(void)close(s.dir);
+		session_list_read(dir, show_session, &s);
+	if (s.connected != 0 && !c->force)
 		return command_refuse(COMMAND_UNSAFE,
 				      "%u nodes of cluster %s are connected and would lose the "
 				      "vote (--force removes the disk anyway)",
 				      s.connected, cluster);
-	}
-	error = statedir_remove(s.dir, cluster);
-	(void)close(s.dir);
+	error = statedir_remove(dir, cluster);
 	if (error != 0)
 		return command_refuse(COMMAND_FAILED, "cluster %s: %s", cluster,
 				      error == ENOENT ? "has no disk here" : strerror(error));

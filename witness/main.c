@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The command line of qarb-witness. */
+#include <errno.h>
+#include <fcntl.h>
 #include <string.h>
 
+#include "wire/exportname.h"
 #include "witness/options.h"
 #include "witness/statedir.h"
 
@@ -31,20 +34,29 @@ static const char main_help[] =
 /* in: word, the arguments that are not options. returns: the exit code. */
 static int run_command(const struct witness_options *c, int words, char **word)
 {
+	bool is_remove = words != 0 && strcmp(word[0], "remove") == 0;
+	int dir;
+
 	if (words == 0)
 		return serve_run(c);
-	if (strcmp(word[0], "remove") == 0 && words == 2)
-		return commands_remove(c, word[1]);
-	if (strcmp(word[0], "remove") == 0)
+	if (is_remove && words != 2)
 		return command_refuse(COMMAND_USAGE, "remove: one CLUSTER is needed");
-	if (words > 1)
+	if (is_remove && !exportname_cluster_allowed(word[1]))
+		return command_refuse(COMMAND_USAGE, "'%s' is not a valid cluster name", word[1]);
+	if (!is_remove && words > 1)
 		return command_refuse(COMMAND_USAGE, "unexpected argument '%s'", word[1]);
-	if (strcmp(word[0], "list") == 0)
-		return commands_list(c);
-	if (strcmp(word[0], "status") == 0)
-		return commands_status(c);
-	return command_refuse(COMMAND_USAGE,
-			      "unknown command '%s': must be one of list, status, remove", word[0]);
+	if (!is_remove && strcmp(word[0], "list") != 0 && strcmp(word[0], "status") != 0)
+		return command_refuse(COMMAND_USAGE,
+				      "unknown command '%s': must be one of list, status, remove",
+				      word[0]);
+	/* The directory stays open until the program exits. */
+	dir = open(c->state, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (dir < 0)
+		return command_refuse(errno == EACCES ? COMMAND_NOT_PERMITTED : COMMAND_FAILED,
+				      "--state=%s: %s", c->state, strerror(errno));
+	if (is_remove)
+		return commands_remove(c, dir, word[1]);
+	return strcmp(word[0], "list") == 0 ? commands_list(c, dir) : commands_status(c, dir);
 }
 
 int main(int argc, char **argv)

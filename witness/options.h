@@ -31,9 +31,11 @@ int keys_choose(const struct witness_options *c, char *argument, uint32_t size);
 /* Warn if the certificate has expired or expires within 30 days. */
 void keys_warn(const char *state);
 
-/* The commands that show or remove disks. returns: the exit code. */
-int commands_list(const struct witness_options *c);
-int commands_status(const struct witness_options *c);
-int commands_remove(const struct witness_options *c, const char *cluster);
+/* The commands list, status and remove.
+ * in: dir, the open state directory.
+ * returns: the exit code. */
+int commands_list(const struct witness_options *c, int dir);
+int commands_status(const struct witness_options *c, int dir);
+int commands_remove(const struct witness_options *c, int dir, const char *cluster);
 
 #endif
