@@ -255,13 +255,11 @@ enum rc blkdev_read_header(int fd, struct disk_header *h)
 static int by_id_rank(const char *name)
 {
 	static const char *const best[] = { "dm-uuid-", "wwn-", "nvme-eui.", "scsi-" };
-	int count = (int)(ARRAY_SIZE(best));
+	size_t i = 0;
 
-	for (int i = 0; i < count; i++) {
-		if (strncmp(name, best[i], strlen(best[i])) == 0)
-			return i;
-	}
-	return count;
+	while (i < ARRAY_SIZE(best) && strncmp(name, best[i], strlen(best[i])) != 0)
+		i++;
+	return (int)i;
 }
 
 enum rc blkdev_by_id(uint64_t dev, char *path, size_t size)

@@ -398,32 +398,21 @@ void witness_close(struct witness *w)
 /* in: error, the errno in the witness's reply. */
 static enum rc explain_refusal(struct witness *w, int error)
 {
-	const char *text = NULL;
-	enum rc rc = RC_IO;
+	const char *text = "the witness cannot read or write its file";
 
-	switch (error) {
-	case ESHUTDOWN:
+	if (error == ESHUTDOWN)
 		text = "the witness closed the session: this node has connected again, or the disk "
 		       "was replaced";
-		rc = RC_GONE;
-		break;
-	case EPERM:
+	else if (error == EPERM)
 		text = "the witness refuses the write: it already has a quorum disk";
-		rc = RC_REFUSED;
-		break;
-	case EINVAL:
+	else if (error == EINVAL)
 		text = "the witness refuses the block: see its log";
-		rc = RC_REFUSED;
-		break;
-	case ENOSPC:
+	else if (error == ENOSPC)
 		text = "no space left on the witness: see its log";
-		break;
-	default:
-		break;
-	}
-	(void)snprintf(w->why, sizeof(w->why), "%s",
-		       text != NULL ? text : "the witness cannot read or write its file");
-	return rc;
+	(void)snprintf(w->why, sizeof(w->why), "%s", text);
+	if (error == ESHUTDOWN)
+		return RC_GONE;
+	return error == EPERM || error == EINVAL ? RC_REFUSED : RC_IO;
 }
 
 /* in: cookie, libnbd's id of the request, or -1 if sending failed. */

@@ -165,20 +165,13 @@ enum rc headwire_choose(const uint8_t *copies, struct disk_header *h)
 
 	for (uint32_t i = 0; i < HEADWIRE_COPIES; i++)
 		rc[i] = headwire_decode(copies + (size_t)HEADWIRE_SIZE * i, i, &decoded[i]);
-	if (rc[0] == RC_OK && rc[1] == RC_OK) {
-		/* The copies differ only in their number and their sum. */
-		if (memcmp(&decoded[0], &decoded[1], sizeof(decoded[0])) != 0)
-			return RC_BADVALUE;
-		memcpy(h, &decoded[0], sizeof(*h));
-		return RC_OK;
-	}
-	if (rc[0] == RC_OK)
-		memcpy(h, &decoded[0], sizeof(*h));
-	else if (rc[1] == RC_OK)
-		memcpy(h, &decoded[1], sizeof(*h));
-	else
+	if (rc[0] != RC_OK && rc[1] != RC_OK)
 		return rc[0];
-	return RC_PARTIAL;
+	/* Two valid copies differ only in their copy number and checksum, which are not decoded. */
+	if (rc[0] == rc[1] && memcmp(&decoded[0], &decoded[1], sizeof(*h)) != 0)
+		return RC_BADVALUE;
+	memcpy(h, &decoded[rc[0] == RC_OK ? 0 : 1], sizeof(*h));
+	return rc[0] == rc[1] ? RC_OK : RC_PARTIAL;
 }
 
 void headwire_uuid_text(const uint8_t uuid[UUID_SIZE], char text[HEADWIRE_UUID_TEXT_SIZE])

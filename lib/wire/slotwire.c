@@ -221,16 +221,15 @@ static bool valid_version(const uint8_t *block)
 static bool valid_fields(const uint8_t *block)
 {
 	uint32_t poison_count = bytes_load_u32(block + AT_POISON_COUNT);
-	uint32_t unused = 0;
 
 	if (block[AT_STATE] > SLOT_LEAVING || (block[AT_FLAGS] & ~FLAGS_ALL) != 0)
 		return false;
 	if (bytes_load_u32(block + AT_CAST) > CAST_UNKNOWN || poison_count > POISON_MAX)
 		return false;
-	unused |= bytes_load_u32(block + AT_POISON_COUNT + 4);
-	if (unused != 0 || !valid_version(block) || !valid_ballot(block + AT_MBAL) ||
-	    !valid_ballot(block + AT_LEADING) || !valid_ballot(block + AT_BAL) ||
-	    !valid_ballot(block + AT_SEEN) || !valid_ballot(block + AT_CAST_NUMBER))
+	if (bytes_load_u32(block + AT_POISON_COUNT + 4) != 0 || !valid_version(block) ||
+	    !valid_ballot(block + AT_MBAL) || !valid_ballot(block + AT_LEADING) ||
+	    !valid_ballot(block + AT_BAL) || !valid_ballot(block + AT_SEEN) ||
+	    !valid_ballot(block + AT_CAST_NUMBER))
 		return false;
 	for (uint32_t i = 0; i < poison_count; i++) {
 		if (!valid_ballot(block + AT_POISON + (size_t)POISON_SIZE * i))
