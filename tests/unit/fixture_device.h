@@ -43,7 +43,7 @@ static inline bool fixture_file(const char *name, uint64_t size, char path[BLKDE
 	return ok;
 }
 
-/* A folder on a filesystem that supports direct I/O. */
+/* A directory on a filesystem that supports direct I/O. */
 static inline bool fixture_folder_make(void)
 {
 	const char *const places[] = { getenv("TMPDIR"), "/var/tmp", "/tmp", "build", "." };

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A root folder with a /sys and a /dev for a test, made of folders, texts and links. */
+/* A root directory with a /sys and a /dev for a test, made of directories, texts and links. */
 #ifndef QARB_TESTS_FIXTURE_SYSFS_H
 #define QARB_TESTS_FIXTURE_SYSFS_H
 
@@ -20,7 +20,7 @@ static inline void in_root(const char *what, char path[BLKDEV_PATH_SIZE])
 		    BLKDEV_PATH_SIZE);
 }
 
-static inline void folder(const char *what)
+static inline void make_directory(const char *what)
 {
 	char path[BLKDEV_PATH_SIZE];
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * A witness for a test: nbdkit with the plugin that was built, on a Unix socket in the fixture's
- * folder, and connections to it by libnbd. Include this after cmocka.h.
+ * directory, and connections to it by libnbd. Include this after cmocka.h.
  */
 #ifndef QARB_TESTS_FIXTURE_WITNESS_H
 #define QARB_TESTS_FIXTURE_WITNESS_H

@@ -224,7 +224,7 @@ static void a_label_is_found_unless_two_disks_have_it(void **state)
 }
 
 /* A disk with this label in a /sys and /dev of our own.
- * in: where, the folder below sys/devices, that of a partition in its disk's; wwid, of its SCSI
+ * in: where, the directory below sys/devices, that of a partition in its disk's; wwid, of its SCSI
  * device, NULL for none; holder, the device that it is a part of, NULL for none. */
 static void put_disk(const char *where, const char *label, uint8_t uuid, const char *wwid,
 		     const char *holder)
@@ -234,13 +234,13 @@ static void put_disk(const char *where, const char *label, uint8_t uuid, const c
 	char link[100];
 	char file[BLKDEV_PATH_SIZE];
 
-	folder("dev");
-	folder("sys/class/block");
+	make_directory("dev");
+	make_directory("sys/class/block");
 	(void)snprintf(what, sizeof(what), "dev/%s", name);
 	write_label(what, label, uuid, file);
 	(void)snprintf(what, sizeof(what), "sys/devices/%s/holders%s%s", where, holder ? "/" : "",
 		       holder ? holder : "");
-	folder(what);
+	make_directory(what);
 	(void)snprintf(what, sizeof(what), "sys/devices/%s/size", where);
 	text(what, "2048\n");
 	if (name != where) {
@@ -249,7 +249,7 @@ static void put_disk(const char *where, const char *label, uint8_t uuid, const c
 	}
 	if (wwid != NULL) {
 		(void)snprintf(what, sizeof(what), "sys/devices/%s/device", where);
-		folder(what);
+		make_directory(what);
 		(void)snprintf(what, sizeof(what), "sys/devices/%s/device/wwid", where);
 		text(what, wwid);
 	}
@@ -428,7 +428,7 @@ static void the_disk_of_a_label_is_noted_for_one_cluster(void **state)
 	assert_int_equal(blkdev_recall(fixture_folder, "san1", "demo", found), RC_NOTFOUND);
 	text("disk-san1", "00112233-4455-6677-8899-aabbccddeeff demo\n");
 	assert_int_equal(blkdev_recall(fixture_folder, "san1", "demo", found), RC_OK);
-	assert_int_equal(blkdev_remember("/nonexistent/folder", "san1", "demo", uuid), RC_IO);
+	assert_int_equal(blkdev_remember("/nonexistent/directory", "san1", "demo", uuid), RC_IO);
 }
 
 int main(void)

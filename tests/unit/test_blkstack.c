@@ -13,9 +13,9 @@
 #include "disk/blkstack.h"
 
 /*
- * A sysfs of our own, laid out as the kernel's: the folder of a device is below devices/, that of a
- * partition in its disk's; class/block and dev/block are links to them.
- * in: where below devices/ its folder is; minor of major 8.
+ * A sysfs of our own, laid out as the kernel's: the directory of a device is below devices/, that
+ * of a partition in its disk's; class/block and dev/block are links to them. in: where below
+ * devices/ its directory is; minor of major 8.
  */
 static void device(const char *where, unsigned int number)
 {
@@ -24,20 +24,20 @@ static void device(const char *where, unsigned int number)
 	char alias[BLKDEV_PATH_SIZE];
 
 	(void)snprintf(real, sizeof(real), "sys/devices/%s", where);
-	folder(real);
+	make_directory(real);
 	(void)snprintf(alias, sizeof(alias), "sys/class/block/%s", name);
 	link_to(alias, real);
 	(void)snprintf(alias, sizeof(alias), "sys/dev/block/8:%u", number);
 	link_to(alias, real);
 }
 
-/* in: sys/devices/WHERE and a path in it, which becomes a folder. */
+/* in: sys/devices/WHERE and a path in it, which becomes a directory. */
 static void inside(const char *where, const char *what)
 {
 	char path[BLKDEV_PATH_SIZE];
 
 	(void)snprintf(path, sizeof(path), "sys/devices/%s/%s", where, what);
-	folder(path);
+	make_directory(path);
 }
 
 static void inside_text(const char *where, const char *what, const char *content)
@@ -57,7 +57,7 @@ static void put_le64(uint8_t *p, uint64_t value)
 enum { AREA = 4096, AREA_SIZE = 64 * 1024, VOLUME_SIZE = 1024 * 1024 };
 
 /* The beginning of a physical volume: label, header, one metadata area with this text at an offset
- * within it; the text goes on behind the area's header where the area ends. */
+ * within it; the text goes on after the area's header where the area ends. */
 static void physical_volume(uint8_t *start, const char *meta, size_t from)
 {
 	uint8_t *label = start + 512;
@@ -146,8 +146,8 @@ static void expect(unsigned int number, enum blkstack_kind kind, const char *nam
 static void what_a_device_is_made_of_is_found(void **state)
 {
 	(void)state;
-	folder("sys/class/block");
-	folder("sys/dev/block");
+	make_directory("sys/class/block");
+	make_directory("sys/dev/block");
 	/* A disk and its partition. */
 	device("sda", 0);
 	device("sda/sda1", 1);
@@ -193,7 +193,7 @@ static void put_volume(const char *name, const char *meta)
 	char what[40];
 	char path[BLKDEV_PATH_SIZE];
 
-	folder("dev");
+	make_directory("dev");
 	(void)snprintf(what, sizeof(what), "dev/%s", name);
 	physical_volume(volume, meta, 512);
 	assert_true(fixture_file(what, VOLUME_SIZE, path));

@@ -66,7 +66,7 @@ static void text_without_nul_is_refused(void **state)
 	assert_int_equal(out[0], 0);
 }
 
-static void text_with_anything_behind_its_nul_is_refused(void **state)
+static void text_with_anything_after_its_nul_is_refused(void **state)
 {
 	const uint8_t data[4] = { 'a', 0, 0, 'd' };
 	char out[4];
@@ -155,7 +155,7 @@ int main(void)
 		cmocka_unit_test(reader_with_bytes_left_is_not_done),
 		cmocka_unit_test(reader_survives_a_size_that_would_wrap_around),
 		cmocka_unit_test(text_without_nul_is_refused),
-		cmocka_unit_test(text_with_anything_behind_its_nul_is_refused),
+		cmocka_unit_test(text_with_anything_after_its_nul_is_refused),
 		cmocka_unit_test(writer_writes_nothing_beyond_its_buffer),
 		cmocka_unit_test(all_zero_notices_one_byte_at_any_place),
 		cmocka_unit_test(everything_written_is_read_back_and_little_endian),

@@ -74,7 +74,7 @@ static int example(int argc, char **argv)
 
 #define run(...) call(example, "example", __VA_ARGS__)
 
-static void options_stand_before_and_behind_the_arguments(void **state)
+static void options_stand_before_and_after_the_arguments(void **state)
 {
 	(void)state;
 	assert_int_equal(run("a", "--config", "x", "-qp12", "--host=h", "b", "--host", "i",
@@ -124,7 +124,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_number_is_digits_alone),
-		cmocka_unit_test(options_stand_before_and_behind_the_arguments),
+		cmocka_unit_test(options_stand_before_and_after_the_arguments),
 		cmocka_unit_test(what_is_wrong_is_named_in_one_line),
 	};
 

@@ -154,16 +154,16 @@ static void a_disk_that_is_overwritten_in_any_case_is_not_watched(void **state)
 /* No daemon writes more rarely, so a longer interval in a slot is limited. */
 static void a_disk_is_watched_for_two_minutes_at_the_longest(void **state)
 {
-	char said[BLKDEV_PATH_SIZE];
+	char err_path[BLKDEV_PATH_SIZE];
 	char text[OUTPUT_SIZE] = "";
 	pid_t child;
 
 	(void)state;
 	make_slow_disk(4294967295);
-	assert_true(fixture_file("err", 0, said));
+	assert_true(fixture_file("err", 0, err_path));
 	child = fork();
 	if (child == 0) {
-		int fd = open(said, O_WRONLY | O_CLOEXEC);
+		int fd = open(err_path, O_WRONLY | O_CLOEXEC);
 		char *words[] = { strdup("disk"),
 				  strdup("init"),
 				  strdup("--force"),
@@ -180,7 +180,7 @@ static void a_disk_is_watched_for_two_minutes_at_the_longest(void **state)
 	}
 	assert_true(child > 0);
 	for (int i = 0; i < 1000 && strchr(text, '\n') == NULL; i++) {
-		FILE *f = fopen(said, "re");
+		FILE *f = fopen(err_path, "re");
 
 		assert_non_null(f);
 		text[fread(text, 1, sizeof(text) - 1, f)] = 0;

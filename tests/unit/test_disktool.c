@@ -116,7 +116,7 @@ static void block_devices_that_cannot_be_used_are_refused_even_by_force(void **s
 }
 
 /* To root nothing is missing but a device that can be written. */
-static void a_read_only_device_is_not_said_to_need_root(void **state)
+static void a_read_only_device_is_not_reported_to_need_root(void **state)
 {
 	char file[BLKDEV_PATH_SIZE];
 	int loop;
@@ -243,7 +243,7 @@ static void data_of_no_known_kind_is_overwritten_by_force_alone(void **state)
 				      path, NULL),
 				 0);
 	}
-	/* Data behind the quorum disk is not overwritten, so it is not checked. */
+	/* Data after the quorum disk is not overwritten, so it is not checked. */
 	assert_true(fixture_file("disk", 1024 * 1024, path));
 	assert_true(fixture_put(path, "z", 1, HEADWIRE_DISK_SIZE));
 	assert_int_equal(disk("init", "--lab", "--label", "x", "--config", conf, path, NULL), 0);
@@ -303,7 +303,7 @@ static void a_running_cluster_needs_its_own_flag_even_with_force(void **state)
 	int with_force;
 	int with_flag;
 	int fd;
-	char said[OUTPUT_SIZE];
+	char message[OUTPUT_SIZE];
 
 	(void)state;
 	make_disk();
@@ -314,20 +314,20 @@ static void a_running_cluster_needs_its_own_flag_even_with_force(void **state)
 	assert_true(node > 0);
 	(void)usleep(100000);
 	with_force = disk("init", "--force", "--lab", "--label", "x", "--config", conf, path, NULL);
-	memcpy(said, err, sizeof(said));
+	memcpy(message, err, sizeof(message));
 	with_flag = disk("init", "--force", "--while-running", "--lab", "--label", "x", "--config",
 			 conf, path, NULL);
 	(void)kill(node, SIGKILL);
 	(void)waitpid(node, NULL, 0);
 	assert_int_equal(with_force, 4);
-	assert_non_null(strstr(said, "slot 1 changed within"));
-	assert_non_null(strstr(said, "only --while-running"));
+	assert_non_null(strstr(message, "slot 1 changed within"));
+	assert_non_null(strstr(message, "only --while-running"));
 	/* The node goes on writing while the disk is made, and the command may read back the node's
 	 * blocks. So the outcome is open, but the command was not refused as unsafe. */
 	assert_int_not_equal(with_flag, 4);
 }
 
-static void a_disk_without_a_running_cluster_is_made_anew_by_force(void **state)
+static void a_disk_without_a_running_cluster_is_made_again_by_force(void **state)
 {
 	struct disk_header first;
 	struct disk_header second;
@@ -516,14 +516,14 @@ int main(void)
 		cmocka_unit_test(wrong_words_are_explained_in_one_line),
 		cmocka_unit_test(devices_that_cannot_hold_a_quorum_disk_are_refused),
 		cmocka_unit_test(block_devices_that_cannot_be_used_are_refused_even_by_force),
-		cmocka_unit_test(a_read_only_device_is_not_said_to_need_root),
+		cmocka_unit_test(a_read_only_device_is_not_reported_to_need_root),
 		cmocka_unit_test(the_error_of_the_system_is_shown),
 		cmocka_unit_test(a_real_zram_device_is_refused_even_by_force),
 		cmocka_unit_test(what_others_keep_on_a_device_is_overwritten_by_force_alone),
 		cmocka_unit_test(data_of_no_known_kind_is_overwritten_by_force_alone),
 		cmocka_unit_test(another_clusters_disk_is_overwritten_by_force_alone),
 		cmocka_unit_test(a_running_cluster_needs_its_own_flag_even_with_force),
-		cmocka_unit_test(a_disk_without_a_running_cluster_is_made_anew_by_force),
+		cmocka_unit_test(a_disk_without_a_running_cluster_is_made_again_by_force),
 		cmocka_unit_test(every_byte_of_a_new_disk_is_as_the_format_says),
 		cmocka_unit_test(list_names_the_disk_and_says_why_another_is_none),
 		cmocka_unit_test(every_command_reports_headers_of_two_disks),

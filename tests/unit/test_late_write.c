@@ -11,15 +11,15 @@
 
 #include "qarbd/worker/late_write.h"
 
-static char folder[] = "/tmp/qarb-ghost.XXXXXX";
+static char directory[] = "/tmp/qarb-late-write.XXXXXX";
 static char path[64];
 
 static int make_folder(void **state)
 {
 	(void)state;
-	if (mkdtemp(folder) == NULL)
+	if (mkdtemp(directory) == NULL)
 		return -1;
-	(void)snprintf(path, sizeof(path), "%s/write-failed", folder);
+	(void)snprintf(path, sizeof(path), "%s/write-failed", directory);
 	return 0;
 }
 
@@ -27,7 +27,7 @@ static int remove_folder(void **state)
 {
 	(void)state;
 	(void)unlink(path);
-	return rmdir(folder);
+	return rmdir(directory);
 }
 
 /* Each call is another daemon: only the file passes from one to the next.
@@ -62,7 +62,7 @@ static void a_failed_write_is_known_to_the_next_daemon(void **state)
 	assert_int_equal(daemon_at(17000, 0), 16000);
 }
 
-/* The folder survived a boot. */
+/* The directory survived a boot. */
 static void a_time_to_come_is_taken_for_now(void **state)
 {
 	(void)state;
@@ -89,7 +89,8 @@ static void without_a_file_nothing_is_known(void **state)
 	uint64_t since_ms = 0;
 
 	(void)state;
-	assert_int_equal(late_write_open("/proc/there-is-no-such-folder/x", 30000, &since_ms), -1);
+	assert_int_equal(late_write_open("/proc/there-is-no-such-directory/x", 30000, &since_ms),
+			 -1);
 	assert_int_equal(since_ms, 30000);
 	late_write_record(-1, 31000);
 }

@@ -52,9 +52,9 @@ static void a_driver_that_does_not_disarm_is_warned_of(void **state)
 	char device[BLKDEV_PATH_SIZE];
 
 	(void)state;
-	folder("class/watchdog0");
-	folder("class/watchdog1");
-	folder("dev");
+	make_directory("class/watchdog0");
+	make_directory("class/watchdog1");
+	make_directory("dev");
 	text("class/watchdog0/nowayout", "1\n");
 	text("class/watchdog1/nowayout", "0\n");
 	text("dev/watchdog0", "");

@@ -55,7 +55,7 @@ static void bad_words_and_areas_are_refused_in_one_line(void **state)
 	refused(call(disk_main, "disk", "probe", path, NULL), 1, "too small");
 }
 
-/* Such a disk works, but it has no block behind the slots. */
+/* Such a disk works, but it has no block after the slots. */
 static void the_smallest_disk_can_be_probed_only_by_reading(void **state)
 {
 	(void)state;
@@ -69,7 +69,7 @@ static void the_smallest_disk_can_be_probed_only_by_reading(void **state)
 }
 
 /* A daemon may still use it: a block written back late would be one that was there before. */
-static void slots_behind_a_damaged_header_are_no_scratch(void **state)
+static void slots_after_a_damaged_header_are_no_scratch(void **state)
 {
 	static const struct {
 		const char *bytes;
@@ -241,7 +241,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(bad_words_and_areas_are_refused_in_one_line),
 		cmocka_unit_test(the_smallest_disk_can_be_probed_only_by_reading),
-		cmocka_unit_test(slots_behind_a_damaged_header_are_no_scratch),
+		cmocka_unit_test(slots_after_a_damaged_header_are_no_scratch),
 		cmocka_unit_test(slots_of_a_disk_that_is_not_understood_are_no_scratch),
 		cmocka_unit_test(reading_changes_no_byte),
 		cmocka_unit_test(writing_keeps_every_byte),

@@ -286,7 +286,7 @@ static void rejects_values_out_of_range_although_the_sum_is_right(void **state)
 		{ AT_CAST_NUMBER + 12, 4, 1 },
 		{ AT_STORES + 6 * NUMBER_SIZE + 12, 4, 1 },
 		{ AT_VIEW_RING + 12, 4, NODES_MAX + 1 },
-		{ AT_VIEW_RING + 12, 4, NODES_MAX - 1 }, /* a member behind the last */
+		{ AT_VIEW_RING + 12, 4, NODES_MAX - 1 }, /* a member after the last */
 		{ AT_VIEW_RING + 16, 4, 0 },		 /* node 0 */
 		{ AT_VIEW_RING + 16, 4, 0xffffffff },	 /* not ascending */
 		{ AT_GRANT_NUMBER + 12, 4, 1 },
@@ -405,7 +405,7 @@ static void the_encoder_writes_every_byte(void **state)
 	assert_memory_equal(a, b, sizeof(a));
 }
 
-static void the_encoder_drops_what_lies_behind_a_count_or_outside_a_set(void **state)
+static void the_encoder_drops_what_lies_after_a_count_or_outside_a_set(void **state)
 {
 	uint8_t clean[SLOTWIRE_SIZE];
 	uint8_t dirty[SLOTWIRE_SIZE];
@@ -623,7 +623,7 @@ int main(void)
 		cmocka_unit_test(a_revocation_keeps_the_host_lives_of_who_is_pending),
 		cmocka_unit_test(the_fullest_slot_is_read_back_to_the_last_byte),
 		cmocka_unit_test(the_encoder_writes_every_byte),
-		cmocka_unit_test(the_encoder_drops_what_lies_behind_a_count_or_outside_a_set),
+		cmocka_unit_test(the_encoder_drops_what_lies_after_a_count_or_outside_a_set),
 		cmocka_unit_test(golden_images_are_what_is_written_and_read),
 		cmocka_unit_test(nothing_is_chosen_when_no_copy_verifies),
 		cmocka_unit_test(the_older_copy_is_chosen_when_the_newer_is_torn),

@@ -274,7 +274,7 @@ static void a_copy_of_the_file_is_not_the_disk(void **state)
 	witness_start();
 	memset(disk, 0, sizeof(disk));
 	unchanged();
-	/* It is made anew without force. */
+	/* It is made again without force. */
 	assert_int_equal(init("demo/init", 2), 0);
 	unchanged();
 }

@@ -22,7 +22,7 @@ static pid_t child[2];
 static int start(void **state)
 {
 	static struct config config;
-	char folder[BLKDEV_PATH_SIZE];
+	char directory[BLKDEV_PATH_SIZE];
 
 	(void)state;
 	write_conf(conf_text);
@@ -34,12 +34,12 @@ static int start(void **state)
 	config.policy.arbiter_count = 2;
 	config.scheduler = SCHEDULER_OTHER;
 	(void)snprintf(config.cluster_name, sizeof(config.cluster_name), "demo");
-	fixture_path(".", folder);
+	fixture_path(".", directory);
 	(void)snprintf(config.arbiter[0].name, NAME_SIZE, "a");
 	(void)snprintf(config.arbiter[0].device, sizeof(config.arbiter[0].device), "%s", path);
 	(void)snprintf(config.arbiter[1].name, NAME_SIZE, "b");
 	(void)snprintf(config.arbiter[1].device, sizeof(config.arbiter[1].device), "%.200s/disk",
-		       folder);
+		       directory);
 	shm = shm_create();
 	assert_non_null(shm);
 	LATEST_PUT(&shm->config, &config);
