@@ -70,7 +70,7 @@ static void print_sample(const char *name, struct field_value value, const struc
 	print_header(name, help);                                                                  \
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++)                                        \
 		for (uint32_t slot = 0; slot < NODES_MAX; slot++) {                                \
-			const struct peer_status *r = &s->arb.disk[i].peer[slot];                  \
+			const struct peer_status *r = &records[i].peer[slot];                      \
 			if (r->node_id != 0)                                                       \
 				print_sample(name, FIELD_VALUE(value), s, i, r->node_id);          \
 		}
@@ -140,7 +140,7 @@ void status_prometheus(const struct ipc_response *response)
 	PRINT_METRICS(EVICT_FIELDS, NODE_ROW, r, &s->arb.evict);
 	PRINT_METRICS(ARBITER_FIELDS, ARBITER_ROW, records, s->arb.disk);
 	PRINT_METRICS(DEVICE_FIELDS, ARBITER_ROW, records, s->disk);
-	PEER_FIELDS(PEER_ROW)
+	PRINT_METRICS(PEER_FIELDS, PEER_ROW, records, s->arb.disk);
 	print_latencies(s, "disk_latency_seconds", true);
 	print_latencies(s, "disk_latency_microseconds", false);
 	print_attention(statusfacts_collect(s));
