@@ -114,12 +114,12 @@ static inline uint32_t lines_of(const char *text)
 /* Install a mock corosync that runs this command and exits with this status. */
 static inline void put_corosync(const char *command, int status)
 {
-	static char folder[BLKDEV_PATH_SIZE];
+	static char directory[BLKDEV_PATH_SIZE];
 	char program[BLKDEV_PATH_SIZE];
 	char text[1024];
 
-	fixture_path(".", folder);
-	programs = folder;
+	fixture_path(".", directory);
+	programs = directory;
 	assert_true(fixture_file("corosync", 0, program));
 	(void)snprintf(text, sizeof(text),
 		       "#!/bin/sh\n[ \"$1 $2\" = '-t -c' ] || exit 0\n%s\nexit %d\n", command,

@@ -35,15 +35,15 @@ static void an_unstable_device_name_is_warned_of(void **state)
 static void one_disk_by_two_paths_is_warned_of(void **state)
 {
 	char text[2 * BLKDEV_PATH_SIZE];
-	char folder[BLKDEV_PATH_SIZE];
+	char directory[BLKDEV_PATH_SIZE];
 
 	(void)state;
 	assert_true(fixture_file("disk", 4096, path));
-	fixture_path(".", folder);
+	fixture_path(".", directory);
 	(void)snprintf(
 		text, sizeof(text),
 		"device: %.200s\n    }\n    san2 {\n     type: disk\n     device: %.200s/disk",
-		path, folder);
+		path, directory);
 	plant(SAN1, text);
 	assert_int_equal(check(), 0);
 	assert_non_null(strstr(out, "warning: quorum.device.qarb.arbiter.san2.device = "));

@@ -45,8 +45,8 @@ enum rc __wrap_confmap_read(struct config_items *items);
 enum rc __wrap_confmap_last_reload(struct confmap_reload *last);
 enum rc __wrap_confmap_wait_for_all(uint32_t *waits);
 enum rc __wrap_hellocpg_connect(void (*take)(const struct hello_record *r, void *user), void *user);
-bool __wrap_configured_before(const char *folder, const char *cluster_name);
-enum rc __wrap_configured_mark(const char *folder, const char *cluster_name);
+bool __wrap_configured_before(const char *directory, const char *cluster_name);
+enum rc __wrap_configured_mark(const char *directory, const char *cluster_name);
 void __wrap_nowayout_warn(const char *root, const struct config *c,
 			  struct config_problems *warnings);
 
@@ -120,16 +120,16 @@ enum rc __wrap_hellocpg_connect(void (*take)(const struct hello_record *r, void 
 	return RC_AGAIN;
 }
 
-bool __wrap_configured_before(const char *folder, const char *cluster_name)
+bool __wrap_configured_before(const char *directory, const char *cluster_name)
 {
-	(void)folder;
+	(void)directory;
 	(void)cluster_name;
 	return true;
 }
 
-enum rc __wrap_configured_mark(const char *folder, const char *cluster_name)
+enum rc __wrap_configured_mark(const char *directory, const char *cluster_name)
 {
-	(void)folder;
+	(void)directory;
 	(void)cluster_name;
 	return RC_OK;
 }

@@ -11,13 +11,13 @@
 
 #include "qarbd/service/configured.h"
 
-static char folder[64];
+static char directory[64];
 
 static int make_folder(void **state)
 {
 	(void)state;
-	(void)snprintf(folder, sizeof(folder), "/tmp/qarb-configured.XXXXXX");
-	return mkdtemp(folder) == NULL ? -1 : 0;
+	(void)snprintf(directory, sizeof(directory), "/tmp/qarb-configured.XXXXXX");
+	return mkdtemp(directory) == NULL ? -1 : 0;
 }
 
 static int remove_folder(void **state)
@@ -25,31 +25,31 @@ static int remove_folder(void **state)
 	char path[128];
 
 	(void)state;
-	(void)snprintf(path, sizeof(path), "%s/configured", folder);
+	(void)snprintf(path, sizeof(path), "%s/configured", directory);
 	(void)unlink(path);
-	return rmdir(folder);
+	return rmdir(directory);
 }
 
 static void a_mark_is_for_one_cluster(void **state)
 {
 	(void)state;
-	assert_false(configured_before(folder, "one"));
-	assert_int_equal(configured_mark(folder, "one"), RC_OK);
-	assert_true(configured_before(folder, "one"));
-	assert_false(configured_before(folder, "on"));
-	assert_false(configured_before(folder, "one2"));
-	assert_false(configured_before(folder, ""));
-	assert_int_equal(configured_mark(folder, "two"), RC_OK);
-	assert_false(configured_before(folder, "one"));
-	assert_true(configured_before(folder, "two"));
+	assert_false(configured_before(directory, "one"));
+	assert_int_equal(configured_mark(directory, "one"), RC_OK);
+	assert_true(configured_before(directory, "one"));
+	assert_false(configured_before(directory, "on"));
+	assert_false(configured_before(directory, "one2"));
+	assert_false(configured_before(directory, ""));
+	assert_int_equal(configured_mark(directory, "two"), RC_OK);
+	assert_false(configured_before(directory, "one"));
+	assert_true(configured_before(directory, "two"));
 }
 
 static void a_cluster_without_a_name_has_its_mark(void **state)
 {
 	(void)state;
-	assert_int_equal(configured_mark(folder, ""), RC_OK);
-	assert_true(configured_before(folder, ""));
-	assert_false(configured_before(folder, "one"));
+	assert_int_equal(configured_mark(directory, ""), RC_OK);
+	assert_true(configured_before(directory, ""));
+	assert_false(configured_before(directory, "one"));
 }
 
 static void a_failed_write_is_reported(void **state)

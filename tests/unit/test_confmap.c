@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* How corosync's answers are read: a key counts as not set only if corosync says that it
+/* How corosync's answers are read: a key counts as not set only if corosync reports that it
  * does not exist. */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -223,7 +223,7 @@ static void a_value_that_is_too_long_is_named_and_refused(void **state)
 {
 	(void)state;
 	failing = "nodelist.node.0.nodeid";
-	error = CS_ERR_INVALID_PARAM; /* as corosync says that the room is too small */
+	error = CS_ERR_INVALID_PARAM; /* the buffer is too small */
 	assert_int_equal(confmap_read(&items), RC_OK);
 	assert_int_equal(config_parse(&items, &config, &problems), RC_REFUSED);
 	for (uint32_t i = 0; i < problems.count; i++)

@@ -8,7 +8,7 @@ static struct config_problems warnings;
 static char path[BLKDEV_PATH_SIZE];
 static sbdfile_ask *ask; /* NULL: no disk may be waited for */
 
-static enum rc judge(const char *text, uint32_t sync_timeout_ms)
+static enum rc check_text(const char *text, uint32_t sync_timeout_ms)
 {
 	struct policy y;
 
@@ -58,7 +58,7 @@ static void a_watchdog_that_does_not_outlast_a_decision_is_warned_of(void **stat
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		warnings.count = 0;
-		assert_int_equal(judge(table[i].text, table[i].sync_timeout_ms), RC_OK);
+		assert_int_equal(check_text(table[i].text, table[i].sync_timeout_ms), RC_OK);
 		if (warnings.count != table[i].count)
 			fail_msg("'%s' with %u ms: %u lines", table[i].text,
 				 table[i].sync_timeout_ms, warnings.count);
@@ -72,13 +72,13 @@ static void with_disks_the_time_of_the_first_that_can_be_read_counts(void **stat
 	(void)state;
 	ask = read_second;
 	warnings.count = 0;
-	assert_int_equal(judge(two, 6999), RC_OK);
+	assert_int_equal(check_text(two, 6999), RC_OK);
 	assert_int_equal(warnings.count, 0);
-	assert_int_equal(judge(two, 7000), RC_OK);
+	assert_int_equal(check_text(two, 7000), RC_OK);
 	assert_int_equal(warnings.count, 1);
 	assert_non_null(strstr(warnings.line[0], "SBD_DEVICE = /dev/y: its timeout (watchdog) is "
 						 "7 s: must be above 7000 ms"));
-	assert_int_equal(judge("SBD_DEVICE=/dev/x\n", 100), RC_OK);
+	assert_int_equal(check_text("SBD_DEVICE=/dev/x\n", 100), RC_OK);
 	assert_int_equal(warnings.count, 2);
 	assert_non_null(strstr(warnings.line[1], "SBD_DEVICE = /dev/x: cannot be read here"));
 	ask = NULL;
@@ -88,11 +88,11 @@ static void what_is_no_number_is_shown_as_it_is(void **state)
 {
 	(void)state;
 	warnings.count = 0;
-	assert_int_equal(judge("SBD_WATCHDOG_TIMEOUT=\"0.5\"\n", 1000), RC_OK);
+	assert_int_equal(check_text("SBD_WATCHDOG_TIMEOUT=\"0.5\"\n", 1000), RC_OK);
 	assert_non_null(strstr(warnings.line[0], "SBD_WATCHDOG_TIMEOUT = \"0.5\" ("));
 	assert_non_null(strstr(warnings.line[0], "must be a whole number of seconds"));
 	warnings.count = 0;
-	assert_int_equal(judge("", 6000), RC_OK);
+	assert_int_equal(check_text("", 6000), RC_OK);
 	assert_non_null(strstr(warnings.line[0], "SBD_WATCHDOG_TIMEOUT = (not given: 5) ("));
 }
 
@@ -112,7 +112,7 @@ static void the_line_comes_behind_those_that_are_there(void **state)
 	(void)state;
 	warnings.count = 1;
 	(void)snprintf(warnings.line[0], CONFIG_LINE_SIZE, "first");
-	assert_int_equal(judge("SBD_WATCHDOG_TIMEOUT=5\n", 6000), RC_OK);
+	assert_int_equal(check_text("SBD_WATCHDOG_TIMEOUT=5\n", 6000), RC_OK);
 	assert_int_equal(warnings.count, 2);
 	assert_string_equal(warnings.line[0], "first");
 	assert_ptr_equal(strstr(warnings.line[1], "SBD_WATCHDOG_TIMEOUT = 5 ("), warnings.line[1]);

@@ -80,7 +80,7 @@ static void a_token_that_is_raised_as_advised_makes_a_failover_shorter(void **st
 		{ 1000, 1200, 900, 140, true, true },
 		{ 300, 360, 320, 110, true, true },
 		{ 1000, 800, 750, 300, false, true },
-		/* To wait for a second costs less than a token so long. */
+		/* Waiting for a second costs less than such a long token. */
 		{ 3000, 3600, 2900, 0, true, false },
 		{ 26000, 31200, 25000, 0, true, false },
 		/* Until X ends within the detection. */
@@ -128,7 +128,7 @@ static void configure(unsigned int token, unsigned int timeout, unsigned int syn
 	write_conf(text);
 }
 
-static void says(const char *phrase)
+static void prints(const char *phrase)
 {
 	if (strstr(out, phrase) == NULL)
 		fail_msg("no '%s' in:\n%s", phrase, out);
@@ -149,30 +149,32 @@ static void a_file_is_judged_where_it_is_named(void **state)
 	(void)state;
 	configure(1000, 375, 750, 750);
 	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
-	says("detection         2200 ms");
-	says("takeover (X)      1703 ms");
-	says("decision           469 ms");
-	says("corosync waits for 600 ms");
-	says("advance           1891 ms");
-	says("the survivors agree 109 ms before corosync's next membership, which takes 2000 ms or "
-	     "more");
-	says("failover          2200 ms");
-	says("stale flag        2200 ms");
-	says("pause              250 ms");
+	prints("detection         2200 ms");
+	prints("takeover (X)      1703 ms");
+	prints("decision           469 ms");
+	prints("corosync waits for 600 ms");
+	prints("advance           1891 ms");
+	prints("the survivors agree 109 ms before corosync's next membership, which takes 2000 ms "
+	       "or "
+	       "more");
+	prints("failover          2200 ms");
+	prints("stale flag        2200 ms");
+	prints("pause              250 ms");
 	assert_null(strstr(out, "warning"));
 	assert_null(strstr(out, "to shorten"));
 	configure(1000, 450, 900, 900);
 	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
-	says("the survivors agree 269 ms too late for corosync's next membership");
-	says("failover          2313 ms");
-	says("\nto shorten a failover by a second or two: raise totem.token by 140 ms, or, if "
-	     "the storage is fast enough, set dead_ms: 750, timeout: 375 and sync_timeout: 750\n");
+	prints("the survivors agree 269 ms too late for corosync's next membership");
+	prints("failover          2313 ms");
+	prints("\nto shorten a failover by a second or two: raise totem.token by 140 ms, or, if "
+	       "the storage is fast enough, set dead_ms: 750, timeout: 375 and sync_timeout: "
+	       "750\n");
 	configure(300, 450, 900, 900);
 	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
-	says("the takeover time, which is longer than detection");
-	says("warning: the takeover time is 1383 ms longer than corosync needs to notice a dead "
-	     "node, and so is each failover: raise totem.token by 840 ms, or, if the storage "
-	     "is fast enough, raise it by 110 ms and set dead_ms: 320");
+	prints("the takeover time, which is longer than detection");
+	prints("warning: the takeover time is 1383 ms longer than corosync needs to notice a dead "
+	       "node, and so is each failover: raise totem.token by 840 ms, or, if the storage "
+	       "is fast enough, raise it by 110 ms and set dead_ms: 320");
 	refused(call(timing_main, "timing", "-o", "yaml", NULL), 2, "text, xml or json");
 	refused(call(timing_main, "timing", "-c", "/nonexistent/x", NULL), 1, "/nonexistent/x");
 }
@@ -186,7 +188,7 @@ static void missing_times_are_named_alone(void **state)
 		   " device {\n  model: qarb\n  qarb {\n"
 		   "   disk: x\n  }\n }\n}\n");
 	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
-	says("and so is each failover: set timeout: 1125 and sync_timeout: 2250\n");
+	prints("and so is each failover: set timeout: 1125 and sync_timeout: 2250\n");
 }
 
 static void a_suggestion_does_not_need_a_good_configuration(void **state)
@@ -195,16 +197,16 @@ static void a_suggestion_does_not_need_a_good_configuration(void **state)
 	configure(1000, 10, 10, 900);
 	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 1);
 	assert_int_equal(call(timing_main, "timing", "--suggest", "-c", conf, NULL), 0);
-	says("dead_ms            750 ms  three quarters of the token");
-	says("timeout            375 ms");
-	says("sync_timeout       750 ms");
+	prints("dead_ms            750 ms  three quarters of the token");
+	prints("timeout            375 ms");
+	prints("sync_timeout       750 ms");
 	configure(300, 10, 10, 900);
 	assert_int_equal(call(timing_main, "timing", "--suggest", "-c", conf, NULL), 0);
-	says("dead_ms            320 ms  the smallest");
-	says("timeout            160 ms");
-	says("sync_timeout       320 ms");
-	says("longer than corosync needs");
-	says("raise totem.token by 110 ms");
+	prints("dead_ms            320 ms  the smallest");
+	prints("timeout            160 ms");
+	prints("sync_timeout       320 ms");
+	prints("longer than corosync needs");
+	prints("raise totem.token by 110 ms");
 }
 
 /* Times for another token than the cluster's would be no help. */
@@ -243,16 +245,16 @@ static void a_short_consensus_and_totems_heartbeat_are_counted(void **state)
 	(void)snprintf(text, sizeof(text), "totem {\n consensus: 600\n%s", rest);
 	write_conf(text);
 	assert_int_equal(call(timing_main, "timing", "-s", "-c", conf, NULL), 0);
-	says("the survivors agree 151 ms before");
-	says("note: leave out totem.consensus");
+	prints("the survivors agree 151 ms before");
+	prints("note: leave out totem.consensus");
 	assert_null(strstr(out, "warning"));
 	(void)snprintf(text, sizeof(text), "totem {\n heartbeat_failures_allowed: 1\n%s", rest);
 	write_conf(text);
 	assert_int_equal(call(timing_main, "timing", "-s", "-c", conf, NULL), 0);
-	says("too late for corosync's next membership, which takes 3764 ms or more");
+	prints("too late for corosync's next membership, which takes 3764 ms or more");
 	assert_int_equal(call(timing_main, "timing", "-s", "-o", "xml", "-c", conf, NULL), 0);
-	says(" keeps_quorum=\"false\"");
-	says("change=\"remove totem.heartbeat_failures_allowed\"");
+	prints(" keeps_quorum=\"false\"");
+	prints("change=\"remove totem.heartbeat_failures_allowed\"");
 }
 
 static void its_forms_for_programs_are_what_the_schemas_say(void **state)
@@ -262,15 +264,15 @@ static void its_forms_for_programs_are_what_the_schemas_say(void **state)
 	assert_int_equal(call(timing_main, "timing", "-o", "xml", "-c", conf, NULL), 0);
 	validate("xml");
 	assert_int_equal(call(timing_main, "timing", "-s", "-o", "xml", "-c", conf, NULL), 0);
-	says("<suggestion dead_ms=\"750\" timeout_ms=\"375\" sync_timeout_ms=\"750\"");
-	says("<advance in_time=\"true\" decided_ms=\"1891\" ring_ms=\"2000\" left_ms=\"109\"");
-	says(" keeps_quorum=\"true\"");
+	prints("<suggestion dead_ms=\"750\" timeout_ms=\"375\" sync_timeout_ms=\"750\"");
+	prints("<advance in_time=\"true\" decided_ms=\"1891\" ring_ms=\"2000\" left_ms=\"109\"");
+	prints(" keeps_quorum=\"true\"");
 	validate("xml");
 	assert_int_equal(call(timing_main, "timing", "-o", "json", "-c", conf, NULL), 0);
 	validate("json");
 	assert_int_equal(call(timing_main, "timing", "-s", "-o", "json", "-c", conf, NULL), 0);
-	says("\"dead_ms\": 750");
-	says("\"missing_ms\": 269");
+	prints("\"dead_ms\": 750");
+	prints("\"missing_ms\": 269");
 	validate("json");
 }
 
