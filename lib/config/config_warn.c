@@ -114,27 +114,43 @@ static bool warn_same_host(const char *a, const char *b)
 }
 
 /* Only the texts are compared: the daemon must not wait for the name service here. */
-static void warn_of_witness_on_node(const struct config_items *items, const char *name,
-				    const struct witness_address *a, struct config_problems *w)
+static bool warn_is_node(const struct config_items *items, const char *host)
 {
-	for (uint32_t i = 0; i < items->count; i++) {
-		const struct config_item *item = &items->item[i];
+	for (const struct config_item *i = items->item; i < items->item + items->count; i++)
+		if ((fnmatch("nodelist.node.*.name", i->key, 0) == 0 ||
+		     fnmatch("nodelist.node.*.ring?_addr", i->key, 0) == 0) &&
+		    warn_same_host(host, i->value))
+			return true;
+	return false;
+}
 
-		if (fnmatch("nodelist.node.*.name", item->key, 0) != 0 &&
-		    fnmatch("nodelist.node.*.ring?_addr", item->key, 0) != 0)
-			continue;
-		for (uint32_t k = 0; k < a->host_count; k++) {
-			if (!warn_same_host(a->host[k], item->value))
-				continue;
-			config_problem(w,
-				       QARB
-				       "arbiter.%s.host = %s: this is a node of the cluster: if it "
-				       "dies, the witness is lost too, and the other nodes may "
-				       "lose quorum: use a machine outside the cluster",
-				       name, a->host[k]);
-			return;
-		}
-	}
+static void warn_of_arbiter(const struct config_items *items, const struct arbiter_config *a,
+			    struct config_problems *w)
+{
+	struct witness_address address;
+	uint32_t i = 0;
+
+	if (strncmp(a->device, "/dev/sd", 7) == 0 || strncmp(a->device, "/dev/nvme", 9) == 0 ||
+	    strncmp(a->device, "/dev/dm-", 8) == 0)
+		config_problem(w,
+			       QARB "arbiter.%s.device = %s: this name may refer to another disk "
+				    "after a reboot: use /dev/disk/by-id or a label",
+			       a->name, a->device);
+	if (witnessaddr_parse(a->device, &address) != NULL)
+		return;
+	while (i < address.host_count && !warn_is_node(items, address.host[i]))
+		i++;
+	if (i < address.host_count)
+		config_problem(w,
+			       QARB "arbiter.%s.host = %s: this is a node of the cluster: if it "
+				    "dies, the witness is lost too, and the other nodes may lose "
+				    "quorum: use a machine outside the cluster",
+			       a->name, address.host[i]);
+	if (!address.tls)
+		config_problem(w,
+			       QARB "arbiter.%s.tls = off: anyone who can reach the witness can "
+				    "take the vote of any node",
+			       a->name);
 }
 
 static void warn_of_arbiters(const struct config_items *items, const struct config *c,
@@ -150,26 +166,8 @@ static void warn_of_arbiters(const struct config_items *items, const struct conf
 			       QARB "arbiter = (%u): an even number of arbiters tolerates no more "
 				    "failures than %u",
 			       count, count - 1);
-	for (uint32_t i = 0; i < count; i++) {
-		const char *device = c->arbiter[i].device;
-		struct witness_address a;
-		bool witness = witnessaddr_parse(device, &a) == NULL;
-
-		if (witness)
-			warn_of_witness_on_node(items, c->arbiter[i].name, &a, w);
-		if (witness && !a.tls)
-			config_problem(w,
-				       QARB "arbiter.%s.tls = off: anyone who can reach the "
-					    "witness can take the vote of any node",
-				       c->arbiter[i].name);
-		if (strncmp(device, "/dev/sd", 7) == 0 || strncmp(device, "/dev/nvme", 9) == 0 ||
-		    strncmp(device, "/dev/dm-", 8) == 0)
-			config_problem(w,
-				       QARB
-				       "arbiter.%s.device = %s: this name may refer to another "
-				       "disk after a reboot: use /dev/disk/by-id or a label",
-				       c->arbiter[i].name, device);
-	}
+	for (uint32_t i = 0; i < count; i++)
+		warn_of_arbiter(items, &c->arbiter[i], w);
 }
 
 /* The longest time from the death of a node to the vote. The takeover time begins with the next

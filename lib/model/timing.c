@@ -6,9 +6,7 @@ uint32_t timing_dead_ms(uint32_t token_ms)
 {
 	uint64_t dead_ms = (uint64_t)token_ms * 3 / 4 / 10 * 10;
 
-	if (dead_ms > DEAD_MS_MAX)
-		return DEAD_MS_MAX;
-	return max_u32((uint32_t)dead_ms, DEAD_MS_LEAST);
+	return max_u32((uint32_t)min_u64(dead_ms, DEAD_MS_MAX), DEAD_MS_LEAST);
 }
 
 /* T9. This is far longer than a multipath failover or the upgrade of a package takes. */
@@ -91,13 +89,10 @@ void timing_derive(struct policy *p)
 
 struct timings timing_of(const struct policy *p)
 {
-	struct timings t = { 0 };
-
-	t.hold_ms = p->hold_ms;
-	t.poll_ms = p->poll_ms;
-	t.counted_ms = p->timeout_ms + p->sync_timeout_ms;
-	t.interval_ms = p->interval_ms;
-	return t;
+	return (struct timings){ .hold_ms = p->hold_ms,
+				 .poll_ms = p->poll_ms,
+				 .counted_ms = p->timeout_ms + p->sync_timeout_ms,
+				 .interval_ms = p->interval_ms };
 }
 
 uint64_t timing_clocks_ms(uint64_t ms)

@@ -70,9 +70,9 @@ static struct check_config *add_check(struct convert *c, const char *name, const
 {
 	struct heuristics *h = &c->heuristics;
 	struct check_config *k = &h->check[h->count];
-	char room[CONVERT_NOTE_SIZE];
+	char buffer[CONVERT_NOTE_SIZE];
 	char *word[ARGWORDS_MAX + 1] = { NULL };
-	bool fits = shell || argwords_split(program, room, sizeof(room), word) == NULL;
+	bool fits = shell || argwords_split(program, buffer, sizeof(buffer), word) == NULL;
 
 	if (h->count == CHECKS_MAX) {
 		convert_note(c, "heuristic %s: left out: there are at most %d checks", program,
@@ -115,11 +115,11 @@ static bool needs_shell(const char *text)
 {
 	static const char *const builtins[] = { ".",	":",	"cd",	"command", "eval",
 						"exec", "exit", "hash", "read",	   "type" };
-	char room[CONVERT_NOTE_SIZE];
+	char buffer[CONVERT_NOTE_SIZE];
 	char *word[ARGWORDS_MAX + 1];
 
 	if (strpbrk(text, "|&;<>()$`*?[]~#!") != NULL ||
-	    argwords_split(text, room, sizeof(room), word) != NULL)
+	    argwords_split(text, buffer, sizeof(buffer), word) != NULL)
 		return true;
 	for (size_t i = 0; i < ARRAY_SIZE(builtins); i++)
 		if (strcmp(word[0], builtins[i]) == 0)
@@ -214,12 +214,12 @@ static double option_value(char *const *word, const char *name, double fallback)
 /* ping waits a second between its packets, and another one for the last answer. */
 uint32_t convert_run_ms(const struct check_config *k)
 {
-	char room[CHECK_PROGRAM_SIZE];
+	char buffer[CHECK_PROGRAM_SIZE];
 	char *word[ARGWORDS_MAX + 1];
 	double seconds;
 	double limit;
 
-	if (k->shell || argwords_split(k->program, room, sizeof(room), word) != NULL ||
+	if (k->shell || argwords_split(k->program, buffer, sizeof(buffer), word) != NULL ||
 	    strncmp(base_name(word[0]), "ping", 4) != 0)
 		return 0;
 	seconds = (option_value(word, "-c", 1) - 1) * option_value(word, "-i", 1) +

@@ -46,24 +46,27 @@ struct cluster {
 
 _Static_assert((int)CONFIG_LINE_SIZE <= (int)SHM_LOG_SIZE, "a problem must fit into a log line");
 
-/* returns: whether these lines differ from those that were logged last. */
+/* returns: whether the problems differ from those that were logged last. */
 static bool cluster_lines_changed(const struct config_problems *p, uint32_t *logged)
 {
-	uint32_t now = p->count == 0 ? 0 : 0x811c9dc5U;
-	bool changed;
+	uint32_t before = *logged;
 
+	*logged = p->count == 0 ? 0 : 0x811c9dc5U;
 	for (uint32_t i = 0; i < p->count && i < CONFIG_PROBLEMS_MAX; i++)
 		for (const char *t = p->line[i]; *t != 0; t++)
-			now = (now ^ (unsigned char)*t) * 0x01000193U;
-	changed = now != *logged;
-	*logged = now;
-	return changed;
+			*logged = (*logged ^ (unsigned char)*t) * 0x01000193U;
+	return *logged != before;
 }
 
-static void cluster_log_lines(const struct config_problems *p, enum log_level level)
+/* Log the problems unless they were logged last.  returns: whether they were logged now. */
+static bool cluster_log_lines(const struct config_problems *p, uint32_t *logged,
+			      enum log_level level)
 {
-	for (uint32_t i = 0; i < p->count && i < CONFIG_PROBLEMS_MAX; i++)
+	bool changed = cluster_lines_changed(p, logged);
+
+	for (uint32_t i = 0; changed && i < p->count && i < CONFIG_PROBLEMS_MAX; i++)
 		log_at(level, "%s", p->line[i]);
+	return changed;
 }
 
 static void cluster_put_config(struct cluster *c)
@@ -92,11 +95,9 @@ static void cluster_refuse(struct cluster *c, bool running)
 				   "model qarb");
 		return;
 	}
-	if (cluster_lines_changed(&c->problems, &c->problems_logged)) {
-		cluster_log_lines(&c->problems, LEVEL_ERR);
+	if (cluster_log_lines(&c->problems, &c->problems_logged, LEVEL_ERR))
 		log_err("configuration refused (%u problem%s): %s", count, count == 1 ? "" : "s",
 			running ? "the old one stays in force" : "qarbd waits for a correct one");
-	}
 	if (!running || !RULE(refused_times_count) ||
 	    !config_follow_corosync(&c->items, &c->now, &c->next))
 		return;
@@ -111,8 +112,7 @@ static void cluster_warn(struct cluster *c)
 	config_warn(&c->items, &c->next, &c->problems);
 	(void)!sbdfile_warn(NULL, NULL, &c->next.policy, &c->problems);
 	nowayout_warn(NULL, &c->next, &c->problems);
-	if (cluster_lines_changed(&c->problems, &c->warnings_logged))
-		cluster_log_lines(&c->problems, LEVEL_WARNING);
+	(void)cluster_log_lines(&c->problems, &c->warnings_logged, LEVEL_WARNING);
 }
 
 /* A cluster that has run before continues with device votes that do not fit its algorithm. */
@@ -120,11 +120,9 @@ static bool cluster_tolerates_votes(struct cluster *c)
 {
 	if (!config_only_votes(&c->problems) || !configured_before(STATE_DIR, c->next.cluster_name))
 		return false;
-	if (cluster_lines_changed(&c->problems, &c->problems_logged)) {
-		cluster_log_lines(&c->problems, LEVEL_ERR);
+	if (cluster_log_lines(&c->problems, &c->problems_logged, LEVEL_ERR))
 		log_err("the cluster has run before and goes on with these votes: correct them "
 			"soon, because the wrong partition may become quorate");
-	}
 	return true;
 }
 
