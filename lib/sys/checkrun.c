@@ -49,8 +49,11 @@ static void checkrun_limits(void)
 	struct rlimit l;
 	int fd = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
 
-	if (fd >= 0)
+	/* A check must not inherit the protection of the daemon from the OOM killer. */
+	if (fd >= 0) {
 		(void)!write(fd, "0", 1);
+		(void)close(fd);
+	}
 	/* Do not pass on the small stack limit of the daemon. */
 	if (getrlimit(RLIMIT_STACK, &l) == 0) {
 		l.rlim_cur = l.rlim_max < CHECKRUN_STACK ? l.rlim_max : CHECKRUN_STACK;
