@@ -4,12 +4,9 @@
 #include <string.h>
 
 #include "base/check.h"
+#include "base/util.h"
 #include "qarbd/shared/log.h"
 #include "wire/headwire.h"
-
-/* If the two copies of a slot never settle, the slot is written faster than it can be read. After
- * this many rounds it counts as unreadable. */
-enum { DISKIO_ROUNDS_MAX = 16 };
 
 static void diskio_wake(const struct diskio *p)
 {
@@ -43,7 +40,7 @@ static bool diskio_outstanding(const struct shm_io *io)
 }
 
 /* The worker certainly sees the request only after its next wake-up. */
-static void diskio_request(struct shm_io *io, uint64_t offset, uint32_t size)
+static void diskio_submit(struct shm_io *io, uint64_t offset, uint32_t size)
 {
 	CHECK(!diskio_outstanding(io));
 	io->offset = offset;
@@ -52,13 +49,13 @@ static void diskio_request(struct shm_io *io, uint64_t offset, uint32_t size)
 }
 
 /* One read from the lowest to the highest of these slots. */
-static void diskio_request_read(struct diskio *p, uint64_t mask)
+static void diskio_submit_slots(struct diskio *p, uint64_t mask)
 {
 	uint32_t low = (uint32_t)__builtin_ctzll(mask);
 	uint32_t high = 63U - (uint32_t)__builtin_clzll(mask);
 
-	diskio_request(&p->shared->read, p->disk.slots_offset + (uint64_t)low * SHM_PAIR_SIZE,
-		       (high - low + 1) * SHM_PAIR_SIZE);
+	diskio_submit(&p->shared->read, p->disk.slots_offset + (uint64_t)low * SHM_PAIR_SIZE,
+		      (high - low + 1) * SHM_PAIR_SIZE);
 }
 
 bool diskio_poll_hangs(const struct diskio *p, uint64_t now_ms)
@@ -74,11 +71,11 @@ bool diskio_poll_hangs(const struct diskio *p, uint64_t now_ms)
 static void diskio_read_ahead(struct diskio *p)
 {
 	p->ahead_mask = 0;
-	if (p->read_mask == 0 || p->reading || p->write_repeated ||
+	if (p->read_mask == 0 || p->read.active || p->write_repeated ||
 	    diskio_outstanding(&p->shared->read))
 		return;
 	p->ahead_mask = p->read_mask;
-	diskio_request_read(p, p->ahead_mask);
+	diskio_submit_slots(p, p->ahead_mask);
 }
 
 /* While a poll is outstanding for longer than poll_ms, no block may be written. The other
@@ -89,11 +86,11 @@ static void diskio_try_write(struct diskio *p, uint64_t now_ms)
 	p->write_held = diskio_poll_hangs(p, now_ms);
 	if (p->write_held)
 		return;
-	slotwire_encode(&p->held, p->disk.facts.uuid, p->write_slot, p->write_copy, p->buffer);
-	diskio_request(&p->shared->write,
-		       p->disk.slots_offset + (uint64_t)p->write_slot * SHM_PAIR_SIZE +
-			       (uint64_t)p->write_copy * SLOTWIRE_SIZE,
-		       SHM_WRITE_SIZE);
+	slotwire_encode(&p->block, p->disk.facts.uuid, p->write_slot, p->write_copy, p->buffer);
+	diskio_submit(&p->shared->write,
+		      p->disk.slots_offset + (uint64_t)p->write_slot * SHM_PAIR_SIZE +
+			      (uint64_t)p->write_copy * SLOTWIRE_SIZE,
+		      SHM_WRITE_SIZE);
 	diskio_read_ahead(p);
 	diskio_wake(p);
 }
@@ -101,24 +98,22 @@ static void diskio_try_write(struct diskio *p, uint64_t now_ms)
 void diskio_write(struct diskio *p, uint64_t token, uint8_t slot_index, uint8_t copy,
 		  const struct slot *s, uint64_t now_ms)
 {
-	CHECK(!p->writing && p->reported_open && copy < SLOTWIRE_COPIES);
-	p->writing = true;
-	p->write_unknown_reported = p->write_repeated = false;
-	p->write_token = token;
-	p->write_since_ms = now_ms;
+	CHECK(!p->write.active && p->disk.open && copy < SLOTWIRE_COPIES);
+	p->write = (struct diskio_request){ .active = true, .token = token, .since_ms = now_ms };
+	p->write_repeated = false;
 	p->write_slot = slot_index;
 	p->write_copy = copy;
-	p->held = *s;
+	p->block = *s;
 	diskio_try_write(p, now_ms);
 }
 
 /* First the slots, and then the header if a blank slot needs it. */
 static void diskio_submit_read(struct diskio *p)
 {
-	if (p->read_left != 0)
-		diskio_request_read(p, p->read_left);
+	if (p->progress.left != 0)
+		diskio_submit_slots(p, p->progress.left);
 	else
-		diskio_request(&p->shared->read, 0, HEADWIRE_COPIES * HEADWIRE_SIZE);
+		diskio_submit(&p->shared->read, 0, HEADWIRE_COPIES * HEADWIRE_SIZE);
 	diskio_wake(p);
 }
 
@@ -134,15 +129,12 @@ static bool diskio_was_read_ahead(const struct diskio *p, uint64_t mask, uint64_
 
 void diskio_read(struct diskio *p, uint64_t token, uint64_t mask, uint64_t now_ms)
 {
-	CHECK(!p->reading && p->reported_open && mask != 0);
-	p->reading = true;
-	p->read_unknown_reported = false;
-	p->read_token = token;
-	p->read_mask = p->read_left = mask;
-	p->read_since_ms = now_ms;
-	p->read_rounds = 0;
+	CHECK(!p->read.active && p->disk.open && mask != 0);
+	p->read = (struct diskio_request){ .active = true, .token = token, .since_ms = now_ms };
+	p->progress = (struct slotread){ .left = mask };
+	p->read_mask = mask;
+	p->first_pass = true;
 	p->read_stray = false;
-	memset(p->seen, 0, sizeof(p->seen));
 	if (!diskio_was_read_ahead(p, mask, now_ms)) {
 		p->read_stray = diskio_outstanding(&p->shared->read);
 		if (!p->read_stray)
@@ -168,41 +160,23 @@ static void diskio_io_event(const struct diskio *p, struct event *e, enum event_
 	e->u.io.end_ms = io->end_ms;
 }
 
-/* Check the blocks of the read that has just ended. A slot is settled when both copies
- * verify, or when the same pair of copies was seen twice. Otherwise the slot may have been
- * read during a write. */
+/* The buffer begins with the lowest slot that was left. */
 static void diskio_decode(struct diskio *p)
 {
-	uint32_t low = (uint32_t)__builtin_ctzll(p->read_left);
 	const uint8_t *blocks = p->buffer + SHM_WRITE_SIZE;
+	uint64_t mask = p->progress.left;
+	uint8_t low = slot_first(mask);
 
-	p->read_rounds++;
-	for (uint32_t i = low; i < NODES_MAX; i++) {
-		const uint8_t *copies = blocks + (size_t)(i - low) * SHM_PAIR_SIZE;
-		uint64_t fingerprint = 0;
-		enum rc rc;
-
-		if ((p->read_left & slot_bit(i)) == 0)
-			continue;
-		rc = slotwire_read(copies, p->disk.facts.uuid, &p->disk.facts.map, i, &p->slots[i],
-				   &fingerprint);
-		if (rc == RC_OK || (p->seen[i] && p->fingerprint[i] == fingerprint)) {
-			p->read_left &= ~slot_bit(i);
-		} else if (p->read_rounds >= DISKIO_ROUNDS_MAX) {
-			memset(&p->slots[i], 0, sizeof(p->slots[i]));
-			p->slots[i].rc = RC_BADSUM;
-			p->read_left &= ~slot_bit(i);
-		}
-		p->seen[i] = true;
-		p->fingerprint[i] = fingerprint;
-	}
+	for (uint8_t i = low; i < NODES_MAX; i = slot_next(mask, i))
+		slotread_decode(&p->progress, blocks + (size_t)(i - low) * SHM_PAIR_SIZE,
+				&p->disk.facts, i, &p->slots[i]);
 }
 
 /* An emptied arbiter shows the slot of an added node as blank, and a blank slot verifies. With
  * several arbiters it would then count for a majority that has lost a block. So a blank slot counts
  * only if the header is still there afterwards.
  * returns: the slots that need this check. */
-static uint64_t diskio_doubtful(const struct diskio *p)
+static uint64_t diskio_blank_slots(const struct diskio *p)
 {
 	uint64_t mask = p->several ? p->read_mask : 0, blank = 0;
 
@@ -217,7 +191,7 @@ static void diskio_check_header(struct diskio *p)
 {
 	struct disk_header h;
 	enum rc rc = headwire_choose(p->buffer + SHM_WRITE_SIZE, &h);
-	uint64_t blank = diskio_doubtful(p);
+	uint64_t blank = diskio_blank_slots(p);
 
 	if ((rc == RC_OK || rc == RC_PARTIAL) &&
 	    memcmp(h.facts.uuid, p->disk.facts.uuid, UUID_SIZE) == 0)
@@ -236,22 +210,23 @@ static bool diskio_end_read(struct diskio *p, struct event *e)
 		diskio_submit_read(p);
 		return false;
 	}
-	if (p->read_rounds == 0)
+	if (p->first_pass)
 		p->read_start_ms = io->start_ms;
-	if (io->rc == RC_OK && p->read_left == 0) {
+	p->first_pass = false;
+	if (io->rc == RC_OK && p->progress.left == 0) {
 		diskio_check_header(p);
 	} else if (io->rc == RC_OK) {
 		diskio_decode(p);
-		if (p->read_left != 0 || diskio_doubtful(p) != 0) {
+		if (p->progress.left != 0 || diskio_blank_slots(p) != 0) {
 			diskio_submit_read(p);
 			return false;
 		}
 	}
-	diskio_io_event(p, e, EVENT_READ_DONE, p->read_token, io);
+	diskio_io_event(p, e, EVENT_READ_DONE, p->read.token, io);
 	e->u.io.start_ms = p->read_start_ms;
 	e->u.io.mask = p->read_mask;
 	e->u.io.slots = io->rc == RC_OK ? p->slots : NULL;
-	p->reading = false;
+	p->read.active = false;
 	return true;
 }
 
@@ -270,32 +245,28 @@ static bool diskio_end_write(struct diskio *p, uint64_t now_ms, struct event *e)
 		diskio_try_write(p, now_ms);
 		return false;
 	}
-	p->writing = false;
-	diskio_io_event(p, e, EVENT_WRITE_DONE, p->write_token, io);
+	p->write.active = false;
+	diskio_io_event(p, e, EVENT_WRITE_DONE, p->write.token, io);
 	if (p->write_repeated)
-		e->u.io.start_ms = p->write_since_ms;
+		e->u.io.start_ms = p->write.since_ms;
 	return true;
 }
 
 /* Has the worker opened the device, or given it up? A newly started decider uses a disk only when
  * nothing that its predecessor wrote can land any more. */
-static bool diskio_disk_news(struct diskio *p, uint64_t now_ms, struct event *e)
+static bool diskio_open_changed(struct diskio *p, uint64_t now_ms, struct event *e)
 {
 	uint64_t failed_ms = atomic_load(&p->shared->write_failed_ms);
 	struct shm_disk disk;
-	uint64_t count;
 
 	p->late_until_ms = 0;
-	if (p->reported_open)
-		return false;
-	count = LATEST_GET(&p->shared->disk, &disk);
-	if (count == 0)
+	if (p->disk.open || LATEST_GET(&p->shared->disk, &disk) == 0)
 		return false;
 	if (!disk.open) {
-		if (p->reported_closed && p->reported_rc == disk.rc)
+		if (p->reported_closed && p->disk.rc == disk.rc)
 			return false;
 		p->reported_closed = true;
-		p->reported_rc = disk.rc;
+		p->disk.rc = disk.rc;
 		diskio_event(p, e, EVENT_DISK_CLOSED);
 		e->u.rc = disk.rc;
 		return true;
@@ -303,20 +274,39 @@ static bool diskio_disk_news(struct diskio *p, uint64_t now_ms, struct event *e)
 	if (diskio_outstanding(&p->shared->write) || diskio_outstanding(&p->shared->read))
 		return false;
 	if (failed_ms != 0 && now_ms < failed_ms + p->late_ms) {
-		if (!p->reported_late)
+		if (!p->logged_late)
 			log_notice("device=%s: a write failed before this start and may still "
 				   "reach the "
 				   "disk: nothing is written for %llu ms (late_ms)",
 				   disk.path,
 				   (unsigned long long)(failed_ms + p->late_ms - now_ms));
-		p->reported_late = true;
+		p->logged_late = true;
 		p->late_until_ms = failed_ms + p->late_ms;
 		return false;
 	}
 	p->disk = disk;
-	p->reported_open = true;
 	diskio_event(p, e, EVENT_DISK_OPENED);
 	e->u.facts = disk.facts;
+	return true;
+}
+
+/* returns: when the request must be reported as unknown; UINT64_MAX: never. */
+static uint64_t diskio_overdue_ms(const struct diskio *p, const struct diskio_request *r)
+{
+	return r->active && !r->unknown_reported ? r->since_ms + p->patience_ms : UINT64_MAX;
+}
+
+/* returns: whether the request has just become overdue; then e reports its outcome as unknown. */
+static bool diskio_overdue(const struct diskio *p, struct diskio_request *r, enum event_type type,
+			   uint64_t now_ms, struct event *e)
+{
+	if (now_ms < diskio_overdue_ms(p, r))
+		return false;
+	r->unknown_reported = true;
+	diskio_event(p, e, type);
+	e->u.io = (struct event_io){
+		.token = r->token, .outcome = IO_UNKNOWN, .start_ms = r->since_ms, .end_ms = now_ms
+	};
 	return true;
 }
 
@@ -324,52 +314,28 @@ bool diskio_next(struct diskio *p, uint64_t now_ms, struct event *e)
 {
 	if (p->write_held)
 		diskio_try_write(p, now_ms);
-	if (p->writing && !p->write_held && !diskio_outstanding(&p->shared->write) &&
+	if (p->write.active && !p->write_held && !diskio_outstanding(&p->shared->write) &&
 	    diskio_end_write(p, now_ms, e))
 		return true;
-	if (p->reading && !diskio_outstanding(&p->shared->read) && diskio_end_read(p, e))
+	if (p->read.active && !diskio_outstanding(&p->shared->read) && diskio_end_read(p, e))
 		return true;
-	if (p->writing && !p->write_unknown_reported &&
-	    now_ms >= p->write_since_ms + p->patience_ms) {
-		p->write_unknown_reported = true;
-		diskio_event(p, e, EVENT_WRITE_DONE);
-		e->u.io = (struct event_io){ .token = p->write_token,
-					     .outcome = IO_UNKNOWN,
-					     .start_ms = p->write_since_ms,
-					     .end_ms = now_ms };
+	if (diskio_overdue(p, &p->write, EVENT_WRITE_DONE, now_ms, e) ||
+	    diskio_overdue(p, &p->read, EVENT_READ_DONE, now_ms, e))
 		return true;
-	}
-	if (p->reading && !p->read_unknown_reported &&
-	    now_ms >= p->read_since_ms + p->patience_ms) {
-		p->read_unknown_reported = true;
-		diskio_event(p, e, EVENT_READ_DONE);
-		e->u.io = (struct event_io){ .token = p->read_token,
-					     .outcome = IO_UNKNOWN,
-					     .start_ms = p->read_since_ms,
-					     .end_ms = now_ms };
-		return true;
-	}
-	return diskio_disk_news(p, now_ms, e);
+	return diskio_open_changed(p, now_ms, e);
 }
 
 uint64_t diskio_deadline_ms(const struct diskio *p)
 {
-	uint64_t due = UINT64_MAX;
-
-	if (p->writing && !p->write_unknown_reported)
-		due = p->write_since_ms + p->patience_ms;
-	if (p->reading && !p->read_unknown_reported && p->read_since_ms + p->patience_ms < due)
-		due = p->read_since_ms + p->patience_ms;
-	/* The disk is there, but it is not used before this time. */
 	if (p->late_until_ms != 0)
-		due = p->late_until_ms;
-	return due;
+		return p->late_until_ms;
+	return min_u64(diskio_overdue_ms(p, &p->write), diskio_overdue_ms(p, &p->read));
 }
 
 void diskio_yes_came_late(struct diskio *p)
 {
-	if (p->write_held && !p->write_repeated && p->held.cast == CAST_NONE)
-		p->held.cast = CAST_UNKNOWN;
+	if (p->write_held && !p->write_repeated && p->block.cast == CAST_NONE)
+		p->block.cast = CAST_UNKNOWN;
 }
 
 bool diskio_poll_ended(const struct diskio *p)

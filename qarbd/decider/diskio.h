@@ -7,49 +7,45 @@
 #define QARBD_DECIDER_DISKIO_H
 
 #include "qarbd/shared/shm.h"
+#include "wire/slotread.h"
+
+/* A write or a read that the core has asked for. */
+struct diskio_request {
+	bool active;
+	bool unknown_reported;
+	uint64_t token;
+	uint64_t since_ms;
+};
 
 struct diskio {
 	struct shm *m;
 	struct shm_diskio *shared;
-	uint8_t *buffer; /* write block, then the blocks read */
+	uint8_t *buffer; /* the block to write, followed by the blocks that were read */
 	uint32_t arbiter_index;
 	uint32_t patience_ms; /* after this time an outstanding request is reported as unknown */
 	uint32_t late_ms;
 	uint32_t poll_ms;
 	bool several; /* the cluster has several arbiters */
-	/* what was reported to the core */
-	uint64_t disk_count; /* of the worker's report that was last read */
-	struct shm_disk disk;
-	bool reported_open;
+
+	struct shm_disk disk; /* as last reported to the core */
 	bool reported_closed;
-	bool reported_late;
-	uint64_t late_until_ms; /* the disk is there but not used before this time; 0: no wait */
-	enum rc reported_rc;
-	/* the write */
-	bool writing;
-	bool write_held;     /* a poll is outstanding for too long: not submitted yet */
-	bool write_repeated; /* after the worker's death */
-	bool write_unknown_reported;
-	uint64_t write_token;
-	uint64_t write_since_ms;
+	bool logged_late;
+	uint64_t late_until_ms; /* the arbiter is open but must not be used yet; 0: no wait */
+
+	struct diskio_request write;
+	bool write_held;     /* not submitted yet, because a poll hangs */
+	bool write_repeated; /* after the worker has died */
 	uint8_t write_copy;
 	uint8_t write_slot;
-	struct slot held;
-	/* the read */
-	bool reading;
-	bool read_unknown_reported;
-	/* the outstanding read is not the one that was asked for: read again after it */
-	bool read_stray;
-	/* slots of a read that went along with the write; 0: none, or not to be used */
-	uint64_t ahead_mask;
-	uint64_t read_token;
-	uint64_t read_mask; /* asked for by the core */
-	uint64_t read_left; /* not settled yet; 0: the header is being read */
-	uint64_t read_since_ms;
-	uint64_t read_start_ms; /* of the first of the reads that make up this one */
-	uint32_t read_rounds;
-	uint64_t fingerprint[NODES_MAX];
-	bool seen[NODES_MAX];
+	struct slot block;
+
+	struct diskio_request read;
+	bool read_stray;     /* the worker is busy with a read that is no longer wanted */
+	uint64_t ahead_mask; /* slots that were read together with the write; 0: none usable */
+	uint64_t read_mask;  /* slots that the core has asked for */
+	bool first_pass;
+	uint64_t read_start_ms;	  /* of the first pass */
+	struct slotread progress; /* if no slot is left, the header is being read */
 	struct slot_read slots[NODES_MAX];
 };
 

@@ -242,13 +242,12 @@ static bool beyond_repair(struct world *w, uint32_t store)
 	static struct slot_read r;
 	struct proposal_id seen = { 0 }, bal = { 0 };
 	struct store *s = &w->store[store];
-	uint64_t fingerprint;
 	bool lost = s->blank || s->life > 1;
 
 	for (uint32_t i = 0; i < w->nodes && (w->corruption.any || s->damaged); i++) {
 		const struct node *n = &w->node[i];
 
-		if (blob_choose(w, s, s->copy[i], i, &r, &fingerprint) != RC_OK)
+		if (blob_choose(w, s, s->copy[i], i, &r) != RC_OK)
 			lost |= r.rc != RC_OK;
 		lost |= n->worker[store].lost && r.slot.sequence < n->record[store].done_sequence;
 		if (number_compare(&r.slot.seen, &seen) > 0)

@@ -81,12 +81,20 @@ const uint8_t *blob_bytes(const struct store *s, struct blob *b)
 	return b->bytes;
 }
 
-enum rc blob_choose(const struct world *w, const struct store *s, struct blob *const copies[2],
-		    uint32_t slot_index, struct slot_read *out, uint64_t *fingerprint)
+const uint8_t *blob_pair(const struct store *s, struct blob *const copies[2])
 {
 	static uint8_t pair[2 * SLOTWIRE_SIZE];
 
 	memcpy(pair, blob_bytes(s, copies[0]), SLOTWIRE_SIZE);
 	memcpy(pair + SLOTWIRE_SIZE, blob_bytes(s, copies[1]), SLOTWIRE_SIZE);
-	return slotwire_read(pair, s->uuid, &w->header, slot_index, out, fingerprint);
+	return pair;
+}
+
+enum rc blob_choose(const struct world *w, const struct store *s, struct blob *const copies[2],
+		    uint32_t slot_index, struct slot_read *out)
+{
+	uint64_t fingerprint;
+
+	return slotwire_read(blob_pair(s, copies), s->uuid, &w->header, slot_index, out,
+			     &fingerprint);
 }

@@ -8,7 +8,7 @@
 
 #include "core/arb.h"
 #include "tests/sim/world/witness.h"
-#include "wire/slotwire.h"
+#include "wire/slotread.h"
 
 struct ev;
 struct node;
@@ -99,13 +99,12 @@ struct rd {
 	uint32_t serial;
 	struct worker *worker;
 	uint32_t depoch;
-	uint64_t token, mask, pass; /* pass: slots read in this pass */
+	uint64_t token, mask;
 	uint64_t start_ms;
 	uint64_t start_us;
 	uint32_t samples_left;
 	struct blob *seen[PEERS][2];
-	uint64_t fingerprint[PEERS];
-	uint64_t seen_once;
+	struct slotread progress;
 	/* The result stays until the entry is used again. */
 	struct blob *newer[PEERS]; /* of two whole copies; NULL: the codec wrote into slots */
 	struct slot_read *slots;
@@ -163,7 +162,9 @@ struct blob *blob_damaged(struct world *w, uint32_t node, uint8_t slot_index, ui
 struct blob *blob_torn(struct world *w, struct blob *b);
 /* The production codec's choice between the two copies of a slot. */
 enum rc blob_choose(const struct world *w, const struct store *s, struct blob *const copies[2],
-		    uint32_t slot_index, struct slot_read *out, uint64_t *fingerprint);
+		    uint32_t slot_index, struct slot_read *out);
+/* returns: the bytes of both copies, valid until the next call. */
+const uint8_t *blob_pair(const struct store *s, struct blob *const copies[2]);
 struct blob *blob_get(struct blob *b);
 void blob_put(struct world *w, struct blob *b);
 const uint8_t *blob_bytes(const struct store *s, struct blob *b);

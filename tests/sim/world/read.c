@@ -44,7 +44,8 @@ static void rd_sample(struct world *w, struct rd *rd, uint32_t which)
 		sample_copy(w, rd, which >> 1, which & 1);
 		return;
 	}
-	for (uint8_t i = slot_first(rd->pass); i < NODES_MAX; i = slot_next(rd->pass, i)) {
+	for (uint8_t i = slot_first(rd->progress.left); i < NODES_MAX;
+	     i = slot_next(rd->progress.left, i)) {
 		sample_copy(w, rd, i, 0);
 		sample_copy(w, rd, i, 1);
 	}
@@ -85,7 +86,7 @@ void read_pass(struct world *w, struct rd *rd)
 		rd_push(w, rd, end - rng_below(&w->rng, lat + 1), EV_READ_SAMPLE, ALL_COPIES);
 	} else {
 		for (uint32_t i = 0; i < w->nodes; i++)
-			for (uint32_t c = 0; c < 2 && (rd->pass & slot_bit(i)) != 0; c++) {
+			for (uint32_t c = 0; c < 2 && (rd->progress.left & slot_bit(i)) != 0; c++) {
 				rd->samples_left++;
 				rd_push(w, rd, end - rng_below(&w->rng, lat + 1), EV_READ_SAMPLE,
 					i << 1 | c);
@@ -113,8 +114,8 @@ void read_submit(struct world *w, struct node *n, const struct action *a)
 	rd->worker = k;
 	rd->depoch = n->proc[PROC_DECIDER].epoch;
 	rd->token = a->token;
-	rd->mask = rd->pass = a->u.mask & all_nodes(w);
-	rd->seen_once = 0;
+	rd->mask = a->u.mask & all_nodes(w);
+	rd->progress = (struct slotread){ .left = rd->mask };
 	rd->start_us = w->now;
 	rd->start_ms = clock_local_ms(w, n);
 	memset(rd->seen, 0, sizeof(rd->seen[0]) * w->nodes);
@@ -164,45 +165,35 @@ static void rd_report(struct world *w, struct rd *rd, enum io_outcome outcome)
 	read_free(w, rd);
 }
 
-static enum rc choose(struct world *w, struct rd *rd, uint32_t i, struct slot_read *out)
+/* Two whole copies need no decoding. Now and then they pass through the codec nevertheless. */
+static void rd_decode(struct world *w, struct rd *rd, uint32_t i)
 {
-	return blob_choose(w, &w->store[rd->worker->disk], rd->seen[i], i, out,
-			   &rd->fingerprint[i]);
-}
-
-static enum rc rd_decode(struct world *w, struct rd *rd, uint32_t i)
-{
+	const struct store *s = &w->store[rd->worker->disk];
 	struct blob *a = rd->seen[i][0], *b = rd->seen[i][1];
-	enum rc rc;
 
 	blob_put(w, rd->newer[i]);
 	rd->newer[i] = NULL;
 	if (!a->whole || !b->whole) {
-		uint64_t before = rd->fingerprint[i];
+		struct disk_facts facts = { .map = w->header };
 
-		rc = choose(w, rd, i, &rd->slots[i]);
-		if (rc == RC_OK)
-			return rc;
-		w->cover[COVER_TORN_SEEN]++;
-		if ((rd->seen_once & slot_bit(i)) != 0 && before == rd->fingerprint[i])
-			return RC_OK; /* the same two copies twice: this result is final */
-		rd->seen_once |= slot_bit(i);
-		return RC_AGAIN;
+		memcpy(facts.uuid, s->uuid, UUID_SIZE);
+		slotread_decode(&rd->progress, blob_pair(s, rd->seen[i]), &facts, i, &rd->slots[i]);
+		w->cover[COVER_TORN_SEEN] += (rd->progress.left & slot_bit(i)) != 0;
+		return;
 	}
+	rd->progress.left &= ~slot_bit(i);
 	rd->newer[i] = blob_get(b->slot.sequence > a->slot.sequence ? b : a);
 	/* What was read before the store was replaced has the old UUID. */
-	if (rd->start_us > w->store[rd->worker->disk].replaced_at &&
-	    ++w->io.codec_tick % CODEC_SAMPLE == 0) {
+	if (rd->start_us > s->replaced_at && ++w->io.codec_tick % CODEC_SAMPLE == 0) {
 		static struct slot_read real;
+		enum rc rc = blob_choose(w, s, rd->seen[i], i, &real);
 
 		w->cover[COVER_CODEC]++;
-		rc = choose(w, rd, i, &real);
 		if ((rc != RC_OK && w->header.node_id[i] != 0) || real.copy != rd->newer[i]->copy ||
 		    memcmp(&real.slot, &rd->newer[i]->slot, sizeof(real.slot)) != 0)
-			fail(w, "codec: slot %u of node %u does not come back as it was encoded", i,
+			fail(w, "codec: slot %u of node %u changed in encoding and decoding", i,
 			     w->map.node_id[i]);
 	}
-	return RC_OK;
 }
 
 /* After a blank slot the decider reads the header (diskio.c). An emptied store has none. That read
@@ -227,7 +218,6 @@ static void check_header(struct world *w, struct rd *rd)
 void read_end(struct world *w, struct rd *rd)
 {
 	struct worker *k = rd->worker;
-	uint64_t again = 0;
 
 	if (!worker_runs(k)) {
 		rd->end_due = true;
@@ -240,10 +230,9 @@ void read_end(struct world *w, struct rd *rd)
 		return;
 	}
 	for (uint32_t i = 0; i < w->nodes; i++)
-		if ((rd->pass & slot_bit(i)) != 0 && rd_decode(w, rd, i) == RC_AGAIN)
-			again |= slot_bit(i);
-	if (again != 0) {
-		rd->pass = again;
+		if ((rd->progress.left & slot_bit(i)) != 0)
+			rd_decode(w, rd, i);
+	if (rd->progress.left != 0) {
 		read_pass(w, rd);
 		return;
 	}
