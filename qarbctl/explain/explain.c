@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Qarbctl explain. */
+/* qarbctl explain: its options and output. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/number.h"
+#include "base/util.h"
 #include "client/ipc_request.h"
 #include "qarbctl/shared/ctl.h"
 #include "cli/emit.h"
@@ -21,25 +22,24 @@ enum {
 
 static const char explain_help[] =
 	"Usage: qarbctl explain [--split=PARTS] [OPTION]...\n"
-	"Show who would win each split of the cluster. The deciding code itself is asked, with a\n"
-	"healthy disk, and with all nodes up before the split.  Without --split every split of up\n"
-	"to 6 nodes is shown.  If heuristics are configured, it also shows which part wins if "
-	"only\n"
-	"its nodes are fit, and what happens if no node is.\n"
-	"If qarbd runs, the weights and states of the nodes are the present ones, unless one of\n"
-	"--unfit, --standby, --weight, --cold and --config is given.\n"
+	"Show which part would win each split of the cluster. This runs qarbd's own decision\n"
+	"logic, with a healthy arbiter and with all nodes up before the split. Without --split,\n"
+	"all splits are shown (for up to 6 nodes). If heuristics are configured, it also shows\n"
+	"who wins if only the nodes of one part are fit, and if no node is fit.\n"
+	"If qarbd is running, the nodes' current weights and states are used, unless --unfit,\n"
+	"--standby, --weight, --cold or --config is given.\n"
 	"\n"
 	"  -s, --split=PARTS     such as 1,2/3,4: node ids or names; a node that is in no part\n"
 	"                        has lost its power\n"
 	"  -u, --unfit=ID,ID...  nodes whose heuristics fail\n"
 	"  -S, --standby=ID,...  nodes that cannot run resources, such as those in standby\n"
-	"  -C, --cold=ID,ID...   the whole cluster was down, these nodes ran last, and now the\n"
-	"                        parts start: shows what cold_start allows\n"
+	"  -C, --cold=ID,ID...   simulate a cold start of the parts; these nodes were the last\n"
+	"                        to run before the whole cluster went down\n"
 	"  -w, --weight=ID=N     weight of the workload on a node, 0 if not given\n"
 	"  -c, --config=FILE     (default /etc/corosync/corosync.conf)\n"
 	"  -o, --output-as=FORM  text (default) or json\n";
 
-struct explain_order {
+struct explain_options {
 	const char *split;
 	const char *unfit, *standby, *cold;
 	bool live; /* no option describes the cluster: ask the daemon */
@@ -51,11 +51,11 @@ struct explain_order {
 	struct members unfit_nodes, unable_nodes, last_nodes;
 	uint32_t unfit_same; /* splits with the same winner if no node is fit */
 	uint32_t unfit_other;
-	bool wrong;
+	bool doubled; /* two parts of some split had the vote */
 };
 
-/* in: option, for the error. out: index of the node with this id or name; the number of nodes if
- * there is none. returns: an exit code. */
+/* in: option, for the error message. out: index of the node with this id or name; the number of
+ * nodes if there is none. returns: an exit code. */
 static int find_node(const struct config *c, const char *option, const char *word, uint32_t *index)
 {
 	struct node_arg w;
@@ -73,58 +73,46 @@ static int find_node(const struct config *c, const char *option, const char *wor
 	return COMMAND_DONE;
 }
 
-/* in: option, for the error; text, one part. returns: an exit code. */
+/* Parse a list such as 1,2,3 into the next part of s. in: option, for the error message.
+ * returns: an exit code. */
 static int parse_part(const struct config *c, const char *option, char *text,
 		      struct explain_split *s)
 {
-	struct members *part = &s->part[s->count];
-
-	for (char *at = text; at != NULL;) {
-		char *word = at;
+	for (const char *word; (word = strsep(&text, ",")) != NULL;) {
 		uint32_t i;
 
-		at = strchr(at, ',');
-		if (at != NULL)
-			*at++ = 0;
 		if (find_node(c, option, word, &i) != COMMAND_DONE)
 			return COMMAND_USAGE;
 		if (i == c->nodes.count)
-			return command_refuse(COMMAND_USAGE, "%s: '%s' is no node of the node list",
+			return command_refuse(COMMAND_USAGE, "%s: '%s' is not in the node list",
 					      option, word);
-		for (uint32_t k = 0; k <= s->count; k++) {
-			if (!members_contain(&s->part[k], c->nodes.node_id[i]))
-				continue;
-			return command_refuse(COMMAND_USAGE, "%s: node %u is given twice", option,
-					      c->nodes.node_id[i]);
-		}
-		(void)members_add(part, c->nodes.node_id[i]);
+		for (uint32_t k = 0; k <= s->count && k < NODES_MAX; k++)
+			if (members_contain(&s->part[k], c->nodes.node_id[i]))
+				return command_refuse(COMMAND_USAGE, "%s: node %u is given twice",
+						      option, c->nodes.node_id[i]);
+		(void)members_add(&s->part[s->count], c->nodes.node_id[i]);
 	}
 	s->count++;
 	return COMMAND_DONE;
 }
 
-static int parse_split(const struct config *c, const char *text, struct explain_split *s)
+/* in: text, the value of the option, or NULL; separator, between parts, or "" for a single part.
+ * returns: an exit code. */
+static int parse_parts(const struct config *c, const char *option, const char *text,
+		       const char *separator, struct explain_split *s)
 {
-	char *copy = strdup(text);
-	int status = COMMAND_DONE;
+	char *copy = text != NULL ? strdup(text) : NULL, *rest = copy;
+	int status = text != NULL && copy == NULL ? COMMAND_FAILED : COMMAND_DONE;
 
 	memset(s, 0, sizeof(*s));
-	if (copy == NULL)
-		return COMMAND_FAILED;
-	/* Each part has at least one node, so there are at most NODES_MAX. */
-	for (char *at = copy; at != NULL && status == COMMAND_DONE;) {
-		char *part = at;
-
-		at = strchr(at, '/');
-		if (at != NULL)
-			*at++ = 0;
-		status = parse_part(c, "--split", part, s);
-	}
+	/* Each part has a node of its own, so there are at most NODES_MAX. */
+	while (rest != NULL && status == COMMAND_DONE)
+		status = parse_part(c, option, strsep(&rest, separator), s);
 	free(copy);
 	return status;
 }
 
-static int parse_weights(const struct explain_order *o, uint32_t weight[NODES_MAX])
+static int parse_weights(const struct explain_options *o, uint32_t weight[NODES_MAX])
 {
 	for (uint32_t k = 0; k < o->weights.count; k++) {
 		char word[NAME_SIZE];
@@ -141,30 +129,23 @@ static int parse_weights(const struct explain_order *o, uint32_t weight[NODES_MA
 		if (i == o->c->nodes.count || !number_read(value + 1, UINT32_MAX, &n))
 			return command_refuse(
 				COMMAND_USAGE,
-				"--weight: '%s' is not ID=N with a node of the node list", text);
+				"--weight: '%s' is not ID=N, where ID is in the node list", text);
 		weight[i] = (uint32_t)n;
 	}
 	return COMMAND_DONE;
 }
 
-/* in: option, for the error; text, its value, or NULL.  returns: an exit code. */
 static int parse_nodes(const struct config *c, const char *option, const char *text,
 		       struct members *nodes)
 {
 	static struct explain_split s;
-	char *copy = text != NULL ? strdup(text) : NULL;
-	int status;
+	int status = parse_parts(c, option, text, "", &s);
 
-	if (copy == NULL)
-		return text == NULL ? COMMAND_DONE : COMMAND_FAILED;
-	memset(&s, 0, sizeof(s));
-	status = parse_part(c, option, copy, &s);
 	*nodes = s.part[0];
-	free(copy);
 	return status;
 }
 
-/* returns: what the first arbiter shows on which the node is live, or NULL. */
+/* returns: the node's status on the first arbiter that shows it as live, or NULL. */
 static const struct peer_status *live_peer(const struct arb_status *s, uint32_t node_id)
 {
 	for (uint32_t k = 0; k < s->arbiter_count; k++) {
@@ -177,7 +158,7 @@ static const struct peer_status *live_peer(const struct arb_status *s, uint32_t 
 }
 
 /* Take the state of the nodes from the daemon, if it answers. */
-static void take_live(struct explain_order *o, uint32_t weight[NODES_MAX])
+static void take_live(struct explain_options *o, uint32_t weight[NODES_MAX])
 {
 	static struct ipc_response r;
 	struct asked a = ipc_request_send(&(struct ipc_request){ .type = IPC_STATUS },
@@ -196,7 +177,7 @@ static void take_live(struct explain_order *o, uint32_t weight[NODES_MAX])
 		if (p->unable != UNABLE_NO)
 			(void)members_add(&o->unable_nodes, p->node_id);
 		if (o->output == FORM_TEXT)
-			(void)printf("Now node %u (%s) has weight %u%s%s%s.\n", p->node_id,
+			(void)printf("Node %u (%s) currently has weight %u%s%s%s.\n", p->node_id,
 				     o->c->node_name[i], p->weight, p->fit ? "" : ", is not fit",
 				     p->unable == UNABLE_NO ? "" : ", and cannot run resources: ",
 				     why_unable(p->unable));
@@ -213,7 +194,7 @@ static uint32_t votes_of(const struct config *c, const struct members *m)
 	return votes;
 }
 
-/* Without this key votequorum takes one less than the number of nodes. */
+/* If quorum.device.votes is not set, votequorum uses the total of the node votes minus one. */
 static uint32_t device_votes(const struct config *c)
 {
 	if (c->device_votes != 0)
@@ -245,7 +226,7 @@ static void split_text(const struct explain_split *s, char *text, size_t size)
 }
 
 /* in: first, the beginning of the line. */
-static void show_text(const struct explain_order *o, const char *first,
+static void show_text(const struct explain_options *o, const char *first,
 		      const struct explain_split *s, const struct explain_result *r)
 {
 	uint32_t total = votes_of(o->c, NULL) + device_votes(o->c);
@@ -266,7 +247,7 @@ static void show_text(const struct explain_order *o, const char *first,
 		     r->step == RANK_ONLY ? "" : status_rank(r->step), r->after_ms, votes, total,
 		     votes >= quorum ? "quorate" : "NOT quorate");
 	if (!r->whole)
-		(void)printf("  but not every node of it gets the vote\n");
+		(void)printf("  but some of its nodes do not get the vote\n");
 }
 
 static void emit_nodes(struct emit *j, const char *name, const struct members *m)
@@ -277,7 +258,7 @@ static void emit_nodes(struct emit *j, const char *name, const struct members *m
 	emit_close(j);
 }
 
-static void show_json(struct explain_order *o, const struct explain_split *s,
+static void show_json(struct explain_options *o, const struct explain_split *s,
 		      const struct explain_result *r)
 {
 	struct emit *j = &o->json;
@@ -303,14 +284,14 @@ static void show_json(struct explain_order *o, const struct explain_split *s,
 	emit_close(j);
 }
 
-/* in: first, the beginning of the line; NULL: print nothing. returns: the index of the winner. */
-static uint32_t explain_case(struct explain_order *o, const char *first,
+/* in: first, the beginning of the line; NULL: print no text. returns: the index of the winner. */
+static uint32_t explain_case(struct explain_options *o, const char *first,
 			     const struct explain_split *s)
 {
 	struct explain_result r;
 
 	explain_run(o->x, s, &r);
-	o->wrong = o->wrong || r.doubled;
+	o->doubled = o->doubled || r.doubled;
 	if (o->output == FORM_JSON)
 		show_json(o, s, &r);
 	else if (first != NULL)
@@ -318,8 +299,8 @@ static uint32_t explain_case(struct explain_order *o, const char *first,
 	return r.winner;
 }
 
-/* Make all nodes unfit but those of one part. in: fit, its index; s->count: no part. */
-static void only_fit(const struct explain_order *o, struct explain_split *s, uint32_t fit)
+/* Mark all nodes as unfit except those of part `fit`, or all nodes if fit is s->count. */
+static void only_fit(const struct explain_options *o, struct explain_split *s, uint32_t fit)
 {
 	memset(&s->unfit, 0, sizeof(s->unfit));
 	for (uint32_t i = 0; i < o->c->nodes.count; i++) {
@@ -331,7 +312,7 @@ static void only_fit(const struct explain_order *o, struct explain_split *s, uin
 }
 
 /* Show what heuristics would change. */
-static void explain_fitness(struct explain_order *o, struct explain_split *s, uint32_t winner)
+static void explain_fitness(struct explain_options *o, struct explain_split *s, uint32_t winner)
 {
 	char first[NODES_MAX * 12 + 32];
 	char part[NODES_MAX * 12];
@@ -351,7 +332,7 @@ static void explain_fitness(struct explain_order *o, struct explain_split *s, ui
 		o->unfit_other++;
 }
 
-static void explain_one(struct explain_order *o, struct explain_split *s)
+static void explain_one(struct explain_options *o, struct explain_split *s)
 {
 	char text[NODES_MAX * 12];
 	uint32_t winner;
@@ -365,21 +346,21 @@ static void explain_one(struct explain_order *o, struct explain_split *s)
 		explain_fitness(o, s, winner);
 }
 
-static void explain_end(const struct explain_order *o)
+static void explain_end(const struct explain_options *o)
 {
 	if (o->output != FORM_TEXT || o->unfit_same + o->unfit_other == 0)
 		return;
 	if (o->unfit_other == 0)
 		(void)printf("If no node is fit, each split ends as if all were.\n");
 	else
-		(void)printf(
-			"If no node is fit, %u of these splits end in another way: see --unfit.\n",
-			o->unfit_other);
+		(void)printf("If no node is fit, %u of these splits have a different result: see "
+			     "--unfit.\n",
+			     o->unfit_other);
 }
 
-/* Go through all ways to split the nodes. in[i] is the part of node i: the part of an earlier
- * node, or a new one. */
-static void explain_all(struct explain_order *o)
+/* Enumerate all partitions of the nodes. in[i] is the part of node i, which is either the part of
+ * an earlier node or the next new one. */
+static void explain_all(struct explain_options *o)
 {
 	const struct nodelist *list = &o->c->nodes;
 	uint32_t in[EXPLAIN_ALL_MAX] = { 0 };
@@ -400,7 +381,7 @@ static void explain_all(struct explain_order *o)
 			uint32_t highest = 0;
 
 			for (uint32_t k = 0; k < i; k++)
-				highest = in[k] > highest ? in[k] : highest;
+				highest = max_u32(highest, in[k]);
 			if (in[i] <= highest) {
 				in[i]++;
 				break;
@@ -410,7 +391,7 @@ static void explain_all(struct explain_order *o)
 	} while (i != 0 && i < list->count);
 }
 
-static int explain_config(struct explain_order *o)
+static int explain_config(struct explain_options *o)
 {
 	static struct explain_split s;
 	uint32_t weight[NODES_MAX] = { 0 };
@@ -422,25 +403,25 @@ static int explain_config(struct explain_order *o)
 		status = parse_nodes(o->c, "--standby", o->standby, &o->unable_nodes);
 	if (status == COMMAND_DONE)
 		status = parse_nodes(o->c, "--cold", o->cold, &o->last_nodes);
-	if (status == COMMAND_DONE && o->split != NULL)
-		status = parse_split(o->c, o->split, &s);
+	if (status == COMMAND_DONE)
+		status = parse_parts(o->c, "--split", o->split, "/", &s);
 	if (status != COMMAND_DONE)
 		return status;
 	if (o->split == NULL && (o->c->nodes.count < 2 || o->c->nodes.count > EXPLAIN_ALL_MAX))
-		return command_refuse(
-			COMMAND_USAGE,
-			"%u nodes: every split is shown for 2 to %d nodes: name one with --split",
-			o->c->nodes.count, EXPLAIN_ALL_MAX);
+		return command_refuse(COMMAND_USAGE,
+				      "the cluster has %u nodes; all splits can be shown only for "
+				      "2 to %d nodes: use --split",
+				      o->c->nodes.count, EXPLAIN_ALL_MAX);
 	if (o->c->policy.arbiter_count == 0)
 		return command_refuse(COMMAND_FAILED,
-				      "no arbiter is configured: no node ever gets the vote");
+				      "no arbiter is configured, so no node can get the vote");
 	if (o->live)
 		take_live(o, weight);
 	o->x = explain_new(o->c, weight);
 	if (o->x == NULL)
 		return command_refuse(
 			COMMAND_FAILED,
-			"the nodes do not get the vote together, or there is no memory");
+			"the nodes do not get the vote even without a split (or memory ran out)");
 	if (o->output == FORM_JSON) {
 		emit_begin(&o->json, FORM_JSON, stdout, NULL);
 		emit_list(&o->json, NULL);
@@ -455,16 +436,16 @@ static int explain_config(struct explain_order *o)
 		emit_end(&o->json);
 	}
 	explain_free(o->x);
-	if (!o->wrong)
+	if (!o->doubled)
 		return COMMAND_DONE;
 	return command_refuse(COMMAND_FAILED, "two parts of a split have the vote at once: this is "
-					      "a fault of qarb, please report it");
+					      "a bug in qarb, please report it");
 }
 
 int explain_main(int argc, char **argv)
 {
 	static struct config config;
-	struct explain_order o = { .c = &config };
+	struct explain_options o = { .c = &config };
 	const char *path = NULL;
 	const struct command_option options[] = {
 		{ "split", 's', .text = &o.split },
@@ -479,10 +460,9 @@ int explain_main(int argc, char **argv)
 	const struct command_line line = { "explain", explain_help, options, 0, 0, NULL };
 	int exit_code = command_read(&line, &argc, &argv);
 
-	if (exit_code == COMMAND_GO_ON)
-		exit_code = ctl_config(path, &config);
-	else
+	if (exit_code != COMMAND_GO_ON)
 		return exit_code;
+	exit_code = ctl_config(path, &config);
 	o.live = path == NULL && o.unfit == NULL && o.standby == NULL && o.cold == NULL &&
 		 o.weights.count == 0;
 	return exit_code == COMMAND_DONE ? explain_config(&o) : exit_code;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Finds the winner of a split with the deciding code itself. The decider and the voter of
- * each node run in virtual time, over a disk in memory that has no faults.
+ * Finds the winner of a split by running the core itself. Each node's decider and voter run in
+ * virtual time, with a fault-free disk in memory.
  */
 #ifndef QARBCTL_EXPLAIN_EXPLAIN_H
 #define QARBCTL_EXPLAIN_EXPLAIN_H
@@ -13,7 +13,7 @@ struct explain_split {
 	uint32_t count;
 	struct members part[NODES_MAX]; /* a node that is in no part has lost its power */
 	struct members unfit;		/* since before the split */
-	struct members unable;		/* they cannot run resources; likewise */
+	struct members unable;		/* cannot run resources, since before the split */
 	/* Not empty: the whole cluster was down, these nodes ran last, and now the parts start. */
 	struct members last;
 };
@@ -21,8 +21,8 @@ struct explain_split {
 struct explain_result {
 	uint32_t winner;     /* index of the part; == count: no part has the vote */
 	bool whole;	     /* every node of the winner has the vote */
-	bool doubled;	     /* two parts have the vote: a fault in the code */
-	bool cold;	     /* no part has the vote, because cold_start keeps one from it */
+	bool doubled;	     /* two parts have the vote: a bug */
+	bool cold;	     /* no part has the vote, because of cold_start */
 	enum rank_step step; /* the step that decided */
 	uint64_t after_ms;   /* from the split to the last yes of the winner */
 };
@@ -30,11 +30,11 @@ struct explain_result {
 struct explain;
 
 /* Start all nodes of c in one ring, and wait until all have the vote. in: weight, by index of c's
- * nodes. returns: to be freed with explain_free(); NULL: no memory, or they do not get the vote. */
+ * nodes. returns: to be freed with explain_free(); NULL if memory or the vote is lacking. */
 struct explain *explain_new(const struct config *c, const uint32_t weight[NODES_MAX]);
 void explain_free(struct explain *x);
 
-/* Split them. Every call begins with all nodes in one ring. */
+/* Simulate one split. Every call begins with all nodes in one ring. */
 void explain_run(struct explain *x, const struct explain_split *s, struct explain_result *r);
 
 #endif

@@ -26,8 +26,8 @@ struct node {
 	uint64_t mask;
 	struct publication pub;
 	struct voter_state voter;
-	bool cold;	 /* it has noted that cold_start keeps it from the vote */
-	uint64_t yes_ms; /* since when the last answer is yes; 0: it is not */
+	bool cold;	 /* it has logged that cold_start denies it the vote */
+	uint64_t yes_ms; /* since when it has polled yes; 0: its last poll was not a yes */
 };
 
 struct world {
@@ -196,8 +196,8 @@ static bool casts(const struct node *n)
 	       ring_same(&n->pub.ring, &n->voter.ring);
 }
 
-/* After so long nothing more is decided: the takeover time of dead nodes, then the wait of a
- * ring. */
+/* An upper bound for any decision: the takeover time of dead nodes, plus the time for which a new
+ * ring may wait. */
 static uint64_t patience_ms(const struct policy *p)
 {
 	struct timings t = timing_of(p);
@@ -212,7 +212,7 @@ static void run_for(struct explain *x, uint64_t ms)
 		run_ms(x);
 }
 
-static bool begin(struct explain *x, const uint32_t *weight)
+static bool form_ring(struct explain *x, const uint32_t *weight)
 {
 	struct world *w = x->now;
 	struct members all;
@@ -238,7 +238,7 @@ static bool begin(struct explain *x, const uint32_t *weight)
 		for (uint32_t i = 0; i < w->count; i++)
 			yes += casts(&w->node[i]) ? 1 : 0;
 	}
-	/* Let every node read that all have the vote. */
+	/* Give every node time to read that all have the vote. */
 	run_for(x, 10 * (uint64_t)x->policy.interval_ms);
 	return yes == w->count;
 }
@@ -256,7 +256,7 @@ struct explain *explain_new(const struct config *c, const uint32_t weight[NODES_
 	x->size = sizeof(struct world) + c->nodes.count * sizeof(struct node);
 	x->whole = calloc(1, x->size);
 	x->now = calloc(1, x->size);
-	if (x->whole != NULL && x->now != NULL && begin(x, weight)) {
+	if (x->whole != NULL && x->now != NULL && form_ring(x, weight)) {
 		memcpy(x->whole, x->now, x->size);
 		return x;
 	}
@@ -283,8 +283,8 @@ static uint32_t part_of(const struct explain_split *s, uint32_t node_id)
 }
 
 /* Find the part that has the vote now. returns: whether every node of it has the vote. */
-static bool judge(const struct explain *x, const struct explain_split *s, uint64_t split_ms,
-		  struct explain_result *r)
+static bool find_winner(const struct explain *x, const struct explain_split *s, uint64_t split_ms,
+			struct explain_result *r)
 {
 	uint32_t yes[NODES_MAX] = { 0 };
 
@@ -337,7 +337,7 @@ static void set_state(struct node *n, const struct explain_split *s)
 		feed_bridge(&n->feed, &standby);
 }
 
-/* All but the last nodes lose their power, then those too. Then all nodes boot. */
+/* Power off all nodes, those in `last` later than the others. Then boot all nodes. */
 static void power_cycle(struct explain *x, const struct members *last)
 {
 	struct world *w = x->now;
@@ -365,7 +365,7 @@ void explain_run(struct explain *x, const struct explain_split *s, struct explai
 		power_cycle(x, &s->last);
 	for (uint32_t i = 0; i < w->count; i++)
 		set_state(&w->node[i], s);
-	/* Let every running node read that. */
+	/* Give every running node time to read the new states. */
 	if (s->last.count == 0 && s->unfit.count + s->unable.count != 0)
 		run_for(x, 10 * (uint64_t)x->policy.interval_ms);
 	split_ms = w->now_ms;
@@ -378,14 +378,14 @@ void explain_run(struct explain *x, const struct explain_split *s, struct explai
 			enter_ring(&w->node[i], FIRST_RING + 2 + k, &s->part[k]);
 	}
 	end_ms = split_ms + patience_ms(&x->policy);
-	/* The node that ran last may have left a long hold in its slot. */
+	/* The node that ran last may have left an extended lease in its slot. */
 	if (s->last.count != 0)
 		end_ms += 2 * (uint64_t)x->policy.outage_ms;
-	while (w->now_ms < end_ms && !judge(x, s, split_ms, r))
+	while (w->now_ms < end_ms && !find_winner(x, s, split_ms, r))
 		run_ms(x);
-	/* The decision must not change any more. */
+	/* Run on for a while, to see whether the decision stands. */
 	if (r->whole)
 		run_for(x, x->policy.sync_timeout_ms);
-	(void)judge(x, s, split_ms, r);
+	(void)find_winner(x, s, split_ms, r);
 	find_step(x, s, split_ms, r);
 }

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Qarbctl replay. Runs the events of a trace through the deciding code, and compares its
- * actions with the recorded ones.
+ * qarbctl replay: runs the events of a trace through the core, and compares its actions with the
+ * recorded ones.
  */
 #include <errno.h>
 #include <inttypes.h>
 #include <signal.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -20,10 +21,10 @@
 
 static const char replay_help[] =
 	"Usage: qarbctl replay FILE\n"
-	"Run the events of a trace through the deciding code of this version.  Print where its\n"
-	"actions differ from those that were recorded.  FILE - is standard input.\n"
+	"Run the events of a trace through this version's decision logic, and print the first\n"
+	"action that differs from the recorded one. If FILE is -, read standard input.\n"
 	"\n"
-	"Exit status: 0 all the same, 1 something differs or the trace cannot be read.\n";
+	"Exit status: 0 if all actions match, 1 if one differs or the trace cannot be read.\n";
 
 struct replay {
 	struct arb arb;
@@ -41,31 +42,36 @@ struct replay {
 	char made[TRACELINE_SIZE];
 };
 
-/* Were all actions of the batch in the file? */
+/* Print why the replay stops at this line. returns: false. */
+__attribute__((format(printf, 2, 3))) static bool replay_stop(uint64_t line, const char *format,
+							      ...)
+{
+	va_list ap;
+
+	(void)printf("line %" PRIu64 ": ", line);
+	va_start(ap, format);
+	(void)vprintf(format, ap);
+	va_end(ap);
+	(void)putchar('\n');
+	return false;
+}
+
+/* returns: whether the trace had all actions of the last event. */
 static bool replay_batch_done(const struct replay *r)
 {
-	if (r->taken >= r->actions.count)
-		return true;
-	(void)printf("line %" PRIu64
-		     ": differs: %u action%s asked for now that the trace does not have\n",
-		     r->event_line, r->actions.count - r->taken,
-		     r->actions.count - r->taken == 1 ? "" : "s");
-	return false;
+	return r->taken >= r->actions.count ||
+	       replay_stop(r->event_line, "differs: the trace lacks %u of this version's actions",
+			   r->actions.count - r->taken);
 }
 
 static bool replay_event(struct replay *r)
 {
-	if (!r->begun) {
-		(void)printf("line %" PRIu64
-			     ": an event before any begin line: this file is the later "
-			     "part of a trace\n",
-			     r->line_number);
-		return false;
-	}
-	if (!replay_batch_done(r))
-		return false;
-	/* The writer must see every event, too. */
-	if (traceline_write_event(&r->mirror, &r->item.event, r->made, sizeof(r->made)) == 0)
+	if (!r->begun)
+		return replay_stop(r->line_number, "the start of the trace is missing: expected a "
+						   "begin or snapshot line before the first event");
+	/* Lines are written as differences, so the writer must see every event too. */
+	if (!replay_batch_done(r) ||
+	    traceline_write_event(&r->mirror, &r->item.event, r->made, sizeof(r->made)) == 0)
 		return false;
 	r->actions.count = r->actions.notes_dropped = 0;
 	r->taken = 0;
@@ -80,28 +86,32 @@ static bool replay_action(struct replay *r, const char *line, size_t length)
 	const struct action *a;
 	size_t n;
 
-	if (r->taken >= r->actions.count) {
-		(void)printf("line %" PRIu64
-			     ": differs: the trace has an action that is not asked for now:\n"
-			     "  %.*s\n",
-			     r->line_number, (int)length, line);
-		return false;
-	}
+	if (r->taken >= r->actions.count)
+		return replay_stop(
+			r->line_number,
+			"differs: this version does not take the recorded action:\n  %.*s",
+			(int)length, line);
 	a = &r->actions.action[r->taken++];
-	n = traceline_write_action(
-		&r->mirror, a,
-		a->type == ACTION_WRITE_SLOT ? &r->actions.block[a->arbiter_index] : NULL, r->made,
-		sizeof(r->made));
+	n = traceline_write_action(&r->mirror, a, &r->actions.block[a->arbiter_index], r->made,
+				   sizeof(r->made));
 	r->compared++;
-	if (n == length && memcmp(r->made, line, n) == 0)
-		return true;
-	(void)printf("line %" PRIu64 ": differs:\n  then %.*s\n  now  %.*s\n", r->line_number,
-		     (int)length, line, (int)n, r->made);
-	return false;
+	return (n == length && memcmp(r->made, line, n) == 0) ||
+	       replay_stop(r->line_number, "differs:\n  then %.*s\n  now  %.*s", (int)length, line,
+			   (int)n, r->made);
 }
 
-/* A damaged state can crash the deciding code, which trusts it. */
-static void replay_fell(int signal_number)
+/* A begin or snapshot line has set the state of the core. returns: true. */
+static bool replay_restart(struct replay *r)
+{
+	traceline_init(&r->reader);
+	traceline_init(&r->mirror);
+	r->actions.count = r->taken = 0;
+	r->begun = true;
+	return true;
+}
+
+/* The core trusts its state, so a damaged snapshot can crash it. */
+static void replay_crashed(int signal_number)
 {
 	static const char text[] = "qarbctl: replay: the trace cannot be replayed: its snapshot is "
 				   "damaged\n";
@@ -112,16 +122,16 @@ static void replay_fell(int signal_number)
 }
 
 /* in: text, between the head of a snapshot and its data. returns: whether the checksum is right.
- * Older traces have none: a damaged one of those may crash, which is reported. */
+ * Older traces have no checksum. For those, a crash is reported as a damaged snapshot. */
 static bool replay_verifies(const struct replay *r, const char *text)
 {
-	static const int falls[] = { SIGSEGV, SIGBUS, SIGABRT, SIGFPE, SIGILL };
+	static const int signals[] = { SIGSEGV, SIGBUS, SIGABRT, SIGFPE, SIGILL };
 	uint32_t sum;
 
 	if (sscanf(text, "crc=%" SCNx32, &sum) == 1)
 		return sum == crc32c_sum(&r->arb, sizeof(r->arb));
-	for (size_t i = 0; i < ARRAY_SIZE(falls); i++)
-		(void)signal(falls[i], replay_fell);
+	for (size_t i = 0; i < ARRAY_SIZE(signals); i++)
+		(void)signal(signals[i], replay_crashed);
 	return true;
 }
 
@@ -133,26 +143,16 @@ static bool replay_snapshot(struct replay *r, const char *line, size_t length)
 
 	(void)snprintf(head, sizeof(head), "snapshot version=%s size=%zu ", QARB_VERSION,
 		       sizeof(r->arb));
-	if (r->begun && !replay_batch_done(r))
+	if (!replay_batch_done(r))
 		return false;
-	if (data == NULL || strncmp(line, head, strlen(head)) != 0) {
-		(void)printf("line %" PRIu64
-			     ": the snapshot is of another version: replay it with that "
-			     "version's qarbctl\n",
-			     r->line_number);
-		return false;
-	}
+	if (data == NULL || strncmp(line, head, strlen(head)) != 0)
+		return replay_stop(r->line_number, "the snapshot was written by another version: "
+						   "use that version's qarbctl");
 	data += strlen(" data=");
 	if (!tracesnap_read(data, (size_t)(line + length - data), &r->arb, sizeof(r->arb)) ||
-	    !replay_verifies(r, line + strlen(head))) {
-		(void)printf("line %" PRIu64 ": the snapshot is damaged\n", r->line_number);
-		return false;
-	}
-	traceline_init(&r->reader);
-	traceline_init(&r->mirror);
-	r->actions.count = r->taken = 0;
-	r->begun = true;
-	return true;
+	    !replay_verifies(r, line + strlen(head)))
+		return replay_stop(r->line_number, "the snapshot is damaged");
+	return replay_restart(r);
 }
 
 static bool replay_line(struct replay *r, const char *line, size_t length)
@@ -170,46 +170,28 @@ static bool replay_line(struct replay *r, const char *line, size_t length)
 			     rc_text(rc));
 		return false;
 	}
-	switch (r->item.kind) {
-	case TRACE_BEGIN: {
-		struct identity me = { .node_id = r->item.begin.node_id,
-				       .incarnation = r->item.begin.incarnation,
-				       .now_ms = r->item.begin.start_ms };
-
-		if (r->begun && !replay_batch_done(r))
-			return false;
-		traceline_init(&r->mirror);
-		r->actions.count = r->taken = 0;
-		arb_init(&r->arb, &me);
-		r->begun = true;
-		return true;
-	}
-	case TRACE_EVENT:
+	if (r->item.kind == TRACE_EVENT)
 		return replay_event(r);
-	case TRACE_ACTION:
+	if (r->item.kind == TRACE_ACTION)
 		return replay_action(r, line, length);
-	}
-	return false;
+	arb_init(&r->arb, &(struct identity){ .node_id = r->item.begin.node_id,
+					      .incarnation = r->item.begin.incarnation,
+					      .now_ms = r->item.begin.start_ms });
+	return replay_batch_done(r) && replay_restart(r);
 }
 
 static bool replay_file(struct replay *r, FILE *f)
 {
 	bool same = true;
 	char *line = NULL;
-	size_t room = 0;
+	size_t size = 0;
 	ssize_t n;
 
-	while (same && (n = getline(&line, &room, f)) >= 0) {
-		size_t length = (size_t)n;
-
+	while (same && (n = getline(&line, &size, f)) > 0) {
 		r->line_number++;
-		if (length > 0 && line[length - 1] == '\n')
-			length--;
-		else
-			break; /* the last line may be cut if the recorder was killed */
-		if (strncmp(line, "begin ", 6) == 0)
-			traceline_init(&r->reader);
-		same = replay_line(r, line, length);
+		if (line[n - 1] != '\n')
+			break; /* the last line may be incomplete if the recorder was killed */
+		same = replay_line(r, line, (size_t)n - 1);
 	}
 	if (ferror(f) != 0) {
 		r->error = errno;
@@ -237,13 +219,13 @@ int replay_main(int argc, char **argv)
 		return command_refuse(COMMAND_FAILED, "%s: %s", argv[0], strerror(errno));
 	r = calloc(1, sizeof(*r));
 	if (r == NULL)
-		return command_refuse(COMMAND_FAILED, "no memory");
+		return command_refuse(COMMAND_FAILED, "out of memory");
 	same = replay_file(r, f);
 	exit_code = same ? COMMAND_DONE : COMMAND_FAILED;
 	if (r->error != 0)
 		(void)command_refuse(exit_code, "%s: %s", argv[0], strerror(r->error));
 	else if (same && r->events == 0)
-		exit_code = command_refuse(COMMAND_FAILED, "%s: holds no event", argv[0]);
+		exit_code = command_refuse(COMMAND_FAILED, "%s: contains no events", argv[0]);
 	else if (same)
 		(void)printf("the same: %" PRIu64 " events, %" PRIu64 " actions\n", r->events,
 			     r->compared);

@@ -1,23 +1,24 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/decider/apply.h"
-
+/* Carries out the core's actions. */
 #include <string.h>
 
 #include "base/check.h"
+#include "qarbd/decider/decider.h"
 
 static void apply_publish(struct decider *d, const struct publication *p)
 {
-	bool news = p->generation != d->published.generation || p->answer != d->published.answer ||
-		    p->poll_ms != d->published.poll_ms || p->repeat_ms != d->published.repeat_ms;
+	bool changed = p->generation != d->published.generation ||
+		       p->answer != d->published.answer || p->poll_ms != d->published.poll_ms ||
+		       p->repeat_ms != d->published.repeat_ms;
 
-	/* poll_ms, which the own slot publishes, limits how much later than a poll a block
-	 * may be written. */
+	/* No block may be written while a poll has been outstanding for longer than the poll_ms
+	 * that this node's slot publishes. */
 	for (uint32_t i = 0; i < d->diskio_count; i++)
 		d->diskio[i].poll_ms = p->poll_ms;
 	d->published = *p;
 	LATEST_PUT(&d->m->publication, p);
-	/* If a yes only lasts longer, the voter finds that when it judges again. */
-	if (news || p->answer != ANSWER_YES)
+	/* If a yes was only extended, the voter sees that before its next poll. */
+	if (changed || p->answer != ANSWER_YES)
 		shm_wake(d->m, PROC_VOTER);
 }
 
@@ -25,7 +26,7 @@ static void apply_hello(struct decider *d, const struct action *a, uint64_t now_
 {
 	struct hello_record r;
 
-	/* A node whose writes wait for a poll has not lost its arbiter: its voter hangs. */
+	/* If writes only wait for a hanging poll, this node has not lost its arbiter. */
 	if (a->u.hello.sequence == HELLO_CUT_OFF &&
 	    diskio_poll_hangs(&d->diskio[a->arbiter_index], now_ms))
 		return;
@@ -64,7 +65,7 @@ static void apply_evict(struct decider *d, const struct action *a)
 	shm_wake(d->m, PROC_SERVICE);
 }
 
-/* A reboot is never replaced by a mere stop. */
+/* A later request to stop must not replace a request to reboot. */
 static void apply_self(struct decider *d, enum self_act act)
 {
 	if ((uint32_t)act > atomic_load(&d->m->self_wanted))

@@ -10,14 +10,11 @@
 #include "base/check.h"
 #include "base/mutant.h"
 #include "base/util.h"
-#include "qarbd/decider/apply.h"
 #include "sys/clock.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
-#include "qarbd/decider/tracer.h"
 
-/* Nothing is armed. */
-#define TIMER_EXPIRED UINT64_MAX
+#define TIMER_UNARMED UINT64_MAX
 
 /* splitmix64, seeded from the kernel at the start: reading entropy later could block. */
 static uint64_t decider_entropy(struct decider *d)
@@ -129,7 +126,7 @@ static void decider_feed_service(struct decider *d)
 		decider_step(d, &(struct event){ .type = EVENT_ASK, .u.ask = ask });
 }
 
-static void decider_report(struct decider *d)
+static void decider_publish_status(struct decider *d)
 {
 	uint64_t wanted = atomic_load(&d->m->report_wanted);
 
@@ -147,7 +144,7 @@ static void decider_report(struct decider *d)
 	shm_wake(d->m, PROC_SERVICE);
 }
 
-static void decider_arm(struct decider *d)
+static void decider_arm_timer(struct decider *d)
 {
 	uint64_t due = min_u64(arb_deadline_ms(&d->arb), weight_table_deadline_ms(&d->weights));
 	struct itimerspec t = { 0 };
@@ -176,13 +173,13 @@ static void decider_feed(struct decider *d)
 	decider_feed_service(d);
 	if (clock_now_ms() >= arb_deadline_ms(&d->arb))
 		decider_step(d, &(struct event){ .type = EVENT_TICK });
-	decider_report(d);
-	decider_arm(d);
+	decider_publish_status(d);
+	decider_arm_timer(d);
 }
 
 static void decider_watch(struct decider *d, int fd)
 {
-	/* The descriptors are edge-triggered: nothing must be read before the next wait. */
+	/* The descriptors are edge-triggered: they need not be read before the next wait. */
 	struct epoll_event e = { .events = EPOLLIN | EPOLLET, .data.fd = fd };
 
 	CHECK(epoll_ctl(d->epoll_fd, EPOLL_CTL_ADD, fd, &e) == 0);
@@ -196,14 +193,14 @@ static void *decider_map(size_t size)
 	return p;
 }
 
-/* The last step before decisions begin: everything that allocates memory, may block or may page. */
+/* Allocate memory and descriptors now, because that may block. */
 static struct decider *decider_create(struct shm *m)
 {
 	struct decider *d = decider_map(sizeof(*d));
 
 	d->m = m;
 	d->entropy = proc_random();
-	d->timer_ms = TIMER_EXPIRED;
+	d->timer_ms = TIMER_UNARMED;
 	d->epoll_fd = epoll_create1(EPOLL_CLOEXEC);
 	d->timer_fd = timerfd_create(CLOCK_BOOTTIME, TFD_NONBLOCK | TFD_CLOEXEC);
 	CHECK(d->epoll_fd >= 0 && d->timer_fd >= 0);
@@ -213,17 +210,17 @@ static struct decider *decider_create(struct shm *m)
 	return d;
 }
 
-/* returns: false when the process must end. */
-static bool decider_wait(struct decider *d, int timeout_ms)
+/* returns: false when the process must exit. */
+static bool decider_wait(struct decider *d)
 {
 	struct epoll_event e[4];
-	int n = epoll_wait(d->epoll_fd, e, 4, timeout_ms);
+	int n = epoll_wait(d->epoll_fd, e, 4, -1);
 
 	for (int i = 0; i < n; i++) {
 		if (e[i].data.fd == d->m->life_fd)
 			return false;
 		if (e[i].data.fd == d->timer_fd)
-			d->timer_ms = TIMER_EXPIRED;
+			d->timer_ms = TIMER_UNARMED;
 	}
 	return atomic_load(&d->m->ending) == 0;
 }
@@ -238,8 +235,8 @@ static void decider_start(struct decider *d)
 	me.now_ms = clock_now_ms();
 	arb_init(&d->arb, &me);
 	tracer_start(&d->tracer, d->m, &me);
-	/* The orders of a predecessor end with it. Its poison shows which evictions it had
-	 * begun. */
+	/* Cancel the previous decider's eviction orders. The poison in this node's slot shows
+	 * which evictions it had begun. */
 	LATEST_PUT(&d->m->orders, &d->orders);
 	d->report_done = atomic_load(&d->m->report_done);
 	for (uint32_t i = 0; i < d->diskio_count; i++)
@@ -262,7 +259,7 @@ void decider_run(struct shm *m)
 	struct config config;
 
 	while (LATEST_COUNT(&m->config) == 0)
-		if (!decider_wait(d, -1))
+		if (!decider_wait(d))
 			return;
 	CHECK(LATEST_GET(&m->config, &config) != 0);
 	d->diskio_count = config.policy.arbiter_count;
@@ -274,5 +271,5 @@ void decider_run(struct shm *m)
 	decider_start(d);
 	do {
 		decider_feed(d);
-	} while (decider_wait(d, -1));
+	} while (decider_wait(d));
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The deciding process. One loop turns the reports of the other processes into the core's
- * events, and carries out the core's actions. After its start it allocates nothing and makes no
- * call that can block. The core's state is its own; everything else is shared memory and eventfds.
+ * The decider process. Its loop turns the reports of the other processes into the core's events,
+ * and carries out the core's actions. After startup it allocates no memory and makes no call that
+ * can block. It communicates only through shared memory and eventfds.
  */
 #ifndef QARBD_DECIDER_DECIDER_H
 #define QARBD_DECIDER_DECIDER_H
@@ -24,7 +24,7 @@ struct decider {
 	struct bridge_record bridge;
 	uint64_t config_count, voter_count, weights_count, bridge_count, fitness_count;
 	bool normal_lease; /* the core was configured without the extended lease */
-	struct evict_order order[EVICT_ORDERS_MAX]; /* as the core placed them */
+	struct evict_order order[EVICT_ORDERS_MAX]; /* indexed by place; id 0: free */
 	struct evict_orders orders;		    /* as published to the service */
 	struct publication published;
 	uint64_t report_done;
@@ -37,7 +37,10 @@ struct decider {
 	struct diskio *diskio; /* diskio_count of them */
 };
 
-/* The process' whole life; returns when it must end. */
+/* The main loop. Returns when the process must exit. */
 void decider_run(struct shm *m);
+
+/* Carry out d->actions. */
+void apply_actions(struct decider *d, uint64_t now_ms);
 
 #endif

@@ -30,7 +30,7 @@ void diskio_init(struct diskio *p, struct shm *m, uint32_t arbiter_index,
 	diskio_configure(p, policy);
 	p->poll_ms = policy->poll_ms;
 	p->several = policy->arbiter_count > 1;
-	/* A predecessor may have been killed between its request and the wake-up. */
+	/* The previous decider may have been killed after a request and before the wake-up. */
 	diskio_wake(p);
 }
 
@@ -39,7 +39,7 @@ static bool diskio_outstanding(const struct shm_io *io)
 	return atomic_load(&io->submitted) != atomic_load(&io->ended);
 }
 
-/* The worker certainly sees the request only after its next wake-up. */
+/* The caller must wake the worker afterwards. */
 static void diskio_submit(struct shm_io *io, uint64_t offset, uint32_t size)
 {
 	CHECK(!diskio_outstanding(io));
@@ -65,8 +65,8 @@ bool diskio_poll_hangs(const struct diskio *p, uint64_t now_ms)
 	return since != 0 && now_ms > since + p->poll_ms;
 }
 
-/* A round reads the same slots as the round before, as soon as its write is complete. So the
- * worker does both at once, which saves a wake-up on either side. It never reads before the
+/* After its write, a round usually reads the same slots as the previous round. So submit the read
+ * together with the write, which saves two wake-ups. The worker starts the read only when the
  * write has ended. */
 static void diskio_read_ahead(struct diskio *p)
 {
@@ -117,8 +117,8 @@ static void diskio_submit_read(struct diskio *p)
 	diskio_wake(p);
 }
 
-/* Is the read that went along with the write the one that the core asks for? A read from long ago,
- * because this process stood still, is of no use. */
+/* Can the read that was submitted with the write serve this request? It is too old if this
+ * process was paused meanwhile. */
 static bool diskio_was_read_ahead(const struct diskio *p, uint64_t mask, uint64_t now_ms)
 {
 	const struct shm_io *io = &p->shared->read;
@@ -172,9 +172,9 @@ static void diskio_decode(struct diskio *p)
 				&p->disk.facts, i, &p->slots[i]);
 }
 
-/* An emptied arbiter shows the slot of an added node as blank, and a blank slot verifies. With
- * several arbiters it would then count for a majority that has lost a block. So a blank slot counts
- * only if the header is still there afterwards.
+/* On an arbiter that was overwritten with zeros, the slot of a node that was added after disk init
+ * reads as valid and never written. With several arbiters, a majority could then miss that node's
+ * block. So a blank slot counts only if the header is still intact afterwards.
  * returns: the slots that need this check. */
 static uint64_t diskio_blank_slots(const struct diskio *p)
 {
@@ -240,7 +240,7 @@ static bool diskio_end_write(struct diskio *p, uint64_t now_ms, struct event *e)
 	if (io->rc == RC_GONE) {
 		/* The worker died and was reaped, so the kernel has finished its I/O. The block is
 		 * there or not, and cannot land later. Writing the same block again does no harm.
-		 * Its hold counts from the first attempt, which other nodes may have seen. */
+		 * The lease counts from the first attempt, which other nodes may have seen. */
 		p->write_repeated = true;
 		diskio_try_write(p, now_ms);
 		return false;
@@ -252,8 +252,8 @@ static bool diskio_end_write(struct diskio *p, uint64_t now_ms, struct event *e)
 	return true;
 }
 
-/* Has the worker opened the device, or given it up? A newly started decider uses a disk only when
- * nothing that its predecessor wrote can land any more. */
+/* Report that the worker has opened the arbiter, or has failed to. A new decider uses an arbiter
+ * only when no write of the previous decider can still reach it. */
 static bool diskio_open_changed(struct diskio *p, uint64_t now_ms, struct event *e)
 {
 	uint64_t failed_ms = atomic_load(&p->shared->write_failed_ms);
@@ -276,8 +276,7 @@ static bool diskio_open_changed(struct diskio *p, uint64_t now_ms, struct event 
 	if (failed_ms != 0 && now_ms < failed_ms + p->late_ms) {
 		if (!p->logged_late)
 			log_notice("device=%s: a write failed before this start and may still "
-				   "reach the "
-				   "disk: nothing is written for %llu ms (late_ms)",
+				   "reach the disk; waiting %llu ms (late_ms) before writing",
 				   disk.path,
 				   (unsigned long long)(failed_ms + p->late_ms - now_ms));
 		p->logged_late = true;

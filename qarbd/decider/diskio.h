@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The decider's side of one disk worker. Requests go through shared memory, and nothing here
+ * The decider's side of one arbiter's worker. Requests go through shared memory, and nothing here
  * waits. The outcomes become the core's events.
  */
 #ifndef QARBD_DECIDER_DISKIO_H
@@ -53,22 +53,22 @@ void diskio_init(struct diskio *p, struct shm *m, uint32_t arbiter_index,
 		 const struct policy *policy);
 /* Take over the times of a reloaded configuration. */
 void diskio_configure(struct diskio *p, const struct policy *policy);
-/* Is a poll outstanding for so long that no block may be written? */
+/* Has a poll been outstanding for so long that no block may be written? */
 bool diskio_poll_hangs(const struct diskio *p, uint64_t now_ms);
 void diskio_write(struct diskio *p, uint64_t token, uint8_t slot_index, uint8_t copy,
 		  const struct slot *s, uint64_t now_ms);
 void diskio_read(struct diskio *p, uint64_t token, uint64_t mask, uint64_t now_ms);
 
-/* Fill e with the next thing that happened to this disk.  returns: false when nothing did. */
+/* Fill e with the next event of this arbiter. returns: false if there is none. */
 bool diskio_next(struct diskio *p, uint64_t now_ms, struct event *e);
 
-/* returns: when to look again even without a wake-up; UINT64_MAX: no need. */
+/* returns: when diskio_next() must be called even without a wake-up; UINT64_MAX: never. */
 uint64_t diskio_deadline_ms(const struct diskio *p);
 
-/* corosync took a yes: a block that is still held back must not claim that nothing is cast. */
+/* corosync has accepted a yes, so a held-back block must not claim that no vote is cast. */
 void diskio_yes_came_late(struct diskio *p);
-/* Was a block held back by a poll that is over now? The report of that poll is already in the
- * queue. The core, and the block, must take it into account first. */
+/* Has the poll that held back a block returned? Then its report is in the queue, and must be
+ * processed before the block is written. */
 bool diskio_poll_ended(const struct diskio *p);
 
 #endif

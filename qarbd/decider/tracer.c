@@ -33,7 +33,7 @@ static void tracer_put(struct tracer *t, size_t length)
 	t->line[length] = '\n';
 	if (!queue_put(r, t->line, (uint32_t)length + 1))
 		t->broken = true;
-	/* The service sleeps until there is enough for a write. */
+	/* Wake the service only when the queue is half full. */
 	if (queue_waiting(r) > SHM_TRACE_SIZE / 2)
 		shm_wake(t->m, PROC_SERVICE);
 }
@@ -77,12 +77,10 @@ void tracer_step(struct tracer *t, const struct arb *a, const struct event *e,
 		tracer_put(t, traceline_write_event(&t->state, e, t->line, sizeof(t->line)));
 	for (uint32_t i = 0; i < actions->count && !t->broken; i++) {
 		const struct action *action = &actions->action[i];
-		const struct slot *block = action->type == ACTION_WRITE_SLOT
-						   ? &actions->block[action->arbiter_index]
-						   : NULL;
 
-		tracer_put(t, traceline_write_action(&t->state, action, block, t->line,
-						     sizeof(t->line)));
+		tracer_put(t, traceline_write_action(&t->state, action,
+						     &actions->block[action->arbiter_index],
+						     t->line, sizeof(t->line)));
 	}
 	tracer_renew(t, a);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The decider's side of the flight recorder. Every event and action goes as a line of text
- * into the queue that the service writes to disk. A trace begins with a `begin` line, or with a
+ * into the queue that the service writes to a file. A trace begins with a `begin` line, or with a
  * `snapshot` line that holds the whole state of the core. So any file that starts with one of them
  * can be replayed.
  */
@@ -14,14 +14,14 @@
 
 struct tracer {
 	struct shm *m;
-	bool broken; /* a line was lost: nothing more until a snapshot */
+	bool broken; /* a line was lost: write nothing until the next snapshot */
 	uint64_t snapshot_done;
 	struct traceline state;
 	char line[TRACELINE_SIZE];
 };
 
 void tracer_start(struct tracer *t, struct shm *m, const struct identity *me);
-/* in: a, after the step; e and its actions. */
+/* Record an event and its actions. in: a, the state after the step. */
 void tracer_step(struct tracer *t, const struct arb *a, const struct event *e,
 		 const struct actions *actions);
 

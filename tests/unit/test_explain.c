@@ -40,9 +40,9 @@ static void bad_words_are_refused_in_one_line(void **state)
 	refused(call(explain_main, "explain", "-c", conf, "--frob", NULL), 2, "'--frob'");
 	refused(call(explain_main, "explain", "-c", conf, "10/20", NULL), 2, "'10/20'");
 	refused(call(explain_main, "explain", "-c", conf, "-s", "10/50", NULL), 2,
-		"'50' is no node");
+		"'50' is not in the node list");
 	refused(call(explain_main, "explain", "-c", conf, "-s", "10/,20", NULL), 2,
-		"'' is no node");
+		"'' is not in the node list");
 	refused(call(explain_main, "explain", "-c", conf, "-s", "10,20/n1", NULL), 2,
 		"node 10 is given twice");
 	refused(call(explain_main, "explain", "-c", conf, "-w", "10", NULL), 2, "'10' is not ID=N");
@@ -235,7 +235,7 @@ static void fitness_decides_and_where_no_node_is_fit_nothing_changes(void **stat
 	assert_non_null(strstr(out, "10,20,30 wins by size"));
 	assert_int_equal(lines_of(out), 1);
 	refused(call(explain_main, "explain", "-c", conf, "-u", "5", NULL), 2,
-		"--unfit: '5' is no node");
+		"--unfit: '5' is not in the node list");
 }
 
 static void a_part_that_can_run_resources_wins_whatever_its_size(void **state)
@@ -254,7 +254,7 @@ static void a_part_that_can_run_resources_wins_whatever_its_size(void **state)
 			 0);
 	assert_non_null(strstr(out, "\"winner\": 1"));
 	refused(call(explain_main, "explain", "-c", conf, "-S", "5", NULL), 2,
-		"--standby: '5' is no node");
+		"--standby: '5' is not in the node list");
 }
 
 static void cold_start_keeps_out_parts_only_after_a_full_stop(void **state)
