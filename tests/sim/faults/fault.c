@@ -300,20 +300,6 @@ static void do_stores(struct world *w, enum op op, struct node *n, uint32_t para
 	}
 }
 
-static void do_list(struct world *w, enum op op, struct node *n)
-{
-	if (op == OP_LIST)
-		config_list(w, n);
-	else if (op == OP_ENLIST)
-		changes_enlist(w, n);
-	else if (op == OP_ENTER)
-		changes_enter(w, n);
-	else if (op == OP_RETIRE)
-		changes_retire(w, n);
-	else
-		changes_delist(w, n);
-}
-
 static void unfit(struct world *w, struct node *n, uint32_t ms)
 {
 	if (n->unfit == (ms != 0))
@@ -347,19 +333,6 @@ static void install(struct world *w, struct node *n)
 	TRACE(w, "node %u: the daemon is installed", n->id);
 	n->absent = false;
 	proc_start_daemon(w, n);
-}
-
-static void do_scene(struct world *w, enum op op, struct node *n, uint32_t param)
-{
-	if (op == OP_INSTALL) {
-		install(w, n);
-	} else if (op == OP_MAINTENANCE) {
-		fencing_allowed(w, param != 0, !w->evict.disabled);
-	} else if (op == OP_FENCING) {
-		fencing_allowed(w, w->evict.maintenance, param != 0);
-	} else {
-		CHECK(false);
-	}
 }
 
 void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint32_t stores)
@@ -459,11 +432,19 @@ void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint3
 		config_reload(w, n, param);
 		break;
 	case OP_LIST:
+		config_list(w, n);
+		break;
 	case OP_ENLIST:
+		changes_enlist(w, n);
+		break;
 	case OP_ENTER:
+		changes_enter(w, n);
+		break;
 	case OP_RETIRE:
+		changes_retire(w, n);
+		break;
 	case OP_DELIST:
-		do_list(w, op, n);
+		changes_delist(w, n);
 		break;
 	case OP_DEVICE:
 		vq_take_away(w, n, param);
@@ -478,37 +459,15 @@ void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint3
 		corruption_do(w, op, n, param, stores);
 		break;
 	case OP_INSTALL:
-	case OP_MAINTENANCE:
-	case OP_FENCING:
-		do_scene(w, op, n, param);
+		install(w, n);
 		break;
-	case OP_RANDOM:
-	case OP_PATTERN:
-	case OP_FLAP:
-	case OP_APART:
-	case OP_HOOK:
-	case OP_COMBINED:
-	case OP_BACK:
-	case OP_TAPE:
-	case OP_TROUBLE:
-	case OP_STALL_NODE:
-	case OP_STALL_ALL:
-	case OP_PATH_ERROR:
-	case OP_PATH_HANG:
-	case OP_PATH_LOST:
-	case OP_WRITE_FAULT:
-	case OP_SLOW:
-	case OP_READ_ONLY:
-	case OP_LINK:
-	case OP_WITNESS_PAUSE:
-	case OP_WITNESS_AWAY:
-	case OP_STORE_FAILS:
-	case OP_STORE_HANGS:
-	case OP_STORE_BACK:
-	case OP_STORE_SLOW:
-	case OP_STORE_EMPTY:
-	case OP_STORE_NEW:
-	case OP_COUNT:
+	case OP_MAINTENANCE:
+		fencing_allowed(w, param != 0, !w->evict.disabled);
+		break;
+	case OP_FENCING:
+		fencing_allowed(w, w->evict.maintenance, param != 0);
+		break;
+	default:
 		CHECK(false);
 	}
 }

@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* sim: what the nodes have agreed on is never lost (doc/protocol.md, section 4). */
-#include <stdlib.h>
-
-#include "base/check.h"
 #include "tests/sim/world/world.h"
 
 /* returns: NULL: no block had this value yet. */
@@ -16,11 +13,7 @@ static struct proposal *find(const struct proposals *p, const struct proposal_id
 
 static struct proposal *add(struct proposals *p, const struct slot *s)
 {
-	if (p->count == p->room) {
-		p->room = p->room != 0 ? 2 * p->room : 64;
-		p->list = realloc(p->list, p->room * sizeof(*p->list));
-		CHECK(p->list != NULL);
-	}
+	GROW(p->list, p->count, p->room);
 	p->list[p->count] = (struct proposal){ .bal = s->bal, .grant = s->value.grant.number };
 	return &p->list[p->count++];
 }

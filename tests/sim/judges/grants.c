@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* sim: the grants that were on the disk. */
-#include <stdlib.h>
 #include <string.h>
 
-#include "base/check.h"
 #include "tests/sim/world/world.h"
 
 const struct granted *grants_find(const struct world *w, const struct proposal_id *number)
@@ -83,11 +81,7 @@ void grants_landed(struct world *w, const struct worker *k, const struct slot *s
 	}
 	w->cover[COVER_PENDING] += s->value.pending != 0;
 	new_grant(w, k, &s->value);
-	if (g->count == g->room) {
-		g->room = g->room != 0 ? 2 * g->room : 64;
-		g->list = realloc(g->list, g->room * sizeof(*g->list));
-		CHECK(g->list != NULL);
-	}
+	GROW(g->list, g->count, g->room);
 	g->list[g->count].grant = s->value.grant;
 	g->list[g->count++].pending = s->value.pending;
 }

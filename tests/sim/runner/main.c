@@ -23,7 +23,7 @@ static int usage(void)
 	return 2;
 }
 
-static bool number(const char *text, uint64_t *value)
+static bool parse_number(const char *text, uint64_t *value)
 {
 	char *end;
 
@@ -32,96 +32,87 @@ static bool number(const char *text, uint64_t *value)
 	return errno == 0 && *text != '\0' && *end == '\0';
 }
 
-static bool option_value(struct options *o, const char *name, const char *value)
-{
-	bool arbiters = strcmp(name, "--arbiters") == 0 || strcmp(name, "--stores") == 0;
-	uint64_t n = 0;
+/* A row has `value`, `count` or `text` if the option takes an argument. */
+struct option_row {
+	const char *name;
+	bool *given;
+	const char **text;
+	uint64_t *value;
+	uint32_t *count, max; /* from 1 to max */
+};
 
-	if (strcmp(name, "--golden") == 0) {
-		o->golden = value;
+static bool take_argument(struct options *o, const struct option_row *row, const char *text)
+{
+	uint64_t n;
+
+	if (row->text != NULL) {
+		*row->text = text;
 		return true;
 	}
-	if (strcmp(name, "--stories") == 0) {
-		o->stories = value;
-		return true;
-	}
-	if (strcmp(name, "--mutant") == 0) {
-		o->mutant = value;
-		return true;
-	}
-	if (strcmp(name, "--only") == 0) {
-		o->only = value;
-		return true;
-	}
-	if (strcmp(name, "--class") == 0) {
-		for (int i = 0; i <= CLASS_PRIVATE; i++)
-			if (strcmp(value, runs_class[i]) == 0)
-				o->class = i;
-		return o->class >= 0;
-	}
-	if (arbiters && strcmp(value, "any") == 0) {
+	if (row->count == &o->stores && strcmp(text, "any") == 0) {
 		o->stores_any = true;
 		return true;
 	}
-	if (!number(value, &n))
+	if (row->value != NULL)
+		return parse_number(text, row->value);
+	if (!parse_number(text, &n) || n < 1 || n > row->max)
 		return false;
-	if (strcmp(name, "--seed") == 0 || strcmp(name, "--reduce") == 0) {
-		o->seed = n;
-		o->reduce = strcmp(name, "--reduce") == 0;
-		o->seeded = true;
-	} else if (strcmp(name, "--runs") == 0) {
-		o->runs = n;
-	} else if (strcmp(name, "--first-seed") == 0) {
-		o->first = n;
-	} else if (strcmp(name, "--jobs") == 0 && n >= 1 && n <= 16) {
-		o->jobs = (uint32_t)n;
-	} else if (arbiters && n >= 1 && n <= ARBITERS_MAX) {
-		o->stores = (uint32_t)n;
-	} else if (strcmp(name, "--nodes") == 0 && n >= 1 && n <= NODES_MAX) {
-		o->nodes = (uint32_t)n;
-	} else if (strcmp(name, "--nodes-from") == 0 && n >= 1 && n <= NODES_MAX) {
-		o->nodes_from = (uint32_t)n;
-	} else if (strcmp(name, "--nodes-to") == 0 && n >= 1 && n <= NODES_MAX) {
-		o->nodes_to = (uint32_t)n;
-	} else {
-		return false;
-	}
+	*row->count = (uint32_t)n;
 	return true;
 }
 
 static bool parse(struct options *o, int argc, char **argv)
 {
+	const char *class = NULL;
+	const struct option_row rows[] = {
+		{ "--verbose", .given = &o->verbose },
+		{ "--coverage", .given = &o->coverage },
+		{ "--digest", .given = &o->digest },
+		{ "--mutants", .given = &o->mutants },
+		{ "--bench", .given = &o->bench },
+		{ "--selftest", .given = &o->selftest },
+		{ "--list", .given = &o->list },
+		{ "--witness", .given = &o->witness },
+		{ "--plain", .given = &o->plain },
+		{ "--small", .given = &o->small },
+		{ "--update", .given = &o->update },
+		{ "--golden", .text = &o->golden },
+		{ "--stories", .text = &o->stories },
+		{ "--mutant", .text = &o->mutant },
+		{ "--only", .text = &o->only },
+		{ "--class", .text = &class },
+		{ "--seed", .given = &o->seeded, .value = &o->seed },
+		{ "--reduce", .given = &o->reduce, .value = &o->seed },
+		{ "--runs", .value = &o->runs },
+		{ "--first-seed", .value = &o->first },
+		{ "--jobs", .count = &o->jobs, .max = 16 },
+		{ "--arbiters", .count = &o->stores, .max = ARBITERS_MAX },
+		{ "--stores", .count = &o->stores, .max = ARBITERS_MAX },
+		{ "--nodes", .count = &o->nodes, .max = NODES_MAX },
+		{ "--nodes-from", .count = &o->nodes_from, .max = NODES_MAX },
+		{ "--nodes-to", .count = &o->nodes_to, .max = NODES_MAX },
+		{ 0 },
+	};
+
 	for (int i = 1; i < argc; i++) {
-		if (strcmp(argv[i], "--verbose") == 0)
-			o->verbose = true;
-		else if (strcmp(argv[i], "--coverage") == 0)
-			o->coverage = true;
-		else if (strcmp(argv[i], "--mutants") == 0)
-			o->mutants = true;
-		else if (strcmp(argv[i], "--bench") == 0)
-			o->bench = true;
-		else if (strcmp(argv[i], "--selftest") == 0)
-			o->selftest = true;
-		else if (strcmp(argv[i], "--digest") == 0)
-			o->digest = true;
-		else if (strcmp(argv[i], "--list") == 0)
-			o->list = true;
-		else if (strcmp(argv[i], "--witness") == 0)
-			o->witness = true;
-		else if (strcmp(argv[i], "--plain") == 0)
-			o->plain = true;
-		else if (strcmp(argv[i], "--small") == 0)
-			o->small = true;
-		else if (strcmp(argv[i], "--update") == 0)
-			o->update = true;
-		else if (argv[i][0] != '-' && o->story == NULL)
+		const struct option_row *row = rows;
+
+		while (row->name != NULL && strcmp(row->name, argv[i]) != 0)
+			row++;
+		if (row->name == NULL && (argv[i][0] == '-' || o->story != NULL))
+			return false;
+		if (row->name == NULL)
 			o->story = argv[i];
-		else if (i + 1 < argc && option_value(o, argv[i], argv[i + 1]))
-			i++;
-		else
+		if (row->given != NULL)
+			*row->given = true;
+		if ((row->text != NULL || row->value != NULL || row->count != NULL) &&
+		    (++i == argc || !take_argument(o, row, argv[i])))
 			return false;
 	}
-	return true;
+	for (int i = 0; i <= CLASS_PRIVATE && class != NULL; i++)
+		if (strcmp(class, runs_class[i]) == 0)
+			o->class = i;
+	return class == NULL || o->class >= 0;
 }
 
 static int one_seed(const struct options *o)
@@ -141,15 +132,6 @@ static int one_seed(const struct options *o)
 	return 1;
 }
 
-/* Speed of two-node schedules on one core. */
-static int bench(struct options *o)
-{
-	o->jobs = 1;
-	o->nodes = 2;
-	o->runs = 1000;
-	return runs_many(o) ? 0 : 1;
-}
-
 int main(int argc, char **argv)
 {
 	struct options o = { .first = 1,
@@ -158,8 +140,8 @@ int main(int argc, char **argv)
 			     .class = -1,
 			     .stories = "tests/sim/stories" };
 
-	/* The next schedule needs the memory that this one frees. To return it to the kernel,
-	 * which clears it again, took a quarter of the time. */
+	/* Keep freed memory for the next schedule. Returning it to the kernel costs a quarter of
+	 * the run time. */
 	mallopt(M_TRIM_THRESHOLD, 1 << 30);
 	mallopt(M_MMAP_THRESHOLD, 32 << 20);
 	if (!parse(&o, argc, argv) || (o.only != NULL && (!o.seeded || o.reduce)))
@@ -183,8 +165,11 @@ int main(int argc, char **argv)
 		return reduce_run(&o);
 	if (o.seeded)
 		return o.only != NULL ? reduce_only(&o) : one_seed(&o);
-	if (o.bench)
-		return bench(&o);
+	if (o.bench) {
+		o.jobs = 1;
+		o.nodes = 2;
+		o.runs = 1000;
+	}
 	if (o.mutants)
 		return mutants_run(&o) ? 0 : 1;
 	if (o.runs != 0)

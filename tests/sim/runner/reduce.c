@@ -12,7 +12,6 @@
 #include "tests/sim/runner/runs.h"
 #include "tests/sim/runner/tape.h"
 #include "model/config_key.h"
-#include "wire/tracename.h"
 
 /* ---- as a story ---- */
 
@@ -46,16 +45,6 @@ static void tell_parts(FILE *out, const struct world *w, uint64_t ms)
 	fputc('\n', out);
 }
 
-static bool has_number(enum op op)
-{
-	return op == OP_STOP_ALL || op == OP_FREEZE || op == OP_CS_RESTART || op == OP_HANG_IPC ||
-	       op == OP_STALL_NODE || op == OP_STALL_ALL || op == OP_PATH_ERROR ||
-	       op == OP_PATH_HANG || op == OP_PATH_LOST || op == OP_WRITE_FAULT ||
-	       op == OP_HELLO_LOST || op == OP_WEIGHT || op == OP_UNFIT || op == OP_RELOAD ||
-	       op == OP_DEVICE || op == OP_ROT || op == OP_SLOW || op == OP_STORE_FAILS ||
-	       op == OP_STORE_HANGS || op == OP_STORE_SLOW || op == OP_CUT_AT_YES;
-}
-
 static bool of_network(enum op op)
 {
 	return op == OP_SPLIT || op == OP_RESPLIT || op == OP_ISOLATE || op == OP_APART_NOW ||
@@ -79,7 +68,6 @@ static const char *const list_change[] = { "reloads the node list", "is added to
 static void tell_fault(FILE *out, const struct world *w, const struct fault *f)
 {
 	enum op op = f->op == OP_CS_LEAVE ? OP_CS_RESTART : f->op;
-	const char *const *name;
 	uint64_t ms = w->now / 1000;
 
 	if (of_network(f->op))
@@ -96,14 +84,14 @@ static void tell_fault(FILE *out, const struct world *w, const struct fault *f)
 	if (op == OP_SLOT_BACK)
 		fputs("# in the schedule the slot of this node alone\n", out);
 	fprintf(out, "%llu %s", (unsigned long long)ms,
-		story_word(op == OP_SLOT_BACK ? OP_DISK_BACK : op));
-	if (!story_of_all(op))
+		story_op[op == OP_SLOT_BACK ? OP_DISK_BACK : op].word);
+	if (!story_op[op].no_node)
 		fprintf(out, " %u", f->node + 1);
 	if (op == OP_KILL)
 		fprintf(out, " %s", proc_name[f->param]);
-	else if (story_names(op, &name) != 0)
-		fprintf(out, " %s %u", name[f->param % 8], f->param / 8);
-	else if (has_number(op))
+	else if (story_op[op].names != NULL)
+		fprintf(out, " %s %u", story_op[op].names[f->param % 8], f->param / 8);
+	else if (story_op[op].number)
 		fprintf(out, " %u", f->param);
 	if (w->stores > 1 && f->stores != 0)
 		tell_stores(out, " store", f->stores);
@@ -111,59 +99,23 @@ static void tell_fault(FILE *out, const struct world *w, const struct fault *f)
 		fputc('\n', out);
 }
 
-static void tell_each(FILE *out, const char *word, const struct world *w,
-		      uint32_t (*number)(const struct node *n), uint32_t usual)
+static void tell_nodes(FILE *out, const struct world *w)
 {
-	bool unusual = false;
-
+	fputs("votes", out);
 	for (uint32_t i = 0; i < w->nodes; i++)
-		unusual |= number(&w->node[i]) != usual;
-	if (!unusual)
-		return;
-	fprintf(out, "%s", word);
+		fprintf(out, " %u", w->node[i].votes);
+	fputs("\nworkload", out);
 	for (uint32_t i = 0; i < w->nodes; i++)
-		fprintf(out, " %u", number(&w->node[i]));
+		fprintf(out, " %u", w->node[i].weight);
 	fputc('\n', out);
-}
-
-static uint32_t votes(const struct node *n)
-{
-	return n->votes;
-}
-
-static uint32_t weight(const struct node *n)
-{
-	return n->weight;
-}
-
-static void tell_those(FILE *out, const char *word, const struct world *w,
-		       bool (*is)(const struct node *n))
-{
-	bool any = false;
-
 	for (uint32_t i = 0; i < w->nodes; i++) {
-		if (!is(&w->node[i]))
-			continue;
-		fprintf(out, "%s %u", any ? "" : word, i + 1);
-		any = true;
+		if (w->node[i].standby)
+			fprintf(out, "standby %u\n", i + 1);
+		if (w->node[i].absent)
+			fprintf(out, "absent %u\n", i + 1);
+		if (w->node[i].device.unregistered)
+			fprintf(out, "unregistered %u\n", i + 1);
 	}
-	if (any)
-		fputc('\n', out);
-}
-
-static bool absent(const struct node *n)
-{
-	return n->absent;
-}
-
-static bool unregistered(const struct node *n)
-{
-	return n->device.unregistered;
-}
-
-static bool standby(const struct node *n)
-{
-	return n->standby;
 }
 
 static void tell_policy(FILE *out, const struct world *w)
@@ -184,7 +136,6 @@ static void tell_policy(FILE *out, const struct world *w)
 	if (p->evict_cut_off != CUT_OFF_AUTO)
 		fprintf(out, "evict-cut-off %s\n",
 			config_key_word(KEY_evict_cut_off, p->evict_cut_off));
-	tell_those(out, "standby", w, standby);
 	if (p->evict)
 		fprintf(out, "evict %u\n", p->evict_after_ms);
 	if (p->evict && p->evict_on_score)
@@ -217,10 +168,7 @@ static void tell_cluster(FILE *out, const struct world *w)
 	if (w->witnesses != 0)
 		tell_stores(out, "witness", w->witnesses);
 	tell_policy(out, w);
-	tell_each(out, "votes", w, votes, 1);
-	tell_each(out, "workload", w, weight, 0);
-	tell_those(out, "absent", w, absent);
-	tell_those(out, "unregistered", w, unregistered);
+	tell_nodes(out, w);
 	fputs("0 start\n", out);
 	if (w->evict.maintenance)
 		fputs("0 maintenance 1\n", out);

@@ -226,7 +226,7 @@ static void run_range(const struct options *o, uint64_t first, uint64_t step, ui
 static bool share(const struct options *o, bool stop, struct result *total)
 {
 	int pipes[16][2];
-	uint32_t jobs = o->jobs > 16 ? 16 : o->jobs;
+	uint32_t jobs = o->jobs;
 	/* A failed CHECK() ends a process without a word. */
 	uint64_t *running = mmap(NULL, jobs * sizeof(*running), PROT_READ | PROT_WRITE,
 				 MAP_SHARED | MAP_ANONYMOUS, -1, 0);

@@ -62,10 +62,17 @@ bool mutants_run(const struct options *o);
 
 /* ---- story.c ---- */
 
-const char *story_word(enum op op); /* for it, in a story; NULL: there is none */
-bool story_of_all(enum op op);	    /* it happens to no one node */
-/* returns: how many names there are for op's parameter % 8, the rest being ms; 0: it has none. */
-uint32_t story_names(enum op op, const char *const **name);
+/* How a story writes an operation. */
+struct story_op {
+	const char *word; /* NULL: stories do not have it */
+	bool no_node;	  /* it does not happen to one node */
+	bool number;	  /* a number follows */
+	/* One of these names follows. It stands for param % 8, and the rest of param is in ms. */
+	const char *const *names;
+	uint32_t name_count;
+};
+
+extern const struct story_op story_op[OP_COUNT];
 int story_run(const char *path, const char *golden, bool update, bool verbose);
 
 /* ---- selftest.c ---- */

@@ -39,71 +39,63 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/number.h"
 #include "base/util.h"
 #include "model/timing.h"
 #include "tests/sim/runner/runs.h"
 #include "model/config_key.h"
-#include "wire/tracename.h"
 
-static const struct {
-	const char *name;
-	enum op op;
-} op_name[] = {
-	{ "split", OP_SPLIT },
-	{ "merge", OP_MERGE },
-	{ "workload", OP_WEIGHT },
-	{ "path-lost", OP_PATH_LOST },
-	{ "power-off", OP_POWER_OFF },
-	{ "power-on", OP_POWER_ON },
-	{ "kill", OP_KILL },
-	{ "kill-all", OP_KILL_ALL },
-	{ "start-daemon", OP_START },
-	{ "stop", OP_STOP },
-	{ "stop-all", OP_STOP_ALL },
-	{ "freeze", OP_FREEZE },
-	{ "suspend", OP_SUSPEND },
-	{ "pause", OP_PAUSE },
-	{ "forget", OP_FORGET },
-	{ "corosync-restart", OP_CS_RESTART },
-	{ "hang-ipc", OP_HANG_IPC },
-	{ "unfit", OP_UNFIT },
-	{ "leave", OP_LEAVE },
-	{ "stall", OP_STALL_NODE },
-	{ "stall-all", OP_STALL_ALL },
-	{ "path-error", OP_PATH_ERROR },
-	{ "path-hang", OP_PATH_HANG },
-	{ "write-fault", OP_WRITE_FAULT },
-	{ "cut-at-yes", OP_CUT_AT_YES },
-	{ "hello-lost", OP_HELLO_LOST },
-	{ "delay-install", OP_DELAY_INSTALL },
-	{ "reload", OP_RELOAD },
-	{ "unregister", OP_DEVICE },
-	{ "install", OP_INSTALL },
-	{ "disk-save", OP_DISK_SAVE },
-	{ "disk-put-back", OP_DISK_BACK },
-	{ "rot", OP_ROT },
-	{ "slow", OP_SLOW },
-	{ "read-only", OP_READ_ONLY },
-	{ "maintenance", OP_MAINTENANCE },
-	{ "fencing", OP_FENCING },
-	{ "link", OP_LINK },
-	{ "witness", OP_WITNESS_AWAY },
-	{ "witness-pause", OP_WITNESS_PAUSE },
-	{ "store-fails", OP_STORE_FAILS },
-	{ "store-hangs", OP_STORE_HANGS },
-	{ "store-back", OP_STORE_BACK },
-	{ "store-slow", OP_STORE_SLOW },
-	{ "store-empty", OP_STORE_EMPTY },
-	{ "store-new", OP_STORE_NEW },
+const struct story_op story_op[OP_COUNT] = {
+	[OP_SPLIT] = { .word = "split" },
+	[OP_MERGE] = { .word = "merge", .no_node = true },
+	[OP_WEIGHT] = { .word = "workload", .number = true },
+	[OP_PATH_LOST] = { .word = "path-lost", .number = true },
+	[OP_POWER_OFF] = { .word = "power-off" },
+	[OP_POWER_ON] = { .word = "power-on" },
+	[OP_KILL] = { .word = "kill", .names = proc_name, .name_count = PROC_COUNT },
+	[OP_KILL_ALL] = { .word = "kill-all" },
+	[OP_START] = { .word = "start-daemon" },
+	[OP_STOP] = { .word = "stop", .names = proc_name, .name_count = PROC_COUNT },
+	[OP_STOP_ALL] = { .word = "stop-all", .number = true },
+	[OP_FREEZE] = { .word = "freeze", .number = true },
+	[OP_SUSPEND] = { .word = "suspend", .number = true },
+	[OP_PAUSE] = { .word = "pause", .number = true },
+	[OP_FORGET] = { .word = "forget" },
+	[OP_CS_RESTART] = { .word = "corosync-restart", .number = true },
+	[OP_HANG_IPC] = { .word = "hang-ipc", .number = true },
+	[OP_UNFIT] = { .word = "unfit", .number = true },
+	[OP_LEAVE] = { .word = "leave" },
+	[OP_STALL_NODE] = { .word = "stall", .number = true },
+	[OP_STALL_ALL] = { .word = "stall-all", .no_node = true, .number = true },
+	[OP_PATH_ERROR] = { .word = "path-error", .number = true },
+	[OP_PATH_HANG] = { .word = "path-hang", .number = true },
+	[OP_WRITE_FAULT] = { .word = "write-fault", .number = true },
+	[OP_CUT_AT_YES] = { .word = "cut-at-yes", .number = true },
+	[OP_HELLO_LOST] = { .word = "hello-lost", .number = true },
+	[OP_DELAY_INSTALL] = { .word = "delay-install" },
+	[OP_RELOAD] = { .word = "reload", .number = true },
+	[OP_DEVICE] = { .word = "unregister", .number = true },
+	[OP_INSTALL] = { .word = "install" },
+	[OP_DISK_SAVE] = { .word = "disk-save", .no_node = true },
+	[OP_DISK_BACK] = { .word = "disk-put-back", .no_node = true },
+	[OP_ROT] = { .word = "rot", .number = true },
+	[OP_SLOW] = { .word = "slow", .number = true },
+	[OP_READ_ONLY] = { .word = "read-only", .number = true },
+	[OP_MAINTENANCE] = { .word = "maintenance", .no_node = true, .number = true },
+	[OP_FENCING] = { .word = "fencing", .no_node = true, .number = true },
+	[OP_LINK] = { .word = "link", .names = link_fault_name, .name_count = LINK_FAULTS },
+	[OP_WITNESS_AWAY] = { .word = "witness",
+			      .no_node = true,
+			      .names = witness_return_name,
+			      .name_count = RETURNS },
+	[OP_WITNESS_PAUSE] = { .word = "witness-pause", .no_node = true, .number = true },
+	[OP_STORE_FAILS] = { .word = "store-fails", .no_node = true, .number = true },
+	[OP_STORE_HANGS] = { .word = "store-hangs", .no_node = true, .number = true },
+	[OP_STORE_BACK] = { .word = "store-back", .no_node = true },
+	[OP_STORE_SLOW] = { .word = "store-slow", .no_node = true, .number = true },
+	[OP_STORE_EMPTY] = { .word = "store-empty", .no_node = true },
+	[OP_STORE_NEW] = { .word = "store-new", .no_node = true },
 };
-
-const char *story_word(enum op op)
-{
-	for (size_t i = 0; i < ARRAY_SIZE(op_name); i++)
-		if (op_name[i].op == op)
-			return op_name[i].name;
-	return NULL;
-}
 
 struct story {
 	struct world *w;
@@ -113,10 +105,9 @@ struct story {
 	char tie[16];
 	uint32_t votes[NODES_MAX], weight[NODES_MAX];
 	uint64_t absent, unregistered, unlisted, standby; /* by node id - 1 */
-	enum self_act on_loss;
-	uint32_t cut_off, cold_start;
+	uint32_t on_loss, cut_off, cold_start, algorithm;
 	bool notes; /* with what the core logs */
-	bool open, ended, private, ffsplit, wait_for_all, on_score, ahead;
+	bool open, ended, private, wait_for_all, on_score, ahead;
 	uint32_t stores, witnesses; /* witnesses: by bit */
 	struct lone lone;
 	uint32_t at; /* the stores that a line names, by bit; 0: all */
@@ -176,7 +167,7 @@ static bool set_up(struct story *s, FILE *out)
 	w->plan.phase = 1;
 	s->open = true;
 	w->wait_for_all = s->wait_for_all;
-	w->policy.algorithm = s->ffsplit ? ALGORITHM_FFSPLIT : ALGORITHM_LMS;
+	w->policy.algorithm = (enum algorithm)s->algorithm;
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		w->node[i].votes = s->votes[i] != 0 ? s->votes[i] : 1;
 		w->node[i].weight = s->weight[i];
@@ -192,7 +183,7 @@ static bool set_up(struct story *s, FILE *out)
 	w->policy.poll_ahead = s->ahead;
 	w->policy.outage_ms = s->outage_ms;
 	w->policy.on_poison = SELF_REBOOT;
-	w->policy.on_loss = s->on_loss;
+	w->policy.on_loss = (enum self_act)s->on_loss;
 	w->policy.evict_cut_off = (enum cut_off)s->cut_off;
 	w->policy.cold_start = (enum cold_start)s->cold_start;
 	w->evict.dog_ms = s->watchdog_ms;
@@ -202,14 +193,6 @@ static bool set_up(struct story *s, FILE *out)
 		w->policy.tie_breaker = TIE_NODE;
 		w->policy.tie_node_id = (uint32_t)strtoul(s->tie, NULL, 10);
 	}
-	return true;
-}
-
-/* One number for each node, by node id. */
-static bool numbers(uint32_t *to, const char *word)
-{
-	for (uint32_t i = 0; word != NULL && i < NODES_MAX; i++, word = strtok(NULL, " \t"))
-		to[i] = (uint32_t)strtoul(word, NULL, 10);
 	return true;
 }
 
@@ -226,7 +209,7 @@ static bool ids(struct story *s, uint64_t *mask, const char *word)
 }
 
 /* Numbers of stores from 1, by bit. */
-static bool stores(const struct story *s, uint32_t *mask, const char *word)
+static bool store_list(const struct story *s, uint32_t *mask, const char *word)
 {
 	for (; word != NULL; word = strtok(NULL, " \t")) {
 		unsigned long number = strtoul(word, NULL, 10);
@@ -238,99 +221,92 @@ static bool stores(const struct story *s, uint32_t *mask, const char *word)
 	return *mask != 0 || bad(s, "a store is missing", "store");
 }
 
-static bool one_of(const struct story *s, const char *const *names, uint32_t count,
-		   const char *word, uint32_t *index)
+/* A row has one of `number` (from min to max), `yes`, `ids` and `each`. With `words`, the number is
+ * the index of a word. */
+struct setting {
+	const char *key;
+	uint32_t *number, min, max;
+	const char *const *words;
+	bool *yes;
+	uint64_t *ids;
+	uint32_t *each; /* a number for each node */
+};
+
+static bool take_setting(struct story *s, const struct setting *row, const char *word)
 {
-	for (*index = 0; *index < count; ++*index)
-		if (strcmp(names[*index], word) == 0)
-			return true;
-	return bad(s, "no such word here", word);
+	uint64_t n = 0;
+
+	if (row->ids != NULL)
+		return ids(s, row->ids, word);
+	if (row->yes != NULL) {
+		*row->yes = strcmp(word, "yes") == 0;
+		return *row->yes || strcmp(word, "no") == 0 || bad(s, "must be yes or no", word);
+	}
+	if (row->each != NULL) {
+		for (uint32_t i = 0; word != NULL && i < NODES_MAX; i++, word = strtok(NULL, " \t"))
+			row->each[i] = (uint32_t)strtoul(word, NULL, 10);
+		return true;
+	}
+	while (row->words != NULL && n <= row->max && strcmp(row->words[n], word) != 0)
+		n++;
+	if ((row->words == NULL && !number_read(word, row->max, &n)) || n < row->min ||
+	    n > row->max)
+		return bad(s, "invalid value", word);
+	*row->number = (uint32_t)n;
+	return true;
 }
+
+#define WORD(member, key, last)                                                                    \
+	.number = &s->member, .words = config_keys[KEY_##key].words, .max = (last)
 
 static bool setting(struct story *s, const char *key, const char *value)
 {
+	const struct setting rows[] = {
+		{ "nodes", .number = &s->nodes, .min = 1, .max = NODES_MAX },
+		{ "stores", .number = &s->stores, .min = 1, .max = ARBITERS_MAX },
+		{ "slots", .number = &s->slots, .min = 1, .max = NODES_MAX },
+		{ "timing", .number = &s->timing, .max = CLUSTER_TIMINGS - 1 },
+		{ "seed", .number = &s->seed, .max = UINT32_MAX },
+		{ "evict", .number = &s->evict_after_ms, .min = 1, .max = UINT32_MAX },
+		{ "watchdog", .number = &s->watchdog_ms, .min = 1, .max = UINT32_MAX },
+		{ "outage", .number = &s->outage_ms, .min = 1, .max = UINT32_MAX },
+		{ "algorithm", WORD(algorithm, algorithm, ALGORITHM_FFSPLIT) },
+		{ "on-loss", WORD(on_loss, on_loss, SELF_REBOOT) },
+		{ "evict-cut-off", WORD(cut_off, evict_cut_off, CUT_OFF_OFF) },
+		{ "cold-start", WORD(cold_start, cold_start, COLD_START_ALL) },
+		{ "wait-for-all", .yes = &s->wait_for_all },
+		{ "ahead", .yes = &s->ahead },
+		{ "evict-on-score", .yes = &s->on_score },
+		{ "private", .yes = &s->private },
+		{ "unlisted", .ids = &s->unlisted },
+		{ "standby", .ids = &s->standby },
+		{ "absent", .ids = &s->absent },
+		{ "unregistered", .ids = &s->unregistered },
+		{ "votes", .each = s->votes },
+		{ "workload", .each = s->weight },
+	};
+
 	if (s->open)
-		return bad(s, "too late for a setting", key);
+		return bad(s, "settings must come before the first time", key);
 	if (value == NULL)
 		return bad(s, "a value is missing", key);
-	if (strcmp(key, "nodes") == 0) {
-		s->nodes = (uint32_t)strtoul(value, NULL, 10);
-		return (s->nodes >= 1 && s->nodes <= NODES_MAX) || bad(s, "1 to 64 nodes", value);
-	}
-	if (strcmp(key, "timing") == 0) {
-		s->timing = (uint32_t)strtoul(value, NULL, 10);
-		return s->timing < CLUSTER_TIMINGS || bad(s, "no such timing", value);
-	}
-	if (strcmp(key, "evict") == 0) {
-		s->evict_after_ms = (uint32_t)strtoul(value, NULL, 10);
-		return s->evict_after_ms > 0 || bad(s, "milliseconds", value);
-	}
-	if (strcmp(key, "watchdog") == 0) {
-		s->watchdog_ms = (uint32_t)strtoul(value, NULL, 10);
-		return s->watchdog_ms > 0 || bad(s, "milliseconds", value);
-	}
-	if (strcmp(key, "outage") == 0) {
-		s->outage_ms = (uint32_t)strtoul(value, NULL, 10);
-		return s->outage_ms > 0 || bad(s, "milliseconds", value);
-	}
-	if (strcmp(key, "slots") == 0) {
-		s->slots = (uint32_t)strtoul(value, NULL, 10);
-		return s->slots > 0 || bad(s, "not a number of slots", value);
-	}
-	if (strcmp(key, "on-loss") == 0) {
-		s->on_loss = strcmp(value, "stop") == 0 ? SELF_STOP : SELF_REBOOT;
-		return true;
-	}
-	if (strcmp(key, "stores") == 0) {
-		s->stores = (uint32_t)strtoul(value, NULL, 10);
-		return (s->stores >= 1 && s->stores <= ARBITERS_MAX) ||
-		       bad(s, "1 to 7 stores", value);
-	}
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
+		if (strcmp(key, rows[i].key) == 0)
+			return take_setting(s, &rows[i], value);
 	if (strcmp(key, "witness") == 0) {
 		s->witnesses = strcmp(value, "yes") == 0 ? UINT32_MAX : 0;
-		return s->witnesses != 0 || stores(s, &s->witnesses, value);
+		return s->witnesses != 0 || store_list(s, &s->witnesses, value);
 	}
 	if (strcmp(key, "private-store") == 0 || strcmp(key, "other-store") == 0) {
 		s->lone.node = (uint32_t)strtoul(value, NULL, 10);
 		s->lone.others = strcmp(key, "other-store") == 0;
 		return s->lone.node >= 1 && s->lone.node <= s->nodes
-			       ? stores(s, &s->lone.stores, strtok(NULL, " \t"))
+			       ? store_list(s, &s->lone.stores, strtok(NULL, " \t"))
 			       : bad(s, "no such node", value);
 	}
-	if (strcmp(key, "evict-cut-off") == 0)
-		return one_of(s, config_keys[KEY_evict_cut_off].words, CUT_OFF_OFF + 1, value,
-			      &s->cut_off);
-	if (strcmp(key, "cold-start") == 0)
-		return one_of(s, config_keys[KEY_cold_start].words, COLD_START_ALL + 1, value,
-			      &s->cold_start);
-	if (strcmp(key, "unlisted") == 0)
-		return ids(s, &s->unlisted, value);
-	if (strcmp(key, "votes") == 0)
-		return numbers(s->votes, value);
-	if (strcmp(key, "workload") == 0)
-		return numbers(s->weight, value);
-	if (strcmp(key, "standby") == 0)
-		return ids(s, &s->standby, value);
-	if (strcmp(key, "absent") == 0)
-		return ids(s, &s->absent, value);
-	if (strcmp(key, "unregistered") == 0)
-		return ids(s, &s->unregistered, value);
-	if (strcmp(key, "algorithm") == 0)
-		s->ffsplit = strcmp(value, "ffsplit") == 0;
-	else if (strcmp(key, "wait-for-all") == 0)
-		s->wait_for_all = strcmp(value, "yes") == 0;
-	else if (strcmp(key, "ahead") == 0)
-		s->ahead = strcmp(value, "yes") == 0;
-	else if (strcmp(key, "evict-on-score") == 0)
-		s->on_score = strcmp(value, "yes") == 0;
-	else if (strcmp(key, "seed") == 0)
-		s->seed = (uint32_t)strtoul(value, NULL, 10);
-	else if (strcmp(key, "tie") == 0)
-		snprintf(s->tie, sizeof(s->tie), "%s", value);
-	else if (strcmp(key, "private") == 0)
-		s->private = strcmp(value, "yes") == 0;
-	else
+	if (strcmp(key, "tie") != 0)
 		return bad(s, "unknown word", key);
+	snprintf(s->tie, sizeof(s->tie), "%s", value);
 	return true;
 }
 
@@ -379,17 +355,6 @@ static bool expect(struct story *s, const char *what)
 	return true;
 }
 
-uint32_t story_names(enum op op, const char *const **name)
-{
-	*name = op == OP_LINK		? link_fault_name
-		: op == OP_WITNESS_AWAY ? witness_return_name
-					: proc_name;
-	return op == OP_LINK			? (uint32_t)LINK_FAULTS
-	       : op == OP_WITNESS_AWAY		? (uint32_t)RETURNS
-	       : op == OP_KILL || op == OP_STOP ? (uint32_t)PROC_COUNT
-						: 0;
-}
-
 /* out: the next word, or NULL at the end of the line.  "store 1 2" ends it, too. */
 static bool next_word(struct story *s, const char **word)
 {
@@ -397,14 +362,14 @@ static bool next_word(struct story *s, const char **word)
 	if (*word == NULL || strcmp(*word, "store") != 0)
 		return true;
 	*word = NULL;
-	return stores(s, &s->at, strtok(NULL, " \t"));
+	return store_list(s, &s->at, strtok(NULL, " \t"));
 }
 
 static bool parameter(struct story *s, enum op op, uint32_t *param)
 {
 	const char *word;
-	const char *const *name;
-	uint32_t count = story_names(op, &name);
+	const char *const *name = story_op[op].names;
+	uint32_t count = story_op[op].name_count;
 	uint32_t p = 0;
 
 	*param = s->at = 0;
@@ -460,13 +425,6 @@ static bool nodelist(struct story *s)
 	return true;
 }
 
-bool story_of_all(enum op op)
-{
-	return op == OP_MERGE || op == OP_STALL_ALL || op == OP_DISK_SAVE || op == OP_DISK_BACK ||
-	       op == OP_MAINTENANCE || op == OP_FENCING || op == OP_WITNESS_AWAY ||
-	       op == OP_WITNESS_PAUSE || (op >= OP_STORE_FAILS && op <= OP_STORE_NEW);
-}
-
 static bool happen(struct story *s, const char *what)
 {
 	struct world *w = s->w;
@@ -486,22 +444,22 @@ static bool happen(struct story *s, const char *what)
 		s->ended = true;
 		return true;
 	}
-	for (size_t i = 0; i < ARRAY_SIZE(op_name); i++) {
-		if (strcmp(what, op_name[i].name) != 0)
+	for (enum op op = 0; op < OP_COUNT; op++) {
+		if (story_op[op].word == NULL || strcmp(what, story_op[op].word) != 0)
 			continue;
-		if (op_name[i].op == OP_SPLIT)
+		if (op == OP_SPLIT)
 			return split(s);
-		if (!story_of_all(op_name[i].op)) {
+		if (!story_op[op].no_node) {
 			who = strtok(NULL, " \t");
 			n = node_by_id(w, who);
 			if (n == NULL && (who == NULL || strcmp(who, "all") != 0))
 				return bad(s, "a node id is missing", what);
 		}
-		if (!parameter(s, op_name[i].op, &param))
+		if (!parameter(s, op, &param))
 			return false;
 		for (uint32_t k = 0; k < w->nodes; k++)
 			if (n == NULL || n == &w->node[k])
-				fault_do(w, op_name[i].op, &w->node[k], param, s->at);
+				fault_do(w, op, &w->node[k], param, s->at);
 		return true;
 	}
 	return bad(s, "unknown word", what);
@@ -530,49 +488,44 @@ static bool tell_line(struct story *s, char *line, FILE *out)
 	return !s->w->violation.found && happen(s, what) && !s->w->violation.found;
 }
 
-/* Compare, or write. */
+/* Compare the trace with the golden file, or write that file. returns: an exit code. */
 static int golden_check(const char *golden, bool update, const char *text)
 {
 	FILE *f = fopen(golden, update ? "w" : "r");
-	char *want = NULL;
-	size_t size = 0, line = 1, i;
-	bool differs;
-	int c;
+	char want[4096];
+	int rc = 0;
 
 	if (f == NULL) {
 		fprintf(stderr, "sim: %s: %s\n", golden, strerror(errno));
 		return 1;
 	}
-	if (update) {
+	if (update)
 		fputs(text, f);
-		return fclose(f) == 0 ? 0 : 1;
-	}
-	FILE *m = open_memstream(&want, &size);
+	for (size_t line = 1; !update && rc == 0; line++) {
+		int length = (int)strcspn(text, "\n");
 
-	while (m != NULL && (c = fgetc(f)) != EOF)
-		fputc(c, m);
-	fclose(f);
-	if (m == NULL || fclose(m) != 0)
-		return 1;
-	for (i = 0; want[i] == text[i] && text[i] != '\0'; i++)
-		line += text[i] == '\n';
-	differs = want[i] != text[i];
-	if (differs) {
-		/* Show the whole lines. */
-		while (i > 0 && text[i - 1] != '\n')
-			i--;
-		fprintf(stderr, "sim: %s:%zu differs:\n- %.*s\n+ %.*s\n", golden, line,
-			(int)strcspn(want + i, "\n"), want + i, (int)strcspn(text + i, "\n"),
-			text + i);
+		if (fgets(want, sizeof(want), f) == NULL)
+			want[0] = '\0';
+		if (want[0] == '\0' && text[0] == '\0')
+			break;
+		rc = strncmp(want, text, (size_t)length + 1) != 0;
+		if (rc != 0)
+			fprintf(stderr, "sim: %s:%zu differs:\n- %.*s\n+ %.*s\n", golden, line,
+				(int)strcspn(want, "\n"), want, length, text);
+		text += length + (text[length] != '\0');
 	}
-	free(want);
-	return differs;
+	return fclose(f) == 0 ? rc : 1;
 }
 
 int story_run(const char *path, const char *golden, bool update, bool verbose)
 {
 	static struct world world;
-	struct story s = { .w = &world, .path = path, .nodes = 2, .stores = 1, .seed = 1 };
+	struct story s = { .w = &world,
+			   .path = path,
+			   .nodes = 2,
+			   .stores = 1,
+			   .seed = 1,
+			   .algorithm = ALGORITHM_LMS };
 	FILE *f = fopen(path, "r"), *out;
 	char line[256], *text = NULL;
 	size_t size = 0;

@@ -2,7 +2,6 @@
 /* sim: records the faults of a schedule, and replays them. */
 #include <stdlib.h>
 
-#include "base/check.h"
 #include "tests/sim/runner/tape.h"
 
 /* Not a fault but what comes of one. */
@@ -28,11 +27,7 @@ static void note(struct world *w, enum how how, enum op op, const struct node *n
 {
 	struct tape *t = w->tape;
 
-	if (t->count == t->room) {
-		t->room = t->room != 0 ? 2 * t->room : 64;
-		t->fault = realloc(t->fault, t->room * sizeof(*t->fault));
-		CHECK(t->fault != NULL);
-	}
+	GROW(t->fault, t->count, t->room);
 	if (t->numbers == 0 || w->class != CLASS_GENTLE || how != HOW_PLANNED)
 		t->numbers++;
 	t->fault[t->count++] = (struct fault){

@@ -337,15 +337,7 @@ void decider_event(struct world *w, struct node *n, const struct ev *e)
 		return;
 	}
 	if (n->proc[PROC_DECIDER].stopped) {
-		if (n->decider.inbox_count == n->decider.inbox_room) {
-			n->decider.inbox_room = n->decider.inbox_room != 0
-							? 2 * n->decider.inbox_room
-							: 64;
-			n->decider.inbox = realloc(n->decider.inbox,
-						   n->decider.inbox_room *
-							   sizeof(*n->decider.inbox));
-			CHECK(n->decider.inbox != NULL);
-		}
+		GROW(n->decider.inbox, n->decider.inbox_count, n->decider.inbox_room);
 		n->decider.inbox[n->decider.inbox_count++] = k;
 		return;
 	}

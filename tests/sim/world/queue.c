@@ -19,11 +19,7 @@ static void put_soon(struct queue *q, const struct ev *e)
 {
 	uint32_t i = q->count++;
 
-	if (i == q->room) {
-		q->room = q->room != 0 ? 2 * q->room : 64;
-		q->soon = realloc(q->soon, q->room * sizeof(*q->soon));
-		CHECK(q->soon != NULL);
-	}
+	GROW(q->soon, i, q->room);
 	for (; i > 0 && q->soon[i - 1].key < e->key; i--)
 		q->soon[i] = q->soon[i - 1];
 	q->soon[i] = *e;
@@ -109,68 +105,24 @@ static bool pop(struct queue *q, uint64_t until, struct ev *e)
 
 static void dispatch(struct world *w, const struct ev *e)
 {
-	switch ((enum ev_kind)e->kind) {
-	case EV_WRITE_HALF:
-	case EV_WRITE_LAND:
-	case EV_WRITE_END:
-	case EV_WRITE_UNKNOWN:
-	case EV_READ_SAMPLE:
-	case EV_READ_END:
-		worker_event(w, e);
-		return;
-	case EV_RING_FORM:
-	case EV_RING_INSTALL:
-	case EV_RING_INFO:
-	case EV_RING_ACTIVATE:
-	case EV_NODEINFO:
-	case EV_QDEVICE_TIMER:
-	case EV_REGISTERED:
-		vq_event(w, e);
-		return;
-	case EV_FAULT:
-	case EV_PHASE:
-		schedule_event(w, e);
-		return;
-	case EV_FENCE:
-	case EV_POWER_ON:
-	case EV_SELF:
-		fencing_event(w, e);
-		return;
-	case EV_DOG:
-	case EV_DOG_CHECK:
-		watchdog_event(w, e);
-		return;
-	case EV_LINK:
-		link_event(w, e);
-		return;
-	case EV_REQUEST:
-		witness_event(w, e);
-		return;
-	case EV_WITNESS:
-		witness_back(w, e);
-		return;
-	case EV_DECIDER_TIMER:
-	case EV_DECIDER_EVENT:
-	case EV_DECIDER_START:
-	case EV_DISK_OPEN:
-	case EV_VOTER_START:
-	case EV_VOTER_CONNECT:
-	case EV_VOTER_NOTIFY:
-	case EV_VOTER_WAKE:
-	case EV_VOTER_ORPHAN:
-	case EV_POLL_SEND:
-	case EV_POLL_HANDLE:
-	case EV_POLL_RETURN:
-	case EV_WORKER_START:
-	case EV_SERVICE_START:
-	case EV_DAEMON_START:
-	case EV_CS_START:
-	case EV_HELLO:
-	case EV_CONT:
-	case EV_PATH_OK:
+	if (e->kind <= EV_PATH_OK)
 		proc_event(w, e);
-		return;
-	}
+	else if (e->kind <= EV_READ_END)
+		worker_event(w, e);
+	else if (e->kind <= EV_REGISTERED)
+		vq_event(w, e);
+	else if (e->kind <= EV_PHASE)
+		schedule_event(w, e);
+	else if (e->kind <= EV_SELF)
+		fencing_event(w, e);
+	else if (e->kind <= EV_DOG_CHECK)
+		watchdog_event(w, e);
+	else if (e->kind == EV_LINK)
+		link_event(w, e);
+	else if (e->kind == EV_REQUEST)
+		witness_event(w, e);
+	else
+		witness_back(w, e);
 }
 
 void queue_run(struct world *w, uint64_t until)

@@ -14,7 +14,9 @@
 
 struct world;
 
+/* Grouped by the file that handles them: see dispatch(). */
 enum ev_kind {
+	/* process.c and voter.c */
 	EV_DECIDER_TIMER,
 	EV_DECIDER_EVENT,
 	EV_DECIDER_START,
@@ -30,13 +32,18 @@ enum ev_kind {
 	EV_WORKER_START,
 	EV_SERVICE_START,
 	EV_DAEMON_START,
+	EV_CS_START,
+	EV_HELLO,
+	EV_CONT,
+	EV_PATH_OK,
+	/* worker.c */
 	EV_WRITE_HALF,
 	EV_WRITE_LAND,
 	EV_WRITE_END,
 	EV_WRITE_UNKNOWN,
 	EV_READ_SAMPLE,
 	EV_READ_END,
-	EV_CS_START,
+	/* votequorum.c */
 	EV_RING_FORM,
 	EV_RING_INSTALL,
 	EV_RING_INFO,
@@ -44,16 +51,17 @@ enum ev_kind {
 	EV_NODEINFO,
 	EV_QDEVICE_TIMER,
 	EV_REGISTERED,
-	EV_HELLO,
-	EV_CONT,
-	EV_PATH_OK,
+	/* schedule.c */
 	EV_FAULT,
 	EV_PHASE,
+	/* fencing.c */
 	EV_FENCE, /* the fence bridge tries again */
 	EV_POWER_ON,
 	EV_SELF, /* the node reboots itself */
+	/* watchdog.c */
 	EV_DOG,
 	EV_DOG_CHECK,
+	/* link.c and witness.c */
 	EV_LINK,    /* epoch: enum link_news; arg: the attempt */
 	EV_REQUEST, /* arrives at the witness */
 	EV_WITNESS, /* the witness is back */

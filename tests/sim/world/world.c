@@ -7,6 +7,16 @@
 #include "base/check.h"
 #include "tests/sim/world/world.h"
 
+void *grow(void *array, uint32_t count, uint32_t *capacity, size_t size)
+{
+	if (count < *capacity)
+		return array;
+	*capacity = *capacity != 0 ? 2 * *capacity : 64;
+	array = realloc(array, *capacity * size);
+	CHECK(array != NULL);
+	return array;
+}
+
 uint64_t latency_ipc(struct world *w)
 {
 	uint64_t r;

@@ -130,6 +130,10 @@ static inline struct witness *witness_of(const struct world *w, const struct wor
 }
 
 /* world.c */
+/* Make sure that an array with `count` elements has space for one more. */
+#define GROW(array, count, capacity)                                                               \
+	((array) = grow((array), (count), &(capacity), sizeof(*(array))))
+void *grow(void *array, uint32_t count, uint32_t *capacity, size_t size);
 void world_open(struct world *w, uint64_t seed, uint32_t nodes);
 void world_close(struct world *w);
 uint64_t all_nodes(const struct world *w); /* by node index */
