@@ -271,7 +271,7 @@ void changes_delist(struct world *w, struct node *n);
 bool changes_off(const struct world *w, const struct node *n);
 void changes_heal(struct world *w); /* completes the changes that were begun */
 
-/* ---- store_faults.c: faults of some stores, if there are several ---- */
+/* ---- arbiter_faults.c: faults of some stores, if there are several ---- */
 
 struct trouble {
 	struct rng rng;

@@ -169,7 +169,7 @@ struct blob *blob_get(struct blob *b);
 void blob_put(struct world *w, struct blob *b);
 const uint8_t *blob_bytes(const struct store *s, struct blob *b);
 
-/* store.c */
+/* arbiter.c */
 void store_open(struct world *w);
 void store_close(struct world *w);
 /* Does one node have its own disk in this place? */
