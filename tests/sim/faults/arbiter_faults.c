@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim: what happens to some of several stores: they fail, hang or are slow for all nodes, or each
+ * sim: what happens to some of several arbiters: they fail, hang or are slow for all nodes, or each
  * node reaches others of them.  These faults have their own random numbers.  A cluster with one
- * store has none of them.
+ * arbiter has none of them.
  */
 #include "tests/sim/world/world.h"
 
@@ -14,21 +14,21 @@ void trouble_open(struct world *w)
 	struct rng r = { w->seed ^ 0xea211 };
 
 	w->trouble.rng.state = w->seed ^ 0x570e5;
-	w->trouble.early = w->stores > 1 && class_any_day(w) && rng_chance(&r, 2000);
+	w->trouble.early = w->arbiters > 1 && class_allows_all(w) && rng_chance(&r, 2000);
 }
 
 static uint32_t reached(const struct world *w, const struct node *n)
 {
-	uint32_t stores = 0;
+	uint32_t arbiters = 0;
 
-	for (uint32_t s = 0; s < w->stores; s++)
-		stores |= worker_path(w, &n->worker[s]) == PATH_OK ? 1u << s : 0;
-	return stores;
+	for (uint32_t s = 0; s < w->arbiters; s++)
+		arbiters |= worker_path(w, &n->worker[s]) == PATH_OK ? 1u << s : 0;
+	return arbiters;
 }
 
 void trouble_count(struct world *w)
 {
-	for (uint32_t i = 0; i < w->nodes && w->stores > 1; i++)
+	for (uint32_t i = 0; i < w->nodes && w->arbiters > 1; i++)
 		for (uint32_t k = 0; k < i; k++)
 			w->cover[COVER_ONE_SHARED] += __builtin_popcount(reached(w, &w->node[i]) &
 									 reached(w, &w->node[k])) ==
@@ -37,12 +37,12 @@ void trouble_count(struct world *w)
 
 static uint32_t all(const struct world *w)
 {
-	return (1u << w->stores) - 1;
+	return (1u << w->arbiters) - 1;
 }
 
 static uint32_t one(struct world *w)
 {
-	return 1u << rng_below(&w->trouble.rng, w->stores);
+	return 1u << rng_below(&w->trouble.rng, w->arbiters);
 }
 
 uint32_t trouble_draw(struct world *w)
@@ -50,7 +50,7 @@ uint32_t trouble_draw(struct world *w)
 	uint64_t k;
 	uint32_t some;
 
-	if (w->stores == 1)
+	if (w->arbiters == 1)
 		return 0;
 	k = rng_below(&w->trouble.rng, 100);
 	if (k < 40)
@@ -66,7 +66,7 @@ static uint32_t minority(struct world *w)
 {
 	uint32_t some = 0;
 
-	for (uint32_t i = 0; i < (w->stores - 1) / 2; i++)
+	for (uint32_t i = 0; i < (w->arbiters - 1) / 2; i++)
 		some |= one(w);
 	return some;
 }
@@ -80,37 +80,37 @@ static uint32_t some_ms(struct world *w)
 	return 5 + (uint32_t)rng_below(&w->trouble.rng, quarters * w->takeover_ms / 4);
 }
 
-static void slow(struct world *w, uint64_t at, uint32_t stores, uint32_t ms)
+static void slow(struct world *w, uint64_t at, uint32_t arbiters, uint32_t ms)
 {
 	uint32_t late_ms = 1 + (uint32_t)rng_below(&w->trouble.rng, SLOW_MS);
 
-	fault_later_on(w, at, OP_STORE_SLOW, 0, late_ms, stores);
-	fault_later_on(w, at + ms * MS, OP_STORE_SLOW, 0, 0, stores);
+	fault_later_on(w, at, OP_ARBITER_SLOW, 0, late_ms, arbiters);
+	fault_later_on(w, at + ms * MS, OP_ARBITER_SLOW, 0, 0, arbiters);
 }
 
-static void store_trouble(struct world *w, uint64_t at, uint32_t stores, uint32_t ms)
+static void arbiter_trouble(struct world *w, uint64_t at, uint32_t arbiters, uint32_t ms)
 {
 	switch (rng_below(&w->trouble.rng, 4)) {
 	case 0:
-		slow(w, at, stores, ms);
+		slow(w, at, arbiters, ms);
 		break;
 	case 1:
-		fault_later_on(w, at, OP_STALL_ALL, 0, ms, stores);
+		fault_later_on(w, at, OP_STALL_ALL, 0, ms, arbiters);
 		break;
 	case 2:
-		fault_later_on(w, at, OP_STORE_HANGS, 0, ms, stores);
+		fault_later_on(w, at, OP_ARBITER_HANGS, 0, ms, arbiters);
 		break;
 	default:
-		fault_later_on(w, at, OP_STORE_FAILS, 0, ms, stores);
+		fault_later_on(w, at, OP_ARBITER_FAILS, 0, ms, arbiters);
 		break;
 	}
 }
 
-/* Each node has its own path to each store, so that two nodes may share one store only. */
+/* Each node has its own path to each arbiter, so that two nodes may share one arbiter only. */
 static void paths_apart(struct world *w, uint64_t at, uint32_t ms)
 {
 	for (uint32_t i = 0; i < w->nodes; i++) {
-		for (uint32_t s = 0; s < w->stores; s++) {
+		for (uint32_t s = 0; s < w->arbiters; s++) {
 			uint64_t k = rng_below(&w->trouble.rng, 100);
 			uint32_t late_ms = 1 + (uint32_t)rng_below(&w->trouble.rng, SLOW_MS);
 
@@ -128,44 +128,44 @@ static void paths_apart(struct world *w, uint64_t at, uint32_t ms)
 }
 
 /* Some slots become corrupt, one after the other. A witness reads from its memory. */
-static void damage(struct world *w, uint64_t at, uint32_t store)
+static void damage(struct world *w, uint64_t at, uint32_t arbiter)
 {
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		if (!rng_chance(&w->trouble.rng, 6000))
 			continue;
-		fault_later_on(w, at, OP_ROT, i, ROT_BOTH, store);
+		fault_later_on(w, at, OP_ROT, i, ROT_BOTH, arbiter);
 		at += rng_below(&w->trouble.rng, w->takeover_ms * MS);
 	}
 }
 
-/* One store gets corrupt slots, or another disk or zeros take its place; once in a schedule. */
+/* One arbiter gets corrupt slots, or another disk or zeros take its place; once in a schedule. */
 static void replace(struct world *w, uint64_t at)
 {
-	uint32_t store = one(w);
+	uint32_t arbiter = one(w);
 
 	w->trouble.replaced = true;
-	if ((w->witnesses & store) == 0 && rng_chance(&w->trouble.rng, 4000)) {
-		damage(w, at, store);
+	if ((w->witnesses & arbiter) == 0 && rng_chance(&w->trouble.rng, 4000)) {
+		damage(w, at, arbiter);
 		return;
 	}
-	fault_later_on(w, at, rng_chance(&w->trouble.rng, 5000) ? OP_STORE_NEW : OP_STORE_EMPTY, 0,
-		       0, store);
+	fault_later_on(w, at, rng_chance(&w->trouble.rng, 5000) ? OP_ARBITER_NEW : OP_ARBITER_EMPTY,
+		       0, 0, arbiter);
 }
 
 static void gentle_trouble(struct world *w, uint64_t at, uint32_t ms)
 {
-	uint32_t stores = minority(w);
+	uint32_t arbiters = minority(w);
 	bool witness = false;
 
-	for (uint32_t s = 0; s < w->stores; s++)
-		witness |= (stores & 1u << s) != 0 && w->store[s].witness != NULL;
+	for (uint32_t s = 0; s < w->arbiters; s++)
+		witness |= (arbiters & 1u << s) != 0 && w->arbiter[s].witness != NULL;
 	w->trouble.free_at += witness ? RECONNECT_MS * MS : 0;
-	store_trouble(w, at, stores, ms);
+	arbiter_trouble(w, at, arbiters, ms);
 }
 
 /* In a gentle schedule, at most a minority is in trouble.  The next trouble begins when all nodes
- * use these stores again: a write that hung is given up after half of hold_ms, fails, and may land
- * for late_ms. */
+ * use these arbiters again: a write that hung is given up after half of hold_ms, fails, and may
+ * land for late_ms. */
 static void begin(struct world *w, uint64_t at)
 {
 	struct rng *r = &w->trouble.rng;
@@ -175,18 +175,18 @@ static void begin(struct world *w, uint64_t at)
 	w->trouble.free_at = at + ms * MS + rest;
 	if (w->class == CLASS_GENTLE)
 		gentle_trouble(w, at, ms);
-	else if (class_any_day(w) && !w->trouble.replaced &&
+	else if (class_allows_all(w) && !w->trouble.replaced &&
 		 rng_chance(r, w->change.any ? 1200 : 400))
 		replace(w, at);
 	else if (rng_chance(r, 4000))
 		paths_apart(w, at, ms);
 	else
-		store_trouble(w, at, rng_chance(r, 8000) ? minority(w) : trouble_draw(w), ms);
+		arbiter_trouble(w, at, rng_chance(r, 8000) ? minority(w) : trouble_draw(w), ms);
 }
 
 static bool may_begin(const struct world *w, uint64_t at)
 {
-	return w->stores > 1 && w->class != CLASS_PRIVATE && !w->story &&
+	return w->arbiters > 1 && w->class != CLASS_PRIVATE && !w->story &&
 	       (w->class != CLASS_GENTLE || at >= w->trouble.free_at);
 }
 
@@ -202,11 +202,11 @@ void trouble_next(struct world *w)
 		    OP_TROUBLE, 0, 0);
 }
 
-/* One node falls behind, on some stores or as a whole. */
+/* One node falls behind, on some arbiters or as a whole. */
 static void hold_up(struct world *w, uint64_t at, uint32_t node)
 {
 	struct rng *r = &w->trouble.rng;
-	uint32_t ms = some_ms(w), stores;
+	uint32_t ms = some_ms(w), arbiters;
 
 	switch (rng_below(r, 6)) {
 	case 0:
@@ -223,8 +223,8 @@ static void hold_up(struct world *w, uint64_t at, uint32_t node)
 		fault_later_on(w, at, OP_PATH_ERROR, node, ms, one(w));
 		break;
 	default:
-		stores = one(w);
-		fault_later_on(w, at, OP_STALL_NODE, node, ms, stores | one(w));
+		arbiters = one(w);
+		fault_later_on(w, at, OP_STALL_NODE, node, ms, arbiters | one(w));
 		break;
 	}
 }
@@ -259,7 +259,7 @@ void trouble_plan(struct world *w)
 			    OP_TROUBLE, 0, 0);
 }
 
-/* The moment at which a store matters most: around a change of ring. */
+/* The moment at which an arbiter matters most: around a change of ring. */
 void trouble_ring(struct world *w, uint64_t at)
 {
 	uint64_t hold = w->policy.hold_ms * MS, sync = w->policy.sync_timeout_ms * MS;
@@ -273,21 +273,21 @@ void trouble_ring(struct world *w, uint64_t at)
 
 void trouble_away(struct world *w, uint64_t at, uint32_t ms)
 {
-	uint32_t stores = minority(w);
+	uint32_t arbiters = minority(w);
 
-	if (stores != 0)
-		fault_later_on(w, at, OP_STORE_FAILS, 0,
-			       (uint32_t)rng_range(&w->trouble.rng, ms / 2, ms), stores);
+	if (arbiters != 0)
+		fault_later_on(w, at, OP_ARBITER_FAILS, 0,
+			       (uint32_t)rng_range(&w->trouble.rng, ms / 2, ms), arbiters);
 }
 
 static bool any_useless(const struct world *w)
 {
 	bool useless = w->corruption.any;
 
-	for (uint32_t i = 0; i < w->stores; i++) {
-		const struct store *s = &w->store[i];
+	for (uint32_t i = 0; i < w->arbiters; i++) {
+		const struct sim_arbiter *s = &w->arbiter[i];
 
-		useless |= !store_intact(s) || (s->witness != NULL && s->witness->lost);
+		useless |= !arbiter_intact(s) || (s->witness != NULL && s->witness->lost);
 	}
 	return useless;
 }
@@ -310,15 +310,15 @@ bool trouble_before_first(const struct world *w)
 	return w->trouble.early && ((any_useless(w) && !agreement_any(w)) || !any_can_lead(w));
 }
 
-/* With the last split or loss of power, a minority of the stores is lost, too.  That costs no time,
- * if all stores were good before. */
+/* With the last split or loss of power, a minority of the arbiters is lost, too.  That costs no
+ * time, if all arbiters were good before. */
 void trouble_last(struct world *w)
 {
 	enum op op;
 
-	if (w->stores == 1 || any_useless(w) || !rng_chance(&w->trouble.rng, 5000))
+	if (w->arbiters == 1 || any_useless(w) || !rng_chance(&w->trouble.rng, 5000))
 		return;
-	op = rng_chance(&w->trouble.rng, 5000) ? OP_STORE_HANGS : OP_STORE_FAILS;
-	w->cover[COVER_STORE_LAST]++;
+	op = rng_chance(&w->trouble.rng, 5000) ? OP_ARBITER_HANGS : OP_ARBITER_FAILS;
+	w->cover[COVER_ARBITER_LAST]++;
 	fault_cause(w, HOW_LAST, op, &w->node[0], 0, minority(w));
 }

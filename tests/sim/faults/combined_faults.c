@@ -8,7 +8,7 @@
 #include "base/check.h"
 #include "tests/sim/world/world.h"
 
-enum { COMBINED_WILD = 1600, COMBINED_GENTLE = 1200 }; /* schedules of 10,000 that have such days */
+enum { COMBINED_WILD = 1600, COMBINED_GENTLE = 1200 }; /* per 10,000 schedules */
 
 static uint32_t some_ms(struct world *w, uint64_t lo, uint64_t hi)
 {
@@ -169,7 +169,7 @@ static void pick(struct world *w, uint32_t *v, uint32_t *u, uint32_t *x)
 		*x = (uint32_t)rng_below(&w->combined, w->nodes);
 }
 
-void combined_day(struct world *w)
+void combined_next(struct world *w)
 {
 	uint64_t next = w->plan.bound_us / 2 + rng_below(&w->combined, w->plan.bound_us / 2);
 	uint32_t v, u, x;
@@ -287,7 +287,7 @@ static bool spreads(const struct world *w, uint32_t i)
 	return false;
 }
 
-/* Has a grant for this ring been on any store? */
+/* Has a grant for this ring been on any arbiter? */
 static bool decided(const struct world *w, const struct ring *r)
 {
 	const struct grants *g = &w->grants;

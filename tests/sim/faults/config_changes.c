@@ -8,7 +8,7 @@
 #include "model/timing.h"
 #include "tests/sim/world/world.h"
 
-/* Of 10,000 wild and directed schedules, so many have nodes with a longer hold or counted time;
+/* Of 10,000 wild and directed schedules, so many have nodes with a longer lease or counted time;
  * with a longer interval as well; and with a node list that changes. */
 enum { SLOWER = 1500, SLOWER_BEATS = 700, LISTS = 800 };
 
@@ -32,7 +32,7 @@ static void reloads(struct world *w, struct rng *r, uint32_t always, uint32_t ch
 void changes_slower(struct world *w, struct timings *t)
 {
 	struct rng r = { w->seed ^ 0x510e4u }, beats = { w->seed ^ 0xbea75u };
-	bool may = class_any_day(w);
+	bool may = class_allows_all(w);
 
 	for (uint32_t i = 0; i < w->nodes; i++)
 		w->node[i].conf = config_times(w, &w->node[i], 0);
@@ -105,7 +105,7 @@ void changes_open(struct world *w)
 	uint32_t anchor;
 
 	c->rng.state = w->seed ^ 0x1157edu;
-	if (!class_any_day(w) || w->nodes < 2 || !rng_chance(&c->rng, LISTS))
+	if (!class_allows_all(w) || w->nodes < 2 || !rng_chance(&c->rng, LISTS))
 		return;
 	for (uint32_t i = 0; i < w->nodes; i++)
 		not_sound |= sound(&w->node[i]) ? 0 : slot_bit(i);
@@ -140,13 +140,13 @@ static uint32_t first_of(uint64_t mask)
 }
 
 /* A second node leaves as well, and `out` returns.  One of the two slots has changed hands by then,
- * so `out` may get another one than it had.  A store that was away still shows the old map. */
+ * so `out` may get another one than it had.  An arbiter that was away still shows the old map. */
 static void plan_move(struct world *w, uint32_t out, uint64_t at, uint64_t span)
 {
 	struct change *c = &w->change;
 	uint32_t second;
 
-	if (w->stores == 1 || w->nodes < 4)
+	if (w->arbiters == 1 || w->nodes < 4)
 		return;
 	second = pick(w, &c->rng, c->coming | c->leaving | slot_bit(c->anchor));
 	c->leaving |= slot_bit(second);

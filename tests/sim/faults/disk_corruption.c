@@ -3,7 +3,7 @@
  * sim: a disk that does not keep what was written. Copies become corrupt, a write lands in the
  * place of another one, and a slot or the whole disk goes back to older content. qarb does not
  * guarantee anything then (doc/safety.md, A2). Daemons that run notice it and stop voting. The
- * exception are slots without a valid copy on one of several stores: these must do no harm.
+ * exception are slots without a valid copy on one of several arbiters: these must do no harm.
  */
 #include <string.h>
 
@@ -12,7 +12,7 @@
 
 enum { CORRUPTION_CHANCE = 400 }; /* of 10000 wild and directed schedules */
 
-static struct blob *newer(const struct store *s, uint32_t i)
+static struct blob *newer(const struct sim_arbiter *s, uint32_t i)
 {
 	struct blob *a = s->copy[i][0], *b = s->copy[i][1];
 
@@ -20,7 +20,7 @@ static struct blob *newer(const struct store *s, uint32_t i)
 	return b->whole && (!a->whole || b->slot.sequence > a->slot.sequence) ? b : a;
 }
 
-static void put(struct world *w, struct store *s, uint32_t i, uint32_t c, struct blob *b)
+static void put(struct world *w, struct sim_arbiter *s, uint32_t i, uint32_t c, struct blob *b)
 {
 	blob_put(w, s->copy[i][c]);
 	s->copy[i][c] = b;
@@ -35,7 +35,7 @@ static void note_corruption(struct world *w)
 
 /* ---- back to what was there ---- */
 
-static void save(struct world *w, struct store *s)
+static void save(struct world *w, struct sim_arbiter *s)
 {
 	for (uint32_t i = 0; i < w->nodes; i++)
 		for (uint32_t c = 0; c < 2; c++) {
@@ -44,7 +44,7 @@ static void save(struct world *w, struct store *s)
 		}
 }
 
-static void put_back(struct world *w, struct store *s, uint64_t slots)
+static void put_back(struct world *w, struct sim_arbiter *s, uint64_t slots)
 {
 	for (uint32_t i = 0; i < w->nodes; i++)
 		for (uint32_t c = 0; c < 2 && s->saved[i][c] != NULL; c++) {
@@ -58,7 +58,7 @@ static void put_back(struct world *w, struct store *s, uint64_t slots)
 
 /* ---- copies that do not verify ---- */
 
-static void rot_copy(struct world *w, struct store *s, const struct node *n, uint8_t slot,
+static void rot_copy(struct world *w, struct sim_arbiter *s, const struct node *n, uint8_t slot,
 		     uint8_t c)
 {
 	struct blob *old = s->copy[slot][c];
@@ -71,27 +71,27 @@ static void rot_copy(struct world *w, struct store *s, const struct node *n, uin
 	put(w, s, slot, c, b);
 }
 
-/* Are all other stores intact? */
-static bool may_be_damaged(const struct world *w, const struct store *s)
+/* Are all other arbiters intact? */
+static bool may_be_damaged(const struct world *w, const struct sim_arbiter *s)
 {
-	for (uint32_t i = 0; i < w->stores; i++)
-		if (&w->store[i] != s && !store_intact(&w->store[i]))
+	for (uint32_t i = 0; i < w->arbiters; i++)
+		if (&w->arbiter[i] != s && !arbiter_intact(&w->arbiter[i]))
 			return false;
-	return w->stores > 2;
+	return w->arbiters > 2;
 }
 
 static void rot(struct world *w, const struct worker *k, enum rot which)
 {
 	const struct node *n = k->node;
 	uint8_t slot = n->place.index;
-	struct store *s = &w->store[k->disk];
+	struct sim_arbiter *s = &w->arbiter[k->disk];
 	uint8_t c = newer(s, slot)->copy;
 
 	TRACE(w, "the %sslot of node %u rots%s%s",
 	      which == ROT_NEWER   ? "newer copy of the "
 	      : which == ROT_OLDER ? "older copy of the "
 				   : "",
-	      n->id, w->stores > 1 ? " on " : "", store_text(w, k->store, ""));
+	      n->id, w->arbiters > 1 ? " on " : "", arbiter_text(w, k->arbiter, ""));
 	if (which != ROT_OLDER)
 		rot_copy(w, s, n, slot, c);
 	if (which != ROT_NEWER)
@@ -106,7 +106,7 @@ static void rot(struct world *w, const struct worker *k, enum rot which)
 
 void corruption_stray(struct world *w, struct blob *written)
 {
-	struct store *s = &w->store[written->disk];
+	struct sim_arbiter *s = &w->arbiter[written->disk];
 	uint32_t i = (uint32_t)rng_below(&w->corruption.rng, w->nodes),
 		 c = (uint32_t)rng_below(&w->corruption.rng, 2);
 	struct blob *b;
@@ -127,8 +127,8 @@ void corruption_stray(struct world *w, struct blob *written)
 
 static void do_one(struct world *w, enum op op, const struct worker *k, uint32_t param)
 {
-	struct store *s = &w->store[k->store];
-	const char *disk = store_text(w, k->store, "the disk");
+	struct sim_arbiter *s = &w->arbiter[k->arbiter];
+	const char *disk = arbiter_text(w, k->arbiter, "the disk");
 
 	switch (op) {
 	case OP_DISK_SAVE:
@@ -154,10 +154,10 @@ static void do_one(struct world *w, enum op op, const struct worker *k, uint32_t
 }
 
 void corruption_do(struct world *w, enum op op, const struct node *n, uint32_t param,
-		   uint32_t stores)
+		   uint32_t arbiters)
 {
-	for (uint32_t s = 0; s < w->stores; s++)
-		if (stores == 0 || (stores & 1u << s) != 0)
+	for (uint32_t s = 0; s < w->arbiters; s++)
+		if (arbiters == 0 || (arbiters & 1u << s) != 0)
 			do_one(w, op, &n->worker[s], param);
 }
 
@@ -184,32 +184,32 @@ static void forget(struct world *w, uint64_t at)
 
 static void corruption_once(struct world *w, uint64_t at)
 {
-	uint32_t stores = trouble_draw(w);
+	uint32_t arbiters = trouble_draw(w);
 	uint32_t v = (uint32_t)rng_below(&w->corruption.rng, w->nodes);
 	uint64_t later = at + some_us(w, 3 * w->takeover_ms);
 
 	switch (rng_below(&w->corruption.rng, 6)) {
 	case 0:
-		fault_later_on(w, at, OP_ROT, v, ROT_OLDER, stores);
+		fault_later_on(w, at, OP_ROT, v, ROT_OLDER, arbiters);
 		break;
 	case 1:
-		fault_later_on(w, at, OP_ROT, v, ROT_NEWER, stores);
+		fault_later_on(w, at, OP_ROT, v, ROT_NEWER, arbiters);
 		break;
 	case 2:
-		fault_later_on(w, at, OP_WRITE_FAULT, v, WF_STRAY, stores);
+		fault_later_on(w, at, OP_WRITE_FAULT, v, WF_STRAY, arbiters);
 		break;
 	case 3:
-		fault_later_on(w, at, OP_DISK_SAVE, 0, 0, stores);
-		fault_later_on(w, later, OP_SLOT_BACK, v, 0, stores);
+		fault_later_on(w, at, OP_DISK_SAVE, 0, 0, arbiters);
+		fault_later_on(w, later, OP_SLOT_BACK, v, 0, arbiters);
 		break;
 	case 4:
-		fault_later_on(w, at, OP_DISK_SAVE, 0, 0, stores);
-		fault_later_on(w, later, OP_DISK_BACK, 0, 0, stores);
+		fault_later_on(w, at, OP_DISK_SAVE, 0, 0, arbiters);
+		fault_later_on(w, later, OP_DISK_BACK, 0, 0, arbiters);
 		break;
 	default: /* the node is off, so no node rewrites its slot */
 		fault_later(w, at, OP_POWER_OFF, v, 0);
 		fault_later_on(w, at + some_us(w, 2 * w->takeover_ms), OP_ROT, v, ROT_NEWER,
-			       stores);
+			       arbiters);
 		fault_later(w, later + w->takeover_ms * MS, OP_POWER_ON, v, 0);
 		break;
 	}
@@ -222,8 +222,8 @@ void corruption_plan(struct world *w)
 	uint64_t at = w->now;
 
 	w->corruption.rng.state = w->seed ^ 0x5b01ed;
-	/* No judge can say what is right if a slot is given away while the disk forgets. */
-	if (!class_any_day(w) || w->change.any || w->witnesses != 0 ||
+	/* The judges have no right answer if a slot is reassigned while the disk loses data. */
+	if (!class_allows_all(w) || w->change.any || w->witnesses != 0 ||
 	    !rng_chance(&w->corruption.rng, CORRUPTION_CHANCE))
 		return;
 	for (uint64_t i = rng_range(&w->corruption.rng, 1, 3); i > 0; i--) {
@@ -234,14 +234,14 @@ void corruption_plan(struct world *w)
 
 /* ---- what is left of it ---- */
 
-/* Must the operator repair or replace this store? No node can complete a round if one slot has no
- * valid copy, or if a node saw more than there is now. The same holds if a node has published a
+/* Must the operator repair or replace this arbiter? No node can complete a round if one slot has no
+ * valid copy, or if a node saw more than there is now. The same leases if a node has published a
  * block that is gone, and has no path to write it again. */
-static bool beyond_repair(struct world *w, uint32_t store)
+static bool beyond_repair(struct world *w, uint32_t arbiter)
 {
 	static struct slot_read r;
 	struct proposal_id seen = { 0 }, bal = { 0 };
-	struct store *s = &w->store[store];
+	struct sim_arbiter *s = &w->arbiter[arbiter];
 	bool lost = s->blank || s->life > 1;
 
 	for (uint32_t i = 0; i < w->nodes && (w->corruption.any || s->damaged); i++) {
@@ -249,7 +249,8 @@ static bool beyond_repair(struct world *w, uint32_t store)
 
 		if (blob_choose(w, s, s->copy[i], i, &r) != RC_OK)
 			lost |= r.rc != RC_OK;
-		lost |= n->worker[store].lost && r.slot.sequence < n->record[store].done_sequence;
+		lost |= n->worker[arbiter].lost &&
+			r.slot.sequence < n->record[arbiter].done_sequence;
 		if (number_compare(&r.slot.seen, &seen) > 0)
 			seen = r.slot.seen;
 		if (number_compare(&r.slot.bal, &bal) > 0)
@@ -264,7 +265,7 @@ bool corruption_final(struct world *w)
 {
 	uint32_t lost = 0;
 
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		lost += beyond_repair(w, s);
-	return 2 * lost >= w->stores && lost != 0;
+	return 2 * lost >= w->arbiters && lost != 0;
 }

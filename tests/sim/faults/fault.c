@@ -19,7 +19,7 @@ static uint64_t part_of(const struct world *w, uint32_t part)
 }
 
 /* The parts, those of higher number first. */
-static void tell_split(struct world *w)
+static void print_split(struct world *w)
 {
 	char text[NODES_MAX * 20] = "";
 	size_t used = 0;
@@ -44,7 +44,7 @@ void fault_split(struct world *w, const uint32_t *part)
 	if (memcmp(w->net.part, part, w->nodes * sizeof(*part)) == 0)
 		return;
 	memcpy(w->net.part, part, w->nodes * sizeof(*part));
-	tell_split(w);
+	print_split(w);
 	totem_topology(w);
 }
 
@@ -56,7 +56,7 @@ static void isolate(struct world *w, const struct node *n)
 	fault_split(w, part);
 }
 
-/* A partition of the network that follows from the seed: mostly two parts, all nodes in them. */
+/* A partition of the network that follows from the seed: usually two parts, all nodes in them. */
 static void split_seed(struct world *w, uint32_t seed)
 {
 	struct rng r = { seed };
@@ -121,30 +121,30 @@ static void path(struct world *w, struct worker *k, enum path p, uint32_t ms)
 	if (!k->node->power || k->path != PATH_OK)
 		return;
 	TRACE(w, "node %u: path to %s %s for %u ms", k->node->id,
-	      store_text(w, k->store, "the disk"), p == PATH_ERROR ? "fails" : "hangs", ms);
+	      arbiter_text(w, k->arbiter, "the disk"), p == PATH_ERROR ? "fails" : "hangs", ms);
 	w->cover[p == PATH_ERROR ? COVER_PATH_ERROR : COVER_PATH_HANG]++;
 	k->path = p;
 	trouble_count(w);
-	queue_push(w, until(w, ms), EV_PATH_OK, k->node->index, k->node->boot, k->store);
+	queue_push(w, until(w, ms), EV_PATH_OK, k->node->index, k->node->boot, k->arbiter);
 }
 
 static void path_lost(struct world *w, struct worker *k, bool hang)
 {
 	if (k->lost)
 		return;
-	TRACE(w, "node %u: path to %s %s for good", k->node->id,
-	      store_text(w, k->store, "the disk"), hang ? "hangs" : "fails");
+	TRACE(w, "node %u: path to %s %s permanently", k->node->id,
+	      arbiter_text(w, k->arbiter, "the disk"), hang ? "hangs" : "fails");
 	k->lost = true;
 	if (k->path == PATH_OK)
 		k->path = hang ? PATH_HANG : PATH_ERROR;
 }
 
-/* ---- of a store, for one node ---- */
+/* ---- of an arbiter, for one node ---- */
 
 static void do_worker(struct world *w, enum op op, struct worker *k, uint32_t param)
 {
 	uint32_t id = k->node->id;
-	const char *disk = store_text(w, k->store, "disk");
+	const char *disk = arbiter_text(w, k->arbiter, "disk");
 
 	switch (op) {
 	case OP_STALL_NODE:
@@ -174,98 +174,99 @@ static void do_worker(struct world *w, enum op op, struct worker *k, uint32_t pa
 		break;
 	case OP_SLOW:
 		TRACE(w, "node %u: every answer of %s comes %u ms late", id,
-		      store_text(w, k->store, "the disk"), param);
+		      arbiter_text(w, k->arbiter, "the disk"), param);
 		k->slow_us = param * 1000;
 		break;
 	case OP_READ_ONLY:
 		TRACE(w, "node %u: %s is read-only for %u ms", id,
-		      store_text(w, k->store, "its disk"), param);
+		      arbiter_text(w, k->arbiter, "its disk"), param);
 		k->read_only_until = until(w, param);
 		break;
 	case OP_KILL:
-		proc_kill(w, k->node, proc_worker(k->store));
+		proc_kill(w, k->node, proc_worker(k->arbiter));
 		break;
 	case OP_STOP:
-		proc_stop(w, k->node, proc_worker(k->store), param / 8 * MS);
+		proc_stop(w, k->node, proc_worker(k->arbiter), param / 8 * MS);
 		break;
 	default:
 		CHECK(false);
 	}
 }
 
-/* ---- of a store, for all nodes ---- */
+/* ---- of an arbiter, for all nodes ---- */
 
-static void store_path(struct world *w, uint32_t store, enum path p)
+static void arbiter_path(struct world *w, uint32_t arbiter, enum path p)
 {
-	w->store[store].path = p;
-	w->store[store].path_event++;
+	w->arbiter[arbiter].path = p;
+	w->arbiter[arbiter].path_event++;
 	for (uint32_t i = 0; i < w->nodes && p == PATH_OK; i++)
-		if (w->node[i].power && w->node[i].worker[store].path == PATH_OK)
-			worker_path_ok(w, &w->node[i].worker[store]);
+		if (w->node[i].power && w->node[i].worker[arbiter].path == PATH_OK)
+			worker_path_ok(w, &w->node[i].worker[arbiter]);
 }
 
-static void store_away(struct world *w, uint32_t store, enum path p, uint32_t ms)
+static void arbiter_away(struct world *w, uint32_t arbiter, enum path p, uint32_t ms)
 {
-	if (w->store[store].path != PATH_OK)
+	if (w->arbiter[arbiter].path != PATH_OK)
 		return;
-	TRACE(w, "%s %s", store_text(w, store, "the disk"), p == PATH_ERROR ? "fails" : "hangs");
-	w->cover[p == PATH_ERROR ? COVER_STORE_FAILED : COVER_STORE_HUNG]++;
-	store_path(w, store, p);
+	TRACE(w, "%s %s", arbiter_text(w, arbiter, "the disk"),
+	      p == PATH_ERROR ? "fails" : "hangs");
+	w->cover[p == PATH_ERROR ? COVER_ARBITER_FAILED : COVER_ARBITER_HUNG]++;
+	arbiter_path(w, arbiter, p);
 	if (ms != 0)
-		fault_later_on(w, until(w, ms), OP_STORE_BACK, 0, w->store[store].path_event,
-			       1u << store);
+		fault_later_on(w, until(w, ms), OP_ARBITER_BACK, 0, w->arbiter[arbiter].path_event,
+			       1u << arbiter);
 }
 
-static void store_back(struct world *w, uint32_t store, uint32_t event)
+static void arbiter_back(struct world *w, uint32_t arbiter, uint32_t event)
 {
-	const struct store *s = &w->store[store];
+	const struct sim_arbiter *s = &w->arbiter[arbiter];
 
 	if (s->path == PATH_OK || (event != 0 && event != s->path_event))
 		return;
-	TRACE(w, "%s is back", store_text(w, store, "the disk"));
-	store_path(w, store, PATH_OK);
+	TRACE(w, "%s is back", arbiter_text(w, arbiter, "the disk"));
+	arbiter_path(w, arbiter, PATH_OK);
 }
 
-static void store_replaced(struct world *w, uint32_t store, bool blank)
+static void arbiter_replaced(struct world *w, uint32_t arbiter, bool blank)
 {
-	TRACE(w, "%s %s", store_text(w, store, "the disk"),
+	TRACE(w, "%s %s", arbiter_text(w, arbiter, "the disk"),
 	      blank ? "holds zeros" : "is replaced by a new disk");
-	store_replace(w, &w->store[store], blank);
+	arbiter_replace(w, &w->arbiter[arbiter], blank);
 }
 
-static void do_store(struct world *w, enum op op, uint32_t store, uint32_t param)
+static void do_arbiter(struct world *w, enum op op, uint32_t arbiter, uint32_t param)
 {
 	switch (op) {
 	case OP_STALL_ALL:
-		TRACE(w, "%s stalls for %u ms", store_text(w, store, "disk"), param);
-		w->store[store].stall_until = until(w, param);
+		TRACE(w, "%s stalls for %u ms", arbiter_text(w, arbiter, "disk"), param);
+		w->arbiter[arbiter].stall_until = until(w, param);
 		break;
 	case OP_WITNESS_PAUSE:
-		witness_pause(w, store, param);
+		witness_pause(w, arbiter, param);
 		break;
 	case OP_WITNESS_AWAY:
-		witness_restart(w, store, param);
+		witness_restart(w, arbiter, param);
 		break;
-	case OP_STORE_FAILS:
-		store_away(w, store, PATH_ERROR, param);
+	case OP_ARBITER_FAILS:
+		arbiter_away(w, arbiter, PATH_ERROR, param);
 		break;
-	case OP_STORE_HANGS:
-		store_away(w, store, PATH_HANG, param);
+	case OP_ARBITER_HANGS:
+		arbiter_away(w, arbiter, PATH_HANG, param);
 		break;
-	case OP_STORE_BACK:
-		store_back(w, store, param);
+	case OP_ARBITER_BACK:
+		arbiter_back(w, arbiter, param);
 		break;
-	case OP_STORE_SLOW:
-		TRACE(w, "every answer of %s comes %u ms late", store_text(w, store, "the disk"),
-		      param);
-		w->cover[COVER_STORE_SLOW] += param != 0;
-		w->store[store].slow_us = param * 1000;
+	case OP_ARBITER_SLOW:
+		TRACE(w, "every answer of %s comes %u ms late",
+		      arbiter_text(w, arbiter, "the disk"), param);
+		w->cover[COVER_ARBITER_SLOW] += param != 0;
+		w->arbiter[arbiter].slow_us = param * 1000;
 		break;
-	case OP_STORE_EMPTY:
-		store_replaced(w, store, true);
+	case OP_ARBITER_EMPTY:
+		arbiter_replaced(w, arbiter, true);
 		break;
-	case OP_STORE_NEW:
-		store_replaced(w, store, false);
+	case OP_ARBITER_NEW:
+		arbiter_replaced(w, arbiter, false);
 		break;
 	default:
 		CHECK(false);
@@ -281,22 +282,23 @@ static bool of_worker(enum op op, uint32_t param)
 	       (op == OP_STOP && param % 8 == PROC_WORKER);
 }
 
-bool fault_of_store(enum op op, uint32_t param)
+bool fault_of_arbiter(enum op op, uint32_t param)
 {
 	return of_worker(op, param) || op == OP_STALL_ALL || op == OP_WITNESS_PAUSE ||
-	       op == OP_WITNESS_AWAY || (op >= OP_STORE_FAILS && op <= OP_STORE_NEW);
+	       op == OP_WITNESS_AWAY || (op >= OP_ARBITER_FAILS && op <= OP_ARBITER_NEW);
 }
 
-static void do_stores(struct world *w, enum op op, struct node *n, uint32_t param, uint32_t stores)
+static void do_arbiters(struct world *w, enum op op, struct node *n, uint32_t param,
+			uint32_t arbiters)
 {
 	w->cover[COVER_STALL] += op == OP_STALL_NODE || op == OP_STALL_ALL;
-	for (uint32_t s = 0; s < w->stores; s++) {
-		if (stores != 0 && (stores & 1u << s) == 0)
+	for (uint32_t s = 0; s < w->arbiters; s++) {
+		if (arbiters != 0 && (arbiters & 1u << s) == 0)
 			continue;
 		if (of_worker(op, param))
 			do_worker(w, op, &n->worker[s], param);
 		else
-			do_store(w, op, s, param);
+			do_arbiter(w, op, s, param);
 	}
 }
 
@@ -304,7 +306,7 @@ static void unfit(struct world *w, struct node *n, uint32_t ms)
 {
 	if (n->unfit == (ms != 0))
 		return;
-	TRACE(w, "node %u: its heuristics %s", n->id, ms != 0 ? "fail" : "are well");
+	TRACE(w, "node %u: its heuristics %s", n->id, ms != 0 ? "fail" : "pass");
 	n->unfit = ms != 0;
 	n->decider.fitness_changed = true;
 	decider_wake(w, n);
@@ -335,12 +337,12 @@ static void install(struct world *w, struct node *n)
 	proc_start_daemon(w, n);
 }
 
-void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint32_t stores)
+void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint32_t arbiters)
 {
 	if (still(n, op))
 		return;
-	if (fault_of_store(op, param)) {
-		do_stores(w, op, n, param, stores);
+	if (fault_of_arbiter(op, param)) {
+		do_arbiters(w, op, n, param, arbiters);
 		return;
 	}
 	switch (op) {
@@ -456,7 +458,7 @@ void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint3
 	case OP_DISK_BACK:
 	case OP_SLOT_BACK:
 	case OP_ROT:
-		corruption_do(w, op, n, param, stores);
+		corruption_do(w, op, n, param, arbiters);
 		break;
 	case OP_INSTALL:
 		install(w, n);
@@ -482,21 +484,21 @@ static bool watched(const struct world *w, const struct node *n)
 static bool costs_nothing(enum op op)
 {
 	return op == OP_STAND || op == OP_LINK || op == OP_WITNESS_PAUSE || op == OP_WITNESS_AWAY ||
-	       (op >= OP_STORE_FAILS && op <= OP_STORE_NEW);
+	       (op >= OP_ARBITER_FAILS && op <= OP_ARBITER_NEW);
 }
 
 void fault_cause(struct world *w, enum how how, enum op op, struct node *n, uint32_t param,
-		 uint32_t stores)
+		 uint32_t arbiters)
 {
 	bool gentle = w->class == CLASS_GENTLE;
 
-	if (stores == 0 && fault_of_store(op, param))
-		stores = trouble_draw(w);
-	if (w->tape != NULL && !tape_fault(w, how, op, n, param, stores))
+	if (arbiters == 0 && fault_of_arbiter(op, param))
+		arbiters = trouble_draw(w);
+	if (w->tape != NULL && !tape_fault(w, how, op, n, param, arbiters))
 		return;
 	if (gentle && how == HOW_CHOSEN && op != OP_KILL)
 		n->lasting.may_lose_until = NEVER;
-	fault_do(w, op, n, param, stores);
+	fault_do(w, op, n, param, arbiters);
 	if (gentle && how == HOW_PLANNED && !costs_nothing(op) && watched(w, n))
 		n->lasting.may_lose_until = w->now + w->plan.bound_us / 2;
 	if (w->tape != NULL)
@@ -504,9 +506,9 @@ void fault_cause(struct world *w, enum how how, enum op op, struct node *n, uint
 }
 
 void fault_later_on(struct world *w, uint64_t at, enum op op, uint32_t node, uint32_t param,
-		    uint32_t stores)
+		    uint32_t arbiters)
 {
-	queue_push(w, at, EV_FAULT, node, param, (uint64_t)stores << 32 | op);
+	queue_push(w, at, EV_FAULT, node, param, (uint64_t)arbiters << 32 | op);
 }
 
 void fault_later(struct world *w, uint64_t at, enum op op, uint32_t node, uint32_t param)

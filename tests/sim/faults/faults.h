@@ -6,18 +6,18 @@
  * - A node loses power, or stands still: frozen, suspended, or paused with its clocks.
  * - Corosync or a process of the daemon ends, stands still, or hangs in a call.
  * - The network splits into any parts. Totem notices that late, and on each node at another time.
- * - A path to a disk fails or hangs, for a while or for good. A disk stalls, or is read-only.
+ * - A path to a disk fails or hangs, for a while or permanently. A disk stalls, or is read-only.
  * - A write fails and lands nevertheless, is torn, or has no outcome for a long time.
  * - Requests to a witness and its answers are lost or late. The witness pauses, restarts, loses
  *   power, or is away without its files.
  * - Votequorum's own messages wait in a broken ring, and replace a later poll.
  * - Nodes reload times and node lists one after the other. Ring ids are used again.
  * - The fencer fails, comes late, or reports success and kills nobody.
- * With one store they begin when the cluster has started.  With several they may hit its very first
- * start, because the first value has rules of its own.
+ * With one arbiter they begin when the cluster has started.  With several they may hit its very
+ * first start, because the first value has rules of its own.
  *
  * Beyond what qarb guarantees (doc/safety.md, A1 to A5), these happen as well. Then
- * judges/outside_guarantee.c says which votes are not held against a node:
+ * judges/outside_guarantee.c decides which votes are not violations:
  * - Nodes are frozen while votequorum counts their vote.
  * - A disk corrupts copies, loses writes, or goes back to older content. Nodes have private copies.
  *
@@ -72,13 +72,13 @@ enum op {
 	OP_RANDOM_LAST = OP_UNFIT,
 	OP_ISOLATE,   /* this node cannot reach any other node */
 	OP_APART_NOW, /* param: node | other << 8 | seed for the sides of the rest << 16 */
-	OP_PATH_LOST, /* for good */
+	OP_PATH_LOST, /* permanently */
 	OP_STAND,     /* the split that stands while others die */
 	OP_BACK,      /* nothing happens: a node that was to have its quorum back has it */
-	OP_CS_LEAVE,  /* late.v is cut off, corosync says goodbye, starts after ms */
+	OP_CS_LEAVE,  /* late.v is cut off, corosync exits cleanly and starts after ms */
 	OP_RELOAD,    /* the corosync.conf of this node has longer times: param, enum longer */
 	OP_DEVICE,    /* its quorum.device is not configured for ms */
-	OP_COMBINED,  /* combined_day() */
+	OP_COMBINED,  /* combined_next() */
 	OP_TROUBLE,   /* trouble_next() */
 	OP_LIST,      /* from here: of the node list, config_changes.c */
 	OP_ENLIST,
@@ -106,13 +106,13 @@ enum op {
 	OP_LINK,	  /* the next request to a witness: param, enum link_fault + 8 * ms */
 	OP_WITNESS_PAUSE, /* param: ms */
 	OP_WITNESS_AWAY,  /* param: enum witness_return + 8 * ms */
-	/* of a store, for all nodes */
-	OP_STORE_FAILS, /* param: ms; 0: until it is back */
-	OP_STORE_HANGS, /* the same */
-	OP_STORE_BACK,	/* param: which failure is over; 0: any */
-	OP_STORE_SLOW,	/* param: ms that every answer comes late */
-	OP_STORE_EMPTY, /* it holds zeros */
-	OP_STORE_NEW,	/* another disk is in its place, made by disk init */
+	/* of an arbiter, for all nodes */
+	OP_ARBITER_FAILS, /* param: ms; 0: until it is back */
+	OP_ARBITER_HANGS, /* the same */
+	OP_ARBITER_BACK,  /* param: which failure is over; 0: any */
+	OP_ARBITER_SLOW,  /* param: ms that every answer comes late */
+	OP_ARBITER_EMPTY, /* it holds zeros */
+	OP_ARBITER_NEW,	  /* another disk is in its place, made by disk init */
 	OP_COUNT
 };
 
@@ -162,18 +162,17 @@ void schedule_event(struct world *w, const struct ev *e);
 
 /* ---- fault.c: each operation ---- */
 
-/* stores: to which of them it happens, by bit; 0: to all, or to those that its kind does not need.
+/* arbiters: a bit for each affected arbiter; 0: all.
  */
-void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint32_t stores);
-/* Every fault of a random schedule comes through here, but for what its nodes are from the start,
- * and for repairs. */
+void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint32_t arbiters);
+/* Every fault of a random schedule comes through here, except initial states and repairs. */
 void fault_cause(struct world *w, enum how how, enum op op, struct node *n, uint32_t param,
-		 uint32_t stores);
+		 uint32_t arbiters);
 void fault_later(struct world *w, uint64_t at, enum op op, uint32_t node, uint32_t param);
-/* With several stores, fault_later() draws those to which it happens. */
+/* With several arbiters, fault_later() draws those to which it happens. */
 void fault_later_on(struct world *w, uint64_t at, enum op op, uint32_t node, uint32_t param,
-		    uint32_t stores);
-bool fault_of_store(enum op op, uint32_t param); /* does it happen to certain stores? */
+		    uint32_t arbiters);
+bool fault_of_arbiter(enum op op, uint32_t param); /* does it happen to certain arbiters? */
 /* Place an operation around the moment when node `watched` gets its next ring. */
 void fault_hook(struct world *w, uint32_t watched, enum op op, uint32_t target, uint32_t param,
 		int64_t before_us, uint64_t after_us);
@@ -201,7 +200,7 @@ void pattern_old_yes(struct world *w);
 
 /* ---- combined_faults.c: several things at once ---- */
 
-/* How many lives of a node's deciders, one after the other, were shorter and longer than dead_ms.
+/* How many of a node's deciders in a row ran for less, and for more, than dead_ms.
  */
 struct crash_loop {
 	uint32_t shorter, longer;
@@ -209,7 +208,7 @@ struct crash_loop {
 
 /* returns: how much later, in us, the ordinary faults begin. */
 uint64_t combined_open(struct world *w);
-void combined_day(struct world *w);
+void combined_next(struct world *w);
 /* For the counters: a decider, or a whole daemon, is about to be killed; a node is about to die. */
 void combined_killed(struct world *w, struct node *n, bool whole);
 void combined_death(struct world *w, const struct node *u);
@@ -225,9 +224,9 @@ struct corruption {
 
 void corruption_plan(struct world *w);
 void corruption_do(struct world *w, enum op op, const struct node *n, uint32_t param,
-		   uint32_t stores);
+		   uint32_t arbiters);
 void corruption_stray(struct world *w, struct blob *written);
-/* returns: true if so many stores need repair that no node can have the vote. */
+/* returns: true if so many arbiters need repair that no node can have the vote. */
 bool corruption_final(struct world *w);
 
 /* ---- ring_ids.c: ring ids that are used again ---- */
@@ -238,7 +237,7 @@ struct ring_ids {
 };
 
 void ringid_open(struct world *w);
-void ringid_days(struct world *w);
+void ringid_plan(struct world *w);
 /* n's corosync ends.  returns: the ring sequence that it goes on from. */
 uint64_t ringid_kept(struct world *w, struct node *n);
 struct ring;
@@ -271,12 +270,12 @@ void changes_delist(struct world *w, struct node *n);
 bool changes_off(const struct world *w, const struct node *n);
 void changes_heal(struct world *w); /* completes the changes that were begun */
 
-/* ---- arbiter_faults.c: faults of some stores, if there are several ---- */
+/* ---- arbiter_faults.c: faults of some arbiters, if there are several ---- */
 
 struct trouble {
 	struct rng rng;
 	uint64_t free_at; /* when the last trouble is over for all nodes */
-	bool replaced;	  /* one store is another disk, or blank */
+	bool replaced;	  /* one arbiter is another disk, or blank */
 	bool early;	  /* the faults begin before the nodes have agreed on a first value */
 };
 
@@ -284,14 +283,14 @@ void trouble_open(struct world *w);
 void trouble_plan(struct world *w);
 void trouble_next(struct world *w);		 /* OP_TROUBLE */
 void trouble_ring(struct world *w, uint64_t at); /* a ring will form */
-/* A minority of the stores fails for all nodes, for at most ms. */
+/* A minority of the arbiters fails for all nodes, for at most ms. */
 void trouble_away(struct world *w, uint64_t at, uint32_t ms);
 void trouble_last(struct world *w);
-/* Was a store spoiled before a first value was agreed on, or was the last node with a slot removed?
- * Then the stores must be made anew. */
+/* Was an arbiter spoiled before a first value was agreed on, or was the last node with a slot
+ * removed? Then the arbiters must be made again. */
 bool trouble_before_first(const struct world *w);
-void trouble_count(struct world *w);	/* a path has changed: which nodes share one store only? */
-uint32_t trouble_draw(struct world *w); /* some stores, by bit; 0: there is only one */
+void trouble_count(struct world *w); /* a path has changed: which nodes share one arbiter only? */
+uint32_t trouble_draw(struct world *w); /* some arbiters, by bit; 0: there is only one */
 
 /* ---- witness_faults.c ---- */
 

@@ -125,7 +125,7 @@ static void pattern_evict(struct world *w, uint32_t v, uint32_t u, uint32_t x)
 		the_target_was_seen_running(w, v, u, silent_ms);
 }
 
-/* A restarted daemon is stopped in order while it cannot write its slot, which still publishes an
+/* A restarted daemon is stopped cleanly while it cannot write its slot, which still publishes an
  * armed watchdog. */
 static void pattern_disarm(struct world *w, uint32_t v)
 {
@@ -177,9 +177,9 @@ void pattern_old_yes(struct world *w)
 	uint32_t pause_ms = (uint32_t)rng_range(&r, w->policy.hold_ms, 2 * w->policy.dead_ms);
 	uint64_t at = w->now + rng_below(&r, w->plan.heal_at - w->now);
 
-	if (!class_any_day(w) || !rng_chance(&r, 2500))
+	if (!class_allows_all(w) || !rng_chance(&r, 2500))
 		return;
-	fault_later_on(w, at, OP_STALL_NODE, v, pause_ms, (1u << w->stores) - 1);
+	fault_later_on(w, at, OP_STALL_NODE, v, pause_ms, (1u << w->arbiters) - 1);
 	if (rng_chance(&r, 3000))
 		fault_later(w, at + rng_below(&r, pause_ms * MS), OP_ISOLATE, v, 0);
 	else

@@ -10,7 +10,7 @@
 void ringid_open(struct world *w)
 {
 	w->ring_ids.rng.state = w->seed ^ 0x41b91d5u;
-	w->ring_ids.forgetful = class_any_day(w) && w->nodes > 1 &&
+	w->ring_ids.forgetful = class_allows_all(w) && w->nodes > 1 &&
 				rng_chance(&w->ring_ids.rng, 400);
 }
 
@@ -33,7 +33,7 @@ static void day(struct world *w, uint64_t at)
 	fault_later(w, at + rng_below(&w->ring_ids.rng, w->plan.bound_us), OP_MERGE, 0, 0);
 }
 
-void ringid_days(struct world *w)
+void ringid_plan(struct world *w)
 {
 	uint64_t at = w->now + rng_below(&w->ring_ids.rng, 4 * SEC);
 

@@ -60,15 +60,15 @@ void schedule_plan(struct world *w)
 
 /* ---- everything is repaired ---- */
 
-static void heal_stores(struct world *w)
+static void heal_arbiters(struct world *w)
 {
-	for (uint32_t s = 0; s < w->stores; s++) {
-		w->store[s].stall_until = w->now;
-		w->store[s].slow_us = 0;
-		if (w->store[s].witness != NULL)
-			witness_heal(w, w->store[s].witness);
+	for (uint32_t s = 0; s < w->arbiters; s++) {
+		w->arbiter[s].stall_until = w->now;
+		w->arbiter[s].slow_us = 0;
+		if (w->arbiter[s].witness != NULL)
+			witness_heal(w, w->arbiter[s].witness);
 	}
-	fault_do(w, OP_STORE_BACK, &w->node[0], 0, 0);
+	fault_do(w, OP_ARBITER_BACK, &w->node[0], 0, 0);
 }
 
 /* returns: whether a disk has lost a write of this node. */
@@ -76,7 +76,7 @@ static bool heal_workers(struct world *w, struct node *n)
 {
 	bool lied_to = false;
 
-	for (uint32_t s = 0; s < w->stores; s++) {
+	for (uint32_t s = 0; s < w->arbiters; s++) {
 		struct worker *k = &n->worker[s];
 
 		lied_to |= k->lied_to;
@@ -84,7 +84,7 @@ static bool heal_workers(struct world *w, struct node *n)
 		k->stall_until = w->now;
 		k->slow_us = 0;
 		k->next_write = WF_NONE;
-		k->link.fault = LINK_SOUND;
+		k->link.fault = LINK_OK;
 	}
 	return lied_to;
 }
@@ -98,7 +98,7 @@ static void heal(struct world *w)
 	fault_impair(w);
 	w->net.install_delay_node = 0;
 	changes_heal(w);
-	heal_stores(w);
+	heal_arbiters(w);
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		struct node *n = &w->node[i];
 
@@ -115,7 +115,7 @@ static void heal(struct world *w)
 			proc_power(w, n, true);
 			continue;
 		}
-		for (uint32_t s = 0; s < w->stores; s++)
+		for (uint32_t s = 0; s < w->arbiters; s++)
 			queue_push(w, w->now, EV_PATH_OK, i, n->boot, s);
 		if (n->vq.frozen)
 			queue_push(w, w->now, EV_CONT, i, n->boot, 100);
@@ -167,12 +167,12 @@ static bool path_lost(const struct world *w, const struct node *n)
 {
 	bool lost = false;
 
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		lost |= n->worker[s].lost;
 	return lost;
 }
 
-/* The first deadline (doc/protocol.md, section 6) covers the slowest detection, or the takeover
+/* The first deadline (doc/protocol.md#timing) covers the slowest detection, or the takeover
  * time of the dead nodes, and the round trips. If a node cannot reach the disk, the settle time is
  * added. */
 static void soon(struct world *w, uint64_t takeover_ms)
@@ -248,11 +248,11 @@ static void faults(struct world *w)
 	}
 	at += combined_open(w);
 	corruption_plan(w);
-	ringid_days(w);
+	ringid_plan(w);
 	witness_plan(w);
 	pattern_old_yes(w);
-	/* Not two things at once, because a write that lands late renews the takeover time.  A
-	 * store that is away would show it later still. */
+	/* Not two things at once, because a write that lands late renews the takeover time.  An
+	 * arbiter that is away would show it later still. */
 	if (impaired) {
 		at += w->plan.bound_us / 2;
 		w->trouble.free_at = w->now + w->plan.bound_us / 2;
@@ -342,7 +342,7 @@ void schedule_event(struct world *w, const struct ev *e)
 	} else if (op == OP_HOOK) {
 		pattern_late_hooks(w);
 	} else if (op == OP_COMBINED) {
-		combined_day(w);
+		combined_next(w);
 	} else if (op == OP_TROUBLE) {
 		trouble_next(w);
 	} else if (op == OP_BACK) {

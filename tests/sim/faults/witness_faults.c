@@ -60,7 +60,7 @@ void witness_plan(struct world *w)
 }
 
 /* A connection that breaks, and a witness that is away for a moment, cost no vote: all of it is
- * over well within the hold. */
+ * over well within the lease. */
 void witness_trouble(struct world *w)
 {
 	struct rng *r = &w->witness_rng;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim: what the nodes have agreed on is never lost (doc/protocol.md, section 4). */
+/* sim: what the nodes have agreed on is never lost (doc/protocol.md#the-register). */
 #include "tests/sim/world/world.h"
 
 /* returns: NULL: no block had this value yet. */
@@ -13,7 +13,7 @@ static struct proposal *find(const struct proposals *p, const struct proposal_id
 
 static struct proposal *add(struct proposals *p, const struct slot *s)
 {
-	GROW(p->list, p->count, p->room);
+	GROW(p->list, p->count, p->capacity);
 	p->list[p->count] = (struct proposal){ .bal = s->bal, .grant = s->value.grant.number };
 	return &p->list[p->count++];
 }
@@ -64,12 +64,12 @@ void agreement_landed(struct world *w, const struct worker *k, const struct slot
 	compare(w, p, v);
 }
 
-/* The only block that said so may have been on a store that was replaced. Or it landed on an
- * emptied one, which no daemon opens again. */
+/* The only block that showed the acceptance may have been on an arbiter that was replaced. Or it
+ * landed on an emptied one, which no daemon opens again. */
 static bool acceptance_shown(const struct world *w)
 {
-	for (uint32_t s = 0; s < w->stores; s++) {
-		const struct store *st = &w->store[s];
+	for (uint32_t s = 0; s < w->arbiters; s++) {
+		const struct sim_arbiter *st = &w->arbiter[s];
 
 		if (st->blank || (st->witness != NULL && st->witness->lost))
 			continue;

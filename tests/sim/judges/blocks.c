@@ -1,34 +1,34 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim: which blocks a node may write (S4, S5).  Each store is judged by itself. */
+/* sim: which blocks a node may write (S4, S5).  Each arbiter is judged separately. */
 #include "model/timing.h"
 #include "tests/sim/world/world.h"
 
 /* A witness may write the last block of the slot's former owner at any time before the first block
  * of the new one. No round was completed with it, and the other copy holds what n has read. */
-static bool came_late(const struct world *w, const struct node *n, uint32_t store,
+static bool came_late(const struct world *w, const struct node *n, uint32_t arbiter,
 		      const struct blob *b)
 {
-	return (w->witnesses & 1u << store) != 0 && b->node < w->nodes && b->node != n->index &&
-	       w->node[b->node].record[store].landed_at >= n->record[store].read_at;
+	return (w->witnesses & 1u << arbiter) != 0 && b->node < w->nodes && b->node != n->index &&
+	       w->node[b->node].record[arbiter].landed_at >= n->record[arbiter].read_at;
 }
 
 static void check_copy(struct world *w, const struct node *n, const struct action *a)
 {
-	const struct store *st = &w->store[n->worker[a->arbiter_index].disk];
+	const struct sim_arbiter *st = &w->arbiter[n->worker[a->arbiter_index].disk];
 	const struct blob *x = st->copy[a->u.write.slot_index][a->u.write.copy];
 	const struct blob *y = st->copy[a->u.write.slot_index][1 - a->u.write.copy];
 
-	/* A write reported as failed may have landed: the core has to look before it repeats it. */
+	/* A write reported as failed may have landed: the core must read before it repeats it. */
 	if (x->whole && (!y->whole || x->slot.sequence > y->slot.sequence) &&
 	    !(y->whole && came_late(w, n, a->arbiter_index, x)))
 		fail(w, "S5: node %u overwrites the copy with its newest complete block", n->id);
 }
 
-/* Is what landed last still there? The store may have been replaced by zeros since. */
+/* Is what landed last still there? The arbiter may have been replaced by zeros since. */
 static bool is_there(const struct world *w, const struct worker *k)
 {
-	const struct record *r = &k->node->record[k->store];
-	uint64_t replaced_at = w->store[k->disk].replaced_at;
+	const struct record *r = &k->node->record[k->arbiter];
+	uint64_t replaced_at = w->arbiter[k->disk].replaced_at;
 
 	return r->has_landed && (replaced_at == 0 || r->landed_at > replaced_at);
 }
@@ -53,40 +53,40 @@ static void track_start(struct world *w, uint8_t slot, const struct slot *s)
 
 void check_submit(struct world *w, struct node *n, const struct action *a, struct blob *b)
 {
-	uint32_t store = a->arbiter_index;
-	struct record *r = &n->record[store];
+	uint32_t arbiter = a->arbiter_index;
+	struct record *r = &n->record[arbiter];
 	const struct slot *s = &b->slot;
 
 	w->cover[COVER_JUDGED_S45]++;
 	w->cover[COVER_LONG_HOLD] += w->policy.outage_ms != 0 &&
 				     s->timings.hold_ms >= w->policy.outage_ms;
-	if (!slots_may_write(n, store, a->u.write.slot_index) || s->node_id != n->id) {
+	if (!slots_may_write(n, arbiter, a->u.write.slot_index) || s->node_id != n->id) {
 		fail(w, "S4: node %u writes slot %u", n->id, a->u.write.slot_index);
 		return;
 	}
 	/* After the takeover time the slot may have been given to another node. */
-	if (r->read_ms != 0 &&
-	    clock_local_ms(w, n) > RECORD_MOST(w, n, look_ms) + timing_takeover_ms(&s->timings))
+	if (r->read_ms != 0 && clock_local_ms(w, n) > RECORD_MOST(w, n, read_start_ms) +
+							      timing_takeover_ms(&s->timings))
 		fail(w, "S4: node %u writes after a long silence without reading its slot", n->id);
 	if (!w->corruption.any)
 		check_copy(w, n, a);
 	track_start(w, a->u.write.slot_index, s);
 	record_content(w, n, b);
-	if (n->vq.blind[store] == BLIND)
-		n->vq.blind[store] = BLIND_WROTE;
-	eviction_submit(w, n, store, s);
+	if (n->vq.blind[arbiter] == BLIND)
+		n->vq.blind[arbiter] = BLIND_WROTE;
+	eviction_submit(w, n, arbiter, s);
 	blob_put(w, r->submitted);
 	r->submitted = blob_get(b);
 	r->has_submitted = true;
 	r->submit_ms = b->submit_ms = clock_local_ms(w, n);
 }
 
-static void count_leaders(struct world *w, uint32_t store)
+static void count_leaders(struct world *w, uint32_t arbiter)
 {
 	uint32_t leading = 0;
 
 	for (uint32_t i = 0; i < w->nodes; i++) {
-		const struct record *r = &w->node[i].record[store];
+		const struct record *r = &w->node[i].record[arbiter];
 
 		leading += r->has_landed && proc_runs(&w->node[i], PROC_DECIDER) &&
 			   r->landed->slot.incarnation == w->node[i].incarnation &&
@@ -98,10 +98,10 @@ static void count_leaders(struct world *w, uint32_t store)
 void check_landed(struct world *w, const struct worker *k, struct blob *b)
 {
 	const struct node *n = k->node;
-	struct record *r = &k->node->record[k->store];
+	struct record *r = &k->node->record[k->arbiter];
 	const struct slot *s = &b->slot;
-	bool news = !r->has_landed || number_compare(&s->bal, &r->landed->slot.bal) != 0 ||
-		    number_compare(&s->seen, &r->landed->slot.seen) != 0;
+	bool changed = !r->has_landed || number_compare(&s->bal, &r->landed->slot.bal) != 0 ||
+		       number_compare(&s->seen, &r->landed->slot.seen) != 0;
 
 	if (!is_there(w, k) || s->sequence >= r->landed->slot.sequence ||
 	    (w->corruption.any && s->incarnation != r->landed->slot.incarnation &&
@@ -112,12 +112,12 @@ void check_landed(struct world *w, const struct worker *k, struct blob *b)
 	r->has_landed = true;
 	record_landed(w, k, b);
 	eviction_landed(w, k, b);
-	count_leaders(w, k->store);
+	count_leaders(w, k->arbiter);
 	if (w->class == CLASS_PRIVATE)
 		return;
 	slots_landed(w, k, b);
 	grants_landed(w, k, s);
-	if (news)
+	if (changed)
 		agreement_landed(w, k, s);
 }
 
@@ -125,7 +125,7 @@ void check_restart(struct world *w, struct node *n)
 {
 	const struct blob *last = record_last(w, n);
 
-	for (uint32_t s = 0; s < w->stores; s++) {
+	for (uint32_t s = 0; s < w->arbiters; s++) {
 		struct record *r = &n->record[s];
 
 		r->corrupted_at = w->corruption.at;
@@ -137,7 +137,7 @@ void check_restart(struct world *w, struct node *n)
 
 void check_opened(const struct worker *k)
 {
-	struct record *r = &k->node->record[k->store];
+	struct record *r = &k->node->record[k->arbiter];
 
 	if (r->life != k->life) {
 		r->replaced |= r->has_landed;

@@ -20,7 +20,7 @@
 	X(UNKNOWN_LANDED, "unknown writes that landed")                                            \
 	X(TORN_SEEN, "torn copies read")                                                           \
 	X(PROC_STOPPED, "processes that stand still for a while")                                  \
-	X(SUPERVISOR_DIED, "guardians that die")                                                   \
+	X(SUPERVISOR_DIED, "supervisors that die")                                                 \
 	X(FROZEN, "nodes that are frozen")                                                         \
 	X(SUSPENDED, "nodes that are suspended")                                                   \
 	X(PAUSED, "guests that are paused")                                                        \
@@ -87,7 +87,7 @@
 	X(ROTTEN, "copies that rot")                                                               \
 	X(STRAY, "writes that land in another place")                                              \
 	X(BACK, "copies that go back to what they held")                                           \
-	X(SPOILED, "disks that must be repaired or made anew")                                     \
+	X(SPOILED, "disks that must be repaired or made again")                                    \
 	X(SLOWER_BEATS, "reloads with a longer interval, T and settle")                            \
 	X(LISTED, "nodes added to the node list in mid-run")                                       \
 	X(LISTED_AGAIN, "nodes added to the node list again")                                      \
@@ -100,8 +100,8 @@
 	X(AHEAD_WITHDRAWN, "such decisions that were withdrawn")                                   \
 	X(POLLED_AHEAD, "yes polls for a ring before votequorum named it")                         \
 	X(ENTERED_AHEAD, "yes polls in a ring because it was decided ahead")                       \
-	X(LONG_HOLD, "slots that publish a long hold")                                             \
-	X(LONG_HOLD_USED, "yes published for longer than the short hold")                          \
+	X(LONG_HOLD, "slots that publish an extended lease")                                       \
+	X(LONG_HOLD_USED, "yes published for longer than the normal lease")                        \
 	/* only with a witness */                                                                  \
 	X(CONNECTED, "connections to a witness")                                                   \
 	X(REPLY_LOST, "answers of a witness that are lost")                                        \
@@ -111,18 +111,19 @@
 	X(WITNESS_PAUSED, "pauses of a witness")                                                   \
 	X(WITNESS_RESTARTED, "restarts of a witness")                                              \
 	/* only with several arbiters */                                                           \
-	X(STORE_FAILED, "stores that fail for all nodes")                                          \
-	X(STORE_HUNG, "stores that hang for all nodes")                                            \
-	X(STORE_SLOW, "stores that are slow for all nodes")                                        \
-	X(ONE_SHARED, "pairs of nodes that share one of several stores")                           \
-	X(WITHOUT_STORE, "yes polls while a minority of the stores is away")                       \
-	X(STORE_LAST, "losses of a minority of the stores with the last split or loss of power")   \
+	X(ARBITER_FAILED, "arbiters that fail for all nodes")                                      \
+	X(ARBITER_HUNG, "arbiters that hang for all nodes")                                        \
+	X(ARBITER_SLOW, "arbiters that are slow for all nodes")                                    \
+	X(ONE_SHARED, "pairs of nodes that share one of several arbiters")                         \
+	X(WITHOUT_ARBITER, "yes polls while a minority of the arbiters is away")                   \
+	X(ARBITER_LAST,                                                                            \
+	  "losses of a minority of the arbiters with the last split or loss of power")             \
 	X(MIXED, "schedules with disks and witnesses")                                             \
 	X(FIRST_START, "very first starts with faults")                                            \
-	X(DAMAGED, "slots without a valid copy on one of several stores")                          \
+	X(DAMAGED, "slots without a valid copy on one of several arbiters")                        \
 	/* too rare to be required */                                                              \
 	X(MOVED, "nodes that return to another slot")                                              \
-	X(EMPTIED_BLANK, "schedules in which an emptied store shows a slot as unwritten")          \
+	X(EMPTIED_BLANK, "schedules in which an emptied arbiter shows a slot as unwritten")        \
 	X(OLD_YES, "yes messages that come back after a later poll")                               \
 	X(BY_ABLE, "splits that the only side with a node outside standby has won")
 
@@ -130,7 +131,7 @@
 enum cover {
 	COVER_TABLE(COVER_ID) COVER_COUNT,
 	COVER_WITNESS_FIRST = COVER_CONNECTED,
-	COVER_STORES_FIRST = COVER_STORE_FAILED,
+	COVER_ARBITERS_FIRST = COVER_ARBITER_FAILED,
 	COVER_RARE_FIRST = COVER_MOVED,
 };
 

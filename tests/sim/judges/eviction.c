@@ -32,7 +32,7 @@ static void check_healthy(struct world *w, const struct node *n, const struct no
 	    (w->now > t->history.cast_at + (uint64_t)w->interval_ms * 3000 ||
 	     w->now < t->history.started_at + (uint64_t)w->takeover_ms * 900) &&
 	    w->now > t->history.fit_at + (uint64_t)w->interval_ms * 3000)
-		fail(w, "V: node %u evicts node %u, which lives and is fit", n->id, t->id);
+		fail(w, "V: node %u evicts node %u, which is running and fit", n->id, t->id);
 }
 
 /* returns: whether t is another node, and no setting or private disk forbids its eviction. */
@@ -50,10 +50,10 @@ static bool check_allowed(struct world *w, const struct node *n, const struct no
 	return !w->violation.found;
 }
 
-/* Did n write this order before, to any store? */
+/* Did n write this order before, to any arbiter? */
 static bool wrote_poison(const struct world *w, const struct node *n, const struct poison *p)
 {
-	for (uint32_t s = 0; s < w->stores; s++) {
+	for (uint32_t s = 0; s < w->arbiters; s++) {
 		const struct record *r = &n->record[s];
 
 		if ((r->has_submitted &&
@@ -64,18 +64,18 @@ static bool wrote_poison(const struct world *w, const struct node *n, const stru
 	return false;
 }
 
-/* A node that takes a slot over leaves the poison that stands there, on any store. */
-static bool stood_there(const struct world *w, const struct node *n, uint32_t store,
+/* A node that takes a slot over leaves the poison that stands there, on any arbiter. */
+static bool stood_there(const struct world *w, const struct node *n, uint32_t arbiter,
 			const struct poison *p)
 {
-	const struct record *r = &n->record[store];
+	const struct record *r = &n->record[arbiter];
 	uint8_t slot = n->place.index;
 	bool stood = false;
 
 	if (slot == SLOT_NONE || r->has_submitted || r->has_landed)
 		return false;
-	for (uint32_t s = 0; s < w->stores; s++) {
-		struct blob *const *copy = w->store[n->worker[s].disk].copy[slot];
+	for (uint32_t s = 0; s < w->arbiters; s++) {
+		struct blob *const *copy = w->arbiter[n->worker[s].disk].copy[slot];
 
 		for (uint32_t c = 0; c < 2; c++)
 			stood |= has_poison(&copy[c]->slot, p->node_id, p->incarnation);
@@ -85,7 +85,7 @@ static bool stood_there(const struct world *w, const struct node *n, uint32_t st
 
 /* The target obeys a poison order as soon as it reads the order. So the order is judged when it is
  * written, before the fence bridge receives it. */
-void eviction_submit(struct world *w, struct node *n, uint32_t store, const struct slot *s)
+void eviction_submit(struct world *w, struct node *n, uint32_t arbiter, const struct slot *s)
 {
 	if (!judged(w))
 		return;
@@ -93,7 +93,7 @@ void eviction_submit(struct world *w, struct node *n, uint32_t store, const stru
 		const struct poison *p = &s->poison[i];
 		struct node *t = fencing_node(w, p->node_id);
 
-		if (wrote_poison(w, n, p) || stood_there(w, n, store, p))
+		if (wrote_poison(w, n, p) || stood_there(w, n, arbiter, p))
 			continue;
 		TRACE(w, "node %u: poisons node %u", n->id, p->node_id);
 		/* The round that decided this began with the last block of n. */
@@ -128,11 +128,12 @@ static void poisoned(struct world *w, const struct worker *by, const struct pois
 	struct node *t = fencing_node(w, p->node_id);
 	struct history *h;
 
-	if (t == NULL || t->incarnation != p->incarnation || t->worker[by->store].disk != by->disk)
+	if (t == NULL || t->incarnation != p->incarnation ||
+	    t->worker[by->arbiter].disk != by->disk)
 		return;
 	h = &t->history;
-	h->poisoned |= 1u << by->store;
-	if (h->poison_at == 0 && 2 * (uint32_t)__builtin_popcount(h->poisoned) > w->stores)
+	h->poisoned |= 1u << by->arbiter;
+	if (h->poison_at == 0 && 2 * (uint32_t)__builtin_popcount(h->poisoned) > w->arbiters)
 		h->poison_at = w->now;
 }
 
@@ -169,7 +170,7 @@ void eviction_poll(struct world *w, struct node *n, uint64_t start_us)
 	uint64_t limit_us = record_late_ms(w, n) * 1020 + 5 * MS;
 	uint64_t at = n->history.poison_at;
 
-	/* If its clock stood still, its hold goes on. */
+	/* If its clock stood still, its lease goes on. */
 	if (at != 0 && n->clock.paused_until > at)
 		at = n->clock.paused_until;
 	/* A disk may have lost the order since. */
@@ -192,15 +193,16 @@ void eviction_expect(struct world *w, uint64_t mask, const char *when)
 
 /* The watchdog that this block publishes should have fired, if no newer block has landed since. The
  * block may be one that a disk lost.  A node whose clock stood still feeds its watchdog for what
- * was left of its hold. */
+ * was left of its lease. */
 void eviction_dog(struct world *w, const struct node *n, uint64_t number)
 {
 	const struct blob *last = record_last(w, n);
 	bool lied_to = false;
 
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		lied_to |= n->worker[s].lied_to;
 	if (!w->plan.calm && !lied_to && last != NULL && last->number == number &&
 	    n->clock.paused_until < n->history.landed_at)
-		fail(w, "V: node %u lives, its armed watchdog should have reset it", n->id);
+		fail(w, "V: node %u still runs, although its armed watchdog should have reset it",
+		     n->id);
 }

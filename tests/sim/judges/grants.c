@@ -26,7 +26,7 @@ static void count_waits(struct world *w, const struct worker *k, const struct gr
 {
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		const struct node *x = &w->node[i];
-		const struct record *r = &x->record[k->store];
+		const struct record *r = &x->record[k->arbiter];
 
 		w->cover[COVER_X_NEEDED] += (old & ~g->set & slots_bit(x)) != 0 && r->has_landed &&
 					    r->landed->slot.cast != CAST_NONE;
@@ -81,7 +81,7 @@ void grants_landed(struct world *w, const struct worker *k, const struct slot *s
 	}
 	w->cover[COVER_PENDING] += s->value.pending != 0;
 	new_grant(w, k, &s->value);
-	GROW(g->list, g->count, g->room);
+	GROW(g->list, g->count, g->capacity);
 	g->list[g->count].grant = s->value.grant;
 	g->list[g->count++].pending = s->value.pending;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim: the judges.  They check the rules of doc/protocol.md, section 2, on what nodes write to the
+ * sim: the judges.  They check the rules of doc/protocol.md#invariants on what nodes write to the
  * disk, on their polls and on what votequorum counts.  They never look inside the core.
  */
 #ifndef QARB_SIM_JUDGES_H
@@ -23,7 +23,7 @@ struct violation {
 	uint64_t at, step;
 };
 
-/* ---- record.c: what a node wrote to each store, and what it read there ---- */
+/* ---- record.c: what a node wrote to each arbiter, and what it read there ---- */
 
 /* Of one node and one arbiter. Times in _ms are by the node's clock, those in _at by the world's.
  */
@@ -35,39 +35,39 @@ struct record {
 	uint64_t done_sequence; /* of the last write that was reported as done */
 	uint64_t submit_ms;	/* of the newest block */
 	uint64_t landed_at;
-	uint64_t fresh_at;	   /* when the contents of that block first landed on any arbiter */
-	uint64_t read_ms;	   /* end of the last read; 0: this decider has not read yet */
-	uint64_t look_ms, read_at; /* start of the last read */
-	uint64_t before_at;	   /* start of the read before it */
+	uint64_t fresh_at; /* when the contents of that block first landed on any arbiter */
+	uint64_t read_ms;  /* end of the last read; 0: this decider has not read yet */
+	uint64_t read_start_ms, read_at; /* start of the last read */
+	uint64_t before_at;		 /* start of the read before it */
 	/* The last corruption that this node cannot have noticed, because it was not reading. */
 	uint64_t corrupted_at;
 };
 
-/* Of one node with several stores: when its blocks first landed on any of them. */
+/* Of one node with several arbiters: when its blocks first landed on any of them. */
 struct landings {
-	struct said {
+	struct landing {
 		uint32_t content;
 		uint64_t at;
-	} said[64];	     /* by the last digits of its number */
-	struct blob *newest; /* by the order of blocks, even if no store holds it any more */
+	} landing[64];	     /* by the last digits of its number */
+	struct blob *newest; /* by the order of blocks, even if no arbiter holds it any more */
 	uint64_t newest_at;
 };
 
 void record_landed(struct world *w, const struct worker *k, struct blob *b);
-void record_read(struct world *w, struct node *n, uint32_t store, const struct event_io *io);
+void record_read(struct world *w, struct node *n, uint32_t arbiter, const struct event_io *io);
 /* returns: hold_ms + poll_ms, as the slot of n publishes them on a majority. */
 uint64_t record_late_ms(const struct world *w, const struct node *n);
-/* returns: the newest block of n on any store, or NULL. */
+/* returns: the newest block of n on any arbiter, or NULL. */
 const struct blob *record_last(const struct world *w, const struct node *n);
-/* returns: the block that landed last, even if the store was replaced since; or NULL.  What was
+/* returns: the block that landed last, even if the arbiter was replaced since; or NULL.  What was
  * decided by it stays right. */
 const struct blob *record_shown(const struct record *r);
 /* returns: the incarnation in the block that n submitted last. */
 uint64_t record_incarnation(const struct world *w, const struct node *n);
-/* A round writes the same contents to several stores. b takes over the contents of the last block
- * for another store. */
+/* A round writes the same contents to several arbiters. b takes over the contents of the last block
+ * for another arbiter. */
 void record_content(const struct world *w, const struct node *n, struct blob *b);
-/* returns: the highest value that more than half of the stores reach. */
+/* returns: the highest value that more than half of the arbiters reach. */
 uint64_t record_most(const struct world *w, const uint64_t value[ARBITERS_MAX]);
 /* The same of a uint64_t of n's records. */
 uint64_t record_most_at(const struct world *w, const struct node *n, size_t offset);
@@ -78,7 +78,7 @@ uint64_t record_most_at(const struct world *w, const struct node *n, size_t offs
 void check_submit(struct world *w, struct node *n, const struct action *a, struct blob *b);
 void check_landed(struct world *w, const struct worker *k, struct blob *b);
 void check_restart(struct world *w, struct node *n);
-/* A new decider opens the store: is it the one that its node has written? */
+/* A new decider opens the arbiter: is it the one that its node has written? */
 void check_opened(const struct worker *k);
 
 /* ---- grants.c: the grants that were on the disk ---- */
@@ -90,7 +90,7 @@ struct granted {
 
 struct grants {
 	struct granted *list;
-	uint32_t count, room;
+	uint32_t count, capacity;
 };
 
 /* returns: NULL: there was none with this number. */
@@ -108,11 +108,11 @@ struct proposal {
 
 struct proposals {
 	struct proposal *list;
-	uint32_t count, room;
+	uint32_t count, capacity;
 };
 
 void agreement_landed(struct world *w, const struct worker *k, const struct slot *s);
-bool agreement_any(const struct world *w); /* does a store show that a value was accepted? */
+bool agreement_any(const struct world *w); /* does an arbiter show that a value was accepted? */
 
 /* ---- votes.c: which votes may be polled and counted (S1, S2, S3) ---- */
 
@@ -140,7 +140,7 @@ extern const char *const outside_text[OUTSIDE_COUNT];
 enum outside outside_guarantee(const struct world *w, const struct node *n);
 /* n stood still and goes on; it has read a round that it began since. */
 void outside_thawed(const struct world *w, struct node *n);
-void outside_sighted(const struct world *w, struct node *n, uint32_t store);
+void outside_sighted(const struct world *w, struct node *n, uint32_t arbiter);
 bool outside_unsighted(const struct world *w, const struct node *n);
 bool outside_blind(const struct world *w, const struct node *n);
 bool outside_forgetful(const struct world *w, const struct node *n);
@@ -161,33 +161,34 @@ struct place {
 
 void slots_open(struct world *w);
 void slots_landed(struct world *w, const struct worker *k, const struct blob *b);
-bool slots_may_write(const struct node *n, uint32_t store, uint8_t slot_index);
+bool slots_may_write(const struct node *n, uint32_t arbiter, uint8_t slot_index);
 uint64_t slots_bit(const struct node *n); /* of its slot; 0: it has none */
 
 /* ---- eviction.c: which nodes must not be evicted (V) ---- */
 
-/* With several stores: the highest number of a start in each slot, and the decider that used it. */
+/* With several arbiters: the highest number of a start in each slot, and the decider that used it.
+ */
 struct starts {
 	uint64_t number[NODES_MAX];
 	uint64_t incarnation[NODES_MAX];
-	bool reused; /* a store had lost the claim of that number */
+	bool reused; /* an arbiter had lost the claim of that number */
 };
 
-/* Since when something is so; by the world's clock. */
+/* Times in a node's past, by the world's clock. */
 struct history {
-	uint64_t landed_at;    /* when the newest contents on most stores first landed */
-	uint64_t shown_at;     /* since when most stores hold them */
-	uint64_t started_at;   /* the decider */
-	uint64_t steady_at;    /* its blocks have followed each other since then */
-	uint64_t fit_at;       /* its blocks say that it is fit; 0: they do not */
-	uint64_t cast_at;      /* the newest block that casts anything */
-	uint64_t poison_at;    /* poison of its present incarnation landed on most stores; 0: no */
-	uint32_t poisoned;     /* the stores that hold it */
+	uint64_t landed_at;  /* when the newest contents on most arbiters first landed */
+	uint64_t shown_at;   /* since when most arbiters hold them */
+	uint64_t started_at; /* the decider */
+	uint64_t steady_at;  /* its blocks have followed each other since then */
+	uint64_t fit_at;     /* its blocks show it as fit; 0: they do not */
+	uint64_t cast_at;    /* the newest block that casts anything */
+	uint64_t poison_at;  /* poison of its present incarnation landed on most arbiters; 0: no */
+	uint32_t poisoned;   /* the arbiters that hold it */
 	uint64_t published_by; /* the decider that published last */
 };
 
 /* A block of n is submitted: which nodes does it poison? */
-void eviction_submit(struct world *w, struct node *n, uint32_t store, const struct slot *s);
+void eviction_submit(struct world *w, struct node *n, uint32_t arbiter, const struct slot *s);
 void eviction_landed(struct world *w, const struct worker *k, const struct blob *b);
 void eviction_ordered(struct world *w, struct node *n, const struct evict_order *o);
 void eviction_poll(struct world *w, struct node *n, uint64_t start_us);

@@ -11,56 +11,56 @@ const char *const outside_text[OUTSIDE_COUNT] = {
 	[OUTSIDE_POLL_LATE] = "poll held up beyond H + P",
 	[OUTSIDE_ARMED_AGAIN] = "timer armed again, voter dead or its call hangs",
 	[OUTSIDE_RELOADED] = "longer times reloaded, daemon dead",
-	[OUTSIDE_FORGOTTEN] = "nobody left who saw what the disk lost",
+	[OUTSIDE_FORGOTTEN] = "no running daemon saw what the disk lost",
 	[OUTSIDE_OLD_YES] = "queued yes, voter held up or next ring late",
 };
 
-/* Does the hold last that a daemon has which was restarted at that time? */
-static bool within_hold(const struct world *w, const struct node *n, uint64_t started_at)
+/* Is the lease of a daemon that was restarted at that time still running? */
+static bool within_lease(const struct world *w, const struct node *n, uint64_t started_at)
 {
 	return w->now < started_at + record_late_ms(w, n) * 1020;
 }
 
-/* Its voter was started a moment ago, and may use the hold of a restarted daemon. */
-static bool holds_anew(const struct world *w, const struct node *n)
+/* Its voter was started a moment ago, and may use the lease of a restarted daemon. */
+static bool has_restart_lease(const struct world *w, const struct node *n)
 {
-	return RECORD_MOST(w, n, read_ms) == 0 || within_hold(w, n, n->voter.started_at);
+	return RECORD_MOST(w, n, read_ms) == 0 || within_lease(w, n, n->voter.started_at);
 }
 
-/* Until when the other nodes reckon with this yes. The counted time in its slot may be shorter
+/* Until when the other nodes expect this yes to count. The counted time in its slot may be shorter
  * than that of its corosync. */
-static uint64_t told_until(const struct world *w, const struct node *n)
+static uint64_t published_until(const struct world *w, const struct node *n)
 {
 	const struct blob *last = record_last(w, n);
-	uint64_t until = n->vq.d_until, told = until;
+	uint64_t until = n->vq.d_until, shown = until;
 
 	if (last != NULL)
-		told = n->vq.poll_at + clock_span_us(n, last->slot.timings.counted_ms);
-	return told < until ? told : until;
+		shown = n->vq.poll_at + clock_span_us(n, last->slot.timings.counted_ms);
+	return shown < until ? shown : until;
 }
 
 /* Its daemon was dead when the timer was armed again, or started after the counted time. It may
- * use the hold of a restarted daemon. A ring that forms meanwhile does not prolong this. */
+ * use the lease of a restarted daemon. A ring that forms meanwhile does not prolong this. */
 static bool just_back(const struct world *w, const struct node *n)
 {
 	return (n->voter.started_at > n->vq.ring_at ||
-		n->voter.started_at + n->vq.stood_us > told_until(w, n)) &&
-	       holds_anew(w, n);
+		n->voter.started_at + n->vq.stood_us > published_until(w, n)) &&
+	       has_restart_lease(w, n);
 }
 
-/* The same, but its decider has been restarted since, and has the hold of a restarted daemon once
+/* The same, but its decider has been restarted since, and has the lease of a restarted daemon once
  * more. Nothing was polled in this ring, so votequorum's timer still ends the yes. */
 static bool back_again(const struct world *w, const struct node *n)
 {
 	return n->voter.started_at > n->vq.ring_at && n->history.started_at > n->voter.started_at &&
-	       within_hold(w, n, n->history.started_at);
+	       within_lease(w, n, n->history.started_at);
 }
 
 /* The yes that counts was polled by the predecessor of its voter, and corosync took it when that
  * one had ended. */
-static bool heir(const struct world *w, const struct node *n)
+static bool polled_by_predecessor(const struct world *w, const struct node *n)
 {
-	return n->voter.started_at > n->vq.poll_at && holds_anew(w, n);
+	return n->voter.started_at > n->vq.poll_at && has_restart_lease(w, n);
 }
 
 /* Its voter stood still when the timer was armed again. Now it reports the ring and polls, which
@@ -73,7 +73,7 @@ static bool just_on(const struct world *w, const struct node *n)
 
 /* Its daemon is back, but the decider stands still and has published nothing for this corosync. So
  * the voter does not know what to poll. */
-static bool unled(const struct node *n)
+static bool decider_silent(const struct node *n)
 {
 	return !proc_runs(n, PROC_DECIDER) && n->voter.page.host_life != n->vq.life;
 }
@@ -90,17 +90,17 @@ static bool hung(const struct world *w, const struct node *n)
 		w->now > n->voter.poll_mark_us + (uint64_t)w->policy.poll_ms * 1010);
 }
 
-/* Its clock stood still, and most stores have not shown it what was decided since. */
+/* Its clock stood still, and most arbiters have not shown it what was decided since. */
 bool outside_unsighted(const struct world *w, const struct node *n)
 {
 	uint32_t blind = 0;
 
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		blind += n->vq.blind[s] != SIGHTED;
-	return 2 * blind >= w->stores;
+	return 2 * blind >= w->arbiters;
 }
 
-/* The node goes on. If its clock stood still, it may vote for what was left of its hold: at most
+/* The node goes on. If its clock stood still, it may vote for what was left of its lease: at most
  * that of the round which was under way. If it stands still again before it has read what was
  * decided meanwhile, it has the rest of that time afterwards. */
 void outside_thawed(const struct world *w, struct node *n)
@@ -114,7 +114,7 @@ void outside_thawed(const struct world *w, struct node *n)
 	v->stood_us += clock_stood_us(w, n);
 	v->paused = n->clock.still == STILL_PAUSED || until != 0;
 	if (n->clock.still == STILL_PAUSED) {
-		for (uint32_t s = 0; s < w->stores; s++)
+		for (uint32_t s = 0; s < w->arbiters; s++)
 			v->blind[s] = BLIND;
 		ms = record_late_ms(w, n) * 102 / 100 + 3 * (uint64_t)n->conf.poll_ms;
 	}
@@ -125,13 +125,13 @@ void outside_thawed(const struct world *w, struct node *n)
 
 /* The node has read a round that it began since then, so it knows what was decided meanwhile. It
  * needs another one to accept that. */
-void outside_sighted(const struct world *w, struct node *n, uint32_t store)
+void outside_sighted(const struct world *w, struct node *n, uint32_t arbiter)
 {
 	struct vq *v = &n->vq;
 	uint64_t until = w->now + (uint64_t)n->conf.poll_ms * 3000;
 	bool before = outside_unsighted(w, n);
 
-	v->blind[store] = v->blind[store] == BLIND_WROTE ? BLIND_READ : SIGHTED;
+	v->blind[arbiter] = v->blind[arbiter] == BLIND_WROTE ? BLIND_READ : SIGHTED;
 	if (!before || outside_unsighted(w, n))
 		return;
 	v->thawed_at = w->now;
@@ -144,14 +144,14 @@ bool outside_blind(const struct world *w, const struct node *n)
 	return w->now < n->vq.thawed_until && outside_unsighted(w, n);
 }
 
-/* No process of this node saw the content that a disk has lost. It uses the hold of its
- * predecessor or what is there now, while other nodes may reckon with the lost content for a
+/* No process of this node saw the content that a disk has lost. It uses the lease of its
+ * predecessor or what is there now, while other nodes may rely on the lost content for a
  * takeover time. */
 bool outside_forgetful(const struct world *w, const struct node *n)
 {
 	if (!w->corruption.any)
 		return false;
-	for (uint32_t s = 0; s < w->stores; s++) {
+	for (uint32_t s = 0; s < w->arbiters; s++) {
 		uint64_t at = n->record[s].corrupted_at;
 
 		if (at != 0 && w->now < at + w->takeover_ms * MS)
@@ -184,13 +184,13 @@ enum outside outside_guarantee(const struct world *w, const struct node *n)
 		return OUTSIDE_FROZEN;
 	if (v->old_yes_at != 0)
 		return old_yes_unguarded(w, n) ? OUTSIDE_OLD_YES : GUARANTEED;
-	/* Votequorum's timer stood still for so long, or the hold did. */
+	/* Votequorum's timer stood still for so long, or the lease did. */
 	if (w->now <= v->d_until && w->now + v->stood_us > v->d_until &&
 	    (dead || hung(w, n) || (n->voter.poll.active && n->voter.poll.answer == ANSWER_NO)))
 		return OUTSIDE_FROZEN;
 	/* The node takes this yes back as soon as it can. */
-	if ((v->late || v->overdue) &&
-	    (dead || heir(w, n) || unled(n) || hung(w, n) || n->voter.poll.active))
+	if ((v->late || v->overdue) && (dead || polled_by_predecessor(w, n) || decider_silent(n) ||
+					hung(w, n) || n->voter.poll.active))
 		return OUTSIDE_POLL_LATE;
 	if (v->rings_since_poll >= 2 && w->now > v->d_until &&
 	    (dead || back_again(w, n) || hung(w, n)))

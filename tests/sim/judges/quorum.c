@@ -6,14 +6,14 @@ void check_quorate(struct world *w, struct node *n)
 {
 	if (w->class == CLASS_GENTLE && w->plan.phase >= 1 && w->now >= n->lasting.may_lose_until)
 		w->cover[COVER_JUDGED_L2] += n->lasting.was_quorate;
-	if (n->vq.quorate && (n->vq.told || n->vq.sync)) {
+	if (n->vq.quorate && (n->vq.notified || n->vq.sync)) {
 		if (!n->lasting.was_quorate && n->lasting.may_lose_until == n->lasting.back_by)
 			n->lasting.may_lose_until = w->now;
 		n->lasting.was_quorate = true;
 		return;
 	}
 	/* What votequorum counts during a synchronisation is announced to nobody. */
-	if (!n->lasting.was_quorate || (n->vq.sync && n->vq.told))
+	if (!n->lasting.was_quorate || (n->vq.sync && n->vq.notified))
 		return;
 	n->lasting.was_quorate = false;
 	n->lasting.lost_at = w->now;
@@ -43,7 +43,7 @@ void check_decided(struct world *w, uint64_t mask, const char *when)
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		const struct node *n = &w->node[i];
 
-		if ((mask & slot_bit(i)) != 0 && (!n->vq.quorate || !n->vq.told))
+		if ((mask & slot_bit(i)) != 0 && (!n->vq.quorate || !n->vq.notified))
 			fail(w, "L1: node %u casts and is not quorate %s", n->id, when);
 	}
 }

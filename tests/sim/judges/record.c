@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim: what a node has on the stores, taken together. */
+/* sim: what a node has on the arbiters, taken together. */
 #include <string.h>
 
 #include "tests/sim/world/world.h"
@@ -17,7 +17,7 @@ const struct blob *record_last(const struct world *w, const struct node *n)
 {
 	const struct blob *last = NULL;
 
-	for (uint32_t s = 0; s < w->stores; s++) {
+	for (uint32_t s = 0; s < w->arbiters; s++) {
 		const struct record *r = &n->record[s];
 
 		if (r->has_landed && (last == NULL || newer(r->landed, last)))
@@ -31,12 +31,13 @@ const struct blob *record_shown(const struct record *r)
 	return r->has_landed || r->replaced ? r->landed : NULL;
 }
 
-/* returns: when a store first said what b says.  A copy that comes late is no sign of life. Nor is
- * a claim that is ordered before an earlier block, because readers do not notice it.
- * in: before, the same of the block that this store held until now. */
-static uint64_t said_at(struct world *w, struct landings *all, struct blob *b, uint64_t before)
+/* returns: when the contents of b first landed on an arbiter.  A copy that comes late is no sign of
+ * life. Nor is a claim that is ordered before an earlier block, because readers do not notice it.
+ * in: before, the same of the block that this arbiter held until now. */
+static uint64_t first_landed_at(struct world *w, struct landings *all, struct blob *b,
+				uint64_t before)
 {
-	struct said *s = &all->said[b->content % (ARRAY_SIZE(all->said))];
+	struct landing *s = &all->landing[b->content % (ARRAY_SIZE(all->landing))];
 	bool newest = all->newest == NULL || slot_newer(&b->slot, &all->newest->slot);
 
 	if (newest) {
@@ -54,17 +55,18 @@ static uint64_t said_at(struct world *w, struct landings *all, struct blob *b, u
 
 void record_landed(struct world *w, const struct worker *k, struct blob *b)
 {
-	struct record *r = &k->node->record[k->store];
+	struct record *r = &k->node->record[k->arbiter];
 
 	r->landed_at = w->now;
-	r->fresh_at = w->stores == 1 ? w->now : said_at(w, &k->node->landings, b, r->fresh_at);
+	r->fresh_at = w->arbiters == 1 ? w->now
+				       : first_landed_at(w, &k->node->landings, b, r->fresh_at);
 }
 
 uint64_t record_incarnation(const struct world *w, const struct node *n)
 {
 	const struct blob *last = NULL;
 
-	for (uint32_t s = 0; s < w->stores; s++) {
+	for (uint32_t s = 0; s < w->arbiters; s++) {
 		const struct record *r = &n->record[s];
 
 		if (r->has_landed && (last == NULL || r->landed->number > last->number))
@@ -73,8 +75,8 @@ uint64_t record_incarnation(const struct world *w, const struct node *n)
 	return last != NULL ? last->slot.incarnation : 0;
 }
 
-/* Each store has a sequence of its own. */
-static bool says_the_same(const struct slot *a, const struct slot *b)
+/* Each arbiter has a sequence of its own. */
+static bool same_contents(const struct slot *a, const struct slot *b)
 {
 	const char *x = (const char *)a;
 	const char *y = (const char *)b;
@@ -86,11 +88,11 @@ static bool says_the_same(const struct slot *a, const struct slot *b)
 
 void record_content(const struct world *w, const struct node *n, struct blob *b)
 {
-	for (uint32_t s = 0; s < w->stores && b->content == b->number; s++) {
+	for (uint32_t s = 0; s < w->arbiters && b->content == b->number; s++) {
 		const struct record *r = &n->record[s];
 
 		if (r->has_submitted && n->worker[s].disk != b->disk &&
-		    says_the_same(&r->submitted->slot, &b->slot))
+		    same_contents(&r->submitted->slot, &b->slot))
 			b->content = r->submitted->content;
 	}
 }
@@ -99,7 +101,7 @@ uint64_t record_most(const struct world *w, const uint64_t value[ARBITERS_MAX])
 {
 	uint64_t top[ARBITERS_MAX / 2 + 1] = { 0 }; /* the highest values, in order */
 
-	for (uint32_t s = 0; s < w->stores; s++) {
+	for (uint32_t s = 0; s < w->arbiters; s++) {
 		uint64_t v = value[s];
 
 		for (uint32_t i = 0; i < ARRAY_SIZE(top); i++) {
@@ -109,14 +111,14 @@ uint64_t record_most(const struct world *w, const uint64_t value[ARBITERS_MAX])
 			v = lower;
 		}
 	}
-	return top[w->stores / 2];
+	return top[w->arbiters / 2];
 }
 
 uint64_t record_most_at(const struct world *w, const struct node *n, size_t offset)
 {
 	uint64_t value[ARBITERS_MAX];
 
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		value[s] = *(const uint64_t *)((const char *)&n->record[s] + offset);
 	return record_most(w, value);
 }
@@ -125,7 +127,7 @@ uint64_t record_late_ms(const struct world *w, const struct node *n)
 {
 	uint64_t late_ms[ARBITERS_MAX] = { 0 }, most_ms;
 
-	for (uint32_t s = 0; s < w->stores; s++) {
+	for (uint32_t s = 0; s < w->arbiters; s++) {
 		const struct record *r = &n->record[s];
 
 		if (r->has_landed && r->landed->slot.timings.hold_ms != 0)
@@ -136,19 +138,19 @@ uint64_t record_late_ms(const struct world *w, const struct node *n)
 	return most_ms != 0 ? most_ms : (uint64_t)w->policy.hold_ms + w->policy.poll_ms;
 }
 
-void record_read(struct world *w, struct node *n, uint32_t store, const struct event_io *io)
+void record_read(struct world *w, struct node *n, uint32_t arbiter, const struct event_io *io)
 {
-	struct record *r = &n->record[store];
+	struct record *r = &n->record[arbiter];
 
 	if (io->outcome != IO_DONE)
 		return;
 	if (r->read_ms == 0 ||
 	    (w->corruption.any && clock_local_ms(w, n) > r->read_ms + w->policy.dead_ms))
 		r->corrupted_at = w->corruption.at;
-	if (n->vq.blind[store] >= BLIND_WROTE && io->start_ms >= r->submit_ms)
-		outside_sighted(w, n, store);
+	if (n->vq.blind[arbiter] >= BLIND_WROTE && io->start_ms >= r->submit_ms)
+		outside_sighted(w, n, arbiter);
 	r->read_ms = clock_local_ms(w, n);
 	r->before_at = r->read_at;
 	r->read_at = clock_global_us(n, io->start_ms);
-	r->look_ms = io->start_ms;
+	r->read_start_ms = io->start_ms;
 }

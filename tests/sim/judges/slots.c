@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim: which slot belongs to which node (S4), taken from the maps in the blocks on the stores. */
+/* sim: which slot belongs to which node (S4), taken from the maps in the blocks on the arbiters. */
 #include <string.h>
 
 #include "tests/sim/world/world.h"
@@ -8,7 +8,7 @@
  * wrote: it is in another slot, or gone. */
 static void forget(const struct world *w, struct node *n, uint8_t slot)
 {
-	for (uint32_t s = 0; s < w->stores; s++) {
+	for (uint32_t s = 0; s < w->arbiters; s++) {
 		struct record *r = &n->record[s];
 
 		if (w->writer[s][slot] != n->index ||
@@ -50,20 +50,20 @@ void slots_open(struct world *w)
 		p->index = slot_map_find(&w->header, w->node[i].id);
 		p->gone = SLOT_NONE;
 	}
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		for (uint32_t i = 0; i < w->nodes; i++)
 			w->writer[s][i] = w->nodes;
 }
 
-bool slots_may_write(const struct node *n, uint32_t store, uint8_t slot_index)
+bool slots_may_write(const struct node *n, uint32_t arbiter, uint8_t slot_index)
 {
 	const struct place *p = &n->place;
 
 	if (slot_index == SLOT_NONE)
 		return false;
-	/* Or it has not looked since. */
+	/* It may also write its former slot if it has not read since it lost that slot. */
 	return slot_index == p->index ||
-	       (slot_index == p->gone && n->record[store].look_ms <= p->gone_ms);
+	       (slot_index == p->gone && n->record[arbiter].read_start_ms <= p->gone_ms);
 }
 
 uint64_t slots_bit(const struct node *n)
@@ -90,7 +90,7 @@ void slots_landed(struct world *w, const struct worker *k, const struct blob *b)
 	const struct slot *s = &b->slot;
 	const struct slot_map *map = &s->value.map;
 
-	w->writer[k->store][b->slot_index] = k->node->index;
+	w->writer[k->arbiter][b->slot_index] = k->node->index;
 	if (number_compare(&s->bal, &o->bal) <= 0)
 		return;
 	o->bal = s->bal;

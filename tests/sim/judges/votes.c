@@ -42,7 +42,7 @@ static const struct grant *grant_cast(const struct world *w, const struct slot *
 	return &known->grant;
 }
 
-/* S2 and S3: more than half of the stores must show that n casts a grant which names it. */
+/* S2 and S3: more than half of the arbiters must show that n casts a grant which names it. */
 static void check_cast(struct world *w, const struct node *n)
 {
 	const struct ring *r = &w->net.ring[n->vq.ring];
@@ -50,7 +50,7 @@ static void check_cast(struct world *w, const struct node *n)
 	uint32_t casts = 0, named = 0;
 	int shown = -1;
 
-	for (uint32_t s = 0; s < w->stores; s++) {
+	for (uint32_t s = 0; s < w->arbiters; s++) {
 		const struct blob *b = record_shown(&n->record[s]);
 		const struct grant *g;
 
@@ -63,20 +63,20 @@ static void check_cast(struct world *w, const struct node *n)
 		casts += g != NULL;
 		named += g != NULL && names(w, n, g, &view);
 	}
-	if (2 * casts <= w->stores)
-		fail(w, "S3: node %u polls yes, its slot says cast %d", n->id, shown);
-	else if (2 * named <= w->stores)
+	if (2 * casts <= w->arbiters)
+		fail(w, "S3: node %u polls yes, but its slot shows cast %d", n->id, shown);
+	else if (2 * named <= w->arbiters)
 		fail(w, "S2: node %u polls yes for a grant that does not name it", n->id);
 }
 
 /* The grant that this yes rests on, for check_counts().  If the disks have lost something, an
- * earlier life may have cast a higher number. */
+ * earlier daemon may have cast a higher number. */
 static void keep_number(const struct world *w, struct node *n)
 {
 	struct proposal_id *number = &n->vq.yes_number;
 
 	memset(number, 0, sizeof(*number));
-	for (uint32_t s = 0; s < w->stores; s++) {
+	for (uint32_t s = 0; s < w->arbiters; s++) {
 		const struct record *r = &n->record[s];
 
 		if (!r->has_landed ||
@@ -98,12 +98,12 @@ static void check_private(struct world *w, const struct node *n, bool fresh)
 		fail(w, "S6: node %u polls yes with a private copy", n->id);
 }
 
-static bool store_away(const struct world *w)
+static bool arbiter_away(const struct world *w)
 {
 	bool away = false;
 
-	for (uint32_t s = 0; s < w->stores; s++)
-		away |= w->store[s].path != PATH_OK;
+	for (uint32_t s = 0; s < w->arbiters; s++)
+		away |= w->arbiter[s].path != PATH_OK;
 	return away;
 }
 
@@ -131,7 +131,7 @@ void check_poll(struct world *w, struct node *n, bool yes, uint64_t start_us)
 		return;
 	}
 	w->cover[COVER_JUDGED_S23]++;
-	w->cover[COVER_WITHOUT_STORE] += w->stores > 1 && store_away(w);
+	w->cover[COVER_WITHOUT_ARBITER] += w->arbiters > 1 && arbiter_away(w);
 	keep_number(w, n);
 	if (!v->late && !outside_forgetful(w, n))
 		check_cast(w, n);
@@ -146,7 +146,7 @@ void check_publication(struct world *w, const struct node *n, const struct publi
 		return;
 	w->cover[COVER_LONG_HOLD_USED] += p->until_ms >
 					  clock_local_ms(w, n) + 2 * (uint64_t)n->conf.hold_ms;
-	for (uint32_t s = 0; s < w->stores; s++) {
+	for (uint32_t s = 0; s < w->arbiters; s++) {
 		const struct blob *b = record_shown(&n->record[s]);
 
 		if (b == NULL)
@@ -170,22 +170,22 @@ uint64_t check_d_until(const struct node *n)
 /* ---- counted votes ---- */
 
 /* Once, for as long as it lasts. */
-static void tell_outside(struct world *w, const struct node *a, const struct node *b,
-			 const char *what)
+static void print_outside(struct world *w, const struct node *a, const struct node *b,
+			  const char *what)
 {
 	uint64_t pair = (uint64_t)a->id << 32 | b->id;
 
-	if (w->outside_told.pair != pair || w->now > w->outside_told.at + SEC)
+	if (w->outside_traced.pair != pair || w->now > w->outside_traced.at + SEC)
 		TRACE(w, "left to fencing: nodes %u and %u: %s", a->id, b->id, what);
-	w->outside_told.pair = pair;
-	w->outside_told.at = w->now;
+	w->outside_traced.pair = pair;
+	w->outside_traced.at = w->now;
 }
 
 static void violated(struct world *w, const struct node *a, const struct node *b, enum outside why,
 		     const char *what)
 {
 	if (why != GUARANTEED) {
-		tell_outside(w, a, b, what);
+		print_outside(w, a, b, what);
 		w->outside[why]++;
 		return;
 	}

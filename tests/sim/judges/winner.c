@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim: which nodes must win (L1).  This is the ranking of doc/protocol.md, section 5, written a
+ * sim: which nodes must win (L1).  This is the ranking of doc/protocol.md#grants, written a
  * second time from what the world knows.
  */
 #include "tests/sim/world/world.h"
@@ -16,9 +16,9 @@ static bool reaches_most(const struct world *w, const struct node *n)
 {
 	uint32_t count = 0;
 
-	for (uint32_t s = 0; s < w->stores; s++)
-		count += !n->worker[s].lost && store_intact(&w->store[s]);
-	return 2 * count > w->stores;
+	for (uint32_t s = 0; s < w->arbiters; s++)
+		count += !n->worker[s].lost && arbiter_intact(&w->arbiter[s]);
+	return 2 * count > w->arbiters;
 }
 
 /* With ffsplit, the nodes that have a slot may be too few to be granted the vote. The slot of a

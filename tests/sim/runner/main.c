@@ -49,8 +49,8 @@ static bool take_argument(struct options *o, const struct option_row *row, const
 		*row->text = text;
 		return true;
 	}
-	if (row->count == &o->stores && strcmp(text, "any") == 0) {
-		o->stores_any = true;
+	if (row->count == &o->arbiters && strcmp(text, "any") == 0) {
+		o->arbiters_any = true;
 		return true;
 	}
 	if (row->value != NULL)
@@ -86,8 +86,8 @@ static bool parse(struct options *o, int argc, char **argv)
 		{ "--runs", .value = &o->runs },
 		{ "--first-seed", .value = &o->first },
 		{ "--jobs", .count = &o->jobs, .max = 16 },
-		{ "--arbiters", .count = &o->stores, .max = ARBITERS_MAX },
-		{ "--stores", .count = &o->stores, .max = ARBITERS_MAX },
+		{ "--arbiters", .count = &o->arbiters, .max = ARBITERS_MAX },
+		{ "--stores", .count = &o->arbiters, .max = ARBITERS_MAX },
 		{ "--nodes", .count = &o->nodes, .max = NODES_MAX },
 		{ "--nodes-from", .count = &o->nodes_from, .max = NODES_MAX },
 		{ "--nodes-to", .count = &o->nodes_to, .max = NODES_MAX },

@@ -15,9 +15,9 @@
 
 #ifdef MUTANT_ENABLE
 
-/* ANY: all classes, without decisions ahead and long holds. ALL: with them. WITNESS: all classes,
- * with a witness as the only arbiter. STORES: with three. */
-enum { ANY = -1, ALL = -2, WITNESS = -3, STORES = -4 };
+/* ANY: all classes, without decisions ahead and extended leases. ALL: with them. WITNESS: all
+ * classes, with a witness as the only arbiter. ARBITERS: with three. */
+enum { ANY = -1, ALL = -2, WITNESS = -3, ARBITERS = -4 };
 
 static const struct mutant_rule {
 	const char *name;  /* or two with a comma, if each rule covers for the other */
@@ -111,7 +111,7 @@ static const struct mutant_rule {
 	{ "a_decision_ahead_is_withdrawn", 0, 0, "ahead-returns" },
 	{ "a_withdrawal_is_heard_first", 0, 0, "ahead-recalled" },
 	{ "an_unguided_voter_says_no", 0, 0, "voter-unguided" },
-	/* long holds */
+	/* extended leases */
 	{ "a_node_without_corosync_is_stopped", 0, 0, "outage-corosync-stopped" },
 	{ "a_long_hold_is_for_one_node", 0, 0, "outage-several" },
 	{ "a_long_hold_is_for_a_lone_node", 0, 0, "outage-company" },
@@ -130,7 +130,7 @@ static const struct mutant_rule {
 	/* several arbiters */
 	{ "a_value_is_copied_first", 0, 0, "arbiters-value-on-one" },
 	{ "a_copy_is_confirmed", 0, 0, "arbiters-copy-too-late" },
-	{ "most_arbiters_show_the_own_slot", STORES, 100, NULL },
+	{ "most_arbiters_show_the_own_slot", ARBITERS, 100, NULL },
 	{ "the_first_value_needs_all", 0, 0, "arbiters-lists-differ" },
 	{ "a_first_value_is_looked_for", 0, 0, "arbiters-agreed-late" },
 	{ "only_arbiters_of_the_set_count", 0, 0, "arbiters-foreign-first" },
@@ -157,7 +157,7 @@ static const struct mutant_rule {
 	{ "the_living_outweigh_the_dead", 0, 0, "evict-outweighed" },
 	{ "the_evictor_has_the_vote,the_evictor_is_quorate", 0, 0, "evict-voteless" },
 	{ "defiance_begins_after_the_return", 0, 0, "evict-restarted" },
-	{ "only_watched_time_counts", 0, 0, "evict-unfit-anew" },
+	{ "only_watched_time_counts", 0, 0, "evict-unfit-again" },
 	{ "late_news_is_old_news", 0, 0, "evict-unfit-before" },
 	{ "only_own_blocks_count", 0, 0, "evict-new-owner" },
 	{ "fenced_nodes_are_left_alone", 0, 0, "evict-once" },
@@ -217,7 +217,7 @@ static bool by_schedules(const struct options *o, const struct mutant_rule *t)
 	x.class = t->class < 0 ? ANY : t->class;
 	x.plain = t->class != ALL;
 	x.witness = t->class == WITNESS;
-	x.stores = t->class == STORES ? 3 : 1;
+	x.arbiters = t->class == ARBITERS ? 3 : 1;
 	for (uint32_t i = 0; i < t->budget; i++) {
 		if (!fails(&x, o->first + i, t->name, &r) || !alone(&x, t, o->first + i))
 			continue;

@@ -16,7 +16,7 @@
 /* ---- as a story ---- */
 
 /* The network as it is now. Nodes that are named in no part are in one more. */
-static void tell_parts(FILE *out, const struct world *w, uint64_t ms)
+static void print_parts(FILE *out, const struct world *w, uint64_t ms)
 {
 	uint64_t left = all_nodes(w), part;
 	const char *word = "split";
@@ -51,11 +51,11 @@ static bool of_network(enum op op)
 	       op == OP_STAND || op == OP_MERGE || op == OP_CS_LEAVE;
 }
 
-static void tell_stores(FILE *out, const char *word, uint32_t stores)
+static void print_arbiters(FILE *out, const char *word, uint32_t arbiters)
 {
 	fprintf(out, "%s", word);
 	for (uint32_t s = 0; s < ARBITERS_MAX; s++)
-		if ((stores & 1u << s) != 0)
+		if ((arbiters & 1u << s) != 0)
 			fprintf(out, " %u", s + 1);
 	fputc('\n', out);
 }
@@ -65,13 +65,13 @@ static const char *const list_change[] = { "reloads the node list", "is added to
 					   "is switched on", "is shut down to be removed",
 					   "is removed from the node list" };
 
-static void tell_fault(FILE *out, const struct world *w, const struct fault *f)
+static void print_fault(FILE *out, const struct world *w, const struct fault *f)
 {
 	enum op op = f->op == OP_CS_LEAVE ? OP_CS_RESTART : f->op;
 	uint64_t ms = w->now / 1000;
 
 	if (of_network(f->op))
-		tell_parts(out, w, ms);
+		print_parts(out, w, ms);
 	if (of_network(op))
 		return;
 	if (op >= OP_LIST && op <= OP_DELIST) {
@@ -80,7 +80,7 @@ static void tell_fault(FILE *out, const struct world *w, const struct fault *f)
 		return;
 	}
 	if (f->op == OP_CS_LEAVE)
-		fputs("# in the schedule the next one says goodbye\n", out);
+		fputs("# in the schedule the next corosync exits cleanly\n", out);
 	if (op == OP_SLOT_BACK)
 		fputs("# in the schedule the slot of this node alone\n", out);
 	fprintf(out, "%llu %s", (unsigned long long)ms,
@@ -93,13 +93,13 @@ static void tell_fault(FILE *out, const struct world *w, const struct fault *f)
 		fprintf(out, " %s %u", story_op[op].names[f->param % 8], f->param / 8);
 	else if (story_op[op].number)
 		fprintf(out, " %u", f->param);
-	if (w->stores > 1 && f->stores != 0)
-		tell_stores(out, " store", f->stores);
+	if (w->arbiters > 1 && f->arbiters != 0)
+		print_arbiters(out, " arbiter", f->arbiters);
 	else
 		fputc('\n', out);
 }
 
-static void tell_nodes(FILE *out, const struct world *w)
+static void print_nodes(FILE *out, const struct world *w)
 {
 	fputs("votes", out);
 	for (uint32_t i = 0; i < w->nodes; i++)
@@ -118,7 +118,7 @@ static void tell_nodes(FILE *out, const struct world *w)
 	}
 }
 
-static void tell_policy(FILE *out, const struct world *w)
+static void print_policy(FILE *out, const struct world *w)
 {
 	const struct policy *p = &w->policy;
 
@@ -150,7 +150,7 @@ static void tell_policy(FILE *out, const struct world *w)
 		fputs("# in the schedule a node was added after disk init\n", out);
 }
 
-static void tell_cluster(FILE *out, const struct world *w)
+static void print_cluster(FILE *out, const struct world *w)
 {
 	fputs("# Latencies, clocks and totem's detection were the schedule's: a story has its "
 	      "own,\n"
@@ -163,19 +163,19 @@ static void tell_cluster(FILE *out, const struct world *w)
 		fprintf(out, "timing %u\n", w->timing);
 	if (w->class == CLASS_PRIVATE)
 		fputs("private yes\n", out);
-	if (w->stores > 1)
-		fprintf(out, "stores %u\n", w->stores);
+	if (w->arbiters > 1)
+		fprintf(out, "arbiters %u\n", w->arbiters);
 	if (w->witnesses != 0)
-		tell_stores(out, "witness", w->witnesses);
-	tell_policy(out, w);
-	tell_nodes(out, w);
+		print_arbiters(out, "witness", w->witnesses);
+	print_policy(out, w);
+	print_nodes(out, w);
 	fputs("0 start\n", out);
 	if (w->evict.maintenance)
 		fputs("0 maintenance 1\n", out);
 }
 
-/* Nodes that have lost their path to the disk for good, or lose it in the phase that begins. */
-static void tell_lost(FILE *out, const struct world *w)
+/* Nodes that have lost their path to the disk permanently, or lose it in the phase that begins. */
+static void print_lost(FILE *out, const struct world *w)
 {
 	for (uint32_t i = 0; i < w->nodes; i++)
 		if (w->plan.phase == PHASE_BOOT ? w->node[i].worker[0].lost
@@ -184,14 +184,14 @@ static void tell_lost(FILE *out, const struct world *w)
 				i + 1, i % 2);
 }
 
-/* The repair of everything, as far as a story can say it. */
-static void tell_heal(FILE *out, const struct world *w)
+/* The repair of everything, as far as a story can express it. */
+static void print_heal(FILE *out, const struct world *w)
 {
 	unsigned long long ms = w->now / 1000;
 
 	fprintf(out, "# from now on no more faults, but a last split or a loss of power\n");
 	fprintf(out, "%llu merge\n", ms);
-	tell_lost(out, w);
+	print_lost(out, w);
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		if (w->slower)
 			fprintf(out, "%llu reload %u 0\n", ms, i + 1);
@@ -205,20 +205,20 @@ static void tell_heal(FILE *out, const struct world *w)
 static void tell(struct tape *t, const struct world *w, const struct fault *f)
 {
 	if (f != NULL) {
-		tell_fault(t->out, w, f);
+		print_fault(t->out, w, f);
 		return;
 	}
 	switch ((enum phase)w->plan.phase) {
 	case PHASE_BOOT:
-		tell_cluster(t->out, w);
-		tell_lost(t->out, w);
+		print_cluster(t->out, w);
+		print_lost(t->out, w);
 		break;
 	case PHASE_FAULTS:
 		if (w->class == CLASS_GENTLE)
-			tell_lost(t->out, w);
+			print_lost(t->out, w);
 		break;
 	case PHASE_HEALED:
-		tell_heal(t->out, w);
+		print_heal(t->out, w);
 		break;
 	case PHASE_FINAL:
 	case PHASE_END:
@@ -274,7 +274,7 @@ static void print_numbers(const struct tape *t)
 
 /* ---- --only ---- */
 
-/* "3,17,21", "none" or "all".  returns: false after one line that says what is wrong. */
+/* "3,17,21", "none" or "all".  returns: false after printing an error. */
 static bool choose(const struct options *o, struct tape *t)
 {
 	const char *at = o->only;

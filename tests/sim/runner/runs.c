@@ -65,29 +65,29 @@ static uint32_t nodes_of(const struct options *o, uint64_t seed)
 	return mix[i].nodes;
 }
 
-static uint32_t stores_of(const struct options *o, uint64_t seed)
+static uint32_t arbiters_of(const struct options *o, uint64_t seed)
 {
 	static const uint32_t mix[] = { 1, 3, 3, 3, 5 };
 	struct rng r = { seed ^ 0x5702e5u };
 
-	if (o->stores_any)
+	if (o->arbiters_any)
 		return mix[rng_below(&r, 5)];
-	return o->stores != 0 ? o->stores : 1;
+	return o->arbiters != 0 ? o->arbiters : 1;
 }
 
-/* Which stores are witnesses, by bit.  Several stores are disks, witnesses, or any mixture. */
-static uint32_t witnesses_of(const struct options *o, uint64_t seed, uint32_t stores)
+/* Which arbiters are witnesses, by bit.  Several arbiters are disks, witnesses, or any mixture. */
+static uint32_t witnesses_of(const struct options *o, uint64_t seed, uint32_t arbiters)
 {
 	struct rng r = { seed ^ 0x3171e55u };
-	uint32_t all = (1u << stores) - 1;
+	uint32_t all = (1u << arbiters) - 1;
 	uint64_t k = rng_below(&r, 100);
 
 	if (o->witness)
 		return all;
-	if (stores == 1 || k < 40)
+	if (arbiters == 1 || k < 40)
 		return 0;
 	if (k < 80)
-		return 1u << rng_below(&r, stores);
+		return 1u << rng_below(&r, arbiters);
 	return (uint32_t)rng_next(&r) & all;
 }
 
@@ -114,9 +114,9 @@ bool runs_one(const struct options *o, uint64_t seed, FILE *out, bool verbose, s
 	memset(w, 0, sizeof(*w));
 	w->class = class_of(o, seed);
 	w->plain = o->plain;
-	w->stores = stores_of(o, seed);
-	w->witnesses = witnesses_of(o, seed, w->stores);
-	w->cover[COVER_MIXED] += w->witnesses != 0 && w->witnesses != (1u << w->stores) - 1;
+	w->arbiters = arbiters_of(o, seed);
+	w->witnesses = witnesses_of(o, seed, w->arbiters);
+	w->cover[COVER_MIXED] += w->witnesses != 0 && w->witnesses != (1u << w->arbiters) - 1;
 	w->trace = out;
 	w->verbose = verbose;
 	w->digesting = o->digest;
@@ -162,10 +162,10 @@ void runs_print_options(const struct options *o)
 {
 	if (o->witness)
 		printf(" --witness");
-	if (o->stores_any)
+	if (o->arbiters_any)
 		printf(" --arbiters any");
-	else if (o->stores > 1)
-		printf(" --arbiters %u", o->stores);
+	else if (o->arbiters > 1)
+		printf(" --arbiters %u", o->arbiters);
 	if (o->plain)
 		printf(" --plain");
 	if (o->small)
@@ -288,12 +288,12 @@ static bool counts(const struct options *o, uint32_t cover)
 	static const enum cover disks_only[] = { COVER_JUDGED_S6, COVER_PRIVATE, COVER_ROTTEN,
 						 COVER_STRAY,	  COVER_BACK,	 COVER_SPOILED,
 						 COVER_WRITE_LOST };
-	bool several = o->stores_any || o->stores > 1;
+	bool several = o->arbiters_any || o->arbiters > 1;
 
 	for (uint32_t i = 0; i < ARRAY_SIZE(disks_only); i++)
 		if (o->witness && cover == disks_only[i])
 			return false;
-	if (cover >= COVER_STORES_FIRST)
+	if (cover >= COVER_ARBITERS_FIRST)
 		return several && (cover != COVER_MIXED || !o->witness);
 	return o->witness || several || cover < COVER_WITNESS_FIRST;
 }
@@ -318,8 +318,8 @@ static void print_figures(const struct options *o, const struct result *r, doubl
 /* Schedules with a witness or several arbiters need to cover only what is special about them. */
 static uint32_t first_required(const struct options *o)
 {
-	if (o->stores_any || o->stores > 1)
-		return COVER_STORES_FIRST;
+	if (o->arbiters_any || o->arbiters > 1)
+		return COVER_ARBITERS_FIRST;
 	return o->witness ? COVER_WITNESS_FIRST : 0;
 }
 

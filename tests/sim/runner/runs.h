@@ -11,10 +11,10 @@ struct options {
 	uint64_t seed, first, runs;
 	uint32_t nodes;		       /* 0: a mix */
 	uint32_t nodes_from, nodes_to; /* of many seeds, those with so many nodes */
-	bool plain;		       /* without decisions ahead and long holds */
+	bool plain;		       /* without decisions ahead and extended leases */
 	bool witness;		       /* all arbiters are witnesses */
-	uint32_t stores;	       /* arbiters; 0: one, or with stores_any 1, 3 or 5 */
-	bool stores_any;
+	uint32_t arbiters;	       /* arbiters; 0: one, or with arbiters_any 1, 3 or 5 */
+	bool arbiters_any;
 	bool small; /* the mix has only 2 and 3 nodes: a missing rule shows soonest there */
 	uint32_t jobs;
 	int class; /* -1: a mix */

@@ -22,7 +22,7 @@ static struct world *cluster(uint32_t nodes)
 
 	memset(w, 0, sizeof(*w));
 	w->class = CLASS_STORY;
-	w->stores = 1;
+	w->arbiters = 1;
 	w->story = true;
 	world_open(w, 1, nodes);
 	for (uint32_t i = 0; i < nodes; i++) {
@@ -67,7 +67,7 @@ static void one_ring_is_quorate_without_the_device(void)
 	for (uint32_t i = 0; i < 3; i++) {
 		EXPECT(w->node[i].vq.registered);
 		EXPECT(w->node[i].vq.counted == 7);
-		EXPECT(w->node[i].vq.quorate && w->node[i].vq.told && !w->node[i].vq.sync);
+		EXPECT(w->node[i].vq.quorate && w->node[i].vq.notified && !w->node[i].vq.sync);
 	}
 	world_close(w);
 }
@@ -80,14 +80,14 @@ static void yes_counts_until_timeout_after_the_last_poll(void)
 	isolate(w);
 	poll(w, n, true);
 	run(w, 100);
-	EXPECT(n->vq.cast && n->vq.quorate && n->vq.told && !n->vq.sync);
+	EXPECT(n->vq.cast && n->vq.quorate && n->vq.notified && !n->vq.sync);
 	poll(w, n, true);
 	run(w, w->policy.timeout_ms - 1);
 	EXPECT(n->vq.cast && n->vq.quorate);
 	run(w, 1);
 	EXPECT(!n->vq.cast && !n->vq.alive);
 	run(w, 5);
-	EXPECT(!n->vq.quorate && !n->vq.told);
+	EXPECT(!n->vq.quorate && !n->vq.notified);
 	world_close(w);
 }
 
@@ -102,10 +102,10 @@ static void a_yes_of_a_broken_ring_comes_back_and_starts_no_timer(void)
 	run(w, w->policy.sync_timeout_ms - 3);
 	EXPECT(n->vq.cast && n->vq.sync);
 	run(w, 60000);
-	EXPECT(n->vq.cast && n->vq.quorate && n->vq.told && n->vq.timer_at == 0);
+	EXPECT(n->vq.cast && n->vq.quorate && n->vq.notified && n->vq.timer_at == 0);
 	poll(w, n, false);
 	run(w, 5);
-	EXPECT(!n->vq.cast && !n->vq.told);
+	EXPECT(!n->vq.cast && !n->vq.notified);
 	world_close(w);
 }
 
@@ -136,9 +136,9 @@ static void ring_change_keeps_the_yes_for_sync_timeout(void)
 	isolate(w);
 	EXPECT(n->vq.cast && n->vq.sync && n->vq.wait);
 	run(w, w->policy.sync_timeout_ms - 3);
-	EXPECT(n->vq.cast && n->vq.sync && n->vq.quorate && n->vq.told);
+	EXPECT(n->vq.cast && n->vq.sync && n->vq.quorate && n->vq.notified);
 	run(w, 10);
-	EXPECT(!n->vq.cast && !n->vq.sync && !n->vq.quorate && !n->vq.told);
+	EXPECT(!n->vq.cast && !n->vq.sync && !n->vq.quorate && !n->vq.notified);
 	world_close(w);
 }
 
@@ -153,7 +153,7 @@ static void any_valid_poll_ends_the_wait(void)
 	EXPECT(n->vq.wait && n->vq.sync);
 	EXPECT(poll(w, n, false));
 	run(w, 5);
-	EXPECT(!n->vq.wait && !n->vq.sync && !n->vq.quorate && !n->vq.told);
+	EXPECT(!n->vq.wait && !n->vq.sync && !n->vq.quorate && !n->vq.notified);
 	world_close(w);
 }
 
@@ -187,7 +187,7 @@ static void another_ring_change_arms_the_timer_again(void)
 	EXPECT(n->vq.cast && n->vq.rings_since_poll == 2);
 	run(w, w->policy.sync_timeout_ms);
 	EXPECT(!n->vq.cast);
-	EXPECT(n->vq.quorate && n->vq.told); /* by two nodes */
+	EXPECT(n->vq.quorate && n->vq.notified); /* by two nodes */
 	world_close(w);
 }
 
@@ -210,7 +210,7 @@ static void sync_waits_for_every_member(void)
 	EXPECT(w->node[0].vq.sync && w->node[1].vq.sync);
 	poll(w, &w->node[1], true);
 	run(w, 5);
-	EXPECT(!w->node[0].vq.sync && !w->node[1].vq.sync && w->node[1].vq.told);
+	EXPECT(!w->node[0].vq.sync && !w->node[1].vq.sync && w->node[1].vq.notified);
 	world_close(w);
 }
 

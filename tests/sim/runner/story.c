@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim: a story told by a text file, and its golden trace.
+ * sim: runs a story from a text file, and compares its trace with the golden one.
  *
  * Settings come before everything else:
  *
@@ -13,22 +13,22 @@
  *	evict-cut-off on    or off, or auto
  *	cold-start last     or all, or any
  *	ahead yes           decisions on rings that have not formed
- *	outage MS           a long hold
- *	stores 3            disks, of which these are witnesses: witness yes|NUMBER ...
+ *	outage MS           an extended lease
+ *	arbiters 3            disks, of which these are witnesses: witness yes|NUMBER ...
  *	private yes         each node has its own copies
- *	private-store 1 2   node 1 has its own copy of store 2
- *	other-store 1 2 3   node 1 has other disks than the others in its list, as stores 2 and 3
+ *	private-arbiter 1 2   node 1 has its own copy of arbiter 2
+ *	other-arbiter 1 2 3   node 1 has other disks than the others in its list, as arbiters 2 and
+ *3
  *
  * Then follow lines of a time in ms, what happens, a node id or "all", and arguments:
  *
  *	0 start                     on every node: corosync and the daemon
  *	8000 power-off 1
- *	9000 path-hang 1 500 store 2 3   to these stores alone; without "store": to all of them
- *	9000 store-fails 500 store 2     for all nodes; 0 ms: until store-back
- *	20000 expect 2              exactly these nodes cast and are quorate now; none named: nobody
- *	20000 expect-vote 2         exactly these nodes cast now, quorate or not
- *	20000 expect-kept 8000 1 2  these nodes have cast without a break since 8000 ms
- *	20000 expect-fenced 3       exactly these nodes were fenced until now, each once
+ *	9000 path-hang 1 500 arbiter 2 3   to these arbiters alone; without "arbiter": to all of
+ *them 9000 arbiter-fails 500 arbiter 2     for all nodes; 0 ms: until arbiter-back 20000 expect 2
+ *exactly these nodes cast and are quorate now; none named: nobody 20000 expect-vote 2 exactly these
+ *nodes cast now, quorate or not 20000 expect-kept 8000 1 2  these nodes have cast without a break
+ *since 8000 ms 20000 expect-fenced 3       exactly these nodes were fenced until now, each once
  *	20000 link 1 late 60000     the next request of node 1 to a witness: words of world/link.c
  *	20000 witness crashed 500   it comes back after so many ms: words of world/witness.c
  *	20000 nodelist 1 2 3        corosync's new list; a node that is added gets a slot
@@ -89,12 +89,12 @@ const struct story_op story_op[OP_COUNT] = {
 			      .names = witness_return_name,
 			      .name_count = RETURNS },
 	[OP_WITNESS_PAUSE] = { .word = "witness-pause", .no_node = true, .number = true },
-	[OP_STORE_FAILS] = { .word = "store-fails", .no_node = true, .number = true },
-	[OP_STORE_HANGS] = { .word = "store-hangs", .no_node = true, .number = true },
-	[OP_STORE_BACK] = { .word = "store-back", .no_node = true },
-	[OP_STORE_SLOW] = { .word = "store-slow", .no_node = true, .number = true },
-	[OP_STORE_EMPTY] = { .word = "store-empty", .no_node = true },
-	[OP_STORE_NEW] = { .word = "store-new", .no_node = true },
+	[OP_ARBITER_FAILS] = { .word = "arbiter-fails", .no_node = true, .number = true },
+	[OP_ARBITER_HANGS] = { .word = "arbiter-hangs", .no_node = true, .number = true },
+	[OP_ARBITER_BACK] = { .word = "arbiter-back", .no_node = true },
+	[OP_ARBITER_SLOW] = { .word = "arbiter-slow", .no_node = true, .number = true },
+	[OP_ARBITER_EMPTY] = { .word = "arbiter-empty", .no_node = true },
+	[OP_ARBITER_NEW] = { .word = "arbiter-new", .no_node = true },
 };
 
 struct story {
@@ -108,9 +108,9 @@ struct story {
 	uint32_t on_loss, cut_off, cold_start, algorithm;
 	bool notes; /* with what the core logs */
 	bool open, ended, private, wait_for_all, on_score, ahead;
-	uint32_t stores, witnesses; /* witnesses: by bit */
+	uint32_t arbiters, witnesses; /* witnesses: by bit */
 	struct lone lone;
-	uint32_t at; /* the stores that a line names, by bit; 0: all */
+	uint32_t at; /* the arbiters that a line names, by bit; 0: all */
 };
 
 static bool bad(const struct story *s, const char *why, const char *what)
@@ -159,8 +159,8 @@ static bool set_up(struct story *s, FILE *out)
 	w->trace = out;
 	w->verbose = s->notes;
 	w->slots = s->slots;
-	w->stores = s->stores;
-	w->witnesses = s->witnesses & ((1u << s->stores) - 1);
+	w->arbiters = s->arbiters;
+	w->witnesses = s->witnesses & ((1u << s->arbiters) - 1);
 	w->lone = s->lone;
 	w->unlisted = s->unlisted;
 	world_open(w, s->seed, s->nodes);
@@ -208,17 +208,17 @@ static bool ids(struct story *s, uint64_t *mask, const char *word)
 	return true;
 }
 
-/* Numbers of stores from 1, by bit. */
-static bool store_list(const struct story *s, uint32_t *mask, const char *word)
+/* Numbers of arbiters from 1, by bit. */
+static bool arbiter_list(const struct story *s, uint32_t *mask, const char *word)
 {
 	for (; word != NULL; word = strtok(NULL, " \t")) {
 		unsigned long number = strtoul(word, NULL, 10);
 
-		if (number < 1 || number > s->stores)
-			return bad(s, "no such store", word);
+		if (number < 1 || number > s->arbiters)
+			return bad(s, "no such arbiter", word);
 		*mask |= 1u << (number - 1);
 	}
-	return *mask != 0 || bad(s, "a store is missing", "store");
+	return *mask != 0 || bad(s, "an arbiter is missing", "arbiter");
 }
 
 /* A row has one of `number` (from min to max), `yes`, `ids` and `each`. With `words`, the number is
@@ -263,7 +263,7 @@ static bool setting(struct story *s, const char *key, const char *value)
 {
 	const struct setting rows[] = {
 		{ "nodes", .number = &s->nodes, .min = 1, .max = NODES_MAX },
-		{ "stores", .number = &s->stores, .min = 1, .max = ARBITERS_MAX },
+		{ "arbiters", .number = &s->arbiters, .min = 1, .max = ARBITERS_MAX },
 		{ "slots", .number = &s->slots, .min = 1, .max = NODES_MAX },
 		{ "timing", .number = &s->timing, .max = CLUSTER_TIMINGS - 1 },
 		{ "seed", .number = &s->seed, .max = UINT32_MAX },
@@ -295,13 +295,13 @@ static bool setting(struct story *s, const char *key, const char *value)
 			return take_setting(s, &rows[i], value);
 	if (strcmp(key, "witness") == 0) {
 		s->witnesses = strcmp(value, "yes") == 0 ? UINT32_MAX : 0;
-		return s->witnesses != 0 || store_list(s, &s->witnesses, value);
+		return s->witnesses != 0 || arbiter_list(s, &s->witnesses, value);
 	}
-	if (strcmp(key, "private-store") == 0 || strcmp(key, "other-store") == 0) {
+	if (strcmp(key, "private-arbiter") == 0 || strcmp(key, "other-arbiter") == 0) {
 		s->lone.node = (uint32_t)strtoul(value, NULL, 10);
-		s->lone.others = strcmp(key, "other-store") == 0;
+		s->lone.others = strcmp(key, "other-arbiter") == 0;
 		return s->lone.node >= 1 && s->lone.node <= s->nodes
-			       ? store_list(s, &s->lone.stores, strtok(NULL, " \t"))
+			       ? arbiter_list(s, &s->lone.arbiters, strtok(NULL, " \t"))
 			       : bad(s, "no such node", value);
 	}
 	if (strcmp(key, "tie") != 0)
@@ -355,14 +355,14 @@ static bool expect(struct story *s, const char *what)
 	return true;
 }
 
-/* out: the next word, or NULL at the end of the line.  "store 1 2" ends it, too. */
+/* out: the next word, or NULL at the end of the line.  "arbiter 1 2" ends it, too. */
 static bool next_word(struct story *s, const char **word)
 {
 	*word = strtok(NULL, " \t");
-	if (*word == NULL || strcmp(*word, "store") != 0)
+	if (*word == NULL || strcmp(*word, "arbiter") != 0)
 		return true;
 	*word = NULL;
-	return store_list(s, &s->at, strtok(NULL, " \t"));
+	return arbiter_list(s, &s->at, strtok(NULL, " \t"));
 }
 
 static bool parameter(struct story *s, enum op op, uint32_t *param)
@@ -395,7 +395,7 @@ static bool parameter(struct story *s, enum op op, uint32_t *param)
 	return true;
 }
 
-/* "1 2 / 3": the parts are numbered from 1, who is in none is in part 0. */
+/* "1 2 / 3": the parts are numbered from 1, and all other nodes are in part 0. */
 static bool split(struct story *s)
 {
 	uint32_t part[PEERS] = { 0 }, number = 1;
@@ -465,7 +465,7 @@ static bool happen(struct story *s, const char *what)
 	return bad(s, "unknown word", what);
 }
 
-static bool tell_line(struct story *s, char *line, FILE *out)
+static bool run_line(struct story *s, char *line, FILE *out)
 {
 	char *word, *what, *end;
 	uint64_t ms;
@@ -523,7 +523,7 @@ int story_run(const char *path, const char *golden, bool update, bool verbose)
 	struct story s = { .w = &world,
 			   .path = path,
 			   .nodes = 2,
-			   .stores = 1,
+			   .arbiters = 1,
 			   .seed = 1,
 			   .algorithm = ALGORITHM_LMS };
 	FILE *f = fopen(path, "r"), *out;
@@ -540,7 +540,7 @@ int story_run(const char *path, const char *golden, bool update, bool verbose)
 	out = open_memstream(&text, &size);
 	while (ok && out != NULL && !s.ended && fgets(line, sizeof(line), f) != NULL) {
 		s.line++;
-		ok = tell_line(&s, line, out);
+		ok = run_line(&s, line, out);
 	}
 	fclose(f);
 	if (out == NULL || fclose(out) != 0)

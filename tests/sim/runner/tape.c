@@ -4,10 +4,10 @@
 
 #include "tests/sim/runner/tape.h"
 
-/* Not a fault but what comes of one. */
+/* Is this only the end of an earlier fault? */
 static bool follows(enum op op, uint32_t param)
 {
-	return (op == OP_UNFIT && param == 0) || op == OP_STORE_BACK;
+	return (op == OP_UNFIT && param == 0) || op == OP_ARBITER_BACK;
 }
 
 /* The random streams that are used while a schedule runs. A fault that is left out would have used
@@ -23,11 +23,11 @@ static struct rng *stream(struct world *w, uint32_t i)
 }
 
 static void note(struct world *w, enum how how, enum op op, const struct node *n, uint32_t param,
-		 uint32_t stores)
+		 uint32_t arbiters)
 {
 	struct tape *t = w->tape;
 
-	GROW(t->fault, t->count, t->room);
+	GROW(t->fault, t->count, t->capacity);
 	if (t->numbers == 0 || w->class != CLASS_GENTLE || how != HOW_PLANNED)
 		t->numbers++;
 	t->fault[t->count++] = (struct fault){
@@ -36,7 +36,7 @@ static void note(struct world *w, enum how how, enum op op, const struct node *n
 		.how = how,
 		.node = n->index,
 		.param = param,
-		.stores = stores,
+		.arbiters = arbiters,
 		.late_v = w->plan.late.v,
 		.number = t->numbers,
 	};
@@ -112,7 +112,7 @@ void tape_alarm(struct world *w)
 			return;
 		}
 		if (begin(w, f))
-			fault_cause(w, f->how, f->op, n, f->param, f->stores);
+			fault_cause(w, f->how, f->op, n, f->param, f->arbiters);
 	}
 }
 
@@ -131,21 +131,21 @@ void tape_phase(struct world *w)
 }
 
 bool tape_fault(struct world *w, enum how how, enum op op, const struct node *n, uint32_t param,
-		uint32_t stores)
+		uint32_t arbiters)
 {
 	struct tape *t = w->tape;
 
 	if (follows(op, param) || t->now != NULL)
 		return true;
 	if (!t->play) {
-		note(w, how, op, n, param, stores);
+		note(w, how, op, n, param, arbiters);
 		return true;
 	}
 	for (uint32_t i = 0; i < t->count && t->fault[i].at <= w->now; i++) {
 		struct fault *f = &t->fault[i];
 
 		if (!f->done && f->at == w->now && f->how == how && f->op == op &&
-		    f->node == n->index && f->param == param && f->stores == stores)
+		    f->node == n->index && f->param == param && f->arbiters == arbiters)
 			return begin(w, f);
 	}
 	return false;

@@ -20,7 +20,7 @@ struct fault {
 	uint64_t stream[TAPE_STREAMS]; /* where the random streams were */
 	enum op op;
 	enum how how;
-	uint32_t node, param, stores;
+	uint32_t node, param, arbiters;
 	uint32_t late_v; /* the node that OP_CS_LEAVE cuts off */
 	/* From 1. A gentle choice and what it plans, such as the return of a node, have one
 	 * number. Without the return, the next fault would not come alone. */
@@ -30,7 +30,7 @@ struct fault {
 
 struct tape {
 	struct fault *fault;
-	uint32_t count, room, numbers;
+	uint32_t count, capacity, numbers;
 	uint64_t final_frng;
 	bool final; /* the schedule came to its last phase */
 	/* To play it again: */
@@ -53,7 +53,7 @@ TAPE_COLD void tape_alarm(struct world *w); /* OP_TAPE */
 TAPE_COLD void tape_phase(struct world *w);
 /* A fault is about to be carried out. returns: false if it is left out. */
 TAPE_COLD bool tape_fault(struct world *w, enum how how, enum op op, const struct node *n,
-			  uint32_t param, uint32_t stores);
+			  uint32_t param, uint32_t arbiters);
 TAPE_COLD void tape_done(const struct world *w);
 
 #endif

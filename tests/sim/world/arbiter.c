@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim: what each store holds, at the start and at the end.
+ * sim: what each arbiter holds, at the start and at the end.
  *
- * A copy on a store is a reference to what one write submitted.  Blocks pass through the production
- * codec whenever a fault touched them, and otherwise for a sample: encoding and decoding give back
- * what went in, which the sample checks.
+ * A copy on an arbiter is a reference to what one write submitted.  Blocks pass through the
+ * production codec whenever a fault touched them, and otherwise for a sample: encoding and decoding
+ * give back what went in, which the sample checks.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -44,7 +44,7 @@ static struct blob *zeros(struct world *w, uint32_t i, uint8_t copy)
 	return b;
 }
 
-static void fill(struct world *w, struct store *s)
+static void fill(struct world *w, struct sim_arbiter *s)
 {
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		for (uint8_t c = 0; c < 2; c++) {
@@ -54,7 +54,7 @@ static void fill(struct world *w, struct store *s)
 	}
 }
 
-static void forget_saved(struct world *w, struct store *s)
+static void forget_saved(struct world *w, struct sim_arbiter *s)
 {
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		for (uint32_t c = 0; c < 2; c++) {
@@ -64,7 +64,7 @@ static void forget_saved(struct world *w, struct store *s)
 	}
 }
 
-void store_replace(struct world *w, struct store *s, bool blank)
+void arbiter_replace(struct world *w, struct sim_arbiter *s, bool blank)
 {
 	s->blank = blank;
 	s->replaced_at = w->now;
@@ -80,42 +80,42 @@ void store_replace(struct world *w, struct store *s, bool blank)
 }
 
 /* Private copies of one disk carry one UUID. */
-static void open_one(struct world *w, struct store *s, uint32_t store)
+static void open_one(struct world *w, struct sim_arbiter *s, uint32_t arbiter)
 {
 	for (uint32_t i = 0; i < UUID_SIZE; i++)
 		s->uuid[i] = (uint8_t)(0x40 + i);
-	s->uuid[UUID_SIZE - 1] += (uint8_t)(0x10 * store);
+	s->uuid[UUID_SIZE - 1] += (uint8_t)(0x10 * arbiter);
 	s->life = 1;
 	fill(w, s);
 }
 
-bool store_lone(const struct world *w, uint32_t store)
+bool arbiter_lone(const struct world *w, uint32_t arbiter)
 {
-	return w->lone.node != 0 && (w->lone.stores & 1u << store) != 0;
+	return w->lone.node != 0 && (w->lone.arbiters & 1u << arbiter) != 0;
 }
 
-void store_open(struct world *w)
+void arbiters_open(struct world *w)
 {
 	for (uint32_t m = 0; m < w->media; m++)
-		open_one(w, &w->store[m], m % w->stores);
-	for (uint32_t s = 0; s < w->stores; s++) {
-		struct store *own;
+		open_one(w, &w->arbiter[m], m % w->arbiters);
+	for (uint32_t s = 0; s < w->arbiters; s++) {
+		struct sim_arbiter *own;
 
-		if (!store_lone(w, s))
+		if (!arbiter_lone(w, s))
 			continue;
-		own = &w->store[w->node[w->lone.node - 1].worker[s].disk];
-		memcpy(own->uuid, w->store[s].uuid, UUID_SIZE);
+		own = &w->arbiter[w->node[w->lone.node - 1].worker[s].disk];
+		memcpy(own->uuid, w->arbiter[s].uuid, UUID_SIZE);
 		own->uuid[0] ^= w->lone.others ? 0x80 : 0;
 	}
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		if ((w->witnesses & 1u << s) != 0)
-			witness_open(w, &w->store[s]);
+			witness_open(w, &w->arbiter[s]);
 }
 
-void store_close(struct world *w)
+void arbiters_close(struct world *w)
 {
 	for (uint32_t m = 0; m < w->media; m++) {
-		struct store *s = &w->store[m];
+		struct sim_arbiter *s = &w->arbiter[m];
 
 		witness_close(w, s);
 		forget_saved(w, s);
@@ -123,11 +123,11 @@ void store_close(struct world *w)
 			for (uint32_t c = 0; c < 2; c++)
 				blob_put(w, s->copy[i][c]);
 	}
-	free(w->store);
-	for (uint32_t i = 0; i < w->nodes * w->stores * WRITES_EACH; i++)
+	free(w->arbiter);
+	for (uint32_t i = 0; i < w->nodes * w->arbiters * WRITES_EACH; i++)
 		if (w->io.wr[i].state != WR_FREE)
 			blob_put(w, w->io.wr[i].blob);
-	for (uint32_t i = 0; i < w->nodes * w->stores * READS_EACH; i++)
+	for (uint32_t i = 0; i < w->nodes * w->arbiters * READS_EACH; i++)
 		read_close(w, &w->io.rd[i]);
 	while (w->io.blobs != NULL) {
 		struct blob *b = w->io.blobs;
@@ -137,10 +137,11 @@ void store_close(struct world *w)
 	}
 }
 
-const char *store_text(const struct world *w, uint32_t store, const char *only)
+const char *arbiter_text(const struct world *w, uint32_t arbiter, const char *only)
 {
-	static const char *const text[ARBITERS_MAX] = { "store 1", "store 2", "store 3", "store 4",
-							"store 5", "store 6", "store 7" };
+	static const char *const text[ARBITERS_MAX] = { "arbiter 1", "arbiter 2", "arbiter 3",
+							"arbiter 4", "arbiter 5", "arbiter 6",
+							"arbiter 7" };
 
-	return w->stores == 1 ? only : text[store];
+	return w->arbiters == 1 ? only : text[arbiter];
 }

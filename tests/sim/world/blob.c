@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim: the content of a copy on a store. It is shared by reference, and encoded when its bytes are
- * needed.
+ * sim: the content of a copy on an arbiter. It is shared by reference, and encoded when its bytes
+ * are needed.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -42,7 +42,7 @@ struct blob *blob_damaged(struct world *w, uint32_t node, uint8_t slot_index, ui
 /* The first part is new, and the rest is as before. The cut lies where the two blocks differ. */
 struct blob *blob_torn(struct world *w, struct blob *written)
 {
-	struct store *s = &w->store[written->disk];
+	struct sim_arbiter *s = &w->arbiter[written->disk];
 	struct blob *old = s->copy[written->slot_index][written->copy];
 	const uint8_t *from = blob_bytes(s, old), *to = blob_bytes(s, written);
 	size_t cut = 64 * (1 + rng_below(&w->rng, SLOTWIRE_SIZE / 64 - 1));
@@ -72,7 +72,7 @@ void blob_put(struct world *w, struct blob *b)
 	w->io.blobs = b;
 }
 
-const uint8_t *blob_bytes(const struct store *s, struct blob *b)
+const uint8_t *blob_bytes(const struct sim_arbiter *s, struct blob *b)
 {
 	if (!b->encoded) {
 		slotwire_encode(&b->slot, s->uuid, b->slot_index, b->copy, b->bytes);
@@ -81,7 +81,7 @@ const uint8_t *blob_bytes(const struct store *s, struct blob *b)
 	return b->bytes;
 }
 
-const uint8_t *blob_pair(const struct store *s, struct blob *const copies[2])
+const uint8_t *blob_pair(const struct sim_arbiter *s, struct blob *const copies[2])
 {
 	static uint8_t pair[2 * SLOTWIRE_SIZE];
 
@@ -90,8 +90,8 @@ const uint8_t *blob_pair(const struct store *s, struct blob *const copies[2])
 	return pair;
 }
 
-enum rc blob_choose(const struct world *w, const struct store *s, struct blob *const copies[2],
-		    uint32_t slot_index, struct slot_read *out)
+enum rc blob_choose(const struct world *w, const struct sim_arbiter *s,
+		    struct blob *const copies[2], uint32_t slot_index, struct slot_read *out)
 {
 	uint64_t fingerprint;
 

@@ -104,6 +104,6 @@ void clock_go(struct world *w, struct node *n)
 	n->decider.deadline_ms = 0;
 	if (n->voter.poll_marked)
 		n->voter.poll_mark_us += us;
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		worker_paused(w, &n->worker[s], us);
 }

@@ -16,8 +16,8 @@ static const struct set set[CLUSTER_TIMINGS] = {
 	{ 10000, 12000, 900, 450, 900 }, /* only in stories */
 };
 
-/* Decisions ahead, long holds, limits of a cold start and nodes in standby, of their own
- * randomness.  in and out: t, the longest times of any node. */
+/* Decisions ahead, extended leases, limits of a cold start and nodes in standby, with their own
+ * random numbers.  in and out: t, the longest times of any node. */
 static void rules(struct world *w, struct timings *t)
 {
 	struct rng r = { w->seed ^ 0x0a4ead };
@@ -38,18 +38,18 @@ static void rules(struct world *w, struct timings *t)
 		t->hold_ms = p->outage_ms;
 }
 
-/* in: classes, of the stores' latencies that the timings leave room for. */
+/* in: classes, the number of latency classes that the timings tolerate. */
 static void latencies(struct world *w, uint32_t classes)
 {
 	struct rng r = { w->seed ^ 0x1a7e9c };
 	bool fast = w->class == CLASS_GENTLE || w->story;
 
-	w->store[0].lat_class = (uint32_t)rng_below(&w->frng, classes);
+	w->arbiter[0].lat_class = (uint32_t)rng_below(&w->frng, classes);
 	w->jitter_class = (uint32_t)rng_below(&w->frng, 3);
-	for (uint32_t s = 1; s < w->stores; s++)
-		w->store[s].lat_class = (uint32_t)rng_below(&r, classes);
-	for (uint32_t s = 0; s < w->stores && fast; s++)
-		w->store[s].lat_class = 0;
+	for (uint32_t s = 1; s < w->arbiters; s++)
+		w->arbiter[s].lat_class = (uint32_t)rng_below(&r, classes);
+	for (uint32_t s = 0; s < w->arbiters && fast; s++)
+		w->arbiter[s].lat_class = 0;
 	if (fast)
 		w->jitter_class = 0;
 }
@@ -161,7 +161,7 @@ void cluster_open(struct world *w)
 	if (w->story)
 		p->tie_breaker = TIE_LOWEST;
 	p->workload = true;
-	p->arbiter_count = w->stores;
+	p->arbiter_count = w->arbiters;
 	p->witnesses = w->witnesses;
 	p->hash = 1;
 	timings(w, r);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim: what the corosync.conf of each node says.  The file is reloaded node by node. */
+/* sim: the corosync.conf of each node.  The file is reloaded node by node. */
 #include "base/check.h"
 #include "model/timing.h"
 #include "tests/sim/world/world.h"
@@ -39,7 +39,7 @@ struct conf config_times(const struct world *w, const struct node *n, uint32_t l
 	return c;
 }
 
-static void tell_reload(struct world *w, const struct node *n, const struct conf *c)
+static void print_reload(struct world *w, const struct node *n, const struct conf *c)
 {
 	char text[80] = "";
 	size_t used = 0;
@@ -60,7 +60,7 @@ void config_reload(struct world *w, struct node *n, uint32_t longer)
 	if (now->timeout_ms == c.timeout_ms && now->hold_ms == c.hold_ms &&
 	    now->interval_ms == c.interval_ms)
 		return;
-	tell_reload(w, n, &c);
+	print_reload(w, n, &c);
 	w->cover[COVER_SLOWER_BEATS] += c.interval_ms > now->interval_ms;
 	*now = c;
 	if (w->now <= n->vq.d_until)
@@ -141,7 +141,7 @@ uint32_t config_quorum(const struct world *w, const struct node *n)
 	return expected / 2 + 1;
 }
 
-/* Its message makes the others count anew. */
+/* The node's next message makes the other nodes recount the votes. */
 void config_list(struct world *w, struct node *n)
 {
 	if (w->change.any && n->conf.listed == (all_nodes(w) & ~w->unlisted))
@@ -157,7 +157,7 @@ void config_list(struct world *w, struct node *n)
 	if (w->story) {
 		struct event e = { .type = EVENT_NODELIST, .u.nodelist = config_nodelist(w, n) };
 
-		decider_post(w, n, &e, CHANNEL_NEWS);
+		decider_post(w, n, &e, CHANNEL_STATE);
 		return;
 	}
 	n->decider.config_changed = true;

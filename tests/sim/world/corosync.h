@@ -35,7 +35,7 @@ struct network {
 	struct ring *ring;
 	uint32_t ring_count;
 	struct form form[FORMS];
-	bool leave_announced;	     /* the next corosync that ends says goodbye */
+	bool leave_announced;	     /* the next corosync that ends announces that it leaves */
 	bool quick_loss;	     /* the next loss is an announced one */
 	uint64_t install_delay_node; /* one node + 1 that installs its next ring late */
 };
@@ -50,7 +50,7 @@ struct own_message {
 
 enum { OWN_MESSAGES = 64 };
 
-/* votequorum on one node, in one life of its corosync. */
+/* votequorum on one node, in one corosync instance. */
 struct vq {
 	bool up, frozen;
 	uint32_t epoch;
@@ -68,8 +68,8 @@ struct vq {
 	bool sync, wait;
 	uint64_t counted; /* members whose nodeinfo counts */
 	uint64_t peers_registered;
-	bool quorate; /* getinfo */
-	bool told;    /* libquorum's notification */
+	bool quorate;  /* getinfo */
+	bool notified; /* libquorum's notification */
 	struct own_message queued[OWN_MESSAGES];
 	uint32_t queued_count;
 	/* for the judges */
@@ -85,11 +85,12 @@ struct vq {
 	uint32_t armed_counted_ms; /* counted time of the configuration when the timer was armed
 				      last */
 	bool late;		   /* the yes that counts was accepted too long after its check */
-	bool overdue;		   /* ... or too long after the end of the hold that was checked */
-	uint64_t thawed_at;	   /* a poll that begins later is judged anew */
+	bool overdue;		   /* ... or too long after the end of the lease that was checked */
+	uint64_t thawed_at;	   /* a poll that begins later is judged again */
 	bool paused;		   /* the last standstill was a pause */
 	uint64_t thawed_until;
-	/* The node's clock stood still, and what it judges rests on a round from before.  By store.
+	/* The node's clock stood still, and what it judges rests on a round from before.  By
+	 * arbiter.
 	 */
 	enum { SIGHTED, BLIND, BLIND_WROTE, BLIND_READ } blind[ARBITERS_MAX];
 	uint64_t stood_us; /* how long in all, since the round or the poll that counts */

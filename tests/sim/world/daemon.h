@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * sim: the processes of qarbd on one node.  process.c starts and ends them.  decider.c runs the
- * production core.  voter.c runs the production judgement and polls votequorum.  The processes that
- * read and write the disks are in disk.h.
+ * production core.  voter.c runs the production voting rules and polls votequorum.  The processes
+ * that read and write the disks are in disk.h.
  */
 #ifndef QARB_SIM_DAEMON_H
 #define QARB_SIM_DAEMON_H
@@ -16,7 +16,7 @@ struct node;
 struct worker;
 struct world;
 
-/* One worker for each store.  PROC_WORKER is that of the first one, the others follow
+/* One worker for each arbiter.  PROC_WORKER is that of the first one, the others follow
  * PROC_SUPERVISOR. */
 enum proc_id {
 	PROC_DECIDER,
@@ -29,21 +29,21 @@ enum proc_id {
 };
 extern const char *const proc_name[PROCS_MAX];
 
-static inline enum proc_id proc_worker(uint32_t store)
+static inline enum proc_id proc_worker(uint32_t arbiter)
 {
-	return store == 0 ? PROC_WORKER : (enum proc_id)(PROC_COUNT + store - 1);
+	return arbiter == 0 ? PROC_WORKER : (enum proc_id)(PROC_COUNT + arbiter - 1);
 }
 
 struct proc {
 	bool alive, stopped;
-	uint32_t epoch; /* counts its lives: events for an earlier life are ignored */
+	uint32_t epoch; /* counts starts and exits; events of an earlier epoch are ignored */
 };
 
 /* Messages on their way to deciders. */
 struct mail {
 	struct event *event;
 	uint32_t *free;
-	uint32_t room, free_count;
+	uint32_t capacity, free_count;
 };
 
 enum { KEPT_MAX = 16 };
@@ -57,7 +57,7 @@ struct decider {
 	uint64_t timer_at;
 	uint64_t deadline_ms, deadline_at; /* the last one that was computed */
 	uint32_t *inbox;		   /* of w->mail.event, while the process is stopped */
-	uint32_t inbox_count, inbox_room;
+	uint32_t inbox_count, inbox_capacity;
 	uint64_t channel_at[2 + 2 * ARBITERS_MAX];
 	uint64_t hello_lost_until;
 	struct event_poll kept[KEPT_MAX]; /* reports of the voter that wait for the next decider */
@@ -118,7 +118,7 @@ void proc_event(struct world *w, const struct ev *e);
 
 /* decider.c */
 /* Messages of one channel arrive in order.  Each worker has two channels. */
-enum channel { CHANNEL_WRITE, CHANNEL_READ, CHANNEL_NEWS, CHANNEL_POLL };
+enum channel { CHANNEL_WRITE, CHANNEL_READ, CHANNEL_STATE, CHANNEL_POLL };
 void decider_post(struct world *w, struct node *n, struct event *e, enum channel channel);
 void decider_start(struct world *w, struct node *n);
 void decider_continue(struct world *w, struct node *n);
@@ -126,7 +126,7 @@ void decider_tick(struct world *w, struct node *n);
 /* A state that the decider reads has changed. */
 void decider_wake(struct world *w, struct node *n);
 void decider_event(struct world *w, struct node *n, const struct ev *e);
-/* Open the store for a new decider if nothing of its predecessor can land any more. */
+/* Open the arbiter for a new decider if nothing of its predecessor can land any more. */
 void decider_try_open(struct world *w, struct worker *k);
 void decider_open_disk(struct world *w, struct worker *k, uint32_t epoch);
 void decider_take_hello(struct world *w, struct node *n, uint32_t post);

@@ -32,7 +32,7 @@ static void decider_arm(struct world *w, struct node *n)
 static void publish(struct world *w, struct node *n, const struct publication *p)
 {
 	static const char *const answer[] = { "silent", "no", "yes" };
-	bool news = p->generation != n->voter.page.generation;
+	bool changed = p->generation != n->voter.page.generation;
 
 	if (p->answer != n->voter.page.answer || !ring_same(&p->ring, &n->voter.page.ring))
 		TRACE(w, "node %u: publishes %s for ring %u.%llu", n->id, answer[p->answer],
@@ -40,8 +40,8 @@ static void publish(struct world *w, struct node *n, const struct publication *p
 	n->history.published_by = n->incarnation;
 	check_publication(w, n, p);
 	n->voter.page = *p;
-	/* The voter's own timer notices if only the end of the hold has changed. */
-	if (news || w->story || rng_below(&w->rng, 8) == 0)
+	/* The voter's own timer notices if only the end of the lease has changed. */
+	if (changed || w->story || rng_below(&w->rng, 8) == 0)
 		queue_push(w, w->now + latency_ipc(w), EV_VOTER_WAKE, n->index,
 			   n->proc[PROC_VOTER].epoch, 0);
 }
@@ -49,13 +49,13 @@ static void publish(struct world *w, struct node *n, const struct publication *p
 static uint32_t post_take(struct world *w)
 {
 	if (w->mail.free_count == 0) {
-		uint32_t old = w->mail.room;
+		uint32_t old = w->mail.capacity;
 
-		w->mail.room = old != 0 ? 2 * old : 64;
-		w->mail.event = realloc(w->mail.event, w->mail.room * sizeof(*w->mail.event));
-		w->mail.free = realloc(w->mail.free, w->mail.room * sizeof(*w->mail.free));
+		w->mail.capacity = old != 0 ? 2 * old : 64;
+		w->mail.event = realloc(w->mail.event, w->mail.capacity * sizeof(*w->mail.event));
+		w->mail.free = realloc(w->mail.free, w->mail.capacity * sizeof(*w->mail.free));
 		CHECK(w->mail.event != NULL && w->mail.free != NULL);
-		for (uint32_t i = old; i < w->mail.room; i++)
+		for (uint32_t i = old; i < w->mail.capacity; i++)
 			w->mail.free[w->mail.free_count++] = i;
 	}
 	return w->mail.free[--w->mail.free_count];
@@ -99,7 +99,7 @@ static void hello(struct world *w, struct node *n, const struct action *a)
 
 void decider_flush_hello(struct world *w, struct node *n)
 {
-	for (uint32_t s = 0; s < w->stores; s++) {
+	for (uint32_t s = 0; s < w->arbiters; s++) {
 		struct action a = n->worker[s].hello;
 
 		if (n->worker[s].hello_due)
@@ -323,7 +323,7 @@ void decider_post(struct world *w, struct node *n, struct event *e, uint32_t cha
 
 void decider_wake(struct world *w, struct node *n)
 {
-	decider_post(w, n, &(struct event){ .type = EVENT_TICK }, CHANNEL_NEWS);
+	decider_post(w, n, &(struct event){ .type = EVENT_TICK }, CHANNEL_STATE);
 }
 
 void decider_event(struct world *w, struct node *n, const struct ev *e)
@@ -337,7 +337,7 @@ void decider_event(struct world *w, struct node *n, const struct ev *e)
 		return;
 	}
 	if (n->proc[PROC_DECIDER].stopped) {
-		GROW(n->decider.inbox, n->decider.inbox_count, n->decider.inbox_room);
+		GROW(n->decider.inbox, n->decider.inbox_count, n->decider.inbox_capacity);
 		n->decider.inbox[n->decider.inbox_count++] = k;
 		return;
 	}
@@ -427,28 +427,28 @@ void decider_start(struct world *w, struct node *n)
 	fencing_start(w, n);
 	n->decider.fitness_changed = n->unfit;
 	decider_feed(w, n);
-	for (uint32_t s = 0; s < w->stores; s++) {
+	for (uint32_t s = 0; s < w->arbiters; s++) {
 		n->worker[s].open_due = true;
-		n->worker[s].closed_told = false;
+		n->worker[s].closed_reported = false;
 		decider_try_open(w, &n->worker[s]);
 	}
 }
 
-/* The worker reports once that it cannot open its store.  With one store this is left out: nothing
- * follows from it there. */
+/* The worker reports once that it cannot open its arbiter.  With one arbiter this is left out:
+ * nothing follows from it there. */
 static void cannot_open(struct world *w, struct worker *k)
 {
-	struct event e = { .type = EVENT_DISK_CLOSED, .arbiter_index = k->store };
-	bool blank = w->store[k->store].blank;
+	struct event e = { .type = EVENT_DISK_CLOSED, .arbiter_index = k->arbiter };
+	bool blank = w->arbiter[k->arbiter].blank;
 
-	if (w->stores == 1 || k->closed_told || (!blank && worker_path(w, k) != PATH_ERROR))
+	if (w->arbiters == 1 || k->closed_reported || (!blank && worker_path(w, k) != PATH_ERROR))
 		return;
-	k->closed_told = true;
+	k->closed_reported = true;
 	e.u.rc = blank ? RC_BADMAGIC : RC_IO;
 	decider_post(w, k->node, &e, CHANNEL_WRITE);
 }
 
-/* A store is opened for a new decider when nothing of its predecessor can land any more. */
+/* An arbiter is opened for a new decider when nothing of its predecessor can land any more. */
 void decider_try_open(struct world *w, struct worker *k)
 {
 	struct node *n = k->node;
@@ -456,13 +456,13 @@ void decider_try_open(struct world *w, struct worker *k)
 	if (!k->open_due || !n->proc[PROC_DECIDER].alive || !worker_runs(k) || !worker_quiet(k))
 		return;
 	if ((worker_path(w, k) != PATH_OK && witness_of(w, k) == NULL) ||
-	    w->store[k->store].blank) {
+	    w->arbiter[k->arbiter].blank) {
 		cannot_open(w, k);
 		return;
 	}
 	k->open_due = false;
 	queue_push(w, w->now + 500 + latency_ipc(w), EV_DISK_OPEN, n->index,
-		   n->proc[PROC_DECIDER].epoch, k->store);
+		   n->proc[PROC_DECIDER].epoch, k->arbiter);
 }
 
 void decider_open_disk(struct world *w, struct worker *k, uint32_t epoch)
@@ -474,17 +474,17 @@ void decider_open_disk(struct world *w, struct worker *k, uint32_t epoch)
 		return;
 	/* A witness that is away is asked again and again. */
 	if (!link_opens(w, k)) {
-		queue_push(w, w->now + SEC, EV_DISK_OPEN, n->index, epoch, k->store);
+		queue_push(w, w->now + SEC, EV_DISK_OPEN, n->index, epoch, k->arbiter);
 		return;
 	}
 	memset(&e, 0, sizeof(e));
 	e.type = EVENT_DISK_OPENED;
-	e.arbiter_index = k->store;
-	memcpy(e.u.facts.uuid, w->store[k->disk].uuid, UUID_SIZE);
+	e.arbiter_index = k->arbiter;
+	memcpy(e.u.facts.uuid, w->arbiter[k->disk].uuid, UUID_SIZE);
 	e.u.facts.slot_count = w->slots;
 	e.u.facts.timings = timing_of(&w->policy);
 	e.u.facts.map = w->header;
-	k->life = w->store[k->store].life;
+	k->life = w->arbiter[k->arbiter].life;
 	check_opened(k);
 	decider_post(w, n, &e, CHANNEL_WRITE);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim: the stores (shared disks and witnesses), the processes of each node that read and write
+ * sim: the arbiters (shared disks and witnesses), the processes of each node that read and write
  * them, and the paths between them.
  */
 #ifndef QARB_SIM_DISK_H
@@ -24,9 +24,9 @@ struct blob {
 	uint32_t refs;
 	uint32_t number;  /* of all that were submitted: the order in which that happened */
 	uint32_t node;	  /* writer */
-	uint32_t disk;	  /* of w->store */
-	uint32_t boot;	  /* and which life of its machine */
-	uint32_t content; /* number of the first block that says the same, on any store; or 0 */
+	uint32_t disk;	  /* of w->arbiter */
+	uint32_t boot;	  /* boot count of the writer */
+	uint32_t content; /* number of the first block with the same contents; or 0 */
 	bool whole;
 	bool encoded; /* bytes are valid */
 	uint8_t slot_index, copy;
@@ -37,15 +37,15 @@ struct blob {
 
 enum path { PATH_OK, PATH_ERROR, PATH_HANG };
 
-/* A disk, or what a witness serves.  The first w->stores of them are the arbiters.  Private copies
- * of these follow, of which only the content is used. */
-struct store {
+/* A disk, or what a witness serves.  The first w->arbiters of them are the arbiters.  Private
+ * copies of these follow, of which only the content is used. */
+struct sim_arbiter {
 	uint8_t uuid[UUID_SIZE];
 	struct blob *copy[PEERS][2];
 	struct blob *saved[PEERS][2]; /* by disk-save */
 	uint32_t life;		      /* counts the disks in this place */
 	bool blank;		      /* it has no header, so no daemon opens it */
-	bool damaged; /* slots became corrupt here, and the other stores must make up for it */
+	bool damaged; /* slots became corrupt here, and the other arbiters must make up for it */
 	uint64_t replaced_at;	 /* by another disk, or by zeros; 0: never */
 	struct witness *witness; /* NULL: it is a disk */
 	/* for all nodes */
@@ -56,8 +56,8 @@ struct store {
 	uint32_t lat_class; /* 0 fast .. 2 slow */
 };
 
-/* Was the store never emptied, replaced or damaged? */
-static inline bool store_intact(const struct store *s)
+/* Was the arbiter never emptied, replaced or damaged? */
+static inline bool arbiter_intact(const struct sim_arbiter *s)
 {
 	return !s->blank && !s->damaged && s->life == 1;
 }
@@ -76,10 +76,10 @@ enum wr_state { WR_FREE, WR_POLL_HELD, WR_QUEUED, WR_ACTIVE, WR_GHOST };
 
 struct wr {
 	enum wr_state state;
-	uint32_t serial; /* tells a reused entry from the old one */
+	uint32_t serial; /* detects that an entry was reused */
 	struct worker *worker;
 	uint32_t depoch;
-	uint32_t life; /* of the store */
+	uint32_t life; /* of the arbiter */
 	uint64_t token;
 	struct blob *blob;
 	uint64_t start_us, start_ms;
@@ -110,34 +110,34 @@ struct rd {
 	struct slot_read *slots;
 };
 
-/* A node's process for one store, and the path to it. */
+/* A node's process for one arbiter, and the path to it. */
 struct worker {
 	struct node *node;
 	struct proc *proc;
-	uint32_t store;	      /* the arbiter's index */
-	uint32_t disk;	      /* of w->store: the same, or a private copy */
-	uint32_t life;	      /* of the store that this daemon has opened; 0: none */
+	uint32_t arbiter;     /* the arbiter's index */
+	uint32_t disk;	      /* of w->arbiter: the same, or a private copy */
+	uint32_t life;	      /* of the arbiter that this daemon has opened; 0: none */
 	struct wr *wr;	      /* WRITES_EACH */
 	struct rd *rd;	      /* READS_EACH */
 	uint32_t rd_last;     /* the entry of its last read */
 	uint32_t rd_top;      /* no entry from this one on was ever used */
 	uint32_t writes_open; /* entries of its writes that are not free */
 	enum path path;
-	bool lost; /* the path is lost for good */
+	bool lost; /* the path is lost permanently */
 	uint64_t stall_until;
 	uint64_t read_only_until;
 	uint32_t slow_us; /* of every answer */
 	enum write_fault next_write;
 	bool lied_to; /* the disk lost a write that it had reported done */
 	bool dying, fresh;
-	bool open_due;	  /* for a new decider */
-	bool closed_told; /* to this decider */
-	struct link link; /* to a witness */
-	bool hello_due;	  /* waits for the service or for the ring */
+	bool open_due;	      /* for a new decider */
+	bool closed_reported; /* to this decider */
+	struct link link;     /* to a witness */
+	bool hello_due;	      /* waits for the service or for the ring */
 	struct action hello;
 };
 
-/* Everything that is under way between nodes and stores. */
+/* Everything that is under way between nodes and arbiters. */
 struct io {
 	struct wr *wr;	     /* WRITES_EACH a worker */
 	struct rd *rd;	     /* READS_EACH a worker */
@@ -147,11 +147,11 @@ struct io {
 	uint64_t peak_until; /* of a gentle schedule: no other peak begins before */
 };
 
-/* A node that has its own disks in the places of some stores. */
+/* A node that has its own disks in the places of some arbiters. */
 struct lone {
-	uint32_t node;	 /* from 1; 0: there is none */
-	uint32_t stores; /* by bit */
-	bool others;	 /* with UUIDs of their own; else they are copies */
+	uint32_t node;	   /* from 1; 0: there is none */
+	uint32_t arbiters; /* by bit */
+	bool others;	   /* with UUIDs of their own; else they are copies */
 };
 
 /* blob.c */
@@ -161,23 +161,23 @@ struct blob *blob_damaged(struct world *w, uint32_t node, uint8_t slot_index, ui
 /* returns: a prefix of b's bytes, the rest as it was in its place. */
 struct blob *blob_torn(struct world *w, struct blob *b);
 /* The production codec's choice between the two copies of a slot. */
-enum rc blob_choose(const struct world *w, const struct store *s, struct blob *const copies[2],
-		    uint32_t slot_index, struct slot_read *out);
+enum rc blob_choose(const struct world *w, const struct sim_arbiter *s,
+		    struct blob *const copies[2], uint32_t slot_index, struct slot_read *out);
 /* returns: the bytes of both copies, valid until the next call. */
-const uint8_t *blob_pair(const struct store *s, struct blob *const copies[2]);
+const uint8_t *blob_pair(const struct sim_arbiter *s, struct blob *const copies[2]);
 struct blob *blob_get(struct blob *b);
 void blob_put(struct world *w, struct blob *b);
-const uint8_t *blob_bytes(const struct store *s, struct blob *b);
+const uint8_t *blob_bytes(const struct sim_arbiter *s, struct blob *b);
 
 /* arbiter.c */
-void store_open(struct world *w);
-void store_close(struct world *w);
+void arbiters_open(struct world *w);
+void arbiters_close(struct world *w);
 /* Does one node have its own disk in this place? */
-bool store_lone(const struct world *w, uint32_t store);
+bool arbiter_lone(const struct world *w, uint32_t arbiter);
 /* Another disk is in its place: with a UUID of its own, or blank. */
-void store_replace(struct world *w, struct store *s, bool blank);
-/* For the trace. only: the name of the store if the cluster has only one. */
-const char *store_text(const struct world *w, uint32_t store, const char *only);
+void arbiter_replace(struct world *w, struct sim_arbiter *s, bool blank);
+/* For the trace. only: the name of the arbiter if the cluster has only one. */
+const char *arbiter_text(const struct world *w, uint32_t arbiter, const char *only);
 
 /* worker.c */
 void worker_write(struct world *w, struct node *n, const struct action *a, const struct slot *s);
@@ -196,8 +196,8 @@ void worker_path_ok(struct world *w, struct worker *k);
 bool worker_replaced(const struct world *w, const struct worker *k);
 enum path worker_path(const struct world *w, const struct worker *k);
 bool worker_quiet(const struct worker *k); /* nothing that it wrote can still land */
-bool worker_quiet_all(const struct world *w, const struct node *n);  /* on any store */
-bool worker_quiet_most(const struct world *w, const struct node *n); /* on most stores */
+bool worker_quiet_all(const struct world *w, const struct node *n);  /* on any arbiter */
+bool worker_quiet_most(const struct world *w, const struct node *n); /* on most arbiters */
 bool worker_runs(const struct worker *k);
 void worker_event(struct world *w, const struct ev *e);
 uint64_t latency_io(struct world *w, const struct worker *k); /* of one transfer, µs */

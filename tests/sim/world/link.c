@@ -31,10 +31,10 @@ static uint32_t reply_ms(const struct worker *k)
 	return doubled(ms, k->link.silences, REPLY_MAX_MS);
 }
 
-static void news_at(struct world *w, const struct worker *k, uint64_t at, enum link_news news)
+static void signal_at(struct world *w, const struct worker *k, uint64_t at, enum link_signal news)
 {
 	queue_push(w, at, EV_LINK, k->node->index, news,
-		   (uint64_t)k->store << 32 | k->link.attempt);
+		   (uint64_t)k->arbiter << 32 | k->link.attempt);
 }
 
 /* in: ms after which it is given up. */
@@ -43,7 +43,7 @@ static void attempt(struct world *w, struct worker *k, enum link_step step, uint
 	k->link.step = step;
 	k->link.attempt = ++w->serial;
 	k->link.due = NEWS_NONE;
-	news_at(w, k, w->now + ms * MS, NEWS_TIMEOUT);
+	signal_at(w, k, w->now + ms * MS, NEWS_TIMEOUT);
 }
 
 /* ---- requests ---- */
@@ -55,7 +55,7 @@ static bool passes(struct world *w, struct worker *k, const struct request *r, u
 	if (worker_path(w, k) == PATH_OK)
 		return true;
 	if (worker_path(w, k) == PATH_ERROR)
-		news_at(w, k, at, NEWS_BROKEN);
+		signal_at(w, k, at, NEWS_BROKEN);
 	if (!w->story && rng_chance(&w->rng, 3000))
 		witness_send(w, r, at + rng_below(&w->rng, 2 * w->takeover_ms * MS));
 	return false;
@@ -80,13 +80,13 @@ static void send(struct world *w, struct worker *k, enum request_kind kind)
 		.back_us = lat - there,
 	};
 
-	l->fault = LINK_SOUND;
+	l->fault = LINK_OK;
 	w->cover[COVER_REPLY_LOST] += fault == LINK_REPLY_LOST;
 	w->cover[COVER_BROKEN_ONE_SIDE] += fault == LINK_BROKEN_HERE || fault == LINK_LOST;
 	if (fault == LINK_LOST || !passes(w, k, &r, at))
 		return;
 	if (fault == LINK_BROKEN_HERE)
-		news_at(w, k, at, NEWS_BROKEN);
+		signal_at(w, k, at, NEWS_BROKEN);
 	if (fault == LINK_BROKEN_HERE || fault == LINK_LATE)
 		at += l->fault_ms * MS;
 	r.reply_lost = fault == LINK_REPLY_LOST;
@@ -111,10 +111,10 @@ static void connect_to(struct world *w, struct worker *k)
 	if (worker_path(w, k) == PATH_ERROR ||
 	    (worker_path(w, k) == PATH_OK && !witness_of(w, k)->up &&
 	     witness_of(w, k)->how != RETURN_CRASH))
-		news_at(w, k, w->now + lat, NEWS_BROKEN);
+		signal_at(w, k, w->now + lat, NEWS_BROKEN);
 	else if (worker_path(w, k) == PATH_OK && witness_of(w, k)->up)
-		news_at(w, k, witness_answers_at(w, witness_of(w, k)) + 2 * lat + 5 * MS,
-			NEWS_CONNECTED);
+		signal_at(w, k, witness_answers_at(w, witness_of(w, k)) + 2 * lat + 5 * MS,
+			  NEWS_CONNECTED);
 }
 
 /* The first request of a connection ends the older ones of this node. */
@@ -197,7 +197,7 @@ static void answer(struct world *w, struct worker *k, bool done)
 
 /* ---- what it hears ---- */
 
-static void heard_hello(struct world *w, struct worker *k, enum link_news news)
+static void heard_hello(struct world *w, struct worker *k, enum link_signal news)
 {
 	struct link *l = &k->link;
 
@@ -214,7 +214,7 @@ static void heard_hello(struct world *w, struct worker *k, enum link_news news)
 	}
 }
 
-static void heard_answer(struct world *w, struct worker *k, enum link_news news)
+static void heard_answer(struct world *w, struct worker *k, enum link_signal news)
 {
 	struct link *l = &k->link;
 
@@ -229,7 +229,7 @@ static void heard_answer(struct world *w, struct worker *k, enum link_news news)
 	}
 }
 
-static void heard(struct world *w, struct worker *k, enum link_news news)
+static void heard(struct world *w, struct worker *k, enum link_signal news)
 {
 	if (news != NEWS_DONE && news != NEWS_CONNECTED && k->link.wr != NULL)
 		worker_unanswered(w, k->link.wr);
@@ -258,7 +258,7 @@ void link_event(struct world *w, const struct ev *e)
 {
 	struct worker *k = &w->node[e->node].worker[e->arg >> 32];
 	struct link *l = &k->link;
-	enum link_news news = (enum link_news)e->epoch;
+	enum link_signal news = (enum link_signal)e->epoch;
 
 	if (l->attempt != (uint32_t)e->arg || l->step == LINK_IDLE)
 		return;
@@ -273,20 +273,20 @@ void link_event(struct world *w, const struct ev *e)
 		worker_unanswered(w, l->wr);
 }
 
-void link_hear(struct world *w, const struct request *r, enum link_news news)
+void link_hear(struct world *w, const struct request *r, enum link_signal news)
 {
 	const struct worker *k = r->worker;
 
 	if (news != NEWS_NONE && !r->reply_lost && worker_path(w, k) == PATH_OK &&
 	    k->link.attempt == r->attempt)
-		news_at(w, k, w->now + r->back_us, news);
+		signal_at(w, k, w->now + r->back_us, news);
 }
 
 /* ---- the worker ---- */
 
 void link_continue(struct world *w, struct worker *k)
 {
-	enum link_news due = k->link.due;
+	enum link_signal due = k->link.due;
 
 	k->link.due = NEWS_NONE;
 	if (due != NEWS_NONE)

@@ -6,17 +6,17 @@
 #include "tests/sim/world/world.h"
 
 const char *const proc_name[PROCS_MAX] = {
-	"decider",  "voter",	"worker",   "service",	"guardian", "worker 2",
+	"decider",  "voter",	"worker",   "service",	"supervisor", "worker 2",
 	"worker 3", "worker 4", "worker 5", "worker 6", "worker 7",
 };
 
 /* returns: how many processes the daemon of each node has. */
 static uint32_t procs(const struct world *w)
 {
-	return PROC_COUNT + w->stores - 1;
+	return PROC_COUNT + w->arbiters - 1;
 }
 
-/* returns: NULL: p is not the process of a store. */
+/* returns: NULL: p is not the process of an arbiter. */
 static struct worker *worker_of(struct node *n, enum proc_id p)
 {
 	if (p == PROC_WORKER)
@@ -34,7 +34,7 @@ static uint64_t restart_delay(struct world *w)
 	return w->story ? 10 * MS : rng_range(&w->rng, 2 * MS, 30 * MS);
 }
 
-static void supervisor_look(struct world *w, struct node *n)
+static void supervisor_restart_dead(struct world *w, struct node *n)
 {
 	static const enum ev_kind start[] = { EV_DECIDER_START, EV_VOTER_START, EV_WORKER_START,
 					      EV_SERVICE_START };
@@ -45,7 +45,7 @@ static void supervisor_look(struct world *w, struct node *n)
 		if (!n->proc[p].alive)
 			queue_push(w, w->now + restart_delay(w), start[p], n->index,
 				   n->proc[PROC_SUPERVISOR].epoch, 0);
-	for (uint32_t s = 1; s < w->stores; s++)
+	for (uint32_t s = 1; s < w->arbiters; s++)
 		if (!n->proc[proc_worker(s)].alive)
 			queue_push(w, w->now + restart_delay(w), EV_WORKER_START, n->index,
 				   n->proc[PROC_SUPERVISOR].epoch, s);
@@ -53,7 +53,7 @@ static void supervisor_look(struct world *w, struct node *n)
 
 void proc_worker_died(struct world *w, struct node *n)
 {
-	supervisor_look(w, n);
+	supervisor_restart_dead(w, n);
 }
 
 static void end_process(struct world *w, struct node *n, enum proc_id p)
@@ -72,7 +72,7 @@ static void end_process(struct world *w, struct node *n, enum proc_id p)
 	n->proc[p].epoch++;
 	if (p == PROC_DECIDER) {
 		decider_drop_inbox(w, n);
-		for (uint32_t s = 0; s < w->stores; s++)
+		for (uint32_t s = 0; s < w->arbiters; s++)
 			worker_decider_gone(w, &n->worker[s]);
 	}
 	if (p == PROC_VOTER) {
@@ -98,7 +98,7 @@ void proc_kill(struct world *w, struct node *n, enum proc_id p)
 		watchdog_daemon_gone(n, false);
 		queue_push(w, w->now + latency_ipc(w), EV_VOTER_ORPHAN, n->index, 0, 0);
 	} else {
-		supervisor_look(w, n);
+		supervisor_restart_dead(w, n);
 	}
 }
 
@@ -120,7 +120,7 @@ static void orphaned(struct world *w, struct node *n)
 		return;
 	if (proc_runs(n, PROC_DECIDER))
 		end_process(w, n, PROC_DECIDER);
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		if (proc_runs(n, proc_worker(s)))
 			end_process(w, n, proc_worker(s));
 	if (proc_runs(n, PROC_SERVICE))
@@ -157,7 +157,7 @@ static bool worker_hangs(const struct world *w, const struct node *n)
 {
 	bool hangs = false;
 
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		hangs |= n->proc[proc_worker(s)].alive;
 	return hangs;
 }
@@ -186,7 +186,7 @@ void proc_start_daemon(struct world *w, struct node *n)
 	if (n->voter.poll.active && !n->voter.poll.handling)
 		voter_poll_over(w, n);
 	n->voter.poll_marked = false;
-	for (uint32_t s = 0; s < w->stores; s++) {
+	for (uint32_t s = 0; s < w->arbiters; s++) {
 		struct worker *k = &n->worker[s];
 
 		k->hello_due = false;
@@ -198,7 +198,7 @@ void proc_start_daemon(struct world *w, struct node *n)
 	n->proc[PROC_SUPERVISOR].alive = true;
 	n->proc[PROC_SUPERVISOR].stopped = false;
 	n->proc[PROC_SUPERVISOR].epoch++;
-	supervisor_look(w, n);
+	supervisor_restart_dead(w, n);
 }
 
 void proc_leave(struct world *w, struct node *n)
@@ -241,7 +241,7 @@ void proc_cont(struct world *w, struct node *n, enum proc_id p)
 	if (!n->proc[PROC_SUPERVISOR].alive) {
 		queue_push(w, w->now + latency_ipc(w), EV_VOTER_ORPHAN, n->index, 0, 0);
 	} else if (p == PROC_SUPERVISOR) {
-		supervisor_look(w, n);
+		supervisor_restart_dead(w, n);
 	}
 	if (p == PROC_DECIDER)
 		decider_continue(w, n);
@@ -251,7 +251,7 @@ void proc_cont(struct world *w, struct node *n, enum proc_id p)
 		worker_run(w, k);
 	else if (p == PROC_SERVICE)
 		decider_flush_hello(w, n);
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		decider_try_open(w, &n->worker[s]);
 }
 
@@ -295,7 +295,7 @@ static void boot(struct world *w, struct node *n)
 	uint64_t cs = w->story ? SEC : rng_range(&w->rng, 200 * MS, 1500 * MS);
 	uint64_t daemon = w->story ? 2 * SEC : rng_range(&w->rng, 200 * MS, 2500 * MS);
 
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		if (!n->worker[s].lost)
 			n->worker[s].path = PATH_OK;
 	queue_push(w, w->now + cs, EV_CS_START, n->index, n->boot, 0);
@@ -315,7 +315,7 @@ void proc_power(struct world *w, struct node *n, bool on)
 		boot(w, n);
 		return;
 	}
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		worker_power_lost(w, &n->worker[s]);
 	watchdog_daemon_gone(n, true);
 	n->dog.due = 0; /* an event of this boot */
@@ -349,7 +349,8 @@ static void path_ok(struct world *w, struct worker *k)
 {
 	if (k->path == PATH_OK || k->lost)
 		return;
-	TRACE(w, "node %u: path to %s is back", k->node->id, store_text(w, k->store, "the disk"));
+	TRACE(w, "node %u: path to %s is back", k->node->id,
+	      arbiter_text(w, k->arbiter, "the disk"));
 	k->path = PATH_OK;
 	worker_path_ok(w, k);
 }

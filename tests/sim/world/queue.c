@@ -19,7 +19,7 @@ static void put_soon(struct queue *q, const struct ev *e)
 {
 	uint32_t i = q->count++;
 
-	GROW(q->soon, i, q->room);
+	GROW(q->soon, i, q->capacity);
 	for (; i > 0 && q->soon[i - 1].key < e->key; i--)
 		q->soon[i] = q->soon[i - 1];
 	q->soon[i] = *e;

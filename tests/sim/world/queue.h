@@ -62,7 +62,7 @@ enum ev_kind {
 	EV_DOG,
 	EV_DOG_CHECK,
 	/* link.c and witness.c */
-	EV_LINK,    /* epoch: enum link_news; arg: the attempt */
+	EV_LINK,    /* epoch: enum link_signal; arg: the attempt */
 	EV_REQUEST, /* arrives at the witness */
 	EV_WITNESS, /* the witness is back */
 };
@@ -91,7 +91,7 @@ struct entry {
  * events before `horizon` are kept in order. */
 struct queue {
 	struct ev *soon; /* the next one is the last */
-	uint32_t count, room;
+	uint32_t count, capacity;
 	uint64_t horizon;
 	uint64_t order; /* of the next event */
 	struct entry *entry;

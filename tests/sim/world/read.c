@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim: reads of a store. Each copy is read at an instant of its own. The production codec decodes
- * it.
+ * sim: reads of an arbiter. Each copy is read at an instant of its own. The production codec
+ * decodes it.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -32,7 +32,7 @@ static struct rd *rd_of(struct world *w, const struct ev *e)
 static void sample_copy(struct world *w, struct rd *rd, uint32_t i, uint32_t c)
 {
 	blob_put(w, rd->seen[i][c]);
-	rd->seen[i][c] = blob_get(w->store[rd->worker->disk].copy[i][c]);
+	rd->seen[i][c] = blob_get(w->arbiter[rd->worker->disk].copy[i][c]);
 }
 
 /* in: which, 2 * slot + copy, or ALL_COPIES. */
@@ -78,7 +78,7 @@ void read_pass(struct world *w, struct rd *rd)
 		rd_push(w, rd, end, EV_READ_END, 0);
 		return;
 	}
-	/* Mostly all copies are read at the same instant. */
+	/* Usually all copies are read at the same instant. */
 	if (w->story || rng_chance(&w->rng, 5000)) {
 		rd_sample(w, rd, ALL_COPIES);
 	} else if (!rng_chance(&w->rng, w->nodes > 8 ? 200 : 2500)) {
@@ -153,7 +153,7 @@ static void rd_report(struct world *w, struct rd *rd, enum io_outcome outcome)
 
 	if (rd->depoch == n->proc[PROC_DECIDER].epoch && n->proc[PROC_DECIDER].alive) {
 		e.type = EVENT_READ_DONE;
-		e.arbiter_index = rd->worker->store;
+		e.arbiter_index = rd->worker->arbiter;
 		e.u.io.token = rd->token;
 		e.u.io.outcome = outcome;
 		e.u.io.start_ms = rd->start_ms;
@@ -168,7 +168,7 @@ static void rd_report(struct world *w, struct rd *rd, enum io_outcome outcome)
 /* Two whole copies need no decoding. Now and then they pass through the codec nevertheless. */
 static void rd_decode(struct world *w, struct rd *rd, uint32_t i)
 {
-	const struct store *s = &w->store[rd->worker->disk];
+	const struct sim_arbiter *s = &w->arbiter[rd->worker->disk];
 	struct blob *a = rd->seen[i][0], *b = rd->seen[i][1];
 
 	blob_put(w, rd->newer[i]);
@@ -183,7 +183,7 @@ static void rd_decode(struct world *w, struct rd *rd, uint32_t i)
 	}
 	rd->progress.left &= ~slot_bit(i);
 	rd->newer[i] = blob_get(b->slot.sequence > a->slot.sequence ? b : a);
-	/* What was read before the store was replaced has the old UUID. */
+	/* What was read before the arbiter was replaced has the old UUID. */
 	if (rd->start_us > s->replaced_at && ++w->io.codec_tick % CODEC_SAMPLE == 0) {
 		static struct slot_read real;
 		enum rc rc = blob_choose(w, s, rd->seen[i], i, &real);
@@ -196,11 +196,11 @@ static void rd_decode(struct world *w, struct rd *rd, uint32_t i)
 	}
 }
 
-/* After a blank slot the decider reads the header (diskio.c). An emptied store has none. That read
- * takes no time of its own here. */
+/* After a blank slot the decider reads the header (diskio.c). An emptied arbiter has none. That
+ * read takes no time of its own here. */
 static void check_header(struct world *w, struct rd *rd)
 {
-	if (!w->store[rd->worker->disk].blank)
+	if (!w->arbiter[rd->worker->disk].blank)
 		return;
 	for (uint8_t i = slot_first(rd->mask); i < NODES_MAX; i = slot_next(rd->mask, i)) {
 		const struct blob *b = rd->newer[i];
@@ -240,7 +240,7 @@ void read_end(struct world *w, struct rd *rd)
 	rd_report(w, rd, IO_DONE);
 }
 
-/* Copying blocks is much of the work.  The stores of a node mostly show the same blocks but for
+/* Copying blocks is much of the work.  The arbiters of a node usually show the same blocks but for
  * their sequences, so all its reads share one place. */
 static void show(struct decider *d, const struct rd *rd, uint32_t i)
 {

@@ -3,7 +3,7 @@
  * sim: how votequorum counts votes, as in corosync 3.1.
  *
  * Each node counts for itself. It counts one vote for each node whose nodeinfo it has in this
- * ring. It counts the votes of its quorum device while the last accepted poll said yes and the
+ * ring. It counts the votes of its quorum device while the last accepted poll was a yes and the
  * timer of the device runs. A new ring keeps the yes, arms the timer with sync_timeout, and makes
  * the synchronisation wait for any valid poll. A changed flag counts when the message about it has
  * gone round the ring.
@@ -51,7 +51,7 @@ static void recalculate(struct world *w, struct node *n)
 		check_quorate(w, n);
 	}
 	if (changed && !v->sync) {
-		v->told = quorate;
+		v->notified = quorate;
 		voter_notify(w, n);
 	}
 }
@@ -164,7 +164,7 @@ static void timer_expired(struct world *w, struct node *n)
 	v->timer_at = 0;
 	if (!v->alive)
 		return;
-	TRACE(w, "node %u: votequorum lost the device%s", n->id, v->cast ? " that said yes" : "");
+	TRACE(w, "node %u: votequorum lost the device%s", n->id, v->cast ? " that voted yes" : "");
 	v->alive = false;
 	cast_ended(n);
 	send_nodeinfo(w, n);
@@ -278,9 +278,9 @@ static void ring_activate(struct world *w, int ring)
 		if ((r->members & slot_bit(i)) == 0)
 			continue;
 		recalculate(w, n);
-		if (n->vq.told != n->vq.quorate)
-			TRACE(w, "node %u: told quorate %d", n->id, n->vq.quorate);
-		n->vq.told = n->vq.quorate;
+		if (n->vq.notified != n->vq.quorate)
+			TRACE(w, "node %u: notified quorate %d", n->id, n->vq.quorate);
+		n->vq.notified = n->vq.quorate;
 		n->vq.sync = false;
 		check_quorate(w, n);
 		voter_notify(w, n);
@@ -466,7 +466,7 @@ void vq_stop(struct world *w, struct node *n, bool announced)
 	n->vq.epoch = epoch + 1;
 	n->vq.seq = seq;
 	n->vq.ring = n->vq.yes_ring = -1;
-	n->lasting.was_quorate = false; /* its next life has no quorum to lose */
+	n->lasting.was_quorate = false; /* the next instance has no quorum to lose */
 	w->net.quick_loss = announced;
 	totem_topology(w);
 	check_counts(w);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim: the voter around the production judgement: what it learns, polls and reports. */
+/* sim: the voter process. What it polls is decided by the production code in model/vote.c. */
 #include <string.h>
 
 #include "base/check.h"
@@ -110,7 +110,7 @@ void voter_poll_over(struct world *w, struct node *n)
 {
 	n->voter.poll.active = false;
 	n->voter.poll_marked = false;
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		worker_release_held(w, &n->worker[s]);
 }
 
@@ -125,7 +125,7 @@ static void voter_exit(struct world *w, struct node *n)
 	n->voter.left = false;
 }
 
-static void voter_news(struct world *w, struct node *n);
+static void voter_read_changes(struct world *w, struct node *n);
 
 static void poll_return(struct world *w, struct node *n)
 {
@@ -166,7 +166,7 @@ static void poll_return(struct world *w, struct node *n)
 	}
 	if (n->voter.notify_due) {
 		n->voter.notify_due = false;
-		voter_news(w, n);
+		voter_read_changes(w, n);
 	} else if (p->ok) {
 		voter_wake(w, n);
 	}
@@ -274,7 +274,7 @@ static void voter_lost_corosync(struct world *w, struct node *n)
 	queue_push(w, w->now + 20 * MS, EV_VOTER_CONNECT, n->index, n->proc[PROC_VOTER].epoch, 0);
 }
 
-static void voter_news(struct world *w, struct node *n)
+static void voter_read_changes(struct world *w, struct node *n)
 {
 	struct vq *v = &n->vq;
 	struct known *known = &n->voter.known;
@@ -304,8 +304,8 @@ static void voter_news(struct world *w, struct node *n)
 		decider_wake(w, n);
 	known->peers_registered = v->peers_registered;
 	decider_flush_hello(w, n);
-	if (known->quorate != v->told) {
-		known->quorate = v->told;
+	if (known->quorate != v->notified) {
+		known->quorate = v->notified;
 		n->voter.vs.polled = false; /* an old message may have replaced the last poll */
 		decider_wake(w, n);
 	}
@@ -351,7 +351,7 @@ static void voter_connect(struct world *w, struct node *n)
 	}
 	if (!n->vq.registered)
 		vq_register(w, n);
-	voter_news(w, n);
+	voter_read_changes(w, n);
 }
 
 void voter_start(struct world *w, struct node *n)
@@ -390,7 +390,7 @@ void voter_continue(struct world *w, struct node *n)
 	}
 	if (n->proc[PROC_VOTER].epoch == epoch && n->voter.notify_due && !n->voter.poll.active) {
 		n->voter.notify_due = false;
-		voter_news(w, n);
+		voter_read_changes(w, n);
 	}
 	voter_wake(w, n);
 }
@@ -409,10 +409,10 @@ void voter_event(struct world *w, struct node *n, const struct ev *e)
 		break;
 	case EV_VOTER_NOTIFY:
 		n->voter.notify_sent = false;
-		/* The voter has one thread. It sees news when its poll has returned. */
+		/* The voter has one thread. It sees changes only after its poll has returned. */
 		n->voter.notify_due = stopped || n->voter.poll.active;
 		if (!n->voter.notify_due)
-			voter_news(w, n);
+			voter_read_changes(w, n);
 		break;
 	case EV_VOTER_WAKE:
 		if (e->arg == 1)

@@ -2,7 +2,7 @@
 /* sim: the watchdog that each supervisor feeds. */
 #include "tests/sim/world/world.h"
 
-/* The supervisor feeds the watchdog until the hold of the last round has passed. */
+/* The supervisor feeds the watchdog until the lease of the last round has passed. */
 void watchdog_alive(struct world *w, struct node *n)
 {
 	uint64_t until_ms = arb_alive_until_ms(n->decider.arb);
@@ -19,7 +19,7 @@ void watchdog_alive(struct world *w, struct node *n)
 	}
 	n->dog.armed = true;
 	n->dog.at = clock_global_us(n, until_ms) + (uint64_t)w->evict.dog_ms * 1000;
-	/* With a shorter hold the watchdog fires earlier. */
+	/* With a shorter lease the watchdog fires earlier. */
 	if (n->dog.due > w->now && n->dog.due <= n->dog.at)
 		return;
 	n->dog.due = n->dog.at;

@@ -35,7 +35,7 @@ void witness_send(struct world *w, const struct request *r, uint64_t at)
 	to->serial = ++w->serial;
 	if (to->blob != NULL)
 		(void)blob_get(to->blob);
-	queue_push(w, at, EV_REQUEST, node, i, (uint64_t)k->store << 32 | to->serial);
+	queue_push(w, at, EV_REQUEST, node, i, (uint64_t)k->arbiter << 32 | to->serial);
 }
 
 static void forget(struct world *w, struct request *r)
@@ -48,7 +48,7 @@ static void forget(struct world *w, struct request *r)
 
 static uint8_t disk[HEADWIRE_DISK_SIZE]; /* as the judge wants it */
 
-static void fill(const struct store *s, uint32_t slot_index, struct blob *const *copy)
+static void fill(const struct sim_arbiter *s, uint32_t slot_index, struct blob *const *copy)
 {
 	for (uint32_t c = 0; c < SLOTWIRE_COPIES; c++)
 		memcpy(disk + HEADWIRE_SLOT_OFFSET +
@@ -56,15 +56,15 @@ static void fill(const struct store *s, uint32_t slot_index, struct blob *const 
 		       blob_bytes(s, copy[c]), SLOTWIRE_SIZE);
 }
 
-/* The header, and of the slots the one that is looked at. */
-static const uint8_t *image(const struct store *s, uint32_t slot_index)
+/* Only the header and this one slot are filled in. */
+static const uint8_t *image(const struct sim_arbiter *s, uint32_t slot_index)
 {
 	memcpy(disk, s->witness->head, sizeof(s->witness->head));
 	fill(s, slot_index, s->copy[slot_index]);
 	return disk;
 }
 
-static enum write_verdict judge(const struct store *s, const struct node *n, struct blob *b)
+static enum write_verdict judge(const struct sim_arbiter *s, const struct node *n, struct blob *b)
 {
 	const struct export_name who = { .role = EXPORT_NODE, .node_id = n->id };
 	uint32_t place = (uint32_t)b->slot_index * SLOTWIRE_COPIES + b->copy;
@@ -73,7 +73,7 @@ static enum write_verdict judge(const struct store *s, const struct node *n, str
 			   HEADWIRE_SLOT_OFFSET + (uint64_t)place * HEADWIRE_BLOCK_SIZE);
 }
 
-static bool plainly_newer(const struct store *s, const struct blob *b)
+static bool plainly_newer(const struct sim_arbiter *s, const struct blob *b)
 {
 	struct blob *const *copy = s->copy[b->slot_index];
 
@@ -81,7 +81,7 @@ static bool plainly_newer(const struct store *s, const struct blob *b)
 	       b->slot.sequence > copy[1]->slot.sequence;
 }
 
-static bool takes(struct world *w, const struct store *s, const struct request *r)
+static bool takes(struct world *w, const struct sim_arbiter *s, const struct request *r)
 {
 	const struct node *n = r->worker->node;
 	bool newer = plainly_newer(s, r->blob);
@@ -102,7 +102,7 @@ static bool takes(struct world *w, const struct store *s, const struct request *
 
 /* ---- blocks ---- */
 
-static void put(struct world *w, struct store *s, uint32_t i, uint32_t c, struct blob *b)
+static void put(struct world *w, struct sim_arbiter *s, uint32_t i, uint32_t c, struct blob *b)
 {
 	blob_put(w, s->copy[i][c]);
 	s->copy[i][c] = b;
@@ -110,7 +110,7 @@ static void put(struct world *w, struct store *s, uint32_t i, uint32_t c, struct
 
 /* With this deliberate fault a block is acknowledged before it is durable.  So the one before it is
  * kept for as long. */
-static void keep_before(struct world *w, const struct store *s, const struct blob *b)
+static void keep_before(struct world *w, const struct sim_arbiter *s, const struct blob *b)
 {
 	struct blob **before = &s->witness->before[b->slot_index][b->copy];
 	uint64_t *at = &s->witness->before_at[b->slot_index][b->copy];
@@ -122,7 +122,7 @@ static void keep_before(struct world *w, const struct store *s, const struct blo
 	*at = w->now;
 }
 
-static void land(struct world *w, struct store *s, const struct request *r)
+static void land(struct world *w, struct sim_arbiter *s, const struct request *r)
 {
 	struct worker *k = r->worker;
 
@@ -139,7 +139,7 @@ static void land(struct world *w, struct store *s, const struct request *r)
 	check_landed(w, k, r->blob);
 }
 
-static void write_block(struct world *w, struct store *s, const struct request *r)
+static void write_block(struct world *w, struct sim_arbiter *s, const struct request *r)
 {
 	if (r->no_room) {
 		link_hear(w, r, NEWS_REFUSED);
@@ -167,7 +167,7 @@ static void begin(struct world *w, struct witness *x, const struct request *r)
 	link_hear(w, r, x->empty ? NEWS_REFUSED : NEWS_DONE);
 }
 
-static void carry_out(struct world *w, struct store *s, const struct request *r)
+static void carry_out(struct world *w, struct sim_arbiter *s, const struct request *r)
 {
 	const struct worker *k = r->worker;
 
@@ -197,7 +197,7 @@ uint64_t witness_answers_at(const struct world *w, const struct witness *x)
 
 void witness_event(struct world *w, const struct ev *e)
 {
-	struct store *s = &w->store[e->arg >> 32];
+	struct sim_arbiter *s = &w->arbiter[e->arg >> 32];
 	struct witness *x = s->witness;
 	struct request *r = &x->request[e->node * REQUESTS_EACH + e->epoch];
 
@@ -220,19 +220,19 @@ void witness_event(struct world *w, const struct ev *e)
 
 /* ---- what happens to the witness ---- */
 
-void witness_pause(struct world *w, uint32_t store, uint32_t ms)
+void witness_pause(struct world *w, uint32_t arbiter, uint32_t ms)
 {
-	struct witness *x = w->store[store].witness;
+	struct witness *x = w->arbiter[arbiter].witness;
 
 	if (x == NULL || !x->up)
 		return;
-	TRACE(w, "%s is paused for %u ms", store_text(w, store, "the witness"), ms);
+	TRACE(w, "%s is paused for %u ms", arbiter_text(w, arbiter, "the witness"), ms);
 	w->cover[COVER_WITNESS_PAUSED]++;
 	x->paused_until = w->now + ms * MS;
 }
 
 /* Its machine loses power: a block that has just arrived is written, torn, or not there. */
-static void lose_power(struct world *w, struct store *s)
+static void lose_power(struct world *w, struct sim_arbiter *s)
 {
 	struct witness *x = s->witness;
 
@@ -255,28 +255,28 @@ static void lose_power(struct world *w, struct store *s)
 				put(w, s, i, c, blob_get(x->before[i][c]));
 }
 
-void witness_restart(struct world *w, uint32_t store, uint32_t param)
+void witness_restart(struct world *w, uint32_t arbiter, uint32_t param)
 {
-	struct witness *x = w->store[store].witness;
+	struct witness *x = w->arbiter[arbiter].witness;
 
 	if (x == NULL || !x->up)
 		return;
 	x->how = (enum witness_return)(param % 8);
-	TRACE(w, "%s is %s, away for %u ms", store_text(w, store, "the witness"),
+	TRACE(w, "%s is %s, away for %u ms", arbiter_text(w, arbiter, "the witness"),
 	      witness_return_name[x->how], param / 8);
 	w->cover[COVER_WITNESS_RESTARTED]++;
 	if (x->how == RETURN_CRASH)
-		lose_power(w, &w->store[store]);
+		lose_power(w, &w->arbiter[arbiter]);
 	x->up = false;
 	x->paused_until = 0;
 	x->life++;
 	memset(x->session, 0, sizeof(x->session));
 	memset(x->start, 0, sizeof(x->start));
-	queue_push(w, w->now + param / 8 * MS, EV_WITNESS, store, x->life, param / 8 * MS);
+	queue_push(w, w->now + param / 8 * MS, EV_WITNESS, arbiter, x->life, param / 8 * MS);
 }
 
 /* Does the copy that disk-save made hold less than the witness has acknowledged? */
-static bool copy_is_older(const struct world *w, const struct store *s)
+static bool copy_is_older(const struct world *w, const struct sim_arbiter *s)
 {
 	uint64_t sequence[NODES_MAX];
 
@@ -290,7 +290,7 @@ static bool copy_is_older(const struct world *w, const struct store *s)
 }
 
 /* It finds the copy in the place of its files, and uses it only if nothing is missing. */
-static void restore(struct world *w, struct store *s)
+static void restore(struct world *w, struct sim_arbiter *s)
 {
 	if (s->saved[0][0] == NULL)
 		return;
@@ -307,16 +307,16 @@ static void restore(struct world *w, struct store *s)
 /* It serves again.  After it came back without its files, it does once more, with them. */
 void witness_back(struct world *w, const struct ev *e)
 {
-	struct witness *x = w->store[e->node].witness;
+	struct witness *x = w->arbiter[e->node].witness;
 
 	if (e->epoch != x->life)
 		return;
-	TRACE(w, "%s is back%s", store_text(w, e->node, "the witness"),
+	TRACE(w, "%s is back%s", arbiter_text(w, e->node, "the witness"),
 	      x->how == RETURN_EMPTY ? " without its files" : "");
 	x->up = true;
 	x->empty = x->lost;
 	if (x->how == RETURN_BACKUP) {
-		restore(w, &w->store[e->node]);
+		restore(w, &w->arbiter[e->node]);
 	} else if (x->how == RETURN_EMPTY) {
 		x->empty = true;
 		x->how = RETURN_SAME;
@@ -343,7 +343,7 @@ void witness_heal(struct world *w, struct witness *x)
 
 /* ---- beginning and end ---- */
 
-void witness_header(const struct world *w, const struct store *s)
+void witness_header(const struct world *w, const struct sim_arbiter *s)
 {
 	struct disk_header h = { .version = HEADWIRE_VERSION,
 				 .version_oldest = HEADWIRE_VERSION,
@@ -359,7 +359,7 @@ void witness_header(const struct world *w, const struct store *s)
 		headwire_encode(&h, c, s->witness->head + (size_t)c * HEADWIRE_SIZE);
 }
 
-void witness_open(struct world *w, struct store *s)
+void witness_open(struct world *w, struct sim_arbiter *s)
 {
 	struct witness *x = calloc(1, sizeof(*x));
 
@@ -372,7 +372,7 @@ void witness_open(struct world *w, struct store *s)
 	witness_header(w, s);
 }
 
-void witness_close(struct world *w, struct store *s)
+void witness_close(struct world *w, struct sim_arbiter *s)
 {
 	struct witness *x = s->witness;
 

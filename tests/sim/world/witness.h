@@ -14,7 +14,7 @@ struct blob;
 struct ev;
 struct node;
 struct rd;
-struct store;
+struct sim_arbiter;
 struct worker;
 struct world;
 struct wr;
@@ -27,7 +27,7 @@ enum { CONNECT_MAX_MS = 3000, PAUSE_MAX_MS = 1000, RECONNECT_MS = CONNECT_MAX_MS
 
 /* The fault that hits the next request of a node. */
 enum link_fault {
-	LINK_SOUND,
+	LINK_OK,
 	LINK_REPLY_LOST,  /* the witness carries out the request, but the answer is lost */
 	LINK_LATE,	  /* the request arrives fault_ms later, and the node times out */
 	LINK_BROKEN_HERE, /* the same, but the node notices at once that its connection is broken */
@@ -40,7 +40,7 @@ extern const char *const link_fault_name[LINK_FAULTS];
 enum link_step { LINK_IDLE, LINK_PAUSE, LINK_CONNECT, LINK_HELLO, LINK_ASK };
 
 /* What a node learns about its attempt. */
-enum link_news {
+enum link_signal {
 	NEWS_NONE,
 	NEWS_TIMEOUT,
 	NEWS_CONNECTED,
@@ -53,7 +53,7 @@ enum link_news {
 /* A node's disk worker and its connection. */
 struct link {
 	enum link_step step;
-	uint32_t attempt; /* news of another one is void */
+	uint32_t attempt; /* signals of another attempt are ignored */
 	uint32_t session; /* 0: not connected */
 	uint32_t life;	  /* of the witness, when it was connected to */
 	uint32_t start;	  /* which one this is of the node's daemon */
@@ -62,8 +62,8 @@ struct link {
 	struct rd *rd;
 	enum link_fault fault;
 	uint32_t fault_ms;
-	enum link_news due; /* heard while the worker stood still */
-	bool known;	    /* this daemon has seen the disk */
+	enum link_signal due; /* heard while the worker stood still */
+	bool known;	      /* this daemon has seen the disk */
 };
 
 enum request_kind { REQUEST_NONE, REQUEST_HELLO, REQUEST_WRITE, REQUEST_READ };
@@ -112,22 +112,22 @@ void link_daemon(struct worker *k);		       /* a new daemon starts */
 bool link_opens(const struct world *w, const struct worker *k);
 /* param: enum link_fault + 8 * ms */
 void link_fault(struct world *w, struct worker *k, uint32_t param);
-void link_hear(struct world *w, const struct request *r, enum link_news news);
+void link_hear(struct world *w, const struct request *r, enum link_signal news);
 
 /* witness.c */
-void witness_open(struct world *w, struct store *s);
-void witness_header(const struct world *w, const struct store *s); /* for its present UUID */
-void witness_close(struct world *w, struct store *s);
+void witness_open(struct world *w, struct sim_arbiter *s);
+void witness_header(const struct world *w, const struct sim_arbiter *s); /* for its present UUID */
+void witness_close(struct world *w, struct sim_arbiter *s);
 /* returns: when a pause is over. */
 uint64_t witness_answers_at(const struct world *w, const struct witness *x);
 /* r is copied.  It arrives at `at`. */
 void witness_send(struct world *w, const struct request *r, uint64_t at);
 void witness_event(struct world *w, const struct ev *e); /* a request arrives */
 void witness_back(struct world *w, const struct ev *e);
-/* Nothing happens to a store that is a disk. */
-void witness_pause(struct world *w, uint32_t store, uint32_t ms);
+/* Nothing happens to an arbiter that is a disk. */
+void witness_pause(struct world *w, uint32_t arbiter, uint32_t ms);
 /* It is away for ms.  param: enum witness_return + 8 * ms */
-void witness_restart(struct world *w, uint32_t store, uint32_t param);
+void witness_restart(struct world *w, uint32_t arbiter, uint32_t param);
 void witness_heal(struct world *w, struct witness *x);
 
 #endif

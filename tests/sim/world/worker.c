@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim: the process of each node that reads and writes one store: its writes, its path, its lives.
+/* sim: the process of each node that reads and writes one arbiter: writes, paths, restarts.
  */
 #include <string.h>
 
@@ -23,7 +23,7 @@ static uint64_t peak(struct world *w, uint64_t us)
 uint64_t latency_io(struct world *w, const struct worker *k)
 {
 	static const uint32_t typical[] = { 150, 800, 4000 };
-	const struct store *s = &w->store[k->store];
+	const struct sim_arbiter *s = &w->arbiter[k->arbiter];
 	uint64_t base = typical[s->lat_class];
 	uint64_t us = w->story ? base : base / 2 + rng_below(&w->rng, base);
 	uint64_t r = rng_below(&w->rng, 1000);
@@ -131,7 +131,7 @@ static void wr_fail(struct world *w, struct wr *wr, uint64_t report_at, bool may
 /* The write is reported as done, but never reaches its place. */
 static void write_lost(struct world *w, struct worker *k)
 {
-	TRACE(w, "node %u: %s loses a write", k->node->id, store_text(w, k->store, "the disk"));
+	TRACE(w, "node %u: %s loses a write", k->node->id, arbiter_text(w, k->arbiter, "the disk"));
 	w->cover[COVER_WRITE_LOST]++;
 	k->lied_to = true;
 }
@@ -225,12 +225,12 @@ bool worker_runs(const struct worker *k)
 
 bool worker_replaced(const struct world *w, const struct worker *k)
 {
-	return k->life != 0 && w->store[k->store].life != k->life;
+	return k->life != 0 && w->arbiter[k->arbiter].life != k->life;
 }
 
 enum path worker_path(const struct world *w, const struct worker *k)
 {
-	const struct store *s = &w->store[k->store];
+	const struct sim_arbiter *s = &w->arbiter[k->arbiter];
 
 	if (worker_replaced(w, k))
 		return PATH_ERROR;
@@ -282,14 +282,14 @@ static void wr_report(struct world *w, struct wr *wr, enum io_outcome outcome)
 	if (wr->depoch != n->proc[PROC_DECIDER].epoch)
 		return;
 	e.type = EVENT_WRITE_DONE;
-	e.arbiter_index = wr->worker->store;
+	e.arbiter_index = wr->worker->arbiter;
 	memset(&e.u.io, 0, sizeof(e.u.io));
 	e.u.io.token = wr->token;
 	e.u.io.outcome = outcome;
 	e.u.io.start_ms = wr->start_ms;
 	e.u.io.end_ms = clock_local_ms(w, n);
 	if (outcome == IO_DONE)
-		n->record[wr->worker->store].done_sequence = wr->blob->slot.sequence;
+		n->record[wr->worker->arbiter].done_sequence = wr->blob->slot.sequence;
 	decider_post(w, n, &e, CHANNEL_WRITE);
 }
 
@@ -326,7 +326,8 @@ void worker_unanswered(struct world *w, struct wr *wr)
 
 static void put_copy(struct world *w, const struct wr *wr, struct blob *b)
 {
-	struct blob **place = &w->store[wr->blob->disk].copy[wr->blob->slot_index][wr->blob->copy];
+	struct blob **place = &w->arbiter[wr->blob->disk]
+				       .copy[wr->blob->slot_index][wr->blob->copy];
 
 	blob_put(w, *place);
 	*place = b;
@@ -340,7 +341,7 @@ static void wr_land(struct world *w, struct wr *wr)
 		TRACE(w, "node %u:   write %llu of copy %u %s", k->node->id,
 		      (unsigned long long)wr->blob->slot.sequence, wr->blob->copy,
 		      wr->torn ? "tears" : "lands in spite of its outcome");
-	if (w->store[k->store].life != wr->life) {
+	if (w->arbiter[k->arbiter].life != wr->life) {
 		/* The disk that it was for is not there any more. */
 	} else if (wr->stray) {
 		corruption_stray(w, wr->blob);
@@ -369,7 +370,7 @@ bool worker_quiet_all(const struct world *w, const struct node *n)
 {
 	bool quiet = true;
 
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		quiet &= worker_quiet(&n->worker[s]);
 	return quiet;
 }
@@ -378,9 +379,9 @@ bool worker_quiet_most(const struct world *w, const struct node *n)
 {
 	uint32_t quiet = 0;
 
-	for (uint32_t s = 0; s < w->stores; s++)
+	for (uint32_t s = 0; s < w->arbiters; s++)
 		quiet += worker_quiet(&n->worker[s]);
-	return 2 * quiet > w->stores;
+	return 2 * quiet > w->arbiters;
 }
 
 /* The poll returned, or the worker runs again: start what waited. */
@@ -605,7 +606,7 @@ void worker_event(struct world *w, const struct ev *e)
 	if (e->kind == EV_WRITE_LAND) {
 		wr_land(w, wr);
 	} else if (e->kind == EV_WRITE_HALF) {
-		if (w->store[wr->worker->store].life == wr->life)
+		if (w->arbiter[wr->worker->arbiter].life == wr->life)
 			put_copy(w, wr, blob_torn(w, wr->blob));
 	} else if (e->kind == EV_WRITE_END && wr->state == WR_ACTIVE) {
 		wr_end(w, wr);

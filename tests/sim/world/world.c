@@ -139,42 +139,42 @@ static void open_header(struct world *w)
 	w->cover[COVER_ADDED]++;
 }
 
-/* One process for each store on each node, and the store or copy that it leads to. */
+/* One process for each arbiter on each node, and the arbiter or copy that it leads to. */
 static void open_workers(struct world *w)
 {
-	size_t workers = (size_t)w->nodes * w->stores;
+	size_t workers = (size_t)w->nodes * w->arbiters;
 	bool private = w->class == CLASS_PRIVATE;
 
 	w->io.wr = calloc(workers * WRITES_EACH, sizeof(*w->io.wr));
 	w->io.rd = calloc(workers * READS_EACH, sizeof(*w->io.rd));
-	w->media = w->stores * (private ? w->nodes : 1);
-	for (uint32_t s = 0; s < w->stores; s++)
-		w->media += store_lone(w, s);
-	w->store = calloc(w->media, sizeof(*w->store));
-	CHECK(w->io.wr != NULL && w->io.rd != NULL && w->store != NULL);
+	w->media = w->arbiters * (private ? w->nodes : 1);
+	for (uint32_t s = 0; s < w->arbiters; s++)
+		w->media += arbiter_lone(w, s);
+	w->arbiter = calloc(w->media, sizeof(*w->arbiter));
+	CHECK(w->io.wr != NULL && w->io.rd != NULL && w->arbiter != NULL);
 	for (uint32_t i = 0; i < w->nodes; i++) {
-		for (uint32_t s = 0; s < w->stores; s++) {
+		for (uint32_t s = 0; s < w->arbiters; s++) {
 			struct worker *k = &w->node[i].worker[s];
-			uint32_t place = i * w->stores + s;
+			uint32_t place = i * w->arbiters + s;
 
 			k->node = &w->node[i];
 			k->proc = &w->node[i].proc[proc_worker(s)];
-			k->store = s;
+			k->arbiter = s;
 			k->disk = private ? place : s;
 			k->wr = &w->io.wr[place * WRITES_EACH];
 			k->rd = &w->io.rd[place * READS_EACH];
 		}
 	}
-	for (uint32_t s = 0, m = w->media; s < w->stores; s++)
-		if (store_lone(w, s))
+	for (uint32_t s = 0, m = w->media; s < w->arbiters; s++)
+		if (arbiter_lone(w, s))
 			w->node[w->lone.node - 1].worker[s].disk = --m;
 }
 
-/* in: w zeroed but for class, trace, verbose, stores, witnesses, and in stories timing, slots and
+/* in: w zeroed but for class, trace, verbose, arbiters, witnesses, and in stories timing, slots and
  * unlisted. */
 void world_open(struct world *w, uint64_t seed, uint32_t nodes)
 {
-	CHECK(nodes <= NODES_MAX && w->stores >= 1 && w->stores <= ARBITERS_MAX);
+	CHECK(nodes <= NODES_MAX && w->arbiters >= 1 && w->arbiters <= ARBITERS_MAX);
 	w->seed = seed;
 	w->rng.state = seed * 0x9e3779b97f4a7c15u + 1;
 	w->frng.state = seed ^ 0x5851f42d4c957f2du;
@@ -190,7 +190,7 @@ void world_open(struct world *w, uint64_t seed, uint32_t nodes)
 	ringid_open(w);
 	open_header(w);
 	slots_open(w);
-	store_open(w);
+	arbiters_open(w);
 	w->witness_rng.state = w->seed ^ 0x317e55;
 	trouble_open(w);
 }
@@ -198,13 +198,13 @@ void world_open(struct world *w, uint64_t seed, uint32_t nodes)
 void world_close(struct world *w)
 {
 	for (uint32_t i = 0; i < w->nodes; i++) {
-		for (uint32_t s = 0; s < w->stores; s++) {
+		for (uint32_t s = 0; s < w->arbiters; s++) {
 			blob_put(w, w->node[i].record[s].submitted);
 			blob_put(w, w->node[i].record[s].landed);
 		}
 		blob_put(w, w->node[i].landings.newest);
 	}
-	store_close(w);
+	arbiters_close(w);
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		free(w->node[i].decider.arb);
 		free(w->node[i].decider.shown);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim: a deterministic world around the production core, the voter's judgement and the slot format.
+ * sim: a deterministic world around the production core, the voting rules and the slot format.
  *
  * One thread, one virtual clock, one seed.  A node and the world are made of parts.  Each part is
- * declared in the header of the folder that owns it.
+ * declared in the header of the directory that owns it.
  */
 #ifndef QARB_SIM_WORLD_H
 #define QARB_SIM_WORLD_H
@@ -35,7 +35,7 @@ struct node {
 	bool absent;   /* the daemon is not installed here */
 	bool standby;  /* it cannot run resources */
 	bool unfit;    /* its heuristics fail */
-	bool impaired; /* will lose its path to the disk for good */
+	bool impaired; /* will lose its path to the disk permanently */
 	bool forgets;  /* the number of its ring, when its corosync ends next */
 	struct node_clock clock;
 	struct conf conf;
@@ -45,11 +45,11 @@ struct node {
 	uint64_t incarnation; /* of its decider */
 	struct decider decider;
 	struct voter voter;
-	struct worker worker[ARBITERS_MAX]; /* by store */
+	struct worker worker[ARBITERS_MAX]; /* by arbiter */
 	struct fence fence;
 	struct dog dog;
 	/* the judges' */
-	struct record record[ARBITERS_MAX]; /* by store */
+	struct record record[ARBITERS_MAX]; /* by arbiter */
 	struct place place;
 	struct landings landings;
 	struct history history;
@@ -70,7 +70,7 @@ struct world {
 	uint32_t nodes;
 	struct node *node;
 	struct policy policy;
-	bool plain; /* neither decisions ahead nor long holds */
+	bool plain; /* neither decisions ahead nor extended leases */
 	bool wait_for_all;
 	bool slower;	      /* some nodes have longer times */
 	uint64_t takeover_ms; /* the longest takeover time of any node */
@@ -86,10 +86,10 @@ struct world {
 	struct mail mail;
 	struct fencing evict;
 	/* disks */
-	uint32_t stores;    /* arbiters: 1 to ARBITERS_MAX */
+	uint32_t arbiters;  /* arbiters: 1 to ARBITERS_MAX */
 	uint32_t witnesses; /* which of them are witnesses, by bit */
-	struct store *store;
-	uint32_t media; /* entries of store: more than stores if there are private copies */
+	struct sim_arbiter *arbiter;
+	uint32_t media; /* entries of arbiter: more than arbiters if there are private copies */
 	struct lone lone;
 	struct io io;
 	uint32_t jitter_class; /* of messages between processes */
@@ -108,12 +108,12 @@ struct world {
 	struct proposals proposals;
 	struct owners owners;
 	struct starts starts;
-	uint32_t writer[ARBITERS_MAX][NODES_MAX]; /* of a slot's newest block, by store */
+	uint32_t writer[ARBITERS_MAX][NODES_MAX]; /* of a slot's newest block, by arbiter */
 	uint64_t cover[COVER_COUNT];
 	uint64_t outside[OUTSIDE_COUNT];
 	struct {
 		uint64_t pair, at;
-	} outside_told; /* the last of them in the trace */
+	} outside_traced; /* the last of them in the trace */
 	uint64_t yes_polls;
 	uint64_t digest; /* of all decisions so far */
 	/* trace */
@@ -123,10 +123,10 @@ struct world {
 	struct tape *tape; /* NULL: nobody asks which faults there are */
 };
 
-/* returns: NULL: the store is a disk. */
+/* returns: NULL: the arbiter is a disk. */
 static inline struct witness *witness_of(const struct world *w, const struct worker *k)
 {
-	return w->store[k->store].witness;
+	return w->arbiter[k->arbiter].witness;
 }
 
 /* world.c */
@@ -147,7 +147,7 @@ __attribute__((format(printf, 2, 3))) void fail(struct world *w, const char *for
 	} while (0)
 
 /* A random schedule to which any fault may come: of the configuration, of ring ids, of the disk. */
-static inline bool class_any_day(const struct world *w)
+static inline bool class_allows_all(const struct world *w)
 {
 	return !w->story && (w->class == CLASS_WILD || w->class == CLASS_DIRECTED);
 }
