@@ -12,8 +12,9 @@ extern const char __stop_qarb_mutants[] __attribute__((weak, visibility("hidden"
 
 const char *mutant_selected;
 
-/* returns: the end of name at the head of a list with commas, or NULL. */
-static const char *after(const char *list, const char *name)
+/* If a comma-separated list begins with name, return the end of that name in the list; else
+ * NULL. */
+static const char *skip_name(const char *list, const char *name)
 {
 	while (*name && *list == *name) {
 		list++;
@@ -27,7 +28,7 @@ bool mutant_is(const char *name)
 	const char *p = mutant_selected;
 
 	while (p) {
-		if (after(p, name))
+		if (skip_name(p, name))
 			return true;
 		while (*p && *p != ',')
 			p++;
@@ -62,7 +63,7 @@ bool mutant_select(const char *names)
 
 		end = NULL;
 		for (known = mutant_next(NULL); known && !end; known = mutant_next(known))
-			end = after(name, known);
+			end = skip_name(name, known);
 	} while (end && *end++ == ',');
 	if (!end)
 		return false;
@@ -72,7 +73,7 @@ bool mutant_select(const char *names)
 
 #else
 
-/* ISO C wants something in every translation unit. */
+/* ISO C requires a declaration in every translation unit. */
 typedef int mutant_is_absent;
 
 #endif

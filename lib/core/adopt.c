@@ -1,28 +1,28 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: a (re)started daemon takes over its own slot (doc/protocol.md section 5, A restarted
- * daemon). The content of the arbiters binds the daemon: mbal, bal, value, seen and cast are
- * carried over.
+ * core: a starting daemon takes over its slot (doc/protocol.md#a-restarted-daemon). The daemon is
+ * bound by the slot's last block: mbal, bal, value, seen and cast are carried over.
  */
 #include <string.h>
 
 #include "core/core.h"
 
-/* A predecessor's block may have landed in spite of an error, and its repetition may then have torn
- * it. The next sequence must exceed those of all such blocks, even if several predecessors began
- * from the same block. So the time is added as well, because it grows faster than any sequence. */
+/* A predecessor's block may have landed although its write failed, and the repeated write may then
+ * have torn it. The next sequence must exceed that of any such block, even if several predecessors
+ * began from the same block. So the time is added too, because it grows faster than any
+ * sequence. */
 static const uint64_t SEQUENCE_SKIP = UINT64_C(1) << 20;
-/* More than one start adds to a sequence. So this, times the number of a start, is above all
- * sequences of earlier starts. */
+/* This is more than one start of the daemon adds to a sequence. Multiplied by the number of a
+ * start, it exceeds all sequences of earlier starts. */
 static const uint64_t SEQUENCE_HEALED = UINT64_C(1) << 40;
 
-static void refuse(struct step *st, struct arbiter *s, enum note_id id)
+static void refuse_arbiter(struct step *st, struct arbiter *s, enum note_id id)
 {
 	step_log_arbiter(st, s, id, st->a->own_slot);
 	node_drop_arbiter(st->a, s);
 }
 
-/* in: block, the newest of the own slot; best, the highest value; NULL: there is none. */
+/* `block` is the newest one in this node's slot. `best` is the highest value, or NULL. */
 static void adopt_block(struct step *st, const struct arbiter *s, const struct slot *block,
 			const struct agreed_state *best)
 {
@@ -32,8 +32,8 @@ static void adopt_block(struct step *st, const struct arbiter *s, const struct s
 	cold_adopt(a, block);
 	*own = *block;
 	if (own->node_id != a->node_id) {
-		/* This slot was given to this node. Its last block still binds us, but the casts in
-		 * it are not ours. */
+		/* The slot had another owner. This node is bound by the ballots in the last block,
+		 * but not by its cast. */
 		own->node_id = a->node_id;
 		own->host_life = 0;
 		own->cast = CAST_NONE;
@@ -48,8 +48,8 @@ static void adopt_block(struct step *st, const struct arbiter *s, const struct s
 	own->beat_ms_max = 0;
 	own->state = a->leaving ? SLOT_LEAVING : SLOT_STARTING;
 	memset(&own->leading, 0, sizeof(own->leading));
-	/* Another host life: the corosync that counted the vote is gone, because a host
-	 * runs only one. */
+	/* A host runs only one corosync. So if the block names another instance, the corosync that
+	 * counted the vote is gone. */
 	if (own->host_life != 0 && own->host_life != a->host_life)
 		own->cast = CAST_NONE;
 	times_adopt(a);
@@ -57,7 +57,8 @@ static void adopt_block(struct step *st, const struct arbiter *s, const struct s
 	own->reads = READS_AHEAD | READS_CUT_OFF;
 	if (several_arbiters(a))
 		own->order.claim = a->round.claim_seen + 1;
-	/* Poison stays until its victim's incarnation changes, even if the sender restarts. */
+	/* A poison order stays until its target has a new incarnation, even if its author
+	 * restarts. */
 	if (!RULE(a_restart_keeps_poison))
 		without_old_poison(own);
 	own->view = a->view;
@@ -70,7 +71,7 @@ static void adopt_block(struct step *st, const struct arbiter *s, const struct s
 	round_fast_until(a, a->now_ms + a->policy.settle_ms);
 }
 
-/* From now on this arbiter takes part.  in: s->sequence, that of the newest block there. */
+/* From now on s takes part in rounds. s->sequence must be that of the newest block there. */
 static void join_rounds(struct step *st, struct arbiter *s)
 {
 	s->taken_sequence = s->sequence + SEQUENCE_SKIP;
@@ -82,9 +83,9 @@ static void join_rounds(struct step *st, struct arbiter *s)
 	step_log_arbiter(st, s, NOTE_DISK_READY, st->a->own_slot);
 }
 
-/* If a new block of this node appears, another daemon runs under the same node id. A new block of
- * the slot's former owner only begins the watch anew.
- * in: newest, of the own slot on any arbiter.
+/* Watch the slot for new blocks before taking it over. A new block with this node's id means that
+ * another daemon runs under the same id. A new block of the slot's former owner only restarts the
+ * watch. `newest` is the slot's newest block on any arbiter.
  * returns: whether to go on watching. */
 static bool watch_own_slot(struct step *st, struct arbiter *s, const struct event_io *io,
 			   const struct slot *newest)
@@ -103,7 +104,7 @@ static bool watch_own_slot(struct step *st, struct arbiter *s, const struct even
 		same = true;
 	}
 	if (!same) {
-		refuse(st, s, NOTE_SLOT_FOREIGN);
+		refuse_arbiter(st, s, NOTE_SLOT_FOREIGN);
 		return true;
 	}
 	if (!RULE(an_earlier_life_is_taken_over) && without_adoption(a, newest))
@@ -115,8 +116,8 @@ static bool watch_own_slot(struct step *st, struct arbiter *s, const struct even
 	       s->watched_since_ms + timing_takeover_ms(&newest->timings);
 }
 
-/* Does the newest accepted map give the slot to another node, and is it newer than `own`? Only a
- * slot that still holds that value can show this. */
+/* Does the newest accepted map give the slot to another node, and is that map newer than block
+ * `own`? This can only be seen while some slot still holds that value. */
 static bool was_given_away(const struct arb *a, const struct event_io *io, const struct slot *own)
 {
 	uint64_t used = slot_map_used(&a->map);
@@ -132,8 +133,8 @@ static bool was_given_away(const struct arb *a, const struct event_io *io, const
 	return false;
 }
 
-/* A slot that this node has never written, or that it gets back, belongs to it once the map that
- * says so is agreed on. */
+/* If this node has never written the slot, or gets it back, wait until the map that assigns the
+ * slot is agreed on.  returns: whether the wait goes on. */
 static bool await_own_slot(struct arb *a, const struct event_io *io, const struct slot *newest)
 {
 	uint64_t used = slot_map_used(&a->map);
@@ -145,8 +146,8 @@ static bool await_own_slot(struct arb *a, const struct event_io *io, const struc
 	       slot_map_find(&agreed.map, a->node_id) != a->own_slot;
 }
 
-/* out: owned_ms, the oldest of these reads.
- * returns: the arbiters, by bit, whose own slot was read recently and need no more watching. */
+/* The arbiters on which this node's slot was read recently and needs no more watching.
+ * out: owned_ms, the start of the oldest of these reads. */
 static uint32_t ready_arbiters(const struct arb *a, uint64_t *owned_ms)
 {
 	uint32_t set = 0;
@@ -165,9 +166,9 @@ static uint32_t ready_arbiters(const struct arb *a, uint64_t *owned_ms)
 	return set;
 }
 
-/* A slot that is corrupt, or that was not read, may hide a newer map. An arbiter that is not ready
+/* A slot that is corrupt or was not read may hide a newer map. An arbiter that is not in `ready`
  * still counts for the slots that it has shown.
- * in: ready, the arbiters by bit.  in/out: owned_ms, the oldest of the reads that count. */
+ * in/out: owned_ms, the start of the oldest read that counts. */
 static bool map_is_known(const struct arb *a, uint32_t ready, uint64_t *owned_ms)
 {
 	uint64_t used = slot_map_used(&a->map);
@@ -187,8 +188,8 @@ static bool map_is_known(const struct arb *a, uint32_t ready, uint64_t *owned_ms
 	return majority_verified(a, read, used);
 }
 
-/* Take over the own slot when enough arbiters were read, because a single one may have missed its
- * newest block. */
+/* Take over the slot only when a majority of the arbiters was read, because a single arbiter may
+ * have missed the newest block. */
 static void adopt_if_enough(struct step *st, struct arbiter *s, const struct event_io *io,
 			    const struct slot *newest)
 {
@@ -212,9 +213,9 @@ static void adopt_if_enough(struct step *st, struct arbiter *s, const struct eve
 	arbiter_hurry_adoption(a); /* the first round may need the others */
 }
 
-/* Both copies of the own slot are corrupt on this arbiter, but other arbiters have its content.
- * Once the content is known it is written here again, with a sequence above any that this arbiter
- * may have shown. */
+/* Both copies of this node's slot are corrupt on this arbiter. Once the other arbiters have
+ * supplied the content, write it here again, with a higher sequence than this arbiter can ever have
+ * shown. */
 static void repair_own_slot(struct step *st, struct arbiter *s, const struct event_io *io)
 {
 	struct arb *a = st->a;
@@ -230,8 +231,8 @@ static void repair_own_slot(struct step *st, struct arbiter *s, const struct eve
 	join_rounds(st, s);
 }
 
-/* The own slot by this map. An arbiter that was away may have shown an older map before. What was
- * read of another slot says nothing about this one. */
+/* Look up this node's slot in the map. An older map, from an arbiter that was away, may have named
+ * another slot. In that case the watch begins again. */
 static void find_own_slot(struct arb *a, const struct slot_map *map)
 {
 	uint8_t before = a->own_slot;
@@ -244,8 +245,8 @@ static void find_own_slot(struct arb *a, const struct slot_map *map)
 		a->arbiter[i].watched_since_ms = a->arbiter[i].watched_ms = 0;
 }
 
-/* s is the first to show which arbiters belong together. What was read before may come from an
- * arbiter that does not belong to them. */
+/* s is the first arbiter to show which arbiters belong together. Earlier reads may have come from
+ * an arbiter outside that set. */
 static void forget_earlier_reads(struct arb *a, const struct arbiter *s)
 {
 	a->facts = s->facts;
@@ -291,8 +292,8 @@ void adopt_read(struct step *st, struct arbiter *s, const struct read *read)
 		return;
 	}
 	r = &io->slots[a->own_slot];
-	/* An arbiter that joins later needs only the own slot. Its reads go by the map of this
-	 * node, which may stay older than that of the arbiter until it has joined. */
+	/* An arbiter that joins late must only show this node's slot. Its reads use this node's
+	 * map, which may be older than the arbiter's until the arbiter has joined. */
 	if ((io->mask & slot_bit(a->own_slot)) == 0 ||
 	    (!a->round.ready && (used & ~io->mask) != 0)) {
 		arbiter_read_later(a, s, 0);
@@ -309,12 +310,12 @@ void adopt_read(struct step *st, struct arbiter *s, const struct read *read)
 	}
 	if (r->rc != RC_OK || (r->slot.node_id != a->node_id &&
 			       !blocks_unwritten(a, &a->map, &r->slot, a->own_slot))) {
-		refuse(st, s, NOTE_SLOT_LOST);
+		refuse_arbiter(st, s, NOTE_SLOT_LOST);
 		return;
 	}
 	s->sequence = r->slot.sequence;
 	s->copy_complete = r->copy;
-	/* The slot's former owner may have written on while this read hung. */
+	/* The slot's former owner may have written more blocks while this read hung. */
 	if (a->round.ready && r->slot.node_id != a->node_id && io->start_ms < a->round.ready_ms &&
 	    RULE(a_former_owner_is_read_again)) {
 		arbiter_read_later(a, s, 0);
@@ -335,8 +336,8 @@ void adopt_read(struct step *st, struct arbiter *s, const struct read *read)
 		arbiter_read_later(a, s, a->policy.interval_ms);
 		return;
 	}
-	/* Without the host life nobody knows whether the casts in the slot are still counted:
-	 * write nothing. */
+	/* Until the corosync instance is known, it is unknown whether the cast in the slot is still
+	 * counted. So write nothing yet. */
 	if (a->host_life == 0 || watch_own_slot(st, s, io, newest)) {
 		blocks_remember(a, io, used, a->now_ms);
 		if (s->phase == DISK_ADOPTING)

@@ -12,8 +12,8 @@ void arb_init(struct arb *a, const struct identity *me)
 	a->start_ms = me->now_ms;
 	a->now_ms = me->now_ms;
 	a->fit = true;
-	/* Nobody knows what a predecessor polled. Until a publication, a slot or the counted time
-	 * says otherwise, votequorum may be counting its yes. */
+	/* It is unknown what a predecessor polled. Assume that votequorum counts its yes until a
+	 * publication, the slot or the end of the counted time shows otherwise. */
 	a->vote.counting = true;
 	a->vote.poll_end_ms = me->now_ms;
 	a->own_slot = SLOT_NONE;
@@ -134,7 +134,7 @@ static void take_event(struct step *st, const struct event *e)
 
 	switch (e->type) {
 	case EVENT_TICK:
-	case EVENT_DISK_CLOSED: /* only for the trace: the arbiter was not open before either */
+	case EVENT_DISK_CLOSED: /* only for the trace */
 		break;
 	case EVENT_CONFIG:
 		times_config(a, &e->u.policy);
@@ -212,11 +212,11 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	struct step st = { a, out, e->entropy, false, false };
 	uint64_t now_ms;
 
-	/* Events come from several sources. If their time goes back, the clock stands
-	 * still instead. */
+	/* Events come from several sources, so their times may go backwards. The core's time must
+	 * not. */
 	now_ms = max_u64(e->now_ms, a->now_ms);
-	/* Section 5: if the loop slept for longer than two intervals, a full round must complete
-	 * before a hold is extended or voting begins. */
+	/* If the loop stalled for more than two intervals, a new round must complete before a lease
+	 * is renewed or casting begins (doc/protocol.md#casting). */
 	if (a->configured && now_ms - a->now_ms > 2 * (uint64_t)a->policy.interval_ms)
 		a->gap_ms = now_ms;
 	a->now_ms = now_ms;
@@ -224,8 +224,9 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	take_event(&st, e);
 	if (!a->configured)
 		return;
-	/* cast_clear() needs to know from vote_run() whether a yes is counted. heartbeat_run()
-	 * follows all that changes the own slot, because it may begin to write it. */
+	/* cast_clear() must follow vote_run(), which finds out whether a yes is still counted.
+	 * heartbeat_run() must follow everything that changes the next block, because it may write
+	 * that block. */
 	times_run(a);
 	lease_run(a);
 	fitness_run(a);
@@ -248,7 +249,8 @@ uint64_t arb_deadline_ms(const struct arb *a)
 {
 	if (!a->configured)
 		return UINT64_MAX;
-	/* If the loop slept for more than two intervals, every wake-up would look like a stop. */
+	/* Wake up at least once per interval. Otherwise arb_step() would take an idle time for a
+	 * stall. */
 	return min_u64(min_u64(a->now_ms + a->policy.interval_ms, heartbeat_deadline_ms(a)),
 		       min_u64(vote_deadline_ms(a), hello_deadline_ms(a)));
 }

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: what other folders may call. `struct arb` decides who gets the device's vote; nothing else
- * does.
+ * core: the API for other modules. The core alone decides which nodes get the device's vote.
  *
  * Rules for callers (doc/core.md):
- * 1. Time and randomness enter only as event fields.
- * 2. struct arb holds no pointers: a snapshot is memcpy, replay is feeding the trace again.
- * 3. Actions of one batch are unordered.
+ * 1. Time and randomness enter only as fields of events.
+ * 2. struct arb has no pointers, so a copy is a snapshot, and a trace can be replayed.
+ * 3. The actions of one batch have no order.
  * 4. At most one write to each arbiter is outstanding.
  * 5. Timers are hints: early, late and duplicate ticks are harmless.
  */
@@ -23,28 +22,28 @@ struct identity {
 	uint64_t now_ms;      /* start of the process */
 };
 
-/* Begin with a state that knows nothing. Configuration, node list, corosync, disks and views
- * arrive as events. */
+/* Begin with an empty state. Configuration, node list, corosync's state, arbiters and views arrive
+ * as events. */
 void arb_init(struct arb *a, const struct identity *me);
 
-/* Take one event, append what is to be done to out (which the caller emptied: count 0).
- * Cannot fail; bounded work. */
+/* Process one event and append the resulting actions to out, whose count must be 0. This cannot
+ * fail, and takes bounded time. */
 void arb_step(struct arb *a, const struct event *e, struct actions *out);
 
-/* Step a TICK no later than this (UINT64_MAX: nothing is due). */
+/* The latest time for the next EVENT_TICK; UINT64_MAX if nothing is due. */
 uint64_t arb_deadline_ms(const struct arb *a);
 
-/* Until when the watchdog may be fed: a hold after the start of the last complete round. A longer
- * hold counts only once the own slot publishes it (doc/safety.md, T7).
+/* The watchdog may be fed until this time: one lease after the start of the last complete round. An
+ * extended lease counts only once this node's slot publishes it (T7 in doc/safety.md#times).
  * returns: 0 if no round was completed, or if this node must not be kept alive. */
 uint64_t arb_alive_until_ms(const struct arb *a);
 
-/* Does the own slot publish that no watchdog is armed? Disarm the watchdog only then. Another node
- * may be waiting for the watchdog of a silent node to fire, and must not wait in vain. */
+/* Does this node's slot publish that no watchdog is armed? Disarm the watchdog only then, because
+ * other nodes rely on a published watchdog to reset this node. */
 bool arb_unwatched(const struct arb *a);
 
-/* Does the own slot publish only the ordinary hold? A daemon that exits without polling "no" waits
- * for this. Otherwise the next holder would have to wait for the longer hold. */
+/* Does this node's slot publish the normal lease? A daemon that exits without polling "no" waits
+ * for this. Otherwise its successor would have to wait for the extended lease. */
 bool arb_brief(const struct arb *a);
 
 /* Fill s with the state at now_ms. */

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: what must hold after each step, whatever happened. Every build except the installed
- * one checks it.
+ * core: what must be true after each step. Every build except the installed one checks it.
  */
 #include "core/core.h"
 
@@ -34,7 +33,7 @@ static void check_requests(const struct actions *out)
 	}
 }
 
-/* The next block never goes back behind the last written one (S5). */
+/* The next block is never older than the last written one (S5). */
 static void check_blocks(const struct arb *a)
 {
 	const struct slot *own = &a->round.own;
@@ -64,7 +63,7 @@ static void check_leader(const struct arb *a)
 	CHECK(a->leader.phase == LEAD_COMMIT || a->reg.accepted_valid);
 }
 
-/* A vote rests on a grant that was accepted, and on a block that shows it (S3). */
+/* A vote needs an accepted grant, and a written block that shows the cast (S3). */
 static void check_vote(const struct arb *a)
 {
 	const struct publication *p = &a->vote.publication;

@@ -2,7 +2,7 @@
 /* core: changes of this node that involve several layers. */
 #include "core/core.h"
 
-/* The weights that agents report, and that of the resources which the fence bridge has found. */
+/* The weights that agents report, plus the weight of the resources that the fence bridge found. */
 static uint32_t own_weight(const struct arb *a)
 {
 	uint64_t found = a->policy.workload_auto ? a->evictor.facts.weight : 0;
@@ -61,7 +61,8 @@ void node_leave(struct arb *a)
 	round_now(a);
 }
 
-/* A clean shutdown is complete when no vote of ours is counted and the arbiters show that. */
+/* A clean shutdown is complete when this node's vote is no longer counted, and the arbiters show
+ * that. */
 void node_leave_run(struct step *st)
 {
 	struct arb *a = st->a;

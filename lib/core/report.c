@@ -4,9 +4,9 @@
 
 #include "core/core.h"
 
-/* fence_qarb counts this silence up to the last visit of the arbiter. With several arbiters that
- * visit may not have completed a round. So a newer block that it showed must end the silence, and a
- * slot that did not verify there counts as not read. */
+/* How long the node of slot i has been silent. fence_qarb counts this time up to the arbiter's last
+ * cycle. With several arbiters that cycle may not have completed a round. So a newer block from
+ * that cycle ends the silence, and a slot that did not verify in it counts as unread. */
 static uint64_t silent_ms(const struct arb *a, const struct arbiter *at, uint8_t i, uint64_t now_ms)
 {
 	if (!a->peer[i].read || (several_arbiters(a) && at->cycle_begin_ms != 0 &&
@@ -28,8 +28,9 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 		return;
 	s->state = p->slot.state;
 	s->live = peer_live(a, i);
-	/* The node may have rebooted while this one did not read. And a block of an earlier start
-	 * may still take the place of a claim. */
+	/* The node is not known to be at work after a pause in reading, in which it may have
+	 * rebooted. Nor is it while its block is only a claim, which a block of an earlier start
+	 * may still replace. */
 	s->at_work = p->alive && p->unseen_ms == 0 && p->heard_ms == p->first_end_ms &&
 		     !slot_only_claims(&p->slot) && a->round.complete_begin_ms != 0 &&
 		     now_ms - a->round.complete_begin_ms < a->policy.dead_ms;
@@ -44,7 +45,8 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 	s->cast = p->slot.cast;
 	s->watchdog_armed = p->slot.watchdog_armed;
 	s->watchdog_ms = p->slot.watchdog_ms;
-	/* A poisoned node denies its device (self_policy_registered), which is not missing. */
+	/* A poisoned node publishes its device as unregistered (self_policy_registered). Do not
+	 * report that as a missing device. */
 	s->registered = p->slot.registered || (several_arbiters(a) && peer_poisoned(a, &p->slot));
 	s->fit = p->slot.fit;
 	s->score = p->slot.score;
@@ -54,14 +56,14 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 	s->unable = slot_unable(&p->slot);
 }
 
-/* A single arbiter always counts. Of several, those count that took part within a hold. */
+/* A single arbiter always counts. One of several counts if it finished a cycle within the lease. */
 static bool is_reachable(const struct arb *a, const struct arbiter *s, uint64_t now_ms)
 {
 	return !several_arbiters(a) ||
 	       (s->cycle_begin_ms != 0 && now_ms - s->cycle_begin_ms < lease_ms(a));
 }
 
-/* Report one arbiter, together with what all of them share: one register and one decision. */
+/* Report one arbiter, and with it the register and the decision, which all arbiters share. */
 static void report_arbiter(const struct arb *a, const struct arbiter *at, uint64_t now_ms,
 			   struct disk_status *s)
 {

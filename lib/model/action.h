@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: everything that the core may ask for. Actions of one batch are unordered. If B needs A to
- * be durable, the core emits B only after A's completion event (house rule 3).
+ * model: everything that the core may ask for. The actions of one batch have no order. If B needs A
+ * to be durable, the core emits B only after A's completion event. The comment of each type names
+ * the fields that it uses.
  */
 #ifndef QARB_MODEL_ACTION_H
 #define QARB_MODEL_ACTION_H
@@ -12,17 +13,16 @@
 #include "model/slot.h"
 
 enum action_type {
-	ACTION_WRITE_SLOT =
-		0,	/* arbiter, token, copy, slot_index; block is actions.block[arbiter] */
-	ACTION_READ,	/* arbiter, token, mask */
-	ACTION_PUBLISH, /* publication, for the voter */
-	ACTION_HELLO,	/* arbiter, own node_id, uuid, incarnation, sequence: for the peers */
-	/* place, order: the new content of that place in the list of orders; id 0: none */
+	ACTION_WRITE_SLOT = 0, /* arbiter, token, write, actions.block[arbiter] */
+	ACTION_READ,	       /* arbiter, token, mask */
+	ACTION_PUBLISH,	       /* publication, for the voter */
+	ACTION_HELLO,	       /* arbiter, hello: send it to the peers */
+	/* evict: the new content of one place in the list of orders; an id of 0 clears the place */
 	ACTION_EVICT,
-	ACTION_NOTE,	/* note */
-	ACTION_LEFT,	/* the clean stop is complete: the process may end */
+	ACTION_NOTE,	/* note: a log event */
+	ACTION_LEFT,	/* the shutdown is complete: the process may exit */
 	ACTION_VERDICT, /* verdict: the answer to EVENT_ASK */
-	ACTION_SELF,	/* self: what this node must do to itself */
+	ACTION_SELF,	/* self: the self-fencing action to carry out */
 	ACTION_TYPE_COUNT
 };
 
@@ -57,9 +57,9 @@ enum { ACTIONS_MAX = 128 };
 
 struct actions {
 	uint32_t count;
-	uint32_t notes_dropped; /* notes that did not fit; no other action is ever dropped */
+	uint32_t notes_dropped; /* log events that did not fit; no other action is ever dropped */
 	struct action action[ACTIONS_MAX];
-	/* of this batch's ACTION_WRITE_SLOT, at most one for each arbiter */
+	/* the blocks to write in this batch, at most one per arbiter */
 	struct slot block[ARBITERS_MAX];
 };
 

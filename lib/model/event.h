@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: everything that the core learns. Time and randomness enter the core only here (house rule
- * 1). Times are CLOCK_BOOTTIME milliseconds of this node.
+ * model: everything that the core learns. Time and randomness enter the core only here. Times are
+ * CLOCK_BOOTTIME milliseconds of this node. The comment of each type names the fields that it uses.
  */
 #ifndef QARB_MODEL_EVENT_H
 #define QARB_MODEL_EVENT_H
@@ -13,19 +13,19 @@ enum event_type {
 	EVENT_TICK = 0,
 	EVENT_CONFIG,	   /* policy */
 	EVENT_NODELIST,	   /* nodelist */
-	EVENT_COROSYNC,	   /* host_life: connected to the corosync of that life; 0: it is gone */
+	EVENT_COROSYNC,	   /* host_life: the connected corosync instance; 0: it is gone */
 	EVENT_VIEW,	   /* ring, members: votequorum noticed a new ring */
-	EVENT_DEVICE,	   /* registered: the own quorum device is (not) registered */
-	EVENT_PEER_DEVICE, /* node_id, registered: votequorum's flag of another node */
-	EVENT_QUORATE,	   /* quorate: votequorum's own message */
-	EVENT_FITNESS, /* result of the checks; fit with a score of 0: no check has passed yet */
-	EVENT_WEIGHT,  /* weight of the workload on this node */
+	EVENT_DEVICE,	   /* device: whether this node's quorum device is registered */
+	EVENT_PEER_DEVICE, /* device: the same for another node */
+	EVENT_QUORATE,	   /* quorate: as votequorum reports it */
+	EVENT_FITNESS,	   /* fitness; fit with a score of 0 means that no check has passed yet */
+	EVENT_WEIGHT,	   /* weight of the workload on this node */
 	EVENT_DISK_OPENED, /* arbiter: facts; no I/O of a predecessor can land any more */
 	EVENT_DISK_CLOSED, /* arbiter, rc: it cannot be opened; never after EVENT_DISK_OPENED */
 	EVENT_WRITE_DONE,  /* arbiter, token, io */
 	EVENT_READ_DONE,   /* arbiter, token, io */
 	EVENT_POLL_DONE,   /* poll */
-	EVENT_PUBLICATION, /* what a predecessor of this deciding process left published */
+	EVENT_PUBLICATION, /* publication: what the previous decider left published */
 	EVENT_HELLO,	   /* hello of another node */
 	EVENT_LEAVE,	   /* stop cleanly: SIGTERM */
 	/* bridge: what the fence bridge knows about Pacemaker, or that the bridge is gone */
@@ -33,7 +33,7 @@ enum event_type {
 	EVENT_EVICT_REPORT, /* report: what became of an order */
 	EVENT_FENCED,	    /* fencing: of any node, whoever requested it */
 	EVENT_ASK, /* ask: an administrator or the fence agent wants a node evicted or poisoned */
-	EVENT_WATCHDOG, /* watchdog_ms: the own watchdog is armed with this timeout; 0: it is not */
+	EVENT_WATCHDOG, /* watchdog_ms: the timeout of this node's watchdog; 0: not armed */
 	EVENT_TYPE_COUNT
 };
 
@@ -55,11 +55,11 @@ struct event_io {
 };
 
 struct event_poll {
-	uint64_t generation; /* of the publication that the voter polled by */
+	uint64_t generation; /* of the publication on which the poll was based */
 	struct ring_id ring;
 	enum answer answer; /* what was polled: NO or YES */
-	bool ok;	    /* CS_OK: corosync took it */
-	bool ahead;	    /* polled before votequorum named that ring */
+	bool ok;	    /* corosync returned CS_OK */
+	bool ahead;	    /* polled before votequorum announced that ring */
 	bool turning_on;    /* vote_turning_on() */
 	uint64_t start_ms;
 	uint64_t end_ms;
@@ -71,7 +71,7 @@ struct event_hello {
 	uint32_t node_id;
 	uint8_t uuid[UUID_SIZE];
 	uint64_t incarnation;
-	uint64_t sequence; /* HELLO_CUT_OFF: the sender answers, but does not reach this arbiter */
+	uint64_t sequence; /* HELLO_CUT_OFF: the sender cannot reach this arbiter */
 };
 
 struct event {

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: evictions (doc/protocol.md section 8). These are the daemon's orders, the fence bridge's
- * reports on them, every fencing that the bridge has seen, and the facts of Pacemaker that
- * protect a node. Times are CLOCK_BOOTTIME milliseconds of the host, which is the same for the
- * daemon and the bridge.
+ * model: evictions (doc/protocol.md#eviction). These are the daemon's orders, the fence bridge's
+ * reports on them, every fencing that the bridge has seen, and the Pacemaker state that protects a
+ * node. Times are CLOCK_BOOTTIME milliseconds, which the daemon and the bridge share.
  */
 #ifndef QARB_MODEL_EVICT_H
 #define QARB_MODEL_EVICT_H
@@ -21,45 +20,45 @@ enum {
 	/* The bridge gives up at an order's deadline; only then may the next evictor take over. */
 	EVICT_DEADLINE_MS = 60000,
 	EVICT_TAKEOVER_MS = 90000,
-	/* After an outage of the arbiters that the evictor shared, a member has this long to be
-	 * back. Name caches, firewalls and new keys reach the nodes one after the other. */
+	/* After an outage of the arbiters that the evictor had too, a member has this long to
+	 * return. DNS caches, firewall rules and new keys reach the nodes one after the other. */
 	EVICT_SHARED_OUTAGE_MS = 300000,
 };
 
 enum fence_action { FENCE_REBOOT = 0, FENCE_OFF, FENCE_ON, FENCE_ACTION_COUNT };
 
 enum evict_why {
-	EVICT_DEAD = 0,	   /* silent on the disks for evict_after_ms */
+	EVICT_DEAD = 0,	   /* its slot has not changed for evict_after_ms */
 	EVICT_DISOBEDIENT, /* casts although the grant excludes it */
 	EVICT_UNFIT,	   /* its heuristics stay below min_score while others are above */
-	EVICT_ADMIN,	   /* an administrator named it */
+	EVICT_ADMIN,	   /* an administrator ordered it */
 	EVICT_WHY_COUNT
 };
 
 /* The state of an order, as the bridge reports it. */
 enum evict_progress {
 	EVICT_ISSUED = 0, /* no bridge has reported yet */
-	EVICT_ACCEPTED,	  /* the bridge knows it; nothing was asked of the fencer yet */
+	EVICT_ACCEPTED,	  /* the bridge has the order, but has not asked the fencer yet */
 	EVICT_REQUESTED,  /* the fencer was asked and has not answered */
-	EVICT_DONE,	  /* the fencer says that the node was fenced: the end */
+	EVICT_DONE,	  /* final: the fencer reports that the node was fenced */
 	EVICT_FAILED,	  /* an attempt failed; another one follows */
-	EVICT_GAVE_UP,	  /* the deadline passed, or no repetition can help: the end */
-	EVICT_WITHDRAWN,  /* taken back, and nothing is in progress any more: the end */
+	EVICT_GAVE_UP,	  /* final: the deadline passed, or a retry cannot help */
+	EVICT_WITHDRAWN,  /* final: withdrawn, and no attempt is in progress */
 	EVICT_PROGRESS_COUNT
 };
 
-/* The first reason that gate_judge() finds against an eviction. */
+/* The first reason that gate_check() finds against an eviction. */
 enum evict_gate {
 	EVICT_GATE_OPEN = 0,
 	EVICT_GATE_OFF,		 /* evict: off */
-	EVICT_GATE_NO_DISKS,	 /* no disk arbiter is configured */
+	EVICT_GATE_NO_DISKS,	 /* no arbiter is configured */
 	EVICT_GATE_SELF,	 /* a node never evicts itself */
-	EVICT_GATE_UNKNOWN_NODE, /* no slot on any disk */
+	EVICT_GATE_UNKNOWN_NODE, /* the target has no slot */
 	EVICT_GATE_NO_VOTE,	 /* this node does not hold the vote */
 	EVICT_GATE_NOT_QUORATE,	 /* its partition is not quorate */
 	EVICT_GATE_LEAVING_SELF, /* this daemon is stopping */
 	EVICT_GATE_OWN_BEAT,	 /* this node's last complete round is older than 2 intervals */
-	EVICT_GATE_NOT_SHARED,	 /* the disk is not shown to be shared with that node */
+	EVICT_GATE_NOT_SHARED,	 /* the arbiters are not known to be shared with it */
 	EVICT_GATE_NOT_SEEN,	 /* never seen running by this evictor's present incarnation */
 	EVICT_GATE_STARTING,	 /* the target is starting */
 	EVICT_GATE_LEAVING,	 /* the target is leaving or has left */
@@ -72,20 +71,20 @@ enum evict_gate {
 	EVICT_GATE_MAINTENANCE,	  /* maintenance mode of the cluster or of the node */
 	EVICT_GATE_SHUTTING_DOWN, /* its Pacemaker is shutting down, or its controller has left */
 	EVICT_GATE_FENCING,	  /* its fencing is in progress, whoever requested it */
-	EVICT_GATE_FENCED,	  /* already fenced since its last beat */
+	EVICT_GATE_FENCED,	  /* already fenced since its last heartbeat */
 	EVICT_GATE_TWICE,	  /* this incarnation was evicted before */
 	EVICT_GATE_NOT_ELECTED,	  /* another node is the evictor now */
 	EVICT_GATE_FULL,	  /* too many orders are open */
 	EVICT_GATE_NOT_DUE,	  /* neither dead for long enough nor disobedient nor unfit */
-	EVICT_GATE_ANSWERS,	  /* it only lacks its arbiters, and evict_cut_off tolerates that */
-	EVICT_GATE_SHARED_OUTAGE, /* this node had lost the arbiters too, not long ago */
+	EVICT_GATE_ANSWERS,	  /* it has only lost its arbiters (evict_cut_off) */
+	EVICT_GATE_SHARED_OUTAGE, /* this node recently lost the arbiters too */
 	EVICT_GATE_COUNT
 };
 
 struct evict_order {
 	uint64_t id;	      /* not 0; a restarted daemon gives the same eviction a new one */
 	uint64_t incarnation; /* of the target; each (node_id, incarnation) is evicted only once */
-	uint64_t deadline_ms; /* then the bridge gives up */
+	uint64_t deadline_ms; /* when the bridge gives up */
 	uint32_t node_id;
 	enum fence_action action; /* FENCE_REBOOT or FENCE_OFF */
 	enum evict_why why;
@@ -103,13 +102,12 @@ struct evict_report {
 	uint32_t node_id;
 	enum evict_progress progress;
 	uint32_t attempts;
-	char text[EVICT_TEXT_SIZE]; /* why the last attempt failed, or why it gave up; may be empty
-				     */
+	char text[EVICT_TEXT_SIZE]; /* why the last attempt failed; may be empty */
 };
 
 enum fencing_result { FENCING_STARTED = 0, FENCING_DONE, FENCING_FAILED, FENCING_RESULT_COUNT };
 
-/* One fencing of Pacemaker's history, whoever requested it. */
+/* One entry of Pacemaker's fencing history, whoever requested it. */
 struct fencing_seen {
 	uint32_t node_id; /* target */
 	enum fence_action action;
@@ -122,30 +120,31 @@ struct node_facts {
 	uint32_t node_id;
 	bool known;	    /* Pacemaker has a node with the name from corosync's nodelist */
 	bool maintenance;   /* node attribute */
-	bool shutting_down; /* transient attribute "shutdown", or its controller left its group */
+	bool shutting_down; /* transient attribute "shutdown", or its controller has left */
 };
 
-/* What Pacemaker knows that protects nodes from eviction, and what this node can serve. */
+/* The Pacemaker state that protects nodes from eviction, and whether this node can run
+ * resources. */
 struct bridge_facts {
 	bool connected; /* a bridge is connected; set by the daemon, not part of the message */
 	bool fencer;	/* connected to pacemaker-fenced */
 	bool known;	/* the cluster's state was read: the fields below are valid */
 	bool fencing_enabled; /* stonith-enabled, or fencing-enabled since Pacemaker 3.0.2 */
 	bool maintenance;     /* maintenance-mode of the cluster */
-	enum unable unable;   /* of this node; it is valid without `known` */
+	enum unable unable;   /* of this node; valid even if `known` is false */
 	uint32_t weight;      /* of the resources that run on this node */
 	uint32_t count;
 	struct node_facts node[NODES_MAX];
 };
 
-/* What a node does to itself after it lost its vote (on_loss) or read its poison (on_poison). */
+/* The self-fencing action after a node has lost its vote (on_loss) or is poisoned (on_poison). */
 enum self_act { SELF_NOTHING = 0, SELF_STOP, SELF_REBOOT, SELF_ACT_COUNT };
 
 enum evict_ask { EVICT_ASK_EVICT = 0, EVICT_ASK_POISON, EVICT_ASK_COUNT };
 
 /* A manual order, and its answer. */
 struct evict_request {
-	uint64_t number; /* the answer names it */
+	uint64_t number; /* repeated in the answer */
 	uint32_t node_id;
 	enum evict_ask ask;
 };

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: scored checks of what a node needs to be useful, and what follows from their results.
+ * model: heuristics. They are scored checks of what a node needs in order to run services.
  */
 #ifndef QARB_MODEL_FITNESS_H
 #define QARB_MODEL_FITNESS_H
@@ -23,7 +23,7 @@ struct check_config {
 	uint32_t score;
 	uint32_t interval_ms; /* from start to start */
 	uint32_t timeout_ms;
-	uint32_t tko; /* results in a row that change whether the check passes */
+	uint32_t tko; /* how many consecutive results it takes to change the check's state */
 };
 
 struct heuristics {
@@ -46,17 +46,17 @@ struct check_outcome {
 	enum check_result result;
 	int32_t code;
 	uint32_t took_ms;
-	char output[CHECK_OUTPUT_SIZE]; /* its last line */
+	char output[CHECK_OUTPUT_SIZE]; /* the last line of its output */
 };
 
 struct check_state {
 	char name[NAME_SIZE];
 	uint32_t score;
 	bool passes;  /* its score counts */
-	uint32_t row; /* results in a row that contradict `passes` */
+	uint32_t row; /* consecutive results that contradict `passes` */
 	uint64_t runs;
 	uint64_t failures;
-	uint64_t ended_ms; /* the last run; 0: none ended yet */
+	uint64_t ended_ms; /* end of the last run; 0: none has ended yet */
 	struct check_outcome last;
 };
 
@@ -65,25 +65,25 @@ struct check_states {
 	struct check_state check[CHECKS_MAX];
 };
 
-/* What the deciding process needs to know. */
+/* The summary that the decider gets. */
 struct fitness {
 	uint32_t count; /* of checks */
 	uint32_t score;
 	uint32_t score_max;
 	uint32_t min_score;
-	bool known; /* each check has ended once */
+	bool known; /* each check has finished at least once */
 	bool fit;
 	uint32_t spread_ms; /* how much later other nodes may notice the same failure */
 };
 
-/* A check that has never run: its score counts until the first result. */
+/* Initialise a check that has never run. Its score counts until the first result. */
 void fitness_begin(struct check_state *s, const struct check_config *c);
-/* Take the outcome of one run. The first outcome decides alone. After that, `tko` equal outcomes in
- * a row are needed for a change.
+/* Record the outcome of one run. The first outcome takes effect at once. After that, a change needs
+ * `tko` consecutive equal outcomes.
  * returns: whether `passes` changed. */
 bool fitness_take(struct check_state *s, const struct check_config *c,
 		  const struct check_outcome *outcome, uint64_t now_ms);
-/* in: s, as many as h has checks. */
+/* Compute f. s has one state for each check of h. */
 void fitness_judge(const struct heuristics *h, const struct check_states *s, struct fitness *f);
 /* returns: "passed", "failed" ... */
 const char *check_result_text(enum check_result result);

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: ballots, grants and the agreed value (doc/protocol.md, sections 1 and 4).
+ * model: ballots, grants and the agreed value (doc/protocol.md#the-register).
  */
 #ifndef QARB_MODEL_GRANT_H
 #define QARB_MODEL_GRANT_H
 
 #include "model/node.h"
 
-/* Ordered lexicographically; {0, 0} is below every ballot ever led. */
+/* Ordered lexicographically. {0, 0} is below every real ballot. */
 struct ballot {
 	uint64_t counter;
 	uint32_t node_id;
@@ -20,10 +20,10 @@ struct proposal_id {
 	uint64_t k;
 };
 
-/* Does a grant also hold in the next ring (core/ahead.c)? */
+/* Does a grant also apply to the next ring (doc/protocol.md#deciding-ahead)? */
 enum ahead {
 	AHEAD_NONE = 0,
-	AHEAD_ON,	 /* in a later ring whose members are exactly the nodes of the set */
+	AHEAD_ON,	 /* yes, if its members are exactly the nodes of the set */
 	AHEAD_WITHDRAWN, /* no longer, but some node of the set may not know that yet */
 };
 
@@ -31,18 +31,17 @@ enum ahead {
  * a ring is a revocation in favour of that ring: the members of the ring wait in silence, and all
  * other nodes stop voting at once. */
 struct grant {
-	struct proposal_id number; /* that first proposed it */
+	struct proposal_id number; /* of the proposal that introduced this grant */
 	struct ring_id ring;
 	struct members members; /* of that ring */
 	uint64_t set;		/* slots whose nodes may cast */
 	enum ahead ahead;
-	/* By slot index; 0 outside set. In a revocation: of the pending nodes, whose grant it
-	 * ended. */
+	/* The corosync instance of each node of set, by slot index; 0 for other slots. A revocation
+	 * keeps those of the pending nodes. */
 	uint64_t host_life[NODES_MAX];
 };
 
-/* The arbiters, disks or witnesses, that keep one register together. A single arbiter is not
- * recorded: count is 0. */
+/* The arbiters that together keep the register. A single arbiter is not recorded: count is 0. */
 struct arbiter_set {
 	uint32_t count;
 	uint8_t uuid[ARBITERS_MAX][UUID_SIZE];
@@ -50,13 +49,12 @@ struct arbiter_set {
 
 struct agreed_state {
 	struct grant grant;
-	uint64_t pending; /* slots whose nodes may still cast an older grant */
+	uint64_t pending; /* slots whose nodes may still cast by an older grant */
 	struct slot_map map;
 	struct arbiter_set set; /* fixed by the first value */
 };
 
-/* returns: the slots for which v has host lives: those that it grants, and those of the grant
- * that it ended. */
+/* The slots that v grants or waits for. v records a corosync instance for each of them. */
 static inline uint64_t value_named(const struct agreed_state *v)
 {
 	return v->grant.set | v->pending;
@@ -68,7 +66,7 @@ int number_compare(const struct proposal_id *a, const struct proposal_id *b);
 bool arbiter_set_has(const struct arbiter_set *set, const uint8_t uuid[UUID_SIZE]);
 bool ballot_none(const struct ballot *b);
 bool number_none(const struct proposal_id *n);
-/* returns: whether g names the node of this slot, as of its ring, member list and host life. */
+/* Does g name the node of this slot, with this view and this corosync instance? */
 bool grant_names(const struct grant *g, uint8_t slot_index, const struct view *view,
 		 uint64_t host_life);
 

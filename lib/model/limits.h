@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* model: sizes that all modules agree on. All memory of the deciding process follows from them. */
+/* model: sizes that all modules share. They determine all memory of the decider. */
 #ifndef QARB_MODEL_LIMITS_H
 #define QARB_MODEL_LIMITS_H
 
-/* Only one build has less than 64: the simulator's long runs of small clusters, which then copy
- * less. The disks of that build have a format of their own. */
+/* Only the simulator's build for long runs of small clusters uses less than 64, to copy less
+ * memory. That build has its own disk format. */
 #ifndef QARB_NODES_MAX
 #define QARB_NODES_MAX 64
 #endif
@@ -13,7 +13,7 @@ enum {
 	/* nodes of a cluster, slots of a disk; a set of slots is a uint64_t */
 	NODES_MAX = QARB_NODES_MAX,
 	ARBITERS_MAX = 7, /* arbiters of a cluster */
-	POISON_MAX = 16,  /* orders one node has outstanding */
+	POISON_MAX = 16,  /* outstanding poison orders of one node */
 	NAME_SIZE = 64,	  /* arbiter, cluster, label and node names with their NUL */
 	UUID_SIZE = 16,
 	WITNESSADDR_PORT = 10809, /* the default, which is that of NBD */

@@ -2,7 +2,7 @@
 /*
  * model: nodes, rings and views as corosync names them. Node ids are corosync's 32-bit ids, never
  * 0. A set of nodes is either a sorted list of ids, as corosync reports it, or a uint64_t with one
- * bit for each slot, as the nodes agree on it.
+ * bit per slot, as in the agreed value.
  */
 #ifndef QARB_MODEL_NODE_H
 #define QARB_MODEL_NODE_H
@@ -52,9 +52,9 @@ static inline uint64_t slot_bit(uint32_t slot_index)
 	return (uint64_t)1 << slot_index;
 }
 
-/* Walk over the slots of a mask, lowest first: begin with slot_first(), and go on with
- * slot_next() while the index is below NODES_MAX. Each round has two dozen such walks, and most
- * clusters are small. */
+/* Iterate over the slots of a mask, lowest first: begin with slot_first(), and continue with
+ * slot_next() while the index is below NODES_MAX. Skipping the unused slots matters, because each
+ * round has two dozen such loops and most clusters are small. */
 static inline uint8_t slot_first(uint64_t mask)
 {
 	return mask == 0 ? (uint8_t)NODES_MAX : (uint8_t)__builtin_ctzll(mask);

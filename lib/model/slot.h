@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: what one node publishes about itself on one arbiter. Only slotwire_decode() makes a slot
- * from bytes, and only its own node writes it (one writer for each block). Times are milliseconds.
- * doc/disk-format.md has the bytes.
+ * model: what one node publishes about itself on one arbiter. Only that node writes the slot, and
+ * only slotwire_decode() makes a slot from bytes. Times are milliseconds. doc/disk-format.md
+ * describes the bytes.
  */
 #ifndef QARB_MODEL_SLOT_H
 #define QARB_MODEL_SLOT_H
@@ -19,13 +19,13 @@ enum slot_state {
 };
 
 enum cast_kind {
-	CAST_NONE = 0, /* certainly casts by no grant */
+	CAST_NONE = 0, /* certainly does not cast */
 	CAST_GRANT,    /* casts, or may cast, by the grant `cast_number` */
 	CAST_UNKNOWN,  /* may cast by any grant */
 };
 
-/* The hold, the poll time, the counted time and the interval (H, P and D of doc/protocol.md section
- * 1), as in force at this node. */
+/* The times in force on a node: lease, poll time, counted time and interval
+ * (doc/protocol.md#terms). */
 struct timings {
 	uint32_t hold_ms;
 	uint32_t poll_ms;
@@ -40,9 +40,9 @@ struct poison {
 };
 
 /* The order of the blocks of one slot, across arbiters. `start` counts the starts of the daemon,
- * and `count` the blocks since then. A new start claims the next number, and uses it only when the
- * claim is on enough arbiters. Until then its blocks go on in the order of the previous start.
- * Two starts may make the same claim. Their blocks then differ, but have the same order. */
+ * and `count` the blocks since then. A starting daemon claims the next number, and uses it only
+ * when the claim is on a majority of the arbiters. Until then its blocks keep the previous start's
+ * number. Two starts may make the same claim. Their blocks then differ, but have the same order. */
 struct block_order {
 	uint64_t start;
 	uint64_t count;
@@ -55,13 +55,13 @@ struct slot {
 	uint64_t incarnation;
 	uint64_t host_life;
 	uint64_t sequence;	/* grows with each write; each arbiter has its own */
-	uint64_t beats;		/* completed beats of this incarnation */
-	struct timings timings; /* all 0: never written, those of the header count */
-	uint32_t beat_ms_max;	/* slowest recent beat */
+	uint64_t beats;		/* complete rounds of this incarnation */
+	struct timings timings; /* all 0: never written; the header's times apply */
+	uint32_t beat_ms_max;	/* duration of the slowest recent round */
 	uint64_t config_hash;
 	struct view view;
 	/* availability */
-	bool registered; /* with votequorum; several arbiters: false if it is poisoned */
+	bool registered; /* with votequorum; with several arbiters, false if poisoned */
 	bool fit;	 /* score >= min score */
 	uint32_t score;
 	uint32_t score_max;
@@ -69,27 +69,26 @@ struct slot {
 	bool watchdog_armed;
 	uint32_t watchdog_ms;
 	/* register */
-	struct ballot mbal;	/* the highest with which this node tried to lead */
-	struct ballot leading;	/* none: does not lead */
+	struct ballot mbal;	/* the highest ballot that this node has tried */
+	struct ballot leading;	/* none: the node does not lead */
 	struct proposal_id bal; /* of the value below */
 	struct agreed_state value;
-	struct proposal_id seen; /* highest accepted */
+	struct proposal_id seen; /* the highest number that the node has accepted */
 	/* casting */
 	enum cast_kind cast;
 	struct proposal_id cast_number;
 	struct block_order order; /* with several arbiters; with one: all 0 */
-	uint32_t reads;		  /* what the writer knows beyond format 1 */
-	uint32_t hints;		  /* for the choice of a ring; older releases write 0 */
+	uint32_t reads;		  /* READS_*: what the writer understands beyond format 1 */
+	uint32_t hints;		  /* HINT_*: for the choice of a ring; older releases write 0 */
 	uint32_t poison_count;
 	struct poison poison[POISON_MAX];
 };
 
-/* In a block of format 1, `reads` and `hints` lie where that format has room for the grant of a
- * seventh arbiter. No release ever used that room, and each ignores the bits that it does not
- * know. */
+/* In a block of format 1, `reads` and `hints` use the space that was reserved for the grant of a
+ * seventh arbiter. No release ever used that space, and every release ignores unknown bits. */
 enum {
 	READS_AHEAD = 1,   /* format 2, with decisions ahead */
-	READS_CUT_OFF = 2, /* the hellos of a node that has lost an arbiter; it sends them, too */
+	READS_CUT_OFF = 2, /* hellos for a lost arbiter; the writer also sends them */
 
 	HINT_UNABLE = 0xff, /* enum unable */
 	HINT_COLD = 0x100,  /* the node has not had quorum since its corosync started */
@@ -125,7 +124,7 @@ static inline bool slot_only_claims(const struct slot *s)
 	return s->order.claim != s->order.start;
 }
 
-/* Are a and b the same block of one slot?  Arbiters have sequences of their own. */
+/* Are a and b the same block of one slot? Sequences cannot be compared across arbiters. */
 static inline bool slot_same_block(const struct slot *a, const struct slot *b)
 {
 	return a->node_id == b->node_id && a->incarnation == b->incarnation &&
@@ -140,12 +139,12 @@ struct slot_read {
 	struct slot slot;
 };
 
-/* The disk's header as the core needs it. */
+/* What the core needs from an arbiter's header. */
 struct disk_facts {
 	uint8_t uuid[UUID_SIZE];
-	uint32_t slot_count;	/* slots of the geometry */
-	struct timings timings; /* the cluster's at init; they count for a slot without timings */
-	struct slot_map map;	/* initial */
+	uint32_t slot_count;	/* how many slots the arbiter has */
+	struct timings timings; /* as configured at disk init; used for a slot without times */
+	struct slot_map map;	/* as written by disk init */
 };
 
 #endif

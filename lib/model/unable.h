@@ -4,7 +4,7 @@
 #define QARB_MODEL_UNABLE_H
 
 enum unable {
-	UNABLE_NO = 0, /* it can, or nothing is known */
+	UNABLE_NO = 0, /* the node can run resources, or nothing is known */
 	UNABLE_STANDBY,
 	UNABLE_MAINTENANCE,
 	UNABLE_SHUTDOWN,

@@ -6,11 +6,11 @@
 /* How long the voter sleeps when nothing at all is due. */
 enum { VOTE_IDLE_MS = 1000 };
 
-/* Totem gives a new ring the highest sequence that its members know, and this much more. */
+/* Totem gives a new ring the highest sequence that its members know, plus this step. */
 enum { VOTE_RING_STEP = 4 };
 
-/* If a "no" has followed an unconfirmed yes, one ring test shows that the yes has come back. The
- * "no" is polled again, and the second test shows that the quorum has followed it. */
+/* If a "no" has followed an unconfirmed yes, the first ring test shows that the queued yes has been
+ * delivered. The "no" is then polled again, and the second test shows that it has taken effect. */
 enum { VOTE_CONFIRMATIONS = 2 };
 
 static struct voter_order order_poll(enum answer answer, bool forced_no,
@@ -33,9 +33,9 @@ static struct voter_order order_poll(enum answer answer, bool forced_no,
 	return o;
 }
 
-/* The publication is a "no" for an earlier ring, but the last poll was a yes. So this process stood
- * still in the meantime, and each new ring may have let that yes count for longer. */
-static bool undelivered(const struct publication *p, const struct voter_state *s)
+/* Is the publication a "no" for an earlier ring, although the last poll was a yes? Then the voter
+ * was stalled, and each new ring may have prolonged that yes. */
+static bool no_was_missed(const struct publication *p, const struct voter_state *s)
 {
 	return p->answer == ANSWER_NO && p->host_life == s->host_life && !ring_none(&p->ring) &&
 	       s->polled_answer == ANSWER_YES && RULE(a_missed_no_is_polled);
@@ -48,9 +48,9 @@ static bool decided_ahead(const struct publication *p, const struct voter_state 
 	       members_same(&p->next, &s->members);
 }
 
-/* The deciding process has published nothing for this corosync in all that time. It may have been
- * stopped before it learned of this corosync, while votequorum counts the yes of a dead daemon. */
-static bool unguided(const struct voter_state *s, uint64_t now_ms)
+/* Has the decider failed to publish anything for this corosync instance in time? It may have been
+ * stopped before it learned of this instance, while votequorum counts the yes of a dead daemon. */
+static bool is_unguided(const struct voter_state *s, uint64_t now_ms)
 {
 	return now_ms >= s->unguided_ms && RULE(an_unguided_voter_says_no);
 }
@@ -69,12 +69,11 @@ struct voter_order vote_judge(const struct publication *p, const struct voter_st
 
 	if (s->host_life == 0 || !s->registered || ring_none(&s->ring))
 		return o;
-	/* A publication for another corosync or another ring decides nothing here. The deciding
-	 * process learns of the new ring in the same way as the voter, and will publish for it.
-	 * Until then the new ring is undecided, and its wait ends with the hold of the last
-	 * publication. */
+	/* A publication for another corosync instance or another ring does not apply. The decider
+	 * learns of the new ring as the voter does, and will publish for it. Until then the voter
+	 * stays silent, at most until the lease of the last publication ends. */
 	if (p->host_life != s->host_life || !ring_same(&p->ring, &s->ring)) {
-		if (undelivered(p, s) || (p->host_life != s->host_life && unguided(s, now_ms)))
+		if (no_was_missed(p, s) || (p->host_life != s->host_life && is_unguided(s, now_ms)))
 			return order_poll(ANSWER_NO, true, p, s, now_ms);
 		if (p->host_life != s->host_life && now_ms < s->unguided_ms)
 			o.again_ms = s->unguided_ms;
@@ -98,14 +97,14 @@ struct voter_order vote_judge(const struct publication *p, const struct voter_st
 }
 
 /* Would the other nodes wait long enough, if this yes were queued and the node then fell silent? */
-static bool covered(const struct publication *p, uint64_t now_ms)
+static bool yes_is_covered(const struct publication *p, uint64_t now_ms)
 {
 	return now_ms + p->turn_on_ms <= p->until_ms;
 }
 
 bool vote_needs_test(const struct publication *p, const struct voter_state *s, uint64_t now_ms)
 {
-	return !s->asks_cover || covered(p, now_ms);
+	return !s->asks_cover || yes_is_covered(p, now_ms);
 }
 
 struct voter_order vote_turn_on(const struct publication *p, struct voter_state *s,
@@ -119,7 +118,7 @@ struct voter_order vote_turn_on(const struct publication *p, struct voter_state 
 		return order_poll(ANSWER_YES, false, p, s, now_ms);
 	}
 	if (test == RING_TEST_PASSED || !RULE(a_yes_waits_for_the_ring)) {
-		if (covered(p, now_ms)) {
+		if (yes_is_covered(p, now_ms)) {
 			s->unconfirmed = VOTE_CONFIRMATIONS;
 			s->asks_cover = s->polled = false;
 			return order_poll(ANSWER_YES, false, p, s, now_ms);
@@ -127,15 +126,17 @@ struct voter_order vote_turn_on(const struct publication *p, struct voter_state 
 		s->polled = s->polled && s->asks_cover;
 		s->asks_cover = true;
 	}
-	/* The device must stay alive, or the next ring does not wait for it. */
+	/* Keep polling. Otherwise the device counts as dead, and the next ring does not wait for
+	 * it. */
 	o = order_poll(ANSWER_NO, true, p, s, now_ms);
 	if (o.again_ms > p->until_ms)
 		o.again_ms = p->until_ms;
 	return o;
 }
 
-/* If votequorum's timer ended while the yes was on its way, that yes has turned the vote on. The
- * timer runs for three times repeat_ms after a poll. Without such a poll, its end is not known. */
+/* If votequorum's timer expired while the yes was in flight, that yes has turned the vote on. The
+ * timer runs for three times repeat_ms after a poll. Without an earlier poll, its expiry is
+ * unknown. */
 void vote_yes_returned(const struct publication *p, struct voter_state *s, uint64_t start_ms,
 		       uint64_t end_ms)
 {

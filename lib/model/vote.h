@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: what the deciding process publishes for the voter, and how the voter judges it. The
- * judgement is pure, so that the simulator runs the same code (doc/protocol.md section 5, One
- * poller). Times are CLOCK_BOOTTIME milliseconds of this node.
+ * model: what the decider publishes for the voter, and how the voter derives its polls from that
+ * (doc/protocol.md#polling). The functions are pure, so the simulator runs the same code. Times are
+ * CLOCK_BOOTTIME milliseconds of this node.
  */
 #ifndef QARB_MODEL_VOTE_H
 #define QARB_MODEL_VOTE_H
@@ -16,21 +16,22 @@ enum answer {
 };
 
 struct publication {
-	uint64_t generation; /* grows by one with each change of answer, ring or host life */
+	uint64_t generation; /* grows with each change of answer, ring or corosync instance */
 	enum answer answer;
 	struct ring_id ring; /* the ring that was decided */
-	uint64_t host_life;  /* of the corosync that was decided for */
-	uint64_t until_ms;   /* of a yes or a silence: from then on poll "no"; unused for a no */
-	uint32_t poll_ms;    /* P */
+	uint64_t host_life;  /* the corosync instance for which it was decided */
+	uint64_t until_ms;   /* when a yes or a silence turns into "no"; unused for a no */
+	uint32_t poll_ms;    /* how long a poll may take */
 	uint32_t repeat_ms;  /* polls of one answer are at most this far apart (timeout / 3) */
 	/* A yes also holds in a later ring of exactly these members; empty: in no other ring. */
 	struct members next;
 	uint32_t ahead_ms; /* how long it is useful to poll for that ring before it forms */
-	/* A yes may turn the vote on only while this much of the hold is left (core/cover.c). */
+	/* A yes may turn the vote on only while this much of the lease is left
+	 * (core/vote/cover.c). */
 	uint32_t turn_on_ms;
 };
 
-/* Does the ring carry messages? */
+/* Does the ring deliver messages? */
 enum ring_test {
 	RING_TEST_WAIT,	  /* not known yet */
 	RING_TEST_SYNC,	  /* corosync is in the synchronisation of a new ring */
@@ -39,42 +40,42 @@ enum ring_test {
 
 /* What the voter knows about its own corosync connection and polls. */
 struct voter_state {
-	uint64_t host_life;	/* 0: not connected */
-	bool registered;	/* device registered */
-	struct ring_id ring;	/* votequorum's newest */
-	struct members members; /* of that ring */
-	bool polled; /* at least one poll on this connection and ring since `host_life` */
+	uint64_t host_life;	    /* 0: not connected */
+	bool registered;	    /* device registered */
+	struct ring_id ring;	    /* votequorum's newest */
+	struct members members;	    /* of that ring */
+	bool polled;		    /* there was a poll on this connection in this ring */
 	uint64_t polled_generation; /* of the last poll that returned */
-	enum answer polled_answer;  /* of it */
-	uint64_t polled_ms;	    /* when it started */
-	bool forced_no; /* that poll was the voter's own "no", not the publication's answer */
+	enum answer polled_answer;  /* of that poll */
+	uint64_t polled_ms;	    /* when that poll started */
+	bool forced_no;		    /* the voter polled "no" on its own, not from the publication */
 	/* If there is no publication for this corosync by then, the voter polls "no" on its own. */
 	uint64_t unguided_ms;
 	bool asks_cover; /* a yes waits for a publication with a shorter `turn_on_ms` */
-	/* A yes has turned the vote on, and may still be in votequorum's queue: the number of ring
-	 * tests that must pass. */
+	/* The number of ring tests that must still pass. Not 0 while a yes that turned the vote on
+	 * may still be in votequorum's queue. */
 	uint32_t unconfirmed;
 };
 
 struct voter_order {
 	enum answer answer; /* SILENT: nothing to poll now */
-	bool forced_no;	    /* the voter's own: hold passed, wrong ring, decider gone */
-	uint64_t again_ms;  /* judge again at this time at the latest */
+	bool forced_no;	    /* not from the publication: lease expired, wrong ring, or no decider */
+	uint64_t again_ms;  /* call vote_judge() again no later than this */
 };
 
-/* returns: unguided_ms of a voter that started at start_ms and is connected now. A predecessor's
- * vote ends at most a hold after that start, and the deciding process gets poll_ms to learn of
- * the connection. */
+/* The unguided_ms of a voter that started at start_ms and has just connected. A predecessor's vote
+ * ends at most one lease after that start, and the decider gets poll_ms to learn of the
+ * connection. */
 uint64_t vote_unguided_ms(uint64_t start_ms, uint32_t hold_ms, uint64_t now_ms, uint32_t poll_ms);
 
-/* What to poll now.  in: the publication as just read, own state, the time.
- * If vote_turn_on() does not follow, the caller clears `asks_cover`. */
+/* What to poll now, given the publication as just read. Unless vote_turn_on() follows, the caller
+ * clears `asks_cover`. */
 struct voter_order vote_judge(const struct publication *p, const struct voter_state *s,
 			      uint64_t now_ms);
 
-/* vote_judge() has ordered a yes, and votequorum does not count the vote now. Such a poll is a
- * message of votequorum to itself, which must not be left waiting in a broken ring.
- * in: test, from a ring test if vote_needs_test(), otherwise RING_TEST_WAIT.
+/* Call this when vote_judge() has ordered a yes that votequorum does not count yet. Such a poll
+ * makes votequorum send a message to itself, which must not stay queued in a broken ring. `test` is
+ * the result of a ring test if vote_needs_test(), and otherwise RING_TEST_WAIT.
  * returns: the yes, or what to poll in its place. */
 struct voter_order vote_turn_on(const struct publication *p, struct voter_state *s,
 				enum ring_test test, uint64_t now_ms);
@@ -89,18 +90,17 @@ void vote_confirmed(struct voter_state *s);
 /* For the report of each poll: is the voter turning the vote on? */
 bool vote_turning_on(const struct voter_state *s);
 
-/* May the voter poll a yes now for the ring that is expected next, before votequorum names it? Only
- * if this node is alone in the decision. The id of a ring does not name its members, but one node
- * cannot be in two rings.
- * out: ring, on true. */
+/* May the voter poll a yes now for the expected next ring, before votequorum announces it? Only if
+ * that ring consists of this node alone. A ring's id does not name its members, but one node cannot
+ * be in two rings.
+ * out: ring, if the result is true. */
 bool vote_ahead(const struct publication *p, const struct voter_state *s, uint64_t now_ms,
 		struct ring_id *ring);
 
-/* A poll with a yes returned at end_ms. Must a "no" follow at once, because the hold passed or
- * the answer changed in the meantime?
- * in: p, the publication as read again after the return. A poll that merely took long is
- * judged by the hold in force now. Otherwise a "no" would briefly end the quorum of a node
- * that serves alone. */
+/* A poll of yes returned at end_ms. Must a "no" follow at once, because the lease has expired or
+ * the answer has changed meanwhile? p is the publication as read again after the poll, so that a
+ * slow poll is checked against the renewed lease. Otherwise a "no" would briefly end the quorum of
+ * a node that serves alone. */
 bool vote_overran(const struct publication *p, uint64_t end_ms);
 
 #endif

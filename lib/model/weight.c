@@ -41,7 +41,7 @@ enum rc weight_table_set(struct weight_table *t, const char *name, uint32_t weig
 	if (!weight_name_valid(name) ||
 	    (lease_ms != 0 && (lease_ms < WEIGHT_TTL_MS_MIN || lease_ms > WEIGHT_TTL_MS_MAX)))
 		return RC_BADVALUE;
-	/* An expired lease must not take the place of a new one. */
+	/* An expired weight must not keep a new one out of the table. */
 	while (weight_table_expire(t, now_ms, &gone))
 		;
 	at = weight_table_find(t, name);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: weights of what runs on this node. Each agent reports the weight of its own instance. A
- * weight expires automatically unless the agent reports it again. This is a plain copy without
- * pointers, and the caller passes the time.
+ * model: the weights of the resources on this node. Each agent reports the weight of its instance.
+ * A weight expires unless the agent reports it again. The table has no pointers, and the caller
+ * passes the time.
  */
 #ifndef QARB_MODEL_WEIGHT_H
 #define QARB_MODEL_WEIGHT_H
@@ -30,20 +30,20 @@ struct weight_table {
 	struct weight_entry lease[WEIGHTS_MAX];
 };
 
-/* May an instance be called so?  1 to NAME_SIZE - 1 bytes, no blanks or control characters. */
+/* A valid name has 1 to NAME_SIZE - 1 bytes, and no blanks or control characters. */
 bool weight_name_valid(const char *name);
-/* Set or renew a weight. The last call counts, even if the new lease ends earlier.
- * in: lease_ms, 0: without end.
- * returns: RC_OK | RC_BADVALUE: name or lease_ms | RC_TOOSMALL: WEIGHTS_MAX instances are held. */
+/* Set or renew a weight. It expires after lease_ms, or never if that is 0. The last call counts,
+ * even if it makes the weight expire earlier.
+ * returns: RC_OK; RC_BADVALUE for a bad name or lease_ms; RC_TOOSMALL if the table is full. */
 RC_MUST_CHECK enum rc weight_table_set(struct weight_table *t, const char *name, uint32_t weight,
 				       uint32_t lease_ms, uint64_t now_ms);
-/* returns: whether it was there. */
+/* returns: whether the name was in the table. */
 bool weight_table_clear(struct weight_table *t, const char *name);
-/* Remove one lease that has expired. out: gone, its last content. returns: false if none has. */
+/* Remove one expired weight and copy it to `gone`. returns: false if none has expired. */
 bool weight_table_expire(struct weight_table *t, uint64_t now_ms, struct weight_entry *gone);
 /* The sum of the weights in force; UINT32_MAX if it is more. */
 uint32_t weight_table_sum(const struct weight_table *t, uint64_t now_ms);
-/* When the next lease expires; UINT64_MAX: none will. */
+/* When the next weight expires; UINT64_MAX if none will. */
 uint64_t weight_table_deadline_ms(const struct weight_table *t);
 
 #endif

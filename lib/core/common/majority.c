@@ -2,8 +2,8 @@
 /* core: how many arbiters are enough (doc/protocol.md#arbiters). */
 #include "core/common/common.h"
 
-/* The first value says which arbiters belong together. Until a value is agreed on, all arbiters are
- * needed. Otherwise two nodes with different lists could each agree on a first value. */
+/* The first value records which arbiters belong together. Until a value is agreed on, all arbiters
+ * are needed. Otherwise two nodes with different lists could each agree on a first value. */
 bool majority_needs_all(const struct arb *a)
 {
 	return several_arbiters(a) && !a->agreed && RULE(the_first_value_needs_all);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: evictions (doc/protocol.md section 8), from the first sign that a node must be evicted to
+ * core: evictions (doc/protocol.md#eviction), from the first sign that a node must be evicted to
  * the end of the order.
  *
- * The fence bridge gets an order only after a complete round has written the poison into the own
+ * The fence bridge gets an order only after a complete round has written the poison to this node's
  * slot. The record must survive this daemon (S3), and the other evictors must see which node
  * requests the eviction.
  */
@@ -14,7 +14,7 @@
 /* The bridge has this long after its deadline to report the result. */
 enum { DEADLINE_GRACE_MS = 5000 };
 
-/* ---- what is remembered of slots ---- */
+/* ---- watching the slots ---- */
 
 static void watch_defiance(struct arb *a, uint8_t i)
 {
@@ -25,10 +25,9 @@ static void watch_defiance(struct arb *a, uint8_t i)
 				    ? a->reg.accept_ms
 				    : max_u64(a->reg.accept_ms, p->back_ms);
 
-	/* A node that does not know the grant is not disobedient. Nor is a revoked node that
-	 * still shows its old cast: it may wait for its ring's decision while the counted time
-	 * runs. Nor is a daemon that restarted or stood still, until it knows that its vote is no
-	 * longer counted. */
+	/* A node gets its takeover time to learn of the grant and to end its old cast. That time
+	 * begins again when its daemon restarts or resumes after a stall. A revocation does not
+	 * count, because the node may still be waiting for the decision on its ring. */
 	if (!a->reg.accepted_valid || g->set == 0 || (g->set & slot_bit(i)) != 0 ||
 	    s->state != SLOT_RUNNING || s->cast != CAST_GRANT ||
 	    number_compare(&s->cast_number, &g->number) >= 0 ||
@@ -45,14 +44,14 @@ static void watch_defiance(struct arb *a, uint8_t i)
 static void watch_slot(struct arb *a, uint8_t i)
 {
 	struct peer *p = &a->peer[i];
-	/* What this node did not watch, or found only after a pause in reading, may be old. */
+	/* A block that was found after a pause in reading may be outdated. */
 	bool watched = (a->round.unseen_ms == 0 && p->unseen_ms == 0) ||
 		       !RULE(only_watched_time_counts);
 	bool unfit = a->policy.evict_on_score && a->fit && !p->slot.fit && peer_live(a, i) &&
 		     watched && members_contain(&a->view.members, p->slot.node_id);
 
-	/* Only a node that passed its checks in this incarnation can become unfit. Otherwise a node
-	 * that still lacks something would be fenced after each boot. */
+	/* Only a node that has passed its checks in this incarnation can become unfit. Otherwise a
+	 * node with a lasting fault would be fenced after each boot. */
 	if (fitness_proven(p->slot.fit, p->slot.score, p->slot.score_max))
 		p->fit_incarnation = p->slot.incarnation;
 	unfit = unfit && p->fit_incarnation == p->slot.incarnation;
@@ -79,8 +78,8 @@ static void log_result(struct step *st, const struct eviction *e, enum note_id i
 		 id == NOTE_EVICT_DONE ? st->a->now_ms - e->ordered_ms : e->attempts);
 }
 
-/* The order has ended for this daemon. It stays on the list as withdrawn until the bridge has
- * ended it, too. */
+/* End the order for this daemon. It stays on the bridge's list, marked as withdrawn, until the
+ * bridge has ended it too. */
 static void end_eviction(struct step *st, struct eviction *e, enum evict_progress progress)
 {
 	e->progress = progress;
@@ -92,8 +91,7 @@ static void end_eviction(struct step *st, struct eviction *e, enum evict_progres
 					       : NOTE_EVICT_WITHDRAWN);
 }
 
-/* Take the order off the bridge's list. Its place keeps what status shows until the place is
- * needed. */
+/* Take the order off the bridge's list. Its entry stays for status until it is reused. */
 static void remove_order(struct step *st, struct eviction *e)
 {
 	struct arb *a = st->a;
@@ -107,8 +105,9 @@ static void remove_order(struct step *st, struct eviction *e)
 	action->u.evict.place = (uint32_t)(e - a->evictor.eviction);
 }
 
-/* returns: the place for an order, an earlier one of the same eviction first; NULL: none. */
-static struct eviction *place_for(struct evictor *v, uint32_t node_id, uint64_t incarnation)
+/* The entry for a new order: that of an earlier order for the same incarnation, or else the oldest
+ * free one. NULL if there is none. */
+static struct eviction *entry_for(struct evictor *v, uint32_t node_id, uint64_t incarnation)
 {
 	struct eviction *best = NULL;
 
@@ -128,7 +127,7 @@ static void order_eviction(struct step *st, const struct target *t, enum evict_w
 {
 	struct arb *a = st->a;
 	struct evictor *v = &a->evictor;
-	struct eviction *e = place_for(v, t->node_id, t->incarnation);
+	struct eviction *e = entry_for(v, t->node_id, t->incarnation);
 
 	if (e == NULL)
 		return;
@@ -157,9 +156,9 @@ static bool target_moved_on(const struct peer *p, const struct eviction *e)
 	return p->slot.state == SLOT_LEAVING && RULE(only_running_nodes_are_evicted);
 }
 
-/* Must the order be withdrawn? Reasons are the target's next incarnation or its shutdown, the loss
- * of the vote, and maintenance mode unless the fencer is working on the request. Before the fencer
- * is asked, a new ring and Pacemaker's shutdown of the target count, too. */
+/* An order is withdrawn if the target restarts or shuts down, if this node loses the vote, or in
+ * maintenance mode unless the fencer is working on the request. Until the fencer has been asked, a
+ * new ring or a Pacemaker shutdown on the target withdraws the order too. */
 static bool must_withdraw(const struct arb *a, const struct eviction *e)
 {
 	const struct node_facts *n = gate_facts(a, e->order.node_id);
@@ -177,7 +176,7 @@ static bool must_withdraw(const struct arb *a, const struct eviction *e)
 		return true;
 	if (asked)
 		return false;
-	/* Between two rings the node may have come back with a new incarnation: judge it anew. */
+	/* The node may have restarted between the two rings, so it must be checked again. */
 	if (e->order.why != EVICT_ADMIN && e->ordered_ms <= a->view_ms)
 		return true;
 	/* A node that has left the ring is fenced by Pacemaker. */
@@ -231,7 +230,7 @@ void evict_run(struct step *st)
 	}
 }
 
-/* ---- who is due ---- */
+/* ---- which evictions are due ---- */
 
 static struct blocked *blocked_entry(struct evictor *v, uint32_t node_id)
 {
@@ -261,7 +260,7 @@ static void record_blocked(struct step *st, const struct target *t, enum evict_w
 	h->incarnation = t->incarnation;
 	h->why = why;
 	h->gate = gate;
-	/* The orders of this node have notes of their own. */
+	/* This node's own orders are logged elsewhere. */
 	if (gate != EVICT_GATE_FENCING && gate != EVICT_GATE_TWICE)
 		step_log(st, NOTE_EVICT_HELD, t->node_id, (uint64_t)why, (uint64_t)gate);
 }
@@ -288,15 +287,15 @@ static void consider_eviction(struct step *st, uint32_t node_id)
 	enum evict_gate gate;
 
 	gate_survey(a, node_id, &t);
-	/* The last complete round is too old to judge by: an eviction that was held up still is. */
+	/* The last complete round is too old for a decision. A blocked eviction stays blocked. */
 	if (a->policy.evict && !t.fresh)
 		return;
 	if (!a->policy.evict || !gate_due(&t, &why)) {
 		clear_blocked(a, node_id);
 		return;
 	}
-	/* Do not report these evictions as held up. A node that left or never ran gives no reason.
-	 * A dead node that is no member is fenced by Pacemaker. */
+	/* Do not report these as blocked. There is no reason to evict a node that has shut down or
+	 * never ran, and Pacemaker fences a dead node that is not a member. */
 	if ((t.state != SLOT_RUNNING && RULE(only_running_nodes_are_evicted)) ||
 	    (why == EVICT_DEAD && !members_contain(&a->view.members, node_id) &&
 	     RULE(only_members_are_evicted))) {
@@ -362,7 +361,7 @@ void evict_round(struct step *st)
 	}
 }
 
-/* ---- news from outside ---- */
+/* ---- events from the fence bridge and the administrator ---- */
 
 void evict_bridge(struct step *st, const struct bridge_facts *f)
 {

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: what forbids an eviction (doc/protocol.md section 8). Each condition is judged anew from
- * the last complete reads and from the facts that the fence bridge reported. Nothing is remembered.
+ * core: what forbids an eviction (doc/protocol.md#eviction). This file keeps no state. It evaluates
+ * each condition from the last complete round and from the facts that the fence bridge reported.
  */
 #include <string.h>
 
 #include "core/evict/evict.h"
 
-/* Pacemaker's fencing history has whole seconds. */
+/* Pacemaker's fencing history has a resolution of one second. */
 enum { FENCED_SLACK_MS = 2000 };
-/* The bridge of a dead evictor starts no attempt once the daemon's last answer is two syncs old. */
+/* A fence bridge starts no new attempt once its daemon has not answered for BRIDGE_STALE_MS. */
 enum { AUTHOR_GRACE_MS = 3000 };
 
 bool eviction_is_open(const struct eviction *e)
@@ -29,15 +29,15 @@ const struct node_facts *gate_facts(const struct arb *a, uint32_t node_id)
 	return NULL;
 }
 
-/* Has this node written its slot? A slot that was given to the node shows the last block of its
- * former owner until then. That block says nothing about this node. */
+/* Has the node written its slot yet? Until then a reassigned slot shows the last block of its
+ * former owner. */
 static bool has_written(const struct arb *a, uint8_t slot_index, uint32_t node_id)
 {
 	return a->peer[slot_index].slot.node_id == node_id || !RULE(only_own_blocks_count);
 }
 
-/* If the dead nodes of the ring have more votes than the live ones, this side may have
- * lost the disk. */
+/* If the dead members of the ring have more votes than the live ones, the fault may be on this
+ * node's side of the disk. */
 static bool dead_outweigh_live(const struct arb *a)
 {
 	const struct members *m = &a->view.members;
@@ -50,8 +50,8 @@ static bool dead_outweigh_live(const struct arb *a)
 		if (k == SLOT_NONE || !a->peer[k].read || !has_written(a, k, m->node_id[i]) ||
 		    a->peer[k].slot.state == SLOT_NEVER)
 			continue;
-		/* A node that was not read recently does not count as live. After a pause in
-		 * reading, a block that is found may be as old as the pause. */
+		/* A node counts as live only if its last block is recent. A block that was found
+		 * after a pause in reading may be as old as that pause. */
 		if (k == a->own_slot ||
 		    a->now_ms + a->peer[k].unseen_ms < a->peer[k].first_end_ms + a->policy.dead_ms)
 			live += node_votes(a, m->node_id[i]);
@@ -89,15 +89,16 @@ static uint64_t written_ms(const struct peer *p)
 		       : p->first_end_ms - min_u64(p->unseen_ms, p->first_end_ms);
 }
 
-/* A silent slot may only mean that the node lacks its arbiters. An earlier release does not say
- * so, and may be late for that reason as well. */
+/* A silent slot may only mean that the node has lost its arbiters. Such a node reports that in
+ * hellos. A node with an earlier release sends no such hellos, so it gets the time after a shared
+ * outage in any case. */
 static void survey_answers(const struct arb *a, const struct peer *p, uint64_t need_ms,
 			   struct target *t)
 {
 	enum cut_off evict = a->policy.evict_cut_off;
 	bool answers = p->cut_off_ms != 0 &&
 		       a->now_ms < p->cut_off_ms + HELLO_INTERVAL_MS + need_ms;
-	/* A disk that only pauses while the witnesses are away is not lost. */
+	/* A short stall of the disk while the witnesses are away does not count as a lost disk. */
 	bool lost_disk = p->disk_lost_ms != 0 && p->cut_off_ms <= p->disk_lost_ms + HELLO_GAP_MS &&
 			 a->now_ms >= p->disk_since_ms + need_ms / 2;
 
@@ -115,8 +116,9 @@ static void survey_slot(const struct arb *a, uint8_t i, struct target *t)
 	uint64_t need_ms = max_u64(policy->evict_after_ms, takeover_ms);
 	uint64_t silent_ms = p->heard_ms;
 
-	/* A node that only pauses is a member until totem gives it up, and then Pacemaker fences
-	 * it. dead_ms covers the time between its last block and the start of the pause. */
+	/* A stalled node stays a member until totem drops it, and then Pacemaker fences it. So wait
+	 * for totem, and for dead_ms more: the stall may have begun that long after the last
+	 * block. */
 	if (RULE(totem_gives_up_first))
 		need_ms = max_u64(need_ms, timing_evict_earliest_ms(policy));
 	survey_answers(a, p, need_ms, t);
@@ -125,11 +127,11 @@ static void survey_slot(const struct arb *a, uint8_t i, struct target *t)
 	t->incarnation = p->slot.incarnation;
 	t->state = p->slot.state;
 	t->outweighed = dead_outweigh_live(a);
-	/* A member may have restarted between two rings of the same nodes. Before its silence
-	 * counts, it gets the time to take over its slot, which may be its takeover time. */
+	/* A member may have restarted between two rings of the same nodes. It may need its takeover
+	 * time to take over its slot, so its silence counts only after that. */
 	if (written_ms(p) < a->view_ms && RULE(members_have_time_to_start))
 		silent_ms = max_u64(silent_ms, a->view_ms + takeover_ms + policy->dead_ms);
-	/* heard_ms leaves out the time in which this node did not read: that silence
+	/* heard_ms excludes the time in which this node did not read, because silence in that time
 	 * proves nothing. */
 	if (a->now_ms >= silent_ms + need_ms) {
 		t->silent = true;
@@ -140,7 +142,7 @@ static void survey_slot(const struct arb *a, uint8_t i, struct target *t)
 		t->defying = true;
 		t->due_ms = max_u64(t->due_ms, p->first_end_ms);
 	}
-	/* The other node may not have noticed yet that this one is no fitter. */
+	/* This node may have the same failure, and not have noticed it yet. */
 	need_ms = max_u64(policy->evict_after_ms, fitness_patience_ms(a));
 	if (p->unfit_since_ms != 0 && a->now_ms >= p->unfit_since_ms + need_ms) {
 		t->unfit = true;
@@ -165,8 +167,8 @@ void gate_survey(const struct arb *a, uint32_t node_id, struct target *t)
 		    !RULE(the_evictor_reads_its_arbiters));
 	if (t->fresh && has_written(a, k, node_id))
 		survey_slot(a, k, t);
-	/* If the node came back after its last block, it has a new life that was not seen yet. That
-	 * life needs time to start. */
+	/* If the node rejoined after its last block, it has a new incarnation that was not seen yet
+	 * and needs time to start. */
 	t->ran = t->incarnation != 0 && p->ran_incarnation == t->incarnation &&
 		 (written_ms(p) >= p->joined_ms || !RULE(members_have_time_to_start));
 	t->other_evicts = other_evicts(a, node_id, t->incarnation);
@@ -202,7 +204,7 @@ static bool is_elected(const struct arb *a, const struct target *t)
 	return a->now_ms >= t->due_ms + rank * EVICT_TAKEOVER_MS;
 }
 
-/* Gates of this node itself and of what it reads. */
+/* The gates that depend on this node's state and on the slots. */
 static enum evict_gate check_local(const struct arb *a, const struct target *t, enum evict_why why)
 {
 	bool in_ring = members_contain(&a->view.members, t->node_id);
@@ -265,7 +267,7 @@ static enum evict_gate check_fencing(const struct arb *a, const struct target *t
 	return EVICT_GATE_OPEN;
 }
 
-/* Gates of what the bridge reported of Pacemaker. */
+/* The gates that depend on what the bridge reported about Pacemaker. */
 static enum evict_gate check_pacemaker(const struct arb *a, const struct target *t)
 {
 	const struct bridge_facts *f = &a->evictor.facts;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the node that loses (doc/protocol.md section 9): its own poison, the loss of its vote, and
- * how long its watchdog may be fed.
+ * core: self-fencing (doc/protocol.md#self-fencing). What this node does when it is poisoned or
+ * loses its vote, and how long its watchdog may be fed.
  */
 #include "core/evict/evict.h"
 
@@ -60,9 +60,9 @@ static bool is_loss(enum vote_reason reason)
 	return false;
 }
 
-/* This node was fit, is not any more, and other nodes are: on_loss applies, too. If all nodes have
- * the same failure, such as a router that reboots, each of them notices it at its own time. So wait
- * for the others first. */
+/* on_loss also applies if this node has become unfit while other nodes are fit. But all nodes may
+ * have the same failure, such as a rebooting router, and notice it at different times. So wait for
+ * the other nodes first. */
 static void self_policy_fitness(struct step *st)
 {
 	struct arb *a = st->a;
@@ -83,7 +83,7 @@ void self_policy_run(struct step *st)
 	struct arb *a = st->a;
 	struct evictor *v = &a->evictor;
 
-	/* When corosync ended, its partition ended as well: there is nothing left to give up. */
+	/* Without corosync, and during a shutdown, there is no vote to lose. */
 	if (a->host_life == 0 || a->leaving) {
 		v->held_vote = false;
 		v->lost_ms = 0;
@@ -100,7 +100,7 @@ void self_policy_run(struct step *st)
 		return;
 	if (v->lost_ms == 0)
 		v->lost_ms = max_u64(a->now_ms, 1);
-	/* The other nodes need dead_ms to find this one dead. */
+	/* The other nodes need dead_ms to declare this node dead. */
 	if (v->acted || a->now_ms < v->lost_ms + a->policy.dead_ms ||
 	    !RULE(a_lost_vote_has_consequences))
 		return;
@@ -118,8 +118,8 @@ uint64_t arb_alive_until_ms(const struct arb *a)
 	if ((a->evictor.poisoned && a->policy.on_poison == SELF_REBOOT) ||
 	    !majority_is(a, ARBITER_USABLE) || a->round.complete_begin_ms == 0)
 		return 0;
-	/* The first block only claims a start. Other nodes may take it for an earlier start's
-	 * claim, and this node for silent. */
+	/* The first block only claims a start number. Other nodes may mistake it for the claim of
+	 * an earlier start, and consider this node silent. */
 	if (several_arbiters(a) && a->round.own.beats < 2)
 		return 0;
 	return a->round.complete_begin_ms + lease_ms(a);
@@ -136,8 +136,8 @@ bool arb_brief(const struct arb *a)
 	       r->written.timings.hold_ms <= normal_ms && majority_is(a, ARBITER_UP_TO_DATE);
 }
 
-/* Before the first own round nobody knows what the predecessor's slot publishes. After a failed
- * write nobody knows what the own slot publishes until it was read. */
+/* What the slot publishes is unknown before this daemon's first round, and after a failed write
+ * until the slot has been read. */
 bool arb_unwatched(const struct arb *a)
 {
 	const struct round *r = &a->round;

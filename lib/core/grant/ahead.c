@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the decision ahead (doc/protocol.md section 14). Once all nodes that will be missing have
- * certainly stopped, the remaining nodes agree on their next ring before totem has formed it. So
- * corosync's sync does not have to wait for the vote.
+ * core: the decision ahead (doc/protocol.md#deciding-ahead). Once all silent nodes have certainly
+ * stopped, the remaining nodes agree on their next ring before totem has formed it. So corosync's
+ * sync does not have to wait for the vote.
  *
- * The leader decides in two steps. The grant of the present ring stands all the time.
+ * The leader decides in two steps. The present ring keeps its grant throughout.
  *
  * 1. Narrowing: the set becomes the remaining nodes, and the silent ones become pending. No node
- *    casts by this grant. The holders go on under the older number until no node is pending.
+ * casts by this grant. The holders keep the older number until no node is pending.
  * 2. Ahead: the set stays the same, and no node is pending. The vote now also holds in a later ring
- *    whose members are exactly the nodes of the set.
+ * whose members are exactly the nodes of the set.
  *
- * When a silent node is back, the leader first withdraws the decision and adds the node later,
+ * When a silent node returns, the leader first withdraws the decision and adds the node later,
  * because a holder may already have entered the next ring.
  */
 #include "core/grant/grant.h"
@@ -44,7 +44,7 @@ bool ahead_names(const struct agreed_state *v, uint8_t slot_index, const struct 
 	       v->grant.host_life[slot_index] == host_life && decides_for(v, view);
 }
 
-/* Write the later format only when every node that may start again can read it. */
+/* A decision ahead needs block format 2. Every node of the node list must be able to read that. */
 static bool all_read_format_2(const struct arb *a)
 {
 	uint64_t used = slot_map_used(&a->map);
@@ -120,7 +120,7 @@ bool ahead_run(struct step *st, const struct contender *own)
 	}
 	if (!a->policy.poll_ahead || gone == 0 || left == 0 || own->set != left ||
 	    !choice_contends(a, own) || !all_read_format_2(a) || await_others(a, left)) {
-		/* The pending nodes may cast again: take the narrowing back as a whole. */
+		/* The pending nodes may be casting again, so undo the whole narrowing. */
 		if (v->pending == 0 || !RULE(a_narrowing_is_taken_back))
 			return false;
 		propose_ahead(st, g->set | v->pending, 0, AHEAD_NONE);
@@ -133,8 +133,7 @@ bool ahead_run(struct step *st, const struct contender *own)
 	return true;
 }
 
-/* Does every node of the decided set that does not report the new ring yet still report
- * the old one? */
+/* Are all nodes of `rest` live, and do they still report the granted ring? */
 static bool still_in_old_ring(const struct arb *a, uint64_t rest)
 {
 	for (uint8_t i = slot_first(rest); i < NODES_MAX; i = slot_next(rest, i)) {
@@ -167,8 +166,8 @@ bool ahead_grant_new_ring(struct step *st, const struct choice *c)
 	return false;
 }
 
-/* The next leader withdraws a decision ahead that still stands. If every other node has certainly
- * stopped, nobody can use the decision, and it ends here. */
+/* Normally the next leader withdraws the decision. If every other node has certainly stopped, no
+ * node can use the decision, so this node removes it. */
 bool ahead_clear(struct arb *a)
 {
 	struct grant *g = &a->round.own.value.grant;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the contending views and their ranking (doc/protocol.md section 5, Whom to grant).
+ * core: the contending views and their ranking (doc/protocol.md#whom-to-grant).
  */
 #include "core/grant/grant.h"
 
@@ -65,8 +65,8 @@ static void compare_reports(const struct arb *a, uint64_t used, struct contender
 	}
 }
 
-/* The last grant may name only a node that was the first to have its ring, and then died. Then the
- * grant of the ring before counts, because the survivors were in it. */
+/* The last grant may name only one node, which reported its ring first and then died. In that case
+ * the grant of the previous ring counts, because it names the survivors. */
 static uint64_t served_before(const struct arb *a, const struct agreed_state *last,
 			      const struct choice *c)
 {
@@ -98,7 +98,7 @@ static void add_node(const struct arb *a, struct contender *c, uint8_t i)
 		c->high = s->node_id;
 }
 
-/* A node that is not fit cannot serve either, unless no node is fit. */
+/* An unfit node cannot serve either, unless all nodes are unfit. */
 static bool can_serve(const struct arb *a, const struct contender *c, bool some_fit)
 {
 	for (uint8_t i = slot_first(c->set); i < NODES_MAX; i = slot_next(c->set, i)) {
@@ -178,17 +178,17 @@ static bool tie_prefers(const struct arb *a, const struct contender *x, const st
 	return x->low < y->low;
 }
 
-/* returns: whether x ranks above y, and the step that says so. */
+/* Does x rank above y?  out: step, the step of the ranking that decides. */
 static bool ranks_above(const struct arb *a, const struct contender *x, const struct contender *y,
 			enum rank_step *step)
 {
-	/* If only one partition has fit nodes, the next step says so. */
+	/* If only one partition has fit nodes, report fitness as the deciding step. */
 	if (x->serves != y->serves && (x->fit_votes == 0) == (y->fit_votes == 0)) {
 		*step = RANK_ABLE;
 		return x->serves;
 	}
-	/* Fit votes rank before all votes. If the same partition also has more votes, the step is
-	 * its size. */
+	/* Fit votes rank before total votes. If the same partition wins by both, report size as the
+	 * deciding step. */
 	if (x->fit_votes != y->fit_votes &&
 	    (x->votes == y->votes || (x->fit_votes > y->fit_votes) != (x->votes > y->votes))) {
 		*step = RANK_FITNESS;

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: who may get the first vote after the whole cluster was down (doc/protocol.md section 5,
- * Cold start). A node is cold until it has had quorum since its corosync started. cold_start limits
- * only a partition whose nodes are all cold, so it never holds up a cluster that runs.
+ * core: which nodes may get the first vote after the whole cluster was down
+ * (doc/protocol.md#cold-start). A node is cold until it has had quorum since its corosync started.
+ * cold_start limits only a partition whose nodes are all cold, so it never delays a running
+ * cluster.
  */
 #include "core/grant/grant.h"
 
@@ -38,7 +39,8 @@ bool cold_bars(const struct arb *a, const struct agreed_state *last, uint64_t se
 	}
 	if (a->policy.cold_start == COLD_START_LAST && (set & value_named(last)) != 0)
 		return false;
-	/* A node may have been granted the vote, and still wait for its quorum. */
+	/* A node that was just granted the vote is still cold until it has quorum. Do not bar
+	 * it. */
 	return peer_not_restarted(a, &last->grant, set & value_named(last)) == 0 &&
 	       !has_all_nodes(a, members);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: a node that is not fit gives way to one that is (doc/protocol.md section 17). Fitness
- * compares nodes. If no node is fit, none could serve better, and all go on as if they were fit.
+ * core: an unfit node yields to a fit one (doc/protocol.md#fitness). Fitness is relative: if no
+ * node is fit, none could serve better, and all continue as if they were fit.
  */
 #include "core/grant/grant.h"
 
@@ -29,8 +29,8 @@ static bool less_fit_than_peer(const struct arb *a)
 	return false;
 }
 
-/* Is the own ring quorate without the device? With lms the device has one vote less than all nodes
- * together, and with ffsplit it has one vote. */
+/* Is this node's ring quorate without the device? With lms the device has one vote less than all
+ * nodes together, and with ffsplit it has one vote. */
 static bool ring_suffices(const struct arb *a)
 {
 	uint64_t all = node_votes_total(a);
@@ -44,8 +44,8 @@ static bool ring_suffices(const struct arb *a)
 	return ring >= quorum;
 }
 
-/* In a ring that needs the device's votes all nodes keep them. If the node where Pacemaker decides
- * lost its quorum, the services of the fit nodes would stop, too. */
+/* If the ring needs the device's votes, even an unfit node keeps them. That node may be Pacemaker's
+ * DC, and if it lost quorum, the services of the fit nodes would stop too. */
 void fitness_run(struct arb *a)
 {
 	bool less_fit = less_fit_than_peer(a);

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: what a leader decides: to keep, grow, revoke or give the grant (doc/protocol.md section 5,
- * Changing and Whom to grant).
+ * core: the leader's decision to keep, grow, revoke or give the grant (doc/protocol.md#grants).
  */
 #include "core/grant/grant.h"
 
@@ -13,7 +12,7 @@ static void report_wait(struct arb *a, enum wait_kind kind, uint64_t slots, uint
 	a->leader.waiting_until_ms = until_ms;
 }
 
-/* returns: the value is a revocation in favour of w. */
+/* Is the leader's value a revocation in favour of w? */
 static bool revoked_for(const struct arb *a, const struct contender *w)
 {
 	const struct grant *g = &a->round.own.value.grant;
@@ -56,8 +55,8 @@ static bool ring_has_split(const struct arb *a, const struct choice *c, const st
 	return false;
 }
 
-/* A daemon that restarts keeps its vote (section 5). For a moment its node is neither live nor
- * available, but its grant is not touched for at most dead_ms. */
+/* A restarting daemon keeps its vote (doc/protocol.md#a-restarted-daemon). Its node is briefly
+ * neither live nor available, so leave its grant alone for up to dead_ms. */
 static bool holder_restarts(const struct arb *a)
 {
 	const struct grant *g = &a->round.own.value.grant;
@@ -73,11 +72,10 @@ static bool holder_restarts(const struct arb *a)
 	return false;
 }
 
-/* When must a wait that began at since_ms end because of corosync's sync timeout? A decision at
- * that time reaches the members of the newest ring before their silence ends, even members that had
- * the ring an interval before this node. A wait that begins in that last interval gets the rest of
- * it.
- * returns: UINT64_MAX if corosync's own wait is over already. */
+/* The latest end of a wait that began at since_ms. The decision must reach the members of the
+ * newest ring before corosync's sync timeout, even those that saw the ring one interval before this
+ * node. A wait that begins within that last interval may use the rest of it.
+ * returns: UINT64_MAX if it is already too late for the sync timeout. */
 static uint64_t sync_end_ms(const struct arb *a, uint64_t since_ms)
 {
 	const struct policy *p = &a->policy;
@@ -124,7 +122,7 @@ static bool await_time(struct arb *a, uint64_t end_ms)
 	return true;
 }
 
-/* A wait that began at since_ms ends after settle_ms, and before the newest ring's silence ends. */
+/* Wait for settle_ms after since_ms, but not past corosync's sync timeout. */
 static bool await_settling(struct arb *a, uint64_t since_ms)
 {
 	uint64_t end_ms = since_ms + a->policy.settle_ms;
@@ -132,9 +130,9 @@ static bool await_settling(struct arb *a, uint64_t since_ms)
 	return await_time(a, min_u64(end_ms, sync_end_ms(a, since_ms)));
 }
 
-/* A node of the last grant that still shows a broken ring is alive. If the winner has no node of
- * the last grant, for example because it has just booted, it must wait. It waits until totem has
- * formed the survivors' new ring: for the detection time and settle_ms after the last change. */
+/* The winner may have no node of the last grant, for example because it has just booted, while live
+ * nodes of that grant still report their broken ring. Then wait until totem has formed the
+ * survivors' new ring: for the detection time plus settle_ms after the last change. */
 static bool await_survivors(struct arb *a, const struct choice *c, const struct contender *w)
 {
 	const struct policy *p = &a->policy;
@@ -146,7 +144,7 @@ static bool await_survivors(struct arb *a, const struct choice *c, const struct 
 	if ((w->set & before) != 0 ||
 	    (!RULE(survivors_are_awaited_after_a_revocation) && a->round.own.value.grant.set == 0))
 		return false;
-	/* The leader that revoked in favour of w had no survivors to wait for any more. */
+	/* The leader that revoked in favour of w has already waited for the survivors. */
 	if (revoked_for(a, w) && RULE(an_heir_waits_once))
 		return false;
 	/* The whole ring counts, because its grant may have named only the node that reported the
@@ -158,8 +156,8 @@ static bool await_survivors(struct arb *a, const struct choice *c, const struct 
 		const struct peer *of = &a->peer[i];
 		const struct contender *in;
 
-		/* A death breaks the ring once more. It counts only once, because a daemon may
-		 * restart and die for ever. */
+		/* Each death breaks the ring again and prolongs the wait. Count only one death per
+		 * node, because a daemon may restart and die forever. */
 		if (!of->alive && of->back_ms <= a->leader.unsettled_ms)
 			end_ms = max_u64(end_ms, of->first_end_ms);
 		if (!peer_available(a, i))
@@ -170,15 +168,15 @@ static bool await_survivors(struct arb *a, const struct choice *c, const struct 
 	end_ms += timing_detection_ms(p) + p->settle_ms;
 	if (!awaited || !RULE(survivors_are_awaited) || !await_time(a, end_ms))
 		return false;
-	/* This wait ends automatically. If the leader resigned, the wait would only begin anew. */
+	/* This wait has a fixed end, so the leader is not stuck. A new leader would only begin the
+	 * wait again. */
 	a->leader.stuck_since_ms = 0;
 	round_fast_until(a, end_ms);
 	return true;
 }
 
-/* A booting node may have a ring before the survivors have theirs, so the time to settle may be
- * over too early. The members that do not report the ring yet get that time from when the ring
- * first appeared. */
+/* A booting node may form a ring before the survivors do, so settle_ms may be used up too early.
+ * Members that do not report the ring yet get settle_ms from when the ring first appeared. */
 static bool await_members(struct arb *a, const struct contender *w)
 {
 	uint64_t since_ms = UINT64_MAX;
@@ -198,7 +196,7 @@ static bool await_hellos(struct arb *a, const struct contender *w)
 {
 	if (!ring_same(&w->view.ring, &a->view.ring))
 		return false;
-	/* A claim that the arbiters do not show ends when they show it, or with "not shared". */
+	/* This wait ends when the arbiters show the claimed block, or count as not shared. */
 	if (hello_pending(a))
 		return true;
 	if (hello_ring_matched(a))
@@ -210,8 +208,8 @@ static bool await_hellos(struct arb *a, const struct contender *w)
 	return await_settling(a, a->leader.first_ring_ms);
 }
 
-/* The heir of a revocation stays the winner, unless its view dissolved, none of its nodes can use
- * the grant any more, or another ring has led the ranking for settle_ms. */
+/* The successor that a revocation names stays the winner, unless its ring has dissolved, none of
+ * its nodes can use the grant any more, or another ring has led the ranking for settle_ms. */
 static const struct contender *choose_successor(struct arb *a, const struct choice *c,
 						const struct contender *best)
 {
@@ -232,8 +230,8 @@ static const struct contender *choose_successor(struct arb *a, const struct choi
 	return successor;
 }
 
-/* Every wait of a leader has a limit. But a leader may be stuck because of a bug, or of a disk that
- * shows its content to only one node. Then it resigns, and another node may try. */
+/* Every wait of a leader has a limit. But a bug, or a disk that shows different content to each
+ * node, may keep a leader from deciding. The leader then resigns, so that another node can try. */
 static void resign_if_stuck(struct arb *a)
 {
 	const struct policy *p = &a->policy;
@@ -262,8 +260,8 @@ static void move_grant(struct step *st, const struct choice *c, const struct con
 	uint64_t set = RULE(only_reporting_nodes_are_granted) ? w->set : without_reports(a, w);
 	uint64_t others = value_named(&a->round.own.value) & ~set;
 	uint64_t left = 0, wait_until_ms = 0;
-	/* Wait for the hellos while the takeover time runs. One after the other would take longer
-	 * than corosync's sync timeout. */
+	/* Wait for the hellos and for the takeover time in parallel. In sequence they would take
+	 * longer than corosync's sync timeout. */
 	bool hellos = await_hellos(a, w);
 
 	if (others != 0 && RULE(old_holders_are_awaited)) {
@@ -358,8 +356,8 @@ void grant_run(struct step *st)
 	move_grant(st, &c, w, &c.contender[best]);
 }
 
-/* Save one round trip on the way to the vote. A revocation gives the vote to no node, so the last
- * complete read is enough to judge the other nodes. The grant itself still waits for a new read. */
+/* This saves one round on the way to the vote. A revocation gives the vote to no node, so it may be
+ * based on the last complete round. The grant itself still waits for a new read. */
 void grant_view_changed(struct step *st)
 {
 	struct arb *a = st->a;

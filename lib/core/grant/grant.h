@@ -24,8 +24,7 @@ struct contender {
 struct choice {
 	uint32_t count;
 	bool settled; /* every contender is consistent */
-	/* the active nodes: they were in the last grant, and their corosync has not restarted since
-	 */
+	/* the active nodes: those of the last grant whose corosync has not restarted since */
 	uint64_t before;
 	struct contender contender[NODES_MAX];
 };

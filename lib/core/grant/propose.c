@@ -7,8 +7,8 @@
 
 #include "core/grant/grant.h"
 
-/* Has this node certainly stopped casting? That is judged by the last complete read, which began
- * after this leader's revocation was written. */
+/* Has the node of slot i certainly stopped casting? The answer is based on the last complete round,
+ * whose read began after this leader's revocation was written. */
 static bool has_stopped(const struct arb *a, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];
@@ -26,8 +26,6 @@ static bool has_stopped(const struct arb *a, uint8_t i)
 	       a->scan.start_ms >= p->first_end_ms + peer_takeover_ms(a, i);
 }
 
-/* returns: the slots of set that may still cast; wait_until_ms: when the takeover time of the last
- * of them is over. */
 uint64_t propose_still_casting(const struct arb *a, uint64_t set, uint64_t *wait_until_ms)
 {
 	uint64_t left = 0;
@@ -51,8 +49,8 @@ bool propose_all_stopped(const struct arb *a, uint64_t set)
 	return propose_still_casting(a, set, &wait_until_ms) == 0;
 }
 
-/* A grant that grows takes the host lives of the nodes that report the ring. The other nodes of the
- * old set keep theirs, because they may have rebooted since. */
+/* Record the present corosync instance only for the nodes in `reports`. The other nodes of the set
+ * keep their recorded instance, so that a node which has rebooted is not granted by accident. */
 static void propose_set(struct arb *a, const struct contender *w, uint64_t set, uint64_t reports)
 {
 	struct agreed_state v = a->round.own.value;
@@ -94,8 +92,8 @@ void propose_growth(struct step *st, const struct choice *c, const struct conten
 	propose_set(st->a, own, st->a->round.own.value.grant.set | own->set, own->set);
 }
 
-/* Propose the empty grant in favour of the heir's ring. All nodes that may be casting
- * become pending. */
+/* Propose the empty grant in favour of the successor's ring. All nodes that may be casting become
+ * pending. */
 void propose_revocation(struct arb *a, const struct contender *successor)
 {
 	struct agreed_state v = a->round.own.value;

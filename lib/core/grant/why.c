@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: what the last grant was based on, kept for `qarbctl why`. Nothing here decides: the inputs
- * are copied from where the ranking found them.
+ * core: what the last grant was based on, kept for `qarbctl why`. This file decides nothing: it
+ * copies the inputs of the ranking.
  */
 #include <string.h>
 
@@ -43,7 +43,7 @@ static void copy_nodes(const struct arb *a, struct decision_status *n)
 	}
 }
 
-/* in: w, one of c or NULL. */
+/* w is one of the contenders in c, or NULL. */
 static void copy_inputs(const struct arb *a, const struct choice *c, const struct contender *w,
 			struct decision_status *n)
 {
@@ -71,7 +71,7 @@ static void copy_inputs(const struct arb *a, const struct choice *c, const struc
 			n->winner = i;
 			continue;
 		}
-		/* An inconsistent view was not compared where a consistent one won. */
+		/* If a consistent view won, it was not compared with inconsistent ones. */
 		if (w == NULL || !n->view[i].contends || (first_choice && !it->consistent))
 			continue;
 		n->view[i].step = choice_differ(a, w, it);
@@ -87,8 +87,7 @@ void why_propose(struct arb *a, const struct choice *c, const struct contender *
 	bool recorded = n->kind == DECISION_NONE && n->asked_ms != 0 &&
 			ring_same(&n->ring, &w->view.ring);
 
-	/* The reasons were recorded when the revocation was proposed: the grant that follows
-	 * adds nothing. */
+	/* The reasons were recorded with the revocation. The grant that follows adds none. */
 	if (kind == DECISION_GRANT && recorded) {
 		n->heir_kept = w != best;
 	} else {

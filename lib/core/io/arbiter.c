@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: one arbiter, as the place that keeps blocks (doc/protocol.md sections 1 and 2, S5).  A
- * visit writes the block of the present round, waits for its completion, and then reads all slots
- * in use.
+ * core: the I/O on one arbiter (doc/protocol.md#rounds, S5). A cycle writes the block of the
+ * present round, waits for the write to complete, and then reads all slots in use.
  */
 #include "core/io/io.h"
 
@@ -104,7 +103,7 @@ void arbiter_open(struct step *st, struct arbiter *s, const struct disk_facts *f
 	if (!a->round.ready && a->set.count == 0) {
 		a->facts = *facts;
 		a->map = facts->map;
-		/* Other arbiters may wait for this header (judge_set). */
+		/* Other arbiters may be waiting for this header: see set_membership(). */
 		arbiter_hurry_adoption(a);
 	}
 	s->phase = DISK_ADOPTING;
@@ -125,8 +124,8 @@ void arbiter_run(struct step *st, struct arbiter *s)
 	if ((s->phase != DISK_ADOPTING && s->phase != DISK_BEATING) || st->a->now_ms < s->due_ms)
 		return;
 	if (s->io == CYCLE_LATE) {
-		/* The failed write cannot land any more. Find out whether it did: other nodes may
-		 * have seen the block already, and repeating it could tear it. */
+		/* The failed write can no longer land. Find out whether it did, because other nodes
+		 * may have seen the block already, and a repeated write could tear it. */
 		s->purpose = READ_FAILED;
 		read_slots(st, s, mask_in_use(st->a));
 	} else if (s->io == CYCLE_READ_WAIT) {
@@ -221,9 +220,9 @@ void arbiter_log_unverified(struct step *st, struct arbiter *s, const struct eve
 	s->read_faulty = true;
 }
 
-/* A slot that cannot be verified could hide a newer value: repeat the read. With several arbiters
- * the others may show that slot.
- * returns: whether to go on without these slots. */
+/* A slot that does not verify could hide a newer value, so repeat the read. With several arbiters
+ * repeat it only once, because the other arbiters may show that slot.
+ * returns: whether to continue without the `bad` slots. */
 static bool check_verified(struct step *st, struct arbiter *s, uint64_t bad,
 			   const struct event_io *io)
 {
@@ -240,8 +239,8 @@ static bool check_verified(struct step *st, struct arbiter *s, uint64_t bad,
 
 enum membership { BELONGS, FOREIGN, NOT_KNOWN_YET };
 
-/* An arbiter that is left from an earlier set has a value that names it, perhaps with a higher
- * ballot. So believe a set only if the headers of more than half of the own arbiters are in it. */
+/* An arbiter from an earlier set still holds a value that names that set, perhaps with a higher
+ * ballot. So trust a set only if it contains more than half of the configured arbiters. */
 static enum membership set_membership(const struct arb *a, const struct arbiter_set *set)
 {
 	uint32_t count = a->policy.arbiter_count, named = 0, unopened = 0;
@@ -283,9 +282,9 @@ static bool shows_newest(const struct arb *a, const struct arbiter *s, const str
 	return shown->sequence == s->sequence && shown->incarnation == a->incarnation;
 }
 
-/* The first read after a failed write. If the write landed after all, the visit goes on. If not,
- * the write is repeated to the same copy, but only when this read has shown that the slot is still
- * ours. The slot may have been given to another node in the meantime. */
+/* Evaluate the first read after a failed write. If the write landed after all, the cycle continues.
+ * Otherwise the write is repeated to the same copy, but only if this read shows that the slot has
+ * not been given to another node. */
 static void resolve_failed_write(const struct arb *a, struct arbiter *s,
 				 const struct slot_read *own)
 {
@@ -298,7 +297,8 @@ static void resolve_failed_write(const struct arb *a, struct arbiter *s,
 	}
 }
 
-/* Does the own slot show less than it should? A look may follow a write that never landed. */
+/* Does this node's slot show an outdated block? After a write that never landed, the previous block
+ * is not outdated. */
 static bool shows_older(const struct arb *a, const struct arbiter *s, const struct slot *shown)
 {
 	if (!s->landed && RULE(a_failed_write_is_no_rollback))
@@ -306,8 +306,8 @@ static bool shows_older(const struct arb *a, const struct arbiter *s, const stru
 	return !shows_newest(a, s, shown);
 }
 
-/* Has another node written the own slot since this daemon took it over? The map may have given the
- * slot back by now, but the state in memory is older than that block. */
+/* Has another node written this node's slot since this daemon took it over? The map may have given
+ * the slot back by now, but the state in memory is older than that block. */
 static bool written_by_another(const struct arb *a, const struct arbiter *s,
 			       const struct slot *shown)
 {

@@ -75,8 +75,8 @@ const struct agreed_state *blocks_highest_value(const struct arb *a, const struc
 					     : &blocks_newest(a, io, a->scan.bal_slot)->value;
 }
 
-/* Has the owner never written this slot? Then the slot is blank, as disk init left it, or has the
- * last block of its former owner. A slot that disk init wrote for a node is never blank again. */
+/* A slot that its owner has never written is blank, or has the last block of its former owner. A
+ * slot that disk init assigned to a node is never blank. */
 bool blocks_unwritten(const struct arb *a, const struct slot_map *map, const struct slot *s,
 		      uint8_t i)
 {
@@ -113,15 +113,16 @@ const struct slot *blocks_newest(const struct arb *a, const struct event_io *io,
 		s = &r->newer[i];
 	if ((io->mask & slot_bit(i)) == 0 || io->slots[i].rc != RC_OK)
 		return s;
-	/* Two starts may make the same claim. Keep the known block then. Otherwise the slot would
-	 * seem to change each time that another arbiter completes a round. */
+	/* Two starts of a daemon may make the same claim. Keep the known block in that case.
+	 * Otherwise the slot would seem to change whenever a different arbiter completes a
+	 * round. */
 	return s->order.claim == 0 || slot_newer(&io->slots[i].slot, s) ? &io->slots[i].slot : s;
 }
 
 uint64_t blocks_age_ms(const struct arb *a, const struct event_io *io, uint8_t i)
 {
 	const struct round *r = &a->round;
-	/* What was remembered, this read only repeats. */
+	/* If an earlier read returned this block, keep that read's time. */
 	bool known = (r->newer_mask & slot_bit(i)) != 0 &&
 		     slot_same_block(&r->newer[i], blocks_newest(a, io, i));
 	uint64_t since_ms = known ? r->newer_since_ms[i] : r->written_since_ms;

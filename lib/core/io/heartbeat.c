@@ -4,8 +4,8 @@
 
 #include "core/io/io.h"
 
-/* After a silence of the takeover time the own slot may have been given to another node. So read
- * the slot before writing it again. */
+/* If this node was silent for its takeover time, its slot may have been given to another node. So
+ * read the slot before writing it again. */
 static bool ownership_check_due(const struct arb *a)
 {
 	const struct round *r = &a->round;
@@ -13,14 +13,15 @@ static bool ownership_check_due(const struct arb *a)
 
 	if (!r->ready || !RULE(a_silent_node_looks_first))
 		return false;
-	/* The other nodes go by the times that they have seen in the slot. */
+	/* The other nodes use whichever times they have last seen in the slot. */
 	return silent_ms > timing_takeover_ms(&r->own.timings) ||
 	       silent_ms > timing_takeover_ms(&r->written.timings) ||
 	       (r->complete_begin_ms != 0 && silent_ms > timing_takeover_ms(&a->round.published));
 }
 
-/* Must the open round be given up? One that writes makes way for a look that is due. A look that
- * waits for all arbiters is repeated, because other nodes may have agreed on a value meanwhile. */
+/* Must the open round be abandoned? A writing round is abandoned when an ownership check is due. A
+ * check that waits for all arbiters is repeated, because other nodes may have agreed on a value
+ * meanwhile, and then a majority is enough. */
 static bool is_overdue(const struct arb *a)
 {
 	const struct round *r = &a->round;
@@ -32,15 +33,15 @@ static bool is_overdue(const struct arb *a)
 	       RULE(a_first_value_is_looked_for);
 }
 
-/* Is it free for the block of the present round? */
+/* Can s begin a cycle now? */
 static bool is_free(const struct arb *a, const struct arbiter *s)
 {
 	return s->phase == DISK_BEATING && a->now_ms >= s->due_ms && s->io == CYCLE_IDLE;
 }
 
-/* A visit does not count in full if a slot did not verify, or if the arbiter is not shared. That
- * may pass. So if the other arbiters do not complete the round or the look, it is repeated.
- * returns: when; UINT64_MAX: it need not be. */
+/* A cycle does not fully count if a slot did not verify, or if the arbiter is not shared. Both may
+ * be temporary, so the cycle is repeated unless the other arbiters complete the round.
+ * returns: the time of the repetition, or UINT64_MAX if none is needed. */
 static uint64_t repeat_ms(const struct arb *a, const struct arbiter *s)
 {
 	if (a->round.open && a->round.checking)
@@ -50,7 +51,8 @@ static uint64_t repeat_ms(const struct arb *a, const struct arbiter *s)
 	return s->read_taken_ms + a->policy.interval_ms;
 }
 
-/* The block before may stand on a minority of the arbiters, and other nodes may go by its times. */
+/* The previous block may have reached a minority of the arbiters, and other nodes may use its
+ * times. */
 static void keep_shortest_times(struct arb *a)
 {
 	struct timings *shown = &a->round.published;
@@ -82,8 +84,9 @@ static void begin_round(struct arb *a, uint32_t cover_ms)
 	r->number++;
 	next = r->own;
 	next.timings.counted_ms += cover_ms;
-	/* A round that made way for a look goes on with its block and its age, unless there is
-	 * news. Otherwise a node that can write only to a minority would never be silent. */
+	/* A round that an ownership check interrupted resumes with the same block and start time,
+	 * unless the block has changed. Otherwise a node that can write only to a minority would
+	 * never appear silent. */
 	if (was_checking && r->claimed && memcmp(&next, &r->written, sizeof(next)) == 0 &&
 	    RULE(a_look_brings_no_new_block))
 		return;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: does each arbiter show what other nodes claim to have written there (doc/protocol.md, S6)?
- * The nodes of a ring exchange these claims as hellos, which travel through corosync. A node that
- * has lost an arbiter sends hellos without a claim, to show that it still answers (section 8).
+ * core: does each arbiter show what other nodes claim to have written there (S6,
+ * doc/protocol.md#hellos)? The nodes of a ring exchange these claims as hellos, through corosync. A
+ * node that has lost an arbiter sends hellos without a claim, to show that it is still running.
  */
 #include <string.h>
 
@@ -35,7 +35,8 @@ bool hello_check_read(struct step *st, struct arbiter *s, const struct read *r)
 		const struct slot *slot = &r->io.slots[i].slot;
 		struct shown *w = &s->shown[i];
 
-		/* This node may have had an old map when the hello came. */
+		/* If the slot has another owner by now, the hello was filed under an outdated
+		 * map. */
 		if (w->hello_node_id != st->a->map.node_id[i] && RULE(a_hello_goes_with_its_slot))
 			w->hello_since_ms = 0;
 		/* A corrupt slot confirms no hello. */
@@ -89,7 +90,7 @@ void hello_take(struct arb *a, struct arbiter *s, const struct event_hello *h)
 	if (s->phase != DISK_BEATING || !RULE(hellos_are_matched))
 		return;
 	w = &s->shown[i];
-	/* A daemon that was not heard of before may have missed our last hello. */
+	/* A new daemon may have missed this node's last hello. */
 	if (w->heard_incarnation != h->incarnation) {
 		w->heard_incarnation = h->incarnation;
 		s->hello_due_ms = 0;
@@ -110,7 +111,7 @@ void hello_take(struct arb *a, struct arbiter *s, const struct event_hello *h)
 	w->hello_sequence = same ? h->sequence : UINT64_MAX;
 }
 
-/* in and out: due_ms, of this kind of hello. */
+/* in/out: due_ms, when the next hello of this kind is due. */
 static void send_when_due(struct step *st, const struct arbiter *s, uint64_t sequence,
 			  uint64_t *due_ms)
 {

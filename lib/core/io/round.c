@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the heartbeat round (doc/protocol.md sections 1 and 7). One block goes to all arbiters.
- * The round is complete when more than half of them took the block and then showed all slots.
- * An arbiter that is slow, hangs or is away joins a later round when it is free, with the
- * newest block.
+ * core: the progress of a round (doc/protocol.md#rounds). One block goes to all arbiters, and the
+ * round is complete when a majority has finished its cycle. An arbiter that is slow, hangs or is
+ * away joins a later round when it is free, with the newest block.
  */
 #include "core/io/io.h"
 
@@ -47,7 +46,7 @@ void round_again(struct arb *a, struct arbiter *s, uint64_t due_ms)
 
 	s->io = CYCLE_IDLE;
 	r->finished &= ~(arbiter_bit(a, s));
-	/* If no other arbiter takes part, the round begins anew with the newest block. */
+	/* If no other arbiter takes part, the round begins again with the newest block. */
 	if (r->finished != 0 || arbiters_that_are(a, ARBITER_BUSY) != 0) {
 		s->due_ms = due_ms;
 		return;
@@ -58,7 +57,7 @@ void round_again(struct arb *a, struct arbiter *s, uint64_t due_ms)
 		r->due_ms = due_ms;
 }
 
-/* This read belongs to the present round. */
+/* Count this read for the present round. */
 static void count_read(struct arb *a, const struct arbiter *s, const struct event_io *io)
 {
 	struct round *r = &a->round;
@@ -67,8 +66,8 @@ static void count_read(struct arb *a, const struct arbiter *s, const struct even
 	r->read_ms = r->read_ms == 0 ? io->start_ms : min_u64(r->read_ms, io->start_ms);
 }
 
-/* An arbiter may have been visited before another one showed which arbiters belong together. If it
- * is not one of them, that visit does not count. */
+/* An arbiter may have finished its cycle before another one showed which arbiters belong together.
+ * That cycle does not count if the arbiter is outside the set. */
 static void drop_foreign(struct arb *a)
 {
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
@@ -82,7 +81,7 @@ void round_ownership_checked(struct arb *a, struct arbiter *s, const struct even
 {
 	struct round *r = &a->round;
 
-	/* This look followed a failed write: the arbiter speaks only for itself. */
+	/* This check followed a failed write, and concerns this arbiter alone. */
 	if (!r->checking) {
 		if (is_majority(a, arbiter_bit(a, s)))
 			r->owned_ms = round_read_date_ms(a, io->start_ms);
@@ -92,8 +91,8 @@ void round_ownership_checked(struct arb *a, struct arbiter *s, const struct even
 	s->io = CYCLE_IDLE;
 	count_read(a, s, io);
 	drop_foreign(a);
-	/* A corrupt slot may hide the newest map, or a block of another owner. The look stays open,
-	 * and an arbiter that lacks a slot is read again after an interval. */
+	/* A corrupt slot may hide the newest map, or a block of another owner. So the check stays
+	 * open, and an arbiter with a corrupt slot is read again after an interval. */
 	if (!is_majority(a, r->finished) ||
 	    (several_arbiters(a) && !majority_verified(a, r->finished, slot_map_used(&a->map)) &&
 	     RULE(a_look_verifies_all_slots))) {
@@ -106,8 +105,8 @@ void round_ownership_checked(struct arb *a, struct arbiter *s, const struct even
 	r->due_ms = due_ms;
 }
 
-/* When were the blocks written that this arbiter shows for the first time? After the read before.
- * If that read was slow, it showed what was there at some moment between its start and its end. */
+/* The new blocks on this arbiter were written after its previous read. If that read was slow, it
+ * may have shown the state at its start. */
 static uint64_t written_since_ms(const struct arb *a, const struct arbiter *s)
 {
 	if (a->round.complete_end_ms == 0)
@@ -115,7 +114,7 @@ static uint64_t written_since_ms(const struct arb *a, const struct arbiter *s)
 	return s->read_taken_ms - s->read_ms > round_pause_ms(a) ? s->read_ms : s->read_taken_ms;
 }
 
-/* How long did this node not read? */
+/* Record how long this node went without a complete round, if that was a pause. */
 static void measure_pause(struct arb *a)
 {
 	struct round *r = &a->round;
@@ -129,7 +128,7 @@ static void measure_pause(struct arb *a)
 static void count_round(struct arb *a)
 {
 	struct round *r = &a->round;
-	/* The time before a look says nothing about the speed of the arbiters. */
+	/* Exclude the time before an ownership check: it does not show the arbiters' speed. */
 	uint64_t took_ms = a->now_ms - max_u64(r->begin_ms, r->check_begin_ms);
 
 	r->open = false;
@@ -148,16 +147,16 @@ static void count_round(struct arb *a)
 	}
 	if (!several_arbiters(a) || r->claimed)
 		return;
-	/* No other start can have this number now: from here on the blocks are numbered within
-	 * it. */
+	/* The claim is on a majority, so no other start can get this number. Number the following
+	 * blocks within it. */
 	r->claimed = true;
 	r->own.order.start = r->own.order.claim;
 	r->own.order.count = 0;
 	r->again = true;
 }
 
-/* An arbiter that does not show what other nodes write there does not count while enough others are
- * left. If too few are left it counts, so that rounds go on, but then nothing is decided. */
+/* An arbiter that is not shared does not count while a majority of shared ones is left. Otherwise
+ * it counts, so that rounds continue, but nothing is decided in those rounds. */
 static uint32_t counting_arbiters(const struct arb *a)
 {
 	uint32_t shared = arbiters_that_are(a, ARBITER_SHARED);
@@ -165,8 +164,8 @@ static uint32_t counting_arbiters(const struct arb *a)
 	return is_majority(a, shared) ? a->round.finished & shared : a->round.finished;
 }
 
-/* Another arbiter showed a newer map. If not all of its slots were read on an arbiter, that arbiter
- * takes part once more. */
+/* The map may have grown. An arbiter whose last read lacked one of the slots must repeat its
+ * cycle. */
 static void read_all_slots(struct arb *a, uint64_t used)
 {
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {

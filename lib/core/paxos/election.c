@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: when to try to lead (doc/protocol.md section 4). There is no lease, and taking over early
- * is safe. So everything here only keeps the nodes from disturbing each other.
+ * core: when to try to lead (doc/protocol.md#elections). A leader has no lease, and replacing it
+ * early is safe. This file only keeps the nodes from disturbing each other.
  */
 #include "core/paxos/paxos.h"
 
-/* Live nodes with a lower node id than the own. */
+/* The number of live nodes with a lower node id than this node. */
 static uint32_t own_rank(const struct arb *a)
 {
 	uint64_t used = slot_map_used(&a->map);
@@ -62,8 +62,7 @@ void election_run(struct step *st)
 		a->leader.elect_at_ms = a->now_ms + back_off_ms(a, st->entropy);
 		a->leader.elect_mbal = a->scan.mbal;
 	}
-	/* The back-off was based on the slowest round. As that one fades, the back-off
-	 * becomes shorter. */
+	/* The back-off depends on the slowest recent round, and shrinks as that value decays. */
 	a->leader.elect_at_ms = min_u64(a->leader.elect_at_ms,
 					a->now_ms + back_off_ms(a, st->entropy));
 	if (a->now_ms >= a->leader.elect_at_ms) {

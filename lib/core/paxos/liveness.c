@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: which nodes are alive, and which have certainly been silent (doc/protocol.md
- * sections 1 and 5).
+ * core: which nodes are alive, and which have certainly been silent (doc/protocol.md#terms).
  */
 #include "core/paxos/paxos.h"
 
@@ -31,8 +30,8 @@ bool peer_poisoned(const struct arb *a, const struct slot *s)
 	return false;
 }
 
-/* With several arbiters an order may stand on a minority, where its target never reads it. So there
- * the target itself says that it is poisoned (self_policy_registered). */
+/* With several arbiters a poison order may have reached only a minority, and its target may never
+ * read it. So the order counts only once the target publishes it: see self_policy_registered(). */
 bool peer_available(const struct arb *a, uint8_t i)
 {
 	const struct slot *s = &a->peer[i].slot;
@@ -43,8 +42,9 @@ bool peer_available(const struct arb *a, uint8_t i)
 	       !peer_poisoned(a, s);
 }
 
-/* Nobody waits for a slot that is only starting or leaving, or that was given to a node which has
- * not written it yet: that node cannot contend. A slot as disk init wrote it is waited for. */
+/* A leader does not wait for a node that is starting, is leaving, or has not yet written a slot
+ * that it was given later, because such a node cannot contend. A leader does wait for a slot that
+ * is as disk init wrote it. */
 bool peer_unclassified(const struct arb *a, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];
@@ -110,9 +110,8 @@ static void log_liveness(struct step *st, struct peer *p)
 		step_log(st, NOTE_PEER_DEAD, p->slot.node_id, st->a->now_ms - p->first_end_ms);
 }
 
-/* dead_ms, and at least three rounds of a node that (still) has a slower configuration. A node that
- * may go on voting for longer is not called dead before its hold ends. Otherwise it would have to
- * stop serving when its disk is back. */
+/* A node is dead after dead_ms, but not before three of its own intervals. A casting node is not
+ * dead before its lease ends. Otherwise it would have to stop serving when its disk is back. */
 static uint64_t dead_after_ms(const struct arb *a, const struct peer *p)
 {
 	uint64_t dead_ms = max_u64(a->policy.dead_ms, 3 * (uint64_t)p->slot.timings.interval_ms);
@@ -142,16 +141,16 @@ static void compare_config(struct step *st, struct peer *p)
 	step_log(st, NOTE_CONFIG_DIFFERS, p->slot.node_id);
 }
 
-/* Was this block written after the first one of its incarnation was read? With several arbiters the
- * last block of a silent node may be found late, on an arbiter that was not read before. So
- * the next block proves nothing, but the one after it does. */
-static bool written_since(const struct arb *a, const struct peer *p, const struct slot *s)
+/* Was this block written after this node first saw its incarnation? With several arbiters, the last
+ * block of a silent node may be found late, on an arbiter that was not read before. So one new
+ * block proves nothing, but two do. */
+static bool is_new_block(const struct arb *a, const struct peer *p, const struct slot *s)
 {
 	return !several_arbiters(a) || s->beats >= p->first_beats + 2;
 }
 
-/* How old may the new block of slot i be? It was written after the block before it, if this node
- * has seen the same daemon write that one. */
+/* The greatest possible age of the new block in slot i. If this node saw the same daemon write the
+ * previous block, the new block is younger than that one. */
 static uint64_t block_age_ms(const struct arb *a, const struct event_io *io, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];
@@ -171,7 +170,7 @@ static void update_peer(struct step *st, const struct event_io *io, uint8_t i)
 	const struct slot *s = blocks_newest(a, io, i);
 	struct peer *p = &a->peer[i];
 	uint64_t dead_ms = dead_after_ms(a, p);
-	/* Another arbiter may have shown this block, by a read that ended later than io. */
+	/* Another arbiter may have shown this block in a read that ended later than io. */
 	uint64_t end_ms = max_u64(a->round.read_end_ms, 1);
 	bool changed = !p->read || !slot_same_block(s, &p->slot);
 
@@ -187,7 +186,7 @@ static void update_peer(struct step *st, const struct event_io *io, uint8_t i)
 			p->view_ms = a->now_ms;
 		if (first || s->incarnation != p->slot.incarnation)
 			p->first_beats = s->beats;
-		else if (s->state == SLOT_RUNNING && written_since(a, p, s))
+		else if (s->state == SLOT_RUNNING && is_new_block(a, p, s))
 			p->ran_incarnation = s->incarnation;
 		p->slot = *s;
 		p->read = true;

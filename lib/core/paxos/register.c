@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * core: the value on which all nodes agree. It is kept as in Disk Paxos (Gafni, Lamport 2003), with
- * one block for each node (doc/protocol.md section 4).
+ * one block per node (doc/protocol.md#the-register).
  */
 #include <string.h>
 
@@ -30,7 +30,7 @@ static void log_slots(struct step *st, const struct slot_map *before, const stru
 	}
 }
 
-/* in: before, the value accepted last. */
+/* `before` is the previously accepted value. */
 static void log_value(struct step *st, const struct agreed_state *before,
 		      const struct agreed_state *v)
 {
@@ -45,7 +45,7 @@ static void log_value(struct step *st, const struct agreed_state *before,
 			 g->number.k, g->set != 0 ? g->set : v->pending, g->ring.seq);
 }
 
-/* A grant that only grows does not count as another one. */
+/* A grant for the same ring only updates `newest`. */
 static void remember_grant(struct arb *a, const struct grant *g)
 {
 	if (!ring_same(&g->ring, &a->reg.newest.ring) ||
@@ -77,9 +77,8 @@ static void accept_value(struct step *st, const struct proposal_id *bal,
 		a->round.own.seen = *bal;
 }
 
-/* Accept, with one arbiter: one read shows a value with the highest bal. The value is
- * committed when a second read, which began after the first one ended, shows no mbal greater
- * than its ballot. */
+/* With one arbiter: one read shows the value with the highest bal. That value is committed when a
+ * second read, which began after the first one ended, shows no mbal above the value's ballot. */
 static void accept_by_second_read(struct step *st)
 {
 	struct arb *a = st->a;
@@ -101,10 +100,9 @@ static void accept_by_second_read(struct step *st)
 	round_fast_until(a, a->now_ms + timing_hurry_ms(&a->policy) + 1);
 }
 
-/* Accept, with several arbiters: copy the value into the own slot. The value is committed when a
- * round that carried the copy shows no mbal greater than its ballot. A value that only some
- * arbiters show may be lost together with its writer. A value that this node has copied to most
- * arbiters is safe. */
+/* With several arbiters: copy the value into this node's slot. The value is committed when a round
+ * that wrote the copy shows no mbal above the value's ballot. The copy is needed because a value on
+ * a minority of the arbiters may be lost if its writer dies. */
 static void accept_by_copy(struct step *st)
 {
 	struct arb *a = st->a;
@@ -134,8 +132,8 @@ bool register_confirm(struct arb *a, const struct event_io *io, struct agreed_st
 
 	if (best == NULL)
 		return false;
-	/* A node without a slot cannot copy the value. But a node with a slot did, and
-	 * accepted the value. */
+	/* A node without a slot cannot copy the value. It relies on another node having accepted
+	 * the value. */
 	if (several_arbiters(a)) {
 		*value = *best;
 		return number_compare(&a->scan.seen, &a->scan.bal) == 0;
@@ -194,7 +192,7 @@ void register_propose(struct arb *a, const struct agreed_state *v)
 	round_now(a);
 }
 
-/* The first value takes the slots that all arbiters were initialised with. */
+/* Were all arbiters initialised with the same slot map? The first value uses that map. */
 static bool initial_maps_agree(const struct arb *a)
 {
 	for (uint32_t i = 1; i < a->policy.arbiter_count; i++) {
@@ -278,9 +276,9 @@ static void log_leader(struct step *st)
 	step_log(st, NOTE_LEADER, leader, a->scan.mbal.counter);
 }
 
-/* Every later leader finds the accepted value, so no node takes over the older value in the own
- * slot any more. That value then needs no mark that only format 2 can hold. Without the mark a
- * release that reads only format 1 can read the block after a downgrade. */
+/* Once a newer value is accepted, no leader will use the older value in this node's slot. So clear
+ * that value's `ahead` mark, which needs format 2. After a downgrade, a release that knows only
+ * format 1 can then read the block. */
 static void drop_superseded(struct arb *a)
 {
 	if (several_arbiters(a) || a->leader.phase != LEAD_NONE ||

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: which node has which slot (doc/protocol.md section 3). The map is part of the agreed value,
- * and only a leader changes it, by an ordinary update.
+ * core: which node has which slot (doc/protocol.md#slots). The map is part of the agreed value, and
+ * only a leader changes it, by an ordinary proposal.
  *
- * A slot once in use stays in use. Every read covers it. A node that takes the slot over from a
- * removed node stays bound by the last block in it. So a newer map always contains the slots of an
- * older one, and no reader misses a ballot because it uses another map than the writer.
+ * A slot that was once used stays in use, and every read includes it. A node that inherits the slot
+ * of a removed node is bound by the last block in it. So a newer map always contains the slots of
+ * an older one, and no reader misses a ballot because its map differs from the writer's.
  */
 #include "core/paxos/paxos.h"
 
-/* The owner is gone from the cluster and has certainly stopped. Nothing that it wrote can land any
- * more, and no vote of it can be counted. */
+/* Has the owner of slot i been removed from the cluster, and certainly stopped? Then none of its
+ * writes can still land, and its vote can no longer be counted. */
 static bool is_abandoned(const struct arb *a, const struct slot_map *map, uint8_t i)
 {
 	const struct agreed_state *v = &a->round.own.value;
@@ -40,8 +40,8 @@ static uint8_t slot_for_one_more(const struct arb *a, const struct slot_map *map
 }
 
 /* With one arbiter, a block does not verify if its node has another slot (blocks_unwritten), and
- * then no round is complete. So a node that is added again can only get the slot back that still
- * shows its block. */
+ * then no round completes. So if a slot still shows the block of a node that is added again, the
+ * node must get that slot. */
 static uint8_t slot_for(const struct arb *a, const struct slot_map *map, uint32_t node_id)
 {
 	uint64_t used = several_arbiters(a) ? 0 : slot_map_used(map);
@@ -64,8 +64,8 @@ void slots_run(struct step *st)
 	uint32_t no_slot = 0;
 	bool changed = false;
 
-	/* Between a revocation and its grant, nothing else may cost a round trip. There is one
-	 * exception: if no ring can win, the missing votes may be those of nodes without a slot. */
+	/* Do not delay the grant that follows a revocation. The exception is when no ring can win,
+	 * because the missing votes may belong to nodes without a slot. */
 	if (a->leader.phase != LEAD_STEADY || a->leaving || !RULE(new_nodes_have_slots) ||
 	    (own->grant.set == 0 && !ring_none(&own->grant.ring) &&
 	     (a->leader.waiting != WAIT_CONTENDER || !RULE(slots_are_given_if_nobody_wins))))

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: may this node vote by the accepted grant (doc/protocol.md section 5, Starting to cast,
- * Going on, Stopping, A new ring).
+ * core: may this node vote by the accepted grant (doc/protocol.md#casting)?
  */
 #include <string.h>
 
@@ -23,8 +22,8 @@ static bool names_this_node(const struct arb *a, const struct agreed_state *v)
 			     ahead_names(v, a->own_slot, &a->view, a->host_life));
 }
 
-/* A complete round showed the decision in the own slot and nothing newer on the arbiters, and no
- * read since has found a fault. */
+/* May this node use the decision ahead? A complete round must have confirmed its cast, and no read
+ * since may have found a fault. */
 static bool ahead_is_ready(const struct arb *a)
 {
 	return a->cast.active && a->reg.accepted_valid &&
@@ -33,7 +32,8 @@ static bool ahead_is_ready(const struct arb *a)
 	       a->now_ms < a->cast.lease_until_ms && a->reg.accepted.grant.ahead == AHEAD_ON;
 }
 
-/* After each complete round. */
+/* Did this round write the cast of the accepted grant, and show no higher mbal and no newer
+ * value? */
 static void confirm_cast(struct arb *a)
 {
 	a->cast.confirmed = a->reg.accepted_valid && a->round.written.cast == CAST_GRANT &&
@@ -89,8 +89,8 @@ void cast_stop(struct arb *a)
 
 void cast_view_changed(struct arb *a)
 {
-	/* If the new ring was decided ahead, the vote goes on in it. Otherwise the old yes stays
-	 * counted until the new ring is decided. Until then rounds go on extending its hold, and
+	/* If the new ring was decided ahead, the vote continues in it. Otherwise the old yes stays
+	 * counted until the new ring is decided. Meanwhile rounds keep renewing its lease, and
 	 * nothing is polled. */
 	if (!ahead_enters(a)) {
 		a->cast.active = false;
@@ -106,14 +106,14 @@ void cast_view_changed(struct arb *a)
 	round_now(a);
 }
 
-/* A yes is polled until a hold after the start of the last complete round. */
+/* A yes may be polled until one lease after the start of the last complete round. */
 static uint64_t lease_end_ms(const struct arb *a)
 {
 	return round_last_ms(a) + (RULE(a_vote_has_a_hold) ? lease_ms(a) : without_lease_ms());
 }
 
-/* Going on: a complete round extends the hold of the vote that votequorum counts, if the highest
- * value still names this node. A round also does so while a new ring is undecided. */
+/* A complete round renews the lease if the highest value still names this node. It also renews the
+ * lease of the old yes while a new ring is undecided. */
 static void renew_lease(struct arb *a)
 {
 	bool fresh = a->round.complete_begin_ms >= a->gap_ms;
@@ -131,8 +131,8 @@ static void renew_lease(struct arb *a)
 		a->cast.lease_until_ms = lease_end_ms(a);
 }
 
-/* Starting: the slot publishes cast = g, and the read of that round shows no higher mbal and no
- * newer value. */
+/* Casting starts in two steps: publish the cast in the slot, then wait for a round to confirm
+ * it. */
 static void start_casting(struct arb *a)
 {
 	const struct proposal_id *number = &a->reg.accepted.grant.number;
@@ -140,8 +140,8 @@ static void start_casting(struct arb *a)
 	/* No node casts by a grant that still waits for another node to stop. */
 	if (a->reg.accepted.pending != 0 && RULE(nobody_casts_a_narrowing))
 		return;
-	/* The slot shows the withdrawal of a decision ahead only after the voter has
-	 * heard of it. */
+	/* The slot acknowledges the withdrawal of a decision ahead only after the voter has seen
+	 * the withdrawal. */
 	if (a->reg.accepted.grant.ahead == AHEAD_WITHDRAWN && cast_ahead_outstanding(a) &&
 	    RULE(a_withdrawal_is_heard_first))
 		return;
@@ -160,8 +160,8 @@ static void start_casting(struct arb *a)
 	a->cast.lease_until_ms = lease_end_ms(a);
 }
 
-/* v names the nodes that it grants, or those that a revocation waits for. Is this node missing
- * among them, although it cast by an older grant? */
+/* Does v omit this node, although this node casts by an older grant? A grant names the nodes that
+ * may vote, and a revocation names the nodes that it waits for. */
 static bool leaves_out(const struct arb *a, const struct agreed_state *v)
 {
 	uint64_t named = v->grant.set != 0 ? v->grant.set : v->pending;
@@ -170,10 +170,10 @@ static bool leaves_out(const struct arb *a, const struct agreed_state *v)
 	       number_compare(&v->grant.number, &a->round.own.cast_number) > 0;
 }
 
-/* A leader leaves a casting node out of a grant only when that node has certainly stopped. A
- * revocation after that waits only for the nodes of that grant. So if this node is missing, it was
- * taken for dead while it and its clock stood still (section 1). Its vote ends now, in whatever
- * ring, whether or not the value is agreed on. */
+/* A leader omits a casting node from a grant only when that node has certainly stopped, and later
+ * revocations omit the node too. So if this node is omitted, it was presumed dead while it and its
+ * clock were frozen (doc/protocol.md#clocks). Its vote ends now, in any ring, whether or not the
+ * value is agreed on. */
 static bool was_presumed_dead(const struct arb *a)
 {
 	const struct agreed_state *best = register_highest(a);
@@ -204,7 +204,7 @@ void cast_round(struct arb *a)
 		cast_stop(a);
 }
 
-/* Clear `cast` only when no vote of ours can be counted any more. */
+/* Clear `cast` only when this node's vote can no longer be counted. */
 void cast_clear(struct arb *a)
 {
 	if (!majority_is(a, ARBITER_USABLE) || a->round.own.cast == CAST_NONE || a->cast.active)
@@ -217,8 +217,8 @@ void cast_clear(struct arb *a)
 	round_now(a);
 }
 
-/* No round was completed for a hold, or none at all since rounds began. Whatever is decided, this
- * node would not learn it in time. */
+/* Has a whole lease passed without a complete round? Then this node would not learn of any decision
+ * in time. */
 static bool out_of_touch(const struct arb *a)
 {
 	if (!RULE(a_vote_has_a_hold))
@@ -227,8 +227,8 @@ static bool out_of_touch(const struct arb *a)
 	       a->now_ms >= round_last_ms(a) + a->policy.hold_ms;
 }
 
-/* This node was in the older ring that g is for. So g was decided before the leader read our new
- * view, whenever g landed, and says nothing about the new ring. */
+/* Is g for an older ring that included this node? Then the leader had not yet read this node's new
+ * view, however late g landed, and g does not apply to the new ring. */
 static bool is_for_older_ring(const struct arb *a, const struct grant *g)
 {
 	return g->ring.seq < a->view.ring.seq && members_contain(&g->members, a->node_id) &&
@@ -257,8 +257,8 @@ enum vote_reason cast_verdict(const struct arb *a)
 			return REASON_REVOKED;
 		return REASON_UNDECIDED;
 	}
-	/* Vote "no" only because of a grant that was first proposed after the own view was visible.
-	 * An older grant says nothing about the new ring. */
+	/* Vote "no" only because of a grant that was proposed after this node's view was visible.
+	 * An older grant does not apply to the new ring. */
 	if (number_compare(&g->number, &a->cast.view_bal) > 0 && !is_for_older_ring(a, g))
 		return REASON_NOT_GRANTED;
 	return REASON_UNDECIDED;

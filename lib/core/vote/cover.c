@@ -1,16 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: a yes that may come back (doc/protocol.md section 5, Votequorum's own messages). A poll
- * that turns the vote on is a message of votequorum to itself. If the ring breaks, that message
- * arrives after the next synchronisation and replaces any "no" before it.
+ * core: a yes that takes effect late (doc/protocol.md#messages-queued-in-votequorum). A poll that
+ * turns the vote on makes votequorum send a message to itself. If the ring breaks, that message
+ * arrives after the next synchronisation and overrides any earlier "no".
  *
- * The voter reports with each poll whether it is turning the vote on. Meanwhile the own slot
- * publishes a longer counted time, the cover, and a "no" proves nothing. A long hold
- * covers such a yes by itself, so a lone node can turn its vote on while the arbiter pauses.
+ * The voter reports with each poll whether it is turning the vote on. Meanwhile a "no" proves
+ * nothing, and this node's slot publishes a longer counted time, the cover. An extended lease is
+ * long enough without a cover, so a lone node can turn its vote on while its arbiter is away.
  */
 #include "core/vote/vote.h"
 
-/* Until the next ring has formed and its synchronisation has ended. */
+/* How long a yes may stay queued: until the next ring has formed and finished its
+ * synchronisation. */
 static uint32_t queued_ms(const struct arb *a)
 {
 	return (uint32_t)timing_detection_ms(&a->wanted) + a->wanted.sync_timeout_ms;
@@ -31,8 +32,8 @@ uint32_t cover_lacking_ms(const struct arb *a)
 										   : queued_ms(a);
 }
 
-/* Like the cover, the doubt has an end. Otherwise a node whose corosync never forms a ring again
- * would keep the vote from all others. */
+/* The doubt ends when the cover would. Otherwise a node whose corosync never forms a ring again
+ * would keep all other nodes from getting the vote. */
 bool cover_doubts(const struct arb *a, const struct event_poll *p)
 {
 	uint64_t yes_ms = max_u64(a->vote.yes_ended_ms, a->start_ms);
@@ -49,7 +50,8 @@ void cover_poll_done(struct arb *a, const struct event_poll *p)
 	if (p->turning_on) {
 		c->on = c->wanted = true;
 	} else if (c->wanted) {
-		/* Until it has polled by the next publication, the voter may begin again. */
+		/* The voter may try to turn the vote on again until it has seen the next
+		 * publication. */
 		c->wanted = false;
 		recall_begin(a, &c->recall);
 	} else if (!c->recall.open) {

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: a pause of the disk while no other node could have the vote (doc/protocol.md section 15). A
- * node that comes back waits for as long as the holder's slot says. So a node that holds the vote
- * alone may publish a long hold, `outage_ms`. Its vote then lasts that long without a completed
- * round.
+ * core: the extended lease (doc/protocol.md#the-extended-lease). A returning node waits for as long
+ * as the holder's slot demands. So a node that has the vote alone may publish a longer lease,
+ * `outage_ms`. Its vote then survives an outage of the arbiters for that long.
  *
- * When the hold becomes short again it is used at once, but published only after the voter has
- * polled by it. From then on no vote rests on the longer hold.
+ * When the extension ends, the normal lease is used at once. It is published only after the voter
+ * has polled with it, because until then a vote may depend on the extended lease.
  */
 #include "core/vote/vote.h"
 
@@ -31,8 +30,8 @@ struct timings lease_timings(const struct arb *a)
 	return t;
 }
 
-/* Does this node hold the vote alone, and has every other node certainly stopped? A node in the own
- * ring has not: it is about to write its first block. */
+/* Does this node have the vote alone, and has every other node certainly stopped? A member of this
+ * node's ring does not count as stopped, because it is about to write its first block. */
 static bool votes_alone(const struct arb *a)
 {
 	uint64_t set = a->reg.accepted.grant.set;
@@ -57,13 +56,13 @@ static bool votes_alone(const struct arb *a)
 	return true;
 }
 
-/* The slot may publish the short hold once the voter has polled by it. */
+/* The slot may publish the normal lease once the voter has polled with it. */
 static void recall_extended(struct arb *a)
 {
 	a->extended.shorten = true;
 	recall_begin(a, &a->extended.recall);
-	/* If the voter reports nothing, the slot publishes the long hold until its takeover
-	 * time is over. */
+	/* If the voter reports nothing, the slot publishes the extended lease until its takeover
+	 * time has passed. */
 	a->times.due_ms = max_u64(a->times.due_ms,
 				  a->now_ms + timing_takeover_ms(&a->round.own.timings));
 }
@@ -89,7 +88,7 @@ void lease_shortened(struct arb *a)
 		use_normal_lease(a);
 }
 
-/* The long hold of a predecessor is needed for as long as the vote rests on the
+/* A predecessor's extended lease stays published for as long as the vote depends on the
  * predecessor's yes. */
 static void end_carried(struct arb *a)
 {
@@ -104,8 +103,8 @@ void lease_round(struct arb *a)
 {
 	bool alone = votes_alone(a);
 
-	/* The round that ends a pause began before the pause, so its short hold is over already.
-	 * Wait for the next round. */
+	/* The round that ends an outage began before the outage, so a normal lease from that round
+	 * has already expired. Wait for the next round. */
 	if (a->extended.on && !alone && RULE(a_pause_ends_one_round_later) &&
 	    a->now_ms >= round_last_ms(a) + a->policy.hold_ms / 2) {
 		round_now(a);

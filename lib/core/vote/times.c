@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: times that change while votes rest on them (doc/protocol.md section 1). The other nodes
- * compute the takeover time from what the own slot publishes. So the slot always publishes the
- * longest of the times that are, were or will be in use. A longer time is used after a complete
- * round has published it. A shorter time is used at once, and published when the takeover time of
- * the longer one is over. corosync changes the counted time automatically and at once.
+ * core: times that change while a vote depends on them (doc/protocol.md#times-that-change). Other
+ * nodes compute this node's takeover time from its slot. So the slot always publishes the longest
+ * of the times that are, were or will be in use. A longer time is used after a complete round has
+ * published it. A shorter time is used at once, and published when the takeover time of the longer
+ * one has passed. The counted time is an exception: corosync changes it at once.
  */
 #include "core/vote/vote.h"
 
@@ -24,7 +24,7 @@ static struct timings times_longest(const struct timings *a, const struct timing
 	return t;
 }
 
-/* Use the shorter one of each time until the longer ones may be used. */
+/* Use the shorter of the old and the new value, until the longer one has been published. */
 static void use_shorter(struct policy *now, const struct policy *before)
 {
 	now->hold_ms = min_u32(now->hold_ms, before->hold_ms);
@@ -32,13 +32,13 @@ static void use_shorter(struct policy *now, const struct policy *before)
 	now->interval_ms = min_u32(now->interval_ms, before->interval_ms);
 	now->timeout_ms = min_u32(now->timeout_ms, before->timeout_ms);
 	now->sync_timeout_ms = min_u32(now->sync_timeout_ms, before->sync_timeout_ms);
-	/* These were computed for their own sync_timeout. */
+	/* These two were derived from sync_timeout_ms, and must match it. */
 	now->margin_ms = min_u32(now->margin_ms, before->margin_ms);
 	now->settle_ms = min_u32(now->settle_ms, before->settle_ms);
 }
 
-/* May a vote rest on what the own slot publishes, now or after the next round? */
-static bool vote_rests(const struct arb *a)
+/* May a vote depend on what this node's slot publishes, now or after the next round? */
+static bool vote_may_depend(const struct arb *a)
 {
 	return majority_is(a, ARBITER_USABLE) || a->cast.active ||
 	       a->now_ms < a->cast.lease_until_ms;
@@ -50,8 +50,8 @@ static void publish_times(struct arb *a)
 	struct timings before = a->round.own.timings;
 	struct timings longest = times_longest(&before, &wanted);
 
-	/* A vote that was polled by the earlier times may still be counted by them: publish the
-	 * longer ones. */
+	/* A vote that was polled with the earlier times may still be counted, so keep publishing
+	 * the longer times. */
 	if (!times_cover(&wanted, &before))
 		a->times.due_ms = max_u64(a->times.due_ms,
 					  a->now_ms + timing_takeover_ms(&longest));
@@ -69,7 +69,7 @@ static void take_first(struct arb *a, const struct policy *p)
 	a->round.own.config_hash = p->hash;
 }
 
-/* votequorum's timer runs to its end with the time that it was armed with. */
+/* votequorum's running timer keeps the timeout with which it was armed. */
 static void times_keep_counted(struct arb *a, uint64_t old_counted_ms)
 {
 	if (old_counted_ms <= times_counted_ms(a))
@@ -106,7 +106,7 @@ void times_complete(struct arb *a)
 	}
 }
 
-/* Do both the last complete round and the block that may still land publish t? */
+/* Do both the last complete round and the block in flight publish at least the times t? */
 static bool times_are_published(const struct arb *a, const struct timings *t)
 {
 	return times_cover(&a->round.published, t) && times_cover(&a->round.written.timings, t);
@@ -118,7 +118,7 @@ void times_run(struct arb *a)
 
 	if (!a->times.wait)
 		return;
-	if (vote_rests(a) && !times_are_published(a, &wanted))
+	if (vote_may_depend(a) && !times_are_published(a, &wanted))
 		return;
 	a->times.wait = false;
 	a->policy = a->wanted;
@@ -138,14 +138,14 @@ static uint32_t excess_ms(uint32_t published_ms, uint32_t wanted)
 	return published_ms > wanted ? published_ms - wanted : 0;
 }
 
-/* If the slot still publishes a longer hold, that hold may be used again without another round. The
- * watchdog is then fed for longer, so the difference is added. */
+/* If the slot still publishes a longer lease, that lease may be used again without another round.
+ * The watchdog is then fed for longer, so the difference is added. */
 uint32_t times_watchdog_ms(const struct arb *a, const struct slot *own)
 {
 	struct timings wanted = timing_of(&a->wanted);
 	uint64_t hold_ms = excess_ms(own->timings.hold_ms, wanted.hold_ms);
 
-	/* A node that leaves disarms its watchdog once its slot has published that. */
+	/* A node that shuts down publishes "no watchdog" first, and then disarms it. */
 	if (a->leaving || a->evictor.watchdog_ms == 0)
 		return 0;
 	if (!RULE(the_watchdog_covers_old_times))

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the own vote.  A node votes while the accepted grant names it in its present ring
- * (doc/protocol.md section 5).  What the voter may poll is published here.
+ * core: this node's vote. A node votes while the accepted grant names it in its present ring. This
+ * file publishes what the voter may poll (doc/protocol.md#polling).
  */
 #include <string.h>
 
 #include "core/vote/vote.h"
 
-/* Until when does the accepted grant allow a yes in the present ring?  0: it does not. */
+/* Until when does the accepted grant allow a yes in the present ring? 0 if it allows none. */
 static uint64_t granted_until_ms(const struct arb *a)
 {
 	return a->cast.active ? a->cast.lease_until_ms : 0;
 }
 
-/* Until when may votequorum go on counting what it counts, without a new yes? */
+/* Until when may votequorum keep counting the last yes, if no new one follows? */
 static uint64_t held_until_ms(const struct arb *a)
 {
 	if (a->vote.restart_lease_ms != 0)
@@ -26,10 +26,10 @@ bool vote_granted(const struct arb *a)
 	return granted_until_ms(a) > a->now_ms;
 }
 
-/* T2: votequorum counts nothing once the counted time has passed since the last poll returned,
- * since the last ring change and since our own start. A yes may be polled until it is
- * withdrawn. That poll has returned at most poll_ms later, or the decider holds back its writes
- * until it has. */
+/* T2: votequorum stops counting a vote one counted time after the latest of the last poll's return,
+ * the last ring change and this daemon's start. A yes may be polled until it is withdrawn. That
+ * poll returns at most poll_ms later; if it does not, the decider holds back its writes until it
+ * has returned. */
 static uint64_t counted_until_ms(const struct arb *a)
 {
 	uint64_t counted_ms = times_counted_ms(a);
@@ -46,8 +46,8 @@ static void counting_ends(struct arb *a)
 	a->vote.lapsed_instance = 0;
 }
 
-/* The counting ended by a timeout alone, without a "no". If the voter stood still, corosync may
- * have formed rings that nobody heard of, and each new ring arms votequorum's timer again. */
+/* The counting ended by a timeout, without a "no". That is not final: if the voter was stalled,
+ * corosync may have formed rings unnoticed, and each new ring arms votequorum's timer again. */
 static void counting_lapses(struct arb *a)
 {
 	counting_ends(a);
@@ -59,7 +59,7 @@ static bool has_lapsed(const struct arb *a)
 	return a->vote.lapsed_instance != 0 && a->vote.lapsed_instance == a->host_life;
 }
 
-/* A vote that is not known to have ended may be counted: the slots must not claim otherwise. */
+/* The vote may be counted, so the slot must not publish that this node does not cast. */
 static void counting_begins(struct arb *a)
 {
 	a->vote.counting = true;
@@ -68,9 +68,9 @@ static void counting_begins(struct arb *a)
 		a->round.own.cast = CAST_UNKNOWN;
 }
 
-/* A ring was formed after a timeout had ended the counting. The vote that this node took for
- * expired may be counted there. For a device that is not registered nothing is counted, and no "no"
- * could be polled to end the wait of other nodes. */
+/* If only a timeout ended the counting, the old vote may be counted again in the new ring. That
+ * does not apply to an unregistered device: it has no vote, and could not poll the "no" that ends
+ * the wait of other nodes. */
 void vote_view_changed(struct arb *a)
 {
 	if (has_lapsed(a) && a->registered)
@@ -89,7 +89,7 @@ static uint64_t silence_until_ms(const struct arb *a)
 	return until_ms;
 }
 
-/* Why is this ring decided against this node? REASON_UNDECIDED while it is not. */
+/* The reason for a "no" in the present ring; REASON_UNDECIDED if there is none yet. */
 static enum vote_reason refusal_reason(const struct arb *a)
 {
 	enum vote_reason r = cast_verdict(a);
@@ -115,10 +115,10 @@ static struct decision without_grant(const struct arb *a)
 	struct decision silent = { ANSWER_SILENT, REASON_UNDECIDED, silence_until_ms(a) };
 	bool same_ring = p->host_life == a->host_life && ring_same(&p->ring, &a->view.ring);
 
-	/* This node polled yes in this ring because of a decision ahead, and that decision does not
-	 * hold any more. For example, another node is in the ring as well. Corosync does not wait
-	 * any more and would forget a yes that is not repeated. So the yes lasts for as long as the
-	 * silence that it replaces. A restarted daemon stays silent: it has no block that covers
+	/* This node polled yes in this ring because of a decision ahead that no longer applies, for
+	 * example because the ring has another member too. corosync has finished its sync and would
+	 * forget a yes that is not repeated. So repeat the yes for as long as this node would
+	 * otherwise stay silent. A restarted daemon stays silent, because none of its blocks covers
 	 * that time. */
 	if (cast_entered_ahead(a) && no.reason == REASON_UNDECIDED &&
 	    majority_is(a, ARBITER_HEALTHY) &&
@@ -129,7 +129,7 @@ static struct decision without_grant(const struct arb *a)
 		return silent;
 	}
 	if (same_ring && p->answer == ANSWER_YES) {
-		/* Keep a predecessor's yes unchanged until its own end. */
+		/* Keep a predecessor's yes unchanged until it expires. */
 		if (a->vote.restart_lease_ms != 0 && a->now_ms < p->until_ms &&
 		    a->now_ms < a->vote.restart_lease_ms &&
 		    (no.reason == REASON_UNDECIDED || no.reason == REASON_NO_ARBITER)) {
@@ -211,7 +211,7 @@ static uint32_t poll_in_use_ms(const struct arb *a)
 	return a->policy.poll_ms;
 }
 
-/* The ring in which a yes may be polled as soon as it forms. */
+/* Publish the ring in which a yes may be polled as soon as that ring forms. */
 static void publish_next(struct arb *a, const struct decision *d)
 {
 	struct publication *p = &a->vote.publication;
@@ -225,8 +225,8 @@ static void publish_next(struct arb *a, const struct decision *d)
 		recall_begin(a, &a->vote.ahead);
 	a->vote.republish = true;
 	p->next = next;
-	/* At the end of the detection time totem has formed the ring, or it never will. In that
-	 * case only the daemon of the silent node stands still, not its corosync. */
+	/* If totem has not formed the ring within the detection time, it never will: then only the
+	 * silent node's daemon is stalled, and its corosync is still running. */
 	p->ahead_ms = next.count != 0 ? (uint32_t)timing_detection_ms(&a->policy) : 0;
 }
 
@@ -278,7 +278,7 @@ void vote_run(struct step *st)
 	struct arb *a = st->a;
 	struct decision d;
 
-	/* A vote whose hold has passed has stopped for good: casting begins anew. */
+	/* Once the lease has expired, casting must start again from its first step. */
 	if (a->cast.active && a->now_ms >= a->cast.lease_until_ms)
 		cast_stop(a);
 	if (a->vote.counting && a->vote.publication.answer != ANSWER_YES &&
@@ -314,24 +314,23 @@ void vote_poll_done(struct step *st, const struct event_poll *p)
 		cover_poll_done(a, p);
 	if (p->end_ms - p->start_ms > a->policy.poll_ms)
 		step_log(st, NOTE_POLL_LATE, p->end_ms - p->start_ms);
-	/* A yes returned late, after the counted time had ended the earlier vote. votequorum counts
-	 * it again, or may do so, and the slots must not claim otherwise. */
+	/* A yes returned late, after the counted time had ended the earlier vote. votequorum may be
+	 * counting the vote again. */
 	if (((p->answer == ANSWER_YES && p->ok) || doubt) && !a->vote.counting &&
 	    a->host_life != 0 && this_instance) {
 		counting_begins(a);
 		a->vote.no_generation = max_u64(a->vote.no_generation, p->generation);
 	}
-	/* corosync ignores a "no" with a stale ring id, so such a "no" proves nothing. A "no" that
-	 * was polled before the older publication was withdrawn may be followed by the yes of that
-	 * publication. */
+	/* corosync ignores a "no" with a stale ring id, so such a "no" proves nothing. Nor does a
+	 * "no" of an older generation, because a yes may have followed it. */
 	if (p->answer == ANSWER_NO && p->ok && !doubt && a->vote.publication.answer == ANSWER_NO &&
 	    p->generation >= a->vote.no_generation && ring_same(&p->ring, &a->view.ring))
 		counting_ends(a);
 }
 
-/* More than half of one list and more than half of a longer list may have no arbiter in common. So
- * the node with the shorter list stops voting until the daemon of the other node was restarted,
- * even if the two nodes lose contact. */
+/* A majority of one list of arbiters and a majority of a longer list may have no arbiter in common.
+ * So the node with the shorter list stops voting until the other node's daemon has restarted, even
+ * if the two nodes lose contact. */
 void vote_hello(struct step *st, uint32_t arbiter_index, const struct event_hello *h)
 {
 	struct arb *a = st->a;
@@ -357,8 +356,7 @@ void vote_corosync(struct step *st, uint64_t host_life)
 	} else if (host_life != a->host_life) {
 		step_log(st, NOTE_COROSYNC_UP, host_life);
 	}
-	/* Another host life, or the news that there is none, proves that the corosync which counted
-	 * our vote is gone. */
+	/* If corosync is gone or is another instance, this node's vote is no longer counted. */
 	if (a->vote.counting && a->vote.counting_instance != 0 &&
 	    a->vote.counting_instance != host_life)
 		counting_ends(a);
@@ -382,25 +380,25 @@ static uint64_t vote_left_ms(const struct arb *a)
 {
 	const struct publication *p = &a->vote.publication;
 
-	/* The predecessor's slot publishes that hold. */
+	/* The predecessor's slot publishes that lease. */
 	return p->answer == ANSWER_YES && p->host_life == a->host_life &&
 			       RULE(a_restart_keeps_the_long_hold)
 		       ? p->until_ms
 		       : 0;
 }
 
-/* in: p, what is published when this daemon starts; all zero at the very first start. The daemon
- * publishes nothing before this event. */
+/* p is what the predecessor left published; all zero at the very first start. The daemon publishes
+ * nothing before this event. */
 void vote_publication(struct arb *a, const struct publication *p)
 {
 	a->vote.publication_known = true;
 	a->vote.publication = *p;
-	/* Reports of the voter that the predecessor has not read may follow. */
+	/* Poll reports that the predecessor did not read may still arrive. */
 	a->vote.no_generation = p->generation;
 	if (p->host_life != a->host_life && RULE(old_reports_are_of_the_old_corosync))
 		a->vote.instance_generation = p->generation + 1;
-	/* Only a timeout may have ended the yes before this "no": nobody knows whether the
-	 * "no" was polled. */
+	/* It is unknown whether this "no" was ever polled. So assume that only a timeout ended the
+	 * yes before it. */
 	if (p->answer == ANSWER_NO && !ring_none(&p->ring) && RULE(an_unheard_no_is_repeated))
 		a->vote.counting_instance = a->vote.lapsed_instance = p->host_life;
 	if (p->answer != ANSWER_YES)
@@ -424,8 +422,8 @@ uint64_t vote_deadline_ms(const struct arb *a)
 	return deadline_ms;
 }
 
-/* If a predecessor did not shut down cleanly, only a timeout may have ended its yes. Nobody knows
- * whether corosync counts that yes again. So this daemon stays silent for no longer than a hold. */
+/* If a predecessor did not shut down cleanly, its yes may have ended by a timeout, and corosync may
+ * count it again. So this daemon stays silent for at most one lease. */
 static void carry_lapse(struct arb *a, const struct slot *own)
 {
 	if (own->host_life == 0 || own->host_life != a->host_life || own->state == SLOT_LEAVING ||
@@ -448,7 +446,7 @@ void vote_adopt(struct step *st, const struct arbiter *s)
 		return;
 	}
 	if (own->host_life == 0)
-		return; /* as disk init wrote it: no vote of ours was ever based on this slot */
+		return; /* written by disk init: no vote was ever based on this block */
 	a->vote.counting = true;
 	a->vote.counting_instance = a->host_life;
 	a->vote.restart_lease_ms = max_u64(a->start_ms + a->policy.hold_ms, vote_left_ms(a));
