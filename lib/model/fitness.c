@@ -58,7 +58,7 @@ const char *check_result_text(enum check_result result)
 {
 	switch (result) {
 	case CHECK_NONE:
-		return "not ended yet";
+		return "no result yet";
 	case CHECK_PASSED:
 		return "passed";
 	case CHECK_FAILED:
