@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * model: one disk, three nodes, the register, casting and the change of a grant, without time
- * (doc/protocol.md sections 1 to 5 and 14).  README.md beside this file names for each step the
+ * (doc/protocol.md).  README.md names for each step the
  * function of lib/core that it stands for, and what was left out.
  *
  * Bounds and variants, by -D:
@@ -10,16 +10,16 @@
  *   BALLOTS  ballots each of them may begin
  *   KMAX     proposals within one ballot; the first is the current value
  *   RING1, RING2  member masks of the rings that can follow ring 0, which is all nodes
- *   RESTARTS restarts of the deciding process, of all nodes together
+ *   RESTARTS restarts of the decider, of all nodes together
  *   SILENCES times that X may pass for a node, of all nodes together
- *   DEAD     mask of nodes whose deciding process has died: they write nothing, their vote counts on
+ *   DEAD     mask of nodes whose decider has died: they write nothing, their vote counts on
  *   EMPTY    begin with the value of disk init, else with ring 0 granted to all and everybody casting
  *   ONE_CASTS  that grant holds node 2 alone
  *   DOWNWARD  a read takes the slots from the highest to the lowest; ANY_ORDER  in any order
  *   RING3    member mask of a fourth ring (not with EMPTY)
  *   SUBSETS  the leader may take for dead or unfit any of the nodes that report the winning view
  *   ADVANCE  the leader may decide ahead of the ring: narrowing, ahead, withdrawal
- *   POLLS    the voter may poll ahead, before the deciding process hears of the ring
+ *   POLLS    the voter may poll ahead, before the decider hears of the ring
  *   GROWTH   the leader decides nothing for another ring than the first
  *   CHANGES  decisions of all leaders together; else as many as KMAX allows
  *   no_second_read, no_pending, restart_cast_none, vote_before_write  deliberate faults
@@ -70,13 +70,13 @@ byte changes = CHANGES;
 
 #include "ballots.pml"
 
-/* A value is {grant: number, ring, set, kind; pending}. Whoever proposes (b, k) gives it one value
- * for good, so slots hold the number and the values are in one table.  A narrowing is a grant with
- * somebody pending. */
+/* A value is {grant: number, ring, set, kind; pending}. Each proposal (b, k) has exactly one value,
+ * so slots hold the number and the values are in one table. A narrowing is a grant with pending
+ * nodes. */
 #define RING_NONE 3
 #define PLAIN 0
 #define AHEAD 1	    /* also in a later ring whose members are exactly the set */
-#define WITHDRAWN 2 /* no more */
+#define WITHDRAWN 2 /* no longer */
 #define VALUE(number, ring, set, pending, kind) \
 	((number) | ((ring) << 5) | ((set) << 7) | ((pending) << 10) | ((kind) << 13))
 #define GRANT_NUMBER(v) ((v) & 31)
@@ -97,13 +97,13 @@ byte changes = CHANGES;
 #define MEMBERS(ring) ((ring) == 0 -> ALL : ((ring) == 1 -> RING1 : RING2))
 #endif
 
-/* lead */
+/* the leader's phases */
 #define NONE 0
 #define PREPARE 1
 #define COMMIT 2
 #define STEADY 3
 
-/* What everything begins with. */
+/* The initial state. */
 #ifdef EMPTY
 #define FIRST_VALUE VALUE(0, RING_NONE, 0, ALL, PLAIN)
 #define FIRST_CAST CAST_UNKNOWN
@@ -140,14 +140,14 @@ short value[NUMBERS] = FIRST_VALUE;
 #define POLLED 1
 #define KEPT 2
 byte yes[3] = { FIRST_PAIR, FIRST_PAIR, FIRST_THIRD };
-byte newest = FIRST; /* the newest grant because of which a yes was polled */
+byte newest = FIRST; /* the newest grant for which a yes was polled */
 byte restarts = RESTARTS;
 byte silences = SILENCES;
 
 byte view[3];
 #ifdef POLLS
-/* The ring in which corosync took a yes that the voter polled ahead, until the deciding process hears
- * of that ring; 0: none. */
+/* The ring in which corosync accepted a yes that was polled ahead, until the decider learns of that
+ * ring; 0: none. */
 byte taken[3];
 #define RING(i) (taken[i] != 0 -> taken[i] : view[i])
 #define TAKEN (taken[me] != 0)
@@ -159,8 +159,8 @@ byte taken[3];
 #define COUNTS(i) (yes[i] != 0 -> BIT(i) : 0)
 #define CASTING (COUNTS(0) | COUNTS(1) | COUNTS(2))
 
-/* S1: everybody who casts is inside the set of the newest grant that was polled for, and counts in a
- * ring that shares a member with each ring in which a yes was polled that is still counted there. */
+/* S1: every casting node is in the set of the newest grant that was polled for. Its ring shares a
+ * member with each ring in which a polled yes is still counted. */
 #define MEET(i, j) \
 	(yes[i] == 0 || yes[j] == 0 || (yes[i] != POLLED && yes[j] != POLLED) || \
 	 (MEMBERS(RING(i)) & MEMBERS(RING(j))) != 0)
@@ -168,8 +168,8 @@ byte taken[3];
 	((newest == 0 || (CASTING & ~GRANT_SET(value[newest - 1])) == 0) && \
 	 MEET(0, 1) && MEET(0, 2) && MEET(1, 2))
 
-/* cast of slot j is none, or X has passed; or cast is of a grant first proposed at or after the value
- * of this leader, where that waits for somebody. */
+/* Slot j has stopped if its cast is none, if X has passed, or if it casts a grant that is not older
+ * than this leader's value while that value waits for a node. */
 #define WAITS(v) (GRANT_SET(v) == 0 || PENDING(v) != 0 || KIND(v) == WITHDRAWN)
 #ifdef ADVANCE
 #define MAY_NARROW(v) (KIND(v) == PLAIN)
@@ -197,7 +197,8 @@ byte taken[3];
 /* cast_clear() */
 #define MAY_CLEAR (cast != 0 && !granted && !ACCEPTED_NAMES_ME && !TAKEN)
 
-/* What the read of this beat can be good for; the rest is not remembered, so that states meet. */
+/* What this round's read can be used for. The rest is not remembered, so that more states are
+ * equal. */
 #define START_PENDING \
 	(!granted && cast != 0 && ACCEPTED_NAMES_ME && cast == NAMED(GRANT_NUMBER(ACCEPTED)) && \
 	 PENDING(ACCEPTED) == 0)
@@ -209,7 +210,8 @@ byte taken[3];
 #endif
 #define WANTS_BAL(n) (lead == PREPARE || (n) + 1 > accepted)
 
-/* A beat that neither writes nor can learn anything new is left out (README.md says why it may). */
+/* A round that neither writes nor can learn anything new is left out (README.md explains why that
+ * is safe). */
 #define NEW_BLOCK \
 	(disk[me].mbal != mbal || disk[me].bal != bal || disk[me].cast != cast || \
 	 disk[me].view != view[me])
@@ -218,13 +220,13 @@ byte taken[3];
 #define NEW_MBAL_AT(j) (disk[j].mbal > mbal && disk[j].mbal > read_mbal)
 #define NEW_MBAL \
 	((lead != NONE || MAY_STAND) && (NEW_MBAL_AT(0) || NEW_MBAL_AT(1) || NEW_MBAL_AT(2)))
-/* What the voter reported may let cast follow the accepted value. */
+/* The voter's report may allow cast to follow the accepted value. */
 #define CAST_DUE \
 	(ACCEPTED_NAMES_ME && cast != NAMED(GRANT_NUMBER(ACCEPTED)) && MAY_CAST(ACCEPTED))
 #define USEFUL \
 	(NEW_BLOCK || NEW_BAL || NEW_MBAL || START_PENDING || CAST_DUE || DECIDES)
 
-/* submit_write() */
+/* arbiter_write() */
 inline write()
 {
 	disk[me].mbal = mbal;
@@ -241,7 +243,7 @@ inline write()
 	note(me)
 }
 
-/* What only a leader looks at in slot j. */
+/* The fields of slot j that only a leader uses. */
 inline note(j)
 {
 	if
@@ -281,7 +283,7 @@ inline accept(n)
 	fi
 }
 
-/* register_read(), then cast_beat(); grant_run() and election_run() come with the next write. */
+/* register_round(), then cast_round(). grant_run() and election_run() come with the next write. */
 inline complete()
 {
 #ifdef no_second_read
@@ -312,7 +314,7 @@ inline complete()
 	:: else
 	fi;
 #endif
-	/* What nobody asks for any more shall not make states differ. */
+	/* Clear what is no longer needed, so that it does not make states differ. */
 	if
 	:: lead != STEADY || IS_LAST(bal) || !MORE_CHANGES -> read_view = 0; read_stopped = 0
 	:: else
@@ -339,7 +341,7 @@ inline commit_current()
 	lead = COMMIT
 }
 
-/* Nobody casts a narrowing: who is left goes on because of the older grant. */
+/* No node casts a narrowing: the remaining nodes keep casting the older grant. */
 #ifdef narrowing_cast
 #define MAY_CAST(v) true
 #else
@@ -361,8 +363,8 @@ inline cast_beat()
 	fi
 }
 
-/* What is published may be polled at any later moment, so it counts from now on.  Corosync refuses it
- * when it has the next ring already. */
+/* A published yes may be polled at any later moment, so it counts from now on. Corosync refuses it
+ * if it already has the next ring. */
 inline yes_polled()
 {
 	if
@@ -413,10 +415,10 @@ inline start()
 #define DECIDES (unread == 0 && lead == STEADY && !IS_LAST(bal) && MORE_CHANGES)
 #define V value[bal]
 #define LEFT(set) (OLD(V) & ~(set))
-/* grow(): who is granted in this ring stays in the set. */
+/* propose_growth(): the nodes that are granted in this ring stay in the set. */
 #define GROWN(r, set) ((set) | (GRANT_RING(V) == (r) -> GRANT_SET(V) : 0))
 
-/* propose_grant(): all who may cast are in the new set, or are known to have stopped since the
+/* propose_grant(): each node that may cast is in the new set, or is known to have stopped since the
  * revocation in favour of this ring. */
 #ifdef narrowing_forgotten
 #define FORGETS(r) (GRANT_SET(V) != 0 && GRANT_RING(V) == (r))
@@ -441,7 +443,7 @@ inline start()
 #define NEWS(r, set) (GRANT_SET(V) == 0 || GRANT_RING(V) != (r) || ((set) & ~GRANT_SET(V)) != 0)
 #define MAY_REVOKE(r, set) (LEFT(set) != 0 && (GRANT_SET(V) != 0 || GRANT_RING(V) != (r)))
 
-/* hand_over() and grow(), then the write that makes the proposal. */
+/* move_grant() and propose_growth(), then the write that makes the proposal. */
 #define GRANT(r, set) \
 	:: d_step { DECIDES && MAY_WIN(r, set) && NEWS(r, set) && MAY_GRANT(r, GROWN(r, set)) -> \
 		value[bal + 1] = VALUE(bal + 1, r, GROWN(r, set), 0, PLAIN); \
@@ -455,8 +457,8 @@ inline start()
 #define DECIDE_RING(r) \
 	DECIDE(r, 1) DECIDE(r, 2) DECIDE(r, 3) DECIDE(r, 4) DECIDE(r, 5) DECIDE(r, 6) DECIDE(r, 7)
 
-/* advance(): first who is left, with the others pending; then the ring ahead, when these have
- * stopped. */
+/* ahead_run(): first narrow the set to the remaining nodes, with the others pending. When those
+ * have stopped, decide the next ring. */
 #define PROPOSE(set, pending, kind) \
 	value[bal + 1] = VALUE(bal + 1, GRANT_RING(value[bal]), set, pending, kind); \
 	bal = bal + 1; lead = COMMIT; CHANGED; write()
@@ -471,7 +473,8 @@ inline start()
 		    (ALL & ~(set) & ~read_stopped) == 0 -> \
 		NARROWED(set) }
 
-/* The yes goes on in the ring that was decided ahead; else it is kept until the ring is decided. */
+/* The yes continues in a ring that was decided ahead. Otherwise it is kept until the ring is
+ * decided. */
 #define VIEW_CHANGES(r) \
 	:: d_step { view[me] < (r) && (MEMBERS(r) & BIT(me)) != 0 && HEARS(r) -> \
 		view[me] = (r); \
@@ -494,8 +497,8 @@ inline start()
 #define HEARS(r) (!TAKEN || taken[me] == (r))
 #define NO_POLLS polls = 0
 #define FORGET_POLLS taken[me] = 0; NO_POLLS
-/* The voter knows the members of a ring that votequorum has named.  A node that is alone in the set
- * polls before: corosync takes that in the next ring, whoever else is in it. */
+/* The voter knows the members of a ring that votequorum has announced. A node that is alone in the
+ * set polls earlier, and corosync accepts that poll in the next ring, whatever its members. */
 #ifdef several_poll
 #define MAY_POLL(r) true
 #else
@@ -522,12 +525,12 @@ inline start()
 
 active [NODES] proctype node()
 {
-	/* what the deciding process remembers */
+	/* what the decider remembers */
 	unsigned mbal : 4, bal : 6, cast : 6 = (_pid == 2 -> FIRST : FIRST_PAIR);
 	unsigned accepted : 6 = FIRST, candidate : 6; /* number + 1; 0: none */
 	unsigned lead : 2;
 	bit granted = (_pid == 2 -> FIRST : FIRST_PAIR);
-	/* the beat: slots not read yet, and what was found; stale: begun before the last stop */
+	/* the round: slots not read yet, and what was found; stale: begun before the last stop */
 	unsigned unread : 3, read_mbal : 4, read_bal : 6, read_view : 6, read_stopped : 3;
 	bit stale;
 #ifdef POLLS
@@ -536,12 +539,12 @@ active [NODES] proctype node()
 	byte me = _pid;
 
 end:	do
-	/* a beat: the write, then the other slots one by one (IN_ORDER) */
+	/* a round: the write, then the other slots one by one (IN_ORDER) */
 	:: d_step { !IS_DEAD && unread == 0 && USEFUL -> write() }
 	:: d_step { (unread & 1) != 0 && IN_ORDER(0, 6) -> read(0) }
 	:: d_step { (unread & 2) != 0 && IN_ORDER(1, 4) -> read(1) }
 	:: d_step { (unread & 4) != 0 && IN_ORDER(3, 0) -> read(2) }
-	/* register_lead(), then the write that says so */
+	/* register_lead(), then the write that publishes the ballot */
 	:: d_step { !IS_DEAD && unread == 0 && lead == NONE && me < LEADERS &&
 		    BALLOT_AFTER((read_mbal > mbal -> read_mbal : mbal), me) <= BALLOT_MAX ->
 		mbal = BALLOT_AFTER((read_mbal > mbal -> read_mbal : mbal), me);
@@ -576,16 +579,16 @@ end:	do
 	VIEW_CHANGES(1)
 	VIEW_CHANGES(2)
 #ifdef POLLS
-	/* The voter reports a poll that it judged without the ring ahead. */
+	/* The voter reports a poll that was not based on the decision ahead. */
 	:: d_step { polls != 0 && !(granted && KIND(ACCEPTED) == AHEAD) && REPORTED -> polls = 0 }
 #endif
-	/* X passed since the last write of this node, so its hold and D passed too */
+	/* X has passed since this node's last write, so its lease and D have passed too */
 	:: d_step { silences > 0 && !disk[me].silent ->
 		silences--;
 		disk[me].silent = 1;
 		granted = 0; yes[me] = 0; NO_POLLS;
 		stale = (unread != 0) }
-	/* the deciding process restarts: what the slot says is carried over, the voter lives on */
+	/* the decider restarts: the slot's content is carried over, and the voter keeps running */
 	:: d_step { !IS_DEAD && restarts > 0 ->
 		restarts--;
 		mbal = disk[me].mbal; bal = disk[me].bal; cast = disk[me].cast;

@@ -6,7 +6,7 @@
 #define COUNTER(b) (((b) + LEADERS - 1) / LEADERS)
 #define BALLOT_AFTER(b, node) (COUNTER(b) * LEADERS + (node) + 1)
 
-/* A proposal is (ballot, k); 0: what the stores show in the beginning. */
+/* A proposal is (ballot, k); 0: what the arbiters show in the beginning. */
 #define NUMBER(b, k) (((b) - 1) * KMAX + (k))
 #define BALLOT_OF(n) (((n) + KMAX - 1) / KMAX)
 #define IS_LAST(n) ((n) % KMAX == 0)

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: casting over three stores, with two nodes that a split leaves alone.  Both may lead.  Verified:
+ * model: casting over three arbiters, with two nodes that a split leaves alone.  Both may lead.  Verified:
  * rule S1, as arbiter.pml has it for one disk.
  *
- * In the beginning both nodes cast the grant of their common ring.  Store 2 shows what was before that.
+ * In the beginning both nodes cast the grant of their common ring.  Arbiter 2 shows what was before that.
  *
  * Bounds and variants, by -D:
  *   LEADERS  1 or 2; each has one ballot
  *   KMAX     proposals within one ballot; the first is the current value
- *   RESTARTS restarts of the deciding process, of both nodes together
+ *   RESTARTS restarts of the decider, of both nodes together
  *   SILENCES times that the takeover time may pass for a node, of both nodes together
- *   MISSES   rounds that may end without the third store, of both nodes together
+ *   MISSES   rounds that may end without the third arbiter, of both nodes together
  *   MEMORY   what a leader saw of the other slot stays seen (not with SILENCES)
  *   any_store_stopped, restart_one_store, no_pending  deliberate faults
  */
@@ -66,7 +66,8 @@ byte misses = MISSES;
 	 GRANT_RING(ACCEPTED) == (alone[me] -> me + 1 : 0))
 #define ACCEPTED_CAST (ACCEPTED_NAMES_ME && cast == NAMED(GRANT_NUMBER(ACCEPTED)))
 
-/* What a block has besides mbal and bal.  Order: of the blocks of one slot, for what is not mbal or bal. */
+/* The rest of a block, besides mbal and bal. Order sorts the blocks of one slot for these
+ * fields. */
 #define MBAL_BITS 2
 #define BAL_BITS 3
 #define MORE_BITS 8
@@ -118,7 +119,8 @@ inline read(s)
 	fi
 }
 
-/* With MEMORY a leader goes by the newest block that any of its rounds showed, else the last one. */
+/* With MEMORY a leader uses the newest block that any of its rounds showed; otherwise that of its
+ * last round. */
 inline forget()
 {
 	stale = 0;
@@ -211,8 +213,8 @@ inline restart(s, t)
 #define FIRST ((9 << MORE_AT) | (9 << (SIZE + MORE_AT)))
 
 #define IS_SILENT (1 << (SIZE * me + MORE_AT + 7))
-#define SILENCE(s) store[s] = store[s] | IS_SILENT
-#define OLDER(s) store[s] = (DUE(s, me) != 0 -> store[s] | IS_SILENT : store[s])
+#define SILENCE(s) arbiter[s] = arbiter[s] | IS_SILENT
+#define OLDER(s) arbiter[s] = (DUE(s, me) != 0 -> arbiter[s] | IS_SILENT : arbiter[s])
 #define VOTE_ENDS silences--; granted = 0; yes[me] = 0; stale = !BETWEEN
 
 active [NODES] proctype node()
@@ -224,10 +226,10 @@ active [NODES] proctype node()
 	unsigned other_age : 4, other_cast : 3;
 	bit other_alone;
 
-	/* One store missed the first grant. */
+	/* One arbiter missed the first grant. */
 	if
-	:: d_step { me == 0 -> store[1] = FIRST; store[2] = FIRST }
-	:: me != 0 && store[2] != 0
+	:: d_step { me == 0 -> arbiter[1] = FIRST; arbiter[2] = FIRST }
+	:: me != 0 && arbiter[2] != 0
 	fi;
 end:	do
 	:: d_step { VISITS(0) -> visit(0) }
@@ -249,7 +251,7 @@ end:	do
 		stale = !BETWEEN;
 		yes[me] = (yes[me] != 0 -> KEPT : 0);
 		assert(S1) }
-	/* The takeover time has passed since the last write, or since the last that most stores have. */
+	/* The takeover time has passed since the last write, or since the last that most arbiters have. */
 	:: d_step { silences > 0 -> SILENCE(0); SILENCE(1); SILENCE(2); VOTE_ENDS; sort() }
 	:: d_step { silences > 0 && MISSING != 0 -> OLDER(0); OLDER(1); OLDER(2); VOTE_ENDS; sort() }
 	RESTART(0, 1) RESTART(0, 2) RESTART(1, 2)

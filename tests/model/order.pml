@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: which block of one slot is the newest, when each of three stores may show another one.  A daemon
- * dies at any moment, and its successor reads two stores.  Verified: while votequorum counts a yes of this
- * node, the newest block on any two stores shows it as cast.
+ * model: which block of one slot is the newest, when each of three arbiters may show another one.  A daemon
+ * dies at any moment, and its successor reads two arbiters.  Verified: while votequorum counts a yes of this
+ * node, the newest block on any two arbiters shows it as cast.
  *
  * Bounds and variants, by -D:
  *   STARTS  daemons, one after the other
@@ -19,11 +19,11 @@
 
 /* A block is {order; claim; cast}, and whether the present daemon wrote it.  Order is (start, count). */
 #define BLOCK(order, claim, cast, written) (((order) << 5) | ((claim) << 2) | ((cast) << 1) | (written))
-int store[3] = BLOCK(1, 0, 0, 0);
-#define ORDER(s) (store[s] >> 5)
-#define CLAIM(s) ((store[s] >> 2) & 7)
-#define CAST(s) ((store[s] >> 1) & 1)
-#define WRITTEN(s) (store[s] & 1)
+int arbiter[3] = BLOCK(1, 0, 0, 0);
+#define ORDER(s) (arbiter[s] >> 5)
+#define CLAIM(s) ((arbiter[s] >> 2) & 7)
+#define CAST(s) ((arbiter[s] >> 1) & 1)
+#define WRITTEN(s) (arbiter[s] & 1)
 #define START(order) ((order) >> 3)
 #define FIRST_OF(start) ((start) << 3)
 
@@ -33,7 +33,7 @@ bit counted; /* votequorum counts a yes */
 	((ORDER(s) < ORDER(t) || CAST(s)) && (ORDER(s) > ORDER(t) || CAST(t)))
 #define CHECK assert(!counted || (SHOWS(0, 1) && SHOWS(0, 2) && SHOWS(1, 2)))
 
-#define FORGET(s) store[s] = store[s] & ~1
+#define FORGET(s) arbiter[s] = arbiter[s] & ~1
 #define NEW_BLOCK FORGET(0); FORGET(1); FORGET(2)
 #define COMPLETE (alive && WRITTEN(0) + WRITTEN(1) + WRITTEN(2) >= 2)
 
@@ -48,7 +48,8 @@ bit counted; /* votequorum counts a yes */
 #define NEXT order + 1
 #define OWN true
 #else
-/* The block that was read is written again as it was, with a claim.  Blocks of an own order follow. */
+/* The block that was read is written again unchanged, with a claim. Blocks with a new order
+ * follow. */
 #define BEGIN skip
 #define NEXT (START(order) == claim -> order + 1 : FIRST_OF(claim))
 #ifdef carried_counts
@@ -58,7 +59,7 @@ bit counted; /* votequorum counts a yes */
 #endif
 #endif
 
-/* The daemon reads stores s and t, and s has the newest block.  After a boot nothing is cast. */
+/* The daemon reads arbiters s and t, and s has the newest block.  After a boot nothing is cast. */
 inline start(s, t, booted)
 {
 	starts--;
@@ -73,7 +74,7 @@ inline start(s, t, booted)
 	:: d_step { !alive && starts > 0 && ORDER(s) >= ORDER(t) -> start(s, t, 0) } \
 	:: d_step { !alive && starts > 0 && ORDER(s) >= ORDER(t) && !counted -> start(s, t, 1) }
 #define LANDS(s) \
-	:: d_step { alive && !WRITTEN(s) -> store[s] = BLOCK(order, claim, cast, 1); CHECK }
+	:: d_step { alive && !WRITTEN(s) -> arbiter[s] = BLOCK(order, claim, cast, 1); CHECK }
 
 active proctype node()
 {

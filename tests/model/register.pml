@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: the register over three stores, without what its values mean.  Verified: all values that any
+ * model: the register over three arbiters, without what its values mean.  Verified: all values that any
  * node accepts are one chain, in which each follows from the one before.
  *
  * Bounds and variants, by -D:
@@ -8,10 +8,10 @@
  *   LEADERS  nodes that may lead: 0 .. LEADERS-1.  Each has one ballot
  *   KMAX     proposals within one ballot; the first is the current value
  *   RESTARTS restarts of leaders
- *   APART    write and read of a store are two steps, else one
- *   LIST     the stores that node 1 is configured with, as a mask; the others have all three.  The first
- *            value names the set of stores
- *   USED     with LIST: store 0 was used alone before.  It has an agreed value that names no set, of
+ *   APART    write and read of an arbiter are two steps, else one
+ *   LIST     the arbiters that node 1 is configured with, as a mask; the others have all three.  The first
+ *            value names the set of arbiters
+ *   USED     with LIST: arbiter 0 was used alone before.  It has an agreed value that names no set, of
  *            node 0, which has died
  *   JOINS    node 1 has no slot until a value gives it one
  *   second_read, restart_one_store, empty_counts, older_visit  deliberate faults
@@ -56,10 +56,10 @@ byte top = USED;
 
 #ifdef LIST
 #define FIXED_ORDER
-#define STORES (me == 1 -> LIST : 7)
-#define DUE_FIRST(s) ((STORES & BIT(s)) != 0 -> TO_WRITE : 0)
-#define IN_USE COUNT(STORES)
-#define COUNT(stores) (((stores) & 1) + (((stores) >> 1) & 1) + (((stores) >> 2) & 1))
+#define ARBITERS (me == 1 -> LIST : 7)
+#define DUE_FIRST(s) ((ARBITERS & BIT(s)) != 0 -> TO_WRITE : 0)
+#define IN_USE COUNT(ARBITERS)
+#define COUNT(arbiters) (((arbiters) & 1) + (((arbiters) >> 1) & 1) + (((arbiters) >> 2) & 1))
 #else
 #ifndef LATE
 #define DUE_FIRST(s) TO_WRITE
@@ -87,16 +87,16 @@ byte top = USED;
 #ifdef LIST
 byte set[BALLOT_MAX + 1]; /* as the values of that ballot name it; 0: none */
 #define VISITED \
-	(STORES & ((DUE(0, me) == 0) | ((DUE(1, me) == 0) << 1) | ((DUE(2, me) == 0) << 2)))
+	(ARBITERS & ((DUE(0, me) == 0) | ((DUE(1, me) == 0) << 1) | ((DUE(2, me) == 0) << 2)))
 #define SET set[BALLOT_OF(HIGHEST)]
 #define MOST_OF_SET (2 * COUNT(VISITED & SET) > COUNT(SET))
 #define SET_AGREED ((FOLLOWS(HIGHEST) & FOLLOWS(top) & ~UP_TO(USED)) != 0)
 #if defined(half_at_first)
 #define ENOUGH (COUNT(VISITED) >= 2)
 #elif defined(known_at_once)
-#define ENOUGH (SET == 0 -> VISITED == STORES : MOST_OF_SET)
+#define ENOUGH (SET == 0 -> VISITED == ARBITERS : MOST_OF_SET)
 #else
-#define ENOUGH ((SET_AGREED || VISITED == STORES) && (SET == 0 || MOST_OF_SET))
+#define ENOUGH ((SET_AGREED || VISITED == ARBITERS) && (SET == 0 || MOST_OF_SET))
 #endif
 #else
 #define ENOUGH (MISSING <= 1)
@@ -118,7 +118,7 @@ inline use_agreed() { skip }
 inline carry_on(n)
 {
 #ifdef LIST
-	set[mbal] = (set[BALLOT_OF(n)] != 0 -> set[BALLOT_OF(n)] : STORES);
+	set[mbal] = (set[BALLOT_OF(n)] != 0 -> set[BALLOT_OF(n)] : ARBITERS);
 #endif
 	history[mbal] = FOLLOWS(n)
 }
@@ -133,8 +133,8 @@ inline committed()
 }
 
 #ifdef JOINS
-/* Each value gives node 1 its slot.  Who knows none does not read that slot.  When a round finds the first
- * one, the stores that it visited before are visited again. */
+/* Each value gives node 1 its slot. A node that knows no value does not read that slot. When a
+ * round finds the first value, it visits the earlier arbiters again. */
 inline read(s)
 {
 	look(s, 0);
@@ -213,13 +213,13 @@ inline restart(s, t)
 #ifdef empty_counts
 byte empties = 1;
 #define DUES (3 | (3 << SIZE) | (3 << (2 * SIZE)))
-#define EMPTY(s) :: d_step { empties > 0 -> empties--; store[s] = store[s] & DUES; sort() }
+#define EMPTY(s) :: d_step { empties > 0 -> empties--; arbiter[s] = arbiter[s] & DUES; sort() }
 #else
 #define EMPTY(s)
 #endif
 
 #ifdef older_visit
-/* The store still has the block of an earlier round. */
+/* The arbiter still has the block of an earlier round. */
 #define OLDER_VISIT(s) :: d_step { VISITS(s) -> MARK(s, 0); read(s); sort() }
 #else
 #define OLDER_VISIT(s)
@@ -227,20 +227,21 @@ byte empties = 1;
 
 byte restarts = RESTARTS;
 #if USED
-bit ready; /* store 0 has what was agreed on before */
+bit ready; /* arbiter 0 has what was agreed on before */
 #endif
 
 active [NODES] proctype node()
 {
 	unsigned mbal : 3 = (_pid == 0 -> USED : 0), bal : 3 = (_pid == 0 -> USED : 0);
-	unsigned found : 3, lead : 2; /* found: the highest value above the own one that this round showed */
+	/* found: the highest value above this node's own that this round showed */
+	unsigned found : 3, lead : 2;
 	bit outbid;
 #ifdef LATE
-	unsigned older : 8; /* the block that one store is behind with */
+	unsigned older : 8; /* the block that one arbiter is behind with */
 #endif
 #ifdef JOINS
 	unsigned seen : 2;
-	bit joined, partly; /* partly: this round visited a store without reading slot 1 */
+	bit joined, partly; /* partly: this round visited an arbiter without reading slot 1 */
 #endif
 
 #if USED

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: rounds over three stores of which two are needed, and the register on them: lead, propose, and
+ * model: rounds over three arbiters of which two are needed, and the register on them: lead, propose, and
  * accept by echo.
  *
- * A node visits the stores in any order.  On each it writes its block and reads the slots.  After two
- * visits it may end the round, or visit the third store first.  A node that dies takes no more step, so
- * each block may stand on one store only.
+ * A node visits the arbiters in any order.  On each it writes its block and reads the slots.  After two
+ * visits it may end the round, or visit the third arbiter first.  A node that dies takes no more step, so
+ * each block may stand on one arbiter only.
  *
  * register.pml and casting.pml include this file.  Before, they define
  *   MBAL_BITS, BAL_BITS, MORE_BITS, MORE  the size of a block's fields, and what else it has
  *   WANTS_MBAL  whether a higher ballot would change anything for this node
- *   HAS_SLOT, TAKES_PART  whether it writes, and whether it visits stores at all
- *   DUE_FIRST(s), IN_USE  the stores that a round begins with
+ *   HAS_SLOT, TAKES_PART  whether it writes, and whether it visits arbiters at all
+ *   DUE_FIRST(s), IN_USE  the arbiters that a round begins with
  * and after it, as inlines,
- *   read(s)     what a visit looks at
+ *   read(s)     what a visit reads
  *   agree(n), use_agreed(), carry_on(n), committed()  what follows at the end of a round
  *   forget()    what a new round does not know any more
  */
@@ -24,11 +24,11 @@
 #define COMMIT 2  /* its round writes a proposal */
 #define STEADY 3
 
-/* One word for each store: for each node, whether its round has yet to visit the store, and its block.
- * With no order among the stores, states that differ only by it are one state: the words are sorted. */
-int store[3];
+/* One word for each arbiter: for each node, whether its round has yet to visit the arbiter, and its block.
+ * With no order among the arbiters, states that differ only by it are one state: the words are sorted. */
+int arbiter[3];
 
-#define PART(s, i, at, bits) ((store[s] >> (SIZE * (i) + (at))) & ((1 << (bits)) - 1))
+#define PART(s, i, at, bits) ((arbiter[s] >> (SIZE * (i) + (at))) & ((1 << (bits)) - 1))
 #define DUE(s, i) PART(s, i, 0, 2)
 #define MBAL(s, i) PART(s, i, 2, MBAL_BITS)
 #define BAL(s, i) PART(s, i, 2 + MBAL_BITS, BAL_BITS)
@@ -38,7 +38,7 @@ int store[3];
 #define TO_WRITE 1
 #define TO_READ 2
 #define BUSY 3 /* with the block of an earlier round */
-#define MARK(s, due) store[s] = (store[s] & ~(3 << (SIZE * me))) | ((due) << (SIZE * me))
+#define MARK(s, due) arbiter[s] = (arbiter[s] & ~(3 << (SIZE * me))) | ((due) << (SIZE * me))
 
 #ifdef second_read
 /* A node that never leads accepts after two rounds, but does not write what it accepts. */
@@ -49,7 +49,7 @@ int store[3];
 #define BLOCK ((mbal << 2) | (SHOWN << (2 + MBAL_BITS)) | (MORE << MORE_AT))
 #define SLOT ((1 << SIZE) - 1)
 #define WRITE_BLOCK(s, block) \
-	store[s] = (store[s] & ~(SLOT << (SIZE * me))) | ((block) << (SIZE * me))
+	arbiter[s] = (arbiter[s] & ~(SLOT << (SIZE * me))) | ((block) << (SIZE * me))
 #define WRITE(s) WRITE_BLOCK(s, BLOCK)
 
 #ifdef FIXED_ORDER
@@ -59,20 +59,20 @@ int store[3];
 inline exchange(s, t)
 {
 	if
-	:: store[s] > store[t] ->
-		store[s] = store[s] ^ store[t];
-		store[t] = store[s] ^ store[t];
-		store[s] = store[s] ^ store[t]
+	:: arbiter[s] > arbiter[t] ->
+		arbiter[s] = arbiter[s] ^ arbiter[t];
+		arbiter[t] = arbiter[s] ^ arbiter[t];
+		arbiter[s] = arbiter[s] ^ arbiter[t]
 	:: else
 	fi
 }
 #define sort() exchange(0, 1); exchange(1, 2); exchange(0, 1)
-#define SAME_AS_LAST(s) ((s) != 0 && store[s] == store[((s) + 2) % 3])
+#define SAME_AS_LAST(s) ((s) != 0 && arbiter[s] == arbiter[((s) + 2) % 3])
 #endif
 
 #define MISSING ((DUE(0, me) != 0) + (DUE(1, me) != 0) + (DUE(2, me) != 0))
 
-/* A round that would write what each store has, and could find nothing, does not begin. */
+/* A round that would write what each arbiter has, and could find nothing, does not begin. */
 #define NEW_BLOCK(s) (((PART(s, me, 0, SIZE) ^ BLOCK) & ~3) != 0)
 #define NEWS(s) (BAL(s, 0) > bal || BAL(s, 1) > bal || BAL(s, NODES - 1) > bal)
 #define BEGINS \
@@ -86,8 +86,8 @@ inline exchange(s, t)
 #define VISITS(s) (FREE(s) && !SAME_AS_LAST(s) && (!BETWEEN || BEGINS) && TAKES_PART)
 
 #ifdef LATE
-/* A store that a round did not wait for takes part in the next one when the older block has landed, or
- * never will.  At most one store is behind, as each round needs the two others. */
+/* An arbiter that a round did not wait for takes part in the next one when the older block has landed, or
+ * never will.  At most one arbiter is behind, as each round needs the two others. */
 #define DUE_FIRST(s) (DUE(s, me) == 0 || DUE(s, me) == TO_READ -> TO_WRITE : BUSY)
 #define LEFT_BEHIND (DUE(0, me) == TO_WRITE || DUE(1, me) == TO_WRITE || DUE(2, me) == TO_WRITE)
 #define LEAVE older = (LEFT_BEHIND -> BLOCK : older)
@@ -121,7 +121,7 @@ inline next_round()
 	sort()
 }
 
-/* Slot j on store s. */
+/* Read slot j on arbiter s. */
 inline look(s, j)
 {
 	if
