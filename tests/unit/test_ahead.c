@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Decisions on a ring that has not formed yet, and the long hold of a node that is left alone. */
+/* Decisions on a ring that has not formed yet, and the extended lease of a node that is left alone.
+ */
 #include "fixture_arb.h"
 
 enum { X_MS = 2100 }; /* a little more than X of the fixture's times */
@@ -30,7 +31,7 @@ static enum answer answer_in(const struct lab *l, uint32_t i, uint64_t seq, stru
 	return vote_judge(&l->node[i].pub, &s, l->now_ms).answer;
 }
 
-static void who_is_left_may_go_on_in_the_next_ring(void **state)
+static void the_remaining_node_may_go_on_in_the_next_ring(void **state)
 {
 	struct lab *l = ring_of(3, 0, true);
 
@@ -60,7 +61,7 @@ static void nothing_is_decided_ahead_where_that_is_off(void **state)
 	free(l);
 }
 
-/* Its slot says what it reads, also after its death: it may come back as it was. */
+/* Its slot publishes what it reads, also after its death: it may come back as it was. */
 static void nothing_is_decided_ahead_while_a_node_reads_format_1_alone(void **state)
 {
 	struct lab *l = lab_new(2);
@@ -125,7 +126,7 @@ static void a_decision_that_was_used_is_shown_until_the_new_ring_is_known(void *
 }
 
 /* A release that reads format 1 alone may start on it next. */
-static void who_leaves_in_order_leaves_a_block_of_format_1(void **state)
+static void a_node_that_shuts_down_cleanly_leaves_a_block_of_format_1(void **state)
 {
 	(void)state;
 	for (uint32_t leaver = 0; leaver < 2; leaver++) {
@@ -149,7 +150,7 @@ static void who_leaves_in_order_leaves_a_block_of_format_1(void **state)
 	}
 }
 
-static void who_holds_the_vote_alone_keeps_it_through_a_pause(void **state)
+static void a_node_that_holds_the_vote_alone_keeps_it_through_a_pause(void **state)
 {
 	struct lab *l = ring_of(2, 30000, false);
 
@@ -168,7 +169,7 @@ static void who_holds_the_vote_alone_keeps_it_through_a_pause(void **state)
 	free(l);
 }
 
-static void a_hold_is_short_while_another_node_is_in_the_ring(void **state)
+static void the_lease_is_normal_while_another_node_is_in_the_ring(void **state)
 {
 	struct lab *l = ring_of(2, 30000, false);
 
@@ -205,7 +206,7 @@ static void a_reload_without_it_withdraws_what_was_decided_ahead(void **state)
 	free(l);
 }
 
-/* Node 0 serves alone with a long hold. */
+/* Node 0 serves alone with an extended lease. */
 static struct lab *left_alone(void)
 {
 	struct lab *l = ring_of(2, 30000, true);
@@ -240,8 +241,8 @@ static uint64_t time_to_take_over(struct lab *l, uint32_t dead, uint64_t seq)
 	return l->now_ms - died_ms;
 }
 
-/* Its corosync is gone, and with it what the long hold was for. */
-static void a_long_hold_does_not_outlive_a_reboot(void **state)
+/* Its corosync is gone, and with it what the extended lease was for. */
+static void an_extended_lease_does_not_outlive_a_reboot(void **state)
 {
 	static const uint32_t both[] = { 1, 2 };
 	struct lab *l = left_alone();
@@ -262,7 +263,7 @@ static void a_long_hold_does_not_outlive_a_reboot(void **state)
 }
 
 /* The daemon restarts, and the other node returns before it can be taken for stopped. */
-static void a_successor_gives_the_long_hold_back(void **state)
+static void a_successor_gives_the_extended_lease_back(void **state)
 {
 	static const uint32_t both[] = { 1, 2 };
 	struct lab *l = left_alone();
@@ -283,7 +284,7 @@ static void a_successor_gives_the_long_hold_back(void **state)
 }
 
 /* A daemon that exits without polling "no" requests this first (qarbd/supervisor/supervisor.c). */
-static void a_long_hold_ends_with_the_vote_kept(void **state)
+static void an_extended_lease_ends_with_the_vote_kept(void **state)
 {
 	struct lab *l = left_alone();
 	struct one *n = &l->node[0];
@@ -302,7 +303,7 @@ static void a_long_hold_ends_with_the_vote_kept(void **state)
 }
 
 /* The voter has not reported yet when a reload shortens the usual hold as well. */
-static void a_hold_that_is_shortened_twice_covers_the_published_yes(void **state)
+static void a_lease_that_is_shortened_twice_covers_the_published_yes(void **state)
 {
 	struct lab *l = left_alone();
 	struct one *n = &l->node[0];
@@ -326,19 +327,19 @@ static void a_hold_that_is_shortened_twice_covers_the_published_yes(void **state
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(who_is_left_may_go_on_in_the_next_ring),
+		cmocka_unit_test(the_remaining_node_may_go_on_in_the_next_ring),
 		cmocka_unit_test(nothing_is_decided_ahead_where_that_is_off),
 		cmocka_unit_test(nothing_is_decided_ahead_while_a_node_reads_format_1_alone),
 		cmocka_unit_test(a_node_that_is_back_is_added_after_the_decision_was_withdrawn),
 		cmocka_unit_test(a_decision_that_was_used_is_shown_until_the_new_ring_is_known),
-		cmocka_unit_test(who_leaves_in_order_leaves_a_block_of_format_1),
-		cmocka_unit_test(who_holds_the_vote_alone_keeps_it_through_a_pause),
-		cmocka_unit_test(a_hold_is_short_while_another_node_is_in_the_ring),
+		cmocka_unit_test(a_node_that_shuts_down_cleanly_leaves_a_block_of_format_1),
+		cmocka_unit_test(a_node_that_holds_the_vote_alone_keeps_it_through_a_pause),
+		cmocka_unit_test(the_lease_is_normal_while_another_node_is_in_the_ring),
 		cmocka_unit_test(a_reload_without_it_withdraws_what_was_decided_ahead),
-		cmocka_unit_test(a_long_hold_does_not_outlive_a_reboot),
-		cmocka_unit_test(a_successor_gives_the_long_hold_back),
-		cmocka_unit_test(a_long_hold_ends_with_the_vote_kept),
-		cmocka_unit_test(a_hold_that_is_shortened_twice_covers_the_published_yes),
+		cmocka_unit_test(an_extended_lease_does_not_outlive_a_reboot),
+		cmocka_unit_test(a_successor_gives_the_extended_lease_back),
+		cmocka_unit_test(an_extended_lease_ends_with_the_vote_kept),
+		cmocka_unit_test(a_lease_that_is_shortened_twice_covers_the_published_yes),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

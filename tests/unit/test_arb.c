@@ -72,7 +72,7 @@ static void split_goes_to_the_lowest_and_the_other_stops_first(void **state)
 	free(l);
 }
 
-static void a_healed_split_grants_both_and_never_says_no_to_the_holder(void **state)
+static void a_healed_split_grants_both_and_never_votes_no_to_the_holder(void **state)
 {
 	struct lab *l = lab_ring_of_two();
 
@@ -92,7 +92,7 @@ static void a_healed_split_grants_both_and_never_says_no_to_the_holder(void **st
 	free(l);
 }
 
-static void a_restarted_decider_resumes_within_its_hold(void **state)
+static void a_restarted_decider_resumes_within_its_lease(void **state)
 {
 	struct lab *l = lab_ring_of_two();
 
@@ -108,7 +108,7 @@ static void a_restarted_decider_resumes_within_its_hold(void **state)
 	free(l);
 }
 
-static void a_node_without_its_disk_says_no_after_the_hold(void **state)
+static void a_node_without_its_disk_votes_no_after_the_lease(void **state)
 {
 	struct lab *l = lab_ring_of_two();
 
@@ -125,7 +125,7 @@ static void a_node_without_its_disk_says_no_after_the_hold(void **state)
 
 /* corosync's sync waits for every member's poll: one without its disk must not hold up the others.
  */
-static void a_node_without_its_disk_says_no_to_a_new_ring_at_once(void **state)
+static void a_node_without_its_disk_votes_no_to_a_new_ring_at_once(void **state)
 {
 	struct lab *l = lab_ring_of_two();
 
@@ -141,7 +141,7 @@ static void a_node_without_its_disk_says_no_to_a_new_ring_at_once(void **state)
 	free(l);
 }
 
-static void leaving_says_no_and_writes_the_slot_before_it_ends(void **state)
+static void leaving_votes_no_and_writes_the_slot_before_it_ends(void **state)
 {
 	struct lab *l = lab_ring_of_two();
 	struct event e = { .type = EVENT_LEAVE };
@@ -294,7 +294,7 @@ static uint64_t booted_ms(const struct lab *l)
 	return timing_takeover_ms(&t);
 }
 
-static void who_has_booted_waits_for_the_ring_of_a_survivor(void **state)
+static void a_node_that_has_booted_waits_for_the_ring_of_a_survivor(void **state)
 {
 	struct lab *l = lab_booted();
 	uint64_t wait_ms = timing_detection_ms(&l->policy) + l->policy.settle_ms;
@@ -304,14 +304,14 @@ static void who_has_booted_waits_for_the_ring_of_a_survivor(void **state)
 		lab_run(l, 1);
 		assert_int_equal(l->node[1].last_poll, ANSWER_YES);
 	}
-	/* Not for ever: totem may be as good as dead there. */
+	/* Not forever: totem may be as good as dead there. */
 	lab_run(l, 1500);
 	assert_int_equal(l->node[0].last_poll, ANSWER_YES);
 	assert_int_equal(l->node[1].last_poll, ANSWER_NO);
 	free(l);
 }
 
-static void who_has_booted_does_not_wait_for_the_dead(void **state)
+static void a_node_that_has_booted_does_not_wait_for_the_dead(void **state)
 {
 	struct lab *l = lab_booted();
 
@@ -323,7 +323,7 @@ static void who_has_booted_does_not_wait_for_the_dead(void **state)
 	free(l);
 }
 
-static void who_was_rebooted_is_no_member_of_the_last_grant(void **state)
+static void a_node_that_was_rebooted_is_no_member_of_the_last_grant(void **state)
 {
 	struct lab *l = lab_booted();
 
@@ -356,7 +356,7 @@ static struct lab *lab_booted_of_three(void)
 	return l;
 }
 
-static void a_daemon_that_starts_again_and_again_makes_nobody_wait_for_ever(void **state)
+static void a_daemon_that_starts_again_and_again_makes_nobody_wait_forever(void **state)
 {
 	struct lab *l = lab_booted_of_three();
 
@@ -374,7 +374,7 @@ static void a_daemon_that_starts_again_and_again_makes_nobody_wait_for_ever(void
 }
 
 /* Each time it is seen running once, casting nothing, and silent when it could be called live. */
-static void a_daemon_that_dies_at_its_start_makes_nobody_wait_for_ever(void **state)
+static void a_daemon_that_dies_at_its_start_makes_nobody_wait_forever(void **state)
 {
 	struct lab *l = lab_booted_of_three();
 	struct slot *s = &l->disk[2];
@@ -396,7 +396,7 @@ static void a_daemon_that_dies_at_its_start_makes_nobody_wait_for_ever(void **st
 
 /* One of three arbiters is away, and another one falls out. When the first one is back, the other
  * nodes would believe that this node still leads. */
-static void who_has_too_few_arbiters_does_not_say_that_it_leads(void **state)
+static void a_node_that_has_too_few_arbiters_does_not_publish_that_it_leads(void **state)
 {
 	static struct arb a;
 
@@ -414,7 +414,7 @@ static void who_has_too_few_arbiters_does_not_say_that_it_leads(void **state)
 /* Nodes 2 and 3 are granted their ring while node 1 is without the disk. Then the nodes lose
  * contact, the grant is revoked, node 3 is dead, and node 1 leads. Its earlier ring with them does
  * not count any more. */
-static void who_missed_the_last_grant_is_no_member_of_it(void **state)
+static void a_node_that_missed_the_last_grant_is_no_member_of_it(void **state)
 {
 	struct lab *l = lab_new(3);
 
@@ -441,8 +441,9 @@ static void who_missed_the_last_grant_is_no_member_of_it(void **state)
 	free(l);
 }
 
-/* Node 1 was granted and is rebooted: its slot shows the new life when node 2 is added. */
-static void growth_names_nobody_anew(void **state)
+/* Node 1 was granted and is rebooted: its slot shows the new corosync instance when node 2 is
+ * added. */
+static void growth_names_nobody_again(void **state)
 {
 	struct lab *l = lab_new(3);
 	const struct grant *g = &l->disk[2].value.grant;
@@ -502,7 +503,7 @@ static void hello_of(struct lab *l, uint32_t arbiter_index, uint64_t incarnation
 }
 
 /* One disk here, three there: after a split each side would have most of its own list. */
-static void who_has_the_shorter_list_of_arbiters_stops(void **state)
+static void a_node_that_has_the_shorter_list_of_arbiters_stops(void **state)
 {
 	static const uint32_t alone[] = { 1 };
 	struct lab *l = lab_ring_of_two();
@@ -520,7 +521,7 @@ static void who_has_the_shorter_list_of_arbiters_stops(void **state)
 	lab_view(l, 0, 6, alone, 1);
 	lab_run(l, 60000);
 	assert_int_equal(n->last_poll, ANSWER_NO);
-	/* It was started anew, with the same list. */
+	/* It was started again, with the same list. */
 	hello_of(l, 0, 778);
 	lab_run(l, 5000);
 	assert_int_equal(n->last_poll, ANSWER_YES);
@@ -555,22 +556,22 @@ int main(void)
 		cmocka_unit_test(both_nodes_of_a_ring_cast),
 		cmocka_unit_test(survivor_takes_over_at_its_new_ring),
 		cmocka_unit_test(split_goes_to_the_lowest_and_the_other_stops_first),
-		cmocka_unit_test(a_healed_split_grants_both_and_never_says_no_to_the_holder),
-		cmocka_unit_test(a_restarted_decider_resumes_within_its_hold),
-		cmocka_unit_test(a_node_without_its_disk_says_no_after_the_hold),
-		cmocka_unit_test(a_node_without_its_disk_says_no_to_a_new_ring_at_once),
-		cmocka_unit_test(leaving_says_no_and_writes_the_slot_before_it_ends),
+		cmocka_unit_test(a_healed_split_grants_both_and_never_votes_no_to_the_holder),
+		cmocka_unit_test(a_restarted_decider_resumes_within_its_lease),
+		cmocka_unit_test(a_node_without_its_disk_votes_no_after_the_lease),
+		cmocka_unit_test(a_node_without_its_disk_votes_no_to_a_new_ring_at_once),
+		cmocka_unit_test(leaving_votes_no_and_writes_the_slot_before_it_ends),
 		cmocka_unit_test(a_returning_node_is_added_without_a_no_to_the_survivor),
-		cmocka_unit_test(who_has_booted_waits_for_the_ring_of_a_survivor),
-		cmocka_unit_test(who_has_booted_does_not_wait_for_the_dead),
-		cmocka_unit_test(who_was_rebooted_is_no_member_of_the_last_grant),
-		cmocka_unit_test(a_daemon_that_starts_again_and_again_makes_nobody_wait_for_ever),
-		cmocka_unit_test(a_daemon_that_dies_at_its_start_makes_nobody_wait_for_ever),
-		cmocka_unit_test(who_has_too_few_arbiters_does_not_say_that_it_leads),
-		cmocka_unit_test(who_missed_the_last_grant_is_no_member_of_it),
-		cmocka_unit_test(growth_names_nobody_anew),
+		cmocka_unit_test(a_node_that_has_booted_waits_for_the_ring_of_a_survivor),
+		cmocka_unit_test(a_node_that_has_booted_does_not_wait_for_the_dead),
+		cmocka_unit_test(a_node_that_was_rebooted_is_no_member_of_the_last_grant),
+		cmocka_unit_test(a_daemon_that_starts_again_and_again_makes_nobody_wait_forever),
+		cmocka_unit_test(a_daemon_that_dies_at_its_start_makes_nobody_wait_forever),
+		cmocka_unit_test(a_node_that_has_too_few_arbiters_does_not_publish_that_it_leads),
+		cmocka_unit_test(a_node_that_missed_the_last_grant_is_no_member_of_it),
+		cmocka_unit_test(growth_names_nobody_again),
 		cmocka_unit_test(a_member_without_a_registered_device_is_not_waited_for),
-		cmocka_unit_test(who_has_the_shorter_list_of_arbiters_stops),
+		cmocka_unit_test(a_node_that_has_the_shorter_list_of_arbiters_stops),
 		cmocka_unit_test(a_longer_list_outside_the_ring_is_none_of_its_business),
 	};
 

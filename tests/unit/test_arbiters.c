@@ -5,14 +5,14 @@
 
 enum { NODES = 2, ARBITERS = 3, NEVER_MS = 1000000 };
 
-struct store {
+struct disk {
 	struct disk_facts facts;
 	struct slot_read slot[NODES_MAX];
 };
 
 /* The way from one node to one arbiter. */
 static struct path {
-	struct store *store;
+	struct disk *disk;
 	uint64_t takes_ms;
 	uint64_t garbled; /* slots that do not verify when they are read by this path */
 	bool busy;
@@ -21,7 +21,7 @@ static struct path {
 	struct slot block;
 } paths[NODES][ARBITERS];
 
-static struct store stores[ARBITERS], stale;
+static struct disk disks[ARBITERS], stale;
 static const uint32_t ids[] = { 1, 2 };
 
 static void submit(struct lab *l, struct one *n, const struct action *x)
@@ -47,12 +47,12 @@ static void complete(struct lab *l, struct one *n)
 		e.u.io.start_ms = p->since_ms;
 		e.u.io.end_ms = l->now_ms;
 		if (p->request.type == ACTION_WRITE_SLOT) {
-			p->store->slot[p->request.u.write.slot_index] = (struct slot_read){
+			p->disk->slot[p->request.u.write.slot_index] = (struct slot_read){
 				RC_OK, p->request.u.write.copy, p->block
 			};
 		} else {
 			for (uint8_t i = 0; i < NODES; i++) {
-				l->read[i] = p->store->slot[i];
+				l->read[i] = p->disk->slot[i];
 				if ((p->garbled & slot_bit(i)) != 0)
 					l->read[i] = (struct slot_read){ .rc = RC_BADSUM };
 			}
@@ -68,7 +68,7 @@ static void open_arbiter(struct lab *l, uint32_t i, uint32_t k)
 {
 	struct event e = { .type = EVENT_DISK_OPENED, .arbiter_index = k };
 
-	e.u.facts = paths[i][k].store->facts;
+	e.u.facts = paths[i][k].disk->facts;
 	lab_step(l, &l->node[i], &e);
 }
 
@@ -77,7 +77,7 @@ static void start(struct lab *l, uint32_t i, uint64_t host_life, uint64_t head_s
 {
 	for (uint32_t k = 0; k < ARBITERS; k++)
 		paths[i][k].busy = false;
-	l->facts = paths[i][0].store->facts;
+	l->facts = paths[i][0].disk->facts;
 	lab_start(l, i, host_life);
 	lab_run(l, head_start_ms);
 	open_arbiter(l, i, 1);
@@ -93,11 +93,11 @@ static struct lab *cluster(uint8_t uuid)
 	l->submit = submit;
 	l->complete = complete;
 	for (uint32_t k = 0; k < ARBITERS; k++) {
-		stores[k].facts = l->facts;
-		stores[k].facts.uuid[0] = (uint8_t)(uuid + k);
+		disks[k].facts = l->facts;
+		disks[k].facts.uuid[0] = (uint8_t)(uuid + k);
 		for (uint32_t i = 0; i < NODES; i++) {
-			stores[k].slot[i] = (struct slot_read){ .slot = l->disk[i] };
-			paths[i][k] = (struct path){ .store = &stores[k], .takes_ms = 2 };
+			disks[k].slot[i] = (struct slot_read){ .slot = l->disk[i] };
+			paths[i][k] = (struct path){ .disk = &disks[k], .takes_ms = 2 };
 		}
 	}
 	for (uint32_t i = 0; i < NODES; i++) {
@@ -117,7 +117,7 @@ static void meet_stale(uint64_t ballot, uint32_t k, uint64_t takes_ms, uint64_t 
 {
 	struct lab *l = cluster(10);
 
-	stale = stores[0];
+	stale = disks[0];
 	for (uint32_t i = 0; i < NODES; i++) {
 		struct slot *s = &stale.slot[i].slot;
 
@@ -132,7 +132,7 @@ static void meet_stale(uint64_t ballot, uint32_t k, uint64_t takes_ms, uint64_t 
 	l->node[0].up = false;
 	lab_view(l, 1, 6, ids + 1, 1);
 	lab_run(l, 5000);
-	paths[0][k].store = &stale;
+	paths[0][k].disk = &stale;
 	paths[0][k].takes_ms = takes_ms;
 	l->node[0].last_poll = ANSWER_NO;
 	start(l, 0, 103, head_start_ms);
@@ -195,7 +195,7 @@ static void a_round_goes_on_when_a_slot_verifies_again(void **state)
 	free(l);
 }
 
-/* Node 2 says that it wrote a block which the first arbiter does not show. */
+/* Node 2 claims that it wrote a block which the first arbiter does not show. */
 static void a_corrupt_slot_does_not_prove_that_an_arbiter_is_shared(void **state)
 {
 	struct lab *l = cluster(10);
@@ -203,9 +203,9 @@ static void a_corrupt_slot_does_not_prove_that_an_arbiter_is_shared(void **state
 
 	(void)state;
 	e.u.hello.node_id = 2;
-	e.u.hello.incarnation = stores[0].slot[1].slot.incarnation;
-	e.u.hello.sequence = stores[0].slot[1].slot.sequence + 1000000;
-	memcpy(e.u.hello.uuid, stores[0].facts.uuid, UUID_SIZE);
+	e.u.hello.incarnation = disks[0].slot[1].slot.incarnation;
+	e.u.hello.sequence = disks[0].slot[1].slot.sequence + 1000000;
+	memcpy(e.u.hello.uuid, disks[0].facts.uuid, UUID_SIZE);
 	lab_step(l, &l->node[0], &e);
 	lab_run(l, 4000);
 	assert_true(lab_noted(&l->node[0], NOTE_NOT_SHARED));
@@ -223,7 +223,7 @@ static void two_starts_with_one_claim_are_no_sign_of_life(void **state)
 	(void)state;
 	l->node[1].up = false;
 	for (uint32_t k = 0; k < 2; k++) {
-		struct slot *s = &stores[k].slot[1].slot;
+		struct slot *s = &disks[k].slot[1].slot;
 
 		s->order.claim++;
 		s->incarnation += k + 1;
@@ -256,7 +256,7 @@ static void a_claim_alone_does_not_feed_the_watchdog(void **state)
 	free(l);
 }
 
-/* fence_qarb takes a node for dead if most arbiters show a long silence up to their last visit.
+/* fence_qarb takes a node for dead if most arbiters show a long silence up to their last cycle.
  * returns: the silence of node 2 that arbiter k proves to node 1. */
 static uint64_t proven_ms(const struct lab *l, uint32_t k)
 {
@@ -278,8 +278,8 @@ static void a_block_ends_a_silence_before_the_round_is_complete(void **state)
 	lab_run(l, 3000);
 	assert_true(proven_ms(l, 0) > 2000);
 	paths[0][1].takes_ms = paths[0][2].takes_ms = NEVER_MS;
-	stores[0].slot[1].slot.order.count++;
-	stores[0].slot[1].slot.sequence++;
+	disks[0].slot[1].slot.order.count++;
+	disks[0].slot[1].slot.sequence++;
 	lab_run(l, 300);
 	assert_int_equal(proven_ms(l, 0), 0);
 	free(l);
@@ -298,8 +298,9 @@ static void a_corrupt_slot_proves_no_silence(void **state)
 	free(l);
 }
 
-/* A block of the life before may follow the claim. fence_qarb would take that for a reboot. */
-static void a_claim_alone_is_no_life_at_work(void **state)
+/* A block of the previous incarnation may follow the claim. fence_qarb would take that for a
+ * reboot. */
+static void a_claim_alone_is_no_daemon_at_work(void **state)
 {
 	static struct arb_status s;
 	struct lab *l = cluster(10);
@@ -310,9 +311,9 @@ static void a_claim_alone_is_no_life_at_work(void **state)
 	l->node[1].up = false;
 	lab_run(l, 200);
 	for (uint32_t k = 0; k < ARBITERS; k++) {
-		stores[k].slot[1].slot.order.claim++;
-		stores[k].slot[1].slot.incarnation = 4711;
-		stores[k].slot[1].slot.sequence++;
+		disks[k].slot[1].slot.order.claim++;
+		disks[k].slot[1].slot.incarnation = 4711;
+		disks[k].slot[1].slot.sequence++;
 	}
 	lab_run(l, 200);
 	arb_report(&l->node[0].arb, l->now_ms, &s);
@@ -321,7 +322,8 @@ static void a_claim_alone_is_no_life_at_work(void **state)
 	free(l);
 }
 
-/* Other nodes may still go by a block of the predecessor, which says that the watchdog is armed. */
+/* Other nodes may still go by a block of the predecessor, which shows that the watchdog is armed.
+ */
 static void a_claim_alone_does_not_disarm_the_watchdog(void **state)
 {
 	struct lab *l = cluster(10);
@@ -373,7 +375,7 @@ static void a_longer_hold_waits_for_a_block_that_was_given_up(void **state)
 		lab_run(l, 1);
 	paths[0][1].takes_ms = paths[0][2].takes_ms = NEVER_MS;
 	lab_run(l, 1000);
-	assert_int_equal(stores[0].slot[0].slot.timings.hold_ms, l->policy.hold_ms);
+	assert_int_equal(disks[0].slot[0].slot.timings.hold_ms, l->policy.hold_ms);
 	reload(l, &longer);
 	lab_run(l, 3000);
 	paths[0][1].takes_ms = 2;
@@ -389,12 +391,12 @@ static void a_longer_hold_waits_for_a_block_that_was_given_up(void **state)
 /* returns: the sequence with which node 2 repairs its slot, if it starts at that uptime. */
 static uint64_t repaired_at(struct lab *l, uint64_t uptime_ms)
 {
-	stores[0].slot[1] = (struct slot_read){ .rc = RC_BADSUM };
+	disks[0].slot[1] = (struct slot_read){ .rc = RC_BADSUM };
 	l->now_ms = uptime_ms;
 	start(l, 1, uptime_ms, 0);
 	lab_run(l, 4000);
-	assert_int_equal(stores[0].slot[1].rc, RC_OK);
-	return stores[0].slot[1].slot.sequence;
+	assert_int_equal(disks[0].slot[1].rc, RC_OK);
+	return disks[0].slot[1].slot.sequence;
 }
 
 static void a_second_repair_after_a_reboot_is_no_rollback(void **state)
@@ -410,7 +412,7 @@ static void a_second_repair_after_a_reboot_is_no_rollback(void **state)
 }
 
 /* The node may have rebooted in that pause. fence_qarb would take its next block for a reboot. */
-static void a_block_from_before_a_pause_is_no_life_at_work(void **state)
+static void a_block_from_before_a_pause_is_no_daemon_at_work(void **state)
 {
 	static struct arb_status s;
 	struct lab *l = cluster(10);
@@ -458,13 +460,13 @@ static void an_old_read_does_not_contradict_a_hello(void **state)
 	while (l->node[0].arb.arbiter[0].io != CYCLE_READING)
 		lab_run(l, 1);
 	paths[0][0].takes_ms = 3000;
-	stale = stores[0];
-	paths[0][0].store = &stale;
+	stale = disks[0];
+	paths[0][0].disk = &stale;
 	lab_run(l, 500);
 	e.u.hello.node_id = 2;
-	e.u.hello.incarnation = stores[0].slot[1].slot.incarnation;
-	e.u.hello.sequence = stores[0].slot[1].slot.sequence;
-	memcpy(e.u.hello.uuid, stores[0].facts.uuid, UUID_SIZE);
+	e.u.hello.incarnation = disks[0].slot[1].slot.incarnation;
+	e.u.hello.sequence = disks[0].slot[1].slot.sequence;
+	memcpy(e.u.hello.uuid, disks[0].facts.uuid, UUID_SIZE);
 	lab_step(l, &l->node[0], &e);
 	lab_run(l, 2600);
 	assert_false(lab_noted(&l->node[0], NOTE_NOT_SHARED));
@@ -483,11 +485,11 @@ int main(void)
 		cmocka_unit_test(a_claim_alone_does_not_feed_the_watchdog),
 		cmocka_unit_test(a_block_ends_a_silence_before_the_round_is_complete),
 		cmocka_unit_test(a_corrupt_slot_proves_no_silence),
-		cmocka_unit_test(a_claim_alone_is_no_life_at_work),
+		cmocka_unit_test(a_claim_alone_is_no_daemon_at_work),
 		cmocka_unit_test(a_claim_alone_does_not_disarm_the_watchdog),
 		cmocka_unit_test(a_longer_hold_waits_for_a_block_that_was_given_up),
 		cmocka_unit_test(a_second_repair_after_a_reboot_is_no_rollback),
-		cmocka_unit_test(a_block_from_before_a_pause_is_no_life_at_work),
+		cmocka_unit_test(a_block_from_before_a_pause_is_no_daemon_at_work),
 		cmocka_unit_test(a_node_is_gone_when_most_arbiters_show_its_silence),
 		cmocka_unit_test(an_old_read_does_not_contradict_a_hello),
 	};

@@ -27,7 +27,7 @@ static struct lab *stale_node_boots(void)
 	return l;
 }
 
-static void a_node_that_waits_says_why(void **state)
+static void a_node_that_waits_reports_why(void **state)
 {
 	struct lab *l = stale_node_boots();
 
@@ -61,7 +61,7 @@ static void a_reload_with_any_ends_the_wait(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_node_that_waits_says_why),
+		cmocka_unit_test(a_node_that_waits_reports_why),
 		cmocka_unit_test(a_reload_with_any_ends_the_wait),
 	};
 

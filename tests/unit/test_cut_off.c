@@ -37,7 +37,7 @@ static enum evict_gate gate_after(const struct silence *c)
 	return gate;
 }
 
-static void a_silent_member_is_judged_by_what_it_has_lost(void **state)
+static void a_silent_member_is_treated_according_to_what_it_has_lost(void **state)
 {
 	static const struct silence cases[] = {
 		{ CUT_OFF_AUTO, .witness = true, .answers = true, .gate = EVICT_GATE_ANSWERS },
@@ -83,7 +83,7 @@ static void hellos_for_a_lost_arbiter_come_every_second(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_silent_member_is_judged_by_what_it_has_lost),
+		cmocka_unit_test(a_silent_member_is_treated_according_to_what_it_has_lost),
 		cmocka_unit_test(hellos_for_a_lost_arbiter_come_every_second),
 	};
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which nodes are evicted, and every gate that forbids it (doc/protocol.md section 8). */
+/* Which nodes are evicted, and every gate that forbids it (doc/protocol.md#eviction). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -102,7 +102,7 @@ static void a_path_that_is_back_in_time_saves_its_node(void **state)
 	free(l);
 }
 
-static void who_left_cleanly_or_is_starting_is_left_alone(void **state)
+static void a_node_that_left_cleanly_or_is_starting_is_left_alone(void **state)
 {
 	struct lab *l = lab_of(2);
 	struct event leave = { .type = EVENT_LEAVE };
@@ -173,7 +173,7 @@ static void a_member_without_a_device_is_left_alone(void **state)
 	free(l);
 }
 
-static void who_is_not_in_the_ring_is_pacemakers_business(void **state)
+static void a_node_that_is_not_in_the_ring_is_pacemakers_business(void **state)
 {
 	struct lab *l = lab_of(2);
 
@@ -184,7 +184,7 @@ static void who_is_not_in_the_ring_is_pacemakers_business(void **state)
 	wait_evict(l);
 	lab_run(l, 3500);
 	assert_int_equal(l->node[0].orders, 0);
-	/* It is no eviction that is held up: a node that stays off would be listed for ever. */
+	/* It is no eviction that is held up: a node that stays off would be listed forever. */
 	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_OPEN);
 	assert_false(lab_noted(&l->node[0], NOTE_EVICT_HELD));
 	free(l);
@@ -344,7 +344,7 @@ static void maintenance_protects_unless_it_is_configured_otherwise(void **state)
 	free(l);
 }
 
-static void who_is_or_was_fenced_since_its_last_beat_is_not_fenced_again(void **state)
+static void a_node_that_is_or_was_fenced_since_its_last_beat_is_not_fenced_again(void **state)
 {
 	struct lab *l = lab_of(2);
 
@@ -362,7 +362,7 @@ static void who_is_or_was_fenced_since_its_last_beat_is_not_fenced_again(void **
 	free(l);
 }
 
-static void a_fencing_before_its_last_beat_says_nothing(void **state)
+static void a_fencing_before_its_last_beat_does_not_count(void **state)
 {
 	struct lab *l = lab_of(2);
 
@@ -442,7 +442,7 @@ static void set_fitness(struct lab *l, uint32_t i, bool fit)
 	send_event(l, i, &e);
 }
 
-/* The daemon of node index i is started anew, and its checks have not ended yet. */
+/* The daemon of node index i is started again, and its checks have not ended yet. */
 static void restart_unproven(struct lab *l, uint32_t i)
 {
 	struct event e = { .type = EVENT_FITNESS };
@@ -547,7 +547,7 @@ static void a_node_that_comes_back_is_given_the_time_to_start(void **state)
 
 /* In its next round the node loses its vote because of what it has read. Until then it must not
  * evict any node. */
-static void who_gives_way_to_a_fit_node_evicts_nobody(void **state)
+static void a_node_that_yields_to_a_fit_node_evicts_nobody(void **state)
 {
 	struct event e = { .type = EVENT_FITNESS };
 	struct lab *l = lab_of(3);
@@ -562,25 +562,26 @@ static void who_gives_way_to_a_fit_node_evicts_nobody(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(who_gives_way_to_a_fit_node_evicts_nobody),
+		cmocka_unit_test(a_node_that_yields_to_a_fit_node_evicts_nobody),
 		cmocka_unit_test(a_node_dead_on_the_disk_is_evicted_once_in_time_and_poisoned),
 		cmocka_unit_test(nobody_is_evicted_with_evict_off),
 		cmocka_unit_test(without_quorum_or_vote_nobody_is_evicted),
 		cmocka_unit_test(all_disks_lost_by_all_nodes_evicts_nobody),
 		cmocka_unit_test(a_path_that_is_back_in_time_saves_its_node),
-		cmocka_unit_test(who_left_cleanly_or_is_starting_is_left_alone),
+		cmocka_unit_test(a_node_that_left_cleanly_or_is_starting_is_left_alone),
 		cmocka_unit_test(a_node_that_this_daemon_never_saw_running_is_left_alone),
 		cmocka_unit_test(a_node_without_a_matched_hello_is_left_alone),
 		cmocka_unit_test(a_member_without_a_device_is_left_alone),
-		cmocka_unit_test(who_is_not_in_the_ring_is_pacemakers_business),
+		cmocka_unit_test(a_node_that_is_not_in_the_ring_is_pacemakers_business),
 		cmocka_unit_test(a_busy_node_logs_once_what_is_held_up),
 		cmocka_unit_test(the_dead_that_outweigh_the_living_are_left_alone),
 		cmocka_unit_test(what_a_slow_read_had_passed_by_is_old),
 		cmocka_unit_test(a_member_that_is_not_in_the_node_list_weighs_nothing),
 		cmocka_unit_test(without_a_bridge_or_its_facts_nobody_is_evicted),
 		cmocka_unit_test(maintenance_protects_unless_it_is_configured_otherwise),
-		cmocka_unit_test(who_is_or_was_fenced_since_its_last_beat_is_not_fenced_again),
-		cmocka_unit_test(a_fencing_before_its_last_beat_says_nothing),
+		cmocka_unit_test(
+			a_node_that_is_or_was_fenced_since_its_last_beat_is_not_fenced_again),
+		cmocka_unit_test(a_fencing_before_its_last_beat_does_not_count),
 		cmocka_unit_test(an_administrator_passes_the_same_gates),
 		cmocka_unit_test(a_disobedient_node_is_evicted_and_one_that_stops_is_not),
 		cmocka_unit_test(an_unfit_node_is_evicted_only_on_score_and_by_fit_ones),

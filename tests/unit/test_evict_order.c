@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What happens to an eviction order, and which node takes it over (doc/protocol.md section 8). */
+/* What happens to an eviction order, and which node takes it over (doc/protocol.md#eviction). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -39,7 +39,7 @@ static void the_next_takes_over_soon_when_the_evictor_dies(void **state)
 	free(l);
 }
 
-static void the_next_does_not_fence_who_is_fenced_by_now(void **state)
+static void the_next_does_not_fence_a_node_that_is_fenced_by_now(void **state)
 {
 	struct lab *l = lab_evicting(4);
 
@@ -120,7 +120,7 @@ static void maintenance_takes_back_what_failed_and_waits_to_be_asked_again(void 
 	free(l);
 }
 
-static void a_bridge_that_says_nothing_is_given_up_at_the_deadline(void **state)
+static void a_bridge_that_reports_nothing_is_given_up_at_the_deadline(void **state)
 {
 	struct lab *l = lab_evicting(2);
 
@@ -132,7 +132,7 @@ static void a_bridge_that_says_nothing_is_given_up_at_the_deadline(void **state)
 	free(l);
 }
 
-static void an_order_is_withdrawn_by_the_targets_next_life_and_its_poison_ends(void **state)
+static void an_order_is_withdrawn_by_the_targets_next_incarnation_and_its_poison_ends(void **state)
 {
 	struct lab *l = lab_evicting(2);
 
@@ -165,7 +165,7 @@ static void a_new_ring_takes_back_what_the_fencer_was_not_asked_yet(void **state
 
 	(void)state;
 	assert_false(order_for(&l->node[0], 3)->withdrawn);
-	/* It may have left and come back with another life between the rings. */
+	/* It may have left and come back with another incarnation between the rings. */
 	for (uint32_t i = 0; i < 3; i++)
 		lab_view(l, i, 90, all, 3);
 	lab_run(l, 100);
@@ -193,8 +193,8 @@ static void poison_outlives_the_evictors_restart(void **state)
 	free(l);
 }
 
-/* Its target may have come back since, with a slot that still shows its life before: only a run
- * that this life saw counts. */
+/* Its target may have come back since, with a slot that still shows its previous incarnation: only
+ * a run that this daemon saw counts. */
 static void a_restarted_evictor_orders_nothing_for_whom_it_did_not_see_run(void **state)
 {
 	struct lab *l = lab_evicting(2);
@@ -235,12 +235,12 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(exactly_the_lowest_asks_and_the_next_takes_over),
 		cmocka_unit_test(the_next_takes_over_soon_when_the_evictor_dies),
-		cmocka_unit_test(the_next_does_not_fence_who_is_fenced_by_now),
+		cmocka_unit_test(the_next_does_not_fence_a_node_that_is_fenced_by_now),
 		cmocka_unit_test(a_failed_order_is_reported_and_ends_when_it_is_given_up),
 		cmocka_unit_test(maintenance_takes_back_what_failed_and_waits_to_be_asked_again),
-		cmocka_unit_test(a_bridge_that_says_nothing_is_given_up_at_the_deadline),
+		cmocka_unit_test(a_bridge_that_reports_nothing_is_given_up_at_the_deadline),
 		cmocka_unit_test(
-			an_order_is_withdrawn_by_the_targets_next_life_and_its_poison_ends),
+			an_order_is_withdrawn_by_the_targets_next_incarnation_and_its_poison_ends),
 		cmocka_unit_test(an_order_is_withdrawn_with_the_vote),
 		cmocka_unit_test(a_new_ring_takes_back_what_the_fencer_was_not_asked_yet),
 		cmocka_unit_test(poison_outlives_the_evictors_restart),

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The node that loses: its poison, on_loss, its watchdog (doc/protocol.md section 9). */
+/* The node that loses: its poison, on_loss, its watchdog (doc/protocol.md#self-fencing). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -10,7 +10,7 @@
 #include "fixture_evict.h"
 #include "base/util.h"
 
-static void who_reads_its_poison_stops_casting_and_does_as_configured(void **state)
+static void a_node_that_reads_its_poison_stops_casting_and_does_as_configured(void **state)
 {
 	struct lab *l = lab_evicting(2);
 
@@ -76,7 +76,7 @@ static void on_loss_acts_once_after_the_vote_was_lost_for_long(void **state)
 	free(l);
 }
 
-static void on_loss_does_not_mean_who_never_had_the_vote_or_leaves(void **state)
+static void on_loss_does_not_apply_to_a_node_that_never_had_the_vote_or_leaves(void **state)
 {
 	struct lab *l = lab_new(2);
 	struct event leave = { .type = EVENT_LEAVE };
@@ -98,7 +98,7 @@ static void on_loss_does_not_mean_who_never_had_the_vote_or_leaves(void **state)
 	free(l);
 }
 
-static void a_watchdog_stays_armed_while_the_disk_says_so(void **state)
+static void a_watchdog_stays_armed_while_the_disk_shows_it(void **state)
 {
 	struct lab *l = lab_of(2);
 	struct event armed = { .type = EVENT_WATCHDOG };
@@ -147,7 +147,7 @@ static void the_watchdog_is_declared_and_taken_back_before_the_end(void **state)
 	free(l);
 }
 
-/* Other nodes use the hold in its slot to decide when it is dead. */
+/* Other nodes use the lease in its slot to decide when it is dead. */
 static void a_longer_hold_feeds_the_watchdog_when_the_slot_publishes_it(void **state)
 {
 	struct lab *l = lab_of(2);
@@ -173,7 +173,7 @@ static void a_longer_hold_feeds_the_watchdog_when_the_slot_publishes_it(void **s
 
 /* A node that fence_qarb calls dead was silent on most disks. So one of these disks shows the slot
  * that publishes this. */
-static void most_disks_that_say_unwatched_are_enough(void **state)
+static void most_disks_that_show_no_watchdog_are_enough(void **state)
 {
 	static struct arb a;
 
@@ -231,7 +231,7 @@ static void at_work_is_whose_slot_is_seen_to_change(void **state)
 	free(l);
 }
 
-/* The look that follows does not show yet what the slot says. */
+/* The ownership check that follows does not show yet what the slot publishes. */
 static void a_write_that_failed_takes_no_watchdog_back(void **state)
 {
 	static const enum event_type kind[] = { EVENT_WATCHDOG, EVENT_LEAVE };
@@ -264,14 +264,15 @@ static void a_write_that_failed_takes_no_watchdog_back(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(who_reads_its_poison_stops_casting_and_does_as_configured),
+		cmocka_unit_test(a_node_that_reads_its_poison_stops_casting_and_does_as_configured),
 		cmocka_unit_test(poison_by_hand_needs_no_vote_and_a_beat_of_ones_own),
 		cmocka_unit_test(on_loss_acts_once_after_the_vote_was_lost_for_long),
-		cmocka_unit_test(on_loss_does_not_mean_who_never_had_the_vote_or_leaves),
-		cmocka_unit_test(a_watchdog_stays_armed_while_the_disk_says_so),
+		cmocka_unit_test(
+			on_loss_does_not_apply_to_a_node_that_never_had_the_vote_or_leaves),
+		cmocka_unit_test(a_watchdog_stays_armed_while_the_disk_shows_it),
 		cmocka_unit_test(the_watchdog_is_declared_and_taken_back_before_the_end),
 		cmocka_unit_test(a_longer_hold_feeds_the_watchdog_when_the_slot_publishes_it),
-		cmocka_unit_test(most_disks_that_say_unwatched_are_enough),
+		cmocka_unit_test(most_disks_that_show_no_watchdog_are_enough),
 		cmocka_unit_test(at_work_is_whose_slot_is_seen_to_change),
 		cmocka_unit_test(a_write_that_failed_takes_no_watchdog_back),
 	};

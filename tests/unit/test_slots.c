@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Nodes that are added to and removed from the node list while the others run
- * (doc/protocol.md section 3). */
+ * (doc/protocol.md#slots). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -325,7 +325,7 @@ static void third_is_back(struct lab *l)
 	assert_true(lab_noted(&l->node[2], NOTE_NO_SLOT));
 }
 
-static void who_returns_after_its_slot_was_given_away_writes_nothing(void **state)
+static void a_node_that_returns_after_its_slot_was_given_away_writes_nothing(void **state)
 {
 	struct lab *l = lab_running(4, 3, 3);
 	uint64_t sequence;
@@ -356,7 +356,7 @@ static void a_corrupt_slot_that_was_given_away_is_not_repaired_by_its_former_own
 }
 
 /* Its first write failed, and it waited in vain for that write to land. */
-static void who_never_completed_a_beat_looks_before_it_writes_again(void **state)
+static void a_node_that_never_completed_a_beat_checks_its_slot_before_it_writes_again(void **state)
 {
 	struct lab *l = lab_running(4, 3, 3);
 	struct one *n = &l->node[2];
@@ -482,10 +482,11 @@ int main(void)
 		cmocka_unit_test(a_removed_node_alone_is_not_granted),
 		cmocka_unit_test(a_removed_node_that_still_runs_keeps_its_slot),
 		cmocka_unit_test(the_slot_of_a_granted_node_is_not_given_away),
-		cmocka_unit_test(who_returns_after_its_slot_was_given_away_writes_nothing),
+		cmocka_unit_test(a_node_that_returns_after_its_slot_was_given_away_writes_nothing),
 		cmocka_unit_test(
 			a_corrupt_slot_that_was_given_away_is_not_repaired_by_its_former_owner),
-		cmocka_unit_test(who_never_completed_a_beat_looks_before_it_writes_again),
+		cmocka_unit_test(
+			a_node_that_never_completed_a_beat_checks_its_slot_before_it_writes_again),
 		cmocka_unit_test(a_node_gets_no_second_slot_while_the_first_shows_its_block),
 		cmocka_unit_test(a_node_gets_the_slot_back_that_still_shows_its_block),
 		cmocka_unit_test(a_removed_node_alone_does_not_win_over_one_of_the_list),

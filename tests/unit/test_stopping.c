@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What ends the counting of our own yes, and what does not (doc/protocol.md section 5, Stopping),
+ * What ends the counting of our own yes, and what does not (doc/protocol.md#casting),
  * and which round is too old to count.
  */
 #include <setjmp.h>
@@ -17,7 +17,7 @@ static const uint32_t both[] = { 1, 2 };
 /* Two nodes cast. From now on node index 0 wants to vote "no", but its voter does not poll. So
  * votequorum goes on counting its yes.
  * returns: when it polled last. */
-static uint64_t say_no_unheard(struct lab *l)
+static uint64_t publish_unpolled_no(struct lab *l)
 {
 	struct event unfit = { .type = EVENT_FITNESS };
 
@@ -47,7 +47,7 @@ static void a_no_that_corosync_took_ends_the_cast(void **state)
 	struct lab *l = lab_ring_of_two();
 
 	(void)state;
-	(void)say_no_unheard(l);
+	(void)publish_unpolled_no(l);
 	lab_run(l, 2 * (uint64_t)l->policy.interval_ms);
 	assert_int_equal(l->disk[0].cast, CAST_GRANT);
 	report_no(l, true, l->node[0].pub.generation, l->node[0].pub.ring.seq);
@@ -61,7 +61,7 @@ static enum cast_kind cast_after_no(bool ok, uint64_t generation_older, uint64_t
 	struct lab *l = lab_ring_of_two();
 	enum cast_kind cast;
 
-	(void)say_no_unheard(l);
+	(void)publish_unpolled_no(l);
 	report_no(l, ok, l->node[0].pub.generation - generation_older,
 		  l->node[0].pub.ring.seq - seq_older);
 	cast = l->disk[0].cast;
@@ -93,7 +93,7 @@ static void without_a_no_the_cast_ends_d_after_the_last_ring(void **state)
 {
 	struct lab *l = lab_ring_of_two();
 	uint64_t counted_ms = l->policy.timeout_ms + l->policy.sync_timeout_ms;
-	uint64_t polled_ms = say_no_unheard(l), ring_ms;
+	uint64_t polled_ms = publish_unpolled_no(l), ring_ms;
 
 	(void)state;
 	while (l->now_ms < polled_ms + l->policy.timeout_ms - 1)

@@ -100,7 +100,7 @@ static void nothing_is_polled_without_corosync_a_registration_and_a_ring(void **
 	}
 }
 
-static void a_yes_is_never_polled_in_another_ring_or_life(void **state)
+static void a_yes_is_never_polled_in_another_ring_or_corosync_instance(void **state)
 {
 	struct desk d;
 
@@ -116,7 +116,7 @@ static void a_yes_is_never_polled_in_another_ring_or_life(void **state)
 	never_yes(&d);
 }
 
-static void a_yes_is_never_polled_once_its_hold_has_passed(void **state)
+static void a_yes_is_never_polled_once_its_lease_has_passed(void **state)
 {
 	struct desk d;
 
@@ -214,7 +214,7 @@ static void one_answer_is_repeated_before_corosync_forgets_it(void **state)
 	EXPECT(&d, NOW + REPEAT, ANSWER_YES, false, NOW + 2 * REPEAT);
 	/* A late wake-up polls at once and counts from there. */
 	EXPECT(&d, NOW + 200, ANSWER_YES, false, NOW + 200 + REPEAT);
-	/* A hold that ends before is judged when it ends. */
+	/* A lease that ends before is evaluated when it ends. */
 	d.p.until_ms = NOW + REPEAT + 10;
 	EXPECT(&d, NOW + REPEAT, ANSWER_YES, false, NOW + REPEAT + 10);
 	decided_yes(&d);
@@ -225,7 +225,7 @@ static void one_answer_is_repeated_before_corosync_forgets_it(void **state)
 	EXPECT(&d, NOW + REPEAT, ANSWER_NO, false, NOW + 2 * REPEAT);
 }
 
-static void an_order_never_asks_to_be_judged_again_in_the_past(void **state)
+static void an_order_never_asks_to_be_evaluated_again_in_the_past(void **state)
 {
 	struct desk d;
 
@@ -256,7 +256,7 @@ static void a_yes_whose_hold_passed_or_that_was_withdrawn_meanwhile_must_be_take
 	(void)state;
 	decided_yes(&d);
 	assert_false(vote_overran(&d.p, NOW));
-	/* Longer than P, and the hold that is in force now has not passed. */
+	/* Longer than P, and the lease that is in force now has not passed. */
 	assert_false(vote_overran(&d.p, NOW + 91));
 	assert_false(vote_overran(&d.p, UNTIL - 1));
 	assert_true(vote_overran(&d.p, UNTIL));
@@ -302,7 +302,7 @@ static void no_other_ring_is_answered_by_a_decision_ahead(void **state)
 	never_yes(&d);
 }
 
-static void only_who_is_left_alone_polls_ahead(void **state)
+static void only_a_node_that_is_left_alone_polls_ahead(void **state)
 {
 	struct ring_id ring;
 	struct desk d;
@@ -319,7 +319,7 @@ static void only_who_is_left_alone_polls_ahead(void **state)
 	assert_false(vote_ahead(&d.p, &d.s, NOW, &ring));
 }
 
-static void without_a_publication_for_this_corosync_the_voter_says_no(void **state)
+static void without_a_publication_for_this_corosync_the_voter_votes_no(void **state)
 {
 	struct desk d;
 
@@ -387,7 +387,7 @@ static void a_no_after_an_unconfirmed_yes_must_go_round_the_ring_too(void **stat
 	assert_false(vote_turning_on(&d.s));
 }
 
-static void a_synchronisation_or_a_long_hold_needs_no_cover(void **state)
+static void a_synchronisation_or_an_extended_lease_needs_no_cover(void **state)
 {
 	struct desk d;
 
@@ -430,22 +430,22 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_ring_that_was_decided_ahead_is_answered_at_once),
 		cmocka_unit_test(no_other_ring_is_answered_by_a_decision_ahead),
-		cmocka_unit_test(only_who_is_left_alone_polls_ahead),
-		cmocka_unit_test(without_a_publication_for_this_corosync_the_voter_says_no),
+		cmocka_unit_test(only_a_node_that_is_left_alone_polls_ahead),
+		cmocka_unit_test(without_a_publication_for_this_corosync_the_voter_votes_no),
 		cmocka_unit_test(nothing_is_polled_without_corosync_a_registration_and_a_ring),
-		cmocka_unit_test(a_yes_is_never_polled_in_another_ring_or_life),
-		cmocka_unit_test(a_yes_is_never_polled_once_its_hold_has_passed),
+		cmocka_unit_test(a_yes_is_never_polled_in_another_ring_or_corosync_instance),
+		cmocka_unit_test(a_yes_is_never_polled_once_its_lease_has_passed),
 		cmocka_unit_test(a_new_ring_is_waited_for_in_silence_until_the_old_hold_passes),
 		cmocka_unit_test(a_no_that_was_not_polled_is_polled_in_the_next_ring),
 		cmocka_unit_test(silence_for_the_present_ring_ends_with_a_no),
 		cmocka_unit_test(a_change_of_the_publication_is_polled_at_once),
 		cmocka_unit_test(one_answer_is_repeated_before_corosync_forgets_it),
-		cmocka_unit_test(an_order_never_asks_to_be_judged_again_in_the_past),
+		cmocka_unit_test(an_order_never_asks_to_be_evaluated_again_in_the_past),
 		cmocka_unit_test(
 			a_yes_whose_hold_passed_or_that_was_withdrawn_meanwhile_must_be_taken_back),
 		cmocka_unit_test(the_vote_is_turned_on_after_the_ring_test_and_the_cover),
 		cmocka_unit_test(a_no_after_an_unconfirmed_yes_must_go_round_the_ring_too),
-		cmocka_unit_test(a_synchronisation_or_a_long_hold_needs_no_cover),
+		cmocka_unit_test(a_synchronisation_or_an_extended_lease_needs_no_cover),
 		cmocka_unit_test(a_yes_that_may_have_met_the_end_of_the_timer_is_unconfirmed),
 	};
 

@@ -26,7 +26,7 @@ static struct lab *ring_of_two(bool workload)
 	return l;
 }
 
-static void tell(struct lab *l, uint32_t i, uint32_t weight)
+static void set_weight(struct lab *l, uint32_t i, uint32_t weight)
 {
 	struct event e = { .type = EVENT_WEIGHT };
 
@@ -46,11 +46,11 @@ static void a_weight_is_in_the_slot_within_one_beat(void **state)
 	struct lab *l = ring_of_two(true);
 
 	(void)state;
-	tell(l, 1, 10);
+	set_weight(l, 1, 10);
 	lab_run(l, l->policy.interval_ms);
 	assert_int_equal(l->disk[1].weight, 10);
 	assert_int_equal(l->disk[0].weight, 0);
-	tell(l, 1, 0);
+	set_weight(l, 1, 0);
 	lab_run(l, l->policy.interval_ms);
 	assert_int_equal(l->disk[1].weight, 0);
 	free(l);
@@ -61,7 +61,7 @@ static void the_heavier_half_wins_against_the_tie_breaker(void **state)
 	struct lab *l = ring_of_two(true);
 
 	(void)state;
-	tell(l, 1, 10);
+	set_weight(l, 1, 10);
 	lab_run(l, 500);
 	split(l);
 	assert_int_equal(l->node[1].last_poll, ANSWER_YES);
@@ -75,7 +75,7 @@ static void weights_decide_nothing_when_switched_off(void **state)
 	struct lab *l = ring_of_two(false);
 
 	(void)state;
-	tell(l, 1, 10);
+	set_weight(l, 1, 10);
 	lab_run(l, 500);
 	split(l);
 	assert_int_equal(l->node[0].last_poll, ANSWER_YES);
@@ -88,9 +88,9 @@ static void a_weight_that_lapsed_before_the_split_decides_nothing(void **state)
 	struct lab *l = ring_of_two(true);
 
 	(void)state;
-	tell(l, 1, 10);
+	set_weight(l, 1, 10);
 	lab_run(l, 500);
-	tell(l, 1, 0);
+	set_weight(l, 1, 0);
 	lab_run(l, 500);
 	split(l);
 	assert_int_equal(l->node[0].last_poll, ANSWER_YES);
@@ -105,7 +105,7 @@ static void a_weight_moves_no_grant_in_a_healthy_ring(void **state)
 	(void)state;
 	assert_true(before[0].set == 3 || before[1].set == 3);
 	for (uint32_t w = 1; w <= 20; w++) {
-		tell(l, w % 2, w * 100);
+		set_weight(l, w % 2, w * 100);
 		for (int i = 0; i < 200; i++) {
 			lab_run(l, 1);
 			assert_int_equal(l->node[0].last_poll, ANSWER_YES);
@@ -117,18 +117,18 @@ static void a_weight_moves_no_grant_in_a_healthy_ring(void **state)
 	free(l);
 }
 
-static void a_restarted_daemon_has_no_weight_until_it_is_told_again(void **state)
+static void a_restarted_daemon_has_no_weight_until_it_is_reported_again(void **state)
 {
 	struct lab *l = ring_of_two(true);
 
 	(void)state;
-	tell(l, 1, 10);
+	set_weight(l, 1, 10);
 	lab_run(l, 500);
 	lab_start(l, 1, 102);
 	lab_view(l, 1, 5, both, 2);
 	lab_run(l, 2000);
 	assert_int_equal(l->disk[1].weight, 0);
-	tell(l, 1, 10);
+	set_weight(l, 1, 10);
 	lab_run(l, 500);
 	split(l);
 	assert_int_equal(l->node[1].last_poll, ANSWER_YES);
@@ -144,7 +144,7 @@ int main(void)
 		cmocka_unit_test(weights_decide_nothing_when_switched_off),
 		cmocka_unit_test(a_weight_that_lapsed_before_the_split_decides_nothing),
 		cmocka_unit_test(a_weight_moves_no_grant_in_a_healthy_ring),
-		cmocka_unit_test(a_restarted_daemon_has_no_weight_until_it_is_told_again),
+		cmocka_unit_test(a_restarted_daemon_has_no_weight_until_it_is_reported_again),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
