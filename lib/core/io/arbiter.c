@@ -268,13 +268,13 @@ static enum membership arbiter_membership(const struct arb *a, const struct arbi
 	return set == &a->set ? BELONGS : set_membership(a, set);
 }
 
-/* The set of arbiters that the highest known value names; NULL if no value is known. */
+/* The set of arbiters that the highest known value names. */
 static const struct arbiter_set *newest_set(const struct arb *a, const struct read *r)
 {
 	if (r->scan.bal_slot != SLOT_NONE &&
 	    (a->set.count == 0 || number_compare(&r->scan.bal, &a->map_bal) > 0))
 		return &r->io.slots[r->scan.bal_slot].slot.value.set;
-	return a->set.count != 0 ? &a->set : NULL;
+	return &a->set;
 }
 
 static bool shows_newest(const struct arb *a, const struct arbiter *s, const struct slot *shown)
@@ -412,6 +412,7 @@ enum read_result arbiter_read_done(struct step *st, struct arbiter *s, struct re
 {
 	struct arb *a = st->a;
 	const struct arbiter_set *set;
+	bool value_known;
 
 	if (s->io != CYCLE_READING || r->io.token != s->token || r->io.outcome == IO_UNKNOWN)
 		return READ_HANDLED;
@@ -426,7 +427,8 @@ enum read_result arbiter_read_done(struct step *st, struct arbiter *s, struct re
 		s->answered_ms = a->now_ms;
 	blocks_summarize(a, r);
 	set = newest_set(a, r);
-	switch (set == NULL ? BELONGS : arbiter_membership(a, s, set)) {
+	value_known = r->scan.bal_slot != SLOT_NONE || a->set.count != 0;
+	switch (value_known ? arbiter_membership(a, s, set) : BELONGS) {
 	case NOT_KNOWN_YET:
 		read_again(a, s, false);
 		return READ_HANDLED;
