@@ -18,7 +18,7 @@
 
 struct identity {
 	uint32_t node_id;
-	uint64_t incarnation; /* random, new at each start of the deciding process, not 0 */
+	uint64_t incarnation; /* random, new at each start of the decider, not 0 */
 	uint64_t now_ms;      /* start of the process */
 };
 

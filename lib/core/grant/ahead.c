@@ -7,9 +7,9 @@
  * The leader decides in two steps. The present ring keeps its grant throughout.
  *
  * 1. Narrowing: the set becomes the remaining nodes, and the silent ones become pending. No node
- * casts by this grant. The holders keep the older number until no node is pending.
+ *    casts by this grant. The holders keep the older number until no node is pending.
  * 2. Ahead: the set stays the same, and no node is pending. The vote now also holds in a later ring
- * whose members are exactly the nodes of the set.
+ *    whose members are exactly the nodes of the set.
  *
  * When a silent node returns, the leader first withdraws the decision and adds the node later,
  * because a holder may already have entered the next ring.

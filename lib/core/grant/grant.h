@@ -60,8 +60,7 @@ void fitness_run(struct arb *a);
 bool fitness_proven(bool fit, uint32_t score, uint32_t score_max);
 /* How long another node may need to notice a failure that this node has noticed. */
 uint64_t fitness_patience_ms(const struct arb *a);
-/* As leader: record since when the granted ring `own` has no fit node while another ring has one.
- */
+/* As leader: track since when the granted ring `own` has no fit node but another ring has. */
 void fitness_watch_ring(struct arb *a, const struct choice *c, const struct contender *own);
 /* Has that lasted so long that the granted ring must yield? */
 bool fitness_ring_yields(const struct arb *a);

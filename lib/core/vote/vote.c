@@ -374,8 +374,7 @@ void vote_corosync(struct step *st, uint64_t host_life)
 		a->round.own.host_life = host_life;
 }
 
-/* The end of the yes that a predecessor published for this corosync instance; 0 if there is none.
- */
+/* The end of the yes that a predecessor published for this corosync instance, or 0. */
 static uint64_t vote_left_ms(const struct arb *a)
 {
 	const struct publication *p = &a->vote.publication;
