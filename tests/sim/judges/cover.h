@@ -77,12 +77,9 @@
 	X(DEAF_ALL, "daemons killed while their voter stands still and has missed a ring")         \
 	X(AWAY, "devices taken away in mid-run")                                                   \
 	X(AWAY_RING, "devices registered again in a later ring")                                   \
-	X(LOOP_SHORT, "daemons that start again and again sooner than T, something being cut or "  \
-		      "a ring broken")                                                             \
-	X(LOOP_LONG,                                                                               \
-	  "daemons that start again and again later than T, something being cut or a ring broken") \
-	X(BOOTED, "deaths while a node has booted in a ring of its own and the others have not "   \
-		  "got theirs")                                                                    \
+	X(LOOP_SHORT, "crash loops faster than T, during a cut or in a broken ring")               \
+	X(LOOP_LONG, "crash loops slower than T, during a cut or in a broken ring")                \
+	X(BOOTED, "deaths while a booted node is alone and the others await a ring")               \
 	X(BOOTED_GENTLE, "such deaths after which the others must go on serving")                  \
 	X(ROTTEN, "copies that rot")                                                               \
 	X(STRAY, "writes that land in another place")                                              \
