@@ -71,7 +71,7 @@ static bool check_rule_names(char *const *words)
 		while (i < CHECK_RULES && strcmp(check_rules[i].id, *words) != 0)
 			i++;
 		if (i == CHECK_RULES) {
-			crm_say("%s: no such rule, see qarb-crm check --list", *words);
+			crm_message("%s: no such rule, see qarb-crm check --list", *words);
 			return false;
 		}
 	}
@@ -120,18 +120,16 @@ int check_main(int argc, char **argv)
 	crm_open(&in, true, &cfg);
 	read_sbd(&cfg, sbd);
 	if (cfg.corosync == NULL)
-		crm_say("no corosync.conf: rules about tie_breaker and node names are silent");
+		crm_message("no corosync.conf: rules about tie_breaker and node names are silent");
 	for (size_t i = 0; i < CHECK_RULES; i++) {
 		all.rule = check_rules[i].id;
 		if (argc == 0 || text_is_in(all.rule, (const char *const *)argv))
 			check_rules[i].check(&cfg, &all);
 	}
 	findings_print(&all, form);
+	code = finding_count(&all, SEVERITY_WARNING) != 0 ? CRM_FOUND_WARNING : COMMAND_DONE;
 	if (finding_count(&all, SEVERITY_ERROR) != 0)
 		code = CRM_FOUND_ERROR;
-	else
-		code = finding_count(&all, SEVERITY_WARNING) != 0 ? CRM_FOUND_WARNING
-								  : COMMAND_DONE;
 	findings_free(&all);
 	cluster_free(&cfg);
 	return code;

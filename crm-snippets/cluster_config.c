@@ -12,10 +12,7 @@
 #include "crm-snippets/trial.h"
 #include "crm-snippets/workload.h"
 
-enum {
-	CLUSTER_SYNC_TIMEOUT_MS = 30000, /* votequorum's own default */
-	CLUSTER_KEY_SIZE = 64,
-};
+enum { CLUSTER_SYNC_TIMEOUT_MS = 30000 }; /* votequorum's default */
 
 bool cluster_same_name(const char *a, const char *b)
 {
@@ -64,10 +61,7 @@ static void take_cib_nodes(struct cluster_config *cfg)
 
 static const char *corosync_key(const struct cluster_config *cfg, unsigned number, const char *key)
 {
-	char text[CLUSTER_KEY_SIZE];
-
-	(void)snprintf(text, sizeof(text), "nodelist.node.%u.%s", number, key);
-	return config_find(cfg->corosync, text);
+	return config_find(cfg->corosync, text_make("nodelist.node.%u.%s", number, key));
 }
 
 /* Nodes are matched by id, which cannot be written in two ways, else by name. */
@@ -104,42 +98,32 @@ static void read_corosync_nodes(struct cluster_config *cfg)
 	}
 }
 
+static const char *device_key(const struct cluster_config *cfg, const char *key)
+{
+	return config_find(cfg->corosync, text_make("quorum.device.%s.%s", cfg->model, key));
+}
+
 static void read_device(struct cluster_config *cfg)
 {
-	char key[CLUSTER_KEY_SIZE + CONFIG_VALUE_SIZE];
-	const char *text;
-	bool known = false;
+	const char *tie;
+	uint32_t timeout_ms = number_of(config_find(cfg->corosync, "quorum.device.sync_timeout"));
 
-	cfg->sync_timeout_ms = CLUSTER_SYNC_TIMEOUT_MS;
 	cfg->model = config_find(cfg->corosync, "quorum.device.model");
+	cfg->sync_timeout_ms = cfg->model != NULL && timeout_ms != 0 ? timeout_ms
+								     : CLUSTER_SYNC_TIMEOUT_MS;
 	if (cfg->model == NULL)
 		return;
-	text = config_find(cfg->corosync, "quorum.device.sync_timeout");
-	if (number_of(text) != 0)
-		cfg->sync_timeout_ms = number_of(text);
-	(void)snprintf(key, sizeof(key), "quorum.device.%s.algorithm", cfg->model);
-	text = config_find(cfg->corosync, key);
-	cfg->halves = text != NULL && strcmp(text, "ffsplit") == 0;
-	(void)snprintf(key, sizeof(key), "quorum.device.%s.tie_breaker", cfg->model);
-	text = config_find(cfg->corosync, key);
-	cfg->tie = CLUSTER_TIE_LOWEST;
-	if (text != NULL && strcmp(text, "highest") == 0) {
-		cfg->tie = CLUSTER_TIE_HIGHEST;
-	} else if (number_of(text) != 0) {
-		cfg->tie = CLUSTER_TIE_NODE;
-		cfg->tie_node = number_of(text);
-	}
-	/* As the arbiter does for a node that nobody has. */
-	for (size_t i = 0; i < cfg->node_count && !known; i++)
-		known = cfg->node[i].id == cfg->tie_node;
-	if (cfg->tie == CLUSTER_TIE_NODE && !known)
-		cfg->tie = CLUSTER_TIE_LOWEST;
+	cfg->halves = text_is_one_of(device_key(cfg, "algorithm"), "ffsplit");
+	tie = device_key(cfg, "tie_breaker");
+	cfg->tie = text_is_one_of(tie, "highest") ? CLUSTER_TIE_HIGHEST : CLUSTER_TIE_LOWEST;
+	cfg->tie_node = number_of(tie);
+	/* Like qarbd, use "lowest" if no node has that id. */
+	for (size_t i = 0; i < cfg->node_count && cfg->tie_node != 0; i++)
+		if (cfg->node[i].id == cfg->tie_node)
+			cfg->tie = CLUSTER_TIE_NODE;
 	cfg->qarb = strcmp(cfg->model, "qarb") == 0;
-	if (cfg->qarb) {
-		text = config_find(cfg->corosync, "quorum.device.qarb.workload");
-		cfg->workload = text == NULL || strcmp(text, "off") != 0;
-		cfg->workload_auto = text != NULL && strcmp(text, "auto") == 0;
-	}
+	cfg->workload = cfg->qarb && !text_is_one_of(device_key(cfg, "workload"), "off");
+	cfg->workload_auto = cfg->qarb && text_is_one_of(device_key(cfg, "workload"), "auto");
 }
 
 static void read_elements(struct cluster_config *cfg)

@@ -15,9 +15,7 @@
 #include "crm-snippets/text.h"
 #include "config/confile.h"
 
-static void say(const char *format, va_list ap) __attribute__((format(printf, 1, 0)));
-
-static void say(const char *format, va_list ap)
+__attribute__((format(printf, 1, 0))) static void print_message(const char *format, va_list ap)
 {
 	/* In the place of the progress, which a terminal may show. */
 	const char *start = isatty(STDERR_FILENO) != 0 ? "\r\033[K" : "";
@@ -25,12 +23,12 @@ static void say(const char *format, va_list ap)
 	(void)fprintf(stderr, "%sqarb-crm: %s\n", start, text_line(format, ap));
 }
 
-void crm_say(const char *format, ...)
+void crm_message(const char *format, ...)
 {
 	va_list ap;
 
 	va_start(ap, format);
-	say(format, ap);
+	print_message(format, ap);
 	va_end(ap);
 }
 
@@ -40,7 +38,7 @@ void crm_end(int code, const char *format, ...)
 
 	va_start(ap, format);
 	(void)fflush(stdout);
-	say(format, ap);
+	print_message(format, ap);
 	va_end(ap);
 	scratch_remove();
 	_exit(code);

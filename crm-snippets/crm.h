@@ -36,7 +36,7 @@ int generate_main(int argc, char **argv);
 int failback_main(int argc, char **argv);
 
 /* One line on stderr, with the program's name. */
-void crm_say(const char *format, ...) __attribute__((format(printf, 1, 2)));
+void crm_message(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* The same, and the end of the program: nothing of it stays, and nothing has been changed. */
 _Noreturn void crm_end(int code, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Read CIB and corosync.conf, and take the facts; ends the program where that cannot be, and where

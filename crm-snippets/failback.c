@@ -5,7 +5,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <time.h>
 
 #include "crm-snippets/crm.h"
 #include "crm-snippets/runner.h"
@@ -95,23 +94,16 @@ static void find_target(struct failback *b)
 /* returns: COMMAND_DONE, or COMMAND_UNSAFE with the reasons said. */
 static int report_objections(const struct findings *all, bool force)
 {
-	int code = COMMAND_DONE;
-	bool warned = false;
-
-	for (size_t i = 0; i < all->count; i++) {
-		const struct finding *x = &all->finding[i];
-
-		crm_say("%s: %s", x->severity == SEVERITY_ERROR ? "refused" : "warning", x->reason);
-		if (x->severity == SEVERITY_ERROR)
-			code = COMMAND_UNSAFE;
-		else
-			warned = true;
-	}
-	if (code == COMMAND_DONE && warned && !force) {
-		crm_say("refused because of the warnings; --force does it all the same");
-		code = COMMAND_UNSAFE;
-	}
-	return code;
+	for (size_t i = 0; i < all->count; i++)
+		crm_message("%s: %s",
+			    all->finding[i].severity == SEVERITY_ERROR ? "refused" : "warning",
+			    all->finding[i].reason);
+	if (finding_count(all, SEVERITY_ERROR) != 0)
+		return COMMAND_UNSAFE;
+	if (all->count == 0 || force)
+		return COMMAND_DONE;
+	crm_message("refused because of the warnings; --force does it all the same");
+	return COMMAND_UNSAFE;
 }
 
 struct failback_watch {
@@ -181,19 +173,18 @@ static void report_end(const struct failback *b, const struct failback_step *pen
 	else if (code == COMMAND_DONE || runner_stopped())
 		line = "the constraint was removed";
 	if (why != NULL && pending != NULL)
-		crm_say("%s: %s runs on %s, but this was not yet done: %s %s on %s; %s", why,
-			b->rsc, b->to, pending->op, cibxml_id(pending->primitive), pending->node,
-			line);
+		crm_message("%s: %s runs on %s, but this was not yet done: %s %s on %s; %s", why,
+			    b->rsc, b->to, pending->op, cibxml_id(pending->primitive),
+			    pending->node, line);
 	else if (why != NULL)
-		crm_say("%s: %s was not yet on %s; %s", why, b->rsc, b->to, line);
+		crm_message("%s: %s was not yet on %s; %s", why, b->rsc, b->to, line);
 	else if (cleared != COMMAND_DONE)
-		crm_say("%s", line);
+		crm_message("%s", line);
 }
 
 static int move_and_wait(const struct failback *b, const struct failback_plan *plan)
 {
 	struct failback_watch w = { .plan = plan, .start_ms = clock_now_ms() };
-	struct timespec rest = { 0, FAILBACK_POLL_MS * 1000000L };
 	const char *why = NULL;
 	bool there = false;
 	int code, cleared;
@@ -206,10 +197,10 @@ static int move_and_wait(const struct failback *b, const struct failback_plan *p
 	       clock_now_ms() - w.start_ms < b->timeout_s * 1000) {
 		there = watch_once(b, &w);
 		if (!there)
-			(void)nanosleep(&rest, NULL);
+			clock_sleep_ms(FAILBACK_POLL_MS);
 	}
 	if (runner_stopped() && !there)
-		crm_say("interrupted: removing the constraint");
+		crm_message("interrupted: removing the constraint");
 	/* Also if it failed: the tool may have changed the CIB before it failed. */
 	cleared = failback_release(b, NULL);
 	if (there)

@@ -44,7 +44,7 @@ static int run_tool(const struct failback *b, const char *cib, const char *what,
 		runner_fail("crm_resource", rc);
 	/* What became of the live CIB is for the caller to say. */
 	if (rc != 0 && rc != RUNNER_STOPPED)
-		crm_say("crm_resource %s", runner_text(rc));
+		crm_message("crm_resource %s", runner_text(rc));
 	return rc != 0 ? runner_exit(rc) : COMMAND_DONE;
 }
 

@@ -34,11 +34,9 @@ enum { GENERATE_ATTEMPTS = 5 }; /* at a CIB that others change before the change
 
 enum format { FORMAT_CRMSH = 0, FORMAT_PCS, FORMAT_XML, FORMAT_NONE };
 
-static void print_line(enum format form, const char *format, ...)
-	__attribute__((format(printf, 2, 3)));
-
 /* One line about the changes, as a comment of what follows: commands or a patch. */
-static void print_line(enum format form, const char *format, ...)
+__attribute__((format(printf, 2, 3))) static void print_line(enum format form, const char *format,
+							     ...)
 {
 	const char *line;
 	va_list ap;
@@ -177,7 +175,7 @@ int generate_main(int argc, char **argv)
 				"changed",
 				GENERATE_ATTEMPTS);
 		if (attempt > 1)
-			crm_say("the CIB was changed meanwhile: looking at it again");
+			crm_message("the CIB was changed meanwhile: looking at it again");
 		crm_open(&in, false, &cfg);
 		if (cfg.corosync == NULL)
 			crm_end(COMMAND_FAILED,

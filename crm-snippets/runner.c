@@ -79,7 +79,7 @@ int runner_run(const char *const argv[], unsigned int flags, char **output)
 		return RUNNER_STOPPED;
 	code = child_run(argv, &o, output);
 	if (code == RUNNER_NOT_RUN)
-		crm_say("%s: %s", argv[0], strerror(errno));
+		crm_message("%s: %s", argv[0], strerror(errno));
 	if (!returns)
 		runner_heed();
 	return code;

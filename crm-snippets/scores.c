@@ -93,8 +93,7 @@ static void add_score(struct score_table *t, const xmlNode *x)
 	while (i < list->count && !cluster_same_name(list->score[i].node, node))
 		i++;
 	if (i == list->count) {
-		list->score = array_grow(list->score, ++list->count, sizeof(*list->score));
-		list->score[i] = (struct score){ node, value };
+		*ARRAY_APPEND(list->score, list->count) = (struct score){ node, value };
 	} else if (strchr(shown, ':') != NULL && value > list->score[i].value) {
 		list->score[i].value = value;
 	}

@@ -100,35 +100,33 @@ bool split_won_by(const struct cluster_config *cfg, const struct ranking *r, uns
 	return true;
 }
 
-static long top_priority(const struct ranking *r)
+/* The nodes with the highest priority. */
+static unsigned top_nodes(const struct ranking *r)
 {
 	long top = r->priority[0];
+	unsigned nodes = 0;
 
-	for (size_t i = 1; i < r->count; i++)
+	for (size_t i = 0; i < r->count; i++) {
 		if (r->priority[i] > top)
+			nodes = 0;
+		if (r->priority[i] >= top) {
 			top = r->priority[i];
-	return top;
+			nodes |= 1U << i;
+		}
+	}
+	return nodes;
 }
 
 unsigned split_delayed(const struct ranking *r, unsigned part)
 {
-	long top = top_priority(r);
-	unsigned of_top = 0;
-
-	for (size_t i = 0; i < r->count; i++)
-		if (r->priority[i] == top)
-			of_top |= 1U << i;
-	if (of_top == all_nodes(r) || (size_t)__builtin_popcount(part) > r->count / 2)
+	if (top_nodes(r) == all_nodes(r) || (size_t)__builtin_popcount(part) > r->count / 2)
 		return 0;
-	return of_top & ~part;
+	return top_nodes(r) & ~part;
 }
 
 bool split_favoured(const struct ranking *r, unsigned part)
 {
-	for (size_t i = 0; i < r->count; i++)
-		if (part_has(part, i) && r->priority[i] == top_priority(r))
-			return true;
-	return false;
+	return (top_nodes(r) & part) != 0;
 }
 
 struct walk {

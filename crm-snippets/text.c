@@ -14,9 +14,7 @@ static const char text_harmless[] = "abcdefghijklmnopqrstuvwxyz"
 				    "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 				    "0123456789._:=+-";
 
-static char *format_text(const char *format, va_list ap) __attribute__((format(printf, 1, 0)));
-
-static char *format_text(const char *format, va_list ap)
+__attribute__((format(printf, 1, 0))) static char *format_text(const char *format, va_list ap)
 {
 	char *text;
 

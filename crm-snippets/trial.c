@@ -309,10 +309,7 @@ bool trial_is_with(const struct trial_step *s, const char *one, const char *othe
 		if (strcmp(p->service, other) != 0)
 			continue;
 		promoted = promoted || p->promoted;
-		for (size_t k = 0; k < s->at.count; k++) {
-			if (strcmp(s->at.place[k].service, one) != 0 ||
-			    !cluster_same_name(s->at.place[k].node, p->node))
-				continue;
+		if (trial_runs(s, one, p->node)) {
 			beside = true;
 			beside_promoted = beside_promoted || p->promoted;
 		}

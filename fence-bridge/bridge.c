@@ -117,7 +117,7 @@ static void bridge_begin(struct bridge_entry *e, const struct evict_order *o, ui
 	uint64_t given_ms = o->deadline_ms > EVICT_DEADLINE_MS ? o->deadline_ms - EVICT_DEADLINE_MS
 							       : 0;
 
-	e->since_ms = given_ms < now_ms ? given_ms : now_ms;
+	e->since_ms = min_u64(given_ms, now_ms);
 	e->failed_count = 0;
 	e->next_ms = 0;
 	bridge_set_phase(e, BRIDGE_WAITING, now_ms, "");
@@ -211,7 +211,7 @@ static void bridge_fail(struct bridge_entry *e, uint64_t now_ms, const char *tex
 	for (uint32_t i = 0; i < e->failed_count && pause_ms < BRIDGE_PAUSE_MS_MAX; i++)
 		pause_ms *= 2;
 	e->failed_count++;
-	e->next_ms = now_ms + (pause_ms < BRIDGE_PAUSE_MS_MAX ? pause_ms : BRIDGE_PAUSE_MS_MAX);
+	e->next_ms = now_ms + min_u64(pause_ms, BRIDGE_PAUSE_MS_MAX);
 	bridge_set_phase(e, e->listed && !e->order.withdrawn ? BRIDGE_WAITING : BRIDGE_WITHDRAWN,
 			 now_ms, text);
 	if (!RULE(a_fencing_is_retried))
@@ -225,11 +225,10 @@ void bridge_result(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok, c
 
 		if (e->phase != BRIDGE_ASKED || e->token != token)
 			continue;
-		if (ok) {
+		if (ok)
 			bridge_set_phase(e, BRIDGE_DONE, now_ms, "");
-		} else {
+		else
 			bridge_fail(e, now_ms, text[0] != 0 ? text : "the fencer failed");
-		}
 	}
 }
 
@@ -434,9 +433,8 @@ static void bridge_step(struct bridge *b, struct bridge_entry *e, uint64_t now_m
 
 struct bridge_action bridge_next(struct bridge *b, uint64_t now_ms)
 {
-	struct bridge_action a;
+	struct bridge_action a = { .type = BRIDGE_NOTHING };
 
-	memset(&a, 0, sizeof(a));
 	bridge_expire_pending(b, now_ms);
 	if (b->history_wanted && b->fencer && b->qarbd && now_ms >= b->history_ms) {
 		b->history_wanted = false;

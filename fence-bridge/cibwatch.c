@@ -61,16 +61,14 @@ enum rc cibwatch_connect(const struct cibwatch_handlers *h)
 	cibwatch_api = cib_new();
 	if (cibwatch_api == NULL)
 		return RC_AGAIN;
-	if (cibwatch_api->cmds->signon(cibwatch_api, "qarb-fence-bridge", cib_query) != pcmk_ok)
-		goto out;
-	if (cibwatch_api->cmds->set_connection_dnotify(cibwatch_api, cibwatch_on_lost) != pcmk_ok ||
+	if (cibwatch_api->cmds->signon(cibwatch_api, "qarb-fence-bridge", cib_query) != pcmk_ok ||
+	    cibwatch_api->cmds->set_connection_dnotify(cibwatch_api, cibwatch_on_lost) != pcmk_ok ||
 	    cibwatch_api->cmds->add_notify_callback(cibwatch_api, "cib_diff_notify",
-						    cibwatch_on_diff) != pcmk_ok)
-		goto out;
+						    cibwatch_on_diff) != pcmk_ok) {
+		cibwatch_disconnect();
+		return RC_AGAIN;
+	}
 	return RC_OK;
-out:
-	cibwatch_disconnect();
-	return RC_AGAIN;
 }
 
 enum rc cibwatch_query(void)

@@ -9,20 +9,9 @@
 
 enum { CLUSTER_STATE_STONITH_TIMEOUT_MS = 60000 }; /* Pacemaker's default */
 
-/* Read a cluster property that Pacemaker 3.0.2 has renamed. The old name counts if no set has the
- * new one. */
-static const char *cluster_state_renamed(const xmlNode *sets, const char *name,
-					 const char *old_name)
+static const char *cluster_state_property(const xmlNode *crm_config, const char *name)
 {
-	const char *value = cibxml_property(sets, "cluster_property_set", name);
-
-	return value != NULL ? value : cibxml_property(sets, "cluster_property_set", old_name);
-}
-
-/* For a cluster property that is on by default. Pacemaker ignores a value that is no boolean. */
-static bool cluster_state_is_off(const xmlNode *sets, const char *name)
-{
-	return cibvalue_truth(cibxml_property(sets, "cluster_property_set", name)) == 0;
+	return cibxml_property(crm_config, "cluster_property_set", name);
 }
 
 const struct cibnode *cluster_state_find(const struct cluster_state *f, const char *name)
@@ -54,26 +43,22 @@ static void cluster_state_read_nodes(const xmlNode *cib, struct cluster_state *f
 
 void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 {
-	const xmlNode *configuration;
-	const xmlNode *properties;
+	const xmlNode *configuration = cibxml_child(cib, "configuration");
+	const xmlNode *sets = cibxml_child(configuration, "crm_config");
+	const char *timeout = cluster_state_property(sets, "fencing-timeout");
 	long long timeout_ms;
 
 	memset(f, 0, sizeof(*f));
-	if (!cibxml_is(cib, "cib"))
+	if (!cibxml_is(cib, "cib") || configuration == NULL)
 		return;
-	configuration = cibxml_child(cib, "configuration");
-	if (configuration == NULL)
-		return;
-	properties = cibxml_child(configuration, "crm_config");
-	/* Pacemaker before 3.0.2 reads only the old name, later ones prefer the new one, and
+	/* Pacemaker before 3.0.2 reads only the old name, later versions prefer the new one, and
 	 * during an upgrade either may decide. So each name can switch fencing off. */
-	f->off_by_new_name = cluster_state_is_off(properties, "fencing-enabled");
+	f->off_by_new_name = cibvalue_truth(cluster_state_property(sets, "fencing-enabled")) == 0;
 	f->stonith_enabled = !f->off_by_new_name &&
-			     !cluster_state_is_off(properties, "stonith-enabled");
-	f->maintenance = cibvalue_truth(cibxml_property(properties, "cluster_property_set",
-							"maintenance-mode")) == 1;
-	timeout_ms = cibvalue_ms(
-		cluster_state_renamed(properties, "fencing-timeout", "stonith-timeout"));
+			     cibvalue_truth(cluster_state_property(sets, "stonith-enabled")) != 0;
+	f->maintenance = cibvalue_truth(cluster_state_property(sets, "maintenance-mode")) == 1;
+	timeout_ms = cibvalue_ms(timeout != NULL ? timeout
+						 : cluster_state_property(sets, "stonith-timeout"));
 	f->stonith_timeout_ms = timeout_ms > 0 && timeout_ms < 86400000
 					? (uint32_t)timeout_ms
 					: CLUSTER_STATE_STONITH_TIMEOUT_MS;

@@ -131,19 +131,14 @@ static void main_update_serving(void)
 			   unable_words[m.serving.now.unable]);
 }
 
-static void main_forget_cib(void)
-{
-	static const struct cluster_state none; /* known is false */
-
-	bridge_set_cib(&m.bridge, &none);
-	main_schedule_run();
-}
-
 static void main_cib_lost(void)
 {
+	static const struct cluster_state unknown;
+
 	m.cib_asked = false;
 	main_set_connected(MAIN_CIB, false);
-	main_forget_cib();
+	bridge_set_cib(&m.bridge, &unknown);
+	main_schedule_run();
 }
 
 static gboolean main_cib_query(gpointer user)
