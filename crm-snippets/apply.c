@@ -13,20 +13,20 @@
 #include "crm-snippets/scratch.h"
 #include "crm-snippets/text.h"
 
-/* By Pacemaker's tool: since 2.1.9 its library compares only XML that it has read itself. */
+/* Uses crm_diff, because since 2.1.9 libcrmcommon can only compare XML that it parsed itself. */
 char *apply_patch(xmlNode *old, xmlNode *next)
 {
 	char before[SCRATCH_SIZE], after[SCRATCH_SIZE];
 	const char *const command[] = { "crm_diff", "--original", before, "--new", after, NULL };
 	const char *epoch = cibxml_attribute(old, "epoch");
-	/* Of a CIB without a version, as somebody writes it, crm_diff prints the whole, which
-	 * cibadmin does not always take. */
+	/* If a CIB has no feature set, crm_diff prints the whole CIB, which cibadmin may reject. So
+	 * add one for the comparison, and remove it from the patch. */
 	static const char version[] = " crm_feature_set=\"3.1.0\"";
 	bool lent = cibxml_attribute(old, "crm_feature_set") == NULL;
 	char *text, *mark;
 	int rc;
 
-	/* The CIB manager takes a patch only if it leads to a higher version. */
+	/* The CIB manager accepts a patch only if it increases the version. */
 	dom_set(next, "epoch", text_make("%ld", (epoch != NULL ? strtol(epoch, NULL, 10) : 0) + 1));
 	dom_set(next, "num_updates", "0");
 	if (lent) {
@@ -39,7 +39,7 @@ char *apply_patch(xmlNode *old, xmlNode *next)
 	mark = lent && text != NULL ? strstr(text, version) : NULL;
 	if (mark != NULL)
 		memmove(mark, mark + strlen(version), strlen(mark + strlen(version)) + 1);
-	/* It ends like diff: with 1 where there is a difference. */
+	/* Like diff, crm_diff exits with 1 if there is a difference. */
 	if (rc == CRM_EX_ERROR && text != NULL && text[0] != 0)
 		return text;
 	if (rc == CRM_EX_OK || rc == CRM_EX_ERROR)
@@ -57,8 +57,8 @@ static void write_patch(const char *text, char path[SCRATCH_SIZE])
 		crm_end(COMMAND_FAILED, "%s: %s", path, strerror(errno));
 }
 
-/* Run a tool that changes the CIB (flags: RUNNER_CHANGES) or the shadow CIB.  in: what, is printed
- * where it fails.  returns: false: the CIB is another. */
+/* Run a tool that changes the real CIB (flags is RUNNER_CHANGES) or the shadow CIB.
+ * in: what, the error message. returns: false if the CIB has changed since we read it. */
 static bool run_tool(const char *const command[], unsigned int flags, const char *what)
 {
 	char *output;
@@ -75,7 +75,7 @@ static bool run_tool(const char *const command[], unsigned int flags, const char
 	return rc == 0;
 }
 
-/* What crm_verify says to the shadow CIB, to be freed. */
+/* returns: the complaints of crm_verify about the shadow CIB. The caller frees them. */
 static char *verify_shadow(void)
 {
 	static const char *const command[] = { "crm_verify", "--live-check", "-VV", NULL };
@@ -89,7 +89,7 @@ static char *verify_shadow(void)
 	return output;
 }
 
-/* Try the patch in a shadow CIB.  returns: false: the CIB is another. */
+/* returns: false if the CIB has changed since we read it. */
 static bool try_in_shadow(const char *const patch[])
 {
 	static const char *const create[] = { "crm_shadow", "--batch", "--force",
@@ -102,8 +102,7 @@ static bool try_in_shadow(const char *const patch[])
 	before = verify_shadow();
 	taken = run_tool(patch, 0, "the shadow CIB does not take the change");
 	rest = after = verify_shadow();
-	/* A cluster in trouble makes crm_verify complain of the trouble: the change must not add to
-	 * it. */
+	/* crm_verify may already complain about this cluster. Reject only new complaints. */
 	for (const char *line; taken && (line = strsep(&rest, "\n")) != NULL;) {
 		if (strstr(before, line) != NULL)
 			continue;
@@ -125,7 +124,7 @@ bool apply_plan(const char *path, xmlNode *old, xmlNode *next)
 
 	write_patch(text, file);
 	free(text);
-	/* crm_shadow keeps its copies there; a name of our own is not seen by anybody else. */
+	/* Keep the shadow CIB in our private directory, where its name cannot collide. */
 	(void)setenv("CIB_shadow_dir", scratch_directory(), 1);
 	(void)unsetenv("CIB_shadow");
 	if (path != NULL)
@@ -134,7 +133,7 @@ bool apply_plan(const char *path, xmlNode *old, xmlNode *next)
 		run_tool(patch, RUNNER_CHANGES, "the CIB does not take the change");
 	if (taken)
 		(void)printf("applied\n");
-	/* crm_simulate looks there as well, if the CIB is looked at again. */
+	/* crm_simulate also reads this variable, and runs again if the plan is retried. */
 	(void)unsetenv("CIB_shadow_dir");
 	if (path != NULL)
 		(void)unsetenv("CIB_file");

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* crm-snippets: a changed CIB becomes the cluster's, all of it or nothing. */
+/* Applies a change to the CIB atomically. */
 #ifndef QARB_CRM_APPLY_H
 #define QARB_CRM_APPLY_H
 
@@ -7,13 +7,12 @@
 
 #include <libxml/tree.h>
 
-/* returns: the patch from old to next as text, with both versions in it, to be freed. */
+/* returns: the XML patch from old to next, including both CIB versions. The caller frees it. */
 char *apply_patch(xmlNode *old, xmlNode *next);
 
-/* The patch is first tried in a shadow CIB, which crm_verify must accept, and only then given to
- * the CIB manager, which takes it as a whole, and not at all if the CIB is another than old, be it
- * in its status alone.  Ends the program where it is not taken.  in: path, of the CIB's file, NULL:
- * the live one.  returns: false: the CIB is another. */
+/* Verify the patch in a shadow CIB, then apply it. Exits if the patch is rejected.
+ * in: path, the CIB file, or NULL for the live CIB.
+ * returns: false if the CIB has changed since old was read, even if only its status has. */
 bool apply_plan(const char *path, xmlNode *old, xmlNode *next);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* crm-snippets: qarb-crm check. */
+/* The command "qarb-crm check". */
 #include <stdio.h>
 #include <string.h>
 
@@ -26,7 +26,7 @@ static const char check_help[] =
 
 static const struct rule {
 	const char *id;
-	enum severity severity; /* the highest it reports */
+	enum severity severity; /* the highest that the rule reports */
 	const char *title;
 	void (*check)(struct cluster_config *cfg, struct findings *out);
 } check_rules[] = {
@@ -62,7 +62,6 @@ static const struct rule {
 };
 enum { CHECK_RULES = ARRAY_SIZE(check_rules) };
 
-/* returns: whether all words are rules. */
 static bool check_rule_names(char *const *words)
 {
 	for (; *words != NULL; words++) {
@@ -82,7 +81,7 @@ static void read_sbd(struct cluster_config *cfg, const char *path)
 {
 	if (path != NULL && cluster_read_sbd(cfg, path) != RC_OK)
 		crm_end(COMMAND_FAILED, "%s: cannot be read", path);
-	/* Debian's place, then that of the others; sbd may also not be there at all. */
+	/* Try Debian's path first. It is not an error if sbd is not installed. */
 	if (path == NULL && cluster_read_sbd(cfg, "/etc/default/sbd") != RC_OK &&
 	    cluster_read_sbd(cfg, "/etc/sysconfig/sbd") != RC_OK)
 		cfg->sbd_watchdog_ms = 0;
@@ -116,7 +115,7 @@ int check_main(int argc, char **argv)
 	if (list)
 		return COMMAND_DONE;
 	runner_catch();
-	/* The rules know one schema: the newest. */
+	/* The rules understand only the newest schema. */
 	crm_open(&in, true, &cfg);
 	read_sbd(&cfg, sbd);
 	if (cfg.corosync == NULL)

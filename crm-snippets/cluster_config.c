@@ -16,7 +16,7 @@ enum { CLUSTER_SYNC_TIMEOUT_MS = 30000 }; /* votequorum's default */
 
 bool cluster_same_name(const char *a, const char *b)
 {
-	/* Pacemaker compares node names without regard to case. */
+	/* Pacemaker's node names are case-insensitive. */
 	return strcasecmp(a, b) == 0;
 }
 
@@ -64,7 +64,7 @@ static const char *corosync_key(const struct cluster_config *cfg, unsigned numbe
 	return config_find(cfg->corosync, text_make("nodelist.node.%u.%s", number, key));
 }
 
-/* Nodes are matched by id, which cannot be written in two ways, else by name. */
+/* Match corosync's nodes with those of the CIB by id, or by name if no id matches. */
 static void read_corosync_nodes(struct cluster_config *cfg)
 {
 	for (unsigned i = 0;; i++) {
@@ -158,7 +158,7 @@ void cluster_load(xmlNode *cib, const struct config_items *corosync, struct clus
 	}
 }
 
-/* All but the CIB. */
+/* Free everything except the CIB. */
 static void free_tables(struct cluster_config *cfg)
 {
 	scores_free(cfg->scores);
@@ -183,7 +183,7 @@ void cluster_free(struct cluster_config *cfg)
 	xmlFreeDoc(cfg->cib->doc);
 }
 
-/* The value that a line assigns to key, behind its quote, or NULL. */
+/* returns: the value that a line assigns to key, without the opening quote, or NULL. */
 static const char *assigned(const char *line, const char *key)
 {
 	size_t n = strlen(key);

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* crm-snippets: elements of the CIB, and attributes of resources and of the cluster as they take
- * effect. */
+/* Looks up resources, their attributes and cluster properties in the CIB. */
 #include <string.h>
 #include <strings.h>
 

@@ -17,7 +17,7 @@
 
 __attribute__((format(printf, 1, 0))) static void print_message(const char *format, va_list ap)
 {
-	/* In the place of the progress, which a terminal may show. */
+	/* On a terminal, erase the progress line first. */
 	const char *start = isatty(STDERR_FILENO) != 0 ? "\r\033[K" : "";
 
 	(void)fprintf(stderr, "%sqarb-crm: %s\n", start, text_line(format, ap));
@@ -92,7 +92,7 @@ static xmlNode *read_cib(const char *path)
 
 	if (root == NULL || !cibxml_is(root, "cib") || dom_find(root, "configuration") == NULL)
 		crm_end(COMMAND_FAILED, "%s: not a CIB in XML", name);
-	/* Entities of its own would have us read other names than Pacemaker does. */
+	/* Custom entities could make us read names differently from Pacemaker. */
 	if (root->doc->intSubset != NULL)
 		crm_end(COMMAND_FAILED,
 			"%s: not a CIB: it has a document type declaration (<!DOCTYPE>)", name);
@@ -113,7 +113,7 @@ static const struct config_items *read_config(const char *path)
 	return &items;
 }
 
-/* Names and ids become words of commands, ours and those that we print. */
+/* Names and ids become arguments of the commands that we run or print. */
 static void check_names(const struct cluster_config *cfg)
 {
 	static const char *const keys[] = { "id", "uname", "rsc", "node" };

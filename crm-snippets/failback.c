@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* crm-snippets: qarb-crm failback. */
+/* The command "qarb-crm failback". */
 #include "crm-snippets/failback.h"
 
 #include <inttypes.h>
@@ -38,7 +38,7 @@ static const char failback_help[] =
 	"Exit status: 0 done, 1 failed, 2 usage, 3 cluster not running, 4 refused because unsafe,\n"
 	"5 not permitted.\n";
 
-/* Is it something that is in one place? */
+/* Exits unless the resource exists and can be moved. */
 static void find_resource(struct failback *b)
 {
 	const xmlNode *parent;
@@ -64,8 +64,7 @@ static void find_resource(struct failback *b)
 			b->rsc);
 }
 
-/* The node that was named, as the CIB writes it: so do Pacemaker's tools.  Else the one with the
- * highest score. */
+/* The target is the node of --to, spelled as in the CIB, or the node with the highest score. */
 static void find_target(struct failback *b)
 {
 	const struct cluster_node *node = b->to != NULL ? cluster_find_node(b->cfg, b->to) : NULL;
@@ -91,7 +90,7 @@ static void find_target(struct failback *b)
 			b->rsc);
 }
 
-/* returns: COMMAND_DONE, or COMMAND_UNSAFE with the reasons said. */
+/* returns: COMMAND_DONE if the move may start, or COMMAND_UNSAFE. */
 static int report_objections(const struct findings *all, bool force)
 {
 	for (size_t i = 0; i < all->count; i++)
@@ -108,14 +107,14 @@ static int report_objections(const struct findings *all, bool force)
 
 struct failback_watch {
 	const struct failback_plan *plan;
-	uint64_t start_ms; /* nothing was stopped before this */
-	uint64_t up_ms;	   /* end of the last look */
+	uint64_t start_ms; /* when the move began */
+	uint64_t up_ms;	   /* when the last poll ended */
 	const char *printed;
-	/* If the resource is at the target: what is left of the plan. */
+	/* The first unfinished step of the plan, once the resource is on the target. */
 	const struct failback_step *pending;
 };
 
-/* returns: is all of it at the target, and the rest of the plan done? */
+/* returns: whether the whole resource is on the target and the rest of the plan is done. */
 static bool watch_once(const struct failback *b, struct failback_watch *w)
 {
 	struct failback_place p = { .node = "", .text = "crm_mon does not show the cluster" };
@@ -158,8 +157,8 @@ static const char *others_text(const struct failback *b, const struct failback_p
 	return text;
 }
 
-/* Whatever has become of the move: what of it is in the CIB.  in: code, of constraining; cleared,
- * of releasing. */
+/* Report how the move ended, and whether its constraint is still in the CIB.
+ * in: code and cleared, the results of failback_constrain() and failback_release(). */
 static void report_end(const struct failback *b, const struct failback_step *pending,
 		       const char *why, int code, int cleared)
 {
@@ -191,7 +190,7 @@ static int move_and_wait(const struct failback *b, const struct failback_plan *p
 
 	runner_heed();
 	code = failback_constrain(b, NULL);
-	if (code == COMMAND_NOT_PERMITTED) /* for what comes first, so nothing was done */
+	if (code == COMMAND_NOT_PERMITTED) /* nothing was changed */
 		return code;
 	while (code == COMMAND_DONE && !there && !runner_stopped() &&
 	       clock_now_ms() - w.start_ms < b->timeout_s * 1000) {
@@ -201,7 +200,7 @@ static int move_and_wait(const struct failback *b, const struct failback_plan *p
 	}
 	if (runner_stopped() && !there)
 		crm_message("interrupted: removing the constraint");
-	/* Also if it failed: the tool may have changed the CIB before it failed. */
+	/* Even after a failure, because crm_resource may have changed the CIB first. */
 	cleared = failback_release(b, NULL);
 	if (there)
 		(void)printf("%s runs on %s; it was down for at most %.1f s%s\n", b->rsc, b->to,

@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * crm-snippets: one resource goes to another node because an administrator said so: what would
- * happen, what speaks against it, the move itself.
- */
+/* Moves one resource to another node on request: the checks, the simulation and the move. */
 #ifndef QARB_CRM_FAILBACK_H
 #define QARB_CRM_FAILBACK_H
 
@@ -10,23 +7,23 @@
 #include "crm-snippets/finding.h"
 
 struct failback {
-	const char *rsc; /* a primitive outside of groups, a group, a promotable clone */
+	const char *rsc; /* a top-level primitive, a group or a promotable clone */
 	const char *to;
-	const char *cib; /* NULL: the live one */
+	const char *cib; /* NULL for the live CIB */
 	uint64_t timeout_s;
 	bool promotable;
 	struct cluster_config *cfg;
-	xmlNode *xml; /* of the resource */
+	xmlNode *xml; /* the resource's element */
 };
 
-/* Where the resource is, as one look at the cluster shows it. */
+/* Where the resource is at one moment. */
 struct failback_place {
-	const char *node; /* all of it that is to run does so there; "": no */
-	bool settled;	  /* no operation of it is under way */
-	const char *text; /* for people */
+	const char *node; /* where all of its enabled members run; "" if there is no such node */
+	bool settled;	  /* none of its operations is pending */
+	const char *text; /* a description for the user */
 };
 
-/* The last step that the plan of a move has for a primitive on one node. */
+/* The last planned operation of a primitive on one node. */
 struct failback_step {
 	xmlNode *primitive;
 	const char *op;
@@ -34,40 +31,39 @@ struct failback_step {
 };
 
 struct failback_plan {
-	struct failback_step *step; /* to be freed */
+	struct failback_step *step; /* the caller frees it */
 	size_t count;
 };
 
-/* ---- failback_read_status.c ---- */
+/* ---- failback_status.c ---- */
 
-/* What crm_mon shows, or of a CIB in a file.  in: flags, of enum runner_flags.  out: code, of
- * crm_mon. returns: a document, to be freed; NULL: it does not show the cluster. */
+/* Run crm_mon. in: cib, a file, or NULL for the live cluster; flags, from enum runner_flags.
+ * out: code, the exit code. returns: its XML, which the caller frees; NULL on failure. */
 xmlDoc *failback_read_status(const char *cib, unsigned int flags, int *code);
-/* in: root, an element that holds a <resources> of Pacemaker's tools. */
+/* in: root, output of crm_mon or crm_simulate that contains a <resources> element. */
 struct failback_place failback_place(const struct failback *b, xmlNode *root);
-/* returns: the first step of a plan whose result is not shown below root; NULL: all are done. */
+/* returns: the first step of the plan that root does not show as done, or NULL. */
 const struct failback_step *failback_pending_step(const struct failback *b,
 						  const struct failback_plan *plan, xmlNode *root);
-/* Is a primitive not to run (not to be promoted), by its target-role? */
+/* Does its target-role keep the primitive from running, or from being promoted? */
 bool failback_is_off(const struct failback *b, const xmlNode *primitive);
 
-/* ---- failback_simulate.c ---- */
+/* ---- failback_move.c ---- */
 
-/* Simulate the move and then the end of its constraint; prints what would be done in its order.
- * out: plan; all, what speaks against it. */
+/* Simulate the move and the removal of its constraint, and print the steps in order.
+ * out: plan, the steps; all, the objections. */
 void failback_simulate(const struct failback *b, struct failback_plan *plan, struct findings *all);
-/* Put the resource to its target by a constraint that ends by itself; take that away again.
- * in: cib, a file to do it in, where nothing may fail; NULL: the live CIB.  returns: an exit code,
- * said already. */
+/* Add, or remove, the constraint that moves the resource. The constraint has a lifetime.
+ * in: cib, a file, where a failure is fatal; NULL for the live CIB.
+ * returns: an exit code. An error has already been printed. */
 int failback_constrain(const struct failback *b, const char *cib);
 int failback_release(const struct failback *b, const char *cib);
-/* The command that removes what a move or ban has left, for an administrator's shell.
- * in: node, NULL: of all nodes. */
+/* The shell command that clears a move or ban. in: node, or NULL for all nodes. */
 const char *failback_clear_command(const char *rsc, const char *node);
 
 /* ---- failback_check.c ---- */
 
-/* All objections to the target that need no simulation.  in: shown, by crm_mon. */
+/* Add the objections that need no simulation. in: shown, the output of crm_mon. */
 void failback_check(const struct failback *b, xmlNode *shown, struct findings *all);
 
 #endif

@@ -27,7 +27,8 @@ static void check_node(const struct failback *b, xmlNode *shown, struct findings
 		finding_add(all, SEVERITY_ERROR, NULL, "%s is in maintenance", b->to);
 }
 
-/* Add the attributes of the target below a section whose names are not in the list yet. */
+/* Add the target's attributes from one section of the CIB, unless the list already has their
+ * names. */
 static void add_attributes(const struct failback *b, xmlNode *section, struct dom_list *list)
 {
 	xmlNode *owner = section != NULL ? section->children : NULL;
@@ -46,19 +47,19 @@ static void add_attributes(const struct failback *b, xmlNode *section, struct do
 	}
 }
 
-/* Is it about a part of the resource?  in: id, ID[:INSTANCE][#OPERATION_INTERVAL]. */
+/* Does id name the resource or one of its members? in: id, ID[:INSTANCE][#OPERATION_INTERVAL]. */
 static bool is_own(const struct failback *b, const char *id)
 {
 	id = text_make("%.*s", (int)strcspn(id, ":#"), id);
 	return cluster_outermost(cluster_resource(b->cfg, id)) == b->xml;
 }
 
-/* Does qarbd here see the target live and able to vote on its arbiters?
- * returns: 1 yes, 0 no, -1: qarbd does not report it. */
+/* Does the local qarbd see the target as available on all arbiters?
+ * returns: 1 for yes, 0 for no, -1 if qarbd does not report it. */
 static int ask_qarbd(const struct failback *b)
 {
 	static const char *const command[] = { "qarbctl", "status", "--output-as=xml", NULL };
-	/* The arbiter knows nodes by corosync's names. */
+	/* qarbd uses corosync's node names. */
 	const struct cluster_node *n = cluster_find_node(b->cfg, b->to);
 	const char *name = n != NULL && n->corosync_name != NULL ? n->corosync_name : b->to;
 	int rc, answer = -1;
@@ -92,14 +93,14 @@ static void check_vote(const struct failback *b, const char *vote, struct findin
 			    "qarbd here does not report whether %s reaches the arbiters", b->to);
 }
 
-/* What agents and Pacemaker have noted about the target, whether the cluster looks at it or not. */
+/* Check the target's health, fail counts, promotion score and vote. */
 static void check_attributes(const struct failback *b, struct findings *all)
 {
 	struct dom_list list = { NULL, 0 };
 	const char *vote = NULL;
 	bool scored = !b->promotable;
 
-	/* What lives until the node leaves outweighs what is permanent. */
+	/* Transient attributes override permanent ones, so add them first. */
 	add_attributes(b, dom_find(b->cfg->cib, "status"), &list);
 	add_attributes(b, cluster_section(b->cfg, "nodes"), &list);
 	for (size_t i = 0; i < list.count; i++) {
@@ -137,11 +138,11 @@ static void check_attributes(const struct failback *b, struct findings *all)
 	free(list.node);
 }
 
-/* What an earlier move or ban has left: without an end it would fight with ours; and ours takes
- * away an earlier one, and a ban from the target: not behind anybody's back. */
+/* Check a constraint from an earlier move or ban. Without a lifetime it would conflict with ours.
+ * With a lifetime, our move may remove it, which must not go unnoticed. */
 static void check_leftover(const struct failback *b, xmlNode *constraint, struct findings *all)
 {
-	/* crm_resource has two ways to write a node. */
+	/* crm_resource names the node either in a rule or in an attribute. */
 	const xmlNode *uname = dom_find(constraint, "expression");
 	const char *node = cibxml_attribute(uname != NULL ? uname : constraint,
 					    uname != NULL ? "value" : "node");

@@ -12,11 +12,10 @@
 #include "crm-snippets/simulate.h"
 #include "crm-snippets/text.h"
 
-/* Let crm_resource act on the resource.  in: what, --move or --clear; more, an option of --move,
- * NULL: none. */
+/* Run crm_resource. in: what, "--move" or "--clear"; more, an option for --move, or NULL. */
 static int run_tool(const struct failback *b, const char *cib, const char *what, const char *more)
 {
-	/* Without a node --clear would take the bans of all other nodes as well. */
+	/* Without --node, --clear would also remove the bans from all other nodes. */
 	const char *const command[] = { "env",
 					text_make("CIB_file=%s", cib ? cib : ""),
 					"crm_resource",
@@ -42,7 +41,7 @@ static int run_tool(const struct failback *b, const char *cib, const char *what,
 	free(output);
 	if (rc != 0 && cib != NULL)
 		runner_fail("crm_resource", rc);
-	/* What became of the live CIB is for the caller to say. */
+	/* The caller reports the state of the live CIB. */
 	if (rc != 0 && rc != RUNNER_STOPPED)
 		crm_message("crm_resource %s", runner_text(rc));
 	return rc != 0 ? runner_exit(rc) : COMMAND_DONE;
@@ -83,7 +82,7 @@ static void add_step(struct failback_plan *plan, struct failback_step s)
 	plan->step[i] = s;
 }
 
-/* Print the steps and keep them.  in: transition, may be NULL. */
+/* Print the steps of a transition, which may be NULL, and add them to the plan. */
 static void read_steps(const struct failback *b, const xmlNode *transition,
 		       struct failback_plan *plan)
 {
@@ -114,8 +113,8 @@ static void read_steps(const struct failback *b, const xmlNode *transition,
 	}
 }
 
-/* Let the cluster do what a CIB says.  in, out: cib, its file.  out: plan, NULL: do not show it.
- * returns: where the resource is then. */
+/* Simulate one transition. in, out: cib, the CIB's file. out: plan; if NULL, no steps are printed.
+ * returns: where the resource is afterwards. */
 static struct failback_place simulate_next(const struct failback *b, char cib[SCRATCH_SIZE],
 					   struct failback_plan *plan)
 {
@@ -131,7 +130,7 @@ static struct failback_place simulate_next(const struct failback *b, char cib[SC
 	return p;
 }
 
-/* Name DRBD's constraints that keep the resource, or what it must run with, from the target. */
+/* Report DRBD's constraints that ban the resource, or one that it depends on, from the target. */
 static void report_drbd_constraints(const struct failback *b, const char *cib, struct findings *all)
 {
 	struct colocations bound = simulate_colocations(b->cfg, cib, b->xml);
@@ -167,10 +166,9 @@ void failback_simulate(const struct failback *b, struct failback_plan *plan, str
 			    "failures forbid it (%s)",
 			    b->rsc, p.text);
 	}
-	/* Where it does not get there, there is nothing to go back from. */
 	if (finding_count(all, SEVERITY_ERROR) != 0)
 		return;
-	/* The constraint is taken away when the resource is there: does it stay? */
+	/* Does the resource stay on the target when the constraint is removed? */
 	(void)failback_release(b, cib);
 	p = simulate_next(b, cib, NULL);
 	if (p.node[0] != 0 && !cluster_same_name(p.node, b->to))

@@ -35,7 +35,7 @@ static void add_text(struct failback_place *p, const char *id, const char *what,
 			    node != NULL ? " on " : "", node != NULL ? node : "");
 }
 
-/* returns: the node where one primitive is; "": none, or several. */
+/* returns: the node where the primitive runs; "" if it runs on none or on several. */
 static const char *node_of(const struct failback *b, const struct places *all,
 			   const xmlNode *primitive, struct failback_place *p)
 {
@@ -74,7 +74,7 @@ struct failback_place failback_place(const struct failback *b, xmlNode *root)
 
 		if (!cibxml_is(x, "primitive"))
 			continue;
-		/* Members of a group run only after all that are before them. */
+		/* A disabled member of a group also stops the members after it. */
 		off = off || failback_is_off(b, x);
 		if (off && !first)
 			continue;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* crm-snippets: what the rules have found, and how it is shown. */
+/* The findings of the rules, and their output formats. */
 #ifndef QARB_CRM_FINDING_H
 #define QARB_CRM_FINDING_H
 
@@ -19,7 +19,7 @@ struct finding {
 };
 
 struct findings {
-	const char *rule; /* that is at work */
+	const char *rule; /* the rule that is running */
 	struct finding *finding;
 	size_t count;
 };
@@ -28,9 +28,9 @@ struct findings {
  * returns: the finding, valid until the next call. */
 struct finding *finding_add(struct findings *all, enum severity severity, const char *xml_id,
 			    const char *format, ...) __attribute__((format(printf, 4, 5)));
-/* An element that is at fault; NULL and what is there already are left out. */
+/* Add the id of an element at fault. NULL and duplicates are ignored. */
 void finding_add_id(struct finding *f, const char *xml_id);
-/* "a, b". */
+/* The ids as a comma-separated list. */
 const char *finding_ids(const struct finding *f);
 
 void finding_set_remedy(struct finding *f, const char *format, ...)
@@ -38,7 +38,6 @@ void finding_set_remedy(struct finding *f, const char *format, ...)
 const char *finding_severity_text(enum severity severity);
 size_t finding_count(const struct findings *all, enum severity severity);
 void findings_free(struct findings *all);
-/* On standard output. */
 void findings_print(const struct findings *all, enum command_form form);
 
 #endif

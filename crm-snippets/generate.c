@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* crm-snippets: qarb-crm generate. */
+/* The command "qarb-crm generate". */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -30,11 +30,11 @@ static const char generate_help[] =
 	"would\n"
 	"contradict the arbitration, 5 not permitted.\n";
 
-enum { GENERATE_ATTEMPTS = 5 }; /* at a CIB that others change before the change of it is made */
+enum { GENERATE_ATTEMPTS = 5 }; /* if the CIB keeps changing */
 
 enum format { FORMAT_CRMSH = 0, FORMAT_PCS, FORMAT_XML, FORMAT_NONE };
 
-/* One line about the changes, as a comment of what follows: commands or a patch. */
+/* Print one line that describes a change, as a comment in the output format. */
 __attribute__((format(printf, 2, 3))) static void print_line(enum format form, const char *format,
 							     ...)
 {
@@ -47,7 +47,7 @@ __attribute__((format(printf, 2, 3))) static void print_line(enum format form, c
 	(void)fputs(form == FORMAT_XML ? "<!-- " : form == FORMAT_NONE ? "" : "# ", stdout);
 	for (const char *c = line; *c != 0; c++) {
 		(void)putchar(*c);
-		/* XML allows no two in a row there, and names may have them. */
+		/* An XML comment must not contain "--", but a name may. */
 		if (form == FORMAT_XML && c[0] == '-' && c[1] == '-')
 			(void)putchar(' ');
 	}
@@ -74,7 +74,7 @@ static const char *describe_change(const struct plan *p, const struct plan_chang
 			return text_make("crm configure location %s %s%s %s%s: %s", id, rsc, more,
 					 p->promoted ? text_make("role=%s ", p->role) : "", score,
 					 node);
-		if (p->promoted) /* pcs knows roles in rules alone */
+		if (p->promoted) /* pcs supports a role only in a rule */
 			return text_make(
 				"pcs constraint location %s rule%s constraint-id=%s role=%s "
 				"score=%s '#uname' eq %s",
@@ -109,7 +109,7 @@ static void check_crmsh_names(const struct plan *p)
 	}
 }
 
-/* Print a plan.  in: form, FORMAT_NONE: what it changes alone. */
+/* With FORMAT_NONE, only describe the changes. */
 static void print_plan(const struct cluster_config *cfg, const struct plan *p, enum format form)
 {
 	const char *commands = "";
@@ -162,7 +162,7 @@ int generate_main(int argc, char **argv)
 		return command_refuse(COMMAND_USAGE, "--resource and --policy are needed (see "
 						     "'qarb-crm generate --help')");
 	runner_catch();
-	/* Each result of a monitor makes the CIB another one. */
+	/* Even the result of a monitor changes the CIB, so a retry is common. */
 	for (int attempt = 1; !done; attempt++) {
 		struct plan p = { .rsc = rsc,
 				  .policy = (enum plan_policy)policy,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* crm-snippets: qarb-crm. */
+/* qarb-crm: keeps Pacemaker's constraints consistent with the quorum arbiter. */
 #include <stdio.h>
 #include <string.h>
 
@@ -38,7 +38,7 @@ int main(int argc, char **argv)
 		(void)printf("qarb-crm %s\n", QARB_VERSION);
 		return command_end(COMMAND_DONE);
 	}
-	/* The library has nothing to say to the user but errors. */
+	/* libcrmcommon is to log only errors. */
 	(void)crm_log_init("qarb-crm", LOG_ERR, FALSE, FALSE, 0, NULL, TRUE);
 	code = command_choose(main_commands, "", main_help, argc, argv);
 	scratch_remove();

@@ -15,19 +15,19 @@
 
 enum {
 	PLAN_FIRST = 1000,	/* the first node's score; then 500, 400, 300, 200, 100, 99, ... */
-	PLAN_STICKINESS = 2000, /* above every difference of these */
+	PLAN_STICKINESS = 2000, /* more than any difference between those scores */
 	PLAN_NODES_MAX = 100,
 };
 
-/* The nodes that are preferred, in their order; then those that only keep a location. */
+/* The wanted locations: first the preferred nodes in order, then nodes that get the score 0. */
 struct preference {
 	size_t count, preferred;
 	const char *node[PLAN_NODES_MAX];
-	const char *discovery[PLAN_NODES_MAX]; /* NULL: the default */
+	const char *discovery[PLAN_NODES_MAX]; /* NULL for the default */
 };
 
-/* Scores of the promoted role are added to those of the agent, which must go on to decide: one for
- * each place. */
+/* Scores for the promoted role are added to the agent's promotion scores. They differ by only 1, so
+ * that the agent still decides. */
 static int preference_score(const struct plan *p, const struct preference *w, size_t place)
 {
 	if (place >= w->preferred)
@@ -39,7 +39,7 @@ static int preference_score(const struct plan *p, const struct preference *w, si
 	return place <= 5 ? 600 - (int)place * 100 : 105 - (int)place;
 }
 
-/* The nodes in the tie-breaker's order. */
+/* List the nodes in the tie-breaker's order. */
 static void preference_by_tie(const struct cluster_config *cfg, struct preference *w)
 {
 	for (size_t i = 0; i < cfg->node_count && w->count < PLAN_NODES_MAX; i++) {
@@ -72,7 +72,7 @@ static void preference_by_list(const struct cluster_config *cfg, const char *lis
 	}
 }
 
-/* No preference opens a node on which the service may not run. */
+/* Drop the nodes where the service may not run, so that no preference enables a new node. */
 static void preference_allowed(struct cluster_config *cfg, const struct plan *p,
 			       struct preference *w)
 {
@@ -89,8 +89,8 @@ static void preference_allowed(struct cluster_config *cfg, const struct plan *p,
 	w->count = w->preferred = n;
 }
 
-/* Its origin is in the id: who made it, for which resource and node.  Names may have characters
- * that the schema does not allow in an id: each of them becomes a dot. */
+/* The id names qarb, the resource and the node. A character that the schema does not allow in an id
+ * becomes a dot. */
 static const char *location_id(const struct plan *p, const char *node)
 {
 	char *id = strdup(
@@ -108,7 +108,7 @@ static const char *location_id(const struct plan *p, const char *node)
 	return plan_unused_id(p, kept);
 }
 
-/* returns: a location's resource-discovery, NULL: the default. */
+/* returns: a location's resource-discovery, or NULL for the default. */
 static const char *discovery_of(const xmlNode *constraint)
 {
 	const char *value = cibxml_attribute(constraint, "resource-discovery");
@@ -116,9 +116,8 @@ static const char *discovery_of(const xmlNode *constraint)
 	return value != NULL && strcmp(value, "always") != 0 ? value : NULL;
 }
 
-/* A fixed preference for this resource alone, which the wish replaces.  Bans, what depends on time
- * or attributes, what is about another role, leftovers of moves, and rules with resource-discovery
- * stay. */
+/* Is this a fixed preference for this resource and role, which the plan replaces? Bans, rules on
+ * time or attributes, rules with resource-discovery and leftovers of moves are kept. */
 static bool is_replaced(xmlNode *constraint, const struct plan *p)
 {
 	bool promoted = false;
@@ -137,8 +136,8 @@ static bool is_replaced(xmlNode *constraint, const struct plan *p)
 	return promoted == p->promoted;
 }
 
-/* A location may do more than give a score: in an opt-in cluster it allows its node, and its
- * resource-discovery stops probes (never) or forbids all other nodes (exclusive).  Keep that. */
+/* Preserve the side effects of the replaced locations. In an opt-in cluster a location enables its
+ * node, and resource-discovery disables probes ("never") or all other nodes ("exclusive"). */
 static void preference_keep(const struct cluster_config *cfg, const struct plan *p,
 			    struct preference *w)
 {
@@ -163,8 +162,8 @@ static void preference_keep(const struct cluster_config *cfg, const struct plan 
 	}
 }
 
-/* Who made it does not matter where it says what is wished of one node.
- * returns: its place in the wish, else w->count. */
+/* Does an existing constraint already give a node its wanted score?
+ * returns: the node's index in w, or w->count. */
 static size_t preference_index(const xmlNode *constraint, const struct plan *p,
 			       const struct preference *w)
 {
@@ -181,7 +180,7 @@ static size_t preference_index(const xmlNode *constraint, const struct plan *p,
 	return i;
 }
 
-/* Put the wish in the place of all that it replaces. */
+/* Remove the replaced locations and add the wanted ones. */
 static void plan_locations(struct plan *p, const struct preference *w)
 {
 	xmlNode *section = cluster_section(&p->next, "constraints");
@@ -225,7 +224,7 @@ static void plan_locations(struct plan *p, const struct preference *w)
 	}
 }
 
-/* Change a new copy of the CIB.  in: stickiness, -1: as it is. */
+/* Make the changes in a fresh copy of the CIB. A stickiness of -1 leaves it unchanged. */
 static void change_copy(const struct cluster_config *cfg, struct plan *p,
 			const struct preference *w, int stickiness)
 {
@@ -237,7 +236,7 @@ static void change_copy(const struct cluster_config *cfg, struct plan *p,
 		plan_stickiness(p, cluster_resource(&p->next, p->rsc), stickiness);
 }
 
-/* returns: a refusal if Pacemaker's scores allow a resource a node in one CIB and not the other. */
+/* returns: a refusal if a resource may run on a node in `from` but not in `to`. */
 static const char *check_allowed(struct cluster_config *from, struct cluster_config *to,
 				 const char *harm)
 {
@@ -257,7 +256,7 @@ static const char *check_allowed(struct cluster_config *from, struct cluster_con
 	return NULL;
 }
 
-/* What would be made must not contradict the arbitration.  returns: a refusal, or NULL. */
+/* The new CIB must not contradict the arbiter. returns: a refusal, or NULL. */
 static const char *check_plan(struct cluster_config *cfg, struct plan *p)
 {
 	xmlNode *rsc = cluster_resource(&p->next, p->rsc);
@@ -267,7 +266,7 @@ static const char *check_plan(struct cluster_config *cfg, struct plan *p)
 	if (why == NULL)
 		why = check_allowed(cfg, &p->next, "no longer be allowed");
 	infinity_check_service(&p->next, rsc, &all);
-	/* Services that share the nodes on purpose may also stay where they are. */
+	/* Services that are spread over the nodes on purpose may stay where they are. */
 	if (p->policy != PLAN_STICKY || p->prefer != NULL || !tie_breaker_is_shared(&p->next))
 		tie_breaker_check_service(&p->next, rsc, &all);
 	if (why == NULL && all.count != 0) {
@@ -280,8 +279,8 @@ static const char *check_plan(struct cluster_config *cfg, struct plan *p)
 	return why;
 }
 
-/* Find the stickiness that does no harm: what depends on another service by a finite score must be
- * able to follow it. */
+/* Find a stickiness that does no harm. A service that is colocated with another by a finite score
+ * must still be able to follow it. */
 static const char *search_stickiness(struct cluster_config *cfg, struct plan *p,
 				     const struct preference *w)
 {
@@ -306,7 +305,7 @@ static const char *search_stickiness(struct cluster_config *cfg, struct plan *p,
 		p->late = p->until_ms != 0 && trial_cpu_ms() > p->until_ms;
 		if (p->late)
 			return harm;
-		/* With less it may only move more often. */
+		/* Report the harm of a high stickiness: a lower one just causes more moves. */
 		if (values[i] >= PLAN_STICKINESS && why == NULL)
 			why = harm;
 	}

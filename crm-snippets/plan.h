@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* crm-snippets: from a wish for one resource to the changes of the CIB that fulfil it. */
+/* Computes the changes to the CIB that give one resource a placement policy. */
 #ifndef QARB_CRM_PLAN_H
 #define QARB_CRM_PLAN_H
 
@@ -10,42 +10,42 @@ enum plan_kind { PLAN_ADD_LOCATION = 0, PLAN_REMOVE_LOCATION, PLAN_SET_STICKINES
 
 struct plan_change {
 	enum plan_kind kind;
-	const char *id;	 /* of the constraint; of the nvpair */
-	const char *rsc; /* whose stickiness it is: of p->rsc or a member of it */
+	const char *id;	 /* id of the constraint or of the nvpair */
+	const char *rsc; /* whose stickiness is set: p->rsc or one of its members */
 	const char *node;
-	const char *discovery; /* resource-discovery of the constraint, NULL: none */
-	const char *before;    /* of the stickiness, NULL: none */
+	const char *discovery; /* the constraint's resource-discovery, or NULL */
+	const char *before;    /* the old stickiness, or NULL */
 	int score;
 };
 
 struct plan {
 	const char *rsc;
 	enum plan_policy policy;
-	const char *prefer;	    /* "node2,node1", NULL: not given */
-	uint64_t until_ms;	    /* of trial_cpu_ms(): the search ends then; 0: never */
-	bool late;		    /* it was refused only because of until_ms */
+	const char *prefer;	    /* such as "node2,node1", or NULL */
+	uint64_t until_ms;	    /* stop searching when trial_cpu_ms() exceeds this; 0: never */
+	bool late;		    /* the plan was refused only because of until_ms */
 	const char *instead;	    /* a remedy for the refusal, or NULL */
-	bool promoted;		    /* the preferences are of the promoted role */
-	const char *role;	    /* what the CIB's schema calls that */
-	struct cluster_config next; /* of the new CIB: the old one with all changes made */
+	bool promoted;		    /* the preferences are for the promoted role */
+	const char *role;	    /* that role's name in the CIB's schema */
+	struct cluster_config next; /* the CIB with all changes made */
 	struct plan_change *change;
 	size_t count;
 };
 
-/* Ends the program where there is no such resource or node, or prefer names a forbidden one.  in:
- * cfg, of the old CIB, not too large for a trial; p with rsc, policy, prefer and until_ms.  out: p,
- * to be given to plan_free(); p->change, none if all is well.  returns: a refusal, or NULL. */
+/* Exits if the resource or a node does not exist, or if p->prefer names a banned node.
+ * in: cfg, small enough for a trial; p, with rsc, policy, prefer and until_ms set.
+ * out: p, to be freed with plan_free(). returns: the reason for a refusal, or NULL. */
 const char *plan_make(struct cluster_config *cfg, struct plan *p);
 void plan_free(struct plan *p);
 
 /* ---- plan_stickiness.c ---- */
 
-/* An id that nothing in the new CIB has yet: the usual one may be in use. */
+/* returns: id, with a prefix if the new CIB already uses it. */
 const char *plan_unused_id(const struct plan *p, const char *id);
-/* What a member says itself counts, and not what its group or clone says: the stickiness is set
- * there where one at least heeds it, else in each member.  in: rsc, in the new CIB. */
+/* A member's own stickiness overrides that of its group or clone. So set the stickiness on rsc if
+ * at least one member inherits it, and otherwise on each member. in: rsc, in the new CIB. */
 void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted);
-/* returns: a refusal, or NULL if each stickiness that was set counts. */
+/* returns: a refusal, or NULL if each stickiness that was set takes effect. */
 const char *plan_check_stickiness(const struct plan *p);
 
 #endif

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* crm-snippets: where a resource's stickiness is written. */
+/* Finds the place in the CIB where a resource's stickiness must be set. */
 #include "crm-snippets/plan.h"
 #include "crm-snippets/text.h"
 
-/* Has a set a pair with this id, or (attribute: "id-ref") a reference to it? */
+/* Does the set have an nvpair whose attribute, "id" or "id-ref", is this id? */
 static bool has_pair(const xmlNode *set, const char *attribute, const char *id)
 {
 	for (CIBXML_EACH(x, set, "nvpair"))
@@ -12,9 +12,9 @@ static bool has_pair(const xmlNode *set, const char *attribute, const char *id)
 	return false;
 }
 
-/* The set of a resource that a meta attribute is put into: where it is now (xml_id), else one that
- * is in force at all times; never one that is shared with others.  NULL: there is none, or a shared
- * one would still decide. */
+/* Choose the set for a meta attribute: the one that has it now (xml_id), or else one without a
+ * rule. returns: NULL if there is none, or if a set shared with other resources would override
+ * it. */
 static xmlNode *own_set(xmlNode *rsc, const char *xml_id)
 {
 	xmlNode *first = NULL;
@@ -38,7 +38,7 @@ const char *plan_unused_id(const struct plan *p, const char *id)
 	return id;
 }
 
-/* A new one; above all others, one of which may be shared and say otherwise. */
+/* Add a set. If there are other sets, the new one gets the highest score to override them. */
 static xmlNode *add_set(const struct plan *p, xmlNode *rsc)
 {
 	const char *id = text_make("%s-meta_attributes", cibxml_id(rsc));
@@ -50,7 +50,7 @@ static xmlNode *add_set(const struct plan *p, xmlNode *rsc)
 	return dom_add(rsc, "meta_attributes", "id", plan_unused_id(p, id), NULL);
 }
 
-/* The nvpair of a set that says the stickiness; a new one if there is none. */
+/* returns: the set's nvpair for resource-stickiness, which is created if necessary. */
 static xmlNode *find_pair(const struct plan *p, xmlNode *set, const char *rsc)
 {
 	for (CIBXML_EACH(x, set, "nvpair"))
@@ -61,7 +61,7 @@ static xmlNode *find_pair(const struct plan *p, xmlNode *set, const char *rsc)
 		       "resource-stickiness", NULL);
 }
 
-/* Set what one resource, group or clone itself says; nothing where it says this already. */
+/* Set the stickiness on this very element, unless it already has that value. */
 static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 {
 	const char *before_id;
@@ -77,7 +77,7 @@ static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 		.kind = PLAN_SET_STICKINESS,
 		.id = cibxml_id(pair),
 		.rsc = cibxml_id(rsc),
-		/* What follows overwrites it. */
+		/* A copy, because the value is overwritten below. */
 		.before = before != NULL ? text_make("%s", before) : NULL,
 		.score = wanted,
 	};
@@ -86,7 +86,7 @@ static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 
 void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 {
-	bool inherited = cibxml_is(rsc, "bundle"); /* what it contains has no say */
+	bool inherited = cibxml_is(rsc, "bundle"); /* its content has no stickiness */
 	xmlNode *next = rsc;
 
 	do {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* crm-snippets: votes, weights and priorities of each node. */
+/* Computes the votes, weight and priority of each node. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -7,15 +7,15 @@
 #include "crm-snippets/trial.h"
 #include "fence-bridge/cibnode.h"
 
-enum { RANKING_WEIGHT = 1 }; /* of a workload agent that names none */
+enum { RANKING_WEIGHT = 1 }; /* the workload agent's default */
 
 struct context {
 	const struct cluster_config *cfg;
 	struct ranking *r;
-	struct places at[2]; /* where everything runs now, and where Pacemaker would have it */
+	struct places at[2]; /* where resources run now, and where Pacemaker would put them */
 };
 
-/* returns: r->count: it is none of them. */
+/* returns: the node's index, or r->count if it is not in the ranking. */
 static size_t index_of(const struct ranking *r, const char *name)
 {
 	size_t i = 0;
@@ -27,8 +27,8 @@ static size_t index_of(const struct ranking *r, const char *name)
 
 enum run { RUN_NOT = 0, RUN_STARTED, RUN_PROMOTED };
 
-/* How a primitive, or each instance of it, runs on each node.  What does not run yet is where
- * Pacemaker would start it. */
+/* Find the role of a primitive on each node. If it runs nowhere, use where Pacemaker would start
+ * it. */
 static void runs_of(const struct context *l, const xmlNode *primitive, enum run *runs)
 {
 	bool some = false;
@@ -48,7 +48,8 @@ static void runs_of(const struct context *l, const xmlNode *primitive, enum run 
 	}
 }
 
-/* If it is unknown where a service runs, suppose the place that contradicts if any does. */
+/* The node that the tie-breaker ranks last. This is the worst case for a service whose node is
+ * unknown. */
 static size_t place_last(const struct context *l)
 {
 	size_t last = 0;
@@ -70,8 +71,8 @@ static size_t place_of(const struct context *l, const xmlNode *rsc)
 	return place == l->r->count ? place_last(l) : place;
 }
 
-/* Pacemaker adds the priority of each instance to its node, and one more for a promoted one. Before
- * a clone has started it counts as even, but for the promoted instance. */
+/* Pacemaker adds the priority of each instance to its node, plus 1 for a promoted instance. A clone
+ * that has not started would add the same to all nodes, so only that 1 counts. */
 static void add_clone(const struct context *l, const xmlNode *rsc, long priority)
 {
 	enum run runs[RANKING_NODES_MAX];
@@ -105,7 +106,7 @@ static void add_resource(const struct context *l, const xmlNode *rsc)
 							 : RANKING_WEIGHT;
 }
 
-/* Add what the fence bridge of each node would report of a CIB. */
+/* Add what the fence bridge of each node would report for this CIB. */
 static void add_reports(struct ranking *r, const xmlNode *cib, bool weighs)
 {
 	struct cibusage_cluster cluster;
@@ -122,7 +123,7 @@ static void add_reports(struct ranking *r, const xmlNode *cib, bool weighs)
 	cibusage_close(&cluster);
 }
 
-/* Let Pacemaker start what does not run yet; what does not care goes to the last place. */
+/* Simulate the start of all resources. Those without a preference go to place_last(). */
 static void simulate_placement(struct context *l)
 {
 	bool runs = simulate_has_state(l->cfg);

@@ -23,7 +23,7 @@ bool schema_has_promoted(const xmlNode *cib)
 {
 	const char *name = schema_name(cib);
 
-	/* "none" allows everything, and pacemaker-next is behind all numbers. */
+	/* "none" allows everything, and "pacemaker-next" sorts after all numbers. */
 	return strcmp(name, "none") == 0 || strverscmp(name, "pacemaker-3.7") >= 0;
 }
 

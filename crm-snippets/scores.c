@@ -10,21 +10,20 @@
 #include "crm-snippets/trial.h"
 
 struct score_table {
-	xmlDoc *shown;	    /* owns the names of nodes */
-	xmlHashTable *list; /* by the id of a primitive or bundle */
+	xmlDoc *shown;	    /* crm_simulate's output, which owns the node names */
+	xmlHashTable *list; /* a struct score_list for each primitive and bundle */
 	char cib[SCRATCH_SIZE];
 };
 
 struct scores {
 	struct score_table all;
-	struct score_table promoted; /* by constraints for the promoted role */
-	/* Each location constraint names a resource itself, and not a set, a tag, a template or a
-	 * pattern. Then Pacemaker need not be asked which of them are about one resource: that
-	 * takes its time, and there may be thousands. */
+	struct score_table promoted; /* from the constraints for the promoted role */
+	/* Every location constraint names a resource directly, not a set, tag, template or pattern.
+	 * We can then find a resource's constraints without crm_resource, which is slow. */
 	bool plain;
 };
 
-/* Make of a constraint for the promoted role one for the resource.  returns: false: it is none. */
+/* Strip the promoted role from a constraint. returns: false if it had none. */
 static bool strip_promoted_role(xmlNode *constraint)
 {
 	bool promoted = false;
@@ -36,7 +35,7 @@ static bool strip_promoted_role(xmlNode *constraint)
 	return promoted;
 }
 
-/* Is it about a passing state, capacity or an agent's opinion, and not where a resource may run? */
+/* Is this nvpair about a temporary state, utilization or a promotion score? */
 static bool is_transient(const xmlNode *pair)
 {
 	const char *name = cibxml_is(pair, "nvpair") ? cibxml_attribute(pair, "name") : NULL;
@@ -45,7 +44,7 @@ static bool is_transient(const xmlNode *pair)
 	       text_starts_with(name, "#health") || text_starts_with(name, "master-");
 }
 
-/* Does a location go with the node that leads the cluster, whichever that is? */
+/* Does this location depend on which node is the DC? */
 static bool follows_dc(xmlNode *location)
 {
 	for (xmlNode *x = location; x != NULL; x = cibxml_walk(location, x))
@@ -54,8 +53,8 @@ static bool follows_dc(xmlNode *location)
 	return false;
 }
 
-/* Leave only what says where a resource may run by itself; what a move or DRBD has left has a rule
- * of its own. */
+/* Remove everything but the permanent location constraints. Those left by a move or by DRBD are
+ * checked by separate rules. */
 static void keep_only_locations(xmlNode *cib, bool promoted)
 {
 	xmlNode *next;
@@ -76,8 +75,8 @@ static void keep_only_locations(xmlNode *cib, bool promoted)
 	}
 }
 
-/* Instances of clones have a number behind, and each is kept from where the ones before it are: a
- * clone's score is the highest of theirs. */
+/* A clone's instances are shown as ID:N, and each is banned from the nodes of the earlier ones. So
+ * the clone's score on a node is the highest score of its instances. */
 static void add_score(struct score_table *t, const xmlNode *x)
 {
 	const char *shown = cibxml_id(x), *node = cibxml_attribute(x, "node");
@@ -115,7 +114,7 @@ static void compute_table(const struct cluster_config *cfg, bool promoted, struc
 	for (xmlNode *x = root; x != NULL; x = cibxml_walk(root, x)) {
 		const char *by = cibxml_attribute(x, "function");
 
-		/* What it shows for groups and clones is about a part of the constraints. */
+		/* The scores shown for groups and clones cover only some of the constraints. */
 		if (cibxml_is(x, "node_weight") && by != NULL &&
 		    (strstr(by, "primitive_") != NULL || strstr(by, "bundle_") != NULL))
 			add_score(t, x);
@@ -159,7 +158,7 @@ struct score_list scores_of(struct cluster_config *cfg, xmlNode *rsc, bool promo
 {
 	const struct scores *s = scores_compute(cfg);
 	xmlHashTable *table = promoted ? s->promoted.list : s->all.list;
-	/* A group goes where its first member does, with the scores of all. */
+	/* The first member of a group has the scores of the whole group. */
 	const char *id = cibxml_id(cibxml_is(rsc, "bundle") ? rsc : dom_find(rsc, "primitive"));
 	const struct score_list *list = xmlHashLookup(table, dom_text(id));
 
@@ -188,21 +187,21 @@ static void add_plain(const struct cluster_config *cfg, const char *rsc, bool ba
 	}
 }
 
-/* The same as crm_resource resolves it. */
+/* Like add_plain(), but let crm_resource resolve sets, tags, templates and patterns. */
 static void add_ids(const struct cluster_config *cfg, const char *cib, const char *rsc, bool bans,
 		    struct finding *x)
 {
 	xmlDoc *doc = simulate_constraints(cib, rsc);
 	const xmlNode *list = dom_find(xmlDocGetRootElement(doc), "constraints");
 
-	/* It shows the last one first. */
+	/* crm_resource lists the constraints in reverse order. */
 	for (const xmlNode *l = list != NULL ? list->last : NULL; l != NULL; l = l->prev) {
 		const xmlNode *by;
 
 		if (!cibxml_is(l, "rsc_location") ||
 		    (bans && cibvalue_score(cibxml_attribute(l, "score")) >= 0))
 			continue;
-		/* It names the rule where there is one. */
+		/* For a constraint with a rule, crm_resource shows the rule's id. */
 		by = cibxml_find(cfg->by_id, cibxml_id(l));
 		while (by != NULL && !cibxml_is(by, "rsc_location"))
 			by = by->parent;

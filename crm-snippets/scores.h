@@ -1,32 +1,29 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * crm-snippets: where resources may run, and where they like to, by their location constraints
- * alone. Pacemaker's scheduler computes it, so rules, tags, sets, templates and opt-in clusters are
- * its matter.
- */
+/* The scores that location constraints give each resource on each node. crm_simulate computes them,
+ * so rules, tags, sets, templates and opt-in clusters are all handled. */
 #ifndef QARB_CRM_SCORES_H
 #define QARB_CRM_SCORES_H
 
 #include "crm-snippets/cluster_config.h"
 #include "crm-snippets/finding.h"
 
-/* Below 0 the resource does not run there. */
+/* A negative score means that the resource may not run on the node. */
 struct score {
 	const char *node;
 	int value;
 };
 
-/* The scores of one resource; a node that is not in the list is forbidden. */
+/* The scores of one resource. It may not run on a node that is not listed. */
 struct score_list {
 	struct score *score;
 	size_t count;
 };
 
-/* in: rsc, any resource; promoted, how it likes to be promoted there. */
+/* in: rsc, any resource; promoted, get the scores of its promoted role. */
 struct score_list scores_of(struct cluster_config *cfg, xmlNode *rsc, bool promoted);
 int scores_on(const struct score_list *list, const char *node);
-/* Add the ids of a resource's location constraints, also those for its promoted role.  in: bans,
- * only those that forbid a node. */
+/* Add the ids of a resource's location constraints, including those for its promoted role.
+ * in: bans, add only those with a negative score. */
 void scores_add_ids(struct cluster_config *cfg, xmlNode *rsc, bool bans, struct finding *x);
 /* in: s, may be NULL. */
 void scores_free(struct scores *s);

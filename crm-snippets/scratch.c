@@ -11,7 +11,7 @@
 
 enum { SCRATCH_FILES = 8 };
 
-static char scratch_path[SCRATCH_SIZE - 32]; /* "": there is none */
+static char scratch_path[SCRATCH_SIZE - 32]; /* "" until it is created */
 
 const char *scratch_directory(void)
 {

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* crm-snippets: a folder for copies of the CIB, which others must not read and which must not stay:
- * there are passwords of fencing devices in it. */
+/* A private temporary directory for copies of the CIB, which contain passwords of fence devices. */
 #ifndef QARB_CRM_SCRATCH_H
 #define QARB_CRM_SCRATCH_H
 
@@ -8,15 +7,15 @@
 
 enum { SCRATCH_SIZE = 256 };
 
-/* The folder, in TMPDIR, else /tmp; made when it is needed first.  Call runner_catch() before. */
+/* The directory is created in TMPDIR or /tmp on first use. Call runner_catch() before that. */
 const char *scratch_directory(void);
-/* The path of a new file in it. */
+/* Make up the path of a new file. */
 void scratch_name(char path[SCRATCH_SIZE]);
-/* Write a new file in it. */
+/* Save a document in a new file. out: path. */
 void scratch_save(xmlDoc *doc, char path[SCRATCH_SIZE]);
-/* returns: what a file of it has, to be freed. */
+/* returns: the parsed file, which the caller frees. */
 xmlDoc *scratch_read(const char *path);
-/* Remove it with all that is in it, if there is one. */
+/* Remove the directory and its content, if it was created. */
 void scratch_remove(void);
 
 #endif

@@ -10,7 +10,7 @@
 #include "crm-snippets/schema.h"
 #include "crm-snippets/text.h"
 
-/* What the agents of clones that can be promoted say of themselves while they are not. */
+/* The promotion score that we assume if no agent has set one. */
 static const char simulate_promotion_score[] = "10";
 
 xmlDoc *simulate(const char *from, char to[SCRATCH_SIZE])
@@ -27,12 +27,12 @@ xmlDoc *simulate(const char *from, char to[SCRATCH_SIZE])
 	} else {
 		command[4] = "--show-scores";
 	}
-	/* Some transitions cannot be finished, as those of groups that are managed in part. */
+	/* RUNNER_WORKS accepts an incomplete transition, such as that of a partly managed group. */
 	shown = runner_read(command, RUNNER_WORKS, &rc);
 	if (rc == CRM_EX_CONFIG)
 		crm_end(COMMAND_FAILED, "the CIB does not follow its schema, see crm_verify");
 	if (rc > 128 && to != NULL)
-		/* Its search for a resource or node ends so where the name has quotes. */
+		/* crm_simulate crashes if the name of a resource or node contains quotes. */
 		crm_end(COMMAND_FAILED,
 			"crm_simulate was ended by signal %d, as it is by names with quotes",
 			rc - 128);
@@ -42,7 +42,7 @@ xmlDoc *simulate(const char *from, char to[SCRATCH_SIZE])
 	return shown;
 }
 
-/* in: node, in the configuration. Some agents keep their scores there. */
+/* in: node, from the configuration section, where some agents keep their scores. */
 static void add_promotion_scores(const struct cluster_config *cfg, const xmlNode *node,
 				 xmlNode *state)
 {
@@ -63,7 +63,7 @@ static void add_promotion_scores(const struct cluster_config *cfg, const xmlNode
 	}
 }
 
-/* All nodes are up, and nothing has run. */
+/* Replace the status: all nodes are up, and nothing has run. */
 static void reset_status(const struct cluster_config *cfg, xmlNode *cib)
 {
 	xmlNode *status = cibxml_child(cib, "status");
@@ -94,13 +94,11 @@ xmlDoc *simulate_copy(const struct cluster_config *cfg, bool fresh)
 {
 	xmlNode *cib = xmlDocGetRootElement(xmlCopyDoc(cfg->cib->doc, 1)), *x;
 
-	/* Of an older schema Pacemaker means the newest one's.  It takes no CIB from a newer
-	 * Pacemaker.  Without a version it would not know the names of fail counts, and compare the
-	 * whole CIB after each action. */
+	/* Pacemaker rejects a CIB with a newer feature set than its own. Without a feature set it
+	 * ignores fail counts and is much slower. So set an old one. */
 	schema_upgrade(&cib);
 	dom_set(cib, "crm_feature_set", "3.1.0");
-	/* It need not look for each resource on each node first: it is known what runs, and the CIB
-	 * is written anew for each look. */
+	/* Skip the probes: the status already shows what runs, and each probe rewrites the CIB. */
 	x = dom_find(cib, "crm_config");
 	if (x != NULL) {
 		x = dom_add(x, "cluster_property_set", "id", "qarb-simulation", NULL);
@@ -142,8 +140,8 @@ xmlNode *simulate_resource(const struct cluster_config *cfg, const char *shown)
 	return cluster_resource(cfg, text_make("%.*s", (int)strcspn(shown, ":"), shown));
 }
 
-/* crm_mon shows a pending monitor in an attribute of its own, and other operations as a role, such
- * as "Starting".  returns: NULL if nothing is under way. */
+/* crm_mon shows a pending monitor as an attribute, and other pending operations as a role such as
+ * "Starting". returns: NULL if nothing is pending. */
 static const char *pending_of(const xmlNode *shown)
 {
 	const char *role = cibxml_attribute(shown, "role");

@@ -21,7 +21,7 @@ static long part_sum(const struct ranking *r, const long *values, unsigned part)
 	return total;
 }
 
-/* The part with the node that comes first in the tie-breaker's order. */
+/* Of the nodes in a and b, is the first in the tie-breaker's order in a? */
 static bool tie_prefers(const struct cluster_config *cfg, const struct ranking *r, unsigned a,
 			unsigned b)
 {
@@ -40,7 +40,7 @@ static bool can_win(const struct cluster_config *cfg, const struct ranking *r, u
 	       2 * part_sum(r, r->votes, part) >= part_sum(r, r->votes, all_nodes(r));
 }
 
-/* Does the arbiter rank a above b?  The parts have no node in common and one each at least. */
+/* Does the arbiter rank a above b? The partitions are disjoint and not empty. */
 static bool arbiter_prefers(const struct cluster_config *cfg, const struct ranking *r, unsigned a,
 			    unsigned b)
 {
@@ -57,7 +57,7 @@ static bool arbiter_prefers(const struct cluster_config *cfg, const struct ranki
 		return votes > 0;
 	if (weight != 0)
 		return weight > 0;
-	/* Before the split all nodes were in the ring that had the vote. */
+	/* Before the split, all nodes were in the membership that had the vote. */
 	if (active != 0)
 		return active > 0;
 	return tie_prefers(cfg, r, a, b);
@@ -74,8 +74,8 @@ size_t split_winner(const struct cluster_config *cfg, const struct ranking *r,
 	return cfg->tie != CLUSTER_TIE_NONE && can_win(cfg, r, s->part[best]) ? best : s->count;
 }
 
-/* Every criterion ranks a part at least as high as any part within it, so who wins at all wins
- * against single nodes. */
+/* A partition never ranks below a subset of itself. So a partition that can win any split also wins
+ * against each single node. */
 bool split_won_by(const struct cluster_config *cfg, const struct ranking *r, unsigned part,
 		  struct split *s)
 {
@@ -132,14 +132,14 @@ bool split_favoured(const struct ranking *r, unsigned part)
 struct walk {
 	const struct ranking *r;
 	struct split split;
-	long share;		       /* votes of each part */
-	long votes[RANKING_NODES_MAX]; /* of each part so far */
+	long share;		       /* the votes that each partition must get */
+	long votes[RANKING_NODES_MAX]; /* the votes that each partition has so far */
 	bool (*take)(const struct split *s, void *data);
 	void *data;
 };
 
-/* Put node i and all that follow into every part that has room, and into the first of the empty
- * ones: so no split comes twice.  It calls itself for the next node, at most 16 times. */
+/* Try node i in each partition that needs more votes, but in only one empty partition, so that no
+ * split is repeated. Recurses for the next node, at most 16 levels deep. */
 static bool place_node(struct walk *w, size_t i)
 {
 	bool taken = i == w->r->count && w->take(&w->split, w->data);

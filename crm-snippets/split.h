@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * crm-snippets: splits of a cluster into two or more parts; which part the arbiter prefers, and
- * whose fencing by that part Pacemaker's priority-fencing-delay puts off.
- */
+/* Splits of a cluster into partitions ("parts"): which one the arbiter prefers, and whose fencing
+ * Pacemaker delays because of priority-fencing-delay. */
 #ifndef QARB_CRM_SPLIT_H
 #define QARB_CRM_SPLIT_H
 
@@ -10,41 +8,41 @@
 
 enum { RANKING_NODES_MAX = 16 };
 
-/* What both go by. */
+/* The input of both the arbiter and the delay, for each node. */
 struct ranking {
 	size_t count;
 	const struct cluster_node *node[RANKING_NODES_MAX];
 	long votes[RANKING_NODES_MAX];
-	long weight[RANKING_NODES_MAX];	  /* of its agents, and with workload_auto its services */
-	long priority[RANKING_NODES_MAX]; /* Pacemaker's sum for what runs there */
+	long weight[RANKING_NODES_MAX];	  /* from agents and from "workload: auto" */
+	long priority[RANKING_NODES_MAX]; /* the sum of its resources' priorities */
 	unsigned unable;		  /* a bit for each node that cannot run resources */
 };
 
-/* Where things run, or would be started; what may as well run anywhere is where the tie-breaker
- * looks last.  returns: false: the cluster is too large to be tried. */
+/* Count each resource where it runs or would start. One without a preference counts on the node
+ * that the tie-breaker ranks last. returns: false if the cluster is too large to simulate. */
 bool ranking_compute(const struct cluster_config *cfg, struct ranking *r);
 
-/* A part is a set of nodes: a bit for each index of struct ranking. */
+/* A partition is a bit mask of the indexes in struct ranking. */
 struct split {
 	size_t count;
 	unsigned part[RANKING_NODES_MAX];
 };
 
-/* returns: the index of the part that gets the vote, s->count: none does. */
+/* returns: the index of the partition that gets the vote; s->count if none does. */
 size_t split_winner(const struct cluster_config *cfg, const struct ranking *r,
 		    const struct split *s);
-/* A split that this part wins, of as few parts as come easily; it is part 0.  returns: false: it
- * wins none. */
+/* Find a split into few partitions that `part` wins. out: s, with `part` at index 0.
+ * returns: false if there is none. */
 bool split_won_by(const struct cluster_config *cfg, const struct ranking *r, unsigned part,
 		  struct split *s);
 
-/* The nodes whose fencing by this part Pacemaker delays: all of the highest priority outside of it,
- * unless it has more than half of the nodes, or all nodes have the same priority. */
+/* The nodes that this partition fences with a delay: those outside it with the highest priority.
+ * There is no delay if it has more than half of the nodes, or if all priorities are equal. */
 unsigned split_delayed(const struct ranking *r, unsigned part);
-/* Has this part a node of the highest priority, so that its own fencing would be delayed too? */
+/* Does this partition have a node with the highest priority? */
 bool split_favoured(const struct ranking *r, unsigned part);
 
-/* Show each split in which all parts have the same votes to take(), until that returns true.
+/* Call take() for each split into partitions with equal votes, until it returns true.
  * returns: whether it did. */
 bool split_each(const struct ranking *r, bool (*take)(const struct split *s, void *data),
 		void *data);

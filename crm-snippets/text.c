@@ -9,7 +9,7 @@
 
 #include "crm-snippets/dom.h"
 
-/* No locale decides this: the shell that reads the word may have another one. */
+/* A fixed list, because the shell that reads the word may have a different locale. */
 static const char text_harmless[] = "abcdefghijklmnopqrstuvwxyz"
 				    "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 				    "0123456789._:=+-";
@@ -65,8 +65,8 @@ bool text_is_in(const char *text, const char *const words[])
 	return text != NULL && *words != NULL;
 }
 
-/* returns: how many bytes the control character takes that the text begins with, 0 if it begins
- * with another character.  U+0080 to U+009F are control characters too, of two bytes in UTF-8. */
+/* returns: the length in bytes of the control character at the start of text, or 0 if there is
+ * none. U+0080 to U+009F take two bytes in UTF-8. */
 static size_t control_length(const char *text)
 {
 	const unsigned char *c = (const unsigned char *)text;
@@ -91,7 +91,7 @@ const char *text_word(const char *text)
 
 	if (text[0] != 0 && text[strspn(text, text_harmless)] == 0)
 		return text;
-	/* A quote within ends the quotes, is added, and begins them again. */
+	/* For each single quote, close the quotes, add an escaped quote, and reopen them. */
 	for (size_t n; text[n = strcspn(text, "'")] != 0; text += n + 1)
 		word = text_make("%s%.*s'\\''", word, (int)n, text);
 	return text_make("'%s%s'", word, text);

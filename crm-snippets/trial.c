@@ -15,7 +15,7 @@ static bool is_interruption(const char *action)
 	return text_is_one_of(action, "move", "stop", "restart", "recover", "demote", "re-promote");
 }
 
-/* returns: is anything done at all? */
+/* Record the services that a transition interrupts. returns: whether it has any action. */
 static bool read_actions(const struct cluster_config *cfg, struct trial_step *s)
 {
 	xmlNode *root = dom_find(xmlDocGetRootElement(s->shown), "actions");
@@ -37,8 +37,8 @@ static bool read_actions(const struct cluster_config *cfg, struct trial_step *s)
 	return busy;
 }
 
-/* in: s, with its node.  returns: the node's state, a new one where it returns for the first time;
- * NULL: there is none, as of a remote node. */
+/* returns: the node_state of s->node, which is created if the node joins for the first time; NULL
+ * if there is none, as for a remote node. */
 static xmlNode *state_of(const struct cluster_config *cfg, xmlNode *cib, const struct trial_step *s)
 {
 	const struct cluster_node *n = s->node != NULL ? cluster_find_node(cfg, s->node) : NULL;
@@ -50,7 +50,7 @@ static xmlNode *state_of(const struct cluster_config *cfg, xmlNode *cib, const s
 		       NULL);
 }
 
-/* The cluster has another leader if this one is lost.  in: lost, its node_state. */
+/* If the lost node was the DC, choose another one. in: lost, its node_state. */
 static void change_dc(xmlNode *root, const xmlNode *lost)
 {
 	if (!cibxml_has(root, "dc-uuid", cibxml_id(lost)))
@@ -63,7 +63,7 @@ static void change_dc(xmlNode *root, const xmlNode *lost)
 	}
 }
 
-/* Let a node leave in order, with all that ran on it, or return with nothing. */
+/* Let a node leave cleanly or return. In both cases nothing runs on it. */
 static void change_state(xmlNode *state, bool up)
 {
 	static const char *const states[][3] = { { "in_ccm", "false", "true" },
@@ -77,7 +77,7 @@ static void change_state(xmlNode *state, bool up)
 		dom_set(state, states[i][0], states[i][up ? 2 : 1]);
 }
 
-/* The agent on this node says that its instance is not fit any more. */
+/* Act as if the agent had reported that the instance on this node cannot be promoted. */
 static void forbid_promotion(xmlNode *state, const char *primitive)
 {
 	const char *name = text_make("master-%s", primitive);
@@ -100,7 +100,7 @@ int trial_step(const struct cluster_config *cfg, xmlDoc *cib, int rounds, struct
 		forbid_promotion(state, s->promoted);
 	else if (state != NULL)
 		change_state(state, s->event == TRIAL_RETURNS);
-	/* Else crm_simulate would judge the CIB anew after each action. */
+	/* Otherwise crm_simulate would validate the CIB after each action. */
 	dom_set(root, "validate-with", "none");
 	scratch_save(cib, s->cib);
 	xmlFreeDoc(cib);
@@ -131,7 +131,7 @@ void trial_step_free(struct trial_step *s)
 	xmlFreeDoc(s->shown);
 }
 
-/* Take a step and keep it.  in: after, the number of the step that it follows. */
+/* Simulate a step and add it to the trial. in: after, the index of the step that it follows. */
 static void add_step(const struct cluster_config *cfg, struct trial *t, size_t after,
 		     struct trial_step s)
 {
@@ -140,7 +140,7 @@ static void add_step(const struct cluster_config *cfg, struct trial *t, size_t a
 	*ARRAY_APPEND(t->step, t->count) = s;
 }
 
-/* in: s, the cluster before anything happens. */
+/* in: s, the first step of the trial. */
 static bool is_online(const struct trial_step *s, const char *name)
 {
 	xmlNode *x = dom_find(xmlDocGetRootElement(s->shown), "revised_cluster_status");
@@ -195,18 +195,17 @@ static void simulate_start(const struct cluster_config *cfg, struct trial *t)
 {
 	struct trial_step s = { .event = TRIAL_START };
 	int took = trial_step(cfg, simulate_copy(cfg, !simulate_has_state(cfg)), TRIAL_ROUNDS, &s);
-	/* A promotion comes after the start, in a transition of its own, and so does what is in a
-	 * bundle. */
+	/* Promotions and the content of bundles need a second transition. */
 	bool late = cluster_has_promotable(cfg) || dom_find(cfg->configuration, "bundle") != NULL;
 
 	*ARRAY_APPEND(t->step, t->count) = s;
-	/* What does not come to rest now will not later. */
+	/* A cluster that does not settle at the start will not settle later either. */
 	t->rounds = took == TRIAL_ROUNDS || (took < 2 && !late) ? 1 : TRIAL_ROUNDS;
 	t->unstable = took == TRIAL_ROUNDS || has_remote_node(cfg);
 }
 
-/* Take the next steps: the loss of a node and its return, or that another node takes over a
- * promoted role.  returns: false: that was all. */
+/* Simulate the next event: the loss and return of a node, or the takeover of a promoted role.
+ * returns: false if no event is left. */
 static bool simulate_next(const struct cluster_config *cfg, struct trial *t)
 {
 	size_t i = t->next++;
@@ -238,7 +237,7 @@ static bool simulate_next(const struct cluster_config *cfg, struct trial *t)
 	return false;
 }
 
-/* returns: a trial that has begun. */
+/* returns: the cluster's trial, with at least its first step. */
 static struct trial *trial_begin(struct cluster_config *cfg)
 {
 	if (cfg->trial == NULL) {
@@ -330,7 +329,7 @@ static const struct trial_step *same_step(const struct trial *t, const struct tr
 	return NULL;
 }
 
-/* Must or should a service be where another is (sign 1), or not be there (sign -1)? */
+/* Is there a colocation (sign 1) or an anti-colocation (sign -1) with this service? */
 static bool is_bound(const struct colocations *all, const xmlNode *service, int sign)
 {
 	for (size_t i = 0; i < all->count; i++)
@@ -340,7 +339,8 @@ static bool is_bound(const struct colocations *all, const xmlNode *service, int 
 	return false;
 }
 
-/* What one step does to another service than the changed one, or to that itself, for the worse. */
+/* How does the change make this step worse for the service `other`? returns: NULL if it does not.
+ * in: near, apart: whether `other` is colocated or anti-colocated with the changed service. */
 static const char *harm_in_step(const struct trial_step *was, const struct trial_step *is,
 				const char *changed, const char *other, bool near, bool apart)
 {
@@ -357,7 +357,7 @@ static const char *harm_in_step(const struct trial_step *was, const struct trial
 	return NULL;
 }
 
-/* The same of one step and all services. */
+/* The first harm that one step does to any service, or NULL. */
 static const char *first_harm(const struct cluster_config *cfg, const struct trial *before,
 			      const struct trial_step *is, const struct colocations *bound,
 			      const char *changed)
@@ -389,7 +389,7 @@ const char *trial_find_harm(struct cluster_config *was, struct cluster_config *i
 	const char *text = NULL;
 	size_t i = 0;
 
-	/* Most changes that do harm do it early: no step is taken in vain. */
+	/* Simulate one event at a time, because most harmful changes fail early. */
 	while (text == NULL && (i < after->count || simulate_next(is, after)))
 		if (i < after->count)
 			text = first_harm(was, before, &after->step[i++], &bound, service);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * crm-snippets: what Pacemaker does with a cluster's services when each node is lost and when it
- * returns, and when another node takes over a promoted role.  crm_simulate computes all of it.
+ * A trial is a series of simulations: the cluster starts, each node is lost and returns, and each
+ * promoted role is taken over by another node. It records where the services run after each
+ * step.
  */
 #ifndef QARB_CRM_TRIAL_H
 #define QARB_CRM_TRIAL_H
@@ -9,12 +10,12 @@
 #include "crm-snippets/simulate.h"
 
 enum {
-	/* Nodes times resources, and resources: a trial of more takes minutes, because crm_simulate
-	 * goes through the whole CIB for each action. */
+	/* The limits for nodes times resources, and for resources. A larger trial takes minutes,
+	 * because crm_simulate searches the whole CIB for each action. */
 	TRIAL_SIZE_MAX = 2000,
 	TRIAL_RESOURCES_MAX = 200,
-	TRIAL_REMEDY_MS = 3000, /* of trial_cpu_ms(); then a rule tries no further remedy */
-	TRIAL_ROUNDS = 5,	/* until nothing is left to be done; some clusters never rest */
+	TRIAL_REMEDY_MS = 3000, /* CPU time that a rule may spend on finding remedies */
+	TRIAL_ROUNDS = 5,	/* most transitions per step; some clusters never settle */
 };
 
 enum trial_event { TRIAL_START = 0, TRIAL_LOST, TRIAL_RETURNS, TRIAL_TAKEN_OVER };
@@ -23,48 +24,48 @@ struct trial_step {
 	enum trial_event event;
 	const char *node;
 	const char *promoted;	     /* the primitive whose role was taken over */
-	size_t after;		     /* the number of the step that it follows */
-	struct places at;	     /* where everything is then */
-	struct dom_list interrupted; /* services that were stopped, though their node stayed */
-	xmlDoc *shown;		     /* owns the names of nodes */
-	char cib[SCRATCH_SIZE];	     /* as it is after the step */
+	size_t after;		     /* the index of the step that it follows */
+	struct places at;	     /* where the resources run afterwards */
+	struct dom_list interrupted; /* services that were stopped although their node stayed up */
+	xmlDoc *shown;		     /* crm_simulate's output, which owns the node names */
+	char cib[SCRATCH_SIZE];	     /* the file of the CIB after the step */
 };
 
 struct trial {
 	struct trial_step *step;
 	size_t count;
-	size_t next; /* node, and then place, that has not been tried */
-	int rounds; /* transitions in which each step comes to rest, or as many as are waited for */
-	bool unstable; /* services may move on after a step: where they end up is not known */
+	size_t next;   /* the next event: first by node, then by entry of step[0].at */
+	int rounds;    /* how many transitions are simulated for each step */
+	bool unstable; /* services may keep moving after a step */
 };
 
-/* returns: NULL: the cluster is too large for one. */
+/* returns: the complete trial; NULL if the cluster is too large. */
 const struct trial *trial_of(struct cluster_config *cfg);
 bool trial_is_too_large(const struct cluster_config *cfg);
-/* The CPU time that Pacemaker's tools have used.  Unlike the clock, load hardly changes it. */
+/* The CPU time that Pacemaker's tools have used. Unlike wall time, it hardly depends on the
+ * load. */
 uint64_t trial_cpu_ms(void);
-/* "2000, nodes times resources, and 400 resources". */
 const char *trial_limit_text(void);
-/* Show how far something has come, on a terminal only; done == all: show nothing any more. */
+/* Show the progress if standard error is a terminal. done == all erases it. */
 void trial_progress(const char *what, size_t done, size_t all);
 /* in: t, may be NULL. */
 void trial_free(struct trial *t);
 
-/* Let something happen, and go on until Pacemaker leaves everything as it is.  in: cib, to begin
- * with, as of simulate_copy(), which is freed; rounds, the most transitions, 0: only plan the first
- * one, which takes no time; s, with the event and whom it is about.  out: s, to be given to
- * trial_step_free().  returns: the transitions it took. */
+/* Simulate an event until the cluster settles.
+ * in: cib, from simulate_copy(), which this frees; s, with the event and its node; rounds, the
+ * maximum number of transitions, or 0 to only plan the first one, which is fast.
+ * out: s, to be freed with trial_step_free(). returns: the number of transitions with actions. */
 int trial_step(const struct cluster_config *cfg, xmlDoc *cib, int rounds, struct trial_step *s);
 void trial_step_free(struct trial_step *s);
 
-/* in: node, NULL: any. */
+/* in: node, or NULL for any node. */
 bool trial_runs(const struct trial_step *s, const char *service, const char *node);
 bool trial_interrupts(const struct trial_step *s, const char *service);
-/* Does a part of one service run where the other is, or is promoted if any of it is? */
+/* Does `one` run on a node of `other`? If `other` is promoted somewhere, only that node counts. */
 bool trial_is_with(const struct trial_step *s, const char *one, const char *other);
-/* The first thing that is against a change for one service, as a sentence: that it does not stay
- * where it runs when a node returns, or something is worse than before; NULL: nothing.  in: was,
- * before the change, not too large; is, after it. */
+/* Compare the trials before (was) and after (is) a change to one service. The change does harm if
+ * the service moves when a node returns, or if any step gets worse. The cluster must not be too
+ * large. returns: a sentence about the first harm, or NULL. */
 const char *trial_find_harm(struct cluster_config *was, struct cluster_config *is,
 			    const char *service);
 

@@ -7,7 +7,7 @@
 #include "crm-snippets/text.h"
 #include "fence-bridge/cibusage.h"
 
-/* Where a resource runs, a monitor for the role Stopped does not watch it. */
+/* A monitor for the role Stopped does not run where the resource runs. */
 static bool is_recurring_monitor(const xmlNode *op)
 {
 	const char *role = cibxml_attribute(op, "role");
@@ -18,7 +18,7 @@ static bool is_recurring_monitor(const xmlNode *op)
 	       (role == NULL || strcasecmp(role, "Stopped") != 0);
 }
 
-/* Has a primitive, or its template, a recurring monitor? */
+/* Does the primitive, or its template, have a recurring monitor? */
 static bool is_monitored(const struct cluster_config *cfg, const xmlNode *rsc)
 {
 	const xmlNode *template = cibxml_template(cfg->by_id, rsc);
@@ -30,8 +30,8 @@ static bool is_monitored(const struct cluster_config *cfg, const xmlNode *rsc)
 	return template != NULL && is_monitored(cfg, template);
 }
 
-/* The weight of a promotable service belongs to its promoted role; where several may be promoted,
- * perhaps all of them are. */
+/* An agent must follow the promoted role of a promotable service. With promoted-max above 1, assume
+ * that all instances are promoted. */
 static bool is_followed(const struct cluster_config *cfg, const struct colocation *c)
 {
 	const char *most;
@@ -92,7 +92,7 @@ const struct bonds *workload_bonds(struct cluster_config *cfg)
 	return cfg->bonds;
 }
 
-/* An agent follows its own service, and what that service must run with. */
+/* An agent follows its own service, and the services that this one must run with. */
 static bool bond_reaches(const struct cluster_config *cfg, const struct bond *b,
 			 const xmlNode *service)
 {
@@ -123,7 +123,7 @@ static void add_history(xmlNode *histories, const char *id)
 		"promote", "rc-code", "0", NULL);
 }
 
-/* Let the fence bridge weigh a node on which only this service runs, in its highest role. */
+/* Use the fence bridge's code to weigh a node that runs only this service, in its highest role. */
 enum workload_auto workload_auto_of(const struct cluster_config *cfg, xmlNode *service)
 {
 	xmlNode *state = xmlNewNode(NULL, dom_text("node_state"));

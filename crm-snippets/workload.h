@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* crm-snippets: which services the ocf:qarb:workload agents report on. */
+/* Finds the service that each ocf:qarb:workload agent is bound to. */
 #ifndef QARB_CRM_WORKLOAD_H
 #define QARB_CRM_WORKLOAD_H
 
 #include "crm-snippets/simulate.h"
 
-/* How an agent is bound to a service, the best of all ways last. */
+/* How an agent is bound to a service, from worst to best. */
 enum bond_kind {
 	BOND_NONE = 0,
-	BOND_ROLE,   /* to any instance of a promotable clone, not to the promoted one */
+	BOND_ROLE,   /* to any instance of a promotable clone, not just the promoted one */
 	BOND_FINITE, /* by a finite score */
 	BOND_FIRM,   /* in its group, or colocated by INFINITY */
 };
@@ -17,8 +17,8 @@ struct bond {
 	xmlNode *agent;
 	xmlNode *service; /* NULL for BOND_NONE */
 	enum bond_kind kind;
-	bool monitored;		   /* else its weight lapses */
-	struct colocations beyond; /* of a service that runs in one place, with BOND_FIRM */
+	bool monitored;		   /* without a monitor its weight expires */
+	struct colocations beyond; /* with BOND_FIRM, the colocations of an uncloned service */
 };
 
 struct bonds {
@@ -27,13 +27,13 @@ struct bonds {
 };
 
 const struct bonds *workload_bonds(struct cluster_config *cfg);
-/* Does an agent follow a service, so that ties do? */
+/* Does an agent follow this service, so that the service's partition wins a tie? */
 bool workload_follows(struct cluster_config *cfg, xmlNode *service);
 
-/* What a service would weigh with `workload: auto`. */
+/* Whether a service has a weight with "workload: auto". */
 enum workload_auto {
-	WORKLOAD_NEVER = 0,	 /* it runs everywhere, or the device is not qarb */
-	WORKLOAD_NEEDS_PRIORITY, /* nothing, because only other services have a priority */
+	WORKLOAD_NEVER = 0,	 /* no: it runs on all nodes, or the device is not qarb */
+	WORKLOAD_NEEDS_PRIORITY, /* no: only other services have a priority */
 	WORKLOAD_COUNTS,
 };
 

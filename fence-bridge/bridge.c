@@ -35,7 +35,7 @@ static const char *bridge_name_of(const struct bridge *b, uint32_t node_id)
 	return "";
 }
 
-/* returns: 0: not a node of corosync. */
+/* returns: 0 if corosync has no such node. */
 static uint32_t bridge_id_of(const struct bridge *b, const char *name)
 {
 	for (uint32_t i = 0; i < b->answer.node_count; i++)
@@ -60,7 +60,7 @@ void bridge_reread_history(struct bridge *b)
 	b->history_ms = 0;
 }
 
-/* in: text, the reason, which may be e->text; NULL: keep the reason. */
+/* in: text, the reason, which may be e->text; NULL keeps the old reason. */
 static void bridge_set_phase(struct bridge_entry *e, enum bridge_phase phase, uint64_t now_ms,
 			     const char *text)
 {
@@ -85,7 +85,7 @@ static struct bridge_entry *bridge_find(struct bridge *b, const struct evict_ord
 	return NULL;
 }
 
-/* A free entry, or the oldest that has ended and is not listed any more. */
+/* returns: a free entry, or the oldest one that is neither listed nor waiting for the fencer. */
 static struct bridge_entry *bridge_new_entry(struct bridge *b)
 {
 	struct bridge_entry *oldest = NULL;
@@ -102,8 +102,8 @@ static struct bridge_entry *bridge_new_entry(struct bridge *b)
 	return oldest;
 }
 
-/* A fencing that was asked for goes on, so its end is awaited. A finished entry is kept, so that
- * the same incarnation is not fenced twice. */
+/* A fencing that was already requested cannot be cancelled, so wait for its result. Keep a finished
+ * entry, so that the same incarnation is not fenced twice. */
 static void bridge_withdraw(struct bridge_entry *e, uint64_t now_ms)
 {
 	if (e->phase != BRIDGE_WAITING && e->phase != BRIDGE_CHECKING)
@@ -111,7 +111,7 @@ static void bridge_withdraw(struct bridge_entry *e, uint64_t now_ms)
 	bridge_set_phase(e, BRIDGE_WITHDRAWN, now_ms, "");
 }
 
-/* The order may be older than this process. */
+/* The order may be older than this process, so derive its start from its deadline. */
 static void bridge_begin(struct bridge_entry *e, const struct evict_order *o, uint64_t now_ms)
 {
 	uint64_t given_ms = o->deadline_ms > EVICT_DEADLINE_MS ? o->deadline_ms - EVICT_DEADLINE_MS
@@ -180,8 +180,8 @@ void bridge_lose_qarbd(struct bridge *b)
 	bridge_reread_history(b);
 }
 
-/* The fencer is gone. A fencing that it had begun may go on at another node: ask the next fencer
- * for the history. */
+/* If the fencer is gone, a fencing that it started may continue on another node. So read the
+ * history from the next fencer. */
 void bridge_set_fencer(struct bridge *b, uint64_t now_ms, bool connected)
 {
 	b->fencer = connected;
@@ -202,7 +202,7 @@ void bridge_set_fencer(struct bridge *b, uint64_t now_ms, bool connected)
 	}
 }
 
-/* ---- what the fencer says ---- */
+/* ---- results from the fencer ---- */
 
 static void bridge_fail(struct bridge_entry *e, uint64_t now_ms, const char *text)
 {
@@ -238,7 +238,7 @@ static uint64_t bridge_answer_ms(const struct bridge *b)
 					: BRIDGE_PAUSE_MS;
 }
 
-/* Keep it for the next sync with the daemon. */
+/* Queue a fencing for the next sync with the daemon, unless it is a duplicate. */
 static void bridge_queue_fencing(struct bridge *b, const struct bridge_seen *s)
 {
 	for (uint32_t i = 0; i < b->seen_count; i++) {
@@ -251,7 +251,7 @@ static void bridge_queue_fencing(struct bridge *b, const struct bridge_seen *s)
 			return;
 	}
 	if (b->seen_count == BRIDGE_SEEN_MAX) {
-		/* The oldest one matters least. */
+		/* Drop the oldest one. */
 		memmove(b->seen, b->seen + 1, (BRIDGE_SEEN_MAX - 1) * sizeof(b->seen[0]));
 		b->seen_count--;
 		if (b->reported_count > 0)
@@ -284,7 +284,7 @@ void bridge_take_fencing(struct bridge *b, uint64_t now_ms, const struct bridge_
 			break;
 		case FENCING_DONE:
 			e->pending_elsewhere = false;
-			/* The daemon knew of a fencing that ended before the order. */
+			/* Ignore a fencing that ended before the order: qarbd knew about it. */
 			if (e->phase == BRIDGE_DONE || f->at_ms < e->since_ms ||
 			    !RULE(the_history_counts))
 				break;
@@ -297,7 +297,7 @@ void bridge_take_fencing(struct bridge *b, uint64_t now_ms, const struct bridge_
 	}
 }
 
-/* Report a fencing that will never end as failed. */
+/* Report a fencing as failed if its end will never be reported. */
 static void bridge_expire_pending(struct bridge *b, uint64_t now_ms)
 {
 	uint32_t node_id;
@@ -331,15 +331,15 @@ void bridge_history(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok)
 		return;
 	}
 	if (!ok) {
-		/* The history of all nodes was asked for. */
+		/* The request for the whole history failed: retry it. */
 		b->history_wanted = true;
 		b->history_ms = now_ms + BRIDGE_PAUSE_MS;
 	}
 }
 
-/* ---- what to do ---- */
+/* ---- the next action ---- */
 
-/* returns: why no fencing is requested now; NULL: nothing forbids it. */
+/* returns: the reason why no fencing may be requested now, or NULL. */
 static const char *bridge_obstacle(const struct bridge *b, const struct bridge_entry *e,
 				   uint64_t now_ms)
 {
@@ -368,7 +368,7 @@ static const char *bridge_obstacle(const struct bridge *b, const struct bridge_e
 	return NULL;
 }
 
-/* Does this fencing fulfil the order? returns: whether it does. */
+/* Give up if the order has expired or Pacemaker does not know the node. returns: whether we did. */
 static bool bridge_give_up_if_due(struct bridge *b, struct bridge_entry *e, uint64_t now_ms)
 {
 	const char *problem = b->cib.known
@@ -399,7 +399,7 @@ static void bridge_request(struct bridge *b, struct bridge_entry *e, uint64_t no
 		a->type = BRIDGE_ASK_FENCE;
 		a->fence = e->order.action;
 		a->timeout_s = (b->cib.stonith_timeout_ms + 999) / 1000;
-		/* Only a fencing after the order counts. The daemon has judged the earlier ones. */
+		/* Only a fencing after the order counts: qarbd knew about the earlier ones. */
 		a->tolerance_s = (uint32_t)((now_ms - e->since_ms) / 1000) + 1;
 		e->asked_count++;
 		bridge_set_phase(e, BRIDGE_ASKED, now_ms, NULL);
@@ -407,7 +407,7 @@ static void bridge_request(struct bridge *b, struct bridge_entry *e, uint64_t no
 	a->token = e->token = ++b->token;
 }
 
-/* out: a, untouched if the order only waits. */
+/* out: a, unchanged if there is nothing to do for this order. */
 static void bridge_step(struct bridge *b, struct bridge_entry *e, uint64_t now_ms,
 			struct bridge_action *a)
 {

@@ -8,7 +8,7 @@
 struct cibnode_xml {
 	const struct cibusage_cluster *c;
 	const xmlNode *properties;
-	const xmlNode *node, *transient; /* parents of its sets of attributes */
+	const xmlNode *node, *transient; /* the parents of its permanent and transient attributes */
 	/* Rules are not evaluated. For an eviction they count as true, so that a set with a rule
 	 * can still protect the node. For the ranking such sets are ignored. */
 	bool assume_rules;
@@ -26,7 +26,7 @@ static const char *cibnode_lookup(const struct cibnode_xml *a, const xmlNode *ow
 			       : cibxml_setting(a->c->ids, owner, "instance_attributes", name);
 }
 
-/* An attribute that lasts until the next boot comes first, whatever its value is. */
+/* A transient attribute overrides a permanent one, whatever its value is. */
 static const char *cibnode_attribute(const struct cibnode_xml *a, const char *name)
 {
 	const char *value = cibnode_lookup(a, a->transient, name);
@@ -61,7 +61,7 @@ static int cibnode_health_score(const struct cibnode_xml *a, const char *strateg
 	return cibvalue_score(value);
 }
 
-/* Only -INFINITY bans for certain. Preferences and stickiness can outweigh a finite score. */
+/* Only -INFINITY is a certain ban. Preferences and stickiness can outweigh a finite score. */
 static bool cibnode_unhealthy(const struct cibnode_xml *a)
 {
 	const xmlNode *owners[] = { a->transient, a->node };
@@ -78,7 +78,7 @@ static bool cibnode_unhealthy(const struct cibnode_xml *a)
 			const char *value = cibxml_attribute(n, "value");
 			int score;
 
-			/* Of several nvpairs with one name, only one is in force. */
+			/* If several nvpairs have the same name, count only the effective one. */
 			if (name == NULL || value == NULL || strncmp(name, "#health", 7) != 0 ||
 			    value != cibnode_attribute(a, name))
 				continue;
@@ -121,7 +121,7 @@ struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlN
 	s.unmanaged = maintenance || c->unmanaged;
 	s.running = load.running != 0;
 	s.detached = s.running && (maintenance || load.unmanaged != 0);
-	/* A node serves as long as Pacemaker leaves a service on it. */
+	/* A node counts as able as long as Pacemaker leaves a service running on it. */
 	s.unable = s.detached ? UNABLE_NO : cibnode_reason(&a, &load);
 	s.weight = load.weight;
 	return s;

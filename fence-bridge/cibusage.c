@@ -22,7 +22,6 @@ static const xmlNode *cibusage_template(const struct cibusage_cluster *c, const 
 	return template != NULL ? template : rsc;
 }
 
-/* A meta attribute: of the resource, its template, its group, clone or bundle, or the default. */
 static const char *cibusage_meta(const struct cibusage_cluster *c, const xmlNode *rsc,
 				 const char *name)
 {
@@ -49,7 +48,7 @@ static const xmlNode *cibusage_container(const xmlNode *bundle)
 	return container != NULL ? container : cibxml_child(bundle, "rkt");
 }
 
-/* In a bundle the primitive is the service. The container is, if there is no primitive. */
+/* The service of a bundle is its primitive, or its container if it has no primitive. */
 static enum role cibusage_bundle_role(const struct cibusage_cluster *c, const xmlNode *bundle)
 {
 	const xmlNode *container = cibusage_container(bundle);
@@ -64,7 +63,7 @@ static enum role cibusage_bundle_role(const struct cibusage_cluster *c, const xm
 	return ROLE_UNKNOWN;
 }
 
-/* in: rsc, any element. returns: the role in which it is a service; ROLE_UNKNOWN: in none. */
+/* in: rsc, any element. returns: the role in which it counts as a service, or ROLE_UNKNOWN. */
 static enum role cibusage_service_role(const struct cibusage_cluster *c, const xmlNode *rsc)
 {
 	const xmlNode *agent, *top = rsc->parent;
@@ -91,10 +90,9 @@ static enum role cibusage_service_role(const struct cibusage_cluster *c, const x
 	return ROLE_UNKNOWN;
 }
 
-/* in: id, of the history. An instance of a clone may end in ":N", and Pacemaker calls the
- * containers of a bundle "BUNDLE-podman-N".
- * out: guest, the name of the node that the resource provides, or empty.
- * returns: the primitive or the bundle; NULL: it is not configured. */
+/* in: id, from the history. A clone instance may end in ":N", and the containers of a bundle are
+ * called "BUNDLE-podman-N". out: guest, the name of the resource's guest node, or empty.
+ * returns: the primitive or the bundle; NULL if it is not configured. */
 static const xmlNode *cibusage_resource(const struct cibusage_cluster *c, const char *id,
 					char guest[CIBUSAGE_ID_SIZE])
 {
@@ -125,7 +123,7 @@ static const xmlNode *cibusage_resource(const struct cibusage_cluster *c, const 
 	return rsc;
 }
 
-/* in: op, of the history. returns: the on-fail that is configured for it, never NULL. */
+/* in: op, from the history. returns: its configured on-fail, or "". */
 static const char *cibusage_on_fail(const struct cibusage_cluster *c, const xmlNode *rsc,
 				    const xmlNode *op)
 {
@@ -165,7 +163,7 @@ static enum role cibusage_monitored(const xmlNode *op, long long rc)
 
 	if (rc != OCF_OK && rc != OCF_PROMOTED)
 		role = ROLE_STOPPED;
-	/* A probe has no result to expect. */
+	/* A probe has no expected result. */
 	if (cibxml_has(op, "interval", "0"))
 		return role;
 	for (int i = 0; i < 2 && key != NULL; i++) {
@@ -196,7 +194,8 @@ static enum role cibusage_role_after(const xmlNode *op)
 	return cibxml_has(op, "operation", "promote") ? ROLE_PROMOTED : ROLE_STARTED;
 }
 
-/* The role after the newest operation.  out: failed, set if one demands standby. */
+/* The role after the newest operation. out: failed, set if an operation with on-fail=standby
+ * failed. */
 static enum role cibusage_role(const struct cibusage_cluster *c, const xmlNode *rsc,
 			       const xmlNode *history, bool *failed)
 {
@@ -213,7 +212,7 @@ static enum role cibusage_role(const struct cibusage_cluster *c, const xmlNode *
 
 		if (strcasecmp(on_fail, "standby") == 0 && !cibusage_unmanaged(c, rsc))
 			*failed = true;
-		/* All results of a recurring monitor have the same call. */
+		/* All results of a recurring monitor have the same call-id. */
 		if (after == ROLE_UNKNOWN || strcasecmp(on_fail, "ignore") == 0 ||
 		    call < newest_call ||
 		    (call == newest_call &&
@@ -226,7 +225,7 @@ static enum role cibusage_role(const struct cibusage_cluster *c, const xmlNode *
 	return role;
 }
 
-/* Add one resource of a history.  returns: the node_state of the guest node that it runs. */
+/* Count one resource of a node's history. returns: the node_state of its guest node, or NULL. */
 static const xmlNode *cibusage_add(const struct cibusage_cluster *c, const xmlNode *history,
 				   struct cibusage *load)
 {

@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * fence bridge and qarb-crm: read values of the CIB as Pacemaker does. Pacemaker has functions
- * for this, but they differ between its versions. This is a header because the two programs share
- * no library that knows Pacemaker.
- */
+/* Parses values of the CIB as Pacemaker does. Pacemaker has functions for this, but they differ
+ * between its versions. */
 #ifndef QARB_FENCE_BRIDGE_CIBVALUE_H
 #define QARB_FENCE_BRIDGE_CIBVALUE_H
 
@@ -15,9 +12,9 @@
 
 #include "base/util.h"
 
-enum { CIBVALUE_INFINITY = 1000000 }; /* a score, Pacemaker's */
+enum { CIBVALUE_INFINITY = 1000000 }; /* Pacemaker's score INFINITY */
 
-/* returns: 1: true, 0: false, -1: neither, or NULL. Pacemaker then uses its default. */
+/* returns: 1 for true, 0 for false, -1 for NULL or any other text, where the default applies. */
 static inline int cibvalue_truth(const char *text)
 {
 	static const char *const words[2][5] = {
@@ -37,7 +34,7 @@ static inline long long cibvalue_number(const char *text, long long if_null)
 	return text == NULL ? if_null : strtoll(text, NULL, 10);
 }
 
-/* returns: the number, limited to +-CIBVALUE_INFINITY; 0: text is no number, or NULL. */
+/* returns: the score, limited to +-CIBVALUE_INFINITY; 0 if text is NULL or not a number. */
 static inline int cibvalue_score(const char *text)
 {
 	long long score;
@@ -54,15 +51,15 @@ static inline int cibvalue_score(const char *text)
 	return score < -CIBVALUE_INFINITY ? -CIBVALUE_INFINITY : (int)score;
 }
 
-/* Of the attribute crmd of a node_state. Pacemaker before 2.1.7 writes a word. Later ones write the
- * time of joining, and 0 if the node is not there. */
+/* Parse the attribute crmd of a node_state. Pacemaker before 2.1.7 writes "online". Later versions
+ * write the time when the node joined, or 0. */
 static inline bool cibvalue_online(const char *text)
 {
 	return text != NULL && (strcmp(text, "online") == 0 || strtoll(text, NULL, 10) > 0);
 }
 
-/* A time such as "20", "20s", "1.5 min" or "500ms". Like Pacemaker, ignore digits behind a
- * decimal point and the end of the unit. returns: milliseconds; -1: text is no time, or NULL. */
+/* Parse a duration such as "20", "20s", "1.5 min" or "500ms". Like Pacemaker, ignore decimals and
+ * the rest of the unit. returns: milliseconds; -1 if text is NULL or not a duration. */
 static inline long long cibvalue_ms(const char *text)
 {
 	static const char blanks[] = " \t\n\v\f\r";
@@ -70,7 +67,7 @@ static inline long long cibvalue_ms(const char *text)
 		const char *name;
 		long long us;
 	} units[] = {
-		/* "m" is the beginning of "ms", too. */
+		/* "ms" must come before "m". */
 		{ "ms", 1000 },	   { "us", 1 },		{ "s", 1000000 },
 		{ "m", 60000000 }, { "h", 3600000000 },
 	};

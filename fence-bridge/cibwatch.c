@@ -19,7 +19,7 @@ static struct cibwatch_handlers cibwatch_handlers;
 static void cibwatch_on_lost(gpointer user)
 {
 	(void)user;
-	/* The library may still use it. It is freed before the next connection. */
+	/* The library may still use cibwatch_api, so it is freed before the next connection. */
 	cibwatch_handlers.lost();
 }
 
@@ -32,7 +32,7 @@ static void cibwatch_on_diff(const char *event, xmlNode *msg)
 
 static void cibwatch_on_answer(xmlNode *msg, int call_id, int rc, xmlNode *output, void *user)
 {
-	static struct cluster_state f; /* large */
+	static struct cluster_state f; /* too large for the stack */
 
 	(void)msg;
 	(void)call_id;

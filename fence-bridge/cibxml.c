@@ -74,7 +74,7 @@ xmlHashTable *cibxml_index(const xmlNode *configuration)
 	     n = cibxml_walk(configuration, n)) {
 		const char *id = cibxml_id(n);
 
-		/* These may repeat the id of a resource. */
+		/* These elements may have the same id as a resource. */
 		if (id != NULL && !cibxml_is(n, "node") && !cibxml_is(n, "resource_ref") &&
 		    !cibxml_is(n, "obj_ref"))
 			(void)xmlHashAddEntry(ids, (const xmlChar *)id, n);

@@ -33,7 +33,7 @@ static void cluster_state_read_nodes(const xmlNode *cib, struct cluster_state *f
 
 		if (uname == NULL || strlen(uname) >= NAME_SIZE || f->node_count == NODES_MAX)
 			continue;
-		/* Skip remote and guest nodes: they are no members of corosync. */
+		/* Skip remote and guest nodes, which are not members of corosync. */
 		if (type != NULL && strcmp(type, "member") != 0 && strcmp(type, "normal") != 0)
 			continue;
 		cibnode_read(&cluster, n, &f->node[f->node_count++]);

@@ -13,13 +13,13 @@
 #include "sys/clock.h"
 
 enum {
-	FENCER_ANSWER_S = 1,   /* for a request that the fencer answers from memory */
-	FENCER_LIBRARY_S = 60, /* the library waits so much longer than it was asked to */
+	FENCER_ANSWER_S = 1,   /* timeout for a request that the fencer answers from memory */
+	FENCER_LIBRARY_S = 60, /* the library adds this to every timeout */
 	FENCER_MORE_S = 60,
 };
 
 static stonith_t *fencer_api;
-static bool fencer_answer_overdue; /* an answer: the library waits for it before the next request */
+static bool fencer_answer_overdue; /* the library would wait for it before the next request */
 static struct fencer_handlers fencer_handlers;
 
 static enum fence_action fencer_action(const char *text)
@@ -48,7 +48,7 @@ static struct bridge_seen fencer_describe(const char *target, const char *client
 static void fencer_on_lost(stonith_t *st, stonith_event_t *event)
 {
 	(void)event;
-	/* The library may still use it. It is freed before the next connection. */
+	/* The library may still use st, so it is freed before the next connection. */
 	st->state = stonith_disconnected;
 	fencer_handlers.lost();
 }
@@ -134,8 +134,8 @@ void fencer_fence(const struct bridge_action *a)
 		rc = fencer_api->cmds->fence(fencer_api, st_opt_none, a->name,
 					     a->fence == FENCE_OFF ? "off" : "reboot",
 					     (int)a->timeout_s, (int)a->tolerance_s);
-	/* If rc says that nothing was sent, the library calls back at once. Its timer allows for
-	 * the time that all devices may take. */
+	/* Report a request that was not sent at once. Otherwise the library calls back, and extends
+	 * its timer by the time that all devices may take. */
 	if (rc <= 0)
 		fencer_handlers.result(a->token, false,
 				       rc == 0 ? "the fencer gave no answer" : pcmk_strerror(rc));
@@ -145,8 +145,8 @@ void fencer_fence(const struct bridge_action *a)
 			(void *)(uintptr_t)a->token, "qarb_fence", fencer_on_result);
 }
 
-/* The history has the time of day. A time in the future, after the clock was set back, counts as
- * long ago. The daemon judges by what it has seen itself. */
+/* Convert the history's time of day to our clock. If the clock was set back, the time may be in the
+ * future; it then counts as long ago, and qarbd relies on what it has seen itself. */
 static uint64_t fencer_when_ms(const stonith_history_t *h)
 {
 	struct timespec wall;
@@ -177,7 +177,7 @@ static void fencer_report(const stonith_history_t *h)
 	fencer_handlers.seen(&s);
 }
 
-/* Finished fencings by their ends, then those under way. */
+/* Finished fencings sort by their end, and before pending ones. */
 static bool fencer_before(const stonith_history_t *a, const stonith_history_t *b)
 {
 	bool a_ended = a->state == st_done || a->state == st_failed;
@@ -189,7 +189,8 @@ static bool fencer_before(const stonith_history_t *a, const stonith_history_t *b
 	       (a->completed == b->completed && a->completed_nsec < b->completed_nsec);
 }
 
-/* The fencer keeps them in a hash table. Put the newest last, because the last report counts. */
+/* The fencer returns the history in hash order. Put the newest last, because the last report
+ * wins. */
 static stonith_history_t *fencer_sort(stonith_history_t *all)
 {
 	stonith_history_t *sorted = NULL;

@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * fence bridge: the connection to Pacemaker's fencer, through libstonithd. Works inside GLib's
- * default main loop. If the fencer hangs, fencer_connect() blocks, and fencer_history() blocks
- * for at most about 2 s.
- */
+/* The connection to Pacemaker's fencer, through libstonithd, in GLib's default main loop. If the
+ * fencer hangs, fencer_connect() blocks, and fencer_history() blocks for up to about 2 s. */
 #ifndef QARB_FENCE_BRIDGE_FENCER_H
 #define QARB_FENCE_BRIDGE_FENCER_H
 
@@ -14,14 +11,14 @@ struct fencer_handlers {
 	void (*lost)(void);			   /* connect again later */
 	void (*changed)(void);			   /* the history has changed */
 	void (*seen)(const struct bridge_seen *s); /* a fencing, requested by any node */
-	void (*result)(uint64_t token, bool ok, const char *text); /* of fencer_fence() */
+	void (*result)(uint64_t token, bool ok, const char *text); /* answers fencer_fence() */
 };
 
-/* returns: RC_OK | RC_AGAIN: it is not there. */
+/* returns: RC_OK | RC_AGAIN: the fencer is not running. */
 RC_MUST_CHECK enum rc fencer_connect(const struct fencer_handlers *h);
 void fencer_disconnect(void);
 
-/* Request a fencing. The answer comes through `result`, also if the request fails. */
+/* Request a fencing. The handler `result` gets the answer, even if the request fails. */
 void fencer_fence(const struct bridge_action *a);
 
 /* Report every fencing of a node (empty name: of all nodes) through `seen`, the oldest first.

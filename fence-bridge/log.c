@@ -11,9 +11,9 @@ void bridge_log_open(bool foreground, bool debug, char *program)
 {
 	char *arguments[] = { program, NULL };
 
-	/* Pacemaker's libraries log to Pacemaker's log, but exclude clients that are no daemons
-	 * from syslog. So this program writes to syslog itself. In the foreground standard error
-	 * goes to the journal. */
+	/* Pacemaker's libraries write to Pacemaker's log, but use syslog only for daemons, so we
+	 * call syslog ourselves. Under systemd, also logging to standard error would duplicate each
+	 * line. */
 	(void)crm_log_init("qarb-fence-bridge", debug ? LOG_DEBUG : LOG_NOTICE, FALSE,
 			   foreground && getenv("JOURNAL_STREAM") == NULL, 1, arguments, TRUE);
 	openlog("qarb-fence-bridge", LOG_PID, LOG_DAEMON);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* fence bridge: the log. */
+/* The fence bridge logs to syslog and to Pacemaker's log. */
 #ifndef QARB_FENCE_BRIDGE_LOG_H
 #define QARB_FENCE_BRIDGE_LOG_H
 

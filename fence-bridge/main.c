@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * qarb-fence-bridge: has Pacemaker's fencer carry out the eviction orders of the local qarbd.
- * bridge.c decides. This file makes the connections, renews them, and passes events on. It uses
- * GLib's main loop, because Pacemaker's libraries need it.
+ * qarb-fence-bridge: passes the eviction orders of the local qarbd to Pacemaker's fencer. bridge.c
+ * decides; this file keeps the connections up and forwards events. It uses GLib's main loop,
+ * because Pacemaker's libraries need it.
  */
 #include <errno.h>
 #include <glib-unix.h>
@@ -24,7 +24,7 @@
 
 enum {
 	MAIN_CONNECT_MS = 500,
-	MAIN_CIB_MS = 100, /* many changes of the CIB come at once */
+	MAIN_CIB_MS = 100, /* delay before a query, because CIB changes come in bursts */
 };
 
 enum main_source { MAIN_QARBD = 0, MAIN_FENCER, MAIN_CIB, MAIN_SOURCES };
@@ -39,13 +39,13 @@ static struct {
 	GMainLoop *loop;
 	struct bridge bridge;
 	struct serving serving;
-	struct cluster_state saved; /* from Pacemaker's file */
-	bool old_daemon;	    /* it has refused a sync of this version */
+	struct cluster_state saved; /* the CIB on disk when the bridge started */
+	bool old_daemon;	    /* qarbd has refused the current message version */
 	struct evict_sync last;	    /* what was reported last */
 	bool reported;
 	bool connected[MAIN_SOURCES];
-	bool met[MAIN_SOURCES];	   /* "connected" was logged last */
-	bool missed[MAIN_SOURCES]; /* "not there" was logged last */
+	bool met[MAIN_SOURCES];	   /* the last log message was "connected" */
+	bool missed[MAIN_SOURCES]; /* the last log message was "not available" */
 	enum rc refused;	   /* why qarbd refused a report; logged once */
 	enum rc silent;		   /* why qarbd gave no answer; logged once */
 	bool cib_asked;
@@ -238,8 +238,8 @@ static void main_connect_qarbd(void)
 		main_set_connected(MAIN_QARBD, false);
 		return;
 	}
-	/* The connection is logged with the first answer. A qarbd of another version would
-	 * otherwise be logged again and again. */
+	/* Log the connection only after the first answer. Otherwise a qarbd of another version
+	 * would flood the log. */
 	m.connected[MAIN_QARBD] = true;
 	m.old_daemon = false;
 	m.reported = false;
@@ -299,7 +299,7 @@ static void main_sync(void)
 	}
 }
 
-/* ---- what follows ---- */
+/* ---- the main loop ---- */
 
 static void main_log_entries(void)
 {
@@ -394,7 +394,7 @@ static gboolean main_run(gpointer user)
 	return G_SOURCE_REMOVE;
 }
 
-/* Run when the libraries have returned. */
+/* Defer main_run() until the libraries' callbacks have returned. */
 static void main_schedule_run(void)
 {
 	if (m.run == 0)

@@ -24,7 +24,7 @@ static struct pending_fencing *item_of(struct pending_fencings *u, uint32_t node
 	return NULL;
 }
 
-/* When a node has ended, its fencer leads no fencing any more. */
+/* A node that has been fenced no longer coordinates any fencing. */
 static void origin_fenced(struct pending_fencings *u, uint32_t node_id, uint64_t at_ms)
 {
 	for (uint32_t i = 0; i < NODES_MAX && u->item[i].node_id != 0; i++) {
@@ -61,7 +61,7 @@ void pending_update(struct pending_fencings *u, uint64_t now_ms, uint32_t node_i
 	if (p == NULL)
 		return;
 	if (f->result != FENCING_STARTED) {
-		/* The history still has older ones. */
+		/* The history also lists older fencings of the node, which do not end this one. */
 		if (f->at_ms >= p->since_ms)
 			p->since_ms = 0;
 		if (f->result == FENCING_DONE)

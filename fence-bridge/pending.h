@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * fence bridge: follows fencings that are under way, and finds those that will never be reported
- * as ended. The fencer of one node, the origin, leads a request, and only this fencer reports its
- * end. If the origin dies, the history of the others shows the request as under way for ever. It
- * has ended in these cases: (1) the next fencer of the origin says so, because it calls the old
- * requests of its node failed; (2) the origin was fenced after the request was seen, or it has
- * left the ring and is silent on the disks, and there was time for the effect of an agent that
- * still runs; (3) without a sign that the origin has ended: after the longest time that a fencing
- * may take. A request that is led by the fencer of this node is under way for as long as that
- * fencer says so. Several devices and topology levels may take longer than stonith-timeout.
+ * Tracks pending fencings, and detects those whose end will never be reported.
+ * The fencer of one node, the origin, coordinates a request, and only that fencer reports its end.
+ * If the origin dies, the other nodes show the request as pending forever. We consider it over:
+ * 1. when the origin's restarted fencer marks it as failed;
+ * 2. PENDING_AGENT_MS after the origin was fenced, or left the membership and fell silent on the
+ * arbiters;
+ * 3. otherwise, after the longest time that a fencing may take.
+ * A request of the local fencer is pending for as long as that fencer reports it, because several
+ * devices and topology levels may take longer than stonith-timeout.
  */
 #ifndef QARB_FENCE_BRIDGE_PENDING_H
 #define QARB_FENCE_BRIDGE_PENDING_H
@@ -17,38 +17,39 @@
 #include "model/limits.h"
 
 enum {
-	/* An agent may go on after its fencer has died, and no history shows it. After so long
-	 * Pacemaker has seen what the agent did, and has fenced the node again. */
+	/* A fence agent may keep running after its fencer has died, and no history shows that.
+	 * After this time Pacemaker has seen the agent's effect and has fenced the node again. */
 	PENDING_AGENT_MS = 10000,
 };
 
 struct pending_fencings {
 	struct pending_fencing {
-		uint32_t node_id;   /* the node that is fenced; 0: the end of the list */
+		uint32_t node_id;   /* the node that is being fenced; 0 ends the list */
 		uint32_t origin_id; /* 0: unknown */
-		uint64_t since_ms;  /* when it was first seen; 0: no fencing is under way */
-		uint64_t gone_ms;   /* since when its origin is gone; 0: it is there */
-		bool fenced;	    /* the end of the origin is certain */
-		bool expired;	    /* returned by pending_expire() */
-		bool ours;	    /* the fencer of this node leads it, and has run since then */
+		uint64_t since_ms;  /* when it was first seen; 0 if no fencing is pending */
+		uint64_t gone_ms;   /* when its origin disappeared; 0 if it has not */
+		bool fenced;	    /* the origin has been fenced */
+		bool expired;	    /* pending_expire() has returned it */
+		bool ours;	    /* the local fencer coordinates it, and has not restarted */
 	} item[NODES_MAX];
-	uint32_t own_id; /* 0: not known yet */
+	uint32_t own_id; /* this node's id; 0 if not known yet */
 };
 
-/* Take a fencing of node_id from the history or a notification, in the order of their ends. */
+/* Record a fencing of node_id from the history or a notification. Pass them in order of
+ * completion. */
 void pending_update(struct pending_fencings *u, uint64_t now_ms, uint32_t node_id,
 		    uint32_t origin_id, const struct fencing_seen *f);
-/* Take what qarbd reports of a node. */
+/* Record whether qarbd reports a node as gone. */
 void pending_set_origin_gone(struct pending_fencings *u, uint64_t now_ms, uint32_t node_id,
 			     bool gone);
-/* The fencer of this node is gone: it may never report the end of its requests. */
+/* The local fencer is gone, and may never report the end of its requests. */
 void pending_lose_fencer(struct pending_fencings *u);
-/* in: longest_ms, that a fencing may take. returns: from when on the fencing of the node will
- * never be reported as ended; UINT64_MAX: none is under way. */
+/* in: longest_ms, the longest time that a fencing may take.
+ * returns: when the node's pending fencing expires; UINT64_MAX if it never does. */
 uint64_t pending_end_ms(const struct pending_fencings *u, uint32_t node_id, uint64_t longest_ms);
-/* returns: a node whose fencing will never be reported as ended, each once; 0: none. */
+/* returns: a node whose pending fencing has expired, only once; 0 if there is none. */
 uint32_t pending_expire(struct pending_fencings *u, uint64_t now_ms, uint64_t longest_ms);
-/* returns: when pending_expire() has one; UINT64_MAX: never. */
+/* returns: when the next fencing expires, or UINT64_MAX. */
 uint64_t pending_deadline_ms(const struct pending_fencings *u, uint64_t longest_ms);
 
 #endif

@@ -11,7 +11,7 @@ static const struct node_serving *serving_find(const struct cluster_state *f, ui
 	return NULL;
 }
 
-/* Pacemaker is stopped or has not joined. May services run here nevertheless? */
+/* Pacemaker is stopped or has not joined. Could services still be running here? */
 static bool serving_may_continue(const struct serving *s)
 {
 	if (!s->clear)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A delay of a fence device keeps two nodes from fencing each other at once. With an arbiter only
- * one part has quorum and fences, so the delay only makes each failover longer. */
+/* A delay on a fence device keeps two nodes from fencing each other at the same time. With an
+ * arbiter only one partition has quorum and fences, so the delay just slows down each failover. */
 #include <string.h>
 
 #include "base/util.h"

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The vote says who may go on, not that the other has stopped: only fencing does. */
+/* Rules about fencing. The vote decides who may continue; only fencing proves that the others have
+ * stopped. */
 #include <ctype.h>
 #include <regex.h>
 #include <stdlib.h>
@@ -8,11 +9,11 @@
 
 #include "crm-snippets/rules/rules.h"
 
-/* What is meant for one node. */
+/* How one node can be fenced. */
 struct fencing {
-	struct dom_list device; /* that may fence it */
-	struct dom_list level;	/* if it has any, nothing outside them is used */
-	size_t qarb_devices;	/* of the agent fence_qarb */
+	struct dom_list device; /* the devices that may be able to fence it */
+	struct dom_list level; /* its topology levels; if there are any, only their devices count */
+	size_t qarb_devices;   /* how many of the devices use fence_qarb */
 };
 
 static bool is_name(const char *text, size_t length, const char *name)
@@ -20,8 +21,8 @@ static bool is_name(const char *text, size_t length, const char *name)
 	return length == strlen(name) && strncasecmp(text, name, length) == 0;
 }
 
-/* Read a list as the fencer reads pcmk_host_list: "\n" also separates names, and a name ends at
- * the first character that no host name has. */
+/* Parse a list as the fencer parses pcmk_host_list: "\n" also separates names, and a name ends at
+ * the first character that is not valid in a host name. */
 static bool list_has(const char *list, const char *name)
 {
 	while (*list != 0) {
@@ -41,7 +42,7 @@ static bool list_has(const char *list, const char *name)
 }
 
 /* The entries of pcmk_host_map are NAME:PORT or NAME=PORT. A comma separates ports, not entries.
- * The fencer also takes a port for the name of a node. */
+ * The fencer also accepts a port as the name of a node. */
 static bool map_has(const char *map, const char *name)
 {
 	for (map += strspn(map, " \t\n"); *map != 0; map += strspn(map, "; \t")) {
@@ -72,11 +73,11 @@ static bool device_may_fence(const struct cluster_config *cfg, const xmlNode *de
 
 	if (role != NULL && strcasecmp(role, "Stopped") == 0)
 		return false;
-	/* With "none" it fences every node. Otherwise the device itself is asked. */
+	/* Without a static list, assume that the device can fence every node. */
 	if (check == NULL ? list == NULL && map == NULL : strcasecmp(check, "static-list") != 0)
 		return check == NULL || strcasecmp(check, "none") == 0 ||
 		       strcasecmp(check, "status") == 0 || strcasecmp(check, "dynamic-list") == 0;
-	/* The fencer takes a list with one of these words for an agent's complaint. */
+	/* The fencer treats a list with one of these words as an agent's error message. */
 	if (list != NULL && (strstr(list, "invalid") != NULL || strstr(list, "variable") != NULL))
 		list = NULL;
 	return (list != NULL && list_has(list, node)) || (map != NULL && map_has(map, node));
@@ -91,7 +92,7 @@ static bool level_is_for(const xmlNode *level, const char *node)
 
 	if (target != NULL)
 		return cluster_same_name(target, node);
-	/* Levels by node attribute are decided at run time. */
+	/* Levels that select nodes by attribute are not evaluated here. */
 	if (pattern == NULL || regcomp(&regex, pattern, REG_EXTENDED | REG_ICASE | REG_NOSUB) != 0)
 		return false;
 	matches = regexec(&regex, node, 0, NULL, 0) == 0;
@@ -111,7 +112,6 @@ static bool levels_name(const struct dom_list *level, const char *device)
 	return false;
 }
 
-/* What only a device itself knows (dynamic lists) counts as "may". */
 static struct fencing fencing_of(const struct cluster_config *cfg, const char *node)
 {
 	struct fencing x = { .qarb_devices = 0 };
@@ -122,7 +122,7 @@ static struct fencing fencing_of(const struct cluster_config *cfg, const char *n
 	for (size_t i = 0; i < cfg->primitive.count; i++) {
 		xmlNode *device = cfg->primitive.node[i];
 
-		/* fence_kdump only finds out that a node is writing its memory to a disk. */
+		/* fence_kdump only detects that a node is writing a crash dump. */
 		if (!cluster_is_agent(cfg, device, "stonith:") ||
 		    cluster_is_agent(cfg, device, "stonith:fence_kdump") ||
 		    !device_may_fence(cfg, device, node) ||
@@ -139,7 +139,7 @@ static bool is_watchdog_off(const char *timeout)
 	return timeout != NULL && timeout[0] != '-' && cibvalue_ms(timeout) <= 0;
 }
 
-/* Watchdog self-fencing (sbd) stands in for a device, unless either name switches it off. */
+/* Self-fencing by sbd's watchdog replaces a device, unless either name of its timeout is 0. */
 static bool is_by_watchdog(const struct cluster_config *cfg)
 {
 	const char *timeout = cluster_property(cfg, "fencing-watchdog-timeout", NULL);
@@ -150,8 +150,8 @@ static bool is_by_watchdog(const struct cluster_config *cfg)
 	       !is_watchdog_off(old);
 }
 
-/* Look at the fencing of each node of the CIB, unless it is switched off.  judge: returns what is
- * wrong with it, a new finding, or NULL. */
+/* If fencing is enabled, call check() for each node of the CIB. It returns a new finding, or
+ * NULL. */
 static void check_nodes(const struct cluster_config *cfg,
 			struct finding *(*check)(const struct cluster_node *n,
 						 const struct fencing *x, struct findings *out),
@@ -190,8 +190,8 @@ static struct finding *check_unfenced(const struct cluster_node *n, const struct
 	return found;
 }
 
-/* fence_qarb asks the victim to reset itself and waits for its watchdog: good as a last level, no
- * replacement for a device that cuts the power from outside. */
+/* fence_qarb asks a node to reset itself and waits for its watchdog. That is a good last level, but
+ * it does not replace a device that cuts the power. */
 static struct finding *check_qarb_alone(const struct cluster_node *n, const struct fencing *x,
 					struct findings *out)
 {

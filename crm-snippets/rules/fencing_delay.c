@@ -1,11 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* priority-fencing-delay gives the node with the important resources a head start.  Where the
- * arbiter prefers another part, the winner's fencing is delayed for nothing: a longer outage.
- *
- * Between parts of equal votes weights and tie_breaker can be brought in line with the priorities:
- * a warning.  A larger part wins whatever runs elsewhere, and where two nodes have the highest
- * priority each delays the fencing of the other: a note, as only the delay itself can be removed.
- */
+/* priority-fencing-delay gives the node with the important resources a head start. If the arbiter
+ * prefers another partition, the winner's fencing is delayed and the outage is longer.
+ * If the partitions have equal votes, weights or tie_breaker can fix this, so it is a warning. In
+ * the other cases only removing the delay helps, so it is a note. */
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/split.h"
 #include "crm-snippets/text.h"
@@ -16,7 +13,7 @@ struct context {
 	struct findings *out;
 };
 
-/* "node1,node2". */
+/* returns: the partition's nodes, such as "node1,node2". */
 static const char *part_text(const struct ranking *r, unsigned part)
 {
 	const char *text = "";
@@ -61,7 +58,7 @@ static void report_split(const struct context *l, const struct split *s, size_t 
 				      "arbiter only one part fences");
 }
 
-/* Do the arbiter and the delay favour different parts of a split into equal ones? */
+/* In this split into equal partitions, do the arbiter and the delay favour different ones? */
 static bool check_even_split(const struct split *s, void *data)
 {
 	const struct context *l = data;
@@ -74,8 +71,8 @@ static bool check_even_split(const struct split *s, void *data)
 	return true;
 }
 
-/* The winner of some split has its fencing delayed, although (favoured) it has a node of the
- * highest priority itself. */
+/* Report a split whose winner is delayed. in: favoured, whether that winner must itself have a node
+ * with the highest priority. */
 static bool check_any_split(const struct context *l, bool favoured)
 {
 	struct split s;

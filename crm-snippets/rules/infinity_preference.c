@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* INFINITY is no preference: nothing outweighs it, and bans on all other nodes leave no place to
- * fail over to. */
+/* No stickiness outweighs a score of INFINITY, and bans on all other nodes prevent a failover. */
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/scores.h"
 #include "crm-snippets/trial.h"

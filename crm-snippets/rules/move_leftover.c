@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* crm_resource --move and --ban (and crm, pcs through it) leave a constraint behind, which stays
- * until somebody clears it, unless it was given a lifetime. */
+/* crm_resource --move and --ban, which crm and pcs also use, leave a constraint behind. Without a
+ * lifetime it applies until somebody clears it. */
 
 #include <crm/common/iso8601.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Who ignores the lack of quorum does not need an arbiter: both halves go on. */
+/* With no-quorum-policy=ignore the arbiter has no effect: both halves of a split continue. */
 #include <strings.h>
 
 #include "crm-snippets/rules/rules.h"

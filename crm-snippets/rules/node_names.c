@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Arbiter, evictions and fence devices use ids and names: CIB and corosync.conf must agree. */
+/* The CIB and corosync.conf must agree on node ids and names, because evictions use both. */
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/text.h"
 
@@ -20,7 +20,7 @@ static void check_nameless(const struct cluster_config *cfg, struct findings *ou
 			      "node), to each node, and corosync-cfgtool -R");
 }
 
-/* in: n, of the CIB: one that has never joined is not there yet, and nothing contradicts. */
+/* in: n, a node of the CIB. A node that is only in corosync.conf may simply not have joined yet. */
 static void check_node(const struct cluster_node *n, struct findings *out)
 {
 	const char *word = text_word(n->name);
@@ -43,7 +43,7 @@ static void check_node(const struct cluster_node *n, struct findings *out)
 				   "Pacemaker takes at its next start; then crm_node --remove %s",
 				   word);
 	}
-	/* Matched by name: no node of the CIB has the id. */
+	/* The node was matched by name, because no node of the CIB has its id. */
 	if (n->corosync_id != 0 && n->corosync_id != n->id) {
 		x = finding_add(out, SEVERITY_ERROR, n->xml_id,
 				"%s is node %u in the CIB and node %u in corosync.conf", n->name,

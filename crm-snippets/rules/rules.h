@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* crm-snippets: the rules of `qarb-crm check`, whose names and titles are in check.c.  Each adds
- * what it finds. */
+/* The rules of "qarb-crm check". Each adds its findings to out. check.c has their ids. */
 #ifndef QARB_CRM_RULES_H
 #define QARB_CRM_RULES_H
 
@@ -23,27 +22,27 @@ void fencing_delay_check(struct cluster_config *cfg, struct findings *out);
 void device_delay_check(struct cluster_config *cfg, struct findings *out);
 void drbd_fence_check(struct cluster_config *cfg, struct findings *out);
 
-/* A rule for one service alone; infinity_check_service(): whether it may run on one node alone. */
+/* Check one service: its scores against the tie-breaker, and whether it can fail over. */
 void tie_breaker_check_service(struct cluster_config *cfg, xmlNode *rsc, struct findings *out);
 void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct findings *out);
-/* Do services share the nodes on purpose: some prefer as the tie-breaker does, others not? */
+/* Are the services spread on purpose, so that some follow the tie-breaker and others do not? */
 bool tie_breaker_is_shared(struct cluster_config *cfg);
-/* A node that a service prefers by INFINITY, or NULL. */
+/* The node that a service prefers with a score of INFINITY, or NULL. */
 const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc);
-/* The stickiness that keeps a service in place if it alone cannot: that of the services that move
- * with it, or of all.  returns: a remedy, or NULL. */
+/* A service may stay in place only if other services are sticky too.
+ * returns: a remedy that names them, or NULL. */
 const char *stickiness_of_others(struct cluster_config *cfg, const xmlNode *service);
 
-/* Has a move or ban of crm_resource, crm or pcs left this? */
+/* Was this constraint left by a move or ban? */
 bool move_leftover_is(const xmlNode *constraint);
-/* Until when it holds; NULL: for ever.  out: over, that has passed. */
+/* returns: the end of its lifetime, or NULL if it has none. out: over, whether it has expired. */
 const char *move_leftover_end(xmlNode *constraint, bool *over);
 
-/* Has DRBD's fence-peer handler added this? */
+/* Was this constraint added by DRBD's fence-peer handler? */
 bool drbd_fence_is(const xmlNode *constraint);
 /* Is it certain that this constraint allows the promotion on a node? */
 bool drbd_fence_allows(xmlNode *constraint, const char *node);
-/* What it allows, as a sentence. */
+/* A sentence that names the nodes that the constraint allows. */
 const char *drbd_fence_text(xmlNode *constraint);
 
 #endif

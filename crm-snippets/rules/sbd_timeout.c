@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* While corosync waits for the device in a new ring, up to sync_timeout, sbd sees no quorum: with a
- * shorter watchdog it resets nodes that were about to get the vote. */
+/* After a membership change, corosync waits up to sync_timeout for the device, and sbd sees no
+ * quorum. With a shorter watchdog timeout, sbd resets nodes that were about to get the vote. */
 #include "crm-snippets/rules/rules.h"
 
-/* Which of its two names counts depends on Pacemaker's version: take the shorter timeout. */
+/* Which of the property's two names applies depends on Pacemaker's version: use the shorter
+ * timeout. */
 static const char *timeout_name(const struct cluster_config *cfg)
 {
 	static const char name[] = "fencing-watchdog-timeout", old[] = "stonith-watchdog-timeout";
@@ -24,15 +25,15 @@ void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 
 	if (cfg->model == NULL || (!armed && fencing_ms == 0))
 		return;
-	/* sbd then goes by the header of its disk, which only `sbd dump` shows. */
+	/* With a disk, sbd takes its timeout from the disk's header, which we cannot read. */
 	if (cfg->sbd_disk)
 		return;
-	/* Pacemaker's own rule: this property is twice the watchdog's timeout. */
+	/* Pacemaker recommends twice the watchdog's timeout for this property. */
 	if (watchdog_ms == 0 && fencing_ms > 0)
 		watchdog_ms = (uint32_t)(fencing_ms / 2);
 	if (watchdog_ms == 0 || watchdog_ms > cfg->sync_timeout_ms)
 		return;
-	/* The CIB shows neither name: the administrator's Pacemaker may be of either kind. */
+	/* The CIB has neither name, so we do not know which one this Pacemaker uses. */
 	if (text == NULL)
 		name = "stonith-watchdog-timeout (fencing-watchdog-timeout since Pacemaker 3.0.2)";
 	x = finding_add(

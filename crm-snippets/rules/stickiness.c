@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* With too little stickiness a service moves when a node returns: a second interruption for one
- * failure.  With too much it stays behind when the promoted role that it serves moves. */
+/* With too little stickiness, a service moves back when a node returns, so one failure interrupts
+ * it twice. With too much, it stays behind when the promoted role that it is colocated with
+ * moves. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,17 +11,17 @@
 #include "crm-snippets/text.h"
 #include "crm-snippets/trial.h"
 
-/* Services that move when a node returns, and what keeps them in their place. */
+/* The services that move when a node returns, and the stickiness that prevents it. */
 struct failback_case {
 	const struct trial_step *step;
 	struct dom_list moved;
-	const char *stickiness; /* NULL: none does */
-	bool everywhere;	/* it must be the default of all resources */
+	const char *stickiness; /* NULL if no value prevents it */
+	bool everywhere;	/* it must be set in rsc_defaults */
 };
 
-/* Take the step once more after a change: the moved services, or all that say nothing else,
- * are as sticky.  in: value, NULL: instead, no service makes room for another one; rounds, as of
- * trial_step().  returns: what happens, to be given to trial_step_free(). */
+/* Repeat the step with this stickiness for the moved services, or for all if c->everywhere is set.
+ * If value is NULL, remove the anti-colocations instead.
+ * in: rounds, as for trial_step(). returns: the result, to be freed with trial_step_free(). */
 static struct trial_step try_change(const struct cluster_config *cfg, const struct failback_case *c,
 				    const char *value, int rounds)
 {
@@ -52,8 +53,8 @@ static struct trial_step try_change(const struct cluster_config *cfg, const stru
 	return now;
 }
 
-/* Does everything that moved stay with this stickiness, and is nothing else interrupted for it?
- * Most values that are too low show that in the plan. */
+/* Does this stickiness keep the moved services in place without interrupting others? Check the
+ * first transition's plan first, because that is fast and rules out most values. */
 static bool prevents_move(const struct cluster_config *cfg, const struct failback_case *c,
 			  const char *value)
 {
@@ -72,7 +73,7 @@ static bool prevents_move(const struct cluster_config *cfg, const struct failbac
 	return good;
 }
 
-/* A service that only makes room for another one is where it should be. */
+/* Ignore a service that moves only because of an anti-colocation: that move is intended. */
 static void drop_yielding_services(const struct cluster_config *cfg, struct failback_case *c)
 {
 	struct trial_step now;
@@ -96,7 +97,7 @@ static void find_remedy(const struct cluster_config *cfg, struct failback_case *
 {
 	static const char *const values[] = { "100", "1000", "10000", "INFINITY" };
 
-	/* What the highest one does not help, none does. */
+	/* If the highest stickiness does not stop the move, no lower one will. */
 	c->everywhere = !prevents_move(cfg, c, "INFINITY");
 	if (c->everywhere && !prevents_move(cfg, c, "INFINITY"))
 		return;
@@ -105,8 +106,8 @@ static void find_remedy(const struct cluster_config *cfg, struct failback_case *
 			c->stickiness = values[i];
 }
 
-/* "a, b and c": the services that moved.  in: back, those to the node that returns; others, the
- * rest, and all of them where they may move on. */
+/* List moved services as "a, b and c". in: back, include those that move to the returning node;
+ * others, include the rest. If the trial is unstable, all count as others. */
 static const char *names_of(const struct cluster_config *cfg, const struct failback_case *c,
 			    bool back, bool others)
 {
@@ -125,7 +126,6 @@ static const char *names_of(const struct cluster_config *cfg, const struct failb
 	return last != NULL ? text_join(names, " and ", last) : "";
 }
 
-/* in: c, with a stickiness. */
 static const char *remedy_text(const struct cluster_config *cfg, const struct failback_case *c)
 {
 	if (c->everywhere)
@@ -181,7 +181,7 @@ static void report_failback(struct cluster_config *cfg, const struct failback_ca
 		finding_set_remedy(x, "%s", remedy_text(cfg, c));
 }
 
-/* Does another rule report it, or is it as somebody wanted it? */
+/* Is the move intended, or reported by another rule? */
 static bool is_explained(struct cluster_config *cfg, xmlNode *service, const char *node,
 			 bool shared)
 {
@@ -241,8 +241,8 @@ void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 	finding_set_remedy(x, "check a part of the cluster; the limit is %s", trial_limit_text());
 }
 
-/* With this stickiness, is a service with the leader after a step, and is the leader interrupted
- * no more than before? */
+/* With this stickiness, does the service end up with the leader, without a new interruption of the
+ * leader? */
 static bool follows_leader(const struct cluster_config *cfg, const struct trial_step *s,
 			   xmlNode *service, const char *leader, int value)
 {
@@ -255,7 +255,7 @@ static bool follows_leader(const struct cluster_config *cfg, const struct trial_
 	return good;
 }
 
-/* Advise the highest power of ten with which it follows, also after each node's return. */
+/* Recommend the highest power of ten with which the service follows, also when a node returns. */
 static void advise_stickiness(const struct cluster_config *cfg, const struct trial_step *s,
 			      xmlNode *service, const char *leader, uint64_t until_ms,
 			      struct finding *x)
@@ -279,7 +279,8 @@ static void advise_stickiness(const struct cluster_config *cfg, const struct tri
 					   value, id, leader, s->node);
 }
 
-/* Stickiness is the cause if a service that stays behind in a takeover follows without any. */
+/* If a service stays behind in a takeover but follows with stickiness 0, stickiness is the
+ * cause. */
 static void check_takeover(const struct cluster_config *cfg, const struct trial_step *s,
 			   uint64_t until_ms, struct dom_list *seen, struct findings *out)
 {

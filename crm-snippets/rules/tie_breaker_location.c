@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* In a split of equal halves the tie-breaker's side lives on: where the service prefers the other
- * side it is stopped there and started again, although nothing was wrong with it. */
+/* In a split into equal halves, the tie-breaker's half wins. A healthy service that prefers the
+ * other half is interrupted. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,14 +11,14 @@
 #include "crm-snippets/trial.h"
 #include "crm-snippets/workload.h"
 
-/* How a service's preferences and the tie-breaker's meet. */
+/* How a service's preferences compare with the tie-breaker's. */
 struct clash {
-	bool follows; /* it prefers some node as the tie-breaker does */
+	bool follows; /* they agree on at least one pair of nodes */
 	const struct cluster_node *liked, *winner;
-	int like_score, winner_score; /* below 0: it may not run there */
+	int like_score, winner_score; /* negative if the service may not run there */
 };
 
-/* Does a service prefer a node to one that the tie-breaker prefers?  Not where ties follow it. */
+/* Does a service prefer a node that loses a tie? Not if a workload agent decides its ties. */
 static bool find_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c)
 {
 	struct score_list list = scores_of(cfg, rsc, cluster_is_promotable(cfg, rsc));
@@ -39,7 +39,7 @@ static bool find_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c
 			if (!cluster_tie_prefers(cfg, &cfg->node[b], &cfg->node[a]) || like == win)
 				continue;
 			c->follows = c->follows || win > like;
-			/* A node where it may not run says more than one that it likes less. */
+			/* Report a ban in preference to a lower score. */
 			if (like < win || (c->liked != NULL && (c->winner_score < 0 || win >= 0)))
 				continue;
 			*c = (struct clash){ c->follows, &cfg->node[a], &cfg->node[b], like, win };
@@ -49,7 +49,7 @@ static bool find_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c
 	return c->liked != NULL;
 }
 
-/* The same, unless `workload: auto` makes ties follow it. */
+/* Like find_clash(), but also not if "workload: auto" decides its ties. */
 static bool find_open_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c)
 {
 	return find_clash(cfg, rsc, c) &&
@@ -98,7 +98,7 @@ void tie_breaker_check_service(struct cluster_config *cfg, xmlNode *rsc, struct 
 	scores_add_ids(cfg, rsc, c.winner_score < 0, x);
 }
 
-/* Advise the command only if its plan passes. */
+/* Recommend "qarb-crm generate" only if it would not refuse. */
 static void advise_generate(struct cluster_config *cfg, const char *id, uint64_t until_ms,
 			    struct finding *x)
 {
@@ -160,7 +160,7 @@ void tie_breaker_location_check(struct cluster_config *cfg, struct findings *out
 	}
 	if (against.count == 0)
 		return;
-	/* Some services are on the tie-breaker's side and some are not, as somebody wanted it. */
+	/* The services are spread over the nodes, probably on purpose. */
 	x = finding_add(out, SEVERITY_INFO, NULL,
 			"the services prefer different nodes: a tie interrupts those that prefer "
 			"another one than tie_breaker does (%zu)",

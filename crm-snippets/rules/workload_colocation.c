@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The workload agent shows where the service runs only as long as it runs there itself, and only as
- * long as its monitor renews the weight. */
+/* A workload agent must run on the same node as its service, and needs a monitor to renew its
+ * weight. */
 #include <strings.h>
 
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/trial.h"
 #include "crm-snippets/workload.h"
 
-/* Does a service run if the cluster starts with its agent switched off? */
+/* Does the service run if the cluster starts with this agent disabled? */
 static bool runs_without(const struct cluster_config *cfg, const char *service, const char *agent)
 {
 	struct trial_step step = { .event = TRIAL_START };
@@ -25,8 +25,8 @@ static bool runs_without(const struct cluster_config *cfg, const char *service, 
 	return runs;
 }
 
-/* A service is to do without its agent, whose failure would be the service's else.
- * returns: has the service been seen to need it? */
+/* A service must not depend on its agent, or a failure of the agent stops the service.
+ * returns: whether it depends on the agent. */
 static bool check_dependent(struct cluster_config *cfg, const struct bond *b, struct findings *out)
 {
 	const struct trial *t = trial_of(cfg);
@@ -49,7 +49,7 @@ static bool check_dependent(struct cluster_config *cfg, const struct bond *b, st
 	return true;
 }
 
-/* By Pacemaker's own default what is colocated by INFINITY moves together when one of it fails. */
+/* By default, a failure of the agent also moves the service that it is colocated with. */
 static void check_critical(const struct cluster_config *cfg, const struct bond *b,
 			   struct findings *out)
 {
@@ -58,7 +58,7 @@ static void check_critical(const struct cluster_config *cfg, const struct bond *
 					     NULL);
 	struct finding *x;
 
-	/* on_missing: somebody wants the service to follow the agent. */
+	/* on_missing=error shows that the service is meant to follow the agent. */
 	if ((critical != NULL && cibvalue_truth(critical) != 1) ||
 	    (missing != NULL && strcasecmp(missing, "error") == 0))
 		return;
@@ -104,7 +104,7 @@ static void check_bond(const struct bond *b, struct findings *out)
 	finding_add_id(x, name);
 }
 
-/* Does it run, and keep reporting the weight? */
+/* The agent must be enabled and have a recurring monitor. */
 static void check_agent(const struct cluster_config *cfg, const struct bond *b,
 			struct findings *out)
 {

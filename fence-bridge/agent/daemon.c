@@ -7,7 +7,7 @@
 
 enum { DAEMON_WAIT_MS = 3000 };
 
-static struct ipc_response daemon_response; /* large */
+static struct ipc_response daemon_response; /* too large for the stack */
 
 static enum rc daemon_fail(enum rc rc, const char *text, char *error, size_t size)
 {
@@ -64,7 +64,7 @@ enum rc daemon_status(struct ipc_status *s, char *error, size_t size)
 
 	if (rc != RC_OK)
 		return rc;
-	/* A status with a remark is an old one, and proves nothing about the present. */
+	/* A status that comes with a warning is stale, and proves nothing about the present. */
 	if (daemon_response.text[0] != 0)
 		return daemon_fail(RC_AGAIN, daemon_response.text, error, size);
 	*s = daemon_response.status;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * fence_qarb: a fence agent that orders a node through the quorum disks to end itself, and waits
+ * fence_qarb: a fence agent that orders a node, through the arbiters, to fence itself, and waits
  * until the node is certainly dead (verdict.h). The local qarbd writes the order and reads the
- * disks, because only one process may write a slot.
+ * arbiters, because only one process may write a slot.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -21,7 +21,7 @@ enum { AGENT_SUCCEEDED = 0, AGENT_FAILED = 1, AGENT_IS_OFF = 2 };
 
 enum { AGENT_POLL_MS = 200, AGENT_ERROR_SIZE = 256 };
 
-static struct ipc_status agent_status; /* large */
+static struct ipc_status agent_status; /* too large for the stack */
 
 /* Pacemaker logs standard error, and shows it as the reason for a failed fencing. */
 #define agent_log(...) (void)command_refuse(AGENT_FAILED, __VA_ARGS__)
@@ -54,7 +54,7 @@ static uint32_t agent_find(const struct ipc_status *s, const char *plug)
 	return 0;
 }
 
-/* out: node_id, of the parameter plug, from a fresh status. */
+/* Read the status. out: node_id, the node that the parameter "plug" names. */
 static bool agent_target(const struct agent_options *o, uint32_t *node_id)
 {
 	if (o->plug[0] == 0) {
@@ -71,7 +71,7 @@ static bool agent_target(const struct agent_options *o, uint32_t *node_id)
 
 /* ---- off and reboot ---- */
 
-/* Could a success ever be proven for this node? */
+/* Could the death of this node ever be proven? */
 static bool agent_can_fence(const struct agent_options *o, enum verdict v,
 			    const struct verdict_evidence *f)
 {
@@ -100,13 +100,13 @@ struct agent_fencing {
 	const struct agent_options *options;
 	uint32_t node_id;
 	struct verdict_memory memory;
-	uint64_t poisoned; /* the incarnation that was ordered to end */
+	uint64_t poisoned; /* the incarnation that has been poisoned */
 	uint64_t end_ms;
 	enum verdict last;
-	char trouble[AGENT_ERROR_SIZE]; /* why the last status or order failed; empty: it did not */
+	char trouble[AGENT_ERROR_SIZE]; /* why the last request failed, or empty */
 };
 
-/* Order the present incarnation to end, each one once. A restarted daemon needs a new order. */
+/* Poison each incarnation once. A restarted daemon needs a new order. */
 static void agent_poison(struct agent_fencing *h)
 {
 	uint64_t incarnation = verdict_poison_target(&h->memory, agent_status.arb.now_ms);
@@ -120,7 +120,7 @@ static void agent_poison(struct agent_fencing *h)
 		agent_log("%s: ordered to end itself", h->options->plug);
 }
 
-/* returns: whether the fencing is over, with the exit code. */
+/* returns: whether the fencing has succeeded or failed. out: code, the exit code in that case. */
 static bool agent_is_finished(struct agent_fencing *h, enum verdict v, int *code)
 {
 	const struct agent_options *o = h->options;
@@ -161,7 +161,7 @@ static int agent_fence(const struct agent_options *o)
 	if (!agent_can_fence(o, v, &f))
 		return AGENT_FAILED;
 	while (!agent_is_finished(&h, v, &code)) {
-		/* Repeat an order that failed. A failed status is no reason to stop. */
+		/* Retry an order that failed, and keep going if a status request fails. */
 		h.trouble[0] = 0;
 		agent_poison(&h);
 		if (clock_now_ms() >= h.end_ms)
@@ -177,7 +177,7 @@ static int agent_fence(const struct agent_options *o)
 	return code;
 }
 
-/* ---- the others ---- */
+/* ---- the other actions ---- */
 
 static int agent_power_status(const struct agent_options *o)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* fence agent: its description, as FenceAgentAPI wants it. */
+/* The fence agent's metadata, in the format of FenceAgentAPI. */
 #ifndef QARB_FENCE_BRIDGE_AGENT_METADATA_H
 #define QARB_FENCE_BRIDGE_AGENT_METADATA_H
 

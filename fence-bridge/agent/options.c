@@ -39,7 +39,7 @@ static enum rc options_seconds(const char *name, const char *value, uint32_t lea
 	return RC_BADVALUE;
 }
 
-/* The same texts as in other fence agents. */
+/* The same words as in other fence agents. */
 static bool options_true(const char *value)
 {
 	static const char *const words[] = { "1", "yes", "on", "true" };
@@ -109,7 +109,7 @@ enum rc options_line(struct agent_options *o, const char *line, char *error, siz
 		return RC_SYNTAX;
 	}
 	if (n >= sizeof(name))
-		return RC_OK; /* none of ours */
+		return RC_OK; /* longer than any of our names */
 	memcpy(name, line, n);
 	name[n] = 0;
 	return options_set(o, name, sign + 1, error, size);

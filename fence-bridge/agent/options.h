@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* fence agent: the parameters. Pure. */
+/* The fence agent's parameters. No I/O. */
 #ifndef QARB_FENCE_BRIDGE_AGENT_OPTIONS_H
 #define QARB_FENCE_BRIDGE_AGENT_OPTIONS_H
 
@@ -12,7 +12,7 @@
 #include <stdint.h>
 
 enum agent_action {
-	AGENT_REBOOT = 0, /* without arguments */
+	AGENT_REBOOT = 0, /* the default */
 	AGENT_OFF,
 	AGENT_ON,
 	AGENT_STATUS,
@@ -33,11 +33,12 @@ struct agent_options {
 
 void options_init(struct agent_options *o);
 
-/* Read a line `name=value` of standard input. Parameters of other agents are ignored. out: error,
- * one line, on anything but RC_OK. returns: RC_OK | RC_SYNTAX: no such line | RC_BADVALUE. */
+/* Set a parameter. Unknown names are ignored. out: error, one line, on failure.
+ * returns: RC_OK | RC_BADVALUE. */
 RC_MUST_CHECK enum rc options_set(struct agent_options *o, const char *name, const char *value,
 				  char *error, size_t size);
-/* in: line, without its end; blank lines and comments are nothing. */
+/* Parse a "name=value" line of standard input, without its newline. Blank lines and comments are
+ * ignored. returns: RC_SYNTAX, or the result of options_set(). */
 RC_MUST_CHECK enum rc options_line(struct agent_options *o, const char *line, char *error,
 				   size_t size);
 

@@ -3,17 +3,17 @@
 
 #include <string.h>
 
-/* A daemon that runs with corosync shows it within one or two heartbeats. After this time it
- * counts as one without corosync, and may be ordered to end. */
+/* A daemon that is connected to corosync shows that within two heartbeats. After this time we
+ * assume that it has no corosync, and may poison it. */
 enum { VERDICT_UNCONNECTED_MS = 10000 };
 
-/* Clocks of two nodes differ by at most 1 % each way (doc/protocol.md section 1). */
+/* Each node's clock may be off by up to 1 % (doc/protocol.md#terms). */
 static uint64_t verdict_add_drift(uint64_t ms)
 {
 	return ms + (ms * 21 + 999) / 1000;
 }
 
-/* Count silence only up to the last complete read. What this node has not read proves nothing. */
+/* Count silence only up to the last complete read, because the node may have written since. */
 static uint64_t verdict_proven_ms(const struct arb_status *s, const struct disk_status *d,
 				  const struct peer_status *p)
 {
@@ -22,7 +22,7 @@ static uint64_t verdict_proven_ms(const struct arb_status *s, const struct disk_
 	return p->silent_ms - d->beat_age_ms;
 }
 
-/* returns: the silence that more than half of the disks prove. */
+/* returns: the longest silence that more than half of the arbiters prove. */
 static uint64_t verdict_majority_ms(const uint64_t *proven_ms, uint32_t count)
 {
 	uint64_t best = 0;
@@ -39,16 +39,16 @@ static uint64_t verdict_majority_ms(const uint64_t *proven_ms, uint32_t count)
 }
 
 struct verdict_sum {
-	uint32_t disks; /* configured */
-	uint32_t seen;	/* that show the node's slot */
+	uint32_t disks; /* configured arbiters */
+	uint32_t seen;	/* arbiters that show the node's slot */
 	uint32_t live;
 	uint32_t left;
 	uint32_t never;
-	uint32_t counted; /* whose slot is, or may be, of the incarnation that is to end */
+	uint32_t counted; /* arbiters whose slot may belong to the target instance */
 	uint64_t proven_ms[ARBITERS_MAX];
 };
 
-/* returns: the slot of the node on one disk; NULL: it cannot be read there. */
+/* returns: the node's slot on one arbiter; NULL if it cannot be read there. */
 static const struct peer_status *verdict_slot(const struct arb_status *s, uint32_t disk,
 					      uint32_t node_id)
 {
@@ -61,8 +61,8 @@ static const struct peer_status *verdict_slot(const struct arb_status *s, uint32
 	return p != NULL && p->silent_ms != UINT64_MAX ? p : NULL;
 }
 
-/* Is the slot of the life that is to end? A daemon can survive its corosync, and meets one only
- * after its start. */
+/* Does the slot belong to the target instance? A daemon can outlive its corosync, and is not yet
+ * connected to one when it starts. */
 static bool verdict_is_target(const struct verdict_memory *m, const struct peer_status *p)
 {
 	bool other_host = m->instance.host_life != 0 && p->host_life != 0 &&
@@ -73,8 +73,8 @@ static bool verdict_is_target(const struct verdict_memory *m, const struct peer_
 	return m->instance.host_life != 0 && p->host_life == m->instance.host_life;
 }
 
-/* Is it a later life? A restart of qarbd alone is none. If the new qarbd has not met its corosync
- * yet, nobody knows. */
+/* Does the slot belong to a later instance? A restart of qarbd alone does not count, and neither
+ * does a qarbd that has not yet connected to corosync. */
 static bool verdict_is_later(const struct verdict_memory *m, uint32_t disk,
 			     const struct peer_status *p)
 {
@@ -83,7 +83,7 @@ static bool verdict_is_later(const struct verdict_memory *m, uint32_t disk,
 	       (p->state == SLOT_STARTING || p->state == SLOT_RUNNING);
 }
 
-/* Does this slot change, and may it be of the life that is to end? */
+/* Is this slot changing, and may it belong to the target instance? */
 static bool verdict_is_active(const struct verdict_memory *m, const struct peer_status *p)
 {
 	return p->at_work && (!m->at_work || verdict_is_target(m, p) ||
@@ -96,8 +96,8 @@ static void verdict_set_target(struct verdict_memory *m, const struct peer_statu
 	bool known = m->at_work && m->instance.host_life != 0;
 	bool other = p->incarnation != m->instance.incarnation;
 
-	/* Each disk must show this itself, because a disk may still have the slot of an older
-	 * daemon or an older corosync. */
+	/* Each arbiter must show the new target itself, because an arbiter may still have the slot
+	 * of an older daemon or an older corosync. */
 	if (other || p->host_life != m->instance.host_life)
 		m->seen_on = 0;
 	if (other)
@@ -109,8 +109,7 @@ static void verdict_set_target(struct verdict_memory *m, const struct peer_statu
 	m->at_work = p->at_work;
 }
 
-/* Find the life that is to end: the one that was seen at work. If none was, it is the one whose
- * slot changed last. */
+/* Find the target instance: the one whose slot is changing, or else the one that changed last. */
 static void verdict_find_target(const struct arb_status *s, uint32_t node_id,
 				struct verdict_memory *m)
 {
@@ -144,8 +143,9 @@ static void verdict_add(struct verdict_sum *sum, const struct peer_status *p,
 	sum->seen++;
 	sum->never += p->state == SLOT_NEVER;
 	sum->live += p->at_work;
-	/* The slot of an older daemon only shows how long it has been silent. A daemon that
-	 * restarted in the same life may have died before it was seen at work. */
+	/* The slot of an older daemon only shows how long that daemon has been silent. But count a
+	 * daemon that restarted with the same corosync: it may have died before its slot
+	 * changed. */
 	if (p->state == SLOT_NEVER || (m->at_work && p->incarnation != m->instance.incarnation &&
 				       !(p->state == SLOT_STARTING && verdict_is_target(m, p))))
 		return;
@@ -167,8 +167,8 @@ static enum verdict verdict_of(const struct verdict_sum *sum,
 		return VERDICT_NEVER;
 	if (sum->left > 0)
 		return VERDICT_LEFT;
-	/* A node that was seen at work, has left the ring and is silent is dead. That holds even
-	 * if its next life has joined and reaches no disk. */
+	/* A node is dead if it was active, left the membership, and then stayed silent. This holds
+	 * even if its next instance has joined without reaching an arbiter. */
 	if ((!member || (m->at_work && m->was_out)) && evidence->watchdog_armed &&
 	    evidence->watchdog_ms > 0 &&
 	    evidence->silent_ms >= verdict_add_drift(evidence->watchdog_ms))
