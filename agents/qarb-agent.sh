@@ -1,8 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# What the agents of ocf:qarb have in common. Each agent sources this file. They need only Pacemaker's own
-# tools, so they answer meta-data on every node.
+# Functions that the ocf:qarb agents share. The agents need only Pacemaker's own
+# tools, so they can print their metadata on every node.
 # Pacemaker logs what an agent writes to standard error.
 # shellcheck disable=SC2034
 
@@ -15,7 +15,7 @@ OCF_ERR_INSTALLED=5
 OCF_ERR_CONFIGURED=6
 OCF_NOT_RUNNING=7
 
-# Of qarbctl.
+# Exit codes of qarbctl.
 QARBCTL_FAILED=1
 QARBCTL_NOT_RUNNING=3
 QARBCTL_NOT_PERMITTED=5
@@ -30,9 +30,9 @@ QARBCTL_NOT_PERMITTED=5
 agent_name=${0##*/}
 agent_state=$HA_RSCTMP/qarb-$agent_name-$OCF_RESOURCE_INSTANCE
 
-agent_say() { printf '%s\n' "$*" >&2; }
+agent_log() { printf '%s\n' "$*" >&2; }
 
-# agent_fail CODE TEXT...: ends the agent, with the reason that crm_mon shows.
+# agent_fail CODE TEXT...: exits, with a reason that crm_mon shows.
 agent_fail()
 {
 	agent_code=$1
@@ -41,7 +41,7 @@ agent_fail()
 	exit "$agent_code"
 }
 
-# agent_is_number TEXT LEAST MOST. A number that begins with 0 is refused: the shell would read it as octal.
+# agent_is_number TEXT MIN MAX. A number that begins with 0 is refused: the shell would read it as octal.
 agent_is_number()
 {
 	case $1 in
@@ -50,10 +50,10 @@ agent_is_number()
 	[ "$1" -ge "$2" ] && [ "$1" -le "$3" ]
 }
 
-# Asks the daemon, with a limit: if it hangs, the action must not time out.
-agent_ask() { timeout -k 1 "${agent_patience:-8}" "$OCF_RESKEY_qarbctl" "$@"; }
+# Runs qarbctl with a time limit, so that a hung daemon does not make the action time out.
+agent_qarbctl() { timeout -k 1 "${agent_timeout:-8}" "$OCF_RESKEY_qarbctl" "$@"; }
 
-# Can qarbd run here? On a remote node and in a bundle it cannot.
+# Can qarbd run here? It cannot on a remote node or in a bundle.
 agent_has_qarb() { [ -x "$OCF_RESKEY_qarbctl" ] && [ -r "$QARB_COROSYNC_CONF" ]; }
 
 # Hundredths of a second since the machine started. Setting the clock does not change it.
@@ -63,7 +63,7 @@ agent_uptime()
 	echo "${agent_up%.*}${agent_up#*.}"
 }
 
-# Writes a new file and renames it, so a reader finds the old or the new text, never half of one.
+# Writes a new file and renames it, so a reader finds either the old or the new content.
 agent_put_state()
 {
 	[ -d "$HA_RSCTMP" ] || mkdir -p "$HA_RSCTMP" || return 1

@@ -43,7 +43,7 @@ char *apply_patch(xmlNode *old, xmlNode *next)
 	if (rc == CRM_EX_ERROR && text != NULL && text[0] != 0)
 		return text;
 	if (rc == CRM_EX_OK || rc == CRM_EX_ERROR)
-		crm_end(COMMAND_FAILED, "crm_diff does not show the difference of the two CIBs");
+		crm_end(COMMAND_FAILED, "crm_diff did not print a patch");
 	runner_fail(command[0], rc);
 }
 
@@ -69,8 +69,8 @@ static bool run_tool(const char *const command[], unsigned int flags, const char
 	free(output);
 	if (rc != 0 && rc != CRM_EX_OLD)
 		crm_end(runner_exit(rc), "%s (%s %s): %s", what, command[0], runner_text(rc),
-			flags != 0 && runner_unsure(rc) ? "whether the CIB has the change is not "
-							  "known; a second run shows it"
+			flags != 0 && runner_unsure(rc) ? "the change may have been applied; run "
+							  "the command again to find out"
 							: "nothing was changed");
 	return rc == 0;
 }
@@ -97,10 +97,10 @@ static bool try_in_shadow(const char *const patch[])
 	char *before, *after, *rest;
 	bool taken;
 
-	(void)run_tool(create, 0, "no shadow CIB could be made");
+	(void)run_tool(create, 0, "cannot create a shadow CIB");
 	(void)setenv("CIB_shadow", "qarb", 1);
 	before = verify_shadow();
-	taken = run_tool(patch, 0, "the shadow CIB does not take the change");
+	taken = run_tool(patch, 0, "cannot apply the change to the shadow CIB");
 	rest = after = verify_shadow();
 	/* crm_verify may already complain about this cluster. Reject only new complaints. */
 	for (const char *line; taken && (line = strsep(&rest, "\n")) != NULL;) {
@@ -130,7 +130,7 @@ bool apply_plan(const char *path, xmlNode *old, xmlNode *next)
 	if (path != NULL)
 		(void)setenv("CIB_file", path, 1);
 	taken = try_in_shadow(patch) &&
-		run_tool(patch, RUNNER_CHANGES, "the CIB does not take the change");
+		run_tool(patch, RUNNER_CHANGES, "cannot apply the change to the CIB");
 	if (taken)
 		(void)printf("applied\n");
 	/* crm_simulate also reads this variable, and runs again if the plan is retried. */

@@ -11,18 +11,17 @@
 
 static const char check_help[] =
 	"Usage: qarb-crm check [OPTION]... [RULE]...\n"
-	"Look for contradictions between a cluster's CIB and its arbitration; RULE: only these.\n"
+	"Find conflicts between the CIB and the quorum arbiter, with all rules or the named ones.\n"
 	"\n"
-	"  --cib=FILE        a CIB in a file instead of the live one\n"
+	"  --cib=FILE        read this CIB instead of the live one\n"
 	"  --config=FILE     corosync.conf (default /etc/corosync/corosync.conf)\n"
 	"  --sbd=FILE        sbd's configuration (default /etc/default/sbd, /etc/sysconfig/sbd)\n"
 	"  --output-as=FORM  text (default), xml or json\n"
 	"  --list            print the rules and exit\n"
 	"  -h, --help        print this and exit\n"
 	"\n"
-	"Exit status: 0 nothing above a note, 6 warnings, 7 errors; 1 failed, 2 usage, 3 cluster "
-	"not\n"
-	"running, 5 not permitted.\n";
+	"Exit status: 0 no warnings or errors, 6 warnings, 7 errors; 1 failed, 2 usage,\n"
+	"3 cluster not running, 5 not permitted.\n";
 
 static const struct rule {
 	const char *id;
@@ -30,29 +29,27 @@ static const struct rule {
 	const char *title;
 	void (*check)(struct cluster_config *cfg, struct findings *out);
 } check_rules[] = {
-	{ "stonith-disabled", SEVERITY_ERROR, "fencing is switched off", stonith_disabled_check },
+	{ "stonith-disabled", SEVERITY_ERROR, "fencing is disabled", stonith_disabled_check },
 	{ "no-quorum-ignore", SEVERITY_ERROR, "no-quorum-policy=ignore", no_quorum_ignore_check },
 	{ "node-unfenced", SEVERITY_ERROR, "a node without a fencing device", node_unfenced_check },
 	{ "fence-qarb-alone", SEVERITY_WARNING, "fence_qarb is a node's only fencing",
 	  fence_qarb_alone_check },
-	{ "sbd-timeout", SEVERITY_ERROR, "sync_timeout not below sbd's watchdog",
+	{ "sbd-timeout", SEVERITY_ERROR, "sbd's watchdog timeout is not longer than sync_timeout",
 	  sbd_timeout_check },
-	{ "node-names", SEVERITY_ERROR, "node names of CIB and corosync.conf differ",
+	{ "node-names", SEVERITY_ERROR, "node names differ between the CIB and corosync.conf",
 	  node_names_check },
-	{ "tie-breaker-location", SEVERITY_WARNING,
-	  "location scores against the direction of tie_breaker", tie_breaker_location_check },
-	{ "stickiness-failback", SEVERITY_WARNING,
-	  "failback that nobody asked for: services move when a node returns",
+	{ "tie-breaker-location", SEVERITY_WARNING, "location scores contradict tie_breaker",
+	  tie_breaker_location_check },
+	{ "stickiness-failback", SEVERITY_WARNING, "services move back when a node returns",
 	  stickiness_failback_check },
 	{ "stickiness-separates", SEVERITY_WARNING,
 	  "stickiness keeps a service from following a promoted role", stickiness_separates_check },
-	{ "infinity-preference", SEVERITY_ERROR, "INFINITY preferences that defeat failover",
-	  infinity_preference_check },
+	{ "infinity-preference", SEVERITY_ERROR,
+	  "scores of INFINITY prevent a failover or force a failback", infinity_preference_check },
 	{ "move-leftover", SEVERITY_WARNING, "location constraints left behind by a move",
 	  move_leftover_check },
 	{ "workload-colocation", SEVERITY_ERROR,
-	  "workload agent that does not follow its service, or that its service needs",
-	  workload_colocation_check },
+	  "a workload agent is not bound to its service correctly", workload_colocation_check },
 	{ "fencing-delay", SEVERITY_WARNING,
 	  "priority-fencing-delay contradicts the arbiter's ranking", fencing_delay_check },
 	{ "device-delay", SEVERITY_WARNING, "a fence device's delay only makes failovers longer",
@@ -119,7 +116,8 @@ int check_main(int argc, char **argv)
 	crm_open(&in, true, &cfg);
 	read_sbd(&cfg, sbd);
 	if (cfg.corosync == NULL)
-		crm_message("no corosync.conf: rules about tie_breaker and node names are silent");
+		crm_message("corosync.conf not found: skipping the rules about tie_breaker and "
+			    "node names");
 	for (size_t i = 0; i < CHECK_RULES; i++) {
 		all.rule = check_rules[i].id;
 		if (argc == 0 || text_is_in(all.rule, (const char *const *)argv))

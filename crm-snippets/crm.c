@@ -54,8 +54,8 @@ static xmlDoc *read_live(void)
 		crm_end(COMMAND_NOT_RUNNING, "the cluster is not running on this node; --cib FILE "
 					     "reads a CIB from a file");
 	if (rc == CRM_EX_INSUFFICIENT_PRIV)
-		crm_end(COMMAND_NOT_PERMITTED,
-			"not permitted to read the CIB: be root or in the group haclient");
+		crm_end(COMMAND_NOT_PERMITTED, "not permitted to read the CIB: run as root or as a "
+					       "member of the group haclient");
 	if (rc != 0)
 		runner_fail("cibadmin --query", rc);
 	return doc;
@@ -117,7 +117,7 @@ static const struct config_items *read_config(const char *path)
 static void check_names(const struct cluster_config *cfg)
 {
 	static const char *const keys[] = { "id", "uname", "rsc", "node" };
-	static const char rule[] = "a name must not begin with \"-\" or have control characters";
+	static const char rule[] = "a name must not begin with \"-\" or contain control characters";
 
 	for (xmlNode *x = cfg->configuration; x != NULL; x = cibxml_walk(cfg->configuration, x)) {
 		for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {

@@ -22,16 +22,14 @@ enum {
 
 static const char failback_help[] =
 	"Usage: qarb-crm failback RESOURCE [OPTION]...\n"
-	"Move a resource because you say so: show what would happen, check the target, move, "
-	"wait.\n"
+	"Show what moving a resource would do, check the target node, move it and wait.\n"
 	"\n"
 	"  --to=NODE         the target (default: the node that its location scores prefer)\n"
-	"  --dry-run         show and check, and change nothing\n"
-	"  --force           do it in spite of warnings; errors stay refusals\n"
-	"  --timeout=SEC     give up waiting after so long (default 300); the constraint that "
-	"moves\n"
-	"                    the resource ends then by itself, whatever becomes of this program\n"
-	"  --cib=FILE        a CIB in a file instead of the live one, with --dry-run alone\n"
+	"  --dry-run         only show the plan and check the target\n"
+	"  --force           move despite warnings (but not despite errors)\n"
+	"  --timeout=SEC     how long to wait (default 300); the constraint that moves the\n"
+	"                    resource expires after this time, even if qarb-crm is killed\n"
+	"  --cib=FILE        read this CIB instead of the live one (requires --dry-run)\n"
 	"  --config=FILE     corosync.conf (default /etc/corosync/corosync.conf)\n"
 	"  -h, --help        print this and exit\n"
 	"\n"
@@ -51,13 +49,13 @@ static void find_resource(struct failback *b)
 		crm_end(COMMAND_FAILED, "%s is %s: bundles cannot be moved", b->rsc,
 			cibxml_is(parent, "bundle") ? "in a bundle" : "a bundle");
 	if (!cibxml_is(parent, "resources"))
-		crm_end(COMMAND_FAILED, "%s is part of %s: name that instead", b->rsc,
+		crm_end(COMMAND_FAILED, "%s is part of %s: move that resource instead", b->rsc,
 			cibxml_id(parent));
 	b->promotable = cluster_is_promotable(b->cfg, b->xml);
 	if (b->promotable && !schema_has_promoted(b->cfg->cib))
 		crm_end(COMMAND_UNSAFE,
 			"refused: the CIB's schema %s has no role Promoted, which crm_resource "
-			"moves: cibadmin --upgrade --force gives it a newer one",
+			"needs; upgrade it with cibadmin --upgrade --force",
 			schema_name(b->cfg->cib));
 	if (!b->promotable && !cibxml_is(b->xml, "primitive") && !cibxml_is(b->xml, "group"))
 		crm_end(COMMAND_FAILED, "%s runs on several nodes: there is nothing to move",
@@ -86,7 +84,7 @@ static void find_target(struct failback *b)
 		best = score > best ? score : best;
 	}
 	if (b->to == NULL)
-		crm_end(COMMAND_FAILED, "the scores of %s prefer no node: name one by --to",
+		crm_end(COMMAND_FAILED, "the scores of %s prefer no node: specify one with --to",
 			b->rsc);
 }
 
@@ -101,7 +99,7 @@ static int report_objections(const struct findings *all, bool force)
 		return COMMAND_UNSAFE;
 	if (all->count == 0 || force)
 		return COMMAND_DONE;
-	crm_message("refused because of the warnings; --force does it all the same");
+	crm_message("refused because of the warnings; use --force to move anyway");
 	return COMMAND_UNSAFE;
 }
 
@@ -117,7 +115,8 @@ struct failback_watch {
 /* returns: whether the whole resource is on the target and the rest of the plan is done. */
 static bool watch_once(const struct failback *b, struct failback_watch *w)
 {
-	struct failback_place p = { .node = "", .text = "crm_mon does not show the cluster" };
+	struct failback_place p = { .node = "",
+				    .text = "cannot get the cluster's status from crm_mon" };
 	uint64_t at_ms = clock_now_ms();
 	int rc;
 	xmlDoc *doc = failback_read_status(NULL, RUNNER_RETURNS, &rc);
@@ -165,18 +164,17 @@ static void report_end(const struct failback *b, const struct failback_step *pen
 	const char *line = "no constraint is left";
 
 	if (cleared != COMMAND_DONE)
-		line = text_make("the constraint may be left: it ends by itself within %" PRIu64
-				 " s; %s "
-				 "removes it",
+		line = text_make("the constraint may still exist: it expires within %" PRIu64
+				 " s; %s removes it",
 				 b->timeout_s, failback_clear_command(b->rsc, b->to));
 	else if (code == COMMAND_DONE || runner_stopped())
 		line = "the constraint was removed";
 	if (why != NULL && pending != NULL)
-		crm_message("%s: %s runs on %s, but this was not yet done: %s %s on %s; %s", why,
+		crm_message("%s: %s runs on %s, but this step is unfinished: %s %s on %s; %s", why,
 			    b->rsc, b->to, pending->op, cibxml_id(pending->primitive),
 			    pending->node, line);
 	else if (why != NULL)
-		crm_message("%s: %s was not yet on %s; %s", why, b->rsc, b->to, line);
+		crm_message("%s: %s has not reached %s; %s", why, b->rsc, b->to, line);
 	else if (cleared != COMMAND_DONE)
 		crm_message("%s", line);
 }
@@ -225,11 +223,11 @@ static int failback_run(struct failback *b, bool dry_run, bool force)
 	find_target(b);
 	doc = failback_read_status(b->cib, 0, &code);
 	if (doc == NULL)
-		crm_end(runner_exit(code), "crm_mon does not show the cluster");
+		crm_end(runner_exit(code), "cannot get the cluster's status from crm_mon");
 	p = failback_place(b, xmlDocGetRootElement(doc));
 	(void)printf("%s: %s\n", b->rsc, p.text);
 	if (p.settled && cluster_same_name(p.node, b->to)) {
-		(void)printf("%s is on %s already: nothing to do\n", b->rsc, b->to);
+		(void)printf("%s is already on %s: nothing to do\n", b->rsc, b->to);
 	} else {
 		failback_check(b, xmlDocGetRootElement(doc), &all);
 		failback_simulate(b, &plan, &all);
@@ -269,8 +267,7 @@ int failback_main(int argc, char **argv)
 	if (code != COMMAND_GO_ON)
 		return code;
 	if (in.cib != NULL && !dry_run)
-		return command_refuse(COMMAND_USAGE, "--cib: a CIB in a file can only be tried, "
-						     "with --dry-run");
+		return command_refuse(COMMAND_USAGE, "--cib requires --dry-run");
 	b.rsc = argv[0];
 	b.cib = in.cib;
 	b.cfg = &cfg;

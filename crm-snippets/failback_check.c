@@ -15,12 +15,12 @@ static void check_node(const struct failback *b, xmlNode *shown, struct findings
 	while (x != NULL && !cluster_same_name(cibxml_attribute(x, "name"), b->to))
 		x = cibxml_next(x);
 	if (!cibxml_has(dom_find(shown, "current_dc"), "with_quorum", "true"))
-		finding_add(all, SEVERITY_ERROR, NULL, "the cluster has no quorum here");
+		finding_add(all, SEVERITY_ERROR, NULL, "this partition has no quorum");
 	if (!cibxml_has(x, "online", "true") || cibxml_has(x, "unclean", "true") ||
 	    cibxml_has(x, "pending", "true"))
 		finding_add(all, SEVERITY_ERROR, NULL, "%s is not online", b->to);
 	else if (cibxml_has(x, "shutdown", "true"))
-		finding_add(all, SEVERITY_ERROR, NULL, "%s is being shut down", b->to);
+		finding_add(all, SEVERITY_ERROR, NULL, "%s is shutting down", b->to);
 	if (cibxml_has(x, "standby", "true") || cibxml_has(x, "standby_onfail", "true"))
 		finding_add(all, SEVERITY_ERROR, NULL, "%s is in standby", b->to);
 	if (cibxml_has(x, "maintenance", "true"))
@@ -90,7 +90,8 @@ static void check_vote(const struct failback *b, const char *vote, struct findin
 			    "%s is not available on the arbiters, see qarbctl status", b->to);
 	else if (available < 0)
 		finding_add(all, SEVERITY_WARNING, NULL,
-			    "qarbd here does not report whether %s reaches the arbiters", b->to);
+			    "the local qarbd does not report whether %s reaches the arbiters",
+			    b->to);
 }
 
 /* Check the target's health, fail counts, promotion score and vote. */
@@ -121,8 +122,8 @@ static void check_attributes(const struct failback *b, struct findings *all)
 				    b->to, value, name);
 		if (text_starts_with(name, "fail-count-") && score != 0 && is_own(b, name + 11))
 			finding_add(all, SEVERITY_WARNING, NULL,
-				    "%.*s has failed on %s before (fail count %s); "
-				    "crm_resource --cleanup forgets it",
+				    "%.*s has failed on %s before (fail count %s); crm_resource "
+				    "--cleanup resets the count",
 				    (int)strcspn(name + 11, ":#"), name + 11, b->to, value);
 		if (!b->promotable || !text_starts_with(name, "master-") || !is_own(b, name + 7))
 			continue;
@@ -152,7 +153,7 @@ static void check_leftover(const struct failback *b, xmlNode *constraint, struct
 
 	if (end == NULL)
 		finding_add(all, SEVERITY_ERROR, NULL,
-			    "an earlier move or ban has left %s; %s removes it", id,
+			    "an earlier move or ban has left the constraint %s; %s removes it", id,
 			    failback_clear_command(b->rsc, NULL));
 	else if (!over && text_starts_with(id, "cli-ban-") && target)
 		finding_add(all, SEVERITY_ERROR, NULL,
@@ -160,8 +161,8 @@ static void check_leftover(const struct failback *b, xmlNode *constraint, struct
 			    end, failback_clear_command(b->rsc, b->to));
 	else if (!over && text_starts_with(id, "cli-prefer-") && node != NULL && !target)
 		finding_add(all, SEVERITY_WARNING, NULL,
-			    "an earlier move keeps %s on %s until %s, which this one ends", b->rsc,
-			    node, end);
+			    "an earlier move keeps %s on %s until %s; this move would cancel it",
+			    b->rsc, node, end);
 }
 
 static void check_managed(const struct failback *b, xmlNode *shown, struct findings *all)
@@ -171,8 +172,8 @@ static void check_managed(const struct failback *b, xmlNode *shown, struct findi
 	const xmlNode *first = dom_find(b->xml, "primitive");
 
 	if (failback_is_off(b, first))
-		finding_add(all, SEVERITY_ERROR, NULL, "%s is switched off (target-role is %s)",
-			    b->rsc, cluster_meta(b->cfg, first, "target-role", NULL));
+		finding_add(all, SEVERITY_ERROR, NULL, "%s is disabled (target-role is %s)", b->rsc,
+			    cluster_meta(b->cfg, first, "target-role", NULL));
 	if (cibxml_has(dom_find(shown, "cluster_options"), "maintenance-mode", "true"))
 		finding_add(all, SEVERITY_ERROR, NULL, "the cluster is in maintenance");
 	else if (cibvalue_truth(managed) == 0 || cibvalue_truth(maintenance) == 1)

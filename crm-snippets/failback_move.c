@@ -33,8 +33,8 @@ static int run_tool(const struct failback *b, const char *cib, const char *what,
 
 	if (rc == CRM_EX_MULTIPLE)
 		crm_end(COMMAND_UNSAFE,
-			"refused: %s runs on several nodes, and crm_resource moves it only from "
-			"one",
+			"refused: %s runs on several nodes, but crm_resource can only move it from "
+			"a single node",
 			b->rsc);
 	if (rc > 0)
 		runner_complain(output);
@@ -162,8 +162,8 @@ void failback_simulate(const struct failback *b, struct failback_plan *plan, str
 	if (!cluster_same_name(p.node, b->to)) {
 		report_drbd_constraints(b, cib, all);
 		finding_add(all, SEVERITY_ERROR, NULL,
-			    "Pacemaker would not put %s there: constraints, bans or "
-			    "failures forbid it (%s)",
+			    "Pacemaker would not run %s on the target: constraints, bans or "
+			    "failures prevent it (%s)",
 			    b->rsc, p.text);
 	}
 	if (finding_count(all, SEVERITY_ERROR) != 0)
@@ -173,7 +173,7 @@ void failback_simulate(const struct failback *b, struct failback_plan *plan, str
 	p = simulate_next(b, cib, NULL);
 	if (p.node[0] != 0 && !cluster_same_name(p.node, b->to))
 		finding_add(all, SEVERITY_WARNING, NULL,
-			    "%s would go to %s again as soon as the move is over: its "
-			    "stickiness is not above the difference of its scores",
+			    "%s would return to %s right after the move: its stickiness does not "
+			    "outweigh its location scores",
 			    b->rsc, p.node);
 }

@@ -13,22 +13,21 @@
 
 static const char generate_help[] =
 	"Usage: qarb-crm generate --resource=R --policy=POLICY [OPTION]...\n"
-	"Print what puts a resource's constraints in line with the arbiter, or do it.\n"
+	"Print or apply the changes that align a resource's constraints with the arbiter.\n"
 	"\n"
 	"  --resource=R      the resource, group or clone\n"
 	"  --policy=POLICY   sticky: it stays where it runs until an administrator moves it\n"
 	"                    follow-tie-breaker: it prefers the nodes in tie_breaker's order\n"
-	"  --prefer=LIST     nodes in this order, as node2,node1\n"
+	"  --prefer=LIST     prefer these nodes in this order, such as node2,node1\n"
 	"  --format=FORM     crmsh (default), pcs or xml (a patch for cibadmin --patch)\n"
-	"  --apply           change the cluster, atomically, after crm_verify in a shadow CIB\n"
-	"  --cib=FILE        a CIB in a file instead of the live one; --apply then changes the "
-	"file\n"
+	"  --apply           verify the change in a shadow CIB, then apply it atomically\n"
+	"  --cib=FILE        read this CIB instead of the live one; --apply changes the file\n"
 	"  --config=FILE     corosync.conf (default /etc/corosync/corosync.conf)\n"
 	"  -h, --help        print this and exit\n"
 	"\n"
 	"Exit status: 0 done, 1 failed, 2 usage, 3 cluster not running, 4 refused because it "
 	"would\n"
-	"contradict the arbitration, 5 not permitted.\n";
+	"contradict the arbiter, 5 not permitted.\n";
 
 enum { GENERATE_ATTEMPTS = 5 }; /* if the CIB keeps changing */
 
@@ -75,10 +74,9 @@ static const char *describe_change(const struct plan *p, const struct plan_chang
 					 p->promoted ? text_make("role=%s ", p->role) : "", score,
 					 node);
 		if (p->promoted) /* pcs supports a role only in a rule */
-			return text_make(
-				"pcs constraint location %s rule%s constraint-id=%s role=%s "
-				"score=%s '#uname' eq %s",
-				rsc, more, id, p->role, score, node);
+			return text_make("pcs constraint location %s rule%s constraint-id=%s "
+					 "role=%s score=%s '#uname' eq %s",
+					 rsc, more, id, p->role, score, node);
 		return text_make("pcs constraint location add %s %s %s %s%s", id, rsc, node, score,
 				 more);
 	case PLAN_REMOVE_LOCATION:
@@ -103,7 +101,7 @@ static void check_crmsh_names(const struct plan *p)
 		for (size_t k = 0; k < ARRAY_SIZE(names); k++)
 			if (names[k] != NULL && !text_suits_crmsh(names[k]))
 				crm_end(COMMAND_FAILED,
-					"crm does not take the name %s: use --format=pcs, "
+					"crmsh cannot handle the name %s: use --format=pcs, "
 					"--format=xml or --apply",
 					names[k]);
 	}
@@ -118,7 +116,8 @@ static void print_plan(const struct cluster_config *cfg, const struct plan *p, e
 	if (form == FORMAT_CRMSH)
 		check_crmsh_names(p);
 	if (p->count == 0)
-		print_line(form, "%s is as it should be: nothing to change", text_word(p->rsc));
+		print_line(form, "%s already follows the policy: nothing to change",
+			   text_word(p->rsc));
 	for (size_t i = 0; i < p->count; i++)
 		commands = text_make("%s%s\n", commands, describe_change(p, &p->change[i], form));
 	if (form == FORMAT_CRMSH || form == FORMAT_PCS)
@@ -159,8 +158,9 @@ int generate_main(int argc, char **argv)
 	if (code != COMMAND_GO_ON)
 		return code;
 	if (rsc == NULL || policy < 0)
-		return command_refuse(COMMAND_USAGE, "--resource and --policy are needed (see "
-						     "'qarb-crm generate --help')");
+		return command_refuse(
+			COMMAND_USAGE,
+			"--resource and --policy are required (see 'qarb-crm generate --help')");
 	runner_catch();
 	/* Even the result of a monitor changes the CIB, so a retry is common. */
 	for (int attempt = 1; !done; attempt++) {
@@ -171,16 +171,15 @@ int generate_main(int argc, char **argv)
 
 		if (attempt > GENERATE_ATTEMPTS)
 			crm_end(COMMAND_FAILED,
-				"the CIB was changed %d times while it was looked at: nothing was "
-				"changed",
+				"giving up because the CIB changed during each of %d attempts: "
+				"nothing was changed",
 				GENERATE_ATTEMPTS);
 		if (attempt > 1)
-			crm_message("the CIB was changed meanwhile: looking at it again");
+			crm_message("the CIB has changed in the meantime: trying again");
 		crm_open(&in, false, &cfg);
 		if (cfg.corosync == NULL)
-			crm_end(COMMAND_FAILED,
-				"/etc/corosync/corosync.conf: not there; --config FILE "
-				"names another");
+			crm_end(COMMAND_FAILED, "/etc/corosync/corosync.conf: not found; specify "
+						"another file with --config");
 		if (trial_is_too_large(&cfg))
 			crm_end(COMMAND_UNSAFE,
 				"refused: the cluster is too large to simulate a change: the limit "

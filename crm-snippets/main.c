@@ -10,11 +10,11 @@
 
 static const char main_help[] =
 	"Usage: qarb-crm COMMAND [OPTION]...\n"
-	"Keep Pacemaker's constraints in line with the quorum arbiter.\n"
+	"Keep Pacemaker's constraints consistent with the quorum arbiter.\n"
 	"\n"
-	"  check     look for contradictions between a CIB and the arbitration\n"
-	"  generate  the constraints of one resource, from corosync.conf's tie_breaker\n"
-	"  failback  check a target, then move one resource there and wait\n"
+	"  check     find conflicts between the CIB and the arbiter\n"
+	"  generate  generate a resource's constraints from tie_breaker in corosync.conf\n"
+	"  failback  check a node, move a resource to it and wait\n"
 	"\n"
 	"  -V, --version  print the version and exit\n"
 	"  -h, --help     print this and exit; 'qarb-crm COMMAND --help' shows more\n"

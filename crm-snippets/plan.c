@@ -322,7 +322,7 @@ const char *plan_make(struct cluster_config *cfg, struct plan *p)
 	if (old == NULL)
 		crm_end(COMMAND_FAILED, "the CIB has no resource '%s'", p->rsc);
 	if (cluster_is_agent(cfg, dom_find(old, "primitive"), "stonith:"))
-		return text_make("%s is a fencing device: it fences from wherever it can", p->rsc);
+		return text_make("%s is a fence device, so its location does not matter", p->rsc);
 	if (p->prefer != NULL)
 		preference_by_list(cfg, p->prefer, &w);
 	else if (p->policy == PLAN_FOLLOW && cfg->tie == CLUSTER_TIE_NONE)

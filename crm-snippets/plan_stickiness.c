@@ -115,9 +115,10 @@ const char *plan_check_stickiness(const struct plan *p)
 
 		if (c->kind == PLAN_SET_STICKINESS && now != NULL &&
 		    cibvalue_score(now) != c->score)
-			return text_make("the stickiness of %s would stay %s: a shared set of meta "
-					 "attributes says so, or one that has a higher score",
-					 c->rsc, now);
+			return text_make(
+				"the stickiness of %s would stay %s: a set of meta attributes that "
+				"is shared or has a higher score overrides it",
+				c->rsc, now);
 	}
 	return NULL;
 }

@@ -36,5 +36,5 @@ void schema_upgrade(xmlNode **cib)
 #endif
 
 	if (!valid)
-		crm_end(COMMAND_FAILED, "the CIB does not follow its schema, see crm_verify");
+		crm_end(COMMAND_FAILED, "the CIB does not conform to its schema, see crm_verify");
 }

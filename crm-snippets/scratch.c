@@ -64,7 +64,7 @@ void scratch_remove(void)
 {
 	if (scratch_path[0] != 0 &&
 	    nftw(scratch_path, remove_one, SCRATCH_FILES, FTW_DEPTH | FTW_PHYS | FTW_MOUNT) != 0)
-		crm_message("%s cannot be removed (%s): copies of the CIB are in it", scratch_path,
-			    strerror(errno));
+		crm_message("%s cannot be removed (%s): it contains copies of the CIB",
+			    scratch_path, strerror(errno));
 	scratch_path[0] = 0;
 }

@@ -30,11 +30,12 @@ xmlDoc *simulate(const char *from, char to[SCRATCH_SIZE])
 	/* RUNNER_WORKS accepts an incomplete transition, such as that of a partly managed group. */
 	shown = runner_read(command, RUNNER_WORKS, &rc);
 	if (rc == CRM_EX_CONFIG)
-		crm_end(COMMAND_FAILED, "the CIB does not follow its schema, see crm_verify");
+		crm_end(COMMAND_FAILED, "the CIB does not conform to its schema, see crm_verify");
 	if (rc > 128 && to != NULL)
 		/* crm_simulate crashes if the name of a resource or node contains quotes. */
 		crm_end(COMMAND_FAILED,
-			"crm_simulate was ended by signal %d, as it is by names with quotes",
+			"crm_simulate was killed by signal %d; this happens if a name contains "
+			"quotes",
 			rc - 128);
 	if (dom_find(xmlDocGetRootElement(shown),
 		     to != NULL ? "revised_cluster_status" : "cluster_status") == NULL)

@@ -177,8 +177,8 @@ uint64_t trial_cpu_ms(void)
 
 const char *trial_limit_text(void)
 {
-	return text_make("%d, nodes times resources, and %d resources", TRIAL_SIZE_MAX,
-			 TRIAL_RESOURCES_MAX);
+	return text_make("%d resources, and %d for nodes times resources", TRIAL_RESOURCES_MAX,
+			 TRIAL_SIZE_MAX);
 }
 
 static bool has_remote_node(const struct cluster_config *cfg)
@@ -350,10 +350,10 @@ static const char *harm_in_step(const struct trial_step *was, const struct trial
 	    !(near && trial_is_with(is, other, changed)))
 		return "would be interrupted";
 	if (near && trial_is_with(was, changed, other) && !trial_is_with(is, changed, other))
-		return "would run without it";
+		return "would be separated from its colocated service";
 	if (apart && trial_runs(was, other, NULL) && !trial_is_with(was, changed, other) &&
 	    trial_is_with(is, changed, other))
-		return "would not be kept apart from it";
+		return "would share a node despite an anti-colocation";
 	return NULL;
 }
 
@@ -365,16 +365,15 @@ static const char *first_harm(const struct cluster_config *cfg, const struct tri
 	const struct trial_step *was = same_step(before, is);
 
 	if (is->event == TRIAL_RETURNS && trial_interrupts(is, changed))
-		return text_make("%s, %s would be interrupted all the same", when_text(is),
-				 changed);
+		return text_make("%s, %s would still be interrupted", when_text(is), changed);
 	for (size_t i = 0; i < cfg->service.count && was != NULL; i++) {
 		const xmlNode *x = cfg->service.node[i];
 		const char *harm = harm_in_step(was, is, changed, cibxml_id(x),
 						is_bound(bound, x, 1), is_bound(bound, x, -1));
 
 		if (harm != NULL)
-			return text_make("%s, %s %s, unlike now", when_text(is), cibxml_id(x),
-					 harm);
+			return text_make("%s, %s %s because of this change", when_text(is),
+					 cibxml_id(x), harm);
 	}
 	return NULL;
 }

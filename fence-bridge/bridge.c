@@ -12,12 +12,12 @@ const char *bridge_name_problem(const struct cluster_state *f, const char *name,
 	const struct cibnode *n;
 
 	if (name[0] == 0)
-		return "corosync's nodelist gives the node no name";
+		return "the node has no name in corosync's nodelist";
 	n = cluster_state_find(f, name);
 	if (n == NULL)
-		return "Pacemaker has no node of the name that corosync's nodelist gives";
+		return "Pacemaker has no node with the name in corosync's nodelist";
 	if (n->node_id != node_id)
-		return "the node of this name has another id in Pacemaker than in corosync";
+		return "the node has different ids in Pacemaker and in corosync";
 	return NULL;
 }
 
@@ -198,7 +198,7 @@ void bridge_set_fencer(struct bridge *b, uint64_t now_ms, bool connected)
 		if (!RULE(a_fencing_is_retried))
 			e->next_ms = UINT64_MAX;
 		bridge_set_phase(e, e->listed ? BRIDGE_WAITING : BRIDGE_WITHDRAWN, now_ms,
-				 "the fencer went away");
+				 "the connection to the fencer was lost");
 	}
 }
 
@@ -324,7 +324,7 @@ void bridge_history(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok)
 		} else if (e->pending_elsewhere && RULE(the_history_counts)) {
 			e->next_ms = now_ms + BRIDGE_PAUSE_MS;
 			bridge_set_phase(e, BRIDGE_WAITING, now_ms,
-					 "a fencing of the node is under way");
+					 "the node is already being fenced");
 		} else {
 			bridge_set_phase(e, BRIDGE_CHECKING, now_ms, NULL);
 		}
@@ -348,7 +348,7 @@ static const char *bridge_obstacle(const struct bridge *b, const struct bridge_e
 	const char *problem;
 
 	if (!b->qarbd || now_ms - b->answered_ms > BRIDGE_STALE_MS)
-		return "qarbd does not repeat the order";
+		return "qarbd has not confirmed the order recently";
 	if ((!b->answer.voting && RULE(the_evictor_has_the_vote)) || !b->answer.evict)
 		return "this node does not hold the vote";
 	if (!b->cib.known)
@@ -364,7 +364,7 @@ static const char *bridge_obstacle(const struct bridge *b, const struct bridge_e
 	if (n != NULL && n->controller_left && RULE(a_shutdown_forbids_eviction))
 		return "the node's controller has left the cluster";
 	if (!b->fencer)
-		return "Pacemaker's fencer is not there";
+		return "Pacemaker's fencer is not available";
 	return NULL;
 }
 

@@ -63,7 +63,7 @@ static void main_set_connected(enum main_source s, bool there)
 	if (there && !m.met[s])
 		bridge_log(LOG_NOTICE, "connected to %s", main_source_names[s]);
 	else if (!there && !m.missed[s])
-		bridge_log(LOG_WARNING, "%s is not there, trying again", main_source_names[s]);
+		bridge_log(LOG_WARNING, "%s is not available, trying again", main_source_names[s]);
 	m.connected[s] = m.met[s] = there;
 	m.missed[s] = !there;
 }
@@ -165,7 +165,7 @@ static void main_cib_state(const struct cluster_state *f)
 	const struct cluster_state *old = &m.bridge.cib;
 
 	if (f->known && !f->stonith_enabled && (!old->known || old->stonith_enabled))
-		bridge_log(LOG_ERR, "%s: nobody can be evicted", bridge_disabled_text(f));
+		bridge_log(LOG_ERR, "%s: no node can be evicted", bridge_disabled_text(f));
 	else if (f->known && f->stonith_enabled && old->known && !old->stonith_enabled)
 		bridge_log(LOG_NOTICE, "fencing is enabled in Pacemaker");
 	m.cib_asked = false;
@@ -230,8 +230,8 @@ static void main_connect_qarbd(void)
 	enum rc rc = qarbd_link_connect();
 
 	if (rc == RC_REFUSED && m.refused != rc)
-		bridge_log(LOG_ERR, "qarbd's IPC is not permitted, or a process that is not root's "
-				    "has its name");
+		bridge_log(LOG_ERR, "cannot connect to qarbd: permission denied, or a process that "
+				    "does not run as root holds its IPC name");
 	if (rc == RC_REFUSED)
 		m.refused = rc;
 	if (rc != RC_OK) {
@@ -251,7 +251,7 @@ static void main_connect_qarbd(void)
 static void main_log_refusal(const struct evict_answer *a)
 {
 	if (a->rc != m.refused)
-		bridge_log(LOG_WARNING, "qarbd does not take reports: %s",
+		bridge_log(LOG_WARNING, "qarbd rejects the bridge's reports: %s",
 			   a->text[0] != 0 ? a->text : rc_text(a->rc));
 	m.refused = a->rc;
 }
@@ -280,8 +280,8 @@ static void main_sync(void)
 	}
 	if (rc != RC_OK) {
 		if (rc != m.silent)
-			bridge_log(LOG_WARNING, "no answer of qarbd: %s",
-				   rc == RC_BADVERSION ? "it is of another version: restart both"
+			bridge_log(LOG_WARNING, "no answer from qarbd: %s",
+				   rc == RC_BADVERSION ? "it runs a different version: restart both"
 						       : rc_text(rc));
 		m.silent = rc;
 		main_qarbd_lost();
@@ -309,7 +309,7 @@ static void main_log_entries(void)
 		static const char *const texts[] = {
 			[BRIDGE_FREE] = "forgotten",
 			[BRIDGE_WAITING] = "waiting",
-			[BRIDGE_CHECKING] = "looking at the history",
+			[BRIDGE_CHECKING] = "reading the history",
 			[BRIDGE_ASKED] = "asked the fencer",
 			[BRIDGE_DONE] = "fenced",
 			[BRIDGE_GIVEN_UP] = "given up",

@@ -45,11 +45,11 @@ void drbd_fence_check(struct cluster_config *cfg, struct findings *out)
 			continue;
 		x = finding_add(out, SEVERITY_WARNING, id, "%s: no other node can take over",
 				drbd_fence_text(constraint));
-		finding_set_remedy(
-			x,
-			"wait: DRBD removes it after the resync. If \"drbdadm status\" "
-			"shows UpToDate on all nodes and it is still there, check DRBD's "
-			"unfence-peer handler and run: cibadmin --delete --xml-text %s",
-			text_word(text_make("<rsc_location id=\"%s\"/>", id)));
+		finding_set_remedy(x,
+				   "wait, because DRBD removes the constraint after the resync. If "
+				   "\"drbdadm status\" shows UpToDate on all nodes and the "
+				   "constraint still exists, check DRBD's unfence-peer handler and "
+				   "run: cibadmin --delete --xml-text %s",
+				   text_word(text_make("<rsc_location id=\"%s\"/>", id)));
 	}
 }

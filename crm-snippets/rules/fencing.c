@@ -181,10 +181,10 @@ static struct finding *check_unfenced(const struct cluster_node *n, const struct
 
 	if (x->device.count != 0)
 		return NULL;
-	found = finding_add(out, SEVERITY_ERROR, n->xml_id,
-			    "no fencing device %s %s: when it fails, its services are never "
-			    "recovered",
-			    x->level.count != 0 ? "of its levels can fence" : "can fence", n->name);
+	found = finding_add(
+		out, SEVERITY_ERROR, n->xml_id,
+		"no fencing device %s %s: when it fails, its services are never recovered",
+		x->level.count != 0 ? "in its fencing levels can fence" : "can fence", n->name);
 	finding_set_remedy(found, "add a device whose pcmk_host_list or pcmk_host_map names %s",
 			   n->name);
 	return found;
@@ -199,13 +199,12 @@ static struct finding *check_qarb_alone(const struct cluster_node *n, const stru
 
 	if (x->device.count == 0 || x->device.count != x->qarb_devices)
 		return NULL;
-	found = finding_add(out, SEVERITY_WARNING, n->xml_id,
-			    "fence_qarb is all that fences %s; the old rule holds: \"a watchdog is "
-			    "not fencing\"",
-			    n->name);
+	found = finding_add(
+		out, SEVERITY_WARNING, n->xml_id,
+		"only fence_qarb can fence %s, and it relies on that node's own watchdog", n->name);
 	finding_set_remedy(found,
-			   "fence %s at level 1 by a device outside of it (IPMI, PDU, hypervisor) "
-			   "and keep fence_qarb for level 2",
+			   "fence %s with an external device (IPMI, PDU, hypervisor) at level 1, "
+			   "and use fence_qarb at level 2",
 			   n->name);
 	return found;
 }
@@ -229,8 +228,8 @@ void stonith_disabled_check(struct cluster_config *cfg, struct findings *out)
 	if (cluster_has_fencing(cfg, &name, &value, &id))
 		return;
 	x = finding_add(out, SEVERITY_ERROR, id,
-			"%s=%s: services are started on the winner's side before the "
-			"loser is known to have stopped",
+			"%s=%s: after a split, the winner starts services before the loser is "
+			"known to have stopped them",
 			name, value);
 	finding_set_remedy(x, "configure fencing devices and remove %s", name);
 }

@@ -45,17 +45,17 @@ static void report_split(const struct context *l, const struct split *s, size_t 
 			    cluster_meta(l->cfg, l->cfg->primitive.node[i], "priority", &id)) != 0)
 			finding_add_id(x, id);
 	if (severity == SEVERITY_WARNING && l->cfg->workload_auto)
-		finding_set_remedy(x,
-				   "remove priority-fencing-delay: with an arbiter only one part "
-				   "fences, and \"workload: auto\" already weighs the priorities");
+		finding_set_remedy(
+			x, "remove priority-fencing-delay: with an arbiter only one partition "
+			   "fences, and \"workload: auto\" already weighs the priorities");
 	else if (severity == SEVERITY_WARNING)
-		finding_set_remedy(x, "bind an ocf:qarb:workload with the same weight to each "
-				      "resource that has a priority, or let its scores follow "
-				      "tie_breaker, or remove priority-fencing-delay: with an "
-				      "arbiter only one part fences");
+		finding_set_remedy(
+			x, "bind an ocf:qarb:workload with the same weight to each resource that "
+			   "has a priority, or make its scores follow tie_breaker, or remove "
+			   "priority-fencing-delay: with an arbiter only one partition fences");
 	else
 		finding_set_remedy(x, "remove priority-fencing-delay if that is too long: with an "
-				      "arbiter only one part fences");
+				      "arbiter only one partition fences");
 }
 
 /* In this split into equal partitions, do the arbiter and the delay favour different ones? */

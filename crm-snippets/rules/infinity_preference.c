@@ -40,15 +40,15 @@ void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct fin
 
 	if (only == NULL || !cluster_is_service(cfg, rsc))
 		return;
-	x = finding_add(out, SEVERITY_ERROR, NULL,
-			"%s may run on %s alone: there is nowhere to fail over to", id, only);
+	x = finding_add(out, SEVERITY_ERROR, NULL, "%s may run only on %s, so it cannot fail over",
+			id, only);
 	scores_add_ids(cfg, rsc, true, x);
 	for (size_t i = 0; i < cfg->node_count && other == only; i++)
 		if (!cluster_same_name(cfg->node[i].name, only))
 			other = cfg->node[i].name;
 	if (x->id_count != 0) {
-		finding_set_remedy(x, "remove what forbids the other nodes, or give it a score of "
-				      "0 or more");
+		finding_set_remedy(x, "remove the constraints that ban the other nodes, or give "
+				      "them a score of 0 or more");
 		return;
 	}
 	scores_add_ids(cfg, rsc, false, x);
@@ -79,11 +79,11 @@ void infinity_preference_check(struct cluster_config *cfg, struct findings *out)
 				continue;
 			x = finding_add(
 				out, SEVERITY_WARNING, NULL,
-				"%s prefers %s by INFINITY, which no stickiness outweighs: when %s "
-				"returns, %s moves back to it and is stopped for that",
+				"%s prefers %s with a score of INFINITY, which no stickiness "
+				"outweighs: when %s returns, %s moves back to it and is restarted",
 				id, wanted, wanted, id);
 			scores_add_ids(cfg, rsc, false, x);
-			finding_set_remedy(x, "replace INFINITY by a finite score, and set "
+			finding_set_remedy(x, "replace INFINITY with a finite score, and set "
 					      "resource-stickiness above it");
 		}
 	}

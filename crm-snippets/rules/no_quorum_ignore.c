@@ -13,9 +13,8 @@ void no_quorum_ignore_check(struct cluster_config *cfg, struct findings *out)
 	if (value == NULL || strcasecmp(value, "ignore") != 0)
 		return;
 	x = finding_add(out, SEVERITY_ERROR, id,
-			"no-quorum-policy=ignore: the half that loses the vote goes on with its "
+			"no-quorum-policy=ignore: the half that loses the vote keeps running its "
 			"services and fences the winner");
-	finding_set_remedy(x,
-			   "remove no-quorum-policy (its default is stop), or choose stop, freeze, "
-			   "demote or suicide");
+	finding_set_remedy(x, "remove no-quorum-policy (its default is stop), or choose stop, "
+			      "freeze, demote or suicide");
 }

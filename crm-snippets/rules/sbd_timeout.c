@@ -38,8 +38,8 @@ void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 		name = "stonith-watchdog-timeout (fencing-watchdog-timeout since Pacemaker 3.0.2)";
 	x = finding_add(
 		out, SEVERITY_ERROR, timeout_id,
-		"sbd's watchdog (%u ms%s%s) is not longer than the quorum device's sync_timeout "
-		"(%u ms): a node that still waits for its decision is reset",
+		"sbd's watchdog timeout (%u ms%s%s) is not longer than the quorum device's "
+		"sync_timeout (%u ms): sbd can reset a node that is still waiting for the vote",
 		watchdog_ms, cfg->sbd_watchdog_ms ? "" : ", half of ",
 		cfg->sbd_watchdog_ms ? "" : name, cfg->sync_timeout_ms);
 	finding_add_id(x, have_id);

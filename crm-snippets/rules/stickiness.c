@@ -160,8 +160,8 @@ static void report_failback(struct cluster_config *cfg, const struct failback_ca
 
 	if (back[0] != 0)
 		reason = strstr(back, " and ") == NULL
-				 ? text_make(" %s moves back to it and is stopped for that", back)
-				 : text_make(" %s move back to it and are stopped for that", back);
+				 ? text_make(" %s moves back to it and is restarted", back)
+				 : text_make(" %s move back to it and are restarted", back);
 	if (others[0] != 0)
 		reason = text_make("%s%s interrupted: %s", reason,
 				   reason[0] != 0 ? "; also" : " services are", others);
@@ -175,8 +175,9 @@ static void report_failback(struct cluster_config *cfg, const struct failback_ca
 			finding_add_id(x, id);
 	}
 	if (c->stickiness == NULL)
-		finding_set_remedy(x, "nothing, if it makes room for another service; no "
-				      "resource-stickiness keeps it without moving others");
+		finding_set_remedy(x,
+				   "none is needed if it makes room for another service; no "
+				   "resource-stickiness keeps it in place without moving others");
 	else
 		finding_set_remedy(x, "%s", remedy_text(cfg, c));
 }
@@ -211,7 +212,7 @@ void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 		const struct trial_step *s = &t->step[i];
 		struct failback_case c = { .step = s };
 
-		trial_progress("looking for a remedy", i, t->count);
+		trial_progress("searching for a remedy", i, t->count);
 		for (size_t k = 0; s->event == TRIAL_RETURNS && k < s->interrupted.count; k++) {
 			xmlNode *service = s->interrupted.node[k];
 
@@ -233,11 +234,10 @@ void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 	trial_progress("", 0, 0);
 	if (t != NULL)
 		return;
-	x = finding_add(
-		out, SEVERITY_WARNING, NULL,
-		"%zu nodes with %zu resources are too many to simulate the loss of each node: "
-		"whether services move when one returns is not known",
-		cfg->node_count, cfg->primitive.count);
+	x = finding_add(out, SEVERITY_WARNING, NULL,
+			"%zu nodes with %zu resources are too many to simulate the loss of each "
+			"node, so it is not known whether services move when a node returns",
+			cfg->node_count, cfg->primitive.count);
 	finding_set_remedy(x, "check a part of the cluster; the limit is %s", trial_limit_text());
 }
 
@@ -270,12 +270,13 @@ static void advise_stickiness(const struct cluster_config *cfg, const struct tri
 			   cibxml_is(service, "primitive") ? "" : "each primitive in ", id, value);
 	for (s = cfg->trial->step; s < cfg->trial->step + cfg->trial->count; s++)
 		if (trial_cpu_ms() >= until_ms)
-			finding_set_remedy(x, "none was simulated, because that takes too long");
+			finding_set_remedy(
+				x, "no remedy was simulated, because that would take too long");
 		else if (s->event == TRIAL_RETURNS && trial_is_with(s, id, leader) &&
 			 !follows_leader(cfg, s, service, leader, value))
 			finding_set_remedy(x,
-					   "none was found: with stickiness %d, %s or %s moves "
-					   "when %s returns; look at their location scores",
+					   "no remedy was found: with stickiness %d, %s or %s "
+					   "moves when %s returns; check their location scores",
 					   value, id, leader, s->node);
 }
 
@@ -325,6 +326,6 @@ void stickiness_separates_check(struct cluster_config *cfg, struct findings *out
 	if (t != NULL ? trial_cpu_ms() < until_ms : !cluster_has_promotable(cfg))
 		return;
 	x = finding_add(out, SEVERITY_INFO, NULL,
-			"not every takeover was simulated: that takes too long");
+			"not every takeover was simulated, because that would take too long");
 	finding_set_remedy(x, "check a part of the cluster");
 }

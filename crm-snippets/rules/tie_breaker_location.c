@@ -61,8 +61,8 @@ static const char *bind_text(const struct cluster_config *cfg, const char *id)
 	enum workload_auto weight = workload_auto_of(cfg, cluster_resource(cfg, id));
 
 	if (cfg->workload_auto && weight == WORKLOAD_NEEDS_PRIORITY)
-		return text_make("give %s a priority so that ties follow it", id);
-	return text_make("%sbind an ocf:qarb:workload to %s so that ties follow it",
+		return text_make("give %s a priority so that its node wins a tie", id);
+	return text_make("%sbind an ocf:qarb:workload to %s so that its node wins a tie",
 			 weight == WORKLOAD_COUNTS ? "set \"workload: auto\", or " : "", id);
 }
 
@@ -77,22 +77,21 @@ void tie_breaker_check_service(struct cluster_config *cfg, xmlNode *rsc, struct 
 		return;
 	if (c.winner_score < 0) {
 		x = finding_add(out, SEVERITY_WARNING, NULL,
-				"%s%s may not run on %s, but tie_breaker (%s) decides a tie for %s",
+				"%s%s may not run on %s, but tie_breaker (%s) lets %s win a tie",
 				id, role, c.winner->name, tie, c.winner->name);
-		finding_set_remedy(
-			x,
-			"choose a tie_breaker that decides for a node of %s (tie_breaker: "
-			"%s), or %s",
-			id, cfg->tie == CLUSTER_TIE_HIGHEST ? "lowest" : "highest",
-			bind_text(cfg, id));
+		finding_set_remedy(x,
+				   "choose a tie_breaker that prefers a node where %s may run "
+				   "(tie_breaker: %s), or %s",
+				   id, cfg->tie == CLUSTER_TIE_HIGHEST ? "lowest" : "highest",
+				   bind_text(cfg, id));
 	} else {
-		x = finding_add(
-			out, SEVERITY_WARNING, NULL,
-			"%s%s prefers %s (%s) to %s (%s), but tie_breaker (%s) decides a tie "
-			"between them for %s",
-			id, role, c.liked->name, cluster_score_text(c.like_score), c.winner->name,
-			cluster_score_text(c.winner_score), tie, c.winner->name);
-		finding_set_remedy(x, "let the scores fall in tie_breaker's direction, or %s",
+		x = finding_add(out, SEVERITY_WARNING, NULL,
+				"%s%s prefers %s (%s) to %s (%s), but tie_breaker (%s) lets %s win "
+				"a tie between them",
+				id, role, c.liked->name, cluster_score_text(c.like_score),
+				c.winner->name, cluster_score_text(c.winner_score), tie,
+				c.winner->name);
+		finding_set_remedy(x, "make the scores follow tie_breaker, or %s",
 				   bind_text(cfg, id));
 	}
 	scores_add_ids(cfg, rsc, c.winner_score < 0, x);
@@ -107,17 +106,17 @@ static void advise_generate(struct cluster_config *cfg, const char *id, uint64_t
 	const char *why = tried ? plan_make(cfg, &p) : NULL;
 
 	if (!tried || p.late)
-		finding_set_remedy(
-			x,
-			"%s; a change of its scores was not simulated, because that takes too long",
-			bind_text(cfg, id));
+		finding_set_remedy(x,
+				   "%s; a change of its scores was not simulated, because that "
+				   "would take too long",
+				   bind_text(cfg, id));
 	else if (why != NULL)
-		finding_set_remedy(x, "%s; scores in tie_breaker's direction are refused: %s",
+		finding_set_remedy(x, "%s; scores that follow tie_breaker are refused: %s",
 				   bind_text(cfg, id), why);
 	else
 		finding_set_remedy(x,
-				   "let the scores fall in tie_breaker's direction (qarb-crm "
-				   "generate --resource %s --policy follow-tie-breaker), or %s",
+				   "make the scores follow tie_breaker (qarb-crm generate "
+				   "--resource %s --policy follow-tie-breaker), or %s",
 				   text_word(id), bind_text(cfg, id));
 	plan_free(&p);
 	trial_progress("", 0, 0);
@@ -162,13 +161,13 @@ void tie_breaker_location_check(struct cluster_config *cfg, struct findings *out
 		return;
 	/* The services are spread over the nodes, probably on purpose. */
 	x = finding_add(out, SEVERITY_INFO, NULL,
-			"the services prefer different nodes: a tie interrupts those that prefer "
-			"another one than tie_breaker does (%zu)",
+			"the services prefer different nodes: a tie interrupts the %zu of them "
+			"whose scores contradict tie_breaker",
 			against.count);
 	for (size_t i = 0; i < against.count; i++)
 		finding_add_id(x, cibxml_id(against.node[i]));
 	finding_set_remedy(
-		x, "nothing, if they share the nodes on purpose; with %s wins",
+		x, "none is needed if they are spread over the nodes on purpose; with %s wins",
 		cfg->workload_auto
 			? "a priority for each, the half with the higher sum"
 			: "an ocf:qarb:workload bound to each, the half with more of them");

@@ -38,14 +38,14 @@ static bool check_dependent(struct cluster_config *cfg, const struct bond *b, st
 	if (t == NULL || !trial_runs(&t->step[0], top, NULL) || runs_without(cfg, top, id) ||
 	    !runs_without(cfg, top, ""))
 		return false;
-	x = finding_add(out, SEVERITY_WARNING, cibxml_id(b->agent),
-			"%s needs the workload agent %s: where the agent does not run, the service "
-			"does not",
-			name, id);
+	x = finding_add(
+		out, SEVERITY_WARNING, cibxml_id(b->agent),
+		"%s needs the workload agent %s: the service cannot run where the agent does not",
+		name, id);
 	finding_add_id(x, cibxml_id(b->service));
 	finding_set_remedy(x,
-			   "let the agent depend on the service instead: behind it in a group, or "
-			   "colocated with it and ordered after it");
+			   "let the agent depend on the service instead: put it after the service "
+			   "in a group, or colocate it with the service and order it after it");
 	return true;
 }
 
@@ -63,13 +63,12 @@ static void check_critical(const struct cluster_config *cfg, const struct bond *
 	    (missing != NULL && strcasecmp(missing, "error") == 0))
 		return;
 	x = finding_add(out, SEVERITY_WARNING, cibxml_id(b->agent),
-			"the workload agent %s is critical: where it fails, Pacemaker moves or "
-			"stops %s as well",
+			"the workload agent %s is critical: if it fails, Pacemaker moves or stops "
+			"%s as well",
 			cibxml_id(b->agent), cibxml_id(b->service));
 	finding_add_id(x, cibxml_id(b->service));
-	finding_set_remedy(x,
-			   "give it \"meta critical=false\"; or on_missing=error, if the service "
-			   "is not to run where its weight cannot be reported");
+	finding_set_remedy(x, "give it \"meta critical=false\", or set on_missing=error if the "
+			      "service must not run where its weight cannot be reported");
 }
 
 static void check_bond(const struct bond *b, struct findings *out)
@@ -81,25 +80,26 @@ static void check_bond(const struct bond *b, struct findings *out)
 		return;
 	if (b->kind == BOND_NONE) {
 		x = finding_add(out, SEVERITY_ERROR, id,
-				"the workload agent %s is bound to no service: ties follow the "
-				"agent, not the service",
+				"the workload agent %s is not bound to a service: the agent's node "
+				"wins a tie, wherever the service runs",
 				id);
-		finding_set_remedy(x, "put it into the service's group behind the service, or "
-				      "colocate it with the service by INFINITY");
+		finding_set_remedy(x, "put it into the service's group after the service, or "
+				      "colocate it with the service with a score of INFINITY");
 	} else if (b->kind == BOND_ROLE) {
 		x = finding_add(out, SEVERITY_WARNING, id,
-				"the workload agent %s is not colocated with the promoted role "
-				"of %s: it may run, and pull ties, beside a copy that is not "
-				"promoted",
+				"the workload agent %s is not colocated with the promoted role of "
+				"%s: it may add its weight to a node with an unpromoted instance",
 				id, name);
-		finding_set_remedy(x, "colocate it with the role Promoted of %s by INFINITY", name);
+		finding_set_remedy(
+			x, "colocate it with the role Promoted of %s with a score of INFINITY",
+			name);
 	} else {
 		x = finding_add(out, SEVERITY_WARNING, id,
-				"the workload agent %s is colocated with %s by a finite score: "
-				"it may run, and pull ties, elsewhere",
+				"the workload agent %s is colocated with %s by only a finite "
+				"score: it may add its weight to another node",
 				id, name);
-		finding_set_remedy(x, "give the colocation the score INFINITY, or put both into "
-				      "one group");
+		finding_set_remedy(
+			x, "give the colocation the score INFINITY, or put both into one group");
 	}
 	finding_add_id(x, name);
 }
@@ -114,16 +114,15 @@ static void check_agent(const struct cluster_config *cfg, const struct bond *b,
 
 	if (!b->monitored) {
 		x = finding_add(out, SEVERITY_WARNING, id,
-				"the workload agent %s has no recurring monitor, which renews "
-				"its weight: it lapses soon after the start (start_lease), and "
-				"ties then follow nothing",
+				"the workload agent %s has no recurring monitor to renew its "
+				"weight: the weight expires start_lease seconds after the start",
 				id);
 		finding_set_remedy(x, "give it \"op monitor interval=10s\"");
 	}
 	if (role != NULL && strcasecmp(role, "Stopped") == 0) {
 		x = finding_add(out, SEVERITY_WARNING, id,
-				"the workload agent %s is stopped by its target-role: no weight "
-				"is reported",
+				"the workload agent %s is stopped by its target-role: no weight is "
+				"reported",
 				id);
 		finding_set_remedy(x, "start it, or remove it");
 	}

@@ -19,12 +19,14 @@ static enum rc daemon_unconnected(enum ipc_connect_result why, char *error, size
 {
 	switch (why) {
 	case IPC_CONNECT_FORBIDDEN:
-		return daemon_fail(RC_REFUSED, "qarbd permits it to root and hacluster", error,
-				   size);
+		return daemon_fail(RC_REFUSED,
+				   "permission denied: qarbd accepts this request only from root "
+				   "and hacluster",
+				   error, size);
 	case IPC_CONNECT_UNTRUSTED:
 		return daemon_fail(RC_REFUSED,
-				   "the name of qarbd's IPC is held by a process that is not "
-				   "root's: not trusted",
+				   "qarbd's IPC name is held by a process that does not run as "
+				   "root: not trusted",
 				   error, size);
 	case IPC_CONNECT_TIMEOUT:
 		return daemon_fail(RC_TIMEOUT, "qarbd on this node does not answer", error, size);
@@ -32,7 +34,7 @@ static enum rc daemon_unconnected(enum ipc_connect_result why, char *error, size
 	case IPC_CONNECT_NO_DAEMON:
 		break;
 	}
-	return daemon_fail(RC_GONE, "qarbd does not run on this node", error, size);
+	return daemon_fail(RC_GONE, "qarbd is not running on this node", error, size);
 }
 
 static enum rc daemon_ask(const struct ipc_request *q, char *error, size_t size)
@@ -47,8 +49,9 @@ static enum rc daemon_ask(const struct ipc_request *q, char *error, size_t size)
 		return daemon_fail(RC_TIMEOUT, "qarbd on this node does not answer", error, size);
 	if (a.rc != RC_OK)
 		return daemon_fail(a.rc,
-				   a.rc == RC_BADVERSION ? "qarbd is of another version: restart it"
-							 : "qarbd's answer cannot be understood",
+				   a.rc == RC_BADVERSION
+					   ? "qarbd runs a different version: restart it"
+					   : "invalid answer from qarbd",
 				   error, size);
 	if (rc != RC_OK)
 		return daemon_fail(

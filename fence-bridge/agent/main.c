@@ -58,7 +58,7 @@ static uint32_t agent_find(const struct ipc_status *s, const char *plug)
 static bool agent_target(const struct agent_options *o, uint32_t *node_id)
 {
 	if (o->plug[0] == 0) {
-		agent_log("plug is missing: which node?");
+		agent_log("plug is missing: specify the node to fence");
 		return false;
 	}
 	if (!agent_read_status())
@@ -82,14 +82,13 @@ static bool agent_can_fence(const struct agent_options *o, enum verdict v,
 	if (o->unsafe_silence_s > 0)
 		return true;
 	if (!f->watchdog_armed) {
-		agent_log("%s: refused: it has no armed watchdog, so that its silence would prove "
-			  "nothing (watchdog: DEVICE in quorum.device.qarb)",
+		agent_log("%s: refused: it has no armed watchdog, so its silence would prove "
+			  "nothing (set watchdog: DEVICE in quorum.device.qarb)",
 			  o->plug);
 		return false;
 	}
 	if (agent_status.arb.policy.on_poison != SELF_REBOOT) {
-		agent_log("%s: refused: with on_poison: stop a node that reads poison goes on "
-			  "running",
+		agent_log("%s: refused: with on_poison: stop, a poisoned node keeps running",
 			  o->plug);
 		return false;
 	}
@@ -117,7 +116,7 @@ static void agent_poison(struct agent_fencing *h)
 		return;
 	h->poisoned = incarnation;
 	if (h->options->verbose)
-		agent_log("%s: ordered to end itself", h->options->plug);
+		agent_log("%s: ordered to fence itself", h->options->plug);
 }
 
 /* returns: whether the fencing has succeeded or failed. out: code, the exit code in that case. */
@@ -132,12 +131,13 @@ static bool agent_is_finished(struct agent_fencing *h, enum verdict v, int *code
 	if (v == VERDICT_DEAD)
 		return true;
 	if (v == VERDICT_UNSAFE) {
-		agent_log("%s: called dead after %u s of silence without proof (unsafe_silence)",
+		agent_log("%s: assumed dead after %u s of silence, without proof (unsafe_silence)",
 			  o->plug, o->unsafe_silence_s);
 		return true;
 	}
 	if (v == VERDICT_REBOOTED && o->action == AGENT_OFF) {
-		agent_log("%s: it ended and is back: use reboot", o->plug);
+		agent_log("%s: the node has rebooted instead of staying off: use the action reboot",
+			  o->plug);
 		*code = AGENT_FAILED;
 	}
 	return v == VERDICT_REBOOTED;
@@ -195,7 +195,7 @@ static int agent_power_status(const struct agent_options *o)
 				     (uint64_t)o->unsafe_silence_s * 1000, &f);
 	if (o->action == AGENT_ON && v != VERDICT_RUNNING)
 		return command_refuse(AGENT_FAILED,
-				      "%s: a node cannot be switched on through quorum disks (%s)",
+				      "%s: a node cannot be switched on through the arbiters (%s)",
 				      o->plug, verdict_text(v));
 	if (v == VERDICT_RUNNING) {
 		(void)printf("Status: ON\n");
@@ -234,7 +234,7 @@ static int agent_monitor(void)
 	}
 	if (2 * fit > s->arbiter_count)
 		return AGENT_SUCCEEDED;
-	return command_refuse(AGENT_FAILED, "only %u of %u quorum disks work on this node", fit,
+	return command_refuse(AGENT_FAILED, "only %u of %u arbiters are usable on this node", fit,
 			      s->arbiter_count);
 }
 

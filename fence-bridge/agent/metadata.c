@@ -16,12 +16,11 @@
 
 const char metadata_xml[] =
 	"<?xml version=\"1.0\" ?>\n"
-	"<resource-agent name=\"fence_qarb\" shortdesc=\"Fencing through the quorum disks of qarb\">\n"
-	"<longdesc>fence_qarb orders a node that runs qarbd, through the quorum disk, to end itself (poison).\n"
+	"<resource-agent name=\"fence_qarb\" shortdesc=\"Fencing through the arbiters of qarb\">\n"
+	"<longdesc>fence_qarb orders a node that runs qarbd, through the arbiters, to fence itself (poison).\n"
 	"It succeeds only if the node is certainly dead: its armed watchdog has fired, or, for reboot, the node "
 	"has booted again. A delivered order is not enough.\n"
-	"It refuses to fence a node without an armed watchdog, with on_poison: stop, or whose qarbd was stopped "
-	"in order. On the node where the agent runs, qarbd must run and reach its disk.\n"
+	"It refuses to fence a node without an armed watchdog, with on_poison: stop, or whose qarbd was shut down cleanly. On the node where the agent runs, qarbd must be running and reach its arbiters.\n"
 	"It cannot keep a node off: the node reboots. So use the cluster property stonith-action=reboot, which "
 	"Pacemaker 3.0.2 and later call fencing-action.</longdesc>\n"
 	"<vendor-url>https://clusterlabs.org/</vendor-url>\n"
@@ -30,15 +29,14 @@ const char metadata_xml[] =
 	PARAMETER("plug", " obsoletes=\"port\"", "-n, --plug=[name]", TEXT, NODE)
 	PARAMETER("port", " deprecated=\"1\"", "-n, --plug=[name]", TEXT, NODE)
 	PARAMETER("power_timeout", "", "-t, --power-timeout=[seconds]", SECONDS("50"),
-		  "How long to wait until the node is certainly dead; less than pcmk_reboot_timeout, more than "
+		  "How long to wait until the node is certainly dead; must be less than pcmk_reboot_timeout and more than "
 		  "the watchdog&apos;s timeout and dead_ms")
 	PARAMETER("unsafe_silence", "", "--unsafe-silence=[seconds]", SECONDS("0"),
-		  "UNSAFE: a node without an armed watchdog counts as dead after so many seconds of silence "
-		  "(0: never). A node that has only lost its disk is silent, too, and may go on writing to your "
+		  "UNSAFE: a node without an armed watchdog counts as dead after this many seconds of silence (0: never). A node that has only lost its arbiters is also silent, and may keep writing to your "
 		  "data")
-	PARAMETER("verbose", "", "-v, --verbose", FLAG, "Print what is waited for")
-	PARAMETER("version", "", "-V, --version", FLAG, "Print the version and end")
-	PARAMETER("help", "", "-h, --help", FLAG, "Print the options and end")
+	PARAMETER("verbose", "", "-v, --verbose", FLAG, "Print what the agent is waiting for")
+	PARAMETER("version", "", "-V, --version", FLAG, "Print the version and exit")
+	PARAMETER("help", "", "-h, --help", FLAG, "Print the options and exit")
 	"</parameters>\n"
 	"<actions>\n"
 	ACTION("on", " automatic=\"0\"")

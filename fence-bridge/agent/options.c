@@ -59,8 +59,8 @@ static enum rc options_action(struct agent_options *o, const char *value, char *
 		return RC_OK;
 	}
 	(void)snprintf(error, size,
-		       "action=%.40s: allowed are off, reboot, on, status, monitor, list, "
-		       "validate-all and metadata",
+		       "action=%.40s: must be one of off, reboot, on, status, monitor, list, "
+		       "validate-all, metadata",
 		       value);
 	return RC_BADVALUE;
 }
@@ -84,8 +84,8 @@ enum rc options_set(struct agent_options *o, const char *name, const char *value
 			(void)snprintf(o->plug, sizeof(o->plug), "%s", value);
 			return RC_OK;
 		}
-		(void)snprintf(error, size, "%s: a node name has at most %zu characters", name,
-			       sizeof(o->plug) - 1);
+		(void)snprintf(error, size, "%s: a node name must have at most %zu characters",
+			       name, sizeof(o->plug) - 1);
 		return RC_BADVALUE;
 	}
 	/* Ignore the others: Pacemaker adds nodename and all parameters of the device. */
@@ -105,7 +105,7 @@ enum rc options_line(struct agent_options *o, const char *line, char *error, siz
 	sign = strchr(line, '=');
 	n = sign == NULL ? 0 : (size_t)(sign - line);
 	if (n == 0) {
-		(void)snprintf(error, size, "%.60s: not name=value", line);
+		(void)snprintf(error, size, "%.60s: expected name=value", line);
 		return RC_SYNTAX;
 	}
 	if (n >= sizeof(name))

@@ -221,21 +221,21 @@ const char *verdict_text(enum verdict v)
 {
 	switch (v) {
 	case VERDICT_NO_SLOT:
-		return "no quorum disk shows it";
+		return "no readable arbiter has a slot for it";
 	case VERDICT_NEVER:
 		return "its qarbd never ran";
 	case VERDICT_LEFT:
-		return "its qarbd was stopped in order, nobody reads poison there";
+		return "its qarbd was shut down cleanly, so nothing there reads the poison";
 	case VERDICT_RUNNING:
-		return "it runs";
+		return "it is running";
 	case VERDICT_SILENT:
 		return "it is silent, which proves nothing yet";
 	case VERDICT_DEAD:
 		return "it is dead: its watchdog has fired";
 	case VERDICT_UNSAFE:
-		return "it has been silent for as long as unsafe_silence says";
+		return "it has been silent for longer than unsafe_silence";
 	case VERDICT_REBOOTED:
-		return "it has begun a new life";
+		return "it has rebooted";
 	}
 	return "?";
 }

@@ -66,7 +66,7 @@ static void a_name_that_pacemaker_lacks_ends_the_order(void **state)
 	pass(BRIDGE_NAME_MS);
 	assert_nothing();
 	assert_int_equal(report().progress, EVICT_GAVE_UP);
-	assert_non_null(strstr(report().text, "Pacemaker has no node of the name"));
+	assert_non_null(strstr(report().text, "Pacemaker has no node with the name"));
 }
 
 static void names_are_compared_with_their_ids(void **state)

@@ -66,7 +66,7 @@ static void a_fencing_under_way_is_waited_for(void **state)
 	(void)asks("beta");
 }
 
-/* Its node died with it: the history of the others shows it for ever. */
+/* Its node died with it: the history of the others shows it forever. */
 static void a_fencing_that_nobody_can_end_is_not_waited_for(void **state)
 {
 	struct bridge_action a;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* qarb-crm predicts which nodes the daemon prefers. This test compares both for every split of two
+/* qarb-crm predicts which nodes the daemon prefers. This test compares both forevery split of two
  * to four nodes. */
 #include <setjmp.h>
 #include <stdarg.h>

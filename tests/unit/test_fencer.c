@@ -119,7 +119,7 @@ static void on_result(uint64_t token, bool ok, const char *text)
 	mock.result_ok = ok;
 }
 
-static int connect_anew(void **state)
+static int connect_again(void **state)
 {
 	static const struct fencer_handlers handlers = { .result = on_result };
 
@@ -163,9 +163,9 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(a_fencer_that_hangs_does_not_hold_the_bridge_up,
-				       connect_anew),
+				       connect_again),
 		cmocka_unit_test_setup(nothing_is_asked_of_a_fencer_that_owes_an_answer,
-				       connect_anew),
+				       connect_again),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

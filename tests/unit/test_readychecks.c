@@ -51,14 +51,14 @@ static void wrong_words_are_refused_in_one_line(void **state)
 	(void)state;
 	expect("frob", 2, "unknown check 'frob'");
 	expect("gateway", 2, "no host");
-	expect("gateway -f", 2, "'-f' is no name");
-	expect("gateway 'a;b'", 2, "'a;b' is no name");
-	expect("gateway --need=3 a b", 2, "allowed is 1 to 2");
+	expect("gateway -f", 2, "'-f' is not a host name");
+	expect("gateway 'a;b'", 2, "'a;b' is not a host name");
+	expect("gateway --need=3 a b", 2, "must be 1 to 2");
 	expect("tcp localhost", 2, "a host and a port");
 	expect("tcp localhost 65536", 2, "1 to 65535");
-	expect("tcp '$(id)' 1", 2, "is no name");
-	expect("mounted srv", 2, "does not begin with /");
-	expect("link ../lo", 2, "is no interface");
+	expect("tcp '$(id)' 1", 2, "is not a host name");
+	expect("mounted srv", 2, "is not an absolute path");
+	expect("link ../lo", 2, "is not an interface name");
 }
 
 static void one_gateway_of_several_is_enough(void **state)
@@ -68,7 +68,7 @@ static void one_gateway_of_several_is_enough(void **state)
 		skip_because("fping is not there, or not permitted");
 	expect("gateway 127.0.0.1", 0, "1 of 1 answer");
 	expect("gateway 127.0.0.1 host.invalid", 0, "1 of 2 answer");
-	expect("gateway --need=2 127.0.0.1 host.invalid", 1, "1 of 2 answer, needed are 2");
+	expect("gateway --need=2 127.0.0.1 host.invalid", 1, "1 of 2 answer, minimum 2");
 }
 
 static void a_port_is_open_or_closed(void **state)
@@ -84,7 +84,7 @@ static void a_port_is_open_or_closed(void **state)
 	(void)snprintf(words, sizeof(words), "tcp 127.0.0.1 %u", ntohs(a.sin_port));
 	expect(words, 1, "Connection refused");
 	assert_int_equal(listen(fd, 1), 0);
-	expect(words, 0, "takes connections");
+	expect(words, 0, "accepts connections");
 	(void)close(fd);
 }
 

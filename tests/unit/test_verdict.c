@@ -184,7 +184,7 @@ static void show(uint32_t disk, uint64_t incarnation, uint64_t host_life, bool l
 	peer(disk)->silent_ms = 0;
 }
 
-static void a_later_life_needs_another_daemon_and_another_corosync(void **state)
+static void a_later_instance_needs_another_daemon_and_another_corosync(void **state)
 {
 	(void)state;
 	look_at(1);
@@ -205,7 +205,7 @@ static void a_later_life_needs_another_daemon_and_another_corosync(void **state)
 	assert_int_equal(judge(), VERDICT_RUNNING);
 }
 
-static void a_life_is_later_also_if_its_corosync_shows_late(void **state)
+static void an_instance_is_later_also_if_its_corosync_shows_late(void **state)
 {
 	(void)state;
 	look_at(1);
@@ -234,7 +234,7 @@ static void a_daemon_outlives_its_corosync(void **state)
 
 /* Disk 2 was lost earlier. It shows an older daemon with the present corosync, or an older corosync
  * with the present daemon. Then the other of the two is restarted. */
-static void what_a_lost_disk_shows_of_this_host_is_no_later_life(void **state)
+static void what_a_lost_disk_shows_of_this_host_is_no_later_instance(void **state)
 {
 	(void)state;
 	for (int corosync = 0; corosync < 2; corosync++) {
@@ -280,7 +280,7 @@ static void an_empty_slot_counts_for_nothing(void **state)
 }
 
 /* Its next life reaches no disk. */
-static void who_was_at_work_and_out_is_dead_though_its_next_life_is_a_member(void **state)
+static void who_was_at_work_and_out_is_dead_though_its_next_instance_is_a_member(void **state)
 {
 	(void)state;
 	look_at(1);
@@ -300,7 +300,7 @@ static void who_was_at_work_and_out_is_dead_though_its_next_life_is_a_member(voi
 }
 
 /* Its corosync was not known. A slot that shows a corosync may be of the same life. */
-static void what_is_not_known_is_no_later_life(void **state)
+static void what_is_not_known_is_no_later_instance(void **state)
 {
 	(void)state;
 	look_at(1);
@@ -315,7 +315,7 @@ static void what_is_not_known_is_no_later_life(void **state)
 }
 
 /* A disk that the node has no path to goes on showing a life that ended long ago. */
-static void what_an_older_life_left_behind_is_no_later_one(void **state)
+static void what_an_older_instance_left_behind_is_no_later_one(void **state)
 {
 	(void)state;
 	for (uint32_t stale = 0; stale < 3; stale++) {
@@ -338,7 +338,7 @@ static void what_an_older_life_left_behind_is_no_later_one(void **state)
 }
 
 /* All were silent at first: nothing shows which of two lives is the later one. */
-static void a_life_that_was_not_seen_at_work_has_no_later_one(void **state)
+static void an_instance_that_was_not_seen_at_work_has_no_later_one(void **state)
 {
 	(void)state;
 	look_at(3);
@@ -353,7 +353,7 @@ static void a_life_that_was_not_seen_at_work_has_no_later_one(void **state)
 	assert_int_equal(judge(), VERDICT_REBOOTED);
 }
 
-static void what_an_older_life_said_of_itself_counts_no_more(void **state)
+static void what_an_older_instance_said_of_itself_counts_no_more(void **state)
 {
 	(void)state;
 	look_at(3);
@@ -478,18 +478,19 @@ int main(void)
 		cmocka_unit_test(a_disk_that_is_out_or_not_shared_shows_nothing),
 		cmocka_unit_test(silence_must_be_on_more_than_half_of_the_disks),
 		cmocka_unit_test(one_disk_without_a_watchdog_is_enough_to_doubt),
-		cmocka_unit_test(a_later_life_needs_another_daemon_and_another_corosync),
-		cmocka_unit_test(a_life_is_later_also_if_its_corosync_shows_late),
+		cmocka_unit_test(a_later_instance_needs_another_daemon_and_another_corosync),
+		cmocka_unit_test(an_instance_is_later_also_if_its_corosync_shows_late),
 		cmocka_unit_test(a_daemon_outlives_its_corosync),
 		cmocka_unit_test(a_proof_that_ended_long_ago_is_none),
-		cmocka_unit_test(what_a_lost_disk_shows_of_this_host_is_no_later_life),
+		cmocka_unit_test(what_a_lost_disk_shows_of_this_host_is_no_later_instance),
 		cmocka_unit_test(what_an_older_daemon_said_counts_no_more),
 		cmocka_unit_test(an_empty_slot_counts_for_nothing),
-		cmocka_unit_test(who_was_at_work_and_out_is_dead_though_its_next_life_is_a_member),
-		cmocka_unit_test(what_is_not_known_is_no_later_life),
-		cmocka_unit_test(what_an_older_life_left_behind_is_no_later_one),
-		cmocka_unit_test(a_life_that_was_not_seen_at_work_has_no_later_one),
-		cmocka_unit_test(what_an_older_life_said_of_itself_counts_no_more),
+		cmocka_unit_test(
+			who_was_at_work_and_out_is_dead_though_its_next_instance_is_a_member),
+		cmocka_unit_test(what_is_not_known_is_no_later_instance),
+		cmocka_unit_test(what_an_older_instance_left_behind_is_no_later_one),
+		cmocka_unit_test(an_instance_that_was_not_seen_at_work_has_no_later_one),
+		cmocka_unit_test(what_an_older_instance_said_of_itself_counts_no_more),
 		cmocka_unit_test(a_member_of_the_own_ring_is_not_dead),
 		cmocka_unit_test(who_left_or_never_ran_reads_no_poison),
 		cmocka_unit_test(

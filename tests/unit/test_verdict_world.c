@@ -116,7 +116,7 @@ static struct world {
 } world;
 
 static struct {
-	uint32_t dead, rebooted, reborn_anew, running, silent, left, other;
+	uint32_t dead, rebooted, reborn_again, running, silent, left, other;
 } met;
 
 static struct arb_status status; /* large */
@@ -439,8 +439,8 @@ static uint32_t hunted_boot(void)
 	return t->kept_boot - (t->kept_since_ms + DEAD_MS + BEAT_MS > world.now_ms);
 }
 
-/* Its corosync and its daemon were both started anew, which looks like a later life. */
-static bool both_anew(void)
+/* Its corosync and its daemon were both started again, which looks like a later life. */
+static bool both_again(void)
 {
 	return world.target.corosyncs > 1 && world.target.daemons > 1;
 }
@@ -471,10 +471,10 @@ static enum verdict hunt(uint64_t seed)
 		if (v == VERDICT_DEAD && goes_on)
 			fail_msg("seed %llu: dead at %llu ms, and it runs",
 				 (unsigned long long)seed, (unsigned long long)world.now_ms);
-		if (v == VERDICT_REBOOTED && goes_on && !both_anew())
+		if (v == VERDICT_REBOOTED && goes_on && !both_again())
 			fail_msg("seed %llu: rebooted at %llu ms, and it runs on",
 				 (unsigned long long)seed, (unsigned long long)world.now_ms);
-		met.reborn_anew += v == VERDICT_REBOOTED && goes_on;
+		met.reborn_again += v == VERDICT_REBOOTED && goes_on;
 		if (v == VERDICT_DEAD || v == VERDICT_REBOOTED)
 			break;
 		world.poisoned = verdict_poison_target(&memory, status.now_ms);
@@ -501,7 +501,7 @@ static void who_is_called_dead_or_reborn_has_ended(void **state)
 	assert_true(met.left > HUNTS / 500);
 	print_message("dead %u, rebooted %u (%u restarts of daemon and corosync), running %u, "
 		      "silent %u, left %u, other %u\n",
-		      met.dead, met.rebooted, met.reborn_anew, met.running, met.silent, met.left,
+		      met.dead, met.rebooted, met.reborn_again, met.running, met.silent, met.left,
 		      met.other);
 }
 

@@ -16,8 +16,8 @@ scenario()
 	sleep 3
 	lab_expect steady node2
 	lab_disk_fail node1
-	lab_require 20 "the bridge gives up" lab_bridge_said node2 "given up: Pacemaker has no node of the name"
-	lab_in node2 "$LAB_QARBCTL" status | grep -q "Pacemaker has no node of the name" ||
+	lab_require 20 "the bridge gives up" lab_bridge_said node2 "given up: Pacemaker has no node with the name"
+	lab_in node2 "$LAB_QARBCTL" status | grep -q "Pacemaker has no node with the name" ||
 		lab_fail "status does not say why"
 	scene_nobody_evicted 4
 	lab_disk_repair node1

@@ -7,16 +7,16 @@
 . "$(dirname "$0")/lib.sh"
 agents=$here/../../../agents
 mkdir "$tmp/bin" "$tmp/state"
-: >"$tmp/told"
+: >"$tmp/calls"
 : >"$tmp/corosync.conf"
 echo 0 >"$tmp/code"
 echo false >"$tmp/maintenance"
 : >"$tmp/until-reboot"
 
-# They note what they are told, and answer what a file says.
+# The mocks record their arguments, and take their answers from files.
 cat >"$tmp/bin/qarbctl" <<-END
 	#!/bin/sh
-	echo "\$*" >>"$tmp/told"
+	echo "\$*" >>"$tmp/calls"
 	[ "\$1" != status ] || cat "$tmp/status"
 	[ ! -e "$tmp/complaint" ] || cat "$tmp/complaint" >&2
 	exit "\$(cat "$tmp/code")"
@@ -25,7 +25,7 @@ cat >"$tmp/bin/attrd_updater" <<-END
 	#!/bin/sh
 	[ ! -e "$tmp/hangs" ] || sleep 25
 	[ ! -e "$tmp/gone" ] || exit 1
-	echo "attribute \$*" >>"$tmp/told"
+	echo "attribute \$*" >>"$tmp/calls"
 	case \$* in *qarb-vote*) [ ! -e "$tmp/fails" ] ;; esac
 END
 cat >"$tmp/bin/crm_attribute" <<-END
@@ -60,16 +60,16 @@ agent() {
 		OCF_RESKEY_qarbctl="$tmp/bin/qarbctl" "$@" "$agents/$name" "$action" 2>"$tmp/errors"
 }
 
-# answers NAME CODE AGENT ACTION [VARIABLE=VALUE...]: one counted statement.
+# answers NAME CODE AGENT ACTION [VARIABLE=VALUE...]: one test.
 answers() {
 	name=$1 want=$2
 	shift 2
 	agent "$@" >"$tmp/out"
 	got=$?
-	judge "$name: code $got, not $want" [ $got = "$want" ]
+	assert "$name: code $got, not $want" [ $got = "$want" ]
 }
 
-judge() {
+assert() {
 	text=$1
 	shift
 	if "$@"; then
@@ -81,14 +81,14 @@ judge() {
 	fi
 }
 
-# told NAME LINE: the last thing told; then everything is forgotten.
-told() {
-	last=$(grep -v '^status' "$tmp/told" | tail -n 1)
-	judge "$1: told '$last', not '$2'" [ "$last" = "$2" ]
-	: >"$tmp/told"
+# called NAME LINE: checks the last call of a mock, and clears the list of calls.
+called() {
+	last=$(grep -v '^status' "$tmp/calls" | tail -n 1)
+	assert "$1: reported '$last', not '$2'" [ "$last" = "$2" ]
+	: >"$tmp/calls"
 }
 
-says() { judge "$1: does not say '$2'" grep -qF -- "$2" "$tmp/errors"; }
+says() { assert "$1: does not say '$2'" grep -qF -- "$2" "$tmp/errors"; }
 
 # status VOTE ARBITER...: as qarbctl prints it; an arbiter is PHASE:SHARED:AGE:LEADER.
 status() {
@@ -110,18 +110,18 @@ status() {
 	printf '\n  ],\n  "timings": {\n    "dead_ms": 900,\n    "hold_ms": 450\n  }\n}\n'
 }
 
-# look NAME COLOUR VOTE ARBITERS LEADER [VARIABLE=VALUE]: what one look tells.
+# look NAME COLOUR VOTE ARBITERS LEADER [VARIABLE=VALUE]: what one look reports.
 look() {
 	looked=$1 expected="#health-qarb=$2 qarb-vote=$3 qarb-arbiters=$4 qarb-leader=$5 qarb-score=${score:-0} "
 	shift 5
-	: >"$tmp/told"
+	: >"$tmp/calls"
 	answers "$looked" 0 health monitor "$@"
-	seen=$(sed -n 's/^attribute --name \([^ ]*\) --update \([^ ]*\) --delay 0$/\1=\2/p' "$tmp/told" | tr '\n' ' ')
-	judge "$looked: told $seen" [ "$seen" = "$expected" ]
-	: >"$tmp/told"
+	seen=$(sed -n 's/^attribute --name \([^ ]*\) --update \([^ ]*\) --delay 0$/\1=\2/p' "$tmp/calls" | tr '\n' ' ')
+	assert "$looked: reported $seen" [ "$seen" = "$expected" ]
+	: >"$tmp/calls"
 }
 
-# colour COLOUR VOTE ARBITERS LEADER: what is told of the status when a second look confirms it.
+# colour COLOUR VOTE ARBITERS LEADER: what is reported of the status when a second look confirms it.
 colour() {
 	answers "a first look at $*" 0 health monitor OCF_RESKEY_dampening=0
 	look "a second look at $*" "$@" OCF_RESKEY_dampening=0
