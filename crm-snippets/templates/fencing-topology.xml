@@ -1,7 +1,7 @@
 <!--
-  Fencing from outside first (IPMI), the poison over the quorum disk only if that fails.
-  The priority and the workload have the same owner, so priority-fencing-delay favours whom the
-  arbiter prefers; with an arbiter only one half fences, and the delay is a second safeguard.
+  Fence with an external device (IPMI) first, and with fence_qarb only if that fails.
+  The same service has the priority and the workload agent, so priority-fencing-delay favours the node
+  that the arbiter prefers. With an arbiter only one half fences; the delay is a second safeguard.
   SPDX-License-Identifier: GPL-2.0-or-later
 -->
 <configuration>

@@ -1,7 +1,7 @@
 <!--
-  Address, filesystem and application as one group, started in this order and stopped in the other.
-  The workload agent is its last member: it reports its weight only when all of it runs.
-  The stickiness of a group is the sum of its members': 500 each are 2000 for these four.
+  An address, a filesystem and an application as one group, started in this order and stopped in reverse.
+  The workload agent is the last member, so it reports its weight only when everything runs.
+  The stickiness of a group is the sum over its members: 4 x 500 = 2000.
   SPDX-License-Identifier: GPL-2.0-or-later
 -->
 <configuration>

@@ -1,8 +1,8 @@
 <!--
-  Services leave a node that is about to lose its arbiters, before anybody has to fence it.
-  The health agent runs everywhere and sets #health-qarb; red moves everything else away.
-  It must stay on the unhealthy node to see it recover, hence allow-unhealthy-nodes.
-  With one disk as the only arbiter its outage makes every node red, and services stop everywhere.
+  Services leave a node that is about to lose its arbiters, before the node has to be fenced.
+  The health agent runs on all nodes and sets #health-qarb; red moves all other resources away.
+  The agent must stay on an unhealthy node to see it recover, hence allow-unhealthy-nodes.
+  If there is only one arbiter, its outage turns every node red, and services stop everywhere.
   SPDX-License-Identifier: GPL-2.0-or-later
 -->
 <configuration>

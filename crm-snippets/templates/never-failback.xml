@@ -1,7 +1,7 @@
 <!--
-  No service ever moves back by itself: stickiness for all of them is above every score.
+  No service ever moves back automatically: the default stickiness outweighs every score.
   The scores decide only where a service starts first, and where it goes when its node fails.
-  Failing back is an administrator's word: crm resource move, and clear afterwards.
+  To fail back, use qarb-crm failback, or run crm resource move and then crm resource clear.
   SPDX-License-Identifier: GPL-2.0-or-later
 -->
 <configuration>

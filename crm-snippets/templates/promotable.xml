@@ -1,7 +1,7 @@
 <!--
-  A replicated service, one promoted: its preferred place follows tie_breaker (here: lowest).
-  The promoted role has no stickiness of its own; that of the address that runs with it keeps it in place.
-  Promotion scores of the agent decide first: DRBD gives 10000 for good data. Tried with Stateful.
+  A replicated service with one promoted instance, whose preferred node follows tie_breaker (here: lowest).
+  The promoted role has no stickiness of its own; the stickiness of its address keeps it in place.
+  The agent's promotion scores take precedence: DRBD gives 10000 for good data. Tested with Stateful.
   SPDX-License-Identifier: GPL-2.0-or-later
 -->
 <configuration>

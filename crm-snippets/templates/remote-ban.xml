@@ -1,7 +1,7 @@
 <!--
-  Remote nodes run no corosync and no arbiter: what follows the arbiter must not run there.
-  Every resource with a workload agent, and the agent itself, is kept where #kind eq cluster holds.
-  Other resources may use the remote node as they like.
+  Remote nodes run neither corosync nor qarbd, so a workload agent cannot report a weight there.
+  Each resource with a workload agent, and the agent itself, is restricted to nodes with #kind eq cluster.
+  Other resources may still run on the remote node.
   SPDX-License-Identifier: GPL-2.0-or-later
 -->
 <configuration>

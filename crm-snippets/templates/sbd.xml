@@ -1,8 +1,8 @@
 <!--
-  Beside sbd: its poison device as level 2, and its watchdog longer than the device's sync_timeout,
-  else sbd resets nodes that still wait for their decision; with a disk, the watchdog timeout is the one
-  in its header (sbd -d DISK -1 S -4 M create; dump shows it). stonith-timeout must outlast its msgwait M;
-  Pacemaker 3.0.2 and later call it fencing-timeout.
+  With sbd: its poison device is level 2. Its watchdog timeout must be longer than sync_timeout,
+  or sbd resets nodes that are still waiting for the vote. With a disk, the timeout is in the disk's header
+  (sbd -d DISK -1 S -4 M create; dump shows it). stonith-timeout must be longer than msgwait, M.
+  Pacemaker 3.0.2 and later call that property fencing-timeout.
   SPDX-License-Identifier: GPL-2.0-or-later
 -->
 <configuration>

@@ -1,7 +1,7 @@
 <!--
-  A service that prefers the nodes in tie_breaker's direction (here: lowest) and stays where it runs.
-  In a split of equal halves it runs on the winner's side already, unless it has failed over before.
-  Stickiness above the largest difference of scores: a node that returns does not pull it back.
+  A service that prefers the nodes in tie_breaker's order (here: lowest) and stays where it runs.
+  In a split into equal halves it already runs on the winning side, unless it has failed over before.
+  The stickiness exceeds the largest difference between the scores, so the service does not move back.
   SPDX-License-Identifier: GPL-2.0-or-later
 -->
 <configuration>

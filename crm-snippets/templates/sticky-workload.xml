@@ -1,8 +1,8 @@
 <!--
-  A service whose side wins every tie, wherever it runs: the workload agent reports a weight there.
-  The agent is bound to the service and starts after it; no scores, so nothing contradicts tie_breaker.
+  A service whose side wins every tie, because the workload agent reports a weight on its node.
+  The agent is bound to the service and starts after it. There are no scores that could contradict tie_breaker.
   critical=false: a failure of the agent does not move the service.
-  Several services may have agents of their own: their weights add up on each side.
+  Several services may have their own agents: the weights add up on each side.
   SPDX-License-Identifier: GPL-2.0-or-later
 -->
 <configuration>
