@@ -20,10 +20,10 @@ def read(path: str) -> str:
 
 @functools.cache
 def markdown(page: str) -> str:
-    """A page without its pictures. In a manual page, .Bd and .Dl become blocks, and .Ql and .Cm get backticks."""
+    """A page without pictures and line continuations. In a manual page, .Bd and .Dl become blocks, and .Ql and .Cm get backticks."""
     text = read(page)
     if page.endswith(".md"):
-        return re.sub(r"^```.*?^```", "", text, flags=re.M | re.S)
+        return re.sub(r"^```.*?^```|\\\n +", "", text, flags=re.M | re.S)
     text = text.replace("\\&", "")
     text = re.sub(r"^\.Bd .*?\n(.*?)^\.Ed$", lambda m: "\n" + textwrap.indent(m[1], "    "), text, flags=re.M | re.S)
     text = re.sub(r"(?:^\.Dl .*\n)+", lambda m: "\n" + re.sub(r"(?m)^\.Dl ", "    ", m[0]) + "\n", text, flags=re.M)
