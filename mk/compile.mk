@@ -13,7 +13,8 @@ endif
 
 # A variant is a directory below $(BUILD) with its own flags. With "-mutants" after its name it also has
 # the deliberate faults, which tests select at run time (lib/base/mutant.h).
-SANITIZE     := -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
+# -g1 is enough for the line numbers in a sanitizer's report, and builds a fifth faster. For gdb, add CFLAGS=-g.
+SANITIZE     := -g1 -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 OPT.release  := -O2
 OPT.debug    := -O0
 OPT.asan     := -O1 $(SANITIZE)
