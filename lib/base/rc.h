@@ -8,29 +8,34 @@
 #ifndef QARB_BASE_RC_H
 #define QARB_BASE_RC_H
 
+#include "base/util.h"
+
 #define RC_MUST_CHECK __attribute__((warn_unused_result))
 
-enum rc {
-	RC_OK = 0,
-	RC_BADMAGIC,	/* not one of our blocks */
-	RC_BADVERSION,	/* our block, but in an unsupported format */
-	RC_BADSUM,	/* checksum mismatch: torn or corrupt */
-	RC_BADUUID,	/* a block of another disk */
-	RC_MISDIRECTED, /* a block of another slot, copy or node */
-	RC_BADVALUE,	/* a field is out of range, or reserved bytes are not zero */
-	RC_TOOSMALL,	/* buffer or device too small */
-	RC_PARTIAL,	/* one of two copies is valid: use it, but read again if possible */
-	RC_IO,		/* the device reported an error */
-	RC_TIMEOUT,	/* no answer in time: the outcome is unknown */
-	RC_GONE,	/* the other side closed, or the device vanished */
-	RC_BUSY,	/* in use by another process */
-	RC_REFUSED,	/* the request is valid, but not permitted */
-	RC_NOTFOUND,	/* no such thing */
-	RC_SYNTAX,	/* text that cannot be parsed */
-	RC_AGAIN,	/* not now; try again */
-	RC_UNSAFE,	/* the request is permitted, but a safety rule forbids it now */
-	RC_COUNT
-};
+/* Each result with its word in the trace and its text. IPC sends the numbers, so add new rows at
+ * the end. */
+/* clang-format off */
+#define RESULTS(X) \
+	X(RC_OK, "ok", "ok") \
+	X(RC_BADMAGIC, "badmagic", "no qarb block") \
+	X(RC_BADVERSION, "badversion", "unknown format version") \
+	X(RC_BADSUM, "badsum", "checksum mismatch") /* torn or corrupt */ \
+	X(RC_BADUUID, "baduuid", "block of another disk") \
+	X(RC_MISDIRECTED, "misdirected", "block of another place") /* slot, copy or node */ \
+	X(RC_BADVALUE, "badvalue", "value out of range") /* or reserved bytes are not zero */ \
+	X(RC_TOOSMALL, "toosmall", "too small") /* buffer or device */ \
+	X(RC_PARTIAL, "partial", "one copy of two") /* use it, but read again if possible */ \
+	X(RC_IO, "io", "input/output error") \
+	X(RC_TIMEOUT, "timeout", "timed out") /* the outcome is unknown */ \
+	X(RC_GONE, "gone", "gone") /* the other side closed, or the device vanished */ \
+	X(RC_BUSY, "busy", "busy") /* in use by another process */ \
+	X(RC_REFUSED, "refused", "refused") /* valid, but not permitted */ \
+	X(RC_NOTFOUND, "notfound", "not found") \
+	X(RC_SYNTAX, "syntax", "syntax error") \
+	X(RC_AGAIN, "again", "try again") \
+	X(RC_UNSAFE, "unsafe", "refused because unsafe") /* a safety rule forbids it now */
+/* clang-format on */
+enum rc { RESULTS(ROW_ID) RC_COUNT };
 
 /* returns: a short lower-case text, never NULL. */
 const char *rc_text(enum rc rc);

@@ -12,19 +12,21 @@
 #include "model/vote.h"
 #include "model/slot.h"
 
-enum action_type {
-	ACTION_WRITE_SLOT = 0, /* arbiter, token, write, actions.block[arbiter] */
-	ACTION_READ,	       /* arbiter, token, mask */
-	ACTION_PUBLISH,	       /* publication, for the voter */
-	ACTION_HELLO,	       /* arbiter, hello: send it to the peers */
-	/* evict: the new content of one place in the list of orders; an id of 0 clears the place */
-	ACTION_EVICT,
-	ACTION_NOTE,	/* note: a log event */
-	ACTION_LEFT,	/* the shutdown is complete: the process may exit */
-	ACTION_VERDICT, /* verdict: the answer to EVENT_ASK */
-	ACTION_SELF,	/* self: the self-fencing action to carry out */
-	ACTION_TYPE_COUNT
-};
+/* Each type with its word in the trace. */
+/* clang-format off */
+#define ACTION_TYPES(X) \
+	X(ACTION_WRITE_SLOT, "write_slot") /* arbiter, token, write, actions.block[arbiter] */ \
+	X(ACTION_READ, "read") /* arbiter, token, mask */ \
+	X(ACTION_PUBLISH, "publish") /* publication, for the voter */ \
+	X(ACTION_HELLO, "hello") /* arbiter, hello: send it to the peers */ \
+	/* evict: replaces one entry in the list of orders; an id of 0 clears it */ \
+	X(ACTION_EVICT, "evict") \
+	X(ACTION_NOTE, "note") /* note: a log event */ \
+	X(ACTION_LEFT, "left") /* the shutdown is complete: the process may exit */ \
+	X(ACTION_VERDICT, "verdict") /* verdict: the answer to EVENT_ASK */ \
+	X(ACTION_SELF, "self") /* self: the self-fencing action to carry out */
+/* clang-format on */
+enum action_type { ACTION_TYPES(ROW_ID) ACTION_TYPE_COUNT };
 
 struct action {
 	enum action_type type;

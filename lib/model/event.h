@@ -9,33 +9,41 @@
 #include "model/config.h"
 #include "model/vote.h"
 
-enum event_type {
-	EVENT_TICK = 0,
-	EVENT_CONFIG,	   /* policy */
-	EVENT_NODELIST,	   /* nodelist */
-	EVENT_COROSYNC,	   /* host_life: the connected corosync instance; 0: it is gone */
-	EVENT_VIEW,	   /* ring, members: votequorum noticed a new ring */
-	EVENT_DEVICE,	   /* device: whether this node's quorum device is registered */
-	EVENT_PEER_DEVICE, /* device: the same for another node */
-	EVENT_QUORATE,	   /* quorate: as votequorum reports it */
-	EVENT_FITNESS,	   /* fitness; fit with a score of 0 means that no check has passed yet */
-	EVENT_WEIGHT,	   /* weight of the workload on this node */
-	EVENT_DISK_OPENED, /* arbiter: facts; no I/O of a predecessor can land any more */
-	EVENT_DISK_CLOSED, /* arbiter, rc: it cannot be opened; never after EVENT_DISK_OPENED */
-	EVENT_WRITE_DONE,  /* arbiter, token, io */
-	EVENT_READ_DONE,   /* arbiter, token, io */
-	EVENT_POLL_DONE,   /* poll */
-	EVENT_PUBLICATION, /* publication: what the previous decider left published */
-	EVENT_HELLO,	   /* hello of another node */
-	EVENT_LEAVE,	   /* stop cleanly: SIGTERM */
-	/* bridge: what the fence bridge knows about Pacemaker, or that the bridge is gone */
-	EVENT_BRIDGE,
-	EVENT_EVICT_REPORT, /* report: what became of an order */
-	EVENT_FENCED,	    /* fencing: of any node, whoever requested it */
-	EVENT_ASK, /* ask: an administrator or the fence agent wants a node evicted or poisoned */
-	EVENT_WATCHDOG, /* watchdog_ms: the timeout of this node's watchdog; 0: not armed */
-	EVENT_TYPE_COUNT
-};
+/* Each type with its word in the trace. */
+/* clang-format off */
+#define EVENT_TYPES(X) \
+	X(EVENT_TICK, "tick") \
+	X(EVENT_CONFIG, "config") /* policy */ \
+	X(EVENT_NODELIST, "nodelist") /* nodelist */ \
+	/* host_life: the connected corosync instance; 0: it is gone */ \
+	X(EVENT_COROSYNC, "corosync") \
+	X(EVENT_VIEW, "view") /* ring, members: votequorum noticed a new ring */ \
+	X(EVENT_DEVICE, "device") /* device: whether this node's quorum device is registered */ \
+	X(EVENT_PEER_DEVICE, "peer_device") /* device: the same for another node */ \
+	X(EVENT_QUORATE, "quorate") /* quorate: as votequorum reports it */ \
+	/* fitness; fit with a score of 0 means that no check has passed yet */ \
+	X(EVENT_FITNESS, "fitness") \
+	X(EVENT_WEIGHT, "weight") /* weight of the workload on this node */ \
+	/* arbiter: facts; no I/O of a predecessor can land any more */ \
+	X(EVENT_DISK_OPENED, "disk_opened") \
+	/* arbiter, rc: it cannot be opened; never after EVENT_DISK_OPENED */ \
+	X(EVENT_DISK_CLOSED, "disk_closed") \
+	X(EVENT_WRITE_DONE, "write_done") /* arbiter, token, io */ \
+	X(EVENT_READ_DONE, "read_done") /* arbiter, token, io */ \
+	X(EVENT_POLL_DONE, "poll_done") /* poll */ \
+	/* publication: what the previous decider left published */ \
+	X(EVENT_PUBLICATION, "publication") \
+	X(EVENT_HELLO, "hello") /* hello of another node */ \
+	X(EVENT_LEAVE, "leave") /* stop cleanly: SIGTERM */ \
+	X(EVENT_BRIDGE, "bridge") /* bridge: what it knows about Pacemaker, or that it is gone */ \
+	X(EVENT_EVICT_REPORT, "evict_report") /* report: what became of an order */ \
+	X(EVENT_FENCED, "fenced") /* fencing: of any node, whoever requested it */ \
+	/* ask: an administrator or the fence agent wants a node evicted or poisoned */ \
+	X(EVENT_ASK, "ask") \
+	/* watchdog_ms: the timeout of this node's watchdog; 0: not armed */ \
+	X(EVENT_WATCHDOG, "watchdog")
+/* clang-format on */
+enum event_type { EVENT_TYPES(ROW_ID) EVENT_TYPE_COUNT };
 
 enum io_outcome {
 	IO_DONE = 0,

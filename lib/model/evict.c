@@ -3,40 +3,7 @@
 
 #include <stddef.h>
 
-static const char *const gate_texts[EVICT_GATE_COUNT] = {
-	[EVICT_GATE_OPEN] = "nothing forbids it",
-	[EVICT_GATE_OFF] = "evict is off",
-	[EVICT_GATE_NO_DISKS] = "no arbiter is configured",
-	[EVICT_GATE_SELF] = "a node does not evict itself",
-	[EVICT_GATE_UNKNOWN_NODE] = "the node has no slot on the arbiters",
-	[EVICT_GATE_NO_VOTE] = "this node does not hold the vote",
-	[EVICT_GATE_NOT_QUORATE] = "this partition is not quorate",
-	[EVICT_GATE_LEAVING_SELF] = "this daemon is stopping",
-	[EVICT_GATE_OWN_BEAT] = "this node's last heartbeat is too old",
-	[EVICT_GATE_NOT_SHARED] = "no arbiter is known to be shared with the node",
-	[EVICT_GATE_NOT_SEEN] = "this daemon has never seen the node running",
-	[EVICT_GATE_STARTING] = "the node's daemon is starting",
-	[EVICT_GATE_LEAVING] = "the node's daemon was shut down cleanly",
-	[EVICT_GATE_NOT_IN_RING] =
-		"the node is not in the ring, so Pacemaker fences it automatically",
-	[EVICT_GATE_UNREGISTERED] = "the node has no registered quorum device",
-	[EVICT_GATE_OUTWEIGHED] = "the dead members of the ring have more votes than the live ones",
-	[EVICT_GATE_NO_BRIDGE] = "no fence bridge is connected",
-	[EVICT_GATE_FACTS_UNKNOWN] = "the fence bridge does not know Pacemaker's state",
-	[EVICT_GATE_NO_FENCING] =
-		"fencing is disabled in Pacemaker (stonith-enabled=false or fencing-enabled=false)",
-	[EVICT_GATE_MAINTENANCE] = "the cluster or the node is in maintenance mode",
-	[EVICT_GATE_SHUTTING_DOWN] = "the node's Pacemaker is shutting down",
-	[EVICT_GATE_FENCING] = "the node is being fenced already",
-	[EVICT_GATE_FENCED] = "the node has been fenced since its last heartbeat",
-	[EVICT_GATE_TWICE] = "the node has already been evicted since its daemon started",
-	[EVICT_GATE_NOT_ELECTED] = "another node is responsible for the eviction",
-	[EVICT_GATE_FULL] = "too many evictions are under way",
-	[EVICT_GATE_NOT_DUE] = "there is no reason to evict the node",
-	[EVICT_GATE_ANSWERS] =
-		"the node still responds and has only lost its arbiters (evict_cut_off)",
-	[EVICT_GATE_SHARED_OUTAGE] = "this node lost the arbiters too, less than 5 minutes ago",
-};
+static const char *const gate_texts[EVICT_GATE_COUNT] = { EVICT_GATES(ROW_TEXT) };
 
 static const char *const why_texts[EVICT_WHY_COUNT] = {
 	[EVICT_DEAD] = "dead on the disks",

@@ -10,6 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/util.h"
 #include "model/limits.h"
 #include "model/unable.h"
 
@@ -47,39 +48,47 @@ enum evict_progress {
 	EVICT_PROGRESS_COUNT
 };
 
-/* The first reason that gate_check() finds against an eviction. */
-enum evict_gate {
-	EVICT_GATE_OPEN = 0,
-	EVICT_GATE_OFF,		 /* evict: off */
-	EVICT_GATE_NO_DISKS,	 /* no arbiter is configured */
-	EVICT_GATE_SELF,	 /* a node never evicts itself */
-	EVICT_GATE_UNKNOWN_NODE, /* the target has no slot */
-	EVICT_GATE_NO_VOTE,	 /* this node does not hold the vote */
-	EVICT_GATE_NOT_QUORATE,	 /* its partition is not quorate */
-	EVICT_GATE_LEAVING_SELF, /* this daemon is stopping */
-	EVICT_GATE_OWN_BEAT,	 /* this node's last complete round is older than 2 intervals */
-	EVICT_GATE_NOT_SHARED,	 /* the arbiters are not known to be shared with it */
-	EVICT_GATE_NOT_SEEN,	 /* never seen running by this evictor's present incarnation */
-	EVICT_GATE_STARTING,	 /* the target is starting */
-	EVICT_GATE_LEAVING,	 /* the target is leaving or has left */
-	EVICT_GATE_NOT_IN_RING,	 /* dead and not in the ring: Pacemaker fences it automatically */
-	EVICT_GATE_UNREGISTERED, /* in the ring without a registered device */
-	EVICT_GATE_OUTWEIGHED,	 /* the dead nodes of the ring have more votes than the live ones */
-	EVICT_GATE_NO_BRIDGE,	 /* no fence bridge is connected */
-	EVICT_GATE_FACTS_UNKNOWN, /* the bridge could not read Pacemaker's state yet */
-	EVICT_GATE_NO_FENCING,	  /* stonith-enabled or fencing-enabled is false */
-	EVICT_GATE_MAINTENANCE,	  /* maintenance mode of the cluster or of the node */
-	EVICT_GATE_SHUTTING_DOWN, /* its Pacemaker is shutting down, or its controller has left */
-	EVICT_GATE_FENCING,	  /* its fencing is in progress, whoever requested it */
-	EVICT_GATE_FENCED,	  /* already fenced since its last heartbeat */
-	EVICT_GATE_TWICE,	  /* this incarnation was evicted before */
-	EVICT_GATE_NOT_ELECTED,	  /* another node is the evictor now */
-	EVICT_GATE_FULL,	  /* too many orders are open */
-	EVICT_GATE_NOT_DUE,	  /* neither dead for long enough nor disobedient nor unfit */
-	EVICT_GATE_ANSWERS,	  /* it has only lost its arbiters (evict_cut_off) */
-	EVICT_GATE_SHARED_OUTAGE, /* this node recently lost the arbiters too */
-	EVICT_GATE_COUNT
-};
+/* What can forbid an eviction, with its word in the trace and its text. gate_check() returns the
+ * first one that applies. IPC sends the numbers, so add new rows at the end. */
+/* clang-format off */
+#define EVICT_GATES(X) \
+	X(EVICT_GATE_OPEN, "open", "nothing forbids it") \
+	X(EVICT_GATE_OFF, "off", "evict is off") \
+	X(EVICT_GATE_NO_DISKS, "no_disks", "no arbiter is configured") \
+	X(EVICT_GATE_SELF, "self", "a node does not evict itself") \
+	X(EVICT_GATE_UNKNOWN_NODE, "unknown_node", "the node has no slot on the arbiters") \
+	X(EVICT_GATE_NO_VOTE, "no_vote", "this node does not hold the vote") \
+	X(EVICT_GATE_NOT_QUORATE, "not_quorate", "this partition is not quorate") \
+	X(EVICT_GATE_LEAVING_SELF, "leaving_self", "this daemon is stopping") \
+	X(EVICT_GATE_OWN_BEAT, "own_beat", "this node's last heartbeat is too old") \
+	X(EVICT_GATE_NOT_SHARED, "not_shared", "no arbiter is known to be shared with the node") \
+	X(EVICT_GATE_NOT_SEEN, "not_seen", "this daemon has never seen the node running") \
+	X(EVICT_GATE_STARTING, "starting", "the node's daemon is starting") \
+	X(EVICT_GATE_LEAVING, "leaving", "the node's daemon was shut down cleanly") \
+	X(EVICT_GATE_NOT_IN_RING, "not_in_ring", \
+	  "the node is not in the ring, so Pacemaker fences it automatically") \
+	X(EVICT_GATE_UNREGISTERED, "unregistered", "the node has no registered quorum device") \
+	X(EVICT_GATE_OUTWEIGHED, "outweighed", \
+	  "the dead members of the ring have more votes than the live ones") \
+	X(EVICT_GATE_NO_BRIDGE, "no_bridge", "no fence bridge is connected") \
+	X(EVICT_GATE_FACTS_UNKNOWN, "facts_unknown", \
+	  "the fence bridge does not know Pacemaker's state") \
+	X(EVICT_GATE_NO_FENCING, "no_fencing", \
+	  "fencing is disabled in Pacemaker (stonith-enabled=false or fencing-enabled=false)") \
+	X(EVICT_GATE_MAINTENANCE, "maintenance", "the cluster or the node is in maintenance mode") \
+	X(EVICT_GATE_SHUTTING_DOWN, "shutting_down", "the node's Pacemaker is shutting down") \
+	X(EVICT_GATE_FENCING, "fencing", "the node is being fenced already") \
+	X(EVICT_GATE_FENCED, "fenced", "the node has been fenced since its last heartbeat") \
+	X(EVICT_GATE_TWICE, "twice", "the node has already been evicted since its daemon started") \
+	X(EVICT_GATE_NOT_ELECTED, "not_elected", "another node is responsible for the eviction") \
+	X(EVICT_GATE_FULL, "full", "too many evictions are under way") \
+	X(EVICT_GATE_NOT_DUE, "not_due", "there is no reason to evict the node") \
+	X(EVICT_GATE_ANSWERS, "answers", \
+	  "the node still responds and has only lost its arbiters (evict_cut_off)") \
+	X(EVICT_GATE_SHARED_OUTAGE, "shared_outage", \
+	  "this node lost the arbiters too, less than 5 minutes ago")
+/* clang-format on */
+enum evict_gate { EVICT_GATES(ROW_ID) EVICT_GATE_COUNT };
 
 struct evict_order {
 	uint64_t id;	      /* not 0; a restarted daemon gives the same eviction a new one */

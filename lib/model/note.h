@@ -5,6 +5,8 @@
 
 #include <stdint.h>
 
+#include "base/util.h"
+
 enum note_id {
 #define LOG_EVENT(id, ...) id,
 #include "model/note_table.h"
@@ -12,24 +14,29 @@ enum note_id {
 	NOTE_COUNT
 };
 
-enum vote_reason {
-	REASON_NONE = 0,
-	REASON_STARTING,     /* no corosync, or no ring yet */
-	REASON_NOT_GRANTED,  /* the accepted grant does not name this node */
-	REASON_REVOKED,	     /* the grant was revoked in favour of another ring */
-	REASON_HOLD_PASSED,  /* no round was completed within the lease */
-	REASON_SYNC_TIMEOUT, /* no decision within corosync's sync_timeout */
-	REASON_NO_ARBITER,   /* no majority of arbiters is reachable */
-	REASON_UNFIT,	     /* other nodes are fit */
-	REASON_LEAVING,
-	REASON_POISONED,
-	REASON_NOT_SHARED,
-	REASON_UNDECIDED,
-	REASON_GRANTED,
-	REASON_ARBITERS_DIFFER, /* another node of the ring has more arbiters than this one */
-	REASON_COLD_START,	/* cold_start denies this ring the first vote */
-	REASON_COUNT
-};
+/* The reasons for the voter's answer, with their word in the log and their text in the status.
+ * IPC and the trace use the numbers, so add new rows at the end. */
+/* clang-format off */
+#define VOTE_REASONS(X) \
+	X(REASON_NONE, "none", "no reason") \
+	X(REASON_STARTING, "starting", "starting: no grant was accepted yet") \
+	X(REASON_NOT_GRANTED, "not-granted", "the vote is granted to others") \
+	X(REASON_REVOKED, "revoked", "the grant was revoked for another ring") \
+	X(REASON_HOLD_PASSED, "hold-passed", "no heartbeat completed within hold_ms") \
+	X(REASON_SYNC_TIMEOUT, "sync-timeout", "no decision within sync_timeout") \
+	X(REASON_NO_ARBITER, "no-arbiter", "no majority of arbiters is reachable") \
+	X(REASON_UNFIT, "unfit", "this node is not fit, but others are") \
+	X(REASON_LEAVING, "leaving", "qarbd is shutting down") \
+	X(REASON_POISONED, "poisoned", "poisoned by another node") \
+	X(REASON_NOT_SHARED, "not-shared", "the other nodes use a different arbiter") \
+	X(REASON_UNDECIDED, "undecided", "the new membership is not decided yet") \
+	X(REASON_GRANTED, "granted", "granted") \
+	X(REASON_ARBITERS_DIFFER, "arbiters-differ", \
+	  "another node has more arbiters than this one") \
+	X(REASON_COLD_START, "cold-start", \
+	  "the cluster was down, and cold_start waits for other nodes")
+/* clang-format on */
+enum vote_reason { VOTE_REASONS(ROW_ID) REASON_COUNT };
 
 struct note {
 	enum note_id id;

@@ -3,23 +3,7 @@
 
 const char *status_reason(enum vote_reason reason)
 {
-	static const char *const words[] = {
-		[REASON_NONE] = "no reason",
-		[REASON_STARTING] = "starting: no grant was accepted yet",
-		[REASON_NOT_GRANTED] = "the vote is granted to others",
-		[REASON_REVOKED] = "the grant was revoked for another ring",
-		[REASON_HOLD_PASSED] = "no heartbeat completed within hold_ms",
-		[REASON_SYNC_TIMEOUT] = "no decision within sync_timeout",
-		[REASON_NO_ARBITER] = "no majority of arbiters is reachable",
-		[REASON_UNFIT] = "this node is not fit, but others are",
-		[REASON_LEAVING] = "qarbd is shutting down",
-		[REASON_POISONED] = "poisoned by another node",
-		[REASON_NOT_SHARED] = "the other nodes use a different arbiter",
-		[REASON_UNDECIDED] = "the new membership is not decided yet",
-		[REASON_GRANTED] = "granted",
-		[REASON_ARBITERS_DIFFER] = "another node has more arbiters than this one",
-		[REASON_COLD_START] = "the cluster was down, and cold_start waits for other nodes",
-	};
+	static const char *const words[] = { VOTE_REASONS(ROW_TEXT) };
 
 	return COMMAND_WORD(words, reason);
 }

@@ -4,23 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-static const char *const render_reasons[REASON_COUNT] = {
-	[REASON_NONE] = "none",
-	[REASON_STARTING] = "starting",
-	[REASON_NOT_GRANTED] = "not-granted",
-	[REASON_REVOKED] = "revoked",
-	[REASON_HOLD_PASSED] = "hold-passed",
-	[REASON_SYNC_TIMEOUT] = "sync-timeout",
-	[REASON_NO_ARBITER] = "no-arbiter",
-	[REASON_UNFIT] = "unfit",
-	[REASON_LEAVING] = "leaving",
-	[REASON_POISONED] = "poisoned",
-	[REASON_NOT_SHARED] = "not-shared",
-	[REASON_UNDECIDED] = "undecided",
-	[REASON_GRANTED] = "granted",
-	[REASON_ARBITERS_DIFFER] = "arbiters-differ",
-	[REASON_COLD_START] = "cold-start",
-};
+static const char *const render_reasons[REASON_COUNT] = { VOTE_REASONS(ROW_WORD) };
 
 /* Print " key=value".  returns: as snprintf(). */
 static int render_value(char *text, size_t size, const char *key, enum note_value_kind kind,
