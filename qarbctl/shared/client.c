@@ -10,9 +10,10 @@ enum { CLIENT_WAIT_MS = 5000 };
 
 static int client_check_response(enum rc rc, const struct ipc_response *r)
 {
+	/* The released ocf:qarb:health looks for the words "of another version". */
 	if (rc == RC_BADVERSION)
 		return command_refuse(COMMAND_FAILED,
-				      "qarbd and qarbctl have different versions: restart qarbd");
+				      "the daemon is of another version: restart qarbd");
 	if (rc != RC_OK)
 		return command_refuse(COMMAND_FAILED, "cannot understand the daemon's answer: %s",
 				      rc_text(rc));

@@ -242,7 +242,7 @@ static void the_daemon_of_the_first_release_is_asked_in_its_version(void **state
 	assert_null(strstr(out, "fit"));
 	/* It has none. */
 	refused(call(heuristics_main, "heuristics", NULL), COMMAND_FAILED,
-		"different versions: restart qarbd");
+		"of another version: restart qarbd");
 	stranger_end(pid);
 }
 
