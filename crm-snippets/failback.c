@@ -186,7 +186,7 @@ static int move_and_wait(const struct failback *b, const struct failback_plan *p
 	bool there = false;
 	int code, cleared;
 
-	runner_heed();
+	runner_exit_if_interrupted();
 	code = failback_constrain(b, NULL);
 	if (code == COMMAND_NOT_PERMITTED) /* nothing was changed */
 		return code;

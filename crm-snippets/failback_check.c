@@ -63,7 +63,7 @@ static int ask_qarbd(const struct failback *b)
 	const struct cluster_node *n = cluster_find_node(b->cfg, b->to);
 	const char *name = n != NULL && n->corosync_name != NULL ? n->corosync_name : b->to;
 	int rc, answer = -1;
-	xmlDoc *doc = runner_read(command, RUNNER_LOOKS, &rc);
+	xmlDoc *doc = runner_read(command, RUNNER_QUICK, &rc);
 	xmlNode *root = xmlDocGetRootElement(doc);
 
 	for (xmlNode *x = root; x != NULL; x = cibxml_walk(root, x))

@@ -17,7 +17,7 @@ xmlDoc *failback_read_status(const char *cib, unsigned int flags, int *code)
 					"--output-as=xml",
 					NULL };
 
-	return runner_read(cib != NULL ? command : command + 2, RUNNER_LOOKS | flags, code);
+	return runner_read(cib != NULL ? command : command + 2, RUNNER_QUICK | flags, code);
 }
 
 bool failback_is_off(const struct failback *b, const xmlNode *primitive)

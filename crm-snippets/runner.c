@@ -52,7 +52,7 @@ bool runner_stopped(void)
 	return runner_signal != 0;
 }
 
-void runner_heed(void)
+void runner_exit_if_interrupted(void)
 {
 	if (runner_stopped())
 		crm_end(COMMAND_FAILED, "interrupted: nothing was changed");
@@ -64,9 +64,9 @@ int runner_run(const char *const argv[], unsigned int flags, char **output)
 	bool returns = (flags & (RUNNER_CHANGES | RUNNER_RETURNS)) != 0;
 	const struct child_options o = {
 		.drop_stderr = (flags & RUNNER_ERRORS) == 0,
-		.timeout_ms = (flags & RUNNER_LOOKS) != 0   ? RUNNER_LOOK_MS
-			      : (flags & RUNNER_WORKS) != 0 ? RUNNER_WORK_MS
-							    : RUNNER_LIMIT_MS,
+		.timeout_ms = (flags & RUNNER_QUICK) != 0  ? RUNNER_LOOK_MS
+			      : (flags & RUNNER_SLOW) != 0 ? RUNNER_WORK_MS
+							   : RUNNER_LIMIT_MS,
 		.interrupt = runner_catches ? &runner_signal : NULL,
 		.grace_ms = changes ? RUNNER_GRACE_MS : 0,
 	};
@@ -74,14 +74,14 @@ int runner_run(const char *const argv[], unsigned int flags, char **output)
 
 	*output = NULL;
 	if (!returns)
-		runner_heed();
+		runner_exit_if_interrupted();
 	if (runner_stopped() && !changes)
 		return RUNNER_STOPPED;
 	code = child_run(argv, &o, output);
 	if (code == RUNNER_NOT_RUN)
 		crm_message("%s: %s", argv[0], strerror(errno));
 	if (!returns)
-		runner_heed();
+		runner_exit_if_interrupted();
 	return code;
 }
 
@@ -91,7 +91,7 @@ xmlDoc *runner_read(const char *const argv[], unsigned int flags, int *code)
 	char *text;
 
 	*code = runner_run(argv, flags, &text);
-	if (*code == 0 || ((flags & RUNNER_WORKS) != 0 && *code == CRM_EX_ERROR))
+	if (*code == 0 || ((flags & RUNNER_SLOW) != 0 && *code == CRM_EX_ERROR))
 		doc = xmlReadMemory(text, (int)strlen(text), argv[0], NULL, CRM_XML);
 	free(text);
 	return doc;

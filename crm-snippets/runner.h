@@ -14,8 +14,8 @@
 enum runner_flags {
 	RUNNER_ERRORS = 1,   /* include standard error in the output */
 	RUNNER_CHANGES = 2,  /* the tool makes a change that must not be left half done */
-	RUNNER_LOOKS = 4,    /* the tool normally answers at once: use a short timeout */
-	RUNNER_WORKS = 8,    /* the tool may take minutes; use its XML even if it exits with 1 */
+	RUNNER_QUICK = 4,    /* the tool normally answers at once: use a short timeout */
+	RUNNER_SLOW = 8,     /* the tool may take minutes; use its XML even if it exits with 1 */
 	RUNNER_RETURNS = 16, /* return after a signal, do not exit; implied by RUNNER_CHANGES */
 };
 
@@ -31,7 +31,7 @@ void runner_catch(void);
 /* returns: whether a signal has been caught. */
 bool runner_stopped(void);
 /* Exit if a signal has been caught. Call this only while nothing has been changed. */
-void runner_heed(void);
+void runner_exit_if_interrupted(void);
 
 /* Run a program without a shell.
  * in: flags, from enum runner_flags.

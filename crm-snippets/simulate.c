@@ -27,8 +27,8 @@ xmlDoc *simulate(const char *from, char to[SCRATCH_SIZE])
 	} else {
 		command[4] = "--show-scores";
 	}
-	/* RUNNER_WORKS accepts an incomplete transition, such as that of a partly managed group. */
-	shown = runner_read(command, RUNNER_WORKS, &rc);
+	/* RUNNER_SLOW accepts an incomplete transition, such as that of a partly managed group. */
+	shown = runner_read(command, RUNNER_SLOW, &rc);
 	if (rc == CRM_EX_CONFIG)
 		crm_end(COMMAND_FAILED, "the CIB does not conform to its schema, see crm_verify");
 	if (rc > 128 && to != NULL)

@@ -68,7 +68,7 @@ enum rc qarbd_link_poll(void)
 			return rc;
 		if (n < (ssize_t)sizeof(head[0]))
 			return RC_GONE;
-		if (head[0].id == EVICTWIRE_NEWS_ID)
+		if (head[0].id == EVICTWIRE_CHANGED_ID)
 			rc = RC_OK;
 	}
 }

@@ -39,12 +39,12 @@ static enum rc daemon_unconnected(enum ipc_connect_result why, char *error, size
 
 static enum rc daemon_ask(const struct ipc_request *q, char *error, size_t size)
 {
-	struct asked a = ipc_request_send(q, DAEMON_WAIT_MS, &daemon_response);
+	struct ipc_result a = ipc_request_send(q, DAEMON_WAIT_MS, &daemon_response);
 	enum rc rc = daemon_response.rc;
 
 	error[0] = 0;
-	if (a.dial != IPC_CONNECT_DONE)
-		return daemon_unconnected(a.dial, error, size);
+	if (a.connect != IPC_CONNECT_DONE)
+		return daemon_unconnected(a.connect, error, size);
 	if (a.error != 0)
 		return daemon_fail(RC_TIMEOUT, "qarbd on this node does not answer", error, size);
 	if (a.rc != RC_OK)

@@ -41,14 +41,14 @@ static int exchange_once(qb_ipcc_connection_t *c, const struct ipc_request *q, i
 	return 0;
 }
 
-struct asked ipc_request_send(const struct ipc_request *q, int wait_ms, struct ipc_response *r)
+struct ipc_result ipc_request_send(const struct ipc_request *q, int wait_ms, struct ipc_response *r)
 {
 	struct ipc_request again = *q;
-	struct asked a = { .rc = RC_BADVERSION };
+	struct ipc_result a = { .rc = RC_BADVERSION };
 	qb_ipcc_connection_t *c;
 
-	a.dial = ipc_connect(sizeof(struct framed_answer), wait_ms, &c);
-	if (a.dial != IPC_CONNECT_DONE)
+	a.connect = ipc_connect(sizeof(struct framed_answer), wait_ms, &c);
+	if (a.connect != IPC_CONNECT_DONE)
 		return a;
 	a.error = exchange_once(c, q, wait_ms, r, &a.rc);
 	if (a.error == 0 && a.rc == RC_BADVERSION && r->version < IPCWIRE_VERSION) {

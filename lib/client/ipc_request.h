@@ -10,15 +10,16 @@
 #include "client/ipc_connect.h"
 #include "wire/ipcwire.h"
 
-struct asked {
-	enum ipc_connect_result dial; /* the request is sent only after IPC_CONNECT_DONE */
-	int error;		      /* an errno if no answer came, otherwise 0 */
+struct ipc_result {
+	enum ipc_connect_result connect; /* the request is sent only after IPC_CONNECT_DONE */
+	int error;			 /* an errno if no answer came, otherwise 0 */
 	/* RC_OK: the answer was decoded, though it may report an error | RC_BADVERSION: the daemon
 	 * has no such request, or none of our versions | any other: the answer is not valid. */
 	enum rc rc;
 };
 
 /* wait_ms limits the wait for the connection and for each answer. r is valid on RC_OK. */
-struct asked ipc_request_send(const struct ipc_request *q, int wait_ms, struct ipc_response *r);
+struct ipc_result ipc_request_send(const struct ipc_request *q, int wait_ms,
+				   struct ipc_response *r);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: a starting daemon takes over its slot (doc/protocol.md#a-restarted-daemon). The daemon is
+ * A starting daemon takes over its slot (doc/protocol.md#a-restarted-daemon). The daemon is
  * bound by the slot's last block: mbal, bal, value, seen and cast are carried over.
  */
 #include <string.h>
@@ -16,7 +16,7 @@ static const uint64_t SEQUENCE_SKIP = UINT64_C(1) << 20;
  * start, it exceeds all sequences of earlier starts. */
 static const uint64_t SEQUENCE_HEALED = UINT64_C(1) << 40;
 
-static void refuse_arbiter(struct step *st, struct arbiter *s, enum note_id id)
+static void refuse_arbiter(struct step *st, struct arbiter *s, enum log_event_id id)
 {
 	step_log_arbiter(st, s, id, st->a->own_slot);
 	node_drop_arbiter(st->a, s);
@@ -80,7 +80,7 @@ static void join_rounds(struct step *st, struct arbiter *s)
 	s->io = CYCLE_IDLE;
 	s->due_ms = 0;
 	s->ready_ms = st->a->now_ms;
-	step_log_arbiter(st, s, NOTE_DISK_READY, st->a->own_slot);
+	step_log_arbiter(st, s, LOG_DISK_READY, st->a->own_slot);
 }
 
 /* Watch the slot for new blocks before taking it over. A new block with this node's id means that
@@ -104,7 +104,7 @@ static bool watch_own_slot(struct step *st, struct arbiter *s, const struct even
 		same = true;
 	}
 	if (!same) {
-		refuse_arbiter(st, s, NOTE_SLOT_FOREIGN);
+		refuse_arbiter(st, s, LOG_SLOT_FOREIGN);
 		return true;
 	}
 	if (!RULE(an_earlier_life_is_taken_over) && without_adoption(a, newest))
@@ -286,7 +286,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct read *read)
 	}
 	if (a->own_slot == SLOT_NONE) {
 		if (!s->read_faulty)
-			step_log_arbiter(st, s, NOTE_NO_SLOT, a->node_id);
+			step_log_arbiter(st, s, LOG_NO_SLOT, a->node_id);
 		s->read_faulty = true;
 		arbiter_read_later(a, s, a->policy.interval_ms);
 		return;
@@ -310,7 +310,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct read *read)
 	}
 	if (r->rc != RC_OK || (r->slot.node_id != a->node_id &&
 			       !blocks_unwritten(a, &a->map, &r->slot, a->own_slot))) {
-		refuse_arbiter(st, s, NOTE_SLOT_LOST);
+		refuse_arbiter(st, s, LOG_SLOT_LOST);
 		return;
 	}
 	s->sequence = r->slot.sequence;

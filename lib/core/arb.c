@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* core: one step. This file passes each event to its layer, and calls the layers in their order. */
+/* One step. This file passes each event to its layer, and calls the layers in their order. */
 #include <string.h>
 
 #include "core/core.h"
@@ -95,7 +95,7 @@ static void take_read(struct step *st, struct arbiter *s, const struct event_io 
 		node_drop_arbiter(a, s);
 		break;
 	case READ_SLOT_LOST:
-		step_log_arbiter(st, s, NOTE_NO_SLOT, a->node_id);
+		step_log_arbiter(st, s, LOG_NO_SLOT, a->node_id);
 		for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 			if (a->arbiter[i].phase == DISK_BEATING)
 				node_drop_arbiter(a, &a->arbiter[i]);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the API for other modules. The core alone decides which nodes get the device's vote.
+ * The API for other modules. The core alone decides which nodes get the device's vote.
  *
  * Rules for callers (doc/core.md):
  * 1. Time and randomness enter only as fields of events.
@@ -44,7 +44,7 @@ bool arb_unwatched(const struct arb *a);
 
 /* Does this node's slot publish the normal lease? A daemon that exits without polling "no" waits
  * for this. Otherwise its successor would have to wait for the extended lease. */
-bool arb_brief(const struct arb *a);
+bool arb_lease_is_normal(const struct arb *a);
 
 /* Fill s with the state at now_ms. */
 void arb_report(const struct arb *a, uint64_t now_ms, struct arb_status *s);

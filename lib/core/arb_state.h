@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the state. It has no pointers, and arb_init() clears it with memset. Only the files of
+ * The state. It has no pointers, and arb_init() clears it with memset. Only the files of
  * lib/core access its fields. All times are milliseconds of this node's CLOCK_BOOTTIME; a time of 0
  * means "not set".
  *

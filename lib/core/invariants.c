@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: what must be true after each step. Every build except the installed one checks it.
+ * What must be true after each step. Every build except the installed one checks it.
  */
 #include "core/core.h"
 

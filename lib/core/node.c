@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* core: changes of this node that involve several layers. */
+/* Changes of this node that involve several layers. */
 #include "core/core.h"
 
 /* The weights that agents report, plus the weight of the resources that the fence bridge found. */
@@ -76,6 +76,6 @@ void node_leave_run(struct step *st)
 	     !ballot_none(&written->leading) || (!ahead_clear(a) && a->now_ms < a->leave_until_ms)))
 		return;
 	a->left = true;
-	step_log(st, NOTE_LEFT);
+	step_log(st, LOG_LEFT);
 	(void)step_action(st, NULL, ACTION_LEFT);
 }

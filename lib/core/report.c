@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* core: the state, for status and monitoring. */
+/* The state, for status and monitoring. */
 #include <string.h>
 
 #include "core/core.h"

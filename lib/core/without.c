@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* core: the faulty behaviour that replaces a rule in tests. without.h describes each function. */
+/* The faulty behaviour that replaces a rule in tests. without.h describes each function. */
 #include <string.h>
 
 #include "core/core.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the faulty behaviour that replaces a rule when a test switches the rule off
+ * The faulty behaviour that replaces a rule when a test switches the rule off
  * (base/mutant.h). These functions exist only in builds with MUTANT_ENABLE. In other builds RULE()
  * is constant, and the compiler drops the calls.
  */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: everything that the core may ask for. The actions of one batch have no order. If B needs A
+ * Everything that the core may ask for. The actions of one batch have no order. If B needs A
  * to be durable, the core emits B only after A's completion event. The comment of each type names
  * the fields that it uses.
  */
@@ -8,7 +8,7 @@
 #define QARB_MODEL_ACTION_H
 
 #include "model/evict.h"
-#include "model/note.h"
+#include "model/log_event.h"
 #include "model/vote.h"
 #include "model/slot.h"
 
@@ -21,7 +21,7 @@
 	X(ACTION_HELLO, "hello") /* arbiter, hello: send it to the peers */ \
 	/* evict: replaces one entry in the list of orders; an id of 0 clears it */ \
 	X(ACTION_EVICT, "evict") \
-	X(ACTION_NOTE, "note") /* note: a log event */ \
+	X(ACTION_LOG, "note") /* log */ \
 	X(ACTION_LEFT, "left") /* the shutdown is complete: the process may exit */ \
 	X(ACTION_VERDICT, "verdict") /* verdict: the answer to EVENT_ASK */ \
 	X(ACTION_SELF, "self") /* self: the self-fencing action to carry out */
@@ -51,7 +51,7 @@ struct action {
 		} evict;
 		struct evict_verdict verdict;
 		enum self_act self;
-		struct note note;
+		struct log_event log;
 	} u;
 };
 
@@ -59,7 +59,8 @@ enum { ACTIONS_MAX = 128 };
 
 struct actions {
 	uint32_t count;
-	uint32_t notes_dropped; /* log events that did not fit; no other action is ever dropped */
+	uint32_t log_events_dropped; /* log events that did not fit; no other action is ever dropped
+				      */
 	struct action action[ACTIONS_MAX];
 	/* the blocks to write in this batch, at most one per arbiter */
 	struct slot block[ARBITERS_MAX];

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: the validated and complete configuration. lib/config parses it, and timing_derive() fills
+ * The validated and complete configuration. lib/config parses it, and timing_derive() fills
  * in the times that were not given. Most members are declared by the rows of config_keys.def.
  */
 #ifndef QARB_MODEL_CONFIG_H

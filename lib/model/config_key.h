@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* model: access to the table of configuration keys. Its rows are in config_keys.def. */
+/* Access to the table of configuration keys. Its rows are in config_keys.def. */
 #ifndef QARB_MODEL_CONFIG_KEY_H
 #define QARB_MODEL_CONFIG_KEY_H
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: everything that the core learns. Time and randomness enter the core only here. Times are
+ * Everything that the core learns. Time and randomness enter the core only here. Times are
  * CLOCK_BOOTTIME milliseconds of this node. The comment of each type names the fields that it uses.
  */
 #ifndef QARB_MODEL_EVENT_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: turns what the other processes of the daemon publish into the core's events.
+ * Turns what the other processes of the daemon publish into the core's events.
  *
  * The voter, the checks and the fence bridge publish states, so that a restarted decider finds
  * everything again. A feed remembers what it has passed to the core, and emits one event for each

@@ -32,7 +32,7 @@ bool fitness_take(struct check_state *s, const struct check_config *c,
 	return true;
 }
 
-void fitness_judge(const struct heuristics *h, const struct check_states *s, struct fitness *f)
+void fitness_compute(const struct heuristics *h, const struct check_states *s, struct fitness *f)
 {
 	memset(f, 0, sizeof(*f));
 	f->count = h->count;

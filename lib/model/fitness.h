@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: heuristics. They are scored checks of what a node needs in order to run services.
+ * Heuristics. They are scored checks of what a node needs in order to run services.
  */
 #ifndef QARB_MODEL_FITNESS_H
 #define QARB_MODEL_FITNESS_H
@@ -84,7 +84,7 @@ void fitness_begin(struct check_state *s, const struct check_config *c);
 bool fitness_take(struct check_state *s, const struct check_config *c,
 		  const struct check_outcome *outcome, uint64_t now_ms);
 /* Compute f. s has one state for each check of h. */
-void fitness_judge(const struct heuristics *h, const struct check_states *s, struct fitness *f);
+void fitness_compute(const struct heuristics *h, const struct check_states *s, struct fitness *f);
 /* returns: "passed", "failed" ... */
 const char *check_result_text(enum check_result result);
 

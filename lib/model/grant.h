@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: ballots, grants and the agreed value (doc/protocol.md#the-register).
+ * Ballots, grants and the agreed value (doc/protocol.md#the-register).
  */
 #ifndef QARB_MODEL_GRANT_H
 #define QARB_MODEL_GRANT_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* model: sizes that all modules share. They determine all memory of the decider. */
+/* Sizes that all modules share. They determine all memory of the decider. */
 #ifndef QARB_MODEL_LIMITS_H
 #define QARB_MODEL_LIMITS_H
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: nodes, rings and views as corosync names them. Node ids are corosync's 32-bit ids, never
+ * Nodes, rings and views as corosync names them. Node ids are corosync's 32-bit ids, never
  * 0. A set of nodes is either a sorted list of ids, as corosync reports it, or a uint64_t with one
  * bit per slot, as in the agreed value.
  */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: what one node publishes about itself on one arbiter. Only that node writes the slot, and
+ * What one node publishes about itself on one arbiter. Only that node writes the slot, and
  * only slotwire_decode() makes a slot from bytes. Times are milliseconds. doc/disk-format.md
  * describes the bytes.
  */

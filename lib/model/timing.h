@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* model: the derived times and their reasons (doc/protocol.md#timing), in milliseconds. */
+/* The derived times and their reasons (doc/protocol.md#timing), in milliseconds. */
 #ifndef QARB_MODEL_TIMING_H
 #define QARB_MODEL_TIMING_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* model: why a node cannot run resources. Slots store these numbers (doc/disk-format.md). */
+/* Why a node cannot run resources. Slots store these numbers (doc/disk-format.md). */
 #ifndef QARB_MODEL_UNABLE_H
 #define QARB_MODEL_UNABLE_H
 

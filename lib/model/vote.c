@@ -62,8 +62,8 @@ uint64_t vote_unguided_ms(uint64_t start_ms, uint32_t hold_ms, uint64_t now_ms, 
 	return hold_end_ms > now_ms + poll_ms ? hold_end_ms : now_ms + poll_ms;
 }
 
-struct voter_order vote_judge(const struct publication *p, const struct voter_state *s,
-			      uint64_t now_ms)
+struct voter_order vote_next_poll(const struct publication *p, const struct voter_state *s,
+				  uint64_t now_ms)
 {
 	struct voter_order o = { ANSWER_SILENT, false, now_ms + VOTE_IDLE_MS };
 

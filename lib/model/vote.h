@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: what the decider publishes for the voter, and how the voter derives its polls from that
+ * What the decider publishes for the voter, and how the voter derives its polls from that
  * (doc/protocol.md#polling). The functions are pure, so the simulator runs the same code. Times are
  * CLOCK_BOOTTIME milliseconds of this node.
  */
@@ -60,7 +60,7 @@ struct voter_state {
 struct voter_order {
 	enum answer answer; /* SILENT: nothing to poll now */
 	bool forced_no;	    /* not from the publication: lease expired, wrong ring, or no decider */
-	uint64_t again_ms;  /* call vote_judge() again no later than this */
+	uint64_t again_ms;  /* call vote_next_poll() again no later than this */
 };
 
 /* The unguided_ms of a voter that started at start_ms and has just connected. A predecessor's vote
@@ -70,10 +70,10 @@ uint64_t vote_unguided_ms(uint64_t start_ms, uint32_t hold_ms, uint64_t now_ms, 
 
 /* What to poll now, given the publication as just read. Unless vote_turn_on() follows, the caller
  * clears `asks_cover`. */
-struct voter_order vote_judge(const struct publication *p, const struct voter_state *s,
-			      uint64_t now_ms);
+struct voter_order vote_next_poll(const struct publication *p, const struct voter_state *s,
+				  uint64_t now_ms);
 
-/* Call this when vote_judge() has ordered a yes that votequorum does not count yet. Such a poll
+/* Call this when vote_next_poll() has ordered a yes that votequorum does not count yet. Such a poll
  * makes votequorum send a message to itself, which must not stay queued in a broken ring. `test` is
  * the result of a ring test if vote_needs_test(), and otherwise RING_TEST_WAIT.
  * returns: the yes, or what to poll in its place. */

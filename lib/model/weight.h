@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * model: the weights of the resources on this node. Each agent reports the weight of its instance.
+ * The weights of the resources on this node. Each agent reports the weight of its instance.
  * A weight expires unless the agent reports it again. The table has no pointers, and the caller
  * passes the time.
  */

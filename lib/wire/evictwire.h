@@ -27,7 +27,7 @@ enum {
 	/* The id in libqb's request and response headers. */
 	EVICTWIRE_SYNC_ID = 64,
 	/* An event without a body, by which the daemon asks for a sync now. */
-	EVICTWIRE_NEWS_ID = 65,
+	EVICTWIRE_CHANGED_ID = 65,
 	/* The bridge syncs at least this often. After EVICTWIRE_LOST_MS without a sync it
 	 * counts as gone. */
 	EVICTWIRE_SYNC_MS = 1000,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * wire: reads or writes the fields of a line of text. The same function does both, so the two
+ * Reads or writes the fields of a line of text. The same function does both, so the two
  * directions cannot differ. A number has only one spelling (no leading zeros, no sign, lower case),
  * and the keys have a fixed order. So a line that was read is written again unchanged.
  */

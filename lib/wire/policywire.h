@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire: struct policy in an IPC message. The table of keys defines the fields and their order. */
+/* Struct policy in an IPC message. The table of keys defines the fields and their order. */
 #ifndef QARB_WIRE_POLICYWIRE_H
 #define QARB_WIRE_POLICYWIRE_H
 

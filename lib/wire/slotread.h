@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * wire: decides which slots must be read again. A copy that does not verify may have been read
+ * Decides which slots must be read again. A copy that does not verify may have been read
  * while its owner was writing it. So a slot is settled only when both copies verify, or when two
  * passes have returned the same bytes. qarbd and the simulator both use this.
  */

@@ -58,8 +58,8 @@ static void put_order(uint8_t *block, const struct slot *s)
 	const struct arbiter_set *set = &s->value.set;
 
 	CHECK(set->count <= ARBITERS_MAX && (set->count == 0 || s->order.claim != 0));
-	memcpy(block + AT_STORES, set->uuid, (size_t)UUID_SIZE * set->count);
-	bytes_store_u32(block + AT_STORE_COUNT, set->count);
+	memcpy(block + AT_ARBITERS, set->uuid, (size_t)UUID_SIZE * set->count);
+	bytes_store_u32(block + AT_ARBITER_COUNT, set->count);
 	bytes_store_u64(block + AT_START, s->order.start);
 	bytes_store_u64(block + AT_COUNT, s->order.count);
 	bytes_store_u64(block + AT_CLAIM, s->order.claim);
@@ -182,14 +182,14 @@ static bool valid_value(const uint8_t *block)
 /* Changing the set of arbiters is not supported, so a block that records a change is rejected. */
 static bool valid_order(const uint8_t *block)
 {
-	uint32_t count = bytes_load_u32(block + AT_STORE_COUNT);
+	uint32_t count = bytes_load_u32(block + AT_ARBITER_COUNT);
 	size_t size = (size_t)UUID_SIZE * count;
 
 	if (bytes_load_u64(block + AT_CLAIM) == 0)
-		return bytes_all_zero(block + AT_STORES, AT_READS - AT_STORES) && count == 0;
+		return bytes_all_zero(block + AT_ARBITERS, AT_READS - AT_ARBITERS) && count == 0;
 	return count != 1 && count <= ARBITERS_MAX &&
 	       bytes_load_u64(block + AT_START) <= bytes_load_u64(block + AT_CLAIM) &&
-	       bytes_all_zero(block + AT_STORES + size, AT_CHANGES - AT_STORES - size) &&
+	       bytes_all_zero(block + AT_ARBITERS + size, AT_CHANGES - AT_ARBITERS - size) &&
 	       bytes_load_u64(block + AT_CHANGES) == 0;
 }
 
@@ -197,7 +197,7 @@ static bool valid_order(const uint8_t *block)
 static bool valid_numbers(const uint8_t *block)
 {
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++) {
-		if (!valid_ballot(block + AT_STORES + (size_t)NUMBER_SIZE * i))
+		if (!valid_ballot(block + AT_ARBITERS + (size_t)NUMBER_SIZE * i))
 			return false;
 	}
 	return true;
@@ -211,8 +211,8 @@ static bool valid_version(const uint8_t *block)
 	if (bytes_load_u32(block + AT_VERSION) == 1)
 		return ahead == AHEAD_NONE && valid_numbers(block);
 	return valid_order(block) &&
-	       bytes_all_zero(block + AT_STORE_COUNT + 4,
-			      AT_VIEW_INCARNATION - AT_STORE_COUNT - 4) &&
+	       bytes_all_zero(block + AT_ARBITER_COUNT + 4,
+			      AT_VIEW_INCARNATION - AT_ARBITER_COUNT - 4) &&
 	       ahead <= AHEAD_WITHDRAWN &&
 	       (ahead != AHEAD_NONE || bytes_load_u64(block + AT_CLAIM) != 0);
 }
@@ -303,8 +303,8 @@ static void get_order(const uint8_t *block, struct slot *s)
 	s->order.start = bytes_load_u64(block + AT_START);
 	s->order.count = bytes_load_u64(block + AT_COUNT);
 	s->order.claim = bytes_load_u64(block + AT_CLAIM);
-	s->value.set.count = bytes_load_u32(block + AT_STORE_COUNT);
-	memcpy(s->value.set.uuid, block + AT_STORES, (size_t)UUID_SIZE * s->value.set.count);
+	s->value.set.count = bytes_load_u32(block + AT_ARBITER_COUNT);
+	memcpy(s->value.set.uuid, block + AT_ARBITERS, (size_t)UUID_SIZE * s->value.set.count);
 }
 
 /* in: a verified block. */

@@ -190,8 +190,8 @@ static void walk_action(struct traceline *t, struct line_codec *l, struct action
 	case ACTION_SELF:
 		TRACEVALUE_ENUM(l, "self", self_act_words, a->u.self);
 		return;
-	case ACTION_NOTE:
-		tracevalue_note(l, &a->u.note);
+	case ACTION_LOG:
+		tracevalue_log_event(l, &a->u.log);
 		return;
 	case ACTION_LEFT:
 	case ACTION_TYPE_COUNT:

@@ -5,9 +5,9 @@ const char *const tracename_event[EVENT_TYPE_COUNT] = { EVENT_TYPES(ROW_WORD) };
 
 const char *const tracename_action[ACTION_TYPE_COUNT] = { ACTION_TYPES(ROW_WORD) };
 
-const char *const tracename_note[NOTE_COUNT] = {
+const char *const tracename_log_event[LOG_EVENT_COUNT] = {
 #define LOG_EVENT(id, level, word, trace_word, ...) [id] = (trace_word),
-#include "model/note_table.h"
+#include "model/log_events.def"
 };
 
 const char *const tracename_rc[RC_COUNT] = { RESULTS(ROW_WORD) };

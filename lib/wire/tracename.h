@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire: the names that trace lines use for the values of our enums. */
+/* The names that trace lines use for the values of our enums. */
 #ifndef QARB_WIRE_TRACENAME_H
 #define QARB_WIRE_TRACENAME_H
 
@@ -9,7 +9,7 @@
 /* A value that has no name here is written as its number. */
 extern const char *const tracename_event[EVENT_TYPE_COUNT];
 extern const char *const tracename_action[ACTION_TYPE_COUNT];
-extern const char *const tracename_note[NOTE_COUNT];
+extern const char *const tracename_log_event[LOG_EVENT_COUNT];
 extern const char *const tracename_rc[RC_COUNT];
 extern const char *const tracename_outcome[IO_UNKNOWN + 1];
 extern const char *const tracename_fencing[FENCING_RESULT_COUNT];

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire: slots in a trace line, as the bytes that changed since the previous line. */
+/* Slots in a trace line, as the bytes that changed since the previous line. */
 #ifndef QARB_WIRE_TRACESLOT_H
 #define QARB_WIRE_TRACESLOT_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire: the data of a trace's `snapshot` line: bytes in hexadecimal, runs of zeros as `zN.`. */
+/* The data of a trace's `snapshot` line: bytes in hexadecimal, runs of zeros as `zN.`. */
 #ifndef QARB_WIRE_TRACESNAP_H
 #define QARB_WIRE_TRACESNAP_H
 

@@ -219,9 +219,9 @@ void tracevalue_order(struct line_codec *l, struct action *a)
 	line_codec_bool(l, "withdrawn", &o->withdrawn);
 }
 
-void tracevalue_note(struct line_codec *l, struct note *n)
+void tracevalue_log_event(struct line_codec *l, struct log_event *n)
 {
-	TRACEVALUE_ENUM(l, "id", tracename_note, n->id);
+	TRACEVALUE_ENUM(l, "id", tracename_log_event, n->id);
 	line_codec_u64(l, "a", &n->a);
 	line_codec_u64(l, "b", &n->b);
 	line_codec_u64(l, "c", &n->c);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire: writes and reads the values of the model as words of a trace line. */
+/* Writes and reads the values of the model as words of a trace line. */
 #ifndef QARB_WIRE_TRACEVALUE_H
 #define QARB_WIRE_TRACEVALUE_H
 
@@ -34,6 +34,6 @@ void tracevalue_bridge(struct line_codec *l, struct bridge_facts *f);
 void tracevalue_report(struct line_codec *l, struct evict_report *r);
 void tracevalue_fencing(struct line_codec *l, struct fencing_seen *f);
 void tracevalue_order(struct line_codec *l, struct action *a);
-void tracevalue_note(struct line_codec *l, struct note *n);
+void tracevalue_log_event(struct line_codec *l, struct log_event *n);
 
 #endif

@@ -161,10 +161,10 @@ static const struct peer_status *live_peer(const struct arb_status *s, uint32_t 
 static void take_live(struct explain_options *o, uint32_t weight[NODES_MAX])
 {
 	static struct ipc_response r;
-	struct asked a = ipc_request_send(&(struct ipc_request){ .type = IPC_STATUS },
-					  EXPLAIN_WAIT_MS, &r);
+	struct ipc_result a = ipc_request_send(&(struct ipc_request){ .type = IPC_STATUS },
+					       EXPLAIN_WAIT_MS, &r);
 
-	if (a.dial != IPC_CONNECT_DONE || a.error != 0 || a.rc != RC_OK || r.rc != RC_OK)
+	if (a.connect != IPC_CONNECT_DONE || a.error != 0 || a.rc != RC_OK || r.rc != RC_OK)
 		return;
 	for (uint32_t i = 0; i < o->c->nodes.count; i++) {
 		const struct peer_status *p = live_peer(&r.status.arb, o->c->nodes.node_id[i]);

@@ -75,7 +75,7 @@ static void node_step(void *user, struct event *e)
 			n->submit_ms = x->now->now_ms;
 		} else if (a->type == ACTION_PUBLISH) {
 			n->pub = a->u.publication;
-		} else if (a->type == ACTION_NOTE && a->u.note.id == NOTE_COLD_START) {
+		} else if (a->type == ACTION_LOG && a->u.log.id == LOG_COLD_START) {
 			n->cold = true;
 		}
 	}
@@ -113,7 +113,7 @@ static void finish_io(struct explain *x, struct node *n)
 static void poll_vote(struct explain *x, struct node *n)
 {
 	uint64_t now_ms = x->now->now_ms;
-	struct voter_order o = vote_judge(&n->pub, &n->voter, now_ms);
+	struct voter_order o = vote_next_poll(&n->pub, &n->voter, now_ms);
 
 	if (o.answer == ANSWER_SILENT)
 		return;

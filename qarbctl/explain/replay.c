@@ -73,7 +73,7 @@ static bool replay_event(struct replay *r)
 	if (!replay_batch_done(r) ||
 	    traceline_write_event(&r->mirror, &r->item.event, r->made, sizeof(r->made)) == 0)
 		return false;
-	r->actions.count = r->actions.notes_dropped = 0;
+	r->actions.count = r->actions.log_events_dropped = 0;
 	r->taken = 0;
 	r->event_line = r->line_number;
 	arb_step(&r->arb, &r->item.event, &r->actions);

@@ -162,7 +162,7 @@ static int run_locally(const char *path, enum command_form form)
 		all.check[i].config = h->check[i];
 		all.check[i].state = states.check[i];
 	}
-	fitness_judge(h, &states, &all.fitness);
+	fitness_compute(h, &states, &all.fitness);
 	print_checks(&all, form);
 	return all.fitness.fit ? COMMAND_DONE : COMMAND_FAILED;
 }

@@ -49,10 +49,10 @@ static int client_unconnected(enum ipc_connect_result why, bool reported)
 
 static int client_ask(const struct ipc_request *q, struct ipc_response *r, bool reported)
 {
-	struct asked a = ipc_request_send(q, CLIENT_WAIT_MS, r);
+	struct ipc_result a = ipc_request_send(q, CLIENT_WAIT_MS, r);
 
-	if (a.dial != IPC_CONNECT_DONE)
-		return client_unconnected(a.dial, reported);
+	if (a.connect != IPC_CONNECT_DONE)
+		return client_unconnected(a.connect, reported);
 	if (a.error != 0)
 		return command_refuse(a.error == ENOTCONN || a.error == ECONNRESET
 					      ? COMMAND_NOT_RUNNING

@@ -6,7 +6,7 @@
 #ifndef QARBCTL_TIMELINE_TIMELINE_H
 #define QARBCTL_TIMELINE_TIMELINE_H
 
-#include "model/note.h"
+#include "model/log_event.h"
 #include "model/vote.h"
 #include "qarbctl/shared/ctl.h"
 

@@ -35,7 +35,7 @@ static void trace_append_slots(struct trace_source *s, char *text, uint32_t arbi
 }
 
 static void trace_append_value(struct trace_source *s, char *text, uint32_t arbiter,
-			       enum note_value_kind kind, uint64_t value)
+			       enum log_event_value_kind kind, uint64_t value)
 {
 	char buffer[NAME_SIZE];
 
@@ -57,16 +57,16 @@ static void trace_append_value(struct trace_source *s, char *text, uint32_t arbi
 static void trace_append_key(struct trace_source *s, char *text, const struct action *a,
 			     const char *key)
 {
-	const struct note *n = &a->u.note;
-	const struct note_type *type = &note_types[n->id];
-	const uint64_t values[NOTE_VALUES] = { n->a, n->b, n->c, n->d };
+	const struct log_event *n = &a->u.log;
+	const struct log_event_type *type = &log_event_types[n->id];
+	const uint64_t values[LOG_EVENT_VALUES] = { n->a, n->b, n->c, n->d };
 	const char *arbiter = s->t->names.arbiter[a->arbiter_index].name;
 
 	if (strcmp(key, "arbiter") == 0 && arbiter[0] != 0)
 		timeline_append(text, "%s", arbiter);
 	else if (strcmp(key, "arbiter") == 0)
 		timeline_append(text, "arbiter %u", a->arbiter_index + 1);
-	for (int i = 0; i < NOTE_VALUES; i++)
+	for (int i = 0; i < LOG_EVENT_VALUES; i++)
 		if (type->value[i].key != NULL && strcmp(key, type->value[i].key) == 0)
 			trace_append_value(s, text, a->arbiter_index, type->value[i].kind,
 					   values[i]);
@@ -81,15 +81,15 @@ static struct timeline_entry *trace_add(struct trace_source *s, enum timeline_ki
 	return e;
 }
 
-static void trace_note(struct trace_source *s, const struct action *a)
+static void trace_log_event(struct trace_source *s, const struct action *a)
 {
-	const struct note *n = &a->u.note;
-	const char *from = note_types[n->id].timeline.text;
+	const struct log_event *n = &a->u.log;
+	const char *from = log_event_types[n->id].timeline.text;
 	struct timeline_entry *e;
 
 	if (from == NULL)
 		return;
-	e = trace_add(s, note_types[n->id].timeline.kind, s->now_ms);
+	e = trace_add(s, log_event_types[n->id].timeline.kind, s->now_ms);
 	for (; *from != 0; from++) {
 		char key[32];
 
@@ -100,11 +100,11 @@ static void trace_note(struct trace_source *s, const struct action *a)
 			timeline_append(e->text, "%c", *from);
 		}
 	}
-	if (n->id == NOTE_PEER_DEAD) {
+	if (n->id == LOG_PEER_DEAD) {
 		e->fact = FACT_DEAD;
 		e->about = (uint32_t)n->a;
 		e->seen_ms = e->at_ms - n->b;
-	} else if (n->id == NOTE_COROSYNC_UP) {
+	} else if (n->id == LOG_COROSYNC_UP) {
 		e->fact = FACT_INSTANCE;
 		e->instance = n->a;
 	}
@@ -116,8 +116,8 @@ static void trace_action(struct trace_source *s)
 
 	if (a->type == ACTION_WRITE_SLOT) {
 		s->node_id = s->item.block.node_id;
-	} else if (a->type == ACTION_NOTE) {
-		trace_note(s, a);
+	} else if (a->type == ACTION_LOG) {
+		trace_log_event(s, a);
 	} else if (a->type == ACTION_SELF) {
 		struct timeline_entry *e = trace_add(s, TIMELINE_FENCING, s->now_ms);
 

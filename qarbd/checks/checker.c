@@ -35,7 +35,7 @@ static void checker_publish(struct checker *c)
 	if (c->now.count == 0 && LATEST_COUNT(&c->m->fitness) == 0)
 		return;
 	LATEST_PUT(&c->m->checks, &c->states);
-	fitness_judge(&c->now, &c->states, &f);
+	fitness_compute(&c->now, &c->states, &f);
 	if (LATEST_COUNT(&c->m->fitness) != 0 && memcmp(&f, &c->published, sizeof(f)) == 0)
 		return;
 	/* Log nothing until every check has a first result, because that result may change the

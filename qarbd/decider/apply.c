@@ -40,15 +40,15 @@ static void apply_hello(struct decider *d, const struct action *a, uint64_t now_
 	shm_wake(d->m, PROC_CLUSTER);
 }
 
-static void apply_note(struct decider *d, const struct action *a, uint64_t now_ms)
+static void apply_log_event(struct decider *d, const struct action *a, uint64_t now_ms)
 {
-	struct note_record r;
+	struct log_event_record r;
 
 	memset(&r, 0, sizeof(r));
 	r.now_ms = now_ms;
 	r.arbiter_index = a->arbiter_index;
-	r.note = a->u.note;
-	queue_put(&d->m->notes.queue, &r, sizeof(r));
+	r.log = a->u.log;
+	queue_put(&d->m->log_events.queue, &r, sizeof(r));
 	shm_wake(d->m, PROC_SERVICE);
 }
 
@@ -101,8 +101,8 @@ static void apply_one(struct decider *d, const struct action *a, uint64_t now_ms
 	case ACTION_SELF:
 		apply_self(d, a->u.self);
 		break;
-	case ACTION_NOTE:
-		apply_note(d, a, now_ms);
+	case ACTION_LOG:
+		apply_log_event(d, a, now_ms);
 		break;
 	case ACTION_LEFT:
 		atomic_store(&d->m->unwatched, arb_unwatched(&d->arb) ? 1 : 0);

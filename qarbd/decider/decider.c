@@ -34,7 +34,7 @@ static void decider_step(void *user, struct event *e)
 	e->now_ms = clock_now_ms();
 	e->entropy = decider_entropy(d);
 	d->actions.count = 0;
-	d->actions.notes_dropped = 0;
+	d->actions.log_events_dropped = 0;
 	arb_step(&d->arb, e, &d->actions);
 	atomic_store(&d->m->alive_until_ms, arb_alive_until_ms(&d->arb));
 	tracer_step(&d->tracer, &d->arb, e, &d->actions);
@@ -43,7 +43,7 @@ static void decider_step(void *user, struct event *e)
 
 static void decider_feed_config(struct decider *d)
 {
-	bool normal_lease = atomic_load(&d->m->brief_wanted) != 0;
+	bool normal_lease = atomic_load(&d->m->normal_lease_wanted) != 0;
 	enum scheduler scheduler = d->config.scheduler;
 	uint32_t priority = d->config.priority;
 
@@ -121,7 +121,7 @@ static void decider_feed_service(struct decider *d)
 		feed_bridge(&d->feed, &d->bridge);
 	feed_watchdog(&d->feed, &d->config.policy, atomic_load(&d->m->watchdog_ms));
 	atomic_store(&d->m->unwatched, arb_unwatched(&d->arb) ? 1 : 0);
-	atomic_store(&d->m->brief, d->normal_lease && arb_brief(&d->arb) ? 1 : 0);
+	atomic_store(&d->m->normal_lease, d->normal_lease && arb_lease_is_normal(&d->arb) ? 1 : 0);
 	while (queue_take(&d->m->asks.queue, &ask, sizeof(ask)) == sizeof(ask))
 		decider_step(d, &(struct event){ .type = EVENT_ASK, .u.ask = ask });
 }

@@ -176,7 +176,7 @@ void ipc_bridge_closed(const void *connection)
 
 void ipc_bridge_wake(void)
 {
-	struct qb_ipc_response_header event = { .id = EVICTWIRE_NEWS_ID, .size = sizeof(event) };
+	struct qb_ipc_response_header event = { .id = EVICTWIRE_CHANGED_ID, .size = sizeof(event) };
 
 	if (bridge == NULL || bridge->c == NULL || bridge->sync_requested)
 		return;

@@ -7,7 +7,7 @@
 static const char *const render_reasons[REASON_COUNT] = { VOTE_REASONS(ROW_WORD) };
 
 /* Print " key=value".  returns: as snprintf(). */
-static int render_value(char *text, size_t size, const char *key, enum note_value_kind kind,
+static int render_value(char *text, size_t size, const char *key, enum log_event_value_kind kind,
 			uint64_t value)
 {
 	const char *phrase = "?";
@@ -37,14 +37,14 @@ static int render_value(char *text, size_t size, const char *key, enum note_valu
 	return snprintf(text, size, " %s=\"%s\"", key, phrase);
 }
 
-enum log_level render_note(const struct note_record *r, const struct config *c, char *line,
-			   size_t size)
+enum log_level render_log_event(const struct log_event_record *r, const struct config *c,
+				char *line, size_t size)
 {
-	const uint64_t values[NOTE_VALUES] = { r->note.a, r->note.b, r->note.c, r->note.d };
-	const struct note_type *type = &note_types[r->note.id];
+	const uint64_t values[LOG_EVENT_VALUES] = { r->log.a, r->log.b, r->log.c, r->log.d };
+	const struct log_event_type *type = &log_event_types[r->log.id];
 	size_t at;
 
-	if (r->note.a == 0 && type->if_zero != NULL)
+	if (r->log.a == 0 && type->if_zero != NULL)
 		type = type->if_zero;
 	at = (size_t)snprintf(line, size, "%s", type->word);
 	if (type->advice != NULL && at < size)
@@ -52,7 +52,7 @@ enum log_level render_note(const struct note_record *r, const struct config *c, 
 	if ((type->flags & PER_ARBITER) != 0 && r->arbiter_index < ARBITERS_MAX && at < size)
 		at += (size_t)snprintf(line + at, size - at, " arbiter=%s",
 				       c->arbiter[r->arbiter_index].name);
-	for (int i = 0; i < NOTE_VALUES && at < size; i++)
+	for (int i = 0; i < LOG_EVENT_VALUES && at < size; i++)
 		if (type->value[i].key != NULL)
 			at += (size_t)render_value(line + at, size - at, type->value[i].key,
 						   type->value[i].kind, values[i]);

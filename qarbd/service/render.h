@@ -5,9 +5,9 @@
 
 #include "qarbd/shared/log.h"
 
-/* in: r, with an id below NOTE_COUNT; c, for the arbiter's name.  out: line, terminated.
+/* in: r, with an id below LOG_EVENT_COUNT; c, for the arbiter's name.  out: line, terminated.
  * returns: the level of the line. */
-enum log_level render_note(const struct note_record *r, const struct config *c, char *line,
-			   size_t size);
+enum log_level render_log_event(const struct log_event_record *r, const struct config *c,
+				char *line, size_t size);
 
 #endif

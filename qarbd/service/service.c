@@ -109,9 +109,9 @@ static void service_write_line(struct service *s, uint32_t source, struct log_re
 		log_sink_write((enum log_level)r->level, r->text);
 }
 
-static void service_write_note(struct service *s, const struct note_record *r)
+static void service_write_log_event(struct service *s, const struct log_event_record *r)
 {
-	const struct note_type *type = &note_types[r->note.id];
+	const struct log_event_type *type = &log_event_types[r->log.id];
 	uint32_t arbiter = (type->flags & PER_ARBITER) != 0 && r->arbiter_index < ARBITERS_MAX
 				   ? r->arbiter_index
 				   : THROTTLE_OF_NONE;
@@ -119,10 +119,10 @@ static void service_write_note(struct service *s, const struct note_record *r)
 	char line[512];
 
 	if (!s->m->debug && (type->flags & THROTTLED) != 0 &&
-	    !throttle_take(&s->m->logged.throttle, arbiter, (uint32_t)r->note.id + 1, type->word,
+	    !throttle_take(&s->m->logged.throttle, arbiter, (uint32_t)r->log.id + 1, type->word,
 			   r->now_ms))
 		return;
-	level = render_note(r, &s->config, line, sizeof(line));
+	level = render_log_event(r, &s->config, line, sizeof(line));
 	log_sink_write(level, line);
 	/* After an error, save the log lines that led to it. */
 	if (level <= LEVEL_ERR)
@@ -131,22 +131,22 @@ static void service_write_note(struct service *s, const struct note_record *r)
 
 static void service_write_log(struct service *s)
 {
-	struct note_record note;
+	struct log_event_record note;
 	struct log_record line;
 
 	if (LATEST_COUNT(&s->m->config) != s->config_count)
 		s->config_count = LATEST_GET(&s->m->config, &s->config);
 	for (uint32_t i = 0; i < PROC_SOURCES; i++) {
-		while (queue_take(&s->m->says[i].queue, &line, sizeof(line)) != 0)
+		while (queue_take(&s->m->log_lines[i].queue, &line, sizeof(line)) != 0)
 			service_write_line(s, i, &line);
-		service_log_dropped("lines", atomic_load(&s->m->says[i].queue.dropped),
+		service_log_dropped("lines", atomic_load(&s->m->log_lines[i].queue.dropped),
 				    &s->m->logged.dropped[i]);
 	}
-	while (queue_take(&s->m->notes.queue, &note, sizeof(note)) == sizeof(note))
-		if ((unsigned int)note.note.id < NOTE_COUNT)
-			service_write_note(s, &note);
-	service_log_dropped("notes", atomic_load(&s->m->notes.queue.dropped),
-			    &s->m->logged.notes_dropped);
+	while (queue_take(&s->m->log_events.queue, &note, sizeof(note)) == sizeof(note))
+		if ((unsigned int)note.log.id < LOG_EVENT_COUNT)
+			service_write_log_event(s, &note);
+	service_log_dropped("notes", atomic_load(&s->m->log_events.queue.dropped),
+			    &s->m->logged.log_events_dropped);
 	service_write_counts(s, false);
 }
 

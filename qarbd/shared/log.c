@@ -43,10 +43,10 @@ void log_at(enum log_level level, const char *format, ...)
 	r.now_ms = clock_now_ms();
 	if ((size_t)n >= sizeof(r.text))
 		n = (int)sizeof(r.text) - 1;
-	queue_put(&log_shm->says[source].queue, &r,
+	queue_put(&log_shm->log_lines[source].queue, &r,
 		  (uint32_t)(offsetof(struct log_record, text) + (size_t)n + 1));
 	shm_wake(log_shm, PROC_SERVICE);
-	while (MUTANT(say_blocks) && source != PROC_SERVICE &&
-	       queue_waiting(&log_shm->says[source].queue) != 0)
+	while (MUTANT(logging_blocks) && source != PROC_SERVICE &&
+	       queue_waiting(&log_shm->log_lines[source].queue) != 0)
 		clock_sleep_ms(1);
 }

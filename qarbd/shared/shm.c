@@ -22,7 +22,7 @@ struct shm *shm_create(void)
 	if (m == NULL)
 		return NULL;
 	for (uint32_t i = 0; i < PROC_SOURCES; i++) {
-		QUEUE_INIT(&m->says[i]);
+		QUEUE_INIT(&m->log_lines[i]);
 		m->wake_fd[i] = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
 		if (m->wake_fd[i] < 0)
 			return NULL;
@@ -34,7 +34,7 @@ struct shm *shm_create(void)
 	}
 	QUEUE_INIT(&m->hellos);
 	QUEUE_INIT(&m->polls);
-	QUEUE_INIT(&m->notes);
+	QUEUE_INIT(&m->log_events);
 	QUEUE_INIT(&m->asks);
 	QUEUE_INIT(&m->verdicts);
 	QUEUE_INIT(&m->trace);

@@ -15,7 +15,7 @@
 #include "model/config.h"
 #include "model/feed.h"
 #include "model/weight.h"
-#include "model/note.h"
+#include "model/log_event.h"
 #include "model/status.h"
 #include "config/config.h"
 #include "qarbd/worker/latency.h"
@@ -92,10 +92,10 @@ struct shm_diskio {
 	_Atomic uint64_t write_failed_ms;
 };
 
-struct note_record {
+struct log_event_record {
 	uint64_t now_ms;
 	uint32_t arbiter_index;
-	struct note note;
+	struct log_event log;
 };
 
 struct hello_record {
@@ -115,7 +115,7 @@ struct shm_logged {
 	bool starting; /* the service is starting, or died while starting */
 	struct throttle throttle;
 	uint64_t dropped[PROC_SOURCES];
-	uint64_t notes_dropped;
+	uint64_t log_events_dropped;
 };
 
 struct shm {
@@ -137,7 +137,7 @@ struct shm {
 	_Atomic uint32_t ending;  /* finish at once and exit */
 	/* timeout of the watchdog that the slot must publish; 0: none */
 	_Atomic uint32_t watchdog_ms;
-	_Atomic uint32_t brief_wanted; /* return from the extended lease to the normal one */
+	_Atomic uint32_t normal_lease_wanted; /* return from the extended lease to the normal one */
 
 	/* service */
 	LATEST_OF(struct config, config);
@@ -170,9 +170,9 @@ struct shm {
 	_Atomic uint64_t report_done; /* the request that the report answers */
 	_Atomic uint32_t left;	      /* the clean shutdown is complete */
 	_Atomic uint32_t unwatched;   /* all slots publish that no watchdog is armed */
-	/* All slots publish the normal lease again. This answers brief_wanted. */
-	_Atomic uint32_t brief;
-	QUEUE_OF(1 << 15, notes);		/* to the service */
+	/* All slots publish the normal lease again. This answers normal_lease_wanted. */
+	_Atomic uint32_t normal_lease;
+	QUEUE_OF(1 << 15, log_events);		/* to the service */
 	LATEST_OF(struct evict_orders, orders); /* in force, to the service */
 	QUEUE_OF(1 << 12, verdicts);		/* struct evict_verdict, to the service */
 	_Atomic uint64_t alive_until_ms; /* arb_alive_until_ms(), to the supervisor's watchdog */
@@ -181,7 +181,7 @@ struct shm {
 	QUEUE_OF(SHM_TRACE_SIZE, trace); /* lines for the flight recorder, to the service */
 
 	struct shm_diskio diskio[ARBITERS_MAX];
-	QUEUE_OF(1 << 13, says[PROC_SOURCES]); /* each source's log lines, to the service */
+	QUEUE_OF(1 << 13, log_lines[PROC_SOURCES]); /* each source's log lines, to the service */
 };
 
 /* returns: the mapping with its eventfds; NULL if memory or file descriptors ran out. */

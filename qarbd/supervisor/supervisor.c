@@ -256,8 +256,8 @@ static void supervisor_stop(struct supervisor *s)
 	if (supervisor_sole_holder(s)) {
 		/* The next holder waits for the lease in this node's slot, even after both nodes
 		 * have rebooted. So return from the extended lease to the normal one. */
-		atomic_store(&s->m->brief_wanted, 1);
-		supervisor_wait_for_decider(s, &s->m->brief, until);
+		atomic_store(&s->m->normal_lease_wanted, 1);
+		supervisor_wait_for_decider(s, &s->m->normal_lease, until);
 		supervisor_retire_watchdog(s, until);
 		/* Another node may have joined meanwhile. */
 		if (supervisor_sole_holder(s)) {

@@ -90,7 +90,7 @@ static struct voter_order voter_next_order(struct voter *v)
 	memset(&v->pub, 0, sizeof(v->pub));
 	(void)LATEST_GET(&v->m->publication, &v->pub);
 	now = clock_now_ms();
-	order = vote_judge(&v->pub, s, now);
+	order = vote_next_poll(&v->pub, s, now);
 	if (order.answer == ANSWER_YES && !voter_has_room(v)) {
 		order.answer = ANSWER_NO;
 		order.forced_no = true;

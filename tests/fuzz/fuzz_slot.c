@@ -17,8 +17,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 /* The numbers of other arbiters, which format 1 may have, say nothing and are not written again. */
 static void forget_numbers(uint8_t *block)
 {
-	memset(block + AT_STORES, 0, AT_READS - AT_STORES);
-	memset(block + AT_STORE_COUNT, 0, AT_VIEW_INCARNATION - AT_STORE_COUNT);
+	memset(block + AT_ARBITERS, 0, AT_READS - AT_ARBITERS);
+	memset(block + AT_ARBITER_COUNT, 0, AT_VIEW_INCARNATION - AT_ARBITER_COUNT);
 	bytes_store_u32(block + AT_SUM, crc32c_sum(block, AT_SUM));
 }
 

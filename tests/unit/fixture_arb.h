@@ -39,7 +39,7 @@ struct one {
 	struct publication pub;
 	struct voter_state voter;
 	enum answer last_poll; /* what votequorum was told last */
-	struct note note[512];
+	struct log_event note[512];
 	uint32_t notes;
 	bool left;
 	struct evict_order order[EVICT_ORDERS_MAX]; /* as told to a bridge */
@@ -95,8 +95,8 @@ static inline void lab_take(struct lab *l, struct one *n)
 			n->write_start_ms = l->now_ms;
 		} else if (x->type == ACTION_PUBLISH) {
 			n->pub = x->u.publication;
-		} else if (x->type == ACTION_NOTE && n->notes < 512) {
-			n->note[n->notes++] = x->u.note;
+		} else if (x->type == ACTION_LOG && n->notes < 512) {
+			n->note[n->notes++] = x->u.log;
 		} else if (x->type == ACTION_LEFT) {
 			n->left = true;
 		} else if (x->type == ACTION_EVICT) {
@@ -110,7 +110,7 @@ static inline void lab_take(struct lab *l, struct one *n)
 	}
 }
 
-static inline bool lab_noted(const struct one *n, enum note_id id)
+static inline bool lab_logged(const struct one *n, enum log_event_id id)
 {
 	for (uint32_t i = 0; i < n->notes; i++) {
 		if (n->note[i].id == id)
@@ -246,7 +246,7 @@ static inline void lab_fail_write(struct lab *l, struct one *n)
 
 static inline void lab_voter(struct lab *l, struct one *n)
 {
-	struct voter_order o = vote_judge(&n->pub, &n->voter, l->now_ms);
+	struct voter_order o = vote_next_poll(&n->pub, &n->voter, l->now_ms);
 	struct event e = { .type = EVENT_POLL_DONE };
 
 	if (o.answer == ANSWER_SILENT)

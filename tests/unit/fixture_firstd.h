@@ -5,7 +5,7 @@
 
 #include "base/bytes.h"
 #include "tests/unit/fixture_first.h"
-#include "tests/unit/fixture_stranger.h"
+#include "tests/unit/fixture_mock_server.h"
 #include "wire/ipcwire.h"
 
 static struct {
@@ -34,15 +34,15 @@ static void first_hears(const void *data)
 	else
 		size = ipcwire_encode_response(&r, first_answer.data, sizeof(first_answer.data));
 	first_answer.head.size = (int32_t)(sizeof(first_answer.head) + size);
-	stranger_answer_size = (size_t)first_answer.head.size;
+	mock_server_answer_size = (size_t)first_answer.head.size;
 }
 
 static void serve_as_first_release(void)
 {
-	stranger_answer = &first_answer;
-	stranger_answer_size = sizeof(first_answer);
-	stranger_hears = first_hears;
-	stranger_serve();
+	mock_server_answer = &first_answer;
+	mock_server_answer_size = sizeof(first_answer);
+	mock_server_hears = first_hears;
+	mock_server_serve();
 }
 
 #endif

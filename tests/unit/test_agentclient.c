@@ -15,10 +15,10 @@ static char error[256];
 
 static enum rc ask_served_by(void (*other)(void))
 {
-	pid_t pid = stranger_start(other);
+	pid_t pid = mock_server_start(other);
 	enum rc rc = daemon_status(&status, error, sizeof(error));
 
-	stranger_end(pid);
+	mock_server_end(pid);
 	return rc;
 }
 
@@ -26,14 +26,14 @@ static enum rc ask_served_by(void (*other)(void))
 static void what_another_user_runs_under_the_name_is_not_qarbd(void **state)
 {
 	(void)state;
-	assert_int_equal(ask_served_by(stranger_serve_as_nobody), RC_REFUSED);
+	assert_int_equal(ask_served_by(mock_server_serve_as_nobody), RC_REFUSED);
 	assert_non_null(strstr(error, "not trusted"));
 }
 
 static void a_qarbd_that_stands_still_is_not_waited_for(void **state)
 {
 	(void)state;
-	assert_int_equal(ask_served_by(stranger_stand_still), RC_TIMEOUT);
+	assert_int_equal(ask_served_by(mock_server_stand_still), RC_TIMEOUT);
 }
 
 /* Pacemaker goes on asking the agent that a package has replaced. */

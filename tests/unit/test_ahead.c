@@ -28,7 +28,7 @@ static enum answer answer_in(const struct lab *l, uint32_t i, uint64_t seq, stru
 	s.ring.seq = seq;
 	s.members = members;
 	s.polled = false;
-	return vote_judge(&l->node[i].pub, &s, l->now_ms).answer;
+	return vote_next_poll(&l->node[i].pub, &s, l->now_ms).answer;
 }
 
 static void the_remaining_node_may_go_on_in_the_next_ring(void **state)
@@ -45,7 +45,7 @@ static void the_remaining_node_may_go_on_in_the_next_ring(void **state)
 		assert_int_equal(answer_in(l, i, 9, (struct members){ 3, { 1, 2, 3 } }),
 				 ANSWER_SILENT);
 	}
-	assert_true(lab_noted(&l->node[0], NOTE_NEXT_DECIDED));
+	assert_true(lab_logged(&l->node[0], LOG_NEXT_DECIDED));
 	free(l);
 }
 
@@ -87,7 +87,7 @@ static void a_node_that_is_back_is_added_after_the_decision_was_withdrawn(void *
 	assert_int_equal(ahead_of(l, 0), AHEAD_ON);
 	l->node[1].path = true;
 	lab_run(l, 1500);
-	assert_true(lab_noted(&l->node[0], NOTE_NEXT_WITHDRAWN));
+	assert_true(lab_logged(&l->node[0], LOG_NEXT_WITHDRAWN));
 	for (uint32_t i = 0; i < 2; i++) {
 		assert_int_equal(ahead_of(l, i), AHEAD_NONE);
 		assert_int_equal(l->disk[i].value.grant.ahead, AHEAD_NONE);
@@ -290,14 +290,14 @@ static void an_extended_lease_ends_with_the_vote_kept(void **state)
 	struct one *n = &l->node[0];
 
 	(void)state;
-	assert_false(arb_brief(&n->arb));
+	assert_false(arb_lease_is_normal(&n->arb));
 	l->policy.outage_ms = 0;
 	lab_policy(l, n);
 	for (int ms = 0; ms < 1000; ms++) {
 		lab_run(l, 1);
 		assert_int_equal(n->last_poll, ANSWER_YES);
 	}
-	assert_true(arb_brief(&n->arb));
+	assert_true(arb_lease_is_normal(&n->arb));
 	assert_int_equal(l->disk[0].timings.hold_ms, l->policy.hold_ms);
 	free(l);
 }

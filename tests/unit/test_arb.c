@@ -206,7 +206,7 @@ static void an_own_slot_that_does_not_read_back_puts_the_disk_out_of_use(void **
 		lab_run(l, 1);
 	l->disk[1].sequence -= 2;
 	lab_run(l, 1000);
-	assert_true(lab_noted(&l->node[1], NOTE_OWN_NOT_READ_BACK));
+	assert_true(lab_logged(&l->node[1], LOG_OWN_NOT_READ_BACK));
 	assert_int_equal(l->node[1].last_poll, ANSWER_NO);
 	free(l);
 }
@@ -427,7 +427,7 @@ static void a_node_that_missed_the_last_grant_is_no_member_of_it(void **state)
 	lab_run(l, 4000);
 	assert_int_equal(l->node[0].last_poll, ANSWER_NO);
 	assert_int_equal(l->node[1].last_poll, ANSWER_YES);
-	assert_true(lab_noted(&l->node[2], NOTE_LEADING));
+	assert_true(lab_logged(&l->node[2], LOG_LEADING));
 	lab_view(l, 1, 7, second, 1);
 	lab_view(l, 2, 7, &three[2], 1);
 	for (int i = 0; i < 1000 && l->disk[2].value.grant.set != 0; i++)
@@ -454,7 +454,7 @@ static void growth_names_nobody_again(void **state)
 		lab_view(l, i, 5, three, 3);
 	}
 	lab_run(l, 8000);
-	assert_true(lab_noted(&l->node[2], NOTE_LEADING));
+	assert_true(lab_logged(&l->node[2], LOG_LEADING));
 	assert_int_equal(g->set, slot_bit(0) | slot_bit(2));
 	l->node[0].up = false;
 	l->disk[0].host_life = 201;
@@ -514,7 +514,7 @@ static void a_node_that_has_the_shorter_list_of_arbiters_stops(void **state)
 	lab_run(l, 100);
 	assert_int_equal(n->last_poll, ANSWER_NO);
 	assert_int_equal(n->arb.vote.reason, REASON_ARBITERS_DIFFER);
-	assert_true(lab_noted(n, NOTE_ARBITERS_DIFFER));
+	assert_true(lab_logged(n, LOG_ARBITERS_DIFFER));
 	assert_int_equal(l->node[1].last_poll, ANSWER_YES);
 	/* A split does not change what that node may do. */
 	l->node[1].up = false;

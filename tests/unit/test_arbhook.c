@@ -184,7 +184,7 @@ static void a_program_that_hangs_is_killed(void **state)
 	sample(3, 0);
 	sample(3, 1);
 	assert_string_equal(hook_output(), "");
-	assert_int_not_equal(queue_take(&m->says[PROC_CHECKS].queue, &r, sizeof(r)), 0);
+	assert_int_not_equal(queue_take(&m->log_lines[PROC_CHECKS].queue, &r, sizeof(r)), 0);
 	assert_non_null(strstr(r.text, "on_arbiter arbiter=san0: timed out after "));
 }
 

@@ -186,7 +186,7 @@ static void a_round_goes_on_when_a_slot_verifies_again(void **state)
 	paths[0][2].takes_ms = NEVER_MS;
 	paths[0][1].garbled = slot_bit(1);
 	lab_run(l, l->policy.interval_ms + 30);
-	assert_true(lab_noted(&l->node[0], NOTE_SLOT_UNREADABLE));
+	assert_true(lab_logged(&l->node[0], LOG_SLOT_UNREADABLE));
 	paths[0][1].garbled = 0;
 	for (uint32_t t = 0; t < 300; t++) {
 		lab_run(l, 10);
@@ -208,10 +208,10 @@ static void a_corrupt_slot_does_not_prove_that_an_arbiter_is_shared(void **state
 	memcpy(e.u.hello.uuid, disks[0].facts.uuid, UUID_SIZE);
 	lab_step(l, &l->node[0], &e);
 	lab_run(l, 4000);
-	assert_true(lab_noted(&l->node[0], NOTE_NOT_SHARED));
+	assert_true(lab_logged(&l->node[0], LOG_NOT_SHARED));
 	paths[0][0].garbled = slot_bit(1);
 	lab_run(l, 1000);
-	assert_false(lab_noted(&l->node[0], NOTE_SHARED_AGAIN));
+	assert_false(lab_logged(&l->node[0], LOG_SHARED_AGAIN));
 	free(l);
 }
 
@@ -469,7 +469,7 @@ static void an_old_read_does_not_contradict_a_hello(void **state)
 	memcpy(e.u.hello.uuid, disks[0].facts.uuid, UUID_SIZE);
 	lab_step(l, &l->node[0], &e);
 	lab_run(l, 2600);
-	assert_false(lab_noted(&l->node[0], NOTE_NOT_SHARED));
+	assert_false(lab_logged(&l->node[0], LOG_NOT_SHARED));
 	free(l);
 }
 

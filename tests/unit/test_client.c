@@ -24,10 +24,10 @@ static struct ipc_response response;
 static int ask_served_by(void (*other)(void))
 {
 	const struct ipc_request q = { .type = IPC_STATUS };
-	pid_t pid = stranger_start(other);
+	pid_t pid = mock_server_start(other);
 	int code = ctl_ask(&q, &response);
 
-	stranger_end(pid);
+	mock_server_end(pid);
 	return code;
 }
 
@@ -36,7 +36,7 @@ static void what_another_user_runs_under_the_name_is_asked_nothing(void **state)
 	time_t before = time(NULL);
 
 	(void)state;
-	assert_int_equal(ask_served_by(stranger_serve_as_nobody), COMMAND_FAILED);
+	assert_int_equal(ask_served_by(mock_server_serve_as_nobody), COMMAND_FAILED);
 	/* An answer would have been awaited for longer. */
 	assert_true(time(NULL) - before < 4);
 }
@@ -45,7 +45,7 @@ static void a_qarbd_that_stands_still_is_not_waited_for(void **state)
 {
 	(void)state;
 	wait_divisor = 25;
-	assert_int_equal(ask_served_by(stranger_stand_still), COMMAND_FAILED);
+	assert_int_equal(ask_served_by(mock_server_stand_still), COMMAND_FAILED);
 	wait_divisor = 1;
 }
 
@@ -58,9 +58,9 @@ static void serve_response(void)
 
 	m.head.size = (int32_t)(sizeof(m.head) +
 				ipcwire_encode_response(&response, m.data, sizeof(m.data)));
-	stranger_answer = &m;
-	stranger_answer_size = (size_t)m.head.size;
-	stranger_serve();
+	mock_server_answer = &m;
+	mock_server_answer_size = (size_t)m.head.size;
+	mock_server_serve();
 }
 
 /* A cluster whose nodelist gives no names. */
@@ -79,12 +79,12 @@ static void an_empty_name_is_no_node(void **state)
 	char empty[] = "", seven[] = "7", word[] = "poison";
 	char *by_name[] = { word, empty, NULL };
 	char *by_id[] = { word, seven, NULL };
-	pid_t pid = stranger_start(serve_nameless);
+	pid_t pid = mock_server_start(serve_nameless);
 
 	(void)state;
 	assert_int_equal(poison_main(2, by_name), COMMAND_USAGE);
 	assert_int_equal(poison_main(2, by_id), COMMAND_DONE);
-	stranger_end(pid);
+	mock_server_end(pid);
 }
 
 static void serve_named_as_ids(void)
@@ -107,7 +107,7 @@ static void a_word_that_means_two_nodes_is_refused(void **state)
 	char both[] = "5", by_name[] = "one", by_id[] = "2";
 	char *bad[][3] = { { word, id_and_name, NULL }, { word, twice, NULL } };
 	char *good[][3] = { { word, both, NULL }, { word, by_name, NULL }, { word, by_id, NULL } };
-	pid_t pid = stranger_start(serve_named_as_ids);
+	pid_t pid = mock_server_start(serve_named_as_ids);
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(bad); i++) {
@@ -116,7 +116,7 @@ static void a_word_that_means_two_nodes_is_refused(void **state)
 	}
 	for (size_t i = 0; i < ARRAY_SIZE(good); i++)
 		assert_int_equal(poison_main(2, good[i]), COMMAND_DONE);
-	stranger_end(pid);
+	mock_server_end(pid);
 }
 
 static void serve_refusal(void)
@@ -144,14 +144,14 @@ static void prometheus_learns_whether_the_daemon_runs(void **state)
 	refused(call(status_main, "status", "-o", "json", NULL), COMMAND_NOT_RUNNING,
 		"not running");
 
-	pid = stranger_start(serve_refusal);
+	pid = mock_server_start(serve_refusal);
 	assert_int_equal(call(status_main, "status", "-o", "prometheus", NULL), COMMAND_FAILED);
-	stranger_end(pid);
+	mock_server_end(pid);
 	assert_string_equal(out + strlen(up), "1\n");
 
-	pid = stranger_start(serve_nameless);
+	pid = mock_server_start(serve_nameless);
 	assert_int_equal(call(status_main, "status", "-o", "prometheus", NULL), COMMAND_DONE);
-	stranger_end(pid);
+	mock_server_end(pid);
 	assert_memory_equal(out + strlen(up), "1\n", 2);
 	assert_non_null(strstr(out, "\nqarb_vote 0\n"));
 }
@@ -165,9 +165,9 @@ static void a_monitor_needs_a_terminal_or_shows_one_frame(void **state)
 	refused(call(monitor_main, "monitor", "--once", "x", NULL), COMMAND_USAGE,
 		"unexpected argument");
 	refused(call(monitor_main, "monitor", "--once", NULL), COMMAND_NOT_RUNNING, "not running");
-	pid = stranger_start(serve_nameless);
+	pid = mock_server_start(serve_nameless);
 	assert_int_equal(call(monitor_main, "monitor", "--once", NULL), COMMAND_DONE);
-	stranger_end(pid);
+	mock_server_end(pid);
 	assert_non_null(strstr(out, "\nvote: none, corosync is not running\n"));
 	assert_null(strstr(out, "timings: "));
 }
@@ -180,7 +180,7 @@ static void a_terminal_shows_the_state_again_and_again(void **state)
 	size_t size = 0;
 	ssize_t n;
 	const char *first;
-	pid_t server = stranger_start(serve_nameless);
+	pid_t server = mock_server_start(serve_nameless);
 	int terminal = -1;
 	pid_t pid = forkpty(&terminal, NULL, NULL, NULL);
 
@@ -198,8 +198,8 @@ static void a_terminal_shows_the_state_again_and_again(void **state)
 		size += (size_t)n;
 		first = strstr(seen, "vote: none");
 	}
-	stranger_end(pid);
-	stranger_end(server);
+	mock_server_end(pid);
+	mock_server_end(server);
 	(void)close(terminal);
 	assert_memory_equal(seen, "\033[H\033[2J", 7);
 }
@@ -224,7 +224,7 @@ static void a_frame_is_cut_to_the_terminal(void **state)
 /* Agents go on giving weights, or a tie would be decided without them. */
 static void the_daemon_of_the_first_release_is_asked_in_its_version(void **state)
 {
-	pid_t pid = stranger_start(serve_as_first_release);
+	pid_t pid = mock_server_start(serve_as_first_release);
 
 	(void)state;
 	assert_int_equal(call(weight_main, "weight", "set", "web", "10", "--lease=3000", NULL),
@@ -243,7 +243,7 @@ static void the_daemon_of_the_first_release_is_asked_in_its_version(void **state
 	/* It has none. */
 	refused(call(heuristics_main, "heuristics", NULL), COMMAND_FAILED,
 		"of another version: restart qarbd");
-	stranger_end(pid);
+	mock_server_end(pid);
 }
 
 int main(void)

@@ -149,7 +149,7 @@ static bool logged(const char *what)
 {
 	struct log_record r;
 
-	while (queue_take(&m->says[PROC_CLUSTER].queue, &r, sizeof(r)) != 0) {
+	while (queue_take(&m->log_lines[PROC_CLUSTER].queue, &r, sizeof(r)) != 0) {
 		size_t at = strlen(log_text);
 
 		(void)snprintf(log_text + at, sizeof(log_text) - at, "%s\n", r.text);

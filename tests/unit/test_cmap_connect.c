@@ -33,7 +33,7 @@ static const char *next_line(struct shm *m)
 {
 	static struct log_record r;
 
-	return queue_take(&m->says[PROC_VOTER].queue, &r, sizeof(r)) != 0 ? r.text : "";
+	return queue_take(&m->log_lines[PROC_VOTER].queue, &r, sizeof(r)) != 0 ? r.text : "";
 }
 
 static void each_cause_is_logged_once(void **state)

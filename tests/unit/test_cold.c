@@ -33,7 +33,7 @@ static void a_node_that_waits_reports_why(void **state)
 
 	(void)state;
 	assert_int_equal(l->node[1].last_poll, ANSWER_NO);
-	assert_true(lab_noted(&l->node[1], NOTE_COLD_START));
+	assert_true(lab_logged(&l->node[1], LOG_COLD_START));
 	assert_int_equal(reason_of(l, 1), REASON_COLD_START);
 	lose_disk(l, 1);
 	lab_run(l, 2000);

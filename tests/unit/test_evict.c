@@ -186,7 +186,7 @@ static void a_node_that_is_not_in_the_ring_is_pacemakers_business(void **state)
 	assert_int_equal(l->node[0].orders, 0);
 	/* It is no eviction that is held up: a node that stays off would be listed forever. */
 	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_OPEN);
-	assert_false(lab_noted(&l->node[0], NOTE_EVICT_HELD));
+	assert_false(lab_logged(&l->node[0], LOG_EVICT_HELD));
 	free(l);
 }
 
@@ -195,7 +195,7 @@ static uint32_t count_held(const struct one *n)
 	uint32_t count = 0;
 
 	for (uint32_t i = 0; i < n->notes; i++)
-		count += n->note[i].id == NOTE_EVICT_HELD ? 1 : 0;
+		count += n->note[i].id == LOG_EVICT_HELD ? 1 : 0;
 	return count;
 }
 

@@ -128,7 +128,7 @@ static void a_bridge_that_reports_nothing_is_given_up_at_the_deadline(void **sta
 	assert_true(order_for(&l->node[0], 2)->id != 0);
 	lab_run(l, EVICT_DEADLINE_MS + 6000);
 	assert_true(order_for(&l->node[0], 2)->id == 0);
-	assert_true(lab_noted(&l->node[0], NOTE_EVICT_GAVE_UP));
+	assert_true(lab_logged(&l->node[0], LOG_EVICT_GAVE_UP));
 	free(l);
 }
 
@@ -142,7 +142,7 @@ static void an_order_is_withdrawn_by_the_targets_next_incarnation_and_its_poison
 	introduce(l, 1);
 	lab_run(l, 8000);
 	assert_true(order_for(&l->node[0], 2)->id == 0 || order_for(&l->node[0], 2)->withdrawn);
-	assert_true(lab_noted(&l->node[0], NOTE_EVICT_WITHDRAWN));
+	assert_true(lab_logged(&l->node[0], LOG_EVICT_WITHDRAWN));
 	assert_int_equal(l->disk[0].poison_count, 0);
 	assert_int_equal(l->node[1].self, SELF_NOTHING);
 	free(l);

@@ -64,17 +64,17 @@ static void a_node_is_fit_when_its_score_reaches_the_minimum(void **state)
 	h.check[1].score = 1;
 	for (uint32_t i = 0; i < 2; i++)
 		fitness_begin(&s.check[i], &h.check[i]);
-	fitness_judge(&h, &s, &f);
+	fitness_compute(&h, &s, &f);
 	assert_false(f.known);
 	assert_int_equal(f.score, 3);
 	assert_int_equal(f.score_max, 3);
 	assert_int_equal(f.spread_ms, 3000);
 	(void)fitness_take(&s.check[1], &h.check[1], &failed, 1);
-	fitness_judge(&h, &s, &f);
+	fitness_compute(&h, &s, &f);
 	assert_int_equal(f.score, 2);
 	assert_true(f.fit);
 	(void)fitness_take(&s.check[0], &h.check[0], &failed, 1);
-	fitness_judge(&h, &s, &f);
+	fitness_compute(&h, &s, &f);
 	assert_true(f.known);
 	assert_int_equal(f.score, 0);
 	assert_false(f.fit);
@@ -87,7 +87,7 @@ static void without_checks_every_node_is_fit(void **state)
 	struct fitness f;
 
 	(void)state;
-	fitness_judge(&h, &s, &f);
+	fitness_compute(&h, &s, &f);
 	assert_true(f.fit && f.known);
 	assert_int_equal(f.score_max, 0);
 }

@@ -11,29 +11,29 @@
 
 #include "base/util.h"
 #include "client/ipc_connect.h"
-#include "tests/unit/fixture_stranger.h"
+#include "tests/unit/fixture_mock_server.h"
 
 enum { SIZE = 4096, WAIT_MS = 500 };
 
 static enum ipc_connect_result ipc_connect_and_leave(int wait_ms)
 {
-	const uint32_t before = stranger_descriptors();
+	const uint32_t before = mock_server_descriptors();
 	struct qb_ipcc_connection *c = NULL;
 	enum ipc_connect_result d = ipc_connect(SIZE, wait_ms, &c);
 
 	assert_int_equal(c != NULL, d == IPC_CONNECT_DONE);
 	if (c != NULL)
 		qb_ipcc_disconnect(c);
-	assert_int_equal(stranger_descriptors(), before);
+	assert_int_equal(mock_server_descriptors(), before);
 	return d;
 }
 
 static enum ipc_connect_result ipc_connect_served_by(void (*other)(void), int wait_ms)
 {
-	pid_t pid = stranger_start(other);
+	pid_t pid = mock_server_start(other);
 	enum ipc_connect_result d = ipc_connect_and_leave(wait_ms);
 
-	stranger_end(pid);
+	mock_server_end(pid);
 	return d;
 }
 
@@ -47,16 +47,16 @@ static uint64_t now_ms(void)
 
 static void refuse(void)
 {
-	stranger_verdict = -EACCES;
-	stranger_serve();
+	mock_server_verdict = -EACCES;
+	mock_server_serve();
 }
 
 static void what_another_user_runs_under_the_name_is_not_the_daemon(void **state)
 {
 	(void)state;
-	assert_int_equal(ipc_connect_served_by(stranger_serve_as_nobody, 10 * WAIT_MS),
+	assert_int_equal(ipc_connect_served_by(mock_server_serve_as_nobody, 10 * WAIT_MS),
 			 IPC_CONNECT_UNTRUSTED);
-	assert_int_equal(ipc_connect_served_by(stranger_serve, 10 * WAIT_MS), IPC_CONNECT_DONE);
+	assert_int_equal(ipc_connect_served_by(mock_server_serve, 10 * WAIT_MS), IPC_CONNECT_DONE);
 }
 
 static void who_takes_a_connection_and_is_silent_is_waited_for_so_long(void **state)
@@ -64,7 +64,8 @@ static void who_takes_a_connection_and_is_silent_is_waited_for_so_long(void **st
 	uint64_t began = now_ms();
 
 	(void)state;
-	assert_int_equal(ipc_connect_served_by(stranger_stand_still, WAIT_MS), IPC_CONNECT_TIMEOUT);
+	assert_int_equal(ipc_connect_served_by(mock_server_stand_still, WAIT_MS),
+			 IPC_CONNECT_TIMEOUT);
 	assert_true(now_ms() - began >= WAIT_MS);
 }
 

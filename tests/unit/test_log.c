@@ -27,7 +27,7 @@ static struct log_record said(enum log_level level, size_t length)
 	line[length] = 0;
 	log_init(m, PROC_SERVICE);
 	log_at(level, "%s", line);
-	assert_int_not_equal(queue_take(&m->says[PROC_SERVICE].queue, &r, sizeof(r)), 0);
+	assert_int_not_equal(queue_take(&m->log_lines[PROC_SERVICE].queue, &r, sizeof(r)), 0);
 	assert_int_equal(strspn(r.text, "x"), strlen(r.text));
 	return r;
 }
@@ -76,7 +76,7 @@ static void a_failed_call_is_logged_once_with_the_name_that_corosync_has_for_it(
 		struct log_record r = { 0 };
 
 		assert_int_equal(corocall_result(calls[i].call, calls[i].error), calls[i].rc);
-		assert_int_equal(queue_take(&m->says[PROC_VOTER].queue, &r, sizeof(r)) != 0,
+		assert_int_equal(queue_take(&m->log_lines[PROC_VOTER].queue, &r, sizeof(r)) != 0,
 				 calls[i].line != NULL);
 		assert_true(calls[i].line == NULL || strstr(r.text, calls[i].line) != NULL);
 	}

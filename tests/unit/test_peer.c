@@ -13,7 +13,7 @@
 #include "qarbd/service/hellocpg.h"
 #include "qarbd/voter/corosync_instance.h"
 #include "qarbd/voter/vq.h"
-#include "tests/unit/fixture_stranger.h"
+#include "tests/unit/fixture_mock_server.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/shared/totem.h"
 
@@ -69,13 +69,13 @@ static void assert_refused(const char *name, enum rc (*connect)(void))
 	pid_t asker;
 	pid_t pid;
 
-	stranger_name = name;
-	pid = stranger_start(stranger_serve_as_nobody);
+	mock_server_name = name;
+	pid = mock_server_start(mock_server_serve_as_nobody);
 	asker = fork();
 	if (asker == 0)
 		_exit(connect() == RC_OK);
 	assert_true(ipc_ended(asker));
-	stranger_end(pid);
+	mock_server_end(pid);
 }
 
 static void what_another_user_runs_is_not_corosync(void **state)
@@ -118,14 +118,14 @@ static void listen_as(const char *name)
 
 static void listen_as_root(void)
 {
-	listen_as(stranger_name);
+	listen_as(mock_server_name);
 }
 
 static void listen_as_nobody(void)
 {
 	if (!ipc_become_nobody())
 		_exit(1);
-	listen_as(stranger_name);
+	listen_as(mock_server_name);
 }
 
 /* As libqb gives one for each service of a corosync that has `qb_ipc_type: socket`. */
@@ -136,20 +136,20 @@ static void whom_a_datagram_socket_does_not_name_is_asked_for_by_name(void **sta
 	pid_t pid;
 
 	(void)state;
-	stranger_name = "service";
+	mock_server_name = "service";
 	assert_int_equal(socketpair(AF_UNIX, SOCK_DGRAM, 0, ends), 0);
 	assert_int_equal(peer_find("service", &number), RC_NOTFOUND);
 	assert_int_equal(number, 0);
 	assert_int_equal(peer_check(ends[0], "service"), RC_AGAIN);
-	pid = stranger_start(listen_as_root);
+	pid = mock_server_start(listen_as_root);
 	assert_int_equal(peer_check(ends[0], "service"), RC_OK);
 	assert_int_equal(peer_find("service", &number), RC_OK);
 	assert_int_equal(number, pid);
-	stranger_end(pid);
-	pid = stranger_start(listen_as_nobody);
+	mock_server_end(pid);
+	pid = mock_server_start(listen_as_nobody);
 	assert_int_equal(peer_check(ends[0], "service"), RC_REFUSED);
 	assert_int_equal(peer_check(-1, "service"), RC_REFUSED);
-	stranger_end(pid);
+	mock_server_end(pid);
 	(void)close(ends[0]);
 	(void)close(ends[1]);
 }
@@ -170,13 +170,13 @@ static void a_silent_untrusted_listener_blocks_nobody(void **state)
 		pid_t pid;
 		pid_t asker;
 
-		stranger_name = table[i].name;
-		pid = stranger_start(listen_as_nobody);
+		mock_server_name = table[i].name;
+		pid = mock_server_start(listen_as_nobody);
 		asker = fork();
 		if (asker == 0)
 			_exit(table[i].connect() == RC_OK);
 		assert_true(ipc_ended(asker));
-		stranger_end(pid);
+		mock_server_end(pid);
 	}
 }
 

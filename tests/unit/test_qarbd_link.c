@@ -8,15 +8,15 @@
 
 #include "base/util.h"
 #include "fence-bridge/qarbd_link.h"
-#include "tests/unit/fixture_stranger.h"
+#include "tests/unit/fixture_mock_server.h"
 
 static enum rc connect_served_by(void (*other)(void))
 {
-	pid_t pid = stranger_start(other);
+	pid_t pid = mock_server_start(other);
 	enum rc rc = qarbd_link_connect();
 
 	qarbd_link_disconnect();
-	stranger_end(pid);
+	mock_server_end(pid);
 	return rc;
 }
 
@@ -24,14 +24,14 @@ static enum rc connect_served_by(void (*other)(void))
 static void what_another_user_runs_under_the_name_is_not_qarbd(void **state)
 {
 	(void)state;
-	assert_int_equal(connect_served_by(stranger_serve_as_nobody), RC_REFUSED);
-	assert_int_equal(connect_served_by(stranger_serve), RC_OK);
+	assert_int_equal(connect_served_by(mock_server_serve_as_nobody), RC_REFUSED);
+	assert_int_equal(connect_served_by(mock_server_serve), RC_OK);
 }
 
 static void a_qarbd_that_stands_still_is_not_waited_for(void **state)
 {
 	(void)state;
-	assert_int_equal(connect_served_by(stranger_stand_still), RC_AGAIN);
+	assert_int_equal(connect_served_by(mock_server_stand_still), RC_AGAIN);
 }
 
 int main(void)

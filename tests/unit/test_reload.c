@@ -230,16 +230,16 @@ static void another_configuration_is_logged_once_it_lasts(void **state)
 	(void)state;
 	reload(l, 0, &p);
 	lab_run(l, 500);
-	assert_false(lab_noted(&l->node[1], NOTE_CONFIG_DIFFERS));
+	assert_false(lab_logged(&l->node[1], LOG_CONFIG_DIFFERS));
 	lab_run(l, 2000);
 	for (uint32_t i = 0; i < l->node[1].notes; i++)
-		logged += l->node[1].note[i].id == NOTE_CONFIG_DIFFERS ? 1 : 0;
+		logged += l->node[1].note[i].id == LOG_CONFIG_DIFFERS ? 1 : 0;
 	assert_int_equal(logged, 1);
 	l->node[0].notes = l->node[1].notes = 0;
 	reload(l, 1, &p);
 	lab_run(l, 3000);
-	assert_false(lab_noted(&l->node[0], NOTE_CONFIG_DIFFERS));
-	assert_false(lab_noted(&l->node[1], NOTE_CONFIG_DIFFERS));
+	assert_false(lab_logged(&l->node[0], LOG_CONFIG_DIFFERS));
+	assert_false(lab_logged(&l->node[1], LOG_CONFIG_DIFFERS));
 	free(l);
 }
 
@@ -256,7 +256,7 @@ static void a_slower_peer_is_not_called_dead_between_its_beats(void **state)
 	l->node[1].notes = 0;
 	reload(l, 1, &fast);
 	lab_run(l, 5000);
-	assert_false(lab_noted(&l->node[1], NOTE_PEER_DEAD));
+	assert_false(lab_logged(&l->node[1], LOG_PEER_DEAD));
 	free(l);
 }
 

@@ -100,7 +100,7 @@ static void expect_logged(const char *phrase)
 	struct log_record r;
 
 	for (int i = 0; i < 300; i++) {
-		while (queue_take(&shm->says[PROC_DISK0].queue, &r, sizeof(r)) != 0)
+		while (queue_take(&shm->log_lines[PROC_DISK0].queue, &r, sizeof(r)) != 0)
 			if (strstr(r.text, phrase) != NULL)
 				return;
 		(void)usleep(10000);
@@ -215,7 +215,7 @@ static void a_healthy_start_logs_no_error_while_the_host_is_looked_up(void **sta
 	lookup_us = 100000;
 	worker_start();
 	wait_open(&disk);
-	while (queue_take(&shm->says[PROC_DISK0].queue, &r, sizeof(r)) != 0)
+	while (queue_take(&shm->log_lines[PROC_DISK0].queue, &r, sizeof(r)) != 0)
 		if (strstr(r.text, "trying again") != NULL)
 			fail_msg("%s", r.text);
 }

@@ -507,7 +507,7 @@ static void a_cluster_goes_on_from_a_cleared_slot(void **state)
 		lab_view(l, 0, 6, first, 1);
 		lab_run(l, 8000);
 		assert_int_equal(l->node[0].last_poll, ANSWER_YES);
-		assert_false(lab_noted(&l->node[0], NOTE_DISK_ROLLED_BACK));
+		assert_false(lab_logged(&l->node[0], LOG_DISK_ROLLED_BACK));
 		/* And the owner comes back to its slot. */
 		second_comes_back(l);
 		free(l);
@@ -528,14 +528,14 @@ static void a_daemon_that_starts_with_a_corrupt_slot_waits_for_repair(void **sta
 	lab_run(l, 1000);
 	assert_int_equal(l->corrupt, 0);
 	assert_int_equal(l->node[0].last_poll, ANSWER_YES);
-	assert_false(lab_noted(&l->node[1], NOTE_SLOT_LOST));
+	assert_false(lab_logged(&l->node[1], LOG_SLOT_LOST));
 
 	l->corrupt = 2;
 	before = l->disk[1];
 	lab_start(l, 1, 102);
 	lab_view(l, 1, 5, both, 2);
 	lab_run(l, 8000);
-	assert_true(lab_noted(&l->node[1], NOTE_SLOT_LOST));
+	assert_true(lab_logged(&l->node[1], LOG_SLOT_LOST));
 	assert_memory_equal(&before, &l->disk[1], sizeof(before));
 	assert_int_equal(l->corrupt, 2);
 	assert_int_equal(l->node[0].last_poll, ANSWER_NO);

@@ -114,7 +114,7 @@ static void a_watchdog_stays_armed_while_the_disk_shows_it(void **state)
 		lab_run(l, 1);
 	l->disk[1].sequence--;
 	lab_run(l, 1);
-	assert_true(lab_noted(&l->node[1], NOTE_OWN_NOT_READ_BACK));
+	assert_true(lab_logged(&l->node[1], LOG_OWN_NOT_READ_BACK));
 	send_event(l, 1, &leave);
 	lab_run(l, 3000);
 	assert_true(l->node[1].left);

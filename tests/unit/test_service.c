@@ -203,8 +203,8 @@ static void after_a_death_at_the_start_waiting_lines_are_logged_first(void **sta
 static void a_later_service_does_not_log_again_what_was_dropped(void **state)
 {
 	(void)state;
-	atomic_store(&m->says[PROC_VOTER].queue.dropped, 3);
-	atomic_store(&m->notes.queue.dropped, 2);
+	atomic_store(&m->log_lines[PROC_VOTER].queue.dropped, 3);
+	atomic_store(&m->log_events.queue.dropped, 2);
 	atomic_store(&m->ending, 1);
 	run_service();
 	run_service();

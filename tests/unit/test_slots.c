@@ -78,7 +78,7 @@ static void a_node_without_a_slot_writes_nothing(void **state)
 	(void)state;
 	lab_start(l, 2, 103);
 	run_without_flap(l, 3000, 2);
-	assert_true(lab_noted(&l->node[2], NOTE_NO_SLOT));
+	assert_true(lab_logged(&l->node[2], LOG_NO_SLOT));
 	for (uint32_t i = 2; i < NODES_MAX; i++)
 		assert_memory_equal(&l->disk[i], &blank, sizeof(blank));
 	free(l);
@@ -96,8 +96,8 @@ static void a_node_added_to_the_list_gets_a_slot_and_the_vote_in_its_ring(void *
 	run_without_flap(l, 2000, 2);
 	assert_int_equal(l->disk[2].node_id, 3);
 	assert_int_equal(l->disk[2].state, SLOT_RUNNING);
-	assert_true(lab_noted(&l->node[0], NOTE_SLOT_GIVEN));
-	assert_true(lab_noted(&l->node[1], NOTE_SLOT_GIVEN));
+	assert_true(lab_logged(&l->node[0], LOG_SLOT_GIVEN));
+	assert_true(lab_logged(&l->node[1], LOG_SLOT_GIVEN));
 	for (uint32_t i = 0; i < 3; i++)
 		lab_view(l, i, 6, all, 3);
 	run_without_flap(l, 1000, 2);
@@ -164,7 +164,7 @@ static void a_slot_is_given_away_when_its_removed_owner_is_silent_for_x(void **s
 		assert_int_equal(l->node[0].arb.map.node_id[2], 3);
 		assert_int_equal(l->disk[2].node_id, 3);
 	}
-	assert_true(lab_noted(&l->node[0], NOTE_SLOTS_FULL));
+	assert_true(lab_logged(&l->node[0], LOG_SLOTS_FULL));
 	run_without_flap(l, 200, 2);
 	for (uint32_t i = 0; i < 2; i++)
 		lab_view(l, i, 6, without, 2);
@@ -277,10 +277,10 @@ static void a_removed_node_that_still_runs_keeps_its_slot(void **state)
 		listed(l, i, with_four, 3);
 	run_without_flap(l, 10000, 3);
 	assert_int_equal(l->disk[2].node_id, 3);
-	assert_true(lab_noted(&l->node[3], NOTE_NO_SLOT));
-	assert_true(lab_noted(&l->node[0], NOTE_SLOTS_FULL) ||
-		    lab_noted(&l->node[1], NOTE_SLOTS_FULL) ||
-		    lab_noted(&l->node[2], NOTE_SLOTS_FULL));
+	assert_true(lab_logged(&l->node[3], LOG_NO_SLOT));
+	assert_true(lab_logged(&l->node[0], LOG_SLOTS_FULL) ||
+		    lab_logged(&l->node[1], LOG_SLOTS_FULL) ||
+		    lab_logged(&l->node[2], LOG_SLOTS_FULL));
 	free(l);
 }
 
@@ -322,7 +322,7 @@ static void third_is_back(struct lab *l)
 		lab_run(l, 1);
 		assert_int_equal(l->disk[2].node_id, 4);
 	}
-	assert_true(lab_noted(&l->node[2], NOTE_NO_SLOT));
+	assert_true(lab_logged(&l->node[2], LOG_NO_SLOT));
 }
 
 static void a_node_that_returns_after_its_slot_was_given_away_writes_nothing(void **state)
@@ -445,7 +445,7 @@ static void a_blank_slot_that_was_written_once_ends_the_beats(void **state)
 	l->node[1].up = false;
 	memset(&l->disk[1], 0, sizeof(l->disk[1]));
 	lab_run(l, 1000);
-	assert_true(lab_noted(&l->node[0], NOTE_SLOT_UNREADABLE));
+	assert_true(lab_logged(&l->node[0], LOG_SLOT_UNREADABLE));
 	assert_int_equal(l->node[0].last_poll, ANSWER_NO);
 	free(l);
 }
@@ -463,7 +463,7 @@ static void a_given_slot_that_went_blank_again_ends_the_beats(void **state)
 	l->node[2].up = false;
 	memset(&l->disk[2], 0, sizeof(l->disk[2]));
 	lab_run(l, 1000);
-	assert_true(lab_noted(&l->node[0], NOTE_DISK_ROLLED_BACK));
+	assert_true(lab_logged(&l->node[0], LOG_DISK_ROLLED_BACK));
 	assert_int_equal(l->node[0].last_poll, ANSWER_NO);
 	free(l);
 }

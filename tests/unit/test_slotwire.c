@@ -220,10 +220,10 @@ static void rejects_stores_that_no_release_writes(void **state)
 		size_t at;
 		uint32_t value;
 	} wrong[] = {
-		{ AT_STORE_COUNT, 1 }, { AT_STORE_COUNT, ARBITERS_MAX + 1 },
-		{ AT_STORE_COUNT, 2 }, { AT_STORE_COUNT + 4, 1 },
-		{ AT_STORES + 48, 1 }, { AT_CHANGES, 1 },
-		{ AT_START, 9 },       { AT_CLAIM, 0 },
+		{ AT_ARBITER_COUNT, 1 }, { AT_ARBITER_COUNT, ARBITERS_MAX + 1 },
+		{ AT_ARBITER_COUNT, 2 }, { AT_ARBITER_COUNT + 4, 1 },
+		{ AT_ARBITERS + 48, 1 }, { AT_CHANGES, 1 },
+		{ AT_START, 9 },	 { AT_CLAIM, 0 },
 	};
 	uint8_t block[SLOTWIRE_SIZE];
 	struct slot s;
@@ -248,7 +248,7 @@ static void rejects_a_block_of_format_2_that_holds_more(void **state)
 		uint32_t value;
 	} more[] = {
 		{ AT_AHEAD, AHEAD_NONE }, { AT_AHEAD, AHEAD_WITHDRAWN + 1 },
-		{ AT_STORES, 1 },	  { AT_CHANGES, 1 },
+		{ AT_ARBITERS, 1 },	  { AT_CHANGES, 1 },
 		{ AT_READS + 8, 1 },	  { AT_VIEW_INCARNATION - 4, 1 },
 	};
 	uint8_t block[SLOTWIRE_SIZE];
@@ -284,7 +284,7 @@ static void rejects_values_out_of_range_although_the_sum_is_right(void **state)
 		{ AT_BAL + 12, 4, 1 },
 		{ AT_SEEN + 12, 4, 1 },
 		{ AT_CAST_NUMBER + 12, 4, 1 },
-		{ AT_STORES + 6 * NUMBER_SIZE + 12, 4, 1 },
+		{ AT_ARBITERS + 6 * NUMBER_SIZE + 12, 4, 1 },
 		{ AT_VIEW_RING + 12, 4, NODES_MAX + 1 },
 		{ AT_VIEW_RING + 12, 4, NODES_MAX - 1 }, /* a member after the last */
 		{ AT_VIEW_RING + 16, 4, 0 },		 /* node 0 */
@@ -440,9 +440,9 @@ static void golden_images_are_what_is_written_and_read(void **state)
 	assert_int_equal(slotwire_decode(golden, uuid, 63, 0, &back), RC_OK);
 	/* Its numbers of other arbiters say nothing, and are not written any more. */
 	for (size_t copy = 0; copy < sizeof(golden); copy += SLOTWIRE_SIZE) {
-		assert_false(bytes_all_zero(golden + copy + AT_STORES, AT_READS - AT_STORES));
-		memset(golden + copy + AT_STORES, 0, AT_READS - AT_STORES);
-		memset(golden + copy + AT_STORE_COUNT, 0, AT_VIEW_INCARNATION - AT_STORE_COUNT);
+		assert_false(bytes_all_zero(golden + copy + AT_ARBITERS, AT_READS - AT_ARBITERS));
+		memset(golden + copy + AT_ARBITERS, 0, AT_READS - AT_ARBITERS);
+		memset(golden + copy + AT_ARBITER_COUNT, 0, AT_VIEW_INCARNATION - AT_ARBITER_COUNT);
 		seal(golden + copy);
 	}
 	assert_memory_equal(made, golden, sizeof(made));

@@ -228,8 +228,8 @@ static void actions_of_every_type_are_read_back(void **state)
 		case ACTION_SELF:
 			a.u.self = SELF_REBOOT;
 			break;
-		case ACTION_NOTE:
-			a.u.note = (struct note){ NOTE_GRANTED, 1, 2, 3, UINT64_MAX };
+		case ACTION_LOG:
+			a.u.log = (struct log_event){ LOG_GRANTED, 1, 2, 3, UINT64_MAX };
 			break;
 		case ACTION_LEFT:
 		case ACTION_TYPE_COUNT:
@@ -260,13 +260,13 @@ static void the_beginning_is_read_back(void **state)
 
 static void every_note_has_a_name(void **state)
 {
-	struct action a = { .type = ACTION_NOTE };
+	struct action a = { .type = ACTION_LOG };
 
 	(void)state;
-	for (uint32_t id = 0; id < NOTE_COUNT; id++) {
+	for (uint32_t id = 0; id < LOG_EVENT_COUNT; id++) {
 		size_t length;
 
-		a.u.note.id = (enum note_id)id;
+		a.u.log.id = (enum log_event_id)id;
 		length = traceline_write_action(&writer, &a, NULL, line, sizeof(line));
 		assert_int_not_equal(length, 0);
 		assert_null(memchr(line, '#', length));

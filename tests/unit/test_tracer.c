@@ -35,7 +35,7 @@ static void step(struct event *e, uint64_t now_ms)
 {
 	e->now_ms = now_ms;
 	e->entropy = now_ms * 7919;
-	actions.count = actions.notes_dropped = 0;
+	actions.count = actions.log_events_dropped = 0;
 	arb_step(arb, e, &actions);
 	tracer_step(tracer, arb, e, &actions);
 }

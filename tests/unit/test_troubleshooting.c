@@ -18,7 +18,7 @@
 #include <cmocka.h>
 
 #include "base/util.h"
-#include "model/note.h"
+#include "model/log_event.h"
 
 #define LETTERS "abcdefghijklmnopqrstuvwxyz"
 
@@ -169,9 +169,9 @@ static bool quote_exists(const char *quote)
 	 */
 	bool is_word = quote[strspn(quote, LETTERS "-")] == 0;
 
-	for (int i = 0; i < NOTE_COUNT; i++)
-		if (strcmp(note_types[i].word, quote) == 0)
-			return note_types[i].level <= LEVEL_WARNING;
+	for (int i = 0; i < LOG_EVENT_COUNT; i++)
+		if (strcmp(log_event_types[i].word, quote) == 0)
+			return log_event_types[i].level <= LEVEL_WARNING;
 	for (size_t i = 0; i < literals.count; i++) {
 		const char *text = literals.text[i];
 
@@ -205,13 +205,14 @@ static void every_quoted_message_exists(void **state)
 static void every_log_event_from_warning_up_is_quoted(void **state)
 {
 	(void)state;
-	for (int i = 0; i < NOTE_COUNT; i++) {
-		bool found = note_types[i].level > LEVEL_WARNING;
+	for (int i = 0; i < LOG_EVENT_COUNT; i++) {
+		bool found = log_event_types[i].level > LEVEL_WARNING;
 
 		for (size_t k = 0; k < quotes.count && !found; k++)
-			found = strcmp(quotes.text[k], note_types[i].word) == 0;
+			found = strcmp(quotes.text[k], log_event_types[i].word) == 0;
 		if (!found)
-			fail_msg("doc/troubleshooting.md has no row for %s", note_types[i].word);
+			fail_msg("doc/troubleshooting.md has no row for %s",
+				 log_event_types[i].word);
 	}
 }
 

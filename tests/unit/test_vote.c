@@ -55,7 +55,7 @@ static void polled(struct desk *d, enum answer answer, bool forced_no, uint64_t 
 
 #define EXPECT(d, now, want_answer, want_forced, want_again)                                       \
 	do {                                                                                       \
-		struct voter_order o_ = vote_judge(&(d)->p, &(d)->s, (now));                       \
+		struct voter_order o_ = vote_next_poll(&(d)->p, &(d)->s, (now));                   \
                                                                                                    \
 		assert_int_equal(o_.answer, want_answer);                                          \
 		assert_int_equal(o_.forced_no, want_forced);                                       \
@@ -66,13 +66,13 @@ static void polled(struct desk *d, enum answer answer, bool forced_no, uint64_t 
 static void never_polls(const struct desk *d)
 {
 	for (uint64_t now = NOW - 500; now < UNTIL + 2000; now += 7)
-		assert_int_equal(vote_judge(&d->p, &d->s, now).answer, ANSWER_SILENT);
+		assert_int_equal(vote_next_poll(&d->p, &d->s, now).answer, ANSWER_SILENT);
 }
 
 static void never_yes(const struct desk *d)
 {
 	for (uint64_t now = NOW - 500; now < UNTIL + 2000; now += 7)
-		assert_int_not_equal(vote_judge(&d->p, &d->s, now).answer, ANSWER_YES);
+		assert_int_not_equal(vote_next_poll(&d->p, &d->s, now).answer, ANSWER_YES);
 }
 
 static void nothing_is_polled_without_corosync_a_registration_and_a_ring(void **state)
@@ -238,7 +238,7 @@ static void an_order_never_asks_to_be_evaluated_again_in_the_past(void **state)
 				d.s.ring.seq += (uint32_t)other;
 				d.p.repeat_ms = repeat ? REPEAT : 0;
 				for (uint64_t now = NOW; now < UNTIL + 1000; now++) {
-					struct voter_order o = vote_judge(&d.p, &d.s, now);
+					struct voter_order o = vote_next_poll(&d.p, &d.s, now);
 
 					assert_true(o.again_ms > now);
 					if (o.answer != ANSWER_SILENT)
@@ -329,7 +329,7 @@ static void without_a_publication_for_this_corosync_the_voter_votes_no(void **st
 	d.s.unguided_ms = vote_unguided_ms(NOW, 450, NOW + 100, 90);
 	assert_int_equal(d.s.unguided_ms, NOW + 450);
 	EXPECT(&d, NOW, ANSWER_SILENT, false, NOW + 450);
-	assert_int_equal(vote_judge(&d.p, &d.s, NOW + 450).answer, ANSWER_NO);
+	assert_int_equal(vote_next_poll(&d.p, &d.s, NOW + 450).answer, ANSWER_NO);
 	/* One that connects late gives its decider the time of a poll. */
 	assert_int_equal(vote_unguided_ms(NOW, 450, NOW + 5000, 90), NOW + 5090);
 }

@@ -10,7 +10,7 @@ static bool logged(const char *words, uint32_t *lines)
 	struct log_record r;
 
 	while (clock_now_ms() < until) {
-		while (queue_take(&shm->says[PROC_VOTER].queue, &r, sizeof(r)) != 0) {
+		while (queue_take(&shm->log_lines[PROC_VOTER].queue, &r, sizeof(r)) != 0) {
 			*lines += 1;
 			if (strstr(r.text, words) != NULL)
 				return true;
@@ -42,7 +42,7 @@ static void another_device_is_named_and_ours_comes_back_when_it_is_gone(void **s
 	assert_true(logged("'Qdevice'", &lines));
 	pass_ms(700);
 	assert_false(report().registered);
-	assert_int_equal(queue_take(&shm->says[PROC_VOTER].queue, &(struct log_record){ 0 },
+	assert_int_equal(queue_take(&shm->log_lines[PROC_VOTER].queue, &(struct log_record){ 0 },
 				    sizeof(struct log_record)),
 			 0);
 	atomic_store(&mock->other, false);
@@ -70,7 +70,7 @@ static void a_refusal_is_explained_by_its_key_once_and_ends(void **state)
 	publish(1, ANSWER_YES, 8, 600000);
 	wait_polls(true, 1);
 	/* skip the warnings about missing permissions */
-	while (queue_take(&shm->says[PROC_VOTER].queue, &r, sizeof(r)) != 0)
+	while (queue_take(&shm->log_lines[PROC_VOTER].queue, &r, sizeof(r)) != 0)
 		;
 	for (size_t i = 0; i < ARRAY_SIZE(why); i++) {
 		uint32_t lines = 0;

@@ -2,7 +2,7 @@
 /* `qarbctl weight`: how it reports wrong arguments, and that its list for programs stays valid
  * whatever a name contains. */
 #include "fixture_tool.h"
-#include "tests/unit/fixture_stranger.h"
+#include "tests/unit/fixture_mock_server.h"
 #include "base/util.h"
 #include "qarbctl/shared/ctl.h"
 
@@ -37,9 +37,9 @@ static void serve_weights(void)
 	r.weights.weight[1].left_ms = 2000;
 	m.head.size = (int32_t)(sizeof(m.head) +
 				ipcwire_encode_response(&r, m.data, sizeof(m.data)));
-	stranger_answer = &m;
-	stranger_answer_size = (size_t)m.head.size;
-	stranger_serve();
+	mock_server_answer = &m;
+	mock_server_answer_size = (size_t)m.head.size;
+	mock_server_serve();
 }
 
 static void a_list_for_programs_is_json_whatever_a_name_holds(void **state)
@@ -47,9 +47,9 @@ static void a_list_for_programs_is_json_whatever_a_name_holds(void **state)
 	pid_t pid;
 
 	(void)state;
-	pid = stranger_start(serve_weights);
+	pid = mock_server_start(serve_weights);
 	assert_int_equal(call(weight_main, "weight", "list", "-o", "json", NULL), 0);
-	stranger_end(pid);
+	mock_server_end(pid);
 	assert_string_equal(out, "{\n  \"sum\": 12,\n  \"weights\": [\n    {\n"
 				 "      \"instance\": \"a\\\"b\\ufffd\",\n      \"weight\": 5,\n"
 				 "      \"left_ms\": null\n    },\n    {\n"

@@ -92,7 +92,7 @@ static void expect_logged(uint32_t arbiter_index, const char *phrase)
 {
 	struct log_record r;
 
-	while (queue_take(&shm->says[PROC_DISK0 + arbiter_index].queue, &r, sizeof(r)) != 0)
+	while (queue_take(&shm->log_lines[PROC_DISK0 + arbiter_index].queue, &r, sizeof(r)) != 0)
 		if (strstr(r.text, phrase) != NULL)
 			return;
 	fail_msg("arbiter %u did not say '%s'", arbiter_index, phrase);

@@ -27,9 +27,9 @@ struct step {
 /* --- step.c */
 /* Append an action. s is the arbiter that the action is for, or NULL. */
 struct action *step_action(struct step *st, const struct arbiter *s, enum action_type type);
-void step_log_event(struct step *st, const struct arbiter *s, const struct note *event);
-/* Log an event. The arguments are its id and up to four values (model/note.h). */
-#define step_log_arbiter(st, s, ...) step_log_event(st, s, &(struct note){ .id = __VA_ARGS__ })
+void step_log_event(struct step *st, const struct arbiter *s, const struct log_event *event);
+/* Log an event. The arguments are its id and up to four values (model/log_event.h). */
+#define step_log_arbiter(st, s, ...) step_log_event(st, s, &(struct log_event){ .id = __VA_ARGS__ })
 #define step_log(st, ...) step_log_arbiter(st, NULL, __VA_ARGS__)
 
 /* Keep in *since_ms the time at which a condition became true, and 0 while it is false. */

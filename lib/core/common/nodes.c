@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* core: corosync's node list, and lists of nodes. */
+/* Corosync's node list, and lists of nodes. */
 #include "core/common/common.h"
 
 bool node_listed(const struct arb *a, uint32_t node_id)

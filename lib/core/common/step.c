@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* core: the actions and log events of one step. */
+/* The actions and log events of one step. */
 #include <string.h>
 
 #include "core/common/common.h"
@@ -22,10 +22,10 @@ struct action *step_action(struct step *st, const struct arbiter *s, enum action
 	return action;
 }
 
-void step_log_event(struct step *st, const struct arbiter *s, const struct note *event)
+void step_log_event(struct step *st, const struct arbiter *s, const struct log_event *event)
 {
 	if (st->out->count >= ACTIONS_MAX - ACTIONS_RESERVED)
-		st->out->notes_dropped++;
+		st->out->log_events_dropped++;
 	else
-		step_action(st, s, ACTION_NOTE)->u.note = *event;
+		step_action(st, s, ACTION_LOG)->u.log = *event;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: evictions (doc/protocol.md#eviction), from the first sign that a node must be evicted to
+ * Evictions (doc/protocol.md#eviction), from the first sign that a node must be evicted to
  * the end of the order.
  *
  * The fence bridge gets an order only after a complete round has written the poison to this node's
@@ -72,10 +72,10 @@ static void send_order(struct step *st, const struct eviction *e)
 	action->u.evict.order = e->order;
 }
 
-static void log_result(struct step *st, const struct eviction *e, enum note_id id)
+static void log_result(struct step *st, const struct eviction *e, enum log_event_id id)
 {
 	step_log(st, id, e->order.node_id, e->order.incarnation,
-		 id == NOTE_EVICT_DONE ? st->a->now_ms - e->ordered_ms : e->attempts);
+		 id == LOG_EVICT_DONE ? st->a->now_ms - e->ordered_ms : e->attempts);
 }
 
 /* End the order for this daemon. It stays on the bridge's list, marked as withdrawn, until the
@@ -86,9 +86,9 @@ static void end_eviction(struct step *st, struct eviction *e, enum evict_progres
 	e->order.withdrawn = true;
 	e->ended = e->ended || !e->sent;
 	log_result(st, e,
-		   progress == EVICT_DONE      ? NOTE_EVICT_DONE
-		   : progress == EVICT_GAVE_UP ? NOTE_EVICT_GAVE_UP
-					       : NOTE_EVICT_WITHDRAWN);
+		   progress == EVICT_DONE      ? LOG_EVICT_DONE
+		   : progress == EVICT_GAVE_UP ? LOG_EVICT_GAVE_UP
+					       : LOG_EVICT_WITHDRAWN);
 }
 
 /* Take the order off the bridge's list. Its entry stays for status until it is reused. */
@@ -143,7 +143,7 @@ static void order_eviction(struct step *st, const struct target *t, enum evict_w
 	e->order.why = why;
 	e->ordered_ms = a->now_ms;
 	poison_write(a, t->node_id, t->incarnation);
-	step_log(st, NOTE_EVICT_ORDERED, t->node_id, t->incarnation, (uint64_t)why);
+	step_log(st, LOG_EVICT_ORDERED, t->node_id, t->incarnation, (uint64_t)why);
 }
 
 /* Does the target run as another incarnation, or is it leaving? */
@@ -262,7 +262,7 @@ static void record_blocked(struct step *st, const struct target *t, enum evict_w
 	h->gate = gate;
 	/* This node's own orders are logged elsewhere. */
 	if (gate != EVICT_GATE_FENCING && gate != EVICT_GATE_TWICE)
-		step_log(st, NOTE_EVICT_HELD, t->node_id, (uint64_t)why, (uint64_t)gate);
+		step_log(st, LOG_EVICT_HELD, t->node_id, (uint64_t)why, (uint64_t)gate);
 }
 
 static void clear_blocked(struct arb *a, uint32_t node_id)
@@ -369,7 +369,7 @@ void evict_bridge(struct step *st, const struct bridge_facts *f)
 	struct evictor *v = &a->evictor;
 
 	if (f->connected != v->facts.connected)
-		step_log(st, f->connected ? NOTE_BRIDGE_UP : NOTE_BRIDGE_GONE);
+		step_log(st, f->connected ? LOG_BRIDGE_UP : LOG_BRIDGE_GONE);
 	v->facts = *f;
 }
 
@@ -390,7 +390,7 @@ void evict_report(struct step *st, const struct evict_report *r)
 			e->attempts = r->attempts;
 			memcpy(e->text, r->text, sizeof(e->text));
 			if (failed)
-				log_result(st, e, NOTE_EVICT_FAILED);
+				log_result(st, e, LOG_EVICT_FAILED);
 			if (over)
 				end_eviction(st, e, r->progress);
 			else

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the poison orders in this node's slot (doc/protocol.md#eviction).
+ * The poison orders in this node's slot (doc/protocol.md#eviction).
  */
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: self-fencing (doc/protocol.md#self-fencing). What this node does when it is poisoned or
+ * Self-fencing (doc/protocol.md#self-fencing). What this node does when it is poisoned or
  * loses its vote, and how long its watchdog may be fed.
  */
 #include "core/evict/evict.h"
@@ -22,7 +22,7 @@ void self_policy_round(struct step *st)
 		if (i == a->own_slot || !peer_poisons(&a->peer[i], a->node_id, a->incarnation))
 			continue;
 		a->evictor.poisoned = true;
-		step_log(st, NOTE_POISONED, a->peer[i].slot.node_id, (uint64_t)a->policy.on_poison);
+		step_log(st, LOG_POISONED, a->peer[i].slot.node_id, (uint64_t)a->policy.on_poison);
 		if (RULE(poison_is_obeyed))
 			self_fence(st, a->policy.on_poison);
 		return;
@@ -74,7 +74,7 @@ static void self_policy_fitness(struct step *st)
 	    a->now_ms < a->less_fit_ms + fitness_patience_ms(a))
 		return;
 	v->unfit_acted = true;
-	step_log(st, NOTE_OUTDONE, a->now_ms - a->less_fit_ms, (uint64_t)a->policy.on_loss);
+	step_log(st, LOG_LESS_FIT, a->now_ms - a->less_fit_ms, (uint64_t)a->policy.on_loss);
 	self_fence(st, a->policy.on_loss);
 }
 
@@ -105,7 +105,7 @@ void self_policy_run(struct step *st)
 	    !RULE(a_lost_vote_has_consequences))
 		return;
 	v->acted = true;
-	step_log(st, NOTE_VOTE_LOST, a->now_ms - v->lost_ms, (uint64_t)a->policy.on_loss);
+	step_log(st, LOG_VOTE_LOST, a->now_ms - v->lost_ms, (uint64_t)a->policy.on_loss);
 	self_fence(st, a->policy.on_loss);
 }
 
@@ -125,7 +125,7 @@ uint64_t arb_alive_until_ms(const struct arb *a)
 	return a->round.complete_begin_ms + lease_ms(a);
 }
 
-bool arb_brief(const struct arb *a)
+bool arb_lease_is_normal(const struct arb *a)
 {
 	const struct round *r = &a->round;
 	uint64_t normal_ms = max_u64(a->wanted.hold_ms, a->policy.hold_ms);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the contending views and their ranking (doc/protocol.md#whom-to-grant).
+ * The contending views and their ranking (doc/protocol.md#whom-to-grant).
  */
 #include "core/grant/grant.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: which nodes may get the first vote after the whole cluster was down
+ * Which nodes may get the first vote after the whole cluster was down
  * (doc/protocol.md#cold-start). A node is cold until it has had quorum since its corosync started.
  * cold_start limits only a partition whose nodes are all cold, so it never delays a running
  * cluster.
@@ -61,5 +61,5 @@ void cold_round(struct step *st)
 	}
 	a->cold_barred = set != 0 && cold_bars(a, &a->reg.accepted, set, &a->view.members);
 	if (a->cold_barred && !before)
-		step_log(st, NOTE_COLD_START, a->view.ring.seq);
+		step_log(st, LOG_COLD_START, a->view.ring.seq);
 }

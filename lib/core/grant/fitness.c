@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: an unfit node yields to a fit one (doc/protocol.md#fitness). Fitness is relative: if no
+ * An unfit node yields to a fit one (doc/protocol.md#fitness). Fitness is relative: if no
  * node is fit, none could serve better, and all continue as if they were fit.
  */
 #include "core/grant/grant.h"

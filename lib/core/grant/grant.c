@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the leader's decision to keep, grow, revoke or give the grant (doc/protocol.md#grants).
+ * The leader's decision to keep, grow, revoke or give the grant (doc/protocol.md#grants).
  */
 #include "core/grant/grant.h"
 
@@ -283,7 +283,7 @@ static void move_grant(struct step *st, const struct choice *c, const struct con
 	report_wait(a, WAIT_HOLDERS, left, wait_until_ms);
 	if (wait_until_ms != a->leader.wait_until_ms) {
 		if (a->leader.wait_until_ms == 0)
-			step_log(st, NOTE_WAITING, left,
+			step_log(st, LOG_WAITING, left,
 				 wait_until_ms - min_u64(wait_until_ms, a->now_ms));
 		a->leader.wait_until_ms = wait_until_ms;
 	}

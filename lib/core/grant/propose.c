@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the values that a leader proposes, and the condition for leaving a node out of them
+ * The values that a leader proposes, and the condition for leaving a node out of them
  * (doc/protocol.md#changing-the-grant).
  */
 #include <string.h>

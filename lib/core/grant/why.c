@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: what the last grant was based on, kept for `qarbctl why`. This file decides nothing: it
+ * What the last grant was based on, kept for `qarbctl why`. This file decides nothing: it
  * copies the inputs of the ranking.
  */
 #include <string.h>

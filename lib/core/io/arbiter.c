@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the I/O on one arbiter (doc/protocol.md#rounds, S5). A cycle writes the block of the
+ * The I/O on one arbiter (doc/protocol.md#rounds, S5). A cycle writes the block of the
  * present round, waits for the write to complete, and then reads all slots in use.
  */
 #include "core/io/io.h"
@@ -31,7 +31,7 @@ void arbiter_log_lost(struct step *st)
 		    !arbiter_lost(a, s))
 			continue;
 		s->lost_logged = true;
-		step_log_arbiter(st, s, NOTE_DISK_LOST, a->now_ms - arbiter_last_ms(s));
+		step_log_arbiter(st, s, LOG_DISK_LOST, a->now_ms - arbiter_last_ms(s));
 	}
 }
 
@@ -108,7 +108,7 @@ void arbiter_open(struct step *st, struct arbiter *s, const struct disk_facts *f
 	}
 	s->phase = DISK_ADOPTING;
 	arbiter_read_later(a, s, 0);
-	step_log_arbiter(st, s, NOTE_DISK_OPENED);
+	step_log_arbiter(st, s, LOG_DISK_OPENED);
 }
 
 void arbiter_out(struct arb *a, struct arbiter *s)
@@ -141,12 +141,12 @@ void arbiter_write_done(struct step *st, struct arbiter *s, const struct event_i
 	case IO_UNKNOWN:
 		/* The write has neither completed nor failed: write nothing more while it is
 		 * outstanding (S5). */
-		step_log_arbiter(st, s, NOTE_WRITE_UNKNOWN, st->a->now_ms - s->write_ms);
+		step_log_arbiter(st, s, LOG_WRITE_UNKNOWN, st->a->now_ms - s->write_ms);
 		break;
 	case IO_FAILED:
 		/* The write may still land within the transport's time limit. Read the
 		 * arbiter after that. */
-		step_log_arbiter(st, s, NOTE_WRITE_FAILED);
+		step_log_arbiter(st, s, LOG_WRITE_FAILED);
 		s->io = CYCLE_LATE;
 		s->due_ms = st->a->now_ms + st->a->policy.late_ms;
 		break;
@@ -204,7 +204,7 @@ static bool check_rollback(struct step *st, struct arbiter *s, const struct read
 		return true;
 	}
 	if (s->rolled_back_reads == 1)
-		step_log_arbiter(st, s, NOTE_DISK_ROLLED_BACK, bad);
+		step_log_arbiter(st, s, LOG_DISK_ROLLED_BACK, bad);
 	read_again(st->a, s, s->rolled_back_reads == 0);
 	if (s->rolled_back_reads < 2)
 		s->rolled_back_reads++;
@@ -215,7 +215,7 @@ void arbiter_log_unverified(struct step *st, struct arbiter *s, const struct eve
 			    uint64_t bad)
 {
 	if (!s->read_faulty)
-		step_log_arbiter(st, s, NOTE_SLOT_UNREADABLE, slot_first(bad),
+		step_log_arbiter(st, s, LOG_SLOT_UNREADABLE, slot_first(bad),
 				 io->slots[slot_first(bad)].rc);
 	s->read_faulty = true;
 }
@@ -340,7 +340,7 @@ static enum read_result repair_own_slot(struct step *st, struct arbiter *s, cons
 		read_again(a, s, false);
 		return READ_HANDLED;
 	}
-	step_log_arbiter(st, s, NOTE_SLOT_UNREADABLE, a->own_slot, r->io.slots[a->own_slot].rc);
+	step_log_arbiter(st, s, LOG_SLOT_UNREADABLE, a->own_slot, r->io.slots[a->own_slot].rc);
 	s->purpose = READ_ROUND;
 	s->verified = blocks_verified(a, &r->io, r->used, r->map);
 	learn_from_check(a, r);
@@ -356,7 +356,7 @@ static void finish_cycle(struct step *st, struct arbiter *s, struct read *r)
 	/* The cycle that ends an outage began before the outage. Only the next cycle shows that the
 	 * arbiter is back. */
 	if (s->lost_logged && a->now_ms < s->write_ms + a->policy.hold_ms) {
-		step_log_arbiter(st, s, NOTE_DISK_BACK, a->now_ms - arbiter_last_ms(s));
+		step_log_arbiter(st, s, LOG_DISK_BACK, a->now_ms - arbiter_last_ms(s));
 		s->lost_logged = false;
 	}
 	s->io = CYCLE_IDLE;
@@ -388,7 +388,7 @@ static enum read_result check_read(struct step *st, struct arbiter *s, struct re
 	checking = s->purpose == READ_OWNERSHIP;
 	/* S6: the arbiter must show what this node has just written. */
 	if (!checking && !shows_newest(a, s, &own->slot) && RULE(a_rollback_is_noticed)) {
-		step_log_arbiter(st, s, NOTE_OWN_NOT_READ_BACK, s->sequence, own->slot.sequence);
+		step_log_arbiter(st, s, LOG_OWN_NOT_READ_BACK, s->sequence, own->slot.sequence);
 		return READ_BAD_ARBITER;
 	}
 	if (!check_rollback(st, s, r, verified))
@@ -418,7 +418,7 @@ enum read_result arbiter_read_done(struct step *st, struct arbiter *s, struct re
 		return READ_HANDLED;
 	if (r->io.outcome == IO_FAILED) {
 		if (!s->read_faulty)
-			step_log_arbiter(st, s, NOTE_READ_FAILED);
+			step_log_arbiter(st, s, LOG_READ_FAILED);
 		s->read_faulty = true;
 		read_again(a, s, false);
 		return READ_HANDLED;
@@ -433,7 +433,7 @@ enum read_result arbiter_read_done(struct step *st, struct arbiter *s, struct re
 		read_again(a, s, false);
 		return READ_HANDLED;
 	case FOREIGN:
-		step_log_arbiter(st, s, NOTE_OTHER_SET, set->count, a->policy.arbiter_count);
+		step_log_arbiter(st, s, LOG_OTHER_SET, set->count, a->policy.arbiter_count);
 		return READ_BAD_ARBITER;
 	case BELONGS:
 		break;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: what reads show. With several arbiters, each may show a different block of one slot. The
+ * What reads show. With several arbiters, each may show a different block of one slot. The
  * newest block counts, whichever arbiter showed it (doc/protocol.md#arbiters).
  */
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: does each arbiter show what other nodes claim to have written there (S6,
+ * Does each arbiter show what other nodes claim to have written there (S6,
  * doc/protocol.md#hellos)? The nodes of a ring exchange these claims as hellos, through corosync. A
  * node that has lost an arbiter sends hellos without a claim, to show that it is still running.
  */
@@ -22,7 +22,7 @@ static void check_hello(struct step *st, struct arbiter *s, struct shown *w, uin
 	if (!s->not_shared && read_ms >= w->hello_since_ms &&
 	    st->a->now_ms >= w->hello_since_ms + timing_takeover_ms(&st->a->round.own.timings)) {
 		s->not_shared = true;
-		step_log_arbiter(st, s, NOTE_NOT_SHARED, w->node_id);
+		step_log_arbiter(st, s, LOG_NOT_SHARED, w->node_id);
 	}
 }
 
@@ -58,7 +58,7 @@ bool hello_check_read(struct step *st, struct arbiter *s, const struct read *r)
 	}
 	if (s->not_shared && !open) {
 		s->not_shared = false;
-		step_log_arbiter(st, s, NOTE_SHARED_AGAIN);
+		step_log_arbiter(st, s, LOG_SHARED_AGAIN);
 	}
 	return was_shared && s->not_shared;
 }

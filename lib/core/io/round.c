@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the progress of a round (doc/protocol.md#rounds). One block goes to all arbiters, and the
+ * The progress of a round (doc/protocol.md#rounds). One block goes to all arbiters, and the
  * round is complete when a majority has finished its cycle. An arbiter that is slow, hangs or is
  * away joins a later round when it is free, with the newest block.
  */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: when to try to lead (doc/protocol.md#elections). A leader has no lease, and replacing it
+ * When to try to lead (doc/protocol.md#elections). A leader has no lease, and replacing it
  * early is safe. This file only keeps the nodes from disturbing each other.
  */
 #include "core/paxos/paxos.h"

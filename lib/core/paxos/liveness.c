@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: which nodes are alive, and which have certainly been silent (doc/protocol.md#terms).
+ * Which nodes are alive, and which have certainly been silent (doc/protocol.md#terms).
  */
 #include "core/paxos/paxos.h"
 
@@ -103,11 +103,11 @@ static void log_liveness(struct step *st, struct peer *p)
 		return;
 	p->logged_up = up;
 	if (up)
-		step_log(st, NOTE_PEER_UP, p->slot.node_id, p->slot.incarnation);
+		step_log(st, LOG_PEER_UP, p->slot.node_id, p->slot.incarnation);
 	else if (p->slot.state == SLOT_LEAVING)
-		step_log(st, NOTE_PEER_LEFT, p->slot.node_id);
+		step_log(st, LOG_PEER_LEFT, p->slot.node_id);
 	else
-		step_log(st, NOTE_PEER_DEAD, p->slot.node_id, st->a->now_ms - p->first_end_ms);
+		step_log(st, LOG_PEER_DEAD, p->slot.node_id, st->a->now_ms - p->first_end_ms);
 }
 
 /* A node is dead after dead_ms, but not before three of its own intervals. A casting node is not
@@ -138,7 +138,7 @@ static void compare_config(struct step *st, struct peer *p)
 	if (p->differs_logged || a->now_ms - p->differs_ms < a->policy.dead_ms)
 		return;
 	p->differs_logged = true;
-	step_log(st, NOTE_CONFIG_DIFFERS, p->slot.node_id);
+	step_log(st, LOG_CONFIG_DIFFERS, p->slot.node_id);
 }
 
 /* Was this block written after this node first saw its incarnation? With several arbiters, the last

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the value on which all nodes agree. It is kept as in Disk Paxos (Gafni, Lamport 2003), with
+ * The value on which all nodes agree. It is kept as in Disk Paxos (Gafni, Lamport 2003), with
  * one block per node (doc/protocol.md#the-register).
  */
 #include <string.h>
@@ -26,7 +26,7 @@ static void log_slots(struct step *st, const struct slot_map *before, const stru
 {
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		if (now->node_id[i] != before->node_id[i])
-			step_log(st, NOTE_SLOT_GIVEN, now->node_id[i], i, before->node_id[i]);
+			step_log(st, LOG_SLOT_GIVEN, now->node_id[i], i, before->node_id[i]);
 	}
 }
 
@@ -37,11 +37,11 @@ static void log_value(struct step *st, const struct agreed_state *before,
 	const struct grant *g = &v->grant;
 
 	if (g->ahead == AHEAD_ON)
-		step_log(st, NOTE_NEXT_DECIDED, g->set, g->ring.seq);
+		step_log(st, LOG_NEXT_DECIDED, g->set, g->ring.seq);
 	else if (g->ahead == AHEAD_WITHDRAWN)
-		step_log(st, NOTE_NEXT_WITHDRAWN, g->set, g->ring.seq);
+		step_log(st, LOG_NEXT_WITHDRAWN, g->set, g->ring.seq);
 	else if (!only_narrows(before, v))
-		step_log(st, g->set != 0 ? NOTE_GRANTED : NOTE_REVOKED, g->number.ballot.counter,
+		step_log(st, g->set != 0 ? LOG_GRANTED : LOG_REVOKED, g->number.ballot.counter,
 			 g->number.k, g->set != 0 ? g->set : v->pending, g->ring.seq);
 }
 
@@ -212,7 +212,7 @@ static void commit_current(struct step *st)
 	struct proposal_id bal = { a->round.own.leading, 1 };
 
 	if (best == NULL && !initial_maps_agree(a)) {
-		step_log(st, NOTE_SLOTS_DIFFER);
+		step_log(st, LOG_SLOTS_DIFFER);
 		register_resign(a);
 		return;
 	}
@@ -237,7 +237,7 @@ static void advance_leader(struct step *st)
 	struct arb *a = st->a;
 
 	if (ballot_compare(&a->scan.mbal, &a->round.own.leading) > 0) {
-		step_log(st, NOTE_DEPOSED, a->scan.mbal.node_id, a->scan.mbal.counter);
+		step_log(st, LOG_DEPOSED, a->scan.mbal.node_id, a->scan.mbal.counter);
 		register_resign(a);
 		return;
 	}
@@ -252,7 +252,7 @@ static void advance_leader(struct step *st)
 		if (number_compare(&a->round.written.bal, &a->round.own.bal) != 0)
 			break;
 		if (a->round.own.bal.k == 1)
-			step_log(st, NOTE_LEADING, a->round.own.leading.counter);
+			step_log(st, LOG_LEADING, a->round.own.leading.counter);
 		a->leader.phase = LEAD_STEADY;
 		accept_value(st, &a->round.own.bal, &a->round.own.value);
 		break;
@@ -273,7 +273,7 @@ static void log_leader(struct step *st)
 	if (leader == a->leader.logged_node_id)
 		return;
 	a->leader.logged_node_id = leader;
-	step_log(st, NOTE_LEADER, leader, a->scan.mbal.counter);
+	step_log(st, LOG_LEADER, leader, a->scan.mbal.counter);
 }
 
 /* Once a newer value is accepted, no leader will use the older value in this node's slot. So clear

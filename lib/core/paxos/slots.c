@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: which node has which slot (doc/protocol.md#slots). The map is part of the agreed value, and
+ * Which node has which slot (doc/protocol.md#slots). The map is part of the agreed value, and
  * only a leader changes it, by an ordinary proposal.
  *
  * A slot that was once used stays in use, and every read includes it. A node that inherits the slot
@@ -86,7 +86,7 @@ void slots_run(struct step *st)
 		changed = true;
 	}
 	if (no_slot != a->leader.logged_no_slot)
-		step_log(st, NOTE_SLOTS_FULL, no_slot, a->facts.slot_count);
+		step_log(st, LOG_SLOTS_FULL, no_slot, a->facts.slot_count);
 	a->leader.logged_no_slot = no_slot;
 	if (changed && !RULE(the_map_is_agreed_on))
 		without_agreement(a, &v.map);

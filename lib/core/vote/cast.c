@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: may this node vote by the accepted grant (doc/protocol.md#casting)?
+ * May this node vote by the accepted grant (doc/protocol.md#casting)?
  */
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: the extended lease (doc/protocol.md#the-extended-lease). A returning node waits for as long
+ * The extended lease (doc/protocol.md#the-extended-lease). A returning node waits for as long
  * as the holder's slot demands. So a node that has the vote alone may publish a longer lease,
  * `outage_ms`. Its vote then survives an outage of the arbiters for that long.
  *

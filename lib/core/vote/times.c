@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: times that change while a vote depends on them (doc/protocol.md#times-that-change). Other
+ * Times that change while a vote depends on them (doc/protocol.md#times-that-change). Other
  * nodes compute this node's takeover time from its slot. So the slot always publishes the longest
  * of the times that are, were or will be in use. A longer time is used after a complete round has
  * published it. A shorter time is used at once, and published when the takeover time of the longer

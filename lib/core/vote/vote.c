@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core: this node's vote. A node votes while the accepted grant names it in its present ring. This
+ * This node's vote. A node votes while the accepted grant names it in its present ring. This
  * file publishes what the voter may poll (doc/protocol.md#polling).
  */
 #include <string.h>
@@ -191,13 +191,13 @@ static void log_vote(struct step *st, const struct decision *d)
 
 	switch (d->answer) {
 	case ANSWER_YES:
-		step_log(st, NOTE_VOTE_YES, a->view.ring.seq);
+		step_log(st, LOG_VOTE_YES, a->view.ring.seq);
 		break;
 	case ANSWER_NO:
-		step_log(st, NOTE_VOTE_NO, a->view.ring.seq, (uint64_t)d->reason);
+		step_log(st, LOG_VOTE_NO, a->view.ring.seq, (uint64_t)d->reason);
 		break;
 	case ANSWER_SILENT:
-		step_log(st, NOTE_VOTE_SILENT, a->view.ring.seq);
+		step_log(st, LOG_VOTE_SILENT, a->view.ring.seq);
 		break;
 	}
 }
@@ -313,7 +313,7 @@ void vote_poll_done(struct step *st, const struct event_poll *p)
 	if (this_instance)
 		cover_poll_done(a, p);
 	if (p->end_ms - p->start_ms > a->policy.poll_ms)
-		step_log(st, NOTE_POLL_LATE, p->end_ms - p->start_ms);
+		step_log(st, LOG_POLL_LATE, p->end_ms - p->start_ms);
 	/* A yes returned late, after the counted time had ended the earlier vote. votequorum may be
 	 * counting the vote again. */
 	if (((p->answer == ANSWER_YES && p->ok) || doubt) && !a->vote.counting &&
@@ -343,7 +343,7 @@ void vote_hello(struct step *st, uint32_t arbiter_index, const struct event_hell
 		return;
 	a->vote.other_list_node_id = h->node_id;
 	a->vote.other_list_incarnation = h->incarnation;
-	step_log(st, NOTE_ARBITERS_DIFFER, h->node_id, arbiter_index + 1);
+	step_log(st, LOG_ARBITERS_DIFFER, h->node_id, arbiter_index + 1);
 }
 
 void vote_corosync(struct step *st, uint64_t host_life)
@@ -352,9 +352,9 @@ void vote_corosync(struct step *st, uint64_t host_life)
 
 	if (host_life == 0) {
 		if (a->host_life != 0)
-			step_log(st, NOTE_COROSYNC_GONE);
+			step_log(st, LOG_COROSYNC_GONE);
 	} else if (host_life != a->host_life) {
-		step_log(st, NOTE_COROSYNC_UP, host_life);
+		step_log(st, LOG_COROSYNC_UP, host_life);
 	}
 	/* If corosync is gone or is another instance, this node's vote is no longer counted. */
 	if (a->vote.counting && a->vote.counting_instance != 0 &&
@@ -449,7 +449,7 @@ void vote_adopt(struct step *st, const struct arbiter *s)
 	a->vote.counting = true;
 	a->vote.counting_instance = a->host_life;
 	a->vote.restart_lease_ms = max_u64(a->start_ms + a->policy.hold_ms, vote_left_ms(a));
-	step_log_arbiter(st, s, NOTE_HOLD_CARRIED,
+	step_log_arbiter(st, s, LOG_LEASE_CARRIED,
 			 a->vote.restart_lease_ms > a->now_ms ? a->vote.restart_lease_ms - a->now_ms
 							      : 0);
 }

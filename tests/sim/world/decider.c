@@ -107,12 +107,12 @@ void decider_flush_hello(struct world *w, struct node *n)
 	}
 }
 
-static void note(struct world *w, const struct node *n, const struct note *x)
+static void note(struct world *w, const struct node *n, const struct log_event *x)
 {
 	if (w->verbose)
-		TRACE(w, "node %u:   %s a=%llu b=%llu c=%llu d=%llu", n->id, tracename_note[x->id],
-		      (unsigned long long)x->a, (unsigned long long)x->b, (unsigned long long)x->c,
-		      (unsigned long long)x->d);
+		TRACE(w, "node %u:   %s a=%llu b=%llu c=%llu d=%llu", n->id,
+		      tracename_log_event[x->id], (unsigned long long)x->a,
+		      (unsigned long long)x->b, (unsigned long long)x->c, (unsigned long long)x->d);
 }
 
 static void apply(struct world *w, struct node *n, const struct action *a,
@@ -131,8 +131,8 @@ static void apply(struct world *w, struct node *n, const struct action *a,
 	case ACTION_HELLO:
 		hello(w, n, a);
 		break;
-	case ACTION_NOTE:
-		note(w, n, &a->u.note);
+	case ACTION_LOG:
+		note(w, n, &a->u.log);
 		break;
 	case ACTION_LEFT:
 		TRACE(w, "node %u: left", n->id);
@@ -159,7 +159,7 @@ static void step_core(struct world *w, struct node *n, struct event *e, uint64_t
 	e->now_ms = clock_local_ms(w, n);
 	e->entropy = entropy;
 	out.count = 0;
-	out.notes_dropped = 0;
+	out.log_events_dropped = 0;
 	if (e->type == EVENT_READ_DONE) {
 		read_deliver(w, n, e);
 		record_read(w, n, e->arbiter_index, &e->u.io);

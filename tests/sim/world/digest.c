@@ -53,9 +53,9 @@ static void digest_publication(struct world *w, const struct publication *p)
 		DIGEST(w, p->next.node_id[i]);
 }
 
-static void digest_note(struct world *w, const struct note *x)
+static void digest_log_event(struct world *w, const struct log_event *x)
 {
-	const char *name = tracename_note[x->id];
+	const char *name = tracename_log_event[x->id];
 
 	digest_bytes(w, name, strlen(name));
 	DIGEST(w, x->a, x->b, x->c, x->d);
@@ -83,8 +83,8 @@ static void digest_action(struct world *w, const struct action *a, const struct 
 		DIGEST(w, a->u.evict.place, o->id, o->incarnation, o->deadline_ms, o->node_id,
 		       o->action, o->why, o->withdrawn);
 		break;
-	case ACTION_NOTE:
-		digest_note(w, &a->u.note);
+	case ACTION_LOG:
+		digest_log_event(w, &a->u.log);
 		break;
 	case ACTION_VERDICT:
 		DIGEST(w, a->u.verdict.number, a->u.verdict.gate);

@@ -207,7 +207,7 @@ static struct voter_order voter_order(struct world *w, struct node *n)
 
 	if (vote_awaits_test(s) && ring_test(w, n) == RING_TEST_PASSED)
 		vote_confirmed(s);
-	o = vote_judge(p, s, now_ms);
+	o = vote_next_poll(p, s, now_ms);
 	if (o.answer != ANSWER_YES || n->vq.cast)
 		s->asks_cover = false;
 	else

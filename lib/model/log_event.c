@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "model/note.h"
+#include "model/log_event.h"
 
 /* clang-format off */
 #define NUMBER(key) { key, VALUE_NUMBER }
@@ -7,10 +7,10 @@
 #define NODE(key) { key, VALUE_NODE }
 #define SLOTS(key) { key, VALUE_SLOTS }
 #define TYPE(level_, word_, ...) { .level = (level_), .word = (word_), .flags = __VA_ARGS__ }
-#define VARIANT(...) &(const struct note_type)TYPE(__VA_ARGS__)
+#define VARIANT(...) &(const struct log_event_type)TYPE(__VA_ARGS__)
 /* clang-format on */
 
-const struct note_type note_types[NOTE_COUNT] = {
+const struct log_event_type log_event_types[LOG_EVENT_COUNT] = {
 #define LOG_EVENT(id, level, word, trace_word, ...) [id] = TYPE(level, word, __VA_ARGS__),
-#include "model/note_table.h"
+#include "model/log_events.def"
 };

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* model: the events that the core logs. note_table.h lists them. */
-#ifndef QARB_MODEL_NOTE_H
-#define QARB_MODEL_NOTE_H
+/* The events that the core logs. log_events.def lists them. */
+#ifndef QARB_MODEL_LOG_EVENT_H
+#define QARB_MODEL_LOG_EVENT_H
 
 #include <stdint.h>
 
 #include "base/util.h"
 
-enum note_id {
+enum log_event_id {
 #define LOG_EVENT(id, ...) id,
-#include "model/note_table.h"
+#include "model/log_events.def"
 #undef LOG_EVENT
-	NOTE_COUNT
+	LOG_EVENT_COUNT
 };
 
 /* The reasons for the voter's answer, with their word in the log and their text in the status.
@@ -38,9 +38,9 @@ enum note_id {
 /* clang-format on */
 enum vote_reason { VOTE_REASONS(ROW_ID) REASON_COUNT };
 
-struct note {
-	enum note_id id;
-	uint64_t a, b, c, d; /* in the order of note_type.value */
+struct log_event {
+	enum log_event_id id;
+	uint64_t a, b, c, d; /* in the order of log_event_type.value */
 };
 
 /* The levels of syslog, in its order. qarbd(8) says what each one is used for. */
@@ -59,7 +59,7 @@ enum timeline_kind {
 	TIMELINE_KIND_COUNT
 };
 
-enum note_value_kind {
+enum log_event_value_kind {
 	VALUE_NUMBER = 0,
 	VALUE_HEX,
 	VALUE_NODE,  /* a node id */
@@ -71,31 +71,31 @@ enum note_value_kind {
 	VALUE_SELF_ACT,
 };
 
-enum note_flag {
+enum log_event_flag {
 	PER_ARBITER = 1, /* the log line names the arbiter */
 	THROTTLED = 2,	 /* a lasting failure can repeat the event, so it is logged once a minute */
 };
 
-enum { NOTE_VALUES = 4 };
+enum { LOG_EVENT_VALUES = 4 };
 
-/* A row of note_table.h. Its log line is `word: advice arbiter=NAME key=value ...`. */
-struct note_type {
+/* A row of log_events.def. Its log line is `word: advice arbiter=NAME key=value ...`. */
+struct log_event_type {
 	enum log_level level;
 	const char *word;
 	uint32_t flags;
 	struct {
 		const char *key; /* NULL: the value is not shown */
-		enum note_value_kind kind;
-	} value[NOTE_VALUES];
+		enum log_event_value_kind kind;
+	} value[LOG_EVENT_VALUES];
 	const char *advice;
 	struct {
 		enum timeline_kind kind;
 		const char
 			*text; /* may contain {arbiter} and {key}; NULL: the event is not shown */
 	} timeline;
-	const struct note_type *if_zero; /* is logged instead if the first value is 0 */
+	const struct log_event_type *if_zero; /* is logged instead if the first value is 0 */
 };
 
-extern const struct note_type note_types[NOTE_COUNT];
+extern const struct log_event_type log_event_types[LOG_EVENT_COUNT];
 
 #endif
