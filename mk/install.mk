@@ -31,7 +31,7 @@ endif
 
 # sed scripts: fill in @sbindir@ and the like, and adapt the links to pages that all lie in one directory.
 FILL  = $(foreach v,sbindir docdir optionsdir pkgdatadir,s,@$v@,$($v),g;) s,@version@,$(VERSION),g
-LINKS = s,](doc/,](,g;s,](\.\./README,](README,g
+LINKS = s,](doc/,](,g;s,](\.\./\([A-Z]\),](\1,g
 
 AGENTS := workload health
 AGENT_MANUAL_DATE := November 23, 2026
@@ -49,7 +49,7 @@ $(call $1,$(sbindir),755,$(BUILD)/release/qarbd $(BUILD)/release/qarbctl $(BUILD
 $(call $1,$(unitdir),644,$(filter-out $(call only-pacemaker,$(UNITS)),$(UNITS)),$(FILL))
 $(call $1,$(mandir)/man5,644,$(wildcard doc/*.5))
 $(call $1,$(mandir)/man8,644,$(filter-out $(call only-pacemaker,$(MANUALS)),$(MANUALS)))
-$(call $1,$(docdir),644,README.md LICENSE $(wildcard doc/*.md),$(LINKS))
+$(call $1,$(docdir),644,$(wildcard *.md) LICENSE $(wildcard doc/*.md),$(LINKS))
 $(call $1,$(docdir)/monitoring,644,monitoring/qarb.rules.yml monitoring/qarb-dashboard.json)
 $(call $1,$(schemadir),644,$(SCHEMAS))
 $(call $1,$(pkgdatadir),644,systemd/standin/corosync-qdevice.service,$(FILL))
