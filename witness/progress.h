@@ -15,7 +15,7 @@
  * in: dir, the state directory; disk, HEADWIRE_DISK_SIZE bytes. */
 void progress_save(int dir, const char *cluster, const uint8_t *disk);
 
-/* Call this before reading the disk, because another process may be writing it.
+/* Call this before reading the disk, or a running witness could move the record ahead of it.
  * out: sequence, of each slot; 0 if nothing was recorded. */
 void progress_read(int dir, const char *cluster, uint64_t sequence[NODES_MAX]);
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Starts nbdkit. This program creates the listening sockets and passes them on as systemd would, so
- * that it can set TCP timeouts. Connections inherit the timeouts, and those of a dead node are
+ * that it can set TCP timeouts. Connections inherit the timeouts, so a dead node's connection is
  * closed within seconds.
  */
 #include <errno.h>
@@ -102,7 +102,7 @@ static bool listen_all(const struct witness_options *c)
 		int fd = listen_on(c->listen.count == 0 ? NULL : c->listen.value[i],
 				   (uint32_t)c->port);
 
-		/* Move the socket away from the numbers that the final descriptors need. */
+		/* Move the socket to a high number, so that dup2() below cannot overwrite it. */
 		fds[i] = fd < 0 ? -1
 				: fcntl(fd, F_DUPFD_CLOEXEC, SERVE_FIRST_FD + WITNESS_LISTEN_MAX);
 		if (fds[i] < 0)

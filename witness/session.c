@@ -422,7 +422,7 @@ static uint64_t slots_of(uint32_t size, uint64_t offset)
 	return slots;
 }
 
-/* in: the cluster's lock is held; s has written. */
+/* Record the slots' sequences if that is due. in: the cluster's lock is held. */
 static void after_write(const struct session *s)
 {
 	uint64_t now_ms = clock_now_ms();

@@ -31,8 +31,8 @@ static bool repairs_header(const uint8_t *disk, const uint8_t *block, uint32_t c
 	       memcmp(&now, &other, sizeof(now)) == 0;
 }
 
-/* in: pair, the two copies of a slot.  out: sequence, the highest that it holds, 0 if none
- * verifies. returns: RC_OK: both copies verify | RC_PARTIAL: one does | else none. */
+/* Get the higher sequence of the two copies of a slot, or 0 if both are corrupt.
+ * returns: RC_OK: both copies are valid | RC_PARTIAL: one is valid | otherwise: neither is. */
 static enum rc slot_sequence(const uint8_t *pair, const uint8_t *uuid, uint32_t slot_index,
 			     uint64_t *sequence)
 {

@@ -37,7 +37,7 @@ bool write_check_complete(const uint8_t *disk);
  * in: disk, complete; before, the present disk, or zeros if there is none. */
 enum write_verdict write_check_new_disk(const uint8_t *disk, const uint8_t *before);
 
-/* out: sequence, the highest of each slot; 0 where no copy verifies. */
+/* Get the highest sequence of each slot, or 0 for a slot without a valid copy. */
 void write_check_sequences(const uint8_t *disk, uint64_t sequence[NODES_MAX]);
 
 /* returns: whether any slot's sequence is lower than the given one. A slot with a corrupt copy is

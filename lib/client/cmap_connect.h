@@ -7,7 +7,7 @@
 
 #include "base/rc.h"
 
-/* out: handle, a cmap_handle_t, for cmap_finalize(); undefined unless RC_OK.
+/* out: handle, a cmap_handle_t that the caller must finalize; set only on RC_OK.
  * out: error, the cs_error_t of a library call that failed, or CS_OK.
  * returns: RC_OK | RC_REFUSED: another user's process listens instead of corosync | RC_GONE:
  * no corosync answers. */

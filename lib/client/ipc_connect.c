@@ -9,8 +9,8 @@
 
 #include "client/peer.h"
 
-/* libqb has no call that frees a half-open connection. But it frees one if continuing it fails, so
- * continue on an empty socket. */
+/* libqb has no call that frees a half-open connection. But qb_ipcc_connect_continue() frees it on
+ * failure, so call that function with an unconnected socket. */
 static void ipc_connect_abandon(qb_ipcc_connection_t *c, int fd)
 {
 	int nothing = socket(AF_UNIX, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);

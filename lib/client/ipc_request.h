@@ -14,7 +14,7 @@ struct ipc_result {
 	enum ipc_connect_result connect; /* the request is sent only after IPC_CONNECT_DONE */
 	int error;			 /* an errno if no answer came, otherwise 0 */
 	/* RC_OK: the answer was decoded, though it may report an error | RC_BADVERSION: the daemon
-	 * has no such request, or none of our versions | any other: the answer is not valid. */
+	 * does not support this request or our versions | otherwise: the answer is invalid. */
 	enum rc rc;
 };
 

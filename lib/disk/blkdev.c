@@ -114,7 +114,7 @@ enum rc blkdev_hold(const char *path, int *fd)
 	if (stat(path, &st) != 0)
 		return rc_of_errno(errno);
 	/* The kernel gives exclusive access to a block device to only one holder: a filesystem (of
-	 * any namespace), swap, device-mapper or md. On a whole disk its partitions count, too. */
+	 * any namespace), swap, device-mapper or md. A disk is busy if one of its partitions is. */
 	if (S_ISBLK(st.st_mode))
 		return open_with(path, O_RDONLY | O_EXCL, fd);
 	/* Open for writing, because NFS grants an exclusive lock only to a writer. */

@@ -16,7 +16,7 @@
 #include "wire/headwire.h"
 
 enum {
-	BLKDEV_ALIGN = 4096, /* of buffers, offsets and sizes */
+	BLKDEV_ALIGN = 4096, /* alignment of buffers, offsets and sizes */
 	BLKDEV_PATH_SIZE = 256,
 };
 
@@ -30,7 +30,7 @@ enum blkdev_home {
 struct blkdev_facts {
 	uint64_t size;
 	uint64_t dev;	       /* device number: of the device itself, or of a file's filesystem */
-	uint32_t block_size;   /* logical; BLKDEV_ALIGN for a file */
+	uint32_t block_size;   /* logical block size; BLKDEV_ALIGN for a file */
 	bool regular;	       /* a regular file */
 	bool witness;	       /* neither device nor file */
 	enum blkdev_home home; /* of a regular file */
@@ -55,8 +55,8 @@ void blkdev_close(int fd);
  * returns: RC_OK: no | RC_BUSY: yes | as blkdev_open(). */
 RC_MUST_CHECK enum rc blkdev_check_unused(const char *path);
 
-/* Check the same, and claim the device: while fd is open, no other program can mount or claim it,
- * although a plain open() still works. A regular file is locked with flock().
+/* Check that the device is unused, and claim it. While fd is open, no other program can mount or
+ * claim it, but a plain open() still works. A regular file is locked with flock().
  * out: fd, for the caller to close; -1 unless RC_OK, and for a witness.
  * returns: as blkdev_check_unused(). */
 RC_MUST_CHECK enum rc blkdev_hold(const char *path, int *fd);
@@ -67,8 +67,8 @@ RC_MUST_CHECK enum rc blkdev_inspect(int fd, struct blkdev_facts *facts);
 /* in: f_type of statfs(2). */
 enum blkdev_home blkdev_home_of(uint64_t f_type);
 
-/* Whole blocks at a multiple of BLKDEV_ALIGN.  returns: RC_OK | RC_TOOSMALL: beyond the end |
- * RC_IO. */
+/* Read or write whole blocks. The offset must be a multiple of BLKDEV_ALIGN.
+ * returns: RC_OK | RC_TOOSMALL: the read goes beyond the end of the device | RC_IO. */
 RC_MUST_CHECK enum rc blkdev_read(int fd, void *buffer, size_t size, uint64_t offset);
 RC_MUST_CHECK enum rc blkdev_write(int fd, const void *buffer, size_t size, uint64_t offset);
 
@@ -86,7 +86,7 @@ RC_MUST_CHECK enum rc blkdev_by_id(uint64_t dev, char *path, size_t size);
 
 struct blkdev_seen {
 	const char *path;
-	/* the same on all paths to one device; empty if the device has none */
+	/* All paths to one device have the same WWID. It is empty if the device has none. */
 	const char *wwid;
 	const struct disk_header *header;
 };

@@ -263,7 +263,7 @@ void blkstack_inspect(const char *root, uint64_t dev, struct blkstack *s)
 	if (!realpath(path, real))
 		return;
 	walk_add(&w, strrchr(real, '/') + 1, false);
-	/* The loop also visits devices that it adds itself. */
+	/* The list grows during the loop, as the underlying devices are added. */
 	for (unsigned int i = 0; i < w.count; i++) {
 		const char *name = w.name[i];
 		bool lvm = is_lvm(&w, name);

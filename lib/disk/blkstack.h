@@ -25,7 +25,7 @@ enum blkstack_kind {
 enum { BLKSTACK_NAME_SIZE = 64 };
 
 struct blkstack {
-	enum blkstack_kind kind;       /* the worst that was found */
+	enum blkstack_kind kind;       /* the worst kind in the stack */
 	char name[BLKSTACK_NAME_SIZE]; /* the kernel's name of the device of that kind */
 };
 

@@ -195,7 +195,7 @@ static void fail_attempt(struct witness *w, const struct witness_params *params,
 }
 
 /* Give the address to libnbd, which then compares it with the certificate of the witness. If libnbd
- * got a socket instead, it would verify nothing. */
+ * were given a connected socket instead, it would skip that check. */
 static void begin_attempt(struct witness *w, const struct witness_params *params, struct attempt *a)
 {
 	char name[EXPORTNAME_SIZE];

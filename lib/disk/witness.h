@@ -51,7 +51,7 @@ struct witness {
 	const char *why_of;	    /* while connecting: the address that `why` is about */
 	bool heard;		    /* while connecting: a server answered, even if it refused */
 	int done_fd;		    /* while connecting: signalled by handshakes */
-	int64_t late;		    /* the request that was not answered in time, 0: none */
+	int64_t late;		    /* id of the request that timed out, or 0 */
 };
 
 /* out: hosts; why, WITNESS_WHY_SIZE bytes, if there is no address at all.
@@ -65,8 +65,8 @@ RC_MUST_CHECK enum rc witness_resolve(const struct witness_address *a, struct wi
 RC_MUST_CHECK enum rc witness_connect(struct witness *w, const struct witness_params *params);
 void witness_close(struct witness *w);
 
-/* The data is durable when this returns RC_OK. A connection that fails is closed, and the data may
- * still arrive.
+/* The data is durable when this returns RC_OK. If the connection fails, it is closed, but the data
+ * may still reach the witness.
  * returns: RC_OK | RC_GONE: connect again | RC_TIMEOUT: the answer may still come, and until then
  * the connection cannot be used for anything else | RC_REFUSED: the witness rejects the data, and a
  * retry will not help | RC_IO: the witness cannot write, and errno says why. */

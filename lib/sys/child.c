@@ -23,7 +23,7 @@ struct child {
 	pid_t pid;
 	int fd; /* the child's output; -1 after its end */
 	FILE *text;
-	size_t remaining; /* how many more bytes are kept */
+	size_t remaining; /* how many more bytes of output may be stored */
 };
 
 /* Runs in the child. in: failed, gets errno if the program cannot be executed. */
@@ -68,7 +68,7 @@ static int child_start(struct child *c, const char *const argv[])
 
 	/* If SIGCHLD is ignored, waitpid() returns no status. */
 	(void)signal(SIGCHLD, SIG_DFL);
-	/* A function would write what is still buffered a second time. */
+	/* Without an exec, the child would write the parent's buffered output a second time. */
 	if (c->o->function != NULL)
 		(void)fflush(NULL);
 	if (pipe2(output, O_CLOEXEC) != 0)
@@ -106,7 +106,7 @@ static bool child_read(struct child *c)
 	return n > 0;
 }
 
-/* returns: whether the child has exited by end_ms. An interrupt shortens the wait if asked for. */
+/* returns: whether the child exited by end_ms. If interruptible, a signal shortens the wait. */
 static bool child_wait(struct child *c, uint64_t end_ms, bool interruptible, int *status)
 {
 	while (waitpid(c->pid, status, WNOHANG) != c->pid) {

@@ -72,8 +72,8 @@ static void arbhook_run(struct arbhook *h)
 	}
 }
 
-/* The same condition as in `qarbctl status`: does the arbiter answer within the lease, and does it
- * count for the vote? */
+/* An arbiter works if it answers within the lease and counts for the vote. `qarbctl status` uses
+ * the same condition. */
 static bool arbhook_works(const struct arb_status *s, uint32_t i)
 {
 	const struct disk_status *d = &s->disk[i];

@@ -12,8 +12,8 @@
 #include "qarbd/shared/shm.h"
 
 enum {
-	ARBHOOK_SAMPLE_MS = 1000,   /* between two samples of the arbiters' state */
-	ARBHOOK_TIMEOUT_MS = 30000, /* then the program and its children are killed */
+	ARBHOOK_SAMPLE_MS = 1000,   /* interval for sampling the arbiters' state */
+	ARBHOOK_TIMEOUT_MS = 30000, /* the program is killed after this time */
 	ARBHOOK_SAMPLES = 2, /* samples that must agree, so that a short pause is not a loss */
 	ARBHOOK_SAMPLES_AT_START = 10,
 };
@@ -25,7 +25,7 @@ struct arbhook {
 	struct shm *m;
 	uint64_t asked; /* number of the requested report */
 	uint64_t due_ms;
-	uint32_t timeout_ms;		/* of a run */
+	uint32_t timeout_ms;		/* time limit for the program */
 	uint32_t samples[ARBITERS_MAX]; /* consecutive samples that differ from `state` */
 	enum arbhook_state state[ARBITERS_MAX];
 	struct config config;

@@ -97,7 +97,7 @@ void checker_round(struct checker *c, uint64_t now_ms)
 			checker_record(c, i, &o, now_ms);
 		if (now_ms < c->due_ms[i])
 			continue;
-		/* After a pause of this process, missed runs are not made up for. */
+		/* If this process was paused, skip the runs that it missed. */
 		c->due_ms[i] = now_ms + checker_start_check(c, i, now_ms);
 	}
 	checker_publish(c);
@@ -215,7 +215,7 @@ void checker_run(struct shm *m)
 		checker_round(c, clock_now_ms());
 		arbhook_round(h, clock_now_ms());
 		checker_wait(c, h);
-		/* Reap abandoned runs. */
+		/* Reap the runners of checks that a reload has removed. */
 		while (waitpid(-1, NULL, WNOHANG) > 0)
 			;
 	}

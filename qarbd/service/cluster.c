@@ -32,12 +32,12 @@ struct cluster {
 	uint64_t retry_ms;
 	uint64_t hello_count[ARBITERS_MAX];
 	uint64_t disk_count[ARBITERS_MAX];
-	uint64_t record_again_ms; /* a disk's UUID could not be recorded: try again then */
+	uint64_t record_again_ms; /* when to retry recording a disk's UUID */
 	uint32_t problems_logged; /* so that each refusal is logged once */
 	uint32_t warnings_logged;
 	struct confmap_reload last; /* corosync's last reload */
 	struct confmap_reload last_logged;
-	bool votes;	   /* the cluster continues with device votes that do not fit */
+	bool votes;	   /* a wrong quorum.device.votes is being tolerated */
 	struct config now; /* in force */
 	struct config next;
 	struct config_problems problems;
@@ -115,7 +115,7 @@ static void cluster_warn(struct cluster *c)
 	(void)cluster_log_lines(&c->problems, &c->warnings_logged, LEVEL_WARNING);
 }
 
-/* A cluster that has run before continues with device votes that do not fit its algorithm. */
+/* If the cluster has run before, tolerate a quorum.device.votes that is wrong for its algorithm. */
 static bool cluster_tolerates_votes(struct cluster *c)
 {
 	if (!config_only_votes(&c->problems) || !configured_before(STATE_DIR, c->next.cluster_name))
@@ -165,10 +165,10 @@ static bool cluster_ignores_map(struct cluster *c, bool running)
 	cluster_explain_reload(c, running);
 	if (!c->last.refused && !c->last.unread)
 		return false;
-	/* A refused reload has deleted from the map what the new file lacks. With one of three
-	 * arbiters left in the map, that one would be a majority for this node, while the
-	 * other nodes still need two of three. A file that could not be read has changed
-	 * nothing in the map. */
+	/* Even a refused reload deletes the keys that are missing from the new file. If only one of
+	 * three arbiters were left in cmap, it would be a majority for this node, while the other
+	 * nodes still need two. So do not start from such a map. If corosync could not read the
+	 * file, the map is unchanged. */
 	if (!running)
 		return c->last.refused;
 	if (!config_follow_longest(&c->items, &c->now, &c->next))
@@ -180,7 +180,7 @@ static bool cluster_ignores_map(struct cluster *c, bool running)
 	return true;
 }
 
-/* Read everything that corosync has. returns: RC_OK | RC_AGAIN | RC_GONE. */
+/* Read the configuration and state from cmap. returns: RC_OK | RC_AGAIN | RC_GONE. */
 static enum rc cluster_read(struct cluster *c)
 {
 	bool changed = false;
@@ -378,8 +378,8 @@ static void *cluster_run(void *user)
 
 enum rc cluster_start(struct shm *m)
 {
-	/* Not static: that memory would exist in every process, and some of them lock
-	 * their memory. */
+	/* Allocate this here. A static variable would exist in every process, and some processes
+	 * lock their memory. */
 	struct cluster *c = calloc(1, sizeof(*c));
 	pthread_attr_t attributes;
 	pthread_t thread;

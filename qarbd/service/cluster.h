@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The service's thread that talks to corosync (configuration through cmap, hello through
- * cpg). If corosync hangs, only this thread blocks, and logging and status continue.
+ * This thread of the service process reads the configuration from cmap and exchanges hellos over
+ * CPG. If corosync hangs, only this thread blocks, so logging and status queries still work.
  */
 #ifndef QARBD_SERVICE_CLUSTER_H
 #define QARBD_SERVICE_CLUSTER_H

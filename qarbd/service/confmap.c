@@ -216,8 +216,8 @@ enum rc confmap_read(struct config_items *items)
 	return rc == RC_OK ? confmap_no_reload() : rc;
 }
 
-/* corosync sets the second flag before it reads the file, and the first one after reading it. It
- * clears both at the end, but returns early if the file cannot be read. */
+/* corosync sets totemconfig_reload_in_progress before it reads the file, and reload_in_progress
+ * afterwards. It clears both at the end. If the file cannot be read, the first flag stays set. */
 enum rc confmap_last_reload(struct confmap_reload *last)
 {
 	int32_t status = CS_OK;

@@ -24,9 +24,8 @@ RC_MUST_CHECK enum rc confmap_read(struct config_items *items);
 
 /* The result of corosync's last reload of corosync.conf. */
 struct confmap_reload {
-	/* corosync refused the new values. Before that it had deleted from the map what the
-	 * new file lacks. corosync keeps its old values, so the map no longer shows what
-	 * corosync runs with. */
+	/* corosync refused the new file and keeps its old values. But it has already deleted the
+	 * keys that are missing from the new file, so cmap no longer shows the values in use. */
 	bool refused;
 	/* corosync could not read the file. The map is unchanged. But until a later reload succeeds
 	 * in reading the file, votequorum ignores every change of the map. */

@@ -11,7 +11,7 @@
 enum {
 	HELLO_MAGIC = 0x48524151, /* "QARH" */
 	HELLO_VERSION = 1,
-	/* A hello that names no block. Its version makes older releases ignore it. */
+	/* Marks a hello that reports an unreachable arbiter. Older releases ignore this version. */
 	HELLO_VERSION_CUT_OFF = 2,
 	HELLO_SIZE = 4 + 4 + 4 + 4 + UUID_SIZE + 8 + 8,
 };

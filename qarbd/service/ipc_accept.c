@@ -13,7 +13,7 @@
 /* A connection is pending from accept() until the client has identified itself to libqb. */
 enum {
 	PENDING_UNAUTHORISED_MAX =
-		16,	  /* with this many pending, unauthorised clients are refused */
+		16,	  /* at this many pending connections, refuse unauthorised clients */
 	PENDING_MAX = 64, /* further connections are not tracked, and do not time out */
 	PENDING_TIMEOUT_MS = 3000,
 };

@@ -26,7 +26,7 @@ struct bridge {
 	struct evict_answer answer;
 	uint8_t body[EVICTWIRE_SIZE];
 	struct config config;
-	struct arb_status report; /* at most two syncs old; otherwise it is not used */
+	struct arb_status report; /* ignored if it is older than two sync intervals */
 };
 
 static struct bridge *bridge;
@@ -58,7 +58,7 @@ static bool ipc_bridge_voting(void)
 
 static void ipc_bridge_on_timer(void *user);
 
-/* The timer runs while a bridge is connected: without a bridge nothing becomes due. */
+/* The timer is needed only while a bridge is connected. */
 static void ipc_bridge_set_timer(void)
 {
 	qb_loop_timer_handle timer;
@@ -106,7 +106,7 @@ static void ipc_bridge_record_sync(void)
 	ipc_bridge_publish();
 }
 
-/* Mark the nodes that the last report shows as gone, and request a new report. */
+/* Mark the nodes that are down according to the decider's last report, and request a new one. */
 static void ipc_bridge_fill_gone(struct evict_answer *a)
 {
 	bool fresh = LATEST_GET(&bridge->m->report, &bridge->report) != 0 &&

@@ -20,10 +20,10 @@
 #include "wire/ipcwire.h"
 
 enum {
-	IPC_SERVER_WAIT_MS = 300, /* for the decider's report; after that the last one is sent */
+	IPC_SERVER_WAIT_MS = 300, /* how long to wait for a fresh report from the decider */
 	IPC_SERVER_WAITING_MAX = 256,
 	IPC_SERVER_ORDERS_MAX = 32,
-	IPC_SERVER_VERDICT_MS = 1500,  /* for the decider's verdict on an order */
+	IPC_SERVER_VERDICT_MS = 1500,  /* how long to wait for the verdict on an order */
 	IPC_SERVER_RETRY_MS = 2000,    /* between attempts to listen */
 	IPC_SERVER_REFUSED_MS = 60000, /* between log lines about refused clients */
 };
@@ -45,7 +45,7 @@ static struct ipc_server_waiting {
 	enum ipc_type type; /* IPC_STATUS or IPC_WHY */
 } ipc_server_waiting[IPC_SERVER_WAITING_MAX];
 static uint32_t ipc_server_waiting_count;
-static uint64_t ipc_server_wanted; /* the number of the report that they wait for */
+static uint64_t ipc_server_wanted; /* number of the report that the clients wait for */
 static qb_loop_timer_handle ipc_server_timer;
 /* Manual orders that wait for their verdict. */
 static struct {
@@ -57,8 +57,8 @@ static uint64_t ipc_server_number;
 
 /* ---- permissions ---- */
 
-/* Any user can be refused any number of times, so libqb's own line for each refusal is filtered
- * out (log_sink.c). */
+/* Log at most one refusal per minute, because any user could otherwise flood the log. libqb's own
+ * line for each refusal is filtered out in log_sink.c. */
 static void ipc_server_log_refused(uid_t uid)
 {
 	static uint64_t logged_ms;
@@ -349,7 +349,7 @@ static int32_t ipc_server_on_message(qb_ipcs_connection_t *c, void *data, size_t
 	}
 	if (size > sizeof(head))
 		rc = ipcwire_decode_request(body, size - sizeof(head), &q);
-	/* A client from a later release gets RC_BADVERSION in our version, and retries in that. */
+	/* Answer a newer client with RC_BADVERSION and our version, which it uses to retry. */
 	ipc_server_set_context(c, ipc_server_may_order(c), rc == RC_BADVERSION ? 0 : q.version);
 	if (rc == RC_OK)
 		ipc_server_request(c, &q);
@@ -384,7 +384,7 @@ static bool ipc_server_listen(void)
 	return false;
 }
 
-/* Any user can bind this name first: keep trying. */
+/* Keep retrying, because another process may have bound the socket name first. */
 static void ipc_server_try_listen(void *user)
 {
 	static bool logged;
@@ -417,8 +417,7 @@ enum rc ipc_server_open(struct shm *m, void *loop)
 	ipc_server_wanted = atomic_load(&m->report_wanted);
 	if (ipc_bridge_open(m, loop) != RC_OK)
 		return RC_AGAIN;
-	/* Verdicts for the previous service process may still arrive, so do not reuse its numbers.
-	 */
+	/* Do not reuse the previous process's order numbers: its verdicts may still arrive. */
 	ipc_server_number = clock_now_us();
 	ipc_server_try_listen(NULL);
 	return RC_OK;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The weights that agents report to the service. The table is in shared memory, and only
- * this process writes it, so a killed service loses nothing. The deciding process computes the sum
- * and lets leases expire, so a service that hangs keeps no weight alive.
+ * this process writes it, so it survives a restart of the service. The decider adds up the weights
+ * and expires their leases, so weights expire even if the service hangs.
  */
 #ifndef QARBD_SERVICE_IPC_WEIGHT_H
 #define QARBD_SERVICE_IPC_WEIGHT_H

@@ -34,7 +34,7 @@ static void log_sink_filter(struct qb_log_callsite *site)
 		site->targets = 0;
 }
 
-/* Without debug, of libqb's own messages only the errors are logged. */
+/* Unless debug is set, libqb's own messages are logged only if they are errors. */
 static void log_sink_enable(int32_t target, const char *format, bool debug)
 {
 	(void)qb_log_filter_ctl(target, QB_LOG_FILTER_CLEAR_ALL, QB_LOG_FILTER_FILE, "*",

@@ -15,7 +15,7 @@
 
 enum {
 	RECORDER_FILES = 2,
-	RECORDER_RETRY_MS = 60000, /* after a failure */
+	RECORDER_RETRY_MS = 60000, /* pause after a failed open or write */
 	RECORDER_SIZE_MAX = 4 * 1024 *
 			    1024, /* per file; then the recorder switches to the other file */
 	RECORDER_SET_MS = 5,	  /* a larger change means that the system clock was set */
@@ -30,7 +30,7 @@ struct recorder {
 	bool wanted;	 /* a snapshot was requested */
 	uint32_t index;
 	uint64_t size;
-	uint64_t day_ms; /* the last value written to the file */
+	uint64_t day_ms; /* the clock_day_ms() that was last written to the file */
 	char line[TRACELINE_SIZE + 1];
 };
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The flight recorder writes the decider's trace to /var/lib/qarb, bounded in size, for
- * `qarbctl replay`.
+ * The flight recorder writes the decider's trace to two files of limited size in /var/lib/qarb.
+ * `qarbctl replay` reads them.
  */
 #ifndef QARBD_SERVICE_RECORDER_H
 #define QARBD_SERVICE_RECORDER_H
@@ -11,9 +11,9 @@
 void recorder_open(struct shm *m);
 /* Write the queued trace lines to the file. */
 void recorder_take(void);
-/* returns: when recorder_take() retries after a failure; UINT64_MAX: nothing has failed. */
+/* returns: the time of the next attempt to open the file, or UINT64_MAX if none is pending. */
 uint64_t recorder_retry_ms(void);
-/* Write all queued lines.  out: path, of the newest file, or the reason for a failure. */
+/* Write all queued lines.  out: path, the name of the current file, or an error message. */
 enum rc recorder_flush(char *path, size_t size);
 void recorder_close(void);
 

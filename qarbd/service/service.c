@@ -43,7 +43,7 @@ static void service_log_dropped(const char *what, uint64_t now, uint64_t *before
 	log_sink_write(LEVEL_WARNING, line);
 }
 
-/* Log how often lines were repeated.  in: all, also log counts whose minute is not over. */
+/* Log how often lines were repeated. If `all` is set, include counts that are not due yet. */
 static void service_write_counts(struct service *s, bool all)
 {
 	char counts[320];
@@ -70,8 +70,8 @@ static void service_on_timer(void *user)
 	service_set_timer(s);
 }
 
-/* Both deadlines are one minute after their cause, so a timer that is already set is early
- * enough. */
+/* Set the timer for the next deadline of the recorder or the throttle. A running timer is left
+ * unchanged, because it expires within a minute anyway. */
 static void service_set_timer(struct service *s)
 {
 	uint64_t due_ms = min_u64(recorder_retry_ms(), throttle_due_ms(&s->m->logged.throttle));

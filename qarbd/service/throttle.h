@@ -14,7 +14,7 @@
 
 enum {
 	THROTTLE_MS = 60000,
-	/* per arbiter; further kinds are counted together with the last one */
+	/* Kinds of line per arbiter. Any further kinds share the last counter. */
 	THROTTLE_KINDS_MAX = 16,
 	THROTTLE_NAME_SIZE = 32,
 	THROTTLE_OF_NONE = ARBITERS_MAX, /* an index for lines that belong to no arbiter */
@@ -39,13 +39,13 @@ struct throttle {
  * returns: whether to log the line; if not, the line is counted. */
 bool throttle_take(struct throttle *t, uint32_t arbiter_index, uint32_t key, const char *name,
 		   uint64_t now_ms);
-/* Get and reset the counts of one arbiter whose minute is over.
- * in: all, do not wait for the minute to be over.
+/* Get and reset the counts of one arbiter. Counts are due a minute after the line was logged.
+ * in: all, also return counts that are not due yet.
  * out: arbiter_index; text, such as "read-failed=59 ...".
  * returns: false if no counts are left. */
 bool throttle_counts(struct throttle *t, uint64_t now_ms, bool all, uint32_t *arbiter_index,
 		     char *text, size_t size);
-/* returns: when to call throttle_counts(); UINT64_MAX: nothing is counted. */
+/* returns: when to call throttle_counts(), or UINT64_MAX if no line was suppressed. */
 uint64_t throttle_due_ms(const struct throttle *t);
 /* returns: a key for a line of text. Lines that differ only in their digits get the same key. */
 uint32_t throttle_key(const char *text);

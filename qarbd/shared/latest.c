@@ -7,8 +7,8 @@ void latest_put(struct latest *p, void *copies, const void *value, size_t size)
 {
 	uint64_t next = atomic_load_explicit(&p->count, memory_order_relaxed) + 1;
 
-	/* The previous count, which moved readers away from this copy, must be visible before the
-	 * copy is overwritten. */
+	/* The previous update directed readers to the other copy. They must see that update before
+	 * this copy is overwritten. */
 	atomic_thread_fence(memory_order_seq_cst);
 	memcpy((unsigned char *)copies + (next & 1) * size, value, size);
 	atomic_store_explicit(&p->count, next, memory_order_release);

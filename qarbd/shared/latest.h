@@ -25,7 +25,7 @@ struct latest {
 		type copy[2];                                                                      \
 	} name
 
-/* Use with the name of a LATEST_OF and a pointer to its type. */
+/* p points to a member declared with LATEST_OF, and value points to an object of its type. */
 #define LATEST_PUT(p, value) latest_put(&(p)->latest, (p)->copy, (value), sizeof((p)->copy[0]))
 #define LATEST_GET(p, value) latest_get(&(p)->latest, (p)->copy, (value), sizeof((p)->copy[0]))
 #define LATEST_COUNT(p) atomic_load_explicit(&(p)->latest.count, memory_order_acquire)

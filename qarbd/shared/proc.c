@@ -136,7 +136,7 @@ static void proc_touch_mappings(void)
 }
 #endif
 
-/* All processes of the daemon get the same refusals, so each warning is logged only once. */
+/* A setting that is not permitted fails in every process, but only the first one logs it. */
 static bool proc_first_warning(_Atomic uint32_t *warned, uint32_t bit)
 {
 	return (atomic_fetch_or(warned, bit) & bit) == 0;

@@ -88,7 +88,7 @@ struct shm_diskio {
 	/* These two identify a disk by a number that is derived from its UUID; 0: none. */
 	_Atomic uint64_t claim; /* worker: the disk that it is opening or has open */
 	_Atomic uint64_t named; /* service: the disk that another node uses for this arbiter */
-	/* worker, and main for the previous daemon: when the last failed write ended */
+	/* worker: when the last failed write ended. main() loads the previous daemon's value. */
 	_Atomic uint64_t write_failed_ms;
 };
 
@@ -135,16 +135,16 @@ struct shm {
 	struct shm_proc proc[PROC_COUNT];
 	_Atomic uint32_t leaving; /* SIGTERM was received: shut down cleanly */
 	_Atomic uint32_t ending;  /* finish at once and exit */
-	/* timeout of the watchdog that the slot must publish; 0: none */
+	/* The watchdog timeout to publish in this node's slot, or 0 if no watchdog is armed. */
 	_Atomic uint32_t watchdog_ms;
-	_Atomic uint32_t normal_lease_wanted; /* return from the extended lease to the normal one */
+	_Atomic uint32_t normal_lease_wanted; /* asks the decider to end the extended lease */
 
 	/* service */
 	LATEST_OF(struct config, config);
 	_Atomic uint32_t waits_for;	 /* enum shm_wait */
 	_Atomic uint32_t wait_for_all;	 /* enum ipc_wait_for_all */
 	_Atomic uint32_t config_refused; /* 1: qarbd or corosync refused the last reload */
-	_Atomic uint64_t report_wanted;	 /* counts requests for a report; checks writes it too */
+	_Atomic uint64_t report_wanted;	 /* counts report requests, also those of qarbd-checks */
 	QUEUE_OF(1 << 14, hellos);	 /* to the decider */
 	LATEST_OF(struct weight_table, leases); /* weights of the resources on this node */
 	_Atomic uint64_t snapshot_wanted;	/* counts requests for a snapshot in the trace */
@@ -167,10 +167,10 @@ struct shm {
 	/* decider */
 	LATEST_OF(struct publication, publication);
 	LATEST_OF(struct arb_status, report);
-	_Atomic uint64_t report_done; /* the request that the report answers */
+	_Atomic uint64_t report_done; /* the value of report_wanted that `report` answers */
 	_Atomic uint32_t left;	      /* the clean shutdown is complete */
-	_Atomic uint32_t unwatched;   /* all slots publish that no watchdog is armed */
-	/* All slots publish the normal lease again. This answers normal_lease_wanted. */
+	_Atomic uint32_t unwatched;   /* this node's slots now show "no watchdog" */
+	/* This node's slots show the normal lease again. This answers normal_lease_wanted. */
 	_Atomic uint32_t normal_lease;
 	QUEUE_OF(1 << 15, log_events);		/* to the service */
 	LATEST_OF(struct evict_orders, orders); /* in force, to the service */

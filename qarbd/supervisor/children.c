@@ -20,9 +20,9 @@
 #include "sys/clock.h"
 
 enum {
-	CHILDREN_BURST = 10,	   /* starts of one process without a delay */
-	CHILDREN_REFILL_MS = 1000, /* between further starts */
-	CHILDREN_LOG_MS = 60000,   /* between lines that are sent directly to syslog */
+	CHILDREN_BURST = 10,	   /* how often a process may be started without a delay */
+	CHILDREN_REFILL_MS = 1000, /* interval between starts after that */
+	CHILDREN_LOG_MS = 60000,   /* minimum interval between direct syslog messages */
 };
 
 static const struct {

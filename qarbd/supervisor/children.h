@@ -7,7 +7,7 @@
 
 struct children {
 	struct shm *m;
-	void (*after_fork)(void); /* releases in the child what belongs to the supervisor */
+	void (*after_fork)(void); /* runs in the child, to release the supervisor's resources */
 	struct {
 		uint32_t used; /* starts that count against the limit */
 		uint64_t refill_ms;
@@ -18,7 +18,7 @@ struct children {
 /* Start the processes that are needed and not running. A process that keeps dying is started once
  * per second.  returns: whether a process is still missing. */
 bool children_start_missing(struct children *c);
-/* in: stopping, the daemon shuts down, so the end of a process is not logged. */
+/* If `stopping` is set, the daemon is shutting down, and the exits are not logged. */
 void children_reap(struct children *c, bool stopping);
 bool children_all_ended(const struct children *c);
 /* in: spared, the one process that is not killed, or PROC_COUNT. */

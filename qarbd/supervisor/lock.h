@@ -22,7 +22,7 @@ enum { LOCK_HOLDER_SIZE = 64 };
  * returns: RC_BUSY: a daemon runs | RC_AGAIN: only leftover processes run. */
 RC_MUST_CHECK enum rc lock_holder(const char *path, int32_t supervisor, char *holder, size_t size);
 
-/* Take the lock. If another process holds it, print that process on standard error.
+/* Take the lock. If another process holds it, print its name and pid on standard error.
  * in: dir, which contains the lock and the pid file; wait, whether to wait for a running daemon.
  * The function always waits for leftover processes of an earlier daemon.
  * returns: RC_OK | RC_BUSY: a daemon runs | RC_IO: the reason is on standard error. */

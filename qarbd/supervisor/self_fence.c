@@ -18,7 +18,7 @@
 #include "qarbd/shared/log.h"
 
 enum {
-	SELF_FENCE_CHECK_MS = 200,   /* between checks whether a process has exited */
+	SELF_FENCE_CHECK_MS = 200,   /* how often to check whether a process has exited */
 	SELF_FENCE_SIGNAL_MS = 5000, /* SIGTERM is repeated, in case it was lost */
 	SELF_FENCE_METHOD_MS = 1000, /* after this time the next method is tried */
 	SELF_FENCE_AGAIN_MS = 10000, /* pause after all methods have failed */

@@ -28,7 +28,7 @@ struct self_fence {
 /* Does this process run in a container? There, /proc/sysrq-trigger would reboot the host with all
  * its containers, whereas reboot(2) ends only this container. */
 bool self_fence_contained(void);
-/* Open the trigger in advance, because opening may be impossible when it is needed.
+/* Open /proc/sysrq-trigger in advance, because open() may hang once the storage has failed.
  * in: sysrq, the path of the trigger; NULL in a container, where only reboot(2) may be used. */
 void self_fence_open(struct self_fence *s, const char *sysrq);
 /* Begin self-fencing, or escalate a stop to a reboot. Any other call has no effect. */

@@ -23,7 +23,7 @@ enum {
 	SUPERVISOR_SHUTDOWN_MS = 10000, /* minimum time allowed for a clean shutdown */
 	SUPERVISOR_END_MS = 3000,	/* time for the children to exit before they are killed */
 	SUPERVISOR_ANSWER_MS = 120000,	/* longest wait for a pending registration */
-	SUPERVISOR_FEED_MS = 250,	/* between checks whether to feed the watchdog */
+	SUPERVISOR_FEED_MS = 250,	/* interval for feeding the watchdog */
 	SUPERVISOR_RETRY_MS = 5000,	/* between attempts to arm the watchdog */
 	SUPERVISOR_WATCHDOG_MS = 5000,	/* minimum timeout of the watchdog */
 };
@@ -216,9 +216,9 @@ static void supervisor_retire_watchdog(struct supervisor *s, uint64_t until)
 	supervisor_disarm_watchdog(s);
 }
 
-/* Exit without giving up the vote, as if all processes had been killed. This is safe: corosync
- * counts the last yes for `timeout`, and the slot still names the grant. A daemon that starts in
- * time takes both over. */
+/* Exit without giving up the vote, as if all processes had been killed. This is safe, because
+ * corosync counts the last yes for `timeout`, and the slot still names the grant. If qarbd is
+ * restarted within that time, the node keeps the vote. */
 static void supervisor_exit_with_vote(struct supervisor *s)
 {
 	log_notice("this node holds the vote alone: it keeps the vote if qarbd is started "
@@ -254,8 +254,8 @@ static void supervisor_stop(struct supervisor *s)
 	s->stop_ms = clock_now_ms();
 	notify_stopping();
 	if (supervisor_sole_holder(s)) {
-		/* The next holder waits for the lease in this node's slot, even after both nodes
-		 * have rebooted. So return from the extended lease to the normal one. */
+		/* The next holder must wait for the lease that this node's slot shows, even after
+		 * both nodes have rebooted. So shorten the extended lease to the normal one. */
 		atomic_store(&s->m->normal_lease_wanted, 1);
 		supervisor_wait_for_decider(s, &s->m->normal_lease, until);
 		supervisor_retire_watchdog(s, until);

@@ -8,8 +8,8 @@
 #include "qarbd/shared/log.h"
 #include "qarbd/voter/vq.h"
 
-/* An old message of votequorum can bring back the flag of a device that was unregistered, but not
- * its name. Such a device can be neither used nor unregistered. */
+/* A delayed votequorum message can mark an unregistered device as registered again, but without its
+ * name. Such a device can be neither used nor unregistered. */
 void refusal_other_name(char name[NAME_SIZE])
 {
 	struct vq_info info;

@@ -13,7 +13,7 @@ struct refusal {
 	bool logged_busy;
 };
 
-/* out: name, of the device that is registered instead of ours. */
+/* Get the name of the device that is registered instead of ours. */
 void refusal_other_name(char name[NAME_SIZE]);
 /* votequorum has answered RC_BUSY.  in: other, from refusal_other_name(). */
 void refusal_explain_busy(struct refusal *r, const char *other);

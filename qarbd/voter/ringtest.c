@@ -11,8 +11,8 @@
 #include "qarbd/shared/log.h"
 
 enum {
-	/* A message may have come back right after the previous call. If that call is older than
-	 * this, the message proves nothing about the present. */
+	/* A test message may have arrived at any time since the previous ringtest_ask(). If that
+	 * call was longer ago than this, the message does not prove that the ring still works. */
 	RINGTEST_FRESH_MS = 100,
 	RINGTEST_REPEAT_MS = 500, /* an overloaded corosync drops messages */
 };
@@ -23,7 +23,7 @@ static struct {
 	bool synchronised; /* corosync has accepted a message since it announced the ring */
 	uint32_t node_id;
 	uint64_t number;  /* of the last message sent */
-	uint64_t awaited; /* this message or a later one passes the test; 0: no test is under way */
+	uint64_t awaited; /* lowest message number that passes the test, or 0 between tests */
 	uint64_t sent_ms;
 	uint64_t asked_ms;
 	bool back;
@@ -50,7 +50,7 @@ void ringtest_new_ring(void)
 	ringtest.awaited = 0;
 }
 
-/* During a synchronisation this call blocks if the connection is older than the synchronisation. */
+/* This call blocks while corosync synchronises, if the connection was opened before that began. */
 static void ringtest_close(void)
 {
 	if (ringtest.open)
@@ -116,8 +116,8 @@ enum ring_test ringtest_ask(uint32_t own_node_id)
 		return RING_TEST_WAIT;
 	if (back)
 		ringtest.awaited = 0;
-	/* After a message has come back, sending another one shows that no synchronisation has
-	 * begun. */
+	/* Send a message even if one has just come back. If corosync accepts it, no synchronisation
+	 * has begun in the meantime. */
 	e = ringtest_join();
 	if (e == CS_OK)
 		e = ringtest_send();

@@ -78,7 +78,7 @@ void session_disconnect(struct voter *v)
 	session_check_gone(v);
 }
 
-/* A node that stays a member keeps its flag until the next refresh. */
+/* A node that stays a member keeps its peer_registered flag until session_refresh() runs. */
 static void session_take_members(struct voter *v, const struct members *members)
 {
 	struct voter_report before = v->report;
@@ -131,8 +131,8 @@ static void session_explain_busy(struct voter *v)
 	refusal_explain_busy(&v->refusal, v->report.other_device);
 }
 
-/* A registration during a synchronisation aborts every corosync that has never heard of this node.
- * A registration in a broken ring blocks, and corosync writes to freed memory if this process is
+/* Registering during a synchronisation crashes corosync on every node that has never heard of this
+ * node. Registering in a broken ring blocks, and corosync writes to freed memory if this process is
  * killed meanwhile. If a device is already registered, corosync answers at once and sends no
  * message, so that is always safe. */
 bool session_may_register(const struct voter *v)

@@ -44,13 +44,13 @@ static bool voter_poll(struct voter *v, enum answer answer, bool forced_no, enum
 	v->state.polled_answer = answer;
 	v->state.polled_ms = e.start_ms;
 	v->state.forced_no = forced_no;
-	/* The queue can be full only if the decider is stalled. A report that is dropped then is a
-	 * "no" (see voter_has_room()), and another "no" will follow. */
+	/* The queue is full only if the decider is stalled. Then only a "no" can be dropped (see
+	 * voter_has_room()), which is harmless because another "no" follows. */
 	queue_put(&v->m->polls.queue, &e, sizeof(e));
 	if (e.ok)
 		refusal_end(&v->refusal);
-	/* A yes that was repeated in time changes nothing, so it can wait for the decider's next
-	 * round. */
+	/* Do not wake the decider for a yes that was only repeated and was on time. The report can
+	 * wait for its next round. */
 	if (!repeated || !e.ok || e.end_ms > e.start_ms + v->pub.poll_ms)
 		shm_wake(v->m, PROC_DECIDER);
 	return e.ok;
@@ -174,10 +174,9 @@ static bool voter_poll_ahead(struct voter *v)
 	return voter_withdraw_late_yes(v);
 }
 
-/* The decider must see a poll as outstanding from before the publication is read until a yes has
- * been checked again and, if it was late, withdrawn. If that takes longer than poll_ms, the decider
- * stops writing. So even if this process is paused at any point in between, the other nodes'
- * takeover time still covers the vote. */
+/* Mark the poll as outstanding during all its steps: reading the publication, polling, and
+ * withdrawing a late yes. If the steps take longer than poll_ms, the decider stops writing. So even
+ * if this process is paused at any point, the vote ends within the takeover time. */
 static bool voter_poll_all(struct voter *v, uint64_t *again_ms)
 {
 	uint64_t start_ms = clock_now_ms();
@@ -271,7 +270,7 @@ static bool voter_round(struct voter *v, uint64_t *again_ms)
 	if (!v->state.registered)
 		*again_ms = min_u64(*again_ms,
 				    v->retry_ms > now ? v->retry_ms : now + VOTER_POLL_RETRY_MS);
-	/* The next refresh happens with the next poll, and needs no wake-up of its own. */
+	/* again_ms ignores info_ms, because session_refresh() can wait for the next poll. */
 	return true;
 }
 

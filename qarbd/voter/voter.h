@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The voter is the only process that polls votequorum (doc/protocol.md#polling). It checks the
- * decider's publication, polls at once, checks the publication again, and reports the result. It
+ * The voter is the only process that polls votequorum (doc/protocol.md#polling). It reads the
+ * answer that the decider has published, polls, checks the answer again, and reports the result. It
  * survives a restart of the decider. It may block in corosync, because no process waits for it.
  */
 #ifndef QARBD_VOTER_VOTER_H

@@ -80,7 +80,7 @@ int32_t vq_server_pid(void)
 	struct ucred peer = { 0 };
 	socklen_t size = sizeof(peer);
 
-	/* The sockets of some connections do not name their peer, see peer_check(). */
+	/* SO_PEERCRED gives no pid if libqb uses a datagram socket; see peer_check(). */
 	if (getsockopt(vq_fd(), SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0 || peer.pid == 0)
 		(void)!peer_find(vq_name, &peer.pid);
 	return peer.pid;

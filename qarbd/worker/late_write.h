@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A failed write may still reach the disk within late_ms (A2), so nothing is written during that
- * time. A restarted daemon must wait too, so the time of the last failure in this boot is recorded
- * in a file.
+ * A failed write may still reach the disk within late_ms (A2 in doc/safety.md), so nothing is
+ * written during that time. A restarted daemon must wait too, so the time of the last failure in
+ * this boot is recorded in a file.
  */
 #ifndef QARBD_WORKER_LATE_WRITE_H
 #define QARBD_WORKER_LATE_WRITE_H

@@ -25,7 +25,7 @@ enum {
 	REMOTE_PAUSE_MAX_MS = 1000,
 	REMOTE_AGAIN_MS = 100, /* initial pause between attempts to reach a silent witness */
 	REMOTE_AGAIN_MAX_MS = 1000,
-	/* later, that pause is the length of the outage divided by this */
+	/* In a long outage, the pause is the duration of the outage divided by this number. */
 	REMOTE_AGAIN_PART = 100,
 	REMOTE_POLL_MS = 50,
 	REMOTE_DOUBLINGS = 7,
@@ -59,7 +59,7 @@ static void *run_resolver(void *unused)
 		bool good = witness_resolve(&resolved.address, &hosts, why) == RC_OK;
 
 		(void)pthread_mutex_lock(&resolved.lock);
-		/* Known addresses stay valid while the name service is away. */
+		/* Known addresses stay valid while the name service is unavailable. */
 		if (good)
 			resolved.hosts = hosts;
 		(void)snprintf(resolved.why, sizeof(resolved.why), "%s", why);
@@ -146,7 +146,7 @@ static uint32_t backoff_ms(uint32_t ms, uint32_t times, uint32_t most)
 }
 
 /* A path that lost a packet answers late, and a dead path never answers. So wait for only a quarter
- * of the lease. That leaves time to try another path, while the reply may still arrive. The wait
+ * of the lease. That leaves time to try another path, and a late reply is still accepted. The wait
  * doubles with each timeout, in case the witness is just slow. */
 static uint32_t reply_ms(const struct remote *r)
 {
@@ -234,7 +234,7 @@ static enum rc connect_to_disk(struct remote *r, struct disk_header *h)
 	if (rc != RC_OK) {
 		(void)fail_with(r, rc, r->w.why);
 		witness_close(&r->w);
-		/* A busy witness, for example one that has just started, has not refused us. */
+		/* A timeout is not a refusal: the witness may be busy or just starting. */
 		r->w.heard = r->w.heard && rc != RC_TIMEOUT;
 		return RC_NOTFOUND;
 	}
@@ -265,7 +265,7 @@ void remote_use(struct remote *r, const uint8_t uuid[UUID_SIZE])
 
 /* ---- requests ---- */
 
-/* Nodes that lost the same witness must not all come back at the same moment.
+/* Wait for a random time, so that nodes that lost the same witness do not all reconnect at once.
  * returns: false if this process must end. */
 static bool wait_before_retry(struct remote *r)
 {

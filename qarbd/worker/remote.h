@@ -34,13 +34,13 @@ struct remote {
 };
 
 /* Start the resolver thread.
- * in: device, from a validated configuration; node_id and start of this daemon; hold_ms; must_end
- * with its context, which is called during each wait.
+ * in: device, from a validated configuration; start, the random id of this run of the daemon;
+ * must_end, which is called with context during each wait.
  * returns: false if there is not enough memory. */
 bool remote_init(struct remote *r, const char *device, uint32_t node_id, uint64_t start,
 		 uint32_t hold_ms, bool (*must_end)(void *context), void *context);
 
-/* Connect, once, and read the header.
+/* Make one attempt to connect, and read the header.
  * returns: as headwire_choose(), RC_NOTFOUND | RC_GONE | RC_REFUSED; r->why has the details. */
 RC_MUST_CHECK enum rc remote_open(struct remote *r, struct disk_header *h);
 /* From now on accept only this disk. */

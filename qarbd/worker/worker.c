@@ -107,7 +107,7 @@ static bool worker_is_open(const struct worker *w)
 }
 
 /* Check that this is the configured disk, and that it belongs to this cluster.
- * out: why, if rc_text() is not enough. */
+ * out: why, an error message if there is one that is more specific than rc_text(). */
 static enum rc worker_check_header(const struct worker *w, const struct disk_header *h, char *why)
 {
 	if (strcmp(h->cluster_name, w->cluster_name) != 0) {
@@ -126,7 +126,7 @@ static enum rc worker_check_header(const struct worker *w, const struct disk_hea
 	return RC_OK;
 }
 
-/* Read and check the header of an open device. out: h; why, if rc_text() is not enough. */
+/* Read and check the header of an open device. out: h; why, as for worker_check_header(). */
 static enum rc worker_verify(struct worker *w, int fd, struct disk_header *h, char *why)
 {
 	struct blkdev_facts facts;
@@ -210,7 +210,7 @@ static enum rc worker_find_label(struct worker *w, char *path, char *why)
 	return rc;
 }
 
-/* out: path, and the open device; why, if rc_text() is not enough. */
+/* Find and open the device. out: path; fd; why, as for worker_check_header(). */
 static enum rc worker_find(struct worker *w, char *path, int *fd, char *why)
 {
 	enum rc rc = RC_OK;
