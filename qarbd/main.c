@@ -160,7 +160,7 @@ static void main_inherit_late_write(struct shm *m)
 	m->late_write_fd = late_write_open(RUN_DIR "/write-failed", clock_now_ms(), &since_ms);
 	if (m->late_write_fd < 0)
 		(void)fprintf(stderr,
-			      "qarbd: %s: %s: earlier write failures are unknown, so the first "
+			      "qarbd: %s: %s; earlier write failures are unknown, so the first "
 			      "heartbeat is delayed by late_ms\n",
 			      RUN_DIR "/write-failed", strerror(errno));
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++)

@@ -52,7 +52,7 @@ void keys_warn(const char *state)
 	if (!certificate_read_expiry(path, &expiry) ||
 	    expiry.time_s >= (int64_t)time(NULL) + KEYS_WARN_S)
 		return;
-	command_warn("%s: %s on %s: nodes cannot connect after that date", path,
+	command_warn("%s: %s on %s; nodes cannot connect after that date", path,
 		     expiry.time_s < (int64_t)time(NULL) ? "expired" : "expires", expiry.date);
 }
 

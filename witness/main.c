@@ -40,7 +40,7 @@ static int run_command(const struct witness_options *c, int words, char **word)
 	if (words == 0)
 		return serve_run(c);
 	if (is_remove && words != 2)
-		return command_refuse(COMMAND_USAGE, "remove: one CLUSTER is needed");
+		return command_refuse(COMMAND_USAGE, "remove needs exactly one cluster name");
 	if (is_remove && !exportname_cluster_allowed(word[1]))
 		return command_refuse(COMMAND_USAGE, "'%s' is not a valid cluster name", word[1]);
 	if (!is_remove && words > 1)

@@ -287,8 +287,8 @@ static void end_older(struct session *s)
 static int session_begin(struct session *s)
 {
 	if (s->name.role == EXPORT_NODE && !start_is_new(s->cluster, &s->name)) {
-		log_error("cluster %s: %s: refused: a newer qarbd of node %u has connected since; "
-			  "if this repeats, two machines use this node id",
+		log_error("cluster %s: %s is refused because a newer qarbd of node %u has "
+			  "connected; if this repeats, two machines use this node id",
 			  s->cluster->name, s->peer, s->name.node_id);
 		s->ended = true;
 		return ESHUTDOWN;

@@ -147,13 +147,13 @@ int statedir_load(int dir, const char *cluster, struct statedir_disk *d, const c
 	else if (!S_ISREG(st.st_mode) || st.st_size != HEADWIRE_DISK_SIZE)
 		*why = "it is not a regular file of 532480 bytes";
 	else if (!id_is_known(dir, cluster, d->fd))
-		*why = "it is a copy, for example from a backup, and may lack later writes: create "
+		*why = "it is a copy, for example from a backup, and may lack later writes; create "
 		       "the disk again with qarbctl disk init";
 	else
 		error = read_image(d->fd, d->image);
 	if (error == 0 && *why == NULL && write_check_rolled_back(d->image, sequence)) {
 		*why = "it holds older blocks than this witness has acknowledged, for example from "
-		       "a backup: create the disk again with qarbctl disk init";
+		       "a backup; create the disk again with qarbctl disk init";
 		memset(d->image, 0, HEADWIRE_DISK_SIZE);
 	}
 	if (error != 0) {

@@ -157,7 +157,7 @@ static const char *explain_error(const char *text, bool psk)
 		const char *meaning;
 	} table[] = {
 		{ "Connection refused",
-		  "connection refused: no witness is listening: check host and port" },
+		  "connection refused, so no witness is listening; check host and port" },
 		{ "server requires TLS", "the witness requires TLS: remove tls: off" },
 		{ "refused TLS",
 		  "the witness runs without TLS: use tls: off, or start it without --tls=off" },

@@ -21,9 +21,9 @@ static void checker_log_change(const struct check_state *s)
 
 	checkrun_describe(&s->last, what, sizeof(what));
 	if (s->passes)
-		log_notice("check=%s passes again: its score of %u counts", s->name, s->score);
+		log_notice("check=%s passes again and regains its score of %u", s->name, s->score);
 	else
-		log_warning("check=%s fails: its score of %u is lost: %s%s%s", s->name, s->score,
+		log_warning("check=%s fails and loses its score of %u: %s%s%s", s->name, s->score,
 			    what, s->last.output[0] != 0 ? ": " : "", s->last.output);
 }
 

@@ -101,8 +101,8 @@ static void cluster_refuse(struct cluster *c, bool running)
 	if (!running || !RULE(refused_times_count) ||
 	    !config_follow_corosync(&c->items, &c->now, &c->next))
 		return;
-	log_warning("corosync uses quorum.device.timeout = %u and sync_timeout = %u of the refused "
-		    "file: qarbd takes them into account",
+	log_warning("corosync uses quorum.device.timeout = %u and sync_timeout = %u from the "
+		    "refused file, so qarbd takes them into account",
 		    c->next.policy.timeout_ms, c->next.policy.sync_timeout_ms);
 	cluster_put_config(c);
 }
@@ -148,11 +148,11 @@ static void cluster_explain_reload(struct cluster *c, bool running)
 
 	c->last_logged = *last;
 	if (last->refused && !logged.refused)
-		log_err("corosync refused to reload its configuration: %s: %s",
+		log_err("corosync refused to reload its configuration: %s; %s",
 			running ? keeps : waits, remedy);
 	if (last->unread && !logged.unread)
 		log_err("corosync could not read corosync.conf for the reload: until it can, it "
-			"ignores changes, and 'pcs quorum unblock' has no effect: %s",
+			"ignores changes, and 'pcs quorum unblock' has no effect; %s",
 			remedy);
 	if (!last->refused && !last->unread && (logged.refused || logged.unread))
 		log_notice("corosync has reloaded its configuration");
@@ -261,14 +261,14 @@ static void cluster_record_disks(struct cluster *c)
 		if (known && memcmp(before, disk.facts.uuid, UUID_SIZE) == 0)
 			continue;
 		if (known && c->record_again_ms == 0)
-			log_notice("arbiter=%s label=%s: this node uses the new disk of this "
-				   "label, as another node does",
+			log_notice("arbiter=%s label=%s: this node switches to the new disk with "
+				   "this label, which another node already uses",
 				   c->now.arbiter[i].name, label);
 		if (blkdev_remember(NULL, label, c->now.cluster_name, disk.facts.uuid) == RC_OK)
 			continue;
 		if (c->record_again_ms == 0)
-			log_warning(STATE_DIR "/disk-%s cannot be written: at the next start this "
-					      "node accepts any disk of this label",
+			log_warning(STATE_DIR "/disk-%s cannot be written: at its next start, "
+					      "qarbd will accept any disk with this label",
 				    label);
 		c->record_again_ms = clock_now_ms() + CLUSTER_RECORD_MS;
 		c->disk_count[i] = 0;

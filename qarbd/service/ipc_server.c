@@ -156,10 +156,10 @@ static void ipc_server_send_status(const struct ipc_server_waiting *w, bool late
 {
 	static const char *const waits_for[] = {
 		[SHM_WAIT_COROSYNC] = "waiting: corosync is not running on this node",
-		[SHM_WAIT_DEVICE] = ("waiting: corosync.conf has no quorum device yet: add one of "
+		[SHM_WAIT_DEVICE] = ("waiting: corosync.conf has no quorum device yet; add one of "
 				     "model qarb, with 'pcs quorum device add' or by hand"),
 		[SHM_WAIT_CORRECTION] =
-			("waiting: corosync.conf was refused: 'qarbctl check' shows why"),
+			("waiting: corosync.conf was refused; 'qarbctl check' shows why"),
 	};
 	struct ipc_response *r = &ipc_server_buffers->response;
 	struct config *config = &ipc_server_buffers->config;

@@ -52,7 +52,7 @@ static void recorder_close_file(void)
 static void recorder_fail(const char *what)
 {
 	if (!recorder->failed)
-		log_warning("flight recorder: %s: %s: nothing is recorded", what, strerror(errno));
+		log_warning("flight recorder: %s: %s; recording is paused", what, strerror(errno));
 	recorder->failed = true;
 	recorder->retry_ms = clock_now_ms() + RECORDER_RETRY_MS;
 	recorder_close_file();

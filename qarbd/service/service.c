@@ -189,8 +189,8 @@ static bool service_start(struct service *s)
 	}
 	recorder_open(m);
 	if (cluster_start(m) != RC_OK) {
-		log_err("cannot start qarbd-service: cannot create the thread for corosync: out of "
-			"memory, or too many processes");
+		log_err("cannot start qarbd-service: cannot create the thread for corosync (out of "
+			"memory, or too many processes)");
 		return false;
 	}
 	if (ipc_server_open(m, s->loop) != RC_OK ||

@@ -70,7 +70,7 @@ static void children_log_failed_start(struct children *c, uint32_t id, int error
 	const char *name = children_proc_name(id);
 	uint64_t now = clock_now_ms();
 
-	(void)snprintf(line, sizeof(line), "cannot start %s: %s: trying again", name,
+	(void)snprintf(line, sizeof(line), "cannot start %s: %s; trying again", name,
 		       strerror(error));
 	log_err("%s", line);
 	/* Without the service, no process writes the queued log lines. */

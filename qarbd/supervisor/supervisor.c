@@ -77,7 +77,7 @@ static void supervisor_arm_watchdog(struct supervisor *s, const struct config *c
 		atomic_store(&s->m->watchdog_ms, s->watchdog.timeout_ms);
 		shm_wake(s->m, PROC_DECIDER);
 	} else if (strcmp(why, s->watchdog_logged) != 0) {
-		log_err("watchdog=%s: %s: this node runs without a watchdog", c->watchdog, why);
+		log_err("watchdog=%s: %s; this node runs without a watchdog", c->watchdog, why);
 		(void)snprintf(s->watchdog_logged, sizeof(s->watchdog_logged), "%s", why);
 	}
 }

@@ -62,12 +62,12 @@ void refusal_explain(struct refusal *r)
 	r->logged_refusal = why;
 	for (size_t i = 0; i < ARRAY_SIZE(refusal_causes); i++)
 		if ((why & refusal_causes[i].conflicts) != 0)
-			log_err("quorum.%s = 1: corosync refuses a quorum device with this option: "
+			log_err("quorum.%s = 1: corosync refuses a quorum device with this option; "
 				"remove it and %s",
 				refusal_causes[i].key, refusal_causes[i].remedy);
 	if (info.conflicts == 0)
 		log_err("quorum.device.votes: corosync refuses a quorum device whose votes it "
-			"cannot calculate: remove quorum.expected_votes, set quorum.device.votes "
+			"cannot calculate; remove quorum.expected_votes, set quorum.device.votes "
 			"if the nodes have unequal votes, and reload");
 }
 

@@ -246,8 +246,8 @@ static enum rc connect_to_disk(struct remote *r, struct disk_header *h)
 		return fail_with(r, rc, rc_text(rc));
 	if (r->used && memcmp(h->facts.uuid, r->uuid, UUID_SIZE) != 0)
 		return fail_with(r, RC_BADUUID,
-				 "not the quorum disk that was used before: not used until the "
-				 "daemon restarts");
+				 "this is not the quorum disk that was used before, so it is "
+				 "ignored until qarbd restarts");
 	return rc;
 }
 

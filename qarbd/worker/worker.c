@@ -24,7 +24,7 @@ enum {
 };
 
 static const char worker_another[] =
-	"not the quorum disk that was used before: not used until the daemon restarts";
+	"this is not the quorum disk that was used before, so it is ignored until qarbd restarts";
 
 struct worker {
 	struct shm *m;
@@ -68,7 +68,7 @@ static enum rc worker_check_stack(struct worker *w, uint64_t dev, char *why)
 
 	blkstack_inspect("", dev, &s);
 	if (blkstack_refused(s.kind)) {
-		(void)snprintf(why, WORKER_WHY_SIZE, "%s is %s: not used", s.name,
+		(void)snprintf(why, WORKER_WHY_SIZE, "%s is %s; it is not used", s.name,
 			       blkstack_text(s.kind));
 		return RC_REFUSED;
 	}
@@ -94,7 +94,8 @@ static bool worker_claim(struct worker *w, const uint8_t *uuid, char *why)
 		if (i < w->arbiter_index)
 			atomic_store(&w->diskio->claim, 0);
 		(void)LATEST_GET(&w->m->config, &config);
-		(void)snprintf(why, WORKER_WHY_SIZE, "the same disk as arbiter %s: not used",
+		(void)snprintf(why, WORKER_WHY_SIZE,
+			       "this is the same disk as arbiter %s; it is not used",
 			       config.arbiter[i].name);
 		return false;
 	}
@@ -112,8 +113,8 @@ static enum rc worker_check_header(const struct worker *w, const struct disk_hea
 {
 	if (strcmp(h->cluster_name, w->cluster_name) != 0) {
 		(void)snprintf(why, WORKER_WHY_SIZE,
-			       "belongs to cluster '%s', not to '%s': not used", h->cluster_name,
-			       w->cluster_name);
+			       "the disk belongs to cluster '%s', not to '%s', so it is not used",
+			       h->cluster_name, w->cluster_name);
 		return RC_REFUSED;
 	}
 	if (w->config->label[0] != 0 && strcmp(h->label, w->config->label) != 0)
@@ -142,7 +143,7 @@ static enum rc worker_verify(struct worker *w, int fd, struct disk_header *h, ch
 		return rc;
 	if (facts.regular && !h->lab && facts.home != BLKDEV_HOME_NFS) {
 		(void)snprintf(why, WORKER_WHY_SIZE,
-			       "a regular file, which no other node can share: not used");
+			       "cannot use a regular file, which no other node can share");
 		return RC_REFUSED;
 	}
 	if (facts.size < h->slot_offset + (uint64_t)h->facts.slot_count * SHM_PAIR_SIZE)
@@ -174,7 +175,7 @@ static void worker_log_failure(struct worker *w, const char *path, enum rc rc, c
 	w->logged = true;
 	(void)snprintf(w->logged_why, sizeof(w->logged_why), "%s", text);
 	log_at(why[0] != 0 ? LEVEL_ERR : LEVEL_WARNING,
-	       "arbiter=%s %s=%s: %s: trying again quietly", w->config->name,
+	       "arbiter=%s %s=%s: %s; trying again quietly", w->config->name,
 	       path[0] != 0 ? "device" : "label", path[0] != 0 ? path : w->config->label, text);
 }
 
@@ -195,16 +196,15 @@ static enum rc worker_find_label(struct worker *w, char *path, char *why)
 	rc = blkdev_find_label("", label, &known, path, other, BLKDEV_PATH_SIZE);
 	if (rc == RC_BUSY)
 		(void)snprintf(why, WORKER_WHY_SIZE,
-			       "two disks have this label, %s and %s: neither is used", path,
+			       "two disks have this label, %s and %s, so neither is used", path,
 			       other);
 	else if (rc == RC_BADUUID && w->disk.open)
 		(void)snprintf(why, WORKER_WHY_SIZE, "%s", worker_another);
 	else if (rc == RC_BADUUID)
-		(void)snprintf(
-			why, WORKER_WHY_SIZE,
-			"%s has this label, but is not the disk that this node used before: not "
-			"used: if it is the replacement, run 'qarbctl disk accept' on it",
-			path);
+		(void)snprintf(why, WORKER_WHY_SIZE,
+			       "%s has this label, but is not the disk that this node used before; "
+			       "to use it as the replacement, run 'qarbctl disk accept' on it",
+			       path);
 	if (rc != RC_OK)
 		path[0] = 0;
 	return rc;

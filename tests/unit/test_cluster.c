@@ -206,7 +206,7 @@ static void a_daemon_is_not_started_with_what_a_refused_reload_left(void **state
 	assert_int_equal(cluster_start(m), RC_OK);
 	wait_for_reads(1);
 	assert_int_equal(arbiters_in_force(), 0);
-	assert_true(logged("so qarbd waits until a reload succeeds: correct corosync.conf"));
+	assert_true(logged("so qarbd waits until a reload succeeds; correct corosync.conf"));
 	/* Even with all arbiters in the map it does not start, because it cannot know that
 	 * they are all. */
 	reload(all, true);

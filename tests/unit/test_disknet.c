@@ -49,7 +49,7 @@ static void what_is_wrong_is_named_in_one_line(void **state)
 	refused(disk("dump", "witness:nohost.invalid/demo", NULL), 1, "host nohost.invalid: ");
 	(void)snprintf(text, sizeof(text), "witness:127.0.0.1:%u/demo", witness_free_port());
 	refused(disk("dump", text, NULL), 1,
-		"connection refused: no witness is listening: check host "
+		"connection refused, so no witness is listening; check host "
 		"and port");
 	(void)snprintf(text, sizeof(text), "%.200s?tls=off", target);
 	refused(disk("dump", text, NULL), 1, "the witness requires TLS");

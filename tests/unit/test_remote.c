@@ -164,9 +164,9 @@ static void why_a_witness_is_not_used_is_logged_in_one_line(void **state)
 	worker_start();
 	expect_logged("no quorum disk: see qarbctl disk init");
 	make_disk("other", NULL);
-	expect_logged("belongs to cluster 'other', not to 'demo': not used");
+	expect_logged("the disk belongs to cluster 'other', not to 'demo', so it is not used");
 	witness_kill();
-	expect_logged("connection refused: no witness is listening: check host and port");
+	expect_logged("connection refused, so no witness is listening; check host and port");
 	witness_start_at(port, "off");
 	make_disk("demo", "--force");
 	wait_open(&disk);
@@ -513,8 +513,8 @@ static void another_disk_is_not_taken_for_the_one_that_was_used(void **state)
 	submit_block(&disk, 1);
 	assert_true(ended(&p->write, 5000));
 	assert_int_equal(p->write.rc, RC_IO);
-	expect_logged(
-		"not the quorum disk that was used before: not used until the daemon restarts");
+	expect_logged("this is not the quorum disk that was used before, so it is ignored until "
+		      "qarbd restarts");
 }
 
 static FILE *slow_run;

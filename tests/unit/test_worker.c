@@ -111,8 +111,8 @@ static void the_second_arbiter_of_one_disk_does_not_use_it(void **state)
 		wait_published(1 - first, &disk);
 		assert_false(disk.open);
 		assert_int_equal(disk.rc, RC_REFUSED);
-		expect_logged(1 - first, first == 0 ? "the same disk as arbiter a: not used"
-						    : "the same disk as arbiter b: not used");
+		expect_logged(1 - first, first == 0 ? "the same disk as arbiter a; it is not used"
+						    : "the same disk as arbiter b; it is not used");
 		/* The first one keeps it when its worker dies. */
 		worker_end(first);
 		worker_start(first);

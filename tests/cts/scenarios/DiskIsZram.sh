@@ -15,7 +15,7 @@ scenario()
 	lab_start_together node1 node2
 	for n in node1 node2; do
 		lab_demand 20 novote "$n says that it is memory" scene_logged "$n" \
-			"zram[0-9]+ is zram: other nodes cannot share this node's memory: not used"
+			"zram[0-9]+ is zram: other nodes cannot share this node's memory; it is not used"
 	done
 	sleep 5
 }

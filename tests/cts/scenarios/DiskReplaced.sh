@@ -28,7 +28,7 @@ scenario()
 			>>"$LAB_DIR/log/disk-init.log" 2>&1 || lab_fail "disk init: $(tail -n 1 "$LAB_DIR/log/disk-init.log")"
 		lab_stamp node1 fault disk-replaced
 		lab_demand 10 reported "node1 says that it is another disk" scene_logged node1 \
-			"not the quorum disk that was used before: not used until the daemon restarts"
+			"this is not the quorum disk that was used before, so it is ignored until qarbd restarts"
 	else
 		lab_disk_replug node1
 	fi

@@ -25,7 +25,7 @@ scenario()
 	lab_demand 10 reported "node1 says that there is no disk" scene_logged node1 "no quorum disk: see qarbctl disk init"
 	lab_disk_format
 	lab_demand 10 reported "node1 says that it is another disk" scene_logged node1 \
-		"not the quorum disk that was used before: not used until the daemon restarts"
+		"this is not the quorum disk that was used before, so it is ignored until qarbd restarts"
 	sleep 3
 	lab_expect mayvote node1 node2
 	for n in node1 node2; do
