@@ -68,7 +68,7 @@ RC_MUST_CHECK enum rc blkdev_inspect(int fd, struct blkdev_facts *facts);
 enum blkdev_home blkdev_home_of(uint64_t f_type);
 
 /* Read or write whole blocks. The offset must be a multiple of BLKDEV_ALIGN.
- * returns: RC_OK | RC_TOOSMALL: the read goes beyond the end of the device | RC_IO. */
+ * returns: RC_OK | RC_TOOSMALL: beyond the end of the device | RC_BADVALUE: EINVAL | RC_IO. */
 RC_MUST_CHECK enum rc blkdev_read(int fd, void *buffer, size_t size, uint64_t offset);
 RC_MUST_CHECK enum rc blkdev_write(int fd, const void *buffer, size_t size, uint64_t offset);
 

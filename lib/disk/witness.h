@@ -60,8 +60,8 @@ RC_MUST_CHECK enum rc witness_resolve(const struct witness_address *a, struct wi
 				      char *why);
 
 /* Try all addresses at once, and keep the one that answers first.
- * returns: RC_OK | RC_NOTFOUND: none answers | RC_REFUSED: the keys or the name are not accepted |
- * RC_GONE: this process must end. */
+ * returns: RC_OK | RC_NOTFOUND: no address answers, or the witness refuses | RC_REFUSED: this
+ * node's keys are missing, unusable or expired | RC_GONE: this process must exit. */
 RC_MUST_CHECK enum rc witness_connect(struct witness *w, const struct witness_params *params);
 void witness_close(struct witness *w);
 
