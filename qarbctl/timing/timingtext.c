@@ -94,7 +94,7 @@ static void timing_advice(const struct timing_view *v, const struct policy *p, u
 	struct times_advance a = times_advance(p, takeover_ms, v->beat_ms_max);
 	struct times_advance with = times_advance(s, timing_own_takeover_ms(s), v->beat_ms_max);
 	char token[60] = "";
-	char more[40] = "";
+	char more[64] = "";
 
 	if (p->heartbeat_ms != 0 && !a.in_time) {
 		(void)snprintf(text, size, "remove totem.heartbeat_failures_allowed");
