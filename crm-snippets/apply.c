@@ -57,8 +57,8 @@ static void write_patch(const char *text, char path[SCRATCH_SIZE])
 		crm_end(COMMAND_FAILED, "%s: %s", path, strerror(errno));
 }
 
-/* Run a tool that changes the real CIB (flags is RUNNER_CHANGES) or the shadow CIB.
- * in: what, the error message. returns: false if the CIB has changed since we read it. */
+/* Run a tool that changes a CIB. in: flags, RUNNER_CHANGES for the real CIB or 0 for the shadow
+ * CIB; what, the error message. returns: false if the CIB has changed since we read it. */
 static bool run_tool(const char *const command[], unsigned int flags, const char *what)
 {
 	char *output;
@@ -133,7 +133,7 @@ bool apply_plan(const char *path, xmlNode *old, xmlNode *next)
 		run_tool(patch, RUNNER_CHANGES, "cannot apply the change to the CIB");
 	if (taken)
 		(void)printf("applied\n");
-	/* crm_simulate also reads this variable, and runs again if the plan is retried. */
+	/* If the plan is retried, crm_simulate runs again and would read this variable. */
 	(void)unsetenv("CIB_shadow_dir");
 	if (path != NULL)
 		(void)unsetenv("CIB_file");

@@ -12,7 +12,7 @@ char *apply_patch(xmlNode *old, xmlNode *next);
 
 /* Verify the patch in a shadow CIB, then apply it. Exits if the patch is rejected.
  * in: path, the CIB file, or NULL for the live CIB.
- * returns: false if the CIB has changed since old was read, even if only its status has. */
+ * returns: false if the CIB has changed since `old` was read. A change of the status counts too. */
 bool apply_plan(const char *path, xmlNode *old, xmlNode *next);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A cluster's configuration, from its CIB and corosync.conf. Strings point into those two. */
+/* A cluster's configuration. Its strings point into the parsed CIB and corosync.conf. */
 #ifndef QARB_CRM_CLUSTER_CONFIG_H
 #define QARB_CRM_CLUSTER_CONFIG_H
 
@@ -52,7 +52,7 @@ struct cluster_config {
 	const char *model;	 /* the quorum device's model, or NULL */
 	enum cluster_tie tie;
 	uint32_t tie_node;
-	bool workload;		  /* weights rank before the tie-breaker */
+	bool workload;		  /* the arbiter compares weights before it uses tie_breaker */
 	bool workload_auto;	  /* running resources have a weight without an agent */
 	bool qarb;		  /* the quorum device is qarb */
 	bool halves;		  /* ffsplit: a winner needs half of all votes */
@@ -61,7 +61,7 @@ struct cluster_config {
 	bool sbd_disk;		  /* sbd has a disk, whose header sets its timeouts */
 };
 
-/* in: cib, the root element, which cfg takes over; corosync, may be NULL. */
+/* in: cib, the root element, which cfg then owns; corosync, the parsed corosync.conf or NULL. */
 void cluster_load(xmlNode *cib, const struct config_items *corosync, struct cluster_config *cfg);
 /* Call this after a change to cfg->cib. */
 void cluster_reload(struct cluster_config *cfg);
@@ -75,7 +75,7 @@ RC_MUST_CHECK enum rc cluster_read_sbd(struct cluster_config *cfg, const char *p
 /* A section of the configuration, such as "constraints", or NULL. */
 xmlNode *cluster_section(const struct cluster_config *cfg, const char *name);
 
-/* A cluster property; sets with a rule are ignored. out: xml_id, its nvpair's id; may be NULL. */
+/* A cluster property. Sets with a rule are ignored. out: xml_id (optional), its nvpair's id. */
 const char *cluster_property(const struct cluster_config *cfg, const char *name,
 			     const char **xml_id);
 /* Is fencing enabled? Pacemaker 3.0.2 renamed the property, and either name can disable fencing.

@@ -31,7 +31,7 @@ xmlNode *cluster_outermost(xmlNode *rsc)
 	return rsc;
 }
 
-/* in: pair, may be NULL. out: xml_id, may be NULL. */
+/* Get the value and the id of an nvpair. Both pair and xml_id may be NULL. */
 static const char *value_of(const xmlNode *pair, const char **xml_id)
 {
 	if (xml_id != NULL)

@@ -61,7 +61,7 @@ static xmlDoc *read_live(void)
 	return doc;
 }
 
-/* The scheduler's inputs (pe-input-*.bz2) are kept compressed. */
+/* Pacemaker compresses the scheduler's inputs (pe-input-*.bz2), so accept bzip2 files too. */
 static xmlDoc *read_file(const char *path)
 {
 	const char *const command[] = { "bzip2", "--decompress", "--stdout", "--", path, NULL };

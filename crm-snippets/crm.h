@@ -37,7 +37,7 @@ int failback_main(int argc, char **argv);
 
 /* Print one line on standard error, after the program's name. */
 void crm_message(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* Print such a line, remove the temporary files and exit. */
+/* Print a line like crm_message(), remove the temporary files and exit. */
 _Noreturn void crm_end(int code, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Read the CIB and corosync.conf. Exits on an error, or if a name cannot be used in a command.
  * in: newest, upgrade the CIB to the newest schema. out: cfg, to be freed with cluster_free().

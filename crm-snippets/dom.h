@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What qarb-crm needs of XML in addition to cibxml.h: lists of elements, search and editing. */
+/* XML helpers that extend cibxml.h for qarb-crm: lists of elements, searching and editing. */
 #ifndef QARB_CRM_DOM_H
 #define QARB_CRM_DOM_H
 

@@ -62,7 +62,7 @@ static void find_resource(struct failback *b)
 			b->rsc);
 }
 
-/* The target is the node of --to, spelled as in the CIB, or the node with the highest score. */
+/* Choose the target: the node given with --to, or else the node with the highest score. */
 static void find_target(struct failback *b)
 {
 	const struct cluster_node *node = b->to != NULL ? cluster_find_node(b->cfg, b->to) : NULL;
@@ -141,7 +141,7 @@ static bool watch_once(const struct failback *b, struct failback_watch *w)
 	return there && w->pending == NULL;
 }
 
-/* ", including a, b": the other resources that the plan interrupts. */
+/* returns: a text such as ", including a, b" that names the other interrupted resources. */
 static const char *others_text(const struct failback *b, const struct failback_plan *plan)
 {
 	struct finding others = { .id_count = 0 };
@@ -198,7 +198,7 @@ static int move_and_wait(const struct failback *b, const struct failback_plan *p
 	}
 	if (runner_stopped() && !there)
 		crm_message("interrupted: removing the constraint");
-	/* Even after a failure, because crm_resource may have changed the CIB first. */
+	/* Do this even if crm_resource failed, because it may have changed the CIB first. */
 	cleared = failback_release(b, NULL);
 	if (there)
 		(void)printf("%s runs on %s; it was down for at most %.1f s%s\n", b->rsc, b->to,

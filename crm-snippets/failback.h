@@ -51,11 +51,11 @@ bool failback_is_off(const struct failback *b, const xmlNode *primitive);
 /* ---- failback_move.c ---- */
 
 /* Simulate the move and the removal of its constraint, and print the steps in order.
- * out: plan, the steps; all, the objections. */
+ * out: plan, the steps; all, the errors and warnings about the move. */
 void failback_simulate(const struct failback *b, struct failback_plan *plan, struct findings *all);
-/* Add, or remove, the constraint that moves the resource. The constraint has a lifetime.
- * in: cib, a file, where a failure is fatal; NULL for the live CIB.
- * returns: an exit code. An error has already been printed. */
+/* Add or remove the constraint that moves the resource. The constraint has a lifetime.
+ * in: cib, a file, or NULL for the live CIB. With a file, a failure ends the program.
+ * returns: an exit code. Errors have already been printed. */
 int failback_constrain(const struct failback *b, const char *cib);
 int failback_release(const struct failback *b, const char *cib);
 /* The shell command that clears a move or ban. in: node, or NULL for all nodes. */
@@ -63,7 +63,7 @@ const char *failback_clear_command(const char *rsc, const char *node);
 
 /* ---- failback_check.c ---- */
 
-/* Add the objections that need no simulation. in: shown, the output of crm_mon. */
+/* Add the errors and warnings that need no simulation. in: shown, the output of crm_mon. */
 void failback_check(const struct failback *b, xmlNode *shown, struct findings *all);
 
 #endif

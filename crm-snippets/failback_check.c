@@ -27,8 +27,7 @@ static void check_node(const struct failback *b, xmlNode *shown, struct findings
 		finding_add(all, SEVERITY_ERROR, NULL, "%s is in maintenance", b->to);
 }
 
-/* Add the target's attributes from one section of the CIB, unless the list already has their
- * names. */
+/* Add the target's attributes from one section of the CIB. Skip names that are already listed. */
 static void add_attributes(const struct failback *b, xmlNode *section, struct dom_list *list)
 {
 	xmlNode *owner = section != NULL ? section->children : NULL;
@@ -139,8 +138,8 @@ static void check_attributes(const struct failback *b, struct findings *all)
 	free(list.node);
 }
 
-/* Check a constraint from an earlier move or ban. Without a lifetime it would conflict with ours.
- * With a lifetime, our move may remove it, which must not go unnoticed. */
+/* Check a constraint from an earlier move or ban. If it has no lifetime, it would conflict with
+ * ours. If it has one, our move may remove it, and the user must be told. */
 static void check_leftover(const struct failback *b, xmlNode *constraint, struct findings *all)
 {
 	/* crm_resource names the node either in a rule or in an attribute. */

@@ -113,8 +113,8 @@ static void read_steps(const struct failback *b, const xmlNode *transition,
 	}
 }
 
-/* Simulate one transition. in, out: cib, the CIB's file. out: plan; if NULL, no steps are printed.
- * returns: where the resource is afterwards. */
+/* Simulate one transition, and replace the file name in cib with that of the resulting CIB. Unless
+ * plan is NULL, print the steps and add them to it. returns: where the resource runs afterwards. */
 static struct failback_place simulate_next(const struct failback *b, char cib[SCRATCH_SIZE],
 					   struct failback_plan *plan)
 {
@@ -130,7 +130,7 @@ static struct failback_place simulate_next(const struct failback *b, char cib[SC
 	return p;
 }
 
-/* Report DRBD's constraints that ban the resource, or one that it depends on, from the target. */
+/* Report DRBD constraints that keep the resource, or a resource that it needs, off the target. */
 static void report_drbd_constraints(const struct failback *b, const char *cib, struct findings *all)
 {
 	struct colocations bound = simulate_colocations(b->cfg, cib, b->xml);

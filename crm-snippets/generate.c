@@ -29,7 +29,7 @@ static const char generate_help[] =
 	"would\n"
 	"contradict the arbiter, 5 not permitted.\n";
 
-enum { GENERATE_ATTEMPTS = 5 }; /* if the CIB keeps changing */
+enum { GENERATE_ATTEMPTS = 5 }; /* give up if the CIB changes during each attempt */
 
 enum format { FORMAT_CRMSH = 0, FORMAT_PCS, FORMAT_XML, FORMAT_NONE };
 

@@ -38,7 +38,7 @@ int main(int argc, char **argv)
 		(void)printf("qarb-crm %s\n", QARB_VERSION);
 		return command_end(COMMAND_DONE);
 	}
-	/* libcrmcommon is to log only errors. */
+	/* Make libcrmcommon log only errors. */
 	(void)crm_log_init("qarb-crm", LOG_ERR, FALSE, FALSE, 0, NULL, TRUE);
 	code = command_choose(main_commands, "", main_help, argc, argv);
 	scratch_remove();

@@ -72,7 +72,7 @@ static void preference_by_list(const struct cluster_config *cfg, const char *lis
 	}
 }
 
-/* Drop the nodes where the service may not run, so that no preference enables a new node. */
+/* Drop the nodes where the service may not run, because a preference could allow it there. */
 static void preference_allowed(struct cluster_config *cfg, const struct plan *p,
 			       struct preference *w)
 {
@@ -136,8 +136,8 @@ static bool is_replaced(xmlNode *constraint, const struct plan *p)
 	return promoted == p->promoted;
 }
 
-/* Preserve the side effects of the replaced locations. In an opt-in cluster a location enables its
- * node, and resource-discovery disables probes ("never") or all other nodes ("exclusive"). */
+/* Preserve the side effects of the replaced locations. In an opt-in cluster, a location allows its
+ * node. resource-discovery=never disables probes, and "exclusive" excludes all other nodes. */
 static void preference_keep(const struct cluster_config *cfg, const struct plan *p,
 			    struct preference *w)
 {
@@ -236,7 +236,8 @@ static void change_copy(const struct cluster_config *cfg, struct plan *p,
 		plan_stickiness(p, cluster_resource(&p->next, p->rsc), stickiness);
 }
 
-/* returns: a refusal if a resource may run on a node in `from` but not in `to`. */
+/* returns: a reason to refuse the plan if a resource may run on a node in `from` but not in
+ * `to`. */
 static const char *check_allowed(struct cluster_config *from, struct cluster_config *to,
 				 const char *harm)
 {
@@ -256,7 +257,7 @@ static const char *check_allowed(struct cluster_config *from, struct cluster_con
 	return NULL;
 }
 
-/* The new CIB must not contradict the arbiter. returns: a refusal, or NULL. */
+/* The new CIB must not contradict the arbiter. returns: the reason to refuse the plan, or NULL. */
 static const char *check_plan(struct cluster_config *cfg, struct plan *p)
 {
 	xmlNode *rsc = cluster_resource(&p->next, p->rsc);
@@ -305,7 +306,7 @@ static const char *search_stickiness(struct cluster_config *cfg, struct plan *p,
 		p->late = p->until_ms != 0 && trial_cpu_ms() > p->until_ms;
 		if (p->late)
 			return harm;
-		/* Report the harm of a high stickiness: a lower one just causes more moves. */
+		/* Report why a high stickiness fails. Lower values only cause more moves. */
 		if (values[i] >= PLAN_STICKINESS && why == NULL)
 			why = harm;
 	}

@@ -24,7 +24,7 @@ struct plan {
 	const char *prefer;	    /* such as "node2,node1", or NULL */
 	uint64_t until_ms;	    /* stop searching when trial_cpu_ms() exceeds this; 0: never */
 	bool late;		    /* the plan was refused only because of until_ms */
-	const char *instead;	    /* a remedy for the refusal, or NULL */
+	const char *instead;	    /* what the user can do if the plan is refused, or NULL */
 	bool promoted;		    /* the preferences are for the promoted role */
 	const char *role;	    /* that role's name in the CIB's schema */
 	struct cluster_config next; /* the CIB with all changes made */
@@ -45,7 +45,7 @@ const char *plan_unused_id(const struct plan *p, const char *id);
 /* A member's own stickiness overrides that of its group or clone. So set the stickiness on rsc if
  * at least one member inherits it, and otherwise on each member. in: rsc, in the new CIB. */
 void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted);
-/* returns: a refusal, or NULL if each stickiness that was set takes effect. */
+/* returns: NULL if every new stickiness takes effect, or else the reason to refuse the plan. */
 const char *plan_check_stickiness(const struct plan *p);
 
 #endif

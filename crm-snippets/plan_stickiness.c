@@ -3,7 +3,7 @@
 #include "crm-snippets/plan.h"
 #include "crm-snippets/text.h"
 
-/* Does the set have an nvpair whose attribute, "id" or "id-ref", is this id? */
+/* Does the set contain an nvpair with this id? in: attribute, "id" or "id-ref". */
 static bool has_pair(const xmlNode *set, const char *attribute, const char *id)
 {
 	for (CIBXML_EACH(x, set, "nvpair"))
@@ -12,9 +12,9 @@ static bool has_pair(const xmlNode *set, const char *attribute, const char *id)
 	return false;
 }
 
-/* Choose the set for a meta attribute: the one that has it now (xml_id), or else one without a
- * rule. returns: NULL if there is none, or if a set shared with other resources would override
- * it. */
+/* Choose the set in which to store a meta attribute. Prefer the set that contains the nvpair
+ * xml_id, and otherwise take a set without a rule.
+ * returns: NULL if there is no such set, or if a shared set (id-ref) would override it. */
 static xmlNode *own_set(xmlNode *rsc, const char *xml_id)
 {
 	xmlNode *first = NULL;
@@ -61,7 +61,7 @@ static xmlNode *find_pair(const struct plan *p, xmlNode *set, const char *rsc)
 		       "resource-stickiness", NULL);
 }
 
-/* Set the stickiness on this very element, unless it already has that value. */
+/* Set the stickiness on rsc itself, unless it already has that value. */
 static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 {
 	const char *before_id;

@@ -71,8 +71,8 @@ static size_t place_of(const struct context *l, const xmlNode *rsc)
 	return place == l->r->count ? place_last(l) : place;
 }
 
-/* Pacemaker adds the priority of each instance to its node, plus 1 for a promoted instance. A clone
- * that has not started would add the same to all nodes, so only that 1 counts. */
+/* Pacemaker adds the priority of each instance to its node, plus 1 for a promoted instance. If the
+ * clone has not started, all nodes would get the same priority, so add only the 1 for promotion. */
 static void add_clone(const struct context *l, const xmlNode *rsc, long priority)
 {
 	enum run runs[RANKING_NODES_MAX];
@@ -115,7 +115,7 @@ static void add_reports(struct ranking *r, const xmlNode *cib, bool weighs)
 	for (size_t i = 0; i < r->count; i++) {
 		struct node_serving s = cibnode_serving(&cluster, r->node[i]->xml);
 
-		/* Without Pacemaker, a node serves only what was left running. */
+		/* A node without Pacemaker cannot run resources, unless some were left running. */
 		if (s.unable != UNABLE_NO || (s.phase == CIBNODE_UNJOINED && !s.detached))
 			r->unable |= 1U << i;
 		r->weight[i] += weighs ? s.weight : 0;

@@ -17,7 +17,7 @@ enum {
 	RUNNER_LIMIT_MS = 120000, /* the CIB manager's clients wait 30 s for each of their calls */
 	RUNNER_LOOK_MS = 30000,
 	RUNNER_WORK_MS = 900000,
-	RUNNER_GRACE_MS = 10000, /* for a change to finish after a signal */
+	RUNNER_GRACE_MS = 10000, /* how long a change may continue after a signal */
 };
 
 /* Ignore these signals, so that a failed write is reported with a proper message. */
@@ -38,7 +38,7 @@ void runner_catch(void)
 
 	for (size_t i = 0; i < ARRAY_SIZE(runner_caught); i++) {
 		(void)sigaction(runner_caught[i], NULL, &was);
-		if (was.sa_handler != SIG_IGN) /* nohup */
+		if (was.sa_handler != SIG_IGN) /* keep ignoring it, as under nohup */
 			(void)sigaction(runner_caught[i], &ours, NULL);
 	}
 	ours.sa_handler = SIG_IGN;

@@ -9,7 +9,7 @@ enum { SCRATCH_SIZE = 256 };
 
 /* The directory is created in TMPDIR or /tmp on first use. Call runner_catch() before that. */
 const char *scratch_directory(void);
-/* Make up the path of a new file. */
+/* Generate the path for a new file. */
 void scratch_name(char path[SCRATCH_SIZE]);
 /* Save a document in a new file. out: path. */
 void scratch_save(xmlDoc *doc, char path[SCRATCH_SIZE]);

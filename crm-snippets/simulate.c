@@ -43,7 +43,7 @@ xmlDoc *simulate(const char *from, char to[SCRATCH_SIZE])
 	return shown;
 }
 
-/* in: node, from the configuration section, where some agents keep their scores. */
+/* in: node, the <node> in the configuration section. Some agents store promotion scores there. */
 static void add_promotion_scores(const struct cluster_config *cfg, const xmlNode *node,
 				 xmlNode *state)
 {

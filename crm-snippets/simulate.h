@@ -19,12 +19,10 @@ xmlDoc *simulate_copy(const struct cluster_config *cfg, bool fresh);
 xmlNode *simulate_state(xmlNode *cib, const struct cluster_node *n);
 /* Has anything run yet, according to the CIB? */
 bool simulate_has_state(const struct cluster_config *cfg);
-/* Give a resource, or rsc_defaults, a meta attribute that overrides all others. Use it on a
- * copy. */
+/* Add an overriding meta attribute to a resource or rsc_defaults. Use this only on a copied CIB. */
 void simulate_set_meta(xmlNode *to, const char *name, const char *value);
 
-/* The resource for an id that crm_simulate shows, such as "web:1"; NULL if the CIB does not have
- * it. */
+/* returns: the resource for an id that crm_simulate shows, such as "web:1", or NULL. */
 xmlNode *simulate_resource(const struct cluster_config *cfg, const char *shown);
 
 /* A primitive, or an instance of it, on one node. */

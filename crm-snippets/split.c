@@ -21,7 +21,7 @@ static long part_sum(const struct ranking *r, const long *values, unsigned part)
 	return total;
 }
 
-/* Of the nodes in a and b, is the first in the tie-breaker's order in a? */
+/* Does a contain the node that the tie-breaker ranks first among the nodes of a and b? */
 static bool tie_prefers(const struct cluster_config *cfg, const struct ranking *r, unsigned a,
 			unsigned b)
 {
@@ -138,8 +138,8 @@ struct walk {
 	void *data;
 };
 
-/* Try node i in each partition that needs more votes, but in only one empty partition, so that no
- * split is repeated. Recurses for the next node, at most 16 levels deep. */
+/* Try node i in each partition that needs more votes. Try only the first empty partition, so that
+ * no split is repeated. Recurses for the next node, at most 16 levels deep. */
 static bool place_node(struct walk *w, size_t i)
 {
 	bool taken = i == w->r->count && w->take(&w->split, w->data);

@@ -8,7 +8,7 @@
 
 enum { RANKING_NODES_MAX = 16 };
 
-/* The input of both the arbiter and the delay, for each node. */
+/* The properties of each node that the arbiter and priority-fencing-delay take into account. */
 struct ranking {
 	size_t count;
 	const struct cluster_node *node[RANKING_NODES_MAX];
@@ -18,8 +18,8 @@ struct ranking {
 	unsigned unable;		  /* a bit for each node that cannot run resources */
 };
 
-/* Count each resource where it runs or would start. One without a preference counts on the node
- * that the tie-breaker ranks last. returns: false if the cluster is too large to simulate. */
+/* Count each resource on the node where it runs or would start. A resource without a preference
+ * counts on the node that tie_breaker ranks last. returns: false if the cluster is too large. */
 bool ranking_compute(const struct cluster_config *cfg, struct ranking *r);
 
 /* A partition is a bit mask of the indexes in struct ranking. */

@@ -9,7 +9,7 @@
 
 #include "crm-snippets/dom.h"
 
-/* A fixed list, because the shell that reads the word may have a different locale. */
+/* Characters that need no quotes. isalnum() is not used, because the shell's locale may differ. */
 static const char text_harmless[] = "abcdefghijklmnopqrstuvwxyz"
 				    "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 				    "0123456789._:=+-";

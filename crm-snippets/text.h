@@ -15,7 +15,7 @@ const char *text_line(const char *format, va_list ap) __attribute__((format(prin
 /* Append an item to a list, with the separator in between unless the list is empty. */
 const char *text_join(const char *list, const char *separator, const char *item);
 
-/* For both of these, text may be NULL. */
+/* In text_starts_with() and text_is_one_of(), text may be NULL. */
 bool text_starts_with(const char *text, const char *prefix);
 #define text_is_one_of(text, ...) text_is_in(text, (const char *const[]){ __VA_ARGS__, NULL })
 bool text_is_in(const char *text, const char *const words[]);

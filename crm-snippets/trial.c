@@ -63,7 +63,7 @@ static void change_dc(xmlNode *root, const xmlNode *lost)
 	}
 }
 
-/* Let a node leave cleanly or return. In both cases nothing runs on it. */
+/* Mark a node as cleanly stopped or as just returned. In both cases nothing runs on it. */
 static void change_state(xmlNode *state, bool up)
 {
 	static const char *const states[][3] = { { "in_ccm", "false", "true" },
@@ -357,7 +357,7 @@ static const char *harm_in_step(const struct trial_step *was, const struct trial
 	return NULL;
 }
 
-/* The first harm that one step does to any service, or NULL. */
+/* returns: a description of the first harmful effect of the change in this step, or NULL. */
 static const char *first_harm(const struct cluster_config *cfg, const struct trial *before,
 			      const struct trial_step *is, const struct colocations *bound,
 			      const char *changed)

@@ -10,12 +10,12 @@
 #include "crm-snippets/simulate.h"
 
 enum {
-	/* The limits for nodes times resources, and for resources. A larger trial takes minutes,
-	 * because crm_simulate searches the whole CIB for each action. */
+	/* Limits on the product of nodes and resources, and on resources alone. A larger trial
+	 * takes minutes, because crm_simulate searches the whole CIB for each action. */
 	TRIAL_SIZE_MAX = 2000,
 	TRIAL_RESOURCES_MAX = 200,
 	TRIAL_REMEDY_MS = 3000, /* CPU time that a rule may spend on finding remedies */
-	TRIAL_ROUNDS = 5,	/* most transitions per step; some clusters never settle */
+	TRIAL_ROUNDS = 5,	/* limit on transitions per step; some clusters never settle */
 };
 
 enum trial_event { TRIAL_START = 0, TRIAL_LOST, TRIAL_RETURNS, TRIAL_TAKEN_OVER };
@@ -34,7 +34,7 @@ struct trial_step {
 struct trial {
 	struct trial_step *step;
 	size_t count;
-	size_t next;   /* the next event: first by node, then by entry of step[0].at */
+	size_t next;   /* next event: counts the nodes, then the entries of step[0].at */
 	int rounds;    /* how many transitions are simulated for each step */
 	bool unstable; /* services may keep moving after a step */
 };
@@ -42,8 +42,7 @@ struct trial {
 /* returns: the complete trial; NULL if the cluster is too large. */
 const struct trial *trial_of(struct cluster_config *cfg);
 bool trial_is_too_large(const struct cluster_config *cfg);
-/* The CPU time that Pacemaker's tools have used. Unlike wall time, it hardly depends on the
- * load. */
+/* The CPU time that Pacemaker's tools have used. Unlike wall time, it hardly depends on load. */
 uint64_t trial_cpu_ms(void);
 const char *trial_limit_text(void);
 /* Show the progress if standard error is a terminal. done == all erases it. */
@@ -63,9 +62,9 @@ bool trial_runs(const struct trial_step *s, const char *service, const char *nod
 bool trial_interrupts(const struct trial_step *s, const char *service);
 /* Does `one` run on a node of `other`? If `other` is promoted somewhere, only that node counts. */
 bool trial_is_with(const struct trial_step *s, const char *one, const char *other);
-/* Compare the trials before (was) and after (is) a change to one service. The change does harm if
+/* Compare the trials before (was) and after (is) a change to one service. The change is harmful if
  * the service moves when a node returns, or if any step gets worse. The cluster must not be too
- * large. returns: a sentence about the first harm, or NULL. */
+ * large. returns: a description of the first harmful effect, or NULL. */
 const char *trial_find_harm(struct cluster_config *was, struct cluster_config *is,
 			    const char *service);
 

@@ -92,7 +92,7 @@ const struct bonds *workload_bonds(struct cluster_config *cfg)
 	return cfg->bonds;
 }
 
-/* An agent follows its own service, and the services that this one must run with. */
+/* An agent follows its own service, and all services that must run together with that service. */
 static bool bond_reaches(const struct cluster_config *cfg, const struct bond *b,
 			 const xmlNode *service)
 {

@@ -18,7 +18,7 @@ struct bond {
 	xmlNode *service; /* NULL for BOND_NONE */
 	enum bond_kind kind;
 	bool monitored;		   /* without a monitor its weight expires */
-	struct colocations beyond; /* with BOND_FIRM, the colocations of an uncloned service */
+	struct colocations beyond; /* the service's colocations; only for BOND_FIRM, not clones */
 };
 
 struct bonds {

@@ -297,7 +297,7 @@ void bridge_take_fencing(struct bridge *b, uint64_t now_ms, const struct bridge_
 	}
 }
 
-/* Report a fencing as failed if its end will never be reported. */
+/* If the fencer will never announce the end of a fencing, report that fencing as failed. */
 static void bridge_expire_pending(struct bridge *b, uint64_t now_ms)
 {
 	uint32_t node_id;

@@ -20,7 +20,7 @@ enum {
 	BRIDGE_ENTRIES = NODES_MAX,
 	BRIDGE_SEEN_MAX = 128, /* fencings that have not been reported yet */
 	BRIDGE_STALE_MS = 2 * EVICTWIRE_SYNC_MS,
-	BRIDGE_PAUSE_MS = 1000, /* after the first failure; doubled after each further one */
+	BRIDGE_PAUSE_MS = 1000, /* pause before a retry; doubles after each further failure */
 	BRIDGE_PAUSE_MS_MAX = 8000,
 	BRIDGE_ANSWER_MS = 15000, /* how long to wait for the fencer beyond its own timeout */
 	BRIDGE_ORPHAN_MS = PENDING_AGENT_MS,
@@ -34,7 +34,7 @@ enum bridge_phase {
 	BRIDGE_ASKED,	 /* the fencing has been requested */
 	BRIDGE_DONE,	 /* fenced, by any node */
 	BRIDGE_GIVEN_UP,
-	BRIDGE_WITHDRAWN, /* by the daemon, and no fencing is pending */
+	BRIDGE_WITHDRAWN, /* qarbd withdrew the order, and no fencing is pending */
 };
 
 struct bridge_entry {

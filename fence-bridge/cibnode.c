@@ -10,7 +10,7 @@ struct cibnode_xml {
 	const xmlNode *properties;
 	const xmlNode *node, *transient; /* the parents of its permanent and transient attributes */
 	/* Rules are not evaluated. For an eviction they count as true, so that a set with a rule
-	 * can still protect the node. For the ranking such sets are ignored. */
+	 * can still protect the node. For the ranking, sets with a rule are ignored. */
 	bool assume_rules;
 };
 
@@ -121,7 +121,7 @@ struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlN
 	s.unmanaged = maintenance || c->unmanaged;
 	s.running = load.running != 0;
 	s.detached = s.running && (maintenance || load.unmanaged != 0);
-	/* A node counts as able as long as Pacemaker leaves a service running on it. */
+	/* If Pacemaker leaves a service running here, report that the node can run resources. */
 	s.unable = s.detached ? UNABLE_NO : cibnode_reason(&a, &load);
 	s.weight = load.weight;
 	return s;
@@ -144,8 +144,7 @@ void cibnode_read(const struct cibusage_cluster *c, const xmlNode *node, struct 
 			a.transient = transient;
 		out->shutting_down = cibvalue_number(cibnode_lookup(&a, transient, "shutdown"), 0) >
 				     0;
-		/* A controller that has crashed is still expected, and Pacemaker fences its node.
-		 */
+		/* A crashed controller still has expected=member, and Pacemaker fences its node. */
 		out->controller_left = !cibvalue_online(cibxml_attribute(state, "crmd")) &&
 				       !cibxml_has(state, "expected", "member");
 	}

@@ -11,7 +11,7 @@
 
 #include "fence-bridge/cibxml.h"
 
-/* What is the same for all nodes. It points into the CIB. */
+/* Data that is the same for all nodes. Its pointers point into the CIB. */
 struct cibusage_cluster {
 	xmlHashTable *ids;
 	const xmlNode *configuration, *status;

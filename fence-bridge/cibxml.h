@@ -47,8 +47,7 @@ const char *cibxml_setting(xmlHashTable *ids, const xmlNode *owner, const char *
 			   const char *name);
 /* Like cibxml_setting(), but every rule is assumed to be true, and id-ref is not followed. */
 const char *cibxml_property(const xmlNode *owner, const char *kind, const char *name);
-/* The nvpair of a meta attribute: from the resource, its group, clone or bundle, or rsc_defaults.
- */
+/* Find a meta attribute's nvpair in the resource, its group, clone or bundle, or rsc_defaults. */
 const xmlNode *cibxml_meta(xmlHashTable *ids, const xmlNode *configuration, const xmlNode *rsc,
 			   const char *name);
 

@@ -24,7 +24,7 @@ struct node_serving {
 	uint32_t weight;
 	bool running;	/* a service runs on the node */
 	bool unmanaged; /* a service would keep running there if Pacemaker stopped */
-	bool detached;	/* such a service runs there */
+	bool detached;	/* an unmanaged service is running there now */
 };
 
 struct cibnode {

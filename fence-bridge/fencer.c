@@ -19,7 +19,7 @@ enum {
 };
 
 static stonith_t *fencer_api;
-static bool fencer_answer_overdue; /* the library would wait for it before the next request */
+static bool fencer_answer_overdue; /* the library would wait for that answer first */
 static struct fencer_handlers fencer_handlers;
 
 static enum fence_action fencer_action(const char *text)
@@ -134,8 +134,8 @@ void fencer_fence(const struct bridge_action *a)
 		rc = fencer_api->cmds->fence(fencer_api, st_opt_none, a->name,
 					     a->fence == FENCE_OFF ? "off" : "reboot",
 					     (int)a->timeout_s, (int)a->tolerance_s);
-	/* Report a request that was not sent at once. Otherwise the library calls back, and extends
-	 * its timer by the time that all devices may take. */
+	/* If the request could not be sent, report the failure now. Otherwise the library calls
+	 * back later. It extends its timer by the time that all devices may take. */
 	if (rc <= 0)
 		fencer_handlers.result(a->token, false,
 				       rc == 0 ? "the fencer gave no answer" : pcmk_strerror(rc));
@@ -146,7 +146,7 @@ void fencer_fence(const struct bridge_action *a)
 }
 
 /* Convert the history's time of day to our clock. If the clock was set back, the time may be in the
- * future; it then counts as long ago, and qarbd relies on what it has seen itself. */
+ * future. Treat such a time as long ago, so that qarbd relies on what it has seen itself. */
 static uint64_t fencer_when_ms(const stonith_history_t *h)
 {
 	struct timespec wall;

@@ -47,7 +47,7 @@ void pending_lose_fencer(struct pending_fencings *u);
 /* in: longest_ms, the longest time that a fencing may take.
  * returns: when the node's pending fencing expires; UINT64_MAX if it never does. */
 uint64_t pending_end_ms(const struct pending_fencings *u, uint32_t node_id, uint64_t longest_ms);
-/* returns: a node whose pending fencing has expired, only once; 0 if there is none. */
+/* returns: a node whose pending fencing has expired, or 0. Each expiry is returned only once. */
 uint32_t pending_expire(struct pending_fencings *u, uint64_t now_ms, uint64_t longest_ms);
 /* returns: when the next fencing expires, or UINT64_MAX. */
 uint64_t pending_deadline_ms(const struct pending_fencings *u, uint64_t longest_ms);

@@ -9,13 +9,13 @@
 
 #include "fence-bridge/cluster_state.h"
 
-enum { SERVING_GRACE_MS = 10000 }; /* an unclear state changes nothing for this long */
+enum { SERVING_GRACE_MS = 10000 }; /* keep the old result this long if the CIB is unclear */
 
 struct serving {
 	struct node_serving now; /* the result: `unable` and `weight` */
 	bool used;		 /* Pacemaker has been configured with this node */
 	bool clear;		 /* a clear state has been seen */
-	bool unmanaged;		 /* the value from the last configuration */
+	bool unmanaged;		 /* node_serving.unmanaged of the last known configuration */
 	enum cibnode_phase phase;
 	uint64_t since_ms; /* when the phase began */
 };

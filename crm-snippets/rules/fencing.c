@@ -139,7 +139,7 @@ static bool is_watchdog_off(const char *timeout)
 	return timeout != NULL && timeout[0] != '-' && cibvalue_ms(timeout) <= 0;
 }
 
-/* Self-fencing by sbd's watchdog replaces a device, unless either name of its timeout is 0. */
+/* Does sbd's watchdog replace a fence device? It does not if either timeout property is 0. */
 static bool is_by_watchdog(const struct cluster_config *cfg)
 {
 	const char *timeout = cluster_property(cfg, "fencing-watchdog-timeout", NULL);
@@ -150,7 +150,7 @@ static bool is_by_watchdog(const struct cluster_config *cfg)
 	       !is_watchdog_off(old);
 }
 
-/* If fencing is enabled, call check() for each node of the CIB. It returns a new finding, or
+/* If fencing is enabled, call check() for each node of the CIB. check() returns a finding or
  * NULL. */
 static void check_nodes(const struct cluster_config *cfg,
 			struct finding *(*check)(const struct cluster_node *n,

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* priority-fencing-delay gives the node with the important resources a head start. If the arbiter
  * prefers another partition, the winner's fencing is delayed and the outage is longer.
- * If the partitions have equal votes, weights or tie_breaker can fix this, so it is a warning. In
- * the other cases only removing the delay helps, so it is a note. */
+ * This is a warning if the partitions have equal votes, because weights or tie_breaker can then fix
+ * it. Otherwise it is a note, because the only remedy is to remove the delay. */
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/split.h"
 #include "crm-snippets/text.h"
@@ -71,8 +71,9 @@ static bool check_even_split(const struct split *s, void *data)
 	return true;
 }
 
-/* Report a split whose winner is delayed. in: favoured, whether that winner must itself have a node
- * with the highest priority. */
+/* Report a split in which the winner's fencing is delayed.
+ * in: favoured, look for a winner that has (true) or lacks (false) a node of the highest
+ * priority. */
 static bool check_any_split(const struct context *l, bool favoured)
 {
 	struct split s;

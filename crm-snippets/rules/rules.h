@@ -29,8 +29,8 @@ void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct fin
 bool tie_breaker_is_shared(struct cluster_config *cfg);
 /* The node that a service prefers with a score of INFINITY, or NULL. */
 const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc);
-/* A service may stay in place only if other services are sticky too.
- * returns: a remedy that names them, or NULL. */
+/* Sometimes a service stays in place only if other services are sticky too.
+ * returns: a remedy that names those services, or NULL. */
 const char *stickiness_of_others(struct cluster_config *cfg, const xmlNode *service);
 
 /* Was this constraint left by a move or ban? */

@@ -3,8 +3,8 @@
  * quorum. With a shorter watchdog timeout, sbd resets nodes that were about to get the vote. */
 #include "crm-snippets/rules/rules.h"
 
-/* Which of the property's two names applies depends on Pacemaker's version: use the shorter
- * timeout. */
+/* The property has two names, and Pacemaker's version decides which one applies.
+ * returns: the name that has the shorter timeout. */
 static const char *timeout_name(const struct cluster_config *cfg)
 {
 	static const char name[] = "fencing-watchdog-timeout", old[] = "stonith-watchdog-timeout";

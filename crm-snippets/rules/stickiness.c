@@ -107,7 +107,7 @@ static void find_remedy(const struct cluster_config *cfg, struct failback_case *
 }
 
 /* List moved services as "a, b and c". in: back, include those that move to the returning node;
- * others, include the rest. If the trial is unstable, all count as others. */
+ * others, include the rest. If services never settle, none counts as moving to that node. */
 static const char *names_of(const struct cluster_config *cfg, const struct failback_case *c,
 			    bool back, bool others)
 {
@@ -241,8 +241,8 @@ void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 	finding_set_remedy(x, "check a part of the cluster; the limit is %s", trial_limit_text());
 }
 
-/* With this stickiness, does the service end up with the leader, without a new interruption of the
- * leader? */
+/* With this stickiness, does the service follow the promoted clone `leader`, without causing an
+ * additional interruption of that clone? */
 static bool follows_leader(const struct cluster_config *cfg, const struct trial_step *s,
 			   xmlNode *service, const char *leader, int value)
 {
@@ -255,7 +255,8 @@ static bool follows_leader(const struct cluster_config *cfg, const struct trial_
 	return good;
 }
 
-/* Recommend the highest power of ten with which the service follows, also when a node returns. */
+/* Recommend the highest power of ten that still lets the service follow the promoted role. Check
+ * that this value also works when a node returns. */
 static void advise_stickiness(const struct cluster_config *cfg, const struct trial_step *s,
 			      xmlNode *service, const char *leader, uint64_t until_ms,
 			      struct finding *x)

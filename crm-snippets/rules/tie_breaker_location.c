@@ -18,7 +18,7 @@ struct clash {
 	int like_score, winner_score; /* negative if the service may not run there */
 };
 
-/* Does a service prefer a node that loses a tie? Not if a workload agent decides its ties. */
+/* Does a service prefer a node that loses a tie? Ignore services that have a workload agent. */
 static bool find_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c)
 {
 	struct score_list list = scores_of(cfg, rsc, cluster_is_promotable(cfg, rsc));
@@ -39,7 +39,7 @@ static bool find_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c
 			if (!cluster_tie_prefers(cfg, &cfg->node[b], &cfg->node[a]) || like == win)
 				continue;
 			c->follows = c->follows || win > like;
-			/* Report a ban in preference to a lower score. */
+			/* If there are both a ban and a lower score, report the ban. */
 			if (like < win || (c->liked != NULL && (c->winner_score < 0 || win >= 0)))
 				continue;
 			*c = (struct clash){ c->follows, &cfg->node[a], &cfg->node[b], like, win };
@@ -49,7 +49,7 @@ static bool find_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c
 	return c->liked != NULL;
 }
 
-/* Like find_clash(), but also not if "workload: auto" decides its ties. */
+/* Like find_clash(), but also ignore services that have a weight from "workload: auto". */
 static bool find_open_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c)
 {
 	return find_clash(cfg, rsc, c) &&

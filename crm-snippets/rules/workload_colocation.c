@@ -34,7 +34,7 @@ static bool check_dependent(struct cluster_config *cfg, const struct bond *b, st
 	const char *top = cibxml_id(cluster_outermost(b->service));
 	struct finding *x;
 
-	/* In maintenance mode, for example, the service does not start with its agent either. */
+	/* Ignore a service that would not start anyway, for example in maintenance mode. */
 	if (t == NULL || !trial_runs(&t->step[0], top, NULL) || runs_without(cfg, top, id) ||
 	    !runs_without(cfg, top, ""))
 		return false;

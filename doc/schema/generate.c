@@ -37,7 +37,7 @@ static struct level {
 	const char *required[KEYS_MAX];
 } levels[EMIT_DEPTH_MAX], *top = levels;
 static bool rng;
-/* Only the first item of a list is described. Inside a later item, this is the nesting depth. */
+/* Only the first item of a list is described. This is the nesting depth within a skipped item. */
 static uint32_t skipping;
 
 #define RNG_LINE(format, ...)                                                                      \
@@ -157,7 +157,7 @@ void field_close(struct emit *e)
 		skipping--;
 		return;
 	}
-	CHECK(l->count != 0); /* the sample has an empty list */
+	CHECK(l->count != 0); /* fails if the sample has an empty list */
 	top -= top != levels;
 	if (rng) {
 		RNG_LINE("%s</element>%s", l->group == FIELD_LIST ? "</zeroOrMore>" : "",

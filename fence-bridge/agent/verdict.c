@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-/* A daemon that is connected to corosync shows that within two heartbeats. After this time we
- * assume that it has no corosync, and may poison it. */
+/* A daemon with a corosync shows its corosync instance in its slot within two heartbeats. After
+ * this time we assume that the daemon has no corosync, and we may poison it. */
 enum { VERDICT_UNCONNECTED_MS = 10000 };
 
 /* Each node's clock may be off by up to 1 % (doc/protocol.md#terms). */
@@ -44,7 +44,7 @@ struct verdict_sum {
 	uint32_t live;
 	uint32_t left;
 	uint32_t never;
-	uint32_t counted; /* arbiters whose slot may belong to the target instance */
+	uint32_t counted; /* arbiters that may be showing the instance that is to be fenced */
 	uint64_t proven_ms[ARBITERS_MAX];
 };
 
@@ -61,8 +61,8 @@ static const struct peer_status *verdict_slot(const struct arb_status *s, uint32
 	return p != NULL && p->silent_ms != UINT64_MAX ? p : NULL;
 }
 
-/* Does the slot belong to the target instance? A daemon can outlive its corosync, and is not yet
- * connected to one when it starts. */
+/* Does the slot belong to the instance that is to be fenced (the target)? A daemon can outlive its
+ * corosync, and a daemon that has just started is not connected to corosync yet. */
 static bool verdict_is_target(const struct verdict_memory *m, const struct peer_status *p)
 {
 	bool other_host = m->instance.host_life != 0 && p->host_life != 0 &&
@@ -143,9 +143,9 @@ static void verdict_add(struct verdict_sum *sum, const struct peer_status *p,
 	sum->seen++;
 	sum->never += p->state == SLOT_NEVER;
 	sum->live += p->at_work;
-	/* The slot of an older daemon only shows how long that daemon has been silent. But count a
-	 * daemon that restarted with the same corosync: it may have died before its slot
-	 * changed. */
+	/* Skip the slot of an older daemon, which only shows how long that daemon has been silent.
+	 * But count a daemon that has restarted with the same corosync, because it may have died
+	 * before it changed its slot. */
 	if (p->state == SLOT_NEVER || (m->at_work && p->incarnation != m->instance.incarnation &&
 				       !(p->state == SLOT_STARTING && verdict_is_target(m, p))))
 		return;
@@ -168,7 +168,7 @@ static enum verdict verdict_of(const struct verdict_sum *sum,
 	if (sum->left > 0)
 		return VERDICT_LEFT;
 	/* A node is dead if it was active, left the membership, and then stayed silent. This holds
-	 * even if its next instance has joined without reaching an arbiter. */
+	 * even if the node has since rejoined, but has not reached an arbiter. */
 	if ((!member || (m->at_work && m->was_out)) && evidence->watchdog_armed &&
 	    evidence->watchdog_ms > 0 &&
 	    evidence->silent_ms >= verdict_add_drift(evidence->watchdog_ms))

@@ -32,7 +32,7 @@ struct instance {
 /* What the agent has seen since it started. Initialise it to zero. */
 struct verdict_memory {
 	struct instance instance; /* the target: the instance that is to be fenced */
-	bool unconnected;	  /* its daemon has no corosync yet, so host_life is an older one */
+	bool unconnected;	  /* its daemon has no corosync yet; host_life may be outdated */
 	bool at_work; /* its slot has changed, so arbiters that show another instance are stale */
 	bool was_out; /* the node has been outside the membership */
 	uint64_t seen_on;     /* bit mask of the arbiters that have shown the target */

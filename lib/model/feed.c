@@ -8,7 +8,7 @@
 
 #define EMIT(f, ...) (f)->emit((f)->user, &(struct event){ .type = __VA_ARGS__ })
 
-/* How long after its last feeding the watchdog fires; 0: none is armed. */
+/* returns: how long after its last feeding the watchdog fires, or 0 if no watchdog is armed. */
 static uint32_t watchdog_fires_ms(const struct policy *policy, uint32_t timeout_ms)
 {
 	return timeout_ms != 0 ? timing_watchdog_ms(policy, timeout_ms) : 0;
@@ -48,7 +48,7 @@ static bool has_device(const struct voter_report *r, uint32_t node_id)
 	return false;
 }
 
-/* Emit an event for each peer in m whose device has changed to `registered`. */
+/* Emit an event for each peer in m whose device registration has changed to `registered`. */
 static void feed_peers(struct feed *f, const struct voter_report *r, const struct members *m,
 		       bool registered)
 {
@@ -87,8 +87,8 @@ void feed_corosync(struct feed *f, const struct voter_report *r)
 void feed_start(struct feed *f, const struct heuristics *h, const struct voter_report *r,
 		const struct publication *left)
 {
-	/* Until the checks have results the node is fit with a score of 0. So it does not count as
-	 * a node that has passed them once. */
+	/* Until the checks have results, report the node as fit with a score of 0. That score tells
+	 * the core that the checks have not passed yet. */
 	if (h != NULL && h->count != 0) {
 		struct fitness pending = { .known = true, .fit = true };
 
@@ -123,8 +123,8 @@ void feed_bridge(struct feed *f, const struct bridge_record *r)
 {
 	const struct bridge_record *known = &f->bridge;
 
-	/* Fencings and facts protect a node. They come before the reports, for which the next
-	 * eviction may be waiting. */
+	/* Pass on fencings and Pacemaker's state first, because they can prevent an eviction. The
+	 * progress reports come last, because they can start the next eviction. */
 	for (uint32_t i = 0; i < min_u32(r->fenced_count, NODES_MAX); i++) {
 		for (uint32_t k = 0; k < FENCING_RESULT_COUNT; k++) {
 			uint64_t known_ms = i < known->fenced_count ? known->fenced[i].at_ms[k] : 0;

@@ -14,7 +14,7 @@
 
 /* What the voter knows about corosync. */
 struct voter_report {
-	uint64_t host_life; /* the corosync instance; 0: known to be gone */
+	uint64_t host_life; /* the corosync instance; 0 if corosync is known to be gone */
 	bool registered;
 	bool connected; /* for status only: it does not show whether corosync is gone */
 	bool quorate;
@@ -26,10 +26,10 @@ struct voter_report {
 	uint32_t quorum_votes;
 	uint32_t expected_votes;
 	uint32_t device_votes;
-	bool listened; /* votequorum's listener was seen while connected */
+	bool listened; /* votequorum's listening socket was found when the voter connected */
 	int32_t corosync_pid;
-	uint64_t corosync_start;      /* of /proc/PID/stat: detects a reused pid */
-	char other_device[NAME_SIZE]; /* registered instead of ours, or empty */
+	uint64_t corosync_start;      /* start time from /proc/PID/stat, to detect a reused pid */
+	char other_device[NAME_SIZE]; /* name of a foreign quorum device, or empty */
 };
 
 /* Everything that the fence bridge has reported. */
@@ -40,7 +40,7 @@ struct bridge_record {
 	uint32_t fenced_count;
 	struct {
 		uint32_t node_id;
-		uint64_t at_ms[FENCING_RESULT_COUNT]; /* latest, for each result; 0: none */
+		uint64_t at_ms[FENCING_RESULT_COUNT]; /* latest fencing with each result, or 0 */
 	} fenced[NODES_MAX];
 };
 
@@ -71,7 +71,7 @@ void feed_corosync(struct feed *f, const struct voter_report *r);
 void feed_weight(struct feed *f, uint32_t weight);
 void feed_fitness(struct feed *f, const struct fitness *fitness);
 void feed_bridge(struct feed *f, const struct bridge_record *r);
-/* in: timeout_ms, of the armed watchdog device; 0: none is armed. */
+/* in: timeout_ms, the timeout of the watchdog device, or 0 if no watchdog is armed. */
 void feed_watchdog(struct feed *f, const struct policy *policy, uint32_t timeout_ms);
 void feed_leave(struct feed *f);
 

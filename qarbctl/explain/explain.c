@@ -49,13 +49,13 @@ struct explain_options {
 	struct config *c;
 	struct explain *x;
 	struct members unfit_nodes, unable_nodes, last_nodes;
-	uint32_t unfit_same; /* splits with the same winner if no node is fit */
+	uint32_t unfit_same; /* splits whose winner stays the same if no node is fit */
 	uint32_t unfit_other;
 	bool doubled; /* two parts of some split had the vote */
 };
 
-/* in: option, for the error message. out: index of the node with this id or name; the number of
- * nodes if there is none. returns: an exit code. */
+/* Find a node by id or name. in: option, for the error message.
+ * out: index, the node's index, or the node count if it is not found. returns: an exit code. */
 static int find_node(const struct config *c, const char *option, const char *word, uint32_t *index)
 {
 	struct node_arg w;
@@ -105,7 +105,7 @@ static int parse_parts(const struct config *c, const char *option, const char *t
 	int status = text != NULL && copy == NULL ? COMMAND_FAILED : COMMAND_DONE;
 
 	memset(s, 0, sizeof(*s));
-	/* Each part has a node of its own, so there are at most NODES_MAX. */
+	/* No node is in two parts, so there are at most NODES_MAX parts. */
 	while (rest != NULL && status == COMMAND_DONE)
 		status = parse_part(c, option, strsep(&rest, separator), s);
 	free(copy);
@@ -284,7 +284,7 @@ static void show_json(struct explain_options *o, const struct explain_split *s,
 	emit_close(j);
 }
 
-/* in: first, the beginning of the line; NULL: print no text. returns: the index of the winner. */
+/* in: first, the beginning of the line, or NULL to print no text. returns: the winner's index. */
 static uint32_t explain_case(struct explain_options *o, const char *first,
 			     const struct explain_split *s)
 {
@@ -299,7 +299,7 @@ static uint32_t explain_case(struct explain_options *o, const char *first,
 	return r.winner;
 }
 
-/* Mark all nodes as unfit except those of part `fit`, or all nodes if fit is s->count. */
+/* Mark all nodes outside part `fit` as unfit. If fit is s->count, mark all nodes. */
 static void only_fit(const struct explain_options *o, struct explain_split *s, uint32_t fit)
 {
 	memset(&s->unfit, 0, sizeof(s->unfit));

@@ -12,25 +12,25 @@
 struct explain_split {
 	uint32_t count;
 	struct members part[NODES_MAX]; /* a node that is in no part has lost its power */
-	struct members unfit;		/* since before the split */
-	struct members unable;		/* cannot run resources, since before the split */
-	/* Not empty: the whole cluster was down, these nodes ran last, and now the parts start. */
+	struct members unfit;		/* nodes that were already unfit before the split */
+	struct members unable;		/* nodes that could not run resources before the split */
+	/* For a cold start: the nodes that ran last before the whole cluster went down. */
 	struct members last;
 };
 
 struct explain_result {
-	uint32_t winner;     /* index of the part; == count: no part has the vote */
+	uint32_t winner;     /* index of the part, or the number of parts if none has the vote */
 	bool whole;	     /* every node of the winner has the vote */
 	bool doubled;	     /* two parts have the vote: a bug */
 	bool cold;	     /* no part has the vote, because of cold_start */
-	enum rank_step step; /* the step that decided */
-	uint64_t after_ms;   /* from the split to the last yes of the winner */
+	enum rank_step step; /* the criterion of the ranking that decided */
+	uint64_t after_ms;   /* time from the split until the last node of the winner polls yes */
 };
 
 struct explain;
 
-/* Start all nodes of c in one ring, and wait until all have the vote. in: weight, by index of c's
- * nodes. returns: to be freed with explain_free(); NULL if memory or the vote is lacking. */
+/* Start all nodes of c in one ring, and wait until all have the vote. in: weight, indexed like c's
+ * nodes. returns: a simulation for explain_free(); NULL if out of memory or a node gets no vote. */
 struct explain *explain_new(const struct config *c, const uint32_t weight[NODES_MAX]);
 void explain_free(struct explain *x);
 

@@ -9,7 +9,7 @@
 
 enum {
 	START_MS = 1000,
-	FIRST_RING = 4, /* its sequence */
+	FIRST_RING = 4, /* sequence number of the first ring */
 };
 
 /* One node: its decider, its voter, and its requests to the disk. */
@@ -27,7 +27,7 @@ struct node {
 	struct publication pub;
 	struct voter_state voter;
 	bool cold;	 /* it has logged that cold_start denies it the vote */
-	uint64_t yes_ms; /* since when it has polled yes; 0: its last poll was not a yes */
+	uint64_t yes_ms; /* when it began to poll yes; 0 if its last poll was not a yes */
 };
 
 struct world {
@@ -133,7 +133,7 @@ static void poll_vote(struct explain *x, struct node *n)
 						  .ok = true,
 						  .start_ms = now_ms,
 						  .end_ms = now_ms } });
-	/* A node that has had quorum is not cold any more. */
+	/* Report quorum, because cold_start no longer applies to a node that has had quorum. */
 	n->corosync.quorate = o.answer == ANSWER_YES;
 	feed_corosync(&n->feed, &n->corosync);
 }
@@ -273,7 +273,7 @@ void explain_free(struct explain *x)
 	free(x);
 }
 
-/* returns: the index of the part with this node; s->count: none. */
+/* returns: the index of the part that contains this node, or s->count if there is none. */
 static uint32_t part_of(const struct explain_split *s, uint32_t node_id)
 {
 	for (uint32_t k = 0; k < s->count; k++)
@@ -306,7 +306,7 @@ static bool find_winner(const struct explain *x, const struct explain_split *s, 
 	return r->whole;
 }
 
-/* The leader of the winning part knows the step that decided. */
+/* Ask the leader of the winning part which criterion of the ranking decided. */
 static void find_step(const struct explain *x, const struct explain_split *s, uint64_t split_ms,
 		      struct explain_result *r)
 {
@@ -337,7 +337,7 @@ static void set_state(struct node *n, const struct explain_split *s)
 		feed_bridge(&n->feed, &standby);
 }
 
-/* Power off all nodes, those in `last` later than the others. Then boot all nodes. */
+/* Power off the nodes that are not in `last`, and later the rest. Then boot all nodes. */
 static void power_cycle(struct explain *x, const struct members *last)
 {
 	struct world *w = x->now;
@@ -383,7 +383,7 @@ void explain_run(struct explain *x, const struct explain_split *s, struct explai
 		end_ms += 2 * (uint64_t)x->policy.outage_ms;
 	while (w->now_ms < end_ms && !find_winner(x, s, split_ms, r))
 		run_ms(x);
-	/* Run on for a while, to see whether the decision stands. */
+	/* Keep running for a while, to check that the decision does not change. */
 	if (r->whole)
 		run_for(x, x->policy.sync_timeout_ms);
 	(void)find_winner(x, s, split_ms, r);

@@ -69,7 +69,7 @@ static bool replay_event(struct replay *r)
 	if (!r->begun)
 		return replay_stop(r->line_number, "the start of the trace is missing: expected a "
 						   "begin or snapshot line before the first event");
-	/* Lines are written as differences, so the writer must see every event too. */
+	/* A line only records what has changed, so the writer must see every event too. */
 	if (!replay_batch_done(r) ||
 	    traceline_write_event(&r->mirror, &r->item.event, r->made, sizeof(r->made)) == 0)
 		return false;
@@ -121,7 +121,7 @@ static void replay_crashed(int signal_number)
 	_exit(COMMAND_FAILED);
 }
 
-/* in: text, between the head of a snapshot and its data. returns: whether the checksum is right.
+/* in: text, the snapshot line after its size field. returns: whether the checksum is right.
  * Older traces have no checksum. For those, a crash is reported as a damaged snapshot. */
 static bool replay_verifies(const struct replay *r, const char *text)
 {

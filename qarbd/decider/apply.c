@@ -17,7 +17,7 @@ static void apply_publish(struct decider *d, const struct publication *p)
 		d->diskio[i].poll_ms = p->poll_ms;
 	d->published = *p;
 	LATEST_PUT(&d->m->publication, p);
-	/* If a yes was only extended, the voter sees that before its next poll. */
+	/* Do not wake the voter if a yes was only extended. It sees that before its next poll. */
 	if (changed || p->answer != ANSWER_YES)
 		shm_wake(d->m, PROC_VOTER);
 }
@@ -26,7 +26,7 @@ static void apply_hello(struct decider *d, const struct action *a, uint64_t now_
 {
 	struct hello_record r;
 
-	/* If writes only wait for a hanging poll, this node has not lost its arbiter. */
+	/* This node has not lost its arbiter if its writes are only held back by a hanging poll. */
 	if (a->u.hello.sequence == HELLO_CUT_OFF &&
 	    diskio_poll_hangs(&d->diskio[a->arbiter_index], now_ms))
 		return;

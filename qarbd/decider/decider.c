@@ -75,8 +75,8 @@ static void decider_feed_polls(struct decider *d)
 	}
 }
 
-/* One event may lead to the next one of the same arbiter, so take several. The limit keeps a fast
- * arbiter from starving the others. */
+/* Take several events from each arbiter, because one event may lead to the next. The limit keeps a
+ * fast arbiter from starving the others. */
 static void decider_feed_arbiters(struct decider *d)
 {
 	for (uint32_t i = 0; i < d->diskio_count; i++) {
@@ -89,7 +89,7 @@ static void decider_feed_arbiters(struct decider *d)
 	}
 }
 
-/* Weights expire in this process, so that they also end if the service hangs. */
+/* The decider expires the weights itself, so that they expire even if the service process hangs. */
 static void decider_feed_weights(struct decider *d)
 {
 	uint64_t now_ms = clock_now_ms();
@@ -151,8 +151,8 @@ static void decider_arm_timer(struct decider *d)
 
 	for (uint32_t i = 0; i < d->diskio_count; i++)
 		due = min_u64(due, diskio_deadline_ms(&d->diskio[i]));
-	/* An early tick does no harm. A timer for an earlier time stays armed, which saves a system
-	 * call for each deadline that a round passes through. */
+	/* If the timer is armed for an earlier time, leave it, because an early tick does no harm.
+	 * This saves several system calls in each round. */
 	if (due >= d->timer_ms)
 		return;
 	d->timer_ms = due;
@@ -193,7 +193,7 @@ static void *decider_map(size_t size)
 	return p;
 }
 
-/* Allocate memory and descriptors now, because that may block. */
+/* Allocate all memory and descriptors at startup, because allocation may block. */
 static struct decider *decider_create(struct shm *m)
 {
 	struct decider *d = decider_map(sizeof(*d));

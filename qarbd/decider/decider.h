@@ -24,7 +24,7 @@ struct decider {
 	struct bridge_record bridge;
 	uint64_t config_count, voter_count, weights_count, bridge_count, fitness_count;
 	bool normal_lease; /* the core was configured without the extended lease */
-	struct evict_order order[EVICT_ORDERS_MAX]; /* indexed by place; id 0: free */
+	struct evict_order order[EVICT_ORDERS_MAX]; /* indexed by evict.place; id 0 means free */
 	struct evict_orders orders;		    /* as published to the service */
 	struct publication published;
 	uint64_t report_done;
@@ -34,7 +34,7 @@ struct decider {
 	uint64_t timer_ms;
 	struct tracer tracer;
 	uint32_t diskio_count;
-	struct diskio *diskio; /* diskio_count of them */
+	struct diskio *diskio; /* one for each arbiter */
 };
 
 /* The main loop. Returns when the process must exit. */

@@ -48,7 +48,7 @@ static void diskio_submit(struct shm_io *io, uint64_t offset, uint32_t size)
 	atomic_fetch_add(&io->submitted, 1);
 }
 
-/* One read from the lowest to the highest of these slots. */
+/* Submit a single read that covers the lowest to the highest of these slots. */
 static void diskio_submit_slots(struct diskio *p, uint64_t mask)
 {
 	uint32_t low = (uint32_t)__builtin_ctzll(mask);
@@ -107,7 +107,7 @@ void diskio_write(struct diskio *p, uint64_t token, uint8_t slot_index, uint8_t 
 	diskio_try_write(p, now_ms);
 }
 
-/* First the slots, and then the header if a blank slot needs it. */
+/* Read the remaining slots. If none remain, read the header (see diskio_blank_slots()). */
 static void diskio_submit_read(struct diskio *p)
 {
 	if (p->progress.left != 0)
@@ -160,7 +160,7 @@ static void diskio_io_event(const struct diskio *p, struct event *e, enum event_
 	e->u.io.end_ms = io->end_ms;
 }
 
-/* The buffer begins with the lowest slot that was left. */
+/* The buffer begins with the lowest of the slots that still had to be read. */
 static void diskio_decode(struct diskio *p)
 {
 	const uint8_t *blocks = p->buffer + SHM_WRITE_SIZE;
@@ -200,7 +200,7 @@ static void diskio_check_header(struct diskio *p)
 		p->slots[i].rc = RC_BADMAGIC;
 }
 
-/* returns: whether the whole read ended; then e has its result. */
+/* returns: whether the whole read has ended. If so, e contains its result. */
 static bool diskio_end_read(struct diskio *p, struct event *e)
 {
 	struct shm_io *io = &p->shared->read;
@@ -230,7 +230,7 @@ static bool diskio_end_read(struct diskio *p, struct event *e)
 	return true;
 }
 
-/* returns: whether the write ended; then e has its result. */
+/* returns: whether the write has ended. If so, e contains its result. */
 static bool diskio_end_write(struct diskio *p, uint64_t now_ms, struct event *e)
 {
 	const struct shm_io *io = &p->shared->write;
@@ -238,8 +238,8 @@ static bool diskio_end_write(struct diskio *p, uint64_t now_ms, struct event *e)
 	if (io->rc != RC_OK)
 		p->ahead_mask = 0;
 	if (io->rc == RC_GONE) {
-		/* The worker died and was reaped, so the kernel has finished its I/O. The block is
-		 * there or not, and cannot land later. Writing the same block again does no harm.
+		/* The worker died and was reaped, so the kernel has finished its I/O. The block may
+		 * have been written, but it cannot land later. Writing it again does no harm.
 		 * The lease counts from the first attempt, which other nodes may have seen. */
 		p->write_repeated = true;
 		diskio_try_write(p, now_ms);
@@ -289,13 +289,13 @@ static bool diskio_open_changed(struct diskio *p, uint64_t now_ms, struct event 
 	return true;
 }
 
-/* returns: when the request must be reported as unknown; UINT64_MAX: never. */
+/* returns: when the request's outcome must be reported as unknown, or UINT64_MAX for never. */
 static uint64_t diskio_overdue_ms(const struct diskio *p, const struct diskio_request *r)
 {
 	return r->active && !r->unknown_reported ? r->since_ms + p->patience_ms : UINT64_MAX;
 }
 
-/* returns: whether the request has just become overdue; then e reports its outcome as unknown. */
+/* returns: whether the request has just become overdue. If so, e reports an unknown outcome. */
 static bool diskio_overdue(const struct diskio *p, struct diskio_request *r, enum event_type type,
 			   uint64_t now_ms, struct event *e)
 {

@@ -30,28 +30,28 @@ struct diskio {
 	struct shm_disk disk; /* as last reported to the core */
 	bool reported_closed;
 	bool logged_late;
-	uint64_t late_until_ms; /* the arbiter is open but must not be used yet; 0: no wait */
+	uint64_t late_until_ms; /* do not use the open arbiter before this time; 0 if no wait */
 
 	struct diskio_request write;
 	bool write_held;     /* not submitted yet, because a poll hangs */
-	bool write_repeated; /* after the worker has died */
+	bool write_repeated; /* the worker died, so the block is written again */
 	uint8_t write_copy;
 	uint8_t write_slot;
 	struct slot block;
 
 	struct diskio_request read;
 	bool read_stray;     /* the worker is busy with a read that is no longer wanted */
-	uint64_t ahead_mask; /* slots that were read together with the write; 0: none usable */
+	uint64_t ahead_mask; /* slots that were read along with the write; 0 if not usable */
 	uint64_t read_mask;  /* slots that the core has asked for */
 	bool first_pass;
-	uint64_t read_start_ms;	  /* of the first pass */
+	uint64_t read_start_ms;	  /* when the first pass began */
 	struct slotread progress; /* if no slot is left, the header is being read */
 	struct slot_read slots[NODES_MAX];
 };
 
 void diskio_init(struct diskio *p, struct shm *m, uint32_t arbiter_index,
 		 const struct policy *policy);
-/* Take over the times of a reloaded configuration. */
+/* Apply the times of a reloaded configuration. */
 void diskio_configure(struct diskio *p, const struct policy *policy);
 /* Has a poll been outstanding for so long that no block may be written? */
 bool diskio_poll_hangs(const struct diskio *p, uint64_t now_ms);
@@ -62,7 +62,7 @@ void diskio_read(struct diskio *p, uint64_t token, uint64_t mask, uint64_t now_m
 /* Fill e with the next event of this arbiter. returns: false if there is none. */
 bool diskio_next(struct diskio *p, uint64_t now_ms, struct event *e);
 
-/* returns: when diskio_next() must be called even without a wake-up; UINT64_MAX: never. */
+/* returns: the latest time for the next call of diskio_next(), or UINT64_MAX. */
 uint64_t diskio_deadline_ms(const struct diskio *p);
 
 /* corosync has accepted a yes, so a held-back block must not claim that no vote is cast. */

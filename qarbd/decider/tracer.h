@@ -25,8 +25,8 @@ void tracer_start(struct tracer *t, struct shm *m, const struct identity *me);
 void tracer_step(struct tracer *t, const struct arb *a, const struct event *e,
 		 const struct actions *actions);
 
-/* The `snapshot` line: bytes of *a in hexadecimal, runs of zeros as `zN.`.
- * returns: its length with newline, 0 when it does not fit. */
+/* Format the `snapshot` line: the bytes of *a in hexadecimal, with runs of zeros written as `zN.`.
+ * returns: its length including the newline, or 0 if it does not fit. */
 size_t tracer_snapshot(const struct arb *a, char *line, size_t size);
 
 #endif
