@@ -25,9 +25,8 @@ static const char generate_help[] =
 	"  --config=FILE     corosync.conf (default /etc/corosync/corosync.conf)\n"
 	"  -h, --help        print this and exit\n"
 	"\n"
-	"Exit status: 0 done, 1 failed, 2 usage, 3 cluster not running, 4 refused because it "
-	"would\n"
-	"contradict the arbiter, 5 not permitted.\n";
+	"Exit status: 0 done, 1 failed, 2 usage, 3 cluster not running, 4 refused because the\n"
+	"change would contradict the arbiter, 5 not permitted.\n";
 
 enum { GENERATE_ATTEMPTS = 5 }; /* give up if the CIB changes during each attempt */
 

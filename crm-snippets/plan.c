@@ -273,7 +273,7 @@ static const char *check_plan(struct cluster_config *cfg, struct plan *p)
 	if (why == NULL && all.count != 0) {
 		why = text_make("%s (%s)", all.finding[0].reason,
 				all.finding[0].id_count != 0 ? finding_ids(&all.finding[0])
-							     : "no location allows it");
+							     : "no location constraint allows it");
 		p->instead = all.finding[0].remedy;
 	}
 	findings_free(&all);

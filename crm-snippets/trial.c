@@ -177,8 +177,8 @@ uint64_t trial_cpu_ms(void)
 
 const char *trial_limit_text(void)
 {
-	return text_make("%d resources, and %d for nodes times resources", TRIAL_RESOURCES_MAX,
-			 TRIAL_SIZE_MAX);
+	return text_make("%d resources, and %d for the product of nodes and resources",
+			 TRIAL_RESOURCES_MAX, TRIAL_SIZE_MAX);
 }
 
 static bool has_remote_node(const struct cluster_config *cfg)

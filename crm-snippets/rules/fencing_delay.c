@@ -54,8 +54,8 @@ static void report_split(const struct context *l, const struct split *s, size_t 
 			   "has a priority, or make its scores follow tie_breaker, or remove "
 			   "priority-fencing-delay: with an arbiter only one partition fences");
 	else
-		finding_set_remedy(x, "remove priority-fencing-delay if that is too long: with an "
-				      "arbiter only one partition fences");
+		finding_set_remedy(x, "if that delay is too long, remove priority-fencing-delay: "
+				      "with an arbiter only one partition fences");
 }
 
 /* In this split into equal partitions, do the arbiter and the delay favour different ones? */

@@ -39,8 +39,8 @@ static void check_node(const struct cluster_node *n, struct findings *out)
 				"node %u is %s in the CIB and %s in corosync.conf", n->id, n->name,
 				n->corosync_name);
 		finding_set_remedy(x,
-				   "use the same name in both; Pacemaker adopts the name in "
-				   "corosync.conf at its next start; then crm_node --remove %s",
+				   "use one name in both. Pacemaker takes the name from "
+				   "corosync.conf at its next start. Then run crm_node --remove %s",
 				   word);
 	}
 	/* The node was matched by name, because no node of the CIB has its id. */

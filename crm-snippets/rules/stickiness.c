@@ -175,9 +175,8 @@ static void report_failback(struct cluster_config *cfg, const struct failback_ca
 			finding_add_id(x, id);
 	}
 	if (c->stickiness == NULL)
-		finding_set_remedy(x,
-				   "none is needed if it makes room for another service; no "
-				   "resource-stickiness keeps it in place without moving others");
+		finding_set_remedy(x, "none is needed if the move makes room for another service. "
+				      "Any stickiness that prevents it would move other services");
 	else
 		finding_set_remedy(x, "%s", remedy_text(cfg, c));
 }
@@ -238,7 +237,8 @@ void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 			"%zu nodes with %zu resources are too many to simulate the loss of each "
 			"node, so it is not known whether services move when a node returns",
 			cfg->node_count, cfg->primitive.count);
-	finding_set_remedy(x, "check a part of the cluster; the limit is %s", trial_limit_text());
+	finding_set_remedy(x, "check a CIB with fewer resources; the limit is %s",
+			   trial_limit_text());
 }
 
 /* With this stickiness, does the service follow the promoted clone `leader`, without causing an
@@ -328,5 +328,5 @@ void stickiness_separates_check(struct cluster_config *cfg, struct findings *out
 		return;
 	x = finding_add(out, SEVERITY_INFO, NULL,
 			"not every takeover was simulated, because that would take too long");
-	finding_set_remedy(x, "check a part of the cluster");
+	finding_set_remedy(x, "check a CIB with fewer resources");
 }

@@ -111,7 +111,7 @@ static void advise_generate(struct cluster_config *cfg, const char *id, uint64_t
 				   "would take too long",
 				   bind_text(cfg, id));
 	else if (why != NULL)
-		finding_set_remedy(x, "%s; scores that follow tie_breaker are refused: %s",
+		finding_set_remedy(x, "%s; its scores cannot be made to follow tie_breaker: %s",
 				   bind_text(cfg, id), why);
 	else
 		finding_set_remedy(x,
@@ -161,15 +161,14 @@ void tie_breaker_location_check(struct cluster_config *cfg, struct findings *out
 		return;
 	/* The services are spread over the nodes, probably on purpose. */
 	x = finding_add(out, SEVERITY_INFO, NULL,
-			"the services prefer different nodes: a tie interrupts the %zu of them "
-			"whose scores contradict tie_breaker",
+			"the services prefer different nodes, and %zu of them would be interrupted "
+			"in a tie because of scores that contradict tie_breaker",
 			against.count);
 	for (size_t i = 0; i < against.count; i++)
 		finding_add_id(x, cibxml_id(against.node[i]));
-	finding_set_remedy(
-		x, "none is needed if they are spread over the nodes on purpose; with %s wins",
-		cfg->workload_auto
-			? "a priority for each, the half with the higher sum"
-			: "an ocf:qarb:workload bound to each, the half with more of them");
+	finding_set_remedy(x, "none is needed if they are spread on purpose. If each has %s wins",
+			   cfg->workload_auto
+				   ? "a priority, the half with the higher sum of priorities"
+				   : "an ocf:qarb:workload agent, the half with more services");
 	free(against.node);
 }

@@ -43,9 +43,8 @@ static bool check_dependent(struct cluster_config *cfg, const struct bond *b, st
 		"%s needs the workload agent %s: the service cannot run where the agent does not",
 		name, id);
 	finding_add_id(x, cibxml_id(b->service));
-	finding_set_remedy(x,
-			   "let the agent depend on the service instead: put it after the service "
-			   "in a group, or colocate it with the service and order it after it");
+	finding_set_remedy(x, "let the agent depend on the service instead: put it after the "
+			      "service in a group, or add colocation and ordering constraints");
 	return true;
 }
 

@@ -194,7 +194,7 @@ void field_begin(struct emit *e, enum command_form form, const char *command)
 		json_begin_properties(e);
 		emit_object(e, "api_version");
 		emit_text(e, "description",
-			  "Fields may be added within a version, but none changes.");
+			  "Within a version, fields may be added but never change.");
 		emit_number(e, "const", EMIT_API_VERSION);
 		emit_close(e);
 	}

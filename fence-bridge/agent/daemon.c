@@ -25,8 +25,8 @@ static enum rc daemon_unconnected(enum ipc_connect_result why, char *error, size
 				   error, size);
 	case IPC_CONNECT_UNTRUSTED:
 		return daemon_fail(RC_REFUSED,
-				   "qarbd's IPC name is held by a process that does not run as "
-				   "root: not trusted",
+				   "the process that holds qarbd's IPC name is not trusted, "
+				   "because it does not run as root",
 				   error, size);
 	case IPC_CONNECT_TIMEOUT:
 		return daemon_fail(RC_TIMEOUT, "qarbd on this node does not answer", error, size);

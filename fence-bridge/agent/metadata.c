@@ -20,7 +20,7 @@ const char metadata_xml[] =
 	"<longdesc>fence_qarb orders a node that runs qarbd, through the arbiters, to fence itself (poison).\n"
 	"It succeeds only if the node is certainly dead: its armed watchdog has fired, or, for reboot, the node "
 	"has booted again. A delivered order is not enough.\n"
-	"It refuses to fence a node without an armed watchdog, with on_poison: stop, or whose qarbd was shut down cleanly. On the node where the agent runs, qarbd must be running and reach its arbiters.\n"
+	"It refuses to fence a node if the node has no armed watchdog, if its qarbd was shut down cleanly, or if on_poison is stop. On the node where the agent runs, qarbd must be running and reach its arbiters.\n"
 	"It cannot keep a node off: the node reboots. So use the cluster property stonith-action=reboot, which "
 	"Pacemaker 3.0.2 and later call fencing-action.</longdesc>\n"
 	"<vendor-url>https://clusterlabs.org/</vendor-url>\n"

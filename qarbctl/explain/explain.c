@@ -29,14 +29,14 @@ static const char explain_help[] =
 	"If qarbd is running, the nodes' current weights and states are used, unless --unfit,\n"
 	"--standby, --weight, --cold or --config is given.\n"
 	"\n"
-	"  -s, --split=PARTS     such as 1,2/3,4: node ids or names; a node that is in no part\n"
-	"                        has lost its power\n"
+	"  -s, --split=PARTS     node ids or names of each part, such as 1,2/3,4; a node\n"
+	"                        that is in no part counts as powered off\n"
 	"  -u, --unfit=ID,ID...  nodes whose heuristics fail\n"
 	"  -S, --standby=ID,...  nodes that cannot run resources, such as those in standby\n"
 	"  -C, --cold=ID,ID...   simulate a cold start of the parts; these nodes were the last\n"
 	"                        to run before the whole cluster went down\n"
 	"  -w, --weight=ID=N     weight of the workload on a node, 0 if not given\n"
-	"  -c, --config=FILE     (default /etc/corosync/corosync.conf)\n"
+	"  -c, --config=FILE     corosync.conf (default /etc/corosync/corosync.conf)\n"
 	"  -o, --output-as=FORM  text (default) or json\n";
 
 struct explain_options {
@@ -351,7 +351,7 @@ static void explain_end(const struct explain_options *o)
 	if (o->output != FORM_TEXT || o->unfit_same + o->unfit_other == 0)
 		return;
 	if (o->unfit_other == 0)
-		(void)printf("If no node is fit, each split ends as if all were.\n");
+		(void)printf("If no node is fit, each split has the same result as above.\n");
 	else
 		(void)printf("If no node is fit, %u of these splits have a different result: see "
 			     "--unfit.\n",

@@ -96,8 +96,8 @@ static bool replay_action(struct replay *r, const char *line, size_t length)
 				   sizeof(r->made));
 	r->compared++;
 	return (n == length && memcmp(r->made, line, n) == 0) ||
-	       replay_stop(r->line_number, "differs:\n  then %.*s\n  now  %.*s", (int)length, line,
-			   (int)n, r->made);
+	       replay_stop(r->line_number, "differs:\n  recorded %.*s\n  replayed %.*s",
+			   (int)length, line, (int)n, r->made);
 }
 
 /* A begin or snapshot line has set the state of the core. returns: true. */
@@ -227,8 +227,8 @@ int replay_main(int argc, char **argv)
 	else if (same && r->events == 0)
 		exit_code = command_refuse(COMMAND_FAILED, "%s: contains no events", argv[0]);
 	else if (same)
-		(void)printf("the same: %" PRIu64 " events, %" PRIu64 " actions\n", r->events,
-			     r->compared);
+		(void)printf("all actions match: %" PRIu64 " events, %" PRIu64 " actions\n",
+			     r->events, r->compared);
 	if (f != stdin)
 		(void)fclose(f);
 	free(r);

@@ -228,7 +228,7 @@ static void fitness_decides_and_where_no_node_is_fit_nothing_changes(void **stat
 	assert_int_equal(call(explain_main, "explain", "-c", conf, "-s", "10,20,30/40", NULL), 0);
 	assert_non_null(strstr(out, "10,20,30/40              10,20,30 wins by size"));
 	assert_non_null(strstr(out, "if only 40 is fit      40 wins by fitness"));
-	assert_non_null(strstr(out, "If no node is fit, each split ends as if all were"));
+	assert_non_null(strstr(out, "If no node is fit, each split has the same result as above"));
 	assert_int_equal(call(explain_main, "explain", "-c", conf, "-s", "10,20,30/40", "-u",
 			      "n1,n2,n3,n4", NULL),
 			 0);

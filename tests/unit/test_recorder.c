@@ -64,7 +64,7 @@ static void the_time_of_day_stands_before_what_it_is_for(void **state)
 	recorder_close();
 	fixture_path("disk", file);
 	assert_int_equal(call(replay_main, "replay", file, NULL), 0);
-	assert_non_null(strstr(out, "the same: 3 events"));
+	assert_non_null(strstr(out, "all actions match: 3 events"));
 	f = fopen(file, "re");
 	assert_non_null(f);
 	text[fread(text, 1, sizeof(text) - 1, f)] = 0;
