@@ -118,7 +118,7 @@ static const char *command_negative(int argc, char **argv)
 	return NULL;
 }
 
-/* in: code, what getopt_long() returned for `word`. */
+/* in: code, the result of getopt_long() for the argument `word`. */
 static int command_option(const struct command_line *c, int code, const char *word)
 {
 	const char letter[] = { '-', (char)optopt, 0 };

@@ -17,7 +17,7 @@ enum {
 	COMMAND_DONE = 0,
 	COMMAND_FAILED = 1,
 	COMMAND_USAGE = 2,
-	COMMAND_NOT_RUNNING = 3, /* the daemon */
+	COMMAND_NOT_RUNNING = 3, /* the daemon is not running */
 	COMMAND_UNSAFE = 4,	 /* refused because unsafe */
 	COMMAND_NOT_PERMITTED = 5,
 };
@@ -37,13 +37,13 @@ struct command_list {
 
 struct command_option {
 	const char *name; /* without its dashes; NULL ends a table */
-	char letter;	  /* 0: it has none */
+	char letter;	  /* the short option, or 0 */
 	/* Exactly one of these pointers is set, and receives the value. */
 	bool *flag; /* set to true: the option has no value */
 	const char **text;
 	struct command_list *list; /* up to `most` values */
 	uint64_t *number;	   /* from `least` to `most` */
-	enum command_form *form;   /* one of those that `allowed` names */
+	enum command_form *form;   /* one of the formats that `allowed` lists */
 	int *word;		   /* the index in `words`, which ends with NULL */
 	uint64_t least;
 	uint64_t most;

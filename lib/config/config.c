@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The order of parsing, and the single keys that the table cannot describe completely. */
+/* Runs the steps of parsing, and reads the keys that need more than the table of keys. */
 #include <string.h>
 
 #include "base/number.h"
@@ -98,8 +98,8 @@ enum rc config_parse(const struct config_items *items, struct config *c,
 	if (c->hashed_evict_after_ms == 0)
 		c->hashed_evict_after_ms = timing_evict_base_ms(&c->policy);
 	c->policy.hash = config_hash(c);
-	/* A file without a device may have other settings that do not suit one. They are not
-	 * reported, because pcs changes them when it adds a device. */
+	/* If no quorum device is configured, report only that. Other settings may not suit a device
+	 * yet, but pcs changes them when it adds one. */
 	if (!config_has_device(items)) {
 		problems->count = problems->votes = 0;
 		config_problem(problems, DEVICE "model = (not given): must be qarb: no quorum "

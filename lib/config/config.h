@@ -29,14 +29,14 @@ struct config_items {
 	uint32_t count;
 	uint32_t dropped;		/* keys that did not fit */
 	char too_long[CONFIG_KEY_SIZE]; /* a key whose value did not fit, or empty */
-	char twice[CONFIG_KEY_SIZE];	/* a key of the device that a file repeats, or empty */
+	char twice[CONFIG_KEY_SIZE];	/* a quorum.device key that is given twice, or empty */
 	struct config_item item[CONFIG_ITEMS_MAX];
 };
 
 /* Errors or warnings, one line each: `key = value: what is wrong`. */
 struct config_problems {
 	uint32_t count; /* may be above CONFIG_PROBLEMS_MAX: further lines are dropped */
-	uint32_t votes; /* how many of the problems are votes that do not fit the algorithm */
+	uint32_t votes; /* how many of the problems are about a wrong number of votes */
 	char line[CONFIG_PROBLEMS_MAX][CONFIG_LINE_SIZE];
 };
 
@@ -58,7 +58,7 @@ void config_problem(struct config_problems *problems, const char *format, ...)
 
 /* Validate and complete the configuration. The values of a running corosync (runtime.*) are used if
  * they are given. Otherwise they are derived in the same way as corosync derives them.
- * out: c, valid only on RC_OK or if config_only_votes(); problems, all of them.
+ * out: c, valid only on RC_OK or if config_only_votes(); problems, every error found.
  * returns: RC_OK | RC_REFUSED. */
 RC_MUST_CHECK enum rc config_parse(const struct config_items *items, struct config *c,
 				   struct config_problems *problems);
@@ -100,9 +100,9 @@ RC_MUST_CHECK enum rc config_reload_check(const struct config *now, const struct
  * returns: whether next differs from now. */
 bool config_follow_corosync(const struct config_items *items, const struct config *now,
 			    struct config *next);
-/* The same after corosync has refused a reload and deleted keys from cmap. votequorum keeps its old
- * times, but takes those of cmap as soon as another key changes. It is not known which times
- * votequorum uses, so next gets the longer ones. */
+/* Like config_follow_corosync(), for a reload that corosync refused after it had deleted keys from
+ * cmap. votequorum keeps its old times until another key changes, and then reads them from cmap. So
+ * either set of times may be in force, and next gets the longer ones. */
 bool config_follow_longest(const struct config_items *items, const struct config *now,
 			   struct config *next);
 

@@ -13,7 +13,7 @@
 	"digit"
 
 /* Add an arbiter with the name of the current section.
- * in: id, the key that defines it; device and label, one of them empty. */
+ * in: id, the key that defines it; device and label, of which one is empty. */
 static void config_add_arbiter(struct config_parser *p, enum config_key_id id, const char *device,
 			       const char *label)
 {
@@ -118,7 +118,7 @@ static void config_take_witness(struct config_parser *p)
 		config_add_witness(p, KEY_arbiter_host, &a);
 }
 
-/* The one-line form has the text that follows `witness:` on a command line. */
+/* The key `witness` has the same syntax as the text after `witness:` on a command line. */
 static void config_take_flat_witness(struct config_parser *p)
 {
 	char text[CONFIG_VALUE_SIZE + 16] = "witness:";
@@ -175,7 +175,7 @@ void config_take_arbiters(struct config_parser *p)
 	struct config *c = p->c;
 	uint32_t at = 0;
 
-	/* An arbiter in the one-line form is named after its key. */
+	/* The keys `disk` and `witness` each define an arbiter that is named after the key. */
 	(void)snprintf(p->section, sizeof(p->section), "disk");
 	if (config_text(p, KEY_disk) != NULL)
 		config_take_disk(p, KEY_disk);

@@ -106,7 +106,7 @@ static void config_check_device_votes(struct config_parser *p, uint32_t total, u
 }
 
 /* If expected_votes is too low, two partitions can be quorate at once. So only a value that is too
- * high counts in problems->votes, with which a running cluster continues. */
+ * high counts in problems->votes, the problems that a running cluster tolerates. */
 static void config_check_expected(struct config_parser *p, uint32_t total, uint64_t expected)
 {
 	uint32_t all = total + p->c->device_votes;
@@ -126,7 +126,7 @@ static void config_check_expected(struct config_parser *p, uint32_t total, uint6
 }
 
 /* votequorum keeps the quorum in 8 bits. A larger quorum wraps around, and then both sides of a
- * split are quorate. So not even a running cluster continues with this problem.
+ * split are quorate. So this is refused even in a running cluster.
  * returns: whether the quorum fits. */
 static bool config_check_quorum(struct config_parser *p, uint32_t total, uint32_t needed,
 				uint64_t expected)

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The hash of the settings that must be the same on all nodes. Nodes log a different hash, and
- * nothing else depends on it. Different releases compare their hashes during an upgrade, so the
- * lists here never change, and a new key counts only if it is not at its default.
+ * The hash of the settings that must be the same on all nodes. A mismatch is only reported.
+ * Different releases compare their hashes during an upgrade. So the lists here never change, and
+ * a new key is hashed only if it is not at its default.
  */
 #include <string.h>
 

@@ -25,7 +25,7 @@ static bool local_same_disk(const char *a, const char *b)
 	return x.st_dev == y.st_dev && x.st_ino == y.st_ino;
 }
 
-/* returns: why this path cannot be a quorum disk; NULL: no reason is known. */
+/* returns: why this path cannot be a quorum disk, or NULL if no problem was found. */
 static const char *local_disk_fault(const char *device)
 {
 	struct stat st;

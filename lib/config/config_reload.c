@@ -33,7 +33,7 @@ enum rc config_reload_check(const struct config *now, const struct config *next,
 	return problems->count == 0 ? RC_OK : RC_REFUSED;
 }
 
-/* returns: the time that votequorum takes from these items. Its limits are wider than ours. */
+/* returns: the time that votequorum takes from these items. It allows more values than qarb. */
 static uint32_t config_corosync_ms(const struct config_items *items, enum config_key_id id,
 				   uint32_t now_ms)
 {

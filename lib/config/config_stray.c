@@ -42,7 +42,7 @@ static uint32_t stray_distance(const char *a, const char *b)
 	return row[lb];
 }
 
-/* returns: the last word of a row's name, if the key is in the same section; otherwise NULL. */
+/* returns: the last component of name if name and key are in the same section, otherwise NULL. */
 static const char *stray_sibling(const char *name, const char *key)
 {
 	const char *word = strrchr(name, '.') + 1;
@@ -57,7 +57,7 @@ static const char *stray_sibling(const char *name, const char *key)
 }
 
 /* out: hint, which names a similar key of the same section, or is empty.
- * returns: the row of the key, NULL if there is none. */
+ * returns: the entry of the key in config_keys, or NULL if the key is unknown. */
 static const struct config_key *stray_find(const char *key, char hint[STRAY_HINT_SIZE])
 {
 	const char *last = strrchr(key, '.') + 1;
@@ -139,7 +139,7 @@ static void stray_warn_of_key(const struct config_item *item, struct config_prob
 			       item->value, hint);
 }
 
-/* Warn once of a section, at its first key.  in: length, of the section's name in that key. */
+/* Warn of a section only at its first key. The section is the first `length` bytes of key. */
 static void stray_warn_of_section(const struct config_items *items, const char *key, size_t length,
 				  const char *why, struct config_problems *w)
 {

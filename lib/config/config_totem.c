@@ -74,7 +74,7 @@ void config_take_nodes(struct config_parser *p)
 		p->c->own_node_id = (uint32_t)id;
 }
 
-/* Read a key of totem that corosync validates. The value in force has priority. */
+/* Read a totem key, preferably its runtime value. Invalid values are left to corosync. */
 static uint64_t config_totem_number(const struct config_items *items, const char *name,
 				    uint64_t fallback)
 {
@@ -91,7 +91,7 @@ static uint64_t config_totem_number(const struct config_items *items, const char
 
 /* With heartbeat_failures_allowed, totem has a second timer for the token (corosync.conf(5)). Totem
  * uses that timer only if it is the shorter one.
- * returns: its time; 0: it is not used. */
+ * returns: the timeout of that timer, or 0 if it is not used. */
 static uint32_t config_heartbeat_ms(const struct config_items *items, uint64_t token_ms)
 {
 	uint64_t failures = config_totem_number(items, "heartbeat_failures_allowed", 0);

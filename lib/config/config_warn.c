@@ -170,8 +170,8 @@ static void warn_of_arbiters(const struct config_items *items, const struct conf
 		warn_of_arbiter(items, &c->arbiter[i], w);
 }
 
-/* The longest time from the death of a node to the vote. The takeover time begins with the next
- * read, and the disk accesses of the decision get one more interval. */
+/* The longest time from the death of a node to the vote: one interval until the next read, the
+ * takeover time, and one interval for the decision's disk accesses. */
 static uint64_t warn_decided_ms(const struct policy *y)
 {
 	return timing_own_takeover_ms(y) + 2 * (uint64_t)y->interval_ms;
@@ -211,8 +211,8 @@ static bool warn_of_missing_times(const struct config_items *items, const struct
 	return true;
 }
 
-/* Does the vote come too late after a node has died? Name the key that is the cause.
- * returns: whether it does. */
+/* Does the vote come too late after a node has died? If so, add a warning that names the
+ * responsible key. */
 static bool warn_of_late_vote(const struct policy *y, struct config_problems *w)
 {
 	struct policy plain = *y;

@@ -23,10 +23,10 @@ struct confile {
 	size_t error_size;
 	unsigned line_number;
 	unsigned depth;
-	size_t prefix_length[CONFILE_DEPTH_MAX]; /* of the sections around each depth */
+	size_t prefix_length[CONFILE_DEPTH_MAX]; /* length of prefix outside each section */
 	char prefix[CONFIG_KEY_SIZE];		 /* "quorum.device." */
 	unsigned node_count;			 /* nodelist.node sections so far */
-	unsigned node_lists;			 /* nodelist sections after one that had nodes */
+	unsigned node_lists;			 /* nodelist sections after the first node */
 };
 
 static enum rc confile_fault(struct confile *f, const char *format, ...)
@@ -245,7 +245,7 @@ enum rc confile_load(const char *path, char **text, size_t *size, char *error, s
 			return RC_NOTFOUND;
 		return errno == EACCES || errno == EPERM ? RC_REFUSED : RC_IO;
 	}
-	/* A static buffer would be locked in every process that locks its memory. */
+	/* Use the heap: mlockall() would pin a static buffer of this size in memory. */
 	*text = malloc(CONFILE_FILE_MAX + 1);
 	*size = *text ? fread(*text, 1, CONFILE_FILE_MAX + 1, file) : 0;
 	if (!*text || ferror(file)) {

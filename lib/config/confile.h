@@ -18,8 +18,8 @@ RC_MUST_CHECK enum rc confile_read(const char *path, struct config_items *items,
 				   size_t error_size);
 
 /* Read the file without parsing it.  in: path, NULL for standard input.
- * out: text, size bytes, to be freed by the caller; NULL unless
- * RC_OK.  error and returns: as confile_read(). */
+ * out: text and its size. The caller frees text, which is NULL after an error. Errors are reported
+ * as in confile_read(). */
 RC_MUST_CHECK enum rc confile_load(const char *path, char **text, size_t *size, char *error,
 				   size_t error_size);
 

@@ -9,7 +9,7 @@
 #include "config/config.h"
 
 /* in: class, NULL for /sys/class/watchdog; device, in /dev.
- * returns: false also if the kernel does not report it. */
+ * returns: whether nowayout is set; false if the kernel does not report it. */
 bool nowayout_is(const char *class, const char *device);
 /* out: warnings, with one more line if the configured watchdog cannot be disarmed. */
 void nowayout_warn(const char *class, const struct config *c, struct config_problems *warnings);

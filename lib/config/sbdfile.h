@@ -11,7 +11,7 @@ typedef bool sbdfile_ask(const char *device, uint32_t *seconds);
 
 /* in: path, NULL for /etc/default/sbd or /etc/sysconfig/sbd, which need not exist; ask, NULL if the
  * caller must not wait for a disk: then an sbd with disks is not checked.
- * out: warnings, with one more line if the watchdog fires before sync_timeout, or if its time is
+ * out: warnings, with one more line if the watchdog fires before sync_timeout, or if its timeout is
  * not known.
  * returns: RC_OK | RC_NOTFOUND, RC_IO: the given path cannot be opened or read. */
 RC_MUST_CHECK enum rc sbdfile_warn(const char *path, sbdfile_ask *ask, const struct policy *y,

@@ -27,9 +27,9 @@ void convert_note(struct convert *c, const char *format, ...) __attribute__((for
 /* Add a check from a line for /bin/sh, as qdiskd ran it. returns: the check, with default score and
  * times; NULL: it is left out, and a note explains why. */
 struct check_config *convert_shell_check(struct convert *c, const char *program);
-/* The same from a command of corosync-qdevice, which splits it into words and runs no shell. */
+/* Add a check from a command that corosync-qdevice split into words and ran without a shell. */
 struct check_config *convert_exec_check(struct convert *c, const char *name, const char *command);
-/* returns: how long a run may take according to the options of its program; 0: not known. */
+/* returns: how long a ping check may take according to its options, or 0 for other checks. */
 uint32_t convert_run_ms(const struct check_config *k);
 
 /* A cluster.conf with <quorumd>.  in: text, size bytes.  out: c; error, one line.

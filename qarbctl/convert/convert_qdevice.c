@@ -87,8 +87,8 @@ static uint32_t ms_or(const struct config_items *items, const char *key, uint32_
 										 : fallback;
 }
 
-/* The times in force: those of the heuristics default to multiples of the device's.
- * in: sync, the checks ran only when the membership changed. */
+/* Copy the times of the heuristics. Their defaults are derived from the device's timeouts.
+ * in: sync, whether the checks ran only when the membership changed. */
 static void take_check_times(const struct config_items *items, bool sync, struct check_config *k)
 {
 	uint32_t device_ms = ms_or(items, DEVICE "timeout", config_keys[KEY_timeout_ms].fallback);
@@ -131,7 +131,7 @@ static void take_heuristics(const struct config_items *items, struct convert *c)
 		if (k != NULL)
 			take_check_times(items, sync, k);
 	}
-	/* All checks had to pass. */
+	/* corosync-qdevice requires all checks to pass. */
 	h->min_score = h->count > 1 ? h->count : 0;
 	if (h->count != 0)
 		convert_note(
@@ -170,7 +170,7 @@ static void take_rest(const struct config_items *items, struct convert *c)
 	}
 }
 
-/* in: key, a time; ms, the value that replaces it. */
+/* Add a note if the new value, ms, differs from the old value of the key. */
 static void take_time(const struct config_items *items, const char *key, uint32_t ms,
 		      struct convert *c)
 {

@@ -200,7 +200,7 @@ static void take_heuristics(xmlNode *q, struct convert *c)
 	h->min_score = 0;
 }
 
-/* Options that need no key in qarb, or another one. */
+/* Notes for the options of qdiskd that have no direct equivalent in qarb. */
 static const struct {
 	const char *name;
 	const char *unless; /* no note for this value */
@@ -228,7 +228,7 @@ static const struct {
 	{ "cman_label", NULL, "not needed: votequorum calls the device Qdevice." },
 };
 
-/* qdiskd rebooted a node that lost its score. With qarb the fit nodes have it fenced. */
+/* qdiskd rebooted a node that lost its score. With qarb, the fit nodes evict that node. */
 static void take_reboots(xmlNode *q, struct convert *c)
 {
 	bool kills = xml_number(q, "allow_kill", 1, 1) != 0;

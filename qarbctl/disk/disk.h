@@ -59,8 +59,8 @@ int disk_load(const char *device, struct disk_image *disk, struct disk_header *h
 
 /* Values from corosync.conf for the options that the command line leaves out. */
 struct disk_defaults {
-	char cluster_name[NAME_SIZE]; /* empty: not there */
-	struct members nodes;	      /* count 0: not there */
+	char cluster_name[NAME_SIZE]; /* empty if the file has none */
+	struct members nodes;	      /* empty if the file has no node list */
 	struct timings timings;
 	/* No warning about the timings is needed. Either the file sets timeout and sync_timeout, or
 	 * it has no quorum device yet. In the second case the cluster is running, and all nodes
@@ -68,7 +68,7 @@ struct disk_defaults {
 	bool timings_given;
 };
 
-/* in: path of corosync.conf; required, whether a missing file is an error or gives the defaults.
+/* in: path of corosync.conf; required, whether a missing file is an error.
  * out: d; error, one line.
  * returns: RC_OK | as confile_read() | RC_BADVALUE. */
 RC_MUST_CHECK enum rc disk_defaults_read(const char *path, bool required, struct disk_defaults *d,
@@ -78,8 +78,8 @@ struct disk_ring {
 	bool silent;		      /* corosync's socket exists, but does not answer */
 	bool runs;		      /* corosync runs here; if not, nothing below is known */
 	char cluster_name[NAME_SIZE]; /* empty if corosync has none */
-	bool joined;		      /* the node is a member */
-	uint32_t outage_ms;	      /* length of the extended lease */
+	bool joined;		      /* the node in question is a member */
+	uint32_t outage_ms;	      /* how long a lone node keeps the vote without a disk */
 };
 
 /* Ask the corosync of this node whether another node is a member.

@@ -44,8 +44,8 @@ static enum rc ask_node(cmap_handle_t handle, uint32_t node_id, bool *joined)
 	return RC_OK;
 }
 
-/* Read outage_ms with the limits of the daemon. If in doubt, assume the maximum: after an invalid
- * value or a failed reload, the daemon still uses an old value that is unknown here. */
+/* Read outage_ms, and validate it as the daemon does. If in doubt, assume the maximum: after an
+ * invalid value or a failed reload, the daemon still uses an old value that is unknown here. */
 static uint32_t ask_outage(cmap_handle_t handle)
 {
 	char *text = NULL;

@@ -34,7 +34,7 @@ struct init {
 	bool witness;
 	bool block; /* a block device, which can be found by its label */
 	struct disk_header header;
-	int hold_fd;  /* -1: not held yet */
+	int hold_fd;  /* claims the device; -1 until it is claimed */
 	uint8_t *now; /* HEADWIRE_DISK_SIZE bytes: the current content */
 	uint8_t *then;
 };
@@ -142,7 +142,7 @@ static int check_stack(const struct init *i, uint64_t dev)
 	return COMMAND_DONE;
 }
 
-/* Checks that no option overrides. */
+/* These checks cannot be overridden by an option. */
 static int check_device(struct init *i, int fd)
 {
 	struct blkdev_facts facts;
@@ -215,7 +215,7 @@ static int check_unknown(const struct init *i)
 	return COMMAND_DONE;
 }
 
-/* Checks that --force overrides. */
+/* These checks can be overridden with --force. */
 static int check_content(const struct init *i)
 {
 	struct disk_header h;
@@ -310,8 +310,8 @@ static int check_silent(struct init *i, int fd)
 	return COMMAND_DONE;
 }
 
-/* Build the initial disk: nothing is granted, and every node is pending, that is, assumed to be
- * possibly still voting (doc/protocol.md#the-register).
+/* Build the initial disk: nothing is granted, and every node is pending, which means that it may
+ * still have an old vote (doc/protocol.md#the-register).
  * out: disk, HEADWIRE_DISK_SIZE bytes. */
 static void make_image(const struct disk_header *h, uint8_t *disk)
 {

@@ -76,8 +76,8 @@ uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille
 	return s->worst_us;
 }
 
-/* A node has the vote for dead_ms / 2 from the start of a heartbeat. The next heartbeat begins
- * after dead_ms / 8 and must be complete by then. So a heartbeat may take 3/8 of dead_ms. */
+/* The lease lasts dead_ms / 2 from the start of a heartbeat. The next heartbeat begins after
+ * dead_ms / 8 and must finish within that lease. So a heartbeat may take 3/8 of dead_ms. */
 uint64_t disk_latency_least_dead_ms(uint64_t beat_us)
 {
 	return max_u64((beat_us * 8 + 2999) / 3000, DEAD_MS_MIN);
@@ -139,9 +139,9 @@ static int parse_options(struct probe *p, int argc, char **argv)
 	return exit_code == COMMAND_DONE ? COMMAND_GO_ON : exit_code;
 }
 
-/* Refuse a scratch block among the slots of a quorum disk, also if its header is corrupt. A
- * daemon may still write there, and this command would write back an older block. in: size, of
- * the device. */
+/* Refuse a scratch block among the slots of a quorum disk, even if its header is corrupt. A daemon
+ * may still write there, and this command would write back an older block.
+ * in: size, the size of the device. */
 static int check_slots(const struct probe *p, int fd, uint64_t size)
 {
 	static struct disk_image image;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Latencies of `qarbctl disk probe`, and what they mean for dead_ms.  Pure. */
+/* Latencies of `qarbctl disk probe`, and what they mean for dead_ms. No I/O is done here. */
 #ifndef QARBCTL_DISK_DISK_LATENCY_H
 #define QARBCTL_DISK_DISK_LATENCY_H
 

@@ -259,7 +259,7 @@ static int watch_slot(struct repair *r, uint32_t slot_index)
 	uint64_t end_ms;
 	size_t offset = (size_t)headwire_slot_offset(&r->h, slot_index, 0);
 
-	/* The owner may be the last node and hold the extended lease (outage_ms). */
+	/* If the owner was the last node, it may keep the vote for outage_ms. */
 	times.hold_ms = max_u32(times.hold_ms, r->outage_ms);
 	takeover_ms = timing_takeover_ms(&times);
 	end_ms = clock_now_ms() + takeover_ms;
@@ -340,8 +340,8 @@ static int clear_slot(struct repair *r)
 	if (slot_index == SLOT_NONE)
 		return command_refuse(COMMAND_FAILED, "%s: node %u has no slot on this disk",
 				      r->device, r->node_id);
-	/* The new block would start a separate register on this one disk, which no node would
-	 * use. */
+	/* The new block would give this disk a value that the other arbiters do not have, and no
+	 * node would use it. */
 	if (r->found.one_of_several)
 		return command_refuse(
 			COMMAND_UNSAFE,

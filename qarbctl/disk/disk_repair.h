@@ -12,7 +12,7 @@ struct disk_repair_found {
 	struct slot_map map;  /* from the newest value, or else from the header */
 	uint64_t counter;     /* the highest counter of any ballot */
 	uint64_t sequence;    /* the highest sequence of any slot */
-	struct timings times; /* the longest of each kind, the header's included */
+	struct timings times; /* the maximum of each time in the slots and the header */
 	bool one_of_several;  /* a node has used the disk together with other arbiters */
 };
 

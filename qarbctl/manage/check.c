@@ -17,7 +17,7 @@
 
 enum { CHECK_COPY_SIZE = 64 };
 
-/* Whether this machine is in the node list. Only an installed corosync can find that out. */
+/* Whether this machine is in the node list. This is known only if corosync -t was run. */
 enum check_place { CHECK_UNKNOWN, CHECK_HERE, CHECK_ELSEWHERE };
 
 static const char check_help[] =

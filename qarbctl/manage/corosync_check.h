@@ -10,7 +10,7 @@
 enum { COROSYNC_CHECK_WHY_SIZE = 400 };
 
 /* in: path, or NULL for corosync's default file.
- * out: why, one line, with RC_REFUSED and RC_TIMEOUT.
+ * out: why, a one-line reason if the result is RC_REFUSED or RC_TIMEOUT.
  * returns: RC_OK: corosync accepts the file | RC_REFUSED: it does not | RC_TIMEOUT: no answer |
  * RC_NOTFOUND: corosync is not installed, or the caller is not root. */
 RC_MUST_CHECK enum rc corosync_check(const char *path, char why[COROSYNC_CHECK_WHY_SIZE]);

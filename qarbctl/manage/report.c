@@ -47,7 +47,7 @@ struct report {
 	time_t now;
 	const char *config;
 	bool given;    /* the user has named the configuration file */
-	FILE *learned; /* writes to secrets */
+	FILE *learned; /* a stream that appends to `secrets` */
 	char *secrets; /* each ends with a NUL */
 	size_t secrets_size;
 	size_t size; /* of the archive member in `data` */
@@ -183,8 +183,8 @@ static void report_learn_value(struct report *r, const char *key, const char *va
 	char quoted[CONFIG_LINE_SIZE];
 	size_t length = (size_t)snprintf(quoted, sizeof(quoted), "%s = %s", key, value);
 
-	/* Recognise a short secret together with the text that an error message quotes before
-	 * it. */
+	/* A short secret is too common to search for. So include the text that precedes it in an
+	 * error message. */
 	if (strlen(hidden) < SECRET_SHORTEST && length >= SECRET_SHORTEST &&
 	    length < sizeof(quoted))
 		report_learn(r, quoted + length - SECRET_SHORTEST, SECRET_SHORTEST);
@@ -211,7 +211,7 @@ static void report_config_line(struct report *r, FILE *out, const char *line)
 	size_t length = strcspn(start, " \t:{}");
 	const char *mark = start + length + strspn(start + length, " \t");
 	const char *value = *mark != 0 ? mark + 1 + strspn(mark + 1, " \t") : mark;
-	const char *end = mark + 1; /* of the part that is shown */
+	const char *end = mark + 1; /* end of the part that is shown */
 	char key[CONFIG_KEY_SIZE];
 
 	if (*start == '#') {

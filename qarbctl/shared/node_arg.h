@@ -23,7 +23,7 @@ void node_arg_see(struct node_arg *w, uint32_t node_id, const char *name);
 enum node_arg_found { NODE_ARG_ONE, NODE_ARG_NONE, NODE_ARG_TWO };
 /* Call this after all nodes. A name may be a number, so an argument can match two nodes; that is an
  * error.
- * out: node_id, with NODE_ARG_ONE; why, with NODE_ARG_TWO. */
+ * out: node_id if the result is NODE_ARG_ONE; why if it is NODE_ARG_TWO. */
 enum node_arg_found node_arg_end(const struct node_arg *w, uint32_t *node_id, char *why,
 				 size_t size);
 

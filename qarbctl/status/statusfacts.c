@@ -326,7 +326,7 @@ static void check_configurations(const struct scope *w)
 	}
 }
 
-/* The facts of a decision are reported once, with the first working arbiter that shows it. */
+/* Messages about a decision are reported once, for the first working arbiter that has it. */
 static bool is_first_with_its_decision(const struct ipc_status *s, uint32_t index)
 {
 	for (uint32_t i = 0; i < index; i++)

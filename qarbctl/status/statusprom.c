@@ -32,8 +32,8 @@ static void print_label_value(const char *value)
 	(void)putchar('"');
 }
 
-/* Print a sample of one arbiter, or of one node on it if node_id is not 0. Without a status the
- * sample has no labels. */
+/* Print a sample of one arbiter, or of one node on it if node_id is not 0. If s is NULL, the sample
+ * has no labels. */
 static void print_sample(const char *name, struct field_value value, const struct ipc_status *s,
 			 uint32_t arbiter, uint32_t node_id)
 {

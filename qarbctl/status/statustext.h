@@ -11,7 +11,7 @@ const char *status_reason(enum vote_reason reason);
 bool status_usable(const struct ipc_status *s, uint32_t index);
 const char *status_phase(const struct ipc_status *s, uint32_t index);
 const char *status_rank(enum rank_step step);
-/* returns: the time from the status until until_ms; 0 if that time has passed. */
+/* returns: how much time was left before until_ms when the status was taken, or 0. */
 uint64_t status_left(const struct ipc_status *s, uint64_t until_ms);
 bool status_has_vote(const struct ipc_status *s);
 const char *status_node_name(const struct ipc_status *s, uint32_t node_id);

@@ -12,7 +12,8 @@
 
 enum { TIMELINE_TEXT_SIZE = 240 };
 
-/* What happened, for the code that finds the failover and leaves out repetitions. */
+/* The type of an event, used to find the failover and to drop repetitions. The comments name the
+ * fields of struct timeline_entry that are set. */
 enum timeline_fact {
 	FACT_NONE = 0,
 	FACT_RING,     /* ring, members; timeline_settle() adds lost */
@@ -52,7 +53,7 @@ struct timeline {
 	uint32_t own_id; /* of this node; 0: not known */
 };
 
-/* The part that is shown. Times are as `at_ms`; 0: not known. */
+/* The part of the timeline that is shown. Times are in ms since 1970, or 0 if unknown. */
 struct timeline_window {
 	size_t first;
 	size_t end;	  /* one past the last entry */

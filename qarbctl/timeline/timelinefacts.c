@@ -9,7 +9,7 @@ enum {
 	/* Events after the loss of a node belong to the failover until there is a pause of this
 	 * length. Fencing takes time, and the node may come back. */
 	TIMELINE_PAUSE_MS = 120000,
-	/* How long before the new ring totem's log lines are shown. */
+	/* Totem's log lines are shown for this long before the new ring. */
 	TIMELINE_BEFORE_MS = 60000,
 	/* An older sign of life belongs to an earlier incident. */
 	TIMELINE_SILENT_MS = 600000,
@@ -17,7 +17,7 @@ enum {
 	TIMELINE_SAME_FENCING_MS = 2000,
 };
 
-/* A node's most recent entry of each fact; NULL: none yet. */
+/* A node's most recent entry of each type, or NULL if there is none yet. */
 struct timeline_last {
 	uint32_t node_id;
 	const struct timeline_entry *entry[FACT_COUNT];
@@ -161,7 +161,7 @@ static bool timeline_voted(const struct timeline *t, const struct ring_id *ring,
 	return false;
 }
 
-/* returns: the index of the last ring that lost a node; t->count: none. */
+/* returns: the index of the last ring that lost a node, or t->count if there is none. */
 static size_t timeline_find_loss(const struct timeline *t)
 {
 	size_t found = t->count;

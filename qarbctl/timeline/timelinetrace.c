@@ -14,10 +14,10 @@ struct trace_source {
 	struct traceline reader;
 	struct trace_item item;
 	uint64_t line_number;
-	bool damaged; /* skip lines up to the next beginning of a trace */
+	bool damaged; /* skip lines until the next begin or snapshot line */
 	bool dated;   /* the time of day is known */
 	uint64_t day_ms;
-	uint64_t now_ms; /* of the last event; its actions have the same time */
+	uint64_t now_ms; /* time of the last event and of its actions */
 	uint32_t node_id;
 	uint32_t slot_node[ARBITERS_MAX][NODES_MAX];
 };

@@ -22,7 +22,7 @@ static bool decided_ahead(const struct policy *p, uint32_t beat_ms)
 {
 	struct times_advance a = times_advance(p, timing_own_takeover_ms(p), beat_ms);
 
-	/* Keep 5 % in reserve, like the times that suit totem's default consensus. */
+	/* Keep 5 % in reserve, as the suggestion for totem's default consensus does. */
 	return a.decided_ms <= a.ring_ms - a.ring_ms / 20;
 }
 
@@ -61,8 +61,8 @@ uint64_t times_decision_limit_ms(const struct policy *p)
 	return p->sync_timeout_ms - p->margin_ms;
 }
 
-/* returns: how much longer the token must be, or the consensus if it is configured, for a shorter
- * failover; 0: a longer one does not help. */
+/* returns: by how much to raise the token to shorten a failover, or 0 if that does not help. If a
+ * consensus is configured, the result applies to the consensus instead. */
 static uint64_t times_raise_ms(const struct policy *p, uint64_t takeover_ms, uint64_t late_ms,
 			       const struct times_advance *a)
 {
@@ -78,7 +78,7 @@ static uint64_t times_raise_ms(const struct policy *p, uint64_t takeover_ms, uin
 	return (in_time + 9) / 10 * 10;
 }
 
-/* From the loss of power to the vote, if the survivors agree too late for the next ring. */
+/* The time from a power loss to the vote, if the survivors agree too late for the next ring. */
 static uint64_t late_failover_ms(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms)
 {
 	return max_u64(takeover_ms, timing_detection_ms(p)) + times_round_trips_ms(p, beat_ms);

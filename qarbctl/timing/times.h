@@ -29,33 +29,30 @@ struct times_suggestion {
 void times_suggest(uint32_t token_ms, uint32_t consensus_ms, uint32_t slowest_beat_ms,
 		   struct times_suggestion *s);
 
-/* The longest decision if no node is dead: nodes may report different rings for settle_ms, and a
- * heartbeat has just been missed. */
+/* The longest time for a decision if no node is dead. Nodes may report different rings for
+ * settle_ms, and the next heartbeat may be a whole interval away. */
 uint64_t times_worst_decision_ms(const struct policy *p);
 /* How long corosync waits for a decision. */
 uint64_t times_decision_limit_ms(const struct policy *p);
 
-/* The survivors of a dead node agree on the disk that they may go on, before corosync has formed
- * the ring without that node. Then corosync does not wait for the vote. Both times count from the
- * loss of power. */
+/* When a node dies, the survivors try to agree on a grant before corosync forms the next ring. If
+ * they succeed, corosync does not wait for the vote. The times count from the power loss. */
 struct times_advance {
-	uint64_t decided_ms; /* at the latest: the takeover time begins with the read that shows the
-				last heartbeat */
-	uint64_t ring_ms;    /* at the earliest */
+	uint64_t decided_ms; /* the latest time at which the survivors agree */
+	uint64_t ring_ms;    /* the earliest time at which the next ring forms */
 	bool in_time;
-	uint64_t missing_ms; /* 0 if it is in time */
-	uint64_t raise_ms;   /* raise the token by this for a shorter failover; 0: do not */
-	bool by_token;	     /* raise totem.token, else totem.consensus */
+	uint64_t missing_ms; /* how late the decision is, or 0 */
+	uint64_t raise_ms;   /* advised increase for a shorter failover, or 0 */
+	bool by_token;	     /* raise_ms is for totem.token; if false, for totem.consensus */
 };
 
 /* in: takeover_ms, takeover time of the dead node; beat_ms, slowest heartbeat, 0: not known. */
 struct times_advance times_advance(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms);
 
-/* From the loss of power of a node until the survivors have the vote.  in: as for times_advance().
- */
+/* The time from a node's power loss until the survivors have the vote. */
 uint64_t times_failover_ms(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms);
-/* The decision itself: three rounds of the leader and a heartbeat of the others. in: beat_ms,
- * slowest heartbeat; 0: not known, interval_ms is taken. */
+/* How long the decision takes: three rounds of the leader and one heartbeat of the others.
+ * in: beat_ms, the slowest heartbeat. If it is 0 (unknown), the result is interval_ms. */
 uint64_t times_round_trips_ms(const struct policy *p, uint32_t beat_ms);
 
 #endif

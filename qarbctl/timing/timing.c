@@ -30,7 +30,7 @@ void timing_view_complete(struct timing_view *v)
 
 			if (p->node_id == 0 || !p->live)
 				continue;
-			/* No failover waits for the extended lease of a lone node. */
+			/* A lone node's longer lease (outage_ms) never delays a failover. */
 			if (p->node_id == v->live->arb.node_id &&
 			    v->live->arb.disk[i].hold_ms > v->policy.hold_ms)
 				continue;

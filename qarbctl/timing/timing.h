@@ -10,8 +10,8 @@ struct timing_view {
 	struct policy policy;
 	const char *source;	       /* where the policy comes from */
 	const struct ipc_status *live; /* of the running daemon; NULL for a file */
-	uint32_t beat_ms_max;	       /* slowest recent beat of a live slot; 0: not known */
-	uint64_t takeover_ms_max;      /* the longest of the policy and all live slots */
+	uint32_t beat_ms_max;	       /* slowest recent heartbeat of a live node, or 0 */
+	uint64_t takeover_ms_max;      /* maximum over the policy and all live nodes */
 	bool suggest;		       /* --suggest was given */
 	struct times_suggestion suggestion;
 };

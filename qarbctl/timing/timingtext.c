@@ -85,8 +85,8 @@ static void print_live_takeover(const struct timing_view *v)
 	}
 }
 
-/* What to change if the survivors agree too late. in: p and takeover_ms, to be checked. out: text;
- * empty if there is nothing to change. */
+/* Advise what to change if the survivors agree too late with p and takeover_ms.
+ * out: text, empty if there is nothing to change. */
 static void timing_advice(const struct timing_view *v, const struct policy *p, uint64_t takeover_ms,
 			  char *text, size_t size)
 {
