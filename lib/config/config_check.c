@@ -28,9 +28,8 @@ void config_check_times(const struct policy *y, struct config_problems *problems
 	case TIMING_HOLD_RANGE:
 		if (y->hold_ms <= y->dead_ms && y->hold_ms > y->sync_timeout_ms)
 			config_problem(problems,
-				       DEVICE
-				       "sync_timeout = %u: must be at least %u (hold_ms): corosync "
-				       "must wait for the vote until an old one has ended",
+				       DEVICE "sync_timeout = %u: must be at least %u (hold_ms): "
+					      "corosync must wait until an old vote has expired",
 				       y->sync_timeout_ms, y->hold_ms);
 		else
 			config_problem(problems,
@@ -97,7 +96,7 @@ static void config_check_device_votes(struct config_parser *p, uint32_t total, u
 	if ((lms && total == 1) || (given ? p->c->device_votes == needed : derived))
 		return;
 	if (lms)
-		why = given ? "with lms the last node alone must reach the majority"
+		why = given ? "with lms, the last node and the device must form a majority"
 			    : "corosync derives the value only if each node has one vote, and "
 			      "otherwise does not start";
 	p->problems->votes++;

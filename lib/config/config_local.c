@@ -41,7 +41,7 @@ static const char *local_disk_fault(const char *device)
 	/* The path may be copied from a manual, or have a comment after it. */
 	if (strpbrk(device, " \t#") == NULL)
 		return "there is no such device on this node";
-	return "there is no such device on this node: corosync.conf has no comments after a value";
+	return "there is no such device on this node; corosync allows no comments after a value";
 }
 
 static void local_warn_of_disks(const struct config *c, struct config_problems *warnings)
@@ -60,8 +60,8 @@ static void local_warn_of_disks(const struct config *c, struct config_problems *
 		if (j == i)
 			continue;
 		config_problem(warnings,
-			       QARB "arbiter.%s.device = %s: the same disk as that of arbiter %s, "
-				    "%s: the second one is not used",
+			       QARB "arbiter.%s.device = %s: this is the same disk as that of "
+				    "arbiter %s (%s), so it is not used",
 			       c->arbiter[i].name, c->arbiter[i].device, c->arbiter[j].name,
 			       c->arbiter[j].device);
 	}
@@ -101,14 +101,14 @@ void config_warn_local(const struct config *c, struct config_problems *warnings)
 		if (program != NULL)
 			config_problem(warnings,
 				       QARB "heuristics.%s.program = %s: cannot be run on this "
-					    "node: the check fails here",
+					    "node, so the check fails here",
 				       k->name, program);
 	}
 	program = local_missing_program(c->on_arbiter, buffer);
 	if (program != NULL)
 		config_problem(warnings,
-			       QARB "on_arbiter = %s: cannot be run on this node: nothing happens "
-				    "here when an arbiter is lost",
+			       QARB "on_arbiter = %s: cannot be run on this node, so nothing "
+				    "happens here when an arbiter is lost",
 			       program);
 }
 
@@ -124,7 +124,7 @@ void config_warn_labels(const struct config *c, struct config_problems *warnings
 		if (a->device[0] == 0 && blkdev_find_label("", a->label, &unknown, path, other,
 							   sizeof(path)) == RC_NOTFOUND)
 			config_problem(warnings,
-				       QARB "arbiter.%s: no disk of this node has the label %s: "
+				       QARB "arbiter.%s: no disk of this node has the label %s; "
 					    "'qarbctl disk init --label %s DEVICE' creates one",
 				       a->name, a->label, a->label);
 	}

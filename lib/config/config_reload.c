@@ -11,8 +11,8 @@ enum { CONFIG_COROSYNC_MS_MAX = 1 << 30 };
 static void config_needs_restart(struct config_problems *problems, const char *key, const char *why)
 {
 	config_problem(problems,
-		       "%s = (changed): not possible while qarbd runs: %s: stop qarbd on all nodes "
-		       "and start it again",
+		       "%s = (changed): cannot change while qarbd runs (%s); stop qarbd on all "
+		       "nodes and start it again",
 		       key, why);
 }
 

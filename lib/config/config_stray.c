@@ -102,14 +102,12 @@ void config_check_keys(struct config_parser *p)
 					       i->key, i->value);
 		} else if (!stray_begins(i->key, section[s]) ||
 			   strchr(i->key + strlen(section[s]), '.') != NULL) {
-			config_problem(
-				p->problems,
-				"%s = %s: unknown key: must be one of the keys in qarb.conf(5)%s",
-				i->key, i->value, hint);
+			config_problem(p->problems, "%s = %s: unknown key, see qarb.conf(5)%s",
+				       i->key, i->value, hint);
 		} else if (!reported[s]) {
 			reported[s] = true;
 			config_problem(p->problems,
-				       "%s = %s: a name is missing: the key must be in a named "
+				       "%s = %s: a name is missing; the key must be in a named "
 				       "section, as in %s",
 				       i->key, i->value, sample[s]);
 		}
@@ -132,11 +130,11 @@ static void stray_warn_of_key(const struct config_item *item, struct config_prob
 
 	(void)snprintf(moved, sizeof(moved), QARB "%s", item->key + strlen(DEVICE));
 	if (stray_find(moved, hint) != NULL)
-		config_problem(w, "%s = %s: has no effect there: it belongs in the section qarb",
+		config_problem(w, "%s = %s: has no effect there; move it into the section qarb",
 			       item->key, item->value);
 	else if (stray_find(item->key, hint) == NULL)
-		config_problem(w, "%s = %s: has no effect: there is no such key%s", item->key,
-			       item->value, hint);
+		config_problem(w, "%s = %s: has no effect, because there is no such key%s",
+			       item->key, item->value, hint);
 }
 
 /* Warn of a section only at its first key. The section is the first `length` bytes of key. */
@@ -148,7 +146,8 @@ static void stray_warn_of_section(const struct config_items *items, const char *
 	while (strncmp(first->key, key, length + 1) != 0)
 		first++;
 	if (first->key == key)
-		config_problem(w, "%.*s = (section): has no effect: %s", (int)length, key, why);
+		config_problem(w, "%.*s = (section): has no effect, because %s", (int)length, key,
+			       why);
 }
 
 void config_warn_strays(const struct config_items *items, struct config_problems *warnings)

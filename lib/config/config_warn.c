@@ -35,13 +35,12 @@ static void warn_of_votes(struct config_parser *p, const struct config *c)
 				"decides anything",
 				total);
 	if (config_text(p, KEY_expected_votes) != NULL)
-		config_complain(p, KEY_expected_votes,
-				"leave it out: it follows from the node list and the device");
+		config_complain(p, KEY_expected_votes, "leave it out, because corosync derives it");
 	if (wait != NULL && strcmp(wait, "0") != 0)
 		config_complain(p, KEY_wait_for_all,
 				"after any loss of quorum, however short, a node has no quorum "
 				"until all others are up, and the cluster does not start while the "
-				"arbiter is down: use cold_start in the section qarb instead");
+				"arbiter is down; use cold_start in the section qarb instead");
 	if (c->nodes.count == 1)
 		config_problem(p->problems,
 			       "nodelist.node = (one): a single node needs no arbiter");
@@ -62,8 +61,8 @@ static void warn_of_names(struct config_parser *p, const struct config *c)
 
 		if (given != NULL && given[0] != 0 && !config_copy_name(name, sizeof(name), given))
 			config_complain(p, KEY_node_name,
-					"not used: a name has up to %d characters without blanks: "
-					"this node cannot be evicted",
+					"this node cannot be evicted; use a name of at most %d "
+					"characters without blanks",
 					NAME_SIZE - 1);
 		else if ((given == NULL || given[0] == 0) && id != NULL && length < sizeof(unnamed))
 			length += (size_t)snprintf(unnamed + length, sizeof(unnamed) - length,
@@ -71,7 +70,7 @@ static void warn_of_names(struct config_parser *p, const struct config *c)
 	}
 	if (count != 0 && c->policy.evict && c->nodes.count > 1)
 		config_problem(p->problems,
-			       "nodelist.node.name = (not given): node%s %s cannot be evicted: set "
+			       "nodelist.node.name = (not given): node%s %s cannot be evicted; set "
 			       "the name that Pacemaker uses for the node (crm_node -n)",
 			       count == 1 ? "" : "s", unnamed);
 }
@@ -87,7 +86,7 @@ static void warn_of_ambiguous_names(const struct config *c, struct config_proble
 			    strcmp(c->node_name[i], c->node_name[k]) == 0)
 				config_problem(w,
 					       "nodelist.node.name = %s: nodes %u and %u have this "
-					       "name: commands that use it are refused",
+					       "name, so commands that use it are refused",
 					       c->node_name[i], c->nodes.node_id[k],
 					       c->nodes.node_id[i]);
 		if (!number_read(c->node_name[i], UINT32_MAX, &number))
@@ -97,7 +96,7 @@ static void warn_of_ambiguous_names(const struct config *c, struct config_proble
 				config_problem(
 					w,
 					"nodelist.node.name = %s: the name of node %u is the id of "
-					"node %u: commands that use it are refused",
+					"node %u, so commands that use it are refused",
 					c->node_name[i], c->nodes.node_id[i], c->nodes.node_id[k]);
 	}
 }
@@ -134,7 +133,7 @@ static void warn_of_arbiter(const struct config_items *items, const struct arbit
 	    strncmp(a->device, "/dev/dm-", 8) == 0)
 		config_problem(w,
 			       QARB "arbiter.%s.device = %s: this name may refer to another disk "
-				    "after a reboot: use /dev/disk/by-id or a label",
+				    "after a reboot; use /dev/disk/by-id or a label",
 			       a->name, a->device);
 	if (witnessaddr_parse(a->device, &address) != NULL)
 		return;
@@ -142,9 +141,9 @@ static void warn_of_arbiter(const struct config_items *items, const struct arbit
 		i++;
 	if (i < address.host_count)
 		config_problem(w,
-			       QARB "arbiter.%s.host = %s: this is a node of the cluster: if it "
-				    "dies, the witness is lost too, and the other nodes may lose "
-				    "quorum: use a machine outside the cluster",
+			       QARB "arbiter.%s.host = %s: this is a node of the cluster, so the "
+				    "other nodes may lose both the witness and quorum if it dies; "
+				    "use a machine outside the cluster",
 			       a->name, address.host[i]);
 	if (!address.tls)
 		config_problem(w,
@@ -202,7 +201,7 @@ static bool warn_of_missing_times(const struct config_items *items, const struct
 	}
 	config_problem(w,
 		       DEVICE "%stimeout = (not given): corosync then uses %s, so a takeover from "
-			      "a dead node takes %llu.%llu s%s: set %s",
+			      "a dead node takes %llu.%llu s%s; set %s",
 		       timeout ? "sync_" : "", taken, takeover / 1000, takeover % 1000 / 100,
 		       warn_decided_ms(y) > timing_quorum_kept_ms(y)
 			       ? ", and a survivor can lose quorum"
@@ -225,12 +224,13 @@ static bool warn_of_late_vote(const struct policy *y, struct config_problems *w)
 	if (decided <= timing_quorum_kept_ms(&plain)) {
 		if (y->heartbeat_ms == 0 || decided <= timing_ring_ms(y))
 			return false;
-		config_problem(w,
-			       "totem.heartbeat_failures_allowed = (a timer of %u ms): the next "
-			       "membership can form %llu ms after a node dies, but the vote takes "
-			       "up to %llu ms: a survivor %s quorum for a while%s: remove the key",
-			       y->heartbeat_ms, (unsigned long long)timing_ring_ms(y), decided,
-			       harm, decided > kept ? "" : " if the machine is busy");
+		config_problem(
+			w,
+			"totem.heartbeat_failures_allowed = (a timer of %u ms): the next "
+			"membership can form %llu ms after a node dies, but the vote takes up to "
+			"%llu ms, so a survivor %s quorum for a while%s; remove the key",
+			y->heartbeat_ms, (unsigned long long)timing_ring_ms(y), decided, harm,
+			decided > kept ? "" : " if the machine is busy");
 		return true;
 	}
 	plain.consensus_ms = y->token_ms + y->token_ms / 5;
@@ -238,14 +238,14 @@ static bool warn_of_late_vote(const struct policy *y, struct config_problems *w)
 		config_problem(
 			w,
 			"totem.consensus = %u: corosync waits for the vote until %llu ms after a "
-			"node dies, but the vote takes up to %llu ms: a survivor %s quorum for a "
-			"while: leave the key out, or see qarbctl timing --suggest",
+			"node dies, but the vote takes up to %llu ms, so a survivor %s quorum for "
+			"a while; leave the key out, or see qarbctl timing --suggest",
 			y->consensus_ms, kept, decided, harm);
 	else
 		config_problem(w,
-			       "takeover time = %llu ms: longer than corosync allows: corosync "
-			       "waits for the vote only until %llu ms after a node dies: a "
-			       "survivor %s quorum for a while: see qarbctl timing --suggest",
+			       "takeover time = %llu ms: longer than corosync allows. It waits for "
+			       "the vote only until %llu ms after a node dies, so a survivor %s "
+			       "quorum for a while; see qarbctl timing --suggest",
 			       takeover, kept, harm);
 	return true;
 }
@@ -259,9 +259,9 @@ bool config_warn_quorum(const struct policy *y, struct config_problems *warnings
 	if (y->token_ms <= timing_own_takeover_ms(y) * 3 / 2 || y->dead_ms == DEAD_MS_MAX)
 		return false;
 	config_problem(warnings,
-		       "totem.token = %u: the times of qarb suit a shorter token: a node that "
+		       "totem.token = %u: the times of qarb suit a shorter token. A node that "
 		       "needs the vote loses quorum if it pauses for %u ms (timeout), although "
-		       "totem tolerates that: see qarbctl timing --suggest",
+		       "totem tolerates that; see qarbctl timing --suggest",
 		       y->token_ms, y->timeout_ms);
 	return true;
 }
@@ -277,8 +277,8 @@ static void warn_of_times(const struct config_items *items, const struct config 
 	if (!config_warn_quorum(&c->policy, w) && takeover > detection)
 		config_problem(
 			w,
-			"takeover time = %llu ms: longer than the %llu ms after which corosync "
-			"notices a dead node: each failover takes longer: see qarbctl timing",
+			"takeover time = %llu ms: longer than the %llu ms that corosync needs to "
+			"notice a dead node, so each failover takes longer; see qarbctl timing",
 			takeover, detection);
 }
 
@@ -308,7 +308,7 @@ static void warn_of_links(const struct config_items *items, const struct config 
 	config_problem(w,
 		       "totem.interface.knet_ping_timeout = (not given): with a token of %u ms a "
 		       "link that does not answer for %u ms counts as broken, which happens on a "
-		       "busy machine: with one link, set this key to %d and knet_ping_interval to "
+		       "busy machine. With one link, set this key to %d and knet_ping_interval to "
 		       "%d; with several links, raise totem.token to %d",
 		       c->policy.token_ms, half_ms, TIMEOUT_MS, INTERVAL_MS, TOKEN_MS);
 }
@@ -318,12 +318,12 @@ static void warn_of_self_fencing(struct config_parser *p, const struct config *c
 {
 	if (c->watchdog[0] != 0 && c->policy.arbiter_count < 3)
 		config_complain(p, KEY_watchdog,
-				"if the shared disk fails, every node is reset: three arbiters "
-				"tolerate the loss of one");
+				"if the shared disk fails, every node is reset; use three arbiters "
+				"to tolerate the loss of one");
 	if (c->policy.on_loss != SELF_NOTHING && c->policy.arbiter_count < 3)
 		config_complain(p, KEY_on_loss,
-				"if the shared disk fails, every node does it at once: three "
-				"arbiters tolerate the loss of one");
+				"if the shared disk fails, all nodes take this action at once; use "
+				"three arbiters to tolerate the loss of one");
 }
 
 void config_warn(const struct config_items *items, const struct config *c,
@@ -335,7 +335,7 @@ void config_warn(const struct config_items *items, const struct config *c,
 	warnings->count = 0;
 	/* corosync merges two sections of the same name. */
 	if (items->twice[0] != 0)
-		config_problem(warnings, "%s = %s: given twice: the last one counts; %s",
+		config_problem(warnings, "%s = %s: given twice, and only the last one counts; %s",
 			       items->twice, config_find(items, items->twice),
 			       strstr(items->twice, ".arbiter.") != NULL
 				       ? "two arbiters need two names"
@@ -351,14 +351,14 @@ void config_warn(const struct config_items *items, const struct config *c,
 	if (y->evict && y->evict_after_ms < timing_detection_ms(y))
 		config_complain(&p, KEY_evict_after_ms,
 				"a silent node is never evicted before totem would declare it "
-				"dead, after %llu ms: remove the key, or raise it",
+				"dead, after %llu ms; remove the key, or raise it",
 				(unsigned long long)timing_detection_ms(y));
 	if (c->scheduler == SCHEDULER_OTHER)
 		config_complain(&p, KEY_scheduler,
 				"on a busy machine heartbeats are late, which costs the vote");
 	if (y->tie_breaker == TIE_NODE && c->nodes.count > 2)
 		config_complain(&p, KEY_tie_breaker,
-				"names one of %u nodes: if that node is in neither of two equal "
+				"names one of %u nodes; if that node is in neither of two equal "
 				"partitions, the lowest node id decides",
 				c->nodes.count);
 	if (c->cluster_name[0] == 0)

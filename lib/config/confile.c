@@ -77,9 +77,8 @@ static enum rc open_section(struct confile *f, const char *name)
 	if (length == 0 && strcmp(name, "nodelist") == 0)
 		f->node_lists += f->node_count != 0;
 	if (node && f->node_lists != 0)
-		return confile_fault(f,
-				     "a node in a second section nodelist: corosync would replace "
-				     "the nodes of the first one: put all nodes into one section");
+		return confile_fault(f, "corosync would let this second nodelist section overwrite "
+					"the nodes of the first; put all nodes into one section");
 	if (name[0] == 0)
 		return confile_fault(f, "'{' without a section name");
 	if (f->depth == CONFILE_DEPTH_MAX)

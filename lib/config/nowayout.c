@@ -35,7 +35,7 @@ void nowayout_warn(const char *class, const struct config *c, struct config_prob
 	config_problem(
 		warnings,
 		QARB
-		"watchdog = %s: its driver does not disarm it (nowayout): it resets this node even "
-		"after a clean stop of qarbd, unless qarbd is started again within the timeout",
+		"watchdog = %s: cannot be disarmed (nowayout), so it resets this node even after a "
+		"clean stop of qarbd, unless qarbd is started again within the timeout",
 		c->watchdog);
 }

@@ -64,14 +64,14 @@ static void sbdfile_warn_of_disks(char *devices, sbdfile_ask *ask, const struct 
 	if (device == NULL)
 		config_problem(
 			warnings,
-			"SBD_DEVICE = %.100s: cannot be read here: 'sbd dump' shows its timeout "
-			"(watchdog), which must be above %u ms (quorum.device.sync_timeout)",
+			"SBD_DEVICE = %.100s: cannot be read here; check with 'sbd dump' that its "
+			"watchdog timeout is above %u ms (quorum.device.sync_timeout)",
 			first, y->sync_timeout_ms);
 	else if ((uint64_t)seconds * 1000 <= y->sync_timeout_ms)
 		config_problem(warnings,
-			       "SBD_DEVICE = %.100s: its timeout (watchdog) is %u s: must be above "
-			       "%u ms (quorum.device.sync_timeout): a node that waits for a "
-			       "decision would be reset",
+			       "SBD_DEVICE = %.100s: its watchdog timeout is %u s but must be "
+			       "above %u ms (quorum.device.sync_timeout), or a node that waits for "
+			       "a decision would be reset",
 			       device, seconds, y->sync_timeout_ms);
 }
 
@@ -101,7 +101,7 @@ static void sbdfile_check(const struct sbdfile *s, const char *path, sbdfile_ask
 	else if (seconds * 1000 <= y->sync_timeout_ms)
 		config_problem(warnings,
 			       "SBD_WATCHDOG_TIMEOUT = %s (%s): must be above %u ms "
-			       "(quorum.device.sync_timeout): a node that waits for a decision "
+			       "(quorum.device.sync_timeout), or a node that waits for a decision "
 			       "would be reset",
 			       s->timeout[0] != 0 ? s->timeout : "(not given: " SBDFILE_DEFAULT ")",
 			       path, y->sync_timeout_ms);

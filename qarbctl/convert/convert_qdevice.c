@@ -72,8 +72,8 @@ static void take_host(const struct config_items *items, struct convert *c)
 		"corosync-qnetd, and both can run there. `disk: LABEL` uses a shared disk instead.",
 		host);
 	if (strcasecmp(text_or(items, NET "tls", "on"), "off") == 0)
-		convert_note(c, "tls: off: the witness uses TLS. Without keys, write an arbiter of "
-				"type witness with `tls: off`.");
+		convert_note(c, "tls: off: the witness uses TLS. To run it without keys, define an "
+				"arbiter of type witness with `tls: off`.");
 	else
 		convert_note(c, "tls: the witness has keys of its own: those of corosync-qnetd are "
 				"not used.");
@@ -120,7 +120,7 @@ static void take_heuristics(const struct config_items *items, struct convert *c)
 			continue;
 		if (strcasecmp(mode, "off") == 0 || strcasecmp(mode, "no") == 0 ||
 		    strcmp(mode, "0") == 0) {
-			convert_note(c, "heuristics: their mode was off: they are left out.");
+			convert_note(c, "heuristics: left out, because their mode was off.");
 			return;
 		}
 		if (name[0] == 0 || strchr(name, '.') != NULL)
@@ -158,8 +158,8 @@ static void take_rest(const struct config_items *items, struct convert *c)
 		  "left out: the arbiter replaces it. It implied wait_for_all: " COLD_START },
 		{ "quorum.auto_tie_breaker", "left out: the arbiter replaces it" },
 		{ "quorum.last_man_standing", "left out: algorithm lms replaces it" },
-		{ "quorum.wait_for_all",
-		  "left out: with it a lone survivor waits for all nodes. Instead, " COLD_START },
+		{ "quorum.wait_for_all", "left out, because it makes a lone survivor wait for all "
+					 "nodes. Instead, " COLD_START },
 	};
 
 	for (size_t i = 0; i < ARRAY_SIZE(notes); i++) {
@@ -177,7 +177,7 @@ static void take_time(const struct config_items *items, const char *key, uint32_
 	const char *text = config_find(items, key);
 
 	if (text != NULL && strtoul(text, NULL, 10) != ms)
-		convert_note(c, "%s: %s: replaced: the times below suit totem's token.", key, text);
+		convert_note(c, "%s: %s: replaced by a time that suits totem's token.", key, text);
 }
 
 enum rc convert_qdevice(const char *text, size_t size, struct convert *c, char *error,

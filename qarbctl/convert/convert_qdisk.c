@@ -136,7 +136,7 @@ static void take_disk(xmlNode *root, xmlNode *q, struct convert *c)
 		if (top == NULL || !xml_attribute(top, "name", label, sizeof(label)) ||
 		    !headwire_label_allowed(label))
 			(void)snprintf(label, sizeof(label), "quorum");
-		convert_note(c, "quorumd names neither a device nor a label: %s is a proposal.",
+		convert_note(c, "quorumd names neither a device nor a label, so %s is used.",
 			     label);
 	}
 	convert_key(c, KEY_disk, label[0] != 0 ? label : device);
@@ -173,8 +173,8 @@ static void take_heuristic(xmlNode *n, uint32_t limit_s, struct convert *c)
 			k->name, run_ms);
 	} else if (run_ms == 0 && k->interval_ms / 1000 < limit_s) {
 		convert_note(c,
-			     "heuristic %s: qdiskd allowed a run at least %u s. Here it fails "
-			     "after %u s: if it can take longer, raise interval_ms and timeout_ms.",
+			     "heuristic %s: qdiskd let it run for at least %u s. Now it fails "
+			     "after %u s. If it can take longer, raise interval_ms and timeout_ms.",
 			     k->name, limit_s, k->interval_ms / 1000);
 	}
 	k->timeout_ms = k->interval_ms;
@@ -218,7 +218,7 @@ static const struct {
 	  "not needed: tie_breaker, and the weight of what runs on a node, decide between equal "
 	  "halves." },
 	{ "max_error_cycles", "0", "not needed: a disk that fails is tried again forever." },
-	{ "status_file", NULL, "`qarbctl status` shows it, with --output-as=json for programs." },
+	{ "status_file", NULL, "use `qarbctl status` instead. Programs can add --output-as=json." },
 	{ "log_level", NULL, "qarbd uses the usual levels of syslog." },
 	{ "log_facility", NULL, "qarbd logs to the facility daemon." },
 	{ "tko_up", NULL, "follows from dead_ms." },

@@ -34,11 +34,11 @@ void disk_replace(const char *device, const struct disk_header *h)
 	blkdev_scan("", match_uuid, &s);
 	if (s.path[0] != 0)
 		command_warn("%s: this node keeps using the old disk '%s', %s, which is still "
-			     "present: 'qarbctl disk accept %s' replaces it",
+			     "present; 'qarbctl disk accept %s' replaces it",
 			     device, h->label, s.path, device);
 	else if (blkdev_remember(NULL, h->label, h->cluster_name, h->facts.uuid) != RC_OK)
-		command_warn("%s: the state directory cannot be written (%s): this node waits for "
-			     "the old disk '%s'",
+		command_warn("%s: the state directory cannot be written (%s), so this node waits "
+			     "for the old disk '%s'",
 			     device, strerror(errno), h->label);
 }
 

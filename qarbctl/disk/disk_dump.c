@@ -37,8 +37,8 @@ static const char *ahead_text(enum ahead ahead)
 {
 	static const char *const words[] = {
 		[AHEAD_NONE] = "",
-		[AHEAD_ON] = ", also in their next ring",
-		[AHEAD_WITHDRAWN] = ", in their next ring no longer",
+		[AHEAD_ON] = ", also valid in their next ring",
+		[AHEAD_WITHDRAWN] = ", withdrawn for their next ring",
 	};
 
 	return COMMAND_WORD(words, ahead);

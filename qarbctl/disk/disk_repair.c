@@ -113,12 +113,12 @@ static int report_damage(const struct repair *r)
 			continue;
 		bad++;
 		if (r->h.version != HEADWIRE_VERSION)
-			(void)printf("header copy %u: %s: a disk of format %u: only a release that "
-				     "writes this format can repair its header\n",
+			(void)printf("header copy %u: %s: the disk has format %u, and only a "
+				     "release that writes this format can repair it\n",
 				     copy, rc_text(rc), r->h.version);
 		else
 			(void)printf(
-				"header copy %u: %s: --header restores it from the other copy\n",
+				"header copy %u: %s; --header restores it from the other copy\n",
 				copy, rc_text(rc));
 	}
 	for (uint32_t i = 0; i < map->count; i++) {
@@ -126,10 +126,11 @@ static int report_damage(const struct repair *r)
 		enum rc b = verify_copy(r, r->now, i, 1);
 
 		if (map->node_id[i] != 0 && !r->found.one_of_several && has_format_2(r, r->now, i))
-			(void)printf("slot %u of node %u: format 2: its qarbd returns to format 1 "
-				     "with poll_ahead: off. To downgrade to a release that reads "
-				     "only format 1 while the node is off, use --clear-slot %u\n",
-				     i, map->node_id[i], map->node_id[i]);
+			(void)printf(
+				"slot %u of node %u: format 2. Its qarbd returns to format 1 if "
+				"you set poll_ahead: off. To downgrade to a release that reads "
+				"only format 1 while the node is off, use --clear-slot %u\n",
+				i, map->node_id[i], map->node_id[i]);
 		if (map->node_id[i] == 0 || (a == RC_OK && b == RC_OK))
 			continue;
 		if (is_unwritten(r, r->now, i)) {
@@ -137,13 +138,13 @@ static int report_damage(const struct repair *r)
 				(void)printf(
 					"slot %u of node %u: its first block does not verify (%s), "
 					"and the slot was never written. If the log has "
-					"disk-shows-an-older-state: restart qarbd on all nodes\n",
+					"disk-shows-an-older-state, restart qarbd on all nodes\n",
 					i, map->node_id[i], rc_text(b));
 			continue;
 		}
 		if (a == RC_OK || b == RC_OK) {
-			(void)printf("slot %u of node %u: copy %u: %s: its owner repairs it with "
-				     "its next writes: nothing to do\n",
+			(void)printf("slot %u of node %u: copy %u: %s; nothing to do, because the "
+				     "node repairs it with its next writes\n",
 				     i, map->node_id[i], a == RC_OK ? 1U : 0U,
 				     rc_text(a == RC_OK ? b : a));
 			continue;
@@ -183,8 +184,8 @@ static int repair_header(struct repair *r)
 	/* Writing the header would remove fields that this program does not know. */
 	if (r->h.version != HEADWIRE_VERSION)
 		return command_refuse(COMMAND_FAILED,
-				      "%s: a disk of format %u: this program writes format %d: "
-				      "repair its header with a later release",
+				      "%s: the disk has format %u, but this program writes format "
+				      "%d; repair the header with a later release",
 				      r->device, r->h.version, HEADWIRE_VERSION);
 	headwire_encode(&r->h, bad, r->then);
 	rc = disk_write_verified(r->fd, r->then, r->now, HEADWIRE_SIZE,
@@ -243,7 +244,7 @@ static int check_ring(struct repair *r)
 			COMMAND_UNSAFE,
 			"%s: node %u is a member of the cluster: if qarbd was already running "
 			"there, it repairs the slot automatically. If its log has "
-			"own-slot-unreadable: stop qarbd and corosync on node %u, clear the slot "
+			"own-slot-unreadable, stop qarbd and corosync on node %u, clear the slot "
 			"from here, and start both there again",
 			r->device, r->node_id, r->node_id);
 	return COMMAND_DONE;
@@ -387,8 +388,8 @@ static int repair_open_disk(struct repair *r, bool writes)
 				      disk_content_why(r->now, rc));
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return command_refuse(COMMAND_FAILED,
-				      "%s: no copy of a header verifies (%s): nothing to repair "
-				      "from, see qarbctl disk init",
+				      "%s: no copy of a header verifies (%s), so it cannot be "
+				      "restored; see qarbctl disk init",
 				      r->device, rc_text(rc));
 	if (r->header)
 		return repair_header(r);

@@ -23,10 +23,10 @@ enum check_place { CHECK_UNKNOWN, CHECK_HERE, CHECK_ELSEWHERE };
 static const char check_help[] =
 	"Usage: qarbctl check [--config=FILE] [--sbd=FILE]\n"
 	"Check the configuration: one line for each error and each warning.\n"
-	"For root, an installed corosync is also asked whether it accepts the file.\n"
+	"If you are root, corosync is also asked whether it accepts the file.\n"
 	"\n"
 	"  -c, --config=FILE     the file to check (default /etc/corosync/corosync.conf)\n"
-	"  -s, --sbd=FILE        sbd's settings, whose watchdog must outlast a decision\n"
+	"  -s, --sbd=FILE        the sbd configuration, to check its watchdog timeout\n"
 	"                        (default /etc/default/sbd or /etc/sysconfig/sbd)\n";
 
 static struct config_items check_items;

@@ -17,7 +17,7 @@ static const char heuristics_help[] =
 	"\n"
 	"  -r, --run             run the checks of the configuration file now. The daemon is not\n"
 	"                        asked or changed. Exit status 1: the node would not be fit\n"
-	"  -c, --config=FILE     with --run (default /etc/corosync/corosync.conf)\n"
+	"  -c, --config=FILE     the file for --run (default /etc/corosync/corosync.conf)\n"
 	"  -o, --output-as=FORM  text (default), xml or json\n";
 
 enum { END_MS = 500 };

@@ -30,7 +30,7 @@ static int client_unconnected(enum ipc_connect_result why, bool reported)
 	switch (why) {
 	case IPC_CONNECT_FORBIDDEN:
 		return command_refuse(COMMAND_NOT_PERMITTED,
-				      "not permitted: only root and the group haclient may read");
+				      "not permitted: only root and group haclient may ask qarbd");
 	case IPC_CONNECT_UNTRUSTED:
 		return command_refuse(
 			COMMAND_FAILED,

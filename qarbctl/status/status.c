@@ -98,12 +98,12 @@ static void print_arbiters(const struct ipc_status *s)
 			     s->disk[i].device[0] != 0 ? s->disk[i].device : s->disk[i].label,
 			     status_phase(s, i));
 		if (d->casting && d->hold_until_ms > a->now_ms)
-			(void)printf(
-				", grants this node, %" PRIu64 " ms left%s",
-				status_left(s, d->hold_until_ms),
-				d->hold_ms > a->policy.hold_ms
-					? " even without an answer, because no other node can vote"
-					: "");
+			(void)printf(", grants this node, %" PRIu64 " ms left%s",
+				     status_left(s, d->hold_until_ms),
+				     d->hold_ms > a->policy.hold_ms
+					     ? " even if the arbiter fails, because no other node "
+					       "can vote"
+					     : "");
 		if (d->beat_age_ms != UINT64_MAX)
 			(void)printf(", last heartbeat %" PRIu64 " ms ago", d->beat_age_ms);
 		(void)printf("\n");

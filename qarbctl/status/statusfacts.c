@@ -240,7 +240,7 @@ static void check_wait(const struct scope *w)
 			break;
 		ADD(w, NO_CONTENDER, 0,
 		    w->s->arb.policy.algorithm == ALGORITHM_FFSPLIT
-			    ? "none has half of all votes in live, available nodes"
+			    ? "none has enough live, available nodes for half of all votes"
 			    : "none has a live node whose quorum device is registered");
 		break;
 	case WAIT_HELLO:

@@ -183,12 +183,12 @@ static void print_decision(const struct ipc_status *s, const struct disk_status 
 			     n->by_node_id);
 	else
 		(void)printf("  because: %s%s\n", status_rank(n->step),
-			     n->heir_kept ? "; another partition ranks higher now, but has not yet "
-					    "led for settle_ms"
+			     n->heir_kept ? "; another partition now ranks higher, but for less "
+					    "than settle_ms so far"
 					  : "");
 	if (!n->own)
-		(void)printf("  this is what this node has read; node %u has the actual inputs of "
-			     "the decision\n",
+		(void)printf("  these values are this node's view; node %u has those that the "
+			     "decision used\n",
 			     n->by_node_id);
 	print_policy(n);
 	(void)printf("  partitions: %u\n", n->count);

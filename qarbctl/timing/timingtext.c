@@ -30,14 +30,14 @@ static void print_time(const char *name, uint64_t ms, const char *why)
 static void print_values(const struct policy *p)
 {
 	(void)printf("totem\n");
-	print_time("token", p->token_ms, "after this silence corosync suspects a node");
-	print_time("consensus", p->consensus_ms, "then the others agree on a new membership");
+	print_time("token", p->token_ms, "corosync suspects a node that is silent for this long");
+	print_time("consensus", p->consensus_ms,
+		   "how long the others then wait to form a new membership");
 	print_time("detection", timing_detection_ms(p),
 		   "token + consensus: corosync has noticed that a node is dead");
 	if (p->heartbeat_ms != 0)
-		print_time(
-			"heartbeat", p->heartbeat_ms,
-			"heartbeat_failures_allowed: some nodes suspect a node after this silence");
+		print_time("heartbeat", p->heartbeat_ms,
+			   "heartbeat_failures_allowed: a node may be suspected after this time");
 	(void)printf("votequorum\n");
 	print_time("timeout", p->timeout_ms,
 		   "corosync forgets a vote that is not renewed within this time");
@@ -148,8 +148,8 @@ static void print_change(const struct timing_view *v, const struct policy *p, ui
 	timing_advice(v, p, takeover_ms, change, sizeof(change));
 	if (takeover_ms > detection_ms)
 		(void)printf("warning: the takeover time is %" PRIu64
-			     " ms longer than corosync needs to notice a dead node, and so is each "
-			     "failover: %s\n",
+			     " ms longer than corosync needs to notice a dead node, which delays "
+			     "each failover; %s\n",
 			     takeover_ms - detection_ms, change);
 	else if (change[0] != 0 && warnings.count == 0)
 		(void)printf("to shorten a failover by a second or two: %s\n", change);
@@ -171,7 +171,7 @@ static void print_meaning(const struct timing_view *v)
 	print_advance(v, p, v->takeover_ms_max);
 	if (times_advance(p, v->takeover_ms_max, v->beat_ms_max).in_time)
 		(void)snprintf(why, sizeof(why),
-			       "detection: the survivors have agreed before that");
+			       "equals detection, because the survivors agree earlier");
 	else
 		(void)snprintf(
 			why, sizeof(why),
@@ -180,7 +180,7 @@ static void print_meaning(const struct timing_view *v)
 				: "%s, then some disk accesses: at most interval_ms, %" PRIu64
 				  " ms",
 			v->takeover_ms_max <= detection_ms
-				? "detection, and the takeover time is over by then"
+				? "detection, which covers the takeover time"
 				: "the takeover time, which is longer than detection",
 			trips_ms);
 	print_time("failover", times_failover_ms(p, v->takeover_ms_max, v->beat_ms_max), why);
@@ -210,8 +210,8 @@ static void print_suggestion(const struct timing_view *v)
 		   "ends soon");
 	print_time("takeover (X)", takeover_ms,
 		   takeover_ms <= timing_detection_ms(p)
-			   ? "over before corosync has noticed a dead node"
-			   : "longer than corosync needs to notice a dead node, and so is each "
+			   ? "ends before corosync notices a dead node"
+			   : "longer than corosync needs to notice a dead node, which delays each "
 			     "failover");
 	print_advance(v, p, takeover_ms);
 	print_time("failover", times_failover_ms(p, takeover_ms, v->beat_ms_max),

@@ -44,7 +44,7 @@ static const struct planted {
 	{ QUORUM, "wait_for_all: 1", 0,
 	  "warning: quorum.wait_for_all = 1: ", "after any loss of quorum" },
 	{ QUORUM, "wait_for_all: 1", 0,
-	  "warning: quorum.wait_for_all = 1: ", "arbiter is down: use cold_start" },
+	  "warning: quorum.wait_for_all = 1: ", "arbiter is down; use cold_start" },
 	{ QUORUM, "wait_for_all: no", 1, "quorum.wait_for_all = no: ", "whole number" },
 	{ QUORUM, "two_node: no", 1, "quorum.two_node = no: ", "must be 0" },
 	/* Keys that no program reads. */
@@ -98,7 +98,7 @@ static const struct planted {
 	{ QARB, "watchdog: /dev/watchdog", 0,
 	  "warning: quorum.device.qarb.watchdog = /dev/watchdog: ", "every node is reset" },
 	{ QARB, "on_loss: reboot", 0,
-	  "warning: quorum.device.qarb.on_loss = reboot: ", "every node does it at once" },
+	  "warning: quorum.device.qarb.on_loss = reboot: ", "all nodes take this action at once" },
 	{ QARB, "on_loss: stop", 0, "warning: quorum.device.qarb.on_loss = stop: ", "at once" },
 	/* Names that no disk has. */
 	{ SAN1, "}\n san2 {\n  type: disk\n  label: s#n1", 1,
@@ -131,7 +131,7 @@ static const struct planted {
 	  "nodelist.node.1.nodeid = (not given): ", "corosync-quorumtool -l" },
 	{ NODES, " node {\n  name: b\n }\n", 1,
 	  "nodelist.node.0.nodeid = (not given): ", "own id" },
-	{ NODES, NODE(2, "") "}\nnodelist {\n" NODE(3, ""), 1, "qarbctl: ", "second section" },
+	{ NODES, NODE(2, "") "}\nnodelist {\n" NODE(3, ""), 1, "qarbctl: ", "second nodelist" },
 	{ NODES, NODE(1, "quorum_votes: x") NODE(2, ""), 1,
 	  "nodelist.node.0.quorum_votes = x: ", "votes of one node" },
 	{ NODES, NODE(1, "quorum_votes: 3") NODE(2, ""), 1,
@@ -249,7 +249,7 @@ static void a_witness_on_a_node_of_the_cluster_is_warned_of(void **state)
 				       NAMED(2, "name: n2.example.org\n  ring0_addr: 192.0.2.2"));
 		assert_int_equal(check(), 0);
 		if (lines_of(out) != (table[i].warned ? 2u : 1u) ||
-		    (strstr(out, ": this is a node of the cluster: ") != NULL) != table[i].warned)
+		    (strstr(out, ": this is a node of the cluster, ") != NULL) != table[i].warned)
 			fail_msg("'%s':\n%s", table[i].witness, out);
 	}
 }

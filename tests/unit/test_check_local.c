@@ -19,7 +19,7 @@ static void a_label_that_no_disk_has_is_named(void **state)
 	assert_int_equal(found.count, 1);
 	assert_non_null(strstr(found.line[0],
 			       "arbiter.disk: no disk of this node has the label "
-			       "on-no-disk: 'qarbctl disk init --label on-no-disk "));
+			       "on-no-disk; 'qarbctl disk init --label on-no-disk "));
 }
 
 static void an_unstable_device_name_is_warned_of(void **state)
@@ -102,7 +102,7 @@ static void the_time_in_the_header_of_sbds_disk_counts(void **state)
 	plant(DEVICE, "sync_timeout: 4000\n  timeout: 450\n }\n}\n"
 		      "totem {\n token: 6000\n}\nquorum {\n device {");
 	assert_int_equal(call(check_main, "check", "--sbd", path, "--config", conf, NULL), 0);
-	assert_non_null(strstr(out, "its timeout (watchdog) is 4 s: must be above 4000 ms"));
+	assert_non_null(strstr(out, "its watchdog timeout is 4 s but must be above 4000 ms"));
 	assert_int_equal(lines_of(out), 2);
 	(void)unlink(device);
 }

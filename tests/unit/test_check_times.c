@@ -12,16 +12,16 @@ static void times_that_are_not_given_are_named_with_what_to_write(void **state)
 		{ "",
 		  "timeout = (not given): corosync then uses 10000, and 30000 for sync_timeout, "
 		  "so a takeover from a dead node takes 41.3 s, and a survivor can lose "
-		  "quorum: set timeout: 375 and "
+		  "quorum; set timeout: 375 and "
 		  "sync_timeout: 750\n" },
 		{ "timeout: 375\n",
 		  "sync_timeout = (not given): corosync then uses 30000, so a "
-		  "takeover from a dead node takes 31.5 s, and a survivor can lose quorum: set "
+		  "takeover from a dead node takes 31.5 s, and a survivor can lose quorum; set "
 		  "sync_timeout: "
 		  "750\n" },
 		{ "sync_timeout: 900\n",
 		  "timeout = (not given): corosync then uses 10000, so a "
-		  "takeover from a dead node takes 11.6 s, and a survivor can lose quorum: set "
+		  "takeover from a dead node takes 11.6 s, and a survivor can lose quorum; set "
 		  "timeout: "
 		  "375\n" },
 	};
@@ -49,7 +49,7 @@ static void times_of_totem_that_cost_quorum_are_named_by_check_and_timing(void *
 		{ "token: 1000", "takeover time = 5107 ms: ", "a survivor loses quorum" },
 		{ "heartbeat_failures_allowed: 1",
 		  "totem.heartbeat_failures_allowed = (a timer of 764 ms): ",
-		  "can lose quorum for a while: remove" },
+		  "can lose quorum for a while; remove" },
 		{ "heartbeat_failures_allowed: 3",
 		  "totem.heartbeat_failures_allowed = (a timer of 2192 ms): ",
 		  "can lose quorum for a while if the machine is busy" },
@@ -126,7 +126,7 @@ static void a_failover_of_multipath_takes_a_longer_token(void **state)
 	assert_int_equal(call(timing_main, "timing", "--config", conf, NULL), 0);
 	assert_non_null(
 		strstr(out, "\nwarning: the takeover time is 54528 ms longer than corosync needs"));
-	assert_non_null(strstr(out, "and so is each failover: raise totem.token by 24790 ms"));
+	assert_non_null(strstr(out, "which delays each failover; raise totem.token by 24790 ms"));
 	(void)snprintf(text, sizeof(text), multipath, "26000");
 	plant(QARB, text);
 	assert_int_equal(call(timing_main, "timing", "--config", conf, NULL), 0);

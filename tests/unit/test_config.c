@@ -17,7 +17,7 @@ static void refuses_bad_values_with_key_value_and_reason(void **state)
 		{ "quorum.device.timeout", "1s", "without a unit" },
 		{ "quorum.device.timeout", "0", "whole number" },
 		{ "quorum.device.timeout", "100", "forgets the vote" },
-		{ "quorum.device.sync_timeout", "200", "until an old one has ended" },
+		{ "quorum.device.sync_timeout", "200", "until an old vote has expired" },
 		{ "quorum.device.sync_timeout", "500", "too late for corosync" },
 		{ "quorum.device.qarb.dead_ms", "249", "250" },
 		{ "quorum.device.qarb.dead_ms", "-900", "250" },

@@ -47,7 +47,7 @@ static void faults_in_corosync_conf_name_their_line(void **state)
 		  "line 2: the value of totem.cluster_name begins or ends with a non-breaking" },
 		/* corosync numbers the nodes of each from 0. */
 		{ "nodelist {\n node {\n  nodeid: 1\n }\n}\nnodelist {\n node {\n }\n}\n",
-		  "line 7: a node in a second section nodelist" },
+		  "line 7: corosync would let this second nodelist section" },
 	};
 	char text[2000];
 

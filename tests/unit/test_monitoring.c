@@ -119,7 +119,7 @@ static void without_an_answer_the_reason_is_shown(void **state)
 	(void)snprintf(out, sizeof(out), "qarbctl: waiting: corosync is not there\n");
 	expect(check_answer(1, ""), 2, "QARB CRITICAL - waiting: corosync is not there\n");
 	(void)snprintf(out, sizeof(out),
-		       "qarbctl: not permitted: only root and the group haclient may read\n");
+		       "qarbctl: not permitted: only root and group haclient may ask qarbd\n");
 	expect(check_answer(5, ""), 3, "QARB UNKNOWN - qarbctl: not permitted: ");
 	(void)snprintf(out, sizeof(out), "{\n  \"vote\": true\n}\n");
 	expect(check_answer(0, ""), 3,

@@ -270,10 +270,10 @@ static void a_header_of_a_later_format_is_left_to_a_later_program(void **state)
 	assert_true(fixture_put(path, "rot", 3, HEADWIRE_SIZE + 90));
 	read_whole(image);
 	assert_int_equal(call(disk_main, "disk", "repair", path, NULL), 1);
-	assert_non_null(strstr(out, "header copy 1: checksum mismatch: a disk of format 2"));
+	assert_non_null(strstr(out, "header copy 1: checksum mismatch: the disk has format 2"));
 	assert_null(strstr(out, "--header"));
 	refused(call(disk_main, "disk", "repair", "--header", path, NULL), 1,
-		"a disk of format 2: this program writes format 1");
+		"the disk has format 2, but this program writes format 1");
 	read_whole(image_after);
 	assert_memory_equal(image, image_after, sizeof(image));
 }
@@ -305,10 +305,9 @@ static void the_owner_must_be_out_of_the_ring(void **state)
 	shown_and_refused(repair("--confirm", NULL, NULL), "corosync does not run here");
 	ring.own = 2;
 	/* Its daemon repairs it, or began too late for that: then the line says what to do. */
-	shown_and_refused(
-		repair("--confirm", "--all-nodes-stopped", NULL),
-		"if qarbd was already running there, it repairs the slot automatically. If its log "
-		"has own-slot-unreadable: stop qarbd and corosync on node 2");
+	shown_and_refused(repair("--confirm", "--all-nodes-stopped", NULL),
+			  "if qarbd was already running there, it repairs the slot automatically. "
+			  "If its log has own-slot-unreadable, stop qarbd and corosync on node 2");
 	ring.own = 1;
 	ring.status = "joined";
 	shown_and_refused(repair("--confirm", "--all-nodes-stopped", NULL),

@@ -76,8 +76,9 @@ static void with_disks_the_time_of_the_first_that_can_be_read_counts(void **stat
 	assert_int_equal(warnings.count, 0);
 	assert_int_equal(check_text(two, 7000), RC_OK);
 	assert_int_equal(warnings.count, 1);
-	assert_non_null(strstr(warnings.line[0], "SBD_DEVICE = /dev/y: its timeout (watchdog) is "
-						 "7 s: must be above 7000 ms"));
+	assert_non_null(strstr(
+		warnings.line[0],
+		"SBD_DEVICE = /dev/y: its watchdog timeout is 7 s but must be above 7000 ms"));
 	assert_int_equal(check_text("SBD_DEVICE=/dev/x\n", 100), RC_OK);
 	assert_int_equal(warnings.count, 2);
 	assert_non_null(strstr(warnings.line[1], "SBD_DEVICE = /dev/x: cannot be read here"));

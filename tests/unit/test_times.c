@@ -173,7 +173,7 @@ static void a_file_is_judged_where_it_is_named(void **state)
 	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
 	prints("the takeover time, which is longer than detection");
 	prints("warning: the takeover time is 1383 ms longer than corosync needs to notice a dead "
-	       "node, and so is each failover: raise totem.token by 840 ms, or, if the storage "
+	       "node, which delays each failover; raise totem.token by 840 ms, or, if the storage "
 	       "is fast enough, raise it by 110 ms and set dead_ms: 320");
 	refused(call(timing_main, "timing", "-o", "yaml", NULL), 2, "text, xml or json");
 	refused(call(timing_main, "timing", "-c", "/nonexistent/x", NULL), 1, "/nonexistent/x");
@@ -188,7 +188,7 @@ static void missing_times_are_named_alone(void **state)
 		   " device {\n  model: qarb\n  qarb {\n"
 		   "   disk: x\n  }\n }\n}\n");
 	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
-	prints("and so is each failover: set timeout: 1125 and sync_timeout: 2250\n");
+	prints("which delays each failover; set timeout: 1125 and sync_timeout: 2250\n");
 }
 
 static void a_suggestion_does_not_need_a_good_configuration(void **state)
