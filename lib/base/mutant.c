@@ -12,8 +12,7 @@ extern const char __stop_qarb_mutants[] __attribute__((weak, visibility("hidden"
 
 const char *mutant_selected;
 
-/* If a comma-separated list begins with name, return the end of that name in the list; else
- * NULL. */
+/* returns: the end of name in a comma-separated list, or NULL if the list begins differently. */
 static const char *skip_name(const char *list, const char *name)
 {
 	while (*name && *list == *name) {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Rules that a test can switch off, to show that something fails without them. RULE(name) is 1
- * unless that name was selected at start, and a plain 1 in every build without -DMUTANT_ENABLE: an
- * installed program holds no trace of it, which the lint stage checks with nm.
+ * unless that name was selected at startup. Without -DMUTANT_ENABLE it is the constant 1, so an
+ * installed program contains none of this code. The lint stage checks that with nm.
  *
  *	if (RULE(old_holders_are_awaited))
  *		value.pending = owners;

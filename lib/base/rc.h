@@ -21,7 +21,7 @@
 	X(RC_BADVERSION, "badversion", "unknown format version") \
 	X(RC_BADSUM, "badsum", "checksum mismatch") /* torn or corrupt */ \
 	X(RC_BADUUID, "baduuid", "block of another disk") \
-	X(RC_MISDIRECTED, "misdirected", "block of another place") /* slot, copy or node */ \
+	X(RC_MISDIRECTED, "misdirected", "block of another place") /* wrong slot or copy */ \
 	X(RC_BADVALUE, "badvalue", "value out of range") /* or reserved bytes are not zero */ \
 	X(RC_TOOSMALL, "toosmall", "too small") /* buffer or device */ \
 	X(RC_PARTIAL, "partial", "one copy of two") /* use it, but read again if possible */ \

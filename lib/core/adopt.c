@@ -1,19 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A starting daemon takes over its slot (doc/protocol.md#a-restarted-daemon). The daemon is
- * bound by the slot's last block: mbal, bal, value, seen and cast are carried over.
+ * A starting daemon takes over its slot (doc/protocol.md#a-restarted-daemon). It must keep the
+ * promises of the slot's last block, so it carries over mbal, bal, value, seen and cast.
  */
 #include <string.h>
 
 #include "core/core.h"
 
-/* A predecessor's block may have landed although its write failed, and the repeated write may then
- * have torn it. The next sequence must exceed that of any such block, even if several predecessors
- * began from the same block. So the time is added too, because it grows faster than any
- * sequence. */
+/* The previous daemon may have written blocks that are no longer readable, because a repeated write
+ * tore them. The next sequence number skips past all such blocks. Several daemons may have begun
+ * from the same block, so join_rounds() also adds the time, which grows faster than a sequence. */
 static const uint64_t SEQUENCE_SKIP = UINT64_C(1) << 20;
-/* This is more than one start of the daemon adds to a sequence. Multiplied by the number of a
- * start, it exceeds all sequences of earlier starts. */
+/* One run of the daemon increases a sequence number by less than this. So this constant times the
+ * daemon's start number is above all sequence numbers of earlier runs. */
 static const uint64_t SEQUENCE_HEALED = UINT64_C(1) << 40;
 
 static void refuse_arbiter(struct step *st, struct arbiter *s, enum log_event_id id)
@@ -22,7 +21,7 @@ static void refuse_arbiter(struct step *st, struct arbiter *s, enum log_event_id
 	node_drop_arbiter(st->a, s);
 }
 
-/* `block` is the newest one in this node's slot. `best` is the highest value, or NULL. */
+/* `block` is the newest one in this node's slot. `best` is the newest value, or NULL. */
 static void adopt_block(struct step *st, const struct arbiter *s, const struct slot *block,
 			const struct agreed_state *best)
 {
@@ -32,8 +31,8 @@ static void adopt_block(struct step *st, const struct arbiter *s, const struct s
 	cold_adopt(a, block);
 	*own = *block;
 	if (own->node_id != a->node_id) {
-		/* The slot had another owner. This node is bound by the ballots in the last block,
-		 * but not by its cast. */
+		/* The slot had another owner. This node inherits the ballots of the last block, but
+		 * not its cast. */
 		own->node_id = a->node_id;
 		own->host_life = 0;
 		own->cast = CAST_NONE;
@@ -116,8 +115,8 @@ static bool watch_own_slot(struct step *st, struct arbiter *s, const struct even
 	       s->watched_since_ms + timing_takeover_ms(&newest->timings);
 }
 
-/* Does the newest accepted map give the slot to another node, and is that map newer than block
- * `own`? This can only be seen while some slot still holds that value. */
+/* Was this node's slot assigned to another node after block `own` was written? The answer comes
+ * from the newest accepted slot map, so some slot must still hold that map. */
 static bool was_given_away(const struct arb *a, const struct event_io *io, const struct slot *own)
 {
 	uint64_t used = slot_map_used(&a->map);
@@ -166,8 +165,8 @@ static uint32_t ready_arbiters(const struct arb *a, uint64_t *owned_ms)
 	return set;
 }
 
-/* A slot that is corrupt or was not read may hide a newer map. An arbiter that is not in `ready`
- * still counts for the slots that it has shown.
+/* A slot that is corrupt or was not read may hide a newer map. So each slot must verify on a
+ * majority of the arbiters. Arbiters that are not in `ready` count for this too.
  * in/out: owned_ms, the start of the oldest read that counts. */
 static bool map_is_known(const struct arb *a, uint32_t ready, uint64_t *owned_ms)
 {
@@ -231,8 +230,8 @@ static void repair_own_slot(struct step *st, struct arbiter *s, const struct eve
 	join_rounds(st, s);
 }
 
-/* Look up this node's slot in the map. An older map, from an arbiter that was away, may have named
- * another slot. In that case the watch begins again. */
+/* Look up this node's slot in the map. An outdated map that was read earlier may have named another
+ * slot. In that case, start watching again. */
 static void find_own_slot(struct arb *a, const struct slot_map *map)
 {
 	uint8_t before = a->own_slot;
@@ -255,8 +254,8 @@ static void forget_earlier_reads(struct arb *a, const struct arbiter *s)
 		a->arbiter[i].watched_ms = a->arbiter[i].verified = 0;
 }
 
-/* With several arbiters the newest map counts, even if it has no slot for this node. If it has more
- * slots, the other arbiters must show these as well. */
+/* With several arbiters, use the newest slot map, even if it has no slot for this node. If the map
+ * adds slots, read the other arbiters again to get those slots. */
 static void learn_map(struct arb *a, const struct arbiter *s, const struct read *read)
 {
 	uint64_t before = slot_map_used(&a->map);
@@ -292,8 +291,8 @@ void adopt_read(struct step *st, struct arbiter *s, const struct read *read)
 		return;
 	}
 	r = &io->slots[a->own_slot];
-	/* An arbiter that joins late must only show this node's slot. Its reads use this node's
-	 * map, which may be older than the arbiter's until the arbiter has joined. */
+	/* From an arbiter that joins late, only this node's slot is needed. The arbiter's map may
+	 * name more slots than were read, because reads follow this node's map. */
 	if ((io->mask & slot_bit(a->own_slot)) == 0 ||
 	    (!a->round.ready && (used & ~io->mask) != 0)) {
 		arbiter_read_later(a, s, 0);
@@ -302,7 +301,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct read *read)
 	s->verified = blocks_verified(a, io, used & io->mask, read->map);
 	s->owned_ms = round_read_date_ms(a, io->start_ms);
 	if (r->rc != RC_OK && several_arbiters(a)) {
-		/* The arbiters that are ready may have waited for these slots. */
+		/* The takeover on the other arbiters may be waiting for these slots to verify. */
 		if (s->verified != before)
 			arbiter_hurry_adoption(a);
 		repair_own_slot(st, s, io);
@@ -336,8 +335,8 @@ void adopt_read(struct step *st, struct arbiter *s, const struct read *read)
 		arbiter_read_later(a, s, a->policy.interval_ms);
 		return;
 	}
-	/* Until the corosync instance is known, it is unknown whether the cast in the slot is still
-	 * counted. So write nothing yet. */
+	/* Write nothing before the corosync instance is known, because the instance decides whether
+	 * the vote in the slot may still be counted. */
 	if (a->host_life == 0 || watch_own_slot(st, s, io, newest)) {
 		blocks_remember(a, io, used, a->now_ms);
 		if (s->phase == DISK_ADOPTING)

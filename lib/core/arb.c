@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* One step. This file passes each event to its layer, and calls the layers in their order. */
+/* The core's entry point. It passes each event to its layer, and then runs all layers in order. */
 #include <string.h>
 
 #include "core/core.h"
@@ -12,8 +12,8 @@ void arb_init(struct arb *a, const struct identity *me)
 	a->start_ms = me->now_ms;
 	a->now_ms = me->now_ms;
 	a->fit = true;
-	/* It is unknown what a predecessor polled. Assume that votequorum counts its yes until a
-	 * publication, the slot or the end of the counted time shows otherwise. */
+	/* The previous daemon may have polled yes. Assume that votequorum counts that yes, until
+	 * the last publication or the slot disproves it, or the counted time has passed. */
 	a->vote.counting = true;
 	a->vote.poll_end_ms = me->now_ms;
 	a->own_slot = SLOT_NONE;
@@ -46,8 +46,8 @@ static void take_peer_device(struct arb *a, uint32_t node_id, bool registered)
 	}
 	if (registered)
 		(void)members_add(&kept, node_id);
-	/* Send a hello at once to a node that has just registered its device, so that it knows what
-	 * to look for (S6). */
+	/* If a node has just registered its device, send a hello at once. The node needs the hello
+	 * to check that it shares the arbiters with this node (S6). */
 	if (kept.count > m->count) {
 		hello_again(a);
 		round_now(a);

@@ -33,8 +33,8 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out);
 /* The latest time for the next EVENT_TICK; UINT64_MAX if nothing is due. */
 uint64_t arb_deadline_ms(const struct arb *a);
 
-/* The watchdog may be fed until this time: one lease after the start of the last complete round. An
- * extended lease counts only once this node's slot publishes it (T7 in doc/safety.md#times).
+/* The watchdog may be fed until one lease after the start of the last complete round. An extended
+ * lease counts only once this node's slot publishes it (T7 in doc/safety.md#times).
  * returns: 0 if no round was completed, or if this node must not be kept alive. */
 uint64_t arb_alive_until_ms(const struct arb *a);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The state. It has no pointers, and arb_init() clears it with memset. Only the files of
+ * The core's state. It has no pointers, and arb_init() clears it with memset. Only the files of
  * lib/core access its fields. All times are milliseconds of this node's CLOCK_BOOTTIME; a time of 0
  * means "not set".
  *
@@ -42,14 +42,14 @@ struct shown {
 	uint32_t hello_node_id;
 	uint64_t hello_incarnation;
 	uint64_t hello_sequence;
-	uint64_t heard_incarnation; /* of the last hello */
+	uint64_t heard_incarnation; /* the incarnation in the last hello */
 };
 
 struct arbiter {
 	enum disk_phase phase;
 	struct disk_facts facts;
 	enum cycle_phase io;
-	enum read_purpose purpose; /* of the outstanding read */
+	enum read_purpose purpose; /* why the outstanding read was started */
 	bool landed;		   /* the last submitted block is known to be on the arbiter */
 	bool not_shared;
 	bool own_older;	  /* the last read showed an outdated block in this node's slot */
@@ -59,25 +59,25 @@ struct arbiter {
 	uint8_t copy_complete;	   /* the copy with the newest block that is known to be complete */
 	uint64_t round;		   /* the round whose block was written last */
 	uint64_t sequence;	   /* of that block */
-	/* a daemon that takes the slot over later uses a higher sequence */
+	/* a block of another node with a higher sequence means that this node has lost its slot */
 	uint64_t taken_sequence;
-	uint64_t token;		 /* of the outstanding I/O */
+	uint64_t token;		 /* identifies the outstanding I/O */
 	uint64_t mask;		 /* slots of the last read */
 	uint64_t verified;	 /* the slots of mask that verified */
 	uint64_t cycle_verified; /* `verified` of the last complete cycle */
-	uint64_t due_ms;	 /* of the next I/O */
+	uint64_t due_ms;	 /* when the next I/O is due */
 	uint64_t write_ms;	 /* when the last write was requested */
 	uint64_t ready_ms;	 /* when this node took over its slot */
 	uint64_t cycle_begin_ms; /* write_ms of the last complete cycle */
 	uint64_t read_ms;	 /* when the read of that cycle was submitted */
 	uint64_t read_taken_ms;	 /* when the core got its result; 0: no cycle yet */
 	uint64_t hello_due_ms;
-	uint64_t cut_off_due_ms; /* of the next hello that reports this arbiter as lost */
+	uint64_t cut_off_due_ms; /* when to send the next hello that reports this arbiter as lost */
 	/* adopt.c: used until this node has taken over its slot */
 	uint64_t watched_since_ms;
 	uint64_t watched_sequence;
 	uint64_t watched_incarnation;
-	uint64_t watched_ms;  /* end of the last read that found nothing to wait for; 0: none */
+	uint64_t watched_ms;  /* end of the last read that allowed the takeover; 0: none */
 	uint64_t owned_ms;    /* start of the last read of all slots */
 	uint64_t answered_ms; /* end of the last read, whatever it showed */
 	struct shown shown[NODES_MAX];
@@ -91,22 +91,22 @@ struct round {
 	uint64_t number;	  /* of that round */
 	struct timings published; /* the shortest times written since the last complete round */
 	uint32_t finished;	  /* the arbiters that have finished their cycle with this block */
-	bool open;		  /* not complete yet */
+	bool open;		  /* the round has begun and is not complete yet */
 	bool checking;		  /* this round is an ownership check, and writes nothing */
 	bool again;		  /* the next round follows at once */
 	bool ready;		  /* this node has taken over its slot */
-	bool claimed;	      /* several arbiters: this start of the daemon has its unique number */
-	uint64_t claim_seen;  /* the highest claim in this node's slot before this start */
-	uint64_t due_ms;      /* of the next round */
-	uint64_t begin_ms;    /* when this round's block was first submitted */
-	uint64_t read_ms;     /* when this round's first read was submitted */
-	uint64_t read_end_ms; /* the latest end of any read; results may arrive out of order */
-	uint64_t hurry_until_ms;    /* rounds run back to back until then */
-	uint64_t ready_ms;	    /* when this node took over its slot */
+	bool claimed;		  /* with several arbiters: this daemon's start number is settled */
+	uint64_t claim_seen;	  /* the highest start number that earlier daemons claimed */
+	uint64_t due_ms;	  /* when the next round is due */
+	uint64_t begin_ms;	  /* when this round's block was first submitted */
+	uint64_t read_ms;	  /* when this round's first read was submitted */
+	uint64_t read_end_ms;	  /* the latest end of any read; results may arrive out of order */
+	uint64_t hurry_until_ms;  /* rounds run back to back until then */
+	uint64_t ready_ms;	  /* when this node took over its slot */
 	uint64_t complete_begin_ms; /* begin_ms of the last complete round */
 	uint64_t complete_end_ms;
 	uint64_t check_begin_ms; /* when the present or last ownership check began */
-	uint64_t owned_ms;	 /* a majority showed that this node owned its slot at this time */
+	uint64_t owned_ms;	 /* when a majority last showed that this node owns its slot */
 	uint64_t unseen_ms;	 /* the pause in reading before the last complete round; 0: none */
 	/* the new blocks in the present read were written at this time or later */
 	uint64_t written_since_ms;
@@ -120,22 +120,22 @@ struct round {
 
 struct peer {
 	bool read;	      /* the slot has verified at least once */
-	bool classified;      /* known to be live or dead */
+	bool classified;      /* the node is known to be live or dead */
 	bool alive;	      /* its slot has changed within dead_ms */
 	bool logged_up;	      /* the node was last logged as up */
 	uint64_t starting_ms; /* since when its daemon is starting; 0: it is not */
-	uint64_t heard_ms;    /* first_end_ms plus the time in which this node did not read */
+	uint64_t heard_ms;    /* first_end_ms, moved forward by this node's pauses in reading */
 	/* end of the first read that showed this incarnation, or that ended a silence */
 	uint64_t back_ms;
 	uint64_t first_end_ms; /* end of the first read that showed this block */
 	/* the block may have been written this long before that read; 0: just before */
 	uint64_t unseen_ms;
-	uint64_t view_ms;     /* since when it shows its present ring */
-	uint64_t watch_ms;    /* when its classification began */
-	bool returns;	      /* it was dead before, and is back */
+	uint64_t view_ms;     /* when the slot first showed its present ring */
+	uint64_t watch_ms;    /* when this node began to check whether the peer is live */
+	bool returns;	      /* the peer was dead, and its slot is changing again */
 	uint64_t watch_beats; /* its beats counter at watch_ms */
 	uint64_t watch_incarnation;
-	uint64_t differs_ms; /* since when its configuration differs; 0: it does not */
+	uint64_t differs_ms; /* when its configuration began to differ; 0: it is the same */
 	bool differs_logged;
 	/* for eviction */
 	uint64_t ran_incarnation; /* the incarnation that this daemon has seen running */
@@ -144,11 +144,11 @@ struct peer {
 	uint64_t defy_beats;	  /* its beats when it was first seen casting without a grant */
 	uint64_t defy_incarnation;
 	uint64_t fit_incarnation; /* the incarnation in which its checks were seen to pass */
-	uint64_t unfit_since_ms;  /* 0: fit */
-	uint64_t cut_off_ms;	  /* when its last hello for a lost arbiter came; 0: never */
-	uint64_t disk_lost_ms;	  /* the same, for a disk that this node can reach */
-	uint64_t disk_since_ms;	  /* since when such hellos have come without a gap */
-	uint64_t poison_seen_ms;  /* since when its slot holds a poison order; 0: none */
+	uint64_t unfit_since_ms;  /* when it became unfit; 0: it is fit */
+	uint64_t cut_off_ms;	  /* when it last reported a lost arbiter in a hello; 0: never */
+	uint64_t disk_lost_ms;	  /* when it last reported losing a disk that this node reaches */
+	uint64_t disk_since_ms;	  /* when the present series of those reports began */
+	uint64_t poison_seen_ms;  /* when its slot began to hold poison orders; 0: it has none */
 	struct slot slot;
 };
 
@@ -192,14 +192,14 @@ struct leader {
 	struct ballot elect_mbal;  /* the highest mbal when the back-off began */
 	uint32_t logged_node_id;   /* the leader that was logged last */
 	uint32_t logged_no_slot;   /* the last node that was logged as having no slot */
-	uint64_t stuck_since_ms;   /* since when the leader is unable to decide */
+	uint64_t stuck_since_ms;   /* since when the leader has been unable to decide */
 	uint64_t unsettled_ms;	   /* since when live members report different rings */
 	struct ring_id first_ring; /* the ring that waits for its first grant (S6) */
 	uint64_t first_ring_ms;
 	uint64_t wait_until_ms; /* when the takeover time of the last old holder ends */
 	struct ring_id rival;	/* a ring that ranks above the successor of the revocation */
 	uint64_t rival_since_ms;
-	/* since when the granted ring has no fit node while another ring has one */
+	/* since when the granted ring has had no fit node while another ring had one */
 	uint64_t less_fit_ms;
 	/* for status */
 	enum wait_kind waiting;
@@ -209,7 +209,7 @@ struct leader {
 	struct decision_status proposed;
 };
 
-/* ---- vote/cast.c: may this node vote by the accepted grant? ---- */
+/* ---- vote/cast.c: does the accepted grant let this node vote? ---- */
 
 /* Three things are easily confused. `active` means that a yes may be published. vote.counting means
  * that votequorum may still count a yes. round.own.cast is what the slot publishes: it is set
@@ -223,31 +223,30 @@ struct casting {
 	uint64_t stop_ms;	 /* when casting stopped; only a later round can start it again */
 	uint64_t lease_until_ms; /* the end of the lease; 0: none */
 	bool view_visible;	 /* a complete round wrote the present view */
-	struct proposal_id view_bal; /* highest bal in the read of that round */
+	struct proposal_id view_bal; /* the highest bal that was read in that round */
 };
 
 /* ---- vote/times.c, vote/lease.c, vote/cover.c: the times that this node's slot publishes ---- */
 
-/* Tracks a publication that allows less than the one before. The recall stays open until the voter
- * reports a poll that was based on this publication or a later one. */
+/* Tracks whether the voter has seen a new restriction, such as a shorter lease. The recall stays
+ * open until the voter reports a poll that was based on the restricted publication or a later
+ * one. */
 struct recall {
 	bool open;
 	uint64_t generation;
-	/* earlier polls do not count, because the previous daemon's generation may be higher */
+	/* polls before this time are ignored: they may carry the previous daemon's generation */
 	uint64_t since_ms;
 };
 
 struct times {
 	bool wait;	 /* longer times are configured, but the slot has not published them yet */
 	uint64_t due_ms; /* when the slot may stop publishing earlier, longer times */
-	uint64_t
-		/* an earlier, longer counted time with which votequorum's timer may still be
-		 * armed */
-		old_counted_ms;
+	/* an earlier, longer counted time with which votequorum's timer may still be running */
+	uint64_t old_counted_ms;
 	uint64_t old_counted_until_ms;
 };
 
-/* A longer lease, for as long as no other node could have the vote. */
+/* A longer lease, which a node uses while no other node could have the vote. */
 struct extended_lease {
 	bool on;
 	bool shorten; /* the lease is normal again, but the slot still publishes the extended one */
@@ -255,17 +254,17 @@ struct extended_lease {
 	struct recall recall; /* open until the voter has polled with the normal lease */
 };
 
-/* A longer counted time while the voter turns the vote on. */
+/* The slot publishes a longer counted time, the cover, while the voter turns the vote on. */
 struct yes_cover {
-	bool wanted;	      /* the voter's last report asked for it */
-	bool on;	      /* new blocks publish it */
+	bool wanted;	      /* the voter's last report asked for the cover */
+	bool on;	      /* new blocks publish the cover */
 	struct recall recall; /* open until the voter knows that the cover ends */
 };
 
 /* ---- vote/vote.c: what the voter may poll ---- */
 
 struct vote {
-	bool publication_known; /* EVENT_PUBLICATION has arrived; nothing is published before */
+	bool publication_known; /* EVENT_PUBLICATION has arrived, so publishing may begin */
 	struct publication publication;
 	enum vote_reason reason;
 	uint64_t yes_ended_ms; /* all polls of the last withdrawn yes have returned by then */
@@ -274,22 +273,22 @@ struct vote {
 	uint64_t other_list_incarnation;
 	bool counting;		    /* votequorum may be counting a yes of this node */
 	uint64_t counting_instance; /* the corosync instance that may be counting it */
-	/* the instance whose counting ended by a timeout, without a "no"; 0: none */
+	/* the corosync instance in which the vote timed out without a "no"; 0: none */
 	uint64_t lapsed_instance;
 	uint64_t instance_generation; /* lower generations were for an earlier corosync instance */
 	uint64_t no_generation;	      /* a "no" of this or a later generation ends the counting */
 	uint64_t poll_end_ms;	      /* when the last poll returned */
 	bool republish;		      /* the next publication needs a new generation */
-	struct recall ahead;	      /* for a published decision ahead that was withdrawn */
-	/* a yes was polled in this ring because the ring was decided ahead */
+	struct recall ahead; /* open until the voter knows that the decision ahead is withdrawn */
+	/* the last ring in which a yes was polled because of a decision ahead */
 	struct ring_id entered;
-	/* a predecessor's vote lasts until then, and becomes "no" unless a new yes replaces it */
+	/* when the previous daemon's vote turns into "no", unless a new yes replaces it */
 	uint64_t restart_lease_ms;
 };
 
 /* ---- evict/ ---- */
 
-/* One eviction, from the order to its end; kept for status until its target's next incarnation. */
+/* One eviction. After it has ended, the entry is kept for the status until it is reused. */
 struct eviction {
 	struct evict_order order; /* id 0: this entry is free */
 	uint64_t ordered_ms;
@@ -310,8 +309,8 @@ struct fenced {
 	uint64_t failed_ms;
 };
 
-/* A node whose eviction is due but blocked by a gate. It is kept for status, and so that each
- * change is logged once. */
+/* A node whose eviction is due but blocked (see enum evict_gate). It is kept for status, and so
+ * that each change is logged once. */
 struct blocked {
 	uint32_t node_id; /* 0: free */
 	enum evict_why why;
@@ -346,8 +345,8 @@ struct arb {
 	uint64_t gap_ms;
 	uint64_t token_last;
 	bool configured;
-	struct policy policy; /* in use */
-	struct policy wanted; /* configured; longer times wait until the slot publishes them */
+	struct policy policy; /* the policy in use */
+	struct policy wanted; /* as configured; longer times apply once the slot publishes them */
 	struct nodelist nodes;
 	/* corosync's state */
 	uint64_t host_life; /* identifies the corosync instance; 0: not connected */
@@ -364,22 +363,22 @@ struct arb {
 	uint32_t score, score_max;
 	uint32_t spread_ms; /* how much later other nodes may notice the same failure */
 	bool yields; /* this node does not vote, because it is unfit and another node is fit */
-	/* since when this node is unfit while another one is fit; 0: it is not */
+	/* since when this node has been unfit while another node was fit; 0: not the case */
 	uint64_t less_fit_ms;
 	uint32_t weight;
 	/* shutdown */
 	bool leaving;
 	bool left;
-	uint64_t leave_until_ms; /* the shutdown waits until then for the end of a decision ahead */
+	uint64_t leave_until_ms; /* when the shutdown stops waiting to remove a decision ahead */
 
 	struct arbiter arbiter[ARBITERS_MAX];
 	struct round round;
 	/* The slots. Any cycle may change the map; peer and scan change with a complete round. */
 	struct disk_facts facts; /* the header of one arbiter of the set */
 	uint8_t own_slot;
-	struct proposal_id map_bal; /* the number of the highest value ever read */
-	struct slot_map map;	    /* of that value */
-	struct arbiter_set set;	    /* of that value; count 0: one arbiter, or no value is known */
+	struct proposal_id map_bal; /* the highest proposal id ever read */
+	struct slot_map map;	    /* the slot map of that proposal */
+	struct arbiter_set set;	    /* its arbiters; empty with one arbiter, or while unknown */
 	bool agreed;		    /* some node is known to have accepted a value */
 	struct peer peer[NODES_MAX];
 	struct read_summary scan;

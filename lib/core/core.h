@@ -17,7 +17,7 @@ void node_leave(struct arb *a);
 void node_leave_run(struct step *st);
 
 /* --- adopt.c */
-/* Take one read of an arbiter on which this node has not taken over its slot yet. */
+/* Process one read of an arbiter on which this node has not taken over its slot yet. */
 void adopt_read(struct step *st, struct arbiter *s, const struct read *read);
 
 /* --- invariants.c */

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * What must be true after each step. Every build except the installed one checks it.
- */
+/* What must be true after each step. Every build except the installed one checks it. */
 #include "core/core.h"
 
 static void check_io(const struct arb *a)

@@ -4,9 +4,9 @@
 
 #include "core/core.h"
 
-/* How long the node of slot i has been silent. fence_qarb counts this time up to the arbiter's last
- * cycle. With several arbiters that cycle may not have completed a round. So a newer block from
- * that cycle ends the silence, and a slot that did not verify in it counts as unread. */
+/* How long the node of slot i has been silent. fence_qarb trusts this silence up to the arbiter's
+ * last cycle, even if that cycle completed no round. So report 0 if such a cycle found a newer
+ * block, and UINT64_MAX (not read) if the slot did not verify in the last cycle. */
 static uint64_t silent_ms(const struct arb *a, const struct arbiter *at, uint8_t i, uint64_t now_ms)
 {
 	if (!a->peer[i].read || (several_arbiters(a) && at->cycle_begin_ms != 0 &&
@@ -28,9 +28,9 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 		return;
 	s->state = p->slot.state;
 	s->live = peer_live(a, i);
-	/* The node is not known to be at work after a pause in reading, in which it may have
-	 * rebooted. Nor is it while its block is only a claim, which a block of an earlier start
-	 * may still replace. */
+	/* at_work must be certain. It is false after a pause in reading, because the node may have
+	 * rebooted meanwhile. It is also false while the node's block only claims a start number,
+	 * because a block of an earlier daemon may still replace that block. */
 	s->at_work = p->alive && p->unseen_ms == 0 && p->heard_ms == p->first_end_ms &&
 		     !slot_only_claims(&p->slot) && a->round.complete_begin_ms != 0 &&
 		     now_ms - a->round.complete_begin_ms < a->policy.dead_ms;
@@ -56,7 +56,8 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 	s->unable = slot_unable(&p->slot);
 }
 
-/* A single arbiter always counts. One of several counts if it finished a cycle within the lease. */
+/* With several arbiters, s is reachable if it finished a cycle within the lease. A single arbiter
+ * always counts as reachable. */
 static bool is_reachable(const struct arb *a, const struct arbiter *s, uint64_t now_ms)
 {
 	return !several_arbiters(a) ||

@@ -18,7 +18,7 @@ bool without_silence(const struct arb *a, const struct peer *p);
 uint64_t without_reports(const struct arb *a, const struct contender *w);
 /* Count all members, whether or not they can cast. `old` has the slots of the last grant. */
 void without_availability(const struct arb *a, uint64_t old, struct contender *c);
-/* A decision ahead holds in a ring of any of its nodes. */
+/* A decision ahead also applies to a ring that has only some of its nodes. */
 bool without_whole_set(const struct members *all, const struct members *m);
 /* Shorten a takeover time in one of several ways. */
 uint64_t without_takeover_ms(const struct arb *a, struct timings t);

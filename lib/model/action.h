@@ -59,8 +59,7 @@ enum { ACTIONS_MAX = 128 };
 
 struct actions {
 	uint32_t count;
-	uint32_t log_events_dropped; /* log events that did not fit; no other action is ever dropped
-				      */
+	uint32_t log_events_dropped; /* only log events are dropped when the batch is full */
 	struct action action[ACTIONS_MAX];
 	/* the blocks to write in this batch, at most one per arbiter */
 	struct slot block[ARBITERS_MAX];

@@ -11,7 +11,7 @@
 #include "model/slot.h"
 
 enum {
-	CONFIG_MS_MAX = 3600000, /* of any time */
+	CONFIG_MS_MAX = 3600000, /* the maximum of any configured time */
 	CONFIG_VOTES_MAX = 1000000,
 };
 
@@ -40,7 +40,7 @@ struct policy {
 
 struct arbiter_config {
 	char name[NAME_SIZE];
-	char device[256]; /* disk by path; empty when found by label */
+	char device[256]; /* the disk's path; empty if it is found by its label */
 	char label[NAME_SIZE];
 };
 
@@ -56,7 +56,7 @@ struct config {
 #define KEY(...)
 #include "model/config_keys.def"
 	uint32_t self_fence_count;
-	uint32_t hashed_evict_after_ms; /* stands for policy.evict_after_ms in the hash */
+	uint32_t hashed_evict_after_ms; /* is hashed instead of policy.evict_after_ms */
 	uint32_t own_node_id;
 	struct nodelist nodes;
 	char node_name[NODES_MAX][NAME_SIZE]; /* of nodes.node_id[i]; may be empty */

@@ -19,7 +19,7 @@ _Static_assert(sizeof(enum algorithm) == sizeof(uint32_t), "enums are copied as 
 #define ONE_OF(usual, ...)                                                                         \
 	VALUES(KEY_WORD, 0, ARRAY_SIZE(LIST(__VA_ARGS__)) - 1, usual), WORDS(__VA_ARGS__)
 #define SWITCH(usual) ONE_OF(usual, "off", "on")
-/* Some of the words of an enum that is not only used for a key. */
+/* A key that accepts only the values low to high of an existing enum. */
 #define RANGE_OF(array, low, high, usual)                                                          \
 	VALUES(KEY_WORD, low, high, usual), .words = (array), .word_count = ARRAY_SIZE(array)
 #define PATH .type = KEY_PATH

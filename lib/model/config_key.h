@@ -19,10 +19,10 @@ enum config_key_id {
 enum config_key_type { KEY_CUSTOM = 0, KEY_NUMBER, KEY_WORD, KEY_PATH, KEY_PROGRAM };
 
 enum config_key_flag {
-	KEY_NOT_HASHED = 1 << 0,  /* nodes may differ in it */
+	KEY_NOT_HASHED = 1 << 0,  /* the value may differ between nodes */
 	KEY_NOT_TRACED = 1 << 1,  /* the core does not use it */
 	KEY_PUBLIC = 1 << 2,	  /* a report shows all words of the value, not only the first */
-	KEY_RESERVED = 1 << 3,	  /* for a later version */
+	KEY_RESERVED = 1 << 3,	  /* reserved for a later version */
 	KEY_OF_DISK = 1 << 4,	  /* only for an arbiter of type disk */
 	KEY_OF_WITNESS = 1 << 5,  /* only for an arbiter of type witness */
 	KEY_MUST_BE_OFF = 1 << 6, /* an option of votequorum that conflicts with a device */
@@ -34,13 +34,13 @@ struct config_key {
 	const char *about;	  /* added to the message that refuses a value */
 	const char *restart;	  /* why a reload cannot change the key; NULL: it can */
 	const char *trace;	  /* its name in the trace; NULL: the name of the member */
-	const char *const *words; /* of each value of an enum or a switch */
+	const char *const *words; /* the word for each value of an enum or a switch */
 	uint32_t word_count;
 	enum config_key_type type;
 	uint32_t min, max, fallback; /* the values that the parser accepts, and the default */
 	uint32_t flags;
 	uint32_t since;	 /* the first version of IPC that has the member; 0: all versions */
-	uint32_t before; /* the value that describes a daemon of an earlier version */
+	uint32_t before; /* the value to assume for a daemon of an earlier version */
 	uint32_t offset, size;
 	bool in_policy;
 };

@@ -21,10 +21,10 @@
 	X(EVENT_DEVICE, "device") /* device: whether this node's quorum device is registered */ \
 	X(EVENT_PEER_DEVICE, "peer_device") /* device: the same for another node */ \
 	X(EVENT_QUORATE, "quorate") /* quorate: as votequorum reports it */ \
-	/* fitness; fit with a score of 0 means that no check has passed yet */ \
+	/* fitness: if `fit` is true and the score is 0, no check has passed yet */ \
 	X(EVENT_FITNESS, "fitness") \
 	X(EVENT_WEIGHT, "weight") /* weight of the workload on this node */ \
-	/* arbiter: facts; no I/O of a predecessor can land any more */ \
+	/* arbiter, facts: it is open, and no write of the previous daemon can still land */ \
 	X(EVENT_DISK_OPENED, "disk_opened") \
 	/* arbiter, rc: it cannot be opened; never after EVENT_DISK_OPENED */ \
 	X(EVENT_DISK_CLOSED, "disk_closed") \
@@ -48,17 +48,17 @@ enum event_type { EVENT_TYPES(ROW_ID) EVENT_TYPE_COUNT };
 enum io_outcome {
 	IO_DONE = 0,
 	IO_FAILED,  /* an error was reported: a write may still land within late_ms */
-	IO_UNKNOWN, /* no answer yet: still outstanding; a second event has the outcome */
+	IO_UNKNOWN, /* the I/O is still outstanding; a second event will have the outcome */
 };
 
 struct event_io {
-	uint64_t token; /* of the action it answers */
+	uint64_t token; /* the token of the action that requested the I/O */
 	enum io_outcome outcome;
 	uint64_t start_ms; /* when it was submitted to the device */
 	uint64_t end_ms;
-	uint64_t mask; /* of a read: slots that were read */
-	/* of a read that is DONE: NODES_MAX entries by slot index, valid where mask has the bit;
-	 * borrowed for the call */
+	uint64_t mask; /* for a read: the slots that were read */
+	/* For a successful read: NODES_MAX entries by slot index, of which those in `mask` are
+	 * valid. The memory is only valid during the call. */
 	const struct slot_read *slots;
 };
 

@@ -16,13 +16,13 @@
 
 enum {
 	EVICT_ORDERS_MAX = POISON_MAX,
-	EVICT_FENCINGS_MAX = 32, /* of one message */
+	EVICT_FENCINGS_MAX = 32, /* the most fencings in one message */
 	EVICT_TEXT_SIZE = 128,
 	/* The bridge gives up at an order's deadline; only then may the next evictor take over. */
 	EVICT_DEADLINE_MS = 60000,
 	EVICT_TAKEOVER_MS = 90000,
-	/* After an outage of the arbiters that the evictor had too, a member has this long to
-	 * return. DNS caches, firewall rules and new keys reach the nodes one after the other. */
+	/* If the evicting node had lost the arbiters too, a member gets this long to regain them.
+	 * DNS caches, firewall rules and new keys reach the nodes one after the other. */
 	EVICT_SHARED_OUTAGE_MS = 300000,
 };
 
@@ -31,7 +31,7 @@ enum fence_action { FENCE_REBOOT = 0, FENCE_OFF, FENCE_ON, FENCE_ACTION_COUNT };
 enum evict_why {
 	EVICT_DEAD = 0,	   /* its slot has not changed for evict_after_ms */
 	EVICT_DISOBEDIENT, /* casts although the grant excludes it */
-	EVICT_UNFIT,	   /* its heuristics stay below min_score while others are above */
+	EVICT_UNFIT,	   /* its score stays below min_score while other nodes are fit */
 	EVICT_ADMIN,	   /* an administrator ordered it */
 	EVICT_WHY_COUNT
 };
@@ -91,7 +91,7 @@ enum evict_progress {
 enum evict_gate { EVICT_GATES(ROW_ID) EVICT_GATE_COUNT };
 
 struct evict_order {
-	uint64_t id;	      /* not 0; a restarted daemon gives the same eviction a new one */
+	uint64_t id;	      /* never 0; a restarted daemon uses a new id for the same eviction */
 	uint64_t incarnation; /* of the target; each (node_id, incarnation) is evicted only once */
 	uint64_t deadline_ms; /* when the bridge gives up */
 	uint32_t node_id;

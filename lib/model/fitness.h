@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * Heuristics. They are scored checks of what a node needs in order to run services.
- */
+/* Heuristics are checks, each with a score, that test whether a node can run services. */
 #ifndef QARB_MODEL_FITNESS_H
 #define QARB_MODEL_FITNESS_H
 
@@ -21,7 +19,7 @@ struct check_config {
 	char program[CHECK_PROGRAM_SIZE]; /* with its arguments */
 	bool shell;			  /* run by `sh -c` */
 	uint32_t score;
-	uint32_t interval_ms; /* from start to start */
+	uint32_t interval_ms; /* from the start of one run to the start of the next */
 	uint32_t timeout_ms;
 	uint32_t tko; /* how many consecutive results it takes to change the check's state */
 };

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * Ballots, grants and the agreed value (doc/protocol.md#the-register).
- */
+/* Ballots, grants and the agreed value (doc/protocol.md#the-register). */
 #ifndef QARB_MODEL_GRANT_H
 #define QARB_MODEL_GRANT_H
 
@@ -28,8 +26,8 @@ enum ahead {
 };
 
 /* Which nodes may vote, as all nodes agree on it. set == 0 is the empty grant. An empty grant with
- * a ring is a revocation in favour of that ring: the members of the ring wait in silence, and all
- * other nodes stop voting at once. */
+ * a ring is a revocation in favour of that ring: the members of the ring wait without polling, and
+ * all other nodes stop voting at once. */
 struct grant {
 	struct proposal_id number; /* of the proposal that introduced this grant */
 	struct ring_id ring;

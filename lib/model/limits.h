@@ -3,8 +3,8 @@
 #ifndef QARB_MODEL_LIMITS_H
 #define QARB_MODEL_LIMITS_H
 
-/* Only the simulator's build for long runs of small clusters uses less than 64, to copy less
- * memory. That build has its own disk format. */
+/* This is 64, except in the simulator build for long runs of small clusters. That build uses a
+ * lower limit so that it copies less memory, and therefore has a different disk format. */
 #ifndef QARB_NODES_MAX
 #define QARB_NODES_MAX 64
 #endif

@@ -90,8 +90,8 @@ struct log_event_type {
 	const char *advice;
 	struct {
 		enum timeline_kind kind;
-		const char
-			*text; /* may contain {arbiter} and {key}; NULL: the event is not shown */
+		/* may contain {arbiter} and {key}; NULL: the event is not shown */
+		const char *text;
 	} timeline;
 	const struct log_event_type *if_zero; /* is logged instead if the first value is 0 */
 };

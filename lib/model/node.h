@@ -14,7 +14,7 @@
 
 struct ring_id {
 	uint64_t seq;
-	uint32_t node_id; /* representative; 0 with seq 0: no ring */
+	uint32_t node_id; /* the ring's representative; both fields are 0 if there is no ring */
 	uint32_t unused;
 };
 
@@ -32,7 +32,7 @@ struct view {
 
 /* Which slot belongs to which node.  Part of the agreed value. */
 struct slot_map {
-	uint32_t count;		     /* slots in use are below count */
+	uint32_t count;		     /* all slots in use have an index below this */
 	uint32_t node_id[NODES_MAX]; /* 0: free */
 };
 

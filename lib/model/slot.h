@@ -20,8 +20,8 @@ enum slot_state {
 
 enum cast_kind {
 	CAST_NONE = 0, /* certainly does not cast */
-	CAST_GRANT,    /* casts, or may cast, by the grant `cast_number` */
-	CAST_UNKNOWN,  /* may cast by any grant */
+	CAST_GRANT,    /* may cast the grant whose id is `cast_number` */
+	CAST_UNKNOWN,  /* may cast any grant */
 };
 
 /* The times in force on a node: lease, poll time, counted time and interval
@@ -42,7 +42,7 @@ struct poison {
 /* The order of the blocks of one slot, across arbiters. `start` counts the starts of the daemon,
  * and `count` the blocks since then. A starting daemon claims the next number, and uses it only
  * when the claim is on a majority of the arbiters. Until then its blocks keep the previous start's
- * number. Two starts may make the same claim. Their blocks then differ, but have the same order. */
+ * number. Two daemons may claim the same number. Their blocks then differ, but compare equal. */
 struct block_order {
 	uint64_t start;
 	uint64_t count;
@@ -56,12 +56,12 @@ struct slot {
 	uint64_t host_life;
 	uint64_t sequence;	/* grows with each write; each arbiter has its own */
 	uint64_t beats;		/* complete rounds of this incarnation */
-	struct timings timings; /* all 0: never written; the header's times apply */
+	struct timings timings; /* if all are 0, the times in the header apply */
 	uint32_t beat_ms_max;	/* duration of the slowest recent round */
 	uint64_t config_hash;
 	struct view view;
 	/* availability */
-	bool registered; /* with votequorum; with several arbiters, false if poisoned */
+	bool registered; /* its quorum device is registered; see self_policy_registered() */
 	bool fit;	 /* score >= min score */
 	uint32_t score;
 	uint32_t score_max;
@@ -71,15 +71,15 @@ struct slot {
 	/* register */
 	struct ballot mbal;	/* the highest ballot that this node has tried */
 	struct ballot leading;	/* none: the node does not lead */
-	struct proposal_id bal; /* of the value below */
+	struct proposal_id bal; /* the proposal id of `value` */
 	struct agreed_state value;
-	struct proposal_id seen; /* the highest number that the node has accepted */
+	struct proposal_id seen; /* the highest proposal id that the node has accepted */
 	/* casting */
 	enum cast_kind cast;
 	struct proposal_id cast_number;
-	struct block_order order; /* with several arbiters; with one: all 0 */
+	struct block_order order; /* all 0 with a single arbiter */
 	uint32_t reads;		  /* READS_*: what the writer understands beyond format 1 */
-	uint32_t hints;		  /* HINT_*: for the choice of a ring; older releases write 0 */
+	uint32_t hints;		  /* HINT_*: inputs of the ranking; older releases write 0 */
 	uint32_t poison_count;
 	struct poison poison[POISON_MAX];
 };
@@ -87,8 +87,8 @@ struct slot {
 /* In a block of format 1, `reads` and `hints` use the space that was reserved for the grant of a
  * seventh arbiter. No release ever used that space, and every release ignores unknown bits. */
 enum {
-	READS_AHEAD = 1,   /* format 2, with decisions ahead */
-	READS_CUT_OFF = 2, /* hellos for a lost arbiter; the writer also sends them */
+	READS_AHEAD = 1,   /* the node reads format 2, which has decisions ahead */
+	READS_CUT_OFF = 2, /* the node sends and understands hellos that report a lost arbiter */
 
 	HINT_UNABLE = 0xff, /* enum unable */
 	HINT_COLD = 0x100,  /* the node has not had quorum since its corosync started */
@@ -99,7 +99,7 @@ static inline bool slot_reads(const struct slot *s, uint32_t what)
 	return (s->reads & what) == what;
 }
 
-/* A reason that only a later release knows counts as standby. */
+/* An unknown reason, written by a later release, is treated as standby. */
 static inline enum unable slot_unable(const struct slot *s)
 {
 	uint32_t unable = s->hints & HINT_UNABLE;
@@ -107,8 +107,8 @@ static inline enum unable slot_unable(const struct slot *s)
 	return unable < UNABLE_COUNT ? (enum unable)unable : UNABLE_STANDBY;
 }
 
-/* Was a written after b, whichever arbiters showed them? With one arbiter the last read is
- * always the newest. */
+/* Was block a written after block b? They may come from different arbiters. With a single arbiter
+ * this is always false, and the caller takes the block of the latest read. */
 static inline bool slot_newer(const struct slot *a, const struct slot *b)
 {
 	if (a->order.start != b->order.start)

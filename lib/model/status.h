@@ -7,7 +7,7 @@
 #include "model/config.h"
 #include "model/status_fields.h"
 
-/* Stands for the name of another quorum device that was registered with an empty name. */
+/* Shown instead of the name if another quorum device was registered with an empty name. */
 #define DEVICE_WITHOUT_NAME "(no name)"
 
 enum disk_phase {

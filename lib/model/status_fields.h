@@ -94,7 +94,7 @@
 	X(OUTPUT, "watchdog_ms", r->evict.watchdog_ms, \
 	  "Time from the last heartbeat until the watchdog resets this node. 0: not armed.") \
 	X(METRIC, "fit", s->fitness.fit, "Whether this node has the minimum heuristics score.") \
-	X(MEMBER, 9, 8, bool, outdone) /* for longer than the peers need to notice it */ \
+	X(MEMBER, 9, 8, bool, outdone) /* true only after fitness_patience_ms() */ \
 	X(METRIC, "outdone", r->outdone, "Whether this node is unfit while another node is fit.") \
 	X(NESTED, 5, 5, struct view view, walk_view(l, &r->view)) \
 	X(NESTED, 16, 5, struct disk_status disk[ARBITERS_MAX], walk_arbiters(l, r))
@@ -104,7 +104,7 @@
 	X(TEXT, 1, 5, cluster_name, NAME_SIZE) \
 	X(BYTE, 2, 5, uint32_t, node_count, NODES_MAX) \
 	X(NESTED, 3, 5, struct ipc_node node[NODES_MAX], walk_nodes(l, r)) \
-	X(TEXT, 4, 5, other_device, NAME_SIZE) /* registered instead of qarb; empty: none */ \
+	X(TEXT, 4, 5, other_device, NAME_SIZE) /* a foreign quorum device, or empty */ \
 	X(BYTE, 5, 5, enum ipc_wait_for_all, wait_for_all, IPC_WFA_WAITING) \
 	X(MEMBER, 6, 8, bool, config_refused) /* the previous configuration is still in use */ \
 	X(NESTED, 7, 8, struct fitness fitness, statuswire_fitness(l, &r->fitness)) \
@@ -318,7 +318,7 @@
 	  "Whether the promised successor won because a better partition had not yet led for " \
 	  "settle_ms.") \
 	X(MEMBER, 1, 5, uint64_t, asked_ms) /* when the partitions were ranked */ \
-	X(BYTE, 12, 5, uint32_t, winner, NODES_MAX) /* index in view; count: not among them */ \
+	X(BYTE, 12, 5, uint32_t, winner, NODES_MAX) /* index into view[]; count if unknown */ \
 	X(OUTPUT, "winner", FIELD_IF(r->winner < r->count, r->winner), \
 	  "Index of the winner in contenders. Null if this node does not know it.") \
 	X(BYTE, 2, 5, enum algorithm, algorithm, ALGORITHM_FFSPLIT) \

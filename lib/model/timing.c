@@ -28,7 +28,7 @@ static void timing_derive_others(struct policy *p)
 	if (p->margin_ms == 0)
 		p->margin_ms = min_u32(p->poll_ms + p->sync_timeout_ms / 10,
 				       p->sync_timeout_ms / 2);
-	/* Totem detects a failure at different times on different nodes: settle_ms covers that
+	/* Totem detects a failure at different times on different nodes. settle_ms covers that
 	 * difference (T6). */
 	if (p->settle_ms == 0) {
 		uint32_t spread = p->token_ms + p->consensus_ms;
@@ -59,10 +59,10 @@ static bool timing_dead_fits(const struct policy *p, uint32_t dead_ms)
 	return timing_check(&tried) == TIMING_OK;
 }
 
-/* The default of dead_ms. It follows from the token, but the configured times have priority:
- * timeout must be at least half of dead_ms, and sync_timeout at least all of it. Any other
- * configured time may need a longer or a shorter dead_ms. A configuration that is valid with 900,
- * the default of release 0.1.0, must stay valid. So search towards 900 for a value that fits. */
+/* The default of dead_ms. It is derived from the token, and limited to sync_timeout and to twice
+ * the timeout. The result may conflict with other configured times. But a configuration that is
+ * valid with 900, the default of release 0.1.0, must stay valid. So search towards 900 for a value
+ * that fits. */
 static uint32_t timing_dead_default(const struct policy *p)
 {
 	enum { OLD_DEFAULT = 900, STEP = 10 };
@@ -164,10 +164,10 @@ enum timing_problem timing_check(const struct policy *p)
 		return TIMING_POLL_RANGE;
 	if (p->timeout_ms < p->hold_ms / 2 || p->timeout_ms < 3 * p->poll_ms / 2)
 		return TIMING_TIMEOUT_RANGE;
-	/* A leader that settles until corosync's wait is over decides too late for every ring. */
+	/* If settle_ms uses up corosync's sync timeout, the leader always decides too late. */
 	if ((uint64_t)p->settle_ms + p->margin_ms >= p->sync_timeout_ms)
 		return TIMING_SETTLE_RANGE;
-	/* The worst case without a dead node: the time to settle, three round trips of the leader,
+	/* Without a dead node, a decision takes at most settle_ms, three round trips of the leader,
 	 * and a round and a poll of the other nodes (doc/protocol.md#timing). Normally each of
 	 * these takes at most an interval. */
 	if (p->sync_timeout_ms < (uint64_t)p->settle_ms + p->margin_ms + p->interval_ms)

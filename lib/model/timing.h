@@ -9,8 +9,8 @@ enum {
 	DEAD_MS_MIN = 250,
 	DEAD_MS_MAX = 120000,
 	/* No shorter value is suggested, or used by default. Below it an interval is shorter than
-	 * 40 ms and a poll may take less than 32 ms. A busy machine would then cost the vote more
-	 * often than a dead node would. */
+	 * 40 ms and a poll may take less than 32 ms. The vote would then be lost more often through
+	 * high load than through a dead node. */
 	DEAD_MS_LEAST = 320,
 	UP_BEATS_DEFAULT = 3,
 	/* A multipath device needs 5 to 30 s to switch to another path. */
@@ -18,9 +18,9 @@ enum {
 	OUTAGE_MS_MAX = 600000,
 };
 
-/* The dead_ms that suits a token: three quarters of it. With a timeout of half of dead_ms and a
- * sync_timeout of all of dead_ms, the takeover time of a dead node ends early enough for a decision
- * before totem's next ring. */
+/* The recommended dead_ms, which is three quarters of the token. With timeout = dead_ms / 2 and
+ * sync_timeout = dead_ms, a dead node's takeover time ends early enough to decide before totem
+ * forms the next ring. */
 uint32_t timing_dead_ms(uint32_t token_ms);
 
 /* Fill in every field of p that is 0 and can be derived. dead_ms follows from the token and from
@@ -34,13 +34,12 @@ uint32_t timing_evict_base_ms(const struct policy *p);
 struct timings timing_of(const struct policy *p);
 
 /* How long a node must wait to be sure that ms have passed on the clock of another
- * node. Each clock is within 1 % of the truth, and 1.01 / 0.99 < 1.021
- * (T1). Rounded up. */
+ * node. Each clock may be 1 % fast or slow, and 1.01 / 0.99 < 1.021 (T1). The result is rounded
+ * up. */
 uint64_t timing_clocks_ms(uint64_t ms);
 
-/* The takeover time: 1.021 (lease + poll time + counted time) + interval, rounded up. If a slot
- * shows the same block as a read that ended at least that long ago, its node is
- * certainly not casting. */
+/* The takeover time: 1.021 (lease + poll time + counted time) + interval, rounded up. If a slot has
+ * not changed for this long, counted from the end of a read, its node is certainly not casting. */
 uint64_t timing_takeover_ms(const struct timings *t);
 /* The takeover time of a node that runs with this policy. */
 uint64_t timing_own_takeover_ms(const struct policy *p);
@@ -53,16 +52,16 @@ uint32_t timing_watchdog_ms(const struct policy *p, uint32_t timeout_ms);
 /* Totem's own detection of a dead node: token + consensus.  The totem values of p must be known. */
 uint64_t timing_detection_ms(const struct policy *p);
 
-/* The shortest silence after which a member is evicted, whatever evict_after_ms is: token +
- * consensus + dead_ms. A paused node may return until totem declares it dead. dead_ms covers the
- * time between its last heartbeat and the start of the pause. */
+/* A member is never evicted before it has been silent for token + consensus + dead_ms, even if
+ * evict_after_ms is shorter. A paused node may return until totem declares it dead. dead_ms covers
+ * the time between its last heartbeat and the start of the pause. */
 uint64_t timing_evict_earliest_ms(const struct policy *p);
 
-/* From the death of a node to the next ring, at the earliest. */
+/* The shortest time from the death of a node until totem has formed the next ring. */
 uint64_t timing_ring_ms(const struct policy *p);
 
-/* From the death of a node until a survivor that still has no decision answers "no", at the
- * earliest. A survivor that needs the vote then loses quorum until the decision is made. */
+/* The shortest time from the death of a node until a survivor stops waiting for a decision and
+ * answers "no". A survivor that needs the vote then loses quorum until the decision is made. */
 uint64_t timing_quorum_kept_ms(const struct policy *p);
 
 /* The pause between two rounds while a node waits for a decision. */

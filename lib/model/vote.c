@@ -9,8 +9,9 @@ enum { VOTE_IDLE_MS = 1000 };
 /* Totem gives a new ring the highest sequence that its members know, plus this step. */
 enum { VOTE_RING_STEP = 4 };
 
-/* If a "no" has followed an unconfirmed yes, the first ring test shows that the queued yes has been
- * delivered. The "no" is then polled again, and the second test shows that it has taken effect. */
+/* A "no" after a yes that may still be queued needs two ring tests (enum ring_test). The first
+ * shows that the yes was delivered. The "no" is then polled again, and the second test confirms
+ * it. */
 enum { VOTE_CONFIRMATIONS = 2 };
 
 static struct voter_order order_poll(enum answer answer, bool forced_no,
@@ -96,7 +97,7 @@ struct voter_order vote_next_poll(const struct publication *p, const struct vote
 	return o;
 }
 
-/* Would the other nodes wait long enough, if this yes were queued and the node then fell silent? */
+/* If this yes stayed queued and this node fell silent, would the other nodes wait long enough? */
 static bool yes_is_covered(const struct publication *p, uint64_t now_ms)
 {
 	return now_ms + p->turn_on_ms <= p->until_ms;
@@ -134,9 +135,9 @@ struct voter_order vote_turn_on(const struct publication *p, struct voter_state 
 	return o;
 }
 
-/* If votequorum's timer expired while the yes was in flight, that yes has turned the vote on. The
- * timer runs for three times repeat_ms after a poll. Without an earlier poll, its expiry is
- * unknown. */
+/* If votequorum's timer expired during this poll, the yes has turned the vote on again and must be
+ * confirmed. The timer runs for 3 * repeat_ms after the previous poll. If there was no previous
+ * poll, assume that the timer expired if this poll took longer than poll_ms. */
 void vote_yes_returned(const struct publication *p, struct voter_state *s, uint64_t start_ms,
 		       uint64_t end_ms)
 {

@@ -31,7 +31,7 @@ struct publication {
 	uint32_t turn_on_ms;
 };
 
-/* Does the ring deliver messages? */
+/* The result of a ring test, which checks that the ring still delivers this node's messages. */
 enum ring_test {
 	RING_TEST_WAIT,	  /* not known yet */
 	RING_TEST_SYNC,	  /* corosync is in the synchronisation of a new ring */
@@ -42,16 +42,16 @@ enum ring_test {
 struct voter_state {
 	uint64_t host_life;	    /* 0: not connected */
 	bool registered;	    /* device registered */
-	struct ring_id ring;	    /* votequorum's newest */
+	struct ring_id ring;	    /* the last ring that votequorum reported */
 	struct members members;	    /* of that ring */
 	bool polled;		    /* there was a poll on this connection in this ring */
-	uint64_t polled_generation; /* of the last poll that returned */
-	enum answer polled_answer;  /* of that poll */
+	uint64_t polled_generation; /* the publication behind the last completed poll */
+	enum answer polled_answer;  /* the answer of that poll */
 	uint64_t polled_ms;	    /* when that poll started */
 	bool forced_no;		    /* the voter polled "no" on its own, not from the publication */
 	/* If there is no publication for this corosync by then, the voter polls "no" on its own. */
 	uint64_t unguided_ms;
-	bool asks_cover; /* a yes waits for a publication with a shorter `turn_on_ms` */
+	bool asks_cover; /* a yes is held back until a publication has a shorter `turn_on_ms` */
 	/* The number of ring tests that must still pass. Not 0 while a yes that turned the vote on
 	 * may still be in votequorum's queue. */
 	uint32_t unconfirmed;
@@ -59,13 +59,13 @@ struct voter_state {
 
 struct voter_order {
 	enum answer answer; /* SILENT: nothing to poll now */
-	bool forced_no;	    /* not from the publication: lease expired, wrong ring, or no decider */
+	bool forced_no;	    /* the voter's own "no": expired lease, wrong ring, or no decider */
 	uint64_t again_ms;  /* call vote_next_poll() again no later than this */
 };
 
-/* The unguided_ms of a voter that started at start_ms and has just connected. A predecessor's vote
- * ends at most one lease after that start, and the decider gets poll_ms to learn of the
- * connection. */
+/* Calculate voter_state.unguided_ms for a voter that has just connected to corosync. The previous
+ * daemon's vote ends at most one lease after start_ms, when the voter started. The decider gets at
+ * least poll_ms to learn of the connection. */
 uint64_t vote_unguided_ms(uint64_t start_ms, uint32_t hold_ms, uint64_t now_ms, uint32_t poll_ms);
 
 /* What to poll now, given the publication as just read. Unless vote_turn_on() follows, the caller
@@ -85,7 +85,7 @@ void vote_yes_returned(const struct publication *p, struct voter_state *s, uint6
 		       uint64_t end_ms);
 /* Is a ring test due, to confirm the last poll? */
 bool vote_awaits_test(const struct voter_state *s);
-/* That test has passed. */
+/* Record that this ring test has passed. */
 void vote_confirmed(struct voter_state *s);
 /* For the report of each poll: is the voter turning the vote on? */
 bool vote_turning_on(const struct voter_state *s);
@@ -99,8 +99,8 @@ bool vote_ahead(const struct publication *p, const struct voter_state *s, uint64
 
 /* A poll of yes returned at end_ms. Must a "no" follow at once, because the lease has expired or
  * the answer has changed meanwhile? p is the publication as read again after the poll, so that a
- * slow poll is checked against the renewed lease. Otherwise a "no" would briefly end the quorum of
- * a node that serves alone. */
+ * slow poll is checked against the renewed lease. With the old publication, a needless "no" would
+ * briefly take quorum from a lone node. */
 bool vote_overran(const struct publication *p, uint64_t end_ms);
 
 #endif

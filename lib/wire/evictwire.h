@@ -36,7 +36,7 @@ enum {
 
 /* From the bridge to the daemon. Its size is several KiB. */
 struct evict_sync {
-	bool has_serving; /* facts has `unable` and `weight`; false: EVICTWIRE_OLDEST */
+	bool has_serving; /* `unable` and `weight` are present; false in EVICTWIRE_OLDEST */
 	struct bridge_facts facts;
 	uint32_t report_count; /* every order that the bridge knows of, ended ones included */
 	struct evict_report report[EVICT_ORDERS_MAX];
@@ -47,7 +47,7 @@ struct evict_sync {
 struct evict_node {
 	uint32_t node_id;
 	char name[NAME_SIZE]; /* of corosync's nodelist; may be empty */
-	bool gone; /* not in the ring, and silent for its takeover time on most arbiters */
+	bool gone;	      /* not in the ring, and silent for its takeover time on a majority */
 };
 
 /* From the daemon to the bridge. */

@@ -21,7 +21,7 @@ enum {
 struct disk_header {
 	uint32_t version;
 	uint32_t version_oldest;      /* programs of an older format must not use the disk */
-	char label[NAME_SIZE];	      /* headwire_label_allowed() */
+	char label[NAME_SIZE];	      /* must pass headwire_label_allowed() */
 	char cluster_name[NAME_SIZE]; /* no control characters; may be empty */
 	uint32_t block_size;
 	uint64_t slot_offset; /* of slot 0, copy 0 */
@@ -34,7 +34,7 @@ struct disk_header {
  * letter or digit. Labels must be easy to type into corosync.conf and to show in tables. */
 bool headwire_label_allowed(const char *label);
 
-/* in: h within the limits, its geometry that of format 1 (asserted); copy 0 or 1.
+/* in: h, which must be a valid header of format 1 (asserted); copy, 0 or 1.
  * out: block, HEADWIRE_SIZE bytes, all written. */
 void headwire_encode(const struct disk_header *h, uint32_t copy, uint8_t *block);
 
@@ -45,8 +45,8 @@ RC_MUST_CHECK enum rc headwire_decode(const uint8_t *block, uint32_t copy, struc
 
 /* in: copies, two consecutive blocks.
  * out: h, written on RC_OK and RC_PARTIAL.
- * returns: RC_OK: both verify and agree | RC_PARTIAL: one does | RC_BADVALUE: both verify and
- * belong to different disks | else why copy 0 does not verify. */
+ * returns: RC_OK if both copies are valid and equal; RC_PARTIAL if only one is valid; RC_BADVALUE
+ * if both are valid but differ; otherwise the error of copy 0. */
 RC_MUST_CHECK enum rc headwire_choose(const uint8_t *copies, struct disk_header *h);
 
 /* in: h; slot_index below NODES_MAX; copy 0 or 1.

@@ -28,7 +28,7 @@ enum ipcwire_version {
 
 enum {
 	IPCWIRE_HEADER_SIZE = 16,
-	IPCWIRE_REQUEST_SIZE = 256, /* of the longest request */
+	IPCWIRE_REQUEST_SIZE = 256, /* the size of the longest request */
 	IPCWIRE_RESPONSE_SIZE = 64 * 1024,
 	IPCWIRE_TEXT_SIZE = 256,
 	IPCWIRE_DEVICE_SIZE = 256,
@@ -125,7 +125,7 @@ size_t ipcwire_encode_request(const struct ipc_request *q, uint8_t *out, size_t 
 size_t ipcwire_encode_response(const struct ipc_response *r, uint8_t *out, size_t size);
 
 /* The result is valid on RC_OK. Its version is also set on RC_BADVERSION. A member that the
- * sender's version lacks gets the value that describes that release.
+ * sender's version lacks gets a default that matches the behaviour of that release.
  * returns: RC_OK | RC_BADMAGIC | RC_BADVERSION | RC_BADVALUE (unknown type, wrong size, or a value
  * out of range). */
 RC_MUST_CHECK enum rc ipcwire_decode_request(const uint8_t *data, size_t size,

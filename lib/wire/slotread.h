@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Decides which slots must be read again. A copy that does not verify may have been read
- * while its owner was writing it. So a slot is settled only when both copies verify, or when two
- * passes have returned the same bytes. qarbd and the simulator both use this.
+ * while its owner was writing it. So the result for a slot is final only when both copies verify,
+ * or when two passes have returned the same bytes. qarbd and the simulator both use this.
  */
 #ifndef QARB_WIRE_SLOTREAD_H
 #define QARB_WIRE_SLOTREAD_H
@@ -16,7 +16,7 @@ struct slotread {
 	uint64_t fingerprint[NODES_MAX];
 };
 
-/* Decode one slot as slotwire_read() does, and remove it from `left` if it is settled. */
+/* Decode one slot as slotwire_read() does, and remove it from `left` if the result is final. */
 void slotread_decode(struct slotread *r, const uint8_t *copies, const struct disk_facts *facts,
 		     uint32_t slot_index, struct slot_read *out);
 

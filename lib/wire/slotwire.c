@@ -412,6 +412,6 @@ enum rc slotwire_read(const uint8_t *copies, const uint8_t uuid[UUID_SIZE],
 	if (rc != RC_BADMAGIC || header->node_id[slot_index] != 0 || !slotwire_blank(copies))
 		return rc;
 	out->rc = RC_OK;
-	/* Copy 0 may have been read before the second write, and copy 1 during the third. */
+	/* If copy 1 is torn, read again. The owner may have written copy 0 since it was read. */
 	return bytes_all_zero(copies + SLOTWIRE_SIZE, SLOTWIRE_SIZE) ? RC_OK : RC_PARTIAL;
 }

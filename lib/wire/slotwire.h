@@ -51,7 +51,7 @@ RC_MUST_CHECK enum rc slotwire_read(const uint8_t *copies, const uint8_t uuid[UU
 
 /* returns: whether no write to this slot has ever completed. disk init leaves an unassigned slot
  * all zero. Its first owner writes copy 1 first, and copy 0 only after that write has completed. So
- * if copy 0 is zero, a torn copy 1 holds no promise of the owner.
+ * if copy 0 is zero, the owner has never acted on a torn copy 1.
  * in: copies, as for slotwire_choose(), with neither copy valid. */
 bool slotwire_blank(const uint8_t *copies);
 

@@ -50,7 +50,7 @@ enum {
 	AT_BAL = AT_LEADING + BALLOT_SIZE,
 	AT_SEEN = AT_BAL + NUMBER_SIZE,
 	AT_CAST_NUMBER = AT_SEEN + NUMBER_SIZE,
-	/* several arbiters, format 2; else zero */
+	/* used only in format 2 with several arbiters; otherwise zero */
 	AT_ARBITERS = AT_CAST_NUMBER + NUMBER_SIZE,
 	AT_CHANGES = AT_ARBITERS + UUID_SIZE * ARBITERS_MAX,
 	AT_START = AT_CHANGES + 8,

@@ -77,8 +77,8 @@ static void tracevalue_member(struct line_codec *l, const struct config_key *k, 
 	config_key_set(k, p, value);
 }
 
-/* A member that the first release did not have is left out while it is 0, so that old traces stay
- * valid. A bool is only its name. */
+/* A member that was added after the first release is omitted while it is 0, so that old traces stay
+ * valid. A bool that is true is written as its name alone. */
 static void tracevalue_later_member(struct line_codec *l, const struct config_key *k,
 				    struct policy *p)
 {

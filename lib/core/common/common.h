@@ -32,7 +32,7 @@ void step_log_event(struct step *st, const struct arbiter *s, const struct log_e
 #define step_log_arbiter(st, s, ...) step_log_event(st, s, &(struct log_event){ .id = __VA_ARGS__ })
 #define step_log(st, ...) step_log_arbiter(st, NULL, __VA_ARGS__)
 
-/* Keep in *since_ms the time at which a condition became true, and 0 while it is false. */
+/* Set *since_ms to the time at which a condition became true, or to 0 while it is false. */
 static inline void track_since(uint64_t *since_ms, bool condition, uint64_t now_ms)
 {
 	if (!condition)
@@ -48,11 +48,11 @@ enum arbiter_trait {
 	ARBITER_HEALTHY,    /* usable, and its last read had no fault */
 	ARBITER_BUSY,	    /* usable, and working on the present round */
 	ARBITER_SHARED,	    /* no block that another node claims to have written is missing */
-	ARBITER_UP_TO_DATE, /* it has this node's newest block */
+	ARBITER_UP_TO_DATE, /* this node's newest block was written there */
 };
 
 uint32_t arbiters_that_are(const struct arb *a, enum arbiter_trait trait);
-/* Are these arbiters enough? That is more than half, or all while majority_needs_all(). */
+/* Are these more than half of the arbiters? While majority_needs_all() is true, all are needed. */
 bool is_majority(const struct arb *a, uint32_t arbiters);
 bool majority_is(const struct arb *a, enum arbiter_trait trait);
 bool majority_needs_all(const struct arb *a);

@@ -4,7 +4,7 @@
 
 #include "core/common/common.h"
 
-/* Log events are dropped first: the last places of a batch are reserved for other actions. */
+/* The last entries of a batch are never used for log events, so that other actions always fit. */
 enum { ACTIONS_RESERVED = 32 };
 
 struct action *step_action(struct step *st, const struct arbiter *s, enum action_type type)

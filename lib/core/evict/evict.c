@@ -25,9 +25,9 @@ static void watch_defiance(struct arb *a, uint8_t i)
 				    ? a->reg.accept_ms
 				    : max_u64(a->reg.accept_ms, p->back_ms);
 
-	/* A node gets its takeover time to learn of the grant and to end its old cast. That time
+	/* A node that a new grant excludes must stop casting within its takeover time. That time
 	 * begins again when its daemon restarts or resumes after a stall. A revocation does not
-	 * count, because the node may still be waiting for the decision on its ring. */
+	 * start the time, because the node may still be waiting for the decision on its ring. */
 	if (!a->reg.accepted_valid || g->set == 0 || (g->set & slot_bit(i)) != 0 ||
 	    s->state != SLOT_RUNNING || s->cast != CAST_GRANT ||
 	    number_compare(&s->cast_number, &g->number) >= 0 ||
@@ -105,8 +105,8 @@ static void remove_order(struct step *st, struct eviction *e)
 	action->u.evict.place = (uint32_t)(e - a->evictor.eviction);
 }
 
-/* The entry for a new order: that of an earlier order for the same incarnation, or else the oldest
- * free one. NULL if there is none. */
+/* Find the entry for a new order. Reuse the entry of an earlier order for the same incarnation, or
+ * else take the oldest free entry.  returns: NULL if all entries are in use. */
 static struct eviction *entry_for(struct evictor *v, uint32_t node_id, uint64_t incarnation)
 {
 	struct eviction *best = NULL;
@@ -146,7 +146,7 @@ static void order_eviction(struct step *st, const struct target *t, enum evict_w
 	step_log(st, LOG_EVICT_ORDERED, t->node_id, t->incarnation, (uint64_t)why);
 }
 
-/* Does the target run as another incarnation, or is it leaving? */
+/* Has the target's daemon restarted since the order, or is it shutting down? */
 static bool target_moved_on(const struct peer *p, const struct eviction *e)
 {
 	if (!p->read)
@@ -156,9 +156,10 @@ static bool target_moved_on(const struct peer *p, const struct eviction *e)
 	return p->slot.state == SLOT_LEAVING && RULE(only_running_nodes_are_evicted);
 }
 
-/* An order is withdrawn if the target restarts or shuts down, if this node loses the vote, or in
- * maintenance mode unless the fencer is working on the request. Until the fencer has been asked, a
- * new ring or a Pacemaker shutdown on the target withdraws the order too. */
+/* An order is withdrawn if the target restarts or shuts down, or if this node loses the vote. It is
+ * also withdrawn if the target enters maintenance mode, unless the fencer is working on the
+ * request. Before the first request, a new ring or a Pacemaker shutdown on the target withdraws it
+ * too. */
 static bool must_withdraw(const struct arb *a, const struct eviction *e)
 {
 	const struct node_facts *n = gate_facts(a, e->order.node_id);
@@ -170,7 +171,7 @@ static bool must_withdraw(const struct arb *a, const struct eviction *e)
 		return true;
 	if (k != SLOT_NONE && majority_is(a, ARBITER_USABLE) && target_moved_on(&a->peer[k], e))
 		return true;
-	/* After a failure the next attempt is a new request. */
+	/* Maintenance mode also stops the retry after a failed request. */
 	if (e->progress != EVICT_REQUESTED && n != NULL && n->maintenance &&
 	    !a->policy.evict_in_maintenance && RULE(maintenance_forbids_eviction))
 		return true;
@@ -202,8 +203,8 @@ static void run_eviction(struct step *st, struct eviction *e)
 			send_order(st, e);
 		return;
 	}
-	/* Actions of one batch have no order: the vote must have been published in an
-	 * earlier step. */
+	/* Send the order only if an earlier step published the yes, because the actions of one
+	 * batch may be carried out in any order. */
 	if (!e->sent && e->shown &&
 	    ((st->voting && vote_granted(a) && a->quorate) || !RULE(the_evictor_has_the_vote))) {
 		e->sent = true;
@@ -319,7 +320,7 @@ void evict_joined(struct arb *a, uint32_t node_id)
 		a->peer[k].joined_ms = a->now_ms;
 }
 
-/* Nodes without any sign of trouble need no survey. */
+/* A cheap test, so that gate_survey() is skipped for nodes without any sign of trouble. */
 static bool is_suspicious(const struct arb *a, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];

@@ -17,21 +17,21 @@ void poison_status(const struct arb *a, struct evict_status *s);
 /* What the slots show about one node. */
 struct target {
 	uint32_t node_id;
-	bool known;   /* it has a slot */
+	bool known;   /* the node has a slot */
 	bool fresh;   /* the fields below are from a recent round */
 	bool matched; /* the arbiters are known to be shared with the node */
-	bool silent;  /* for evict_after_ms, and for its takeover time */
-	bool cut_off; /* it still sends hellos, and evict_cut_off tolerates what it has lost */
-	bool late;    /* it is not back yet from an outage that this node had too */
+	bool silent;  /* its slot has not changed for evict_after_ms and its takeover time */
+	bool cut_off; /* it has lost arbiters but still sends hellos, and evict_cut_off spares it */
+	bool late;    /* both nodes lost the arbiters, and it still has time to come back */
 	bool defying; /* it casts although the grant excludes it */
 	bool unfit;
 	bool ran;	   /* this daemon has seen it running */
 	bool outweighed;   /* the dead members of the ring have more votes than the live ones */
 	bool other_evicts; /* another node has recently poisoned this incarnation */
 	enum slot_state state;
-	uint64_t incarnation; /* the one that wrote last */
+	uint64_t incarnation; /* the incarnation in its last block */
 	uint64_t last_ms;     /* end of the first read that showed its last block */
-	uint64_t due_ms;      /* since when its eviction is due */
+	uint64_t due_ms;      /* when its eviction became due */
 };
 
 /* Is the order still in progress for this daemon? */
@@ -60,8 +60,8 @@ void evict_status(const struct arb *a, uint64_t now_ms, struct evict_status *s);
 /* --- self_policy.c: this node is poisoned, or loses its vote */
 /* After a complete round: obey a poison order for this node. */
 void self_policy_round(struct step *st);
-/* Should this node's slot publish that the device is registered? With several arbiters a poisoned
- * node denies that, so that no leader grants it the vote. */
+/* Should this node's slot publish that the device is registered? With several arbiters, a poisoned
+ * node publishes "unregistered", so that no leader grants it the vote. */
 bool self_policy_registered(const struct arb *a);
 void self_policy_run(struct step *st);
 

@@ -9,7 +9,8 @@
 
 /* Pacemaker's fencing history has a resolution of one second. */
 enum { FENCED_SLACK_MS = 2000 };
-/* A fence bridge starts no new attempt once its daemon has not answered for BRIDGE_STALE_MS. */
+/* Extra time before the order of a silent evictor is ignored. Its fence bridge may start new
+ * attempts until the daemon has not answered for BRIDGE_STALE_MS. */
 enum { AUTHOR_GRACE_MS = 3000 };
 
 bool eviction_is_open(const struct eviction *e)
@@ -36,8 +37,8 @@ static bool has_written(const struct arb *a, uint8_t slot_index, uint32_t node_i
 	return a->peer[slot_index].slot.node_id == node_id || !RULE(only_own_blocks_count);
 }
 
-/* If the dead members of the ring have more votes than the live ones, the fault may be on this
- * node's side of the disk. */
+/* If the dead members of the ring have more votes than the live ones, the real fault may be in this
+ * node's own access to the disk. */
 static bool dead_outweigh_live(const struct arb *a)
 {
 	const struct members *m = &a->view.members;
@@ -90,15 +91,15 @@ static uint64_t written_ms(const struct peer *p)
 }
 
 /* A silent slot may only mean that the node has lost its arbiters. Such a node reports that in
- * hellos. A node with an earlier release sends no such hellos, so it gets the time after a shared
- * outage in any case. */
+ * hellos. Earlier releases send no such hellos, so their nodes always get EVICT_SHARED_OUTAGE_MS to
+ * return after an outage that this node had too. */
 static void survey_answers(const struct arb *a, const struct peer *p, uint64_t need_ms,
 			   struct target *t)
 {
 	enum cut_off evict = a->policy.evict_cut_off;
 	bool answers = p->cut_off_ms != 0 &&
 		       a->now_ms < p->cut_off_ms + HELLO_INTERVAL_MS + need_ms;
-	/* A short stall of the disk while the witnesses are away does not count as a lost disk. */
+	/* If the node has lost its witnesses, a short stall of its disk is not yet a lost disk. */
 	bool lost_disk = p->disk_lost_ms != 0 && p->cut_off_ms <= p->disk_lost_ms + HELLO_GAP_MS &&
 			 a->now_ms >= p->disk_since_ms + need_ms / 2;
 
@@ -127,8 +128,8 @@ static void survey_slot(const struct arb *a, uint8_t i, struct target *t)
 	t->incarnation = p->slot.incarnation;
 	t->state = p->slot.state;
 	t->outweighed = dead_outweigh_live(a);
-	/* A member may have restarted between two rings of the same nodes. It may need its takeover
-	 * time to take over its slot, so its silence counts only after that. */
+	/* A member may have restarted between two rings that have the same members. Its new daemon
+	 * may wait one takeover time before it writes, so count the silence only after that. */
 	if (written_ms(p) < a->view_ms && RULE(members_have_time_to_start))
 		silent_ms = max_u64(silent_ms, a->view_ms + takeover_ms + policy->dead_ms);
 	/* heard_ms excludes the time in which this node did not read, because silence in that time
@@ -167,8 +168,8 @@ void gate_survey(const struct arb *a, uint32_t node_id, struct target *t)
 		    !RULE(the_evictor_reads_its_arbiters));
 	if (t->fresh && has_written(a, k, node_id))
 		survey_slot(a, k, t);
-	/* If the node rejoined after its last block, it has a new incarnation that was not seen yet
-	 * and needs time to start. */
+	/* If the node rejoined after its last block, it runs a new daemon that has not written yet.
+	 * That daemon needs time to start. */
 	t->ran = t->incarnation != 0 && p->ran_incarnation == t->incarnation &&
 		 (written_ms(p) >= p->joined_ms || !RULE(members_have_time_to_start));
 	t->other_evicts = other_evicts(a, node_id, t->incarnation);

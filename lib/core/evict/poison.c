@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * The poison orders in this node's slot (doc/protocol.md#eviction).
- */
+/* The poison orders in this node's slot (doc/protocol.md#eviction). */
 #include <string.h>
 
 #include "core/evict/evict.h"

@@ -34,7 +34,7 @@ bool self_policy_registered(const struct arb *a)
 	return a->registered && !(a->evictor.poisoned && several_arbiters(a));
 }
 
-/* on_loss follows a "no" if the arbiters are lost, or if a decision went against this node. */
+/* A "no" triggers on_loss if the arbiters are lost, or if a decision went against this node. */
 static bool is_loss(enum vote_reason reason)
 {
 	switch (reason) {
@@ -118,8 +118,8 @@ uint64_t arb_alive_until_ms(const struct arb *a)
 	if ((a->evictor.poisoned && a->policy.on_poison == SELF_REBOOT) ||
 	    !majority_is(a, ARBITER_USABLE) || a->round.complete_begin_ms == 0)
 		return 0;
-	/* The first block only claims a start number. Other nodes may mistake it for the claim of
-	 * an earlier start, and consider this node silent. */
+	/* Other nodes may mistake a daemon's first block for an older one (see struct block_order),
+	 * and consider this node silent. So feed the watchdog only after the second round. */
 	if (several_arbiters(a) && a->round.own.beats < 2)
 		return 0;
 	return a->round.complete_begin_ms + lease_ms(a);

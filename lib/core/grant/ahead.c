@@ -7,7 +7,7 @@
  * The leader decides in two steps. The present ring keeps its grant throughout.
  *
  * 1. Narrowing: the set becomes the remaining nodes, and the silent ones become pending. No node
- *    casts by this grant. The holders keep the older number until no node is pending.
+ *    casts by this grant. The holders keep casting the previous grant until no node is pending.
  * 2. Ahead: the set stays the same, and no node is pending. The vote now also holds in a later ring
  *    whose members are exactly the nodes of the set.
  *
@@ -25,7 +25,7 @@ struct members ahead_members(const struct agreed_state *v)
 	return m;
 }
 
-/* Is view a later ring of exactly the nodes that v decides for? */
+/* Is `view` the ring that v decides ahead: a later ring of exactly the granted nodes? */
 static bool decides_for(const struct agreed_state *v, const struct view *view)
 {
 	struct members nodes;
@@ -120,7 +120,7 @@ bool ahead_run(struct step *st, const struct contender *own)
 	}
 	if (!a->policy.poll_ahead || gone == 0 || left == 0 || own->set != left ||
 	    !choice_contends(a, own) || !all_read_format_2(a) || await_others(a, left)) {
-		/* The pending nodes may be casting again, so undo the whole narrowing. */
+		/* The pending nodes may be casting again, so make them holders again. */
 		if (v->pending == 0 || !RULE(a_narrowing_is_taken_back))
 			return false;
 		propose_ahead(st, g->set | v->pending, 0, AHEAD_NONE);

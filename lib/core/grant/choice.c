@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * The contending views and their ranking (doc/protocol.md#whom-to-grant).
- */
+/* The contending views and their ranking (doc/protocol.md#whom-to-grant). */
 #include "core/grant/grant.h"
 
 static bool view_same(const struct view *a, const struct view *b)
@@ -98,7 +96,7 @@ static void add_node(const struct arb *a, struct contender *c, uint8_t i)
 		c->high = s->node_id;
 }
 
-/* An unfit node cannot serve either, unless all nodes are unfit. */
+/* Can a node of c run resources? If any contending node is fit, only fit nodes count. */
 static bool can_serve(const struct arb *a, const struct contender *c, bool some_fit)
 {
 	for (uint8_t i = slot_first(c->set); i < NODES_MAX; i = slot_next(c->set, i)) {

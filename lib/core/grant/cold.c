@@ -39,8 +39,8 @@ bool cold_bars(const struct arb *a, const struct agreed_state *last, uint64_t se
 	}
 	if (a->policy.cold_start == COLD_START_LAST && (set & value_named(last)) != 0)
 		return false;
-	/* A node that was just granted the vote is still cold until it has quorum. Do not bar
-	 * it. */
+	/* A node that was just granted the vote stays cold until it has quorum. It must not lose
+	 * the vote in that time. */
 	return peer_not_restarted(a, &last->grant, set & value_named(last)) == 0 &&
 	       !has_all_nodes(a, members);
 }

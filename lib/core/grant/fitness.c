@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * An unfit node yields to a fit one (doc/protocol.md#fitness). Fitness is relative: if no
- * node is fit, none could serve better, and all continue as if they were fit.
+ * An unfit node yields to a fit one (doc/protocol.md#fitness). If no node is fit, fitness is
+ * ignored, because no node could run the services better.
  */
 #include "core/grant/grant.h"
 

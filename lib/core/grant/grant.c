@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * The leader's decision to keep, grow, revoke or give the grant (doc/protocol.md#grants).
- */
+/* The leader's decision to keep, grow, revoke or give the grant (doc/protocol.md#grants). */
 #include "core/grant/grant.h"
 
 /* For status: why the leader cannot decide yet. */
@@ -72,9 +70,9 @@ static bool holder_restarts(const struct arb *a)
 	return false;
 }
 
-/* The latest end of a wait that began at since_ms. The decision must reach the members of the
- * newest ring before corosync's sync timeout, even those that saw the ring one interval before this
- * node. A wait that begins within that last interval may use the rest of it.
+/* The deadline for a wait that began at since_ms. All members of the newest ring must get the
+ * decision before corosync's sync timeout. Some of them may have seen the ring one interval before
+ * this node, so the deadline is one interval earlier, unless the wait began after that time.
  * returns: UINT64_MAX if it is already too late for the sync timeout. */
 static uint64_t sync_end_ms(const struct arb *a, uint64_t since_ms)
 {
@@ -131,8 +129,8 @@ static bool await_settling(struct arb *a, uint64_t since_ms)
 }
 
 /* The winner may have no node of the last grant, for example because it has just booted, while live
- * nodes of that grant still report their broken ring. Then wait until totem has formed the
- * survivors' new ring: for the detection time plus settle_ms after the last change. */
+ * nodes of that grant still report their broken ring. In that case, give totem time to form the
+ * survivors' new ring. The wait ends token + consensus + settle_ms after the last change. */
 static bool await_survivors(struct arb *a, const struct choice *c, const struct contender *w)
 {
 	const struct policy *p = &a->policy;
@@ -147,8 +145,8 @@ static bool await_survivors(struct arb *a, const struct choice *c, const struct 
 	/* The leader that revoked in favour of w has already waited for the survivors. */
 	if (revoked_for(a, w) && RULE(an_heir_waits_once))
 		return false;
-	/* The whole ring counts, because its grant may have named only the node that reported the
-	 * ring first, and that node may have died. */
+	/* Wait for all members of the old ring, because its grant may have named only the node that
+	 * reported the ring first, and that node may have died. */
 	if (RULE(survivors_are_of_the_ring))
 		before |= node_slots(a, &a->reg.accepted.grant.members);
 	before &= ~w->set;
@@ -175,8 +173,9 @@ static bool await_survivors(struct arb *a, const struct choice *c, const struct 
 	return true;
 }
 
-/* A booting node may form a ring before the survivors do, so settle_ms may be used up too early.
- * Members that do not report the ring yet get settle_ms from when the ring first appeared. */
+/* Wait for members that do not report the winning ring yet, up to settle_ms after its first report.
+ * The general wait is not enough, because the earlier ring of a booting node may have used it
+ * up. */
 static bool await_members(struct arb *a, const struct contender *w)
 {
 	uint64_t since_ms = UINT64_MAX;
@@ -191,12 +190,12 @@ static bool await_members(struct arb *a, const struct contender *w)
 	return true;
 }
 
-/* S6: the first grant of a ring of several registered nodes waits for their hellos. */
+/* Before a ring's first grant, wait for hellos from the members with a registered device (S6). */
 static bool await_hellos(struct arb *a, const struct contender *w)
 {
 	if (!ring_same(&w->view.ring, &a->view.ring))
 		return false;
-	/* This wait ends when the arbiters show the claimed block, or count as not shared. */
+	/* Wait until the arbiters show the block that a hello named, or count as not shared. */
 	if (hello_pending(a))
 		return true;
 	if (hello_ring_matched(a))
@@ -356,13 +355,13 @@ void grant_run(struct step *st)
 	move_grant(st, &c, w, &c.contender[best]);
 }
 
-/* This saves one round on the way to the vote. A revocation gives the vote to no node, so it may be
- * based on the last complete round. The grant itself still waits for a new read. */
+/* Revoking at once saves one round. It is safe without a new read, because a revocation gives the
+ * vote to no node. The grant that follows still waits for a new read. */
 void grant_view_changed(struct step *st)
 {
 	struct arb *a = st->a;
 
-	/* Only between two rounds. */
+	/* Do this only while no round is in progress. */
 	if (!majority_is(a, ARBITER_USABLE) || a->round.open || !majority_is(a, ARBITER_SHARED) ||
 	    a->leader.phase != LEAD_STEADY || a->round.own.state != SLOT_RUNNING ||
 	    ring_none(&a->view.ring))

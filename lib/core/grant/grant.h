@@ -24,7 +24,7 @@ struct contender {
 struct choice {
 	uint32_t count;
 	bool settled; /* every contender is consistent */
-	/* the active nodes: those of the last grant whose corosync has not restarted since */
+	/* the nodes of the last grant whose corosync has not restarted since that grant */
 	uint64_t before;
 	struct contender contender[NODES_MAX];
 };
@@ -32,7 +32,7 @@ struct choice {
 /* --- cold.c: the first vote after the whole cluster was down */
 /* The bits that this node adds to the hints in its slot. */
 uint32_t cold_hint(const struct arb *a);
-/* block is the last one that the previous daemon wrote. */
+/* Inherit from the previous daemon's last block whether this node has been quorate. */
 void cold_adopt(struct arb *a, const struct slot *block);
 /* Does cold_start deny the vote to `set`, in a ring of these members? `last` has the last grant. */
 bool cold_bars(const struct arb *a, const struct agreed_state *last, uint64_t set,
@@ -60,14 +60,14 @@ void fitness_run(struct arb *a);
 bool fitness_proven(bool fit, uint32_t score, uint32_t score_max);
 /* How long another node may need to notice a failure that this node has noticed. */
 uint64_t fitness_patience_ms(const struct arb *a);
-/* As leader: track since when the granted ring `own` has no fit node but another ring has. */
+/* As leader: track how long the granted ring `own` has been unfit while another ring was fit. */
 void fitness_watch_ring(struct arb *a, const struct choice *c, const struct contender *own);
 /* Has that lasted so long that the granted ring must yield? */
 bool fitness_ring_yields(const struct arb *a);
 
 /* --- why.c: the reasons for a decision, for status */
-/* The leader proposes a revocation in favour of w, a grant to w, or more nodes for the grant of w.
- * best is the first of the ranking, or NULL. */
+/* Record why the leader proposes a revocation in favour of w, a grant to w, or more holders in w.
+ * `best` is the highest-ranked contender, or NULL. */
 void why_propose(struct arb *a, const struct choice *c, const struct contender *w,
 		 const struct contender *best, enum decision_kind kind);
 /* A new grant was accepted. It replaced the one in `previous`. */
@@ -78,24 +78,25 @@ void why_accept(struct arb *a, const struct agreed_state *previous);
  * out: wait_until_ms, when the last of their takeover times ends. */
 uint64_t propose_still_casting(const struct arb *a, uint64_t set, uint64_t *wait_until_ms);
 bool propose_all_stopped(const struct arb *a, uint64_t set);
-/* Grant the ring of w to the nodes of `set`. best is the first of the ranking. */
+/* Grant the ring of w to the nodes of `set`. `best` is the highest-ranked contender. */
 void propose_grant(struct step *st, const struct choice *c, const struct contender *w,
 		   const struct contender *best, uint64_t set);
 void propose_growth(struct step *st, const struct choice *c, const struct contender *own);
 void propose_revocation(struct arb *a, const struct contender *successor);
 
 /* --- ahead.c: the decision for a ring that has not formed yet */
-/* As leader, while the granted ring `own` exists.  returns: true if nothing else may be decided. */
+/* As leader: make, keep or withdraw a decision ahead while the granted ring `own` exists.
+ * returns: true if nothing else may be decided. */
 bool ahead_run(struct step *st, const struct contender *own);
 /* As leader: grant the ring that was decided ahead, once all its nodes report it.
  * returns: true if nothing else may be decided. */
 bool ahead_grant_new_ring(struct step *st, const struct choice *c);
 /* On shutdown: remove a decision ahead from this node's block, because earlier releases cannot read
- * such a block.  returns: whether the last written block is free of it. */
+ * such a block.  returns: true once the last written block has no such decision. */
 bool ahead_clear(struct arb *a);
 /* The members of the ring for which v decides ahead. */
 struct members ahead_members(const struct agreed_state *v);
-/* Does v decide ahead that the node of this slot may cast in this view? */
+/* Does v contain a decision ahead that lets the node of this slot cast in this view? */
 bool ahead_names(const struct agreed_state *v, uint8_t slot_index, const struct view *view,
 		 uint64_t host_life);
 

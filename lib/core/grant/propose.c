@@ -82,8 +82,8 @@ void propose_grant(struct step *st, const struct choice *c, const struct contend
 	propose_set(st->a, w, set, set);
 }
 
-/* Add the nodes that report the granted ring now. The new set contains the old one, so one
- * commit is enough. */
+/* Add the nodes that have begun to report the granted ring. The new set contains the old one, so
+ * one commit is enough. */
 void propose_growth(struct step *st, const struct choice *c, const struct contender *own)
 {
 	if (st->early)

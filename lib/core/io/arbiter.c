@@ -5,7 +5,7 @@
  */
 #include "core/io/io.h"
 
-/* When the last complete cycle began; before the first one, when the slot was taken over. */
+/* When the last complete cycle began. If there was none yet, when the slot was taken over. */
 static uint64_t arbiter_last_ms(const struct arbiter *s)
 {
 	return s->cycle_begin_ms != 0 || !RULE(contact_counts_from_the_start) ? s->cycle_begin_ms
@@ -164,15 +164,15 @@ void arbiter_read_later(const struct arb *a, struct arbiter *s, uint64_t delay_m
 	s->due_ms = a->now_ms + delay_ms;
 }
 
-/* The first repetition comes soon, because the usual cause is a write in progress. */
+/* The first retry comes quickly, because a bad read usually just overlapped with a write. */
 static void read_again(const struct arb *a, struct arbiter *s, bool first)
 {
 	arbiter_read_later(a, s, first ? timing_hurry_ms(&a->policy) : a->policy.interval_ms);
 }
 
-/* S5: find a slot with an older block than this arbiter showed before, or a `seen` above the
- * highest bal. Both mean that the arbiter was rolled back, or does not behave like a disk. returns:
- * the slot, or SLOT_NONE. */
+/* Detect an arbiter that was rolled back, or does not behave like a disk (S5). The signs are a slot
+ * with an older block than before, or a `seen` above the highest bal.
+ * returns: the affected slot, or SLOT_NONE. */
 static uint8_t rolled_back_slot(const struct arb *a, const struct arbiter *s, const struct read *r,
 				uint64_t verified)
 {
@@ -190,9 +190,9 @@ static uint8_t rolled_back_slot(const struct arb *a, const struct arbiter *s, co
 	return number_compare(&r->scan.seen, &r->scan.bal) > 0 ? a->own_slot : SLOT_NONE;
 }
 
-/* A block may land although its write failed, and the repeated write may then tear it. Its writer
- * repairs that, so only the second bad read is logged. An arbiter that was really rolled back never
- * completes a cycle.
+/* A slot may briefly show an older block, because a repeated write has torn the newest one. Its
+ * owner repairs that, so a rollback is logged only at the second bad read. No cycle completes while
+ * the arbiter shows a rollback.
  * returns: whether the read shows no rollback. */
 static bool check_rollback(struct step *st, struct arbiter *s, const struct read *r,
 			   uint64_t verified)
@@ -330,7 +330,7 @@ static enum read_result repair_own_slot(struct step *st, struct arbiter *s, cons
 {
 	struct arb *a = st->a;
 
-	/* An older map proves nothing: it may be from the time before this node got the slot. */
+	/* Only a newer map shows that the slot is lost. An older one may predate its assignment. */
 	if (r->map->node_id[a->own_slot] != a->node_id &&
 	    number_compare(&r->scan.bal, &a->round.own.seen) > 0)
 		return READ_SLOT_LOST;
@@ -353,8 +353,8 @@ static void finish_cycle(struct step *st, struct arbiter *s, struct read *r)
 	struct arb *a = st->a;
 
 	blocks_learn(a, r);
-	/* The cycle that ends an outage began before the outage. Only the next cycle shows that the
-	 * arbiter is back. */
+	/* A cycle that hung throughout the outage does not prove that the arbiter is back. Only a
+	 * cycle that completes within one lease does. */
 	if (s->lost_logged && a->now_ms < s->write_ms + a->policy.hold_ms) {
 		step_log_arbiter(st, s, LOG_DISK_BACK, a->now_ms - arbiter_last_ms(s));
 		s->lost_logged = false;

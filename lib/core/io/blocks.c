@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What reads show. With several arbiters, each may show a different block of one slot. The
- * newest block counts, whichever arbiter showed it (doc/protocol.md#arbiters).
+ * Evaluation of the slots that were read. With several arbiters, each may show a different block of
+ * one slot. The newest block counts, whichever arbiter showed it (doc/protocol.md#arbiters).
  */
 #include <string.h>
 
@@ -84,7 +84,7 @@ bool blocks_unwritten(const struct arb *a, const struct slot_map *map, const str
 		return false;
 	if (s->node_id == 0)
 		return s->sequence == 0 && a->facts.map.node_id[i] == 0;
-	/* While this arbiter was away, the former owner may have returned to another slot. */
+	/* While this arbiter was unreachable, the former owner may have been given another slot. */
 	if (several_arbiters(a) && s->value.map.node_id[i] == s->node_id &&
 	    RULE(an_old_block_of_a_slot_is_read))
 		return true;
@@ -113,7 +113,7 @@ const struct slot *blocks_newest(const struct arb *a, const struct event_io *io,
 		s = &r->newer[i];
 	if ((io->mask & slot_bit(i)) == 0 || io->slots[i].rc != RC_OK)
 		return s;
-	/* Two starts of a daemon may make the same claim. Keep the known block in that case.
+	/* Blocks of two daemon starts may have the same order. Keep the known block in that case.
 	 * Otherwise the slot would seem to change whenever a different arbiter completes a
 	 * round. */
 	return s->order.claim == 0 || slot_newer(&io->slots[i].slot, s) ? &io->slots[i].slot : s;

@@ -20,7 +20,7 @@ static bool ownership_check_due(const struct arb *a)
 }
 
 /* Must the open round be abandoned? A writing round is abandoned when an ownership check is due. A
- * check that waits for all arbiters is repeated, because other nodes may have agreed on a value
+ * check that waits for all arbiters is restarted, because other nodes may have agreed on a value
  * meanwhile, and then a majority is enough. */
 static bool is_overdue(const struct arb *a)
 {
@@ -51,8 +51,8 @@ static uint64_t repeat_ms(const struct arb *a, const struct arbiter *s)
 	return s->read_taken_ms + a->policy.interval_ms;
 }
 
-/* The previous block may have reached a minority of the arbiters, and other nodes may use its
- * times. */
+/* Even if the previous block reached only a minority of the arbiters, other nodes may have read its
+ * times. So rely only on the shorter of the times. */
 static void keep_shortest_times(struct arb *a)
 {
 	struct timings *shown = &a->round.published;

@@ -35,8 +35,7 @@ bool hello_check_read(struct step *st, struct arbiter *s, const struct read *r)
 		const struct slot *slot = &r->io.slots[i].slot;
 		struct shown *w = &s->shown[i];
 
-		/* If the slot has another owner by now, the hello was filed under an outdated
-		 * map. */
+		/* Drop a waiting hello if its sender no longer owns this slot. */
 		if (w->hello_node_id != st->a->map.node_id[i] && RULE(a_hello_goes_with_its_slot))
 			w->hello_since_ms = 0;
 		/* A corrupt slot confirms no hello. */

@@ -13,20 +13,20 @@
 struct read {
 	struct event_io io;
 	struct read_summary scan;
-	const struct slot_map *map; /* of the highest known value */
+	const struct slot_map *map; /* the slot map of the newest known value */
 	uint64_t used;		    /* the slots of that map */
 };
 
-/* --- blocks.c: what reads show */
+/* --- blocks.c: evaluation of the slots that were read */
 /* Fill in the rest of r from r->io. */
 void blocks_summarize(const struct arb *a, struct read *r);
 /* Set a->scan from the newest block of each slot. */
 void blocks_summarize_round(struct arb *a, const struct event_io *io, uint64_t used);
 /* If r has the highest value so far, take the slot map and the set of arbiters from it. */
 void blocks_learn(struct arb *a, const struct read *r);
-/* The value that a->scan found, for use before the read is in a->peer; NULL if there is none. */
+/* The newest value according to a->scan, or NULL. This works before a->peer has been updated. */
 const struct agreed_state *blocks_highest_value(const struct arb *a, const struct event_io *io);
-/* Slot i shows block s. Has the owner that `map` names never written this slot? */
+/* Does block s, read from slot i, show that the slot's owner in `map` has not written there yet? */
 bool blocks_unwritten(const struct arb *a, const struct slot_map *map, const struct slot *s,
 		      uint8_t i);
 /* The slots of `used` that are intact and match the map. */
@@ -34,7 +34,7 @@ uint64_t blocks_verified(const struct arb *a, const struct event_io *io, uint64_
 			 const struct slot_map *map);
 /* The newest block of slot i, from this read or from any earlier read of any arbiter. */
 const struct slot *blocks_newest(const struct arb *a, const struct event_io *io, uint8_t i);
-/* The greatest possible age of that block when it is first seen; 0 if the block is new. */
+/* The greatest possible age of that block when it is first seen; 0 if it was written just now. */
 uint64_t blocks_age_ms(const struct arb *a, const struct event_io *io, uint8_t i);
 /* Keep the new blocks of this read, because the next round may complete without this arbiter. They
  * were written at since_ms or later. */
@@ -47,10 +47,10 @@ void round_wake_at(struct arb *a, uint64_t at_ms);
 void round_now(struct arb *a);
 /* Run rounds back to back until this time. */
 void round_fast_until(struct arb *a, uint64_t until_ms);
-/* When the last complete round began; before the first one, when the slot was taken over. */
+/* When the last complete round began. If there was none yet, when the slot was taken over. */
 uint64_t round_last_ms(const struct arb *a);
-/* The time for which a read proves that this node owns its slot. That is the start of the read,
- * because the read may hang, or wait for a stalled decider. */
+/* A read proves only that this node owned its slot when the read started, because the read may have
+ * hung, or its result may have waited for a stalled decider.  returns: that time. */
 uint64_t round_read_date_ms(const struct arb *a, uint64_t start_ms);
 /* Does the present block have a number that is unique to this start of the daemon? A vote may only
  * be based on such a block (struct block_order). Always true with one arbiter. */
@@ -67,7 +67,7 @@ void round_ownership_checked(struct arb *a, struct arbiter *s, const struct even
 bool round_cycle_done(struct arb *a, struct arbiter *s, struct read *read);
 void round_end(struct arb *a);
 
-/* A longer gap between two reads is a pause, in which this node may have missed blocks. */
+/* If two reads are further apart than this, this node has paused and may have missed blocks. */
 static inline uint64_t round_pause_ms(const struct arb *a)
 {
 	return 2 * (uint64_t)a->policy.interval_ms;
@@ -97,8 +97,8 @@ enum read_result arbiter_read_done(struct step *st, struct arbiter *s, struct re
 void arbiter_read_later(const struct arb *a, struct arbiter *s, uint64_t delay_ms);
 /* Read at once all arbiters on which the slot is still to be taken over. */
 void arbiter_hurry_adoption(struct arb *a);
-/* Has s gone a whole lease without a complete cycle, or without a read during startup? An arbiter
- * that has finished the present round is not lost: it is waiting for the others. */
+/* Has a whole lease passed since s last completed a cycle (during startup: a read)? An arbiter that
+ * has finished the present round is not lost, because it only waits for the others. */
 bool arbiter_lost(const struct arb *a, const struct arbiter *s);
 void arbiter_log_lost(struct step *st);
 /* Log the first of the `bad` slots, unless the last read was faulty too. `bad` is not empty. */
@@ -106,7 +106,7 @@ void arbiter_log_unverified(struct step *st, struct arbiter *s, const struct eve
 			    uint64_t bad);
 
 /* --- heartbeat.c: begin rounds, and the cycles that are due */
-/* A new block publishes a counted time that is longer by cover_ms. */
+/* cover_ms is added to the counted time that a new block publishes (see vote/cover.c). */
 void heartbeat_run(struct step *st, uint32_t cover_ms);
 uint64_t heartbeat_deadline_ms(const struct arb *a);
 
@@ -118,7 +118,7 @@ enum { HELLO_INTERVAL_MS = 1000, HELLO_GAP_MS = 3 * HELLO_INTERVAL_MS };
 bool hello_check_read(struct step *st, struct arbiter *s, const struct read *r);
 void hello_take(struct arb *a, struct arbiter *s, const struct event_hello *h);
 void hello_send(struct step *st, struct arbiter *s);
-/* Keep sending hellos for lost arbiters, so that no other node presumes this one dead. */
+/* Report each lost arbiter in hellos, so that the other nodes know that this node still runs. */
 void hello_run(struct step *st);
 uint64_t hello_deadline_ms(const struct arb *a);
 /* Send a hello after the next cycle of each arbiter. */

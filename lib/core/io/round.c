@@ -2,7 +2,7 @@
 /*
  * The progress of a round (doc/protocol.md#rounds). One block goes to all arbiters, and the
  * round is complete when a majority has finished its cycle. An arbiter that is slow, hangs or is
- * away joins a later round when it is free, with the newest block.
+ * unreachable joins a later round when it is free, and then gets the newest block.
  */
 #include "core/io/io.h"
 
@@ -138,7 +138,7 @@ static void count_round(struct arb *a)
 	r->published = r->written.timings;
 	r->due_ms = r->begin_ms + a->policy.interval_ms;
 	r->own.beats++;
-	/* The slowest recent round: an old peak fades by an eighth in each round. */
+	/* Track the slowest recent round. An old maximum decays by one eighth per round. */
 	r->own.beat_ms_max -= r->own.beat_ms_max / 8;
 	r->own.beat_ms_max = (uint32_t)max_u64(r->own.beat_ms_max, min_u64(took_ms, UINT32_MAX));
 	if (r->own.state == SLOT_STARTING && !a->leaving) {
@@ -147,16 +147,16 @@ static void count_round(struct arb *a)
 	}
 	if (!several_arbiters(a) || r->claimed)
 		return;
-	/* The claim is on a majority, so no other start can get this number. Number the following
-	 * blocks within it. */
+	/* A majority has stored this daemon's claim, so no other daemon can get this start number.
+	 * The following blocks use that number, with a new count. */
 	r->claimed = true;
 	r->own.order.start = r->own.order.claim;
 	r->own.order.count = 0;
 	r->again = true;
 }
 
-/* An arbiter that is not shared does not count while a majority of shared ones is left. Otherwise
- * it counts, so that rounds continue, but nothing is decided in those rounds. */
+/* If a majority of the arbiters is shared, only the shared ones count. Otherwise all count, so that
+ * rounds continue, but nothing is decided in those rounds. */
 static uint32_t counting_arbiters(const struct arb *a)
 {
 	uint32_t shared = arbiters_that_are(a, ARBITER_SHARED);

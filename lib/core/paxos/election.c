@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * When to try to lead (doc/protocol.md#elections). A leader has no lease, and replacing it
- * early is safe. This file only keeps the nodes from disturbing each other.
+ * When to try to lead (doc/protocol.md#elections). Replacing a leader is safe at any time. This
+ * file only keeps the candidates from interrupting each other.
  */
 #include "core/paxos/paxos.h"
 

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * Which nodes are alive, and which have certainly been silent (doc/protocol.md#terms).
- */
+/* Which nodes are alive, and which have certainly been silent (doc/protocol.md#terms). */
 #include "core/paxos/paxos.h"
 
 bool peer_live(const struct arb *a, uint8_t i)
@@ -31,7 +29,7 @@ bool peer_poisoned(const struct arb *a, const struct slot *s)
 }
 
 /* With several arbiters a poison order may have reached only a minority, and its target may never
- * read it. So the order counts only once the target publishes it: see self_policy_registered(). */
+ * read it. So the order counts only once the target has reacted (self_policy_registered()). */
 bool peer_available(const struct arb *a, uint8_t i)
 {
 	const struct slot *s = &a->peer[i].slot;
@@ -42,9 +40,9 @@ bool peer_available(const struct arb *a, uint8_t i)
 	       !peer_poisoned(a, s);
 }
 
-/* A leader does not wait for a node that is starting, is leaving, or has not yet written a slot
- * that it was given later, because such a node cannot contend. A leader does wait for a slot that
- * is as disk init wrote it. */
+/* A leader does not wait for nodes that cannot get the vote: those that are starting or leaving,
+ * and added nodes that have not written their slot yet. It does wait for a node whose slot still
+ * holds the block from disk init. */
 bool peer_unclassified(const struct arb *a, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];
@@ -150,7 +148,7 @@ static bool is_new_block(const struct arb *a, const struct peer *p, const struct
 }
 
 /* The greatest possible age of the new block in slot i. If this node saw the same daemon write the
- * previous block, the new block is younger than that one. */
+ * previous block, the age of that block is an upper limit. */
 static uint64_t block_age_ms(const struct arb *a, const struct event_io *io, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];

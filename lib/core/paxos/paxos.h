@@ -20,8 +20,8 @@ bool peer_poisoned(const struct arb *a, const struct slot *s);
 bool peer_available(const struct arb *a, uint8_t i);
 /* Must a leader wait until it knows whether the node is live or dead? */
 bool peer_unclassified(const struct arb *a, uint8_t i);
-/* Does this block show that its node has no vote and wants none? That is so if its daemon has never
- * started, has shut down, or has no corosync. */
+/* Does this block show that its node has no vote and wants none? This is the case if its daemon has
+ * never started, has shut down, or has no corosync. */
 bool peer_stopped(const struct slot *s);
 /* The node's takeover time, computed from the times that its slot publishes. */
 uint64_t peer_takeover_ms(const struct arb *a, uint8_t i);
@@ -38,7 +38,7 @@ void register_resign(struct arb *a);
 void register_propose(struct arb *a, const struct agreed_state *v);
 /* The number of this leader's next proposal. */
 struct proposal_id register_next_number(const struct arb *a);
-/* The highest value of the last complete round, agreed on or not; NULL if there is none. */
+/* The newest value that the last complete round read, agreed on or not; NULL if there is none. */
 const struct agreed_state *register_highest(const struct arb *a);
 /* For a node that has no slot yet: find out whether the highest value is agreed on. With one
  * arbiter the value is remembered, and the next read confirms it.  out: value, if the result is

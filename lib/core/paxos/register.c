@@ -45,7 +45,7 @@ static void log_value(struct step *st, const struct agreed_state *before,
 			 g->number.k, g->set != 0 ? g->set : v->pending, g->ring.seq);
 }
 
-/* A grant for the same ring only updates `newest`. */
+/* Keep the last grant in `newest`, and the last grant of the ring before it in `older`. */
 static void remember_grant(struct arb *a, const struct grant *g)
 {
 	if (!ring_same(&g->ring, &a->reg.newest.ring) ||
@@ -241,7 +241,7 @@ static void advance_leader(struct step *st)
 		register_resign(a);
 		return;
 	}
-	/* Only a read of the round that wrote the ballot or the proposal counts. */
+	/* Continue only after a round that has written the ballot or the proposal. */
 	if (ballot_compare(&a->round.written.leading, &a->round.own.leading) != 0)
 		return;
 	switch (a->leader.phase) {

@@ -4,8 +4,8 @@
  * only a leader changes it, by an ordinary proposal.
  *
  * A slot that was once used stays in use, and every read includes it. A node that inherits the slot
- * of a removed node is bound by the last block in it. So a newer map always contains the slots of
- * an older one, and no reader misses a ballot because its map differs from the writer's.
+ * of a removed node carries on the ballots in that slot. So a newer map always contains the slots
+ * of an older one, and no reader misses a ballot because its map differs from the writer's.
  */
 #include "core/paxos/paxos.h"
 
@@ -24,7 +24,7 @@ static bool is_abandoned(const struct arb *a, const struct slot_map *map, uint8_
 	       p->first_end_ms + max_u64(peer_takeover_ms(a, i), a->wanted.late_ms);
 }
 
-/* The lowest slot that was never used, else the one abandoned for the longest time. */
+/* The lowest slot that was never used. If there is none, the slot that was abandoned first. */
 static uint8_t slot_for_one_more(const struct arb *a, const struct slot_map *map)
 {
 	uint8_t best = SLOT_NONE;
@@ -39,9 +39,9 @@ static uint8_t slot_for_one_more(const struct arb *a, const struct slot_map *map
 	return best;
 }
 
-/* With one arbiter, a block does not verify if its node has another slot (blocks_unwritten), and
- * then no round completes. So if a slot still shows the block of a node that is added again, the
- * node must get that slot. */
+/* With one arbiter, a node that is added again must get its old slot if that slot still holds its
+ * block. Otherwise the old block would no longer verify (blocks_unwritten()), and no round could
+ * complete. */
 static uint8_t slot_for(const struct arb *a, const struct slot_map *map, uint32_t node_id)
 {
 	uint64_t used = several_arbiters(a) ? 0 : slot_map_used(map);
@@ -64,8 +64,8 @@ void slots_run(struct step *st)
 	uint32_t no_slot = 0;
 	bool changed = false;
 
-	/* Do not delay the grant that follows a revocation. The exception is when no ring can win,
-	 * because the missing votes may belong to nodes without a slot. */
+	/* Assign no slots after a revocation, because that would delay the grant. But do assign
+	 * them if no ring can win, because the missing votes may belong to nodes without a slot. */
 	if (a->leader.phase != LEAD_STEADY || a->leaving || !RULE(new_nodes_have_slots) ||
 	    (own->grant.set == 0 && !ring_none(&own->grant.ring) &&
 	     (a->leader.waiting != WAIT_CONTENDER || !RULE(slots_are_given_if_nobody_wins))))

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * May this node vote by the accepted grant (doc/protocol.md#casting)?
- */
+/* Does the accepted grant let this node vote (doc/protocol.md#casting)? */
 #include <string.h>
 
 #include "core/vote/vote.h"
@@ -137,7 +135,7 @@ static void start_casting(struct arb *a)
 {
 	const struct proposal_id *number = &a->reg.accepted.grant.number;
 
-	/* No node casts by a grant that still waits for another node to stop. */
+	/* A grant must not be cast while it has pending nodes. */
 	if (a->reg.accepted.pending != 0 && RULE(nobody_casts_a_narrowing))
 		return;
 	/* The slot acknowledges the withdrawal of a decision ahead only after the voter has seen
@@ -160,8 +158,8 @@ static void start_casting(struct arb *a)
 	a->cast.lease_until_ms = lease_end_ms(a);
 }
 
-/* Does v omit this node, although this node casts by an older grant? A grant names the nodes that
- * may vote, and a revocation names the nodes that it waits for. */
+/* Is v newer than the grant that this node casts, and does v omit this node? A grant names the
+ * nodes that may vote, and a revocation names the nodes that it waits for. */
 static bool leaves_out(const struct arb *a, const struct agreed_state *v)
 {
 	uint64_t named = v->grant.set != 0 ? v->grant.set : v->pending;
@@ -227,8 +225,8 @@ static bool out_of_touch(const struct arb *a)
 	       a->now_ms >= round_last_ms(a) + a->policy.hold_ms;
 }
 
-/* Is g for an older ring that included this node? Then the leader had not yet read this node's new
- * view, however late g landed, and g does not apply to the new ring. */
+/* Is g for an older ring that included this node? Then the leader proposed g before it read this
+ * node's new view. So g does not apply to the new ring, even if g was written late. */
 static bool is_for_older_ring(const struct arb *a, const struct grant *g)
 {
 	return g->ring.seq < a->view.ring.seq && members_contain(&g->members, a->node_id) &&

@@ -4,9 +4,10 @@
  * turns the vote on makes votequorum send a message to itself. If the ring breaks, that message
  * arrives after the next synchronisation and overrides any earlier "no".
  *
- * The voter reports with each poll whether it is turning the vote on. Meanwhile a "no" proves
- * nothing, and this node's slot publishes a longer counted time, the cover. An extended lease is
- * long enough without a cover, so a lone node can turn its vote on while its arbiter is away.
+ * The voter reports with each poll whether it is turning the vote on. During that time a "no" does
+ * not prove that the vote has ended, and this node's slot publishes a longer counted time, the
+ * cover. An extended lease is long enough without a cover, so a lone node can turn its vote on
+ * during an arbiter outage.
  */
 #include "core/vote/vote.h"
 
@@ -32,8 +33,8 @@ uint32_t cover_lacking_ms(const struct arb *a)
 										   : queued_ms(a);
 }
 
-/* The doubt ends when the cover would. Otherwise a node whose corosync never forms a ring again
- * would keep all other nodes from getting the vote. */
+/* A queued yes is assumed for at most the counted time plus the cover. Otherwise a node whose
+ * corosync never forms a ring again would keep all other nodes from getting the vote. */
 bool cover_doubts(const struct arb *a, const struct event_poll *p)
 {
 	uint64_t yes_ms = max_u64(a->vote.yes_ended_ms, a->start_ms);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The extended lease (doc/protocol.md#the-extended-lease). A returning node waits for as long
- * as the holder's slot demands. So a node that has the vote alone may publish a longer lease,
- * `outage_ms`. Its vote then survives an outage of the arbiters for that long.
+ * The extended lease (doc/protocol.md#the-extended-lease). A returning node calculates its wait
+ * from the times in the holder's slot. So a node that has the vote alone may publish a longer
+ * lease, `outage_ms`. Its vote then survives an outage of the arbiters for that long.
  *
  * When the extension ends, the normal lease is used at once. It is published only after the voter
  * has polled with it, because until then a vote may depend on the extended lease.
@@ -88,8 +88,8 @@ void lease_shortened(struct arb *a)
 		use_normal_lease(a);
 }
 
-/* A predecessor's extended lease stays published for as long as the vote depends on the
- * predecessor's yes. */
+/* Keep publishing the previous daemon's extended lease until this daemon's own yes has replaced
+ * that daemon's yes. */
 static void end_carried(struct arb *a)
 {
 	if (!a->extended.carried || !a->cast.active || a->vote.restart_lease_ms != 0 ||
@@ -103,8 +103,8 @@ void lease_round(struct arb *a)
 {
 	bool alone = votes_alone(a);
 
-	/* The round that ends an outage began before the outage, so a normal lease from that round
-	 * has already expired. Wait for the next round. */
+	/* This round may have hung throughout an outage. A normal lease counts from the start of
+	 * the round, and would expire at once. So end the extension after the next round. */
 	if (a->extended.on && !alone && RULE(a_pause_ends_one_round_later) &&
 	    a->now_ms >= round_last_ms(a) + a->policy.hold_ms / 2) {
 		round_now(a);

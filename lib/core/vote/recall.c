@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Wait until the voter has seen a publication that allows less than the one before. */
+/* Tracks whether the voter has seen a new restriction, such as a shorter lease. */
 #include "core/vote/vote.h"
 
 void recall_begin(struct arb *a, struct recall *r)

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Times that change while a vote depends on them (doc/protocol.md#times-that-change). Other
- * nodes compute this node's takeover time from its slot. So the slot always publishes the longest
- * of the times that are, were or will be in use. A longer time is used after a complete round has
- * published it. A shorter time is used at once, and published when the takeover time of the longer
- * one has passed. The counted time is an exception: corosync changes it at once.
+ * nodes compute this node's takeover time from its slot. So during a change the slot publishes the
+ * longer of the old and the new time. An increase takes effect after a complete round has published
+ * it. A decrease takes effect at once, but is published only when the old takeover time has passed.
+ * The counted time is an exception: corosync changes it at once.
  */
 #include "core/vote/vote.h"
 
@@ -139,7 +139,7 @@ static uint32_t excess_ms(uint32_t published_ms, uint32_t wanted)
 }
 
 /* If the slot still publishes a longer lease, that lease may be used again without another round.
- * The watchdog is then fed for longer, so the difference is added. */
+ * The watchdog would then be fed for longer, so add the difference to its time. */
 uint32_t times_watchdog_ms(const struct arb *a, const struct slot *own)
 {
 	struct timings wanted = timing_of(&a->wanted);

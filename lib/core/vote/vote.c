@@ -26,10 +26,10 @@ bool vote_granted(const struct arb *a)
 	return granted_until_ms(a) > a->now_ms;
 }
 
-/* T2: votequorum stops counting a vote one counted time after the latest of the last poll's return,
- * the last ring change and this daemon's start. A yes may be polled until it is withdrawn. That
- * poll returns at most poll_ms later; if it does not, the decider holds back its writes until it
- * has returned. */
+/* When votequorum certainly no longer counts the vote (T2). The counted time runs from the last
+ * poll, the last ring change or this daemon's start, whichever is latest. A poll of yes may also
+ * still be in progress for poll_ms after the yes was withdrawn. If it takes longer, the decider
+ * holds back its writes until the poll has returned. */
 static uint64_t counted_until_ms(const struct arb *a)
 {
 	uint64_t counted_ms = times_counted_ms(a);
@@ -46,7 +46,7 @@ static void counting_ends(struct arb *a)
 	a->vote.lapsed_instance = 0;
 }
 
-/* The counting ended by a timeout, without a "no". That is not final: if the voter was stalled,
+/* The vote has timed out without a "no", and may be counted again later. If the voter was stalled,
  * corosync may have formed rings unnoticed, and each new ring arms votequorum's timer again. */
 static void counting_lapses(struct arb *a)
 {
@@ -68,9 +68,9 @@ static void counting_begins(struct arb *a)
 		a->round.own.cast = CAST_UNKNOWN;
 }
 
-/* If only a timeout ended the counting, the old vote may be counted again in the new ring. That
- * does not apply to an unregistered device: it has no vote, and could not poll the "no" that ends
- * the wait of other nodes. */
+/* If the old vote only timed out, votequorum may count it again in the new ring. Do not assume that
+ * for an unregistered device. Such a device has no vote, and cannot poll the "no" for which the
+ * other nodes would wait. */
 void vote_view_changed(struct arb *a)
 {
 	if (has_lapsed(a) && a->registered)
@@ -117,9 +117,9 @@ static struct decision without_grant(const struct arb *a)
 
 	/* This node polled yes in this ring because of a decision ahead that no longer applies, for
 	 * example because the ring has another member too. corosync has finished its sync and would
-	 * forget a yes that is not repeated. So repeat the yes for as long as this node would
-	 * otherwise stay silent. A restarted daemon stays silent, because none of its blocks covers
-	 * that time. */
+	 * forget a yes that is not repeated. So repeat the yes while the decision is awaited. A
+	 * restarted daemon does not repeat it, because that daemon has no lease of its own for that
+	 * time. */
 	if (cast_entered_ahead(a) && no.reason == REASON_UNDECIDED &&
 	    majority_is(a, ARBITER_HEALTHY) &&
 	    (a->vote.restart_lease_ms == 0 || !RULE(a_restart_polls_no_yes_of_its_own)) &&
@@ -149,7 +149,7 @@ static struct decision without_grant(const struct arb *a)
 	}
 	if (no.reason != REASON_UNDECIDED)
 		return no;
-	/* Silence would leave the old yes in place. */
+	/* Poll "no", because without a poll votequorum may count the old yes again. */
 	if (has_lapsed(a)) {
 		no.reason = REASON_HOLD_PASSED;
 		return no;
@@ -225,8 +225,8 @@ static void publish_next(struct arb *a, const struct decision *d)
 		recall_begin(a, &a->vote.ahead);
 	a->vote.republish = true;
 	p->next = next;
-	/* If totem has not formed the ring within the detection time, it never will: then only the
-	 * silent node's daemon is stalled, and its corosync is still running. */
+	/* If totem has not formed the ring within token + consensus, it never will. In that case
+	 * the silent node's corosync is still running, and only its qarbd is stalled. */
 	p->ahead_ms = next.count != 0 ? (uint32_t)timing_detection_ms(&a->policy) : 0;
 }
 
@@ -314,7 +314,7 @@ void vote_poll_done(struct step *st, const struct event_poll *p)
 		cover_poll_done(a, p);
 	if (p->end_ms - p->start_ms > a->policy.poll_ms)
 		step_log(st, LOG_POLL_LATE, p->end_ms - p->start_ms);
-	/* A yes returned late, after the counted time had ended the earlier vote. votequorum may be
+	/* A poll of yes has returned after the vote had already timed out. votequorum may be
 	 * counting the vote again. */
 	if (((p->answer == ANSWER_YES && p->ok) || doubt) && !a->vote.counting &&
 	    a->host_life != 0 && this_instance) {
@@ -379,7 +379,7 @@ static uint64_t vote_left_ms(const struct arb *a)
 {
 	const struct publication *p = &a->vote.publication;
 
-	/* The predecessor's slot publishes that lease. */
+	/* This may be an extended lease. That is safe, because the slot still publishes it. */
 	return p->answer == ANSWER_YES && p->host_life == a->host_life &&
 			       RULE(a_restart_keeps_the_long_hold)
 		       ? p->until_ms
@@ -422,7 +422,7 @@ uint64_t vote_deadline_ms(const struct arb *a)
 }
 
 /* If a predecessor did not shut down cleanly, its yes may have ended by a timeout, and corosync may
- * count it again. So this daemon stays silent for at most one lease. */
+ * count it again. So this daemon waits at most one lease for a grant before it polls "no". */
 static void carry_lapse(struct arb *a, const struct slot *own)
 {
 	if (own->host_life == 0 || own->host_life != a->host_life || own->state == SLOT_LEAVING ||

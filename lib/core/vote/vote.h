@@ -6,7 +6,7 @@
 #include "core/grant/grant.h"
 
 /* --- recall.c */
-/* This step publishes less than before. r stays open until the voter has seen that. */
+/* The next publication adds a restriction. r stays open until the voter has seen it. */
 void recall_begin(struct arb *a, struct recall *r);
 void recall_heard(struct recall *r, const struct event_poll *p);
 
@@ -14,7 +14,8 @@ void recall_heard(struct recall *r, const struct event_poll *p);
 /* After a complete round: begin or end the extended lease. */
 void lease_round(struct arb *a);
 void lease_end_extension(struct arb *a);
-/* A reload has shortened the normal lease. An open recall must now wait for that one. */
+/* A reload has shortened the normal lease. If an extension is just ending, wait for the voter
+ * again. */
 void lease_shortened(struct arb *a);
 /* Publish the normal lease once the voter has polled with it. */
 void lease_run(struct arb *a);
@@ -33,24 +34,24 @@ void times_complete(struct arb *a);
 void times_run(struct arb *a);
 /* The longest counted time with which votequorum's timer may be armed. */
 uint64_t times_counted_ms(const struct arb *a);
-/* The watchdog time that this node's slot should publish (T7), next to the times in `own`. */
+/* The watchdog time to publish in block `own` (T7). It depends on the other times in that block. */
 uint32_t times_watchdog_ms(const struct arb *a, const struct slot *own);
 
 /* --- cover.c: a yes that waits in votequorum's queue may still take effect */
-/* What the next block adds to the counted time. */
+/* The cover: the extra counted time that the next block publishes, or 0. */
 uint32_t cover_ms(const struct arb *a);
-/* The part of a queued yes's possible delay that this node's slot does not publish yet. */
+/* How long a yes may stay queued; 0 if this node's slot already publishes the cover. */
 uint32_t cover_lacking_ms(const struct arb *a);
 /* May an earlier yes still override this poll? */
 bool cover_doubts(const struct arb *a, const struct event_poll *p);
 void cover_poll_done(struct arb *a, const struct event_poll *p);
 
-/* --- cast.c: may this node vote by the accepted grant? */
+/* --- cast.c: does the accepted grant let this node vote? */
 void cast_round(struct arb *a);
 void cast_stop(struct arb *a);
 void cast_view_changed(struct arb *a);
 void cast_clear(struct arb *a);
-/* What the accepted value means for the present ring. */
+/* Whether the accepted value grants, denies or leaves open this node's vote in the present ring. */
 enum vote_reason cast_verdict(const struct arb *a);
 /* out: next, the members of a later ring in which a yes may be polled; empty if there is none. */
 void cast_next_ring(const struct arb *a, struct members *next);
