@@ -65,7 +65,7 @@
 	X(OUTPUT, "vote", status_has_vote(s), "Whether this node has the quorum device's vote.") \
 	X(METRIC, "vote", status_has_vote(s), "Whether this node has the quorum device's vote.") \
 	X(OUTPUT, "answer", FIELD_WORD(answer_words, r->publication.answer), \
-	  "Answer to votequorum. silent: the new membership is not decided yet.") \
+	  "Answer to votequorum. It is silent while the new membership is not decided yet.") \
 	X(NESTED, 11, 5, enum vote_reason reason, walk_reason(l, &r->reason)) \
 	X(OUTPUT, "reason", status_reason(r->reason), "Reason for the answer, as free text.") \
 	X(OUTPUT, "vote_left_ms", FIELD_IF(status_has_vote(s), r->publication.until_ms - r->now_ms), \
@@ -76,7 +76,7 @@
 	X(GAUGE, 7, 5, bool, quorate, "quorate", "Whether votequorum reports quorum.") \
 	X(METRIC, "registered", r->registered, "Whether the quorum device is registered.") \
 	X(OUTPUT, "wait_for_all", FIELD_WORD(wait_for_all_words, s->wait_for_all), \
-	  "State of votequorum's wait_for_all. waiting: it still withholds quorum.") \
+	  "State of votequorum's wait_for_all. It is waiting while it withholds quorum.") \
 	X(FIELD, 8, 5, bool, leaving, "Whether the daemon is shutting down cleanly.") \
 	X(MEMBER, 3, 5, uint64_t, incarnation) \
 	X(OUTPUT, "incarnation", field_id(r->incarnation), "ID of this run of the decider.") \
@@ -146,7 +146,7 @@
 #define ARBITER_FIELDS(X) \
 	X(OUTPUT, "name", s->disk[i].name, "Name of the arbiter in the configuration.") \
 	X(OUTPUT, "type", FIELD_WORD(arbiter_type_words, 0), "Type of the arbiter.") \
-	X(OUTPUT, "device", s->disk[i].device, "The open path, or else the configured path.") \
+	X(OUTPUT, "device", s->disk[i].device, "The path in use, or else the configured path.") \
 	X(OUTPUT, "label", s->disk[i].label, "Label in the arbiter's header.") \
 	X(WORD, 1, 5, disk_phase, phase, \
 	  "closed: not in use. adopting: taking over this node's slot. beating: open, even if it " \
@@ -220,31 +220,34 @@
 	X(FIELD, 5, 5, bool, available, "Whether the node could use the vote.") \
 	X(METRIC, "node_available", (bool)(status_usable(s, i) && r->available), \
 	  "Whether the node could use the vote.") \
-	X(FIELD, 6, 5, bool, classified, "Whether enough was read to know if the node is live.") \
+	X(FIELD, 6, 5, bool, classified, "Whether it is known yet if the node is live or dead.") \
 	X(FIELD, 17, 5, bool, registered, "Whether the node's quorum device is registered.") \
 	X(FIELD, 18, 5, bool, fit, "Whether the node has the minimum heuristics score.") \
 	X(FIELD, 19, 8, uint32_t, score, "Heuristics score of the node.") \
-	X(FIELD, 20, 8, uint32_t, score_max, "Score if all checks pass. 0: no checks.") \
+	X(FIELD, 20, 8, uint32_t, score_max, "Score if all checks pass; 0 without checks.") \
 	X(FIELD, 7, 5, bool, same_view, "Whether the node reports this node's membership.") \
 	X(WORD, 14, 5, cast_kind, cast, \
-	  "Which vote the node may be casting. grant: the grant that its slot names.") \
+	  "Whether the node may be voting: under no grant, one named grant, or an unknown one.") \
 	X(MEMBER, 10, 5, uint64_t, silent_ms) /* UINT64_MAX: not read from this arbiter */ \
 	X(OUTPUT, "silent_ms", FIELD_UNLESS(UINT64_MAX, r->silent_ms), \
-	  "Time since the slot last changed. Null if the slot was never read, or is corrupt on " \
-	  "this one of several arbiters.") \
+	  "Time since the slot last changed. Null if the slot was never read. With several " \
+	  "arbiters, also null if the slot is corrupt on this arbiter.") \
 	X(METRIC, "node_silent_seconds", FIELD_UNLESS(UINT64_MAX, r->silent_ms), \
 	  "Time since the node's slot last changed.") \
 	X(MEMBER, 11, 5, uint64_t, takeover_ms) \
-	X(OUTPUT, "x_ms", r->takeover_ms, "Takeover time: silence after which it has no vote.") \
+	X(OUTPUT, "x_ms", r->takeover_ms, \
+	  "Takeover time. If the node is silent for this long, it certainly has no vote.") \
 	X(MEMBER, 22, 5, uint32_t, beat_ms_max) \
 	X(OUTPUT, "beat_ms_max", FIELD_IF(r->silent_ms != UINT64_MAX, r->beat_ms_max), \
 	  "Duration of the node's slowest recent heartbeat. Null if silent_ms is null.") \
 	X(GAUGE, 13, 5, uint32_t, weight, "node_weight", "Weight of the node's workload.") \
 	X(METRIC, "node_fit", r->fit, "Whether the node has the minimum heuristics score.") \
 	X(METRIC, "node_score", r->score, "Heuristics score of the node.") \
-	X(WORD, 23, 9, unable, unable, "Why the node cannot run resources. no: it can, or unknown.") \
+	X(WORD, 23, 9, unable, unable, \
+	  "Why the node cannot run resources. The value is no if no reason is known.") \
 	X(FIELD, 15, 5, bool, watchdog_armed, "Whether the node's watchdog is armed.") \
-	X(FIELD, 16, 5, uint32_t, watchdog_ms, "Silence after which the watchdog has reset it.") \
+	X(FIELD, 16, 5, uint32_t, watchdog_ms, \
+	  "If the node is silent for this long, its watchdog has reset it.") \
 	X(MEMBER, 8, 5, uint64_t, incarnation) \
 	X(OUTPUT, "incarnation", field_id(r->incarnation), "ID of this run of the node's daemon.") \
 	X(MEMBER, 21, 5, uint64_t, config_hash) /* 0: its daemon never ran */ \
@@ -279,7 +282,7 @@
 	X(MEMBER, 8, 5, uint64_t, since_ms) \
 	X(OUTPUT, "age_ms", r->since_ms, "Time since the eviction was ordered or became due.") \
 	X(MEMBER, 3, 5, uint64_t, incarnation) \
-	X(OUTPUT, "incarnation", field_id(r->incarnation), "ID of the run of the target's daemon.")
+	X(OUTPUT, "incarnation", field_id(r->incarnation), "Incarnation of the target's daemon.")
 
 /* struct poison_item: an order to another node to fence itself. */
 #define POISON_FIELDS(X) \
@@ -287,7 +290,7 @@
 	X(FIELD, 2, 5, bool, written, \
 	  "Whether a majority of arbiters has the order. This does not prove that it was obeyed.") \
 	X(MEMBER, 3, 5, uint64_t, incarnation) \
-	X(OUTPUT, "incarnation", field_id(r->incarnation), "ID of the run of the target's daemon.")
+	X(OUTPUT, "incarnation", field_id(r->incarnation), "Incarnation of the target's daemon.")
 
 /* struct decision_status, first part: the result of the last decision, as `status` shows it. */
 #define DECISION_FIELDS(X) \
@@ -311,12 +314,12 @@
 	  "grant: a partition won. growth: a member was added.") \
 	X(OUTPUT, "age_ms", s->arb.now_ms - r->at_ms, "Time since the decision.") \
 	X(OUTPUT, "by_node_id", r->by_node_id, "The node that decided.") \
-	X(OUTPUT, "own", r->own, "False if another node decided, possibly on other inputs.") \
+	X(OUTPUT, "own", r->own, "False if another node decided. Its inputs may differ.") \
 	X(OUTPUT, "step", FIELD_WORD(rank_step_words, r->step), "The ranking step that decided.") \
 	X(OUTPUT, "because", status_rank(r->step), "The same step, as free text.") \
 	X(OUTPUT, "heir_kept", r->heir_kept, \
-	  "Whether the promised successor won because a better partition had not yet led for " \
-	  "settle_ms.") \
+	  "Whether the partition that was chosen first kept the win, because a better one had " \
+	  "ranked highest for less than settle_ms.") \
 	X(MEMBER, 1, 5, uint64_t, asked_ms) /* when the partitions were ranked */ \
 	X(BYTE, 12, 5, uint32_t, winner, NODES_MAX) /* index into view[]; count if unknown */ \
 	X(OUTPUT, "winner", FIELD_IF(r->winner < r->count, r->winner), \
@@ -344,7 +347,8 @@
 	X(MEMBER, 2, 5, uint64_t, listed) /* all members */ \
 	X(MEMBER, 3, 5, uint64_t, set) /* counted members: live, available and in this view */ \
 	X(FIELD, 4, 5, uint64_t, votes, "Votes of the counted members.") \
-	X(OUTPUT, "fit_votes", why_fit_votes(decision, r), "Votes of those that are fit.") \
+	X(OUTPUT, "fit_votes", why_fit_votes(decision, r), \
+	  "Votes of the counted members that are fit.") \
 	X(FIELD, 5, 5, uint64_t, weight, "Sum of the weights of the counted members.") \
 	X(BYTE, 7, 5, uint32_t, active, NODES_MAX) \
 	X(OUTPUT, "active", r->active, "Number of counted members that had the vote before.") \

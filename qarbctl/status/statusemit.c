@@ -229,7 +229,7 @@ static void emit_member(struct emit *e, const struct ipc_status *s, const struct
 	FIELD(e, "active", (bool)(n->before & bit), "Whether the node had the vote before.");
 	FIELD(e, "fit", (bool)(n->fit & bit), "Whether it has the minimum heuristics score.");
 	FIELD(e, "unable", FIELD_WORD(unable_words, n->unable[slot]),
-	      "Why the node cannot run resources. no: it can, or unknown.");
+	      "Why the node cannot run resources. The value is no if no reason is known.");
 	field_close(e);
 }
 
