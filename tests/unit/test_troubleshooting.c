@@ -138,7 +138,7 @@ static int read_all(void **state)
 
 	(void)state;
 	assert_int_equal(
-		glob("{qarbd,qarbd/*,fence-bridge,qarbctl/status,qarbctl/shared,lib/*}/*.{c,def}",
+		glob("{qarbd,qarbd/*,fence-bridge,qarbctl/status,qarbctl/shared,lib/*}/*.{c,h,def}",
 		     GLOB_BRACE, NULL, &sources),
 		0);
 	for (size_t i = 0; i < sources.gl_pathc; i++)
