@@ -33,7 +33,11 @@ lab_witness_names() { lab_arbiter_names | grep '^witness' || :; }
 # The name of an arbiter in commands.
 lab_arbiter_device()
 {
-	[[ $1 == disk* ]] && lab_path_link "$(lab_path node1 "$1")" || lab_witness_device "$1"
+	if [[ $1 == disk* ]]; then
+		lab_path_link "$(lab_path node1 "$1")"
+	else
+		lab_witness_device "$1"
+	fi
 }
 
 # The arbiters in corosync.conf. A single one is written as LAB_ARBITER says, or in the most common form.

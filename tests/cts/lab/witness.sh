@@ -30,6 +30,7 @@ lab_witness_create()
 	[[ -z $(lab_missing_programs nbdkit mke2fs openssl setpriv) ]] ||
 		lab_fail "not installed: $(lab_missing_programs nbdkit mke2fs openssl setpriv | paste -sd ' ')"
 	[[ $LAB_WITNESS_CABLE == plain || -c /dev/net/tun ]] || lab_skip "needs /dev/net/tun, for slow cables"
+	# shellcheck disable=SC2034 # used by the other files of the test cluster
 	[[ $LAB_DISK != witness ]] || LAB_DISK_NODE=$(lab_witness_device witness)
 	for w in $(lab_witness_names); do
 		truncate -s "${LAB_WITNESS_MB}M" "$LAB_RAM/$w.img"
