@@ -20,7 +20,7 @@ static const char main_help[] =
 	"  convert     convert the configuration of another quorum device to qarb\n"
 	"  explain     show who would win each split of the cluster, and why\n"
 	"  heuristics  show the state, score and last result of each check\n"
-	"  disk        init, list, dump, probe and repair quorum disks\n"
+	"  disk        init, list, dump, probe, repair and accept quorum disks\n"
 	"  weight      set, clear and list the weights of this node's workload\n"
 	"  evict       have a node fenced through Pacemaker\n"
 	"  poison      order a node to reboot or stop, through the quorum disk\n"
