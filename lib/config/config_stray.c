@@ -102,7 +102,8 @@ void config_check_keys(struct config_parser *p)
 					       i->key, i->value);
 		} else if (!stray_begins(i->key, section[s]) ||
 			   strchr(i->key + strlen(section[s]), '.') != NULL) {
-			config_problem(p->problems, "%s = %s: unknown key, see qarb.conf(5)%s",
+			config_problem(p->problems,
+				       "%s = %s: unknown key; it must be listed in qarb.conf(5)%s",
 				       i->key, i->value, hint);
 		} else if (!reported[s]) {
 			reported[s] = true;
@@ -130,7 +131,7 @@ static void stray_warn_of_key(const struct config_item *item, struct config_prob
 
 	(void)snprintf(moved, sizeof(moved), QARB "%s", item->key + strlen(DEVICE));
 	if (stray_find(moved, hint) != NULL)
-		config_problem(w, "%s = %s: has no effect there; move it into the section qarb",
+		config_problem(w, "%s = %s: has no effect there; it belongs in the section qarb",
 			       item->key, item->value);
 	else if (stray_find(item->key, hint) == NULL)
 		config_problem(w, "%s = %s: has no effect, because there is no such key%s",

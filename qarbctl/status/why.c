@@ -66,7 +66,7 @@ static void print_step(const struct decision_status *n, const struct decision_vi
 		return;
 	case RANK_ACTIVE:
 		(void)printf(
-			"      loses by active: %u nodes that had the vote before against %u\n",
+			"      loses by active: %u against %u nodes that had the vote before\n",
 			v->active, w->active);
 		return;
 	case RANK_TIE_BREAKER:

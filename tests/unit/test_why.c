@@ -150,7 +150,7 @@ static void the_previous_holders_win_by_active(void **state)
 	assert_all_show(l, RANK_SIZE, 7, 2);
 	split(l, 8, 3, 12, 0);
 	assert_all_show(l, RANK_ACTIVE, 3, 2);
-	assert_printed("loses by active: 1 nodes that had the vote before against 2");
+	assert_printed("loses by active: 1 against 2 nodes that had the vote before");
 	free(l);
 }
 
