@@ -196,13 +196,13 @@ static void supervisor_disarm_watchdog(struct supervisor *s)
 
 /* Wake the decider and wait until it sets the flag. Children that die are still restarted. */
 static void supervisor_wait_for_decider(struct supervisor *s, const _Atomic uint32_t *flag,
-					uint64_t until)
+					uint64_t until, int step_ms)
 {
 	shm_wake(s->m, PROC_DECIDER);
 	while (atomic_load(flag) == 0 && clock_now_ms() < until) {
 		(void)supervisor_take_signals(s);
 		(void)children_start_missing(&s->children);
-		supervisor_wait(s, 10);
+		supervisor_wait(s, step_ms);
 	}
 }
 
@@ -212,7 +212,7 @@ static void supervisor_retire_watchdog(struct supervisor *s, uint64_t until)
 		return;
 	atomic_store(&s->m->watchdog_ms, 0);
 	atomic_store(&s->m->unwatched, 0); /* discard an answer that predates this request */
-	supervisor_wait_for_decider(s, &s->m->unwatched, until);
+	supervisor_wait_for_decider(s, &s->m->unwatched, until, 10);
 	supervisor_disarm_watchdog(s);
 }
 
@@ -257,7 +257,7 @@ static void supervisor_stop(struct supervisor *s)
 		/* The next holder must wait for the lease that this node's slot shows, even after
 		 * both nodes have rebooted. So shorten the extended lease to the normal one. */
 		atomic_store(&s->m->normal_lease_wanted, 1);
-		supervisor_wait_for_decider(s, &s->m->normal_lease, until);
+		supervisor_wait_for_decider(s, &s->m->normal_lease, until, 10);
 		supervisor_retire_watchdog(s, until);
 		/* Another node may have joined meanwhile. */
 		if (supervisor_sole_holder(s)) {
@@ -267,7 +267,7 @@ static void supervisor_stop(struct supervisor *s)
 		until = clock_now_ms() + supervisor_shutdown_ms(s);
 	}
 	atomic_store(&s->m->leaving, 1);
-	supervisor_wait_for_decider(s, &s->m->left, until);
+	supervisor_wait_for_decider(s, &s->m->left, until, 100);
 	s->stopped_late = atomic_load(&s->m->left) == 0 && supervisor_shutdown_ms(s) != 0;
 	if (s->stopped_late)
 		log_err("the clean shutdown could not be recorded in time: the other nodes must "
