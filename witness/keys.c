@@ -16,7 +16,7 @@
 
 enum {
 	KEYS_SECRET_SIZE = 32,
-	KEYS_WARN_S = 30 * 24 * 3600, /* before a certificate expires */
+	KEYS_WARN_S = 30 * 24 * 3600, /* warn this long before a certificate expires */
 };
 
 /* Generate one key for all nodes of all clusters. psktool(1) can add more. */

@@ -75,10 +75,12 @@ static void print_step(const struct decision_status *n, const struct decision_vi
 				     "it, the lowest node ID decides: %u against %u\n",
 				     n->tie_node_id, v->low, w->low);
 		else if (n->tie_breaker == TIE_HIGHEST)
-			(void)printf("      loses by tie_breaker highest: node %u against %u\n",
+			(void)printf("      loses by tie_breaker: its highest node ID is %u, the "
+				     "winner's is %u\n",
 				     v->high, w->high);
 		else
-			(void)printf("      loses by tie_breaker lowest: node %u against %u\n",
+			(void)printf("      loses by tie_breaker: its lowest node ID is %u, the "
+				     "winner's is %u\n",
 				     v->low, w->low);
 		return;
 	}

@@ -41,7 +41,7 @@ struct times_advance {
 	uint64_t decided_ms; /* the latest time at which the survivors agree */
 	uint64_t ring_ms;    /* the earliest time at which the next ring forms */
 	bool in_time;
-	uint64_t missing_ms; /* how late the decision is, or 0 */
+	uint64_t missing_ms; /* by how much the decision misses the next ring; 0: in time */
 	uint64_t raise_ms;   /* advised increase for a shorter failover, or 0 */
 	bool by_token;	     /* raise_ms is for totem.token; if false, for totem.consensus */
 };

@@ -176,9 +176,10 @@ static void print_meaning(const struct timing_view *v)
 		(void)snprintf(
 			why, sizeof(why),
 			v->beat_ms_max != 0
-				? "%s, then 4 of the slowest recent heartbeats: %" PRIu64 " ms"
-				: "%s, then some disk accesses: at most interval_ms, %" PRIu64
-				  " ms",
+				? "%s, plus 4 heartbeats at the slowest recent speed (%" PRIu64
+				  " ms)"
+				: "%s, plus a few disk accesses (at most interval_ms, %" PRIu64
+				  " ms)",
 			v->takeover_ms_max <= detection_ms
 				? "detection, which covers the takeover time"
 				: "the takeover time, which is longer than detection",

@@ -173,9 +173,10 @@ static bool cluster_ignores_map(struct cluster *c, bool running)
 		return c->last.refused;
 	if (!config_follow_longest(&c->items, &c->now, &c->next))
 		return true;
-	log_warning("corosync may now use quorum.device.timeout = %u and sync_timeout = %u: qarbd "
-		    "takes them into account",
-		    c->next.policy.timeout_ms, c->next.policy.sync_timeout_ms);
+	log_warning(
+		"corosync may now use quorum.device.timeout = %u and sync_timeout = %u, so qarbd "
+		"allows for these times too",
+		c->next.policy.timeout_ms, c->next.policy.sync_timeout_ms);
 	cluster_put_config(c);
 	return true;
 }

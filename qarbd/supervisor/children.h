@@ -12,7 +12,7 @@ struct children {
 		uint32_t used; /* starts that count against the limit */
 		uint64_t refill_ms;
 	} rate[PROC_COUNT];
-	uint64_t next_log_ms; /* a failed start of the service is not logged before this time */
+	uint64_t next_log_ms; /* when to log again that the service process cannot start */
 };
 
 /* Start the processes that are needed and not running. A process that keeps dying is started once

@@ -97,7 +97,7 @@ static void a_tie_is_broken_by_the_tie_breaker(void **state)
 	assert_printed("ring 1.6: votes 1, weight 0, active 1  <- wins");
 	assert_printed("ring 2.7: votes 1, weight 0, active 1\n");
 	assert_printed("counted: node 2 (n2), votes 1, weight 0, had the vote before");
-	assert_printed("loses by tie_breaker lowest: node 2 against 1");
+	assert_printed("loses by tie_breaker: its lowest node ID is 2, the winner's is 1");
 	free(l);
 }
 
