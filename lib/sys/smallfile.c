@@ -39,7 +39,7 @@ bool smallfile_replace(int dir, const char *name, const char *text, mode_t mode)
 	int fd;
 
 	errno = ENAMETOOLONG;
-	if ((size_t)snprintf(part, sizeof(part), "%s.new", name) >= sizeof(part))
+	if ((size_t)snprintf(part, sizeof(part), "%s.tmp", name) >= sizeof(part))
 		return false;
 	/* A leftover of an interrupted call may have other permissions, or be a symbolic link. */
 	(void)unlinkat(dir, part, 0);

@@ -14,7 +14,7 @@ ssize_t smallfile_read(int dir, const char *name, int flags, void *data, size_t 
  * returns: false, with an empty line, if the file is empty or unreadable or the line too long. */
 bool smallfile_read_line(const char *path, char *line, size_t size);
 
-/* Replace a file atomically: write NAME.new, flush it to the disk and rename it.
+/* Replace a file atomically: write NAME.tmp, flush it to the disk and rename it.
  * returns: false, with errno set, if the file was left unchanged. */
 bool smallfile_replace(int dir, const char *name, const char *text, mode_t mode);
 
