@@ -177,7 +177,7 @@ uint64_t trial_cpu_ms(void)
 
 const char *trial_limit_text(void)
 {
-	return text_make("%d resources, and %d for the product of nodes and resources",
+	return text_make("%d resources, and nodes times resources must not exceed %d",
 			 TRIAL_RESOURCES_MAX, TRIAL_SIZE_MAX);
 }
 
@@ -199,7 +199,8 @@ static void simulate_start(const struct cluster_config *cfg, struct trial *t)
 	bool late = cluster_has_promotable(cfg) || dom_find(cfg->configuration, "bundle") != NULL;
 
 	*ARRAY_APPEND(t->step, t->count) = s;
-	/* A cluster that does not settle at the start will not settle later either. */
+	/* Simulate one transition per step if the cluster never settles, or if it settles at once
+	 * and nothing needs a second transition. */
 	t->rounds = took == TRIAL_ROUNDS || (took < 2 && !late) ? 1 : TRIAL_ROUNDS;
 	t->unstable = took == TRIAL_ROUNDS || has_remote_node(cfg);
 }

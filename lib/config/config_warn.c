@@ -61,8 +61,8 @@ static void warn_of_names(struct config_parser *p, const struct config *c)
 
 		if (given != NULL && given[0] != 0 && !config_copy_name(name, sizeof(name), given))
 			config_complain(p, KEY_node_name,
-					"this node cannot be evicted; use a name of at most %d "
-					"characters without blanks",
+					"a node with this name cannot be evicted; use a name of at "
+					"most %d characters without blanks",
 					NAME_SIZE - 1);
 		else if ((given == NULL || given[0] == 0) && id != NULL && length < sizeof(unnamed))
 			length += (size_t)snprintf(unnamed + length, sizeof(unnamed) - length,
@@ -300,7 +300,7 @@ static void warn_of_links(const struct config_items *items, const struct config 
 		const char *end = strstr(items->item[i].key, key);
 		uint64_t n = 0;
 
-		/* A running corosync shows the value in force, even if none was configured. */
+		/* A running corosync also lists the default, half_ms. Treat that as not given. */
 		if (end != NULL && end[sizeof(key) - 1] == 0 &&
 		    number_read(items->item[i].value, UINT32_MAX, &n) && n != half_ms)
 			return;

@@ -220,7 +220,7 @@
 	X(FIELD, 5, 5, bool, available, "Whether the node could use the vote.") \
 	X(METRIC, "node_available", (bool)(status_usable(s, i) && r->available), \
 	  "Whether the node could use the vote.") \
-	X(FIELD, 6, 5, bool, classified, "Whether it is known yet if the node is live or dead.") \
+	X(FIELD, 6, 5, bool, classified, "False until the node is known to be live or dead.") \
 	X(FIELD, 17, 5, bool, registered, "Whether the node's quorum device is registered.") \
 	X(FIELD, 18, 5, bool, fit, "Whether the node has the minimum heuristics score.") \
 	X(FIELD, 19, 8, uint32_t, score, "Heuristics score of the node.") \

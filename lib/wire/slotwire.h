@@ -23,7 +23,7 @@ void slotwire_encode(const struct slot *s, const uint8_t uuid[UUID_SIZE], uint32
 		     uint32_t copy, uint8_t *block);
 
 /* in: block, SLOTWIRE_SIZE bytes, and the disk, slot and copy that it must belong to.
- * out: s, written only on RC_OK, padding included.
+ * out: s, unchanged on an error. On RC_OK all its bytes are set, even the padding.
  * returns: RC_OK | RC_BADMAGIC | RC_BADVERSION | RC_BADSUM | RC_BADUUID | RC_MISDIRECTED |
  * RC_BADVALUE. */
 RC_MUST_CHECK enum rc slotwire_decode(const uint8_t *block, const uint8_t uuid[UUID_SIZE],

@@ -3,7 +3,7 @@
  * All data that the processes of the daemon exchange.
  *
  * main() creates one mapping before it forks, so the data survives the restart of any child. Each
- * member has exactly one writing process, which the comments name. A queue has one writer and one
+ * member has one writing process at a time, which the comments name. A queue has one writer and one
  * reader. Each process has an eventfd, which the others use to wake it. A process that is woken
  * checks all its inputs, so lost, repeated or late wake-ups do no harm.
  */

@@ -10,7 +10,7 @@
 #include "base/util.h"
 #include "model/timing.h"
 
-/* token 1000 with two nodes, as doc/protocol.md section 6 has it. */
+/* token 1000 with two nodes, as in doc/protocol.md#timing. */
 static void two_nodes(struct policy *p)
 {
 	memset(p, 0, sizeof(*p));

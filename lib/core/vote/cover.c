@@ -33,7 +33,7 @@ uint32_t cover_lacking_ms(const struct arb *a)
 										   : queued_ms(a);
 }
 
-/* A queued yes is assumed for at most the counted time plus the cover. Otherwise a node whose
+/* Stop waiting for a queued yes after the counted time plus the cover. Otherwise a node whose
  * corosync never forms a ring again would keep all other nodes from getting the vote. */
 bool cover_doubts(const struct arb *a, const struct event_poll *p)
 {
