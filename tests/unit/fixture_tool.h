@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Calls a command of qarbctl like a user, and keeps its output. Makes a folder with a disk and a
+ * Calls a command of qarbctl like a user, and keeps its output. Makes a directory with a disk and a
  * configuration.
  */
 #ifndef QARB_TESTS_FIXTURE_TOOL_H

@@ -55,8 +55,8 @@ static void a_cluster_without_a_name_has_its_mark(void **state)
 static void a_failed_write_is_reported(void **state)
 {
 	(void)state;
-	assert_int_equal(configured_mark("/nonexistent/folder", "one"), RC_IO);
-	assert_false(configured_before("/nonexistent/folder", "one"));
+	assert_int_equal(configured_mark("/nonexistent/directory", "one"), RC_IO);
+	assert_false(configured_before("/nonexistent/directory", "one"));
 }
 
 int main(void)

@@ -26,18 +26,19 @@ enum { SEED_SIZE_MAX = 128 * 1024 };
 static uint8_t seed[SEED_SIZE_MAX];
 static size_t seed_size;
 
-/* Each file of the corpus of this decoder, through take().  Run from the top folder, as all are. */
+/* Each file of the corpus of this decoder, through take().  Run from the top directory, as all are.
+ */
 static void each_seed(const char *stem, void (*take)(const char *name))
 {
 	char path[512];
 	uint32_t count = 0;
 	struct dirent *entry;
-	DIR *folder;
+	DIR *directory;
 
 	(void)snprintf(path, sizeof(path), "tests/fuzz/corpus/%s", stem);
-	folder = opendir(path);
-	assert_non_null(folder);
-	while ((entry = readdir(folder)) != NULL) {
+	directory = opendir(path);
+	assert_non_null(directory);
+	while ((entry = readdir(directory)) != NULL) {
 		FILE *f;
 
 		if (entry->d_name[0] == '.')
@@ -50,7 +51,7 @@ static void each_seed(const char *stem, void (*take)(const char *name))
 		take(path);
 		count++;
 	}
-	(void)closedir(folder);
+	(void)closedir(directory);
 	assert_int_not_equal(count, 0);
 }
 

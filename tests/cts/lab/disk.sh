@@ -84,7 +84,7 @@ lab_disk_make()
 		done
 		;;
 	*)
-		lab_fail "LAB_DISK=$LAB_DISK: allowed are plain, faulty, private and, without LAB_ARBITERS, witness"
+		lab_fail "LAB_DISK=$LAB_DISK: must be plain, faulty, private or, without LAB_ARBITERS, witness"
 		;;
 	esac
 }
