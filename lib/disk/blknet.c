@@ -6,6 +6,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "disk/request.h"
+
 enum {
 	BLKNET_CONNECT_MS = 5000,
 	BLKNET_REPLY_MS = 10000,

@@ -64,18 +64,7 @@ RC_MUST_CHECK enum rc witness_resolve(const struct witness_address *a, struct wi
  * node's keys are missing, unusable or expired | RC_GONE: this process must exit. */
 RC_MUST_CHECK enum rc witness_connect(struct witness *w, const struct witness_params *params);
 void witness_close(struct witness *w);
-
-/* The data is durable when this returns RC_OK. If the connection fails, it is closed, but the data
- * may still reach the witness.
- * returns: RC_OK | RC_GONE: connect again | RC_TIMEOUT: the answer may still come, and until then
- * the connection cannot be used for anything else | RC_REFUSED: the witness rejects the data, and a
- * retry will not help | RC_IO: the witness cannot write, and errno says why. */
-RC_MUST_CHECK enum rc witness_write(struct witness *w, const void *data, size_t size,
-				    uint64_t offset, uint32_t timeout_ms);
-RC_MUST_CHECK enum rc witness_read(struct witness *w, void *data, size_t size, uint64_t offset,
-				   uint32_t timeout_ms);
-
-/* Call this after RC_TIMEOUT. returns: whether the reply has arrived and reports success. */
-bool witness_answered(struct witness *w);
+/* Close the connection with a reset, so that unsent data is discarded. */
+void witness_abort(struct nbd_handle *h);
 
 #endif

@@ -7,7 +7,7 @@
 #ifndef QARBD_WORKER_REMOTE_H
 #define QARBD_WORKER_REMOTE_H
 
-#include "disk/witness.h"
+#include "disk/request.h"
 #include "wire/headwire.h"
 
 struct remote {
