@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "wire/delta.h"
+
+#include <string.h>
+
+#include "base/bytes.h"
+
+enum {
+	DELTA_GAP = 3, /* fewer equal bytes than this cost no more than starting a new run */
+	DELTA_STRIDE = 64,
+	DELTA_NUMBER_BITS = 28,
+};
+
+static bool same_byte(const uint8_t *before, const uint8_t *now, size_t at)
+{
+	return now[at] == (before != NULL ? before[at] : 0);
+}
+
+/* returns: the position of the first changed byte from `at` on, or size. */
+static size_t next_change(const uint8_t *before, const uint8_t *now, size_t size, size_t at)
+{
+	static const uint8_t zeros[DELTA_STRIDE];
+
+	while (size - at >= DELTA_STRIDE &&
+	       memcmp(before != NULL ? before + at : zeros, now + at, DELTA_STRIDE) == 0)
+		at += DELTA_STRIDE;
+	while (at < size && same_byte(before, now, at))
+		at++;
+	return at;
+}
+
+static size_t put_number(uint8_t *out, size_t value)
+{
+	size_t n = 0;
+
+	for (; value >= 0x80; value >>= 7)
+		out[n++] = (uint8_t)(value | 0x80);
+	out[n] = (uint8_t)value;
+	return n + 1;
+}
+
+size_t delta_encode(const uint8_t *before, const uint8_t *now, size_t size, uint8_t *out)
+{
+	size_t length = 0;
+	size_t done = 0;
+
+	if (before != NULL && memcmp(before, now, size) == 0)
+		return 0;
+	for (size_t start = next_change(before, now, size, 0); start < size;
+	     start = next_change(before, now, size, done)) {
+		size_t end = start + 1;
+
+		for (size_t at = end; at < size && at - end < DELTA_GAP; at++) {
+			if (!same_byte(before, now, at))
+				end = at + 1;
+		}
+		length += put_number(out + length, start - done);
+		length += put_number(out + length, end - start);
+		memcpy(out + length, now + start, end - start);
+		length += end - start;
+		done = end;
+	}
+	return length;
+}
+
+/* returns: SIZE_MAX if the number is cut off or too long. */
+static size_t get_number(struct bytes_reader *r)
+{
+	size_t value = 0;
+
+	for (unsigned int shift = 0; shift < DELTA_NUMBER_BITS; shift += 7) {
+		uint8_t byte = bytes_get_u8(r);
+
+		value |= (size_t)(byte & 0x7f) << shift;
+		if (byte < 0x80)
+			return r->failed ? SIZE_MAX : value;
+	}
+	return SIZE_MAX;
+}
+
+/* in: data, or NULL to only check the delta. */
+static bool walk_runs(uint8_t *data, size_t size, const uint8_t *delta, size_t length)
+{
+	struct bytes_reader r;
+	size_t at = 0;
+
+	bytes_reader_init(&r, delta, length);
+	while (r.at < length) {
+		size_t skip = get_number(&r);
+		size_t count = get_number(&r);
+
+		if (skip > size - at || count == 0 || count > size - at - skip ||
+		    count > length - r.at)
+			return false;
+		if (data != NULL)
+			memcpy(data + at + skip, delta + r.at, count);
+		at += skip + count;
+		r.at += count;
+	}
+	return true;
+}
+
+bool delta_apply(uint8_t *data, size_t size, const uint8_t *delta, size_t length)
+{
+	return walk_runs(NULL, size, delta, length) && walk_runs(data, size, delta, length);
+}
