@@ -34,3 +34,17 @@ size_t utf8_length(const char *text)
 	}
 	return length;
 }
+
+void utf8_make_printable(char *text)
+{
+	while (*text != 0) {
+		const unsigned char *p = (const unsigned char *)text;
+		size_t length = utf8_length(text);
+
+		/* U+0080 to U+009F are control characters too. */
+		if (length == 0 || p[0] < ' ' || p[0] == 0x7f || (p[0] == 0xc2 && p[1] < 0xa0))
+			*text++ = '?';
+		else
+			text += length;
+	}
+}

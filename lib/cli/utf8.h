@@ -8,5 +8,7 @@
 /* returns: the length of the first character of the string, or 0 if it is not valid UTF-8. Overlong
  * encodings, surrogates and code points above U+10FFFF are invalid. */
 size_t utf8_length(const char *text);
+/* Replace each byte of a control character or of invalid UTF-8 with '?'. */
+void utf8_make_printable(char *text);
 
 #endif
