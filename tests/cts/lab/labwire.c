@@ -5,11 +5,12 @@
  * frame that entered while the cable was slow comes out after younger ones, as over a network that
  * keeps packets for long.
  *
- * usage: labwire PID INTERFACE PID INTERFACE DELAYS
+ * usage: labwire PID INTERFACE PID INTERFACE DELAYS SEED
  *
  * The first end is that of the machine whose cable this is. DELAYS has a line for each other
  * machine that is slow to reach: the last byte of its IPv4 address, and the ms of a frame from
- * there and of one to there. Frames that are not IPv4 are never late.
+ * there and of one to there. A fourth number says how many of 1000 frames are lost in each
+ * direction, and SEED decides which. Frames that are not IPv4 are never late or lost.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -45,6 +46,8 @@ struct frame {
 static struct frame *waiting[FRAMES_MAX]; /* by due_us */
 static unsigned int waiting_count;
 static unsigned int delays_ms[256][2]; /* [other machine][end where the frame comes out] */
+static unsigned int loss_per_mille[256];
+static unsigned short dice[3];
 
 static uint64_t now_us(void)
 {
@@ -57,21 +60,27 @@ static uint64_t now_us(void)
 static void read_delays(const char *path)
 {
 	static uint64_t read_us;
-	unsigned int machine, from_ms, to_ms;
+	char line[80];
 	FILE *f;
 
 	if (now_us() < read_us + LOOK_MS * 1000u)
 		return;
 	read_us = now_us();
 	memset(delays_ms, 0, sizeof(delays_ms));
+	memset(loss_per_mille, 0, sizeof(loss_per_mille));
 	f = fopen(path, "re");
 	if (!f)
 		return;
-	while (fscanf(f, "%u %u %u", &machine, &from_ms, &to_ms) == 3)
-		if (machine < 256) {
-			delays_ms[machine][0] = from_ms;
-			delays_ms[machine][1] = to_ms;
-		}
+	while (fgets(line, sizeof(line), f)) {
+		unsigned int machine, from_ms, to_ms, loss = 0;
+
+		if (sscanf(line, "%u %u %u %u", &machine, &from_ms, &to_ms, &loss) < 3 ||
+		    machine >= 256)
+			continue;
+		delays_ms[machine][0] = from_ms;
+		delays_ms[machine][1] = to_ms;
+		loss_per_mille[machine] = loss;
+	}
 	fclose(f);
 }
 
@@ -91,11 +100,24 @@ static int open_end(const char *pid, const char *name)
 	return fd >= 0 && ioctl(fd, TUNSETIFF, &request) == 0 ? fd : -1;
 }
 
-static unsigned int delay_of(const struct frame *f)
+/* returns: the other machine of a frame, or 0, which is no machine. */
+static unsigned int machine_of(const struct frame *f)
 {
 	bool ipv4 = f->size > TO_LAST && f->bytes[12] == 8 && f->bytes[13] == 0;
 
-	return ipv4 ? delays_ms[f->bytes[f->to == 0 ? FROM_LAST : TO_LAST]][f->to] : 0;
+	return ipv4 ? f->bytes[f->to == 0 ? FROM_LAST : TO_LAST] : 0;
+}
+
+static unsigned int delay_of(const struct frame *f)
+{
+	return delays_ms[machine_of(f)][f->to];
+}
+
+static bool is_lost(const struct frame *f)
+{
+	unsigned int loss = loss_per_mille[machine_of(f)];
+
+	return loss != 0 && erand48(dice) * 1000 < loss;
 }
 
 /* If the queue is full, the frame is lost, as in any switch. */
@@ -133,6 +155,8 @@ static bool take(const int *ends, unsigned int from, const char *delays)
 		read_delays(delays);
 		f.size = (size_t)n;
 		f.to = 1 - from;
+		if (is_lost(&f))
+			continue;
 		f.due_us = now_us() + delay_of(&f) * 1000u;
 		if (delay_of(&f) != 0)
 			keep(&f);
@@ -161,10 +185,11 @@ int main(int argc, char **argv)
 {
 	int ends[2];
 
-	if (argc != 6) {
-		fprintf(stderr, "usage: labwire PID INTERFACE PID INTERFACE DELAYS\n");
+	if (argc != 7) {
+		fprintf(stderr, "usage: labwire PID INTERFACE PID INTERFACE DELAYS SEED\n");
 		return 2;
 	}
+	dice[1] = (unsigned short)strtoul(argv[6], NULL, 10);
 	for (unsigned int i = 0; i < 2; i++) {
 		ends[i] = open_end(argv[1 + 2 * i], argv[2 + 2 * i]);
 		if (ends[i] < 0) {

@@ -107,7 +107,7 @@ lab_power_on()
 	lab_switch ip link del "p$id" 2>/dev/null || :
 	if [[ $node == witness* && $LAB_WITNESS_CABLE == slow || $node == "$LAB_SLOW_NODE" ]]; then
 		lab_spawn "labwire-$node.log" chrt -r 10 "$LAB_BIN/labwire" "$pid" eth0 \
-			"$(<"$LAB_DIR/state/switch")" "p$id" "$LAB_DIR/state/$node.delays"
+			"$(<"$LAB_DIR/state/switch")" "p$id" "$LAB_DIR/state/$node.delays" "$LAB_SEED"
 		lab_wait 5 lab_switch ip link show "p$id" >/dev/null 2>&1 ||
 			lab_fail "no cable: $(tail -n 1 "$LAB_DIR/log/labwire-$node.log")"
 	else

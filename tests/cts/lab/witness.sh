@@ -186,14 +186,14 @@ lab_witness_certificates()
 }
 
 # Make the path between a node and a witness slow from now on:
-# lab_path_slow NODE MS-TO-WITNESS MS-BACK [WITNESS]
+# lab_path_slow NODE MS-TO-WITNESS MS-BACK [WITNESS [FRAMES-LOST-OF-1000]]
 lab_path_slow()
 {
 	local file=$LAB_DIR/state/${4:-witness}.delays id
 	id=$(lab_id_of "$1")
 	{
 		grep -v "^$id " "$file" || :
-		echo "$id $2 $3"
+		echo "$id $2 $3 ${5:-0}"
 	} 2>/dev/null >"$file.new"
 	mv "$file.new" "$file"
 	lab_stamp "$1" fault "${4:-witness}-slow" "$2" "$3"
