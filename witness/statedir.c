@@ -181,19 +181,27 @@ bool statedir_is_linked(const struct statedir_disk *d)
 	return fstat(d->fd, &st) == 0 && st.st_nlink != 0;
 }
 
-int statedir_write(const struct statedir_disk *d, const uint8_t *data, uint32_t size,
-		   uint64_t offset)
+bool statedir_has(int dir, const char *cluster)
 {
-	uint32_t done = 0;
+	char name[STATEDIR_NAME_SIZE];
+	struct stat st;
+
+	file_name(cluster, DISK, name);
+	return fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) == 0 || errno != ENOENT;
+}
+
+int statedir_write(int fd, const uint8_t *data, size_t size, uint64_t offset)
+{
+	size_t done = 0;
 
 	while (done < size) {
-		ssize_t n = pwrite(d->fd, data + done, size - done, (off_t)(offset + done));
+		ssize_t n = pwrite(fd, data + done, size - done, (off_t)(offset + done));
 
 		if (n < 0 && errno != EINTR)
 			return errno;
 		if (n == 0)
 			return EIO;
-		done += n > 0 ? (uint32_t)n : 0;
+		done += n > 0 ? (size_t)n : 0;
 	}
 	return 0;
 }
@@ -250,7 +258,7 @@ static int write_new(int dir, const char *name, const uint8_t *image, int *fd)
 	/* Reserve the space now, so that later writes cannot run out of it. */
 	error = posix_fallocate(d.fd, 0, HEADWIRE_DISK_SIZE);
 	if (error == 0)
-		error = statedir_write(&d, image, HEADWIRE_DISK_SIZE, 0);
+		error = statedir_write(d.fd, image, HEADWIRE_DISK_SIZE, 0);
 	if (error == 0 && fsync(d.fd) != 0)
 		error = errno;
 	return error;
@@ -260,7 +268,6 @@ int statedir_create(int dir, const char *cluster, uint8_t *image, uint32_t clust
 		    struct statedir_disk *d)
 {
 	uint32_t count;
-	struct stat st;
 	char name[STATEDIR_NAME_SIZE];
 	char part[STATEDIR_NAME_SIZE];
 	int error = statedir_count(dir, &count);
@@ -270,7 +277,7 @@ int statedir_create(int dir, const char *cluster, uint8_t *image, uint32_t clust
 		return error;
 	file_name(cluster, DISK, name);
 	/* A disk that is replaced does not count. */
-	if (count - (fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) == 0) >= clusters_max)
+	if (count - statedir_has(dir, cluster) >= clusters_max)
 		return EDQUOT;
 	file_name(cluster, ".new", part);
 	error = write_new(dir, part, image, &fd);

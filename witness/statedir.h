@@ -8,6 +8,7 @@
 #define QARB_WITNESS_STATEDIR_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "wire/headwire.h"
@@ -39,9 +40,11 @@ void statedir_unload(struct statedir_disk *d);
 /* Is the file still there? It may have been removed or replaced. */
 bool statedir_is_linked(const struct statedir_disk *d);
 
-/* Write whole blocks. They are durable on success. The caller updates the image. */
-int statedir_write(const struct statedir_disk *d, const uint8_t *data, uint32_t size,
-		   uint64_t offset);
+/* Does the cluster have a file, usable or not? */
+bool statedir_has(int dir, const char *cluster);
+
+/* Write all of the data. It is durable on success if fd was opened with O_DSYNC. */
+int statedir_write(int fd, const uint8_t *data, size_t size, uint64_t offset);
 
 /* Make a disk from an image. It replaces the present file.
  * in: clusters_max, the limit for the number of disks.

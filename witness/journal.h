@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The journal keeps the newest record of each slot of each cluster. All records that wait at the
+ * same time become durable with one write, so the number of flushes does not grow with the number
+ * of clusters. witness/README.md has the format. All functions are thread-safe.
+ */
+#ifndef QARB_WITNESS_JOURNAL_H
+#define QARB_WITNESS_JOURNAL_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct journal_record;
+
+/* A record on its way to the storage. Only the journal uses the members. */
+struct journal_write {
+	struct journal_write *next;
+	struct journal_record *record;
+	bool done;
+	int error;
+};
+
+/* Read the journal of a state directory. This writes nothing.
+ * returns: 0 or an errno. EPROTONOSUPPORT: a later release has written the journal. */
+int journal_open(int dir);
+
+/* out: data, up to `most` bytes of the slot's newest record.
+ * returns: the size of the record, or 0 if there is none or it is too long. */
+uint32_t journal_get(const char *cluster, uint32_t slot_index, uint8_t *data, uint32_t most);
+
+/* Queue a record. w must stay valid until journal_wait() has returned. */
+void journal_submit(struct journal_write *w, const char *cluster, uint32_t slot_index,
+		    const uint8_t *data, uint32_t size);
+/* returns: 0 when the record is durable, or an errno. A record that has failed may be found after
+ * a crash all the same. */
+int journal_wait(struct journal_write *w);
+
+/* Drop the records of a cluster whose disk was replaced. */
+void journal_forget(const char *cluster);
+
+/* Since the start of the service. */
+struct journal_stats {
+	uint64_t flushes;
+	uint64_t bytes;
+	uint64_t errors;
+	int last_error; /* errno of the last flush; 0 if it succeeded */
+	uint64_t flush_us_last;
+	uint64_t flush_us_recent_max; /* in the last one or two minutes */
+	uint64_t flush_us_sum;
+};
+
+void journal_stats(struct journal_stats *stats);
+
+#endif
