@@ -6,6 +6,7 @@
 #include <arpa/inet.h>
 #include <errno.h>
 #include <netinet/in.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -60,26 +61,42 @@ static int plugin_get_ready(void)
 						  : strerror(error));
 		return -1;
 	}
-	session_init(dir, plugin_clusters);
-	return 0;
+	error = session_init(dir, plugin_clusters);
+	if (error != 0)
+		nbdkit_error("%s: the journal cannot be read: %s", plugin_state,
+			     error == EPROTONOSUPPORT ? "a later release has written it"
+						      : strerror(error));
+	return error == 0 ? 0 : -1;
 }
 
-static void end_now(int signal_number)
+/* nbdkit would wait for every connection to close, even idle ones, and serve no client meanwhile.
+ * So save the state and exit. */
+static void *wait_for_stop(void *signals)
 {
-	(void)signal_number;
+	int number;
+
+	(void)sigwait(signals, &number);
+	session_stop();
 	_exit(0);
 }
 
-/* Acknowledged data is durable, so the process can exit at once. nbdkit would wait for every
- * connection to close, even idle ones, and serve no client meanwhile. */
+/* All later threads inherit the blocked signals. So this must come before any thread starts. */
 static int plugin_after_fork(void)
 {
-	struct sigaction action = { .sa_handler = end_now };
+	static sigset_t signals;
+	pthread_t thread;
+	int error;
 
-	if (sigaction(SIGTERM, &action, NULL) == 0 && sigaction(SIGINT, &action, NULL) == 0)
-		return 0;
-	nbdkit_error("signals: %s", strerror(errno));
-	return -1;
+	(void)sigemptyset(&signals);
+	(void)sigaddset(&signals, SIGTERM);
+	(void)sigaddset(&signals, SIGINT);
+	(void)pthread_sigmask(SIG_BLOCK, &signals, NULL);
+	error = pthread_create(&thread, NULL, wait_for_stop, &signals);
+	if (error == 0)
+		error = session_start();
+	if (error != 0)
+		nbdkit_error("cannot start a thread: %s", strerror(error));
+	return error == 0 ? 0 : -1;
 }
 
 static void peer_text(char text[SESSION_PEER_SIZE])
@@ -104,23 +121,46 @@ static void peer_text(char text[SESSION_PEER_SIZE])
 		(void)snprintf(text, SESSION_PEER_SIZE, "[%s]:%u", address, ntohs(a.in6.sin6_port));
 }
 
+/* NBD has no way to give the reason why an export is refused. So a refused client gets an export
+ * whose description is the reason, and all its requests fail. */
+struct client {
+	struct session *session; /* NULL: refused */
+	char refusal[SESSION_REFUSAL_SIZE];
+};
+
 static void *plugin_open(int readonly)
 {
+	struct client *client = calloc(1, sizeof(*client));
 	char peer[SESSION_PEER_SIZE];
 
 	(void)readonly;
 	peer_text(peer);
-	return session_open(nbdkit_export_name(), peer);
+	if (client != NULL)
+		client->session = session_open(nbdkit_export_name(), peer, "", client->refusal);
+	return client;
 }
 
 static void plugin_close(void *handle)
 {
-	session_close(handle);
+	struct client *client = handle;
+
+	if (client->session != NULL)
+		session_close(client->session);
+	free(client);
+}
+
+static const char *plugin_export_description(void *handle)
+{
+	const struct client *client = handle;
+
+	return client->session == NULL ? client->refusal : NULL;
 }
 
 static int plugin_can_write(void *handle)
 {
-	return session_may_write(handle);
+	const struct client *client = handle;
+
+	return client->session == NULL || session_may_write(client->session);
 }
 
 static int64_t plugin_get_size(void *handle)
@@ -162,15 +202,23 @@ static int plugin_result(int error)
 
 static int plugin_pread(void *handle, void *buffer, uint32_t count, uint64_t offset, uint32_t flags)
 {
+	struct client *client = handle;
+
 	(void)flags;
-	return plugin_result(session_read(handle, buffer, count, offset));
+	if (client->session == NULL)
+		return plugin_result(EINVAL);
+	return plugin_result(session_read(client->session, buffer, count, offset));
 }
 
 static int plugin_pwrite(void *handle, const void *buffer, uint32_t count, uint64_t offset,
 			 uint32_t flags)
 {
+	struct client *client = handle;
+
 	(void)flags;
-	return plugin_result(session_write(handle, buffer, count, offset));
+	if (client->session == NULL)
+		return plugin_result(EINVAL);
+	return plugin_result(session_write(client->session, buffer, count, offset));
 }
 
 static struct nbdkit_plugin plugin = {
@@ -186,6 +234,7 @@ static struct nbdkit_plugin plugin = {
 	.after_fork = plugin_after_fork,
 	.open = plugin_open,
 	.close = plugin_close,
+	.export_description = plugin_export_description,
 	.get_size = plugin_get_size,
 	.can_write = plugin_can_write,
 	.block_size = plugin_block_size,

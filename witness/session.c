@@ -12,6 +12,7 @@
 #include "base/check.h"
 #include "sys/clock.h"
 #include "witness/write_check.h"
+#include "witness/journal.h"
 #include "witness/log.h"
 #include "witness/progress.h"
 #include "witness/session_list.h"
@@ -29,7 +30,9 @@ struct session {
 	struct cluster *cluster;
 	struct export_name name;
 	char peer[SESSION_PEER_SIZE];
+	char key_name[SESSION_KEY_NAME_SIZE];
 	int64_t since_s;
+	uint64_t last_ms;
 	bool begun; /* it has requested a block */
 	bool ended;
 	bool writing;
@@ -67,10 +70,20 @@ static uint32_t session_count;
 static int session_dir = -1;
 static uint32_t session_clusters_max;
 
-void session_init(int dir, uint32_t clusters_max)
+int session_init(int dir, uint32_t clusters_max)
 {
 	session_dir = dir;
 	session_clusters_max = clusters_max;
+	return journal_open(dir);
+}
+
+int session_start(void)
+{
+	return 0;
+}
+
+void session_stop(void)
+{
 }
 
 static void lock(pthread_mutex_t *m)
@@ -188,11 +201,13 @@ static struct session *session_add(const struct export_name *name, const char *p
 	return s;
 }
 
-struct session *session_open(const char *text, const char *peer)
+struct session *session_open(const char *text, const char *peer, const char *key_name,
+			     char refusal[SESSION_REFUSAL_SIZE])
 {
 	struct export_name name;
 	struct session *s = NULL;
 
+	(void)snprintf(refusal, SESSION_REFUSAL_SIZE, "refused: see the log of the witness");
 	if (!exportname_parse(text, &name)) {
 		log_error("%s: invalid export name: it must begin with a cluster name of up to %d "
 			  "letters, digits, dots, underscores and dashes",
@@ -204,6 +219,8 @@ struct session *session_open(const char *text, const char *peer)
 		log_error("more than %d connections: %s is refused", SESSIONS_MAX, peer);
 	else
 		s = session_add(&name, peer);
+	if (s != NULL)
+		(void)snprintf(s->key_name, sizeof(s->key_name), "%s", key_name);
 	unlock(&all_lock);
 	return s;
 }
@@ -229,6 +246,37 @@ void session_close(struct session *s)
 	unlock(&all_lock);
 	statedir_image_free(s->new_image);
 	free(s);
+}
+
+void session_walk(session_see *see, void *context)
+{
+	lock(&all_lock);
+	for (struct cluster *c = clusters; c != NULL; c = c->next) {
+		lock(&c->lock);
+		for (const struct session *s = c->first; s != NULL; s = s->next) {
+			struct session_info info = { &s->name, s->peer, s->key_name, s->since_s,
+						     clock_now_ms() - s->last_ms };
+
+			if (s->begun && !s->ended)
+				see(context, &info);
+		}
+		unlock(&c->lock);
+	}
+	unlock(&all_lock);
+}
+
+void session_load(struct session_load *load)
+{
+	lock(&all_lock);
+	*load = (struct session_load){ session_count, SESSIONS_MAX, 0, session_clusters_max, NULL };
+	for (const struct cluster *c = clusters; c != NULL; c = c->next)
+		load->clusters_served++;
+	unlock(&all_lock);
+}
+
+const struct export_name *session_name(const struct session *s)
+{
+	return &s->name;
 }
 
 bool session_may_write(const struct session *s)
@@ -309,7 +357,7 @@ static int rewrite_uncertain_slots(struct cluster *c)
 	while (c->uncertain != 0) {
 		uint32_t i = (uint32_t)__builtin_ctzll(c->uncertain);
 		uint64_t offset = HEADWIRE_SLOT_OFFSET + (uint64_t)i * 2 * HEADWIRE_BLOCK_SIZE;
-		int error = statedir_write(&c->disk, c->disk.image + offset,
+		int error = statedir_write(c->disk.fd, c->disk.image + offset,
 					   2 * HEADWIRE_BLOCK_SIZE, offset);
 
 		if (error != 0)
@@ -351,6 +399,7 @@ static int prepare_request(struct session *s)
 	struct cluster *c = s->cluster;
 	int error = 0;
 
+	s->last_ms = clock_now_ms();
 	if (!s->ended && c->disk.fd >= 0 && !statedir_is_linked(&c->disk))
 		reload_disk(c);
 	if (s->ended)
@@ -452,7 +501,7 @@ static int write_blocks(struct session *s, const uint8_t *data, uint32_t size, u
 	c->writing |= slots;
 	s->writing = true;
 	unlock(&c->lock);
-	error = statedir_write(&c->disk, data, size, offset);
+	error = statedir_write(c->disk.fd, data, size, offset);
 	lock(&c->lock);
 	s->writing = false;
 	c->writing &= ~slots;

@@ -199,6 +199,7 @@ static inline struct nbd_handle *raw_connect(const char *export)
 	assert_non_null(h);
 	/* Let libnbd send requests that the server is to refuse. */
 	assert_int_equal(nbd_set_strict_mode(h, 0), 0);
+	assert_int_equal(nbd_set_full_info(h, true), 0);
 	if (nbd_set_export_name(h, export) == 0 && nbd_connect_unix(h, witness_socket) == 0)
 		return h;
 	nbd_close(h);

@@ -65,6 +65,19 @@ static struct nbd_handle *connected(const char *export)
 	return h;
 }
 
+/* The description of the export begins with this text, and no request is served. */
+static void assert_refused(const char *export, const char *text)
+{
+	struct nbd_handle *h = connected(export);
+	char *description = nbd_get_export_description(h);
+
+	if (description == NULL || strncmp(description, text, strlen(text)) != 0)
+		fail_msg("%s: \"%s\" instead of \"%s\"", export, description, text);
+	free(description);
+	assert_int_equal(raw_read(h, now, SLOT0, 0), EINVAL);
+	nbd_close(h);
+}
+
 /* As qarbctl disk init does it, the header last.  returns: 0 or the error of the last write. */
 static int init(const char *export, uint8_t number)
 {
@@ -108,10 +121,8 @@ static void a_name_that_is_none_is_refused(void **state)
 	};
 
 	(void)state;
-	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
-		if (raw_connect(names[i]))
-			fail_msg("'%s' is served", names[i]);
-	}
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
+		assert_refused(names[i], "refused: ");
 	unchanged();
 }
 
