@@ -3,7 +3,7 @@
  * generate qarbctl-COMMAND.rng | qarbctl-COMMAND.schema.json
  *
  * Prints that schema. The build runs this program; it is not installed. It passes a sample answer
- * to the command's own output code, and replaces qarbctl/shared/field.c with functions that
+ * to the command's own output code, and replaces lib/cli/field.c with functions that
  * describe each field instead of printing its value. The sample must have every optional object,
  * and at least one item in every list.
  */

@@ -13,7 +13,7 @@
  *   position  of the member in the IPC message. It never changes.
  *   since     the first IPC version that has the member (enum ipcwire_version).
  *   value     an expression of `r` (the struct), `s` (the struct ipc_status), `i` (the index of
- *             the arbiter) and `slot`. qarbctl/shared/field.h lists the types.
+ *             the arbiter) and `slot`. lib/cli/field.h lists the types.
  *   metric    its name without "qarb_". If the name ends in "_seconds", the value is in ms.
  *   about     the description in the schema, or the help text of the metric.
  */

@@ -3,7 +3,7 @@
 #ifndef QARBCTL_STATUS_STATUSTEXT_H
 #define QARBCTL_STATUS_STATUSTEXT_H
 
-#include "qarbctl/shared/field.h"
+#include "cli/field.h"
 #include "wire/ipcwire.h"
 
 const char *status_reason(enum vote_reason reason);

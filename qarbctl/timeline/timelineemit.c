@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbctl/shared/field.h"
+#include "cli/field.h"
 #include "qarbctl/timeline/timeline.h"
 
 static struct field_value time_after(uint64_t at_ms, uint64_t zero_ms)

@@ -6,8 +6,8 @@
  *
  * The plain fields of an object must come before its objects and lists (see cli/emit.h).
  */
-#ifndef QARBCTL_SHARED_FIELD_H
-#define QARBCTL_SHARED_FIELD_H
+#ifndef QARB_CLI_FIELD_H
+#define QARB_CLI_FIELD_H
 
 #include "base/util.h"
 #include "cli/emit.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbctl/shared/field.h"
+#include "cli/field.h"
 
 void field_put(struct emit *e, const char *key, struct field_value value, const char *about)
 {
