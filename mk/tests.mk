@@ -31,9 +31,9 @@ $(foreach v,$(FLAVORS),$(patsubst %,$(BUILD)/$v/obj/tests/unit/%.o,$(filter-out 
 unit-tests = $(addprefix $(BUILD)/$1/unit/,$(filter-out $(if $(NO_NBDKIT),$(WITNESS_TESTS)) \
 	$(if $(WITH_PACEMAKER),,$(AGENT_TESTS) $(BRIDGE_TESTS)),$(UNIT_TESTS)))
 
-# The simulator runs the witness's own code for its decisions. That file does not need nbdkit.
-$(BUILD)/%/obj/witness/write_check.o: PKGS.witness :=
-SIM_SOURCES := $(wildcard tests/sim/*/*.c) witness/write_check.c
+# The simulator runs the witness's own code for its decisions. These files do not need nbdkit.
+$(BUILD)/%/obj/witness/write_check.o $(BUILD)/%/obj/witness/rest.o: PKGS.witness :=
+SIM_SOURCES := $(wildcard tests/sim/*/*.c) witness/write_check.c witness/rest.c
 SIM := $(BUILD)/$(FLAVOR)-mutants/sim
 $(foreach v,$(FLAVORS) $(SIM_VARIANTS),$(call link,$v,sim,$(SIM_SOURCES),$(PURE)))
 

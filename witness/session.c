@@ -495,9 +495,11 @@ static int write_blocks(struct session *s, const uint8_t *data, uint32_t size, u
 	if (s->ended)
 		return ESHUTDOWN;
 	verdict = write_check(c->disk.image, &s->name, data, size, offset);
-	if (verdict != WRITE_ACCEPTED)
+	if (!write_check_accepts(verdict))
 		return refuse_write(s, verdict);
 	s->reported = WRITE_ACCEPTED;
+	if (verdict == WRITE_REPEAT)
+		return 0;
 	c->writing |= slots;
 	s->writing = true;
 	unlock(&c->lock);

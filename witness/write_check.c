@@ -7,7 +7,9 @@
 #include "base/mutant.h"
 #include "base/util.h"
 #include "wire/headwire.h"
+#include "wire/headwire_layout.h"
 #include "wire/slotwire.h"
+#include "witness/rest.h"
 
 static bool read_header(const uint8_t *disk, struct disk_header *h)
 {
@@ -44,32 +46,52 @@ static enum rc slot_sequence(const uint8_t *pair, const uint8_t *uuid, uint32_t 
 	return rc;
 }
 
-static enum write_verdict check_slot(const uint8_t *disk, const struct disk_header *h,
+static enum write_verdict check_slot(const uint8_t *disk, const uint8_t *uuid,
 				     const struct export_name *client, const uint8_t *block,
 				     uint64_t offset)
 {
 	uint32_t place = (uint32_t)((offset - HEADWIRE_SLOT_OFFSET) / SLOTWIRE_SIZE);
-	uint32_t slot_index = place / SLOTWIRE_COPIES;
-	uint64_t sequence;
+	uint32_t slot_index = place / SLOTWIRE_COPIES, copy = place % SLOTWIRE_COPIES;
+	bool node = client->role == EXPORT_NODE, heartbeat;
+	struct slot held;
 	struct slot s;
-	enum rc rc;
 
-	if (slotwire_decode(block, h->facts.uuid, slot_index, place % SLOTWIRE_COPIES, &s) != RC_OK)
+	if (slotwire_decode(block, uuid, slot_index, copy, &s) != RC_OK ||
+	    (node && slot_raised(&s)))
 		return WRITE_BAD_SLOT;
-	if (client->role == EXPORT_NODE && s.node_id != client->node_id)
+	if (node && s.node_id != client->node_id)
 		return WRITE_FOREIGN_SLOT;
-	rc = slot_sequence(disk + headwire_slot_offset(h, slot_index, 0), h->facts.uuid, slot_index,
-			   &sequence);
-	if ((rc == RC_OK || rc == RC_PARTIAL) && s.sequence <= sequence &&
-	    RULE(a_witness_refuses_old_blocks))
-		return WRITE_STALE;
+	if (rest_newest(disk + offset - (size_t)copy * SLOTWIRE_SIZE, uuid, slot_index, &held) < 0)
+		return WRITE_ACCEPTED;
+	heartbeat = node && slot_reads(&s, READS_RANGES) &&
+		    sequence_ceiling(s.sequence) == sequence_ceiling(held.sequence) &&
+		    slot_same_promises(&s, &held);
+	if (heartbeat && slot_raised(&held) && RULE(a_raised_block_supersedes_heartbeats))
+		return WRITE_REPEAT;
+	if (s.sequence <= held.sequence)
+		return RULE(a_witness_refuses_old_blocks) ? WRITE_STALE : WRITE_ACCEPTED;
+	return heartbeat ? WRITE_HEARTBEAT : WRITE_ACCEPTED;
+}
+
+static enum write_verdict check_block(const uint8_t *disk, const uint8_t *uuid,
+				      const struct export_name *client, const uint8_t *block,
+				      uint64_t offset)
+{
+	/* A reply was lost, and the client repeats the write. */
+	if (memcmp(disk + offset, block, HEADWIRE_BLOCK_SIZE) == 0 && RULE(a_witness_takes_repeats))
+		return WRITE_REPEAT;
+	if (offset >= HEADWIRE_SLOT_OFFSET)
+		return check_slot(disk, uuid, client, block, offset);
+	if (client->role != EXPORT_REPAIR ||
+	    !repairs_header(disk, block, (uint32_t)(offset / HEADWIRE_SIZE)))
+		return WRITE_HEADER;
 	return WRITE_ACCEPTED;
 }
 
 enum write_verdict write_check(const uint8_t *disk, const struct export_name *client,
 			       const uint8_t *data, uint32_t size, uint64_t offset)
 {
-	enum write_verdict verdict = WRITE_ACCEPTED;
+	enum write_verdict all = WRITE_REPEAT;
 	struct disk_header h;
 
 	if (client->role != EXPORT_NODE && client->role != EXPORT_REPAIR)
@@ -77,23 +99,23 @@ enum write_verdict write_check(const uint8_t *disk, const struct export_name *cl
 	if (offset % HEADWIRE_BLOCK_SIZE != 0 || size % HEADWIRE_BLOCK_SIZE != 0 || size == 0 ||
 	    offset > HEADWIRE_DISK_SIZE || size > HEADWIRE_DISK_SIZE - offset)
 		return WRITE_BAD_RANGE;
+	/* Nearly all writes are heartbeats. The block before them vouches for the header's UUID, so
+	 * the header need not be decoded. */
+	if (size == HEADWIRE_BLOCK_SIZE &&
+	    check_block(disk, disk + HEAD_AT_UUID, client, data, offset) == WRITE_HEARTBEAT)
+		return WRITE_HEARTBEAT;
 	if (!read_header(disk, &h))
 		return WRITE_NO_DISK;
-	for (uint32_t at = 0; at < size && verdict == WRITE_ACCEPTED; at += HEADWIRE_BLOCK_SIZE) {
-		const uint8_t *block = data + at;
-		uint64_t place = offset + at;
+	for (uint32_t at = 0; at < size; at += HEADWIRE_BLOCK_SIZE) {
+		enum write_verdict one = check_block(disk, h.facts.uuid, client, data + at,
+						     offset + at);
 
-		/* A reply was lost, and the client repeats the write. */
-		if (memcmp(disk + place, block, HEADWIRE_BLOCK_SIZE) == 0 &&
-		    RULE(a_witness_takes_repeats))
-			continue;
-		if (place >= HEADWIRE_SLOT_OFFSET)
-			verdict = check_slot(disk, &h, client, block, place);
-		else if (client->role != EXPORT_REPAIR ||
-			 !repairs_header(disk, block, (uint32_t)(place / HEADWIRE_SIZE)))
-			verdict = WRITE_HEADER;
+		if (!write_check_accepts(one))
+			return one;
+		if (one != WRITE_REPEAT)
+			all = WRITE_ACCEPTED;
 	}
-	return verdict;
+	return all;
 }
 
 bool write_check_complete(const uint8_t *disk)
@@ -159,6 +181,8 @@ const char *write_check_text(enum write_verdict verdict)
 {
 	static const char *const texts[] = {
 		[WRITE_ACCEPTED] = "accepted",
+		[WRITE_REPEAT] = "accepted: nothing new",
+		[WRITE_HEARTBEAT] = "accepted: a heartbeat",
 		[WRITE_READ_ONLY] = "this connection may only read",
 		[WRITE_BAD_RANGE] = "not whole blocks of 4096 bytes within the disk",
 		[WRITE_NO_DISK] = "there is no quorum disk yet: see qarbctl disk init",

@@ -12,16 +12,23 @@
 #include "wire/exportname.h"
 
 enum write_verdict {
-	WRITE_ACCEPTED = 0,
-	WRITE_READ_ONLY,    /* this session may only read */
-	WRITE_BAD_RANGE,    /* not whole blocks of the disk */
-	WRITE_NO_DISK,	    /* there is no quorum disk yet */
-	WRITE_HEADER,	    /* only disk init writes the header */
-	WRITE_BAD_SLOT,	    /* not a valid slot block for this disk and offset */
+	WRITE_ACCEPTED = 0, /* make it durable */
+	WRITE_REPEAT,	 /* write nothing: it is there already, or a raised block supersedes it */
+	WRITE_HEARTBEAT, /* one block, which may stay in memory if its slot is resting or lost */
+	WRITE_READ_ONLY, /* this session may only read */
+	WRITE_BAD_RANGE, /* not whole blocks of the disk */
+	WRITE_NO_DISK,	 /* there is no quorum disk yet */
+	WRITE_HEADER,	 /* only disk init writes the header */
+	WRITE_BAD_SLOT,	 /* not a valid slot block for this disk and offset */
 	WRITE_FOREIGN_SLOT, /* the slot does not belong to the connected node */
 	WRITE_STALE,	    /* the block's sequence is not higher than the slot's */
 	WRITE_NOT_NEW	    /* disk init has not written a new disk */
 };
+
+static inline bool write_check_accepts(enum write_verdict verdict)
+{
+	return verdict <= WRITE_HEARTBEAT;
+}
 
 /* Check all blocks of one request against the disk as it was before the request.
  * in: disk, HEADWIRE_DISK_SIZE bytes; client, the export that it opened; data, size bytes for

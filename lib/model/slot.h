@@ -7,6 +7,8 @@
 #ifndef QARB_MODEL_SLOT_H
 #define QARB_MODEL_SLOT_H
 
+#include <string.h>
+
 #include "base/rc.h"
 #include "model/grant.h"
 #include "model/unable.h"
@@ -89,6 +91,7 @@ struct slot {
 enum {
 	READS_AHEAD = 1,   /* the node reads format 2, which has decisions ahead */
 	READS_CUT_OFF = 2, /* the node sends and understands hellos that report a lost arbiter */
+	READS_RANGES = 4,  /* on this arbiter, the node's sequences follow SEQUENCE_RANGE */
 
 	HINT_UNABLE = 0xff, /* enum unable */
 	HINT_COLD = 0x100,  /* the node has not had quorum since its corosync started */
@@ -97,6 +100,35 @@ enum {
 static inline bool slot_reads(const struct slot *s, uint32_t what)
 {
 	return (s->reads & what) == what;
+}
+
+/* On a witness, sequences come in ranges of this size. The blocks of one range differ only as
+ * heartbeats do, so the witness need not save them (doc/protocol.md#witnesses). */
+enum { SEQUENCE_RANGE = 1 << 16 };
+
+/* The last sequence of a range. No node writes it. */
+static inline uint64_t sequence_ceiling(uint64_t sequence)
+{
+	return sequence | (SEQUENCE_RANGE - 1);
+}
+
+/* Has a witness put this block in the place of heartbeats that it lost in a crash? */
+static inline bool slot_raised(const struct slot *s)
+{
+	return slot_reads(s, READS_RANGES) && s->sequence == sequence_ceiling(s->sequence);
+}
+
+/* Do a and b differ only in the fields that change with every heartbeat? */
+static inline bool slot_same_promises(const struct slot *a, const struct slot *b)
+{
+	struct slot beat;
+
+	memcpy(&beat, a, sizeof(beat));
+	beat.sequence = b->sequence;
+	beat.beats = b->beats;
+	beat.beat_ms_max = b->beat_ms_max;
+	beat.order.count = b->order.count;
+	return memcmp(&beat, b, sizeof(beat)) == 0;
 }
 
 /* An unknown reason, written by a later release, is treated as standby. */

@@ -90,10 +90,10 @@ static bool takes(struct world *w, const struct sim_arbiter *s, const struct req
 	if (newer && ++w->io.codec_tick % JUDGE_SAMPLE != 0)
 		return true;
 	verdict = judge(s, n, r->blob);
-	if (newer && verdict != WRITE_ACCEPTED)
+	if (newer && !write_check_accepts(verdict))
 		fail(w, "witness: a newer block of node %u is refused: %s", n->id,
 		     write_check_text(verdict));
-	if (verdict == WRITE_ACCEPTED)
+	if (write_check_accepts(verdict))
 		return true;
 	TRACE(w, "the witness refuses block %llu of node %u: %s",
 	      (unsigned long long)r->blob->slot.sequence, n->id, write_check_text(verdict));

@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "witness/rest.h"
+
+#include <string.h>
+
+#include "base/bytes.h"
+#include "base/mutant.h"
+#include "base/util.h"
+#include "model/timing.h"
+#include "wire/slotwire.h"
+#include "wire/slotwire_layout.h"
+
+enum { SETTLE_INTERVALS = 4, SETTLE_MS_MIN = 1000 };
+
+int rest_newest(const uint8_t *pair, const uint8_t uuid[UUID_SIZE], uint32_t slot_index,
+		struct slot *s)
+{
+	uint32_t copy = bytes_load_u64(pair + SLOTWIRE_SIZE + AT_SEQUENCE) >
+			bytes_load_u64(pair + AT_SEQUENCE);
+
+	for (uint32_t i = 0; i < SLOTWIRE_COPIES; i++, copy = 1 - copy) {
+		if (slotwire_decode(pair + (size_t)copy * SLOTWIRE_SIZE, uuid, slot_index, copy,
+				    s) == RC_OK)
+			return (int)copy;
+	}
+	return -1;
+}
+
+static bool may_rest(const struct slot *s)
+{
+	return slot_reads(s, READS_RANGES) && !slot_raised(s);
+}
+
+void rest_times(const uint8_t *pair, const uint8_t uuid[UUID_SIZE], uint32_t slot_index,
+		struct rest_times *times)
+{
+	struct slot s;
+
+	memset(times, 0, sizeof(*times));
+	if (rest_newest(pair, uuid, slot_index, &s) < 0)
+		return;
+	times->may_rest = may_rest(&s);
+	times->node_id = s.node_id;
+	times->interval_ms = s.timings.interval_ms;
+	times->settle_ms = max_u64((uint64_t)SETTLE_INTERVALS * s.timings.interval_ms,
+				   SETTLE_MS_MIN);
+	/* With several arbiters, nodes tell blocks apart by their order, so a raised block restarts
+	 * no silence. Whatever the lost heartbeats allowed their writer must have ended first. */
+	if (s.order.claim != 0 && RULE(a_witness_waits_for_lost_slots))
+		times->wait_ms = max_u64(timing_takeover_ms(&s.timings), s.watchdog_ms);
+}
+
+void rest_raise(uint8_t *pair, const uint8_t uuid[UUID_SIZE], uint32_t slot_index)
+{
+	struct slot s;
+	int copy = rest_newest(pair, uuid, slot_index, &s);
+
+	if (copy < 0 || !may_rest(&s) || !RULE(a_witness_raises_lost_slots))
+		return;
+	s.sequence = sequence_ceiling(s.sequence);
+	slotwire_encode(&s, uuid, slot_index, (uint32_t)copy, pair + (size_t)copy * SLOTWIRE_SIZE);
+}
