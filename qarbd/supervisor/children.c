@@ -14,7 +14,7 @@
 #include "qarbd/service/service.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
-#include "qarbd/supervisor/notify.h"
+#include "sys/notify.h"
 #include "qarbd/voter/voter.h"
 #include "qarbd/worker/worker.h"
 #include "sys/clock.h"

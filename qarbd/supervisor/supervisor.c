@@ -13,7 +13,7 @@
 #include "base/util.h"
 #include "sys/clock.h"
 #include "qarbd/supervisor/children.h"
-#include "qarbd/supervisor/notify.h"
+#include "sys/notify.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/supervisor/self_fence.h"

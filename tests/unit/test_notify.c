@@ -12,7 +12,7 @@
 
 #include <cmocka.h>
 
-#include "qarbd/supervisor/notify.h"
+#include "sys/notify.h"
 
 /* The service manager's socket. */
 static int manager = -1;

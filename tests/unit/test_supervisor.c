@@ -24,7 +24,7 @@
 #include "qarbd/shared/proc.h"
 #include "qarbd/supervisor/self_fence.h"
 #include "qarbd/service/service.h"
-#include "qarbd/supervisor/notify.h"
+#include "sys/notify.h"
 #include "qarbd/supervisor/watchdog.h"
 #include "qarbd/voter/voter.h"
 

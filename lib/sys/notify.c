@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/supervisor/notify.h"
+#include "sys/notify.h"
 
 #include <errno.h>
 #include <stddef.h>
