@@ -39,7 +39,7 @@ AGENT_MANUAL_DATE := November 23, 2026
 only-pacemaker = $(filter $(foreach p,$(PACEMAKER_PROGRAMS),%/$p.8 %/$p.service),$1)
 UNITS   := $(wildcard systemd/*.service)
 MANUALS := $(wildcard doc/*.8)
-SCHEMAS := $(addprefix $(BUILD)/schema/,common.rng \
+SCHEMAS := $(addprefix $(BUILD)/schema/,common.rng qarb-witness-status.schema.json \
 	$(foreach c,status why timing timeline heuristics,qarbctl-$c.rng qarbctl-$c.schema.json))
 
 # The files of each part. $1 is "put" or "remove", with these arguments:
@@ -50,7 +50,7 @@ $(call $1,$(unitdir),644,$(filter-out $(call only-pacemaker,$(UNITS)),$(UNITS)),
 $(call $1,$(mandir)/man5,644,$(wildcard doc/*.5))
 $(call $1,$(mandir)/man8,644,$(filter-out $(call only-pacemaker,$(MANUALS)),$(MANUALS)))
 $(call $1,$(docdir),644,$(wildcard *.md) LICENSE $(wildcard doc/*.md),$(LINKS))
-$(call $1,$(docdir)/monitoring,644,monitoring/qarb.rules.yml monitoring/qarb-dashboard.json)
+$(call $1,$(docdir)/monitoring,644,monitoring/qarb.rules.yml monitoring/qarb-witness.rules.yml monitoring/qarb-dashboard.json)
 $(call $1,$(schemadir),644,$(SCHEMAS))
 $(call $1,$(pkgdatadir),644,systemd/standin/corosync-qdevice.service,$(FILL))
 $(call $1,$(pkgdatadir),755,systemd/standin/qdevice-stop,$(FILL))
@@ -120,10 +120,11 @@ $(PARTS:%=uninstall-%): uninstall-%:
 $(BUILD)/release/qarb-check: agents/qarb-check Makefile
 	$(call show,GEN) sed 's,@version@,$(VERSION),g' $< >$(tmp) && chmod 755 $(tmp) $(finish)
 
-# The schemas of qarbctl's JSON and XML are printed by a program that runs qarbctl's own output code.
+# The schemas of JSON and XML are printed by a program that runs the tools' own output code. It needs no nbdkit.
 schemas: $(SCHEMAS)
-$(call link,release,generate-schema,doc/schema/generate.c,$(LIBS.qarbctl))
-$(BUILD)/schema/qarbctl-%: $(BUILD)/release/generate-schema
+$(call link,release,generate-schema,doc/schema/generate.c witness/status_emit.c,$(LIBS.qarbctl))
+$(BUILD)/%/obj/witness/status_emit.o: PKGS.witness :=
+$(BUILD)/schema/qarb%: $(BUILD)/release/generate-schema
 	$(call show,GEN) $< $(@F) >$(tmp) $(finish)
 $(BUILD)/schema/common.rng: doc/schema/common.rng
 	$(call show,GEN) cp $< $(tmp) $(finish)

@@ -1,34 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The commands list, status and remove of qarb-witness. */
+/* The commands list and remove of qarb-witness. */
 #include <errno.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
-#include <unistd.h>
 
 #include "witness/options.h"
-#include "witness/session_list.h"
+#include "witness/service.h"
 #include "witness/statedir.h"
 
 struct show {
 	int dir;
 	uint32_t count;
-	const char *cluster; /* only count the nodes of this cluster; NULL: print all sessions */
-	uint32_t connected;
 };
-
-/* A running service holds the lock of the state directory. */
-static bool is_running(const struct witness_options *c)
-{
-	int fd;
-
-	if (statedir_open(c->state, &fd) == 0) {
-		(void)close(fd);
-		return false;
-	}
-	return true;
-}
 
 static void list_one(void *context, const char *cluster)
 {
@@ -70,59 +53,51 @@ int commands_list(const struct witness_options *c, int dir)
 	return COMMAND_DONE;
 }
 
-static void show_session(void *context, const struct export_name *name, const char *peer,
-			 int64_t since_s)
+int commands_refuse_state(const struct witness_options *c, int error)
 {
-	struct show *s = context;
-	char since[32] = "";
-	char client[16] = "qarbctl";
-	time_t t = (time_t)since_s;
-	struct tm tm;
-
-	if (s->cluster != NULL && strcmp(s->cluster, name->cluster) != 0)
-		return;
-	if (s->cluster != NULL) {
-		s->connected += name->role == EXPORT_NODE;
-		return;
-	}
-	if (s->connected++ == 0)
-		(void)printf("%-20s %-10s %-28s %s\n", "CLUSTER", "NODE", "ADDRESS", "SINCE");
-	if (name->role == EXPORT_NODE)
-		(void)snprintf(client, sizeof(client), "%u", name->node_id);
-	if (localtime_r(&t, &tm) != NULL)
-		(void)strftime(since, sizeof(since), "%Y-%m-%d %H:%M:%S", &tm);
-	(void)printf("%-20s %-10s %-28s %s\n", name->cluster, client, peer, since);
+	return command_refuse(error == EACCES ? COMMAND_NOT_PERMITTED : COMMAND_FAILED,
+			      "--state=%s: %s", c->state, strerror(error));
 }
 
-int commands_status(const struct witness_options *c, int dir)
+int commands_count_nodes(const struct witness_options *c, int dir, const char *cluster,
+			 const char *except_key, uint32_t *count)
 {
-	struct show s = { .dir = dir };
-	bool runs = is_running(c);
+	struct service s;
+	int error;
+	bool known;
 
-	(void)statedir_count(dir, &s.count);
-	(void)printf("%s: %s, disks of %u clusters\n", c->state, runs ? "served" : "not served",
-		     s.count);
-	keys_warn(c->state);
-	if (runs)
-		session_list_read(dir, show_session, &s);
-	if (runs && s.connected == 0)
-		(void)puts("nobody is connected");
-	return runs ? COMMAND_DONE : COMMAND_FAILED;
+	*count = 0;
+	if (c->force)
+		return COMMAND_DONE;
+	error = service_ask(dir, SERVICE_WAIT_MS, &s);
+	known = service_knows_nodes(&s);
+	*count = service_count_nodes(&s, cluster, except_key);
+	service_free(&s);
+	if (error != 0)
+		return commands_refuse_state(c, error);
+	if (!known)
+		return command_refuse(
+			COMMAND_UNSAFE,
+			"the service runs but does not answer, so nodes of cluster %s "
+			"may be connected (--force skips this check)",
+			cluster);
+	return COMMAND_DONE;
 }
 
 int commands_remove(const struct witness_options *c, int dir, const char *cluster)
 {
-	struct show s = { .dir = dir };
+	uint32_t nodes;
+	int exit_code = commands_count_nodes(c, dir, cluster, NULL, &nodes);
 	int error;
 
-	s.cluster = cluster;
-	if (is_running(c))
-		session_list_read(dir, show_session, &s);
-	if (s.connected != 0 && !c->force)
+	if (exit_code != COMMAND_DONE)
+		return exit_code;
+	if (nodes != 0)
 		return command_refuse(COMMAND_UNSAFE,
-				      "%u nodes of cluster %s are connected and would lose the "
+				      "%u %s of cluster %s %s connected and would lose the "
 				      "vote (--force removes the disk anyway)",
-				      s.connected, cluster);
+				      nodes, nodes == 1 ? "node" : "nodes", cluster,
+				      nodes == 1 ? "is" : "are");
 	error = statedir_remove(dir, cluster);
 	if (error != 0)
 		return command_refuse(COMMAND_FAILED, "cluster %s: %s", cluster,

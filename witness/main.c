@@ -12,7 +12,8 @@ enum { MAIN_PORT = 10809 };
 
 static const char main_help[] =
 	"Usage: qarb-witness [-f] [OPTION]...\n"
-	"       qarb-witness list|status [--state=DIRECTORY]\n"
+	"       qarb-witness list [--state=DIRECTORY]\n"
+	"       qarb-witness status [--state=DIRECTORY] [--output-as=text|json|prometheus]\n"
 	"       qarb-witness remove [--force] [--state=DIRECTORY] CLUSTER\n"
 	"Serve quorum disks from a third machine, for clusters without shared storage.\n"
 	"\n"
@@ -23,6 +24,7 @@ static const char main_help[] =
 	"      --clusters=N       how many clusters may have a disk here (default 256)\n"
 	"      --tls=on|off       off: no encryption and no authentication\n"
 	"      --force            remove the disk even if nodes are connected\n"
+	"      --output-as=FORM   for status: text, json or prometheus\n"
 	"  -V, --version          print the version and exit\n"
 	"  -h, --help             print this and exit\n"
 	"\n"
@@ -37,6 +39,8 @@ static int run_command(const struct witness_options *c, int words, char **word)
 	bool is_remove = words != 0 && strcmp(word[0], "remove") == 0;
 	int dir;
 
+	if (c->form != FORM_TEXT && (words == 0 || strcmp(word[0], "status") != 0))
+		return command_refuse(COMMAND_USAGE, "--output-as is only for the command status");
 	if (words == 0)
 		return serve_run(c);
 	if (is_remove && words != 2)
@@ -51,9 +55,9 @@ static int run_command(const struct witness_options *c, int words, char **word)
 				      word[0]);
 	/* The directory stays open until the program exits. */
 	dir = open(c->state, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (dir < 0)
-		return command_refuse(errno == EACCES ? COMMAND_NOT_PERMITTED : COMMAND_FAILED,
-				      "--state=%s: %s", c->state, strerror(errno));
+	/* systemd creates it at the first start. Monitoring needs an answer before that too. */
+	if (dir < 0 && (errno != ENOENT || c->form == FORM_TEXT))
+		return commands_refuse_state(c, errno);
 	if (is_remove)
 		return commands_remove(c, dir, word[1]);
 	return strcmp(word[0], "list") == 0 ? commands_list(c, dir) : commands_status(c, dir);
@@ -75,6 +79,7 @@ int main(int argc, char **argv)
 		{ "clusters", 0, .number = &o.clusters, .least = 1, .most = STATEDIR_CLUSTERS_MAX },
 		{ "tls", 0, .text = &tls },
 		{ "force", 0, .flag = &o.force },
+		{ "output-as", 0, .form = &o.form, .allowed = "text, json or prometheus" },
 		{ "version", 'V', .flag = &version },
 		{ 0 },
 	};

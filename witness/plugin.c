@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "witness/log.h"
+#include "witness/service.h"
 #include "witness/session.h"
 #include "witness/statedir.h"
 
@@ -61,6 +62,7 @@ static int plugin_get_ready(void)
 						  : strerror(error));
 		return -1;
 	}
+	service_listen(dir);
 	error = session_init(dir, plugin_clusters);
 	if (error != 0)
 		nbdkit_error("%s: the journal cannot be read: %s", plugin_state,
@@ -94,6 +96,8 @@ static int plugin_after_fork(void)
 	error = pthread_create(&thread, NULL, wait_for_stop, &signals);
 	if (error == 0)
 		error = session_start();
+	if (error == 0)
+		service_start_answering();
 	if (error != 0)
 		nbdkit_error("cannot start a thread: %s", strerror(error));
 	return error == 0 ? 0 : -1;

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "base/bytes.h"
+#include "sys/clock.h"
 #include "sys/smallfile.h"
 #include "wire/exportname.h"
 #include "witness/write_check.h"
@@ -39,10 +40,16 @@ int statedir_open(const char *path, int *fd)
 	*fd = -1;
 	if (dir < 0)
 		return errno;
-	if (flock(dir, LOCK_EX | LOCK_NB) != 0) {
-		error = errno;
-		(void)close(dir);
-		return error;
+	while (flock(dir, LOCK_EX | LOCK_NB) != 0) {
+		/* A shared lock is not a service, but `qarb-witness status`, which looks for one.
+		 */
+		if (errno != EWOULDBLOCK || flock(dir, LOCK_SH | LOCK_NB) != 0) {
+			error = errno;
+			(void)close(dir);
+			return error;
+		}
+		(void)flock(dir, LOCK_UN);
+		clock_sleep_ms(10);
 	}
 	*fd = dir;
 	return 0;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * generate qarbctl-COMMAND.rng | qarbctl-COMMAND.schema.json
+ * generate qarbctl-COMMAND.rng | qarbctl-COMMAND.schema.json | qarb-witness-status.schema.json
  *
  * Prints that schema. The build runs this program; it is not installed. It passes a sample answer
  * to the command's own output code, and replaces lib/cli/field.c with functions that
@@ -13,6 +13,7 @@
 #include "qarbctl/status/why.h"
 #include "qarbctl/timeline/timeline.h"
 #include "qarbctl/timing/timing.h"
+#include "witness/status.h"
 
 enum { KEYS_MAX = 128 };
 
@@ -198,7 +199,7 @@ void field_begin(struct emit *e, enum command_form form, const char *command)
 		emit_number(e, "const", EMIT_API_VERSION);
 		emit_close(e);
 	}
-	FIELD(e, "command", FIELD_WORD(commands, 0), "The qarbctl command.");
+	FIELD(e, "command", FIELD_WORD(commands, 0), "The command.");
 }
 
 void field_end(struct emit *e)
@@ -229,6 +230,11 @@ int main(int argc, char **argv)
 	static struct timeline timeline = { .count = 1, .entry = &entry };
 	const struct ipc_response *r = sample_response();
 	struct timing_view timing = { .source = "", .live = &r->status, .suggest = true };
+	static struct status_cluster cluster;
+	static struct service_connection client;
+	struct status witness = { .service = { .connection = &client, .count = 1 },
+				  .count = 1,
+				  .cluster = &cluster };
 	const char *file = argc == 2 ? argv[1] : "";
 	enum command_form form = strstr(file, ".rng") != NULL ? FORM_XML : FORM_JSON;
 
@@ -242,6 +248,8 @@ int main(int argc, char **argv)
 		timing_emit(&timing, form);
 	else if (strstr(file, "qarbctl-timeline.") != NULL)
 		timeline_emit(&timeline, &(struct timeline_window){ .end = 1 }, form);
+	else if (strstr(file, "qarb-witness-status.schema.json") != NULL)
+		status_print_for_programs(&witness, FORM_JSON);
 	else
 		return command_refuse(COMMAND_USAGE, "no schema is named '%s'", file);
 	return command_end(COMMAND_DONE);

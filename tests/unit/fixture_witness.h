@@ -168,10 +168,9 @@ static inline void witness_start_at(uint32_t port, const char *tls)
 
 static inline void witness_remove_state(void)
 {
-	static const char *const names[] = {
-		"tls/keys.psk", "tls",	    "demo.disk",  "demo.id",
-		"sessions",	"other.id", "other.disk", "demo.seen"
-	};
+	static const char *const names[] = { "tls/keys.psk", "tls",	  "demo.disk",
+					     "demo.id",	     "sessions",  "other.id",
+					     "other.disk",   "demo.seen", "status.socket" };
 	char path[BLKDEV_PATH_SIZE + 32];
 
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {

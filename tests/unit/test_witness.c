@@ -30,8 +30,9 @@ static void drop(const char *name)
 
 static int end(void **state)
 {
-	static const char *const names[] = { "demo.disk", "demo.id",  "copy",	  "other.disk",
-					     "other.id",  "sessions", "demo.new", "demo.seen" };
+	static const char *const names[] = { "demo.disk",  "demo.id",	"copy",
+					     "other.disk", "other.id",	"sessions",
+					     "demo.new",   "demo.seen", "status.socket" };
 
 	(void)state;
 	witness_kill();

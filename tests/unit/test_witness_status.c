@@ -1,0 +1,306 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `qarb-witness status` and `remove`, with the real service or with a mock of another release. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <sys/file.h>
+
+#include <cmocka.h>
+
+#include "fixture_witness.h"
+#include "witness/options.h"
+#include "witness/service.h"
+
+enum { SLOT0 = HEADWIRE_SLOT_OFFSET, NOBODY = 65534 };
+
+static char out[65536];
+static int dir = -1;
+
+/* Run a shell command. $W is qarb-witness, and $S the state directory.
+ * returns: the exit status; `out` has the output. */
+static int run(const char *command)
+{
+	FILE *f = popen(command, "re");
+	int status;
+
+	assert_non_null(f);
+	out[fread(out, 1, sizeof(out) - 1, f)] = 0;
+	status = pclose(f);
+	assert_true(WIFEXITED(status));
+	return WEXITSTATUS(status);
+}
+#define witness(words) run("\"$W\" --state=\"$S\" " words " 2>&1")
+
+static void assert_printed(const char *text)
+{
+	if (strstr(out, text) == NULL)
+		fail_msg("no '%s' in:\n%s", text, out);
+}
+
+static int begin(void **state)
+{
+	char program[BLKDEV_PATH_SIZE];
+
+	(void)state;
+	assert_true(fixture_folder_make());
+	fixture_path("state", witness_state);
+	assert_int_equal(mkdir(witness_state, 0700), 0);
+	dir = open(witness_state, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	witness_built("qarb-witness", program);
+	return setenv("W", program, 1) | setenv("S", witness_state, 1) |
+	       setenv("T", fixture_folder, 1);
+}
+
+static int end(void **state)
+{
+	(void)state;
+	witness_kill();
+	(void)close(dir);
+	return run("rm -r \"$T\"");
+}
+
+static void start_with_a_disk(void)
+{
+	static uint8_t disk[HEADWIRE_DISK_SIZE];
+	struct nbd_handle *h;
+
+	witness_start();
+	h = raw_connect("demo/init");
+	assert_non_null(h);
+	witness_image(1, disk);
+	assert_int_equal(raw_write(h, disk + SLOT0, sizeof(disk) - SLOT0, SLOT0), 0);
+	assert_int_equal(raw_write(h, disk, SLOT0, 0), 0);
+	nbd_close(h);
+}
+
+static struct nbd_handle *connect_node(const char *export)
+{
+	uint8_t block[SLOTWIRE_SIZE];
+	struct nbd_handle *h = raw_connect(export);
+
+	assert_non_null(h);
+	assert_int_equal(raw_read(h, block, sizeof(block), SLOT0), 0);
+	return h;
+}
+
+/* Be a service that holds the lock and gives this answer to everybody. */
+static void start_mock(const char *answer)
+{
+	struct sockaddr_un a = service_address(dir);
+	int listener = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+
+	assert_int_equal(flock(dir, LOCK_EX), 0);
+	assert_int_equal(bind(listener, (const struct sockaddr *)&a, sizeof(a)), 0);
+	assert_int_equal(listen(listener, 1), 0);
+	witness_pid = fork();
+	while (witness_pid == 0) {
+		int fd;
+
+		(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+		fd = accept(listener, NULL, NULL);
+		(void)send(fd, answer, strlen(answer), MSG_NOSIGNAL);
+		(void)close(fd);
+	}
+	(void)close(listener);
+}
+
+static void connections_end_with_the_service(void **state)
+{
+	struct nbd_handle *h;
+
+	(void)state;
+	start_with_a_disk();
+	h = connect_node("demo/node/2/0000000000000001");
+	assert_int_equal(witness("status"), 0);
+	assert_printed("/state: served, disks of 1 clusters\nCLUSTER ");
+	assert_printed("\ndemo                 2          local ");
+	assert_printed("capacity: 1 of 256 disks, ");
+	assert_int_equal(witness("remove demo"), 4);
+	assert_printed("1 node of cluster demo is connected");
+	witness_kill();
+	nbd_close(h);
+	assert_int_equal(witness("status"), 1);
+	assert_printed(": not served, disks of 1 clusters\n");
+	witness_start();
+	assert_int_equal(witness("status"), 0);
+	assert_printed("\nnobody is connected\n");
+	assert_printed("\ninfo: cluster demo has no connected node\n");
+	assert_int_equal(witness("remove demo"), 0);
+}
+
+static void the_path_of_the_directory_may_be_long(void **state)
+{
+	(void)state;
+	witness_start();
+	assert_int_equal(run("long=$T/$(printf %0200d 0) && mv \"$S\" \"$long\" && "
+			     "\"$W\" status --state=\"$long\""),
+			 0);
+	assert_printed("\nrunning since: ");
+}
+
+static void a_stopped_process_does_not_answer(void **state)
+{
+	struct service s;
+
+	(void)state;
+	witness_start();
+	assert_int_equal(kill(witness_pid, SIGSTOP), 0);
+	assert_int_equal(waitpid(witness_pid, NULL, WUNTRACED), witness_pid);
+	/* Often enough to fill the socket's backlog, so that connect() blocks too. */
+	for (int i = 0; i < 20; i++) {
+		assert_int_equal(service_ask(dir, 1, &s), 0);
+		assert_int_equal(s.state, SERVICE_SILENT);
+	}
+	assert_int_equal(kill(witness_pid, SIGCONT), 0);
+	assert_int_equal(witness("status"), 0);
+}
+
+static void half_an_answer_is_none(void **state)
+{
+	(void)state;
+	start_mock("flushes=1\n");
+	assert_int_equal(run("touch \"$S/demo.disk\""), 0);
+	assert_int_equal(witness("status"), 1);
+	assert_printed(": not answering, ");
+	assert_int_equal(witness("status --output-as=prometheus"), 1);
+	assert_printed("\nqarb_witness_up 1\n");
+	assert_printed("\nqarb_witness_served 0\n");
+	assert_null(strstr(out, "cluster=\"demo\""));
+	assert_int_equal(witness("remove demo"), 4);
+	assert_int_equal(witness("remove --force demo"), 0);
+}
+
+static void a_service_of_release_0_2_0_is_understood(void **state)
+{
+	(void)state;
+	assert_int_equal(flock(dir, LOCK_EX), 0);
+	assert_int_equal(witness("status"), 0);
+	assert_printed("info: no details");
+	assert_int_equal(run("cd \"$S\" && touch demo.disk && "
+			     "echo demo/node/7/00000000000000ff 192.0.2.7:4000 100 >sessions"),
+			 0);
+	assert_int_equal(witness("status"), 0);
+	assert_printed("\ndemo                 7          192.0.2.7:4000 ");
+	assert_int_equal(witness("remove demo"), 4);
+	assert_int_equal(flock(dir, LOCK_UN), 0);
+	assert_int_equal(witness("status"), 1);
+	assert_null(strstr(out, "192.0.2.7"));
+}
+
+/* The shared lock stands for a `status` that is interrupted while it looks at the lock. */
+static void status_is_not_mistaken_for_a_service(void **state)
+{
+	pid_t holder;
+
+	(void)state;
+	assert_int_equal(flock(dir, LOCK_SH), 0);
+	assert_int_equal(witness("status"), 1);
+	holder = fork();
+	if (holder == 0)
+		_exit(usleep(300000) | flock(dir, LOCK_UN));
+	witness_start();
+	assert_int_equal(waitpid(holder, NULL, 0), holder);
+	assert_int_equal(witness("status"), 0);
+}
+
+static void a_user_without_access_gets_no_verdict(void **state)
+{
+	struct witness_options c = { .state = witness_state };
+	int status;
+	pid_t pid;
+
+	(void)state;
+	witness_start();
+	assert_int_equal(fchmod(dir, 0444), 0);
+	pid = fork();
+	if (pid == 0) {
+		(void)close(2);
+		_exit(geteuid() == 0 && setuid(NOBODY) != 0 ? 77 : commands_status(&c, dir));
+	}
+	assert_int_equal(waitpid(pid, &status, 0), pid);
+	assert_int_equal(fchmod(dir, 0700), 0);
+	if (WEXITSTATUS(status) == 77)
+		skip(); /* a user namespace with only root */
+	assert_int_equal(WEXITSTATUS(status), COMMAND_NOT_PERMITTED);
+}
+
+static const char troubled[] = "clusters_max=2\nfrom_a_later_release=1\nflush_last_us=1500\n"
+			       "overloaded=1\noverload=slow storage\nwarning=renew it\n"
+			       "error=\"keys.psk\" is unreadable\n"
+			       "web/node/2/0000000000000001 [::1]:1 100 9000 old key\n"
+			       "web/node/1/0000000000000001 [::1]:2 100 10 web@1\n"
+			       "web/repair [::1]:4 100 0 \n"
+			       "web/node/2/0000000000000001 [::1]:3 100 250 web@1\n"
+			       "end\n";
+
+static void trouble_shows_in_every_form(void **state)
+{
+	struct service s;
+
+	(void)state;
+	start_mock(troubled);
+	assert_int_equal(run("touch \"$S/web.disk\" \"$S/db.disk\""), 0);
+	assert_int_equal(witness("status"), 1);
+	assert_null(strstr(out, "served"));
+	assert_printed(" 9.0s old key\n");
+	assert_printed("info: cluster db has no connected node\n"
+		       "warning: no further cluster can create a disk: raise --clusters\n"
+		       "warning: new clusters are refused: slow storage\nwarning: renew it\n"
+		       "error: \"keys.psk\" is unreadable\n");
+	assert_int_equal(witness("status --output-as=prometheus"), 1);
+	assert_printed("\nqarb_witness_served 0\n");
+	assert_printed("\nqarb_witness_storage_flush_last_seconds 0.001500\n");
+	assert_printed("{cluster=\"db\"} 0\nqarb_witness_cluster_nodes{cluster=\"web\"} 2\n");
+	assert_string_equal(strstr(out, "node_id=\"2\""), "node_id=\"2\"} 0.250\n");
+	assert_int_equal(witness("status --output-as=json >\"$T/a.json\"; cat \"$T/a.json\""), 0);
+	assert_printed("\"state\": \"failing\"");
+	assert_printed("\"key_name\": \"old key\"");
+	assert_int_equal(run("tests/schema-validate json witness-status \"$T/a.json\""), 0);
+	assert_int_equal(service_ask(dir, SERVICE_WAIT_MS, &s), 0);
+	assert_int_equal(service_count_nodes(&s, "web", "web@1"), 1);
+	service_free(&s);
+}
+
+static void a_witness_that_never_ran_has_json_and_metrics(void **state)
+{
+	(void)state;
+	assert_int_equal(rmdir(witness_state), 0);
+	assert_int_equal(witness("status --output-as=prometheus"), 1);
+	assert_printed("\nqarb_witness_up 0\n");
+	assert_int_equal(witness("status --output-as=json >\"$T/a.json\""), 1);
+	assert_int_equal(run("tests/schema-validate json witness-status \"$T/a.json\""), 0);
+	assert_int_equal(witness("list --output-as=json"), 2);
+}
+
+/* A rule over a name that nothing prints never raises an alarm. */
+static void alerts_name_what_is_printed(void **state)
+{
+	(void)state;
+	witness_start();
+	assert_int_equal(witness("status --output-as=prometheus >\"$T/metrics\""), 0);
+	assert_int_equal(run("grep -o 'qarb_[a-z_]*' monitoring/qarb-witness.rules.yml | "
+			     "while read -r m; do grep -c \"^# TYPE $m \" \"$T/metrics\"; done | "
+			     "sort -u"),
+			 0);
+	assert_string_equal(out, "1\n");
+}
+
+int main(void)
+{
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+	const struct CMUnitTest tests[] = {
+		TEST(connections_end_with_the_service),
+		TEST(the_path_of_the_directory_may_be_long),
+		TEST(a_stopped_process_does_not_answer),
+		TEST(half_an_answer_is_none),
+		TEST(a_service_of_release_0_2_0_is_understood),
+		TEST(status_is_not_mistaken_for_a_service),
+		TEST(a_user_without_access_gets_no_verdict),
+		TEST(trouble_shows_in_every_form),
+		TEST(a_witness_that_never_ran_has_json_and_metrics),
+		TEST(alerts_name_what_is_printed),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Asking the running service for its state, through a Unix socket in the state directory.
+ *
+ * The service writes its answer as soon as a command connects. The answer is text, so that a
+ * command can read it after an upgrade, while the earlier service still runs:
+ *
+ *   NAME=VALUE                            a member of struct service; unknown names are skipped
+ *   EXPORT PEER SINCE_S IDLE_MS KEY_NAME  a connection
+ *   end
+ */
+#ifndef QARB_WITNESS_SERVICE_H
+#define QARB_WITNESS_SERVICE_H
+
+#include <sys/un.h>
+
+#include "witness/session.h"
+
+#define SERVICE_SOCKET "status.socket"
+#define SERVICE_OLD_LIST "sessions" /* where release 0.2.0 lists its connections */
+
+enum { SERVICE_WAIT_MS = 5000, SERVICE_TEXT_SIZE = 512 };
+
+/* The numbers that the service reports: member and JSON field, metric without "qarb_witness_",
+ * description. A metric in seconds is made from a member in the unit that its name ends with. */
+/* clang-format off */
+#define SERVICE_NUMBERS(X) \
+	X(started_s, "start_time_seconds", "When the service started, since 1970.") \
+	X(connections_open, "connections", "Number of open connections.") \
+	X(connections_max, "connections_max", "Maximum number of connections.") \
+	X(clusters_served, "clusters_served", "Number of clusters with a connection.") \
+	X(clusters_max, "disks_max", "Maximum number of clusters with a disk (--clusters).") \
+	X(overloaded, "overloaded", "1 while new clusters are refused because of overload.") \
+	X(flushes, "storage_flushes_total", "Flushes of the journal since the start.") \
+	X(written_bytes, "storage_written_bytes_total", "Bytes written to the journal.") \
+	X(storage_errors, "storage_errors_total", "Failed writes and flushes since the start.") \
+	X(flush_total_us, "storage_flush_seconds_total", "Time that all flushes took together.") \
+	X(flush_last_us, "storage_flush_last_seconds", "Time that the last flush took.") \
+	X(flush_max_us, "storage_flush_max_seconds", "Slowest flush of the last minute or two.") \
+	X(certificate_expiry_s, "certificate_expiry_time_seconds", \
+	  "When the certificate in use expires, since 1970. 0: no certificate is in use.")
+/* clang-format on */
+#define SERVICE_MEMBER(name, metric, about) uint64_t name;
+
+enum service_state {
+	SERVICE_STOPPED = 0,
+	SERVICE_SILENT,	    /* it runs, but does not answer */
+	SERVICE_NO_SOCKET,  /* it runs and cannot be asked */
+	SERVICE_LISTS_ONLY, /* release 0.2.0 or earlier: the connections come from a file */
+	SERVICE_ANSWERS,
+};
+
+struct service_connection {
+	struct export_name name;
+	char peer[SESSION_PEER_SIZE];
+	int64_t since_s; /* since 1970 */
+	/* These two are only known with SERVICE_ANSWERS. */
+	uint64_t idle_ms;		      /* since the last request */
+	char key_name[SESSION_KEY_NAME_SIZE]; /* empty without a pre-shared key */
+};
+
+struct service {
+	enum service_state state;
+	SERVICE_NUMBERS(SERVICE_MEMBER)
+	/* These are empty if all is well. */
+	char error[SERVICE_TEXT_SIZE];	  /* why it cannot serve every node */
+	char warning[SERVICE_TEXT_SIZE];  /* about its certificate */
+	char overload[SERVICE_TEXT_SIZE]; /* why it refuses new clusters */
+	/* Sorted by cluster and node id. A node's most recently used connection comes first. */
+	struct service_connection *connection;
+	uint32_t count;
+};
+
+/* For both sides. */
+struct sockaddr_un service_address(int dir);
+bool service_set_timeouts(int fd, uint32_t ms);
+
+/* In the service: create the socket once the directory is locked, and start the thread that answers
+ * after the fork. A failure is logged, and the witness serves without the socket. */
+void service_listen(int dir);
+void service_start_answering(void);
+
+/* In a command. out: s, to be freed with service_free(), also after a failure.
+ * returns: 0, or an errno if the state is unknown, such as EACCES. */
+int service_ask(int dir, uint32_t wait_ms, struct service *s);
+void service_free(struct service *s);
+
+static inline bool service_knows_nodes(const struct service *s)
+{
+	return s->state != SERVICE_SILENT && s->state != SERVICE_NO_SOCKET;
+}
+
+/* in: except_key, do not count connections with the key of this name; may be NULL.
+ * returns: how many different nodes of this cluster are connected. */
+uint32_t service_count_nodes(const struct service *s, const char *cluster, const char *except_key);
+
+#endif

@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The service's side of witness/service.h. */
+#include <errno.h>
+#include <inttypes.h>
+#include <poll.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "cli/utf8.h"
+#include "sys/clock.h"
+#include "witness/journal.h"
+#include "witness/log.h"
+#include "witness/service.h"
+
+enum { ANSWER_BACKLOG = 16, ANSWER_WAIT_MS = 1000, ANSWER_LOG_TIMER_MS = 10000 };
+
+static int listener = -1;
+static uint64_t started_s;
+
+static void fill(struct service *s)
+{
+	struct session_load load;
+	struct journal_stats journal;
+
+	session_load(&load);
+	journal_stats(&journal);
+	*s = (struct service){ .started_s = started_s,
+			       .connections_open = load.connections,
+			       .connections_max = load.connections_max,
+			       .clusters_served = load.clusters_served,
+			       .clusters_max = load.clusters_max,
+			       .overloaded = load.overloaded != NULL,
+			       .flushes = journal.flushes,
+			       .written_bytes = journal.bytes,
+			       .storage_errors = journal.errors,
+			       .flush_total_us = journal.flush_us_sum,
+			       .flush_last_us = journal.flush_us_last,
+			       .flush_max_us = journal.flush_us_recent_max };
+	if (load.overloaded != NULL)
+		(void)snprintf(s->overload, sizeof(s->overload), "%s", load.overloaded);
+	if (journal.last_error != 0)
+		(void)snprintf(s->error, sizeof(s->error),
+			       "the last write to the storage failed: %s",
+			       strerror(journal.last_error));
+}
+
+static void print_connection(void *file, const struct session_info *info)
+{
+	char name[EXPORTNAME_SIZE];
+	char key_name[SESSION_KEY_NAME_SIZE];
+
+	exportname_format(info->name, name);
+	(void)snprintf(key_name, sizeof(key_name), "%s", info->key_name);
+	utf8_make_printable(key_name);
+	(void)fprintf(file, "%s %s %" PRId64 " %" PRIu64 " %s\n", name, info->peer, info->since_s,
+		      info->idle_ms, key_name);
+}
+
+/* The answer is complete before it is sent, so that a slow reader holds up no session. */
+static void answer(int fd)
+{
+	struct service s;
+	char *text = NULL;
+	size_t size = 0;
+	FILE *f = open_memstream(&text, &size);
+
+	if (f == NULL)
+		return;
+	fill(&s);
+#define PRINT_NUMBER(name, metric, about) (void)fprintf(f, #name "=%" PRIu64 "\n", s.name);
+	SERVICE_NUMBERS(PRINT_NUMBER)
+	utf8_make_printable(s.error);
+	utf8_make_printable(s.warning);
+	(void)fprintf(f, "error=%s\nwarning=%s\noverload=%s\n", s.error, s.warning, s.overload);
+	session_walk(print_connection, f);
+	if (!ferror(f))
+		(void)fputs("end\n", f);
+	if (fclose(f) == 0 && service_set_timeouts(fd, ANSWER_WAIT_MS))
+		(void)send(fd, text, size, MSG_NOSIGNAL);
+	free(text);
+}
+
+static void *answer_forever(void *unused)
+{
+	for (;;) {
+		struct pollfd p = { .fd = listener, .events = POLLIN };
+		int fd;
+
+		log_repeats();
+		if (poll(&p, 1, ANSWER_LOG_TIMER_MS) <= 0)
+			continue;
+		fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
+		if (fd < 0) {
+			clock_sleep_ms(ANSWER_WAIT_MS); /* out of file descriptors */
+			continue;
+		}
+		answer(fd);
+		(void)close(fd);
+	}
+	return unused;
+}
+
+static void give_up(int error)
+{
+	log_error("%s cannot be created: %s; qarb-witness status will show no details",
+		  SERVICE_SOCKET, strerror(error));
+	if (listener >= 0)
+		(void)close(listener);
+	listener = -1;
+}
+
+void service_listen(int dir)
+{
+	struct sockaddr_un a = service_address(dir);
+
+	started_s = (uint64_t)time(NULL);
+	(void)unlinkat(dir, SERVICE_OLD_LIST, 0);
+	(void)unlinkat(dir, SERVICE_SOCKET, 0);
+	listener = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	if (listener < 0 || bind(listener, (const struct sockaddr *)&a, sizeof(a)) != 0 ||
+	    listen(listener, ANSWER_BACKLOG) != 0)
+		give_up(errno);
+}
+
+void service_start_answering(void)
+{
+	pthread_t thread;
+	int error = pthread_create(&thread, NULL, answer_forever, NULL);
+
+	if (error != 0)
+		give_up(error);
+	else
+		(void)pthread_detach(thread);
+}

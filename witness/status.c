@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The command `qarb-witness status`, and its text. Programs read the first line and the first four
+ * columns of the table, so new facts go after them. */
+#include "witness/status.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/statvfs.h>
+#include <time.h>
+
+#include "witness/options.h"
+#include "witness/statedir.h"
+
+enum { STATUS_TIME_SIZE = 32 };
+
+static const char *time_text(int64_t time_s, char text[STATUS_TIME_SIZE])
+{
+	time_t t = (time_t)time_s;
+	struct tm tm;
+
+	if (localtime_r(&t, &tm) == NULL ||
+	    strftime(text, STATUS_TIME_SIZE, "%Y-%m-%d %H:%M:%S", &tm) == 0)
+		return "?";
+	return text;
+}
+
+static void print_connections(const struct service *s)
+{
+	if (s->count == 0)
+		(void)puts("nobody is connected");
+	else
+		(void)printf("%-20s %-10s %-28s %-19s %8s %s\n", "CLUSTER", "NODE", "ADDRESS",
+			     "SINCE", "IDLE", "KEY");
+	for (uint32_t i = 0; i < s->count; i++) {
+		const struct service_connection *c = &s->connection[i];
+		char since[STATUS_TIME_SIZE];
+		char client[16] = "qarbctl";
+		char idle[32] = "-";
+
+		if (c->name.role == EXPORT_NODE)
+			(void)snprintf(client, sizeof(client), "%u", c->name.node_id);
+		if (s->state == SERVICE_ANSWERS)
+			(void)snprintf(idle, sizeof(idle), "%.1fs", (double)c->idle_ms / 1e3);
+		(void)printf("%-20s %-10s %-28s %-19s %8s %s\n", c->name.cluster, client, c->peer,
+			     time_text(c->since_s, since), idle,
+			     c->key_name[0] != 0 ? c->key_name : "-");
+	}
+}
+
+static void print_details(const struct status *status)
+{
+	const struct service *s = &status->service;
+	char date[STATUS_TIME_SIZE];
+
+	(void)printf("\nrunning since: %s\n", time_text((int64_t)s->started_s, date));
+	(void)printf("capacity: %u of %" PRIu64 " disks, %" PRIu64 " of %" PRIu64
+		     " connections, %" PRIu64 " MiB free\n",
+		     status->count, s->clusters_max, s->connections_open, s->connections_max,
+		     status->free_bytes >> 20);
+	(void)printf("storage: %" PRIu64 " flushes (last %.1f ms, slowest recent %.1f ms), %" PRIu64
+		     " KiB written, %" PRIu64 " errors\n",
+		     s->flushes, (double)s->flush_last_us / 1e3, (double)s->flush_max_us / 1e3,
+		     s->written_bytes >> 10, s->storage_errors);
+	if (s->certificate_expiry_s != 0)
+		(void)printf("certificate in use: valid until %s\n",
+			     time_text((int64_t)s->certificate_expiry_s, date));
+	for (uint32_t i = 0; i < status->count; i++)
+		if (status->cluster[i].nodes == 0)
+			(void)printf("info: cluster %s has no connected node\n",
+				     status->cluster[i].name);
+	if (status->count >= s->clusters_max)
+		(void)puts("warning: no further cluster can create a disk: raise --clusters");
+	if (s->overloaded != 0)
+		(void)printf("warning: new clusters are refused: %s\n", s->overload);
+	if (s->warning[0] != 0)
+		(void)printf("warning: %s\n", s->warning);
+	if (s->error[0] != 0)
+		(void)printf("error: %s\n", s->error);
+}
+
+static void print_text(const struct status *s)
+{
+	static const char *const words[] = { "served", "failing", "not answering", "not served" };
+	enum service_state state = s->service.state;
+
+	(void)printf("%s: %s, disks of %u clusters\n", s->directory, words[status_judge(s)],
+		     s->count);
+	if (state >= SERVICE_LISTS_ONLY)
+		print_connections(&s->service);
+	if (state == SERVICE_ANSWERS)
+		print_details(s);
+	else if (state == SERVICE_SILENT)
+		(void)puts("error: the service hangs, or was stopped by a signal");
+	else if (state != SERVICE_STOPPED)
+		(void)puts("\ninfo: no details: the service is from an earlier release and needs a "
+			   "restart, or it could not create " SERVICE_SOCKET);
+}
+
+static void add_cluster(void *context, const char *name)
+{
+	struct status *s = context;
+	struct status_cluster *more = reallocarray(s->cluster, s->count + 1, sizeof(*more));
+
+	if (more == NULL)
+		exit(command_refuse(COMMAND_FAILED, "out of memory"));
+	s->cluster = more;
+	(void)snprintf(more[s->count].name, sizeof(more->name), "%s", name);
+	more[s->count++].nodes = service_count_nodes(&s->service, name, NULL);
+}
+
+/* returns: 0 or an errno. */
+static int collect(int dir, struct status *s)
+{
+	struct statvfs space;
+	int error = service_ask(dir, SERVICE_WAIT_MS, &s->service);
+
+	s->space_known = fstatvfs(dir, &space) == 0;
+	s->free_bytes = s->space_known ? (uint64_t)space.f_bavail * space.f_frsize : 0;
+	return error != 0 ? error : statedir_walk(dir, add_cluster, s);
+}
+
+int commands_status(const struct witness_options *c, int dir)
+{
+	struct status s = { .directory = c->state };
+	int error = dir < 0 ? 0 : collect(dir, &s);
+	int exit_code = status_judge(&s) == STATUS_SERVED ? COMMAND_DONE : COMMAND_FAILED;
+
+	keys_warn(c->state);
+	if (error != 0)
+		exit_code = commands_refuse_state(c, error);
+	else if (c->form == FORM_TEXT)
+		print_text(&s);
+	else
+		status_print_for_programs(&s, c->form);
+	service_free(&s.service);
+	free(s.cluster);
+	return exit_code;
+}

@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `qarb-witness status` as JSON and for Prometheus. The JSON schema is generated from this code. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "cli/field.h"
+#include "witness/status.h"
+
+enum status_verdict status_judge(const struct status *s)
+{
+	if (s->service.state == SERVICE_STOPPED)
+		return STATUS_STOPPED;
+	if (s->service.state == SERVICE_SILENT)
+		return STATUS_SILENT;
+	return s->service.error[0] != 0 ? STATUS_FAILING : STATUS_SERVED;
+}
+
+static bool ends_with(const char *text, const char *end)
+{
+	return strlen(text) >= strlen(end) && strcmp(strchr(text, 0) - strlen(end), end) == 0;
+}
+
+static void print_header(const char *metric, const char *about)
+{
+	(void)printf("# HELP qarb_witness_%s %s\n# TYPE qarb_witness_%s %s\n", metric, about,
+		     metric, ends_with(metric, "_total") ? "counter" : "gauge");
+}
+
+/* Print a JSON field, or a metric if e is NULL. */
+static void print_number(struct emit *e, const char *key, const char *metric, struct field_value v,
+			 const char *about)
+{
+	if (e != NULL) {
+		field_put(e, key, v, about);
+	} else if (!v.null) {
+		print_header(metric, about);
+		if (ends_with(key, "_us"))
+			(void)printf("qarb_witness_%s %.6f\n", metric, (double)v.number / 1e6);
+		else
+			(void)printf("qarb_witness_%s %" PRIu64 "\n", metric, v.number);
+	}
+}
+
+static void print_numbers(struct emit *e, const struct status *s)
+{
+	print_number(e, "running", "up", field_bool(s->service.state != SERVICE_STOPPED),
+		     "Whether the service is running.");
+	print_number(e, "served", "served", field_bool(status_judge(s) == STATUS_SERVED),
+		     "Whether the service is running, does not hang, and reports no error.");
+	print_number(e, "disks", "disks", field_u32(s->count), "Number of clusters with a disk.");
+	print_number(e, "free_bytes", "storage_free_bytes", FIELD_IF(s->space_known, s->free_bytes),
+		     "Free space in the state directory.");
+#define PRINT_NUMBER(name, metric, about)                                                          \
+	print_number(e, #name, metric,                                                             \
+		     FIELD_IF(s->service.state == SERVICE_ANSWERS, s->service.name), about);
+	SERVICE_NUMBERS(PRINT_NUMBER)
+}
+
+static void print_connection(struct emit *e, const struct service_connection *c, bool answers)
+{
+	field_open(e, FIELD_OBJECT, "connection", "A connection of qarbd or qarbctl.");
+	FIELD(e, "cluster", c->name.cluster, "Name of the cluster.");
+	FIELD(e, "node_id", FIELD_UNLESS(0, c->name.node_id), "ID of the node. Null for qarbctl.");
+	FIELD(e, "address", c->peer, "Address and port of the client.");
+	FIELD(e, "since_s", (uint64_t)c->since_s, "When the client connected, since 1970.");
+	FIELD(e, "idle_ms", FIELD_IF(answers, c->idle_ms), "Time since its last request.");
+	FIELD(e, "key_name", FIELD_IF(c->key_name[0] != 0, c->key_name),
+	      "Name of the pre-shared key that it uses.");
+	field_close(e);
+}
+
+static void print_json(const struct status *s)
+{
+	static const char *const words[] = { "served", "failing", "not-answering", "not-served" };
+	const struct service *service = &s->service;
+	struct emit e;
+
+	field_begin(&e, FORM_JSON, "status");
+	FIELD(&e, "directory", s->directory, "The state directory.");
+	FIELD(&e, "state", FIELD_WORD(words, status_judge(s)),
+	      "State of the service. Its numbers are null if it cannot be asked.");
+	FIELD(&e, "error", FIELD_IF(service->error[0] != 0, service->error),
+	      "Why the service is failing, as free text.");
+	FIELD(&e, "warning", FIELD_IF(service->warning[0] != 0, service->warning),
+	      "What its certificate needs soon, as free text.");
+	FIELD(&e, "overload", FIELD_IF(service->overload[0] != 0, service->overload),
+	      "Why it refuses new clusters, as free text.");
+	print_numbers(&e, s);
+	field_open(&e, FIELD_LIST, "clusters", "The clusters that have a disk here.");
+	for (uint32_t i = 0; i < s->count; i++) {
+		field_open(&e, FIELD_OBJECT, "cluster", "A cluster.");
+		FIELD(&e, "name", s->cluster[i].name, "Name of the cluster.");
+		FIELD(&e, "nodes", FIELD_IF(service_knows_nodes(service), s->cluster[i].nodes),
+		      "Number of its nodes that are connected. Null if that is not known.");
+		field_close(&e);
+	}
+	field_close(&e);
+	field_open(&e, FIELD_LIST, "connections", "The connected clients.");
+	for (uint32_t i = 0; i < service->count; i++)
+		print_connection(&e, &service->connection[i], service->state == SERVICE_ANSWERS);
+	field_end(&e);
+}
+
+/* A valid cluster name has no character that a label must escape. */
+static void print_metrics(const struct status *s)
+{
+	const struct service *service = &s->service;
+
+	print_numbers(NULL, s);
+	print_header("cluster_nodes", "Number of connected nodes of a cluster with a disk.");
+	for (uint32_t i = 0; i < s->count && service_knows_nodes(service); i++)
+		(void)printf("qarb_witness_cluster_nodes{cluster=\"%s\"} %u\n", s->cluster[i].name,
+			     s->cluster[i].nodes);
+	print_header("node_idle_seconds", "Time since the last request of a connected node.");
+	for (uint32_t i = 0; i < service->count && service->state == SERVICE_ANSWERS; i++) {
+		const struct service_connection *c = &service->connection[i];
+
+		/* A node that connects again has two connections for a moment. */
+		if (c->name.role == EXPORT_NODE &&
+		    (i == 0 || c[-1].name.node_id != c->name.node_id ||
+		     strcmp(c[-1].name.cluster, c->name.cluster) != 0))
+			(void)printf(
+				"qarb_witness_node_idle_seconds{cluster=\"%s\",node_id=\"%u\"} "
+				"%.3f\n",
+				c->name.cluster, c->name.node_id, (double)c->idle_ms / 1e3);
+	}
+}
+
+void status_print_for_programs(const struct status *s, enum command_form form)
+{
+	(form == FORM_JSON ? print_json : print_metrics)(s);
+}
