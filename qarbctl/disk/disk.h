@@ -34,6 +34,9 @@ enum { DISK_TARGET_SIZE = 256 };
  * returns: the exit code; the reason was printed. */
 int disk_target(const char *word, const char *cluster, char target[DISK_TARGET_SIZE]);
 
+/* returns: what to do if the nodes that use this disk belong to another cluster. */
+const char *disk_target_advice(const char *target);
+
 /* The help text of all disk commands. */
 extern const char disk_help[];
 
@@ -91,6 +94,8 @@ RC_MUST_CHECK enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
  * in: disk, HEADWIRE_DISK_SIZE bytes. */
 bool disk_content_remains(const uint8_t *disk);
 bool disk_content_sbd(const uint8_t *disk);
+/* Does a slot say that its qarbd is running? The slot of a node that has crashed does, too. */
+bool disk_content_running(const uint8_t *disk, const struct disk_header *h);
 /* Both copies of the header verify, but they belong to different disks. */
 bool disk_content_mixed_headers(const uint8_t *disk);
 /* in: rc of headwire_choose(), neither RC_OK nor RC_PARTIAL.

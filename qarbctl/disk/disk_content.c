@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "qarbctl/disk/disk.h"
+#include "wire/slotwire.h"
 
 bool disk_content_remains(const uint8_t *disk)
 {
@@ -23,6 +24,19 @@ bool disk_content_remains(const uint8_t *disk)
 bool disk_content_sbd(const uint8_t *disk)
 {
 	return memcmp(disk, "SBD_SBD_", 8) == 0;
+}
+
+bool disk_content_running(const uint8_t *disk, const struct disk_header *h)
+{
+	for (uint32_t n = 0; n < NODES_MAX * SLOTWIRE_COPIES; n++) {
+		const uint8_t *block = disk + HEADWIRE_SLOT_OFFSET + (size_t)n * SLOTWIRE_SIZE;
+		struct slot s;
+
+		if (slotwire_decode(block, h->facts.uuid, n / 2, n % 2, &s) == RC_OK &&
+		    (s.state == SLOT_STARTING || s.state == SLOT_RUNNING))
+			return true;
+	}
+	return false;
 }
 
 bool disk_content_mixed_headers(const uint8_t *disk)

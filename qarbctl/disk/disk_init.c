@@ -215,45 +215,6 @@ static int check_unknown(const struct init *i)
 	return COMMAND_DONE;
 }
 
-/* These checks can be overridden with --force. */
-static int check_content(const struct init *i)
-{
-	struct disk_header h;
-	char what[100];
-	enum rc rc = headwire_choose(i->now, &h);
-
-	if (rc == RC_OK || rc == RC_PARTIAL) {
-		if (i->force)
-			return COMMAND_DONE;
-		if (strcmp(h.cluster_name, i->header.cluster_name) != 0)
-			return command_refuse(COMMAND_UNSAFE,
-					      "%s: quorum disk '%s' of another cluster, '%s' "
-					      "(--force overwrites it)",
-					      i->device, h.label, h.cluster_name);
-		return command_refuse(
-			COMMAND_UNSAFE,
-			"%s: already quorum disk '%s' of this cluster (--force overwrites it)",
-			i->device, h.label);
-	}
-	if (rc == RC_BADVERSION && !i->force)
-		return command_refuse(COMMAND_UNSAFE,
-				      "%s: quorum disk of a later format (--force overwrites it)",
-				      i->device);
-	if (disk_content_remains(i->now) && !i->force)
-		return command_refuse(
-			COMMAND_UNSAFE,
-			"%s: quorum disk with a damaged header (--force overwrites it)", i->device);
-	/* A witness holds nothing but quorum disks. */
-	rc = i->witness ? RC_OK : disk_content_signature(i->device, what, sizeof(what));
-	if (rc == RC_BUSY && !i->force)
-		return command_refuse(COMMAND_UNSAFE, "%s: holds %s (--force overwrites it)",
-				      i->device, what);
-	if (rc == RC_IO)
-		return command_refuse(COMMAND_FAILED,
-				      "%s: cannot check whether it holds a filesystem", i->device);
-	return i->force ? COMMAND_DONE : check_unknown(i);
-}
-
 /* returns: the longest interval of any slot, 0 if there is no slot. The UUID is not compared,
  * because the header may be the corrupt part. */
 static uint32_t longest_interval_ms(uint8_t *disk)
@@ -275,14 +236,14 @@ static uint32_t longest_interval_ms(uint8_t *disk)
 }
 
 /* Refuse if a slot changes, because a node is then using the disk. --force does not override
- * this. */
-static int check_silent(struct init *i, int fd)
+ * this. in: label, of the disk if it is not to be overwritten anyway, or NULL. */
+static int check_silent(struct init *i, int fd, const char *label)
 {
 	uint64_t wait_ms = longest_interval_ms(i->now);
 	struct disk_header h;
 	enum rc rc;
 
-	if (wait_ms == 0 || i->while_running)
+	if (wait_ms == 0)
 		return COMMAND_DONE;
 	rc = headwire_choose(i->now, &h);
 	if (rc == RC_OK || rc == RC_PARTIAL)
@@ -302,12 +263,67 @@ static int check_silent(struct init *i, int fd)
 		if (memcmp(block_of(i->now, n / 2, n % 2), block_of(i->then, n / 2, n % 2),
 			   HEADWIRE_BLOCK_SIZE) == 0)
 			continue;
+		if (label != NULL)
+			return command_refuse(
+				COMMAND_UNSAFE,
+				"%s: already quorum disk '%s', and running nodes use it. %s",
+				i->device, label, disk_target_advice(i->device));
 		return command_refuse(COMMAND_UNSAFE,
 				      "%s: slot %u changed within %llu ms: a running cluster uses "
 				      "this disk (only --while-running overwrites it)",
 				      i->device, n / 2, (unsigned long long)wait_ms);
 	}
 	return COMMAND_DONE;
+}
+
+/* The name does not prove that this cluster made the disk: many clusters keep a default name. */
+static int refuse_same_name(struct init *i, int fd, const struct disk_header *h)
+{
+	int exit_code = disk_content_running(i->now, h) ? check_silent(i, fd, h->label)
+							: COMMAND_DONE;
+
+	if (exit_code != COMMAND_DONE)
+		return exit_code;
+	return command_refuse(COMMAND_UNSAFE,
+			      "%s: already quorum disk '%s' of this cluster, or of another cluster "
+			      "named '%s' (--force overwrites it)",
+			      i->device, h->label, h->cluster_name);
+}
+
+/* These checks can be overridden with --force. */
+static int check_content(struct init *i, int fd)
+{
+	struct disk_header h;
+	char what[100];
+	enum rc rc = headwire_choose(i->now, &h);
+
+	if (rc == RC_OK || rc == RC_PARTIAL) {
+		if (i->force)
+			return COMMAND_DONE;
+		if (strcmp(h.cluster_name, i->header.cluster_name) != 0)
+			return command_refuse(COMMAND_UNSAFE,
+					      "%s: quorum disk '%s' of another cluster, '%s' "
+					      "(--force overwrites it)",
+					      i->device, h.label, h.cluster_name);
+		return refuse_same_name(i, fd, &h);
+	}
+	if (rc == RC_BADVERSION && !i->force)
+		return command_refuse(COMMAND_UNSAFE,
+				      "%s: quorum disk of a later format (--force overwrites it)",
+				      i->device);
+	if (disk_content_remains(i->now) && !i->force)
+		return command_refuse(
+			COMMAND_UNSAFE,
+			"%s: quorum disk with a damaged header (--force overwrites it)", i->device);
+	/* A witness holds nothing but quorum disks. */
+	rc = i->witness ? RC_OK : disk_content_signature(i->device, what, sizeof(what));
+	if (rc == RC_BUSY && !i->force)
+		return command_refuse(COMMAND_UNSAFE, "%s: holds %s (--force overwrites it)",
+				      i->device, what);
+	if (rc == RC_IO)
+		return command_refuse(COMMAND_FAILED,
+				      "%s: cannot check whether it holds a filesystem", i->device);
+	return i->force ? COMMAND_DONE : check_unknown(i);
 }
 
 /* Build the initial disk: nothing is granted, and every node is pending, which means that it may
@@ -425,9 +441,9 @@ static int check_and_write(struct init *i)
 			exit_code = disk_refuse_rc(rc, i->device);
 	}
 	if (exit_code == COMMAND_DONE)
-		exit_code = check_content(i);
-	if (exit_code == COMMAND_DONE)
-		exit_code = check_silent(i, fd);
+		exit_code = check_content(i, fd);
+	if (exit_code == COMMAND_DONE && !i->while_running)
+		exit_code = check_silent(i, fd, NULL);
 	blkdev_close(fd);
 	if (exit_code == COMMAND_DONE)
 		exit_code = write_disk(i);

@@ -5,6 +5,9 @@
 
 #include "qarbctl/disk/disk.h"
 #include "cli/emit.h"
+#include "client/ipc_request.h"
+
+enum { LIST_WAIT_MS = 1000 };
 
 struct list {
 	enum command_form output;
@@ -43,6 +46,14 @@ static bool print_found(void *context, const struct blkdev_seen *d)
 	return true;
 }
 
+static bool qarbd_runs_here(void)
+{
+	static struct ipc_response r;
+	const struct ipc_request q = { .type = IPC_STATUS };
+
+	return ipc_request_send(&q, LIST_WAIT_MS, &r).connect != IPC_CONNECT_NO_DAEMON;
+}
+
 static int print_named(struct list *l, const char *word)
 {
 	static struct disk_image disk;
@@ -52,9 +63,13 @@ static int print_named(struct list *l, const char *word)
 
 	if (exit_code == COMMAND_DONE)
 		exit_code = disk_load(path, &disk, &h);
-	if (exit_code == COMMAND_DONE)
-		print_disk(l, path, &h);
-	return exit_code;
+	if (exit_code != COMMAND_DONE)
+		return exit_code;
+	print_disk(l, path, &h);
+	if (disk_content_running(disk.byte, &h) && !qarbd_runs_here())
+		command_warn("%s: its slots show running nodes, but no qarbd runs here. %s", path,
+			     disk_target_advice(path));
+	return COMMAND_DONE;
 }
 
 int disk_list_main(int argc, char **argv)

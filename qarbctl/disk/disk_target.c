@@ -46,3 +46,13 @@ int disk_target(const char *word, const char *cluster, char target[DISK_TARGET_S
 		return command_refuse(COMMAND_USAGE, "%s: the name is too long", word);
 	return COMMAND_DONE;
 }
+
+#define SAME_NAME "If they are not this cluster's nodes, another cluster may have the same name: "
+
+const char *disk_target_advice(const char *target)
+{
+	if (!witnessaddr_is(target))
+		return SAME_NAME "each cluster needs its own disk";
+	return SAME_NAME "choose your own disk with witness:HOST/EXPORT, and make its key on the "
+			 "witness with 'qarb-witness add EXPORT'";
+}

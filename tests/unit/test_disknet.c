@@ -82,7 +82,8 @@ static void a_disk_is_made_and_shown_as_on_a_device(void **state)
 	make_disk();
 	assert_non_null(strstr(out, "quorum disk 'w1' of cluster 'demo', 2 nodes"));
 	refused(disk("init", "--label", "w2", "--config", conf, target, NULL), 4,
-		"already quorum disk 'w1' of this cluster (--force overwrites it)");
+		"already quorum disk 'w1' of this cluster, or of another cluster named 'demo' "
+		"(--force overwrites it)");
 	assert_int_equal(disk("list", target, NULL), 0);
 	assert_non_null(strstr(out, "w1 "));
 	assert_int_equal(disk("dump", target, NULL), 0);

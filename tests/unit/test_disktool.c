@@ -327,6 +327,35 @@ static void a_running_cluster_needs_its_own_flag_even_with_force(void **state)
 	assert_int_not_equal(with_flag, 4);
 }
 
+static void a_second_cluster_of_the_same_name_learns_that_the_disk_is_in_use(void **state)
+{
+	struct disk_header h;
+	pid_t node;
+	int exit_code;
+	int fd;
+
+	(void)state;
+	make_disk();
+	assert_int_equal(disk("list", path, NULL), 0);
+	assert_string_equal(err, "");
+	assert_int_equal(blkdev_open(path, &fd), RC_OK);
+	assert_int_equal(blkdev_read_header(fd, &h), RC_OK);
+	(void)close(fd);
+	node = beating_node(h.facts.uuid);
+	assert_true(node > 0);
+	(void)usleep(100000);
+	exit_code = disk("init", "--lab", "--label", "x", "--config", conf, path, NULL);
+	(void)kill(node, SIGKILL);
+	(void)waitpid(node, NULL, 0);
+	refused(exit_code, 4,
+		"already quorum disk 'unit', and running nodes use it. If they are not this "
+		"cluster's nodes, another cluster may have the same name");
+	assert_null(strstr(err, "--force"));
+	/* The slot still says "running", but it no longer changes. */
+	refused(disk("init", "--lab", "--label", "x", "--config", conf, path, NULL), 4,
+		"already quorum disk 'unit' of this cluster, or of another cluster named 'demo'");
+}
+
 static void a_disk_without_a_running_cluster_is_made_again_by_force(void **state)
 {
 	struct disk_header first;
@@ -523,6 +552,7 @@ int main(void)
 		cmocka_unit_test(data_of_no_known_kind_is_overwritten_by_force_alone),
 		cmocka_unit_test(another_clusters_disk_is_overwritten_by_force_alone),
 		cmocka_unit_test(a_running_cluster_needs_its_own_flag_even_with_force),
+		cmocka_unit_test(a_second_cluster_of_the_same_name_learns_that_the_disk_is_in_use),
 		cmocka_unit_test(a_disk_without_a_running_cluster_is_made_again_by_force),
 		cmocka_unit_test(every_byte_of_a_new_disk_is_as_the_format_says),
 		cmocka_unit_test(list_names_the_disk_and_says_why_another_is_none),
