@@ -66,8 +66,8 @@ bool diskio_poll_hangs(const struct diskio *p, uint64_t now_ms)
 }
 
 /* After its write, a round usually reads the same slots as the previous round. So submit the read
- * together with the write, which saves two wake-ups. The worker starts the read only when the
- * write has ended. */
+ * together with the write, which saves two wake-ups and, on a witness, a round trip. The arbiter
+ * is read only when the write has ended. */
 static void diskio_read_ahead(struct diskio *p)
 {
 	p->ahead_mask = 0;
@@ -118,13 +118,13 @@ static void diskio_submit_read(struct diskio *p)
 }
 
 /* Can the read that was submitted with the write serve this request? It is too old if this
- * process was paused meanwhile. */
+ * process was paused after it had ended. */
 static bool diskio_was_read_ahead(const struct diskio *p, uint64_t mask, uint64_t now_ms)
 {
 	const struct shm_io *io = &p->shared->read;
 
 	return p->ahead_mask == mask &&
-	       (diskio_outstanding(io) || now_ms <= io->start_ms + p->poll_ms);
+	       (diskio_outstanding(io) || now_ms <= io->end_ms + p->poll_ms);
 }
 
 void diskio_read(struct diskio *p, uint64_t token, uint64_t mask, uint64_t now_ms)

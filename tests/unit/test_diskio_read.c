@@ -372,8 +372,26 @@ static void what_was_read_long_before_it_was_asked_for_is_not_used(void **state)
 	write_with_read(slot_bit(0), T0);
 	worker_ends(&shm->diskio[0].write, RC_OK, T0, T0 + 1);
 	worker_ends(&shm->diskio[0].read, RC_OK, T0 + 1, T0 + 2);
-	assert_true(next(T0 + 2 + POLL));
-	expect_read_anew(slot_bit(0), T0 + 2 + POLL);
+	assert_true(next(T0 + 3 + POLL));
+	expect_read_anew(slot_bit(0), T0 + 3 + POLL);
+}
+
+/* A distant witness answers the write and the read together. */
+static void a_slow_read_that_has_just_ended_is_used(void **state)
+{
+	uint64_t end_ms = T0 + 2 * POLL;
+
+	(void)state;
+	write_with_read(slot_bit(0), T0);
+	fill(0, 0, 0, 60);
+	fill(0, 0, 1, 61);
+	worker_ends(&shm->diskio[0].write, RC_OK, T0, end_ms);
+	worker_ends(&shm->diskio[0].read, RC_OK, T0, end_ms);
+	assert_true(next(end_ms));
+	diskio_read(&diskio, 22, slot_bit(0), end_ms);
+	assert_true(next(end_ms));
+	assert_int_equal(event.type, EVENT_READ_DONE);
+	assert_int_equal(event.u.io.start_ms, T0);
 }
 
 int main(void)
@@ -382,6 +400,7 @@ int main(void)
 		cmocka_unit_test_setup(one_read_spans_the_slots_and_reports_each, start),
 		cmocka_unit_test_setup(a_torn_copy_is_read_again_until_the_same_pair_is_seen_twice,
 				       start),
+		cmocka_unit_test_setup(a_slow_read_that_has_just_ended_is_used, start),
 		cmocka_unit_test_setup(a_slot_that_never_settles_is_unreadable, start),
 		cmocka_unit_test_setup(a_slot_that_was_never_written_is_reported_as_such, start),
 		cmocka_unit_test_setup(zeros_where_disk_init_wrote_a_block_do_not_verify, start),
