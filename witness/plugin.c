@@ -17,6 +17,7 @@
 #include "witness/service.h"
 #include "witness/session.h"
 #include "witness/statedir.h"
+#include "witness/window.h"
 
 #define THREAD_MODEL NBDKIT_THREAD_MODEL_SERIALIZE_REQUESTS
 
@@ -130,6 +131,7 @@ static void peer_text(char text[SESSION_PEER_SIZE])
 struct client {
 	struct session *session; /* NULL: refused */
 	char refusal[SESSION_REFUSAL_SIZE];
+	struct window window;
 };
 
 static void *plugin_open(int readonly)
@@ -150,6 +152,7 @@ static void plugin_close(void *handle)
 
 	if (client->session != NULL)
 		session_close(client->session);
+	window_close(&client->window);
 	free(client);
 }
 
@@ -169,17 +172,9 @@ static int plugin_can_write(void *handle)
 
 static int64_t plugin_get_size(void *handle)
 {
-	(void)handle;
-	return HEADWIRE_DISK_SIZE;
-}
+	const struct client *client = handle;
 
-static int plugin_block_size(void *handle, uint32_t *minimum, uint32_t *preferred,
-			     uint32_t *maximum)
-{
-	(void)handle;
-	*minimum = *preferred = HEADWIRE_BLOCK_SIZE;
-	*maximum = HEADWIRE_DISK_SIZE;
-	return 0;
+	return window_export_size(client->session);
 }
 
 /* Every write is durable when it is acknowledged, so there is nothing to flush. */
@@ -211,7 +206,7 @@ static int plugin_pread(void *handle, void *buffer, uint32_t count, uint64_t off
 	(void)flags;
 	if (client->session == NULL)
 		return plugin_result(EINVAL);
-	return plugin_result(session_read(client->session, buffer, count, offset));
+	return plugin_result(window_read(&client->window, client->session, buffer, count, offset));
 }
 
 static int plugin_pwrite(void *handle, const void *buffer, uint32_t count, uint64_t offset,
@@ -222,7 +217,7 @@ static int plugin_pwrite(void *handle, const void *buffer, uint32_t count, uint6
 	(void)flags;
 	if (client->session == NULL)
 		return plugin_result(EINVAL);
-	return plugin_result(session_write(client->session, buffer, count, offset));
+	return plugin_result(window_write(&client->window, client->session, buffer, count, offset));
 }
 
 static struct nbdkit_plugin plugin = {
@@ -241,7 +236,6 @@ static struct nbdkit_plugin plugin = {
 	.export_description = plugin_export_description,
 	.get_size = plugin_get_size,
 	.can_write = plugin_can_write,
-	.block_size = plugin_block_size,
 	.can_fua = plugin_can_fua,
 	.flush = plugin_flush,
 	.pread = plugin_pread,

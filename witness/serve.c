@@ -40,6 +40,7 @@ static bool set_socket_options(int fd)
 	return set_option(fd, SOL_SOCKET, SO_REUSEADDR, 1) &&
 	       set_option(fd, SOL_SOCKET, SO_KEEPALIVE, 1) &&
 	       set_option(fd, IPPROTO_TCP, TCP_NODELAY, 1) &&
+	       set_option(fd, IPPROTO_TCP, TCP_THIN_LINEAR_TIMEOUTS, 1) &&
 	       set_option(fd, IPPROTO_TCP, TCP_KEEPIDLE, SERVE_IDLE_S) &&
 	       set_option(fd, IPPROTO_TCP, TCP_KEEPINTVL, SERVE_PROBE_S) &&
 	       set_option(fd, IPPROTO_TCP, TCP_KEEPCNT, SERVE_PROBES) &&

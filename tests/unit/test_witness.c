@@ -146,7 +146,7 @@ static void a_block_that_is_no_slot_for_its_place_changes_nothing(void **state)
 	assert_int_equal(raw_write(h, block, sizeof(block), 0), EPERM);
 	assert_int_equal(raw_write(h, block, 512, SLOT0), EINVAL);
 	assert_int_equal(raw_write(h, block, sizeof(block), SLOT0 + 512), EINVAL);
-	assert_int_equal(raw_write(h, block, sizeof(block), HEADWIRE_DISK_SIZE), ENOSPC);
+	assert_int_equal(raw_write(h, block, sizeof(block), HEADWIRE_DISK_SIZE), EINVAL);
 	assert_int_not_equal(raw_write(reader, block, sizeof(block), SLOT0), 0);
 	witness_slot(1, 2, 5, 0, block); /* of another node */
 	assert_int_equal(raw_write(h, block, sizeof(block), SLOT1), EINVAL);

@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "witness/window.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+
+#include "base/bytes.h"
+#include "wire/windowwire.h"
+#include "witness/log.h"
+
+int64_t window_export_size(const struct session *s)
+{
+	return s != NULL && session_name(s)->role == EXPORT_NODE ? (int64_t)WINDOWWIRE_END
+								 : HEADWIRE_DISK_SIZE;
+}
+
+void window_close(struct window *w)
+{
+	if (w->mirror != NULL)
+		(void)munmap(w->mirror, HEADWIRE_DISK_SIZE);
+}
+
+/* The client then connects again, and both ends begin with a new mirror. */
+static int window_break(struct window *w, const struct session *s, const char *why)
+{
+	if (!w->broken)
+		log_error("cluster %s: node %u must connect again: %s", session_name(s)->cluster,
+			  session_name(s)->node_id, why);
+	w->broken = true;
+	return ESHUTDOWN;
+}
+
+/* Check a request, and count it. */
+static int window_begin(struct window *w, const struct session *s, struct window_range r,
+			uint32_t size)
+{
+	if (w->broken || r.step != w->step++)
+		return window_break(w, s, "a request is out of order");
+	if (!windowwire_valid(r) || size < WINDOWWIRE_LENGTH_SIZE)
+		return window_break(w, s, "a request is malformed");
+	if (w->mirror == NULL) {
+		/* Only the pages of slots in use take memory, unless they become huge pages. */
+		void *pages = mmap(NULL, HEADWIRE_DISK_SIZE, PROT_READ | PROT_WRITE,
+				   MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+
+		if (pages == MAP_FAILED)
+			return window_break(w, s, "the witness is out of memory");
+		(void)madvise(pages, HEADWIRE_DISK_SIZE, MADV_NOHUGEPAGE);
+		w->mirror = pages;
+	}
+	return 0;
+}
+
+/* If the delta does not fit, reply with its length alone, and leave the mirror as it is. */
+static void window_reply(uint8_t *mirror, const uint8_t *now, uint32_t now_size, uint8_t *delta,
+			 uint8_t *out, uint32_t size)
+{
+	size_t length = delta_encode(mirror, now, now_size, delta);
+
+	memset(out, 0, size);
+	bytes_store_u32(out, (uint32_t)length);
+	if (length <= size - WINDOWWIRE_LENGTH_SIZE) {
+		memcpy(out + WINDOWWIRE_LENGTH_SIZE, delta, length);
+		(void)delta_apply(mirror, now_size, delta, length);
+	}
+}
+
+int window_read(struct window *w, struct session *s, uint8_t *out, uint32_t size, uint64_t offset)
+{
+	struct window_range r = windowwire_range(offset);
+	uint8_t *now;
+	int error;
+
+	if (offset < WINDOWWIRE_START)
+		return session_read(s, out, size, offset);
+	error = window_begin(w, s, r, size);
+	if (error != 0)
+		return error;
+	now = malloc(r.size + DELTA_SIZE_MAX(r.size));
+	error = now != NULL ? session_read(s, now, r.size, r.offset) : ENOMEM;
+	if (error == 0)
+		window_reply(w->mirror + r.offset, now, r.size, now + r.size, out, size);
+	free(now);
+	return error;
+}
+
+/* The mirror changes even if the block is refused, because the client has changed its own. */
+int window_write(struct window *w, struct session *s, const uint8_t *data, uint32_t size,
+		 uint64_t offset)
+{
+	struct window_range r = windowwire_range(offset);
+	int error;
+
+	if (offset < WINDOWWIRE_START)
+		return session_write(s, data, size, offset);
+	error = window_begin(w, s, r, size);
+	if (error != 0)
+		return error;
+	if (bytes_load_u32(data) > size - WINDOWWIRE_LENGTH_SIZE ||
+	    !delta_apply(w->mirror + r.offset, r.size, data + WINDOWWIRE_LENGTH_SIZE,
+			 bytes_load_u32(data)))
+		return window_break(w, s, "a request is malformed");
+	return session_write(s, w->mirror + r.offset, r.size, r.offset);
+}
