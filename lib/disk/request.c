@@ -3,10 +3,141 @@
 
 #include <errno.h>
 #include <libnbd.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/mman.h>
 
+#include "base/util.h"
 #include "sys/clock.h"
+
+enum {
+	REQUEST_PROBE_MS = 40, /* the shortest time between probes */
+	REQUEST_PROBE_PART = 5 /* later on, the time waited so far divided by this number */
+};
+
+/* The state of the requests on one connection. */
+struct exchange {
+	struct witness_request *request;
+	struct transfer sent[REQUEST_PARTS];
+	int64_t cookie[REQUEST_PARTS]; /* libnbd's id; 0: no reply is due; -1: sending failed */
+	int error;		       /* the errno of the first part that failed */
+	uint64_t sent_ms;
+	uint64_t heard_ms; /* when the path was last known to work */
+	uint64_t probe_ms; /* when the next probe is due */
+	struct mirror mirror;
+};
+
+void witness_close(struct witness *w)
+{
+	if (w->nbd != NULL && nbd_aio_in_flight(w->nbd) == 0 && nbd_aio_is_ready(w->nbd) == 1 &&
+	    nbd_aio_disconnect(w->nbd, 0) == 0)
+		nbd_close(w->nbd);
+	else if (w->nbd != NULL)
+		witness_abort(w->nbd);
+	if (w->exchange != NULL)
+		(void)munmap(w->exchange, sizeof(*w->exchange));
+	w->nbd = NULL;
+	w->exchange = NULL;
+}
+
+/* ---- TCP ---- */
+
+static void set_tcp_option(const struct witness *w, int option, int value)
+{
+	(void)setsockopt(nbd_aio_get_fd(w->nbd), IPPROTO_TCP, option, &value, sizeof(value));
+}
+
+/* Update what TCP knows about the path. */
+static void look_at_path(struct witness *w, uint64_t now_ms)
+{
+	struct tcp_info info = { 0 };
+	socklen_t size = sizeof(info);
+	uint64_t ago_ms;
+
+	(void)getsockopt(nbd_aio_get_fd(w->nbd), IPPROTO_TCP, TCP_INFO, &info, &size);
+	ago_ms = info.tcpi_unacked != 0 ? min_u64(info.tcpi_last_ack_recv, now_ms) : 0;
+	w->exchange->heard_ms = max_u64(w->exchange->heard_ms, now_ms - ago_ms);
+	w->round_trip_ms = info.tcpi_rtt / 1000;
+}
+
+uint64_t witness_silent_ms(const struct witness *w)
+{
+	return clock_now_ms() - w->exchange->heard_ms;
+}
+
+static int forget_reply(void *unused, int *error)
+{
+	(void)unused;
+	(void)error;
+	return 1;
+}
+
+/* While a reply is late, send flush requests, which cost the witness nothing. Their
+ * acknowledgements show that the path still works. They also reveal a lost packet in either
+ * direction to TCP within a round trip. Its timers would take 200 ms more, and then double. */
+static void probe_path(struct witness *w, uint64_t now_ms)
+{
+	struct exchange *x = w->exchange;
+
+	look_at_path(w, now_ms);
+	if (now_ms < x->probe_ms)
+		return;
+	(void)nbd_aio_flush(w->nbd, (nbd_completion_callback){ .callback = forget_reply }, 0);
+	x->probe_ms = now_ms +
+		      max_u64(REQUEST_PROBE_MS, (now_ms - x->sent_ms) / REQUEST_PROBE_PART);
+}
+
+/* ---- sending ---- */
+
+static void send_part(struct witness *w, int part)
+{
+	struct exchange *x = w->exchange;
+	struct transfer t = x->request->part[part];
+
+	if (nbd_get_size(w->nbd) >= (int64_t)WINDOWWIRE_END &&
+	    windowwire_valid((struct window_range){ .offset = t.offset, .size = t.size }))
+		t = part == REQUEST_WRITE ? mirror_write(&x->mirror, t)
+					  : mirror_read(&x->mirror, t);
+	x->sent[part] = t;
+	x->cookie[part] = part == REQUEST_WRITE
+				  ? nbd_aio_pwrite(w->nbd, t.data, t.size, t.offset,
+						   NBD_NULL_COMPLETION, LIBNBD_CMD_FLAG_FUA)
+				  : nbd_aio_pread(w->nbd, t.data, t.size, t.offset,
+						  NBD_NULL_COMPLETION, 0);
+}
+
+void witness_send(struct witness *w, struct witness_request *request)
+{
+	struct exchange *x = w->exchange;
+
+	if (x == NULL) {
+		/* A new mapping is zero, and its pages take memory only when they are used. */
+		x = mmap(NULL, sizeof(*x), PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1,
+			 0);
+		if (x == MAP_FAILED)
+			return;
+		(void)madvise(x, sizeof(*x), MADV_NOHUGEPAGE);
+		w->exchange = x;
+		set_tcp_option(w, TCP_THIN_LINEAR_TIMEOUTS, 1);
+	}
+	x->request = request;
+	x->error = 0;
+	x->sent_ms = x->heard_ms = clock_now_ms();
+	look_at_path(w, x->sent_ms);
+	x->probe_ms = x->sent_ms + w->round_trip_ms + REQUEST_PROBE_MS;
+	/* With TLS, libnbd would send each header and each payload as a packet of its own. */
+	set_tcp_option(w, TCP_CORK, 1);
+	for (int part = 0; part < REQUEST_PARTS; part++) {
+		request->rc[part] = RC_OK;
+		if (request->part[part].size != 0)
+			send_part(w, part);
+	}
+	set_tcp_option(w, TCP_CORK, 0);
+}
+
+/* ---- replies ---- */
 
 /* in: error, the errno in the witness's reply. */
 static enum rc explain_refusal(struct witness *w, int error)
@@ -28,67 +159,110 @@ static enum rc explain_refusal(struct witness *w, int error)
 	return error == EPERM || error == EINVAL ? RC_REFUSED : RC_IO;
 }
 
-/* in: cookie, libnbd's id of the request, or -1 if sending failed. */
-static enum rc wait_for_reply(struct witness *w, int64_t cookie, uint32_t timeout_ms)
+/* in: error, an errno, or 0 if the witness has closed the connection. */
+static enum rc explain_break(struct witness *w, int error)
 {
-	uint64_t now_ms = clock_now_ms();
-	uint64_t end_ms = now_ms + timeout_ms;
-	enum rc rc = RC_TIMEOUT;
-	int done = -1;
-	int error = 0;
+	(void)snprintf(w->why, sizeof(w->why), "the connection is broken: %s",
+		       error != 0 ? strerror(error) : "closed by the witness");
+	return RC_GONE;
+}
 
-	while (cookie >= 0) {
-		done = nbd_aio_command_completed(w->nbd, (uint64_t)cookie);
-		if (done != 0 || now_ms >= end_ms)
-			break;
-		if (nbd_poll(w->nbd, (int)(end_ms - now_ms)) < 0)
-			cookie = done = -1;
-		now_ms = clock_now_ms();
+/* returns: as witness_wait(), for this part. */
+static enum rc take_reply(struct witness *w, int part)
+{
+	struct exchange *x = w->exchange;
+	int done = x->cookie[part] > 0
+			   ? nbd_aio_command_completed(w->nbd, (uint64_t)x->cookie[part])
+			   : -1;
+	int error = done < 0 ? nbd_get_errno() : 0;
+	enum rc rc = RC_OK;
+
+	if (done == 0)
+		return RC_TIMEOUT;
+	if (done < 0 && (nbd_aio_is_dead(w->nbd) == 1 || nbd_aio_is_closed(w->nbd) == 1))
+		return explain_break(w, error);
+	x->cookie[part] = 0;
+	if (done < 0) {
+		rc = x->error == 0 || error == ESHUTDOWN ? explain_refusal(w, error) : RC_IO;
+		x->error = x->error != 0 ? x->error : error;
+		x->request->rc[part] = rc;
+		return rc == RC_GONE ? RC_GONE : RC_OK;
 	}
-	if (done > 0)
-		return RC_OK;
-	if (done == 0) {
-		(void)snprintf(w->why, sizeof(w->why), "no answer in time");
-		w->late = cookie;
-	} else {
-		error = nbd_get_errno();
-		rc = nbd_aio_is_ready(w->nbd) == 1 ? explain_refusal(w, error) : RC_GONE;
-		if (nbd_aio_is_ready(w->nbd) != 1)
-			(void)snprintf(w->why, sizeof(w->why), "the connection is broken: %s",
-				       error != 0 ? strerror(error) : "closed by the witness");
+	if (x->sent[part].data == x->mirror.in)
+		rc = mirror_take(&x->mirror, x->request->part[part], x->sent[part]);
+	if (rc == RC_AGAIN) {
+		send_part(w, part);
+		x->probe_ms = clock_now_ms() + w->round_trip_ms + REQUEST_PROBE_MS;
+		return RC_TIMEOUT;
 	}
-	if (rc == RC_GONE) {
-		witness_abort(w->nbd);
-		w->nbd = NULL;
+	return rc == RC_OK ? RC_OK : explain_break(w, EBADMSG);
+}
+
+static enum rc take_replies(struct witness *w)
+{
+	enum rc rc = RC_OK;
+
+	for (int part = 0; part < REQUEST_PARTS && rc == RC_OK; part++) {
+		if (w->exchange->cookie[part] != 0)
+			rc = take_reply(w, part);
 	}
-	errno = error;
 	return rc;
 }
 
-bool witness_answered(struct witness *w)
+enum rc witness_wait(struct witness *w, uint32_t timeout_ms)
 {
-	int64_t cookie = w->late;
+	uint64_t now_ms = clock_now_ms();
+	uint64_t end_ms = now_ms + timeout_ms;
+	enum rc rc = w->exchange != NULL ? take_replies(w) : explain_break(w, ENOMEM);
+
+	while (rc == RC_TIMEOUT) {
+		uint64_t until_ms = max_u64(min_u64(end_ms, w->exchange->probe_ms), now_ms);
+		int ready = nbd_poll(w->nbd, (int)(until_ms - now_ms));
+
+		rc = ready < 0 ? explain_break(w, nbd_get_errno()) : take_replies(w);
+		now_ms = clock_now_ms();
+		if (rc == RC_TIMEOUT && ready == 0)
+			probe_path(w, now_ms);
+		/* Take what has already arrived even when the time is up. */
+		if (ready == 0 ? now_ms >= end_ms : now_ms >= end_ms + REQUEST_PROBE_MS)
+			break;
+	}
+	if (rc == RC_TIMEOUT) {
+		look_at_path(w, now_ms);
+		(void)snprintf(w->why, sizeof(w->why), "no answer in time");
+	} else if (rc == RC_GONE) {
+		witness_abort(w->nbd);
+		w->nbd = NULL;
+		witness_close(w);
+	} else {
+		errno = w->exchange->error;
+	}
+	return rc;
+}
+
+static enum rc transfer_part(struct witness *w, int part, struct transfer t, uint32_t timeout_ms)
+{
+	struct witness_request request = { 0 };
 	enum rc rc;
 
-	w->late = 0;
-	rc = wait_for_reply(w, nbd_poll(w->nbd, 0) < 0 ? -1 : cookie, 0);
-	if (rc != RC_OK && rc != RC_TIMEOUT)
-		witness_close(w);
-	return rc == RC_OK;
+	request.part[part] = t;
+	witness_send(w, &request);
+	rc = witness_wait(w, timeout_ms);
+	return rc == RC_OK ? request.rc[part] : rc;
 }
 
 enum rc witness_write(struct witness *w, const void *data, size_t size, uint64_t offset,
 		      uint32_t timeout_ms)
 {
-	return wait_for_reply(w,
-			      nbd_aio_pwrite(w->nbd, data, size, offset, NBD_NULL_COMPLETION,
-					     LIBNBD_CMD_FLAG_FUA),
-			      timeout_ms);
+	struct transfer t = { (void *)(uintptr_t)data, (uint32_t)size, offset };
+
+	return transfer_part(w, REQUEST_WRITE, t, timeout_ms);
 }
 
 enum rc witness_read(struct witness *w, void *data, size_t size, uint64_t offset,
 		     uint32_t timeout_ms)
 {
-	return wait_for_reply(w, nbd_aio_pread(w->nbd, data, size, offset, NBD_NULL_COMPLETION, 0),
-			      timeout_ms);
+	struct transfer t = { data, (uint32_t)size, offset };
+
+	return transfer_part(w, REQUEST_READ, t, timeout_ms);
 }

@@ -207,7 +207,9 @@ static void begin_attempt(struct witness *w, const struct witness_params *params
 		(void)snprintf(w->why, sizeof(w->why), "out of memory");
 		return;
 	}
+	/* Structured replies are longer, and asking for them costs a round trip. */
 	if (nbd_set_export_name(a->nbd, name) != 0 ||
+	    nbd_set_request_structured_replies(a->nbd, false) != 0 ||
 	    nbd_set_tls(a->nbd, params->tls ? LIBNBD_TLS_REQUIRE : LIBNBD_TLS_DISABLE) != 0 ||
 	    (params->tls && !use_keys(a->nbd, params->keys)) ||
 	    nbd_aio_connect_tcp(a->nbd, a->address, port) != 0)
@@ -358,7 +360,7 @@ enum rc witness_connect(struct witness *w, const struct witness_params *params)
 	w->why[0] = 0;
 	w->why_of = NULL;
 	w->nbd = NULL;
-	w->late = 0;
+	w->exchange = NULL;
 	w->heard = false;
 	if (!has_keys(w, params))
 		return RC_REFUSED;
@@ -379,15 +381,4 @@ enum rc witness_connect(struct witness *w, const struct witness_params *params)
 		(void)snprintf(w->why, sizeof(w->why), "%s port %u: no answer: check host and port",
 			       params->hosts->address[0], params->port);
 	return ending ? RC_GONE : RC_NOTFOUND;
-}
-
-void witness_close(struct witness *w)
-{
-	if (w->nbd != NULL && w->late == 0 && nbd_aio_is_ready(w->nbd) == 1 &&
-	    nbd_aio_disconnect(w->nbd, 0) == 0)
-		nbd_close(w->nbd);
-	else if (w->nbd != NULL)
-		witness_abort(w->nbd);
-	w->nbd = NULL;
-	w->late = 0;
 }

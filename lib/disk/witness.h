@@ -43,6 +43,7 @@ struct witness_params {
 	void *context;
 };
 
+struct exchange;
 struct nbd_handle;
 
 struct witness {
@@ -51,7 +52,8 @@ struct witness {
 	const char *why_of;	    /* while connecting: the address that `why` is about */
 	bool heard;		    /* while connecting: a server answered, even if it refused */
 	int done_fd;		    /* while connecting: signalled by handshakes */
-	int64_t late;		    /* id of the request that timed out, or 0 */
+	struct exchange *exchange;  /* NULL until the first request */
+	uint32_t round_trip_ms;	    /* as TCP measured it on the last connection that was used */
 };
 
 /* out: hosts; why, WITNESS_WHY_SIZE bytes, if there is no address at all.

@@ -145,13 +145,14 @@ static uint32_t backoff_ms(uint32_t ms, uint32_t times, uint32_t most)
 	return min_u32(ms << min_u32(times, REMOTE_DOUBLINGS), most);
 }
 
-/* A path that lost a packet answers late, and a dead path never answers. So wait for only a quarter
- * of the lease. That leaves time to try another path, and a late reply is still accepted. The wait
- * doubles with each timeout, in case the witness is just slow. */
+/* How long a path may be silent. A lost packet is repaired within two round trips, and a dead path
+ * never answers. So wait for only a quarter of the lease more. That leaves time to try another
+ * path, and a late reply is still accepted. The wait doubles with each timeout. */
 static uint32_t reply_ms(const struct remote *r)
 {
 	return backoff_ms(max_u32(r->hold_ms / 4, REMOTE_REPLY_MS), r->timeouts,
-			  REMOTE_REPLY_MAX_MS);
+			  REMOTE_REPLY_MAX_MS) +
+	       2 * r->w.round_trip_ms;
 }
 
 static enum rc fail_with(struct remote *r, enum rc rc, const char *why)
@@ -160,13 +161,47 @@ static enum rc fail_with(struct remote *r, enum rc rc, const char *why)
 	return rc;
 }
 
+/* Log a request that has waited for a whole lease, and again when the reason changes. */
+static void log_if_overdue(struct remote *r)
+{
+	if (clock_now_ms() < r->since_ms + r->hold_ms || strcmp(r->logged, r->why) == 0)
+		return;
+	memcpy(r->logged, r->why, sizeof(r->logged));
+	log_warning("device=witness:%s: does not answer: %s", r->address.host[0], r->why);
+}
+
+/* As long as TCP gets its acknowledgements, the witness is slow or makes this node wait, and
+ * another connection would only add to its load. That wait has a limit too, because a proxy may
+ * acknowledge what it cannot deliver.  returns: as witness_wait(). */
+static enum rc ask(struct remote *r, struct witness_request *request)
+{
+	uint64_t end_ms = clock_now_ms() + ((uint64_t)r->hold_ms << min_u32(r->timeouts + 1, 3));
+	uint64_t silent_ms = 0;
+	enum rc rc;
+
+	witness_send(&r->w, request);
+	do {
+		rc = witness_wait(&r->w,
+				  (uint32_t)min_u64(reply_ms(r) - silent_ms, REMOTE_POLL_MS));
+		if (rc == RC_OK)
+			return RC_OK;
+		if (fail_with(r, rc, r->w.why) == RC_GONE)
+			return RC_GONE;
+		log_if_overdue(r);
+		silent_ms = witness_silent_ms(&r->w);
+	} while (silent_ms < reply_ms(r) && clock_now_ms() < end_ms && !r->must_end(r->context));
+	r->timeouts++;
+	return RC_TIMEOUT;
+}
+
 /* An attempt costs one small packet. So retry often at first, to regain the vote as soon as the
- * path is back, and less often during a long outage. */
+ * path is back, and less often during a long outage. Each attempt needs time for its answer. */
 static uint32_t again_ms(const struct remote *r)
 {
 	uint64_t ms = r->failures != 0 ? (clock_now_ms() - r->lost_ms) / REMOTE_AGAIN_PART : 0;
 
-	return (uint32_t)min_u64(max_u64(ms, REMOTE_AGAIN_MS), REMOTE_AGAIN_MAX_MS);
+	return (uint32_t)min_u64(max_u64(ms, REMOTE_AGAIN_MS), REMOTE_AGAIN_MAX_MS) +
+	       r->w.round_trip_ms;
 }
 
 /* No new connection is needed once the late reply has arrived, or when this process must end. */
@@ -175,8 +210,15 @@ static bool should_stop_connecting(void *context)
 	struct remote *r = context;
 
 	if (r->late.nbd != NULL && !r->answered)
-		r->answered = witness_answered(&r->late);
+		r->answered = witness_wait(&r->late, 0) == RC_OK;
 	return r->answered || r->must_end(r->context);
+}
+
+static void move_connection(struct witness *to, struct witness *from)
+{
+	*to = *from;
+	from->nbd = NULL;
+	from->exchange = NULL;
 }
 
 static enum rc connect_once(struct remote *r)
@@ -187,7 +229,8 @@ static enum rc connect_once(struct remote *r)
 		.tls = r->address.tls,
 		.keys = r->keys,
 		.name = &r->name,
-		.timeout_ms = backoff_ms(REMOTE_CONNECT_MS, r->failures, REMOTE_CONNECT_MAX_MS),
+		.timeout_ms = backoff_ms(REMOTE_CONNECT_MS, r->failures, REMOTE_CONNECT_MAX_MS) +
+			      2 * r->w.round_trip_ms,
 		.again_ms = again_ms(r),
 		.must_end = should_stop_connecting,
 		.context = r,
@@ -208,14 +251,15 @@ static enum rc connect_once(struct remote *r)
 		return rc;
 	}
 	witness_close(&r->w);
-	r->w = r->late;
-	r->late.nbd = NULL;
+	move_connection(&r->w, &r->late);
 	return RC_OK;
 }
 
 /* Connect, and check which disk it is before sending any request. */
 static enum rc connect_to_disk(struct remote *r, struct disk_header *h)
 {
+	struct witness_request head = { .part[REQUEST_READ] = { r->head, HEADWIRE_SLOT_OFFSET,
+								0 } };
 	enum rc rc;
 
 	if (r->failures == 0)
@@ -230,8 +274,8 @@ static enum rc connect_to_disk(struct remote *r, struct disk_header *h)
 		r->failures = 0;
 		return RC_OK;
 	}
-	rc = witness_read(&r->w, r->head, HEADWIRE_SLOT_OFFSET, 0, reply_ms(r));
-	if (rc != RC_OK) {
+	rc = ask(r, &head);
+	if (rc != RC_OK || head.rc[REQUEST_READ] != RC_OK) {
 		(void)fail_with(r, rc, r->w.why);
 		witness_close(&r->w);
 		/* A timeout is not a refusal: the witness may be busy or just starting. */
@@ -254,6 +298,7 @@ static enum rc connect_to_disk(struct remote *r, struct disk_header *h)
 enum rc remote_open(struct remote *r, struct disk_header *h)
 {
 	r->why[0] = 0;
+	r->since_ms = clock_now_ms();
 	return connect_to_disk(r, h);
 }
 
@@ -267,10 +312,10 @@ void remote_use(struct remote *r, const uint8_t uuid[UUID_SIZE])
 
 /* Wait for a random time, so that nodes that lost the same witness do not all reconnect at once.
  * returns: false if this process must end. */
-static bool wait_before_retry(struct remote *r)
+static bool wait_before_retry(struct remote *r, uint32_t failures)
 {
 	/* Back off further from a witness that refuses us, because each attempt costs it work. */
-	uint32_t ms = backoff_ms(REMOTE_PAUSE_MS, r->failures,
+	uint32_t ms = backoff_ms(REMOTE_PAUSE_MS, failures,
 				 r->w.heard ? REMOTE_PAUSE_MAX_MS : again_ms(r));
 	uint64_t end_ms = clock_now_ms() + ms / 2 + proc_random() % (ms / 2 + 1);
 	uint64_t now_ms = clock_now_ms();
@@ -297,54 +342,40 @@ static enum rc connect_again(struct remote *r)
 		witness_close(&r->w);
 		return RC_IO;
 	}
-	return wait_before_retry(r) ? RC_AGAIN : RC_GONE;
+	return wait_before_retry(r, r->failures) ? RC_AGAIN : RC_GONE;
 }
 
-static enum rc transfer_once(struct remote *r, bool writing, void *data, uint32_t size,
-			     uint64_t offset)
+enum rc remote_do(struct remote *r, struct witness_request *request)
 {
-	enum rc rc = writing ? witness_write(&r->w, data, size, offset, reply_ms(r))
-			     : witness_read(&r->w, data, size, offset, reply_ms(r));
+	uint32_t breaks = 0;
 
-	if (rc == RC_OK)
-		return RC_OK;
-	(void)fail_with(r, rc, r->w.why);
-	if (rc == RC_TIMEOUT) {
-		r->late = r->w;
-		r->w.nbd = NULL;
-	}
-	return rc;
-}
-
-enum rc remote_do(struct remote *r, bool writing, void *data, uint32_t size, uint64_t offset)
-{
-	uint64_t since_ms = clock_now_ms();
-
+	r->since_ms = clock_now_ms();
 	r->logged[0] = 0;
 	for (;;) {
 		enum rc rc = r->w.nbd != NULL ? RC_OK : connect_again(r);
 
 		if (rc == RC_OK && !r->answered)
-			rc = transfer_once(r, writing, data, size, offset);
-		if (rc == RC_OK) {
-			r->answered = false;
-			r->timeouts = 0;
-			if (r->logged[0] != 0)
-				log_info("device=witness:%s: answers again after %llu ms",
-					 r->address.host[0],
-					 (unsigned long long)(clock_now_ms() - since_ms));
+			rc = ask(r, request);
+		if (rc == RC_OK)
+			break;
+		if (rc == RC_TIMEOUT)
+			move_connection(&r->late, &r->w);
+		/* A witness may accept each connection and then end it. Do not flood it. */
+		if (r->must_end(r->context) ||
+		    (rc == RC_GONE && breaks++ != 0 && !wait_before_retry(r, breaks)))
+			return RC_GONE;
+		if (rc == RC_IO) {
+			request->rc[REQUEST_WRITE] = request->rc[REQUEST_READ] = RC_IO;
 			return RC_OK;
 		}
-		if (r->must_end(r->context))
-			return RC_GONE;
-		if (rc == RC_REFUSED || rc == RC_IO)
-			return RC_IO;
-		r->timeouts += rc == RC_TIMEOUT;
-		/* Log again when the reason changes. */
-		if (clock_now_ms() >= since_ms + r->hold_ms && strcmp(r->logged, r->why) != 0) {
-			memcpy(r->logged, r->why, sizeof(r->logged));
-			log_warning("device=witness:%s: does not answer: %s", r->address.host[0],
-				    r->why);
-		}
+		log_if_overdue(r);
 	}
+	r->answered = false;
+	r->timeouts = 0;
+	if (request->rc[REQUEST_WRITE] != RC_OK || request->rc[REQUEST_READ] != RC_OK)
+		return fail_with(r, RC_OK, r->w.why);
+	if (r->logged[0] != 0)
+		log_info("device=witness:%s: answers again after %llu ms", r->address.host[0],
+			 (unsigned long long)(clock_now_ms() - r->since_ms));
+	return RC_OK;
 }

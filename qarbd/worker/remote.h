@@ -28,6 +28,7 @@ struct remote {
 	uint32_t failures; /* consecutive failures to connect */
 	uint64_t lost_ms;  /* when the first failed attempt began */
 	uint32_t timeouts; /* consecutive requests that timed out */
+	uint64_t since_ms; /* when the present request began */
 	uint8_t *head;	   /* HEADWIRE_SLOT_OFFSET bytes */
 	char why[WITNESS_WHY_SIZE];
 	char logged[WITNESS_WHY_SIZE]; /* the reason that was logged last for the waiting request */
@@ -47,9 +48,8 @@ RC_MUST_CHECK enum rc remote_open(struct remote *r, struct disk_header *h);
 void remote_use(struct remote *r, const uint8_t uuid[UUID_SIZE]);
 
 /* Carry out one request, over as many connections as it takes.
- * returns: RC_OK | RC_IO: the witness refuses it, or has another disk now: see r->why | RC_GONE:
- * this process must end. */
-RC_MUST_CHECK enum rc remote_do(struct remote *r, bool writing, void *data, uint32_t size,
-				uint64_t offset);
+ * out: request->rc, which is also RC_IO if the witness has another disk now; r->why says more.
+ * returns: RC_OK | RC_GONE: this process must end. */
+RC_MUST_CHECK enum rc remote_do(struct remote *r, struct witness_request *request);
 
 #endif

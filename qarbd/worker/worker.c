@@ -287,51 +287,33 @@ static bool worker_pending(const struct shm_io *io)
 	return atomic_load(&io->submitted) != atomic_load(&io->ended);
 }
 
+/* The buffer for a write is followed by that for a read. */
+static struct transfer worker_part(const struct worker *w, const struct shm_io *io)
+{
+	uint8_t *data = io == &w->diskio->write ? w->buffer : w->buffer + SHM_WRITE_SIZE;
+
+	return (struct transfer){ data, io->size, io->offset };
+}
+
 /* Read or write the device.  out: why, if it fails.  returns: RC_OK | RC_IO. */
-static enum rc worker_transfer(struct worker *w, const struct shm_io *io, bool writing,
+static enum rc worker_transfer(const struct worker *w, struct transfer t, bool writing,
 			       const char **why)
 {
-	ssize_t n = writing ? pwrite(w->fd, w->buffer, io->size, (off_t)io->offset)
-			    : pread(w->fd, w->buffer + SHM_WRITE_SIZE, io->size, (off_t)io->offset);
+	ssize_t n = writing ? pwrite(w->fd, t.data, t.size, (off_t)t.offset)
+			    : pread(w->fd, t.data, t.size, (off_t)t.offset);
 
 	*why = strerror(n < 0 ? errno : EIO);
-	return n == (ssize_t)io->size ? RC_OK : RC_IO;
+	return n == (ssize_t)t.size ? RC_OK : RC_IO;
 }
 
-/* Read or write the witness. returns: RC_OK | RC_IO | RC_GONE: this process must end. */
-static enum rc worker_transfer_remote(struct worker *w, const struct shm_io *io, bool writing,
-				      const char **why)
+/* Hand the outcome to the decider. */
+static void worker_end(struct worker *w, struct shm_io *io, bool good, const char *why)
 {
-	*why = w->remote->why;
-	return remote_do(w->remote, writing, writing ? w->buffer : w->buffer + SHM_WRITE_SIZE,
-			 io->size, io->offset);
-}
+	bool writing = io == &w->diskio->write;
 
-/* Carry out the pending request. returns: whether there was one. */
-static bool worker_do(struct worker *w, struct shm_io *io, bool writing)
-{
-	uint64_t number = atomic_load(&io->submitted);
-	struct latency *latency = writing ? &w->diskio->write_latency : &w->diskio->read_latency;
-	const char *why = rc_text(RC_IO);
-	enum rc rc = RC_IO;
-	uint64_t start_us;
-
-	/* A read that is paired with a write is submitted after the write, and must also run after
-	 * it. */
-	if (number == atomic_load(&io->ended) || (!writing && worker_pending(&w->diskio->write)))
-		return false;
-	io->start_ms = clock_now_ms();
-	start_us = clock_now_us();
-	if (worker_is_open(w))
-		rc = w->remote != NULL ? worker_transfer_remote(w, io, writing, &why)
-				       : worker_transfer(w, io, writing, &why);
-	/* This process is exiting, and nobody waits for the result. */
-	if (rc == RC_GONE)
-		return false;
-	latency_add(latency, clock_now_us() - start_us);
 	io->end_ms = clock_now_ms();
-	io->rc = rc;
-	if (io->rc != RC_OK) {
+	io->rc = good ? RC_OK : RC_IO;
+	if (!good) {
 		if (writing && w->remote == NULL) {
 			atomic_store(&w->diskio->write_failed_ms, io->end_ms);
 			late_write_record(w->m->late_write_fd, io->end_ms);
@@ -342,19 +324,66 @@ static bool worker_do(struct worker *w, struct shm_io *io, bool writing)
 		w->logged = true;
 		(void)snprintf(w->logged_why, sizeof(w->logged_why), "%s", rc_text(RC_IO));
 	}
-	atomic_store(&io->ended, number);
+	atomic_store(&io->ended, atomic_load(&io->submitted));
+}
+
+/* Carry out a write, a read or, on a witness, both at once. The witness reads after it has written,
+ * but this process cannot know when, so the read is dated at the start of the write.
+ * in: write and read, or NULL. */
+static void worker_do(struct worker *w, struct shm_io *write, struct shm_io *read)
+{
+	struct shm_io *io[REQUEST_PARTS] = { write, read };
+	struct latency *latency[REQUEST_PARTS] = { &w->diskio->write_latency,
+						   &w->diskio->read_latency };
+	struct witness_request request = { .rc = { RC_IO, RC_IO } };
+	int first = write != NULL ? REQUEST_WRITE : REQUEST_READ;
+	const char *why = w->remote != NULL && worker_is_open(w) ? w->remote->why : rc_text(RC_IO);
+	uint64_t start_ms = clock_now_ms();
+	uint64_t start_us = clock_now_us();
+	bool good = true;
+
+	for (int i = 0; i < REQUEST_PARTS; i++) {
+		if (io[i] != NULL) {
+			io[i]->start_ms = start_ms;
+			request.part[i] = worker_part(w, io[i]);
+		}
+	}
+	if (worker_is_open(w) && w->remote == NULL)
+		request.rc[first] = worker_transfer(w, request.part[first], write != NULL, &why);
+	else if (worker_is_open(w) && remote_do(w->remote, &request) == RC_GONE)
+		return; /* This process is exiting, and nobody waits for the result. */
+	for (int i = 0; i < REQUEST_PARTS; i++) {
+		if (io[i] != NULL) {
+			latency_add(latency[i], clock_now_us() - start_us);
+			worker_end(w, io[i], request.rc[i] == RC_OK, why);
+			good = good && request.rc[i] == RC_OK;
+		}
+	}
 	/* If a read follows this write, wake the decider only after the read: it needs both
 	 * results. */
-	if (!writing || io->rc != RC_OK || !worker_pending(&w->diskio->read))
+	if (read != NULL || !good || !worker_pending(&w->diskio->read))
 		shm_wake(w->m, PROC_DECIDER);
-	/* An error may come from a stale path: opening again may find the device. */
-	if (io->rc != RC_OK && clock_now_ms() >= w->retry_ms)
+	/* An error may come from a stale path: opening again may find the device. A witness that
+	 * has replied with an error would give the same reply on a new connection. */
+	if (!good && clock_now_ms() >= w->retry_ms &&
+	    (w->remote == NULL || w->remote->w.nbd == NULL))
 		worker_open(w);
-	else if (io->rc == RC_OK && w->logged) {
+	else if (good && w->logged) {
 		log_info("arbiter=%s device=%s: works again", w->config->name, w->disk.path);
 		w->logged = false;
 	}
-	return true;
+}
+
+/* A read that is paired with a write is submitted after the write, and must also run after it. */
+static void worker_serve(struct worker *w)
+{
+	struct shm_io *write = &w->diskio->write;
+	struct shm_io *read = &w->diskio->read;
+
+	if (worker_pending(write))
+		worker_do(w, write, w->remote != NULL && worker_pending(read) ? read : NULL);
+	if (worker_pending(read) && !worker_pending(write))
+		worker_do(w, NULL, read);
 }
 
 /* returns: false when the supervisor is gone. */
@@ -406,14 +435,13 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 			remote_use(&remote, w->disk.facts.uuid);
 	}
 	while (atomic_load(&m->ending) == 0) {
-		bool busy;
-
 		worker_reload(w);
 		if (!worker_is_open(w) && clock_now_ms() >= w->retry_ms)
 			worker_open(w);
-		busy = worker_do(w, &w->diskio->write, true);
-		busy = worker_do(w, &w->diskio->read, false) || busy;
-		if (!busy && !worker_wait(w))
+		worker_serve(w);
+		/* The decider wakes this process when it has submitted both the write and the read.
+		 * Looking any earlier could find the write alone. */
+		if (!worker_wait(w))
 			break;
 	}
 }
