@@ -135,7 +135,7 @@ int service_ask(int dir, uint32_t wait_ms, struct service *s)
 void service_free(struct service *s)
 {
 	free(s->connection);
-	*s = (struct service){ 0 };
+	memset(s, 0, sizeof(*s));
 }
 
 uint32_t service_count_nodes(const struct service *s, const char *cluster, const char *except_key)
