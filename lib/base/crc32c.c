@@ -2,6 +2,7 @@
 #include "base/crc32c.h"
 
 #include "base/bytes.h"
+#include "base/util.h"
 
 /* The usual table has an entry for each byte. A CRC is linear, so that entry is the XOR of the
  * entries for the two halves of the byte. */
@@ -16,13 +17,62 @@ static const uint32_t high_half[16] = {
 	0xc38d26c4, 0xd3d3e1ab, 0xe330a81a, 0xf36e6f75,
 };
 
-uint32_t crc32c_sum_portable(const void *data, size_t size)
-{
-	uint32_t crc = UINT32_MAX;
+enum { CRC_CHUNK = 32 };
 
-	for (const uint8_t *p = data; size != 0; p++, size--) {
+/* Zeros only multiply the remainder by a power of x. Entry i is that power for 2^i chunks. */
+static const uint32_t zeros_factor[] = {
+	0x510ac59a, 0xb82be955, 0xb8fdb1e7, 0x88e56f72, 0x74c360a4, 0xe4172b16, 0x0d65762a,
+};
+
+static uint32_t add_bytes(uint32_t crc, const uint8_t *p, size_t size)
+{
+	for (; size != 0; p++, size--) {
 		crc ^= *p;
 		crc = crc >> 8 ^ low_half[crc & 15] ^ high_half[crc >> 4 & 15];
+	}
+	return crc;
+}
+
+/* The product of two polynomials, modulo that of the CRC. The highest bit stands for x^0. */
+static uint32_t multiply(uint32_t a, uint32_t b)
+{
+	uint32_t product = 0;
+
+	for (; b != 0; b <<= 1) {
+		product ^= a & -(b >> 31);
+		a = a >> 1 ^ (0x82f63b78 & -(a & 1));
+	}
+	return product;
+}
+
+static bool chunk_is_zero(const uint8_t *p)
+{
+	return (bytes_load_u64(p) | bytes_load_u64(p + 8) | bytes_load_u64(p + 16) |
+		bytes_load_u64(p + 24)) == 0;
+}
+
+/* A block of a quorum disk is mostly zeros, so runs of zeros are skipped. */
+uint32_t crc32c_sum_portable(const void *data, size_t size)
+{
+	const uint8_t *p = data;
+	uint32_t crc = UINT32_MAX;
+
+	while (size != 0) {
+		uint32_t run = 0;
+		size_t n;
+
+		for (; run + 1 < 1u << ARRAY_SIZE(zeros_factor) && size >= CRC_CHUNK &&
+		       chunk_is_zero(p);
+		     run++) {
+			p += CRC_CHUNK;
+			size -= CRC_CHUNK;
+		}
+		for (uint32_t i = 0; run != 0; i++, run >>= 1)
+			crc = (run & 1) != 0 ? multiply(crc, zeros_factor[i]) : crc;
+		n = size < CRC_CHUNK ? size : CRC_CHUNK;
+		crc = add_bytes(crc, p, n);
+		p += n;
+		size -= n;
 	}
 	return ~crc;
 }

@@ -86,6 +86,33 @@ static void instruction_tables_and_definition_agree_at_every_size_and_alignment(
 	}
 }
 
+static void runs_of_zeros_of_every_length_give_the_sum_of_the_definition(void **state)
+{
+	static uint8_t data[3 * 4096];
+
+	(void)state;
+	for (size_t zeros = 0; zeros < sizeof(data) - 80; zeros += 31) {
+		size_t before = zeros % 40;
+
+		fill(data, before + zeros + 40, 3);
+		memset(data + before, 0, zeros);
+		expect_sum(data, before + zeros, sum_slowly(data, before + zeros));
+		expect_sum(data, before + zeros + 40, sum_slowly(data, before + zeros + 40));
+	}
+}
+
+static void a_single_byte_among_zeros_counts_at_every_place(void **state)
+{
+	uint8_t data[200] = { 0 };
+
+	(void)state;
+	for (size_t at = 0; at < sizeof(data); at++) {
+		data[at] = 0x80;
+		expect_sum(data, sizeof(data), sum_slowly(data, sizeof(data)));
+		data[at] = 0;
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -93,6 +120,8 @@ int main(void)
 		cmocka_unit_test(sums_are_those_of_rfc_3720),
 		cmocka_unit_test(
 			instruction_tables_and_definition_agree_at_every_size_and_alignment),
+		cmocka_unit_test(runs_of_zeros_of_every_length_give_the_sum_of_the_definition),
+		cmocka_unit_test(a_single_byte_among_zeros_counts_at_every_place),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
