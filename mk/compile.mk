@@ -37,7 +37,11 @@ WARNINGS := -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wstrict-prototypes -
 	-Wcast-qual -Wwrite-strings -Wundef -Wformat=2 -Wvla -Wimplicit-fallthrough -Wnull-dereference \
 	$(if $(filter 1,$(WERROR)),-Werror)
 BASE_CFLAGS   := -std=gnu11 -g -fno-strict-aliasing -fstack-protector-strong -pthread
-BASE_CPPFLAGS := -D_GNU_SOURCE -DQARB_VERSION='"$(VERSION)"' -I. -Ilib -I$(BUILD)/include
+# On a 32-bit machine, large inode numbers and directory offsets need the C library's 64-bit functions. Elsewhere
+# the macro would only rename functions that tests replace. The size of time_t must stay that of the distribution,
+# because GnuTLS returns one.
+LARGE_FILES   := $(if $(shell $(CC) $(CFLAGS) -dM -E - </dev/null 2>/dev/null | grep __LP64__),,-D_FILE_OFFSET_BITS=64)
+BASE_CPPFLAGS := -D_GNU_SOURCE $(LARGE_FILES) -DQARB_VERSION='"$(VERSION)"' -I. -Ilib -I$(BUILD)/include
 BASE_LDFLAGS  := -Wl,--as-needed -Wl,-z,relro,-z,now -pthread
 # A packager's own level takes precedence: defining the macro twice causes a warning.
 FORTIFY := $(if $(findstring _FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS)),,-U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2)
