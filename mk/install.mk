@@ -14,6 +14,7 @@ completionsdir ?= $(prefix)/share/bash-completion/completions
 optionsdir     ?= /etc/default
 ocfdir         ?= /usr/lib/ocf
 plugindir      ?= /usr/lib/nagios/plugins
+firewalldir    ?= /usr/lib/firewalld/services
 unitdir        ?= $(or $(shell $(PKG_CONFIG) --variable=systemdsystemunitdir systemd 2>/dev/null),/lib/systemd/system)
 # qarb-witness looks for its plugin here.
 witnesslibdir  := $(dir $(sbindir))lib/qarb
@@ -24,7 +25,7 @@ XSLTPROC       ?= xsltproc
 # DESTDIR may have a "~", because rpm puts the package's version into it.
 bad-path = $(shell LC_ALL=C; case '$(subst ','\'',$1)' in (*[!A-Za-z0-9/._+:=-]* | [!/]*) echo bad ;; esac)
 ifneq ($(filter install% uninstall%,$(MAKECMDGOALS)),)
-$(foreach v,sbindir unitdir optionsdir docdir pkgdatadir schemadir mandir ocfdir plugindir completionsdir, \
+$(foreach v,sbindir unitdir optionsdir docdir pkgdatadir schemadir mandir ocfdir plugindir completionsdir firewalldir, \
 	$(if $(call bad-path,$($v)),$(error $v=$($v): must be an absolute path of letters, digits and . _ + : = -)))
 $(if $(call bad-path,/$(subst ~,,$(DESTDIR))),$(error DESTDIR=$(DESTDIR): must consist of letters, digits and / . _ + : = - ~))
 endif
@@ -78,6 +79,7 @@ define files.witness
 $(call $1,$(sbindir),755,$(BUILD)/witness/qarb-witness)
 $(call $1,$(witnesslibdir),644,$(BUILD)/witness/nbdkit-qarb-plugin.so)
 $(call $1,$(unitdir),644,systemd/witness/qarb-witness.service,$(FILL))
+$(call $1,$(firewalldir),644,packaging/firewalld.xml,,qarb-witness.xml)
 $(call $1,$(mandir)/man8,644,doc/qarb-witness.8)
 $(call $1,$(completionsdir),644,completion/qarb.bash,,qarb-witness)
 endef
