@@ -114,6 +114,7 @@ make install          install on a node: prefix=$(prefix) sbindir= mandir= unitd
 make install-witness  install on the witness, which needs nbdkit but no corosync
 make uninstall        run "systemctl disable --now qarbd qarb-fence-bridge" first
 make dist, deb, rpm   a tarball or packages of the last commit; their builds run "make test"
+make container        a container image of the witness, built with podman or docker
 make clean
 
 FLAVOR=debug or asan, BUILD=DIRECTORY, V=1 (show commands), WERROR=1 (warnings are errors),

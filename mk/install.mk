@@ -103,7 +103,7 @@ remove = rm -f $(addprefix $(DESTDIR)$1/,$(or $5,$(notdir $3)))
 
 PARTS := node pacemaker witness qdevice plugin
 AGENT_MANUALS := $(AGENTS:%=$(BUILD)/man/ocf_qarb_%.7)
-.PHONY: install uninstall $(PARTS:%=install-%) $(PARTS:%=uninstall-%) schemas dist deb rpm
+.PHONY: install uninstall $(PARTS:%=install-%) $(PARTS:%=uninstall-%) schemas dist deb rpm container
 
 install: program-libraries install-node $(if $(WITH_PACEMAKER),install-pacemaker)
 	$(report-left-out)
@@ -154,3 +154,9 @@ deb:
 	@tarball=$$(packaging/dist '$(VERSION)' '$(BUILD)') && packaging/deb "$$tarball" '$(BUILD)/deb'
 rpm:
 	@tarball=$$(packaging/dist '$(VERSION)' '$(BUILD)') && packaging/rpm "$$tarball" '$(BUILD)/rpm' $(RPMBUILD_OPTIONS)
+
+# An image of the witness, from the working tree. podman keeps the health check only in Docker's format.
+CONTAINER_ENGINE ?= $(if $(shell command -v podman),podman,docker)
+container:
+	BUILDAH_FORMAT=docker $(CONTAINER_ENGINE) build -f packaging/Containerfile -t qarb-witness:$(VERSION) \
+		-t qarb-witness:latest $(CONTAINER_OPTIONS) .
