@@ -97,7 +97,7 @@ check: host-free
 		check-crm,check-vqsim,check-deps/check-fuzz check-cts-short
 check-long: host-free deps
 	@LONG=1 $(run-check) check-build lint $(if $(PACEMAKER_HEADERS),check-headers) test $(addprefix check-,deps unit \
-		crm templates model sim sim-long vqsim msan fuzz systemd cts-short cts cts cts pairs)
+		crm templates model sim sim-long vqsim msan fuzz distros container firewalld systemd cts-short cts cts cts pairs)
 
 # For package builds: needs no root, installs nothing, and uses no network except loopback.
 test: schemas $(if $(NO_NBDKIT),,witness) $(call unit-tests,release)
@@ -142,6 +142,10 @@ check-pairs: host-free lab-build
 	@tests/cts/run --without each
 check-systemd check-pcs: host-free deps
 	@tests/systemd/run --jobs 2
+check-distros check-container check-firewalld: check-%:
+	@tests/deps/deps.sh build headers witness $*
+	$(call build,witness $(addprefix $(BUILD)/release/,qarbctl unit/test_remote))
+	@tests/distros/$(if $(filter distros,$*),run $(SYSTEMS),$*)
 
 demo: host-free
 	$(call cluster-deps)
@@ -161,4 +165,4 @@ bench-sim: $(BUILD)/fast/sim
 
 .PHONY: deps host-free quick check test fuzz fuzz-report demo demo-witness $(BENCHMARKS) bench-sim \
 	$(addsuffix -build,quick unit sim sim-long fuzz demo lab check) quick-unit quick-sim $(addprefix check-,long \
-	unit sim sim-long vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs)
+	unit sim sim-long vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs distros container firewalld)
