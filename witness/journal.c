@@ -59,6 +59,7 @@ static struct {
 	struct journal_record *bucket[BUCKETS];
 	struct journal_write *queue;
 	bool flushing;
+	uint64_t writing_since_us; /* 0: no write is in progress */
 	struct journal_stats stats;
 	uint64_t recent_minute;
 	uint64_t recent_us[2]; /* the slowest flush of that minute, and of the one before */
@@ -417,11 +418,12 @@ static void flush(void)
 	}
 	writes = journal.queue;
 	journal.queue = NULL;
+	journal.writing_since_us = clock_now_us();
 	(void)pthread_mutex_unlock(&journal.lock);
-	took_us = clock_now_us();
 	error = write_durably(writes);
-	took_us = clock_now_us() - took_us;
 	(void)pthread_mutex_lock(&journal.lock);
+	took_us = clock_now_us() - journal.writing_since_us;
+	journal.writing_since_us = 0;
 	count_flush(took_us, error);
 	/* On slow storage a node sends its next block as soon as it has the reply. Without a pause
 	 * it would just miss the next flush each time, and always wait for two. */
@@ -470,6 +472,9 @@ void journal_stats(struct journal_stats *stats)
 {
 	(void)pthread_mutex_lock(&journal.lock);
 	age_recent(clock_now_ms());
+	if (journal.writing_since_us != 0)
+		journal.recent_us[0] = max_u64(journal.recent_us[0],
+					       clock_now_us() - journal.writing_since_us);
 	*stats = journal.stats;
 	stats->flush_us_recent_max = max_u64(journal.recent_us[0], journal.recent_us[1]);
 	(void)pthread_mutex_unlock(&journal.lock);

@@ -45,7 +45,7 @@ struct journal_stats {
 	uint64_t errors;
 	int last_error; /* errno of the last flush; 0 if it succeeded */
 	uint64_t flush_us_last;
-	uint64_t flush_us_recent_max; /* in the last one or two minutes */
+	uint64_t flush_us_recent_max; /* in the last one or two minutes, even if it has not ended */
 	uint64_t flush_us_sum;
 };
 
