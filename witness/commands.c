@@ -6,7 +6,7 @@
 
 #include "witness/options.h"
 #include "witness/service.h"
-#include "witness/statedir.h"
+#include "witness/store.h"
 
 struct show {
 	int dir;
@@ -17,17 +17,19 @@ static void list_one(void *context, const char *cluster)
 {
 	struct show *s = context;
 	struct disk_header h;
-	struct statedir_disk d;
+	struct store store = { .dir = -1 };
 	const char *why = NULL;
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
-	int error = statedir_load(s->dir, cluster, &d, &why);
+	int error;
 
+	store_init(&store, s->dir, cluster);
+	error = store_load(&store, &why);
 	if (s->count++ == 0)
 		(void)printf("%-20s %-16s %-36s %s\n", "CLUSTER", "LABEL", "UUID", "NODES");
 	if (error != 0 || why != NULL) {
 		(void)printf("%-20s not used: %s\n", cluster, why != NULL ? why : strerror(error));
 	} else {
-		enum rc rc = headwire_choose(d.image, &h);
+		enum rc rc = headwire_choose(store.disk.image, &h);
 
 		if (rc == RC_OK || rc == RC_PARTIAL) {
 			headwire_uuid_text(h.facts.uuid, uuid);
@@ -37,15 +39,16 @@ static void list_one(void *context, const char *cluster)
 			(void)printf("%-20s both copies of the header are corrupt\n", cluster);
 		}
 	}
-	if (error == 0)
-		statedir_unload(&d);
+	store_free(&store);
 }
 
 int commands_list(const struct witness_options *c, int dir)
 {
 	struct show s = { .dir = dir };
-	int error = statedir_walk(dir, list_one, &s);
+	int error = journal_open(dir);
 
+	if (error == 0)
+		error = statedir_walk(dir, list_one, &s);
 	if (error != 0)
 		return command_refuse(COMMAND_FAILED, "%s: %s", c->state, strerror(error));
 	if (s.count == 0)

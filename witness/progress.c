@@ -8,7 +8,6 @@
 
 #include "base/bytes.h"
 #include "sys/smallfile.h"
-#include "witness/write_check.h"
 
 enum {
 	PROGRESS_NAME_SIZE = NAME_SIZE + 8,
@@ -20,14 +19,12 @@ static void file_name(const char *cluster, char name[PROGRESS_NAME_SIZE])
 	(void)snprintf(name, PROGRESS_NAME_SIZE, "%s.seen", cluster);
 }
 
-void progress_save(int dir, const char *cluster, const uint8_t *disk)
+void progress_save(int dir, const char *cluster, const uint64_t sequence[NODES_MAX])
 {
-	uint64_t sequence[NODES_MAX];
 	uint8_t bytes[PROGRESS_SIZE];
 	char name[PROGRESS_NAME_SIZE];
 	int fd;
 
-	write_check_sequences(disk, sequence);
 	for (uint32_t i = 0; i < NODES_MAX; i++)
 		bytes_store_u64(bytes + (size_t)8 * i, sequence[i]);
 	file_name(cluster, name);

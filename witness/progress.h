@@ -10,10 +10,13 @@
 
 #include "model/limits.h"
 
-/* Record only blocks that are durable, so that the record is never ahead of the disk. The record
- * itself need not be durable. If writing it fails, a later rollback may go unnoticed.
- * in: dir, the state directory; disk, HEADWIRE_DISK_SIZE bytes. */
-void progress_save(int dir, const char *cluster, const uint8_t *disk);
+/* Instead of a sequence: the slot's newest block is only in the journal. Release 0.2.0 does not
+ * read the journal, and takes this for a rollback. */
+#define PROGRESS_IN_JOURNAL UINT64_MAX
+
+/* Record only sequences that are durable. The record itself need not be durable. If writing it
+ * fails, a later rollback may go unnoticed. in: dir, the state directory. */
+void progress_save(int dir, const char *cluster, const uint64_t sequence[NODES_MAX]);
 
 /* Call this before reading the disk, or a running witness could move the record ahead of it.
  * out: sequence, of each slot; 0 if nothing was recorded. */

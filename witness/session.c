@@ -2,89 +2,66 @@
 #include "witness/session.h"
 
 #include <errno.h>
-#include <pthread.h>
+#include <stdarg.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
-#include <unistd.h>
 
 #include "base/check.h"
+#include "base/util.h"
 #include "sys/clock.h"
-#include "witness/write_check.h"
-#include "witness/journal.h"
+#include "witness/clusters.h"
 #include "witness/log.h"
-#include "witness/progress.h"
-#include "witness/session_list.h"
-#include "witness/statedir.h"
 
 enum {
-	PAST_STARTS = 8,
-	SAVE_MS = 10000, /* how often the progress of the slots is recorded */
+	WAIT_MS = 20, /* between checks of a condition that depends on the time */
+	/* A node is still sending until it was silent for this many of its intervals. */
+	SENDING_INTERVALS = 3,
+	SENDING_MIN_MS = 300,
+	SENDING_MAX_MS = 30000,
+	/* One write of a dead daemon may still be on its way, so it takes two to prove life. */
+	WRITES_OF_LIVING = 2,
+	DUPLICATES_MAX = 256,
+	WHO_SIZE = NAME_SIZE + SESSION_PEER_SIZE + 32,
 };
 
-struct cluster;
-
+/* The lock of its cluster protects a session. session_walk() reads the atomic members without. */
 struct session {
-	struct session *next; /* of the same cluster */
+	struct session *next;	  /* an older session of the same cluster */
+	struct session *next_any; /* an older session of any cluster */
 	struct cluster *cluster;
 	struct export_name name;
 	char peer[SESSION_PEER_SIZE];
 	char key_name[SESSION_KEY_NAME_SIZE];
+	char who[WHO_SIZE]; /* cluster, node and address, for the log */
 	int64_t since_s;
-	uint64_t last_ms;
-	bool begun; /* it has requested a block */
-	bool ended;
+	_Atomic uint64_t last_ms; /* when its last request arrived */
+	atomic_bool begun;	  /* it has requested a slot */
+	atomic_bool ended;
 	bool writing;
-	enum write_verdict reported; /* the last refusal that was logged */
-	uint8_t *new_image;	     /* the image from disk init, until the disk is complete */
+	uint64_t writes;     /* of this start of the daemon */
+	uint32_t sending_ms; /* how long it counts as sending after a request */
+	uint8_t *new_image;  /* the image from disk init, until the disk is complete */
 };
 
-/* The start ids of a node's daemon: the current one, and earlier ones that are now refused. */
-struct start_history {
-	uint32_t node_id;
-	uint32_t count;
-	uint64_t now;
-	uint64_t before[PAST_STARTS];
+/* A start of a daemon that found its node id in use. */
+struct duplicate {
+	struct export_name name;
+	char owner[SESSION_PEER_SIZE];
 };
 
-/* Exists as long as any client of the cluster is connected. */
-struct cluster {
-	struct cluster *next;
-	char name[NAME_SIZE];
-	uint32_t sessions;
-	pthread_mutex_t lock; /* protects the fields below and the sessions */
-	pthread_cond_t wrote;
-	struct session *first;
-	struct statedir_disk disk;
-	uint64_t writing;   /* slots that are being written to the file */
-	uint64_t uncertain; /* slots whose content is unknown after a failed write */
-	uint64_t saved_ms;  /* last save of the progress; 0: none since loading */
-	struct start_history start_history[NODES_MAX];
-};
+/* No other lock is taken while this one is held. */
+static pthread_mutex_t list_lock = PTHREAD_MUTEX_INITIALIZER;
+static struct session *sessions;
+static struct duplicate duplicates[DUPLICATES_MAX];
+static uint32_t duplicate_count;
 
-/* Take this lock before a cluster's lock. */
-static pthread_mutex_t all_lock = PTHREAD_MUTEX_INITIALIZER;
-static struct cluster *clusters;
-static uint32_t session_count;
+/* Disks are created one at a time, so that the limit holds. Take this before a cluster's lock. */
+static pthread_mutex_t create_lock = PTHREAD_MUTEX_INITIALIZER;
 static int session_dir = -1;
 static uint32_t session_clusters_max;
-
-int session_init(int dir, uint32_t clusters_max)
-{
-	session_dir = dir;
-	session_clusters_max = clusters_max;
-	return journal_open(dir);
-}
-
-int session_start(void)
-{
-	return 0;
-}
-
-void session_stop(void)
-{
-}
 
 static void lock(pthread_mutex_t *m)
 {
@@ -96,182 +73,200 @@ static void unlock(pthread_mutex_t *m)
 	CHECK(pthread_mutex_unlock(m) == 0);
 }
 
+int session_init(int dir, uint32_t clusters_max)
+{
+	session_dir = dir;
+	session_clusters_max = clusters_max;
+	return journal_open(dir);
+}
+
+int session_start(void)
+{
+	return clusters_start(session_dir);
+}
+
+void session_stop(void)
+{
+	clusters_stop();
+}
+
 /* ---- opening and closing sessions ---- */
 
-/* in: all_lock is held. */
-static void write_session_list(void)
+/* returns: false, for the caller to return. */
+__attribute__((format(printf, 3, 4))) static bool refuse(const struct session *s, char *refusal,
+							 const char *format, ...)
 {
-	struct session_list r;
+	va_list ap;
 
-	session_list_begin(&r, session_dir);
-	for (struct cluster *c = clusters; c != NULL; c = c->next) {
-		lock(&c->lock);
-		for (const struct session *s = c->first; s != NULL; s = s->next) {
-			if (s->begun && !s->ended)
-				session_list_add(&r, &s->name, s->peer, s->since_s);
-		}
-		unlock(&c->lock);
+	va_start(ap, format);
+	(void)vsnprintf(refusal, SESSION_REFUSAL_SIZE, format, ap);
+	va_end(ap);
+	log_rarely(LOG_ERR, "%s: %s", s->who, refusal);
+	return false;
+}
+
+static bool refuse_duplicate(const struct session *s, char *refusal, const char *owner)
+{
+	return refuse(s, refusal,
+		      "refused until restart: node %u of another cluster, or a clone of this node, "
+		      "uses the disk '%s' from %s; each cluster needs its own name or export",
+		      s->name.node_id, s->name.cluster, owner);
+}
+
+static bool admit_node(const struct session *s, char *refusal)
+{
+	char owner[SESSION_PEER_SIZE] = "";
+
+	lock(&list_lock);
+	for (uint32_t i = 0; i < min_u32(duplicate_count, DUPLICATES_MAX); i++) {
+		const struct export_name *d = &duplicates[i].name;
+
+		if (d->start == s->name.start && d->node_id == s->name.node_id &&
+		    strcmp(d->cluster, s->name.cluster) == 0)
+			memcpy(owner, duplicates[i].owner, sizeof(owner));
 	}
-	session_list_end(&r);
+	unlock(&list_lock);
+	return owner[0] == 0 || refuse_duplicate(s, refusal, owner);
 }
 
-static struct cluster *cluster_get(const char *name)
+/* A cluster that has a disk may always replace it. */
+static bool admit_init(struct session *s, char *refusal)
 {
-	struct cluster *c = clusters;
-	const char *why = NULL;
-	int error;
+	struct clusters_load load;
+	uint32_t count;
 
-	while (c != NULL && strcmp(c->name, name) != 0)
-		c = c->next;
-	if (c != NULL)
-		return c;
-	c = calloc(1, sizeof(*c));
-	error = c == NULL ? ENOMEM : statedir_load(session_dir, name, &c->disk, &why);
-	if (error != 0) {
-		log_error("cluster %s: its disk cannot be read: %s", name, strerror(error));
-		free(c);
-		return NULL;
+	clusters_load(&load);
+	if (!statedir_has(session_dir, s->name.cluster)) {
+		if (load.overloaded != NULL)
+			return refuse(s, refusal,
+				      "refused: the witness is overloaded and takes no new "
+				      "cluster: %s",
+				      load.overloaded);
+		if (statedir_count(session_dir, &count) == 0 && count >= session_clusters_max)
+			return refuse(s, refusal,
+				      "refused: the witness takes no new cluster, because it has "
+				      "reached its limit of %u (see --clusters in qarb-witness(8))",
+				      session_clusters_max);
 	}
-	if (why != NULL)
-		log_error("cluster %s: the file %s.disk is not used: %s", name, name, why);
-	(void)snprintf(c->name, sizeof(c->name), "%s", name);
-	CHECK(pthread_mutex_init(&c->lock, NULL) == 0 && pthread_cond_init(&c->wrote, NULL) == 0);
-	c->next = clusters;
-	clusters = c;
-	return c;
+	s->new_image = statedir_image_make();
+	return s->new_image != NULL || refuse(s, refusal, "refused: the witness is out of memory");
 }
 
-static void save_progress(struct cluster *c, uint64_t now_ms)
+static bool admit(struct session *s, const char *text, char *refusal)
 {
-	c->saved_ms = now_ms;
-	progress_save(session_dir, c->name, c->disk.image);
-}
+	const char *why;
 
-static void cluster_put(struct cluster *c)
-{
-	struct cluster **at = &clusters;
-
-	if (c->sessions != 0)
-		return;
-	while (*at != c)
-		at = &(*at)->next;
-	*at = c->next;
-	if (c->saved_ms != 0 && statedir_is_linked(&c->disk))
-		save_progress(c, c->saved_ms);
-	statedir_unload(&c->disk);
-	(void)pthread_cond_destroy(&c->wrote);
-	(void)pthread_mutex_destroy(&c->lock);
-	free(c);
-}
-
-/* in: all_lock is held. */
-static struct session *session_add(const struct export_name *name, const char *peer)
-{
-	struct cluster *c = cluster_get(name->cluster);
-	struct session *s = NULL;
-
-	if (c == NULL)
-		return NULL;
-	if (c->sessions >= SESSIONS_OF_CLUSTER_MAX)
-		log_error("cluster %s: more than %d connections: %s is refused", c->name,
-			  SESSIONS_OF_CLUSTER_MAX, peer);
+	if (!exportname_parse(text, &s->name))
+		return refuse(s, refusal,
+			      "refused: the export must be a cluster name of up to %d letters, "
+			      "digits, dots, underscores and dashes",
+			      NAME_SIZE - 1);
+	if (s->name.role == EXPORT_NODE)
+		(void)snprintf(s->who, sizeof(s->who), "cluster %s, node %u at %s", s->name.cluster,
+			       s->name.node_id, s->peer);
 	else
-		s = calloc(1, sizeof(*s));
-	if (s != NULL && (name->role == EXPORT_INIT || name->role == EXPORT_INIT_FORCE)) {
-		s->new_image = statedir_image_make();
-		if (s->new_image == NULL) {
-			free(s);
-			s = NULL;
-		}
-	}
-	if (s == NULL) {
-		cluster_put(c);
-		return NULL;
-	}
-	s->name = *name;
-	s->cluster = c;
-	s->since_s = (int64_t)time(NULL);
-	(void)snprintf(s->peer, sizeof(s->peer), "%s", peer);
-	lock(&c->lock);
-	s->next = c->first;
-	c->first = s;
-	unlock(&c->lock);
-	c->sessions++;
-	session_count++;
-	return s;
+		(void)snprintf(s->who, sizeof(s->who), "cluster %s, qarbctl at %s", s->name.cluster,
+			       s->peer);
+	if (s->name.role == EXPORT_NODE && !admit_node(s, refusal))
+		return false;
+	if ((s->name.role == EXPORT_INIT || s->name.role == EXPORT_INIT_FORCE) &&
+	    !admit_init(s, refusal))
+		return false;
+	s->cluster = clusters_get(s->name.cluster, &why);
+	return s->cluster != NULL || refuse(s, refusal, "refused: %s", why);
+}
+
+/* in: the cluster's lock is held. */
+static int load_disk(struct store *store)
+{
+	const char *why = NULL;
+	int error = store_load(store, &why);
+
+	if (error == 0 && why != NULL)
+		log_rarely(LOG_ERR, "cluster %s: the file %s.disk is not used: %s", store->name,
+			   store->name, why);
+	return error;
 }
 
 struct session *session_open(const char *text, const char *peer, const char *key_name,
 			     char refusal[SESSION_REFUSAL_SIZE])
 {
-	struct export_name name;
-	struct session *s = NULL;
+	struct session *s = calloc(1, sizeof(*s));
+	struct store *store;
+	int error = 0;
 
-	(void)snprintf(refusal, SESSION_REFUSAL_SIZE, "refused: see the log of the witness");
-	if (!exportname_parse(text, &name)) {
-		log_error("%s: invalid export name: it must begin with a cluster name of up to %d "
-			  "letters, digits, dots, underscores and dashes",
-			  peer, NAME_SIZE - 1);
+	(void)snprintf(refusal, SESSION_REFUSAL_SIZE, "refused: the witness is out of memory");
+	if (s == NULL)
+		return NULL;
+	(void)snprintf(s->peer, sizeof(s->peer), "%s", peer);
+	(void)snprintf(s->who, sizeof(s->who), "%s", peer);
+	(void)snprintf(s->key_name, sizeof(s->key_name), "%s", key_name);
+	s->since_s = (int64_t)time(NULL);
+	if (!admit(s, text, refusal)) {
+		statedir_image_free(s->new_image);
+		free(s);
 		return NULL;
 	}
-	lock(&all_lock);
-	if (session_count >= SESSIONS_MAX)
-		log_error("more than %d connections: %s is refused", SESSIONS_MAX, peer);
-	else
-		s = session_add(&name, peer);
-	if (s != NULL)
-		(void)snprintf(s->key_name, sizeof(s->key_name), "%s", key_name);
-	unlock(&all_lock);
-	return s;
+	lock(&list_lock);
+	s->next_any = sessions;
+	sessions = s;
+	unlock(&list_lock);
+	store = &s->cluster->store;
+	lock(&store->lock);
+	s->next = s->cluster->first;
+	s->cluster->first = s;
+	if (store->disk.image == NULL)
+		error = load_disk(store);
+	unlock(&store->lock);
+	if (error == 0)
+		return s;
+	(void)refuse(s, refusal, "refused: the witness cannot read this disk: %s", strerror(error));
+	session_close(s);
+	return NULL;
 }
 
 void session_close(struct session *s)
 {
 	struct cluster *c = s->cluster;
 	struct session **at = &c->first;
-	bool shown;
 
-	lock(&all_lock);
-	lock(&c->lock);
+	lock(&c->store.lock);
 	while (*at != s)
 		at = &(*at)->next;
 	*at = s->next;
-	shown = s->begun && !s->ended;
-	unlock(&c->lock);
-	c->sessions--;
-	session_count--;
-	cluster_put(c);
-	if (shown)
-		write_session_list();
-	unlock(&all_lock);
+	CHECK(pthread_cond_broadcast(&c->store.changed) == 0);
+	unlock(&c->store.lock);
+	lock(&list_lock);
+	for (at = &sessions; *at != s;)
+		at = &(*at)->next_any;
+	*at = s->next_any;
+	unlock(&list_lock);
+	clusters_put(c);
 	statedir_image_free(s->new_image);
 	free(s);
 }
 
 void session_walk(session_see *see, void *context)
 {
-	lock(&all_lock);
-	for (struct cluster *c = clusters; c != NULL; c = c->next) {
-		lock(&c->lock);
-		for (const struct session *s = c->first; s != NULL; s = s->next) {
-			struct session_info info = { &s->name, s->peer, s->key_name, s->since_s,
-						     clock_now_ms() - s->last_ms };
+	lock(&list_lock);
+	for (const struct session *s = sessions; s != NULL; s = s->next_any) {
+		uint64_t last_ms = s->last_ms;
+		struct session_info info = { &s->name, s->peer, s->key_name, s->since_s,
+					     clock_now_ms() - last_ms };
 
-			if (s->begun && !s->ended)
-				see(context, &info);
-		}
-		unlock(&c->lock);
+		if (s->begun && !s->ended)
+			see(context, &info);
 	}
-	unlock(&all_lock);
+	unlock(&list_lock);
 }
 
 void session_load(struct session_load *load)
 {
-	lock(&all_lock);
-	*load = (struct session_load){ session_count, SESSIONS_MAX, 0, session_clusters_max, NULL };
-	for (const struct cluster *c = clusters; c != NULL; c = c->next)
-		load->clusters_served++;
-	unlock(&all_lock);
+	struct clusters_load c;
+
+	clusters_load(&c);
+	*load = (struct session_load){ c.connections, c.connections_max, c.served,
+				       session_clusters_max, c.overloaded };
 }
 
 const struct export_name *session_name(const struct session *s)
@@ -284,131 +279,131 @@ bool session_may_write(const struct session *s)
 	return s->name.role != EXPORT_READ;
 }
 
-/* ---- the order of a node's sessions ---- */
+/* ---- the order of a node's sessions; the cluster's lock is held ---- */
 
-/* in: the cluster's lock is held.
- * returns: false if a later start of this node's daemon has already connected. */
-static bool start_is_new(struct cluster *c, const struct export_name *name)
+static bool is_over(const struct session *s)
 {
-	struct start_history *p = c->start_history;
-
-	while (p < c->start_history + NODES_MAX - 1 && p->node_id != 0 &&
-	       p->node_id != name->node_id)
-		p++;
-	if (p->node_id != name->node_id) {
-		memset(p, 0, sizeof(*p));
-		p->node_id = name->node_id;
-		p->now = name->start;
-	}
-	if (p->now == name->start)
-		return true;
-	for (uint32_t i = 0; i < p->count && i < PAST_STARTS; i++) {
-		if (p->before[i] == name->start)
-			return false;
-	}
-	p->before[p->count++ % PAST_STARTS] = p->now;
-	p->now = name->start;
-	return true;
+	return s->ended || clusters_stopping();
 }
 
-/* End the older sessions of this node. When this returns, none of their writes is in progress, and
- * they cannot start another one.
- * in: the cluster's lock is held. */
-static void end_older(struct session *s)
+static bool is_same_node(const struct session *s, const struct session *other)
 {
-	struct session *other = s->cluster->first;
+	return other != s && other->name.role == EXPORT_NODE &&
+	       other->name.node_id == s->name.node_id;
+}
 
-	while (other != NULL) {
-		if (other == s || !other->begun || other->name.role != EXPORT_NODE ||
-		    other->name.node_id != s->name.node_id || (other->ended && !other->writing)) {
-			other = other->next;
+/* returns: the session in which another start of this node still sends blocks, or NULL. */
+static const struct session *find_sender(const struct session *s)
+{
+	for (const struct session *other = s->cluster->first; other != NULL; other = other->next) {
+		if (is_same_node(s, other) && other->name.start != s->name.start && !other->ended &&
+		    other->writes != 0 && clock_now_ms() < other->last_ms + other->sending_ms)
+			return other;
+	}
+	return NULL;
+}
+
+static void end_as_duplicate(struct session *s, const struct session *owner)
+{
+	char refusal[SESSION_REFUSAL_SIZE];
+	struct duplicate *d;
+
+	lock(&list_lock);
+	d = &duplicates[duplicate_count++ % DUPLICATES_MAX];
+	d->name = s->name;
+	memcpy(d->owner, owner->peer, sizeof(d->owner));
+	unlock(&list_lock);
+	(void)refuse_duplicate(s, refusal, owner->peer);
+	s->ended = true;
+}
+
+/* A connection of a daemon that has died may look open for a while. So wait until the sender has
+ * either fallen silent or proved that it is alive. */
+static void wait_for_sender(struct session *s)
+{
+	const struct session *sender;
+	uint64_t start = s->name.start;
+	uint64_t writes = 0;
+
+	while (!is_over(s) && (sender = find_sender(s)) != NULL) {
+		if (sender->name.start != start) {
+			start = sender->name.start;
+			writes = sender->writes;
+		}
+		if (sender->writes >= writes + WRITES_OF_LIVING)
+			end_as_duplicate(s, sender);
+		else
+			store_wait(&s->cluster->store, WAIT_MS);
+	}
+}
+
+/* End the node's sessions that have begun, and those that were opened before this one.
+ * returns: whether a write of one of them is still in progress. */
+static bool end_others(struct session *s)
+{
+	bool older = false;
+	bool writing = false;
+
+	for (struct session *other = s->cluster->first; other != NULL; other = other->next) {
+		older = older || other == s;
+		if (!is_same_node(s, other) || (!older && !other->begun))
 			continue;
+		if (other->name.start == s->name.start && other->writes > s->writes) {
+			s->writes = other->writes;
+			s->sending_ms = other->sending_ms;
 		}
 		other->ended = true;
-		if (other->writing)
-			(void)pthread_cond_wait(&s->cluster->wrote, &s->cluster->lock);
-		other = s->cluster->first; /* start over: the list may have changed */
+		writing = writing || other->writing;
 	}
+	return writing;
 }
 
-/* in: the cluster's lock is held. */
-static int session_begin(struct session *s)
+static void begin(struct session *s)
 {
-	if (s->name.role == EXPORT_NODE && !start_is_new(s->cluster, &s->name)) {
-		log_error("cluster %s: %s is refused because a newer qarbd of node %u has "
-			  "connected; if this repeats, two machines use this node id",
-			  s->cluster->name, s->peer, s->name.node_id);
-		s->ended = true;
-		return ESHUTDOWN;
-	}
-	s->begun = true;
 	if (s->name.role == EXPORT_NODE)
-		end_older(s);
-	return 0;
+		wait_for_sender(s);
+	if (is_over(s))
+		return;
+	s->begun = true;
+	while (s->name.role == EXPORT_NODE && !is_over(s) && end_others(s))
+		store_wait(&s->cluster->store, WAIT_MS);
 }
 
-/* ---- blocks ---- */
+/* ---- blocks; the cluster's lock is held ---- */
 
-/* A failed write may have reached the file, or may still do so. So restore the previous content
- * before serving any other request.
- * in: the cluster's lock is held. */
-static int rewrite_uncertain_slots(struct cluster *c)
+static void end_all(struct cluster *c, const struct session *except)
 {
-	while (c->uncertain != 0) {
-		uint32_t i = (uint32_t)__builtin_ctzll(c->uncertain);
-		uint64_t offset = HEADWIRE_SLOT_OFFSET + (uint64_t)i * 2 * HEADWIRE_BLOCK_SIZE;
-		int error = statedir_write(c->disk.fd, c->disk.image + offset,
-					   2 * HEADWIRE_BLOCK_SIZE, offset);
-
-		if (error != 0)
-			return error;
-		c->uncertain &= c->uncertain - 1;
-	}
-	return 0;
+	for (struct session *s = c->first; s != NULL; s = s->next)
+		s->ended = s->ended || s != except;
+	while (c->store.busy != 0)
+		store_wait(&c->store, WAIT_MS);
 }
 
-/* The file was removed or replaced. End all sessions, because a new file is never the same disk.
- * in: the cluster's lock is held. */
-static void reload_disk(struct cluster *c)
+/* A file that was removed or replaced is never the same disk again. */
+static void check_file(struct cluster *c)
 {
-	struct statedir_disk now;
-	const char *why = NULL;
+	struct store *store = &c->store;
 
+	if (store->disk.fd < 0 || statedir_is_linked(&store->disk))
+		return;
 	log_error(
 		"cluster %s: the file %s.disk was removed or replaced: the disk is no longer used",
-		c->name, c->name);
-	while (c->writing != 0)
-		(void)pthread_cond_wait(&c->wrote, &c->lock);
-	for (struct session *s = c->first; s != NULL; s = s->next)
-		s->ended = true;
-	c->uncertain = 0;
-	c->saved_ms = 0;
-	if (statedir_load(session_dir, c->name, &now, &why) == 0) {
-		statedir_unload(&c->disk);
-		c->disk = now;
-		return;
-	}
-	(void)close(c->disk.fd);
-	c->disk.fd = -1;
-	memset(c->disk.image, 0, HEADWIRE_DISK_SIZE);
+		store->name, store->name);
+	do
+		end_all(c, NULL);
+	while (c->first != NULL && !c->first->ended);
+	(void)load_disk(store);
 }
 
-/* Check the session and the disk before each request. in: the cluster's lock is held. */
-static int prepare_request(struct session *s)
+/* A node reads the header to see whether this is its disk at all. That must not disturb anybody. */
+static int prepare_request(struct session *s, bool header_only)
 {
-	struct cluster *c = s->cluster;
-	int error = 0;
-
 	s->last_ms = clock_now_ms();
-	if (!s->ended && c->disk.fd >= 0 && !statedir_is_linked(&c->disk))
-		reload_disk(c);
-	if (s->ended)
-		return ESHUTDOWN;
-	if (!s->begun)
-		error = session_begin(s);
-	if (error == 0 && c->uncertain != 0)
-		error = rewrite_uncertain_slots(c);
-	return error;
+	if (!is_over(s))
+		check_file(s->cluster);
+	if (!is_over(s) && !s->begun && !header_only)
+		begin(s);
+	return is_over(s) || s->cluster->store.disk.image == NULL ? ESHUTDOWN : 0;
 }
 
 static bool is_within_disk(uint32_t size, uint64_t offset)
@@ -416,20 +411,33 @@ static bool is_within_disk(uint32_t size, uint64_t offset)
 	return offset <= HEADWIRE_DISK_SIZE && size <= HEADWIRE_DISK_SIZE - offset;
 }
 
-/* A session is added to the list of connected clients at its first request. */
-static void list_if_begun(bool begun, const struct session *s)
+static int log_storage_error(const struct session *s, int error)
 {
-	if (begun == s->begun)
-		return;
-	lock(&all_lock);
-	write_session_list();
-	unlock(&all_lock);
+	if (error != 0)
+		log_rarely(LOG_ERR, "%s: its disk cannot be written: %s", s->who, strerror(error));
+	return error;
+}
+
+/* Only nodes draw conclusions from what they have read before a crash of the witness. */
+static int recover_slots(struct session *s, uint64_t slots)
+{
+	struct store *store = &s->cluster->store;
+
+	while (!is_over(s) && s->name.role == EXPORT_NODE && (slots & store->lost) != 0) {
+		int error = store_recover(store, slots, clusters_running_ms());
+
+		if (error == EAGAIN)
+			store_wait(store, WAIT_MS);
+		else if (log_storage_error(s, error) != 0)
+			return error;
+	}
+	return is_over(s) ? ESHUTDOWN : 0;
 }
 
 int session_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset)
 {
-	struct cluster *c = s->cluster;
-	bool begun = s->begun;
+	struct store *store = &s->cluster->store;
+	uint64_t slots = store_slots_of(size, offset);
 	int error;
 
 	if (!is_within_disk(size, offset))
@@ -438,119 +446,78 @@ int session_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset
 		memcpy(out, s->new_image + offset, size);
 		return 0;
 	}
-	lock(&c->lock);
-	error = prepare_request(s);
+	lock(&store->lock);
+	error = prepare_request(s, slots == 0);
 	if (error == 0)
-		memcpy(out, c->disk.image + offset, size);
-	unlock(&c->lock);
-	list_if_begun(begun, s);
+		error = recover_slots(s, slots);
+	if (error == 0)
+		memcpy(out, store->disk.image + offset, size);
+	unlock(&store->lock);
 	return error;
 }
 
-/* A client repeats a refused request, so log only a new reason.
- * returns: the errno for the client. */
-static int refuse_write(struct session *s, enum write_verdict verdict)
+/* returns: the errno for the client. */
+static int refuse_write(const struct session *s, enum write_verdict verdict)
 {
-	if (s->reported != verdict)
-		log_error("cluster %s: a block from %s is refused: %s", s->cluster->name, s->peer,
-			  write_check_text(verdict));
-	s->reported = verdict;
+	log_rarely(LOG_ERR, "%s: a block is refused: %s", s->who, write_check_text(verdict));
 	return verdict == WRITE_READ_ONLY || verdict == WRITE_HEADER ? EPERM : EINVAL;
 }
 
-/* in: size and offset, within the disk. returns: the set of slots in this range. */
-static uint64_t slots_of(uint32_t size, uint64_t offset)
-{
-	uint64_t slots = 0;
-
-	for (uint64_t at = offset; at < offset + size; at += HEADWIRE_BLOCK_SIZE) {
-		if (at >= HEADWIRE_SLOT_OFFSET)
-			slots |= (uint64_t)1
-				 << (at - HEADWIRE_SLOT_OFFSET) / (2 * HEADWIRE_BLOCK_SIZE);
-	}
-	return slots;
-}
-
-/* Record the slots' sequences if that is due. in: the cluster's lock is held. */
-static void after_write(const struct session *s)
-{
-	uint64_t now_ms = clock_now_ms();
-
-	/* A repaired slot may have a lower sequence than before. */
-	if (s->cluster->saved_ms == 0 || now_ms >= s->cluster->saved_ms + SAVE_MS ||
-	    s->name.role == EXPORT_REPAIR)
-		save_progress(s->cluster, now_ms);
-}
-
-/* in: the cluster's lock is held; it is released while the file is written. */
 static int write_blocks(struct session *s, const uint8_t *data, uint32_t size, uint64_t offset)
 {
-	struct cluster *c = s->cluster;
-	uint64_t slots = slots_of(size, offset);
+	struct store *store = &s->cluster->store;
+	uint64_t slots = store_slots_of(size, offset);
 	enum write_verdict verdict;
 	int error;
 
-	while ((c->writing & slots) != 0)
-		(void)pthread_cond_wait(&c->wrote, &c->lock);
-	if (s->ended)
+	while (!is_over(s) && (store->busy & slots) != 0)
+		store_wait(store, WAIT_MS);
+	if (is_over(s))
 		return ESHUTDOWN;
-	verdict = write_check(c->disk.image, &s->name, data, size, offset);
+	verdict = write_check(store->disk.image, &s->name, data, size, offset);
 	if (!write_check_accepts(verdict))
 		return refuse_write(s, verdict);
-	s->reported = WRITE_ACCEPTED;
-	if (verdict == WRITE_REPEAT)
-		return 0;
-	c->writing |= slots;
+	s->writes++;
+	s->sending_ms = max_u32(s->sending_ms, SENDING_MIN_MS);
 	s->writing = true;
-	unlock(&c->lock);
-	error = statedir_write(c->disk.fd, data, size, offset);
-	lock(&c->lock);
+	/* qarbctl writes an unchanged block to measure how long a flush takes. */
+	error = store_write(store, verdict, s->name.role != EXPORT_NODE, data, size, offset);
 	s->writing = false;
-	c->writing &= ~slots;
-	if (error == 0) {
-		memcpy(c->disk.image + offset, data, size);
-		after_write(s);
-	} else {
-		c->uncertain |= slots;
+	s->last_ms = clock_now_ms();
+	if (slots != 0) {
+		uint64_t interval_ms = store->slot[slot_first(slots)].interval_ms;
+
+		s->sending_ms = (uint32_t)min_u64(
+			max_u64(SENDING_INTERVALS * interval_ms, SENDING_MIN_MS), SENDING_MAX_MS);
 	}
-	CHECK(pthread_cond_broadcast(&c->wrote) == 0);
-	return error;
+	return log_storage_error(s, error);
 }
 
-/* ---- disk init ---- */
-
-/* Replace the present disk with the completed new image. in: both locks are held. */
+/* Replace the present disk with the completed new image. */
 static int make_disk(struct session *s)
 {
-	struct cluster *c = s->cluster;
-	struct statedir_disk now;
+	struct store *store = &s->cluster->store;
 	enum write_verdict verdict;
-	int error = prepare_request(s);
+	int error = prepare_request(s, false);
 
 	if (error != 0)
 		return error;
-	if (c->disk.fd >= 0 && s->name.role != EXPORT_INIT_FORCE)
+	if (store->disk.fd >= 0 && s->name.role != EXPORT_INIT_FORCE)
 		return refuse_write(s, WRITE_HEADER);
-	verdict = write_check_new_disk(s->new_image, c->disk.image);
+	verdict = write_check_new_disk(s->new_image, store->disk.image);
 	if (verdict != WRITE_ACCEPTED)
 		return refuse_write(s, verdict);
-	while (c->writing != 0)
-		(void)pthread_cond_wait(&c->wrote, &c->lock);
-	error = statedir_create(session_dir, c->name, s->new_image, session_clusters_max, &now);
-	if (error == EDQUOT)
-		log_error("cluster %s: cannot create a disk: the limit of %u clusters is reached",
-			  c->name, session_clusters_max);
-	if (error != 0)
+	while (store->busy != 0)
+		store_wait(store, WAIT_MS);
+	if (is_over(s))
+		return ESHUTDOWN;
+	error = store_replace(store, s->new_image, session_clusters_max);
+	if (log_storage_error(s, error) != 0)
 		return error;
-	statedir_unload(&c->disk);
-	c->disk = now;
-	c->uncertain = 0;
-	c->saved_ms = 0;
-	for (struct session *other = c->first; other != NULL; other = other->next)
-		other->ended = other != s;
+	end_all(s->cluster, s);
 	s->new_image = NULL;
 	s->name.role = EXPORT_READ;
-	log_info("cluster %s: new quorum disk created by %s", c->name, s->peer);
+	log_info("cluster %s: new quorum disk created by %s", store->name, s->peer);
 	return 0;
 }
 
@@ -561,31 +528,27 @@ static int write_new_image(struct session *s, const uint8_t *data, uint32_t size
 	memcpy(s->new_image + offset, data, size);
 	if (!write_check_complete(s->new_image))
 		return 0;
-	lock(&all_lock);
-	lock(&s->cluster->lock);
+	lock(&create_lock);
+	lock(&s->cluster->store.lock);
 	error = make_disk(s);
-	unlock(&s->cluster->lock);
-	unlock(&all_lock);
+	unlock(&s->cluster->store.lock);
+	unlock(&create_lock);
 	return error;
 }
 
 int session_write(struct session *s, const uint8_t *data, uint32_t size, uint64_t offset)
 {
-	struct cluster *c = s->cluster;
-	bool begun = s->begun;
+	struct store *store = &s->cluster->store;
 	int error;
 
 	if (!is_within_disk(size, offset))
 		return EINVAL;
 	if (s->new_image != NULL)
 		return write_new_image(s, data, size, offset);
-	lock(&c->lock);
-	error = prepare_request(s);
+	lock(&store->lock);
+	error = prepare_request(s, false);
 	if (error == 0)
 		error = write_blocks(s, data, size, offset);
-	unlock(&c->lock);
-	if (error != 0 && error != EINVAL && error != EPERM && error != ESHUTDOWN)
-		log_error("cluster %s: its disk cannot be written: %s", c->name, strerror(error));
-	list_if_begun(begun, s);
+	unlock(&store->lock);
 	return error;
 }

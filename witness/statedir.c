@@ -14,10 +14,10 @@
 #include <unistd.h>
 
 #include "base/bytes.h"
+#include "base/util.h"
 #include "sys/clock.h"
 #include "sys/smallfile.h"
 #include "wire/exportname.h"
-#include "witness/write_check.h"
 #include "witness/progress.h"
 
 #define DISK ".disk"
@@ -134,19 +134,17 @@ static int read_image(int fd, uint8_t *image)
 
 int statedir_load(int dir, const char *cluster, struct statedir_disk *d, const char **why)
 {
-	uint64_t sequence[NODES_MAX];
 	char name[STATEDIR_NAME_SIZE];
 	struct stat st;
 	int error = 0;
 
 	*why = NULL;
-	progress_read(dir, cluster, sequence);
 	d->fd = -1;
 	d->image = statedir_image_make();
 	if (d->image == NULL)
 		return ENOMEM;
 	file_name(cluster, DISK, name);
-	d->fd = openat(dir, name, O_RDWR | O_DSYNC | O_CLOEXEC | O_NOFOLLOW);
+	d->fd = openat(dir, name, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
 	if (d->fd < 0 && errno == ENOENT)
 		return 0;
 	if (d->fd < 0 || fstat(d->fd, &st) != 0)
@@ -158,11 +156,6 @@ int statedir_load(int dir, const char *cluster, struct statedir_disk *d, const c
 		       "the disk again with qarbctl disk init";
 	else
 		error = read_image(d->fd, d->image);
-	if (error == 0 && *why == NULL && write_check_rolled_back(d->image, sequence)) {
-		*why = "it holds older blocks than this witness has acknowledged, for example from "
-		       "a backup; create the disk again with qarbctl disk init";
-		memset(d->image, 0, HEADWIRE_DISK_SIZE);
-	}
 	if (error != 0) {
 		statedir_unload(d);
 	} else if (*why != NULL) {
@@ -213,6 +206,23 @@ int statedir_write(int fd, const uint8_t *data, size_t size, uint64_t offset)
 	return 0;
 }
 
+void statedir_write_out(int dir, const char *cluster)
+{
+	static const char *const endings[] = { DISK, ".seen" };
+	char name[STATEDIR_NAME_SIZE];
+
+	for (size_t i = 0; i < ARRAY_SIZE(endings); i++) {
+		int fd;
+
+		file_name(cluster, endings[i], name);
+		fd = openat(dir, name, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+		if (fd < 0)
+			continue;
+		(void)sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WRITE);
+		(void)close(fd);
+	}
+}
+
 /* ---- the directory ---- */
 
 int statedir_walk(int dir, statedir_see *see, void *context)
@@ -257,8 +267,7 @@ static int write_new(int dir, const char *name, const uint8_t *image, int *fd)
 	int error;
 
 	(void)unlinkat(dir, name, 0);
-	d.fd = openat(dir, name, O_RDWR | O_CREAT | O_EXCL | O_DSYNC | O_CLOEXEC | O_NOFOLLOW,
-		      0600);
+	d.fd = openat(dir, name, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
 	*fd = d.fd;
 	if (d.fd < 0)
 		return errno;

@@ -18,7 +18,7 @@ enum {
 	STATEDIR_CLUSTERS_DEFAULT = 256,
 };
 
-/* An open disk. The image has the blocks that are durable, and zeros if there is no disk. */
+/* An open disk. The image is all zeros if there is no disk. */
 struct statedir_disk {
 	int fd; /* -1: there is none */
 	uint8_t *image;
@@ -45,6 +45,9 @@ bool statedir_has(int dir, const char *cluster);
 
 /* Write all of the data. It is durable on success if fd was opened with O_DSYNC. */
 int statedir_write(int fd, const uint8_t *data, size_t size, uint64_t offset);
+
+/* Have the kernel begin to write out the cluster's files. This is no flush. */
+void statedir_write_out(int dir, const char *cluster);
 
 /* Make a disk from an image. It replaces the present file.
  * in: clusters_max, the limit for the number of disks.

@@ -1,0 +1,282 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "witness/clusters.h"
+
+#include <sched.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
+#include <time.h>
+
+#include "base/util.h"
+#include "sys/clock.h"
+#include "witness/log.h"
+#include "witness/overload.h"
+#include "witness/session.h"
+
+enum {
+	TICK_MS = 125,
+	SAMPLE_US = 10000000,
+	STOP_WAIT_MS = 100,
+};
+
+static struct {
+	/* This lock is never held while a thread waits for the storage or for a cluster's lock. */
+	pthread_mutex_t lock;
+	struct cluster *first;
+	struct clusters_load load;
+	/* Held for a whole pass over the clusters. Only its holder removes one from the list. */
+	pthread_mutex_t pass_lock;
+	int dir;
+	uint64_t start_ms;
+	atomic_bool stopping;
+} all = { .lock = PTHREAD_MUTEX_INITIALIZER, .pass_lock = PTHREAD_MUTEX_INITIALIZER };
+
+bool clusters_stopping(void)
+{
+	return atomic_load(&all.stopping);
+}
+
+uint64_t clusters_running_ms(void)
+{
+	return clock_now_ms() - all.start_ms;
+}
+
+/* ---- connections ---- */
+
+/* The last quarter of the connections is kept for the clusters that are served. */
+static bool is_crowded(void)
+{
+	return all.load.connections >= all.load.connections_max - all.load.connections_max / 4;
+}
+
+static struct cluster *find_or_add(const char *name, const char **why)
+{
+	struct cluster *c = all.first;
+
+	while (c != NULL && strcmp(c->store.name, name) != 0)
+		c = c->next;
+	*why = "the witness has no room for more connections";
+	if (all.load.connections >= all.load.connections_max || (c == NULL && is_crowded()))
+		return NULL;
+	*why = "this cluster has too many connections";
+	if (c != NULL)
+		return c->connections < SESSIONS_OF_CLUSTER_MAX ? c : NULL;
+	*why = "the witness is out of memory";
+	c = calloc(1, sizeof(*c));
+	if (c == NULL)
+		return NULL;
+	store_init(&c->store, all.dir, name);
+	c->next = all.first;
+	all.first = c;
+	return c;
+}
+
+struct cluster *clusters_get(const char *name, const char **why)
+{
+	struct cluster *c;
+
+	(void)pthread_mutex_lock(&all.lock);
+	c = find_or_add(name, why);
+	if (c != NULL) {
+		all.load.served += c->connections++ == 0;
+		all.load.connections++;
+	}
+	(void)pthread_mutex_unlock(&all.lock);
+	return c;
+}
+
+void clusters_put(struct cluster *c)
+{
+	(void)pthread_mutex_lock(&all.lock);
+	all.load.served -= --c->connections == 0;
+	all.load.connections--;
+	(void)pthread_mutex_unlock(&all.lock);
+}
+
+void clusters_load(struct clusters_load *load)
+{
+	(void)pthread_mutex_lock(&all.lock);
+	*load = all.load;
+	if (is_crowded())
+		load->overloaded = "three quarters of its connections are in use";
+	(void)pthread_mutex_unlock(&all.lock);
+}
+
+/* ---- passes over all clusters; pass_lock is held ---- */
+
+/* New clusters are added at the front, so the rest of the list needs no lock during a pass. */
+static struct cluster *first_cluster(void)
+{
+	struct cluster *c;
+
+	(void)pthread_mutex_lock(&all.lock);
+	c = all.first;
+	(void)pthread_mutex_unlock(&all.lock);
+	return c;
+}
+
+/* Save the heartbeats of silent nodes, or of all nodes, with one flush. */
+static void save_heartbeats(bool stopping)
+{
+	struct cluster *first = first_cluster();
+
+	for (struct cluster *c = first; c != NULL; c = c->next) {
+		/* A cluster whose disk is being created or loaded can wait for the next pass. */
+		if ((stopping ? pthread_mutex_lock : pthread_mutex_trylock)(&c->store.lock) != 0)
+			continue;
+		while (stopping && c->store.busy != 0)
+			store_wait(&c->store, STOP_WAIT_MS);
+		c->saving = store_save_begin(&c->store, stopping);
+		(void)pthread_mutex_unlock(&c->store.lock);
+	}
+	for (struct cluster *c = first; c != NULL; c = c->next) {
+		int error;
+
+		if (!c->saving)
+			continue;
+		c->saving = false;
+		(void)pthread_mutex_lock(&c->store.lock);
+		error = store_save_end(&c->store);
+		(void)pthread_mutex_unlock(&c->store.lock);
+		if (error != 0)
+			log_rarely(LOG_ERR, "the journal cannot be written: %s", strerror(error));
+	}
+}
+
+static bool is_unused(const struct cluster *c)
+{
+	bool unused;
+
+	(void)pthread_mutex_lock(&all.lock);
+	unused = c->connections == 0;
+	(void)pthread_mutex_unlock(&all.lock);
+	return unused;
+}
+
+/* in: the cluster's lock is held, so a client that connects now has changed nothing. */
+static bool remove_if_unused(struct cluster *c)
+{
+	struct cluster **at = &all.first;
+	bool unused;
+
+	(void)pthread_mutex_lock(&all.lock);
+	unused = c->connections == 0;
+	while (*at != c)
+		at = &(*at)->next;
+	if (unused)
+		*at = c->next;
+	(void)pthread_mutex_unlock(&all.lock);
+	return unused;
+}
+
+/* Remove the unused clusters from memory. Left alone, the kernel would write out the files of all
+ * clusters at the same time, and the journal would have to wait. So do that for one in each pass.
+ */
+static void tidy_up(void)
+{
+	bool written = false;
+
+	for (struct cluster *c = first_cluster(), *next; c != NULL; c = next) {
+		struct store *s = &c->store;
+		bool removed = false;
+		bool write_out;
+
+		next = c->next;
+		if (pthread_mutex_trylock(&s->lock) != 0)
+			continue;
+		if (is_unused(c) && s->unsaved == 0) {
+			store_write_back(s);
+			removed = !s->dirty && remove_if_unused(c);
+		}
+		write_out = s->dirty && !written;
+		s->dirty = s->dirty && written;
+		(void)pthread_mutex_unlock(&s->lock);
+		if (write_out)
+			statedir_write_out(all.dir, s->name);
+		written = written || write_out;
+		if (removed) {
+			store_free(s);
+			free(c);
+		}
+	}
+}
+
+void clusters_stop(void)
+{
+	atomic_store(&all.stopping, true);
+	(void)pthread_mutex_lock(&all.pass_lock);
+	save_heartbeats(true);
+	for (struct cluster *c = first_cluster(); c != NULL; c = c->next) {
+		(void)pthread_mutex_lock(&c->store.lock);
+		store_write_back(&c->store);
+		(void)pthread_mutex_unlock(&c->store.lock);
+	}
+}
+
+/* ---- the thread ---- */
+
+static struct overload_sample take_sample(void)
+{
+	struct journal_stats stats;
+	struct timespec t;
+	cpu_set_t cpus;
+	int count = sched_getaffinity(0, sizeof(cpus), &cpus) == 0 ? CPU_COUNT(&cpus) : CPU_SETSIZE;
+
+	journal_stats(&stats);
+	(void)clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &t);
+	return (struct overload_sample){
+		.now_us = clock_now_us(),
+		.cpu_us = ((uint64_t)t.tv_sec * 1000000 + (uint64_t)t.tv_nsec / 1000) /
+			  (uint64_t)count,
+		.flushes = stats.flushes,
+		.flush_us = stats.flush_us_sum,
+	};
+}
+
+static void check_overload(struct overload_sample *before)
+{
+	struct overload_sample now = take_sample();
+	const char *why = overload_between(before, &now);
+
+	*before = now;
+	if (why != NULL && why != all.load.overloaded)
+		log_line(LOG_WARNING, "the witness is overloaded and takes no new cluster: %s",
+			 why);
+	else if (why == NULL && all.load.overloaded != NULL)
+		log_info("the witness is no longer overloaded");
+	(void)pthread_mutex_lock(&all.lock);
+	all.load.overloaded = why;
+	(void)pthread_mutex_unlock(&all.lock);
+}
+
+static void *run(void *unused)
+{
+	struct overload_sample sample = take_sample();
+
+	while (!clusters_stopping()) {
+		clock_sleep_ms(TICK_MS);
+		(void)pthread_mutex_lock(&all.pass_lock);
+		save_heartbeats(false);
+		tidy_up();
+		(void)pthread_mutex_unlock(&all.pass_lock);
+		if (clock_now_us() < sample.now_us + SAMPLE_US)
+			continue;
+		check_overload(&sample);
+		log_repeats();
+	}
+	return unused;
+}
+
+int clusters_start(int dir)
+{
+	struct rlimit files = { .rlim_cur = RLIM_INFINITY };
+	pthread_t thread;
+
+	/* Each cluster's disk takes a descriptor too, and so does each client in its handshake. */
+	(void)getrlimit(RLIMIT_NOFILE, &files);
+	all.load.connections_max = (uint32_t)min_u64(SESSIONS_MAX, files.rlim_cur / 2);
+	all.dir = dir;
+	all.start_ms = clock_now_ms();
+	return pthread_create(&thread, NULL, run, NULL);
+}

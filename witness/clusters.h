@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The clusters that are in memory, and the thread that looks after them. A cluster stays in memory
+ * while it has a connection, and until its last heartbeats are saved.
+ */
+#ifndef QARB_WITNESS_CLUSTERS_H
+#define QARB_WITNESS_CLUSTERS_H
+
+#include "witness/store.h"
+
+struct session;
+
+struct cluster {
+	struct store store;    /* its lock protects the sessions, too */
+	struct session *first; /* for session.c */
+	/* For clusters.c. */
+	struct cluster *next;
+	uint32_t connections;
+	bool saving;
+};
+
+struct clusters_load {
+	uint32_t connections;
+	uint32_t connections_max;
+	uint32_t served; /* clusters with a connection */
+	const char *overloaded;
+};
+
+/* returns: 0 or an errno. */
+int clusters_start(int dir);
+/* Save all heartbeats, and update the clusters' files. */
+void clusters_stop(void);
+/* Call this with a cluster's lock held. Once it is true, no block may be taken. */
+bool clusters_stopping(void);
+/* returns: the time since clusters_start(). */
+uint64_t clusters_running_ms(void);
+
+/* Count one more connection of a cluster. Its disk may not be loaded yet.
+ * out: why, a constant text. returns: NULL if there is no room. */
+struct cluster *clusters_get(const char *name, const char **why);
+void clusters_put(struct cluster *c);
+
+void clusters_load(struct clusters_load *load);
+
+#endif

@@ -1,0 +1,403 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "witness/store.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/bytes.h"
+#include "base/check.h"
+#include "base/util.h"
+#include "sys/clock.h"
+#include "wire/delta.h"
+#include "wire/slotwire.h"
+#include "witness/progress.h"
+#include "witness/rest.h"
+
+enum {
+	PAIR_SIZE = SLOTWIRE_COPIES * SLOTWIRE_SIZE,
+	/* A record has its flags and the length of the first delta. Then come copy 0 as a delta
+	 * from zeros, and copy 1 as a delta from copy 0. */
+	RECORD_HEAD = 5,
+	RECORD_MAX = RECORD_HEAD + SLOTWIRE_COPIES * DELTA_SIZE_MAX(SLOTWIRE_SIZE),
+	RECORD_RESTING = 1,
+};
+
+#define FOR_EACH_SLOT(i, set)                                                                      \
+	for (uint8_t i = slot_first(set); (i) < NODES_MAX; (i) = slot_next(set, i))
+
+static uint64_t offset_of(uint32_t slot_index)
+{
+	return HEADWIRE_SLOT_OFFSET + (uint64_t)slot_index * PAIR_SIZE;
+}
+
+static uint8_t *pair_of(const struct store *s, uint32_t slot_index)
+{
+	return s->disk.image + offset_of(slot_index);
+}
+
+uint64_t store_slots_of(uint32_t size, uint64_t offset)
+{
+	uint64_t slots = 0;
+
+	for (uint32_t i = 0; i < NODES_MAX && offset_of(i) < offset + size; i++) {
+		if (offset_of(i + 1) > offset)
+			slots |= slot_bit(i);
+	}
+	return slots;
+}
+
+void store_init(struct store *s, int dir, const char *cluster)
+{
+	CHECK(pthread_mutex_init(&s->lock, NULL) == 0 && pthread_cond_init(&s->changed, NULL) == 0);
+	s->dir = dir;
+	s->disk.fd = -1;
+	(void)snprintf(s->name, sizeof(s->name), "%s", cluster);
+}
+
+void store_free(struct store *s)
+{
+	statedir_unload(&s->disk);
+	(void)pthread_cond_destroy(&s->changed);
+	(void)pthread_mutex_destroy(&s->lock);
+}
+
+void store_wait(struct store *s, uint32_t ms)
+{
+	struct timespec t;
+
+	(void)clock_gettime(CLOCK_MONOTONIC, &t);
+	ms += (uint32_t)(t.tv_nsec / 1000000);
+	t.tv_sec += (time_t)(ms / 1000);
+	t.tv_nsec = (long)(ms % 1000) * 1000000;
+	(void)pthread_cond_clockwait(&s->changed, &s->lock, CLOCK_MONOTONIC, &t);
+}
+
+/* ---- loading ---- */
+
+/* returns: whether the newest block of the slot allows heartbeats to stay in memory. */
+static bool take_times(struct store *s, uint32_t i, const uint8_t *pair)
+{
+	struct rest_times t;
+
+	rest_times(pair, s->uuid, i, &t);
+	s->slot[i].interval_ms = t.interval_ms;
+	s->slot[i].settle_ms = t.settle_ms;
+	s->slot[i].wait_ms = t.wait_ms;
+	return t.may_rest;
+}
+
+/* out: sequence, of the newest valid copy. returns: whether there is one. */
+static bool sequence_of(const struct store *s, uint32_t i, const uint8_t *pair, uint64_t *sequence)
+{
+	struct slot newest;
+
+	if (rest_newest(pair, s->uuid, i, &newest) < 0)
+		return false;
+	*sequence = newest.sequence;
+	return true;
+}
+
+static bool unpack(const uint8_t *record, uint32_t size, uint8_t *pair)
+{
+	const uint8_t *delta = record + RECORD_HEAD;
+	uint32_t first;
+
+	if (size < RECORD_HEAD)
+		return false;
+	first = bytes_load_u32(record + 1);
+	memset(pair, 0, SLOTWIRE_SIZE);
+	if (first > size - RECORD_HEAD || !delta_apply(pair, SLOTWIRE_SIZE, delta, first))
+		return false;
+	memcpy(pair + SLOTWIRE_SIZE, pair, SLOTWIRE_SIZE);
+	return delta_apply(pair + SLOTWIRE_SIZE, SLOTWIRE_SIZE, delta + first,
+			   size - RECORD_HEAD - first);
+}
+
+/* Take a slot from the journal. The record may be that of an earlier disk, and release 0.2.0 may
+ * have written newer blocks to the file.
+ * in: seen, the slot's entry in the progress file.
+ * returns: false if the journal lacks what was acknowledged. */
+static bool replay(struct store *s, uint32_t i, uint64_t seen)
+{
+	uint8_t record[RECORD_MAX];
+	uint8_t pair[PAIR_SIZE];
+	uint64_t in_journal;
+	uint64_t in_file;
+
+	if (!unpack(record, journal_get(s->name, i, record, sizeof(record)), pair) ||
+	    !sequence_of(s, i, pair, &in_journal) ||
+	    (sequence_of(s, i, pair_of(s, i), &in_file) && in_file > in_journal))
+		return seen != PROGRESS_IN_JOURNAL;
+	if (seen == PROGRESS_IN_JOURNAL || memcmp(pair, pair_of(s, i), PAIR_SIZE) != 0)
+		s->journaled |= slot_bit(i);
+	memcpy(pair_of(s, i), pair, PAIR_SIZE);
+	if ((record[0] & RECORD_RESTING) != 0 && take_times(s, i, pair)) {
+		s->resting |= slot_bit(i);
+		s->lost |= slot_bit(i);
+	}
+	return true;
+}
+
+static void take_disk(struct store *s, const struct statedir_disk *disk)
+{
+	struct disk_header h;
+	enum rc rc = headwire_choose(disk->image, &h);
+
+	statedir_unload(&s->disk);
+	s->disk = *disk;
+	s->journaled = s->marked = s->resting = s->unsaved = s->lost = 0;
+	memset(s->uuid, 0, UUID_SIZE);
+	if (rc == RC_OK || rc == RC_PARTIAL)
+		memcpy(s->uuid, h.facts.uuid, UUID_SIZE);
+}
+
+/* returns: why the disk must not be used, or NULL. */
+static const char *replay_all(struct store *s, uint64_t *seen)
+{
+	for (uint32_t i = 0; i < NODES_MAX && !bytes_all_zero(s->uuid, UUID_SIZE); i++) {
+		if (!replay(s, i, seen[i]))
+			return "its newest blocks were in the journal, which is missing, damaged "
+			       "or from a backup; create the disk again with qarbctl disk init";
+		if (seen[i] == PROGRESS_IN_JOURNAL)
+			seen[i] = 0;
+	}
+	if (write_check_rolled_back(s->disk.image, seen))
+		return "it holds older blocks than this witness has acknowledged, for example from "
+		       "a backup; create the disk again with qarbctl disk init";
+	return NULL;
+}
+
+int store_load(struct store *s, const char **why)
+{
+	uint64_t seen[NODES_MAX];
+	struct statedir_disk disk;
+	int error;
+
+	progress_read(s->dir, s->name, seen);
+	error = statedir_load(s->dir, s->name, &disk, why);
+	if (error != 0) {
+		statedir_unload(&s->disk);
+		s->journaled = s->unsaved = 0;
+		return error;
+	}
+	take_disk(s, &disk);
+	if (disk.fd < 0)
+		return 0;
+	*why = replay_all(s, seen);
+	if (*why != NULL) {
+		(void)close(s->disk.fd);
+		s->disk.fd = -1;
+		s->journaled = s->resting = s->lost = 0;
+		memset(s->disk.image, 0, HEADWIRE_DISK_SIZE);
+	}
+	return 0;
+}
+
+int store_replace(struct store *s, uint8_t *image, uint32_t clusters_max)
+{
+	struct statedir_disk disk;
+	int error = statedir_create(s->dir, s->name, image, clusters_max, &disk);
+
+	if (error != 0)
+		return error;
+	journal_forget(s->name);
+	take_disk(s, &disk);
+	return 0;
+}
+
+/* ---- the cluster's files ---- */
+
+static void save_progress(struct store *s)
+{
+	uint64_t seen[NODES_MAX];
+
+	write_check_sequences(s->disk.image, seen);
+	FOR_EACH_SLOT (i, s->journaled)
+		seen[i] = PROGRESS_IN_JOURNAL;
+	progress_save(s->dir, s->name, seen);
+	s->marked = s->journaled;
+	s->dirty = true;
+}
+
+void store_write_back(struct store *s)
+{
+	uint64_t slots = s->journaled & ~(s->resting | s->unsaved | s->busy);
+
+	if (slots == 0 || !statedir_is_linked(&s->disk))
+		return;
+	FOR_EACH_SLOT (i, slots) {
+		if (statedir_write(s->disk.fd, pair_of(s, i), PAIR_SIZE, offset_of(i)) == 0)
+			s->journaled &= ~slot_bit(i);
+	}
+	save_progress(s);
+}
+
+/* ---- the journal ---- */
+
+/* Until the outcome is known, the journal may or may not say that the slot rests. */
+static void submit(struct store *s, uint32_t i, const uint8_t *pair, bool resting)
+{
+	uint8_t record[RECORD_MAX];
+	size_t size = delta_encode(NULL, pair, SLOTWIRE_SIZE, record + RECORD_HEAD);
+
+	record[0] = resting ? RECORD_RESTING : 0;
+	bytes_store_u32(record + 1, (uint32_t)size);
+	size += RECORD_HEAD;
+	size += delta_encode(pair, pair + SLOTWIRE_SIZE, SLOTWIRE_SIZE, record + size);
+	s->busy |= slot_bit(i);
+	s->resting &= ~slot_bit(i);
+	journal_submit(&s->slot[i].write, s->name, i, record, (uint32_t)size);
+}
+
+/* Wait for the slot's record. Its other effects must be applied before the lock is released. */
+static int complete(struct store *s, uint32_t i)
+{
+	int error;
+
+	CHECK(pthread_mutex_unlock(&s->lock) == 0);
+	error = journal_wait(&s->slot[i].write);
+	CHECK(pthread_mutex_lock(&s->lock) == 0);
+	s->busy &= ~slot_bit(i);
+	s->slot[i].written_ms = clock_now_ms();
+	CHECK(pthread_cond_broadcast(&s->changed) == 0);
+	if (error != 0)
+		return error;
+	s->unsaved &= ~slot_bit(i);
+	s->journaled |= slot_bit(i);
+	if ((s->marked & slot_bit(i)) == 0)
+		save_progress(s);
+	return 0;
+}
+
+/* The image gets the blocks only when they are durable, because nodes may read it meanwhile. */
+static int write_slot(struct store *s, uint32_t i, const uint8_t *data, uint32_t size,
+		      uint64_t offset)
+{
+	uint8_t pair[PAIR_SIZE];
+	bool lost;
+	bool resting;
+	int error;
+
+	memcpy(pair, pair_of(s, i), PAIR_SIZE);
+	for (uint64_t at = offset_of(i); at < offset_of(i + 1); at += SLOTWIRE_SIZE) {
+		if (at >= offset && at < offset + size)
+			memcpy(pair + (at - offset_of(i)), data + (at - offset), SLOTWIRE_SIZE);
+	}
+	lost = (s->lost & slot_bit(i)) != 0 && memcmp(pair, pair_of(s, i), PAIR_SIZE) == 0;
+	resting = take_times(s, i, pair);
+	submit(s, i, pair, resting);
+	error = complete(s, i);
+	if (error != 0) {
+		(void)take_times(s, i, pair_of(s, i));
+		return error;
+	}
+	memcpy(pair_of(s, i), pair, PAIR_SIZE);
+	if (resting)
+		s->resting |= slot_bit(i);
+	if (!lost)
+		s->lost &= ~slot_bit(i);
+	if (resting && !lost)
+		s->unsaved |= slot_bit(i);
+	return 0;
+}
+
+/* Only `qarbctl disk repair` writes the header. */
+static int write_header(struct store *s, const uint8_t *data, uint32_t size, uint64_t offset)
+{
+	int error = statedir_write(s->disk.fd, data, size, offset);
+
+	if (error == 0 && fdatasync(s->disk.fd) != 0)
+		error = errno;
+	if (error == 0)
+		memcpy(s->disk.image + offset, data, size);
+	return error;
+}
+
+int store_write(struct store *s, enum write_verdict verdict, bool flush, const uint8_t *data,
+		uint32_t size, uint64_t offset)
+{
+	uint64_t slots = store_slots_of(size, offset);
+	int error = 0;
+
+	if (verdict == WRITE_REPEAT && !flush)
+		return 0;
+	if (verdict == WRITE_HEARTBEAT && !flush && (s->resting & slots) != 0) {
+		memcpy(s->disk.image + offset, data, size);
+		s->slot[slot_first(slots)].written_ms = clock_now_ms();
+		s->unsaved |= slots;
+		s->lost &= ~slots;
+		return 0;
+	}
+	/* A heartbeat that a raised block has superseded must not replace that block. */
+	if (verdict == WRITE_REPEAT)
+		data = s->disk.image + offset;
+	else if (offset < HEADWIRE_SLOT_OFFSET)
+		error = write_header(
+			s, data, min_u32(size, HEADWIRE_SLOT_OFFSET - (uint32_t)offset), offset);
+	/* Keep other writers away from the later slots while the first ones are written. */
+	s->busy |= slots;
+	FOR_EACH_SLOT (i, slots) {
+		if (error == 0)
+			error = write_slot(s, i, data, size, offset);
+		s->busy &= ~slot_bit(i);
+	}
+	return error;
+}
+
+int store_recover(struct store *s, uint64_t slots, uint64_t running_ms)
+{
+	uint8_t pair[PAIR_SIZE];
+	int error = 0;
+
+	slots &= s->lost;
+	FOR_EACH_SLOT (i, slots) {
+		if ((s->busy & slot_bit(i)) != 0 || running_ms < s->slot[i].wait_ms)
+			return EAGAIN;
+	}
+	FOR_EACH_SLOT (i, slots) {
+		memcpy(pair, pair_of(s, i), PAIR_SIZE);
+		rest_raise(pair, s->uuid, i);
+		submit(s, i, pair, false);
+	}
+	FOR_EACH_SLOT (i, slots) {
+		int result = complete(s, i);
+
+		if (result != 0) {
+			error = result;
+			continue;
+		}
+		rest_raise(pair_of(s, i), s->uuid, i);
+		s->lost &= ~slot_bit(i);
+	}
+	return error;
+}
+
+bool store_save_begin(struct store *s, bool all)
+{
+	uint64_t slots = s->unsaved & ~s->busy;
+	uint64_t now_ms = clock_now_ms();
+
+	FOR_EACH_SLOT (i, slots) {
+		if (!all && now_ms < s->slot[i].written_ms + s->slot[i].settle_ms)
+			continue;
+		s->saving |= slot_bit(i);
+		submit(s, i, pair_of(s, i), false);
+	}
+	return s->saving != 0;
+}
+
+int store_save_end(struct store *s)
+{
+	int error = 0;
+
+	FOR_EACH_SLOT (i, s->saving) {
+		int result = complete(s, i);
+
+		error = result != 0 ? result : error;
+	}
+	s->saving = 0;
+	return error;
+}
