@@ -16,7 +16,7 @@ AGENT_TESTS   := $(call tests-including,fence-bridge/agent/)
 CRM_TESTS     := $(call tests-including,crm-snippets/)
 BRIDGE_TESTS  := $(filter-out $(AGENT_TESTS),$(call tests-including,fence-bridge/|crm-snippets/))
 SYSTEM_TESTS  := $(call tests-including,(qarbd|qarbctl|crm-snippets|cli|client|config|disk|sys)/)
-WITNESS_TESTS := $(call tests-including,fixture_witness\.h|witness/)
+WITNESS_TESTS := $(call tests-including,fixture_witness|witness/)
 PURE_TESTS    := $(filter-out $(AGENT_TESTS) $(BRIDGE_TESTS) $(SYSTEM_TESTS) $(WITNESS_TESTS),$(UNIT_TESTS))
 unit-libraries = $(if $(filter $1,$(CRM_TESTS)),crm) $(if $(filter $1,$(BRIDGE_TESTS)),bridge) \
 	$(if $(filter $1,$(AGENT_TESTS)),agent) $(if $(filter $1,$(SYSTEM_TESTS)),tool daemon) \

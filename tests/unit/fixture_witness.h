@@ -16,6 +16,7 @@
 #include <string.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/un.h>
@@ -32,6 +33,7 @@ enum { WITNESS_START_TRIES = 500 };
 static char witness_socket[BLKDEV_PATH_SIZE];
 static char witness_state[BLKDEV_PATH_SIZE];
 static pid_t witness_pid;
+static rlim_t witness_files; /* limit for the next witness on a Unix socket; 0: none */
 
 static inline void witness_built(const char *name, char path[BLKDEV_PATH_SIZE])
 {
@@ -54,6 +56,8 @@ static inline void witness_exec(const char *option, bool small)
 	    (unshare(CLONE_NEWNS) != 0 || mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0 ||
 	     mount("none", witness_state, "tmpfs", 0, "size=64k") != 0))
 		_exit(77);
+	if (witness_files != 0)
+		(void)setrlimit(RLIMIT_NOFILE, &(struct rlimit){ witness_files, witness_files });
 	witness_built("nbdkit-qarb-plugin.so", plugin);
 	(void)snprintf(state, sizeof(state), "state=%s", witness_state);
 	if (getenv("WITNESS_LOG") == NULL)

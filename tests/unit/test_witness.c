@@ -7,113 +7,8 @@
 
 #include <cmocka.h>
 
-#include "fixture_witness.h"
-#include "base/util.h"
-#include "disk/blkdev.h"
-
-#define NODE1 "demo/node/1/0000000000000001"
-#define NODE1_AGAIN "demo/node/1/0000000000000002"
-#define NODE2 "demo/node/2/0000000000000003"
-
-enum { SLOT0 = HEADWIRE_SLOT_OFFSET, COPY1 = SLOTWIRE_SIZE, SLOT1 = SLOT0 + 2 * SLOTWIRE_SIZE };
-
-static uint8_t disk[HEADWIRE_DISK_SIZE];
-static uint8_t now[HEADWIRE_DISK_SIZE];
-
-static void drop(const char *name)
-{
-	char path[BLKDEV_PATH_SIZE + 64];
-
-	(void)snprintf(path, sizeof(path), "%s/%s", witness_state, name);
-	(void)unlink(path);
-}
-
-static int end(void **state)
-{
-	static const char *const names[] = { "demo.disk",  "demo.id",	"copy",
-					     "other.disk", "other.id",	"sessions",
-					     "demo.new",   "demo.seen", "status.socket" };
-
-	(void)state;
-	witness_kill();
-	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
-		drop(names[i]);
-	(void)rmdir(witness_state);
-	return 0;
-}
-
-static int make_folder(void **state)
-{
-	(void)state;
-	return fixture_folder_make() ? 0 : -1;
-}
-
-static int remove_folder(void **state)
-{
-	static const char *const names[] = { "socket" };
-
-	(void)state;
-	fixture_folder_remove(names, 1);
-	return 0;
-}
-
-static struct nbd_handle *connected(const char *export)
-{
-	struct nbd_handle *h = raw_connect(export);
-
-	if (!h)
-		fail_msg("%s: %s", export, nbd_get_error());
-	return h;
-}
-
-/* The description of the export begins with this text, and no request is served. */
-static void assert_refused(const char *export, const char *text)
-{
-	struct nbd_handle *h = connected(export);
-	char *description = nbd_get_export_description(h);
-
-	if (description == NULL || strncmp(description, text, strlen(text)) != 0)
-		fail_msg("%s: \"%s\" instead of \"%s\"", export, description, text);
-	free(description);
-	assert_int_equal(raw_read(h, now, SLOT0, 0), EINVAL);
-	nbd_close(h);
-}
-
-/* As qarbctl disk init does it, the header last.  returns: 0 or the error of the last write. */
-static int init(const char *export, uint8_t number)
-{
-	struct nbd_handle *h = connected(export);
-	int error;
-
-	witness_image(number, disk);
-	memset(now, 0, SLOT0);
-	assert_int_equal(raw_write(h, now, SLOT0, 0), 0);
-	assert_int_equal(raw_write(h, disk + SLOT0, sizeof(disk) - SLOT0, SLOT0), 0);
-	error = raw_write(h, disk, SLOT0, 0);
-	if (error == 0) {
-		assert_int_equal(raw_read(h, now, sizeof(now), 0), 0);
-		assert_memory_equal(now, disk, sizeof(disk));
-	}
-	nbd_close(h);
-	return error;
-}
-
-static int begin(void **state)
-{
-	(void)state;
-	witness_start();
-	return init("demo/init", 1);
-}
-
-/* The disk is still what `disk` says. */
-static void unchanged(void)
-{
-	struct nbd_handle *h = connected("demo");
-
-	assert_int_equal(raw_read(h, now, sizeof(now), 0), 0);
-	assert_memory_equal(now, disk, sizeof(disk));
-	nbd_close(h);
-}
+#include "fixture_witness_disk.h"
+#include "witness/overload.h"
 
 static void a_name_that_is_none_is_refused(void **state)
 {
@@ -212,21 +107,98 @@ static void a_new_connection_of_a_node_ends_its_older_ones(void **state)
 	nbd_close(other);
 }
 
-static void an_earlier_start_of_a_daemon_does_not_come_back(void **state)
+static void reading_the_header_disturbs_nobody(void **state)
 {
-	struct nbd_handle *first = connected(NODE1);
-	struct nbd_handle *second = connected(NODE1_AGAIN);
-	struct nbd_handle *late;
+	struct slot s = node_block(1, 10000, 0);
+	struct nbd_handle *node = connected(NODE1);
+	struct nbd_handle *stray = connected(NODE1_AGAIN);
 
 	(void)state;
-	assert_int_equal(raw_read(first, now, SLOTWIRE_SIZE, SLOT0), 0);
-	assert_int_equal(raw_read(second, now, SLOTWIRE_SIZE, SLOT0), 0);
-	late = connected(NODE1);
-	assert_int_equal(raw_read(late, now, SLOTWIRE_SIZE, SLOT0), ESHUTDOWN);
-	assert_int_equal(raw_read(second, now, SLOTWIRE_SIZE, SLOT0), 0);
+	assert_int_equal(beat(node, &s), 0);
+	assert_int_equal(raw_read(stray, now, SLOT0, 0), 0);
+	assert_memory_equal(now, disk, SLOT0);
+	assert_int_equal(beat(node, &s), 0);
+	nbd_close(stray);
+	nbd_close(node);
+}
+
+/* returns: 0 while the request waits, 1 if it has succeeded, or the negative error. */
+static int outcome(struct nbd_handle *h, int64_t request, int wait_ms)
+{
+	int done;
+
+	(void)nbd_poll(h, wait_ms);
+	done = nbd_aio_command_completed(h, (uint64_t)request);
+	return done < 0 ? -nbd_get_errno() : done;
+}
+
+static void a_newcomer_does_not_displace_a_node_that_sends(void **state)
+{
+	struct slot s = node_block(1, 10000, 0);
+	struct nbd_handle *node = connected(NODE1);
+	struct nbd_handle *clone = connected(NODE1_AGAIN);
+	int64_t request;
+	int result;
+
+	(void)state;
+	assert_int_equal(beat(node, &s), 0);
+	request = nbd_aio_pread(clone, now, SLOTWIRE_SIZE, SLOT0, NBD_NULL_COMPLETION, 0);
+	while ((result = outcome(clone, request, 10)) == 0)
+		assert_int_equal(beat(node, &s), 0);
+	assert_int_equal(result, -ESHUTDOWN);
+	assert_int_equal(beat(node, &s), 0);
+	nbd_close(clone);
+	/* It must not get the slot later either, for example while that node reboots. */
+	nbd_close(node);
+	assert_refused(NODE1_AGAIN,
+		       "refused until restart: node 1 of another cluster, or a clone of this node");
+	unchanged();
+}
+
+static void a_restarted_daemon_follows_when_the_connection_is_closed(void **state)
+{
+	struct slot s = node_block(1, 10000, 0);
+	struct nbd_handle *first = connected(NODE1);
+	struct nbd_handle *second = connected(NODE1_AGAIN);
+	int64_t request;
+	int result;
+
+	(void)state;
+	assert_int_equal(beat(first, &s), 0);
+	request = nbd_aio_pread(second, now, SLOTWIRE_SIZE, SLOT0, NBD_NULL_COMPLETION, 0);
+	assert_int_equal(outcome(second, request, 100), 0);
+	/* The last block of the dead daemon was still on its way. */
+	assert_int_equal(beat(first, &s), 0);
+	assert_int_equal(outcome(second, request, 100), 0);
 	nbd_close(first);
+	while ((result = outcome(second, request, 100)) == 0)
+		continue;
+	assert_int_equal(result, 1);
+	assert_memory_equal(now, disk + SLOT0, SLOTWIRE_SIZE);
 	nbd_close(second);
-	nbd_close(late);
+}
+
+static void a_silent_node_is_displaced_and_may_come_back(void **state)
+{
+	struct slot s = node_block(1, 10, 0);
+	struct nbd_handle *first = connected(NODE1);
+	struct nbd_handle *unused = connected(NODE1);
+	struct nbd_handle *second = connected(NODE1_AGAIN);
+
+	(void)state;
+	assert_int_equal(beat(first, &s), 0);
+	assert_int_equal(raw_read(second, now, SLOTWIRE_SIZE, SLOT0), 0);
+	/* Late blocks, also as the first request of a connection. */
+	assert_int_equal(beat(first, &s), ESHUTDOWN);
+	assert_int_equal(beat(unused, &s), ESHUTDOWN);
+	nbd_close(first);
+	/* A new connection proves that the daemon is alive, and the newcomer has only read. */
+	first = connected(NODE1);
+	assert_int_equal(beat(first, &s), 0);
+	assert_int_equal(raw_read(second, now, SLOTWIRE_SIZE, SLOT0), ESHUTDOWN);
+	nbd_close(first);
+	nbd_close(unused);
+	nbd_close(second);
 }
 
 static void a_disk_is_made_once_and_replaced_only_by_force(void **state)
@@ -259,61 +231,6 @@ static void a_disk_is_made_once_and_replaced_only_by_force(void **state)
 	unchanged();
 }
 
-static void what_was_acknowledged_outlives_the_service(void **state)
-{
-	struct nbd_handle *h = connected(NODE1);
-	uint8_t block[SLOTWIRE_SIZE];
-
-	(void)state;
-	witness_slot(1, 1, 5, 0, block);
-	assert_int_equal(raw_write(h, block, sizeof(block), SLOT0), 0);
-	memcpy(disk + SLOT0, block, sizeof(block));
-	witness_kill();
-	nbd_close(h);
-	witness_start();
-	unchanged();
-}
-
-static void a_copy_of_the_file_is_not_the_disk(void **state)
-{
-	char command[3 * BLKDEV_PATH_SIZE];
-
-	(void)state;
-	witness_kill();
-	(void)snprintf(command, sizeof(command),
-		       "cd '%s' && cp -a demo.disk copy && mv copy demo.disk", witness_state);
-	assert_int_equal(system(command), 0);
-	witness_start();
-	memset(disk, 0, sizeof(disk));
-	unchanged();
-	/* It is made again without force. */
-	assert_int_equal(init("demo/init", 2), 0);
-	unchanged();
-}
-
-/* cp, without more, writes into the file that is there: inode and time of birth stay. */
-static void older_content_of_the_same_file_is_not_the_disk(void **state)
-{
-	struct nbd_handle *h = connected(NODE1);
-	char command[3 * BLKDEV_PATH_SIZE];
-	uint8_t block[SLOTWIRE_SIZE];
-
-	(void)state;
-	(void)snprintf(command, sizeof(command), "cd '%s' && cp demo.disk copy", witness_state);
-	assert_int_equal(system(command), 0);
-	witness_slot(1, 1, 5, 0, block);
-	assert_int_equal(raw_write(h, block, sizeof(block), SLOT0), 0);
-	witness_kill();
-	nbd_close(h);
-	(void)snprintf(command, sizeof(command), "cd '%s' && cp copy demo.disk", witness_state);
-	assert_int_equal(system(command), 0);
-	witness_start();
-	memset(disk, 0, sizeof(disk));
-	unchanged();
-	assert_int_equal(init("demo/init", 2), 0);
-	unchanged();
-}
-
 static void a_file_that_is_removed_is_no_disk_any_more(void **state)
 {
 	struct nbd_handle *h = connected(NODE1);
@@ -322,7 +239,7 @@ static void a_file_that_is_removed_is_no_disk_any_more(void **state)
 	(void)state;
 	witness_slot(1, 1, 5, 0, block);
 	assert_int_equal(raw_write(h, block, sizeof(block), SLOT0), 0);
-	drop("demo.disk");
+	assert_int_equal(in_state("rm demo.disk"), 0);
 	witness_slot(1, 1, 6, 1, block);
 	assert_int_equal(raw_write(h, block, sizeof(block), SLOT0 + COPY1), ESHUTDOWN);
 	nbd_close(h);
@@ -363,11 +280,62 @@ static void no_more_clusters_than_allowed(void **state)
 	(void)state;
 	witness_kill();
 	assert_int_equal(witness_start_with("clusters=1", false), 0);
-	assert_int_equal(init("other/init", 3), ENOSPC);
+	assert_refused("other/init", "refused: the witness takes no new cluster, because it has "
+				     "reached its limit of 1 ");
 	assert_int_equal(init("demo/init/force", 4), 0);
 	witness_kill();
 	assert_int_not_equal(witness_start_with("clusters=0", false), 0);
 	assert_int_not_equal(witness_start_with("planted=0", false), 0);
+}
+
+static void the_last_connections_are_kept_for_clusters_that_are_served(void **state)
+{
+	enum { FILES = 160, CONNECTIONS = FILES / 2, CROWDED = CONNECTIONS * 3 / 4 };
+	struct nbd_handle *h[CONNECTIONS];
+	struct slot s = node_block(1, 10000, 0);
+
+	(void)state;
+	witness_kill();
+	witness_files = FILES;
+	witness_start();
+	witness_files = 0;
+	for (int i = 0; i < CROWDED; i++)
+		h[i] = connected(NODE1);
+	assert_refused("other/init", "refused: the witness is overloaded and takes no new cluster");
+	assert_refused("other", "refused: the witness has no room");
+	for (int i = CROWDED; i < CONNECTIONS; i++)
+		h[i] = connected(NODE1);
+	assert_refused(NODE2, "refused: the witness has no room");
+	assert_int_equal(beat(h[CONNECTIONS - 1], &s), 0);
+	for (int i = 0; i < CONNECTIONS; i++)
+		nbd_close(h[i]);
+}
+
+static void overload_is_a_busy_processor_or_busy_and_slow_storage(void **state)
+{
+	const struct overload_sample a = { 5000000, 1000000, 10, 70000 };
+	const struct {
+		uint64_t cpu_ms, flushes, flush_ms;
+		const char *word;
+	} rows[] = {
+		{ 4000, 0, 0, NULL },	    { 6000, 0, 0, "processor" },
+		{ 0, 900, 9000, NULL }, /* busy, but one flush serves any number of clusters */
+		{ 0, 2, 2000, NULL },	/* slow, but seldom needed */
+		{ 0, 20, 9000, "storage" },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		struct overload_sample b = { a.now_us + 10000000, a.cpu_us + rows[i].cpu_ms * 1000,
+					     a.flushes + rows[i].flushes,
+					     a.flush_us + rows[i].flush_ms * 1000 };
+		const char *why = overload_between(&a, &b);
+
+		if (rows[i].word == NULL)
+			assert_null(why);
+		else
+			assert_true(why != NULL && strstr(why, rows[i].word) != NULL);
+	}
 }
 
 static void a_state_directory_has_one_service(void **state)
@@ -419,8 +387,6 @@ static void a_silent_connection_does_not_hold_up_the_end(void **state)
 	unchanged();
 }
 
-#define with_disk(test) cmocka_unit_test_setup_teardown(test, begin, end)
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -428,14 +394,16 @@ int main(void)
 		with_disk(a_block_that_is_no_slot_for_its_place_changes_nothing),
 		with_disk(an_old_block_is_refused_and_the_same_one_is_taken_again),
 		with_disk(a_new_connection_of_a_node_ends_its_older_ones),
-		with_disk(an_earlier_start_of_a_daemon_does_not_come_back),
+		with_disk(reading_the_header_disturbs_nobody),
+		with_disk(a_newcomer_does_not_displace_a_node_that_sends),
+		with_disk(a_restarted_daemon_follows_when_the_connection_is_closed),
+		with_disk(a_silent_node_is_displaced_and_may_come_back),
 		with_disk(a_disk_is_made_once_and_replaced_only_by_force),
-		with_disk(what_was_acknowledged_outlives_the_service),
-		with_disk(a_copy_of_the_file_is_not_the_disk),
-		with_disk(older_content_of_the_same_file_is_not_the_disk),
 		with_disk(a_file_that_is_removed_is_no_disk_any_more),
 		with_disk(a_corrupt_block_is_repaired_from_the_other_copy),
 		with_disk(no_more_clusters_than_allowed),
+		with_disk(the_last_connections_are_kept_for_clusters_that_are_served),
+		cmocka_unit_test(overload_is_a_busy_processor_or_busy_and_slow_storage),
 		with_disk(a_state_directory_has_one_service),
 		with_disk(a_silent_connection_does_not_hold_up_the_end),
 		cmocka_unit_test_teardown(a_full_disk_makes_no_quorum_disk, end),
