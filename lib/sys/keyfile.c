@@ -98,7 +98,8 @@ static void parse_file(const char *path, char *text,
 		else if (why[0] == 0)
 			(void)snprintf(why, KEYFILE_WHY_SIZE, "%.255s:%u: %s", path, number, wrong);
 	}
-	if (why[0] == 0 && key.size == 0)
+	errno = why[0] == 0 && key.size == 0 ? ENODATA : EINVAL;
+	if (errno == ENODATA)
 		(void)snprintf(why, KEYFILE_WHY_SIZE, "%.255s: the file contains no key", path);
 	explicit_bzero(&key, sizeof(key));
 }
@@ -123,6 +124,7 @@ bool keyfile_read(const char *path, void (*see)(const struct keyfile_key *key, v
 	struct stat st;
 	ssize_t n;
 	char *text;
+	int error;
 
 	why[0] = 0;
 	if (stat(path, &st) != 0)
@@ -147,8 +149,9 @@ bool keyfile_read(const char *path, void (*see)(const struct keyfile_key *key, v
 	else
 		parse_file(path, text, see, context, why);
 	explicit_bzero(text, (size_t)st.st_size);
+	error = errno;
 	free(text);
-	errno = EINVAL;
+	errno = error;
 	return why[0] == 0;
 }
 

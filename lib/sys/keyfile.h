@@ -28,8 +28,9 @@ struct keyfile_key {
 /* Call see() for the key of each valid line, in order, even after an invalid line. The key is wiped
  * when see() returns. This never waits for a pipe or a device.
  * out: why, empty until the first error, then one line with the file, the line and the cause.
- * returns: whether there is a key and no error. If not, errno is EINVAL for an error in the
- * contents, and otherwise says why the file cannot be read. */
+ * returns: whether there is a key and no error. If not, errno is ENODATA for a file
+ * without a key, EINVAL for an error in the contents, and otherwise says why the file cannot be
+ * read. */
 bool keyfile_read(const char *path, void (*see)(const struct keyfile_key *key, void *context),
 		  void *context, char why[KEYFILE_WHY_SIZE]);
 

@@ -97,7 +97,7 @@ static void an_error_names_the_line_and_the_cause_but_no_secret(void **state)
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(files); i++) {
 		assert_false(read_bytes(files[i].bytes, files[i].size));
-		assert_int_equal(errno, EINVAL);
+		assert_int_equal(errno, strstr(why, "contains no key") != NULL ? ENODATA : EINVAL);
 		assert_refused(files[i].cause);
 		assert_string_equal(seen, "");
 	}
