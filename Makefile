@@ -85,7 +85,7 @@ WITNESS  := $(BUILD)/witness/qarb-witness $(BUILD)/witness/nbdkit-qarb-plugin.so
 
 $(foreach v,$(FLAVORS),$(foreach p,qarbd qarbctl $(PACEMAKER_PROGRAMS),$(call program,$v,$p)))
 $(call program,witness,qarb-witness)
-$(call link,witness,nbdkit-qarb-plugin.so,witness/plugin.c,$(LIBS.qarb-witness))
+$(call link,witness,nbdkit-qarb-plugin.so,witness/plugin.c witness/preload.c,$(LIBS.qarb-witness))
 LDFLAGS.nbdkit-qarb-plugin.so := -shared -Wl,--exclude-libs,ALL
 
 all: program-libraries $(PROGRAMS:%=$(BUILD)/$(FLAVOR)/%) $(if $(NO_NBDKIT),,$(WITNESS))

@@ -70,8 +70,9 @@ pkg-config = $(if $2,$(shell $(PKG_CONFIG) $1 $2 2>/dev/null)$(if $(filter 0,$(.
 pkg-cflags = $(patsubst -I%,-isystem %,$(call pkg-config,--cflags,$1))
 
 # Functions of a library. The agent's directory lies within the bridge's, but is no part of it.
+# preload.c replaces functions of other libraries, so only the plugin may link it.
 directory = $(or $(DIR.$1),lib/$1)
-sources   = $(filter-out %/main.c $(if $(filter bridge,$1),$(DIR.agent)/%), \
+sources   = $(filter-out %/main.c witness/preload.c $(if $(filter bridge,$1),$(DIR.agent)/%), \
 	$(wildcard $(call directory,$1)/*.c $(call directory,$1)/*/*.c))
 pkgs-of-libraries = $(sort $(foreach l,$1,$(PKGS.$(call module,$(call directory,$l)))))
 

@@ -2,8 +2,11 @@
 /* The command line of qarb-witness. */
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <string.h>
+#include <sys/stat.h>
 
+#include "base/util.h"
 #include "wire/exportname.h"
 #include "witness/options.h"
 #include "witness/statedir.h"
@@ -14,53 +17,76 @@ static const char main_help[] =
 	"Usage: qarb-witness [-f] [OPTION]...\n"
 	"       qarb-witness list [--state=DIRECTORY]\n"
 	"       qarb-witness status [--state=DIRECTORY] [--output-as=text|json|prometheus]\n"
-	"       qarb-witness remove [--force] [--state=DIRECTORY] CLUSTER\n"
+	"       qarb-witness add|rotate [--state=DIRECTORY] [--keys=DIRECTORY] CLUSTER\n"
+	"       qarb-witness revoke [--old] [--force] [--state=DIRECTORY] [--keys=DIRECTORY] "
+	"CLUSTER\n"
+	"       qarb-witness remove [--force] [--state=DIRECTORY] [--keys=DIRECTORY] CLUSTER\n"
 	"Serve quorum disks from a third machine, for clusters without shared storage.\n"
 	"\n"
 	"  -f, --foreground       stay in the foreground, log to standard error\n"
-	"      --state=DIRECTORY  where the disks and keys are (default " WITNESS_STATE ")\n"
+	"      --state=DIRECTORY  where the disks are (default " WITNESS_STATE ")\n"
+	"      --keys=DIRECTORY   where the keys are (default: tls in the state directory)\n"
 	"      --listen=ADDRESS   listen on this IP address only; may be given up to 8 times\n"
 	"      --port=N           port (default 10809)\n"
 	"      --clusters=N       how many clusters may have a disk here (default 256)\n"
 	"      --tls=on|off       off: no encryption and no authentication\n"
-	"      --force            remove the disk even if nodes are connected\n"
+	"      --old              revoke only the previous key, after add or rotate\n"
+	"      --force            revoke or remove even if nodes would lose the vote\n"
 	"      --output-as=FORM   for status: text, json or prometheus\n"
 	"  -V, --version          print the version and exit\n"
 	"  -h, --help             print this and exit\n"
 	"\n"
 	"list shows the disks, status shows the connections, remove deletes a cluster's disk.\n"
+	"add makes a key that opens only this cluster's disk, rotate makes its next key,\n"
+	"and revoke ends its keys.\n"
 	"\n"
 	"Exit status: 0 done, 1 failed or not running, 2 usage, 4 refused because unsafe,\n"
 	"5 not permitted.\n";
 
+static const struct main_command {
+	const char *name;
+	int (*run)(const struct witness_options *c, int dir);
+	int (*run_for)(const struct witness_options *c, int dir, const char *cluster);
+} main_commands[] = {
+	{ "list", .run = commands_list },     { "status", .run = commands_status },
+	{ "add", .run_for = keys_add },	      { "rotate", .run_for = keys_rotate },
+	{ "revoke", .run_for = keys_revoke }, { "remove", .run_for = keys_remove },
+};
+
 /* in: word, the arguments that are not options. returns: the exit code. */
 static int run_command(const struct witness_options *c, int words, char **word)
 {
-	bool is_remove = words != 0 && strcmp(word[0], "remove") == 0;
+	struct main_command command = { "", .run = words == 0 ? serve_run : NULL };
 	int dir;
 
-	if (c->form != FORM_TEXT && (words == 0 || strcmp(word[0], "status") != 0))
-		return command_refuse(COMMAND_USAGE, "--output-as is only for the command status");
-	if (words == 0)
-		return serve_run(c);
-	if (is_remove && words != 2)
-		return command_refuse(COMMAND_USAGE, "remove needs exactly one cluster name");
-	if (is_remove && !exportname_cluster_allowed(word[1]))
-		return command_refuse(COMMAND_USAGE, "'%s' is not a valid cluster name", word[1]);
-	if (!is_remove && words > 1)
-		return command_refuse(COMMAND_USAGE, "unexpected argument '%s'", word[1]);
-	if (!is_remove && strcmp(word[0], "list") != 0 && strcmp(word[0], "status") != 0)
+	for (size_t i = 0; words != 0 && i < ARRAY_SIZE(main_commands); i++) {
+		if (strcmp(word[0], main_commands[i].name) == 0)
+			command = main_commands[i];
+	}
+	if (command.run == NULL && command.run_for == NULL)
 		return command_refuse(COMMAND_USAGE,
-				      "unknown command '%s': must be one of list, status, remove",
+				      "unknown command '%s': must be one of list, status, add, "
+				      "rotate, revoke, remove",
 				      word[0]);
-	/* The directory stays open until the program exits. */
+	if (command.run != NULL && words > 1)
+		return command_refuse(COMMAND_USAGE, "unexpected argument '%s'", word[1]);
+	if (command.run == NULL && words != 2)
+		return command_refuse(COMMAND_USAGE, "%s needs exactly one cluster name", word[0]);
+	if (command.run == NULL && !exportname_cluster_allowed(word[1]))
+		return command_refuse(COMMAND_USAGE, "'%s' is not a valid cluster name", word[1]);
+	if (c->form != FORM_TEXT && command.run != commands_status)
+		return command_refuse(COMMAND_USAGE, "--output-as is only for the command status");
+	if (c->old && command.run_for != keys_revoke)
+		return command_refuse(COMMAND_USAGE, "--old is only for the command revoke");
+	/* At the first start, systemd gives this directory to the service. */
+	if (command.run_for == keys_add && strcmp(c->state, WITNESS_STATE) == 0)
+		(void)mkdir(c->state, 0700);
+	/* The directory stays open until the program exits. Monitoring needs an answer even before
+	 * the directory exists. */
 	dir = open(c->state, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	/* systemd creates it at the first start. Monitoring needs an answer before that too. */
 	if (dir < 0 && (errno != ENOENT || c->form == FORM_TEXT))
 		return commands_refuse_state(c, errno);
-	if (is_remove)
-		return commands_remove(c, dir, word[1]);
-	return strcmp(word[0], "list") == 0 ? commands_list(c, dir) : commands_status(c, dir);
+	return command.run != NULL ? command.run(c, dir) : command.run_for(c, dir, word[1]);
 }
 
 int main(int argc, char **argv)
@@ -70,14 +96,17 @@ int main(int argc, char **argv)
 				     .clusters = STATEDIR_CLUSTERS_DEFAULT,
 				     .tls = true };
 	const char *tls = "on";
+	char keys[PATH_MAX];
 	bool version = false;
 	const struct command_option options[] = {
 		{ "foreground", 'f', .flag = &o.foreground },
 		{ "state", 0, .text = &o.state },
+		{ "keys", 0, .text = &o.keys },
 		{ "listen", 0, .list = &o.listen, .most = WITNESS_LISTEN_MAX },
 		{ "port", 0, .number = &o.port, .least = 1, .most = 65535 },
 		{ "clusters", 0, .number = &o.clusters, .least = 1, .most = STATEDIR_CLUSTERS_MAX },
 		{ "tls", 0, .text = &tls },
+		{ "old", 0, .flag = &o.old },
 		{ "force", 0, .flag = &o.force },
 		{ "output-as", 0, .form = &o.form, .allowed = "text, json or prometheus" },
 		{ "version", 'V', .flag = &version },
@@ -93,6 +122,10 @@ int main(int argc, char **argv)
 	o.tls = strcmp(tls, "on") == 0;
 	if (!o.tls && strcmp(tls, "off") != 0)
 		return command_refuse(COMMAND_USAGE, "--tls=%s: must be on or off", tls);
+	(void)snprintf(keys, sizeof(keys), "%s/tls", o.state);
+	o.own_keys = o.keys == NULL;
+	if (o.own_keys)
+		o.keys = keys;
 	if (version)
 		(void)printf("qarb-witness %s\n", QARB_VERSION);
 	return command_end(version ? COMMAND_DONE : run_command(&o, argc, argv));

@@ -11,26 +11,31 @@ enum { WITNESS_LISTEN_MAX = 8 };
 
 struct witness_options {
 	const char *state;
+	const char *keys;
+	bool own_keys; /* --keys was not given, so the keys are in the state directory */
 	struct command_list listen; /* addresses; none: all */
 	uint64_t port;
 	uint64_t clusters;
 	bool foreground;
 	bool tls;
 	bool force;
+	bool old;
 	enum command_form form; /* of status */
 };
 
 /* Run nbdkit in this process, or in a child in the background.
+ * in: dir, the open state directory, here and below.
  * returns: the exit code, unless this process has become nbdkit. */
-int serve_run(const struct witness_options *c);
+int serve_run(const struct witness_options *c, int dir);
 
-/* Find the keys in the subdirectory `tls` of the state directory. Generate a key if there is none.
- * out: argument, the option that passes the keys to nbdkit.
- * returns: the exit code. */
-int keys_choose(const struct witness_options *c, char *argument, uint32_t size);
+/* Create keys.psk. returns: the exit code. */
+int keys_generate_shared(const struct witness_options *c, int dir);
 
-/* Warn if the certificate has expired or expires within 30 days. */
-void keys_warn(const char *state);
+/* The commands add, rotate, revoke and remove. returns: the exit code. */
+int keys_add(const struct witness_options *c, int dir, const char *cluster);
+int keys_rotate(const struct witness_options *c, int dir, const char *cluster);
+int keys_revoke(const struct witness_options *c, int dir, const char *cluster);
+int keys_remove(const struct witness_options *c, int dir, const char *cluster);
 
 /* The commands list, status and remove.
  * in: dir, the open state directory. For status it may be -1: the directory does not exist.

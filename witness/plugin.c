@@ -5,6 +5,7 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <netinet/in.h>
 #include <pthread.h>
 #include <signal.h>
@@ -13,7 +14,12 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sys/clock.h"
+#include "sys/notify.h"
+#include "witness/gate.h"
+#include "witness/keyring.h"
 #include "witness/log.h"
+#include "witness/preload.h"
 #include "witness/service.h"
 #include "witness/session.h"
 #include "witness/statedir.h"
@@ -21,29 +27,39 @@
 
 #define THREAD_MODEL NBDKIT_THREAD_MODEL_SERIALIZE_REQUESTS
 
+enum { PLUGIN_STACK_SIZE = 256 * 1024 };
+
 static char *plugin_state;
+static char *plugin_keys;
+static int plugin_parent = -1; /* the pipe to a qarb-witness that waits for the start */
 static unsigned int plugin_clusters = STATEDIR_CLUSTERS_DEFAULT;
 
 static int plugin_config(const char *key, const char *value)
 {
-	if (strcmp(key, "state") == 0) {
-		free(plugin_state);
-		plugin_state = nbdkit_absolute_path(value);
-		return plugin_state != NULL ? 0 : -1;
+	if (strcmp(key, "state") == 0 || strcmp(key, "keys") == 0) {
+		char **path = strcmp(key, "state") == 0 ? &plugin_state : &plugin_keys;
+
+		free(*path);
+		*path = nbdkit_absolute_path(value);
+		return *path != NULL ? 0 : -1;
 	}
+	if (strcmp(key, "background") == 0)
+		return nbdkit_parse_int("background", value, &plugin_parent);
 	if (strcmp(key, "clusters") == 0) {
 		if (nbdkit_parse_unsigned("clusters", value, &plugin_clusters) != 0)
 			return -1;
 		if (plugin_clusters >= 1 && plugin_clusters <= STATEDIR_CLUSTERS_MAX)
 			return 0;
-		nbdkit_error("clusters = %s: must be from 1 to %d", value, STATEDIR_CLUSTERS_MAX);
+		log_error("clusters = %s: must be from 1 to %d", value, STATEDIR_CLUSTERS_MAX);
 		return -1;
 	}
 	if (strcmp(key, "log") == 0 && strcmp(value, "syslog") == 0) {
 		log_to_syslog();
 		return 0;
 	}
-	nbdkit_error("%s: unknown parameter: must be one of state, clusters, log=syslog", key);
+	log_error("%s: unknown parameter: must be one of state, keys, clusters, background, "
+		  "log=syslog",
+		  key);
 	return -1;
 }
 
@@ -53,22 +69,24 @@ static int plugin_get_ready(void)
 	int error;
 
 	if (plugin_state == NULL) {
-		nbdkit_error("state=DIRECTORY is needed");
+		log_error("state=DIRECTORY is needed");
 		return -1;
 	}
 	error = statedir_open(plugin_state, &dir);
 	if (error != 0) {
-		nbdkit_error("%s: %s", plugin_state,
-			     error == EWOULDBLOCK ? "in use by another qarb-witness"
-						  : strerror(error));
+		log_error("%s: %s", plugin_state,
+			  error == EWOULDBLOCK ? "in use by another qarb-witness"
+					       : strerror(error));
 		return -1;
 	}
 	service_listen(dir);
+	if (plugin_keys != NULL && !keyring_open(plugin_keys, preload_init()))
+		return -1;
 	error = session_init(dir, plugin_clusters);
 	if (error != 0)
-		nbdkit_error("%s: the journal cannot be read: %s", plugin_state,
-			     error == EPROTONOSUPPORT ? "a later release has written it"
-						      : strerror(error));
+		log_error("%s: the journal cannot be read: %s", plugin_state,
+			  error == EPROTONOSUPPORT ? "a later release has written it"
+						   : strerror(error));
 	return error == 0 ? 0 : -1;
 }
 
@@ -83,6 +101,33 @@ static void *wait_for_stop(void *signals)
 	_exit(0);
 }
 
+/* With the usual 8 MiB for each connection's thread, a 32-bit machine runs out of addresses. */
+static void use_small_stacks(void)
+{
+	pthread_attr_t attributes;
+
+	(void)pthread_attr_init(&attributes);
+	(void)pthread_attr_setstacksize(&attributes, PLUGIN_STACK_SIZE);
+	(void)pthread_setattr_default_np(&attributes);
+	(void)pthread_attr_destroy(&attributes);
+}
+
+static bool report_ready(void)
+{
+	int null;
+
+	while (!notify_ready())
+		clock_sleep_ms(100);
+	if (plugin_parent < 0)
+		return true;
+	log_to_syslog();
+	null = open("/dev/null", O_RDWR | O_CLOEXEC);
+	for (int fd = 0; fd <= STDERR_FILENO; fd++)
+		(void)dup2(null, fd);
+	(void)close(null);
+	return write(plugin_parent, "", 1) == 1 && close(plugin_parent) == 0;
+}
+
 /* All later threads inherit the blocked signals. So this must come before any thread starts. */
 static int plugin_after_fork(void)
 {
@@ -94,14 +139,17 @@ static int plugin_after_fork(void)
 	(void)sigaddset(&signals, SIGTERM);
 	(void)sigaddset(&signals, SIGINT);
 	(void)pthread_sigmask(SIG_BLOCK, &signals, NULL);
+	use_small_stacks();
 	error = pthread_create(&thread, NULL, wait_for_stop, &signals);
 	if (error == 0)
 		error = session_start();
 	if (error == 0)
+		error = gate_start(plugin_keys != NULL);
+	if (error == 0)
 		service_start_answering();
 	if (error != 0)
-		nbdkit_error("cannot start a thread: %s", strerror(error));
-	return error == 0 ? 0 : -1;
+		log_error("cannot start a thread: %s", strerror(error));
+	return error == 0 && report_ready() ? 0 : -1;
 }
 
 static void peer_text(char text[SESSION_PEER_SIZE])
@@ -126,6 +174,15 @@ static void peer_text(char text[SESSION_PEER_SIZE])
 		(void)snprintf(text, SESSION_PEER_SIZE, "[%s]:%u", address, ntohs(a.in6.sin6_port));
 }
 
+static int plugin_preconnect(int readonly)
+{
+	char peer[SESSION_PEER_SIZE];
+
+	(void)readonly;
+	peer_text(peer);
+	return gate_connect(preload_socket(), peer) ? 0 : -1;
+}
+
 /* NBD has no way to give the reason why an export is refused. So a refused client gets an export
  * whose description is the reason, and all its requests fail. */
 struct client {
@@ -137,12 +194,10 @@ struct client {
 static void *plugin_open(int readonly)
 {
 	struct client *client = calloc(1, sizeof(*client));
-	char peer[SESSION_PEER_SIZE];
 
 	(void)readonly;
-	peer_text(peer);
 	if (client != NULL)
-		client->session = session_open(nbdkit_export_name(), peer, "", client->refusal);
+		client->session = gate_open(nbdkit_export_name(), client->refusal);
 	return client;
 }
 
@@ -151,7 +206,7 @@ static void plugin_close(void *handle)
 	struct client *client = handle;
 
 	if (client->session != NULL)
-		session_close(client->session);
+		gate_close(client->session);
 	window_close(&client->window);
 	free(client);
 }
@@ -227,10 +282,13 @@ static struct nbdkit_plugin plugin = {
 	.description = "Quorum disks for clusters without shared storage.",
 	.config = plugin_config,
 	.config_help = "state=DIRECTORY   (required) where the disks are kept\n"
+		       "keys=DIRECTORY    where the keys are; needs the plugin in LD_PRELOAD\n"
+		       "background=FD     when ready, write to FD and use the system log\n"
 		       "clusters=N        maximum number of clusters (default 256)\n"
 		       "log=syslog        write to the system log instead of standard error",
 	.get_ready = plugin_get_ready,
 	.after_fork = plugin_after_fork,
+	.preconnect = plugin_preconnect,
 	.open = plugin_open,
 	.close = plugin_close,
 	.export_description = plugin_export_description,

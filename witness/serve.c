@@ -13,16 +13,20 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/util.h"
+#include "witness/keyring.h"
 #include "witness/options.h"
 
 enum {
-	SERVE_FIRST_FD = 3, /* sd_listen_fds(3) */
-	SERVE_BACKLOG = 128,
+	SERVE_FIRST_FD = 3,   /* sd_listen_fds(3) */
+	SERVE_BACKLOG = 1024, /* after a restart, all nodes connect at once */
+	SERVE_FILES = 16384,  /* two for each connection, and one for each disk */
+	SERVE_WORD_SIZE = PATH_MAX + 32,
 	SERVE_IDLE_S = 5,
 	SERVE_PROBE_S = 2,
 	SERVE_PROBES = 4,
@@ -137,78 +141,118 @@ static bool find_plugin(char path[PATH_MAX])
 	return false;
 }
 
-/* returns: -1 in the child, which continues as the server; otherwise the exit code. */
-static int go_background(void)
+/* The parent waits until the plugin writes to a pipe. Until then errors go to standard error.
+ * out: ready, the child's end of the pipe.
+ * returns: COMMAND_GO_ON in the child, which continues as the server; otherwise the exit code. */
+static int go_background(int *ready)
 {
-	pid_t pid = fork();
-	int fd;
+	int ends[2];
+	pid_t pid = pipe2(ends, O_CLOEXEC) == 0 ? fork() : -1;
+	char byte;
 
 	if (pid < 0)
 		return command_refuse(COMMAND_FAILED, "fork: %s", strerror(errno));
-	if (pid > 0)
-		return COMMAND_DONE;
+	if (pid > 0) {
+		(void)close(ends[1]);
+		return read(ends[0], &byte, 1) == 1 ? COMMAND_DONE : COMMAND_FAILED;
+	}
 	(void)setsid();
-	fd = open("/dev/null", O_RDWR | O_CLOEXEC);
-	if (fd < 0 || dup2(fd, 0) < 0 || dup2(fd, 1) < 0 || dup2(fd, 2) < 0)
-		return COMMAND_FAILED;
-	return -1;
+	*ready = dup(ends[1]);
+	return COMMAND_GO_ON;
 }
 
-static int start_nbdkit(const struct witness_options *c, const char *keys)
+/* Generate the shared key if it is needed, and check that the service can use its keys.
+ * out: option, that passes the keys to nbdkit. returns: the exit code. */
+static int prepare_keys(const struct witness_options *c, int state, char option[SERVE_WORD_SIZE])
 {
-	char plugin[PATH_MAX];
-	char state[PATH_MAX];
-	char clusters[32];
-	char pid[16];
-	const char *argv[16] = { "nbdkit" };
-	int n = 1;
+	int dir = open(c->keys, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	bool readable = dir >= 0 || errno == ENOENT;
+	bool certificates = keyring_has_certificates(dir);
+	bool shared = faccessat(dir, KEYRING_SHARED, F_OK, 0) == 0;
+
+	if (dir >= 0)
+		(void)close(dir);
+	if (c->own_keys && readable && !certificates && !shared) {
+		if (keys_generate_shared(c, state) != COMMAND_DONE)
+			return COMMAND_FAILED;
+		shared = true;
+	}
+	/* nbdkit never gets a cluster's key, because it would let that key open every disk. */
+	if (certificates)
+		(void)snprintf(option, SERVE_WORD_SIZE, "--tls-certificates=%s", c->keys);
+	else if (shared)
+		(void)snprintf(option, SERVE_WORD_SIZE, "--tls-psk=%s/" KEYRING_SHARED, c->keys);
+	else
+		(void)snprintf(option, SERVE_WORD_SIZE, "--tls-psk=/dev/null");
+	return keyring_open(c->keys, false) ? COMMAND_DONE : COMMAND_FAILED;
+}
+
+/* See witness/preload.h. */
+static bool preload(const char *plugin)
+{
+	const char *others = getenv("LD_PRELOAD");
+	char list[2 * PATH_MAX];
+
+	(void)snprintf(list, sizeof(list), "%s:%s", plugin, others != NULL ? others : "");
+	return setenv("LD_PRELOAD", list, 1) == 0;
+}
+
+/* in: ready, from go_background(), or -1. */
+static int start_nbdkit(const struct witness_options *c, const char *tls_option, int ready)
+{
+	char plugin[PATH_MAX], state[SERVE_WORD_SIZE], keys[SERVE_WORD_SIZE];
+	char clusters[32], background[32], pid[16];
+	/* nbdkit's lines name no client and have no limit. The plugin logs these events itself. */
+	const char *argv[16] = { "nbdkit", "--log=null", tls_option };
+	int n = 3;
 
 	if (!find_plugin(plugin))
 		return command_refuse(COMMAND_FAILED, "nbdkit-qarb-plugin.so is not installed");
 	(void)snprintf(state, sizeof(state), "state=%s", c->state);
+	(void)snprintf(keys, sizeof(keys), "keys=%s", c->keys);
 	(void)snprintf(clusters, sizeof(clusters), "clusters=%u", (uint32_t)c->clusters);
+	(void)snprintf(background, sizeof(background), "background=%d", ready);
 	(void)snprintf(pid, sizeof(pid), "%d", (int)getpid());
-	argv[n++] = c->foreground ? "--log=stderr" : "--log=syslog";
-	argv[n++] = c->tls ? "--tls=require" : "--tls=off";
 	if (c->tls)
-		argv[n++] = keys;
+		argv[n++] = "--tls=require";
 	/* Only accept clients with a certificate from the same CA. */
-	if (c->tls && strncmp(keys, "--tls-certificates", 18) == 0)
+	if (strncmp(tls_option, "--tls-certificates", 18) == 0)
 		argv[n++] = "--tls-verify-peer";
 	argv[n++] = plugin;
 	argv[n++] = state;
 	argv[n++] = clusters;
-	if (!c->foreground)
-		argv[n++] = "log=syslog";
-	argv[n] = NULL;
-	if (setenv("LISTEN_PID", pid, 1) == 0)
+	argv[n++] = background;
+	if (c->tls)
+		argv[n++] = keys;
+	if (setenv("LISTEN_PID", pid, 1) == 0 && preload(plugin))
 		(void)execvp(argv[0], (char *const *)(uintptr_t)argv);
 	return command_refuse(COMMAND_FAILED, "nbdkit cannot be started: %s%s", strerror(errno),
 			      errno == ENOENT ? ": install nbdkit" : "");
 }
 
-int serve_run(const struct witness_options *c)
+int serve_run(const struct witness_options *c, int dir)
 {
-	char keys[PATH_MAX + 24] = "";
+	char tls_option[SERVE_WORD_SIZE] = "--tls=off";
 	const char *given = getenv("LISTEN_PID");
-	int exit_code = COMMAND_DONE;
+	struct rlimit files;
+	int exit_code, ready = -1;
 
 	(void)umask(077);
 	if (access(c->state, W_OK | X_OK) != 0)
-		return command_refuse(errno == EACCES ? COMMAND_NOT_PERMITTED : COMMAND_FAILED,
-				      "--state=%s: %s", c->state, strerror(errno));
-	if (c->tls)
-		exit_code = keys_choose(c, keys, sizeof(keys));
-	else
+		return commands_refuse_state(c, errno);
+	if (!c->tls)
 		command_warn(
 			"--tls=off: anyone who can reach port %u can read and write every disk",
 			(uint32_t)c->port);
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
+	else if (prepare_keys(c, dir, tls_option) != COMMAND_DONE)
+		return COMMAND_FAILED;
+	if (getrlimit(RLIMIT_NOFILE, &files) == 0 && files.rlim_cur < SERVE_FILES) {
+		files.rlim_cur = min_u64(files.rlim_max, SERVE_FILES);
+		(void)setrlimit(RLIMIT_NOFILE, &files);
+	}
 	/* With socket activation the sockets already exist. */
 	if ((given == NULL || strtol(given, NULL, 10) != getpid()) && !listen_all(c))
 		return COMMAND_FAILED;
-	if (!c->foreground)
-		exit_code = go_background();
-	return c->foreground || exit_code < 0 ? start_nbdkit(c, keys) : exit_code;
+	exit_code = c->foreground ? COMMAND_GO_ON : go_background(&ready);
+	return exit_code == COMMAND_GO_ON ? start_nbdkit(c, tls_option, ready) : exit_code;
 }

@@ -14,6 +14,7 @@
 #include "cli/utf8.h"
 #include "sys/clock.h"
 #include "witness/journal.h"
+#include "witness/keyring.h"
 #include "witness/log.h"
 #include "witness/service.h"
 
@@ -26,9 +27,11 @@ static void fill(struct service *s)
 {
 	struct session_load load;
 	struct journal_stats journal;
+	struct keyring_health keys;
 
 	session_load(&load);
 	journal_stats(&journal);
+	keyring_health(&keys);
 	*s = (struct service){ .started_s = started_s,
 			       .connections_open = load.connections,
 			       .connections_max = load.connections_max,
@@ -40,7 +43,10 @@ static void fill(struct service *s)
 			       .storage_errors = journal.errors,
 			       .flush_total_us = journal.flush_us_sum,
 			       .flush_last_us = journal.flush_us_last,
-			       .flush_max_us = journal.flush_us_recent_max };
+			       .flush_max_us = journal.flush_us_recent_max,
+			       .certificate_expiry_s = (uint64_t)keys.certificate_expiry_s };
+	(void)snprintf(s->error, sizeof(s->error), "%s", keys.problem);
+	(void)snprintf(s->warning, sizeof(s->warning), "%s", keys.warning);
 	if (load.overloaded != NULL)
 		(void)snprintf(s->overload, sizeof(s->overload), "%s", load.overloaded);
 	if (journal.last_error != 0)

@@ -127,7 +127,6 @@ int commands_status(const struct witness_options *c, int dir)
 	int error = dir < 0 ? 0 : collect(dir, &s);
 	int exit_code = status_judge(&s) == STATUS_SERVED ? COMMAND_DONE : COMMAND_FAILED;
 
-	keys_warn(c->state);
 	if (error != 0)
 		exit_code = commands_refuse_state(c, error);
 	else if (c->form == FORM_TEXT)

@@ -1,0 +1,530 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The keys of a witness and its admission of clients, with the real program on the loopback device.
+ */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <ftw.h>
+#include <limits.h>
+#include <poll.h>
+#include <sys/resource.h>
+#include <sys/sendfile.h>
+
+#include "fixture_witness.h"
+#include "sys/smallfile.h"
+
+enum { TEXT_SIZE = 16384, PATIENCE = 1000, PAUSE_US = 10000, OTHER_USER = 64123, FILES = 64 };
+
+#define SHARED "tls/keys.psk"
+#define WEB "tls/cluster-web.psk"
+#define NODE_1 "web/node/1/00000000000000a1"
+#define NODE_2 "web/node/2/00000000000000a2"
+
+static char built[PATH_MAX], program[PATH_MAX];
+static char text[TEXT_SIZE]; /* the output of a command, a file, or a refusal */
+static uint32_t port;
+static bool unprivileged; /* run the service as OTHER_USER */
+
+static int setup(void **state)
+{
+	(void)state;
+	port = witness_free_port();
+	unprivileged = false;
+	memcpy(program, built, sizeof(program));
+	return fixture_folder_make() && chdir(fixture_folder) == 0 ? 0 : -1;
+}
+
+static int remove_one(const char *path, const struct stat *st, int type, struct FTW *ftw)
+{
+	(void)st;
+	(void)type;
+	(void)ftw;
+	return remove(path);
+}
+
+static int teardown(void **state)
+{
+	(void)state;
+	witness_kill();
+	return unsetenv("GNUTLS_SYSTEM_PRIORITY_FILE") | unsetenv("NOTIFY_SOCKET") | chdir("/") |
+	       nftw(fixture_folder, remove_one, 8, FTW_DEPTH | FTW_PHYS);
+}
+
+static const char *load(const char *file)
+{
+	ssize_t n = smallfile_read(AT_FDCWD, file, 0, text, sizeof(text) - 1);
+
+	text[n > 0 ? n : 0] = 0;
+	return text;
+}
+
+static void save(const char *file, const char *content)
+{
+	assert_true(smallfile_replace(AT_FDCWD, file, content, 0600));
+}
+
+/* Run qarb-witness with the current directory as its state, and few file descriptors. */
+static pid_t spawn(const char *words, const char *output, bool other_user)
+{
+	char copy[256], option[32], *rest = copy;
+	char state[] = "--state=.", listen[] = "--listen=127.0.0.1";
+	char *argv[16] = { program, state, listen, option };
+	int fd = open(output, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+	pid_t pid = fork();
+
+	assert_true(fd >= 0 && pid >= 0);
+	if (pid > 0) {
+		(void)close(fd);
+		return pid;
+	}
+	(void)snprintf(copy, sizeof(copy), "%s", words);
+	(void)snprintf(option, sizeof(option), "--port=%u", port);
+	for (int n = 4; rest != NULL; n++)
+		argv[n] = strsep(&rest, " ");
+	if (dup2(fd, 1) < 0 || dup2(fd, 2) < 0 ||
+	    setrlimit(RLIMIT_NOFILE, &(struct rlimit){ FILES, FILES }) != 0 ||
+	    (other_user && (setgid(OTHER_USER) != 0 || setuid(OTHER_USER) != 0)))
+		_exit(126);
+	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+	(void)execv(program, argv);
+	_exit(127);
+}
+
+static int run_as(bool other_user, const char *words)
+{
+	int status = -1;
+
+	assert_true(waitpid(spawn(words, "out", other_user), &status, 0) > 0);
+	(void)load("out");
+	return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+}
+
+static void expect(const char *phrase)
+{
+	if (strstr(text, phrase) == NULL)
+		fail_msg("no '%s' in: %s", phrase, text);
+}
+
+static void run(const char *words, int exit_code, const char *phrase)
+{
+	int got = run_as(false, words);
+
+	if (got != exit_code)
+		fail_msg("%s: exit code %d, not %d: %s", words, got, exit_code, text);
+	expect(phrase);
+}
+
+static void await_status(int exit_code, const char *phrase)
+{
+	for (int i = 0; i < PATIENCE && run_as(false, "status") != exit_code; i++)
+		(void)usleep(PAUSE_US);
+	run("status", exit_code, phrase);
+}
+
+static void await_log(const char *phrase)
+{
+	for (int i = 0; i < PATIENCE && strstr(load("log"), phrase) == NULL; i++)
+		(void)usleep(PAUSE_US);
+	expect(phrase);
+}
+
+/* Start the service as systemd does, and wait until it reports that it is ready. */
+static void start(const char *words)
+{
+	struct sockaddr_un a = { AF_UNIX, "notify" };
+	struct pollfd p = { socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0), POLLIN, 0 };
+	char message[16] = "";
+
+	(void)unlink(a.sun_path);
+	assert_int_equal(bind(p.fd, (const struct sockaddr *)&a, sizeof(a)), 0);
+	assert_int_equal(chmod(a.sun_path, 0666) | setenv("NOTIFY_SOCKET", a.sun_path, 1), 0);
+	witness_pid = spawn(words, "log", unprivileged);
+	if (poll(&p, 1, PATIENCE * PAUSE_US / 1000) != 1)
+		fail_msg("the witness is not ready: %s", load("log"));
+	assert_true(recv(p.fd, message, sizeof(message) - 1, 0) > 0);
+	assert_string_equal(message, "READY=1");
+	assert_int_equal(close(p.fd) | unsetenv("NOTIFY_SOCKET"), 0);
+}
+
+static bool works(struct nbd_handle *h)
+{
+	uint8_t block[HEADWIRE_BLOCK_SIZE];
+
+	return nbd_pread(h, block, sizeof(block), HEADWIRE_SLOT_OFFSET, 0) == 0;
+}
+
+/* in: key, a file whose first key is used; NULL for no TLS.
+ * returns: NULL if the client is refused. text then has the reason that the client was given. */
+static struct nbd_handle *connect_with(const char *key, const char *export)
+{
+	struct nbd_handle *h = nbd_create();
+	char service[16], *description;
+
+	assert_non_null(h);
+	if (key != NULL) {
+		text[strcspn(load(key), ":")] = 0;
+		assert_int_equal(nbd_set_tls(h, LIBNBD_TLS_REQUIRE) | nbd_set_tls_psk_file(h, key) |
+					 nbd_set_tls_username(h, text),
+				 0);
+	}
+	(void)snprintf(service, sizeof(service), "%u", port);
+	(void)snprintf(text, sizeof(text), "no connection");
+	assert_int_equal(nbd_set_export_name(h, export) | nbd_set_full_info(h, true), 0);
+	if (nbd_connect_tcp(h, "127.0.0.1", service) == 0) {
+		description = nbd_get_export_description(h);
+		if (description == NULL)
+			return h;
+		(void)snprintf(text, sizeof(text), "%s", description);
+		free(description);
+		assert_false(works(h));
+	}
+	nbd_close(h);
+	return NULL;
+}
+
+static struct nbd_handle *admit(const char *key, const char *export)
+{
+	struct nbd_handle *h = connect_with(key, export);
+
+	if (h == NULL)
+		fail_msg("%s does not open %s: %s", key, export, text);
+	if (!works(h))
+		fail_msg("%s cannot be read: %s\n%s", export, nbd_get_error(), load("log"));
+	return h;
+}
+
+static void opens(const char *key, const char *export)
+{
+	nbd_close(admit(key, export));
+}
+
+static void is_refused(const char *key, const char *export, const char *phrase)
+{
+	assert_null(connect_with(key, export));
+	expect(phrase);
+}
+
+static void await_end(struct nbd_handle *h)
+{
+	struct pollfd p = { nbd_aio_get_fd(h), POLLRDHUP, 0 };
+
+	assert_int_equal(poll(&p, 1, PATIENCE * PAUSE_US / 1000), 1);
+	assert_false(works(h));
+	nbd_close(h);
+}
+
+static void create_disk(const char *key)
+{
+	static uint8_t image[HEADWIRE_DISK_SIZE];
+	struct nbd_handle *h = admit(key, "web/init");
+
+	witness_image(1, image);
+	assert_int_equal(raw_write(h, image + HEADWIRE_SLOT_OFFSET,
+				   sizeof(image) - HEADWIRE_SLOT_OFFSET, HEADWIRE_SLOT_OFFSET),
+			 0);
+	assert_int_equal(raw_write(h, image, HEADWIRE_SLOT_OFFSET, 0), 0);
+	nbd_close(h);
+}
+
+static void a_key_opens_only_the_disk_of_its_cluster(void **state)
+{
+	static const char *const roles[] = { "web", NODE_1, "web/repair", "web/init",
+					     "web/init/force" };
+	char secret[80];
+
+	(void)state;
+	run("add web", 0, "tls/cluster-web.psk /etc/qarb/tls/");
+	(void)snprintf(secret, sizeof(secret), "%.64s", strchr(load(WEB), ':') + 1);
+	assert_null(strstr(load("out"), secret));
+	start("-f");
+	create_disk(WEB);
+	run("add db", 0, "cluster db");
+	for (size_t i = 0; i < ARRAY_SIZE(roles); i++) {
+		is_refused("tls/cluster-db.psk", roles[i],
+			   "belongs to cluster db and does not open the disk of cluster web");
+		is_refused(SHARED, roles[i], "refused: cluster web has its own key");
+		opens(WEB, roles[i]);
+	}
+	is_refused(WEB, "other/init", "belongs to cluster web");
+	opens(SHARED, "other/init");
+	await_log("cluster web, node 1, 127.0.0.1:");
+	run("add web", 1, "names must differ");
+	assert_non_null(strstr(load(WEB), secret));
+}
+
+static void each_failure_has_its_cause_in_the_log(void **state)
+{
+	char line[128];
+
+	(void)state;
+	start("-f");
+	run("add web", 0, "");
+	save("unknown", "stranger:00112233445566778899aabbccddeeff\n");
+	is_refused("unknown", "web", "no connection");
+	await_log("unknown key 'stranger'");
+	/* The name of the cluster's key with the shared secret. */
+	text[strcspn(load(WEB), ":")] = 0;
+	(void)snprintf(line, sizeof(line), "%.40s", text);
+	(void)strncat(line, strchr(load(SHARED), ':'), 80);
+	save("wrong", line);
+	is_refused("wrong", "web", "no connection");
+	await_log("wrong key");
+	is_refused(NULL, "web", "no connection");
+	await_log("the client does not use TLS");
+	assert_null(strstr(text, "nbdkit"));
+	opens(WEB, "web");
+	is_refused(WEB, "db", "belongs to cluster web");
+}
+
+static void tls_1_2_gives_the_same_results(void **state)
+{
+	save("gnutls", "[overrides]\ndisabled-version = tls1.3\n");
+	assert_int_equal(setenv("GNUTLS_SYSTEM_PRIORITY_FILE", "gnutls", 1), 0);
+	each_failure_has_its_cause_in_the_log(state);
+}
+
+/* Both nodes have `previous`, and the file of the cluster has its successor. */
+static void change_over(const char *previous, const char *later)
+{
+	struct nbd_handle *one = admit(previous, NODE_1), *two = admit(previous, NODE_2);
+	struct nbd_handle *reader = admit(previous, "web");
+
+	run("rotate web", 4, "run revoke --old first");
+	run("revoke --old web", 4, "in use by 2 of its nodes");
+	nbd_close(one);
+	one = admit(WEB, NODE_1);
+	run("revoke --old web", 4, "in use by 1 of its nodes");
+	nbd_close(two);
+	two = admit(WEB, NODE_2);
+	run("revoke --old web", 0, "revoked the previous key");
+	is_refused(previous, "web", later);
+	await_end(reader);
+	assert_true(works(one) && works(two));
+	run("revoke --old web", 1, "has no previous key");
+	nbd_close(one);
+	nbd_close(two);
+}
+
+static void a_cluster_moves_to_its_own_key_and_to_the_next(void **state)
+{
+	(void)state;
+	start("-f");
+	create_disk(SHARED);
+	run("rotate web", 1, "make one with add");
+	run("add web", 0, "qarb-witness revoke --old web");
+	expect("already has a disk here");
+	change_over(SHARED, "has its own key");
+	save("previous", load(WEB));
+	run("rotate web", 0, "qarb-witness revoke --old web");
+	change_over("previous", "no connection");
+}
+
+static void a_revoked_key_ends_its_connections(void **state)
+{
+	struct nbd_handle *node, *gone, *stays;
+
+	(void)state;
+	assert_int_equal(mkdir("tls", 0700), 0);
+	save("a", "a:00112233445566778899aabbccddeeff\n");
+	save("b", "b:ffeeddccbbaa99887766554433221100\n");
+	save(SHARED, "\xef\xbb\xbf# two keys\r\n\r\na:00112233445566778899aabbccddeeff \r\n"
+		     "b:ffeeddccbbaa99887766554433221100");
+	run("add web", 0, "");
+	start("-f");
+	create_disk(WEB);
+	node = admit(WEB, NODE_1);
+	gone = admit("a", "db");
+	stays = admit("b", "db");
+	run("revoke typo", 1, "has no key here");
+	run("revoke web", 4, "would lose the vote");
+	save("revoked", load(WEB));
+	run("revoke --force web", 0, "revoked the key");
+	save(SHARED, load("b"));
+	await_end(node);
+	await_end(gone);
+	assert_true(works(stays));
+	nbd_close(stays);
+	is_refused("revoked", "web", "no connection");
+	is_refused("b", "web", "the key of cluster web was revoked");
+	await_log("closed: key 'a' was revoked");
+
+	run("add web", 0, "");
+	is_refused("b", "web", "has its own key");
+	run("remove --force web", 0, "stays valid");
+	opens(WEB, "web/init");
+	run("revoke web", 0, "");
+	run("remove web", 0, "the name is free");
+	opens("b", "web/init");
+}
+
+static void a_broken_file_locks_nobody_out(void **state)
+{
+	(void)state;
+	run("add web", 0, "");
+	start("-f");
+	save("good", load(WEB));
+	save(WEB, "");
+	opens("good", "web");
+	await_status(1, "cluster-web.psk: the file contains no key");
+	save(WEB, "half a line");
+	opens("good", "web");
+	is_refused(SHARED, "web", "has its own key");
+	await_status(1, "cluster-web.psk:1: expected a key");
+	run("add web", 1, "is not a usable key file");
+	witness_kill();
+	run("-f", 1, "cluster-web.psk:1: expected a key");
+	save(WEB, load("good"));
+	start("-f");
+	await_status(0, ": served");
+}
+
+static void root_works_beside_the_user_of_the_service(void **state)
+{
+	(void)state;
+	if (geteuid() != 0 || chown(".", OTHER_USER, OTHER_USER) != 0 || run_as(true, "-V") != 0)
+		skip_because("needs root, and a build that another user may run");
+	unprivileged = true;
+	run("add web", 0, "");
+	start("-f");
+	run("rotate web", 0, "");
+	opens(WEB, "web");
+	await_status(0, ": served");
+	save(SHARED, load(SHARED));
+	await_status(1, "keys.psk: the witness runs as user 64123 and cannot read this (owner 0");
+	opens(SHARED, "db");
+	witness_kill();
+	assert_int_equal(run_as(true, "-f"), 1);
+	expect("cannot read this (owner 0, mode 600): give it to that user");
+}
+
+static void commands_follow_no_link(void **state)
+{
+	(void)state;
+	assert_int_equal(mkdir("elsewhere", 0700) | symlink("elsewhere", "tls"), 0);
+	run("add web", 1, "tls");
+	assert_int_equal(rmdir("elsewhere") | unlink("tls") | mkdir("tls", 0700), 0);
+	save("precious", "other:00112233\n");
+	assert_int_equal(symlink("../precious", WEB) | symlink("../precious", WEB ".tmp"), 0);
+	run("rotate web", 1, "is not a usable key file");
+	run("revoke web", 0, "");
+	assert_string_equal(load("precious"), "other:00112233\n");
+}
+
+static void keys_can_come_from_outside(void **state)
+{
+	(void)state;
+	assert_int_equal(mkdir("outside", 0700), 0);
+	run("-f --keys=outside", 1, "holds no keys");
+	run("-f --keys=missing", 1, "missing: No such file");
+	run("add --keys=outside web", 0, "outside/cluster-web.psk");
+	start("-f --keys=outside");
+	opens("outside/cluster-web.psk", "web");
+	assert_int_equal(access("outside/keys.psk", F_OK), -1);
+	run("add db", 1, "other --keys");
+}
+
+static void keys_of_clusters_need_a_witness_that_uses_them(void **state)
+{
+	(void)state;
+	start("-f --tls=off");
+	run("add web", 1, "--tls=off");
+	witness_kill();
+	save("tls/server-cert.pem", "");
+	run("add web", 1, "uses the certificates");
+	run("-f", 1, "server-key.pem: No such file");
+}
+
+static void copy_built(const char *name)
+{
+	char from[PATH_MAX + 32], to[64];
+	int in, out;
+
+	(void)snprintf(from, sizeof(from), "%.*s/%s", (int)(strrchr(built, '/') - built), built,
+		       name);
+	(void)snprintf(to, sizeof(to), "a b/%s", name);
+	in = open(from, O_RDONLY | O_CLOEXEC);
+	out = open(to, O_WRONLY | O_CREAT | O_CLOEXEC, 0700);
+	assert_true(sendfile(out, in, NULL, INT_MAX) > 0);
+	assert_int_equal(close(in) | close(out), 0);
+}
+
+/* LD_PRELOAD cannot name a path with a blank. */
+static void without_the_preload_only_shared_keys_work(void **state)
+{
+	(void)state;
+	assert_int_equal(mkdir("a b", 0700), 0);
+	copy_built("qarb-witness");
+	copy_built("nbdkit-qarb-plugin.so");
+	(void)snprintf(program, sizeof(program), "a b/qarb-witness");
+	run("add web", 0, "");
+	start("-f");
+	is_refused(WEB, "web", "no connection");
+	is_refused(SHARED, "web", "has its own key");
+	opens(SHARED, "db");
+	await_status(1, "LD_PRELOAD has not loaded the plugin");
+	await_log("the keys of clusters do not work");
+}
+
+static void silent_connections_do_not_keep_a_node_out(void **state)
+{
+	struct sockaddr_in a = {
+		AF_INET, htons((uint16_t)port), { htonl(INADDR_LOOPBACK) }, { 0 }
+	};
+	struct nbd_handle *served;
+	int silent[2 * FILES];
+
+	(void)state;
+	start("-f");
+	served = admit(SHARED, "web");
+	for (size_t i = 0; i < ARRAY_SIZE(silent); i++) {
+		silent[i] = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+		assert_int_equal(connect(silent[i], (const struct sockaddr *)&a, sizeof(a)), 0);
+		assert_int_equal(poll(&(struct pollfd){ silent[i], POLLIN, 0 }, 1, 10000), 1);
+	}
+	opens(SHARED, "web");
+	assert_true(works(served));
+	await_log("too many connections have not finished their handshake");
+	nbd_close(served);
+	for (size_t i = 0; i < ARRAY_SIZE(silent); i++)
+		(void)close(silent[i]);
+}
+
+static void a_start_in_the_background_reports_its_failure(void **state)
+{
+	(void)state;
+	start("-f");
+	run("--clusters=1", 1, "Address already in use");
+	port = witness_free_port();
+	run("--clusters=1", 1, "in use by another qarb-witness");
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(a_key_opens_only_the_disk_of_its_cluster),
+		TEST(each_failure_has_its_cause_in_the_log),
+		TEST(tls_1_2_gives_the_same_results),
+		TEST(a_cluster_moves_to_its_own_key_and_to_the_next),
+		TEST(a_revoked_key_ends_its_connections),
+		TEST(a_broken_file_locks_nobody_out),
+		TEST(root_works_beside_the_user_of_the_service),
+		TEST(commands_follow_no_link),
+		TEST(keys_can_come_from_outside),
+		TEST(keys_of_clusters_need_a_witness_that_uses_them),
+		TEST(without_the_preload_only_shared_keys_work),
+		TEST(silent_connections_do_not_keep_a_node_out),
+		TEST(a_start_in_the_background_reports_its_failure),
+	};
+	char path[BLKDEV_PATH_SIZE];
+
+	witness_built("qarb-witness", path);
+	if (realpath(path, built) == NULL)
+		return 1;
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,226 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "witness/gate.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <linux/tcp.h>
+#include <netinet/in.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/queue.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "base/util.h"
+#include "sys/clock.h"
+#include "witness/keyring.h"
+#include "witness/log.h"
+
+enum {
+	GATE_TICK_MS = 500,
+	GATE_HANDSHAKE_S = 10,
+	GATE_WAITING_MAX = 512,	 /* connections without a session */
+	GATE_STARTTLS_SIZE = 24, /* a client that wants TLS sends less than this before it begins */
+};
+
+struct connection {
+	TAILQ_ENTRY(connection) link;
+	struct gate_client client;
+	int fd; /* a duplicate, because nbdkit closes its own descriptor without notice */
+	bool closed;
+	bool open;		 /* it has a session */
+	uint64_t since_ms;	 /* without a session */
+	struct export_name name; /* of the session */
+	uint32_t generation;	 /* of the keys that last allowed the session */
+	bool doubted;		 /* at the last tick, the keys did not allow the session */
+};
+
+static pthread_mutex_t gate_mutex = PTHREAD_MUTEX_INITIALIZER;
+static TAILQ_HEAD(, connection) gate_all = TAILQ_HEAD_INITIALIZER(gate_all); /* oldest first */
+static pthread_key_t gate_thread;
+static uint32_t gate_waiting_max;
+static bool gate_tls;
+
+static void log_client(const struct connection *c, const char *what, const char *why)
+{
+	if (c->name.role == EXPORT_NODE)
+		log_rarely(LOG_WARNING, "cluster %s, node %u, %s: %s: %s", c->name.cluster,
+			   c->name.node_id, c->client.peer, what, why);
+	else if (c->name.cluster[0] != 0)
+		log_rarely(LOG_WARNING, "cluster %s, %s: %s: %s", c->name.cluster, c->client.peer,
+			   what, why);
+	else
+		log_rarely(LOG_WARNING, "%s: %s: %s", c->client.peer, what, why);
+}
+
+/* This wakes the connection's thread, which then ends. */
+static void cut(struct connection *c, const char *why)
+{
+	c->closed = true;
+	if (shutdown(c->fd, SHUT_RDWR) == 0)
+		log_client(c, "closed", why);
+}
+
+static uint64_t bytes_received(const struct connection *c)
+{
+	struct tcp_info info = { 0 };
+
+	(void)getsockopt(c->fd, IPPROTO_TCP, TCP_INFO, &info, &(socklen_t){ sizeof(info) });
+	return info.tcpi_bytes_received;
+}
+
+static void forget(void *connection)
+{
+	struct connection *c = connection;
+
+	(void)pthread_mutex_lock(&gate_mutex);
+	TAILQ_REMOVE(&gate_all, c, link);
+	(void)pthread_mutex_unlock(&gate_mutex);
+	/* nbdkit has turned such a client away without telling the plugin. */
+	if (gate_tls && !c->client.tried_tls && bytes_received(c) > GATE_STARTTLS_SIZE)
+		log_client(c, "refused", "the client does not use TLS");
+	if (c->fd >= 0)
+		(void)close(c->fd);
+	explicit_bzero(c, sizeof(*c));
+	free(c);
+}
+
+/* Close the oldest waiting connection, not the new one. Otherwise connections that never speak
+ * could keep a node out. */
+static void make_room(void)
+{
+	struct connection *oldest = NULL;
+	uint32_t waiting = 0;
+
+	for (struct connection *c = TAILQ_FIRST(&gate_all); c != NULL; c = TAILQ_NEXT(c, link)) {
+		if (!c->open && !c->closed && waiting++ == 0)
+			oldest = c;
+	}
+	if (oldest != NULL && waiting >= gate_waiting_max)
+		cut(oldest, "too many connections have not finished their handshake");
+}
+
+bool gate_connect(int fd, const char *peer)
+{
+	struct connection *c = calloc(1, sizeof(*c));
+
+	if (c == NULL || pthread_setspecific(gate_thread, c) != 0) {
+		free(c);
+		return false;
+	}
+	(void)snprintf(c->client.peer, sizeof(c->client.peer), "%s", peer);
+	c->since_ms = clock_now_ms();
+	c->fd = fd < 0 ? -1 : fcntl(fd, F_DUPFD_CLOEXEC, 0);
+	if (fd >= 0 && c->fd < 0)
+		log_client(c, "refused", strerror(errno));
+	(void)pthread_mutex_lock(&gate_mutex);
+	make_room();
+	TAILQ_INSERT_TAIL(&gate_all, c, link);
+	(void)pthread_mutex_unlock(&gate_mutex);
+	return fd < 0 || c->fd >= 0;
+}
+
+struct gate_client *gate_client(void)
+{
+	return &((struct connection *)pthread_getspecific(gate_thread))->client;
+}
+
+/* in: name, of the export that the client has asked for. */
+static void set_state(struct connection *c, const struct export_name *name, bool open)
+{
+	(void)pthread_mutex_lock(&gate_mutex);
+	if (c->open)
+		c->since_ms = clock_now_ms();
+	c->name = *name;
+	c->open = open;
+	c->generation = 0;
+	(void)pthread_mutex_unlock(&gate_mutex);
+}
+
+struct session *gate_open(const char *export, char refusal[SESSION_REFUSAL_SIZE])
+{
+	struct connection *c = pthread_getspecific(gate_thread);
+	struct export_name name = { 0 };
+	char why[KEYRING_TEXT_SIZE];
+	struct session *s;
+
+	/* session_open() refuses an invalid name. */
+	if (exportname_parse(export, &name) && !keyring_opens(&c->client.key, name.cluster, why)) {
+		set_state(c, &name, false);
+		log_client(c, "refused", why);
+		(void)snprintf(refusal, SESSION_REFUSAL_SIZE, "refused: %.*s",
+			       SESSION_REFUSAL_SIZE - 10, why);
+		return NULL;
+	}
+	s = session_open(export, c->client.peer, c->client.key.name, refusal);
+	set_state(c, &name, s != NULL);
+	return s;
+}
+
+void gate_close(struct session *s)
+{
+	struct connection *c = pthread_getspecific(gate_thread);
+
+	session_close(s);
+	set_state(c, &c->name, false);
+}
+
+static void check(struct connection *c, uint32_t generation)
+{
+	char why[KEYRING_TEXT_SIZE];
+
+	if (!c->open && clock_now_ms() - c->since_ms >= GATE_HANDSHAKE_S * 1000ULL) {
+		(void)snprintf(why, sizeof(why), "no handshake within %d s", GATE_HANDSHAKE_S);
+		cut(c, why);
+	} else if (c->open && c->generation != generation) {
+		bool allowed = keyring_opens(&c->client.key, c->name.cluster, why);
+
+		/* Wait for one more tick, because a file is briefly empty while it is saved. */
+		if (allowed)
+			c->generation = generation;
+		else if (c->doubted)
+			cut(c, why);
+		c->doubted = !allowed;
+	}
+}
+
+static void log_change(int level, const char *text, char logged[KEYRING_TEXT_SIZE])
+{
+	if (text[0] != 0 && strcmp(text, logged) != 0)
+		log_line(level, "%s", text);
+	memcpy(logged, text, KEYRING_TEXT_SIZE);
+}
+
+static void *watch(void *unused)
+{
+	struct keyring_health health, logged = { 0 };
+
+	for (;; clock_sleep_ms(GATE_TICK_MS)) {
+		uint32_t generation = keyring_refresh();
+
+		keyring_health(&health);
+		log_change(LOG_ERR, health.problem, logged.problem);
+		log_change(LOG_WARNING, health.warning, logged.warning);
+		(void)pthread_mutex_lock(&gate_mutex);
+		for (struct connection *c = TAILQ_FIRST(&gate_all); c != NULL;
+		     c = TAILQ_NEXT(c, link)) {
+			if (!c->closed)
+				check(c, generation);
+		}
+		(void)pthread_mutex_unlock(&gate_mutex);
+	}
+	return unused;
+}
+
+int gate_start(bool tls)
+{
+	int error = pthread_key_create(&gate_thread, forget);
+	pthread_t thread;
+
+	gate_tls = tls;
+	/* With two descriptors each, waiting connections take at most a quarter of the limit. */
+	gate_waiting_max = (uint32_t)min_u64(GATE_WAITING_MAX, (uint64_t)sysconf(_SC_OPEN_MAX) / 8);
+	return error != 0 ? error : pthread_create(&thread, NULL, watch, NULL);
+}

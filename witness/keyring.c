@@ -1,0 +1,335 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "witness/keyring.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <limits.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/util.h"
+#include "sys/certificate.h"
+#include "witness/log.h"
+
+#define SAY(text, ...) (void)snprintf(text, KEYRING_TEXT_SIZE, __VA_ARGS__)
+
+enum { KEYRING_WARN_S = 30 * 24 * 3600 }; /* warn this long before a certificate expires */
+
+/* Each file has an entry without a key, and one for each of its keys. */
+struct entry {
+	struct entry *next;
+	char file[KEYRING_FILE_SIZE];
+	struct keyfile_key key;
+};
+
+static pthread_mutex_t keyring_mutex = PTHREAD_MUTEX_INITIALIZER;
+static const struct keyfile_key no_key;
+static struct {
+	const char *path;
+	bool preloaded;
+	bool certificates;
+	struct certificate_expiry served;
+	struct entry *entries;
+	uint64_t stamp, first_stamp; /* of the files: when last read, and at the start */
+	uint32_t generation;
+	char problem[KEYRING_TEXT_SIZE];
+	bool unusable; /* the problem concerns a whole file, not only one of its lines */
+} ring;
+
+const char *keyring_file(const char *cluster, enum keyring_kind kind, char name[KEYRING_FILE_SIZE])
+{
+	static const char *const endings[] = { "psk", "old", "shared" };
+
+	(void)snprintf(name, KEYRING_FILE_SIZE, KEYRING_PREFIX "%s.%s", cluster, endings[kind]);
+	return name;
+}
+
+bool keyring_has_certificates(int dir)
+{
+	return faccessat(dir, KEYRING_SHARED, F_OK, 0) != 0 &&
+	       faccessat(dir, "server-cert.pem", F_OK, 0) == 0;
+}
+
+/* in: file, NULL for any file; key, NULL for any key. */
+static const struct entry *find(const struct entry *e, const char *file,
+				const struct keyfile_key *key)
+{
+	for (; e != NULL; e = e->next) {
+		if ((file == NULL || strcmp(e->file, file) == 0) &&
+		    (key != NULL ? memcmp(&e->key, key, sizeof(*key)) == 0 : e->key.size != 0))
+			break;
+	}
+	return e;
+}
+
+/* ---- reading the files ---- */
+
+static void add_entry(const struct keyfile_key *key, void *file)
+{
+	struct entry *e = malloc(sizeof(*e));
+
+	/* A missing entry could open a disk to the shared keys. */
+	if (e == NULL)
+		abort();
+	*e = (struct entry){ .next = ring.entries, .key = *key };
+	(void)snprintf(e->file, sizeof(e->file), "%.95s", (const char *)file);
+	ring.entries = e;
+}
+
+static void check_readable(const char *path)
+{
+	struct stat st;
+
+	if (access(path, R_OK) == 0)
+		return;
+	ring.unusable = true;
+	if (errno == EACCES && stat(path, &st) == 0)
+		SAY(ring.problem,
+		    "%.200s: the witness runs as user %u and cannot read this (owner %u, mode "
+		    "%03o): give it to that user with chown, or restart the systemd unit",
+		    path, geteuid(), st.st_uid, st.st_mode & 0777);
+	else
+		SAY(ring.problem, "%.200s: %s", path, strerror(errno));
+}
+
+static void read_file(char *file, const struct entry *before)
+{
+	char why[KEYFILE_WHY_SIZE], path[PATH_MAX];
+	struct stat st;
+
+	(void)snprintf(path, sizeof(path), "%s/%s", ring.path, file);
+	add_entry(&no_key, file);
+	if (fnmatch("*.shared", file, 0) == 0 || keyfile_read(path, add_entry, file, why))
+		return;
+	/* All shared keys may be removed. A cluster's file is only empty by accident. */
+	if (errno == ENODATA &&
+	    (strcmp(file, KEYRING_SHARED) == 0 || (stat(path, &st) == 0 && st.st_size != 0)))
+		return;
+	SAY(ring.problem, "%s", why);
+	ring.unusable |= find(ring.entries, file, NULL) == NULL;
+	check_readable(path);
+	for (; (before = find(before, file, NULL)) != NULL; before = before->next) {
+		if (find(ring.entries, file, &before->key) == NULL)
+			add_entry(&before->key, file);
+	}
+}
+
+static void read_keys(struct dirent **names, int count)
+{
+	struct entry *before = ring.entries;
+
+	/* Backwards, so that a cluster's key is still found as such if keys.psk has it too. */
+	ring.entries = NULL;
+	while (count-- > 0)
+		read_file(names[count]->d_name, before);
+	while (before != NULL) {
+		struct entry *next = before->next;
+
+		explicit_bzero(before, sizeof(*before));
+		free(before);
+		before = next;
+	}
+}
+
+/* nbdkit would ignore a revocation list that it cannot read. */
+static void check_certificates(void)
+{
+	static const char *const files[] = { "ca-crl", "ca-cert", "server-key", "server-cert" };
+	char path[PATH_MAX];
+
+	for (size_t i = 0; i < ARRAY_SIZE(files); i++) {
+		(void)snprintf(path, sizeof(path), "%s/%s.pem", ring.path, files[i]);
+		if (i != 0 || access(path, F_OK) == 0)
+			check_readable(path);
+	}
+	if (ring.generation == 0)
+		(void)certificate_read_expiry(path, &ring.served);
+}
+
+static int is_key_file(const struct dirent *d)
+{
+	const char *pattern = ring.certificates ? "@(ca|server)-*.pem"
+						: "@(" KEYRING_SHARED "|" KEYRING_PREFIX
+						  "*.@(psk|old|shared))";
+
+	return strlen(d->d_name) < KEYRING_FILE_SIZE &&
+	       fnmatch(pattern, d->d_name, FNM_EXTMATCH) == 0;
+}
+
+/* returns: a number that changes with the names, contents or permissions of the files. */
+static uint64_t stamp_of(int dir, struct dirent **names, int count)
+{
+	uint64_t stamp = 1;
+
+	for (int i = 0; i < count; i++) {
+		struct stat st = { 0 };
+
+		(void)fstatat(dir, names[i]->d_name, &st, 0);
+		stamp = (stamp * 1000003 + st.st_ino) * 1000003 + (uint64_t)st.st_size;
+		stamp = (stamp * 1000003 + (uint64_t)st.st_ctim.tv_sec) * 1000003 +
+			(uint64_t)st.st_ctim.tv_nsec;
+	}
+	return stamp;
+}
+
+static void refresh(void)
+{
+	int dir = open(ring.path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	struct dirent **names = NULL;
+	int count = dir < 0 ? -1 : scandirat(dir, ".", &names, is_key_file, alphasort);
+
+	if (count < 0) {
+		SAY(ring.problem, "%.200s: %s", ring.path, strerror(errno));
+		ring.unusable = true;
+		check_readable(ring.path);
+	} else {
+		uint64_t stamp = stamp_of(dir, names, count);
+
+		if (stamp != ring.stamp || ring.problem[0] != 0) {
+			ring.stamp = stamp;
+			ring.problem[0] = 0;
+			if (ring.certificates)
+				check_certificates();
+			else
+				read_keys(names, count);
+			ring.generation++;
+		}
+	}
+	while (count-- > 0)
+		free(names[count]);
+	free(names);
+	if (dir >= 0)
+		(void)close(dir);
+}
+
+uint32_t keyring_refresh(void)
+{
+	uint32_t generation;
+
+	(void)pthread_mutex_lock(&keyring_mutex);
+	if (ring.path != NULL)
+		refresh();
+	generation = ring.generation;
+	(void)pthread_mutex_unlock(&keyring_mutex);
+	return generation;
+}
+
+bool keyring_open(const char *path, bool preloaded)
+{
+	/* The directory stays open, with a lock for keyring_is_watched(). */
+	int dir = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+
+	if (preloaded)
+		(void)fcntl(dir, F_OFD_SETLK, &(struct flock){ .l_type = F_RDLCK });
+	ring.path = path;
+	ring.preloaded = preloaded;
+	ring.certificates = keyring_has_certificates(dir);
+	refresh();
+	ring.first_stamp = ring.stamp;
+	if (!ring.unusable && !ring.certificates && ring.entries == NULL) {
+		SAY(ring.problem,
+		    "%.200s holds no keys: it needs " KEYRING_SHARED
+		    ", keys of clusters, or certificates",
+		    path);
+		ring.unusable = true;
+	}
+	if (ring.unusable)
+		log_error("%s", ring.problem);
+	return !ring.unusable;
+}
+
+bool keyring_is_watched(int dir)
+{
+	struct flock lock = { .l_type = F_WRLCK };
+
+	return fcntl(dir, F_OFD_GETLK, &lock) != 0 || lock.l_type != F_UNLCK;
+}
+
+/* ---- using the keys ---- */
+
+bool keyring_uses_psk(void)
+{
+	return ring.path != NULL && !ring.certificates;
+}
+
+bool keyring_find(const char *name, struct keyfile_key *key)
+{
+	const struct entry *e;
+
+	(void)pthread_mutex_lock(&keyring_mutex);
+	for (e = ring.entries; e != NULL && (e->key.size == 0 || strcmp(e->key.name, name) != 0);)
+		e = e->next;
+	*key = e != NULL ? e->key : no_key;
+	(void)pthread_mutex_unlock(&keyring_mutex);
+	return key->size != 0;
+}
+
+static bool has(const char *cluster, enum keyring_kind kind, const struct keyfile_key *key)
+{
+	char file[KEYRING_FILE_SIZE];
+
+	return find(ring.entries, keyring_file(cluster, kind, file), key) != NULL;
+}
+
+static void judge(const struct keyfile_key *key, const char *cluster, char *why)
+{
+	const struct entry *e = key->size != 0 ? find(ring.entries, NULL, key) : NULL;
+
+	if (e != NULL && (has(cluster, KEYRING_CURRENT, key) || has(cluster, KEYRING_OLD, key)))
+		return;
+	if (e == NULL && key->size != 0) {
+		SAY(why, "key '%s' was revoked", key->name);
+	} else if (e != NULL && strcmp(e->file, KEYRING_SHARED) != 0) {
+		const char *owner = e->file + strlen(KEYRING_PREFIX);
+
+		SAY(why,
+		    "key '%s' belongs to cluster %.*s and does not open the disk of cluster %s",
+		    key->name, (int)(strrchr(owner, '.') - owner), owner, cluster);
+	} else if (has(cluster, KEYRING_CURRENT, &no_key) &&
+		   !has(cluster, KEYRING_STILL_SHARED, &no_key)) {
+		SAY(why,
+		    has(cluster, KEYRING_CURRENT, NULL)
+			    ? "cluster %s has its own key, so the shared key does not open its disk"
+			    : "the key of cluster %s was revoked",
+		    cluster);
+	}
+}
+
+bool keyring_opens(const struct keyfile_key *key, const char *cluster, char why[KEYRING_TEXT_SIZE])
+{
+	why[0] = 0;
+	(void)pthread_mutex_lock(&keyring_mutex);
+	judge(key, cluster, why);
+	(void)pthread_mutex_unlock(&keyring_mutex);
+	return why[0] == 0;
+}
+
+void keyring_health(struct keyring_health *h)
+{
+	int64_t left_s = ring.served.time_s - (int64_t)time(NULL);
+
+	*h = (struct keyring_health){ .certificate_expiry_s = ring.served.time_s };
+	(void)pthread_mutex_lock(&keyring_mutex);
+	if (ring.served.time_s != 0 && left_s < KEYRING_WARN_S)
+		SAY(left_s < 0 ? h->problem : h->warning,
+		    "%.200s/server-cert.pem: %s on %s; nodes cannot connect after that date%s",
+		    ring.path, left_s < 0 ? "expired" : "expires", ring.served.date,
+		    ring.stamp != ring.first_stamp ? "; restart the witness to use the new files"
+						   : "");
+	else if (ring.certificates && ring.stamp != ring.first_stamp)
+		SAY(h->warning, "%.200s: restart the witness to use the new certificates",
+		    ring.path);
+	if (ring.path != NULL && !ring.preloaded)
+		SAY(h->problem, "LD_PRELOAD has not loaded the plugin: the keys of clusters do not "
+				"work, and silent or revoked connections are not closed");
+	else if (ring.problem[0] != 0)
+		SAY(h->problem, "%.440s; the keys that were read before stay valid", ring.problem);
+	(void)pthread_mutex_unlock(&keyring_mutex);
+}

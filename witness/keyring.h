@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The keys of the running witness, and the disks that they open. Any thread may call these
+ * functions. The directory of keys holds either certificates or these files:
+ *
+ *   keys.psk              the shared keys. They open the disk of every cluster without a file below
+ *   cluster-NAME.psk      the key of one cluster; only a comment if that key was revoked
+ *   cluster-NAME.old      its previous key, during a rotation
+ *   cluster-NAME.shared   empty; the shared keys still open the disk while the nodes change over
+ */
+#ifndef QARB_WITNESS_KEYRING_H
+#define QARB_WITNESS_KEYRING_H
+
+#include "sys/keyfile.h"
+
+#define KEYRING_SHARED "keys.psk"
+#define KEYRING_PREFIX "cluster-"
+
+enum {
+	KEYRING_FILE_SIZE = 96,
+	KEYRING_TEXT_SIZE = KEYFILE_WHY_SIZE + 112,
+};
+
+enum keyring_kind { KEYRING_CURRENT = 0, KEYRING_OLD, KEYRING_STILL_SHARED };
+
+struct keyring_health {
+	char problem[KEYRING_TEXT_SIZE]; /* if not empty, the witness is not healthy */
+	char warning[KEYRING_TEXT_SIZE];
+	int64_t certificate_expiry_s; /* of the certificate that is served; 0 if there is none */
+};
+
+/* out: name. returns: name. */
+const char *keyring_file(const char *cluster, enum keyring_kind kind, char name[KEYRING_FILE_SIZE]);
+
+/* in: dir, the open directory of keys. returns: whether a witness uses certificates from it. */
+bool keyring_has_certificates(int dir);
+
+/* Read the keys. Without this call, every client may open every disk.
+ * in: path, which is kept; preloaded, whether the plugin takes part in the TLS handshake.
+ * returns: false, after logging the reason, if the witness must not start. */
+bool keyring_open(const char *path, bool preloaded);
+
+/* in: dir, the open directory of keys. returns: whether a running witness follows its changes. */
+bool keyring_is_watched(int dir);
+
+/* Read the files again if they have changed. A file that has become unusable keeps its keys.
+ * returns: a number that changes when the files have been read. */
+uint32_t keyring_refresh(void);
+
+bool keyring_uses_psk(void);
+/* out: key. returns: whether there is a key of this name. */
+bool keyring_find(const char *name, struct keyfile_key *key);
+
+/* in: key, that the client has proved; with size 0 if nbdkit has checked it against keys.psk.
+ * out: why, if the key does not open the disk of this cluster. */
+bool keyring_opens(const struct keyfile_key *key, const char *cluster, char why[KEYRING_TEXT_SIZE]);
+
+void keyring_health(struct keyring_health *h);
+
+#endif

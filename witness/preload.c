@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "witness/preload.h"
+
+#include <dlfcn.h>
+#include <gnutls/gnutls.h>
+#include <string.h>
+#include <sys/socket.h>
+
+#include "witness/gate.h"
+#include "witness/keyring.h"
+#include "witness/log.h"
+
+#define WRAPS(name) __asm__(name) __attribute__((visibility("default")))
+
+int preload_getpeername(int fd, struct sockaddr *address, socklen_t *size) WRAPS("getpeername");
+int preload_handshake(gnutls_session_t session) WRAPS("gnutls_handshake");
+
+static gnutls_psk_server_credentials_t preload_credentials;
+static _Thread_local int preload_fd = -1;
+/* The key that the client has named last. It has not proved yet that it has this key. */
+static _Thread_local struct keyfile_key preload_named;
+
+int preload_getpeername(int fd, struct sockaddr *address, socklen_t *size)
+{
+	__typeof__(&preload_getpeername) next;
+
+	*(void **)&next = dlsym(RTLD_NEXT, "getpeername");
+	preload_fd = fd;
+	return next(fd, address, size);
+}
+
+int preload_socket(void)
+{
+	return preload_fd;
+}
+
+static int look_up(gnutls_session_t session, const char *name, gnutls_datum_t *secret)
+{
+	(void)session;
+	(void)keyring_refresh();
+	if (!keyring_find(name, &preload_named)) {
+		log_rarely(
+			LOG_WARNING,
+			"%s: refused: unknown key '%.64s': it was revoked, or belongs to another "
+			"witness",
+			gate_client()->peer, name);
+		return -1;
+	}
+	secret->size = preload_named.size;
+	secret->data = gnutls_malloc(secret->size);
+	if (secret->data == NULL)
+		return -1;
+	memcpy(secret->data, preload_named.secret, secret->size);
+	return 0;
+}
+
+static void log_failure(gnutls_session_t session, int error)
+{
+	const char *peer = gate_client()->peer;
+	gnutls_datum_t text;
+
+	/* A node gives up attempts that it no longer needs, and look_up() logs its own error. */
+	if (error == GNUTLS_E_PREMATURE_TERMINATION || error == GNUTLS_E_PULL_ERROR ||
+	    error == GNUTLS_E_PUSH_ERROR || error == GNUTLS_E_SRP_PWD_ERROR)
+		return;
+	if (preload_named.size != 0 &&
+	    (error == GNUTLS_E_RECEIVED_ILLEGAL_PARAMETER || error == GNUTLS_E_DECRYPTION_FAILED)) {
+		log_rarely(LOG_WARNING,
+			   "%s: refused: wrong key: it differs from this witness's '%s'", peer,
+			   preload_named.name);
+	} else if (error == GNUTLS_E_CERTIFICATE_VERIFICATION_ERROR &&
+		   gnutls_certificate_verification_status_print(
+			   gnutls_session_get_verify_cert_status(session), GNUTLS_CRT_X509, &text,
+			   0) == 0) {
+		log_rarely(LOG_WARNING, "%s: refused: %s", peer, (const char *)text.data);
+		gnutls_free(text.data);
+	} else {
+		log_rarely(LOG_WARNING, "%s: refused: this witness needs TLS with a %s: %s", peer,
+			   keyring_uses_psk() ? "pre-shared key" : "certificate",
+			   gnutls_strerror(error));
+	}
+}
+
+int preload_handshake(gnutls_session_t session)
+{
+	__typeof__(&preload_handshake) next;
+	bool psk = keyring_uses_psk();
+	int error = psk ? gnutls_credentials_set(session, GNUTLS_CRD_PSK, preload_credentials) : 0;
+
+	*(void **)&next = dlsym(RTLD_NEXT, "gnutls_handshake");
+	gate_client()->tried_tls = true;
+	if (error == 0)
+		error = next(session);
+	if (error == 0 && psk) {
+		/* A client can name several keys. Record only the one that GnuTLS has verified. */
+		const char *proved = gnutls_psk_server_get_username(session);
+
+		if (proved != NULL && preload_named.size != 0 &&
+		    strcmp(proved, preload_named.name) == 0)
+			gate_client()->key = preload_named;
+		else
+			error = GNUTLS_E_INSUFFICIENT_CREDENTIALS;
+	}
+	if (error != 0 && gnutls_error_is_fatal(error))
+		log_failure(session, error);
+	return error;
+}
+
+bool preload_init(void)
+{
+	Dl_info found, own;
+
+	if (gnutls_psk_allocate_server_credentials(&preload_credentials) != 0)
+		return false;
+	gnutls_psk_set_server_credentials_function(preload_credentials, look_up);
+	return dladdr(dlsym(RTLD_DEFAULT, "gnutls_handshake"), &found) != 0 &&
+	       dladdr(&preload_credentials, &own) != 0 && found.dli_fbase == own.dli_fbase;
+}
