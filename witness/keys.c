@@ -53,18 +53,25 @@ static bool has_disk(const struct keys *k)
 	return exists(k->state, file);
 }
 
+/* Only for root: the systemd unit kills a service that makes these calls. */
+static void act_as(uid_t user, gid_t group)
+{
+	if (geteuid() == 0) {
+		(void)setfsgid(group);
+		(void)setfsuid(user);
+	}
+}
+
 /* Write as the directory's owner, so that the service can read the file as soon as it appears. */
 static bool write_file(const struct keys *k, const char *file, const char *text)
 {
 	bool good;
 
-	(void)umask(027);
-	(void)setfsgid(k->owner.st_gid);
-	(void)setfsuid(k->owner.st_uid);
+	(void)umask(k->options->own_keys ? 077 : 027);
+	act_as(k->owner.st_uid, k->owner.st_gid);
 	good = smallfile_replace(k->dir, file, text, 0600 | (k->owner.st_mode & S_IRGRP)) &&
 	       fsync(k->dir) == 0;
-	(void)setfsuid(geteuid());
-	(void)setfsgid(getegid());
+	act_as(0, getegid());
 	return good;
 }
 
@@ -97,7 +104,6 @@ static bool open_directory(struct keys *k)
 		if (fstat(k->state, &k->owner) != 0 ||
 		    (mkdirat(k->state, "tls", 0700) != 0 && errno != EEXIST))
 			return false;
-		k->owner.st_mode = 0;
 		k->dir = openat(k->state, "tls", O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW);
 		return k->dir >= 0 && flock(k->dir, LOCK_EX) == 0 &&
 		       (geteuid() != 0 || fchown(k->dir, k->owner.st_uid, k->owner.st_gid) == 0);
@@ -157,7 +163,12 @@ static int begin(struct keys *k, bool strict)
 	if (!c->tls)
 		return command_refuse(COMMAND_USAGE, "a witness with --tls=off uses no keys");
 	if (!open_directory(k))
-		return refuse_file(k, "");
+		return errno == ENOTDIR && c->own_keys
+			       ? command_refuse(COMMAND_FAILED,
+						"%s is not a directory; if it is a link, name its "
+						"target with --keys",
+						c->keys)
+			       : refuse_file(k, "");
 	if (keyring_has_certificates(k->dir))
 		return command_refuse(COMMAND_FAILED,
 				      "this witness uses the certificates in %s, so clusters "

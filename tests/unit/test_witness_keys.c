@@ -405,7 +405,7 @@ static void commands_follow_no_link(void **state)
 {
 	(void)state;
 	assert_int_equal(mkdir("elsewhere", 0700) | symlink("elsewhere", "tls"), 0);
-	run("add web", 1, "tls");
+	run("add web", 1, "name its target with --keys");
 	assert_int_equal(rmdir("elsewhere") | unlink("tls") | mkdir("tls", 0700), 0);
 	save("precious", "other:00112233\n");
 	assert_int_equal(symlink("../precious", WEB) | symlink("../precious", WEB ".tmp"), 0);
