@@ -10,6 +10,7 @@
 #include "qarbctl/disk/disk.h"
 #include "cli/emit.h"
 #include "qarbctl/disk/disk_latency.h"
+#include "qarbctl/timing/times.h"
 #include "sys/clock.h"
 
 enum {
@@ -26,7 +27,7 @@ struct probe {
 	bool write;
 	bool scratch_given;
 	uint64_t scratch; /* byte offset of the block that --write writes back */
-	bool quorum_disk;
+	bool quorum_disk, witness;
 	struct disk_header header;
 	uint64_t read_offset;
 	size_t read_size;
@@ -53,6 +54,7 @@ void disk_latency_add(struct disk_latency *s, uint64_t us)
 	while (bucket + 1 < DISK_LATENCY_BUCKETS && us >= disk_latency_bucket_us(bucket))
 		bucket++;
 	s->bucket[bucket]++;
+	s->best_us = s->count == 0 ? us : min_u64(s->best_us, us);
 	s->count++;
 	s->sum_us += us;
 	s->worst_us = max_u64(s->worst_us, us);
@@ -107,6 +109,23 @@ void disk_latency_advise(uint64_t beat_us, char *text, size_t size)
 		(void)snprintf(text, size,
 			       "minimum dead_ms: %" PRIu64 "; advised: %" PRIu64 " or more", least,
 			       advised);
+}
+
+/* A heartbeat writes and reads in one round trip. If it changes a promise it waits for a flush, and
+ * before that perhaps for the flush of another node. */
+uint64_t disk_latency_of_witness(const struct disk_latency *read,
+				 const struct disk_latency *written, uint64_t *round_trip_ms)
+{
+	uint64_t flush_us = written->best_us - min_u64(written->best_us, read->best_us);
+	uint64_t beat_us = max_u64(read->worst_us, written->worst_us + flush_us);
+
+	*round_trip_ms = read->best_us / 1000 + 1;
+	while (times_line_beat_ms(*round_trip_ms) * 1000 < beat_us)
+		++*round_trip_ms;
+	/* If the line loses packets, a day brings more losses in a row than a probe sees. */
+	if (read->worst_us - read->best_us >= (uint64_t)TIMES_RETRANSMIT_MS * 1000)
+		return times_line_beat_ms(*round_trip_ms) * 1000;
+	return beat_us;
 }
 
 static int parse_options(struct probe *p, int argc, char **argv)
@@ -223,11 +242,13 @@ static int prepare_probe(struct probe *p, int fd)
 		return command_refuse(COMMAND_FAILED, "%s: too small to be read", p->device);
 	rc = facts.size >= HEADWIRE_DISK_SIZE ? blkdev_read_header(fd, &p->header) : RC_TOOSMALL;
 	p->quorum_disk = rc == RC_OK || rc == RC_PARTIAL;
+	p->witness = facts.witness;
 	p->read_size = BLOCK;
 	if (p->quorum_disk) {
 		p->read_offset = headwire_slot_offset(&p->header, 0, 0);
 		p->read_size = (size_t)p->header.facts.map.count * 2 * BLOCK;
-		if (p->read_size == 0)
+		/* A witness sends a node only what has changed, and never many packets. */
+		if (p->read_size == 0 || p->witness)
 			p->read_size = BLOCK;
 	}
 	return p->write ? choose_scratch(p, fd, &facts) : COMMAND_DONE;
@@ -310,9 +331,11 @@ static void print_histogram(const char *name, const struct disk_latency *s)
 	}
 }
 
-/* Without --write, a write is assumed to take as long as a read. */
-static uint64_t worst_beat_us(const struct probe *p)
+/* Without --write, a write to a disk is assumed to take as long as a read. */
+static uint64_t worst_beat_us(const struct probe *p, uint64_t *round_trip_ms)
 {
+	if (p->witness)
+		return disk_latency_of_witness(&p->read, &p->written, round_trip_ms);
 	return p->write ? p->beat.worst_us : 2 * p->read.worst_us;
 }
 
@@ -323,10 +346,23 @@ static uint64_t header_margin_ms(const struct probe *p)
 	return t->hold_ms > t->interval_ms ? t->hold_ms - t->interval_ms : 0;
 }
 
+static void advise_for_disk(const struct probe *p, uint64_t beat_us)
+{
+	char line[200];
+
+	(void)printf("worst heartbeat: %.3f ms%s\n", (double)beat_us / 1000,
+		     p->write ? "" : " (twice the worst read: nothing was written)");
+	disk_latency_advise(beat_us, line, sizeof(line));
+	(void)printf("%s\n", line);
+	(void)printf("  why: a node has the vote for dead_ms / 2 after a heartbeat, and the next "
+		     "one begins after dead_ms / 8. So a heartbeat may take 3/8 of\n  dead_ms. The "
+		     "advised value allows for twice the slowest heartbeat. A path failover is "
+		     "only included if one happened during the probe.\n");
+}
+
 static void show_text(const struct probe *p)
 {
-	uint64_t beat_us = worst_beat_us(p);
-	char line[200];
+	uint64_t round_trip_ms = 0, beat_us = worst_beat_us(p, &round_trip_ms);
 
 	(void)printf("%s: %s, reading %zu bytes at %" PRIu64, p->device,
 		     p->quorum_disk ? "quorum disk" : "no quorum disk", p->read_size,
@@ -339,14 +375,16 @@ static void show_text(const struct probe *p)
 	print_histogram("write", &p->written);
 	(void)printf("worst gap between two completions: %.3f ms, failed: %" PRIu64 "\n",
 		     (double)p->worst_gap_us / 1000, p->failed);
-	(void)printf("worst heartbeat: %.3f ms%s\n", (double)beat_us / 1000,
-		     p->write ? "" : " (twice the worst read: nothing was written)");
-	disk_latency_advise(beat_us, line, sizeof(line));
-	(void)printf("%s\n", line);
-	(void)printf("  why: a node has the vote for dead_ms / 2 after a heartbeat, and the next "
-		     "one begins after dead_ms / 8. So a heartbeat may take 3/8 of\n  dead_ms. The "
-		     "advised value allows for twice the slowest heartbeat. A path failover is "
-		     "only included if one happened during the probe.\n");
+	if (p->witness)
+		(void)printf(
+			"worst heartbeat: %.3f ms (expected, %s)\nminimum dead_ms: %" PRIu64
+			"; advised: qarbctl timing --suggest --round-trip=%" PRIu64 "\n",
+			(double)beat_us / 1000,
+			p->write ? "with two flushes, or with three lost packets on a lossy line"
+				 : "without the witness's storage: use --write",
+			disk_latency_least_dead_ms(beat_us), round_trip_ms);
+	else
+		advise_for_disk(p, beat_us);
 	if (p->quorum_disk)
 		(void)printf(
 			"with the hold_ms of this disk's header (%u) a heartbeat may take %" PRIu64
@@ -383,7 +421,7 @@ static void dead_ms_json(struct emit *j, const char *key, uint64_t dead_ms)
 
 static void show_json(const struct probe *p)
 {
-	uint64_t beat_us = worst_beat_us(p);
+	uint64_t round_trip_ms = 0, beat_us = worst_beat_us(p, &round_trip_ms);
 	struct emit j;
 
 	emit_begin(&j, FORM_JSON, stdout, NULL);
@@ -397,7 +435,11 @@ static void show_json(const struct probe *p)
 	emit_number(&j, "failed", p->failed);
 	emit_number(&j, "worst_beat_us", beat_us);
 	dead_ms_json(&j, "bears_dead_ms", disk_latency_least_dead_ms(beat_us));
-	dead_ms_json(&j, "advised_dead_ms", disk_latency_advised_dead_ms(beat_us));
+	dead_ms_json(&j, "advised_dead_ms",
+		     p->witness
+			     ? disk_latency_least_dead_ms(times_line_beat_ms(round_trip_ms) * 1000)
+			     : disk_latency_advised_dead_ms(beat_us));
+	emit_optional(&j, "round_trip_ms", round_trip_ms, p->witness);
 	emit_end(&j);
 }
 

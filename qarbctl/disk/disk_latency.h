@@ -16,7 +16,7 @@ enum {
 struct disk_latency {
 	uint64_t count;
 	uint64_t sum_us;
-	uint64_t worst_us;
+	uint64_t best_us, worst_us;
 	uint64_t bucket[DISK_LATENCY_BUCKETS];
 };
 
@@ -34,5 +34,11 @@ uint64_t disk_latency_least_dead_ms(uint64_t beat_us);
 uint64_t disk_latency_advised_dead_ms(uint64_t beat_us);
 /* out: text, one line with both values. A value above the maximum is never suggested. */
 void disk_latency_advise(uint64_t beat_us, char *text, size_t size);
+
+/* in: the latencies of a witness; written is empty without --write.
+ * out: round_trip_ms, for `qarbctl timing`; the times for it allow the slowest heartbeat.
+ * returns: the slowest heartbeat to expect, in microseconds. */
+uint64_t disk_latency_of_witness(const struct disk_latency *read,
+				 const struct disk_latency *written, uint64_t *round_trip_ms);
 
 #endif

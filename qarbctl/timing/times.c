@@ -26,10 +26,10 @@ static bool decided_ahead(const struct policy *p, uint32_t beat_ms)
 	return a.decided_ms <= a.ring_ms - a.ring_ms / 20;
 }
 
-void times_suggest(uint32_t token_ms, uint32_t consensus_ms, uint32_t slowest_beat_ms,
-		   struct times_suggestion *s)
+/* in: beat_ms, of each heartbeat of a decision; least_ms, the dead_ms that the arbiter needs. */
+static void suggest_at_least(uint32_t token_ms, uint32_t consensus_ms, uint32_t beat_ms,
+			     uint64_t least_ms, struct times_suggestion *s)
 {
-	uint64_t storage_ms = disk_latency_advised_dead_ms((uint64_t)slowest_beat_ms * 1000);
 	uint64_t of_token_ms = (uint64_t)token_ms * 3 / 4;
 	uint32_t dead_ms = timing_dead_ms(token_ms);
 
@@ -39,16 +39,49 @@ void times_suggest(uint32_t token_ms, uint32_t consensus_ms, uint32_t slowest_be
 	else if (of_token_ms > DEAD_MS_MAX)
 		s->bound = TIMES_BY_MOST;
 	times_policy_for(token_ms, consensus_ms, dead_ms, &s->policy);
-	while (dead_ms > DEAD_MS_LEAST && !decided_ahead(&s->policy, slowest_beat_ms)) {
+	while (dead_ms > DEAD_MS_LEAST && !decided_ahead(&s->policy, beat_ms)) {
 		dead_ms -= 10;
 		s->bound = TIMES_BY_DETECTION;
 		times_policy_for(token_ms, consensus_ms, dead_ms, &s->policy);
 	}
-	if (slowest_beat_ms != 0 && storage_ms > dead_ms) {
-		dead_ms = (uint32_t)min_u64(storage_ms, DEAD_MS_MAX);
+	if (beat_ms != 0 && least_ms > dead_ms) {
+		dead_ms = (uint32_t)min_u64(least_ms, DEAD_MS_MAX);
 		s->bound = TIMES_BY_STORAGE;
 	}
 	times_policy_for(token_ms, consensus_ms, dead_ms, &s->policy);
+}
+
+void times_suggest(uint32_t token_ms, uint32_t consensus_ms, uint32_t slowest_beat_ms,
+		   struct times_suggestion *s)
+{
+	suggest_at_least(token_ms, consensus_ms, slowest_beat_ms,
+			 disk_latency_advised_dead_ms((uint64_t)slowest_beat_ms * 1000), s);
+}
+
+/* Each loss costs at most one retransmission timeout. The timeout does not double, because both
+ * ends set TCP_THIN_LINEAR_TIMEOUTS. */
+uint64_t times_line_beat_ms(uint64_t round_trip_ms)
+{
+	return round_trip_ms + TIMES_LOSSES * (round_trip_ms + TIMES_RETRANSMIT_MS);
+}
+
+void times_suggest_line(uint32_t token_ms, uint32_t consensus_ms, uint32_t round_trip_ms,
+			struct times_suggestion *s)
+{
+	uint64_t beat_ms = times_line_beat_ms(round_trip_ms), decided_ms;
+	struct policy *p = &s->policy;
+
+	suggest_at_least(token_ms, consensus_ms, round_trip_ms,
+			 (disk_latency_least_dead_ms(beat_ms * 1000) + 49) / 50 * 50, s);
+	if (s->bound == TIMES_BY_STORAGE)
+		s->bound = TIMES_BY_LINE;
+	decided_ms = times_advance(p, timing_own_takeover_ms(p), round_trip_ms).decided_ms;
+	/* One heartbeat of the decision may have all the losses. */
+	if (decided_ms + beat_ms - round_trip_ms <= timing_quorum_kept_ms(p))
+		return;
+	/* With the default consensus, the next ring forms after two tokens. Decide before that. */
+	token_ms = max_u32(token_ms, (uint32_t)(decided_ms + 99) / 100 * 50);
+	times_policy_for(token_ms, token_ms + token_ms / 5, p->dead_ms, p);
 }
 
 uint64_t times_worst_decision_ms(const struct policy *p)

@@ -9,6 +9,9 @@ enum {
 	/* If corosync waits for the vote, Pacemaker may sleep for a second or two. On average a
 	 * failover takes this much longer. */
 	TIMES_LATE_COSTS_MS = 1000,
+	TIMES_RETRANSMIT_MS = 200, /* Linux sends a packet again this long after its round trip */
+	TIMES_LOSSES = 3,	   /* packets that one heartbeat may lose in a row */
+	TIMES_ROUND_TRIP_MS_MAX = 10000,
 };
 
 enum times_bound {
@@ -17,6 +20,7 @@ enum times_bound {
 	TIMES_BY_LEAST,	    /* DEAD_MS_LEAST */
 	TIMES_BY_STORAGE,   /* what the slowest heartbeat needs */
 	TIMES_BY_MOST,	    /* DEAD_MS_MAX */
+	TIMES_BY_LINE,	    /* what a heartbeat needs that loses packets */
 };
 
 struct times_suggestion {
@@ -28,6 +32,13 @@ struct times_suggestion {
  * out: s; s->policy passes timing_check(). */
 void times_suggest(uint32_t token_ms, uint32_t consensus_ms, uint32_t slowest_beat_ms,
 		   struct times_suggestion *s);
+
+/* How long a heartbeat to a witness takes if it loses TIMES_LOSSES packets. */
+uint64_t times_line_beat_ms(uint64_t round_trip_ms);
+/* Like times_suggest(), for a line with a round trip of up to TIMES_ROUND_TRIP_MS_MAX. s->policy
+ * has a longer token or consensus if a survivor could otherwise lose its quorum. */
+void times_suggest_line(uint32_t token_ms, uint32_t consensus_ms, uint32_t round_trip_ms,
+			struct times_suggestion *s);
 
 /* The longest time for a decision if no node is dead. Nodes may report different rings for
  * settle_ms, and the next heartbeat may be a whole interval away. */

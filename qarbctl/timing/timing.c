@@ -10,12 +10,14 @@
 #include "qarbctl/shared/totem.h"
 
 static const char timing_help[] =
-	"Usage: qarbctl timing [--suggest] [--config=FILE] [--output-as=text|xml|json]\n"
+	"Usage: qarbctl timing [--suggest] [--round-trip=MS] [--config=FILE] "
+	"[--output-as=text|xml|json]\n"
 	"Show every time that follows from the configuration, with its reason, and how long the\n"
 	"cluster will take to fail over.  The values are those of the running daemon.  If none\n"
 	"runs, they are those of the configuration file.\n"
 	"\n"
 	"  -s, --suggest         show the times that suit the cluster's token instead\n"
+	"      --round-trip=MS   suggest times for a lossy line to a witness this far away\n"
 	"  -c, --config=FILE     read this file instead of asking the daemon\n"
 	"  -o, --output-as=FORM  text (default), xml or json\n";
 
@@ -38,7 +40,10 @@ void timing_view_complete(struct timing_view *v)
 			v->takeover_ms_max = max_u64(v->takeover_ms_max, p->takeover_ms);
 		}
 	}
-	times_suggest(v->policy.token_ms, v->policy.consensus_ms, v->beat_ms_max, &v->suggestion);
+	if (v->round_trip_ms != 0)
+		v->beat_ms_max = (uint32_t)v->round_trip_ms;
+	(v->round_trip_ms != 0 ? times_suggest_line : times_suggest)(
+		v->policy.token_ms, v->policy.consensus_ms, v->beat_ms_max, &v->suggestion);
 	v->suggestion.policy.heartbeat_ms = v->policy.heartbeat_ms;
 }
 
@@ -105,6 +110,8 @@ int timing_main(int argc, char **argv)
 	const char *config = NULL;
 	const struct command_option options[] = {
 		{ "suggest", 's', .flag = &v.suggest },
+		{ "round-trip", 0, .number = &v.round_trip_ms, .least = 1,
+		  .most = TIMES_ROUND_TRIP_MS_MAX },
 		{ "config", 'c', .text = &config },
 		{ "output-as", 'o', .form = &form, .allowed = "text, xml or json" },
 		{ 0 },
@@ -114,6 +121,7 @@ int timing_main(int argc, char **argv)
 
 	if (exit_code != COMMAND_GO_ON)
 		return exit_code;
+	v.suggest = v.suggest || v.round_trip_ms != 0;
 	exit_code = timing_find(config, &v);
 	if (exit_code != COMMAND_DONE)
 		return exit_code;

@@ -13,10 +13,11 @@ struct timing_view {
 	uint32_t beat_ms_max;	       /* slowest recent heartbeat of a live node, or 0 */
 	uint64_t takeover_ms_max;      /* maximum over the policy and all live nodes */
 	bool suggest;		       /* --suggest was given */
+	uint64_t round_trip_ms;	       /* of --round-trip, or 0 */
 	struct times_suggestion suggestion;
 };
 
-/* in: v->policy, source, live, suggest.  out: the rest. */
+/* in: v->policy, source, live, suggest, round_trip_ms.  out: the rest. */
 void timing_view_complete(struct timing_view *v);
 void timing_print(const struct timing_view *v);
 void timing_emit(const struct timing_view *v, enum command_form form);

@@ -17,6 +17,7 @@ static const char *timing_bound(enum times_bound bound)
 		[TIMES_BY_STORAGE] =
 			"enough for a heartbeat that takes twice as long as the slowest recent one",
 		[TIMES_BY_MOST] = "the maximum",
+		[TIMES_BY_LINE] = "enough for a heartbeat that loses three packets in a row",
 	};
 
 	return COMMAND_WORD(words, bound);
@@ -197,6 +198,23 @@ static void print_meaning(const struct timing_view *v)
 	print_change(v, p, v->takeover_ms_max);
 }
 
+/* What the line costs, and the times of totem if they must change. */
+static void print_line(const struct timing_view *v, uint64_t failover_ms)
+{
+	const struct policy *now = &v->policy, *p = &v->suggestion.policy;
+
+	print_time("cost", failover_ms - timing_detection_ms(now),
+		   "how much longer that is than token + consensus are now");
+	if (timing_detection_ms(p) == timing_detection_ms(now))
+		return;
+	(void)printf("note: on this line a survivor could lose quorum unless totem waits longer\n"
+		     "totem {\n  token: %u\n",
+		     p->token_ms);
+	if (now->consensus_ms != now->token_ms + now->token_ms / 5)
+		(void)printf("  consensus: %u\n", p->consensus_ms);
+	(void)printf("}\n");
+}
+
 static void print_suggestion(const struct timing_view *v)
 {
 	const struct policy *p = &v->suggestion.policy;
@@ -217,6 +235,8 @@ static void print_suggestion(const struct timing_view *v)
 	print_advance(v, p, takeover_ms);
 	print_time("failover", times_failover_ms(p, takeover_ms, v->beat_ms_max),
 		   "from the loss of power of a node to the vote of the survivors");
+	if (v->round_trip_ms != 0)
+		print_line(v, times_failover_ms(p, takeover_ms, v->beat_ms_max));
 	if (v->beat_ms_max == 0)
 		(void)printf("  the speed of the storage is not known: see 'qarbctl disk probe'\n");
 	print_change(v, p, takeover_ms);
@@ -317,6 +337,8 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 		      "Failover time with these times.");
 		FIELD(&e, "because", timing_bound(v->suggestion.bound),
 		      "What determines this dead_ms, as free text.");
+		FIELD(&e, "token_ms", s->token_ms, "totem.token; only --round-trip can change it.");
+		FIELD(&e, "consensus_ms", s->consensus_ms, "totem.consensus with that token.");
 		emit_advance(&e, v, s, timing_own_takeover_ms(s));
 		field_close(&e);
 	}

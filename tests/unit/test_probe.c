@@ -236,6 +236,40 @@ static void no_dead_ms_is_advised_that_is_refused(void **state)
 	}
 }
 
+static void a_witness_is_judged_by_its_line_and_its_storage(void **state)
+{
+	/* The fastest and the slowest request, in ms. No write takes 0 ms. */
+	static const struct {
+		uint64_t read[2], write[2];
+		uint64_t beat, round_trip;
+	} table[] = {
+		/* A write and a read share one round trip. */
+		{ { 150, 160 }, { 150, 155 }, 160, 151 },
+		{ { 150, 160 }, { 0, 0 }, 160, 151 },
+		/* The probe saw one loss, and a day will bring three in a row. */
+		{ { 150, 500 }, { 150, 500 }, 1204, 151 },
+		{ { 150, 3000 }, { 150, 500 }, 3000, 600 },
+		/* A change waits for the flush of another node, and then for its own. */
+		{ { 1, 2 }, { 301, 310 }, 610, 3 },
+		{ { 1, 2 }, { 601, 610 }, 1210, 153 },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
+		struct disk_latency reads = { 0 }, writes = { 0 };
+		uint64_t round_trip_ms;
+
+		for (int k = 1; k >= 0; k--) {
+			disk_latency_add(&reads, table[i].read[k] * 1000);
+			if (table[i].write[k] != 0)
+				disk_latency_add(&writes, table[i].write[k] * 1000);
+		}
+		assert_int_equal(disk_latency_of_witness(&reads, &writes, &round_trip_ms),
+				 table[i].beat * 1000);
+		assert_int_equal(round_trip_ms, table[i].round_trip);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -246,6 +280,7 @@ int main(void)
 		cmocka_unit_test(reading_changes_no_byte),
 		cmocka_unit_test(writing_keeps_every_byte),
 		cmocka_unit_test(a_scratch_block_of_any_device_can_be_given),
+		cmocka_unit_test(a_witness_is_judged_by_its_line_and_its_storage),
 		cmocka_unit_test(sums_are_those_of_the_values),
 		cmocka_unit_test(dead_ms_leaves_the_beat_its_room),
 		cmocka_unit_test(no_dead_ms_is_advised_that_is_refused),

@@ -69,6 +69,66 @@ static void a_suggestion_is_allowed_for_every_token(void **state)
 	}
 }
 
+static void a_line_has_its_times(void **state)
+{
+	static const struct {
+		uint32_t token, consensus, round_trip;
+		uint32_t new_token, new_consensus, dead;
+		enum times_bound bound;
+	} table[] = {
+		{ 3000, 3600, 1, 3000, 3600, 2250, TIMES_BY_TOKEN },
+		{ 3000, 3600, 60, 3000, 3600, 2250, TIMES_BY_TOKEN },
+		/* The decision is late, but corosync waits for it. */
+		{ 3000, 3600, 80, 3000, 3600, 2500, TIMES_BY_LINE },
+		{ 3000, 3600, 150, 4150, 4980, 3200, TIMES_BY_LINE },
+		{ 10000, 12000, 150, 10000, 12000, 7500, TIMES_BY_TOKEN },
+		/* One lost packet costs 200 ms, however short the line is. */
+		{ 1000, 1200, 1, 2000, 2400, 1650, TIMES_BY_LINE },
+		{ 6000, 100, 150, 6000, 7200, 3200, TIMES_BY_LINE },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
+		struct times_suggestion s;
+
+		times_suggest_line(table[i].token, table[i].consensus, table[i].round_trip, &s);
+		if (s.policy.token_ms != table[i].new_token ||
+		    s.policy.consensus_ms != table[i].new_consensus ||
+		    s.policy.dead_ms != table[i].dead || s.bound != table[i].bound)
+			fail_msg("entry %zu: %u/%u/%u, bound %d", i, s.policy.token_ms,
+				 s.policy.consensus_ms, s.policy.dead_ms, (int)s.bound);
+	}
+}
+
+static void check_line(uint32_t token, uint32_t consensus, uint32_t round_trip)
+{
+	uint64_t beat_ms = times_line_beat_ms(round_trip);
+	struct times_suggestion s;
+	const struct policy *p = &s.policy;
+	struct times_advance a;
+
+	times_suggest_line(token, consensus, round_trip, &s);
+	a = times_advance(p, timing_own_takeover_ms(p), round_trip);
+	if (timing_check(p) != TIMING_OK || p->interval_ms + beat_ms > p->hold_ms + 1 ||
+	    a.decided_ms + beat_ms - round_trip > timing_quorum_kept_ms(p) || p->token_ms < token ||
+	    timing_detection_ms(p) < token + consensus)
+		fail_msg("token %u, consensus %u, round trip %u: %u/%u/%u", token, consensus,
+			 round_trip, p->token_ms, p->consensus_ms, p->dead_ms);
+}
+
+static void lost_packets_cost_neither_the_lease_nor_the_quorum_on_any_line(void **state)
+{
+	(void)state;
+	for (uint32_t token = 50; token < 60000; token += token / 4) {
+		for (uint32_t ms = 1; ms < TIMES_ROUND_TRIP_MS_MAX; ms += 1 + ms / 5) {
+			check_line(token, token + token / 5, ms);
+			check_line(token, 1 + token / 10, ms);
+			check_line(token, token * 5, ms);
+		}
+		check_line(token, token + token / 5, TIMES_ROUND_TRIP_MS_MAX);
+	}
+}
+
 /* The advised value is enough. None is advised if it would make a failover longer. */
 static void a_token_that_is_raised_as_advised_makes_a_failover_shorter(void **state)
 {
@@ -209,6 +269,28 @@ static void a_suggestion_does_not_need_a_good_configuration(void **state)
 	prints("raise totem.token by 110 ms");
 }
 
+static void a_suggestion_for_a_line_says_what_it_costs(void **state)
+{
+	(void)state;
+	configure(3000, 1125, 2250, 2250);
+	assert_int_equal(call(timing_main, "timing", "-s", "--round-trip=30", "-c", conf, NULL), 0);
+	prints("cost                 0 ms");
+	assert_null(strstr(out, "totem {"));
+	assert_int_equal(call(timing_main, "timing", "--round-trip=150", "-c", conf, NULL), 0);
+	prints("cost              2530 ms");
+	prints("totem {\n  token: 4150\n}\nquorum {");
+	prints("dead_ms: 3200");
+	assert_int_equal(
+		call(timing_main, "timing", "--round-trip=150", "-o", "json", "-c", conf, NULL), 0);
+	prints("\"token_ms\": 4150");
+	validate("json");
+	write_conf("totem {\n consensus: 600\n}\nnodelist {\n node {\n  nodeid: 1\n }\n}\n");
+	assert_int_equal(call(timing_main, "timing", "--round-trip=150", "-c", conf, NULL), 0);
+	prints("  token: 4150\n  consensus: 4980\n");
+	refused(call(timing_main, "timing", "--round-trip=0", NULL), 2, "1 to 10000");
+	refused(call(timing_main, "timing", "--round-trip=150ms", NULL), 2, "1 to 10000");
+}
+
 /* Times for another token than the cluster's would be no help. */
 static void a_suggestion_needs_a_token_and_nodes_that_are_understood(void **state)
 {
@@ -333,6 +415,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_token_has_its_times),
 		cmocka_unit_test(a_suggestion_is_allowed_for_every_token),
+		cmocka_unit_test(a_line_has_its_times),
+		cmocka_unit_test(lost_packets_cost_neither_the_lease_nor_the_quorum_on_any_line),
+		cmocka_unit_test(a_suggestion_for_a_line_says_what_it_costs),
 		cmocka_unit_test(a_token_that_is_raised_as_advised_makes_a_failover_shorter),
 		cmocka_unit_test(a_file_is_judged_where_it_is_named),
 		cmocka_unit_test(missing_times_are_named_alone),
