@@ -51,6 +51,7 @@ LAB_SHIMS    := $(basename $(notdir $(wildcard tests/cts/lab/shim_*.c)))
 LAB_EXTRA.labaudit := tests/cts/lab/records.c
 $(foreach p,$(LAB_PROGRAMS),$(call link,release,cts/$p,tests/cts/lab/$p.c $(LAB_EXTRA.$p),$(LIBS.qarbd)))
 $(call link,release,bench/standin,tests/bench/standin.c,tool $(LIBS.qarbd))
+$(call link,release,bench/load,tests/bench/load.c,$(LIBS.qarbd))
 $(BUILD)/release/cts/%.so: tests/cts/lab/%.c
 	$(call show,CC) $(CC) -std=gnu11 -O2 -g $(WARNINGS) -fPIC -shared $(BASE_CPPFLAGS) -o $(tmp) $< -ldl $(finish)
 
@@ -160,9 +161,13 @@ BENCHMARKS := bench-failover bench-outage bench-cost bench-scale
 $(BENCHMARKS): bench-%: host-free
 	$(call build,lab-build $(BUILD)/release/bench/standin)
 	@tests/bench/$*
+bench-witness: host-free
+	$(call cluster-deps,witness bench)
+	$(call build,demo-build witness $(BUILD)/release/bench/load)
+	@tests/bench/witness $(BENCH)
 bench-sim: $(BUILD)/fast/sim
 	@for n in 1 3 5; do $< --bench --stores $$n | sed -n "s/^[0-9]* schedules/$$n arbiters: &/p"; done
 
-.PHONY: deps host-free quick check test fuzz fuzz-report demo demo-witness $(BENCHMARKS) bench-sim \
+.PHONY: deps host-free quick check test fuzz fuzz-report demo demo-witness $(BENCHMARKS) bench-witness bench-sim \
 	$(addsuffix -build,quick unit sim sim-long fuzz demo lab check) quick-unit quick-sim $(addprefix check-,long \
 	unit sim sim-long vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs distros container firewalld)
