@@ -37,12 +37,14 @@ WARNINGS := -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wstrict-prototypes -
 	-Wcast-qual -Wwrite-strings -Wundef -Wformat=2 -Wvla -Wimplicit-fallthrough -Wnull-dereference \
 	$(if $(filter 1,$(WERROR)),-Werror)
 BASE_CFLAGS   := -std=gnu11 -g -fno-strict-aliasing -fstack-protector-strong -pthread
+IS_32_BIT     := $(if $(shell $(CC) $(CFLAGS) -dM -E - </dev/null 2>/dev/null | grep __LP64__),,yes)
 # On a 32-bit machine, large inode numbers and directory offsets need the C library's 64-bit functions. Elsewhere
 # the macro would only rename functions that tests replace. The size of time_t must stay that of the distribution,
 # because GnuTLS returns one.
-LARGE_FILES   := $(if $(shell $(CC) $(CFLAGS) -dM -E - </dev/null 2>/dev/null | grep __LP64__),,-D_FILE_OFFSET_BITS=64)
-BASE_CPPFLAGS := -D_GNU_SOURCE $(LARGE_FILES) -DQARB_VERSION='"$(VERSION)"' -I. -Ilib -I$(BUILD)/include
+BASE_CPPFLAGS := -D_GNU_SOURCE $(if $(IS_32_BIT),-D_FILE_OFFSET_BITS=64) -DQARB_VERSION='"$(VERSION)"' -I. -Ilib -I$(BUILD)/include
 BASE_LDFLAGS  := -Wl,--as-needed -Wl,-z,relro,-z,now -pthread
+# Older 32-bit processors, such as that of the Raspberry Pi Zero, have no 64-bit atomic instructions.
+BASE_LDLIBS   := $(if $(IS_32_BIT),-latomic)
 # A packager's own level takes precedence: defining the macro twice causes a warning.
 FORTIFY := $(if $(findstring _FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS)),,-U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2)
 
@@ -112,7 +114,7 @@ $(BUILD)/$1/$2: $(3:%.c=$(BUILD)/$1/obj/%.o) $(4:%=$(BUILD)/$1/lib%.a)
 	$$(call show,LD) $(call compiler,$1) $(call options,$1) $$(BASE_LDFLAGS) $$(LDFLAGS) -o $$(tmp) \
 		$$(filter %.o,$$^) -Wl,--start-group $$(filter %.a,$$^) -Wl,--end-group $5 $$(LDFLAGS.$$(@F)) \
 		$$(call pkg-config,--libs,$$(sort $$(PKGS.$$(call module,$(firstword $3))) $$(call pkgs-of-libraries,$4))) \
-		$$(finish)
+		$$(BASE_LDLIBS) $$(finish)
 endef
 
 # program VARIANT,PROGRAM

@@ -304,8 +304,10 @@ static _Noreturn void checkrun_run(const struct check_config *c, const char *con
 
 static void checkrun_close_rest(void)
 {
+#ifdef SYS_close_range
 	if (syscall(SYS_close_range, CHECKRUN_FD + 1, ~0U, 0) == 0)
 		return;
+#endif
 	for (int fd = CHECKRUN_FD + 1; fd < CHECKRUN_OLD_FILES; fd++)
 		(void)close(fd);
 }
