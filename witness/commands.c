@@ -8,6 +8,8 @@
 #include "witness/service.h"
 #include "witness/store.h"
 
+enum { LIST_RETRIES = 3 };
+
 struct show {
 	int dir;
 	uint32_t count;
@@ -24,10 +26,15 @@ static void list_one(void *context, const char *cluster)
 
 	store_init(&store, s->dir, cluster);
 	error = store_load(&store, &why);
+	/* The running service may have added to the journal since it was read here. */
+	for (int i = 0; i < LIST_RETRIES && why != NULL && journal_open(s->dir) == 0; i++)
+		error = store_load(&store, &why);
 	if (s->count++ == 0)
 		(void)printf("%-20s %-16s %-36s %s\n", "CLUSTER", "LABEL", "UUID", "NODES");
-	if (error != 0 || why != NULL) {
-		(void)printf("%-20s not used: %s\n", cluster, why != NULL ? why : strerror(error));
+	if (error != 0) {
+		(void)printf("%-20s cannot be read: %s\n", cluster, strerror(error));
+	} else if (why != NULL) {
+		(void)printf("%-20s not used: %s\n", cluster, why);
 	} else {
 		enum rc rc = headwire_choose(store.disk.image, &h);
 
@@ -50,7 +57,7 @@ int commands_list(const struct witness_options *c, int dir)
 	if (error == 0)
 		error = statedir_walk(dir, list_one, &s);
 	if (error != 0)
-		return command_refuse(COMMAND_FAILED, "%s: %s", c->state, strerror(error));
+		return commands_refuse_state(c, error);
 	if (s.count == 0)
 		(void)puts("no cluster has a disk here");
 	return COMMAND_DONE;
@@ -59,7 +66,9 @@ int commands_list(const struct witness_options *c, int dir)
 int commands_refuse_state(const struct witness_options *c, int error)
 {
 	return command_refuse(error == EACCES ? COMMAND_NOT_PERMITTED : COMMAND_FAILED,
-			      "--state=%s: %s", c->state, strerror(error));
+			      "--state=%s: %s", c->state,
+			      error == EPROTONOSUPPORT ? "a later release has written the journal"
+						       : strerror(error));
 }
 
 int commands_count_nodes(const struct witness_options *c, int dir, const char *cluster,
