@@ -472,10 +472,10 @@ void journal_stats(struct journal_stats *stats)
 {
 	(void)pthread_mutex_lock(&journal.lock);
 	age_recent(clock_now_ms());
-	if (journal.writing_since_us != 0)
-		journal.recent_us[0] = max_u64(journal.recent_us[0],
-					       clock_now_us() - journal.writing_since_us);
 	*stats = journal.stats;
+	if (journal.writing_since_us != 0)
+		stats->flush_us_running = clock_now_us() - journal.writing_since_us;
+	journal.recent_us[0] = max_u64(journal.recent_us[0], stats->flush_us_running);
 	stats->flush_us_recent_max = max_u64(journal.recent_us[0], journal.recent_us[1]);
 	(void)pthread_mutex_unlock(&journal.lock);
 }

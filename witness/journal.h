@@ -20,7 +20,8 @@ struct journal_write {
 	int error;
 };
 
-/* Read the journal of a state directory. This writes nothing.
+/* Read the journal of a state directory. This writes nothing. A program that only reads may
+ * call it again to get newer records.
  * returns: 0 or an errno. EPROTONOSUPPORT: a later release has written the journal. */
 int journal_open(int dir);
 
@@ -47,6 +48,7 @@ struct journal_stats {
 	uint64_t flush_us_last;
 	uint64_t flush_us_recent_max; /* in the last one or two minutes, even if it has not ended */
 	uint64_t flush_us_sum;
+	uint64_t flush_us_running; /* of the flush in progress; 0 if there is none */
 };
 
 void journal_stats(struct journal_stats *stats);

@@ -2,7 +2,6 @@
 /* The service's side of witness/service.h. */
 #include <errno.h>
 #include <inttypes.h>
-#include <poll.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,7 +17,7 @@
 #include "witness/log.h"
 #include "witness/service.h"
 
-enum { ANSWER_BACKLOG = 16, ANSWER_WAIT_MS = 1000, ANSWER_LOG_TIMER_MS = 10000 };
+enum { ANSWER_BACKLOG = 16, ANSWER_WAIT_MS = 1000, ANSWER_HANG_US = 5000000 };
 
 static int listener = -1;
 static uint64_t started_s;
@@ -53,6 +52,10 @@ static void fill(struct service *s)
 		(void)snprintf(s->error, sizeof(s->error),
 			       "the last write to the storage failed: %s",
 			       strerror(journal.last_error));
+	if (journal.flush_us_running >= ANSWER_HANG_US)
+		(void)snprintf(s->error, sizeof(s->error),
+			       "a write to the storage has been hanging for %" PRIu64 " s",
+			       journal.flush_us_running / 1000000);
 }
 
 static void print_connection(void *file, const struct session_info *info)
@@ -94,13 +97,8 @@ static void answer(int fd)
 static void *answer_forever(void *unused)
 {
 	for (;;) {
-		struct pollfd p = { .fd = listener, .events = POLLIN };
-		int fd;
+		int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
 
-		log_repeats();
-		if (poll(&p, 1, ANSWER_LOG_TIMER_MS) <= 0)
-			continue;
-		fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
 		if (fd < 0) {
 			clock_sleep_ms(ANSWER_WAIT_MS); /* out of file descriptors */
 			continue;
@@ -136,8 +134,11 @@ void service_listen(int dir)
 void service_start_answering(void)
 {
 	pthread_t thread;
-	int error = pthread_create(&thread, NULL, answer_forever, NULL);
+	int error;
 
+	if (listener < 0)
+		return;
+	error = pthread_create(&thread, NULL, answer_forever, NULL);
 	if (error != 0)
 		give_up(error);
 	else

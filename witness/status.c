@@ -13,7 +13,7 @@
 #include "witness/options.h"
 #include "witness/statedir.h"
 
-enum { STATUS_TIME_SIZE = 32 };
+enum { STATUS_TIME_SIZE = 32, STATUS_SLOW_US = 500000 };
 
 static const char *time_text(int64_t time_s, char text[STATUS_TIME_SIZE])
 {
@@ -72,6 +72,8 @@ static void print_details(const struct status *status)
 				     status->cluster[i].name);
 	if (status->count >= s->clusters_max)
 		(void)puts("warning: no further cluster can create a disk: raise --clusters");
+	if (s->flush_max_us > STATUS_SLOW_US)
+		(void)puts("warning: the storage is slow, which delays a failover");
 	if (s->overloaded != 0)
 		(void)printf("warning: new clusters are refused: %s\n", s->overload);
 	if (s->warning[0] != 0)

@@ -9,8 +9,10 @@
 #include <cmocka.h>
 
 #include "fixture_witness.h"
+#include "witness/journal.h"
 #include "witness/options.h"
 #include "witness/service.h"
+#include "witness/statedir.h"
 
 enum { SLOT0 = HEADWIRE_SLOT_OFFSET, NOBODY = 65534 };
 
@@ -225,6 +227,98 @@ static void a_user_without_access_gets_no_verdict(void **state)
 	assert_int_equal(WEXITSTATUS(status), COMMAND_NOT_PERMITTED);
 }
 
+static struct journal_stats storage;
+
+void __wrap_journal_stats(struct journal_stats *stats);
+void __wrap_journal_stats(struct journal_stats *stats)
+{
+	*stats = storage;
+}
+
+/* Run the part of the service that answers, with these figures of its storage. */
+static int status_with(struct journal_stats stats)
+{
+	int exit_code;
+	int ready[2];
+	char byte;
+
+	storage = stats;
+	assert_int_equal(pipe(ready), 0);
+	witness_pid = fork();
+	if (witness_pid == 0) {
+		(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+		service_listen(dir);
+		service_start_answering();
+		(void)close(ready[1]);
+		_exit(pause());
+	}
+	(void)close(ready[1]);
+	assert_int_equal(read(ready[0], &byte, 1), 0);
+	(void)close(ready[0]);
+	exit_code = witness("status");
+	witness_kill();
+	return exit_code;
+}
+
+static void storage_that_fails_or_hangs_is_an_error(void **state)
+{
+	(void)state;
+	assert_int_equal(status_with((struct journal_stats){ .errors = 2, .last_error = EIO }), 1);
+	assert_printed("error: the last write to the storage failed: Input/output error\n");
+	assert_int_equal(status_with((struct journal_stats){ .flush_us_running = 7000000 }), 1);
+	assert_printed("error: a write to the storage has been hanging for 7 s\n");
+	assert_int_equal(
+		status_with((struct journal_stats){ .errors = 2, .flush_us_recent_max = 7000000 }),
+		0);
+	assert_printed(" 2 errors\n");
+	assert_printed("warning: the storage is slow");
+}
+
+static struct nbd_handle *late_writer;
+
+int __real_statedir_walk(int fd, statedir_see *see, void *context);
+int __wrap_statedir_walk(int fd, statedir_see *see, void *context);
+int __wrap_statedir_walk(int fd, statedir_see *see, void *context)
+{
+	uint8_t block[SLOTWIRE_SIZE];
+
+	witness_slot(1, 1, 1, 1, block);
+	if (late_writer != NULL &&
+	    raw_write(late_writer, block, sizeof(block), SLOT0 + SLOTWIRE_SIZE) != 0)
+		return EIO;
+	return __real_statedir_walk(fd, see, context);
+}
+
+/* A node writes its first block after `list` has read the journal. */
+static void list_does_not_take_a_new_block_for_a_lost_one(void **state)
+{
+	struct witness_options c = { .state = witness_state };
+	char path[BLKDEV_PATH_SIZE];
+	int saved = dup(1);
+	int exit_code;
+	int fd;
+
+	(void)state;
+	start_with_a_disk();
+	late_writer = connect_node("demo/node/1/0000000000000001");
+	fixture_path("list", path);
+	fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+	assert_true(fflush(stdout) == 0 && dup2(fd, 1) == 1);
+	exit_code = commands_list(&c, dir);
+	assert_true(fflush(stdout) == 0 && dup2(saved, 1) == 1);
+	(void)close(fd);
+	(void)close(saved);
+	witness_kill();
+	nbd_close(late_writer);
+	late_writer = NULL;
+	assert_int_equal(exit_code, 0);
+	assert_int_equal(run("cat \"$T/list\""), 0);
+	assert_printed("\ndemo                 w1 ");
+	assert_int_equal(run("rm \"$S\"/journal.*"), 0);
+	assert_int_equal(witness("list"), 0);
+	assert_printed("not used: its newest blocks were in the journal");
+}
+
 static const char troubled[] = "clusters_max=2\nfrom_a_later_release=1\nflush_last_us=1500\n"
 			       "overloaded=1\noverload=slow storage\nwarning=renew it\n"
 			       "error=\"keys.psk\" is unreadable\n"
@@ -297,6 +391,8 @@ int main(void)
 		TEST(a_service_of_release_0_2_0_is_understood),
 		TEST(status_is_not_mistaken_for_a_service),
 		TEST(a_user_without_access_gets_no_verdict),
+		TEST(storage_that_fails_or_hangs_is_an_error),
+		TEST(list_does_not_take_a_new_block_for_a_lost_one),
 		TEST(trouble_shows_in_every_form),
 		TEST(a_witness_that_never_ran_has_json_and_metrics),
 		TEST(alerts_name_what_is_printed),
