@@ -134,6 +134,7 @@ static void read_quotes(const char *path, struct texts *list)
 
 static int read_all(void **state)
 {
+	size_t node_warnings;
 	glob_t sources;
 
 	(void)state;
@@ -144,6 +145,14 @@ static int read_all(void **state)
 	for (size_t i = 0; i < sources.gl_pathc; i++)
 		read_source(sources.gl_pathv[i]);
 	globfree(&sources);
+	/* The page quotes only some lines of the witness. */
+	node_warnings = warnings.count;
+	assert_int_equal(glob("witness/*.c", 0, NULL, &sources), 0);
+	for (size_t i = 0; i < sources.gl_pathc; i++)
+		read_source(sources.gl_pathv[i]);
+	globfree(&sources);
+	while (warnings.count > node_warnings)
+		free(warnings.text[--warnings.count]);
 	read_quotes("doc/troubleshooting.md", &quotes);
 	read_quotes("doc/install.md", &install_quotes);
 	return 0;
