@@ -30,6 +30,7 @@ static void fill(struct service *s)
 
 	session_load(&load);
 	journal_stats(&journal);
+	(void)keyring_refresh(); /* status may be run right after a file was changed */
 	keyring_health(&keys);
 	*s = (struct service){ .started_s = started_s,
 			       .connections_open = load.connections,

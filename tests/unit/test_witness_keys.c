@@ -369,11 +369,11 @@ static void a_broken_file_locks_nobody_out(void **state)
 	save("good", load(WEB));
 	save(WEB, "");
 	opens("good", "web");
-	await_status(1, "cluster-web.psk: the file contains no key");
+	run("status", 1, "cluster-web.psk: the file contains no key");
 	save(WEB, "half a line");
 	opens("good", "web");
 	is_refused(SHARED, "web", "has its own key");
-	await_status(1, "cluster-web.psk:1: expected a key");
+	run("status", 1, "cluster-web.psk:1: expected a key");
 	run("add web", 1, "is not a usable key file");
 	witness_kill();
 	run("-f", 1, "cluster-web.psk:1: expected a key");
