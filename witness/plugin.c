@@ -12,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <unistd.h>
 
 #include "sys/clock.h"
@@ -120,6 +121,8 @@ static bool report_ready(void)
 		clock_sleep_ms(100);
 	if (plugin_parent < 0)
 		return true;
+	/* nbdkit 1.32 exits with its parent even if it was not asked to. */
+	(void)prctl(PR_SET_PDEATHSIG, 0);
 	log_to_syslog();
 	null = open("/dev/null", O_RDWR | O_CLOEXEC);
 	for (int fd = 0; fd <= STDERR_FILENO; fd++)

@@ -57,14 +57,22 @@ static int look_up(gnutls_session_t session, const char *name, gnutls_datum_t *s
 static void log_failure(gnutls_session_t session, int error)
 {
 	const char *peer = gate_client()->peer;
+	bool psk = keyring_uses_psk();
+	bool left = error == GNUTLS_E_PREMATURE_TERMINATION || error == GNUTLS_E_PULL_ERROR ||
+		    error == GNUTLS_E_PUSH_ERROR;
 	gnutls_datum_t text;
 
 	/* A node gives up attempts that it no longer needs, and look_up() logs its own error. */
-	if (error == GNUTLS_E_PREMATURE_TERMINATION || error == GNUTLS_E_PULL_ERROR ||
-	    error == GNUTLS_E_PUSH_ERROR || error == GNUTLS_E_SRP_PWD_ERROR)
+	if (psk && (left || error == GNUTLS_E_SRP_PWD_ERROR))
 		return;
-	if (preload_named.size != 0 &&
-	    (error == GNUTLS_E_RECEIVED_ILLEGAL_PARAMETER || error == GNUTLS_E_DECRYPTION_FAILED)) {
+	if (left) {
+		log_rarely(
+			LOG_WARNING,
+			"%s: the client has left during the TLS handshake: it may not trust this "
+			"witness's certificate, or may have a pre-shared key",
+			peer);
+	} else if (preload_named.size != 0 && (error == GNUTLS_E_RECEIVED_ILLEGAL_PARAMETER ||
+					       error == GNUTLS_E_DECRYPTION_FAILED)) {
 		log_rarely(LOG_WARNING,
 			   "%s: refused: wrong key: it differs from this witness's '%s'", peer,
 			   preload_named.name);
@@ -75,8 +83,8 @@ static void log_failure(gnutls_session_t session, int error)
 		log_rarely(LOG_WARNING, "%s: refused: %s", peer, (const char *)text.data);
 		gnutls_free(text.data);
 	} else {
-		log_rarely(LOG_WARNING, "%s: refused: this witness needs TLS with a %s: %s", peer,
-			   keyring_uses_psk() ? "pre-shared key" : "certificate",
+		log_rarely(LOG_WARNING, "%s: refused: this witness needs TLS with %s: %s", peer,
+			   psk ? "a pre-shared key" : "a certificate from its authority",
 			   gnutls_strerror(error));
 	}
 }

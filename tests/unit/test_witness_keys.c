@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include <ftw.h>
+#include <gnutls/x509.h>
 #include <limits.h>
 #include <poll.h>
 #include <sys/resource.h>
@@ -438,6 +439,56 @@ static void keys_of_clusters_need_a_witness_that_uses_them(void **state)
 	run("-f", 1, "server-key.pem: No such file");
 }
 
+static void save_pem(const char *file, gnutls_datum_t pem)
+{
+	(void)snprintf(text, sizeof(text), "%.*s", (int)pem.size, (const char *)pem.data);
+	save(file, text);
+	gnutls_free(pem.data);
+}
+
+/* A new certificate that is its own authority. */
+static void make_certificate(time_t days)
+{
+	gnutls_x509_privkey_t key;
+	gnutls_x509_crt_t c;
+	gnutls_datum_t pem;
+
+	assert_int_equal(gnutls_x509_privkey_init(&key) | gnutls_x509_crt_init(&c), 0);
+	assert_int_equal(gnutls_x509_privkey_generate(key, GNUTLS_PK_ECDSA, 256, 0), 0);
+	assert_int_equal(gnutls_x509_crt_set_key(c, key) | gnutls_x509_crt_set_version(c, 3) |
+				 gnutls_x509_crt_set_serial(c, "1", 1) |
+				 gnutls_x509_crt_set_dn(c, "CN=witness", NULL) |
+				 gnutls_x509_crt_set_activation_time(c, 86400) |
+				 gnutls_x509_crt_set_expiration_time(c, time(NULL) + days * 86400),
+			 0);
+	assert_int_equal(gnutls_x509_crt_sign2(c, c, key, GNUTLS_DIG_SHA256, 0), 0);
+	assert_int_equal(gnutls_x509_privkey_export2(key, GNUTLS_X509_FMT_PEM, &pem), 0);
+	save_pem("tls/server-key.pem", pem);
+	assert_int_equal(gnutls_x509_crt_export2(c, GNUTLS_X509_FMT_PEM, &pem), 0);
+	save_pem("tls/server-cert.pem", pem);
+	save("tls/ca-cert.pem", text);
+	gnutls_x509_crt_deinit(c);
+	gnutls_x509_privkey_deinit(key);
+}
+
+static void status_reports_the_certificate_that_is_served(void **state)
+{
+	(void)state;
+	assert_int_equal(mkdir("tls", 0700), 0);
+	make_certificate(-1);
+	start("-f");
+	run("status", 1, "server-cert.pem: expired on");
+	make_certificate(10);
+	await_log("restart the witness to use the new files");
+	run("status", 1, "server-cert.pem: expired on");
+	witness_kill();
+	start("-f");
+	run("status", 0, "server-cert.pem: expires on");
+	save("key", "qarb:00112233445566778899aabbccddeeff\n");
+	is_refused("key", "web", "no connection");
+	await_log("it may not trust this witness's certificate");
+}
+
 static void copy_built(const char *name)
 {
 	char from[PATH_MAX + 32], to[64];
@@ -493,10 +544,23 @@ static void silent_connections_do_not_keep_a_node_out(void **state)
 		(void)close(silent[i]);
 }
 
-static void a_start_in_the_background_reports_its_failure(void **state)
+static void a_start_in_the_background_reports_its_result(void **state)
 {
+	struct sockaddr_un a = { AF_UNIX, "status.socket" };
+	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	struct ucred service;
+
 	(void)state;
-	start("-f");
+	/* Adopt the service, so that teardown() can wait for it. */
+	assert_int_equal(prctl(PR_SET_CHILD_SUBREAPER, 1), 0);
+	run("--clusters=1", 0, "generated a key");
+	assert_int_equal(connect(fd, (const struct sockaddr *)&a, sizeof(a)), 0);
+	assert_int_equal(getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &service,
+				    &(socklen_t){ sizeof(service) }) |
+				 close(fd),
+			 0);
+	witness_pid = service.pid;
+	opens(SHARED, "web");
 	run("--clusters=1", 1, "Address already in use");
 	port = witness_free_port();
 	run("--clusters=1", 1, "in use by another qarb-witness");
@@ -517,9 +581,10 @@ int main(void)
 		TEST(commands_follow_no_link),
 		TEST(keys_can_come_from_outside),
 		TEST(keys_of_clusters_need_a_witness_that_uses_them),
+		TEST(status_reports_the_certificate_that_is_served),
 		TEST(without_the_preload_only_shared_keys_work),
 		TEST(silent_connections_do_not_keep_a_node_out),
-		TEST(a_start_in_the_background_reports_its_failure),
+		TEST(a_start_in_the_background_reports_its_result),
 	};
 	char path[BLKDEV_PATH_SIZE];
 
