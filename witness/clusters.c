@@ -273,9 +273,9 @@ int clusters_start(int dir)
 	struct rlimit files = { .rlim_cur = RLIM_INFINITY };
 	pthread_t thread;
 
-	/* Each cluster's disk takes a descriptor too, and so does each client in its handshake. */
+	/* A connection takes two descriptors. The other half is for disks and for handshakes. */
 	(void)getrlimit(RLIMIT_NOFILE, &files);
-	all.load.connections_max = (uint32_t)min_u64(SESSIONS_MAX, files.rlim_cur / 2);
+	all.load.connections_max = (uint32_t)min_u64(SESSIONS_MAX, files.rlim_cur / 4);
 	all.dir = dir;
 	all.start_ms = clock_now_ms();
 	return pthread_create(&thread, NULL, run, NULL);

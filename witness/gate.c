@@ -173,7 +173,7 @@ static void check(struct connection *c, uint32_t generation)
 
 	if (!c->open && clock_now_ms() - c->since_ms >= GATE_HANDSHAKE_S * 1000ULL) {
 		(void)snprintf(why, sizeof(why), "no handshake within %d s", GATE_HANDSHAKE_S);
-		cut(c, why);
+		cut(c, c->name.cluster[0] == 0 ? why : "the client has stayed without a session");
 	} else if (c->open && c->generation != generation) {
 		bool allowed = keyring_opens(&c->client.key, c->name.cluster, why);
 

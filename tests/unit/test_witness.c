@@ -290,7 +290,7 @@ static void no_more_clusters_than_allowed(void **state)
 
 static void the_last_connections_are_kept_for_clusters_that_are_served(void **state)
 {
-	enum { FILES = 160, CONNECTIONS = FILES / 2, CROWDED = CONNECTIONS * 3 / 4 };
+	enum { FILES = 320, CONNECTIONS = FILES / 4, CROWDED = CONNECTIONS * 3 / 4 };
 	struct nbd_handle *h[CONNECTIONS];
 	struct slot s = node_block(1, 10000, 0);
 
