@@ -239,7 +239,13 @@ int serve_run(const struct witness_options *c, int dir)
 
 	(void)umask(077);
 	if (access(c->state, W_OK | X_OK) != 0)
-		return commands_refuse_state(c, errno);
+		return errno == EROFS
+			       ? command_refuse(
+					 COMMAND_FAILED,
+					 "--state=%s: Read-only file system; the systemd unit "
+					 "needs ReadWritePaths for it, see qarb-witness(8)",
+					 c->state)
+			       : commands_refuse_state(c, errno);
 	if (!c->tls)
 		command_warn(
 			"--tls=off: anyone who can reach port %u can read and write every disk",
