@@ -71,12 +71,32 @@ static void config_take_disk(struct config_parser *p, enum config_key_id id)
 				NAME_SIZE - 1);
 }
 
+/* No message shows the value, because people mistake it for the place of the key itself. */
+static void config_take_key_file(struct config_parser *p, enum config_key_id id, bool tls)
+{
+	struct arbiter_config *a = &p->c->arbiter[p->c->policy.arbiter_count - 1];
+	const char *path = config_text(p, id);
+	char name[CONFIG_KEY_SIZE] = QARB "witness_key";
+
+	if (id == KEY_arbiter_key)
+		(void)snprintf(name, sizeof(name), QARB "arbiter.%s.key", a->name);
+	if (path != NULL && path[0] != '/')
+		config_problem(p->problems,
+			       "%s = (hidden): must be the path of a key file, and begin with /",
+			       name);
+	else if (path != NULL && !tls)
+		config_complain(p, id, "must be removed: no key is used with tls = off");
+	else if (path != NULL)
+		(void)snprintf(a->key, sizeof(a->key), "%s", path);
+}
+
 /* A witness is stored as a disk whose device is an address (wire/witnessaddr.h).
  * in: id, the key that has the host. */
 static void config_add_witness(struct config_parser *p, enum config_key_id id,
 			       struct witness_address *a)
 {
 	const char *cluster = p->c->cluster_name;
+	uint32_t before = p->c->policy.arbiter_count;
 	char device[sizeof(p->c->arbiter[0].device)];
 
 	if (a->export[0] == 0)
@@ -90,6 +110,9 @@ static void config_add_witness(struct config_parser *p, enum config_key_id id,
 		config_complain(p, id, "too long");
 	else
 		config_add_arbiter(p, id, device, "");
+	if (p->c->policy.arbiter_count != before)
+		config_take_key_file(p, id == KEY_witness ? KEY_witness_key : KEY_arbiter_key,
+				     a->tls);
 }
 
 static void config_take_witness(struct config_parser *p)
@@ -182,10 +205,26 @@ void config_take_arbiters(struct config_parser *p)
 	(void)snprintf(p->section, sizeof(p->section), "witness");
 	if (config_text(p, KEY_witness) != NULL)
 		config_take_flat_witness(p);
+	else if (config_text(p, KEY_witness_key) != NULL)
+		config_problem(p->problems,
+			       QARB "witness_key = (hidden): must be removed: it is only "
+				    "for the key witness; in an arbiter's section, use key");
 	while (config_next_section(p, QARB "arbiter.", &at))
 		config_take_arbiter(p);
 	config_sort(c->arbiter, c->policy.arbiter_count, sizeof(c->arbiter[0]));
 	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
 		if (witnessaddr_is(c->arbiter[i].device))
 			c->policy.witnesses |= 1U << i;
+}
+
+void config_arbiters(const struct config_items *items, struct config *c)
+{
+	static struct config_problems ignored;
+	struct config_parser p = { .items = items, .c = c, .problems = &ignored };
+	const char *cluster = config_find(items, "totem.cluster_name");
+
+	memset(c, 0, sizeof(*c));
+	(void)snprintf(c->cluster_name, sizeof(c->cluster_name), "%s",
+		       cluster != NULL ? cluster : "");
+	config_take_arbiters(&p);
 }

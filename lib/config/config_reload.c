@@ -19,6 +19,8 @@ static void config_needs_restart(struct config_problems *problems, const char *k
 enum rc config_reload_check(const struct config *now, const struct config *next,
 			    struct config_problems *problems)
 {
+	bool same_arbiters = true;
+
 	problems->count = 0;
 	FOR_EACH_KEY (k)
 		if (k->restart != NULL && memcmp((const char *)now + k->offset,
@@ -27,7 +29,10 @@ enum rc config_reload_check(const struct config *now, const struct config *next,
 	if (now->own_node_id != next->own_node_id)
 		config_needs_restart(problems, "nodelist.node.nodeid",
 				     "the slot of this node belongs to its old id");
-	if (memcmp(now->arbiter, next->arbiter, sizeof(now->arbiter)) != 0)
+	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
+		same_arbiters &= memcmp(&now->arbiter[i], &next->arbiter[i],
+					offsetof(struct arbiter_config, key)) == 0;
+	if (!same_arbiters)
 		config_needs_restart(problems, QARB "arbiter",
 				     "the votes depend on the arbiters in use");
 	return problems->count == 0 ? RC_OK : RC_REFUSED;

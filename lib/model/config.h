@@ -42,6 +42,8 @@ struct arbiter_config {
 	char name[NAME_SIZE];
 	char device[256]; /* the disk's path; empty if it is found by its label */
 	char label[NAME_SIZE];
+	char key[256]; /* a witness's key file, or empty; the only member that a reload may change
+			*/
 };
 
 /* How a node reboots itself. The methods are tried in the configured order. */

@@ -98,6 +98,39 @@ static void a_witness_is_a_disk_at_an_address(void **state)
 	assert_non_null(strstr(problems.line[problems.count - 1], W1 "tls = off: "));
 }
 
+static void a_key_file_is_local_and_may_change_in_a_reload(void **state)
+{
+	static struct config before;
+
+	(void)state;
+	set(QARB "witness", "a");
+	set(W1 "type", "witness");
+	set(W1 "host", "b");
+	accepted();
+	before = config;
+	set(QARB "witness_key", "/etc/a.psk");
+	set(W1 "key", "/etc/b.psk");
+	accepted();
+	assert_string_equal(config.arbiter[1].key, "/etc/b.psk");
+	assert_string_equal(config.arbiter[2].key, "/etc/a.psk");
+	assert_int_equal(config.policy.hash, before.policy.hash);
+	assert_int_equal(config_reload_check(&before, &config, &problems), RC_OK);
+}
+
+static void a_key_in_the_place_of_its_file_is_refused_and_not_shown(void **state)
+{
+	set(W1 "type", "witness");
+	set(W1 "host", "b");
+	set(W1 "key", "web:c0ffee00");
+	refused(W1 "key = (hidden):", "must be the path of a key file");
+	set(W1 "key", "/etc/b.psk");
+	set(W1 "tls", "off");
+	refused(W1 "key = /etc/b.psk:", "no key is used with tls = off");
+	(void)start(state);
+	set(QARB "witness_key", "/etc/a.psk");
+	refused(QARB "witness_key = (hidden):", "only for the key witness");
+}
+
 static void arbiters_are_numbered_by_name_whatever_the_order_of_keys(void **state)
 {
 	(void)state;
@@ -121,6 +154,9 @@ int main(void)
 		cmocka_unit_test_setup(a_disk_may_be_given_flat_by_path_or_label, start),
 		cmocka_unit_test_setup(what_is_wrong_with_a_witness_names_the_key, start),
 		cmocka_unit_test_setup(a_witness_is_a_disk_at_an_address, start),
+		cmocka_unit_test_setup(a_key_file_is_local_and_may_change_in_a_reload, start),
+		cmocka_unit_test_setup(a_key_in_the_place_of_its_file_is_refused_and_not_shown,
+				       start),
 		cmocka_unit_test_setup(arbiters_are_numbered_by_name_whatever_the_order_of_keys,
 				       start),
 	};

@@ -24,6 +24,7 @@ static const struct {
 	{ "poll_ahead", "off", false },
 	{ "disk", "blue", false },
 	{ "witness", "arbiter.example.org", false },
+	{ "witness_key", NULL, true },
 	{ "qnetd", NULL, false },
 	{ "evict", "off", false },
 	{ "evict_after_ms", "60000", false },
