@@ -204,7 +204,9 @@
 	X(NESTED, 4, 5, uint8_t uuid[UUID_SIZE], codec_raw(l, r->uuid, UUID_SIZE)) \
 	X(BYTE, 5, 5, enum rc, rc, RC_COUNT - 1) /* why it is not open; RC_OK: it is open */ \
 	X(NESTED, 6, 5, struct ipc_latency read, walk_latency(l, &r->read)) \
-	X(NESTED, 7, 5, struct ipc_latency write, walk_latency(l, &r->write))
+	X(NESTED, 7, 5, struct ipc_latency write, walk_latency(l, &r->write)) \
+	X(TEXT, 8, 9, failure, IPCWIRE_WHY_SIZE) /* why it does not answer or is not open */ \
+	X(TEXT, 9, 9, key_warning, IPCWIRE_WHY_SIZE) /* why a witness's key file is not used */
 
 /* struct peer_status: one node, as its slot on one arbiter shows it. An arbiter that does not
  * answer has old data, so its metrics show no node as live or available. */

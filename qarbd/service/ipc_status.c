@@ -38,6 +38,7 @@ static void fill_arbiter(const struct shm *m, struct ipc_disk *d, const struct a
 			 uint32_t index)
 {
 	const struct shm_diskio *diskio = &m->diskio[index];
+	struct shm_trouble trouble;
 	struct shm_disk disk;
 
 	(void)snprintf(d->name, sizeof(d->name), "%s", c->name);
@@ -46,6 +47,10 @@ static void fill_arbiter(const struct shm *m, struct ipc_disk *d, const struct a
 	d->rc = RC_NOTFOUND;
 	d->read = summarize(&diskio->read_latency);
 	d->write = summarize(&diskio->write_latency);
+	if (LATEST_GET(&diskio->trouble, &trouble) != 0) {
+		memcpy(d->failure, trouble.failure, sizeof(d->failure));
+		memcpy(d->key_warning, trouble.key_warning, sizeof(d->key_warning));
+	}
 	if (LATEST_GET(&diskio->disk, &disk) == 0)
 		return;
 	d->rc = disk.open ? RC_OK : disk.rc;

@@ -22,6 +22,7 @@
 #include "qarbd/shared/latest.h"
 #include "qarbd/shared/queue.h"
 #include "qarbd/service/throttle.h"
+#include "wire/ipcwire.h"
 #include "wire/slotwire.h"
 
 enum proc_id {
@@ -79,7 +80,14 @@ struct shm_disk {
 	char label[NAME_SIZE];
 };
 
+/* Written by the worker, for the status. Both texts are empty if all is well. */
+struct shm_trouble {
+	char failure[IPCWIRE_WHY_SIZE];
+	char key_warning[IPCWIRE_WHY_SIZE];
+};
+
 struct shm_diskio {
+	LATEST_OF(struct shm_trouble, trouble);
 	LATEST_OF(struct shm_disk, disk); /* worker */
 	struct shm_io write;		  /* decider and worker in turn */
 	struct shm_io read;
