@@ -16,7 +16,8 @@ enum {
 static struct witness blknet_witness;
 static int blknet_fd = -1;
 static char blknet_text[WITNESS_WHY_SIZE];
-static const char *blknet_keys = WITNESS_KEYS;
+static const char *blknet_keys = CREDENTIALS_DIR;
+static const struct config *blknet_config;
 
 const char *blknet_why(void)
 {
@@ -26,6 +27,11 @@ const char *blknet_why(void)
 void blknet_use_keys(const char *dir)
 {
 	blknet_keys = dir;
+}
+
+void blknet_use_config(const struct config *c)
+{
+	blknet_config = c;
 }
 
 bool blknet_is(int fd)
@@ -49,14 +55,49 @@ static enum rc blknet_parse(const char *path, struct witness_address *a)
 	return why == NULL ? RC_OK : blknet_fault(RC_SYNTAX, why);
 }
 
+static bool blknet_same_machine(const struct witness_address *a, const struct witness_address *b)
+{
+	for (uint32_t i = 0; i < a->host_count * b->host_count; i++) {
+		if (strcasecmp(a->host[i / b->host_count], b->host[i % b->host_count]) == 0)
+			return a->port == b->port;
+	}
+	return false;
+}
+
+/* Find the arbiter that is on this witness, preferably with the same export.
+ * in and out: a, which gets all the hosts of that arbiter.
+ * returns: its key file, or an empty string. */
+static const char *blknet_find_arbiter(struct witness_address *a)
+{
+	const struct witness_address given = *a;
+	const char *key = NULL;
+	struct witness_address b;
+
+	for (uint32_t i = 0; blknet_config != NULL && i < blknet_config->policy.arbiter_count;
+	     i++) {
+		if (witnessaddr_parse(blknet_config->arbiter[i].device, &b) != NULL ||
+		    !blknet_same_machine(&given, &b) ||
+		    (key != NULL && strcmp(given.export, b.export) != 0))
+			continue;
+		key = blknet_config->arbiter[i].key;
+		a->host_count = b.host_count;
+		memcpy(a->host, b.host, sizeof(a->host));
+	}
+	return key != NULL ? key : "";
+}
+
 enum rc blknet_open(const char *path, enum export_role role, int *fd)
 {
-	struct witness_hosts hosts;
+	struct witness_hosts hosts = { 0 };
+	struct credentials credentials;
 	struct witness_address a;
 	struct export_name name = { .role = role };
-	struct witness_params params = {
-		.hosts = &hosts, .name = &name, .keys = blknet_keys, .timeout_ms = BLKNET_CONNECT_MS
-	};
+	struct witness_params params = { .address = &a,
+					 .hosts = &hosts,
+					 .credentials = &credentials,
+					 .name = &name,
+					 .timeout_ms = BLKNET_CONNECT_MS };
+	const char *key_file;
 	enum rc rc;
 
 	*fd = -1;
@@ -68,8 +109,9 @@ enum rc blknet_open(const char *path, enum export_role role, int *fd)
 	if (rc != RC_OK)
 		return rc;
 	memcpy(name.cluster, a.export, sizeof(name.cluster));
-	params.port = a.port;
-	params.tls = a.tls;
+	key_file = blknet_find_arbiter(&a);
+	if (a.tls && !credentials_load(&credentials, blknet_keys, key_file, &a, blknet_text))
+		return RC_REFUSED;
 	rc = witness_connect(&blknet_witness, &params);
 	if (rc != RC_OK)
 		return blknet_fault(rc, blknet_witness.why);

@@ -8,6 +8,7 @@
 #define QARB_DISK_BLKNET_H
 
 #include "disk/witness.h"
+#include "model/config.h"
 
 /* in: path, an address with an export (witnessaddr.h); role, the access that is needed.
  * out: fd.
@@ -23,6 +24,9 @@ RC_MUST_CHECK enum rc blknet_write(const void *buffer, size_t size, uint64_t off
 
 /* returns: the error message of the last call; empty if the call succeeded. */
 const char *blknet_why(void);
+
+/* Use the key and the host names that this configuration has for a witness. It is not copied. */
+void blknet_use_config(const struct config *c);
 
 /* For tests: use another key directory. The string is not copied. */
 void blknet_use_keys(const char *dir);

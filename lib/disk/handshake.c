@@ -30,6 +30,7 @@ static void *run_handshake(void *context)
 	struct handshake *g = context;
 	const char *text;
 
+	certificate_check_servers(&g->check);
 	while (nbd_aio_is_ready(g->nbd) != 1 && nbd_poll(g->nbd, -1) >= 0)
 		continue;
 	/* libnbd's error text is per thread, so copy it here. */

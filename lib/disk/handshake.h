@@ -11,6 +11,8 @@
 #include <stdatomic.h>
 #include <stdbool.h>
 
+#include "sys/certificate.h"
+
 enum { HANDSHAKE_WHY_SIZE = 400 };
 
 struct nbd_handle;
@@ -22,7 +24,8 @@ struct handshake {
 	int fd; /* a duplicate: libnbd closes its descriptor when the connection ends */
 	int done_fd;
 	atomic_bool done;
-	char why[HANDSHAKE_WHY_SIZE]; /* libnbd's error text */
+	struct certificate_check check; /* the caller fills in the names */
+	char why[HANDSHAKE_WHY_SIZE];	/* libnbd's error text */
 };
 
 /* in: nbd, already connected; done_fd, an eventfd(2) that is signalled when the handshake ends.

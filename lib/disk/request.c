@@ -10,6 +10,7 @@
 #include <sys/mman.h>
 
 #include "base/util.h"
+#include "disk/diagnose.h"
 #include "sys/clock.h"
 
 enum {
@@ -229,7 +230,8 @@ enum rc witness_wait(struct witness *w, uint32_t timeout_ms)
 	}
 	if (rc == RC_TIMEOUT) {
 		look_at_path(w, now_ms);
-		(void)snprintf(w->why, sizeof(w->why), "no answer in time");
+		(void)snprintf(w->why, sizeof(w->why), "%s",
+			       diagnose_silence(nbd_aio_get_fd(w->nbd)));
 	} else if (rc == RC_GONE) {
 		witness_abort(w->nbd);
 		w->nbd = NULL;

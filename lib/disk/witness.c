@@ -2,7 +2,6 @@
 #include "disk/witness.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <libnbd.h>
 #include <netdb.h>
 #include <netinet/in.h>
@@ -10,116 +9,103 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/eventfd.h>
+#include <sys/mman.h>
 #include <sys/socket.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "base/util.h"
-#include "sys/certificate.h"
 #include "sys/clock.h"
+#include "disk/diagnose.h"
 #include "disk/handshake.h"
-#include "sys/smallfile.h"
 
 enum {
 	WITNESS_POLL_MS = 50, /* how often a waiting call checks whether it must end */
 	WITNESS_SILENT_MS = 5000,
-	WITNESS_USER_SIZE = 64,
+	WITNESS_TCP_MS = 1000, /* longer than the round trip of any usable line */
+	/* A handshake takes four round trips. The others are for lost packets. */
+	WITNESS_ROUND_TRIPS = 10,
+	WITNESS_TRIES = 4, /* attempts that wait for one address at the same time */
 };
 
 /* ---- names ---- */
 
-static void hosts_add(struct witness_hosts *hosts, const struct addrinfo *a)
+/* Keep the addresses of each host sorted, so that a name service that rotates them does not change
+ * our messages.  in: room, the number of addresses that the list may have. */
+static void hosts_add(struct witness_hosts *hosts, uint32_t host, const char *text, uint32_t room)
 {
-	char *text;
+	uint32_t at = hosts->count;
 
-	if (hosts->count == WITNESS_ADDRESSES_MAX)
-		return;
-	text = hosts->address[hosts->count];
-	if (getnameinfo(a->ai_addr, a->ai_addrlen, text, WITNESS_ADDRESS_SIZE, NULL, 0,
-			NI_NUMERICHOST) != 0)
-		return;
 	for (uint32_t i = 0; i < hosts->count; i++) {
 		if (strcmp(hosts->address[i], text) == 0)
 			return;
 	}
-	hosts->count++;
+	if (at >= room)
+		return;
+	for (; at > 0 && hosts->host[at - 1] == host && strcmp(hosts->address[at - 1], text) > 0;
+	     at--)
+		memcpy(hosts->address[at], hosts->address[at - 1], WITNESS_ADDRESS_SIZE);
+	(void)snprintf(hosts->address[at], WITNESS_ADDRESS_SIZE, "%s", text);
+	hosts->host[hosts->count++] = host;
 }
 
 enum rc witness_resolve(const struct witness_address *a, struct witness_hosts *hosts, char *why)
 {
-	struct addrinfo hints = { .ai_socktype = SOCK_STREAM };
+	const struct addrinfo hints = { .ai_socktype = SOCK_STREAM };
+	const struct witness_hosts known = *hosts;
 
 	hosts->count = 0;
 	why[0] = 0;
 	for (uint32_t i = 0; i < a->host_count; i++) {
+		/* Leave room for an address of each of the remaining hosts. */
+		uint32_t room = WITNESS_ADDRESSES_MAX - (a->host_count - 1 - i);
+		char text[WITNESS_ADDRESS_SIZE];
 		struct addrinfo *list = NULL;
 		int error = getaddrinfo(a->host[i], NULL, &hints, &list);
 
-		if (error != 0)
-			(void)snprintf(why, WITNESS_WHY_SIZE, "host %s: %s", a->host[i],
-				       gai_strerror(error));
-		for (const struct addrinfo *one = list; one != NULL; one = one->ai_next)
-			hosts_add(hosts, one);
-		if (list != NULL)
+		for (const struct addrinfo *one = list; one != NULL; one = one->ai_next) {
+			if (getnameinfo(one->ai_addr, one->ai_addrlen, text, sizeof(text), NULL, 0,
+					NI_NUMERICHOST) == 0)
+				hosts_add(hosts, i, text, room);
+		}
+		if (error == 0) {
 			freeaddrinfo(list);
+			continue;
+		}
+		(void)snprintf(why, WITNESS_WHY_SIZE, "host %s: %s", a->host[i],
+			       diagnose_lookup(a->host[i], error));
+		for (uint32_t k = 0; k < known.count; k++) {
+			if (known.host[k] == i)
+				hosts_add(hosts, i, known.address[k], room);
+		}
 	}
 	return hosts->count != 0 ? RC_OK : RC_NOTFOUND;
 }
 
-/* ---- keys ---- */
-
-/* This node uses the identity on the first line of the key file. */
-static bool keys_user(const char *path, char user[WITNESS_USER_SIZE])
-{
-	ssize_t n = smallfile_read(AT_FDCWD, path, 0, user, WITNESS_USER_SIZE);
-	char *colon = n > 0 ? memchr(user, ':', (size_t)n) : NULL;
-
-	if (colon == NULL || colon == user)
-		return false;
-	*colon = 0;
-	return strchr(user, '\n') == NULL;
-}
-
-/* The witness would reject an expired certificate without giving a reason, so check it here.
- * out: why.
- * returns: whether the certificate has expired. */
-static bool certificate_expired(const char *dir, char *why)
-{
-	struct certificate_expiry expiry;
-	char path[256];
-
-	(void)snprintf(path, sizeof(path), "%s/client-cert.pem", dir);
-	if (!certificate_read_expiry(path, &expiry) || expiry.time_s >= (int64_t)time(NULL))
-		return false;
-	(void)snprintf(why, WITNESS_WHY_SIZE, "%s: this node's certificate expired on %s", path,
-		       expiry.date);
-	return true;
-}
-
-static bool use_keys(struct nbd_handle *h, const char *dir)
-{
-	char user[WITNESS_USER_SIZE];
-	char path[256];
-
-	if ((size_t)snprintf(path, sizeof(path), "%s/keys.psk", dir) < sizeof(path) &&
-	    keys_user(path, user))
-		return nbd_set_tls_psk_file(h, path) == 0 && nbd_set_tls_username(h, user) == 0;
-	(void)snprintf(path, sizeof(path), "%s/ca-cert.pem", dir);
-	return access(path, R_OK) == 0 && nbd_set_tls_certificates(h, dir) == 0 &&
-	       nbd_set_tls_verify_peer(h, true) == 0;
-}
-
-/* ---- connecting ---- */
+/* ---- one attempt ---- */
 
 struct attempt {
-	struct nbd_handle *nbd; /* NULL: it has failed */
-	const char *address;
+	struct nbd_handle *nbd;	    /* NULL: not running */
 	struct handshake handshake; /* begins when the TCP connection is established */
 };
 
-enum { ATTEMPTS_MAX = 2 * WITNESS_ADDRESSES_MAX }; /* a first attempt and a retry per address */
+enum { ATTEMPTS_MAX = WITNESS_TRIES * WITNESS_ADDRESSES_MAX };
+
+/* One call of witness_connect(). */
+struct dial {
+	struct witness *w;
+	const struct witness_params *params;
+	int key_fd;  /* a file in memory with only our key, because libnbd's parser is strict */
+	int done_fd; /* signalled by handshakes */
+	uint64_t end_ms;
+	bool established;				/* some TCP connection has been */
+	uint32_t retries;				/* so far, for each silent address */
+	const char *unreachable[WITNESS_ADDRESSES_MAX]; /* why TCP failed; NULL: it has not */
+	uint32_t why_of; /* the address that w->why is about, or WITNESS_ADDRESSES_MAX */
+	struct attempt attempt[ATTEMPTS_MAX]; /* WITNESS_TRIES for each address */
+};
 
 void witness_abort(struct nbd_handle *h)
 {
@@ -140,245 +126,281 @@ static void drop_attempt(struct attempt *a)
 	a->nbd = NULL;
 }
 
-static bool is_file(const char *dir, const char *name)
+/* Give up an address.  in: why, the error after TCP was established, or NULL. */
+static void fail_address(struct dial *d, uint32_t index, const char *why)
 {
-	char path[256];
-
-	(void)snprintf(path, sizeof(path), "%s/%s", dir, name);
-	return access(path, F_OK) == 0;
-}
-
-/* libnbd's errors name its internal functions. Translate them into what the user has to check. */
-static const char *explain_error(const char *text, bool psk)
-{
-	const struct {
-		const char *part;
-		const char *meaning;
-	} table[] = {
-		{ "Connection refused",
-		  "connection refused, so no witness is listening; check host and port" },
-		{ "server requires TLS", "the witness requires TLS: remove tls: off" },
-		{ "refused TLS",
-		  "the witness runs without TLS: use tls: off, or start it without --tls=off" },
-		{ "certificate verification",
-		  "the certificate of the witness has expired, was signed by another CA, or is not "
-		  "valid for this address" },
-		{ "gnutls",
-		  psk ? "the witness rejects this node's key: copy keys.psk from the witness again"
-		      : "the witness rejects this node's certificate: it is unknown or has "
-			"expired" },
-		{ "opt_go", "the witness refuses the export: see its log" },
-		{ "magic", "the server is not a witness: check host and port" },
-	};
-
-	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		if (strstr(text, table[i].part) != NULL)
-			return table[i].meaning;
+	/* Always report the first of the addresses, so that repeated errors have the same text and
+	 * are logged only once. */
+	if (why != NULL && index < d->why_of) {
+		d->why_of = index;
+		(void)snprintf(d->w->why, sizeof(d->w->why), "%s port %u: %s",
+			       d->params->hosts->address[index], d->params->address->port, why);
 	}
-	return text;
+	for (uint32_t i = 0; i < WITNESS_TRIES; i++)
+		drop_attempt(&d->attempt[index * WITNESS_TRIES + i]);
 }
 
-/* in: text, libnbd's error, or NULL. */
-static void fail_attempt(struct witness *w, const struct witness_params *params, struct attempt *a,
-			 const char *text)
+static bool set_options(const struct dial *d, struct nbd_handle *h)
 {
-	/* Always report the error of the first failed address, so that repeated errors have the
-	 * same text and are logged only once. */
-	if (w->why_of == NULL || a->address <= w->why_of) {
-		w->why_of = a->address;
-		(void)snprintf(w->why, sizeof(w->why), "%s port %u: %s", a->address, params->port,
-			       text != NULL ? explain_error(text, is_file(params->keys, "keys.psk"))
-					    : "failed");
-	}
-	drop_attempt(a);
-}
-
-/* Give the address to libnbd, which then compares it with the certificate of the witness. If libnbd
- * were given a connected socket instead, it would skip that check. */
-static void begin_attempt(struct witness *w, const struct witness_params *params, struct attempt *a)
-{
+	const struct credentials *c = d->params->credentials;
 	char name[EXPORTNAME_SIZE];
-	char port[16];
+	char path[32];
 
-	exportname_format(params->name, name);
-	(void)snprintf(port, sizeof(port), "%u", params->port);
-	a->nbd = nbd_create();
-	if (a->nbd == NULL) {
-		(void)snprintf(w->why, sizeof(w->why), "out of memory");
+	exportname_format(d->params->name, name);
+	(void)snprintf(path, sizeof(path), "/proc/self/fd/%d", d->key_fd);
+	/* Structured replies and extended headers would cost a round trip each. */
+#ifdef LIBNBD_HAVE_NBD_SET_REQUEST_EXTENDED_HEADERS
+	(void)nbd_set_request_extended_headers(h, false);
+#endif
+	if (nbd_set_request_structured_replies(h, false) != 0 || nbd_set_full_info(h, true) != 0 ||
+	    nbd_set_export_name(h, name) != 0)
+		return false;
+	if (!d->params->address->tls)
+		return true;
+	if (nbd_set_tls(h, LIBNBD_TLS_REQUIRE) != 0)
+		return false;
+	if (c->key.size == 0)
+		return nbd_set_tls_certificates(h, c->path) == 0;
+	return nbd_set_tls_psk_file(h, path) == 0 && nbd_set_tls_username(h, c->key.name) == 0;
+}
+
+static void begin_attempt(struct dial *d, uint32_t index, uint32_t try)
+{
+	const struct addrinfo hints = { .ai_socktype = SOCK_STREAM,
+					.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV };
+	const char *address = d->params->hosts->address[index];
+	struct attempt *a = &d->attempt[index * WITNESS_TRIES + try];
+	struct addrinfo *to = NULL;
+	char port[16];
+	int error;
+
+	drop_attempt(a);
+	(void)snprintf(port, sizeof(port), "%u", d->params->address->port);
+	error = getaddrinfo(address, port, &hints, &to);
+	if (error != 0) {
+		d->unreachable[index] = diagnose_lookup(address, error);
 		return;
 	}
-	/* Structured replies are longer, and asking for them costs a round trip. */
-	if (nbd_set_export_name(a->nbd, name) != 0 ||
-	    nbd_set_request_structured_replies(a->nbd, false) != 0 ||
-	    nbd_set_tls(a->nbd, params->tls ? LIBNBD_TLS_REQUIRE : LIBNBD_TLS_DISABLE) != 0 ||
-	    (params->tls && !use_keys(a->nbd, params->keys)) ||
-	    nbd_aio_connect_tcp(a->nbd, a->address, port) != 0)
-		fail_attempt(w, params, a, nbd_get_error());
+	a->nbd = nbd_create();
+	if (a->nbd == NULL || !set_options(d, a->nbd) ||
+	    nbd_aio_connect(a->nbd, to->ai_addr, to->ai_addrlen) != 0 ||
+	    nbd_aio_is_dead(a->nbd) == 1) {
+		d->unreachable[index] = diagnose_connect(address, nbd_get_errno());
+		drop_attempt(a);
+	}
+	freeaddrinfo(to);
 }
 
-static bool is_connected(const struct attempt *a)
+/* The certificate must name one of the configured hosts or, which is all that release 0.2.0
+ * accepts, the address that we connect to. No certificate has the zone of an address. */
+static void set_names(const struct witness_address *a, const char *address,
+		      struct certificate_check *check)
 {
-	struct sockaddr_storage peer;
-	socklen_t size = sizeof(peer);
+	_Static_assert(WITNESSADDR_HOSTS_MAX + 1 <= CERTIFICATE_NAMES_MAX, "too few names");
 
-	return a->nbd != NULL &&
-	       getpeername(nbd_aio_get_fd(a->nbd), (struct sockaddr *)&peer, &size) == 0;
-}
+	for (uint32_t i = 0; i <= a->host_count; i++) {
+		const char *name = i < a->host_count ? a->host[i] : address;
+		size_t length = strcspn(name, "%");
 
-/* Call this when the socket is ready: it is connected, or connecting has failed. */
-static void advance_attempt(struct witness *w, const struct witness_params *params,
-			    struct attempt *a)
-{
-	if (is_connected(a)) {
-		w->heard = true;
-		if (!handshake_begin(&a->handshake, a->nbd, w->done_fd))
-			fail_attempt(w, params, a, "cannot start a thread for the connection");
-	} else if (nbd_poll(a->nbd, 0) < 0 || nbd_aio_is_dead(a->nbd) == 1 ||
-		   nbd_aio_is_closed(a->nbd) == 1) {
-		fail_attempt(w, params, a, nbd_get_error());
+		length -= length > 1 && name[length - 1] == '.';
+		(void)snprintf(check->name[i], CERTIFICATE_NAME_SIZE, "%.*s", (int)length, name);
 	}
 }
 
-/* Start a second attempt for each address that has not answered, in case the first request was
- * lost. The first attempt continues, because the path may just be slow. An address is given up when
- * both attempts have failed. */
-static void retry_silent_addresses(struct witness *w, const struct witness_params *params,
-				   struct attempt *list)
+/* Call this when the socket is writable: it is connected, or connecting has failed. */
+static void begin_handshake(struct dial *d, uint32_t index, struct attempt *a)
 {
-	struct attempt *second = list + params->hosts->count;
+	const char *address = d->params->hosts->address[index];
+	struct attempt *tries = &d->attempt[(size_t)index * WITNESS_TRIES];
+	struct tcp_info tcp = { 0 };
+	socklen_t size = sizeof(tcp);
+	int error = 0;
+	uint64_t end_ms;
 
-	for (uint32_t i = 0; i < params->hosts->count; i++) {
-		if ((list[i].nbd == NULL && second[i].nbd == NULL) || list[i].handshake.begun ||
-		    second[i].handshake.begun)
-			continue;
-		drop_attempt(&second[i]);
-		begin_attempt(w, params, &second[i]);
+	(void)getsockopt(nbd_aio_get_fd(a->nbd), IPPROTO_TCP, TCP_INFO, &tcp, &size);
+	if (tcp.tcpi_state == TCP_CLOSE) {
+		size = sizeof(error);
+		(void)getsockopt(nbd_aio_get_fd(a->nbd), SOL_SOCKET, SO_ERROR, &error, &size);
+		d->unreachable[index] = diagnose_connect(address, error);
+		fail_address(d, index, NULL);
+		return;
 	}
+	for (uint32_t i = 0; i < WITNESS_TRIES; i++) {
+		if (&tries[i] != a)
+			drop_attempt(&tries[i]);
+	}
+	end_ms = clock_now_ms() + d->params->timeout_ms +
+		 (uint64_t)min_u32(tcp.tcpi_rtt / 1000, WITNESS_TCP_MS) * WITNESS_ROUND_TRIPS;
+	d->end_ms = d->established ? max_u64(d->end_ms, end_ms) : end_ms;
+	d->established = true;
+	set_names(d->params->address, address, &a->handshake.check);
+	if (!handshake_begin(&a->handshake, a->nbd, d->done_fd))
+		fail_address(d, index, "cannot start a thread for the connection");
 }
 
-enum { DONE = ATTEMPTS_MAX }; /* the index of done_fd in the poll list */
-
-static void wait_for_attempts(struct witness *w, struct attempt *list, struct pollfd p[DONE + 1])
+/* returns: whether the witness has accepted the connection. */
+static bool end_handshake(struct dial *d, uint32_t index, struct attempt *a)
 {
+	const struct credentials *c = d->params->address->tls ? d->params->credentials : NULL;
+	bool certificates = c != NULL && c->key.size == 0;
+	char why[WITNESS_WHY_SIZE];
+	struct witness *w = d->w;
+
+	w->heard |= diagnose_heard(a->handshake.fd);
+	if (!handshake_end(&a->handshake)) {
+		w->rejected |= diagnose_handshake(&a->handshake, c, why);
+	} else if (certificates && !a->handshake.check.passed) {
+		(void)snprintf(why, sizeof(why), "the certificate of the witness was not checked");
+	} else if (diagnose_refusal(a->nbd, why, &w->banned)) {
+		/* All addresses lead to the same witness, so this is the answer for all of them. */
+		w->rejected = true;
+		d->why_of = WITNESS_ADDRESSES_MAX;
+		d->end_ms = 0;
+		(void)nbd_aio_disconnect(a->nbd, 0);
+		nbd_close(a->nbd);
+		a->nbd = NULL;
+	} else {
+		return true;
+	}
+	fail_address(d, index, why);
+	return false;
+}
+
+/* ---- all addresses at once ---- */
+
+/* Start another attempt for each address that has not answered, in case the requests so far were
+ * lost. The first attempt and the latest ones continue, because the path may just be slow. */
+static void retry_silent_addresses(struct dial *d)
+{
+	for (uint32_t i = 0; i < d->params->hosts->count; i++) {
+		const struct attempt *first = &d->attempt[(size_t)i * WITNESS_TRIES];
+
+		if (first->nbd != NULL && !first->handshake.begun)
+			begin_attempt(d, i, 1 + d->retries % (WITNESS_TRIES - 1));
+	}
+	d->retries++;
+}
+
+/* Wait briefly, and advance all attempts.  returns: false if none is left or one is ready. */
+static bool poll_attempts(struct dial *d)
+{
+	struct pollfd p[ATTEMPTS_MAX + 1];
+	bool running = false;
 	eventfd_t count;
 
 	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++) {
-		bool waits = list[i].nbd != NULL && !list[i].handshake.begun;
+		struct attempt *a = &d->attempt[i];
+		bool waits = a->nbd != NULL && !a->handshake.begun;
 
-		p[i] = (struct pollfd){ .fd = waits ? nbd_aio_get_fd(list[i].nbd) : -1,
-					.events = POLLIN };
+		running |= a->nbd != NULL;
+		p[i] = (struct pollfd){ .fd = waits ? nbd_aio_get_fd(a->nbd) : -1,
+					.events = POLLOUT };
 	}
-	p[DONE] = (struct pollfd){ .fd = w->done_fd, .events = POLLIN };
-	if (poll(p, DONE + 1, WITNESS_POLL_MS) > 0 && p[DONE].revents != 0)
-		(void)eventfd_read(w->done_fd, &count);
-}
+	p[ATTEMPTS_MAX] = (struct pollfd){ .fd = d->done_fd, .events = POLLIN };
+	if (running && poll(p, ARRAY_SIZE(p), WITNESS_POLL_MS) > 0 && p[ATTEMPTS_MAX].revents != 0)
+		(void)eventfd_read(d->done_fd, &count);
+	for (uint32_t i = 0; i < ATTEMPTS_MAX && d->end_ms != 0; i++) {
+		struct attempt *a = &d->attempt[i];
 
-/* Wait briefly, and advance all attempts.
- * out: left, the number still running.
- * returns: an attempt that is ready, or NULL. */
-static struct attempt *poll_attempts(struct witness *w, const struct witness_params *params,
-				     struct attempt *list, uint32_t *left)
-{
-	struct pollfd p[DONE + 1];
-
-	wait_for_attempts(w, list, p);
-	*left = 0;
-	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++) {
-		struct attempt *a = &list[i];
-
-		if (a->handshake.begun && atomic_load(&a->handshake.done)) {
-			if (handshake_end(&a->handshake))
-				return a;
-			fail_attempt(w, params, a, a->handshake.why);
+		if (p[i].revents != 0 && a->nbd != NULL) {
+			begin_handshake(d, i / WITNESS_TRIES, a);
+		} else if (a->handshake.begun && atomic_load(&a->handshake.done) &&
+			   end_handshake(d, i / WITNESS_TRIES, a)) {
+			d->w->nbd = a->nbd;
+			a->nbd = NULL;
+			return false;
 		}
-		/* On the loopback device the handshake may be complete before the first wait. */
-		if (a->nbd != NULL && !a->handshake.begun && nbd_aio_is_ready(a->nbd) == 1)
-			return a;
-		if (p[i].revents != 0)
-			advance_attempt(w, params, a);
-		*left += a->nbd != NULL;
 	}
-	return NULL;
+	return running;
 }
 
-static bool has_keys(struct witness *w, const struct witness_params *params)
+/* returns: whether this process must end. */
+static bool try_all(struct dial *d)
 {
-	struct nbd_handle *h = nbd_create();
-	bool good = h != NULL && (!params->tls || use_keys(h, params->keys));
+	const struct witness_params *params = d->params;
+	uint64_t again_ms = clock_now_ms() + params->again_ms;
 
-	if (h != NULL)
-		nbd_close(h);
-	if (good && params->tls && !is_file(params->keys, "keys.psk") &&
-	    certificate_expired(params->keys, w->why))
-		return false;
-	if (!good)
-		(void)snprintf(w->why, sizeof(w->why),
-			       "no keys in %s: copy keys.psk there from the witness", params->keys);
+	d->end_ms = clock_now_ms() + max_u32(params->timeout_ms, WITNESS_TCP_MS);
+	for (uint32_t i = 0; i < params->hosts->count; i++)
+		begin_attempt(d, i, 0);
+	while (poll_attempts(d) && clock_now_ms() < d->end_ms) {
+		if (params->must_end != NULL && params->must_end(params->context))
+			return true;
+		if (params->again_ms != 0 && clock_now_ms() >= again_ms) {
+			retry_silent_addresses(d);
+			again_ms = clock_now_ms() + params->again_ms;
+		}
+	}
+	return false;
+}
+
+/* A server that has answered tells most, and then one that has at least accepted the connection.
+ * If there is neither, each address may have its own cause. */
+static void explain_failure(struct dial *d)
+{
+	const struct witness_hosts *hosts = d->params->hosts;
+	struct witness *w = d->w;
+	size_t at = 0;
+
+	for (uint32_t i = 0; i < ATTEMPTS_MAX && w->why[0] == 0; i++) {
+		if (d->attempt[i].handshake.begun)
+			fail_address(d, i / WITNESS_TRIES,
+				     diagnose_silence(d->attempt[i].handshake.fd));
+	}
+	if (w->why[0] != 0)
+		return;
+	for (uint32_t i = 0; i < hosts->count && at < sizeof(w->why); i++) {
+		const char *why = d->unreachable[i];
+
+		at += (size_t)snprintf(w->why + at, sizeof(w->why) - at, "%s%s port %u: %s",
+				       i == 0 ? "" : "; ", hosts->address[i],
+				       d->params->address->port,
+				       why != NULL ? why : diagnose_connect("", ETIMEDOUT));
+	}
+}
+
+/* returns: false, with errno set, if a descriptor cannot be made. */
+static bool open_descriptors(struct dial *d)
+{
+	const struct credentials *c = d->params->credentials;
+	char line[KEYFILE_LINE_SIZE];
+	bool good;
+
+	d->done_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+	if (d->done_fd < 0 || !d->params->address->tls || c->key.size == 0)
+		return d->done_fd >= 0;
+	d->key_fd = memfd_create("key", MFD_CLOEXEC);
+	keyfile_format(&c->key, line);
+	good = d->key_fd >= 0 && write(d->key_fd, line, strlen(line)) > 0;
+	explicit_bzero(line, sizeof(line));
 	return good;
-}
-
-/* returns: the first attempt that is ready, or NULL if none is ready in time. */
-static struct attempt *try_all(struct witness *w, const struct witness_params *params,
-			       struct attempt *list, bool *ending)
-{
-	uint64_t now_ms = clock_now_ms();
-	uint64_t end_ms = now_ms + params->timeout_ms;
-	uint64_t again_ms = params->again_ms != 0 ? now_ms + params->again_ms : UINT64_MAX;
-	struct attempt *ready = NULL;
-	uint32_t left = 0;
-
-	memset(list, 0, ATTEMPTS_MAX * sizeof(*list));
-	for (uint32_t i = 0; i < params->hosts->count; i++) {
-		list[i].address = params->hosts->address[i];
-		list[params->hosts->count + i].address = list[i].address;
-		begin_attempt(w, params, &list[i]);
-		left += list[i].nbd != NULL;
-	}
-	while (ready == NULL && left != 0 && !*ending && now_ms < end_ms) {
-		if (now_ms >= again_ms) {
-			retry_silent_addresses(w, params, list);
-			again_ms = now_ms + params->again_ms;
-		}
-		ready = poll_attempts(w, params, list, &left);
-		*ending = params->must_end != NULL && params->must_end(params->context);
-		now_ms = clock_now_ms();
-	}
-	w->heard = w->heard && now_ms < end_ms;
-	return ready;
 }
 
 enum rc witness_connect(struct witness *w, const struct witness_params *params)
 {
-	struct attempt list[ATTEMPTS_MAX];
+	struct dial d = { .w = w, .params = params, .key_fd = -1, .why_of = WITNESS_ADDRESSES_MAX };
 	unsigned int silent_ms = WITNESS_SILENT_MS;
-	struct attempt *ready;
 	bool ending = false;
 
 	/* GnuTLS writes to the socket without MSG_NOSIGNAL, so a closed connection raises
 	 * SIGPIPE. */
 	(void)signal(SIGPIPE, SIG_IGN);
-	w->why[0] = 0;
-	w->why_of = NULL;
-	w->nbd = NULL;
-	w->exchange = NULL;
-	w->heard = false;
-	if (!has_keys(w, params))
-		return RC_REFUSED;
-	w->done_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
-	ready = try_all(w, params, list, &ending);
-	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++) {
-		if (&list[i] != ready)
-			drop_attempt(&list[i]);
-	}
-	(void)close(w->done_fd);
-	if (ready != NULL) {
-		w->nbd = ready->nbd;
-		(void)setsockopt(nbd_aio_get_fd(w->nbd), IPPROTO_TCP, TCP_USER_TIMEOUT, &silent_ms,
-				 sizeof(silent_ms));
-		return RC_OK;
-	}
-	if (w->why[0] == 0)
-		(void)snprintf(w->why, sizeof(w->why), "%s port %u: no answer: check host and port",
-			       params->hosts->address[0], params->port);
-	return ending ? RC_GONE : RC_NOTFOUND;
+	*w = (struct witness){ .round_trip_ms = w->round_trip_ms };
+	if (open_descriptors(&d))
+		ending = try_all(&d);
+	else
+		(void)snprintf(w->why, sizeof(w->why), "cannot connect: %s", strerror(errno));
+	if (w->nbd == NULL)
+		explain_failure(&d);
+	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++)
+		drop_attempt(&d.attempt[i]);
+	if (d.done_fd >= 0)
+		(void)close(d.done_fd);
+	if (d.key_fd >= 0)
+		(void)close(d.key_fd);
+	if (w->nbd == NULL)
+		return ending ? RC_GONE : RC_NOTFOUND;
+	(void)setsockopt(nbd_aio_get_fd(w->nbd), IPPROTO_TCP, TCP_USER_TIMEOUT, &silent_ms,
+			 sizeof(silent_ms));
+	return RC_OK;
 }

@@ -11,29 +11,28 @@
 #include <stdint.h>
 
 #include "base/rc.h"
+#include "disk/credentials.h"
 #include "wire/exportname.h"
-#include "wire/witnessaddr.h"
 
 enum {
 	WITNESS_ADDRESSES_MAX = 8,
 	WITNESS_ADDRESS_SIZE = 64,
-	WITNESS_WHY_SIZE = 400,
+	WITNESS_WHY_SIZE = KEYFILE_WHY_SIZE,
 };
-
-#define WITNESS_KEYS "/etc/qarb/tls"
 
 /* Resolved addresses. Resolving is a separate step, because it has no timeout. */
 struct witness_hosts {
 	uint32_t count;
 	char address[WITNESS_ADDRESSES_MAX][WITNESS_ADDRESS_SIZE];
+	uint32_t host[WITNESS_ADDRESSES_MAX]; /* the index of the host that has this address */
 };
 
 struct witness_params {
+	const struct witness_address *address;
 	const struct witness_hosts *hosts;
-	uint32_t port;
-	bool tls;
-	const char *keys; /* directory */
+	const struct credentials *credentials; /* ignored without TLS */
 	const struct export_name *name;
+	/* For the handshake, in addition to its round trips. TCP gets at least a second. */
 	uint32_t timeout_ms;
 	/* Interval for additional attempts on an address that has not answered. The kernel would
 	 * only retransmit after seconds. 0: no additional attempts. */
@@ -49,21 +48,22 @@ struct nbd_handle;
 struct witness {
 	struct nbd_handle *nbd;	    /* NULL: not connected */
 	char why[WITNESS_WHY_SIZE]; /* error message of the last call */
-	const char *why_of;	    /* while connecting: the address that `why` is about */
 	bool heard;		    /* while connecting: a server answered, even if it refused */
-	int done_fd;		    /* while connecting: signalled by handshakes */
-	struct exchange *exchange;  /* NULL until the first request */
-	uint32_t round_trip_ms;	    /* as TCP measured it on the last connection that was used */
+	bool rejected; /* while connecting: other credentials might have been accepted */
+	bool banned;   /* while connecting: the witness refuses this daemon until it restarts */
+	struct exchange *exchange; /* NULL until the first request */
+	uint32_t round_trip_ms;	   /* as TCP measured it on the last connection that was used */
 };
 
-/* out: hosts; why, WITNESS_WHY_SIZE bytes, if there is no address at all.
+/* in and out: hosts, zeroed at first. A host keeps its addresses while its lookup fails.
+ * out: why, WITNESS_WHY_SIZE bytes, if there is no address at all.
  * returns: RC_OK | RC_NOTFOUND. */
 RC_MUST_CHECK enum rc witness_resolve(const struct witness_address *a, struct witness_hosts *hosts,
 				      char *why);
 
 /* Try all addresses at once, and keep the one that answers first.
- * returns: RC_OK | RC_NOTFOUND: no address answers, or the witness refuses | RC_REFUSED: this
- * node's keys are missing, unusable or expired | RC_GONE: this process must exit. */
+ * returns: RC_OK | RC_NOTFOUND: no address answers, or the witness refuses | RC_GONE: this
+ * process must exit. */
 RC_MUST_CHECK enum rc witness_connect(struct witness *w, const struct witness_params *params);
 void witness_close(struct witness *w);
 /* Close the connection with a reset, so that unsent data is discarded. */

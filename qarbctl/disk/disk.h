@@ -33,6 +33,9 @@ enum { DISK_TARGET_SIZE = 256 };
  * out: target.
  * returns: the exit code; the reason was printed. */
 int disk_target(const char *word, const char *cluster, char target[DISK_TARGET_SIZE]);
+/* The same, with another file in the place of corosync.conf. */
+int disk_target_with(const char *config, const char *word, const char *cluster,
+		     char target[DISK_TARGET_SIZE]);
 
 /* returns: what to do if the nodes that use this disk belong to another cluster. */
 const char *disk_target_advice(const char *target);

@@ -3,25 +3,34 @@
 #include <string.h>
 
 #include "config/confile.h"
+#include "disk/blknet.h"
 #include "qarbctl/disk/disk.h"
 #include "wire/witnessaddr.h"
 
-/* out: cluster; empty if the name is not valid as an export name. */
-static void configured_cluster(char cluster[NAME_SIZE])
+/* A witness gets the key that the daemon would use. The file need not exist yet.
+ * returns: the cluster name; empty if there is none. */
+static const char *use_config(const char *path)
 {
 	static struct config_items items;
+	static struct config config;
 	char error[CONFIG_LINE_SIZE];
-	const char *name = NULL;
 
-	cluster[0] = 0;
-	if (confile_read(DISK_CONFIG, &items, error, sizeof(error)) == RC_OK)
-		name = config_find(&items, "totem.cluster_name");
-	if (name != NULL && headwire_label_allowed(name))
-		(void)snprintf(cluster, NAME_SIZE, "%s", name);
+	if (confile_read(path, &items, error, sizeof(error)) != RC_OK)
+		items.count = 0;
+	config_arbiters(&items, &config);
+	blknet_use_config(&config);
+	return config.cluster_name;
 }
 
 int disk_target(const char *word, const char *cluster, char target[DISK_TARGET_SIZE])
 {
+	return disk_target_with(DISK_CONFIG, word, cluster, target);
+}
+
+int disk_target_with(const char *config, const char *word, const char *cluster,
+		     char target[DISK_TARGET_SIZE])
+{
+	const char *configured;
 	struct witness_address a;
 	const char *why;
 
@@ -33,15 +42,16 @@ int disk_target(const char *word, const char *cluster, char target[DISK_TARGET_S
 	why = witnessaddr_parse(word, &a);
 	if (why != NULL)
 		return command_refuse(COMMAND_USAGE, "%s: %s", word, why);
-	if (a.export[0] == 0 && cluster == NULL)
-		configured_cluster(a.export);
-	else if (a.export[0] == 0 && headwire_label_allowed(cluster))
+	configured = use_config(config);
+	if (cluster == NULL)
+		cluster = configured;
+	if (a.export[0] == 0 && headwire_label_allowed(cluster))
 		(void)snprintf(a.export, sizeof(a.export), "%s", cluster);
 	if (a.export[0] == 0)
 		return command_refuse(COMMAND_USAGE,
 				      "%s: %s has no cluster name that is valid as an export name: "
 				      "give witness:HOST/EXPORT",
-				      word, DISK_CONFIG);
+				      word, config);
 	if (!witnessaddr_format(&a, target, DISK_TARGET_SIZE))
 		return command_refuse(COMMAND_USAGE, "%s: the name is too long", word);
 	return COMMAND_DONE;

@@ -29,6 +29,7 @@ enum {
 	REMOTE_AGAIN_PART = 100,
 	REMOTE_POLL_MS = 50,
 	REMOTE_DOUBLINGS = 7,
+	REMOTE_STACK_SIZE = 1024 * 1024, /* all of it is locked in memory */
 };
 
 /* ---- name resolution, in a separate thread ---- */
@@ -53,13 +54,13 @@ static void wait_for_next_lookup(void)
 
 static void *run_resolver(void *unused)
 {
+	struct witness_hosts hosts = { 0 };
+
 	for (;;) {
-		struct witness_hosts hosts;
 		char why[WITNESS_WHY_SIZE];
 		bool good = witness_resolve(&resolved.address, &hosts, why) == RC_OK;
 
 		(void)pthread_mutex_lock(&resolved.lock);
-		/* Known addresses stay valid while the name service is unavailable. */
 		if (good)
 			resolved.hosts = hosts;
 		(void)snprintf(resolved.why, sizeof(resolved.why), "%s", why);
@@ -69,22 +70,22 @@ static void *run_resolver(void *unused)
 	return unused;
 }
 
-/* The resolver thread does not inherit the worker's real-time priority. */
-static bool start_resolver(const struct witness_address *a)
+/* The thread does not inherit the worker's real-time priority. */
+static bool start_thread(void *(*run)(void *context), void *context)
 {
 	struct sched_param none = { .sched_priority = 0 };
 	pthread_attr_t attr;
 	pthread_t thread;
 	bool good;
 
-	resolved.address = *a;
 	if (pthread_attr_init(&attr) != 0)
 		return false;
 	good = pthread_attr_setinheritsched(&attr, PTHREAD_EXPLICIT_SCHED) == 0 &&
 	       pthread_attr_setschedpolicy(&attr, SCHED_OTHER) == 0 &&
 	       pthread_attr_setschedparam(&attr, &none) == 0 &&
 	       pthread_attr_setdetachstate(&attr, PTHREAD_CREATE_DETACHED) == 0 &&
-	       pthread_create(&thread, &attr, run_resolver, NULL) == 0;
+	       pthread_attr_setstacksize(&attr, REMOTE_STACK_SIZE) == 0 &&
+	       pthread_create(&thread, &attr, run, context) == 0;
 	(void)pthread_attr_destroy(&attr);
 	return good;
 }
@@ -133,11 +134,17 @@ bool remote_init(struct remote *r, const char *device, uint32_t node_id, uint64_
 	r->name.start = start;
 	memcpy(r->name.cluster, r->address.export, sizeof(r->name.cluster));
 	r->hold_ms = hold_ms;
-	r->keys = WITNESS_KEYS;
+	r->keyring.dir = CREDENTIALS_DIR;
+	r->keyring.key_file = "";
+	r->keyring.address = &r->address;
+	r->keyring.name = &r->name;
+	resolved.address = r->address;
 	r->must_end = must_end;
 	r->context = context;
 	r->head = blkdev_buffer(HEADWIRE_SLOT_OFFSET);
-	return r->head != NULL && start_resolver(&r->address);
+	return r->head != NULL && start_thread(run_resolver, NULL) &&
+	       sem_init(&r->keyring.wake, 0, 0) == 0 &&
+	       (!r->address.tls || start_thread(keyring_watch, &r->keyring));
 }
 
 static uint32_t backoff_ms(uint32_t ms, uint32_t times, uint32_t most)
@@ -161,9 +168,16 @@ static enum rc fail_with(struct remote *r, enum rc rc, const char *why)
 	return rc;
 }
 
+static void report(const struct remote *r, const char *why)
+{
+	if (r->report != NULL)
+		r->report(r->context, why);
+}
+
 /* Log a request that has waited for a whole lease, and again when the reason changes. */
 static void log_if_overdue(struct remote *r)
 {
+	report(r, r->why);
 	if (clock_now_ms() < r->since_ms + r->hold_ms || strcmp(r->logged, r->why) == 0)
 		return;
 	memcpy(r->logged, r->why, sizeof(r->logged));
@@ -175,7 +189,8 @@ static void log_if_overdue(struct remote *r)
  * acknowledge what it cannot deliver.  returns: as witness_wait(). */
 static enum rc ask(struct remote *r, struct witness_request *request)
 {
-	uint64_t end_ms = clock_now_ms() + ((uint64_t)r->hold_ms << min_u32(r->timeouts + 1, 3));
+	uint64_t sent_ms = clock_now_ms();
+	uint64_t end_ms = sent_ms + ((uint64_t)r->hold_ms << min_u32(r->timeouts + 1, 3));
 	uint64_t silent_ms = 0;
 	enum rc rc;
 
@@ -187,7 +202,9 @@ static enum rc ask(struct remote *r, struct witness_request *request)
 			return RC_OK;
 		if (fail_with(r, rc, r->w.why) == RC_GONE)
 			return RC_GONE;
-		log_if_overdue(r);
+		/* It takes a while until TCP shows why there is no answer. */
+		if (clock_now_ms() >= sent_ms + r->hold_ms)
+			log_if_overdue(r);
 		silent_ms = witness_silent_ms(&r->w);
 	} while (silent_ms < reply_ms(r) && clock_now_ms() < end_ms && !r->must_end(r->context));
 	r->timeouts++;
@@ -225,9 +242,7 @@ static enum rc connect_once(struct remote *r)
 {
 	struct witness_params asked = {
 		.hosts = &r->hosts,
-		.port = r->address.port,
-		.tls = r->address.tls,
-		.keys = r->keys,
+		.address = &r->address,
 		.name = &r->name,
 		.timeout_ms = backoff_ms(REMOTE_CONNECT_MS, r->failures, REMOTE_CONNECT_MAX_MS) +
 			      2 * r->w.round_trip_ms,
@@ -240,7 +255,7 @@ static enum rc connect_once(struct remote *r)
 	witness_close(&r->w);
 	wait_for_hosts(r);
 	if (r->hosts.count != 0 && !should_stop_connecting(r)) {
-		rc = witness_connect(&r->w, &asked);
+		rc = keyring_connect(&r->keyring, &r->w, &asked);
 		if (rc != RC_OK)
 			(void)fail_with(r, rc, r->w.why);
 	}
@@ -351,6 +366,8 @@ enum rc remote_do(struct remote *r, struct witness_request *request)
 
 	r->since_ms = clock_now_ms();
 	r->logged[0] = 0;
+	if (r->w.nbd != NULL)
+		keyring_renew(&r->keyring, &r->w, &r->hosts, r->uuid);
 	for (;;) {
 		enum rc rc = r->w.nbd != NULL ? RC_OK : connect_again(r);
 
@@ -366,14 +383,18 @@ enum rc remote_do(struct remote *r, struct witness_request *request)
 			return RC_GONE;
 		if (rc == RC_IO) {
 			request->rc[REQUEST_WRITE] = request->rc[REQUEST_READ] = RC_IO;
+			report(r, r->why);
 			return RC_OK;
 		}
 		log_if_overdue(r);
 	}
 	r->answered = false;
 	r->timeouts = 0;
-	if (request->rc[REQUEST_WRITE] != RC_OK || request->rc[REQUEST_READ] != RC_OK)
+	if (request->rc[REQUEST_WRITE] != RC_OK || request->rc[REQUEST_READ] != RC_OK) {
+		report(r, r->w.why);
 		return fail_with(r, RC_OK, r->w.why);
+	}
+	report(r, "");
 	if (r->logged[0] != 0)
 		log_info("device=witness:%s: answers again after %llu ms", r->address.host[0],
 			 (unsigned long long)(clock_now_ms() - r->since_ms));

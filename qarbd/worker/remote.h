@@ -8,14 +8,17 @@
 #define QARBD_WORKER_REMOTE_H
 
 #include "disk/request.h"
+#include "qarbd/worker/keyring.h"
 #include "wire/headwire.h"
 
 struct remote {
 	struct witness_address address;
 	struct export_name name;
 	uint32_t hold_ms;
-	const char *keys;
+	struct keyring keyring;
 	bool (*must_end)(void *context);
+	/* Called after each attempt at a request; why is empty if it succeeded. May be NULL. */
+	void (*report)(void *context, const char *why);
 	void *context;
 	/* the connection */
 	struct witness w;
@@ -34,7 +37,7 @@ struct remote {
 	char logged[WITNESS_WHY_SIZE]; /* the reason that was logged last for the waiting request */
 };
 
-/* Start the resolver thread.
+/* Start the threads that watch the name and the key of the witness.
  * in: device, from a validated configuration; start, the random id of this run of the daemon;
  * must_end, which is called with context during each wait.
  * returns: false if there is not enough memory. */

@@ -39,10 +39,13 @@ struct worker {
 	uint64_t retry_ms;
 	bool logged;
 	char logged_why[WORKER_WHY_SIZE];
-	struct shm_disk disk; /* as last published */
+	struct shm_disk disk;	    /* as last published */
+	struct shm_trouble trouble; /* likewise */
+	char key_file[CREDENTIALS_PATH_SIZE];
 };
 
-/* A reload cannot change the worker's arbiter, but it may change the priority and the lease. */
+/* A reload cannot change the worker's arbiter, but it may change the priority, the lease and
+ * the path of the key. */
 static void worker_reload(struct worker *w)
 {
 	static struct config config;
@@ -51,6 +54,7 @@ static void worker_reload(struct worker *w)
 		return;
 	w->config_count = LATEST_GET(&w->m->config, &config);
 	proc_schedule(&config, &w->m->warned);
+	memcpy(w->key_file, config.arbiter[w->arbiter_index].key, sizeof(w->key_file));
 	if (w->remote != NULL)
 		w->remote->hold_ms = config.policy.hold_ms;
 }
@@ -59,6 +63,22 @@ static void worker_publish(struct worker *w)
 {
 	LATEST_PUT(&w->diskio->disk, &w->disk);
 	shm_wake(w->m, PROC_DECIDER);
+}
+
+/* Tell the status why the arbiter cannot be used.  in: why, empty if it can. */
+static void worker_report(void *context, const char *why)
+{
+	struct worker *w = context;
+	struct shm_trouble now = { "", "" };
+
+	(void)snprintf(now.failure, sizeof(now.failure), "%.399s", why);
+	if (w->remote != NULL)
+		(void)snprintf(now.key_warning, sizeof(now.key_warning), "%s",
+			       w->remote->keyring.warning);
+	if (memcmp(&now, &w->trouble, sizeof(now)) == 0)
+		return;
+	w->trouble = now;
+	LATEST_PUT(&w->diskio->trouble, &now);
 }
 
 /* Check what the device is built on. Warn about a device that works but is not recommended. */
@@ -174,9 +194,13 @@ static void worker_log_failure(struct worker *w, const char *path, enum rc rc, c
 		return;
 	w->logged = true;
 	(void)snprintf(w->logged_why, sizeof(w->logged_why), "%s", text);
-	log_at(why[0] != 0 ? LEVEL_ERR : LEVEL_WARNING,
-	       "arbiter=%s %s=%s: %s; trying again quietly", w->config->name,
-	       path[0] != 0 ? "device" : "label", path[0] != 0 ? path : w->config->label, text);
+	if (w->remote != NULL && w->remote->keyring.ban[0] != 0)
+		log_err("arbiter=%s device=%s: cannot be used: %s", w->config->name, path, text);
+	else
+		log_at(why[0] != 0 ? LEVEL_ERR : LEVEL_WARNING,
+		       "arbiter=%s %s=%s: %s; trying again quietly", w->config->name,
+		       path[0] != 0 ? "device" : "label", path[0] != 0 ? path : w->config->label,
+		       text);
 }
 
 /* Find the disk by its label. Unlike a device path, a label may match several disks. */
@@ -249,6 +273,7 @@ static void worker_open(struct worker *w)
 	/* A disk that was open before is already claimed, and was found to be the same. */
 	if (rc == RC_OK && !w->disk.open && !worker_claim(w, h.facts.uuid, why))
 		rc = RC_REFUSED;
+	worker_report(w, rc != RC_OK ? why : "");
 	if (rc != RC_OK) {
 		worker_log_failure(w, path, rc, why);
 		if (fd >= 0)
@@ -400,9 +425,11 @@ static bool worker_wait(struct worker *w)
 	return p[1].revents == 0;
 }
 
-static bool worker_must_end(void *m)
+static bool worker_must_end(void *context)
 {
-	return shm_must_end(m);
+	const struct worker *w = context;
+
+	return shm_must_end(w->m);
 }
 
 void worker_run(struct shm *m, uint32_t arbiter_index)
@@ -425,11 +452,15 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 	shm_keep_buffers(m, 0, arbiter_index);
 	proc_realtime(&config, &m->warned);
 	(void)LATEST_GET(&w->diskio->disk, &w->disk);
+	(void)LATEST_GET(&w->diskio->trouble, &w->trouble);
 	if (witnessaddr_is(w->config->device)) {
 		w->remote = &remote;
 		if (!remote_init(&remote, w->config->device, config.own_node_id, m->start,
-				 config.policy.hold_ms, worker_must_end, m))
+				 config.policy.hold_ms, worker_must_end, w))
 			return;
+		memcpy(w->key_file, w->config->key, sizeof(w->key_file));
+		remote.keyring.key_file = w->key_file;
+		remote.report = worker_report;
 		/* The previous worker process has already checked the disk. */
 		if (w->disk.open)
 			remote_use(&remote, w->disk.facts.uuid);

@@ -66,11 +66,11 @@ static void a_node_without_the_keys_is_refused(void **state)
 
 	(void)state;
 	blknet_use_keys("/nonexistent");
-	refused(disk("dump", target, NULL), 1, "no keys in /nonexistent: copy keys.psk there");
+	refused(disk("dump", target, NULL), 1, "no keys in /nonexistent: put the key");
 	fixture_path(".", keys);
 	fixture_path("keys.psk", path);
 	assert_true(fixture_file("keys.psk", 0, path));
-	assert_true(fixture_put(path, "qarb:0123\n", 10, 0));
+	assert_true(fixture_put(path, "qarb:01234567\n", 14, 0));
 	blknet_use_keys(keys);
 	refused(disk("dump", target, NULL), 1, "the witness rejects this node's key");
 	(void)unlink(path);

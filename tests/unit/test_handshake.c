@@ -121,12 +121,13 @@ static uint64_t used_ms(void)
 static enum rc try_to_connect(struct witness *w, const struct witness_hosts *hosts, uint32_t ms)
 {
 	static const struct export_name name = { .cluster = "demo", .role = EXPORT_READ };
+	const struct witness_address address = { .port = port, .tls = true };
+	struct credentials credentials;
 	char keys[BLKDEV_PATH_SIZE + 8];
 	struct witness_params asked = {
 		.hosts = hosts,
-		.port = port,
-		.tls = true,
-		.keys = keys,
+		.address = &address,
+		.credentials = &credentials,
 		.name = &name,
 		.timeout_ms = ms,
 		.again_ms = 100,
@@ -134,15 +135,16 @@ static enum rc try_to_connect(struct witness *w, const struct witness_hosts *hos
 	};
 
 	(void)snprintf(keys, sizeof(keys), "%s/tls", witness_state);
+	assert_true(credentials_load(&credentials, keys, "", &address, w->why));
 	return witness_connect(w, &asked);
 }
 
 static void silence_costs_no_time_of_the_cpu_and_ends(void **state)
 {
-	static const struct witness_hosts hosts = { 1, { "127.0.0.2" } };
+	static const struct witness_hosts hosts = { .count = 1, .address = { "127.0.0.2" } };
 	uint64_t start_ms = clock_now_ms();
 	uint64_t before_ms = used_ms();
-	struct witness w;
+	struct witness w = { 0 };
 
 	(void)state;
 	assert_int_equal(try_to_connect(&w, &hosts, 1000), RC_NOTFOUND);
@@ -153,9 +155,10 @@ static void silence_costs_no_time_of_the_cpu_and_ends(void **state)
 
 static void another_address_is_taken_meanwhile(void **state)
 {
-	static const struct witness_hosts hosts = { 2, { "127.0.0.2", "127.0.0.1" } };
+	static const struct witness_hosts hosts = { .count = 2,
+						    .address = { "127.0.0.2", "127.0.0.1" } };
 	uint64_t start_ms = clock_now_ms();
-	struct witness w;
+	struct witness w = { 0 };
 
 	(void)state;
 	assert_int_equal(try_to_connect(&w, &hosts, 20000), RC_OK);

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Why a witness cannot be used, in words that tell the administrator what to check. A `why` has
+ * WITNESS_WHY_SIZE bytes.
+ */
+#ifndef QARB_DISK_DIAGNOSE_H
+#define QARB_DISK_DIAGNOSE_H
+
+#include "disk/handshake.h"
+#include "disk/witness.h"
+
+/* in: error, of getaddrinfo(3). */
+const char *diagnose_lookup(const char *host, int error);
+/* in: error, of connect(2). */
+const char *diagnose_connect(const char *address, int error);
+/* returns: whether anything has arrived on this TCP connection. */
+bool diagnose_heard(int fd);
+/* in: fd, an established TCP connection on which an answer is overdue. */
+const char *diagnose_silence(int fd);
+
+/* in: g, a handshake that has failed; c, NULL without TLS.
+ * returns: whether other credentials might have been accepted. */
+bool diagnose_handshake(const struct handshake *g, const struct credentials *c, char *why);
+
+/* The witness turns a client away with an export whose description gives the reason.
+ * out: why and banned, if it has.  returns: whether it has. */
+bool diagnose_refusal(struct nbd_handle *h, char *why, bool *banned);
+
+#endif

@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/worker/keyring.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "disk/request.h"
+#include "qarbd/shared/log.h"
+#include "sys/clock.h"
+#include "wire/headwire.h"
+
+enum {
+	KEYRING_LOOK_MS = 1000,
+	KEYRING_RETRY_MS = 10000, /* for a rejected key, which the witness may yet be given */
+	KEYRING_TIMEOUT_MS = 3000,
+};
+
+static bool same_key(const struct credentials *a, const struct credentials *b)
+{
+	return memcmp(&a->key, &b->key, sizeof(a->key)) == 0;
+}
+
+/* ---- the thread ---- */
+
+/* Reading the header does not end the worker's session.  returns: whether t->w can be used. */
+static bool try_key(const struct keyring *k, struct keyring_trial *t, const struct credentials *c)
+{
+	const struct witness_params params = { .address = k->address,
+					       .hosts = &t->hosts,
+					       .credentials = c,
+					       .name = k->name,
+					       .timeout_ms = KEYRING_TIMEOUT_MS };
+	static uint8_t head[HEADWIRE_SLOT_OFFSET];
+	struct disk_header h;
+	enum rc rc = witness_connect(&t->w, &params);
+
+	if (rc == RC_OK)
+		rc = witness_read(&t->w, head, sizeof(head), 0, KEYRING_TIMEOUT_MS);
+	if (rc == RC_OK)
+		rc = headwire_choose(head, &h);
+	if ((rc == RC_OK || rc == RC_PARTIAL) && memcmp(h.facts.uuid, t->uuid, UUID_SIZE) == 0)
+		return true;
+	witness_close(&t->w);
+	return false;
+}
+
+void *keyring_watch(void *keyring)
+{
+	struct keyring *k = keyring;
+	struct keyring_trial *t = &k->trial;
+	struct credentials found, rejected = { 0 };
+	uint64_t retry_ms = 0;
+
+	for (;;) {
+		bool loaded, due;
+
+		if (sem_wait(&k->wake) != 0)
+			continue;
+		loaded = credentials_load(&found, k->dir, t->key_file, k->address, t->warning);
+		due = loaded && (!same_key(&found, &rejected) || clock_now_ms() >= retry_ms);
+		if (!loaded) {
+			retry_ms = 0;
+		} else if (same_key(&found, &t->credentials) || (due && try_key(k, t, &found))) {
+			t->credentials = found;
+			t->warning[0] = 0;
+			retry_ms = 0;
+		} else if (due && t->w.rejected) {
+			memcpy(t->warning, t->w.why, sizeof(t->warning));
+			rejected = found;
+			retry_ms = clock_now_ms() + KEYRING_RETRY_MS;
+		}
+		atomic_store(&t->busy, false);
+	}
+	return NULL;
+}
+
+/* ---- the worker ---- */
+
+enum rc keyring_connect(struct keyring *k, struct witness *w, struct witness_params *params)
+{
+	bool known = k->working.path[0] != 0 || !k->address->tls;
+	struct credentials found;
+	enum rc rc = RC_NOTFOUND;
+
+	if (k->ban[0] != 0) {
+		memcpy(w->why, k->ban, sizeof(w->why));
+		w->heard = true;
+		return rc;
+	}
+	k->trial.wanted = false;
+	params->credentials = &k->working;
+	if (known)
+		rc = witness_connect(w, params);
+	if (!known || (rc == RC_NOTFOUND && w->rejected && !w->banned && k->address->tls)) {
+		if (!credentials_load(&found, k->dir, k->key_file, k->address, w->why))
+			return RC_REFUSED;
+		params->credentials = &found;
+		if (!known || !same_key(&found, &k->working))
+			rc = witness_connect(w, params);
+		if (rc == RC_OK) {
+			k->working = found;
+			k->warning[0] = 0;
+		}
+		params->credentials = NULL;
+	}
+	if (w->banned)
+		memcpy(k->ban, w->why, sizeof(k->ban));
+	return rc;
+}
+
+static void take_result(struct keyring *k, struct witness *w)
+{
+	struct keyring_trial *t = &k->trial;
+	const struct witness old = *w;
+
+	t->wanted = false;
+	k->working = t->credentials;
+	if (t->w.nbd != NULL) {
+		/* The old connection keeps the session until the first request on the new one. */
+		*w = t->w;
+		t->w = old;
+		log_info("device=witness:%s: uses the new key in %s", k->address->host[0],
+			 k->working.path);
+	}
+	if (t->warning[0] != 0 && strcmp(k->warning, t->warning) != 0)
+		log_warning("device=witness:%s: qarbd could not connect after a restart: %s",
+			    k->address->host[0], t->warning);
+	memcpy(k->warning, t->warning, sizeof(k->warning));
+}
+
+void keyring_renew(struct keyring *k, struct witness *w, const struct witness_hosts *hosts,
+		   const uint8_t uuid[UUID_SIZE])
+{
+	struct keyring_trial *t = &k->trial;
+
+	if (!k->address->tls || atomic_load(&t->busy))
+		return;
+	if (t->wanted) {
+		take_result(k, w);
+		return;
+	}
+	witness_close(&t->w);
+	if (clock_now_ms() < k->next_look_ms)
+		return;
+	k->next_look_ms = clock_now_ms() + KEYRING_LOOK_MS;
+	(void)snprintf(t->key_file, sizeof(t->key_file), "%s", k->key_file);
+	memcpy(t->uuid, uuid, UUID_SIZE);
+	t->hosts = *hosts;
+	t->credentials = k->working;
+	t->wanted = true;
+	atomic_store(&t->busy, true);
+	(void)sem_post(&k->wake);
+}

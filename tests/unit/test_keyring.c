@@ -1,0 +1,182 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A worker whose key file changes, against a real witness that has the keys A and B. */
+#include "fixture_connect.h"
+
+#include "fixture_witness.h"
+#include "qarbd/shared/log.h"
+#include "qarbd/worker/remote.h"
+#include "qarbd/worker/worker.h"
+
+static struct remote remote;
+static uint32_t port;
+static uint64_t sequence;
+static struct disk_header header;
+
+static bool never(void *context)
+{
+	(void)context;
+	return false;
+}
+
+static void start_witness(void)
+{
+	save("w/tls/keys.psk", KEY_A KEY_B);
+	save("node/keys.psk", KEY_A);
+	port = serve_witness("w", "--listen=127.0.0.1");
+	if (disk("init", "--label", "w1", "--cluster", "demo", "--config", conf,
+		 target("127.0.0.1", port), NULL) != 0)
+		fail_msg("%s", err);
+}
+
+/* A heartbeat of node 1, after which the key file is due for another look. */
+static void beat(void)
+{
+	struct slot s = { .node_id = 1, .state = SLOT_RUNNING, .sequence = ++sequence };
+	uint8_t block[SLOTWIRE_SIZE];
+	struct witness_request request = {
+		.part[REQUEST_WRITE] = { block, sizeof(block),
+					 headwire_slot_offset(&header, 0, sequence % 2) }
+	};
+
+	slotwire_encode(&s, header.facts.uuid, 0, sequence % 2, block);
+	assert_int_equal(remote_do(&remote, &request), RC_OK);
+	assert_int_equal(request.rc[REQUEST_WRITE], RC_OK);
+	remote.keyring.next_look_ms = 0;
+	(void)usleep(5000);
+}
+
+#define BEAT_UNTIL(condition)                                                                      \
+	for (int beats = 0; !(condition); beats++) {                                               \
+		assert_true(beats < 2000);                                                         \
+		beat();                                                                            \
+	}
+
+static bool warns(const char *words)
+{
+	return strstr(remote.keyring.warning, words) != NULL;
+}
+
+/* The threads of a remote never end, so this is one story, and the last test that forks. */
+static void a_key_is_replaced_only_by_one_that_the_witness_accepts(void **state)
+{
+	const struct nbd_handle *first;
+
+	(void)state;
+	start_witness();
+	assert_true(remote_init(&remote, target("127.0.0.1", port), 1, 7, 60000, never, NULL));
+	remote.keyring.dir = node_keys;
+	for (int i = 0; remote_open(&remote, &header) != RC_OK; i++)
+		assert_true(i < 5);
+	remote_use(&remote, header.facts.uuid);
+	first = remote.w.nbd;
+
+	save("node/keys.psk", KEY_C);
+	BEAT_UNTIL(warns("the witness rejects this node's key"));
+	assert_ptr_equal(remote.w.nbd, first);
+	witness_close(&remote.w);
+	beat();
+	assert_string_equal(remote.keyring.working.key.name, "a");
+	assert_int_equal(unlink(test_path("node/keys.psk")), 0);
+	BEAT_UNTIL(warns("no keys in"));
+
+	/* The worker moves to the thread's connection, and makes none of its own. */
+	first = remote.w.nbd;
+	remote.lost_ms = 0;
+	save("node/127.0.0.1.psk", KEY_B);
+	BEAT_UNTIL(strcmp(remote.keyring.working.key.name, "b") == 0);
+	assert_ptr_not_equal(remote.w.nbd, first);
+	assert_string_equal(remote.keyring.warning, "");
+	beat();
+	assert_int_equal(remote.lost_ms, 0);
+
+	/* The witness no longer knows the key that has worked. */
+	witness_close(&remote.w);
+	remote.keyring.working.key.secret[0] ^= 1;
+	beat();
+	assert_int_equal(remote.keyring.working.key.secret[0], 0xff);
+	witness_close(&remote.w);
+}
+
+static void wait_for_failure(const struct shm *m, const char *words)
+{
+	struct shm_trouble t = { "?", "" };
+
+	for (int i = 0; words[0] != 0 ? strstr(t.failure, words) == NULL : t.failure[0] != 0; i++) {
+		if (i == 1000)
+			fail_msg("'%s' is not '%s'", t.failure, words);
+		(void)usleep(10000);
+		(void)LATEST_GET(&m->diskio[0].trouble, &t);
+	}
+}
+
+static void the_status_gets_the_reason_and_a_reload_brings_another_key(void **state)
+{
+	static struct config config = { .own_node_id = 1,
+					.scheduler = SCHEDULER_OTHER,
+					.cluster_name = "demo",
+					.policy = { .arbiter_count = 1, .hold_ms = 450 } };
+	struct arbiter_config *a = &config.arbiter[0];
+	struct shm *m = shm_create();
+
+	(void)state;
+	start_witness();
+	save("c.psk", KEY_C);
+	(void)snprintf(a->device, sizeof(a->device), "%s", target("127.0.0.1", port));
+	(void)snprintf(a->key, sizeof(a->key), "%.255s", test_path("c.psk"));
+	assert_non_null(m);
+	m->life_fd = -1;
+	LATEST_PUT(&m->config, &config);
+	servers[server_count] = fork();
+	if (servers[server_count] == 0) {
+		log_init(m, PROC_DISK0);
+		worker_run(m, 0);
+		_exit(0);
+	}
+	assert_true(servers[server_count++] > 0);
+	wait_for_failure(m, "/c.psk)");
+	(void)snprintf(a->key, sizeof(a->key), "%.255s", test_path("node/keys.psk"));
+	LATEST_PUT(&m->config, &config);
+	wait_for_failure(m, "");
+}
+
+static void a_daemon_that_is_refused_until_it_restarts_stops_trying(void **state)
+{
+	static const struct export_name name = { .cluster = "demo", .role = EXPORT_READ };
+	static const struct witness_hosts hosts = { .count = 1, .address = { "127.0.0.1" } };
+	char port_word[32];
+	const char *const argv[] = { "nbdkit",
+				     "-f",
+				     "-i",
+				     "127.0.0.1",
+				     port_word,
+				     "--tls=off",
+				     "--filter=exportname",
+				     "null",
+				     "exportdesc=fixed:refused until restart: a clone",
+				     NULL };
+	const struct witness_address address = { .port = serve(argv, port_word) };
+	struct witness_params params = {
+		.address = &address, .hosts = &hosts, .name = &name, .timeout_ms = 5000
+	};
+	struct keyring k = { .address = &address };
+
+	(void)state;
+	for (int i = 0; i < 2; i++) {
+		struct witness w = { 0 };
+
+		assert_int_equal(keyring_connect(&k, &w, &params), RC_NOTFOUND);
+		assert_non_null(strstr(w.why, "refuses this node until qarbd restarts: a clone"));
+		assert_int_equal(kill(servers[0], SIGSTOP), 0);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		CONNECT_TEST(a_daemon_that_is_refused_until_it_restarts_stops_trying),
+		CONNECT_TEST(the_status_gets_the_reason_and_a_reload_brings_another_key),
+		CONNECT_TEST(a_key_is_replaced_only_by_one_that_the_witness_accepts),
+	};
+
+	return cmocka_run_group_tests(tests, make_folder, remove_folder);
+}
