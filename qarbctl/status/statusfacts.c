@@ -193,12 +193,20 @@ static void check_arbiter(const struct scope *w)
 	const struct disk_status *d = w->d;
 	enum rc rc = w->device->rc;
 	uint32_t hold_ms = w->s->arb.policy.hold_ms;
-	const char *hint = witnessaddr_is(w->device->device)
-				   ? "; check the witness, the firewall and the key (see the log)"
-				   : "";
+	const char *failure = w->device->failure;
+	char hint[IPCWIRE_WHY_SIZE + 2] = "";
 
+	/* An older daemon sends no reason, and neither does one whose request is still running. */
+	if (failure[0] != 0)
+		(void)snprintf(hint, sizeof(hint), ": %s", failure);
+	else if (witnessaddr_is(w->device->device))
+		(void)snprintf(hint, sizeof(hint), "; see the log");
+	if (w->device->key_warning[0] != 0)
+		ADD(w, KEY_UNUSABLE, 0, w->device->key_warning);
 	if (d->phase == DISK_OUT)
 		ADD(w, OUT_OF_USE, 0);
+	else if (d->phase == DISK_CLOSED && failure[0] != 0)
+		ADD(w, NOT_OPEN, 0, failure, "");
 	else if (d->phase == DISK_CLOSED)
 		ADD(w, NOT_OPEN, 0, rc == RC_OK ? "it has only just been opened" : rc_text(rc),
 		    rc == RC_OK ? "" : hint);

@@ -150,7 +150,7 @@ static void a_refused_configuration_is_reported(void **state)
 	free(l);
 }
 
-static void a_witness_that_fails_is_called_a_witness(void **state)
+static void a_witness_that_fails_is_shown_with_the_reason(void **state)
 {
 	struct lab *l = lab_ring_of_two();
 
@@ -159,10 +159,21 @@ static void a_witness_that_fails_is_called_a_witness(void **state)
 	shown.status.arb.disk[0].phase = DISK_CLOSED;
 	shown.status.disk[0].rc = RC_NOTFOUND;
 	show_all_forms();
-	assert_not_printed("witness");
+	assert_not_printed("see the log");
 	(void)snprintf(shown.status.disk[0].device, IPCWIRE_DEVICE_SIZE, "witness:third/web");
 	show_all_forms();
-	assert_printed("not found; check the witness, the firewall and the key");
+	assert_printed("not found; see the log");
+	(void)snprintf(shown.status.disk[0].failure, IPCWIRE_WHY_SIZE, "host third: no such name");
+	show_all_forms();
+	assert_printed("the arbiter is not in use: host third: no such name");
+	ask(l, 0, IPC_STATUS);
+	(void)snprintf(shown.status.disk[0].failure, IPCWIRE_WHY_SIZE, "no route");
+	(void)snprintf(shown.status.disk[0].key_warning, IPCWIRE_WHY_SIZE, "wrong key");
+	shown.status.arb.disk[0].beat_age_ms = 1000000;
+	shown.status.arb.disk[0].casting = false;
+	show_all_forms();
+	assert_printed(" ms): no route");
+	assert_printed("qarbd could not connect after a restart: wrong key");
 	free(l);
 }
 
@@ -442,7 +453,7 @@ int main(void)
 		cmocka_unit_test(a_member_where_nothing_runs_is_impaired_too),
 		cmocka_unit_test(a_lone_start_shows_whom_it_waits_for_and_how_long),
 		cmocka_unit_test(a_refused_configuration_is_reported),
-		cmocka_unit_test(a_witness_that_fails_is_called_a_witness),
+		cmocka_unit_test(a_witness_that_fails_is_shown_with_the_reason),
 		cmocka_unit_test(nodes_that_have_no_room_are_counted),
 		cmocka_unit_test(another_configuration_and_a_disk_of_its_own_are_reported),
 		cmocka_unit_test(a_qarbd_without_corosync_is_not_called_dead),
