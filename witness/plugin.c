@@ -304,6 +304,7 @@ static struct nbdkit_plugin plugin = {
 	.errno_is_preserved = 1,
 };
 
-/* nbdkit's macro defines this function without a prototype. */
-struct nbdkit_plugin *plugin_init(void);
+/* nbdkit's macro defines this function without a prototype. That of nbdkit 1.24 does not export it.
+ */
+__attribute__((visibility("default"))) struct nbdkit_plugin *plugin_init(void);
 NBDKIT_REGISTER_PLUGIN(plugin)
