@@ -369,8 +369,8 @@ static void a_broken_file_locks_nobody_out(void **state)
 	start("-f");
 	save("good", load(WEB));
 	save(WEB, "");
-	opens("good", "web");
 	run("status", 1, "cluster-web.psk: the file contains no key");
+	opens("good", "web");
 	save(WEB, "half a line");
 	opens("good", "web");
 	is_refused(SHARED, "web", "has its own key");
