@@ -27,6 +27,9 @@ enum {
 	WITNESS_TCP_MS = 1000, /* longer than the round trip of any usable line */
 	/* A handshake takes four round trips. The others are for lost packets. */
 	WITNESS_ROUND_TRIPS = 10,
+	/* "No route" is reported only every few seconds. The reason must not change in between,
+	 * because each change is logged. */
+	WITNESS_NO_ROUTE_MS = 15000,
 	WITNESS_TRIES = 4, /* attempts that wait for one address at the same time */
 };
 
@@ -222,6 +225,8 @@ static void begin_handshake(struct dial *d, uint32_t index, struct attempt *a)
 		size = sizeof(error);
 		(void)getsockopt(nbd_aio_get_fd(a->nbd), SOL_SOCKET, SO_ERROR, &error, &size);
 		d->unreachable[index] = diagnose_connect(address, error);
+		if (error == EHOSTUNREACH)
+			d->w->no_route_ms[index] = clock_now_ms() + WITNESS_NO_ROUTE_MS;
 		fail_address(d, index, NULL);
 		return;
 	}
@@ -320,7 +325,7 @@ static bool try_all(struct dial *d)
 	const struct witness_params *params = d->params;
 	uint64_t again_ms = clock_now_ms() + params->again_ms;
 
-	d->end_ms = clock_now_ms() + max_u32(params->timeout_ms, WITNESS_TCP_MS);
+	d->end_ms = clock_now_ms() + (params->again_ms != 0 ? WITNESS_TCP_MS : params->timeout_ms);
 	for (uint32_t i = 0; i < params->hosts->count; i++)
 		begin_attempt(d, i, 0);
 	while (poll_attempts(d) && clock_now_ms() < d->end_ms) {
@@ -351,11 +356,12 @@ static void explain_failure(struct dial *d)
 		return;
 	for (uint32_t i = 0; i < hosts->count && at < sizeof(w->why); i++) {
 		const char *why = d->unreachable[i];
+		int silence = clock_now_ms() < w->no_route_ms[i] ? EHOSTUNREACH : ETIMEDOUT;
 
 		at += (size_t)snprintf(w->why + at, sizeof(w->why) - at, "%s%s port %u: %s",
 				       i == 0 ? "" : "; ", hosts->address[i],
 				       d->params->address->port,
-				       why != NULL ? why : diagnose_connect("", ETIMEDOUT));
+				       why != NULL ? why : diagnose_connect("", silence));
 	}
 }
 
@@ -385,7 +391,10 @@ enum rc witness_connect(struct witness *w, const struct witness_params *params)
 	/* GnuTLS writes to the socket without MSG_NOSIGNAL, so a closed connection raises
 	 * SIGPIPE. */
 	(void)signal(SIGPIPE, SIG_IGN);
-	*w = (struct witness){ .round_trip_ms = w->round_trip_ms };
+	w->why[0] = 0;
+	w->nbd = NULL;
+	w->exchange = NULL;
+	w->heard = w->rejected = w->banned = false;
 	if (open_descriptors(&d))
 		ending = try_all(&d);
 	else

@@ -32,7 +32,8 @@ struct witness_params {
 	const struct witness_hosts *hosts;
 	const struct credentials *credentials; /* ignored without TLS */
 	const struct export_name *name;
-	/* For the handshake, in addition to its round trips. TCP gets at least a second. */
+	/* For TCP, and then again for the handshake, in addition to its round trips. With again_ms,
+	 * TCP gets only a second, so that the caller can bring new addresses. */
 	uint32_t timeout_ms;
 	/* Interval for additional attempts on an address that has not answered. The kernel would
 	 * only retransmit after seconds. 0: no additional attempts. */
@@ -53,6 +54,7 @@ struct witness {
 	bool banned;   /* while connecting: the witness refuses this daemon until it restarts */
 	struct exchange *exchange; /* NULL until the first request */
 	uint32_t round_trip_ms;	   /* as TCP measured it on the last connection that was used */
+	uint64_t no_route_ms[WITNESS_ADDRESSES_MAX]; /* until when silence means "no route" */
 };
 
 /* in and out: hosts, zeroed at first. A host keeps its addresses while its lookup fails.

@@ -19,8 +19,9 @@ enum {
 	REMOTE_LOOKUP_MS = 1000,
 	REMOTE_REPLY_MS = 50, /* the shortest time to wait for an answer */
 	REMOTE_REPLY_MAX_MS = 2000,
-	REMOTE_CONNECT_MS = 300,
-	REMOTE_CONNECT_MAX_MS = 3000,
+	/* After a restart all nodes connect at once. One that gave up would waste the witness's
+	   work. */
+	REMOTE_HANDSHAKE_MS = 3000,
 	REMOTE_PAUSE_MS = 20, /* first pause after a failure; it doubles, with jitter */
 	REMOTE_PAUSE_MAX_MS = 1000,
 	REMOTE_AGAIN_MS = 100, /* initial pause between attempts to reach a silent witness */
@@ -244,8 +245,7 @@ static enum rc connect_once(struct remote *r)
 		.hosts = &r->hosts,
 		.address = &r->address,
 		.name = &r->name,
-		.timeout_ms = backoff_ms(REMOTE_CONNECT_MS, r->failures, REMOTE_CONNECT_MAX_MS) +
-			      2 * r->w.round_trip_ms,
+		.timeout_ms = REMOTE_HANDSHAKE_MS,
 		.again_ms = again_ms(r),
 		.must_end = should_stop_connecting,
 		.context = r,
