@@ -104,8 +104,7 @@ static const struct {
 	{ "x509_crl_file", CERTIFICATE, "this node's ca-crl.pem is invalid" },
 	{ "x509_key_file", CERTIFICATE,
 	  "this node's client-cert.pem and client-key.pem are invalid, or are not a pair" },
-	{ "terminated. (2/1)", CERTIFICATE,
-	  "the witness uses keys, but this node has a certificate" },
+	{ "(2/1)", CERTIFICATE, "the witness uses keys, but this node has a certificate" },
 	{ "gnutls_record_", CERTIFICATE,
 	  "the witness rejects this node's certificate: it is from another CA, revoked, or not "
 	  "valid yet" },
