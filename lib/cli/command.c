@@ -5,22 +5,38 @@
 #include <getopt.h>
 #include <inttypes.h>
 #include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/check.h"
 #include "base/number.h"
+#include "cli/utf8.h"
 
 /* getopt_long() returns this plus the index for a long option, and a letter for a short one. */
 enum { COMMAND_FIRST = 256 };
+enum { COMMAND_END_SIZE = 600 };
 
 const char *command_program = "qarbctl";
 
 __attribute__((format(printf, 2, 0))) static void command_print(const char *before,
 								const char *format, va_list ap)
 {
-	(void)fprintf(stderr, "%s: %s", command_program, before);
-	(void)vfprintf(stderr, format, ap);
-	(void)fputc('\n', stderr);
+	char *text;
+	int length = vasprintf(&text, format, ap);
+
+	if (length < 0) {
+		(void)fprintf(stderr, "%s: out of memory\n", command_program);
+		return;
+	}
+	/* The cause follows the argument, so keep both ends of a message that is too long. */
+	if (length > 2 * COMMAND_END_SIZE + 3) {
+		memset(text + COMMAND_END_SIZE, '.', 3);
+		memmove(text + COMMAND_END_SIZE + 3, text + length - COMMAND_END_SIZE,
+			COMMAND_END_SIZE + 1);
+	}
+	utf8_make_printable(text);
+	(void)fprintf(stderr, "%s: %s%s\n", command_program, before, text);
+	free(text);
 }
 
 int command_refuse(int exit_code, const char *format, ...)

@@ -44,6 +44,7 @@ static void what_is_wrong_is_named_in_one_line(void **state)
 
 	(void)state;
 	refused(disk("dump", "witness:", NULL), 2, "a host must be a name");
+	refused(disk("dump", "witness:a\033[2J\nb", NULL), 2, "witness:a?[2J?b: a host must be");
 	refused(disk("dump", "witness:127.0.0.1:0", NULL), 2, "the port must be a number");
 	refused(disk("dump", "witness:127.0.0.1/a/b", NULL), 2, "the export must be a name");
 	refused(disk("dump", "witness:nohost.invalid/demo", NULL), 1, "host nohost.invalid: ");
