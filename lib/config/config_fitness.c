@@ -55,7 +55,7 @@ static void config_take_gateway(struct config_parser *p, const char *text)
 
 	if (text[strspn(text, " ,")] == 0 ||
 	    text[strspn(text, "0123456789abcdefghijklmnopqrstuvwxyz"
-			      "ABCDEFGHIJKLMNOPQRSTUVWXYZ.:_- ,")] != 0 ||
+			      "ABCDEFGHIJKLMNOPQRSTUVWXYZ.:%_- ,")] != 0 ||
 	    text[0] == '-' || strstr(text, " -") != NULL || strstr(text, ",-") != NULL) {
 		config_complain(p, KEY_gateway,
 				"must be names or addresses, separated by commas: one of them must "

@@ -9,6 +9,7 @@
 static const char scheme[] = "witness:";
 
 static const char bad_host[] = "a host must be a name or an address of up to 127 characters";
+static const char no_brackets[] = "an IPv6 address must be in brackets: [2001:db8::1]";
 
 bool witnessaddr_is(const char *text)
 {
@@ -48,7 +49,9 @@ const char *witnessaddr_add_hosts(struct witness_address *a, const char *list)
 	while (why == NULL && *list != 0) {
 		size_t length = strcspn(list, " \t,");
 
-		if (length != 0)
+		if (length > 2 && list[0] == '[' && list[length - 1] == ']')
+			why = add_host(a, list + 1, length - 2);
+		else if (length != 0)
 			why = add_host(a, list, length);
 		list += length;
 		list += strspn(list, " \t,");
@@ -67,7 +70,7 @@ static const char *parse_port(const char **text, uint32_t *port)
 	if (*p == ',')
 		return "all hosts share one port: write it once, after the last host";
 	if (strchr(p, ':') != NULL)
-		return "an IPv6 address must be in brackets: [2001:db8::1]";
+		return no_brackets;
 	if (n == 0 || n > UINT16_MAX || (*p != 0 && *p != '/' && *p != '?'))
 		return "the port must be a number from 1 to 65535";
 	*text = p;
@@ -89,7 +92,7 @@ static const char *parse_hosts(const char **text, struct witness_address *a)
 			why = p[length] == ']' ? add_host(a, p, length) : bad_host;
 			length++;
 		} else {
-			why = add_host(a, p, length);
+			why = strncmp(p, "::", 2) == 0 ? no_brackets : add_host(a, p, length);
 		}
 		if (why != NULL)
 			return why;

@@ -84,15 +84,17 @@ static void a_witness_is_a_disk_at_an_address(void **state)
 	set(QARB "witness", "a, b  c\td:10810");
 	accepted();
 	assert_string_equal(config.arbiter[0].device, "witness:a,b,c,d:10810/lab");
+	set(QARB "gateway", "fe80::1%eth0");
+	accepted();
 	drop("quorum.device.qarb.witness");
 	set(W1 "type", "witness");
-	set(W1 "host", "192.0.2.10 2001:db8::1");
+	set(W1 "host", "192.0.2.10 2001:db8::1 [::1]");
 	set(W1 "port", "10810");
 	set(W1 "export", "mine");
 	set(W1 "tls", "off");
 	accepted();
 	assert_string_equal(config.arbiter[0].device,
-			    "witness:192.0.2.10,[2001:db8::1]:10810/mine?tls=off");
+			    "witness:192.0.2.10,[2001:db8::1],[::1]:10810/mine?tls=off");
 	problems.count = 0;
 	config_warn(&items, &config, &problems);
 	assert_non_null(strstr(problems.line[problems.count - 1], W1 "tls = off: "));

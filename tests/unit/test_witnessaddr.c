@@ -32,7 +32,7 @@ static void what_is_wrong_is_explained(void **state)
 		{ "witness:a:99999999999999999999", "the port must be" },
 		{ "witness:a:nbd", "the port must be" },
 		{ "witness:192.0.2.9:10810,198.51.100.9:10810", "write it once" },
-		{ "witness:::1", "a host must be" },
+		{ "witness:::1", "in brackets" },
 		{ "witness:2001:db8::1", "in brackets" },
 		{ "witness:a/", "the export must be" },
 		{ "witness:a/../b", "the export must be" },
