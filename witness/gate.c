@@ -38,7 +38,8 @@ struct connection {
 };
 
 static pthread_mutex_t gate_mutex = PTHREAD_MUTEX_INITIALIZER;
-static TAILQ_HEAD(, connection) gate_all = TAILQ_HEAD_INITIALIZER(gate_all); /* oldest first */
+TAILQ_HEAD(connections, connection);
+static struct connections gate_all = TAILQ_HEAD_INITIALIZER(gate_all); /* oldest first */
 static pthread_key_t gate_thread;
 static uint32_t gate_waiting_max;
 static bool gate_tls;
