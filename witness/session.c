@@ -422,16 +422,12 @@ static int log_storage_error(const struct session *s, int error)
 static int recover_slots(struct session *s, uint64_t slots)
 {
 	struct store *store = &s->cluster->store;
+	int error = 0;
 
-	while (!is_over(s) && s->name.role == EXPORT_NODE && (slots & store->lost) != 0) {
-		int error = store_recover(store, slots, clusters_running_ms());
-
-		if (error == EAGAIN)
-			store_wait(store, WAIT_MS);
-		else if (log_storage_error(s, error) != 0)
-			return error;
-	}
-	return is_over(s) ? ESHUTDOWN : 0;
+	while (!is_over(s) && s->name.role == EXPORT_NODE &&
+	       (error = store_recover(store, slots, clusters_running_ms())) == EAGAIN)
+		store_wait(store, WAIT_MS);
+	return is_over(s) ? ESHUTDOWN : log_storage_error(s, error);
 }
 
 int session_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset)

@@ -89,15 +89,12 @@ static bool take_times(struct store *s, uint32_t i, const uint8_t *pair)
 	return t.may_rest;
 }
 
-/* out: sequence, of the newest valid copy. returns: whether there is one. */
-static bool sequence_of(const struct store *s, uint32_t i, const uint8_t *pair, uint64_t *sequence)
+/* returns: the sequence of the newest valid copy plus 1, or 0 if there is none. */
+static uint64_t rank_of(const struct store *s, uint32_t i, const uint8_t *pair)
 {
 	struct slot newest;
 
-	if (rest_newest(pair, s->uuid, i, &newest) < 0)
-		return false;
-	*sequence = newest.sequence;
-	return true;
+	return rest_newest(pair, s->uuid, i, &newest) < 0 ? 0 : newest.sequence + 1;
 }
 
 static bool unpack(const uint8_t *record, uint32_t size, uint8_t *pair)
@@ -124,13 +121,12 @@ static bool replay(struct store *s, uint32_t i, uint64_t seen)
 {
 	uint8_t record[RECORD_MAX];
 	uint8_t pair[PAIR_SIZE];
-	uint64_t in_journal;
-	uint64_t in_file;
 
 	if (!unpack(record, journal_get(s->name, i, record, sizeof(record)), pair) ||
-	    !sequence_of(s, i, pair, &in_journal) ||
-	    (sequence_of(s, i, pair_of(s, i), &in_file) && in_file > in_journal))
+	    rank_of(s, i, pair) < rank_of(s, i, pair_of(s, i)))
 		return seen != PROGRESS_IN_JOURNAL;
+	if (rank_of(s, i, pair) == 0)
+		return true;
 	if (seen == PROGRESS_IN_JOURNAL || memcmp(pair, pair_of(s, i), PAIR_SIZE) != 0)
 		s->journaled |= slot_bit(i);
 	memcpy(pair_of(s, i), pair, PAIR_SIZE);
@@ -148,7 +144,7 @@ static void take_disk(struct store *s, const struct statedir_disk *disk)
 
 	statedir_unload(&s->disk);
 	s->disk = *disk;
-	s->journaled = s->marked = s->resting = s->unsaved = s->lost = 0;
+	s->journaled = s->marked = s->resting = s->unsaved = s->lost = s->uncertain = 0;
 	memset(s->uuid, 0, UUID_SIZE);
 	if (rc == RC_OK || rc == RC_PARTIAL)
 		memcpy(s->uuid, h.facts.uuid, UUID_SIZE);
@@ -266,6 +262,7 @@ static int complete(struct store *s, uint32_t i)
 	if (error != 0)
 		return error;
 	s->unsaved &= ~slot_bit(i);
+	s->uncertain &= ~slot_bit(i);
 	s->journaled |= slot_bit(i);
 	if ((s->marked & slot_bit(i)) == 0)
 		save_progress(s);
@@ -292,6 +289,8 @@ static int write_slot(struct store *s, uint32_t i, const uint8_t *data, uint32_t
 	error = complete(s, i);
 	if (error != 0) {
 		(void)take_times(s, i, pair_of(s, i));
+		s->uncertain |= slot_bit(i);
+		s->unsaved |= slot_bit(i) & ~s->lost;
 		return error;
 	}
 	memcpy(pair_of(s, i), pair, PAIR_SIZE);
@@ -347,32 +346,29 @@ int store_write(struct store *s, enum write_verdict verdict, bool flush, const u
 	return error;
 }
 
+/* A block that has failed must not appear after a crash if a node has read the slot without it. */
 int store_recover(struct store *s, uint64_t slots, uint64_t running_ms)
 {
 	uint8_t pair[PAIR_SIZE];
-	int error = 0;
+	uint8_t i;
 
-	slots &= s->lost;
-	FOR_EACH_SLOT (i, slots) {
-		if ((s->busy & slot_bit(i)) != 0 || running_ms < s->slot[i].wait_ms)
+	while ((i = slot_first(slots & (s->lost | s->uncertain))) < NODES_MAX) {
+		bool lost = (s->lost & slot_bit(i)) != 0;
+		int error;
+
+		if ((s->busy & slot_bit(i)) != 0 || (lost && running_ms < s->slot[i].wait_ms))
 			return EAGAIN;
-	}
-	FOR_EACH_SLOT (i, slots) {
 		memcpy(pair, pair_of(s, i), PAIR_SIZE);
-		rest_raise(pair, s->uuid, i);
+		if (lost)
+			rest_raise(pair, s->uuid, i);
 		submit(s, i, pair, false);
-	}
-	FOR_EACH_SLOT (i, slots) {
-		int result = complete(s, i);
-
-		if (result != 0) {
-			error = result;
-			continue;
-		}
-		rest_raise(pair_of(s, i), s->uuid, i);
+		error = complete(s, i);
+		if (error != 0)
+			return error;
+		memcpy(pair_of(s, i), pair, PAIR_SIZE);
 		s->lost &= ~slot_bit(i);
 	}
-	return error;
+	return 0;
 }
 
 bool store_save_begin(struct store *s, bool all)

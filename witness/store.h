@@ -38,6 +38,7 @@ struct store {
 	uint64_t resting;   /* the journal says that heartbeats may be missing */
 	uint64_t unsaved;   /* the journal must be told the last heartbeat */
 	uint64_t lost;	    /* an earlier run of the service may have had later heartbeats */
+	uint64_t uncertain; /* the journal may have a block whose write has failed */
 	bool dirty;	    /* the cluster's files may have pages that are not written out */
 	struct store_slot slot[NODES_MAX];
 };

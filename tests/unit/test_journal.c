@@ -12,10 +12,10 @@
 #include <sys/mman.h>
 #include <sys/wait.h>
 
-#include "fixture_device.h"
+#include "fixture_witness.h"
 #include "base/bytes.h"
 #include "base/crc32c.h"
-#include "witness/journal.h"
+#include "witness/store.h"
 
 enum { SLOTS = 6, RECORD_MAX = 30000, LIVES = 40 };
 
@@ -27,6 +27,7 @@ static struct {
 
 static unsigned int seed;
 static bool faulty;
+static int next_fate = 23;
 static int dir;
 static char folder[BLKDEV_PATH_SIZE];
 
@@ -35,7 +36,7 @@ int __wrap_statedir_write(int fd, const uint8_t *data, size_t size, uint64_t off
 
 int __wrap_statedir_write(int fd, const uint8_t *data, size_t size, uint64_t offset)
 {
-	int fate = faulty ? rand_r(&seed) % 24 : 23;
+	int fate = faulty ? rand_r(&seed) % 24 : next_fate;
 
 	if (fate == 0 || fate == 1)
 		size = (size_t)rand_r(&seed) % size;
@@ -171,6 +172,58 @@ static void the_records_of_a_removed_disk_are_dropped(void **state)
 	assert_int_equal(in_new_process(find_record_of_b), false);
 }
 
+static struct store store;
+
+/* The journal gets a block for slot `index`, but reports an error. Then a node reads the slot. */
+static int fail_and_read(uint32_t index)
+{
+	uint64_t offset = HEADWIRE_SLOT_OFFSET + (2 * index + 1) * SLOTWIRE_SIZE;
+	uint8_t block[SLOTWIRE_SIZE];
+	int error;
+
+	witness_slot(1, index + 1, 5, 1, block);
+	next_fate = 3;
+	error = store_write(&store, WRITE_ACCEPTED, false, block, sizeof(block), offset);
+	if (error != EIO || store_recover(&store, slot_bit(index), 0) != EIO)
+		return 1;
+	next_fate = 23;
+	return store_recover(&store, slot_bit(index), 0);
+}
+
+static int fail_two_writes(void)
+{
+	uint8_t *image = statedir_image_make();
+	uint8_t block[SLOTWIRE_SIZE];
+
+	store_init(&store, dir, "a");
+	witness_image(1, image);
+	witness_slot(1, 1, 0, 0, block);
+	(void)pthread_mutex_lock(&store.lock);
+	/* Slot 2 has never been written. */
+	return journal_open(dir) != 0 || store_replace(&store, image, 9) != 0 ||
+	       store_write(&store, WRITE_REPEAT, true, block, sizeof(block),
+			   HEADWIRE_SLOT_OFFSET) != 0 ||
+	       fail_and_read(1) != 0 || fail_and_read(2) != 0;
+}
+
+static int find_disk_as_new(void)
+{
+	static uint8_t image[HEADWIRE_DISK_SIZE];
+	const char *why;
+
+	store_init(&store, dir, "a");
+	witness_image(1, image);
+	return journal_open(dir) == 0 && store_load(&store, &why) == 0 && why == NULL &&
+	       memcmp(store.disk.image, image, sizeof(image)) == 0;
+}
+
+static void a_failed_block_does_not_appear_once_its_slot_was_read(void **state)
+{
+	(void)state;
+	assert_int_equal(in_new_process(fail_two_writes), 0);
+	assert_int_equal(in_new_process(find_disk_as_new), true);
+}
+
 static void a_later_format_is_refused(void **state)
 {
 	uint8_t batch[36] = "QARBJRNL\2";
@@ -200,10 +253,11 @@ static int begin(void **state)
 
 static int end(void **state)
 {
-	static const char *const names[] = { "a.disk", "b.disk", "journal.0", "journal.1" };
+	static const char *const names[] = { "a.disk", "a.id",	    "a.seen",
+					     "b.disk", "journal.0", "journal.1" };
 
 	(void)state;
-	fixture_folder_remove(names, 4);
+	fixture_folder_remove(names, ARRAY_SIZE(names));
 	return close(dir) | munmap(numbers, sizeof(*numbers));
 }
 
@@ -214,6 +268,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(one_flush_serves_all_that_wait, begin, end),
 		cmocka_unit_test_setup_teardown(the_records_of_a_removed_disk_are_dropped, begin,
 						end),
+		cmocka_unit_test_setup_teardown(
+			a_failed_block_does_not_appear_once_its_slot_was_read, begin, end),
 		cmocka_unit_test_setup_teardown(a_later_format_is_refused, begin, end),
 	};
 
