@@ -79,9 +79,10 @@ settle()
 slow_storage()
 {
 	local path=$LAB_DIR/disk/witness test=$LAB_WITNESS_STATE/lost+found/test filters=(--filter=delay)
-	local writers=1 count=$((500 / LAB_WRITE_MS + 1)) from
+	local writers=1 count from
 	[[ -c /dev/fuse ]] || lab_skip "needs /dev/fuse, for slow storage"
 	[[ -z ${1:-} ]] || filters=(--filter=noparallel --filter=delay) writers=4
+	count=$((3000 / LAB_WRITE_MS / writers + 1))
 	lab_witness_end TERM
 	lab_in witness sh -e -c "for i in 1 2 3 4; do dd if=/dev/zero of=$test\$i bs=4k count=$count status=none; done
 		umount $LAB_WITNESS_STATE"

@@ -3,10 +3,11 @@
 # Prints the figures of tests/bench/witness as Markdown, and judges them. The input has lines "ROW KEY VALUE".
 # exit: 0 all targets of the chosen measurements are met, 1 otherwise
 
-{ v[$1, $2] = $3 }
+# Reading an element of v creates it, so "given" says which figures exist.
+{ v[$1, $2] = $3; given[$1, $2] }
 $2 == "chosen" { chosen[++measurements] = $1 }
 
-function has(row, key) { return (row, key) in v }
+function has(row, key) { return (row, key) in given }
 function cell(row, key) { return has(row, key) ? v[row, key] : "-" }
 function is_zero(row, key) { return has(row, key) && v[row, key] == 0 }
 function per_second(row, key) { return v[row, key] / v[row, "ns"] * 1e9 }
@@ -39,7 +40,7 @@ function scale(row, title) {
 	if (!has(row, "nodes"))
 		return
 	table(sprintf("storage with %.0f writes a second | nodes that missed their lease | longest gap | " \
-		"flushes a second | CPU | memory", 1e6 / v["scale", "write_us"]))
+		"flushes a second | CPU | memory", has("scale", "write_us") ? 1e6 / v["scale", "write_us"] : 0))
 	printf "| %d clusters, %s | %d | %d ms | %s | %s | %s |\n", v[row, "nodes"] / 2, title, v[row, "missed"], \
 		v[row, "gap_ms"], has(row, "ns") ? short(per_second(row, "flushes")) : "-", cpu(row), memory(row)
 }
@@ -78,8 +79,7 @@ END {
 	cost("cost-qnetd", "corosync-qnetd without TLS, one pair")
 	scale("scale-few", "idle")
 	scale("scale-idle", "idle")
-	scale("scale-start", sprintf("all start at once and run after %.1f s", \
-		has("scale-start", "start_ms") ? v["scale-start", "start_ms"] / 1000 : 0))
+	scale("scale-start", sprintf("all start at once and run after %.1f s", v["scale-start", "start_ms"] / 1000))
 	scale("scale-restart", "idle, the witness restarts")
 	scale("scale-kill", "idle, the witness is killed")
 	scale("scale-changes", "every block is flushed")
