@@ -76,18 +76,15 @@ int commands_count_nodes(const struct witness_options *c, int dir, const char *c
 {
 	struct service s;
 	int error;
-	bool known;
 
 	*count = 0;
 	if (c->force)
 		return COMMAND_DONE;
 	error = service_ask(dir, SERVICE_WAIT_MS, &s);
-	known = service_knows_nodes(&s);
 	*count = service_count_nodes(&s, cluster, except_key);
-	service_free(&s);
 	if (error != 0)
 		return commands_refuse_state(c, error);
-	if (!known)
+	if (!service_knows_nodes(&s))
 		return command_refuse(
 			COMMAND_UNSAFE,
 			"the service runs but does not answer, so nodes of cluster %s "

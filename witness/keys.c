@@ -157,7 +157,6 @@ static int begin(struct keys *k, bool strict)
 	int error = service_ask(k->state, SERVICE_WAIT_MS, &service);
 	bool runs = service.state != SERVICE_STOPPED;
 
-	service_free(&service);
 	if (error != 0)
 		return commands_refuse_state(c, error);
 	if (!c->tls)

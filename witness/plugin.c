@@ -149,7 +149,7 @@ static int plugin_after_fork(void)
 	if (error == 0)
 		error = gate_start(plugin_keys != NULL);
 	if (error == 0)
-		service_start_answering();
+		error = service_start_answering();
 	if (error != 0)
 		log_error("cannot start a thread: %s", strerror(error));
 	return error == 0 && report_ready() ? 0 : -1;

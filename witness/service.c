@@ -2,14 +2,12 @@
 #include "witness/service.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/socket.h>
-#include <unistd.h>
 
 /* The path of the directory itself may be longer than the 107 bytes that an address can hold. */
 struct sockaddr_un service_address(int dir)
@@ -29,80 +27,43 @@ bool service_set_timeouts(int fd, uint32_t ms)
 	       setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &t, sizeof(t)) == 0;
 }
 
-/* returns: false if memory ran out. */
-static bool read_line(struct service *s, const char *line)
+static void read_line(struct service *s, const char *line)
 {
 	struct service_connection c = { 0 };
-	struct service_connection *more;
 	char name[128];
 
-#define READ_TEXT(name) (sscanf(line, #name "=%511[^\n]", s->name) == 1)
 #define READ_NUMBER(name, metric, about) sscanf(line, #name "=%" SCNu64, &s->name) == 1 ||
-	if (SERVICE_NUMBERS(READ_NUMBER) READ_TEXT(error) || READ_TEXT(warning) ||
-	    READ_TEXT(overload))
-		return true;
+	if (SERVICE_NUMBERS(READ_NUMBER) sscanf(line, "error=%511[^\n]", s->error) == 1 ||
+	    sscanf(line, "warning=%511[^\n]", s->warning) == 1)
+		return;
 	if (sscanf(line, "%127s %63s %" SCNd64 " %" SCNu64 " %127[^\n]", name, c.peer, &c.since_s,
-		   &c.idle_ms, c.key_name) < 3 ||
-	    !exportname_parse(name, &c.name))
-		return true;
-	more = reallocarray(s->connection, s->count + 1, sizeof(c));
-	if (more == NULL)
-		return false;
-	s->connection = more;
-	s->connection[s->count++] = c;
-	return true;
+		   &c.idle_ms, c.key_name) >= 4 &&
+	    exportname_parse(name, &c.name) && s->count < SESSIONS_MAX)
+		s->connection[s->count++] = c;
 }
 _Static_assert(SERVICE_TEXT_SIZE > 511 && SESSION_PEER_SIZE > 63 && SESSION_KEY_NAME_SIZE > 127,
 	       "the field widths in read_line()");
-
-/* Closes fd. returns: whether the line "end" was reached. */
-static bool read_answer(struct service *s, int fd)
-{
-	char line[2 * SERVICE_TEXT_SIZE];
-	FILE *f = fdopen(fd, "r");
-	bool complete = false;
-
-	while (f != NULL && !complete && fgets(line, sizeof(line), f) != NULL && read_line(s, line))
-		complete = strcmp(line, "end\n") == 0;
-	(void)(f != NULL ? fclose(f) : close(fd));
-	return complete;
-}
 
 /* returns: 0, or an errno. EAGAIN: no complete answer came in time. */
 static int ask_socket(int dir, uint32_t wait_ms, struct service *s)
 {
 	struct sockaddr_un a = service_address(dir);
 	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-	int error;
+	FILE *f = fdopen(fd, "r");
+	char line[2 * SERVICE_TEXT_SIZE];
+	int error = EAGAIN;
 
-	if (fd < 0)
+	if (f == NULL)
 		return errno;
-	if (service_set_timeouts(fd, wait_ms) &&
-	    connect(fd, (const struct sockaddr *)&a, sizeof(a)) == 0)
-		return read_answer(s, fd) ? 0 : EAGAIN;
-	error = errno;
-	(void)close(fd);
-	return error;
-}
-
-/* Without an answer, the lock of the directory shows whether a service runs. A service that starts
- * meanwhile waits for this shared lock (statedir_open()). */
-static int ask_lock(int dir, bool silent, struct service *s)
-{
-	int fd;
-
-	service_free(s);
-	if (flock(dir, LOCK_SH | LOCK_NB) == 0)
-		return flock(dir, LOCK_UN) == 0 ? 0 : errno;
-	if (errno != EWOULDBLOCK)
-		return errno;
-	s->state = silent ? SERVICE_SILENT : SERVICE_NO_SOCKET;
-	fd = silent ? -1 : openat(dir, SERVICE_OLD_LIST, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
-	if (fd >= 0) {
-		s->state = SERVICE_LISTS_ONLY;
-		(void)read_answer(s, fd);
+	if (!service_set_timeouts(fd, wait_ms) ||
+	    connect(fd, (const struct sockaddr *)&a, sizeof(a)) != 0)
+		error = errno;
+	while (error == EAGAIN && fgets(line, sizeof(line), f) != NULL) {
+		read_line(s, line);
+		error = strcmp(line, "end\n") == 0 ? 0 : EAGAIN;
 	}
-	return 0;
+	(void)fclose(f);
+	return error;
 }
 
 static int compare_connections(const void *left, const void *right)
@@ -111,32 +72,28 @@ static int compare_connections(const void *left, const void *right)
 	const struct service_connection *b = right;
 	int order = strcmp(a->name.cluster, b->name.cluster);
 
-	if (order != 0)
-		return order;
-	if (a->name.node_id != b->name.node_id)
-		return a->name.node_id < b->name.node_id ? -1 : 1;
-	return (a->idle_ms > b->idle_ms) - (a->idle_ms < b->idle_ms);
+	return order != 0
+		       ? order
+		       : (a->name.node_id > b->name.node_id) - (a->name.node_id < b->name.node_id);
 }
 
 int service_ask(int dir, uint32_t wait_ms, struct service *s)
 {
+	static struct service_connection connections[SESSIONS_MAX];
 	int error;
 
-	*s = (struct service){ 0 };
+	*s = (struct service){ .state = SERVICE_ANSWERS, .connection = connections };
 	error = ask_socket(dir, wait_ms, s);
-	if (error == 0)
-		s->state = SERVICE_ANSWERS;
-	else if (error == EAGAIN || error == ENOENT || error == ECONNREFUSED)
-		error = ask_lock(dir, error == EAGAIN, s);
-	if (s->count != 0)
-		qsort(s->connection, s->count, sizeof(*s->connection), compare_connections);
-	return error;
-}
-
-void service_free(struct service *s)
-{
-	free(s->connection);
-	memset(s, 0, sizeof(*s));
+	qsort(connections, s->count, sizeof(*connections), compare_connections);
+	if (error != EAGAIN && error != ENOENT && error != ECONNREFUSED)
+		return error;
+	/* Without an answer, the lock of the directory shows whether a service runs. A service that
+	 * starts meanwhile waits for this shared lock (statedir_open()). */
+	*s = (struct service){ .state = error == EAGAIN ? SERVICE_SILENT : SERVICE_NO_SOCKET };
+	if (flock(dir, LOCK_SH | LOCK_NB) != 0)
+		return errno == EWOULDBLOCK ? 0 : errno;
+	s->state = SERVICE_STOPPED;
+	return flock(dir, LOCK_UN) == 0 ? 0 : errno;
 }
 
 uint32_t service_count_nodes(const struct service *s, const char *cluster, const char *except_key)

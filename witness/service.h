@@ -17,7 +17,6 @@
 #include "witness/session.h"
 
 #define SERVICE_SOCKET "status.socket"
-#define SERVICE_OLD_LIST "sessions" /* where release 0.2.0 lists its connections */
 
 enum { SERVICE_WAIT_MS = 5000, SERVICE_TEXT_SIZE = 512 };
 
@@ -25,10 +24,8 @@ enum { SERVICE_WAIT_MS = 5000, SERVICE_TEXT_SIZE = 512 };
  * description. A metric in seconds is made from a member in the unit that its name ends with. */
 /* clang-format off */
 #define SERVICE_NUMBERS(X) \
-	X(started_s, "start_time_seconds", "When the service started, since 1970.") \
 	X(connections_open, "connections", "Number of open connections.") \
 	X(connections_max, "connections_max", "Maximum number of connections.") \
-	X(clusters_served, "clusters_served", "Number of clusters with a connection.") \
 	X(clusters_max, "disks_max", "Maximum number of clusters with a disk (--clusters).") \
 	X(overloaded, "overloaded", "1 while new clusters are refused because of overload.") \
 	X(flushes, "storage_flushes_total", "Flushes of the journal since the start.") \
@@ -44,17 +41,15 @@ enum { SERVICE_WAIT_MS = 5000, SERVICE_TEXT_SIZE = 512 };
 
 enum service_state {
 	SERVICE_STOPPED = 0,
-	SERVICE_SILENT,	    /* it runs, but does not answer */
-	SERVICE_NO_SOCKET,  /* it runs and cannot be asked */
-	SERVICE_LISTS_ONLY, /* release 0.2.0 or earlier: the connections come from a file */
+	SERVICE_SILENT,	   /* it runs, but does not answer */
+	SERVICE_NO_SOCKET, /* it runs and cannot be asked, like release 0.2.0 */
 	SERVICE_ANSWERS,
 };
 
 struct service_connection {
 	struct export_name name;
 	char peer[SESSION_PEER_SIZE];
-	int64_t since_s; /* since 1970 */
-	/* These two are only known with SERVICE_ANSWERS. */
+	int64_t since_s;		      /* since 1970 */
 	uint64_t idle_ms;		      /* since the last request */
 	char key_name[SESSION_KEY_NAME_SIZE]; /* empty without a pre-shared key */
 };
@@ -63,10 +58,9 @@ struct service {
 	enum service_state state;
 	SERVICE_NUMBERS(SERVICE_MEMBER)
 	/* These are empty if all is well. */
-	char error[SERVICE_TEXT_SIZE];	  /* why it cannot serve every node */
-	char warning[SERVICE_TEXT_SIZE];  /* about its certificate */
-	char overload[SERVICE_TEXT_SIZE]; /* why it refuses new clusters */
-	/* Sorted by cluster and node id. A node's most recently used connection comes first. */
+	char error[SERVICE_TEXT_SIZE];	 /* why it cannot serve every node */
+	char warning[SERVICE_TEXT_SIZE]; /* about overload, or else about its certificate */
+	/* Sorted by cluster and node id, and valid until the next service_ask(). */
 	struct service_connection *connection;
 	uint32_t count;
 };
@@ -76,14 +70,13 @@ struct sockaddr_un service_address(int dir);
 bool service_set_timeouts(int fd, uint32_t ms);
 
 /* In the service: create the socket once the directory is locked, and start the thread that answers
- * after the fork. A failure is logged, and the witness serves without the socket. */
+ * after the fork. Without the socket, the witness serves all the same.
+ * returns: 0 or an errno. */
 void service_listen(int dir);
-void service_start_answering(void);
+int service_start_answering(void);
 
-/* In a command. out: s, to be freed with service_free(), also after a failure.
- * returns: 0, or an errno if the state is unknown, such as EACCES. */
+/* In a command. returns: 0, or an errno if the state is unknown, such as EACCES. */
 int service_ask(int dir, uint32_t wait_ms, struct service *s);
-void service_free(struct service *s);
 
 static inline bool service_knows_nodes(const struct service *s)
 {

@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "cli/utf8.h"
@@ -20,7 +19,6 @@
 enum { ANSWER_BACKLOG = 16, ANSWER_WAIT_MS = 1000, ANSWER_HANG_US = 5000000 };
 
 static int listener = -1;
-static uint64_t started_s;
 
 static void fill(struct service *s)
 {
@@ -32,10 +30,8 @@ static void fill(struct service *s)
 	journal_stats(&journal);
 	(void)keyring_refresh(); /* status may be run right after a file was changed */
 	keyring_health(&keys);
-	*s = (struct service){ .started_s = started_s,
-			       .connections_open = load.connections,
+	*s = (struct service){ .connections_open = load.connections,
 			       .connections_max = load.connections_max,
-			       .clusters_served = load.clusters_served,
 			       .clusters_max = load.clusters_max,
 			       .overloaded = load.overloaded != NULL,
 			       .flushes = journal.flushes,
@@ -48,7 +44,8 @@ static void fill(struct service *s)
 	(void)snprintf(s->error, sizeof(s->error), "%s", keys.problem);
 	(void)snprintf(s->warning, sizeof(s->warning), "%s", keys.warning);
 	if (load.overloaded != NULL)
-		(void)snprintf(s->overload, sizeof(s->overload), "%s", load.overloaded);
+		(void)snprintf(s->warning, sizeof(s->warning), "new clusters are refused: %s",
+			       load.overloaded);
 	if (journal.last_error != 0)
 		(void)snprintf(s->error, sizeof(s->error),
 			       "the last write to the storage failed: %s",
@@ -86,7 +83,7 @@ static void answer(int fd)
 	SERVICE_NUMBERS(PRINT_NUMBER)
 	utf8_make_printable(s.error);
 	utf8_make_printable(s.warning);
-	(void)fprintf(f, "error=%s\nwarning=%s\noverload=%s\n", s.error, s.warning, s.overload);
+	(void)fprintf(f, "error=%s\nwarning=%s\n", s.error, s.warning);
 	session_walk(print_connection, f);
 	if (!ferror(f))
 		(void)fputs("end\n", f);
@@ -110,38 +107,24 @@ static void *answer_forever(void *unused)
 	return unused;
 }
 
-static void give_up(int error)
+void service_listen(int dir)
 {
-	log_error("%s cannot be created: %s; qarb-witness status will show no details",
-		  SERVICE_SOCKET, strerror(error));
+	struct sockaddr_un a = service_address(dir);
+
+	(void)unlinkat(dir, SERVICE_SOCKET, 0);
+	listener = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	if (listener >= 0 && bind(listener, (const struct sockaddr *)&a, sizeof(a)) == 0 &&
+	    listen(listener, ANSWER_BACKLOG) == 0)
+		return;
+	log_error(SERVICE_SOCKET ": %s; qarb-witness status will show no details", strerror(errno));
 	if (listener >= 0)
 		(void)close(listener);
 	listener = -1;
 }
 
-void service_listen(int dir)
-{
-	struct sockaddr_un a = service_address(dir);
-
-	started_s = (uint64_t)time(NULL);
-	(void)unlinkat(dir, SERVICE_OLD_LIST, 0);
-	(void)unlinkat(dir, SERVICE_SOCKET, 0);
-	listener = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-	if (listener < 0 || bind(listener, (const struct sockaddr *)&a, sizeof(a)) != 0 ||
-	    listen(listener, ANSWER_BACKLOG) != 0)
-		give_up(errno);
-}
-
-void service_start_answering(void)
+int service_start_answering(void)
 {
 	pthread_t thread;
-	int error;
 
-	if (listener < 0)
-		return;
-	error = pthread_create(&thread, NULL, answer_forever, NULL);
-	if (error != 0)
-		give_up(error);
-	else
-		(void)pthread_detach(thread);
+	return listener < 0 ? 0 : pthread_create(&thread, NULL, answer_forever, NULL);
 }

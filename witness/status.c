@@ -37,14 +37,11 @@ static void print_connections(const struct service *s)
 		const struct service_connection *c = &s->connection[i];
 		char since[STATUS_TIME_SIZE];
 		char client[16] = "qarbctl";
-		char idle[32] = "-";
 
 		if (c->name.role == EXPORT_NODE)
 			(void)snprintf(client, sizeof(client), "%u", c->name.node_id);
-		if (s->state == SERVICE_ANSWERS)
-			(void)snprintf(idle, sizeof(idle), "%.1fs", (double)c->idle_ms / 1e3);
-		(void)printf("%-20s %-10s %-28s %-19s %8s %s\n", c->name.cluster, client, c->peer,
-			     time_text(c->since_s, since), idle,
+		(void)printf("%-20s %-10s %-28s %-19s %7.1fs %s\n", c->name.cluster, client,
+			     c->peer, time_text(c->since_s, since), (double)c->idle_ms / 1e3,
 			     c->key_name[0] != 0 ? c->key_name : "-");
 	}
 }
@@ -54,8 +51,8 @@ static void print_details(const struct status *status)
 	const struct service *s = &status->service;
 	char date[STATUS_TIME_SIZE];
 
-	(void)printf("\nrunning since: %s\n", time_text((int64_t)s->started_s, date));
-	(void)printf("capacity: %u of %" PRIu64 " disks, %" PRIu64 " of %" PRIu64
+	print_connections(s);
+	(void)printf("\ncapacity: %u of %" PRIu64 " disks, %" PRIu64 " of %" PRIu64
 		     " connections, %" PRIu64 " MiB free\n",
 		     status->count, s->clusters_max, s->connections_open, s->connections_max,
 		     status->free_bytes >> 20);
@@ -74,8 +71,6 @@ static void print_details(const struct status *status)
 		(void)puts("warning: no further cluster can create a disk: raise --clusters");
 	if (s->flush_max_us > STATUS_SLOW_US)
 		(void)puts("warning: the storage is slow, which delays a failover");
-	if (s->overloaded != 0)
-		(void)printf("warning: new clusters are refused: %s\n", s->overload);
 	if (s->warning[0] != 0)
 		(void)printf("warning: %s\n", s->warning);
 	if (s->error[0] != 0)
@@ -89,14 +84,12 @@ static void print_text(const struct status *s)
 
 	(void)printf("%s: %s, disks of %u clusters\n", s->directory, words[status_judge(s)],
 		     s->count);
-	if (state >= SERVICE_LISTS_ONLY)
-		print_connections(&s->service);
 	if (state == SERVICE_ANSWERS)
 		print_details(s);
 	else if (state == SERVICE_SILENT)
 		(void)puts("error: the service hangs, or was stopped by a signal");
 	else if (state != SERVICE_STOPPED)
-		(void)puts("\ninfo: no details: the service is from an earlier release and needs a "
+		(void)puts("info: no details: the service is from an earlier release and needs a "
 			   "restart, or it could not create " SERVICE_SOCKET);
 }
 
@@ -135,7 +128,6 @@ int commands_status(const struct witness_options *c, int dir)
 		print_text(&s);
 	else
 		status_print_for_programs(&s, c->form);
-	service_free(&s.service);
 	free(s.cluster);
 	return exit_code;
 }

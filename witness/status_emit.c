@@ -56,14 +56,14 @@ static void print_numbers(struct emit *e, const struct status *s)
 	SERVICE_NUMBERS(PRINT_NUMBER)
 }
 
-static void print_connection(struct emit *e, const struct service_connection *c, bool answers)
+static void print_connection(struct emit *e, const struct service_connection *c)
 {
 	field_open(e, FIELD_OBJECT, "connection", "A connection of qarbd or qarbctl.");
 	FIELD(e, "cluster", c->name.cluster, "Name of the cluster.");
 	FIELD(e, "node_id", FIELD_UNLESS(0, c->name.node_id), "ID of the node. Null for qarbctl.");
 	FIELD(e, "address", c->peer, "Address and port of the client.");
 	FIELD(e, "since_s", (uint64_t)c->since_s, "When the client connected, since 1970.");
-	FIELD(e, "idle_ms", FIELD_IF(answers, c->idle_ms), "Time since its last request.");
+	FIELD(e, "idle_ms", c->idle_ms, "Time since its last request.");
 	FIELD(e, "key_name", FIELD_IF(c->key_name[0] != 0, c->key_name),
 	      "Name of the pre-shared key that it uses.");
 	field_close(e);
@@ -82,9 +82,7 @@ static void print_json(const struct status *s)
 	FIELD(&e, "error", FIELD_IF(service->error[0] != 0, service->error),
 	      "Why the service is failing, as free text.");
 	FIELD(&e, "warning", FIELD_IF(service->warning[0] != 0, service->warning),
-	      "What its certificate needs soon, as free text.");
-	FIELD(&e, "overload", FIELD_IF(service->overload[0] != 0, service->overload),
-	      "Why it refuses new clusters, as free text.");
+	      "Overload, or what its certificate needs, as free text.");
 	print_numbers(&e, s);
 	field_open(&e, FIELD_LIST, "clusters", "The clusters that have a disk here.");
 	for (uint32_t i = 0; i < s->count; i++) {
@@ -97,33 +95,18 @@ static void print_json(const struct status *s)
 	field_close(&e);
 	field_open(&e, FIELD_LIST, "connections", "The connected clients.");
 	for (uint32_t i = 0; i < service->count; i++)
-		print_connection(&e, &service->connection[i], service->state == SERVICE_ANSWERS);
+		print_connection(&e, &service->connection[i]);
 	field_end(&e);
 }
 
 /* A valid cluster name has no character that a label must escape. */
 static void print_metrics(const struct status *s)
 {
-	const struct service *service = &s->service;
-
 	print_numbers(NULL, s);
 	print_header("cluster_nodes", "Number of connected nodes of a cluster with a disk.");
-	for (uint32_t i = 0; i < s->count && service_knows_nodes(service); i++)
+	for (uint32_t i = 0; i < s->count && service_knows_nodes(&s->service); i++)
 		(void)printf("qarb_witness_cluster_nodes{cluster=\"%s\"} %u\n", s->cluster[i].name,
 			     s->cluster[i].nodes);
-	print_header("node_idle_seconds", "Time since the last request of a connected node.");
-	for (uint32_t i = 0; i < service->count && service->state == SERVICE_ANSWERS; i++) {
-		const struct service_connection *c = &service->connection[i];
-
-		/* A node that connects again has two connections for a moment. */
-		if (c->name.role == EXPORT_NODE &&
-		    (i == 0 || c[-1].name.node_id != c->name.node_id ||
-		     strcmp(c[-1].name.cluster, c->name.cluster) != 0))
-			(void)printf(
-				"qarb_witness_node_idle_seconds{cluster=\"%s\",node_id=\"%u\"} "
-				"%.3f\n",
-				c->name.cluster, c->name.node_id, (double)c->idle_ms / 1e3);
-	}
 }
 
 void status_print_for_programs(const struct status *s, enum command_form form)

@@ -138,7 +138,7 @@ static void the_path_of_the_directory_may_be_long(void **state)
 	assert_int_equal(run("long=$T/$(printf %0200d 0) && mv \"$S\" \"$long\" && "
 			     "\"$W\" status --state=\"$long\""),
 			 0);
-	assert_printed("\nrunning since: ");
+	assert_printed("\ncapacity: ");
 }
 
 static void a_stopped_process_does_not_answer(void **state)
@@ -173,21 +173,18 @@ static void half_an_answer_is_none(void **state)
 	assert_int_equal(witness("remove --force demo"), 0);
 }
 
-static void a_service_of_release_0_2_0_is_understood(void **state)
+/* Release 0.2.0 has the lock, but no socket. */
+static void a_service_of_release_0_2_0_is_recognised(void **state)
 {
 	(void)state;
 	assert_int_equal(flock(dir, LOCK_EX), 0);
+	assert_int_equal(run("touch \"$S/demo.disk\""), 0);
 	assert_int_equal(witness("status"), 0);
-	assert_printed("info: no details");
-	assert_int_equal(run("cd \"$S\" && touch demo.disk && "
-			     "echo demo/node/7/00000000000000ff 192.0.2.7:4000 100 >sessions"),
-			 0);
-	assert_int_equal(witness("status"), 0);
-	assert_printed("\ndemo                 7          192.0.2.7:4000 ");
+	assert_printed(": served, disks of 1 clusters\ninfo: no details");
 	assert_int_equal(witness("remove demo"), 4);
 	assert_int_equal(flock(dir, LOCK_UN), 0);
 	assert_int_equal(witness("status"), 1);
-	assert_null(strstr(out, "192.0.2.7"));
+	assert_int_equal(witness("remove demo"), 0);
 }
 
 /* The shared lock stands for a `status` that is interrupted while it looks at the lock. */
@@ -248,7 +245,7 @@ static int status_with(struct journal_stats stats)
 	if (witness_pid == 0) {
 		(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
 		service_listen(dir);
-		service_start_answering();
+		(void)service_start_answering();
 		(void)close(ready[1]);
 		_exit(pause());
 	}
@@ -320,7 +317,7 @@ static void list_does_not_take_a_new_block_for_a_lost_one(void **state)
 }
 
 static const char troubled[] = "clusters_max=2\nfrom_a_later_release=1\nflush_last_us=1500\n"
-			       "overloaded=1\noverload=slow storage\nwarning=renew it\n"
+			       "overloaded=1\nwarning=renew it\n"
 			       "error=\"keys.psk\" is unreadable\n"
 			       "web/node/2/0000000000000001 [::1]:1 100 9000 old key\n"
 			       "web/node/1/0000000000000001 [::1]:2 100 10 web@1\n"
@@ -340,20 +337,19 @@ static void trouble_shows_in_every_form(void **state)
 	assert_printed(" 9.0s old key\n");
 	assert_printed("info: cluster db has no connected node\n"
 		       "warning: no further cluster can create a disk: raise --clusters\n"
-		       "warning: new clusters are refused: slow storage\nwarning: renew it\n"
+		       "warning: renew it\n"
 		       "error: \"keys.psk\" is unreadable\n");
 	assert_int_equal(witness("status --output-as=prometheus"), 1);
 	assert_printed("\nqarb_witness_served 0\n");
 	assert_printed("\nqarb_witness_storage_flush_last_seconds 0.001500\n");
 	assert_printed("{cluster=\"db\"} 0\nqarb_witness_cluster_nodes{cluster=\"web\"} 2\n");
-	assert_string_equal(strstr(out, "node_id=\"2\""), "node_id=\"2\"} 0.250\n");
+	assert_printed("\nqarb_witness_overloaded 1\n");
 	assert_int_equal(witness("status --output-as=json >\"$T/a.json\"; cat \"$T/a.json\""), 0);
 	assert_printed("\"state\": \"failing\"");
 	assert_printed("\"key_name\": \"old key\"");
 	assert_int_equal(run("tests/schema-validate json witness-status \"$T/a.json\""), 0);
 	assert_int_equal(service_ask(dir, SERVICE_WAIT_MS, &s), 0);
 	assert_int_equal(service_count_nodes(&s, "web", "web@1"), 1);
-	service_free(&s);
 }
 
 static void a_witness_that_never_ran_has_json_and_metrics(void **state)
@@ -388,7 +384,7 @@ int main(void)
 		TEST(the_path_of_the_directory_may_be_long),
 		TEST(a_stopped_process_does_not_answer),
 		TEST(half_an_answer_is_none),
-		TEST(a_service_of_release_0_2_0_is_understood),
+		TEST(a_service_of_release_0_2_0_is_recognised),
 		TEST(status_is_not_mistaken_for_a_service),
 		TEST(a_user_without_access_gets_no_verdict),
 		TEST(storage_that_fails_or_hangs_is_an_error),
