@@ -4,12 +4,14 @@
 #include <netdb.h>
 #include <poll.h>
 #include <signal.h>
+#include <sys/mman.h>
 #include <sys/wait.h>
 
 #include "fixture_tool.h"
 
 #include "fixture_witness.h"
 #include "disk/blknet.h"
+#include "disk/request.h"
 #include "sys/clock.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/worker/worker.h"
@@ -37,6 +39,51 @@ int __wrap_getaddrinfo(const char *host, const char *service, const struct addri
 	return __real_getaddrinfo(host, service, hints, list);
 }
 
+/* Shared with the worker: what it does, and the faults that it meets. */
+static struct {
+	atomic_uint connections;
+	atomic_uint reads;
+	atomic_uint read_size;
+	bool no_window;	 /* like a witness of release 0.2.0 */
+	bool wrong_step; /* the witness then ends each connection at its first write */
+} * spy;
+
+enum rc __real_witness_connect(struct witness *w, const struct witness_params *params);
+enum rc __wrap_witness_connect(struct witness *w, const struct witness_params *params);
+struct transfer __real_mirror_write(struct mirror *m, struct transfer blocks);
+struct transfer __wrap_mirror_write(struct mirror *m, struct transfer blocks);
+int64_t __real_nbd_get_size(struct nbd_handle *h);
+int64_t __wrap_nbd_get_size(struct nbd_handle *h);
+int64_t __real_nbd_aio_pread(struct nbd_handle *h, void *data, size_t size, uint64_t offset,
+			     nbd_completion_callback done, uint32_t flags);
+int64_t __wrap_nbd_aio_pread(struct nbd_handle *h, void *data, size_t size, uint64_t offset,
+			     nbd_completion_callback done, uint32_t flags);
+
+enum rc __wrap_witness_connect(struct witness *w, const struct witness_params *params)
+{
+	spy->connections++;
+	return __real_witness_connect(w, params);
+}
+
+struct transfer __wrap_mirror_write(struct mirror *m, struct transfer blocks)
+{
+	m->step = (uint8_t)(m->step + spy->wrong_step);
+	return __real_mirror_write(m, blocks);
+}
+
+int64_t __wrap_nbd_get_size(struct nbd_handle *h)
+{
+	return spy->no_window ? HEADWIRE_DISK_SIZE : __real_nbd_get_size(h);
+}
+
+int64_t __wrap_nbd_aio_pread(struct nbd_handle *h, void *data, size_t size, uint64_t offset,
+			     nbd_completion_callback done, uint32_t flags)
+{
+	spy->read_size = (unsigned int)size;
+	spy->reads++;
+	return __real_nbd_aio_pread(h, data, size, offset, done, flags);
+}
+
 static void make_disk(const char *cluster, const char *force)
 {
 	if (call(disk_main, "disk", "init", "--label", "w1", "--cluster", cluster, "--config", conf,
@@ -48,6 +95,8 @@ static int begin(void **state)
 {
 	(void)state;
 	lookup_us = 0;
+	spy = mmap(NULL, sizeof(*spy), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	assert_true(spy != MAP_FAILED);
 	port = witness_free_port();
 	witness_start_at(port, "off");
 	(void)snprintf(target, sizeof(target), "witness:127.0.0.1:%u/demo?tls=off", port);
@@ -122,6 +171,7 @@ static void start_with_disk(struct shm_disk *disk)
 	make_disk("demo", NULL);
 	worker_start();
 	wait_open(disk);
+	spy->connections = spy->reads = 0;
 }
 
 static void submit(struct shm_io *io, uint64_t offset, uint32_t size)
@@ -273,6 +323,115 @@ static void blocks_are_written_and_read(void **state)
 	assert_int_equal(p->write.rc, RC_IO);
 	expect_logged("write failed: the witness refuses the block: see its log");
 	assert_true(atomic_load(&p->write_failed_ms) == 0);
+}
+
+/* Stop a child process, and wait until it has stopped. */
+static void stop(pid_t pid)
+{
+	assert_int_equal(kill(pid, SIGSTOP), 0);
+	assert_int_equal(waitpid(pid, NULL, WUNTRACED), pid);
+}
+
+/* The worker finds both requests when it wakes up. */
+static void submit_round(const struct shm_disk *disk, uint64_t sequence)
+{
+	stop(child);
+	submit_block(disk, sequence);
+	submit(&shm->diskio[0].read, disk->slots_offset, 2 * SHM_PAIR_SIZE);
+	assert_int_equal(kill(child, SIGCONT), 0);
+}
+
+static void expect_round(uint64_t sequence)
+{
+	const struct shm_diskio *p = &shm->diskio[0];
+
+	assert_true(ended(&p->read, 5000) && ended(&p->write, 0));
+	assert_int_equal(p->write.rc, RC_OK);
+	assert_int_equal(p->read.rc, RC_OK);
+	assert_int_equal(p->read.start_ms, p->write.start_ms);
+	assert_memory_equal(shm->buffer[0] + SHM_WRITE_SIZE + sequence % 2 * SLOTWIRE_SIZE,
+			    shm->buffer[0], SLOTWIRE_SIZE);
+}
+
+/* returns: the size of the read. */
+static unsigned int round_without_waiting(void)
+{
+	struct shm_disk disk = { .open = false };
+
+	start_with_disk(&disk);
+	stop(witness_pid);
+	submit_round(&disk, 1);
+	for (int i = 0; i < 500 && spy->reads == 0; i++)
+		(void)usleep(10000);
+	assert_int_equal(spy->reads, 1);
+	assert_int_equal(kill(witness_pid, SIGCONT), 0);
+	expect_round(1);
+	/* Both are repeated on a new connection. */
+	witness_kill();
+	submit_round(&disk, 2);
+	witness_start_at(port, "off");
+	expect_round(2);
+	return spy->read_size;
+}
+
+static void the_read_does_not_wait_for_the_reply_to_the_write(void **state)
+{
+	(void)state;
+	assert_in_range(round_without_waiting(), 1, SLOTWIRE_SIZE / 2);
+}
+
+static void a_witness_without_a_window_gets_plain_blocks(void **state)
+{
+	(void)state;
+	spy->no_window = true;
+	assert_int_equal(round_without_waiting(), 2 * SHM_PAIR_SIZE);
+}
+
+static void a_slow_witness_keeps_its_connection(void **state)
+{
+	struct shm_disk disk = { .open = false };
+
+	(void)state;
+	config.policy.hold_ms = 2000;
+	start_with_disk(&disk);
+	stop(witness_pid);
+	submit_round(&disk, 1);
+	assert_false(ended(&shm->diskio[0].write, 800));
+	assert_int_equal(kill(witness_pid, SIGCONT), 0);
+	expect_round(1);
+	assert_int_equal(spy->connections, 0);
+}
+
+static void a_refused_block_costs_no_connection(void **state)
+{
+	struct shm_disk disk = { .open = false };
+
+	(void)state;
+	start_with_disk(&disk);
+	submit_round(&disk, 4);
+	expect_round(4);
+	(void)usleep(1000000); /* a device is opened again at most once per second */
+	submit_round(&disk, 2);
+	assert_true(ended(&shm->diskio[0].read, 5000));
+	assert_int_equal(shm->diskio[0].write.rc, RC_IO);
+	submit_round(&disk, 6);
+	expect_round(6);
+	assert_int_equal(spy->connections, 0);
+}
+
+static void a_witness_that_ends_every_connection_is_not_flooded(void **state)
+{
+	struct shm_disk disk = { .open = false };
+	uint64_t start_ms = clock_now_ms();
+
+	(void)state;
+	spy->wrong_step = true;
+	start_with_disk(&disk);
+	submit_round(&disk, 1);
+	expect_logged("does not answer: the witness closed the session");
+	spy->wrong_step = false;
+	expect_round(1);
+	assert_in_range(spy->connections, 1, 6 + (clock_now_ms() - start_ms) / 500);
 }
 
 static void a_witness_that_restarts_costs_no_request(void **state)
@@ -547,6 +706,11 @@ int main(int argc, char **argv)
 		with_witness(a_name_service_that_hangs_is_logged),
 		with_witness(the_name_of_a_silent_witness_is_looked_up_again),
 		with_witness(blocks_are_written_and_read),
+		with_witness(the_read_does_not_wait_for_the_reply_to_the_write),
+		with_witness(a_witness_without_a_window_gets_plain_blocks),
+		with_witness(a_slow_witness_keeps_its_connection),
+		with_witness(a_refused_block_costs_no_connection),
+		with_witness(a_witness_that_ends_every_connection_is_not_flooded),
 		with_witness(a_witness_that_restarts_costs_no_request),
 		with_witness(an_answer_that_is_late_is_taken),
 		with_witness(another_reason_is_logged_too),
