@@ -25,8 +25,8 @@ void window_close(struct window *w)
 static int window_break(struct window *w, const struct session *s, const char *why)
 {
 	if (!w->broken)
-		log_error("cluster %s: node %u must connect again: %s", session_name(s)->cluster,
-			  session_name(s)->node_id, why);
+		log_rarely(LOG_ERR, "cluster %s: node %u must connect again: %s",
+			   session_name(s)->cluster, session_name(s)->node_id, why);
 	w->broken = true;
 	return ESHUTDOWN;
 }
