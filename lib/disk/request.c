@@ -3,10 +3,12 @@
 
 #include <errno.h>
 #include <libnbd.h>
+#include <linux/sockios.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/mman.h>
 
 #include "base/util.h"
@@ -55,10 +57,12 @@ static void look_at_path(struct witness *w, uint64_t now_ms)
 {
 	struct tcp_info info = { 0 };
 	socklen_t size = sizeof(info);
+	int queued = 0; /* unlike tcpi_unacked, this includes what has no route */
 	uint64_t ago_ms;
 
 	(void)getsockopt(nbd_aio_get_fd(w->nbd), IPPROTO_TCP, TCP_INFO, &info, &size);
-	ago_ms = info.tcpi_unacked != 0 ? min_u64(info.tcpi_last_ack_recv, now_ms) : 0;
+	(void)ioctl(nbd_aio_get_fd(w->nbd), SIOCOUTQ, &queued);
+	ago_ms = queued != 0 ? min_u64(info.tcpi_last_ack_recv, now_ms) : 0;
 	w->exchange->heard_ms = max_u64(w->exchange->heard_ms, now_ms - ago_ms);
 	w->round_trip_ms = info.tcpi_rtt / 1000;
 }

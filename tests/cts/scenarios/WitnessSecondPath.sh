@@ -17,6 +17,12 @@ cut_one_after_the_other()
 	lab_mgmt ip link set m98 down
 	sleep 3
 	lab_mgmt ip link set m98 up
+	sleep 2
+	# Without a route, the requests do not even leave the node.
+	lab_stamp lab fault route-removed
+	lab_in node1 ip route add unreachable 10.77.0.98
+	sleep 3
+	lab_in node1 ip route del unreachable 10.77.0.98
 }
 
 scenario()
