@@ -270,10 +270,20 @@ load_figures()
 	done
 }
 
+load_is_calm()
+{
+	sleep 1
+	load_figures before
+	[[ $(tail -n 1 "$load_out") == "running=$load_nodes missed=0 "* ]]
+}
+
+# Keep the trouble of one row out of the next one.
+load_calm() { lab_wait 30 load_is_calm || :; }
+
 # watch_load SECONDS ROW
 watch_load()
 {
-	load_figures before
+	load_calm
 	watch_server "$1" "$2"
 	load_figures "$2"
 }
@@ -290,7 +300,7 @@ measure_many()
 # After a crash systemd starts the witness again in half a second: restart_under_load SIGNAL ROW
 restart_under_load()
 {
-	load_figures before
+	load_calm
 	lab_witness_restart "$1" "$([[ $1 == KILL ]] && echo 0.5 || echo 0)"
 	sleep 12
 	load_figures "$2"

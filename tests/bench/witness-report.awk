@@ -96,8 +96,11 @@ END {
 			"0 flushes in N seconds only shows that there are fewer than 86400 / N regular ones a day."
 	if (has("scale", "chosen"))
 		print "A gap lasts from the start of a heartbeat to the end of the next one; the lease is 1125 ms.\n" \
+			"The nodes share this machine's CPUs with the witness, which makes starts and restarts slower.\n" \
 			"corosync-qnetd has no row for many clusters, because each of its clients needs a real corosync."
-	if (has("machine", "stall_ms") && v["machine", "stall_ms"] > 0)
+	if (v["machine", "busy"] > 20)
+		printf "Other programs used %d %% of the CPU time when the run began, which can cost leases.\n", v["machine", "busy"]
+	if (v["machine", "stall_ms"] > 0)
 		printf "A CPU of this machine stood still for up to %d ms, which can cost votes.\n", v["machine", "stall_ms"]
 	print ""
 	for (i = 1; i <= measurements; i++)
