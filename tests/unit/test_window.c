@@ -189,7 +189,7 @@ static void set_rings(uint32_t nodes, uint32_t members)
 
 static void idle_rounds_are_small_and_changes_need_no_second_round_trip(void **state)
 {
-	for (uint32_t nodes = 2; nodes <= 32 && nodes <= NODES_MAX; nodes *= 4) {
+	for (uint32_t nodes = 2; nodes <= NODES_MAX / 2; nodes *= 4) {
 		memset(disk, 0, sizeof(disk));
 		set_rings(nodes, nodes);
 		(void)run_round(nodes);
