@@ -9,8 +9,9 @@
 
 /* The previous daemon may have written blocks that are no longer readable, because a repeated write
  * tore them. The next sequence number skips past all such blocks. Several daemons may have begun
- * from the same block, so join_rounds() also adds the time, which grows faster than a sequence. */
-static const uint64_t SEQUENCE_SKIP = UINT64_C(1) << 20;
+ * from the same block, so join_rounds() also adds the time, which grows faster than a sequence.
+ * On a witness, the skip passes several ranges, and so any block that the witness may raise. */
+static const uint64_t SEQUENCE_SKIP = UINT64_C(16) * SEQUENCE_RANGE;
 /* One run of the daemon increases a sequence number by less than this. So this constant times the
  * daemon's start number is above all sequence numbers of earlier runs. */
 static const uint64_t SEQUENCE_HEALED = UINT64_C(1) << 40;
@@ -84,7 +85,8 @@ static void join_rounds(struct step *st, struct arbiter *s)
 
 /* Watch the slot for new blocks before taking it over. A new block with this node's id means that
  * another daemon runs under the same id. A new block of the slot's former owner only restarts the
- * watch. `newest` is the slot's newest block on any arbiter.
+ * watch, and so does a block that a witness has raised. `newest` is the slot's newest block on any
+ * arbiter.
  * returns: whether to go on watching. */
 static bool watch_own_slot(struct step *st, struct arbiter *s, const struct event_io *io,
 			   const struct slot *newest)
@@ -93,8 +95,11 @@ static bool watch_own_slot(struct step *st, struct arbiter *s, const struct even
 	const struct slot *shown = &io->slots[a->own_slot].slot;
 	bool same = shown->incarnation == s->watched_incarnation &&
 		    shown->sequence == s->watched_sequence;
+	bool raised = arbiter_is_witness(a, s) && slot_raised(shown) &&
+		      shown->sequence == sequence_ceiling(s->watched_sequence) &&
+		      RULE(a_raised_block_is_no_second_daemon);
 
-	if (s->watched_since_ms == 0 ||
+	if (s->watched_since_ms == 0 || (!same && raised) ||
 	    (!same && shown->node_id != a->node_id && RULE(a_former_owner_is_waited_for))) {
 		s->watched_since_ms = max_u64(a->now_ms, 1);
 		s->watched_ms = 0;

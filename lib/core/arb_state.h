@@ -59,6 +59,8 @@ struct arbiter {
 	uint8_t copy_complete;	   /* the copy with the newest block that is known to be complete */
 	uint64_t round;		   /* the round whose block was written last */
 	uint64_t sequence;	   /* of that block */
+	uint64_t changes;	   /* round.changes of that block */
+	uint64_t landed_sequence;  /* of the last block that is known to have landed */
 	/* a block of another node with a higher sequence means that this node has lost its slot */
 	uint64_t taken_sequence;
 	uint64_t token;		 /* identifies the outstanding I/O */
@@ -89,6 +91,7 @@ struct round {
 	struct slot own;	  /* the next block; each layer sets its own fields in it */
 	struct slot written;	  /* the block of the present or last round */
 	uint64_t number;	  /* of that round */
+	uint64_t changes;	  /* how many rounds had a block that was more than a heartbeat */
 	struct timings published; /* the shortest times written since the last complete round */
 	uint32_t finished;	  /* the arbiters that have finished their cycle with this block */
 	bool open;		  /* the round has begun and is not complete yet */

@@ -77,6 +77,11 @@ static inline uint32_t arbiter_bit(const struct arb *a, const struct arbiter *s)
 	return 1U << arbiter_index(a, s);
 }
 
+static inline bool arbiter_is_witness(const struct arb *a, const struct arbiter *s)
+{
+	return (a->policy.witnesses & arbiter_bit(a, s)) != 0;
+}
+
 /* --- nodes.c */
 bool node_listed(const struct arb *a, uint32_t node_id);
 /* A node that is not in the node list has no votes. */

@@ -44,6 +44,24 @@ static uint64_t mask_in_use(const struct arb *a)
 	return mask;
 }
 
+/* A witness may lose the later blocks of a range, so each change begins a new range. That includes
+ * a change in a block that only other arbiters got. A range in which nothing has landed is still
+ * new: failed writes must not outrun the skip of the next daemon (adopt.c). */
+static void next_sequence(const struct arb *a, struct arbiter *s)
+{
+	uint64_t used = RULE(failed_writes_use_up_no_range) ? s->landed_sequence : s->sequence;
+
+	s->sequence++;
+	if (!arbiter_is_witness(a, s))
+		return;
+	if (s->changes != a->round.changes && RULE(a_change_begins_a_range) &&
+	    (RULE(skipped_changes_count) || s->round + 1 == a->round.number))
+		s->sequence = max_u64(s->sequence, sequence_ceiling(used) + 1);
+	if (s->sequence == sequence_ceiling(s->sequence))
+		s->sequence++;
+	s->changes = a->round.changes;
+}
+
 void arbiter_write(struct step *st, struct arbiter *s)
 {
 	struct arb *a = st->a;
@@ -52,7 +70,7 @@ void arbiter_write(struct step *st, struct arbiter *s)
 
 	if (RULE(a_complete_copy_is_kept))
 		copy = (uint8_t)(1 - copy);
-	s->sequence++;
+	next_sequence(a, s);
 	s->landed = false;
 	s->round = a->round.number;
 	s->io = CYCLE_WRITING;
@@ -64,6 +82,8 @@ void arbiter_write(struct step *st, struct arbiter *s)
 	action->u.write.slot_index = a->own_slot;
 	st->out->block[action->arbiter_index] = a->round.written;
 	st->out->block[action->arbiter_index].sequence = s->sequence;
+	if (arbiter_is_witness(a, s))
+		st->out->block[action->arbiter_index].reads |= READS_RANGES;
 }
 
 static void read_slots(struct step *st, struct arbiter *s, uint64_t mask)
@@ -152,6 +172,7 @@ void arbiter_write_done(struct step *st, struct arbiter *s, const struct event_i
 		break;
 	case IO_DONE:
 		s->landed = true;
+		s->landed_sequence = s->sequence;
 		s->copy_complete = (uint8_t)(1 - s->copy_complete);
 		read_slots(st, s, mask_in_use(st->a));
 		break;
@@ -290,11 +311,30 @@ static void resolve_failed_write(const struct arb *a, struct arbiter *s,
 {
 	if (own->rc == RC_OK && shows_newest(a, s, &own->slot)) {
 		s->landed = true;
+		s->landed_sequence = s->sequence;
 		s->copy_complete = own->copy;
 		s->purpose = READ_ROUND;
 	} else {
 		s->purpose = READ_OWNERSHIP;
 	}
+}
+
+/* The witness has lost this slot's heartbeats in a crash, and has raised the last block that it
+ * saved. It may have acknowledged the present block without writing it, so that no other node can
+ * see it. Then the cycle does not count, and the block is written again in the next range. */
+static void resume_after_raise(const struct arb *a, struct arbiter *s, const struct slot_read *own)
+{
+	if (!arbiter_is_witness(a, s) || !slot_raised(&own->slot))
+		return;
+	if (RULE(a_raised_copy_is_kept))
+		s->copy_complete = own->copy;
+	if (own->slot.incarnation != a->incarnation || own->slot.sequence < s->sequence ||
+	    !RULE(a_raised_slot_is_written_again))
+		return;
+	s->sequence = own->slot.sequence;
+	s->landed = false;
+	if (RULE(a_raised_block_completes_no_cycle))
+		s->purpose = READ_OWNERSHIP;
 }
 
 /* Does this node's slot show an outdated block? After a write that never landed, the previous block
@@ -381,6 +421,7 @@ static enum read_result check_read(struct step *st, struct arbiter *s, struct re
 	}
 	if (own->rc != RC_OK)
 		return repair_own_slot(st, s, r);
+	resume_after_raise(a, s, own);
 	s->own_older = shows_older(a, s, &own->slot);
 	verified = blocks_verified(a, &r->io, r->used, r->map);
 	if (!check_verified(st, s, r->used & ~verified, &r->io))

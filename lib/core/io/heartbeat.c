@@ -94,6 +94,7 @@ static void begin_round(struct arb *a, uint32_t cover_ms)
 	if (r->claimed)
 		next.order.count = ++r->own.order.count;
 	keep_shortest_times(a);
+	r->changes += !slot_same_promises(&next, &r->written);
 	r->written = next;
 }
 

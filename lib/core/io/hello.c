@@ -64,10 +64,8 @@ bool hello_check_read(struct step *st, struct arbiter *s, const struct read *r)
 
 static void take_cut_off(struct arb *a, const struct arbiter *s, struct peer *p)
 {
-	bool witness = (a->policy.witnesses & arbiter_bit(a, s)) != 0;
-
 	p->cut_off_ms = a->now_ms;
-	if (witness || s->phase != DISK_BEATING || s->lost_logged)
+	if (arbiter_is_witness(a, s) || s->phase != DISK_BEATING || s->lost_logged)
 		return;
 	if (p->disk_lost_ms == 0 || a->now_ms > p->disk_lost_ms + HELLO_GAP_MS)
 		p->disk_since_ms = a->now_ms;
