@@ -134,6 +134,8 @@ static void do_one(struct world *w, enum op op, const struct worker *k, uint32_t
 	case OP_DISK_SAVE:
 		TRACE(w, "%s is copied", disk);
 		save(w, s);
+		if (s->witness != NULL)
+			storage_save(w, s);
 		break;
 	case OP_DISK_BACK:
 		TRACE(w, "%s is as it was copied", disk);

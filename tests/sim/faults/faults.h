@@ -8,8 +8,8 @@
  * - The network splits into any parts. Totem notices that late, and on each node at another time.
  * - A path to a disk fails or hangs, for a while or permanently. A disk stalls, or is read-only.
  * - A write fails and lands nevertheless, is torn, or has no outcome for a long time.
- * - Requests to a witness and its answers are lost or late. The witness pauses, restarts, loses
- *   power, or is away without its files.
+ * - Requests to a witness and its answers are lost or late. The witness pauses, restarts, is
+ *   killed, loses power, or is away without its files. Nodes and witnesses may be of release 0.2.0.
  * - Votequorum's own messages wait in a broken ring, and replace a later poll.
  * - Nodes reload times and node lists one after the other. Ring ids are used again.
  * - The fencer fails, comes late, or reports success and kills nobody.
@@ -294,6 +294,9 @@ uint32_t trouble_draw(struct world *w); /* some arbiters, by bit; 0: there is on
 
 /* ---- witness_faults.c ---- */
 
+/* In some random schedules, nodes and witnesses begin with release 0.2.0. */
+void witness_releases(struct world *w);
+void witness_upgrade(struct world *w, struct node *n); /* its daemon starts, perhaps upgraded */
 void witness_plan(struct world *w);
 /* After a fault of a gentle schedule: trouble that must cost no vote. */
 void witness_trouble(struct world *w);

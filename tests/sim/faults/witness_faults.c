@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* sim: random trouble with a witness, with its own random numbers. */
+#include "base/util.h"
 #include "tests/sim/world/world.h"
 
 static uint32_t some_ms(struct world *w)
@@ -25,18 +26,92 @@ static void break_link(struct world *w, uint64_t at, uint64_t last)
 	fault_later(w, at, OP_LINK, some_node(w), fault + 8 * ms);
 }
 
-/* in: kind, 85 to 99. */
-static void go_away(struct world *w, uint64_t at, uint64_t kind)
+static void go_away(struct world *w, uint64_t at)
 {
-	enum witness_return how = kind == 99  ? RETURN_BACKUP
-				  : kind < 91 ? RETURN_SAME
-				  : kind < 97 ? RETURN_CRASH
-					      : RETURN_EMPTY;
+	static const enum witness_return usual[] = { RETURN_SAME,  RETURN_SAME,	  RETURN_CRASH,
+						     RETURN_CRASH, RETURN_KILLED, RETURN_EMPTY,
+						     RETURN_OTHER };
+	struct rng *r = &w->witness_rng;
+	enum witness_return how = usual[rng_below(r, ARRAY_SIZE(usual))];
 
-	if (how == RETURN_BACKUP)
-		fault_later(w, w->now + rng_below(&w->witness_rng, at - w->now + 1), OP_DISK_SAVE,
-			    0, 0);
+	/* The judges have no right answer if a slot is reassigned while an arbiter loses data. */
+	if (rng_chance(r, 1000)) {
+		how = rng_chance(r, 5000) && !w->change.any ? RETURN_REWOUND : RETURN_BACKUP;
+		fault_later(w, w->now + rng_below(r, at - w->now + 1), OP_DISK_SAVE, 0, 0);
+	}
 	fault_later(w, at, OP_WITNESS_AWAY, 0, how + 8 * some_ms(w));
+}
+
+/* Something else happens to node v shortly before or after `at`. */
+static void coincide(struct world *w, uint64_t at, uint32_t v)
+{
+	struct rng *r = &w->witness_rng;
+	uint64_t span_us = (rng_chance(r, 5000) ? w->interval_ms : w->takeover_ms) * MS;
+	uint64_t when = at + rng_below(r, 2 * span_us);
+	uint32_t ms = some_ms(w);
+
+	when = when > w->now + span_us ? when - span_us : w->now;
+	switch (rng_below(r, 6)) {
+	case 0:
+		fault_later(w, when, OP_POWER_OFF, v, 0);
+		fault_later(w, when + ms * MS, OP_POWER_ON, v, 0);
+		break;
+	case 1:
+		fault_later(w, when, OP_PATH_HANG, v, ms);
+		break;
+	case 2: /* the new decider sends a hello at once */
+		fault_later(w, when, OP_KILL, v, PROC_DECIDER);
+		break;
+	case 3:
+		fault_later(w, when, OP_KILL_ALL, v, 0);
+		fault_later(w, when + ms * MS / 8, OP_START, v, 0);
+		break;
+	case 4: /* so does a new ring */
+		fault_later(w, when, OP_ISOLATE, v, 0);
+		fault_later(w, when + ms * MS, OP_MERGE, v, 0);
+		break;
+	default:
+		fault_later(w, when, OP_WEIGHT, v, (uint32_t)rng_below(r, 4) * 10);
+		break;
+	}
+}
+
+/* The witness loses heartbeats while other things go wrong. Often one node has not seen those
+ * heartbeats, and is the first to read afterwards. */
+static void crash(struct world *w, uint64_t at)
+{
+	struct rng *r = &w->witness_rng;
+	uint32_t away_ms = some_ms(w) / 4, v = some_node(w), u = some_node(w);
+	uint64_t blind_us = rng_below(r, 2 * w->takeover_ms * MS);
+	enum witness_return how = rng_chance(r, 5000) ? RETURN_CRASH : RETURN_KILLED;
+
+	fault_later(w, at, OP_WITNESS_AWAY, 0, how + 8 * away_ms);
+	if (at > w->now + blind_us && rng_chance(r, 4000)) {
+		fault_later(w, at - blind_us, OP_PATH_HANG, v, (uint32_t)(blind_us / MS) + away_ms);
+		fault_later(w, at, OP_PATH_HANG, u, away_ms + some_ms(w));
+	}
+	for (uint64_t i = rng_below(r, 3); i > 0; i--) {
+		v = some_node(w);
+		coincide(w, at + rng_below(r, 2) * away_ms * MS, v);
+	}
+}
+
+void witness_releases(struct world *w)
+{
+	struct rng *r = &w->witness_rng;
+
+	if (w->witnesses == 0 || w->story || !rng_chance(r, 2000))
+		return;
+	for (uint32_t i = 0; i < w->nodes; i++)
+		w->node[i].old = rng_chance(r, 5000);
+	for (uint32_t s = 0; s < w->arbiters; s++)
+		if (w->arbiter[s].witness != NULL)
+			w->arbiter[s].witness->old = rng_chance(r, 3000);
+}
+
+void witness_upgrade(struct world *w, struct node *n)
+{
+	n->old = n->old && (w->story || rng_chance(&w->witness_rng, 7500));
 }
 
 void witness_plan(struct world *w)
@@ -50,12 +125,14 @@ void witness_plan(struct world *w)
 		at += rng_below(r, w->plan.bound_us / 2);
 		if (at >= w->plan.heal_at)
 			break;
-		if (kind < 75)
+		if (kind < 55)
 			break_link(w, at, LINK_NO_ROOM);
-		else if (kind < 85)
+		else if (kind < 63)
 			fault_later(w, at, OP_WITNESS_PAUSE, 0, some_ms(w));
+		else if (kind < 75)
+			go_away(w, at);
 		else
-			go_away(w, at, kind);
+			crash(w, at);
 	}
 }
 

@@ -18,6 +18,10 @@ static void check_copy(struct world *w, const struct node *n, const struct actio
 	const struct blob *x = st->copy[a->u.write.slot_index][a->u.write.copy];
 	const struct blob *y = st->copy[a->u.write.slot_index][1 - a->u.write.copy];
 
+	/* The node cannot know which copy a witness has gone back to since its last read. */
+	if (st->witness != NULL && st->witness->rest[a->u.write.slot_index].moved_at >=
+					   n->record[a->arbiter_index].read_at)
+		return;
 	/* A write reported as failed may have landed: the core must read before it repeats it. */
 	if (x->whole && (!y->whole || x->slot.sequence > y->slot.sequence) &&
 	    !(y->whole && came_late(w, n, a->arbiter_index, x)))
@@ -72,6 +76,7 @@ void check_submit(struct world *w, struct node *n, const struct action *a, struc
 		check_copy(w, n, a);
 	track_start(w, a->u.write.slot_index, s);
 	record_content(w, n, b);
+	record_changes(w, n, b);
 	if (n->vq.blind[arbiter] == BLIND)
 		n->vq.blind[arbiter] = BLIND_WROTE;
 	eviction_submit(w, n, arbiter, s);

@@ -107,7 +107,15 @@
 	X(BUFFERED, "requests in the buffers of a paused witness")                                 \
 	X(WITNESS_PAUSED, "pauses of a witness")                                                   \
 	X(WITNESS_RESTARTED, "restarts of a witness")                                              \
+	X(NEWCOMER_WAITS, "requests that wait for an earlier start of their node")                 \
+	X(IN_MEMORY, "heartbeats that a witness keeps in memory")                                  \
+	X(OLD_NODE, "blocks of nodes that use no ranges")                                          \
+	X(SETTLED, "silent slots that a witness saves")                                            \
+	X(RAISED, "lost slots that a witness raises")                                              \
+	X(SUPERSEDED, "heartbeats that arrive after their slot was raised")                        \
+	X(REWOUND, "witnesses that go back to a snapshot")                                         \
 	/* only with several arbiters */                                                           \
+	X(READ_WAITS, "reads that wait for the owner of a lost slot")                              \
 	X(ARBITER_FAILED, "arbiters that fail for all nodes")                                      \
 	X(ARBITER_HUNG, "arbiters that hang for all nodes")                                        \
 	X(ARBITER_SLOW, "arbiters that are slow for all nodes")                                    \
@@ -128,7 +136,7 @@
 enum cover {
 	COVER_TABLE(COVER_ID) COVER_COUNT,
 	COVER_WITNESS_FIRST = COVER_CONNECTED,
-	COVER_ARBITERS_FIRST = COVER_ARBITER_FAILED,
+	COVER_ARBITERS_FIRST = COVER_READ_WAITS,
 	COVER_RARE_FIRST = COVER_MOVED,
 };
 

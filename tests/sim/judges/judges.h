@@ -67,6 +67,7 @@ uint64_t record_incarnation(const struct world *w, const struct node *n);
 /* A round writes the same contents to several arbiters. b takes over the contents of the last block
  * for another arbiter. */
 void record_content(const struct world *w, const struct node *n, struct blob *b);
+void record_changes(struct world *w, struct node *n, struct blob *b); /* sets b->changes */
 /* returns: the highest value that more than half of the arbiters reach. */
 uint64_t record_most(const struct world *w, const uint64_t value[ARBITERS_MAX]);
 /* The same of a uint64_t of n's records. */

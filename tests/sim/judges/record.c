@@ -75,15 +75,28 @@ uint64_t record_incarnation(const struct world *w, const struct node *n)
 	return last != NULL ? last->slot.incarnation : 0;
 }
 
-/* Each arbiter has a sequence of its own. */
+/* Each arbiter has a sequence of its own, with or without ranges. */
 static bool same_contents(const struct slot *a, const struct slot *b)
 {
-	const char *x = (const char *)a;
-	const char *y = (const char *)b;
-	size_t before = offsetof(struct slot, sequence);
-	size_t after = before + sizeof(a->sequence);
+	struct slot like_b = *a;
 
-	return memcmp(x, y, before) == 0 && memcmp(x + after, y + after, sizeof(*a) - after) == 0;
+	like_b.sequence = b->sequence;
+	like_b.reads = b->reads;
+	return memcmp(&like_b, b, sizeof(*b)) == 0;
+}
+
+void record_changes(struct world *w, struct node *n, struct blob *b)
+{
+	if (w->witnesses == 0)
+		return;
+	if (n->submitted != NULL) {
+		struct slot before = n->submitted->slot;
+
+		before.reads = b->slot.reads;
+		b->changes = n->submitted->changes + !slot_same_promises(&before, &b->slot);
+	}
+	blob_put(w, n->submitted);
+	n->submitted = blob_get(b);
 }
 
 void record_content(const struct world *w, const struct node *n, struct blob *b)

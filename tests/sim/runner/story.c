@@ -7,7 +7,7 @@
  *	nodes 2             seed N, timing N, votes N N ..., workload N N ..., slots N
  *	tie lowest          or highest, or the id of a node
  *	algorithm ffsplit   wait-for-all yes
- *	absent 2            unregistered ID ..., unlisted ID ..., standby ID ...
+ *	absent 2            unregistered ID ..., unlisted ID ..., standby ID ..., old ID ...
  *	evict MS            after such a silence; evict-on-score yes, watchdog MS
  *	on-loss stop        or reboot
  *	evict-cut-off on    or off, or auto
@@ -104,7 +104,7 @@ struct story {
 	uint32_t nodes, seed, timing, evict_after_ms, watchdog_ms, slots, outage_ms;
 	char tie[16];
 	uint32_t votes[NODES_MAX], weight[NODES_MAX];
-	uint64_t absent, unregistered, unlisted, standby; /* by node id - 1 */
+	uint64_t absent, unregistered, unlisted, standby, old; /* by node id - 1 */
 	uint32_t on_loss, cut_off, cold_start, algorithm;
 	bool notes; /* with what the core logs */
 	bool open, ended, private, wait_for_all, on_score, ahead;
@@ -172,6 +172,7 @@ static bool set_up(struct story *s, FILE *out)
 		w->node[i].votes = s->votes[i] != 0 ? s->votes[i] : 1;
 		w->node[i].weight = s->weight[i];
 		w->node[i].standby = (s->standby & slot_bit(i)) != 0;
+		w->node[i].old = (s->old & slot_bit(i)) != 0;
 		w->node[i].absent = (s->absent & slot_bit(i)) != 0;
 		w->node[i].device.unregistered = (s->unregistered & slot_bit(i)) != 0;
 	}
@@ -280,6 +281,7 @@ static bool setting(struct story *s, const char *key, const char *value)
 		{ "private", .yes = &s->private },
 		{ "unlisted", .ids = &s->unlisted },
 		{ "standby", .ids = &s->standby },
+		{ "old", .ids = &s->old },
 		{ "absent", .ids = &s->absent },
 		{ "unregistered", .ids = &s->unregistered },
 		{ "votes", .each = s->votes },

@@ -69,6 +69,8 @@ void arbiter_replace(struct world *w, struct sim_arbiter *s, bool blank)
 	s->blank = blank;
 	s->replaced_at = w->now;
 	fill(w, s);
+	if (s->witness != NULL)
+		storage_forget(w, s->witness);
 	if (blank)
 		return;
 	s->life++;

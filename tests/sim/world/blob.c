@@ -20,7 +20,7 @@ struct blob *blob_new(struct world *w)
 		CHECK(b != NULL);
 	}
 	b->refs = 1;
-	b->content = 0;
+	b->content = b->changes = 0;
 	b->whole = true;
 	b->encoded = false;
 	b->next = NULL;

@@ -81,6 +81,8 @@ struct policy config_policy(const struct world *w, const struct node *n)
 	p.interval_ms = c->interval_ms;
 	p.dead_ms = c->dead_ms;
 	p.settle_ms = c->settle_ms;
+	if (n->old)
+		p.witnesses = 0;
 	p.hash = 1u + (c->timeout_ms != w->policy.timeout_ms ? 1 : 0) +
 		 (c->hold_ms != w->policy.hold_ms ? 2 : 0) +
 		 (c->interval_ms != w->policy.interval_ms ? 4 : 0);

@@ -27,6 +27,7 @@ struct blob {
 	uint32_t disk;	  /* of w->arbiter */
 	uint32_t boot;	  /* boot count of the writer */
 	uint32_t content; /* number of the first block with the same contents; or 0 */
+	uint32_t changes; /* how many blocks of its writer were more than a heartbeat until then */
 	bool whole;
 	bool encoded; /* bytes are valid */
 	uint8_t slot_index, copy;

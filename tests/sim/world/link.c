@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim: a node's disk worker, whose disk is a witness: connections, and one request at a time. */
+/*
+ * sim: a node's disk worker, whose disk is a witness: connections, and one request at a time. A
+ * write brings the following read with it.
+ */
 #include <string.h>
 
 #include "base/check.h"
@@ -117,7 +120,7 @@ static void connect_to(struct world *w, struct worker *k)
 			  NEWS_CONNECTED);
 }
 
-/* The first request of a connection ends the older ones of this node. */
+/* A new connection reads the header first. */
 static void hello(struct world *w, struct worker *k)
 {
 	w->cover[COVER_CONNECTED]++;
@@ -170,6 +173,7 @@ void link_serve(struct world *w, struct worker *k)
 		l->rd->parked = false;
 	if (l->wr == NULL && l->rd == NULL)
 		return;
+	l->ahead_epoch = 0;
 	if (l->session != 0)
 		ask(w, k);
 	else
@@ -187,12 +191,43 @@ static void answer(struct world *w, struct worker *k, bool done)
 	l->step = LINK_IDLE;
 	l->attempt = 0;
 	if (wr != NULL) {
+		l->ahead_epoch = done ? wr->depoch : 0;
+		l->ahead_ms = wr->start_ms;
+		l->ahead_us = wr->start_us;
 		worker_answered(w, wr, done ? IO_DONE : IO_FAILED);
 	} else {
 		rd->failing = !done;
 		read_end(w, rd);
 	}
 	link_serve(w, k);
+}
+
+void link_read_ahead(struct world *w, struct worker *k)
+{
+	for (uint32_t i = 0; i < w->nodes; i++)
+		for (uint32_t c = 0; c < 2; c++) {
+			blob_put(w, k->link.ahead[i][c]);
+			k->link.ahead[i][c] = blob_get(w->arbiter[k->disk].copy[i][c]);
+		}
+}
+
+bool link_take_read(struct world *w, struct worker *k, struct rd *rd)
+{
+	struct link *l = &k->link;
+	bool there = l->ahead_epoch != 0 && l->ahead_epoch == rd->depoch;
+
+	l->ahead_epoch = 0;
+	if (!there || worker_replaced(w, k))
+		return false;
+	rd->start_ms = l->ahead_ms;
+	rd->start_us = l->ahead_us;
+	for (uint32_t i = 0; i < w->nodes; i++)
+		for (uint32_t c = 0; c < 2; c++) {
+			blob_put(w, rd->seen[i][c]);
+			rd->seen[i][c] = l->ahead[i][c];
+			l->ahead[i][c] = NULL;
+		}
+	return true;
 }
 
 /* ---- what it hears ---- */
@@ -294,10 +329,16 @@ void link_continue(struct world *w, struct worker *k)
 	link_serve(w, k);
 }
 
-void link_drop(struct worker *k)
+void link_drop(struct world *w, struct worker *k)
 {
 	struct link *l = &k->link;
 
+	for (uint32_t i = 0; i < w->nodes; i++)
+		for (uint32_t c = 0; c < 2; c++) {
+			blob_put(w, l->ahead[i][c]);
+			l->ahead[i][c] = NULL;
+		}
+	l->ahead_epoch = 0;
 	l->step = LINK_IDLE;
 	l->attempt = l->session = l->failures = l->silences = 0;
 	l->wr = NULL;

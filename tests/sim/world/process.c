@@ -194,6 +194,7 @@ void proc_start_daemon(struct world *w, struct node *n)
 		k->life = 0;
 		link_daemon(k);
 	}
+	witness_upgrade(w, n);
 	n->decider.kept_count = 0;
 	n->proc[PROC_SUPERVISOR].alive = true;
 	n->proc[PROC_SUPERVISOR].stopped = false;

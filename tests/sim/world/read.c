@@ -62,6 +62,10 @@ void read_pass(struct world *w, struct rd *rd)
 	uint64_t lat, end;
 
 	rd->samples_left = 0;
+	if (link_take_read(w, k, rd)) {
+		read_end(w, rd);
+		return;
+	}
 	if (witness_of(w, k) != NULL) {
 		rd->parked = true;
 		link_serve(w, k);
@@ -241,7 +245,7 @@ void read_end(struct world *w, struct rd *rd)
 }
 
 /* Copying blocks is much of the work.  The arbiters of a node usually show the same blocks but for
- * their sequences, so all its reads share one place. */
+ * their sequences and READS_RANGES, so all its reads share one place. */
 static void show(struct decider *d, const struct rd *rd, uint32_t i)
 {
 	const struct blob *b = rd->newer[i];
@@ -258,6 +262,7 @@ static void show(struct decider *d, const struct rd *rd, uint32_t i)
 	out->rc = RC_OK;
 	out->copy = b->copy;
 	out->slot.sequence = b->slot.sequence;
+	out->slot.reads = b->slot.reads;
 }
 
 void read_deliver(const struct world *w, struct node *n, struct event *e)

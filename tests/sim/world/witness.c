@@ -13,9 +13,10 @@
 #include "tests/sim/world/world.h"
 #include "witness/write_check.h"
 
-enum { JUDGE_SAMPLE = 257, EARLY_US = 2000000 };
+enum { JUDGE_SAMPLE = 257, EARLY_US = 2000000, RECHECK_US = 20000, SESSION_INTERVALS = 3 };
 
-const char *const witness_return_name[RETURNS] = { "restarted", "crashed", "emptied", "restored" };
+const char *const witness_return_name[RETURNS] = { "restarted", "crashed", "emptied",  "restored",
+						   "killed",	"rewound", "exchanged" };
 
 /* ---- requests on their way ---- */
 
@@ -77,27 +78,45 @@ static bool plainly_newer(const struct sim_arbiter *s, const struct blob *b)
 {
 	struct blob *const *copy = s->copy[b->slot_index];
 
-	return copy[0]->whole && copy[1]->whole && b->slot.sequence > copy[0]->slot.sequence &&
+	return copy[0]->whole && copy[1]->whole && !slot_raised(&b->slot) &&
+	       b->slot.sequence > copy[0]->slot.sequence &&
 	       b->slot.sequence > copy[1]->slot.sequence;
 }
 
-static bool takes(struct world *w, const struct sim_arbiter *s, const struct request *r)
+static bool plainly_heartbeat(const struct sim_arbiter *s, const struct blob *b)
+{
+	struct blob *const *copy = s->copy[b->slot_index];
+	const struct slot *held = &copy[copy[1]->slot.sequence > copy[0]->slot.sequence]->slot;
+
+	return slot_reads(held, READS_RANGES) &&
+	       b->slot.sequence <= sequence_ceiling(held->sequence) &&
+	       slot_same_promises(held, &b->slot);
+}
+
+static enum write_verdict verdict_of(struct world *w, const struct sim_arbiter *s,
+				     const struct request *r)
 {
 	const struct node *n = r->worker->node;
-	bool newer = plainly_newer(s, r->blob);
+	struct blob *b = r->blob;
 	enum write_verdict verdict;
 
-	if (newer && ++w->io.codec_tick % JUDGE_SAMPLE != 0)
-		return true;
-	verdict = judge(s, n, r->blob);
-	if (newer && !write_check_accepts(verdict))
-		fail(w, "witness: a newer block of node %u is refused: %s", n->id,
-		     write_check_text(verdict));
-	if (write_check_accepts(verdict))
-		return true;
-	TRACE(w, "the witness refuses block %llu of node %u: %s",
-	      (unsigned long long)r->blob->slot.sequence, n->id, write_check_text(verdict));
-	return false;
+	if (plainly_newer(s, b)) {
+		verdict = plainly_heartbeat(s, b) ? WRITE_HEARTBEAT : WRITE_ACCEPTED;
+		if (++w->io.codec_tick % JUDGE_SAMPLE == 0 && judge(s, n, b) != verdict)
+			fail(w, "witness: wrong verdict on a newer block of node %u: %s", n->id,
+			     write_check_text(judge(s, n, b)));
+		return verdict;
+	}
+	verdict = judge(s, n, b);
+	if (verdict == WRITE_REPEAT && s->copy[b->slot_index][b->copy] != b) {
+		w->cover[COVER_SUPERSEDED]++;
+		if (s->witness->old)
+			verdict = WRITE_STALE;
+	}
+	if (!write_check_accepts(verdict))
+		TRACE(w, "the witness refuses block %llu of node %u: %s",
+		      (unsigned long long)b->slot.sequence, n->id, write_check_text(verdict));
+	return verdict;
 }
 
 /* ---- blocks ---- */
@@ -122,15 +141,16 @@ static void keep_before(struct world *w, const struct sim_arbiter *s, const stru
 	*at = w->now;
 }
 
-static void land(struct world *w, struct sim_arbiter *s, const struct request *r)
+static void land(struct world *w, struct sim_arbiter *s, const struct request *r,
+		 enum write_verdict verdict)
 {
 	struct worker *k = r->worker;
 
-	if (s->copy[r->blob->slot_index][r->blob->copy] == r->blob)
+	if (verdict == WRITE_REPEAT)
 		return;
 	keep_before(w, s, r->blob);
 	w->cover[COVER_UNKNOWN_LANDED] += k->link.wr != NULL && k->link.wr->unknown;
-	put(w, s, r->blob->slot_index, r->blob->copy, blob_get(r->blob));
+	storage_write(w, s, r->blob, verdict == WRITE_HEARTBEAT);
 	if (r->attempt != k->link.attempt) {
 		w->cover[COVER_LATE_LANDED]++;
 		TRACE(w, "a late block, %llu of node %u, is written",
@@ -139,55 +159,88 @@ static void land(struct world *w, struct sim_arbiter *s, const struct request *r
 	check_landed(w, k, r->blob);
 }
 
-static void write_block(struct world *w, struct sim_arbiter *s, const struct request *r)
+/* returns: whether the block is accepted. */
+static bool write_block(struct world *w, struct sim_arbiter *s, const struct request *r)
 {
+	enum write_verdict verdict;
+
 	if (r->no_room) {
-		link_hear(w, r, NEWS_REFUSED);
-	} else if (!takes(w, s, r)) {
-		link_hear(w, r, NEWS_REFUSED);
-	} else {
-		land(w, s, r);
-		link_hear(w, r, NEWS_DONE);
+		TRACE(w, "the witness cannot save block %llu of node %u",
+		      (unsigned long long)r->blob->slot.sequence, r->worker->node->id);
+		return false;
 	}
+	verdict = verdict_of(w, s, r);
+	if (write_check_accepts(verdict))
+		land(w, s, r, verdict);
+	return write_check_accepts(verdict);
 }
 
 /* ---- connections ---- */
 
-/* The first request of a connection. */
-static void begin(struct world *w, struct witness *x, const struct request *r)
+/* The first request after the header ends the older connections of its node.
+ * returns: false while it must wait for another start that may still be sending. */
+static bool begin(struct world *w, struct session *now, const struct request *r)
 {
-	uint32_t node = r->worker->node->index;
-
-	if (r->start < x->start[node]) {
-		link_hear(w, r, NEWS_OVER);
-		return;
+	if (r->start != now->start && w->now < now->until) {
+		w->cover[COVER_NEWCOMER_WAITS]++;
+		return false;
 	}
-	x->start[node] = r->start;
-	x->session[node] = r->session;
-	link_hear(w, r, x->empty ? NEWS_REFUSED : NEWS_DONE);
+	*now = (struct session){ .id = r->session, .start = r->start };
+	return true;
 }
 
-static void carry_out(struct world *w, struct sim_arbiter *s, const struct request *r)
+void witness_closed(struct world *w, const struct worker *k)
 {
-	const struct worker *k = r->worker;
+	struct session *now = &witness_of(w, k)->session[k->node->index];
+
+	if (worker_path(w, k) == PATH_OK && now->id == k->link.session)
+		now->until = 0;
+}
+
+/* returns: in how many us the request goes on, or 0 if it is over. */
+static uint64_t carry_out(struct world *w, struct sim_arbiter *s, struct request *r)
+{
+	struct worker *k = r->worker;
+	struct session *now = &s->witness->session[k->node->index];
 
 	if (r->kind == REQUEST_HELLO) {
-		begin(w, s->witness, r);
-	} else if (r->session != s->witness->session[k->node->index] &&
-		   !MUTANT(witness_older_goes_on)) {
+		link_hear(w, r, s->witness->empty ? NEWS_REFUSED : NEWS_DONE);
+		return 0;
+	}
+	if (r->session > now->id && !begin(w, now, r))
+		return RECHECK_US;
+	if (r->session < now->id && !MUTANT(witness_older_goes_on)) {
 		w->cover[COVER_OVER_REFUSED]++;
-		if (r->kind == REQUEST_WRITE)
+		if (r->kind == REQUEST_WRITE && !r->written)
 			TRACE(w,
 			      "a late block, %llu of node %u, is refused: its connection has ended",
 			      (unsigned long long)r->blob->slot.sequence, k->node->id);
 		link_hear(w, r, NEWS_OVER);
-	} else if (r->kind == REQUEST_WRITE) {
-		write_block(w, s, r);
-	} else {
-		if (k->link.attempt == r->attempt)
-			read_all(w, k->link.rd);
-		link_hear(w, r, NEWS_DONE);
+		return 0;
 	}
+	if (r->kind == REQUEST_WRITE && !r->written) {
+		r->written = write_block(w, s, r);
+		if (!r->written) {
+			link_hear(w, r, NEWS_REFUSED);
+			return 0;
+		}
+		if (!s->witness->old)
+			now->until = w->now + (uint64_t)SESSION_INTERVALS *
+						      r->blob->slot.timings.interval_ms * MS;
+		/* Now and then something happens between the write and its read. */
+		if (!w->story && rng_chance(&w->rng, 1000))
+			return 1 + rng_below(&w->rng, 2 * MS);
+	}
+	if (!storage_readable(w, s)) {
+		w->cover[COVER_READ_WAITS]++;
+		return RECHECK_US;
+	}
+	if (k->link.attempt == r->attempt && r->written)
+		link_read_ahead(w, k);
+	else if (k->link.attempt == r->attempt)
+		read_all(w, k->link.rd);
+	link_hear(w, r, NEWS_DONE);
+	return 0;
 }
 
 uint64_t witness_answers_at(const struct world *w, const struct witness *x)
@@ -200,6 +253,7 @@ void witness_event(struct world *w, const struct ev *e)
 	struct sim_arbiter *s = &w->arbiter[e->arg >> 32];
 	struct witness *x = s->witness;
 	struct request *r = &x->request[e->node * REQUESTS_EACH + e->epoch];
+	uint64_t wait_us = 0;
 
 	if (r->kind == REQUEST_NONE || r->serial != (uint32_t)e->arg)
 		return;
@@ -214,8 +268,11 @@ void witness_event(struct world *w, const struct ev *e)
 	if (r->life != x->life)
 		link_hear(w, r, x->up ? NEWS_BROKEN : NEWS_NONE);
 	else
-		carry_out(w, s, r);
-	forget(w, r);
+		wait_us = carry_out(w, s, r);
+	if (wait_us != 0)
+		queue_push(w, w->now + wait_us, EV_REQUEST, e->node, e->epoch, e->arg);
+	else
+		forget(w, r);
 }
 
 /* ---- what happens to the witness ---- */
@@ -231,7 +288,8 @@ void witness_pause(struct world *w, uint32_t arbiter, uint32_t ms)
 	x->paused_until = w->now + ms * MS;
 }
 
-/* Its machine loses power: a block that has just arrived is written, torn, or not there. */
+/* Its machine loses power: a block that has just arrived is written or not. Only release 0.2.0,
+ * which has no journal, may tear it. */
 static void lose_power(struct world *w, struct sim_arbiter *s)
 {
 	struct witness *x = s->witness;
@@ -240,15 +298,15 @@ static void lose_power(struct world *w, struct sim_arbiter *s)
 		struct request *r = &x->request[i];
 		uint64_t fate = w->story ? 0 : rng_below(&w->rng, 3);
 
-		if (r->kind != REQUEST_WRITE || r->life != x->life ||
-		    r->session != x->session[r->worker->node->index] || fate == 0 ||
-		    !takes(w, s, r))
+		if (r->kind != REQUEST_WRITE || r->life != x->life || fate == 0 ||
+		    r->session != x->session[r->worker->node->index].id)
 			continue;
-		if (fate == 1)
-			land(w, s, r);
-		else
+		if (fate == 1 || !x->old)
+			(void)write_block(w, s, r);
+		else if (write_check_accepts(verdict_of(w, s, r)))
 			put(w, s, r->blob->slot_index, r->blob->copy, blob_torn(w, r->blob));
 	}
+	storage_stop(w, s, false);
 	for (uint32_t i = 0; i < w->nodes; i++)
 		for (uint32_t c = 0; c < 2; c++)
 			if (x->before[i][c] != NULL && w->now < x->before_at[i][c] + EARLY_US)
@@ -267,11 +325,16 @@ void witness_restart(struct world *w, uint32_t arbiter, uint32_t param)
 	w->cover[COVER_WITNESS_RESTARTED]++;
 	if (x->how == RETURN_CRASH)
 		lose_power(w, &w->arbiter[arbiter]);
+	else
+		storage_stop(w, &w->arbiter[arbiter],
+			     x->how != RETURN_KILLED && x->how != RETURN_REWOUND);
+	/* Release 0.2.0 knows nothing of lost slots. */
+	if (x->how == RETURN_OTHER)
+		x->old = !x->old && storage_exact(w, x);
 	x->up = false;
 	x->paused_until = 0;
 	x->life++;
 	memset(x->session, 0, sizeof(x->session));
-	memset(x->start, 0, sizeof(x->start));
 	queue_push(w, w->now + param / 8 * MS, EV_WITNESS, arbiter, x->life, param / 8 * MS);
 }
 
@@ -289,19 +352,27 @@ static bool copy_is_older(const struct world *w, const struct sim_arbiter *s)
 	return write_check_rolled_back(disk, sequence);
 }
 
+/* If that loses more than heartbeats, only the nodes can notice it. */
+static void rewind_to_copy(struct world *w, struct sim_arbiter *s)
+{
+	if (s->saved[0][0] == NULL)
+		return;
+	w->cover[COVER_REWOUND]++;
+	s->witness->old = false;
+	if (storage_restore(w, s))
+		return;
+	w->corruption.any = true;
+	w->corruption.at = w->now;
+}
+
 /* It finds the copy in the place of its files, and uses it only if nothing is missing. */
 static void restore(struct world *w, struct sim_arbiter *s)
 {
 	if (s->saved[0][0] == NULL)
 		return;
 	s->witness->empty = s->witness->lost = copy_is_older(w, s);
-	if (s->witness->empty)
-		return;
-	w->corruption.any = true;
-	w->corruption.at = w->now;
-	for (uint32_t i = 0; i < w->nodes; i++)
-		for (uint32_t c = 0; c < 2; c++)
-			put(w, s, i, c, blob_get(s->saved[i][c]));
+	if (!s->witness->empty)
+		rewind_to_copy(w, s);
 }
 
 /* It serves again.  After it came back without its files, it does once more, with them. */
@@ -314,8 +385,11 @@ void witness_back(struct world *w, const struct ev *e)
 	TRACE(w, "%s is back%s", arbiter_text(w, e->node, "the witness"),
 	      x->how == RETURN_EMPTY ? " without its files" : "");
 	x->up = true;
+	x->started_at = w->now;
 	x->empty = x->lost;
-	if (x->how == RETURN_BACKUP) {
+	if (x->how == RETURN_REWOUND) {
+		rewind_to_copy(w, &w->arbiter[e->node]);
+	} else if (x->how == RETURN_BACKUP) {
 		restore(w, &w->arbiter[e->node]);
 	} else if (x->how == RETURN_EMPTY) {
 		x->empty = true;
@@ -330,6 +404,7 @@ void witness_heal(struct world *w, struct witness *x)
 	if (!x->up || x->empty) {
 		x->life++;
 		x->how = RETURN_SAME;
+		x->started_at = w->now;
 	}
 	x->up = true;
 	x->empty = x->lost;
@@ -383,6 +458,9 @@ void witness_close(struct world *w, struct sim_arbiter *s)
 	for (uint32_t i = 0; i < w->nodes; i++)
 		for (uint32_t c = 0; c < 2; c++)
 			blob_put(w, x->before[i][c]);
+	for (uint32_t i = 0; i < w->nodes; i++)
+		link_drop(w, &w->node[i].worker[s - w->arbiter]);
+	storage_forget(w, x);
 	free(x->request);
 	free(x);
 }

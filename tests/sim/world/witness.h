@@ -2,7 +2,8 @@
 /*
  * sim: witnesses. link.c is the side of the node, with the rules of qarbd/worker/remote.c: it
  * repeats a request over new connections until it gets an answer. witness.c is the other side,
- * with the rules of witness. A request on its way may outlive the connection that sent it.
+ * with the rules of witness/, and storage.c is its storage. A request on its way may outlive the
+ * connection that sent it.
  */
 #ifndef QARB_SIM_LINK_H
 #define QARB_SIM_LINK_H
@@ -64,6 +65,10 @@ struct link {
 	uint32_t fault_ms;
 	enum link_signal due; /* heard while the worker stood still */
 	bool known;	      /* this daemon has seen the disk */
+	/* the read that came with the last write, and when that write began */
+	struct blob *ahead[NODES_MAX][2];
+	uint32_t ahead_epoch; /* of the decider that may take it; 0: there is none */
+	uint64_t ahead_ms, ahead_us;
 };
 
 enum request_kind { REQUEST_NONE, REQUEST_HELLO, REQUEST_WRITE, REQUEST_READ };
@@ -76,28 +81,54 @@ struct request {
 	struct blob *blob;
 	uint64_t back_us; /* that the answer takes */
 	bool reply_lost, no_room;
+	bool written; /* the write is done, and its read is next */
 };
 
 /* How the witness comes back after it was away. */
 enum witness_return {
-	RETURN_SAME,   /* the service was restarted */
-	RETURN_CRASH,  /* its machine lost power: what was being written may be torn */
-	RETURN_EMPTY,  /* without its files, for a while */
-	RETURN_BACKUP, /* with those that disk-save copied */
+	RETURN_SAME,	/* the service was restarted */
+	RETURN_CRASH,	/* its machine lost power */
+	RETURN_EMPTY,	/* without its files, for a while */
+	RETURN_BACKUP,	/* with those that disk-save copied */
+	RETURN_KILLED,	/* the service was killed */
+	RETURN_REWOUND, /* its whole machine is as it was at disk-save */
+	RETURN_OTHER,	/* restarted as the other release: 0.2.0, or the present one */
 	RETURNS
 };
 extern const char *const witness_return_name[RETURNS];
 
+enum rest_state {
+	REST_EXACT,   /* the storage has the slot's newest block */
+	REST_RESTING, /* heartbeats stay in memory */
+	REST_LOST     /* it was resting at a crash */
+};
+
+/* One slot on the storage of a witness. */
+struct resting {
+	enum rest_state state;
+	struct blob *durable[2]; /* NULL: the same as in memory */
+	uint64_t written_at, settle_ms, wait_ms;
+	uint64_t moved_at;  /* when the slot last went back to what was durable */
+	bool saved_resting; /* at disk-save */
+};
+
+/* The connection of a node that may go on. */
+struct session {
+	uint32_t id, start;
+	uint64_t until; /* another start waits until then, unless the connection closes */
+};
+
 struct witness {
 	bool up;
+	bool old;   /* release 0.2.0: it saves every block, and a loss of power may tear one */
 	bool empty; /* it has no disk of this cluster */
 	bool lost;  /* and will not find it again */
 	uint32_t life;
-	uint64_t paused_until;
+	uint64_t started_at, paused_until;
 	enum witness_return how;
-	uint32_t session[NODES_MAX]; /* of each node, the one that may go on */
-	uint32_t start[NODES_MAX];   /* of its daemon */
-	struct request *request;     /* REQUESTS_EACH a node */
+	struct session session[NODES_MAX];
+	struct resting rest[NODES_MAX];
+	struct request *request; /* REQUESTS_EACH a node */
 	uint8_t head[HEADWIRE_SLOT_OFFSET];
 	struct blob *before[NODES_MAX][2]; /* not durable yet: witness_early_reply */
 	uint64_t before_at[NODES_MAX][2];
@@ -107,12 +138,26 @@ struct witness {
 void link_serve(struct world *w, struct worker *k); /* there may be something to ask for */
 void link_event(struct world *w, const struct ev *e);
 void link_continue(struct world *w, struct worker *k); /* the worker runs again */
-void link_drop(struct worker *k);		       /* it has ended */
+void link_drop(struct world *w, struct worker *k);     /* it has ended */
 void link_daemon(struct worker *k);		       /* a new daemon starts */
 bool link_opens(const struct world *w, const struct worker *k);
 /* param: enum link_fault + 8 * ms */
 void link_fault(struct world *w, struct worker *k, uint32_t param);
 void link_hear(struct world *w, const struct request *r, enum link_signal news);
+void link_read_ahead(struct world *w, struct worker *k); /* the witness answers that read now */
+/* returns: whether the last write has brought the result of rd. */
+bool link_take_read(struct world *w, struct worker *k, struct rd *rd);
+
+/* storage.c */
+void storage_write(struct world *w, struct sim_arbiter *s, struct blob *b, bool heartbeat);
+void storage_stop(struct world *w, struct sim_arbiter *s, bool clean);
+bool storage_exact(const struct world *w, const struct witness *x); /* all slots */
+/* Raise the lost slots that need no more waiting.  returns: whether none is left. */
+bool storage_readable(struct world *w, struct sim_arbiter *s);
+void storage_save(struct world *w, struct sim_arbiter *s); /* after disk-save copied the memory */
+/* in: stopped.  returns: whether the copy lacks only what a crash could have lost. */
+bool storage_restore(struct world *w, struct sim_arbiter *s);
+void storage_forget(struct world *w, struct witness *x);
 
 /* witness.c */
 void witness_open(struct world *w, struct sim_arbiter *s);
@@ -122,7 +167,8 @@ void witness_close(struct world *w, struct sim_arbiter *s);
 uint64_t witness_answers_at(const struct world *w, const struct witness *x);
 /* r is copied.  It arrives at `at`. */
 void witness_send(struct world *w, const struct request *r, uint64_t at);
-void witness_event(struct world *w, const struct ev *e); /* a request arrives */
+void witness_event(struct world *w, const struct ev *e);      /* a request arrives */
+void witness_closed(struct world *w, const struct worker *k); /* its process has ended */
 void witness_back(struct world *w, const struct ev *e);
 /* Nothing happens to an arbiter that is a disk. */
 void witness_pause(struct world *w, uint32_t arbiter, uint32_t ms);

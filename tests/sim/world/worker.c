@@ -416,7 +416,7 @@ void worker_decider_gone(struct world *w, struct worker *k)
 }
 
 /* A worker that uses a witness ends at once. Its successor repeats the requests. */
-static void let_go(struct worker *k)
+static void let_go(struct world *w, struct worker *k)
 {
 	for (uint32_t i = 0; i < WRITES_EACH; i++) {
 		struct wr *wr = &k->wr[i];
@@ -432,7 +432,7 @@ static void let_go(struct worker *k)
 		rd->queued = rd->used;
 		rd->parked = false;
 	}
-	link_drop(k);
+	link_drop(w, k);
 }
 
 /* A killed worker ends when its I/O has ended. */
@@ -442,8 +442,10 @@ void worker_kill(struct world *w, struct worker *k)
 
 	if (!k->proc->alive)
 		return;
-	if (witness_of(w, k) != NULL)
-		let_go(k);
+	if (witness_of(w, k) != NULL) {
+		witness_closed(w, k);
+		let_go(w, k);
+	}
 	for (uint32_t i = 0; i < WRITES_EACH; i++)
 		busy |= k->wr[i].state == WR_ACTIVE && !k->wr[i].end_due;
 	for (uint32_t i = 0; i < READS_EACH; i++)
@@ -512,7 +514,7 @@ void worker_run(struct world *w, struct worker *k)
 /* Each unfinished write lands soon, is torn, or is lost. */
 void worker_power_lost(struct world *w, struct worker *k)
 {
-	link_drop(k);
+	link_drop(w, k);
 	for (uint32_t i = 0; i < WRITES_EACH; i++) {
 		struct wr *wr = &k->wr[i];
 		uint64_t fate = rng_below(&w->rng, 3);

@@ -192,6 +192,7 @@ void world_open(struct world *w, uint64_t seed, uint32_t nodes)
 	slots_open(w);
 	arbiters_open(w);
 	w->witness_rng.state = w->seed ^ 0x317e55;
+	witness_releases(w);
 	trouble_open(w);
 }
 
@@ -203,6 +204,7 @@ void world_close(struct world *w)
 			blob_put(w, w->node[i].record[s].landed);
 		}
 		blob_put(w, w->node[i].landings.newest);
+		blob_put(w, w->node[i].submitted);
 	}
 	arbiters_close(w);
 	for (uint32_t i = 0; i < w->nodes; i++) {

@@ -36,6 +36,7 @@ struct node {
 	bool standby;  /* it cannot run resources */
 	bool unfit;    /* its heuristics fail */
 	bool impaired; /* will lose its path to the disk permanently */
+	bool old;      /* its daemon is of release 0.2.0, which treats a witness as a disk */
 	bool forgets;  /* the number of its ring, when its corosync ends next */
 	struct node_clock clock;
 	struct conf conf;
@@ -52,6 +53,7 @@ struct node {
 	struct record record[ARBITERS_MAX]; /* by arbiter */
 	struct place place;
 	struct landings landings;
+	struct blob *submitted; /* its last block for any arbiter */
 	struct history history;
 	struct lasting lasting;
 	struct crash_loop loop;
