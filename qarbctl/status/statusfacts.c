@@ -221,6 +221,8 @@ static void check_arbiter(const struct scope *w)
 		ADD(w, NO_BEAT, 0, hold_ms, hint);
 	else if (d->phase == DISK_BEATING)
 		check_slots(w);
+	else if (failure[0] != 0) /* before the first heartbeat */
+		ADD(w, NOT_OPEN, 0, failure, "");
 }
 
 static void check_wait(const struct scope *w)

@@ -166,6 +166,10 @@ static void a_witness_that_fails_is_shown_with_the_reason(void **state)
 	(void)snprintf(shown.status.disk[0].failure, IPCWIRE_WHY_SIZE, "host third: no such name");
 	show_all_forms();
 	assert_printed("the arbiter is not in use: host third: no such name");
+	/* A witness shows its header to a duplicate node, and refuses the first read of the slots. */
+	shown.status.arb.disk[0].phase = DISK_ADOPTING;
+	show_all_forms();
+	assert_printed("the arbiter is not in use: host third: no such name");
 	ask(l, 0, IPC_STATUS);
 	(void)snprintf(shown.status.disk[0].failure, IPCWIRE_WHY_SIZE, "no route");
 	(void)snprintf(shown.status.disk[0].key_warning, IPCWIRE_WHY_SIZE, "wrong key");
