@@ -20,7 +20,7 @@
 
 enum {
 	GATE_TICK_MS = 500,
-	GATE_HANDSHAKE_S = 10,
+	GATE_HANDSHAKE_MS = 10000,
 	GATE_WAITING_MAX = 512,	 /* connections without a session */
 	GATE_STARTTLS_SIZE = 24, /* a client that wants TLS sends less than this before it begins */
 };
@@ -28,6 +28,7 @@ enum {
 struct connection {
 	TAILQ_ENTRY(connection) link;
 	struct gate_client client;
+	char who[SESSION_PEER_SIZE + EXPORTNAME_SIZE]; /* the peer, with its cluster and node */
 	int fd; /* a duplicate, because nbdkit closes its own descriptor without notice */
 	bool closed;
 	bool open;		 /* it has a session */
@@ -44,47 +45,28 @@ static pthread_key_t gate_thread;
 static uint32_t gate_waiting_max;
 static bool gate_tls;
 
-static void log_client(const struct connection *c, const char *what, const char *why)
-{
-	if (c->name.role == EXPORT_NODE)
-		log_rarely(LOG_WARNING, "cluster %s, node %u, %s: %s: %s", c->name.cluster,
-			   c->name.node_id, c->client.peer, what, why);
-	else if (c->name.cluster[0] != 0)
-		log_rarely(LOG_WARNING, "cluster %s, %s: %s: %s", c->name.cluster, c->client.peer,
-			   what, why);
-	else
-		log_rarely(LOG_WARNING, "%s: %s: %s", c->client.peer, what, why);
-}
-
 /* This wakes the connection's thread, which then ends. */
 static void cut(struct connection *c, const char *why)
 {
 	c->closed = true;
 	if (shutdown(c->fd, SHUT_RDWR) == 0)
-		log_client(c, "closed", why);
-}
-
-static uint64_t bytes_received(const struct connection *c)
-{
-	struct tcp_info info = { 0 };
-
-	(void)getsockopt(c->fd, IPPROTO_TCP, TCP_INFO, &info, &(socklen_t){ sizeof(info) });
-	return info.tcpi_bytes_received;
+		log_rarely(LOG_WARNING, "%s: closed: %s", c->who, why);
 }
 
 static void forget(void *connection)
 {
 	struct connection *c = connection;
+	struct tcp_info info = { 0 };
 
 	(void)pthread_mutex_lock(&gate_mutex);
 	TAILQ_REMOVE(&gate_all, c, link);
 	(void)pthread_mutex_unlock(&gate_mutex);
+	(void)getsockopt(c->fd, IPPROTO_TCP, TCP_INFO, &info, &(socklen_t){ sizeof(info) });
 	/* nbdkit has turned such a client away without telling the plugin. */
-	if (gate_tls && !c->client.tried_tls && bytes_received(c) > GATE_STARTTLS_SIZE)
-		log_client(c, "refused", "the client does not use TLS");
+	if (gate_tls && !c->client.tried_tls && info.tcpi_bytes_received > GATE_STARTTLS_SIZE)
+		log_rarely(LOG_WARNING, "%s: refused: the client does not use TLS", c->who);
 	if (c->fd >= 0)
 		(void)close(c->fd);
-	explicit_bzero(c, sizeof(*c));
 	free(c);
 }
 
@@ -112,10 +94,11 @@ bool gate_connect(int fd, const char *peer)
 		return false;
 	}
 	(void)snprintf(c->client.peer, sizeof(c->client.peer), "%s", peer);
+	(void)snprintf(c->who, sizeof(c->who), "%s", peer);
 	c->since_ms = clock_now_ms();
 	c->fd = fd < 0 ? -1 : fcntl(fd, F_DUPFD_CLOEXEC, 0);
 	if (fd >= 0 && c->fd < 0)
-		log_client(c, "refused", strerror(errno));
+		log_rarely(LOG_ERR, "%s: refused: %s", peer, strerror(errno));
 	(void)pthread_mutex_lock(&gate_mutex);
 	make_room();
 	TAILQ_INSERT_TAIL(&gate_all, c, link);
@@ -128,35 +111,30 @@ struct gate_client *gate_client(void)
 	return &((struct connection *)pthread_getspecific(gate_thread))->client;
 }
 
-/* in: name, of the export that the client has asked for. */
-static void set_state(struct connection *c, const struct export_name *name, bool open)
-{
-	(void)pthread_mutex_lock(&gate_mutex);
-	if (c->open)
-		c->since_ms = clock_now_ms();
-	c->name = *name;
-	c->open = open;
-	c->generation = 0;
-	(void)pthread_mutex_unlock(&gate_mutex);
-}
-
 struct session *gate_open(const char *export, char refusal[SESSION_REFUSAL_SIZE])
 {
 	struct connection *c = pthread_getspecific(gate_thread);
 	struct export_name name = { 0 };
 	char why[KEYRING_TEXT_SIZE];
-	struct session *s;
-
+	struct session *s = NULL;
 	/* session_open() refuses an invalid name. */
-	if (exportname_parse(export, &name) && !keyring_opens(&c->client.key, name.cluster, why)) {
-		set_state(c, &name, false);
-		log_client(c, "refused", why);
-		(void)snprintf(refusal, SESSION_REFUSAL_SIZE, "refused: %.*s",
-			       SESSION_REFUSAL_SIZE - 10, why);
-		return NULL;
+	bool foreign = exportname_parse(export, &name) &&
+		       !keyring_opens(&c->client.key, name.cluster, why);
+
+	if (!foreign)
+		s = session_open(export, c->client.peer, c->client.key.name, refusal);
+	(void)pthread_mutex_lock(&gate_mutex);
+	if (name.role == EXPORT_NODE)
+		(void)snprintf(c->who, sizeof(c->who), "cluster %s, node %u at %s", name.cluster,
+			       name.node_id, c->client.peer);
+	c->name = name;
+	c->open = s != NULL;
+	c->generation = 0;
+	(void)pthread_mutex_unlock(&gate_mutex);
+	if (foreign) {
+		(void)snprintf(refusal, SESSION_REFUSAL_SIZE, "refused: %.370s", why);
+		log_rarely(LOG_WARNING, "%s: %s", c->who, refusal);
 	}
-	s = session_open(export, c->client.peer, c->client.key.name, refusal);
-	set_state(c, &name, s != NULL);
 	return s;
 }
 
@@ -165,16 +143,18 @@ void gate_close(struct session *s)
 	struct connection *c = pthread_getspecific(gate_thread);
 
 	session_close(s);
-	set_state(c, &c->name, false);
+	(void)pthread_mutex_lock(&gate_mutex);
+	c->open = false;
+	c->since_ms = clock_now_ms();
+	(void)pthread_mutex_unlock(&gate_mutex);
 }
 
 static void check(struct connection *c, uint32_t generation)
 {
 	char why[KEYRING_TEXT_SIZE];
 
-	if (!c->open && clock_now_ms() - c->since_ms >= GATE_HANDSHAKE_S * 1000ULL) {
-		(void)snprintf(why, sizeof(why), "no handshake within %d s", GATE_HANDSHAKE_S);
-		cut(c, c->name.cluster[0] == 0 ? why : "the client has stayed without a session");
+	if (!c->open && clock_now_ms() - c->since_ms >= GATE_HANDSHAKE_MS) {
+		cut(c, c->name.cluster[0] == 0 ? "no handshake within 10 s" : "it has no session");
 	} else if (c->open && c->generation != generation) {
 		bool allowed = keyring_opens(&c->client.key, c->name.cluster, why);
 
@@ -187,13 +167,6 @@ static void check(struct connection *c, uint32_t generation)
 	}
 }
 
-static void log_change(int level, const char *text, char logged[KEYRING_TEXT_SIZE])
-{
-	if (text[0] != 0 && strcmp(text, logged) != 0)
-		log_line(level, "%s", text);
-	memcpy(logged, text, KEYRING_TEXT_SIZE);
-}
-
 static void *watch(void *unused)
 {
 	struct keyring_health health, logged = { 0 };
@@ -202,8 +175,11 @@ static void *watch(void *unused)
 		uint32_t generation = keyring_refresh();
 
 		keyring_health(&health);
-		log_change(LOG_ERR, health.problem, logged.problem);
-		log_change(LOG_WARNING, health.warning, logged.warning);
+		if (health.problem[0] != 0 && strcmp(health.problem, logged.problem) != 0)
+			log_error("%s", health.problem);
+		if (health.warning[0] != 0 && strcmp(health.warning, logged.warning) != 0)
+			log_line(LOG_WARNING, "%s", health.warning);
+		logged = health;
 		(void)pthread_mutex_lock(&gate_mutex);
 		for (struct connection *c = TAILQ_FIRST(&gate_all); c != NULL;
 		     c = TAILQ_NEXT(c, link)) {

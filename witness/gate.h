@@ -31,4 +31,9 @@ struct gate_client *gate_client(void);
 struct session *gate_open(const char *export, char refusal[SESSION_REFUSAL_SIZE]);
 void gate_close(struct session *s);
 
+/* From preload.c: the socket of this thread's last nbdkit_peer_name(), or -1. */
+extern _Thread_local int preload_socket;
+/* Call this once, before the first connection. returns: whether the plugin was preloaded. */
+bool preload_init(void);
+
 #endif

@@ -43,18 +43,24 @@ static struct {
 	bool unusable; /* the problem concerns a whole file, not only one of its lines */
 } ring;
 
-const char *keyring_file(const char *cluster, enum keyring_kind kind, char name[KEYRING_FILE_SIZE])
+const char *keyring_file(const char *cluster, const char *ending, char name[KEYRING_FILE_SIZE])
 {
-	static const char *const endings[] = { "psk", "old", "shared" };
-
-	(void)snprintf(name, KEYRING_FILE_SIZE, KEYRING_PREFIX "%s.%s", cluster, endings[kind]);
+	(void)snprintf(name, KEYRING_FILE_SIZE, KEYRING_PREFIX "%s.%s", cluster, ending);
 	return name;
 }
 
-bool keyring_has_certificates(int dir)
+static const char *join(const char *dir, const char *file, char path[PATH_MAX])
 {
-	return faccessat(dir, KEYRING_SHARED, F_OK, 0) != 0 &&
-	       faccessat(dir, "server-cert.pem", F_OK, 0) == 0;
+	(void)snprintf(path, PATH_MAX, "%s/%s", dir, file);
+	return path;
+}
+
+bool keyring_has_certificates(const char *path)
+{
+	char file[PATH_MAX];
+
+	return access(join(path, KEYRING_SHARED, file), F_OK) != 0 &&
+	       access(join(path, "server-cert.pem", file), F_OK) == 0;
 }
 
 /* in: file, NULL for any file; key, NULL for any key. */
@@ -83,20 +89,18 @@ static void add_entry(const struct keyfile_key *key, void *file)
 	ring.entries = e;
 }
 
-static void check_readable(const char *path)
+/* Explain errno. */
+static void cannot_read(const char *path)
 {
 	struct stat st;
 
-	if (access(path, R_OK) == 0)
-		return;
 	ring.unusable = true;
+	SAY(ring.problem, "%.200s: %s", path, strerror(errno));
 	if (errno == EACCES && stat(path, &st) == 0)
 		SAY(ring.problem,
 		    "%.200s: the witness runs as user %u and cannot read this (owner %u, mode "
 		    "%03o): give it to that user with chown, or restart the systemd unit",
 		    path, geteuid(), st.st_uid, st.st_mode & 0777);
-	else
-		SAY(ring.problem, "%.200s: %s", path, strerror(errno));
 }
 
 static void read_file(char *file, const struct entry *before)
@@ -104,7 +108,7 @@ static void read_file(char *file, const struct entry *before)
 	char why[KEYFILE_WHY_SIZE], path[PATH_MAX];
 	struct stat st;
 
-	(void)snprintf(path, sizeof(path), "%s/%s", ring.path, file);
+	(void)join(ring.path, file, path);
 	add_entry(&no_key, file);
 	if (fnmatch("*.shared", file, 0) == 0 || keyfile_read(path, add_entry, file, why))
 		return;
@@ -112,9 +116,11 @@ static void read_file(char *file, const struct entry *before)
 	if (errno == ENODATA &&
 	    (strcmp(file, KEYRING_SHARED) == 0 || (stat(path, &st) == 0 && st.st_size != 0)))
 		return;
-	SAY(ring.problem, "%s", why);
+	if (errno == EACCES)
+		cannot_read(path);
+	else
+		SAY(ring.problem, "%s", why);
 	ring.unusable |= find(ring.entries, file, NULL) == NULL;
-	check_readable(path);
 	for (; (before = find(before, file, NULL)) != NULL; before = before->next) {
 		if (find(ring.entries, file, &before->key) == NULL)
 			add_entry(&before->key, file);
@@ -132,22 +138,22 @@ static void read_keys(struct dirent **names, int count)
 	while (before != NULL) {
 		struct entry *next = before->next;
 
-		explicit_bzero(before, sizeof(*before));
 		free(before);
 		before = next;
 	}
 }
 
-/* nbdkit would ignore a revocation list that it cannot read. */
+/* The revocation list is optional, but nbdkit would ignore one that it cannot read. */
 static void check_certificates(void)
 {
-	static const char *const files[] = { "ca-crl", "ca-cert", "server-key", "server-cert" };
+	static const char *const files[] = { "ca-crl.pem", "ca-cert.pem", "server-key.pem",
+					     "server-cert.pem" };
 	char path[PATH_MAX];
 
 	for (size_t i = 0; i < ARRAY_SIZE(files); i++) {
-		(void)snprintf(path, sizeof(path), "%s/%s.pem", ring.path, files[i]);
-		if (i != 0 || access(path, F_OK) == 0)
-			check_readable(path);
+		if (access(join(ring.path, files[i], path), R_OK) != 0 &&
+		    (i != 0 || errno != ENOENT))
+			cannot_read(path);
 	}
 	if (ring.generation == 0)
 		(void)certificate_read_expiry(path, &ring.served);
@@ -155,58 +161,41 @@ static void check_certificates(void)
 
 static int is_key_file(const struct dirent *d)
 {
-	const char *pattern = ring.certificates ? "@(ca|server)-*.pem"
-						: "@(" KEYRING_SHARED "|" KEYRING_PREFIX
-						  "*.@(psk|old|shared))";
+	const char *keys = "@(" KEYRING_SHARED "|" KEYRING_PREFIX "*.@(psk|old|shared))";
 
 	return strlen(d->d_name) < KEYRING_FILE_SIZE &&
-	       fnmatch(pattern, d->d_name, FNM_EXTMATCH) == 0;
-}
-
-/* returns: a number that changes with the names, contents or permissions of the files. */
-static uint64_t stamp_of(int dir, struct dirent **names, int count)
-{
-	uint64_t stamp = 1;
-
-	for (int i = 0; i < count; i++) {
-		struct stat st = { 0 };
-
-		(void)fstatat(dir, names[i]->d_name, &st, 0);
-		stamp = (stamp * 1000003 + st.st_ino) * 1000003 + (uint64_t)st.st_size;
-		stamp = (stamp * 1000003 + (uint64_t)st.st_ctim.tv_sec) * 1000003 +
-			(uint64_t)st.st_ctim.tv_nsec;
-	}
-	return stamp;
+	       fnmatch(ring.certificates ? "*.pem" : keys, d->d_name, FNM_EXTMATCH) == 0;
 }
 
 static void refresh(void)
 {
-	int dir = open(ring.path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	struct dirent **names = NULL;
-	int count = dir < 0 ? -1 : scandirat(dir, ".", &names, is_key_file, alphasort);
+	int count = scandir(ring.path, &names, is_key_file, alphasort);
+	uint64_t stamp = 1; /* changes with the names, contents and permissions of the files */
+	char path[PATH_MAX];
 
+	for (int i = 0; i < count; i++) {
+		struct stat st = { 0 };
+
+		(void)stat(join(ring.path, names[i]->d_name, path), &st);
+		stamp = (stamp * 1000003 + st.st_ino) * 1000003 + (uint64_t)st.st_size;
+		stamp = (stamp * 1000003 + (uint64_t)st.st_ctim.tv_sec) * 1000003 +
+			(uint64_t)st.st_ctim.tv_nsec;
+	}
 	if (count < 0) {
-		SAY(ring.problem, "%.200s: %s", ring.path, strerror(errno));
-		ring.unusable = true;
-		check_readable(ring.path);
-	} else {
-		uint64_t stamp = stamp_of(dir, names, count);
-
-		if (stamp != ring.stamp || ring.problem[0] != 0) {
-			ring.stamp = stamp;
-			ring.problem[0] = 0;
-			if (ring.certificates)
-				check_certificates();
-			else
-				read_keys(names, count);
-			ring.generation++;
-		}
+		cannot_read(ring.path);
+	} else if (stamp != ring.stamp || ring.problem[0] != 0) {
+		ring.stamp = stamp;
+		ring.problem[0] = 0;
+		if (ring.certificates)
+			check_certificates();
+		else
+			read_keys(names, count);
+		ring.generation++;
 	}
 	while (count-- > 0)
 		free(names[count]);
 	free(names);
-	if (dir >= 0)
-		(void)close(dir);
 }
 
 uint32_t keyring_refresh(void)
@@ -224,25 +213,19 @@ uint32_t keyring_refresh(void)
 bool keyring_open(const char *path, bool preloaded)
 {
 	/* The directory stays open, with a lock for keyring_is_watched(). */
-	int dir = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-
 	if (preloaded)
-		(void)fcntl(dir, F_OFD_SETLK, &(struct flock){ .l_type = F_RDLCK });
+		(void)fcntl(open(path, O_RDONLY | O_CLOEXEC), F_OFD_SETLK,
+			    &(struct flock){ .l_type = F_RDLCK });
 	ring.path = path;
 	ring.preloaded = preloaded;
-	ring.certificates = keyring_has_certificates(dir);
+	ring.certificates = keyring_has_certificates(path);
 	refresh();
 	ring.first_stamp = ring.stamp;
-	if (!ring.unusable && !ring.certificates && ring.entries == NULL) {
-		SAY(ring.problem,
-		    "%.200s holds no keys: it needs " KEYRING_SHARED
-		    ", keys of clusters, or certificates",
-		    path);
-		ring.unusable = true;
-	}
 	if (ring.unusable)
 		log_error("%s", ring.problem);
-	return !ring.unusable;
+	else if (!ring.certificates && ring.entries == NULL)
+		log_error("%s holds no keys or certificates", path);
+	return !ring.unusable && (ring.certificates || ring.entries != NULL);
 }
 
 bool keyring_is_watched(int dir)
@@ -271,18 +254,18 @@ bool keyring_find(const char *name, struct keyfile_key *key)
 	return key->size != 0;
 }
 
-static bool has(const char *cluster, enum keyring_kind kind, const struct keyfile_key *key)
+static bool has(const char *cluster, const char *ending, const struct keyfile_key *key)
 {
 	char file[KEYRING_FILE_SIZE];
 
-	return find(ring.entries, keyring_file(cluster, kind, file), key) != NULL;
+	return find(ring.entries, keyring_file(cluster, ending, file), key) != NULL;
 }
 
 static void judge(const struct keyfile_key *key, const char *cluster, char *why)
 {
 	const struct entry *e = key->size != 0 ? find(ring.entries, NULL, key) : NULL;
 
-	if (e != NULL && (has(cluster, KEYRING_CURRENT, key) || has(cluster, KEYRING_OLD, key)))
+	if (e != NULL && (has(cluster, "psk", key) || has(cluster, "old", key)))
 		return;
 	if (e == NULL && key->size != 0) {
 		SAY(why, "key '%s' was revoked", key->name);
@@ -292,10 +275,9 @@ static void judge(const struct keyfile_key *key, const char *cluster, char *why)
 		SAY(why,
 		    "key '%s' belongs to cluster %.*s and does not open the disk of cluster %s",
 		    key->name, (int)(strrchr(owner, '.') - owner), owner, cluster);
-	} else if (has(cluster, KEYRING_CURRENT, &no_key) &&
-		   !has(cluster, KEYRING_STILL_SHARED, &no_key)) {
+	} else if (has(cluster, "psk", &no_key) && !has(cluster, "shared", &no_key)) {
 		SAY(why,
-		    has(cluster, KEYRING_CURRENT, NULL)
+		    has(cluster, "psk", NULL)
 			    ? "cluster %s has its own key, so the shared key does not open its disk"
 			    : "the key of cluster %s was revoked",
 		    cluster);
@@ -319,13 +301,10 @@ void keyring_health(struct keyring_health *h)
 	(void)pthread_mutex_lock(&keyring_mutex);
 	if (ring.served.time_s != 0 && left_s < KEYRING_WARN_S)
 		SAY(left_s < 0 ? h->problem : h->warning,
-		    "%.200s/server-cert.pem: %s on %s; nodes cannot connect after that date%s",
-		    ring.path, left_s < 0 ? "expired" : "expires", ring.served.date,
-		    ring.stamp != ring.first_stamp ? "; restart the witness to use the new files"
-						   : "");
-	else if (ring.certificates && ring.stamp != ring.first_stamp)
-		SAY(h->warning, "%.200s: restart the witness to use the new certificates",
-		    ring.path);
+		    "%.200s/server-cert.pem: %s on %s; nodes cannot connect after that date",
+		    ring.path, left_s < 0 ? "expired" : "expires", ring.served.date);
+	if (ring.certificates && ring.stamp != ring.first_stamp)
+		SAY(h->warning, "%.200s: restart the witness to use the new files", ring.path);
 	if (ring.path != NULL && !ring.preloaded)
 		SAY(h->problem, "LD_PRELOAD has not loaded the plugin: the keys of clusters do not "
 				"work, and silent or revoked connections are not closed");

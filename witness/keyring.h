@@ -21,8 +21,6 @@ enum {
 	KEYRING_TEXT_SIZE = KEYFILE_WHY_SIZE + 112,
 };
 
-enum keyring_kind { KEYRING_CURRENT = 0, KEYRING_OLD, KEYRING_STILL_SHARED };
-
 struct keyring_health {
 	char problem[KEYRING_TEXT_SIZE]; /* if not empty, the witness is not healthy */
 	char warning[KEYRING_TEXT_SIZE];
@@ -30,10 +28,10 @@ struct keyring_health {
 };
 
 /* out: name. returns: name. */
-const char *keyring_file(const char *cluster, enum keyring_kind kind, char name[KEYRING_FILE_SIZE]);
+const char *keyring_file(const char *cluster, const char *ending, char name[KEYRING_FILE_SIZE]);
 
-/* in: dir, the open directory of keys. returns: whether a witness uses certificates from it. */
-bool keyring_has_certificates(int dir);
+/* returns: whether a witness uses certificates from this directory. */
+bool keyring_has_certificates(const char *path);
 
 /* Read the keys. Without this call, every client may open every disk.
  * in: path, which is kept; preloaded, whether the plugin takes part in the TLS handshake.

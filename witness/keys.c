@@ -9,6 +9,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/fsuid.h>
@@ -19,25 +20,29 @@
 #include "sys/smallfile.h"
 #include "witness/keyring.h"
 #include "witness/options.h"
-#include "witness/service.h"
+
+#define FAIL(exit_code, ...) exit(command_refuse(exit_code, __VA_ARGS__))
 
 enum { KEYS_SECRET_SIZE = 32 };
 
-struct keys {
-	const struct witness_options *options;
-	const char *cluster;
-	int state; /* the open directories */
-	int dir;
-	struct stat owner; /* of new files */
+static const char *keys_path;
+static int keys_dir;
+static struct stat keys_owner; /* of new files */
+
+/* What the witness has for one cluster. */
+struct cluster_keys {
 	char current[KEYRING_FILE_SIZE], old[KEYRING_FILE_SIZE], shared[KEYRING_FILE_SIZE];
-	char key_name[KEYFILE_NAME_SIZE]; /* empty if the cluster has no key of its own */
+	char name[KEYFILE_NAME_SIZE]; /* of its current key; empty if it has none */
+	bool has_disk, has_file, has_previous;
+	bool revoked; /* its file has neither a key nor an error */
 };
 
-static int refuse_file(const struct keys *k, const char *file)
+/* Exit with errno's message unless a call has succeeded. */
+static void need(bool good, const char *file)
 {
-	return command_refuse(errno == EACCES || errno == EPERM ? COMMAND_NOT_PERMITTED
-								: COMMAND_FAILED,
-			      "%s/%s: %s", k->options->keys, file, strerror(errno));
+	if (!good)
+		FAIL(errno == EACCES || errno == EPERM ? COMMAND_NOT_PERMITTED : COMMAND_FAILED,
+		     "%s/%s: %s", keys_path, file, strerror(errno));
 }
 
 static bool exists(int dir, const char *file)
@@ -45,85 +50,66 @@ static bool exists(int dir, const char *file)
 	return fstatat(dir, file, &(struct stat){ 0 }, AT_SYMLINK_NOFOLLOW) == 0;
 }
 
-static bool has_disk(const struct keys *k)
+static void delete_file(const char *file)
 {
-	char file[KEYRING_FILE_SIZE];
-
-	(void)snprintf(file, sizeof(file), "%s.disk", k->cluster);
-	return exists(k->state, file);
-}
-
-/* Only for root: the systemd unit kills a service that makes these calls. */
-static void act_as(uid_t user, gid_t group)
-{
-	if (geteuid() == 0) {
-		(void)setfsgid(group);
-		(void)setfsuid(user);
-	}
+	need((unlinkat(keys_dir, file, 0) == 0 || errno == ENOENT) && fsync(keys_dir) == 0, file);
 }
 
 /* Write as the directory's owner, so that the service can read the file as soon as it appears. */
-static bool write_file(const struct keys *k, const char *file, const char *text)
+static void write_file(const char *file, const char *text)
 {
-	bool good;
-
-	(void)umask(k->options->own_keys ? 077 : 027);
-	act_as(k->owner.st_uid, k->owner.st_gid);
-	good = smallfile_replace(k->dir, file, text, 0600 | (k->owner.st_mode & S_IRGRP)) &&
-	       fsync(k->dir) == 0;
-	act_as(0, getegid());
-	return good;
+	/* The systemd unit kills a service that makes these calls. */
+	if (geteuid() == 0) {
+		(void)setfsgid(keys_owner.st_gid);
+		(void)setfsuid(keys_owner.st_uid);
+	}
+	need(smallfile_replace(keys_dir, file, text, 0600 | (keys_owner.st_mode & S_IRGRP)), file);
+	need(fsync(keys_dir) == 0, file);
+	if (geteuid() == 0)
+		(void)setfsuid(0);
 }
 
 /* in: cluster, NULL for a shared key. */
-static bool write_key(const struct keys *k, const char *file, const char *cluster)
+static void write_key(const char *file, const char *cluster)
 {
 	struct keyfile_key key = { .size = KEYS_SECRET_SIZE, .name = "qarb" };
 	char line[KEYFILE_LINE_SIZE];
-	uint32_t id;
+	uint32_t id = 0;
 
-	if (getentropy(key.secret, key.size) != 0 || getentropy(&id, sizeof(id)) != 0)
-		return false;
+	need(getentropy(key.secret, key.size) == 0 && getentropy(&id, sizeof(id)) == 0, file);
 	/* Nodes of release 0.2.0 accept names of up to 63 characters. */
 	if (cluster != NULL)
 		(void)snprintf(key.name, sizeof(key.name), "%.54s@%08x", cluster, id);
 	keyfile_format(&key, line);
-	return write_file(k, file, line);
-}
-
-static bool delete_previous(const struct keys *k)
-{
-	return (unlinkat(k->dir, k->old, 0) == 0 || errno == ENOENT) &&
-	       (unlinkat(k->dir, k->shared, 0) == 0 || errno == ENOENT) && fsync(k->dir) == 0;
+	write_file(file, line);
 }
 
 /* Open the directory of keys, and lock it against other commands until the program exits. */
-static bool open_directory(struct keys *k)
+static void open_directory(const struct witness_options *c, int state)
 {
-	if (k->options->own_keys) {
-		if (fstat(k->state, &k->owner) != 0 ||
-		    (mkdirat(k->state, "tls", 0700) != 0 && errno != EEXIST))
-			return false;
-		k->dir = openat(k->state, "tls", O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW);
-		return k->dir >= 0 && flock(k->dir, LOCK_EX) == 0 &&
-		       (geteuid() != 0 || fchown(k->dir, k->owner.st_uid, k->owner.st_gid) == 0);
-	}
-	k->dir = open(k->options->keys, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	return k->dir >= 0 && flock(k->dir, LOCK_EX) == 0 && fstat(k->dir, &k->owner) == 0;
+	int flags = O_RDONLY | O_DIRECTORY | O_CLOEXEC;
+
+	keys_path = c->keys;
+	(void)umask(c->own_keys ? 077 : 027);
+	need(!c->own_keys || mkdirat(state, "tls", 0700) == 0 || errno == EEXIST, "");
+	keys_dir = c->own_keys ? openat(state, "tls", flags | O_NOFOLLOW) : open(c->keys, flags);
+	if (keys_dir < 0 && errno == ENOTDIR)
+		FAIL(COMMAND_FAILED, "%s: not a directory; for a link, name its target with --keys",
+		     c->keys);
+	need(keys_dir >= 0 && flock(keys_dir, LOCK_EX) == 0, "");
+	need(fstat(c->own_keys ? state : keys_dir, &keys_owner) == 0, "");
+	if (c->own_keys && geteuid() == 0)
+		need(fchown(keys_dir, keys_owner.st_uid, keys_owner.st_gid) == 0, "");
 }
 
-int keys_generate_shared(const struct witness_options *c, int dir)
+void keys_generate_shared(const struct witness_options *c, int dir)
 {
-	struct keys k = { .options = c, .state = dir };
-	bool good = open_directory(&k) &&
-		    (exists(k.dir, KEYRING_SHARED) || write_key(&k, KEYRING_SHARED, NULL));
-
-	if (!good)
-		return refuse_file(&k, KEYRING_SHARED);
-	(void)close(k.dir);
+	open_directory(c, dir);
+	if (!exists(keys_dir, KEYRING_SHARED))
+		write_key(KEYRING_SHARED, NULL);
+	(void)close(keys_dir);
 	(void)fprintf(stderr, "qarb-witness: generated a key that clusters can share: %s/%s\n",
 		      c->keys, KEYRING_SHARED);
-	return COMMAND_DONE;
 }
 
 static void take_name(const struct keyfile_key *key, void *name)
@@ -132,151 +118,119 @@ static void take_name(const struct keyfile_key *key, void *name)
 		memcpy(name, key->name, KEYFILE_NAME_SIZE);
 }
 
-/* returns: whether the cluster's file has a key, or only says that the key was revoked. */
-static bool read_current(struct keys *k)
+static struct cluster_keys look_up(const struct witness_options *c, int state, const char *cluster)
 {
-	char why[KEYFILE_WHY_SIZE], path[32];
-	int fd = openat(k->dir, keyring_file(k->cluster, KEYRING_CURRENT, k->current),
-			O_PATH | O_NOFOLLOW | O_CLOEXEC);
-	bool good;
+	struct cluster_keys k = { 0 };
+	char why[KEYFILE_WHY_SIZE], file[KEYRING_FILE_SIZE];
+	int fd;
 
-	(void)keyring_file(k->cluster, KEYRING_OLD, k->old);
-	(void)keyring_file(k->cluster, KEYRING_STILL_SHARED, k->shared);
-	(void)snprintf(path, sizeof(path), "/proc/self/fd/%d", fd);
-	good = fd >= 0 && (keyfile_read(path, take_name, k->key_name, why) || errno == ENODATA);
-	if (fd >= 0)
-		(void)close(fd);
-	return good;
+	open_directory(c, state);
+	(void)snprintf(file, sizeof(file), "%s.disk", cluster);
+	k.has_disk = exists(state, file);
+	k.has_previous = exists(keys_dir, keyring_file(cluster, "old", k.old));
+	k.has_previous |= exists(keys_dir, keyring_file(cluster, "shared", k.shared));
+	fd = openat(keys_dir, keyring_file(cluster, "psk", k.current),
+		    O_PATH | O_NOFOLLOW | O_CLOEXEC);
+	k.has_file = fd >= 0;
+	(void)snprintf(file, sizeof(file), "/proc/self/fd/%d", fd);
+	k.revoked = !keyfile_read(file, take_name, k.name, why) && errno == ENODATA;
+	return k;
 }
 
-/* in: strict, refuse to go on if the cluster's file is unusable. */
-static int begin(struct keys *k, bool strict)
+/* Like look_up(), but exit if the witness would ignore a change of the cluster's keys. */
+static struct cluster_keys begin(const struct witness_options *c, int state, const char *cluster)
 {
-	const struct witness_options *c = k->options;
-	struct service service;
-	int error = service_ask(k->state, SERVICE_WAIT_MS, &service);
-	bool runs = service.state != SERVICE_STOPPED;
+	struct cluster_keys k = look_up(c, state, cluster);
+	bool runs = flock(state, LOCK_SH | LOCK_NB) != 0;
 
-	if (error != 0)
-		return commands_refuse_state(c, error);
-	if (!c->tls)
-		return command_refuse(COMMAND_USAGE, "a witness with --tls=off uses no keys");
-	if (!open_directory(k))
-		return errno == ENOTDIR && c->own_keys
-			       ? command_refuse(COMMAND_FAILED,
-						"%s is not a directory; if it is a link, name its "
-						"target with --keys",
-						c->keys)
-			       : refuse_file(k, "");
-	if (keyring_has_certificates(k->dir))
-		return command_refuse(COMMAND_FAILED,
-				      "this witness uses the certificates in %s, so clusters "
-				      "cannot have keys of their own",
-				      c->keys);
-	if (runs && !keyring_is_watched(k->dir))
-		return command_refuse(COMMAND_FAILED,
-				      "the running witness does not read keys of clusters from %s: "
-				      "it has --tls=off or other --keys, or it needs a restart",
-				      c->keys);
-	if (!read_current(k) && strict && exists(k->dir, k->current))
-		return command_refuse(
-			COMMAND_FAILED,
-			"%s/%s is not a usable key file: repair it, or use revoke and "
-			"then add",
-			c->keys, k->current);
-	return COMMAND_DONE;
+	(void)flock(state, LOCK_UN);
+	if (keyring_has_certificates(c->keys))
+		FAIL(COMMAND_FAILED, "this witness uses the certificates in %s, not keys", c->keys);
+	if (!c->tls || (runs && !keyring_is_watched(keys_dir)))
+		FAIL(COMMAND_FAILED,
+		     "the witness does not read keys of clusters from %s: it has --tls=off or "
+		     "other --keys, or it needs a restart",
+		     c->keys);
+	return k;
 }
 
 /* in: previous, the key that goes on working, or NULL. */
-static int make_key(const struct keys *k, const char *previous)
+static int make_key(const char *file, const char *cluster, const char *previous)
 {
 	char host[HOST_NAME_MAX + 1] = "WITNESS";
 
-	if (!write_key(k, k->current, k->cluster))
-		return refuse_file(k, k->current);
+	write_key(file, cluster);
 	(void)gethostname(host, sizeof(host));
 	(void)printf("Made a new key for cluster %s. Run this on each of its nodes, with this\n"
 		     "machine's name as corosync.conf has it in place of %s:\n\n"
 		     "    mkdir -p /etc/qarb/tls\n"
 		     "    scp root@%s:%s/%s /etc/qarb/tls/%s.psk\n",
-		     k->cluster, host, host, k->options->keys, k->current, host);
+		     cluster, host, host, keys_path, file, host);
 	if (previous != NULL)
 		(void)printf("\n%s still opens the cluster's disk. When all nodes have the new\n"
 			     "key, run this here:\n\n    qarb-witness revoke --old %s\n",
-			     previous, k->cluster);
+			     previous, cluster);
 	return COMMAND_DONE;
 }
 
 int keys_add(const struct witness_options *c, int dir, const char *cluster)
 {
-	struct keys k = { .options = c, .cluster = cluster, .state = dir };
-	int exit_code = begin(&k, true);
-	bool shared;
+	struct cluster_keys k = begin(c, dir, cluster);
+	bool shared = k.has_disk && !k.has_file;
 
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
-	if (k.key_name[0] != 0)
-		return command_refuse(COMMAND_FAILED,
-				      "cluster %s already has a key, %s/%s. If this is another "
-				      "cluster, choose another name: names must differ",
-				      cluster, c->keys, k.current);
-	shared = has_disk(&k) && !exists(k.dir, k.current);
-	if (!delete_previous(&k) || (shared && !write_file(&k, k.shared, "")))
-		return refuse_file(&k, k.shared);
-	if (has_disk(&k))
-		command_warn(
-			"cluster %s already has a disk here. If the key is for another cluster, "
-			"do not copy it: names must differ",
-			cluster);
-	return make_key(&k, shared ? "The shared key" : NULL);
+	if (k.has_file && !k.revoked)
+		FAIL(COMMAND_FAILED,
+		     "cluster %s already has a key, %s/%s. If this is another cluster, choose "
+		     "another name: names must differ",
+		     cluster, c->keys, k.current);
+	if (k.has_disk)
+		command_warn("cluster %s already has a disk here. Do not copy the key to another "
+			     "cluster: names must differ",
+			     cluster);
+	delete_file(k.old);
+	if (shared)
+		write_file(k.shared, "");
+	else
+		delete_file(k.shared);
+	return make_key(k.current, cluster, shared ? "The shared key" : NULL);
 }
 
 int keys_rotate(const struct witness_options *c, int dir, const char *cluster)
 {
-	struct keys k = { .options = c, .cluster = cluster, .state = dir };
-	int exit_code = begin(&k, true);
+	struct cluster_keys k = begin(c, dir, cluster);
 
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
-	if (k.key_name[0] == 0)
-		return command_refuse(COMMAND_FAILED,
-				      "cluster %s has no key of its own: make one with add",
-				      cluster);
-	if (exists(k.dir, k.old) || exists(k.dir, k.shared))
-		return command_refuse(
-			COMMAND_UNSAFE,
-			"the previous key of cluster %s is still valid: copy %s/%s to "
-			"all nodes, and run revoke --old first",
-			cluster, c->keys, k.current);
-	if (linkat(k.dir, k.current, k.dir, k.old, 0) != 0)
-		return refuse_file(&k, k.old);
-	return make_key(&k, "The previous key");
+	if (k.name[0] == 0)
+		FAIL(COMMAND_FAILED, "%s/%s has no usable key: make one with add", c->keys,
+		     k.current);
+	if (k.has_previous)
+		FAIL(COMMAND_UNSAFE,
+		     "the previous key of cluster %s is still valid: copy %s/%s to all nodes, and "
+		     "run revoke --old first",
+		     cluster, c->keys, k.current);
+	need(linkat(keys_dir, k.current, keys_dir, k.old, 0) == 0, k.old);
+	return make_key(k.current, cluster, "The previous key");
 }
 
 int keys_revoke(const struct witness_options *c, int dir, const char *cluster)
 {
-	struct keys k = { .options = c, .cluster = cluster, .state = dir };
+	struct cluster_keys k = begin(c, dir, cluster);
 	const char *which = c->old ? "previous key" : "key";
-	int exit_code = begin(&k, c->old);
-	uint32_t nodes = 0;
+	uint32_t nodes;
+	int exit_code = commands_count_nodes(c, dir, cluster, c->old ? k.name : NULL, &nodes);
 
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
-	if (c->old ? !exists(k.dir, k.old) && !exists(k.dir, k.shared)
-		   : !exists(k.dir, k.current) && !has_disk(&k))
-		return command_refuse(COMMAND_FAILED, "cluster %s has no %s here", cluster, which);
-	exit_code = commands_count_nodes(c, dir, cluster, c->old ? k.key_name : NULL, &nodes);
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
+	if (c->old ? !k.has_previous : !k.has_file && !k.has_disk)
+		FAIL(COMMAND_FAILED, "cluster %s has no %s here", cluster, which);
 	if (nodes != 0)
-		return command_refuse(COMMAND_UNSAFE,
-				      "the %s of cluster %s is in use by %u of its nodes, which "
-				      "would lose the vote (status shows them; --force revokes the "
-				      "key anyway)",
-				      which, cluster, nodes);
-	if (!delete_previous(&k) ||
-	    (!c->old && !write_file(&k, k.current, "# Revoked. No key opens this disk.\n")))
-		return refuse_file(&k, k.current);
+		FAIL(COMMAND_UNSAFE,
+		     "the %s of cluster %s is in use by %u of its nodes, which would lose the vote "
+		     "(status shows them; --force revokes the key anyway)",
+		     which, cluster, nodes);
+	delete_file(k.old);
+	delete_file(k.shared);
+	if (!c->old)
+		write_file(k.current, "# Revoked. No key opens this disk.\n");
 	(void)printf("revoked the %s of cluster %s\n", which, cluster);
 	return COMMAND_DONE;
 }
@@ -284,17 +238,21 @@ int keys_revoke(const struct witness_options *c, int dir, const char *cluster)
 /* A valid key outlives the disk, because a disk is also removed to create it again. */
 int keys_remove(const struct witness_options *c, int dir, const char *cluster)
 {
-	struct keys k = { .options = c, .cluster = cluster, .state = dir };
-	bool has_file = access(c->keys, F_OK) == 0 && open_directory(&k) && read_current(&k);
-	bool revoked = has_file && k.key_name[0] == 0;
-	int exit_code = revoked && !has_disk(&k) ? COMMAND_DONE : commands_remove(c, dir, cluster);
+	struct cluster_keys k = { 0 };
+	char path[PATH_MAX];
+	int exit_code;
 
-	if (exit_code != COMMAND_DONE || !has_file)
+	(void)snprintf(path, sizeof(path), "%s/%s", c->keys,
+		       keyring_file(cluster, "psk", k.current));
+	if (exists(AT_FDCWD, path))
+		k = look_up(c, dir, cluster);
+	exit_code = k.revoked && !k.has_disk ? COMMAND_DONE : commands_remove(c, dir, cluster);
+	if (exit_code != COMMAND_DONE || !k.has_file)
 		return exit_code;
-	if (revoked && (unlinkat(k.dir, k.current, 0) != 0 || !delete_previous(&k)))
-		return refuse_file(&k, k.current);
-	(void)printf(revoked ? "removed the revoked key of cluster %s; the name is free again\n"
-			     : "the key of cluster %s stays valid until you revoke it\n",
+	if (k.revoked)
+		delete_file(k.current);
+	(void)printf(k.revoked ? "removed the revoked key of cluster %s; the name is free again\n"
+			       : "the key of cluster %s stays valid until you revoke it\n",
 		     cluster);
 	return COMMAND_DONE;
 }

@@ -28,10 +28,10 @@ struct witness_options {
  * returns: the exit code, unless this process has become nbdkit. */
 int serve_run(const struct witness_options *c, int dir);
 
-/* Create keys.psk. returns: the exit code. */
-int keys_generate_shared(const struct witness_options *c, int dir);
+/* Create keys.psk, or exit. */
+void keys_generate_shared(const struct witness_options *c, int dir);
 
-/* The commands add, rotate, revoke and remove. returns: the exit code. */
+/* The commands add, rotate, revoke and remove. They may exit. returns: the exit code. */
 int keys_add(const struct witness_options *c, int dir, const char *cluster);
 int keys_rotate(const struct witness_options *c, int dir, const char *cluster);
 int keys_revoke(const struct witness_options *c, int dir, const char *cluster);

@@ -20,7 +20,6 @@
 #include "witness/gate.h"
 #include "witness/keyring.h"
 #include "witness/log.h"
-#include "witness/preload.h"
 #include "witness/service.h"
 #include "witness/session.h"
 #include "witness/statedir.h"
@@ -54,13 +53,7 @@ static int plugin_config(const char *key, const char *value)
 		log_error("clusters = %s: must be from 1 to %d", value, STATEDIR_CLUSTERS_MAX);
 		return -1;
 	}
-	if (strcmp(key, "log") == 0 && strcmp(value, "syslog") == 0) {
-		log_to_syslog();
-		return 0;
-	}
-	log_error("%s: unknown parameter: must be one of state, keys, clusters, background, "
-		  "log=syslog",
-		  key);
+	log_error("%s: unknown parameter: must be one of state, keys, clusters, background", key);
 	return -1;
 }
 
@@ -183,7 +176,7 @@ static int plugin_preconnect(int readonly)
 
 	(void)readonly;
 	peer_text(peer);
-	return gate_connect(preload_socket(), peer) ? 0 : -1;
+	return gate_connect(preload_socket, peer) ? 0 : -1;
 }
 
 /* NBD has no way to give the reason why an export is refused. So a refused client gets an export
@@ -287,8 +280,7 @@ static struct nbdkit_plugin plugin = {
 	.config_help = "state=DIRECTORY   (required) where the disks are kept\n"
 		       "keys=DIRECTORY    where the keys are; needs the plugin in LD_PRELOAD\n"
 		       "background=FD     when ready, write to FD and use the system log\n"
-		       "clusters=N        maximum number of clusters (default 256)\n"
-		       "log=syslog        write to the system log instead of standard error",
+		       "clusters=N        maximum number of clusters (default 256)",
 	.get_ready = plugin_get_ready,
 	.after_fork = plugin_after_fork,
 	.preconnect = plugin_preconnect,

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "witness/preload.h"
-
+/*
+ * nbdkit tells a plugin neither the socket of a connection nor the key that its client has proved.
+ * So qarb-witness also loads the plugin with LD_PRELOAD, and the plugin wraps two functions that
+ * nbdkit calls. If that fails, nbdkit checks clients against keys.psk, and only shared keys work.
+ */
 #include <dlfcn.h>
 #include <gnutls/gnutls.h>
 #include <string.h>
@@ -16,7 +19,7 @@ int preload_getpeername(int fd, struct sockaddr *address, socklen_t *size) WRAPS
 int preload_handshake(gnutls_session_t session) WRAPS("gnutls_handshake");
 
 static gnutls_psk_server_credentials_t preload_credentials;
-static _Thread_local int preload_fd = -1;
+_Thread_local int preload_socket = -1;
 /* The key that the client has named last. It has not proved yet that it has this key. */
 static _Thread_local struct keyfile_key preload_named;
 
@@ -25,13 +28,8 @@ int preload_getpeername(int fd, struct sockaddr *address, socklen_t *size)
 	__typeof__(&preload_getpeername) next;
 
 	*(void **)&next = dlsym(RTLD_NEXT, "getpeername");
-	preload_fd = fd;
+	preload_socket = fd;
 	return next(fd, address, size);
-}
-
-int preload_socket(void)
-{
-	return preload_fd;
 }
 
 static int look_up(gnutls_session_t session, const char *name, gnutls_datum_t *secret)

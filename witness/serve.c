@@ -10,6 +10,7 @@
 #include <netdb.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -26,7 +27,6 @@ enum {
 	SERVE_FIRST_FD = 3,   /* sd_listen_fds(3) */
 	SERVE_BACKLOG = 1024, /* after a restart, all nodes connect at once */
 	SERVE_FILES = 16384,  /* two for each connection, and one for each disk */
-	SERVE_WORD_SIZE = PATH_MAX + 32,
 	SERVE_IDLE_S = 5,
 	SERVE_PROBE_S = 2,
 	SERVE_PROBES = 4,
@@ -161,70 +161,45 @@ static int go_background(int *ready)
 	return COMMAND_GO_ON;
 }
 
-/* Generate the shared key if it is needed, and check that the service can use its keys.
- * out: option, that passes the keys to nbdkit. returns: the exit code. */
-static int prepare_keys(const struct witness_options *c, int state, char option[SERVE_WORD_SIZE])
+/* returns: a word for nbdkit's command line or environment. It is never freed. */
+__attribute__((format(printf, 1, 2))) static char *word(const char *format, ...)
 {
-	int dir = open(c->keys, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	bool readable = dir >= 0 || errno == ENOENT;
-	bool certificates = keyring_has_certificates(dir);
-	bool shared = faccessat(dir, KEYRING_SHARED, F_OK, 0) == 0;
+	char *text;
+	va_list ap;
 
-	if (dir >= 0)
-		(void)close(dir);
-	if (c->own_keys && readable && !certificates && !shared) {
-		if (keys_generate_shared(c, state) != COMMAND_DONE)
-			return COMMAND_FAILED;
-		shared = true;
-	}
-	/* nbdkit never gets a cluster's key, because it would let that key open every disk. */
-	if (certificates)
-		(void)snprintf(option, SERVE_WORD_SIZE, "--tls-certificates=%s", c->keys);
-	else if (shared)
-		(void)snprintf(option, SERVE_WORD_SIZE, "--tls-psk=%s/" KEYRING_SHARED, c->keys);
-	else
-		(void)snprintf(option, SERVE_WORD_SIZE, "--tls-psk=/dev/null");
-	return keyring_open(c->keys, false) ? COMMAND_DONE : COMMAND_FAILED;
-}
-
-/* See witness/preload.h. */
-static bool preload(const char *plugin)
-{
-	const char *others = getenv("LD_PRELOAD");
-	char list[2 * PATH_MAX];
-
-	(void)snprintf(list, sizeof(list), "%s:%s", plugin, others != NULL ? others : "");
-	return setenv("LD_PRELOAD", list, 1) == 0;
+	va_start(ap, format);
+	if (vasprintf(&text, format, ap) < 0)
+		abort();
+	va_end(ap);
+	return text;
 }
 
 /* in: ready, from go_background(), or -1. */
-static int start_nbdkit(const struct witness_options *c, const char *tls_option, int ready)
+static int start_nbdkit(const struct witness_options *c, const char *shared, int ready)
 {
-	char plugin[PATH_MAX], state[SERVE_WORD_SIZE], keys[SERVE_WORD_SIZE];
-	char clusters[32], background[32], pid[16];
+	const char *preload = getenv("LD_PRELOAD");
+	char plugin[PATH_MAX];
 	/* nbdkit's lines name no client and have no limit. The plugin logs these events itself. */
-	const char *argv[16] = { "nbdkit", "--log=null", tls_option };
+	const char *argv[16] = { "nbdkit", "--log=null", c->tls ? "--tls=require" : "--tls=off" };
 	int n = 3;
 
 	if (!find_plugin(plugin))
 		return command_refuse(COMMAND_FAILED, "nbdkit-qarb-plugin.so is not installed");
-	(void)snprintf(state, sizeof(state), "state=%s", c->state);
-	(void)snprintf(keys, sizeof(keys), "keys=%s", c->keys);
-	(void)snprintf(clusters, sizeof(clusters), "clusters=%u", (uint32_t)c->clusters);
-	(void)snprintf(background, sizeof(background), "background=%d", ready);
-	(void)snprintf(pid, sizeof(pid), "%d", (int)getpid());
-	if (c->tls)
-		argv[n++] = "--tls=require";
-	/* Only accept clients with a certificate from the same CA. */
-	if (strncmp(tls_option, "--tls-certificates", 18) == 0)
-		argv[n++] = "--tls-verify-peer";
+	if (c->tls && keyring_has_certificates(c->keys)) {
+		argv[n++] = word("--tls-certificates=%s", c->keys);
+		argv[n++] = "--tls-verify-peer"; /* only clients with a certificate of that CA */
+	} else if (c->tls) {
+		/* nbdkit never gets a cluster's key, because it would let it open every disk. */
+		argv[n++] = word("--tls-psk=%s", access(shared, F_OK) == 0 ? shared : "/dev/null");
+	}
 	argv[n++] = plugin;
-	argv[n++] = state;
-	argv[n++] = clusters;
-	argv[n++] = background;
-	if (c->tls)
-		argv[n++] = keys;
-	if (setenv("LISTEN_PID", pid, 1) == 0 && preload(plugin))
+	argv[n++] = word("state=%s", c->state);
+	argv[n++] = word("clusters=%u", (uint32_t)c->clusters);
+	argv[n++] = word("background=%d", ready);
+	argv[n] = c->tls ? word("keys=%s", c->keys) : NULL;
+	/* witness/preload.c says why the plugin is preloaded. */
+	if (putenv(word("LISTEN_PID=%d", (int)getpid())) == 0 &&
+	    putenv(word("LD_PRELOAD=%s:%s", plugin, preload != NULL ? preload : "")) == 0)
 		(void)execvp(argv[0], (char *const *)(uintptr_t)argv);
 	return command_refuse(COMMAND_FAILED, "nbdkit cannot be started: %s%s", strerror(errno),
 			      errno == ENOENT ? ": install nbdkit" : "");
@@ -232,25 +207,24 @@ static int start_nbdkit(const struct witness_options *c, const char *tls_option,
 
 int serve_run(const struct witness_options *c, int dir)
 {
-	char tls_option[SERVE_WORD_SIZE] = "--tls=off";
+	char shared[PATH_MAX];
 	const char *given = getenv("LISTEN_PID");
 	struct rlimit files;
 	int exit_code, ready = -1;
 
 	(void)umask(077);
 	if (access(c->state, W_OK | X_OK) != 0)
-		return errno == EROFS
-			       ? command_refuse(
-					 COMMAND_FAILED,
-					 "--state=%s: Read-only file system; the systemd unit "
-					 "needs ReadWritePaths for it, see qarb-witness(8)",
-					 c->state)
-			       : commands_refuse_state(c, errno);
+		return commands_refuse_state(c, errno);
+	(void)snprintf(shared, sizeof(shared), "%s/" KEYRING_SHARED, c->keys);
 	if (!c->tls)
 		command_warn(
 			"--tls=off: anyone who can reach port %u can read and write every disk",
 			(uint32_t)c->port);
-	else if (prepare_keys(c, dir, tls_option) != COMMAND_DONE)
+	else if (c->own_keys && !keyring_has_certificates(c->keys) && access(shared, F_OK) != 0 &&
+		 errno == ENOENT)
+		keys_generate_shared(c, dir);
+	/* nbdkit would read certificates before the plugin, and not say which one is unreadable. */
+	if (c->tls && !keyring_open(c->keys, false))
 		return COMMAND_FAILED;
 	if (getrlimit(RLIMIT_NOFILE, &files) == 0 && files.rlim_cur < SERVE_FILES) {
 		files.rlim_cur = min_u64(files.rlim_max, SERVE_FILES);
@@ -260,5 +234,5 @@ int serve_run(const struct witness_options *c, int dir)
 	if ((given == NULL || strtol(given, NULL, 10) != getpid()) && !listen_all(c))
 		return COMMAND_FAILED;
 	exit_code = c->foreground ? COMMAND_GO_ON : go_background(&ready);
-	return exit_code == COMMAND_GO_ON ? start_nbdkit(c, tls_option, ready) : exit_code;
+	return exit_code == COMMAND_GO_ON ? start_nbdkit(c, shared, ready) : exit_code;
 }

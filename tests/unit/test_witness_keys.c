@@ -252,7 +252,7 @@ static void a_key_opens_only_the_disk_of_its_cluster(void **state)
 	}
 	is_refused(WEB, "other/init", "belongs to cluster web");
 	opens(SHARED, "other/init");
-	await_log("cluster web, node 1, 127.0.0.1:");
+	await_log("cluster web, node 1 at 127.0.0.1:");
 	run("add web", 1, "names must differ");
 	assert_non_null(strstr(load(WEB), secret));
 }
@@ -375,7 +375,7 @@ static void a_broken_file_locks_nobody_out(void **state)
 	opens("good", "web");
 	is_refused(SHARED, "web", "has its own key");
 	run("status", 1, "cluster-web.psk:1: expected a key");
-	run("add web", 1, "is not a usable key file");
+	run("add web", 1, "already has a key");
 	witness_kill();
 	run("-f", 1, "cluster-web.psk:1: expected a key");
 	save(WEB, load("good"));
@@ -410,7 +410,7 @@ static void commands_follow_no_link(void **state)
 	assert_int_equal(rmdir("elsewhere") | unlink("tls") | mkdir("tls", 0700), 0);
 	save("precious", "other:00112233\n");
 	assert_int_equal(symlink("../precious", WEB) | symlink("../precious", WEB ".tmp"), 0);
-	run("rotate web", 1, "is not a usable key file");
+	run("rotate web", 1, "has no usable key");
 	run("revoke web", 0, "");
 	assert_string_equal(load("precious"), "other:00112233\n");
 }

@@ -58,7 +58,7 @@ step "another directory has a user" on arbiter sh -c 'systemctl stop qarb-witnes
 	install -d -m 700 -o qarb-witness -g qarb-witness /srv/witness'
 step "only the option names it" configure --state=/srv/witness ''
 step "the start fails" not restart
-step "the log names the missing setting" within 10 says ReadWritePaths
+step "the log says why" within 10 says '/srv/witness: Read-only file system'
 step "the unit may write there" configure --state=/srv/witness ReadWritePaths=/srv/witness
 step "it starts" restart
 step "root makes a key there" on arbiter qarb-witness add --state=/srv/witness lab
