@@ -135,17 +135,17 @@ bool remote_init(struct remote *r, const char *device, uint32_t node_id, uint64_
 	r->name.start = start;
 	memcpy(r->name.cluster, r->address.export, sizeof(r->name.cluster));
 	r->hold_ms = hold_ms;
-	r->keyring.dir = CREDENTIALS_DIR;
-	r->keyring.key_file = "";
-	r->keyring.address = &r->address;
-	r->keyring.name = &r->name;
+	r->rekey.dir = CREDENTIALS_DIR;
+	r->rekey.key_file = "";
+	r->rekey.address = &r->address;
+	r->rekey.name = &r->name;
 	resolved.address = r->address;
 	r->must_end = must_end;
 	r->context = context;
 	r->head = blkdev_buffer(HEADWIRE_SLOT_OFFSET);
 	return r->head != NULL && start_thread(run_resolver, NULL) &&
-	       sem_init(&r->keyring.wake, 0, 0) == 0 &&
-	       (!r->address.tls || start_thread(keyring_watch, &r->keyring));
+	       sem_init(&r->rekey.wake, 0, 0) == 0 &&
+	       (!r->address.tls || start_thread(rekey_watch, &r->rekey));
 }
 
 static uint32_t backoff_ms(uint32_t ms, uint32_t times, uint32_t most)
@@ -255,7 +255,7 @@ static enum rc connect_once(struct remote *r)
 	witness_close(&r->w);
 	wait_for_hosts(r);
 	if (r->hosts.count != 0 && !should_stop_connecting(r)) {
-		rc = keyring_connect(&r->keyring, &r->w, &asked);
+		rc = rekey_connect(&r->rekey, &r->w, &asked);
 		if (rc != RC_OK)
 			(void)fail_with(r, rc, r->w.why);
 	}
@@ -367,7 +367,7 @@ enum rc remote_do(struct remote *r, struct witness_request *request)
 	r->since_ms = clock_now_ms();
 	r->logged[0] = 0;
 	if (r->w.nbd != NULL)
-		keyring_renew(&r->keyring, &r->w, &r->hosts, r->uuid);
+		rekey_renew(&r->rekey, &r->w, &r->hosts, r->uuid);
 	for (;;) {
 		enum rc rc = r->w.nbd != NULL ? RC_OK : connect_again(r);
 

@@ -8,14 +8,14 @@
 #define QARBD_WORKER_REMOTE_H
 
 #include "disk/request.h"
-#include "qarbd/worker/keyring.h"
+#include "qarbd/worker/rekey.h"
 #include "wire/headwire.h"
 
 struct remote {
 	struct witness_address address;
 	struct export_name name;
 	uint32_t hold_ms;
-	struct keyring keyring;
+	struct rekey rekey;
 	bool (*must_end)(void *context);
 	/* Called after each attempt at a request; why is empty if it succeeded. May be NULL. */
 	void (*report)(void *context, const char *why);

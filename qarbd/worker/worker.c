@@ -74,7 +74,7 @@ static void worker_report(void *context, const char *why)
 	(void)snprintf(now.failure, sizeof(now.failure), "%.399s", why);
 	if (w->remote != NULL)
 		(void)snprintf(now.key_warning, sizeof(now.key_warning), "%s",
-			       w->remote->keyring.warning);
+			       w->remote->rekey.warning);
 	if (memcmp(&now, &w->trouble, sizeof(now)) == 0)
 		return;
 	w->trouble = now;
@@ -194,7 +194,7 @@ static void worker_log_failure(struct worker *w, const char *path, enum rc rc, c
 		return;
 	w->logged = true;
 	(void)snprintf(w->logged_why, sizeof(w->logged_why), "%s", text);
-	if (w->remote != NULL && w->remote->keyring.ban[0] != 0)
+	if (w->remote != NULL && w->remote->rekey.ban[0] != 0)
 		log_err("arbiter=%s device=%s: cannot be used: %s", w->config->name, path, text);
 	else
 		log_at(why[0] != 0 ? LEVEL_ERR : LEVEL_WARNING,
@@ -459,7 +459,7 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 				 config.policy.hold_ms, worker_must_end, w))
 			return;
 		memcpy(w->key_file, w->config->key, sizeof(w->key_file));
-		remote.keyring.key_file = w->key_file;
+		remote.rekey.key_file = w->key_file;
 		remote.report = worker_report;
 		/* The previous worker process has already checked the disk. */
 		if (w->disk.open)

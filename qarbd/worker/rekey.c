@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/worker/keyring.h"
+#include "qarbd/worker/rekey.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -10,9 +10,9 @@
 #include "wire/headwire.h"
 
 enum {
-	KEYRING_LOOK_MS = 1000,
-	KEYRING_RETRY_MS = 10000, /* for a rejected key, which the witness may yet be given */
-	KEYRING_TIMEOUT_MS = 3000,
+	REKEY_LOOK_MS = 1000,
+	REKEY_RETRY_MS = 10000, /* for a rejected key, which the witness may yet be given */
+	REKEY_TIMEOUT_MS = 3000,
 };
 
 static bool same_key(const struct credentials *a, const struct credentials *b)
@@ -23,19 +23,19 @@ static bool same_key(const struct credentials *a, const struct credentials *b)
 /* ---- the thread ---- */
 
 /* Reading the header does not end the worker's session.  returns: whether t->w can be used. */
-static bool try_key(const struct keyring *k, struct keyring_trial *t, const struct credentials *c)
+static bool try_key(const struct rekey *k, struct rekey_trial *t, const struct credentials *c)
 {
 	const struct witness_params params = { .address = k->address,
 					       .hosts = &t->hosts,
 					       .credentials = c,
 					       .name = k->name,
-					       .timeout_ms = KEYRING_TIMEOUT_MS };
+					       .timeout_ms = REKEY_TIMEOUT_MS };
 	static uint8_t head[HEADWIRE_SLOT_OFFSET];
 	struct disk_header h;
 	enum rc rc = witness_connect(&t->w, &params);
 
 	if (rc == RC_OK)
-		rc = witness_read(&t->w, head, sizeof(head), 0, KEYRING_TIMEOUT_MS);
+		rc = witness_read(&t->w, head, sizeof(head), 0, REKEY_TIMEOUT_MS);
 	if (rc == RC_OK)
 		rc = headwire_choose(head, &h);
 	if ((rc == RC_OK || rc == RC_PARTIAL) && memcmp(h.facts.uuid, t->uuid, UUID_SIZE) == 0)
@@ -44,10 +44,10 @@ static bool try_key(const struct keyring *k, struct keyring_trial *t, const stru
 	return false;
 }
 
-void *keyring_watch(void *keyring)
+void *rekey_watch(void *rekey)
 {
-	struct keyring *k = keyring;
-	struct keyring_trial *t = &k->trial;
+	struct rekey *k = rekey;
+	struct rekey_trial *t = &k->trial;
 	struct credentials found, rejected = { 0 };
 	uint64_t retry_ms = 0;
 
@@ -67,7 +67,7 @@ void *keyring_watch(void *keyring)
 		} else if (due && t->w.rejected) {
 			memcpy(t->warning, t->w.why, sizeof(t->warning));
 			rejected = found;
-			retry_ms = clock_now_ms() + KEYRING_RETRY_MS;
+			retry_ms = clock_now_ms() + REKEY_RETRY_MS;
 		}
 		atomic_store(&t->busy, false);
 	}
@@ -76,7 +76,7 @@ void *keyring_watch(void *keyring)
 
 /* ---- the worker ---- */
 
-enum rc keyring_connect(struct keyring *k, struct witness *w, struct witness_params *params)
+enum rc rekey_connect(struct rekey *k, struct witness *w, struct witness_params *params)
 {
 	bool known = k->working.path[0] != 0 || !k->address->tls;
 	struct credentials found;
@@ -108,9 +108,9 @@ enum rc keyring_connect(struct keyring *k, struct witness *w, struct witness_par
 	return rc;
 }
 
-static void take_result(struct keyring *k, struct witness *w)
+static void take_result(struct rekey *k, struct witness *w)
 {
-	struct keyring_trial *t = &k->trial;
+	struct rekey_trial *t = &k->trial;
 	const struct witness old = *w;
 
 	t->wanted = false;
@@ -128,10 +128,10 @@ static void take_result(struct keyring *k, struct witness *w)
 	memcpy(k->warning, t->warning, sizeof(k->warning));
 }
 
-void keyring_renew(struct keyring *k, struct witness *w, const struct witness_hosts *hosts,
-		   const uint8_t uuid[UUID_SIZE])
+void rekey_renew(struct rekey *k, struct witness *w, const struct witness_hosts *hosts,
+		 const uint8_t uuid[UUID_SIZE])
 {
-	struct keyring_trial *t = &k->trial;
+	struct rekey_trial *t = &k->trial;
 
 	if (!k->address->tls || atomic_load(&t->busy))
 		return;
@@ -142,7 +142,7 @@ void keyring_renew(struct keyring *k, struct witness *w, const struct witness_ho
 	witness_close(&t->w);
 	if (clock_now_ms() < k->next_look_ms)
 		return;
-	k->next_look_ms = clock_now_ms() + KEYRING_LOOK_MS;
+	k->next_look_ms = clock_now_ms() + REKEY_LOOK_MS;
 	(void)snprintf(t->key_file, sizeof(t->key_file), "%s", k->key_file);
 	memcpy(t->uuid, uuid, UUID_SIZE);
 	t->hosts = *hosts;

@@ -41,7 +41,7 @@ static void beat(void)
 	slotwire_encode(&s, header.facts.uuid, 0, sequence % 2, block);
 	assert_int_equal(remote_do(&remote, &request), RC_OK);
 	assert_int_equal(request.rc[REQUEST_WRITE], RC_OK);
-	remote.keyring.next_look_ms = 0;
+	remote.rekey.next_look_ms = 0;
 	(void)usleep(5000);
 }
 
@@ -53,7 +53,7 @@ static void beat(void)
 
 static bool warns(const char *words)
 {
-	return strstr(remote.keyring.warning, words) != NULL;
+	return strstr(remote.rekey.warning, words) != NULL;
 }
 
 /* The threads of a remote never end, so this is one story, and the last test that forks. */
@@ -64,7 +64,7 @@ static void a_key_is_replaced_only_by_one_that_the_witness_accepts(void **state)
 	(void)state;
 	start_witness();
 	assert_true(remote_init(&remote, target("127.0.0.1", port), 1, 7, 60000, never, NULL));
-	remote.keyring.dir = node_keys;
+	remote.rekey.dir = node_keys;
 	for (int i = 0; remote_open(&remote, &header) != RC_OK; i++)
 		assert_true(i < 5);
 	remote_use(&remote, header.facts.uuid);
@@ -75,7 +75,7 @@ static void a_key_is_replaced_only_by_one_that_the_witness_accepts(void **state)
 	assert_ptr_equal(remote.w.nbd, first);
 	witness_close(&remote.w);
 	beat();
-	assert_string_equal(remote.keyring.working.key.name, "a");
+	assert_string_equal(remote.rekey.working.key.name, "a");
 	assert_int_equal(unlink(test_path("node/keys.psk")), 0);
 	BEAT_UNTIL(warns("no keys in"));
 
@@ -83,17 +83,17 @@ static void a_key_is_replaced_only_by_one_that_the_witness_accepts(void **state)
 	first = remote.w.nbd;
 	remote.lost_ms = 0;
 	save("node/127.0.0.1.psk", KEY_B);
-	BEAT_UNTIL(strcmp(remote.keyring.working.key.name, "b") == 0);
+	BEAT_UNTIL(strcmp(remote.rekey.working.key.name, "b") == 0);
 	assert_ptr_not_equal(remote.w.nbd, first);
-	assert_string_equal(remote.keyring.warning, "");
+	assert_string_equal(remote.rekey.warning, "");
 	beat();
 	assert_int_equal(remote.lost_ms, 0);
 
 	/* The witness no longer knows the key that has worked. */
 	witness_close(&remote.w);
-	remote.keyring.working.key.secret[0] ^= 1;
+	remote.rekey.working.key.secret[0] ^= 1;
 	beat();
-	assert_int_equal(remote.keyring.working.key.secret[0], 0xff);
+	assert_int_equal(remote.rekey.working.key.secret[0], 0xff);
 	witness_close(&remote.w);
 }
 
@@ -158,13 +158,13 @@ static void a_daemon_that_is_refused_until_it_restarts_stops_trying(void **state
 	struct witness_params params = {
 		.address = &address, .hosts = &hosts, .name = &name, .timeout_ms = 5000
 	};
-	struct keyring k = { .address = &address };
+	struct rekey k = { .address = &address };
 
 	(void)state;
 	for (int i = 0; i < 2; i++) {
 		struct witness w = { 0 };
 
-		assert_int_equal(keyring_connect(&k, &w, &params), RC_NOTFOUND);
+		assert_int_equal(rekey_connect(&k, &w, &params), RC_NOTFOUND);
 		assert_non_null(strstr(w.why, "refuses this node until qarbd restarts: a clone"));
 		assert_int_equal(kill(servers[0], SIGSTOP), 0);
 	}
