@@ -85,7 +85,7 @@ void config_warn(const struct config_items *items, const struct config *c,
 /* The part of config_warn() about times that can cost quorum.
  * returns: whether it added a warning. */
 bool config_warn_quorum(const struct policy *y, struct config_problems *warnings);
-/* Add a warning for each disk path, key file and program that this node cannot use. */
+/* Add a warning for each disk path and each program that this node cannot use. */
 void config_warn_local(const struct config *c, struct config_problems *warnings);
 /* Add a warning for each label that no disk has. This reads every disk, so it needs root. */
 void config_warn_labels(const struct config *c, struct config_problems *warnings);

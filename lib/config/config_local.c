@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Warns of disks, keys and programs in the configuration that this node does not have. */
+/* Warns of disks and programs in the configuration that this node does not have. */
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
@@ -9,7 +9,6 @@
 
 #include "config/config_parser.h"
 #include "disk/blkdev.h"
-#include "disk/credentials.h"
 #include "sys/argwords.h"
 #include "sys/checkrun.h"
 #include "wire/witnessaddr.h"
@@ -89,29 +88,12 @@ static const char *local_missing_program(const char *line, char buffer[CHECK_PRO
 	return word[0];
 }
 
-/* Only root can read a key file. */
-static void local_warn_of_keys(const struct config *c, struct config_problems *warnings)
-{
-	const struct witness_address any = { 0 };
-	char why[KEYFILE_WHY_SIZE];
-	struct credentials found;
-
-	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
-		const struct arbiter_config *a = &c->arbiter[i];
-
-		if (a->key[0] != 0 && (access(a->key, R_OK) == 0 || errno != EACCES) &&
-		    !credentials_load(&found, CREDENTIALS_DIR, a->key, &any, why))
-			config_problem(warnings, QARB "arbiter.%s.key = %s", a->name, why);
-	}
-}
-
 void config_warn_local(const struct config *c, struct config_problems *warnings)
 {
 	char buffer[CHECK_PROGRAM_SIZE];
 	const char *program;
 
 	local_warn_of_disks(c, warnings);
-	local_warn_of_keys(c, warnings);
 	for (uint32_t i = 0; i < c->heuristics.count; i++) {
 		const struct check_config *k = &c->heuristics.check[i];
 

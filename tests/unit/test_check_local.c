@@ -22,20 +22,6 @@ static void a_label_that_no_disk_has_is_named(void **state)
 			       "on-no-disk; 'qarbctl disk init --label on-no-disk "));
 }
 
-static void a_key_file_that_this_node_lacks_is_named(void **state)
-{
-	static const struct config c = {
-		.policy.arbiter_count = 1,
-		.arbiter = { { .name = "w1", .device = "witness:a", .key = "/nonexistent.psk" } },
-	};
-	struct config_problems found = { .count = 0 };
-
-	(void)state;
-	config_warn_local(&c, &found);
-	assert_int_equal(found.count, 1);
-	assert_non_null(strstr(found.line[0], "arbiter.w1.key = /nonexistent.psk: No such file"));
-}
-
 static void an_unstable_device_name_is_warned_of(void **state)
 {
 	(void)state;
@@ -204,8 +190,6 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_teardown(a_label_that_no_disk_has_is_named, restore_corosync),
-		cmocka_unit_test_teardown(a_key_file_that_this_node_lacks_is_named,
-					  restore_corosync),
 		cmocka_unit_test_teardown(an_unstable_device_name_is_warned_of, restore_corosync),
 		cmocka_unit_test_teardown(one_disk_by_two_paths_is_warned_of, restore_corosync),
 		cmocka_unit_test_teardown(the_watchdog_of_sbd_outlasts_sync_timeout,
