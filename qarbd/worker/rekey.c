@@ -22,26 +22,30 @@ static bool same_key(const struct credentials *a, const struct credentials *b)
 
 /* ---- the thread ---- */
 
-/* Reading the header does not end the worker's session.  returns: whether t->w can be used. */
+/* Check the disk on a connection that only reads: a witness of release 0.2.0 would end the worker's
+ * session at the first request in the node's name.  returns: whether t->w can be used. */
 static bool try_key(const struct rekey *k, struct rekey_trial *t, const struct credentials *c)
 {
-	const struct witness_params params = { .address = k->address,
-					       .hosts = &t->hosts,
-					       .credentials = c,
-					       .name = k->name,
-					       .timeout_ms = REKEY_TIMEOUT_MS };
+	struct export_name reader = { .role = EXPORT_READ };
+	struct witness_params params = { .address = k->address,
+					 .hosts = &t->hosts,
+					 .credentials = c,
+					 .name = &reader,
+					 .timeout_ms = REKEY_TIMEOUT_MS };
 	static uint8_t head[HEADWIRE_SLOT_OFFSET];
 	struct disk_header h;
-	enum rc rc = witness_connect(&t->w, &params);
+	enum rc rc;
 
+	memcpy(reader.cluster, k->name->cluster, sizeof(reader.cluster));
+	rc = witness_connect(&t->w, &params);
 	if (rc == RC_OK)
 		rc = witness_read(&t->w, head, sizeof(head), 0, REKEY_TIMEOUT_MS);
 	if (rc == RC_OK)
 		rc = headwire_choose(head, &h);
-	if ((rc == RC_OK || rc == RC_PARTIAL) && memcmp(h.facts.uuid, t->uuid, UUID_SIZE) == 0)
-		return true;
 	witness_close(&t->w);
-	return false;
+	params.name = k->name;
+	return (rc == RC_OK || rc == RC_PARTIAL) && memcmp(h.facts.uuid, t->uuid, UUID_SIZE) == 0 &&
+	       witness_connect(&t->w, &params) == RC_OK;
 }
 
 void *rekey_watch(void *rekey)
