@@ -9,7 +9,6 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/eventfd.h>
 #include <sys/mman.h>
@@ -30,7 +29,6 @@ enum {
 	/* "No route" is reported only every few seconds. The reason must not change in between,
 	 * because each change is logged. */
 	WITNESS_NO_ROUTE_MS = 15000,
-	WITNESS_TRIES = 4, /* attempts that wait for one address at the same time */
 };
 
 /* ---- names ---- */
@@ -94,7 +92,8 @@ struct attempt {
 	struct handshake handshake; /* begins when the TCP connection is established */
 };
 
-enum { ATTEMPTS_MAX = WITNESS_TRIES * WITNESS_ADDRESSES_MAX };
+/* Attempt i is for address i / 2: a first one, and a retry. */
+enum { ATTEMPTS_MAX = 2 * WITNESS_ADDRESSES_MAX };
 
 /* One call of witness_connect(). */
 struct dial {
@@ -103,11 +102,9 @@ struct dial {
 	int key_fd;  /* a file in memory with only our key, because libnbd's parser is strict */
 	int done_fd; /* signalled by handshakes */
 	uint64_t end_ms;
-	bool established;				/* some TCP connection has been */
-	uint32_t retries;				/* so far, for each silent address */
 	const char *unreachable[WITNESS_ADDRESSES_MAX]; /* why TCP failed; NULL: it has not */
-	uint32_t why_of; /* the address that w->why is about, or WITNESS_ADDRESSES_MAX */
-	struct attempt attempt[ATTEMPTS_MAX]; /* WITNESS_TRIES for each address */
+	uint32_t why_of; /* the attempt that w->why is about, or ATTEMPTS_MAX */
+	struct attempt attempt[ATTEMPTS_MAX];
 };
 
 void witness_abort(struct nbd_handle *h)
@@ -129,18 +126,18 @@ static void drop_attempt(struct attempt *a)
 	a->nbd = NULL;
 }
 
-/* Give up an address.  in: why, the error after TCP was established, or NULL. */
-static void fail_address(struct dial *d, uint32_t index, const char *why)
+/* Give up the address of attempt i.  in: why, the error after TCP was established, or NULL. */
+static void fail_address(struct dial *d, uint32_t i, const char *why)
 {
 	/* Always report the first of the addresses, so that repeated errors have the same text and
 	 * are logged only once. */
-	if (why != NULL && index < d->why_of) {
-		d->why_of = index;
+	if (why != NULL && i < d->why_of) {
+		d->why_of = i;
 		(void)snprintf(d->w->why, sizeof(d->w->why), "%s port %u: %s",
-			       d->params->hosts->address[index], d->params->address->port, why);
+			       d->params->hosts->address[i / 2], d->params->address->port, why);
 	}
-	for (uint32_t i = 0; i < WITNESS_TRIES; i++)
-		drop_attempt(&d->attempt[index * WITNESS_TRIES + i]);
+	drop_attempt(&d->attempt[i]);
+	drop_attempt(&d->attempt[i ^ 1]);
 }
 
 static bool set_options(const struct dial *d, struct nbd_handle *h)
@@ -167,12 +164,12 @@ static bool set_options(const struct dial *d, struct nbd_handle *h)
 	return nbd_set_tls_psk_file(h, path) == 0 && nbd_set_tls_username(h, c->key.name) == 0;
 }
 
-static void begin_attempt(struct dial *d, uint32_t index, uint32_t try)
+static void begin_attempt(struct dial *d, uint32_t i)
 {
 	const struct addrinfo hints = { .ai_socktype = SOCK_STREAM,
 					.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV };
-	const char *address = d->params->hosts->address[index];
-	struct attempt *a = &d->attempt[index * WITNESS_TRIES + try];
+	const char *address = d->params->hosts->address[i / 2];
+	struct attempt *a = &d->attempt[i];
 	struct addrinfo *to = NULL;
 	char port[16];
 	int error;
@@ -181,14 +178,14 @@ static void begin_attempt(struct dial *d, uint32_t index, uint32_t try)
 	(void)snprintf(port, sizeof(port), "%u", d->params->address->port);
 	error = getaddrinfo(address, port, &hints, &to);
 	if (error != 0) {
-		d->unreachable[index] = diagnose_lookup(address, error);
+		d->unreachable[i / 2] = diagnose_lookup(address, error);
 		return;
 	}
 	a->nbd = nbd_create();
 	if (a->nbd == NULL || !set_options(d, a->nbd) ||
 	    nbd_aio_connect(a->nbd, to->ai_addr, to->ai_addrlen) != 0 ||
 	    nbd_aio_is_dead(a->nbd) == 1) {
-		d->unreachable[index] = diagnose_connect(address, nbd_get_errno());
+		d->unreachable[i / 2] = diagnose_connect(address, nbd_get_errno());
 		drop_attempt(a);
 	}
 	freeaddrinfo(to);
@@ -211,41 +208,36 @@ static void set_names(const struct witness_address *a, const char *address,
 }
 
 /* Call this when the socket is writable: it is connected, or connecting has failed. */
-static void begin_handshake(struct dial *d, uint32_t index, struct attempt *a)
+static void begin_handshake(struct dial *d, uint32_t i)
 {
-	const char *address = d->params->hosts->address[index];
-	struct attempt *tries = &d->attempt[(size_t)index * WITNESS_TRIES];
+	const char *address = d->params->hosts->address[i / 2];
+	struct attempt *a = &d->attempt[i];
 	struct tcp_info tcp = { 0 };
 	socklen_t size = sizeof(tcp);
 	int error = 0;
-	uint64_t end_ms;
 
 	(void)getsockopt(nbd_aio_get_fd(a->nbd), IPPROTO_TCP, TCP_INFO, &tcp, &size);
 	if (tcp.tcpi_state == TCP_CLOSE) {
 		size = sizeof(error);
 		(void)getsockopt(nbd_aio_get_fd(a->nbd), SOL_SOCKET, SO_ERROR, &error, &size);
-		d->unreachable[index] = diagnose_connect(address, error);
+		d->unreachable[i / 2] = diagnose_connect(address, error);
 		if (error == EHOSTUNREACH)
-			d->w->no_route_ms[index] = clock_now_ms() + WITNESS_NO_ROUTE_MS;
-		fail_address(d, index, NULL);
+			d->w->no_route_ms[i / 2] = clock_now_ms() + WITNESS_NO_ROUTE_MS;
+		fail_address(d, i, NULL);
 		return;
 	}
-	for (uint32_t i = 0; i < WITNESS_TRIES; i++) {
-		if (&tries[i] != a)
-			drop_attempt(&tries[i]);
-	}
-	end_ms = clock_now_ms() + d->params->timeout_ms +
-		 (uint64_t)min_u32(tcp.tcpi_rtt / 1000, WITNESS_TCP_MS) * WITNESS_ROUND_TRIPS;
-	d->end_ms = d->established ? max_u64(d->end_ms, end_ms) : end_ms;
-	d->established = true;
+	drop_attempt(&d->attempt[i ^ 1]);
+	d->end_ms = clock_now_ms() + d->params->timeout_ms +
+		    (uint64_t)min_u32(tcp.tcpi_rtt / 1000, WITNESS_TCP_MS) * WITNESS_ROUND_TRIPS;
 	set_names(d->params->address, address, &a->handshake.check);
 	if (!handshake_begin(&a->handshake, a->nbd, d->done_fd))
-		fail_address(d, index, "cannot start a thread for the connection");
+		fail_address(d, i, "cannot start a thread for the connection");
 }
 
 /* returns: whether the witness has accepted the connection. */
-static bool end_handshake(struct dial *d, uint32_t index, struct attempt *a)
+static bool end_handshake(struct dial *d, uint32_t i)
 {
+	struct attempt *a = &d->attempt[i];
 	const struct credentials *c = d->params->address->tls ? d->params->credentials : NULL;
 	bool certificates = c != NULL && c->key.size == 0;
 	char why[WITNESS_WHY_SIZE];
@@ -259,31 +251,27 @@ static bool end_handshake(struct dial *d, uint32_t index, struct attempt *a)
 	} else if (diagnose_refusal(a->nbd, why, &w->banned)) {
 		/* All addresses lead to the same witness, so this is the answer for all of them. */
 		w->rejected = true;
-		d->why_of = WITNESS_ADDRESSES_MAX;
+		d->why_of = ATTEMPTS_MAX;
 		d->end_ms = 0;
-		(void)nbd_aio_disconnect(a->nbd, 0);
-		nbd_close(a->nbd);
+		witness_close(&(struct witness){ .nbd = a->nbd });
 		a->nbd = NULL;
 	} else {
 		return true;
 	}
-	fail_address(d, index, why);
+	fail_address(d, i, why);
 	return false;
 }
 
 /* ---- all addresses at once ---- */
 
-/* Start another attempt for each address that has not answered, in case the requests so far were
- * lost. The first attempt and the latest ones continue, because the path may just be slow. */
+/* Start a second attempt for each address that has not answered, in case the first request was
+ * lost. The first attempt continues, because the path may just be slow. */
 static void retry_silent_addresses(struct dial *d)
 {
-	for (uint32_t i = 0; i < d->params->hosts->count; i++) {
-		const struct attempt *first = &d->attempt[(size_t)i * WITNESS_TRIES];
-
-		if (first->nbd != NULL && !first->handshake.begun)
-			begin_attempt(d, i, 1 + d->retries % (WITNESS_TRIES - 1));
+	for (uint32_t i = 0; i < ATTEMPTS_MAX; i += 2) {
+		if (d->attempt[i].nbd != NULL && !d->attempt[i].handshake.begun)
+			begin_attempt(d, i + 1);
 	}
-	d->retries++;
 }
 
 /* Wait briefly, and advance all attempts.  returns: false if none is left or one is ready. */
@@ -304,13 +292,13 @@ static bool poll_attempts(struct dial *d)
 	p[ATTEMPTS_MAX] = (struct pollfd){ .fd = d->done_fd, .events = POLLIN };
 	if (running && poll(p, ARRAY_SIZE(p), WITNESS_POLL_MS) > 0 && p[ATTEMPTS_MAX].revents != 0)
 		(void)eventfd_read(d->done_fd, &count);
-	for (uint32_t i = 0; i < ATTEMPTS_MAX && d->end_ms != 0; i++) {
+	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++) {
 		struct attempt *a = &d->attempt[i];
 
 		if (p[i].revents != 0 && a->nbd != NULL) {
-			begin_handshake(d, i / WITNESS_TRIES, a);
+			begin_handshake(d, i);
 		} else if (a->handshake.begun && atomic_load(&a->handshake.done) &&
-			   end_handshake(d, i / WITNESS_TRIES, a)) {
+			   end_handshake(d, i)) {
 			d->w->nbd = a->nbd;
 			a->nbd = NULL;
 			return false;
@@ -327,7 +315,7 @@ static bool try_all(struct dial *d)
 
 	d->end_ms = clock_now_ms() + (params->again_ms != 0 ? WITNESS_TCP_MS : params->timeout_ms);
 	for (uint32_t i = 0; i < params->hosts->count; i++)
-		begin_attempt(d, i, 0);
+		begin_attempt(d, 2 * i);
 	while (poll_attempts(d) && clock_now_ms() < d->end_ms) {
 		if (params->must_end != NULL && params->must_end(params->context))
 			return true;
@@ -349,8 +337,7 @@ static void explain_failure(struct dial *d)
 
 	for (uint32_t i = 0; i < ATTEMPTS_MAX && w->why[0] == 0; i++) {
 		if (d->attempt[i].handshake.begun)
-			fail_address(d, i / WITNESS_TRIES,
-				     diagnose_silence(d->attempt[i].handshake.fd));
+			fail_address(d, i, diagnose_silence(d->attempt[i].handshake.fd));
 	}
 	if (w->why[0] != 0)
 		return;
@@ -384,7 +371,7 @@ static bool open_descriptors(struct dial *d)
 
 enum rc witness_connect(struct witness *w, const struct witness_params *params)
 {
-	struct dial d = { .w = w, .params = params, .key_fd = -1, .why_of = WITNESS_ADDRESSES_MAX };
+	struct dial d = { .w = w, .params = params, .key_fd = -1, .why_of = ATTEMPTS_MAX };
 	unsigned int silent_ms = WITNESS_SILENT_MS;
 	bool ending = false;
 
