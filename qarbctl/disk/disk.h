@@ -29,13 +29,11 @@ enum { DISK_TARGET_SIZE = 256 };
 
 /* Expand the DEVICE argument: a witness address without an export gets the cluster name as its
  * export.
- * in: cluster, or NULL to take it from corosync.conf.
+ * in: config, the path of corosync.conf; cluster, or NULL to take it from there.
  * out: target.
  * returns: the exit code; the reason was printed. */
-int disk_target(const char *word, const char *cluster, char target[DISK_TARGET_SIZE]);
-/* The same, with another file in the place of corosync.conf. */
-int disk_target_with(const char *config, const char *word, const char *cluster,
-		     char target[DISK_TARGET_SIZE]);
+int disk_target(const char *config, const char *word, const char *cluster,
+		char target[DISK_TARGET_SIZE]);
 
 /* returns: what to do if the nodes that use this disk belong to another cluster. */
 const char *disk_target_advice(const char *target);

@@ -435,6 +435,6 @@ int disk_dump_main(int argc, char **argv)
 
 	if (exit_code != COMMAND_GO_ON)
 		return exit_code;
-	exit_code = disk_target(argv[0], NULL, target);
+	exit_code = disk_target(DISK_CONFIG, argv[0], NULL, target);
 	return exit_code == COMMAND_DONE ? dump_disk(target, form) : exit_code;
 }

@@ -126,7 +126,7 @@ static int fill_header(struct init *i)
 	i->timings_given = d.timings_given;
 	h->facts.map.count = d.nodes.count;
 	memcpy(h->facts.map.node_id, d.nodes.node_id, sizeof(h->facts.map.node_id));
-	return disk_target_with(path, i->word, h->cluster_name, i->device);
+	return disk_target(path, i->word, h->cluster_name, i->device);
 }
 
 static int check_stack(const struct init *i, uint64_t dev)

@@ -154,7 +154,7 @@ static int parse_options(struct probe *p, int argc, char **argv)
 			BLOCK);
 	if (p->scratch_given && !p->write)
 		return command_refuse(COMMAND_USAGE, "--scratch requires --write");
-	exit_code = disk_target(argv[0], NULL, p->device);
+	exit_code = disk_target(DISK_CONFIG, argv[0], NULL, p->device);
 	return exit_code == COMMAND_DONE ? COMMAND_GO_ON : exit_code;
 }
 

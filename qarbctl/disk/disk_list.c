@@ -59,7 +59,7 @@ static int print_named(struct list *l, const char *word)
 	static struct disk_image disk;
 	char path[DISK_TARGET_SIZE];
 	struct disk_header h;
-	int exit_code = disk_target(word, NULL, path);
+	int exit_code = disk_target(DISK_CONFIG, word, NULL, path);
 
 	if (exit_code == COMMAND_DONE)
 		exit_code = disk_load(path, &disk, &h);

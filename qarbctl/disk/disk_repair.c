@@ -54,7 +54,7 @@ static int parse_options(struct repair *r, int argc, char **argv)
 		return command_refuse(
 			COMMAND_USAGE,
 			"--header and --clear-slot are two steps: run it with --header first");
-	exit_code = disk_target(argv[0], NULL, r->device);
+	exit_code = disk_target(DISK_CONFIG, argv[0], NULL, r->device);
 	return exit_code == COMMAND_DONE ? COMMAND_GO_ON : exit_code;
 }
 

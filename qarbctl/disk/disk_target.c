@@ -22,13 +22,8 @@ static const char *use_config(const char *path)
 	return config.cluster_name;
 }
 
-int disk_target(const char *word, const char *cluster, char target[DISK_TARGET_SIZE])
-{
-	return disk_target_with(DISK_CONFIG, word, cluster, target);
-}
-
-int disk_target_with(const char *config, const char *word, const char *cluster,
-		     char target[DISK_TARGET_SIZE])
+int disk_target(const char *config, const char *word, const char *cluster,
+		char target[DISK_TARGET_SIZE])
 {
 	const char *configured;
 	struct witness_address a;
