@@ -144,8 +144,8 @@ check-pairs: host-free lab-build
 check-systemd check-pcs: host-free deps
 	@tests/systemd/run --jobs 2
 check-distros check-container check-firewalld: check-%:
-	@tests/deps/deps.sh build headers witness $*
-	$(call build,witness $(addprefix $(BUILD)/release/,qarbctl unit/test_remote))
+	@tests/deps/deps.sh build witness $*
+	$(call build,witness $(addprefix $(BUILD)/release/,qarbctl bench/load))
 	@tests/distros/$(if $(filter distros,$*),run $(SYSTEMS),$*)
 
 demo: host-free

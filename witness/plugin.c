@@ -296,7 +296,6 @@ static struct nbdkit_plugin plugin = {
 	.errno_is_preserved = 1,
 };
 
-/* nbdkit's macro defines this function without a prototype. That of nbdkit 1.24 does not export it.
- */
+/* nbdkit's macro defines this function without a prototype, and in 1.24 does not export it. */
 __attribute__((visibility("default"))) struct nbdkit_plugin *plugin_init(void);
 NBDKIT_REGISTER_PLUGIN(plugin)
