@@ -18,13 +18,14 @@
 #include "sys/clock.h"
 #include "sys/smallfile.h"
 #include "wire/exportname.h"
-#include "witness/progress.h"
 
 #define DISK ".disk"
+#define SEEN ".seen"
 
 enum {
 	STATEDIR_NAME_SIZE = NAME_SIZE + 8,
 	STATEDIR_ID_SIZE = 80,
+	PROGRESS_SIZE = 8 * NODES_MAX,
 };
 
 static void file_name(const char *cluster, const char *ending, char name[STATEDIR_NAME_SIZE])
@@ -112,6 +113,46 @@ static int write_id(int dir, const char *cluster, int disk)
 		return error;
 	file_name(cluster, ".id", name);
 	return smallfile_replace(dir, name, id, 0600) && fsync(dir) == 0 ? 0 : errno;
+}
+
+/* ---- progress ---- */
+
+void progress_save(int dir, const char *cluster, const uint64_t sequence[NODES_MAX])
+{
+	uint8_t bytes[PROGRESS_SIZE];
+	char name[STATEDIR_NAME_SIZE];
+	int fd;
+
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		bytes_store_u64(bytes + (size_t)8 * i, sequence[i]);
+	file_name(cluster, SEEN, name);
+	fd = openat(dir, name, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+	if (fd < 0)
+		return;
+	if (pwrite(fd, bytes, sizeof(bytes), 0) != (ssize_t)sizeof(bytes))
+		(void)unlinkat(dir, name, 0);
+	(void)close(fd);
+}
+
+void progress_read(int dir, const char *cluster, uint64_t sequence[NODES_MAX])
+{
+	uint8_t bytes[PROGRESS_SIZE];
+	char name[STATEDIR_NAME_SIZE];
+	ssize_t n;
+
+	memset(sequence, 0, NODES_MAX * sizeof(*sequence));
+	file_name(cluster, SEEN, name);
+	n = smallfile_read(dir, name, O_NOFOLLOW, bytes, sizeof(bytes));
+	for (uint32_t i = 0; i < NODES_MAX && n == (ssize_t)sizeof(bytes); i++)
+		sequence[i] = bytes_load_u64(bytes + (size_t)8 * i);
+}
+
+static void progress_forget(int dir, const char *cluster)
+{
+	char name[STATEDIR_NAME_SIZE];
+
+	file_name(cluster, SEEN, name);
+	(void)unlinkat(dir, name, 0);
 }
 
 /* ---- disks ---- */
@@ -208,7 +249,7 @@ int statedir_write(int fd, const uint8_t *data, size_t size, uint64_t offset)
 
 void statedir_write_out(int dir, const char *cluster)
 {
-	static const char *const endings[] = { DISK, ".seen" };
+	static const char *const endings[] = { DISK, SEEN };
 	char name[STATEDIR_NAME_SIZE];
 
 	for (size_t i = 0; i < ARRAY_SIZE(endings); i++) {

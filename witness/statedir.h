@@ -3,6 +3,9 @@
  * The state directory of the witness. The disk of each cluster is the file CLUSTER.disk, and
  * CLUSTER.id holds the inode and birth time of that file. This is how a copy, for example from a
  * backup, is detected. A copy lacks all later writes, so it must not be used.
+ *
+ * CLUSTER.seen records the progress of the disk: the highest sequence of each slot. A disk with a
+ * lower sequence was rolled back, and no longer shows which node had the vote.
  */
 #ifndef QARB_WITNESS_STATEDIR_H
 #define QARB_WITNESS_STATEDIR_H
@@ -57,6 +60,18 @@ int statedir_create(int dir, const char *cluster, uint8_t *image, uint32_t clust
 		    struct statedir_disk *d);
 
 int statedir_remove(int dir, const char *cluster);
+
+/* Instead of a sequence: the slot's newest block is only in the journal. Release 0.2.0 does not
+ * read the journal, and takes this for a rollback. */
+#define PROGRESS_IN_JOURNAL UINT64_MAX
+
+/* Record only sequences that are durable. The record itself need not be durable. If writing it
+ * fails, a later rollback may go unnoticed. in: dir, the state directory. */
+void progress_save(int dir, const char *cluster, const uint64_t sequence[NODES_MAX]);
+
+/* Call this before reading the disk, or a running witness could move the record ahead of it.
+ * out: sequence, of each slot; 0 if nothing was recorded. */
+void progress_read(int dir, const char *cluster, uint64_t sequence[NODES_MAX]);
 
 /* returns: HEADWIRE_DISK_SIZE zeroed bytes, or NULL. Free them with statedir_image_free(). */
 uint8_t *statedir_image_make(void);

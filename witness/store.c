@@ -13,7 +13,6 @@
 #include "sys/clock.h"
 #include "wire/delta.h"
 #include "wire/slotwire.h"
-#include "witness/progress.h"
 #include "witness/rest.h"
 
 enum {
