@@ -24,10 +24,9 @@ static struct {
 	/* This lock is never held while a thread waits for the storage or for a cluster's lock. */
 	pthread_mutex_t lock;
 	struct cluster *first;
-	struct clusters_load load;
+	struct clusters_state state;
 	/* Held for a whole pass over the clusters. Only its holder removes one from the list. */
 	pthread_mutex_t pass_lock;
-	int dir;
 	uint64_t start_ms;
 	atomic_bool stopping;
 } all = { .lock = PTHREAD_MUTEX_INITIALIZER, .pass_lock = PTHREAD_MUTEX_INITIALIZER };
@@ -47,7 +46,7 @@ uint64_t clusters_running_ms(void)
 /* The last quarter of the connections is kept for the clusters that are served. */
 static bool is_crowded(void)
 {
-	return all.load.connections >= all.load.connections_max - all.load.connections_max / 4;
+	return all.state.connections >= all.state.connections_max - all.state.connections_max / 4;
 }
 
 static struct cluster *find_or_add(const char *name, const char **why)
@@ -57,7 +56,7 @@ static struct cluster *find_or_add(const char *name, const char **why)
 	while (c != NULL && strcmp(c->store.name, name) != 0)
 		c = c->next;
 	*why = "the witness has no room for more connections";
-	if (all.load.connections >= all.load.connections_max || (c == NULL && is_crowded()))
+	if (all.state.connections >= all.state.connections_max || (c == NULL && is_crowded()))
 		return NULL;
 	*why = "this cluster has too many connections";
 	if (c != NULL)
@@ -66,7 +65,7 @@ static struct cluster *find_or_add(const char *name, const char **why)
 	c = calloc(1, sizeof(*c));
 	if (c == NULL)
 		return NULL;
-	store_init(&c->store, all.dir, name);
+	store_init(&c->store, all.state.dir, name);
 	c->next = all.first;
 	all.first = c;
 	return c;
@@ -79,8 +78,8 @@ struct cluster *clusters_get(const char *name, const char **why)
 	(void)pthread_mutex_lock(&all.lock);
 	c = find_or_add(name, why);
 	if (c != NULL) {
-		all.load.served += c->connections++ == 0;
-		all.load.connections++;
+		c->connections++;
+		all.state.connections++;
 	}
 	(void)pthread_mutex_unlock(&all.lock);
 	return c;
@@ -89,18 +88,21 @@ struct cluster *clusters_get(const char *name, const char **why)
 void clusters_put(struct cluster *c)
 {
 	(void)pthread_mutex_lock(&all.lock);
-	all.load.served -= --c->connections == 0;
-	all.load.connections--;
+	c->connections--;
+	all.state.connections--;
 	(void)pthread_mutex_unlock(&all.lock);
 }
 
-void clusters_load(struct clusters_load *load)
+struct clusters_state clusters_state(void)
 {
+	struct clusters_state state;
+
 	(void)pthread_mutex_lock(&all.lock);
-	*load = all.load;
+	state = all.state;
 	if (is_crowded())
-		load->overloaded = "three quarters of its connections are in use";
+		state.overloaded = "three quarters of its connections are in use";
 	(void)pthread_mutex_unlock(&all.lock);
+	return state;
 }
 
 /* ---- passes over all clusters; pass_lock is held ---- */
@@ -193,7 +195,7 @@ static void tidy_up(void)
 		s->dirty = s->dirty && written;
 		(void)pthread_mutex_unlock(&s->lock);
 		if (write_out)
-			statedir_write_out(all.dir, s->name);
+			statedir_write_out(all.state.dir, s->name);
 		written = written || write_out;
 		if (removed) {
 			store_free(s);
@@ -240,13 +242,13 @@ static void check_overload(struct overload_sample *before)
 	const char *why = overload_between(before, &now);
 
 	*before = now;
-	if (why != NULL && why != all.load.overloaded)
+	if (why != NULL && why != all.state.overloaded)
 		log_line(LOG_WARNING, "the witness is overloaded and takes no new cluster: %s",
 			 why);
-	else if (why == NULL && all.load.overloaded != NULL)
+	else if (why == NULL && all.state.overloaded != NULL)
 		log_info("the witness is no longer overloaded");
 	(void)pthread_mutex_lock(&all.lock);
-	all.load.overloaded = why;
+	all.state.overloaded = why;
 	(void)pthread_mutex_unlock(&all.lock);
 }
 
@@ -268,15 +270,16 @@ static void *run(void *unused)
 	return unused;
 }
 
-int clusters_start(int dir)
+int clusters_start(int dir, uint32_t disks_max)
 {
 	struct rlimit files = { .rlim_cur = RLIM_INFINITY };
 	pthread_t thread;
 
 	/* A connection takes two descriptors. The other half is for disks and for handshakes. */
 	(void)getrlimit(RLIMIT_NOFILE, &files);
-	all.load.connections_max = (uint32_t)min_u64(SESSIONS_MAX, files.rlim_cur / 4);
-	all.dir = dir;
+	all.state.connections_max = (uint32_t)min_u64(SESSIONS_MAX, files.rlim_cur / 4);
+	all.state.dir = dir;
+	all.state.disks_max = disks_max;
 	all.start_ms = clock_now_ms();
 	return pthread_create(&thread, NULL, run, NULL);
 }

@@ -19,16 +19,19 @@ struct cluster {
 	bool saving;
 };
 
-struct clusters_load {
+struct clusters_state {
+	int dir;
+	uint32_t disks_max;
 	uint32_t connections;
 	uint32_t connections_max;
-	uint32_t served; /* clusters with a connection */
-	const char *overloaded;
+	const char *overloaded; /* why no new cluster is accepted, or NULL; a constant text */
 };
 
-/* returns: 0 or an errno. */
-int clusters_start(int dir);
-/* Save all heartbeats, and update the clusters' files. */
+/* Start the thread. journal_open() must have been called.
+ * in: dir, from statedir_open(), kept open; disks_max, how many clusters may have a disk.
+ * returns: 0 or an errno. */
+int clusters_start(int dir, uint32_t disks_max);
+/* Refuse all further requests, and save what is only in memory. The process may then exit. */
 void clusters_stop(void);
 /* Call this with a cluster's lock held. Once it is true, no block may be taken. */
 bool clusters_stopping(void);
@@ -40,6 +43,6 @@ uint64_t clusters_running_ms(void);
 struct cluster *clusters_get(const char *name, const char **why);
 void clusters_put(struct cluster *c);
 
-void clusters_load(struct clusters_load *load);
+struct clusters_state clusters_state(void);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <linux/tcp.h>
 #include <netinet/in.h>
 #include <pthread.h>
@@ -11,9 +12,11 @@
 #include <string.h>
 #include <sys/queue.h>
 #include <sys/socket.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/util.h"
+#include "cli/utf8.h"
 #include "sys/clock.h"
 #include "witness/keyring.h"
 #include "witness/log.h"
@@ -31,7 +34,8 @@ struct connection {
 	char who[SESSION_PEER_SIZE + EXPORTNAME_SIZE]; /* the peer, with its cluster and node */
 	int fd; /* a duplicate, because nbdkit closes its own descriptor without notice */
 	bool closed;
-	bool open;		 /* it has a session */
+	struct session *session; /* NULL if it has none */
+	time_t opened_s;
 	uint64_t since_ms;	 /* without a session */
 	struct export_name name; /* of the session */
 	uint32_t generation;	 /* of the keys that last allowed the session */
@@ -78,7 +82,7 @@ static void make_room(void)
 	uint32_t waiting = 0;
 
 	for (struct connection *c = TAILQ_FIRST(&gate_all); c != NULL; c = TAILQ_NEXT(c, link)) {
-		if (!c->open && !c->closed && waiting++ == 0)
+		if (c->session == NULL && !c->closed && waiting++ == 0)
 			oldest = c;
 	}
 	if (oldest != NULL && waiting >= gate_waiting_max)
@@ -122,13 +126,14 @@ struct session *gate_open(const char *export, char refusal[SESSION_REFUSAL_SIZE]
 		       !keyring_opens(&c->client.key, name.cluster, why);
 
 	if (!foreign)
-		s = session_open(export, c->client.peer, c->client.key.name, refusal);
+		s = session_open(export, c->client.peer, refusal);
 	(void)pthread_mutex_lock(&gate_mutex);
 	if (name.role == EXPORT_NODE)
 		(void)snprintf(c->who, sizeof(c->who), "cluster %s, node %u at %s", name.cluster,
 			       name.node_id, c->client.peer);
 	c->name = name;
-	c->open = s != NULL;
+	c->session = s;
+	c->opened_s = time(NULL);
 	c->generation = 0;
 	(void)pthread_mutex_unlock(&gate_mutex);
 	if (foreign) {
@@ -142,10 +147,29 @@ void gate_close(struct session *s)
 {
 	struct connection *c = pthread_getspecific(gate_thread);
 
-	session_close(s);
 	(void)pthread_mutex_lock(&gate_mutex);
-	c->open = false;
+	c->session = NULL;
 	c->since_ms = clock_now_ms();
+	(void)pthread_mutex_unlock(&gate_mutex);
+	session_close(s);
+}
+
+void gate_print_sessions(FILE *file)
+{
+	(void)pthread_mutex_lock(&gate_mutex);
+	for (struct connection *c = TAILQ_FIRST(&gate_all); c != NULL; c = TAILQ_NEXT(c, link)) {
+		struct keyfile_key key;
+		char name[EXPORTNAME_SIZE];
+		uint64_t idle_ms;
+
+		if (c->session == NULL || !session_is_active(c->session, &idle_ms))
+			continue;
+		key = c->client.key;
+		exportname_format(&c->name, name);
+		utf8_make_printable(key.name);
+		(void)fprintf(file, "%s %s %lld %" PRIu64 " %s\n", name, c->client.peer,
+			      (long long)c->opened_s, idle_ms, key.name);
+	}
 	(void)pthread_mutex_unlock(&gate_mutex);
 }
 
@@ -153,9 +177,9 @@ static void check(struct connection *c, uint32_t generation)
 {
 	char why[KEYRING_TEXT_SIZE];
 
-	if (!c->open && clock_now_ms() - c->since_ms >= GATE_HANDSHAKE_MS) {
+	if (c->session == NULL && clock_now_ms() - c->since_ms >= GATE_HANDSHAKE_MS) {
 		cut(c, c->name.cluster[0] == 0 ? "no handshake within 10 s" : "it has no session");
-	} else if (c->open && c->generation != generation) {
+	} else if (c->session != NULL && c->generation != generation) {
 		bool allowed = keyring_opens(&c->client.key, c->name.cluster, why);
 
 		/* Wait for one more tick, because a file is briefly empty while it is saved. */

@@ -7,6 +7,8 @@
 #ifndef QARB_WITNESS_GATE_H
 #define QARB_WITNESS_GATE_H
 
+#include <stdio.h>
+
 #include "sys/keyfile.h"
 #include "witness/session.h"
 
@@ -30,6 +32,10 @@ struct gate_client *gate_client(void);
 /* Open a session if the client's key allows it. The rest is as for session_open(). */
 struct session *gate_open(const char *export, char refusal[SESSION_REFUSAL_SIZE]);
 void gate_close(struct session *s);
+
+/* Print a line for each active session, as witness/service.h describes it. No client can connect
+ * meanwhile, so writing to the file must not block. */
+void gate_print_sessions(FILE *file);
 
 /* From preload.c: the socket of this thread's last nbdkit_peer_name(), or -1. */
 extern _Thread_local int preload_socket;

@@ -17,12 +17,11 @@
 
 #include "sys/clock.h"
 #include "sys/notify.h"
+#include "witness/clusters.h"
 #include "witness/gate.h"
 #include "witness/keyring.h"
 #include "witness/log.h"
 #include "witness/service.h"
-#include "witness/session.h"
-#include "witness/statedir.h"
 #include "witness/window.h"
 
 #define THREAD_MODEL NBDKIT_THREAD_MODEL_SERIALIZE_REQUESTS
@@ -30,6 +29,7 @@
 enum { PLUGIN_STACK_SIZE = 256 * 1024 };
 
 static char *plugin_state;
+static int plugin_dir;
 static char *plugin_keys;
 static int plugin_parent = -1; /* the pipe to a qarb-witness that waits for the start */
 static unsigned int plugin_clusters = STATEDIR_CLUSTERS_DEFAULT;
@@ -59,24 +59,23 @@ static int plugin_config(const char *key, const char *value)
 
 static int plugin_get_ready(void)
 {
-	int dir;
 	int error;
 
 	if (plugin_state == NULL) {
 		log_error("state=DIRECTORY is needed");
 		return -1;
 	}
-	error = statedir_open(plugin_state, &dir);
+	error = statedir_open(plugin_state, &plugin_dir);
 	if (error != 0) {
 		log_error("%s: %s", plugin_state,
 			  error == EWOULDBLOCK ? "in use by another qarb-witness"
 					       : strerror(error));
 		return -1;
 	}
-	service_listen(dir);
+	service_listen(plugin_dir);
 	if (plugin_keys != NULL && !keyring_open(plugin_keys, preload_init()))
 		return -1;
-	error = session_init(dir, plugin_clusters);
+	error = journal_open(plugin_dir);
 	if (error != 0)
 		log_error("%s: the journal cannot be read: %s", plugin_state,
 			  error == EPROTONOSUPPORT ? "a later release has written it"
@@ -91,7 +90,7 @@ static void *wait_for_stop(void *signals)
 	int number;
 
 	(void)sigwait(signals, &number);
-	session_stop();
+	clusters_stop();
 	_exit(0);
 }
 
@@ -138,7 +137,7 @@ static int plugin_after_fork(void)
 	use_small_stacks();
 	error = pthread_create(&thread, NULL, wait_for_stop, &signals);
 	if (error == 0)
-		error = session_start();
+		error = clusters_start(plugin_dir, plugin_clusters);
 	if (error == 0)
 		error = gate_start(plugin_keys != NULL);
 	if (error == 0)
@@ -203,7 +202,7 @@ static void plugin_close(void *handle)
 
 	if (client->session != NULL)
 		gate_close(client->session);
-	window_close(&client->window);
+	statedir_image_free(client->window.mirror);
 	free(client);
 }
 
@@ -218,7 +217,7 @@ static int plugin_can_write(void *handle)
 {
 	const struct client *client = handle;
 
-	return client->session == NULL || session_may_write(client->session);
+	return client->session == NULL || session_name(client->session)->role != EXPORT_READ;
 }
 
 static int64_t plugin_get_size(void *handle)
@@ -228,7 +227,7 @@ static int64_t plugin_get_size(void *handle)
 	return window_export_size(client->session);
 }
 
-/* Every write is durable when it is acknowledged, so there is nothing to flush. */
+/* The witness decides itself which blocks must be durable, so a flush does nothing. */
 static int plugin_can_fua(void *handle)
 {
 	(void)handle;

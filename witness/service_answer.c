@@ -11,7 +11,8 @@
 
 #include "cli/utf8.h"
 #include "sys/clock.h"
-#include "witness/journal.h"
+#include "witness/clusters.h"
+#include "witness/gate.h"
 #include "witness/keyring.h"
 #include "witness/log.h"
 #include "witness/service.h"
@@ -22,17 +23,16 @@ static int listener = -1;
 
 static void fill(struct service *s)
 {
-	struct session_load load;
+	struct clusters_state load = clusters_state();
 	struct journal_stats journal;
 	struct keyring_health keys;
 
-	session_load(&load);
 	journal_stats(&journal);
 	(void)keyring_refresh(); /* status may be run right after a file was changed */
 	keyring_health(&keys);
 	*s = (struct service){ .connections_open = load.connections,
 			       .connections_max = load.connections_max,
-			       .clusters_max = load.clusters_max,
+			       .clusters_max = load.disks_max,
 			       .overloaded = load.overloaded != NULL,
 			       .flushes = journal.flushes,
 			       .written_bytes = journal.bytes,
@@ -56,18 +56,6 @@ static void fill(struct service *s)
 			       journal.flush_us_running / 1000000);
 }
 
-static void print_connection(void *file, const struct session_info *info)
-{
-	char name[EXPORTNAME_SIZE];
-	char key_name[SESSION_KEY_NAME_SIZE];
-
-	exportname_format(info->name, name);
-	(void)snprintf(key_name, sizeof(key_name), "%s", info->key_name);
-	utf8_make_printable(key_name);
-	(void)fprintf(file, "%s %s %" PRId64 " %" PRIu64 " %s\n", name, info->peer, info->since_s,
-		      info->idle_ms, key_name);
-}
-
 /* The answer is complete before it is sent, so that a slow reader holds up no session. */
 static void answer(int fd)
 {
@@ -84,7 +72,7 @@ static void answer(int fd)
 	utf8_make_printable(s.error);
 	utf8_make_printable(s.warning);
 	(void)fprintf(f, "error=%s\nwarning=%s\n", s.error, s.warning);
-	session_walk(print_connection, f);
+	gate_print_sessions(f);
 	if (!ferror(f))
 		(void)fputs("end\n", f);
 	if (fclose(f) == 0 && service_set_timeouts(fd, ANSWER_WAIT_MS))

@@ -7,7 +7,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "base/check.h"
 #include "base/util.h"
@@ -27,16 +26,13 @@ enum {
 	WHO_SIZE = NAME_SIZE + SESSION_PEER_SIZE + 32,
 };
 
-/* The lock of its cluster protects a session. session_walk() reads the atomic members without. */
+/* The lock of its cluster protects a session. Other threads read its atomic members without. */
 struct session {
-	struct session *next;	  /* an older session of the same cluster */
-	struct session *next_any; /* an older session of any cluster */
+	struct session *next; /* an older session of the same cluster */
 	struct cluster *cluster;
 	struct export_name name;
 	char peer[SESSION_PEER_SIZE];
-	char key_name[SESSION_KEY_NAME_SIZE];
-	char who[WHO_SIZE]; /* cluster, node and address, for the log */
-	int64_t since_s;
+	char who[WHO_SIZE];	  /* cluster, node and address, for the log */
 	_Atomic uint64_t last_ms; /* when its last request arrived */
 	atomic_bool begun;	  /* it has requested a slot */
 	atomic_bool ended;
@@ -53,15 +49,12 @@ struct duplicate {
 };
 
 /* No other lock is taken while this one is held. */
-static pthread_mutex_t list_lock = PTHREAD_MUTEX_INITIALIZER;
-static struct session *sessions;
+static pthread_mutex_t duplicates_lock = PTHREAD_MUTEX_INITIALIZER;
 static struct duplicate duplicates[DUPLICATES_MAX];
 static uint32_t duplicate_count;
 
 /* Disks are created one at a time, so that the limit holds. Take this before a cluster's lock. */
 static pthread_mutex_t create_lock = PTHREAD_MUTEX_INITIALIZER;
-static int session_dir = -1;
-static uint32_t session_clusters_max;
 
 static void lock(pthread_mutex_t *m)
 {
@@ -71,23 +64,6 @@ static void lock(pthread_mutex_t *m)
 static void unlock(pthread_mutex_t *m)
 {
 	CHECK(pthread_mutex_unlock(m) == 0);
-}
-
-int session_init(int dir, uint32_t clusters_max)
-{
-	session_dir = dir;
-	session_clusters_max = clusters_max;
-	return journal_open(dir);
-}
-
-int session_start(void)
-{
-	return clusters_start(session_dir);
-}
-
-void session_stop(void)
-{
-	clusters_stop();
 }
 
 /* ---- opening and closing sessions ---- */
@@ -117,7 +93,7 @@ static bool admit_node(const struct session *s, char *refusal)
 {
 	char owner[SESSION_PEER_SIZE] = "";
 
-	lock(&list_lock);
+	lock(&duplicates_lock);
 	for (uint32_t i = 0; i < min_u32(duplicate_count, DUPLICATES_MAX); i++) {
 		const struct export_name *d = &duplicates[i].name;
 
@@ -125,28 +101,27 @@ static bool admit_node(const struct session *s, char *refusal)
 		    strcmp(d->cluster, s->name.cluster) == 0)
 			memcpy(owner, duplicates[i].owner, sizeof(owner));
 	}
-	unlock(&list_lock);
+	unlock(&duplicates_lock);
 	return owner[0] == 0 || refuse_duplicate(s, refusal, owner);
 }
 
 /* A cluster that has a disk may always replace it. */
 static bool admit_init(struct session *s, char *refusal)
 {
-	struct clusters_load load;
+	struct clusters_state all = clusters_state();
 	uint32_t count;
 
-	clusters_load(&load);
-	if (!statedir_has(session_dir, s->name.cluster)) {
-		if (load.overloaded != NULL)
+	if (!statedir_has(all.dir, s->name.cluster)) {
+		if (all.overloaded != NULL)
 			return refuse(s, refusal,
 				      "refused: the witness is overloaded and takes no new "
 				      "cluster: %s",
-				      load.overloaded);
-		if (statedir_count(session_dir, &count) == 0 && count >= session_clusters_max)
+				      all.overloaded);
+		if (statedir_count(all.dir, &count) == 0 && count >= all.disks_max)
 			return refuse(s, refusal,
 				      "refused: the witness takes no new cluster, because it has "
 				      "reached its limit of %u (see --clusters in qarb-witness(8))",
-				      session_clusters_max);
+				      all.disks_max);
 	}
 	s->new_image = statedir_image_make();
 	return s->new_image != NULL || refuse(s, refusal, "refused: the witness is out of memory");
@@ -188,8 +163,7 @@ static int load_disk(struct store *store)
 	return error;
 }
 
-struct session *session_open(const char *text, const char *peer, const char *key_name,
-			     char refusal[SESSION_REFUSAL_SIZE])
+struct session *session_open(const char *text, const char *peer, char refusal[SESSION_REFUSAL_SIZE])
 {
 	struct session *s = calloc(1, sizeof(*s));
 	struct store *store;
@@ -200,17 +174,11 @@ struct session *session_open(const char *text, const char *peer, const char *key
 		return NULL;
 	(void)snprintf(s->peer, sizeof(s->peer), "%s", peer);
 	(void)snprintf(s->who, sizeof(s->who), "%s", peer);
-	(void)snprintf(s->key_name, sizeof(s->key_name), "%s", key_name);
-	s->since_s = (int64_t)time(NULL);
 	if (!admit(s, text, refusal)) {
 		statedir_image_free(s->new_image);
 		free(s);
 		return NULL;
 	}
-	lock(&list_lock);
-	s->next_any = sessions;
-	sessions = s;
-	unlock(&list_lock);
 	store = &s->cluster->store;
 	lock(&store->lock);
 	s->next = s->cluster->first;
@@ -236,47 +204,22 @@ void session_close(struct session *s)
 	*at = s->next;
 	CHECK(pthread_cond_broadcast(&c->store.changed) == 0);
 	unlock(&c->store.lock);
-	lock(&list_lock);
-	for (at = &sessions; *at != s;)
-		at = &(*at)->next_any;
-	*at = s->next_any;
-	unlock(&list_lock);
 	clusters_put(c);
 	statedir_image_free(s->new_image);
 	free(s);
 }
 
-void session_walk(session_see *see, void *context)
+bool session_is_active(const struct session *s, uint64_t *idle_ms)
 {
-	lock(&list_lock);
-	for (const struct session *s = sessions; s != NULL; s = s->next_any) {
-		uint64_t last_ms = s->last_ms;
-		struct session_info info = { &s->name, s->peer, s->key_name, s->since_s,
-					     clock_now_ms() - last_ms };
+	uint64_t last_ms = s->last_ms;
 
-		if (s->begun && !s->ended)
-			see(context, &info);
-	}
-	unlock(&list_lock);
-}
-
-void session_load(struct session_load *load)
-{
-	struct clusters_load c;
-
-	clusters_load(&c);
-	*load = (struct session_load){ c.connections, c.connections_max, c.served,
-				       session_clusters_max, c.overloaded };
+	*idle_ms = clock_now_ms() - last_ms;
+	return s->begun && !s->ended;
 }
 
 const struct export_name *session_name(const struct session *s)
 {
 	return &s->name;
-}
-
-bool session_may_write(const struct session *s)
-{
-	return s->name.role != EXPORT_READ;
 }
 
 /* ---- the order of a node's sessions; the cluster's lock is held ---- */
@@ -308,11 +251,11 @@ static void end_as_duplicate(struct session *s, const struct session *owner)
 	char refusal[SESSION_REFUSAL_SIZE];
 	struct duplicate *d;
 
-	lock(&list_lock);
+	lock(&duplicates_lock);
 	d = &duplicates[duplicate_count++ % DUPLICATES_MAX];
 	d->name = s->name;
 	memcpy(d->owner, owner->peer, sizeof(d->owner));
-	unlock(&list_lock);
+	unlock(&duplicates_lock);
 	(void)refuse_duplicate(s, refusal, owner->peer);
 	s->ended = true;
 }
@@ -507,7 +450,7 @@ static int make_disk(struct session *s)
 		store_wait(store, WAIT_MS);
 	if (is_over(s))
 		return ESHUTDOWN;
-	error = store_replace(store, s->new_image, session_clusters_max);
+	error = store_replace(store, s->new_image, clusters_state().disks_max);
 	if (log_storage_error(s, error) != 0)
 		return error;
 	end_all(s->cluster, s);

@@ -62,7 +62,10 @@ uint8_t *statedir_image_make(void)
 	void *p = mmap(NULL, HEADWIRE_DISK_SIZE, PROT_READ | PROT_WRITE,
 		       MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
 
-	return p == MAP_FAILED ? NULL : p;
+	if (p == MAP_FAILED)
+		return NULL;
+	(void)madvise(p, HEADWIRE_DISK_SIZE, MADV_NOHUGEPAGE);
+	return p;
 }
 
 void statedir_image_free(uint8_t *image)

@@ -3,22 +3,16 @@
 
 #include <errno.h>
 #include <stdlib.h>
-#include <sys/mman.h>
 
 #include "base/bytes.h"
 #include "wire/windowwire.h"
 #include "witness/log.h"
+#include "witness/statedir.h"
 
 int64_t window_export_size(const struct session *s)
 {
 	return s != NULL && session_name(s)->role == EXPORT_NODE ? (int64_t)WINDOWWIRE_END
 								 : HEADWIRE_DISK_SIZE;
-}
-
-void window_close(struct window *w)
-{
-	if (w->mirror != NULL)
-		(void)munmap(w->mirror, HEADWIRE_DISK_SIZE);
 }
 
 /* The client then connects again, and both ends begin with a new mirror. */
@@ -39,17 +33,9 @@ static int window_begin(struct window *w, const struct session *s, struct window
 		return window_break(w, s, "a request is out of order");
 	if (!windowwire_valid(r) || size < WINDOWWIRE_LENGTH_SIZE)
 		return window_break(w, s, "a request is malformed");
-	if (w->mirror == NULL) {
-		/* Only the pages of slots in use take memory, unless they become huge pages. */
-		void *pages = mmap(NULL, HEADWIRE_DISK_SIZE, PROT_READ | PROT_WRITE,
-				   MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-
-		if (pages == MAP_FAILED)
-			return window_break(w, s, "the witness is out of memory");
-		(void)madvise(pages, HEADWIRE_DISK_SIZE, MADV_NOHUGEPAGE);
-		w->mirror = pages;
-	}
-	return 0;
+	if (w->mirror == NULL)
+		w->mirror = statedir_image_make();
+	return w->mirror != NULL ? 0 : window_break(w, s, "the witness is out of memory");
 }
 
 /* If the delta does not fit, reply with its length alone, and leave the mirror as it is. */

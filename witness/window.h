@@ -7,14 +7,13 @@
 
 /* All zero for a new connection. */
 struct window {
-	uint8_t *mirror; /* NULL until the first request in the window */
+	uint8_t *mirror; /* from statedir_image_make(), at the first request in the window */
 	uint8_t step;
 	bool broken; /* the mirrors may differ */
 };
 
 /* in: s, or NULL for a client that was refused.  returns: the size of its export. */
 int64_t window_export_size(const struct session *s);
-void window_close(struct window *w);
 
 /* Like session_read() and session_write(), for any offset of the export. */
 int window_read(struct window *w, struct session *s, uint8_t *out, uint32_t size, uint64_t offset);

@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "disk/mirror.h"
 #include "wire/slotwire.h"
+#include "witness/statedir.h"
 #include "witness/window.h"
 
 enum { PAIR = 2 * SLOTWIRE_SIZE };
@@ -55,7 +56,7 @@ int __wrap_session_write(struct session *s, const uint8_t *data, uint32_t size, 
 static int connect_again(void **state)
 {
 	(void)state;
-	window_close(&window);
+	statedir_image_free(window.mirror);
 	memset(&window, 0, sizeof(window));
 	memset(&mirror, 0, sizeof(mirror));
 	name.role = EXPORT_NODE;
