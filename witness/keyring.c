@@ -40,7 +40,7 @@ static struct {
 	uint64_t stamp, first_stamp; /* of the files: when last read, and at the start */
 	uint32_t generation;
 	char problem[KEYRING_TEXT_SIZE];
-	bool unusable; /* the problem concerns a whole file, not only one of its lines */
+	bool unusable; /* the problem keeps the witness from starting */
 } ring;
 
 const char *keyring_file(const char *cluster, const char *ending, char name[KEYRING_FILE_SIZE])
@@ -94,7 +94,6 @@ static void cannot_read(const char *path)
 {
 	struct stat st;
 
-	ring.unusable = true;
 	SAY(ring.problem, "%.200s: %s", path, strerror(errno));
 	if (errno == EACCES && stat(path, &st) == 0)
 		SAY(ring.problem,
@@ -120,7 +119,9 @@ static void read_file(char *file, const struct entry *before)
 		cannot_read(path);
 	else
 		SAY(ring.problem, "%s", why);
-	ring.unusable |= find(ring.entries, file, NULL) == NULL;
+	/* The file of one cluster must not keep the witness from serving the others. */
+	ring.unusable |= strcmp(file, KEYRING_SHARED) == 0 &&
+			 find(ring.entries, file, NULL) == NULL;
 	for (; (before = find(before, file, NULL)) != NULL; before = before->next) {
 		if (find(ring.entries, file, &before->key) == NULL)
 			add_entry(&before->key, file);
@@ -152,8 +153,10 @@ static void check_certificates(void)
 
 	for (size_t i = 0; i < ARRAY_SIZE(files); i++) {
 		if (access(join(ring.path, files[i], path), R_OK) != 0 &&
-		    (i != 0 || errno != ENOENT))
+		    (i != 0 || errno != ENOENT)) {
 			cannot_read(path);
+			ring.unusable = true;
+		}
 	}
 	if (ring.generation == 0)
 		(void)certificate_read_expiry(path, &ring.served);
@@ -184,6 +187,7 @@ static void refresh(void)
 	}
 	if (count < 0) {
 		cannot_read(ring.path);
+		ring.unusable = true;
 	} else if (stamp != ring.stamp || ring.problem[0] != 0) {
 		ring.stamp = stamp;
 		ring.problem[0] = 0;
@@ -279,7 +283,7 @@ static void judge(const struct keyfile_key *key, const char *cluster, char *why)
 		SAY(why,
 		    has(cluster, "psk", NULL)
 			    ? "cluster %s has its own key, so the shared key does not open its disk"
-			    : "the key of cluster %s was revoked",
+			    : "cluster %s has no valid key: it was revoked, or its file is broken",
 		    cluster);
 	}
 }

@@ -350,7 +350,7 @@ static void a_revoked_key_ends_its_connections(void **state)
 	assert_true(works(stays));
 	nbd_close(stays);
 	is_refused("revoked", "web", "no connection");
-	is_refused("b", "web", "the key of cluster web was revoked");
+	is_refused("b", "web", "cluster web has no valid key: it was revoked");
 	await_log("closed: key 'a' was revoked");
 
 	run("add web", 0, "");
@@ -377,9 +377,12 @@ static void a_broken_file_locks_nobody_out(void **state)
 	run("status", 1, "cluster-web.psk:1: expected a key");
 	run("add web", 1, "already has a key");
 	witness_kill();
-	run("-f", 1, "cluster-web.psk:1: expected a key");
-	save(WEB, load("good"));
+	/* The other clusters are served after a restart, too. */
 	start("-f");
+	opens(SHARED, "db");
+	is_refused(SHARED, "web", "has no valid key");
+	run("status", 1, "cluster-web.psk:1: expected a key");
+	save(WEB, load("good"));
 	await_status(0, ": served");
 }
 
