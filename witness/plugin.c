@@ -3,10 +3,9 @@
 #define NBDKIT_API_VERSION 2
 #include <nbdkit-plugin.h>
 
-#include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <netinet/in.h>
+#include <netdb.h>
 #include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
@@ -147,26 +146,23 @@ static int plugin_after_fork(void)
 	return error == 0 && report_ready() ? 0 : -1;
 }
 
+/* An IPv4 client of an IPv6 socket is shown with its IPv4 address. */
 static void peer_text(char text[SESSION_PEER_SIZE])
 {
-	union {
-		struct sockaddr_storage any;
-		struct sockaddr_in in;
-		struct sockaddr_in6 in6;
-	} a;
-	char address[INET6_ADDRSTRLEN] = "";
-	socklen_t size = sizeof(a);
+	struct sockaddr_storage peer;
+	socklen_t size = sizeof(peer);
+	char host[SESSION_PEER_SIZE - 8];
+	char port[6];
 
-	(void)snprintf(text, SESSION_PEER_SIZE, "local");
-	memset(&a, 0, sizeof(a));
-	if (nbdkit_peer_name((struct sockaddr *)&a.any, &size) != 0)
-		return;
-	if (a.any.ss_family == AF_INET &&
-	    inet_ntop(AF_INET, &a.in.sin_addr, address, sizeof(address)) != NULL)
-		(void)snprintf(text, SESSION_PEER_SIZE, "%s:%u", address, ntohs(a.in.sin_port));
-	if (a.any.ss_family == AF_INET6 &&
-	    inet_ntop(AF_INET6, &a.in6.sin6_addr, address, sizeof(address)) != NULL)
-		(void)snprintf(text, SESSION_PEER_SIZE, "[%s]:%u", address, ntohs(a.in6.sin6_port));
+	if (nbdkit_peer_name((struct sockaddr *)&peer, &size) != 0 || peer.ss_family == AF_UNIX ||
+	    getnameinfo((struct sockaddr *)&peer, size, host, sizeof(host), port, sizeof(port),
+			NI_NUMERICHOST | NI_NUMERICSERV) != 0)
+		(void)snprintf(text, SESSION_PEER_SIZE, "local");
+	else if (strchr(host, '.') != NULL && strchr(host, '%') == NULL)
+		(void)snprintf(text, SESSION_PEER_SIZE, "%s:%s",
+			       peer.ss_family == AF_INET6 ? strrchr(host, ':') + 1 : host, port);
+	else
+		(void)snprintf(text, SESSION_PEER_SIZE, "[%s]:%s", host, port);
 }
 
 static int plugin_preconnect(int readonly)
