@@ -39,19 +39,6 @@ static int window_begin(struct window *w, const struct session *s, struct window
 }
 
 /* If the delta does not fit, reply with its length alone, and leave the mirror as it is. */
-static void window_reply(uint8_t *mirror, const uint8_t *now, uint32_t now_size, uint8_t *delta,
-			 uint8_t *out, uint32_t size)
-{
-	size_t length = delta_encode(mirror, now, now_size, delta);
-
-	memset(out, 0, size);
-	bytes_store_u32(out, (uint32_t)length);
-	if (length <= size - WINDOWWIRE_LENGTH_SIZE) {
-		memcpy(out + WINDOWWIRE_LENGTH_SIZE, delta, length);
-		(void)delta_apply(mirror, now_size, delta, length);
-	}
-}
-
 int window_read(struct window *w, struct session *s, uint8_t *out, uint32_t size, uint64_t offset)
 {
 	struct window_range r = windowwire_range(offset);
@@ -65,8 +52,17 @@ int window_read(struct window *w, struct session *s, uint8_t *out, uint32_t size
 		return error;
 	now = malloc(r.size + DELTA_SIZE_MAX(r.size));
 	error = now != NULL ? session_read(s, now, r.size, r.offset) : ENOMEM;
-	if (error == 0)
-		window_reply(w->mirror + r.offset, now, r.size, now + r.size, out, size);
+	if (error == 0) {
+		uint8_t *delta = now + r.size;
+		size_t length = delta_encode(w->mirror + r.offset, now, r.size, delta);
+
+		memset(out, 0, size);
+		bytes_store_u32(out, (uint32_t)length);
+		if (length <= size - WINDOWWIRE_LENGTH_SIZE) {
+			memcpy(out + WINDOWWIRE_LENGTH_SIZE, delta, length);
+			(void)delta_apply(w->mirror + r.offset, r.size, delta, length);
+		}
+	}
 	free(now);
 	return error;
 }

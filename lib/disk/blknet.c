@@ -130,8 +130,14 @@ void blknet_close(void)
 	blknet_fd = -1;
 }
 
-static enum rc blknet_end(enum rc rc)
+static enum rc blknet_transfer(int part, void *buffer, size_t size, uint64_t offset)
 {
+	struct transfer t = { buffer, (uint32_t)size, offset };
+	enum rc rc;
+
+	if (blknet_witness.nbd == NULL)
+		return RC_IO;
+	rc = witness_transfer(&blknet_witness, part, t, BLKNET_REPLY_MS);
 	if (rc == RC_TIMEOUT)
 		witness_close(&blknet_witness);
 	blknet_text[0] = 0;
@@ -140,14 +146,10 @@ static enum rc blknet_end(enum rc rc)
 
 enum rc blknet_read(void *buffer, size_t size, uint64_t offset)
 {
-	if (blknet_witness.nbd == NULL)
-		return RC_IO;
-	return blknet_end(witness_read(&blknet_witness, buffer, size, offset, BLKNET_REPLY_MS));
+	return blknet_transfer(REQUEST_READ, buffer, size, offset);
 }
 
 enum rc blknet_write(const void *buffer, size_t size, uint64_t offset)
 {
-	if (blknet_witness.nbd == NULL)
-		return RC_IO;
-	return blknet_end(witness_write(&blknet_witness, buffer, size, offset, BLKNET_REPLY_MS));
+	return blknet_transfer(REQUEST_WRITE, (void *)(uintptr_t)buffer, size, offset);
 }

@@ -27,7 +27,6 @@ struct exchange {
 	int64_t cookie[REQUEST_PARTS]; /* libnbd's id; 0: no reply is due; -1: sending failed */
 	int error;		       /* the errno of the first part that failed */
 	uint64_t sent_ms;
-	uint64_t heard_ms; /* when the path was last known to work */
 	uint64_t probe_ms; /* when the next probe is due */
 	struct mirror mirror;
 };
@@ -63,13 +62,8 @@ static void look_at_path(struct witness *w, uint64_t now_ms)
 	(void)getsockopt(nbd_aio_get_fd(w->nbd), IPPROTO_TCP, TCP_INFO, &info, &size);
 	(void)ioctl(nbd_aio_get_fd(w->nbd), SIOCOUTQ, &queued);
 	ago_ms = queued != 0 ? min_u64(info.tcpi_last_ack_recv, now_ms) : 0;
-	w->exchange->heard_ms = max_u64(w->exchange->heard_ms, now_ms - ago_ms);
+	w->alive_ms = max_u64(w->alive_ms, now_ms - ago_ms);
 	w->round_trip_ms = info.tcpi_rtt / 1000;
-}
-
-uint64_t witness_silent_ms(const struct witness *w)
-{
-	return clock_now_ms() - w->exchange->heard_ms;
 }
 
 static int forget_reply(void *unused, int *error)
@@ -81,7 +75,7 @@ static int forget_reply(void *unused, int *error)
 
 /* While a reply is late, send flush requests, which cost the witness nothing. Their
  * acknowledgements show that the path still works. They also reveal a lost packet in either
- * direction to TCP within a round trip. Its timers would take 200 ms more, and then double. */
+ * direction to TCP within a round trip. Its timers would take 200 ms more. */
 static void probe_path(struct witness *w, uint64_t now_ms)
 {
 	struct exchange *x = w->exchange;
@@ -106,6 +100,7 @@ static void send_part(struct witness *w, int part)
 		t = part == REQUEST_WRITE ? mirror_write(&x->mirror, t)
 					  : mirror_read(&x->mirror, t);
 	x->sent[part] = t;
+	x->probe_ms = clock_now_ms() + w->round_trip_ms + REQUEST_PROBE_MS;
 	x->cookie[part] = part == REQUEST_WRITE
 				  ? nbd_aio_pwrite(w->nbd, t.data, t.size, t.offset,
 						   NBD_NULL_COMPLETION, LIBNBD_CMD_FLAG_FUA)
@@ -129,9 +124,8 @@ void witness_send(struct witness *w, struct witness_request *request)
 	}
 	x->request = request;
 	x->error = 0;
-	x->sent_ms = x->heard_ms = clock_now_ms();
+	x->sent_ms = w->alive_ms = clock_now_ms();
 	look_at_path(w, x->sent_ms);
-	x->probe_ms = x->sent_ms + w->round_trip_ms + REQUEST_PROBE_MS;
 	/* With TLS, libnbd would send each header and each payload as a packet of its own. */
 	set_tcp_option(w, TCP_CORK, 1);
 	for (int part = 0; part < REQUEST_PARTS; part++) {
@@ -197,7 +191,6 @@ static enum rc take_reply(struct witness *w, int part)
 		rc = mirror_take(&x->mirror, x->request->part[part], x->sent[part]);
 	if (rc == RC_AGAIN) {
 		send_part(w, part);
-		x->probe_ms = clock_now_ms() + w->round_trip_ms + REQUEST_PROBE_MS;
 		return RC_TIMEOUT;
 	}
 	return rc == RC_OK ? RC_OK : explain_break(w, EBADMSG);
@@ -246,7 +239,7 @@ enum rc witness_wait(struct witness *w, uint32_t timeout_ms)
 	return rc;
 }
 
-static enum rc transfer_part(struct witness *w, int part, struct transfer t, uint32_t timeout_ms)
+enum rc witness_transfer(struct witness *w, int part, struct transfer t, uint32_t timeout_ms)
 {
 	struct witness_request request = { 0 };
 	enum rc rc;
@@ -255,20 +248,4 @@ static enum rc transfer_part(struct witness *w, int part, struct transfer t, uin
 	witness_send(w, &request);
 	rc = witness_wait(w, timeout_ms);
 	return rc == RC_OK ? request.rc[part] : rc;
-}
-
-enum rc witness_write(struct witness *w, const void *data, size_t size, uint64_t offset,
-		      uint32_t timeout_ms)
-{
-	struct transfer t = { (void *)(uintptr_t)data, (uint32_t)size, offset };
-
-	return transfer_part(w, REQUEST_WRITE, t, timeout_ms);
-}
-
-enum rc witness_read(struct witness *w, void *data, size_t size, uint64_t offset,
-		     uint32_t timeout_ms)
-{
-	struct transfer t = { data, (uint32_t)size, offset };
-
-	return transfer_part(w, REQUEST_READ, t, timeout_ms);
 }

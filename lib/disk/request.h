@@ -27,16 +27,10 @@ void witness_send(struct witness *w, struct witness_request *request);
  * connection is closed, but the data may still reach the witness. */
 RC_MUST_CHECK enum rc witness_wait(struct witness *w, uint32_t timeout_ms);
 
-/* Call this after RC_TIMEOUT. returns: for how long TCP has been waiting for any acknowledgement.
- */
-uint64_t witness_silent_ms(const struct witness *w);
-
 /* Send a request of one part, and wait for it.
  * returns: as witness_wait(), with the result of the part in place of RC_OK. errno explains RC_IO.
  * After RC_TIMEOUT the connection must be closed. */
-RC_MUST_CHECK enum rc witness_write(struct witness *w, const void *data, size_t size,
-				    uint64_t offset, uint32_t timeout_ms);
-RC_MUST_CHECK enum rc witness_read(struct witness *w, void *data, size_t size, uint64_t offset,
-				   uint32_t timeout_ms);
+RC_MUST_CHECK enum rc witness_transfer(struct witness *w, int part, struct transfer t,
+				       uint32_t timeout_ms);
 
 #endif

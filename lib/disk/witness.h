@@ -54,6 +54,7 @@ struct witness {
 	bool banned;   /* while connecting: the witness refuses this daemon until it restarts */
 	struct exchange *exchange; /* NULL until the first request */
 	uint32_t round_trip_ms;	   /* as TCP measured it on the last connection that was used */
+	uint64_t alive_ms; /* while a request waits: when TCP last showed that the path works */
 	uint64_t no_route_ms[WITNESS_ADDRESSES_MAX]; /* until when silence means "no route" */
 };
 

@@ -39,7 +39,8 @@ static bool try_key(const struct rekey *k, struct rekey_trial *t, const struct c
 	memcpy(reader.cluster, k->name->cluster, sizeof(reader.cluster));
 	rc = witness_connect(&t->w, &params);
 	if (rc == RC_OK)
-		rc = witness_read(&t->w, head, sizeof(head), 0, REKEY_TIMEOUT_MS);
+		rc = witness_transfer(&t->w, REQUEST_READ,
+				      (struct transfer){ head, sizeof(head), 0 }, REKEY_TIMEOUT_MS);
 	if (rc == RC_OK)
 		rc = headwire_choose(head, &h);
 	witness_close(&t->w);

@@ -206,7 +206,7 @@ static enum rc ask(struct remote *r, struct witness_request *request)
 		/* It takes a while until TCP shows why there is no answer. */
 		if (clock_now_ms() >= sent_ms + r->hold_ms)
 			log_if_overdue(r);
-		silent_ms = witness_silent_ms(&r->w);
+		silent_ms = clock_now_ms() - r->w.alive_ms;
 	} while (silent_ms < reply_ms(r) && clock_now_ms() < end_ms && !r->must_end(r->context));
 	r->timeouts++;
 	return RC_TIMEOUT;
