@@ -61,7 +61,7 @@ static int verify_server(gnutls_session_t session)
 			return 0;
 	}
 	for (size_t i = 0; i < ARRAY_SIZE(faults) && check->fault == NULL; i++)
-		check->fault = status & faults[i].status ? faults[i].fault : NULL;
+		check->fault = (status & faults[i].status) != 0 ? faults[i].fault : NULL;
 	if (check->fault == NULL)
 		check->fault = "is invalid";
 	return GNUTLS_E_CERTIFICATE_VERIFICATION_ERROR;

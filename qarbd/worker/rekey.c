@@ -33,7 +33,7 @@ static bool try_key(const struct rekey *k, struct rekey_trial *t, const struct c
 					 .name = &reader,
 					 .timeout_ms = REKEY_TIMEOUT_MS };
 	static uint8_t head[HEADWIRE_SLOT_OFFSET];
-	struct disk_header h;
+	struct disk_header h = { 0 };
 	enum rc rc;
 
 	memcpy(reader.cluster, k->name->cluster, sizeof(reader.cluster));
