@@ -9,7 +9,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/ioctl.h>
 
 #include "base/util.h"
 
@@ -58,7 +57,6 @@ const char *diagnose_silence(int fd)
 	struct tcp_info tcp = { 0 };
 	uint32_t memory[SK_MEMINFO_VARS] = { 0 };
 	socklen_t size = sizeof(tcp);
-	int readable = 0;
 
 	if (getsockopt(fd, IPPROTO_TCP, TCP_INFO, &tcp, &size) != 0)
 		return "no answer in time";
@@ -69,8 +67,8 @@ const char *diagnose_silence(int fd)
 	/* One side holds packets that are out of order, and the gap before them does not close. */
 	size = sizeof(memory);
 	(void)getsockopt(fd, SOL_SOCKET, SO_MEMINFO, memory, &size);
-	(void)ioctl(fd, FIONREAD, &readable);
-	if (tcp.tcpi_sacked != 0 || (memory[SK_MEMINFO_RMEM_ALLOC] != 0 && readable == 0))
+	if (tcp.tcpi_sacked != 0 ||
+	    (tcp.tcpi_rcv_ooopack != 0 && memory[SK_MEMINFO_RMEM_ALLOC] != 0))
 		return "no answer in time: small packets arrive, but large ones are lost; check "
 		       "the "
 		       "MTU of the path";

@@ -84,6 +84,7 @@ void *rekey_watch(void *rekey)
 enum rc rekey_connect(struct rekey *k, struct witness *w, struct witness_params *params)
 {
 	bool known = k->working.path[0] != 0 || !k->address->tls;
+	bool rejected_before = w->rejected;
 	struct credentials found;
 	enum rc rc = RC_NOTFOUND;
 
@@ -100,7 +101,9 @@ enum rc rekey_connect(struct rekey *k, struct witness *w, struct witness_params 
 		if (!credentials_load(&found, k->dir, k->key_file, k->address, w->why))
 			return RC_REFUSED;
 		params->credentials = &found;
-		if (!known || !same_key(&found, &k->working))
+		/* A witness that stops during the handshake seems to reject the key, but only once.
+		 */
+		if (!known || !rejected_before || !same_key(&found, &k->working))
 			rc = witness_connect(w, params);
 		if (rc == RC_OK) {
 			k->working = found;

@@ -97,6 +97,50 @@ static void a_key_is_replaced_only_by_one_that_the_witness_accepts(void **state)
 	witness_close(&remote.w);
 }
 
+/* Agree to TLS, read the client's hello, and stop, as a witness does that is being restarted. */
+static void stop_in_the_handshake(int listener)
+{
+	static const char greeting[] = "NBDMAGICIHAVEOPT\0\3";
+	static const uint8_t consent[20] = { 0,	   3,	 0xe8, 0x89,	 4,
+					     0x55, 0x65, 0xa9, [11] = 5, [15] = 1 };
+	char bytes[4096];
+	int fd = accept(listener, NULL, NULL);
+
+	(void)close(listener);
+	_exit(write(fd, greeting, sizeof(greeting) - 1) < 0 ||
+	      recv(fd, bytes, 20, MSG_WAITALL) < 0 || write(fd, consent, sizeof(consent)) < 0 ||
+	      read(fd, bytes, sizeof(bytes)) < 0);
+}
+
+static void a_witness_that_stops_is_not_said_to_reject_the_key(void **state)
+{
+	static const struct export_name name = { .cluster = "demo", .role = EXPORT_READ };
+	static const struct witness_hosts hosts = { .count = 1, .address = { "127.0.0.1" } };
+	const struct witness_address address = { .port = witness_free_port(), .tls = true };
+	const struct sockaddr_in a = { .sin_family = AF_INET,
+				       .sin_port = htons((uint16_t)address.port),
+				       .sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
+	struct witness_params params = {
+		.address = &address, .hosts = &hosts, .name = &name, .timeout_ms = 5000
+	};
+	struct rekey k = { .address = &address, .dir = node_keys, .key_file = "" };
+	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	struct witness w = { 0 };
+
+	(void)state;
+	save("node/keys.psk", KEY_A);
+	assert_true(credentials_load(&k.working, node_keys, "", &address, w.why));
+	assert_true(fd >= 0 && bind(fd, (const struct sockaddr *)&a, sizeof(a)) == 0 &&
+		    listen(fd, 1) == 0);
+	servers[server_count] = fork();
+	if (servers[server_count] == 0)
+		stop_in_the_handshake(fd);
+	assert_true(servers[server_count++] > 0);
+	(void)close(fd);
+	assert_int_equal(rekey_connect(&k, &w, &params), RC_NOTFOUND);
+	assert_non_null(strstr(w.why, "connection refused"));
+}
+
 static void wait_for_failure(const struct shm *m, const char *words)
 {
 	struct shm_trouble t = { "?", "" };
@@ -174,6 +218,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		CONNECT_TEST(a_daemon_that_is_refused_until_it_restarts_stops_trying),
+		CONNECT_TEST(a_witness_that_stops_is_not_said_to_reject_the_key),
 		CONNECT_TEST(the_status_gets_the_reason_and_a_reload_brings_another_key),
 		CONNECT_TEST(a_key_is_replaced_only_by_one_that_the_witness_accepts),
 	};
