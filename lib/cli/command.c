@@ -108,7 +108,7 @@ static void command_describe(const struct command_option *o, struct option *long
 {
 	*letters++ = ':'; /* distinguish a missing value from an unknown option */
 	*letters++ = 'h';
-	for (int i = 0; o->name != NULL; o++, i++) {
+	for (int i = 0; o != NULL && o->name != NULL; o++, i++) {
 		int valued = o->flag == NULL ? required_argument : no_argument;
 
 		CHECK(i < COMMAND_OPTIONS_MAX);
@@ -225,4 +225,9 @@ int command_end(int exit_code)
 	(void)command_refuse(COMMAND_FAILED, "standard output: %s",
 			     errno != 0 ? strerror(errno) : "could not be written");
 	return exit_code == COMMAND_DONE ? COMMAND_FAILED : exit_code;
+}
+
+void command_exit(int exit_code)
+{
+	exit(command_end(exit_code));
 }

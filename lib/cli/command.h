@@ -55,7 +55,7 @@ struct command_option {
 struct command_line {
 	const char *name; /* of the subcommand; "" if the program has none */
 	const char *help;
-	const struct command_option *options;
+	const struct command_option *options; /* may be NULL */
 	/* The minimum and maximum number of arguments. */
 	int least;
 	int most;
@@ -95,5 +95,8 @@ const char *command_word(const char *const *words, size_t count, uint32_t value)
  * could be truncated unnoticed.
  * returns: the exit code of the program. */
 int command_end(int exit_code);
+/* End the program after command_end(). COMMAND_FAIL() first prints an error. */
+_Noreturn void command_exit(int exit_code);
+#define COMMAND_FAIL(exit_code, ...) command_exit(command_refuse(exit_code, __VA_ARGS__))
 
 #endif

@@ -137,24 +137,17 @@ static bool is_xml(const char *text, size_t size)
 
 int convert_main(int argc, char **argv)
 {
-	static const struct command_option options[] = { { 0 } };
-	static const struct command_line line = {
-		"convert", convert_help, options, 1, 1, "one file"
-	};
+	const struct command_line line = { "convert", convert_help, NULL, 1, 1, "one file" };
 	static struct convert c;
 	char error[CONFIG_LINE_SIZE] = "";
 	size_t size = 0;
 	char *text;
 	enum rc rc;
-	int exit_code = command_read(&line, &argc, &argv);
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
+	ctl_parse(&line, &argc, &argv);
 	rc = confile_load(strcmp(argv[0], "-") != 0 ? argv[0] : NULL, &text, &size, error,
 			  sizeof(error));
-	if (rc != RC_OK)
-		return command_refuse(rc == RC_REFUSED ? COMMAND_NOT_PERMITTED : COMMAND_FAILED,
-				      "%s", error);
+	ctl_require_file(rc, error);
 	memset(&c, 0, sizeof(c));
 	rc = is_xml(text, size) ? convert_qdisk(text, size, &c, error, sizeof(error))
 				: convert_qdevice(text, size, &c, error, sizeof(error));

@@ -11,7 +11,6 @@
 #include "qarbctl/shared/ctl.h"
 #include "cli/emit.h"
 #include "qarbctl/explain/explain.h"
-#include "qarbctl/shared/node_arg.h"
 #include "qarbctl/status/statustext.h"
 #include "qarbctl/status/why.h"
 
@@ -54,65 +53,53 @@ struct explain_options {
 	bool doubled; /* two parts of some split had the vote */
 };
 
-/* Find a node by id or name. in: option, for the error message.
- * out: index, the node's index, or the node count if it is not found. returns: an exit code. */
-static int find_node(const struct config *c, const char *option, const char *word, uint32_t *index)
+/* in: option, for the error message. returns: as ctl_find_node(). */
+static uint32_t find_node(const struct config *c, const char *option, const char *word)
 {
-	struct node_arg w;
-	uint32_t node_id = 0;
-	char why[200];
+	char why[CTL_WHY_SIZE];
+	uint32_t i = ctl_find_node(c, word, why);
 
-	node_arg_begin(&w, word);
-	for (uint32_t i = 0; i < c->nodes.count; i++)
-		node_arg_see(&w, c->nodes.node_id[i], c->node_name[i]);
-	if (node_arg_end(&w, &node_id, why, sizeof(why)) == NODE_ARG_TWO)
-		return command_refuse(COMMAND_USAGE, "%s: %s", option, why);
-	*index = 0;
-	while (*index < c->nodes.count && c->nodes.node_id[*index] != node_id)
-		(*index)++;
-	return COMMAND_DONE;
+	if (why[0] != 0)
+		COMMAND_FAIL(COMMAND_USAGE, "%s: %s", option, why);
+	return i;
 }
 
-/* Parse a list such as 1,2,3 into the next part of s. in: option, for the error message.
- * returns: an exit code. */
-static int parse_part(const struct config *c, const char *option, char *text,
-		      struct explain_split *s)
+/* Parse a list such as 1,2,3. in: text, or NULL for no nodes. in, out: taken, the nodes so far. */
+static struct members parse_nodes(const struct config *c, const char *option, const char *text,
+				  struct members *taken)
 {
-	for (const char *word; (word = strsep(&text, ",")) != NULL;) {
-		uint32_t i;
+	struct members nodes = { 0 };
 
-		if (find_node(c, option, word, &i) != COMMAND_DONE)
-			return COMMAND_USAGE;
+	for (char *rest = text != NULL ? strdupa(text) : NULL; rest != NULL;) {
+		const char *word = strsep(&rest, ",");
+		uint32_t i = find_node(c, option, word);
+
 		if (i == c->nodes.count)
-			return command_refuse(COMMAND_USAGE, "%s: '%s' is not in the node list",
-					      option, word);
-		for (uint32_t k = 0; k <= s->count && k < NODES_MAX; k++)
-			if (members_contain(&s->part[k], c->nodes.node_id[i]))
-				return command_refuse(COMMAND_USAGE, "%s: node %u is given twice",
-						      option, c->nodes.node_id[i]);
-		(void)members_add(&s->part[s->count], c->nodes.node_id[i]);
+			COMMAND_FAIL(COMMAND_USAGE, "%s: '%s' is not in the node list", option,
+				     word);
+		if (members_contain(taken, c->nodes.node_id[i]))
+			COMMAND_FAIL(COMMAND_USAGE, "%s: node %u is given twice", option,
+				     c->nodes.node_id[i]);
+		(void)members_add(taken, c->nodes.node_id[i]);
+		(void)members_add(&nodes, c->nodes.node_id[i]);
 	}
-	s->count++;
-	return COMMAND_DONE;
+	return nodes;
 }
 
-/* in: text, the value of the option, or NULL; separator, between parts, or "" for a single part.
- * returns: an exit code. */
-static int parse_parts(const struct config *c, const char *option, const char *text,
-		       const char *separator, struct explain_split *s)
+/* in: text, such as 1,2/3,4. */
+static void parse_split(const struct config *c, const char *text, struct explain_split *s)
 {
-	char *copy = text != NULL ? strdup(text) : NULL, *rest = copy;
-	int status = text != NULL && copy == NULL ? COMMAND_FAILED : COMMAND_DONE;
+	struct members taken = { 0 };
 
-	memset(s, 0, sizeof(*s));
 	/* No node is in two parts, so there are at most NODES_MAX parts. */
-	while (rest != NULL && status == COMMAND_DONE)
-		status = parse_part(c, option, strsep(&rest, separator), s);
-	free(copy);
-	return status;
+	for (char *rest = strdupa(text); rest != NULL;) {
+		struct members part = parse_nodes(c, "--split", strsep(&rest, "/"), &taken);
+
+		s->part[s->count++] = part;
+	}
 }
 
-static int parse_weights(const struct explain_options *o, uint32_t weight[NODES_MAX])
+static void parse_weights(const struct explain_options *o, uint32_t weight[NODES_MAX])
 {
 	for (uint32_t k = 0; k < o->weights.count; k++) {
 		char word[NAME_SIZE];
@@ -123,26 +110,14 @@ static int parse_weights(const struct explain_options *o, uint32_t weight[NODES_
 
 		if (value != NULL) {
 			(void)snprintf(word, sizeof(word), "%.*s", (int)(value - text), text);
-			if (find_node(o->c, "--weight", word, &i) != COMMAND_DONE)
-				return COMMAND_USAGE;
+			i = find_node(o->c, "--weight", word);
 		}
 		if (i == o->c->nodes.count || !number_read(value + 1, UINT32_MAX, &n))
-			return command_refuse(
-				COMMAND_USAGE,
-				"--weight: '%s' is not ID=N, where ID is in the node list", text);
+			COMMAND_FAIL(COMMAND_USAGE,
+				     "--weight: '%s' is not ID=N, where ID is in the node list",
+				     text);
 		weight[i] = (uint32_t)n;
 	}
-	return COMMAND_DONE;
-}
-
-static int parse_nodes(const struct config *c, const char *option, const char *text,
-		       struct members *nodes)
-{
-	static struct explain_split s;
-	int status = parse_parts(c, option, text, "", &s);
-
-	*nodes = s.part[0];
-	return status;
 }
 
 /* returns: the node's status on the first arbiter that shows it as live, or NULL. */
@@ -393,21 +368,16 @@ static void explain_all(struct explain_options *o)
 
 static int explain_config(struct explain_options *o)
 {
-	static struct explain_split s;
+	struct explain_split s = { 0 };
 	uint32_t weight[NODES_MAX] = { 0 };
-	int status = parse_weights(o, weight);
 
-	if (status == COMMAND_DONE)
-		status = parse_nodes(o->c, "--unfit", o->unfit, &o->unfit_nodes);
-	if (status == COMMAND_DONE)
-		status = parse_nodes(o->c, "--standby", o->standby, &o->unable_nodes);
-	if (status == COMMAND_DONE)
-		status = parse_nodes(o->c, "--cold", o->cold, &o->last_nodes);
-	if (status == COMMAND_DONE)
-		status = parse_parts(o->c, "--split", o->split, "/", &s);
-	if (status != COMMAND_DONE)
-		return status;
-	if (o->split == NULL && (o->c->nodes.count < 2 || o->c->nodes.count > EXPLAIN_ALL_MAX))
+	parse_weights(o, weight);
+	o->unfit_nodes = parse_nodes(o->c, "--unfit", o->unfit, &(struct members){ 0 });
+	o->unable_nodes = parse_nodes(o->c, "--standby", o->standby, &(struct members){ 0 });
+	o->last_nodes = parse_nodes(o->c, "--cold", o->cold, &(struct members){ 0 });
+	if (o->split != NULL)
+		parse_split(o->c, o->split, &s);
+	else if (o->c->nodes.count < 2 || o->c->nodes.count > EXPLAIN_ALL_MAX)
 		return command_refuse(COMMAND_USAGE,
 				      "the cluster has %u nodes; all splits can be shown only for "
 				      "2 to %d nodes: use --split",
@@ -458,12 +428,10 @@ int explain_main(int argc, char **argv)
 		{ 0 },
 	};
 	const struct command_line line = { "explain", explain_help, options, 0, 0, NULL };
-	int exit_code = command_read(&line, &argc, &argv);
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
-	exit_code = ctl_config(path, &config);
+	ctl_parse(&line, &argc, &argv);
+	ctl_config(path, &config);
 	o.live = path == NULL && o.unfit == NULL && o.standby == NULL && o.cold == NULL &&
 		 o.weights.count == 0;
-	return exit_code == COMMAND_DONE ? explain_config(&o) : exit_code;
+	return explain_config(&o);
 }

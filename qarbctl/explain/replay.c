@@ -203,17 +203,13 @@ static bool replay_file(struct replay *r, FILE *f)
 
 int replay_main(int argc, char **argv)
 {
-	static const struct command_option options[] = { { 0 } };
-	static const struct command_line line = {
-		"replay", replay_help, options, 1, 1, "one file"
-	};
-	int exit_code = command_read(&line, &argc, &argv);
+	const struct command_line line = { "replay", replay_help, NULL, 1, 1, "one file" };
 	struct replay *r;
+	int exit_code;
 	bool same;
 	FILE *f;
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
+	ctl_parse(&line, &argc, &argv);
 	f = strcmp(argv[0], "-") == 0 ? stdin : fopen(argv[0], "r");
 	if (f == NULL)
 		return command_refuse(COMMAND_FAILED, "%s: %s", argv[0], strerror(errno));

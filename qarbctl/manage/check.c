@@ -72,9 +72,8 @@ static bool check_node_ids(const struct config_items *items, const struct config
 }
 
 /* A pipe can be read only once, so make a copy for corosync, which reads the file later.
- * in: path, which is not a regular file. out: copy, a path that lasts as long as this process.
- * returns: as ctl_read(). */
-static int check_read_once(const char *path, char copy[CHECK_COPY_SIZE])
+ * in: path, which is not a regular file. out: copy, a path that lasts as long as this process. */
+static void check_read_once(const char *path, char copy[CHECK_COPY_SIZE])
 {
 	char error[CONFIG_LINE_SIZE];
 	char *text;
@@ -84,34 +83,31 @@ static int check_read_once(const char *path, char copy[CHECK_COPY_SIZE])
 	int fd;
 
 	if (confile_load(path, &text, &size, error, sizeof(error)) != RC_OK)
-		return command_refuse(COMMAND_FAILED, "%s", error);
+		COMMAND_FAIL(COMMAND_FAILED, "%s", error);
 	rc = confile_parse(text, size, &check_items, error, sizeof(error));
 	fd = memfd_create("corosync.conf", MFD_CLOEXEC);
 	kept = fd >= 0 && write(fd, text, size) == (ssize_t)size;
 	free(text);
 	(void)snprintf(copy, CHECK_COPY_SIZE, "/proc/%d/fd/%d", getpid(), fd);
 	if (rc != RC_OK)
-		return command_refuse(COMMAND_FAILED, "%s: %s", path, error);
-	return kept ? COMMAND_DONE
-		    : command_refuse(COMMAND_FAILED, "%s: no memory for a copy", path);
+		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, error);
+	if (!kept)
+		COMMAND_FAIL(COMMAND_FAILED, "%s: no memory for a copy", path);
 }
 
-/* Run corosync -t. out: place. returns: the exit code. */
-static int check_ask_corosync(const char *path, enum check_place *place)
+/* Run corosync -t. */
+static enum check_place check_ask_corosync(const char *path)
 {
 	char why[COROSYNC_CHECK_WHY_SIZE];
 	enum rc rc = corosync_check(path, why);
 
-	*place = rc == RC_OK ? CHECK_HERE : CHECK_UNKNOWN;
-	if (path != NULL && rc == RC_REFUSED && strstr(why, "local host") != NULL) {
-		*place = CHECK_ELSEWHERE;
-		return COMMAND_DONE;
-	}
+	if (path != NULL && rc == RC_REFUSED && strstr(why, "local host") != NULL)
+		return CHECK_ELSEWHERE;
 	if (rc == RC_REFUSED)
-		return command_refuse(COMMAND_FAILED, "corosync does not start with it: %s", why);
+		COMMAND_FAIL(COMMAND_FAILED, "corosync does not start with it: %s", why);
 	if (rc == RC_TIMEOUT)
-		return command_refuse(COMMAND_FAILED, "corosync -t: %s", why);
-	return COMMAND_DONE;
+		COMMAND_FAIL(COMMAND_FAILED, "corosync -t: %s", why);
+	return rc == RC_OK ? CHECK_HERE : CHECK_UNKNOWN;
 }
 
 int check_main(int argc, char **argv)
@@ -121,33 +117,28 @@ int check_main(int argc, char **argv)
 	char copy[CHECK_COPY_SIZE];
 	struct stat file;
 	enum check_place place;
+	int status = COMMAND_DONE;
 	const struct command_option options[] = {
 		{ "config", 'c', .text = &path },
 		{ "sbd", 's', .text = &sbd },
 		{ 0 },
 	};
 	const struct command_line line = { "check", check_help, options, 0, 0, NULL };
-	int status = command_read(&line, &argc, &argv);
 
-	if (status != COMMAND_GO_ON)
-		return status;
+	ctl_parse(&line, &argc, &argv);
 	if (path != NULL && stat(path, &file) == 0 && !S_ISREG(file.st_mode)) {
-		status = check_read_once(path, copy);
+		check_read_once(path, copy);
 		path = copy;
 	} else {
-		status = ctl_read(path, &check_items);
+		ctl_read(path, &check_items);
 	}
-	if (status != COMMAND_DONE)
-		return status;
 	if (config_parse(&check_items, &check_config, &check_problems) != RC_OK) {
 		confile_show(stderr, "", &check_problems);
 		return COMMAND_FAILED;
 	}
 	if (!check_node_ids(&check_items, &check_config))
 		return COMMAND_FAILED;
-	status = check_ask_corosync(path, &place);
-	if (status != COMMAND_DONE)
-		return status;
+	place = check_ask_corosync(path);
 	(void)printf("configuration good: %u node%s, %u arbiter%s\n", check_config.nodes.count,
 		     check_config.nodes.count == 1 ? "" : "s", check_config.policy.arbiter_count,
 		     check_config.policy.arbiter_count == 1 ? "" : "s");

@@ -150,10 +150,8 @@ static int run_locally(const char *path, enum command_form form)
 	static struct check_states states;
 	static struct check_outcome outcome[CHECKS_MAX];
 	const struct heuristics *h = &config.heuristics;
-	int status = ctl_config(path, &config);
 
-	if (status != COMMAND_DONE)
-		return status;
+	ctl_config(path, &config);
 	run_all(h, outcome);
 	states.count = all.count = h->count;
 	for (uint32_t i = 0; i < h->count; i++) {
@@ -169,7 +167,6 @@ static int run_locally(const char *path, enum command_form form)
 
 int heuristics_main(int argc, char **argv)
 {
-	static struct ipc_response r;
 	enum command_form form = FORM_TEXT;
 	const char *config = NULL;
 	bool run = false;
@@ -180,16 +177,12 @@ int heuristics_main(int argc, char **argv)
 		{ 0 },
 	};
 	const struct command_line line = { "heuristics", heuristics_help, options, 0, 0, NULL };
-	int exit_code = command_read(&line, &argc, &argv);
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
+	ctl_parse(&line, &argc, &argv);
 	if (run)
 		return run_locally(config, form);
 	if (config != NULL)
 		return command_refuse(COMMAND_USAGE, "--config requires --run");
-	exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_HEURISTICS }, &r);
-	if (exit_code == COMMAND_DONE)
-		print_checks(&r.checks, form);
-	return exit_code;
+	print_checks(&ctl_answer(&(struct ipc_request){ .type = IPC_HEURISTICS })->checks, form);
+	return COMMAND_DONE;
 }

@@ -325,14 +325,12 @@ int report_main(int argc, char **argv)
 	char path[PATH_MAX];
 	char when[32] = "";
 	struct tm tm;
-	int fd;
-	int exit_code = command_read(&line, &argc, &argv);
+	int fd, exit_code;
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
+	ctl_parse(&line, &argc, &argv);
 	r.now = time(NULL);
 	r.given = config != NULL;
-	r.config = config != NULL ? config : "/etc/corosync/corosync.conf";
+	r.config = config != NULL ? config : CTL_CONFIG;
 	if (gethostname(r.node, sizeof(r.node) - 1) != 0 || strchr(r.node, '/') != NULL)
 		(void)snprintf(r.node, sizeof(r.node), "node");
 	if (localtime_r(&r.now, &tm) != NULL)

@@ -57,21 +57,17 @@ static void weight_print(const struct ipc_weights *w)
 	(void)printf("%-24s %10u\n", "sum", w->sum);
 }
 
-static bool weight_take_name(struct ipc_request *q, const char *name)
+static void weight_take_name(struct ipc_request *q, const char *name)
 {
-	if (weight_name_valid(name)) {
-		memcpy(q->u.weight.name, name, strlen(name) + 1);
-		return true;
-	}
-	(void)command_refuse(COMMAND_USAGE,
+	if (!weight_name_valid(name))
+		COMMAND_FAIL(COMMAND_USAGE,
 			     "an instance name must have 1 to %d characters and no blanks",
 			     NAME_SIZE - 1);
-	return false;
+	memcpy(q->u.weight.name, name, strlen(name) + 1);
 }
 
 static int weight_set(int argc, char **argv)
 {
-	static struct ipc_response r;
 	struct ipc_request q = { .type = IPC_WEIGHT };
 	uint64_t lease_ms = 0;
 	uint64_t value;
@@ -83,52 +79,43 @@ static int weight_set(int argc, char **argv)
 	const struct command_line line = {
 		"weight set", weight_help, options, 2, 2, "an instance and a number"
 	};
-	int exit_code = command_read(&line, &argc, &argv);
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
-	if (!weight_take_name(&q, argv[0]))
-		return COMMAND_USAGE;
+	ctl_parse(&line, &argc, &argv);
+	weight_take_name(&q, argv[0]);
 	if (!number_read(argv[1], UINT32_MAX, &value))
 		return command_refuse(COMMAND_USAGE, "weight %s: must be 0 to 4294967295", argv[1]);
 	q.u.weight.value = (uint32_t)value;
 	q.u.weight.lease_ms = (uint32_t)lease_ms;
-	return ctl_ask(&q, &r);
+	(void)ctl_answer(&q);
+	return COMMAND_DONE;
 }
 
 static int weight_clear(int argc, char **argv)
 {
-	static const struct command_option options[] = { { 0 } };
-	static const struct command_line line = { "weight clear", weight_help, options, 1, 1,
-						  "one instance" };
-	static struct ipc_response r;
+	const struct command_line line = {
+		"weight clear", weight_help, NULL, 1, 1, "one instance"
+	};
 	struct ipc_request q = { .type = IPC_WEIGHT_CLEAR };
-	int exit_code = command_read(&line, &argc, &argv);
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
-	return weight_take_name(&q, argv[0]) ? ctl_ask(&q, &r) : COMMAND_USAGE;
+	ctl_parse(&line, &argc, &argv);
+	weight_take_name(&q, argv[0]);
+	(void)ctl_answer(&q);
+	return COMMAND_DONE;
 }
 
 static int weight_list(int argc, char **argv)
 {
-	static struct ipc_response r;
+	const struct ipc_request q = { .type = IPC_WEIGHT_LIST };
 	enum command_form form = FORM_TEXT;
 	const struct command_option options[] = {
 		{ "output-as", 'o', .form = &form, .allowed = "text or json" },
 		{ 0 },
 	};
 	const struct command_line line = { "weight list", weight_help, options, 0, 0, NULL };
-	int exit_code = command_read(&line, &argc, &argv);
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
-	exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_WEIGHT_LIST }, &r);
-	if (exit_code == COMMAND_DONE && form == FORM_JSON)
-		weight_print_json(&r.weights);
-	else if (exit_code == COMMAND_DONE)
-		weight_print(&r.weights);
-	return exit_code;
+	ctl_parse(&line, &argc, &argv);
+	(form == FORM_JSON ? weight_print_json : weight_print)(&ctl_answer(&q)->weights);
+	return COMMAND_DONE;
 }
 
 int weight_main(int argc, char **argv)

@@ -72,3 +72,11 @@ int ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
 {
 	return client_ask(q, r, false);
 }
+
+const struct ipc_response *ctl_answer(const struct ipc_request *q)
+{
+	static struct ipc_response r;
+
+	ctl_require(ctl_ask(q, &r));
+	return &r;
+}

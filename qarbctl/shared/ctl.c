@@ -1,30 +1,80 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/shared/ctl.h"
 
+#include <string.h>
+
+#include "base/number.h"
 #include "config/confile.h"
 
-int ctl_read(const char *path, struct config_items *items)
+void ctl_require(int exit_code)
 {
-	char error[CONFIG_LINE_SIZE];
-	enum rc rc = confile_read(path != NULL ? path : "/etc/corosync/corosync.conf", items, error,
-				  sizeof(error));
-
-	if (rc == RC_OK)
-		return COMMAND_DONE;
-	return command_refuse(rc == RC_REFUSED ? COMMAND_NOT_PERMITTED : COMMAND_FAILED, "%s",
-			      error);
+	if (exit_code != COMMAND_DONE)
+		command_exit(exit_code);
 }
 
-int ctl_config(const char *path, struct config *c)
+void ctl_parse(const struct command_line *c, int *argc, char ***argv)
+{
+	int exit_code = command_read(c, argc, argv);
+
+	if (exit_code != COMMAND_GO_ON)
+		command_exit(exit_code);
+}
+
+void ctl_require_file(enum rc rc, const char *error)
+{
+	if (rc != RC_OK)
+		COMMAND_FAIL(rc == RC_REFUSED ? COMMAND_NOT_PERMITTED : COMMAND_FAILED, "%s",
+			     error);
+}
+
+void ctl_read(const char *path, struct config_items *items)
+{
+	char error[CONFIG_LINE_SIZE];
+	enum rc rc = confile_read(path != NULL ? path : CTL_CONFIG, items, error, sizeof(error));
+
+	ctl_require_file(rc, error);
+}
+
+void ctl_config(const char *path, struct config *c)
 {
 	static struct config_items items;
 	static struct config_problems problems;
-	int exit_code = ctl_read(path, &items);
 
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
+	ctl_read(path, &items);
 	if (config_parse(&items, c, &problems) == RC_OK)
-		return COMMAND_DONE;
+		return;
 	confile_show(stderr, "", &problems);
-	return COMMAND_FAILED;
+	command_exit(COMMAND_FAILED);
+}
+
+uint32_t ctl_find_node(const struct config *c, const char *word, char why[CTL_WHY_SIZE])
+{
+	const uint32_t *id = c->nodes.node_id, none = c->nodes.count;
+	uint32_t by_name = none, by_name_too = none, by_id = none;
+	uint64_t number;
+
+	for (uint32_t i = 0; i < c->nodes.count; i++) {
+		/* Nodes may have no name: an empty word must match none of them. */
+		if (word[0] != 0 && strcmp(c->node_name[i], word) == 0)
+			*(by_name == none ? &by_name : &by_name_too) = i;
+		if (number_read(word, UINT32_MAX, &number) && number == id[i])
+			by_id = i;
+	}
+	why[0] = 0;
+	if (by_name_too != none)
+		(void)snprintf(why, CTL_WHY_SIZE, "'%s' is the name of node %u and of node %u",
+			       word, id[by_name], id[by_name_too]);
+	else if (by_name != none && by_id != none && by_name != by_id)
+		(void)snprintf(why, CTL_WHY_SIZE,
+			       "'%s' is the name of node %u and the id of node %u", word,
+			       id[by_name], id[by_id]);
+	return why[0] != 0 ? none : min_u32(by_name, by_id);
+}
+
+const char *ctl_local_time(time_t at)
+{
+	static char text[40];
+	struct tm tm;
+
+	return localtime_r(&at, &tm) && strftime(text, sizeof(text), "%F %T", &tm) != 0 ? text : "";
 }

@@ -1,17 +1,39 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Helpers for the commands of qarbctl: reading the configuration, and querying the daemon. */
+/*
+ * Helpers for the commands of qarbctl: parsing arguments, reading the configuration, and querying
+ * the daemon. A function that returns no exit code prints its error and ends the program.
+ */
 #ifndef QARBCTL_SHARED_CTL_H
 #define QARBCTL_SHARED_CTL_H
+
+#include <time.h>
 
 #include "cli/command.h"
 #include "config/config.h"
 #include "wire/ipcwire.h"
 
-/* Read a configuration file.  in: path; NULL: /etc/corosync/corosync.conf.
- * returns: COMMAND_DONE, or the exit code; the reason was printed. */
-int ctl_read(const char *path, struct config_items *items);
-/* Read and validate a configuration file. Every problem is printed. returns: as ctl_read(). */
-int ctl_config(const char *path, struct config *c);
+#define CTL_CONFIG "/etc/corosync/corosync.conf"
+
+/* End the program unless exit_code is COMMAND_DONE. The reason must have been printed. */
+void ctl_require(int exit_code);
+/* Like command_read(). It returns only if the command is to go on. */
+void ctl_parse(const struct command_line *c, int *argc, char ***argv);
+
+/* End the program unless a file was read. in: rc and error, as from confile_read(). */
+void ctl_require_file(enum rc rc, const char *error);
+/* Read a configuration file.  in: path, or NULL for CTL_CONFIG. */
+void ctl_read(const char *path, struct config_items *items);
+/* Read and validate a configuration file. Every problem is printed. */
+void ctl_config(const char *path, struct config *c);
+
+enum { CTL_WHY_SIZE = 200 };
+/* Find a node by its name or id. A name may be a number, so a word can match two nodes.
+ * out: why, empty unless it matches two.
+ * returns: the node's index, or the node count unless exactly one node matches. */
+uint32_t ctl_find_node(const struct config *c, const char *word, char why[CTL_WHY_SIZE]);
+
+/* returns: YYYY-MM-DD HH:MM:SS, valid until the next call. */
+const char *ctl_local_time(time_t at);
 
 /* Send a request to the daemon.
  * out: r, valid only with COMMAND_DONE.
@@ -20,6 +42,8 @@ int ctl_ask(const struct ipc_request *q, struct ipc_response *r);
 /* Like ctl_ask(), but returns COMMAND_NOT_RUNNING without a message if the daemon is not running or
  * has no configuration yet. */
 int ctl_ask_running(const struct ipc_request *q, struct ipc_response *r);
+/* Like ctl_ask(), for a command that needs the answer, which is valid until the next call. */
+const struct ipc_response *ctl_answer(const struct ipc_request *q);
 
 /* Write as much of a text as a terminal of this size shows. */
 void monitor_cut(FILE *to, const char *text, size_t rows, size_t columns);

@@ -22,20 +22,9 @@ static const char monitor_help[] =
 
 static const char monitor_clear[] = "\033[H\033[2J";
 
-static void monitor_time(void)
-{
-	time_t now = time(NULL);
-	struct tm tm;
-	char text[32] = "";
-
-	if (localtime_r(&now, &tm) != NULL)
-		(void)strftime(text, sizeof(text), "%Y-%m-%d %H:%M:%S", &tm);
-	(void)printf("%s\n", text);
-}
-
 static void monitor_frame(const struct ipc_response *r)
 {
-	monitor_time();
+	(void)puts(ctl_local_time(time(NULL)));
 	status_print_head(r);
 }
 
@@ -95,24 +84,20 @@ int monitor_main(int argc, char **argv)
 	bool once = false;
 	const struct command_option options[] = { { "once", 0, .flag = &once }, { 0 } };
 	const struct command_line line = { "monitor", monitor_help, options, 0, 0, NULL };
-	int exit_code = command_read(&line, &argc, &argv);
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
-	if (!once && !isatty(STDOUT_FILENO))
+	ctl_parse(&line, &argc, &argv);
+	if (once) {
+		monitor_frame(ctl_answer(&q));
+		return COMMAND_DONE;
+	}
+	if (!isatty(STDOUT_FILENO))
 		return command_refuse(COMMAND_USAGE,
 				      "standard output is not a terminal: use --once");
-	if (once) {
-		exit_code = ctl_ask(&q, &r);
-		if (exit_code == COMMAND_DONE)
-			monitor_frame(&r);
-		return exit_code;
-	}
-	for (exit_code = COMMAND_DONE; ferror(stdout) == 0; (void)sleep(1)) {
+	for (int exit_code = COMMAND_DONE; ferror(stdout) == 0; (void)sleep(1)) {
 		/* Clear the screen, so that an error does not appear below an old status. */
 		if (exit_code != COMMAND_DONE) {
 			(void)fputs(monitor_clear, stdout);
-			monitor_time();
+			(void)puts(ctl_local_time(time(NULL)));
 			(void)fflush(stdout);
 		}
 		exit_code = ctl_ask(&q, &r);

@@ -279,10 +279,9 @@ int status_main(int argc, char **argv)
 	};
 	const struct command_line line = { "status", status_help, options, 0, 0, NULL };
 	static struct ipc_response r;
-	int exit_code = command_read(&line, &argc, &argv);
+	int exit_code;
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
+	ctl_parse(&line, &argc, &argv);
 	exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_STATUS }, &r);
 	if (form == FORM_PROMETHEUS)
 		status_prometheus_up(exit_code != COMMAND_NOT_RUNNING);

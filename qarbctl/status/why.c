@@ -228,15 +228,12 @@ int why_main(int argc, char **argv)
 		{ 0 },
 	};
 	const struct command_line line = { "why", why_help, options, 0, 0, NULL };
-	static struct ipc_response r;
-	int exit_code = command_read(&line, &argc, &argv);
+	const struct ipc_request q = { .type = IPC_WHY };
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
-	exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_WHY }, &r);
-	if (exit_code == COMMAND_DONE && form == FORM_TEXT)
-		why_print(&r);
-	else if (exit_code == COMMAND_DONE)
-		why_emit(&r, form);
-	return exit_code;
+	ctl_parse(&line, &argc, &argv);
+	if (form == FORM_TEXT)
+		why_print(ctl_answer(&q));
+	else
+		why_emit(ctl_answer(&q), form);
+	return COMMAND_DONE;
 }

@@ -73,28 +73,22 @@ void timeline_append_nodes(const struct timeline *t, char text[TIMELINE_TEXT_SIZ
 /* ---- input ---- */
 
 /* Names are optional: without a valid configuration, node ids are shown. */
-static int timeline_read_names(struct timeline *t, const char *path)
+static void timeline_read_names(struct timeline *t, const char *path)
 {
 	static struct config_items items;
 	static struct config_problems problems;
 	char error[CONFIG_LINE_SIZE];
 
-	if (path != NULL) {
-		int status = ctl_read(path, &items);
-
-		if (status != COMMAND_DONE)
-			return status;
-	} else if (confile_read("/etc/corosync/corosync.conf", &items, error, sizeof(error)) !=
-		   RC_OK) {
-		return COMMAND_DONE;
-	}
+	if (path != NULL)
+		ctl_read(path, &items);
+	else if (confile_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK)
+		return;
 	if (config_parse(&items, &t->names, &problems) != RC_OK)
 		memset(t->names.arbiter, 0, sizeof(t->names.arbiter));
-	return COMMAND_DONE;
 }
 
 /* Read a file, which may be a trace or a log. */
-static int timeline_read(struct timeline *t, const char *path)
+static void timeline_read(struct timeline *t, const char *path)
 {
 	FILE *f = fopen(path, "re");
 	char why[200] = "";
@@ -102,9 +96,9 @@ static int timeline_read(struct timeline *t, const char *path)
 	enum rc rc;
 
 	if (f == NULL)
-		return command_refuse(errno == EACCES || errno == EPERM ? COMMAND_NOT_PERMITTED
-									: COMMAND_FAILED,
-				      "%s: %s", path, strerror(errno));
+		COMMAND_FAIL(errno == EACCES || errno == EPERM ? COMMAND_NOT_PERMITTED
+							       : COMMAND_FAILED,
+			     "%s: %s", path, strerror(errno));
 	if (fgets(start, sizeof(start), f) == NULL && ferror(f) != 0)
 		(void)snprintf(why, sizeof(why), "%s", strerror(errno));
 	rewind(f);
@@ -113,31 +107,23 @@ static int timeline_read(struct timeline *t, const char *path)
 	else
 		rc = timelinelog_read(t, f);
 	(void)fclose(f);
-	if (rc == RC_OK && why[0] == 0)
-		return COMMAND_DONE;
-	if (why[0] == 0)
-		(void)snprintf(why, sizeof(why),
-			       "line 1: must be output of journalctl -o short-unix");
-	return command_refuse(rc == RC_PARTIAL ? COMMAND_DONE : COMMAND_FAILED, "%s: %s", path,
-			      why);
+	if (rc != RC_OK || why[0] != 0)
+		ctl_require(command_refuse(
+			rc == RC_PARTIAL ? COMMAND_DONE : COMMAND_FAILED, "%s: %s", path,
+			why[0] != 0 ? why : "line 1: must be output of journalctl -o short-unix"));
 }
 
 /* in: dir, which contains this node's flight recorder. Its files may not exist yet. */
-static int timeline_read_own(struct timeline *t, const char *dir)
+static void timeline_read_own(struct timeline *t, const char *dir)
 {
 	for (int i = 0; i < 2; i++) {
 		char path[300];
-		int status;
 
 		(void)snprintf(path, sizeof(path), "%s/trace-%d.txt", dir, i);
-		if (access(path, F_OK) != 0 && errno == ENOENT)
-			continue;
-		status = timeline_read(t, path);
-		if (status != COMMAND_DONE)
-			return status;
+		if (access(path, F_OK) == 0 || errno != ENOENT)
+			timeline_read(t, path);
 	}
 	t->own_id = t->count != 0 ? t->entry[t->count - 1].node_id : 0;
-	return COMMAND_DONE;
 }
 
 /* The journal has additional events, and goes back further than the flight recorder. */
@@ -215,13 +201,9 @@ static uint64_t timeline_parse_time(const char *text)
 
 static void timeline_print_head(const struct timeline *t, const struct timeline_window *w)
 {
-	char when[40] = "";
+	const char *when = ctl_local_time((time_t)(w->zero_ms / 1000));
 	char nodes[TIMELINE_TEXT_SIZE] = "";
-	time_t at = (time_t)(w->zero_ms / 1000);
-	struct tm tm;
 
-	if (localtime_r(&at, &tm) != NULL)
-		(void)strftime(when, sizeof(when), "%Y-%m-%d %H:%M:%S", &tm);
 	timeline_append_nodes(t, nodes, "", &w->lost);
 	if (w->lost.count == 0) {
 		(void)printf("0 ms: %s.%03u\n", when, (unsigned int)(w->zero_ms % 1000));
@@ -253,27 +235,13 @@ static void timeline_print(const struct timeline *t, const struct timeline_windo
 }
 
 /* Ask the daemon to flush the flight recorder. It is not an error if the daemon is not running. */
-static int timeline_flush(void)
+static void timeline_flush(void)
 {
 	static struct ipc_response r;
-	int exit_code = ctl_ask_running(&(struct ipc_request){ .type = IPC_TRACE }, &r);
 
-	return exit_code == COMMAND_NOT_PERMITTED ? exit_code : COMMAND_DONE;
-}
-
-/* in: config, the path of corosync.conf; file, the logs and traces of other nodes. */
-static int timeline_collect(struct timeline *t, const char *dir, const char *config, int count,
-			    char **file)
-{
-	int exit_code = timeline_read_names(t, config);
-
-	if (exit_code == COMMAND_DONE && dir == NULL)
-		exit_code = timeline_flush();
-	if (exit_code == COMMAND_DONE)
-		exit_code = timeline_read_own(t, dir != NULL ? dir : "/var/lib/qarb");
-	for (int i = 0; i < count && exit_code == COMMAND_DONE; i++)
-		exit_code = timeline_read(t, file[i]);
-	return exit_code;
+	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_TRACE }, &r) ==
+	    COMMAND_NOT_PERMITTED)
+		command_exit(COMMAND_NOT_PERMITTED);
 }
 
 int timeline_run(const char *dir, int argc, char **argv)
@@ -292,10 +260,8 @@ int timeline_run(const char *dir, int argc, char **argv)
 	};
 	const struct command_line line = { "timeline", timeline_help, options, 0, INT_MAX, NULL };
 	uint64_t since_ms = 0;
-	int exit_code = command_read(&line, &argc, &argv);
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
+	ctl_parse(&line, &argc, &argv);
 	if (since != NULL)
 		since_ms = timeline_parse_time(since);
 	if (since != NULL && since_ms == 0)
@@ -305,9 +271,12 @@ int timeline_run(const char *dir, int argc, char **argv)
 				      since);
 	free(t->entry);
 	memset(t, 0, sizeof(*t));
-	exit_code = timeline_collect(t, dir, config, argc, argv);
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
+	timeline_read_names(t, config);
+	if (dir == NULL)
+		timeline_flush();
+	timeline_read_own(t, dir != NULL ? dir : "/var/lib/qarb");
+	for (int i = 0; i < argc; i++)
+		timeline_read(t, argv[i]);
 	timeline_settle(t);
 	timeline_read_journal(t, since_ms);
 	if (t->full)

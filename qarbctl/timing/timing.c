@@ -49,58 +49,50 @@ void timing_view_complete(struct timing_view *v)
 
 /* Require only the times of totem. The rest of the file may be wrong: people ask for a suggestion
  * before they configure the device, or because its times are refused. */
-static int timing_read_totem(const char *path, struct config *config)
+static void timing_read_totem(const char *path, struct config *config)
 {
 	static struct config_items items;
 	static struct config_problems problems;
 	static struct config totem;
-	int status = ctl_read(path, &items);
 
-	if (status != COMMAND_DONE || config_parse(&items, config, &problems) == RC_OK)
-		return status;
+	ctl_read(path, &items);
+	if (config_parse(&items, config, &problems) == RC_OK)
+		return;
 	config_totem(&items, &totem, &problems);
 	confile_show(stderr, "", &problems);
-	return problems.count == 0 ? COMMAND_DONE : COMMAND_FAILED;
+	if (problems.count != 0)
+		command_exit(COMMAND_FAILED);
 }
 
-static int timing_from_file(const char *path, struct timing_view *v)
+static void timing_from_file(const char *path, struct timing_view *v)
 {
-	static const char file[] = "/etc/corosync/corosync.conf";
 	static struct config config;
-	static char source[400];
 	uint32_t token_ms;
 	uint32_t consensus_ms;
-	int status = v->suggest ? timing_read_totem(path, &config) : ctl_config(path, &config);
 
-	if (status != COMMAND_DONE)
-		return status;
+	(v->suggest ? timing_read_totem : ctl_config)(path, &config);
 	v->policy = config.policy;
-	(void)snprintf(source, sizeof(source), "%s", path != NULL ? path : file);
-	v->source = source;
+	v->source = path != NULL ? path : CTL_CONFIG;
 	if (path == NULL && totem_ask(&token_ms, &consensus_ms) == RC_OK) {
 		v->policy.token_ms = token_ms;
 		v->policy.consensus_ms = consensus_ms;
-		(void)snprintf(source, sizeof(source), "%s, and totem's times from corosync", file);
+		v->source = CTL_CONFIG ", and totem's times from corosync";
 	}
-	return COMMAND_DONE;
 }
 
-static int timing_find(const char *path, struct timing_view *v)
+/* returns: whether the daemon is running. */
+static bool timing_from_daemon(struct timing_view *v)
 {
 	static struct ipc_response r;
-	int status;
+	int exit_code = ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r);
 
-	if (path != NULL)
-		return timing_from_file(path, v);
-	status = ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r);
-	if (status == COMMAND_NOT_RUNNING)
-		return timing_from_file(NULL, v);
-	if (status != COMMAND_DONE)
-		return status;
+	if (exit_code == COMMAND_NOT_RUNNING)
+		return false;
+	ctl_require(exit_code);
 	v->policy = r.status.arb.policy;
 	v->live = &r.status;
 	v->source = "the running daemon";
-	return COMMAND_DONE;
+	return true;
 }
 
 int timing_main(int argc, char **argv)
@@ -117,14 +109,11 @@ int timing_main(int argc, char **argv)
 		{ 0 },
 	};
 	const struct command_line line = { "timing", timing_help, options, 0, 0, NULL };
-	int exit_code = command_read(&line, &argc, &argv);
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
+	ctl_parse(&line, &argc, &argv);
 	v.suggest = v.suggest || v.round_trip_ms != 0;
-	exit_code = timing_find(config, &v);
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
+	if (config != NULL || !timing_from_daemon(&v))
+		timing_from_file(config, &v);
 	timing_view_complete(&v);
 	if (form == FORM_TEXT)
 		timing_print(&v);

@@ -83,6 +83,32 @@ static inline void end_capture(int fd, int saved, const char *name, char *text)
 	(void)fclose(f);
 }
 
+/* Where a command continues that would end the program. Its child processes really end. */
+static jmp_buf exit_point;
+static pid_t exit_pid;
+static int exit_status;
+
+_Noreturn void __real_command_exit(int exit_code);
+_Noreturn void __wrap_command_exit(int exit_code);
+
+void __wrap_command_exit(int exit_code)
+{
+	if (getpid() != exit_pid)
+		__real_command_exit(exit_code);
+	exit_status = exit_code;
+	longjmp(exit_point, 1);
+}
+
+/* returns: the exit code of the command, whether it returns or calls command_exit(). */
+static inline int run_to_exit(int (*run)(int argc, char **argv), int argc, char **argv)
+{
+	exit_pid = getpid();
+	if (setjmp(exit_point) == 0)
+		exit_status = run(argc, argv);
+	exit_pid = 0;
+	return exit_status;
+}
+
 /* Run the main function of a command with these words. The first word is its name, and NULL ends
  * them.
  * returns: the exit code; out and err have the output. */
@@ -111,7 +137,7 @@ static inline int call(int (*run)(int argc, char **argv), ...)
 	saved[1] = begin_capture(2, "err");
 	(void)snprintf(before, sizeof(before), "%s", getenv("PATH") ? getenv("PATH") : "");
 	(void)setenv("PATH", programs, 1);
-	exit_code = run(argc, argv);
+	exit_code = run_to_exit(run, argc, argv);
 	(void)setenv("PATH", before, 1);
 	(void)fflush(stdout);
 	(void)fflush(stderr);

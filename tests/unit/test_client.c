@@ -82,8 +82,8 @@ static void an_empty_name_is_no_node(void **state)
 	pid_t pid = mock_server_start(serve_nameless);
 
 	(void)state;
-	assert_int_equal(poison_main(2, by_name), COMMAND_USAGE);
-	assert_int_equal(poison_main(2, by_id), COMMAND_DONE);
+	assert_int_equal(run_to_exit(poison_main, 2, by_name), COMMAND_USAGE);
+	assert_int_equal(run_to_exit(poison_main, 2, by_id), COMMAND_DONE);
 	mock_server_end(pid);
 }
 
@@ -111,11 +111,11 @@ static void a_word_that_means_two_nodes_is_refused(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(bad); i++) {
-		assert_int_equal(poison_main(2, bad[i]), COMMAND_USAGE);
-		assert_int_equal(evict_main(2, bad[i]), COMMAND_USAGE);
+		assert_int_equal(run_to_exit(poison_main, 2, bad[i]), COMMAND_USAGE);
+		assert_int_equal(run_to_exit(evict_main, 2, bad[i]), COMMAND_USAGE);
 	}
 	for (size_t i = 0; i < ARRAY_SIZE(good); i++)
-		assert_int_equal(poison_main(2, good[i]), COMMAND_DONE);
+		assert_int_equal(run_to_exit(poison_main, 2, good[i]), COMMAND_DONE);
 	mock_server_end(pid);
 }
 
