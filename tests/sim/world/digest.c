@@ -9,6 +9,7 @@
 
 #include "base/util.h"
 #include "tests/sim/world/world.h"
+#include "wire/slotwire_layout.h"
 #include "wire/tracename.h"
 
 static void digest_words(struct world *w, const uint64_t *word, size_t count)
@@ -34,15 +35,17 @@ static void digest_bytes(struct world *w, const void *bytes, size_t size)
 		DIGEST(w, ((const uint8_t *)bytes)[i]);
 }
 
+/* From the view on, the offsets depend on NODES_MAX, and so does the checksum. Builds with
+ * different limits must have the same digest. */
 static void digest_block(struct world *w, const struct action *a, const struct slot *s)
 {
 	static const uint8_t uuid[UUID_SIZE];
-	uint64_t block[SLOTWIRE_SIZE / sizeof(uint64_t)];
+	uint32_t block[SLOTWIRE_SIZE / sizeof(uint32_t)];
 
 	slotwire_encode(s, uuid, a->u.write.slot_index, a->u.write.copy, (uint8_t *)block);
-	for (size_t i = 0; i < ARRAY_SIZE(block); i++)
+	for (size_t i = 0; i < AT_TAIL / sizeof(*block); i++)
 		if (block[i] != 0)
-			DIGEST(w, i, block[i]);
+			DIGEST(w, min_u64(i, AT_VIEW_RING / sizeof(*block)), block[i]);
 }
 
 static void digest_publication(struct world *w, const struct publication *p)
