@@ -98,7 +98,7 @@ check: host-free
 		check-crm,check-vqsim,check-deps/check-fuzz check-cts-short
 check-long: host-free deps
 	@LONG=1 $(run-check) check-build lint $(if $(PACEMAKER_HEADERS),check-headers) test $(addprefix check-,deps unit \
-		crm templates model sim sim-long vqsim msan fuzz distros container firewalld systemd cts-short cts cts cts pairs)
+		crm templates model sim sim-long sim-witness vqsim msan fuzz distros container firewalld systemd cts-short cts cts cts pairs)
 
 # For package builds: needs no root, installs nothing, and uses no network except loopback.
 test: schemas $(if $(NO_NBDKIT),,witness) $(call unit-tests,release)
@@ -110,6 +110,9 @@ check-sim: $(SIM)
 	@tests/sim/check $(long) --jobs $(JOBS) $<
 check-sim-long: sim-long-build
 	@tests/sim/long $(BUILD)/fast/sim $(BUILD)/fast8/sim
+check-sim-witness: sim-long-build
+	@SIM_WITNESS=1 SIM_SMALL=1 SIM_COUNT=40000 tests/sim/long $(BUILD)/fast/sim $(BUILD)/fast8/sim
+	@SIM_WITNESS=1 SIM_SMALL=1 SIM_COUNT=10000 SIM_ARBITERS=3 tests/sim/long $(BUILD)/fast/sim $(BUILD)/fast8/sim
 check-vqsim: $(BUILD)/release/qarbctl
 	@tests/vqsim/run $<
 check-crm: $(BUILD)/$(if $(LONG),asan,release)/qarb-crm
@@ -170,4 +173,4 @@ bench-sim: $(BUILD)/fast/sim
 
 .PHONY: deps host-free quick check test fuzz fuzz-report demo demo-witness $(BENCHMARKS) bench-witness bench-sim \
 	$(addsuffix -build,quick unit sim sim-long fuzz demo lab check) quick-unit quick-sim $(addprefix check-,long \
-	unit sim sim-long vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs distros container firewalld)
+	unit sim sim-long sim-witness vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs distros container firewalld)
