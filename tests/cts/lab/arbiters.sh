@@ -81,14 +81,16 @@ lab_arbiter_section()
 # Give each arbiter slots for the nodes, in the same order on all: lab_disk_format [OPTION...]
 lab_disk_format()
 {
-	local a n ids=
+	local a n qarbctl ids=
 	for n in ${LAB_LISTED:-$(lab_node_names)}; do
 		ids+=${ids:+,}$(lab_nodeid_of "$n")
 	done
 	for a in $(lab_arbiter_names); do
 		for n in $(lab_node_names); do
 			[[ $n == node1 || $LAB_DISK == private ]] || continue
-			lab_in "$n" "$LAB_QARBCTL" disk init "$@" --label "lab${LAB_ARBITERS:+-$a}" \
+			qarbctl=$LAB_QARBCTL
+			[[ $a != witness* ]] || qarbctl=$(lab_program "$n" qarbctl)
+			lab_in "$n" "$qarbctl" disk init "$@" --label "lab${LAB_ARBITERS:+-$a}" \
 				--cluster "$LAB_DISK_CLUSTER" --nodes "$ids" "$(lab_arbiter_device "$a")" \
 				>>"$LAB_DIR/log/disk-init.log" 2>&1 ||
 				lab_fail "disk init on $n: $(tail -n 1 "$LAB_DIR/log/disk-init.log")"

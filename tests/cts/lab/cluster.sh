@@ -221,28 +221,31 @@ lab_reload_taken()
 # Build the programs of the commit LAB_EARLIER, unless they exist. Call this before the cluster starts.
 lab_earlier_build()
 {
-	local dir=$LAB_BUILD/earlier/$LAB_EARLIER said
+	local dir=$LAB_BUILD/earlier/$LAB_EARLIER said witness=()
+	[[ -z $(lab_witness_names) ]] || witness=(witness)
 	mkdir -p "$dir"
 	said=$(git -C "$LAB_TOP" cat-file -t "$LAB_EARLIER" 2>&1) ||
 		lab_skip "needs the commit $LAB_EARLIER, which this copy of the source does not have: $said"
 	(
 		flock 9
 		[[ -e $dir/Makefile ]] || git -C "$LAB_TOP" archive "$LAB_EARLIER" | tar -x -C "$dir"
-		env -u BUILD -u FLAVOR -u MAKEFLAGS -u MAKELEVEL make -C "$dir" \
+		env -u BUILD -u FLAVOR -u MAKEFLAGS -u MAKELEVEL make -C "$dir" "${witness[@]}" \
 			build/release/{qarbd,qarbctl,qarb-fence-bridge,fence_qarb} build/ocf/resource.d/qarb/workload
 	) 9>"$dir.lock" >"$dir.log" 2>&1 || lab_fail "$LAB_EARLIER is not built: $(tail -n 1 "$dir.log")"
 }
 
-# The path of qarbd or qarbctl on a node: lab_program NODE NAME
+# The path of qarbd, qarbctl or qarb-witness on a machine: lab_program MACHINE NAME
 lab_program()
 {
-	if [[ " $LAB_EARLIER_NODES " == *" $1 "* ]]; then
-		echo "$LAB_BUILD/earlier/$LAB_EARLIER/build/release/$2"
-	elif [[ $2 == qarbd ]]; then
-		echo "$LAB_QARBD"
-	else
-		echo "$LAB_QARBCTL"
-	fi
+	local earlier=''
+	[[ " $LAB_EARLIER_NODES " != *" $1 "* ]] || earlier=$LAB_BUILD/earlier/$LAB_EARLIER/build
+	case $2,${earlier:+earlier} in
+	qarb-witness,earlier) echo "$earlier/witness/$2" ;;
+	*,earlier) echo "$earlier/release/$2" ;;
+	qarb-witness,) echo "$LAB_WITNESS" ;;
+	qarbd,) echo "$LAB_QARBD" ;;
+	*) echo "$LAB_QARBCTL" ;;
+	esac
 }
 
 lab_corosync_answers() { lab_in "$1" corosync-cmapctl -g totem.version >/dev/null 2>&1; }
@@ -409,6 +412,12 @@ lab_cluster_stop()
 	lab_device_stop "$node"
 	lab_signal "$node" TERM corosync
 	lab_wait 20 lab_not_running "$node" corosync || lab_fail "corosync on $node does not end"
+}
+
+lab_device_restart()
+{
+	lab_device_stop "$1"
+	lab_device_start "$1"
 }
 
 lab_device_stop()

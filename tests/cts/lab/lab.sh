@@ -25,6 +25,8 @@ LAB_BIN=$LAB_BUILD/release/cts
 . "$LAB_HOME/disk.sh"
 # shellcheck source=witness.sh
 . "$LAB_HOME/witness.sh"
+# shellcheck source=second.sh
+. "$LAB_HOME/second.sh"
 # shellcheck source=arbiters.sh
 . "$LAB_HOME/arbiters.sh"
 # shellcheck source=cluster.sh
@@ -109,6 +111,7 @@ lab_defaults()
 	LAB_WITNESS_KEYS=psk
 	LAB_WITNESS_CABLE=plain
 	LAB_WITNESS_SERVER=qarb
+	LAB_WITNESS_IP=4        # 6: the witnesses have only IPv6 addresses
 	LAB_WITNESS_MB=32       # of its filesystem
 	LAB_SAMPLE_MS=10
 	LAB_SAMPLER=yes
@@ -119,7 +122,7 @@ lab_defaults()
 	LAB_QARBD_ENV=          # NAME=VALUE words for qarbd
 	LAB_QARBD_OPTIONS=
 	LAB_EARLIER=            # a commit of this project, built by lab_earlier_build, and
-	LAB_EARLIER_NODES=      # which nodes run its programs
+	LAB_EARLIER_NODES=      # which nodes and witnesses run its programs
 	LAB_KEPT_BRIDGE=no      # yes: the fence bridge goes on while qarbd is upgraded
 	LAB_TOGETHER=no         # yes: not one node after the other
 	LAB_BACK="poll_ahead: off" # lines of qarb { } before the way back to LAB_EARLIER
@@ -212,6 +215,17 @@ lab_demand()
 	local seconds=$1 audit=$2 text=$3
 	shift 3
 	lab_wait "$seconds" "$@" || lab_blame "$audit" "not within $seconds s: $text"
+}
+
+# Run a command in a node. It must end with this exit code and print the pattern, or an audit fails:
+# lab_answers NODE EXIT-CODE PATTERN COMMAND...
+lab_answers()
+{
+	local said code=0
+	said=$(lab_in "$1" "${@:4}" 2>&1) || code=$?
+	printf '%s# %s\n%s\n' "$1" "${*:4}" "$said" >>"$LAB_DIR/log/typed"
+	[[ $code == "$2" && $said =~ $3 ]] ||
+		lab_blame reported "on $1, ${4##*/} ${*:5} exits with $code and says: ${said//$'\n'/ }"
 }
 
 # Start a process of the lab outside its nodes: lab_spawn LOG COMMAND... ; sets LAB_SPAWNED.

@@ -21,6 +21,8 @@ lab_nodeid_of() { echo $((LAB_ID_BASE + $(lab_id_of "$1"))); }
 
 lab_addr() { echo "10.77.0.$(lab_id_of "$1")"; }
 
+lab_addr6() { echo "fd00:77::$(lab_id_of "$1")"; }
+
 lab_ns_hold()
 {
 	local pid own
@@ -131,6 +133,10 @@ lab_power_on()
 		ip addr add 10.78.0.$id/24 dev eth1
 		ip link set eth0 up
 		ip link set eth1 up"
+	if [[ $LAB_WITNESS_IP == 6 ]]; then
+		lab_in "$node" ip addr add "$(lab_addr6 "$node")/64" dev eth0 nodad
+		[[ $node != witness* ]] || lab_in "$node" ip -4 addr flush scope global
+	fi
 	case $node in
 	qnetd) ;;
 	witness*) lab_witness_mount "$node" ;;
@@ -142,9 +148,10 @@ lab_power_on()
 	lab_stamp "$node" power on
 }
 
+# lab_sampler_start NODE [NAME-OF-THE-SAMPLES]
 lab_sampler_start()
 {
-	lab_bg "$1" sampler.log chrt -r 10 "$LAB_BIN/labsampler" "$LAB_DIR/samples/$1" "$LAB_SAMPLE_MS" \
+	lab_bg "$1" sampler.log chrt -r 10 "$LAB_BIN/labsampler" "$LAB_DIR/samples/${2:-$1}" "$LAB_SAMPLE_MS" \
 		"$LAB_ID_BASE"
 }
 
@@ -156,6 +163,7 @@ lab_power_off()
 	lab_has_power "$node" || return 0
 	lab_stamp "$node" power off
 	lab_switch ip link set "p$id" down || :
+	[[ $node != witness* ]] || lab_witness_crash "$node"
 	lab_kill_node "$node"
 	lab_switch ip link del "p$id" 2>/dev/null || :
 	lab_mgmt ip link del "m$id" 2>/dev/null || :
@@ -174,6 +182,9 @@ lab_power_off_all()
 		lab_stamp "$n" power off
 	done
 	lab_switch ip -batch - <<<"$cables"
+	for n in "$@"; do
+		[[ $n != witness* ]] || lab_witness_crash "$n"
+	done
 	kill -KILL "${pids[@]}" 2>/dev/null || :
 	for n in "$@"; do
 		lab_kill_node "$n"

@@ -3,7 +3,7 @@
 #
 # The witness: a third machine, which is not a node of the cluster and runs the real qarb-witness. It has a
 # cable to the nodes' switch, and one to the management network as a second path. Its disks are on a separate
-# filesystem, which survives a loss of power. With LAB_DISK=witness it keeps the quorum disk. If there are
+# filesystem, which keeps only what was flushed when the power fails. With LAB_DISK=witness it keeps the quorum disk. If there are
 # several witnesses (LAB_ARBITERS), the others are called witness2, witness3 and so on. Functions with an
 # optional WITNESS use the first one by default.
 #	LAB_WITNESS_HOSTS    its addresses in the configuration of the nodes, separated by commas
@@ -34,18 +34,21 @@ lab_witness_create()
 	[[ $LAB_DISK != witness ]] || LAB_DISK_NODE=$(lab_witness_device witness)
 	for w in $(lab_witness_names); do
 		truncate -s "${LAB_WITNESS_MB}M" "$LAB_RAM/$w.img"
-		mke2fs -q -t ext4 "$LAB_RAM/$w.img" || lab_fail "no filesystem for the $w"
+		mke2fs -q -t ext4 -E lazy_itable_init=0 "$LAB_RAM/$w.img" || lab_fail "no filesystem for the $w"
 		lab_loop "$LAB_RAM/$w.img"
 		echo "$LAB_LOOP" >"$LAB_DIR/disk/$w.dev"
 	done
 }
 
+# Part of the boot: a new boot id, and the filesystem.
 lab_witness_mount()
 {
 	local dev numbers
 	dev=$(<"$LAB_DIR/disk/$1.dev")
 	numbers=$(stat -c '%Hr %Lr' "$dev")
 	lab_in "$1" sh -e -c "
+		cat /proc/sys/kernel/random/uuid >/run/boot_id
+		mount --bind /run/boot_id /proc/sys/kernel/random/boot_id
 		mknod -m 600 $dev b $numbers
 		mkdir -p $LAB_WITNESS_STATE
 		mount -t ext4 $dev $LAB_WITNESS_STATE
@@ -53,12 +56,34 @@ lab_witness_mount()
 		chmod 700 $LAB_WITNESS_STATE"
 }
 
+# Part of a loss of power. The file "unflushed" shows after the boot whether data was really lost.
+lab_witness_crash()
+{
+	lab_in "$1" sh -e -c "
+		echo kept >$LAB_WITNESS_STATE/unflushed
+		$LAB_BIN/labcrash $LAB_WITNESS_STATE $(<"$LAB_DIR/disk/$1.dev")" ||
+		lab_fail "the filesystem of the $1 cannot be stopped"
+}
+
+# Witnesses boot after a loss of power, and start their services.
+lab_witness_boot()
+{
+	local w
+	for w in "$@"; do
+		lab_power_on "$w"
+		lab_in "$w" sh -e -c "test ! -s $LAB_WITNESS_STATE/unflushed; rm -f $LAB_WITNESS_STATE/unflushed" ||
+			lab_fail "the $w has kept data that was never flushed"
+		lab_witness_start "$w"
+	done
+}
+
 lab_witness_serves() { lab_in "${1:-witness}" ss -Hltn 'sport = :10809' | grep -q LISTEN; }
 
 # Start the service in the same way as its unit: lab_witness_start [WITNESS]
 lab_witness_start()
 {
-	local w=${1:-witness} command=("$LAB_WITNESS" -f)
+	local w=${1:-witness} command
+	command=("$(lab_program "$w" qarb-witness)" -f)
 	[[ $LAB_WITNESS_KEYS != none ]] || command+=(--tls=off)
 	if [[ $LAB_WITNESS_SERVER == file ]]; then
 		lab_in "$w" truncate -s 532480 "$LAB_WITNESS_STATE/file"
@@ -90,8 +115,7 @@ lab_witness_restart()
 	lab_witness_start
 }
 
-# The machines boot, their services start, and every node gets the keys. Several witnesses share one key, which
-# an administrator copies from the first.
+# The machines boot, their services start, and every node gets the keys.
 lab_witness_up()
 {
 	local w
@@ -100,29 +124,40 @@ lab_witness_up()
 	done
 	[[ $LAB_WITNESS_KEYS != certificates ]] || lab_witness_certificates 3600 3600
 	for w in $(lab_witness_names); do
-		[[ $w == witness || $LAB_WITNESS_KEYS != psk ]] || lab_witness_key_copy "$w"
 		lab_witness_start "$w"
 	done
 	lab_witness_keys
 }
 
-lab_witness_key_copy()
+# Copy a key file from a witness to a node: lab_key_copy WITNESS FILE NODE FILE
+lab_key_copy()
 {
-	lab_in witness cat "$LAB_WITNESS_STATE/tls/keys.psk" | lab_in "$1" sh -e -c "
-		umask 077
-		mkdir $LAB_WITNESS_STATE/tls
-		cat >$LAB_WITNESS_STATE/tls/keys.psk
-		chown -R $LAB_WITNESS_UID:$LAB_WITNESS_UID $LAB_WITNESS_STATE/tls"
+	lab_in "$1" cat "$LAB_WITNESS_STATE/tls/$2" |
+		lab_in "$3" sh -e -c "umask 077; mkdir -p /etc/qarb/tls; cat >/etc/qarb/tls/$4"
 }
 
-# The files that an administrator copies to the nodes.
+# Copy the shared key of each witness to the nodes. That of the first keeps its name, which all releases know.
 lab_witness_keys()
 {
-	local n
+	local n w name
 	[[ $LAB_WITNESS_KEYS == psk ]] || return 0
 	for n in $(lab_node_names); do
-		lab_in witness cat "$LAB_WITNESS_STATE/tls/keys.psk" |
-			lab_in "$n" sh -e -c 'umask 077; mkdir -p /etc/qarb/tls; cat >/etc/qarb/tls/keys.psk'
+		for w in $(lab_witness_names); do
+			name=keys
+			[[ $w == witness ]] || name=$(lab_addr "$w")
+			lab_key_copy "$w" keys.psk "$n" "$name.psk"
+		done
+	done
+}
+
+# Copy the own key of a cluster to nodes, under the name that their release reads: lab_key_give CLUSTER NODE...
+lab_key_give()
+{
+	local n name
+	for n in "${@:2}"; do
+		name=$LAB_WITNESS_HOSTS
+		[[ " $LAB_EARLIER_NODES " != *" $n "* ]] || name=keys
+		lab_key_copy witness "cluster-$1.psk" "$n" "$name.psk"
 	done
 }
 
@@ -167,7 +202,8 @@ lab_witness_certificates()
 			-keyout "$dir/ca-key.pem" -out "$dir/ca-cert.pem" >>"$LAB_DIR/log/openssl.log" 2>&1
 	fi
 	{
-		lab_certificate server "$1" "subjectAltName = $(sed 's/^/IP:/; s/,/,IP:/g' <<<"$LAB_WITNESS_HOSTS")"
+		lab_certificate server "$1" "subjectAltName = $(tr , '\n' <<<"$LAB_WITNESS_HOSTS" |
+			sed 's/^[0-9.]*$/IP:&/; t; s/^/DNS:/' | paste -sd ,)"
 		lab_certificate client "$2" "extendedKeyUsage = clientAuth"
 	} >>"$LAB_DIR/log/openssl.log" 2>&1
 	lab_in witness sh -e -c "
@@ -199,6 +235,15 @@ lab_path_slow()
 	lab_stamp "$1" fault "${4:-witness}-slow" "$2" "$3"
 }
 
+# Give the witness a name on all nodes: lab_witness_name NAME ADDRESS
+lab_witness_name()
+{
+	local n
+	for n in $(lab_node_names); do
+		lab_in "$n" sh -c "echo '$2 $1' >>/etc/hosts"
+	done
+}
+
 # Has the witness logged this? lab_witness_said PATTERN
 lab_witness_said() { grep -q -E "$1" "$LAB_DIR/witness/witness.out"; }
 
@@ -216,6 +261,11 @@ lab_vote_back_ms()
 }
 
 SCENE_BACK_MS=1500 # of which the kernel may wait 1 s before it asks again who has the address
+
+# For a scenario in which the hold must outlast a short absence of the witness, even on a busy machine: the
+# times for corosync's default token. Call this where a scenario sets its variables.
+# shellcheck disable=SC2034
+lab_default_times() { LAB_TOKEN=3000 LAB_DEAD_MS=2250 LAB_TIMEOUT=1125 LAB_SYNC_TIMEOUT=2250; }
 
 # Both nodes are up. The witness's link is cut for some seconds, longer than the hold. The vote is lost, quorum
 # stays, and the vote is back as soon as the link is.
@@ -250,4 +300,86 @@ scene_witness_blinks()
 	"$@"
 	sleep 3
 	lab_expect voting node1 node2
+}
+
+# These nodes have the vote within 40 s, and none of them has ever seen a disk that was rolled back.
+scene_vote_returns()
+{
+	local n
+	for n in "$@"; do
+		lab_demand 40 back "$n has the vote" lab_votes "$n"
+	done
+	sleep 1
+	for n in "$@"; do
+		! scene_logged "$n" "older state|older-state|rolled back" ||
+			lab_blame rollback "$n has seen an older state of its arbiter"
+	done
+}
+
+# All witnesses lose power while the cluster is idle, so the last heartbeats were never flushed.
+scene_witnesses_lose_power()
+{
+	local n witnesses
+	mapfile -t witnesses < <(lab_witness_names)
+	sleep 2
+	lab_power_off_all "${witnesses[@]}"
+	for n in node1 node2; do
+		lab_demand 3 novote "$n has no vote without a witness" lab_votes_not "$n"
+	done
+	lab_witness_boot "${witnesses[@]}"
+	scene_vote_returns node1 node2
+}
+
+# node1 wins a split. node2 is then cut off from the witnesses, and misses node1's heartbeats for longer than
+# the takeover time. The witnesses lose these heartbeats together with their power, and afterwards only node2
+# reaches them. node2 must not conclude that node1 was silent all the time, because node1 still has its lease.
+scene_witnesses_forget_heartbeats()
+{
+	local w witnesses ids='' since ms
+	mapfile -t witnesses < <(lab_witness_names)
+	for w in "${witnesses[@]}"; do
+		ids+=,$(lab_id_of "$w")
+	done
+	scene_both_vote
+	lab_cut node1 node2
+	lab_require 30 "node1 is alone and has the vote" scene_alone_with_vote node1
+	lab_split "1$ids" 2
+	sleep $((2 * LAB_DEAD_MS / 1000))
+	lab_require 1 "node1 still has the vote" lab_votes node1
+	lab_power_off_all "${witnesses[@]}"
+	lab_split 1 "2$ids"
+	since=$(lab_now_ns)
+	lab_witness_boot "${witnesses[@]}"
+	scene_vote_returns node2
+	ms=$(lab_vote_back_ms node2 "$since")
+	echo "  node2 had the vote $ms ms after the loss of power" >>"$LAB_DIR/timeline"
+	((ms >= LAB_DEAD_MS)) || lab_blame silence "node2 took the vote only $ms ms after the loss of power"
+	lab_heal
+	scene_vote_returns node1 node2
+	lab_expect voting node1 node2
+}
+
+# The witness is restarted with another release, and no node loses the vote. Then the serving node dies:
+# scene_witness_replaced MACHINES-THAT-RUN-THE-EARLIER-RELEASE-AFTERWARDS
+scene_witness_replaced()
+{
+	scene_both_vote
+	lab_expect casting node1 node2
+	sleep 2
+	# shellcheck disable=SC2034 # used by lab_program
+	LAB_EARLIER_NODES=$1
+	lab_witness_restart TERM "${LAB_AWAY:-0}"
+	sleep 3
+	lab_expect maycease node1 node2
+	scene_serving_node_dies
+	scene_vote_returns node2
+}
+
+# The indented lines that follow a comment in a page of the manual: lab_manual PAGE COMMENT
+lab_manual()
+{
+	awk -v title="    # $2" '
+		$0 == title { inside = 1; next }
+		inside && !/^    +[^ #]/ { exit }
+		inside { print substr($0, 5) }' "$LAB_TOP/$1"
 }

@@ -5,11 +5,7 @@ LAB_DEVICE=qarb
 LAB_DISK=witness
 LAB_PACEMAKER=no
 LAB_FENCING=no
-# The times of corosync's default token: its hold of 1.1 s outlasts the cut on a busy machine, too.
-LAB_TOKEN=3000
-LAB_DEAD_MS=2250
-LAB_TIMEOUT=1125
-LAB_SYNC_TIMEOUT=2250
+lab_default_times
 LAB_AWAY=0.2
 
 blink()

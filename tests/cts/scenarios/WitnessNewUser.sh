@@ -9,13 +9,7 @@ LAB_FENCING=no
 LAB_LEFT_OUT=none
 
 # The commands of README.md under a comment: commands_of "on one node"
-commands_of()
-{
-	awk -v title="    # $1" '
-		$0 == title { inside = 1; next }
-		inside && !/^    [^ #]/ { exit }
-		inside { print substr($0, 5) }' "$LAB_TOP/README.md" | grep -v -e "$LAB_LEFT_OUT"
-}
+commands_of() { lab_manual README.md "$1" | grep -v -e "$LAB_LEFT_OUT"; }
 
 # A machine of its own, as far as a user sees it: what is installed below /usr is seen there alone. No
 # systemd, no package server and no sshd runs in it, so what is asked of them is done by hand.
