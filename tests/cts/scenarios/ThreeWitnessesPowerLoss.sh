@@ -1,0 +1,24 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+SCENARIO_TEXT="Three witnesses lose power at once, and the vote returns. Then one loses power together with node1, returns, and stands in for another: node2 keeps quorum"
+LAB_DEVICE=qarb
+LAB_ARBITERS=witness,witness,witness
+LAB_QARB=outage_ms:0
+LAB_PACEMAKER=no
+LAB_FENCING=no
+
+scenario()
+{
+	scene_both_vote
+	lab_expect steady node2
+	scene_witnesses_lose_power
+	lab_power_off_all witness node1
+	lab_demand 20 voting "node2 is alone and has the vote" scene_alone_with_vote node2
+	lab_expect casting node2
+	lab_witness_boot witness
+	sleep 4
+	scene_arbiters_lost
+	sleep 2
+	scene_vote_returns node2
+	lab_expect voting node2
+}

@@ -1,0 +1,10 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+SCENARIO_TEXT="The key of a second cluster can neither read, initialise, repair nor vote on the disk of the first, and stops voting when it is revoked"
+LAB_DEVICE=qarb
+LAB_DISK=witness
+LAB_PACEMAKER=no
+LAB_FENCING=no
+lab_default_times
+
+scenario() { scene_foreign_key; }
