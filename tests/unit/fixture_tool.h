@@ -84,7 +84,7 @@ static inline void end_capture(int fd, int saved, const char *name, char *text)
 }
 
 /* Where a command continues that would end the program. Its child processes really end. */
-static jmp_buf exit_point;
+static jmp_buf *exit_point;
 static pid_t exit_pid;
 static int exit_status;
 
@@ -93,19 +93,23 @@ _Noreturn void __wrap_command_exit(int exit_code);
 
 void __wrap_command_exit(int exit_code)
 {
-	if (getpid() != exit_pid)
+	if (exit_point == NULL || getpid() != exit_pid)
 		__real_command_exit(exit_code);
 	exit_status = exit_code;
-	longjmp(exit_point, 1);
+	longjmp(*exit_point, 1);
 }
 
 /* returns: the exit code of the command, whether it returns or calls command_exit(). */
 static inline int run_to_exit(int (*run)(int argc, char **argv), int argc, char **argv)
 {
+	jmp_buf *outer = exit_point;
+	jmp_buf here;
+
+	exit_point = &here;
 	exit_pid = getpid();
-	if (setjmp(exit_point) == 0)
+	if (setjmp(here) == 0)
 		exit_status = run(argc, argv);
-	exit_pid = 0;
+	exit_point = outer;
 	return exit_status;
 }
 

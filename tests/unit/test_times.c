@@ -380,7 +380,7 @@ static int as_nobody(int argc, char **argv)
 	int exit_code;
 
 	assert_true(before != 0 || seteuid(65534) == 0);
-	exit_code = not_as_root(argc, argv);
+	exit_code = run_to_exit(not_as_root, argc, argv);
 	assert_true(before != 0 || seteuid(before) == 0);
 	return exit_code;
 }
