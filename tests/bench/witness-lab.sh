@@ -12,6 +12,7 @@ LAB_CLUSTERS=200
 LAB_ROUND_TRIP=0        # ms between the nodes and the witness
 LAB_LOSS=0              # of 1000 frames, in each direction
 LAB_WRITE_MS=0          # of the witness's storage
+LAB_MOUNT=              # an option for its filesystem
 
 LAB_DEVICE=qarb LAB_DISK=witness LAB_PACEMAKER=no LAB_FENCING=no LAB_START_NODES=none
 LAB_TOKEN=3000 LAB_DEAD_MS=2250 LAB_TIMEOUT=1125 LAB_SYNC_TIMEOUT=2250
@@ -95,6 +96,7 @@ slow_storage()
 	lab_loop "$path.file"
 	echo "$LAB_LOOP" >"$path.dev"
 	lab_witness_mount witness
+	[[ -z $LAB_MOUNT ]] || lab_in witness mount -o "remount,$LAB_MOUNT" "$LAB_WITNESS_STATE"
 	# The first synchronous write to a file also commits the filesystem's journal.
 	lab_in witness sh -e -c "for i in \$(seq $writers); do
 		dd if=/dev/zero of=$test\$i bs=4k count=1 oflag=dsync conv=notrunc status=none
@@ -142,7 +144,7 @@ losses()
 		}
 		$1 == "I" { see("sample", int(substr($5, 7) / (what == "vote" ? 256 : 2)) % 2, $2) }
 		$1 == "Q" && what == "quorum" { see("told", $3 == "quorate=1", $2) }
-		/ qarbd\[[0-9]*\]: vote-(yes|no|lost) / && what == "vote" { see("told", / vote-yes /, $1) }
+		/ qarbd\[[0-9]*\]: vote-(yes|no|lost) / && what == "vote" { see("told", $0 ~ / vote-yes /, $1) }
 		END { print (lost["told"] > lost["sample"] ? lost["told"] : lost["sample"]) + 0 }
 	' "$LAB_DIR/samples/$1" <(cat "$LAB_DIR/$1/log/syslog" 2>/dev/null)
 }
@@ -201,7 +203,7 @@ measure_failovers()
 		lab_require 60 "both nodes have the vote" both_vote
 		since=$(lab_now_ns)
 		lab_power_off "$victim"
-		lab_require 90 "$survivor is alone and has the vote" alone_since "$survivor" "$since"
+		lab_require 90 "$survivor is alone and has the vote" alone_since "$survivor" "$since" >/dev/null
 		sum_ms=$((sum_ms + $(alone_since "$survivor" "$since")))
 		sleep 2
 		(($(losses "$survivor" quorum "$since") != 0)) || kept=$((kept + 1))

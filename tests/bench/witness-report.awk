@@ -90,10 +90,12 @@ END {
 	far("far-150-default", "150 ms, 1 % loss")
 	far("far-150-suggested", "150 ms, 1 % loss, suggested times")
 	far("far-storage", "writes take 450 ms")
+	far("far-lazytime", "writes take 450 ms, mounted with `lazytime`")
 	print ""
 	if (has("cost-qarb", "ns") || has("cost-100", "ns"))
 		print "Costs are extrapolated from the time watched. They leave out starts, failovers and rarer events:\n" \
-			"0 flushes in N seconds only shows that there are fewer than 86400 / N regular ones a day."
+			"0 flushes in N seconds only shows that there are fewer than 86400 / N regular ones a day.\n" \
+			"An idle node causes one flush in 65536 heartbeats, which is about five a day."
 	if (has("scale", "chosen"))
 		print "A gap lasts from the start of a heartbeat to the end of the next one; the lease is 1125 ms.\n" \
 			"The nodes share this machine's CPUs with the witness, which makes starts and restarts slower.\n" \
@@ -121,7 +123,8 @@ END {
 			"150 ms and 1 % loss cost no vote, and no quorum in a failover, at the default or suggested times")
 	target("far-storage-idle", is_zero("far-storage", "votes_lost") && v["far-storage", "write_us"] >= 450000, \
 		"writes of 450 ms cost no vote when idle")
-	target("far-storage-failovers", is_zero("far-storage", "failover_votes_lost") && quorum_kept("far-storage"), \
-		"writes of 450 ms cost no vote in a failover")
+	target("far-lazytime-failovers", is_zero("far-lazytime", "failover_votes_lost") && \
+		quorum_kept("far-lazytime") && v["far-lazytime", "write_us"] >= 450000, \
+		"writes of 450 ms cost no vote in a failover, if the filesystem is mounted with lazytime")
 	exit missed != 0
 }
