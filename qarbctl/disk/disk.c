@@ -2,6 +2,7 @@
 #include "qarbctl/disk/disk.h"
 
 #include <errno.h>
+#include <stdarg.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -44,6 +45,8 @@ const char disk_help[] =
 	"\n"
 	"Exit codes: 0 done, 1 failed, 2 usage, 4 refused because unsafe, 5 not permitted.\n";
 
+struct disk_device disk_device = { .fd = -1, .hold_fd = -1 };
+
 const char *disk_rc_text(enum rc rc)
 {
 	if (rc != RC_OK && blknet_why()[0] != 0)
@@ -51,7 +54,8 @@ const char *disk_rc_text(enum rc rc)
 	return rc == RC_IO && errno != 0 ? strerror(errno) : rc_text(rc);
 }
 
-int disk_refuse_rc(enum rc rc, const char *device)
+/* Print why a device could not be opened or read.  returns: the exit code. */
+static int disk_refuse_rc(enum rc rc, const char *device)
 {
 	const char *text = disk_rc_text(rc);
 	struct stat st;
@@ -79,6 +83,65 @@ int disk_refuse_rc(enum rc rc, const char *device)
 		text = "does not support direct I/O (O_DIRECT)";
 	return command_refuse(rc == RC_BUSY ? COMMAND_UNSAFE : COMMAND_FAILED, "%s: %s", device,
 			      text);
+}
+
+void disk_choose(const char *config, const char *word, const char *cluster)
+{
+	static char target[DISK_TARGET_SIZE];
+
+	ctl_require(disk_target(config, word, cluster, target));
+	disk_device.path = target;
+}
+
+void disk_open(bool writing)
+{
+	int fd;
+
+	disk_require((writing ? blkdev_open : blkdev_open_reading)(disk_device.path, &fd));
+	disk_device.fd = fd;
+}
+
+void disk_close(void)
+{
+	if (disk_device.fd != -1)
+		blkdev_close(disk_device.fd);
+	disk_device.fd = -1;
+}
+
+void disk_release(void)
+{
+	disk_close();
+	if (disk_device.hold_fd != -1)
+		(void)close(disk_device.hold_fd);
+	disk_device.hold_fd = -1;
+}
+
+static _Noreturn void disk_exit(int exit_code)
+{
+	disk_release();
+	command_exit(exit_code);
+}
+
+void disk_require(enum rc rc)
+{
+	if (rc != RC_OK)
+		disk_exit(disk_refuse_rc(rc, disk_device.path));
+}
+
+void disk_fail(int exit_code, const char *format, ...)
+{
+	char text[1024];
+	va_list ap;
+
+	va_start(ap, format);
+	(void)vsnprintf(text, sizeof(text), format, ap);
+	va_end(ap);
+	disk_exit(command_refuse(exit_code, "%s: %s", disk_device.path, text));
+}
+
+void disk_read(uint8_t *data, size_t size, uint64_t offset)
+{
+	disk_require(blkdev_read(disk_device.fd, data, size, offset));
 }
 
 enum rc disk_write_verified(int fd, const uint8_t *data, uint8_t *back, size_t size,

@@ -5,14 +5,10 @@
 #ifndef QARBCTL_DISK_DISK_H
 #define QARBCTL_DISK_DISK_H
 
-#include "cli/command.h"
 #include "disk/blkdev.h"
+#include "qarbctl/shared/ctl.h"
 #include "wire/headwire.h"
 
-#define DISK_CONFIG "/etc/corosync/corosync.conf"
-
-/* in: the words after "qarbctl", argv[0] being "disk".  returns: the exit code. */
-int disk_main(int argc, char **argv);
 int disk_init_main(int argc, char **argv);
 int disk_list_main(int argc, char **argv);
 int disk_dump_main(int argc, char **argv);
@@ -41,16 +37,33 @@ const char *disk_target_advice(const char *target);
 /* The help text of all disk commands. */
 extern const char disk_help[];
 
-/* in: rc, the result of the last blkdev call. returns: the most specific error text. */
-const char *disk_rc_text(enum rc rc);
+/* The device of a command that works on one. The descriptors are -1 while they are not open. */
+extern struct disk_device {
+	const char *path;
+	int fd;
+	int hold_fd; /* from blkdev_hold() */
+} disk_device;
 
-/* Print why a device could not be opened or read.  returns: the exit code. */
-int disk_refuse_rc(enum rc rc, const char *device);
+/* The following functions work on disk_device. After an error they close it and end the program. */
+void disk_open(bool writing);
+void disk_close(void);
+/* Close both descriptors. */
+void disk_release(void);
+/* Set the path. The arguments are those of disk_target(). */
+void disk_choose(const char *config, const char *word, const char *cluster);
+void disk_read(uint8_t *data, size_t size, uint64_t offset);
+/* in: rc, of a call that has opened or read the device. */
+void disk_require(enum rc rc);
+/* The message is printed after the device's path. */
+_Noreturn void disk_fail(int exit_code, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
 
 /* Write data and read it back. out: back, size bytes.
  * returns: RC_BADSUM if they differ, otherwise as blkdev_write(). */
 RC_MUST_CHECK enum rc disk_write_verified(int fd, const uint8_t *data, uint8_t *back, size_t size,
 					  uint64_t offset);
+/* in: rc, the result of the last blkdev call. returns: the most specific error text. */
+const char *disk_rc_text(enum rc rc);
 
 /* All blocks of a quorum disk, aligned for direct I/O. */
 struct disk_image {
@@ -72,11 +85,11 @@ struct disk_defaults {
 	bool timings_given;
 };
 
-/* in: path of corosync.conf; required, whether a missing file is an error.
- * out: d; error, one line.
- * returns: RC_OK | as confile_read() | RC_BADVALUE. */
+/* An invalid value ends the program.
+ * in: path of corosync.conf; required, whether a missing file is an error.
+ * out: d; error, one line. returns: as confile_read(). */
 RC_MUST_CHECK enum rc disk_defaults_read(const char *path, bool required, struct disk_defaults *d,
-					 char *error, size_t error_size);
+					 char error[2 * CONFIG_LINE_SIZE]);
 
 struct disk_ring {
 	bool silent;		      /* corosync's socket exists, but does not answer */
@@ -97,6 +110,8 @@ bool disk_content_remains(const uint8_t *disk);
 bool disk_content_sbd(const uint8_t *disk);
 /* Does a slot say that its qarbd is running? The slot of a node that has crashed does, too. */
 bool disk_content_running(const uint8_t *disk, const struct disk_header *h);
+/* returns: as headwire_decode(), for one copy of the header. */
+enum rc disk_content_header(const uint8_t *disk, uint32_t copy);
 /* Both copies of the header verify, but they belong to different disks. */
 bool disk_content_mixed_headers(const uint8_t *disk);
 /* in: rc of headwire_choose(), neither RC_OK nor RC_PARTIAL.

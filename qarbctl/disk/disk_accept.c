@@ -4,8 +4,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "disk/blkdev.h"
-#include "config/config.h"
 #include "qarbctl/disk/disk.h"
 #include "wire/witnessaddr.h"
 
@@ -42,72 +40,52 @@ void disk_replace(const char *device, const struct disk_header *h)
 			     device, strerror(errno), h->label);
 }
 
-/* in: fd, open for reading. out: h. Fails unless the disk belongs to this cluster. */
-static int read_header(const char *device, int fd, struct disk_header *h)
+/* Read the header of a disk of this cluster. */
+static void read_header(struct disk_header *h)
 {
 	char error[2 * CONFIG_LINE_SIZE];
 	struct blkdev_facts facts;
 	struct disk_defaults d;
-	enum rc rc = blkdev_inspect(fd, &facts);
-
-	if (rc == RC_OK && facts.regular)
-		return command_refuse(
-			COMMAND_FAILED,
-			"%s: a regular file: only block devices are found by their label", device);
-	if (rc == RC_OK)
-		rc = blkdev_read_header(fd, h);
-	if (rc == RC_BADMAGIC)
-		return command_refuse(COMMAND_FAILED, "%s: no quorum disk", device);
-	if (rc != RC_OK && rc != RC_PARTIAL)
-		return disk_refuse_rc(rc, device);
-	if (disk_defaults_read(DISK_CONFIG, false, &d, error, sizeof(error)) != RC_OK)
-		return command_refuse(COMMAND_FAILED, "%s", error);
-	if (d.cluster_name[0] != 0 && strcmp(d.cluster_name, h->cluster_name) != 0)
-		return command_refuse(COMMAND_FAILED,
-				      "%s: belongs to cluster '%s', but this node belongs to '%s'",
-				      device, h->cluster_name, d.cluster_name);
-	return COMMAND_DONE;
-}
-
-static int accept_disk(const char *device)
-{
-	char uuid[HEADWIRE_UUID_TEXT_SIZE];
-	struct disk_header h;
-	int exit_code;
 	enum rc rc;
-	int fd;
 
-	rc = blkdev_open_reading(device, &fd);
-	if (rc != RC_OK)
-		return disk_refuse_rc(rc, device);
-	exit_code = read_header(device, fd, &h);
-	blkdev_close(fd);
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
-	if (blkdev_remember(NULL, h.label, h.cluster_name, h.facts.uuid) != RC_OK)
-		return command_refuse(COMMAND_FAILED,
-				      "%s: the state directory cannot be written: %s", device,
-				      strerror(errno));
-	headwire_uuid_text(h.facts.uuid, uuid);
-	(void)printf("%s: this node uses this disk for label '%s' now, uuid %s\n", device, h.label,
-		     uuid);
-	return COMMAND_DONE;
+	disk_open(false);
+	disk_require(blkdev_inspect(disk_device.fd, &facts));
+	if (facts.regular)
+		disk_fail(COMMAND_FAILED,
+			  "a regular file: only block devices are found by their label");
+	rc = blkdev_read_header(disk_device.fd, h);
+	if (rc == RC_BADMAGIC)
+		disk_fail(COMMAND_FAILED, "no quorum disk");
+	if (rc != RC_PARTIAL)
+		disk_require(rc);
+	disk_close();
+	if (disk_defaults_read(CTL_CONFIG, false, &d, error) != RC_OK)
+		COMMAND_FAIL(COMMAND_FAILED, "%s", error);
+	if (d.cluster_name[0] != 0 && strcmp(d.cluster_name, h->cluster_name) != 0)
+		disk_fail(COMMAND_FAILED, "belongs to cluster '%s', but this node belongs to '%s'",
+			  h->cluster_name, d.cluster_name);
 }
 
 int disk_accept_main(int argc, char **argv)
 {
-	static const struct command_option options[] = { { 0 } };
-	static const struct command_line line = { "disk accept", disk_help, options, 1, 1,
-						  "one DEVICE" };
-	int exit_code = command_read(&line, &argc, &argv);
+	const struct command_line line = { "disk accept", disk_help, NULL, 1, 1, "one DEVICE" };
+	char uuid[HEADWIRE_UUID_TEXT_SIZE];
+	struct disk_header h;
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
+	ctl_parse(&line, &argc, &argv);
 	if (witnessaddr_is(argv[0]))
 		return command_refuse(COMMAND_USAGE,
 				      "%s: a witness is found by its address, not by its label",
 				      argv[0]);
 	if (geteuid() != 0)
 		return command_refuse(COMMAND_NOT_PERMITTED, "not permitted: this needs root");
-	return accept_disk(argv[0]);
+	disk_device.path = argv[0];
+	read_header(&h);
+	if (blkdev_remember(NULL, h.label, h.cluster_name, h.facts.uuid) != RC_OK)
+		disk_fail(COMMAND_FAILED, "the state directory cannot be written: %s",
+			  strerror(errno));
+	headwire_uuid_text(h.facts.uuid, uuid);
+	(void)printf("%s: this node uses this disk for label '%s' now, uuid %s\n", argv[0], h.label,
+		     uuid);
+	return COMMAND_DONE;
 }

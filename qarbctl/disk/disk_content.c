@@ -39,12 +39,19 @@ bool disk_content_running(const uint8_t *disk, const struct disk_header *h)
 	return false;
 }
 
+enum rc disk_content_header(const uint8_t *disk, uint32_t copy)
+{
+	struct disk_header ignored;
+
+	return headwire_decode(disk + (size_t)copy * HEADWIRE_SIZE, copy, &ignored);
+}
+
 bool disk_content_mixed_headers(const uint8_t *disk)
 {
 	struct disk_header ignored;
 
 	return headwire_choose(disk, &ignored) == RC_BADVALUE &&
-	       headwire_decode(disk, 0, &ignored) == RC_OK;
+	       disk_content_header(disk, 0) == RC_OK;
 }
 
 const char *disk_content_why(const uint8_t *disk, enum rc rc)

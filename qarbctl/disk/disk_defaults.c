@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include <stdio.h>
 #include <string.h>
 
 #include "base/number.h"
-#include "base/util.h"
 #include "model/timing.h"
 #include "config/config_parser.h"
 #include "config/confile.h"
@@ -11,26 +9,9 @@
 
 static struct config_items items;
 
-/* out: v, 0 if the key is not there.  returns: whether the value is a number. */
-static bool read_number(const char *key, uint32_t *v, char *error, size_t size)
-{
-	const char *text = config_find(&items, key);
-	uint64_t value = 0;
-
-	*v = 0;
-	if (!text)
-		return true;
-	if (!number_read(text, UINT32_MAX, &value)) {
-		(void)snprintf(error, size, "%s: '%s' is not a number", key, text);
-		return false;
-	}
-	*v = (uint32_t)value;
-	return true;
-}
-
 /* Reject timings that the daemon would reject. The other nodes use the header's timings for a node
  * until that node has published its own. */
-static bool read_timings(struct disk_defaults *d, char *error, size_t size)
+static void read_timings(const char *path, struct disk_defaults *d)
 {
 	static struct config_problems problems;
 	static struct config config;
@@ -50,75 +31,60 @@ static bool read_timings(struct disk_defaults *d, char *error, size_t size)
 	timing_derive(&config.policy);
 	if (given)
 		config_check_times(&config.policy, &problems);
-	if (problems.count != 0) {
-		(void)snprintf(error, size, "%s", problems.line[0]);
-		return false;
-	}
+	if (problems.count != 0)
+		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, problems.line[0]);
 	d->timings = timing_of(&config.policy);
 	d->timings_given = (config_find(&items, DEVICE "timeout") != NULL &&
 			    config_find(&items, DEVICE "sync_timeout") != NULL) ||
 			   (config_find(&items, "quorum.provider") != NULL &&
 			    !config_has_device(&items));
-	return true;
 }
 
 /* Reads the same nodes as the daemon does: a node that is left out here would have no slot. */
-static bool read_nodes(struct disk_defaults *d, char *error, size_t size)
+static void read_nodes(const char *path, struct disk_defaults *d)
 {
 	char position[CONFIG_KEY_SIZE];
 	uint32_t at = 0;
 
 	while (config_next_name(&items, "nodelist.node.", &at, position, sizeof(position))) {
 		char key[CONFIG_KEY_SIZE + 64];
-		const char *name;
-		uint32_t node_id;
+		const char *name, *id;
+		uint64_t node_id = 0;
 
 		(void)snprintf(key, sizeof(key), "nodelist.node.%s.name", position);
 		name = config_find(&items, key);
 		(void)snprintf(key, sizeof(key), "nodelist.node.%s.nodeid", position);
-		if (!read_number(key, &node_id, error, size))
-			return false;
-		if (node_id == 0) {
-			(void)snprintf(error, size, "%s: %s%s%s needs a nodeid above 0", key,
-				       name ? "node '" : "every node", name ? name : "",
-				       name ? "'" : "");
-			return false;
-		}
-		if (members_contain(&d->nodes, node_id)) {
-			(void)snprintf(error, size, "%s: %u is given twice", key, node_id);
-			return false;
-		}
-		if (!members_add(&d->nodes, node_id)) {
-			(void)snprintf(error, size, "more than %d nodes", NODES_MAX);
-			return false;
-		}
+		id = config_find(&items, key);
+		if (id != NULL && !number_read(id, UINT32_MAX, &node_id))
+			COMMAND_FAIL(COMMAND_FAILED, "%s: %s: '%s' is not a number", path, key, id);
+		if (node_id == 0)
+			COMMAND_FAIL(COMMAND_FAILED, "%s: %s: %s%s%s needs a nodeid above 0", path,
+				     key, name ? "node '" : "every node", name ? name : "",
+				     name ? "'" : "");
+		if (members_contain(&d->nodes, (uint32_t)node_id))
+			COMMAND_FAIL(COMMAND_FAILED, "%s: %s: %u is given twice", path, key,
+				     (uint32_t)node_id);
+		if (!members_add(&d->nodes, (uint32_t)node_id))
+			COMMAND_FAIL(COMMAND_FAILED, "%s: more than %d nodes", path, NODES_MAX);
 	}
-	return true;
 }
 
-enum rc disk_defaults_read(const char *path, bool required, struct disk_defaults *d, char *error,
-			   size_t error_size)
+enum rc disk_defaults_read(const char *path, bool required, struct disk_defaults *d,
+			   char error[2 * CONFIG_LINE_SIZE])
 {
-	char fault[CONFIG_LINE_SIZE] = "";
-	const char *cluster;
-	enum rc rc;
+	enum rc rc = confile_read(path, &items, error, 2 * (size_t)CONFIG_LINE_SIZE);
+	const char *cluster = config_find(&items, "totem.cluster_name");
 
 	memset(d, 0, sizeof(*d));
-	rc = confile_read(path, &items, error, error_size);
-	if (rc == RC_NOTFOUND && !required)
-		error[0] = 0;
-	else if (rc != RC_OK)
+	if (rc != RC_OK && (rc != RC_NOTFOUND || required))
 		return rc;
-	cluster = config_find(&items, "totem.cluster_name");
 	if (cluster && cluster[0] != 0 &&
 	    !config_copy_name(d->cluster_name, sizeof(d->cluster_name), cluster))
-		(void)snprintf(
-			fault, sizeof(fault),
-			"totem.cluster_name = %s: must be at most %d characters without blanks",
-			cluster, NAME_SIZE - 1);
-	if (fault[0] == 0 && read_nodes(d, fault, sizeof(fault)) &&
-	    read_timings(d, fault, sizeof(fault)))
-		return RC_OK;
-	(void)snprintf(error, error_size, "%s: %s", path, fault);
-	return RC_BADVALUE;
+		COMMAND_FAIL(
+			COMMAND_FAILED,
+			"%s: totem.cluster_name = %s: must be at most %d characters without blanks",
+			path, cluster, NAME_SIZE - 1);
+	read_nodes(path, d);
+	read_timings(path, d);
+	return RC_OK;
 }

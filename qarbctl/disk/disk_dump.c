@@ -384,6 +384,8 @@ static void show_json(const struct disk_header *h, const struct disk_slots *slot
  * are not empty. */
 static void read_slots(const uint8_t *disk, const struct disk_header *h, struct disk_slots *s)
 {
+	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++)
+		s->header_rc[copy] = disk_content_header(disk, copy);
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		const uint8_t *blocks = disk + headwire_slot_offset(h, i, 0);
 		struct disk_slot *one = &s->slot[i];
@@ -399,29 +401,6 @@ static void read_slots(const uint8_t *disk, const struct disk_header *h, struct 
 	}
 }
 
-static int dump_disk(const char *device, enum command_form output)
-{
-	static struct disk_image disk;
-	static struct disk_slots slots;
-	struct disk_header h;
-	int exit_code = disk_load(device, &disk, &h);
-
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
-	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++) {
-		struct disk_header ignored;
-
-		slots.header_rc[copy] = headwire_decode(disk.byte + (size_t)copy * HEADWIRE_SIZE,
-							copy, &ignored);
-	}
-	read_slots(disk.byte, &h, &slots);
-	if (output == FORM_JSON)
-		show_json(&h, &slots);
-	else
-		show_text(&h, &slots);
-	return COMMAND_DONE;
-}
-
 int disk_dump_main(int argc, char **argv)
 {
 	enum command_form form = FORM_TEXT;
@@ -430,11 +409,15 @@ int disk_dump_main(int argc, char **argv)
 		{ 0 },
 	};
 	const struct command_line line = { "disk dump", disk_help, options, 1, 1, "one DEVICE" };
+	static struct disk_image disk;
+	static struct disk_slots slots;
 	char target[DISK_TARGET_SIZE];
-	int exit_code = command_read(&line, &argc, &argv);
+	struct disk_header h;
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
-	exit_code = disk_target(DISK_CONFIG, argv[0], NULL, target);
-	return exit_code == COMMAND_DONE ? dump_disk(target, form) : exit_code;
+	ctl_parse(&line, &argc, &argv);
+	ctl_require(disk_target(CTL_CONFIG, argv[0], NULL, target));
+	ctl_require(disk_load(target, &disk, &h));
+	read_slots(disk.byte, &h, &slots);
+	(form == FORM_JSON ? show_json : show_text)(&h, &slots);
+	return COMMAND_DONE;
 }

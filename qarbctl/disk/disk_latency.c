@@ -2,11 +2,8 @@
 /* `qarbctl disk probe`: how long a device takes for a heartbeat. */
 #include <inttypes.h>
 #include <signal.h>
-#include <string.h>
-#include <unistd.h>
 
 #include "base/number.h"
-#include "base/util.h"
 #include "qarbctl/disk/disk.h"
 #include "cli/emit.h"
 #include "qarbctl/disk/disk_latency.h"
@@ -21,7 +18,6 @@ enum {
 };
 
 struct probe {
-	char device[DISK_TARGET_SIZE];
 	enum command_form output;
 	uint64_t seconds;
 	bool write;
@@ -128,7 +124,7 @@ uint64_t disk_latency_of_witness(const struct disk_latency *read,
 	return beat_us;
 }
 
-static int parse_options(struct probe *p, int argc, char **argv)
+static void parse_options(struct probe *p, int argc, char **argv)
 {
 	const char *scratch = NULL;
 	const struct command_option options[] = {
@@ -139,107 +135,83 @@ static int parse_options(struct probe *p, int argc, char **argv)
 		{ 0 },
 	};
 	const struct command_line line = { "disk probe", disk_help, options, 1, 1, "one DEVICE" };
-	int exit_code;
 
-	p->seconds = SECONDS_DEFAULT;
-	exit_code = command_read(&line, &argc, &argv);
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
+	ctl_parse(&line, &argc, &argv);
 	p->scratch_given = scratch != NULL;
 	if (p->scratch_given &&
 	    (!number_read(scratch, INT64_MAX, &p->scratch) || p->scratch % BLOCK != 0))
-		return command_refuse(
-			COMMAND_USAGE,
-			"--scratch=%s: must be a byte offset that is a multiple of %d", scratch,
-			BLOCK);
+		COMMAND_FAIL(COMMAND_USAGE,
+			     "--scratch=%s: must be a byte offset that is a multiple of %d",
+			     scratch, BLOCK);
 	if (p->scratch_given && !p->write)
-		return command_refuse(COMMAND_USAGE, "--scratch requires --write");
-	exit_code = disk_target(DISK_CONFIG, argv[0], NULL, p->device);
-	return exit_code == COMMAND_DONE ? COMMAND_GO_ON : exit_code;
+		COMMAND_FAIL(COMMAND_USAGE, "--scratch requires --write");
+	disk_choose(CTL_CONFIG, argv[0], NULL);
 }
 
 /* Refuse a scratch block among the slots of a quorum disk, even if its header is corrupt. A daemon
  * may still write there, and this command would write back an older block.
  * in: size, the size of the device. */
-static int check_slots(const struct probe *p, int fd, uint64_t size)
+static void check_slots(const struct probe *p, uint64_t size)
 {
 	static struct disk_image image;
-	enum rc rc = blkdev_read(fd, image.byte,
-				 (size_t)min_u64(size / BLOCK * BLOCK, HEADWIRE_DISK_SIZE), 0);
-	const char *what;
+	bool remains;
 
-	if (rc != RC_OK)
-		return disk_refuse_rc(rc, p->device);
-	if (disk_content_remains(image.byte))
-		what = "a quorum disk with a damaged header";
-	else if (disk_content_sbd(image.byte))
-		what = "an sbd device";
-	else
-		return COMMAND_DONE;
-	return command_refuse(COMMAND_UNSAFE,
-			      "%s: --scratch %" PRIu64
-			      " is within %s: the offset must be at least %d",
-			      p->device, p->scratch, what, HEADWIRE_DISK_SIZE);
+	disk_read(image.byte, (size_t)min_u64(size / BLOCK * BLOCK, HEADWIRE_DISK_SIZE), 0);
+	remains = disk_content_remains(image.byte);
+	if (remains || disk_content_sbd(image.byte))
+		disk_fail(COMMAND_UNSAFE,
+			  "--scratch %" PRIu64 " is within %s: the offset must be at least %d",
+			  p->scratch,
+			  remains ? "a quorum disk with a damaged header" : "an sbd device",
+			  HEADWIRE_DISK_SIZE);
 }
 
 /* The command writes back what it has read, so it destroys nothing. But it would undo another
  * program's concurrent write, so the block must be unused. */
-static int choose_scratch(struct probe *p, int fd, const struct blkdev_facts *facts)
+static void choose_scratch(struct probe *p, uint64_t size)
 {
-	int exit_code = COMMAND_DONE;
-	uint64_t size = facts->size;
-	enum rc rc;
-
-	if (facts->witness && (p->scratch_given || !p->quorum_disk))
-		return command_refuse(COMMAND_UNSAFE, "%s: %s", p->device,
-				      p->quorum_disk ? "--scratch cannot be used with a witness"
-						     : "no quorum disk: see qarbctl disk init");
+	if (p->witness && (p->scratch_given || !p->quorum_disk))
+		disk_fail(COMMAND_UNSAFE, "%s",
+			  p->quorum_disk ? "--scratch cannot be used with a witness"
+					 : "no quorum disk: see qarbctl disk init");
 	/* This is safe on a witness: it accepts an unchanged block, and rejects the block once a
 	 * node has overwritten it. */
-	if (facts->witness) {
+	if (p->witness) {
 		p->scratch = HEADWIRE_DISK_SIZE - BLOCK;
-		return COMMAND_DONE;
+		return;
 	}
 	if (!p->quorum_disk && !p->scratch_given)
-		return command_refuse(COMMAND_UNSAFE,
-				      "%s: no quorum disk: --write needs --scratch OFFSET, a block "
-				      "that nothing uses",
-				      p->device);
+		disk_fail(COMMAND_UNSAFE, "no quorum disk: --write needs --scratch OFFSET, a block "
+					  "that nothing uses");
 	if (!p->scratch_given)
 		p->scratch = HEADWIRE_DISK_SIZE;
 	if (p->quorum_disk && p->scratch < HEADWIRE_DISK_SIZE)
-		return command_refuse(
-			COMMAND_UNSAFE,
-			"%s: --scratch %" PRIu64
-			" is within the quorum disk's header and slots, which end at %d",
-			p->device, p->scratch, HEADWIRE_DISK_SIZE);
+		disk_fail(COMMAND_UNSAFE,
+			  "--scratch %" PRIu64
+			  " is within the quorum disk's header and slots, which end at %d",
+			  p->scratch, HEADWIRE_DISK_SIZE);
 	if (!p->scratch_given && size >= HEADWIRE_DISK_SIZE && size < HEADWIRE_DISK_SIZE + BLOCK)
-		return command_refuse(COMMAND_FAILED,
-				      "%s: large enough for a quorum disk, but --write needs %d "
-				      "bytes: probe without --write",
-				      p->device, HEADWIRE_DISK_SIZE + BLOCK);
+		disk_fail(COMMAND_FAILED,
+			  "large enough for a quorum disk, but --write needs %d bytes: probe "
+			  "without --write",
+			  HEADWIRE_DISK_SIZE + BLOCK);
 	if (size < BLOCK || p->scratch > size - BLOCK)
-		return command_refuse(COMMAND_FAILED,
-				      "%s: no block to write at offset %" PRIu64
-				      ": the device ends at %" PRIu64,
-				      p->device, p->scratch, size);
+		disk_fail(COMMAND_FAILED,
+			  "no block to write at offset %" PRIu64 ": the device ends at %" PRIu64,
+			  p->scratch, size);
 	if (p->scratch < HEADWIRE_DISK_SIZE)
-		exit_code = check_slots(p, fd, size);
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
-	rc = blkdev_check_unused(p->device);
-	return rc == RC_OK ? COMMAND_DONE : disk_refuse_rc(rc, p->device);
+		check_slots(p, size);
+	disk_require(blkdev_check_unused(disk_device.path));
 }
 
-static int prepare_probe(struct probe *p, int fd)
+static void prepare_probe(struct probe *p, int fd)
 {
 	struct blkdev_facts facts;
-	enum rc rc = blkdev_inspect(fd, &facts);
+	enum rc rc;
 
-	if (rc != RC_OK)
-		return disk_refuse_rc(rc, p->device);
+	disk_require(blkdev_inspect(fd, &facts));
 	if (facts.size < BLOCK)
-		return command_refuse(COMMAND_FAILED, "%s: too small to be read", p->device);
+		disk_fail(COMMAND_FAILED, "too small to be read");
 	rc = facts.size >= HEADWIRE_DISK_SIZE ? blkdev_read_header(fd, &p->header) : RC_TOOSMALL;
 	p->quorum_disk = rc == RC_OK || rc == RC_PARTIAL;
 	p->witness = facts.witness;
@@ -251,7 +223,8 @@ static int prepare_probe(struct probe *p, int fd)
 		if (p->read_size == 0 || p->witness)
 			p->read_size = BLOCK;
 	}
-	return p->write ? choose_scratch(p, fd, &facts) : COMMAND_DONE;
+	if (p->write)
+		choose_scratch(p, facts.size);
 }
 
 static bool record_io(struct probe *p, struct disk_latency *s, enum rc rc, uint64_t start_us)
@@ -286,16 +259,13 @@ static void one_beat(struct probe *p, int fd)
 		disk_latency_add(&p->beat, clock_now_us() - start_us);
 }
 
-static int run_probe(struct probe *p, int fd)
+static void run_probe(struct probe *p, int fd)
 {
 	struct sigaction action = { .sa_handler = end_early }, before;
 	uint64_t end_us;
-	enum rc rc = RC_OK;
 
 	if (p->write)
-		rc = blkdev_read(fd, p->block, BLOCK, p->scratch);
-	if (rc != RC_OK)
-		return disk_refuse_rc(rc, p->device);
+		disk_read(p->block, BLOCK, p->scratch);
 	probe_ended = 0;
 	(void)sigaction(SIGINT, &action, &before);
 	p->last_end_us = clock_now_us();
@@ -306,11 +276,8 @@ static int run_probe(struct probe *p, int fd)
 	}
 	(void)sigaction(SIGINT, &before, NULL);
 	if (p->beat.count == 0)
-		return command_refuse(COMMAND_FAILED,
-				      "%s: no heartbeat completed: %" PRIu64
-				      " reads or writes failed",
-				      p->device, p->failed);
-	return COMMAND_DONE;
+		disk_fail(COMMAND_FAILED,
+			  "no heartbeat completed: %" PRIu64 " reads or writes failed", p->failed);
 }
 
 static void print_histogram(const char *name, const struct disk_latency *s)
@@ -364,7 +331,7 @@ static void show_text(const struct probe *p)
 {
 	uint64_t round_trip_ms = 0, beat_us = worst_beat_us(p, &round_trip_ms);
 
-	(void)printf("%s: %s, reading %zu bytes at %" PRIu64, p->device,
+	(void)printf("%s: %s, reading %zu bytes at %" PRIu64, disk_device.path,
 		     p->quorum_disk ? "quorum disk" : "no quorum disk", p->read_size,
 		     p->read_offset);
 	if (p->write)
@@ -426,7 +393,7 @@ static void show_json(const struct probe *p)
 
 	emit_begin(&j, FORM_JSON, stdout, NULL);
 	emit_object(&j, NULL);
-	emit_text(&j, "device", p->device);
+	emit_text(&j, "device", disk_device.path);
 	emit_bool(&j, "quorum_disk", p->quorum_disk);
 	emit_bool(&j, "written", p->write);
 	sample_json(&j, "read", &p->read);
@@ -447,25 +414,13 @@ int disk_latency_main(int argc, char **argv)
 {
 	static struct disk_image block;
 	static struct disk_image slots;
-	struct probe p = { .block = block.byte, .slots = slots.byte };
-	int exit_code = parse_options(&p, argc, argv);
-	enum rc rc;
-	int fd;
+	struct probe p = { .seconds = SECONDS_DEFAULT, .block = block.byte, .slots = slots.byte };
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
-	rc = p.write ? blkdev_open(p.device, &fd) : blkdev_open_reading(p.device, &fd);
-	if (rc != RC_OK)
-		return disk_refuse_rc(rc, p.device);
-	exit_code = prepare_probe(&p, fd);
-	if (exit_code == COMMAND_DONE)
-		exit_code = run_probe(&p, fd);
-	blkdev_close(fd);
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
-	if (p.output == FORM_JSON)
-		show_json(&p);
-	else
-		show_text(&p);
+	parse_options(&p, argc, argv);
+	disk_open(p.write);
+	prepare_probe(&p, disk_device.fd);
+	run_probe(&p, disk_device.fd);
+	disk_close();
+	(p.output == FORM_JSON ? show_json : show_text)(&p);
 	return COMMAND_DONE;
 }

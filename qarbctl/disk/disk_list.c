@@ -59,7 +59,7 @@ static int print_named(struct list *l, const char *word)
 	static struct disk_image disk;
 	char path[DISK_TARGET_SIZE];
 	struct disk_header h;
-	int exit_code = disk_target(DISK_CONFIG, word, NULL, path);
+	int exit_code = disk_target(CTL_CONFIG, word, NULL, path);
 
 	if (exit_code == COMMAND_DONE)
 		exit_code = disk_load(path, &disk, &h);
@@ -80,14 +80,12 @@ int disk_list_main(int argc, char **argv)
 		{ 0 },
 	};
 	const struct command_line line = { "disk list", disk_help, options, 0, INT_MAX, NULL };
-	int exit_code = command_read(&line, &argc, &argv);
+	int exit_code = COMMAND_DONE;
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
+	ctl_parse(&line, &argc, &argv);
 	if (argc == 0 && geteuid() != 0)
 		return command_refuse(COMMAND_NOT_PERMITTED,
 				      "not permitted to read block devices: this needs root");
-	exit_code = COMMAND_DONE;
 	if (l.output == FORM_JSON) {
 		emit_begin(&l.json, FORM_JSON, stdout, NULL);
 		emit_object(&l.json, NULL);

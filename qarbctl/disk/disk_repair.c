@@ -5,32 +5,29 @@
 
 #include <string.h>
 #include <time.h>
-#include <unistd.h>
 
 #include "base/bytes.h"
-#include "base/util.h"
 #include "model/timing.h"
 #include "qarbctl/disk/disk.h"
 #include "sys/clock.h"
 
 enum { BYTES_SHOWN = 64, READS_PER_INTERVAL = 2, PAUSE_MS_MIN = 20, PAUSE_MS_MAX = 500 };
+enum { SLOT_SIZE = SLOTWIRE_COPIES * SLOTWIRE_SIZE };
 
 struct repair {
-	char device[DISK_TARGET_SIZE];
 	bool header;
 	bool clear;
 	uint32_t node_id;
 	bool confirmed;
 	bool all_stopped;
 	uint32_t outage_ms; /* disk_ring.outage_ms */
-	int fd;
 	struct disk_header h;
 	struct disk_repair_found found;
 	uint8_t *now;  /* HEADWIRE_DISK_SIZE bytes */
 	uint8_t *then; /* the same */
 };
 
-static int parse_options(struct repair *r, int argc, char **argv)
+static void parse_options(struct repair *r, int argc, char **argv)
 {
 	uint64_t node_id = 0;
 	const struct command_option options[] = {
@@ -41,21 +38,17 @@ static int parse_options(struct repair *r, int argc, char **argv)
 		{ 0 },
 	};
 	const struct command_line line = { "disk repair", disk_help, options, 1, 1, "one DEVICE" };
-	int exit_code = command_read(&line, &argc, &argv);
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
+	ctl_parse(&line, &argc, &argv);
 	r->clear = node_id != 0;
 	r->node_id = (uint32_t)node_id;
 	if ((r->confirmed || r->all_stopped) && !r->clear)
-		return command_refuse(COMMAND_USAGE,
-				      "--confirm and --all-nodes-stopped require --clear-slot");
+		COMMAND_FAIL(COMMAND_USAGE,
+			     "--confirm and --all-nodes-stopped require --clear-slot");
 	if (r->header && r->clear)
-		return command_refuse(
-			COMMAND_USAGE,
-			"--header and --clear-slot are two steps: run it with --header first");
-	exit_code = disk_target(DISK_CONFIG, argv[0], NULL, r->device);
-	return exit_code == COMMAND_DONE ? COMMAND_GO_ON : exit_code;
+		COMMAND_FAIL(COMMAND_USAGE,
+			     "--header and --clear-slot are two steps: run it with --header first");
+	disk_choose(CTL_CONFIG, argv[0], NULL);
 }
 
 static const uint8_t *block_of(const struct repair *r, const uint8_t *disk, uint32_t slot_index,
@@ -106,8 +99,7 @@ static int report_damage(const struct repair *r)
 	uint32_t bad = 0;
 
 	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++) {
-		struct disk_header ignored;
-		enum rc rc = headwire_decode(r->now + (size_t)copy * HEADWIRE_SIZE, copy, &ignored);
+		enum rc rc = disk_content_header(r->now, copy);
 
 		if (rc == RC_OK)
 			continue;
@@ -164,44 +156,43 @@ static int report_damage(const struct repair *r)
 	}
 	if (bad != 0)
 		return COMMAND_FAILED;
-	(void)printf("%s: quorum disk '%s': nothing to repair\n", r->device, r->h.label);
+	(void)printf("%s: quorum disk '%s': nothing to repair\n", disk_device.path, r->h.label);
 	return COMMAND_DONE;
 }
 
 /* ---- the header ---- */
 
 /* in: r->h, from a valid copy. */
-static int repair_header(struct repair *r)
+static void repair_header(struct repair *r)
 {
 	struct disk_header ignored;
-	uint32_t bad = headwire_decode(r->now, 0, &ignored) == RC_OK ? 1 : 0;
+	uint32_t bad = disk_content_header(r->now, 0) == RC_OK ? 1 : 0;
 	enum rc rc;
 
 	if (headwire_choose(r->now, &ignored) == RC_OK) {
-		(void)printf("%s: both copies of the header are good\n", r->device);
-		return COMMAND_DONE;
+		(void)printf("%s: both copies of the header are good\n", disk_device.path);
+		return;
 	}
 	/* Writing the header would remove fields that this program does not know. */
 	if (r->h.version != HEADWIRE_VERSION)
-		return command_refuse(COMMAND_FAILED,
-				      "%s: the disk has format %u, but this program writes format "
-				      "%d; repair the header with a later release",
-				      r->device, r->h.version, HEADWIRE_VERSION);
+		disk_fail(COMMAND_FAILED,
+			  "the disk has format %u, but this program writes format %d; repair the "
+			  "header with a later release",
+			  r->h.version, HEADWIRE_VERSION);
 	headwire_encode(&r->h, bad, r->then);
-	rc = disk_write_verified(r->fd, r->then, r->now, HEADWIRE_SIZE,
+	rc = disk_write_verified(disk_device.fd, r->then, r->now, HEADWIRE_SIZE,
 				 (uint64_t)bad * HEADWIRE_SIZE);
 	if (rc != RC_OK)
-		return command_refuse(COMMAND_FAILED, "%s: header copy %u could not be written: %s",
-				      r->device, bad, disk_rc_text(rc));
-	(void)printf("%s: header copy %u restored from copy %u\n", r->device, bad, 1 - bad);
-	return COMMAND_DONE;
+		disk_fail(COMMAND_FAILED, "header copy %u could not be written: %s", bad,
+			  disk_rc_text(rc));
+	(void)printf("%s: header copy %u restored from copy %u\n", disk_device.path, bad, 1 - bad);
 }
 
 /* ---- a slot ---- */
 
 static void show_corrupt(const struct repair *r, uint32_t slot_index)
 {
-	(void)printf("%s: quorum disk '%s', slot %u of node %u\n", r->device, r->h.label,
+	(void)printf("%s: quorum disk '%s', slot %u of node %u\n", disk_device.path, r->h.label,
 		     slot_index, r->node_id);
 	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++) {
 		const uint8_t *p = block_of(r, r->now, slot_index, copy);
@@ -219,40 +210,42 @@ static void show_corrupt(const struct repair *r, uint32_t slot_index)
 /* The owner of the slot must not be a member. If no local corosync knows the membership, the
  * operator must declare that all nodes are stopped. If the local corosync belongs to another
  * cluster, this is the wrong machine or the wrong disk. */
-static int check_ring(struct repair *r)
+static void check_ring(struct repair *r)
 {
 	struct disk_ring ring;
 	enum rc rc = disk_ring_ask(r->node_id, &ring);
 
 	r->outage_ms = ring.outage_ms;
 	if (ring.runs && strcmp(ring.cluster_name, r->h.cluster_name) != 0)
-		return command_refuse(COMMAND_UNSAFE,
-				      "%s: this node belongs to cluster '%s', but the disk belongs "
-				      "to '%s': run this on a node of that cluster",
-				      r->device, ring.cluster_name, r->h.cluster_name);
-	if (rc != RC_OK)
-		return r->all_stopped && !ring.silent
-			       ? COMMAND_DONE
-			       : command_refuse(
-					 COMMAND_UNSAFE,
-					 "%s: corosync does not run here, so it is not known "
-					 "whether node %u is a member: run this on a member, or "
-					 "stop every node and give --all-nodes-stopped",
-					 r->device, r->node_id);
-	if (ring.joined)
-		return command_refuse(
-			COMMAND_UNSAFE,
-			"%s: node %u is a member of the cluster: if qarbd was already running "
-			"there, it repairs the slot automatically. If its log has "
-			"own-slot-unreadable, stop qarbd and corosync on node %u, clear the slot "
-			"from here, and start both there again",
-			r->device, r->node_id, r->node_id);
-	return COMMAND_DONE;
+		disk_fail(COMMAND_UNSAFE,
+			  "this node belongs to cluster '%s', but the disk belongs to '%s': run "
+			  "this on a node of that cluster",
+			  ring.cluster_name, r->h.cluster_name);
+	if (rc != RC_OK && (!r->all_stopped || ring.silent))
+		disk_fail(COMMAND_UNSAFE,
+			  "corosync does not run here, so it is not known whether node %u is a "
+			  "member: run this on a member, or stop every node and give "
+			  "--all-nodes-stopped",
+			  r->node_id);
+	if (rc == RC_OK && ring.joined)
+		disk_fail(COMMAND_UNSAFE,
+			  "node %u is a member of the cluster: if qarbd was already running there, "
+			  "it repairs the slot automatically. If its log has own-slot-unreadable, "
+			  "stop qarbd and corosync on node %u, clear the slot from here, and start "
+			  "both there again",
+			  r->node_id, r->node_id);
+}
+
+static void check_unchanged(const struct repair *r, uint32_t slot_index, size_t offset)
+{
+	if (memcmp(r->then + offset, r->now + offset, SLOT_SIZE) != 0)
+		disk_fail(COMMAND_UNSAFE, "slot %u changed: node %u is running", slot_index,
+			  r->node_id);
 }
 
 /* While the slot is corrupt, no node completes a heartbeat. So after the takeover time no node has
  * a vote from this disk, not even one that this command cannot see. */
-static int watch_slot(struct repair *r, uint32_t slot_index)
+static void watch_slot(struct repair *r, uint32_t slot_index)
 {
 	struct timings times = r->found.times;
 	uint64_t takeover_ms;
@@ -270,131 +263,105 @@ static int watch_slot(struct repair *r, uint32_t slot_index)
 	for (;;) {
 		/* The last read must begin after the takeover time is over. */
 		bool last = clock_now_ms() >= end_ms;
-		enum rc rc = blkdev_read(r->fd, r->then + offset,
-					 (size_t)SLOTWIRE_COPIES * SLOTWIRE_SIZE, offset);
 
-		if (rc != RC_OK)
-			return disk_refuse_rc(rc, r->device);
-		if (memcmp(r->then + offset, r->now + offset,
-			   (size_t)SLOTWIRE_COPIES * SLOTWIRE_SIZE) != 0)
-			return command_refuse(COMMAND_UNSAFE,
-					      "%s: slot %u changed: node %u is running", r->device,
-					      slot_index, r->node_id);
+		disk_read(r->then + offset, SLOT_SIZE, offset);
+		check_unchanged(r, slot_index, offset);
 		if (last)
-			return COMMAND_DONE;
+			return;
 		clock_sleep_ms(min_u64(pause_ms, PAUSE_MS_MAX));
 	}
 }
 
-static int write_slot(struct repair *r, uint32_t slot_index)
+static void write_slot(struct repair *r, uint32_t slot_index)
 {
 	size_t offset = (size_t)headwire_slot_offset(&r->h, slot_index, 0);
-	size_t size = (size_t)SLOTWIRE_COPIES * SLOTWIRE_SIZE;
 	struct slot s;
 	enum rc rc;
 
 	/* Another node may have changed the disk meanwhile: use what is there now. */
-	rc = blkdev_read(r->fd, r->now, HEADWIRE_DISK_SIZE, 0);
-	if (rc != RC_OK)
-		return disk_refuse_rc(rc, r->device);
-	if (memcmp(r->now + offset, r->then + offset, size) != 0)
-		return command_refuse(COMMAND_UNSAFE, "%s: slot %u changed: node %u is running",
-				      r->device, slot_index, r->node_id);
+	disk_read(r->now, HEADWIRE_DISK_SIZE, 0);
+	check_unchanged(r, slot_index, offset);
 	disk_repair_find(r->now, &r->h, &r->found);
 	if (slot_map_find(&r->found.map, r->node_id) != slot_index)
-		return command_refuse(COMMAND_UNSAFE,
-				      "%s: the slot map changed: node %u has another slot now",
-				      r->device, r->node_id);
+		disk_fail(COMMAND_UNSAFE, "the slot map changed: node %u has another slot now",
+			  r->node_id);
 	disk_repair_make(&r->found, r->node_id, (uint64_t)time(NULL), &s);
 	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
 		slotwire_encode(&s, r->h.facts.uuid, slot_index, copy,
 				r->then + offset + (size_t)copy * SLOTWIRE_SIZE);
-	rc = disk_write_verified(r->fd, r->then + offset, r->now + offset, size, offset);
+	rc = disk_write_verified(disk_device.fd, r->then + offset, r->now + offset, SLOT_SIZE,
+				 offset);
 	if (rc != RC_OK)
-		return command_refuse(COMMAND_FAILED, "%s: slot %u could not be written: %s",
-				      r->device, slot_index, disk_rc_text(rc));
+		disk_fail(COMMAND_FAILED, "slot %u could not be written: %s", slot_index,
+			  disk_rc_text(rc));
 	(void)printf(
 		"slot %u of node %u cleared: nothing granted, all nodes pending, ballot %llu.%u\n",
 		slot_index, r->node_id, (unsigned long long)s.mbal.counter, s.mbal.node_id);
-	return COMMAND_DONE;
 }
 
 /* Running daemons rely on a valid slot, so it may only be cleared when all nodes are stopped. */
-static int check_stopped(const struct repair *r)
+static void check_stopped(const struct repair *r)
 {
 	struct disk_ring ring;
 
-	if (r->all_stopped && disk_ring_ask(r->node_id, &ring) != RC_OK && !ring.runs &&
-	    !ring.silent)
-		return COMMAND_DONE;
-	return command_refuse(COMMAND_UNSAFE,
-			      "%s: the slot of node %u is valid and has format 2: stop every node "
-			      "and give --all-nodes-stopped to clear it",
-			      r->device, r->node_id);
+	if (!r->all_stopped || disk_ring_ask(r->node_id, &ring) == RC_OK || ring.runs ||
+	    ring.silent)
+		disk_fail(COMMAND_UNSAFE,
+			  "the slot of node %u is valid and has format 2: stop every node and give "
+			  "--all-nodes-stopped to clear it",
+			  r->node_id);
 }
 
-static int clear_slot(struct repair *r)
+static void clear_slot(struct repair *r)
 {
 	uint32_t slot_index = slot_map_find(&r->found.map, r->node_id);
-	int exit_code = COMMAND_DONE;
 
 	if (slot_index == SLOT_NONE)
-		return command_refuse(COMMAND_FAILED, "%s: node %u has no slot on this disk",
-				      r->device, r->node_id);
+		disk_fail(COMMAND_FAILED, "node %u has no slot on this disk", r->node_id);
 	/* The new block would give this disk a value that the other arbiters do not have, and no
 	 * node would use it. */
 	if (r->found.one_of_several)
-		return command_refuse(
-			COMMAND_UNSAFE,
-			"%s: slots cannot be cleared on one of several arbiters: start qarbd on "
-			"node %u, or stop it on all nodes and initialise all arbiters again",
-			r->device, r->node_id);
+		disk_fail(COMMAND_UNSAFE,
+			  "slots cannot be cleared on one of several arbiters: start qarbd on node "
+			  "%u, or stop it on all nodes and initialise all arbiters again",
+			  r->node_id);
 	if (!is_corrupt(r, r->now, slot_index) && !has_format_2(r, r->now, slot_index))
-		return command_refuse(COMMAND_UNSAFE,
-				      "%s: slot %u of node %u is valid: only a corrupt slot or a "
-				      "slot of format 2 can be cleared",
-				      r->device, slot_index, r->node_id);
+		disk_fail(COMMAND_UNSAFE,
+			  "slot %u of node %u is valid: only a corrupt slot or a slot of format 2 "
+			  "can be cleared",
+			  slot_index, r->node_id);
 	if (!is_corrupt(r, r->now, slot_index))
-		exit_code = check_stopped(r);
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
+		check_stopped(r);
 	show_corrupt(r, slot_index);
-	exit_code = check_ring(r);
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
+	check_ring(r);
 	if (!r->confirmed)
-		return command_refuse(
-			COMMAND_UNSAFE,
-			"%s: nothing was changed: if node %u is dead, --confirm clears this slot",
-			r->device, r->node_id);
-	exit_code = watch_slot(r, slot_index);
+		disk_fail(COMMAND_UNSAFE,
+			  "nothing was changed: if node %u is dead, --confirm clears this slot",
+			  r->node_id);
+	watch_slot(r, slot_index);
 	/* The node may have joined meanwhile. */
-	if (exit_code == COMMAND_DONE)
-		exit_code = check_ring(r);
-	return exit_code == COMMAND_DONE ? write_slot(r, slot_index) : exit_code;
+	check_ring(r);
+	write_slot(r, slot_index);
 }
 
-static int repair_open_disk(struct repair *r, bool writes)
+static void load_disk(struct repair *r)
 {
-	enum rc rc = blkdev_read(r->fd, r->now, HEADWIRE_DISK_SIZE, 0);
+	bool writes = r->header || (r->clear && r->confirmed);
+	enum rc rc;
 
-	if (rc == RC_OK && writes)
-		rc = blkdev_check_unused(r->device);
-	if (rc != RC_OK)
-		return disk_refuse_rc(rc, r->device);
+	disk_open(writes);
+	disk_read(r->now, HEADWIRE_DISK_SIZE, 0);
+	if (writes)
+		disk_require(blkdev_check_unused(disk_device.path));
 	rc = headwire_choose(r->now, &r->h);
 	if (disk_content_mixed_headers(r->now))
-		return command_refuse(COMMAND_UNSAFE, "%s: %s", r->device,
-				      disk_content_why(r->now, rc));
+		disk_fail(COMMAND_UNSAFE, "%s", disk_content_why(r->now, rc));
 	if (rc != RC_OK && rc != RC_PARTIAL)
-		return command_refuse(COMMAND_FAILED,
-				      "%s: no copy of a header verifies (%s), so it cannot be "
-				      "restored; see qarbctl disk init",
-				      r->device, rc_text(rc));
-	if (r->header)
-		return repair_header(r);
+		disk_fail(COMMAND_FAILED,
+			  "no copy of a header verifies (%s), so it cannot be restored; see "
+			  "qarbctl disk init",
+			  rc_text(rc));
 	disk_repair_find(r->now, &r->h, &r->found);
-	return r->clear ? clear_slot(r) : report_damage(r);
 }
 
 int disk_repair_main(int argc, char **argv)
@@ -402,16 +369,16 @@ int disk_repair_main(int argc, char **argv)
 	static struct disk_image now;
 	static struct disk_image then;
 	struct repair r = { .now = now.byte, .then = then.byte };
-	int exit_code = parse_options(&r, argc, argv);
-	bool writes = r.header || (r.clear && r.confirmed);
-	enum rc rc;
+	int exit_code = COMMAND_DONE;
 
-	if (exit_code != COMMAND_GO_ON)
-		return exit_code;
-	rc = writes ? blkdev_open(r.device, &r.fd) : blkdev_open_reading(r.device, &r.fd);
-	if (rc != RC_OK)
-		return disk_refuse_rc(rc, r.device);
-	exit_code = repair_open_disk(&r, writes);
-	blkdev_close(r.fd);
+	parse_options(&r, argc, argv);
+	load_disk(&r);
+	if (r.header)
+		repair_header(&r);
+	else if (r.clear)
+		clear_slot(&r);
+	else
+		exit_code = report_damage(&r);
+	disk_close();
 	return exit_code;
 }
