@@ -70,10 +70,11 @@ bool credentials_load(struct credentials *c, const char *dir, const char *key_fi
 			dir, a->host[0]);
 	if (c->key.size != 0)
 		return true;
-	memcpy(why, c->flaw, sizeof(c->flaw));
 	(void)snprintf(ca, sizeof(ca), "%s/ca-cert.pem", dir);
-	if (own || access(ca, F_OK) != 0)
+	if (own || access(ca, F_OK) != 0) {
+		memcpy(why, c->flaw, sizeof(c->flaw));
 		return false;
+	}
 	c->flaw[0] = 0;
 	(void)snprintf(c->path, sizeof(c->path), "%s", dir);
 	return check_certificates(dir, why);

@@ -19,7 +19,7 @@ struct credentials {
 /* Use the first of these that exists: key_file, HOST.psk for each host of the address, keys.psk,
  * and certificates. The first key of a file is this node's.
  * in: dir, of all but key_file; key_file, empty if none is configured.
- * out: c; why, if this fails. */
+ * out: c; why, only if this fails. */
 bool credentials_load(struct credentials *c, const char *dir, const char *key_file,
 		      const struct witness_address *a, char why[KEYFILE_WHY_SIZE]);
 

@@ -182,6 +182,20 @@ static void a_certificate_for_the_address_works_as_in_earlier_releases(void **st
 	connects("third.test", port);
 }
 
+/* qarbd reads its files again after a failed handshake, and then reports that failure. */
+static void reading_certificates_keeps_the_reason_of_an_earlier_failure(void **state)
+{
+	struct witness_address address;
+	struct credentials c;
+	char why[KEYFILE_WHY_SIZE] = "expired";
+
+	(void)state;
+	(void)serve_certificate("w", "third.test", 100, LOOPBACK);
+	assert_null(witnessaddr_parse("witness:third.test/demo", &address));
+	assert_true(credentials_load(&c, node_keys, "", &address, why));
+	assert_string_equal(why, "expired");
+}
+
 static void each_fault_of_a_certificate_is_named(void **state)
 {
 	uint32_t expired = serve_certificate("old", "third.test", -1, LOOPBACK);
@@ -443,6 +457,7 @@ int main(void)
 		CONNECT_TEST(a_certificate_must_name_the_configured_host),
 		CONNECT_TEST(a_certificate_for_the_address_works_as_in_earlier_releases),
 		CONNECT_TEST(each_fault_of_a_certificate_is_named),
+		CONNECT_TEST(reading_certificates_keeps_the_reason_of_an_earlier_failure),
 		CONNECT_TEST(sides_that_are_set_up_differently_are_told_so),
 		CONNECT_TEST(a_rejected_key_is_named_with_its_file),
 		CONNECT_TEST(three_witnesses_have_three_keys),
