@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2034
+# shellcheck shell=bash disable=SC2034,SC2153
 SCENARIO_TEXT="A clone of node1 starts in a network where it reaches only the witness: it is refused and gets no vote, even when node1 dies"
 LAB_DEVICE=qarb
 LAB_DISK=witness

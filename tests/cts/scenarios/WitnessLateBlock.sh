@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2034
+# shellcheck shell=bash disable=SC2034,SC2153
 SCENARIO_TEXT="A block of a node is on its way to the witness for 4.5 s and lands when the node has left: its slot stays as it was"
 LAB_DEVICE=qarb
 LAB_DISK=witness
@@ -8,17 +8,19 @@ LAB_WITNESS_KEYS=none
 LAB_PACEMAKER=no
 LAB_FENCING=no
 
-# Both copies of the first slot, as the witness has them in its file.
+# Both copies of the first slot, as a reader gets them. The witness's file does not have the heartbeats.
 slot_of_node1()
 {
-	lab_in witness dd if="$LAB_WITNESS_STATE/$([[ $LAB_WITNESS_SERVER == qarb ]] && echo lab.disk || echo file)" \
-		bs=8192 skip=1 count=1 status=none | sha256sum
+	lab_in node2 nbdcopy --connections=1 "nbd://$LAB_WITNESS_HOSTS/lab" - >"$LAB_DIR/disk/copy" ||
+		lab_fail "the disk cannot be read"
+	dd if="$LAB_DIR/disk/copy" bs=8192 skip=1 count=1 status=none | sha256sum
 }
 
 scenario()
 {
-	local before
+	local first before
 	scene_both_vote
+	first=$(slot_of_node1)
 	lab_path_slow node1 4500 0
 	sleep 0.5
 	lab_path_slow node1 0 0
@@ -26,6 +28,7 @@ scenario()
 	lab_require 2 "node1 has the vote" lab_votes node1
 	lab_device_stop node1
 	before=$(slot_of_node1)
+	[[ $before != "$first" ]] || lab_fail "the copies do not show what node1 writes"
 	sleep 5
 	[[ $(slot_of_node1) == "$before" ]] || lab_blame late "an old block changed the slot of node1"
 	lab_device_start node1

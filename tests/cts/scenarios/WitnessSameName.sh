@@ -23,7 +23,7 @@ scenario()
 	for n in node3 node4; do
 		scene_explains "$n" "another cluster"
 	done
-	scene_witness_explains "lab.*$(lab_addr node3).*another cluster"
+	scene_witness_explains "cluster lab, node 1 at $(lab_addr node3):.*another cluster.* from $(lab_addr node1):"
 
 	lab_witness_restart TERM
 	sleep 2
