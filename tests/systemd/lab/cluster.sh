@@ -54,9 +54,11 @@ both() {
 }
 
 # follow PAGE MACHINE PATTERN [WORD]: run the first command of the page that matches, with WORD at its end.
+# The cluster that the manual calls web is called lab here.
 follow() {
 	local command
 	command=$(sed -n 's/^    //p' "$lab/trees/qarb/$1" | grep -m 1 -e "$3") || return 1
+	command=${command//web/lab}
 	echo "$2# $command ${4:-}"
 	on "$2" sh -c "cd && ${command//DEVICE//dev/disk/by-id/san1} ${4:-}"
 }
@@ -149,7 +151,11 @@ reconfigure() { both on sed -i -e "$1" $conf && on node1 qarbctl check && on nod
 # set_key KEY VALUE: in the section qarb.
 set_key() { reconfigure "/^\s*$1:/d; s/^\s*qarb {/&\n$1: $2/"; }
 
-copy_key() { on arbiter cat $key | on "$1" sh -c 'umask 077 && mkdir -p /etc/qarb/tls && cat >/etc/qarb/tls/keys.psk'; }
+# copy_key NODE [FILE-ON-THE-WITNESS NAME-ON-THE-NODE]: by default the shared key.
+copy_key() {
+	on arbiter cat "${2:-$key}" | on "$1" sh -c "umask 077 && mkdir -p /etc/qarb/tls && cat >/etc/qarb/tls/${3:-keys.psk}"
+}
+copy_cluster_key() { copy_key "$1" "${key%/*}/cluster-lab.psk" arbiter.example.org.psk; }
 
 # ---- set-up
 

@@ -8,13 +8,19 @@
 start_witness() {
 	put arbiter /root "${lab:?}"/trees/packages/qarb-witness_*.deb &&
 		on arbiter sh -c 'cd && apt-get install ./qarb-witness_*.deb' && stopped arbiter qarb-witness &&
-		on arbiter systemctl enable --now qarb-witness && within 20 on arbiter test -s "${key:?}" &&
-		both manual '^mkdir .*/etc/qarb/tls' && both copy_key
+		on arbiter systemctl enable --now qarb-witness && manual arbiter '^qarb-witness add ' &&
+		both manual '^mkdir .*/etc/qarb/tls' && both copy_cluster_key
 }
 add_witness() { manual node1 '^qarbctl disk init .* witness:' && manual node1 '^pcs quorum device add .* witness='; }
 witness_returns() {
 	on arbiter systemctl stop qarb-witness && within 30 lacks_vote node1 && on arbiter systemctl start qarb-witness &&
 		within 60 both votes
+}
+update_witness() {
+	local pid
+	pid=$(main_pid arbiter qarb-witness)
+	on arbiter sh -c 'cd && apt-get install --reinstall -y ./qarb-witness_*.deb' &&
+		[ "$pid" != "$(main_pid arbiter qarb-witness)" ] && on arbiter qarb-witness status && within 10 both votes
 }
 
 update() {
@@ -28,10 +34,11 @@ update() {
 
 make_cluster
 step "the packages are installed, and start and enable nothing" both install_packages
-step "the witness runs, and the nodes have its key" start_witness
+step "the witness runs, and the nodes have the cluster's key" start_witness
 step "pcs adds the witness" add_witness
 recovers
 step "the vote ends and returns with the witness" witness_returns
+step "an update restarts the witness" update_witness
 in_turn update
 step "pcs removes the witness" remove_device
 undisturbed

@@ -7,6 +7,7 @@ new_key() {
 	pids=$(main_pid node1 && main_pid node2)
 	step "the witness makes a new key" on arbiter sh -c "rm ${key:?} && systemctl restart qarb-witness"
 	step "both nodes lose the vote" within 60 both lacks_vote
+	step "they name the cause" within 20 both status_has "rejects this node's key"
 	step "$1 gets the key" copy_key "$1"
 	step "$1 uses it" within 20 status_has "$1" 'witness.*: in use'
 	sleep 40
