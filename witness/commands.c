@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The commands list and remove of qarb-witness. */
+/* The command `qarb-witness list`. */
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "witness/options.h"
-#include "witness/service.h"
 #include "witness/store.h"
 
 enum { LIST_RETRIES = 3 };
@@ -22,6 +21,7 @@ static void list_one(void *context, const char *cluster)
 	struct store store = { .dir = -1 };
 	const char *why = NULL;
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
+	enum rc rc;
 	int error;
 
 	store_init(&store, s->dir, cluster);
@@ -35,16 +35,11 @@ static void list_one(void *context, const char *cluster)
 		(void)printf("%-20s cannot be read: %s\n", cluster, strerror(error));
 	} else if (why != NULL) {
 		(void)printf("%-20s not used: %s\n", cluster, why);
+	} else if ((rc = headwire_choose(store.disk.image, &h)) != RC_OK && rc != RC_PARTIAL) {
+		(void)printf("%-20s both copies of the header are corrupt\n", cluster);
 	} else {
-		enum rc rc = headwire_choose(store.disk.image, &h);
-
-		if (rc == RC_OK || rc == RC_PARTIAL) {
-			headwire_uuid_text(h.facts.uuid, uuid);
-			(void)printf("%-20s %-16s %-36s %u\n", cluster, h.label, uuid,
-				     h.facts.map.count);
-		} else {
-			(void)printf("%-20s both copies of the header are corrupt\n", cluster);
-		}
+		headwire_uuid_text(h.facts.uuid, uuid);
+		(void)printf("%-20s %-16s %-36s %u\n", cluster, h.label, uuid, h.facts.map.count);
 	}
 	store_free(&store);
 }
@@ -69,48 +64,4 @@ int commands_refuse_state(const struct witness_options *c, int error)
 			      "--state=%s: %s", c->state,
 			      error == EPROTONOSUPPORT ? "a later release has written the journal"
 						       : strerror(error));
-}
-
-int commands_count_nodes(const struct witness_options *c, int dir, const char *cluster,
-			 const char *except_key, uint32_t *count)
-{
-	struct service s;
-	int error;
-
-	*count = 0;
-	if (c->force)
-		return COMMAND_DONE;
-	error = service_ask(dir, SERVICE_WAIT_MS, &s);
-	*count = service_count_nodes(&s, cluster, except_key);
-	if (error != 0)
-		return commands_refuse_state(c, error);
-	if (!service_knows_nodes(&s))
-		return command_refuse(
-			COMMAND_UNSAFE,
-			"the service runs but does not answer, so nodes of cluster %s "
-			"may be connected (--force skips this check)",
-			cluster);
-	return COMMAND_DONE;
-}
-
-int commands_remove(const struct witness_options *c, int dir, const char *cluster)
-{
-	uint32_t nodes;
-	int exit_code = commands_count_nodes(c, dir, cluster, NULL, &nodes);
-	int error;
-
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
-	if (nodes != 0)
-		return command_refuse(COMMAND_UNSAFE,
-				      "%u %s of cluster %s %s connected and would lose the "
-				      "vote (--force removes the disk anyway)",
-				      nodes, nodes == 1 ? "node" : "nodes", cluster,
-				      nodes == 1 ? "is" : "are");
-	error = statedir_remove(dir, cluster);
-	if (error != 0)
-		return command_refuse(COMMAND_FAILED, "cluster %s: %s", cluster,
-				      error == ENOENT ? "has no disk here" : strerror(error));
-	(void)printf("removed the disk of cluster %s\n", cluster);
-	return COMMAND_DONE;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The commands that make and end keys. witness/keyring.h describes the files.
+ * The commands add, rotate, revoke and remove. witness/keyring.h describes the files.
  *
  * These commands run as root in a directory of the service's user, so they follow no link in it.
  * A running service may read the directory between any two steps.
@@ -9,7 +9,6 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/fsuid.h>
@@ -20,8 +19,8 @@
 #include "sys/smallfile.h"
 #include "witness/keyring.h"
 #include "witness/options.h"
-
-#define FAIL(exit_code, ...) exit(command_refuse(exit_code, __VA_ARGS__))
+#include "witness/service.h"
+#include "witness/statedir.h"
 
 enum { KEYS_SECRET_SIZE = 32 };
 
@@ -41,8 +40,9 @@ struct cluster_keys {
 static void need(bool good, const char *file)
 {
 	if (!good)
-		FAIL(errno == EACCES || errno == EPERM ? COMMAND_NOT_PERMITTED : COMMAND_FAILED,
-		     "%s/%s: %s", keys_path, file, strerror(errno));
+		COMMAND_FAIL(errno == EACCES || errno == EPERM ? COMMAND_NOT_PERMITTED
+							       : COMMAND_FAILED,
+			     "%s/%s: %s", keys_path, file, strerror(errno));
 }
 
 static bool exists(int dir, const char *file)
@@ -94,8 +94,9 @@ static void open_directory(const struct witness_options *c, int state)
 	need(!c->own_keys || mkdirat(state, "tls", 0700) == 0 || errno == EEXIST, "");
 	keys_dir = c->own_keys ? openat(state, "tls", flags | O_NOFOLLOW) : open(c->keys, flags);
 	if (keys_dir < 0 && errno == ENOTDIR)
-		FAIL(COMMAND_FAILED, "%s: not a directory; for a link, name its target with --keys",
-		     c->keys);
+		COMMAND_FAIL(COMMAND_FAILED,
+			     "%s: not a directory; for a link, name its target with --keys",
+			     c->keys);
 	need(keys_dir >= 0 && flock(keys_dir, LOCK_EX) == 0, "");
 	need(fstat(c->own_keys ? state : keys_dir, &keys_owner) == 0, "");
 	if (c->own_keys && geteuid() == 0)
@@ -125,8 +126,7 @@ static struct cluster_keys look_up(const struct witness_options *c, int state, c
 	int fd;
 
 	open_directory(c, state);
-	(void)snprintf(file, sizeof(file), "%s.disk", cluster);
-	k.has_disk = exists(state, file);
+	k.has_disk = statedir_has(state, cluster);
 	k.has_previous = exists(keys_dir, keyring_file(cluster, "old", k.old));
 	k.has_previous |= exists(keys_dir, keyring_file(cluster, "shared", k.shared));
 	fd = openat(keys_dir, keyring_file(cluster, "psk", k.current),
@@ -145,12 +145,14 @@ static struct cluster_keys begin(const struct witness_options *c, int state, con
 
 	(void)flock(state, LOCK_UN);
 	if (keyring_has_certificates(c->keys))
-		FAIL(COMMAND_FAILED, "this witness uses the certificates in %s, not keys", c->keys);
+		COMMAND_FAIL(COMMAND_FAILED, "this witness uses the certificates in %s, not keys",
+			     c->keys);
 	if (!c->tls || (runs && !keyring_is_watched(keys_dir)))
-		FAIL(COMMAND_FAILED,
-		     "the witness does not read keys of clusters from %s: it has --tls=off or "
-		     "other --keys, or it needs a restart",
-		     c->keys);
+		COMMAND_FAIL(
+			COMMAND_FAILED,
+			"the witness does not read keys of clusters from %s: it has --tls=off or "
+			"other --keys, or it needs a restart",
+			c->keys);
 	return k;
 }
 
@@ -179,10 +181,11 @@ int keys_add(const struct witness_options *c, int dir, const char *cluster)
 	bool shared = k.has_disk && !k.has_file;
 
 	if (k.has_file && !k.revoked)
-		FAIL(COMMAND_FAILED,
-		     "cluster %s already has a key, %s/%s. If this is another cluster, choose "
-		     "another name: names must differ",
-		     cluster, c->keys, k.current);
+		COMMAND_FAIL(
+			COMMAND_FAILED,
+			"cluster %s already has a key, %s/%s. If this is another cluster, choose "
+			"another name: names must differ",
+			cluster, c->keys, k.current);
 	if (k.has_disk)
 		command_warn("cluster %s already has a disk here. Do not copy the key to another "
 			     "cluster: names must differ",
@@ -200,33 +203,50 @@ int keys_rotate(const struct witness_options *c, int dir, const char *cluster)
 	struct cluster_keys k = begin(c, dir, cluster);
 
 	if (k.name[0] == 0)
-		FAIL(COMMAND_FAILED, "%s/%s has no usable key: make one with add", c->keys,
-		     k.current);
+		COMMAND_FAIL(COMMAND_FAILED, "%s/%s has no usable key: make one with add", c->keys,
+			     k.current);
 	if (k.has_previous)
-		FAIL(COMMAND_UNSAFE,
-		     "the previous key of cluster %s is still valid: copy %s/%s to all nodes, and "
-		     "run revoke --old first",
-		     cluster, c->keys, k.current);
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "the previous key of cluster %s is still valid: copy %s/%s to all "
+			     "nodes, and "
+			     "run revoke --old first",
+			     cluster, c->keys, k.current);
 	need(linkat(keys_dir, k.current, keys_dir, k.old, 0) == 0, k.old);
 	return make_key(k.current, cluster, "The previous key");
+}
+
+/* Ask the service before a command that may cost nodes their vote, and exit if it does not answer.
+ * in: except_key, as for service_count_nodes().  returns: the connected nodes; 0 with --force. */
+static uint32_t count_nodes(const struct witness_options *c, int dir, const char *cluster,
+			    const char *except_key)
+{
+	struct service s = { 0 };
+	int error = c->force ? 0 : service_ask(dir, SERVICE_WAIT_MS, &s);
+
+	if (error != 0)
+		command_exit(commands_refuse_state(c, error));
+	if (!service_knows_nodes(&s))
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "the service runs but does not answer, so nodes of cluster %s "
+			     "may be connected (--force skips this check)",
+			     cluster);
+	return service_count_nodes(&s, cluster, except_key);
 }
 
 int keys_revoke(const struct witness_options *c, int dir, const char *cluster)
 {
 	struct cluster_keys k = begin(c, dir, cluster);
 	const char *which = c->old ? "previous key" : "key";
-	uint32_t nodes;
-	int exit_code = commands_count_nodes(c, dir, cluster, c->old ? k.name : NULL, &nodes);
+	uint32_t nodes = count_nodes(c, dir, cluster, c->old ? k.name : NULL);
 
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
 	if (c->old ? !k.has_previous : !k.has_file && !k.has_disk)
-		FAIL(COMMAND_FAILED, "cluster %s has no %s here", cluster, which);
+		COMMAND_FAIL(COMMAND_FAILED, "cluster %s has no %s here", cluster, which);
 	if (nodes != 0)
-		FAIL(COMMAND_UNSAFE,
-		     "the %s of cluster %s is in use by %u of its nodes, which would lose the vote "
-		     "(status shows them; --force revokes the key anyway)",
-		     which, cluster, nodes);
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "the %s of cluster %s is in use by %u of its nodes, which would lose "
+			     "the vote "
+			     "(status shows them; --force revokes the key anyway)",
+			     which, cluster, nodes);
 	delete_file(k.old);
 	delete_file(k.shared);
 	if (!c->old)
@@ -235,20 +255,38 @@ int keys_revoke(const struct witness_options *c, int dir, const char *cluster)
 	return COMMAND_DONE;
 }
 
+static void remove_disk(const struct witness_options *c, int dir, const char *cluster)
+{
+	uint32_t nodes = count_nodes(c, dir, cluster, NULL);
+	int error;
+
+	if (nodes != 0)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "%u %s of cluster %s %s connected and would lose the "
+			     "vote (--force removes the disk anyway)",
+			     nodes, nodes == 1 ? "node" : "nodes", cluster,
+			     nodes == 1 ? "is" : "are");
+	error = statedir_remove(dir, cluster);
+	if (error != 0)
+		COMMAND_FAIL(COMMAND_FAILED, "cluster %s: %s", cluster,
+			     error == ENOENT ? "has no disk here" : strerror(error));
+	(void)printf("removed the disk of cluster %s\n", cluster);
+}
+
 /* A valid key outlives the disk, because a disk is also removed to create it again. */
 int keys_remove(const struct witness_options *c, int dir, const char *cluster)
 {
 	struct cluster_keys k = { 0 };
 	char path[PATH_MAX];
-	int exit_code;
 
 	(void)snprintf(path, sizeof(path), "%s/%s", c->keys,
 		       keyring_file(cluster, "psk", k.current));
 	if (exists(AT_FDCWD, path))
 		k = look_up(c, dir, cluster);
-	exit_code = k.revoked && !k.has_disk ? COMMAND_DONE : commands_remove(c, dir, cluster);
-	if (exit_code != COMMAND_DONE || !k.has_file)
-		return exit_code;
+	if (!k.revoked || k.has_disk)
+		remove_disk(c, dir, cluster);
+	if (!k.has_file)
+		return COMMAND_DONE;
 	if (k.revoked)
 		delete_file(k.current);
 	(void)printf(k.revoked ? "removed the revoked key of cluster %s; the name is free again\n"

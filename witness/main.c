@@ -95,7 +95,7 @@ int main(int argc, char **argv)
 				     .port = MAIN_PORT,
 				     .clusters = STATEDIR_CLUSTERS_DEFAULT,
 				     .tls = true };
-	const char *tls = "on";
+	static const char *const off_on[] = { "off", "on", NULL };
 	char keys[PATH_MAX];
 	bool version = false;
 	const struct command_option options[] = {
@@ -105,7 +105,7 @@ int main(int argc, char **argv)
 		{ "listen", 0, .list = &o.listen, .most = WITNESS_LISTEN_MAX },
 		{ "port", 0, .number = &o.port, .least = 1, .most = 65535 },
 		{ "clusters", 0, .number = &o.clusters, .least = 1, .most = STATEDIR_CLUSTERS_MAX },
-		{ "tls", 0, .text = &tls },
+		{ "tls", 0, .word = &o.tls, .words = off_on, .allowed = "on or off" },
 		{ "old", 0, .flag = &o.old },
 		{ "force", 0, .flag = &o.force },
 		{ "output-as", 0, .form = &o.form, .allowed = "text, json or prometheus" },
@@ -119,9 +119,6 @@ int main(int argc, char **argv)
 	exit_code = command_read(&line, &argc, &argv);
 	if (exit_code != COMMAND_GO_ON)
 		return command_end(exit_code);
-	o.tls = strcmp(tls, "on") == 0;
-	if (!o.tls && strcmp(tls, "off") != 0)
-		return command_refuse(COMMAND_USAGE, "--tls=%s: must be on or off", tls);
 	(void)snprintf(keys, sizeof(keys), "%s/tls", o.state);
 	o.own_keys = o.keys == NULL;
 	if (o.own_keys)

@@ -17,7 +17,7 @@ struct witness_options {
 	uint64_t port;
 	uint64_t clusters;
 	bool foreground;
-	bool tls;
+	int tls; /* 0: off */
 	bool force;
 	bool old;
 	enum command_form form; /* of status */
@@ -37,20 +37,13 @@ int keys_rotate(const struct witness_options *c, int dir, const char *cluster);
 int keys_revoke(const struct witness_options *c, int dir, const char *cluster);
 int keys_remove(const struct witness_options *c, int dir, const char *cluster);
 
-/* The commands list, status and remove.
+/* The commands list and status.
  * in: dir, the open state directory. For status it may be -1: the directory does not exist.
  * returns: the exit code. */
 int commands_list(const struct witness_options *c, int dir);
 int commands_status(const struct witness_options *c, int dir);
-int commands_remove(const struct witness_options *c, int dir, const char *cluster);
 
 /* Report an errno of the state directory. returns: the exit code. */
 int commands_refuse_state(const struct witness_options *c, int error);
-/* Ask the service before a command that may cost nodes their vote.
- * in: except_key, do not count nodes that use the key of this name; may be NULL.
- * out: count, the connected nodes of the cluster; 0 with --force.
- * returns: COMMAND_DONE, or the exit code after printing why the count is not known. */
-int commands_count_nodes(const struct witness_options *c, int dir, const char *cluster,
-			 const char *except_key, uint32_t *count);
 
 #endif

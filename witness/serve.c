@@ -33,6 +33,19 @@ enum {
 	SERVE_SILENT_MS = 12000,
 };
 
+/* returns: the text. It is never freed, because this process soon becomes nbdkit. */
+__attribute__((format(printf, 1, 2))) static char *word(const char *format, ...)
+{
+	char *text;
+	va_list ap;
+
+	va_start(ap, format);
+	if (vasprintf(&text, format, ap) < 0)
+		abort();
+	va_end(ap);
+	return text;
+}
+
 static bool set_option(int fd, int level, int option, int value)
 {
 	return setsockopt(fd, level, option, &value, sizeof(value)) == 0;
@@ -51,47 +64,27 @@ static bool set_socket_options(int fd)
 	       set_option(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, SERVE_SILENT_MS);
 }
 
-/* returns: the socket, or -1 with errno. */
-static int listen_at(const struct addrinfo *a, bool any)
-{
-	int fd = socket(a->ai_family, a->ai_socktype | SOCK_CLOEXEC, a->ai_protocol);
-	int error;
-
-	if (fd < 0)
-		return -1;
-	if (set_socket_options(fd) &&
-	    (a->ai_family != AF_INET6 || set_option(fd, IPPROTO_IPV6, IPV6_V6ONLY, !any)) &&
-	    bind(fd, a->ai_addr, a->ai_addrlen) == 0 && listen(fd, SERVE_BACKLOG) == 0)
-		return fd;
-	error = errno;
-	(void)close(fd);
-	errno = error;
-	return -1;
-}
-
-/* in: address, NULL for all addresses. returns: the socket, or -1 after printing the reason. */
+/* in: address, NULL for all addresses. returns: the socket. */
 static int listen_on(const char *address, uint32_t port)
 {
-	struct addrinfo hints = { .ai_flags = AI_PASSIVE | AI_NUMERICHOST | AI_NUMERICSERV,
-				  .ai_socktype = SOCK_STREAM };
-	struct addrinfo *list;
-	char service[16];
-	int fd = -1;
+	const struct addrinfo hints = { .ai_flags = AI_PASSIVE | AI_NUMERICHOST | AI_NUMERICSERV,
+					.ai_socktype = SOCK_STREAM };
+	const char *host = address != NULL ? address : "::";
+	struct addrinfo *a;
+	int fd;
 
-	(void)snprintf(service, sizeof(service), "%u", port);
-	if (getaddrinfo(address != NULL ? address : "::", service, &hints, &list) != 0) {
-		(void)command_refuse(COMMAND_USAGE, "--listen=%s: must be an IP address",
-				     address != NULL ? address : "::");
-		return -1;
-	}
-	fd = listen_at(list, address == NULL);
-	freeaddrinfo(list);
-	/* This machine has no IPv6. */
+	if (getaddrinfo(host, word("%u", port), &hints, &a) != 0)
+		COMMAND_FAIL(COMMAND_FAILED, "--listen=%s: must be an IP address", host);
+	fd = socket(a->ai_family, SOCK_STREAM, 0);
 	if (fd < 0 && address == NULL && errno == EAFNOSUPPORT)
-		return listen_on("0.0.0.0", port);
-	if (fd < 0)
-		(void)command_refuse(COMMAND_FAILED, "port %u of %s: %s", port,
-				     address != NULL ? address : "all addresses", strerror(errno));
+		fd = listen_on("0.0.0.0", port); /* this machine has no IPv6 */
+	else if (fd < 0 || !set_socket_options(fd) ||
+		 (a->ai_family == AF_INET6 &&
+		  !set_option(fd, IPPROTO_IPV6, IPV6_V6ONLY, address != NULL)) ||
+		 bind(fd, a->ai_addr, a->ai_addrlen) != 0 || listen(fd, SERVE_BACKLOG) != 0)
+		COMMAND_FAIL(COMMAND_FAILED, "port %u of %s: %s", port,
+			     address != NULL ? address : "all addresses", strerror(errno));
+	freeaddrinfo(a);
 	return fd;
 }
 
@@ -99,92 +92,63 @@ static int listen_on(const char *address, uint32_t port)
  * returns: whether that worked. */
 static bool listen_all(const struct witness_options *c)
 {
-	uint32_t count = c->listen.count == 0 ? 1 : c->listen.count;
-	int fds[WITNESS_LISTEN_MAX];
-	char text[16];
+	uint32_t count = max_u32(c->listen.count, 1);
 
 	for (uint32_t i = 0; i < count; i++) {
 		int fd = listen_on(c->listen.count == 0 ? NULL : c->listen.value[i],
 				   (uint32_t)c->port);
+		int wanted = SERVE_FIRST_FD + (int)i;
 
-		/* Move the socket to a high number, so that dup2() below cannot overwrite it. */
-		fds[i] = fd < 0 ? -1
-				: fcntl(fd, F_DUPFD_CLOEXEC, SERVE_FIRST_FD + WITNESS_LISTEN_MAX);
-		if (fds[i] < 0)
-			return false;
-		(void)close(fd);
-	}
-	for (uint32_t i = 0; i < count; i++) {
-		if (dup2(fds[i], SERVE_FIRST_FD + (int)i) < 0)
+		if (fd != wanted && (dup2(fd, wanted) < 0 || close(fd) != 0))
 			return false;
 	}
-	(void)snprintf(text, sizeof(text), "%u", count);
-	return setenv("LISTEN_FDS", text, 1) == 0;
+	return putenv(word("LISTEN_FDS=%u", count)) == 0;
 }
 
 /* The plugin is next to this program in the build tree, and in ../lib/qarb when installed. */
-static bool find_plugin(char path[PATH_MAX])
+static const char *find_plugin(void)
 {
 	static const char *const places[] = { "", "../lib/qarb/" };
-	char self[PATH_MAX - 64];
-	ssize_t n = readlink("/proc/self/exe", self, sizeof(self) - 1);
+	char self[PATH_MAX] = "";
 
-	if (n <= 0)
-		return false;
-	self[n] = 0;
-	*(strrchr(self, '/') + 1) = 0;
-	for (size_t i = 0; i < ARRAY_SIZE(places); i++) {
-		(void)snprintf(path, PATH_MAX, "%s%snbdkit-qarb-plugin.so", self, places[i]);
+	(void)!readlink("/proc/self/exe", self, sizeof(self) - 1);
+	for (size_t i = 0; i < ARRAY_SIZE(places) && self[0] != 0; i++) {
+		const char *path = word("%.*s/%snbdkit-qarb-plugin.so",
+					(int)(strrchr(self, '/') - self), self, places[i]);
+
 		if (access(path, R_OK) == 0)
-			return true;
+			return path;
 	}
-	return false;
+	COMMAND_FAIL(COMMAND_FAILED, "nbdkit-qarb-plugin.so is not installed");
 }
 
-/* The parent waits until the plugin writes to a pipe. Until then errors go to standard error.
- * out: ready, the child's end of the pipe.
- * returns: COMMAND_GO_ON in the child, which continues as the server; otherwise the exit code. */
-static int go_background(int *ready)
+/* The parent waits until the plugin writes to a pipe, and exits. Until then errors go to standard
+ * error.  returns: in the child, its end of the pipe. */
+static int go_background(void)
 {
 	int ends[2];
 	pid_t pid = pipe2(ends, O_CLOEXEC) == 0 ? fork() : -1;
 	char byte;
 
 	if (pid < 0)
-		return command_refuse(COMMAND_FAILED, "fork: %s", strerror(errno));
+		COMMAND_FAIL(COMMAND_FAILED, "fork: %s", strerror(errno));
 	if (pid > 0) {
 		(void)close(ends[1]);
-		return read(ends[0], &byte, 1) == 1 ? COMMAND_DONE : COMMAND_FAILED;
+		command_exit(read(ends[0], &byte, 1) == 1 ? COMMAND_DONE : COMMAND_FAILED);
 	}
 	(void)setsid();
-	*ready = dup(ends[1]);
-	return COMMAND_GO_ON;
-}
-
-/* returns: a word for nbdkit's command line or environment. It is never freed. */
-__attribute__((format(printf, 1, 2))) static char *word(const char *format, ...)
-{
-	char *text;
-	va_list ap;
-
-	va_start(ap, format);
-	if (vasprintf(&text, format, ap) < 0)
-		abort();
-	va_end(ap);
-	return text;
+	return dup(ends[1]);
 }
 
 /* in: ready, from go_background(), or -1. */
 static int start_nbdkit(const struct witness_options *c, const char *shared, int ready)
 {
 	const char *preload = getenv("LD_PRELOAD");
-	char plugin[PATH_MAX];
+	const char *plugin = find_plugin();
 	/* nbdkit's lines name no client and have no limit. The plugin logs these events itself. */
 	const char *argv[16] = { "nbdkit", "--log=null", c->tls ? "--tls=require" : "--tls=off" };
 	int n = 3;
 
-	if (!find_plugin(plugin))
-		return command_refuse(COMMAND_FAILED, "nbdkit-qarb-plugin.so is not installed");
 	if (c->tls && keyring_has_certificates(c->keys)) {
 		argv[n++] = word("--tls-certificates=%s", c->keys);
 		argv[n++] = "--tls-verify-peer"; /* only clients with a certificate of that CA */
@@ -207,15 +171,13 @@ static int start_nbdkit(const struct witness_options *c, const char *shared, int
 
 int serve_run(const struct witness_options *c, int dir)
 {
-	char shared[PATH_MAX];
+	const char *shared = word("%s/" KEYRING_SHARED, c->keys);
 	const char *given = getenv("LISTEN_PID");
 	struct rlimit files;
-	int exit_code, ready = -1;
 
 	(void)umask(077);
 	if (access(c->state, W_OK | X_OK) != 0)
 		return commands_refuse_state(c, errno);
-	(void)snprintf(shared, sizeof(shared), "%s/" KEYRING_SHARED, c->keys);
 	if (!c->tls)
 		command_warn(
 			"--tls=off: anyone who can reach port %u can read and write every disk",
@@ -233,6 +195,5 @@ int serve_run(const struct witness_options *c, int dir)
 	/* With socket activation the sockets already exist. */
 	if ((given == NULL || strtol(given, NULL, 10) != getpid()) && !listen_all(c))
 		return COMMAND_FAILED;
-	exit_code = c->foreground ? COMMAND_GO_ON : go_background(&ready);
-	return exit_code == COMMAND_GO_ON ? start_nbdkit(c, shared, ready) : exit_code;
+	return start_nbdkit(c, shared, c->foreground ? -1 : go_background());
 }
