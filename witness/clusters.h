@@ -28,7 +28,7 @@ struct clusters_state {
 };
 
 /* Start the thread. journal_open() must have been called.
- * in: dir, from statedir_open(), kept open; disks_max, how many clusters may have a disk.
+ * in: dir, the locked state directory; disks_max, how many clusters may have a disk.
  * returns: 0 or an errno. */
 int clusters_start(int dir, uint32_t disks_max);
 /* Refuse all further requests, and save what is only in memory. The process may then exit. */

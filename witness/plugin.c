@@ -64,7 +64,8 @@ static int plugin_get_ready(void)
 		log_error("state=DIRECTORY is needed");
 		return -1;
 	}
-	error = statedir_open(plugin_state, &plugin_dir);
+	plugin_dir = open(plugin_state, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	error = plugin_dir < 0 ? errno : statedir_lock(plugin_dir);
 	if (error != 0) {
 		log_error("%s: %s", plugin_state,
 			  error == EWOULDBLOCK ? "in use by another qarb-witness"

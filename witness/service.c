@@ -88,7 +88,7 @@ int service_ask(int dir, uint32_t wait_ms, struct service *s)
 	if (error != EAGAIN && error != ENOENT && error != ECONNREFUSED)
 		return error;
 	/* Without an answer, the lock of the directory shows whether a service runs. A service that
-	 * starts meanwhile waits for this shared lock (statedir_open()). */
+	 * starts meanwhile waits for this shared lock (statedir_lock()). */
 	*s = (struct service){ .state = error == EAGAIN ? SERVICE_SILENT : SERVICE_NO_SOCKET };
 	if (flock(dir, LOCK_SH | LOCK_NB) != 0)
 		return errno == EWOULDBLOCK ? 0 : errno;

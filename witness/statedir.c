@@ -20,39 +20,36 @@
 #include "wire/exportname.h"
 
 #define DISK ".disk"
+#define ID ".id"
+#define NEW ".new"
 #define SEEN ".seen"
 
 enum {
 	STATEDIR_NAME_SIZE = NAME_SIZE + 8,
 	STATEDIR_ID_SIZE = 80,
-	PROGRESS_SIZE = 8 * NODES_MAX,
 };
 
-static void file_name(const char *cluster, const char *ending, char name[STATEDIR_NAME_SIZE])
+struct file_name {
+	char text[STATEDIR_NAME_SIZE];
+};
+
+static struct file_name name_of(const char *cluster, const char *ending)
 {
-	(void)snprintf(name, STATEDIR_NAME_SIZE, "%s%s", cluster, ending);
+	struct file_name name;
+
+	(void)snprintf(name.text, sizeof(name.text), "%s%s", cluster, ending);
+	return name;
 }
 
-int statedir_open(const char *path, int *fd)
+int statedir_lock(int dir)
 {
-	int dir = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int error;
-
-	*fd = -1;
-	if (dir < 0)
-		return errno;
 	while (flock(dir, LOCK_EX | LOCK_NB) != 0) {
-		/* A shared lock is not a service, but `qarb-witness status`, which looks for one.
-		 */
-		if (errno != EWOULDBLOCK || flock(dir, LOCK_SH | LOCK_NB) != 0) {
-			error = errno;
-			(void)close(dir);
-			return error;
-		}
+		/* A shared lock is not a service, but a command that looks for one. */
+		if (errno != EWOULDBLOCK || flock(dir, LOCK_SH | LOCK_NB) != 0)
+			return errno;
 		(void)flock(dir, LOCK_UN);
 		clock_sleep_ms(10);
 	}
-	*fd = dir;
 	return 0;
 }
 
@@ -77,85 +74,54 @@ void statedir_image_free(uint8_t *image)
 /* ---- the identity of a file ---- */
 
 /* A copy has another inode, or the same inode with another birth time. */
-static int id_of(int fd, char id[STATEDIR_ID_SIZE])
+static bool id_of(int fd, char id[STATEDIR_ID_SIZE])
 {
 	struct statx st;
 
 	if (statx(fd, "", AT_EMPTY_PATH, STATX_INO | STATX_BTIME, &st) != 0)
-		return errno;
+		return false;
 	if ((st.stx_mask & STATX_BTIME) == 0)
 		memset(&st.stx_btime, 0, sizeof(st.stx_btime));
 	(void)snprintf(id, STATEDIR_ID_SIZE, "%" PRIu64 " %" PRId64 ".%09" PRIu32 "\n",
 		       (uint64_t)st.stx_ino, (int64_t)st.stx_btime.tv_sec,
 		       (uint32_t)st.stx_btime.tv_nsec);
-	return 0;
+	return true;
 }
 
 static bool id_is_known(int dir, const char *cluster, int disk)
 {
-	char known[STATEDIR_ID_SIZE];
-	char name[STATEDIR_NAME_SIZE];
+	char known[STATEDIR_ID_SIZE] = "";
 	char id[STATEDIR_ID_SIZE];
-	ssize_t n;
 
-	file_name(cluster, ".id", name);
-	n = smallfile_read(dir, name, O_NOFOLLOW, known, sizeof(known) - 1);
-	if (n <= 0 || id_of(disk, id) != 0)
-		return false;
-	known[n] = 0;
-	return strcmp(known, id) == 0;
-}
-
-static int write_id(int dir, const char *cluster, int disk)
-{
-	char name[STATEDIR_NAME_SIZE];
-	char id[STATEDIR_ID_SIZE];
-	int error = id_of(disk, id);
-
-	if (error != 0)
-		return error;
-	file_name(cluster, ".id", name);
-	return smallfile_replace(dir, name, id, 0600) && fsync(dir) == 0 ? 0 : errno;
+	(void)smallfile_read(dir, name_of(cluster, ID).text, O_NOFOLLOW, known, sizeof(known) - 1);
+	return id_of(disk, id) && strcmp(known, id) == 0;
 }
 
 /* ---- progress ---- */
 
 void progress_save(int dir, const char *cluster, const uint64_t sequence[NODES_MAX])
 {
-	uint8_t bytes[PROGRESS_SIZE];
-	char name[STATEDIR_NAME_SIZE];
-	int fd;
+	struct file_name name = name_of(cluster, SEEN);
+	int fd = openat(dir, name.text, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+	uint64_t stored[NODES_MAX];
 
-	for (uint32_t i = 0; i < NODES_MAX; i++)
-		bytes_store_u64(bytes + (size_t)8 * i, sequence[i]);
-	file_name(cluster, SEEN, name);
-	fd = openat(dir, name, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
 	if (fd < 0)
 		return;
-	if (pwrite(fd, bytes, sizeof(bytes), 0) != (ssize_t)sizeof(bytes))
-		(void)unlinkat(dir, name, 0);
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		stored[i] = htole64(sequence[i]);
+	if (pwrite(fd, stored, sizeof(stored), 0) != (ssize_t)sizeof(stored))
+		(void)unlinkat(dir, name.text, 0);
 	(void)close(fd);
 }
 
 void progress_read(int dir, const char *cluster, uint64_t sequence[NODES_MAX])
 {
-	uint8_t bytes[PROGRESS_SIZE];
-	char name[STATEDIR_NAME_SIZE];
-	ssize_t n;
+	uint64_t stored[NODES_MAX];
+	ssize_t n = smallfile_read(dir, name_of(cluster, SEEN).text, O_NOFOLLOW, stored,
+				   sizeof(stored));
 
-	memset(sequence, 0, NODES_MAX * sizeof(*sequence));
-	file_name(cluster, SEEN, name);
-	n = smallfile_read(dir, name, O_NOFOLLOW, bytes, sizeof(bytes));
-	for (uint32_t i = 0; i < NODES_MAX && n == (ssize_t)sizeof(bytes); i++)
-		sequence[i] = bytes_load_u64(bytes + (size_t)8 * i);
-}
-
-static void progress_forget(int dir, const char *cluster)
-{
-	char name[STATEDIR_NAME_SIZE];
-
-	file_name(cluster, SEEN, name);
-	(void)unlinkat(dir, name, 0);
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		sequence[i] = n == (ssize_t)sizeof(stored) ? le64toh(stored[i]) : 0;
 }
 
 /* ---- disks ---- */
@@ -178,7 +144,6 @@ static int read_image(int fd, uint8_t *image)
 
 int statedir_load(int dir, const char *cluster, struct statedir_disk *d, const char **why)
 {
-	char name[STATEDIR_NAME_SIZE];
 	struct stat st;
 	int error = 0;
 
@@ -187,8 +152,7 @@ int statedir_load(int dir, const char *cluster, struct statedir_disk *d, const c
 	d->image = statedir_image_make();
 	if (d->image == NULL)
 		return ENOMEM;
-	file_name(cluster, DISK, name);
-	d->fd = openat(dir, name, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
+	d->fd = openat(dir, name_of(cluster, DISK).text, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
 	if (d->fd < 0 && errno == ENOENT)
 		return 0;
 	if (d->fd < 0 || fstat(d->fd, &st) != 0)
@@ -227,11 +191,10 @@ bool statedir_is_linked(const struct statedir_disk *d)
 
 bool statedir_has(int dir, const char *cluster)
 {
-	char name[STATEDIR_NAME_SIZE];
 	struct stat st;
 
-	file_name(cluster, DISK, name);
-	return fstatat(dir, name, &st, AT_SYMLINK_NOFOLLOW) == 0 || errno != ENOENT;
+	return fstatat(dir, name_of(cluster, DISK).text, &st, AT_SYMLINK_NOFOLLOW) == 0 ||
+	       errno != ENOENT;
 }
 
 int statedir_write(int fd, const uint8_t *data, size_t size, uint64_t offset)
@@ -253,13 +216,11 @@ int statedir_write(int fd, const uint8_t *data, size_t size, uint64_t offset)
 void statedir_write_out(int dir, const char *cluster)
 {
 	static const char *const endings[] = { DISK, SEEN };
-	char name[STATEDIR_NAME_SIZE];
 
 	for (size_t i = 0; i < ARRAY_SIZE(endings); i++) {
-		int fd;
+		int fd = openat(dir, name_of(cluster, endings[i]).text,
+				O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
 
-		file_name(cluster, endings[i], name);
-		fd = openat(dir, name, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
 		if (fd < 0)
 			continue;
 		(void)sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WRITE);
@@ -278,11 +239,10 @@ int statedir_walk(int dir, statedir_see *see, void *context)
 		return errno;
 	for (int i = 0; i < count; i++) {
 		char *name = entry[i]->d_name;
-		size_t length = strlen(name);
+		char *ending = strrchr(name, '.');
 
-		if (length > strlen(DISK) && length < STATEDIR_NAME_SIZE &&
-		    strcmp(name + length - strlen(DISK), DISK) == 0) {
-			name[length - strlen(DISK)] = 0;
+		if (ending != NULL && strcmp(ending, DISK) == 0) {
+			*ending = 0;
 			if (exportname_cluster_allowed(name))
 				see(context, name);
 		}
@@ -304,72 +264,54 @@ int statedir_count(int dir, uint32_t *count)
 	return statedir_walk(dir, count_disk, count);
 }
 
-/* Write the image durably to a new file. out: fd. */
-static int write_new(int dir, const char *name, const uint8_t *image, int *fd)
+/* Write the image durably to a new file, and make that the cluster's disk. */
+static bool install(int dir, const char *cluster, int fd, const uint8_t *image)
 {
-	struct statedir_disk d = { .image = NULL };
-	int error;
+	char id[STATEDIR_ID_SIZE];
 
-	(void)unlinkat(dir, name, 0);
-	d.fd = openat(dir, name, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
-	*fd = d.fd;
-	if (d.fd < 0)
-		return errno;
 	/* Reserve the space now, so that later writes cannot run out of it. */
-	error = posix_fallocate(d.fd, 0, HEADWIRE_DISK_SIZE);
-	if (error == 0)
-		error = statedir_write(d.fd, image, HEADWIRE_DISK_SIZE, 0);
-	if (error == 0 && fsync(d.fd) != 0)
-		error = errno;
-	return error;
+	if ((errno = posix_fallocate(fd, 0, HEADWIRE_DISK_SIZE)) != 0 ||
+	    (errno = statedir_write(fd, image, HEADWIRE_DISK_SIZE, 0)) != 0 || fsync(fd) != 0 ||
+	    renameat(dir, name_of(cluster, NEW).text, dir, name_of(cluster, DISK).text) != 0)
+		return false;
+	/* The file is not used as a disk until its id is written. After a crash before that, disk
+	 * init must be repeated. */
+	(void)unlinkat(dir, name_of(cluster, SEEN).text, 0);
+	return id_of(fd, id) && smallfile_replace(dir, name_of(cluster, ID).text, id, 0600) &&
+	       fsync(dir) == 0;
 }
 
 int statedir_create(int dir, const char *cluster, uint8_t *image, uint32_t clusters_max,
 		    struct statedir_disk *d)
 {
+	struct file_name part = name_of(cluster, NEW);
 	uint32_t count;
-	char name[STATEDIR_NAME_SIZE];
-	char part[STATEDIR_NAME_SIZE];
 	int error = statedir_count(dir, &count);
-	int fd = -1;
 
 	if (error != 0)
 		return error;
-	file_name(cluster, DISK, name);
 	/* A disk that is replaced does not count. */
 	if (count - statedir_has(dir, cluster) >= clusters_max)
 		return EDQUOT;
-	file_name(cluster, ".new", part);
-	error = write_new(dir, part, image, &fd);
-	if (error == 0 && renameat(dir, part, dir, name) != 0)
-		error = errno;
-	/* The file is not used as a disk until its id is written. After a crash before that, disk
-	 * init must be repeated. */
-	if (error == 0)
-		progress_forget(dir, cluster);
-	if (error == 0)
-		error = write_id(dir, cluster, fd);
-	if (error != 0) {
-		if (fd >= 0)
-			(void)close(fd);
-		(void)unlinkat(dir, part, 0);
-		return error;
-	}
-	d->fd = fd;
+	(void)unlinkat(dir, part.text, 0);
+	d->fd = openat(dir, part.text, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
 	d->image = image;
-	return 0;
+	if (d->fd < 0)
+		return errno;
+	if (install(dir, cluster, d->fd, image))
+		return 0;
+	error = errno;
+	(void)close(d->fd);
+	(void)unlinkat(dir, part.text, 0);
+	return error;
 }
 
 int statedir_remove(int dir, const char *cluster)
 {
-	char name[STATEDIR_NAME_SIZE];
-
-	file_name(cluster, DISK, name);
-	if (unlinkat(dir, name, 0) != 0)
+	if (unlinkat(dir, name_of(cluster, DISK).text, 0) != 0)
 		return errno;
-	progress_forget(dir, cluster);
-	file_name(cluster, ".id", name);
-	if (unlinkat(dir, name, 0) != 0 && errno != ENOENT)
+	(void)unlinkat(dir, name_of(cluster, SEEN).text, 0);
+	if (unlinkat(dir, name_of(cluster, ID).text, 0) != 0 && errno != ENOENT)
 		return errno;
 	return fsync(dir) == 0 ? 0 : errno;
 }

@@ -10,9 +10,7 @@
 #ifndef QARB_WITNESS_STATEDIR_H
 #define QARB_WITNESS_STATEDIR_H
 
-#include <stdbool.h>
 #include <stddef.h>
-#include <stdint.h>
 
 #include "wire/headwire.h"
 
@@ -29,10 +27,9 @@ struct statedir_disk {
 
 /* The functions that return int return 0 or an errno.
  *
- * Open the directory and take its lock.
- * out: fd, for the caller to keep open as long as it serves.
+ * Take the lock of the directory, which the caller keeps open as long as it serves.
  * returns: EWOULDBLOCK: another service uses the directory. */
-int statedir_open(const char *path, int *fd);
+int statedir_lock(int dir);
 
 /* out: d, with an image; why, the reason if a file exists but is not used as a disk, otherwise
  * NULL.
