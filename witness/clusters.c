@@ -11,7 +11,6 @@
 #include "base/util.h"
 #include "sys/clock.h"
 #include "witness/log.h"
-#include "witness/overload.h"
 #include "witness/session.h"
 
 enum {
@@ -234,6 +233,20 @@ static struct overload_sample take_sample(void)
 		.flushes = stats.flushes,
 		.flush_us = stats.flush_us_sum,
 	};
+}
+
+const char *overload_between(const struct overload_sample *a, const struct overload_sample *b)
+{
+	/* A change may wait for two flushes, and at the default times a round may take 843 ms. */
+	const uint64_t slow_flush_us = 400000;
+	uint64_t half_us = (b->now_us - a->now_us) / 2;
+	uint64_t flush_us = b->flush_us - a->flush_us;
+
+	if (b->cpu_us - a->cpu_us > half_us)
+		return "it uses more than half of the processor time";
+	if (flush_us > half_us && flush_us > (b->flushes - a->flushes) * slow_flush_us)
+		return "its storage is busy, and a flush takes more than 400 ms";
+	return NULL;
 }
 
 static void check_overload(struct overload_sample *before)

@@ -45,4 +45,15 @@ void clusters_put(struct cluster *c);
 
 struct clusters_state clusters_state(void);
 
+/* Counters of the service at one moment. */
+struct overload_sample {
+	uint64_t now_us;
+	uint64_t cpu_us; /* divided by the number of processors that it may use */
+	uint64_t flushes;
+	uint64_t flush_us;
+};
+
+/* returns: what was overloaded between two samples, or NULL. */
+const char *overload_between(const struct overload_sample *a, const struct overload_sample *b);
+
 #endif
