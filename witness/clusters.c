@@ -128,31 +128,20 @@ static void save_heartbeats(bool stopping)
 			continue;
 		while (stopping && c->store.busy != 0)
 			store_wait(&c->store, STOP_WAIT_MS);
-		c->saving = store_save_begin(&c->store, stopping);
+		store_save_begin(&c->store, stopping);
 		(void)pthread_mutex_unlock(&c->store.lock);
 	}
 	for (struct cluster *c = first; c != NULL; c = c->next) {
 		int error;
 
-		if (!c->saving)
+		if (c->store.saving == 0)
 			continue;
-		c->saving = false;
 		(void)pthread_mutex_lock(&c->store.lock);
 		error = store_save_end(&c->store);
 		(void)pthread_mutex_unlock(&c->store.lock);
 		if (error != 0)
 			log_rarely(LOG_ERR, "the journal cannot be written: %s", strerror(error));
 	}
-}
-
-static bool is_unused(const struct cluster *c)
-{
-	bool unused;
-
-	(void)pthread_mutex_lock(&all.lock);
-	unused = c->connections == 0;
-	(void)pthread_mutex_unlock(&all.lock);
-	return unused;
 }
 
 /* in: the cluster's lock is held, so a client that connects now has changed nothing. */
@@ -186,7 +175,7 @@ static void tidy_up(void)
 		next = c->next;
 		if (pthread_mutex_trylock(&s->lock) != 0)
 			continue;
-		if (is_unused(c) && s->unsaved == 0) {
+		if (c->connections == 0 && s->unsaved == 0) {
 			store_write_back(s);
 			removed = !s->dirty && remove_if_unused(c);
 		}

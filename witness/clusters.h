@@ -15,8 +15,7 @@ struct cluster {
 	struct session *first; /* for session.c */
 	/* For clusters.c. */
 	struct cluster *next;
-	uint32_t connections;
-	bool saving;
+	_Atomic uint32_t connections;
 };
 
 struct clusters_state {

@@ -8,7 +8,6 @@
 #include <netinet/in.h>
 #include <pthread.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/queue.h>
 #include <sys/socket.h>
@@ -45,6 +44,8 @@ struct connection {
 static pthread_mutex_t gate_mutex = PTHREAD_MUTEX_INITIALIZER;
 TAILQ_HEAD(connections, connection);
 static struct connections gate_all = TAILQ_HEAD_INITIALIZER(gate_all); /* oldest first */
+/* Other threads reach it through the list, until the key's destructor has removed it. */
+static _Thread_local struct connection gate_own;
 static pthread_key_t gate_thread;
 static uint32_t gate_waiting_max;
 static bool gate_tls;
@@ -71,7 +72,6 @@ static void forget(void *connection)
 		log_rarely(LOG_WARNING, "%s: refused: the client does not use TLS", c->who);
 	if (c->fd >= 0)
 		(void)close(c->fd);
-	free(c);
 }
 
 /* Close the oldest waiting connection, not the new one. Otherwise connections that never speak
@@ -91,12 +91,10 @@ static void make_room(void)
 
 bool gate_connect(int fd, const char *peer)
 {
-	struct connection *c = calloc(1, sizeof(*c));
+	struct connection *c = &gate_own;
 
-	if (c == NULL || pthread_setspecific(gate_thread, c) != 0) {
-		free(c);
+	if (pthread_setspecific(gate_thread, c) != 0)
 		return false;
-	}
 	(void)snprintf(c->client.peer, sizeof(c->client.peer), "%s", peer);
 	(void)snprintf(c->who, sizeof(c->who), "%s", peer);
 	c->since_ms = clock_now_ms();
@@ -112,12 +110,12 @@ bool gate_connect(int fd, const char *peer)
 
 struct gate_client *gate_client(void)
 {
-	return &((struct connection *)pthread_getspecific(gate_thread))->client;
+	return &gate_own.client;
 }
 
 struct session *gate_open(const char *export, char refusal[SESSION_REFUSAL_SIZE])
 {
-	struct connection *c = pthread_getspecific(gate_thread);
+	struct connection *c = &gate_own;
 	struct export_name name = { 0 };
 	char why[KEYRING_TEXT_SIZE];
 	struct session *s = NULL;
@@ -129,7 +127,7 @@ struct session *gate_open(const char *export, char refusal[SESSION_REFUSAL_SIZE]
 		s = session_open(export, c->client.peer, refusal);
 	(void)pthread_mutex_lock(&gate_mutex);
 	if (name.role == EXPORT_NODE)
-		(void)snprintf(c->who, sizeof(c->who), "cluster %s, node %u at %s", name.cluster,
+		(void)snprintf(c->who, sizeof(c->who), "cluster %s, node %u at %.63s", name.cluster,
 			       name.node_id, c->client.peer);
 	c->name = name;
 	c->session = s;
@@ -145,11 +143,9 @@ struct session *gate_open(const char *export, char refusal[SESSION_REFUSAL_SIZE]
 
 void gate_close(struct session *s)
 {
-	struct connection *c = pthread_getspecific(gate_thread);
-
 	(void)pthread_mutex_lock(&gate_mutex);
-	c->session = NULL;
-	c->since_ms = clock_now_ms();
+	gate_own.session = NULL;
+	gate_own.since_ms = clock_now_ms();
 	(void)pthread_mutex_unlock(&gate_mutex);
 	session_close(s);
 }

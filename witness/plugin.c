@@ -251,9 +251,9 @@ static int plugin_pread(void *handle, void *buffer, uint32_t count, uint64_t off
 	struct client *client = handle;
 
 	(void)flags;
-	if (client->session == NULL)
-		return plugin_result(EINVAL);
-	return plugin_result(window_read(&client->window, client->session, buffer, count, offset));
+	return plugin_result(client->session == NULL ? EINVAL
+						     : window_read(&client->window, client->session,
+								   buffer, count, offset));
 }
 
 static int plugin_pwrite(void *handle, const void *buffer, uint32_t count, uint64_t offset,
@@ -262,9 +262,10 @@ static int plugin_pwrite(void *handle, const void *buffer, uint32_t count, uint6
 	struct client *client = handle;
 
 	(void)flags;
-	if (client->session == NULL)
-		return plugin_result(EINVAL);
-	return plugin_result(window_write(&client->window, client->session, buffer, count, offset));
+	return plugin_result(
+		client->session == NULL
+			? EINVAL
+			: window_write(&client->window, client->session, buffer, count, offset));
 }
 
 static struct nbdkit_plugin plugin = {

@@ -8,7 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/check.h"
 #include "base/util.h"
 #include "sys/clock.h"
 #include "witness/clusters.h"
@@ -56,16 +55,6 @@ static uint32_t duplicate_count;
 /* Disks are created one at a time, so that the limit holds. Take this before a cluster's lock. */
 static pthread_mutex_t create_lock = PTHREAD_MUTEX_INITIALIZER;
 
-static void lock(pthread_mutex_t *m)
-{
-	CHECK(pthread_mutex_lock(m) == 0);
-}
-
-static void unlock(pthread_mutex_t *m)
-{
-	CHECK(pthread_mutex_unlock(m) == 0);
-}
-
 /* ---- opening and closing sessions ---- */
 
 /* returns: false, for the caller to return. */
@@ -93,7 +82,7 @@ static bool admit_node(const struct session *s, char *refusal)
 {
 	char owner[SESSION_PEER_SIZE] = "";
 
-	lock(&duplicates_lock);
+	(void)pthread_mutex_lock(&duplicates_lock);
 	for (uint32_t i = 0; i < min_u32(duplicate_count, DUPLICATES_MAX); i++) {
 		const struct export_name *d = &duplicates[i].name;
 
@@ -101,7 +90,7 @@ static bool admit_node(const struct session *s, char *refusal)
 		    strcmp(d->cluster, s->name.cluster) == 0)
 			memcpy(owner, duplicates[i].owner, sizeof(owner));
 	}
-	unlock(&duplicates_lock);
+	(void)pthread_mutex_unlock(&duplicates_lock);
 	return owner[0] == 0 || refuse_duplicate(s, refusal, owner);
 }
 
@@ -180,12 +169,12 @@ struct session *session_open(const char *text, const char *peer, char refusal[SE
 		return NULL;
 	}
 	store = &s->cluster->store;
-	lock(&store->lock);
+	(void)pthread_mutex_lock(&store->lock);
 	s->next = s->cluster->first;
 	s->cluster->first = s;
 	if (store->disk.image == NULL)
 		error = load_disk(store);
-	unlock(&store->lock);
+	(void)pthread_mutex_unlock(&store->lock);
 	if (error == 0)
 		return s;
 	(void)refuse(s, refusal, "refused: the witness cannot read this disk: %s", strerror(error));
@@ -198,12 +187,12 @@ void session_close(struct session *s)
 	struct cluster *c = s->cluster;
 	struct session **at = &c->first;
 
-	lock(&c->store.lock);
+	(void)pthread_mutex_lock(&c->store.lock);
 	while (*at != s)
 		at = &(*at)->next;
 	*at = s->next;
-	CHECK(pthread_cond_broadcast(&c->store.changed) == 0);
-	unlock(&c->store.lock);
+	(void)pthread_cond_broadcast(&c->store.changed);
+	(void)pthread_mutex_unlock(&c->store.lock);
 	clusters_put(c);
 	statedir_image_free(s->new_image);
 	free(s);
@@ -251,11 +240,11 @@ static void end_as_duplicate(struct session *s, const struct session *owner)
 	char refusal[SESSION_REFUSAL_SIZE];
 	struct duplicate *d;
 
-	lock(&duplicates_lock);
+	(void)pthread_mutex_lock(&duplicates_lock);
 	d = &duplicates[duplicate_count++ % DUPLICATES_MAX];
 	d->name = s->name;
 	memcpy(d->owner, owner->peer, sizeof(d->owner));
-	unlock(&duplicates_lock);
+	(void)pthread_mutex_unlock(&duplicates_lock);
 	(void)refuse_duplicate(s, refusal, owner->peer);
 	s->ended = true;
 }
@@ -305,9 +294,7 @@ static void begin(struct session *s)
 {
 	if (s->name.role == EXPORT_NODE)
 		wait_for_sender(s);
-	if (is_over(s))
-		return;
-	s->begun = true;
+	s->begun = !is_over(s);
 	while (s->name.role == EXPORT_NODE && !is_over(s) && end_others(s))
 		store_wait(&s->cluster->store, WAIT_MS);
 }
@@ -385,13 +372,13 @@ int session_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset
 		memcpy(out, s->new_image + offset, size);
 		return 0;
 	}
-	lock(&store->lock);
+	(void)pthread_mutex_lock(&store->lock);
 	error = prepare_request(s, slots == 0);
 	if (error == 0)
 		error = recover_slots(s, slots);
 	if (error == 0)
 		memcpy(out, store->disk.image + offset, size);
-	unlock(&store->lock);
+	(void)pthread_mutex_unlock(&store->lock);
 	return error;
 }
 
@@ -424,7 +411,7 @@ static int write_blocks(struct session *s, const uint8_t *data, uint32_t size, u
 	s->writing = false;
 	s->last_ms = clock_now_ms();
 	if (slots != 0) {
-		uint64_t interval_ms = store->slot[slot_first(slots)].interval_ms;
+		uint64_t interval_ms = store->slot[slot_first(slots)].times.interval_ms;
 
 		s->sending_ms = (uint32_t)min_u64(
 			max_u64(SENDING_INTERVALS * interval_ms, SENDING_MIN_MS), SENDING_MAX_MS);
@@ -467,11 +454,11 @@ static int write_new_image(struct session *s, const uint8_t *data, uint32_t size
 	memcpy(s->new_image + offset, data, size);
 	if (!write_check_complete(s->new_image))
 		return 0;
-	lock(&create_lock);
-	lock(&s->cluster->store.lock);
+	(void)pthread_mutex_lock(&create_lock);
+	(void)pthread_mutex_lock(&s->cluster->store.lock);
 	error = make_disk(s);
-	unlock(&s->cluster->store.lock);
-	unlock(&create_lock);
+	(void)pthread_mutex_unlock(&s->cluster->store.lock);
+	(void)pthread_mutex_unlock(&create_lock);
 	return error;
 }
 
@@ -484,10 +471,10 @@ int session_write(struct session *s, const uint8_t *data, uint32_t size, uint64_
 		return EINVAL;
 	if (s->new_image != NULL)
 		return write_new_image(s, data, size, offset);
-	lock(&store->lock);
+	(void)pthread_mutex_lock(&store->lock);
 	error = prepare_request(s, false);
 	if (error == 0)
 		error = write_blocks(s, data, size, offset);
-	unlock(&store->lock);
+	(void)pthread_mutex_unlock(&store->lock);
 	return error;
 }

@@ -13,7 +13,6 @@
 #include "sys/clock.h"
 #include "wire/delta.h"
 #include "wire/slotwire.h"
-#include "witness/rest.h"
 
 enum {
 	PAIR_SIZE = SLOTWIRE_COPIES * SLOTWIRE_SIZE,
@@ -79,13 +78,8 @@ void store_wait(struct store *s, uint32_t ms)
 /* returns: whether the newest block of the slot allows heartbeats to stay in memory. */
 static bool take_times(struct store *s, uint32_t i, const uint8_t *pair)
 {
-	struct rest_times t;
-
-	rest_times(pair, s->uuid, i, &t);
-	s->slot[i].interval_ms = t.interval_ms;
-	s->slot[i].settle_ms = t.settle_ms;
-	s->slot[i].wait_ms = t.wait_ms;
-	return t.may_rest;
+	rest_times(pair, s->uuid, i, &s->slot[i].times);
+	return s->slot[i].times.may_rest;
 }
 
 /* returns: the sequence of the newest valid copy plus 1, or 0 if there is none. */
@@ -355,7 +349,7 @@ int store_recover(struct store *s, uint64_t slots, uint64_t running_ms)
 		bool lost = (s->lost & slot_bit(i)) != 0;
 		int error;
 
-		if ((s->busy & slot_bit(i)) != 0 || (lost && running_ms < s->slot[i].wait_ms))
+		if ((s->busy & slot_bit(i)) != 0 || (lost && running_ms < s->slot[i].times.wait_ms))
 			return EAGAIN;
 		memcpy(pair, pair_of(s, i), PAIR_SIZE);
 		if (lost)
@@ -370,18 +364,17 @@ int store_recover(struct store *s, uint64_t slots, uint64_t running_ms)
 	return 0;
 }
 
-bool store_save_begin(struct store *s, bool all)
+void store_save_begin(struct store *s, bool all)
 {
 	uint64_t slots = s->unsaved & ~s->busy;
 	uint64_t now_ms = clock_now_ms();
 
 	FOR_EACH_SLOT (i, slots) {
-		if (!all && now_ms < s->slot[i].written_ms + s->slot[i].settle_ms)
+		if (!all && now_ms < s->slot[i].written_ms + s->slot[i].times.settle_ms)
 			continue;
 		s->saving |= slot_bit(i);
 		submit(s, i, pair_of(s, i), false);
 	}
-	return s->saving != 0;
 }
 
 int store_save_end(struct store *s)

@@ -12,14 +12,13 @@
 #include <pthread.h>
 
 #include "witness/journal.h"
+#include "witness/rest.h"
 #include "witness/statedir.h"
 #include "witness/write_check.h"
 
 struct store_slot {
-	uint32_t interval_ms; /* of its owner; 0 if unknown */
-	uint64_t settle_ms;
+	struct rest_times times; /* wait_ms counts from the start of the service */
 	uint64_t written_ms;
-	uint64_t wait_ms; /* of a lost slot, counted from the start of the service */
 	struct journal_write write;
 };
 
@@ -72,9 +71,9 @@ int store_write(struct store *s, enum write_verdict verdict, bool flush, const u
 int store_recover(struct store *s, uint64_t slots, uint64_t running_ms);
 
 /* Save the last heartbeat of each slot that has fallen silent, or of all slots. These are two steps
- * so that one flush serves many clusters. Only one thread at a time may call them.
- * returns: whether store_save_end() must follow. */
-bool store_save_begin(struct store *s, bool all);
+ * so that one flush serves many clusters. Only one thread at a time may call them, and it may read
+ * `saving` without the lock: unless that is 0, store_save_end() must follow. */
+void store_save_begin(struct store *s, bool all);
 int store_save_end(struct store *s);
 
 #endif
