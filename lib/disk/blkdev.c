@@ -4,6 +4,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <linux/fs.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,7 +20,6 @@
 #include "disk/blknet.h"
 #include "sys/smallfile.h"
 
-#define BY_ID "/dev/disk/by-id"
 #define SYS_BLOCK "/sys/class/block"
 
 /* Fits the longest WWID that the kernel reports. A longer one is ignored. */
@@ -133,14 +133,10 @@ enum rc blkdev_check_unused(const char *path)
 	enum rc rc;
 	int fd;
 
-	if (witnessaddr_is(path))
-		return RC_OK;
-	if (stat(path, &st) != 0)
-		return rc_of_errno(errno);
-	if (!S_ISBLK(st.st_mode))
+	if (stat(path, &st) == 0 && !S_ISBLK(st.st_mode))
 		return RC_OK;
 	rc = blkdev_hold(path, &fd);
-	if (rc == RC_OK)
+	if (fd >= 0)
 		(void)close(fd);
 	return rc;
 }
@@ -205,7 +201,8 @@ enum rc blkdev_read(int fd, void *buffer, size_t size, uint64_t offset)
 	ssize_t n;
 
 	if (blknet_is(fd))
-		return blknet_read(buffer, size, offset);
+		return blknet_transfer(REQUEST_READ,
+				       (struct transfer){ buffer, (uint32_t)size, offset });
 	n = TEMP_FAILURE_RETRY(pread(fd, buffer, size, (off_t)offset));
 	if (n < 0)
 		return errno == EINVAL ? RC_BADVALUE : RC_IO;
@@ -217,7 +214,8 @@ enum rc blkdev_write(int fd, const void *buffer, size_t size, uint64_t offset)
 	ssize_t n;
 
 	if (blknet_is(fd))
-		return blknet_write(buffer, size, offset);
+		return blknet_transfer(REQUEST_WRITE, (struct transfer){ (void *)(uintptr_t)buffer,
+									 (uint32_t)size, offset });
 	n = TEMP_FAILURE_RETRY(pwrite(fd, buffer, size, (off_t)offset));
 	if (n < 0)
 		return errno == EINVAL ? RC_BADVALUE : RC_IO;
@@ -238,55 +236,31 @@ void *blkdev_buffer(size_t size)
 
 enum rc blkdev_read_header(int fd, struct disk_header *h)
 {
-	uint8_t *buffer = blkdev_buffer((size_t)HEADWIRE_COPIES * HEADWIRE_SIZE);
-	enum rc rc = RC_IO;
+	uint8_t *buffer = blkdev_buffer(HEADWIRE_SLOT_OFFSET);
+	enum rc rc = buffer != NULL ? blkdev_read(fd, buffer, HEADWIRE_SLOT_OFFSET, 0) : RC_IO;
 
-	if (!buffer)
-		return rc;
-	rc = blkdev_read(fd, buffer, (size_t)HEADWIRE_COPIES * HEADWIRE_SIZE, 0);
 	if (rc == RC_OK)
 		rc = headwire_choose(buffer, h);
 	free(buffer);
 	return rc;
 }
 
-/* Rank the names in /dev/disk/by-id; lower is more stable. The device-mapper UUID comes first,
- * because it names a multipath device as a whole. */
-static int by_id_rank(const char *name)
+/* Replace the path of a block device by its most stable name in /dev/disk/by-id, if it has one. The
+ * device-mapper UUID comes first, because it names a multipath device as a whole. */
+static void use_stable_name(uint64_t dev, char path[BLKDEV_PATH_SIZE])
 {
-	static const char *const best[] = { "dm-uuid-", "wwn-", "nvme-eui.", "scsi-" };
-	size_t i = 0;
+	glob_t names = { 0 };
 
-	while (i < ARRAY_SIZE(best) && strncmp(name, best[i], strlen(best[i])) != 0)
-		i++;
-	return (int)i;
-}
-
-enum rc blkdev_by_id(uint64_t dev, char *path, size_t size)
-{
-	DIR *dir = opendir(BY_ID);
-	const struct dirent *entry;
-	char found[256] = "";
-
-	if (!dir)
-		return RC_NOTFOUND;
-	while ((entry = readdir(dir)) != NULL) {
+	(void)glob("/dev/disk/by-id/{dm-uuid-,wwn-,nvme-eui.,scsi-,}*", GLOB_BRACE, NULL, &names);
+	for (size_t i = 0; i < names.gl_pathc; i++) {
 		struct stat st;
-		int order;
 
-		if (fstatat(dirfd(dir), entry->d_name, &st, 0) != 0 || !S_ISBLK(st.st_mode) ||
-		    st.st_rdev != dev)
-			continue;
-		order = by_id_rank(entry->d_name) - by_id_rank(found);
-		if (order == 0)
-			order = strcmp(entry->d_name, found);
-		if (found[0] == 0 || order < 0)
-			(void)snprintf(found, sizeof(found), "%s", entry->d_name);
+		if (stat(names.gl_pathv[i], &st) == 0 && S_ISBLK(st.st_mode) && st.st_rdev == dev) {
+			(void)snprintf(path, BLKDEV_PATH_SIZE, "%s", names.gl_pathv[i]);
+			break;
+		}
 	}
-	(void)closedir(dir);
-	if (found[0] == 0 || (size_t)snprintf(path, size, BY_ID "/%s", found) >= size)
-		return RC_NOTFOUND;
-	return RC_OK;
+	globfree(&names);
 }
 
 /* Read a sysfs attribute of a block device. out: line, empty if the attribute is missing. */
@@ -322,33 +296,20 @@ static void sys_wwid(const char *root, const char *name, char wwid[BLKDEV_WWID_S
 		wwid[0] = 0;
 }
 
-static bool sys_has_holder(const char *root, const char *name, const char *subdir)
-{
-	char path[512];
-	const struct dirent *entry;
-	bool held = false;
-	DIR *dir;
-
-	(void)snprintf(path, sizeof(path), "%s" SYS_BLOCK "/%s/%s", root, name, subdir);
-	dir = opendir(path);
-	if (!dir)
-		return false;
-	while ((entry = readdir(dir)) != NULL) {
-		if (entry->d_name[0] != '.')
-			held = true;
-	}
-	(void)closedir(dir);
-	return held;
-}
-
 /* Is the device, or the disk of this partition, part of another device such as multipath? */
 static bool sys_held(const char *root, const char *name)
 {
 	char number[BLKDEV_WWID_SIZE];
+	char pattern[512];
+	glob_t holders = { 0 };
+	bool held;
 
 	sys_line(root, name, "partition", number);
-	return sys_has_holder(root, name, "holders") ||
-	       (number[0] != 0 && sys_has_holder(root, name, "../holders"));
+	(void)snprintf(pattern, sizeof(pattern), "%s" SYS_BLOCK "/%s/%sholders/*", root, name,
+		       number[0] != 0 ? "{,../}" : "");
+	held = glob(pattern, GLOB_BRACE, NULL, &holders) == 0;
+	globfree(&holders);
+	return held;
 }
 
 /* returns: whether to continue the scan. */
@@ -371,9 +332,8 @@ static bool scan_one(const char *root, const char *name, blkdev_see *see, void *
 			*p = '/';
 	}
 	sys_line(root, name, "size", wwid);
-	if (strtoull(wwid, NULL, 10) * 512 < HEADWIRE_DISK_SIZE || sys_held(root, name))
-		return true;
-	if (blkdev_open_reading(path, &fd) != RC_OK)
+	if (strtoull(wwid, NULL, 10) * 512 < HEADWIRE_DISK_SIZE || sys_held(root, name) ||
+	    blkdev_open_reading(path, &fd) != RC_OK)
 		return true;
 	rc = blkdev_inspect(fd, &facts);
 	if (rc == RC_OK)
@@ -383,14 +343,14 @@ static bool scan_one(const char *root, const char *name, blkdev_see *see, void *
 		return true;
 	sys_wwid(root, name, wwid);
 	if (!facts.regular)
-		(void)!blkdev_by_id(facts.dev, path, sizeof(path));
+		use_stable_name(facts.dev, path);
 	return see(context, &seen);
 }
 
 void blkdev_scan(const char *root, blkdev_see *see, void *context)
 {
 	char path[BLKDEV_PATH_SIZE];
-	struct dirent **entry;
+	struct dirent **entry = NULL;
 	bool more = true;
 	int count;
 
@@ -401,8 +361,7 @@ void blkdev_scan(const char *root, blkdev_see *see, void *context)
 			more = scan_one(root, entry[i]->d_name, see, context);
 		free(entry[i]);
 	}
-	if (count >= 0)
-		free(entry);
+	free(entry);
 }
 
 /* Preference among disks that have the right label; higher is better. */

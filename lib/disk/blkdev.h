@@ -79,11 +79,6 @@ void *blkdev_buffer(size_t size);
 /* Read the header from a valid copy. returns: as headwire_choose(), RC_TOOSMALL, RC_IO. */
 RC_MUST_CHECK enum rc blkdev_read_header(int fd, struct disk_header *h);
 
-/* The most stable name of a block device.
- * out: path, from /dev/disk/by-id if there is one.
- * returns: RC_OK | RC_NOTFOUND: no by-id name. */
-RC_MUST_CHECK enum rc blkdev_by_id(uint64_t dev, char *path, size_t size);
-
 struct blkdev_seen {
 	const char *path;
 	/* All paths to one device have the same WWID. It is empty if the device has none. */

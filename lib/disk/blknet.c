@@ -6,8 +6,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "disk/request.h"
-
 enum {
 	BLKNET_CONNECT_MS = 5000,
 	BLKNET_REPLY_MS = 10000,
@@ -43,16 +41,6 @@ static enum rc blknet_fault(enum rc rc, const char *why)
 {
 	(void)snprintf(blknet_text, sizeof(blknet_text), "%s", why);
 	return rc;
-}
-
-/* out: a. The path must name an export. */
-static enum rc blknet_parse(const char *path, struct witness_address *a)
-{
-	const char *why = witnessaddr_parse(path, a);
-
-	if (why == NULL && a->export[0] == 0)
-		why = "the export is missing: use witness:HOST/EXPORT";
-	return why == NULL ? RC_OK : blknet_fault(RC_SYNTAX, why);
 }
 
 static bool blknet_same_machine(const struct witness_address *a, const struct witness_address *b)
@@ -97,17 +85,19 @@ enum rc blknet_open(const char *path, enum export_role role, int *fd)
 					 .credentials = &credentials,
 					 .name = &name,
 					 .timeout_ms = BLKNET_CONNECT_MS };
+	const char *why = witnessaddr_parse(path, &a);
 	const char *key_file;
 	enum rc rc;
 
 	*fd = -1;
 	if (blknet_fd >= 0)
 		return blknet_fault(RC_IO, "only one witness can be open at a time");
-	rc = blknet_parse(path, &a);
-	if (rc == RC_OK)
-		rc = witness_resolve(&a, &hosts, blknet_text);
-	if (rc != RC_OK)
-		return rc;
+	if (why != NULL)
+		return blknet_fault(RC_SYNTAX, why);
+	if (a.export[0] == 0)
+		return blknet_fault(RC_SYNTAX, "the export is missing: use witness:HOST/EXPORT");
+	if (witness_resolve(&a, &hosts, blknet_text) != RC_OK)
+		return RC_NOTFOUND;
 	memcpy(name.cluster, a.export, sizeof(name.cluster));
 	key_file = blknet_find_arbiter(&a);
 	if (a.tls && !credentials_load(&credentials, blknet_keys, key_file, &a, blknet_text))
@@ -130,9 +120,8 @@ void blknet_close(void)
 	blknet_fd = -1;
 }
 
-static enum rc blknet_transfer(int part, void *buffer, size_t size, uint64_t offset)
+enum rc blknet_transfer(int part, struct transfer t)
 {
-	struct transfer t = { buffer, (uint32_t)size, offset };
 	enum rc rc;
 
 	if (blknet_witness.nbd == NULL)
@@ -142,14 +131,4 @@ static enum rc blknet_transfer(int part, void *buffer, size_t size, uint64_t off
 		witness_close(&blknet_witness);
 	blknet_text[0] = 0;
 	return rc == RC_OK ? RC_OK : blknet_fault(RC_IO, blknet_witness.why);
-}
-
-enum rc blknet_read(void *buffer, size_t size, uint64_t offset)
-{
-	return blknet_transfer(REQUEST_READ, buffer, size, offset);
-}
-
-enum rc blknet_write(const void *buffer, size_t size, uint64_t offset)
-{
-	return blknet_transfer(REQUEST_WRITE, (void *)(uintptr_t)buffer, size, offset);
 }

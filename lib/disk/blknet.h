@@ -7,7 +7,7 @@
 #ifndef QARB_DISK_BLKNET_H
 #define QARB_DISK_BLKNET_H
 
-#include "disk/witness.h"
+#include "disk/request.h"
 #include "model/config.h"
 
 /* in: path, an address with an export (witnessaddr.h); role, the access that is needed.
@@ -19,8 +19,8 @@ void blknet_close(void);
 /* returns: whether fd came from blknet_open(). */
 bool blknet_is(int fd);
 
-RC_MUST_CHECK enum rc blknet_read(void *buffer, size_t size, uint64_t offset);
-RC_MUST_CHECK enum rc blknet_write(const void *buffer, size_t size, uint64_t offset);
+/* in: part, REQUEST_READ or REQUEST_WRITE. returns: RC_OK | RC_IO. */
+RC_MUST_CHECK enum rc blknet_transfer(int part, struct transfer t);
 
 /* returns: the error message of the last call; empty if the call succeeded. */
 const char *blknet_why(void);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "disk/blkstack.h"
 
-#include <dirent.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -53,16 +53,12 @@ const char *blkstack_text(enum blkstack_kind kind)
  * returns: its offset, 0 if there is none. */
 static size_t lvm_header(const uint8_t *start, size_t size)
 {
-	for (size_t at = 0; at < (size_t)LVM_LABEL_SECTORS * LVM_SECTOR; at += LVM_SECTOR) {
-		uint32_t offset;
+	for (size_t i = 0; i < LVM_LABEL_SECTORS && i < size / LVM_SECTOR; i++) {
+		const uint8_t *label = start + i * LVM_SECTOR;
+		uint32_t offset = bytes_load_u32(label + 20);
 
-		if (at + LVM_SECTOR > size)
-			break;
-		if (memcmp(start + at, "LABELONE", 8) != 0 ||
-		    memcmp(start + at + 24, "LVM2 001", 8) != 0)
-			continue;
-		offset = bytes_load_u32(start + at + 20);
-		return offset < LVM_SECTOR ? at + offset : 0;
+		if (memcmp(label, "LABELONE", 8) == 0 && memcmp(label + 24, "LVM2 001", 8) == 0)
+			return offset < LVM_SECTOR ? i * LVM_SECTOR + offset : 0;
 	}
 	return 0;
 }
@@ -81,11 +77,9 @@ static size_t lvm_metadata(const uint8_t *start, size_t size)
 	for (unsigned int i = 0; i < LVM_LOCATIONS_MAX && at + 16 <= size; i++, at += 16) {
 		uint64_t offset = bytes_load_u64(start + at);
 
-		if (data) {
-			data = offset != 0;
-			continue;
-		}
-		return size >= LVM_SECTOR && offset <= size - LVM_SECTOR ? (size_t)offset : 0;
+		if (!data)
+			return offset <= size - LVM_SECTOR ? (size_t)offset : 0;
+		data = offset != 0;
 	}
 	return 0;
 }
@@ -95,31 +89,21 @@ static size_t lvm_metadata(const uint8_t *start, size_t size)
 static bool lvm_text_is_shared(const uint8_t *area, size_t area_size, size_t from, size_t size)
 {
 	static const char key[] = "lock_type = \"";
-	static const char none[] = "none\"";
-	size_t matched = 0, compared = 0;
-	bool value = false, differs = false;
+	size_t first = (size_t)min_u64(size, area_size - from);
+	char *text = calloc(1, size + 1);
+	const char *at;
+	bool shared;
 
-	for (size_t i = 0; i < size; i++) {
-		size_t at = from + i;
-		char c;
-
-		if (at >= area_size)
-			at = at - area_size + LVM_SECTOR;
-		if (at >= area_size)
-			return false;
-		c = (char)area[at];
-		if (value) {
-			differs = differs || c != none[compared];
-			if (c == '"')
-				return differs;
-			if (compared + 1 < sizeof(none) - 1)
-				compared++;
-			continue;
-		}
-		matched = c == key[matched] ? matched + 1 : c == key[0] ? 1 : 0;
-		value = key[matched] == 0;
-	}
-	return false;
+	if (text == NULL)
+		return false;
+	memcpy(text, area + from, first);
+	memcpy(text + first, area + LVM_SECTOR,
+	       (size_t)min_u64(size - first, area_size - LVM_SECTOR));
+	at = memmem(text, size, key, strlen(key));
+	shared = at != NULL && strchr(at + strlen(key), '"') != NULL &&
+		 strncmp(at + strlen(key), "none\"", 5) != 0;
+	free(text);
+	return shared;
 }
 
 bool blkstack_lvm_is_shared(const uint8_t *start, size_t size)
@@ -224,32 +208,21 @@ static enum blkstack_kind kind_by_name(const struct walk *w, const char *name)
 	return sys_has(w, name, "md") ? BLKSTACK_MD : BLKSTACK_PLAIN;
 }
 
-/* In sysfs, a partition is a subdirectory of its disk. */
-static void walk_to_disk(struct walk *w, const char *name, bool below_lvm)
+/* Add the disk of a partition, which is its parent directory in sysfs, and the slaves of a device.
+ */
+static void walk_down(struct walk *w, const char *name, bool below_lvm)
 {
 	char path[STACK_PATH_SIZE];
 	char real[PATH_MAX];
+	glob_t slaves = { 0 };
 
 	if (sys_has(w, name, "partition") && sys_path(w, name, "..", path) && realpath(path, real))
 		walk_add(w, strrchr(real, '/') + 1, below_lvm);
-}
-
-static void walk_to_slaves(struct walk *w, const char *name, bool below_lvm)
-{
-	char path[STACK_PATH_SIZE];
-	const struct dirent *entry;
-	DIR *dir;
-
-	if (!sys_path(w, name, "slaves", path))
-		return;
-	dir = opendir(path);
-	if (!dir)
-		return;
-	while ((entry = readdir(dir)) != NULL) {
-		if (entry->d_name[0] != '.')
-			walk_add(w, entry->d_name, below_lvm);
-	}
-	(void)closedir(dir);
+	if (sys_path(w, name, "slaves/*", path))
+		(void)glob(path, 0, NULL, &slaves);
+	for (size_t i = 0; i < slaves.gl_pathc; i++)
+		walk_add(w, strrchr(slaves.gl_pathv[i], '/') + 1, below_lvm);
+	globfree(&slaves);
 }
 
 void blkstack_inspect(const char *root, uint64_t dev, struct blkstack *s)
@@ -271,7 +244,6 @@ void blkstack_inspect(const char *root, uint64_t dev, struct blkstack *s)
 		walk_found(&w, lvm ? BLKSTACK_LVM : kind_by_name(&w, name), name);
 		if (!lvm && w.below_lvm[i] && is_shared_volume(&w, name))
 			walk_found(&w, BLKSTACK_LVM_SHARED, name);
-		walk_to_disk(&w, name, lvm || w.below_lvm[i]);
-		walk_to_slaves(&w, name, lvm || w.below_lvm[i]);
+		walk_down(&w, name, lvm || w.below_lvm[i]);
 	}
 }
