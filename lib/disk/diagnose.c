@@ -60,18 +60,16 @@ const char *diagnose_silence(int fd)
 
 	if (getsockopt(fd, IPPROTO_TCP, TCP_INFO, &tcp, &size) != 0)
 		return "no answer in time";
-	if (!diagnose_heard(fd))
+	if (tcp.tcpi_bytes_received == 0)
 		return "no answer in time, although the port is open: the witness hangs, or this "
-		       "is "
-		       "another service";
+		       "is another service";
 	/* One side holds packets that are out of order, and the gap before them does not close. */
 	size = sizeof(memory);
 	(void)getsockopt(fd, SOL_SOCKET, SO_MEMINFO, memory, &size);
 	if (tcp.tcpi_sacked != 0 ||
 	    (tcp.tcpi_rcv_ooopack != 0 && memory[SK_MEMINFO_RMEM_ALLOC] != 0))
 		return "no answer in time: small packets arrive, but large ones are lost; check "
-		       "the "
-		       "MTU of the path";
+		       "the MTU of the path";
 	if (tcp.tcpi_bytes_received < DIAGNOSE_SMALL_BYTES && tcp.tcpi_unacked == 0)
 		return "no answer in time on a new connection: check the load of the witness, and "
 		       "the MTU of the path";

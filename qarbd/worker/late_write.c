@@ -2,7 +2,6 @@
 #include "qarbd/worker/late_write.h"
 
 #include <fcntl.h>
-#include <sys/types.h>
 #include <unistd.h>
 
 int late_write_open(const char *path, uint64_t now_ms, uint64_t *since_ms)
@@ -27,6 +26,5 @@ int late_write_open(const char *path, uint64_t now_ms, uint64_t *since_ms)
 void late_write_record(int fd, uint64_t now_ms)
 {
 	/* An error is ignored: the file is on a tmpfs, and there is no fallback. */
-	if (fd >= 0 && pwrite(fd, &now_ms, sizeof(now_ms), 0) < 0)
-		return;
+	(void)!pwrite(fd, &now_ms, sizeof(now_ms), 0);
 }

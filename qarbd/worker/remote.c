@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "base/util.h"
-#include "disk/blkdev.h"
 #include "sys/clock.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
@@ -40,18 +39,9 @@ static struct {
 	struct witness_address address;
 	struct witness_hosts hosts;
 	char why[WITNESS_WHY_SIZE];
-	atomic_bool reached; /* false from the start of an attempt to connect until one succeeds */
+	atomic_bool answered; /* the first lookup has ended */
+	atomic_bool reached;  /* false from the start of an attempt to connect until one succeeds */
 } resolved = { .lock = PTHREAD_MUTEX_INITIALIZER };
-
-/* A witness that cannot be reached may have a new address, so its name is looked up each second. */
-static void wait_for_next_lookup(void)
-{
-	uint32_t waited_s = 0;
-
-	do
-		clock_sleep_ms(1000);
-	while (++waited_s < REMOTE_RESOLVE_S && atomic_load(&resolved.reached));
-}
 
 static void *run_resolver(void *unused)
 {
@@ -60,13 +50,18 @@ static void *run_resolver(void *unused)
 	for (;;) {
 		char why[WITNESS_WHY_SIZE];
 		bool good = witness_resolve(&resolved.address, &hosts, why) == RC_OK;
+		uint32_t waited_s = 0;
 
 		(void)pthread_mutex_lock(&resolved.lock);
 		if (good)
 			resolved.hosts = hosts;
 		(void)snprintf(resolved.why, sizeof(resolved.why), "%s", why);
+		atomic_store(&resolved.answered, true);
 		(void)pthread_mutex_unlock(&resolved.lock);
-		wait_for_next_lookup();
+		/* A witness that cannot be reached may have a new address, so look again soon. */
+		do
+			clock_sleep_ms(1000);
+		while (++waited_s < REMOTE_RESOLVE_S && atomic_load(&resolved.reached));
 	}
 	return unused;
 }
@@ -91,35 +86,23 @@ static bool start_thread(void *(*run)(void *context), void *context)
 	return good;
 }
 
-/* returns: whether the name service has answered, with addresses or with an error. */
-static bool take_hosts(struct remote *r)
-{
-	bool answered;
-
-	(void)pthread_mutex_lock(&resolved.lock);
-	answered = resolved.hosts.count != 0 || resolved.why[0] != 0;
-	if (resolved.hosts.count != 0)
-		r->hosts = resolved.hosts;
-	else
-		(void)snprintf(r->why, sizeof(r->why), "%s", resolved.why);
-	(void)pthread_mutex_unlock(&resolved.lock);
-	return answered;
-}
-
 /* Right after the start the first lookup is still running. That is not an error, so wait for it. */
 static void wait_for_hosts(struct remote *r)
 {
 	uint64_t end_ms = clock_now_ms() + REMOTE_LOOKUP_MS;
 
-	while (!take_hosts(r)) {
-		if (clock_now_ms() >= end_ms || r->must_end(r->context)) {
-			(void)snprintf(r->why, sizeof(r->why),
-				       "host %.100s: the name service has not answered yet",
-				       r->address.host[0]);
-			return;
-		}
+	while (!atomic_load(&resolved.answered) && clock_now_ms() < end_ms &&
+	       !r->must_end(r->context))
 		clock_sleep_ms(2);
-	}
+	(void)pthread_mutex_lock(&resolved.lock);
+	r->hosts = resolved.hosts;
+	if (!atomic_load(&resolved.answered))
+		(void)snprintf(r->why, sizeof(r->why),
+			       "host %.100s: the name service has not answered yet",
+			       r->address.host[0]);
+	else if (r->hosts.count == 0)
+		memcpy(r->why, resolved.why, sizeof(r->why));
+	(void)pthread_mutex_unlock(&resolved.lock);
 }
 
 /* ---- the connection ---- */
@@ -130,9 +113,7 @@ bool remote_init(struct remote *r, const char *device, uint32_t node_id, uint64_
 	memset(r, 0, sizeof(*r));
 	if (witnessaddr_parse(device, &r->address) != NULL || r->address.export[0] == 0)
 		return false;
-	r->name.role = EXPORT_NODE;
-	r->name.node_id = node_id;
-	r->name.start = start;
+	r->name = (struct export_name){ .role = EXPORT_NODE, .node_id = node_id, .start = start };
 	memcpy(r->name.cluster, r->address.export, sizeof(r->name.cluster));
 	r->hold_ms = hold_ms;
 	r->rekey.dir = CREDENTIALS_DIR;
@@ -142,9 +123,7 @@ bool remote_init(struct remote *r, const char *device, uint32_t node_id, uint64_
 	resolved.address = r->address;
 	r->must_end = must_end;
 	r->context = context;
-	r->head = blkdev_buffer(HEADWIRE_SLOT_OFFSET);
-	return r->head != NULL && start_thread(run_resolver, NULL) &&
-	       sem_init(&r->rekey.wake, 0, 0) == 0 &&
+	return start_thread(run_resolver, NULL) && sem_init(&r->rekey.wake, 0, 0) == 0 &&
 	       (!r->address.tls || start_thread(rekey_watch, &r->rekey));
 }
 
@@ -273,8 +252,7 @@ static enum rc connect_once(struct remote *r)
 /* Connect, and check which disk it is before sending any request. */
 static enum rc connect_to_disk(struct remote *r, struct disk_header *h)
 {
-	struct witness_request head = { .part[REQUEST_READ] = { r->head, HEADWIRE_SLOT_OFFSET,
-								0 } };
+	struct witness_request head = { .part[REQUEST_READ] = { r->head, sizeof(r->head), 0 } };
 	enum rc rc;
 
 	if (r->failures == 0)

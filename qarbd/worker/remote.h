@@ -32,7 +32,7 @@ struct remote {
 	uint64_t lost_ms;  /* when the first failed attempt began */
 	uint32_t timeouts; /* consecutive requests that timed out */
 	uint64_t since_ms; /* when the present request began */
-	uint8_t *head;	   /* HEADWIRE_SLOT_OFFSET bytes */
+	uint8_t head[HEADWIRE_SLOT_OFFSET];
 	char why[WITNESS_WHY_SIZE];
 	char logged[WITNESS_WHY_SIZE]; /* the reason that was logged last for the waiting request */
 };

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <poll.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -38,25 +39,35 @@ struct worker {
 	struct remote *remote; /* NULL unless the arbiter is a witness */
 	uint64_t retry_ms;
 	bool logged;
+	char why[WORKER_WHY_SIZE]; /* opening failed; empty if rc_text() says it all */
 	char logged_why[WORKER_WHY_SIZE];
 	struct shm_disk disk;	    /* as last published */
 	struct shm_trouble trouble; /* likewise */
-	char key_file[CREDENTIALS_PATH_SIZE];
+	struct config latest;
 };
 
 /* A reload cannot change the worker's arbiter, but it may change the priority, the lease and
  * the path of the key. */
 static void worker_reload(struct worker *w)
 {
-	static struct config config;
-
 	if (LATEST_COUNT(&w->m->config) == w->config_count)
 		return;
-	w->config_count = LATEST_GET(&w->m->config, &config);
-	proc_schedule(&config, &w->m->warned);
-	memcpy(w->key_file, config.arbiter[w->arbiter_index].key, sizeof(w->key_file));
+	w->config_count = LATEST_GET(&w->m->config, &w->latest);
+	proc_schedule(&w->latest, &w->m->warned);
 	if (w->remote != NULL)
-		w->remote->hold_ms = config.policy.hold_ms;
+		w->remote->hold_ms = w->latest.policy.hold_ms;
+}
+
+/* Note why the disk cannot be opened. returns: rc. */
+__attribute__((format(printf, 3, 4))) static enum rc worker_fail(struct worker *w, enum rc rc,
+								 const char *format, ...)
+{
+	va_list ap;
+
+	va_start(ap, format);
+	(void)vsnprintf(w->why, sizeof(w->why), format, ap);
+	va_end(ap);
+	return rc;
 }
 
 static void worker_publish(struct worker *w)
@@ -82,16 +93,14 @@ static void worker_report(void *context, const char *why)
 }
 
 /* Check what the device is built on. Warn about a device that works but is not recommended. */
-static enum rc worker_check_stack(struct worker *w, uint64_t dev, char *why)
+static enum rc worker_check_stack(struct worker *w, uint64_t dev)
 {
 	struct blkstack s;
 
 	blkstack_inspect("", dev, &s);
-	if (blkstack_refused(s.kind)) {
-		(void)snprintf(why, WORKER_WHY_SIZE, "%s is %s; it is not used", s.name,
-			       blkstack_text(s.kind));
-		return RC_REFUSED;
-	}
+	if (blkstack_refused(s.kind))
+		return worker_fail(w, RC_REFUSED, "%s is %s; it is not used", s.name,
+				   blkstack_text(s.kind));
 	if (s.kind != BLKSTACK_PLAIN && !w->disk.open)
 		log_warning("arbiter=%s: %s is %s", w->config->name, s.name, blkstack_text(s.kind));
 	return RC_OK;
@@ -100,11 +109,9 @@ static enum rc worker_check_stack(struct worker *w, uint64_t dev, char *why)
 /* One disk must not serve as two arbiters, whatever paths and labels lead to it. Each worker first
  * claims the disk and then checks the claims of the others. So if two workers open it at once, at
  * least one of them sees the other. The worker with the lower index keeps its claim, and the other
- * one yields.
- * returns: whether the disk may be used. */
-static bool worker_claim(struct worker *w, const uint8_t *uuid, char *why)
+ * one yields. */
+static enum rc worker_claim(struct worker *w, const uint8_t *uuid)
 {
-	static struct config config;
 	uint64_t claim = blkdev_short_uuid(uuid);
 
 	atomic_store(&w->diskio->claim, claim);
@@ -113,13 +120,11 @@ static bool worker_claim(struct worker *w, const uint8_t *uuid, char *why)
 			continue;
 		if (i < w->arbiter_index)
 			atomic_store(&w->diskio->claim, 0);
-		(void)LATEST_GET(&w->m->config, &config);
-		(void)snprintf(why, WORKER_WHY_SIZE,
-			       "this is the same disk as arbiter %s; it is not used",
-			       config.arbiter[i].name);
-		return false;
+		return worker_fail(w, RC_REFUSED,
+				   "this is the same disk as arbiter %s; it is not used",
+				   w->latest.arbiter[i].name);
 	}
-	return true;
+	return RC_OK;
 }
 
 static bool worker_is_open(const struct worker *w)
@@ -127,68 +132,62 @@ static bool worker_is_open(const struct worker *w)
 	return w->remote != NULL ? w->remote->used : w->fd >= 0;
 }
 
-/* Check that this is the configured disk, and that it belongs to this cluster.
- * out: why, an error message if there is one that is more specific than rc_text(). */
-static enum rc worker_check_header(const struct worker *w, const struct disk_header *h, char *why)
+/* Check that this is the configured disk, and that it belongs to this cluster. */
+static enum rc worker_check_header(struct worker *w, const struct disk_header *h)
 {
-	if (strcmp(h->cluster_name, w->cluster_name) != 0) {
-		(void)snprintf(why, WORKER_WHY_SIZE,
-			       "the disk belongs to cluster '%s', not to '%s', so it is not used",
-			       h->cluster_name, w->cluster_name);
-		return RC_REFUSED;
-	}
+	if (strcmp(h->cluster_name, w->cluster_name) != 0)
+		return worker_fail(
+			w, RC_REFUSED,
+			"the disk belongs to cluster '%s', not to '%s', so it is not used",
+			h->cluster_name, w->cluster_name);
 	if (w->config->label[0] != 0 && strcmp(h->label, w->config->label) != 0)
 		return RC_NOTFOUND;
 	/* A device that comes back must be the same disk as before. */
-	if (w->disk.open && memcmp(h->facts.uuid, w->disk.facts.uuid, UUID_SIZE) != 0) {
-		(void)snprintf(why, WORKER_WHY_SIZE, "%s", worker_another);
-		return RC_BADUUID;
-	}
+	if (w->disk.open && memcmp(h->facts.uuid, w->disk.facts.uuid, UUID_SIZE) != 0)
+		return worker_fail(w, RC_BADUUID, "%s", worker_another);
 	return RC_OK;
 }
 
-/* Read and check the header of an open device. out: h; why, as for worker_check_header(). */
-static enum rc worker_verify(struct worker *w, int fd, struct disk_header *h, char *why)
+/* Read and check the header of an open device. out: h. */
+static enum rc worker_verify(struct worker *w, int fd, struct disk_header *h)
 {
 	struct blkdev_facts facts;
 	enum rc rc = blkdev_inspect(fd, &facts);
 
 	if (rc == RC_OK && !facts.regular)
-		rc = worker_check_stack(w, facts.dev, why);
+		rc = worker_check_stack(w, facts.dev);
 	if (rc == RC_OK)
 		rc = blkdev_read_header(fd, h);
 	if (rc == RC_BADMAGIC)
-		(void)snprintf(why, WORKER_WHY_SIZE, "no quorum disk: see qarbctl disk init");
+		rc = worker_fail(w, rc, "no quorum disk: see qarbctl disk init");
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return rc;
-	if (facts.regular && !h->lab && facts.home != BLKDEV_HOME_NFS) {
-		(void)snprintf(why, WORKER_WHY_SIZE,
-			       "cannot use a regular file, which no other node can share");
-		return RC_REFUSED;
-	}
+	if (facts.regular && !h->lab && facts.home != BLKDEV_HOME_NFS)
+		return worker_fail(w, RC_REFUSED,
+				   "cannot use a regular file, which no other node can share");
 	if (facts.size < h->slot_offset + (uint64_t)h->facts.slot_count * SHM_PAIR_SIZE)
 		return RC_TOOSMALL;
-	return worker_check_header(w, h, why);
+	return worker_check_header(w, h);
 }
 
 /* A witness rejects old blocks, so there is no need to wait for late writes of an earlier
  * daemon. */
-static enum rc worker_open_remote(struct worker *w, struct disk_header *h, char *why)
+static enum rc worker_open_remote(struct worker *w, struct disk_header *h)
 {
 	enum rc rc = remote_open(w->remote, h);
 
-	(void)snprintf(why, WORKER_WHY_SIZE, "%s", w->remote->why);
+	(void)snprintf(w->why, sizeof(w->why), "%s", w->remote->why);
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return rc;
 	atomic_store(&w->diskio->write_failed_ms, 0);
-	return worker_check_header(w, h, why);
+	return worker_check_header(w, h);
 }
 
 /* Log each reason once. A failure without a specific reason may be temporary, so it is only a
  * warning. */
-static void worker_log_failure(struct worker *w, const char *path, enum rc rc, const char *why)
+static void worker_log_failure(struct worker *w, const char *path, enum rc rc)
 {
-	const char *text = why[0] != 0 ? why : rc_text(rc);
+	const char *text = w->why[0] != 0 ? w->why : rc_text(rc);
 
 	if (w->logged && strcmp(w->logged_why, text) == 0)
 		return;
@@ -197,14 +196,14 @@ static void worker_log_failure(struct worker *w, const char *path, enum rc rc, c
 	if (w->remote != NULL && w->remote->rekey.ban[0] != 0)
 		log_err("arbiter=%s device=%s: cannot be used: %s", w->config->name, path, text);
 	else
-		log_at(why[0] != 0 ? LEVEL_ERR : LEVEL_WARNING,
+		log_at(w->why[0] != 0 ? LEVEL_ERR : LEVEL_WARNING,
 		       "arbiter=%s %s=%s: %s; trying again quietly", w->config->name,
 		       path[0] != 0 ? "device" : "label", path[0] != 0 ? path : w->config->label,
 		       text);
 }
 
 /* Find the disk by its label. Unlike a device path, a label may match several disks. */
-static enum rc worker_find_label(struct worker *w, char *path, char *why)
+static enum rc worker_find_label(struct worker *w, char *path)
 {
 	const char *label = w->config->label;
 	struct blkdev_known known = { .used = w->disk.open };
@@ -219,63 +218,52 @@ static enum rc worker_find_label(struct worker *w, char *path, char *why)
 	}
 	rc = blkdev_find_label("", label, &known, path, other, BLKDEV_PATH_SIZE);
 	if (rc == RC_BUSY)
-		(void)snprintf(why, WORKER_WHY_SIZE,
-			       "two disks have this label, %s and %s, so neither is used", path,
-			       other);
+		rc = worker_fail(w, rc, "two disks have this label, %s and %s, so neither is used",
+				 path, other);
 	else if (rc == RC_BADUUID && w->disk.open)
-		(void)snprintf(why, WORKER_WHY_SIZE, "%s", worker_another);
+		rc = worker_fail(w, rc, "%s", worker_another);
 	else if (rc == RC_BADUUID)
-		(void)snprintf(why, WORKER_WHY_SIZE,
-			       "%s has this label, but is not the disk that this node used before; "
-			       "to use it as the replacement, run 'qarbctl disk accept' on it",
-			       path);
+		rc = worker_fail(
+			w, rc,
+			"%s has this label, but is not the disk that this node used before; "
+			"to use it as the replacement, run 'qarbctl disk accept' on it",
+			path);
 	if (rc != RC_OK)
 		path[0] = 0;
 	return rc;
 }
 
-/* Find and open the device. out: path; fd; why, as for worker_check_header(). */
-static enum rc worker_find(struct worker *w, char *path, int *fd, char *why)
+/* Find, open and check the device. in and out: path, empty for a label. out: fd; h. */
+static enum rc worker_open_device(struct worker *w, char *path, int *fd, struct disk_header *h)
 {
-	enum rc rc = RC_OK;
+	enum rc rc = path[0] == 0 ? worker_find_label(w, path) : RC_OK;
 
-	(void)snprintf(path, BLKDEV_PATH_SIZE, "%s", w->config->device);
-	if (path[0] == 0)
-		rc = worker_find_label(w, path, why);
-	if (rc != RC_OK)
-		return rc;
-	rc = blkdev_open(path, fd);
+	if (rc == RC_OK)
+		rc = blkdev_open(path, fd);
 	if (rc == RC_REFUSED)
-		(void)snprintf(why, WORKER_WHY_SIZE, "read-only, or not permitted");
-	return rc;
+		return worker_fail(w, rc, "read-only, or not permitted");
+	return rc == RC_OK ? worker_verify(w, *fd, h) : rc;
 }
 
 static void worker_open(struct worker *w)
 {
-	struct disk_header h;
+	struct disk_header h = { 0 };
 	char path[BLKDEV_PATH_SIZE];
-	char why[WORKER_WHY_SIZE] = "";
 	enum rc rc;
 	int fd = -1;
 
-	memset(&h, 0, sizeof(h));
+	w->why[0] = 0;
 	if (!w->disk.open)
 		atomic_store(&w->diskio->claim, 0);
 	w->retry_ms = RULE(a_disk_is_reopened) ? clock_now_ms() + WORKER_RETRY_MS : UINT64_MAX;
-	if (w->remote != NULL) {
-		(void)snprintf(path, sizeof(path), "%s", w->config->device);
-		rc = worker_open_remote(w, &h, why);
-	} else {
-		rc = worker_find(w, path, &fd, why);
-		if (rc == RC_OK)
-			rc = worker_verify(w, fd, &h, why);
-	}
+	(void)snprintf(path, sizeof(path), "%s", w->config->device);
+	rc = w->remote != NULL ? worker_open_remote(w, &h) : worker_open_device(w, path, &fd, &h);
 	/* A disk that was open before is already claimed, and was found to be the same. */
-	if (rc == RC_OK && !w->disk.open && !worker_claim(w, h.facts.uuid, why))
-		rc = RC_REFUSED;
-	worker_report(w, rc != RC_OK ? why : "");
+	if (rc == RC_OK && !w->disk.open)
+		rc = worker_claim(w, h.facts.uuid);
+	worker_report(w, rc != RC_OK ? w->why : "");
 	if (rc != RC_OK) {
-		worker_log_failure(w, path, rc, why);
+		worker_log_failure(w, path, rc);
 		if (fd >= 0)
 			(void)close(fd);
 		if (w->remote != NULL)
@@ -442,6 +430,7 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 	w->config_count = LATEST_GET(&m->config, &config);
 	if (w->config_count == 0 || arbiter_index >= config.policy.arbiter_count)
 		return;
+	w->latest = config;
 	w->m = m;
 	w->diskio = &m->diskio[arbiter_index];
 	w->arbiter_index = arbiter_index;
@@ -458,8 +447,7 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 		if (!remote_init(&remote, w->config->device, config.own_node_id, m->start,
 				 config.policy.hold_ms, worker_must_end, w))
 			return;
-		memcpy(w->key_file, w->config->key, sizeof(w->key_file));
-		remote.rekey.key_file = w->key_file;
+		remote.rekey.key_file = w->latest.arbiter[arbiter_index].key;
 		remote.report = worker_report;
 		/* The previous worker process has already checked the disk. */
 		if (w->disk.open)
