@@ -1,13 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "sys/argwords.h"
 
-#include <stdbool.h>
 #include <string.h>
 
-static bool is_blank(char c)
-{
-	return c == ' ' || c == '\t' || c == '\n' || c == '\r';
-}
+#define BLANKS " \t\n\r"
 
 /* Copy the word at *text to *to, and advance both pointers past it.
  * returns: NULL, or an error text. */
@@ -17,7 +13,7 @@ static const char *parse_word(const char **text, char **to)
 	char *out = *to;
 	char quote = 0;
 
-	for (; *at != 0 && (quote != 0 || !is_blank(*at)); at++) {
+	for (; *at != 0 && (quote != 0 || strchr(BLANKS, *at) == NULL); at++) {
 		if (quote == 0 && (*at == '\'' || *at == '"')) {
 			quote = *at;
 		} else if (*at == quote) {
@@ -48,11 +44,7 @@ const char *argwords_split(const char *text, char *buffer, size_t size,
 
 	if (strlen(text) >= size)
 		return "it is too long";
-	while (why == NULL) {
-		while (is_blank(*text))
-			text++;
-		if (*text == 0)
-			break;
+	while (why == NULL && *(text += strspn(text, BLANKS)) != 0) {
 		if (count == ARGWORDS_MAX)
 			return "it has too many words";
 		word[count++] = to;

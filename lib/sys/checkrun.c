@@ -80,13 +80,8 @@ static void checkrun_environment(const struct check_config *c, const char *const
 	(void)setenv("HOME", "/", 1);
 	if (extra_env == NULL)
 		(void)setenv("QARB_CHECK", c->name, 1);
-	for (; extra_env != NULL && *extra_env != NULL; extra_env++) {
-		char name[64];
-
-		(void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(*extra_env, "="),
-			       *extra_env);
-		(void)setenv(name, *extra_env + strcspn(*extra_env, "=") + 1, 1);
-	}
+	for (; extra_env != NULL && *extra_env != NULL; extra_env++)
+		(void)putenv((char *)(uintptr_t)*extra_env);
 }
 
 static _Noreturn void checkrun_exec(const struct run *r, int output, int failed)
@@ -275,9 +270,7 @@ static _Noreturn void checkrun_run(const struct check_config *c, const char *con
 	struct run *r = &run;
 
 	(void)prctl(PR_SET_NAME, "qarbd-check", 0, 0, 0);
-	r->c = c;
-	r->extra_env = extra_env;
-	r->start_ms = clock_now_ms();
+	*r = (struct run){ .c = c, .extra_env = extra_env, .start_ms = clock_now_ms() };
 	if (!checkrun_fork(r)) {
 		r->outcome.result = CHECK_NOT_STARTED;
 		r->outcome.code = errno;
@@ -316,8 +309,7 @@ bool checkrun_start(const struct check_config *c, const char *const *extra_env, 
 {
 	int ends[2];
 
-	memset(r, 0, sizeof(*r));
-	r->fd = -1;
+	*r = (struct checkrun){ .fd = -1 };
 	if (pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0)
 		return false;
 	r->pid = fork();
@@ -350,15 +342,11 @@ bool checkrun_take(struct checkrun *r, struct check_outcome *outcome)
 	if (n < 0 && (errno == EAGAIN || errno == EINTR))
 		return false;
 	/* The runner has closed its pipe, so it is exiting and waitpid() does not block. */
-	(void)close(r->fd);
 	(void)waitpid(r->pid, NULL, 0);
-	r->fd = -1;
-	r->pid = 0;
+	checkrun_drop(r);
 	if (r->outcome_taken)
 		return false;
-	memset(outcome, 0, sizeof(*outcome));
-	outcome->result = CHECK_NOT_STARTED;
-	outcome->code = ECANCELED;
+	*outcome = (struct check_outcome){ .result = CHECK_NOT_STARTED, .code = ECANCELED };
 	r->outcome_taken = true;
 	return true;
 }
@@ -373,23 +361,14 @@ void checkrun_drop(struct checkrun *r)
 
 void checkrun_describe(const struct check_outcome *o, char *text, size_t size)
 {
-	switch (o->result) {
-	case CHECK_FAILED:
+	if (o->result == CHECK_FAILED)
 		(void)snprintf(text, size, "exit status %d", o->code);
-		return;
-	case CHECK_SIGNALLED:
+	else if (o->result == CHECK_SIGNALLED)
 		(void)snprintf(text, size, "ended by signal %d", o->code);
-		return;
-	case CHECK_LATE:
+	else if (o->result == CHECK_LATE)
 		(void)snprintf(text, size, "timed out after %u ms", o->took_ms);
-		return;
-	case CHECK_NOT_STARTED:
+	else if (o->result == CHECK_NOT_STARTED)
 		(void)snprintf(text, size, "cannot be run: %s", strerror(o->code));
-		return;
-	case CHECK_NONE:
-	case CHECK_PASSED:
-	case CHECK_RESULT_COUNT:
-		break;
-	}
-	(void)snprintf(text, size, "%s", check_result_text(o->result));
+	else
+		(void)snprintf(text, size, "%s", check_result_text(o->result));
 }
