@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "disk/blkdev.h"
-#include "sys/statefile.h"
+#include "sys/smallfile.h"
 
 enum { RECORD_SIZE = HEADWIRE_UUID_TEXT_SIZE + 1 + NAME_SIZE };
 

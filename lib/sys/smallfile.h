@@ -6,6 +6,8 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
+#include "base/rc.h"
+
 /* Read up to size bytes. in: flags, additional flags for open(2).
  * returns: the number of bytes, or -1. */
 ssize_t smallfile_read(int dir, const char *name, int flags, void *data, size_t size);
@@ -17,5 +19,14 @@ bool smallfile_read_line(const char *path, char *line, size_t size);
 /* Replace a file atomically: write NAME.tmp, flush it to the disk and rename it.
  * returns: false, with errno set, if the file was left unchanged. */
 bool smallfile_replace(int dir, const char *name, const char *text, mode_t mode);
+
+/* Holds the state that survives a restart of the daemon. */
+#define STATE_DIR "/var/lib/qarb"
+
+/* Read a file of one line in the state directory. out: line, without its newline.
+ * returns: RC_OK | RC_NOTFOUND: the file is missing, or is not exactly one line that fits. */
+RC_MUST_CHECK enum rc statefile_read(const char *dir, const char *name, char *line, size_t size);
+/* Replace the file atomically. returns: RC_OK | RC_IO: the file is unchanged. */
+RC_MUST_CHECK enum rc statefile_write(const char *dir, const char *name, const char *line);
 
 #endif

@@ -9,7 +9,7 @@
 #include <stdbool.h>
 
 #include "base/rc.h"
-#include "sys/statefile.h"
+#include "sys/smallfile.h"
 
 /* in: directory, the state directory; cluster_name, may be empty.
  * returns: whether there is a mark for this cluster; an unreadable mark counts as none. */
