@@ -75,6 +75,7 @@ enum rc blkdev_open(const char *path, int *fd)
 	/* Some kernels open a read-only device for writing, and then refuse each write. */
 	if (rc == RC_OK && ioctl(*fd, BLKROGET, &readonly) == 0 && readonly != 0) {
 		(void)close(*fd);
+		*fd = -1;
 		rc = RC_REFUSED;
 	}
 	return rc;

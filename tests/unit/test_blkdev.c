@@ -118,6 +118,7 @@ static void a_block_device_says_what_it_is(void **state)
 	if (loop < 0)
 		skip_without("a loop device", errno);
 	assert_int_equal(blkdev_open(path, &fd), RC_REFUSED);
+	assert_int_equal(fd, -1);
 	assert_int_equal(blkdev_open_reading(path, &fd), RC_OK);
 	assert_int_equal(blkdev_inspect(fd, &facts), RC_OK);
 	assert_false(facts.regular);
