@@ -152,6 +152,30 @@ static int load_disk(struct store *store)
 	return error;
 }
 
+static void end_all(struct cluster *c, const struct session *except)
+{
+	for (struct session *s = c->first; s != NULL; s = s->next)
+		s->ended = s->ended || s != except;
+	while (c->store.busy != 0)
+		store_wait(&c->store, WAIT_MS);
+}
+
+/* A file that was removed or replaced is never the same disk again. */
+static void check_file(struct cluster *c)
+{
+	struct store *store = &c->store;
+
+	if (store->disk.fd < 0 || statedir_is_linked(&store->disk))
+		return;
+	log_error(
+		"cluster %s: the file %s.disk was removed or replaced: the disk is no longer used",
+		store->name, store->name);
+	do
+		end_all(c, NULL);
+	while (c->first != NULL && !c->first->ended);
+	(void)load_disk(store);
+}
+
 struct session *session_open(const char *text, const char *peer, char refusal[SESSION_REFUSAL_SIZE])
 {
 	struct session *s = calloc(1, sizeof(*s));
@@ -300,30 +324,6 @@ static void begin(struct session *s)
 }
 
 /* ---- blocks; the cluster's lock is held ---- */
-
-static void end_all(struct cluster *c, const struct session *except)
-{
-	for (struct session *s = c->first; s != NULL; s = s->next)
-		s->ended = s->ended || s != except;
-	while (c->store.busy != 0)
-		store_wait(&c->store, WAIT_MS);
-}
-
-/* A file that was removed or replaced is never the same disk again. */
-static void check_file(struct cluster *c)
-{
-	struct store *store = &c->store;
-
-	if (store->disk.fd < 0 || statedir_is_linked(&store->disk))
-		return;
-	log_error(
-		"cluster %s: the file %s.disk was removed or replaced: the disk is no longer used",
-		store->name, store->name);
-	do
-		end_all(c, NULL);
-	while (c->first != NULL && !c->first->ended);
-	(void)load_disk(store);
-}
 
 /* A node reads the header to see whether this is its disk at all. That must not disturb anybody. */
 static int prepare_request(struct session *s, bool header_only)
