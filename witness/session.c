@@ -152,6 +152,7 @@ static int load_disk(struct store *store)
 	return error;
 }
 
+/* in: the cluster's lock is held, here and in check_file(). */
 static void end_all(struct cluster *c, const struct session *except)
 {
 	for (struct session *s = c->first; s != NULL; s = s->next)
@@ -194,6 +195,7 @@ struct session *session_open(const char *text, const char *peer, char refusal[SE
 	}
 	store = &s->cluster->store;
 	(void)pthread_mutex_lock(&store->lock);
+	check_file(s->cluster);
 	s->next = s->cluster->first;
 	s->cluster->first = s;
 	if (store->disk.image == NULL)

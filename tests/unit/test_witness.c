@@ -250,6 +250,18 @@ static void a_file_that_is_removed_is_no_disk_any_more(void **state)
 	nbd_close(h);
 }
 
+/* The idle connection keeps the cluster in memory, and does not notice the removal. */
+static void a_disk_that_was_removed_can_be_made_again_at_once(void **state)
+{
+	struct nbd_handle *idle = connected("demo");
+
+	(void)state;
+	assert_int_equal(in_state("rm demo.disk"), 0);
+	assert_int_equal(init("demo/init", 2), 0);
+	nbd_close(idle);
+	unchanged();
+}
+
 static void a_corrupt_block_is_repaired_from_the_other_copy(void **state)
 {
 	struct nbd_handle *h;
@@ -400,6 +412,7 @@ int main(void)
 		with_disk(a_silent_node_is_displaced_and_may_come_back),
 		with_disk(a_disk_is_made_once_and_replaced_only_by_force),
 		with_disk(a_file_that_is_removed_is_no_disk_any_more),
+		with_disk(a_disk_that_was_removed_can_be_made_again_at_once),
 		with_disk(a_corrupt_block_is_repaired_from_the_other_copy),
 		with_disk(no_more_clusters_than_allowed),
 		with_disk(the_last_connections_are_kept_for_clusters_that_are_served),
