@@ -98,20 +98,17 @@ static bool admit_node(const struct session *s, char *refusal)
 static bool admit_init(struct session *s, char *refusal)
 {
 	struct clusters_state all = clusters_state();
-	uint32_t count;
+	bool first = !statedir_has(all.dir, s->name.cluster);
 
-	if (!statedir_has(all.dir, s->name.cluster)) {
-		if (all.overloaded != NULL)
-			return refuse(s, refusal,
-				      "refused: the witness is overloaded and takes no new "
-				      "cluster: %s",
-				      all.overloaded);
-		if (statedir_count(all.dir, &count) == 0 && count >= all.disks_max)
-			return refuse(s, refusal,
-				      "refused: the witness takes no new cluster, because it has "
-				      "reached its limit of %u (see --clusters in qarb-witness(8))",
-				      all.disks_max);
-	}
+	if (first && all.overloaded != NULL)
+		return refuse(s, refusal,
+			      "refused: the witness is overloaded and takes no new cluster: %s",
+			      all.overloaded);
+	if (first && statedir_check_room(all.dir, s->name.cluster, all.disks_max) == EDQUOT)
+		return refuse(s, refusal,
+			      "refused: the witness takes no new cluster, because it has "
+			      "reached its limit of %u (see --clusters in qarb-witness(8))",
+			      all.disks_max);
 	s->new_image = statedir_image_make();
 	return s->new_image != NULL || refuse(s, refusal, "refused: the witness is out of memory");
 }

@@ -258,10 +258,13 @@ static void count_disk(void *count, const char *cluster)
 	++*(uint32_t *)count;
 }
 
-int statedir_count(int dir, uint32_t *count)
+int statedir_check_room(int dir, const char *cluster, uint32_t clusters_max)
 {
-	*count = 0;
-	return statedir_walk(dir, count_disk, count);
+	uint32_t count = 0;
+	int error = statedir_walk(dir, count_disk, &count);
+
+	/* A disk that is replaced does not count. */
+	return error == 0 && count - statedir_has(dir, cluster) >= clusters_max ? EDQUOT : error;
 }
 
 /* Write the image durably to a new file, and make that the cluster's disk. */
@@ -285,14 +288,10 @@ int statedir_create(int dir, const char *cluster, uint8_t *image, uint32_t clust
 		    struct statedir_disk *d)
 {
 	struct file_name part = name_of(cluster, NEW);
-	uint32_t count;
-	int error = statedir_count(dir, &count);
+	int error = statedir_check_room(dir, cluster, clusters_max);
 
 	if (error != 0)
 		return error;
-	/* A disk that is replaced does not count. */
-	if (count - statedir_has(dir, cluster) >= clusters_max)
-		return EDQUOT;
 	(void)unlinkat(dir, part.text, 0);
 	d->fd = openat(dir, part.text, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
 	d->image = image;

@@ -77,6 +77,7 @@ void statedir_image_free(uint8_t *image);
 /* Visit every cluster that has a file, in the order of the names. */
 typedef void statedir_see(void *context, const char *cluster);
 int statedir_walk(int dir, statedir_see *see, void *context);
-int statedir_count(int dir, uint32_t *count);
+/* returns: EDQUOT: a disk for this cluster would exceed the limit. */
+int statedir_check_room(int dir, const char *cluster, uint32_t clusters_max);
 
 #endif
