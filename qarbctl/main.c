@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sys/stdfds.h"
 #include "qarbctl/shared/ctl.h"
 
 static const char main_help[] =
@@ -56,7 +55,7 @@ static const struct command_choice main_commands[] = {
 
 int main(int argc, char **argv)
 {
-	if (!stdfds_fill(O_RDONLY))
+	if (!command_fill_stdfds(O_RDONLY))
 		return COMMAND_FAILED;
 	if (argc > 1 && (strcmp(argv[1], "--version") == 0 || strcmp(argv[1], "-V") == 0)) {
 		(void)printf("qarbctl %s\n", QARB_VERSION);

@@ -24,7 +24,6 @@
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
 #include "config/sbdfile.h"
-#include "sys/stdfds.h"
 
 #define RUN_DIR "/run/qarb"
 
@@ -176,7 +175,7 @@ int main(int argc, char **argv)
 	int status;
 
 	proc_default_signals();
-	if (!stdfds_fill(O_RDWR))
+	if (!command_fill_stdfds(O_RDWR))
 		return EXIT_FAILURE;
 	status = main_options(argc, argv, &o);
 	if (status != COMMAND_GO_ON)

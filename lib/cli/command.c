@@ -2,11 +2,13 @@
 #include "cli/command.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <getopt.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/check.h"
 #include "base/number.h"
@@ -230,4 +232,14 @@ int command_end(int exit_code)
 void command_exit(int exit_code)
 {
 	exit(command_end(exit_code));
+}
+
+bool command_fill_stdfds(int flags)
+{
+	int fd;
+
+	do
+		fd = open("/dev/null", flags);
+	while (fd >= 0 && fd <= STDERR_FILENO);
+	return fd >= 0 && close(fd) == 0;
 }

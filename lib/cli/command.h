@@ -65,6 +65,13 @@ struct command_line {
 /* The name of the program, which every error begins with. */
 extern const char *command_program;
 
+/* Open /dev/null for each of the descriptors 0, 1 and 2 that is missing. Otherwise the next file,
+ * such as a lock or a quorum disk, would get that number and receive the program's messages.
+ * in: flags, for open(2). With O_RDWR, output is discarded. With O_RDONLY, writes fail, so the exit
+ * status shows that the output was lost.
+ * returns: whether all three are open. Call this first in main(). */
+bool command_fill_stdfds(int flags);
+
 /* Parse the options and arguments of a command. Every command has --help.
  * out: argc and argv, the remaining arguments; the variables that the option table points to.
  * returns: COMMAND_GO_ON, or the exit code. */
