@@ -13,7 +13,6 @@
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/vfs.h>
-#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include "base/util.h"
@@ -166,11 +165,10 @@ enum rc blkdev_inspect(int fd, struct blkdev_facts *facts)
 	struct stat st;
 	int value = 0;
 
-	memset(facts, 0, sizeof(*facts));
+	*facts = (struct blkdev_facts){ .block_size = BLKDEV_ALIGN };
 	if (blknet_is(fd)) {
 		facts->witness = true;
 		facts->size = HEADWIRE_DISK_SIZE;
-		facts->block_size = BLKDEV_ALIGN;
 		return RC_OK;
 	}
 	if (fstat(fd, &st) != 0)
@@ -182,7 +180,6 @@ enum rc blkdev_inspect(int fd, struct blkdev_facts *facts)
 		facts->home = blkdev_home_of((uint64_t)fs.f_type);
 		facts->size = (uint64_t)st.st_size;
 		facts->dev = st.st_dev;
-		facts->block_size = BLKDEV_ALIGN;
 		return RC_OK;
 	}
 	if (!S_ISBLK(st.st_mode))
@@ -212,11 +209,11 @@ enum rc blkdev_read(int fd, void *buffer, size_t size, uint64_t offset)
 
 enum rc blkdev_write(int fd, const void *buffer, size_t size, uint64_t offset)
 {
+	struct transfer t = { (void *)(uintptr_t)buffer, (uint32_t)size, offset };
 	ssize_t n;
 
 	if (blknet_is(fd))
-		return blknet_transfer(REQUEST_WRITE, (struct transfer){ (void *)(uintptr_t)buffer,
-									 (uint32_t)size, offset });
+		return blknet_transfer(REQUEST_WRITE, t);
 	n = TEMP_FAILURE_RETRY(pwrite(fd, buffer, size, (off_t)offset));
 	if (n < 0)
 		return errno == EINVAL ? RC_BADVALUE : RC_IO;
@@ -227,12 +224,9 @@ enum rc blkdev_write(int fd, const void *buffer, size_t size, uint64_t offset)
 
 void *blkdev_buffer(size_t size)
 {
-	void *buffer = NULL;
+	void *buffer;
 
-	if (posix_memalign(&buffer, BLKDEV_ALIGN, size) != 0)
-		return NULL;
-	memset(buffer, 0, size);
-	return buffer;
+	return posix_memalign(&buffer, BLKDEV_ALIGN, size) == 0 ? memset(buffer, 0, size) : NULL;
 }
 
 enum rc blkdev_read_header(int fd, struct disk_header *h)

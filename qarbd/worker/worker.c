@@ -16,7 +16,6 @@
 #include "qarbd/shared/proc.h"
 #include "qarbd/worker/remote.h"
 #include "qarbd/shared/log.h"
-#include "wire/headwire.h"
 
 enum {
 	WORKER_RETRY_MS = 1000, /* between attempts to open a device that is not there */
