@@ -16,8 +16,10 @@
 #include "sys/clock.h"
 
 enum {
-	REQUEST_PROBE_MS = 40, /* the shortest time between probes */
-	REQUEST_PROBE_PART = 5 /* later on, the time waited so far divided by this number */
+	REQUEST_PROBE_MS = 40,	     /* the shortest time between probes */
+	REQUEST_FAR_MS = 50,	     /* round trip from which TCP's own timers are too slow */
+	REQUEST_PROBE_NEAR_MS = 150, /* the shortest time between probes below that round trip */
+	REQUEST_PROBE_PART = 5	     /* later on, the time waited so far divided by this number */
 };
 
 /* The state of the requests on one connection. */
@@ -73,7 +75,16 @@ static int forget_reply(void *unused, int *error)
 	return 1;
 }
 
-/* While a reply is late, send flush requests, which cost the witness nothing. Their
+/* On a short line a late reply usually means that the witness is busy, so probes must be rare. */
+static void plan_probe(struct witness *w, uint64_t from_ms, uint64_t waited_ms)
+{
+	w->exchange->probe_ms = from_ms + (w->round_trip_ms < REQUEST_FAR_MS
+						   ? max_u64(REQUEST_PROBE_NEAR_MS, waited_ms)
+						   : max_u64(REQUEST_PROBE_MS,
+							     waited_ms / REQUEST_PROBE_PART));
+}
+
+/* While a reply is late, send flush requests, which write nothing on the witness. Their
  * acknowledgements show that the path still works. They also reveal a lost packet in either
  * direction to TCP within a round trip. Its timers would take 200 ms more. */
 static void probe_path(struct witness *w, uint64_t now_ms)
@@ -84,8 +95,7 @@ static void probe_path(struct witness *w, uint64_t now_ms)
 	if (now_ms < x->probe_ms)
 		return;
 	(void)nbd_aio_flush(w->nbd, (nbd_completion_callback){ .callback = forget_reply }, 0);
-	x->probe_ms = now_ms +
-		      max_u64(REQUEST_PROBE_MS, (now_ms - x->sent_ms) / REQUEST_PROBE_PART);
+	plan_probe(w, now_ms, now_ms - x->sent_ms);
 }
 
 /* ---- sending ---- */
@@ -100,7 +110,7 @@ static void send_part(struct witness *w, int part)
 		t = part == REQUEST_WRITE ? mirror_write(&x->mirror, t)
 					  : mirror_read(&x->mirror, t);
 	x->sent[part] = t;
-	x->probe_ms = clock_now_ms() + w->round_trip_ms + REQUEST_PROBE_MS;
+	plan_probe(w, clock_now_ms() + w->round_trip_ms, 0);
 	x->cookie[part] = part == REQUEST_WRITE
 				  ? nbd_aio_pwrite(w->nbd, t.data, t.size, t.offset,
 						   NBD_NULL_COMPLETION, LIBNBD_CMD_FLAG_FUA)

@@ -46,6 +46,7 @@ static struct {
 	atomic_uint read_size;
 	bool no_window;	 /* like a witness of release 0.2.0 */
 	bool wrong_step; /* the witness then ends each connection at its first write */
+	atomic_uint probes;
 } * spy;
 
 enum rc __real_witness_connect(struct witness *w, const struct witness_params *params);
@@ -69,6 +70,15 @@ struct transfer __wrap_mirror_write(struct mirror *m, struct transfer blocks)
 {
 	m->step = (uint8_t)(m->step + spy->wrong_step);
 	return __real_mirror_write(m, blocks);
+}
+
+int64_t __real_nbd_aio_flush(struct nbd_handle *h, nbd_completion_callback done, uint32_t flags);
+int64_t __wrap_nbd_aio_flush(struct nbd_handle *h, nbd_completion_callback done, uint32_t flags);
+
+int64_t __wrap_nbd_aio_flush(struct nbd_handle *h, nbd_completion_callback done, uint32_t flags)
+{
+	spy->probes++;
+	return __real_nbd_aio_flush(h, done, flags);
 }
 
 int64_t __wrap_nbd_get_size(struct nbd_handle *h)
@@ -400,6 +410,8 @@ static void a_slow_witness_keeps_its_connection(void **state)
 	assert_int_equal(kill(witness_pid, SIGCONT), 0);
 	expect_round(1);
 	assert_int_equal(spy->connections, 0);
+	/* Each probe would add to the load of an overloaded witness. */
+	assert_in_range(spy->probes, 1, 7);
 }
 
 static void a_refused_block_costs_no_connection(void **state)
