@@ -142,7 +142,7 @@ static int command_option(const struct command_line *c, int code, const char *wo
 	const char letter[] = { '-', (char)optopt, 0 };
 	const struct command_option *o = c->options;
 
-	if (code == ':' || code == '?') {
+	if (code == ':' || code == '?' || o == NULL) {
 		if (optopt > 0 && optopt < COMMAND_FIRST)
 			word = letter;
 		if (code == ':' || optopt >= COMMAND_FIRST)
