@@ -3,14 +3,233 @@
 
 #include <string.h>
 
-#include "wire/line_codec.h"
-#include "wire/tracename.h"
+#include "model/status.h"
+#include "wire/policywire.h"
 #include "wire/traceslot.h"
-#include "wire/tracevalue.h"
 
-void traceline_init(struct traceline *t)
+/* Write or read an enum by the names of its values. */
+#define TRACEVALUE_ENUM(l, key, names, field)                                                      \
+	do {                                                                                       \
+		uint32_t number_ = (uint32_t)(field);                                              \
+                                                                                                   \
+		line_codec_key(l, key);                                                            \
+		line_codec_name(l, names, sizeof(names) / sizeof((names)[0]), &number_);           \
+		memcpy(&(field), &number_, sizeof(field));                                         \
+		_Static_assert(sizeof(field) == sizeof(number_), "an enum of another width");      \
+	} while (0)
+
+static const char *const tracename_event[EVENT_TYPE_COUNT] = { EVENT_TYPES(ROW_WORD) };
+
+static const char *const tracename_action[ACTION_TYPE_COUNT] = { ACTION_TYPES(ROW_WORD) };
+
+const char *const tracename_log_event[LOG_EVENT_COUNT] = {
+#define LOG_EVENT(id, level, word, trace_word, ...) [id] = (trace_word),
+#include "model/log_events.def"
+};
+
+const char *const tracename_rc[RC_COUNT] = { RESULTS(ROW_WORD) };
+
+static const char *const tracename_outcome[IO_UNKNOWN + 1] = {
+	[IO_DONE] = "done",
+	[IO_FAILED] = "failed",
+	[IO_UNKNOWN] = "unknown",
+};
+
+const char *const tracename_fencing[FENCING_RESULT_COUNT] = {
+	[FENCING_STARTED] = "started",
+	[FENCING_DONE] = "done",
+	[FENCING_FAILED] = "failed",
+};
+
+static const char *const tracename_why[EVICT_WHY_COUNT] = {
+	[EVICT_DEAD] = "dead",
+	[EVICT_DISOBEDIENT] = "disobedient",
+	[EVICT_UNFIT] = "unfit",
+	[EVICT_ADMIN] = "admin",
+};
+
+static const char *const tracename_progress[EVICT_PROGRESS_COUNT] = {
+	[EVICT_ISSUED] = "issued",	 [EVICT_ACCEPTED] = "accepted",
+	[EVICT_REQUESTED] = "requested", [EVICT_DONE] = "done",
+	[EVICT_FAILED] = "failed",	 [EVICT_GAVE_UP] = "gave_up",
+	[EVICT_WITHDRAWN] = "withdrawn",
+};
+
+static const char *const tracename_ask[EVICT_ASK_COUNT] = {
+	[EVICT_ASK_EVICT] = "evict",
+	[EVICT_ASK_POISON] = "poison",
+};
+
+static const char *const tracename_gate[EVICT_GATE_COUNT] = { EVICT_GATES(ROW_WORD) };
+
+static void walk_ring(struct line_codec *l, struct ring_id *r)
 {
-	memset(t, 0, sizeof(*t));
+	uint64_t node_id = r->node_id;
+
+	line_codec_key(l, "ring");
+	line_codec_number(l, &r->seq, UINT64_MAX);
+	line_codec_text(l, ".");
+	line_codec_number(l, &node_id, UINT32_MAX);
+	r->node_id = (uint32_t)node_id;
+}
+
+/* A list of node ids as 1,2,3 or "-"; with votes as 1:1,2:1.
+ * in: ascending, whether the list must be sorted. A slot map is not, and has 0 for a free slot. */
+static void walk_nodes(struct line_codec *l, const char *key, uint32_t *count, uint32_t *node_id,
+		       uint32_t *votes, bool ascending)
+{
+	uint32_t last = 0;
+	uint32_t i = 0;
+
+	line_codec_key(l, key);
+	if (line_codec_option(l, "-", *count == 0)) {
+		*count = 0;
+		return;
+	}
+	if (!l->reading && *count > NODES_MAX)
+		l->failed = true;
+	while (!l->failed) {
+		uint64_t id = node_id[i];
+
+		line_codec_number(l, &id, UINT32_MAX);
+		if (ascending && id <= last)
+			l->failed = true;
+		node_id[i] = last = (uint32_t)id;
+		if (votes) {
+			uint64_t wide = votes[i];
+
+			line_codec_text(l, ":");
+			line_codec_number(l, &wide, UINT32_MAX);
+			votes[i] = (uint32_t)wide;
+		}
+		i++;
+		if (!line_codec_option(l, ",", i < *count))
+			break;
+		if (i == NODES_MAX)
+			l->failed = true;
+	}
+	*count = i;
+}
+
+static void walk_timings(struct line_codec *l, struct timings *t)
+{
+	line_codec_u32(l, "hold", &t->hold_ms);
+	line_codec_u32(l, "poll", &t->poll_ms);
+	line_codec_u32(l, "d", &t->counted_ms);
+	line_codec_u32(l, "interval", &t->interval_ms);
+}
+
+static void walk_facts(struct line_codec *l, struct disk_facts *f)
+{
+	line_codec_key(l, "uuid");
+	line_codec_bytes(l, f->uuid, UUID_SIZE);
+	line_codec_u32(l, "slots", &f->slot_count);
+	walk_timings(l, &f->timings);
+	walk_nodes(l, "map", &f->map.count, f->map.node_id, NULL, false);
+}
+
+static void walk_publication(struct line_codec *l, struct publication *p)
+{
+	line_codec_u64(l, "generation", &p->generation);
+	TRACEVALUE_ENUM(l, "answer", answer_words, p->answer);
+	walk_ring(l, &p->ring);
+	line_codec_hex(l, "life", &p->host_life);
+	line_codec_u64(l, "until", &p->until_ms);
+	line_codec_u32(l, "poll", &p->poll_ms);
+	line_codec_u32(l, "repeat", &p->repeat_ms);
+	if (line_codec_option(l, " ahead", p->next.count != 0)) {
+		line_codec_u32(l, "for", &p->ahead_ms);
+		walk_nodes(l, "next", &p->next.count, p->next.node_id, NULL, true);
+	}
+	if (line_codec_option(l, " turn_on", p->turn_on_ms != 0))
+		line_codec_u32(l, "needs", &p->turn_on_ms);
+}
+
+static void walk_poll(struct line_codec *l, struct event_poll *p)
+{
+	line_codec_u64(l, "generation", &p->generation);
+	walk_ring(l, &p->ring);
+	TRACEVALUE_ENUM(l, "answer", answer_words, p->answer);
+	line_codec_bool(l, "ok", &p->ok);
+	line_codec_u64(l, "start", &p->start_ms);
+	line_codec_u64(l, "end", &p->end_ms);
+	p->ahead = line_codec_option(l, " ahead", p->ahead);
+	p->turning_on = line_codec_option(l, " turning_on", p->turning_on);
+}
+
+static void walk_hello(struct line_codec *l, uint32_t *node_id, uint8_t *uuid,
+		       uint64_t *incarnation, uint64_t *sequence)
+{
+	line_codec_u32(l, "node", node_id);
+	line_codec_key(l, "uuid");
+	line_codec_bytes(l, uuid, UUID_SIZE);
+	line_codec_hex(l, "incarnation", incarnation);
+	line_codec_u64(l, "sequence", sequence);
+}
+
+static void walk_bridge(struct line_codec *l, struct bridge_facts *f)
+{
+	line_codec_bool(l, "connected", &f->connected);
+	line_codec_bool(l, "fencer", &f->fencer);
+	line_codec_bool(l, "known", &f->known);
+	line_codec_bool(l, "fencing", &f->fencing_enabled);
+	line_codec_bool(l, "maintenance", &f->maintenance);
+	line_codec_u32(l, "nodes", &f->count);
+	if (f->count > NODES_MAX)
+		l->failed = true;
+	for (uint32_t i = 0; i < f->count && !l->failed; i++) {
+		line_codec_u32(l, "node", &f->node[i].node_id);
+		line_codec_bool(l, "known", &f->node[i].known);
+		line_codec_bool(l, "maintenance", &f->node[i].maintenance);
+		line_codec_bool(l, "shutting_down", &f->node[i].shutting_down);
+	}
+	if (line_codec_option(l, " own", f->unable != UNABLE_NO || f->weight != 0)) {
+		TRACEVALUE_ENUM(l, "unable", unable_words, f->unable);
+		line_codec_u32(l, "weight", &f->weight);
+	}
+}
+
+/* The text of the report affects no decision, so it is not recorded. */
+static void walk_report(struct line_codec *l, struct evict_report *r)
+{
+	line_codec_u64(l, "id", &r->id);
+	line_codec_u32(l, "node", &r->node_id);
+	line_codec_hex(l, "incarnation", &r->incarnation);
+	TRACEVALUE_ENUM(l, "progress", tracename_progress, r->progress);
+	line_codec_u32(l, "attempts", &r->attempts);
+}
+
+static void walk_fencing(struct line_codec *l, struct fencing_seen *f)
+{
+	line_codec_u32(l, "node", &f->node_id);
+	TRACEVALUE_ENUM(l, "action", fence_action_words, f->action);
+	TRACEVALUE_ENUM(l, "result", tracename_fencing, f->result);
+	line_codec_u64(l, "at", &f->at_ms);
+}
+
+static void walk_order(struct line_codec *l, struct action *a)
+{
+	struct evict_order *o = &a->u.evict.order;
+
+	line_codec_u32(l, "place", &a->u.evict.place);
+	if (a->u.evict.place >= EVICT_ORDERS_MAX)
+		l->failed = true;
+	line_codec_u64(l, "id", &o->id);
+	line_codec_u32(l, "node", &o->node_id);
+	line_codec_hex(l, "incarnation", &o->incarnation);
+	line_codec_u64(l, "deadline", &o->deadline_ms);
+	TRACEVALUE_ENUM(l, "action", fence_action_words, o->action);
+	TRACEVALUE_ENUM(l, "why", tracename_why, o->why);
+	line_codec_bool(l, "withdrawn", &o->withdrawn);
+}
+
+static void walk_log_event(struct line_codec *l, struct log_event *n)
+{
+	TRACEVALUE_ENUM(l, "id", tracename_log_event, n->id);
+	line_codec_u64(l, "a", &n->a);
+	line_codec_u64(l, "b", &n->b);
+	line_codec_u64(l, "c", &n->c);
+	line_codec_u64(l, "d", &n->d);
 }
 
 static void walk_io(struct traceline *t, struct line_codec *l, struct event *e)
@@ -44,19 +263,19 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 {
 	switch (e->type) {
 	case EVENT_CONFIG:
-		tracevalue_policy(l, &e->u.policy);
+		policywire_trace(l, &e->u.policy);
 		return;
 	case EVENT_NODELIST:
-		tracevalue_nodes(l, "nodes", &e->u.nodelist.count, e->u.nodelist.node_id,
-				 e->u.nodelist.votes, true);
+		walk_nodes(l, "nodes", &e->u.nodelist.count, e->u.nodelist.node_id,
+			   e->u.nodelist.votes, true);
 		return;
 	case EVENT_COROSYNC:
 		line_codec_hex(l, "life", &e->u.host_life);
 		return;
 	case EVENT_VIEW:
-		tracevalue_ring(l, &e->u.view.ring);
-		tracevalue_nodes(l, "members", &e->u.view.members.count, e->u.view.members.node_id,
-				 NULL, true);
+		walk_ring(l, &e->u.view.ring);
+		walk_nodes(l, "members", &e->u.view.members.count, e->u.view.members.node_id, NULL,
+			   true);
 		return;
 	case EVENT_PEER_DEVICE:
 		line_codec_u32(l, "node", &e->u.device.node_id);
@@ -79,7 +298,7 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 		line_codec_u32(l, "weight", &e->u.weight);
 		return;
 	case EVENT_DISK_OPENED:
-		tracevalue_facts(l, &e->u.facts);
+		walk_facts(l, &e->u.facts);
 		return;
 	case EVENT_DISK_CLOSED:
 		TRACEVALUE_ENUM(l, "rc", tracename_rc, e->u.rc);
@@ -89,23 +308,23 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 		walk_io(t, l, e);
 		return;
 	case EVENT_POLL_DONE:
-		tracevalue_poll(l, &e->u.poll);
+		walk_poll(l, &e->u.poll);
 		return;
 	case EVENT_PUBLICATION:
-		tracevalue_publication(l, &e->u.publication);
+		walk_publication(l, &e->u.publication);
 		return;
 	case EVENT_HELLO:
-		tracevalue_hello(l, &e->u.hello.node_id, e->u.hello.uuid, &e->u.hello.incarnation,
-				 &e->u.hello.sequence);
+		walk_hello(l, &e->u.hello.node_id, e->u.hello.uuid, &e->u.hello.incarnation,
+			   &e->u.hello.sequence);
 		return;
 	case EVENT_BRIDGE:
-		tracevalue_bridge(l, &e->u.bridge);
+		walk_bridge(l, &e->u.bridge);
 		return;
 	case EVENT_EVICT_REPORT:
-		tracevalue_report(l, &e->u.report);
+		walk_report(l, &e->u.report);
 		return;
 	case EVENT_FENCED:
-		tracevalue_fencing(l, &e->u.fencing);
+		walk_fencing(l, &e->u.fencing);
 		return;
 	case EVENT_ASK:
 		line_codec_u64(l, "number", &e->u.ask.number);
@@ -174,14 +393,14 @@ static void walk_action(struct traceline *t, struct line_codec *l, struct action
 		line_codec_hex(l, "mask", &a->u.mask);
 		return;
 	case ACTION_PUBLISH:
-		tracevalue_publication(l, &a->u.publication);
+		walk_publication(l, &a->u.publication);
 		return;
 	case ACTION_HELLO:
-		tracevalue_hello(l, &a->u.hello.node_id, a->u.hello.uuid, &a->u.hello.incarnation,
-				 &a->u.hello.sequence);
+		walk_hello(l, &a->u.hello.node_id, a->u.hello.uuid, &a->u.hello.incarnation,
+			   &a->u.hello.sequence);
 		return;
 	case ACTION_EVICT:
-		tracevalue_order(l, a);
+		walk_order(l, a);
 		return;
 	case ACTION_VERDICT:
 		line_codec_u64(l, "number", &a->u.verdict.number);
@@ -191,7 +410,7 @@ static void walk_action(struct traceline *t, struct line_codec *l, struct action
 		TRACEVALUE_ENUM(l, "self", self_act_words, a->u.self);
 		return;
 	case ACTION_LOG:
-		tracevalue_log_event(l, &a->u.log);
+		walk_log_event(l, &a->u.log);
 		return;
 	case ACTION_LEFT:
 	case ACTION_TYPE_COUNT:
@@ -206,6 +425,11 @@ static void walk_begin(struct line_codec *l, struct trace_begin *b)
 	line_codec_u32(l, "node", &b->node_id);
 	line_codec_hex(l, "incarnation", &b->incarnation);
 	line_codec_u64(l, "start", &b->start_ms);
+}
+
+void traceline_init(struct traceline *t)
+{
+	memset(t, 0, sizeof(*t));
 }
 
 size_t traceline_write_begin(const struct trace_begin *b, char *line, size_t size)
@@ -264,4 +488,47 @@ enum rc traceline_read(struct traceline *t, const char *line, size_t length,
 		return RC_OK;
 	*column = (uint32_t)l.at + 1;
 	return RC_SYNTAX;
+}
+
+enum { TRACESNAP_RUN_MIN = 4 }; /* shorter runs of zeros are written byte by byte */
+
+size_t tracesnap_write(const void *state, size_t size, char *text, size_t text_size)
+{
+	struct line_codec l = line_codec_writer(text, text_size);
+	const uint8_t *bytes = state;
+
+	for (size_t at = 0; at < size && !l.failed;) {
+		uint8_t byte = bytes[at];
+		uint64_t run = 0;
+
+		while (at + run < size && bytes[at + run] == 0)
+			run++;
+		if (line_codec_option(&l, "z", run >= TRACESNAP_RUN_MIN)) {
+			line_codec_number(&l, &run, size);
+			line_codec_text(&l, ".");
+			at += (size_t)run;
+		} else {
+			line_codec_bytes(&l, &byte, 1);
+			at++;
+		}
+	}
+	return l.failed || l.at == text_size ? 0 : l.at;
+}
+
+bool tracesnap_read(const char *text, size_t length, void *state, size_t size)
+{
+	struct line_codec l = line_codec_reader(text, length);
+	uint64_t run = 0;
+
+	memset(state, 0, size);
+	for (size_t at = 0; at < size && !l.failed; at += (size_t)run) {
+		if (line_codec_option(&l, "z", false)) {
+			line_codec_number(&l, &run, size - at);
+			line_codec_text(&l, ".");
+		} else {
+			line_codec_bytes(&l, (uint8_t *)state + at, 1);
+			run = 1;
+		}
+	}
+	return line_codec_end(&l);
 }

@@ -44,6 +44,11 @@ struct trace_item {
 	struct slot block; /* of ACTION_WRITE_SLOT */
 };
 
+/* The words of the trace for these enums. */
+extern const char *const tracename_log_event[LOG_EVENT_COUNT];
+extern const char *const tracename_rc[RC_COUNT];
+extern const char *const tracename_fencing[FENCING_RESULT_COUNT];
+
 void traceline_init(struct traceline *t);
 
 /* out: line, at most size bytes, without a newline or NUL.
@@ -60,5 +65,12 @@ size_t traceline_write_action(struct traceline *t, const struct action *a, const
  * returns: RC_OK | RC_SYNTAX, after which t must be initialised again. */
 RC_MUST_CHECK enum rc traceline_read(struct traceline *t, const char *line, size_t length,
 				     struct trace_item *item, uint32_t *column);
+
+/* The data of a `snapshot` line: bytes in hexadecimal, runs of zeros as `zN.`.
+ * out: text, without a NUL.  returns: its length, below text_size; 0 if it does not fit. */
+size_t tracesnap_write(const void *state, size_t size, char *text, size_t text_size);
+/* in: text, which needs no NUL.  out: state.  returns: whether the text encodes exactly size
+ * bytes. */
+bool tracesnap_read(const char *text, size_t length, void *state, size_t size);
 
 #endif

@@ -7,7 +7,7 @@
 #include "base/crc32c.h"
 #include "wire/slotwire.h"
 #include "wire/slotwire_layout.h"
-#include "wire/tracename.h"
+#include "wire/traceline.h"
 
 /* Two changes are merged if at most this many equal bytes lie between them, because starting a new
  * change takes about as much text. */

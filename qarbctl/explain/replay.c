@@ -17,7 +17,6 @@
 #include "core/arb.h"
 #include "qarbctl/shared/ctl.h"
 #include "wire/traceline.h"
-#include "wire/tracesnap.h"
 
 static const char replay_help[] =
 	"Usage: qarbctl replay FILE\n"

@@ -7,7 +7,6 @@
 #include "qarbctl/status/statustext.h"
 #include "qarbctl/timeline/timeline.h"
 #include "wire/traceline.h"
-#include "wire/tracename.h"
 
 struct trace_source {
 	struct timeline *t;

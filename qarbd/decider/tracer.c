@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/crc32c.h"
-#include "wire/tracesnap.h"
+#include "wire/traceline.h"
 
 size_t tracer_snapshot(const struct arb *a, char *line, size_t size)
 {

@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "wire/traceline.h"
-#include "wire/tracesnap.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -6,7 +6,6 @@
 #include "fixture_config.h"
 #include "wire/ipcwire.h"
 #include "wire/policywire.h"
-#include "wire/tracevalue.h"
 
 enum { PAGE_SIZE_MAX = 65536 };
 
@@ -192,9 +191,9 @@ static void each_member_of_the_policy_survives_ipc_and_the_trace(void **state)
 			continue;
 		memset(&got, 0, sizeof(got));
 		line = line_codec_writer(text, sizeof(text));
-		tracevalue_policy(&line, &sent);
+		policywire_trace(&line, &sent);
 		line = line_codec_reader(text, line.at);
-		tracevalue_policy(&line, &got);
+		policywire_trace(&line, &got);
 		assert_true(line_codec_end(&line));
 		assert_memory_equal(&got, &sent, sizeof(sent));
 	}

@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "qarbd/service/render.h"
-#include "wire/tracename.h"
+#include "wire/traceline.h"
 
 static char line[512];
 

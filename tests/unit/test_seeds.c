@@ -19,7 +19,6 @@
 #include "wire/slotwire.h"
 #include "wire/slotwire_layout.h"
 #include "wire/traceline.h"
-#include "wire/tracesnap.h"
 
 enum { SEED_SIZE_MAX = 128 * 1024 };
 

@@ -6,7 +6,7 @@
 #include "base/check.h"
 #include "model/timing.h"
 #include "tests/sim/world/world.h"
-#include "wire/tracename.h"
+#include "wire/traceline.h"
 
 static void decider_arm(struct world *w, struct node *n)
 {

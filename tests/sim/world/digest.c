@@ -10,7 +10,7 @@
 #include "base/util.h"
 #include "tests/sim/world/world.h"
 #include "wire/slotwire_layout.h"
-#include "wire/tracename.h"
+#include "wire/traceline.h"
 
 static void digest_words(struct world *w, const uint64_t *word, size_t count)
 {
