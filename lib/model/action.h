@@ -7,10 +7,8 @@
 #ifndef QARB_MODEL_ACTION_H
 #define QARB_MODEL_ACTION_H
 
-#include "model/evict.h"
+#include "model/event.h"
 #include "model/log_event.h"
-#include "model/vote.h"
-#include "model/slot.h"
 
 /* Each type with its word in the trace. */
 /* clang-format off */
@@ -39,12 +37,7 @@ struct action {
 		} write;
 		uint64_t mask;
 		struct publication publication;
-		struct {
-			uint32_t node_id;
-			uint8_t uuid[UUID_SIZE];
-			uint64_t incarnation;
-			uint64_t sequence;
-		} hello;
+		struct event_hello hello;
 		struct {
 			uint32_t place; /* below EVICT_ORDERS_MAX */
 			struct evict_order order;

@@ -64,12 +64,11 @@ static int digit_value(char c, uint32_t base)
 	return value < (int)base ? value : -1;
 }
 
-static void read_number(struct line_codec *l, uint64_t *v, uint64_t max, uint32_t base)
+static uint64_t read_number(struct line_codec *l, uint64_t max, uint32_t base)
 {
 	size_t begin = l->at;
 	uint64_t value = 0;
 
-	*v = 0;
 	while (!l->failed && l->at < l->size) {
 		int digit = digit_value(l->in[l->at], base);
 
@@ -86,8 +85,7 @@ static void read_number(struct line_codec *l, uint64_t *v, uint64_t max, uint32_
 	}
 	if (l->at == begin)
 		l->failed = true;
-	if (!l->failed)
-		*v = value;
+	return l->failed ? 0 : value;
 }
 
 static void write_number(struct line_codec *l, uint64_t v, uint32_t base)
@@ -102,26 +100,17 @@ static void write_number(struct line_codec *l, uint64_t v, uint32_t base)
 	write_text(l, text + at, sizeof(text) - at);
 }
 
-void line_codec_number(struct line_codec *l, uint64_t *v, uint64_t max)
+uint64_t line_codec_number(struct line_codec *l, uint64_t v, uint64_t max, uint32_t base)
 {
 	if (l->reading)
-		read_number(l, v, max, 10);
-	else
-		write_number(l, *v, 10);
+		return read_number(l, max, base);
+	write_number(l, v, base);
+	return v;
 }
 
-uint32_t line_codec_small(struct line_codec *l, uint64_t v, uint32_t max)
+uint32_t line_codec_small(struct line_codec *l, uint32_t v, uint32_t max)
 {
-	line_codec_number(l, &v, max);
-	return (uint32_t)v;
-}
-
-void line_codec_number_hex(struct line_codec *l, uint64_t *v, uint64_t max)
-{
-	if (l->reading)
-		read_number(l, v, max, 16);
-	else
-		write_number(l, *v, 16);
+	return (uint32_t)line_codec_number(l, v, max, 10);
 }
 
 void line_codec_bytes(struct line_codec *l, uint8_t *v, size_t size)
@@ -153,31 +142,22 @@ static bool is_name_char(char c)
 	return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_';
 }
 
-void line_codec_name(struct line_codec *l, const char *const *names, uint32_t count, uint32_t *v)
+uint32_t line_codec_name(struct line_codec *l, const char *const *names, uint32_t count, uint32_t v)
 {
 	size_t size = 0;
-	uint64_t number = 0;
 
-	if (!l->reading) {
-		if (*v >= count) {
-			l->failed = true;
-		} else if (names[*v]) {
-			line_codec_text(l, names[*v]);
-		} else {
-			line_codec_text(l, "#");
-			write_number(l, *v, 10);
-		}
-		return;
+	if (l->failed || (!l->reading && v >= count)) {
+		l->failed = true;
+		return 0;
 	}
-	*v = 0;
-	if (l->failed)
-		return;
-	if (line_codec_option(l, "#", false)) {
-		read_number(l, &number, count - 1, 10);
-		if (!l->failed && names[number])
-			l->failed = true;
-		*v = l->failed ? 0 : (uint32_t)number;
-		return;
+	if (line_codec_option(l, "#", !l->reading && names[v] == NULL)) {
+		v = line_codec_small(l, v, count - 1);
+		l->failed |= names[v] != NULL;
+		return v;
+	}
+	if (!l->reading) {
+		line_codec_text(l, names[v]);
+		return v;
 	}
 	while (l->at + size < l->size && is_name_char(l->in[l->at + size]))
 		size++;
@@ -185,11 +165,11 @@ void line_codec_name(struct line_codec *l, const char *const *names, uint32_t co
 		if (names[i] && strlen(names[i]) == size &&
 		    memcmp(names[i], l->in + l->at, size) == 0) {
 			l->at += size;
-			*v = i;
-			return;
+			return i;
 		}
 	}
 	l->failed = true;
+	return 0;
 }
 
 void line_codec_key(struct line_codec *l, const char *key)
@@ -202,14 +182,14 @@ void line_codec_key(struct line_codec *l, const char *key)
 void line_codec_u64(struct line_codec *l, const char *key, uint64_t *v)
 {
 	line_codec_key(l, key);
-	line_codec_number(l, v, UINT64_MAX);
+	*v = line_codec_number(l, *v, UINT64_MAX, 10);
 }
 
 void line_codec_hex(struct line_codec *l, const char *key, uint64_t *v)
 {
 	line_codec_key(l, key);
 	line_codec_text(l, "0x");
-	line_codec_number_hex(l, v, UINT64_MAX);
+	*v = line_codec_number(l, *v, UINT64_MAX, 16);
 }
 
 void line_codec_u32(struct line_codec *l, const char *key, uint32_t *v)

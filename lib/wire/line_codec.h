@@ -28,16 +28,16 @@ void line_codec_text(struct line_codec *l, const char *text);
 /* Optional text. It is written if `write` is true. When reading, it is skipped if it comes next.
  * returns: whether the text is present. */
 bool line_codec_option(struct line_codec *l, const char *text, bool write);
-/* A decimal number up to max, without a key. */
-void line_codec_number(struct line_codec *l, uint64_t *v, uint64_t max);
-/* The same for a field of a narrower type.  returns: v when writing, the number when reading. */
-uint32_t line_codec_small(struct line_codec *l, uint64_t v, uint32_t max);
-/* A hexadecimal number without a key and without 0x. */
-void line_codec_number_hex(struct line_codec *l, uint64_t *v, uint64_t max);
+/* A number up to max, in base 10 or 16, without a key and without 0x.
+ * returns: v when writing, the number when reading. */
+uint64_t line_codec_number(struct line_codec *l, uint64_t v, uint64_t max, uint32_t base);
+/* The same for a decimal number of at most 32 bits. */
+uint32_t line_codec_small(struct line_codec *l, uint32_t v, uint32_t max);
 /* `size` bytes as two hexadecimal digits each. */
 void line_codec_bytes(struct line_codec *l, uint8_t *v, size_t size);
 /* The name of an enum value. A value whose name is NULL is written as its number: "#12". */
-void line_codec_name(struct line_codec *l, const char *const *names, uint32_t count, uint32_t *v);
+uint32_t line_codec_name(struct line_codec *l, const char *const *names, uint32_t count,
+			 uint32_t v);
 
 /* These functions handle " key=value". line_codec_key() handles only " key=". */
 void line_codec_u64(struct line_codec *l, const char *key, uint64_t *v);

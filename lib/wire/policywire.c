@@ -38,14 +38,11 @@ void policywire_walk(struct codec *l, struct policy *p)
 static void trace_member(struct line_codec *l, const struct config_key *k, struct policy *p)
 {
 	uint32_t value = config_key_get(k, p);
-	uint64_t wide = value;
 
-	if (k->size == sizeof(bool) || k->words == NULL) {
-		line_codec_number(l, &wide, k->size == sizeof(bool) ? 1 : UINT32_MAX);
-		value = (uint32_t)wide;
-	} else {
-		line_codec_name(l, k->words, k->word_count, &value);
-	}
+	if (k->size == sizeof(bool) || k->words == NULL)
+		value = line_codec_small(l, value, k->size == sizeof(bool) ? 1 : UINT32_MAX);
+	else
+		value = line_codec_name(l, k->words, k->word_count, value);
 	config_key_set(k, p, value);
 }
 

@@ -7,16 +7,7 @@
 #include "wire/policywire.h"
 #include "wire/traceslot.h"
 
-/* Write or read an enum by the names of its values. */
-#define TRACEVALUE_ENUM(l, key, names, field)                                                      \
-	do {                                                                                       \
-		uint32_t number_ = (uint32_t)(field);                                              \
-                                                                                                   \
-		line_codec_key(l, key);                                                            \
-		line_codec_name(l, names, sizeof(names) / sizeof((names)[0]), &number_);           \
-		memcpy(&(field), &number_, sizeof(field));                                         \
-		_Static_assert(sizeof(field) == sizeof(number_), "an enum of another width");      \
-	} while (0)
+#define NAMES(array) (array), ARRAY_SIZE(array)
 
 static const char *const tracename_event[EVENT_TYPE_COUNT] = { EVENT_TYPES(ROW_WORD) };
 
@@ -62,15 +53,19 @@ static const char *const tracename_ask[EVICT_ASK_COUNT] = {
 
 static const char *const tracename_gate[EVICT_GATE_COUNT] = { EVICT_GATES(ROW_WORD) };
 
+/* Write or read an enum by the names of its values.  returns: the value. */
+static uint32_t walk_enum(struct line_codec *l, const char *key, const char *const *names,
+			  uint32_t count, uint32_t v)
+{
+	line_codec_key(l, key);
+	return line_codec_name(l, names, count, v);
+}
+
 static void walk_ring(struct line_codec *l, struct ring_id *r)
 {
-	uint64_t node_id = r->node_id;
-
-	line_codec_key(l, "ring");
-	line_codec_number(l, &r->seq, UINT64_MAX);
+	line_codec_u64(l, "ring", &r->seq);
 	line_codec_text(l, ".");
-	line_codec_number(l, &node_id, UINT32_MAX);
-	r->node_id = (uint32_t)node_id;
+	r->node_id = line_codec_small(l, r->node_id, UINT32_MAX);
 }
 
 /* A list of node ids as 1,2,3 or "-"; with votes as 1:1,2:1.
@@ -89,18 +84,13 @@ static void walk_nodes(struct line_codec *l, const char *key, uint32_t *count, u
 	if (!l->reading && *count > NODES_MAX)
 		l->failed = true;
 	while (!l->failed) {
-		uint64_t id = node_id[i];
-
-		line_codec_number(l, &id, UINT32_MAX);
-		if (ascending && id <= last)
+		node_id[i] = line_codec_small(l, node_id[i], UINT32_MAX);
+		if (ascending && node_id[i] <= last)
 			l->failed = true;
-		node_id[i] = last = (uint32_t)id;
+		last = node_id[i];
 		if (votes) {
-			uint64_t wide = votes[i];
-
 			line_codec_text(l, ":");
-			line_codec_number(l, &wide, UINT32_MAX);
-			votes[i] = (uint32_t)wide;
+			votes[i] = line_codec_small(l, votes[i], UINT32_MAX);
 		}
 		i++;
 		if (!line_codec_option(l, ",", i < *count))
@@ -111,27 +101,22 @@ static void walk_nodes(struct line_codec *l, const char *key, uint32_t *count, u
 	*count = i;
 }
 
-static void walk_timings(struct line_codec *l, struct timings *t)
-{
-	line_codec_u32(l, "hold", &t->hold_ms);
-	line_codec_u32(l, "poll", &t->poll_ms);
-	line_codec_u32(l, "d", &t->counted_ms);
-	line_codec_u32(l, "interval", &t->interval_ms);
-}
-
 static void walk_facts(struct line_codec *l, struct disk_facts *f)
 {
 	line_codec_key(l, "uuid");
 	line_codec_bytes(l, f->uuid, UUID_SIZE);
 	line_codec_u32(l, "slots", &f->slot_count);
-	walk_timings(l, &f->timings);
+	line_codec_u32(l, "hold", &f->timings.hold_ms);
+	line_codec_u32(l, "poll", &f->timings.poll_ms);
+	line_codec_u32(l, "d", &f->timings.counted_ms);
+	line_codec_u32(l, "interval", &f->timings.interval_ms);
 	walk_nodes(l, "map", &f->map.count, f->map.node_id, NULL, false);
 }
 
 static void walk_publication(struct line_codec *l, struct publication *p)
 {
 	line_codec_u64(l, "generation", &p->generation);
-	TRACEVALUE_ENUM(l, "answer", answer_words, p->answer);
+	p->answer = walk_enum(l, "answer", NAMES(answer_words), p->answer);
 	walk_ring(l, &p->ring);
 	line_codec_hex(l, "life", &p->host_life);
 	line_codec_u64(l, "until", &p->until_ms);
@@ -149,7 +134,7 @@ static void walk_poll(struct line_codec *l, struct event_poll *p)
 {
 	line_codec_u64(l, "generation", &p->generation);
 	walk_ring(l, &p->ring);
-	TRACEVALUE_ENUM(l, "answer", answer_words, p->answer);
+	p->answer = walk_enum(l, "answer", NAMES(answer_words), p->answer);
 	line_codec_bool(l, "ok", &p->ok);
 	line_codec_u64(l, "start", &p->start_ms);
 	line_codec_u64(l, "end", &p->end_ms);
@@ -157,14 +142,13 @@ static void walk_poll(struct line_codec *l, struct event_poll *p)
 	p->turning_on = line_codec_option(l, " turning_on", p->turning_on);
 }
 
-static void walk_hello(struct line_codec *l, uint32_t *node_id, uint8_t *uuid,
-		       uint64_t *incarnation, uint64_t *sequence)
+static void walk_hello(struct line_codec *l, struct event_hello *h)
 {
-	line_codec_u32(l, "node", node_id);
+	line_codec_u32(l, "node", &h->node_id);
 	line_codec_key(l, "uuid");
-	line_codec_bytes(l, uuid, UUID_SIZE);
-	line_codec_hex(l, "incarnation", incarnation);
-	line_codec_u64(l, "sequence", sequence);
+	line_codec_bytes(l, h->uuid, UUID_SIZE);
+	line_codec_hex(l, "incarnation", &h->incarnation);
+	line_codec_u64(l, "sequence", &h->sequence);
 }
 
 static void walk_bridge(struct line_codec *l, struct bridge_facts *f)
@@ -184,7 +168,7 @@ static void walk_bridge(struct line_codec *l, struct bridge_facts *f)
 		line_codec_bool(l, "shutting_down", &f->node[i].shutting_down);
 	}
 	if (line_codec_option(l, " own", f->unable != UNABLE_NO || f->weight != 0)) {
-		TRACEVALUE_ENUM(l, "unable", unable_words, f->unable);
+		f->unable = walk_enum(l, "unable", NAMES(unable_words), f->unable);
 		line_codec_u32(l, "weight", &f->weight);
 	}
 }
@@ -195,15 +179,15 @@ static void walk_report(struct line_codec *l, struct evict_report *r)
 	line_codec_u64(l, "id", &r->id);
 	line_codec_u32(l, "node", &r->node_id);
 	line_codec_hex(l, "incarnation", &r->incarnation);
-	TRACEVALUE_ENUM(l, "progress", tracename_progress, r->progress);
+	r->progress = walk_enum(l, "progress", NAMES(tracename_progress), r->progress);
 	line_codec_u32(l, "attempts", &r->attempts);
 }
 
 static void walk_fencing(struct line_codec *l, struct fencing_seen *f)
 {
 	line_codec_u32(l, "node", &f->node_id);
-	TRACEVALUE_ENUM(l, "action", fence_action_words, f->action);
-	TRACEVALUE_ENUM(l, "result", tracename_fencing, f->result);
+	f->action = walk_enum(l, "action", NAMES(fence_action_words), f->action);
+	f->result = walk_enum(l, "result", NAMES(tracename_fencing), f->result);
 	line_codec_u64(l, "at", &f->at_ms);
 }
 
@@ -218,14 +202,14 @@ static void walk_order(struct line_codec *l, struct action *a)
 	line_codec_u32(l, "node", &o->node_id);
 	line_codec_hex(l, "incarnation", &o->incarnation);
 	line_codec_u64(l, "deadline", &o->deadline_ms);
-	TRACEVALUE_ENUM(l, "action", fence_action_words, o->action);
-	TRACEVALUE_ENUM(l, "why", tracename_why, o->why);
+	o->action = walk_enum(l, "action", NAMES(fence_action_words), o->action);
+	o->why = walk_enum(l, "why", NAMES(tracename_why), o->why);
 	line_codec_bool(l, "withdrawn", &o->withdrawn);
 }
 
 static void walk_log_event(struct line_codec *l, struct log_event *n)
 {
-	TRACEVALUE_ENUM(l, "id", tracename_log_event, n->id);
+	n->id = walk_enum(l, "id", NAMES(tracename_log_event), n->id);
 	line_codec_u64(l, "a", &n->a);
 	line_codec_u64(l, "b", &n->b);
 	line_codec_u64(l, "c", &n->c);
@@ -238,7 +222,7 @@ static void walk_io(struct traceline *t, struct line_codec *l, struct event *e)
 	bool read = e->type == EVENT_READ_DONE;
 
 	line_codec_u64(l, "token", &io->token);
-	TRACEVALUE_ENUM(l, "outcome", tracename_outcome, io->outcome);
+	io->outcome = walk_enum(l, "outcome", NAMES(tracename_outcome), io->outcome);
 	line_codec_u64(l, "start", &io->start_ms);
 	line_codec_u64(l, "end", &io->end_ms);
 	if (read)
@@ -301,7 +285,7 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 		walk_facts(l, &e->u.facts);
 		return;
 	case EVENT_DISK_CLOSED:
-		TRACEVALUE_ENUM(l, "rc", tracename_rc, e->u.rc);
+		e->u.rc = walk_enum(l, "rc", NAMES(tracename_rc), e->u.rc);
 		return;
 	case EVENT_WRITE_DONE:
 	case EVENT_READ_DONE:
@@ -314,8 +298,7 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 		walk_publication(l, &e->u.publication);
 		return;
 	case EVENT_HELLO:
-		walk_hello(l, &e->u.hello.node_id, e->u.hello.uuid, &e->u.hello.incarnation,
-			   &e->u.hello.sequence);
+		walk_hello(l, &e->u.hello);
 		return;
 	case EVENT_BRIDGE:
 		walk_bridge(l, &e->u.bridge);
@@ -329,7 +312,7 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 	case EVENT_ASK:
 		line_codec_u64(l, "number", &e->u.ask.number);
 		line_codec_u32(l, "node", &e->u.ask.node_id);
-		TRACEVALUE_ENUM(l, "ask", tracename_ask, e->u.ask.ask);
+		e->u.ask.ask = walk_enum(l, "ask", NAMES(tracename_ask), e->u.ask.ask);
 		return;
 	case EVENT_WATCHDOG:
 		line_codec_u32(l, "watchdog", &e->u.watchdog_ms);
@@ -344,10 +327,7 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 
 static void walk_event(struct traceline *t, struct line_codec *l, struct event *e)
 {
-	uint32_t type = e->type;
-
-	line_codec_name(l, tracename_event, EVENT_TYPE_COUNT, &type);
-	e->type = (enum event_type)type;
+	e->type = line_codec_name(l, NAMES(tracename_event), e->type);
 	line_codec_u64(l, "now", &e->now_ms);
 	line_codec_hex(l, "entropy", &e->entropy);
 	walk_arbiter(l, &e->arbiter_index);
@@ -377,10 +357,7 @@ static void walk_write_slot(struct traceline *t, struct line_codec *l, struct ac
 static void walk_action(struct traceline *t, struct line_codec *l, struct action *a,
 			struct slot *block)
 {
-	uint32_t type = a->type;
-
-	line_codec_name(l, tracename_action, ACTION_TYPE_COUNT, &type);
-	a->type = (enum action_type)type;
+	a->type = line_codec_name(l, NAMES(tracename_action), a->type);
 	walk_arbiter(l, &a->arbiter_index);
 	line_codec_u64(l, "token", &a->token);
 	if (l->failed)
@@ -396,18 +373,17 @@ static void walk_action(struct traceline *t, struct line_codec *l, struct action
 		walk_publication(l, &a->u.publication);
 		return;
 	case ACTION_HELLO:
-		walk_hello(l, &a->u.hello.node_id, a->u.hello.uuid, &a->u.hello.incarnation,
-			   &a->u.hello.sequence);
+		walk_hello(l, &a->u.hello);
 		return;
 	case ACTION_EVICT:
 		walk_order(l, a);
 		return;
 	case ACTION_VERDICT:
 		line_codec_u64(l, "number", &a->u.verdict.number);
-		TRACEVALUE_ENUM(l, "gate", tracename_gate, a->u.verdict.gate);
+		a->u.verdict.gate = walk_enum(l, "gate", NAMES(tracename_gate), a->u.verdict.gate);
 		return;
 	case ACTION_SELF:
-		TRACEVALUE_ENUM(l, "self", self_act_words, a->u.self);
+		a->u.self = walk_enum(l, "self", NAMES(self_act_words), a->u.self);
 		return;
 	case ACTION_LOG:
 		walk_log_event(l, &a->u.log);
@@ -504,7 +480,7 @@ size_t tracesnap_write(const void *state, size_t size, char *text, size_t text_s
 		while (at + run < size && bytes[at + run] == 0)
 			run++;
 		if (line_codec_option(&l, "z", run >= TRACESNAP_RUN_MIN)) {
-			line_codec_number(&l, &run, size);
+			(void)line_codec_number(&l, run, size, 10);
 			line_codec_text(&l, ".");
 			at += (size_t)run;
 		} else {
@@ -523,7 +499,7 @@ bool tracesnap_read(const char *text, size_t length, void *state, size_t size)
 	memset(state, 0, size);
 	for (size_t at = 0; at < size && !l.failed; at += (size_t)run) {
 		if (line_codec_option(&l, "z", false)) {
-			line_codec_number(&l, &run, size - at);
+			run = line_codec_number(&l, 0, size - at, 10);
 			line_codec_text(&l, ".");
 		} else {
 			line_codec_bytes(&l, (uint8_t *)state + at, 1);

@@ -31,7 +31,6 @@ static void write_changes(struct line_codec *l, const struct slot *old, const st
 	encode_slot(s, after);
 	while (at < AT_TAIL) {
 		uint32_t end = at + 1;
-		uint64_t offset = at;
 
 		if (before[at] == after[at]) {
 			at++;
@@ -42,7 +41,7 @@ static void write_changes(struct line_codec *l, const struct slot *old, const st
 				end = i + 1;
 		}
 		line_codec_text(l, between);
-		line_codec_number_hex(l, &offset, AT_TAIL);
+		(void)line_codec_number(l, at, AT_TAIL, 16);
 		line_codec_text(l, ":");
 		line_codec_bytes(l, after + at, end - at);
 		between = "/";
@@ -57,14 +56,14 @@ static void write_changes(struct line_codec *l, const struct slot *old, const st
 static void read_changes(struct line_codec *l, struct slot *s)
 {
 	uint8_t block[SLOTWIRE_SIZE];
-	uint64_t offset = 0;
 	uint64_t end = 0;
 
 	encode_slot(s, block);
 	if (line_codec_option(l, "-", false))
 		return;
 	do {
-		line_codec_number_hex(l, &offset, AT_TAIL);
+		uint64_t offset = line_codec_number(l, 0, AT_TAIL, 16);
+
 		line_codec_text(l, ":");
 		if (offset < end)
 			l->failed = true;
@@ -104,12 +103,9 @@ void traceslot_walk(struct line_codec *l, struct slot *old, const struct slot *s
  * in and out: r; old, as for traceslot_walk(). */
 static void walk_result(struct line_codec *l, struct slot *old, struct slot_read *r)
 {
-	uint32_t rc = (uint32_t)r->rc;
-
 	line_codec_text(l, "=");
-	line_codec_name(l, tracename_rc, RC_COUNT, &rc);
-	r->rc = (enum rc)rc;
-	if (rc != RC_OK) {
+	r->rc = line_codec_name(l, tracename_rc, RC_COUNT, r->rc);
+	if (r->rc != RC_OK) {
 		memset(&r->slot, 0, sizeof(r->slot));
 		r->copy = 0;
 		return;

@@ -24,30 +24,20 @@ static void apply_publish(struct decider *d, const struct publication *p)
 
 static void apply_hello(struct decider *d, const struct action *a, uint64_t now_ms)
 {
-	struct hello_record r;
+	struct hello_record r = { a->arbiter_index, a->u.hello };
 
 	/* This node has not lost its arbiter if its writes are only held back by a hanging poll. */
 	if (a->u.hello.sequence == HELLO_CUT_OFF &&
 	    diskio_poll_hangs(&d->diskio[a->arbiter_index], now_ms))
 		return;
-	memset(&r, 0, sizeof(r));
-	r.arbiter_index = a->arbiter_index;
-	r.hello.node_id = a->u.hello.node_id;
-	memcpy(r.hello.uuid, a->u.hello.uuid, UUID_SIZE);
-	r.hello.incarnation = a->u.hello.incarnation;
-	r.hello.sequence = a->u.hello.sequence;
 	LATEST_PUT(&d->m->hello[a->arbiter_index], &r);
 	shm_wake(d->m, PROC_CLUSTER);
 }
 
 static void apply_log_event(struct decider *d, const struct action *a, uint64_t now_ms)
 {
-	struct log_event_record r;
+	struct log_event_record r = { now_ms, a->arbiter_index, a->u.log };
 
-	memset(&r, 0, sizeof(r));
-	r.now_ms = now_ms;
-	r.arbiter_index = a->arbiter_index;
-	r.log = a->u.log;
 	queue_put(&d->m->log_events.queue, &r, sizeof(r));
 	shm_wake(d->m, PROC_SERVICE);
 }
