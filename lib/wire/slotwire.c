@@ -11,58 +11,117 @@
 
 static const uint8_t magic[8] = { 'Q', 'A', 'R', 'B', 'S', 'L', 'O', 'T' };
 
-static void put_ballot(uint8_t *p, const struct ballot *b)
+/* The walk functions copy fields from the block if `reading` is set, and otherwise into the block.
+ * They never write to the source. The destination is zeroed first. */
+struct walk {
+	bool reading;
+	uint8_t *block;
+};
+
+static void walk_u32(struct walk w, uint32_t at, uint32_t *v)
 {
-	bytes_store_u64(p, b->counter);
-	bytes_store_u32(p + 8, b->node_id);
+	if (w.reading)
+		*v = bytes_load_u32(w.block + at);
+	else
+		bytes_store_u32(w.block + at, *v);
 }
 
-static void put_number(uint8_t *p, const struct proposal_id *n)
+static void walk_u64(struct walk w, uint32_t at, uint64_t *v)
 {
-	put_ballot(p, &n->ballot);
-	bytes_store_u64(p + 16, n->k);
+	if (w.reading)
+		*v = bytes_load_u64(w.block + at);
+	else
+		bytes_store_u64(w.block + at, *v);
 }
 
-static void put_ring(uint8_t *p, const struct ring_id *r, const struct members *m)
+static void walk_ballot(struct walk w, uint32_t at, struct ballot *b)
 {
+	walk_u64(w, at, &b->counter);
+	walk_u32(w, at + 8, &b->node_id);
+}
+
+static void walk_number(struct walk w, uint32_t at, struct proposal_id *n)
+{
+	walk_ballot(w, at, &n->ballot);
+	walk_u64(w, at + 16, &n->k);
+}
+
+static void walk_ring(struct walk w, uint32_t at, struct ring_id *r, struct members *m)
+{
+	walk_u64(w, at, &r->seq);
+	walk_u32(w, at + 8, &r->node_id);
+	walk_u32(w, at + 12, &m->count);
 	CHECK(m->count <= NODES_MAX);
-	bytes_store_u64(p, r->seq);
-	bytes_store_u32(p + 8, r->node_id);
-	bytes_store_u32(p + 12, m->count);
 	for (uint32_t i = 0; i < m->count; i++)
-		bytes_store_u32(p + 16 + (size_t)4 * i, m->node_id[i]);
+		walk_u32(w, at + 16 + 4 * i, &m->node_id[i]);
 }
 
-static void put_value(uint8_t *block, const struct agreed_state *v)
+static void walk_value(struct walk w, struct agreed_state *v)
 {
-	const struct grant *g = &v->grant;
+	struct grant *g = &v->grant;
 
-	put_number(block + AT_GRANT_NUMBER, &g->number);
-	put_ring(block + AT_GRANT_RING, &g->ring, &g->members);
-	bytes_store_u64(block + AT_GRANT_SET, g->set);
+	walk_number(w, AT_GRANT_NUMBER, &g->number);
+	walk_ring(w, AT_GRANT_RING, &g->ring, &g->members);
+	walk_u64(w, AT_GRANT_SET, &g->set);
+	walk_u32(w, AT_AHEAD, &g->ahead);
+	walk_u64(w, AT_PENDING, &v->pending);
 	for (uint64_t rest = value_named(v); rest != 0; rest &= rest - 1) {
 		uint32_t i = (uint32_t)__builtin_ctzll(rest);
 
-		bytes_store_u64(block + AT_GRANT_LIFE + (size_t)8 * i, g->host_life[i]);
+		walk_u64(w, AT_GRANT_LIFE + 8 * i, &g->host_life[i]);
 	}
-	bytes_store_u64(block + AT_PENDING, v->pending);
+	walk_u32(w, AT_MAP, &v->map.count);
 	CHECK(v->map.count <= NODES_MAX);
-	bytes_store_u32(block + AT_MAP, v->map.count);
 	for (uint32_t i = 0; i < v->map.count; i++)
-		bytes_store_u32(block + AT_MAP + 8 + (size_t)4 * i, v->map.node_id[i]);
+		walk_u32(w, AT_MAP + 8 + 4 * i, &v->map.node_id[i]);
 }
 
-/* Encode the set of arbiters that share the register, and the order of blocks across them. */
-static void put_order(uint8_t *block, const struct slot *s)
+/* The order of blocks across arbiters, and how many arbiters share the register. */
+static void walk_order(struct walk w, struct slot *s)
 {
-	const struct arbiter_set *set = &s->value.set;
+	walk_u64(w, AT_START, &s->order.start);
+	walk_u64(w, AT_COUNT, &s->order.count);
+	walk_u64(w, AT_CLAIM, &s->order.claim);
+	walk_u32(w, AT_ARBITER_COUNT, &s->value.set.count);
+}
 
-	CHECK(set->count <= ARBITERS_MAX && (set->count == 0 || s->order.claim != 0));
-	memcpy(block + AT_ARBITERS, set->uuid, (size_t)UUID_SIZE * set->count);
-	bytes_store_u32(block + AT_ARBITER_COUNT, set->count);
-	bytes_store_u64(block + AT_START, s->order.start);
-	bytes_store_u64(block + AT_COUNT, s->order.count);
-	bytes_store_u64(block + AT_CLAIM, s->order.claim);
+/* All numbers of 32 and 64 bits. */
+static void walk_slot(struct walk w, struct slot *s)
+{
+	walk_u32(w, AT_NODE, &s->node_id);
+	walk_u32(w, AT_CAST, &s->cast);
+	walk_u64(w, AT_INCARNATION, &s->incarnation);
+	walk_u64(w, AT_HOST_LIFE, &s->host_life);
+	walk_u64(w, AT_SEQUENCE, &s->sequence);
+	walk_u64(w, AT_BEATS, &s->beats);
+	walk_u32(w, AT_HOLD, &s->timings.hold_ms);
+	walk_u32(w, AT_POLL, &s->timings.poll_ms);
+	walk_u32(w, AT_D, &s->timings.counted_ms);
+	walk_u32(w, AT_INTERVAL, &s->timings.interval_ms);
+	walk_u64(w, AT_CONFIG_HASH, &s->config_hash);
+	walk_u32(w, AT_BEAT_MAX, &s->beat_ms_max);
+	walk_u32(w, AT_SCORE, &s->score);
+	walk_u32(w, AT_SCORE_MAX, &s->score_max);
+	walk_u32(w, AT_WEIGHT, &s->weight);
+	walk_u32(w, AT_WATCHDOG, &s->watchdog_ms);
+	walk_ballot(w, AT_MBAL, &s->mbal);
+	walk_ballot(w, AT_LEADING, &s->leading);
+	walk_number(w, AT_BAL, &s->bal);
+	walk_number(w, AT_SEEN, &s->seen);
+	walk_number(w, AT_CAST_NUMBER, &s->cast_number);
+	walk_u32(w, AT_READS, &s->reads);
+	walk_u32(w, AT_HINTS, &s->hints);
+	/* A reader of format 1 ignores this area (see valid_numbers()). */
+	if (!w.reading || bytes_load_u32(w.block + AT_VERSION) != 1)
+		walk_order(w, s);
+	walk_u64(w, AT_VIEW_INCARNATION, &s->view.incarnation);
+	walk_ring(w, AT_VIEW_RING, &s->view.ring, &s->view.members);
+	walk_value(w, &s->value);
+	walk_u32(w, AT_POISON_COUNT, &s->poison_count);
+	for (uint32_t i = 0; i < s->poison_count; i++) {
+		walk_u64(w, AT_POISON + POISON_SIZE * i, &s->poison[i].incarnation);
+		walk_u32(w, AT_POISON + POISON_SIZE * i + 8, &s->poison[i].node_id);
+	}
 }
 
 /* A block is written in the oldest format that can represent it. */
@@ -74,14 +133,16 @@ static uint32_t version_of(const struct slot *s)
 void slotwire_encode(const struct slot *s, const uint8_t uuid[UUID_SIZE], uint32_t slot_index,
 		     uint32_t copy, uint8_t *block)
 {
+	const struct arbiter_set *set = &s->value.set;
+
 	CHECK(slot_index < NODES_MAX && copy < SLOTWIRE_COPIES);
 	CHECK(s->state <= SLOT_LEAVING && s->cast <= CAST_UNKNOWN);
 	CHECK(s->poison_count <= POISON_MAX && s->value.grant.ahead <= AHEAD_WITHDRAWN);
+	CHECK(set->count <= ARBITERS_MAX && (set->count == 0 || s->order.claim != 0));
 
 	memset(block, 0, SLOTWIRE_SIZE);
 	memcpy(block + AT_MAGIC, magic, sizeof(magic));
 	bytes_store_u32(block + AT_VERSION, version_of(s));
-	bytes_store_u32(block + AT_AHEAD, (uint32_t)s->value.grant.ahead);
 	block[AT_SLOT] = (uint8_t)slot_index;
 	block[AT_COPY] = (uint8_t)copy;
 	block[AT_STATE] = (uint8_t)s->state;
@@ -89,40 +150,8 @@ void slotwire_encode(const struct slot *s, const uint8_t uuid[UUID_SIZE], uint32
 				    (s->fit ? FLAG_FIT : 0) |
 				    (s->watchdog_armed ? FLAG_WATCHDOG : 0));
 	memcpy(block + AT_UUID, uuid, UUID_SIZE);
-	bytes_store_u32(block + AT_NODE, s->node_id);
-	bytes_store_u32(block + AT_CAST, s->cast);
-	bytes_store_u64(block + AT_INCARNATION, s->incarnation);
-	bytes_store_u64(block + AT_HOST_LIFE, s->host_life);
-	bytes_store_u64(block + AT_SEQUENCE, s->sequence);
-	bytes_store_u64(block + AT_BEATS, s->beats);
-	bytes_store_u32(block + AT_HOLD, s->timings.hold_ms);
-	bytes_store_u32(block + AT_POLL, s->timings.poll_ms);
-	bytes_store_u32(block + AT_D, s->timings.counted_ms);
-	bytes_store_u32(block + AT_INTERVAL, s->timings.interval_ms);
-	bytes_store_u64(block + AT_CONFIG_HASH, s->config_hash);
-	bytes_store_u32(block + AT_BEAT_MAX, s->beat_ms_max);
-	bytes_store_u32(block + AT_SCORE, s->score);
-	bytes_store_u32(block + AT_SCORE_MAX, s->score_max);
-	bytes_store_u32(block + AT_WEIGHT, s->weight);
-	bytes_store_u32(block + AT_WATCHDOG, s->watchdog_ms);
-	put_ballot(block + AT_MBAL, &s->mbal);
-	put_ballot(block + AT_LEADING, &s->leading);
-	put_number(block + AT_BAL, &s->bal);
-	put_number(block + AT_SEEN, &s->seen);
-	put_number(block + AT_CAST_NUMBER, &s->cast_number);
-	bytes_store_u32(block + AT_READS, s->reads);
-	bytes_store_u32(block + AT_HINTS, s->hints);
-	put_order(block, s);
-	bytes_store_u64(block + AT_VIEW_INCARNATION, s->view.incarnation);
-	put_ring(block + AT_VIEW_RING, &s->view.ring, &s->view.members);
-	put_value(block, &s->value);
-	bytes_store_u32(block + AT_POISON_COUNT, s->poison_count);
-	for (uint32_t i = 0; i < s->poison_count; i++) {
-		uint8_t *p = block + AT_POISON + (size_t)POISON_SIZE * i;
-
-		bytes_store_u64(p, s->poison[i].incarnation);
-		bytes_store_u32(p + 8, s->poison[i].node_id);
-	}
+	memcpy(block + AT_ARBITERS, set->uuid, (size_t)UUID_SIZE * set->count);
+	walk_slot((struct walk){ .block = block }, (struct slot *)(uintptr_t)s);
 	bytes_store_u32(block + AT_SUM, crc32c_sum(block, AT_SUM));
 }
 
@@ -258,98 +287,16 @@ static enum rc verify_block(const uint8_t *block, uint32_t sum, const uint8_t *u
 	return valid_fields(block) ? RC_OK : RC_BADVALUE;
 }
 
-static void get_ballot(const uint8_t *p, struct ballot *b)
-{
-	b->counter = bytes_load_u64(p);
-	b->node_id = bytes_load_u32(p + 8);
-}
-
-static void get_number(const uint8_t *p, struct proposal_id *n)
-{
-	get_ballot(p, &n->ballot);
-	n->k = bytes_load_u64(p + 16);
-}
-
-static void get_ring(const uint8_t *p, struct ring_id *r, struct members *m)
-{
-	r->seq = bytes_load_u64(p);
-	r->node_id = bytes_load_u32(p + 8);
-	m->count = bytes_load_u32(p + 12);
-	for (uint32_t i = 0; i < m->count; i++)
-		m->node_id[i] = bytes_load_u32(p + 16 + (size_t)4 * i);
-}
-
-static void get_value(const uint8_t *block, struct agreed_state *v)
-{
-	struct grant *g = &v->grant;
-
-	get_number(block + AT_GRANT_NUMBER, &g->number);
-	get_ring(block + AT_GRANT_RING, &g->ring, &g->members);
-	g->set = bytes_load_u64(block + AT_GRANT_SET);
-	g->ahead = (enum ahead)bytes_load_u32(block + AT_AHEAD);
-	v->pending = bytes_load_u64(block + AT_PENDING);
-	for (uint64_t rest = value_named(v); rest != 0; rest &= rest - 1) {
-		uint32_t i = (uint32_t)__builtin_ctzll(rest);
-
-		g->host_life[i] = bytes_load_u64(block + AT_GRANT_LIFE + (size_t)8 * i);
-	}
-	v->map.count = bytes_load_u32(block + AT_MAP);
-	for (uint32_t i = 0; i < v->map.count; i++)
-		v->map.node_id[i] = bytes_load_u32(block + AT_MAP + 8 + (size_t)4 * i);
-}
-
-static void get_order(const uint8_t *block, struct slot *s)
-{
-	s->order.start = bytes_load_u64(block + AT_START);
-	s->order.count = bytes_load_u64(block + AT_COUNT);
-	s->order.claim = bytes_load_u64(block + AT_CLAIM);
-	s->value.set.count = bytes_load_u32(block + AT_ARBITER_COUNT);
-	memcpy(s->value.set.uuid, block + AT_ARBITERS, (size_t)UUID_SIZE * s->value.set.count);
-}
-
 /* in: a verified block. */
 static void get_slot(const uint8_t *block, struct slot *s)
 {
 	memset(s, 0, sizeof(*s));
-	s->node_id = bytes_load_u32(block + AT_NODE);
 	s->state = (enum slot_state)block[AT_STATE];
 	s->registered = (block[AT_FLAGS] & FLAG_REGISTERED) != 0;
 	s->fit = (block[AT_FLAGS] & FLAG_FIT) != 0;
 	s->watchdog_armed = (block[AT_FLAGS] & FLAG_WATCHDOG) != 0;
-	s->cast = (enum cast_kind)bytes_load_u32(block + AT_CAST);
-	s->incarnation = bytes_load_u64(block + AT_INCARNATION);
-	s->host_life = bytes_load_u64(block + AT_HOST_LIFE);
-	s->sequence = bytes_load_u64(block + AT_SEQUENCE);
-	s->beats = bytes_load_u64(block + AT_BEATS);
-	s->timings.hold_ms = bytes_load_u32(block + AT_HOLD);
-	s->timings.poll_ms = bytes_load_u32(block + AT_POLL);
-	s->timings.counted_ms = bytes_load_u32(block + AT_D);
-	s->timings.interval_ms = bytes_load_u32(block + AT_INTERVAL);
-	s->config_hash = bytes_load_u64(block + AT_CONFIG_HASH);
-	s->beat_ms_max = bytes_load_u32(block + AT_BEAT_MAX);
-	s->score = bytes_load_u32(block + AT_SCORE);
-	s->score_max = bytes_load_u32(block + AT_SCORE_MAX);
-	s->weight = bytes_load_u32(block + AT_WEIGHT);
-	s->watchdog_ms = bytes_load_u32(block + AT_WATCHDOG);
-	get_ballot(block + AT_MBAL, &s->mbal);
-	get_ballot(block + AT_LEADING, &s->leading);
-	get_number(block + AT_BAL, &s->bal);
-	get_number(block + AT_SEEN, &s->seen);
-	get_number(block + AT_CAST_NUMBER, &s->cast_number);
-	s->reads = bytes_load_u32(block + AT_READS);
-	s->hints = bytes_load_u32(block + AT_HINTS);
-	s->view.incarnation = bytes_load_u64(block + AT_VIEW_INCARNATION);
-	get_ring(block + AT_VIEW_RING, &s->view.ring, &s->view.members);
-	get_value(block, &s->value);
-	if (bytes_load_u32(block + AT_VERSION) != 1)
-		get_order(block, s);
-	s->poison_count = bytes_load_u32(block + AT_POISON_COUNT);
-	for (uint32_t i = 0; i < s->poison_count; i++) {
-		const uint8_t *p = block + AT_POISON + (size_t)POISON_SIZE * i;
-
-		s->poison[i].incarnation = bytes_load_u64(p);
-		s->poison[i].node_id = bytes_load_u32(p + 8);
-	}
+	walk_slot((struct walk){ .reading = true, .block = (uint8_t *)(uintptr_t)block }, s);
+	memcpy(s->value.set.uuid, block + AT_ARBITERS, (size_t)UUID_SIZE * s->value.set.count);
 }
 
 enum rc slotwire_decode(const uint8_t *block, const uint8_t uuid[UUID_SIZE], uint32_t slot_index,
