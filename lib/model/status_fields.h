@@ -7,7 +7,7 @@
  * qarbd/service/ipc_status.c if the core does not know the value. Give the row the next free
  * position of its list, and the current IPCWIRE_VERSION. If a release already has that version,
  * increase IPCWIRE_VERSION first. With an older daemon the member is 0, unless
- * wire/statuswire.c sets another default.
+ * wire/ipcwire.c sets another default.
  *
  * Rows are in the order of the output. Their columns:
  *   position  of the member in the IPC message. It never changes.
@@ -42,7 +42,7 @@
 	M(position, since, type name, CODEC_ENUM(l, type, r->name, max))
 #define STATUS_ROW_TEXT(M, O, G, position, since, name, size) \
 	M(position, since, char name[size], codec_text(l, r->name, size))
-/* A member that a function of wire/statuswire.c sends. */
+/* A member that a function of wire/ipcwire.c sends. */
 #define STATUS_ROW_NESTED(M, O, G, position, since, declaration, walk) \
 	M(position, since, declaration, walk)
 /* Values that qarbctl computes. */
@@ -107,7 +107,7 @@
 	X(TEXT, 4, 5, other_device, NAME_SIZE) /* a foreign quorum device, or empty */ \
 	X(BYTE, 5, 5, enum ipc_wait_for_all, wait_for_all, IPC_WFA_WAITING) \
 	X(MEMBER, 6, 8, bool, config_refused) /* the previous configuration is still in use */ \
-	X(NESTED, 7, 8, struct fitness fitness, statuswire_fitness(l, &r->fitness)) \
+	X(NESTED, 7, 8, struct fitness fitness, walk_fitness(l, &r->fitness)) \
 	X(TEXT, 8, 8, failing, IPCWIRE_TEXT_SIZE) /* names of the checks that fail */ \
 	X(MEMBER, 9, 9, uint32_t, quorum_votes) /* from votequorum */ \
 	X(MEMBER, 10, 9, uint32_t, expected_votes) /* from votequorum; 0: both are unknown */ \

@@ -7,8 +7,6 @@
 
 enum { TYPE_SYNC = 1, TYPE_ANSWER };
 
-_Static_assert((int)EVICTWIRE_HEADER_SIZE == (int)CODEC_HEADER_SIZE, "one header");
-
 static void walk_facts(struct codec *l, struct bridge_facts *f)
 {
 	uint32_t count;

@@ -21,7 +21,6 @@
 enum {
 	EVICTWIRE_OLDEST = 2, /* release 0.1.0; the answer still has this version */
 	EVICTWIRE_VERSION = 3,
-	EVICTWIRE_HEADER_SIZE = 16,
 	EVICTWIRE_SIZE = 16 * 1024, /* the longest message of either kind */
 	EVICTWIRE_TEXT_SIZE = 128,
 	/* The id in libqb's request and response headers. */

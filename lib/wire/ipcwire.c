@@ -3,9 +3,294 @@
 
 #include <string.h>
 
-#include "wire/statuswire.h"
+#include "base/util.h"
+#include "wire/policywire.h"
 
-_Static_assert((int)IPCWIRE_HEADER_SIZE == (int)CODEC_HEADER_SIZE, "one header");
+enum { POSITION_MAX = 64 };
+
+/* NOLINTBEGIN(bugprone-macro-parentheses): `walk` is a statement. */
+#define WALK_MEMBER(position, since, declaration, walk)                                            \
+	case position: {                                                                           \
+		_Static_assert((position) <= POSITION_MAX, "increase POSITION_MAX");               \
+		_Static_assert((since) <= IPCWIRE_VERSION, "increase IPCWIRE_VERSION");            \
+		if (l->version >= (since))                                                         \
+			walk;                                                                      \
+		break;                                                                             \
+	}
+/* NOLINTEND(bugprone-macro-parentheses) */
+#define WALK_ROW(kind, ...) STATUS_ROW_##kind(WALK_MEMBER, STATUS_SKIP, STATUS_SKIP, __VA_ARGS__)
+/* Walk the members of `r` in the order of their positions. A position that is used twice does not
+ * compile. */
+#define WALK_FIELDS(list)                                                                          \
+	for (uint32_t position = 1; position <= POSITION_MAX; position++)                          \
+		switch (position) {                                                                \
+			list(WALK_ROW)                                                             \
+		}
+
+/* Release 0.2 inserted RANK_FITNESS after RANK_ONLY, and release 0.3 inserted RANK_ABLE there. An
+ * older reader gets the next step that it knows. */
+static void walk_rank(struct codec *l, enum rank_step *step)
+{
+	uint32_t unknown = l->version >= IPCWIRE_0_3 ? 0 : l->version >= IPCWIRE_0_2 ? 1 : 2;
+	uint32_t v = *step;
+
+	if (v >= RANK_ABLE)
+		v = v >= RANK_ABLE + unknown ? v - unknown : RANK_ABLE;
+	v = codec_small(l, v, RANK_TIE_BREAKER - unknown);
+	if (l->reading)
+		*step = (enum rank_step)(v >= RANK_ABLE ? v + unknown : v);
+}
+
+/* An enum to which release 0.3 appended the values first_new to last. An older reader gets
+ * `instead` for those. */
+static void walk_extended_enum(struct codec *l, uint32_t *value, uint32_t first_new, uint32_t last,
+			       uint32_t instead)
+{
+	bool old = l->version < IPCWIRE_0_3;
+	uint32_t v = old && *value >= first_new && *value <= last ? instead : *value;
+
+	v = codec_small(l, v, old ? first_new - 1 : last);
+	if (l->reading)
+		*value = v;
+}
+
+static void walk_reason(struct codec *l, enum vote_reason *reason)
+{
+	walk_extended_enum(l, reason, REASON_COLD_START, REASON_COUNT - 1, REASON_STARTING);
+}
+
+static void walk_gate(struct codec *l, enum evict_gate *gate)
+{
+	walk_extended_enum(l, gate, EVICT_GATE_ANSWERS, EVICT_GATE_COUNT - 1, EVICT_GATE_NOT_DUE);
+}
+
+static void walk_ring(struct codec *l, struct ring_id *r)
+{
+	codec_u64(l, &r->seq);
+	codec_u32(l, &r->node_id);
+}
+
+static void walk_members(struct codec *l, struct members *m)
+{
+	uint32_t count = codec_count(l, &m->count, NODES_MAX);
+
+	for (uint32_t i = 0; i < count; i++)
+		codec_u32(l, &m->node_id[i]);
+}
+
+static void walk_view(struct codec *l, struct view *v)
+{
+	walk_ring(l, &v->ring);
+	walk_members(l, &v->members);
+	codec_u64(l, &v->incarnation);
+}
+
+static void walk_proposal_id(struct codec *l, struct proposal_id *n)
+{
+	codec_u64(l, &n->ballot.counter);
+	codec_u32(l, &n->ballot.node_id);
+	codec_u64(l, &n->k);
+}
+
+static void walk_agreed_state(struct codec *l, struct agreed_state *v)
+{
+	struct grant *g = &v->grant;
+	uint32_t count;
+
+	walk_proposal_id(l, &g->number);
+	walk_ring(l, &g->ring);
+	walk_members(l, &g->members);
+	codec_u64(l, &g->set);
+	if (l->version >= IPCWIRE_0_2)
+		CODEC_ENUM(l, enum ahead, g->ahead, AHEAD_WITHDRAWN);
+	codec_u64(l, &v->pending);
+	for (uint64_t rest = value_named(v); rest != 0; rest &= rest - 1)
+		codec_u64(l, &g->host_life[__builtin_ctzll(rest)]);
+	count = codec_count(l, &v->map.count, NODES_MAX);
+	for (uint32_t i = 0; i < count; i++)
+		codec_u32(l, &v->map.node_id[i]);
+}
+
+static void walk_publication(struct codec *l, struct publication *p)
+{
+	codec_u64(l, &p->generation);
+	CODEC_ENUM(l, enum answer, p->answer, ANSWER_YES);
+	walk_ring(l, &p->ring);
+	codec_u64(l, &p->host_life);
+	codec_u64(l, &p->until_ms);
+	codec_u32(l, &p->poll_ms);
+	codec_u32(l, &p->repeat_ms);
+	if (l->version >= IPCWIRE_0_2) {
+		walk_members(l, &p->next);
+		codec_u32(l, &p->ahead_ms);
+	}
+	/* turn_on_ms is not sent: only the voter uses it. */
+}
+
+/* Free slots are left out. */
+static void walk_peers(struct codec *l, struct peer_status *peer)
+{
+	uint64_t used = 0;
+
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		used |= peer[i].node_id != 0 ? slot_bit(i) : 0;
+	for (codec_u64(l, &used); used != 0; used &= used - 1) {
+		struct peer_status *r = &peer[__builtin_ctzll(used)];
+
+		WALK_FIELDS(PEER_FIELDS);
+		l->failed |= r->node_id == 0;
+	}
+}
+
+static void walk_decision(struct codec *l, struct decision_status *r)
+{
+	WALK_FIELDS(DECISION_FIELDS);
+}
+
+static void walk_arbiters(struct codec *l, struct arb_status *all)
+{
+	for (uint32_t i = 0; i < all->arbiter_count && !l->failed; i++) {
+		struct disk_status *r = &all->disk[i];
+
+		WALK_FIELDS(ARBITER_FIELDS);
+	}
+}
+
+static void walk_evictions(struct codec *l, struct evict_status *all)
+{
+	for (uint32_t i = 0; i < all->count && !l->failed; i++) {
+		struct evict_item *r = &all->item[i];
+
+		WALK_FIELDS(EVICTION_FIELDS);
+	}
+}
+
+static void walk_poison(struct codec *l, struct evict_status *all)
+{
+	for (uint32_t i = 0; i < all->poison_count && !l->failed; i++) {
+		struct poison_item *r = &all->poison[i];
+
+		WALK_FIELDS(POISON_FIELDS);
+	}
+}
+
+static void walk_evict(struct codec *l, struct evict_status *r)
+{
+	WALK_FIELDS(EVICT_FIELDS);
+}
+
+static void walk_arb(struct codec *l, struct arb_status *r)
+{
+	WALK_FIELDS(ARB_FIELDS);
+}
+
+static void walk_latency(struct codec *l, struct ipc_latency *r)
+{
+	WALK_FIELDS(LATENCY_FIELDS);
+}
+
+static void walk_devices(struct codec *l, struct ipc_status *all)
+{
+	for (uint32_t i = 0; i < all->arb.arbiter_count && !l->failed; i++) {
+		struct ipc_disk *r = &all->disk[i];
+
+		WALK_FIELDS(DEVICE_FIELDS);
+	}
+}
+
+static void walk_nodes(struct codec *l, struct ipc_status *s)
+{
+	for (uint32_t i = 0; i < s->node_count && !l->failed; i++) {
+		codec_u32(l, &s->node[i].node_id);
+		codec_text(l, s->node[i].name, sizeof(s->node[i].name));
+	}
+}
+
+static void walk_contenders(struct codec *l, struct decision_status *all)
+{
+	for (uint32_t i = 0; i < all->count && !l->failed; i++) {
+		struct decision_view *r = &all->view[i];
+
+		WALK_FIELDS(CONTENDER_FIELDS);
+	}
+}
+
+static void walk_ranking(struct codec *l, struct decision_status *r)
+{
+	uint64_t used = 0;
+
+	WALK_FIELDS(RANKING_FIELDS);
+	l->failed |= r->winner > r->count;
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		used |= r->node_id[i] != 0 ? slot_bit(i) : 0;
+	for (codec_u64(l, &used); used != 0; used &= used - 1) {
+		uint32_t i = (uint32_t)__builtin_ctzll(used);
+
+		codec_u32(l, &r->node_id[i]);
+		codec_u32(l, &r->votes[i]);
+		codec_u32(l, &r->weight[i]);
+		if (l->version >= IPCWIRE_0_3)
+			CODEC_ENUM(l, enum unable, r->unable[i], UNABLE_COUNT - 1);
+		l->failed |= r->node_id[i] == 0;
+	}
+	/* Before release 0.3 every partition counted as able to run resources. */
+	for (uint32_t i = 0; i < r->count && l->reading && l->version < IPCWIRE_0_3; i++)
+		r->view[i].serves = true;
+}
+
+/* Release 0.1 had no heuristics, so every node was fit, and it had no extended lease. */
+static void set_defaults(const struct codec *l, struct ipc_status *s)
+{
+	if (!l->reading || l->version >= IPCWIRE_0_2)
+		return;
+	s->fitness.known = true;
+	s->fitness.fit = true;
+	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
+		s->arb.disk[i].hold_ms = s->arb.policy.hold_ms;
+		s->arb.disk[i].decision.fit = UINT64_MAX;
+	}
+}
+
+static void walk_fitness(struct codec *l, struct fitness *r)
+{
+	WALK_FIELDS(FITNESS_FIELDS);
+}
+
+static void walk_status(struct codec *l, struct ipc_status *r)
+{
+	WALK_FIELDS(SERVICE_FIELDS);
+	set_defaults(l, r);
+}
+
+static void walk_why(struct codec *l, struct ipc_status *s)
+{
+	uint32_t count;
+
+	codec_text(l, s->cluster_name, sizeof(s->cluster_name));
+	(void)codec_count(l, &s->node_count, NODES_MAX);
+	walk_nodes(l, s);
+	codec_u64(l, &s->arb.now_ms);
+	codec_u32(l, &s->arb.node_id);
+	walk_view(l, &s->arb.view);
+	codec_bool(l, &s->arb.quorate);
+	walk_publication(l, &s->arb.publication);
+	walk_reason(l, &s->arb.reason);
+	count = codec_count(l, &s->arb.arbiter_count, ARBITERS_MAX);
+	for (uint32_t i = 0; i < count; i++) {
+		struct disk_status *d = &s->arb.disk[i];
+
+		codec_text(l, s->disk[i].name, sizeof(s->disk[i].name));
+		CODEC_ENUM(l, enum disk_phase, d->phase, DISK_OUT);
+		codec_bool(l, &d->shared);
+		codec_u32(l, &d->leader_node_id);
+		codec_bool(l, &d->leading);
+		walk_agreed_state(l, &d->accepted);
+		walk_proposal_id(l, &d->accepted_bal);
+		walk_decision(l, &d->decision);
+		walk_ranking(l, &d->decision);
+	}
+	set_defaults(l, s);
+}
 
 static void walk_check(struct codec *l, struct ipc_check *c)
 {
@@ -35,7 +320,7 @@ static void walk_checks(struct codec *l, struct ipc_checks *c)
 {
 	uint32_t count;
 
-	statuswire_fitness(l, &c->fitness);
+	walk_fitness(l, &c->fitness);
 	count = codec_count(l, &c->count, CHECKS_MAX);
 	for (uint32_t i = 0; i < count; i++)
 		walk_check(l, &c->check[i]);
@@ -92,9 +377,9 @@ static void walk_response(struct codec *l, void *value)
 	if (r->rc != RC_OK)
 		return;
 	if (type == IPC_STATUS)
-		statuswire_status(l, &r->status);
+		walk_status(l, &r->status);
 	if (type == IPC_WHY)
-		statuswire_why(l, &r->status);
+		walk_why(l, &r->status);
 	if (type == IPC_WEIGHT_LIST)
 		walk_weights(l, &r->weights);
 	if (type == IPC_HEURISTICS)

@@ -27,7 +27,6 @@ enum ipcwire_version {
 };
 
 enum {
-	IPCWIRE_HEADER_SIZE = 16,
 	IPCWIRE_REQUEST_SIZE = 256, /* the size of the longest request */
 	IPCWIRE_RESPONSE_SIZE = 64 * 1024,
 	IPCWIRE_TEXT_SIZE = 256,

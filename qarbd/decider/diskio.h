@@ -7,7 +7,7 @@
 #define QARBD_DECIDER_DISKIO_H
 
 #include "qarbd/shared/shm.h"
-#include "wire/slotread.h"
+#include "wire/slotwire.h"
 
 /* A write or a read that the core has asked for. */
 struct diskio_request {

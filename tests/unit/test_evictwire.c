@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "base/bytes.h"
+#include "wire/codec.h"
 #include "wire/evictwire.h"
 
 static uint8_t message[EVICTWIRE_SIZE];
@@ -111,7 +112,7 @@ static void a_message_cut_short_or_lengthened_anywhere_is_refused(void **state)
 	(void)state;
 	fullest_sync(&sync_sent);
 	size = evictwire_encode_sync(&sync_sent, message, sizeof(message));
-	for (size_t cut = EVICTWIRE_HEADER_SIZE; cut < size; cut++) {
+	for (size_t cut = CODEC_HEADER_SIZE; cut < size; cut++) {
 		bytes_store_u32(message + 12, (uint32_t)cut);
 		assert_int_equal(evictwire_decode_sync(message, cut, &sync_got), RC_BADVALUE);
 	}
@@ -121,7 +122,7 @@ static void a_message_cut_short_or_lengthened_anywhere_is_refused(void **state)
 	assert_int_equal(evictwire_encode_sync(&sync_sent, message, size - 1), 0);
 	fullest_answer(&answer_sent);
 	size = evictwire_encode_answer(&answer_sent, message, sizeof(message));
-	for (size_t cut = EVICTWIRE_HEADER_SIZE; cut < size; cut++) {
+	for (size_t cut = CODEC_HEADER_SIZE; cut < size; cut++) {
 		bytes_store_u32(message + 12, (uint32_t)cut);
 		assert_int_equal(evictwire_decode_answer(message, cut, &answer_got), RC_BADVALUE);
 	}

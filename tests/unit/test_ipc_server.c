@@ -22,6 +22,7 @@
 #include "base/util.h"
 #include "qarbd/service/ipc_server.h"
 #include "tests/unit/fixture_ipc.h"
+#include "wire/codec.h"
 #include "wire/ipcwire.h"
 
 enum { ANSWER_MS = 5000, LATER_MS = 300, SERVER_DESCRIPTORS = 128, GROUP = 4242, USER = 4243 };
@@ -371,7 +372,7 @@ static uint32_t asked_by_the_first_release(qb_ipcc_connection_t *c, const uint8_
 	memcpy(m.data, data, size);
 	assert_int_equal(qb_ipcc_send(c, &m, (size_t)m.head.size), m.head.size);
 	n = qb_ipcc_recv(c, &answer, sizeof(answer), ANSWER_MS);
-	assert_true(n > (ssize_t)sizeof(answer.head) + IPCWIRE_HEADER_SIZE);
+	assert_true(n > (ssize_t)sizeof(answer.head) + CODEC_HEADER_SIZE);
 	version = bytes_load_u32(answer.data + 4);
 	assert_int_equal(ipcwire_decode_response(answer.data, (size_t)n - sizeof(answer.head),
 						 &response),

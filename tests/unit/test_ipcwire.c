@@ -8,6 +8,7 @@
 
 #include "base/bytes.h"
 #include "fixture_disk.h"
+#include "wire/codec.h"
 #include "wire/ipcwire.h"
 
 static uint8_t message[IPCWIRE_RESPONSE_SIZE];
@@ -257,7 +258,7 @@ static void rejects_what_is_no_message(void **state)
 
 	(void)state;
 	size = ipcwire_encode_request(&q, message, sizeof(message));
-	assert_int_equal(size, IPCWIRE_HEADER_SIZE);
+	assert_int_equal(size, CODEC_HEADER_SIZE);
 	for (size_t cut = 0; cut < size; cut++)
 		assert_int_not_equal(ipcwire_decode_request(message, cut, &q), RC_OK);
 	message[0] ^= 1;
@@ -286,7 +287,7 @@ static void rejects_another_version_an_unknown_type_and_a_wrong_size(void **stat
 	bytes_store_u32(message + 8, IPC_TYPE_END);
 	assert_int_equal(ipcwire_decode_request(message, size, &q), RC_BADVALUE);
 	bytes_store_u32(message + 8, IPC_STATUS);
-	bytes_store_u32(message + 12, IPCWIRE_HEADER_SIZE + 1);
+	bytes_store_u32(message + 12, CODEC_HEADER_SIZE + 1);
 	assert_int_equal(ipcwire_decode_request(message, size, &q), RC_BADVALUE);
 	/* The size is right, but a status request must end after its header. */
 	message[size] = 0;
@@ -329,7 +330,7 @@ static void a_name_with_a_nul_inside_is_refused(void **state)
 	(void)state;
 	memcpy(q.u.weight.name, "abc", 3);
 	size = ipcwire_encode_request(&q, message, sizeof(message));
-	message[IPCWIRE_HEADER_SIZE + 2] = 0;
+	message[CODEC_HEADER_SIZE + 2] = 0;
 	assert_int_equal(ipcwire_decode_request(message, size, &q), RC_BADVALUE);
 }
 
@@ -437,7 +438,7 @@ static void the_fullest_why_fits_and_is_read_back(void **state)
 	sent.status.arb.disk[3].decision.winner = 3;
 	assert_int_equal(ipcwire_encode_response(&sent, message, sizeof(message)), 0);
 	/* Cut short anywhere. */
-	for (size_t cut = IPCWIRE_HEADER_SIZE; cut < size; cut += 97) {
+	for (size_t cut = CODEC_HEADER_SIZE; cut < size; cut += 97) {
 		fullest_why(&sent);
 		assert_int_equal(ipcwire_encode_response(&sent, message, sizeof(message)), size);
 		bytes_store_u32(message + 12, (uint32_t)cut);
@@ -452,7 +453,7 @@ static void a_status_cut_short_or_lengthened_anywhere_is_refused(void **state)
 	(void)state;
 	fullest_status(&sent);
 	size = ipcwire_encode_response(&sent, message, sizeof(message));
-	for (size_t cut = IPCWIRE_HEADER_SIZE; cut < size; cut += 97) {
+	for (size_t cut = CODEC_HEADER_SIZE; cut < size; cut += 97) {
 		bytes_store_u32(message + 12, (uint32_t)cut);
 		assert_int_equal(ipcwire_decode_response(message, cut, &got), RC_BADVALUE);
 	}
@@ -485,7 +486,7 @@ static void a_refusal_carries_its_reason_and_no_status(void **state)
 	fullest_status(&sent);
 	sent.rc = RC_REFUSED;
 	size = ipcwire_encode_response(&sent, message, sizeof(message));
-	assert_int_equal(size, IPCWIRE_HEADER_SIZE + 1 + 1 + sizeof(sent.text) - 1);
+	assert_int_equal(size, CODEC_HEADER_SIZE + 1 + 1 + sizeof(sent.text) - 1);
 	assert_int_equal(ipcwire_decode_response(message, size, &got), RC_OK);
 	assert_int_equal(got.rc, RC_REFUSED);
 	assert_string_equal(got.text, sent.text);
@@ -558,7 +559,7 @@ static void new_values_reach_release_0_2_as_values_that_it_knows(void **state)
 }
 
 /* These structs are not declared by a table. If one has changed, send the new member in
- * wire/statuswire.c, and then correct the size. */
+ * wire/ipcwire.c, and then correct the size. */
 static void the_walk_knows_the_model_of_today(void **state)
 {
 	(void)state;

@@ -8,7 +8,7 @@
 
 #include "core/arb.h"
 #include "tests/sim/world/witness.h"
-#include "wire/slotread.h"
+#include "wire/slotwire.h"
 
 struct ev;
 struct node;
