@@ -7,6 +7,9 @@
 
 #define ARRAY_SIZE(array) (sizeof(array) / sizeof((array)[0]))
 
+/* For strspn(), which unlike isalnum() does not depend on the locale. */
+#define LETTERS_AND_DIGITS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+
 /* For lists of rows X(id, word, text), which declare an enum together with its words and texts. */
 #define ROW_ID(id, ...) id,
 #define ROW_WORD(...) ROW_WORD_OF(__VA_ARGS__, unused)

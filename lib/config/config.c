@@ -61,7 +61,7 @@ static void config_take_quorum(struct config_parser *p)
 	if (model != NULL && strcmp(model, "qarb") != 0)
 		config_complain(p, KEY_model,
 				"must be qarb: another device is configured for this cluster");
-	if (name != NULL && name[0] != 0 && !config_copy_name(p->c->cluster_name, NAME_SIZE, name))
+	if (name != NULL && name[0] != 0 && !config_copy_name(p->c->cluster_name, name))
 		config_complain(p, KEY_cluster_name,
 				"must have at most %d characters without blanks: the header of an "
 				"arbiter stores it",

@@ -50,9 +50,8 @@ bool config_has_device(const struct config_items *items);
  * in and out: at, 0 at first.  returns: false after the last name. */
 bool config_next_name(const struct config_items *items, const char *prefix, uint32_t *at,
 		      char *name, size_t size);
-/* Copy a name, which must not have blanks or control characters.
- * returns: whether the name is valid and fits. */
-bool config_copy_name(char *to, size_t size, const char *from);
+/* Copy a name if it passes name_is_valid().  returns: whether it does. */
+bool config_copy_name(char to[NAME_SIZE], const char *from);
 void config_problem(struct config_problems *problems, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 

@@ -24,7 +24,7 @@ static void config_add_arbiter(struct config_parser *p, enum config_key_id id, c
 		config_complain(p, id, "there must be at most %d arbiters", ARBITERS_MAX);
 		return;
 	}
-	if (!config_copy_name(a.name, sizeof(a.name), p->section)) {
+	if (!config_copy_name(a.name, p->section)) {
 		config_problem(
 			p->problems,
 			QARB

@@ -18,7 +18,7 @@ static void config_take_check(struct config_parser *p)
 				CHECKS_MAX);
 		return;
 	}
-	if (!config_copy_name(c.name, sizeof(c.name), p->section)) {
+	if (!config_copy_name(c.name, p->section)) {
 		config_problem(p->problems,
 			       QARB "heuristics.%s = (section): the name must have at most %d "
 				    "characters without blanks",
@@ -54,9 +54,8 @@ static void config_take_gateway(struct config_parser *p, const char *text)
 	struct check_config *c = &p->c->heuristics.check[0];
 
 	if (text[strspn(text, " ,")] == 0 ||
-	    text[strspn(text, "0123456789abcdefghijklmnopqrstuvwxyz"
-			      "ABCDEFGHIJKLMNOPQRSTUVWXYZ.:%_- ,")] != 0 ||
-	    text[0] == '-' || strstr(text, " -") != NULL || strstr(text, ",-") != NULL) {
+	    text[strspn(text, LETTERS_AND_DIGITS ".:%_- ,")] != 0 || text[0] == '-' ||
+	    strstr(text, " -") != NULL || strstr(text, ",-") != NULL) {
 		config_complain(p, KEY_gateway,
 				"must be names or addresses, separated by commas: one of them must "
 				"answer a ping");

@@ -76,13 +76,10 @@ bool config_next_section(struct config_parser *p, const char *prefix, uint32_t *
 	return false;
 }
 
-bool config_copy_name(char *to, size_t size, const char *from)
+bool config_copy_name(char to[NAME_SIZE], const char *from)
 {
-	if (from[0] == 0 || strlen(from) >= size)
+	if (!name_is_valid(from))
 		return false;
-	for (const char *c = from; *c != 0; c++)
-		if ((unsigned char)*c <= ' ' || *c == 0x7f)
-			return false;
 	memcpy(to, from, strlen(from) + 1);
 	return true;
 }

@@ -47,7 +47,7 @@ static void config_take_node(struct config_parser *p)
 	n->votes[at] = votes;
 	memset(c->node_name[at], 0, NAME_SIZE);
 	if (name != NULL)
-		(void)config_copy_name(c->node_name[at], NAME_SIZE, name);
+		(void)config_copy_name(c->node_name[at], name);
 }
 
 void config_take_nodes(struct config_parser *p)

@@ -50,7 +50,6 @@ static void warn_of_votes(struct config_parser *p, const struct config *c)
 static void warn_of_names(struct config_parser *p, const struct config *c)
 {
 	char unnamed[NODES_MAX * 12] = "";
-	char name[NAME_SIZE];
 	size_t length = 0;
 	uint32_t at = 0;
 	uint32_t count = 0;
@@ -59,7 +58,7 @@ static void warn_of_names(struct config_parser *p, const struct config *c)
 		const char *given = config_text(p, KEY_node_name);
 		const char *id = config_text(p, KEY_node_id);
 
-		if (given != NULL && given[0] != 0 && !config_copy_name(name, sizeof(name), given))
+		if (given != NULL && given[0] != 0 && !name_is_valid(given))
 			config_complain(p, KEY_node_name,
 					"a node with this name cannot be evicted; use a name of at "
 					"most %d characters without blanks",

@@ -117,14 +117,11 @@ static bool is_hard_space(const char *text)
 /* Check a key against the rules of cmap. With an invalid key corosync does not start. */
 static enum rc check_key(struct confile *f, const char *key)
 {
-	static const char allowed[] =
-		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-/:";
-	const char *wrong;
+	const char *wrong = key + strspn(key, LETTERS_AND_DIGITS "._-/:");
 
 	if (strlen(key) < CONFILE_KEY_MIN)
 		return confile_fault(f, "the key '%s' is shorter than %d characters", key,
 				     CONFILE_KEY_MIN);
-	wrong = key + strspn(key, allowed);
 	if (wrong[0] == 0)
 		return RC_OK;
 	if (is_hard_space(wrong))

@@ -1,6 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "model/node.h"
 
+#include <string.h>
+
+bool name_is_valid(const char *name)
+{
+	size_t n = 0;
+
+	for (; n < NAME_SIZE && name[n] != 0; n++)
+		if ((unsigned char)name[n] <= ' ' || name[n] == 0x7f)
+			return false;
+	return n > 0 && n < NAME_SIZE;
+}
+
 bool ring_same(const struct ring_id *a, const struct ring_id *b)
 {
 	return a->seq == b->seq && a->node_id == b->node_id;
@@ -13,13 +25,8 @@ bool ring_none(const struct ring_id *r)
 
 bool members_same(const struct members *a, const struct members *b)
 {
-	if (a->count != b->count)
-		return false;
-	for (uint32_t i = 0; i < a->count; i++) {
-		if (a->node_id[i] != b->node_id[i])
-			return false;
-	}
-	return true;
+	return a->count == b->count &&
+	       memcmp(a->node_id, b->node_id, a->count * sizeof(a->node_id[0])) == 0;
 }
 
 bool members_contain(const struct members *m, uint32_t node_id)

@@ -36,6 +36,9 @@ struct slot_map {
 	uint32_t node_id[NODES_MAX]; /* 0: free */
 };
 
+/* The name of a node, a cluster, an arbiter, a check or a weight has 1 to NAME_SIZE - 1 bytes, and
+ * no blanks or control characters. */
+bool name_is_valid(const char *name);
 bool ring_same(const struct ring_id *a, const struct ring_id *b);
 bool ring_none(const struct ring_id *r);
 bool members_same(const struct members *a, const struct members *b);

@@ -5,16 +5,6 @@
 
 #include "base/mutant.h"
 
-bool weight_name_valid(const char *name)
-{
-	size_t n = 0;
-
-	for (; n < NAME_SIZE && name[n] != 0; n++)
-		if ((unsigned char)name[n] <= ' ' || name[n] == 0x7f)
-			return false;
-	return n > 0 && n < NAME_SIZE;
-}
-
 static void weight_table_remove(struct weight_table *t, uint32_t at)
 {
 	t->count--;
@@ -38,7 +28,7 @@ enum rc weight_table_set(struct weight_table *t, const char *name, uint32_t weig
 	struct weight_entry *l;
 	uint32_t at;
 
-	if (!weight_name_valid(name) ||
+	if (!name_is_valid(name) ||
 	    (lease_ms != 0 && (lease_ms < WEIGHT_TTL_MS_MIN || lease_ms > WEIGHT_TTL_MS_MAX)))
 		return RC_BADVALUE;
 	/* An expired weight must not keep a new one out of the table. */

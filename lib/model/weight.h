@@ -11,7 +11,7 @@
 #include <stdint.h>
 
 #include "base/rc.h"
-#include "model/limits.h"
+#include "model/node.h"
 
 enum {
 	WEIGHTS_MAX = 64,
@@ -30,8 +30,6 @@ struct weight_table {
 	struct weight_entry lease[WEIGHTS_MAX];
 };
 
-/* A valid name has 1 to NAME_SIZE - 1 bytes, and no blanks or control characters. */
-bool weight_name_valid(const char *name);
 /* Set or renew a weight. It expires after lease_ms, or never if that is 0. The last call counts,
  * even if it makes the weight expire earlier.
  * returns: RC_OK; RC_BADVALUE for a bad name or lease_ms; RC_TOOSMALL if the table is full. */

@@ -10,23 +10,12 @@
 
 static const uint8_t magic[8] = { 'Q', 'A', 'R', 'B', 'H', 'E', 'A', 'D' };
 
-static bool is_alphanumeric(char c)
-{
-	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-}
-
 bool headwire_label_allowed(const char *label)
 {
 	size_t length = strnlen(label, NAME_SIZE);
 
-	if (length == 0 || length == NAME_SIZE || !is_alphanumeric(label[0]))
-		return false;
-	for (size_t i = 1; i < length; i++) {
-		if (!is_alphanumeric(label[i]) && label[i] != '.' && label[i] != '_' &&
-		    label[i] != '-')
-			return false;
-	}
-	return true;
+	return length < NAME_SIZE && strspn(label, LETTERS_AND_DIGITS) != 0 &&
+	       strspn(label, LETTERS_AND_DIGITS "._-") == length;
 }
 
 /* returns: whether name ends within NAME_SIZE bytes and has no control character. */

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/util.h"
 #include "wire/exportname.h"
 
 static const char scheme[] = "witness:";
@@ -19,16 +20,8 @@ bool witnessaddr_is(const char *text)
 /* Accept the characters of host names and of IPv4 and IPv6 addresses. */
 static bool host_allowed(const char *host, size_t length)
 {
-	if (length == 0 || length >= WITNESSADDR_HOST_SIZE || host[0] == '-')
-		return false;
-	for (size_t i = 0; i < length; i++) {
-		char c = host[i];
-
-		if (!(c >= 'a' && c <= 'z') && !(c >= 'A' && c <= 'Z') && !(c >= '0' && c <= '9') &&
-		    strchr(".-_:%", c) == NULL)
-			return false;
-	}
-	return true;
+	return length != 0 && length < WITNESSADDR_HOST_SIZE && host[0] != '-' &&
+	       strspn(host, LETTERS_AND_DIGITS ".-_:%") >= length;
 }
 
 static const char *add_host(struct witness_address *a, const char *host, size_t length)

@@ -78,8 +78,7 @@ enum rc disk_defaults_read(const char *path, bool required, struct disk_defaults
 	memset(d, 0, sizeof(*d));
 	if (rc != RC_OK && (rc != RC_NOTFOUND || required))
 		return rc;
-	if (cluster && cluster[0] != 0 &&
-	    !config_copy_name(d->cluster_name, sizeof(d->cluster_name), cluster))
+	if (cluster && cluster[0] != 0 && !config_copy_name(d->cluster_name, cluster))
 		COMMAND_FAIL(
 			COMMAND_FAILED,
 			"%s: totem.cluster_name = %s: must be at most %d characters without blanks",

@@ -97,7 +97,7 @@ static void fill_header(struct init *i)
 	if (d.nodes.count == 0)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: no nodelist: give --nodes ID,...", path);
 	/* Do not print a name that contains a line break. */
-	if (i->cluster && !config_copy_name(d.cluster_name, sizeof(d.cluster_name), i->cluster))
+	if (i->cluster && !config_copy_name(d.cluster_name, i->cluster))
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "--cluster=%s: must be at most 63 characters without blanks",
 			     strpbrk(i->cluster, "\r\n") ? "" : i->cluster);

@@ -47,7 +47,7 @@ static void weight_print(const struct ipc_weights *w)
 {
 	for (uint32_t i = 0; i < w->count; i++) {
 		(void)printf("%-24s %10u  ", w->weight[i].name, w->weight[i].value);
-		if (!weight_name_valid(w->weight[i].name)) /* the row of workload: auto */
+		if (!name_is_valid(w->weight[i].name)) /* the row of workload: auto */
 			(void)printf("the services that Pacemaker runs here\n");
 		else if (w->weight[i].left_ms == UINT64_MAX)
 			(void)printf("until it is cleared\n");
@@ -59,7 +59,7 @@ static void weight_print(const struct ipc_weights *w)
 
 static void weight_take_name(struct ipc_request *q, const char *name)
 {
-	if (!weight_name_valid(name))
+	if (!name_is_valid(name))
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "an instance name must have 1 to %d characters and no blanks",
 			     NAME_SIZE - 1);

@@ -120,7 +120,7 @@ static void the_automatic_weight_is_listed_if_it_counts(void **state)
 	assert_int_equal(answer.weights.sum, 9);
 	assert_int_equal(answer.weights.count, 2);
 	assert_int_equal(answer.weights.weight[1].value, 4);
-	assert_false(weight_name_valid(answer.weights.weight[1].name));
+	assert_false(name_is_valid(answer.weights.weight[1].name));
 }
 
 int main(void)
