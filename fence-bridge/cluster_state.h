@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 #include "model/limits.h"
-#include "model/unable.h"
+#include "model/node.h"
 
 /* How much the CIB knows about what runs on a node. */
 enum cibnode_phase {

@@ -20,6 +20,7 @@
 #include "fence-bridge/fencer.h"
 #include "fence-bridge/log.h"
 #include "fence-bridge/serving.h"
+#include "model/status.h"
 #include "sys/clock.h"
 
 enum {

@@ -20,7 +20,6 @@
 #include "qarbd/worker/late_write.h"
 #include "qarbd/supervisor/supervisor.h"
 #include "qarbd/supervisor/lock.h"
-#include "config/nowayout.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
 #include "config/sbdfile.h"

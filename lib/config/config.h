@@ -88,6 +88,12 @@ bool config_warn_quorum(const struct policy *y, struct config_problems *warnings
 void config_warn_local(const struct config *c, struct config_problems *warnings);
 /* Add a warning for each label that no disk has. This reads every disk, so it needs root. */
 void config_warn_labels(const struct config *c, struct config_problems *warnings);
+/* Can this watchdog not be disarmed once it is armed, because of its driver's option nowayout?
+ * in: class, NULL for /sys/class/watchdog; device, in /dev.
+ * returns: false also if the kernel does not report the option. */
+bool nowayout_is(const char *class, const char *device);
+/* Add a warning if the configured watchdog cannot be disarmed. */
+void nowayout_warn(const char *class, const struct config *c, struct config_problems *warnings);
 
 /* Check whether `next` may replace `now` in a running daemon.
  * out: problems, one line for each change that needs a restart.

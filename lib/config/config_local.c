@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Warns of disks and programs in the configuration that this node does not have. */
+/* Warns of disks, programs and watchdogs in the configuration that do not suit this node. */
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -11,6 +12,7 @@
 #include "disk/blkdev.h"
 #include "sys/argwords.h"
 #include "sys/checkrun.h"
+#include "sys/smallfile.h"
 #include "wire/witnessaddr.h"
 
 static bool local_same_disk(const char *a, const char *b)
@@ -128,4 +130,35 @@ void config_warn_labels(const struct config *c, struct config_problems *warnings
 					    "'qarbctl disk init --label %s DEVICE' creates one",
 				       a->name, a->label, a->label);
 	}
+}
+
+bool nowayout_is(const char *class, const char *device)
+{
+	char real[PATH_MAX];
+	char path[2 * PATH_MAX];
+	const char *name;
+	char line[8];
+
+	if (realpath(device, real) == NULL)
+		(void)snprintf(real, sizeof(real), "%s", device);
+	name = strrchr(real, '/');
+	name = name != NULL ? name + 1 : real;
+	/* /dev/watchdog is the legacy name of the first watchdog. */
+	if (strcmp(name, "watchdog") == 0)
+		name = "watchdog0";
+	(void)snprintf(path, sizeof(path), "%s/%s/nowayout",
+		       class != NULL ? class : "/sys/class/watchdog", name);
+	return smallfile_read_line(path, line, sizeof(line)) && line[0] == '1';
+}
+
+void nowayout_warn(const char *class, const struct config *c, struct config_problems *warnings)
+{
+	if (c->watchdog[0] == 0 || !nowayout_is(class, c->watchdog))
+		return;
+	config_problem(
+		warnings,
+		QARB
+		"watchdog = %s: cannot be disarmed (nowayout), so it resets this node even after a "
+		"clean stop of qarbd, unless qarbd is started again within the timeout",
+		c->watchdog);
 }

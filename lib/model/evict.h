@@ -11,8 +11,7 @@
 #include <stdint.h>
 
 #include "base/util.h"
-#include "model/limits.h"
-#include "model/unable.h"
+#include "model/node.h"
 
 enum {
 	EVICT_ORDERS_MAX = POISON_MAX,

@@ -30,6 +30,17 @@ struct view {
 	uint64_t incarnation; /* of the daemon that wrote it; 0: no view */
 };
 
+/* Why a node cannot run resources. Slots store these numbers (doc/disk-format.md). */
+enum unable {
+	UNABLE_NO = 0, /* the node can run resources, or nothing is known */
+	UNABLE_STANDBY,
+	UNABLE_MAINTENANCE,
+	UNABLE_SHUTDOWN,
+	UNABLE_STOPPED, /* Pacemaker does not run there */
+	UNABLE_UNHEALTHY,
+	UNABLE_COUNT
+};
+
 /* Which slot belongs to which node.  Part of the agreed value. */
 struct slot_map {
 	uint32_t count;		     /* all slots in use have an index below this */

@@ -11,7 +11,6 @@
 
 #include "base/rc.h"
 #include "model/grant.h"
-#include "model/unable.h"
 
 enum slot_state {
 	SLOT_NEVER = 0, /* written by disk init */

@@ -49,6 +49,7 @@ enum decision_kind {
 extern const char *const answer_words[ANSWER_YES + 1];
 extern const char *const slot_state_words[SLOT_LEAVING + 1];
 extern const char *const cast_kind_words[CAST_UNKNOWN + 1];
+extern const char *const unable_words[UNABLE_COUNT];
 extern const char *const disk_phase_words[DISK_OUT + 1];
 extern const char *const rank_step_words[RANK_TIE_BREAKER + 1];
 extern const char *const wait_kind_words[WAIT_HOLDERS + 1];

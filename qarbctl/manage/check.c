@@ -9,7 +9,7 @@
 
 #include "disk/blkdev.h"
 #include "config/confile.h"
-#include "config/nowayout.h"
+#include "config/config.h"
 #include "config/sbdfile.h"
 #include "qarbctl/manage/corosync_check.h"
 #include "qarbctl/shared/ctl.h"

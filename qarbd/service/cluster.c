@@ -13,7 +13,6 @@
 #include "qarbd/service/configured.h"
 #include "qarbd/service/confmap.h"
 #include "qarbd/service/hellocpg.h"
-#include "config/nowayout.h"
 #include "qarbd/shared/log.h"
 #include "config/sbdfile.h"
 

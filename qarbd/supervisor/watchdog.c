@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "base/util.h"
-#include "config/nowayout.h"
+#include "config/config.h"
 #include "qarbd/supervisor/self_fence.h"
 
 int watchdog_holder(const char *device, char name[PROC_NAME_SIZE])

@@ -18,7 +18,7 @@
 #include "qarbd/service/confmap.h"
 #include "qarbd/service/configured.h"
 #include "qarbd/service/hellocpg.h"
-#include "config/nowayout.h"
+#include "config/config.h"
 #include "qarbd/shared/log.h"
 #include "config/sbdfile.h"
 

@@ -7,7 +7,7 @@
 #include <sys/ioctl.h>
 
 #include "base/util.h"
-#include "config/nowayout.h"
+#include "config/config.h"
 #include "qarbd/supervisor/watchdog.h"
 
 static struct config_problems warnings;
