@@ -15,7 +15,7 @@
 #include "cli/command.h"
 #include "sys/clock.h"
 #include "config/config.h"
-#include "qarbd/service/configured.h"
+#include "sys/smallfile.h"
 #include "config/confile.h"
 #include "qarbd/worker/late_write.h"
 #include "qarbd/supervisor/supervisor.h"

@@ -10,7 +10,7 @@
 #include "disk/blkdev.h"
 #include "sys/clock.h"
 #include "config/config.h"
-#include "qarbd/service/configured.h"
+#include "sys/smallfile.h"
 #include "qarbd/service/confmap.h"
 #include "qarbd/service/hellocpg.h"
 #include "qarbd/shared/log.h"
@@ -114,10 +114,20 @@ static void cluster_warn(struct cluster *c)
 	(void)cluster_log_lines(&c->problems, &c->warnings_logged, LEVEL_WARNING);
 }
 
+/* Has this node run with a valid configuration of this cluster before? A mark in the state
+ * directory records that. An unreadable mark counts as none. */
+static bool cluster_ran_before(const struct cluster *c)
+{
+	char name[NAME_SIZE + 1];
+
+	return statefile_read(STATE_DIR, "configured", name, sizeof(name)) == RC_OK &&
+	       strcmp(name, c->next.cluster_name) == 0;
+}
+
 /* If the cluster has run before, tolerate a quorum.device.votes that is wrong for its algorithm. */
 static bool cluster_tolerates_votes(struct cluster *c)
 {
-	if (!config_only_votes(&c->problems) || !configured_before(STATE_DIR, c->next.cluster_name))
+	if (!config_only_votes(&c->problems) || !cluster_ran_before(c))
 		return false;
 	if (cluster_log_lines(&c->problems, &c->problems_logged, LEVEL_ERR))
 		log_err("the cluster has run before and goes on with these votes: correct them "
@@ -127,9 +137,8 @@ static bool cluster_tolerates_votes(struct cluster *c)
 
 static void cluster_mark(const struct cluster *c)
 {
-	if (configured_before(STATE_DIR, c->next.cluster_name))
-		return;
-	if (configured_mark(STATE_DIR, c->next.cluster_name) != RC_OK)
+	if (!cluster_ran_before(c) &&
+	    statefile_write(STATE_DIR, "configured", c->next.cluster_name) != RC_OK)
 		log_warning(STATE_DIR "/configured cannot be written: the next start will not know "
 				      "that the cluster has run before");
 }

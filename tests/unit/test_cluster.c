@@ -16,7 +16,7 @@
 #include "qarbd/service/cluster.h"
 #include "sys/clock.h"
 #include "qarbd/service/confmap.h"
-#include "qarbd/service/configured.h"
+#include "sys/smallfile.h"
 #include "qarbd/service/hellocpg.h"
 #include "config/config.h"
 #include "qarbd/shared/log.h"
@@ -37,6 +37,8 @@ static struct {
 
 static struct shm *m;
 static char log_text[8192];
+static char mark[NAME_SIZE]; /* the cluster that has run before */
+static uint32_t marks_written;
 
 enum rc __wrap_confmap_connect(void);
 int __wrap_confmap_fd(void);
@@ -45,8 +47,8 @@ enum rc __wrap_confmap_read(struct config_items *items);
 enum rc __wrap_confmap_last_reload(struct confmap_reload *last);
 enum rc __wrap_confmap_wait_for_all(uint32_t *waits);
 enum rc __wrap_hellocpg_connect(void (*take)(const struct hello_record *r, void *user), void *user);
-bool __wrap_configured_before(const char *directory, const char *cluster_name);
-enum rc __wrap_configured_mark(const char *directory, const char *cluster_name);
+enum rc __wrap_statefile_read(const char *dir, const char *name, char *line, size_t size);
+enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line);
 void __wrap_nowayout_warn(const char *root, const struct config *c,
 			  struct config_problems *warnings);
 
@@ -120,17 +122,20 @@ enum rc __wrap_hellocpg_connect(void (*take)(const struct hello_record *r, void 
 	return RC_AGAIN;
 }
 
-bool __wrap_configured_before(const char *directory, const char *cluster_name)
+enum rc __wrap_statefile_read(const char *dir, const char *name, char *line, size_t size)
 {
-	(void)directory;
-	(void)cluster_name;
-	return true;
+	(void)dir;
+	assert_string_equal(name, "configured");
+	(void)snprintf(line, size, "%s", mark);
+	return RC_OK;
 }
 
-enum rc __wrap_configured_mark(const char *directory, const char *cluster_name)
+enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line)
 {
-	(void)directory;
-	(void)cluster_name;
+	(void)dir;
+	assert_string_equal(name, "configured");
+	(void)snprintf(mark, sizeof(mark), "%s", line);
+	marks_written++;
 	return RC_OK;
 }
 
@@ -265,6 +270,21 @@ static void what_was_read_during_a_reload_is_read_again(void **state)
 	assert_string_equal(now.on_arbiter, "/bin/true after");
 }
 
+static void a_mark_is_for_one_cluster(void **state)
+{
+	static const char *const names[] = { "la", "lab2", "", "lab" };
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+		(void)snprintf(mark, sizeof(mark), "%s", names[i]);
+		marks_written = 0;
+		map.hook = i % 2 == 0 ? "/bin/true" : NULL;
+		reload(all, false);
+		assert_string_equal(mark, "lab");
+		assert_int_equal(marks_written, strcmp(names[i], "lab") != 0);
+	}
+}
+
 /* In this order: they are the life of one daemon. */
 int main(void)
 {
@@ -274,6 +294,7 @@ int main(void)
 		cmocka_unit_test(one_that_runs_keeps_its_arbiters_when_a_reload_is_refused),
 		cmocka_unit_test(a_reload_takes_another_program_for_lost_arbiters),
 		cmocka_unit_test(what_was_read_during_a_reload_is_read_again),
+		cmocka_unit_test(a_mark_is_for_one_cluster),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
