@@ -1,14 +1,105 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/service/ipc_accept.h"
-
-#include <qb/qbdefs.h>
-#include <qb/qbipcs.h>
-#include <qb/qbloop.h>
-#include <stddef.h>
-#include <stdint.h>
+/*
+ * Decides who may connect to the IPC server.
+ *
+ * Besides root, these are Pacemaker's user hacluster and its group haclient. The user database may
+ * be on a network that is down. So a separate thread looks up the two IDs, and the main loop never
+ * waits for the result.
+ *
+ * libqb keeps a connection until the client has identified itself, and forever if the client sends
+ * nothing. Any user can connect, and a few hundred such connections would use up the descriptors of
+ * the service process. libqb would then loop in accept() and log each failure. So pending
+ * connections time out, and unauthorised clients share a small number of them. An authorised client
+ * is always accepted.
+ */
+#include <grp.h>
+#include <pthread.h>
+#include <pwd.h>
 #include <sys/socket.h>
 
+#include "qarbd/service/ipc_server.h"
+#include "qarbd/shared/log.h"
 #include "sys/clock.h"
+
+/* ---- users ---- */
+
+enum {
+	IPC_ACL_REFRESH_MS = 60000,
+	IPC_ACL_REFUSED_MS = 60000, /* between log lines about refused clients */
+	IPC_ACL_GROUPS_MAX = 1024,
+	IPC_ACL_STACK = 1024 * 1024, /* for the modules of the name service switch */
+};
+
+/* The ID plus one, or 0 while it is unknown. */
+static _Atomic uint64_t ipc_acl_user;
+static _Atomic uint64_t ipc_acl_group;
+static _Atomic bool lookup_running;
+
+static void *lookup_thread(void *user)
+{
+	const struct group *g = getgrnam("haclient");
+	const struct passwd *p;
+
+	(void)user;
+	if (g != NULL)
+		atomic_store(&ipc_acl_group, (uint64_t)g->gr_gid + 1);
+	p = getpwnam("hacluster");
+	if (p != NULL)
+		atomic_store(&ipc_acl_user, (uint64_t)p->pw_uid + 1);
+	atomic_store(&lookup_running, false);
+	return NULL;
+}
+
+void ipc_acl_refresh(void)
+{
+	static uint64_t last_ms;
+	uint64_t now_ms = clock_now_ms();
+	pthread_attr_t attributes;
+	pthread_t thread;
+
+	if ((last_ms != 0 && now_ms < last_ms + IPC_ACL_REFRESH_MS) ||
+	    atomic_exchange(&lookup_running, true))
+		return;
+	last_ms = now_ms;
+	if (pthread_attr_init(&attributes) != 0) {
+		atomic_store(&lookup_running, false);
+		return;
+	}
+	(void)pthread_attr_setstacksize(&attributes, IPC_ACL_STACK);
+	(void)pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
+	if (pthread_create(&thread, &attributes, lookup_thread, NULL) != 0)
+		atomic_store(&lookup_running, false);
+	(void)pthread_attr_destroy(&attributes);
+}
+
+bool ipc_acl_may_order(uid_t uid)
+{
+	return uid == 0 || (uint64_t)uid + 1 == atomic_load(&ipc_acl_user);
+}
+
+/* The kernel knows the groups that a process had when it connected. */
+static bool ipc_acl_has_group(int fd, uint64_t wanted)
+{
+	gid_t groups[IPC_ACL_GROUPS_MAX];
+	socklen_t size = sizeof(groups);
+
+	if (getsockopt(fd, SOL_SOCKET, SO_PEERGROUPS, groups, &size) != 0)
+		return false;
+	for (size_t i = 0; i < size / sizeof(groups[0]); i++)
+		if ((uint64_t)groups[i] + 1 == wanted)
+			return true;
+	return false;
+}
+
+static bool ipc_acl_may_read(uid_t uid, gid_t gid, int fd)
+{
+	uint64_t wanted = atomic_load(&ipc_acl_group);
+
+	return ipc_acl_may_order(uid) || (uint64_t)gid + 1 == wanted ||
+	       (wanted != 0 && ipc_acl_has_group(fd, wanted));
+}
+
+/* ---- pending connections ---- */
 
 /* A connection is pending from accept() until the client has identified itself to libqb. */
 enum {
@@ -19,7 +110,6 @@ enum {
 };
 
 static qb_loop_t *ipc_accept_loop;
-static bool (*is_authorised)(uid_t uid, gid_t gid, int fd);
 /* libqb's handler for the listening socket. It is the first handler that libqb adds. */
 static qb_ipcs_dispatch_fn_t libqb_accept;
 /* The socket of a client that has identified itself. libqb removes it from the loop just before it
@@ -66,7 +156,7 @@ static bool is_unauthorised(int fd)
 	socklen_t size = sizeof(peer);
 
 	return getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0 ||
-	       !is_authorised(peer.uid, peer.gid, fd);
+	       !ipc_acl_may_read(peer.uid, peer.gid, fd);
 }
 
 static void track_pending(int fd)
@@ -133,12 +223,25 @@ static int32_t ipc_accept_dispatch_del(int32_t fd)
 	return qb_loop_poll_del(ipc_accept_loop, fd);
 }
 
-int ipc_accept_current_fd(void)
+/* Log at most one refusal per minute, because any user could otherwise flood the log. libqb's own
+ * line for each refusal is filtered out in log_sink.c. */
+bool ipc_accept_client(uid_t uid, gid_t gid)
 {
-	return identified_fd;
+	static uint64_t logged_ms;
+	uint64_t now_ms = clock_now_ms();
+
+	if (ipc_acl_may_read(uid, gid, identified_fd))
+		return true;
+	/* The group may have been created after this process started. */
+	ipc_acl_refresh();
+	if (logged_ms != 0 && now_ms < logged_ms + IPC_ACL_REFUSED_MS)
+		return false;
+	logged_ms = now_ms;
+	log_warning("client of uid=%u refused: only root and the group haclient have access", uid);
+	return false;
 }
 
-void ipc_accept_open(void *loop, void *service, bool (*authorised)(uid_t uid, gid_t gid, int fd))
+void ipc_accept_open(qb_loop_t *loop, qb_ipcs_service_t *service)
 {
 	struct qb_ipcs_poll_handlers poll = {
 		.job_add = ipc_accept_job_add,
@@ -148,7 +251,6 @@ void ipc_accept_open(void *loop, void *service, bool (*authorised)(uid_t uid, gi
 	};
 
 	ipc_accept_loop = loop;
-	is_authorised = authorised;
 	libqb_accept = NULL;
 	qb_ipcs_poll_handlers_set(service, &poll);
 }

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/service/ipc_bridge.h"
+/*
+ * The service's side of the fence bridge (doc/architecture.md, The fence bridge). It puts
+ * the bridge's reports into shared memory and answers with the orders in force.
+ */
+#include "qarbd/service/ipc_server.h"
 
-#include <qb/qbdefs.h>
-#include <qb/qbipcs.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "qarbd/service/ipc_server.h"
 #include "sys/clock.h"
 #include "wire/evictwire.h"
 
@@ -78,7 +79,7 @@ static void ipc_bridge_on_timer(void *user)
 	ipc_bridge_set_timer();
 }
 
-enum rc ipc_bridge_open(struct shm *m, void *loop)
+enum rc ipc_bridge_open(struct shm *m, qb_loop_t *loop)
 {
 	bridge = calloc(1, sizeof(*bridge));
 	if (bridge == NULL)
@@ -140,7 +141,8 @@ static void ipc_bridge_fill(void)
 	bridge->orders_count = LATEST_GET(&bridge->m->orders, &a->orders);
 }
 
-void ipc_bridge_sync(void *connection, const uint8_t *data, size_t size, bool may_order)
+void ipc_bridge_sync(qb_ipcs_connection_t *connection, const uint8_t *data, size_t size,
+		     bool may_order)
 {
 	struct evict_answer *a = &bridge->answer;
 
@@ -168,7 +170,7 @@ void ipc_bridge_sync(void *connection, const uint8_t *data, size_t size, bool ma
 			 evictwire_encode_answer(a, bridge->body, sizeof(bridge->body)));
 }
 
-void ipc_bridge_closed(const void *connection)
+void ipc_bridge_closed(const qb_ipcs_connection_t *connection)
 {
 	if (bridge->c != NULL && bridge->c == connection)
 		ipc_bridge_disconnected();

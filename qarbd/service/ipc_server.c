@@ -2,8 +2,6 @@
 #include "qarbd/service/ipc_server.h"
 
 #include <errno.h>
-#include <qb/qbdefs.h>
-#include <qb/qbipcs.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,11 +9,6 @@
 #include "sys/clock.h"
 #include "qarbd/service/recorder.h"
 #include "qarbd/shared/log.h"
-#include "qarbd/service/ipc_bridge.h"
-#include "qarbd/service/ipc_status.h"
-#include "qarbd/service/ipc_accept.h"
-#include "qarbd/service/ipc_acl.h"
-#include "qarbd/service/ipc_weight.h"
 #include "wire/evictwire.h"
 #include "wire/ipcwire.h"
 
@@ -23,9 +16,8 @@ enum {
 	IPC_SERVER_WAIT_MS = 300, /* how long to wait for a fresh report from the decider */
 	IPC_SERVER_WAITING_MAX = 256,
 	IPC_SERVER_ORDERS_MAX = 32,
-	IPC_SERVER_VERDICT_MS = 1500,  /* how long to wait for the verdict on an order */
-	IPC_SERVER_RETRY_MS = 2000,    /* between attempts to listen */
-	IPC_SERVER_REFUSED_MS = 60000, /* between log lines about refused clients */
+	IPC_SERVER_VERDICT_MS = 1500, /* how long to wait for the verdict on an order */
+	IPC_SERVER_RETRY_MS = 2000,   /* between attempts to listen */
 };
 
 /* These large buffers are not static, because the other processes would lock them into memory too.
@@ -57,19 +49,6 @@ static uint64_t ipc_server_number;
 
 /* ---- permissions ---- */
 
-/* Log at most one refusal per minute, because any user could otherwise flood the log. libqb's own
- * line for each refusal is filtered out in log_sink.c. */
-static void ipc_server_log_refused(uid_t uid)
-{
-	static uint64_t logged_ms;
-	uint64_t now_ms = clock_now_ms();
-
-	if (logged_ms != 0 && now_ms < logged_ms + IPC_SERVER_REFUSED_MS)
-		return;
-	logged_ms = now_ms;
-	log_warning("client of uid=%u refused: only root and the group haclient have access", uid);
-}
-
 /* A client's permission and version are stored in the context pointer itself, so nothing needs to
  * be freed. */
 static void ipc_server_set_context(qb_ipcs_connection_t *c, bool order, uint32_t version)
@@ -91,12 +70,8 @@ static int32_t ipc_server_on_accept(qb_ipcs_connection_t *c, uid_t uid, gid_t gi
 {
 	bool order = ipc_acl_may_order(uid);
 
-	if (!ipc_acl_may_read(uid, gid, ipc_accept_current_fd())) {
-		/* The group may have been created after this process started. */
-		ipc_acl_refresh();
-		ipc_server_log_refused(uid);
+	if (!ipc_accept_client(uid, gid))
 		return -EACCES;
-	}
 	qb_ipcs_connection_auth_set(c, uid, gid, 0600);
 	ipc_server_set_context(c, order, 0);
 	return 0;
@@ -120,7 +95,7 @@ static int32_t ipc_server_on_closed(qb_ipcs_connection_t *c)
 
 /* ---- answers ---- */
 
-void ipc_server_reply(void *connection, int32_t id, uint8_t *body, size_t size)
+void ipc_server_reply(qb_ipcs_connection_t *connection, int32_t id, uint8_t *body, size_t size)
 {
 	struct qb_ipc_response_header head = { .id = id, .size = (int32_t)(sizeof(head) + size) };
 	const struct iovec parts[] = { { &head, sizeof(head) }, { body, size } };
@@ -377,7 +352,7 @@ static bool ipc_server_listen(void)
 	qb_ipcs_enforce_buffer_size(ipc_server_service,
 				    IPCWIRE_RESPONSE_SIZE +
 					    (uint32_t)sizeof(struct qb_ipc_response_header));
-	ipc_accept_open(ipc_server_loop, ipc_server_service, ipc_acl_may_read);
+	ipc_accept_open(ipc_server_loop, ipc_server_service);
 	if (qb_ipcs_run(ipc_server_service) == 0)
 		return true;
 	ipc_server_service = NULL; /* freed by qb_ipcs_run() */
@@ -405,7 +380,7 @@ static void ipc_server_try_listen(void *user)
 				ipc_server_try_listen, &timer);
 }
 
-enum rc ipc_server_open(struct shm *m, void *loop)
+enum rc ipc_server_open(struct shm *m, qb_loop_t *loop)
 {
 	ipc_server_buffers = calloc(1, sizeof(*ipc_server_buffers));
 	if (ipc_server_buffers == NULL)

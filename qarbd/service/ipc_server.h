@@ -6,18 +6,57 @@
 #ifndef QARBD_SERVICE_IPC_SERVER_H
 #define QARBD_SERVICE_IPC_SERVER_H
 
+#include <qb/qbdefs.h>
+#include <qb/qbipcs.h>
+#include <qb/qbloop.h>
+
 #include "qarbd/shared/shm.h"
 
-/* loop is a qb_loop_t. If the server cannot listen, it retries until it succeeds.
+/* If the server cannot listen, it retries until it succeeds.
  * returns: RC_OK | RC_AGAIN: no memory. */
-RC_MUST_CHECK enum rc ipc_server_open(struct shm *m, void *loop);
+RC_MUST_CHECK enum rc ipc_server_open(struct shm *m, qb_loop_t *loop);
 /* Answer the clients that wait for the decider's report, if the report has come. */
 void ipc_server_report_ready(void);
 /* Pass on the decider's verdicts on manual orders. */
 void ipc_server_verdicts(void);
-/* Send an encoded message to a qb_ipcs_connection_t. The client is disconnected if that fails, or
- * if size is 0. */
-void ipc_server_reply(void *connection, int32_t id, uint8_t *body, size_t size);
+/* Send an encoded message. The client is disconnected if that fails, or if size is 0. */
+void ipc_server_reply(qb_ipcs_connection_t *connection, int32_t id, uint8_t *body, size_t size);
 void ipc_server_close(void);
+
+/* ---- ipc_accept.c ---- */
+
+/* Call this before qb_ipcs_run(). */
+void ipc_accept_open(qb_loop_t *loop, qb_ipcs_service_t *service);
+/* For the service's connection_accept(): may this client connect? A refusal is logged. */
+bool ipc_accept_client(uid_t uid, gid_t gid);
+/* Look up hacluster and haclient in the background, at most once a minute. */
+void ipc_acl_refresh(void);
+/* True for root, and for hacluster once its ID is known. */
+bool ipc_acl_may_order(uid_t uid);
+
+/* ---- ipc_status.c ---- */
+
+/* Fill in everything except s->arb, which the caller has taken from the decider's report. */
+void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct config *config);
+/* Build the answer to IPC_HEURISTICS in r. config is scratch space. */
+void ipc_status_checks(const struct shm *m, uint64_t now_ms, struct config *config,
+		       struct ipc_response *r);
+
+/* ---- ipc_weight.c ---- */
+
+/* Load the weights that were set before this process restarted. */
+void ipc_weight_open(struct shm *m);
+/* Handle IPC_WEIGHT, IPC_WEIGHT_CLEAR or IPC_WEIGHT_LIST, and build the answer in r. */
+void ipc_weight_answer(const struct ipc_request *q, uint64_t now_ms, struct ipc_response *r);
+
+/* ---- ipc_bridge.c ---- */
+
+RC_MUST_CHECK enum rc ipc_bridge_open(struct shm *m, qb_loop_t *loop);
+/* Handle one sync from a bridge. data does not include libqb's header. */
+void ipc_bridge_sync(qb_ipcs_connection_t *connection, const uint8_t *data, size_t size,
+		     bool may_order);
+void ipc_bridge_closed(const qb_ipcs_connection_t *connection);
+/* Ask the bridge to sync if the orders or the vote have changed. */
+void ipc_bridge_wake(void);
 
 #endif

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/service/ipc_status.h"
+/* Builds the answers about this node's state from shared memory. */
+#include "qarbd/service/ipc_server.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,5 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/service/ipc_weight.h"
+/*
+ * The weights that agents report to the service. The table is in shared memory, and only
+ * this process writes it, so it survives a restart of the service. The decider adds up the weights
+ * and expires their leases, so weights expire even if the service hangs.
+ */
+#include "qarbd/service/ipc_server.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -3,8 +3,6 @@
 
 #include <errno.h>
 #include <poll.h>
-#include <qb/qbdefs.h>
-#include <qb/qbloop.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -14,7 +12,6 @@
 #include "qarbd/service/cluster.h"
 #include "qarbd/service/recorder.h"
 #include "qarbd/service/render.h"
-#include "qarbd/service/ipc_bridge.h"
 #include "qarbd/service/ipc_server.h"
 #include "qarbd/service/log_sink.h"
 #include "qarbd/service/throttle.h"

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "qarbd/service/ipc_weight.h"
+#include "qarbd/service/ipc_server.h"
 
 static struct shm *shm;
 static struct ipc_response answer;
