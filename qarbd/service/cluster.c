@@ -2,7 +2,6 @@
 #include "qarbd/service/cluster.h"
 
 #include <poll.h>
-#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,6 +13,7 @@
 #include "qarbd/service/confmap.h"
 #include "qarbd/service/hellocpg.h"
 #include "qarbd/shared/log.h"
+#include "qarbd/shared/proc.h"
 #include "config/sbdfile.h"
 
 enum {
@@ -390,20 +390,12 @@ enum rc cluster_start(struct shm *m)
 	/* Allocate this here. A static variable would exist in every process, and some processes
 	 * lock their memory. */
 	struct cluster *c = calloc(1, sizeof(*c));
-	pthread_attr_t attributes;
-	pthread_t thread;
-	int failed;
 
-	if (c == NULL || pthread_attr_init(&attributes) != 0) {
-		free(c);
+	if (c == NULL)
 		return RC_AGAIN;
-	}
 	c->m = m;
-	(void)pthread_attr_setstacksize(&attributes, CLUSTER_STACK);
-	(void)pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
-	failed = pthread_create(&thread, &attributes, cluster_run, c);
-	(void)pthread_attr_destroy(&attributes);
-	if (failed != 0)
-		free(c);
-	return failed == 0 ? RC_OK : RC_AGAIN;
+	if (proc_start_thread(cluster_run, c, CLUSTER_STACK))
+		return RC_OK;
+	free(c);
+	return RC_AGAIN;
 }

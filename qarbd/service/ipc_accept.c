@@ -13,12 +13,12 @@
  * is always accepted.
  */
 #include <grp.h>
-#include <pthread.h>
 #include <pwd.h>
 #include <sys/socket.h>
 
 #include "qarbd/service/ipc_server.h"
 #include "qarbd/shared/log.h"
+#include "qarbd/shared/proc.h"
 #include "sys/clock.h"
 
 /* ---- users ---- */
@@ -54,22 +54,13 @@ void ipc_acl_refresh(void)
 {
 	static uint64_t last_ms;
 	uint64_t now_ms = clock_now_ms();
-	pthread_attr_t attributes;
-	pthread_t thread;
 
 	if ((last_ms != 0 && now_ms < last_ms + IPC_ACL_REFRESH_MS) ||
 	    atomic_exchange(&lookup_running, true))
 		return;
 	last_ms = now_ms;
-	if (pthread_attr_init(&attributes) != 0) {
+	if (!proc_start_thread(lookup_thread, NULL, IPC_ACL_STACK))
 		atomic_store(&lookup_running, false);
-		return;
-	}
-	(void)pthread_attr_setstacksize(&attributes, IPC_ACL_STACK);
-	(void)pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
-	if (pthread_create(&thread, &attributes, lookup_thread, NULL) != 0)
-		atomic_store(&lookup_running, false);
-	(void)pthread_attr_destroy(&attributes);
 }
 
 bool ipc_acl_may_order(uid_t uid)
@@ -140,13 +131,11 @@ static void ipc_accept_on_timer(void *user)
 /* The timer runs while any connection is pending. */
 static void ipc_accept_set_timer(void)
 {
-	qb_loop_timer_handle timer;
-
 	if (timer_running || pending_count == 0)
 		return;
 	timer_running = qb_loop_timer_add(ipc_accept_loop, QB_LOOP_MED,
 					  (uint64_t)PENDING_TIMEOUT_MS * QB_TIME_NS_IN_MSEC / 2,
-					  NULL, ipc_accept_on_timer, &timer) == 0;
+					  NULL, ipc_accept_on_timer, NULL) == 0;
 }
 
 /* The kernel knows the user of a connection before any data is sent. */

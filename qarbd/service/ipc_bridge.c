@@ -62,12 +62,10 @@ static void ipc_bridge_on_timer(void *user);
 /* The timer is needed only while a bridge is connected. */
 static void ipc_bridge_set_timer(void)
 {
-	qb_loop_timer_handle timer;
-
 	bridge->timed = bridge->c != NULL &&
 			qb_loop_timer_add(bridge->loop, QB_LOOP_MED,
 					  (uint64_t)EVICTWIRE_SYNC_MS * QB_TIME_NS_IN_MSEC / 2,
-					  NULL, ipc_bridge_on_timer, &timer) == 0;
+					  NULL, ipc_bridge_on_timer, NULL) == 0;
 }
 
 static void ipc_bridge_on_timer(void *user)

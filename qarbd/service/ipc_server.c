@@ -244,7 +244,6 @@ void ipc_server_verdicts(void)
 static void ipc_server_order(qb_ipcs_connection_t *c, const struct ipc_request *q)
 {
 	struct evict_request ask;
-	qb_loop_timer_handle timer;
 	uint32_t i = 0;
 
 	while (i < IPC_SERVER_ORDERS_MAX && ipc_server_orders[i].c != NULL)
@@ -263,7 +262,7 @@ static void ipc_server_order(qb_ipcs_connection_t *c, const struct ipc_request *
 	ipc_server_orders[i].type = q->type;
 	(void)qb_loop_timer_add(ipc_server_loop, QB_LOOP_MED,
 				(uint64_t)IPC_SERVER_VERDICT_MS * QB_TIME_NS_IN_MSEC,
-				(void *)(uintptr_t)ask.number, ipc_server_on_late, &timer);
+				(void *)(uintptr_t)ask.number, ipc_server_on_late, NULL);
 	shm_wake(ipc_server_shm, PROC_DECIDER);
 }
 
@@ -363,7 +362,6 @@ static bool ipc_server_listen(void)
 static void ipc_server_try_listen(void *user)
 {
 	static bool logged;
-	qb_loop_timer_handle timer;
 
 	(void)user;
 	if (ipc_server_listen()) {
@@ -377,7 +375,7 @@ static void ipc_server_try_listen(void *user)
 	logged = true;
 	(void)qb_loop_timer_add(ipc_server_loop, QB_LOOP_LOW,
 				(uint64_t)IPC_SERVER_RETRY_MS * QB_TIME_NS_IN_MSEC, NULL,
-				ipc_server_try_listen, &timer);
+				ipc_server_try_listen, NULL);
 }
 
 enum rc ipc_server_open(struct shm *m, qb_loop_t *loop)

@@ -24,17 +24,6 @@ static void fill_fitness(const struct shm *m, struct ipc_status *s)
 					       at == 0 ? "" : ", ", states.check[i].name);
 }
 
-static struct ipc_latency summarize(const struct latency *l)
-{
-	struct latency_summary s = latency_summarize(l);
-
-	return (struct ipc_latency){ .count = s.count,
-				     .last_us = s.last_us,
-				     .p50_us = s.p50_us,
-				     .p99_us = s.p99_us,
-				     .max_us = s.max_us };
-}
-
 static void fill_arbiter(const struct shm *m, struct ipc_disk *d, const struct arbiter_config *c,
 			 uint32_t index)
 {
@@ -46,8 +35,8 @@ static void fill_arbiter(const struct shm *m, struct ipc_disk *d, const struct a
 	(void)snprintf(d->label, sizeof(d->label), "%s", c->label);
 	(void)snprintf(d->device, sizeof(d->device), "%s", c->device);
 	d->rc = RC_NOTFOUND;
-	d->read = summarize(&diskio->read_latency);
-	d->write = summarize(&diskio->write_latency);
+	d->read = latency_summarize(&diskio->read_latency);
+	d->write = latency_summarize(&diskio->write_latency);
 	if (LATEST_GET(&diskio->trouble, &trouble) != 0) {
 		memcpy(d->failure, trouble.failure, sizeof(d->failure));
 		memcpy(d->key_warning, trouble.key_warning, sizeof(d->key_warning));

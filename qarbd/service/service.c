@@ -21,7 +21,7 @@ struct service {
 	qb_loop_t *loop;
 	struct config config;
 	uint64_t config_count;
-	uint64_t timer_ms; /* the time that the timer is set for; 0: it is not set */
+	bool timer_set;
 };
 
 static void service_set_timer(struct service *s);
@@ -61,7 +61,7 @@ static void service_on_timer(void *user)
 {
 	struct service *s = user;
 
-	s->timer_ms = 0;
+	s->timer_set = false;
 	service_write_counts(s, false);
 	recorder_take();
 	service_set_timer(s);
@@ -72,16 +72,12 @@ static void service_on_timer(void *user)
 static void service_set_timer(struct service *s)
 {
 	uint64_t due_ms = min_u64(recorder_retry_ms(), throttle_due_ms(&s->m->logged.throttle));
-	uint64_t now_ms = clock_now_ms();
-	qb_loop_timer_handle handle;
+	uint64_t wait_ms = due_ms - min_u64(due_ms, clock_now_ms()) + 1;
 
-	if (due_ms == UINT64_MAX || s->timer_ms != 0)
+	if (due_ms == UINT64_MAX || s->timer_set)
 		return;
-	if (qb_loop_timer_add(s->loop, QB_LOOP_LOW,
-			      (due_ms > now_ms ? due_ms - now_ms : 0) * QB_TIME_NS_IN_MSEC +
-				      QB_TIME_NS_IN_MSEC,
-			      s, service_on_timer, &handle) == 0)
-		s->timer_ms = due_ms;
+	s->timer_set = qb_loop_timer_add(s->loop, QB_LOOP_LOW, wait_ms * QB_TIME_NS_IN_MSEC, s,
+					 service_on_timer, NULL) == 0;
 }
 
 static void service_write_line(struct service *s, uint32_t source, struct log_record *r)

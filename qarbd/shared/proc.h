@@ -34,6 +34,9 @@ void proc_realtime(const struct config *c, _Atomic uint32_t *warned);
 /* Apply the scheduling class and priority again after a reload. */
 void proc_schedule(const struct config *c, _Atomic uint32_t *warned);
 
+/* Start a detached thread. */
+bool proc_start_thread(void *(*run)(void *user), void *user, size_t stack_size);
+
 /* Get the start time of a process, which distinguishes it from a later one with the same pid.
  * out: ticks, clock ticks since boot; 0 if the process does not exist or is a zombie.
  * returns: false if the time cannot be determined. */

@@ -37,9 +37,9 @@ void latency_add(struct latency *l, uint64_t us)
 	atomic_fetch_add_explicit(&l->count, 1, memory_order_release);
 }
 
-struct latency_summary latency_summarize(const struct latency *l)
+struct ipc_latency latency_summarize(const struct latency *l)
 {
-	struct latency_summary s = { 0 };
+	struct ipc_latency s = { 0 };
 	uint64_t total = 0;
 	uint64_t below = 0;
 

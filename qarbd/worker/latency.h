@@ -8,7 +8,8 @@
 #define QARBD_WORKER_LATENCY_H
 
 #include <stdatomic.h>
-#include <stdint.h>
+
+#include "wire/ipcwire.h"
 
 enum { LATENCY_BUCKETS = 128 };
 
@@ -19,15 +20,7 @@ struct latency {
 	_Atomic uint32_t bucket[LATENCY_BUCKETS];
 };
 
-struct latency_summary {
-	uint64_t count;
-	uint64_t last_us;
-	uint64_t p50_us;
-	uint64_t p99_us;
-	uint64_t max_us;
-};
-
 void latency_add(struct latency *l, uint64_t us);
-struct latency_summary latency_summarize(const struct latency *l);
+struct ipc_latency latency_summarize(const struct latency *l);
 
 #endif

@@ -20,7 +20,7 @@ static int start(void **state)
 
 static void nothing_measured_is_nothing_reported(void **state)
 {
-	struct latency_summary s = latency_summarize(&latency);
+	struct ipc_latency s = latency_summarize(&latency);
 
 	(void)state;
 	assert_int_equal(s.count, 0);
@@ -32,7 +32,7 @@ static void a_percentile_is_at_most_a_quarter_too_high(void **state)
 {
 	(void)state;
 	for (uint64_t us = 1; us < (uint64_t)1 << 30; us = us + us / 7 + 1) {
-		struct latency_summary s;
+		struct ipc_latency s;
 
 		(void)start(NULL);
 		latency_add(&latency, us);
@@ -45,7 +45,7 @@ static void a_percentile_is_at_most_a_quarter_too_high(void **state)
 
 static void the_hundredth_is_not_in_p99_and_the_max_is_exact(void **state)
 {
-	struct latency_summary s;
+	struct ipc_latency s;
 
 	(void)state;
 	for (int i = 0; i < 99; i++)
@@ -66,7 +66,7 @@ static void the_hundredth_is_not_in_p99_and_the_max_is_exact(void **state)
 
 static void values_beyond_the_histogram_are_kept_as_max(void **state)
 {
-	struct latency_summary s;
+	struct ipc_latency s;
 
 	(void)state;
 	latency_add(&latency, UINT64_MAX);
