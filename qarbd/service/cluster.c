@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/service/cluster.h"
+/* The service's thread for corosync. */
+#include "qarbd/service/service.h"
 
 #include <poll.h>
 #include <stdlib.h>

@@ -9,9 +9,7 @@
 
 #include "base/util.h"
 #include "sys/clock.h"
-#include "qarbd/service/cluster.h"
 #include "qarbd/service/recorder.h"
-#include "qarbd/service/render.h"
 #include "qarbd/service/ipc_server.h"
 #include "qarbd/service/log_sink.h"
 #include "qarbd/service/throttle.h"

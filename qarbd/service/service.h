@@ -12,4 +12,9 @@
 /* The main function of the process. It returns when the process must exit. */
 void service_run(struct shm *m);
 
+/* Start the thread that reads the configuration from cmap and exchanges hellos over CPG.
+ * If corosync hangs, only this thread blocks, so logging and status queries still work.
+ * returns: RC_OK | RC_AGAIN: the thread could not be created. */
+RC_MUST_CHECK enum rc cluster_start(struct shm *m);
+
 #endif

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/voter/session.h"
+#include "qarbd/voter/voter.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/mutant.h"
+#include "base/util.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
-#include "qarbd/voter/corosync_instance.h"
 #include "qarbd/voter/ringtest.h"
 #include "qarbd/voter/vq.h"
 #include "sys/clock.h"
@@ -122,13 +123,85 @@ bool session_dispatch(struct voter *v)
 	return true;
 }
 
+/* A delayed votequorum message can mark an unregistered device as registered again, but without its
+ * name. Such a device can be neither used nor unregistered. */
+static void refusal_other_name(char name[NAME_SIZE])
+{
+	struct vq_info info;
+	const char *other = vq_getinfo(0, &info) == RC_OK ? info.device_name : "?";
+
+	(void)snprintf(name, NAME_SIZE, "%.*s", NAME_SIZE - 1,
+		       other[0] != 0 ? other : DEVICE_WITHOUT_NAME);
+}
+
+static void refusal_explain_busy(struct voter *v, const char *other)
+{
+	if (v->logged_busy)
+		return;
+	v->logged_busy = true;
+	if (strcmp(other, DEVICE_WITHOUT_NAME) == 0)
+		log_err("a quorum device without a name is registered with corosync: restart "
+			"corosync on this node");
+	else
+		log_err("another quorum device, '%s', is registered with corosync on this or "
+			"another node, and only one can vote: stop its daemon (usually "
+			"corosync-qdevice); if that daemon no longer runs, restart corosync; qarbd "
+			"keeps retrying",
+			other);
+}
+
+/* votequorum reads two_node at each reload, and the other options only at its start. */
+static const struct {
+	uint32_t conflicts;
+	const char *key;
+	const char *remedy;
+} refusal_causes[] = {
+	{ VQ_TWO_NODE, "two_node", "reload" },
+	{ VQ_LAST_MAN_STANDING, "last_man_standing", "restart corosync" },
+	{ VQ_AUTO_TIE_BREAKER, "auto_tie_breaker", "restart corosync" },
+	{ VQ_ALLOW_DOWNSCALE, "allow_downscale", "restart corosync" },
+};
+
+enum { REFUSAL_VOTES = 1 << 30 };
+
+void refusal_explain(struct voter *v)
+{
+	struct vq_info info;
+	uint32_t why;
+
+	if (vq_getinfo(0, &info) != RC_OK)
+		return;
+	why = info.conflicts != 0 ? info.conflicts : REFUSAL_VOTES;
+	if (why == v->logged_refusal)
+		return;
+	v->logged_refusal = why;
+	for (size_t i = 0; i < ARRAY_SIZE(refusal_causes); i++)
+		if ((why & refusal_causes[i].conflicts) != 0)
+			log_err("quorum.%s = 1: corosync refuses a quorum device with this option; "
+				"remove it and %s",
+				refusal_causes[i].key, refusal_causes[i].remedy);
+	if (info.conflicts == 0)
+		log_err("quorum.device.votes: corosync refuses a quorum device whose votes it "
+			"cannot calculate; remove quorum.expected_votes, set quorum.device.votes "
+			"if the nodes have unequal votes, and reload");
+}
+
+void refusal_end(struct voter *v)
+{
+	if (!v->logged_busy && v->logged_refusal == 0)
+		return;
+	log_notice("corosync has accepted the quorum device");
+	v->logged_busy = false;
+	v->logged_refusal = 0;
+}
+
 static void session_explain_busy(struct voter *v)
 {
 	if (v->report.other_device[0] == 0) {
 		refusal_other_name(v->report.other_device);
 		session_publish(v);
 	}
-	refusal_explain_busy(&v->refusal, v->report.other_device);
+	refusal_explain_busy(v, v->report.other_device);
 }
 
 /* Registering during a synchronisation crashes corosync on every node that has never heard of this
@@ -149,7 +222,7 @@ bool session_register(struct voter *v)
 	enum rc rc = RC_BUSY;
 
 	atomic_store(&v->m->registering, 1);
-	if (!v->refusal.logged_busy || RULE(a_registration_is_retried))
+	if (!v->logged_busy || RULE(a_registration_is_retried))
 		rc = vq_register(SESSION_DEVICE);
 	atomic_store(&v->m->registering, 0);
 	v->retry_ms = clock_now_ms() + SESSION_RETRY_MS;
@@ -158,10 +231,10 @@ bool session_register(struct voter *v)
 	if (rc == RC_BUSY)
 		session_explain_busy(v);
 	if (rc == RC_REFUSED)
-		refusal_explain(&v->refusal);
+		refusal_explain(v);
 	if (rc != RC_OK)
 		return true;
-	refusal_end(&v->refusal);
+	refusal_end(v);
 	v->state.registered = true;
 	v->report.registered = true;
 	v->report.other_device[0] = 0;

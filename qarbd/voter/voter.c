@@ -10,7 +10,6 @@
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/voter/ringtest.h"
-#include "qarbd/voter/session.h"
 #include "qarbd/voter/vq.h"
 
 enum {
@@ -48,7 +47,7 @@ static bool voter_poll(struct voter *v, enum answer answer, bool forced_no, enum
 	 * voter_has_room()), which is harmless because another "no" follows. */
 	queue_put(&v->m->polls.queue, &e, sizeof(e));
 	if (e.ok)
-		refusal_end(&v->refusal);
+		refusal_end(v);
 	/* Do not wake the decider for a yes that was only repeated and was on time. The report can
 	 * wait for its next round. */
 	if (!repeated || !e.ok || e.end_ms > e.start_ms + v->pub.poll_ms)
@@ -126,7 +125,7 @@ static bool voter_poll_current(struct voter *v, uint64_t *again_ms)
 				session_publish(v);
 			}
 			if (rc == RC_REFUSED)
-				refusal_explain(&v->refusal);
+				refusal_explain(v);
 			*again_ms = clock_now_ms() +
 				    (rc == RC_REFUSED ? SESSION_RETRY_MS : VOTER_POLL_RETRY_MS);
 			return rc != RC_GONE;

@@ -63,4 +63,9 @@ RC_MUST_CHECK enum rc vq_getinfo(uint32_t node_id, struct vq_info *info);
  * registered | RC_REFUSED: as for vq_register() | RC_GONE. */
 RC_MUST_CHECK enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring);
 
+/* Get the random number that identifies this run of corosync. The first daemon that connects stores
+ * it in cmap. It survives a restart of the daemon, and disappears with that corosync process.
+ * in: fresh, a random number other than 0, which is stored if cmap has none yet. */
+RC_MUST_CHECK enum rc corosync_instance_get(uint64_t fresh, uint64_t *instance);
+
 #endif

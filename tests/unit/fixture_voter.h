@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The production voter in its own process, with a mock of votequorum. The mock replaces vq.c,
- * corosync_instance.c and ringtest.c of qarbd/voter.
+ * The production voter in its own process, with a mock of votequorum. The mock replaces vq.c and
+ * ringtest.c of qarbd/voter.
  */
 #ifndef QARB_TESTS_FIXTURE_VOTER_H
 #define QARB_TESTS_FIXTURE_VOTER_H
@@ -22,7 +22,6 @@
 
 #include "base/util.h"
 #include "sys/clock.h"
-#include "qarbd/voter/corosync_instance.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/voter/ringtest.h"
 #include "qarbd/voter/voter.h"

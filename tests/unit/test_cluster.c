@@ -13,7 +13,7 @@
 #include <cmocka.h>
 
 #include "base/util.h"
-#include "qarbd/service/cluster.h"
+#include "qarbd/service/service.h"
 #include "sys/clock.h"
 #include "qarbd/service/confmap.h"
 #include "sys/smallfile.h"

@@ -10,7 +10,7 @@
 
 #include "qarbd/service/confmap.h"
 #include "qarbd/shared/log.h"
-#include "qarbd/voter/corosync_instance.h"
+#include "qarbd/voter/vq.h"
 
 static cs_error_t refusal;
 

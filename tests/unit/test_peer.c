@@ -11,7 +11,6 @@
 #include "client/peer.h"
 #include "qarbd/service/confmap.h"
 #include "qarbd/service/hellocpg.h"
-#include "qarbd/voter/corosync_instance.h"
 #include "qarbd/voter/vq.h"
 #include "tests/unit/fixture_mock_server.h"
 #include "qarbctl/disk/disk.h"

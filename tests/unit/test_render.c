@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "qarbd/service/render.h"
+#include "qarbd/service/log_sink.h"
 #include "wire/traceline.h"
 
 static char line[512];
