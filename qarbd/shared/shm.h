@@ -53,7 +53,6 @@ enum {
 struct shm_proc {
 	_Atomic int32_t pid; /* 0: not running */
 	_Atomic uint32_t starts;
-	_Atomic uint64_t started_ms;
 };
 
 /* One request to a disk worker, and its outcome. The decider fills in the request and then

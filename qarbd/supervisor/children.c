@@ -98,7 +98,6 @@ static void children_start(struct children *c, uint32_t id)
 	}
 	atomic_store(&proc->pid, pid);
 	atomic_fetch_add(&proc->starts, 1);
-	atomic_store(&proc->started_ms, clock_now_ms());
 	shm_wake(c->m, id);
 }
 

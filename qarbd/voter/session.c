@@ -123,43 +123,16 @@ bool session_dispatch(struct voter *v)
 	return true;
 }
 
-/* A delayed votequorum message can mark an unregistered device as registered again, but without its
- * name. Such a device can be neither used nor unregistered. */
-static void refusal_other_name(char name[NAME_SIZE])
-{
-	struct vq_info info;
-	const char *other = vq_getinfo(0, &info) == RC_OK ? info.device_name : "?";
-
-	(void)snprintf(name, NAME_SIZE, "%.*s", NAME_SIZE - 1,
-		       other[0] != 0 ? other : DEVICE_WITHOUT_NAME);
-}
-
-static void refusal_explain_busy(struct voter *v, const char *other)
-{
-	if (v->logged_busy)
-		return;
-	v->logged_busy = true;
-	if (strcmp(other, DEVICE_WITHOUT_NAME) == 0)
-		log_err("a quorum device without a name is registered with corosync: restart "
-			"corosync on this node");
-	else
-		log_err("another quorum device, '%s', is registered with corosync on this or "
-			"another node, and only one can vote: stop its daemon (usually "
-			"corosync-qdevice); if that daemon no longer runs, restart corosync; qarbd "
-			"keeps retrying",
-			other);
-}
-
 /* votequorum reads two_node at each reload, and the other options only at its start. */
 static const struct {
 	uint32_t conflicts;
 	const char *key;
 	const char *remedy;
 } refusal_causes[] = {
-	{ VQ_TWO_NODE, "two_node", "reload" },
-	{ VQ_LAST_MAN_STANDING, "last_man_standing", "restart corosync" },
-	{ VQ_AUTO_TIE_BREAKER, "auto_tie_breaker", "restart corosync" },
-	{ VQ_ALLOW_DOWNSCALE, "allow_downscale", "restart corosync" },
+	{ VOTEQUORUM_INFO_TWONODE, "two_node", "reload" },
+	{ VOTEQUORUM_INFO_LAST_MAN_STANDING, "last_man_standing", "restart corosync" },
+	{ VOTEQUORUM_INFO_AUTO_TIE_BREAKER, "auto_tie_breaker", "restart corosync" },
+	{ VOTEQUORUM_INFO_ALLOW_DOWNSCALE, "allow_downscale", "restart corosync" },
 };
 
 enum { REFUSAL_VOTES = 1 << 30 };
@@ -195,13 +168,32 @@ void refusal_end(struct voter *v)
 	v->logged_refusal = 0;
 }
 
+/* A delayed votequorum message can mark an unregistered device as registered again, but without its
+ * name. Such a device can be neither used nor unregistered. */
 static void session_explain_busy(struct voter *v)
 {
-	if (v->report.other_device[0] == 0) {
-		refusal_other_name(v->report.other_device);
+	char *other = v->report.other_device;
+
+	if (other[0] == 0) {
+		struct vq_info info;
+		const char *name = vq_getinfo(0, &info) == RC_OK ? info.device_name : "?";
+
+		(void)snprintf(other, NAME_SIZE, "%.*s", NAME_SIZE - 1,
+			       name[0] != 0 ? name : DEVICE_WITHOUT_NAME);
 		session_publish(v);
 	}
-	refusal_explain_busy(v, v->report.other_device);
+	if (v->logged_busy)
+		return;
+	v->logged_busy = true;
+	if (strcmp(other, DEVICE_WITHOUT_NAME) == 0)
+		log_err("a quorum device without a name is registered with corosync: restart "
+			"corosync on this node");
+	else
+		log_err("another quorum device, '%s', is registered with corosync on this or "
+			"another node, and only one can vote: stop its daemon (usually "
+			"corosync-qdevice); if that daemon no longer runs, restart corosync; qarbd "
+			"keeps retrying",
+			other);
 }
 
 /* Registering during a synchronisation crashes corosync on every node that has never heard of this
@@ -311,10 +303,8 @@ bool session_refresh(struct voter *v)
 		if (id != v->node_id)
 			continue;
 		v->report.cast_vote = info.cast_vote;
-		v->report.total_votes = info.total_votes;
 		v->report.quorum_votes = info.quorum_votes;
 		v->report.expected_votes = info.expected_votes;
-		v->report.device_votes = info.device_votes;
 		/* The flag may belong to another device. */
 		info.registered = info.registered && strcmp(info.device_name, SESSION_DEVICE) == 0;
 		if (v->state.registered != info.registered) {

@@ -18,8 +18,8 @@ enum {
 	VOTER_AHEAD_US = 250, /* between two polls for the ring that is expected next */
 };
 
-/* Poll once and report the result to the decider.  returns: whether corosync accepted the poll. */
-static bool voter_poll(struct voter *v, enum answer answer, bool forced_no, enum rc *rc)
+/* Poll once and report the result to the decider.  returns: as vq_poll(). */
+static enum rc voter_poll(struct voter *v, enum answer answer, bool forced_no)
 {
 	struct event_poll e = { .generation = v->pub.generation,
 				.ring = v->state.ring,
@@ -29,12 +29,13 @@ static bool voter_poll(struct voter *v, enum answer answer, bool forced_no, enum
 	bool repeated = answer == ANSWER_YES && v->state.polled &&
 			v->state.polled_answer == ANSWER_YES &&
 			v->state.polled_generation == v->pub.generation;
+	enum rc rc;
 
 	/* If this process is killed during the poll, its successor reports this copy. */
 	v->m->open_poll = e;
-	*rc = vq_poll(SESSION_DEVICE, answer == ANSWER_YES, &v->state.ring);
+	rc = vq_poll(SESSION_DEVICE, answer == ANSWER_YES, &v->state.ring);
 	e.end_ms = clock_now_ms();
-	e.ok = *rc == RC_OK;
+	e.ok = rc == RC_OK;
 	if (e.ok && answer == ANSWER_YES)
 		vote_yes_returned(&v->pub, &v->state, e.start_ms, e.end_ms);
 	e.turning_on = vote_turning_on(&v->state); /* a slow poll changes it */
@@ -52,7 +53,7 @@ static bool voter_poll(struct voter *v, enum answer answer, bool forced_no, enum
 	 * wait for its next round. */
 	if (!repeated || !e.ok || e.end_ms > e.start_ms + v->pub.poll_ms)
 		shm_wake(v->m, PROC_DECIDER);
-	return e.ok;
+	return rc;
 }
 
 /* Does the queue have room to report another yes and the "no" that may have to follow? If the
@@ -68,11 +69,9 @@ static bool voter_has_room(const struct voter *v)
  * returns: false if the connection is lost. */
 static bool voter_withdraw_late_yes(struct voter *v)
 {
-	enum rc rc;
-
 	(void)LATEST_GET(&v->m->publication, &v->pub);
 	return !RULE(a_late_yes_is_withdrawn) || !vote_overran(&v->pub, clock_now_ms()) ||
-	       voter_poll(v, ANSWER_NO, true, &rc) || rc != RC_GONE;
+	       voter_poll(v, ANSWER_NO, true) != RC_GONE;
 }
 
 /* Decide what to poll now, based on the decider's latest publication. */
@@ -119,7 +118,8 @@ static bool voter_poll_current(struct voter *v, uint64_t *again_ms)
 		*again_ms = order.again_ms;
 		if (order.answer == ANSWER_SILENT)
 			return true;
-		if (!voter_poll(v, order.answer, order.forced_no, &rc)) {
+		rc = voter_poll(v, order.answer, order.forced_no);
+		if (rc != RC_OK) {
 			if (rc == RC_NOTFOUND) {
 				v->state.registered = v->report.registered = false;
 				session_publish(v);
@@ -215,7 +215,6 @@ static void voter_wait(struct voter *v, uint64_t until_ms)
 static void voter_unregister(struct voter *v)
 {
 	uint64_t until_ms = clock_now_ms() + VOTER_END_MS;
-	enum rc rc;
 
 	while (RULE(unregistration_waits_for_the_ring) &&
 	       ringtest_ask(v->node_id) != RING_TEST_PASSED) {
@@ -231,20 +230,18 @@ static void voter_unregister(struct voter *v)
 			return;
 		/* The synchronisation of a new ring waits for a poll. */
 		if (!v->state.polled)
-			(void)voter_poll(v, ANSWER_NO, true, &rc);
+			(void)voter_poll(v, ANSWER_NO, true);
 	}
-	rc = vq_unregister(SESSION_DEVICE);
+	(void)!vq_unregister(SESSION_DEVICE);
 }
 
 /* The daemon shuts down, or the supervisor has died: corosync must stop counting the vote. */
 static void voter_finish(struct voter *v)
 {
-	enum rc rc;
-
 	if (!v->connected)
 		return;
 	if (v->state.registered && !ring_none(&v->state.ring))
-		(void)voter_poll(v, ANSWER_NO, true, &rc);
+		(void)voter_poll(v, ANSWER_NO, true);
 	if (atomic_load(&v->m->left) != 0 && v->state.registered)
 		voter_unregister(v);
 	vq_close();

@@ -2,7 +2,6 @@
 #include "qarbd/voter/vq.h"
 
 #include <corosync/cmap.h>
-#include <corosync/votequorum.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -136,18 +135,9 @@ enum rc vq_getinfo(uint32_t node_id, struct vq_info *out)
 	memset(out, 0, sizeof(*out));
 	out->registered = (info.flags & VOTEQUORUM_INFO_QDEVICE_REGISTERED) != 0;
 	out->cast_vote = (info.flags & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE) != 0;
-	if ((info.flags & VOTEQUORUM_INFO_TWONODE) != 0)
-		out->conflicts |= VQ_TWO_NODE;
-	if ((info.flags & VOTEQUORUM_INFO_LAST_MAN_STANDING) != 0)
-		out->conflicts |= VQ_LAST_MAN_STANDING;
-	if ((info.flags & VOTEQUORUM_INFO_AUTO_TIE_BREAKER) != 0)
-		out->conflicts |= VQ_AUTO_TIE_BREAKER;
-	if ((info.flags & VOTEQUORUM_INFO_ALLOW_DOWNSCALE) != 0)
-		out->conflicts |= VQ_ALLOW_DOWNSCALE;
-	out->total_votes = info.total_votes;
+	out->conflicts = info.flags & VQ_CONFLICTS;
 	out->quorum_votes = info.quorum;
 	out->expected_votes = info.highest_expected;
-	out->device_votes = info.qdevice_votes;
 	(void)snprintf(out->device_name, sizeof(out->device_name), "%.*s",
 		       VOTEQUORUM_QDEVICE_MAX_NAME_LEN, info.qdevice_name);
 	return RC_OK;

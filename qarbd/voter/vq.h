@@ -6,7 +6,7 @@
 #ifndef QARBD_VOTER_VQ_H
 #define QARBD_VOTER_VQ_H
 
-#include <stddef.h>
+#include <corosync/votequorum.h>
 
 #include "base/rc.h"
 #include "model/node.h"
@@ -21,23 +21,18 @@ struct vq_changes {
 };
 
 /* Options of the running votequorum that rule out a quorum device. */
-enum vq_conflict {
-	VQ_TWO_NODE = 1,
-	VQ_LAST_MAN_STANDING = 2,
-	VQ_AUTO_TIE_BREAKER = 4,
-	VQ_ALLOW_DOWNSCALE = 8,
-};
+#define VQ_CONFLICTS                                                                               \
+	(VOTEQUORUM_INFO_TWONODE | VOTEQUORUM_INFO_LAST_MAN_STANDING |                             \
+	 VOTEQUORUM_INFO_AUTO_TIE_BREAKER | VOTEQUORUM_INFO_ALLOW_DOWNSCALE)
 
 struct vq_info {
 	bool registered;
 	bool cast_vote;
-	uint32_t total_votes;
 	uint32_t quorum_votes;
 	uint32_t expected_votes;
-	uint32_t device_votes;
 	/* the cluster's quorum device, whichever program registered it */
 	char device_name[256];
-	uint32_t conflicts; /* bits of enum vq_conflict */
+	uint32_t conflicts; /* bits of VQ_CONFLICTS */
 };
 
 /* returns: RC_OK | RC_GONE | RC_REFUSED: the listener does not belong to root. */

@@ -50,7 +50,7 @@ struct mock {
 	_Atomic uint32_t other_ring; /* polls for a ring that is not there */
 	_Atomic bool counted;	     /* a change of the quorum was not announced yet */
 	_Atomic bool other;	     /* another device is registered */
-	_Atomic uint32_t refuse;     /* bits of enum vq_conflict, or REFUSE_VOTES */
+	_Atomic uint32_t refuse;     /* bits of VQ_CONFLICTS, or REFUSE_VOTES */
 	_Atomic bool nameless;	     /* the other device has no name */
 	_Atomic bool registered;
 	_Atomic bool cast;

@@ -57,10 +57,10 @@ static void a_refusal_is_explained_by_its_key_once_and_ends(void **state)
 		uint32_t refuse;
 		const char *key;
 	} why[] = {
-		{ VQ_TWO_NODE, "quorum.two_node" },
-		{ VQ_AUTO_TIE_BREAKER, "quorum.auto_tie_breaker" },
-		{ VQ_LAST_MAN_STANDING, "quorum.last_man_standing" },
-		{ VQ_ALLOW_DOWNSCALE, "quorum.allow_downscale" },
+		{ VOTEQUORUM_INFO_TWONODE, "quorum.two_node" },
+		{ VOTEQUORUM_INFO_AUTO_TIE_BREAKER, "quorum.auto_tie_breaker" },
+		{ VOTEQUORUM_INFO_LAST_MAN_STANDING, "quorum.last_man_standing" },
+		{ VOTEQUORUM_INFO_ALLOW_DOWNSCALE, "quorum.allow_downscale" },
 		{ REFUSE_VOTES, "quorum.device.votes" },
 	};
 	struct log_record r;
