@@ -283,7 +283,7 @@ static void ipc_server_request(qb_ipcs_connection_t *c, const struct ipc_request
 	case IPC_WEIGHT:
 	case IPC_WEIGHT_CLEAR:
 	case IPC_WEIGHT_LIST:
-		ipc_weight_answer(q, clock_now_ms(), &ipc_server_buffers->response);
+		ipc_weight_answer(ipc_server_shm, q, clock_now_ms(), &ipc_server_buffers->response);
 		ipc_server_send(c, &ipc_server_buffers->response);
 		break;
 	case IPC_HEURISTICS:
@@ -385,7 +385,6 @@ enum rc ipc_server_open(struct shm *m, qb_loop_t *loop)
 		return RC_AGAIN;
 	ipc_server_shm = m;
 	ipc_server_loop = loop;
-	ipc_weight_open(m);
 	ipc_acl_refresh();
 	ipc_server_wanted = atomic_load(&m->report_wanted);
 	if (ipc_bridge_open(m, loop) != RC_OK)

@@ -44,10 +44,9 @@ void ipc_status_checks(const struct shm *m, uint64_t now_ms, struct config *conf
 
 /* ---- ipc_weight.c ---- */
 
-/* Load the weights that were set before this process restarted. */
-void ipc_weight_open(struct shm *m);
 /* Handle IPC_WEIGHT, IPC_WEIGHT_CLEAR or IPC_WEIGHT_LIST, and build the answer in r. */
-void ipc_weight_answer(const struct ipc_request *q, uint64_t now_ms, struct ipc_response *r);
+void ipc_weight_answer(struct shm *m, const struct ipc_request *q, uint64_t now_ms,
+		       struct ipc_response *r);
 
 /* ---- ipc_bridge.c ---- */
 

@@ -11,25 +11,15 @@
 
 #include "qarbd/shared/log.h"
 
-static struct shm *ipc_weight_shm;
-static struct weight_table ipc_weight_leases;
-
-void ipc_weight_open(struct shm *m)
+static void ipc_weight_publish(struct shm *m, const struct weight_table *t)
 {
-	ipc_weight_shm = m;
-	memset(&ipc_weight_leases, 0, sizeof(ipc_weight_leases));
-	(void)LATEST_GET(&m->leases, &ipc_weight_leases);
+	LATEST_PUT(&m->leases, t);
+	shm_wake(m, PROC_DECIDER);
 }
 
-static void ipc_weight_publish(void)
+static void ipc_weight_set(struct shm *m, struct weight_table *t, const struct ipc_request *q,
+			   uint64_t now_ms, struct ipc_response *r)
 {
-	LATEST_PUT(&ipc_weight_shm->leases, &ipc_weight_leases);
-	shm_wake(ipc_weight_shm, PROC_DECIDER);
-}
-
-static void ipc_weight_set(const struct ipc_request *q, uint64_t now_ms, struct ipc_response *r)
-{
-	struct weight_table *t = &ipc_weight_leases;
 	uint32_t before = weight_table_sum(t, now_ms);
 	uint32_t after;
 
@@ -47,18 +37,18 @@ static void ipc_weight_set(const struct ipc_request *q, uint64_t now_ms, struct 
 	if (after != before)
 		log_info("weight instance=%s weight=%u sum=%u", q->u.weight.name, q->u.weight.value,
 			 after);
-	ipc_weight_publish();
+	ipc_weight_publish(m, t);
 }
 
 /* With workload: auto, also list the weight that the fence bridge has computed. Its name
  * contains a blank, so it cannot clash with an instance. */
-static void ipc_weight_list_found(struct ipc_weights *w)
+static void ipc_weight_list_found(const struct shm *m, struct ipc_weights *w)
 {
 	static struct bridge_record bridge; /* both are large */
 	static struct config config;
 
-	if (LATEST_GET(&ipc_weight_shm->config, &config) == 0 || !config.policy.workload_auto ||
-	    LATEST_GET(&ipc_weight_shm->bridge, &bridge) == 0)
+	if (LATEST_GET(&m->config, &config) == 0 || !config.policy.workload_auto ||
+	    LATEST_GET(&m->bridge, &bridge) == 0)
 		return;
 	if (__builtin_add_overflow(w->sum, bridge.facts.weight, &w->sum))
 		w->sum = UINT32_MAX;
@@ -67,10 +57,9 @@ static void ipc_weight_list_found(struct ipc_weights *w)
 							     UINT64_MAX };
 }
 
-static void ipc_weight_list(uint64_t now_ms, struct ipc_response *r)
+static void ipc_weight_list(const struct shm *m, const struct weight_table *t, uint64_t now_ms,
+			    struct ipc_response *r)
 {
-	const struct weight_table *t = &ipc_weight_leases;
-
 	for (uint32_t i = 0; i < t->count; i++) {
 		struct ipc_weight *w = &r->weights.weight[r->weights.count];
 		uint64_t until = t->lease[i].until_ms;
@@ -83,22 +72,26 @@ static void ipc_weight_list(uint64_t now_ms, struct ipc_response *r)
 		r->weights.count++;
 	}
 	r->weights.sum = weight_table_sum(t, now_ms);
-	ipc_weight_list_found(&r->weights);
+	ipc_weight_list_found(m, &r->weights);
 }
 
-void ipc_weight_answer(const struct ipc_request *q, uint64_t now_ms, struct ipc_response *r)
+void ipc_weight_answer(struct shm *m, const struct ipc_request *q, uint64_t now_ms,
+		       struct ipc_response *r)
 {
+	struct weight_table t = { 0 };
+
+	(void)LATEST_GET(&m->leases, &t);
 	memset(r, 0, sizeof(*r));
 	r->type = q->type;
 	if (q->type == IPC_WEIGHT) {
-		ipc_weight_set(q, now_ms, r);
+		ipc_weight_set(m, &t, q, now_ms, r);
 	} else if (q->type == IPC_WEIGHT_LIST) {
-		ipc_weight_list(now_ms, r);
-	} else if (weight_table_clear(&ipc_weight_leases, q->u.weight.name)) {
+		ipc_weight_list(m, &t, now_ms, r);
+	} else if (weight_table_clear(&t, q->u.weight.name)) {
 		/* Clearing a weight that does not exist is not an error: an agent may stop twice.
 		 */
 		log_info("weight instance=%s cleared sum=%u", q->u.weight.name,
-			 weight_table_sum(&ipc_weight_leases, now_ms));
-		ipc_weight_publish();
+			 weight_table_sum(&t, now_ms));
+		ipc_weight_publish(m, &t);
 	}
 }

@@ -14,11 +14,9 @@
 #include "wire/traceline.h"
 
 enum {
-	RECORDER_FILES = 2,
-	RECORDER_RETRY_MS = 60000, /* pause after a failed open or write */
-	RECORDER_SIZE_MAX = 4 * 1024 *
-			    1024, /* per file; then the recorder switches to the other file */
-	RECORDER_SET_MS = 5,	  /* a larger change means that the system clock was set */
+	RECORDER_RETRY_MS = 60000,   /* pause after a failed open or write */
+	RECORDER_SIZE_MAX = 4 << 20, /* per file; then the recorder switches to the other file */
+	RECORDER_SET_MS = 5,	     /* a larger change means that the system clock was set */
 };
 
 struct recorder {
@@ -28,7 +26,7 @@ struct recorder {
 	uint64_t retry_ms;
 	bool has_header; /* the file has a line that a replay can begin with */
 	bool wanted;	 /* a snapshot was requested */
-	uint32_t index;
+	uint32_t index;	 /* of the file: 0 or 1 */
 	uint64_t size;
 	uint64_t day_ms; /* the clock_day_ms() that was last written to the file */
 	char line[TRACELINE_SIZE + 1];
@@ -37,9 +35,9 @@ struct recorder {
 /* Allocated by the process that uses it, because the other processes lock their memory. */
 static struct recorder *recorder;
 
-static void recorder_path(char *path, size_t size)
+static void recorder_path(uint32_t index, char *path, size_t size)
 {
-	(void)snprintf(path, size, "/var/lib/qarb/trace-%u.txt", recorder->index);
+	(void)snprintf(path, size, "/var/lib/qarb/trace-%u.txt", index);
 }
 
 static void recorder_close_file(void)
@@ -57,7 +55,7 @@ static void recorder_fail(const char *what)
 	recorder->retry_ms = clock_now_ms() + RECORDER_RETRY_MS;
 	recorder_close_file();
 	/* Retry with the same file, because the other one holds the only remaining trace. */
-	recorder->index = (recorder->index + RECORDER_FILES - 1) % RECORDER_FILES;
+	recorder->index ^= 1;
 }
 
 static void recorder_begin_file(void)
@@ -65,9 +63,9 @@ static void recorder_begin_file(void)
 	char path[64];
 
 	recorder_close_file();
-	recorder->index = (recorder->index + 1) % RECORDER_FILES;
+	recorder->index ^= 1;
 	recorder->size = 0;
-	recorder_path(path, sizeof(path));
+	recorder_path(recorder->index, path, sizeof(path));
 	recorder->fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640);
 	if (recorder->fd < 0)
 		recorder_fail(path);
@@ -88,24 +86,19 @@ static int64_t recorder_mtime(uint32_t index)
 	char path[64];
 	struct stat st;
 
-	recorder->index = index;
-	recorder_path(path, sizeof(path));
+	recorder_path(index, path, sizeof(path));
 	return stat(path, &st) == 0 ? (int64_t)st.st_mtim.tv_sec : 0;
 }
 
 void recorder_open(struct shm *m)
 {
-	int64_t mtime[RECORDER_FILES];
-
 	recorder = calloc(1, sizeof(*recorder));
 	if (recorder == NULL)
 		return;
 	recorder->m = m;
 	recorder->fd = -1;
-	for (uint32_t i = 0; i < RECORDER_FILES; i++)
-		mtime[i] = recorder_mtime(i);
 	/* Keep the newer file, and overwrite the older one next. */
-	recorder->index = mtime[0] > mtime[1] ? 0 : 1;
+	recorder->index = recorder_mtime(0) > recorder_mtime(1) ? 0 : 1;
 	if (LATEST_COUNT(&m->config) != 0)
 		recorder_want_snapshot(); /* the decider's trace has already begun */
 }
@@ -189,7 +182,7 @@ enum rc recorder_flush(char *path, size_t size)
 		(void)snprintf(path, size, "nothing is recorded yet");
 		return RC_AGAIN;
 	}
-	recorder_path(path, size);
+	recorder_path(recorder->index, path, size);
 	return RC_OK;
 }
 

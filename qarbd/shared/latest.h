@@ -10,31 +10,26 @@
 #define QARBD_SHARED_LATEST_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
-
-struct latest {
-	_Atomic uint64_t count; /* number of updates */
-};
 
 /* Declares the latest value `name` with its two copies. */
 #define LATEST_OF(type, name)                                                                      \
 	struct {                                                                                   \
-		struct latest latest;                                                              \
+		_Atomic uint64_t count; /* of updates */                                           \
 		type copy[2];                                                                      \
 	} name
 
 /* p points to a member declared with LATEST_OF, and value points to an object of its type. */
-#define LATEST_PUT(p, value) latest_put(&(p)->latest, (p)->copy, (value), sizeof((p)->copy[0]))
-#define LATEST_GET(p, value) latest_get(&(p)->latest, (p)->copy, (value), sizeof((p)->copy[0]))
-#define LATEST_COUNT(p) atomic_load_explicit(&(p)->latest.count, memory_order_acquire)
+#define LATEST_PUT(p, value) latest_put(&(p)->count, (p)->copy, (value), sizeof((p)->copy[0]))
+#define LATEST_GET(p, value) latest_get(&(p)->count, (p)->copy, (value), sizeof((p)->copy[0]))
+#define LATEST_COUNT(p) atomic_load_explicit(&(p)->count, memory_order_acquire)
 
-void latest_put(struct latest *p, void *copies, const void *value, size_t size);
+void latest_put(_Atomic uint64_t *updates, void *copies, const void *value, size_t size);
 
 /* out: value, unchanged if there was no update yet.
  * returns: the count of the value; 0 if there was no update yet, or if the writer interfered with
  * eight attempts in a row (which does not happen at this daemon's rates). */
-uint64_t latest_get(const struct latest *p, const void *copies, void *value, size_t size);
+uint64_t latest_get(const _Atomic uint64_t *updates, const void *copies, void *value, size_t size);
 
 #endif

@@ -36,28 +36,17 @@ static size_t proc_argv_size;
 void proc_init(int argc, char **argv)
 {
 	char *end = argv[argc - 1] + strlen(argv[argc - 1]);
-	size_t count = 0;
-	char **copy;
 
 	/* The environment follows the arguments in memory. Copy it elsewhere, to make room for
 	 * longer process names. */
-	while (environ[count] != NULL)
-		count++;
-	copy = calloc(count + 1, sizeof(*copy));
-	for (size_t i = 0; copy != NULL && i < count; i++) {
-		copy[i] = strdup(environ[i]);
-		if (copy[i] == NULL) {
-			while (i > 0)
-				free(copy[--i]);
-			free(copy);
-			return;
-		}
-		if (environ[i] == end + 1)
-			end = environ[i] + strlen(environ[i]);
+	for (char **variable = environ; *variable == end + 1; variable++) {
+		char *copy = strdup(*variable);
+
+		if (copy == NULL)
+			break;
+		end = *variable + strlen(*variable);
+		*variable = copy;
 	}
-	if (copy == NULL)
-		return;
-	environ = copy;
 	proc_argv = argv[0];
 	proc_argv_size = (size_t)(end - argv[0]);
 }

@@ -5,6 +5,8 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -17,8 +19,6 @@ static int open_shm(void **state)
 {
 	(void)state;
 	shm = shm_create();
-	if (shm != NULL)
-		ipc_weight_open(shm);
 	return shm == NULL;
 }
 
@@ -32,7 +32,7 @@ static enum rc ask(enum ipc_type type, const char *name, uint32_t value, uint32_
 	(void)snprintf(q.u.weight.name, sizeof(q.u.weight.name), "%s", name);
 	q.u.weight.value = value;
 	q.u.weight.lease_ms = lease_ms;
-	ipc_weight_answer(&q, now_ms, &answer);
+	ipc_weight_answer(shm, &q, now_ms, &answer);
 	return answer.rc;
 }
 
@@ -96,9 +96,14 @@ static void the_list_names_what_holds(void **state)
 
 static void a_killed_service_forgets_nothing(void **state)
 {
+	pid_t service = fork();
+	int status;
+
 	(void)state;
-	assert_int_equal(ask(IPC_WEIGHT, "web", 10, 3000, 1000), RC_OK);
-	ipc_weight_open(shm);
+	if (service == 0)
+		_exit((int)ask(IPC_WEIGHT, "web", 10, 3000, 1000));
+	assert_int_equal(waitpid(service, &status, 0), service);
+	assert_int_equal(status, RC_OK);
 	assert_int_equal(ask(IPC_WEIGHT, "db", 5, 0, 1000), RC_OK);
 	assert_int_equal(published_sum(1000), 15);
 }
