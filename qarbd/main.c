@@ -22,7 +22,6 @@
 #include "qarbd/supervisor/lock.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
-#include "config/sbdfile.h"
 
 #define RUN_DIR "/run/qarb"
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "config/sbdfile.h"
-
+/* The settings of sbd. Its watchdog must allow enough time for the arbiter's decision. */
 #include <stdio.h>
 #include <string.h>
 
 #include "base/number.h"
 #include "base/util.h"
+#include "config/config.h"
 
 static const char *const sbdfile_usual[] = { "/etc/default/sbd", "/etc/sysconfig/sbd" };
 

@@ -10,7 +10,6 @@
 #include "disk/blkdev.h"
 #include "config/confile.h"
 #include "config/config.h"
-#include "config/sbdfile.h"
 #include "qarbctl/manage/corosync_check.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/disk/disk.h"

@@ -2,19 +2,150 @@
 #include "qarbd/decider/decider.h"
 
 #include <stdlib.h>
+#include <string.h>
 #include <sys/epoll.h>
 #include <sys/mman.h>
 #include <sys/timerfd.h>
-#include <unistd.h>
 
 #include "base/check.h"
 #include "base/mutant.h"
 #include "base/util.h"
 #include "sys/clock.h"
+#include "qarbd/decider/diskio.h"
+#include "qarbd/decider/tracer.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
 
 #define TIMER_UNARMED UINT64_MAX
+
+struct decider {
+	struct shm *m;
+	struct arb arb;
+	struct actions actions;
+	struct feed feed;
+	uint64_t entropy;
+	/* Copies of values in shared memory, and how often each value had changed by then. */
+	struct config config;
+	struct voter_report voter;
+	struct weight_table weights;
+	struct bridge_record bridge;
+	uint64_t config_count, voter_count, weights_count, bridge_count, fitness_count;
+	bool normal_lease; /* the core was configured without the extended lease */
+	struct evict_order order[EVICT_ORDERS_MAX]; /* indexed by evict.place; id 0 means free */
+	struct evict_orders orders;		    /* as published to the service */
+	struct publication published;
+	uint64_t report_done;
+	struct arb_status status;
+	int timer_fd;
+	int epoll_fd;
+	uint64_t timer_ms;
+	struct tracer tracer;
+	uint32_t diskio_count;
+	struct diskio *diskio; /* one for each arbiter */
+};
+
+/* ---- the core's actions ---- */
+
+static void apply_publish(struct decider *d, const struct publication *p)
+{
+	bool changed = p->generation != d->published.generation ||
+		       p->answer != d->published.answer || p->poll_ms != d->published.poll_ms ||
+		       p->repeat_ms != d->published.repeat_ms;
+
+	/* No block may be written while a poll has been outstanding for longer than the poll_ms
+	 * that this node's slot publishes. */
+	for (uint32_t i = 0; i < d->diskio_count; i++)
+		d->diskio[i].poll_ms = p->poll_ms;
+	d->published = *p;
+	LATEST_PUT(&d->m->publication, p);
+	/* Do not wake the voter if a yes was only extended. It sees that before its next poll. */
+	if (changed || p->answer != ANSWER_YES)
+		shm_wake(d->m, PROC_VOTER);
+}
+
+static void apply_hello(struct decider *d, const struct action *a, uint64_t now_ms)
+{
+	struct hello_record r = { a->arbiter_index, a->u.hello };
+
+	/* This node has not lost its arbiter if its writes are only held back by a hanging poll. */
+	if (a->u.hello.sequence == HELLO_CUT_OFF &&
+	    diskio_poll_hangs(&d->diskio[a->arbiter_index], now_ms))
+		return;
+	LATEST_PUT(&d->m->hello[a->arbiter_index], &r);
+	shm_wake(d->m, PROC_CLUSTER);
+}
+
+static void apply_log_event(struct decider *d, const struct action *a, uint64_t now_ms)
+{
+	struct log_event_record r = { now_ms, a->arbiter_index, a->u.log };
+
+	queue_put(&d->m->log_events.queue, &r, sizeof(r));
+	shm_wake(d->m, PROC_SERVICE);
+}
+
+static void apply_evict(struct decider *d, const struct action *a)
+{
+	CHECK(a->u.evict.place < EVICT_ORDERS_MAX);
+	d->order[a->u.evict.place] = a->u.evict.order;
+	memset(&d->orders, 0, sizeof(d->orders));
+	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++) {
+		if (d->order[i].id != 0)
+			d->orders.order[d->orders.count++] = d->order[i];
+	}
+	LATEST_PUT(&d->m->orders, &d->orders);
+	shm_wake(d->m, PROC_SERVICE);
+}
+
+/* A later request to stop must not replace a request to reboot. */
+static void apply_self(struct decider *d, enum self_act act)
+{
+	if ((uint32_t)act > atomic_load(&d->m->self_wanted))
+		atomic_store(&d->m->self_wanted, (uint32_t)act);
+	shm_wake(d->m, PROC_SUPERVISOR);
+}
+
+static void apply_one(struct decider *d, const struct action *a, uint64_t now_ms)
+{
+	switch (a->type) {
+	case ACTION_WRITE_SLOT:
+		CHECK(a->arbiter_index < d->diskio_count);
+		diskio_write(&d->diskio[a->arbiter_index], a->token, a->u.write.slot_index,
+			     a->u.write.copy, &d->actions.block[a->arbiter_index], now_ms);
+		break;
+	case ACTION_READ:
+		CHECK(a->arbiter_index < d->diskio_count);
+		diskio_read(&d->diskio[a->arbiter_index], a->token, a->u.mask, now_ms);
+		break;
+	case ACTION_PUBLISH:
+		apply_publish(d, &a->u.publication);
+		break;
+	case ACTION_HELLO:
+		apply_hello(d, a, now_ms);
+		break;
+	case ACTION_EVICT:
+		apply_evict(d, a);
+		break;
+	case ACTION_VERDICT:
+		queue_put(&d->m->verdicts.queue, &a->u.verdict, sizeof(a->u.verdict));
+		shm_wake(d->m, PROC_SERVICE);
+		break;
+	case ACTION_SELF:
+		apply_self(d, a->u.self);
+		break;
+	case ACTION_LOG:
+		apply_log_event(d, a, now_ms);
+		break;
+	case ACTION_LEFT:
+		atomic_store(&d->m->unwatched, arb_unwatched(&d->arb) ? 1 : 0);
+		atomic_store(&d->m->left, 1);
+		shm_wake(d->m, PROC_SUPERVISOR);
+		break;
+	case ACTION_TYPE_COUNT:
+		CHECK(false);
+	}
+}
+
+/* ---- the core's events ---- */
 
 /* splitmix64, seeded from the kernel at the start: reading entropy later could block. */
 static uint64_t decider_entropy(struct decider *d)
@@ -38,7 +169,8 @@ static void decider_step(void *user, struct event *e)
 	arb_step(&d->arb, e, &d->actions);
 	atomic_store(&d->m->alive_until_ms, arb_alive_until_ms(&d->arb));
 	tracer_step(&d->tracer, &d->arb, e, &d->actions);
-	apply_actions(d, e->now_ms);
+	for (uint32_t i = 0; i < d->actions.count; i++)
+		apply_one(d, &d->actions.action[i], e->now_ms);
 }
 
 static void decider_feed_config(struct decider *d)

@@ -15,7 +15,6 @@
 #include "qarbd/service/hellocpg.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
-#include "config/sbdfile.h"
 
 enum {
 	CLUSTER_RETRY_MS = 500,

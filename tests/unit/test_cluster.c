@@ -20,7 +20,6 @@
 #include "qarbd/service/hellocpg.h"
 #include "config/config.h"
 #include "qarbd/shared/log.h"
-#include "config/sbdfile.h"
 
 enum { ANSWER_MS = 20000 };
 

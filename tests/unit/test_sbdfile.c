@@ -2,7 +2,7 @@
 /* sbd's settings, as `qarbctl check` and the daemon read them. */
 #include "fixture_tool.h"
 #include "base/util.h"
-#include "config/sbdfile.h"
+#include "config/config.h"
 
 static struct config_problems warnings;
 static char path[BLKDEV_PATH_SIZE];
