@@ -21,7 +21,6 @@
 #include "qarbd/supervisor/supervisor.h"
 #include "qarbd/supervisor/lock.h"
 #include "qarbd/shared/proc.h"
-#include "qarbd/shared/log.h"
 
 #define RUN_DIR "/run/qarb"
 

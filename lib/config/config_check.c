@@ -11,7 +11,6 @@ void config_check_times(const struct policy *y, struct config_problems *problems
 {
 	switch (timing_check(y)) {
 	case TIMING_OK:
-	case TIMING_PROBLEM_COUNT:
 		break;
 	case TIMING_DEAD_RANGE:
 		config_problem(problems,

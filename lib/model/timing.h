@@ -79,7 +79,6 @@ enum timing_problem {
 	TIMING_UP_BEATS_RANGE, /* up_beats not in 1..20 */
 	TIMING_LATE_RANGE,     /* late_ms < hold_ms */
 	TIMING_EVICT_RANGE,    /* evict_after_ms < takeover time: the node may still cast */
-	TIMING_PROBLEM_COUNT
 };
 
 /* The first unsafe or impossible value of a completed policy, TIMING_OK if none. */

@@ -2,6 +2,7 @@
 #include "model/vote.h"
 
 #include "base/mutant.h"
+#include "base/util.h"
 
 /* How long the voter sleeps when nothing at all is due. */
 enum { VOTE_IDLE_MS = 1000 };
@@ -58,9 +59,7 @@ static bool is_unguided(const struct voter_state *s, uint64_t now_ms)
 
 uint64_t vote_unguided_ms(uint64_t start_ms, uint32_t hold_ms, uint64_t now_ms, uint32_t poll_ms)
 {
-	uint64_t hold_end_ms = start_ms + hold_ms;
-
-	return hold_end_ms > now_ms + poll_ms ? hold_end_ms : now_ms + poll_ms;
+	return max_u64(start_ms + hold_ms, now_ms + poll_ms);
 }
 
 struct voter_order vote_next_poll(const struct publication *p, const struct voter_state *s,

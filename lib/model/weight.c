@@ -84,7 +84,6 @@ uint64_t weight_table_deadline_ms(const struct weight_table *t)
 	uint64_t first = UINT64_MAX;
 
 	for (uint32_t i = 0; i < t->count; i++)
-		if (t->lease[i].until_ms < first)
-			first = t->lease[i].until_ms;
+		first = min_u64(first, t->lease[i].until_ms);
 	return first;
 }

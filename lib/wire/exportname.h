@@ -12,7 +12,6 @@
 #define QARB_WIRE_EXPORTNAME_H
 
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 
 #include "model/limits.h"

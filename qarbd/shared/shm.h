@@ -10,8 +10,6 @@
 #ifndef QARBD_SHARED_SHM_H
 #define QARBD_SHARED_SHM_H
 
-#include <sys/types.h>
-
 #include "model/config.h"
 #include "model/feed.h"
 #include "model/weight.h"
