@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "base/check.h"
-#include "qarbctl/status/why.h"
+#include "qarbctl/status/statustext.h"
 #include "qarbctl/timeline/timeline.h"
 #include "qarbctl/timing/timing.h"
 #include "witness/status.h"

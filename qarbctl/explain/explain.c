@@ -12,7 +12,6 @@
 #include "cli/emit.h"
 #include "qarbctl/explain/explain.h"
 #include "qarbctl/status/statustext.h"
-#include "qarbctl/status/why.h"
 
 enum {
 	EXPLAIN_ALL_MAX = 6, /* with more nodes a split must be given */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * qarbctl replay: runs the events of a trace through the core, and compares its actions with the
- * recorded ones.
+ * recorded ones. qarbctl trace flushes the flight recorder, which writes the traces.
  */
 #include <errno.h>
 #include <inttypes.h>
@@ -24,6 +24,11 @@ static const char replay_help[] =
 	"action that differs from the recorded one. If FILE is -, read standard input.\n"
 	"\n"
 	"Exit status: 0 if all actions match, 1 if one differs or the trace cannot be read.\n";
+
+static const char trace_help[] =
+	"Usage: qarbctl trace\n"
+	"Flush the flight recorder and print the name of its newest file, which\n"
+	"'qarbctl replay' can read.\n";
 
 struct replay {
 	struct arb arb;
@@ -228,4 +233,13 @@ int replay_main(int argc, char **argv)
 		(void)fclose(f);
 	free(r);
 	return exit_code;
+}
+
+int trace_main(int argc, char **argv)
+{
+	const struct command_line line = { "trace", trace_help, NULL, 0, 0, NULL };
+
+	ctl_parse(&line, &argc, &argv);
+	(void)puts(ctl_answer(&(struct ipc_request){ .type = IPC_TRACE })->text);
+	return COMMAND_DONE;
 }

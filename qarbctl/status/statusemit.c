@@ -5,7 +5,6 @@
 #include "model/timing.h"
 #include "qarbctl/status/statusfacts.h"
 #include "qarbctl/status/statustext.h"
-#include "qarbctl/status/why.h"
 
 #define EMIT_FIELD(key, value, about) FIELD(e, key, value, about);
 #define EMIT_ROW(kind, ...) STATUS_ROW_##kind(STATUS_SKIP, EMIT_FIELD, STATUS_SKIP, __VA_ARGS__)

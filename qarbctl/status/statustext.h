@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the output formats of `qarbctl status` share, and their entry points. */
+/* What the output formats of `qarbctl status` and `why` share, and their entry points. */
 #ifndef QARBCTL_STATUS_STATUSTEXT_H
 #define QARBCTL_STATUS_STATUSTEXT_H
 
@@ -41,5 +41,14 @@ uint64_t status_silent_ms(const struct ipc_status *s, const struct disk_status *
 /* Whether the node in slot i writes heartbeats although its corosync is down. Such a node does not
  * count as live. */
 bool status_lacks_corosync(const struct ipc_status *s, const struct disk_status *d, uint32_t i);
+
+void why_print(const struct ipc_response *r);
+void why_emit(const struct ipc_response *r, enum command_form form);
+/* returns: the votes of the fit nodes of a partition. */
+uint64_t why_fit_votes(const struct decision_status *n, const struct decision_view *v);
+/* returns: why a partition was not ranked, or "" if it was. */
+const char *why_not_ranked(const struct decision_status *n, const struct decision_view *v);
+/* returns: why a node cannot run resources, or "" if it can. */
+const char *why_unable(enum unable unable);
 
 #endif

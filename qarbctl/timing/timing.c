@@ -2,12 +2,12 @@
 /* qarbctl timing: finds the times to show, in the running daemon or in a file. */
 #include "qarbctl/timing/timing.h"
 
-#include <stdio.h>
+#include <corosync/cmap.h>
 
 #include "base/util.h"
+#include "client/cmap_connect.h"
 #include "config/confile.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/shared/totem.h"
 
 static const char timing_help[] =
 	"Usage: qarbctl timing [--suggest] [--round-trip=MS] [--config=FILE] "
@@ -45,6 +45,21 @@ void timing_view_complete(struct timing_view *v)
 	(v->round_trip_ms != 0 ? times_suggest_line : times_suggest)(
 		v->policy.token_ms, v->policy.consensus_ms, v->beat_ms_max, &v->suggestion);
 	v->suggestion.policy.heartbeat_ms = v->policy.heartbeat_ms;
+}
+
+enum rc totem_ask(uint32_t *token_ms, uint32_t *consensus_ms)
+{
+	cmap_handle_t handle;
+	unsigned int error;
+	enum rc rc = RC_GONE;
+
+	if (cmap_connect(&handle, &error) != RC_OK)
+		return RC_GONE;
+	if (cmap_get_uint32(handle, "runtime.config.totem.token", token_ms) == CS_OK &&
+	    cmap_get_uint32(handle, "runtime.config.totem.consensus", consensus_ms) == CS_OK)
+		rc = RC_OK;
+	(void)cmap_finalize(handle);
+	return rc;
 }
 
 /* Require only the times of totem. The rest of the file may be wrong: people ask for a suggestion

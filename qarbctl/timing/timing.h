@@ -22,4 +22,8 @@ void timing_view_complete(struct timing_view *v);
 void timing_print(const struct timing_view *v);
 void timing_emit(const struct timing_view *v, enum command_form form);
 
+/* Ask this node's corosync for its timeouts.
+ * returns: RC_OK | RC_GONE: corosync is not running, or does not answer. */
+RC_MUST_CHECK enum rc totem_ask(uint32_t *token_ms, uint32_t *consensus_ms);
+
 #endif

@@ -8,7 +8,7 @@
 
 #include "fixture_arb.h"
 #include "fixture_tool.h"
-#include "qarbctl/status/why.h"
+#include "qarbctl/status/statustext.h"
 
 static struct ipc_response shown;
 

@@ -14,7 +14,7 @@
 #include "qarbd/voter/vq.h"
 #include "tests/unit/fixture_mock_server.h"
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/shared/totem.h"
+#include "qarbctl/timing/timing.h"
 
 static enum rc connect_votes(void)
 {
