@@ -9,13 +9,6 @@
 #include "sys/argwords.h"
 #include "qarbctl/convert/convert.h"
 
-static const char *base_name(const char *path)
-{
-	const char *slash = strrchr(path, '/');
-
-	return slash != NULL ? slash + 1 : path;
-}
-
 static bool is_taken(const struct heuristics *h, const char *name)
 {
 	for (uint32_t i = 0; i < h->count; i++)
@@ -42,7 +35,7 @@ static void choose_name(const struct heuristics *h, const char *wanted, char *na
 /* in: word, the words of the command. returns: a name for the check. */
 static const char *name_of(char *const *word)
 {
-	const char *program = word[0] != NULL ? base_name(word[0]) : "";
+	const char *program = word[0] != NULL ? basename(word[0]) : "";
 
 	return strcmp(program, "ping") == 0 || strcmp(program, "ping6") == 0 ? "gateway" : program;
 }
@@ -220,7 +213,7 @@ uint32_t convert_run_ms(const struct check_config *k)
 	double limit;
 
 	if (k->shell || argwords_split(k->program, buffer, sizeof(buffer), word) != NULL ||
-	    strncmp(base_name(word[0]), "ping", 4) != 0)
+	    strncmp(basename(word[0]), "ping", 4) != 0)
 		return 0;
 	seconds = (option_value(word, "-c", 1) - 1) * option_value(word, "-i", 1) +
 		  option_value(word, "-W", 1);

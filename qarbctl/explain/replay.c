@@ -42,7 +42,6 @@ struct replay {
 	uint64_t event_line;
 	uint64_t events;
 	uint64_t compared;
-	int error; /* errno, if the file could not be read */
 	char made[TRACELINE_SIZE];
 };
 
@@ -184,13 +183,16 @@ static bool replay_line(struct replay *r, const char *line, size_t length)
 	return replay_batch_done(r) && replay_restart(r);
 }
 
-static bool replay_file(struct replay *r, FILE *f)
+static bool replay_file(struct replay *r, const char *path)
 {
+	FILE *f = strcmp(path, "-") == 0 ? stdin : fopen(path, "r");
 	bool same = true;
 	char *line = NULL;
 	size_t size = 0;
 	ssize_t n;
 
+	if (f == NULL)
+		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, strerror(errno));
 	while (same && (n = getline(&line, &size, f)) > 0) {
 		r->line_number++;
 		if (line[n - 1] != '\n')
@@ -198,41 +200,29 @@ static bool replay_file(struct replay *r, FILE *f)
 		same = replay_line(r, line, (size_t)n - 1);
 	}
 	if (ferror(f) != 0) {
-		r->error = errno;
+		(void)command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));
 		same = false;
 	}
 	free(line);
+	if (f != stdin)
+		(void)fclose(f);
 	return same;
 }
 
 int replay_main(int argc, char **argv)
 {
 	const struct command_line line = { "replay", replay_help, NULL, 1, 1, "one file" };
-	struct replay *r;
-	int exit_code;
-	bool same;
-	FILE *f;
+	static struct replay r;
 
 	ctl_parse(&line, &argc, &argv);
-	f = strcmp(argv[0], "-") == 0 ? stdin : fopen(argv[0], "r");
-	if (f == NULL)
-		return command_refuse(COMMAND_FAILED, "%s: %s", argv[0], strerror(errno));
-	r = calloc(1, sizeof(*r));
-	if (r == NULL)
-		return command_refuse(COMMAND_FAILED, "out of memory");
-	same = replay_file(r, f);
-	exit_code = same ? COMMAND_DONE : COMMAND_FAILED;
-	if (r->error != 0)
-		(void)command_refuse(exit_code, "%s: %s", argv[0], strerror(r->error));
-	else if (same && r->events == 0)
-		exit_code = command_refuse(COMMAND_FAILED, "%s: contains no events", argv[0]);
-	else if (same)
-		(void)printf("all actions match: %" PRIu64 " events, %" PRIu64 " actions\n",
-			     r->events, r->compared);
-	if (f != stdin)
-		(void)fclose(f);
-	free(r);
-	return exit_code;
+	memset(&r, 0, sizeof(r));
+	if (!replay_file(&r, argv[0]))
+		return COMMAND_FAILED;
+	if (r.events == 0)
+		return command_refuse(COMMAND_FAILED, "%s: contains no events", argv[0]);
+	(void)printf("all actions match: %" PRIu64 " events, %" PRIu64 " actions\n", r.events,
+		     r.compared);
+	return COMMAND_DONE;
 }
 
 int trace_main(int argc, char **argv)

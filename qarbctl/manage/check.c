@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "disk/blkdev.h"
+#include "base/bytes.h"
 #include "config/confile.h"
 #include "config/config.h"
 #include "qarbctl/shared/ctl.h"
@@ -19,7 +19,6 @@ enum {
 	COROSYNC_CHECK_WAIT_MS = 20000, /* corosync looks up the nodes' names */
 	COROSYNC_CHECK_NONE = 127,	/* exit status of a program that cannot be loaded */
 	COROSYNC_CHECK_OUTPUT_SIZE = 8192,
-	COROSYNC_CHECK_WHY_SIZE = 400,
 };
 
 /* Whether this machine is in the node list. This is known only if corosync -t was run. */
@@ -50,20 +49,18 @@ static bool check_ask_sbd(const char *device, uint32_t *seconds)
 		blkdev_close(fd);
 	}
 	if (known)
-		*seconds = (uint32_t)head[16] << 24 | (uint32_t)head[17] << 16 |
-			   (uint32_t)head[18] << 8 | head[19];
+		*seconds = __builtin_bswap32(bytes_load_u32(head + 16));
 	free(head);
 	return known;
 }
 
-/* corosync limits node ids with knet. Check that here for users who cannot run corosync -t.
- * returns: whether the ids are valid. */
-static bool check_node_ids(const struct config_items *items, const struct config *c)
+/* corosync limits node ids with knet. Check that here for users who cannot run corosync -t. */
+static void check_node_ids(const struct config_items *items, const struct config *c)
 {
 	const char *transport = config_find(items, "totem.transport");
 
 	if (transport != NULL && strcmp(transport, "knet") != 0)
-		return true;
+		return;
 	for (uint32_t i = 0; i < c->nodes.count; i++) {
 		if (c->nodes.node_id[i] <= UINT16_MAX)
 			continue;
@@ -71,9 +68,8 @@ static bool check_node_ids(const struct config_items *items, const struct config
 			      "nodelist.node.nodeid = %u: must be at most %u with knet, which is "
 			      "corosync's transport unless totem.transport names another\n",
 			      c->nodes.node_id[i], (unsigned int)UINT16_MAX);
-		return false;
+		command_exit(COMMAND_FAILED);
 	}
-	return true;
 }
 
 /* A pipe can be read only once, so make a copy for corosync, which reads the file later.
@@ -100,71 +96,46 @@ static void check_read_once(const char *path, char copy[CHECK_COPY_SIZE])
 		COMMAND_FAIL(COMMAND_FAILED, "%s: no memory for a copy", path);
 }
 
-/* Take the first line with an error, else the first line, without its log prefix. */
-static void corosync_check_choose(char *text, char why[COROSYNC_CHECK_WHY_SIZE])
+/* returns: the first line with an error, else the first line, without its log prefix. */
+static const char *check_complaint(char *text)
 {
-	char *rest = NULL;
 	const char *first = NULL;
-	const char *chosen = NULL;
 
-	for (char *line = strtok_r(text, "\r\n", &rest); line != NULL && chosen == NULL;
-	     line = strtok_r(NULL, "\r\n", &rest)) {
-		const char *head = strstr(line, "] ");
+	for (const char *line; (line = strsep(&text, "\r\n")) != NULL;) {
+		const char *head = strstr(line, "] "), *error = strstr(line, "error");
 
-		if (head != NULL && strstr(line, "error") != NULL && strstr(line, "error") < head)
-			chosen = head + 2;
-		else if (first == NULL)
+		if (head != NULL && error != NULL && error < head)
+			return head + 2;
+		if (first == NULL && line[0] != 0)
 			first = line;
 	}
-	if (chosen == NULL)
-		chosen = first != NULL ? first : "see the log of corosync";
-	(void)snprintf(why, COROSYNC_CHECK_WHY_SIZE, "%s", chosen);
+	return first != NULL ? first : "see the log of corosync";
 }
 
-/* in: path, or NULL for corosync's default file. out: why, for RC_REFUSED and RC_TIMEOUT.
- * returns: RC_OK | RC_REFUSED | RC_TIMEOUT | RC_NOTFOUND: corosync could not be run. */
-static enum rc corosync_check(const char *path, char why[COROSYNC_CHECK_WHY_SIZE])
+/* Ask corosync whether it would start. in: path, or NULL for corosync's default file. */
+static enum check_place check_ask_corosync(const char *path)
 {
 	const char *const argv[] = { "corosync", "-t", path != NULL ? "-c" : NULL, path, NULL };
 	const struct child_options o = { .drop_stdout = true,
 					 .output_max = COROSYNC_CHECK_OUTPUT_SIZE,
 					 .timeout_ms = COROSYNC_CHECK_WAIT_MS };
-	enum rc rc = RC_OK;
-	char *text;
-	int code;
-
-	why[0] = 0;
+	char why[400];
+	char *text = NULL;
 	/* corosync reads its key and opens its log, which only root may do. */
-	if (geteuid() != 0)
-		return RC_NOTFOUND;
-	code = child_run(argv, &o, &text);
-	if (code == CHILD_NOT_RUN || code == COROSYNC_CHECK_NONE) {
-		rc = RC_NOTFOUND;
-	} else if (code == CHILD_TIMED_OUT) {
-		(void)snprintf(why, COROSYNC_CHECK_WHY_SIZE, "no answer within %d s",
-			       COROSYNC_CHECK_WAIT_MS / 1000);
-		rc = RC_TIMEOUT;
-	} else if (code != 0) {
-		corosync_check_choose(text, why);
-		rc = RC_REFUSED;
-	}
+	int code = geteuid() == 0 ? child_run(argv, &o, &text) : CHILD_NOT_RUN;
+
+	(void)snprintf(why, sizeof(why), "%s", check_complaint(text));
 	free(text);
-	return rc;
-}
-
-/* Run corosync -t. */
-static enum check_place check_ask_corosync(const char *path)
-{
-	char why[COROSYNC_CHECK_WHY_SIZE];
-	enum rc rc = corosync_check(path, why);
-
-	if (path != NULL && rc == RC_REFUSED && strstr(why, "local host") != NULL)
-		return CHECK_ELSEWHERE;
-	if (rc == RC_REFUSED)
+	if (code == 0)
+		return CHECK_HERE;
+	if (code == CHILD_NOT_RUN || code == COROSYNC_CHECK_NONE)
+		return CHECK_UNKNOWN;
+	if (code == CHILD_TIMED_OUT)
+		COMMAND_FAIL(COMMAND_FAILED, "corosync -t: no answer within %d s",
+			     COROSYNC_CHECK_WAIT_MS / 1000);
+	if (path == NULL || strstr(why, "local host") == NULL)
 		COMMAND_FAIL(COMMAND_FAILED, "corosync does not start with it: %s", why);
-	if (rc == RC_TIMEOUT)
-		COMMAND_FAIL(COMMAND_FAILED, "corosync -t: %s", why);
-	return rc == RC_OK ? CHECK_HERE : CHECK_UNKNOWN;
+	return CHECK_ELSEWHERE;
 }
 
 int check_main(int argc, char **argv)
@@ -193,8 +164,7 @@ int check_main(int argc, char **argv)
 		confile_show(stderr, "", &check_problems);
 		return COMMAND_FAILED;
 	}
-	if (!check_node_ids(&check_items, &check_config))
-		return COMMAND_FAILED;
+	check_node_ids(&check_items, &check_config);
 	place = check_ask_corosync(path);
 	(void)printf("configuration good: %u node%s, %u arbiter%s\n", check_config.nodes.count,
 		     check_config.nodes.count == 1 ? "" : "s", check_config.policy.arbiter_count,

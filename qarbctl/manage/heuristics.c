@@ -24,23 +24,26 @@ enum { END_MS = 500 };
 
 /* ---- output ---- */
 
-static void describe_outcome(const struct check_outcome *o, char *text, size_t size)
+/* The result is valid until the next call. */
+static const char *outcome_text(const struct check_outcome *o)
 {
-	int n = snprintf(text, size, "%s", check_result_text(o->result));
+	static char text[128];
+	const char *result = check_result_text(o->result);
 
 	if (o->result == CHECK_FAILED || o->result == CHECK_SIGNALLED)
-		(void)snprintf(text + n, size - (size_t)n, " (%d)", o->code);
+		(void)snprintf(text, sizeof(text), "%s (%d)", result, o->code);
 	else if (o->result == CHECK_NOT_STARTED)
-		(void)snprintf(text + n, size - (size_t)n, ": %s", strerror(o->code));
+		(void)snprintf(text, sizeof(text), "%s: %s", result, strerror(o->code));
+	else
+		return result;
+	return text;
 }
 
 static void print_check(const struct ipc_check *c)
 {
-	char what[128];
-
-	describe_outcome(&c->state.last, what, sizeof(what));
 	(void)printf("%-16s %-6s score %-4u %s", c->config.name,
-		     c->state.passes ? "passes" : "FAILS", c->config.score, what);
+		     c->state.passes ? "passes" : "FAILS", c->config.score,
+		     outcome_text(&c->state.last));
 	if (c->age_ms != UINT64_MAX)
 		(void)printf(" in %u ms, %" PRIu64 " ms ago", c->state.last.took_ms, c->age_ms);
 	if (c->state.row != 0)
@@ -68,9 +71,6 @@ static void print_text(const struct ipc_checks *all)
 
 static void emit_check(struct emit *e, const struct ipc_check *c)
 {
-	char what[128];
-
-	describe_outcome(&c->state.last, what, sizeof(what));
 	field_open(e, FIELD_OBJECT, "check", "One check.");
 	FIELD(e, "name", c->config.name, "Name of the check's section.");
 	FIELD(e, "program", c->config.program, "The program and its arguments.");
@@ -83,7 +83,7 @@ static void emit_check(struct emit *e, const struct ipc_check *c)
 	FIELD(e, "in_a_row", c->state.row, "Consecutive results that contradict the state.");
 	FIELD(e, "runs", c->state.runs, "Number of runs since the daemon started.");
 	FIELD(e, "failures", c->state.failures, "Number of those runs that failed.");
-	FIELD(e, "last", what, "Result of the last run, as free text.");
+	FIELD(e, "last", outcome_text(&c->state.last), "Result of the last run, as free text.");
 	FIELD(e, "age_ms", FIELD_UNLESS(UINT64_MAX, c->age_ms), "Time since the last run ended.");
 	FIELD(e, "took_ms", FIELD_IF(c->age_ms != UINT64_MAX, c->state.last.took_ms),
 	      "Duration of the last run. Null, like age_ms, before the first result.");
@@ -121,9 +121,7 @@ static void run_all(const struct heuristics *h, struct check_outcome outcome[CHE
 	uint32_t running = 0;
 
 	for (uint32_t i = 0; i < h->count; i++) {
-		memset(&outcome[i], 0, sizeof(outcome[i]));
-		outcome[i].result = CHECK_NOT_STARTED;
-		outcome[i].code = EAGAIN;
+		outcome[i] = (struct check_outcome){ .result = CHECK_NOT_STARTED, .code = EAGAIN };
 		running += checkrun_start(&h->check[i], NULL, &run[i]) ? 1 : 0;
 	}
 	for (;;) {

@@ -243,21 +243,20 @@ static void report_config(struct report *r)
 	size_t size = 0;
 
 	r->learned = open_memstream(&r->secrets, &r->secrets_size);
-	if (r->learned == NULL)
+	if (r->learned == NULL || out == NULL)
 		abort();
-	if (in == NULL && out != NULL)
+	if (in == NULL)
 		(void)fprintf(out, "%s: %s\n", r->config, strerror(errno));
-	while (in != NULL && out != NULL && getline(&line, &size, in) >= 0) {
+	while (in != NULL && getline(&line, &size, in) >= 0) {
 		for (size_t n = strlen(line); n > 0 && isspace((unsigned char)line[n - 1]); n--)
 			line[n - 1] = 0;
 		report_config_line(r, out, line);
 	}
 	free(line);
-	r->size = out != NULL ? (size_t)ftell(out) : 0;
+	r->size = (size_t)ftell(out);
 	if (in != NULL)
 		(void)fclose(in);
-	if (out != NULL)
-		(void)fclose(out);
+	(void)fclose(out);
 	/* Without the list of secrets, nothing could be hidden. */
 	if (fclose(r->learned) != 0)
 		abort();
@@ -284,7 +283,7 @@ static void report_collect(struct report *r)
 	const char *const check[] = { "check", "--config", r->config, NULL };
 	/* timing asks the daemon, unless a file is given. */
 	const char *const timing[] = { "timing", r->given ? "--config" : NULL, r->config, NULL };
-	struct utsname u;
+	struct utsname u = { 0 };
 
 	/* This must come first: it collects the secrets to hide in the other outputs. */
 	report_config(r);
@@ -295,7 +294,6 @@ static void report_collect(struct report *r)
 	report_file(r, "/var/lib/qarb/trace-0.txt", "trace-0.txt");
 	report_file(r, "/var/lib/qarb/trace-1.txt", "trace-1.txt");
 	report_file(r, "/etc/os-release", "os-release");
-	memset(&u, 0, sizeof(u));
 	(void)uname(&u);
 	r->size = (size_t)snprintf(r->data, sizeof(r->data), "qarbctl %s\n%s %s %s %s\n",
 				   QARB_VERSION, u.sysname, u.release, u.version, u.machine);
