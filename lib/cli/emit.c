@@ -182,6 +182,14 @@ void emit_digits(struct emit *e, const char *key, uint64_t id)
 	emit_value(e, key, text, true);
 }
 
+void emit_numbers(struct emit *e, const char *key, const uint32_t *number, uint32_t count)
+{
+	emit_list(e, key);
+	for (uint32_t i = 0; i < count; i++)
+		emit_number(e, NULL, number[i]);
+	emit_close(e);
+}
+
 void emit_node_id(struct emit *e, uint32_t node_id)
 {
 	if (e->xml)

@@ -45,6 +45,8 @@ void emit_optional(struct emit *e, const char *key, uint64_t number, bool known)
  * emit_hex() writes "0x1f", and emit_digits() writes "000000000000001f". */
 void emit_hex(struct emit *e, const char *key, uint64_t id);
 void emit_digits(struct emit *e, const char *key, uint64_t id);
+/* A list of numbers (JSON only). */
+void emit_numbers(struct emit *e, const char *key, const uint32_t *number, uint32_t count);
 /* An item of a list of node ids. */
 void emit_node_id(struct emit *e, uint32_t node_id);
 

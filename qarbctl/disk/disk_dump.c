@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl disk dump`: shows the header and all slots of a quorum disk. */
 #include <inttypes.h>
-#include <string.h>
 #include <time.h>
 
-#include "disk/blkdev.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/status/statustext.h"
 #include "cli/emit.h"
@@ -21,28 +19,18 @@ struct disk_slots {
 	struct disk_slot slot[NODES_MAX];
 };
 
-static const char *state_text(enum slot_state state)
-{
-	static const char *const words[] = {
-		[SLOT_NEVER] = "never started",
-		[SLOT_STARTING] = "starting",
-		[SLOT_RUNNING] = "running",
-		[SLOT_LEAVING] = "leaving",
-	};
+static const char *const state_words[] = {
+	[SLOT_NEVER] = "never started",
+	[SLOT_STARTING] = "starting",
+	[SLOT_RUNNING] = "running",
+	[SLOT_LEAVING] = "leaving",
+};
 
-	return COMMAND_WORD(words, state);
-}
-
-static const char *ahead_text(enum ahead ahead)
-{
-	static const char *const words[] = {
-		[AHEAD_NONE] = "",
-		[AHEAD_ON] = ", also valid in their next ring",
-		[AHEAD_WITHDRAWN] = ", withdrawn for their next ring",
-	};
-
-	return COMMAND_WORD(words, ahead);
-}
+static const char *const ahead_words[] = {
+	[AHEAD_NONE] = "",
+	[AHEAD_ON] = ", also valid in their next ring",
+	[AHEAD_WITHDRAWN] = ", withdrawn for their next ring",
+};
 
 static void created_text(uint64_t created_s, char *text, size_t size)
 {
@@ -53,69 +41,53 @@ static void created_text(uint64_t created_s, char *text, size_t size)
 		(void)snprintf(text, size, "%" PRIu64 " s since 1970", created_s);
 }
 
-/* Names were checked when they were written, but a terminal must not get control characters. */
-static void put_name(const char *name)
-{
-	for (; *name; name++)
-		(void)putchar((unsigned char)*name < 0x20 || *name == 0x7f ? '?' : *name);
-}
-
-static void put_ballot(const struct ballot *b)
+/* Each of these functions prints `before`, and then its value or "none". */
+static void put_ballot(const char *before, const struct ballot *b)
 {
 	if (ballot_none(b))
-		(void)fputs("none", stdout);
+		(void)printf("%snone", before);
 	else
-		(void)printf("%" PRIu64 ".%u", b->counter, b->node_id);
+		(void)printf("%s%" PRIu64 ".%u", before, b->counter, b->node_id);
 }
 
-static void put_number(const struct proposal_id *n)
+static void put_number(const char *before, const struct proposal_id *n)
 {
-	put_ballot(&n->ballot);
+	put_ballot(before, &n->ballot);
 	if (!number_none(n))
 		(void)printf("/%" PRIu64, n->k);
 }
 
-static void put_ring(const struct ring_id *r, const struct members *m)
+static void put_ring(const char *before, const struct ring_id *r, const struct members *m)
 {
 	if (ring_none(r)) {
-		(void)fputs("none", stdout);
+		(void)printf("%snone", before);
 		return;
 	}
-	(void)printf("%u.%" PRIx64 " of", r->node_id, r->seq);
+	(void)printf("%s%u.%" PRIx64 " of", before, r->node_id, r->seq);
 	for (uint32_t i = 0; i < m->count; i++)
 		(void)printf("%s%u", i == 0 ? " " : ",", m->node_id[i]);
 }
 
 /* Print a set of slots as node ids. */
-static void put_set(uint64_t set, const struct slot_map *map)
+static void put_set(const char *before, uint64_t set, const struct slot_map *map)
 {
-	const char *between = "";
-
 	if (set == 0)
-		(void)fputs("none", stdout);
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		if ((set & slot_bit(i)) == 0)
-			continue;
+		(void)printf("%snone", before);
+	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i), before = ",")
 		if (i < map->count && map->node_id[i] != 0)
-			(void)printf("%s%u", between, map->node_id[i]);
+			(void)printf("%s%u", before, map->node_id[i]);
 		else
-			(void)printf("%sslot %u", between, i);
-		between = ",";
-	}
+			(void)printf("%sslot %u", before, i);
 }
 
-static void put_map(const struct slot_map *map)
+static void put_map(const char *before, const struct slot_map *map)
 {
-	const char *between = "";
+	uint64_t used = slot_map_used(map);
 
-	for (uint32_t i = 0; i < map->count; i++) {
-		if (map->node_id[i] == 0)
-			continue;
-		(void)printf("%s%u:%u", between, i, map->node_id[i]);
-		between = " ";
-	}
-	if (between[0] == 0)
-		(void)fputs("none", stdout);
+	if (used == 0)
+		(void)printf("%snone", before);
+	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i), before = " ")
+		(void)printf("%s%u:%u", before, i, map->node_id[i]);
 }
 
 static void put_slot(const struct slot *s)
@@ -127,8 +99,7 @@ static void put_slot(const struct slot *s)
 		     s->incarnation, s->host_life, s->beats, s->beat_ms_max, s->config_hash);
 	(void)printf("  hold %u, poll %u, d %u, interval %u ms\n", s->timings.hold_ms,
 		     s->timings.poll_ms, s->timings.counted_ms, s->timings.interval_ms);
-	(void)fputs("  view: ", stdout);
-	put_ring(&s->view.ring, &s->view.members);
+	put_ring("  view: ", &s->view.ring, &s->view.members);
 	(void)printf(" (written by %016" PRIx64 ")\n", s->view.incarnation);
 	(void)printf("  device %sregistered, %sfit (score %u of %u), weight %u, watchdog ",
 		     s->registered ? "" : "not ", s->fit ? "" : "not ", s->score, s->score_max,
@@ -137,30 +108,19 @@ static void put_slot(const struct slot *s)
 		(void)printf("%u ms\n", s->watchdog_ms);
 	else
 		(void)puts("off");
-	(void)fputs("  mbal ", stdout);
-	put_ballot(&s->mbal);
-	(void)fputs(", leading ", stdout);
-	put_ballot(&s->leading);
-	(void)fputs(", bal ", stdout);
-	put_number(&s->bal);
-	(void)fputs(", seen ", stdout);
-	put_number(&s->seen);
-	(void)fputs("\n  grant ", stdout);
-	put_number(&v->grant.number);
-	(void)fputs(": ring ", stdout);
-	put_ring(&v->grant.ring, &v->grant.members);
-	(void)fputs(", to ", stdout);
-	put_set(v->grant.set, &v->map);
-	(void)fputs(ahead_text(v->grant.ahead), stdout);
-	(void)fputs("; pending ", stdout);
-	put_set(v->pending, &v->map);
-	(void)fputs("; map ", stdout);
-	put_map(&v->map);
+	put_ballot("  mbal ", &s->mbal);
+	put_ballot(", leading ", &s->leading);
+	put_number(", bal ", &s->bal);
+	put_number(", seen ", &s->seen);
+	put_number("\n  grant ", &v->grant.number);
+	put_ring(": ring ", &v->grant.ring, &v->grant.members);
+	put_set(", to ", v->grant.set, &v->map);
+	(void)fputs(COMMAND_WORD(ahead_words, v->grant.ahead), stdout);
+	put_set("; pending ", v->pending, &v->map);
+	put_map("; map ", &v->map);
 	(void)printf("\n  casts: %s", COMMAND_WORD(cast_kind_words, s->cast));
-	if (s->cast == CAST_GRANT) {
-		(void)putchar(' ');
-		put_number(&s->cast_number);
-	}
+	if (s->cast == CAST_GRANT)
+		put_number(" ", &s->cast_number);
 	(void)printf("; reads %s\n", slot_reads(s, READS_AHEAD) ? "formats 1 and 2" : "format 1");
 	for (uint32_t i = 0; i < s->poison_count; i++)
 		(void)printf("  poisons node %u, incarnation %016" PRIx64 "\n",
@@ -175,16 +135,15 @@ static void show_text(const struct disk_header *h, const struct disk_slots *slot
 
 	headwire_uuid_text(h->facts.uuid, uuid);
 	created_text(h->created_s, created, sizeof(created));
-	(void)printf("label %s, cluster ", h->label);
-	put_name(h->cluster_name[0] ? h->cluster_name : "-");
-	(void)printf(", uuid %s%s\n", uuid, h->lab ? ", for tests" : "");
+	(void)printf("label %s, cluster %s, uuid %s%s\n", h->label,
+		     h->cluster_name[0] ? h->cluster_name : "-", uuid, h->lab ? ", for tests" : "");
 	(void)printf("format %u (readable from %u), made %s\n", h->version, h->version_oldest,
 		     created);
 	(void)printf("%u slots of 2 x %u bytes from byte %" PRIu64
-		     "; at init: hold %u, poll %u, d %u, interval %u ms; map ",
+		     "; at init: hold %u, poll %u, d %u, interval %u ms",
 		     h->facts.slot_count, h->block_size, h->slot_offset, t->hold_ms, t->poll_ms,
 		     t->counted_ms, t->interval_ms);
-	put_map(&h->facts.map);
+	put_map("; map ", &h->facts.map);
 	(void)printf("\nheader copies: %s, %s\n", rc_text(slots->header_rc[0]),
 		     rc_text(slots->header_rc[1]));
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
@@ -199,7 +158,8 @@ static void show_text(const struct disk_header *h, const struct disk_slots *slot
 		}
 		(void)printf("\nslot %u, node %u: %s, sequence %" PRIu64
 			     " in copy %u (copies: %s, %s)\n",
-			     i, one->read.slot.node_id, state_text(one->read.slot.state),
+			     i, one->read.slot.node_id,
+			     COMMAND_WORD(state_words, one->read.slot.state),
 			     one->read.slot.sequence, one->read.copy, rc_text(one->copy_rc[0]),
 			     rc_text(one->copy_rc[1]));
 		put_slot(&one->read.slot);
@@ -229,27 +189,14 @@ static void json_ring(struct emit *j, const struct ring_id *r, const struct memb
 	emit_number(j, "node", r->node_id);
 	emit_number(j, "seq", r->seq);
 	emit_close(j);
-	emit_list(j, "members");
-	for (uint32_t i = 0; i < m->count; i++)
-		emit_number(j, NULL, m->node_id[i]);
-	emit_close(j);
+	emit_numbers(j, "members", m->node_id, m->count);
 }
 
 static void json_set(struct emit *j, const char *key, uint64_t set)
 {
 	emit_list(j, key);
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		if ((set & slot_bit(i)) != 0)
-			emit_number(j, NULL, i);
-	}
-	emit_close(j);
-}
-
-static void json_map(struct emit *j, const struct slot_map *map)
-{
-	emit_list(j, "map");
-	for (uint32_t i = 0; i < map->count; i++)
-		emit_number(j, NULL, map->node_id[i]);
+	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i))
+		emit_number(j, NULL, i);
 	emit_close(j);
 }
 
@@ -279,7 +226,7 @@ static void json_value(struct emit *j, const struct agreed_state *v)
 	emit_close(j);
 	emit_close(j);
 	json_set(j, "pending_slots", v->pending);
-	json_map(j, &v->map);
+	emit_numbers(j, "map", v->map.node_id, v->map.count);
 	emit_close(j);
 }
 
@@ -288,7 +235,7 @@ static void json_slot(struct emit *j, const struct slot *s)
 	static const struct proposal_id none;
 
 	emit_number(j, "node", s->node_id);
-	emit_text(j, "state", state_text(s->state));
+	emit_text(j, "state", COMMAND_WORD(state_words, s->state));
 	emit_digits(j, "incarnation", s->incarnation);
 	emit_digits(j, "host_life", s->host_life);
 	emit_number(j, "sequence", s->sequence);
@@ -358,7 +305,7 @@ static void show_json(const struct disk_header *h, const struct disk_slots *slot
 	emit_number(&j, "slot_offset", h->slot_offset);
 	emit_number(&j, "block_size", h->block_size);
 	json_timings(&j, &h->facts.timings);
-	json_map(&j, &h->facts.map);
+	emit_numbers(&j, "map", h->facts.map.node_id, h->facts.map.count);
 	json_copies(&j, slots->header_rc);
 	emit_close(&j);
 	emit_list(&j, "slots");

@@ -158,54 +158,40 @@ static void take_live(struct explain_options *o, uint32_t weight[NODES_MAX])
 	}
 }
 
+/* returns: the votes of these nodes, or of all if m is NULL, plus those of the device. */
 static uint32_t votes_of(const struct config *c, const struct members *m)
 {
-	uint32_t votes = 0;
+	uint32_t votes = 0, all = 0;
 
-	for (uint32_t i = 0; i < c->nodes.count; i++)
+	for (uint32_t i = 0; i < c->nodes.count; i++) {
+		all += c->nodes.votes[i];
 		if (m == NULL || members_contain(m, c->nodes.node_id[i]))
 			votes += c->nodes.votes[i];
-	return votes;
-}
-
-/* If quorum.device.votes is not set, votequorum uses the total of the node votes minus one. */
-static uint32_t device_votes(const struct config *c)
-{
-	if (c->device_votes != 0)
-		return c->device_votes;
-	return c->nodes.count > 1 ? votes_of(c, NULL) - 1 : 1;
-}
-
-static void part_text(const struct members *m, char *text, size_t size)
-{
-	size_t at = 0;
-
-	text[0] = 0;
-	for (uint32_t i = 0; i < m->count && at + 12 < size; i++)
-		at += (size_t)snprintf(text + at, size - at, "%s%u", i == 0 ? "" : ",",
-				       m->node_id[i]);
-}
-
-static void split_text(const struct explain_split *s, char *text, size_t size)
-{
-	size_t at = 0;
-
-	text[0] = 0;
-	for (uint32_t k = 0; k < s->count && at + 16 < size; k++) {
-		if (k != 0)
-			text[at++] = '/';
-		part_text(&s->part[k], text + at, size - at);
-		at += strlen(text + at);
 	}
+	if (c->device_votes != 0)
+		return votes + c->device_votes;
+	/* By default, votequorum uses the total of the node votes minus one. */
+	return votes + (c->nodes.count > 1 ? all - 1 : 1);
+}
+
+/* Format parts as 1,2/3,4. The result is valid until the next call. */
+static const char *parts_text(const struct members *part, uint32_t count)
+{
+	static char text[NODES_MAX * 12];
+	size_t at = 0;
+
+	for (uint32_t k = 0; k < count; k++)
+		for (uint32_t i = 0; i < part[k].count; i++)
+			at += (size_t)snprintf(text + at, sizeof(text) - at, "%c%u",
+					       i == 0 ? '/' : ',', part[k].node_id[i]);
+	return text + 1;
 }
 
 /* in: first, the beginning of the line. */
 static void show_text(const struct explain_options *o, const char *first,
 		      const struct explain_split *s, const struct explain_result *r)
 {
-	uint32_t total = votes_of(o->c, NULL) + device_votes(o->c);
-	uint32_t quorum = total / 2 + 1;
-	char text[NODES_MAX * 12];
+	uint32_t total = votes_of(o->c, NULL);
 	uint32_t votes;
 
 	(void)printf("%-24s ", first);
@@ -214,22 +200,13 @@ static void show_text(const struct explain_options *o, const char *first,
 			     r->cold ? ": cold_start waits for other nodes" : "");
 		return;
 	}
-	part_text(&s->part[r->winner], text, sizeof(text));
-	votes = votes_of(o->c, &s->part[r->winner]) + device_votes(o->c);
-	(void)printf("%s wins%s%s; vote after %" PRIu64 " ms, %u of %u votes, %s\n", text,
-		     r->step == RANK_ONLY ? "" : " by ",
+	votes = votes_of(o->c, &s->part[r->winner]);
+	(void)printf("%s wins%s%s; vote after %" PRIu64 " ms, %u of %u votes, %s\n",
+		     parts_text(&s->part[r->winner], 1), r->step == RANK_ONLY ? "" : " by ",
 		     r->step == RANK_ONLY ? "" : status_rank(r->step), r->after_ms, votes, total,
-		     votes >= quorum ? "quorate" : "NOT quorate");
+		     votes > total / 2 ? "quorate" : "NOT quorate");
 	if (!r->whole)
 		(void)printf("  but some of its nodes do not get the vote\n");
-}
-
-static void emit_nodes(struct emit *j, const char *name, const struct members *m)
-{
-	emit_list(j, name);
-	for (uint32_t i = 0; i < m->count; i++)
-		emit_number(j, NULL, m->node_id[i]);
-	emit_close(j);
 }
 
 static void show_json(struct explain_options *o, const struct explain_split *s,
@@ -238,12 +215,12 @@ static void show_json(struct explain_options *o, const struct explain_split *s,
 	struct emit *j = &o->json;
 
 	emit_object(j, NULL);
-	emit_nodes(j, "unfit", &s->unfit);
-	emit_nodes(j, "unable", &s->unable);
-	emit_nodes(j, "ran_last", &s->last);
+	emit_numbers(j, "unfit", s->unfit.node_id, s->unfit.count);
+	emit_numbers(j, "unable", s->unable.node_id, s->unable.count);
+	emit_numbers(j, "ran_last", s->last.node_id, s->last.count);
 	emit_list(j, "parts");
 	for (uint32_t k = 0; k < s->count; k++)
-		emit_nodes(j, NULL, &s->part[k]);
+		emit_numbers(j, NULL, s->part[k].node_id, s->part[k].count);
 	emit_close(j);
 	emit_bool(j, "granted", r->winner != s->count);
 	if (r->winner != s->count) {
@@ -251,10 +228,10 @@ static void show_json(struct explain_options *o, const struct explain_split *s,
 		emit_bool(j, "whole", r->whole);
 		emit_text(j, "step", status_rank(r->step));
 		emit_number(j, "after_ms", r->after_ms);
-		emit_number(j, "votes", votes_of(o->c, &s->part[r->winner]) + device_votes(o->c));
+		emit_number(j, "votes", votes_of(o->c, &s->part[r->winner]));
 	}
 	emit_bool(j, "cold", r->cold);
-	emit_number(j, "expected_votes", votes_of(o->c, NULL) + device_votes(o->c));
+	emit_number(j, "expected_votes", votes_of(o->c, NULL));
 	emit_close(j);
 }
 
@@ -289,14 +266,13 @@ static void only_fit(const struct explain_options *o, struct explain_split *s, u
 static void explain_fitness(struct explain_options *o, struct explain_split *s, uint32_t winner)
 {
 	char first[NODES_MAX * 12 + 32];
-	char part[NODES_MAX * 12];
 
 	for (uint32_t k = 0; k < s->count; k++) {
 		if (k == winner)
 			continue;
 		only_fit(o, s, k);
-		part_text(&s->part[k], part, sizeof(part));
-		(void)snprintf(first, sizeof(first), "  if only %s is fit", part);
+		(void)snprintf(first, sizeof(first), "  if only %s is fit",
+			       parts_text(&s->part[k], 1));
 		(void)explain_case(o, first, s);
 	}
 	only_fit(o, s, s->count);
@@ -308,14 +284,12 @@ static void explain_fitness(struct explain_options *o, struct explain_split *s, 
 
 static void explain_one(struct explain_options *o, struct explain_split *s)
 {
-	char text[NODES_MAX * 12];
 	uint32_t winner;
 
 	s->unfit = o->unfit_nodes;
 	s->unable = o->unable_nodes;
 	s->last = o->last_nodes;
-	split_text(s, text, sizeof(text));
-	winner = explain_case(o, text, s);
+	winner = explain_case(o, parts_text(s->part, s->count), s);
 	if (o->c->heuristics.count != 0 && o->unfit_nodes.count == 0)
 		explain_fitness(o, s, winner);
 }
@@ -332,37 +306,20 @@ static void explain_end(const struct explain_options *o)
 			     o->unfit_other);
 }
 
-/* Enumerate all partitions of the nodes. in[i] is the part of node i, which is either the part of
- * an earlier node or the next new one. */
-static void explain_all(struct explain_options *o)
+/* Show all splits that extend s, which has the nodes before node i. Each node joins one of the
+ * parts so far, or begins a new one. */
+static void explain_all(struct explain_options *o, const struct explain_split *s, uint32_t i)
 {
-	const struct nodelist *list = &o->c->nodes;
-	uint32_t in[EXPLAIN_ALL_MAX] = { 0 };
-	uint32_t i;
+	for (uint32_t k = 0; k <= s->count; k++) {
+		struct explain_split more = *s;
 
-	do {
-		static struct explain_split s;
-
-		memset(&s, 0, sizeof(s));
-		for (i = 0; i < list->count; i++) {
-			(void)members_add(&s.part[in[i]], list->node_id[i]);
-			if (in[i] == s.count)
-				s.count++;
-		}
-		if (s.count > 1)
-			explain_one(o, &s);
-		for (i = list->count; i-- > 1;) {
-			uint32_t highest = 0;
-
-			for (uint32_t k = 0; k < i; k++)
-				highest = max_u32(highest, in[k]);
-			if (in[i] <= highest) {
-				in[i]++;
-				break;
-			}
-			in[i] = 0;
-		}
-	} while (i != 0 && i < list->count);
+		(void)members_add(&more.part[k], o->c->nodes.node_id[i]);
+		more.count = max_u32(s->count, k + 1);
+		if (i + 1 < o->c->nodes.count)
+			explain_all(o, &more, i + 1);
+		else if (more.count > 1)
+			explain_one(o, &more);
+	}
 }
 
 static int explain_config(struct explain_options *o)
@@ -398,12 +355,10 @@ static int explain_config(struct explain_options *o)
 	if (o->split != NULL)
 		explain_one(o, &s);
 	else
-		explain_all(o);
+		explain_all(o, &s, 0);
 	explain_end(o);
-	if (o->output == FORM_JSON) {
-		emit_close(&o->json);
+	if (o->output == FORM_JSON)
 		emit_end(&o->json);
-	}
 	explain_free(o->x);
 	if (!o->doubled)
 		return COMMAND_DONE;

@@ -215,11 +215,10 @@ static void run_for(struct explain *x, uint64_t ms)
 static bool form_ring(struct explain *x, const uint32_t *weight)
 {
 	struct world *w = x->now;
-	struct members all;
+	struct members all = { 0 };
 	uint64_t end_ms;
 	uint32_t yes = 0;
 
-	memset(&all, 0, sizeof(all));
 	w->now_ms = START_MS;
 	w->count = x->c->nodes.count;
 	for (uint32_t i = 0; i < w->count; i++) {
@@ -266,8 +265,6 @@ struct explain *explain_new(const struct config *c, const uint32_t weight[NODES_
 
 void explain_free(struct explain *x)
 {
-	if (x == NULL)
-		return;
 	free(x->whole);
 	free(x->now);
 	free(x);
@@ -299,8 +296,7 @@ static bool find_winner(const struct explain *x, const struct explain_split *s, 
 		yes[k]++;
 		r->doubled = r->doubled || (r->winner != s->count && r->winner != k);
 		r->winner = k;
-		if (n->yes_ms - split_ms > r->after_ms)
-			r->after_ms = n->yes_ms - split_ms;
+		r->after_ms = max_u64(r->after_ms, n->yes_ms - split_ms);
 	}
 	r->whole = r->winner != s->count && yes[r->winner] == s->part[r->winner].count;
 	return r->whole;

@@ -48,29 +48,15 @@ static void print_facts(const struct ipc_status *s)
 			     f->arbiter[0] != 0 ? ": " : "", f->text);
 }
 
-void status_print_nodes(const uint32_t *node_id, uint64_t set)
-{
-	const char *separator = "";
-
-	if (set == 0)
-		(void)printf("nobody");
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		if ((set & slot_bit(i)) == 0)
-			continue;
-		(void)printf("%s%u", separator, node_id[i]);
-		separator = ", ";
-	}
-}
-
 static void print_grant(const struct ipc_status *s, const struct disk_status *d, const char *indent)
 {
-	(void)printf("%sgranted: ring %u.%" PRIx64 ", nodes ", indent,
-		     d->accepted.grant.ring.node_id, d->accepted.grant.ring.seq);
-	status_print_nodes(d->accepted.map.node_id, d->accepted.grant.set);
-	if (d->accepted.pending != 0) {
-		(void)printf("; may still have an old vote: ");
-		status_print_nodes(d->accepted.map.node_id, d->accepted.pending);
-	}
+	const struct agreed_state *v = &d->accepted;
+
+	(void)printf("%sgranted: ring %u.%" PRIx64 ", nodes %s", indent, v->grant.ring.node_id,
+		     v->grant.ring.seq, status_nodes(v->map.node_id, v->grant.set));
+	if (v->pending != 0)
+		(void)printf("; may still have an old vote: %s",
+			     status_nodes(v->map.node_id, v->pending));
 	(void)printf("\n%sleader: ", indent);
 	if (d->leading)
 		(void)printf("this node\n");
@@ -144,10 +130,9 @@ static void print_decision(const struct ipc_status *s, const struct disk_status 
 		(void)printf("last decision: none since this daemon started\n");
 		return;
 	}
-	(void)printf("last decision: %" PRIu64 " ms ago, ring %u.%" PRIx64 ", nodes ",
+	(void)printf("last decision: %" PRIu64 " ms ago, ring %u.%" PRIx64 ", nodes %s",
 		     s->arb.now_ms - d->decision.at_ms, d->decision.ring.node_id,
-		     d->decision.ring.seq);
-	status_print_nodes(d->accepted.map.node_id, d->decision.set);
+		     d->decision.ring.seq, status_nodes(d->accepted.map.node_id, d->decision.set));
 	if (d->decision.kind == DECISION_GROWTH)
 		(void)printf("; node %u added a member to the grant\n", d->decision.by_node_id);
 	else

@@ -104,3 +104,14 @@ bool status_lacks_corosync(const struct ipc_status *s, const struct disk_status 
 	return p->state == SLOT_RUNNING && p->at_work && ring_none(&p->ring) &&
 	       status_silent_ms(s, d, i) < s->arb.policy.dead_ms;
 }
+
+const char *status_nodes(const uint32_t *node_id, uint64_t set)
+{
+	static char text[NODES_MAX * 12];
+	size_t at = 0;
+
+	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i))
+		at += (size_t)snprintf(text + at, sizeof(text) - at, "%s%u", at == 0 ? "" : ", ",
+				       node_id[i]);
+	return set != 0 ? text : "nobody";
+}

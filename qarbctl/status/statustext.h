@@ -24,8 +24,8 @@ void status_emit_times(struct emit *e, const struct policy *p);
 /* The only metric that is printed if the daemon does not run. */
 void status_prometheus_up(bool up);
 void status_prometheus(const struct ipc_response *r);
-/* Print the nodes in a set of slots, or "nobody". node_id is indexed by slot. */
-void status_print_nodes(const uint32_t *node_id, uint64_t set);
+/* returns: the nodes in a set of slots, or "nobody", until the next call. node_id is by slot. */
+const char *status_nodes(const uint32_t *node_id, uint64_t set);
 /* The first part of status: the vote, the warnings, the arbiters and the nodes. */
 void status_print_head(const struct ipc_response *r);
 void status_print(const struct ipc_response *r);

@@ -124,9 +124,8 @@ static void print_view(const struct ipc_status *s, const struct decision_status 
 		     v->votes);
 	if (fit_votes != v->votes)
 		(void)printf(", of fit nodes %" PRIu64, fit_votes);
-	(void)printf(", weight %" PRIu64 ", active %u%s\n      members: ", v->weight, v->active,
-		     index == n->winner ? "  <- wins" : "");
-	status_print_nodes(n->node_id, v->listed);
+	(void)printf(", weight %" PRIu64 ", active %u%s\n      members: %s", v->weight, v->active,
+		     index == n->winner ? "  <- wins" : "", status_nodes(n->node_id, v->listed));
 	if (v->member_count > (uint32_t)__builtin_popcountll(v->listed))
 		(void)printf(" and %u without a slot",
 			     v->member_count - (uint32_t)__builtin_popcountll(v->listed));
@@ -159,9 +158,8 @@ static void print_policy(const struct decision_status *n)
 		(void)printf("node %u", n->tie_node_id);
 	else
 		(void)printf("%s", config_key_word(KEY_tie_breaker, n->tie_breaker));
-	(void)printf("; %" PRIu64 " votes in total; had the vote before: ", n->votes_all);
-	status_print_nodes(n->node_id, n->before);
-	(void)printf("\n");
+	(void)printf("; %" PRIu64 " votes in total; had the vote before: %s\n", n->votes_all,
+		     status_nodes(n->node_id, n->before));
 	if (n->workload_auto)
 		(void)printf("  weights: the services that Pacemaker runs on each node, plus the "
 			     "weights that agents have set\n");
@@ -171,10 +169,9 @@ static void print_decision(const struct ipc_status *s, const struct disk_status 
 {
 	const struct decision_status *n = &d->decision;
 
-	(void)printf("  %s: ring %u.%" PRIx64 ", nodes ",
+	(void)printf("  %s: ring %u.%" PRIx64 ", nodes %s",
 		     n->kind == DECISION_GROWTH ? "a member joined" : "granted", n->ring.node_id,
-		     n->ring.seq);
-	status_print_nodes(n->node_id, n->set);
+		     n->ring.seq, status_nodes(n->node_id, n->set));
 	(void)printf("; %" PRIu64 " ms ago, by node %u (%s)\n", s->arb.now_ms - n->at_ms,
 		     n->by_node_id, status_node_name(s, n->by_node_id));
 	if (n->kind == DECISION_GROWTH)
