@@ -35,8 +35,10 @@ enum {
 const char *const timeline_kind_words[] = { "ring", "quorum",  "vote",	  "grant",
 					    "node", "arbiter", "fencing", "daemon" };
 
-const char *timeline_node(const struct timeline *t, uint32_t node_id, char buffer[NAME_SIZE])
+const char *timeline_node(const struct timeline *t, uint32_t node_id)
 {
+	static char buffer[NAME_SIZE];
+
 	for (uint32_t i = 0; i < t->names.nodes.count; i++)
 		if (t->names.nodes.node_id[i] == node_id && t->names.node_name[i][0] != 0)
 			return t->names.node_name[i];
@@ -44,10 +46,9 @@ const char *timeline_node(const struct timeline *t, uint32_t node_id, char buffe
 	return buffer;
 }
 
-const char *timeline_source(const struct timeline *t, const struct timeline_entry *e,
-			    char buffer[NAME_SIZE])
+const char *timeline_source(const struct timeline *t, const struct timeline_entry *e)
 {
-	return e->node_id != 0 ? timeline_node(t, e->node_id, buffer) : e->host;
+	return e->node_id != 0 ? timeline_node(t, e->node_id) : e->host;
 }
 
 void timeline_append(char text[TIMELINE_TEXT_SIZE], const char *format, ...)
@@ -63,11 +64,9 @@ void timeline_append(char text[TIMELINE_TEXT_SIZE], const char *format, ...)
 void timeline_append_nodes(const struct timeline *t, char text[TIMELINE_TEXT_SIZE],
 			   const char *prefix, const struct members *m)
 {
-	char buffer[NAME_SIZE];
-
 	for (uint32_t i = 0; i < m->count; i++)
 		timeline_append(text, "%s%s", i == 0 ? prefix : ", ",
-				timeline_node(t, m->node_id[i], buffer));
+				timeline_node(t, m->node_id[i]));
 }
 
 /* ---- input ---- */
@@ -150,18 +149,16 @@ static bool timeline_parse_ago(const char *text, uint64_t *seconds)
 		const char *unit;
 		uint32_t seconds;
 	} units[] = { { "s", 1 }, { "min", 60 }, { "m", 60 }, { "h", 3600 }, { "d", 86400 } };
-	char number[8];
 	size_t digits;
 
 	text += text[0] == '-' ? 1 : 0;
 	digits = strspn(text, "0123456789");
-	if (digits == 0 || digits >= sizeof(number))
+	if (digits == 0 || digits > 7)
 		return false;
-	(void)snprintf(number, sizeof(number), "%.*s", (int)digits, text);
 	for (size_t i = 0; i < ARRAY_SIZE(units); i++) {
 		if (strcmp(text + digits, units[i].unit) != 0)
 			continue;
-		*seconds = strtoull(number, NULL, 10) * units[i].seconds;
+		*seconds = strtoull(text, NULL, 10) * units[i].seconds;
 		return true;
 	}
 	return false;
@@ -227,10 +224,9 @@ static void timeline_print(const struct timeline *t, const struct timeline_windo
 	(void)printf("\n%9s  %-12s  %-7s  %s\n", "ms", "node", "kind", "event");
 	for (size_t i = w->first; i < w->end; i++) {
 		const struct timeline_entry *e = &t->entry[i];
-		char buffer[NAME_SIZE];
 
 		(void)printf("%9" PRIu64 "  %-12s  %-7s  %s\n", e->at_ms - w->zero_ms,
-			     timeline_source(t, e, buffer), timeline_kind_words[e->kind], e->text);
+			     timeline_source(t, e), timeline_kind_words[e->kind], e->text);
 	}
 }
 
@@ -260,12 +256,11 @@ void timeline_emit(const struct timeline *t, const struct timeline_window *w,
 	field_open(&e, FIELD_LIST, "events", "All events, oldest first.");
 	for (size_t i = w->first; i < w->end; i++) {
 		const struct timeline_entry *n = &t->entry[i];
-		char buffer[NAME_SIZE];
 
 		field_open(&e, FIELD_OBJECT, "event", "An event that one node recorded or logged.");
 		FIELD(&e, "ms", n->at_ms - w->zero_ms, "Time since zero_unix_ms.");
 		FIELD(&e, "node_id", FIELD_UNLESS(0, n->node_id), "ID of that node, if known.");
-		FIELD(&e, "node", timeline_source(t, n, buffer), "Name of that node.");
+		FIELD(&e, "node", timeline_source(t, n), "Name of that node.");
 		FIELD(&e, "kind", FIELD_WORD(timeline_kind_words, n->kind),
 		      "Subject of the event.");
 		FIELD(&e, "text", n->text, "The event, as free text.");
@@ -299,11 +294,10 @@ int timeline_run(const char *dir, int argc, char **argv)
 		{ 0 },
 	};
 	const struct command_line line = { "timeline", timeline_help, options, 0, INT_MAX, NULL };
-	uint64_t since_ms = 0;
+	uint64_t since_ms;
 
 	ctl_parse(&line, &argc, &argv);
-	if (since != NULL)
-		since_ms = timeline_parse_time(since);
+	since_ms = since != NULL ? timeline_parse_time(since) : 0;
 	if (since != NULL && since_ms == 0)
 		return command_refuse(COMMAND_USAGE,
 				      "--since=%s: must be a past time (\"YYYY-MM-DD HH:MM:SS\" or "
@@ -319,8 +313,6 @@ int timeline_run(const char *dir, int argc, char **argv)
 		timeline_read(t, argv[i]);
 	timeline_settle(t);
 	timeline_read_journal(t, since_ms);
-	if (t->full)
-		return command_refuse(COMMAND_FAILED, "out of memory");
 	(void)timeline_choose(t, since_ms, &w);
 	if (form != FORM_TEXT)
 		timeline_emit(t, &w, form);

@@ -49,7 +49,6 @@ struct timeline {
 	size_t capacity;
 	uint64_t added; /* never decreases */
 	struct timeline_entry *entry;
-	bool full;	 /* memory ran out, so events are missing */
 	uint32_t own_id; /* of this node; 0: not known */
 };
 
@@ -65,13 +64,12 @@ struct timeline_window {
 	uint64_t fenced_ms;
 };
 
-/* returns: a new entry for the caller to fill in; never NULL. */
+/* returns: a new entry for the caller to fill in. */
 struct timeline_entry *timeline_add(struct timeline *t, enum timeline_kind kind, uint64_t at_ms);
 extern const char *const timeline_kind_words[TIMELINE_KIND_COUNT];
-/* returns: the node's name, or "node N" in the buffer. */
-const char *timeline_node(const struct timeline *t, uint32_t node_id, char buffer[NAME_SIZE]);
-const char *timeline_source(const struct timeline *t, const struct timeline_entry *e,
-			    char buffer[NAME_SIZE]);
+/* returns: the node's name, or "node N", which is valid until the next call. */
+const char *timeline_node(const struct timeline *t, uint32_t node_id);
+const char *timeline_source(const struct timeline *t, const struct timeline_entry *e);
 void timeline_append(char text[TIMELINE_TEXT_SIZE], const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 /* Append the prefix and the names of the nodes. If there are no nodes, append nothing. */

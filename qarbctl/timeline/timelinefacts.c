@@ -25,26 +25,19 @@ struct timeline_last {
 
 struct timeline_entry *timeline_add(struct timeline *t, enum timeline_kind kind, uint64_t at_ms)
 {
-	static struct timeline_entry lost;
-	struct timeline_entry *e = &lost;
+	if (t->count == t->capacity) {
+		struct timeline_entry *more;
 
-	if (t->count == t->capacity && !t->full) {
-		size_t capacity = t->capacity == 0 ? 1024 : 2 * t->capacity;
-		struct timeline_entry *more = realloc(t->entry, capacity * sizeof(*more));
-
-		t->full = more == NULL;
-		if (more != NULL) {
-			t->entry = more;
-			t->capacity = capacity;
-		}
+		t->capacity = t->capacity == 0 ? 1024 : 2 * t->capacity;
+		more = realloc(t->entry, t->capacity * sizeof(*more));
+		if (more == NULL)
+			COMMAND_FAIL(COMMAND_FAILED, "out of memory");
+		t->entry = more;
 	}
-	if (!t->full)
-		e = &t->entry[t->count++];
-	memset(e, 0, sizeof(*e));
-	e->kind = kind;
-	e->at_ms = at_ms;
-	e->order = t->added++;
-	return e;
+	t->entry[t->count] = (struct timeline_entry){ .kind = kind,
+						      .at_ms = at_ms,
+						      .order = t->added++ };
+	return &t->entry[t->count++];
 }
 
 static int timeline_compare(const void *a, const void *b)
@@ -61,14 +54,13 @@ static int timeline_compare(const void *a, const void *b)
 
 static struct timeline_last *timeline_last(struct timeline_last *last, uint32_t node_id)
 {
-	uint32_t i = 0;
-
-	while (i < NODES_MAX && last[i].node_id != node_id && last[i].node_id != 0)
-		i++;
-	if (i == NODES_MAX)
-		return NULL;
-	last[i].node_id = node_id;
-	return &last[i];
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		if (last[i].node_id == 0)
+			last[i].node_id = node_id;
+		if (last[i].node_id == node_id)
+			return &last[i];
+	}
+	return NULL;
 }
 
 /* out: difference, the nodes of a that are not in b. */
@@ -147,36 +139,33 @@ void timeline_settle(struct timeline *t)
 
 /* ---- the last failover ---- */
 
-/* Did a node get the vote in this ring? Then it is the ring of the survivors. */
-static bool timeline_voted(const struct timeline *t, const struct ring_id *ring, uint64_t *at_ms)
+/* returns: when a node first got the vote in this ring, or 0. The survivors' ring gets the vote. */
+static uint64_t timeline_vote_ms(const struct timeline *t, const struct ring_id *ring)
 {
 	for (size_t i = 0; i < t->count; i++) {
 		const struct timeline_entry *e = &t->entry[i];
 
-		if (e->fact == FACT_POLL && e->yes && ring_same(&e->ring, ring)) {
-			*at_ms = e->at_ms;
-			return true;
-		}
+		if (e->fact == FACT_POLL && e->yes && ring_same(&e->ring, ring))
+			return e->at_ms;
 	}
-	return false;
+	return 0;
 }
 
 /* returns: the index of the last ring that lost a node, or t->count if there is none. */
 static size_t timeline_find_loss(const struct timeline *t)
 {
 	size_t found = t->count;
-	bool voted = false;
-	uint64_t at_ms;
 
-	for (size_t i = t->count; i-- > 0 && !voted;) {
+	for (size_t i = t->count; i-- > 0;) {
 		const struct timeline_entry *e = &t->entry[i];
 
 		if ((e->fact != FACT_RING && e->fact != FACT_LEFT) || e->lost.count == 0)
 			continue;
 		if (found != t->count && e->at_ms + TIMELINE_PAUSE_MS < t->entry[found].at_ms)
 			break;
-		voted = timeline_voted(t, &e->ring, &at_ms);
-		if (voted || found == t->count)
+		if (timeline_vote_ms(t, &e->ring) != 0)
+			return i;
+		if (found == t->count)
 			found = i;
 	}
 	return found;
@@ -240,7 +229,7 @@ bool timeline_choose(const struct timeline *t, uint64_t since_ms, struct timelin
 	ring = &t->entry[loss];
 	w->lost = ring->lost;
 	w->ring_ms = ring->at_ms;
-	(void)timeline_voted(t, &ring->ring, &w->vote_ms);
+	w->vote_ms = timeline_vote_ms(t, &ring->ring);
 	w->zero_ms = timeline_seen_ms(t, ring);
 	w->seen = w->zero_ms != 0;
 	w->first = loss;

@@ -36,10 +36,8 @@ static void trace_append_slots(struct trace_source *s, char *text, uint32_t arbi
 static void trace_append_value(struct trace_source *s, char *text, uint32_t arbiter,
 			       enum log_event_value_kind kind, uint64_t value)
 {
-	char buffer[NAME_SIZE];
-
 	if (kind == VALUE_NODE)
-		timeline_append(text, "%s", timeline_node(s->t, (uint32_t)value, buffer));
+		timeline_append(text, "%s", timeline_node(s->t, (uint32_t)value));
 	else if (kind == VALUE_SLOTS)
 		trace_append_slots(s, text, arbiter, value);
 	else if (kind == VALUE_REASON)
@@ -72,11 +70,12 @@ static void trace_append_key(struct trace_source *s, char *text, const struct ac
 }
 
 static struct timeline_entry *trace_add(struct trace_source *s, enum timeline_kind kind,
-					uint64_t at_ms)
+					enum timeline_fact fact, uint64_t at_ms)
 {
 	struct timeline_entry *e = timeline_add(s->t, kind, s->day_ms + at_ms);
 
 	e->node_id = s->node_id;
+	e->fact = fact;
 	return e;
 }
 
@@ -88,7 +87,7 @@ static void trace_log_event(struct trace_source *s, const struct action *a)
 
 	if (from == NULL)
 		return;
-	e = trace_add(s, log_event_types[n->id].timeline.kind, s->now_ms);
+	e = trace_add(s, log_event_types[n->id].timeline.kind, FACT_NONE, s->now_ms);
 	for (; *from != 0; from++) {
 		char key[32];
 
@@ -118,7 +117,7 @@ static void trace_action(struct trace_source *s)
 	} else if (a->type == ACTION_LOG) {
 		trace_log_event(s, a);
 	} else if (a->type == ACTION_SELF) {
-		struct timeline_entry *e = trace_add(s, TIMELINE_FENCING, s->now_ms);
+		struct timeline_entry *e = trace_add(s, TIMELINE_FENCING, FACT_NONE, s->now_ms);
 
 		timeline_append(e->text, "this node must fence itself: %s",
 				self_act_text(a->u.self));
@@ -131,8 +130,7 @@ static void trace_poll(struct trace_source *s, const struct event_poll *p)
 
 	if (!p->ok || p->answer == ANSWER_SILENT)
 		return;
-	e = trace_add(s, TIMELINE_VOTE, p->end_ms);
-	e->fact = FACT_POLL;
+	e = trace_add(s, TIMELINE_VOTE, FACT_POLL, p->end_ms);
 	e->ring = p->ring;
 	e->yes = p->answer == ANSWER_YES;
 	timeline_append(e->text, "corosync has the vote \"%s\"", e->yes ? "yes" : "no");
@@ -140,13 +138,11 @@ static void trace_poll(struct trace_source *s, const struct event_poll *p)
 
 static void trace_fenced(struct trace_source *s, const struct fencing_seen *f)
 {
-	struct timeline_entry *e = trace_add(s, TIMELINE_FENCING, f->at_ms);
-	char buffer[NAME_SIZE];
+	struct timeline_entry *e = trace_add(s, TIMELINE_FENCING, FACT_FENCED, f->at_ms);
 
-	e->fact = FACT_FENCED;
 	e->about = f->node_id;
 	e->yes = f->result == FENCING_DONE && f->action != FENCE_ON;
-	timeline_append(e->text, "fencing of %s (%s): %s", timeline_node(s->t, f->node_id, buffer),
+	timeline_append(e->text, "fencing of %s (%s): %s", timeline_node(s->t, f->node_id),
 			fence_action_words[f->action], tracename_fencing[f->result]);
 }
 
@@ -169,13 +165,11 @@ static void trace_event(struct trace_source *s)
 
 	s->now_ms = v->now_ms;
 	if (v->type == EVENT_VIEW) {
-		e = trace_add(s, TIMELINE_RING, s->now_ms);
-		e->fact = FACT_RING;
+		e = trace_add(s, TIMELINE_RING, FACT_RING, s->now_ms);
 		e->ring = v->u.view.ring;
 		e->members = v->u.view.members;
 	} else if (v->type == EVENT_QUORATE) {
-		e = trace_add(s, TIMELINE_QUORUM, s->now_ms);
-		e->fact = FACT_QUORATE;
+		e = trace_add(s, TIMELINE_QUORUM, FACT_QUORATE, s->now_ms);
 		e->yes = v->u.quorate;
 		timeline_append(e->text, "%s", e->yes ? "quorate" : "not quorate");
 	} else if (v->type == EVENT_POLL_DONE) {
@@ -227,7 +221,7 @@ static enum rc trace_line(struct trace_source *s, const char *line, size_t lengt
 	} else {
 		s->node_id = s->item.begin.node_id;
 		s->now_ms = s->item.begin.start_ms;
-		timeline_append(trace_add(s, TIMELINE_DAEMON, s->now_ms)->text,
+		timeline_append(trace_add(s, TIMELINE_DAEMON, FACT_NONE, s->now_ms)->text,
 				"the decider has started");
 	}
 	return RC_OK;
