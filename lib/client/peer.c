@@ -57,11 +57,6 @@ enum rc peer_name_check(const char *name)
 	return rc == RC_NOTFOUND ? RC_OK : rc;
 }
 
-bool peer_name_trusted(const char *name)
-{
-	return peer_name_check(name) == RC_OK;
-}
-
 /* With `qb_ipc_type: socket` in corosync.conf libqb uses a datagram socket, and the kernel does
  * not know the other end. Then find the listener by its name. */
 enum rc peer_check(int fd, const char *name)

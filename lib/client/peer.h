@@ -17,10 +17,9 @@ RC_MUST_CHECK bool peer_trusted(int fd);
 /* Find the process that listens on a libqb service name. *pid is 0 if it is unknown.
  * returns: RC_OK: trusted | RC_REFUSED: another user | RC_NOTFOUND: no listener | RC_AGAIN. */
 RC_MUST_CHECK enum rc peer_find(const char *name, int32_t *pid);
-/* Call one of these before a library connects to the name. They also succeed without a listener.
- * returns: RC_OK | RC_REFUSED | RC_AGAIN; peer_name_trusted() returns true for RC_OK. */
+/* Call this before a library connects to the name. It also succeeds without a listener.
+ * returns: RC_OK | RC_REFUSED | RC_AGAIN. */
 RC_MUST_CHECK enum rc peer_name_check(const char *name);
-RC_MUST_CHECK bool peer_name_trusted(const char *name);
 /* Check the listener after a library has connected. fd is the descriptor that the library polls.
  * returns: RC_OK | RC_REFUSED | RC_AGAIN. */
 RC_MUST_CHECK enum rc peer_check(int fd, const char *name);

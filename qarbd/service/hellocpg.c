@@ -63,7 +63,7 @@ enum rc hellocpg_connect(void (*take)(const struct hello_record *r, void *user),
 	hellocpg_user = user;
 	/* Check before connecting: cpg_finalize() would send a request to the listener and wait
 	 * for an answer. */
-	if (!peer_name_trusted("cpg"))
+	if (peer_name_check("cpg") != RC_OK)
 		return RC_REFUSED;
 	if (COROCALL(cpg_initialize, &hellocpg_handle, &callbacks) != RC_OK)
 		return RC_GONE;

@@ -75,10 +75,10 @@ enum rc corocall_result(const char *call, unsigned int error)
 	return error == CS_OK ? RC_OK : RC_AGAIN;
 }
 
-bool peer_name_trusted(const char *name)
+enum rc peer_name_check(const char *name)
 {
 	(void)name;
-	return true;
+	return RC_OK;
 }
 
 static void take(const struct hello_record *r, void *user)

@@ -40,7 +40,7 @@ cs_error_t __wrap_cpg_join(cpg_handle_t handle, const struct cpg_name *group);
 cs_error_t __wrap_cpg_finalize(cpg_handle_t handle);
 cs_error_t __wrap_cpg_mcast_joined(cpg_handle_t handle, cpg_guarantee_t guarantee,
 				   const struct iovec *v, unsigned int count);
-bool __wrap_peer_name_trusted(const char *name);
+enum rc __wrap_peer_name_check(const char *name);
 
 cs_error_t __wrap_cpg_initialize(cpg_handle_t *handle, cpg_callbacks_t *c)
 {
@@ -75,10 +75,10 @@ cs_error_t __wrap_cpg_mcast_joined(cpg_handle_t handle, cpg_guarantee_t guarante
 	return CS_OK;
 }
 
-bool __wrap_peer_name_trusted(const char *name)
+enum rc __wrap_peer_name_check(const char *name)
 {
 	(void)name;
-	return true;
+	return RC_OK;
 }
 
 static void take(const struct hello_record *r, void *user)
