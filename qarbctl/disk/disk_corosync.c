@@ -6,7 +6,6 @@
 #include "base/number.h"
 #include "client/cmap_connect.h"
 #include "model/timing.h"
-#include "config/confile.h"
 #include "qarbctl/disk/disk.h"
 
 /* A name that is too long is truncated, and then matches no disk. */

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <limits.h>
-#include <string.h>
 #include <unistd.h>
 
 #include "qarbctl/disk/disk.h"

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The DEVICE argument: a path, or the address of a witness. */
-#include <string.h>
-
 #include "config/confile.h"
 #include "disk/blknet.h"
 #include "qarbctl/disk/disk.h"

@@ -2,7 +2,6 @@
 /* qarbctl explain: its options and output. */
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/number.h"

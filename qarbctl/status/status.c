@@ -2,7 +2,6 @@
 /* `qarbctl status`, and its text format. */
 #include <inttypes.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "model/timing.h"
 #include "qarbctl/shared/ctl.h"

@@ -2,7 +2,6 @@
 /* `qarbctl why`, and its text format. */
 #include <inttypes.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "model/config_key.h"
 #include "qarbctl/shared/ctl.h"
