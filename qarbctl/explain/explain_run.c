@@ -19,11 +19,10 @@ struct node {
 	struct feed feed;
 	struct voter_report corosync;
 	bool up;
-	bool write_due, read_due;
-	uint64_t token, submit_ms;
+	bool io_due;
+	struct action io; /* the write or read that is due */
+	uint64_t submit_ms;
 	struct slot block;
-	uint8_t copy, slot_index;
-	uint64_t mask;
 	struct publication pub;
 	struct voter_state voter;
 	bool cold;	 /* it has logged that cold_start denies it the vote */
@@ -61,17 +60,11 @@ static void node_step(void *user, struct event *e)
 	for (uint32_t i = 0; i < x->out.count; i++) {
 		const struct action *a = &x->out.action[i];
 
-		if (a->type == ACTION_WRITE_SLOT) {
-			n->write_due = true;
-			n->token = a->token;
+		if (a->type == ACTION_WRITE_SLOT)
 			n->block = x->out.block[0];
-			n->copy = a->u.write.copy;
-			n->slot_index = a->u.write.slot_index;
-			n->submit_ms = x->now->now_ms;
-		} else if (a->type == ACTION_READ) {
-			n->read_due = true;
-			n->token = a->token;
-			n->mask = a->u.mask;
+		if (a->type == ACTION_WRITE_SLOT || a->type == ACTION_READ) {
+			n->io_due = true;
+			n->io = *a;
 			n->submit_ms = x->now->now_ms;
 		} else if (a->type == ACTION_PUBLISH) {
 			n->pub = a->u.publication;
@@ -86,25 +79,25 @@ static void finish_io(struct explain *x, struct node *n)
 {
 	struct world *w = x->now;
 	struct event e = {
-		.u.io = { .token = n->token, .start_ms = n->submit_ms, .end_ms = w->now_ms }
+		.u.io = { .token = n->io.token, .start_ms = n->submit_ms, .end_ms = w->now_ms }
 	};
 
-	if ((!n->write_due && !n->read_due) || n->submit_ms == w->now_ms)
+	if (!n->io_due || n->submit_ms == w->now_ms)
 		return;
-	if (n->write_due) {
-		n->write_due = false;
-		w->disk[n->slot_index] = n->block;
-		w->newest[n->slot_index] = n->copy;
+	n->io_due = false;
+	if (n->io.type == ACTION_WRITE_SLOT) {
+		w->disk[n->io.u.write.slot_index] = n->block;
+		w->newest[n->io.u.write.slot_index] = n->io.u.write.copy;
 		e.type = EVENT_WRITE_DONE;
 	} else {
-		n->read_due = false;
-		for (uint8_t k = slot_first(n->mask); k < NODES_MAX; k = slot_next(n->mask, k)) {
+		for (uint8_t k = slot_first(n->io.u.mask); k < NODES_MAX;
+		     k = slot_next(n->io.u.mask, k)) {
 			x->read[k].rc = RC_OK;
 			x->read[k].copy = w->newest[k];
 			x->read[k].slot = w->disk[k];
 		}
 		e.type = EVENT_READ_DONE;
-		e.u.io.mask = n->mask;
+		e.u.io.mask = n->io.u.mask;
 		e.u.io.slots = x->read;
 	}
 	node_step(n, &e);
