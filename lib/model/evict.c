@@ -4,20 +4,8 @@
 #include <stddef.h>
 
 static const char *const gate_texts[EVICT_GATE_COUNT] = { EVICT_GATES(ROW_TEXT) };
-
-static const char *const why_texts[EVICT_WHY_COUNT] = {
-	[EVICT_DEAD] = "dead on the disks",
-	[EVICT_DISOBEDIENT] = "disobedient",
-	[EVICT_UNFIT] = "unfit",
-	[EVICT_ADMIN] = "ordered by an administrator",
-};
-
-static const char *const progress_texts[EVICT_PROGRESS_COUNT] = {
-	[EVICT_ISSUED] = "issued",	 [EVICT_ACCEPTED] = "accepted",
-	[EVICT_REQUESTED] = "requested", [EVICT_DONE] = "done",
-	[EVICT_FAILED] = "failed",	 [EVICT_GAVE_UP] = "gave-up",
-	[EVICT_WITHDRAWN] = "withdrawn",
-};
+static const char *const why_texts[EVICT_WHY_COUNT] = { EVICT_WHYS(ROW_TEXT) };
+static const char *const progress_texts[EVICT_PROGRESS_COUNT] = { EVICT_STATES(ROW_TEXT) };
 
 const char *const fence_action_words[FENCE_ACTION_COUNT] = {
 	[FENCE_REBOOT] = "reboot",

@@ -27,25 +27,26 @@ enum {
 
 enum fence_action { FENCE_REBOOT = 0, FENCE_OFF, FENCE_ON, FENCE_ACTION_COUNT };
 
-enum evict_why {
-	EVICT_DEAD = 0,	   /* its slot has not changed for evict_after_ms */
-	EVICT_DISOBEDIENT, /* casts although the grant excludes it */
-	EVICT_UNFIT,	   /* its score stays below min_score while other nodes are fit */
-	EVICT_ADMIN,	   /* an administrator ordered it */
-	EVICT_WHY_COUNT
-};
+/* Each row has the word in the trace and the text for people. */
+/* clang-format off */
+#define EVICT_WHYS(X) \
+	X(EVICT_DEAD, "dead", "dead on the disks") /* its slot is unchanged for evict_after_ms */ \
+	X(EVICT_DISOBEDIENT, "disobedient", "disobedient") /* casts, though not in the grant */ \
+	X(EVICT_UNFIT, "unfit", "unfit") /* stays below min_score while other nodes are fit */ \
+	X(EVICT_ADMIN, "admin", "ordered by an administrator")
 
 /* The state of an order, as the bridge reports it. */
-enum evict_progress {
-	EVICT_ISSUED = 0, /* no bridge has reported yet */
-	EVICT_ACCEPTED,	  /* the bridge has the order, but has not asked the fencer yet */
-	EVICT_REQUESTED,  /* the fencer was asked and has not answered */
-	EVICT_DONE,	  /* final: the fencer reports that the node was fenced */
-	EVICT_FAILED,	  /* an attempt failed; another one follows */
-	EVICT_GAVE_UP,	  /* final: the deadline passed, or a retry cannot help */
-	EVICT_WITHDRAWN,  /* final: withdrawn, and no attempt is in progress */
-	EVICT_PROGRESS_COUNT
-};
+#define EVICT_STATES(X) \
+	X(EVICT_ISSUED, "issued", "issued") /* no bridge has reported yet */ \
+	X(EVICT_ACCEPTED, "accepted", "accepted") /* the bridge has not asked the fencer yet */ \
+	X(EVICT_REQUESTED, "requested", "requested") /* the fencer has not answered yet */ \
+	X(EVICT_DONE, "done", "done") /* final: the fencer reports that the node was fenced */ \
+	X(EVICT_FAILED, "failed", "failed") /* an attempt failed; another one follows */ \
+	X(EVICT_GAVE_UP, "gave_up", "gave-up") /* final: past the deadline, or no retry helps */ \
+	X(EVICT_WITHDRAWN, "withdrawn", "withdrawn") /* final: no attempt is in progress */
+/* clang-format on */
+enum evict_why { EVICT_WHYS(ROW_ID) EVICT_WHY_COUNT };
+enum evict_progress { EVICT_STATES(ROW_ID) EVICT_PROGRESS_COUNT };
 
 /* What can forbid an eviction, with its word in the trace and its text. gate_check() returns the
  * first one that applies. IPC sends the numbers, so add new rows at the end. */

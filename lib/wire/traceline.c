@@ -32,25 +32,13 @@ const char *const tracename_fencing[FENCING_RESULT_COUNT] = {
 	[FENCING_FAILED] = "failed",
 };
 
-static const char *const tracename_why[EVICT_WHY_COUNT] = {
-	[EVICT_DEAD] = "dead",
-	[EVICT_DISOBEDIENT] = "disobedient",
-	[EVICT_UNFIT] = "unfit",
-	[EVICT_ADMIN] = "admin",
-};
-
-static const char *const tracename_progress[EVICT_PROGRESS_COUNT] = {
-	[EVICT_ISSUED] = "issued",	 [EVICT_ACCEPTED] = "accepted",
-	[EVICT_REQUESTED] = "requested", [EVICT_DONE] = "done",
-	[EVICT_FAILED] = "failed",	 [EVICT_GAVE_UP] = "gave_up",
-	[EVICT_WITHDRAWN] = "withdrawn",
-};
-
 static const char *const tracename_ask[EVICT_ASK_COUNT] = {
 	[EVICT_ASK_EVICT] = "evict",
 	[EVICT_ASK_POISON] = "poison",
 };
 
+static const char *const tracename_why[EVICT_WHY_COUNT] = { EVICT_WHYS(ROW_WORD) };
+static const char *const tracename_progress[EVICT_PROGRESS_COUNT] = { EVICT_STATES(ROW_WORD) };
 static const char *const tracename_gate[EVICT_GATE_COUNT] = { EVICT_GATES(ROW_WORD) };
 
 /* Write or read an enum by the names of its values.  returns: the value. */
