@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <poll.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
@@ -59,18 +58,6 @@ static void checker_record(struct checker *c, uint32_t i, const struct check_out
 		checker_log_change(&c->states.check[i]);
 }
 
-/* The check is due, but its previous run was killed and still waits in the kernel. That counts as
- * another failure. */
-static void checker_record_stuck(struct checker *c, uint32_t i, uint64_t now_ms)
-{
-	struct check_outcome o = { .result = CHECK_LATE };
-
-	o.took_ms = c->now.check[i].timeout_ms;
-	(void)snprintf(o.output, sizeof(o.output),
-		       "the previous run was killed and still hangs in the kernel");
-	checker_record(c, i, &o, now_ms);
-}
-
 /* returns: ms until the check is due again. */
 static uint32_t checker_start_check(struct checker *c, uint32_t i, uint64_t now_ms)
 {
@@ -80,7 +67,13 @@ static uint32_t checker_start_check(struct checker *c, uint32_t i, uint64_t now_
 	if (c->run[i].pid != 0 && !c->run[i].outcome_taken)
 		return CHECKER_SOON_MS;
 	if (c->run[i].pid != 0) {
-		checker_record_stuck(c, i, now_ms);
+		/* A run that cannot be killed counts as another failure. */
+		o = (struct check_outcome){
+			.result = CHECK_LATE,
+			.took_ms = c->now.check[i].timeout_ms,
+			.output = "the previous run was killed and still hangs in the kernel"
+		};
+		checker_record(c, i, &o, now_ms);
 	} else if (!checkrun_start(&c->now.check[i], NULL, &c->run[i])) {
 		o.code = errno;
 		checker_record(c, i, &o, now_ms);
@@ -150,9 +143,8 @@ void checker_take(struct checker *c, const struct heuristics *next, uint64_t now
 static void checker_update_config(struct checker *c)
 {
 	static struct config config;
-	uint64_t count = LATEST_COUNT(&c->m->config);
 
-	if (count == c->config_count)
+	if (LATEST_COUNT(&c->m->config) == c->config_count)
 		return;
 	c->config_count = LATEST_GET(&c->m->config, &config);
 	if (c->config_count != 0 &&

@@ -302,13 +302,11 @@ static void cluster_send_hellos(struct cluster *c)
 {
 	for (uint32_t i = 0; i < ARBITERS_MAX && c->group; i++) {
 		struct hello_record r;
-		enum rc rc;
 
 		if (LATEST_COUNT(&c->m->hello[i]) == c->hello_count[i])
 			continue;
 		c->hello_count[i] = LATEST_GET(&c->m->hello[i], &r);
-		rc = hellocpg_send(&r);
-		if (rc == RC_GONE) {
+		if (hellocpg_send(&r) == RC_GONE) {
 			hellocpg_close();
 			c->group = false;
 		}

@@ -68,12 +68,10 @@ static uint32_t ipc_server_version(qb_ipcs_connection_t *c)
 
 static int32_t ipc_server_on_accept(qb_ipcs_connection_t *c, uid_t uid, gid_t gid)
 {
-	bool order = ipc_acl_may_order(uid);
-
 	if (!ipc_accept_client(uid, gid))
 		return -EACCES;
 	qb_ipcs_connection_auth_set(c, uid, gid, 0600);
-	ipc_server_set_context(c, order, 0);
+	ipc_server_set_context(c, ipc_acl_may_order(uid), 0);
 	return 0;
 }
 
@@ -204,12 +202,6 @@ static void ipc_server_want_status(qb_ipcs_connection_t *c, enum ipc_type type)
 
 /* ---- requests ---- */
 
-static bool ipc_server_is_order(enum ipc_type type)
-{
-	return type == IPC_WEIGHT || type == IPC_WEIGHT_CLEAR || type == IPC_EVICT ||
-	       type == IPC_POISON;
-}
-
 /* Answer the client that gave this order, if it still waits. */
 static void ipc_server_answer_order(uint64_t number, enum rc rc, const char *text)
 {
@@ -268,9 +260,11 @@ static void ipc_server_order(qb_ipcs_connection_t *c, const struct ipc_request *
 
 static void ipc_server_request(qb_ipcs_connection_t *c, const struct ipc_request *q)
 {
+	bool order = q->type == IPC_WEIGHT || q->type == IPC_WEIGHT_CLEAR || q->type == IPC_EVICT ||
+		     q->type == IPC_POISON;
 	char path[IPCWIRE_TEXT_SIZE];
 
-	if (ipc_server_is_order(q->type) && !ipc_server_may_order(c)) {
+	if (order && !ipc_server_may_order(c)) {
 		ipc_server_send_text(c, q->type, RC_REFUSED,
 				     "not permitted: only root and hacluster may give orders");
 		return;

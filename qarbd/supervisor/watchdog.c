@@ -12,7 +12,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/util.h"
 #include "config/config.h"
 #include "qarbd/supervisor/self_fence.h"
 
@@ -35,17 +34,11 @@ int watchdog_holder(const char *device, char name[PROC_NAME_SIZE])
  * returns: 0: no sbd | SELF_FENCE_UNKNOWN | any other value: sbd is enabled or running. */
 static int watchdog_find_sbd(void)
 {
-	static const char *const enabled[] = {
-		"/etc/systemd/system/corosync.service.requires/sbd.service",
-		"/etc/systemd/system/pacemaker.service.requires/sbd.service",
-	};
+	struct stat st;
 
-	for (size_t i = 0; i < ARRAY_SIZE(enabled); i++) {
-		struct stat st;
-
-		if (lstat(enabled[i], &st) == 0)
-			return 1;
-	}
+	if (lstat("/etc/systemd/system/corosync.service.requires/sbd.service", &st) == 0 ||
+	    lstat("/etc/systemd/system/pacemaker.service.requires/sbd.service", &st) == 0)
+		return 1;
 	return self_fence_find("sbd");
 }
 
