@@ -88,7 +88,8 @@ lab_witness_start()
 	if [[ $LAB_WITNESS_SERVER == file ]]; then
 		lab_in "$w" truncate -s 532480 "$LAB_WITNESS_STATE/file"
 		lab_in "$w" chown "$LAB_WITNESS_UID" "$LAB_WITNESS_STATE/file"
-		command=(nbdkit -f --tls=off file "$LAB_WITNESS_STATE/file")
+		# A node sends a write and a read together, and needs them to be served in this order.
+		command=(nbdkit -f --threads=1 --tls=off file "$LAB_WITNESS_STATE/file")
 	fi
 	lab_bg "$w" witness.out setpriv --reuid "$LAB_WITNESS_UID" --regid "$LAB_WITNESS_UID" --clear-groups \
 		--no-new-privs "${command[@]}"

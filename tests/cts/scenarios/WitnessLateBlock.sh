@@ -18,11 +18,14 @@ slot_of_node1()
 
 scenario()
 {
-	local first before
+	local first before ports
 	scene_both_vote
 	first=$(slot_of_node1)
+	ports=$(lab_in node1 ss -Htn state established 'dport = :10809' | awk '{ sub(/.*:/, "", $3); print $3 }' | paste -sd ,)
 	lab_path_slow node1 4500 0
 	sleep 0.5
+	# Otherwise a retransmission or a reset would overtake the block on its own connection.
+	lab_switch nft "add rule bridge lab cuts iifname p1 tcp sport { $ports } drop"
 	lab_path_slow node1 0 0
 	sleep 1
 	lab_require 2 "node1 has the vote" lab_votes node1
