@@ -7,8 +7,8 @@
 
 #include <libxml/tree.h>
 
-/* returns: the XML patch from old to next, including both CIB versions. The caller frees it. */
-char *apply_patch(xmlNode *old, xmlNode *next);
+/* returns: the XML patch from old to next, including both CIB versions.  */
+const char *apply_patch(xmlNode *old, xmlNode *next);
 
 /* Verify the patch in a shadow CIB, then apply it. Exits if the patch is rejected.
  * in: path, the CIB file, or NULL for the live CIB.

@@ -6,7 +6,6 @@
 #include "base/util.h"
 #include "crm-snippets/crm.h"
 #include "crm-snippets/rules/rules.h"
-#include "crm-snippets/runner.h"
 #include "crm-snippets/text.h"
 
 static const char check_help[] =
@@ -86,12 +85,12 @@ static void read_sbd(struct cluster_config *cfg, const char *path)
 
 int check_main(int argc, char **argv)
 {
-	struct crm_input in = { NULL, NULL };
-	const char *sbd = NULL;
+	const char *cib = NULL, *config = NULL, *sbd = NULL;
 	enum command_form form = FORM_TEXT;
 	bool list = false;
 	const struct command_option options[] = {
-		CRM_OPTIONS(in),
+		{ .name = "cib", .text = &cib },
+		{ .name = "config", .text = &config },
 		{ .name = "sbd", .text = &sbd },
 		{ .name = "output-as", .form = &form, .allowed = "text, xml or json" },
 		{ .name = "list", .flag = &list },
@@ -111,9 +110,8 @@ int check_main(int argc, char **argv)
 			     finding_severity_text(check_rules[i].severity), check_rules[i].title);
 	if (list)
 		return COMMAND_DONE;
-	runner_catch();
 	/* The rules understand only the newest schema. */
-	crm_open(&in, true, &cfg);
+	crm_open(cib, config, true, &cfg);
 	read_sbd(&cfg, sbd);
 	if (cfg.corosync == NULL)
 		crm_message("corosync.conf not found: skipping the rules about tie_breaker and "

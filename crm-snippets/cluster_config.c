@@ -180,7 +180,7 @@ void cluster_reload(struct cluster_config *cfg)
 void cluster_free(struct cluster_config *cfg)
 {
 	free_tables(cfg);
-	xmlFreeDoc(cfg->cib->doc);
+	cibxml_free(cfg->cib);
 }
 
 /* returns: the value that a line assigns to key, without the opening quote, or NULL. */

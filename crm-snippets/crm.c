@@ -44,11 +44,11 @@ void crm_end(int code, const char *format, ...)
 	_exit(code);
 }
 
-static xmlDoc *read_live(void)
+static xmlNode *read_live(void)
 {
 	static const char *const command[] = { "cibadmin", "--query", NULL };
 	int rc;
-	xmlDoc *doc = runner_read(command, 0, &rc);
+	xmlNode *root = runner_read(NULL, command, 0, &rc);
 
 	if (rc == CRM_EX_DISCONNECT || rc == CRM_EX_UNAVAILABLE)
 		crm_end(COMMAND_NOT_RUNNING, "the cluster is not running on this node; --cib FILE "
@@ -58,16 +58,16 @@ static xmlDoc *read_live(void)
 					       "member of the group haclient");
 	if (rc != 0)
 		runner_fail("cibadmin --query", rc);
-	return doc;
+	return root;
 }
 
 /* Pacemaker compresses the scheduler's inputs (pe-input-*.bz2), so accept bzip2 files too. */
-static xmlDoc *read_file(const char *path)
+static xmlNode *read_file(const char *path)
 {
 	const char *const command[] = { "bzip2", "--decompress", "--stdout", "--", path, NULL };
 	FILE *file = fopen(path, "re");
 	char magic[3] = "";
-	xmlDoc *doc;
+	xmlNode *root;
 	int rc;
 
 	if (file == NULL)
@@ -75,22 +75,21 @@ static xmlDoc *read_file(const char *path)
 			strerror(errno));
 	if (fread(magic, 1, sizeof(magic), file) == sizeof(magic) &&
 	    memcmp(magic, "BZh", sizeof(magic)) == 0) {
-		doc = runner_read(command, 0, &rc);
+		root = runner_read(NULL, command, 0, &rc);
 	} else {
 		rewind(file);
-		doc = xmlReadFd(fileno(file), path, NULL, CRM_XML);
+		root = xmlDocGetRootElement(xmlReadFd(fileno(file), path, NULL, CRM_XML));
 	}
 	(void)fclose(file);
-	return doc;
+	return root;
 }
 
 static xmlNode *read_cib(const char *path)
 {
-	xmlDoc *doc = path != NULL ? read_file(path) : read_live();
+	xmlNode *root = path != NULL ? read_file(path) : read_live();
 	const char *name = path != NULL ? path : "the live CIB";
-	xmlNode *root = doc != NULL ? xmlDocGetRootElement(doc) : NULL;
 
-	if (root == NULL || !cibxml_is(root, "cib") || dom_find(root, "configuration") == NULL)
+	if (!cibxml_is(root, "cib") || dom_find(root, "configuration") == NULL)
 		crm_end(COMMAND_FAILED, "%s: not a CIB in XML", name);
 	/* Custom entities could make us read names differently from Pacemaker. */
 	if (root->doc->intSubset != NULL)
@@ -137,13 +136,16 @@ static void check_names(const struct cluster_config *cfg)
 	}
 }
 
-void crm_open(const struct crm_input *in, bool newest, struct cluster_config *cfg)
+void crm_open(const char *cib, const char *config, bool newest, struct cluster_config *cfg)
 {
-	const struct config_items *items = read_config(in->config);
-	xmlNode *cib = read_cib(in->cib);
+	const struct config_items *items;
+	xmlNode *root;
 
+	runner_catch();
+	items = read_config(config);
+	root = read_cib(cib);
 	if (newest)
-		schema_upgrade(&cib);
-	cluster_load(cib, items, cfg);
+		schema_upgrade(&root);
+	cluster_load(root, items, cfg);
 	check_names(cfg);
 }

@@ -19,18 +19,6 @@ enum {
 		  XML_PARSE_NOWARNING
 };
 
-struct crm_input {
-	const char *cib; /* NULL for the live CIB */
-	const char *config;
-};
-
-/* The options that all commands have. The argument is a struct crm_input. */
-#define CRM_OPTIONS(in)                                                                            \
-	{ .name = "cib", .text = &(in).cib },                                                      \
-	{                                                                                          \
-		.name = "config", .text = &(in).config                                             \
-	}
-
 int check_main(int argc, char **argv);
 int generate_main(int argc, char **argv);
 int failback_main(int argc, char **argv);
@@ -39,9 +27,11 @@ int failback_main(int argc, char **argv);
 void crm_message(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Print a line like crm_message(), remove the temporary files and exit. */
 _Noreturn void crm_end(int code, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* Read the CIB and corosync.conf. Exits on an error, or if a name cannot be used in a command.
- * in: newest, upgrade the CIB to the newest schema. out: cfg, to be freed with cluster_free().
- * cfg->corosync is NULL if no file was named and the default file does not exist. */
-void crm_open(const struct crm_input *in, bool newest, struct cluster_config *cfg);
+/* Begin to catch signals, and read the CIB and corosync.conf. Exits on an error, or if a name
+ * cannot be used in a command.
+ * in: cib, NULL for the live CIB; config, NULL for the default; newest, upgrade the CIB to the
+ * newest schema.
+ * out: cfg, to be freed with cluster_free(). Its corosync is NULL if the default is missing. */
+void crm_open(const char *cib, const char *config, bool newest, struct cluster_config *cfg);
 
 #endif

@@ -119,16 +119,15 @@ static bool watch_once(const struct failback *b, struct failback_watch *w)
 				    .text = "cannot get the cluster's status from crm_mon" };
 	uint64_t at_ms = clock_now_ms();
 	int rc;
-	xmlDoc *doc = failback_read_status(NULL, RUNNER_RETURNS, &rc);
+	xmlNode *shown = failback_read_status(NULL, RUNNER_RETURNS, &rc);
 	bool there = false;
 
-	if (doc != NULL) {
-		p = failback_place(b, xmlDocGetRootElement(doc));
+	if (shown != NULL) {
+		p = failback_place(b, shown);
 		there = p.settled && cluster_same_name(p.node, b->to);
-		w->pending = there ? failback_pending_step(b, w->plan, xmlDocGetRootElement(doc))
-				   : NULL;
+		w->pending = there ? failback_pending_step(b, w->plan, shown) : NULL;
 	}
-	xmlFreeDoc(doc);
+	cibxml_free(shown);
 	if (there && w->pending != NULL)
 		p.text = text_make("%s; waiting for: %s %s on %s", p.text, w->pending->op,
 				   cibxml_id(w->pending->primitive), w->pending->node);
@@ -217,19 +216,19 @@ static int failback_run(struct failback *b, bool dry_run, bool force)
 	struct failback_plan plan = { NULL, 0 };
 	struct failback_place p;
 	int code;
-	xmlDoc *doc;
+	xmlNode *shown;
 
 	find_resource(b);
 	find_target(b);
-	doc = failback_read_status(b->cib, 0, &code);
-	if (doc == NULL)
+	shown = failback_read_status(b->cib, 0, &code);
+	if (shown == NULL)
 		crm_end(runner_exit(code), "cannot get the cluster's status from crm_mon");
-	p = failback_place(b, xmlDocGetRootElement(doc));
+	p = failback_place(b, shown);
 	(void)printf("%s: %s\n", b->rsc, p.text);
 	if (p.settled && cluster_same_name(p.node, b->to)) {
 		(void)printf("%s is already on %s: nothing to do\n", b->rsc, b->to);
 	} else {
-		failback_check(b, xmlDocGetRootElement(doc), &all);
+		failback_check(b, shown, &all);
 		failback_simulate(b, &plan, &all);
 		(void)fflush(stdout);
 		code = report_objections(&all, force);
@@ -238,17 +237,18 @@ static int failback_run(struct failback *b, bool dry_run, bool force)
 	}
 	free(plan.step);
 	findings_free(&all);
-	xmlFreeDoc(doc);
+	cibxml_free(shown);
 	return code;
 }
 
 int failback_main(int argc, char **argv)
 {
-	struct crm_input in = { NULL, NULL };
+	const char *config = NULL;
 	struct failback b = { .timeout_s = FAILBACK_TIMEOUT_S };
 	bool dry_run = false, force = false;
 	const struct command_option options[] = {
-		CRM_OPTIONS(in),
+		{ .name = "cib", .text = &b.cib },
+		{ .name = "config", .text = &config },
 		{ .name = "to", .text = &b.to },
 		{ .name = "dry-run", .flag = &dry_run },
 		{ .name = "force", .flag = &force },
@@ -266,13 +266,11 @@ int failback_main(int argc, char **argv)
 
 	if (code != COMMAND_GO_ON)
 		return code;
-	if (in.cib != NULL && !dry_run)
+	if (b.cib != NULL && !dry_run)
 		return command_refuse(COMMAND_USAGE, "--cib requires --dry-run");
 	b.rsc = argv[0];
-	b.cib = in.cib;
 	b.cfg = &cfg;
-	runner_catch();
-	crm_open(&in, false, &cfg);
+	crm_open(b.cib, config, false, &cfg);
 	code = failback_run(&b, dry_run, force);
 	cluster_free(&cfg);
 	return code;

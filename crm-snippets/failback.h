@@ -37,9 +37,8 @@ struct failback_plan {
 
 /* ---- failback_status.c ---- */
 
-/* Run crm_mon. in: cib, a file, or NULL for the live cluster; flags, from enum runner_flags.
- * out: code, the exit code. returns: its XML, which the caller frees; NULL on failure. */
-xmlDoc *failback_read_status(const char *cib, unsigned int flags, int *code);
+/* Run crm_mon. The arguments and the result are those of runner_read(). */
+xmlNode *failback_read_status(const char *cib, unsigned int flags, int *code);
 /* in: root, output of crm_mon or crm_simulate that contains a <resources> element. */
 struct failback_place failback_place(const struct failback *b, xmlNode *root);
 /* returns: the first step of the plan that root does not show as done, or NULL. */

@@ -49,7 +49,7 @@ static void add_attributes(const struct failback *b, xmlNode *section, struct do
 /* Does id name the resource or one of its members? in: id, ID[:INSTANCE][#OPERATION_INTERVAL]. */
 static bool is_own(const struct failback *b, const char *id)
 {
-	id = text_make("%.*s", (int)strcspn(id, ":#"), id);
+	id = text_before(id, ":#");
 	return cluster_outermost(cluster_resource(b->cfg, id)) == b->xml;
 }
 
@@ -62,15 +62,14 @@ static int ask_qarbd(const struct failback *b)
 	const struct cluster_node *n = cluster_find_node(b->cfg, b->to);
 	const char *name = n != NULL && n->corosync_name != NULL ? n->corosync_name : b->to;
 	int rc, answer = -1;
-	xmlDoc *doc = runner_read(command, RUNNER_QUICK, &rc);
-	xmlNode *root = xmlDocGetRootElement(doc);
+	xmlNode *root = runner_read(NULL, command, RUNNER_QUICK, &rc);
 
 	for (xmlNode *x = root; x != NULL; x = cibxml_walk(root, x))
 		if (cibxml_is(x, "node") && cibxml_is(x->parent->parent, "arbiter") &&
 		    cluster_same_name(cibxml_attribute(x, "name"), name))
 			answer = answer != 0 &&
 				 cibvalue_truth(cibxml_attribute(x, "available")) == 1;
-	xmlFreeDoc(doc);
+	cibxml_free(root);
 	return answer;
 }
 

@@ -15,21 +15,12 @@
 /* Run crm_resource. in: what, "--move" or "--clear"; more, an option for --move, or NULL. */
 static int run_tool(const struct failback *b, const char *cib, const char *what, const char *more)
 {
+	const char *role = b->promotable ? "--promoted" : NULL, *output;
 	/* Without --node, --clear would also remove the bans from all other nodes. */
-	const char *const command[] = { "env",
-					text_make("CIB_file=%s", cib ? cib : ""),
-					"crm_resource",
-					what,
-					"--resource",
-					b->rsc,
-					"--node",
-					b->to,
-					more,
-					b->promotable ? "--promoted" : NULL,
-					NULL };
-	char *output;
-	int rc = runner_run(cib != NULL ? command : command + 2,
-			    RUNNER_ERRORS | (cib != NULL ? 0 : RUNNER_CHANGES), &output);
+	const char *const command[] = { "crm_resource", what, "--resource", b->rsc, "--node",
+					b->to,		more, role,	    NULL };
+	int rc = runner_run(cib, command, RUNNER_ERRORS | (cib != NULL ? 0 : RUNNER_CHANGES),
+			    &output);
 
 	if (rc == CRM_EX_MULTIPLE)
 		crm_end(COMMAND_UNSAFE,
@@ -38,7 +29,6 @@ static int run_tool(const struct failback *b, const char *cib, const char *what,
 			b->rsc);
 	if (rc > 0)
 		runner_complain(output);
-	free(output);
 	if (rc != 0 && cib != NULL)
 		runner_fail("crm_resource", rc);
 	/* The caller reports the state of the live CIB. */
@@ -113,20 +103,17 @@ static void read_steps(const struct failback *b, const xmlNode *transition,
 	}
 }
 
-/* Simulate one transition, and replace the file name in cib with that of the resulting CIB. Unless
- * plan is NULL, print the steps and add them to it. returns: where the resource runs afterwards. */
-static struct failback_place simulate_next(const struct failback *b, char cib[SCRATCH_SIZE],
-					   struct failback_plan *plan)
+/* Simulate one transition from one CIB file to another. Unless plan is NULL, print the steps and
+ * add them to it. returns: where the resource runs afterwards. */
+static struct failback_place simulate_next(const struct failback *b, const char *from,
+					   const char *to, struct failback_plan *plan)
 {
-	char next[SCRATCH_SIZE];
-	xmlDoc *doc = simulate(cib, next);
-	xmlNode *root = xmlDocGetRootElement(doc);
+	xmlNode *root = simulate(from, to);
 	struct failback_place p = failback_place(b, dom_find(root, "revised_cluster_status"));
 
 	if (plan != NULL)
 		read_steps(b, dom_find(root, "transition"), plan);
-	memcpy(cib, next, sizeof(next));
-	xmlFreeDoc(doc);
+	cibxml_free(root);
 	return p;
 }
 
@@ -153,12 +140,11 @@ static void report_drbd_constraints(const struct failback *b, const char *cib, s
 
 void failback_simulate(const struct failback *b, struct failback_plan *plan, struct findings *all)
 {
-	char cib[SCRATCH_SIZE];
+	const char *start = scratch_save(b->cfg->cib), *cib = scratch_name();
 	struct failback_place p;
 
-	scratch_save(b->cfg->cib->doc, cib);
-	(void)failback_constrain(b, cib);
-	p = simulate_next(b, cib, plan);
+	(void)failback_constrain(b, start);
+	p = simulate_next(b, start, cib, plan);
 	if (!cluster_same_name(p.node, b->to)) {
 		report_drbd_constraints(b, cib, all);
 		finding_add(all, SEVERITY_ERROR, NULL,
@@ -170,7 +156,7 @@ void failback_simulate(const struct failback *b, struct failback_plan *plan, str
 		return;
 	/* Does the resource stay on the target when the constraint is removed? */
 	(void)failback_release(b, cib);
-	p = simulate_next(b, cib, NULL);
+	p = simulate_next(b, cib, scratch_name(), NULL);
 	if (p.node[0] != 0 && !cluster_same_name(p.node, b->to))
 		finding_add(all, SEVERITY_WARNING, NULL,
 			    "%s would return to %s right after the move: its stickiness does not "

@@ -8,16 +8,11 @@
 #include "crm-snippets/simulate.h"
 #include "crm-snippets/text.h"
 
-xmlDoc *failback_read_status(const char *cib, unsigned int flags, int *code)
+xmlNode *failback_read_status(const char *cib, unsigned int flags, int *code)
 {
-	const char *const command[] = { "env",
-					text_make("CIB_file=%s", cib != NULL ? cib : ""),
-					"crm_mon",
-					"-1",
-					"--output-as=xml",
-					NULL };
+	static const char *const command[] = { "crm_mon", "-1", "--output-as=xml", NULL };
 
-	return runner_read(cib != NULL ? command : command + 2, RUNNER_QUICK | flags, code);
+	return runner_read(cib, command, RUNNER_QUICK | flags, code);
 }
 
 bool failback_is_off(const struct failback *b, const xmlNode *primitive)

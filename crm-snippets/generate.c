@@ -7,7 +7,6 @@
 #include "crm-snippets/apply.h"
 #include "crm-snippets/crm.h"
 #include "crm-snippets/plan.h"
-#include "crm-snippets/runner.h"
 #include "crm-snippets/text.h"
 #include "crm-snippets/trial.h"
 
@@ -110,7 +109,6 @@ static void check_crmsh_names(const struct plan *p)
 static void print_plan(const struct cluster_config *cfg, const struct plan *p, enum format form)
 {
 	const char *commands = "";
-	char *patch;
 
 	if (form == FORMAT_CRMSH)
 		check_crmsh_names(p);
@@ -121,23 +119,21 @@ static void print_plan(const struct cluster_config *cfg, const struct plan *p, e
 		commands = text_make("%s%s\n", commands, describe_change(p, &p->change[i], form));
 	if (form == FORMAT_CRMSH || form == FORMAT_PCS)
 		(void)fputs(commands, stdout);
-	if (form != FORMAT_XML || p->count == 0)
-		return;
-	patch = apply_patch(cfg->cib, p->next.cib);
-	(void)fputs(patch, stdout);
-	free(patch);
+	if (form == FORMAT_XML && p->count != 0)
+		(void)fputs(apply_patch(cfg->cib, p->next.cib), stdout);
 }
 
 int generate_main(int argc, char **argv)
 {
 	static const char *const policies[] = { "sticky", "follow-tie-breaker", NULL };
 	static const char *const formats[] = { "crmsh", "pcs", "xml", NULL };
-	struct crm_input in = { NULL, NULL };
+	const char *cib = NULL, *config = NULL;
 	const char *rsc = NULL, *prefer = NULL, *why;
 	int policy = -1, format = FORMAT_CRMSH;
 	bool apply = false, done = false;
 	const struct command_option options[] = {
-		CRM_OPTIONS(in),
+		{ .name = "cib", .text = &cib },
+		{ .name = "config", .text = &config },
 		{ .name = "resource", .text = &rsc },
 		{ .name = "prefer", .text = &prefer },
 		{ .name = "policy",
@@ -160,7 +156,6 @@ int generate_main(int argc, char **argv)
 		return command_refuse(
 			COMMAND_USAGE,
 			"--resource and --policy are required (see 'qarb-crm generate --help')");
-	runner_catch();
 	/* Even the result of a monitor changes the CIB, so a retry is common. */
 	for (int attempt = 1; !done; attempt++) {
 		struct plan p = { .rsc = rsc,
@@ -175,7 +170,7 @@ int generate_main(int argc, char **argv)
 				GENERATE_ATTEMPTS);
 		if (attempt > 1)
 			crm_message("the CIB has changed in the meantime: trying again");
-		crm_open(&in, false, &cfg);
+		crm_open(cib, config, false, &cfg);
 		if (cfg.corosync == NULL)
 			crm_end(COMMAND_FAILED, "/etc/corosync/corosync.conf: not found; specify "
 						"another file with --config");
@@ -189,7 +184,7 @@ int generate_main(int argc, char **argv)
 			crm_end(COMMAND_UNSAFE, "refused: %s%s", why,
 				p.instead != NULL ? text_make("; %s", p.instead) : "");
 		print_plan(&cfg, &p, apply ? FORMAT_NONE : (enum format)format);
-		done = !apply || p.count == 0 || apply_plan(in.cib, cfg.cib, p.next.cib);
+		done = !apply || p.count == 0 || apply_plan(cib, cfg.cib, p.next.cib);
 		plan_free(&p);
 		cluster_free(&cfg);
 	}

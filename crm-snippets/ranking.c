@@ -128,24 +128,22 @@ static void simulate_placement(struct context *l)
 {
 	bool runs = simulate_has_state(l->cfg);
 	struct trial_step step = { .event = TRIAL_START };
-	xmlDoc *cib = simulate_copy(l->cfg, !runs);
-	xmlNode *constraints = dom_find(xmlDocGetRootElement(cib), "constraints");
+	xmlNode *cib = simulate_copy(l->cfg, !runs);
+	xmlNode *constraints = dom_find(cib, "constraints");
 
 	if (constraints != NULL)
 		dom_add(constraints, "rsc_location", "id", "qarb-last", "rsc-pattern", ".*",
 			"score", "1", "node", l->r->node[place_last(l)]->name, NULL);
 	(void)trial_step(l->cfg, cib, runs ? 1 : TRIAL_ROUNDS, &step);
-	l->at[0] = simulate_places(l->cfg,
-				   dom_find(xmlDocGetRootElement(step.shown), "cluster_status"));
+	l->at[0] = simulate_places(l->cfg, dom_find(step.shown, "cluster_status"));
 	l->at[1] = step.at;
 	for (size_t i = 0; i < l->cfg->primitive.count; i++)
 		add_resource(l, l->cfg->primitive.node[i]);
 	/* If nothing runs yet, take the CIB after the simulated start. */
 	cib = !runs || l->at[0].count == 0 ? scratch_read(step.cib) : NULL;
 	if (l->cfg->qarb)
-		add_reports(l->r, cib != NULL ? xmlDocGetRootElement(cib) : l->cfg->cib,
-			    l->cfg->workload_auto);
-	xmlFreeDoc(cib);
+		add_reports(l->r, cib != NULL ? cib : l->cfg->cib, l->cfg->workload_auto);
+	cibxml_free(cib);
 	free(l->at[0].place);
 	trial_step_free(&step);
 }

@@ -18,6 +18,7 @@ enum {
 	RUNNER_LOOK_MS = 30000,
 	RUNNER_WORK_MS = 900000,
 	RUNNER_GRACE_MS = 10000, /* how long a change may continue after a signal */
+	RUNNER_WORDS = 16,
 };
 
 /* Ignore these signals, so that a failed write is reported with a proper message. */
@@ -25,7 +26,6 @@ static const int runner_ignored[] = { SIGPIPE, SIGXFSZ };
 static const int runner_caught[] = { SIGHUP,  SIGINT,  SIGQUIT, SIGTERM,   SIGALRM,
 				     SIGUSR1, SIGUSR2, SIGXCPU, SIGVTALRM, SIGPROF };
 static volatile sig_atomic_t runner_signal;
-static bool runner_catches;
 
 static void on_signal(int signal)
 {
@@ -44,7 +44,6 @@ void runner_catch(void)
 	ours.sa_handler = SIG_IGN;
 	for (size_t i = 0; i < ARRAY_SIZE(runner_ignored); i++)
 		(void)sigaction(runner_ignored[i], &ours, NULL);
-	runner_catches = true;
 }
 
 bool runner_stopped(void)
@@ -58,7 +57,8 @@ void runner_exit_if_interrupted(void)
 		crm_end(COMMAND_FAILED, "interrupted: nothing was changed");
 }
 
-int runner_run(const char *const argv[], unsigned int flags, char **output)
+/* Like runner_run(), but the caller frees the output, which may be NULL. */
+static int run(const char *cib, const char *const argv[], unsigned int flags, char **output)
 {
 	bool changes = (flags & RUNNER_CHANGES) != 0;
 	bool returns = (flags & (RUNNER_CHANGES | RUNNER_RETURNS)) != 0;
@@ -67,11 +67,18 @@ int runner_run(const char *const argv[], unsigned int flags, char **output)
 		.timeout_ms = (flags & RUNNER_QUICK) != 0  ? RUNNER_LOOK_MS
 			      : (flags & RUNNER_SLOW) != 0 ? RUNNER_WORK_MS
 							   : RUNNER_LIMIT_MS,
-		.interrupt = runner_catches ? &runner_signal : NULL,
+		.interrupt = &runner_signal,
 		.grace_ms = changes ? RUNNER_GRACE_MS : 0,
 	};
+	const char *with_file[RUNNER_WORDS] = { "env" };
 	int code;
 
+	if (cib != NULL) {
+		with_file[1] = text_make("CIB_file=%s", cib);
+		for (size_t i = 0; argv[i] != NULL; i++)
+			with_file[i + 2] = argv[i];
+		argv = with_file;
+	}
 	*output = NULL;
 	if (!returns)
 		runner_exit_if_interrupted();
@@ -85,21 +92,31 @@ int runner_run(const char *const argv[], unsigned int flags, char **output)
 	return code;
 }
 
-xmlDoc *runner_read(const char *const argv[], unsigned int flags, int *code)
+int runner_run(const char *cib, const char *const argv[], unsigned int flags, const char **output)
+{
+	char *text;
+	int code = run(cib, argv, flags, &text);
+
+	*output = text_make("%s", text != NULL ? text : "");
+	free(text);
+	return code;
+}
+
+xmlNode *runner_read(const char *cib, const char *const argv[], unsigned int flags, int *code)
 {
 	xmlDoc *doc = NULL;
 	char *text;
 
-	*code = runner_run(argv, flags, &text);
+	*code = run(cib, argv, flags, &text);
 	if (*code == 0 || ((flags & RUNNER_SLOW) != 0 && *code == CRM_EX_ERROR))
 		doc = xmlReadMemory(text, (int)strlen(text), argv[0], NULL, CRM_XML);
 	free(text);
-	return doc;
+	return xmlDocGetRootElement(doc);
 }
 
 void runner_complain(const char *output)
 {
-	while (output != NULL && *output != 0) {
+	while (*output != 0) {
 		size_t length = strcspn(output, "\n");
 		bool blank = strspn(output, " \t0123456789") >= length;
 

@@ -34,14 +34,14 @@ bool runner_stopped(void);
 void runner_exit_if_interrupted(void);
 
 /* Run a program without a shell.
- * in: flags, from enum runner_flags.
- * out: output, for the caller to free.
+ * in: cib, a file that the tool uses instead of the live CIB, or NULL; flags, enum runner_flags.
+ * out: output, which is kept like the strings of text.h.
  * returns: the exit code, 128 plus the number of a fatal signal, or an enum runner_code. */
-int runner_run(const char *const argv[], unsigned int flags, char **output);
+int runner_run(const char *cib, const char *const argv[], unsigned int flags, const char **output);
 /* Like runner_run(), for a tool that prints XML.
  * out: code.
- * returns: a document for the caller to free, or NULL if the tool failed or printed none. */
-xmlDoc *runner_read(const char *const argv[], unsigned int flags, int *code);
+ * returns: the root element, for cibxml_free(); NULL if the tool failed or printed no XML. */
+xmlNode *runner_read(const char *cib, const char *const argv[], unsigned int flags, int *code);
 /* Print a tool's error messages, but not the CIB excerpts among them, which may contain
  * passwords. */
 void runner_complain(const char *output);

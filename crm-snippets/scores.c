@@ -10,9 +10,9 @@
 #include "crm-snippets/trial.h"
 
 struct score_table {
-	xmlDoc *shown;	    /* crm_simulate's output, which owns the node names */
+	xmlNode *shown;	    /* crm_simulate's output, which owns the node names */
 	xmlHashTable *list; /* a struct score_list for each primitive and bundle */
-	char cib[SCRATCH_SIZE];
+	const char *cib;
 };
 
 struct scores {
@@ -80,7 +80,7 @@ static void keep_only_locations(xmlNode *cib, bool promoted)
 static void add_score(struct score_table *t, const xmlNode *x)
 {
 	const char *shown = cibxml_id(x), *node = cibxml_attribute(x, "node");
-	const xmlChar *id = dom_text(text_make("%.*s", (int)strcspn(shown, ":"), shown));
+	const xmlChar *id = dom_text(text_before(shown, ":"));
 	struct score_list *list = xmlHashLookup(t->list, id);
 	int value = cibvalue_score(cibxml_attribute(x, "score"));
 	size_t i = 0;
@@ -100,18 +100,16 @@ static void add_score(struct score_table *t, const xmlNode *x)
 
 static void compute_table(const struct cluster_config *cfg, bool promoted, struct score_table *t)
 {
-	xmlDoc *cib = simulate_copy(cfg, true);
-	xmlNode *root;
+	xmlNode *cib = simulate_copy(cfg, true);
 
-	keep_only_locations(xmlDocGetRootElement(cib), promoted);
-	scratch_save(cib, t->cib);
-	xmlFreeDoc(cib);
+	keep_only_locations(cib, promoted);
+	t->cib = scratch_save(cib);
+	cibxml_free(cib);
 	trial_progress("computing where resources may run", promoted, 2);
 	t->shown = simulate(t->cib, NULL);
 	trial_progress("", 0, 0);
 	t->list = xmlHashCreate(1024);
-	root = xmlDocGetRootElement(t->shown);
-	for (xmlNode *x = root; x != NULL; x = cibxml_walk(root, x)) {
+	for (xmlNode *x = t->shown; x != NULL; x = cibxml_walk(t->shown, x)) {
 		const char *by = cibxml_attribute(x, "function");
 
 		/* The scores shown for groups and clones cover only some of the constraints. */
@@ -149,8 +147,8 @@ void scores_free(struct scores *s)
 		return;
 	xmlHashFree(s->all.list, free_list);
 	xmlHashFree(s->promoted.list, free_list);
-	xmlFreeDoc(s->all.shown);
-	xmlFreeDoc(s->promoted.shown);
+	cibxml_free(s->all.shown);
+	cibxml_free(s->promoted.shown);
 	free(s);
 }
 
@@ -191,8 +189,8 @@ static void add_plain(const struct cluster_config *cfg, const char *rsc, bool ba
 static void add_ids(const struct cluster_config *cfg, const char *cib, const char *rsc, bool bans,
 		    struct finding *x)
 {
-	xmlDoc *doc = simulate_constraints(cib, rsc);
-	const xmlNode *list = dom_find(xmlDocGetRootElement(doc), "constraints");
+	xmlNode *shown = simulate_constraints(cib, rsc);
+	const xmlNode *list = dom_find(shown, "constraints");
 
 	/* crm_resource lists the constraints in reverse order. */
 	for (const xmlNode *l = list != NULL ? list->last : NULL; l != NULL; l = l->prev) {
@@ -207,7 +205,7 @@ static void add_ids(const struct cluster_config *cfg, const char *cib, const cha
 			by = by->parent;
 		finding_add_id(x, cibxml_id(by != NULL ? by : l));
 	}
-	xmlFreeDoc(doc);
+	cibxml_free(shown);
 }
 
 void scores_add_ids(struct cluster_config *cfg, xmlNode *rsc, bool bans, struct finding *x)

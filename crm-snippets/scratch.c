@@ -8,10 +8,11 @@
 #include <string.h>
 
 #include "crm-snippets/crm.h"
+#include "crm-snippets/text.h"
 
-enum { SCRATCH_FILES = 8 };
+enum { SCRATCH_FILES = 8, SCRATCH_SIZE = 224 };
 
-static char scratch_path[SCRATCH_SIZE - 32]; /* "" until it is created */
+static char scratch_path[SCRATCH_SIZE]; /* "" until it is created */
 
 const char *scratch_directory(void)
 {
@@ -29,27 +30,29 @@ const char *scratch_directory(void)
 	return memcpy(scratch_path, path, sizeof(path));
 }
 
-void scratch_name(char path[SCRATCH_SIZE])
+const char *scratch_name(void)
 {
 	static unsigned int count;
 
-	(void)snprintf(path, SCRATCH_SIZE, "%s/%u.xml", scratch_directory(), count++);
+	return text_make("%s/%u.xml", scratch_directory(), count++);
 }
 
-void scratch_save(xmlDoc *doc, char path[SCRATCH_SIZE])
+const char *scratch_save(const xmlNode *root)
 {
-	scratch_name(path);
-	if (xmlSaveFile(path, doc) < 0)
+	const char *path = scratch_name();
+
+	if (xmlSaveFile(path, root->doc) < 0)
 		crm_end(COMMAND_FAILED, "%s: cannot be written", path);
+	return path;
 }
 
-xmlDoc *scratch_read(const char *path)
+xmlNode *scratch_read(const char *path)
 {
 	xmlDoc *doc = xmlReadFile(path, NULL, CRM_XML);
 
 	if (doc == NULL)
 		crm_end(COMMAND_FAILED, "%s: cannot be read", path);
-	return doc;
+	return xmlDocGetRootElement(doc);
 }
 
 static int remove_one(const char *path, const struct stat *unused, int type, struct FTW *place)

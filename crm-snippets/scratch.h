@@ -5,16 +5,14 @@
 
 #include <libxml/tree.h>
 
-enum { SCRATCH_SIZE = 256 };
-
 /* The directory is created in TMPDIR or /tmp on first use. Call runner_catch() before that. */
 const char *scratch_directory(void);
-/* Generate the path for a new file. */
-void scratch_name(char path[SCRATCH_SIZE]);
-/* Save a document in a new file. out: path. */
-void scratch_save(xmlDoc *doc, char path[SCRATCH_SIZE]);
-/* returns: the parsed file, which the caller frees. */
-xmlDoc *scratch_read(const char *path);
+/* returns: the path for a new file. */
+const char *scratch_name(void);
+/* Save the document of this element in a new file. returns: its path. */
+const char *scratch_save(const xmlNode *root);
+/* returns: the root element of the file, to be freed with cibxml_free(). */
+xmlNode *scratch_read(const char *path);
 /* Remove the directory and its content, if it was created. */
 void scratch_remove(void);
 

@@ -13,22 +13,20 @@
 /* The promotion score that we assume if no agent has set one. */
 static const char simulate_promotion_score[] = "10";
 
-xmlDoc *simulate(const char *from, char to[SCRATCH_SIZE])
+xmlNode *simulate(const char *from, const char *to)
 {
-	const char *command[8] = { "crm_simulate", "--output-as=xml", "--xml-file", from };
-	xmlDoc *shown;
+	const char *const command[] = { "crm_simulate",
+					"--output-as=xml",
+					"--xml-file",
+					from,
+					to != NULL ? "--simulate" : "--show-scores",
+					to != NULL ? "--save-output" : NULL,
+					to,
+					NULL };
 	int rc;
-
-	if (to != NULL) {
-		scratch_name(to);
-		command[4] = "--simulate";
-		command[5] = "--save-output";
-		command[6] = to;
-	} else {
-		command[4] = "--show-scores";
-	}
 	/* RUNNER_SLOW accepts an incomplete transition, such as that of a partly managed group. */
-	shown = runner_read(command, RUNNER_SLOW, &rc);
+	xmlNode *shown = runner_read(NULL, command, RUNNER_SLOW, &rc);
+
 	if (rc == CRM_EX_CONFIG)
 		crm_end(COMMAND_FAILED, "the CIB does not conform to its schema, see crm_verify");
 	if (rc > 128 && to != NULL)
@@ -37,8 +35,7 @@ xmlDoc *simulate(const char *from, char to[SCRATCH_SIZE])
 			"crm_simulate was killed by signal %d; this happens if a name contains "
 			"quotes",
 			rc - 128);
-	if (dom_find(xmlDocGetRootElement(shown),
-		     to != NULL ? "revised_cluster_status" : "cluster_status") == NULL)
+	if (dom_find(shown, to != NULL ? "revised_cluster_status" : "cluster_status") == NULL)
 		runner_fail("crm_simulate", rc);
 	return shown;
 }
@@ -91,7 +88,7 @@ xmlNode *simulate_state(xmlNode *cib, const struct cluster_node *n)
 	return x;
 }
 
-xmlDoc *simulate_copy(const struct cluster_config *cfg, bool fresh)
+xmlNode *simulate_copy(const struct cluster_config *cfg, bool fresh)
 {
 	xmlNode *cib = xmlDocGetRootElement(xmlCopyDoc(cfg->cib->doc, 1)), *x;
 
@@ -116,7 +113,7 @@ xmlDoc *simulate_copy(const struct cluster_config *cfg, bool fresh)
 		dom_set(x, "id", cfg->node[i].xml_id);
 		dom_set(x, "uname", cfg->node[i].name);
 	}
-	return cib->doc;
+	return cib;
 }
 
 bool simulate_has_state(const struct cluster_config *cfg)
@@ -138,7 +135,7 @@ void simulate_set_meta(xmlNode *to, const char *name, const char *value)
 
 xmlNode *simulate_resource(const struct cluster_config *cfg, const char *shown)
 {
-	return cluster_resource(cfg, text_make("%.*s", (int)strcspn(shown, ":"), shown));
+	return cluster_resource(cfg, text_before(shown, ":"));
 }
 
 /* crm_mon shows a pending monitor as an attribute, and other pending operations as a role such as
@@ -178,19 +175,14 @@ struct places simulate_places(const struct cluster_config *cfg, xmlNode *root)
 	return all;
 }
 
-xmlDoc *simulate_constraints(const char *cib, const char *rsc)
+xmlNode *simulate_constraints(const char *cib, const char *rsc)
 {
-	const char *const command[] = { "env",
-					text_make("CIB_file=%s", cib),
-					"crm_resource",
-					"--constraints",
-					"--resource",
-					rsc,
-					"--output-as=xml",
-					NULL };
+	const char *const command[] = { "crm_resource",	   "--constraints",
+					"--resource",	   rsc,
+					"--output-as=xml", NULL };
 	int code;
 
-	return runner_read(command, 0, &code);
+	return runner_read(cib, command, 0, &code);
 }
 
 struct colocations simulate_colocations(const struct cluster_config *cfg, const char *cib,
@@ -199,8 +191,7 @@ struct colocations simulate_colocations(const struct cluster_config *cfg, const 
 	static const char *const ends[][2] = { { "rsc", "rsc-role" },
 					       { "with-rsc", "with-rsc-role" } };
 	struct colocations all = { NULL, 0 };
-	xmlDoc *doc = simulate_constraints(cib, cibxml_id(rsc));
-	xmlNode *root = xmlDocGetRootElement(doc);
+	xmlNode *root = simulate_constraints(cib, cibxml_id(rsc));
 
 	for (xmlNode *x = root; x != NULL; x = cibxml_walk(root, x)) {
 		for (size_t i = 0; i < 2 && cibxml_is(x, "rsc_colocation"); i++) {
@@ -219,6 +210,6 @@ struct colocations simulate_colocations(const struct cluster_config *cfg, const 
 			};
 		}
 	}
-	xmlFreeDoc(doc);
+	cibxml_free(root);
 	return all;
 }

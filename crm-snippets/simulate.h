@@ -6,15 +6,15 @@
 #include "crm-snippets/cluster_config.h"
 #include "crm-snippets/scratch.h"
 
-/* Simulate one transition. Exits on failure. in: from, the CIB's file. out: to, the file of the
- * resulting CIB; if NULL, only plan the transition and show the scores.
+/* Simulate one transition. Exits on failure. in: from, the CIB's file; to, the file for the
+ * resulting CIB, or NULL to only plan the transition and show the scores.
  * returns: the output of crm_simulate, which the caller frees. */
-xmlDoc *simulate(const char *from, char to[SCRATCH_SIZE]);
+xmlNode *simulate(const char *from, const char *to);
 
 /* Copy the CIB for a simulation. in: fresh, start with all nodes up, no resource running, and all
  * instances of promotable clones eligible for promotion. returns: the copy, which the caller
  * frees. */
-xmlDoc *simulate_copy(const struct cluster_config *cfg, bool fresh);
+xmlNode *simulate_copy(const struct cluster_config *cfg, bool fresh);
 /* The <node_state> of a node, or NULL. */
 xmlNode *simulate_state(xmlNode *cib, const struct cluster_node *n);
 /* Has anything run yet, according to the CIB? */
@@ -46,7 +46,7 @@ struct places simulate_places(const struct cluster_config *cfg, xmlNode *root);
 
 /* Run "crm_resource --constraints", which resolves sets, tags and templates. in: cib, a file.
  * returns: its output, which the caller frees; NULL on failure. */
-xmlDoc *simulate_constraints(const char *cib, const char *rsc);
+xmlNode *simulate_constraints(const char *cib, const char *rsc);
 
 /* A colocation of one resource with another. */
 struct colocation {

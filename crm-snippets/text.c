@@ -48,6 +48,11 @@ const char *text_make(const char *format, ...)
 	return text;
 }
 
+const char *text_before(const char *text, const char *ends)
+{
+	return text_make("%.*s", (int)strcspn(text, ends), text);
+}
+
 const char *text_join(const char *list, const char *separator, const char *item)
 {
 	return text_make("%s%s%s", list, list[0] != 0 ? separator : "", item);

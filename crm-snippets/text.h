@@ -12,6 +12,8 @@ const char *text_make(const char *format, ...) __attribute__((format(printf, 1, 
 /* Format a string, and replace each byte of a control character with "?". */
 const char *text_line(const char *format, va_list ap) __attribute__((format(printf, 1, 0)));
 
+/* The text up to the first of these characters. */
+const char *text_before(const char *text, const char *ends);
 /* Append an item to a list, with the separator in between unless the list is empty. */
 const char *text_join(const char *list, const char *separator, const char *item);
 

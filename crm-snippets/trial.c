@@ -18,7 +18,7 @@ static bool is_interruption(const char *action)
 /* Record the services that a transition interrupts. returns: whether it has any action. */
 static bool read_actions(const struct cluster_config *cfg, struct trial_step *s)
 {
-	xmlNode *root = dom_find(xmlDocGetRootElement(s->shown), "actions");
+	xmlNode *root = dom_find(s->shown, "actions");
 	bool busy = false;
 
 	for (xmlNode *x = root; x != NULL; x = cibxml_walk(root, x)) {
@@ -87,28 +87,27 @@ static void forbid_promotion(xmlNode *state, const char *primitive)
 			dom_set(x, "value", "-INFINITY");
 }
 
-int trial_step(const struct cluster_config *cfg, xmlDoc *cib, int rounds, struct trial_step *s)
+int trial_step(const struct cluster_config *cfg, xmlNode *cib, int rounds, struct trial_step *s)
 {
-	xmlNode *root = xmlDocGetRootElement(cib);
-	xmlNode *state = state_of(cfg, root, s);
+	xmlNode *state = state_of(cfg, cib, s);
 	int took = 0;
 	bool busy = true;
 
 	if (state != NULL && s->event == TRIAL_LOST)
-		change_dc(root, state);
+		change_dc(cib, state);
 	if (state != NULL && s->event == TRIAL_TAKEN_OVER)
 		forbid_promotion(state, s->promoted);
 	else if (state != NULL)
 		change_state(state, s->event == TRIAL_RETURNS);
 	/* Otherwise crm_simulate would validate the CIB after each action. */
-	dom_set(root, "validate-with", "none");
-	scratch_save(cib, s->cib);
-	xmlFreeDoc(cib);
+	dom_set(cib, "validate-with", "none");
+	s->cib = scratch_save(cib);
+	cibxml_free(cib);
 	for (int round = 0; round < rounds && busy; round++) {
-		char last[SCRATCH_SIZE];
+		const char *last = s->cib;
 
-		memcpy(last, s->cib, sizeof(last));
-		xmlFreeDoc(s->shown);
+		s->cib = scratch_name();
+		cibxml_free(s->shown);
 		s->shown = simulate(last, s->cib);
 		(void)unlink(last);
 		busy = read_actions(cfg, s);
@@ -118,8 +117,7 @@ int trial_step(const struct cluster_config *cfg, xmlDoc *cib, int rounds, struct
 		s->shown = simulate(s->cib, NULL);
 		(void)read_actions(cfg, s);
 	}
-	s->at = simulate_places(cfg,
-				dom_find(xmlDocGetRootElement(s->shown), "revised_cluster_status"));
+	s->at = simulate_places(cfg, dom_find(s->shown, "revised_cluster_status"));
 	return took;
 }
 
@@ -128,7 +126,7 @@ void trial_step_free(struct trial_step *s)
 	(void)unlink(s->cib);
 	free(s->at.place);
 	free(s->interrupted.node);
-	xmlFreeDoc(s->shown);
+	cibxml_free(s->shown);
 }
 
 /* Simulate a step and add it to the trial. in: after, the index of the step that it follows. */
@@ -143,7 +141,7 @@ static void add_step(const struct cluster_config *cfg, struct trial *t, size_t a
 /* in: s, the first step of the trial. */
 static bool is_online(const struct trial_step *s, const char *name)
 {
-	xmlNode *x = dom_find(xmlDocGetRootElement(s->shown), "revised_cluster_status");
+	xmlNode *x = dom_find(s->shown, "revised_cluster_status");
 
 	for (CIBXML_EACH(n, dom_find(x, "nodes"), "node"))
 		if (cluster_same_name(cibxml_attribute(n, "name"), name))

@@ -27,8 +27,8 @@ struct trial_step {
 	size_t after;		     /* the index of the step that it follows */
 	struct places at;	     /* where the resources run afterwards */
 	struct dom_list interrupted; /* services that were stopped although their node stayed up */
-	xmlDoc *shown;		     /* crm_simulate's output, which owns the node names */
-	char cib[SCRATCH_SIZE];	     /* the file of the CIB after the step */
+	xmlNode *shown;		     /* crm_simulate's output, which owns the node names */
+	const char *cib;	     /* the file of the CIB after the step */
 };
 
 struct trial {
@@ -54,7 +54,7 @@ void trial_free(struct trial *t);
  * in: cib, from simulate_copy(), which this frees; s, with the event and its node; rounds, the
  * maximum number of transitions, or 0 to only plan the first one, which is fast.
  * out: s, to be freed with trial_step_free(). returns: the number of transitions with actions. */
-int trial_step(const struct cluster_config *cfg, xmlDoc *cib, int rounds, struct trial_step *s);
+int trial_step(const struct cluster_config *cfg, xmlNode *cib, int rounds, struct trial_step *s);
 void trial_step_free(struct trial_step *s);
 
 /* in: node, or NULL for any node. */

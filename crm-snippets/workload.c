@@ -71,7 +71,7 @@ static struct bond bond_of(const struct cluster_config *cfg, const char *cib, xm
 
 const struct bonds *workload_bonds(struct cluster_config *cfg)
 {
-	char cib[SCRATCH_SIZE] = "";
+	const char *cib = NULL;
 
 	if (cfg->bonds != NULL)
 		return cfg->bonds;
@@ -82,8 +82,8 @@ const struct bonds *workload_bonds(struct cluster_config *cfg)
 
 		if (!cluster_is_agent(cfg, cfg->primitive.node[i], "ocf:qarb:workload"))
 			continue;
-		if (cib[0] == 0)
-			scratch_save(cfg->cib->doc, cib);
+		if (cib == NULL)
+			cib = scratch_save(cfg->cib);
 		b = ARRAY_APPEND(all->bond, all->count);
 		*b = bond_of(cfg, cib, cfg->primitive.node[i]);
 		if (b->kind == BOND_FIRM && !cluster_is_cloned(b->service))

@@ -28,8 +28,8 @@ static struct trial_step try_change(const struct cluster_config *cfg, const stru
 	struct trial_step now = { .event = c->step->event,
 				  .node = c->step->node,
 				  .promoted = c->step->promoted };
-	xmlDoc *cib = scratch_read(cfg->trial->step[c->step->after].cib);
-	xmlNode *root = dom_find(xmlDocGetRootElement(cib), "configuration"), *next;
+	xmlNode *cib = scratch_read(cfg->trial->step[c->step->after].cib);
+	xmlNode *root = dom_find(cib, "configuration"), *next;
 
 	for (xmlNode *x = root; x != NULL; x = next) {
 		next = cibxml_walk(root, x);

@@ -11,12 +11,11 @@
 static bool runs_without(const struct cluster_config *cfg, const char *service, const char *agent)
 {
 	struct trial_step step = { .event = TRIAL_START };
-	xmlDoc *cib = simulate_copy(cfg, true);
-	xmlNode *root = xmlDocGetRootElement(cib), *x = dom_find(root, "primitive");
+	xmlNode *cib = simulate_copy(cfg, true), *x = dom_find(cib, "primitive");
 	bool runs;
 
 	while (x != NULL && (!cibxml_is(x, "primitive") || !cibxml_has(x, "id", agent)))
-		x = cibxml_walk(root, x);
+		x = cibxml_walk(cib, x);
 	if (x != NULL)
 		simulate_set_meta(x, "target-role", "Stopped");
 	(void)trial_step(cfg, cib, TRIAL_ROUNDS, &step);
