@@ -74,7 +74,7 @@ static bool run_tool(const char *const command[], unsigned int flags, const char
 	return rc == 0;
 }
 
-/* returns: the complaints of crm_verify about the shadow CIB.  */
+/* returns: the complaints of crm_verify about the shadow CIB. */
 static const char *verify_shadow(void)
 {
 	static const char *const command[] = { "crm_verify", "--live-check", "-VV", NULL };

@@ -7,7 +7,7 @@
 
 #include <libxml/tree.h>
 
-/* returns: the XML patch from old to next, including both CIB versions.  */
+/* returns: the XML patch from old to next, including both CIB versions. */
 const char *apply_patch(xmlNode *old, xmlNode *next);
 
 /* Verify the patch in a shadow CIB, then apply it. Exits if the patch is rejected.

@@ -78,10 +78,6 @@ xmlNode *cluster_section(const struct cluster_config *cfg, const char *name);
 /* A cluster property. Sets with a rule are ignored. out: xml_id (optional), its nvpair's id. */
 const char *cluster_property(const struct cluster_config *cfg, const char *name,
 			     const char **xml_id);
-/* Is fencing enabled? Pacemaker 3.0.2 renamed the property, and either name can disable fencing.
- * out: name, value and xml_id of the property that disables it. */
-bool cluster_has_fencing(const struct cluster_config *cfg, const char **name, const char **value,
-			 const char **xml_id);
 
 /* ---- resources ---- */
 

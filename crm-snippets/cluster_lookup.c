@@ -46,16 +46,6 @@ const char *cluster_property(const struct cluster_config *cfg, const char *name,
 			      xml_id);
 }
 
-bool cluster_has_fencing(const struct cluster_config *cfg, const char **name, const char **value,
-			 const char **xml_id)
-{
-	bool renamed = cibvalue_truth(cluster_property(cfg, "fencing-enabled", NULL)) == 0;
-
-	*name = renamed ? "fencing-enabled" : "stonith-enabled";
-	*value = cluster_property(cfg, *name, xml_id);
-	return cibvalue_truth(*value) != 0;
-}
-
 const char *cluster_nvpair(const struct cluster_config *cfg, const xmlNode *rsc, const char *set,
 			   const char *name, const char **xml_id)
 {

@@ -143,16 +143,18 @@ static bool watch_once(const struct failback *b, struct failback_watch *w)
 /* returns: a text such as ", including a, b" that names the other interrupted resources. */
 static const char *others_text(const struct failback *b, const struct failback_plan *plan)
 {
-	struct finding others = { .id_count = 0 };
 	const char *text = "";
 
-	for (size_t i = 0; i < plan->count; i++)
-		if (cluster_outermost(plan->step[i].primitive) != b->xml)
-			finding_add_id(&others, cibxml_id(plan->step[i].primitive));
-	if (others.id_count != 0)
-		text = text_make(", including %s", finding_ids(&others));
-	free(others.xml_id);
-	return text;
+	for (size_t i = 0; i < plan->count; i++) {
+		xmlNode *primitive = plan->step[i].primitive;
+		size_t first = 0;
+
+		while (plan->step[first].primitive != primitive)
+			first++;
+		if (first == i && cluster_outermost(primitive) != b->xml)
+			text = text_join(text, ", ", cibxml_id(primitive));
+	}
+	return text[0] != 0 ? text_make(", including %s", text) : "";
 }
 
 /* Report how the move ended, and whether its constraint is still in the CIB.

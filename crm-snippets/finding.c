@@ -16,23 +16,29 @@ const char *finding_severity_text(enum severity severity)
 	return names[severity];
 }
 
-struct finding *finding_add(struct findings *all, enum severity severity, const char *xml_id,
-			    const char *format, ...)
+struct finding *finding_last(const struct findings *all)
+{
+	return &all->finding[all->count - 1];
+}
+
+void finding_add(struct findings *all, enum severity severity, const char *xml_id,
+		 const char *format, ...)
 {
 	struct finding *f = ARRAY_APPEND(all->finding, all->count);
 	va_list ap;
 
 	f->rule = all->rule;
 	f->severity = severity;
-	finding_add_id(f, xml_id);
+	finding_add_id(all, xml_id);
 	va_start(ap, format);
 	f->reason = text_line(format, ap);
 	va_end(ap);
-	return f;
 }
 
-void finding_add_id(struct finding *f, const char *xml_id)
+void finding_add_id(struct findings *all, const char *xml_id)
 {
+	struct finding *f = finding_last(all);
+
 	if (xml_id == NULL)
 		return;
 	for (size_t i = 0; i < f->id_count; i++)
@@ -50,12 +56,12 @@ const char *finding_ids(const struct finding *f)
 	return text;
 }
 
-void finding_set_remedy(struct finding *f, const char *format, ...)
+void finding_remedy(struct findings *all, const char *format, ...)
 {
 	va_list ap;
 
 	va_start(ap, format);
-	f->remedy = text_line(format, ap);
+	finding_last(all)->remedy = text_line(format, ap);
 	va_end(ap);
 }
 

@@ -24,17 +24,18 @@ struct findings {
 	size_t count;
 };
 
-/* Add a finding with its reason. in: xml_id, of the element at fault, or NULL.
- * returns: the finding, valid until the next call. */
-struct finding *finding_add(struct findings *all, enum severity severity, const char *xml_id,
-			    const char *format, ...) __attribute__((format(printf, 4, 5)));
-/* Add the id of an element at fault. NULL and duplicates are ignored. */
-void finding_add_id(struct finding *f, const char *xml_id);
+/* Add a finding with its reason. in: xml_id, of the element at fault, or NULL. */
+void finding_add(struct findings *all, enum severity severity, const char *xml_id,
+		 const char *format, ...) __attribute__((format(printf, 4, 5)));
+struct finding *finding_last(const struct findings *all);
+/* Add the id of an element at fault to the last finding. NULL and duplicates are ignored. */
+void finding_add_id(struct findings *all, const char *xml_id);
+/* Set the remedy of the last finding. */
+void finding_remedy(struct findings *all, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
 /* The ids as a comma-separated list. */
 const char *finding_ids(const struct finding *f);
 
-void finding_set_remedy(struct finding *f, const char *format, ...)
-	__attribute__((format(printf, 2, 3)));
 const char *finding_severity_text(enum severity severity);
 size_t finding_count(const struct findings *all, enum severity severity);
 void findings_free(struct findings *all);

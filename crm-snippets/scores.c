@@ -172,7 +172,7 @@ int scores_on(const struct score_list *list, const char *node)
 }
 
 static void add_plain(const struct cluster_config *cfg, const char *rsc, bool bans,
-		      struct finding *x)
+		      struct findings *out)
 {
 	for (size_t i = 0; i < cfg->location.count; i++) {
 		xmlNode *l = cfg->location.node[i], *rule;
@@ -181,13 +181,13 @@ static void add_plain(const struct cluster_config *cfg, const char *rsc, bool ba
 			continue;
 		rule = dom_find(l, "rule");
 		if (!bans || cibvalue_score(cibxml_attribute(rule != NULL ? rule : l, "score")) < 0)
-			finding_add_id(x, cibxml_id(l));
+			finding_add_id(out, cibxml_id(l));
 	}
 }
 
 /* Like add_plain(), but let crm_resource resolve sets, tags, templates and patterns. */
 static void add_ids(const struct cluster_config *cfg, const char *cib, const char *rsc, bool bans,
-		    struct finding *x)
+		    struct findings *out)
 {
 	xmlNode *shown = simulate_constraints(cib, rsc);
 	const xmlNode *list = dom_find(shown, "constraints");
@@ -203,20 +203,20 @@ static void add_ids(const struct cluster_config *cfg, const char *cib, const cha
 		by = cibxml_find(cfg->by_id, cibxml_id(l));
 		while (by != NULL && !cibxml_is(by, "rsc_location"))
 			by = by->parent;
-		finding_add_id(x, cibxml_id(by != NULL ? by : l));
+		finding_add_id(out, cibxml_id(by != NULL ? by : l));
 	}
 	cibxml_free(shown);
 }
 
-void scores_add_ids(struct cluster_config *cfg, xmlNode *rsc, bool bans, struct finding *x)
+void scores_add_ids(struct cluster_config *cfg, xmlNode *rsc, bool bans, struct findings *out)
 {
 	const struct scores *s = scores_compute(cfg);
 
 	if (s->plain) {
-		add_plain(cfg, cibxml_id(rsc), bans, x);
+		add_plain(cfg, cibxml_id(rsc), bans, out);
 		return;
 	}
-	add_ids(cfg, s->all.cib, cibxml_id(rsc), bans, x);
+	add_ids(cfg, s->all.cib, cibxml_id(rsc), bans, out);
 	if (cluster_is_promotable(cfg, rsc))
-		add_ids(cfg, s->promoted.cib, cibxml_id(rsc), bans, x);
+		add_ids(cfg, s->promoted.cib, cibxml_id(rsc), bans, out);
 }

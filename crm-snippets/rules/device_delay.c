@@ -32,15 +32,14 @@ void device_delay_check(struct cluster_config *cfg, struct findings *out)
 			const char *id;
 			const char *value = cluster_nvpair(cfg, device, "instance_attributes",
 							   names[k], &id);
-			struct finding *x;
 
 			if (!cluster_is_agent(cfg, device, "stonith:") || !is_delay(value))
 				continue;
-			x = finding_add(out, SEVERITY_WARNING, id,
-					"%s=%s of %s only makes failovers longer: with an "
-					"arbiter, two nodes never fence each other",
-					names[k], value, cibxml_id(device));
-			finding_set_remedy(x, "remove %s from %s", names[k], cibxml_id(device));
+			finding_add(out, SEVERITY_WARNING, id,
+				    "%s=%s of %s only makes failovers longer: with an "
+				    "arbiter, two nodes never fence each other",
+				    names[k], value, cibxml_id(device));
+			finding_remedy(out, "remove %s from %s", names[k], cibxml_id(device));
 		}
 	}
 }

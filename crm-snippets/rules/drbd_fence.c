@@ -39,17 +39,16 @@ void drbd_fence_check(struct cluster_config *cfg, struct findings *out)
 	for (size_t i = 0; i < cfg->location.count; i++) {
 		xmlNode *constraint = cfg->location.node[i];
 		const char *id = cibxml_id(constraint);
-		struct finding *x;
 
 		if (!drbd_fence_is(constraint) || cibxml_attribute(constraint, "rsc") == NULL)
 			continue;
-		x = finding_add(out, SEVERITY_WARNING, id, "%s: no other node can take over",
-				drbd_fence_text(constraint));
-		finding_set_remedy(x,
-				   "wait, because DRBD removes the constraint after the resync. If "
-				   "\"drbdadm status\" shows UpToDate on all nodes and the "
-				   "constraint still exists, check DRBD's unfence-peer handler and "
-				   "run: cibadmin --delete --xml-text %s",
-				   text_word(text_make("<rsc_location id=\"%s\"/>", id)));
+		finding_add(out, SEVERITY_WARNING, id, "%s: no other node can take over",
+			    drbd_fence_text(constraint));
+		finding_remedy(out,
+			       "wait, because DRBD removes the constraint after the resync. If "
+			       "\"drbdadm status\" shows UpToDate on all nodes and the "
+			       "constraint still exists, check DRBD's unfence-peer handler and "
+			       "run: cibadmin --delete --xml-text %s",
+			       text_word(text_make("<rsc_location id=\"%s\"/>", id)));
 	}
 }

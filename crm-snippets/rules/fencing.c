@@ -150,63 +150,64 @@ static bool is_by_watchdog(const struct cluster_config *cfg)
 	       !is_watchdog_off(old);
 }
 
-/* If fencing is enabled, call check() for each node of the CIB. check() returns a finding or
- * NULL. */
+/* returns: the property that disables fencing, or NULL. Pacemaker 3.0.2 renamed it, and either name
+ * can disable fencing. */
+static const char *disabled_by(const struct cluster_config *cfg)
+{
+	if (cibvalue_truth(cluster_property(cfg, "fencing-enabled", NULL)) == 0)
+		return "fencing-enabled";
+	if (cibvalue_truth(cluster_property(cfg, "stonith-enabled", NULL)) == 0)
+		return "stonith-enabled";
+	return NULL;
+}
+
+/* If fencing is enabled, call check() for each node of the CIB. It adds at most one finding. */
 static void check_nodes(const struct cluster_config *cfg,
-			struct finding *(*check)(const struct cluster_node *n,
-						 const struct fencing *x, struct findings *out),
+			void (*check)(const struct cluster_node *n, const struct fencing *x,
+				      struct findings *out),
 			struct findings *out)
 {
-	const char *name, *value;
-
-	for (size_t i = 0; i < cfg->node_count && cluster_has_fencing(cfg, &name, &value, NULL);
-	     i++) {
+	for (size_t i = 0; i < cfg->node_count && disabled_by(cfg) == NULL; i++) {
 		struct fencing x = fencing_of(cfg, cfg->node[i].name);
-		struct finding *found = cfg->node[i].in_cib ? check(&cfg->node[i], &x, out) : NULL;
+		size_t before = out->count;
 
-		for (size_t k = 0; k < x.device.count && found != NULL; k++)
-			finding_add_id(found, cibxml_id(x.device.node[k]));
-		for (size_t k = 0; k < x.level.count && found != NULL; k++)
-			finding_add_id(found, cibxml_id(x.level.node[k]));
+		if (cfg->node[i].in_cib)
+			check(&cfg->node[i], &x, out);
+		for (size_t k = 0; k < x.device.count && out->count != before; k++)
+			finding_add_id(out, cibxml_id(x.device.node[k]));
+		for (size_t k = 0; k < x.level.count && out->count != before; k++)
+			finding_add_id(out, cibxml_id(x.level.node[k]));
 		free(x.device.node);
 		free(x.level.node);
 	}
 }
 
 /* A node that nothing can fence blocks the recovery of everything that ran on it. */
-static struct finding *check_unfenced(const struct cluster_node *n, const struct fencing *x,
-				      struct findings *out)
+static void check_unfenced(const struct cluster_node *n, const struct fencing *x,
+			   struct findings *out)
 {
-	struct finding *found;
-
 	if (x->device.count != 0)
-		return NULL;
-	found = finding_add(
-		out, SEVERITY_ERROR, n->xml_id,
-		"no fencing device %s %s: when it fails, its services are never recovered",
-		x->level.count != 0 ? "in its fencing levels can fence" : "can fence", n->name);
-	finding_set_remedy(found, "add a device whose pcmk_host_list or pcmk_host_map names %s",
-			   n->name);
-	return found;
+		return;
+	finding_add(out, SEVERITY_ERROR, n->xml_id,
+		    "no fencing device %s %s: when it fails, its services are never recovered",
+		    x->level.count != 0 ? "in its fencing levels can fence" : "can fence", n->name);
+	finding_remedy(out, "add a device whose pcmk_host_list or pcmk_host_map names %s", n->name);
 }
 
 /* fence_qarb asks a node to reset itself and waits for its watchdog. That is a good last level, but
  * it does not replace a device that cuts the power. */
-static struct finding *check_qarb_alone(const struct cluster_node *n, const struct fencing *x,
-					struct findings *out)
+static void check_qarb_alone(const struct cluster_node *n, const struct fencing *x,
+			     struct findings *out)
 {
-	struct finding *found;
-
 	if (x->device.count == 0 || x->device.count != x->qarb_devices)
-		return NULL;
-	found = finding_add(
-		out, SEVERITY_WARNING, n->xml_id,
-		"only fence_qarb can fence %s, and it relies on that node's own watchdog", n->name);
-	finding_set_remedy(found,
-			   "fence %s with an external device (IPMI, PDU, hypervisor) at level 1, "
-			   "and use fence_qarb at level 2",
-			   n->name);
-	return found;
+		return;
+	finding_add(out, SEVERITY_WARNING, n->xml_id,
+		    "only fence_qarb can fence %s, and it relies on that node's own watchdog",
+		    n->name);
+	finding_remedy(out,
+		       "fence %s with an external device (IPMI, PDU, hypervisor) at level 1, "
+		       "and use fence_qarb at level 2",
+		       n->name);
 }
 
 void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
@@ -222,14 +223,14 @@ void fence_qarb_alone_check(struct cluster_config *cfg, struct findings *out)
 
 void stonith_disabled_check(struct cluster_config *cfg, struct findings *out)
 {
-	const char *name, *value, *id;
-	struct finding *x;
+	const char *name = disabled_by(cfg), *value, *id;
 
-	if (cluster_has_fencing(cfg, &name, &value, &id))
+	if (name == NULL)
 		return;
-	x = finding_add(out, SEVERITY_ERROR, id,
-			"%s=%s: after a split, the winner starts services before the loser is "
-			"known to have stopped them",
-			name, value);
-	finding_set_remedy(x, "configure fencing devices and remove %s", name);
+	value = cluster_property(cfg, name, &id);
+	finding_add(out, SEVERITY_ERROR, id,
+		    "%s=%s: after a split, the winner starts services before the loser is "
+		    "known to have stopped them",
+		    name, value);
+	finding_remedy(out, "configure fencing devices and remove %s", name);
 }

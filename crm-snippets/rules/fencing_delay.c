@@ -28,34 +28,34 @@ static void report_split(const struct context *l, const struct split *s, size_t 
 			 enum severity severity)
 {
 	const char *id, *delay = cluster_property(l->cfg, "priority-fencing-delay", &id);
-	struct finding *x;
 	const char *first = part_text(l->r, s->part[winner]), *parts = first;
 
 	for (size_t k = 0; k < s->count; k++)
 		if (k != winner)
 			parts = text_make("%s | %s", parts, part_text(l->r, s->part[k]));
-	x = finding_add(l->out, severity, id,
-			"in the split %s the arbiter prefers %s, while priority-fencing-delay "
-			"favours %s%s: the winner fences %.10g s later",
-			parts, first, part_text(l->r, split_delayed(l->r, s->part[winner])),
-			split_favoured(l->r, s->part[winner]) ? " as well" : "",
-			(double)cibvalue_ms(delay) / 1000);
+	finding_add(l->out, severity, id,
+		    "in the split %s the arbiter prefers %s, while priority-fencing-delay "
+		    "favours %s%s: the winner fences %.10g s later",
+		    parts, first, part_text(l->r, split_delayed(l->r, s->part[winner])),
+		    split_favoured(l->r, s->part[winner]) ? " as well" : "",
+		    (double)cibvalue_ms(delay) / 1000);
 	for (size_t i = 0; i < l->cfg->primitive.count; i++)
 		if (cibvalue_score(
 			    cluster_meta(l->cfg, l->cfg->primitive.node[i], "priority", &id)) != 0)
-			finding_add_id(x, id);
+			finding_add_id(l->out, id);
 	if (severity == SEVERITY_WARNING && l->cfg->workload_auto)
-		finding_set_remedy(
-			x, "remove priority-fencing-delay: with an arbiter only one partition "
-			   "fences, and \"workload: auto\" already weighs the priorities");
+		finding_remedy(l->out,
+			       "remove priority-fencing-delay: with an arbiter only one partition "
+			       "fences, and \"workload: auto\" already weighs the priorities");
 	else if (severity == SEVERITY_WARNING)
-		finding_set_remedy(
-			x, "bind an ocf:qarb:workload with the same weight to each resource that "
-			   "has a priority, or make its scores follow tie_breaker, or remove "
-			   "priority-fencing-delay: with an arbiter only one partition fences");
+		finding_remedy(
+			l->out,
+			"bind an ocf:qarb:workload with the same weight to each resource that "
+			"has a priority, or make its scores follow tie_breaker, or remove "
+			"priority-fencing-delay: with an arbiter only one partition fences");
 	else
-		finding_set_remedy(x, "if that delay is too long, remove priority-fencing-delay: "
-				      "with an arbiter only one partition fences");
+		finding_remedy(l->out, "if that delay is too long, remove priority-fencing-delay: "
+				       "with an arbiter only one partition fences");
 }
 
 /* In this split into equal partitions, do the arbiter and the delay favour different ones? */

@@ -36,28 +36,29 @@ const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc)
 void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct findings *out)
 {
 	const char *id = cibxml_id(rsc), *only = only_node(cfg, rsc), *other = only, *more = "";
-	struct finding *x;
+	const struct finding *x;
 
 	if (only == NULL || !cluster_is_service(cfg, rsc))
 		return;
-	x = finding_add(out, SEVERITY_ERROR, NULL, "%s may run only on %s, so it cannot fail over",
-			id, only);
-	scores_add_ids(cfg, rsc, true, x);
+	finding_add(out, SEVERITY_ERROR, NULL, "%s may run only on %s, so it cannot fail over", id,
+		    only);
+	scores_add_ids(cfg, rsc, true, out);
+	x = finding_last(out);
 	for (size_t i = 0; i < cfg->node_count && other == only; i++)
 		if (!cluster_same_name(cfg->node[i].name, only))
 			other = cfg->node[i].name;
 	if (x->id_count != 0) {
-		finding_set_remedy(x, "remove the constraints that ban the other nodes, or give "
-				      "them a score of 0 or more");
+		finding_remedy(out, "remove the constraints that ban the other nodes, or give "
+				    "them a score of 0 or more");
 		return;
 	}
-	scores_add_ids(cfg, rsc, false, x);
+	scores_add_ids(cfg, rsc, false, out);
 	for (size_t i = 0; i < x->id_count; i++)
 		if (cibxml_has(cibxml_find(cfg->by_id, x->xml_id[i]), "resource-discovery",
 			       "exclusive"))
 			more = " and resource-discovery=exclusive";
-	finding_set_remedy(x, "add a location constraint for %s on %s, with a score of 0 or more%s",
-			   id, other, more);
+	finding_remedy(out, "add a location constraint for %s on %s, with a score of 0 or more%s",
+		       id, other, more);
 }
 
 void infinity_preference_check(struct cluster_config *cfg, struct findings *out)
@@ -71,20 +72,19 @@ void infinity_preference_check(struct cluster_config *cfg, struct findings *out)
 		infinity_check_service(cfg, rsc, out);
 		for (size_t k = 0; trial != NULL && k < trial->count; k++) {
 			const struct trial_step *s = &trial->step[k];
-			struct finding *x;
 
 			if (wanted == NULL || only_node(cfg, rsc) != NULL ||
 			    s->event != TRIAL_RETURNS || !cluster_same_name(s->node, wanted) ||
 			    !trial_interrupts(s, id))
 				continue;
-			x = finding_add(
+			finding_add(
 				out, SEVERITY_WARNING, NULL,
 				"%s prefers %s with a score of INFINITY, which no stickiness "
 				"outweighs: when %s returns, %s moves back to it and is restarted",
 				id, wanted, wanted, id);
-			scores_add_ids(cfg, rsc, false, x);
-			finding_set_remedy(x, "replace INFINITY with a finite score, and set "
-					      "resource-stickiness above it");
+			scores_add_ids(cfg, rsc, false, out);
+			finding_remedy(out, "replace INFINITY with a finite score, and set "
+					    "resource-stickiness above it");
 		}
 	}
 }

@@ -34,17 +34,16 @@ void move_leftover_check(struct cluster_config *cfg, struct findings *out)
 		const char *rsc = cibxml_attribute(constraint, "rsc");
 		bool over;
 		const char *end = move_leftover_end(constraint, &over);
-		struct finding *x;
 
 		if (!move_leftover_is(constraint) || rsc == NULL || (end != NULL && !over))
 			continue;
-		x = finding_add(out, end != NULL ? SEVERITY_INFO : SEVERITY_WARNING,
-				cibxml_id(constraint),
-				"a move or ban of %s left this constraint behind%s", rsc,
-				end != NULL ? text_make("; its lifetime ended at %s", end)
-					    : "; it has no lifetime, so it overrides all "
-					      "preferences until it is cleared");
-		finding_set_remedy(x, "crm_resource --clear --resource %s%s", text_word(rsc),
-				   end ? " --expired" : "");
+		finding_add(out, end != NULL ? SEVERITY_INFO : SEVERITY_WARNING,
+			    cibxml_id(constraint),
+			    "a move or ban of %s left this constraint behind%s", rsc,
+			    end != NULL ? text_make("; its lifetime ended at %s", end)
+					: "; it has no lifetime, so it overrides all "
+					  "preferences until it is cleared");
+		finding_remedy(out, "crm_resource --clear --resource %s%s", text_word(rsc),
+			       end ? " --expired" : "");
 	}
 }

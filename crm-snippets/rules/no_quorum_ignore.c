@@ -8,13 +8,12 @@ void no_quorum_ignore_check(struct cluster_config *cfg, struct findings *out)
 {
 	const char *id;
 	const char *value = cluster_property(cfg, "no-quorum-policy", &id);
-	struct finding *x;
 
 	if (value == NULL || strcasecmp(value, "ignore") != 0)
 		return;
-	x = finding_add(out, SEVERITY_ERROR, id,
-			"no-quorum-policy=ignore: the half that loses the vote keeps running its "
-			"services and fences the winner");
-	finding_set_remedy(x, "remove no-quorum-policy (its default is stop), or choose stop, "
-			      "freeze, demote or suicide");
+	finding_add(out, SEVERITY_ERROR, id,
+		    "no-quorum-policy=ignore: the half that loses the vote keeps running its "
+		    "services and fences the winner");
+	finding_remedy(out, "remove no-quorum-policy (its default is stop), or choose stop, "
+			    "freeze, demote or suicide");
 }

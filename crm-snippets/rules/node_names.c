@@ -5,51 +5,48 @@
 
 static void check_nameless(const struct cluster_config *cfg, struct findings *out)
 {
-	struct finding *x;
-
 	if (cfg->nameless_count == 0)
 		return;
-	x = finding_add(out, SEVERITY_WARNING, NULL,
-			"corosync.conf's nodelist has %u node%s without a name: evictions and "
-			"fence_qarb need the name to identify a node",
-			cfg->nameless_count, cfg->nameless_count == 1 ? "" : "s");
+	finding_add(out, SEVERITY_WARNING, NULL,
+		    "corosync.conf's nodelist has %u node%s without a name: evictions and "
+		    "fence_qarb need the name to identify a node",
+		    cfg->nameless_count, cfg->nameless_count == 1 ? "" : "s");
 	for (size_t i = 0; i < cfg->node_count; i++)
 		if (cfg->node[i].in_corosync && cfg->node[i].corosync_name == NULL)
-			finding_add_id(x, cfg->node[i].xml_id);
-	finding_set_remedy(x, "give each node a \"name:\" that matches its output of crm_node "
-			      "--name, then run corosync-cfgtool -R");
+			finding_add_id(out, cfg->node[i].xml_id);
+	finding_remedy(out, "give each node a \"name:\" that matches its output of crm_node "
+			    "--name, then run corosync-cfgtool -R");
 }
 
 /* in: n, a node of the CIB. A node that is only in corosync.conf may simply not have joined yet. */
 static void check_node(const struct cluster_node *n, struct findings *out)
 {
 	const char *word = text_word(n->name);
-	struct finding *x;
 
 	if (!n->in_corosync) {
-		x = finding_add(out, SEVERITY_WARNING, n->xml_id,
-				"%s (node %u) is in the CIB but not in corosync.conf's nodelist",
-				n->name, n->id);
-		finding_set_remedy(x,
-				   "add it to the nodelist, or run crm_node --remove %s if it has "
-				   "left permanently",
-				   word);
+		finding_add(out, SEVERITY_WARNING, n->xml_id,
+			    "%s (node %u) is in the CIB but not in corosync.conf's nodelist",
+			    n->name, n->id);
+		finding_remedy(out,
+			       "add it to the nodelist, or run crm_node --remove %s if it has "
+			       "left permanently",
+			       word);
 	} else if (n->corosync_name != NULL && !cluster_same_name(n->name, n->corosync_name)) {
-		x = finding_add(out, SEVERITY_ERROR, n->xml_id,
-				"node %u is %s in the CIB and %s in corosync.conf", n->id, n->name,
-				n->corosync_name);
-		finding_set_remedy(x,
-				   "use one name in both. Pacemaker takes the name from "
-				   "corosync.conf at its next start. Then run crm_node --remove %s",
-				   word);
+		finding_add(out, SEVERITY_ERROR, n->xml_id,
+			    "node %u is %s in the CIB and %s in corosync.conf", n->id, n->name,
+			    n->corosync_name);
+		finding_remedy(out,
+			       "use one name in both. Pacemaker takes the name from "
+			       "corosync.conf at its next start. Then run crm_node --remove %s",
+			       word);
 	}
 	/* The node was matched by name, because no node of the CIB has its id. */
 	if (n->corosync_id != 0 && n->corosync_id != n->id) {
-		x = finding_add(out, SEVERITY_ERROR, n->xml_id,
-				"%s is node %u in the CIB and node %u in corosync.conf", n->name,
-				n->id, n->corosync_id);
-		finding_set_remedy(
-			x,
+		finding_add(out, SEVERITY_ERROR, n->xml_id,
+			    "%s is node %u in the CIB and node %u in corosync.conf", n->name, n->id,
+			    n->corosync_id);
+		finding_remedy(
+			out,
 			"restore its old nodeid in corosync.conf, or stop Pacemaker on it and run "
 			"crm_node --remove %s before it joins with the new id",
 			word);

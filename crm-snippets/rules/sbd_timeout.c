@@ -21,7 +21,6 @@ void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 	bool armed = cibvalue_truth(cluster_property(cfg, "have-watchdog", &have_id)) == 1;
 	long long fencing_ms = text ? cibvalue_ms(text) : 0;
 	uint32_t watchdog_ms = cfg->sbd_watchdog_ms;
-	struct finding *x;
 
 	if (cfg->model == NULL || (!armed && fencing_ms == 0))
 		return;
@@ -36,15 +35,14 @@ void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 	/* The CIB has neither name, so we do not know which one this Pacemaker uses. */
 	if (text == NULL)
 		name = "stonith-watchdog-timeout (fencing-watchdog-timeout since Pacemaker 3.0.2)";
-	x = finding_add(
-		out, SEVERITY_ERROR, timeout_id,
-		"sbd's watchdog timeout (%u ms%s%s) is not longer than the quorum device's "
-		"sync_timeout (%u ms): sbd can reset a node that is still waiting for the vote",
-		watchdog_ms, cfg->sbd_watchdog_ms ? "" : ", half of ",
-		cfg->sbd_watchdog_ms ? "" : name, cfg->sync_timeout_ms);
-	finding_add_id(x, have_id);
-	finding_set_remedy(x,
-			   "set SBD_WATCHDOG_TIMEOUT above sync_timeout and %s to twice that, or "
-			   "lower quorum.device.sync_timeout (qarbctl timing suggests one)",
-			   name);
+	finding_add(out, SEVERITY_ERROR, timeout_id,
+		    "sbd's watchdog timeout (%u ms%s%s) is not longer than the quorum device's "
+		    "sync_timeout (%u ms): sbd can reset a node that is still waiting for the vote",
+		    watchdog_ms, cfg->sbd_watchdog_ms ? "" : ", half of ",
+		    cfg->sbd_watchdog_ms ? "" : name, cfg->sync_timeout_ms);
+	finding_add_id(out, have_id);
+	finding_remedy(out,
+		       "set SBD_WATCHDOG_TIMEOUT above sync_timeout and %s to twice that, or "
+		       "lower quorum.device.sync_timeout (qarbctl timing suggests one)",
+		       name);
 }

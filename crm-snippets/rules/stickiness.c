@@ -154,7 +154,6 @@ const char *stickiness_of_others(struct cluster_config *cfg, const xmlNode *serv
 static void report_failback(struct cluster_config *cfg, const struct failback_case *c,
 			    struct findings *out)
 {
-	struct finding *x;
 	const char *back = names_of(cfg, c, true, false), *others = names_of(cfg, c, false, true);
 	const char *reason = "";
 
@@ -165,20 +164,20 @@ static void report_failback(struct cluster_config *cfg, const struct failback_ca
 	if (others[0] != 0)
 		reason = text_make("%s%s interrupted: %s", reason,
 				   reason[0] != 0 ? "; also" : " services are", others);
-	x = finding_add(out, c->stickiness != NULL ? SEVERITY_WARNING : SEVERITY_INFO, NULL,
-			"when %s returns,%s", c->step->node, reason);
+	finding_add(out, c->stickiness != NULL ? SEVERITY_WARNING : SEVERITY_INFO, NULL,
+		    "when %s returns,%s", c->step->node, reason);
 	for (size_t i = 0; i < c->moved.count; i++) {
 		const char *id;
 
-		scores_add_ids(cfg, c->moved.node[i], false, x);
+		scores_add_ids(cfg, c->moved.node[i], false, out);
 		if (cluster_meta(cfg, c->moved.node[i], "resource-stickiness", &id) != NULL)
-			finding_add_id(x, id);
+			finding_add_id(out, id);
 	}
 	if (c->stickiness == NULL)
-		finding_set_remedy(x, "none is needed if the move makes room for another service. "
-				      "Any stickiness that prevents it would move other services");
+		finding_remedy(out, "none is needed if the move makes room for another service. "
+				    "Any stickiness that prevents it would move other services");
 	else
-		finding_set_remedy(x, "%s", remedy_text(cfg, c));
+		finding_remedy(out, "%s", remedy_text(cfg, c));
 }
 
 /* Is the move intended, or reported by another rule? */
@@ -205,7 +204,6 @@ void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 	const struct trial *t = trial_of(cfg);
 	struct dom_list seen = { NULL, 0 };
 	bool shared = tie_breaker_is_shared(cfg);
-	struct finding *x;
 
 	for (size_t i = 1; t != NULL && i < t->count; i++) {
 		const struct trial_step *s = &t->step[i];
@@ -233,12 +231,12 @@ void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 	trial_progress("", 0, 0);
 	if (t != NULL)
 		return;
-	x = finding_add(out, SEVERITY_WARNING, NULL,
-			"%zu nodes with %zu resources are too many to simulate the loss of each "
-			"node, so it is not known whether services move when a node returns",
-			cfg->node_count, cfg->primitive.count);
-	finding_set_remedy(x, "check a CIB with fewer resources; the limit is %s",
-			   trial_limit_text());
+	finding_add(out, SEVERITY_WARNING, NULL,
+		    "%zu nodes with %zu resources are too many to simulate the loss of each "
+		    "node, so it is not known whether services move when a node returns",
+		    cfg->node_count, cfg->primitive.count);
+	finding_remedy(out, "check a CIB with fewer resources; the limit is %s",
+		       trial_limit_text());
 }
 
 /* With this stickiness, does the service follow the promoted clone `leader`, without causing an
@@ -259,7 +257,7 @@ static bool follows_leader(const struct cluster_config *cfg, const struct trial_
  * that this value also works when a node returns. */
 static void advise_stickiness(const struct cluster_config *cfg, const struct trial_step *s,
 			      xmlNode *service, const char *leader, uint64_t until_ms,
-			      struct finding *x)
+			      struct findings *out)
 {
 	const char *id = cibxml_id(service);
 	int value = SCORE_INFINITY / 10;
@@ -267,18 +265,18 @@ static void advise_stickiness(const struct cluster_config *cfg, const struct tri
 	while (value != 0 && trial_cpu_ms() < until_ms &&
 	       !follows_leader(cfg, s, service, leader, value))
 		value /= 10;
-	finding_set_remedy(x, "set resource-stickiness of %s%s to %d",
-			   cibxml_is(service, "primitive") ? "" : "each primitive in ", id, value);
+	finding_remedy(out, "set resource-stickiness of %s%s to %d",
+		       cibxml_is(service, "primitive") ? "" : "each primitive in ", id, value);
 	for (s = cfg->trial->step; s < cfg->trial->step + cfg->trial->count; s++)
 		if (trial_cpu_ms() >= until_ms)
-			finding_set_remedy(
-				x, "no remedy was simulated, because that would take too long");
+			finding_remedy(out,
+				       "no remedy was simulated, because that would take too long");
 		else if (s->event == TRIAL_RETURNS && trial_is_with(s, id, leader) &&
 			 !follows_leader(cfg, s, service, leader, value))
-			finding_set_remedy(x,
-					   "no remedy was found: with stickiness %d, %s or %s "
-					   "moves when %s returns; check their location scores",
-					   value, id, leader, s->node);
+			finding_remedy(out,
+				       "no remedy was found: with stickiness %d, %s or %s "
+				       "moves when %s returns; check their location scores",
+				       value, id, leader, s->node);
 }
 
 /* If a service stays behind in a takeover but follows with stickiness 0, stickiness is the
@@ -294,21 +292,20 @@ static void check_takeover(const struct cluster_config *cfg, const struct trial_
 		const struct colocation *c = &all.colocation[i];
 		xmlNode *service = cluster_outermost(c->with);
 		const char *id = cibxml_id(service), *pair;
-		struct finding *x;
 
 		if (!c->promoted || c->score <= 0 || dom_list_has(seen, service) ||
 		    !trial_runs(s, id, s->node) || trial_is_with(s, id, leader) ||
 		    !follows_leader(cfg, s, service, leader, 0))
 			continue;
 		dom_list_add(seen, service);
-		x = finding_add(out, SEVERITY_WARNING, c->id,
-				"when another node takes over %s from %s, %s stays behind: its "
-				"stickiness outweighs the colocation (%s)",
-				s->promoted, s->node, id, cluster_score_text(c->score));
+		finding_add(out, SEVERITY_WARNING, c->id,
+			    "when another node takes over %s from %s, %s stays behind: its "
+			    "stickiness outweighs the colocation (%s)",
+			    s->promoted, s->node, id, cluster_score_text(c->score));
 		if (cluster_meta(cfg, dom_find(service, "primitive"), "resource-stickiness",
 				 &pair) != NULL)
-			finding_add_id(x, pair);
-		advise_stickiness(cfg, s, service, leader, until_ms, x);
+			finding_add_id(out, pair);
+		advise_stickiness(cfg, s, service, leader, until_ms, out);
 	}
 	free(all.colocation);
 }
@@ -318,7 +315,6 @@ void stickiness_separates_check(struct cluster_config *cfg, struct findings *out
 	const struct trial *t = trial_of(cfg);
 	uint64_t until_ms = trial_cpu_ms() + TRIAL_REMEDY_MS;
 	struct dom_list seen = { NULL, 0 };
-	struct finding *x;
 
 	for (size_t i = 0; t != NULL && i < t->count && trial_cpu_ms() < until_ms; i++)
 		if (t->step[i].event == TRIAL_TAKEN_OVER)
@@ -326,7 +322,7 @@ void stickiness_separates_check(struct cluster_config *cfg, struct findings *out
 	free(seen.node);
 	if (t != NULL ? trial_cpu_ms() < until_ms : !cluster_has_promotable(cfg))
 		return;
-	x = finding_add(out, SEVERITY_INFO, NULL,
-			"not every takeover was simulated, because that would take too long");
-	finding_set_remedy(x, "check a CIB with fewer resources");
+	finding_add(out, SEVERITY_INFO, NULL,
+		    "not every takeover was simulated, because that would take too long");
+	finding_remedy(out, "check a CIB with fewer resources");
 }

@@ -70,54 +70,53 @@ void tie_breaker_check_service(struct cluster_config *cfg, xmlNode *rsc, struct 
 {
 	const char *id = cibxml_id(rsc), *tie = cluster_tie_text(cfg);
 	const char *role = cluster_is_promotable(cfg, rsc) ? " (promoted)" : "";
-	struct finding *x;
 	struct clash c;
 
 	if (!find_open_clash(cfg, rsc, &c))
 		return;
 	if (c.winner_score < 0) {
-		x = finding_add(out, SEVERITY_WARNING, NULL,
-				"%s%s may not run on %s, but tie_breaker (%s) lets %s win a tie",
-				id, role, c.winner->name, tie, c.winner->name);
-		finding_set_remedy(x,
-				   "choose a tie_breaker that prefers a node where %s may run "
-				   "(tie_breaker: %s), or %s",
-				   id, cfg->tie == CLUSTER_TIE_HIGHEST ? "lowest" : "highest",
-				   bind_text(cfg, id));
+		finding_add(out, SEVERITY_WARNING, NULL,
+			    "%s%s may not run on %s, but tie_breaker (%s) lets %s win a tie", id,
+			    role, c.winner->name, tie, c.winner->name);
+		finding_remedy(out,
+			       "choose a tie_breaker that prefers a node where %s may run "
+			       "(tie_breaker: %s), or %s",
+			       id, cfg->tie == CLUSTER_TIE_HIGHEST ? "lowest" : "highest",
+			       bind_text(cfg, id));
 	} else {
-		x = finding_add(out, SEVERITY_WARNING, NULL,
-				"%s%s prefers %s (%s) to %s (%s), but tie_breaker (%s) lets %s win "
-				"a tie between them",
-				id, role, c.liked->name, cluster_score_text(c.like_score),
-				c.winner->name, cluster_score_text(c.winner_score), tie,
-				c.winner->name);
-		finding_set_remedy(x, "make the scores follow tie_breaker, or %s",
-				   bind_text(cfg, id));
+		finding_add(out, SEVERITY_WARNING, NULL,
+			    "%s%s prefers %s (%s) to %s (%s), but tie_breaker (%s) lets %s win "
+			    "a tie between them",
+			    id, role, c.liked->name, cluster_score_text(c.like_score),
+			    c.winner->name, cluster_score_text(c.winner_score), tie,
+			    c.winner->name);
+		finding_remedy(out, "make the scores follow tie_breaker, or %s",
+			       bind_text(cfg, id));
 	}
-	scores_add_ids(cfg, rsc, c.winner_score < 0, x);
+	scores_add_ids(cfg, rsc, c.winner_score < 0, out);
 }
 
 /* Recommend "qarb-crm generate" only if it would not refuse. */
 static void advise_generate(struct cluster_config *cfg, const char *id, uint64_t until_ms,
-			    struct finding *x)
+			    struct findings *out)
 {
 	struct plan p = { .rsc = id, .policy = PLAN_FOLLOW, .until_ms = until_ms };
 	bool tried = trial_of(cfg) != NULL && trial_cpu_ms() < until_ms;
 	const char *why = tried ? plan_make(cfg, &p) : NULL;
 
 	if (!tried || p.late)
-		finding_set_remedy(x,
-				   "%s; a change of its scores was not simulated, because that "
-				   "would take too long",
-				   bind_text(cfg, id));
+		finding_remedy(out,
+			       "%s; a change of its scores was not simulated, because that "
+			       "would take too long",
+			       bind_text(cfg, id));
 	else if (why != NULL)
-		finding_set_remedy(x, "%s; its scores cannot be made to follow tie_breaker: %s",
-				   bind_text(cfg, id), why);
+		finding_remedy(out, "%s; its scores cannot be made to follow tie_breaker: %s",
+			       bind_text(cfg, id), why);
 	else
-		finding_set_remedy(x,
-				   "make the scores follow tie_breaker (qarb-crm generate "
-				   "--resource %s --policy follow-tie-breaker), or %s",
-				   text_word(id), bind_text(cfg, id));
+		finding_remedy(out,
+			       "make the scores follow tie_breaker (qarb-crm generate "
+			       "--resource %s --policy follow-tie-breaker), or %s",
+			       text_word(id), bind_text(cfg, id));
 	plan_free(&p);
 	trial_progress("", 0, 0);
 }
@@ -142,7 +141,6 @@ void tie_breaker_location_check(struct cluster_config *cfg, struct findings *out
 	bool shared = tie_breaker_is_shared(cfg);
 	uint64_t until_ms = trial_cpu_ms() + TRIAL_REMEDY_MS;
 	struct dom_list against = { NULL, 0 };
-	struct finding *x;
 
 	for (size_t i = 0; i < cfg->service.count; i++) {
 		xmlNode *rsc = cfg->service.node[i];
@@ -154,21 +152,20 @@ void tie_breaker_location_check(struct cluster_config *cfg, struct findings *out
 		else
 			tie_breaker_check_service(cfg, rsc, out);
 		if (by_scores && !shared)
-			advise_generate(cfg, cibxml_id(rsc), until_ms,
-					&out->finding[out->count - 1]);
+			advise_generate(cfg, cibxml_id(rsc), until_ms, out);
 	}
 	if (against.count == 0)
 		return;
 	/* The services are spread over the nodes, probably on purpose. */
-	x = finding_add(out, SEVERITY_INFO, NULL,
-			"the services prefer different nodes, and %zu of them would be interrupted "
-			"in a tie because of scores that contradict tie_breaker",
-			against.count);
+	finding_add(out, SEVERITY_INFO, NULL,
+		    "the services prefer different nodes, and %zu of them would be interrupted "
+		    "in a tie because of scores that contradict tie_breaker",
+		    against.count);
 	for (size_t i = 0; i < against.count; i++)
-		finding_add_id(x, cibxml_id(against.node[i]));
-	finding_set_remedy(x, "none is needed if they are spread on purpose. If each has %s wins",
-			   cfg->workload_auto
-				   ? "a priority, the half with the higher sum of priorities"
-				   : "an ocf:qarb:workload agent, the half with more services");
+		finding_add_id(out, cibxml_id(against.node[i]));
+	finding_remedy(out, "none is needed if they are spread on purpose. If each has %s wins",
+		       cfg->workload_auto
+			       ? "a priority, the half with the higher sum of priorities"
+			       : "an ocf:qarb:workload agent, the half with more services");
 	free(against.node);
 }

@@ -31,19 +31,18 @@ static bool check_dependent(struct cluster_config *cfg, const struct bond *b, st
 	const struct trial *t = trial_of(cfg);
 	const char *id = cibxml_id(b->agent), *name = cibxml_id(b->service);
 	const char *top = cibxml_id(cluster_outermost(b->service));
-	struct finding *x;
 
 	/* Ignore a service that would not start anyway, for example in maintenance mode. */
 	if (t == NULL || !trial_runs(&t->step[0], top, NULL) || runs_without(cfg, top, id) ||
 	    !runs_without(cfg, top, ""))
 		return false;
-	x = finding_add(
+	finding_add(
 		out, SEVERITY_WARNING, cibxml_id(b->agent),
 		"%s needs the workload agent %s: the service cannot run where the agent does not",
 		name, id);
-	finding_add_id(x, cibxml_id(b->service));
-	finding_set_remedy(x, "let the agent depend on the service instead: put it after the "
-			      "service in a group, or add colocation and ordering constraints");
+	finding_add_id(out, cibxml_id(b->service));
+	finding_remedy(out, "let the agent depend on the service instead: put it after the "
+			    "service in a group, or add colocation and ordering constraints");
 	return true;
 }
 
@@ -54,52 +53,50 @@ static void check_critical(const struct cluster_config *cfg, const struct bond *
 	const char *critical = cluster_meta(cfg, b->agent, "critical", NULL);
 	const char *missing = cluster_nvpair(cfg, b->agent, "instance_attributes", "on_missing",
 					     NULL);
-	struct finding *x;
 
 	/* on_missing=error shows that the service is meant to follow the agent. */
 	if ((critical != NULL && cibvalue_truth(critical) != 1) ||
 	    (missing != NULL && strcasecmp(missing, "error") == 0))
 		return;
-	x = finding_add(out, SEVERITY_WARNING, cibxml_id(b->agent),
-			"the workload agent %s is critical: if it fails, Pacemaker moves or stops "
-			"%s as well",
-			cibxml_id(b->agent), cibxml_id(b->service));
-	finding_add_id(x, cibxml_id(b->service));
-	finding_set_remedy(x, "give it \"meta critical=false\", or set on_missing=error if the "
-			      "service must not run where its weight cannot be reported");
+	finding_add(out, SEVERITY_WARNING, cibxml_id(b->agent),
+		    "the workload agent %s is critical: if it fails, Pacemaker moves or stops "
+		    "%s as well",
+		    cibxml_id(b->agent), cibxml_id(b->service));
+	finding_add_id(out, cibxml_id(b->service));
+	finding_remedy(out, "give it \"meta critical=false\", or set on_missing=error if the "
+			    "service must not run where its weight cannot be reported");
 }
 
 static void check_bond(const struct bond *b, struct findings *out)
 {
 	const char *id = cibxml_id(b->agent), *name = cibxml_id(b->service);
-	struct finding *x;
 
 	if (b->kind == BOND_FIRM)
 		return;
 	if (b->kind == BOND_NONE) {
-		x = finding_add(out, SEVERITY_ERROR, id,
-				"the workload agent %s is not bound to a service: the agent's node "
-				"wins a tie, wherever the service runs",
-				id);
-		finding_set_remedy(x, "put it into the service's group after the service, or "
-				      "colocate it with the service with a score of INFINITY");
+		finding_add(out, SEVERITY_ERROR, id,
+			    "the workload agent %s is not bound to a service: the agent's node "
+			    "wins a tie, wherever the service runs",
+			    id);
+		finding_remedy(out, "put it into the service's group after the service, or "
+				    "colocate it with the service with a score of INFINITY");
 	} else if (b->kind == BOND_ROLE) {
-		x = finding_add(out, SEVERITY_WARNING, id,
-				"the workload agent %s is not colocated with the promoted role of "
-				"%s: it may add its weight to a node with an unpromoted instance",
-				id, name);
-		finding_set_remedy(
-			x, "colocate it with the role Promoted of %s with a score of INFINITY",
-			name);
+		finding_add(out, SEVERITY_WARNING, id,
+			    "the workload agent %s is not colocated with the promoted role of "
+			    "%s: it may add its weight to a node with an unpromoted instance",
+			    id, name);
+		finding_remedy(out,
+			       "colocate it with the role Promoted of %s with a score of INFINITY",
+			       name);
 	} else {
-		x = finding_add(out, SEVERITY_WARNING, id,
-				"the workload agent %s is colocated with %s by only a finite "
-				"score: it may add its weight to another node",
-				id, name);
-		finding_set_remedy(
-			x, "give the colocation the score INFINITY, or put both into one group");
+		finding_add(out, SEVERITY_WARNING, id,
+			    "the workload agent %s is colocated with %s by only a finite "
+			    "score: it may add its weight to another node",
+			    id, name);
+		finding_remedy(
+			out, "give the colocation the score INFINITY, or put both into one group");
 	}
-	finding_add_id(x, name);
+	finding_add_id(out, name);
 }
 
 /* The agent must be enabled and have a recurring monitor. */
@@ -108,21 +105,20 @@ static void check_agent(const struct cluster_config *cfg, const struct bond *b,
 {
 	const char *id = cibxml_id(b->agent);
 	const char *role = cluster_nvpair(cfg, b->agent, "meta_attributes", "target-role", NULL);
-	struct finding *x;
 
 	if (!b->monitored) {
-		x = finding_add(out, SEVERITY_WARNING, id,
-				"the workload agent %s has no recurring monitor to renew its "
-				"weight: the weight expires start_lease seconds after the start",
-				id);
-		finding_set_remedy(x, "give it \"op monitor interval=10s\"");
+		finding_add(out, SEVERITY_WARNING, id,
+			    "the workload agent %s has no recurring monitor to renew its "
+			    "weight: the weight expires start_lease seconds after the start",
+			    id);
+		finding_remedy(out, "give it \"op monitor interval=10s\"");
 	}
 	if (role != NULL && strcasecmp(role, "Stopped") == 0) {
-		x = finding_add(out, SEVERITY_WARNING, id,
-				"the workload agent %s is stopped by its target-role: no weight is "
-				"reported",
-				id);
-		finding_set_remedy(x, "start it, or remove it");
+		finding_add(out, SEVERITY_WARNING, id,
+			    "the workload agent %s is stopped by its target-role: no weight is "
+			    "reported",
+			    id);
+		finding_remedy(out, "start it, or remove it");
 	}
 }
 
