@@ -21,4 +21,10 @@ static inline void *array_grow(void *array, size_t count, size_t size)
 #define ARRAY_APPEND(array, count)                                                                 \
 	((array) = array_grow(array, (count) + 1, sizeof(*(array))), &(array)[(count)++])
 
+/* for (ARRAY_EACH(x, array, count)) points x to each element. An empty array may be NULL. */
+#define ARRAY_EACH(x, array, count)                                                                \
+	__typeof__(*(array)) *x = (array);                                                         \
+	(x) != NULL && (x) < (array) + (count);                                                    \
+	(x)++
+
 #endif

@@ -22,9 +22,9 @@ bool cluster_same_name(const char *a, const char *b)
 
 struct cluster_node *cluster_find_node(const struct cluster_config *cfg, const char *name)
 {
-	for (size_t i = 0; i < cfg->node_count; i++)
-		if (cluster_same_name(cfg->node[i].name, name))
-			return &cfg->node[i];
+	for (ARRAY_EACH(n, cfg->node, cfg->node_count))
+		if (cluster_same_name(n->name, name))
+			return n;
 	return NULL;
 }
 
@@ -128,20 +128,17 @@ static void read_device(struct cluster_config *cfg)
 
 static void read_elements(struct cluster_config *cfg)
 {
-	xmlNode *resources = cluster_section(cfg, "resources");
-
+	cfg->resources = cluster_section(cfg, "resources");
+	cfg->constraints = cluster_section(cfg, "constraints");
 	cfg->by_id = cibxml_index(cfg->configuration);
 	if (cfg->by_id == NULL)
 		abort();
-	for (xmlNode *x = cfg->configuration; x != NULL; x = cibxml_walk(cfg->configuration, x)) {
-		if (cibxml_is(x, "primitive"))
-			dom_list_add(&cfg->primitive, x);
-		if (cibxml_is(x, "rsc_location"))
-			dom_list_add(&cfg->location, x);
-	}
-	for (xmlNode *x = resources != NULL ? resources->children : NULL; x != NULL; x = x->next)
-		if (cluster_resource(cfg, cibxml_id(x)) == x && cluster_is_service(cfg, x))
+	for (xmlNode *x = cfg->resources; x != NULL; x = cibxml_walk(cfg->resources, x)) {
+		cfg->primitive_count += cibxml_is(x, "primitive");
+		if (x->parent == cfg->resources && cluster_resource(cfg, cibxml_id(x)) == x &&
+		    cluster_is_service(cfg, x))
 			dom_list_add(&cfg->service, x);
+	}
 }
 
 void cluster_load(xmlNode *cib, const struct config_items *corosync, struct cluster_config *cfg)
@@ -165,9 +162,7 @@ static void free_tables(struct cluster_config *cfg)
 	trial_free(cfg->trial);
 	workload_free(cfg->bonds);
 	xmlHashFree(cfg->by_id, NULL);
-	free(cfg->primitive.node);
 	free(cfg->service.node);
-	free(cfg->location.node);
 	free(cfg->node);
 }
 

@@ -36,9 +36,9 @@ enum cluster_tie {
 
 struct cluster_config {
 	xmlNode *cib; /* freed by cluster_free() */
-	xmlNode *configuration;
+	xmlNode *configuration, *resources, *constraints;
 	xmlHashTable *by_id; /* the elements of the configuration, by id */
-	struct dom_list primitive, location;
+	size_t primitive_count;
 	/* The top-level resources, except fence devices and workload agents. */
 	struct dom_list service;
 	/* Results of Pacemaker's tools. Each is NULL until it is first needed. */

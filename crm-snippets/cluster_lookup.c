@@ -83,8 +83,8 @@ bool cluster_is_service(const struct cluster_config *cfg, xmlNode *rsc)
 {
 	if (cibxml_is(rsc, "bundle"))
 		return true;
-	for (xmlNode *x = rsc; x != NULL; x = cibxml_walk(rsc, x))
-		if (cibxml_is(x, "primitive") && !cluster_is_agent(cfg, x, "ocf:qarb:workload") &&
+	for (DOM_EACH(x, rsc, "primitive"))
+		if (!cluster_is_agent(cfg, x, "ocf:qarb:workload") &&
 		    !cluster_is_agent(cfg, x, "stonith:"))
 			return true;
 	return false;

@@ -127,8 +127,8 @@ static void check_names(const struct cluster_config *cfg)
 					(const char *)x->name, cibxml_id(x), keys[i], name, rule);
 		}
 	}
-	for (size_t i = 0; i < cfg->node_count; i++) {
-		const char *name = cfg->node[i].corosync_name;
+	for (ARRAY_EACH(n, cfg->node, cfg->node_count)) {
+		const char *name = n->corosync_name;
 
 		if (name != NULL && !text_is_usable(name))
 			crm_end(COMMAND_FAILED, "corosync.conf: nodelist.node.name = %s: %s", name,

@@ -24,13 +24,23 @@ xmlNode *dom_skip(const xmlNode *root, xmlNode *x)
 	return x == root ? NULL : x->next;
 }
 
-xmlNode *dom_find(xmlNode *root, const char *name)
+static xmlNode *next_named(const xmlNode *root, const xmlNode *after, const char *name)
 {
-	xmlNode *x = root;
+	xmlNode *x = cibxml_walk(root, after);
 
 	while (x != NULL && !cibxml_is(x, name))
 		x = cibxml_walk(root, x);
 	return x;
+}
+
+xmlNode *dom_find(xmlNode *root, const char *name)
+{
+	return cibxml_is(root, name) ? root : next_named(root, root, name);
+}
+
+xmlNode *dom_next(const xmlNode *root, const xmlNode *x)
+{
+	return next_named(root, x, (const char *)x->name);
 }
 
 void dom_set(xmlNode *xml, const char *name, const char *value)

@@ -19,6 +19,14 @@ bool dom_list_has(const struct dom_list *list, const xmlNode *xml);
 xmlNode *dom_skip(const xmlNode *root, xmlNode *x);
 /* The first element with this name at or below root, or NULL. root may be NULL. */
 xmlNode *dom_find(xmlNode *root, const char *name);
+/* The next element with the same name as x below root, or NULL. */
+xmlNode *dom_next(const xmlNode *root, const xmlNode *x);
+
+/* for (DOM_EACH(x, root, name)) iterates over the elements with this name at or below root. */
+#define DOM_EACH(x, root, name)                                                                    \
+	xmlNode *x = dom_find(root, name);                                                         \
+	(x) != NULL;                                                                               \
+	(x) = dom_next(root, x)
 
 void dom_set(xmlNode *xml, const char *name, const char *value);
 /* Add an element to parent. The attributes follow as pairs of name and value, ended by NULL. */

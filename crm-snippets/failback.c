@@ -76,11 +76,11 @@ static void find_target(struct failback *b)
 		return;
 	}
 	list = scores_of(b->cfg, b->xml, b->promotable);
-	for (size_t i = 0; i < b->cfg->node_count; i++) {
-		int score = scores_on(&list, b->cfg->node[i].name);
+	for (ARRAY_EACH(n, b->cfg->node, b->cfg->node_count)) {
+		int score = scores_on(&list, n->name);
 
 		if (score >= best)
-			b->to = score > best ? b->cfg->node[i].name : NULL;
+			b->to = score > best ? n->name : NULL;
 		best = score > best ? score : best;
 	}
 	if (b->to == NULL)
@@ -91,10 +91,9 @@ static void find_target(struct failback *b)
 /* returns: COMMAND_DONE if the move may start, or COMMAND_UNSAFE. */
 static int report_objections(const struct findings *all, bool force)
 {
-	for (size_t i = 0; i < all->count; i++)
-		crm_message("%s: %s",
-			    all->finding[i].severity == SEVERITY_ERROR ? "refused" : "warning",
-			    all->finding[i].reason);
+	for (ARRAY_EACH(f, all->finding, all->count))
+		crm_message("%s: %s", f->severity == SEVERITY_ERROR ? "refused" : "warning",
+			    f->reason);
 	if (finding_count(all, SEVERITY_ERROR) != 0)
 		return COMMAND_UNSAFE;
 	if (all->count == 0 || force)

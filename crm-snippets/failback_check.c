@@ -35,8 +35,8 @@ static void add_attributes(const struct failback *b, xmlNode *section, struct do
 	while (owner != NULL && (cibxml_attribute(owner, "uname") == NULL ||
 				 !cluster_same_name(cibxml_attribute(owner, "uname"), b->to)))
 		owner = owner->next;
-	for (xmlNode *x = owner; x != NULL; x = cibxml_walk(owner, x)) {
-		const char *name = cibxml_is(x, "nvpair") ? cibxml_attribute(x, "name") : NULL;
+	for (DOM_EACH(x, owner, "nvpair")) {
+		const char *name = cibxml_attribute(x, "name");
 		bool known = name == NULL || dom_find(x->parent, "rule") != NULL;
 
 		for (size_t i = 0; i < list->count && !known; i++)
@@ -64,8 +64,8 @@ static int ask_qarbd(const struct failback *b)
 	int rc, answer = -1;
 	xmlNode *root = runner_read(NULL, command, RUNNER_QUICK, &rc);
 
-	for (xmlNode *x = root; x != NULL; x = cibxml_walk(root, x))
-		if (cibxml_is(x, "node") && cibxml_is(x->parent->parent, "arbiter") &&
+	for (DOM_EACH(x, root, "node"))
+		if (cibxml_is(x->parent->parent, "arbiter") &&
 		    cluster_same_name(cibxml_attribute(x, "name"), name))
 			answer = answer != 0 &&
 				 cibvalue_truth(cibxml_attribute(x, "available")) == 1;
@@ -182,9 +182,8 @@ void failback_check(const struct failback *b, xmlNode *shown, struct findings *a
 {
 	check_node(b, shown, all);
 	check_managed(b, shown, all);
-	for (size_t i = 0; i < b->cfg->location.count; i++)
-		if (move_leftover_is(b->cfg->location.node[i]) &&
-		    cibxml_has(b->cfg->location.node[i], "rsc", b->rsc))
-			check_leftover(b, b->cfg->location.node[i], all);
+	for (CIBXML_EACH(constraint, b->cfg->constraints, "rsc_location"))
+		if (move_leftover_is(constraint) && cibxml_has(constraint, "rsc", b->rsc))
+			check_leftover(b, constraint, all);
 	check_attributes(b, all);
 }

@@ -122,14 +122,13 @@ static void report_drbd_constraints(const struct failback *b, const char *cib, s
 {
 	struct colocations bound = simulate_colocations(b->cfg, cib, b->xml);
 
-	for (size_t i = 0; i < b->cfg->location.count; i++) {
-		xmlNode *constraint = b->cfg->location.node[i];
+	for (CIBXML_EACH(constraint, b->cfg->constraints, "rsc_location")) {
 		const xmlNode *rsc = cluster_resource(b->cfg, cibxml_attribute(constraint, "rsc"));
 		bool needed = rsc == b->xml;
 
-		for (size_t k = 0; k < bound.count; k++)
-			needed = needed || (cluster_outermost(bound.colocation[k].with) == rsc &&
-					    bound.colocation[k].score >= SCORE_INFINITY);
+		for (ARRAY_EACH(c, bound.colocation, bound.count))
+			needed = needed ||
+				 (cluster_outermost(c->with) == rsc && c->score >= SCORE_INFINITY);
 		if (needed && drbd_fence_is(constraint) && !drbd_fence_allows(constraint, b->to))
 			finding_add(all, SEVERITY_ERROR, NULL,
 				    "%s; DRBD removes it after the resync",

@@ -37,9 +37,7 @@ static const char *node_of(const struct failback *b, const struct places *all,
 	const char *id = cibxml_id(primitive), *node = "";
 	size_t count = 0;
 
-	for (size_t i = 0; i < all->count; i++) {
-		const struct place *at = &all->place[i];
-
+	for (ARRAY_EACH(at, all->place, all->count)) {
 		if (at->primitive != primitive)
 			continue;
 		if (at->pending != NULL) {
@@ -64,11 +62,9 @@ struct failback_place failback_place(const struct failback *b, xmlNode *root)
 	struct failback_place p = { .node = "", .settled = true, .text = "" };
 	bool first = true, off = false;
 
-	for (xmlNode *x = b->xml; x != NULL; x = cibxml_walk(b->xml, x)) {
+	for (DOM_EACH(x, b->xml, "primitive")) {
 		const char *node;
 
-		if (!cibxml_is(x, "primitive"))
-			continue;
 		/* A disabled member of a group also stops the members after it. */
 		off = off || failback_is_off(b, x);
 		if (off && !first)
@@ -86,11 +82,10 @@ static bool is_done(const struct failback_step *s, const struct places *all)
 {
 	const struct place *at = NULL;
 
-	for (size_t i = 0; i < all->count; i++) {
-		if (all->place[i].primitive != s->primitive ||
-		    !cluster_same_name(all->place[i].node, s->node))
+	for (ARRAY_EACH(p, all->place, all->count)) {
+		if (p->primitive != s->primitive || !cluster_same_name(p->node, s->node))
 			continue;
-		at = &all->place[i];
+		at = p;
 		if (at->pending != NULL)
 			return false;
 	}

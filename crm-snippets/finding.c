@@ -67,8 +67,8 @@ void finding_remedy(struct findings *all, const char *format, ...)
 
 void findings_free(struct findings *all)
 {
-	for (size_t i = 0; i < all->count; i++)
-		free(all->finding[i].xml_id);
+	for (ARRAY_EACH(f, all->finding, all->count))
+		free(f->xml_id);
 	free(all->finding);
 }
 
@@ -76,16 +76,14 @@ size_t finding_count(const struct findings *all, enum severity severity)
 {
 	size_t n = 0;
 
-	for (size_t i = 0; i < all->count; i++)
-		n += all->finding[i].severity == severity;
+	for (ARRAY_EACH(f, all->finding, all->count))
+		n += f->severity == severity;
 	return n;
 }
 
 static void print_text(const struct findings *all)
 {
-	for (size_t i = 0; i < all->count; i++) {
-		const struct finding *f = &all->finding[i];
-
+	for (ARRAY_EACH(f, all->finding, all->count)) {
 		(void)printf("%s: %s\n  at:     %s\n  reason: %s\n  remedy: %s\n",
 			     finding_severity_text(f->severity), f->rule,
 			     f->id_count != 0 ? finding_ids(f) : "-", f->reason, f->remedy);
@@ -101,9 +99,7 @@ static void print_json(const struct findings *all)
 	emit_begin(&e, FORM_JSON, stdout, NULL);
 	emit_object(&e, NULL);
 	emit_list(&e, "findings");
-	for (size_t i = 0; i < all->count; i++) {
-		const struct finding *f = &all->finding[i];
-
+	for (ARRAY_EACH(f, all->finding, all->count)) {
 		emit_object(&e, NULL);
 		emit_text(&e, "rule", f->rule);
 		emit_text(&e, "severity", finding_severity_text(f->severity));
@@ -129,8 +125,7 @@ static void print_xml(const struct findings *all)
 
 	xmlDocSetRootElement(doc, root);
 	dom_set(root, "request", "qarb-crm check");
-	for (size_t i = 0; i < all->count; i++) {
-		const struct finding *f = &all->finding[i];
+	for (ARRAY_EACH(f, all->finding, all->count)) {
 		xmlNode *x = dom_add(root, "finding", "rule", f->rule, "severity",
 				     finding_severity_text(f->severity), NULL);
 

@@ -92,8 +92,7 @@ static const char *describe_change(const struct plan *p, const struct plan_chang
 
 static void check_crmsh_names(const struct plan *p)
 {
-	for (size_t i = 0; i < p->count; i++) {
-		const struct plan_change *c = &p->change[i];
+	for (ARRAY_EACH(c, p->change, p->count)) {
 		const char *const names[] = { c->id, c->node, c->rsc != NULL ? c->rsc : p->rsc };
 
 		for (size_t k = 0; k < ARRAY_SIZE(names); k++)
@@ -115,8 +114,8 @@ static void print_plan(const struct cluster_config *cfg, const struct plan *p, e
 	if (p->count == 0)
 		print_line(form, "%s already follows the policy: nothing to change",
 			   text_word(p->rsc));
-	for (size_t i = 0; i < p->count; i++)
-		commands = text_make("%s%s\n", commands, describe_change(p, &p->change[i], form));
+	for (ARRAY_EACH(c, p->change, p->count))
+		commands = text_make("%s%s\n", commands, describe_change(p, c, form));
 	if (form == FORMAT_CRMSH || form == FORMAT_PCS)
 		(void)fputs(commands, stdout);
 	if (form == FORMAT_XML && p->count != 0)

@@ -144,8 +144,7 @@ static void preference_keep(const struct cluster_config *cfg, const struct plan 
 	bool opt_in = !p->promoted &&
 		      cibvalue_truth(cluster_property(cfg, "symmetric-cluster", NULL)) == 0;
 
-	for (size_t k = 0; k < cfg->location.count && w->preferred != 0; k++) {
-		xmlNode *old = cfg->location.node[k];
+	for (CIBXML_EACH(old, cfg->constraints, "rsc_location")) {
 		const char *node = cibxml_attribute(old, "node"), *discovery = discovery_of(old);
 		size_t i = 0;
 
@@ -183,13 +182,13 @@ static size_t preference_index(const xmlNode *constraint, const struct plan *p,
 /* Remove the replaced locations and add the wanted ones. */
 static void plan_locations(struct plan *p, const struct preference *w)
 {
-	xmlNode *section = cluster_section(&p->next, "constraints");
+	xmlNode *section = p->next.constraints, *next;
 	bool kept[PLAN_NODES_MAX] = { false };
 
-	for (size_t i = 0; i < p->next.location.count; i++) {
-		xmlNode *old = p->next.location.node[i];
+	for (xmlNode *old = cibxml_child(section, "rsc_location"); old != NULL; old = next) {
 		size_t place = preference_index(old, p, w);
 
+		next = cibxml_next(old);
 		if (!is_replaced(old, p))
 			continue;
 		if (place < w->count && !kept[place]) {
@@ -241,7 +240,7 @@ static void change_copy(const struct cluster_config *cfg, struct plan *p,
 static const char *check_allowed(struct cluster_config *from, struct cluster_config *to,
 				 const char *harm)
 {
-	for (xmlNode *x = cluster_section(from, "resources")->children; x != NULL; x = x->next) {
+	for (xmlNode *x = from->resources->children; x != NULL; x = x->next) {
 		xmlNode *same = cluster_resource(to, cibxml_id(x));
 		struct score_list was, is;
 
@@ -249,10 +248,10 @@ static const char *check_allowed(struct cluster_config *from, struct cluster_con
 			continue;
 		was = scores_of(from, x, false);
 		is = scores_of(to, same, false);
-		for (size_t i = 0; i < was.count; i++)
-			if (was.score[i].value >= 0 && scores_on(&is, was.score[i].node) < 0)
+		for (ARRAY_EACH(score, was.score, was.count))
+			if (score->value >= 0 && scores_on(&is, score->node) < 0)
 				return text_make("%s would %s on %s", cibxml_id(x), harm,
-						 was.score[i].node);
+						 score->node);
 	}
 	return NULL;
 }
@@ -333,7 +332,8 @@ const char *plan_make(struct cluster_config *cfg, struct plan *p)
 	preference_allowed(cfg, p, &w);
 	p->promoted = cluster_is_promotable(cfg, old);
 	p->role = schema_has_promoted(cfg->cib) ? "Promoted" : "Master";
-	preference_keep(cfg, p, &w);
+	if (w.preferred != 0)
+		preference_keep(cfg, p, &w);
 	return search_stickiness(cfg, p, &w);
 }
 

@@ -87,18 +87,15 @@ static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 {
 	bool inherited = cibxml_is(rsc, "bundle"); /* its content has no stickiness */
-	xmlNode *next = rsc;
 
-	do {
-		const xmlNode *holder = next;
+	for (DOM_EACH(member, rsc, "primitive")) {
+		const xmlNode *holder = member;
 
-		if (inherited || !cibxml_is(holder, "primitive"))
-			continue;
 		while (holder != rsc && cluster_nvpair(&p->next, holder, "meta_attributes",
 						       "resource-stickiness", NULL) == NULL)
 			holder = holder->parent;
-		inherited = holder == rsc;
-	} while ((next = cibxml_walk(rsc, next)) != NULL);
+		inherited = inherited || holder == rsc;
+	}
 	if (inherited)
 		set_stickiness(p, rsc, wanted);
 	for (xmlNode *x = rsc->children; x != NULL && !inherited; x = x->next)
@@ -108,8 +105,7 @@ void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 
 const char *plan_check_stickiness(const struct plan *p)
 {
-	for (size_t i = 0; i < p->count; i++) {
-		const struct plan_change *c = &p->change[i];
+	for (ARRAY_EACH(c, p->change, p->count)) {
 		const char *now = cluster_nvpair(&p->next, cluster_resource(&p->next, c->rsc),
 						 "meta_attributes", "resource-stickiness", NULL);
 

@@ -35,8 +35,7 @@ static void runs_of(const struct context *l, const xmlNode *primitive, enum run 
 
 	memset(runs, 0, RANKING_NODES_MAX * sizeof(*runs));
 	for (size_t when = 0; when < 2 && !some; when++) {
-		for (size_t i = 0; i < l->at[when].count; i++) {
-			const struct place *p = &l->at[when].place[i];
+		for (ARRAY_EACH(p, l->at[when].place, l->at[when].count)) {
 			size_t node = index_of(l->r, p->node);
 
 			if (p->primitive != primitive || node == l->r->count)
@@ -137,8 +136,8 @@ static void simulate_placement(struct context *l)
 	(void)trial_step(l->cfg, cib, runs ? 1 : TRIAL_ROUNDS, &step);
 	l->at[0] = simulate_places(l->cfg, dom_find(step.shown, "cluster_status"));
 	l->at[1] = step.at;
-	for (size_t i = 0; i < l->cfg->primitive.count; i++)
-		add_resource(l, l->cfg->primitive.node[i]);
+	for (DOM_EACH(rsc, l->cfg->resources, "primitive"))
+		add_resource(l, rsc);
 	/* If nothing runs yet, take the CIB after the simulated start. */
 	cib = !runs || l->at[0].count == 0 ? scratch_read(step.cib) : NULL;
 	if (l->cfg->qarb)
@@ -153,13 +152,13 @@ bool ranking_compute(const struct cluster_config *cfg, struct ranking *r)
 	struct context l = { .cfg = cfg, .r = r };
 
 	memset(r, 0, sizeof(*r));
-	for (size_t i = 0; i < cfg->node_count; i++) {
-		if (!cfg->node[i].in_corosync || cfg->node[i].id == 0)
+	for (ARRAY_EACH(n, cfg->node, cfg->node_count)) {
+		if (!n->in_corosync || n->id == 0)
 			continue;
 		if (r->count == RANKING_NODES_MAX || trial_is_too_large(cfg))
 			return false;
-		r->votes[r->count] = (long)cfg->node[i].votes;
-		r->node[r->count++] = &cfg->node[i];
+		r->votes[r->count] = (long)n->votes;
+		r->node[r->count++] = n;
 	}
 	if (r->count != 0)
 		simulate_placement(&l);

@@ -109,11 +109,11 @@ static void compute_table(const struct cluster_config *cfg, bool promoted, struc
 	t->shown = simulate(t->cib, NULL);
 	trial_progress("", 0, 0);
 	t->list = xmlHashCreate(1024);
-	for (xmlNode *x = t->shown; x != NULL; x = cibxml_walk(t->shown, x)) {
+	for (DOM_EACH(x, t->shown, "node_weight")) {
 		const char *by = cibxml_attribute(x, "function");
 
 		/* The scores shown for groups and clones cover only some of the constraints. */
-		if (cibxml_is(x, "node_weight") && by != NULL &&
+		if (by != NULL &&
 		    (strstr(by, "primitive_") != NULL || strstr(by, "bundle_") != NULL))
 			add_score(t, x);
 	}
@@ -128,8 +128,8 @@ static struct scores *scores_compute(struct cluster_config *cfg)
 	if (cluster_has_promotable(cfg))
 		compute_table(cfg, true, &cfg->scores->promoted);
 	cfg->scores->plain = true;
-	for (size_t i = 0; i < cfg->location.count; i++)
-		if (cluster_resource(cfg, cibxml_attribute(cfg->location.node[i], "rsc")) == NULL)
+	for (CIBXML_EACH(constraint, cfg->constraints, "rsc_location"))
+		if (cluster_resource(cfg, cibxml_attribute(constraint, "rsc")) == NULL)
 			cfg->scores->plain = false;
 	return cfg->scores;
 }
@@ -165,21 +165,20 @@ struct score_list scores_of(struct cluster_config *cfg, xmlNode *rsc, bool promo
 
 int scores_on(const struct score_list *list, const char *node)
 {
-	for (size_t i = 0; i < list->count; i++)
-		if (cluster_same_name(list->score[i].node, node))
-			return list->score[i].value;
+	for (ARRAY_EACH(score, list->score, list->count))
+		if (cluster_same_name(score->node, node))
+			return score->value;
 	return -SCORE_INFINITY;
 }
 
 static void add_plain(const struct cluster_config *cfg, const char *rsc, bool bans,
 		      struct findings *out)
 {
-	for (size_t i = 0; i < cfg->location.count; i++) {
-		xmlNode *l = cfg->location.node[i], *rule;
+	for (CIBXML_EACH(l, cfg->constraints, "rsc_location")) {
+		const xmlNode *rule = dom_find(l, "rule");
 
 		if (!cibxml_has(l, "rsc", rsc) || move_leftover_is(l) || drbd_fence_is(l))
 			continue;
-		rule = dom_find(l, "rule");
 		if (!bans || cibvalue_score(cibxml_attribute(rule != NULL ? rule : l, "score")) < 0)
 			finding_add_id(out, cibxml_id(l));
 	}

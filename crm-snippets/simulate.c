@@ -48,11 +48,11 @@ static void add_promotion_scores(const struct cluster_config *cfg, const xmlNode
 	xmlNode *all = dom_add(state, "transient_attributes", "id", id, NULL);
 
 	all = dom_add(all, "instance_attributes", "id", text_make("qarb-%s", id), NULL);
-	for (size_t i = 0; i < cfg->primitive.count; i++) {
-		const char *rsc = cibxml_id(cfg->primitive.node[i]);
+	for (DOM_EACH(x, cfg->resources, "primitive")) {
+		const char *rsc = cibxml_id(x);
 		const char *name, *kept;
 
-		if (!cluster_is_promotable(cfg, cfg->primitive.node[i]))
+		if (!cluster_is_promotable(cfg, x))
 			continue;
 		name = text_make("master-%s", rsc);
 		kept = cluster_nvpair(cfg, node, "instance_attributes", name, NULL);
@@ -70,13 +70,12 @@ static void reset_status(const struct cluster_config *cfg, xmlNode *cib)
 		dom_remove(status);
 	status = dom_add(cib, "status", NULL);
 	dom_set(cib, "have-quorum", "1");
-	for (size_t i = 0; i < cfg->node_count; i++)
-		if (cfg->node[i].in_cib)
-			add_promotion_scores(
-				cfg, cfg->node[i].xml,
-				dom_add(status, "node_state", "id", cfg->node[i].xml_id, "uname",
-					cfg->node[i].name, "in_ccm", "true", "crmd", "online",
-					"join", "member", "expected", "member", NULL));
+	for (ARRAY_EACH(n, cfg->node, cfg->node_count))
+		if (n->in_cib)
+			add_promotion_scores(cfg, n->xml,
+					     dom_add(status, "node_state", "id", n->xml_id, "uname",
+						     n->name, "in_ccm", "true", "crmd", "online",
+						     "join", "member", "expected", "member", NULL));
 }
 
 xmlNode *simulate_state(xmlNode *cib, const struct cluster_node *n)
@@ -152,12 +151,11 @@ struct places simulate_places(const struct cluster_config *cfg, xmlNode *root)
 {
 	struct places all = { NULL, 0 };
 
-	for (xmlNode *x = root; x != NULL; x = cibxml_walk(root, x)) {
+	for (DOM_EACH(x, root, "node")) {
 		const xmlNode *shown = x->parent;
 		xmlNode *primitive, *top;
 
-		if (!cibxml_is(x, "node") || !cibxml_is(shown, "resource") ||
-		    !cibxml_has(shown, "active", "true"))
+		if (!cibxml_is(shown, "resource") || !cibxml_has(shown, "active", "true"))
 			continue;
 		primitive = simulate_resource(cfg, cibxml_id(shown));
 		if (primitive == NULL)
@@ -193,8 +191,8 @@ struct colocations simulate_colocations(const struct cluster_config *cfg, const 
 	struct colocations all = { NULL, 0 };
 	xmlNode *root = simulate_constraints(cib, cibxml_id(rsc));
 
-	for (xmlNode *x = root; x != NULL; x = cibxml_walk(root, x)) {
-		for (size_t i = 0; i < 2 && cibxml_is(x, "rsc_colocation"); i++) {
+	for (DOM_EACH(x, root, "rsc_colocation")) {
+		for (size_t i = 0; i < 2; i++) {
 			xmlNode *with = cluster_resource(cfg, cibxml_attribute(x, ends[i][0]));
 			const char *role = cibxml_attribute(x, ends[i][1]);
 

@@ -19,22 +19,17 @@ static bool is_interruption(const char *action)
 static bool read_actions(const struct cluster_config *cfg, struct trial_step *s)
 {
 	xmlNode *root = dom_find(s->shown, "actions");
-	bool busy = false;
 
-	for (xmlNode *x = root; x != NULL; x = cibxml_walk(root, x)) {
-		xmlNode *service;
-
-		if (!cibxml_is(x, "rsc_action"))
-			continue;
-		busy = true;
-		service = cluster_outermost(
+	for (DOM_EACH(x, root, "rsc_action")) {
+		xmlNode *service = cluster_outermost(
 			simulate_resource(cfg, cibxml_attribute(x, "resource")));
+
 		if (service != NULL && cluster_is_service(cfg, service) &&
 		    is_interruption(cibxml_attribute(x, "action")) &&
 		    !dom_list_has(&s->interrupted, service))
 			dom_list_add(&s->interrupted, service);
 	}
-	return busy;
+	return dom_find(root, "rsc_action") != NULL;
 }
 
 /* returns: the node_state of s->node, which is created if the node joins for the first time; NULL
@@ -82,8 +77,8 @@ static void forbid_promotion(xmlNode *state, const char *primitive)
 {
 	const char *name = text_make("master-%s", primitive);
 
-	for (xmlNode *x = state; x != NULL; x = cibxml_walk(state, x))
-		if (cibxml_is(x, "nvpair") && cibxml_has(x, "name", name))
+	for (DOM_EACH(x, state, "nvpair"))
+		if (cibxml_has(x, "name", name))
 			dom_set(x, "value", "-INFINITY");
 }
 
@@ -161,8 +156,8 @@ void trial_progress(const char *what, size_t done, size_t all)
 
 bool trial_is_too_large(const struct cluster_config *cfg)
 {
-	return cfg->node_count * cfg->primitive.count > TRIAL_SIZE_MAX ||
-	       cfg->primitive.count > TRIAL_RESOURCES_MAX;
+	return cfg->node_count * cfg->primitive_count > TRIAL_SIZE_MAX ||
+	       cfg->primitive_count > TRIAL_RESOURCES_MAX;
 }
 
 uint64_t trial_cpu_ms(void)
@@ -259,8 +254,8 @@ void trial_free(struct trial *t)
 {
 	if (t == NULL)
 		return;
-	for (size_t i = 0; i < t->count; i++)
-		trial_step_free(&t->step[i]);
+	for (ARRAY_EACH(step, t->step, t->count))
+		trial_step_free(step);
 	free(t->step);
 	free(t);
 }
@@ -282,9 +277,9 @@ static const char *when_text(const struct trial_step *s)
 
 bool trial_runs(const struct trial_step *s, const char *service, const char *node)
 {
-	for (size_t i = 0; i < s->at.count; i++)
-		if (strcmp(s->at.place[i].service, service) == 0 &&
-		    (node == NULL || cluster_same_name(s->at.place[i].node, node)))
+	for (ARRAY_EACH(p, s->at.place, s->at.count))
+		if (strcmp(p->service, service) == 0 &&
+		    (node == NULL || cluster_same_name(p->node, node)))
 			return true;
 	return false;
 }
@@ -301,9 +296,7 @@ bool trial_is_with(const struct trial_step *s, const char *one, const char *othe
 {
 	bool beside = false, beside_promoted = false, promoted = false;
 
-	for (size_t i = 0; i < s->at.count; i++) {
-		const struct place *p = &s->at.place[i];
-
+	for (ARRAY_EACH(p, s->at.place, s->at.count)) {
 		if (strcmp(p->service, other) != 0)
 			continue;
 		promoted = promoted || p->promoted;
@@ -317,9 +310,7 @@ bool trial_is_with(const struct trial_step *s, const char *one, const char *othe
 
 static const struct trial_step *same_step(const struct trial *t, const struct trial_step *s)
 {
-	for (size_t i = 0; i < t->count; i++) {
-		const struct trial_step *x = &t->step[i];
-
+	for (ARRAY_EACH(x, t->step, t->count)) {
 		if (x->event == s->event &&
 		    (s->promoted != NULL ? strcmp(x->promoted, s->promoted) == 0
 					 : s->node == NULL || cluster_same_name(x->node, s->node)))
@@ -331,9 +322,8 @@ static const struct trial_step *same_step(const struct trial *t, const struct tr
 /* Is there a colocation (sign 1) or an anti-colocation (sign -1) with this service? */
 static bool is_bound(const struct colocations *all, const xmlNode *service, int sign)
 {
-	for (size_t i = 0; i < all->count; i++)
-		if (cluster_outermost(all->colocation[i].with) == service &&
-		    sign * all->colocation[i].score > 0)
+	for (ARRAY_EACH(c, all->colocation, all->count))
+		if (cluster_outermost(c->with) == service && sign * c->score > 0)
 			return true;
 	return false;
 }

@@ -54,8 +54,7 @@ static struct bond bond_of(const struct cluster_config *cfg, const char *cib, xm
 		return b;
 	}
 	all = simulate_colocations(cfg, cib, agent);
-	for (size_t i = 0; i < all.count; i++) {
-		const struct colocation *c = &all.colocation[i];
+	for (ARRAY_EACH(c, all.colocation, all.count)) {
 		enum bond_kind kind = !is_followed(cfg, c)	  ? BOND_ROLE
 				      : c->score < SCORE_INFINITY ? BOND_FINITE
 								  : BOND_FIRM;
@@ -76,16 +75,16 @@ const struct bonds *workload_bonds(struct cluster_config *cfg)
 	if (cfg->bonds != NULL)
 		return cfg->bonds;
 	cfg->bonds = array_grow(NULL, 1, sizeof(*cfg->bonds));
-	for (size_t i = 0; i < cfg->primitive.count; i++) {
+	for (DOM_EACH(rsc, cfg->resources, "primitive")) {
 		struct bonds *all = cfg->bonds;
 		struct bond *b;
 
-		if (!cluster_is_agent(cfg, cfg->primitive.node[i], "ocf:qarb:workload"))
+		if (!cluster_is_agent(cfg, rsc, "ocf:qarb:workload"))
 			continue;
 		if (cib == NULL)
 			cib = scratch_save(cfg->cib);
 		b = ARRAY_APPEND(all->bond, all->count);
-		*b = bond_of(cfg, cib, cfg->primitive.node[i]);
+		*b = bond_of(cfg, cib, rsc);
 		if (b->kind == BOND_FIRM && !cluster_is_cloned(b->service))
 			b->beyond = simulate_colocations(cfg, cib, cluster_outermost(b->service));
 	}
@@ -96,9 +95,7 @@ const struct bonds *workload_bonds(struct cluster_config *cfg)
 static bool bond_reaches(const struct cluster_config *cfg, const struct bond *b,
 			 const xmlNode *service)
 {
-	for (size_t i = 0; i < b->beyond.count; i++) {
-		const struct colocation *c = &b->beyond.colocation[i];
-
+	for (ARRAY_EACH(c, b->beyond.colocation, b->beyond.count)) {
 		if (cluster_outermost(c->with) == service && c->score >= SCORE_INFINITY &&
 		    is_followed(cfg, c))
 			return true;
@@ -110,9 +107,9 @@ bool workload_follows(struct cluster_config *cfg, xmlNode *service)
 {
 	const struct bonds *all = workload_bonds(cfg);
 
-	for (size_t i = 0; i < all->count; i++)
-		if (all->bond[i].kind == BOND_FIRM && all->bond[i].monitored &&
-		    bond_reaches(cfg, &all->bond[i], cluster_outermost(service)))
+	for (ARRAY_EACH(b, all->bond, all->count))
+		if (b->kind == BOND_FIRM && b->monitored &&
+		    bond_reaches(cfg, b, cluster_outermost(service)))
 			return true;
 	return false;
 }

@@ -25,9 +25,9 @@ void device_delay_check(struct cluster_config *cfg, struct findings *out)
 {
 	static const char *const names[] = { "pcmk_delay_max", "pcmk_delay_base", "delay" };
 
-	for (size_t i = 0; i < cfg->primitive.count && cfg->model != NULL; i++) {
-		const xmlNode *device = cfg->primitive.node[i];
-
+	if (cfg->model == NULL)
+		return;
+	for (DOM_EACH(device, cfg->resources, "primitive")) {
 		for (size_t k = 0; k < ARRAY_SIZE(names); k++) {
 			const char *id;
 			const char *value = cluster_nvpair(cfg, device, "instance_attributes",

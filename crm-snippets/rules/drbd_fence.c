@@ -26,8 +26,8 @@ const char *drbd_fence_text(xmlNode *constraint)
 {
 	const char *places = "";
 
-	for (xmlNode *x = constraint; x != NULL; x = cibxml_walk(constraint, x))
-		if (cibxml_is(x, "expression") && cibxml_attribute(x, "value") != NULL)
+	for (DOM_EACH(x, constraint, "expression"))
+		if (cibxml_attribute(x, "value") != NULL)
 			places = text_make("%s%s%s", places, places[0] != 0 ? ", " : "only on ",
 					   cibxml_attribute(x, "value"));
 	return text_make("DRBD's constraint %s allows %s to be promoted %s", cibxml_id(constraint),
@@ -36,8 +36,7 @@ const char *drbd_fence_text(xmlNode *constraint)
 
 void drbd_fence_check(struct cluster_config *cfg, struct findings *out)
 {
-	for (size_t i = 0; i < cfg->location.count; i++) {
-		xmlNode *constraint = cfg->location.node[i];
+	for (CIBXML_EACH(constraint, cfg->constraints, "rsc_location")) {
 		const char *id = cibxml_id(constraint);
 
 		if (!drbd_fence_is(constraint) || cibxml_attribute(constraint, "rsc") == NULL)

@@ -119,9 +119,7 @@ static struct fencing fencing_of(const struct cluster_config *cfg, const char *n
 	for (CIBXML_EACH(l, cluster_section(cfg, "fencing-topology"), "fencing-level"))
 		if (level_is_for(l, node))
 			dom_list_add(&x.level, l);
-	for (size_t i = 0; i < cfg->primitive.count; i++) {
-		xmlNode *device = cfg->primitive.node[i];
-
+	for (DOM_EACH(device, cfg->resources, "primitive")) {
 		/* fence_kdump only detects that a node is writing a crash dump. */
 		if (!cluster_is_agent(cfg, device, "stonith:") ||
 		    cluster_is_agent(cfg, device, "stonith:fence_kdump") ||

@@ -39,9 +39,8 @@ static void report_split(const struct context *l, const struct split *s, size_t 
 		    parts, first, part_text(l->r, split_delayed(l->r, s->part[winner])),
 		    split_favoured(l->r, s->part[winner]) ? " as well" : "",
 		    (double)cibvalue_ms(delay) / 1000);
-	for (size_t i = 0; i < l->cfg->primitive.count; i++)
-		if (cibvalue_score(
-			    cluster_meta(l->cfg, l->cfg->primitive.node[i], "priority", &id)) != 0)
+	for (DOM_EACH(rsc, l->cfg->resources, "primitive"))
+		if (cibvalue_score(cluster_meta(l->cfg, rsc, "priority", &id)) != 0)
 			finding_add_id(l->out, id);
 	if (severity == SEVERITY_WARNING && l->cfg->workload_auto)
 		finding_remedy(l->out,

@@ -9,12 +9,12 @@ static const char *only_node(struct cluster_config *cfg, xmlNode *rsc)
 	struct score_list list = scores_of(cfg, rsc, false);
 	const char *only = NULL;
 
-	for (size_t i = 0; i < list.count; i++) {
-		if (list.score[i].value < 0)
+	for (ARRAY_EACH(score, list.score, list.count)) {
+		if (score->value < 0)
 			continue;
-		if (only != NULL && !cluster_same_name(only, list.score[i].node))
+		if (only != NULL && !cluster_same_name(only, score->node))
 			return NULL;
-		only = list.score[i].node;
+		only = score->node;
 	}
 	return cfg->node_count > 1 ? only : NULL;
 }
@@ -26,9 +26,9 @@ const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc)
 	for (int promoted = 0; promoted < 2; promoted++) {
 		struct score_list list = scores_of(cfg, rsc, promoted != 0);
 
-		for (size_t i = 0; i < list.count; i++)
-			if (list.score[i].value >= SCORE_INFINITY)
-				wanted = list.score[i].node;
+		for (ARRAY_EACH(score, list.score, list.count))
+			if (score->value >= SCORE_INFINITY)
+				wanted = score->node;
 	}
 	return wanted;
 }

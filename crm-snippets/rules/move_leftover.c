@@ -29,8 +29,7 @@ const char *move_leftover_end(xmlNode *constraint, bool *over)
 
 void move_leftover_check(struct cluster_config *cfg, struct findings *out)
 {
-	for (size_t i = 0; i < cfg->location.count; i++) {
-		xmlNode *constraint = cfg->location.node[i];
+	for (CIBXML_EACH(constraint, cfg->constraints, "rsc_location")) {
 		const char *rsc = cibxml_attribute(constraint, "rsc");
 		bool over;
 		const char *end = move_leftover_end(constraint, &over);

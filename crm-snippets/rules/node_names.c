@@ -11,9 +11,9 @@ static void check_nameless(const struct cluster_config *cfg, struct findings *ou
 		    "corosync.conf's nodelist has %u node%s without a name: evictions and "
 		    "fence_qarb need the name to identify a node",
 		    cfg->nameless_count, cfg->nameless_count == 1 ? "" : "s");
-	for (size_t i = 0; i < cfg->node_count; i++)
-		if (cfg->node[i].in_corosync && cfg->node[i].corosync_name == NULL)
-			finding_add_id(out, cfg->node[i].xml_id);
+	for (ARRAY_EACH(n, cfg->node, cfg->node_count))
+		if (n->in_corosync && n->corosync_name == NULL)
+			finding_add_id(out, n->xml_id);
 	finding_remedy(out, "give each node a \"name:\" that matches its output of crm_node "
 			    "--name, then run corosync-cfgtool -R");
 }
@@ -57,8 +57,8 @@ void node_names_check(struct cluster_config *cfg, struct findings *out)
 {
 	bool listed = false;
 
-	for (size_t i = 0; i < cfg->node_count; i++)
-		listed = listed || cfg->node[i].in_corosync;
+	for (ARRAY_EACH(n, cfg->node, cfg->node_count))
+		listed = listed || n->in_corosync;
 	for (size_t i = 0; i < cfg->node_count && listed; i++)
 		if (cfg->node[i].in_cib)
 			check_node(&cfg->node[i], out);

@@ -78,12 +78,11 @@ static void drop_yielding_services(const struct cluster_config *cfg, struct fail
 {
 	struct trial_step now;
 	size_t n = 0;
-	xmlNode *x = cfg->configuration;
+	bool apart = false;
 
-	while (x != NULL && !(cibxml_is(x, "rsc_colocation") &&
-			      cibvalue_score(cibxml_attribute(x, "score")) < 0))
-		x = cibxml_walk(cfg->configuration, x);
-	if (x == NULL)
+	for (CIBXML_EACH(x, cfg->constraints, "rsc_colocation"))
+		apart = apart || cibvalue_score(cibxml_attribute(x, "score")) < 0;
+	if (!apart)
 		return;
 	now = try_change(cfg, c, NULL, cfg->trial->rounds);
 	for (size_t i = 0; i < c->moved.count; i++)
@@ -188,10 +187,10 @@ static bool is_explained(struct cluster_config *cfg, xmlNode *service, const cha
 	const char *wanted = infinity_wanted_node(cfg, service);
 	int here = scores_on(&list, node);
 
-	for (size_t i = 0; i < cfg->location.count; i++)
-		if (move_leftover_is(cfg->location.node[i]) &&
-		    cluster_outermost(cluster_resource(cfg, cibxml_attribute(cfg->location.node[i],
-									     "rsc"))) == service)
+	for (CIBXML_EACH(constraint, cfg->constraints, "rsc_location"))
+		if (move_leftover_is(constraint) &&
+		    cluster_outermost(cluster_resource(cfg, cibxml_attribute(constraint, "rsc"))) ==
+			    service)
 			return true;
 	for (size_t i = 0; i < list.count && shared; i++)
 		if (list.score[i].value < here)
@@ -234,7 +233,7 @@ void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 	finding_add(out, SEVERITY_WARNING, NULL,
 		    "%zu nodes with %zu resources are too many to simulate the loss of each "
 		    "node, so it is not known whether services move when a node returns",
-		    cfg->node_count, cfg->primitive.count);
+		    cfg->node_count, cfg->primitive_count);
 	finding_remedy(out, "check a CIB with fewer resources; the limit is %s",
 		       trial_limit_text());
 }

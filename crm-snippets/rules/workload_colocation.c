@@ -11,13 +11,12 @@
 static bool runs_without(const struct cluster_config *cfg, const char *service, const char *agent)
 {
 	struct trial_step step = { .event = TRIAL_START };
-	xmlNode *cib = simulate_copy(cfg, true), *x = dom_find(cib, "primitive");
+	xmlNode *cib = simulate_copy(cfg, true);
 	bool runs;
 
-	while (x != NULL && (!cibxml_is(x, "primitive") || !cibxml_has(x, "id", agent)))
-		x = cibxml_walk(cib, x);
-	if (x != NULL)
-		simulate_set_meta(x, "target-role", "Stopped");
+	for (DOM_EACH(x, cib, "primitive"))
+		if (cibxml_has(x, "id", agent))
+			simulate_set_meta(x, "target-role", "Stopped");
 	(void)trial_step(cfg, cib, TRIAL_ROUNDS, &step);
 	runs = trial_runs(&step, service, NULL);
 	trial_step_free(&step);
@@ -126,9 +125,7 @@ void workload_colocation_check(struct cluster_config *cfg, struct findings *out)
 {
 	const struct bonds *all = workload_bonds(cfg);
 
-	for (size_t i = 0; i < all->count; i++) {
-		const struct bond *b = &all->bond[i];
-
+	for (ARRAY_EACH(b, all->bond, all->count)) {
 		check_bond(b, out);
 		if (b->kind != BOND_NONE && !check_dependent(cfg, b, out) && b->kind == BOND_FIRM)
 			check_critical(cfg, b, out);
