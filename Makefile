@@ -56,7 +56,7 @@ PKGS.qarbd        := libqb libvotequorum libcmap libcpg libcorosync_common libnb
 PKGS.qarbctl      := libqb libcmap blkid libnbd libxml-2.0
 PKGS.witness      := nbdkit
 PKGS.fence-bridge := pacemaker-fencing pacemaker-cib pacemaker glib-2.0 libxml-2.0 libqb
-PKGS.crm-snippets := pacemaker libxml-2.0
+PKGS.crm-snippets := pacemaker glib-2.0 libxml-2.0
 
 CFLAGS.lib/core := -Wswitch-enum
 # libxml2's BAD_CAST casts away const, and clang reports that where the macro is used.

@@ -3,16 +3,15 @@
 #ifndef QARB_CRM_ARRAY_H
 #define QARB_CRM_ARRAY_H
 
-#include <stdlib.h>
 #include <string.h>
+
+#include <glib.h>
 
 /* Resize an array, which may be NULL, to count elements, and zero the last one. */
 static inline void *array_grow(void *array, size_t count, size_t size)
 {
-	char *grown = reallocarray(array, count, size);
+	char *grown = g_realloc_n(array, count, size);
 
-	if (grown == NULL)
-		abort();
 	memset(grown + (count - 1) * size, 0, size);
 	return grown;
 }

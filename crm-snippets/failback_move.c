@@ -98,8 +98,8 @@ static void read_steps(const struct failback *b, const xmlNode *transition,
 		/* The CIB does not have the containers and addresses that a bundle creates. */
 		primitive = simulate_resource(b->cfg, rsc);
 		if (primitive != NULL)
-			add_step(plan, (struct failback_step){ primitive, text_make("%s", op),
-							       text_make("%s", node) });
+			add_step(plan, (struct failback_step){ primitive, g_intern_string(op),
+							       g_intern_string(node) });
 	}
 }
 

@@ -71,7 +71,7 @@ struct failback_place failback_place(const struct failback *b, xmlNode *root)
 			continue;
 		node = node_of(b, &all, x, &p);
 		if (first || strcmp(p.node, node) != 0)
-			p.node = first ? text_make("%s", node) : "";
+			p.node = first ? g_intern_string(node) : "";
 		first = false;
 	}
 	free(all.place);

@@ -39,12 +39,11 @@ void finding_add_id(struct findings *all, const char *xml_id)
 {
 	struct finding *f = finding_last(all);
 
-	if (xml_id == NULL)
-		return;
-	for (size_t i = 0; i < f->id_count; i++)
-		if (strcmp(f->xml_id[i], xml_id) == 0)
+	for (ARRAY_EACH(known, f->xml_id, f->id_count))
+		if (g_strcmp0(*known, xml_id) == 0)
 			return;
-	*ARRAY_APPEND(f->xml_id, f->id_count) = text_make("%s", xml_id);
+	if (xml_id != NULL)
+		*ARRAY_APPEND(f->xml_id, f->id_count) = g_intern_string(xml_id);
 }
 
 const char *finding_ids(const struct finding *f)

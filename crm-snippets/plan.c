@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "crm-snippets/plan.h"
 
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -93,19 +92,13 @@ static void preference_allowed(struct cluster_config *cfg, const struct plan *p,
  * becomes a dot. */
 static const char *location_id(const struct plan *p, const char *node)
 {
-	char *id = strdup(
-		text_make("qarb-%s-%s-%s", p->promoted ? "promoted" : "location", p->rsc, node));
-	const char *kept;
+	char *id = g_strdup_printf("qarb-%s-%s-%s", p->promoted ? "promoted" : "location", p->rsc,
+				   node);
 
-	if (id == NULL)
-		abort();
 	for (char *c = id; *c != 0; c++)
-		if ((unsigned char)*c < 0x80 && !isalnum((unsigned char)*c) &&
-		    strchr("._-", *c) == NULL)
+		if ((unsigned char)*c < 0x80 && !g_ascii_isalnum(*c) && strchr("._-", *c) == NULL)
 			*c = '.';
-	kept = text_make("%s", id);
-	free(id);
-	return plan_unused_id(p, kept);
+	return plan_unused_id(p, text_keep(id));
 }
 
 /* returns: a location's resource-discovery, or NULL for the default. */
@@ -196,7 +189,7 @@ static void plan_locations(struct plan *p, const struct preference *w)
 			continue;
 		}
 		*ARRAY_APPEND(p->change, p->count) = (struct plan_change){
-			.kind = PLAN_REMOVE_LOCATION, .id = text_make("%s", cibxml_id(old))
+			.kind = PLAN_REMOVE_LOCATION, .id = g_intern_string(cibxml_id(old))
 		};
 		dom_remove(old);
 	}

@@ -78,7 +78,7 @@ static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 		.id = cibxml_id(pair),
 		.rsc = cibxml_id(rsc),
 		/* A copy, because the value is overwritten below. */
-		.before = before != NULL ? text_make("%s", before) : NULL,
+		.before = g_intern_string(before),
 		.score = wanted,
 	};
 	dom_set(pair, "value", cluster_score_text(wanted));

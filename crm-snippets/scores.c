@@ -86,7 +86,7 @@ static void add_score(struct score_table *t, const xmlNode *x)
 	size_t i = 0;
 
 	if (list == NULL) {
-		list = array_grow(NULL, 1, sizeof(*list));
+		list = g_new0(struct score_list, 1);
 		(void)xmlHashAddEntry(t->list, id, list);
 	}
 	while (i < list->count && !cluster_same_name(list->score[i].node, node))
@@ -123,7 +123,7 @@ static struct scores *scores_compute(struct cluster_config *cfg)
 {
 	if (cfg->scores != NULL)
 		return cfg->scores;
-	cfg->scores = array_grow(NULL, 1, sizeof(*cfg->scores));
+	cfg->scores = g_new0(struct scores, 1);
 	compute_table(cfg, false, &cfg->scores->all);
 	if (cluster_has_promotable(cfg))
 		compute_table(cfg, true, &cfg->scores->promoted);

@@ -200,8 +200,8 @@ struct colocations simulate_colocations(const struct cluster_config *cfg, const 
 				continue;
 			*ARRAY_APPEND(all.colocation, all.count) = (struct colocation){
 				.with = with,
-				.role = role != NULL ? text_make("%s", role) : NULL,
-				.id = text_make("%s", cibxml_id(x)),
+				.role = g_intern_string(role),
+				.id = g_intern_string(cibxml_id(x)),
 				.promoted = cluster_is_promoted(
 					cibxml_attribute(x, ends[1 - i][1])),
 				.score = cibvalue_score(cibxml_attribute(x, "score")),

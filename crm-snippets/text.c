@@ -1,40 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "crm-snippets/text.h"
 
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include <libxml/tree.h>
-
-#include "crm-snippets/dom.h"
+#include <glib.h>
 
 /* Characters that need no quotes. isalnum() is not used, because the shell's locale may differ. */
-static const char text_harmless[] = "abcdefghijklmnopqrstuvwxyz"
-				    "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				    "0123456789._:=+-";
+static const char text_harmless[] = G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._:=+-";
 
-__attribute__((format(printf, 1, 0))) static char *format_text(const char *format, va_list ap)
+const char *text_keep(char *text)
 {
-	char *text;
+	const char *kept = g_intern_string(text);
 
-	if (vasprintf(&text, format, ap) < 0)
-		abort();
-	return text;
-}
-
-static const char *intern_text(char *text)
-{
-	static xmlDict *all;
-	const xmlChar *kept;
-
-	if (all == NULL)
-		all = xmlDictCreate();
-	kept = xmlDictLookup(all, dom_text(text), -1);
-	if (kept == NULL)
-		abort();
-	free(text);
-	return (const char *)kept;
+	g_free(text);
+	return kept;
 }
 
 const char *text_make(const char *format, ...)
@@ -43,7 +22,7 @@ const char *text_make(const char *format, ...)
 	va_list ap;
 
 	va_start(ap, format);
-	text = intern_text(format_text(format, ap));
+	text = text_keep(g_strdup_vprintf(format, ap));
 	va_end(ap);
 	return text;
 }
@@ -65,9 +44,7 @@ bool text_starts_with(const char *text, const char *prefix)
 
 bool text_is_in(const char *text, const char *const words[])
 {
-	while (text != NULL && *words != NULL && strcmp(text, *words) != 0)
-		words++;
-	return text != NULL && *words != NULL;
+	return text != NULL && g_strv_contains(words, text);
 }
 
 /* returns: the length in bytes of the control character at the start of text, or 0 if there is
@@ -83,23 +60,18 @@ static size_t control_length(const char *text)
 
 const char *text_line(const char *format, va_list ap)
 {
-	char *line = format_text(format, ap);
+	char *line = g_strdup_vprintf(format, ap);
 
 	for (char *c = line; *c != 0; c++)
 		memset(c, '?', control_length(c));
-	return intern_text(line);
+	return text_keep(line);
 }
 
 const char *text_word(const char *text)
 {
-	const char *word = "";
-
 	if (text[0] != 0 && text[strspn(text, text_harmless)] == 0)
 		return text;
-	/* For each single quote, close the quotes, add an escaped quote, and reopen them. */
-	for (size_t n; text[n = strcspn(text, "'")] != 0; text += n + 1)
-		word = text_make("%s%.*s'\\''", word, (int)n, text);
-	return text_make("'%s%s'", word, text);
+	return text_keep(g_shell_quote(text));
 }
 
 bool text_is_usable(const char *name)

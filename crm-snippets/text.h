@@ -7,6 +7,8 @@
 #include <stdarg.h>
 #include <stdbool.h>
 
+/* Intern a string from the heap, and free it. */
+const char *text_keep(char *text);
 /* Format a string like asprintf(). */
 const char *text_make(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Format a string, and replace each byte of a control character with "?". */

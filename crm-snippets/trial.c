@@ -235,7 +235,7 @@ static bool simulate_next(const struct cluster_config *cfg, struct trial *t)
 static struct trial *trial_begin(struct cluster_config *cfg)
 {
 	if (cfg->trial == NULL) {
-		cfg->trial = array_grow(NULL, 1, sizeof(*cfg->trial));
+		cfg->trial = g_new0(struct trial, 1);
 		simulate_start(cfg, cfg->trial);
 	}
 	return cfg->trial;

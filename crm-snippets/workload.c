@@ -74,7 +74,7 @@ const struct bonds *workload_bonds(struct cluster_config *cfg)
 
 	if (cfg->bonds != NULL)
 		return cfg->bonds;
-	cfg->bonds = array_grow(NULL, 1, sizeof(*cfg->bonds));
+	cfg->bonds = g_new0(struct bonds, 1);
 	for (DOM_EACH(rsc, cfg->resources, "primitive")) {
 		struct bonds *all = cfg->bonds;
 		struct bond *b;

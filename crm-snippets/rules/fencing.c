@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Rules about fencing. The vote decides who may continue; only fencing proves that the others have
  * stopped. */
-#include <ctype.h>
 #include <regex.h>
 #include <stdlib.h>
 #include <string.h>
@@ -26,11 +25,8 @@ static bool is_name(const char *text, size_t length, const char *name)
 static bool list_has(const char *list, const char *name)
 {
 	while (*list != 0) {
-		size_t length = 0;
+		size_t length = strspn(list, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_-.");
 
-		while (isalnum((unsigned char)list[length]) ||
-		       (list[length] != 0 && strchr("_-.", list[length]) != NULL))
-			length++;
 		if (is_name(list, length, name))
 			return true;
 		while (*list != 0 && strchr(" \t\r\n,;", *list) == NULL &&

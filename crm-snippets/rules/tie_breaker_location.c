@@ -27,7 +27,7 @@ static bool find_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c
 	memset(c, 0, sizeof(*c));
 	if (cfg->workload && workload_follows(cfg, rsc))
 		return false;
-	score = array_grow(NULL, cfg->node_count + 1, sizeof(*score));
+	score = g_new(int, cfg->node_count);
 	for (size_t i = 0; i < cfg->node_count; i++)
 		score[i] = scores_on(&list, cfg->node[i].name);
 	for (size_t a = 0; a < cfg->node_count; a++) {
