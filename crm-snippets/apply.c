@@ -63,15 +63,18 @@ static bool run_tool(const char *const command[], unsigned int flags, const char
 {
 	const char *output;
 	int rc = runner_run(NULL, command, RUNNER_ERRORS | flags, &output);
+	/* The tool may have made its change, although it did not report success. */
+	bool unsure = rc == RUNNER_STOPPED || rc == RUNNER_LATE || rc > 128 ||
+		      rc == CRM_EX_DISCONNECT || rc == CRM_EX_TIMEOUT;
 
-	if (rc > 0 && rc != CRM_EX_OLD)
+	if (rc == 0 || rc == CRM_EX_OLD)
+		return rc == 0;
+	if (rc > 0)
 		runner_complain(output);
-	if (rc != 0 && rc != CRM_EX_OLD)
-		crm_end(runner_exit(rc), "%s (%s %s): %s", what, command[0], runner_text(rc),
-			flags != 0 && runner_unsure(rc) ? "the change may have been applied; run "
-							  "the command again to find out"
-							: "nothing was changed");
-	return rc == 0;
+	crm_end(runner_exit(rc), "%s (%s %s): %s", what, command[0], runner_text(rc),
+		flags != 0 && unsure
+			? "the change may have been applied; run the command again to find out"
+			: "nothing was changed");
 }
 
 /* returns: the complaints of crm_verify about the shadow CIB. */

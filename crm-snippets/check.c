@@ -58,29 +58,12 @@ static const struct rule {
 };
 enum { CHECK_RULES = ARRAY_SIZE(check_rules) };
 
-static bool check_rule_names(char *const *words)
+static void check_rule_name(const char *id)
 {
-	for (; *words != NULL; words++) {
-		size_t i = 0;
-
-		while (i < CHECK_RULES && strcmp(check_rules[i].id, *words) != 0)
-			i++;
-		if (i == CHECK_RULES) {
-			crm_message("%s: no such rule, see qarb-crm check --list", *words);
-			return false;
-		}
-	}
-	return true;
-}
-
-static void read_sbd(struct cluster_config *cfg, const char *path)
-{
-	if (path != NULL && cluster_read_sbd(cfg, path) != RC_OK)
-		crm_end(COMMAND_FAILED, "%s: cannot be read", path);
-	/* Try Debian's path first. It is not an error if sbd is not installed. */
-	if (path == NULL && cluster_read_sbd(cfg, "/etc/default/sbd") != RC_OK &&
-	    cluster_read_sbd(cfg, "/etc/sysconfig/sbd") != RC_OK)
-		cfg->sbd_watchdog_ms = 0;
+	for (size_t i = 0; i < CHECK_RULES; i++)
+		if (strcmp(check_rules[i].id, id) == 0)
+			return;
+	crm_end(COMMAND_USAGE, "%s: no such rule, see qarb-crm check --list", id);
 }
 
 int check_main(int argc, char **argv)
@@ -103,8 +86,8 @@ int check_main(int argc, char **argv)
 
 	if (code != COMMAND_GO_ON)
 		return code;
-	if (!check_rule_names(argv))
-		return COMMAND_USAGE;
+	for (int i = 0; i < argc; i++)
+		check_rule_name(argv[i]);
 	for (size_t i = 0; i < CHECK_RULES && list; i++)
 		(void)printf("%-20s %-8s %s\n", check_rules[i].id,
 			     finding_severity_text(check_rules[i].severity), check_rules[i].title);
@@ -112,7 +95,11 @@ int check_main(int argc, char **argv)
 		return COMMAND_DONE;
 	/* The rules understand only the newest schema. */
 	crm_open(cib, config, true, &cfg);
-	read_sbd(&cfg, sbd);
+	if (sbd != NULL && !cluster_read_sbd(&cfg, sbd))
+		crm_end(COMMAND_FAILED, "%s: cannot be read", sbd);
+	/* Try Debian's path first. It is not an error if sbd is not installed. */
+	if (sbd == NULL && !cluster_read_sbd(&cfg, "/etc/default/sbd"))
+		(void)cluster_read_sbd(&cfg, "/etc/sysconfig/sbd");
 	if (cfg.corosync == NULL)
 		crm_message("corosync.conf not found: skipping the rules about tie_breaker and "
 			    "node names");

@@ -44,7 +44,7 @@ static uint32_t number_of(const char *text)
 
 static void take_cib_nodes(struct cluster_config *cfg)
 {
-	for (CIBXML_EACH(x, cluster_section(cfg, "nodes"), "node")) {
+	for (CIBXML_EACH(x, cibxml_child(cfg->configuration, "nodes"), "node")) {
 		const char *name = cibxml_attribute(x, "uname");
 		struct cluster_node *n;
 
@@ -87,7 +87,6 @@ static void read_corosync_nodes(struct cluster_config *cfg)
 		if (n == NULL) {
 			n = ARRAY_APPEND(cfg->node, cfg->node_count);
 			n->name = name;
-			n->id = id;
 		}
 		if (n->id == 0)
 			n->id = id;
@@ -128,8 +127,8 @@ static void read_device(struct cluster_config *cfg)
 
 static void read_elements(struct cluster_config *cfg)
 {
-	cfg->resources = cluster_section(cfg, "resources");
-	cfg->constraints = cluster_section(cfg, "constraints");
+	cfg->resources = cibxml_child(cfg->configuration, "resources");
+	cfg->constraints = cibxml_child(cfg->configuration, "constraints");
 	cfg->by_id = cibxml_index(cfg->configuration);
 	if (cfg->by_id == NULL)
 		abort();
@@ -143,10 +142,8 @@ static void read_elements(struct cluster_config *cfg)
 
 void cluster_load(xmlNode *cib, const struct config_items *corosync, struct cluster_config *cfg)
 {
-	memset(cfg, 0, sizeof(*cfg));
-	cfg->cib = cib;
+	*cfg = (struct cluster_config){ .cib = cib, .corosync = corosync };
 	cfg->configuration = dom_find(cib, "configuration");
-	cfg->corosync = corosync;
 	read_elements(cfg);
 	take_cib_nodes(cfg);
 	if (corosync != NULL) {
@@ -178,27 +175,25 @@ void cluster_free(struct cluster_config *cfg)
 	cibxml_free(cfg->cib);
 }
 
-/* returns: the value that a line assigns to key, without the opening quote, or NULL. */
+/* returns: what the line assigns, without the opening quote; NULL unless it begins with key. */
 static const char *assigned(const char *line, const char *key)
 {
-	size_t n = strlen(key);
-
-	if (strncmp(line, key, n) != 0 || line[n] != '=')
+	if (!text_starts_with(line, key))
 		return NULL;
-	line += n + 1;
+	line += strlen(key);
 	return line + (*line == '"' || *line == '\'');
 }
 
-enum rc cluster_read_sbd(struct cluster_config *cfg, const char *path)
+bool cluster_read_sbd(struct cluster_config *cfg, const char *path)
 {
 	char line[512];
 	FILE *file = fopen(path, "re");
 
 	if (file == NULL)
-		return RC_NOTFOUND;
+		return false;
 	while (fgets(line, sizeof(line), file) != NULL) {
-		const char *timeout = assigned(line, "SBD_WATCHDOG_TIMEOUT");
-		const char *device = assigned(line, "SBD_DEVICE");
+		const char *timeout = assigned(line, "SBD_WATCHDOG_TIMEOUT=");
+		const char *device = assigned(line, "SBD_DEVICE=");
 
 		if (timeout != NULL)
 			cfg->sbd_watchdog_ms = (uint32_t)strtoul(timeout, NULL, 10) * 1000;
@@ -206,36 +201,21 @@ enum rc cluster_read_sbd(struct cluster_config *cfg, const char *path)
 			cfg->sbd_disk = strchr("\"' \t\r\n", *device) == NULL; /* not empty */
 	}
 	(void)fclose(file);
-	return RC_OK;
+	return true;
 }
 
 bool cluster_tie_prefers(const struct cluster_config *cfg, const struct cluster_node *a,
 			 const struct cluster_node *b)
 {
-	if (a->id == 0 || b->id == 0)
+	if (a->id == 0 || b->id == 0 || cfg->tie == CLUSTER_TIE_NONE)
 		return false;
-	switch (cfg->tie) {
-	case CLUSTER_TIE_NONE:
-		return false;
-	case CLUSTER_TIE_LOWEST:
-		return a->id < b->id;
-	case CLUSTER_TIE_HIGHEST:
-		return a->id > b->id;
-	case CLUSTER_TIE_NODE:
+	if (cfg->tie == CLUSTER_TIE_NODE)
 		return a->id == cfg->tie_node && b->id != cfg->tie_node;
-	}
-	return false;
+	return cfg->tie == CLUSTER_TIE_LOWEST ? a->id < b->id : a->id > b->id;
 }
 
 bool cluster_tie_before(const struct cluster_config *cfg, const struct cluster_node *a,
 			const struct cluster_node *b)
 {
 	return cluster_tie_prefers(cfg, a, b) || (!cluster_tie_prefers(cfg, b, a) && a->id < b->id);
-}
-
-const char *cluster_tie_text(const struct cluster_config *cfg)
-{
-	static const char *const names[] = { "none", "lowest", "highest" };
-
-	return cfg->tie == CLUSTER_TIE_NODE ? text_make("node %u", cfg->tie_node) : names[cfg->tie];
 }

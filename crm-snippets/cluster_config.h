@@ -7,7 +7,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/rc.h"
 #include "config/config.h"
 #include "crm-snippets/array.h"
 #include "crm-snippets/dom.h"
@@ -66,14 +65,10 @@ void cluster_load(xmlNode *cib, const struct config_items *corosync, struct clus
 /* Call this after a change to cfg->cib. */
 void cluster_reload(struct cluster_config *cfg);
 void cluster_free(struct cluster_config *cfg);
-/* Read SBD_WATCHDOG_TIMEOUT and SBD_DEVICE of sbd's configuration file.
- * returns: RC_OK | RC_NOTFOUND. */
-RC_MUST_CHECK enum rc cluster_read_sbd(struct cluster_config *cfg, const char *path);
+/* Read SBD_WATCHDOG_TIMEOUT and SBD_DEVICE of sbd's file. returns: whether it could be opened. */
+bool cluster_read_sbd(struct cluster_config *cfg, const char *path);
 
-/* ---- sections and cluster properties ---- */
-
-/* A section of the configuration, such as "constraints", or NULL. */
-xmlNode *cluster_section(const struct cluster_config *cfg, const char *name);
+/* ---- cluster properties ---- */
 
 /* A cluster property. Sets with a rule are ignored. out: xml_id (optional), its nvpair's id. */
 const char *cluster_property(const struct cluster_config *cfg, const char *name,
@@ -87,10 +82,11 @@ xmlNode *cluster_resource(const struct cluster_config *cfg, const char *id);
 xmlNode *cluster_outermost(xmlNode *rsc);
 /* Does the resource contain anything other than fence devices and workload agents? */
 bool cluster_is_service(const struct cluster_config *cfg, xmlNode *rsc);
-/* An attribute of a resource or its template, but not of its parent resources.
- * in: set, "instance_attributes" or "meta_attributes". */
-const char *cluster_nvpair(const struct cluster_config *cfg, const xmlNode *rsc, const char *set,
-			   const char *name, const char **xml_id);
+/* A parameter or meta attribute of a resource or its template, but not of its parent resources. */
+const char *cluster_parameter(const struct cluster_config *cfg, const xmlNode *rsc,
+			      const char *name, const char **xml_id);
+const char *cluster_own_meta(const struct cluster_config *cfg, const xmlNode *rsc, const char *name,
+			     const char **xml_id);
 /* The effective meta attribute: from the resource, its group or clone, or rsc_defaults. */
 const char *cluster_meta(const struct cluster_config *cfg, const xmlNode *rsc, const char *name,
 			 const char **xml_id);
@@ -116,8 +112,6 @@ bool cluster_tie_prefers(const struct cluster_config *cfg, const struct cluster_
  * id. */
 bool cluster_tie_before(const struct cluster_config *cfg, const struct cluster_node *a,
 			const struct cluster_node *b);
-/* returns: "lowest", "highest" or, for example, "node 2". */
-const char *cluster_tie_text(const struct cluster_config *cfg);
 /* A score in Pacemaker's notation. */
 const char *cluster_score_text(int score);
 

@@ -6,11 +6,6 @@
 #include "base/util.h"
 #include "crm-snippets/cluster_config.h"
 
-xmlNode *cluster_section(const struct cluster_config *cfg, const char *name)
-{
-	return cibxml_child(cfg->configuration, name);
-}
-
 static bool is_resource(const xmlNode *xml)
 {
 	return cibxml_is(xml, "primitive") || cibxml_is(xml, "group") || cibxml_is(xml, "clone") ||
@@ -42,14 +37,21 @@ static const char *value_of(const xmlNode *pair, const char **xml_id)
 const char *cluster_property(const struct cluster_config *cfg, const char *name,
 			     const char **xml_id)
 {
-	return cluster_nvpair(cfg, cluster_section(cfg, "crm_config"), "cluster_property_set", name,
-			      xml_id);
+	const xmlNode *sets = cibxml_child(cfg->configuration, "crm_config");
+
+	return value_of(cibxml_pair(cfg->by_id, sets, "cluster_property_set", name), xml_id);
 }
 
-const char *cluster_nvpair(const struct cluster_config *cfg, const xmlNode *rsc, const char *set,
-			   const char *name, const char **xml_id)
+const char *cluster_parameter(const struct cluster_config *cfg, const xmlNode *rsc,
+			      const char *name, const char **xml_id)
 {
-	return value_of(cibxml_pair(cfg->by_id, rsc, set, name), xml_id);
+	return value_of(cibxml_pair(cfg->by_id, rsc, "instance_attributes", name), xml_id);
+}
+
+const char *cluster_own_meta(const struct cluster_config *cfg, const xmlNode *rsc, const char *name,
+			     const char **xml_id)
+{
+	return value_of(cibxml_pair(cfg->by_id, rsc, "meta_attributes", name), xml_id);
 }
 
 const char *cluster_meta(const struct cluster_config *cfg, const xmlNode *rsc, const char *name,
@@ -102,9 +104,9 @@ bool cluster_is_promotable(const struct cluster_config *cfg, const xmlNode *rsc)
 {
 	while (is_resource(rsc) && !cibxml_is(rsc, "clone") && !cibxml_is(rsc, "master"))
 		rsc = rsc->parent;
-	return is_resource(rsc) && (cibxml_is(rsc, "master") ||
-				    cibvalue_truth(cluster_nvpair(cfg, rsc, "meta_attributes",
-								  "promotable", NULL)) == 1);
+	return is_resource(rsc) &&
+	       (cibxml_is(rsc, "master") ||
+		cibvalue_truth(cluster_own_meta(cfg, rsc, "promotable", NULL)) == 1);
 }
 
 bool cluster_has_promotable(const struct cluster_config *cfg)
@@ -117,6 +119,5 @@ bool cluster_has_promotable(const struct cluster_config *cfg)
 
 bool cluster_is_promoted(const char *role)
 {
-	return role != NULL &&
-	       (strcasecmp(role, "Promoted") == 0 || strcasecmp(role, "Master") == 0);
+	return cibvalue_is(role, "Promoted") || cibvalue_is(role, "Master");
 }

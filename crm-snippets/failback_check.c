@@ -101,23 +101,20 @@ static void check_attributes(const struct failback *b, struct findings *all)
 
 	/* Transient attributes override permanent ones, so add them first. */
 	add_attributes(b, dom_find(b->cfg->cib, "status"), &list);
-	add_attributes(b, cluster_section(b->cfg, "nodes"), &list);
+	add_attributes(b, cibxml_child(b->cfg->configuration, "nodes"), &list);
 	for (size_t i = 0; i < list.count; i++) {
 		const char *name = cibxml_attribute(list.node[i], "name");
 		const char *value = cibxml_attribute(list.node[i], "value");
 		int score = cibvalue_score(value);
+		bool red = score < 0 || cibvalue_is(value, "red");
 
 		if (value == NULL)
 			continue;
 		if (strcmp(name, "qarb-vote") == 0)
 			vote = value;
-		if (text_starts_with(name, "#health") &&
-		    (score < 0 || strcasecmp(value, "red") == 0))
-			finding_add(all, SEVERITY_ERROR, NULL, "the health of %s is %s (%s)", b->to,
-				    value, name);
-		if (text_starts_with(name, "#health") && strcasecmp(value, "yellow") == 0)
-			finding_add(all, SEVERITY_WARNING, NULL, "the health of %s is %s (%s)",
-				    b->to, value, name);
+		if (text_starts_with(name, "#health") && (red || cibvalue_is(value, "yellow")))
+			finding_add(all, red ? SEVERITY_ERROR : SEVERITY_WARNING, NULL,
+				    "the health of %s is %s (%s)", b->to, value, name);
 		if (text_starts_with(name, "fail-count-") && score != 0 && is_own(b, name + 11))
 			finding_add(all, SEVERITY_WARNING, NULL,
 				    "%.*s has failed on %s before (fail count %s); crm_resource "

@@ -19,9 +19,8 @@ bool failback_is_off(const struct failback *b, const xmlNode *primitive)
 {
 	const char *role = cluster_meta(b->cfg, primitive, "target-role", NULL);
 
-	return role != NULL && (strcasecmp(role, "Stopped") == 0 ||
-				(b->promotable && (strcasecmp(role, "Unpromoted") == 0 ||
-						   strcasecmp(role, "Slave") == 0)));
+	return cibvalue_is(role, "Stopped") ||
+	       (b->promotable && (cibvalue_is(role, "Unpromoted") || cibvalue_is(role, "Slave")));
 }
 
 static void add_text(struct failback_place *p, const char *id, const char *what, const char *node)

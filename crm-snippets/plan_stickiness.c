@@ -65,8 +65,7 @@ static xmlNode *find_pair(const struct plan *p, xmlNode *set, const char *rsc)
 static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 {
 	const char *before_id;
-	const char *before = cluster_nvpair(&p->next, rsc, "meta_attributes", "resource-stickiness",
-					    &before_id);
+	const char *before = cluster_own_meta(&p->next, rsc, "resource-stickiness", &before_id);
 	xmlNode *set, *pair;
 
 	if (before != NULL && cibvalue_score(before) == wanted)
@@ -91,8 +90,8 @@ void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 	for (DOM_EACH(member, rsc, "primitive")) {
 		const xmlNode *holder = member;
 
-		while (holder != rsc && cluster_nvpair(&p->next, holder, "meta_attributes",
-						       "resource-stickiness", NULL) == NULL)
+		while (holder != rsc &&
+		       cluster_own_meta(&p->next, holder, "resource-stickiness", NULL) == NULL)
 			holder = holder->parent;
 		inherited = inherited || holder == rsc;
 	}
@@ -106,8 +105,8 @@ void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 const char *plan_check_stickiness(const struct plan *p)
 {
 	for (ARRAY_EACH(c, p->change, p->count)) {
-		const char *now = cluster_nvpair(&p->next, cluster_resource(&p->next, c->rsc),
-						 "meta_attributes", "resource-stickiness", NULL);
+		const char *now = cluster_own_meta(&p->next, cluster_resource(&p->next, c->rsc),
+						   "resource-stickiness", NULL);
 
 		if (c->kind == PLAN_SET_STICKINESS && now != NULL &&
 		    cibvalue_score(now) != c->score)

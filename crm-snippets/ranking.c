@@ -15,36 +15,34 @@ struct context {
 	struct places at[2]; /* where resources run now, and where Pacemaker would put them */
 };
 
-/* returns: the node's index, or r->count if it is not in the ranking. */
-static size_t index_of(const struct ranking *r, const char *name)
+/* returns: 0 if the node is not in the ranking. */
+static unsigned node_bit(const struct ranking *r, const char *name)
 {
-	size_t i = 0;
-
-	while (i < r->count && !cluster_same_name(r->node[i]->name, name))
-		i++;
-	return i;
+	for (size_t i = 0; i < r->count; i++)
+		if (cluster_same_name(r->node[i]->name, name))
+			return 1U << i;
+	return 0;
 }
 
-enum run { RUN_NOT = 0, RUN_STARTED, RUN_PROMOTED };
+/* Bit masks of the indexes in struct ranking. */
+struct runs {
+	unsigned active, promoted;
+};
 
-/* Find the role of a primitive on each node. If it runs nowhere, use where Pacemaker would start
- * it. */
-static void runs_of(const struct context *l, const xmlNode *primitive, enum run *runs)
+/* Find the nodes where a primitive runs. If there are none, use where Pacemaker would start it. */
+static struct runs runs_of(const struct context *l, const xmlNode *primitive)
 {
-	bool some = false;
+	struct runs on = { 0, 0 };
 
-	memset(runs, 0, RANKING_NODES_MAX * sizeof(*runs));
-	for (size_t when = 0; when < 2 && !some; when++) {
+	for (size_t when = 0; when < 2 && on.active == 0; when++) {
 		for (ARRAY_EACH(p, l->at[when].place, l->at[when].count)) {
-			size_t node = index_of(l->r, p->node);
+			unsigned node = p->primitive == primitive ? node_bit(l->r, p->node) : 0;
 
-			if (p->primitive != primitive || node == l->r->count)
-				continue;
-			some = true;
-			if (p->promoted || runs[node] == RUN_NOT)
-				runs[node] = p->promoted ? RUN_PROMOTED : RUN_STARTED;
+			on.active |= node;
+			on.promoted |= p->promoted ? node : 0;
 		}
 	}
+	return on;
 }
 
 /* The node that the tie-breaker ranks last. This is the worst case for a service whose node is
@@ -59,50 +57,27 @@ static size_t place_last(const struct context *l)
 	return last;
 }
 
-static size_t place_of(const struct context *l, const xmlNode *rsc)
-{
-	enum run runs[RANKING_NODES_MAX];
-	size_t place = 0;
-
-	runs_of(l, rsc, runs);
-	while (place < l->r->count && runs[place] == RUN_NOT)
-		place++;
-	return place == l->r->count ? place_last(l) : place;
-}
-
-/* Pacemaker adds the priority of each instance to its node, plus 1 for a promoted instance. If the
- * clone has not started, all nodes would get the same priority, so add only the 1 for promotion. */
-static void add_clone(const struct context *l, const xmlNode *rsc, long priority)
-{
-	enum run runs[RANKING_NODES_MAX];
-	bool started = false;
-
-	runs_of(l, rsc, runs);
-	for (size_t i = 0; i < l->r->count; i++) {
-		if (runs[i] == RUN_NOT)
-			continue;
-		started = true;
-		l->r->priority[i] += priority + (runs[i] == RUN_PROMOTED ? 1 : 0);
-	}
-	if (!started && cluster_is_promotable(l->cfg, rsc))
-		l->r->priority[place_of(l, rsc)]++;
-}
-
 static void add_resource(const struct context *l, const xmlNode *rsc)
 {
 	long priority = cibvalue_score(cluster_meta(l->cfg, rsc, "priority", NULL));
-	const char *weight = cluster_nvpair(l->cfg, rsc, "instance_attributes", "weight", NULL);
+	const char *weight = cluster_parameter(l->cfg, rsc, "weight", NULL);
+	struct runs on = runs_of(l, rsc);
+	size_t place = on.active != 0 ? (size_t)__builtin_ctz(on.active) : place_last(l);
 
-	if (cluster_is_cloned(rsc)) {
-		if (priority != 0)
-			add_clone(l, rsc, priority);
+	if (!cluster_is_cloned(rsc)) {
+		l->r->priority[place] += priority;
+		if (cluster_is_agent(l->cfg, rsc, "ocf:qarb:workload"))
+			l->r->weight[place] += (long)cibvalue_number(weight, RANKING_WEIGHT);
 		return;
 	}
-	if (priority != 0)
-		l->r->priority[place_of(l, rsc)] += priority;
-	if (cluster_is_agent(l->cfg, rsc, "ocf:qarb:workload"))
-		l->r->weight[place_of(l, rsc)] += weight ? strtol(weight, NULL, 10)
-							 : RANKING_WEIGHT;
+	/* Pacemaker adds the priority of each instance to its node, plus 1 for a promoted instance.
+	 * If the clone has not started, all nodes would get the same priority, so add only the 1.
+	 */
+	for (size_t i = 0; i < l->r->count && priority != 0; i++)
+		if ((on.active & 1U << i) != 0)
+			l->r->priority[i] += priority + ((on.promoted & 1U << i) != 0);
+	if (priority != 0 && on.active == 0 && cluster_is_promotable(l->cfg, rsc))
+		l->r->priority[place]++;
 }
 
 /* Add what the fence bridge of each node would report for this CIB. */

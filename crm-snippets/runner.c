@@ -21,8 +21,6 @@ enum {
 	RUNNER_WORDS = 16,
 };
 
-/* Ignore these signals, so that a failed write is reported with a proper message. */
-static const int runner_ignored[] = { SIGPIPE, SIGXFSZ };
 static const int runner_caught[] = { SIGHUP,  SIGINT,  SIGQUIT, SIGTERM,   SIGALRM,
 				     SIGUSR1, SIGUSR2, SIGXCPU, SIGVTALRM, SIGPROF };
 static volatile sig_atomic_t runner_signal;
@@ -41,9 +39,9 @@ void runner_catch(void)
 		if (was.sa_handler != SIG_IGN) /* keep ignoring it, as under nohup */
 			(void)sigaction(runner_caught[i], &ours, NULL);
 	}
-	ours.sa_handler = SIG_IGN;
-	for (size_t i = 0; i < ARRAY_SIZE(runner_ignored); i++)
-		(void)sigaction(runner_ignored[i], &ours, NULL);
+	/* Ignore these signals, so that a failed write is reported with a proper message. */
+	(void)signal(SIGPIPE, SIG_IGN);
+	(void)signal(SIGXFSZ, SIG_IGN);
 }
 
 bool runner_stopped(void)
@@ -144,12 +142,6 @@ int runner_exit(int code)
 	if (code == CRM_EX_DISCONNECT || code == CRM_EX_UNAVAILABLE)
 		return COMMAND_NOT_RUNNING;
 	return code == CRM_EX_INSUFFICIENT_PRIV ? COMMAND_NOT_PERMITTED : COMMAND_FAILED;
-}
-
-bool runner_unsure(int code)
-{
-	return code == RUNNER_STOPPED || code == RUNNER_LATE || code > 128 ||
-	       code == CRM_EX_DISCONNECT || code == CRM_EX_TIMEOUT;
 }
 
 void runner_fail(const char *tool, int code)

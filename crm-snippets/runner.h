@@ -49,8 +49,6 @@ void runner_complain(const char *output);
 const char *runner_text(int code);
 /* returns: this program's exit code for the exit code of a tool that failed. */
 int runner_exit(int code);
-/* returns: whether the tool may have made its change, although it did not report success. */
-bool runner_unsure(int code);
 /* Report that an essential tool has failed, and exit. */
 _Noreturn void runner_fail(const char *tool, int code);
 

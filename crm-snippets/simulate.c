@@ -55,7 +55,7 @@ static void add_promotion_scores(const struct cluster_config *cfg, const xmlNode
 		if (!cluster_is_promotable(cfg, x))
 			continue;
 		name = text_make("master-%s", rsc);
-		kept = cluster_nvpair(cfg, node, "instance_attributes", name, NULL);
+		kept = cluster_parameter(cfg, node, name, NULL);
 		dom_add(all, "nvpair", "id", text_make("qarb-%s-%s", id, rsc), "name", name,
 			"value", kept != NULL ? kept : simulate_promotion_score, NULL);
 	}

@@ -126,9 +126,12 @@ void trial_step_free(struct trial_step *s)
 
 /* Simulate a step and add it to the trial. in: after, the index of the step that it follows. */
 static void add_step(const struct cluster_config *cfg, struct trial *t, size_t after,
-		     struct trial_step s)
+		     enum trial_event event, const char *node, const char *promoted)
 {
-	s.after = after;
+	struct trial_step s = {
+		.event = event, .node = node, .promoted = promoted, .after = after
+	};
+
 	(void)trial_step(cfg, scratch_read(t->step[after].cib), t->rounds, &s);
 	*ARRAY_APPEND(t->step, t->count) = s;
 }
@@ -184,8 +187,10 @@ static bool has_remote_node(const struct cluster_config *cfg)
 	return x != NULL;
 }
 
-static void simulate_start(const struct cluster_config *cfg, struct trial *t)
+/* returns: a new trial with its first step. */
+static struct trial *trial_begin(const struct cluster_config *cfg)
 {
+	struct trial *t = g_new0(struct trial, 1);
 	struct trial_step s = { .event = TRIAL_START };
 	int took = trial_step(cfg, simulate_copy(cfg, !simulate_has_state(cfg)), TRIAL_ROUNDS, &s);
 	/* Promotions and the content of bundles need a second transition. */
@@ -196,6 +201,7 @@ static void simulate_start(const struct cluster_config *cfg, struct trial *t)
 	 * and nothing needs a second transition. */
 	t->rounds = took == TRIAL_ROUNDS || (took < 2 && !late) ? 1 : TRIAL_ROUNDS;
 	t->unstable = took == TRIAL_ROUNDS || has_remote_node(cfg);
+	return t;
 }
 
 /* Simulate the next event: the loss and return of a node, or the takeover of a promoted role.
@@ -203,6 +209,7 @@ static void simulate_start(const struct cluster_config *cfg, struct trial *t)
 static bool simulate_next(const struct cluster_config *cfg, struct trial *t)
 {
 	size_t i = t->next++;
+	const struct place *p;
 
 	trial_progress("simulating the loss of each node", i, cfg->node_count);
 	if (i < cfg->node_count) {
@@ -210,42 +217,27 @@ static bool simulate_next(const struct cluster_config *cfg, struct trial *t)
 		bool up = is_online(&t->step[0], node);
 
 		if (up)
-			add_step(cfg, t, 0,
-				 (struct trial_step){ .event = TRIAL_LOST, .node = node });
+			add_step(cfg, t, 0, TRIAL_LOST, node, NULL);
 		if (cfg->node[i].in_cib)
-			add_step(cfg, t, up ? t->count - 1 : 0,
-				 (struct trial_step){ .event = TRIAL_RETURNS, .node = node });
+			add_step(cfg, t, up ? t->count - 1 : 0, TRIAL_RETURNS, node, NULL);
 		return true;
 	}
 	i -= cfg->node_count;
-	if (i < t->step[0].at.count) {
-		const struct place *p = &t->step[0].at.place[i];
-
-		if (p->promoted && p->service[0] != 0)
-			add_step(cfg, t, 0,
-				 (struct trial_step){ .event = TRIAL_TAKEN_OVER,
-						      .node = p->node,
-						      .promoted = cibxml_id(p->primitive) });
-		return true;
-	}
-	return false;
-}
-
-/* returns: the cluster's trial, with at least its first step. */
-static struct trial *trial_begin(struct cluster_config *cfg)
-{
-	if (cfg->trial == NULL) {
-		cfg->trial = g_new0(struct trial, 1);
-		simulate_start(cfg, cfg->trial);
-	}
-	return cfg->trial;
+	if (i >= t->step[0].at.count)
+		return false;
+	p = &t->step[0].at.place[i];
+	if (p->promoted && p->service[0] != 0)
+		add_step(cfg, t, 0, TRIAL_TAKEN_OVER, p->node, cibxml_id(p->primitive));
+	return true;
 }
 
 const struct trial *trial_of(struct cluster_config *cfg)
 {
 	if (trial_is_too_large(cfg))
 		return NULL;
-	while (simulate_next(cfg, trial_begin(cfg)))
+	if (cfg->trial == NULL)
+		cfg->trial = trial_begin(cfg);
+	while (simulate_next(cfg, cfg->trial))
 		;
 	return cfg->trial;
 }
@@ -294,18 +286,17 @@ bool trial_interrupts(const struct trial_step *s, const char *service)
 
 bool trial_is_with(const struct trial_step *s, const char *one, const char *other)
 {
-	bool beside = false, beside_promoted = false, promoted = false;
+	bool beside = false, promoted = false;
 
 	for (ARRAY_EACH(p, s->at.place, s->at.count)) {
 		if (strcmp(p->service, other) != 0)
 			continue;
+		if (p->promoted && trial_runs(s, one, p->node))
+			return true;
 		promoted = promoted || p->promoted;
-		if (trial_runs(s, one, p->node)) {
-			beside = true;
-			beside_promoted = beside_promoted || p->promoted;
-		}
+		beside = beside || trial_runs(s, one, p->node);
 	}
-	return promoted ? beside_promoted : beside;
+	return beside && !promoted;
 }
 
 static const struct trial_step *same_step(const struct trial *t, const struct trial_step *s)
@@ -382,5 +373,6 @@ const char *trial_find_harm(struct cluster_config *was, struct cluster_config *i
 		if (i < after->count)
 			text = first_harm(was, before, &after->step[i++], &bound, service);
 	free(bound.colocation);
+	trial_free(after);
 	return text;
 }

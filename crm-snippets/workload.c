@@ -10,12 +10,11 @@
 /* A monitor for the role Stopped does not run where the resource runs. */
 static bool is_recurring_monitor(const xmlNode *op)
 {
-	const char *role = cibxml_attribute(op, "role");
+	const char *interval = cibxml_attribute(op, "interval");
 
-	return cibxml_has(op, "name", "monitor") && cibxml_attribute(op, "interval") != NULL &&
-	       cibvalue_ms(cibxml_attribute(op, "interval")) != 0 &&
-	       cibvalue_truth(cibxml_attribute(op, "enabled")) != 0 &&
-	       (role == NULL || strcasecmp(role, "Stopped") != 0);
+	return cibxml_has(op, "name", "monitor") && interval != NULL &&
+	       cibvalue_ms(interval) != 0 && cibvalue_truth(cibxml_attribute(op, "enabled")) != 0 &&
+	       !cibvalue_is(cibxml_attribute(op, "role"), "Stopped");
 }
 
 /* Does the primitive, or its template, have a recurring monitor? */
@@ -38,8 +37,7 @@ static bool is_followed(const struct cluster_config *cfg, const struct colocatio
 
 	if (!cluster_is_promotable(cfg, c->with) || cluster_is_promoted(c->role))
 		return true;
-	most = cluster_nvpair(cfg, cluster_outermost(c->with), "meta_attributes", "promoted-max",
-			      NULL);
+	most = cluster_own_meta(cfg, cluster_outermost(c->with), "promoted-max", NULL);
 	return c->role == NULL && most != NULL && strtoul(most, NULL, 10) > 1;
 }
 

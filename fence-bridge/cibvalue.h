@@ -14,6 +14,12 @@
 
 enum { CIBVALUE_INFINITY = 1000000 }; /* Pacemaker's score INFINITY */
 
+/* Compare a keyword, such as a role, without regard to case. text may be NULL. */
+static inline bool cibvalue_is(const char *text, const char *word)
+{
+	return text != NULL && strcasecmp(text, word) == 0;
+}
+
 /* returns: 1 for true, 0 for false, -1 for NULL or any other text, where the default applies. */
 static inline int cibvalue_truth(const char *text)
 {

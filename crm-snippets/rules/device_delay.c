@@ -30,8 +30,7 @@ void device_delay_check(struct cluster_config *cfg, struct findings *out)
 	for (DOM_EACH(device, cfg->resources, "primitive")) {
 		for (size_t k = 0; k < ARRAY_SIZE(names); k++) {
 			const char *id;
-			const char *value = cluster_nvpair(cfg, device, "instance_attributes",
-							   names[k], &id);
+			const char *value = cluster_parameter(cfg, device, names[k], &id);
 
 			if (!cluster_is_agent(cfg, device, "stonith:") || !is_delay(value))
 				continue;

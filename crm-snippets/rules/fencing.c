@@ -53,26 +53,20 @@ static bool map_has(const char *map, const char *name)
 	return false;
 }
 
-static const char *parameter(const struct cluster_config *cfg, const xmlNode *device,
-			     const char *name)
-{
-	return cluster_nvpair(cfg, device, "instance_attributes", name, NULL);
-}
-
 static bool device_may_fence(const struct cluster_config *cfg, const xmlNode *device,
 			     const char *node)
 {
-	const char *list = parameter(cfg, device, "pcmk_host_list");
-	const char *map = parameter(cfg, device, "pcmk_host_map");
-	const char *check = parameter(cfg, device, "pcmk_host_check");
+	const char *list = cluster_parameter(cfg, device, "pcmk_host_list", NULL);
+	const char *map = cluster_parameter(cfg, device, "pcmk_host_map", NULL);
+	const char *check = cluster_parameter(cfg, device, "pcmk_host_check", NULL);
 	const char *role = cluster_meta(cfg, device, "target-role", NULL);
 
-	if (role != NULL && strcasecmp(role, "Stopped") == 0)
+	if (cibvalue_is(role, "Stopped"))
 		return false;
 	/* Without a static list, assume that the device can fence every node. */
 	if (check == NULL ? list == NULL && map == NULL : strcasecmp(check, "static-list") != 0)
-		return check == NULL || strcasecmp(check, "none") == 0 ||
-		       strcasecmp(check, "status") == 0 || strcasecmp(check, "dynamic-list") == 0;
+		return check == NULL || cibvalue_is(check, "none") ||
+		       cibvalue_is(check, "status") || cibvalue_is(check, "dynamic-list");
 	/* The fencer treats a list with one of these words as an agent's error message. */
 	if (list != NULL && (strstr(list, "invalid") != NULL || strstr(list, "variable") != NULL))
 		list = NULL;
@@ -112,7 +106,7 @@ static struct fencing fencing_of(const struct cluster_config *cfg, const char *n
 {
 	struct fencing x = { .qarb_devices = 0 };
 
-	for (CIBXML_EACH(l, cluster_section(cfg, "fencing-topology"), "fencing-level"))
+	for (CIBXML_EACH(l, cibxml_child(cfg->configuration, "fencing-topology"), "fencing-level"))
 		if (level_is_for(l, node))
 			dom_list_add(&x.level, l);
 	for (DOM_EACH(device, cfg->resources, "primitive")) {

@@ -70,11 +70,10 @@ void infinity_preference_check(struct cluster_config *cfg, struct findings *out)
 		const char *id = cibxml_id(rsc), *wanted = infinity_wanted_node(cfg, rsc);
 
 		infinity_check_service(cfg, rsc, out);
-		for (size_t k = 0; trial != NULL && k < trial->count; k++) {
-			const struct trial_step *s = &trial->step[k];
-
-			if (wanted == NULL || only_node(cfg, rsc) != NULL ||
-			    s->event != TRIAL_RETURNS || !cluster_same_name(s->node, wanted) ||
+		if (trial == NULL || wanted == NULL || only_node(cfg, rsc) != NULL)
+			continue;
+		for (ARRAY_EACH(s, trial->step, trial->count)) {
+			if (s->event != TRIAL_RETURNS || !cluster_same_name(s->node, wanted) ||
 			    !trial_interrupts(s, id))
 				continue;
 			finding_add(

@@ -7,9 +7,8 @@
 void no_quorum_ignore_check(struct cluster_config *cfg, struct findings *out)
 {
 	const char *id;
-	const char *value = cluster_property(cfg, "no-quorum-policy", &id);
 
-	if (value == NULL || strcasecmp(value, "ignore") != 0)
+	if (!cibvalue_is(cluster_property(cfg, "no-quorum-policy", &id), "ignore"))
 		return;
 	finding_add(out, SEVERITY_ERROR, id,
 		    "no-quorum-policy=ignore: the half that loses the vote keeps running its "

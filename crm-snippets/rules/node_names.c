@@ -59,8 +59,8 @@ void node_names_check(struct cluster_config *cfg, struct findings *out)
 
 	for (ARRAY_EACH(n, cfg->node, cfg->node_count))
 		listed = listed || n->in_corosync;
-	for (size_t i = 0; i < cfg->node_count && listed; i++)
-		if (cfg->node[i].in_cib)
-			check_node(&cfg->node[i], out);
+	for (ARRAY_EACH(n, cfg->node, cfg->node_count))
+		if (listed && n->in_cib)
+			check_node(n, out);
 	check_nameless(cfg, out);
 }

@@ -68,12 +68,15 @@ static const char *bind_text(const struct cluster_config *cfg, const char *id)
 
 void tie_breaker_check_service(struct cluster_config *cfg, xmlNode *rsc, struct findings *out)
 {
-	const char *id = cibxml_id(rsc), *tie = cluster_tie_text(cfg);
+	const char *id = cibxml_id(rsc),
+		   *tie = cfg->tie == CLUSTER_TIE_HIGHEST ? "highest" : "lowest";
 	const char *role = cluster_is_promotable(cfg, rsc) ? " (promoted)" : "";
 	struct clash c;
 
 	if (!find_open_clash(cfg, rsc, &c))
 		return;
+	if (cfg->tie == CLUSTER_TIE_NODE)
+		tie = text_make("node %u", cfg->tie_node);
 	if (c.winner_score < 0) {
 		finding_add(out, SEVERITY_WARNING, NULL,
 			    "%s%s may not run on %s, but tie_breaker (%s) lets %s win a tie", id,

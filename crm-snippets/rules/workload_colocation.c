@@ -50,12 +50,10 @@ static void check_critical(const struct cluster_config *cfg, const struct bond *
 			   struct findings *out)
 {
 	const char *critical = cluster_meta(cfg, b->agent, "critical", NULL);
-	const char *missing = cluster_nvpair(cfg, b->agent, "instance_attributes", "on_missing",
-					     NULL);
+	const char *missing = cluster_parameter(cfg, b->agent, "on_missing", NULL);
 
 	/* on_missing=error shows that the service is meant to follow the agent. */
-	if ((critical != NULL && cibvalue_truth(critical) != 1) ||
-	    (missing != NULL && strcasecmp(missing, "error") == 0))
+	if ((critical != NULL && cibvalue_truth(critical) != 1) || cibvalue_is(missing, "error"))
 		return;
 	finding_add(out, SEVERITY_WARNING, cibxml_id(b->agent),
 		    "the workload agent %s is critical: if it fails, Pacemaker moves or stops "
@@ -103,7 +101,7 @@ static void check_agent(const struct cluster_config *cfg, const struct bond *b,
 			struct findings *out)
 {
 	const char *id = cibxml_id(b->agent);
-	const char *role = cluster_nvpair(cfg, b->agent, "meta_attributes", "target-role", NULL);
+	const char *role = cluster_own_meta(cfg, b->agent, "target-role", NULL);
 
 	if (!b->monitored) {
 		finding_add(out, SEVERITY_WARNING, id,
@@ -112,7 +110,7 @@ static void check_agent(const struct cluster_config *cfg, const struct bond *b,
 			    id);
 		finding_remedy(out, "give it \"op monitor interval=10s\"");
 	}
-	if (role != NULL && strcasecmp(role, "Stopped") == 0) {
+	if (cibvalue_is(role, "Stopped")) {
 		finding_add(out, SEVERITY_WARNING, id,
 			    "the workload agent %s is stopped by its target-role: no weight is "
 			    "reported",
