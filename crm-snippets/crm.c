@@ -10,8 +10,6 @@
 
 #include "base/util.h"
 #include "crm-snippets/runner.h"
-#include "crm-snippets/schema.h"
-#include "crm-snippets/scratch.h"
 #include "crm-snippets/text.h"
 #include "config/confile.h"
 

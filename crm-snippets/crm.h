@@ -34,4 +34,14 @@ _Noreturn void crm_end(int code, const char *format, ...) __attribute__((format(
  * out: cfg, to be freed with cluster_free(). Its corosync is NULL if the default is missing. */
 void crm_open(const char *cib, const char *config, bool newest, struct cluster_config *cfg);
 
+/* ---- schema.c ---- */
+
+/* The schema's name; "none" if the CIB names none. */
+const char *schema_name(const xmlNode *cib);
+/* Does the schema have the role Promoted? Before pacemaker-3.7 it is called Master. */
+bool schema_has_promoted(const xmlNode *cib);
+/* Upgrade a CIB to the newest major schema version, as Pacemaker does when it loads one. Exits if
+ * the CIB is not valid. in, out: cib, the root element; its document may be replaced. */
+void schema_upgrade(xmlNode **cib);
+
 #endif

@@ -38,14 +38,4 @@ struct plan {
 const char *plan_make(struct cluster_config *cfg, struct plan *p);
 void plan_free(struct plan *p);
 
-/* ---- plan_stickiness.c ---- */
-
-/* returns: id, with a prefix if the new CIB already uses it. */
-const char *plan_unused_id(const struct plan *p, const char *id);
-/* A member's own stickiness overrides that of its group or clone. So set the stickiness on rsc if
- * at least one member inherits it, and otherwise on each member. in: rsc, in the new CIB. */
-void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted);
-/* returns: NULL if every new stickiness takes effect, or else the reason to refuse the plan. */
-const char *plan_check_stickiness(const struct plan *p);
-
 #endif

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "crm-snippets/schema.h"
-
+/* The schema that a CIB is validated with. */
 #include <string.h>
 
 #if __has_include(<crm/common/schemas.h>)

@@ -7,7 +7,6 @@
 
 #include "crm-snippets/crm.h"
 #include "crm-snippets/runner.h"
-#include "crm-snippets/schema.h"
 #include "crm-snippets/text.h"
 
 /* The promotion score that we assume if no agent has set one. */

@@ -4,7 +4,7 @@
 #define QARB_CRM_SIMULATE_H
 
 #include "crm-snippets/cluster_config.h"
-#include "crm-snippets/scratch.h"
+#include "crm-snippets/runner.h"
 
 /* Simulate one transition. Exits on failure. in: from, the CIB's file; to, the file for the
  * resulting CIB, or NULL to only plan the transition and show the scores.

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* After a membership change, corosync waits up to sync_timeout for the device, and sbd sees no
- * quorum. With a shorter watchdog timeout, sbd resets nodes that were about to get the vote. */
+/* Settings that defeat the arbiter's vote. */
+#include <strings.h>
+
 #include "crm-snippets/rules/rules.h"
 
 /* The property has two names, and Pacemaker's version decides which one applies.
@@ -14,6 +15,8 @@ static const char *timeout_name(const struct cluster_config *cfg)
 	return text == NULL || (old_ms > 0 && (ms <= 0 || old_ms < ms)) ? old : name;
 }
 
+/* After a membership change, corosync waits up to sync_timeout for the device, and sbd sees no
+ * quorum. With a shorter watchdog timeout, sbd resets nodes that were about to get the vote. */
 void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 {
 	const char *timeout_id, *have_id, *name = timeout_name(cfg);
@@ -45,4 +48,18 @@ void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 		       "set SBD_WATCHDOG_TIMEOUT above sync_timeout and %s to twice that, or "
 		       "lower quorum.device.sync_timeout (qarbctl timing suggests one)",
 		       name);
+}
+
+/* With no-quorum-policy=ignore the arbiter has no effect: both halves of a split continue. */
+void no_quorum_ignore_check(struct cluster_config *cfg, struct findings *out)
+{
+	const char *id;
+
+	if (!cibvalue_is(cluster_property(cfg, "no-quorum-policy", &id), "ignore"))
+		return;
+	finding_add(out, SEVERITY_ERROR, id,
+		    "no-quorum-policy=ignore: the half that loses the vote keeps running its "
+		    "services and fences the winner");
+	finding_remedy(out, "remove no-quorum-policy (its default is stop), or choose stop, "
+			    "freeze, demote or suicide");
 }

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Constraints that tools add for a while, and may leave behind. */
+#include <crm/common/iso8601.h>
+
+#include "crm-snippets/rules/rules.h"
+#include "crm-snippets/text.h"
+
+/* crm_resource --move and --ban, which crm and pcs also use, leave a constraint behind. Without a
+ * lifetime it applies until somebody clears it. */
+bool move_leftover_is(const xmlNode *constraint)
+{
+	const char *id = cibxml_is(constraint, "rsc_location") ? cibxml_id(constraint) : NULL;
+
+	return text_starts_with(id, "cli-prefer-") || text_starts_with(id, "cli-ban-") ||
+	       text_starts_with(id, "cli-standby-");
+}
+
+const char *move_leftover_end(xmlNode *constraint, bool *over)
+{
+	const char *end = cibxml_attribute(dom_find(constraint, "date_expression"), "end");
+	crm_time_t *now = crm_time_new(NULL);
+	crm_time_t *then = end != NULL ? crm_time_new(end) : NULL;
+
+	*over = then != NULL && crm_time_compare(then, now) < 0;
+	crm_time_free(now);
+	crm_time_free(then);
+	return end;
+}
+
+void move_leftover_check(struct cluster_config *cfg, struct findings *out)
+{
+	for (CIBXML_EACH(constraint, cfg->constraints, "rsc_location")) {
+		const char *rsc = cibxml_attribute(constraint, "rsc");
+		bool over;
+		const char *end = move_leftover_end(constraint, &over);
+
+		if (!move_leftover_is(constraint) || rsc == NULL || (end != NULL && !over))
+			continue;
+		finding_add(out, end != NULL ? SEVERITY_INFO : SEVERITY_WARNING,
+			    cibxml_id(constraint),
+			    "a move or ban of %s left this constraint behind%s", rsc,
+			    end != NULL ? text_make("; its lifetime ended at %s", end)
+					: "; it has no lifetime, so it overrides all "
+					  "preferences until it is cleared");
+		finding_remedy(out, "crm_resource --clear --resource %s%s", text_word(rsc),
+			       end ? " --expired" : "");
+	}
+}
+
+/* When DRBD loses its peer, its fence-peer handler forbids the promotion on every node with stale
+ * data. Another handler removes the constraint after the resync. If that fails, the constraint
+ * stays, and the next failover has no target. */
+bool drbd_fence_is(const xmlNode *constraint)
+{
+	return cibxml_is(constraint, "rsc_location") &&
+	       text_starts_with(cibxml_id(constraint), "drbd-fence-by-handler");
+}
+
+/* The rule has an expression "ATTRIBUTE ne VALUE" for each node, or site, with good data. */
+bool drbd_fence_allows(xmlNode *constraint, const char *node)
+{
+	for (xmlNode *x = constraint; x != NULL; x = cibxml_walk(constraint, x))
+		if (cibxml_has(x, "attribute", "#uname") && cibxml_attribute(x, "value") != NULL &&
+		    cluster_same_name(cibxml_attribute(x, "value"), node))
+			return true;
+	return false;
+}
+
+const char *drbd_fence_text(xmlNode *constraint)
+{
+	const char *places = "";
+
+	for (DOM_EACH(x, constraint, "expression"))
+		if (cibxml_attribute(x, "value") != NULL)
+			places = text_make("%s%s%s", places, places[0] != 0 ? ", " : "only on ",
+					   cibxml_attribute(x, "value"));
+	return text_make("DRBD's constraint %s allows %s to be promoted %s", cibxml_id(constraint),
+			 cibxml_attribute(constraint, "rsc"), places[0] != 0 ? places : "nowhere");
+}
+
+void drbd_fence_check(struct cluster_config *cfg, struct findings *out)
+{
+	for (CIBXML_EACH(constraint, cfg->constraints, "rsc_location")) {
+		const char *id = cibxml_id(constraint);
+
+		if (!drbd_fence_is(constraint) || cibxml_attribute(constraint, "rsc") == NULL)
+			continue;
+		finding_add(out, SEVERITY_WARNING, id, "%s: no other node can take over",
+			    drbd_fence_text(constraint));
+		finding_remedy(out,
+			       "wait, because DRBD removes the constraint after the resync. If "
+			       "\"drbdadm status\" shows UpToDate on all nodes and the "
+			       "constraint still exists, check DRBD's unfence-peer handler and "
+			       "run: cibadmin --delete --xml-text %s",
+			       text_word(text_make("<rsc_location id=\"%s\"/>", id)));
+	}
+}
