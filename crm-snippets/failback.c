@@ -42,21 +42,11 @@ static const char failback_help[] =
 
 /* Where the resource is at one moment. */
 struct failback_place {
-	const char *node; /* where all of its enabled members run; "" if there is no such node */
-	bool settled;	  /* none of its operations is pending */
-	const char *text; /* a description for the user */
-};
-
-/* The last planned operation of a primitive on one node. */
-struct failback_step {
-	xmlNode *primitive;
-	const char *op;
-	const char *node;
-};
-
-struct failback_plan {
-	struct failback_step *step; /* the caller frees it */
-	size_t count;
+	const char *node;    /* where all of its enabled members run; "" if there is no such node */
+	bool settled;	     /* none of its operations is pending */
+	const char *text;    /* a description for the user */
+	bool there;	     /* it is on the target, and settled */
+	const char *waiting; /* if it is there: the first unfinished step, or NULL */
 };
 
 /* ---- where the resource runs ---- */
@@ -109,6 +99,24 @@ static const char *node_of(const struct failback *b, const struct places *all,
 	return count == 1 ? node : "";
 }
 
+static bool is_done(const struct failback_step *s, const struct places *all)
+{
+	const struct place *at = NULL;
+
+	for (ARRAY_EACH(p, all->place, all->count)) {
+		if (p->primitive != s->primitive || !cluster_same_name(p->node, s->node))
+			continue;
+		at = p;
+		if (at->pending != NULL)
+			return false;
+	}
+	if (strcmp(s->op, "stop") == 0 || strcmp(s->op, "migrate_to") == 0)
+		return at == NULL;
+	if (strcmp(s->op, "demote") == 0)
+		return at == NULL || !at->promoted;
+	return at != NULL && !at->failed && (at->promoted || strcmp(s->op, "promote") != 0);
+}
+
 /* in: root, output of crm_mon or crm_simulate that contains a <resources> element. */
 static struct failback_place failback_place(const struct failback *b, xmlNode *root)
 {
@@ -128,46 +136,28 @@ static struct failback_place failback_place(const struct failback *b, xmlNode *r
 			p.node = first ? g_intern_string(node) : "";
 		first = false;
 	}
+	p.there = p.settled && cluster_same_name(p.node, b->to);
+	for (ARRAY_EACH(step, b->step, b->step_count))
+		if (p.there && p.waiting == NULL && !is_done(step, &all))
+			p.waiting = step->text;
 	free(all.place);
 	return p;
 }
 
-static bool is_done(const struct failback_step *s, const struct places *all)
-{
-	const struct place *at = NULL;
-
-	for (ARRAY_EACH(p, all->place, all->count)) {
-		if (p->primitive != s->primitive || !cluster_same_name(p->node, s->node))
-			continue;
-		at = p;
-		if (at->pending != NULL)
-			return false;
-	}
-	if (strcmp(s->op, "stop") == 0 || strcmp(s->op, "migrate_to") == 0)
-		return at == NULL;
-	if (strcmp(s->op, "demote") == 0)
-		return at == NULL || !at->promoted;
-	return at != NULL && !at->failed && (at->promoted || strcmp(s->op, "promote") != 0);
-}
-
-/* returns: the first step of the plan that root does not show as done, or NULL. */
-static const struct failback_step *
-failback_pending_step(const struct failback *b, const struct failback_plan *plan, xmlNode *root)
-{
-	struct places all = simulate_places(b->cfg, dom_find(root, "resources"));
-	size_t i = 0;
-
-	while (i < plan->count && is_done(&plan->step[i], &all))
-		i++;
-	free(all.place);
-	return i < plan->count ? &plan->step[i] : NULL;
-}
-
 /* ---- the constraint and its simulation ---- */
 
-/* Run crm_resource. in: what, "--move" or "--clear"; more, an option for --move, or NULL. */
-static int run_tool(const struct failback *b, const char *cib, const char *what, const char *more)
+enum constraint_change { CONSTRAINT_ADD, CONSTRAINT_CLEAR };
+
+/* Add or remove the constraint that moves the resource. The constraint has a lifetime.
+ * in: cib, a file, or NULL for the live CIB. With a file, a failure ends the program.
+ * returns: an exit code. Errors have already been printed. */
+static int change_constraint(const struct failback *b, const char *cib,
+			     enum constraint_change change)
 {
+	const char *what = change == CONSTRAINT_ADD ? "--move" : "--clear";
+	const char *more = change == CONSTRAINT_ADD
+				   ? text_make("--lifetime=PT%" PRIu64 "S", b->timeout_s)
+				   : NULL;
 	const char *role = b->promotable ? "--promoted" : NULL, *output;
 	/* Without --node, --clear would also remove the bans from all other nodes. */
 	const char *const command[] = { "crm_resource", what, "--resource", b->rsc, "--node",
@@ -190,47 +180,29 @@ static int run_tool(const struct failback *b, const char *cib, const char *what,
 	return rc != 0 ? runner_exit(rc) : COMMAND_DONE;
 }
 
-/* Add or remove the constraint that moves the resource. The constraint has a lifetime.
- * in: cib, a file, or NULL for the live CIB. With a file, a failure ends the program.
- * returns: an exit code. Errors have already been printed. */
-static int failback_constrain(const struct failback *b, const char *cib)
-{
-	return run_tool(b, cib, "--move", text_make("--lifetime=PT%" PRIu64 "S", b->timeout_s));
-}
-
-static int failback_release(const struct failback *b, const char *cib)
-{
-	return run_tool(b, cib, "--clear", NULL);
-}
-
 const char *failback_clear_command(const char *rsc, const char *node)
 {
 	return text_make("crm_resource --clear --resource %s%s%s", text_word(rsc),
 			 node != NULL ? " --node " : "", node != NULL ? text_word(node) : "");
 }
 
-static bool is_step(const char *op)
-{
-	return text_is_one_of(op, "start", "stop", "promote", "demote", "migrate_to",
-			      "migrate_from");
-}
-
 /* A later step replaces an earlier one for the same primitive and node. */
-static void add_step(struct failback_plan *plan, struct failback_step s)
+static void add_step(struct failback *b, xmlNode *primitive, const char *op, const char *node)
 {
 	size_t i = 0;
 
-	while (i < plan->count && (plan->step[i].primitive != s.primitive ||
-				   !cluster_same_name(plan->step[i].node, s.node)))
+	while (i < b->step_count &&
+	       (b->step[i].primitive != primitive || !cluster_same_name(b->step[i].node, node)))
 		i++;
-	if (i == plan->count)
-		plan->step = array_grow(plan->step, ++plan->count, sizeof(*plan->step));
-	plan->step[i] = s;
+	if (i == b->step_count)
+		b->step = array_grow(b->step, ++b->step_count, sizeof(*b->step));
+	b->step[i] = (struct failback_step){ primitive, g_intern_string(op), g_intern_string(node),
+					     text_make("%s %s on %s", op, cibxml_id(primitive),
+						       node) };
 }
 
-/* Print the steps of a transition, which may be NULL, and add them to the plan. */
-static void read_steps(const struct failback *b, const xmlNode *transition,
-		       struct failback_plan *plan)
+/* Print the steps of a transition, which may be NULL, and record them. */
+static void read_steps(struct failback *b, const xmlNode *transition)
 {
 	int n = 0;
 
@@ -239,10 +211,10 @@ static void read_steps(const struct failback *b, const xmlNode *transition,
 		const char *op = cibxml_attribute(x, "op");
 		const char *rsc = cibxml_attribute(x, "resource");
 		const char *node = cibxml_attribute(x, "node");
-		xmlNode *primitive;
+		bool step = text_is_one_of(op, "start", "stop", "promote", "demote", "migrate_to",
+					   "migrate_from");
 
-		if (!cibxml_is(x, "fencing_action") &&
-		    (rsc == NULL || node == NULL || !is_step(op)))
+		if (!cibxml_is(x, "fencing_action") && (rsc == NULL || node == NULL || !step))
 			continue;
 		if (n++ == 0)
 			(void)printf("moving %s to %s would:\n", b->rsc, b->to);
@@ -252,25 +224,9 @@ static void read_steps(const struct failback *b, const xmlNode *transition,
 		}
 		(void)printf("  %d. %s %s on %s\n", n, op, rsc, node);
 		/* The CIB does not have the containers and addresses that a bundle creates. */
-		primitive = simulate_resource(b->cfg, rsc);
-		if (primitive != NULL)
-			add_step(plan, (struct failback_step){ primitive, g_intern_string(op),
-							       g_intern_string(node) });
+		if (simulate_resource(b->cfg, rsc) != NULL)
+			add_step(b, simulate_resource(b->cfg, rsc), op, node);
 	}
-}
-
-/* Simulate one transition from one CIB file to another. Unless plan is NULL, print the steps and
- * add them to it. returns: where the resource runs afterwards. */
-static struct failback_place simulate_next(const struct failback *b, const char *from,
-					   const char *to, struct failback_plan *plan)
-{
-	xmlNode *root = simulate(from, to);
-	struct failback_place p = failback_place(b, dom_find(root, "revised_cluster_status"));
-
-	if (plan != NULL)
-		read_steps(b, dom_find(root, "transition"), plan);
-	cibxml_free(root);
-	return p;
 }
 
 /* Report DRBD constraints that keep the resource, or a resource that it needs, off the target. */
@@ -294,15 +250,18 @@ static void report_drbd_constraints(const struct failback *b, const char *cib, s
 }
 
 /* Simulate the move and the removal of its constraint, and print the steps in order.
- * out: plan, the steps; all, the errors and warnings about the move. */
-static void failback_simulate(const struct failback *b, struct failback_plan *plan,
-			      struct findings *all)
+ * out: b, the steps; all, the errors and warnings about the move. */
+static void failback_simulate(struct failback *b, struct findings *all)
 {
 	const char *start = scratch_save(b->cfg->cib), *cib = scratch_name();
 	struct failback_place p;
+	xmlNode *shown;
 
-	(void)failback_constrain(b, start);
-	p = simulate_next(b, start, cib, plan);
+	(void)change_constraint(b, start, CONSTRAINT_ADD);
+	shown = simulate(start, cib);
+	p = failback_place(b, dom_find(shown, "revised_cluster_status"));
+	read_steps(b, dom_find(shown, "transition"));
+	cibxml_free(shown);
 	if (!cluster_same_name(p.node, b->to)) {
 		report_drbd_constraints(b, cib, all);
 		finding_add(all, SEVERITY_ERROR, NULL,
@@ -313,8 +272,10 @@ static void failback_simulate(const struct failback *b, struct failback_plan *pl
 	if (finding_count(all, SEVERITY_ERROR) != 0)
 		return;
 	/* Does the resource stay on the target when the constraint is removed? */
-	(void)failback_release(b, cib);
-	p = simulate_next(b, cib, scratch_name(), NULL);
+	(void)change_constraint(b, cib, CONSTRAINT_CLEAR);
+	shown = simulate(cib, scratch_name());
+	p = failback_place(b, dom_find(shown, "revised_cluster_status"));
+	cibxml_free(shown);
 	if (p.node[0] != 0 && !cluster_same_name(p.node, b->to))
 		finding_add(all, SEVERITY_WARNING, NULL,
 			    "%s would return to %s right after the move: its stickiness does not "
@@ -390,119 +351,97 @@ static int report_objections(const struct findings *all, bool force)
 	return COMMAND_UNSAFE;
 }
 
-struct failback_watch {
-	const struct failback_plan *plan;
-	uint64_t start_ms; /* when the move began */
-	uint64_t up_ms;	   /* when the last poll ended */
-	const char *printed;
-	/* The first unfinished step of the plan, once the resource is on the target. */
-	const struct failback_step *pending;
-};
-
-/* returns: whether the whole resource is on the target and the rest of the plan is done. */
-static bool watch_once(const struct failback *b, struct failback_watch *w)
+/* Poll the cluster until the move is complete, and print each change.
+ * out: waiting, the first unfinished step once the resource is on the target.
+ * returns: whether the move is complete. */
+static bool watch(const struct failback *b, uint64_t start_ms, const char **waiting)
 {
-	struct failback_place p = { .node = "",
-				    .text = "cannot get the cluster's status from crm_mon" };
-	uint64_t at_ms = clock_now_ms();
-	int rc;
-	xmlNode *shown = failback_read_status(NULL, RUNNER_RETURNS, &rc);
-	bool there = false;
+	const char *printed = NULL;
 
-	if (shown != NULL) {
-		p = failback_place(b, shown);
-		there = p.settled && cluster_same_name(p.node, b->to);
-		w->pending = there ? failback_pending_step(b, w->plan, shown) : NULL;
+	while (!runner_stopped() && clock_now_ms() - start_ms < b->timeout_s * 1000) {
+		struct failback_place p = {
+			.text = "cannot get the cluster's status from crm_mon"
+		};
+		uint64_t at_ms = clock_now_ms();
+		int rc;
+		xmlNode *shown = failback_read_status(NULL, RUNNER_RETURNS, &rc);
+
+		if (shown != NULL) {
+			p = failback_place(b, shown);
+			*waiting = p.waiting;
+		}
+		cibxml_free(shown);
+		if (p.waiting != NULL)
+			p.text = text_make("%s; waiting for: %s", p.text, p.waiting);
+		if (p.text != printed && !runner_stopped()) {
+			printed = p.text;
+			(void)printf("%6.1f s  %s\n", (double)(at_ms - start_ms) / 1000, p.text);
+			(void)fflush(stdout);
+		}
+		if (p.there && p.waiting == NULL)
+			return true;
+		clock_sleep_ms(FAILBACK_POLL_MS);
 	}
-	cibxml_free(shown);
-	if (there && w->pending != NULL)
-		p.text = text_make("%s; waiting for: %s %s on %s", p.text, w->pending->op,
-				   cibxml_id(w->pending->primitive), w->pending->node);
-	if (p.text != w->printed && !runner_stopped()) {
-		w->printed = p.text;
-		(void)printf("%6.1f s  %s\n", (double)(at_ms - w->start_ms) / 1000, p.text);
-		(void)fflush(stdout);
-	}
-	w->up_ms = clock_now_ms();
-	return there && w->pending == NULL;
+	return false;
 }
 
 /* returns: a text such as ", including a, b" that names the other interrupted resources. */
-static const char *others_text(const struct failback *b, const struct failback_plan *plan)
+static const char *others_text(const struct failback *b)
 {
 	const char *text = "";
 
-	for (size_t i = 0; i < plan->count; i++) {
-		xmlNode *primitive = plan->step[i].primitive;
-		size_t first = 0;
+	for (ARRAY_EACH(step, b->step, b->step_count)) {
+		const struct failback_step *first = b->step;
 
-		while (plan->step[first].primitive != primitive)
+		while (first->primitive != step->primitive)
 			first++;
-		if (first == i && cluster_outermost(primitive) != b->xml)
-			text = text_join(text, ", ", cibxml_id(primitive));
+		if (first == step && cluster_outermost(step->primitive) != b->xml)
+			text = text_join(text, ", ", cibxml_id(step->primitive));
 	}
 	return text[0] != 0 ? text_make(", including %s", text) : "";
 }
 
-/* Report how the move ended, and whether its constraint is still in the CIB.
- * in: code and cleared, the results of failback_constrain() and failback_release(). */
-static void report_end(const struct failback *b, const struct failback_step *pending,
-		       const char *why, int code, int cleared)
+static int move_and_wait(const struct failback *b)
 {
-	const char *line = "no constraint is left";
-
-	if (cleared != COMMAND_DONE)
-		line = text_make("the constraint may still exist: it expires within %" PRIu64
-				 " s; %s removes it",
-				 b->timeout_s, failback_clear_command(b->rsc, b->to));
-	else if (code == COMMAND_DONE || runner_stopped())
-		line = "the constraint was removed";
-	if (why != NULL && pending != NULL)
-		crm_message("%s: %s runs on %s, but this step is unfinished: %s %s on %s; %s", why,
-			    b->rsc, b->to, pending->op, cibxml_id(pending->primitive),
-			    pending->node, line);
-	else if (why != NULL)
-		crm_message("%s: %s has not reached %s; %s", why, b->rsc, b->to, line);
-	else if (cleared != COMMAND_DONE)
-		crm_message("%s", line);
-}
-
-static int move_and_wait(const struct failback *b, const struct failback_plan *plan)
-{
-	struct failback_watch w = { .plan = plan, .start_ms = clock_now_ms() };
-	const char *why = NULL;
-	bool there = false;
+	uint64_t start_ms = clock_now_ms(), down_ms;
+	const char *waiting = NULL, *left = "no constraint is left", *why = "failed";
+	bool there;
 	int code, cleared;
 
 	runner_exit_if_interrupted();
-	code = failback_constrain(b, NULL);
+	code = change_constraint(b, NULL, CONSTRAINT_ADD);
 	if (code == COMMAND_NOT_PERMITTED) /* nothing was changed */
 		return code;
-	while (code == COMMAND_DONE && !there && !runner_stopped() &&
-	       clock_now_ms() - w.start_ms < b->timeout_s * 1000) {
-		there = watch_once(b, &w);
-		if (!there)
-			clock_sleep_ms(FAILBACK_POLL_MS);
-	}
+	there = code == COMMAND_DONE && watch(b, start_ms, &waiting);
+	down_ms = clock_now_ms() - start_ms;
 	if (runner_stopped() && !there)
 		crm_message("interrupted: removing the constraint");
 	/* Do this even if crm_resource failed, because it may have changed the CIB first. */
-	cleared = failback_release(b, NULL);
+	cleared = change_constraint(b, NULL, CONSTRAINT_CLEAR);
+	if (code == COMMAND_DONE || runner_stopped()) {
+		why = runner_stopped() ? "interrupted" : "given up";
+		left = "the constraint was removed";
+	}
+	if (cleared != COMMAND_DONE)
+		left = text_make("the constraint may still exist: it expires within %" PRIu64
+				 " s; %s removes it",
+				 b->timeout_s, failback_clear_command(b->rsc, b->to));
 	if (there)
 		(void)printf("%s runs on %s; it was down for at most %.1f s%s\n", b->rsc, b->to,
-			     (double)(w.up_ms - w.start_ms) / 1000, others_text(b, plan));
+			     (double)down_ms / 1000, others_text(b));
+	else if (waiting != NULL)
+		crm_message("%s: %s runs on %s, but this step is unfinished: %s; %s", why, b->rsc,
+			    b->to, waiting, left);
 	else
-		why = runner_stopped()	     ? "interrupted"
-		      : code == COMMAND_DONE ? "given up"
-					     : "failed";
-	report_end(b, w.pending, why, code, cleared);
+		crm_message("%s: %s has not reached %s; %s", why, b->rsc, b->to, left);
+	if (there && cleared != COMMAND_DONE)
+		crm_message("%s", left);
 	return there ? cleared : COMMAND_FAILED;
 }
 
 static int failback_run(struct failback *b, bool dry_run, bool force)
 {
 	struct findings all = { .count = 0 };
-	struct failback_plan plan = { NULL, 0 };
 	struct failback_place p;
 	int code;
 	xmlNode *shown;
@@ -514,17 +453,17 @@ static int failback_run(struct failback *b, bool dry_run, bool force)
 		crm_end(runner_exit(code), "cannot get the cluster's status from crm_mon");
 	p = failback_place(b, shown);
 	(void)printf("%s: %s\n", b->rsc, p.text);
-	if (p.settled && cluster_same_name(p.node, b->to)) {
+	if (p.there) {
 		(void)printf("%s is already on %s: nothing to do\n", b->rsc, b->to);
 	} else {
 		failback_check(b, shown, &all);
-		failback_simulate(b, &plan, &all);
+		failback_simulate(b, &all);
 		(void)fflush(stdout);
 		code = report_objections(&all, force);
 		if (code == COMMAND_DONE && !dry_run)
-			code = move_and_wait(b, &plan);
+			code = move_and_wait(b);
 	}
-	free(plan.step);
+	free(b->step);
 	findings_free(&all);
 	cibxml_free(shown);
 	return code;

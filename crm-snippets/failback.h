@@ -6,6 +6,14 @@
 #include "crm-snippets/crm.h"
 #include "crm-snippets/finding.h"
 
+/* The last planned operation of a primitive on one node. */
+struct failback_step {
+	xmlNode *primitive;
+	const char *op;
+	const char *node;
+	const char *text; /* such as "start web on node2" */
+};
+
 struct failback {
 	const char *rsc; /* a top-level primitive, a group or a promotable clone */
 	const char *to;
@@ -14,6 +22,8 @@ struct failback {
 	bool promotable;
 	struct cluster_config *cfg;
 	xmlNode *xml; /* the resource's element */
+	struct failback_step *step;
+	size_t step_count;
 };
 
 /* Does its target-role keep the primitive from running, or from being promoted? */
