@@ -9,11 +9,10 @@
 
 const char *bridge_name_problem(const struct cluster_state *f, const char *name, uint32_t node_id)
 {
-	const struct cibnode *n;
+	const struct cibnode *n = cluster_state_find(f, name);
 
 	if (name[0] == 0)
 		return "the node has no name in corosync's nodelist";
-	n = cluster_state_find(f, name);
 	if (n == NULL)
 		return "Pacemaker has no node with the name in corosync's nodelist";
 	if (n->node_id != node_id)
@@ -44,16 +43,6 @@ static uint32_t bridge_id_of(const struct bridge *b, const char *name)
 	return 0;
 }
 
-void bridge_init(struct bridge *b)
-{
-	memset(b, 0, sizeof(*b));
-}
-
-void bridge_set_cib(struct bridge *b, const struct cluster_state *f)
-{
-	b->cib = *f;
-}
-
 void bridge_reread_history(struct bridge *b)
 {
 	b->history_wanted = true;
@@ -75,9 +64,7 @@ static void bridge_set_phase(struct bridge_entry *e, enum bridge_phase phase, ui
 
 static struct bridge_entry *bridge_find(struct bridge *b, const struct evict_order *o)
 {
-	for (uint32_t i = 0; i < BRIDGE_ENTRIES; i++) {
-		struct bridge_entry *e = &b->entry[i];
-
+	for (struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++) {
 		if (e->phase != BRIDGE_FREE && e->order.node_id == o->node_id &&
 		    e->order.incarnation == o->incarnation)
 			return e;
@@ -90,9 +77,7 @@ static struct bridge_entry *bridge_new_entry(struct bridge *b)
 {
 	struct bridge_entry *oldest = NULL;
 
-	for (uint32_t i = 0; i < BRIDGE_ENTRIES; i++) {
-		struct bridge_entry *e = &b->entry[i];
-
+	for (struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++) {
 		if (e->phase == BRIDGE_FREE)
 			return e;
 		if (!e->listed && e->phase != BRIDGE_ASKED &&
@@ -106,9 +91,8 @@ static struct bridge_entry *bridge_new_entry(struct bridge *b)
  * entry, so that the same incarnation is not fenced twice. */
 static void bridge_withdraw(struct bridge_entry *e, uint64_t now_ms)
 {
-	if (e->phase != BRIDGE_WAITING && e->phase != BRIDGE_CHECKING)
-		return;
-	bridge_set_phase(e, BRIDGE_WITHDRAWN, now_ms, "");
+	if (e->phase == BRIDGE_WAITING || e->phase == BRIDGE_CHECKING)
+		bridge_set_phase(e, BRIDGE_WITHDRAWN, now_ms, "");
 }
 
 /* The order may be older than this process, so derive its start from its deadline. */
@@ -152,8 +136,7 @@ void bridge_take_answer(struct bridge *b, uint64_t now_ms, const struct evict_an
 		(b->seen_count - b->reported_count) * sizeof(b->seen[0]));
 	b->seen_count -= b->reported_count;
 	b->reported_count = 0;
-	for (uint32_t i = 0; i < BRIDGE_ENTRIES; i++) {
-		struct bridge_entry *e = &b->entry[i];
+	for (struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++) {
 		bool named = false;
 
 		for (uint32_t k = 0; k < a->orders.count && !named; k++)
@@ -188,9 +171,7 @@ void bridge_set_fencer(struct bridge *b, uint64_t now_ms, bool connected)
 	bridge_reread_history(b);
 	if (!connected)
 		pending_lose_fencer(&b->pending);
-	for (uint32_t i = 0; i < BRIDGE_ENTRIES && !connected; i++) {
-		struct bridge_entry *e = &b->entry[i];
-
+	for (struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES && !connected; e++) {
 		if (e->phase != BRIDGE_ASKED && e->phase != BRIDGE_CHECKING)
 			continue;
 		e->pending_elsewhere = false;
@@ -220,9 +201,7 @@ static void bridge_fail(struct bridge_entry *e, uint64_t now_ms, const char *tex
 
 void bridge_result(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok, const char *text)
 {
-	for (uint32_t i = 0; i < BRIDGE_ENTRIES; i++) {
-		struct bridge_entry *e = &b->entry[i];
-
+	for (struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++) {
 		if (e->phase != BRIDGE_ASKED || e->token != token)
 			continue;
 		if (ok)
@@ -271,29 +250,17 @@ void bridge_take_fencing(struct bridge *b, uint64_t now_ms, const struct bridge_
 	    now_ms >= pending_end_ms(&b->pending, node_id, bridge_answer_ms(b)))
 		return;
 	bridge_queue_fencing(b, s);
-	if (f->action == FENCE_ON)
+	/* If our own request fails, it ends in bridge_result(). */
+	if (f->action == FENCE_ON || f->result == FENCING_FAILED)
 		return;
-	for (uint32_t i = 0; i < BRIDGE_ENTRIES; i++) {
-		struct bridge_entry *e = &b->entry[i];
-
+	for (struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++) {
 		if (e->phase == BRIDGE_FREE || e->order.node_id != node_id)
 			continue;
-		switch (f->result) {
-		case FENCING_STARTED:
-			e->pending_elsewhere = true;
-			break;
-		case FENCING_DONE:
-			e->pending_elsewhere = false;
-			/* Ignore a fencing that ended before the order: qarbd knew about it. */
-			if (e->phase == BRIDGE_DONE || f->at_ms < e->since_ms ||
-			    !RULE(the_history_counts))
-				break;
+		e->pending_elsewhere = f->result == FENCING_STARTED;
+		/* Ignore a fencing that ended before the order: qarbd knew about it. */
+		if (f->result == FENCING_DONE && e->phase != BRIDGE_DONE &&
+		    f->at_ms >= e->since_ms && RULE(the_history_counts))
 			bridge_set_phase(e, BRIDGE_DONE, now_ms, "");
-			break;
-		case FENCING_FAILED: /* our own request ends in bridge_result() */
-		case FENCING_RESULT_COUNT:
-			break;
-		}
 	}
 }
 
@@ -314,9 +281,7 @@ static void bridge_expire_pending(struct bridge *b, uint64_t now_ms)
 
 void bridge_history(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok)
 {
-	for (uint32_t i = 0; i < BRIDGE_ENTRIES; i++) {
-		struct bridge_entry *e = &b->entry[i];
-
+	for (struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++) {
 		if (e->phase != BRIDGE_CHECKING || e->token != token)
 			continue;
 		if (!ok) {
@@ -343,9 +308,9 @@ void bridge_history(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok)
 static const char *bridge_obstacle(const struct bridge *b, const struct bridge_entry *e,
 				   uint64_t now_ms)
 {
-	const struct cibnode *n;
 	const char *name = bridge_name_of(b, e->order.node_id);
-	const char *problem;
+	const char *problem = bridge_name_problem(&b->cib, name, e->order.node_id);
+	const struct cibnode *n = cluster_state_find(&b->cib, name);
 
 	if (!b->qarbd || now_ms - b->answered_ms > BRIDGE_STALE_MS)
 		return "qarbd has not confirmed the order recently";
@@ -355,10 +320,8 @@ static const char *bridge_obstacle(const struct bridge *b, const struct bridge_e
 		return "the CIB is not readable";
 	if (!b->cib.stonith_enabled)
 		return bridge_disabled_text(&b->cib);
-	problem = bridge_name_problem(&b->cib, name, e->order.node_id);
 	if (problem != NULL)
 		return problem;
-	n = cluster_state_find(&b->cib, name);
 	if (n != NULL && n->shutting_down && RULE(a_shutdown_forbids_eviction))
 		return "the node is shutting down";
 	if (n != NULL && n->controller_left && RULE(a_shutdown_forbids_eviction))
@@ -371,13 +334,10 @@ static const char *bridge_obstacle(const struct bridge *b, const struct bridge_e
 /* Give up if the order has expired or Pacemaker does not know the node. returns: whether we did. */
 static bool bridge_give_up_if_due(struct bridge *b, struct bridge_entry *e, uint64_t now_ms)
 {
-	const char *problem = b->cib.known
-				      ? bridge_name_problem(&b->cib,
-							    bridge_name_of(b, e->order.node_id),
-							    e->order.node_id)
-				      : NULL;
+	const char *name = bridge_name_of(b, e->order.node_id);
+	const char *problem = bridge_name_problem(&b->cib, name, e->order.node_id);
 
-	if (problem != NULL && now_ms - e->since_ms >= BRIDGE_NAME_MS)
+	if (b->cib.known && problem != NULL && now_ms - e->since_ms >= BRIDGE_NAME_MS)
 		bridge_set_phase(e, BRIDGE_GIVEN_UP, now_ms, problem);
 	else if (now_ms >= e->order.deadline_ms)
 		bridge_set_phase(e, BRIDGE_GIVEN_UP, now_ms,
@@ -453,25 +413,13 @@ uint64_t bridge_deadline_ms(const struct bridge *b)
 	uint64_t least = b->history_wanted && b->fencer && b->qarbd ? b->history_ms : UINT64_MAX;
 
 	least = min_u64(least, pending_deadline_ms(&b->pending, bridge_answer_ms(b)));
-	for (uint32_t i = 0; i < BRIDGE_ENTRIES; i++) {
-		const struct bridge_entry *e = &b->entry[i];
-
-		switch (e->phase) {
-		case BRIDGE_WAITING:
+	for (const struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++) {
+		if (e->phase == BRIDGE_WAITING)
 			least = min_u64(least, min_u64(e->next_ms, e->order.deadline_ms));
-			break;
-		case BRIDGE_CHECKING:
+		else if (e->phase == BRIDGE_CHECKING)
 			least = min_u64(least, e->token == 0 ? 0 : e->order.deadline_ms);
-			break;
-		case BRIDGE_ASKED:
+		else if (e->phase == BRIDGE_ASKED)
 			least = min_u64(least, e->phase_ms + bridge_answer_ms(b));
-			break;
-		case BRIDGE_FREE:
-		case BRIDGE_DONE:
-		case BRIDGE_GIVEN_UP:
-		case BRIDGE_WITHDRAWN:
-			break;
-		}
 	}
 	return least;
 }
@@ -480,21 +428,14 @@ uint64_t bridge_deadline_ms(const struct bridge *b)
 
 static enum evict_progress bridge_progress(const struct bridge_entry *e)
 {
-	switch (e->phase) {
-	case BRIDGE_WAITING:
-	case BRIDGE_CHECKING:
-		return e->failed_count > 0 ? EVICT_FAILED : EVICT_ACCEPTED;
-	case BRIDGE_ASKED:
-		return EVICT_REQUESTED;
-	case BRIDGE_DONE:
-		return EVICT_DONE;
-	case BRIDGE_GIVEN_UP:
-		return EVICT_GAVE_UP;
-	case BRIDGE_FREE:
-	case BRIDGE_WITHDRAWN:
-		break;
-	}
-	return EVICT_WITHDRAWN;
+	static const enum evict_progress progress[] = {
+		[BRIDGE_WAITING] = EVICT_ACCEPTED, [BRIDGE_CHECKING] = EVICT_ACCEPTED,
+		[BRIDGE_ASKED] = EVICT_REQUESTED,  [BRIDGE_DONE] = EVICT_DONE,
+		[BRIDGE_GIVEN_UP] = EVICT_GAVE_UP, [BRIDGE_WITHDRAWN] = EVICT_WITHDRAWN,
+	};
+	bool failed = progress[e->phase] == EVICT_ACCEPTED && e->failed_count > 0;
+
+	return failed ? EVICT_FAILED : progress[e->phase];
 }
 
 static void bridge_report_facts(const struct bridge *b, struct bridge_facts *out)
@@ -521,8 +462,7 @@ void bridge_make_sync(struct bridge *b, struct evict_sync *s)
 {
 	memset(s, 0, sizeof(*s));
 	bridge_report_facts(b, &s->facts);
-	for (uint32_t i = 0; i < BRIDGE_ENTRIES; i++) {
-		const struct bridge_entry *e = &b->entry[i];
+	for (const struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++) {
 		struct evict_report *r;
 
 		if (e->phase == BRIDGE_FREE || !e->listed || s->report_count == EVICT_ORDERS_MAX)

@@ -58,6 +58,7 @@ struct bridge_seen {
 	struct fencing_seen fencing; /* node_id is set when it is reported */
 };
 
+/* Initialise it to zero. The caller keeps `cib` up to date. */
 struct bridge {
 	bool fencer;	      /* the fencer is connected */
 	bool qarbd;	      /* qarbd has answered */
@@ -90,8 +91,6 @@ struct bridge_action {
 	uint32_t tolerance_s; /* a fencing that ended this recently is good enough */
 };
 
-void bridge_init(struct bridge *b);
-void bridge_set_cib(struct bridge *b, const struct cluster_state *f);
 /* Process a successful answer from qarbd. */
 void bridge_take_answer(struct bridge *b, uint64_t now_ms, const struct evict_answer *a);
 /* The connection to qarbd is lost: no new request is made. */

@@ -15,13 +15,6 @@ enum role { ROLE_UNKNOWN = 0, ROLE_STOPPED, ROLE_STARTED, ROLE_PROMOTED, ROLE_FA
 
 /* ---- the configuration ---- */
 
-static const xmlNode *cibusage_template(const struct cibusage_cluster *c, const xmlNode *rsc)
-{
-	const xmlNode *template = cibxml_template(c->ids, rsc);
-
-	return template != NULL ? template : rsc;
-}
-
 static const char *cibusage_meta(const struct cibusage_cluster *c, const xmlNode *rsc,
 				 const char *name)
 {
@@ -66,13 +59,13 @@ static enum role cibusage_bundle_role(const struct cibusage_cluster *c, const xm
 /* in: rsc, any element. returns: the role in which it counts as a service, or ROLE_UNKNOWN. */
 static enum role cibusage_service_role(const struct cibusage_cluster *c, const xmlNode *rsc)
 {
-	const xmlNode *agent, *top = rsc->parent;
+	const xmlNode *template = cibxml_template(c->ids, rsc), *top = rsc->parent;
+	const xmlNode *agent = template != NULL ? template : rsc;
 
 	if (cibxml_is(rsc, "bundle") && cibxml_child(rsc, "primitive") == NULL)
 		return cibusage_bundle_role(c, rsc);
 	if (!cibxml_is(rsc, "primitive"))
 		return ROLE_UNKNOWN;
-	agent = cibusage_template(c, rsc);
 	if (cibxml_has(agent, "class", "stonith") || cibxml_has(agent, "provider", "qarb"))
 		return ROLE_UNKNOWN;
 	if (cibxml_is(top, "group"))
@@ -127,7 +120,7 @@ static const xmlNode *cibusage_resource(const struct cibusage_cluster *c, const 
 static const char *cibusage_on_fail(const struct cibusage_cluster *c, const xmlNode *rsc,
 				    const xmlNode *op)
 {
-	const xmlNode *owners[] = { rsc, cibusage_template(c, rsc) };
+	const xmlNode *owners[] = { rsc, cibxml_template(c->ids, rsc) };
 	long long interval_ms = cibvalue_number(cibxml_attribute(op, "interval"), 0);
 	const char *value = NULL;
 
@@ -159,10 +152,10 @@ static bool cibusage_pending(const xmlNode *op)
 static enum role cibusage_monitored(const xmlNode *op, long long rc)
 {
 	const char *key = cibxml_attribute(op, "transition-key"); /* ACTION:GRAPH:EXPECTED:UUID */
-	enum role role = rc == OCF_OK ? ROLE_STARTED : ROLE_PROMOTED;
+	enum role role = rc == OCF_OK	      ? ROLE_STARTED
+			 : rc == OCF_PROMOTED ? ROLE_PROMOTED
+					      : ROLE_STOPPED;
 
-	if (rc != OCF_OK && rc != OCF_PROMOTED)
-		role = ROLE_STOPPED;
 	/* A probe has no expected result. */
 	if (cibxml_has(op, "interval", "0"))
 		return role;

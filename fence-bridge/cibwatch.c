@@ -37,9 +37,7 @@ static void cibwatch_on_answer(xmlNode *msg, int call_id, int rc, xmlNode *outpu
 	(void)msg;
 	(void)call_id;
 	(void)user;
-	memset(&f, 0, sizeof(f));
-	if (rc == pcmk_ok)
-		cluster_state_read(output, &f);
+	cluster_state_read(rc == pcmk_ok ? output : NULL, &f);
 	cibwatch_handlers.state(&f);
 }
 
@@ -59,9 +57,8 @@ enum rc cibwatch_connect(const struct cibwatch_handlers *h)
 	/* A shadow copy would hide the real CIB of the cluster. */
 	(void)unsetenv("CIB_shadow");
 	cibwatch_api = cib_new();
-	if (cibwatch_api == NULL)
-		return RC_AGAIN;
-	if (cibwatch_api->cmds->signon(cibwatch_api, "qarb-fence-bridge", cib_query) != pcmk_ok ||
+	if (cibwatch_api == NULL ||
+	    cibwatch_api->cmds->signon(cibwatch_api, "qarb-fence-bridge", cib_query) != pcmk_ok ||
 	    cibwatch_api->cmds->set_connection_dnotify(cibwatch_api, cibwatch_on_lost) != pcmk_ok ||
 	    cibwatch_api->cmds->add_notify_callback(cibwatch_api, "cib_diff_notify",
 						    cibwatch_on_diff) != pcmk_ok) {

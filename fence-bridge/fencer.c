@@ -102,23 +102,20 @@ enum rc fencer_connect(const struct fencer_handlers *h)
 		{ "st_notify_history", fencer_on_changed },
 		{ "st_notify_history_synced", fencer_on_changed },
 	};
+	int rc;
 
 	fencer_disconnect();
 	fencer_handlers = *h;
 	fencer_answer_overdue = false;
 	fencer_api = stonith_api_new();
-	if (fencer_api == NULL)
-		return RC_AGAIN;
-	if (fencer_api->cmds->connect(fencer_api, "qarb-fence-bridge", NULL) != pcmk_ok)
-		goto out;
-	for (size_t i = 0; i < ARRAY_SIZE(wanted); i++)
-		if (fencer_api->cmds->register_notification(fencer_api, wanted[i].event,
-							    wanted[i].callback) != pcmk_ok)
-			goto out;
-	return RC_OK;
-out:
-	fencer_disconnect();
-	return RC_AGAIN;
+	rc = fencer_api != NULL ? fencer_api->cmds->connect(fencer_api, "qarb-fence-bridge", NULL)
+				: -ENOMEM;
+	for (size_t i = 0; i < ARRAY_SIZE(wanted) && rc == pcmk_ok; i++)
+		rc = fencer_api->cmds->register_notification(fencer_api, wanted[i].event,
+							     wanted[i].callback);
+	if (rc != pcmk_ok)
+		fencer_disconnect();
+	return rc == pcmk_ok ? RC_OK : RC_AGAIN;
 }
 
 static bool fencer_connected(void)
@@ -156,10 +153,8 @@ static uint64_t fencer_when_ms(const stonith_history_t *h)
 	(void)clock_gettime(CLOCK_REALTIME, &wall);
 	age_ms = ((int64_t)wall.tv_sec - (int64_t)h->completed) * 1000 +
 		 ((int64_t)wall.tv_nsec - (int64_t)h->completed_nsec) / 1000000;
-	if (age_ms < -1000)
-		return 0;
 	if (age_ms < 0)
-		return now_ms;
+		return age_ms < -1000 ? 0 : now_ms;
 	return (uint64_t)age_ms < now_ms ? now_ms - (uint64_t)age_ms : 0;
 }
 

@@ -134,11 +134,9 @@ static void main_update_serving(void)
 
 static void main_cib_lost(void)
 {
-	static const struct cluster_state unknown;
-
 	m.cib_asked = false;
 	main_set_connected(MAIN_CIB, false);
-	bridge_set_cib(&m.bridge, &unknown);
+	memset(&m.bridge.cib, 0, sizeof(m.bridge.cib));
 	main_schedule_run();
 }
 
@@ -170,7 +168,7 @@ static void main_cib_state(const struct cluster_state *f)
 	else if (f->known && f->stonith_enabled && old->known && !old->stonith_enabled)
 		bridge_log(LOG_NOTICE, "fencing is enabled in Pacemaker");
 	m.cib_asked = false;
-	bridge_set_cib(&m.bridge, f);
+	m.bridge.cib = *f;
 	main_update_serving();
 	if (m.cib_changed || !f->known) {
 		m.cib_changed = true;
@@ -249,14 +247,6 @@ static void main_connect_qarbd(void)
 	main_schedule_run();
 }
 
-static void main_log_refusal(const struct evict_answer *a)
-{
-	if (a->rc != m.refused)
-		bridge_log(LOG_WARNING, "qarbd rejects the bridge's reports: %s",
-			   a->text[0] != 0 ? a->text : rc_text(a->rc));
-	m.refused = a->rc;
-}
-
 static void main_make_sync(struct evict_sync *s)
 {
 	main_update_serving();
@@ -292,12 +282,14 @@ static void main_sync(void)
 	main_set_connected(MAIN_QARBD, true);
 	m.reported = true;
 	if (answer.rc == RC_OK) {
-		m.refused = RC_OK;
 		bridge_take_answer(&m.bridge, clock_now_ms(), &answer);
 	} else {
-		main_log_refusal(&answer);
+		if (answer.rc != m.refused)
+			bridge_log(LOG_WARNING, "qarbd rejects the bridge's reports: %s",
+				   answer.text[0] != 0 ? answer.text : rc_text(answer.rc));
 		bridge_lose_qarbd(&m.bridge);
 	}
+	m.refused = answer.rc;
 }
 
 /* ---- the main loop ---- */
@@ -316,14 +308,13 @@ static void main_log_entries(void)
 			[BRIDGE_GIVEN_UP] = "given up",
 			[BRIDGE_WITHDRAWN] = "withdrawn",
 		};
-		bool level = e->phase == BRIDGE_GIVEN_UP;
 
 		if (e->phase == BRIDGE_FREE ||
 		    (e->phase == old->phase && strcmp(e->text, old->text) == 0 &&
 		     e->order.incarnation == old->order.incarnation))
 			continue;
 		if (e->phase != BRIDGE_CHECKING)
-			bridge_log(level ? LOG_ERR : LOG_NOTICE,
+			bridge_log(e->phase == BRIDGE_GIVEN_UP ? LOG_ERR : LOG_NOTICE,
 				   "eviction node=%u incarnation=%016llx attempts=%u: %s%s%s",
 				   e->order.node_id, (unsigned long long)e->order.incarnation,
 				   e->asked_count, texts[e->phase], e->text[0] != 0 ? ": " : "",
@@ -383,11 +374,8 @@ static gboolean main_run(gpointer user)
 	m.run = 0;
 	if (m.connected[MAIN_QARBD] && main_has_changes())
 		main_sync();
-	do {
-		a = bridge_next(&m.bridge, clock_now_ms());
-		if (a.type != BRIDGE_NOTHING)
-			main_perform(&a);
-	} while (a.type != BRIDGE_NOTHING);
+	while ((a = bridge_next(&m.bridge, clock_now_ms())).type != BRIDGE_NOTHING)
+		main_perform(&a);
 	main_log_entries();
 	if (m.connected[MAIN_QARBD] && main_has_changes())
 		main_sync();
@@ -422,10 +410,9 @@ static gboolean main_connect(gpointer user)
 	return G_SOURCE_CONTINUE;
 }
 
-static gboolean main_on_signal(gpointer user)
+static gboolean main_on_signal(gpointer loop)
 {
-	(void)user;
-	g_main_loop_quit(m.loop);
+	g_main_loop_quit(loop);
 	return G_SOURCE_CONTINUE;
 }
 
@@ -474,11 +461,10 @@ int main(int argc, char **argv)
 				      strerror(errno));
 	(void)signal(SIGPIPE, SIG_IGN);
 	bridge_log_open(foreground, debug, program);
-	bridge_init(&m.bridge);
 	cibwatch_read_saved(&m.saved);
 	m.loop = g_main_loop_new(NULL, FALSE);
-	(void)g_unix_signal_add(SIGTERM, main_on_signal, NULL);
-	(void)g_unix_signal_add(SIGINT, main_on_signal, NULL);
+	(void)g_unix_signal_add(SIGTERM, main_on_signal, m.loop);
+	(void)g_unix_signal_add(SIGINT, main_on_signal, m.loop);
 	(void)g_timeout_add(MAIN_CONNECT_MS, main_connect, NULL);
 	(void)g_timeout_add(EVICTWIRE_SYNC_MS / 2, main_on_sync_timer, NULL);
 	(void)main_connect(NULL);

@@ -3,6 +3,8 @@
 
 #include <stddef.h>
 
+#include "base/util.h"
+
 static uint64_t end_of(const struct pending_fencing *p, uint64_t longest_ms)
 {
 	uint64_t late_ms = p->since_ms + longest_ms;
@@ -67,12 +69,10 @@ void pending_update(struct pending_fencings *u, uint64_t now_ms, uint32_t node_i
 		if (f->result == FENCING_DONE)
 			origin_fenced(u, node_id, f->at_ms);
 	} else if (p->since_ms == 0 || p->origin_id != origin_id) {
-		p->since_ms = now_ms;
-		p->origin_id = origin_id;
-		p->gone_ms = 0;
-		p->fenced = false;
-		p->expired = false;
-		p->ours = origin_id != 0 && origin_id == u->own_id;
+		*p = (struct pending_fencing){ .node_id = node_id,
+					       .origin_id = origin_id,
+					       .since_ms = now_ms,
+					       .ours = origin_id != 0 && origin_id == u->own_id };
 	}
 }
 
@@ -106,11 +106,8 @@ uint64_t pending_deadline_ms(const struct pending_fencings *u, uint64_t longest_
 {
 	uint64_t least = UINT64_MAX;
 
-	for (uint32_t i = 0; i < NODES_MAX && u->item[i].node_id != 0; i++) {
-		uint64_t end_ms = end_of(&u->item[i], longest_ms);
-
-		if (!u->item[i].expired && end_ms < least)
-			least = end_ms;
-	}
+	for (uint32_t i = 0; i < NODES_MAX && u->item[i].node_id != 0; i++)
+		if (!u->item[i].expired)
+			least = min_u64(least, end_of(&u->item[i], longest_ms));
 	return least;
 }

@@ -9,11 +9,6 @@
 
 enum { QARBD_LINK_WAIT_MS = 1000 };
 
-struct qarbd_link_message {
-	struct qb_ipc_request_header head;
-	uint8_t data[EVICTWIRE_SIZE];
-};
-
 struct qarbd_link_answer {
 	struct qb_ipc_response_header head;
 	uint8_t data[EVICTWIRE_SIZE];
@@ -23,19 +18,14 @@ static qb_ipcc_connection_t *qarbd_link_connection;
 
 enum rc qarbd_link_connect(void)
 {
+	enum ipc_connect_result result;
+
 	qarbd_link_disconnect();
-	switch (ipc_connect(sizeof(struct qarbd_link_answer), QARBD_LINK_WAIT_MS,
-			    &qarbd_link_connection)) {
-	case IPC_CONNECT_DONE:
-		return RC_OK;
-	case IPC_CONNECT_FORBIDDEN:
-	case IPC_CONNECT_UNTRUSTED:
+	result = ipc_connect(sizeof(struct qarbd_link_answer), QARBD_LINK_WAIT_MS,
+			     &qarbd_link_connection);
+	if (result == IPC_CONNECT_FORBIDDEN || result == IPC_CONNECT_UNTRUSTED)
 		return RC_REFUSED;
-	case IPC_CONNECT_TIMEOUT:
-	case IPC_CONNECT_NO_DAEMON:
-		break;
-	}
-	return RC_AGAIN;
+	return result == IPC_CONNECT_DONE ? RC_OK : RC_AGAIN;
 }
 
 void qarbd_link_disconnect(void)
@@ -75,7 +65,10 @@ enum rc qarbd_link_poll(void)
 
 enum rc qarbd_link_sync(const struct evict_sync *s, struct evict_answer *a)
 {
-	static struct qarbd_link_message request;
+	static struct {
+		struct qb_ipc_request_header head;
+		uint8_t data[EVICTWIRE_SIZE];
+	} request;
 	static struct qarbd_link_answer answer;
 	struct iovec v = { .iov_base = &request };
 	size_t size = evictwire_encode_sync(s, request.data, sizeof(request.data));
@@ -85,7 +78,6 @@ enum rc qarbd_link_sync(const struct evict_sync *s, struct evict_answer *a)
 		return RC_GONE;
 	if (size == 0)
 		return RC_TOOSMALL;
-	memset(&request.head, 0, sizeof(request.head));
 	request.head.id = EVICTWIRE_SYNC_ID;
 	request.head.size = (int32_t)(sizeof(request.head) + size);
 	v.iov_len = (size_t)request.head.size;

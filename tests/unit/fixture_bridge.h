@@ -41,8 +41,8 @@ static inline int setup(void **state)
 	answer.evict = true;
 	answer.voting = true;
 	answer.own_node_id = 1;
-	bridge_init(&bridge);
-	bridge_set_cib(&bridge, &facts);
+	memset(&bridge, 0, sizeof(bridge));
+	bridge.cib = facts;
 	bridge_set_fencer(&bridge, now_ms, true);
 	bridge_take_answer(&bridge, now_ms, &answer);
 	return 0;

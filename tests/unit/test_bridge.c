@@ -193,7 +193,7 @@ static void no_answer_of_the_fencer_is_not_waited_for_without_end(void **state)
 {
 	(void)state;
 	facts.stonith_timeout_ms = 20000;
-	bridge_set_cib(&bridge, &facts);
+	bridge.cib = facts;
 	order(2, LIFE);
 	send_answer();
 	(void)asks("beta");

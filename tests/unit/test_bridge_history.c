@@ -240,7 +240,7 @@ static void what_our_own_fencer_works_on_is_not_asked_for_again(void **state)
 {
 	(void)state;
 	facts.stonith_timeout_ms = 10000;
-	bridge_set_cib(&bridge, &facts);
+	bridge.cib = facts;
 	order(2, LIFE);
 	send_answer();
 	(void)asks("beta");
@@ -257,7 +257,7 @@ static void what_our_own_fencer_worked_on_before_it_went_away_ends(void **state)
 {
 	(void)state;
 	facts.stonith_timeout_ms = 10000;
-	bridge_set_cib(&bridge, &facts);
+	bridge.cib = facts;
 	see_led("beta", "alpha", FENCE_REBOOT, FENCING_STARTED, now_ms);
 	pass(2000);
 	bridge_set_fencer(&bridge, now_ms, false);
