@@ -19,7 +19,7 @@
 /* Exit codes of fence agents. */
 enum { AGENT_SUCCEEDED = 0, AGENT_FAILED = 1, AGENT_IS_OFF = 2 };
 
-enum { AGENT_POLL_MS = 200, AGENT_ERROR_SIZE = 256 };
+enum { AGENT_POLL_MS = 200 };
 
 static struct ipc_status agent_status; /* too large for the stack */
 
@@ -29,12 +29,11 @@ static struct ipc_status agent_status; /* too large for the stack */
 /* Fetch a fresh agent_status, or log why that fails. */
 static bool agent_read_status(void)
 {
-	char error[AGENT_ERROR_SIZE];
-	bool ok = daemon_status(&agent_status, error, sizeof(error)) == RC_OK;
+	const char *error = daemon_status(&agent_status);
 
-	if (!ok)
+	if (error != NULL)
 		agent_log("%s", error);
-	return ok;
+	return error == NULL;
 }
 
 /* ---- finding the node ---- */
@@ -54,19 +53,21 @@ static uint32_t agent_find(const struct ipc_status *s, const char *plug)
 	return 0;
 }
 
-/* Read the status. out: node_id, the node that the parameter "plug" names. */
-static bool agent_target(const struct agent_options *o, uint32_t *node_id)
+/* Read the status. returns: the id of the node that the parameter "plug" names, or 0. */
+static uint32_t agent_target(const struct agent_options *o)
 {
+	uint32_t node_id;
+
 	if (o->plug[0] == 0) {
 		agent_log("plug is missing: specify the node to fence");
-		return false;
+		return 0;
 	}
 	if (!agent_read_status())
-		return false;
-	*node_id = agent_find(&agent_status, o->plug);
-	if (*node_id == 0)
+		return 0;
+	node_id = agent_find(&agent_status, o->plug);
+	if (node_id == 0)
 		agent_log("%s: corosync's nodelist has no such node", o->plug);
-	return *node_id != 0;
+	return node_id;
 }
 
 /* ---- off and reboot ---- */
@@ -95,86 +96,71 @@ static bool agent_can_fence(const struct agent_options *o, enum verdict v,
 	return true;
 }
 
-struct agent_fencing {
-	const struct agent_options *options;
-	uint32_t node_id;
-	struct verdict_memory memory;
-	uint64_t poisoned; /* the incarnation that has been poisoned */
-	uint64_t end_ms;
-	enum verdict last;
-	char trouble[AGENT_ERROR_SIZE]; /* why the last request failed, or empty */
-};
-
-/* Poison each incarnation once. A restarted daemon needs a new order. */
-static void agent_poison(struct agent_fencing *h)
+/* Poison each incarnation once. A restarted daemon needs a new order.
+ * in, out: poisoned, the incarnation that has been poisoned. returns: why that failed, or NULL. */
+static const char *agent_poison(const struct agent_options *o, uint32_t node_id,
+				const struct verdict_memory *memory, uint64_t *poisoned)
 {
-	uint64_t incarnation = verdict_poison_target(&h->memory, agent_status.arb.now_ms);
+	uint64_t incarnation = verdict_poison_target(memory, agent_status.arb.now_ms);
+	const char *trouble;
 
-	if (incarnation == h->poisoned || incarnation == 0)
-		return;
-	if (daemon_poison(h->node_id, h->trouble, sizeof(h->trouble)) != RC_OK)
-		return;
-	h->poisoned = incarnation;
-	if (h->options->verbose)
-		agent_log("%s: ordered to fence itself", h->options->plug);
-}
-
-/* returns: whether the fencing has succeeded or failed. out: code, the exit code in that case. */
-static bool agent_is_finished(struct agent_fencing *h, enum verdict v, int *code)
-{
-	const struct agent_options *o = h->options;
-
-	if (v != h->last && o->verbose)
-		agent_log("%s: %s", o->plug, verdict_text(v));
-	h->last = v;
-	*code = AGENT_SUCCEEDED;
-	if (v == VERDICT_DEAD)
-		return true;
-	if (v == VERDICT_UNSAFE) {
-		agent_log("%s: assumed dead after %u s of silence, without proof (unsafe_silence)",
-			  o->plug, o->unsafe_silence_s);
-		return true;
-	}
-	if (v == VERDICT_REBOOTED && o->action == AGENT_OFF) {
-		agent_log("%s: the node has rebooted instead of staying off: use the action reboot",
-			  o->plug);
-		*code = AGENT_FAILED;
-	}
-	return v == VERDICT_REBOOTED;
+	if (incarnation == *poisoned || incarnation == 0)
+		return NULL;
+	trouble = daemon_poison(node_id);
+	if (trouble != NULL)
+		return trouble;
+	*poisoned = incarnation;
+	if (o->verbose)
+		agent_log("%s: ordered to fence itself", o->plug);
+	return NULL;
 }
 
 static int agent_fence(const struct agent_options *o)
 {
-	struct agent_fencing h = { .options = o, .last = VERDICT_RUNNING };
+	uint64_t end_ms = clock_now_ms() + (uint64_t)o->power_timeout_s * 1000;
+	uint64_t unsafe_ms = (uint64_t)o->unsafe_silence_s * 1000, poisoned = 0;
+	uint32_t node_id = agent_target(o);
+	struct verdict_memory memory = { 0 };
 	struct verdict_evidence f;
-	uint64_t unsafe_ms = (uint64_t)o->unsafe_silence_s * 1000;
-	enum verdict v;
-	int code;
+	enum verdict v, last = VERDICT_RUNNING;
 
-	h.end_ms = clock_now_ms() + (uint64_t)o->power_timeout_s * 1000;
-	if (!agent_target(o, &h.node_id))
+	if (node_id == 0)
 		return AGENT_FAILED;
-	if (h.node_id == agent_status.arb.node_id)
+	if (node_id == agent_status.arb.node_id)
 		return command_refuse(AGENT_FAILED, "%s: refused: a node does not fence itself",
 				      o->plug);
-	v = verdict_evaluate(&agent_status.arb, h.node_id, &h.memory, unsafe_ms, &f);
+	v = verdict_evaluate(&agent_status.arb, node_id, &memory, unsafe_ms, &f);
 	if (!agent_can_fence(o, v, &f))
 		return AGENT_FAILED;
-	while (!agent_is_finished(&h, v, &code)) {
+	for (;;) {
+		const char *trouble;
+
+		if (v != last && o->verbose)
+			agent_log("%s: %s", o->plug, verdict_text(v));
+		last = v;
+		if (v == VERDICT_DEAD || v == VERDICT_UNSAFE || v == VERDICT_REBOOTED)
+			break;
 		/* Retry an order that failed, and keep going if a status request fails. */
-		h.trouble[0] = 0;
-		agent_poison(&h);
-		if (clock_now_ms() >= h.end_ms)
+		trouble = agent_poison(o, node_id, &memory, &poisoned);
+		if (clock_now_ms() >= end_ms)
 			return command_refuse(AGENT_FAILED,
 					      "%s: not known to be dead after %u s: %s%s%s",
-					      o->plug, o->power_timeout_s, verdict_text(h.last),
-					      h.trouble[0] != 0 ? "; " : "", h.trouble);
+					      o->plug, o->power_timeout_s, verdict_text(v),
+					      trouble != NULL ? "; " : "",
+					      trouble != NULL ? trouble : "");
 		clock_sleep_ms(AGENT_POLL_MS);
-		if (daemon_status(&agent_status, h.trouble, sizeof(h.trouble)) != RC_OK)
-			continue;
-		v = verdict_evaluate(&agent_status.arb, h.node_id, &h.memory, unsafe_ms, &f);
+		if (daemon_status(&agent_status) == NULL)
+			v = verdict_evaluate(&agent_status.arb, node_id, &memory, unsafe_ms, &f);
 	}
-	return code;
+	if (v == VERDICT_UNSAFE)
+		agent_log("%s: assumed dead after %u s of silence, without proof (unsafe_silence)",
+			  o->plug, o->unsafe_silence_s);
+	if (v == VERDICT_REBOOTED && o->action == AGENT_OFF)
+		return command_refuse(
+			AGENT_FAILED,
+			"%s: the node has rebooted instead of staying off: use the action reboot",
+			o->plug);
+	return AGENT_SUCCEEDED;
 }
 
 /* ---- the other actions ---- */
@@ -183,29 +169,22 @@ static int agent_power_status(const struct agent_options *o)
 {
 	struct verdict_memory memory = { 0 };
 	struct verdict_evidence f;
-	uint32_t node_id;
-	enum verdict v;
+	uint32_t node_id = agent_target(o);
+	enum verdict v = VERDICT_RUNNING;
 
-	if (!agent_target(o, &node_id))
+	if (node_id == 0)
 		return AGENT_FAILED;
-	if (node_id == agent_status.arb.node_id)
-		v = VERDICT_RUNNING;
-	else
+	if (node_id != agent_status.arb.node_id)
 		v = verdict_evaluate(&agent_status.arb, node_id, &memory,
 				     (uint64_t)o->unsafe_silence_s * 1000, &f);
 	if (o->action == AGENT_ON && v != VERDICT_RUNNING)
 		return command_refuse(AGENT_FAILED,
 				      "%s: a node cannot be switched on through the arbiters (%s)",
 				      o->plug, verdict_text(v));
-	if (v == VERDICT_RUNNING) {
-		(void)printf("Status: ON\n");
-		return AGENT_SUCCEEDED;
-	}
-	if (v == VERDICT_DEAD) {
-		(void)printf("Status: OFF\n");
-		return AGENT_IS_OFF;
-	}
-	return command_refuse(AGENT_FAILED, "%s: %s", o->plug, verdict_text(v));
+	if (v != VERDICT_RUNNING && v != VERDICT_DEAD)
+		return command_refuse(AGENT_FAILED, "%s: %s", o->plug, verdict_text(v));
+	(void)printf("Status: %s\n", v == VERDICT_DEAD ? "OFF" : "ON");
+	return v == VERDICT_DEAD ? AGENT_IS_OFF : AGENT_SUCCEEDED;
 }
 
 static int agent_list(void)
@@ -253,7 +232,7 @@ static int agent_run(const struct agent_options *o)
 		return agent_list();
 	case AGENT_METADATA:
 		(void)fputs(metadata_xml, stdout);
-		return AGENT_SUCCEEDED;
+		break;
 	case AGENT_VALIDATE: /* the values were checked when they were read */
 	case AGENT_ACTIONS:
 		break;
@@ -280,18 +259,15 @@ static bool agent_read_input(struct agent_options *o)
 {
 	char *line = NULL;
 	size_t room = 0;
-	ssize_t n;
-	char error[AGENT_ERROR_SIZE];
 	bool good = true;
 
-	while (good && (n = getline(&line, &room, stdin)) >= 0) {
-		if (n > 0 && line[n - 1] == '\n')
-			line[n - 1] = 0;
-		good = options_line(o, line, error, sizeof(error)) == RC_OK;
+	while (good && getline(&line, &room, stdin) >= 0) {
+		line[strcspn(line, "\n")] = 0;
+		good = options_line(o, line) == RC_OK;
 	}
 	free(line);
 	if (!good)
-		agent_log("%s", error);
+		agent_log("%s", o->error);
 	return good;
 }
 
@@ -311,7 +287,6 @@ static int agent_read_arguments(struct agent_options *o, int argc, char **argv)
 		{ .name = NULL },
 	};
 	const struct command_line line = { "", agent_help, options, 0, 0, NULL };
-	char error[AGENT_ERROR_SIZE];
 	int code = command_read(&line, &argc, &argv);
 
 	/* Not COMMAND_USAGE: from a fence agent, exit code 2 means that the node is off. */
@@ -322,25 +297,21 @@ static int agent_read_arguments(struct agent_options *o, int argc, char **argv)
 		return AGENT_SUCCEEDED;
 	}
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
-		if (values[i] != NULL &&
-		    options_set(o, names[i], values[i], error, sizeof(error)) != RC_OK)
-			return command_refuse(AGENT_FAILED, "%s", error);
+		if (values[i] != NULL && options_set(o, names[i], values[i]) != RC_OK)
+			return command_refuse(AGENT_FAILED, "%s", o->error);
 	return COMMAND_GO_ON;
 }
 
 int main(int argc, char **argv)
 {
 	struct agent_options o;
-	int code;
+	int code = COMMAND_GO_ON;
 
 	command_program = "fence_qarb";
 	options_init(&o);
-	if (argc > 1) {
+	if (argc > 1)
 		code = agent_read_arguments(&o, argc, argv);
-		if (code != COMMAND_GO_ON)
-			return code;
-	} else if (!agent_read_input(&o)) {
-		return AGENT_FAILED;
-	}
-	return agent_run(&o);
+	else if (!agent_read_input(&o))
+		code = AGENT_FAILED;
+	return code == COMMAND_GO_ON ? agent_run(&o) : code;
 }

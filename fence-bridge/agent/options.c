@@ -21,12 +21,11 @@ static const char *const options_actions[AGENT_ACTIONS] = {
 
 void options_init(struct agent_options *o)
 {
-	memset(o, 0, sizeof(*o));
-	o->power_timeout_s = OPTIONS_POWER_TIMEOUT_S;
+	*o = (struct agent_options){ .power_timeout_s = OPTIONS_POWER_TIMEOUT_S };
 }
 
-static enum rc options_seconds(const char *name, const char *value, uint32_t least, uint32_t *out,
-			       char *error, size_t size)
+static enum rc options_seconds(struct agent_options *o, const char *name, const char *value,
+			       uint32_t least, uint32_t *out)
 {
 	uint64_t n;
 
@@ -34,8 +33,8 @@ static enum rc options_seconds(const char *name, const char *value, uint32_t lea
 		*out = (uint32_t)n;
 		return RC_OK;
 	}
-	(void)snprintf(error, size, "%s=%.40s: must be %u to %u seconds", name, value, least,
-		       (unsigned)OPTIONS_SECONDS_MAX);
+	(void)snprintf(o->error, sizeof(o->error), "%s=%.40s: must be %u to %u seconds", name,
+		       value, least, (unsigned)OPTIONS_SECONDS_MAX);
 	return RC_BADVALUE;
 }
 
@@ -50,7 +49,7 @@ static bool options_true(const char *value)
 	return false;
 }
 
-static enum rc options_action(struct agent_options *o, const char *value, char *error, size_t size)
+static enum rc options_action(struct agent_options *o, const char *value)
 {
 	for (int i = 0; i < AGENT_ACTIONS; i++) {
 		if (strcmp(value, options_actions[i]) != 0)
@@ -58,59 +57,52 @@ static enum rc options_action(struct agent_options *o, const char *value, char *
 		o->action = (enum agent_action)i;
 		return RC_OK;
 	}
-	(void)snprintf(error, size,
+	(void)snprintf(o->error, sizeof(o->error),
 		       "action=%.40s: must be one of off, reboot, on, status, monitor, list, "
 		       "validate-all, metadata",
 		       value);
 	return RC_BADVALUE;
 }
 
-enum rc options_set(struct agent_options *o, const char *name, const char *value, char *error,
-		    size_t size)
+enum rc options_set(struct agent_options *o, const char *name, const char *value)
 {
-	error[0] = 0;
 	if (strcmp(name, "action") == 0 || strcmp(name, "option") == 0)
-		return options_action(o, value, error, size);
+		return options_action(o, value);
 	if (strcmp(name, "power_timeout") == 0)
-		return options_seconds(name, value, 1, &o->power_timeout_s, error, size);
+		return options_seconds(o, name, value, 1, &o->power_timeout_s);
 	if (strcmp(name, "unsafe_silence") == 0)
-		return options_seconds(name, value, 0, &o->unsafe_silence_s, error, size);
-	if (strcmp(name, "verbose") == 0) {
+		return options_seconds(o, name, value, 0, &o->unsafe_silence_s);
+	if (strcmp(name, "verbose") == 0)
 		o->verbose = options_true(value);
-		return RC_OK;
-	}
 	if (strcmp(name, "plug") == 0 || strcmp(name, "port") == 0) {
 		if (strlen(value) < sizeof(o->plug)) {
 			(void)snprintf(o->plug, sizeof(o->plug), "%s", value);
 			return RC_OK;
 		}
-		(void)snprintf(error, size, "%s: a node name must have at most %zu characters",
-			       name, sizeof(o->plug) - 1);
+		(void)snprintf(o->error, sizeof(o->error),
+			       "%s: a node name must have at most %zu characters", name,
+			       sizeof(o->plug) - 1);
 		return RC_BADVALUE;
 	}
 	/* Ignore the others: Pacemaker adds nodename and all parameters of the device. */
 	return RC_OK;
 }
 
-enum rc options_line(struct agent_options *o, const char *line, char *error, size_t size)
+enum rc options_line(struct agent_options *o, const char *line)
 {
 	char name[NAME_SIZE];
-	const char *sign;
 	size_t n;
 
-	error[0] = 0;
 	line += strspn(line, " \t");
 	if (line[0] == 0 || line[0] == '#')
 		return RC_OK;
-	sign = strchr(line, '=');
-	n = sign == NULL ? 0 : (size_t)(sign - line);
-	if (n == 0) {
-		(void)snprintf(error, size, "%.60s: expected name=value", line);
+	n = strcspn(line, "=");
+	if (n == 0 || line[n] == 0) {
+		(void)snprintf(o->error, sizeof(o->error), "%.60s: expected name=value", line);
 		return RC_SYNTAX;
 	}
 	if (n >= sizeof(name))
 		return RC_OK; /* longer than any of our names */
-	memcpy(name, line, n);
-	name[n] = 0;
-	return options_set(o, name, sign + 1, error, size);
+	(void)snprintf(name, sizeof(name), "%.*s", (int)n, line);
+	return options_set(o, name, line + n + 1);
 }

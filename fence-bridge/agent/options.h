@@ -3,8 +3,6 @@
 #ifndef QARB_FENCE_BRIDGE_AGENT_OPTIONS_H
 #define QARB_FENCE_BRIDGE_AGENT_OPTIONS_H
 
-#include <stddef.h>
-
 #include "base/rc.h"
 #include "model/limits.h"
 
@@ -29,17 +27,15 @@ struct agent_options {
 	uint32_t power_timeout_s;
 	uint32_t unsafe_silence_s; /* 0: never */
 	bool verbose;
+	char error[256]; /* one line: why a parameter was refused */
 };
 
 void options_init(struct agent_options *o);
 
-/* Set a parameter. Unknown names are ignored. out: error, one line, on failure.
- * returns: RC_OK | RC_BADVALUE. */
-RC_MUST_CHECK enum rc options_set(struct agent_options *o, const char *name, const char *value,
-				  char *error, size_t size);
+/* Set a parameter. Unknown names are ignored. returns: RC_OK | RC_BADVALUE. */
+RC_MUST_CHECK enum rc options_set(struct agent_options *o, const char *name, const char *value);
 /* Parse a "name=value" line of standard input, without its newline. Blank lines and comments are
  * ignored. returns: RC_SYNTAX, or the result of options_set(). */
-RC_MUST_CHECK enum rc options_line(struct agent_options *o, const char *line, char *error,
-				   size_t size);
+RC_MUST_CHECK enum rc options_line(struct agent_options *o, const char *line);
 
 #endif

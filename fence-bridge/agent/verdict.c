@@ -39,8 +39,7 @@ static uint64_t verdict_majority_ms(const uint64_t *proven_ms, uint32_t count)
 }
 
 struct verdict_sum {
-	uint32_t disks; /* configured arbiters */
-	uint32_t seen;	/* arbiters that show the node's slot */
+	uint32_t seen; /* arbiters that show the node's slot */
 	uint32_t live;
 	uint32_t left;
 	uint32_t never;
@@ -182,30 +181,27 @@ enum verdict verdict_evaluate(const struct arb_status *s, uint32_t node_id,
 			      struct verdict_memory *m, uint64_t unsafe_ms,
 			      struct verdict_evidence *evidence)
 {
-	struct verdict_sum sum;
-	bool rebooted = false, member = members_contain(&s->view.members, node_id);
+	struct verdict_sum sum = { 0 };
+	bool member = members_contain(&s->view.members, node_id);
 
-	memset(&sum, 0, sizeof(sum));
 	memset(evidence, 0, sizeof(*evidence));
 	for (uint32_t i = 0; i < s->arbiter_count; i++) {
 		const struct peer_status *p = verdict_slot(s, i, node_id);
 
-		rebooted = rebooted || (p != NULL && verdict_is_later(m, i, p));
+		if (p != NULL && verdict_is_later(m, i, p))
+			return VERDICT_REBOOTED;
 	}
-	if (rebooted)
-		return VERDICT_REBOOTED;
 	verdict_find_target(s, node_id, m);
 	m->was_out = m->was_out || !member;
 	for (uint32_t i = 0; i < s->arbiter_count; i++) {
 		const struct peer_status *p = verdict_slot(s, i, node_id);
 
 		if (p != NULL) {
-			sum.proven_ms[sum.disks] = verdict_proven_ms(s, &s->disk[i], p);
+			sum.proven_ms[i] = verdict_proven_ms(s, &s->disk[i], p);
 			verdict_add(&sum, p, m, evidence);
 		}
-		sum.disks++;
 	}
-	evidence->silent_ms = verdict_majority_ms(sum.proven_ms, sum.disks);
+	evidence->silent_ms = verdict_majority_ms(sum.proven_ms, s->arbiter_count);
 	return verdict_of(&sum, evidence, m, member, unsafe_ms);
 }
 
@@ -219,23 +215,17 @@ uint64_t verdict_poison_target(const struct verdict_memory *m, uint64_t now_ms)
 
 const char *verdict_text(enum verdict v)
 {
-	switch (v) {
-	case VERDICT_NO_SLOT:
-		return "no readable arbiter has a slot for it";
-	case VERDICT_NEVER:
-		return "its qarbd never ran";
-	case VERDICT_LEFT:
-		return "its qarbd was shut down cleanly, so nothing there reads the poison";
-	case VERDICT_RUNNING:
-		return "it is running";
-	case VERDICT_SILENT:
-		return "it is silent, which proves nothing yet";
-	case VERDICT_DEAD:
-		return "it is dead: its watchdog has fired";
-	case VERDICT_UNSAFE:
-		return "it has been silent for longer than unsafe_silence";
-	case VERDICT_REBOOTED:
-		return "it has rebooted";
-	}
-	return "?";
+	static const char *const texts[] = {
+		[VERDICT_NO_SLOT] = "no readable arbiter has a slot for it",
+		[VERDICT_NEVER] = "its qarbd never ran",
+		[VERDICT_LEFT] =
+			"its qarbd was shut down cleanly, so nothing there reads the poison",
+		[VERDICT_RUNNING] = "it is running",
+		[VERDICT_SILENT] = "it is silent, which proves nothing yet",
+		[VERDICT_DEAD] = "it is dead: its watchdog has fired",
+		[VERDICT_UNSAFE] = "it has been silent for longer than unsafe_silence",
+		[VERDICT_REBOOTED] = "it has rebooted",
+	};
+
+	return texts[v];
 }

@@ -11,36 +11,37 @@
 #include "tests/unit/fixture_firstd.h"
 
 static struct ipc_status status;
-static char error[256];
 
-static enum rc ask_served_by(void (*other)(void))
+static const char *ask_served_by(void (*other)(void))
 {
 	pid_t pid = mock_server_start(other);
-	enum rc rc = daemon_status(&status, error, sizeof(error));
+	const char *error = daemon_status(&status);
 
 	mock_server_end(pid);
-	return rc;
+	return error;
 }
 
 /* Another user's answers could claim that a node is dead. */
 static void what_another_user_runs_under_the_name_is_not_qarbd(void **state)
 {
 	(void)state;
-	assert_int_equal(ask_served_by(mock_server_serve_as_nobody), RC_REFUSED);
-	assert_non_null(strstr(error, "not trusted"));
+	assert_string_equal(ask_served_by(mock_server_serve_as_nobody),
+			    "the process that holds qarbd's IPC name is not trusted, because it "
+			    "does not run as root");
 }
 
 static void a_qarbd_that_stands_still_is_not_waited_for(void **state)
 {
 	(void)state;
-	assert_int_equal(ask_served_by(mock_server_stand_still), RC_TIMEOUT);
+	assert_string_equal(ask_served_by(mock_server_stand_still),
+			    "qarbd on this node does not answer");
 }
 
 /* Pacemaker goes on asking the agent that a package has replaced. */
 static void the_daemon_of_the_first_release_says_who_is_there(void **state)
 {
 	(void)state;
-	assert_int_equal(ask_served_by(serve_as_first_release), RC_OK);
+	assert_null(ask_served_by(serve_as_first_release));
 	assert_int_equal(status.node_count, 2);
 	assert_string_equal(status.node[1].name, "two");
 	assert_true(status.arb.disk[0].peer[1].live);

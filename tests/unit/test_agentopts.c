@@ -13,11 +13,10 @@
 #include "fence-bridge/agent/options.h"
 
 static struct agent_options options;
-static char error[200];
 
 static enum rc line(const char *text)
 {
-	return options_line(&options, text, error, sizeof(error));
+	return options_line(&options, text);
 }
 
 static void refuses_what_it_cannot_mean(void **state)
@@ -42,8 +41,8 @@ static void refuses_what_it_cannot_mean(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(bad); i++) {
 		options_init(&options);
 		assert_int_not_equal(line(bad[i]), RC_OK);
-		assert_true(error[0] != 0);
-		assert_null(strchr(error, '\n'));
+		assert_true(options.error[0] != 0);
+		assert_null(strchr(options.error, '\n'));
 	}
 }
 
@@ -106,8 +105,7 @@ static void the_metadata_describe_it(void **state)
 				continue;
 			options_init(&options);
 			if (strcmp((const char *)n->name, "actions") == 0) {
-				assert_int_equal(options_set(&options, "action", (char *)name,
-							     error, sizeof(error)),
+				assert_int_equal(options_set(&options, "action", (char *)name),
 						 RC_OK);
 				actions++;
 			} else {
