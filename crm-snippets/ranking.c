@@ -5,7 +5,8 @@
 
 #include "crm-snippets/split.h"
 #include "crm-snippets/trial.h"
-#include "fence-bridge/cibnode.h"
+#include "fence-bridge/cibusage.h"
+#include "fence-bridge/cluster_state.h"
 
 enum { RANKING_WEIGHT = 1 }; /* the workload agent's default */
 

@@ -1,11 +1,164 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fence-bridge/cluster_state.h"
 
+#include <stdio.h>
 #include <string.h>
 
-#include "fence-bridge/cibnode.h"
+#include "fence-bridge/cibusage.h"
 #include "fence-bridge/cibvalue.h"
 #include "fence-bridge/cibxml.h"
+
+/* ---- one node ---- */
+
+struct cibnode_xml {
+	const struct cibusage_cluster *c;
+	const xmlNode *properties;
+	const xmlNode *node, *transient; /* the parents of its permanent and transient attributes */
+	/* Rules are not evaluated. For an eviction they count as true, so that a set with a rule
+	 * can still protect the node. For the ranking, sets with a rule are ignored. */
+	bool assume_rules;
+};
+
+static const char *cibnode_property(const struct cibnode_xml *a, const char *name)
+{
+	return cibxml_setting(a->c->ids, a->properties, "cluster_property_set", name);
+}
+
+static const char *cibnode_lookup(const struct cibnode_xml *a, const xmlNode *owner,
+				  const char *name)
+{
+	return a->assume_rules ? cibxml_property(owner, "instance_attributes", name)
+			       : cibxml_setting(a->c->ids, owner, "instance_attributes", name);
+}
+
+/* A transient attribute overrides a permanent one, whatever its value is. */
+static const char *cibnode_attribute(const struct cibnode_xml *a, const char *name)
+{
+	const char *value = cibnode_lookup(a, a->transient, name);
+
+	return value != NULL ? value : cibnode_lookup(a, a->node, name);
+}
+
+/* Is the node, or the whole cluster, in maintenance mode? */
+static bool cibnode_in_maintenance(const struct cibnode_xml *a)
+{
+	return cibvalue_truth(cibnode_attribute(a, "maintenance")) == 1 ||
+	       cibvalue_truth(cibxml_property(a->properties, "cluster_property_set",
+					      "maintenance-mode")) == 1;
+}
+
+static int cibnode_health_score(const struct cibnode_xml *a, const char *strategy,
+				const char *value)
+{
+	bool only_green = strcasecmp(strategy, "only-green") == 0;
+	bool fixed = only_green || strcasecmp(strategy, "migrate-on-red") == 0;
+
+	if (strcasecmp(value, "red") == 0) {
+		value = fixed ? NULL : cibnode_property(a, "node-health-red");
+		return value == NULL ? -CIBVALUE_INFINITY : cibvalue_score(value);
+	}
+	if (strcasecmp(value, "yellow") == 0 && only_green)
+		return -CIBVALUE_INFINITY;
+	if (strcasecmp(value, "yellow") == 0)
+		value = fixed ? NULL : cibnode_property(a, "node-health-yellow");
+	else if (strcasecmp(value, "green") == 0)
+		value = fixed ? NULL : cibnode_property(a, "node-health-green");
+	return cibvalue_score(value);
+}
+
+/* Only -INFINITY is a certain ban. Preferences and stickiness can outweigh a finite score. */
+static bool cibnode_unhealthy(const struct cibnode_xml *a)
+{
+	const xmlNode *owners[] = { a->transient, a->node };
+	const char *strategy = cibnode_property(a, "node-health-strategy");
+	long long sum = 0;
+
+	if (strategy == NULL || strcasecmp(strategy, "none") == 0)
+		return false;
+	if (strcasecmp(strategy, "progressive") == 0)
+		sum = cibvalue_score(cibnode_property(a, "node-health-base"));
+	for (size_t i = 0; i < 2; i++) {
+		for (const xmlNode *n = owners[i]; n != NULL; n = cibxml_walk(owners[i], n)) {
+			const char *name = cibxml_attribute(n, "name");
+			const char *value = cibxml_attribute(n, "value");
+			int score;
+
+			/* If several nvpairs have the same name, count only the effective one. */
+			if (name == NULL || value == NULL || strncmp(name, "#health", 7) != 0 ||
+			    value != cibnode_attribute(a, name))
+				continue;
+			score = cibnode_health_score(a, strategy, value);
+			if (score == -CIBVALUE_INFINITY)
+				return true;
+			sum += score;
+		}
+	}
+	return sum <= -CIBVALUE_INFINITY;
+}
+
+static enum unable cibnode_reason(const struct cibnode_xml *a, const struct cibusage *load)
+{
+	if (cibvalue_score(cibnode_attribute(a, "shutdown")) != 0)
+		return UNABLE_SHUTDOWN;
+	if (cibvalue_truth(cibnode_attribute(a, "standby")) == 1 || load->failed)
+		return UNABLE_STANDBY;
+	if (cibvalue_truth(cibnode_attribute(a, "maintenance")) == 1)
+		return UNABLE_MAINTENANCE;
+	return load->tolerant == 0 && cibnode_unhealthy(a) ? UNABLE_UNHEALTHY : UNABLE_NO;
+}
+
+struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlNode *node)
+{
+	struct cibnode_xml a = { c, cibxml_child(c->configuration, "crm_config"), node, NULL,
+				 false };
+	const xmlNode *state = cibxml_child(c->status, "node_state");
+	struct node_serving s = { .phase = CIBNODE_UNJOINED };
+	struct cibusage load;
+	bool maintenance;
+
+	while (state != NULL && !cibxml_has(state, "id", cibxml_id(node)))
+		state = cibxml_next(state);
+	a.transient = cibxml_child(state, "transient_attributes");
+	load = cibusage_of(c, state);
+	maintenance = cibnode_in_maintenance(&a);
+	if (cibxml_has(state, "join", "member") && cibvalue_online(cibxml_attribute(state, "crmd")))
+		s.phase = load.probed ? CIBNODE_PROBED : CIBNODE_UNPROBED;
+	s.unmanaged = maintenance || c->unmanaged;
+	s.running = load.running != 0;
+	s.detached = s.running && (maintenance || load.unmanaged != 0);
+	/* If Pacemaker leaves a service running here, report that the node can run resources. */
+	s.unable = s.detached ? UNABLE_NO : cibnode_reason(&a, &load);
+	s.weight = load.weight;
+	return s;
+}
+
+/* Read everything about a node that has a uname. out: out, which the caller has zeroed. */
+static void cibnode_read(const struct cibusage_cluster *c, const xmlNode *node, struct cibnode *out)
+{
+	struct cibnode_xml a = { c, cibxml_child(c->configuration, "crm_config"), node, NULL,
+				 true };
+
+	(void)snprintf(out->name, sizeof(out->name), "%s", cibxml_attribute(node, "uname"));
+	out->node_id = (uint32_t)cibvalue_number(cibxml_id(node), 0);
+	out->controller_left = true; /* unless it has a node_state */
+	for (CIBXML_EACH(state, c->status, "node_state")) {
+		const xmlNode *transient = cibxml_child(state, "transient_attributes");
+
+		if (!cibxml_has(state, "uname", out->name))
+			continue;
+		if (cibnode_lookup(&a, transient, "maintenance") != NULL)
+			a.transient = transient;
+		out->shutting_down = cibvalue_number(cibnode_lookup(&a, transient, "shutdown"), 0) >
+				     0;
+		/* A crashed controller still has expected=member, and Pacemaker fences its node. */
+		out->controller_left = !cibvalue_online(cibxml_attribute(state, "crmd")) &&
+				       !cibxml_has(state, "expected", "member");
+	}
+	out->maintenance = cibnode_in_maintenance(&a);
+	out->serving = cibnode_serving(c, node);
+}
+
+/* ---- the cluster ---- */
 
 enum { CLUSTER_STATE_STONITH_TIMEOUT_MS = 60000 }; /* Pacemaker's default */
 

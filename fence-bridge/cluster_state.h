@@ -47,6 +47,10 @@ struct cluster_state {
 };
 
 struct _xmlNode;
+struct cibusage_cluster;
+
+/* Can the node run resources, and what runs there? in: node, from the section "nodes", or NULL. */
+struct node_serving cibnode_serving(const struct cibusage_cluster *c, const struct _xmlNode *node);
 
 /* in: cib, the root element. out: f; known is false unless cib is a CIB with a configuration. */
 void cluster_state_read(const struct _xmlNode *cib, struct cluster_state *f);

@@ -4,12 +4,16 @@
  * decides; this file keeps the connections up and forwards events. It uses GLib's main loop,
  * because Pacemaker's libraries need it.
  */
+#include <crm/crm.h>
 #include <errno.h>
 #include <glib-unix.h>
 #include <glib.h>
 #include <signal.h>
+#include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <syslog.h>
 #include <unistd.h>
 
 #include "base/mutant.h"
@@ -18,7 +22,6 @@
 #include "fence-bridge/cibwatch.h"
 #include "fence-bridge/qarbd_link.h"
 #include "fence-bridge/fencer.h"
-#include "fence-bridge/log.h"
 #include "fence-bridge/serving.h"
 #include "model/status.h"
 #include "sys/clock.h"
@@ -58,6 +61,33 @@ static struct {
 } m;
 
 static void main_schedule_run(void);
+
+/* ---- the log: syslog and Pacemaker's ---- */
+
+static void bridge_log_open(bool foreground, bool debug, char *program)
+{
+	char *arguments[] = { program, NULL };
+
+	/* Pacemaker's libraries write to Pacemaker's log, but use syslog only for daemons, so we
+	 * call syslog ourselves. Under systemd, also logging to standard error would duplicate each
+	 * line. */
+	(void)crm_log_init("qarb-fence-bridge", debug ? LOG_DEBUG : LOG_NOTICE, FALSE,
+			   foreground && getenv("JOURNAL_STREAM") == NULL, 1, arguments, TRUE);
+	openlog("qarb-fence-bridge", LOG_PID, LOG_DAEMON);
+}
+
+/* in: level as for syslog(3). */
+__attribute__((format(printf, 2, 3))) static void bridge_log(int level, const char *format, ...)
+{
+	char text[512];
+	va_list list;
+
+	va_start(list, format);
+	(void)vsnprintf(text, sizeof(text), format, list);
+	va_end(list);
+	syslog(level, "%s", text);
+	qb_log_from_external_source(__func__, __FILE__, "%s", (uint8_t)level, __LINE__, 0, text);
+}
 
 static void main_set_connected(enum main_source s, bool there)
 {

@@ -11,7 +11,6 @@
 #include "base/util.h"
 #include "cli/command.h"
 #include "fence-bridge/agent/daemon.h"
-#include "fence-bridge/agent/metadata.h"
 #include "fence-bridge/agent/options.h"
 #include "fence-bridge/agent/verdict.h"
 #include "sys/clock.h"

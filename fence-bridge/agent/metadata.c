@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/agent/metadata.h"
+#include "fence-bridge/agent/options.h"
 
 /* clang-format off */
 #define PARAMETER(name, more, mixed, content, text) \

@@ -30,6 +30,9 @@ struct agent_options {
 	char error[256]; /* one line: why a parameter was refused */
 };
 
+/* The agent's metadata, in the format of FenceAgentAPI. */
+extern const char metadata_xml[];
+
 void options_init(struct agent_options *o);
 
 /* Set a parameter. Unknown names are ignored. returns: RC_OK | RC_BADVALUE. */

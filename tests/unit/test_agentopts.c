@@ -9,7 +9,6 @@
 #include <libxml/parser.h>
 
 #include "base/util.h"
-#include "fence-bridge/agent/metadata.h"
 #include "fence-bridge/agent/options.h"
 
 static struct agent_options options;
