@@ -2,14 +2,13 @@
 /* The command "qarb-crm failback". */
 #include "crm-snippets/failback.h"
 
-#include <crm/common/results.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
-#include "crm-snippets/crm.h"
+#include <crm/common/results.h>
+
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/runner.h"
 #include "crm-snippets/scores.h"

@@ -3,10 +3,10 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "cli/emit.h"
-#include "crm-snippets/cluster_config.h"
+#include "crm-snippets/array.h"
+#include "crm-snippets/dom.h"
 #include "crm-snippets/text.h"
 
 const char *finding_severity_text(enum severity severity)

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The command "qarb-crm generate". */
-#include <crm/common/results.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include <crm/common/results.h>
 
 #include "base/util.h"
 #include "crm-snippets/crm.h"

@@ -4,8 +4,6 @@
 #define QARB_CRM_RUNNER_H
 
 #include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
 
 #include <libxml/tree.h>
 
@@ -52,9 +50,10 @@ int runner_exit(int code);
 /* Report that an essential tool has failed, and exit. */
 _Noreturn void runner_fail(const char *tool, int code);
 
-/* A private temporary directory for copies of the CIB, which contain passwords of fence devices. */
+/* ---- temporary files ---- */
 
-/* The directory is created in TMPDIR or /tmp on first use. Call runner_catch() before that. */
+/* A private directory for copies of the CIB, which contain passwords of fence devices. It is
+ * created in TMPDIR or /tmp on first use. Call runner_catch() before that. */
 const char *scratch_directory(void);
 /* returns: the path for a new file. */
 const char *scratch_name(void);

@@ -2,7 +2,6 @@
 #include "crm-snippets/workload.h"
 
 #include <stdlib.h>
-#include <strings.h>
 
 #include "crm-snippets/text.h"
 #include "fence-bridge/cibusage.h"

@@ -2,13 +2,11 @@
 #include "fence-bridge/cibwatch.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include <crm/cib.h>
 #include <crm/common/results.h>
 #include <crm_config.h>
 
-#include "fence-bridge/cluster_state.h"
 #include "fence-bridge/cibxml.h"
 
 enum { CIBWATCH_ANSWER_S = 10 };

@@ -4,7 +4,6 @@
  * decides; this file keeps the connections up and forwards events. It uses GLib's main loop,
  * because Pacemaker's libraries need it.
  */
-#include <crm/crm.h>
 #include <errno.h>
 #include <glib-unix.h>
 #include <glib.h>
@@ -15,6 +14,8 @@
 #include <string.h>
 #include <syslog.h>
 #include <unistd.h>
+
+#include <crm/crm.h>
 
 #include "base/mutant.h"
 #include "cli/command.h"

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <qb/qbipcc.h>
-#include <string.h>
 
 #include "client/ipc_connect.h"
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A workload agent must run on the same node as its service, and needs a monitor to renew its
  * weight. */
-#include <strings.h>
 
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/trial.h"
