@@ -8,6 +8,11 @@
 #include "fence-bridge/cibvalue.h"
 #include "fence-bridge/cibxml.h"
 
+static const char *cluster_state_property(const xmlNode *crm_config, const char *name)
+{
+	return cibxml_property(crm_config, "cluster_property_set", name);
+}
+
 /* ---- one node ---- */
 
 struct cibnode_xml {
@@ -43,25 +48,24 @@ static const char *cibnode_attribute(const struct cibnode_xml *a, const char *na
 static bool cibnode_in_maintenance(const struct cibnode_xml *a)
 {
 	return cibvalue_truth(cibnode_attribute(a, "maintenance")) == 1 ||
-	       cibvalue_truth(cibxml_property(a->properties, "cluster_property_set",
-					      "maintenance-mode")) == 1;
+	       cibvalue_truth(cluster_state_property(a->properties, "maintenance-mode")) == 1;
 }
 
 static int cibnode_health_score(const struct cibnode_xml *a, const char *strategy,
 				const char *value)
 {
-	bool only_green = strcasecmp(strategy, "only-green") == 0;
-	bool fixed = only_green || strcasecmp(strategy, "migrate-on-red") == 0;
+	bool only_green = cibvalue_is(strategy, "only-green");
+	bool fixed = only_green || cibvalue_is(strategy, "migrate-on-red");
 
-	if (strcasecmp(value, "red") == 0) {
+	if (cibvalue_is(value, "red")) {
 		value = fixed ? NULL : cibnode_property(a, "node-health-red");
 		return value == NULL ? -CIBVALUE_INFINITY : cibvalue_score(value);
 	}
-	if (strcasecmp(value, "yellow") == 0 && only_green)
+	if (cibvalue_is(value, "yellow") && only_green)
 		return -CIBVALUE_INFINITY;
-	if (strcasecmp(value, "yellow") == 0)
+	if (cibvalue_is(value, "yellow"))
 		value = fixed ? NULL : cibnode_property(a, "node-health-yellow");
-	else if (strcasecmp(value, "green") == 0)
+	else if (cibvalue_is(value, "green"))
 		value = fixed ? NULL : cibnode_property(a, "node-health-green");
 	return cibvalue_score(value);
 }
@@ -73,9 +77,9 @@ static bool cibnode_unhealthy(const struct cibnode_xml *a)
 	const char *strategy = cibnode_property(a, "node-health-strategy");
 	long long sum = 0;
 
-	if (strategy == NULL || strcasecmp(strategy, "none") == 0)
+	if (strategy == NULL || cibvalue_is(strategy, "none"))
 		return false;
-	if (strcasecmp(strategy, "progressive") == 0)
+	if (cibvalue_is(strategy, "progressive"))
 		sum = cibvalue_score(cibnode_property(a, "node-health-base"));
 	for (size_t i = 0; i < 2; i++) {
 		for (const xmlNode *n = owners[i]; n != NULL; n = cibxml_walk(owners[i], n)) {
@@ -161,11 +165,6 @@ static void cibnode_read(const struct cibusage_cluster *c, const xmlNode *node, 
 /* ---- the cluster ---- */
 
 enum { CLUSTER_STATE_STONITH_TIMEOUT_MS = 60000 }; /* Pacemaker's default */
-
-static const char *cluster_state_property(const xmlNode *crm_config, const char *name)
-{
-	return cibxml_property(crm_config, "cluster_property_set", name);
-}
 
 const struct cibnode *cluster_state_find(const struct cluster_state *f, const char *name)
 {

@@ -109,13 +109,13 @@ static void verdict_set_target(struct verdict_memory *m, const struct peer_statu
 }
 
 /* Find the target instance: the one whose slot is changing, or else the one that changed last. */
-static void verdict_find_target(const struct arb_status *s, uint32_t node_id,
+static void verdict_find_target(const struct arb_status *s, const struct peer_status *const slot[],
 				struct verdict_memory *m)
 {
 	const struct peer_status *last = NULL, *works = NULL;
 
 	for (uint32_t i = 0; i < s->arbiter_count; i++) {
-		const struct peer_status *p = verdict_slot(s, i, node_id);
+		const struct peer_status *p = slot[i];
 
 		if (p == NULL)
 			continue;
@@ -128,12 +128,9 @@ static void verdict_find_target(const struct arb_status *s, uint32_t node_id,
 		verdict_set_target(m, works, s->now_ms);
 	else if (m->instance.incarnation == 0 && last != NULL)
 		verdict_set_target(m, last, s->now_ms);
-	for (uint32_t i = 0; i < s->arbiter_count; i++) {
-		const struct peer_status *p = verdict_slot(s, i, node_id);
-
-		if (p != NULL && verdict_is_target(m, p))
+	for (uint32_t i = 0; i < s->arbiter_count; i++)
+		if (slot[i] != NULL && verdict_is_target(m, slot[i]))
 			m->seen_on |= (uint64_t)1 << i;
-	}
 }
 
 static void verdict_add(struct verdict_sum *sum, const struct peer_status *p,
@@ -181,25 +178,23 @@ enum verdict verdict_evaluate(const struct arb_status *s, uint32_t node_id,
 			      struct verdict_memory *m, uint64_t unsafe_ms,
 			      struct verdict_evidence *evidence)
 {
+	const struct peer_status *slot[ARBITERS_MAX];
 	struct verdict_sum sum = { 0 };
 	bool member = members_contain(&s->view.members, node_id);
 
 	memset(evidence, 0, sizeof(*evidence));
 	for (uint32_t i = 0; i < s->arbiter_count; i++) {
-		const struct peer_status *p = verdict_slot(s, i, node_id);
-
-		if (p != NULL && verdict_is_later(m, i, p))
+		slot[i] = verdict_slot(s, i, node_id);
+		if (slot[i] != NULL && verdict_is_later(m, i, slot[i]))
 			return VERDICT_REBOOTED;
 	}
-	verdict_find_target(s, node_id, m);
+	verdict_find_target(s, slot, m);
 	m->was_out = m->was_out || !member;
 	for (uint32_t i = 0; i < s->arbiter_count; i++) {
-		const struct peer_status *p = verdict_slot(s, i, node_id);
-
-		if (p != NULL) {
-			sum.proven_ms[i] = verdict_proven_ms(s, &s->disk[i], p);
-			verdict_add(&sum, p, m, evidence);
-		}
+		if (slot[i] == NULL)
+			continue;
+		sum.proven_ms[i] = verdict_proven_ms(s, &s->disk[i], slot[i]);
+		verdict_add(&sum, slot[i], m, evidence);
 	}
 	evidence->silent_ms = verdict_majority_ms(sum.proven_ms, s->arbiter_count);
 	return verdict_of(&sum, evidence, m, member, unsafe_ms);
