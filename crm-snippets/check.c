@@ -90,7 +90,7 @@ int check_main(int argc, char **argv)
 		check_rule_name(argv[i]);
 	for (size_t i = 0; i < CHECK_RULES && list; i++)
 		(void)printf("%-20s %-8s %s\n", check_rules[i].id,
-			     finding_severity_text(check_rules[i].severity), check_rules[i].title);
+			     severity_words[check_rules[i].severity], check_rules[i].title);
 	if (list)
 		return COMMAND_DONE;
 	/* The rules understand only the newest schema. */

@@ -174,7 +174,7 @@ static int change_constraint(const struct failback *b, const char *cib,
 	if (rc != 0 && cib != NULL)
 		runner_fail("crm_resource", rc);
 	/* The caller reports the state of the live CIB. */
-	if (rc != 0 && rc != RUNNER_STOPPED)
+	if (rc != 0 && rc != CHILD_INTERRUPTED)
 		crm_message("crm_resource %s", runner_text(rc));
 	return rc != 0 ? runner_exit(rc) : COMMAND_DONE;
 }

@@ -9,12 +9,7 @@
 #include "crm-snippets/dom.h"
 #include "crm-snippets/text.h"
 
-const char *finding_severity_text(enum severity severity)
-{
-	static const char *const names[] = { "info", "warning", "error" };
-
-	return names[severity];
-}
+const char *const severity_words[] = { "info", "warning", "error" };
 
 struct finding *finding_last(const struct findings *all)
 {
@@ -84,7 +79,7 @@ static void print_text(const struct findings *all)
 {
 	for (ARRAY_EACH(f, all->finding, all->count)) {
 		(void)printf("%s: %s\n  at:     %s\n  reason: %s\n  remedy: %s\n",
-			     finding_severity_text(f->severity), f->rule,
+			     severity_words[f->severity], f->rule,
 			     f->id_count != 0 ? finding_ids(f) : "-", f->reason, f->remedy);
 	}
 	(void)printf("%zu errors, %zu warnings, %zu notes\n", finding_count(all, SEVERITY_ERROR),
@@ -101,7 +96,7 @@ static void print_json(const struct findings *all)
 	for (ARRAY_EACH(f, all->finding, all->count)) {
 		emit_object(&e, NULL);
 		emit_text(&e, "rule", f->rule);
-		emit_text(&e, "severity", finding_severity_text(f->severity));
+		emit_text(&e, "severity", severity_words[f->severity]);
 		emit_list(&e, "xml_ids");
 		for (size_t k = 0; k < f->id_count; k++)
 			emit_text(&e, NULL, f->xml_id[k]);
@@ -126,7 +121,7 @@ static void print_xml(const struct findings *all)
 	dom_set(root, "request", "qarb-crm check");
 	for (ARRAY_EACH(f, all->finding, all->count)) {
 		xmlNode *x = dom_add(root, "finding", "rule", f->rule, "severity",
-				     finding_severity_text(f->severity), NULL);
+				     severity_words[f->severity], NULL);
 
 		for (size_t k = 0; k < f->id_count; k++)
 			dom_add(x, "element", "xml-id", f->xml_id[k], NULL);

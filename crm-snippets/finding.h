@@ -8,6 +8,7 @@
 #include "cli/command.h"
 
 enum severity { SEVERITY_INFO = 0, SEVERITY_WARNING, SEVERITY_ERROR };
+extern const char *const severity_words[];
 
 struct finding {
 	const char *rule;
@@ -36,7 +37,6 @@ void finding_remedy(struct findings *all, const char *format, ...)
 /* The ids as a comma-separated list. */
 const char *finding_ids(const struct finding *f);
 
-const char *finding_severity_text(enum severity severity);
 size_t finding_count(const struct findings *all, enum severity severity);
 void findings_free(struct findings *all);
 void findings_print(const struct findings *all, enum command_form form);

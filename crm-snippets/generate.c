@@ -68,7 +68,7 @@ static bool run_tool(const char *const command[], unsigned int flags, const char
 	const char *output;
 	int rc = runner_run(NULL, command, RUNNER_ERRORS | flags, &output);
 	/* The tool may have made its change, although it did not report success. */
-	bool unsure = rc == RUNNER_STOPPED || rc == RUNNER_LATE || rc > 128 ||
+	bool unsure = rc == CHILD_INTERRUPTED || rc == CHILD_TIMED_OUT || rc > 128 ||
 		      rc == CRM_EX_DISCONNECT || rc == CRM_EX_TIMEOUT;
 
 	if (rc == 0 || rc == CRM_EX_OLD)

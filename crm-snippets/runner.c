@@ -82,9 +82,9 @@ static int run(const char *cib, const char *const argv[], unsigned int flags, ch
 	if (!returns)
 		runner_exit_if_interrupted();
 	if (runner_stopped() && !changes)
-		return RUNNER_STOPPED;
+		return CHILD_INTERRUPTED;
 	code = child_run(argv, &o, output);
-	if (code == RUNNER_NOT_RUN)
+	if (code == CHILD_NOT_RUN)
 		crm_message("%s: %s", argv[0], strerror(errno));
 	if (!returns)
 		runner_exit_if_interrupted();
@@ -127,11 +127,11 @@ void runner_complain(const char *output)
 
 const char *runner_text(int code)
 {
-	if (code == RUNNER_NOT_RUN)
+	if (code == CHILD_NOT_RUN)
 		return "could not be run";
-	if (code == RUNNER_STOPPED)
+	if (code == CHILD_INTERRUPTED)
 		return "was interrupted";
-	if (code == RUNNER_LATE)
+	if (code == CHILD_TIMED_OUT)
 		return "timed out and was killed";
 	if (code > 128)
 		return text_make("was killed by signal %d", code - 128);

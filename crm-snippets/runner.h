@@ -17,12 +17,6 @@ enum runner_flags {
 	RUNNER_RETURNS = 16, /* return after a signal, do not exit; implied by RUNNER_CHANGES */
 };
 
-enum runner_code {
-	RUNNER_NOT_RUN = CHILD_NOT_RUN,
-	RUNNER_STOPPED = CHILD_INTERRUPTED, /* a signal arrived; the tool was killed or skipped */
-	RUNNER_LATE = CHILD_TIMED_OUT,	    /* the tool timed out and was killed */
-};
-
 /* Catch signals from now on, so that the program can stop the running tool and clean up before it
  * exits. A tool that makes a change gets some time to finish. */
 void runner_catch(void);
@@ -34,7 +28,7 @@ void runner_exit_if_interrupted(void);
 /* Run a program without a shell.
  * in: cib, a file that the tool uses instead of the live CIB, or NULL; flags, enum runner_flags.
  * out: output, which is kept like the strings of text.h.
- * returns: the exit code, 128 plus the number of a fatal signal, or an enum runner_code. */
+ * returns: as child_run(). CHILD_INTERRUPTED may also mean that the tool was not started. */
 int runner_run(const char *cib, const char *const argv[], unsigned int flags, const char **output);
 /* Like runner_run(), for a tool that prints XML.
  * out: code.
