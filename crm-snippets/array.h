@@ -22,7 +22,7 @@ static inline void *array_grow(void *array, size_t count, size_t size)
 
 /* for (ARRAY_EACH(x, array, count)) points x to each element. An empty array may be NULL. */
 #define ARRAY_EACH(x, array, count)                                                                \
-	__typeof__(*(array)) *x = (array);                                                         \
+	__typeof__(*(array)) *(x) = (array);                                                       \
 	(x) != NULL && (x) < (array) + (count);                                                    \
 	(x)++
 

@@ -143,7 +143,9 @@ static void read_elements(struct cluster_config *cfg)
 
 void cluster_load(xmlNode *cib, const struct config_items *corosync, struct cluster_config *cfg)
 {
-	*cfg = (struct cluster_config){ .cib = cib, .corosync = corosync };
+	memset(cfg, 0, sizeof(*cfg));
+	cfg->cib = cib;
+	cfg->corosync = corosync;
 	cfg->configuration = dom_find(cib, "configuration");
 	read_elements(cfg);
 	take_cib_nodes(cfg);
