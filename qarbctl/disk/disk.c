@@ -95,7 +95,7 @@ void disk_choose(const char *config, const char *word, const char *cluster)
 
 void disk_open(bool writing)
 {
-	int fd;
+	int fd = -1;
 
 	disk_require((writing ? blkdev_open : blkdev_open_reading)(disk_device.path, &fd));
 	disk_device.fd = fd;
