@@ -38,7 +38,8 @@ if [[ -z ${DISTROS_APART:-} ]]; then
 	needs "needs namespaces" unshare --mount --pid --net --fork true
 	work=$(mktemp -d "${TMPDIR:-/var/tmp}/qarb-distros.XXXXXX") || exit 1
 	child=''
-	trap '[[ -z $child ]] || { kill -KILL "$child"; wait "$child"; sleep 1; } 2>/dev/null
+	trap 'trap "" INT TERM HUP
+		[[ -z $child ]] || { kill -KILL "$child"; wait "$child"; sleep 1; } 2>/dev/null
 		rm -rf --one-file-system "$work"' EXIT
 	trap 'exit 130' INT
 	trap 'exit 143' TERM HUP
