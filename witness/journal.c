@@ -185,25 +185,62 @@ static int take_records(const uint8_t *at, size_t length)
 	return length == 0 ? 0 : EBADMSG;
 }
 
-/* The records of a batch replace those of earlier batches. A damaged batch is skipped. */
+/* in: all, or only the records of clusters that no longer have a disk. */
+static void drop_records(bool all)
+{
+	for (uint32_t i = 0; i < BUCKETS; i++) {
+		for (struct journal_record **at = &journal.bucket[i]; *at != NULL;) {
+			if (all || !statedir_has(journal.dir, (*at)->cluster))
+				drop(at);
+			else
+				at = &(*at)->next;
+		}
+	}
+}
+
+/* Look at every batch, because the first one may be damaged. returns: 0 or an errno. */
+static int find_generation(uint32_t index, const uint8_t *file, size_t size)
+{
+	for (size_t at = 0; at < size;) {
+		struct generation g;
+		size_t length;
+		uint32_t format = check_batch(file + at, size - at, &g, &length);
+
+		if (format > JOURNAL_VERSION)
+			return EPROTONOSUPPORT;
+		if (format != 0 && g.number > journal.generation.number) {
+			journal.generation = g;
+			journal.current = index;
+		}
+		at += batch_size(format != 0 ? length : 0);
+	}
+	return 0;
+}
+
+/* The records of a batch replace those of earlier batches. A damaged batch that is followed by
+ * another one was acknowledged, so any earlier record may be out of date. */
 static int take_batches(const uint8_t *file, size_t size)
 {
+	bool gap = false;
 	int error = 0;
 
 	for (size_t at = 0; at < size && error == 0;) {
 		struct generation g;
 		size_t length;
+		bool valid = check_batch(file + at, size - at, &g, &length) != 0 &&
+			     g.salt == journal.generation.salt;
 
-		if (check_batch(file + at, size - at, &g, &length) != JOURNAL_VERSION ||
-		    g.salt != journal.generation.salt)
-			length = 0;
-		error = take_records(file + at + BATCH_HEAD, length);
-		at += batch_size(length);
+		if (valid && gap)
+			drop_records(true);
+		if (valid)
+			error = take_records(file + at + BATCH_HEAD, length);
+		gap = !valid;
+		at += batch_size(valid ? length : 0);
 	}
 	return error;
 }
 
-/* out: file, to be freed, and its size. A missing file is empty. */
+/* out: file, to be freed, and its size. A missing file leaves both unchanged. */
 static int read_file(const char *name, uint8_t **file, size_t *size)
 {
 	int fd = openat(journal.dir, name, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
@@ -235,31 +272,16 @@ int journal_open(int dir)
 
 	journal.dir = dir;
 	for (uint32_t i = 0; i < JOURNAL_FILES && error == 0; i++) {
-		struct generation g;
-		uint32_t format;
-		size_t length;
-
 		error = read_file(file_name[i], &file[i], &size[i]);
-		format = error == 0 ? check_batch(file[i], size[i], &g, &length) : 0;
-		if (format > JOURNAL_VERSION)
-			error = EPROTONOSUPPORT;
-		if (format == JOURNAL_VERSION && g.number > journal.generation.number) {
-			journal.generation = g;
-			journal.current = i;
-		}
+		if (error == 0)
+			error = find_generation(i, file[i], size[i]);
 	}
-	if (error == 0 && journal.generation.number != 0)
+	/* A missing file may have been the newer one. */
+	if (error == 0 && file[0] != NULL && file[1] != NULL && journal.generation.number != 0)
 		error = take_batches(file[journal.current], size[journal.current]);
 	for (uint32_t i = 0; i < JOURNAL_FILES; i++)
 		free(file[i]);
-	for (uint32_t i = 0; i < BUCKETS; i++) {
-		for (struct journal_record **at = &journal.bucket[i]; *at != NULL;) {
-			if (statedir_has(dir, (*at)->cluster))
-				at = &(*at)->next;
-			else
-				drop(at);
-		}
-	}
+	drop_records(false);
 	return error;
 }
 
@@ -369,8 +391,9 @@ static int write_durably(const struct journal_write *writes)
 	if (getrandom(&journal.generation.salt, sizeof(uint64_t), 0) != sizeof(uint64_t))
 		return errno;
 	/* Create both files at once, because the filesystem may be full when the second is due. */
-	(void)open_file(journal.current);
-	error = open_file(other);
+	error = open_file(journal.current);
+	if (error == 0)
+		error = open_file(other);
 	if (error == 0)
 		error = write_batch(journal.fd[other], 0, writes);
 	if (error == 0) {

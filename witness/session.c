@@ -19,8 +19,8 @@ enum {
 	SENDING_INTERVALS = 3,
 	SENDING_MIN_MS = 300,
 	SENDING_MAX_MS = 30000,
-	/* One write of a dead daemon may still be on its way, so it takes two to prove life. */
-	WRITES_OF_LIVING = 2,
+	/* The last write and read of a dead daemon may still be on their way. */
+	REQUESTS_OF_LIVING = 4,
 	DUPLICATES_MAX = 256,
 	WHO_SIZE = NAME_SIZE + SESSION_PEER_SIZE + 32,
 };
@@ -36,7 +36,8 @@ struct session {
 	atomic_bool begun;	  /* it has requested a slot */
 	atomic_bool ended;
 	bool writing;
-	uint64_t writes;     /* of this start of the daemon */
+	bool wrote;	     /* this start of the daemon has written */
+	uint64_t requests;   /* of this start of the daemon */
 	uint32_t sending_ms; /* how long it counts as sending after a request */
 	uint8_t *new_image;  /* the image from disk init, until the disk is complete */
 };
@@ -140,12 +141,11 @@ static bool admit(struct session *s, const char *text, char *refusal)
 /* in: the cluster's lock is held. */
 static int load_disk(struct store *store)
 {
-	const char *why = NULL;
-	int error = store_load(store, &why);
+	int error = store_load(store, &store->unused);
 
-	if (error == 0 && why != NULL)
+	if (error == 0 && store->unused != NULL)
 		log_rarely(LOG_ERR, "cluster %s: the file %s.disk is not used: %s", store->name,
-			   store->name, why);
+			   store->name, store->unused);
 	return error;
 }
 
@@ -178,6 +178,7 @@ struct session *session_open(const char *text, const char *peer, char refusal[SE
 {
 	struct session *s = calloc(1, sizeof(*s));
 	struct store *store;
+	const char *unused;
 	int error = 0;
 
 	(void)snprintf(refusal, SESSION_REFUSAL_SIZE, "refused: the witness is out of memory");
@@ -197,10 +198,17 @@ struct session *session_open(const char *text, const char *peer, char refusal[SE
 	s->cluster->first = s;
 	if (store->disk.image == NULL)
 		error = load_disk(store);
+	/* qarbctl sees an empty disk instead, so that it can create a new one. */
+	unused = s->name.role == EXPORT_NODE && store->disk.fd < 0 ? store->unused : NULL;
 	(void)pthread_mutex_unlock(&store->lock);
-	if (error == 0)
+	if (error != 0)
+		(void)refuse(s, refusal, "refused: the witness cannot read this disk: %s",
+			     strerror(error));
+	else if (unused != NULL)
+		(void)refuse(s, refusal, "refused: the file %s.disk is not used: %s", store->name,
+			     unused);
+	else
 		return s;
-	(void)refuse(s, refusal, "refused: the witness cannot read this disk: %s", strerror(error));
 	session_close(s);
 	return NULL;
 }
@@ -252,7 +260,7 @@ static const struct session *find_sender(const struct session *s)
 {
 	for (const struct session *other = s->cluster->first; other != NULL; other = other->next) {
 		if (is_same_node(s, other) && other->name.start != s->name.start && !other->ended &&
-		    other->writes != 0 && clock_now_ms() < other->last_ms + other->sending_ms)
+		    other->wrote && clock_now_ms() < other->last_ms + other->sending_ms)
 			return other;
 	}
 	return NULL;
@@ -278,14 +286,14 @@ static void wait_for_sender(struct session *s)
 {
 	const struct session *sender;
 	uint64_t start = s->name.start;
-	uint64_t writes = 0;
+	uint64_t requests = 0;
 
 	while (!is_over(s) && (sender = find_sender(s)) != NULL) {
 		if (sender->name.start != start) {
 			start = sender->name.start;
-			writes = sender->writes;
+			requests = sender->requests;
 		}
-		if (sender->writes >= writes + WRITES_OF_LIVING)
+		if (sender->requests >= requests + REQUESTS_OF_LIVING)
 			end_as_duplicate(s, sender);
 		else
 			store_wait(&s->cluster->store, WAIT_MS);
@@ -303,8 +311,9 @@ static bool end_others(struct session *s)
 		older = older || other == s;
 		if (!is_same_node(s, other) || (!older && !other->begun))
 			continue;
-		if (other->name.start == s->name.start && other->writes > s->writes) {
-			s->writes = other->writes;
+		if (other->name.start == s->name.start && other->wrote && !s->wrote) {
+			s->wrote = true;
+			s->requests = other->requests;
 			s->sending_ms = other->sending_ms;
 		}
 		other->ended = true;
@@ -328,6 +337,7 @@ static void begin(struct session *s)
 static int prepare_request(struct session *s, bool header_only)
 {
 	s->last_ms = clock_now_ms();
+	s->requests++;
 	if (!is_over(s))
 		check_file(s->cluster);
 	if (!is_over(s) && !s->begun && !header_only)
@@ -402,7 +412,7 @@ static int write_blocks(struct session *s, const uint8_t *data, uint32_t size, u
 	verdict = write_check(store->disk.image, &s->name, data, size, offset);
 	if (!write_check_accepts(verdict))
 		return refuse_write(s, verdict);
-	s->writes++;
+	s->wrote = true;
 	s->sending_ms = max_u32(s->sending_ms, SENDING_MIN_MS);
 	s->writing = true;
 	/* qarbctl writes an unchanged block to measure how long a flush takes. */

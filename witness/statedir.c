@@ -99,19 +99,22 @@ static bool id_is_known(int dir, const char *cluster, int disk)
 
 /* ---- progress ---- */
 
-void progress_save(int dir, const char *cluster, const uint64_t sequence[NODES_MAX])
+bool progress_save(int dir, const char *cluster, const uint64_t sequence[NODES_MAX])
 {
 	struct file_name name = name_of(cluster, SEEN);
 	int fd = openat(dir, name.text, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
 	uint64_t stored[NODES_MAX];
+	bool good;
 
 	if (fd < 0)
-		return;
+		return false;
 	for (uint32_t i = 0; i < NODES_MAX; i++)
 		stored[i] = htole64(sequence[i]);
-	if (pwrite(fd, stored, sizeof(stored), 0) != (ssize_t)sizeof(stored))
+	good = pwrite(fd, stored, sizeof(stored), 0) == (ssize_t)sizeof(stored);
+	if (!good)
 		(void)unlinkat(dir, name.text, 0);
 	(void)close(fd);
+	return good;
 }
 
 void progress_read(int dir, const char *cluster, uint64_t sequence[NODES_MAX])

@@ -64,7 +64,7 @@ int statedir_remove(int dir, const char *cluster);
 
 /* Record only sequences that are durable. The record itself need not be durable. If writing it
  * fails, a later rollback may go unnoticed. in: dir, the state directory. */
-void progress_save(int dir, const char *cluster, const uint64_t sequence[NODES_MAX]);
+bool progress_save(int dir, const char *cluster, const uint64_t sequence[NODES_MAX]);
 
 /* Call this before reading the disk, or a running witness could move the record ahead of it.
  * out: sequence, of each slot; 0 if nothing was recorded. */

@@ -206,8 +206,7 @@ static void save_progress(struct store *s)
 	write_check_sequences(s->disk.image, seen);
 	FOR_EACH_SLOT (i, s->journaled)
 		seen[i] = PROGRESS_IN_JOURNAL;
-	progress_save(s->dir, s->name, seen);
-	s->marked = s->journaled;
+	s->marked = progress_save(s->dir, s->name, seen) ? s->journaled : 0;
 	s->dirty = true;
 }
 

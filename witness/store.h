@@ -28,6 +28,7 @@ struct store {
 	int dir;
 	char name[NAME_SIZE];
 	struct statedir_disk disk; /* without an image until it is loaded */
+	const char *unused;	   /* for the caller: why its file was not used */
 	uint8_t uuid[UUID_SIZE];
 	/* Sets of slots. */
 	uint64_t busy;	    /* a record is on its way to the journal */

@@ -155,6 +155,26 @@ static void a_newcomer_does_not_displace_a_node_that_sends(void **state)
 	unchanged();
 }
 
+/* A node only reads while it checks whether it still owns its slot. */
+static void a_node_that_only_reads_is_alive_too(void **state)
+{
+	struct slot s = node_block(1, 10000, 0);
+	struct nbd_handle *node = connected(NODE1);
+	struct nbd_handle *clone = connected(NODE1_AGAIN);
+	uint8_t block[SLOTWIRE_SIZE];
+	int64_t request;
+	int result = 0;
+
+	(void)state;
+	assert_int_equal(beat(node, &s), 0);
+	request = nbd_aio_pread(clone, now, SLOTWIRE_SIZE, SLOT0, NBD_NULL_COMPLETION, 0);
+	for (int i = 0; i < 500 && (result = outcome(clone, request, 10)) == 0; i++)
+		assert_int_equal(raw_read(node, block, sizeof(block), SLOT0), 0);
+	assert_int_equal(result, -ESHUTDOWN);
+	nbd_close(clone);
+	nbd_close(node);
+}
+
 static void a_restarted_daemon_follows_when_the_connection_is_closed(void **state)
 {
 	struct slot s = node_block(1, 10000, 0);
@@ -408,6 +428,7 @@ int main(void)
 		with_disk(a_new_connection_of_a_node_ends_its_older_ones),
 		with_disk(reading_the_header_disturbs_nobody),
 		with_disk(a_newcomer_does_not_displace_a_node_that_sends),
+		with_disk(a_node_that_only_reads_is_alive_too),
 		with_disk(a_restarted_daemon_follows_when_the_connection_is_closed),
 		with_disk(a_silent_node_is_displaced_and_may_come_back),
 		with_disk(a_disk_is_made_once_and_replaced_only_by_force),

@@ -258,6 +258,56 @@ static void a_disk_whose_journal_is_missing_is_not_used(void **state)
 	assert_no_disk();
 }
 
+/* Node 1 writes two changes, and then node 2 writes one. Each is a batch of journal.1. */
+static void assert_damage_is_noticed(const char *command)
+{
+	struct slot one = node_block(1, SLOW_MS, 0);
+	struct slot two = node_block(2, SLOW_MS, 0);
+	struct nbd_handle *h = connected(NODE2);
+
+	beat_often(&one);
+	one.weight++;
+	one.sequence += SEQUENCE_RANGE;
+	beat_often(&one);
+	assert_int_equal(beat(h, &two), 0);
+	witness_kill();
+	nbd_close(h);
+	assert_int_equal(in_state(command), 0);
+	witness_start();
+	assert_refused(NODE1, "refused: the file demo.disk is not used: its newest blocks were in");
+	assert_no_disk();
+}
+
+static void a_damaged_batch_does_not_roll_a_slot_back(void **state)
+{
+	(void)state;
+	assert_damage_is_noticed(
+		"printf x | dd of=journal.1 bs=1 seek=4096 conv=notrunc status=none");
+}
+
+/* It may have been the newer one. */
+static void both_files_of_the_journal_are_needed(void **state)
+{
+	(void)state;
+	assert_damage_is_noticed("rm journal.0");
+}
+
+/* The restart begins the second generation, in journal.0. */
+static void a_damaged_first_batch_does_not_bring_back_the_older_file(void **state)
+{
+	struct slot s = node_block(1, SLOW_MS, 0);
+
+	(void)state;
+	s.reads = 0;
+	beat_often(&s);
+	crash();
+	beat_often(&s);
+	witness_kill();
+	assert_int_equal(in_state("printf x | dd of=journal.0 conv=notrunc status=none"), 0);
+	witness_start();
+	unchanged();
+}
+
 static void a_new_disk_gets_nothing_from_the_journal_of_the_old_one(void **state)
 {
 	struct slot s = node_block(1, SLOW_MS, 0);
@@ -320,6 +370,9 @@ int main(void)
 		stored(a_copy_of_the_file_is_not_the_disk),
 		stored(older_content_of_the_same_file_is_healed_or_refused),
 		stored(a_disk_whose_journal_is_missing_is_not_used),
+		stored(a_damaged_batch_does_not_roll_a_slot_back),
+		stored(both_files_of_the_journal_are_needed),
+		stored(a_damaged_first_batch_does_not_bring_back_the_older_file),
 		stored(a_new_disk_gets_nothing_from_the_journal_of_the_old_one),
 		stored(the_state_directory_of_release_0_2_0_is_served),
 		stored(a_journal_of_format_1_is_read),
