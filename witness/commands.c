@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The command `qarb-witness list`. */
+/* The command `qarb-witness list`, and what other commands share with it. */
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -14,6 +14,28 @@ struct show {
 	uint32_t count;
 };
 
+static int load(struct store *store, int dir, const char *cluster, const char **why)
+{
+	int error;
+
+	store_init(store, dir, cluster);
+	error = store_load(store, why);
+	/* The running service may have added to the journal since it was read here. */
+	for (int i = 0; i < LIST_RETRIES && *why != NULL && journal_open(dir) == 0; i++)
+		error = store_load(store, why);
+	return error;
+}
+
+const char *commands_why_unused(int dir, const char *cluster)
+{
+	struct store store = { .dir = -1 };
+	const char *why = NULL;
+	int error = load(&store, dir, cluster, &why);
+
+	store_free(&store);
+	return error != 0 && error != ENOENT ? strerror(error) : why;
+}
+
 static void list_one(void *context, const char *cluster)
 {
 	struct show *s = context;
@@ -24,11 +46,7 @@ static void list_one(void *context, const char *cluster)
 	enum rc rc;
 	int error;
 
-	store_init(&store, s->dir, cluster);
-	error = store_load(&store, &why);
-	/* The running service may have added to the journal since it was read here. */
-	for (int i = 0; i < LIST_RETRIES && why != NULL && journal_open(s->dir) == 0; i++)
-		error = store_load(&store, &why);
+	error = load(&store, s->dir, cluster, &why);
 	if (s->count++ == 0)
 		(void)printf("%-20s %-16s %-36s %s\n", "CLUSTER", "LABEL", "UUID", "NODES");
 	if (error != 0) {

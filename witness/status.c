@@ -10,6 +10,7 @@
 #include <sys/statvfs.h>
 #include <time.h>
 
+#include "witness/journal.h"
 #include "witness/options.h"
 #include "witness/statedir.h"
 
@@ -105,6 +106,19 @@ static void add_cluster(void *context, const char *name)
 	more[s->count++].nodes = service_count_nodes(&s->service, name, NULL);
 }
 
+/* Only a disk without a connected node can be one that the service refuses. */
+static void check_disks(int dir, struct status *s)
+{
+	for (uint32_t i = 0; i < s->count && s->service.error[0] == 0; i++) {
+		const char *name = s->cluster[i].name;
+		const char *why = s->cluster[i].nodes == 0 ? commands_why_unused(dir, name) : NULL;
+
+		if (why != NULL)
+			(void)snprintf(s->service.error, sizeof(s->service.error),
+				       "the disk of cluster %s is not used: %s", name, why);
+	}
+}
+
 /* returns: 0 or an errno. */
 static int collect(int dir, struct status *s)
 {
@@ -113,7 +127,11 @@ static int collect(int dir, struct status *s)
 
 	s->space_known = fstatvfs(dir, &space) == 0;
 	s->free_bytes = s->space_known ? (uint64_t)space.f_bavail * space.f_frsize : 0;
-	return error != 0 ? error : statedir_walk(dir, add_cluster, s);
+	if (error == 0)
+		error = statedir_walk(dir, add_cluster, s);
+	if (error == 0 && s->service.state == SERVICE_ANSWERS && journal_open(dir) == 0)
+		check_disks(dir, s);
+	return error;
 }
 
 int commands_status(const struct witness_options *c, int dir)
