@@ -18,9 +18,9 @@ static void check_copy(struct world *w, const struct node *n, const struct actio
 	const struct blob *x = st->copy[a->u.write.slot_index][a->u.write.copy];
 	const struct blob *y = st->copy[a->u.write.slot_index][1 - a->u.write.copy];
 
-	/* The node cannot know which copy a witness has gone back to since its last read. */
-	if (st->witness != NULL && st->witness->rest[a->u.write.slot_index].moved_at >=
-					   n->record[a->arbiter_index].read_at)
+	/* The node cannot know which copy a restarted witness has gone back to until it has read.
+	 */
+	if (st->witness != NULL && !st->witness->was_read[n->index])
 		return;
 	/* A write reported as failed may have landed: the core must read before it repeats it. */
 	if (x->whole && (!y->whole || x->slot.sequence > y->slot.sequence) &&

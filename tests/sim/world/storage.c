@@ -107,7 +107,6 @@ void storage_stop(struct world *w, struct sim_arbiter *s, bool clean)
 		make_exact(w, r);
 		r->state = REST_LOST;
 		r->wait_ms = times_of(s, i).wait_ms;
-		r->moved_at = w->now;
 	}
 }
 
@@ -184,7 +183,6 @@ bool storage_restore(struct world *w, struct sim_arbiter *s)
 			set(w, &s->copy[i][c], blob_get(s->saved[i][c]));
 		r->state = r->saved_resting ? REST_LOST : REST_EXACT;
 		r->wait_ms = times_of(s, i).wait_ms;
-		r->moved_at = w->now;
 	}
 	return like_a_crash;
 }

@@ -108,7 +108,6 @@ struct resting {
 	enum rest_state state;
 	struct blob *durable[2]; /* NULL: the same as in memory */
 	uint64_t written_at, settle_ms, wait_ms;
-	uint64_t moved_at;  /* when the slot last went back to what was durable */
 	bool saved_resting; /* at disk-save */
 };
 
@@ -127,6 +126,7 @@ struct witness {
 	uint64_t started_at, paused_until;
 	enum witness_return how;
 	struct session session[NODES_MAX];
+	bool was_read[NODES_MAX]; /* by this node, since the witness started */
 	struct resting rest[NODES_MAX];
 	struct request *request; /* REQUESTS_EACH a node */
 	uint8_t head[HEADWIRE_SLOT_OFFSET];
