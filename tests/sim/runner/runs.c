@@ -285,14 +285,16 @@ static bool share(const struct options *o, bool stop, struct result *total)
 /* Can it happen in these schedules? */
 static bool counts(const struct options *o, uint32_t cover)
 {
-	static const enum cover disks_only[] = { COVER_JUDGED_S6, COVER_PRIVATE, COVER_ROTTEN,
-						 COVER_STRAY,	  COVER_BACK,	 COVER_SPOILED,
-						 COVER_WRITE_LOST };
+	static const enum cover disks_only[] = { COVER_JUDGED_S6,  COVER_PRIVATE, COVER_ROTTEN,
+						 COVER_STRAY,	   COVER_BACK,	  COVER_SPOILED,
+						 COVER_WRITE_LOST, COVER_DAMAGED };
 	bool several = o->arbiters_any || o->arbiters > 1;
 
 	for (uint32_t i = 0; i < ARRAY_SIZE(disks_only); i++)
 		if (o->witness && cover == disks_only[i])
 			return false;
+	if (o->small && (cover == COVER_ALONE || cover == COVER_LARGE))
+		return false;
 	if (cover >= COVER_ARBITERS_FIRST)
 		return several && (cover != COVER_MIXED || !o->witness);
 	return o->witness || several || cover < COVER_WITNESS_FIRST;
@@ -309,7 +311,8 @@ static void print_figures(const struct options *o, const struct result *r, doubl
 		       (unsigned long long)r->digest);
 	for (uint32_t i = 0; i < COVER_COUNT; i++)
 		if (counts(o, i))
-			printf("%10llu %s\n", (unsigned long long)r->cover[i], cover_name[i]);
+			printf("%10llu %s%s\n", (unsigned long long)r->cover[i], cover_name[i],
+			       i >= COVER_RARE_FIRST ? " (rare)" : "");
 	for (uint32_t i = 0; i < OUTSIDE_COUNT; i++)
 		printf("%10llu outside the guarantee: %s\n", (unsigned long long)r->outside[i],
 		       outside_text[i]);
