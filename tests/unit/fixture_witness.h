@@ -172,9 +172,10 @@ static inline void witness_start_at(uint32_t port, const char *tls)
 
 static inline void witness_remove_state(void)
 {
-	static const char *const names[] = { "tls/keys.psk", "tls",	  "demo.disk",
-					     "demo.id",	     "sessions",  "other.id",
-					     "other.disk",   "demo.seen", "status.socket" };
+	static const char *const names[] = { "tls/keys.psk", "tls",	     "demo.disk",
+					     "demo.id",	     "sessions",     "other.id",
+					     "other.disk",   "demo.seen",    "journal.0",
+					     "journal.1",    "status.socket" };
 	char path[BLKDEV_PATH_SIZE + 32];
 
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
