@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Edits the text of corosync.conf in memory. Keys and sections are named by their path in cmap.
+ * Comments, order, indentation and line ends stay as the administrator wrote them.
+ *
+ * An edit that is already made changes nothing. After an error, each function prints the reason and
+ * ends the program.
+ */
+#ifndef QARBCTL_CHANGE_CONF_H
+#define QARBCTL_CHANGE_CONF_H
+
+#include "config/config.h"
+
+/* The struct is too large for the stack. It must be zero at first. */
+struct conf {
+	char *text;
+	struct config_items items;    /* the keys of the text */
+	struct config_problems notes; /* what the edits chose or left out, for the plan */
+};
+
+/* Begin with a file, or with a copy of a text.  in: path, NULL for CTL_CONFIG. */
+void conf_load(struct conf *f, const char *path);
+void conf_begin(struct conf *f, const char *text);
+
+/* Set a key, and add the sections that it needs. */
+void conf_set(struct conf *f, const char *key, const char *value);
+void conf_set_number(struct conf *f, const char *key, uint32_t value);
+/* Remove a key, or a section with all that is in it. */
+void conf_remove(struct conf *f, const char *path);
+
+/* Make qarb the quorum device, with the times for the token, and remove the options of votequorum
+ * that conflict with it. The settings of corosync-qdevice are converted. If the device already is
+ * qarb, its settings stay. */
+void conf_use_qarb(struct conf *f);
+/* Set timeout, sync_timeout and dead_ms to suit the token.
+ * in: token_ms, the new totem.token, or 0 to keep it; beat_ms, the slowest heartbeat, or 0. */
+void conf_set_times(struct conf *f, uint32_t token_ms, uint32_t beat_ms);
+/* Give a node its name, unless it has one. */
+void conf_name_node(struct conf *f, uint32_t node_id, const char *name);
+
+/* Set the arbiters. Those that the file already has keep their names and settings.
+ * in: arbiters, each a label, a path, witness:HOST, or the name of an arbiter in the file. */
+void conf_set_arbiters(struct conf *f, char *const *arbiters, uint32_t count);
+
+/* Validate the result as qarbd will. Every problem is printed. */
+void conf_check(const struct conf *f, struct config *c);
+
+#endif
