@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The question, the signals, and running a program or writing a file on this node. */
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "qarbctl/change/change.h"
+#include "sys/child.h"
+#include "sys/smallfile.h"
+
+enum { ACTION_WAIT_MS = 330000 }; /* systemd allows qarbd 300 s to stop */
+
+volatile sig_atomic_t change_signal;
+char *change_output;
+
+void change_confirm(const struct change_options *o)
+{
+	char answer[16] = "";
+
+	if (o->dry_run) {
+		(void)puts("This was a dry run: nothing was changed.");
+		command_exit(COMMAND_DONE);
+	}
+	if (o->yes)
+		return;
+	(void)fputs("Go on? [y/N] ", stdout);
+	(void)fflush(stdout);
+	if (fgets(answer, sizeof(answer), stdin) == NULL)
+		(void)putchar('\n');
+	answer[strcspn(answer, " \r\n")] = 0;
+	if (strcasecmp(answer, "y") != 0 && strcasecmp(answer, "yes") != 0)
+		COMMAND_FAIL(COMMAND_FAILED, "nothing was changed (--yes skips the question)");
+}
+
+static void note_signal(int number)
+{
+	change_signal = number;
+}
+
+void change_catch_signals(void)
+{
+	(void)signal(SIGINT, note_signal);
+	(void)signal(SIGTERM, note_signal);
+	(void)signal(SIGHUP, note_signal);
+	(void)signal(SIGPIPE, SIG_IGN);
+}
+
+bool change_run(const char *const argv[], bool report)
+{
+	static const volatile sig_atomic_t never;
+	const struct child_options o = { .timeout_ms = ACTION_WAIT_MS, .interrupt = &never };
+	int code;
+
+	free(change_output);
+	code = child_run(argv, &o, &change_output);
+	if (change_output == NULL)
+		change_output = strdup(strerror(errno));
+	if (change_output == NULL)
+		abort();
+	for (size_t n = strlen(change_output); n > 0 && change_output[n - 1] == '\n'; n--)
+		change_output[n - 1] = 0;
+	if (code != 0 && report)
+		(void)command_refuse(COMMAND_FAILED, "%s %s failed: %s", argv[0],
+				     argv[1] != NULL ? argv[1] : "",
+				     code == CHILD_TIMED_OUT ? "out of time" : change_output);
+	return code == 0;
+}
+
+bool change_write(const char *path, const char *text, unsigned int mode)
+{
+	char *parent = strndup(path, (size_t)(strrchr(path, '/') - path));
+	int dir = parent != NULL ? open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
+	mode_t mask = umask(0);
+	struct stat st;
+	bool good = dir >= 0 && smallfile_replace(AT_FDCWD, path, text,
+						  stat(path, &st) == 0 ? st.st_mode & 0777 : mode);
+
+	if (!good)
+		(void)command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));
+	(void)umask(mask);
+	(void)fsync(dir);
+	(void)close(dir);
+	free(parent);
+	return good;
+}
