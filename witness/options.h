@@ -43,8 +43,6 @@ int keys_remove(const struct witness_options *c, int dir, const char *cluster);
 int commands_list(const struct witness_options *c, int dir);
 int commands_status(const struct witness_options *c, int dir);
 
-/* returns: why the witness does not use the file of this cluster, or NULL. */
-const char *commands_why_unused(int dir, const char *cluster);
 /* Report an errno of the state directory. returns: the exit code. */
 int commands_refuse_state(const struct witness_options *c, int error);
 
