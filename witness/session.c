@@ -141,9 +141,9 @@ static bool admit(struct session *s, const char *text, char *refusal)
 /* in: the cluster's lock is held. */
 static int load_disk(struct store *store)
 {
-	int error = store_load(store, &store->unused);
+	int error = store_load(store);
 
-	if (error == 0 && store->unused != NULL)
+	if (store->unused != NULL)
 		log_rarely(LOG_ERR, "cluster %s: the file %s.disk is not used: %s", store->name,
 			   store->name, store->unused);
 	return error;
@@ -199,7 +199,7 @@ struct session *session_open(const char *text, const char *peer, char refusal[SE
 	if (store->disk.image == NULL)
 		error = load_disk(store);
 	/* qarbctl sees an empty disk instead, so that it can create a new one. */
-	unused = s->name.role == EXPORT_NODE && store->disk.fd < 0 ? store->unused : NULL;
+	unused = s->name.role == EXPORT_NODE ? store->unused : NULL;
 	(void)pthread_mutex_unlock(&store->lock);
 	if (error != 0)
 		(void)refuse(s, refusal, "refused: the witness cannot read this disk: %s",

@@ -167,12 +167,8 @@ int statedir_load(int dir, const char *cluster, struct statedir_disk *d, const c
 		       "the disk again with qarbctl disk init";
 	else
 		error = read_image(d->fd, d->image);
-	if (error != 0) {
+	if (error != 0)
 		statedir_unload(d);
-	} else if (*why != NULL) {
-		(void)close(d->fd);
-		d->fd = -1;
-	}
 	return error;
 }
 

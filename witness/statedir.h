@@ -31,8 +31,7 @@ struct statedir_disk {
  * returns: EWOULDBLOCK: another service uses the directory. */
 int statedir_lock(int dir);
 
-/* out: d, with an image; why, the reason if a file exists but is not used as a disk, otherwise
- * NULL.
+/* out: d, with an image; why, the reason if the open file must not be used as a disk, or NULL.
  * returns: ENOMEM or a read error; nothing is left open then. */
 int statedir_load(int dir, const char *cluster, struct statedir_disk *d, const char **why);
 void statedir_unload(struct statedir_disk *d);

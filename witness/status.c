@@ -15,70 +15,67 @@
 
 enum { STATUS_TIME_SIZE = 32, STATUS_SLOW_US = 500000, LIST_RETRIES = 3 };
 
-struct show {
-	int dir;
-	uint32_t count;
-};
-
-static int load(struct store *store, int dir, const char *cluster, const char **why)
+static void add_cluster(void *context, const char *name)
 {
+	struct status *s = context;
+	struct status_cluster *more = reallocarray(s->cluster, s->count + 1, sizeof(*more));
+
+	if (more == NULL)
+		exit(command_refuse(COMMAND_FAILED, "out of memory"));
+	s->cluster = more;
+	(void)snprintf(more[s->count].name, sizeof(more->name), "%s", name);
+	more[s->count++].nodes = service_count_nodes(&s->service, name, NULL);
+}
+
+/* Load a disk as the service would. journal_open() must have been called.
+ * out: h, or else kind, the words that go before the result in a list.
+ * returns: why the disk is of no use, or NULL. */
+static const char *examine(int dir, const char *cluster, struct disk_header *h, const char **kind)
+{
+	struct store store = { 0 };
+	const char *why;
 	int error;
 
-	store_init(store, dir, cluster);
-	error = store_load(store, why);
+	store_init(&store, dir, cluster);
+	error = store_load(&store);
 	/* The running service may have added to the journal since it was read here. */
-	for (int i = 0; i < LIST_RETRIES && *why != NULL && journal_open(dir) == 0; i++)
-		error = store_load(store, why);
-	return error;
-}
-
-static const char *commands_why_unused(int dir, const char *cluster)
-{
-	struct store store = { .dir = -1 };
-	const char *why = NULL;
-	int error = load(&store, dir, cluster, &why);
-
+	for (int i = 0; i < LIST_RETRIES && store.unused != NULL && journal_open(dir) == 0; i++)
+		error = store_load(&store);
+	*kind = error != 0 ? "cannot be read: " : store.unused != NULL ? "not used: " : "";
+	why = error != 0 ? strerror(error) : store.unused;
+	if (why == NULL && !write_check_header(store.disk.image, h))
+		why = "both copies of the header are corrupt";
 	store_free(&store);
-	return error != 0 && error != ENOENT ? strerror(error) : why;
-}
-
-static void list_one(void *context, const char *cluster)
-{
-	struct show *s = context;
-	struct disk_header h;
-	struct store store = { .dir = -1 };
-	const char *why = NULL;
-	char uuid[HEADWIRE_UUID_TEXT_SIZE];
-	enum rc rc;
-	int error;
-
-	error = load(&store, s->dir, cluster, &why);
-	if (s->count++ == 0)
-		(void)printf("%-20s %-16s %-36s %s\n", "CLUSTER", "LABEL", "UUID", "NODES");
-	if (error != 0) {
-		(void)printf("%-20s cannot be read: %s\n", cluster, strerror(error));
-	} else if (why != NULL) {
-		(void)printf("%-20s not used: %s\n", cluster, why);
-	} else if ((rc = headwire_choose(store.disk.image, &h)) != RC_OK && rc != RC_PARTIAL) {
-		(void)printf("%-20s both copies of the header are corrupt\n", cluster);
-	} else {
-		headwire_uuid_text(h.facts.uuid, uuid);
-		(void)printf("%-20s %-16s %-36s %u\n", cluster, h.label, uuid, h.facts.map.count);
-	}
-	store_free(&store);
+	return why;
 }
 
 int commands_list(const struct witness_options *c, int dir)
 {
-	struct show s = { .dir = dir };
+	struct status s = { 0 };
 	int error = journal_open(dir);
 
 	if (error == 0)
-		error = statedir_walk(dir, list_one, &s);
+		error = statedir_walk(dir, add_cluster, &s);
 	if (error != 0)
 		return commands_refuse_state(c, error);
 	if (s.count == 0)
 		(void)puts("no cluster has a disk here");
+	else
+		(void)printf("%-20s %-16s %-36s %s\n", "CLUSTER", "LABEL", "UUID", "NODES");
+	for (uint32_t i = 0; i < s.count; i++) {
+		char uuid[HEADWIRE_UUID_TEXT_SIZE];
+		const char *name = s.cluster[i].name, *kind;
+		struct disk_header h;
+		const char *why = examine(dir, name, &h, &kind);
+
+		if (why != NULL) {
+			(void)printf("%-20s %s%s\n", name, kind, why);
+			continue;
+		}
+		headwire_uuid_text(h.facts.uuid, uuid);
+		(void)printf("%-20s %-16s %-36s %u\n", name, h.label, uuid, h.facts.map.count);
+	}
+	free(s.cluster);
 	return COMMAND_DONE;
 }
 
@@ -168,26 +165,15 @@ static void print_text(const struct status *s)
 			   "restart, or it could not create " SERVICE_SOCKET);
 }
 
-static void add_cluster(void *context, const char *name)
-{
-	struct status *s = context;
-	struct status_cluster *more = reallocarray(s->cluster, s->count + 1, sizeof(*more));
-
-	if (more == NULL)
-		exit(command_refuse(COMMAND_FAILED, "out of memory"));
-	s->cluster = more;
-	(void)snprintf(more[s->count].name, sizeof(more->name), "%s", name);
-	more[s->count++].nodes = service_count_nodes(&s->service, name, NULL);
-}
-
 /* Only a disk without a connected node can be one that the service refuses. */
 static void check_disks(int dir, struct status *s)
 {
 	for (uint32_t i = 0; i < s->count && s->service.error[0] == 0; i++) {
-		const char *name = s->cluster[i].name;
-		const char *why = s->cluster[i].nodes == 0 ? commands_why_unused(dir, name) : NULL;
+		const char *name = s->cluster[i].name, *kind;
+		struct disk_header h;
+		const char *why = s->cluster[i].nodes == 0 ? examine(dir, name, &h, &kind) : NULL;
 
-		if (why != NULL)
+		if (why != NULL && statedir_has(dir, name))
 			(void)snprintf(s->service.error, sizeof(s->service.error),
 				       "the disk of cluster %s is not used: %s", name, why);
 	}

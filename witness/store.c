@@ -130,16 +130,14 @@ static bool replay(struct store *s, uint32_t i, uint64_t seen)
 	return true;
 }
 
-static void take_disk(struct store *s, const struct statedir_disk *disk)
+/* Forget all that is known of the previous disk. */
+static void begin_disk(struct store *s)
 {
 	struct disk_header h;
-	enum rc rc = headwire_choose(disk->image, &h);
 
-	statedir_unload(&s->disk);
-	s->disk = *disk;
 	s->journaled = s->marked = s->resting = s->unsaved = s->lost = s->uncertain = 0;
 	memset(s->uuid, 0, UUID_SIZE);
-	if (rc == RC_OK || rc == RC_PARTIAL)
+	if (s->disk.fd >= 0 && write_check_header(s->disk.image, &h))
 		memcpy(s->uuid, h.facts.uuid, UUID_SIZE);
 }
 
@@ -159,30 +157,24 @@ static const char *replay_all(struct store *s, uint64_t *seen)
 	return NULL;
 }
 
-int store_load(struct store *s, const char **why)
+int store_load(struct store *s)
 {
 	uint64_t seen[NODES_MAX];
-	struct statedir_disk disk;
 	int error;
 
+	statedir_unload(&s->disk);
 	progress_read(s->dir, s->name, seen);
-	error = statedir_load(s->dir, s->name, &disk, why);
-	if (error != 0) {
-		statedir_unload(&s->disk);
-		s->journaled = s->unsaved = 0;
-		return error;
-	}
-	take_disk(s, &disk);
-	if (disk.fd < 0)
-		return 0;
-	*why = replay_all(s, seen);
-	if (*why != NULL) {
+	error = statedir_load(s->dir, s->name, &s->disk, &s->unused);
+	begin_disk(s);
+	if (s->disk.fd >= 0 && s->unused == NULL)
+		s->unused = replay_all(s, seen);
+	if (s->unused != NULL) {
 		(void)close(s->disk.fd);
 		s->disk.fd = -1;
-		s->journaled = s->resting = s->lost = 0;
 		memset(s->disk.image, 0, HEADWIRE_DISK_SIZE);
+		begin_disk(s);
 	}
-	return 0;
+	return error;
 }
 
 int store_replace(struct store *s, uint8_t *image, uint32_t clusters_max)
@@ -193,7 +185,10 @@ int store_replace(struct store *s, uint8_t *image, uint32_t clusters_max)
 	if (error != 0)
 		return error;
 	journal_forget(s->name);
-	take_disk(s, &disk);
+	statedir_unload(&s->disk);
+	s->disk = disk;
+	s->unused = NULL;
+	begin_disk(s);
 	return 0;
 }
 

@@ -28,7 +28,7 @@ struct store {
 	int dir;
 	char name[NAME_SIZE];
 	struct statedir_disk disk; /* without an image until it is loaded */
-	const char *unused;	   /* for the caller: why its file was not used */
+	const char *unused;	   /* why its file is not used as a disk, or NULL */
 	uint8_t uuid[UUID_SIZE];
 	/* Sets of slots. */
 	uint64_t busy;	    /* a record is on its way to the journal */
@@ -45,9 +45,8 @@ struct store {
 
 /* in: s, all zero. */
 void store_init(struct store *s, int dir, const char *cluster);
-/* Load the disk, or load it again. journal_open() must have been called.
- * out: why, as for statedir_load(). */
-int store_load(struct store *s, const char **why);
+/* Load the disk, or load it again. journal_open() must have been called. */
+int store_load(struct store *s);
 /* Make a new disk from the image, which the store owns on success. No slot may be busy.
  * returns: as statedir_create(). */
 int store_replace(struct store *s, uint8_t *image, uint32_t clusters_max);

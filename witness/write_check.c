@@ -11,7 +11,7 @@
 #include "wire/slotwire.h"
 #include "witness/rest.h"
 
-static bool read_header(const uint8_t *disk, struct disk_header *h)
+bool write_check_header(const uint8_t *disk, struct disk_header *h)
 {
 	enum rc rc = headwire_choose(disk, h);
 
@@ -104,7 +104,7 @@ enum write_verdict write_check(const uint8_t *disk, const struct export_name *cl
 	if (size == HEADWIRE_BLOCK_SIZE &&
 	    check_block(disk, disk + HEAD_AT_UUID, client, data, offset) == WRITE_HEARTBEAT)
 		return WRITE_HEARTBEAT;
-	if (!read_header(disk, &h))
+	if (!write_check_header(disk, &h))
 		return WRITE_NO_DISK;
 	for (uint32_t at = 0; at < size; at += HEADWIRE_BLOCK_SIZE) {
 		enum write_verdict one = check_block(disk, h.facts.uuid, client, data + at,
@@ -132,7 +132,8 @@ enum write_verdict write_check_new_disk(const uint8_t *disk, const uint8_t *befo
 
 	if (headwire_choose(disk, &h) != RC_OK)
 		return WRITE_NOT_NEW;
-	if (read_header(before, &old) && memcmp(old.facts.uuid, h.facts.uuid, UUID_SIZE) == 0)
+	if (write_check_header(before, &old) &&
+	    memcmp(old.facts.uuid, h.facts.uuid, UUID_SIZE) == 0)
 		return WRITE_NOT_NEW;
 	for (uint32_t n = 0; n < NODES_MAX * SLOTWIRE_COPIES; n++) {
 		const uint8_t *block = disk + HEADWIRE_SLOT_OFFSET + (size_t)n * SLOTWIRE_SIZE;
@@ -153,7 +154,7 @@ void write_check_sequences(const uint8_t *disk, uint64_t sequence[NODES_MAX])
 	struct disk_header h;
 
 	memset(sequence, 0, NODES_MAX * sizeof(*sequence));
-	if (!read_header(disk, &h))
+	if (!write_check_header(disk, &h))
 		return;
 	for (uint32_t i = 0; i < NODES_MAX; i++)
 		(void)slot_sequence(disk + headwire_slot_offset(&h, i, 0), h.facts.uuid, i,
@@ -164,7 +165,7 @@ bool write_check_rolled_back(const uint8_t *disk, const uint64_t sequence[NODES_
 {
 	struct disk_header h;
 
-	if (!read_header(disk, &h) || !RULE(a_witness_knows_its_file))
+	if (!write_check_header(disk, &h) || !RULE(a_witness_knows_its_file))
 		return false;
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		uint64_t now;

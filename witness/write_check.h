@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "wire/exportname.h"
+#include "wire/headwire.h"
 
 enum write_verdict {
 	WRITE_ACCEPTED = 0, /* make it durable */
@@ -35,6 +36,9 @@ static inline bool write_check_accepts(enum write_verdict verdict)
  * offset. */
 enum write_verdict write_check(const uint8_t *disk, const struct export_name *client,
 			       const uint8_t *data, uint32_t size, uint64_t offset);
+
+/* out: h. returns: whether a copy of the header can be used. */
+bool write_check_header(const uint8_t *disk, struct disk_header *h);
 
 /* returns: whether disk init has finished, which means that both copies of the header are valid. */
 bool write_check_complete(const uint8_t *disk);

@@ -209,11 +209,10 @@ static int fail_two_writes(void)
 static int find_disk_as_new(void)
 {
 	static uint8_t image[HEADWIRE_DISK_SIZE];
-	const char *why;
 
 	store_init(&store, dir, "a");
 	witness_image(1, image);
-	return journal_open(dir) == 0 && store_load(&store, &why) == 0 && why == NULL &&
+	return journal_open(dir) == 0 && store_load(&store) == 0 && store.unused == NULL &&
 	       memcmp(store.disk.image, image, sizeof(image)) == 0;
 }
 

@@ -286,7 +286,6 @@ int __wrap_statedir_walk(int fd, statedir_see *see, void *context)
 	return __real_statedir_walk(fd, see, context);
 }
 
-/* A node writes its first block after `list` has read the journal. */
 static void a_disk_that_is_not_used_is_an_error(void **state)
 {
 	(void)state;
@@ -297,6 +296,20 @@ static void a_disk_that_is_not_used_is_an_error(void **state)
 	assert_printed("error: the disk of cluster demo is not used: it is a copy");
 }
 
+static void two_corrupt_headers_are_an_error(void **state)
+{
+	(void)state;
+	start_with_a_disk();
+	assert_int_equal(run("dd if=/dev/zero of=\"$S/demo.disk\" bs=8k count=1 conv=notrunc 2>&1"),
+			 0);
+	assert_int_equal(witness("list"), 0);
+	assert_printed("\ndemo                 both copies of the header are corrupt\n");
+	assert_int_equal(witness("status"), 1);
+	assert_printed(
+		"error: the disk of cluster demo is not used: both copies of the header are");
+}
+
+/* A node writes its first block after `list` has read the journal. */
 static void list_does_not_take_a_new_block_for_a_lost_one(void **state)
 {
 	struct witness_options c = { .state = witness_state };
@@ -399,6 +412,7 @@ int main(void)
 		TEST(a_user_without_access_gets_no_verdict),
 		TEST(storage_that_fails_or_hangs_is_an_error),
 		TEST(a_disk_that_is_not_used_is_an_error),
+		TEST(two_corrupt_headers_are_an_error),
 		TEST(list_does_not_take_a_new_block_for_a_lost_one),
 		TEST(trouble_shows_in_every_form),
 		TEST(a_witness_that_never_ran_has_json_and_metrics),
