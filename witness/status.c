@@ -165,14 +165,21 @@ static void print_text(const struct status *s)
 			   "restart, or it could not create " SERVICE_SOCKET);
 }
 
-/* Only a disk without a connected node can be one that the service refuses. */
+/* Only a disk without a connected node can be one that the service refuses. Opening the journal
+ * costs two flushes, so that waits until such a disk is found. */
 static void check_disks(int dir, struct status *s)
 {
-	for (uint32_t i = 0; i < s->count && s->service.error[0] == 0; i++) {
-		const char *name = s->cluster[i].name, *kind;
-		struct disk_header h;
-		const char *why = s->cluster[i].nodes == 0 ? examine(dir, name, &h, &kind) : NULL;
+	uint32_t checked = 0;
 
+	for (uint32_t i = 0; i < s->count && s->service.error[0] == 0; i++) {
+		const char *name = s->cluster[i].name, *kind, *why;
+		struct disk_header h;
+
+		if (s->cluster[i].nodes != 0)
+			continue;
+		if (checked++ == 0 && journal_open(dir) != 0)
+			return;
+		why = examine(dir, name, &h, &kind);
 		if (why != NULL && statedir_has(dir, name))
 			(void)snprintf(s->service.error, sizeof(s->service.error),
 				       "the disk of cluster %s is not used: %s", name, why);
@@ -189,7 +196,7 @@ static int collect(int dir, struct status *s)
 	s->free_bytes = s->space_known ? (uint64_t)space.f_bavail * space.f_frsize : 0;
 	if (error == 0)
 		error = statedir_walk(dir, add_cluster, s);
-	if (error == 0 && s->service.state == SERVICE_ANSWERS && journal_open(dir) == 0)
+	if (error == 0 && s->service.state == SERVICE_ANSWERS)
 		check_disks(dir, s);
 	return error;
 }

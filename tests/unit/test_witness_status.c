@@ -309,8 +309,8 @@ static void two_corrupt_headers_are_an_error(void **state)
 		"error: the disk of cluster demo is not used: both copies of the header are");
 }
 
-/* A node writes its first block after `list` has read the journal. */
-static void list_does_not_take_a_new_block_for_a_lost_one(void **state)
+/* Run a command in this process. returns: its exit code; `out` has the output. */
+static int call(int (*command)(const struct witness_options *c, int dir))
 {
 	struct witness_options c = { .state = witness_state };
 	char path[BLKDEV_PATH_SIZE];
@@ -318,21 +318,55 @@ static void list_does_not_take_a_new_block_for_a_lost_one(void **state)
 	int exit_code;
 	int fd;
 
-	(void)state;
-	start_with_a_disk();
-	late_writer = connect_node("demo/node/1/0000000000000001");
-	fixture_path("list", path);
-	fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+	fixture_path("output", path);
+	fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
 	assert_true(fflush(stdout) == 0 && dup2(fd, 1) == 1);
-	exit_code = commands_list(&c, dir);
+	exit_code = command(&c, dir);
 	assert_true(fflush(stdout) == 0 && dup2(saved, 1) == 1);
 	(void)close(fd);
 	(void)close(saved);
+	assert_int_equal(run("cat \"$T/output\""), 0);
+	return exit_code;
+}
+
+static int journal_reads;
+
+int __real_journal_open(int fd);
+int __wrap_journal_open(int fd);
+int __wrap_journal_open(int fd)
+{
+	journal_reads++;
+	return __real_journal_open(fd);
+}
+
+static void status_reads_the_journal_only_to_check_a_disk(void **state)
+{
+	struct nbd_handle *h;
+
+	(void)state;
+	start_with_a_disk();
+	journal_reads = 0;
+	assert_int_equal(call(commands_status), 0);
+	assert_int_equal(journal_reads, 1);
+	h = connect_node("demo/node/1/0000000000000001");
+	assert_int_equal(call(commands_status), 0);
+	nbd_close(h);
+	assert_int_equal(journal_reads, 1);
+}
+
+/* A node writes its first block after `list` has read the journal. */
+static void list_does_not_take_a_new_block_for_a_lost_one(void **state)
+{
+	int exit_code;
+
+	(void)state;
+	start_with_a_disk();
+	late_writer = connect_node("demo/node/1/0000000000000001");
+	exit_code = call(commands_list);
 	witness_kill();
 	nbd_close(late_writer);
 	late_writer = NULL;
 	assert_int_equal(exit_code, 0);
-	assert_int_equal(run("cat \"$T/list\""), 0);
 	assert_printed("\ndemo                 w1 ");
 	assert_int_equal(run("rm \"$S\"/journal.*"), 0);
 	assert_int_equal(witness("list"), 0);
@@ -413,6 +447,7 @@ int main(void)
 		TEST(storage_that_fails_or_hangs_is_an_error),
 		TEST(a_disk_that_is_not_used_is_an_error),
 		TEST(two_corrupt_headers_are_an_error),
+		TEST(status_reads_the_journal_only_to_check_a_disk),
 		TEST(list_does_not_take_a_new_block_for_a_lost_one),
 		TEST(trouble_shows_in_every_form),
 		TEST(a_witness_that_never_ran_has_json_and_metrics),
