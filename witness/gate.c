@@ -9,9 +9,7 @@
 #include <pthread.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/queue.h>
 #include <sys/socket.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "base/util.h"
@@ -27,25 +25,10 @@ enum {
 	GATE_STARTTLS_SIZE = 24, /* a client that wants TLS sends less than this before it begins */
 };
 
-struct connection {
-	TAILQ_ENTRY(connection) link;
-	struct gate_client client;
-	char who[SESSION_PEER_SIZE + EXPORTNAME_SIZE]; /* the peer, with its cluster and node */
-	int fd; /* a duplicate, because nbdkit closes its own descriptor without notice */
-	bool closed;
-	struct session *session; /* NULL if it has none */
-	time_t opened_s;
-	uint64_t since_ms;	 /* without a session */
-	struct export_name name; /* of the session */
-	uint32_t generation;	 /* of the keys that last allowed the session */
-	bool doubted;		 /* at the last tick, the keys did not allow the session */
-};
-
 static pthread_mutex_t gate_mutex = PTHREAD_MUTEX_INITIALIZER;
 TAILQ_HEAD(connections, connection);
 static struct connections gate_all = TAILQ_HEAD_INITIALIZER(gate_all); /* oldest first */
-/* Other threads reach it through the list, until the key's destructor has removed it. */
-static _Thread_local struct connection gate_own;
+_Thread_local struct connection gate_own;
 static pthread_key_t gate_thread;
 static uint32_t gate_waiting_max;
 static bool gate_tls;
@@ -55,7 +38,7 @@ static void cut(struct connection *c, const char *why)
 {
 	c->closed = true;
 	if (shutdown(c->fd, SHUT_RDWR) == 0)
-		log_rarely(LOG_WARNING, "%s: closed: %s", c->who, why);
+		log_rarely(LOG_WARNING, "%s: closed: %s", c->session.who, why);
 }
 
 static void forget(void *connection)
@@ -68,8 +51,8 @@ static void forget(void *connection)
 	(void)pthread_mutex_unlock(&gate_mutex);
 	(void)getsockopt(c->fd, IPPROTO_TCP, TCP_INFO, &info, &(socklen_t){ sizeof(info) });
 	/* nbdkit has turned such a client away without telling the plugin. */
-	if (gate_tls && !c->client.tried_tls && info.tcpi_bytes_received > GATE_STARTTLS_SIZE)
-		log_rarely(LOG_WARNING, "%s: refused: the client does not use TLS", c->who);
+	if (gate_tls && !c->tried_tls && info.tcpi_bytes_received > GATE_STARTTLS_SIZE)
+		log_rarely(LOG_WARNING, "%s: refused: the client does not use TLS", c->session.who);
 	if (c->fd >= 0)
 		(void)close(c->fd);
 }
@@ -82,25 +65,24 @@ static void make_room(void)
 	uint32_t waiting = 0;
 
 	for (struct connection *c = TAILQ_FIRST(&gate_all); c != NULL; c = TAILQ_NEXT(c, link)) {
-		if (c->session == NULL && !c->closed && waiting++ == 0)
+		if (!c->admitted && !c->closed && waiting++ == 0)
 			oldest = c;
 	}
 	if (oldest != NULL && waiting >= gate_waiting_max)
 		cut(oldest, "too many connections have not finished their handshake");
 }
 
-bool gate_connect(int fd, const char *peer)
+bool gate_connect(int fd)
 {
 	struct connection *c = &gate_own;
 
 	if (pthread_setspecific(gate_thread, c) != 0)
 		return false;
-	(void)snprintf(c->client.peer, sizeof(c->client.peer), "%s", peer);
-	(void)snprintf(c->who, sizeof(c->who), "%s", peer);
+	session_init(&c->session, c->peer, "");
 	c->since_ms = clock_now_ms();
 	c->fd = fd < 0 ? -1 : fcntl(fd, F_DUPFD_CLOEXEC, 0);
 	if (fd >= 0 && c->fd < 0)
-		log_rarely(LOG_ERR, "%s: refused: %s", peer, strerror(errno));
+		log_rarely(LOG_ERR, "%s: refused: %s", c->peer, strerror(errno));
 	(void)pthread_mutex_lock(&gate_mutex);
 	make_room();
 	TAILQ_INSERT_TAIL(&gate_all, c, link);
@@ -108,63 +90,53 @@ bool gate_connect(int fd, const char *peer)
 	return fd < 0 || c->fd >= 0;
 }
 
-struct gate_client *gate_client(void)
-{
-	return &gate_own.client;
-}
-
-struct session *gate_open(const char *export, char refusal[SESSION_REFUSAL_SIZE])
+struct session *gate_open(const char *export)
 {
 	struct connection *c = &gate_own;
-	struct export_name name = { 0 };
+	struct session *s = &c->session;
 	char why[KEYRING_TEXT_SIZE];
-	struct session *s = NULL;
-	/* session_open() refuses an invalid name. */
-	bool foreign = exportname_parse(export, &name) &&
-		       !keyring_opens(&c->client.key, name.cluster, why);
 
-	if (!foreign)
-		s = session_open(export, c->client.peer, refusal);
 	(void)pthread_mutex_lock(&gate_mutex);
-	if (name.role == EXPORT_NODE)
-		(void)snprintf(c->who, sizeof(c->who), "cluster %s, node %u at %.63s", name.cluster,
-			       name.node_id, c->client.peer);
-	c->name = name;
-	c->session = s;
+	session_init(s, c->peer, export);
 	c->opened_s = time(NULL);
 	c->generation = 0;
 	(void)pthread_mutex_unlock(&gate_mutex);
-	if (foreign) {
-		(void)snprintf(refusal, SESSION_REFUSAL_SIZE, "refused: %.370s", why);
-		log_rarely(LOG_WARNING, "%s: %s", c->who, refusal);
+	/* session_open() refuses an invalid name. */
+	if (s->name.cluster[0] != 0 && !keyring_opens(&c->key, s->name.cluster, why)) {
+		(void)snprintf(s->refusal, sizeof(s->refusal), "refused: %.370s", why);
+		log_rarely(LOG_WARNING, "%s: %s", s->who, s->refusal);
+	} else {
+		c->admitted = session_open(s);
 	}
 	return s;
 }
 
-void gate_close(struct session *s)
+void gate_close(void)
 {
+	if (!gate_own.admitted)
+		return;
 	(void)pthread_mutex_lock(&gate_mutex);
-	gate_own.session = NULL;
+	gate_own.admitted = false;
 	gate_own.since_ms = clock_now_ms();
 	(void)pthread_mutex_unlock(&gate_mutex);
-	session_close(s);
+	session_close(&gate_own.session);
 }
 
 void gate_print_sessions(FILE *file)
 {
 	(void)pthread_mutex_lock(&gate_mutex);
 	for (struct connection *c = TAILQ_FIRST(&gate_all); c != NULL; c = TAILQ_NEXT(c, link)) {
+		uint64_t last_ms = c->session.last_ms;
 		struct keyfile_key key;
 		char name[EXPORTNAME_SIZE];
-		uint64_t idle_ms;
 
-		if (c->session == NULL || !session_is_active(c->session, &idle_ms))
+		if (!c->admitted || !c->session.begun || c->session.ended)
 			continue;
-		key = c->client.key;
-		exportname_format(&c->name, name);
+		key = c->key;
+		exportname_format(&c->session.name, name);
 		utf8_make_printable(key.name);
-		(void)fprintf(file, "%s %s %lld %" PRIu64 " %s\n", name, c->client.peer,
-			      (long long)c->opened_s, idle_ms, key.name);
+		(void)fprintf(file, "%s %s %lld %" PRIu64 " %s\n", name, c->peer,
+			      (long long)c->opened_s, clock_now_ms() - last_ms, key.name);
 	}
 	(void)pthread_mutex_unlock(&gate_mutex);
 }
@@ -173,10 +145,11 @@ static void check(struct connection *c, uint32_t generation)
 {
 	char why[KEYRING_TEXT_SIZE];
 
-	if (c->session == NULL && clock_now_ms() - c->since_ms >= GATE_HANDSHAKE_MS) {
-		cut(c, c->name.cluster[0] == 0 ? "no handshake within 10 s" : "it has no session");
-	} else if (c->session != NULL && c->generation != generation) {
-		bool allowed = keyring_opens(&c->client.key, c->name.cluster, why);
+	if (!c->admitted && clock_now_ms() - c->since_ms >= GATE_HANDSHAKE_MS) {
+		cut(c, c->session.name.cluster[0] == 0 ? "no handshake within 10 s"
+						       : "it has no session");
+	} else if (c->admitted && c->generation != generation) {
+		bool allowed = keyring_opens(&c->key, c->session.name.cluster, why);
 
 		/* Wait for one more tick, because a file is briefly empty while it is saved. */
 		if (allowed)

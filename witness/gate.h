@@ -8,30 +8,43 @@
 #define QARB_WITNESS_GATE_H
 
 #include <stdio.h>
+#include <sys/queue.h>
+#include <time.h>
 
 #include "sys/keyfile.h"
 #include "witness/session.h"
 
-/* What preload.c has learned about the connection. */
-struct gate_client {
+struct connection {
+	TAILQ_ENTRY(connection) link;
 	char peer[SESSION_PEER_SIZE]; /* the address, for messages */
+	/* What preload.c has learned. */
 	bool tried_tls;
 	struct keyfile_key key; /* that it has proved; the size is 0 if there is none */
+
+	int fd; /* a duplicate, because nbdkit closes its own descriptor without notice */
+	bool closed;
+	struct session session;
+	atomic_bool admitted; /* the session is open */
+	time_t opened_s;
+	uint64_t since_ms;   /* without an open session */
+	uint32_t generation; /* of the keys that last allowed the session */
+	bool doubted;	     /* at the last tick, the keys did not allow the session */
 };
+
+/* Other threads reach it through a list, until its own thread ends. */
+extern _Thread_local struct connection gate_own;
 
 /* Start the thread that closes silent connections and those with a revoked key.
  * in: tls, whether clients must use it. returns: 0 or an errno. */
 int gate_start(bool tls);
 
-/* A client has connected. The gate forgets it when the thread ends.
+/* A client has connected from gate_own.peer.
  * in: fd, its socket, or -1 if that is unknown. returns: whether the connection may go on. */
-bool gate_connect(int fd, const char *peer);
+bool gate_connect(int fd);
 
-struct gate_client *gate_client(void);
-
-/* Open a session if the client's key allows it. The rest is as for session_open(). */
-struct session *gate_open(const char *export, char refusal[SESSION_REFUSAL_SIZE]);
-void gate_close(struct session *s);
+/* Open a session if the client's key allows it. returns: the session, even if it is refused. */
+struct session *gate_open(const char *export);
+void gate_close(void);
 
 /* Print a line for each active session, as witness/service.h describes it. No client can connect
  * meanwhile, so writing to the file must not block. */

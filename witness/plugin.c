@@ -21,7 +21,6 @@
 #include "witness/keyring.h"
 #include "witness/log.h"
 #include "witness/service.h"
-#include "witness/window.h"
 
 #define THREAD_MODEL NBDKIT_THREAD_MODEL_SERIALIZE_REQUESTS
 
@@ -168,60 +167,40 @@ static void peer_text(char text[SESSION_PEER_SIZE])
 
 static int plugin_preconnect(int readonly)
 {
-	char peer[SESSION_PEER_SIZE];
-
 	(void)readonly;
-	peer_text(peer);
-	return gate_connect(preload_socket, peer) ? 0 : -1;
+	peer_text(gate_own.peer);
+	return gate_connect(preload_socket) ? 0 : -1;
 }
-
-/* NBD has no way to give the reason why an export is refused. So a refused client gets an export
- * whose description is the reason, and all its requests fail. */
-struct client {
-	struct session *session; /* NULL: refused */
-	char refusal[SESSION_REFUSAL_SIZE];
-	struct window window;
-};
 
 static void *plugin_open(int readonly)
 {
-	struct client *client = calloc(1, sizeof(*client));
-
 	(void)readonly;
-	if (client != NULL)
-		client->session = gate_open(nbdkit_export_name(), client->refusal);
-	return client;
+	return gate_open(nbdkit_export_name());
 }
 
 static void plugin_close(void *handle)
 {
-	struct client *client = handle;
-
-	if (client->session != NULL)
-		gate_close(client->session);
-	statedir_image_free(client->window.mirror);
-	free(client);
+	(void)handle;
+	gate_close();
 }
 
 static const char *plugin_export_description(void *handle)
 {
-	const struct client *client = handle;
+	const struct session *s = handle;
 
-	return client->session == NULL ? client->refusal : NULL;
+	return s->cluster == NULL ? s->refusal : NULL;
 }
 
 static int plugin_can_write(void *handle)
 {
-	const struct client *client = handle;
+	const struct session *s = handle;
 
-	return client->session == NULL || session_name(client->session)->role != EXPORT_READ;
+	return s->cluster == NULL || s->name.role != EXPORT_READ;
 }
 
 static int64_t plugin_get_size(void *handle)
 {
-	const struct client *client = handle;
-
-	return window_export_size(client->session);
+	return window_export_size(handle);
 }
 
 /* The witness decides itself which blocks must be durable, so a flush does nothing. */
@@ -248,24 +227,15 @@ static int plugin_result(int error)
 
 static int plugin_pread(void *handle, void *buffer, uint32_t count, uint64_t offset, uint32_t flags)
 {
-	struct client *client = handle;
-
 	(void)flags;
-	return plugin_result(client->session == NULL ? EINVAL
-						     : window_read(&client->window, client->session,
-								   buffer, count, offset));
+	return plugin_result(window_read(handle, buffer, count, offset));
 }
 
 static int plugin_pwrite(void *handle, const void *buffer, uint32_t count, uint64_t offset,
 			 uint32_t flags)
 {
-	struct client *client = handle;
-
 	(void)flags;
-	return plugin_result(
-		client->session == NULL
-			? EINVAL
-			: window_write(&client->window, client->session, buffer, count, offset));
+	return plugin_result(window_write(handle, buffer, count, offset));
 }
 
 static struct nbdkit_plugin plugin = {

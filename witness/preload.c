@@ -41,7 +41,7 @@ static int look_up(gnutls_session_t session, const char *name, gnutls_datum_t *s
 			LOG_WARNING,
 			"%s: refused: unknown key '%.64s': it was revoked, or belongs to another "
 			"witness",
-			gate_client()->peer, name);
+			gate_own.peer, name);
 		return -1;
 	}
 	secret->size = preload_named.size;
@@ -54,7 +54,7 @@ static int look_up(gnutls_session_t session, const char *name, gnutls_datum_t *s
 
 static void log_failure(gnutls_session_t session, int error)
 {
-	const char *peer = gate_client()->peer;
+	const char *peer = gate_own.peer;
 	bool psk = keyring_uses_psk();
 	bool left = error == GNUTLS_E_PREMATURE_TERMINATION || error == GNUTLS_E_PULL_ERROR ||
 		    error == GNUTLS_E_PUSH_ERROR;
@@ -94,7 +94,7 @@ int preload_handshake(gnutls_session_t session)
 	int error = psk ? gnutls_credentials_set(session, GNUTLS_CRD_PSK, preload_credentials) : 0;
 
 	*(void **)&next = dlsym(RTLD_NEXT, "gnutls_handshake");
-	gate_client()->tried_tls = true;
+	gate_own.tried_tls = true;
 	if (error == 0)
 		error = next(session);
 	if (error == 0 && psk) {
@@ -103,7 +103,7 @@ int preload_handshake(gnutls_session_t session)
 
 		if (proved != NULL && preload_named.size != 0 &&
 		    strcmp(proved, preload_named.name) == 0)
-			gate_client()->key = preload_named;
+			gate_own.key = preload_named;
 		else
 			error = GNUTLS_E_INSUFFICIENT_CREDENTIALS;
 	}

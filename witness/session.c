@@ -3,9 +3,7 @@
 
 #include <errno.h>
 #include <stdarg.h>
-#include <stdatomic.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/util.h"
@@ -22,24 +20,6 @@ enum {
 	/* The last write and read of a dead daemon may still be on their way. */
 	REQUESTS_OF_LIVING = 4,
 	DUPLICATES_MAX = 256,
-	WHO_SIZE = NAME_SIZE + SESSION_PEER_SIZE + 32,
-};
-
-/* The lock of its cluster protects a session. Other threads read its atomic members without. */
-struct session {
-	struct session *next; /* an older session of the same cluster */
-	struct cluster *cluster;
-	struct export_name name;
-	char peer[SESSION_PEER_SIZE];
-	char who[WHO_SIZE];	  /* cluster, node and address, for the log */
-	_Atomic uint64_t last_ms; /* when its last request arrived */
-	atomic_bool begun;	  /* it has requested a slot */
-	atomic_bool ended;
-	bool writing;
-	bool wrote;	     /* this start of the daemon has written */
-	uint64_t requests;   /* of this start of the daemon */
-	uint32_t sending_ms; /* how long it counts as sending after a request */
-	uint8_t *new_image;  /* the image from disk init, until the disk is complete */
 };
 
 /* A start of a daemon that found its node id in use. */
@@ -59,27 +39,26 @@ static pthread_mutex_t create_lock = PTHREAD_MUTEX_INITIALIZER;
 /* ---- opening and closing sessions ---- */
 
 /* returns: false, for the caller to return. */
-__attribute__((format(printf, 3, 4))) static bool refuse(const struct session *s, char *refusal,
-							 const char *format, ...)
+__attribute__((format(printf, 2, 3))) static bool refuse(struct session *s, const char *format, ...)
 {
 	va_list ap;
 
 	va_start(ap, format);
-	(void)vsnprintf(refusal, SESSION_REFUSAL_SIZE, format, ap);
+	(void)vsnprintf(s->refusal, sizeof(s->refusal), format, ap);
 	va_end(ap);
-	log_rarely(LOG_ERR, "%s: %s", s->who, refusal);
+	log_rarely(LOG_ERR, "%s: %s", s->who, s->refusal);
 	return false;
 }
 
-static bool refuse_duplicate(const struct session *s, char *refusal, const char *owner)
+static bool refuse_duplicate(struct session *s, const char *owner)
 {
-	return refuse(s, refusal,
+	return refuse(s,
 		      "refused until restart: node %u of another cluster, or a clone of this node, "
 		      "uses the disk '%s' from %s; each cluster needs its own name or export",
 		      s->name.node_id, s->name.cluster, owner);
 }
 
-static bool admit_node(const struct session *s, char *refusal)
+static bool admit_node(struct session *s)
 {
 	char owner[SESSION_PEER_SIZE] = "";
 
@@ -92,50 +71,24 @@ static bool admit_node(const struct session *s, char *refusal)
 			memcpy(owner, duplicates[i].owner, sizeof(owner));
 	}
 	(void)pthread_mutex_unlock(&duplicates_lock);
-	return owner[0] == 0 || refuse_duplicate(s, refusal, owner);
+	return owner[0] == 0 || refuse_duplicate(s, owner);
 }
 
 /* A cluster that has a disk may always replace it. */
-static bool admit_init(struct session *s, char *refusal)
+static bool admit_init(struct session *s)
 {
 	struct clusters_state all = clusters_state();
 	bool first = !statedir_has(all.dir, s->name.cluster);
 
 	if (first && all.overloaded != NULL)
-		return refuse(s, refusal,
-			      "refused: the witness is overloaded and takes no new cluster: %s",
+		return refuse(s, "refused: the witness is overloaded and takes no new cluster: %s",
 			      all.overloaded);
 	if (first && statedir_check_room(all.dir, s->name.cluster, all.disks_max) == EDQUOT)
-		return refuse(s, refusal,
+		return refuse(s,
 			      "refused: the witness takes no new cluster, because it has "
 			      "reached its limit of %u (see --clusters in qarb-witness(8))",
 			      all.disks_max);
-	s->new_image = statedir_image_make();
-	return s->new_image != NULL || refuse(s, refusal, "refused: the witness is out of memory");
-}
-
-static bool admit(struct session *s, const char *text, char *refusal)
-{
-	const char *why;
-
-	if (!exportname_parse(text, &s->name))
-		return refuse(s, refusal,
-			      "refused: the export must be a cluster name of up to %d letters, "
-			      "digits, dots, underscores and dashes",
-			      NAME_SIZE - 1);
-	if (s->name.role == EXPORT_NODE)
-		(void)snprintf(s->who, sizeof(s->who), "cluster %s, node %u at %s", s->name.cluster,
-			       s->name.node_id, s->peer);
-	else
-		(void)snprintf(s->who, sizeof(s->who), "cluster %s, qarbctl at %s", s->name.cluster,
-			       s->peer);
-	if (s->name.role == EXPORT_NODE && !admit_node(s, refusal))
-		return false;
-	if ((s->name.role == EXPORT_INIT || s->name.role == EXPORT_INIT_FORCE) &&
-	    !admit_init(s, refusal))
-		return false;
-	s->cluster = clusters_get(s->name.cluster, &why);
-	return s->cluster != NULL || refuse(s, refusal, "refused: %s", why);
+	return true;
 }
 
 /* in: the cluster's lock is held. */
@@ -174,43 +127,62 @@ static void check_file(struct cluster *c)
 	(void)load_disk(store);
 }
 
-struct session *session_open(const char *text, const char *peer, char refusal[SESSION_REFUSAL_SIZE])
+/* in: the cluster's lock is held. */
+static bool join_cluster(struct session *s)
 {
-	struct session *s = calloc(1, sizeof(*s));
-	struct store *store;
-	const char *unused;
-	int error = 0;
+	struct store *store = &s->cluster->store;
+	int error;
 
-	(void)snprintf(refusal, SESSION_REFUSAL_SIZE, "refused: the witness is out of memory");
-	if (s == NULL)
-		return NULL;
-	(void)snprintf(s->peer, sizeof(s->peer), "%s", peer);
-	(void)snprintf(s->who, sizeof(s->who), "%s", peer);
-	if (!admit(s, text, refusal)) {
-		statedir_image_free(s->new_image);
-		free(s);
-		return NULL;
-	}
-	store = &s->cluster->store;
-	(void)pthread_mutex_lock(&store->lock);
 	check_file(s->cluster);
 	s->next = s->cluster->first;
 	s->cluster->first = s;
-	if (store->disk.image == NULL)
-		error = load_disk(store);
-	/* qarbctl sees an empty disk instead, so that it can create a new one. */
-	unused = s->name.role == EXPORT_NODE ? store->unused : NULL;
-	(void)pthread_mutex_unlock(&store->lock);
+	error = store->disk.image == NULL ? load_disk(store) : 0;
 	if (error != 0)
-		(void)refuse(s, refusal, "refused: the witness cannot read this disk: %s",
-			     strerror(error));
-	else if (unused != NULL)
-		(void)refuse(s, refusal, "refused: the file %s.disk is not used: %s", store->name,
-			     unused);
+		return refuse(s, "refused: the witness cannot read this disk: %s", strerror(error));
+	/* qarbctl sees an empty disk instead, so that it can create a new one. */
+	if (s->name.role == EXPORT_NODE && store->unused != NULL)
+		return refuse(s, "refused: the file %s.disk is not used: %s", store->name,
+			      store->unused);
+	return true;
+}
+
+void session_init(struct session *s, const char *peer, const char *export)
+{
+	*s = (struct session){ .peer = peer };
+	if (!exportname_parse(export, &s->name))
+		(void)snprintf(s->who, sizeof(s->who), "%s", peer);
+	else if (s->name.role == EXPORT_NODE)
+		(void)snprintf(s->who, sizeof(s->who), "cluster %s, node %u at %s", s->name.cluster,
+			       s->name.node_id, peer);
 	else
-		return s;
-	session_close(s);
-	return NULL;
+		(void)snprintf(s->who, sizeof(s->who), "cluster %s, qarbctl at %s", s->name.cluster,
+			       peer);
+}
+
+bool session_open(struct session *s)
+{
+	bool init = s->name.role == EXPORT_INIT || s->name.role == EXPORT_INIT_FORCE;
+	const char *why;
+	bool good;
+
+	if (s->name.cluster[0] == 0)
+		return refuse(s,
+			      "refused: the export must be a cluster name of up to %d letters, "
+			      "digits, dots, underscores and dashes",
+			      NAME_SIZE - 1);
+	if ((s->name.role == EXPORT_NODE && !admit_node(s)) || (init && !admit_init(s)))
+		return false;
+	s->cluster = clusters_get(s->name.cluster, &why);
+	if (s->cluster == NULL)
+		return refuse(s, "refused: %s", why);
+	(void)pthread_mutex_lock(&s->cluster->store.lock);
+	good = join_cluster(s);
+	(void)pthread_mutex_unlock(&s->cluster->store.lock);
+	if (good && init && (s->new_image = statedir_image_make()) == NULL)
+		good = refuse(s, "refused: the witness is out of memory");
+	if (!good)
+		session_close(s);
+	return good;
 }
 
 void session_close(struct session *s)
@@ -225,21 +197,9 @@ void session_close(struct session *s)
 	(void)pthread_cond_broadcast(&c->store.changed);
 	(void)pthread_mutex_unlock(&c->store.lock);
 	clusters_put(c);
+	s->cluster = NULL;
 	statedir_image_free(s->new_image);
-	free(s);
-}
-
-bool session_is_active(const struct session *s, uint64_t *idle_ms)
-{
-	uint64_t last_ms = s->last_ms;
-
-	*idle_ms = clock_now_ms() - last_ms;
-	return s->begun && !s->ended;
-}
-
-const struct export_name *session_name(const struct session *s)
-{
-	return &s->name;
+	statedir_image_free(s->mirror);
 }
 
 /* ---- the order of a node's sessions; the cluster's lock is held ---- */
@@ -268,15 +228,14 @@ static const struct session *find_sender(const struct session *s)
 
 static void end_as_duplicate(struct session *s, const struct session *owner)
 {
-	char refusal[SESSION_REFUSAL_SIZE];
 	struct duplicate *d;
 
 	(void)pthread_mutex_lock(&duplicates_lock);
 	d = &duplicates[duplicate_count++ % DUPLICATES_MAX];
 	d->name = s->name;
-	memcpy(d->owner, owner->peer, sizeof(d->owner));
+	(void)snprintf(d->owner, sizeof(d->owner), "%s", owner->peer);
 	(void)pthread_mutex_unlock(&duplicates_lock);
-	(void)refuse_duplicate(s, refusal, owner->peer);
+	(void)refuse_duplicate(s, owner->peer);
 	s->ended = true;
 }
 
@@ -345,9 +304,10 @@ static int prepare_request(struct session *s, bool header_only)
 	return is_over(s) || s->cluster->store.disk.image == NULL ? ESHUTDOWN : 0;
 }
 
-static bool is_within_disk(uint32_t size, uint64_t offset)
+static bool is_valid_request(const struct session *s, uint32_t size, uint64_t offset)
 {
-	return offset <= HEADWIRE_DISK_SIZE && size <= HEADWIRE_DISK_SIZE - offset;
+	return s->cluster != NULL && offset <= HEADWIRE_DISK_SIZE &&
+	       size <= HEADWIRE_DISK_SIZE - offset;
 }
 
 static int log_storage_error(const struct session *s, int error)
@@ -371,23 +331,22 @@ static int recover_slots(struct session *s, uint64_t slots)
 
 int session_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset)
 {
-	struct store *store = &s->cluster->store;
 	uint64_t slots = store_slots_of(size, offset);
 	int error;
 
-	if (!is_within_disk(size, offset))
+	if (!is_valid_request(s, size, offset))
 		return EINVAL;
 	if (s->new_image != NULL) {
 		memcpy(out, s->new_image + offset, size);
 		return 0;
 	}
-	(void)pthread_mutex_lock(&store->lock);
+	(void)pthread_mutex_lock(&s->cluster->store.lock);
 	error = prepare_request(s, slots == 0);
 	if (error == 0)
 		error = recover_slots(s, slots);
 	if (error == 0)
-		memcpy(out, store->disk.image + offset, size);
-	(void)pthread_mutex_unlock(&store->lock);
+		memcpy(out, s->cluster->store.disk.image + offset, size);
+	(void)pthread_mutex_unlock(&s->cluster->store.lock);
 	return error;
 }
 
@@ -451,7 +410,6 @@ static int make_disk(struct session *s)
 		return error;
 	end_all(s->cluster, s);
 	s->new_image = NULL;
-	s->name.role = EXPORT_READ;
 	log_info("cluster %s: new quorum disk created by %s", store->name, s->peer);
 	return 0;
 }
@@ -473,17 +431,16 @@ static int write_new_image(struct session *s, const uint8_t *data, uint32_t size
 
 int session_write(struct session *s, const uint8_t *data, uint32_t size, uint64_t offset)
 {
-	struct store *store = &s->cluster->store;
 	int error;
 
-	if (!is_within_disk(size, offset))
+	if (!is_valid_request(s, size, offset))
 		return EINVAL;
 	if (s->new_image != NULL)
 		return write_new_image(s, data, size, offset);
-	(void)pthread_mutex_lock(&store->lock);
+	(void)pthread_mutex_lock(&s->cluster->store.lock);
 	error = prepare_request(s, false);
 	if (error == 0)
 		error = write_blocks(s, data, size, offset);
-	(void)pthread_mutex_unlock(&store->lock);
+	(void)pthread_mutex_unlock(&s->cluster->store.lock);
 	return error;
 }

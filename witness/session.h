@@ -9,7 +9,7 @@
 #ifndef QARB_WITNESS_SESSION_H
 #define QARB_WITNESS_SESSION_H
 
-#include <stdint.h>
+#include <stdatomic.h>
 
 #include "wire/exportname.h"
 
@@ -21,24 +21,45 @@ enum {
 	SESSION_REFUSAL_SIZE = 384,
 };
 
-struct session;
+/* The lock of its cluster protects a session. Other threads read its atomic members without. */
+struct session {
+	/* These do not change after session_init(). */
+	struct export_name name; /* all zero if the client has given no valid name */
+	const char *peer;	 /* the client's address */
+	char who[NAME_SIZE + SESSION_PEER_SIZE + 32]; /* cluster, node and address, for the log */
 
-/* in: name of the export; peer, the client's address.
- * out: refusal, the description of the export for a client that is refused. It is logged.
- * returns: NULL if the client is refused. */
-struct session *session_open(const char *name, const char *peer,
-			     char refusal[SESSION_REFUSAL_SIZE]);
+	struct cluster *cluster; /* NULL: refused, so all its requests fail */
+	/* NBD cannot say why an export is refused. So the description of the export does. */
+	char refusal[SESSION_REFUSAL_SIZE];
+	struct session *next;	  /* an older session of the same cluster */
+	_Atomic uint64_t last_ms; /* when its last request arrived */
+	atomic_bool begun;	  /* it has requested a slot */
+	atomic_bool ended;
+	bool writing;
+	bool wrote;	     /* this start of the daemon has written */
+	uint64_t requests;   /* of this start of the daemon */
+	uint32_t sending_ms; /* how long it counts as sending after a request */
+	uint8_t *new_image;  /* the image from disk init, until the disk is complete */
+	/* The witness's end of the window (wire/windowwire.h). */
+	uint8_t *mirror; /* made at the first request in the window */
+	uint8_t step;
+	bool broken; /* the mirrors may differ */
+};
+
+/* in: peer, which is kept; export, the name that the client has asked for. */
+void session_init(struct session *s, const char *peer, const char *export);
+/* returns: false if the client is refused. The reason is logged. */
+bool session_open(struct session *s);
 void session_close(struct session *s);
-
-const struct export_name *session_name(const struct session *s);
 
 /* returns: 0, or the errno for the client; the reason is logged. ESHUTDOWN: this session has ended,
  * but the client may connect again. */
 int session_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset);
 int session_write(struct session *s, const uint8_t *data, uint32_t size, uint64_t offset);
 
-/* Any thread may call this. out: idle_ms, the time since the last request.
- * returns: whether the session has requested a slot and has not ended. */
-bool session_is_active(const struct session *s, uint64_t *idle_ms);
+/* The same for any offset of the export, which includes the window. */
+int window_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset);
+int window_write(struct session *s, const uint8_t *data, uint32_t size, uint64_t offset);
+int64_t window_export_size(const struct session *s);
 
 #endif

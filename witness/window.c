@@ -1,45 +1,44 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "witness/window.h"
-
+/* The witness's end of the window (wire/windowwire.h). */
 #include <errno.h>
 #include <stdlib.h>
 
 #include "base/bytes.h"
 #include "wire/windowwire.h"
 #include "witness/log.h"
+#include "witness/session.h"
 #include "witness/statedir.h"
 
 int64_t window_export_size(const struct session *s)
 {
-	return s != NULL && session_name(s)->role == EXPORT_NODE ? (int64_t)WINDOWWIRE_END
+	return s->cluster != NULL && s->name.role == EXPORT_NODE ? (int64_t)WINDOWWIRE_END
 								 : HEADWIRE_DISK_SIZE;
 }
 
 /* The client then connects again, and both ends begin with a new mirror. */
-static int window_break(struct window *w, const struct session *s, const char *why)
+static int window_break(struct session *s, const char *why)
 {
-	if (!w->broken)
-		log_rarely(LOG_ERR, "cluster %s: node %u must connect again: %s",
-			   session_name(s)->cluster, session_name(s)->node_id, why);
-	w->broken = true;
+	if (!s->broken)
+		log_rarely(LOG_ERR, "cluster %s: node %u must connect again: %s", s->name.cluster,
+			   s->name.node_id, why);
+	s->broken = true;
 	return ESHUTDOWN;
 }
 
 /* Check a request, and count it. */
-static int window_begin(struct window *w, const struct session *s, struct window_range r,
-			uint32_t size)
+static int window_begin(struct session *s, struct window_range r, uint32_t size)
 {
-	if (w->broken || r.step != w->step++)
-		return window_break(w, s, "a request is out of order");
+	if (s->broken || r.step != s->step++)
+		return window_break(s, "a request is out of order");
 	if (!windowwire_valid(r) || size < WINDOWWIRE_LENGTH_SIZE)
-		return window_break(w, s, "a request is malformed");
-	if (w->mirror == NULL)
-		w->mirror = statedir_image_make();
-	return w->mirror != NULL ? 0 : window_break(w, s, "the witness is out of memory");
+		return window_break(s, "a request is malformed");
+	if (s->mirror == NULL)
+		s->mirror = statedir_image_make();
+	return s->mirror != NULL ? 0 : window_break(s, "the witness is out of memory");
 }
 
 /* If the delta does not fit, reply with its length alone, and leave the mirror as it is. */
-int window_read(struct window *w, struct session *s, uint8_t *out, uint32_t size, uint64_t offset)
+int window_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset)
 {
 	struct window_range r = windowwire_range(offset);
 	uint8_t *now;
@@ -47,20 +46,20 @@ int window_read(struct window *w, struct session *s, uint8_t *out, uint32_t size
 
 	if (offset < WINDOWWIRE_START)
 		return session_read(s, out, size, offset);
-	error = window_begin(w, s, r, size);
+	error = window_begin(s, r, size);
 	if (error != 0)
 		return error;
 	now = malloc(r.size + DELTA_SIZE_MAX(r.size));
 	error = now != NULL ? session_read(s, now, r.size, r.offset) : ENOMEM;
 	if (error == 0) {
 		uint8_t *delta = now + r.size;
-		size_t length = delta_encode(w->mirror + r.offset, now, r.size, delta);
+		size_t length = delta_encode(s->mirror + r.offset, now, r.size, delta);
 
 		memset(out, 0, size);
 		bytes_store_u32(out, (uint32_t)length);
 		if (length <= size - WINDOWWIRE_LENGTH_SIZE) {
 			memcpy(out + WINDOWWIRE_LENGTH_SIZE, delta, length);
-			(void)delta_apply(w->mirror + r.offset, r.size, delta, length);
+			(void)delta_apply(s->mirror + r.offset, r.size, delta, length);
 		}
 	}
 	free(now);
@@ -68,20 +67,19 @@ int window_read(struct window *w, struct session *s, uint8_t *out, uint32_t size
 }
 
 /* The mirror changes even if the block is refused, because the client has changed its own. */
-int window_write(struct window *w, struct session *s, const uint8_t *data, uint32_t size,
-		 uint64_t offset)
+int window_write(struct session *s, const uint8_t *data, uint32_t size, uint64_t offset)
 {
 	struct window_range r = windowwire_range(offset);
 	int error;
 
 	if (offset < WINDOWWIRE_START)
 		return session_write(s, data, size, offset);
-	error = window_begin(w, s, r, size);
+	error = window_begin(s, r, size);
 	if (error != 0)
 		return error;
 	if (bytes_load_u32(data) > size - WINDOWWIRE_LENGTH_SIZE ||
-	    !delta_apply(w->mirror + r.offset, r.size, data + WINDOWWIRE_LENGTH_SIZE,
+	    !delta_apply(s->mirror + r.offset, r.size, data + WINDOWWIRE_LENGTH_SIZE,
 			 bytes_load_u32(data)))
-		return window_break(w, s, "a request is malformed");
-	return session_write(s, w->mirror + r.offset, r.size, r.offset);
+		return window_break(s, "a request is malformed");
+	return session_write(s, s->mirror + r.offset, r.size, r.offset);
 }

@@ -13,30 +13,22 @@
 #include "base/bytes.h"
 #include "disk/mirror.h"
 #include "wire/slotwire.h"
-#include "witness/statedir.h"
-#include "witness/window.h"
+#include "witness/clusters.h"
+#include "witness/session.h"
 
 enum { PAIR = 2 * SLOTWIRE_SIZE };
 
 static uint8_t disk[HEADWIRE_DISK_SIZE];
 static uint8_t got[HEADWIRE_DISK_SIZE];
-static struct export_name name;
+static struct cluster cluster;
 static struct mirror mirror;
-static struct window window;
 static struct slot slots[NODES_MAX];
 static int session_error;
 static uint32_t sent_bytes;
-static struct session *const session = (struct session *)&name;
+static struct session session;
 
-const struct export_name *__wrap_session_name(const struct session *s);
 int __wrap_session_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset);
 int __wrap_session_write(struct session *s, const uint8_t *data, uint32_t size, uint64_t offset);
-
-const struct export_name *__wrap_session_name(const struct session *s)
-{
-	(void)s;
-	return &name;
-}
 
 int __wrap_session_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset)
 {
@@ -56,10 +48,9 @@ int __wrap_session_write(struct session *s, const uint8_t *data, uint32_t size, 
 static int connect_again(void **state)
 {
 	(void)state;
-	statedir_image_free(window.mirror);
-	memset(&window, 0, sizeof(window));
+	statedir_image_free(session.mirror);
+	session = (struct session){ .name.role = EXPORT_NODE, .cluster = &cluster };
 	memset(&mirror, 0, sizeof(mirror));
-	name.role = EXPORT_NODE;
 	session_error = 0;
 	return 0;
 }
@@ -70,7 +61,7 @@ static int write_block(uint8_t *block, uint64_t offset)
 					 (struct transfer){ block, SLOTWIRE_SIZE, offset });
 
 	sent_bytes += t.size;
-	return window_write(&window, session, t.data, t.size, t.offset);
+	return window_write(&session, t.data, t.size, t.offset);
 }
 
 /* returns: the number of round trips that it took to get the right bytes, or 0 for an error. */
@@ -84,7 +75,7 @@ static int read_blocks(uint32_t size, uint64_t offset)
 		struct transfer t = mirror_read(&mirror, blocks);
 
 		sent_bytes += t.size;
-		if (window_read(&window, session, t.data, t.size, t.offset) != 0)
+		if (window_read(&session, t.data, t.size, t.offset) != 0)
 			return 0;
 		rc = mirror_take(&mirror, blocks, t);
 	}
@@ -96,10 +87,11 @@ static int read_blocks(uint32_t size, uint64_t offset)
 static void only_nodes_get_the_window(void **state)
 {
 	(void)state;
-	assert_int_equal(window_export_size(session), WINDOWWIRE_END);
-	assert_int_equal(window_export_size(NULL), HEADWIRE_DISK_SIZE);
-	name.role = EXPORT_REPAIR;
-	assert_int_equal(window_export_size(session), HEADWIRE_DISK_SIZE);
+	assert_int_equal(window_export_size(&session), WINDOWWIRE_END);
+	assert_int_equal(window_export_size(&(struct session){ .name.role = EXPORT_NODE }),
+			 HEADWIRE_DISK_SIZE);
+	session.name.role = EXPORT_REPAIR;
+	assert_int_equal(window_export_size(&session), HEADWIRE_DISK_SIZE);
 }
 
 /* Other releases depend on these numbers. */
@@ -238,10 +230,10 @@ static void a_malformed_request_ends_the_connection(void **state)
 	memset(disk, 0, sizeof(disk));
 	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		(void)connect_again(state);
-		assert_int_equal(window_write(&window, session, wrong[i].data, wrong[i].size,
+		assert_int_equal(window_write(&session, wrong[i].data, wrong[i].size,
 					      WINDOWWIRE_START + wrong[i].blocks),
 				 ESHUTDOWN);
-		mirror.step = window.step;
+		mirror.step = session.step;
 		assert_int_equal(read_blocks(SLOTWIRE_SIZE, 0), 0);
 	}
 	assert_true(bytes_all_zero(disk, sizeof(disk)));
