@@ -2,7 +2,6 @@
 #include "witness/clusters.h"
 
 #include <sched.h>
-#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
@@ -11,7 +10,6 @@
 #include "base/util.h"
 #include "sys/clock.h"
 #include "witness/log.h"
-#include "witness/session.h"
 
 enum {
 	TICK_MS = 125,
@@ -19,43 +17,32 @@ enum {
 	STOP_WAIT_MS = 100,
 };
 
-static struct {
-	/* This lock is never held while a thread waits for the storage or for a cluster's lock. */
-	pthread_mutex_t lock;
-	struct cluster *first;
-	struct clusters_state state;
-	/* Held for a whole pass over the clusters. Only its holder removes one from the list. */
-	pthread_mutex_t pass_lock;
-	uint64_t start_ms;
-	atomic_bool stopping;
-} all = { .lock = PTHREAD_MUTEX_INITIALIZER, .pass_lock = PTHREAD_MUTEX_INITIALIZER };
+struct clusters clusters = { .disks_max = STATEDIR_CLUSTERS_DEFAULT };
 
-bool clusters_stopping(void)
-{
-	return atomic_load(&all.stopping);
-}
-
-uint64_t clusters_running_ms(void)
-{
-	return clock_now_ms() - all.start_ms;
-}
+/* Held to change the list, but never while a thread waits for the storage or a cluster's lock. */
+static pthread_mutex_t list_lock = PTHREAD_MUTEX_INITIALIZER;
+/* Held for a whole pass over the clusters. Only its holder removes one from the list, and new ones
+ * are added at the front. So a pass needs no other lock to follow the list. */
+static pthread_mutex_t pass_lock = PTHREAD_MUTEX_INITIALIZER;
+static struct cluster *_Atomic list;
+static const char *_Atomic overload; /* during the last sample */
 
 /* ---- connections ---- */
 
 /* The last quarter of the connections is kept for the clusters that are served. */
 static bool is_crowded(void)
 {
-	return all.state.connections >= all.state.connections_max - all.state.connections_max / 4;
+	return clusters.connections >= clusters.connections_max - clusters.connections_max / 4;
 }
 
 static struct cluster *find_or_add(const char *name, const char **why)
 {
-	struct cluster *c = all.first;
+	struct cluster *c = list;
 
 	while (c != NULL && strcmp(c->store.name, name) != 0)
 		c = c->next;
 	*why = "the witness has no room for more connections";
-	if (all.state.connections >= all.state.connections_max || (c == NULL && is_crowded()))
+	if (clusters.connections >= clusters.connections_max || (c == NULL && is_crowded()))
 		return NULL;
 	*why = "this cluster has too many connections";
 	if (c != NULL)
@@ -64,9 +51,9 @@ static struct cluster *find_or_add(const char *name, const char **why)
 	c = calloc(1, sizeof(*c));
 	if (c == NULL)
 		return NULL;
-	store_init(&c->store, all.state.dir, name);
-	c->next = all.first;
-	all.first = c;
+	store_init(&c->store, clusters.dir, name);
+	c->next = list;
+	list = c;
 	return c;
 }
 
@@ -74,53 +61,33 @@ struct cluster *clusters_get(const char *name, const char **why)
 {
 	struct cluster *c;
 
-	(void)pthread_mutex_lock(&all.lock);
+	(void)pthread_mutex_lock(&list_lock);
 	c = find_or_add(name, why);
 	if (c != NULL) {
 		c->connections++;
-		all.state.connections++;
+		clusters.connections++;
 	}
-	(void)pthread_mutex_unlock(&all.lock);
+	(void)pthread_mutex_unlock(&list_lock);
 	return c;
 }
 
 void clusters_put(struct cluster *c)
 {
-	(void)pthread_mutex_lock(&all.lock);
 	c->connections--;
-	all.state.connections--;
-	(void)pthread_mutex_unlock(&all.lock);
+	clusters.connections--;
 }
 
-struct clusters_state clusters_state(void)
+const char *clusters_overloaded(void)
 {
-	struct clusters_state state;
-
-	(void)pthread_mutex_lock(&all.lock);
-	state = all.state;
-	if (is_crowded())
-		state.overloaded = "three quarters of its connections are in use";
-	(void)pthread_mutex_unlock(&all.lock);
-	return state;
+	return is_crowded() ? "three quarters of its connections are in use" : overload;
 }
 
 /* ---- passes over all clusters; pass_lock is held ---- */
 
-/* New clusters are added at the front, so the rest of the list needs no lock during a pass. */
-static struct cluster *first_cluster(void)
-{
-	struct cluster *c;
-
-	(void)pthread_mutex_lock(&all.lock);
-	c = all.first;
-	(void)pthread_mutex_unlock(&all.lock);
-	return c;
-}
-
 /* Save the heartbeats of silent nodes, or of all nodes, with one flush. */
 static void save_heartbeats(bool stopping)
 {
-	struct cluster *first = first_cluster();
+	struct cluster *first = list;
 
 	for (struct cluster *c = first; c != NULL; c = c->next) {
 		/* A cluster whose disk is being created or loaded can wait for the next pass. */
@@ -147,16 +114,16 @@ static void save_heartbeats(bool stopping)
 /* in: the cluster's lock is held, so a client that connects now has changed nothing. */
 static bool remove_if_unused(struct cluster *c)
 {
-	struct cluster **at = &all.first;
+	struct cluster *_Atomic *at = &list;
 	bool unused;
 
-	(void)pthread_mutex_lock(&all.lock);
+	(void)pthread_mutex_lock(&list_lock);
 	unused = c->connections == 0;
 	while (*at != c)
 		at = &(*at)->next;
 	if (unused)
 		*at = c->next;
-	(void)pthread_mutex_unlock(&all.lock);
+	(void)pthread_mutex_unlock(&list_lock);
 	return unused;
 }
 
@@ -167,7 +134,7 @@ static void tidy_up(void)
 {
 	bool written = false;
 
-	for (struct cluster *c = first_cluster(), *next; c != NULL; c = next) {
+	for (struct cluster *c = list, *next; c != NULL; c = next) {
 		struct store *s = &c->store;
 		bool removed = false;
 		bool write_out;
@@ -183,7 +150,7 @@ static void tidy_up(void)
 		s->dirty = s->dirty && written;
 		(void)pthread_mutex_unlock(&s->lock);
 		if (write_out)
-			statedir_write_out(all.state.dir, s->name);
+			statedir_write_out(clusters.dir, s->name);
 		written = written || write_out;
 		if (removed) {
 			store_free(s);
@@ -194,10 +161,10 @@ static void tidy_up(void)
 
 void clusters_stop(void)
 {
-	atomic_store(&all.stopping, true);
-	(void)pthread_mutex_lock(&all.pass_lock);
+	clusters.stopping = true;
+	(void)pthread_mutex_lock(&pass_lock);
 	save_heartbeats(true);
-	for (struct cluster *c = first_cluster(); c != NULL; c = c->next) {
+	for (struct cluster *c = list; c != NULL; c = c->next) {
 		(void)pthread_mutex_lock(&c->store.lock);
 		store_write_back(&c->store);
 		(void)pthread_mutex_unlock(&c->store.lock);
@@ -244,26 +211,24 @@ static void check_overload(struct overload_sample *before)
 	const char *why = overload_between(before, &now);
 
 	*before = now;
-	if (why != NULL && why != all.state.overloaded)
+	if (why != NULL && why != overload)
 		log_line(LOG_WARNING, "the witness is overloaded and takes no new cluster: %s",
 			 why);
-	else if (why == NULL && all.state.overloaded != NULL)
+	else if (why == NULL && overload != NULL)
 		log_info("the witness is no longer overloaded");
-	(void)pthread_mutex_lock(&all.lock);
-	all.state.overloaded = why;
-	(void)pthread_mutex_unlock(&all.lock);
+	overload = why;
 }
 
 static void *run(void *unused)
 {
 	struct overload_sample sample = take_sample();
 
-	while (!clusters_stopping()) {
+	while (!clusters.stopping) {
 		clock_sleep_ms(TICK_MS);
-		(void)pthread_mutex_lock(&all.pass_lock);
+		(void)pthread_mutex_lock(&pass_lock);
 		save_heartbeats(false);
 		tidy_up();
-		(void)pthread_mutex_unlock(&all.pass_lock);
+		(void)pthread_mutex_unlock(&pass_lock);
 		if (clock_now_us() < sample.now_us + SAMPLE_US)
 			continue;
 		check_overload(&sample);
@@ -272,16 +237,14 @@ static void *run(void *unused)
 	return unused;
 }
 
-int clusters_start(int dir, uint32_t disks_max)
+int clusters_start(void)
 {
 	struct rlimit files = { .rlim_cur = RLIM_INFINITY };
 	pthread_t thread;
 
 	/* A connection takes two descriptors. The other half is for disks and for handshakes. */
 	(void)getrlimit(RLIMIT_NOFILE, &files);
-	all.state.connections_max = (uint32_t)min_u64(SESSIONS_MAX, files.rlim_cur / 4);
-	all.state.dir = dir;
-	all.state.disks_max = disks_max;
-	all.start_ms = clock_now_ms();
+	clusters.connections_max = (uint32_t)min_u64(SESSIONS_MAX, files.rlim_cur / 4);
+	clusters.start_ms = clock_now_ms();
 	return pthread_create(&thread, NULL, run, NULL);
 }

@@ -6,43 +6,42 @@
 #ifndef QARB_WITNESS_CLUSTERS_H
 #define QARB_WITNESS_CLUSTERS_H
 
+#include "witness/session.h"
 #include "witness/store.h"
-
-struct session;
 
 struct cluster {
 	struct store store;    /* its lock protects the sessions, too */
 	struct session *first; /* for session.c */
 	/* For clusters.c. */
-	struct cluster *next;
+	struct cluster *_Atomic next;
 	_Atomic uint32_t connections;
 };
 
-struct clusters_state {
-	int dir;
-	uint32_t disks_max;
-	uint32_t connections;
+/* Any thread may read these. */
+struct clusters {
+	int dir;	    /* the locked state directory */
+	uint32_t disks_max; /* how many clusters may have a disk */
 	uint32_t connections_max;
-	const char *overloaded; /* why no new cluster is accepted, or NULL; a constant text */
+	_Atomic uint32_t connections;
+	uint64_t start_ms;
+	atomic_bool stopping; /* once this is seen under a cluster's lock, no block may be taken */
 };
 
-/* Start the thread. journal_open() must have been called.
- * in: dir, the locked state directory; disks_max, how many clusters may have a disk.
+extern struct clusters clusters;
+
+/* Start the thread, once the journal is open and dir and disks_max are set.
  * returns: 0 or an errno. */
-int clusters_start(int dir, uint32_t disks_max);
+int clusters_start(void);
 /* Refuse all further requests, and save what is only in memory. The process may then exit. */
 void clusters_stop(void);
-/* Call this with a cluster's lock held. Once it is true, no block may be taken. */
-bool clusters_stopping(void);
-/* returns: the time since clusters_start(). */
-uint64_t clusters_running_ms(void);
 
 /* Count one more connection of a cluster. Its disk may not be loaded yet.
  * out: why, a constant text. returns: NULL if there is no room. */
 struct cluster *clusters_get(const char *name, const char **why);
 void clusters_put(struct cluster *c);
 
-struct clusters_state clusters_state(void);
+/* returns: why no new cluster is accepted, or NULL. */
+const char *clusters_overloaded(void);
 
 /* Counters of the service at one moment. */
 struct overload_sample {

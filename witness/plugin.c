@@ -27,10 +27,8 @@
 enum { PLUGIN_STACK_SIZE = 256 * 1024 };
 
 static char *plugin_state;
-static int plugin_dir;
 static char *plugin_keys;
 static int plugin_parent = -1; /* the pipe to a qarb-witness that waits for the start */
-static unsigned int plugin_clusters = STATEDIR_CLUSTERS_DEFAULT;
 
 static int plugin_config(const char *key, const char *value)
 {
@@ -44,9 +42,9 @@ static int plugin_config(const char *key, const char *value)
 	if (strcmp(key, "background") == 0)
 		return nbdkit_parse_int("background", value, &plugin_parent);
 	if (strcmp(key, "clusters") == 0) {
-		if (nbdkit_parse_unsigned("clusters", value, &plugin_clusters) != 0)
+		if (nbdkit_parse_uint32_t("clusters", value, &clusters.disks_max) != 0)
 			return -1;
-		if (plugin_clusters >= 1 && plugin_clusters <= STATEDIR_CLUSTERS_MAX)
+		if (clusters.disks_max >= 1 && clusters.disks_max <= STATEDIR_CLUSTERS_MAX)
 			return 0;
 		log_error("clusters = %s: must be from 1 to %d", value, STATEDIR_CLUSTERS_MAX);
 		return -1;
@@ -63,18 +61,18 @@ static int plugin_get_ready(void)
 		log_error("state=DIRECTORY is needed");
 		return -1;
 	}
-	plugin_dir = open(plugin_state, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	error = plugin_dir < 0 ? errno : statedir_lock(plugin_dir);
+	clusters.dir = open(plugin_state, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	error = clusters.dir < 0 ? errno : statedir_lock(clusters.dir);
 	if (error != 0) {
 		log_error("%s: %s", plugin_state,
 			  error == EWOULDBLOCK ? "in use by another qarb-witness"
 					       : strerror(error));
 		return -1;
 	}
-	service_listen(plugin_dir);
+	service_listen(clusters.dir);
 	if (plugin_keys != NULL && !keyring_open(plugin_keys, preload_init()))
 		return -1;
-	error = journal_open(plugin_dir);
+	error = journal_open(clusters.dir);
 	if (error != 0)
 		log_error("%s: the journal cannot be read: %s", plugin_state,
 			  error == EPROTONOSUPPORT ? "a later release has written it"
@@ -136,7 +134,7 @@ static int plugin_after_fork(void)
 	use_small_stacks();
 	error = pthread_create(&thread, NULL, wait_for_stop, &signals);
 	if (error == 0)
-		error = clusters_start(plugin_dir, plugin_clusters);
+		error = clusters_start();
 	if (error == 0)
 		error = gate_start(plugin_keys != NULL);
 	if (error == 0)

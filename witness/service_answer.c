@@ -23,17 +23,17 @@ static int listener = -1;
 
 static void fill(struct service *s)
 {
-	struct clusters_state load = clusters_state();
+	const char *overloaded = clusters_overloaded();
 	struct journal_stats journal;
 	struct keyring_health keys;
 
 	journal_stats(&journal);
 	(void)keyring_refresh(); /* status may be run right after a file was changed */
 	keyring_health(&keys);
-	*s = (struct service){ .connections_open = load.connections,
-			       .connections_max = load.connections_max,
-			       .clusters_max = load.disks_max,
-			       .overloaded = load.overloaded != NULL,
+	*s = (struct service){ .connections_open = clusters.connections,
+			       .connections_max = clusters.connections_max,
+			       .clusters_max = clusters.disks_max,
+			       .overloaded = overloaded != NULL,
 			       .flushes = journal.flushes,
 			       .written_bytes = journal.bytes,
 			       .storage_errors = journal.errors,
@@ -43,9 +43,9 @@ static void fill(struct service *s)
 			       .certificate_expiry_s = (uint64_t)keys.certificate_expiry_s };
 	(void)snprintf(s->error, sizeof(s->error), "%s", keys.problem);
 	(void)snprintf(s->warning, sizeof(s->warning), "%s", keys.warning);
-	if (load.overloaded != NULL)
+	if (overloaded != NULL)
 		(void)snprintf(s->warning, sizeof(s->warning), "new clusters are refused: %s",
-			       load.overloaded);
+			       overloaded);
 	if (journal.last_error != 0)
 		(void)snprintf(s->error, sizeof(s->error),
 			       "the last write to the storage failed: %s",

@@ -77,17 +77,18 @@ static bool admit_node(struct session *s)
 /* A cluster that has a disk may always replace it. */
 static bool admit_init(struct session *s)
 {
-	struct clusters_state all = clusters_state();
-	bool first = !statedir_has(all.dir, s->name.cluster);
+	const char *overloaded = clusters_overloaded();
+	bool first = !statedir_has(clusters.dir, s->name.cluster);
 
-	if (first && all.overloaded != NULL)
+	if (first && overloaded != NULL)
 		return refuse(s, "refused: the witness is overloaded and takes no new cluster: %s",
-			      all.overloaded);
-	if (first && statedir_check_room(all.dir, s->name.cluster, all.disks_max) == EDQUOT)
+			      overloaded);
+	if (first &&
+	    statedir_check_room(clusters.dir, s->name.cluster, clusters.disks_max) == EDQUOT)
 		return refuse(s,
 			      "refused: the witness takes no new cluster, because it has "
 			      "reached its limit of %u (see --clusters in qarb-witness(8))",
-			      all.disks_max);
+			      clusters.disks_max);
 	return true;
 }
 
@@ -206,7 +207,7 @@ void session_close(struct session *s)
 
 static bool is_over(const struct session *s)
 {
-	return s->ended || clusters_stopping();
+	return s->ended || clusters.stopping;
 }
 
 static bool is_same_node(const struct session *s, const struct session *other)
@@ -324,7 +325,7 @@ static int recover_slots(struct session *s, uint64_t slots)
 	int error = 0;
 
 	while (!is_over(s) && s->name.role == EXPORT_NODE &&
-	       (error = store_recover(store, slots, clusters_running_ms())) == EAGAIN)
+	       (error = store_recover(store, slots, clock_now_ms() - clusters.start_ms)) == EAGAIN)
 		store_wait(store, WAIT_MS);
 	return is_over(s) ? ESHUTDOWN : log_storage_error(s, error);
 }
@@ -405,7 +406,7 @@ static int make_disk(struct session *s)
 		store_wait(store, WAIT_MS);
 	if (is_over(s))
 		return ESHUTDOWN;
-	error = store_replace(store, s->new_image, clusters_state().disks_max);
+	error = store_replace(store, s->new_image, clusters.disks_max);
 	if (log_storage_error(s, error) != 0)
 		return error;
 	end_all(s->cluster, s);
