@@ -65,9 +65,7 @@ struct service {
 	uint32_t count;
 };
 
-/* For both sides. */
 struct sockaddr_un service_address(int dir);
-bool service_set_timeouts(int fd, uint32_t ms);
 
 /* In the service: create the socket once the directory is locked, and start the thread that answers
  * after the fork. Without the socket, the witness serves all the same.
