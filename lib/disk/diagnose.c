@@ -106,18 +106,18 @@ static const struct {
 	  "valid yet" },
 };
 
-bool diagnose_handshake(const struct handshake *g, const struct credentials *c, char *why)
+bool diagnose_handshake(const char *error, const char *fault, const struct credentials *c,
+			char *why)
 {
 	enum login login = c == NULL ? ANY : c->key.size != 0 ? KEY : CERTIFICATE;
-	const char *call = strstr(g->why, ": "); /* the name of libnbd's function is of no use */
+	const char *call = strstr(error, ": "); /* the name of libnbd's function is of no use */
 
-	if (g->check.fault != NULL) {
-		(void)snprintf(why, WITNESS_WHY_SIZE, "the certificate of the witness %s",
-			       g->check.fault);
+	if (fault != NULL) {
+		(void)snprintf(why, WITNESS_WHY_SIZE, "the certificate of the witness %s", fault);
 		return true;
 	}
 	for (size_t i = 0; i < ARRAY_SIZE(causes); i++) {
-		if (strstr(g->why, causes[i].part) == NULL ||
+		if (strstr(error, causes[i].part) == NULL ||
 		    (causes[i].login != ANY && causes[i].login != login))
 			continue;
 		if (causes[i].login == ANY || c == NULL)
@@ -129,8 +129,8 @@ bool diagnose_handshake(const struct handshake *g, const struct credentials *c, 
 		return causes[i].login != ANY;
 	}
 	(void)snprintf(why, WITNESS_WHY_SIZE, "the handshake failed: %.300s",
-		       call != NULL ? call + 2 : g->why);
-	return strstr(g->why, "gnutls") != NULL;
+		       call != NULL ? call + 2 : error);
+	return strstr(error, "gnutls") != NULL;
 }
 
 bool diagnose_refusal(struct nbd_handle *h, char *why, bool *banned)

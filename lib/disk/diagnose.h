@@ -6,7 +6,6 @@
 #ifndef QARB_DISK_DIAGNOSE_H
 #define QARB_DISK_DIAGNOSE_H
 
-#include "disk/handshake.h"
 #include "disk/witness.h"
 
 /* in: error, of getaddrinfo(3). */
@@ -18,9 +17,10 @@ bool diagnose_heard(int fd);
 /* in: fd, an established TCP connection on which an answer is overdue. */
 const char *diagnose_silence(int fd);
 
-/* in: g, a handshake that has failed; c, NULL without TLS.
+/* in: error, libnbd's text; fault, of the witness's certificate, or NULL; c, NULL without TLS.
  * returns: whether other credentials might have been accepted. */
-bool diagnose_handshake(const struct handshake *g, const struct credentials *c, char *why);
+bool diagnose_handshake(const char *error, const char *fault, const struct credentials *c,
+			char *why);
 
 /* The witness turns a client away with an export whose description gives the reason.
  * out: why and banned, if it has.  returns: whether it has. */

@@ -2,12 +2,15 @@
 #include "disk/witness.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <libnbd.h>
 #include <netdb.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
+#include <pthread.h>
 #include <signal.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/eventfd.h>
@@ -16,9 +19,9 @@
 #include <unistd.h>
 
 #include "base/util.h"
-#include "sys/clock.h"
 #include "disk/diagnose.h"
-#include "disk/handshake.h"
+#include "sys/certificate.h"
+#include "sys/clock.h"
 
 enum {
 	WITNESS_POLL_MS = 50, /* how often a waiting call checks whether it must end */
@@ -29,6 +32,8 @@ enum {
 	/* "No route" is reported only every few seconds. The reason must not change in between,
 	 * because each change is logged. */
 	WITNESS_NO_ROUTE_MS = 15000,
+	HANDSHAKE_WAIT_US = 50000, /* how long one read may block before libnbd retries it */
+	HANDSHAKE_STACK_SIZE = 512 * 1024,
 };
 
 /* ---- names ---- */
@@ -87,9 +92,17 @@ enum rc witness_resolve(const struct witness_address *a, struct witness_hosts *h
 
 /* ---- one attempt ---- */
 
+/* During the TLS handshake libnbd reads from its non-blocking socket in a busy loop, with no
+ * timeout. So each handshake runs in its own thread, and the socket is made blocking meanwhile. */
 struct attempt {
-	struct nbd_handle *nbd;	    /* NULL: not running */
-	struct handshake handshake; /* begins when the TCP connection is established */
+	struct nbd_handle *nbd; /* NULL: not running */
+	bool greeting; /* TCP is established, and nbd belongs to the thread of the handshake */
+	pthread_t thread;
+	int fd; /* a duplicate: libnbd closes its descriptor when the connection ends */
+	int done_fd;
+	atomic_bool done;
+	struct certificate_check check;
+	char why[WITNESS_WHY_SIZE]; /* libnbd's error text */
 };
 
 /* Attempt i is for address i / 2: a first one, and a retry. */
@@ -117,10 +130,68 @@ void witness_abort(struct nbd_handle *h)
 	nbd_close(h);
 }
 
+/* Make reads from the socket blocking (with a timeout) or non-blocking. */
+static bool set_waiting(int fd, bool waiting)
+{
+	struct timeval limit = { 0, waiting ? HANDSHAKE_WAIT_US : 0 };
+	int flags = fcntl(fd, F_GETFL);
+
+	return flags >= 0 &&
+	       fcntl(fd, F_SETFL, waiting ? flags & ~O_NONBLOCK : flags | O_NONBLOCK) == 0 &&
+	       setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof(limit)) == 0;
+}
+
+static void *run_handshake(void *context)
+{
+	struct attempt *a = context;
+	const char *text;
+
+	certificate_check_servers(&a->check);
+	while (nbd_aio_is_ready(a->nbd) != 1 && nbd_poll(a->nbd, -1) >= 0)
+		continue;
+	/* libnbd's error text is per thread, so copy it here. */
+	text = nbd_get_error();
+	(void)snprintf(a->why, sizeof(a->why), "%s", text != NULL ? text : "failed");
+	atomic_store(&a->done, true);
+	(void)eventfd_write(a->done_fd, 1);
+	return NULL;
+}
+
+static bool start_thread(struct attempt *a)
+{
+	pthread_attr_t attr;
+
+	atomic_store(&a->done, false);
+	a->fd = fcntl(nbd_aio_get_fd(a->nbd), F_DUPFD_CLOEXEC, 0);
+	if (a->fd >= 0 && set_waiting(a->fd, true) && pthread_attr_init(&attr) == 0) {
+		a->greeting = pthread_attr_setstacksize(&attr, HANDSHAKE_STACK_SIZE) == 0 &&
+			      pthread_create(&a->thread, &attr, run_handshake, a) == 0;
+		(void)pthread_attr_destroy(&attr);
+	}
+	if (a->fd >= 0 && !a->greeting)
+		(void)close(a->fd);
+	return a->greeting;
+}
+
+/* Abort the handshake if it is still running.  returns: whether requests can be sent now. */
+static bool join_thread(struct attempt *a)
+{
+	bool done = atomic_load(&a->done);
+	bool good;
+
+	if (!done)
+		(void)shutdown(a->fd, SHUT_RDWR);
+	(void)pthread_join(a->thread, NULL);
+	good = done && nbd_aio_is_ready(a->nbd) == 1 && set_waiting(a->fd, false);
+	(void)close(a->fd);
+	a->greeting = false;
+	return good;
+}
+
 static void drop_attempt(struct attempt *a)
 {
-	if (a->handshake.begun)
-		(void)handshake_end(&a->handshake);
+	if (a->greeting)
+		(void)join_thread(a);
 	if (a->nbd != NULL)
 		witness_abort(a->nbd);
 	a->nbd = NULL;
@@ -229,8 +300,9 @@ static void begin_handshake(struct dial *d, uint32_t i)
 	drop_attempt(&d->attempt[i ^ 1]);
 	d->end_ms = clock_now_ms() + d->params->timeout_ms +
 		    (uint64_t)min_u32(tcp.tcpi_rtt / 1000, WITNESS_TCP_MS) * WITNESS_ROUND_TRIPS;
-	set_names(d->params->address, address, &a->handshake.check);
-	if (!handshake_begin(&a->handshake, a->nbd, d->done_fd))
+	set_names(d->params->address, address, &a->check);
+	a->done_fd = d->done_fd;
+	if (!start_thread(a))
 		fail_address(d, i, "cannot start a thread for the connection");
 }
 
@@ -243,10 +315,10 @@ static bool end_handshake(struct dial *d, uint32_t i)
 	char why[WITNESS_WHY_SIZE];
 	struct witness *w = d->w;
 
-	w->heard |= diagnose_heard(a->handshake.fd);
-	if (!handshake_end(&a->handshake)) {
-		w->rejected |= diagnose_handshake(&a->handshake, c, why);
-	} else if (certificates && !a->handshake.check.passed) {
+	w->heard |= diagnose_heard(a->fd);
+	if (!join_thread(a)) {
+		w->rejected |= diagnose_handshake(a->why, a->check.fault, c, why);
+	} else if (certificates && !a->check.passed) {
 		(void)snprintf(why, sizeof(why), "the certificate of the witness was not checked");
 	} else if (diagnose_refusal(a->nbd, why, &w->banned)) {
 		/* All addresses lead to the same witness, so this is the answer for all of them. */
@@ -269,7 +341,7 @@ static bool end_handshake(struct dial *d, uint32_t i)
 static void retry_silent_addresses(struct dial *d)
 {
 	for (uint32_t i = 0; i < ATTEMPTS_MAX; i += 2) {
-		if (d->attempt[i].nbd != NULL && !d->attempt[i].handshake.begun)
+		if (d->attempt[i].nbd != NULL && !d->attempt[i].greeting)
 			begin_attempt(d, i + 1);
 	}
 }
@@ -283,7 +355,7 @@ static bool poll_attempts(struct dial *d)
 
 	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++) {
 		struct attempt *a = &d->attempt[i];
-		bool waits = a->nbd != NULL && !a->handshake.begun;
+		bool waits = a->nbd != NULL && !a->greeting;
 
 		running |= a->nbd != NULL;
 		p[i] = (struct pollfd){ .fd = waits ? nbd_aio_get_fd(a->nbd) : -1,
@@ -297,8 +369,7 @@ static bool poll_attempts(struct dial *d)
 
 		if (p[i].revents != 0 && a->nbd != NULL) {
 			begin_handshake(d, i);
-		} else if (a->handshake.begun && atomic_load(&a->handshake.done) &&
-			   end_handshake(d, i)) {
+		} else if (a->greeting && atomic_load(&a->done) && end_handshake(d, i)) {
 			d->w->nbd = a->nbd;
 			a->nbd = NULL;
 			return false;
@@ -336,8 +407,8 @@ static void explain_failure(struct dial *d)
 	size_t at = 0;
 
 	for (uint32_t i = 0; i < ATTEMPTS_MAX && w->why[0] == 0; i++) {
-		if (d->attempt[i].handshake.begun)
-			fail_address(d, i, diagnose_silence(d->attempt[i].handshake.fd));
+		if (d->attempt[i].greeting)
+			fail_address(d, i, diagnose_silence(d->attempt[i].fd));
 	}
 	if (w->why[0] != 0)
 		return;
