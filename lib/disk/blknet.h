@@ -7,7 +7,7 @@
 #ifndef QARB_DISK_BLKNET_H
 #define QARB_DISK_BLKNET_H
 
-#include "disk/request.h"
+#include "disk/witness.h"
 #include "model/config.h"
 
 /* in: path, an address with an export (witnessaddr.h); role, the access that is needed.

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "disk/request.h"
+#include "disk/witness.h"
 
 #include <errno.h>
 #include <libnbd.h>

@@ -6,13 +6,28 @@
 #ifndef QARB_DISK_WITNESS_H
 #define QARB_DISK_WITNESS_H
 
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include "base/rc.h"
-#include "disk/credentials.h"
+#include "disk/mirror.h"
+#include "sys/keyfile.h"
 #include "wire/exportname.h"
+#include "wire/witnessaddr.h"
+
+#define CREDENTIALS_DIR "/etc/qarb/tls"
+
+enum { CREDENTIALS_PATH_SIZE = 256 };
+
+/* What this node shows to one witness: a pre-shared key, or certificates. */
+struct credentials {
+	char path[CREDENTIALS_PATH_SIZE]; /* the key file, or the directory of the certificates */
+	struct keyfile_key key;		  /* size 0: certificates */
+	char flaw[KEYFILE_WHY_SIZE];	  /* an invalid line after the key, or empty */
+};
+
+/* Use the first of these that exists: key_file, HOST.psk for each host of the address, keys.psk,
+ * and certificates. The first key of a file is this node's.
+ * in: dir, of all but key_file; key_file, empty if none is configured.
+ * out: c; why, only if this fails. */
+bool credentials_load(struct credentials *c, const char *dir, const char *key_file,
+		      const struct witness_address *a, char why[KEYFILE_WHY_SIZE]);
 
 enum {
 	WITNESS_ADDRESSES_MAX = 8,
@@ -71,5 +86,30 @@ RC_MUST_CHECK enum rc witness_connect(struct witness *w, const struct witness_pa
 void witness_close(struct witness *w);
 /* Close the connection with a reset, so that unsent data is discarded. */
 void witness_abort(struct nbd_handle *h);
+
+/* A write and a read travel together, and the witness serves them in that order. They use the
+ * witness's window if it has one. */
+enum { REQUEST_WRITE, REQUEST_READ, REQUEST_PARTS };
+
+struct witness_request {
+	struct transfer part[REQUEST_PARTS]; /* a part of size 0 is left out */
+	/* RC_OK | RC_REFUSED: the witness rejects the data, and a retry will not help | RC_IO: the
+	 * witness cannot read or write. w->why explains the first failure. */
+	enum rc rc[REQUEST_PARTS];
+};
+
+/* Begin a request. It and its buffers must stay valid until witness_wait() has ended it or the
+ * connection is closed. Until then the connection cannot be used for anything else. */
+void witness_send(struct witness *w, struct witness_request *request);
+
+/* returns: RC_OK: the witness has replied, see request->rc | RC_TIMEOUT: not yet | RC_GONE: the
+ * connection is closed, but the data may still reach the witness. */
+RC_MUST_CHECK enum rc witness_wait(struct witness *w, uint32_t timeout_ms);
+
+/* Send a request of one part, and wait for it.
+ * returns: as witness_wait(), with the result of the part in place of RC_OK. errno explains RC_IO.
+ * After RC_TIMEOUT the connection must be closed. */
+RC_MUST_CHECK enum rc witness_transfer(struct witness *w, int part, struct transfer t,
+				       uint32_t timeout_ms);
 
 #endif

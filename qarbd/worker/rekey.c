@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "disk/request.h"
+#include "disk/witness.h"
 #include "qarbd/shared/log.h"
 #include "sys/clock.h"
 #include "wire/headwire.h"

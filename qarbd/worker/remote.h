@@ -7,7 +7,7 @@
 #ifndef QARBD_WORKER_REMOTE_H
 #define QARBD_WORKER_REMOTE_H
 
-#include "disk/request.h"
+#include "disk/witness.h"
 #include "qarbd/worker/rekey.h"
 #include "wire/headwire.h"
 

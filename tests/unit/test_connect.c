@@ -8,7 +8,7 @@
 #include <netinet/tcp.h>
 
 #include "fixture_witness.h"
-#include "disk/request.h"
+#include "disk/witness.h"
 
 #define LOOPBACK "--listen=127.0.0.1"
 

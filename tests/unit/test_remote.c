@@ -11,7 +11,7 @@
 
 #include "fixture_witness.h"
 #include "disk/blknet.h"
-#include "disk/request.h"
+#include "disk/witness.h"
 #include "sys/clock.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/worker/worker.h"
