@@ -89,7 +89,7 @@ enum rc blkdev_open_new(const char *path, bool force, int *fd)
 
 void blkdev_close(int fd)
 {
-	if (blknet_is(fd))
+	if (fd == BLKNET_FD)
 		blknet_close();
 	else
 		(void)close(fd);
@@ -166,7 +166,7 @@ enum rc blkdev_inspect(int fd, struct blkdev_facts *facts)
 	int value = 0;
 
 	*facts = (struct blkdev_facts){ .block_size = BLKDEV_ALIGN };
-	if (blknet_is(fd)) {
+	if (fd == BLKNET_FD) {
 		facts->witness = true;
 		facts->size = HEADWIRE_DISK_SIZE;
 		return RC_OK;
@@ -198,7 +198,7 @@ enum rc blkdev_read(int fd, void *buffer, size_t size, uint64_t offset)
 {
 	ssize_t n;
 
-	if (blknet_is(fd))
+	if (fd == BLKNET_FD)
 		return blknet_transfer(REQUEST_READ,
 				       (struct transfer){ buffer, (uint32_t)size, offset });
 	n = TEMP_FAILURE_RETRY(pread(fd, buffer, size, (off_t)offset));
@@ -212,7 +212,7 @@ enum rc blkdev_write(int fd, const void *buffer, size_t size, uint64_t offset)
 	struct transfer t = { (void *)(uintptr_t)buffer, (uint32_t)size, offset };
 	ssize_t n;
 
-	if (blknet_is(fd))
+	if (fd == BLKNET_FD)
 		return blknet_transfer(REQUEST_WRITE, t);
 	n = TEMP_FAILURE_RETRY(pwrite(fd, buffer, size, (off_t)offset));
 	if (n < 0)

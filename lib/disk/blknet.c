@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "disk/blknet.h"
 
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 enum {
 	BLKNET_CONNECT_MS = 5000,
@@ -12,7 +10,7 @@ enum {
 };
 
 static struct witness blknet_witness;
-static int blknet_fd = -1;
+static bool blknet_in_use;
 static char blknet_text[WITNESS_WHY_SIZE];
 static const char *blknet_keys = CREDENTIALS_DIR;
 static const struct config *blknet_config;
@@ -30,11 +28,6 @@ void blknet_use_keys(const char *dir)
 void blknet_use_config(const struct config *c)
 {
 	blknet_config = c;
-}
-
-bool blknet_is(int fd)
-{
-	return fd >= 0 && fd == blknet_fd;
 }
 
 static enum rc blknet_fault(enum rc rc, const char *why)
@@ -90,7 +83,7 @@ enum rc blknet_open(const char *path, enum export_role role, int *fd)
 	enum rc rc;
 
 	*fd = -1;
-	if (blknet_fd >= 0)
+	if (blknet_in_use)
 		return blknet_fault(RC_IO, "only one witness can be open at a time");
 	if (why != NULL)
 		return blknet_fault(RC_SYNTAX, why);
@@ -106,18 +99,15 @@ enum rc blknet_open(const char *path, enum export_role role, int *fd)
 	if (rc != RC_OK)
 		return blknet_fault(rc, blknet_witness.why);
 	blknet_text[0] = 0;
-	*fd = blknet_fd = open("/dev/null", O_RDONLY | O_CLOEXEC);
-	if (blknet_fd >= 0)
-		return RC_OK;
-	witness_close(&blknet_witness);
-	return RC_IO;
+	blknet_in_use = true;
+	*fd = BLKNET_FD;
+	return RC_OK;
 }
 
 void blknet_close(void)
 {
 	witness_close(&blknet_witness);
-	(void)close(blknet_fd);
-	blknet_fd = -1;
+	blknet_in_use = false;
 }
 
 enum rc blknet_transfer(int part, struct transfer t)

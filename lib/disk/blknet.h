@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Lets tools use a witness through the functions of blkdev.h. There is one connection at a time,
- * and nothing is retried. The descriptor only stands for the connection; blkdev_close() closes
- * both.
+ * and nothing is retried.
  */
 #ifndef QARB_DISK_BLKNET_H
 #define QARB_DISK_BLKNET_H
@@ -10,14 +9,13 @@
 #include "disk/witness.h"
 #include "model/config.h"
 
+enum { BLKNET_FD = INT32_MAX }; /* stands for the connection; no file has this descriptor */
+
 /* in: path, an address with an export (witnessaddr.h); role, the access that is needed.
  * out: fd.
  * returns: RC_OK | RC_SYNTAX | RC_NOTFOUND | RC_REFUSED | RC_IO; blknet_why() has the details. */
 RC_MUST_CHECK enum rc blknet_open(const char *path, enum export_role role, int *fd);
 void blknet_close(void);
-
-/* returns: whether fd came from blknet_open(). */
-bool blknet_is(int fd);
 
 /* in: part, REQUEST_READ or REQUEST_WRITE. returns: RC_OK | RC_IO. */
 RC_MUST_CHECK enum rc blknet_transfer(int part, struct transfer t);
