@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/worker/rekey.h"
-
+/*
+ * Chooses the key for a worker's witness. A key that has worked stays in use, also for new
+ * connections, until the witness accepts the one in the key file. A thread watches that file and
+ * tries a new key on a second connection, so that neither delays a heartbeat.
+ */
+#include <sched.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "disk/witness.h"
 #include "qarbd/shared/log.h"
+#include "qarbd/worker/remote.h"
 #include "sys/clock.h"
-#include "wire/headwire.h"
 
 enum {
 	REKEY_LOOK_MS = 1000,
@@ -24,10 +27,10 @@ static bool same_key(const struct credentials *a, const struct credentials *b)
 
 /* Check the disk on a connection that only reads: a witness of release 0.2.0 would end the worker's
  * session at the first request in the node's name.  returns: whether t->w can be used. */
-static bool try_key(const struct rekey *k, struct rekey_trial *t, const struct credentials *c)
+static bool try_key(const struct remote *r, struct rekey_trial *t, const struct credentials *c)
 {
 	struct export_name reader = { .role = EXPORT_READ };
-	struct witness_params params = { .address = k->address,
+	struct witness_params params = { .address = &r->address,
 					 .hosts = &t->hosts,
 					 .credentials = c,
 					 .name = &reader,
@@ -36,7 +39,7 @@ static bool try_key(const struct rekey *k, struct rekey_trial *t, const struct c
 	struct disk_header h = { 0 };
 	enum rc rc;
 
-	memcpy(reader.cluster, k->name->cluster, sizeof(reader.cluster));
+	memcpy(reader.cluster, r->name.cluster, sizeof(reader.cluster));
 	rc = witness_connect(&t->w, &params);
 	if (rc == RC_OK)
 		rc = witness_transfer(&t->w, REQUEST_READ,
@@ -44,28 +47,31 @@ static bool try_key(const struct rekey *k, struct rekey_trial *t, const struct c
 	if (rc == RC_OK)
 		rc = headwire_choose(head, &h);
 	witness_close(&t->w);
-	params.name = k->name;
-	return (rc == RC_OK || rc == RC_PARTIAL) && memcmp(h.facts.uuid, t->uuid, UUID_SIZE) == 0 &&
+	params.name = &r->name;
+	return (rc == RC_OK || rc == RC_PARTIAL) && memcmp(h.facts.uuid, r->uuid, UUID_SIZE) == 0 &&
 	       witness_connect(&t->w, &params) == RC_OK;
 }
 
-void *rekey_watch(void *rekey)
+void *rekey_watch(void *remote)
 {
-	struct rekey *k = rekey;
-	struct rekey_trial *t = &k->trial;
+	struct remote *r = remote;
+	struct rekey_trial *t = &r->rekey.trial;
 	struct credentials found, rejected = { 0 };
 	uint64_t retry_ms = 0;
 
+	/* This thread must not compete with the worker, whose priority it has inherited. */
+	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){ 0 });
 	for (;;) {
 		bool loaded, due;
 
-		if (sem_wait(&k->wake) != 0)
+		if (sem_wait(&r->rekey.wake) != 0)
 			continue;
-		loaded = credentials_load(&found, k->dir, t->key_file, k->address, t->warning);
+		loaded = credentials_load(&found, r->rekey.dir, t->key_file, &r->address,
+					  t->warning);
 		due = loaded && (!same_key(&found, &rejected) || clock_now_ms() >= retry_ms);
 		if (!loaded) {
 			retry_ms = 0;
-		} else if (same_key(&found, &t->credentials) || (due && try_key(k, t, &found))) {
+		} else if (same_key(&found, &t->credentials) || (due && try_key(r, t, &found))) {
 			t->credentials = found;
 			t->warning[0] = 0;
 			retry_ms = 0;
@@ -81,9 +87,11 @@ void *rekey_watch(void *rekey)
 
 /* ---- the worker ---- */
 
-enum rc rekey_connect(struct rekey *k, struct witness *w, struct witness_params *params)
+enum rc rekey_connect(struct remote *r, struct witness_params *params)
 {
-	bool known = k->working.path[0] != 0 || !k->address->tls;
+	struct rekey *k = &r->rekey;
+	struct witness *w = &r->w;
+	bool known = k->working.path[0] != 0 || !r->address.tls;
 	bool rejected_before = w->rejected;
 	struct credentials found;
 	enum rc rc = RC_NOTFOUND;
@@ -97,8 +105,8 @@ enum rc rekey_connect(struct rekey *k, struct witness *w, struct witness_params 
 	params->credentials = &k->working;
 	if (known)
 		rc = witness_connect(w, params);
-	if (!known || (rc == RC_NOTFOUND && w->rejected && !w->banned && k->address->tls)) {
-		if (!credentials_load(&found, k->dir, k->key_file, k->address, w->why))
+	if (!known || (rc == RC_NOTFOUND && w->rejected && !w->banned && r->address.tls)) {
+		if (!credentials_load(&found, k->dir, k->key_file, &r->address, w->why))
 			return RC_REFUSED;
 		params->credentials = &found;
 		/* A witness that stops during the handshake seems to reject the key, but only once.
@@ -116,35 +124,34 @@ enum rc rekey_connect(struct rekey *k, struct witness *w, struct witness_params 
 	return rc;
 }
 
-static void take_result(struct rekey *k, struct witness *w)
+static void take_result(struct remote *r, struct rekey *k, struct rekey_trial *t)
 {
-	struct rekey_trial *t = &k->trial;
-	const struct witness old = *w;
+	const struct witness old = r->w;
 
 	t->wanted = false;
 	k->working = t->credentials;
 	if (t->w.nbd != NULL) {
 		/* The old connection keeps the session until the first request on the new one. */
-		*w = t->w;
+		r->w = t->w;
 		t->w = old;
-		log_info("device=witness:%s: uses the new key in %s", k->address->host[0],
+		log_info("device=witness:%s: uses the new key in %s", r->address.host[0],
 			 k->working.path);
 	}
 	if (t->warning[0] != 0 && strcmp(k->warning, t->warning) != 0)
 		log_warning("device=witness:%s: qarbd could not connect after a restart: %s",
-			    k->address->host[0], t->warning);
+			    r->address.host[0], t->warning);
 	memcpy(k->warning, t->warning, sizeof(k->warning));
 }
 
-void rekey_renew(struct rekey *k, struct witness *w, const struct witness_hosts *hosts,
-		 const uint8_t uuid[UUID_SIZE])
+void rekey_renew(struct remote *r)
 {
+	struct rekey *k = &r->rekey;
 	struct rekey_trial *t = &k->trial;
 
-	if (!k->address->tls || atomic_load(&t->busy))
+	if (!r->address.tls || atomic_load(&t->busy))
 		return;
 	if (t->wanted) {
-		take_result(k, w);
+		take_result(r, k, t);
 		return;
 	}
 	witness_close(&t->w);
@@ -152,8 +159,7 @@ void rekey_renew(struct rekey *k, struct witness *w, const struct witness_hosts 
 		return;
 	k->next_look_ms = clock_now_ms() + REKEY_LOOK_MS;
 	(void)snprintf(t->key_file, sizeof(t->key_file), "%s", k->key_file);
-	memcpy(t->uuid, uuid, UUID_SIZE);
-	t->hosts = *hosts;
+	t->hosts = r->hosts;
 	t->credentials = k->working;
 	t->wanted = true;
 	atomic_store(&t->busy, true);

@@ -3,7 +3,6 @@
 
 #include <pthread.h>
 #include <sched.h>
-#include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -36,20 +35,21 @@ enum {
 
 static struct {
 	pthread_mutex_t lock;
-	struct witness_address address;
 	struct witness_hosts hosts;
 	char why[WITNESS_WHY_SIZE];
 	atomic_bool answered; /* the first lookup has ended */
 	atomic_bool reached;  /* false from the start of an attempt to connect until one succeeds */
 } resolved = { .lock = PTHREAD_MUTEX_INITIALIZER };
 
-static void *run_resolver(void *unused)
+static void *run_resolver(void *address)
 {
 	struct witness_hosts hosts = { 0 };
 
+	/* This thread must not compete with the worker, whose priority it has inherited. */
+	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){ 0 });
 	for (;;) {
 		char why[WITNESS_WHY_SIZE];
-		bool good = witness_resolve(&resolved.address, &hosts, why) == RC_OK;
+		bool good = witness_resolve(address, &hosts, why) == RC_OK;
 		uint32_t waited_s = 0;
 
 		(void)pthread_mutex_lock(&resolved.lock);
@@ -63,27 +63,7 @@ static void *run_resolver(void *unused)
 			clock_sleep_ms(1000);
 		while (++waited_s < REMOTE_RESOLVE_S && atomic_load(&resolved.reached));
 	}
-	return unused;
-}
-
-/* The thread does not inherit the worker's real-time priority. */
-static bool start_thread(void *(*run)(void *context), void *context)
-{
-	struct sched_param none = { .sched_priority = 0 };
-	pthread_attr_t attr;
-	pthread_t thread;
-	bool good;
-
-	if (pthread_attr_init(&attr) != 0)
-		return false;
-	good = pthread_attr_setinheritsched(&attr, PTHREAD_EXPLICIT_SCHED) == 0 &&
-	       pthread_attr_setschedpolicy(&attr, SCHED_OTHER) == 0 &&
-	       pthread_attr_setschedparam(&attr, &none) == 0 &&
-	       pthread_attr_setdetachstate(&attr, PTHREAD_CREATE_DETACHED) == 0 &&
-	       pthread_attr_setstacksize(&attr, REMOTE_STACK_SIZE) == 0 &&
-	       pthread_create(&thread, &attr, run, context) == 0;
-	(void)pthread_attr_destroy(&attr);
-	return good;
+	return NULL;
 }
 
 /* Right after the start the first lookup is still running. That is not an error, so wait for it. */
@@ -97,34 +77,25 @@ static void wait_for_hosts(struct remote *r)
 	(void)pthread_mutex_lock(&resolved.lock);
 	r->hosts = resolved.hosts;
 	if (!atomic_load(&resolved.answered))
-		(void)snprintf(r->why, sizeof(r->why),
+		(void)snprintf(r->w.why, sizeof(r->w.why),
 			       "host %.100s: the name service has not answered yet",
 			       r->address.host[0]);
 	else if (r->hosts.count == 0)
-		memcpy(r->why, resolved.why, sizeof(r->why));
+		memcpy(r->w.why, resolved.why, sizeof(r->w.why));
 	(void)pthread_mutex_unlock(&resolved.lock);
 }
 
 /* ---- the connection ---- */
 
-bool remote_init(struct remote *r, const char *device, uint32_t node_id, uint64_t start,
-		 uint32_t hold_ms, bool (*must_end)(void *context), void *context)
+bool remote_start(struct remote *r, const char *device)
 {
-	memset(r, 0, sizeof(*r));
 	if (witnessaddr_parse(device, &r->address) != NULL || r->address.export[0] == 0)
 		return false;
-	r->name = (struct export_name){ .role = EXPORT_NODE, .node_id = node_id, .start = start };
+	r->name.role = EXPORT_NODE;
 	memcpy(r->name.cluster, r->address.export, sizeof(r->name.cluster));
-	r->hold_ms = hold_ms;
-	r->rekey.dir = CREDENTIALS_DIR;
-	r->rekey.key_file = "";
-	r->rekey.address = &r->address;
-	r->rekey.name = &r->name;
-	resolved.address = r->address;
-	r->must_end = must_end;
-	r->context = context;
-	return start_thread(run_resolver, NULL) && sem_init(&r->rekey.wake, 0, 0) == 0 &&
-	       (!r->address.tls || start_thread(rekey_watch, &r->rekey));
+	return proc_start_thread(run_resolver, &r->address, REMOTE_STACK_SIZE) &&
+	       sem_init(&r->rekey.wake, 0, 0) == 0 &&
+	       (!r->address.tls || proc_start_thread(rekey_watch, r, REMOTE_STACK_SIZE));
 }
 
 static uint32_t backoff_ms(uint32_t ms, uint32_t times, uint32_t most)
@@ -144,7 +115,7 @@ static uint32_t reply_ms(const struct remote *r)
 
 static enum rc fail_with(struct remote *r, enum rc rc, const char *why)
 {
-	(void)snprintf(r->why, sizeof(r->why), "%s", why);
+	(void)snprintf(r->w.why, sizeof(r->w.why), "%s", why);
 	return rc;
 }
 
@@ -157,11 +128,11 @@ static void report(const struct remote *r, const char *why)
 /* Log a request that has waited for a whole lease, and again when the reason changes. */
 static void log_if_overdue(struct remote *r)
 {
-	report(r, r->why);
-	if (clock_now_ms() < r->since_ms + r->hold_ms || strcmp(r->logged, r->why) == 0)
+	report(r, r->w.why);
+	if (clock_now_ms() < r->since_ms + r->hold_ms || strcmp(r->logged, r->w.why) == 0)
 		return;
-	memcpy(r->logged, r->why, sizeof(r->logged));
-	log_warning("device=witness:%s: does not answer: %s", r->address.host[0], r->why);
+	memcpy(r->logged, r->w.why, sizeof(r->logged));
+	log_warning("device=witness:%s: does not answer: %s", r->address.host[0], r->w.why);
 }
 
 /* As long as TCP gets its acknowledgements, the witness is slow or makes this node wait, and
@@ -178,10 +149,8 @@ static enum rc ask(struct remote *r, struct witness_request *request)
 	do {
 		rc = witness_wait(&r->w,
 				  (uint32_t)min_u64(reply_ms(r) - silent_ms, REMOTE_POLL_MS));
-		if (rc == RC_OK)
-			return RC_OK;
-		if (fail_with(r, rc, r->w.why) == RC_GONE)
-			return RC_GONE;
+		if (rc != RC_TIMEOUT)
+			return rc;
 		/* It takes a while until TCP shows why there is no answer. */
 		if (clock_now_ms() >= sent_ms + r->hold_ms)
 			log_if_overdue(r);
@@ -233,11 +202,8 @@ static enum rc connect_once(struct remote *r)
 
 	witness_close(&r->w);
 	wait_for_hosts(r);
-	if (r->hosts.count != 0 && !should_stop_connecting(r)) {
-		rc = rekey_connect(&r->rekey, &r->w, &asked);
-		if (rc != RC_OK)
-			(void)fail_with(r, rc, r->w.why);
-	}
+	if (r->hosts.count != 0 && !should_stop_connecting(r))
+		rc = rekey_connect(r, &asked);
 	if (!r->answered) {
 		/* Until there is another connection, the late answer may still come. */
 		if (rc == RC_OK)
@@ -249,8 +215,8 @@ static enum rc connect_once(struct remote *r)
 	return RC_OK;
 }
 
-/* Connect, and check which disk it is before sending any request. */
-static enum rc connect_to_disk(struct remote *r, struct disk_header *h)
+/* Check which disk it is before sending any request. */
+enum rc remote_open(struct remote *r, struct disk_header *h)
 {
 	struct witness_request head = { .part[REQUEST_READ] = { r->head, sizeof(r->head), 0 } };
 	enum rc rc;
@@ -269,7 +235,6 @@ static enum rc connect_to_disk(struct remote *r, struct disk_header *h)
 	}
 	rc = ask(r, &head);
 	if (rc != RC_OK || head.rc[REQUEST_READ] != RC_OK) {
-		(void)fail_with(r, rc, r->w.why);
 		witness_close(&r->w);
 		/* A timeout is not a refusal: the witness may be busy or just starting. */
 		r->w.heard = r->w.heard && rc != RC_TIMEOUT;
@@ -281,24 +246,11 @@ static enum rc connect_to_disk(struct remote *r, struct disk_header *h)
 		return fail_with(r, rc, "no quorum disk: see qarbctl disk init");
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return fail_with(r, rc, rc_text(rc));
-	if (r->used && memcmp(h->facts.uuid, r->uuid, UUID_SIZE) != 0)
+	if (r->uuid != NULL && memcmp(h->facts.uuid, r->uuid, UUID_SIZE) != 0)
 		return fail_with(r, RC_BADUUID,
 				 "this is not the quorum disk that was used before, so it is "
 				 "ignored until qarbd restarts");
 	return rc;
-}
-
-enum rc remote_open(struct remote *r, struct disk_header *h)
-{
-	r->why[0] = 0;
-	r->since_ms = clock_now_ms();
-	return connect_to_disk(r, h);
-}
-
-void remote_use(struct remote *r, const uint8_t uuid[UUID_SIZE])
-{
-	memcpy(r->uuid, uuid, UUID_SIZE);
-	r->used = true;
 }
 
 /* ---- requests ---- */
@@ -324,7 +276,7 @@ static bool wait_before_retry(struct remote *r, uint32_t failures)
 static enum rc connect_again(struct remote *r)
 {
 	struct disk_header h;
-	enum rc rc = connect_to_disk(r, &h);
+	enum rc rc = remote_open(r, &h);
 
 	if (rc == RC_OK || rc == RC_PARTIAL)
 		return RC_OK;
@@ -345,7 +297,7 @@ enum rc remote_do(struct remote *r, struct witness_request *request)
 	r->since_ms = clock_now_ms();
 	r->logged[0] = 0;
 	if (r->w.nbd != NULL)
-		rekey_renew(&r->rekey, &r->w, &r->hosts, r->uuid);
+		rekey_renew(r);
 	for (;;) {
 		enum rc rc = r->w.nbd != NULL ? RC_OK : connect_again(r);
 
@@ -361,7 +313,7 @@ enum rc remote_do(struct remote *r, struct witness_request *request)
 			return RC_GONE;
 		if (rc == RC_IO) {
 			request->rc[REQUEST_WRITE] = request->rc[REQUEST_READ] = RC_IO;
-			report(r, r->why);
+			report(r, r->w.why);
 			return RC_OK;
 		}
 		log_if_overdue(r);
@@ -370,7 +322,7 @@ enum rc remote_do(struct remote *r, struct witness_request *request)
 	r->timeouts = 0;
 	if (request->rc[REQUEST_WRITE] != RC_OK || request->rc[REQUEST_READ] != RC_OK) {
 		report(r, r->w.why);
-		return fail_with(r, RC_OK, r->w.why);
+		return RC_OK;
 	}
 	report(r, "");
 	if (r->logged[0] != 0)

@@ -7,52 +7,79 @@
 #ifndef QARBD_WORKER_REMOTE_H
 #define QARBD_WORKER_REMOTE_H
 
+#include <semaphore.h>
+#include <stdatomic.h>
+
 #include "disk/witness.h"
-#include "qarbd/worker/rekey.h"
-#include "wire/headwire.h"
+
+/* One look at the key file. It belongs to the thread while `busy` is set, else to the worker. */
+struct rekey_trial {
+	atomic_bool busy;
+	bool wanted; /* the worker has not connected again since it asked */
+	char key_file[CREDENTIALS_PATH_SIZE];
+	struct witness_hosts hosts;
+	struct credentials credentials; /* in: those in use; out: those to use */
+	struct witness w;		/* out: a connection with a new key, if any */
+	char warning[WITNESS_WHY_SIZE]; /* out: why the key file is not used, or empty */
+};
+
+struct rekey {
+	const char *dir;
+	const char *key_file;		/* as configured, or empty; a reload may change the text */
+	struct credentials working;	/* the path is empty until a connection has been made */
+	char warning[WITNESS_WHY_SIZE]; /* as in struct rekey_trial */
+	char ban[WITNESS_WHY_SIZE];	/* why the witness refuses this daemon for good, or empty */
+	uint64_t next_look_ms;
+	sem_t wake;
+	struct rekey_trial trial;
+};
 
 struct remote {
-	struct witness_address address;
-	struct export_name name;
+	/* The caller sets these, and rekey.dir and rekey.key_file. All else begins as zero. */
+	struct export_name name; /* node_id and start */
 	uint32_t hold_ms;
-	struct rekey rekey;
-	bool (*must_end)(void *context);
+	bool (*must_end)(void *context); /* called during each wait */
 	/* Called after each attempt at a request; why is empty if it succeeded. May be NULL. */
 	void (*report)(void *context, const char *why);
 	void *context;
-	/* the connection */
-	struct witness w;
+	const uint8_t *uuid; /* of the only disk that is accepted; NULL until one is chosen */
+
+	struct witness_address address;
+	struct rekey rekey;
+	struct witness w; /* the connection; w.why explains every failure */
 	/* the previous connection, while a request still waits for its reply there */
 	struct witness late;
 	bool answered; /* the reply on `late` has arrived */
 	struct witness_hosts hosts;
-	uint8_t uuid[UUID_SIZE]; /* of the disk that is used */
-	bool used;
 	uint32_t failures; /* consecutive failures to connect */
 	uint64_t lost_ms;  /* when the first failed attempt began */
 	uint32_t timeouts; /* consecutive requests that timed out */
 	uint64_t since_ms; /* when the present request began */
 	uint8_t head[HEADWIRE_SLOT_OFFSET];
-	char why[WITNESS_WHY_SIZE];
 	char logged[WITNESS_WHY_SIZE]; /* the reason that was logged last for the waiting request */
 };
 
 /* Start the threads that watch the name and the key of the witness.
- * in: device, from a validated configuration; start, the random id of this run of the daemon;
- * must_end, which is called with context during each wait.
+ * in: device, from a validated configuration.
  * returns: false if there is not enough memory. */
-bool remote_init(struct remote *r, const char *device, uint32_t node_id, uint64_t start,
-		 uint32_t hold_ms, bool (*must_end)(void *context), void *context);
+bool remote_start(struct remote *r, const char *device);
 
 /* Make one attempt to connect, and read the header.
- * returns: as headwire_choose(), RC_NOTFOUND | RC_GONE | RC_REFUSED; r->why has the details. */
+ * returns: as headwire_choose(), RC_NOTFOUND | RC_GONE | RC_REFUSED. */
 RC_MUST_CHECK enum rc remote_open(struct remote *r, struct disk_header *h);
-/* From now on accept only this disk. */
-void remote_use(struct remote *r, const uint8_t uuid[UUID_SIZE]);
 
 /* Carry out one request, over as many connections as it takes.
- * out: request->rc, which is also RC_IO if the witness has another disk now; r->why says more.
+ * out: request->rc, which is also RC_IO if the witness has another disk now.
  * returns: RC_OK | RC_GONE: this process must end. */
 RC_MUST_CHECK enum rc remote_do(struct remote *r, struct witness_request *request);
+
+/* From rekey.c. The body of its thread.  in: the struct remote. */
+void *rekey_watch(void *remote);
+/* As witness_connect() for r->w, but this supplies the credentials.
+ * returns: also RC_REFUSED: this node's keys are missing, unusable or expired. */
+RC_MUST_CHECK enum rc rekey_connect(struct remote *r, struct witness_params *params);
+/* Call this before each request. It replaces r->w when a new key has been accepted, and never
+ * waits. */
+void rekey_renew(struct remote *r);
 
 #endif

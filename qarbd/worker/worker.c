@@ -128,7 +128,7 @@ static enum rc worker_claim(struct worker *w, const uint8_t *uuid)
 
 static bool worker_is_open(const struct worker *w)
 {
-	return w->remote != NULL ? w->remote->used : w->fd >= 0;
+	return w->remote != NULL ? w->remote->uuid != NULL : w->fd >= 0;
 }
 
 /* Check that this is the configured disk, and that it belongs to this cluster. */
@@ -175,9 +175,8 @@ static enum rc worker_open_remote(struct worker *w, struct disk_header *h)
 {
 	enum rc rc = remote_open(w->remote, h);
 
-	(void)snprintf(w->why, sizeof(w->why), "%s", w->remote->why);
 	if (rc != RC_OK && rc != RC_PARTIAL)
-		return rc;
+		return worker_fail(w, rc, "%s", w->remote->w.why);
 	atomic_store(&w->diskio->write_failed_ms, 0);
 	return worker_check_header(w, h);
 }
@@ -277,7 +276,7 @@ static void worker_open(struct worker *w)
 		(void)close(w->fd);
 	w->fd = fd;
 	if (w->remote != NULL)
-		remote_use(w->remote, h.facts.uuid);
+		w->remote->uuid = w->disk.facts.uuid;
 	if (w->logged)
 		log_info("arbiter=%s device=%s: open", w->config->name, path);
 	w->logged = false;
@@ -349,7 +348,8 @@ static void worker_do(struct worker *w, struct shm_io *write, struct shm_io *rea
 						   &w->diskio->read_latency };
 	struct witness_request request = { .rc = { RC_IO, RC_IO } };
 	int first = write != NULL ? REQUEST_WRITE : REQUEST_READ;
-	const char *why = w->remote != NULL && worker_is_open(w) ? w->remote->why : rc_text(RC_IO);
+	const char *why = w->remote != NULL && worker_is_open(w) ? w->remote->w.why
+								 : rc_text(RC_IO);
 	uint64_t start_ms = clock_now_ms();
 	uint64_t start_us = clock_now_us();
 	bool good = true;
@@ -443,14 +443,19 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 	(void)LATEST_GET(&w->diskio->trouble, &w->trouble);
 	if (witnessaddr_is(w->config->device)) {
 		w->remote = &remote;
-		if (!remote_init(&remote, w->config->device, config.own_node_id, m->start,
-				 config.policy.hold_ms, worker_must_end, w))
+		remote = (struct remote){
+			.name = { .node_id = config.own_node_id, .start = m->start },
+			.hold_ms = config.policy.hold_ms,
+			.must_end = worker_must_end,
+			.report = worker_report,
+			.context = w,
+			/* The previous worker process may have checked the disk already. */
+			.uuid = w->disk.open ? w->disk.facts.uuid : NULL,
+			.rekey.dir = CREDENTIALS_DIR,
+			.rekey.key_file = w->latest.arbiter[arbiter_index].key,
+		};
+		if (!remote_start(&remote, w->config->device))
 			return;
-		remote.rekey.key_file = w->latest.arbiter[arbiter_index].key;
-		remote.report = worker_report;
-		/* The previous worker process has already checked the disk. */
-		if (w->disk.open)
-			remote_use(&remote, w->disk.facts.uuid);
 	}
 	while (atomic_load(&m->ending) == 0) {
 		worker_reload(w);

@@ -125,7 +125,7 @@ static bool open_disk(struct node *n)
 {
 	if (remote_open(&n->remote, &n->header) != RC_OK)
 		return false;
-	remote_use(&n->remote, n->header.facts.uuid);
+	n->remote.uuid = n->header.facts.uuid;
 	return exchange(n, (struct transfer){ 0 });
 }
 
@@ -167,12 +167,16 @@ static int run_node(const char *host, uint32_t number)
 		.reads = READS_AHEAD | READS_CUT_OFF | READS_RANGES,
 	};
 	(void)snprintf(device, sizeof(device), "witness:%s/c%u", host, number / PAIR + 1);
-	if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 ||
-	    !remote_init(&n->remote, device, n->own.node_id, n->own.incarnation, (uint32_t)hold_ms,
-			 must_end, NULL))
+	n->remote = (struct remote){
+		.name = { .node_id = n->own.node_id, .start = n->own.incarnation },
+		.hold_ms = (uint32_t)hold_ms,
+		.must_end = must_end,
+		.rekey = { .dir = CREDENTIALS_DIR, .key_file = "" },
+	};
+	if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || !remote_start(&n->remote, device))
 		return 1;
 	while (!shared->ending && !open_disk(n)) {
-		(void)fprintf(stderr, "%s: %s\n", device, n->remote.why);
+		(void)fprintf(stderr, "%s: %s\n", device, n->remote.w.why);
 		clock_sleep_ms(RETRY_MS);
 	}
 	while (!shared->ending) {
@@ -181,7 +185,7 @@ static int run_node(const char *host, uint32_t number)
 		if (run_round(n)) {
 			count_round(n, begin_ms);
 		} else if (!shared->ending) {
-			(void)fprintf(stderr, "%s: round failed: %s\n", device, n->remote.why);
+			(void)fprintf(stderr, "%s: round failed: %s\n", device, n->remote.w.why);
 			n->tally->faults++;
 		}
 		clock_sleep_ms(interval_ms - min_u64(clock_now_ms() - begin_ms, interval_ms));

@@ -63,11 +63,14 @@ static void a_key_is_replaced_only_by_one_that_the_witness_accepts(void **state)
 
 	(void)state;
 	start_witness();
-	assert_true(remote_init(&remote, target("127.0.0.1", port), 1, 7, 60000, never, NULL));
-	remote.rekey.dir = node_keys;
+	remote = (struct remote){ .name = { .node_id = 1, .start = 7 },
+				  .hold_ms = 60000,
+				  .must_end = never,
+				  .rekey = { .dir = node_keys, .key_file = "" } };
+	assert_true(remote_start(&remote, target("127.0.0.1", port)));
 	for (int i = 0; remote_open(&remote, &header) != RC_OK; i++)
 		assert_true(i < 5);
-	remote_use(&remote, header.facts.uuid);
+	remote.uuid = header.facts.uuid;
 	first = remote.w.nbd;
 
 	save("node/keys.psk", KEY_C);
@@ -123,13 +126,12 @@ static void a_witness_that_stops_is_not_said_to_reject_the_key(void **state)
 	struct witness_params params = {
 		.address = &address, .hosts = &hosts, .name = &name, .timeout_ms = 5000
 	};
-	struct rekey k = { .address = &address, .dir = node_keys, .key_file = "" };
+	struct remote r = { .address = address, .rekey = { .dir = node_keys, .key_file = "" } };
 	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-	struct witness w = { 0 };
 
 	(void)state;
 	save("node/keys.psk", KEY_A);
-	assert_true(credentials_load(&k.working, node_keys, "", &address, w.why));
+	assert_true(credentials_load(&r.rekey.working, node_keys, "", &address, r.w.why));
 	assert_true(fd >= 0 && bind(fd, (const struct sockaddr *)&a, sizeof(a)) == 0 &&
 		    listen(fd, 1) == 0);
 	servers[server_count] = fork();
@@ -137,8 +139,8 @@ static void a_witness_that_stops_is_not_said_to_reject_the_key(void **state)
 		stop_in_the_handshake(fd);
 	assert_true(servers[server_count++] > 0);
 	(void)close(fd);
-	assert_int_equal(rekey_connect(&k, &w, &params), RC_NOTFOUND);
-	assert_non_null(strstr(w.why, "connection refused"));
+	assert_int_equal(rekey_connect(&r, &params), RC_NOTFOUND);
+	assert_non_null(strstr(r.w.why, "connection refused"));
 }
 
 static void wait_for_failure(const struct shm *m, const char *words)
@@ -202,14 +204,13 @@ static void a_daemon_that_is_refused_until_it_restarts_stops_trying(void **state
 	struct witness_params params = {
 		.address = &address, .hosts = &hosts, .name = &name, .timeout_ms = 5000
 	};
-	struct rekey k = { .address = &address };
+	struct remote r = { .address = address };
 
 	(void)state;
 	for (int i = 0; i < 2; i++) {
-		struct witness w = { 0 };
-
-		assert_int_equal(rekey_connect(&k, &w, &params), RC_NOTFOUND);
-		assert_non_null(strstr(w.why, "refuses this node until qarbd restarts: a clone"));
+		r.w = (struct witness){ 0 };
+		assert_int_equal(rekey_connect(&r, &params), RC_NOTFOUND);
+		assert_non_null(strstr(r.w.why, "refuses this node until qarbd restarts: a clone"));
 		assert_int_equal(kill(servers[0], SIGSTOP), 0);
 	}
 }
