@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbd/worker/latency.h"
 
-#include <stddef.h>
+#include "base/util.h"
 
 /* Each value below 4 has its own bucket. For larger values, the two bits after the highest set bit
  * choose one of four buckets. */
@@ -20,37 +20,28 @@ static size_t latency_bucket(uint64_t us)
 /* The highest value of a bucket. */
 static uint64_t latency_top(size_t index)
 {
-	unsigned int high;
-
-	if (index < 4)
-		return index;
-	high = (unsigned int)(index / 4) + 1;
-	return ((4 + index % 4 + 1) << (high - 2)) - 1;
+	return index < 4 ? index : ((uint64_t)(4 + index % 4 + 1) << (index / 4 - 1)) - 1;
 }
 
 void latency_add(struct latency *l, uint64_t us)
 {
-	atomic_fetch_add_explicit(&l->bucket[latency_bucket(us)], 1, memory_order_relaxed);
-	atomic_store_explicit(&l->last_us, us, memory_order_relaxed);
-	if (us > atomic_load_explicit(&l->max_us, memory_order_relaxed))
-		atomic_store_explicit(&l->max_us, us, memory_order_relaxed);
-	atomic_fetch_add_explicit(&l->count, 1, memory_order_release);
+	l->bucket[latency_bucket(us)]++;
+	l->last_us = us;
+	l->max_us = max_u64(l->max_us, us);
+	l->count++;
 }
 
 struct ipc_latency latency_summarize(const struct latency *l)
 {
-	struct ipc_latency s = { 0 };
+	struct ipc_latency s = { .count = l->count, .last_us = l->last_us, .max_us = l->max_us };
 	uint64_t total = 0;
 	uint64_t below = 0;
 
-	s.count = atomic_load_explicit(&l->count, memory_order_acquire);
-	s.last_us = atomic_load_explicit(&l->last_us, memory_order_relaxed);
-	s.max_us = atomic_load_explicit(&l->max_us, memory_order_relaxed);
 	for (size_t i = 0; i < LATENCY_BUCKETS; i++)
-		total += atomic_load_explicit(&l->bucket[i], memory_order_relaxed);
+		total += l->bucket[i];
 	for (size_t i = 0; i < LATENCY_BUCKETS; i++) {
-		uint64_t here = atomic_load_explicit(&l->bucket[i], memory_order_relaxed);
-		uint64_t top = latency_top(i) < s.max_us ? latency_top(i) : s.max_us;
+		uint64_t here = l->bucket[i];
+		uint64_t top = min_u64(latency_top(i), s.max_us);
 
 		if (below * 2 < total && (below + here) * 2 >= total)
 			s.p50_us = top;

@@ -7,8 +7,6 @@
 #ifndef QARBD_WORKER_LATENCY_H
 #define QARBD_WORKER_LATENCY_H
 
-#include <stdatomic.h>
-
 #include "wire/ipcwire.h"
 
 enum { LATENCY_BUCKETS = 128 };

@@ -33,15 +33,13 @@ struct worker {
 	const struct arbiter_config *config;
 	uint64_t config_count;
 	const char *cluster_name;
-	uint8_t *buffer;
 	int fd;		       /* -1: not open */
 	struct remote *remote; /* NULL unless the arbiter is a witness */
 	uint64_t retry_ms;
-	bool logged;
-	char why[WORKER_WHY_SIZE]; /* opening failed; empty if rc_text() says it all */
-	char logged_why[WORKER_WHY_SIZE];
-	struct shm_disk disk;	    /* as last published */
-	struct shm_trouble trouble; /* likewise */
+	char why[WORKER_WHY_SIZE];    /* opening failed; empty if rc_text() says it all */
+	char logged[WORKER_WHY_SIZE]; /* the failure that was logged last; empty if all is well */
+	struct shm_disk disk;	      /* as last published */
+	struct shm_trouble trouble;   /* likewise */
 	struct config latest;
 };
 
@@ -187,10 +185,9 @@ static void worker_log_failure(struct worker *w, const char *path, enum rc rc)
 {
 	const char *text = w->why[0] != 0 ? w->why : rc_text(rc);
 
-	if (w->logged && strcmp(w->logged_why, text) == 0)
+	if (strcmp(w->logged, text) == 0)
 		return;
-	w->logged = true;
-	(void)snprintf(w->logged_why, sizeof(w->logged_why), "%s", text);
+	(void)snprintf(w->logged, sizeof(w->logged), "%s", text);
 	if (w->remote != NULL && w->remote->rekey.ban[0] != 0)
 		log_err("arbiter=%s device=%s: cannot be used: %s", w->config->name, path, text);
 	else
@@ -277,9 +274,9 @@ static void worker_open(struct worker *w)
 	w->fd = fd;
 	if (w->remote != NULL)
 		w->remote->uuid = w->disk.facts.uuid;
-	if (w->logged)
+	if (w->logged[0] != 0)
 		log_info("arbiter=%s device=%s: open", w->config->name, path);
-	w->logged = false;
+	w->logged[0] = 0;
 	if (w->disk.open)
 		return;
 	w->disk.open = true;
@@ -296,14 +293,6 @@ static void worker_open(struct worker *w)
 static bool worker_pending(const struct shm_io *io)
 {
 	return atomic_load(&io->submitted) != atomic_load(&io->ended);
-}
-
-/* The buffer for a write is followed by that for a read. */
-static struct transfer worker_part(const struct worker *w, const struct shm_io *io)
-{
-	uint8_t *data = io == &w->diskio->write ? w->buffer : w->buffer + SHM_WRITE_SIZE;
-
-	return (struct transfer){ data, io->size, io->offset };
 }
 
 /* Read or write the device.  out: why, if it fails.  returns: RC_OK | RC_IO. */
@@ -329,11 +318,10 @@ static void worker_end(struct worker *w, struct shm_io *io, bool good, const cha
 			atomic_store(&w->diskio->write_failed_ms, io->end_ms);
 			late_write_record(w->m->late_write_fd, io->end_ms);
 		}
-		if (!w->logged)
+		if (w->logged[0] == 0)
 			log_err("arbiter=%s device=%s: %s failed: %s", w->config->name,
 				w->disk.path, writing ? "write" : "read", why);
-		w->logged = true;
-		(void)snprintf(w->logged_why, sizeof(w->logged_why), "%s", rc_text(RC_IO));
+		(void)snprintf(w->logged, sizeof(w->logged), "%s", rc_text(RC_IO));
 	}
 	atomic_store(&io->ended, atomic_load(&io->submitted));
 }
@@ -344,6 +332,8 @@ static void worker_end(struct worker *w, struct shm_io *io, bool good, const cha
 static void worker_do(struct worker *w, struct shm_io *write, struct shm_io *read)
 {
 	struct shm_io *io[REQUEST_PARTS] = { write, read };
+	uint8_t *buffer = w->m->buffer[w->arbiter_index];
+	uint8_t *data[REQUEST_PARTS] = { buffer, buffer + SHM_WRITE_SIZE };
 	struct latency *latency[REQUEST_PARTS] = { &w->diskio->write_latency,
 						   &w->diskio->read_latency };
 	struct witness_request request = { .rc = { RC_IO, RC_IO } };
@@ -357,7 +347,7 @@ static void worker_do(struct worker *w, struct shm_io *write, struct shm_io *rea
 	for (int i = 0; i < REQUEST_PARTS; i++) {
 		if (io[i] != NULL) {
 			io[i]->start_ms = start_ms;
-			request.part[i] = worker_part(w, io[i]);
+			request.part[i] = (struct transfer){ data[i], io[i]->size, io[i]->offset };
 		}
 	}
 	if (worker_is_open(w) && w->remote == NULL)
@@ -380,9 +370,9 @@ static void worker_do(struct worker *w, struct shm_io *write, struct shm_io *rea
 	if (!good && clock_now_ms() >= w->retry_ms &&
 	    (w->remote == NULL || w->remote->w.nbd == NULL))
 		worker_open(w);
-	else if (good && w->logged) {
+	else if (good && w->logged[0] != 0) {
 		log_info("arbiter=%s device=%s: works again", w->config->name, w->disk.path);
-		w->logged = false;
+		w->logged[0] = 0;
 	}
 }
 
@@ -435,7 +425,6 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 	w->arbiter_index = arbiter_index;
 	w->config = &config.arbiter[arbiter_index];
 	w->cluster_name = config.cluster_name;
-	w->buffer = m->buffer[arbiter_index];
 	w->fd = -1;
 	shm_keep_buffers(m, 0, arbiter_index);
 	proc_realtime(&config, &m->warned);
