@@ -17,7 +17,7 @@
 #include "config/config.h"
 #include "sys/smallfile.h"
 #include "config/confile.h"
-#include "qarbd/worker/late_write.h"
+#include "qarbd/worker/worker.h"
 #include "qarbd/supervisor/supervisor.h"
 #include "qarbd/supervisor/lock.h"
 #include "qarbd/shared/proc.h"

@@ -4,6 +4,7 @@
 #define QARB_WITNESS_OPTIONS_H
 
 #include "cli/command.h"
+#include "witness/service.h"
 
 #define WITNESS_STATE "/var/lib/qarb-witness"
 
@@ -45,5 +46,27 @@ int commands_status(const struct witness_options *c, int dir);
 
 /* Report an errno of the state directory. returns: the exit code. */
 int commands_refuse_state(const struct witness_options *c, int error);
+
+/* A cluster that has a disk here. */
+struct status_cluster {
+	char name[NAME_SIZE];
+	uint32_t nodes; /* that are connected */
+};
+
+/* What `qarb-witness status` shows. */
+struct status {
+	const char *directory;
+	struct service service;
+	bool space_known;
+	uint64_t free_bytes;
+	uint32_t count;
+	struct status_cluster *cluster;
+};
+
+enum status_verdict { STATUS_SERVED = 0, STATUS_FAILING, STATUS_SILENT, STATUS_STOPPED };
+
+enum status_verdict status_judge(const struct status *s);
+/* in: form, FORM_JSON or FORM_PROMETHEUS. */
+void status_print_for_programs(const struct status *s, enum command_form form);
 
 #endif

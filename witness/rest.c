@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "witness/rest.h"
+#include "witness/write_check.h"
 
 #include <string.h>
 

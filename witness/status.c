@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The commands `qarb-witness list` and `status`. Programs read the first line of the status and the
  * first four columns of its table, so new facts go after them. */
-#include "witness/status.h"
-
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "cli/field.h"
-#include "witness/status.h"
+#include "witness/options.h"
 
 enum status_verdict status_judge(const struct status *s)
 {

@@ -12,7 +12,6 @@
 #include <pthread.h>
 
 #include "witness/journal.h"
-#include "witness/rest.h"
 #include "witness/statedir.h"
 #include "witness/write_check.h"
 

@@ -9,7 +9,6 @@
 #include "wire/headwire.h"
 #include "wire/headwire_layout.h"
 #include "wire/slotwire.h"
-#include "witness/rest.h"
 
 bool write_check_header(const uint8_t *disk, struct disk_header *h)
 {

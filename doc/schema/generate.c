@@ -13,7 +13,7 @@
 #include "qarbctl/status/statustext.h"
 #include "qarbctl/timeline/timeline.h"
 #include "qarbctl/timing/timing.h"
-#include "witness/status.h"
+#include "witness/options.h"
 
 enum { KEYS_MAX = 128 };
 

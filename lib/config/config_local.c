@@ -10,7 +10,6 @@
 
 #include "config/config_parser.h"
 #include "disk/blkdev.h"
-#include "sys/argwords.h"
 #include "sys/checkrun.h"
 #include "sys/smallfile.h"
 #include "wire/witnessaddr.h"

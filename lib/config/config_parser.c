@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/number.h"
-#include "sys/argwords.h"
+#include "sys/checkrun.h"
 
 enum { FULL_KEY_SIZE = 2 * CONFIG_KEY_SIZE };
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "sys/argwords.h"
+#include "sys/checkrun.h"
 
 #include <string.h>
 

@@ -16,7 +16,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "sys/argwords.h"
 #include "sys/clock.h"
 
 enum {

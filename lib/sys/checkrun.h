@@ -13,6 +13,15 @@
 /* The directories that are searched for a program that is given without a path. */
 #define CHECKRUN_PATH "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
+enum { ARGWORDS_MAX = 64 };
+
+/* Split a command line into words, with the quoting rules of sh. Nothing is expanded.
+ * in: buffer, which must be larger than the text.
+ * out: word, pointers into buffer, ended by NULL.
+ * returns: NULL, or why the text is not a command line. */
+const char *argwords_split(const char *text, char *buffer, size_t size,
+			   char *word[ARGWORDS_MAX + 1]);
+
 struct checkrun {
 	pid_t pid; /* 0: none */
 	int fd;	   /* readable when the outcome is there, and when the run has ended */

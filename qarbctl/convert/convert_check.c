@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/util.h"
-#include "sys/argwords.h"
+#include "sys/checkrun.h"
 #include "qarbctl/convert/convert.h"
 
 static bool is_taken(const struct heuristics *h, const char *name)

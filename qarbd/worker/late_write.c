@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/worker/late_write.h"
+#include "qarbd/worker/worker.h"
 
 #include <fcntl.h>
 #include <unistd.h>

@@ -12,7 +12,6 @@
 #include "disk/blkdev.h"
 #include "disk/blkstack.h"
 #include "sys/clock.h"
-#include "qarbd/worker/late_write.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/worker/remote.h"
 #include "qarbd/shared/log.h"

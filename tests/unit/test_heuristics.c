@@ -2,7 +2,7 @@
 /* The configuration of the checks of a node's fitness, and `qarbctl heuristics --run`. */
 #include "fixture_tool.h"
 #include "base/util.h"
-#include "sys/argwords.h"
+#include "sys/checkrun.h"
 #include "config/confile.h"
 #include "qarbctl/shared/ctl.h"
 

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "qarbd/worker/late_write.h"
+#include "qarbd/worker/worker.h"
 
 static char directory[] = "/tmp/qarb-late-write.XXXXXX";
 static char path[64];

@@ -9,7 +9,7 @@
 
 #include "fixture_witness_disk.h"
 #include "sys/clock.h"
-#include "witness/rest.h"
+#include "witness/write_check.h"
 #include "witness/statedir.h"
 
 /* A node with this interval is not silent for long enough to be saved during a test. */

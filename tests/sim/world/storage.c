@@ -8,7 +8,7 @@
 #include "base/check.h"
 #include "base/mutant.h"
 #include "tests/sim/world/world.h"
-#include "witness/rest.h"
+#include "witness/write_check.h"
 
 enum { SETTLE_CHANCE = 7500 }; /* of 10000; otherwise settling has failed, or is late */
 
