@@ -417,10 +417,12 @@ static int make_disk(struct session *s)
 
 static int write_new_image(struct session *s, const uint8_t *data, uint32_t size, uint64_t offset)
 {
+	struct disk_header h;
 	int error;
 
 	memcpy(s->new_image + offset, data, size);
-	if (!write_check_complete(s->new_image))
+	/* The image is complete when both copies of its header are valid. */
+	if (headwire_choose(s->new_image, &h) != RC_OK)
 		return 0;
 	(void)pthread_mutex_lock(&create_lock);
 	(void)pthread_mutex_lock(&s->cluster->store.lock);

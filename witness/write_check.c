@@ -5,8 +5,6 @@
 
 #include "base/bytes.h"
 #include "base/mutant.h"
-#include "base/util.h"
-#include "wire/headwire.h"
 #include "wire/headwire_layout.h"
 #include "wire/slotwire.h"
 
@@ -30,19 +28,6 @@ static bool repairs_header(const uint8_t *disk, const uint8_t *block, uint32_t c
 		       RC_OK &&
 	       headwire_decode(block, copy, &now) == RC_OK &&
 	       memcmp(&now, &other, sizeof(now)) == 0;
-}
-
-/* Get the higher sequence of the two copies of a slot, or 0 if both are corrupt.
- * returns: RC_OK: both copies are valid | RC_PARTIAL: one is valid | otherwise: neither is. */
-static enum rc slot_sequence(const uint8_t *pair, const uint8_t *uuid, uint32_t slot_index,
-			     uint64_t *sequence)
-{
-	struct slot_read held;
-	uint64_t fingerprint;
-	enum rc rc = slotwire_choose(pair, uuid, slot_index, &held, &fingerprint);
-
-	*sequence = held.slot.sequence;
-	return rc;
 }
 
 static enum write_verdict check_slot(const uint8_t *disk, const uint8_t *uuid,
@@ -117,13 +102,6 @@ enum write_verdict write_check(const uint8_t *disk, const struct export_name *cl
 	return all;
 }
 
-bool write_check_complete(const uint8_t *disk)
-{
-	struct disk_header h;
-
-	return headwire_choose(disk, &h) == RC_OK;
-}
-
 enum write_verdict write_check_new_disk(const uint8_t *disk, const uint8_t *before)
 {
 	struct disk_header old;
@@ -148,50 +126,39 @@ enum write_verdict write_check_new_disk(const uint8_t *disk, const uint8_t *befo
 	return WRITE_ACCEPTED;
 }
 
-void write_check_sequences(const uint8_t *disk, uint64_t sequence[NODES_MAX])
+uint64_t write_check_sequences(const uint8_t *disk, uint64_t sequence[NODES_MAX])
 {
+	uint64_t intact = 0, fingerprint;
 	struct disk_header h;
+	struct slot_read held;
 
 	memset(sequence, 0, NODES_MAX * sizeof(*sequence));
 	if (!write_check_header(disk, &h))
-		return;
-	for (uint32_t i = 0; i < NODES_MAX; i++)
-		(void)slot_sequence(disk + headwire_slot_offset(&h, i, 0), h.facts.uuid, i,
-				    &sequence[i]);
+		return 0;
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		if (slotwire_choose(disk + headwire_slot_offset(&h, i, 0), h.facts.uuid, i, &held,
+				    &fingerprint) == RC_OK)
+			intact |= slot_bit(i);
+		sequence[i] = held.slot.sequence;
+	}
+	return intact;
 }
 
 bool write_check_rolled_back(const uint8_t *disk, const uint64_t sequence[NODES_MAX])
 {
-	struct disk_header h;
+	uint64_t now[NODES_MAX];
+	uint64_t intact = write_check_sequences(disk, now);
 
-	if (!write_check_header(disk, &h) || !RULE(a_witness_knows_its_file))
-		return false;
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		uint64_t now;
-
-		if (slot_sequence(disk + headwire_slot_offset(&h, i, 0), h.facts.uuid, i, &now) ==
-			    RC_OK &&
-		    now < sequence[i])
-			return true;
+		if ((intact & slot_bit(i)) != 0 && now[i] < sequence[i])
+			return RULE(a_witness_knows_its_file);
 	}
 	return false;
 }
 
 const char *write_check_text(enum write_verdict verdict)
 {
-	static const char *const texts[] = {
-		[WRITE_ACCEPTED] = "accepted",
-		[WRITE_REPEAT] = "accepted: nothing new",
-		[WRITE_HEARTBEAT] = "accepted: a heartbeat",
-		[WRITE_READ_ONLY] = "this connection may only read",
-		[WRITE_BAD_RANGE] = "not whole blocks of 4096 bytes within the disk",
-		[WRITE_NO_DISK] = "there is no quorum disk yet: see qarbctl disk init",
-		[WRITE_HEADER] = "the header may only be written by qarbctl disk init",
-		[WRITE_BAD_SLOT] = "not a valid slot block for this disk and offset",
-		[WRITE_FOREIGN_SLOT] = "the slot belongs to another node",
-		[WRITE_STALE] = "an old block: the slot holds a newer one",
-		[WRITE_NOT_NEW] = "not a new quorum disk",
-	};
+	static const char *const texts[] = { WRITE_VERDICTS(ROW_WORD) };
 
-	return (size_t)verdict < ARRAY_SIZE(texts) ? texts[verdict] : "unknown";
+	return texts[verdict];
 }

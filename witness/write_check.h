@@ -6,22 +6,26 @@
 #ifndef QARB_WITNESS_WRITE_CHECK_H
 #define QARB_WITNESS_WRITE_CHECK_H
 
+#include "base/util.h"
 #include "wire/exportname.h"
 #include "wire/headwire.h"
 
-enum write_verdict {
-	WRITE_ACCEPTED = 0, /* make it durable */
-	WRITE_REPEAT,	 /* write nothing: it is there already, or a raised block supersedes it */
-	WRITE_HEARTBEAT, /* one block, which may stay in memory if its slot is resting or lost */
-	WRITE_READ_ONLY, /* this session may only read */
-	WRITE_BAD_RANGE, /* not whole blocks of the disk */
-	WRITE_NO_DISK,	 /* there is no quorum disk yet */
-	WRITE_HEADER,	 /* only disk init writes the header */
-	WRITE_BAD_SLOT,	 /* not a valid slot block for this disk and offset */
-	WRITE_FOREIGN_SLOT, /* the slot does not belong to the connected node */
-	WRITE_STALE,	    /* the block's sequence is not higher than the slot's */
-	WRITE_NOT_NEW	    /* disk init has not written a new disk */
-};
+/* Each verdict with its text for the log. */
+/* clang-format off */
+#define WRITE_VERDICTS(X) \
+	X(WRITE_ACCEPTED, "accepted") /* make it durable */ \
+	X(WRITE_REPEAT, "accepted: nothing new") /* or a raised block supersedes it */ \
+	X(WRITE_HEARTBEAT, "accepted: a heartbeat") /* it may stay in memory if its slot rests */ \
+	X(WRITE_READ_ONLY, "this connection may only read") \
+	X(WRITE_BAD_RANGE, "not whole blocks of 4096 bytes within the disk") \
+	X(WRITE_NO_DISK, "there is no quorum disk yet: see qarbctl disk init") \
+	X(WRITE_HEADER, "the header may only be written by qarbctl disk init") \
+	X(WRITE_BAD_SLOT, "not a valid slot block for this disk and offset") \
+	X(WRITE_FOREIGN_SLOT, "the slot belongs to another node") \
+	X(WRITE_STALE, "an old block: the slot holds a newer one") \
+	X(WRITE_NOT_NEW, "not a new quorum disk")
+/* clang-format on */
+enum write_verdict { WRITE_VERDICTS(ROW_ID) };
 
 static inline bool write_check_accepts(enum write_verdict verdict)
 {
@@ -37,16 +41,14 @@ enum write_verdict write_check(const uint8_t *disk, const struct export_name *cl
 /* out: h. returns: whether a copy of the header can be used. */
 bool write_check_header(const uint8_t *disk, struct disk_header *h);
 
-/* returns: whether disk init has finished, which means that both copies of the header are valid. */
-bool write_check_complete(const uint8_t *disk);
-
 /* Check that the disk is new: no node has used its slots, and its UUID differs from the present
  * one.
  * in: disk, complete; before, the present disk, or zeros if there is none. */
 enum write_verdict write_check_new_disk(const uint8_t *disk, const uint8_t *before);
 
-/* Get the highest sequence of each slot, or 0 for a slot without a valid copy. */
-void write_check_sequences(const uint8_t *disk, uint64_t sequence[NODES_MAX]);
+/* Get the highest sequence of each slot, or 0 for a slot without a valid copy.
+ * returns: the set of slots whose copies are both valid. */
+uint64_t write_check_sequences(const uint8_t *disk, uint64_t sequence[NODES_MAX]);
 
 /* returns: whether any slot's sequence is lower than the given one. A slot with a corrupt copy is
  * skipped, because that copy may be the newer one. */
