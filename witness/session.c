@@ -406,7 +406,9 @@ static int make_disk(struct session *s)
 		store_wait(store, WAIT_MS);
 	if (is_over(s))
 		return ESHUTDOWN;
-	error = store_replace(store, s->new_image, clusters.disks_max);
+	error = statedir_check_room(clusters.dir, store->name, clusters.disks_max);
+	if (error == 0)
+		error = store_replace(store, s->new_image);
 	if (log_storage_error(s, error) != 0)
 		return error;
 	end_all(s->cluster, s);

@@ -198,16 +198,13 @@ bool statedir_has(int dir, const char *cluster)
 
 int statedir_write(int fd, const uint8_t *data, size_t size, uint64_t offset)
 {
-	size_t done = 0;
+	for (size_t done = 0; done < size;) {
+		ssize_t n = TEMP_FAILURE_RETRY(
+			pwrite(fd, data + done, size - done, (off_t)(offset + done)));
 
-	while (done < size) {
-		ssize_t n = pwrite(fd, data + done, size - done, (off_t)(offset + done));
-
-		if (n < 0 && errno != EINTR)
-			return errno;
-		if (n == 0)
-			return EIO;
-		done += n > 0 ? (size_t)n : 0;
+		if (n <= 0)
+			return n < 0 ? errno : EIO;
+		done += (size_t)n;
 	}
 	return 0;
 }
@@ -283,25 +280,21 @@ static bool install(int dir, const char *cluster, int fd, const uint8_t *image)
 	       fsync(dir) == 0;
 }
 
-int statedir_create(int dir, const char *cluster, uint8_t *image, uint32_t clusters_max,
-		    struct statedir_disk *d)
+int statedir_create(int dir, const char *cluster, const uint8_t *image)
 {
 	struct file_name part = name_of(cluster, NEW);
-	int error = statedir_check_room(dir, cluster, clusters_max);
+	int error;
+	int fd;
 
-	if (error != 0)
-		return error;
 	(void)unlinkat(dir, part.text, 0);
-	d->fd = openat(dir, part.text, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
-	d->image = image;
-	if (d->fd < 0)
-		return errno;
-	if (install(dir, cluster, d->fd, image))
-		return 0;
+	fd = openat(dir, part.text, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
+	if (fd < 0 || install(dir, cluster, fd, image))
+		return fd;
 	error = errno;
-	(void)close(d->fd);
+	(void)close(fd);
 	(void)unlinkat(dir, part.text, 0);
-	return error;
+	errno = error;
+	return -1;
 }
 
 int statedir_remove(int dir, const char *cluster)

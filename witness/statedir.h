@@ -49,11 +49,8 @@ int statedir_write(int fd, const uint8_t *data, size_t size, uint64_t offset);
 void statedir_write_out(int dir, const char *cluster);
 
 /* Make a disk from an image. It replaces the present file.
- * in: clusters_max, the limit for the number of disks.
- * out: d, the open disk, which now owns image.
- * returns: EDQUOT: the limit is reached; ENOSPC, ... */
-int statedir_create(int dir, const char *cluster, uint8_t *image, uint32_t clusters_max,
-		    struct statedir_disk *d);
+ * returns: its descriptor, or -1 with errno set. */
+int statedir_create(int dir, const char *cluster, const uint8_t *image);
 
 int statedir_remove(int dir, const char *cluster);
 

@@ -177,16 +177,15 @@ int store_load(struct store *s)
 	return error;
 }
 
-int store_replace(struct store *s, uint8_t *image, uint32_t clusters_max)
+int store_replace(struct store *s, uint8_t *image)
 {
-	struct statedir_disk disk;
-	int error = statedir_create(s->dir, s->name, image, clusters_max, &disk);
+	int fd = statedir_create(s->dir, s->name, image);
 
-	if (error != 0)
-		return error;
+	if (fd < 0)
+		return errno;
 	journal_forget(s->name);
 	statedir_unload(&s->disk);
-	s->disk = disk;
+	s->disk = (struct statedir_disk){ fd, image };
 	s->unused = NULL;
 	begin_disk(s);
 	return 0;

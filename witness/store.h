@@ -46,9 +46,8 @@ struct store {
 void store_init(struct store *s, int dir, const char *cluster);
 /* Load the disk, or load it again. journal_open() must have been called. */
 int store_load(struct store *s);
-/* Make a new disk from the image, which the store owns on success. No slot may be busy.
- * returns: as statedir_create(). */
-int store_replace(struct store *s, uint8_t *image, uint32_t clusters_max);
+/* Make a new disk from the image, which the store owns on success. No slot may be busy. */
+int store_replace(struct store *s, uint8_t *image);
 /* Bring the cluster's file up to date, without a flush. */
 void store_write_back(struct store *s);
 void store_free(struct store *s);

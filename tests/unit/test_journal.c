@@ -200,7 +200,7 @@ static int fail_two_writes(void)
 	witness_slot(1, 1, 0, 0, block);
 	(void)pthread_mutex_lock(&store.lock);
 	/* Slot 2 has never been written. */
-	return journal_open(dir) != 0 || store_replace(&store, image, 9) != 0 ||
+	return journal_open(dir) != 0 || store_replace(&store, image) != 0 ||
 	       store_write(&store, WRITE_REPEAT, true, block, sizeof(block),
 			   HEADWIRE_SLOT_OFFSET) != 0 ||
 	       fail_and_read(1) != 0 || fail_and_read(2) != 0;
