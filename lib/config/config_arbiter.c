@@ -36,11 +36,11 @@ static void config_add_arbiter(struct config_parser *p, enum config_key_id id, c
 		const struct arbiter_config *b = &c->arbiter[i];
 
 		if (strcmp(b->name, a.name) == 0) {
-			config_problem(p->problems,
-				       QARB "arbiter.%s = %s: must be a name that no other arbiter "
-					    "has: the key " QARB
-					    "%s already defines an arbiter with this name",
-				       a.name, a.name, a.name);
+			config_problem(
+				p->problems,
+				QARB "arbiter.%s = %s: must be a name that no other arbiter "
+				     "has: the keys disk, witness and arbiter_NAME define one, too",
+				a.name, a.name);
 			return;
 		}
 		if (strcmp(b->device, device) == 0 && strcmp(b->label, label) == 0)
@@ -67,7 +67,7 @@ static void config_take_disk(struct config_parser *p, enum config_key_id id)
 		config_add_arbiter(p, id, "", text);
 	else
 		config_complain(p, id, "must be %sa label of " LABEL_RULE,
-				id == KEY_disk ? "a path that begins with /, or " : "",
+				id != KEY_arbiter_label ? "a path that begins with /, or " : "",
 				NAME_SIZE - 1);
 }
 
@@ -141,8 +141,9 @@ static void config_take_witness(struct config_parser *p)
 		config_add_witness(p, KEY_arbiter_host, &a);
 }
 
-/* The key `witness` has the same syntax as the text after `witness:` on a command line. */
-static void config_take_flat_witness(struct config_parser *p)
+/* in: id, the key; address, what follows `witness:` on a command line. */
+static void config_take_flat_witness(struct config_parser *p, enum config_key_id id,
+				     const char *address)
 {
 	char text[CONFIG_VALUE_SIZE + 16] = "witness:";
 	size_t length = strlen(text);
@@ -150,7 +151,7 @@ static void config_take_flat_witness(struct config_parser *p)
 	const char *why;
 
 	/* Any run of blanks and commas separates two hosts. */
-	for (const char *at = config_text(p, KEY_witness); *at != 0; at++) {
+	for (const char *at = address; *at != 0; at++) {
 		if (strchr(" \t,", *at) == NULL)
 			text[length++] = *at;
 		else if (text[length - 1] != ',')
@@ -158,9 +159,9 @@ static void config_take_flat_witness(struct config_parser *p)
 	}
 	why = witnessaddr_parse(text, &a);
 	if (why != NULL)
-		config_complain(p, KEY_witness, "must be HOST[:PORT][/EXPORT]: %s", why);
+		config_complain(p, id, "must be HOST[:PORT][/EXPORT]: %s", why);
 	else
-		config_add_witness(p, KEY_witness, &a);
+		config_add_witness(p, id, &a);
 }
 
 static void config_take_arbiter(struct config_parser *p)
@@ -204,12 +205,21 @@ void config_take_arbiters(struct config_parser *p)
 		config_take_disk(p, KEY_disk);
 	(void)snprintf(p->section, sizeof(p->section), "witness");
 	if (config_text(p, KEY_witness) != NULL)
-		config_take_flat_witness(p);
+		config_take_flat_witness(p, KEY_witness, config_text(p, KEY_witness));
 	else if (config_text(p, KEY_witness_key) != NULL)
 		config_problem(p->problems,
 			       QARB "witness_key = (hidden): must be removed: it is only "
 				    "for the key witness; in an arbiter's section, use key");
-	while (config_next_section(p, QARB "arbiter.", &at))
+	/* pcs can neither show nor write sections, so arbiter_NAME defines one in a single line. */
+	while (config_next_name(p->items, QARB "arbiter_", &at, p->section, sizeof(p->section))) {
+		const char *text = config_text(p, KEY_arbiter);
+
+		if (text != NULL && witnessaddr_is(text))
+			config_take_flat_witness(p, KEY_arbiter, strchr(text, ':') + 1);
+		else if (text != NULL)
+			config_take_disk(p, KEY_arbiter);
+	}
+	for (at = 0; config_next_section(p, QARB "arbiter.", &at);)
 		config_take_arbiter(p);
 	config_sort(c->arbiter, c->policy.arbiter_count, sizeof(c->arbiter[0]));
 	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)

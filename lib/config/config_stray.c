@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds keys that no program reads: misspelt keys, misplaced keys, and keys of another device. */
 #include <ctype.h>
+#include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -67,7 +68,7 @@ static const struct config_key *stray_find(const char *key, char hint[STRAY_HINT
 	FOR_EACH_KEY (k) {
 		const char *word = k->name != NULL ? stray_sibling(k->name, key) : NULL;
 
-		if (word != NULL && strcmp(word, last) == 0)
+		if (word != NULL && fnmatch(word, last, 0) == 0)
 			return k;
 		if (word != NULL && !(k->flags & KEY_RESERVED) &&
 		    stray_distance(last, word) < nearest) {

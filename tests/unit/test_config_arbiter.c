@@ -28,6 +28,25 @@ static void a_disk_may_be_given_flat_by_path_or_label(void **state)
 	assert_string_equal(config.arbiter[0].label, "blue");
 }
 
+static void several_arbiters_may_be_given_in_one_line_each(void **state)
+{
+	(void)state;
+	set(QARB "arbiter_w2", "witness:a,b:7");
+	set(QARB "arbiter_blue", "blue");
+	accepted();
+	assert_int_equal(config.policy.arbiter_count, 3);
+	assert_string_equal(config.arbiter[0].label, "blue");
+	assert_string_equal(config.arbiter[2].name, "w2");
+	assert_string_equal(config.arbiter[2].device, "witness:a,b:7/lab");
+	set(QARB "arbiter_w2", "witness:");
+	refused(QARB "arbiter_w2 = witness::", "HOST[:PORT]");
+	set(QARB "arbiter_w2", "");
+	refused(QARB "arbiter_w2 = :", "a path that begins with /, or a label");
+	drop(QARB "arbiter_w2");
+	set(QARB "arbiter_san1", "red");
+	refused(QARB "arbiter.san1 = san1:", "no other arbiter");
+}
+
 static void what_is_wrong_with_a_witness_names_the_key(void **state)
 {
 	static const struct {
@@ -154,6 +173,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(no_arbiter_is_a_valid_waiting_state, start),
 		cmocka_unit_test_setup(a_disk_may_be_given_flat_by_path_or_label, start),
+		cmocka_unit_test_setup(several_arbiters_may_be_given_in_one_line_each, start),
 		cmocka_unit_test_setup(what_is_wrong_with_a_witness_names_the_key, start),
 		cmocka_unit_test_setup(a_witness_is_a_disk_at_an_address, start),
 		cmocka_unit_test_setup(a_key_file_is_local_and_may_change_in_a_reload, start),

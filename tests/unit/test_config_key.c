@@ -28,7 +28,7 @@ static void append_words(char *line)
 
 static int read_page(void **state)
 {
-	static const char section[] = "\\& Ns Ar NAME Ns Ic ";
+	static const char section[] = "\\& Ns Ar NAME";
 	FILE *f = fopen("doc/qarb.conf.5", "re");
 	char line[256];
 
@@ -40,9 +40,11 @@ static int read_page(void **state)
 
 		line[strcspn(line, "\n")] = 0;
 		if (name != NULL) {
+			const char *rest = name + strlen(section);
+
+			rest += rest[0] != 0 ? strlen(" Ns Ic ") : 0;
 			*name = '*';
-			memmove(name + 1, name + strlen(section),
-				strlen(name + strlen(section)) + 1);
+			memmove(name + 1, rest, strlen(rest) + 1);
 		}
 		if (strncmp(line, ".It Ic ", 7) == 0)
 			(void)snprintf(end, room, "\n%s:", line + 7);
