@@ -11,22 +11,9 @@
 #include <string.h>
 
 enum {
-	CONFILE_DEPTH_MAX = 16,
 	CONFILE_KEY_MIN = 3,
 	CONFILE_LINE_SIZE = 511, /* corosync's limit is 512 with the newline */
 	CONFILE_FILE_MAX = 1024 * 1024,
-};
-
-struct confile {
-	struct config_items *items;
-	char *error;
-	size_t error_size;
-	unsigned line_number;
-	unsigned depth;
-	size_t prefix_length[CONFILE_DEPTH_MAX]; /* length of prefix outside each section */
-	char prefix[CONFIG_KEY_SIZE];		 /* "quorum.device." */
-	unsigned node_count;			 /* nodelist.node sections so far */
-	unsigned node_lists;			 /* nodelist sections after the first node */
 };
 
 static enum rc confile_fault(struct confile *f, const char *format, ...)
@@ -91,6 +78,7 @@ static enum rc open_section(struct confile *f, const char *name)
 		n = snprintf(f->prefix + length, sizeof(f->prefix) - length, "%s.", name);
 	if (n < 0 || (size_t)n >= sizeof(f->prefix) - length)
 		return confile_fault(f, "the section names are too long");
+	memcpy(f->path, f->prefix, sizeof(f->path));
 	return RC_OK;
 }
 
@@ -135,14 +123,14 @@ static enum rc check_key(struct confile *f, const char *key)
 
 static enum rc take_key(struct confile *f, const char *name, const char *value)
 {
-	char key[CONFIG_KEY_SIZE];
+	char *key = f->path;
 	uint32_t dropped = f->items->dropped;
 	enum rc rc;
-	int n = snprintf(key, sizeof(key), "%s%s", f->prefix, name);
+	int n = snprintf(key, CONFIG_KEY_SIZE, "%s%s", f->prefix, name);
 
 	if (name[0] == 0)
 		return confile_fault(f, "':' without a key");
-	if (n < 0 || (size_t)n >= sizeof(key))
+	if (n < 0 || n >= CONFIG_KEY_SIZE)
 		return confile_fault(f, "the key is longer than %d characters",
 				     CONFIG_KEY_SIZE - 1);
 	rc = check_key(f, key);
@@ -167,63 +155,76 @@ static enum rc take_key(struct confile *f, const char *name, const char *value)
 static enum rc take_line(struct confile *f, char *raw)
 {
 	char *line = confile_trim(raw);
-	char *mark;
+	char *mark = line + strcspn(line, strchr(line, '{') != NULL ? "{" : ":");
 
+	memcpy(f->path, f->prefix, sizeof(f->path));
+	f->mark = 0;
 	if (line[0] == 0 || line[0] == '#')
 		return RC_OK;
-	mark = strchr(line, '{');
-	if (mark) {
-		*mark = 0;
-		if (confile_trim(mark + 1)[0] != 0)
-			return confile_fault(f, "text after '{'");
+	f->mark = *mark;
+	*mark = 0;
+	if (f->mark == '{' && confile_trim(mark + 1)[0] != 0)
+		return confile_fault(f, "text after '{'");
+	if (f->mark == '{')
 		return open_section(f, section_name(line));
-	}
-	mark = strchr(line, ':');
-	if (mark) {
-		*mark = 0;
+	if (f->mark == ':')
 		return take_key(f, confile_trim(line), confile_trim(mark + 1));
+	if (strcmp(line, "}") != 0)
+		return confile_fault(f, "neither 'key: value' nor 'section {' nor '}'");
+	if (f->depth == 0)
+		return confile_fault(f, "'}' closes no section");
+	f->mark = '}';
+	f->prefix[f->prefix_length[--f->depth]] = 0;
+	return RC_OK;
+}
+
+struct confile confile_begin(const char *text, size_t size, struct config_items *items, char *error,
+			     size_t error_size)
+{
+	memset(items, 0, sizeof(*items));
+	error[0] = 0;
+	return (struct confile){ .line = text,
+				 .end = text + size,
+				 .items = items,
+				 .error = error,
+				 .error_size = error_size };
+}
+
+bool confile_next(struct confile *f)
+{
+	char line[CONFILE_LINE_SIZE] = "";
+	const char *newline;
+	size_t length;
+
+	f->line += f->length;
+	if (f->line == f->end) {
+		if (f->depth != 0)
+			f->rc = confile_fault(f, "the section %.*s is not closed",
+					      (int)strlen(f->prefix) - 1, f->prefix);
+		return false;
 	}
-	if (strcmp(line, "}") == 0) {
-		if (f->depth == 0)
-			return confile_fault(f, "'}' closes no section");
-		f->prefix[f->prefix_length[--f->depth]] = 0;
-		return RC_OK;
-	}
-	return confile_fault(f, "neither 'key: value' nor 'section {' nor '}'");
+	newline = memchr(f->line, '\n', (size_t)(f->end - f->line));
+	length = (size_t)((newline != NULL ? newline : f->end) - f->line);
+	f->length = length + (newline != NULL);
+	if (++f->line_number == 1 && length >= 3 && memcmp(f->line, "\xef\xbb\xbf", 3) == 0)
+		f->rc = confile_fault(f, "a byte order mark (UTF-8 BOM), which corosync refuses");
+	else if (length >= sizeof(line))
+		f->rc = confile_fault(f, "longer than %d bytes", CONFILE_LINE_SIZE - 1);
+	else if (memchr(f->line, 0, length) != NULL)
+		f->rc = confile_fault(f, "a NUL byte: this is not a text file");
+	else
+		f->rc = take_line(f, memcpy(line, f->line, length));
+	return f->rc == RC_OK;
 }
 
 enum rc confile_parse(const char *text, size_t size, struct config_items *items, char *error,
 		      size_t error_size)
 {
-	struct confile f = { .items = items, .error = error, .error_size = error_size };
-	enum rc rc = RC_OK;
-	size_t at = 0;
+	struct confile f = confile_begin(text, size, items, error, error_size);
 
-	memset(items, 0, sizeof(*items));
-	error[0] = 0;
-	if (size >= 3 && memcmp(text, "\xef\xbb\xbf", 3) == 0) {
-		f.line_number = 1;
-		return confile_fault(&f, "a byte order mark (UTF-8 BOM), which corosync refuses");
-	}
-	while (rc == RC_OK && at < size) {
-		const char *end = memchr(text + at, '\n', size - at);
-		size_t length = end ? (size_t)(end - (text + at)) : size - at;
-		char line[CONFILE_LINE_SIZE];
-
-		f.line_number++;
-		if (length >= sizeof(line))
-			return confile_fault(&f, "longer than %d bytes", CONFILE_LINE_SIZE - 1);
-		if (memchr(text + at, 0, length))
-			return confile_fault(&f, "a NUL byte: this is not a text file");
-		memcpy(line, text + at, length);
-		line[length] = 0;
-		rc = take_line(&f, line);
-		at += length + 1;
-	}
-	if (rc == RC_OK && f.depth != 0)
-		return confile_fault(&f, "the section %.*s is not closed",
-				     (int)strlen(f.prefix) - 1, f.prefix);
-	return rc;
+	while (confile_next(&f))
+		continue;
+	return f.rc;
 }
 
 enum rc confile_load(const char *path, char **text, size_t *size, char *error, size_t error_size)

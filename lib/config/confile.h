@@ -27,6 +27,33 @@ RC_MUST_CHECK enum rc confile_load(const char *path, char **text, size_t *size, 
 RC_MUST_CHECK enum rc confile_parse(const char *text, size_t size, struct config_items *items,
 				    char *error, size_t error_size);
 
+enum { CONFILE_DEPTH_MAX = 16 };
+
+/* The state of reading a text line by line. */
+struct confile {
+	const char *line;	      /* the current line */
+	size_t length;		      /* of the line, with its line end */
+	char mark;		      /* '{', ':' or '}'; 0 for a comment or an empty line */
+	char path[CONFIG_KEY_SIZE];   /* the line's key, or else its section and a dot */
+	char prefix[CONFIG_KEY_SIZE]; /* the open sections: "quorum.device." */
+	enum rc rc;
+	const char *end;
+	struct config_items *items;
+	char *error;
+	size_t error_size;
+	unsigned line_number;
+	unsigned depth;
+	size_t prefix_length[CONFILE_DEPTH_MAX]; /* length of prefix outside each section */
+	unsigned node_count;			 /* nodelist.node sections so far */
+	unsigned node_lists;			 /* nodelist sections after the first node */
+};
+
+/* Like confile_parse(), but each call of confile_next() reads one line. It returns false at the end
+ * of the text and after an error, and f->rc then has the result. */
+struct confile confile_begin(const char *text, size_t size, struct config_items *items, char *error,
+			     size_t error_size);
+bool confile_next(struct confile *f);
+
 /* Print each problem with the prefix `what`, and then the number of dropped lines. */
 void confile_show(FILE *f, const char *what, const struct config_problems *p);
 
