@@ -56,62 +56,57 @@ static void print_comment(const char *text)
 	(void)putchar('\n');
 }
 
-static void print_check(const struct check_config *k)
+/* Set a number of a check, unless it has its default. */
+static void write_number(struct convert *c, const struct check_config *k, const char *name,
+			 uint32_t value, uint32_t fallback)
 {
-	(void)printf("        %s {\n          program: %s\n", k->name, k->program);
+	char key[CONFIG_KEY_SIZE];
+
+	(void)snprintf(key, sizeof(key), QARB "heuristics.%s.%s", k->name, name);
+	if (value != fallback)
+		conf_set_number(c->file, key, value);
+}
+
+static void write_check(struct convert *c, const struct check_config *k)
+{
+	char key[CONFIG_KEY_SIZE];
+
+	(void)snprintf(key, sizeof(key), QARB "heuristics.%s.program", k->name);
+	conf_set(c->file, key, k->program);
+	(void)snprintf(key, sizeof(key), QARB "heuristics.%s.shell", k->name);
 	if (k->shell)
-		(void)printf("          shell: yes\n");
-	if (k->score != 1)
-		(void)printf("          score: %u\n", k->score);
-	if (k->interval_ms != 0)
-		(void)printf("          interval_ms: %u\n", k->interval_ms);
-	if (k->timeout_ms != 0)
-		(void)printf("          timeout_ms: %u\n", k->timeout_ms);
-	if (k->tko != 0)
-		(void)printf("          tko: %u\n", k->tko);
-	(void)printf("        }\n");
+		conf_set(c->file, key, "yes");
+	write_number(c, k, "score", k->score, 1);
+	write_number(c, k, "interval_ms", k->interval_ms, 0);
+	write_number(c, k, "timeout_ms", k->timeout_ms, 0);
+	write_number(c, k, "tko", k->tko, 0);
 }
 
-static void print_heuristics(const struct heuristics *h)
+void convert_finish(struct convert *c)
 {
-	if (h->count == 0)
-		return;
-	(void)printf("      heuristics {\n");
-	if (h->min_score != 0)
-		(void)printf("        min_score: %u\n", h->min_score);
-	for (uint32_t i = 0; i < h->count; i++)
-		print_check(&h->check[i]);
-	(void)printf("      }\n");
-}
-
-static void print_all(const struct convert *c)
-{
+	const struct heuristics *h = &c->heuristics;
 	struct times_suggestion s;
 
 	times_suggest(c->token_ms, c->consensus_ms, 0, &s);
-	print_comment("In corosync.conf, replace the section quorum with this one.");
-	for (uint32_t i = 0; i < c->note_count; i++)
-		print_comment(c->note[i]);
-	if (c->heuristics.count != 0)
-		print_comment("Every healthy node must pass the checks. Remove a check that passes "
-			      "only where a service runs or is promoted, and write `workload: "
-			      "auto` or use ocf:qarb:workload instead.");
-	(void)printf("quorum {\n  provider: corosync_votequorum\n  device {\n    model: qarb\n"
-		     "    timeout: %u\n    sync_timeout: %u\n",
-		     s.policy.timeout_ms, s.policy.sync_timeout_ms);
+	convert_key(c, KEY_provider, "corosync_votequorum");
+	convert_key(c, KEY_model, "qarb");
+	conf_set_times(c->file, &s.policy);
 	if (c->votes != 0)
-		(void)printf("    votes: %u\n", c->votes);
-	(void)printf("    qarb {\n      dead_ms: %u\n%s", s.policy.dead_ms, c->keys);
-	print_heuristics(&c->heuristics);
-	(void)printf("    }\n  }\n}\n");
+		conf_set_number(c->file, DEVICE "votes", c->votes);
+	if (h->count == 0)
+		return;
+	if (h->min_score != 0)
+		conf_set_number(c->file, QARB "heuristics.min_score", h->min_score);
+	for (uint32_t i = 0; i < h->count; i++)
+		write_check(c, &h->check[i]);
+	convert_note(c, "Every healthy node must pass the checks. Remove a check that passes "
+			"only where a service runs or is promoted, and write `workload: "
+			"auto` or use ocf:qarb:workload instead.");
 }
 
 void convert_key(struct convert *c, enum config_key_id id, const char *value)
 {
-	size_t used = strlen(c->keys);
-
-	(void)snprintf(c->keys + used, sizeof(c->keys) - used, "      %s: %.*s\n",
-		       config_keys[id].name + strlen(QARB), CONFIG_VALUE_SIZE - 1, value);
+	conf_set(c->file, config_keys[id].name, value);
 }
 
 void convert_note(struct convert *c, const char *format, ...)
@@ -139,6 +134,7 @@ int convert_main(int argc, char **argv)
 {
 	const struct command_line line = { "convert", convert_help, NULL, 1, 1, "one file" };
 	static struct convert c;
+	static struct conf file;
 	char error[CONFIG_LINE_SIZE] = "";
 	size_t size = 0;
 	char *text;
@@ -149,11 +145,17 @@ int convert_main(int argc, char **argv)
 			  sizeof(error));
 	ctl_require_file(rc, error);
 	memset(&c, 0, sizeof(c));
+	c.file = &file;
+	conf_begin(&file, "");
 	rc = is_xml(text, size) ? convert_qdisk(text, size, &c, error, sizeof(error))
 				: convert_qdevice(text, size, &c, error, sizeof(error));
 	free(text);
 	if (rc != RC_OK)
 		return command_refuse(COMMAND_FAILED, "%s: %s", argv[0], error);
-	print_all(&c);
+	convert_finish(&c);
+	print_comment("In corosync.conf, replace the section quorum with this one.");
+	for (uint32_t i = 0; i < c.note_count; i++)
+		print_comment(c.note[i]);
+	(void)fputs(file.text, stdout);
 	return COMMAND_DONE;
 }

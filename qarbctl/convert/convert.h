@@ -3,8 +3,8 @@
 #ifndef QARBCTL_CONVERT_CONVERT_H
 #define QARBCTL_CONVERT_CONVERT_H
 
-#include "config/config.h"
 #include "model/config_key.h"
+#include "qarbctl/change/conf.h"
 
 enum {
 	CONVERT_NOTES_MAX = 64,
@@ -15,14 +15,16 @@ enum {
 struct convert {
 	uint32_t token_ms;
 	uint32_t consensus_ms;
-	uint32_t votes;			  /* of the device; 0: left out */
-	char keys[4 * CONFIG_VALUE_SIZE]; /* lines of the section qarb */
+	uint32_t votes;	   /* of the device; 0: left out */
+	struct conf *file; /* receives the keys */
 	struct heuristics heuristics;
 	uint32_t note_count;
 	char note[CONVERT_NOTES_MAX][CONVERT_NOTE_SIZE]; /* each becomes a comment */
 };
 
 void convert_key(struct convert *c, enum config_key_id id, const char *value);
+/* Write the device with its times, its votes and its checks. */
+void convert_finish(struct convert *c);
 void convert_note(struct convert *c, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Add a check from a line for /bin/sh, as qdiskd ran it. returns: the check, with default score and
  * times; NULL: it is left out, and a note explains why. */
@@ -36,6 +38,8 @@ uint32_t convert_run_ms(const struct check_config *k);
  * returns: RC_OK | RC_SYNTAX: it cannot be read | RC_NOTFOUND: it has no quorum disk. */
 RC_MUST_CHECK enum rc convert_qdisk(const char *text, size_t size, struct convert *c, char *error,
 				    size_t error_size);
+/* Take the token and the votes of a corosync.conf, and the algorithm and checks of its device. */
+void convert_corosync(const struct config_items *items, struct convert *c);
 /* A corosync.conf with `model: net`.  returns: as above. */
 RC_MUST_CHECK enum rc convert_qdevice(const char *text, size_t size, struct convert *c, char *error,
 				      size_t error_size);

@@ -17,7 +17,7 @@ static bool is_taken(const struct heuristics *h, const char *name)
 	return strcmp(name, "min_score") == 0;
 }
 
-/* Make a name of characters that corosync allows in a key, and that no other check has. */
+/* Make a name of characters that crm allows in a key, and that no other check has. */
 static void choose_name(const struct heuristics *h, const char *wanted, char *name, size_t size)
 {
 	char clean[NAME_SIZE - 8];
@@ -25,7 +25,7 @@ static void choose_name(const struct heuristics *h, const char *wanted, char *na
 
 	for (const char *at = wanted; *at != 0 && n + 1 < sizeof(clean); at++)
 		if (isalnum((unsigned char)*at) || *at == '_' || *at == '-')
-			clean[n++] = *at;
+			clean[n++] = *at == '-' ? '_' : *at;
 	clean[n] = 0;
 	(void)snprintf(name, size, "%s", n != 0 ? clean : "check");
 	for (uint32_t i = 2; is_taken(h, name); i++)

@@ -30,7 +30,6 @@ static void take_algorithm(const struct config_items *items, const struct config
 	const char *algorithm = text_or(items, NET "algorithm", "ffsplit");
 	const char *tie = text_or(items, NET "tie_breaker", "lowest");
 	bool lms = strcasecmp(algorithm, "ffsplit") != 0;
-	uint32_t votes = config_total_votes(of);
 
 	/* With two nodes both algorithms do the same. */
 	if (!lms && of->nodes.count == 2) {
@@ -45,8 +44,6 @@ static void take_algorithm(const struct config_items *items, const struct config
 		    config_key_word(KEY_algorithm, lms ? ALGORITHM_LMS : ALGORITHM_FFSPLIT));
 	if (!lms)
 		c->votes = 1;
-	else if (votes != of->nodes.count && votes > 1)
-		c->votes = votes - 1;
 	if (strcasecmp(tie, "lowest") != 0)
 		convert_key(c, KEY_tie_breaker,
 			    strcasecmp(tie, "highest") == 0
@@ -180,12 +177,28 @@ static void take_time(const struct config_items *items, const char *key, uint32_
 		convert_note(c, "%s: %s: replaced by a time that suits totem's token.", key, text);
 }
 
+void convert_corosync(const struct config_items *items, struct convert *c)
+{
+	static struct config_problems problems;
+	static struct config of;
+	uint32_t votes;
+
+	config_totem(items, &of, &problems);
+	c->token_ms = of.policy.token_ms;
+	c->consensus_ms = of.policy.consensus_ms;
+	votes = config_total_votes(&of);
+	if (votes != of.nodes.count && votes > 1)
+		c->votes = votes - 1;
+	if (!config_has_device(items))
+		return;
+	take_algorithm(items, &of, c);
+	take_heuristics(items, c);
+}
+
 enum rc convert_qdevice(const char *text, size_t size, struct convert *c, char *error,
 			size_t error_size)
 {
 	static struct config_items items;
-	static struct config_problems problems;
-	static struct config of;
 	struct times_suggestion suggestion;
 	const char *model;
 	enum rc rc;
@@ -205,12 +218,8 @@ enum rc convert_qdevice(const char *text, size_t size, struct convert *c, char *
 			       model != NULL ? model : "(not given)");
 		return RC_NOTFOUND;
 	}
-	config_totem(&items, &of, &problems);
-	c->token_ms = of.policy.token_ms;
-	c->consensus_ms = of.policy.consensus_ms;
-	take_algorithm(&items, &of, c);
+	convert_corosync(&items, c);
 	take_host(&items, c);
-	take_heuristics(&items, c);
 	times_suggest(c->token_ms, c->consensus_ms, 0, &suggestion);
 	take_time(&items, DEVICE "timeout", suggestion.policy.timeout_ms, c);
 	take_time(&items, DEVICE "sync_timeout", suggestion.policy.sync_timeout_ms, c);

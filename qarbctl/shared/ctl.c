@@ -35,16 +35,22 @@ void ctl_read(const char *path, struct config_items *items)
 	ctl_require_file(rc, error);
 }
 
-void ctl_config(const char *path, struct config *c)
+void ctl_validate(const struct config_items *items, struct config *c)
 {
-	static struct config_items items;
 	static struct config_problems problems;
 
-	ctl_read(path, &items);
-	if (config_parse(&items, c, &problems) == RC_OK)
+	if (config_parse(items, c, &problems) == RC_OK)
 		return;
 	confile_show(stderr, "", &problems);
 	command_exit(COMMAND_FAILED);
+}
+
+void ctl_config(const char *path, struct config *c)
+{
+	static struct config_items items;
+
+	ctl_read(path, &items);
+	ctl_validate(&items, c);
 }
 
 uint32_t ctl_find_node(const struct config *c, const char *word, char why[CTL_WHY_SIZE])

@@ -23,7 +23,8 @@ void ctl_parse(const struct command_line *c, int *argc, char ***argv);
 void ctl_require_file(enum rc rc, const char *error);
 /* Read a configuration file.  in: path, or NULL for CTL_CONFIG. */
 void ctl_read(const char *path, struct config_items *items);
-/* Read and validate a configuration file. Every problem is printed. */
+/* Validate the keys, or those of a file. Every problem is printed. */
+void ctl_validate(const struct config_items *items, struct config *c);
 void ctl_config(const char *path, struct config *c);
 
 enum { CTL_WHY_SIZE = 200 };

@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Writes the device, its times and its arbiters into corosync.conf. */
+#include <ctype.h>
+#include <string.h>
+#include <strings.h>
+
+#include "config/confile.h"
+#include "qarbctl/convert/convert.h"
+#include "qarbctl/shared/ctl.h"
+#include "wire/witnessaddr.h"
+
+static bool conf_has(const struct conf *f, const char *key, const char *value)
+{
+	const char *text = config_find(&f->items, key);
+
+	return text != NULL && strcasecmp(text, value) == 0;
+}
+
+void conf_check(const struct conf *f, struct config *c)
+{
+	ctl_validate(&f->items, c);
+}
+
+void conf_set_times(struct conf *f, const struct policy *p)
+{
+	conf_set_number(f, DEVICE "timeout", p->timeout_ms);
+	conf_set_number(f, DEVICE "sync_timeout", p->sync_timeout_ms);
+	conf_set_number(f, QARB "dead_ms", p->dead_ms);
+}
+
+/* Set a key unless the administrator has done so, and give the reason. */
+static void conf_choose(struct conf *f, enum config_key_id id, const char *value, const char *why)
+{
+	const char *key = config_keys[id].name;
+
+	if (config_find(&f->items, key) != NULL)
+		return;
+	conf_set(f, key, value);
+	config_problem(&f->notes, "%s: %s is chosen: %s.", key + strlen(QARB), value, why);
+}
+
+/* Replace the other device, or its absence. */
+static void conf_convert(struct conf *f)
+{
+	static struct config_items old;
+	static struct convert c;
+	const char *model = config_find(&f->items, DEVICE "model");
+	bool waits = conf_has(f, "quorum.wait_for_all", "1");
+	/* With two_node, only an administrator who wants a lone node to start writes this. */
+	bool starts = conf_has(f, "quorum.wait_for_all", "0");
+
+	if (config_has_device(&f->items) && !conf_has(f, DEVICE "model", "net"))
+		COMMAND_FAIL(COMMAND_FAILED,
+			     DEVICE "model = %s: must be net or qarb: remove this device first",
+			     model);
+	old = f->items;
+	memset(&c, 0, sizeof(c));
+	c.file = f;
+	conf_remove(f, DEVICE "net");
+	conf_remove(f, DEVICE "heuristics");
+	conf_remove(f, DEVICE "votes");
+	conf_remove(f, "quorum.wait_for_all");
+	convert_corosync(&old, &c);
+	convert_finish(&c);
+	for (uint32_t i = 0; i < c.note_count; i++)
+		config_problem(&f->notes, "%s", c.note[i]);
+	for (uint32_t i = 0; i < c.heuristics.count; i++)
+		if (strpbrk(c.heuristics.check[i].program, " \t") != NULL)
+			config_problem(&f->notes,
+				       "heuristic %s: Proxmox VE cannot read a value with blanks. "
+				       "There, put the command into a script.",
+				       c.heuristics.check[i].name);
+	conf_choose(f, KEY_workload_source, "auto",
+		    "in a tie, the side that runs the services wins");
+	if (waits)
+		conf_choose(f, KEY_cold_start, "all", "it replaces wait_for_all");
+	else if (!starts)
+		conf_choose(f, KEY_cold_start, "last",
+			    "after the whole cluster was down, a node starts alone only if it had "
+			    "the vote last");
+}
+
+void conf_use_qarb(struct conf *f)
+{
+	if (!conf_has(f, DEVICE "model", "qarb"))
+		conf_convert(f);
+	FOR_EACH_KEY (k) {
+		if (!(k->flags & KEY_MUST_BE_OFF) && k != &config_keys[KEY_expected_votes])
+			continue;
+		if (config_find(&f->items, k->name) != NULL && !conf_has(f, k->name, "0"))
+			config_problem(&f->notes, "%s is removed: the arbiter replaces it.",
+				       k->name);
+		conf_remove(f, k->name);
+	}
+}
+
+void conf_node_key(const struct conf *f, uint32_t node_id, const char *word,
+		   char key[CONFIG_KEY_SIZE])
+{
+	char id[16];
+
+	(void)snprintf(id, sizeof(id), "%u", node_id);
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		(void)snprintf(key, CONFIG_KEY_SIZE, "nodelist.node.%u.nodeid", i);
+		if (conf_has(f, key, id)) {
+			(void)snprintf(key, CONFIG_KEY_SIZE, "nodelist.node.%u.%s", i, word);
+			return;
+		}
+	}
+	COMMAND_FAIL(COMMAND_FAILED, "corosync.conf has no node with nodeid %s", id);
+}
+
+void conf_name_node(struct conf *f, uint32_t node_id, const char *name)
+{
+	char key[CONFIG_KEY_SIZE];
+
+	conf_node_key(f, node_id, "name", key);
+	if (config_find(&f->items, key) == NULL)
+		conf_set(f, key, name);
+}
+
+uint32_t conf_find_arbiter(const struct config *c, const char *word)
+{
+	char device[sizeof(c->arbiter[0].device)];
+	struct witness_address address;
+	uint32_t i = 0;
+
+	/* The configuration has each witness in its full form. */
+	if (witnessaddr_parse(word, &address) == NULL) {
+		if (address.export[0] == 0)
+			memcpy(address.export, c->cluster_name, sizeof(address.export));
+		if (witnessaddr_format(&address, device, sizeof(device)))
+			word = device;
+	}
+	while (i < c->policy.arbiter_count && strcmp(word, c->arbiter[i].name) != 0 &&
+	       strcmp(word, conf_arbiter_word(&c->arbiter[i])) != 0)
+		i++;
+	return i;
+}
+
+static void conf_remove_arbiter(struct conf *f, const char *name)
+{
+	char key[CONFIG_KEY_SIZE];
+
+	if (strcmp(name, "witness") == 0)
+		conf_remove(f, QARB "witness_key");
+	if (strcmp(name, "witness") == 0 || strcmp(name, "disk") == 0)
+		conf_remove(f, name[0] == 'w' ? QARB "witness" : QARB "disk");
+	for (const char *mark = "_."; *mark != 0; mark++) {
+		(void)snprintf(key, sizeof(key), QARB "arbiter%c%s", *mark, name);
+		conf_remove(f, key);
+	}
+}
+
+/* Name the arbiter after its host or label. crm accepts only letters, digits and underscores. */
+static void conf_add_arbiter(struct conf *f, const struct config *c, const char *word)
+{
+	const char *from = witnessaddr_is(word) ? strchr(word, ':') + 1 : word;
+	char stem[NAME_SIZE / 2], key[CONFIG_KEY_SIZE];
+	const char *name = key + strlen(QARB "arbiter_");
+
+	if (!isalpha((unsigned char)from[0]))
+		from = from != word ? "witness" : "disk";
+	(void)snprintf(stem, sizeof(stem), "%.*s", (int)strspn(from, LETTERS_AND_DIGITS "_-"),
+		       from);
+	while (strchr(stem, '-') != NULL)
+		*strchr(stem, '-') = '_';
+	(void)snprintf(key, sizeof(key), QARB "arbiter_%s", stem);
+	for (uint32_t n = 2; conf_find_arbiter(c, name) < c->policy.arbiter_count ||
+			     config_find(&f->items, key) != NULL;
+	     n++)
+		(void)snprintf(key, sizeof(key), QARB "arbiter_%s_%u", stem, n);
+	conf_set(f, key, word);
+}
+
+void conf_set_arbiters(struct conf *f, char *const *arbiters, uint32_t count)
+{
+	static struct config old, now;
+	uint32_t staying = 0;
+
+	if (count > ARBITERS_MAX)
+		COMMAND_FAIL(COMMAND_USAGE, "there must be at most %d arbiters", ARBITERS_MAX);
+	config_arbiters(&f->items, &old);
+	for (uint32_t i = 0; i < count; i++)
+		staying |= 1U << conf_find_arbiter(&old, arbiters[i]);
+	for (uint32_t i = 0; i < old.policy.arbiter_count; i++)
+		if (!(staying & 1U << i))
+			conf_remove_arbiter(f, old.arbiter[i].name);
+	for (uint32_t i = 0; i < count; i++) {
+		const char *word = arbiters[i];
+
+		if (conf_find_arbiter(&old, word) < old.policy.arbiter_count)
+			continue;
+		if (word[0] == 0 || strpbrk(word, " \t#}") != NULL)
+			COMMAND_FAIL(COMMAND_USAGE,
+				     "'%s': an arbiter must be witness:HOST, a path or a label, "
+				     "without blanks, # or braces",
+				     word);
+		config_arbiters(&f->items, &now);
+		/* Every release knows the keys for a single arbiter. */
+		if (count == 1 && witnessaddr_is(word))
+			conf_set(f, QARB "witness", strchr(word, ':') + 1);
+		else if (count == 1)
+			conf_set(f, QARB "disk", word);
+		else
+			conf_add_arbiter(f, &now, word);
+	}
+}
