@@ -81,7 +81,7 @@ int check_main(int argc, char **argv)
 	};
 	const struct command_line line = { "check", check_help, options, 0, CHECK_RULES, NULL };
 	struct findings all = { .count = 0 };
-	struct cluster_config cfg;
+	struct cluster_config *cfg;
 	int code = command_read(&line, &argc, &argv);
 
 	if (code != COMMAND_GO_ON)
@@ -94,25 +94,22 @@ int check_main(int argc, char **argv)
 	if (list)
 		return COMMAND_DONE;
 	/* The rules understand only the newest schema. */
-	crm_open(cib, config, true, &cfg);
-	if (sbd != NULL && !cluster_read_sbd(&cfg, sbd))
+	cfg = crm_open(cib, config, true);
+	if (sbd != NULL && !cluster_read_sbd(cfg, sbd))
 		crm_end(COMMAND_FAILED, "%s: cannot be read", sbd);
 	/* Try Debian's path first. It is not an error if sbd is not installed. */
-	if (sbd == NULL && !cluster_read_sbd(&cfg, "/etc/default/sbd"))
-		(void)cluster_read_sbd(&cfg, "/etc/sysconfig/sbd");
-	if (cfg.corosync == NULL)
+	if (sbd == NULL && !cluster_read_sbd(cfg, "/etc/default/sbd"))
+		(void)cluster_read_sbd(cfg, "/etc/sysconfig/sbd");
+	if (cfg->corosync == NULL)
 		crm_message("corosync.conf not found: skipping the rules about tie_breaker and "
 			    "node names");
 	for (size_t i = 0; i < CHECK_RULES; i++) {
 		all.rule = check_rules[i].id;
 		if (argc == 0 || text_is_in(all.rule, (const char *const *)argv))
-			check_rules[i].check(&cfg, &all);
+			check_rules[i].check(cfg, &all);
 	}
 	findings_print(&all, form);
-	code = finding_count(&all, SEVERITY_WARNING) != 0 ? CRM_FOUND_WARNING : COMMAND_DONE;
 	if (finding_count(&all, SEVERITY_ERROR) != 0)
-		code = CRM_FOUND_ERROR;
-	findings_free(&all);
-	cluster_free(&cfg);
-	return code;
+		return CRM_FOUND_ERROR;
+	return finding_count(&all, SEVERITY_WARNING) != 0 ? CRM_FOUND_WARNING : COMMAND_DONE;
 }

@@ -8,10 +8,7 @@
 
 #include "base/number.h"
 #include "base/util.h"
-#include "crm-snippets/scores.h"
 #include "crm-snippets/text.h"
-#include "crm-snippets/trial.h"
-#include "crm-snippets/workload.h"
 
 enum { CLUSTER_SYNC_TIMEOUT_MS = 30000 }; /* votequorum's default */
 
@@ -126,8 +123,11 @@ static void read_device(struct cluster_config *cfg)
 	cfg->workload_auto = cfg->qarb && text_is_one_of(device_key(cfg, "workload"), "auto");
 }
 
-static void read_elements(struct cluster_config *cfg)
+void cluster_load(struct cluster_config *cfg)
 {
+	xmlHashFree(cfg->by_id, NULL);
+	*cfg = (struct cluster_config){ .cib = cfg->cib, .corosync = cfg->corosync };
+	cfg->configuration = dom_find(cfg->cib, "configuration");
 	cfg->resources = cibxml_child(cfg->configuration, "resources");
 	cfg->constraints = cibxml_child(cfg->configuration, "constraints");
 	cfg->by_id = cibxml_index(cfg->configuration);
@@ -139,43 +139,11 @@ static void read_elements(struct cluster_config *cfg)
 		    cluster_is_service(cfg, x))
 			dom_list_add(&cfg->service, x);
 	}
-}
-
-void cluster_load(xmlNode *cib, const struct config_items *corosync, struct cluster_config *cfg)
-{
-	memset(cfg, 0, sizeof(*cfg));
-	cfg->cib = cib;
-	cfg->corosync = corosync;
-	cfg->configuration = dom_find(cib, "configuration");
-	read_elements(cfg);
 	take_cib_nodes(cfg);
-	if (corosync != NULL) {
+	if (cfg->corosync != NULL) {
 		read_corosync_nodes(cfg);
 		read_device(cfg);
 	}
-}
-
-/* Free everything except the CIB. */
-static void free_tables(struct cluster_config *cfg)
-{
-	scores_free(cfg->scores);
-	trial_free(cfg->trial);
-	workload_free(cfg->bonds);
-	xmlHashFree(cfg->by_id, NULL);
-	free(cfg->service.node);
-	free(cfg->node);
-}
-
-void cluster_reload(struct cluster_config *cfg)
-{
-	free_tables(cfg);
-	cluster_load(cfg->cib, cfg->corosync, cfg);
-}
-
-void cluster_free(struct cluster_config *cfg)
-{
-	free_tables(cfg);
-	cibxml_free(cfg->cib);
 }
 
 /* returns: what the line assigns, without the opening quote; NULL unless it begins with key. */

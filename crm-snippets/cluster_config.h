@@ -34,7 +34,7 @@ enum cluster_tie {
 };
 
 struct cluster_config {
-	xmlNode *cib; /* freed by cluster_free() */
+	xmlNode *cib;
 	xmlNode *configuration, *resources, *constraints;
 	xmlHashTable *by_id; /* the elements of the configuration, by id */
 	size_t primitive_count;
@@ -60,11 +60,8 @@ struct cluster_config {
 	bool sbd_disk;		  /* sbd has a disk, whose header sets its timeouts */
 };
 
-/* in: cib, the root element, which cfg then owns; corosync, the parsed corosync.conf or NULL. */
-void cluster_load(xmlNode *cib, const struct config_items *corosync, struct cluster_config *cfg);
-/* Call this after a change to cfg->cib. */
-void cluster_reload(struct cluster_config *cfg);
-void cluster_free(struct cluster_config *cfg);
+/* Derive all other members from cfg->cib and cfg->corosync, also after a change to the CIB. */
+void cluster_load(struct cluster_config *cfg);
 /* Read SBD_WATCHDOG_TIMEOUT and SBD_DEVICE of sbd's file. returns: whether it could be opened. */
 bool cluster_read_sbd(struct cluster_config *cfg, const char *path);
 

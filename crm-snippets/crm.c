@@ -134,16 +134,16 @@ static void check_names(const struct cluster_config *cfg)
 	}
 }
 
-void crm_open(const char *cib, const char *config, bool newest, struct cluster_config *cfg)
+struct cluster_config *crm_open(const char *cib, const char *config, bool newest)
 {
-	const struct config_items *items;
-	xmlNode *root;
+	struct cluster_config *cfg = memory_keep(sizeof(*cfg));
 
 	runner_catch();
-	items = read_config(config);
-	root = read_cib(cib);
+	cfg->corosync = read_config(config);
+	cfg->cib = read_cib(cib);
 	if (newest)
-		schema_upgrade(&root);
-	cluster_load(root, items, cfg);
+		schema_upgrade(&cfg->cib);
+	cluster_load(cfg);
 	check_names(cfg);
+	return cfg;
 }

@@ -31,8 +31,8 @@ _Noreturn void crm_end(int code, const char *format, ...) __attribute__((format(
  * cannot be used in a command.
  * in: cib, NULL for the live CIB; config, NULL for the default; newest, upgrade the CIB to the
  * newest schema.
- * out: cfg, to be freed with cluster_free(). Its corosync is NULL if the default is missing. */
-void crm_open(const char *cib, const char *config, bool newest, struct cluster_config *cfg);
+ * returns: the configuration. Its corosync is NULL if the default is missing. */
+struct cluster_config *crm_open(const char *cib, const char *config, bool newest);
 
 /* ---- schema.c ---- */
 

@@ -5,7 +5,7 @@
 
 void dom_list_add(struct dom_list *list, xmlNode *xml)
 {
-	list->node = array_grow(list->node, list->count + 1, sizeof(xmlNode *));
+	list->node = array_grow(list->node, list->count, sizeof(xmlNode *));
 	list->node[list->count++] = xml;
 }
 

@@ -4,7 +4,6 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include <crm/common/results.h>
@@ -132,14 +131,13 @@ static struct failback_place failback_place(const struct failback *b, xmlNode *r
 			continue;
 		node = node_of(b, &all, x, &p);
 		if (first || strcmp(p.node, node) != 0)
-			p.node = first ? g_intern_string(node) : "";
+			p.node = first ? node : "";
 		first = false;
 	}
 	p.there = p.settled && cluster_same_name(p.node, b->to);
 	for (ARRAY_EACH(step, b->step, b->step_count))
 		if (p.there && p.waiting == NULL && !is_done(step, &all))
 			p.waiting = step->text;
-	free(all.place);
 	return p;
 }
 
@@ -194,7 +192,7 @@ static void add_step(struct failback *b, xmlNode *primitive, const char *op, con
 	       (b->step[i].primitive != primitive || !cluster_same_name(b->step[i].node, node)))
 		i++;
 	if (i == b->step_count)
-		b->step = array_grow(b->step, ++b->step_count, sizeof(*b->step));
+		(void)ARRAY_APPEND(b->step, b->step_count);
 	b->step[i] = (struct failback_step){ primitive, g_intern_string(op), g_intern_string(node),
 					     text_make("%s %s on %s", op, cibxml_id(primitive),
 						       node) };
@@ -245,7 +243,6 @@ static void report_drbd_constraints(const struct failback *b, const char *cib, s
 				    "%s; DRBD removes it after the resync",
 				    drbd_fence_text(constraint));
 	}
-	free(bound.colocation);
 }
 
 /* Simulate the move and the removal of its constraint, and print the steps in order.
@@ -462,8 +459,6 @@ static int failback_run(struct failback *b, bool dry_run, bool force)
 		if (code == COMMAND_DONE && !dry_run)
 			code = move_and_wait(b);
 	}
-	free(b->step);
-	findings_free(&all);
 	cibxml_free(shown);
 	return code;
 }
@@ -488,7 +483,6 @@ int failback_main(int argc, char **argv)
 	const struct command_line line = {
 		"failback", failback_help, options, 1, 1, "one RESOURCE"
 	};
-	struct cluster_config cfg;
 	int code = command_read(&line, &argc, &argv);
 
 	if (code != COMMAND_GO_ON)
@@ -496,9 +490,6 @@ int failback_main(int argc, char **argv)
 	if (b.cib != NULL && !dry_run)
 		return command_refuse(COMMAND_USAGE, "--cib requires --dry-run");
 	b.rsc = argv[0];
-	b.cfg = &cfg;
-	crm_open(b.cib, config, false, &cfg);
-	code = failback_run(&b, dry_run, force);
-	cluster_free(&cfg);
-	return code;
+	b.cfg = crm_open(b.cib, config, false);
+	return failback_run(&b, dry_run, force);
 }

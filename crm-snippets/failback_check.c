@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include <stdlib.h>
 #include <string.h>
 
 #include "crm-snippets/failback.h"
@@ -130,7 +129,6 @@ static void check_attributes(const struct failback *b, struct findings *all)
 		finding_add(all, SEVERITY_ERROR, NULL, "%s has no promotion score on %s", b->rsc,
 			    b->to);
 	check_vote(b, vote, all);
-	free(list.node);
 }
 
 /* Check a constraint from an earlier move or ban. If it has no lifetime, it would conflict with

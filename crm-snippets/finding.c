@@ -2,7 +2,6 @@
 #include "crm-snippets/finding.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "cli/emit.h"
 #include "crm-snippets/array.h"
@@ -57,13 +56,6 @@ void finding_remedy(struct findings *all, const char *format, ...)
 	va_start(ap, format);
 	finding_last(all)->remedy = text_line(format, ap);
 	va_end(ap);
-}
-
-void findings_free(struct findings *all)
-{
-	for (ARRAY_EACH(f, all->finding, all->count))
-		free(f->xml_id);
-	free(all->finding);
 }
 
 size_t finding_count(const struct findings *all, enum severity severity)

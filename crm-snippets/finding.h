@@ -38,7 +38,6 @@ void finding_remedy(struct findings *all, const char *format, ...)
 const char *finding_ids(const struct finding *f);
 
 size_t finding_count(const struct findings *all, enum severity severity);
-void findings_free(struct findings *all);
 void findings_print(const struct findings *all, enum command_form form);
 
 #endif

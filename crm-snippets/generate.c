@@ -297,7 +297,7 @@ int generate_main(int argc, char **argv)
 		struct plan p = { .rsc = rsc,
 				  .policy = (enum plan_policy)policy,
 				  .prefer = prefer };
-		struct cluster_config cfg;
+		struct cluster_config *cfg;
 
 		if (attempt > GENERATE_ATTEMPTS)
 			crm_end(COMMAND_FAILED,
@@ -306,23 +306,22 @@ int generate_main(int argc, char **argv)
 				GENERATE_ATTEMPTS);
 		if (attempt > 1)
 			crm_message("the CIB has changed in the meantime: trying again");
-		crm_open(cib, config, false, &cfg);
-		if (cfg.corosync == NULL)
+		cfg = crm_open(cib, config, false);
+		if (cfg->corosync == NULL)
 			crm_end(COMMAND_FAILED, "/etc/corosync/corosync.conf: not found; specify "
 						"another file with --config");
-		if (trial_is_too_large(&cfg))
+		if (trial_is_too_large(cfg))
 			crm_end(COMMAND_UNSAFE,
 				"refused: the cluster is too large to simulate a change: the limit "
 				"is %s",
 				trial_limit_text());
-		why = plan_make(&cfg, &p);
+		why = plan_make(cfg, &p);
 		if (why != NULL)
 			crm_end(COMMAND_UNSAFE, "refused: %s%s", why,
 				p.instead != NULL ? text_make("; %s", p.instead) : "");
-		print_plan(&cfg, &p, apply ? FORMAT_NONE : (enum format)format);
-		done = !apply || p.count == 0 || apply_plan(cib, cfg.cib, p.next.cib);
+		print_plan(cfg, &p, apply ? FORMAT_NONE : (enum format)format);
+		done = !apply || p.count == 0 || apply_plan(cib, cfg->cib, p.next.cib);
 		plan_free(&p);
-		cluster_free(&cfg);
 	}
 	return COMMAND_DONE;
 }

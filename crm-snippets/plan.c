@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "crm-snippets/plan.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/util.h"
@@ -315,7 +314,7 @@ static void plan_locations(struct plan *p, const struct preference *w)
 		};
 		dom_remove(old);
 	}
-	cluster_reload(&p->next);
+	cluster_load(&p->next);
 	for (size_t i = 0; i < w->count && section != NULL; i++) {
 		struct plan_change c = { .kind = PLAN_ADD_LOCATION,
 					 .id = location_id(p, w->node[i]),
@@ -334,7 +333,7 @@ static void plan_locations(struct plan *p, const struct preference *w)
 		dom_set(x, "score", cluster_score_text(c.score));
 		if (c.discovery != NULL)
 			dom_set(x, "resource-discovery", c.discovery);
-		cluster_reload(&p->next);
+		cluster_load(&p->next);
 	}
 }
 
@@ -343,7 +342,11 @@ static void change_copy(const struct cluster_config *cfg, struct plan *p,
 			const struct preference *w, int stickiness)
 {
 	plan_free(p);
-	cluster_load(xmlDocGetRootElement(xmlCopyDoc(cfg->cib->doc, 1)), cfg->corosync, &p->next);
+	p->count = 0;
+	p->next = (struct cluster_config){
+		.cib = xmlDocGetRootElement(xmlCopyDoc(cfg->cib->doc, 1)), .corosync = cfg->corosync
+	};
+	cluster_load(&p->next);
 	if (w->count != 0)
 		plan_locations(p, w);
 	if (stickiness >= 0)
@@ -390,7 +393,6 @@ static const char *check_plan(struct cluster_config *cfg, struct plan *p)
 							     : "no location constraint allows it");
 		p->instead = all.finding[0].remedy;
 	}
-	findings_free(&all);
 	return why;
 }
 
@@ -454,9 +456,6 @@ const char *plan_make(struct cluster_config *cfg, struct plan *p)
 
 void plan_free(struct plan *p)
 {
-	if (p->next.cib != NULL)
-		cluster_free(&p->next);
-	free(p->change);
-	p->change = NULL;
-	p->count = 0;
+	xmlHashFree(p->next.by_id, NULL);
+	cibxml_free(p->next.cib);
 }

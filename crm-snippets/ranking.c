@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Computes the votes, weight and priority of each node. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "crm-snippets/split.h"
@@ -119,7 +118,6 @@ static void simulate_placement(struct context *l)
 	if (l->cfg->qarb)
 		add_reports(l->r, cib != NULL ? cib : l->cfg->cib, l->cfg->workload_auto);
 	cibxml_free(cib);
-	free(l->at[0].place);
 	trial_step_free(&step);
 }
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "crm-snippets/scores.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "crm-snippets/rules/rules.h"
@@ -10,8 +9,7 @@
 #include "crm-snippets/trial.h"
 
 struct score_table {
-	xmlNode *shown;	    /* crm_simulate's output, which owns the node names */
-	xmlHashTable *list; /* a struct score_list for each primitive and bundle */
+	GHashTable *list; /* a struct score_list for each primitive and bundle */
 	const char *cib;
 };
 
@@ -79,15 +77,15 @@ static void keep_only_locations(xmlNode *cib, bool promoted)
  * the clone's score on a node is the highest score of its instances. */
 static void add_score(struct score_table *t, const xmlNode *x)
 {
-	const char *shown = cibxml_id(x), *node = cibxml_attribute(x, "node");
-	const xmlChar *id = dom_text(text_before(shown, ":"));
-	struct score_list *list = xmlHashLookup(t->list, id);
+	const char *shown = cibxml_id(x), *node = g_intern_string(cibxml_attribute(x, "node"));
+	const char *id = text_before(shown, ":");
+	struct score_list *list = g_hash_table_lookup(t->list, id);
 	int value = cibvalue_score(cibxml_attribute(x, "score"));
 	size_t i = 0;
 
 	if (list == NULL) {
-		list = g_new0(struct score_list, 1);
-		(void)xmlHashAddEntry(t->list, id, list);
+		list = memory_keep(sizeof(*list));
+		g_hash_table_insert(t->list, (char *)id, list);
 	}
 	while (i < list->count && !cluster_same_name(list->score[i].node, node))
 		i++;
@@ -100,16 +98,16 @@ static void add_score(struct score_table *t, const xmlNode *x)
 
 static void compute_table(const struct cluster_config *cfg, bool promoted, struct score_table *t)
 {
-	xmlNode *cib = simulate_copy(cfg, true);
+	xmlNode *cib = simulate_copy(cfg, true), *shown;
 
 	keep_only_locations(cib, promoted);
 	t->cib = scratch_save(cib);
 	cibxml_free(cib);
 	trial_progress("computing where resources may run", promoted, 2);
-	t->shown = simulate(t->cib, NULL);
+	shown = simulate(t->cib, NULL);
 	trial_progress("", 0, 0);
-	t->list = xmlHashCreate(1024);
-	for (DOM_EACH(x, t->shown, "node_weight")) {
+	t->list = g_hash_table_new(g_str_hash, g_str_equal);
+	for (DOM_EACH(x, shown, "node_weight")) {
 		const char *by = cibxml_attribute(x, "function");
 
 		/* The scores shown for groups and clones cover only some of the constraints. */
@@ -117,13 +115,14 @@ static void compute_table(const struct cluster_config *cfg, bool promoted, struc
 		    (strstr(by, "primitive_") != NULL || strstr(by, "bundle_") != NULL))
 			add_score(t, x);
 	}
+	cibxml_free(shown);
 }
 
 static struct scores *scores_compute(struct cluster_config *cfg)
 {
 	if (cfg->scores != NULL)
 		return cfg->scores;
-	cfg->scores = g_new0(struct scores, 1);
+	cfg->scores = memory_keep(sizeof(*cfg->scores));
 	compute_table(cfg, false, &cfg->scores->all);
 	if (cluster_has_promotable(cfg))
 		compute_table(cfg, true, &cfg->scores->promoted);
@@ -134,31 +133,14 @@ static struct scores *scores_compute(struct cluster_config *cfg)
 	return cfg->scores;
 }
 
-static void free_list(void *list, const xmlChar *unused)
-{
-	(void)unused;
-	free(((struct score_list *)list)->score);
-	free(list);
-}
-
-void scores_free(struct scores *s)
-{
-	if (s == NULL)
-		return;
-	xmlHashFree(s->all.list, free_list);
-	xmlHashFree(s->promoted.list, free_list);
-	cibxml_free(s->all.shown);
-	cibxml_free(s->promoted.shown);
-	free(s);
-}
-
 struct score_list scores_of(struct cluster_config *cfg, xmlNode *rsc, bool promoted)
 {
 	const struct scores *s = scores_compute(cfg);
-	xmlHashTable *table = promoted ? s->promoted.list : s->all.list;
+	GHashTable *table = promoted ? s->promoted.list : s->all.list;
 	/* The first member of a group has the scores of the whole group. */
 	const char *id = cibxml_id(cibxml_is(rsc, "bundle") ? rsc : dom_find(rsc, "primitive"));
-	const struct score_list *list = xmlHashLookup(table, dom_text(id));
+	const struct score_list *list = table != NULL && id != NULL ? g_hash_table_lookup(table, id)
+								    : NULL;
 
 	return list != NULL ? *list : (struct score_list){ NULL, 0 };
 }

@@ -25,7 +25,5 @@ int scores_on(const struct score_list *list, const char *node);
 /* Add the ids of a resource's location constraints, including those for its promoted role.
  * in: bans, add only those with a negative score. */
 void scores_add_ids(struct cluster_config *cfg, xmlNode *rsc, bool bans, struct findings *out);
-/* in: s, may be NULL. */
-void scores_free(struct scores *s);
 
 #endif

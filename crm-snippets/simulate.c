@@ -162,8 +162,8 @@ struct places simulate_places(const struct cluster_config *cfg, xmlNode *root)
 		*ARRAY_APPEND(all.place, all.count) = (struct place){
 			.primitive = primitive,
 			.service = cluster_is_service(cfg, top) ? cibxml_id(top) : "",
-			.node = cibxml_attribute(x, "name"),
-			.pending = pending_of(shown),
+			.node = g_intern_string(cibxml_attribute(x, "name")),
+			.pending = g_intern_string(pending_of(shown)),
 			.promoted = cluster_is_promoted(cibxml_attribute(shown, "role")),
 			.failed = cibxml_has(shown, "failed", "true"),
 		};

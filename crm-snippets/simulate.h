@@ -36,12 +36,11 @@ struct place {
 };
 
 struct places {
-	struct place *place; /* the caller frees it */
+	struct place *place;
 	size_t count;
 };
 
-/* List the active resources in the output of crm_simulate or crm_mon. root may be NULL. The node
- * names point into its document. */
+/* List the active resources in the output of crm_simulate or crm_mon. root may be NULL. */
 struct places simulate_places(const struct cluster_config *cfg, xmlNode *root);
 
 /* Run "crm_resource --constraints", which resolves sets, tags and templates. in: cib, a file.
@@ -58,7 +57,7 @@ struct colocation {
 };
 
 struct colocations {
-	struct colocation *colocation; /* the caller frees it */
+	struct colocation *colocation;
 	size_t count;
 };
 

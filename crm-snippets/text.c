@@ -3,10 +3,28 @@
 
 #include <string.h>
 
-#include <glib.h>
+#include "crm-snippets/array.h"
 
 /* Characters that need no quotes. isalnum() is not used, because the shell's locale may differ. */
 static const char text_harmless[] = G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._:=+-";
+
+void *memory_keep(size_t size)
+{
+	static GSList *kept; /* tells a leak checker that the memory is not lost */
+
+	kept = g_slist_prepend(kept, g_malloc0(size));
+	return kept->data;
+}
+
+void *array_grow(void *array, size_t count, size_t size)
+{
+	if (count == 0)
+		return memory_keep(size);
+	/* The array is full if its count is a power of two. */
+	if ((count & (count - 1)) == 0)
+		return memcpy(memory_keep(2 * count * size), array, count * size);
+	return array;
+}
 
 const char *text_keep(char *text)
 {

@@ -119,8 +119,6 @@ int trial_step(const struct cluster_config *cfg, xmlNode *cib, int rounds, struc
 void trial_step_free(struct trial_step *s)
 {
 	(void)unlink(s->cib);
-	free(s->at.place);
-	free(s->interrupted.node);
 	cibxml_free(s->shown);
 }
 
@@ -190,7 +188,7 @@ static bool has_remote_node(const struct cluster_config *cfg)
 /* returns: a new trial with its first step. */
 static struct trial *trial_begin(const struct cluster_config *cfg)
 {
-	struct trial *t = g_new0(struct trial, 1);
+	struct trial *t = memory_keep(sizeof(*t));
 	struct trial_step s = { .event = TRIAL_START };
 	int took = trial_step(cfg, simulate_copy(cfg, !simulate_has_state(cfg)), TRIAL_ROUNDS, &s);
 	/* Promotions and the content of bundles need a second transition. */
@@ -240,16 +238,6 @@ const struct trial *trial_of(struct cluster_config *cfg)
 	while (simulate_next(cfg, cfg->trial))
 		;
 	return cfg->trial;
-}
-
-void trial_free(struct trial *t)
-{
-	if (t == NULL)
-		return;
-	for (ARRAY_EACH(step, t->step, t->count))
-		trial_step_free(step);
-	free(t->step);
-	free(t);
 }
 
 static const char *when_text(const struct trial_step *s)
@@ -372,7 +360,7 @@ const char *trial_find_harm(struct cluster_config *was, struct cluster_config *i
 	while (text == NULL && (i < after->count || simulate_next(is, after)))
 		if (i < after->count)
 			text = first_harm(was, before, &after->step[i++], &bound, service);
-	free(bound.colocation);
-	trial_free(after);
+	for (ARRAY_EACH(step, after->step, after->count))
+		trial_step_free(step);
 	return text;
 }

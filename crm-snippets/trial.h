@@ -27,7 +27,7 @@ struct trial_step {
 	size_t after;		     /* the index of the step that it follows */
 	struct places at;	     /* where the resources run afterwards */
 	struct dom_list interrupted; /* services that were stopped although their node stayed up */
-	xmlNode *shown;		     /* crm_simulate's output, which owns the node names */
+	xmlNode *shown;		     /* crm_simulate's output */
 	const char *cib;	     /* the file of the CIB after the step */
 };
 
@@ -47,14 +47,13 @@ uint64_t trial_cpu_ms(void);
 const char *trial_limit_text(void);
 /* Show the progress if standard error is a terminal. done == all erases it. */
 void trial_progress(const char *what, size_t done, size_t all);
-/* in: t, may be NULL. */
-void trial_free(struct trial *t);
 
 /* Simulate an event until the cluster settles.
  * in: cib, from simulate_copy(), which this frees; s, with the event and its node; rounds, the
  * maximum number of transitions, or 0 to only plan the first one, which is fast.
- * out: s, to be freed with trial_step_free(). returns: the number of transitions with actions. */
+ * out: s. returns: the number of transitions with actions. */
 int trial_step(const struct cluster_config *cfg, xmlNode *cib, int rounds, struct trial_step *s);
+/* Free s->shown and remove s->cib, which are large. The other results stay valid. */
 void trial_step_free(struct trial_step *s);
 
 /* in: node, or NULL for any node. */

@@ -61,7 +61,6 @@ static struct bond bond_of(const struct cluster_config *cfg, const char *cib, xm
 		b.service = c->with;
 		b.kind = kind;
 	}
-	free(all.colocation);
 	return b;
 }
 
@@ -71,7 +70,7 @@ const struct bonds *workload_bonds(struct cluster_config *cfg)
 
 	if (cfg->bonds != NULL)
 		return cfg->bonds;
-	cfg->bonds = g_new0(struct bonds, 1);
+	cfg->bonds = memory_keep(sizeof(*cfg->bonds));
 	for (DOM_EACH(rsc, cfg->resources, "primitive")) {
 		struct bonds *all = cfg->bonds;
 		struct bond *b;
@@ -138,13 +137,4 @@ enum workload_auto workload_auto_of(const struct cluster_config *cfg, xmlNode *s
 	if (!cfg->qarb || load.running == 0)
 		return WORKLOAD_NEVER;
 	return load.weight != 0 ? WORKLOAD_COUNTS : WORKLOAD_NEEDS_PRIORITY;
-}
-
-void workload_free(struct bonds *b)
-{
-	for (size_t i = 0; b != NULL && i < b->count; i++)
-		free(b->bond[i].beyond.colocation);
-	if (b != NULL)
-		free(b->bond);
-	free(b);
 }

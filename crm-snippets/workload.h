@@ -38,7 +38,5 @@ enum workload_auto {
 };
 
 enum workload_auto workload_auto_of(const struct cluster_config *cfg, xmlNode *service);
-/* in: b, may be NULL. */
-void workload_free(struct bonds *b);
 
 #endif

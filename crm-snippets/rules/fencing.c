@@ -2,7 +2,6 @@
 /* Rules about fencing. The vote decides who may continue; only fencing proves that the others have
  * stopped. */
 #include <regex.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -165,8 +164,6 @@ static void check_nodes(const struct cluster_config *cfg,
 			finding_add_id(out, cibxml_id(x.device.node[k]));
 		for (size_t k = 0; k < x.level.count && out->count != before; k++)
 			finding_add_id(out, cibxml_id(x.level.node[k]));
-		free(x.device.node);
-		free(x.level.node);
 	}
 }
 

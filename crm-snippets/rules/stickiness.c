@@ -2,7 +2,6 @@
 /* With too little stickiness, a service moves back when a node returns, so one failure interrupts
  * it twice. With too much, it stays behind when the promoted role that it is colocated with
  * moves. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/util.h"
@@ -21,7 +20,7 @@ struct failback_case {
 
 /* Repeat the step with this stickiness for the moved services, or for all if c->everywhere is set.
  * If value is NULL, remove the anti-colocations instead.
- * in: rounds, as for trial_step(). returns: the result, to be freed with trial_step_free(). */
+ * in: rounds, as for trial_step(). */
 static struct trial_step try_change(const struct cluster_config *cfg, const struct failback_case *c,
 				    const char *value, int rounds)
 {
@@ -50,6 +49,7 @@ static struct trial_step try_change(const struct cluster_config *cfg, const stru
 				  "resource-stickiness", value);
 	}
 	(void)trial_step(cfg, cib, rounds, &now);
+	trial_step_free(&now);
 	return now;
 }
 
@@ -68,7 +68,6 @@ static bool prevents_move(const struct cluster_config *cfg, const struct failbac
 			good = good &&
 			       trial_interrupts(c->step, cibxml_id(now.interrupted.node[i])) &&
 			       !dom_list_has(&c->moved, now.interrupted.node[i]);
-		trial_step_free(&now);
 	}
 	return good;
 }
@@ -89,7 +88,6 @@ static void drop_yielding_services(const struct cluster_config *cfg, struct fail
 		if (dom_list_has(&now.interrupted, c->moved.node[i]))
 			c->moved.node[n++] = c->moved.node[i];
 	c->moved.count = n;
-	trial_step_free(&now);
 }
 
 static void find_remedy(const struct cluster_config *cfg, struct failback_case *c)
@@ -224,9 +222,7 @@ void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 			find_remedy(cfg, &c);
 			report_failback(cfg, &c, out);
 		}
-		free(c.moved.node);
 	}
-	free(seen.node);
 	trial_progress("", 0, 0);
 	if (t != NULL)
 		return;
@@ -245,11 +241,9 @@ static bool follows_leader(const struct cluster_config *cfg, const struct trial_
 {
 	const struct failback_case c = { .step = s, .moved = { &service, 1 } };
 	struct trial_step now = try_change(cfg, &c, cluster_score_text(value), cfg->trial->rounds);
-	bool good = trial_is_with(&now, cibxml_id(service), leader) &&
-		    (trial_interrupts(s, leader) || !trial_interrupts(&now, leader));
 
-	trial_step_free(&now);
-	return good;
+	return trial_is_with(&now, cibxml_id(service), leader) &&
+	       (trial_interrupts(s, leader) || !trial_interrupts(&now, leader));
 }
 
 /* Recommend the highest power of ten that still lets the service follow the promoted role. Check
@@ -306,7 +300,6 @@ static void check_takeover(const struct cluster_config *cfg, const struct trial_
 			finding_add_id(out, pair);
 		advise_stickiness(cfg, s, service, leader, until_ms, out);
 	}
-	free(all.colocation);
 }
 
 void stickiness_separates_check(struct cluster_config *cfg, struct findings *out)
@@ -318,7 +311,6 @@ void stickiness_separates_check(struct cluster_config *cfg, struct findings *out
 	for (size_t i = 0; t != NULL && i < t->count && trial_cpu_ms() < until_ms; i++)
 		if (t->step[i].event == TRIAL_TAKEN_OVER)
 			check_takeover(cfg, &t->step[i], until_ms, &seen, out);
-	free(seen.node);
 	if (t != NULL ? trial_cpu_ms() < until_ms : !cluster_has_promotable(cfg))
 		return;
 	finding_add(out, SEVERITY_INFO, NULL,

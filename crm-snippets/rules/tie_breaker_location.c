@@ -170,5 +170,4 @@ void tie_breaker_location_check(struct cluster_config *cfg, struct findings *out
 		       cfg->workload_auto
 			       ? "a priority, the half with the higher sum of priorities"
 			       : "an ocf:qarb:workload agent, the half with more services");
-	free(against.node);
 }

@@ -11,15 +11,13 @@ static bool runs_without(const struct cluster_config *cfg, const char *service, 
 {
 	struct trial_step step = { .event = TRIAL_START };
 	xmlNode *cib = simulate_copy(cfg, true);
-	bool runs;
 
 	for (DOM_EACH(x, cib, "primitive"))
 		if (cibxml_has(x, "id", agent))
 			simulate_set_meta(x, "target-role", "Stopped");
 	(void)trial_step(cfg, cib, TRIAL_ROUNDS, &step);
-	runs = trial_runs(&step, service, NULL);
 	trial_step_free(&step);
-	return runs;
+	return trial_runs(&step, service, NULL);
 }
 
 /* A service must not depend on its agent, or a failure of the agent stops the service.
