@@ -58,17 +58,9 @@ static const struct rule {
 };
 enum { CHECK_RULES = ARRAY_SIZE(check_rules) };
 
-static void check_rule_name(const char *id)
-{
-	for (size_t i = 0; i < CHECK_RULES; i++)
-		if (strcmp(check_rules[i].id, id) == 0)
-			return;
-	crm_end(COMMAND_USAGE, "%s: no such rule, see qarb-crm check --list", id);
-}
-
 int check_main(int argc, char **argv)
 {
-	const char *cib = NULL, *config = NULL, *sbd = NULL;
+	const char *cib = NULL, *config = NULL, *sbd = NULL, *ids[CHECK_RULES + 1] = { NULL };
 	enum command_form form = FORM_TEXT;
 	bool list = false;
 	const struct command_option options[] = {
@@ -86,8 +78,12 @@ int check_main(int argc, char **argv)
 
 	if (code != COMMAND_GO_ON)
 		return code;
+	for (size_t i = 0; i < CHECK_RULES; i++)
+		ids[i] = check_rules[i].id;
 	for (int i = 0; i < argc; i++)
-		check_rule_name(argv[i]);
+		if (!text_is_in(argv[i], ids))
+			crm_end(COMMAND_USAGE, "%s: no such rule, see qarb-crm check --list",
+				argv[i]);
 	for (size_t i = 0; i < CHECK_RULES && list; i++)
 		(void)printf("%-20s %-8s %s\n", check_rules[i].id,
 			     severity_words[check_rules[i].severity], check_rules[i].title);

@@ -13,31 +13,21 @@
 #include "crm-snippets/text.h"
 #include "config/confile.h"
 
-__attribute__((format(printf, 1, 0))) static void print_message(const char *format, va_list ap)
+void crm_message(const char *format, ...)
 {
 	/* On a terminal, erase the progress line first. */
 	const char *start = isatty(STDERR_FILENO) != 0 ? "\r\033[K" : "";
+	va_list ap;
 
+	va_start(ap, format);
 	(void)fprintf(stderr, "%sqarb-crm: %s\n", start, text_line(format, ap));
-}
-
-void crm_message(const char *format, ...)
-{
-	va_list ap;
-
-	va_start(ap, format);
-	print_message(format, ap);
 	va_end(ap);
 }
 
-void crm_end(int code, const char *format, ...)
+void crm_quit(int code, const char *message)
 {
-	va_list ap;
-
-	va_start(ap, format);
 	(void)fflush(stdout);
-	print_message(format, ap);
-	va_end(ap);
+	crm_message("%s", message);
 	scratch_remove();
 	_exit(code);
 }

@@ -9,6 +9,7 @@
 
 #include "cli/command.h"
 #include "crm-snippets/cluster_config.h"
+#include "crm-snippets/text.h"
 
 /* Additional exit codes of "qarb-crm check". */
 enum { CRM_FOUND_WARNING = 6, CRM_FOUND_ERROR = 7 };
@@ -26,7 +27,8 @@ int failback_main(int argc, char **argv);
 /* Print one line on standard error, after the program's name. */
 void crm_message(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Print a line like crm_message(), remove the temporary files and exit. */
-_Noreturn void crm_end(int code, const char *format, ...) __attribute__((format(printf, 2, 3)));
+_Noreturn void crm_quit(int code, const char *message);
+#define crm_end(code, ...) crm_quit(code, text_make(__VA_ARGS__))
 /* Begin to catch signals, and read the CIB and corosync.conf. Exits on an error, or if a name
  * cannot be used in a command.
  * in: cib, NULL for the live CIB; config, NULL for the default; newest, upgrade the CIB to the

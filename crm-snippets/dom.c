@@ -38,6 +38,15 @@ xmlNode *dom_find(xmlNode *root, const char *name)
 	return cibxml_is(root, name) ? root : next_named(root, root, name);
 }
 
+xmlNode *dom_find_with(xmlNode *root, const char *attribute, const char *value)
+{
+	xmlNode *x = root;
+
+	while (x != NULL && !cibxml_has(x, attribute, value))
+		x = cibxml_walk(root, x);
+	return x;
+}
+
 xmlNode *dom_next(const xmlNode *root, const xmlNode *x)
 {
 	return next_named(root, x, (const char *)x->name);

@@ -19,6 +19,8 @@ bool dom_list_has(const struct dom_list *list, const xmlNode *xml);
 xmlNode *dom_skip(const xmlNode *root, xmlNode *x);
 /* The first element with this name at or below root, or NULL. root may be NULL. */
 xmlNode *dom_find(xmlNode *root, const char *name);
+/* Like dom_find(), for an element whose attribute has this value. */
+xmlNode *dom_find_with(xmlNode *root, const char *attribute, const char *value);
 /* The next element with the same name as x below root, or NULL. */
 xmlNode *dom_next(const xmlNode *root, const xmlNode *x);
 

@@ -40,6 +40,12 @@ void finding_add_id(struct findings *all, const char *xml_id)
 		*ARRAY_APPEND(f->xml_id, f->id_count) = g_intern_string(xml_id);
 }
 
+void finding_add_ids(struct findings *all, const struct dom_list *elements)
+{
+	for (size_t i = 0; i < elements->count; i++)
+		finding_add_id(all, cibxml_id(elements->node[i]));
+}
+
 const char *finding_ids(const struct finding *f)
 {
 	const char *text = "";

@@ -3,9 +3,8 @@
 #ifndef QARB_CRM_FINDING_H
 #define QARB_CRM_FINDING_H
 
-#include <stddef.h>
-
 #include "cli/command.h"
+#include "crm-snippets/dom.h"
 
 enum severity { SEVERITY_INFO = 0, SEVERITY_WARNING, SEVERITY_ERROR };
 extern const char *const severity_words[];
@@ -31,6 +30,7 @@ void finding_add(struct findings *all, enum severity severity, const char *xml_i
 struct finding *finding_last(const struct findings *all);
 /* Add the id of an element at fault to the last finding. NULL and duplicates are ignored. */
 void finding_add_id(struct findings *all, const char *xml_id);
+void finding_add_ids(struct findings *all, const struct dom_list *elements);
 /* Set the remedy of the last finding. */
 void finding_remedy(struct findings *all, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));

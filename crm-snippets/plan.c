@@ -12,15 +12,6 @@
 
 /* ---- where in the CIB the stickiness must be set ---- */
 
-/* Does the set contain an nvpair with this id? in: attribute, "id" or "id-ref". */
-static bool has_pair(const xmlNode *set, const char *attribute, const char *id)
-{
-	for (CIBXML_EACH(x, set, "nvpair"))
-		if (cibxml_has(x, attribute, id))
-			return true;
-	return false;
-}
-
 /* Choose the set in which to store a meta attribute. Prefer the set that contains the nvpair
  * xml_id, and otherwise take a set without a rule.
  * returns: NULL if there is no such set, or if a shared set (id-ref) would override it. */
@@ -30,9 +21,10 @@ static xmlNode *own_set(xmlNode *rsc, const char *xml_id)
 	bool shared = false;
 
 	for (CIBXML_EACH(x, rsc, "meta_attributes")) {
-		if (cibxml_attribute(x, "id-ref") != NULL || has_pair(x, "id-ref", xml_id))
+		if (cibxml_attribute(x, "id-ref") != NULL ||
+		    dom_find_with(x, "id-ref", xml_id) != NULL)
 			shared = true;
-		else if (has_pair(x, "id", xml_id))
+		else if (dom_find_with(x, "id", xml_id) != NULL)
 			return x;
 		else if (first == NULL && dom_find(x, "rule") == NULL)
 			first = x;

@@ -2,7 +2,6 @@
 #include "crm-snippets/runner.h"
 
 #include <errno.h>
-#include <ftw.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -152,24 +151,21 @@ void runner_fail(const char *tool, int code)
 
 /* ---- temporary files ---- */
 
-enum { SCRATCH_FILES = 8, SCRATCH_SIZE = 224 };
-
-static char scratch_path[SCRATCH_SIZE]; /* "" until it is created */
+static const char *scratch_path; /* NULL until it is created */
 
 const char *scratch_directory(void)
 {
 	const char *parent = secure_getenv("TMPDIR");
-	char path[sizeof(scratch_path)];
+	char *path;
 
-	if (scratch_path[0] != 0)
+	if (scratch_path != NULL)
 		return scratch_path;
-	if (parent == NULL || parent[0] != '/')
-		parent = "/tmp";
-	if (snprintf(path, sizeof(path), "%s/qarb-crm.XXXXXX", parent) >= (int)sizeof(path))
-		crm_end(COMMAND_FAILED, "TMPDIR is too long");
+	path = g_strdup_printf("%s/qarb-crm.XXXXXX",
+			       text_starts_with(parent, "/") ? parent : "/tmp");
 	if (mkdtemp(path) == NULL)
 		crm_end(COMMAND_FAILED, "%s: %s", path, strerror(errno));
-	return memcpy(scratch_path, path, sizeof(path));
+	scratch_path = text_keep(path);
+	return scratch_path;
 }
 
 const char *scratch_name(void)
@@ -197,19 +193,17 @@ xmlNode *scratch_read(const char *path)
 	return xmlDocGetRootElement(doc);
 }
 
-static int remove_one(const char *path, const struct stat *unused, int type, struct FTW *place)
-{
-	(void)unused;
-	(void)type;
-	(void)place;
-	return remove(path);
-}
-
 void scratch_remove(void)
 {
-	if (scratch_path[0] != 0 &&
-	    nftw(scratch_path, remove_one, SCRATCH_FILES, FTW_DEPTH | FTW_PHYS | FTW_MOUNT) != 0)
+	GDir *files;
+
+	if (scratch_path == NULL)
+		return;
+	files = g_dir_open(scratch_path, 0, NULL);
+	for (const char *name; files != NULL && (name = g_dir_read_name(files)) != NULL;)
+		(void)remove(text_make("%s/%s", scratch_path, name));
+	g_clear_pointer(&files, g_dir_close);
+	if (remove(scratch_path) != 0)
 		crm_message("%s cannot be removed (%s): it contains copies of the CIB",
 			    scratch_path, strerror(errno));
-	scratch_path[0] = 0;
 }

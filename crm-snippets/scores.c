@@ -42,17 +42,8 @@ static bool is_transient(const xmlNode *pair)
 	       text_starts_with(name, "#health") || text_starts_with(name, "master-");
 }
 
-/* Does this location depend on which node is the DC? */
-static bool follows_dc(xmlNode *location)
-{
-	for (xmlNode *x = location; x != NULL; x = cibxml_walk(location, x))
-		if (cibxml_has(x, "attribute", "#is_dc"))
-			return true;
-	return false;
-}
-
-/* Remove everything but the permanent location constraints. Those left by a move or by DRBD are
- * checked by separate rules. */
+/* Remove everything but the permanent location constraints, which do not depend on the DC. Those
+ * left by a move or by DRBD are checked by separate rules. */
 static void keep_only_locations(xmlNode *cib, bool promoted)
 {
 	xmlNode *next;
@@ -62,7 +53,8 @@ static void keep_only_locations(xmlNode *cib, bool promoted)
 				  cibxml_is(x->parent, "constraints");
 
 		if ((constraint &&
-		     (!cibxml_is(x, "rsc_location") || follows_dc(x) || move_leftover_is(x) ||
+		     (!cibxml_is(x, "rsc_location") ||
+		      dom_find_with(x, "attribute", "#is_dc") != NULL || move_leftover_is(x) ||
 		      drbd_fence_is(x) || (promoted && !strip_promoted_role(x)))) ||
 		    is_transient(x)) {
 			next = dom_skip(cib, x);

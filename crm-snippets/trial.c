@@ -177,12 +177,10 @@ const char *trial_limit_text(void)
 
 static bool has_remote_node(const struct cluster_config *cfg)
 {
-	xmlNode *x = cfg->configuration;
-
-	while (x != NULL && !cibxml_has(x, "name", "remote-node") &&
-	       !(cibxml_is(x, "primitive") && cibxml_has(x, "type", "remote")))
-		x = cibxml_walk(cfg->configuration, x);
-	return x != NULL;
+	for (DOM_EACH(x, cfg->configuration, "primitive"))
+		if (cibxml_has(x, "type", "remote"))
+			return true;
+	return dom_find_with(cfg->configuration, "name", "remote-node") != NULL;
 }
 
 /* returns: a new trial with its first step. */

@@ -148,62 +148,48 @@ static const char *disabled_by(const struct cluster_config *cfg)
 	return NULL;
 }
 
-/* If fencing is enabled, call check() for each node of the CIB. It adds at most one finding. */
-static void check_nodes(const struct cluster_config *cfg,
-			void (*check)(const struct cluster_node *n, const struct fencing *x,
-				      struct findings *out),
-			struct findings *out)
-{
-	for (size_t i = 0; i < cfg->node_count && disabled_by(cfg) == NULL; i++) {
-		struct fencing x = fencing_of(cfg, cfg->node[i].name);
-		size_t before = out->count;
-
-		if (cfg->node[i].in_cib)
-			check(&cfg->node[i], &x, out);
-		for (size_t k = 0; k < x.device.count && out->count != before; k++)
-			finding_add_id(out, cibxml_id(x.device.node[k]));
-		for (size_t k = 0; k < x.level.count && out->count != before; k++)
-			finding_add_id(out, cibxml_id(x.level.node[k]));
-	}
-}
-
 /* A node that nothing can fence blocks the recovery of everything that ran on it. */
-static void check_unfenced(const struct cluster_node *n, const struct fencing *x,
-			   struct findings *out)
+void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
 {
-	if (x->device.count != 0)
+	if (disabled_by(cfg) != NULL || is_by_watchdog(cfg))
 		return;
-	finding_add(out, SEVERITY_ERROR, n->xml_id,
-		    "no fencing device %s %s: when it fails, its services are never recovered",
-		    x->level.count != 0 ? "in its fencing levels can fence" : "can fence", n->name);
-	finding_remedy(out, "add a device whose pcmk_host_list or pcmk_host_map names %s", n->name);
+	for (ARRAY_EACH(n, cfg->node, cfg->node_count)) {
+		struct fencing x = fencing_of(cfg, n->name);
+
+		if (!n->in_cib || x.device.count != 0)
+			continue;
+		finding_add(out, SEVERITY_ERROR, n->xml_id,
+			    "no fencing device %scan fence %s: when it fails, its services are "
+			    "never recovered",
+			    x.level.count != 0 ? "in its fencing levels " : "", n->name);
+		finding_add_ids(out, &x.level);
+		finding_remedy(out, "add a device whose pcmk_host_list or pcmk_host_map names %s",
+			       n->name);
+	}
 }
 
 /* fence_qarb asks a node to reset itself and waits for its watchdog. That is a good last level, but
  * it does not replace a device that cuts the power. */
-static void check_qarb_alone(const struct cluster_node *n, const struct fencing *x,
-			     struct findings *out)
-{
-	if (x->device.count == 0 || x->device.count != x->qarb_devices)
-		return;
-	finding_add(out, SEVERITY_WARNING, n->xml_id,
-		    "only fence_qarb can fence %s, and it relies on that node's own watchdog",
-		    n->name);
-	finding_remedy(out,
-		       "fence %s with an external device (IPMI, PDU, hypervisor) at level 1, "
-		       "and use fence_qarb at level 2",
-		       n->name);
-}
-
-void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
-{
-	if (!is_by_watchdog(cfg))
-		check_nodes(cfg, check_unfenced, out);
-}
-
 void fence_qarb_alone_check(struct cluster_config *cfg, struct findings *out)
 {
-	check_nodes(cfg, check_qarb_alone, out);
+	if (disabled_by(cfg) != NULL)
+		return;
+	for (ARRAY_EACH(n, cfg->node, cfg->node_count)) {
+		struct fencing x = fencing_of(cfg, n->name);
+
+		if (!n->in_cib || x.device.count == 0 || x.device.count != x.qarb_devices)
+			continue;
+		finding_add(
+			out, SEVERITY_WARNING, n->xml_id,
+			"only fence_qarb can fence %s, and it relies on that node's own watchdog",
+			n->name);
+		finding_add_ids(out, &x.device);
+		finding_add_ids(out, &x.level);
+		finding_remedy(out,
+			       "fence %s with an external device (IPMI, PDU, hypervisor) at level "
+			       "1, and use fence_qarb at level 2",
+			       n->name);
+	}
 }
 
 void stonith_disabled_check(struct cluster_config *cfg, struct findings *out)

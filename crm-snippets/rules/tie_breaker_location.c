@@ -164,8 +164,7 @@ void tie_breaker_location_check(struct cluster_config *cfg, struct findings *out
 		    "the services prefer different nodes, and %zu of them would be interrupted "
 		    "in a tie because of scores that contradict tie_breaker",
 		    against.count);
-	for (size_t i = 0; i < against.count; i++)
-		finding_add_id(out, cibxml_id(against.node[i]));
+	finding_add_ids(out, &against);
 	finding_remedy(out, "none is needed if they are spread on purpose. If each has %s wins",
 		       cfg->workload_auto
 			       ? "a priority, the half with the higher sum of priorities"
