@@ -137,7 +137,8 @@ static struct failback_place failback_place(const struct failback *b, xmlNode *r
 	p.there = p.settled && cluster_same_name(p.node, b->to);
 	for (ARRAY_EACH(step, b->step, b->step_count))
 		if (p.there && p.waiting == NULL && !is_done(step, &all))
-			p.waiting = step->text;
+			p.waiting = text_make("%s %s on %s", step->op, cibxml_id(step->primitive),
+					      step->node);
 	return p;
 }
 
@@ -186,16 +187,20 @@ const char *failback_clear_command(const char *rsc, const char *node)
 /* A later step replaces an earlier one for the same primitive and node. */
 static void add_step(struct failback *b, xmlNode *primitive, const char *op, const char *node)
 {
-	size_t i = 0;
+	struct failback_step *step = NULL;
+	bool named = cluster_outermost(primitive) == b->xml;
 
-	while (i < b->step_count &&
-	       (b->step[i].primitive != primitive || !cluster_same_name(b->step[i].node, node)))
-		i++;
-	if (i == b->step_count)
-		(void)ARRAY_APPEND(b->step, b->step_count);
-	b->step[i] = (struct failback_step){ primitive, g_intern_string(op), g_intern_string(node),
-					     text_make("%s %s on %s", op, cibxml_id(primitive),
-						       node) };
+	for (ARRAY_EACH(s, b->step, b->step_count)) {
+		named = named || s->primitive == primitive;
+		if (s->primitive == primitive && cluster_same_name(s->node, node))
+			step = s;
+	}
+	if (!named)
+		b->others = text_make("%s, %s%s", b->others, b->others[0] == 0 ? "including " : "",
+				      cibxml_id(primitive));
+	if (step == NULL)
+		step = ARRAY_APPEND(b->step, b->step_count);
+	*step = (struct failback_step){ primitive, g_intern_string(op), g_intern_string(node) };
 }
 
 /* Print the steps of a transition, which may be NULL, and record them. */
@@ -227,7 +232,7 @@ static void read_steps(struct failback *b, const xmlNode *transition)
 }
 
 /* Report DRBD constraints that keep the resource, or a resource that it needs, off the target. */
-static void report_drbd_constraints(const struct failback *b, const char *cib, struct findings *all)
+static void report_drbd_constraints(struct failback *b, const char *cib)
 {
 	struct colocations bound = simulate_colocations(b->cfg, cib, b->xml);
 
@@ -239,15 +244,13 @@ static void report_drbd_constraints(const struct failback *b, const char *cib, s
 			needed = needed ||
 				 (cluster_outermost(c->with) == rsc && c->score >= SCORE_INFINITY);
 		if (needed && drbd_fence_is(constraint) && !drbd_fence_allows(constraint, b->to))
-			finding_add(all, SEVERITY_ERROR, NULL,
-				    "%s; DRBD removes it after the resync",
-				    drbd_fence_text(constraint));
+			failback_refuse(b, "%s; DRBD removes it after the resync",
+					drbd_fence_text(constraint));
 	}
 }
 
-/* Simulate the move and the removal of its constraint, and print the steps in order.
- * out: b, the steps; all, the errors and warnings about the move. */
-static void failback_simulate(struct failback *b, struct findings *all)
+/* Simulate the move and the removal of its constraint, and print the steps in order. */
+static void failback_simulate(struct failback *b)
 {
 	const char *start = scratch_save(b->cfg->cib), *cib = scratch_name();
 	struct failback_place p;
@@ -259,13 +262,13 @@ static void failback_simulate(struct failback *b, struct findings *all)
 	read_steps(b, dom_find(shown, "transition"));
 	cibxml_free(shown);
 	if (!cluster_same_name(p.node, b->to)) {
-		report_drbd_constraints(b, cib, all);
-		finding_add(all, SEVERITY_ERROR, NULL,
-			    "Pacemaker would not run %s on the target: constraints, bans or "
-			    "failures prevent it (%s)",
-			    b->rsc, p.text);
+		report_drbd_constraints(b, cib);
+		failback_refuse(b,
+				"Pacemaker would not run %s on the target: constraints, bans or "
+				"failures prevent it (%s)",
+				b->rsc, p.text);
 	}
-	if (finding_count(all, SEVERITY_ERROR) != 0)
+	if (finding_count(&b->objections, SEVERITY_ERROR) != 0)
 		return;
 	/* Does the resource stay on the target when the constraint is removed? */
 	(void)change_constraint(b, cib, CONSTRAINT_CLEAR);
@@ -273,10 +276,10 @@ static void failback_simulate(struct failback *b, struct findings *all)
 	p = failback_place(b, dom_find(shown, "revised_cluster_status"));
 	cibxml_free(shown);
 	if (p.node[0] != 0 && !cluster_same_name(p.node, b->to))
-		finding_add(all, SEVERITY_WARNING, NULL,
-			    "%s would return to %s right after the move: its stickiness does not "
-			    "outweigh its location scores",
-			    b->rsc, p.node);
+		failback_warn(b,
+			      "%s would return to %s right after the move: its stickiness does not "
+			      "outweigh its location scores",
+			      b->rsc, p.node);
 }
 
 /* ---- the command ---- */
@@ -381,22 +384,6 @@ static bool watch(const struct failback *b, uint64_t start_ms, const char **wait
 	return false;
 }
 
-/* returns: a text such as ", including a, b" that names the other interrupted resources. */
-static const char *others_text(const struct failback *b)
-{
-	const char *text = "";
-
-	for (ARRAY_EACH(step, b->step, b->step_count)) {
-		const struct failback_step *first = b->step;
-
-		while (first->primitive != step->primitive)
-			first++;
-		if (first == step && cluster_outermost(step->primitive) != b->xml)
-			text = text_join(text, ", ", cibxml_id(step->primitive));
-	}
-	return text[0] != 0 ? text_make(", including %s", text) : "";
-}
-
 static int move_and_wait(const struct failback *b)
 {
 	uint64_t start_ms = clock_now_ms(), down_ms;
@@ -424,7 +411,7 @@ static int move_and_wait(const struct failback *b)
 				 b->timeout_s, failback_clear_command(b->rsc, b->to));
 	if (there)
 		(void)printf("%s runs on %s; it was down for at most %.1f s%s\n", b->rsc, b->to,
-			     (double)down_ms / 1000, others_text(b));
+			     (double)down_ms / 1000, b->others);
 	else if (waiting != NULL)
 		crm_message("%s: %s runs on %s, but this step is unfinished: %s; %s", why, b->rsc,
 			    b->to, waiting, left);
@@ -437,7 +424,6 @@ static int move_and_wait(const struct failback *b)
 
 static int failback_run(struct failback *b, bool dry_run, bool force)
 {
-	struct findings all = { .count = 0 };
 	struct failback_place p;
 	int code;
 	xmlNode *shown;
@@ -452,10 +438,10 @@ static int failback_run(struct failback *b, bool dry_run, bool force)
 	if (p.there) {
 		(void)printf("%s is already on %s: nothing to do\n", b->rsc, b->to);
 	} else {
-		failback_check(b, shown, &all);
-		failback_simulate(b, &all);
+		failback_check(b, shown);
+		failback_simulate(b);
 		(void)fflush(stdout);
-		code = report_objections(&all, force);
+		code = report_objections(&b->objections, force);
 		if (code == COMMAND_DONE && !dry_run)
 			code = move_and_wait(b);
 	}
@@ -466,7 +452,7 @@ static int failback_run(struct failback *b, bool dry_run, bool force)
 int failback_main(int argc, char **argv)
 {
 	const char *config = NULL;
-	struct failback b = { .timeout_s = FAILBACK_TIMEOUT_S };
+	struct failback b = { .timeout_s = FAILBACK_TIMEOUT_S, .others = "" };
 	bool dry_run = false, force = false;
 	const struct command_option options[] = {
 		{ .name = "cib", .text = &b.cib },

@@ -11,7 +11,6 @@ struct failback_step {
 	xmlNode *primitive;
 	const char *op;
 	const char *node;
-	const char *text; /* such as "start web on node2" */
 };
 
 struct failback {
@@ -24,7 +23,12 @@ struct failback {
 	xmlNode *xml; /* the resource's element */
 	struct failback_step *step;
 	size_t step_count;
+	const char *others; /* such as ", including a, b": the other interrupted resources */
+	struct findings objections; /* the errors and warnings about the move */
 };
+
+#define failback_refuse(b, ...) finding_add(&(b)->objections, SEVERITY_ERROR, NULL, __VA_ARGS__)
+#define failback_warn(b, ...) finding_add(&(b)->objections, SEVERITY_WARNING, NULL, __VA_ARGS__)
 
 /* Does its target-role keep the primitive from running, or from being promoted? */
 bool failback_is_off(const struct failback *b, const xmlNode *primitive);
@@ -33,6 +37,6 @@ bool failback_is_off(const struct failback *b, const xmlNode *primitive);
 const char *failback_clear_command(const char *rsc, const char *node);
 
 /* Add the errors and warnings that need no simulation. in: shown, the output of crm_mon. */
-void failback_check(const struct failback *b, xmlNode *shown, struct findings *all);
+void failback_check(struct failback *b, xmlNode *shown);
 
 #endif

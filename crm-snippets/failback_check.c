@@ -6,23 +6,23 @@
 #include "crm-snippets/runner.h"
 #include "crm-snippets/text.h"
 
-static void check_node(const struct failback *b, xmlNode *shown, struct findings *all)
+static void check_node(struct failback *b, xmlNode *shown)
 {
 	const xmlNode *x = cibxml_child(dom_find(shown, "nodes"), "node");
 
 	while (x != NULL && !cluster_same_name(cibxml_attribute(x, "name"), b->to))
 		x = cibxml_next(x);
 	if (!cibxml_has(dom_find(shown, "current_dc"), "with_quorum", "true"))
-		finding_add(all, SEVERITY_ERROR, NULL, "this partition has no quorum");
+		failback_refuse(b, "this partition has no quorum");
 	if (!cibxml_has(x, "online", "true") || cibxml_has(x, "unclean", "true") ||
 	    cibxml_has(x, "pending", "true"))
-		finding_add(all, SEVERITY_ERROR, NULL, "%s is not online", b->to);
+		failback_refuse(b, "%s is not online", b->to);
 	else if (cibxml_has(x, "shutdown", "true"))
-		finding_add(all, SEVERITY_ERROR, NULL, "%s is shutting down", b->to);
+		failback_refuse(b, "%s is shutting down", b->to);
 	if (cibxml_has(x, "standby", "true") || cibxml_has(x, "standby_onfail", "true"))
-		finding_add(all, SEVERITY_ERROR, NULL, "%s is in standby", b->to);
+		failback_refuse(b, "%s is in standby", b->to);
 	if (cibxml_has(x, "maintenance", "true"))
-		finding_add(all, SEVERITY_ERROR, NULL, "%s is in maintenance", b->to);
+		failback_refuse(b, "%s is in maintenance", b->to);
 }
 
 /* Add the target's attributes from one section of the CIB. Skip names that are already listed. */
@@ -71,27 +71,25 @@ static int ask_qarbd(const struct failback *b)
 	return answer;
 }
 
-static void check_vote(const struct failback *b, const char *vote, struct findings *all)
+static void check_vote(struct failback *b, const char *vote)
 {
 	int available;
 
 	if (vote != NULL && strcmp(vote, "0") == 0)
-		finding_add(all, SEVERITY_ERROR, NULL, "%s does not have the arbiters' vote",
-			    b->to);
+		failback_refuse(b, "%s does not have the arbiters' vote", b->to);
 	if (vote != NULL || b->cib != NULL || !b->cfg->qarb)
 		return;
 	available = ask_qarbd(b);
 	if (available == 0)
-		finding_add(all, SEVERITY_ERROR, NULL,
-			    "%s is not available on the arbiters, see qarbctl status", b->to);
+		failback_refuse(b, "%s is not available on the arbiters, see qarbctl status",
+				b->to);
 	else if (available < 0)
-		finding_add(all, SEVERITY_WARNING, NULL,
-			    "the local qarbd does not report whether %s reaches the arbiters",
-			    b->to);
+		failback_warn(b, "the local qarbd does not report whether %s reaches the arbiters",
+			      b->to);
 }
 
 /* Check the target's health, fail counts, promotion score and vote. */
-static void check_attributes(const struct failback *b, struct findings *all)
+static void check_attributes(struct failback *b)
 {
 	struct dom_list list = { NULL, 0 };
 	const char *vote = NULL;
@@ -111,29 +109,28 @@ static void check_attributes(const struct failback *b, struct findings *all)
 		if (strcmp(name, "qarb-vote") == 0)
 			vote = value;
 		if (text_starts_with(name, "#health") && (red || cibvalue_is(value, "yellow")))
-			finding_add(all, red ? SEVERITY_ERROR : SEVERITY_WARNING, NULL,
+			finding_add(&b->objections, red ? SEVERITY_ERROR : SEVERITY_WARNING, NULL,
 				    "the health of %s is %s (%s)", b->to, value, name);
 		if (text_starts_with(name, "fail-count-") && score != 0 && is_own(b, name + 11))
-			finding_add(all, SEVERITY_WARNING, NULL,
-				    "%.*s has failed on %s before (fail count %s); crm_resource "
-				    "--cleanup resets the count",
-				    (int)strcspn(name + 11, ":#"), name + 11, b->to, value);
+			failback_warn(b,
+				      "%.*s has failed on %s before (fail count %s); crm_resource "
+				      "--cleanup resets the count",
+				      (int)strcspn(name + 11, ":#"), name + 11, b->to, value);
 		if (!b->promotable || !text_starts_with(name, "master-") || !is_own(b, name + 7))
 			continue;
 		scored = true;
 		if (score < 0)
-			finding_add(all, SEVERITY_ERROR, NULL,
-				    "the promotion score of %s on %s is %s", b->rsc, b->to, value);
+			failback_refuse(b, "the promotion score of %s on %s is %s", b->rsc, b->to,
+					value);
 	}
 	if (!scored)
-		finding_add(all, SEVERITY_ERROR, NULL, "%s has no promotion score on %s", b->rsc,
-			    b->to);
-	check_vote(b, vote, all);
+		failback_refuse(b, "%s has no promotion score on %s", b->rsc, b->to);
+	check_vote(b, vote);
 }
 
 /* Check a constraint from an earlier move or ban. If it has no lifetime, it would conflict with
  * ours. If it has one, our move may remove it, and the user must be told. */
-static void check_leftover(const struct failback *b, xmlNode *constraint, struct findings *all)
+static void check_leftover(struct failback *b, xmlNode *constraint)
 {
 	/* crm_resource names the node either in a rule or in an attribute. */
 	const xmlNode *uname = dom_find(constraint, "expression");
@@ -144,40 +141,39 @@ static void check_leftover(const struct failback *b, xmlNode *constraint, struct
 	const char *end = move_leftover_end(constraint, &over);
 
 	if (end == NULL)
-		finding_add(all, SEVERITY_ERROR, NULL,
-			    "an earlier move or ban has left the constraint %s; %s removes it", id,
-			    failback_clear_command(b->rsc, NULL));
+		failback_refuse(b,
+				"an earlier move or ban has left the constraint %s; %s removes it",
+				id, failback_clear_command(b->rsc, NULL));
 	else if (!over && text_starts_with(id, "cli-ban-") && target)
-		finding_add(all, SEVERITY_ERROR, NULL,
-			    "%s is banned from %s by %s until %s; %s removes it", b->rsc, b->to, id,
-			    end, failback_clear_command(b->rsc, b->to));
+		failback_refuse(b, "%s is banned from %s by %s until %s; %s removes it", b->rsc,
+				b->to, id, end, failback_clear_command(b->rsc, b->to));
 	else if (!over && text_starts_with(id, "cli-prefer-") && node != NULL && !target)
-		finding_add(all, SEVERITY_WARNING, NULL,
-			    "an earlier move keeps %s on %s until %s; this move would cancel it",
-			    b->rsc, node, end);
+		failback_warn(b,
+			      "an earlier move keeps %s on %s until %s; this move would cancel it",
+			      b->rsc, node, end);
 }
 
-static void check_managed(const struct failback *b, xmlNode *shown, struct findings *all)
+static void check_managed(struct failback *b, xmlNode *shown)
 {
 	const char *managed = cluster_meta(b->cfg, b->xml, "is-managed", NULL);
 	const char *maintenance = cluster_meta(b->cfg, b->xml, "maintenance", NULL);
 	const xmlNode *first = dom_find(b->xml, "primitive");
 
 	if (failback_is_off(b, first))
-		finding_add(all, SEVERITY_ERROR, NULL, "%s is disabled (target-role is %s)", b->rsc,
-			    cluster_meta(b->cfg, first, "target-role", NULL));
+		failback_refuse(b, "%s is disabled (target-role is %s)", b->rsc,
+				cluster_meta(b->cfg, first, "target-role", NULL));
 	if (cibxml_has(dom_find(shown, "cluster_options"), "maintenance-mode", "true"))
-		finding_add(all, SEVERITY_ERROR, NULL, "the cluster is in maintenance");
+		failback_refuse(b, "the cluster is in maintenance");
 	else if (cibvalue_truth(managed) == 0 || cibvalue_truth(maintenance) == 1)
-		finding_add(all, SEVERITY_ERROR, NULL, "%s is not managed", b->rsc);
+		failback_refuse(b, "%s is not managed", b->rsc);
 }
 
-void failback_check(const struct failback *b, xmlNode *shown, struct findings *all)
+void failback_check(struct failback *b, xmlNode *shown)
 {
-	check_node(b, shown, all);
-	check_managed(b, shown, all);
+	check_node(b, shown);
+	check_managed(b, shown);
 	for (CIBXML_EACH(constraint, b->cfg->constraints, "rsc_location"))
 		if (move_leftover_is(constraint) && cibxml_has(constraint, "rsc", b->rsc))
-			check_leftover(b, constraint, all);
-	check_attributes(b, all);
+			check_leftover(b, constraint);
+	check_attributes(b);
 }
