@@ -3,10 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/util.h"
-#include "crm-snippets/crm.h"
 #include "crm-snippets/rules/rules.h"
-#include "crm-snippets/text.h"
 
 static const char check_help[] =
 	"Usage: qarb-crm check [OPTION]... [RULE]...\n"

@@ -7,8 +7,6 @@
 #include <strings.h>
 
 #include "base/number.h"
-#include "base/util.h"
-#include "crm-snippets/text.h"
 
 enum { CLUSTER_SYNC_TIMEOUT_MS = 30000 }; /* votequorum's default */
 

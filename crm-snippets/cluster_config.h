@@ -3,13 +3,8 @@
 #ifndef QARB_CRM_CLUSTER_CONFIG_H
 #define QARB_CRM_CLUSTER_CONFIG_H
 
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
-
 #include "config/config.h"
-#include "crm-snippets/array.h"
-#include "crm-snippets/dom.h"
+#include "crm-snippets/util.h"
 #include "fence-bridge/cibvalue.h"
 
 enum { SCORE_INFINITY = CIBVALUE_INFINITY };

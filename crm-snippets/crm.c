@@ -8,9 +8,6 @@
 
 #include <crm/common/results.h>
 
-#include "base/util.h"
-#include "crm-snippets/runner.h"
-#include "crm-snippets/text.h"
 #include "config/confile.h"
 
 void crm_message(const char *format, ...)

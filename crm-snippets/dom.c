@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "crm-snippets/dom.h"
-
-#include "crm-snippets/array.h"
+#include "crm-snippets/util.h"
 
 void dom_list_add(struct dom_list *list, xmlNode *xml)
 {

@@ -9,10 +9,6 @@
 #include <crm/common/results.h>
 
 #include "crm-snippets/rules/rules.h"
-#include "crm-snippets/runner.h"
-#include "crm-snippets/scores.h"
-#include "crm-snippets/simulate.h"
-#include "crm-snippets/text.h"
 #include "sys/clock.h"
 
 enum {

@@ -4,7 +4,6 @@
 #define QARB_CRM_FAILBACK_H
 
 #include "crm-snippets/crm.h"
-#include "crm-snippets/finding.h"
 
 /* The last planned operation of a primitive on one node. */
 struct failback_step {

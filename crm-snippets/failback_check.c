@@ -3,8 +3,6 @@
 
 #include "crm-snippets/failback.h"
 #include "crm-snippets/rules/rules.h"
-#include "crm-snippets/runner.h"
-#include "crm-snippets/text.h"
 
 static void check_node(struct failback *b, xmlNode *shown)
 {

@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "crm-snippets/finding.h"
+#include "crm-snippets/crm.h"
 
 #include <stdio.h>
 
 #include "cli/emit.h"
-#include "crm-snippets/array.h"
-#include "crm-snippets/dom.h"
-#include "crm-snippets/text.h"
 
 const char *const severity_words[] = { "info", "warning", "error" };
 

@@ -7,12 +7,8 @@
 
 #include <crm/common/results.h>
 
-#include "base/util.h"
-#include "crm-snippets/crm.h"
 #include "crm-snippets/plan.h"
-#include "crm-snippets/runner.h"
-#include "crm-snippets/text.h"
-#include "crm-snippets/trial.h"
+#include "crm-snippets/simulate.h"
 
 /* ---- applying a change to the CIB atomically ---- */
 

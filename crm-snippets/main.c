@@ -6,7 +6,6 @@
 #include <crm/common/logging.h>
 
 #include "crm-snippets/crm.h"
-#include "crm-snippets/runner.h"
 
 static const char main_help[] =
 	"Usage: qarb-crm COMMAND [OPTION]...\n"

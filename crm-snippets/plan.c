@@ -3,12 +3,7 @@
 
 #include <string.h>
 
-#include "base/util.h"
-#include "crm-snippets/crm.h"
 #include "crm-snippets/rules/rules.h"
-#include "crm-snippets/scores.h"
-#include "crm-snippets/text.h"
-#include "crm-snippets/trial.h"
 
 /* ---- where in the CIB the stickiness must be set ---- */
 

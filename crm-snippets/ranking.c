@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "crm-snippets/split.h"
-#include "crm-snippets/trial.h"
+#include "crm-snippets/simulate.h"
 #include "fence-bridge/cibusage.h"
 #include "fence-bridge/cluster_state.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "crm-snippets/runner.h"
+#include "crm-snippets/crm.h"
 
 #include <errno.h>
 #include <signal.h>
@@ -8,10 +8,6 @@
 #include <string.h>
 
 #include <crm/common/results.h>
-
-#include "base/util.h"
-#include "crm-snippets/crm.h"
-#include "crm-snippets/text.h"
 
 enum {
 	RUNNER_LIMIT_MS = 120000, /* the CIB manager's clients wait 30 s for each of their calls */

@@ -1,12 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "crm-snippets/scores.h"
-
 #include <string.h>
 
 #include "crm-snippets/rules/rules.h"
-#include "crm-snippets/simulate.h"
-#include "crm-snippets/text.h"
-#include "crm-snippets/trial.h"
 
 struct score_table {
 	GHashTable *list; /* a struct score_list for each primitive and bundle */

@@ -5,9 +5,6 @@
 
 #include <crm/common/results.h>
 
-#include "crm-snippets/crm.h"
-#include "crm-snippets/text.h"
-
 /* The promotion score that we assume if no agent has set one. */
 static const char simulate_promotion_score[] = "10";
 

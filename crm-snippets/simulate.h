@@ -3,8 +3,7 @@
 #ifndef QARB_CRM_SIMULATE_H
 #define QARB_CRM_SIMULATE_H
 
-#include "crm-snippets/cluster_config.h"
-#include "crm-snippets/runner.h"
+#include "crm-snippets/crm.h"
 
 /* Simulate one transition. Exits on failure. in: from, the CIB's file; to, the file for the
  * resulting CIB, or NULL to only plan the transition and show the scores.
@@ -63,5 +62,125 @@ struct colocations {
 
 struct colocations simulate_colocations(const struct cluster_config *cfg, const char *cib,
 					xmlNode *rsc);
+
+/* scores.c: the scores that location constraints give each resource on each node. crm_simulate
+ * computes them, so rules, tags, sets, templates and opt-in clusters are all handled. */
+
+/* A negative score means that the resource may not run on the node. */
+struct score {
+	const char *node;
+	int value;
+};
+
+/* The scores of one resource. It may not run on a node that is not listed. */
+struct score_list {
+	struct score *score;
+	size_t count;
+};
+
+/* in: rsc, any resource; promoted, get the scores of its promoted role. */
+struct score_list scores_of(struct cluster_config *cfg, xmlNode *rsc, bool promoted);
+int scores_on(const struct score_list *list, const char *node);
+/* Add the ids of a resource's location constraints, including those for its promoted role.
+ * in: bans, add only those with a negative score. */
+void scores_add_ids(struct cluster_config *cfg, xmlNode *rsc, bool bans, struct findings *out);
+
+/* trial.c: a trial is a series of simulations: the cluster starts, each node is lost and returns,
+ * and each promoted role is taken over by another node. It records where the services run after
+ * each step. */
+
+enum {
+	/* Limits on the product of nodes and resources, and on resources alone. A larger trial
+	 * takes minutes, because crm_simulate searches the whole CIB for each action. */
+	TRIAL_SIZE_MAX = 2000,
+	TRIAL_RESOURCES_MAX = 200,
+	TRIAL_REMEDY_MS = 3000, /* CPU time that a rule may spend on finding remedies */
+	TRIAL_ROUNDS = 5,	/* limit on transitions per step; some clusters never settle */
+};
+
+enum trial_event { TRIAL_START = 0, TRIAL_LOST, TRIAL_RETURNS, TRIAL_TAKEN_OVER };
+
+struct trial_step {
+	enum trial_event event;
+	const char *node;
+	const char *promoted;	     /* the primitive whose role was taken over */
+	size_t after;		     /* the index of the step that it follows */
+	struct places at;	     /* where the resources run afterwards */
+	struct dom_list interrupted; /* services that were stopped although their node stayed up */
+	xmlNode *shown;		     /* crm_simulate's output */
+	const char *cib;	     /* the file of the CIB after the step */
+};
+
+struct trial {
+	struct trial_step *step;
+	size_t count;
+	size_t next;   /* next event: counts the nodes, then the entries of step[0].at */
+	int rounds;    /* how many transitions are simulated for each step */
+	bool unstable; /* services may keep moving after a step */
+};
+
+/* returns: the complete trial; NULL if the cluster is too large. */
+const struct trial *trial_of(struct cluster_config *cfg);
+bool trial_is_too_large(const struct cluster_config *cfg);
+/* The CPU time that Pacemaker's tools have used. Unlike wall time, it hardly depends on load. */
+uint64_t trial_cpu_ms(void);
+const char *trial_limit_text(void);
+/* Show the progress if standard error is a terminal. done == all erases it. */
+void trial_progress(const char *what, size_t done, size_t all);
+
+/* Simulate an event until the cluster settles.
+ * in: cib, from simulate_copy(), which this frees; s, with the event and its node; rounds, the
+ * maximum number of transitions, or 0 to only plan the first one, which is fast.
+ * out: s. returns: the number of transitions with actions. */
+int trial_step(const struct cluster_config *cfg, xmlNode *cib, int rounds, struct trial_step *s);
+/* Free s->shown and remove s->cib, which are large. The other results stay valid. */
+void trial_step_free(struct trial_step *s);
+
+/* in: node, or NULL for any node. */
+bool trial_runs(const struct trial_step *s, const char *service, const char *node);
+bool trial_interrupts(const struct trial_step *s, const char *service);
+/* Does `one` run on a node of `other`? If `other` is promoted somewhere, only that node counts. */
+bool trial_is_with(const struct trial_step *s, const char *one, const char *other);
+/* Compare the trials before (was) and after (is) a change to one service. The change is harmful if
+ * the service moves when a node returns, or if any step gets worse. The cluster must not be too
+ * large. returns: a description of the first harmful effect, or NULL. */
+const char *trial_find_harm(struct cluster_config *was, struct cluster_config *is,
+			    const char *service);
+
+/* workload.c: finds the service that each ocf:qarb:workload agent is bound to. */
+
+/* How an agent is bound to a service, from worst to best. */
+enum bond_kind {
+	BOND_NONE = 0,
+	BOND_ROLE,   /* to any instance of a promotable clone, not just the promoted one */
+	BOND_FINITE, /* by a finite score */
+	BOND_FIRM,   /* in its group, or colocated by INFINITY */
+};
+
+struct bond {
+	xmlNode *agent;
+	xmlNode *service; /* NULL for BOND_NONE */
+	enum bond_kind kind;
+	bool monitored;		   /* without a monitor its weight expires */
+	struct colocations beyond; /* the service's colocations; only for BOND_FIRM, not clones */
+};
+
+struct bonds {
+	struct bond *bond; /* one for each agent */
+	size_t count;
+};
+
+const struct bonds *workload_bonds(struct cluster_config *cfg);
+/* Does an agent follow this service, so that the service's partition wins a tie? */
+bool workload_follows(struct cluster_config *cfg, xmlNode *service);
+
+/* Whether a service has a weight with "workload: auto". */
+enum workload_auto {
+	WORKLOAD_NEVER = 0,	 /* no: it runs on all nodes, or the device is not qarb */
+	WORKLOAD_NEEDS_PRIORITY, /* no: only other services have a priority */
+	WORKLOAD_COUNTS,
+};
+
+enum workload_auto workload_auto_of(const struct cluster_config *cfg, xmlNode *service);
 
 #endif

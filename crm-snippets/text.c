@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "crm-snippets/text.h"
+#include "crm-snippets/util.h"
 
 #include <string.h>
-
-#include "crm-snippets/array.h"
 
 /* Characters that need no quotes. isalnum() is not used, because the shell's locale may differ. */
 static const char text_harmless[] = G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._:=+-";

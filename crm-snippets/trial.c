@@ -1,14 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "crm-snippets/trial.h"
+#include "crm-snippets/simulate.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/times.h>
 #include <unistd.h>
-
-#include "base/util.h"
-#include "crm-snippets/text.h"
 
 static bool is_interruption(const char *action)
 {

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "crm-snippets/workload.h"
+#include "crm-snippets/simulate.h"
 
 #include <stdlib.h>
 
-#include "crm-snippets/text.h"
 #include "fence-bridge/cibusage.h"
 
 /* A monitor for the role Stopped does not run where the resource runs. */

@@ -5,10 +5,8 @@
  * it. Otherwise it is a note, because the only remedy is to remove the delay. */
 #include <string.h>
 
-#include "base/util.h"
 #include "crm-snippets/rules/rules.h"
 #include "crm-snippets/split.h"
-#include "crm-snippets/text.h"
 
 struct context {
 	const struct cluster_config *cfg;

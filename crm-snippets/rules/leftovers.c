@@ -3,7 +3,6 @@
 #include <crm/common/iso8601.h>
 
 #include "crm-snippets/rules/rules.h"
-#include "crm-snippets/text.h"
 
 /* crm_resource --move and --ban, which crm and pcs also use, leave a constraint behind. Without a
  * lifetime it applies until somebody clears it. */

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The CIB and corosync.conf must agree on node ids and names, because evictions use both. */
 #include "crm-snippets/rules/rules.h"
-#include "crm-snippets/text.h"
 
 static void check_nameless(const struct cluster_config *cfg, struct findings *out)
 {

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Settings that defeat the arbiter's vote. */
-
 #include "crm-snippets/rules/rules.h"
 
 /* The property has two names, and Pacemaker's version decides which one applies.

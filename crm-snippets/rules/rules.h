@@ -3,8 +3,7 @@
 #ifndef QARB_CRM_RULES_H
 #define QARB_CRM_RULES_H
 
-#include "crm-snippets/cluster_config.h"
-#include "crm-snippets/finding.h"
+#include "crm-snippets/simulate.h"
 
 void stonith_disabled_check(struct cluster_config *cfg, struct findings *out);
 void no_quorum_ignore_check(struct cluster_config *cfg, struct findings *out);

@@ -4,11 +4,7 @@
  * moves. */
 #include <string.h>
 
-#include "base/util.h"
 #include "crm-snippets/rules/rules.h"
-#include "crm-snippets/scores.h"
-#include "crm-snippets/text.h"
-#include "crm-snippets/trial.h"
 
 /* The services that move when a node returns, and the stickiness that prevents it. */
 struct failback_case {

@@ -6,10 +6,6 @@
 
 #include "crm-snippets/plan.h"
 #include "crm-snippets/rules/rules.h"
-#include "crm-snippets/scores.h"
-#include "crm-snippets/text.h"
-#include "crm-snippets/trial.h"
-#include "crm-snippets/workload.h"
 
 /* How a service's preferences compare with the tie-breaker's. */
 struct clash {

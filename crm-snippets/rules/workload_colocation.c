@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A workload agent must run on the same node as its service, and needs a monitor to renew its
  * weight. */
-
 #include "crm-snippets/rules/rules.h"
-#include "crm-snippets/trial.h"
-#include "crm-snippets/workload.h"
 
 /* Does the service run if the cluster starts with this agent disabled? */
 static bool runs_without(const struct cluster_config *cfg, const char *service, const char *agent)

@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Helpers for arrays, strings and XML. Arrays and strings are never freed, because qarb-crm runs
+ * only briefly. */
+#ifndef QARB_CRM_UTIL_H
+#define QARB_CRM_UTIL_H
+
+#include <glib.h>
+#include <stdarg.h>
+
+#include "base/util.h"
+#include "fence-bridge/cibxml.h"
+
+/* returns: zeroed memory. qarb-crm aborts if there is none. */
+void *memory_keep(size_t size);
+/* returns: the array, or a larger copy of it, with room for one more element. */
+void *array_grow(void *array, size_t count, size_t size);
+
+/* Add an element and increment count. The result points to the element. */
+#define ARRAY_APPEND(array, count)                                                                 \
+	((array) = array_grow(array, count, sizeof(*(array))), &(array)[(count)++])
+
+/* for (ARRAY_EACH(x, array, count)) points x to each element. An empty array may be NULL. */
+#define ARRAY_EACH(x, array, count)                                                                \
+	__typeof__(*(array)) *(x) = (array);                                                       \
+	(x) != NULL && (x) < (array) + (count);                                                    \
+	(x)++
+
+/* text.c: builds messages and shell commands. The strings are interned. */
+
+/* Intern a string from the heap, and free it. */
+const char *text_keep(char *text);
+/* Format a string like asprintf(). */
+const char *text_make(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* Format a string, and replace each byte of a control character with "?". */
+const char *text_line(const char *format, va_list ap) __attribute__((format(printf, 1, 0)));
+
+/* The text up to the first of these characters. */
+const char *text_before(const char *text, const char *ends);
+/* Append an item to a list, with the separator in between unless the list is empty. */
+const char *text_join(const char *list, const char *separator, const char *item);
+
+/* In text_starts_with() and text_is_one_of(), text may be NULL. */
+bool text_starts_with(const char *text, const char *prefix);
+#define text_is_one_of(text, ...) text_is_in(text, (const char *const[]){ __VA_ARGS__, NULL })
+bool text_is_in(const char *text, const char *const words[]);
+
+/* Quote a string for the shell, unless all of its characters are safe. */
+const char *text_word(const char *text);
+/* Can this name be used in a command? It must not begin with "-" like an option, and must not
+ * contain control characters, which could end the line. */
+bool text_is_usable(const char *name);
+/* Is this name safe for crmsh? crmsh splits its arguments again, and might change the wrong
+ * object. */
+bool text_suits_crmsh(const char *name);
+
+/* dom.c: XML helpers that extend cibxml.h for qarb-crm: lists of elements, searching and editing.
+ */
+
+struct dom_list {
+	xmlNode **node;
+	size_t count;
+};
+
+void dom_list_add(struct dom_list *list, xmlNode *xml);
+bool dom_list_has(const struct dom_list *list, const xmlNode *xml);
+
+/* Like cibxml_walk(), but skip everything inside x. The result need not be an element. */
+xmlNode *dom_skip(const xmlNode *root, xmlNode *x);
+/* The first element with this name at or below root, or NULL. root may be NULL. */
+xmlNode *dom_find(xmlNode *root, const char *name);
+/* Like dom_find(), for an element whose attribute has this value. */
+xmlNode *dom_find_with(xmlNode *root, const char *attribute, const char *value);
+/* The next element with the same name as x below root, or NULL. */
+xmlNode *dom_next(const xmlNode *root, const xmlNode *x);
+
+/* for (DOM_EACH(x, root, name)) iterates over the elements with this name at or below root. */
+#define DOM_EACH(x, root, name)                                                                    \
+	xmlNode *x = dom_find(root, name);                                                         \
+	(x) != NULL;                                                                               \
+	(x) = dom_next(root, x)
+
+void dom_set(xmlNode *xml, const char *name, const char *value);
+/* Add an element to parent. The attributes follow as pairs of name and value, ended by NULL. */
+#define dom_add(parent, name, ...) dom_add_with(parent, name, (const char *const[]){ __VA_ARGS__ })
+xmlNode *dom_add_with(xmlNode *parent, const char *name, const char *const attributes[]);
+void dom_remove(xmlNode *xml);
+
+static inline const xmlChar *dom_text(const char *text)
+{
+	return (const xmlChar *)text;
+}
+
+#endif
