@@ -6,7 +6,6 @@
  */
 #include <errno.h>
 #include <glib-unix.h>
-#include <glib.h>
 #include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -15,12 +14,14 @@
 #include <syslog.h>
 #include <unistd.h>
 
+#include <crm/cib.h>
 #include <crm/crm.h>
+#include <crm_config.h>
 
 #include "base/mutant.h"
 #include "cli/command.h"
 #include "fence-bridge/bridge.h"
-#include "fence-bridge/cibwatch.h"
+#include "fence-bridge/cibxml.h"
 #include "fence-bridge/qarbd_link.h"
 #include "fence-bridge/fencer.h"
 #include "fence-bridge/serving.h"
@@ -30,6 +31,7 @@
 enum {
 	MAIN_CONNECT_MS = 500,
 	MAIN_CIB_MS = 100, /* delay before a query, because CIB changes come in bursts */
+	MAIN_CIB_ANSWER_S = 10,
 };
 
 enum main_source { MAIN_QARBD = 0, MAIN_FENCER, MAIN_CIB, MAIN_SOURCES };
@@ -44,7 +46,7 @@ static struct {
 	GMainLoop *loop;
 	struct bridge bridge;
 	struct serving serving;
-	struct cluster_state saved; /* the CIB on disk when the bridge started */
+	struct cluster_state saved; /* the CIB on disk at the start; it has no status */
 	bool old_daemon;	    /* qarbd has refused the current message version */
 	struct evict_sync last;	    /* what was reported last */
 	bool reported;
@@ -53,6 +55,7 @@ static struct {
 	bool missed[MAIN_SOURCES]; /* the last log message was "not available" */
 	enum rc refused;	   /* why qarbd refused a report; logged once */
 	enum rc silent;		   /* why qarbd gave no answer; logged once */
+	cib_t *cib;
 	bool cib_asked;
 	bool cib_changed;
 	guint qarbd_watch;
@@ -163,43 +166,31 @@ static void main_update_serving(void)
 			   unable_words[m.serving.now.unable]);
 }
 
-static void main_cib_lost(void)
+/* The library may still use m.cib, so it is freed before the next connection. */
+static void main_cib_lost(gpointer user)
 {
-	m.cib_asked = false;
+	(void)user;
 	main_set_connected(MAIN_CIB, false);
 	memset(&m.bridge.cib, 0, sizeof(m.bridge.cib));
 	main_schedule_run();
 }
 
-static gboolean main_cib_query(gpointer user)
+static gboolean main_cib_query(gpointer user);
+
+static void main_cib_answer(xmlNode *msg, int call_id, int rc, xmlNode *output, void *user)
 {
+	struct cluster_state *f = &m.bridge.cib;
+	bool was_disabled = f->known && !f->stonith_enabled;
+
+	(void)msg;
+	(void)call_id;
 	(void)user;
-	if (!m.connected[MAIN_CIB] || m.cib_asked || !m.cib_changed)
-		return G_SOURCE_REMOVE;
-	m.cib_changed = false;
-	m.cib_asked = cibwatch_query() == RC_OK;
-	if (!m.cib_asked)
-		main_cib_lost();
-	return G_SOURCE_REMOVE;
-}
-
-static void main_cib_changed(void)
-{
-	if (!m.cib_changed)
-		(void)g_timeout_add(MAIN_CIB_MS, main_cib_query, NULL);
-	m.cib_changed = true;
-}
-
-static void main_cib_state(const struct cluster_state *f)
-{
-	const struct cluster_state *old = &m.bridge.cib;
-
-	if (f->known && !f->stonith_enabled && (!old->known || old->stonith_enabled))
+	cluster_state_read(rc == pcmk_ok ? output : NULL, f);
+	if (f->known && !f->stonith_enabled && !was_disabled)
 		bridge_log(LOG_ERR, "%s: no node can be evicted", bridge_disabled_text(f));
-	else if (f->known && f->stonith_enabled && old->known && !old->stonith_enabled)
+	else if (f->known && f->stonith_enabled && was_disabled)
 		bridge_log(LOG_NOTICE, "fencing is enabled in Pacemaker");
 	m.cib_asked = false;
-	m.bridge.cib = *f;
 	main_update_serving();
 	if (m.cib_changed || !f->known) {
 		m.cib_changed = true;
@@ -208,18 +199,51 @@ static void main_cib_state(const struct cluster_state *f)
 	main_schedule_run();
 }
 
+static gboolean main_cib_query(gpointer user)
+{
+	int call;
+
+	if (!m.connected[MAIN_CIB] || m.cib_asked || !m.cib_changed)
+		return G_SOURCE_REMOVE;
+	m.cib_changed = false;
+	call = m.cib->cmds->query(m.cib, NULL, NULL, cib_none);
+	m.cib_asked = call > 0;
+	if (m.cib_asked)
+		(void)m.cib->cmds->register_callback(m.cib, call, MAIN_CIB_ANSWER_S, FALSE, NULL,
+						     "qarb_facts", main_cib_answer);
+	else
+		main_cib_lost(user);
+	return G_SOURCE_REMOVE;
+}
+
+static void main_cib_changed(const char *event, xmlNode *msg)
+{
+	(void)event;
+	(void)msg;
+	if (!m.cib_changed)
+		(void)g_timeout_add(MAIN_CIB_MS, main_cib_query, NULL);
+	m.cib_changed = true;
+}
+
+static void main_disconnect_cib(void)
+{
+	if (m.cib != NULL)
+		(void)m.cib->cmds->signoff(m.cib);
+	g_clear_pointer(&m.cib, cib_delete);
+}
+
 static void main_connect_cib(void)
 {
-	static const struct cibwatch_handlers handlers = {
-		.lost = main_cib_lost,
-		.changed = main_cib_changed,
-		.state = main_cib_state,
-	};
-	bool there = cibwatch_connect(&handlers) == RC_OK;
+	bool there;
 
+	main_disconnect_cib();
+	m.cib = cib_new();
+	there = m.cib != NULL &&
+		m.cib->cmds->signon(m.cib, "qarb-fence-bridge", cib_query) == pcmk_ok &&
+		m.cib->cmds->set_connection_dnotify(m.cib, main_cib_lost) == pcmk_ok &&
+		m.cib->cmds->add_notify_callback(m.cib, "cib_diff_notify", main_cib_changed) ==
+			pcmk_ok;
 	main_set_connected(MAIN_CIB, there);
-	if (!there)
-		return;
 	m.cib_changed = true;
 	m.cib_asked = false;
 	(void)main_cib_query(NULL);
@@ -473,6 +497,7 @@ int main(int argc, char **argv)
 	};
 	const struct command_line line = { "", main_help, options, 0, 0, NULL };
 	char *program = argv[0];
+	xmlNode *saved;
 	int code;
 
 	command_program = "qarb-fence-bridge";
@@ -492,7 +517,11 @@ int main(int argc, char **argv)
 				      strerror(errno));
 	(void)signal(SIGPIPE, SIG_IGN);
 	bridge_log_open(foreground, debug, program);
-	cibwatch_read_saved(&m.saved);
+	saved = cibxml_read(CRM_CONFIG_DIR "/cib.xml");
+	cluster_state_read(saved, &m.saved);
+	cibxml_free(saved);
+	/* A shadow copy would hide the real CIB of the cluster. */
+	(void)unsetenv("CIB_shadow");
 	m.loop = g_main_loop_new(NULL, FALSE);
 	(void)g_unix_signal_add(SIGTERM, main_on_signal, m.loop);
 	(void)g_unix_signal_add(SIGINT, main_on_signal, m.loop);
@@ -502,6 +531,6 @@ int main(int argc, char **argv)
 	g_main_loop_run(m.loop);
 	qarbd_link_disconnect();
 	fencer_disconnect();
-	cibwatch_disconnect();
+	main_disconnect_cib();
 	return 0;
 }
