@@ -51,34 +51,20 @@ static struct {
 	struct evict_sync last;	    /* what was reported last */
 	bool reported;
 	bool connected[MAIN_SOURCES];
-	bool met[MAIN_SOURCES];	   /* the last log message was "connected" */
-	bool missed[MAIN_SOURCES]; /* the last log message was "not available" */
-	enum rc refused;	   /* why qarbd refused a report; logged once */
-	enum rc silent;		   /* why qarbd gave no answer; logged once */
+	int logged_level[MAIN_SOURCES]; /* of the last message about the connection */
+	enum rc refused;		/* why qarbd refused a report; logged once */
+	enum rc silent;			/* why qarbd gave no answer; logged once */
 	cib_t *cib;
 	bool cib_asked;
 	bool cib_changed;
 	guint qarbd_watch;
-	guint deadline;
-	guint run;
+	guint run; /* the source that calls main_run() next, or 0 */
 	struct bridge_entry logged[BRIDGE_ENTRIES];
 } m;
 
 static void main_schedule_run(void);
 
 /* ---- the log: syslog and Pacemaker's ---- */
-
-static void bridge_log_open(bool foreground, bool debug, char *program)
-{
-	char *arguments[] = { program, NULL };
-
-	/* Pacemaker's libraries write to Pacemaker's log, but use syslog only for daemons, so we
-	 * call syslog ourselves. Under systemd, also logging to standard error would duplicate each
-	 * line. */
-	(void)crm_log_init("qarb-fence-bridge", debug ? LOG_DEBUG : LOG_NOTICE, FALSE,
-			   foreground && getenv("JOURNAL_STREAM") == NULL, 1, arguments, TRUE);
-	openlog("qarb-fence-bridge", LOG_PID, LOG_DAEMON);
-}
 
 /* in: level as for syslog(3). */
 __attribute__((format(printf, 2, 3))) static void bridge_log(int level, const char *format, ...)
@@ -95,12 +81,13 @@ __attribute__((format(printf, 2, 3))) static void bridge_log(int level, const ch
 
 static void main_set_connected(enum main_source s, bool there)
 {
-	if (there && !m.met[s])
-		bridge_log(LOG_NOTICE, "connected to %s", main_source_names[s]);
-	else if (!there && !m.missed[s])
-		bridge_log(LOG_WARNING, "%s is not available, trying again", main_source_names[s]);
-	m.connected[s] = m.met[s] = there;
-	m.missed[s] = !there;
+	int level = there ? LOG_NOTICE : LOG_WARNING;
+
+	if (level != m.logged_level[s])
+		bridge_log(level, there ? "connected to %s" : "%s is not available, trying again",
+			   main_source_names[s]);
+	m.logged_level[s] = level;
+	m.connected[s] = there;
 }
 
 /* ---- Pacemaker's fencer ---- */
@@ -253,9 +240,7 @@ static void main_connect_cib(void)
 
 static void main_qarbd_lost(void)
 {
-	if (m.qarbd_watch != 0)
-		(void)g_source_remove(m.qarbd_watch);
-	m.qarbd_watch = 0;
+	g_clear_handle_id(&m.qarbd_watch, g_source_remove);
 	m.reported = false;
 	qarbd_link_disconnect();
 	main_set_connected(MAIN_QARBD, false);
@@ -272,9 +257,7 @@ static gboolean main_on_qarbd_event(gint fd, GIOCondition condition, gpointer us
 		m.reported = false;
 		main_schedule_run();
 	} else if (rc == RC_GONE || (condition & (G_IO_HUP | G_IO_ERR)) != 0) {
-		m.qarbd_watch = 0;
 		main_qarbd_lost();
-		return G_SOURCE_REMOVE;
 	}
 	return G_SOURCE_CONTINUE;
 }
@@ -283,11 +266,11 @@ static void main_connect_qarbd(void)
 {
 	enum rc rc = qarbd_link_connect();
 
-	if (rc == RC_REFUSED && m.refused != rc)
+	if (rc == RC_REFUSED && m.refused != rc) {
 		bridge_log(LOG_ERR, "cannot connect to qarbd: permission denied, or a process that "
 				    "does not run as root holds its IPC name");
-	if (rc == RC_REFUSED)
 		m.refused = rc;
+	}
 	if (rc != RC_OK) {
 		main_set_connected(MAIN_QARBD, false);
 		return;
@@ -378,37 +361,6 @@ static void main_log_entries(void)
 	}
 }
 
-static void main_perform(const struct bridge_action *a)
-{
-	if (a->type == BRIDGE_ASK_FENCE) {
-		bridge_log(LOG_NOTICE, "request %llu: %s %s", (unsigned long long)a->token,
-			   fence_action_text(a->fence), a->name);
-		fencer_fence(a);
-		return;
-	}
-	bridge_history(&m.bridge, clock_now_ms(), a->token, fencer_history(a->name) == RC_OK);
-}
-
-static gboolean main_on_deadline(gpointer user)
-{
-	(void)user;
-	m.deadline = 0;
-	main_schedule_run();
-	return G_SOURCE_REMOVE;
-}
-
-static void main_set_deadline(void)
-{
-	uint64_t at_ms = bridge_deadline_ms(&m.bridge), now_ms = clock_now_ms();
-
-	if (m.deadline != 0)
-		(void)g_source_remove(m.deadline);
-	m.deadline = 0;
-	if (at_ms != UINT64_MAX)
-		m.deadline = g_timeout_add(at_ms > now_ms ? (guint)(at_ms - now_ms) : 1,
-					   main_on_deadline, NULL);
-}
-
 static bool main_has_changes(void)
 {
 	static struct evict_sync s;
@@ -424,25 +376,37 @@ static bool main_has_changes(void)
 static gboolean main_run(gpointer user)
 {
 	struct bridge_action a;
+	uint64_t at_ms, now_ms;
 
 	(void)user;
 	m.run = 0;
 	if (m.connected[MAIN_QARBD] && main_has_changes())
 		main_sync();
-	while ((a = bridge_next(&m.bridge, clock_now_ms())).type != BRIDGE_NOTHING)
-		main_perform(&a);
+	while ((a = bridge_next(&m.bridge, clock_now_ms())).type != BRIDGE_NOTHING) {
+		if (a.type == BRIDGE_ASK_FENCE) {
+			bridge_log(LOG_NOTICE, "request %llu: %s %s", (unsigned long long)a.token,
+				   fence_action_text(a.fence), a.name);
+			fencer_fence(&a);
+		} else {
+			bridge_history(&m.bridge, clock_now_ms(), a.token,
+				       fencer_history(a.name) == RC_OK);
+		}
+	}
 	main_log_entries();
 	if (m.connected[MAIN_QARBD] && main_has_changes())
 		main_sync();
-	main_set_deadline();
+	at_ms = bridge_deadline_ms(&m.bridge);
+	now_ms = clock_now_ms();
+	if (m.run == 0 && at_ms != UINT64_MAX)
+		m.run = g_timeout_add(at_ms > now_ms ? (guint)(at_ms - now_ms) : 1, main_run, NULL);
 	return G_SOURCE_REMOVE;
 }
 
 /* Defer main_run() until the libraries' callbacks have returned. */
 static void main_schedule_run(void)
 {
-	if (m.run == 0)
-		m.run = g_idle_add(main_run, NULL);
+	g_clear_handle_id(&m.run, g_source_remove);
+	m.run = g_idle_add(main_run, NULL);
 }
 
 static gboolean main_on_sync_timer(gpointer user)
@@ -496,7 +460,7 @@ int main(int argc, char **argv)
 		{ .name = NULL },
 	};
 	const struct command_line line = { "", main_help, options, 0, 0, NULL };
-	char *program = argv[0];
+	char *program[] = { argv[0], NULL };
 	xmlNode *saved;
 	int code;
 
@@ -516,7 +480,12 @@ int main(int argc, char **argv)
 		return command_refuse(COMMAND_FAILED, "cannot become a daemon: %s",
 				      strerror(errno));
 	(void)signal(SIGPIPE, SIG_IGN);
-	bridge_log_open(foreground, debug, program);
+	/* Pacemaker's libraries write to Pacemaker's log, but use syslog only for daemons, so we
+	 * call syslog ourselves. Under systemd, also logging to standard error would duplicate each
+	 * line. */
+	(void)crm_log_init("qarb-fence-bridge", debug ? LOG_DEBUG : LOG_NOTICE, FALSE,
+			   foreground && getenv("JOURNAL_STREAM") == NULL, 1, program, TRUE);
+	openlog("qarb-fence-bridge", LOG_PID, LOG_DAEMON);
 	saved = cibxml_read(CRM_CONFIG_DIR "/cib.xml");
 	cluster_state_read(saved, &m.saved);
 	cibxml_free(saved);
