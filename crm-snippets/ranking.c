@@ -4,7 +4,6 @@
 
 #include "crm-snippets/split.h"
 #include "crm-snippets/simulate.h"
-#include "fence-bridge/cibusage.h"
 #include "fence-bridge/cluster_state.h"
 
 enum { RANKING_WEIGHT = 1 }; /* the workload agent's default */

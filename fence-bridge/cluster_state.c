@@ -4,9 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "fence-bridge/cibusage.h"
 #include "fence-bridge/cibvalue.h"
-#include "fence-bridge/cibxml.h"
 
 static const char *cluster_state_property(const xmlNode *crm_config, const char *name)
 {

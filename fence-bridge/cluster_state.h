@@ -3,11 +3,9 @@
 #ifndef QARB_FENCE_BRIDGE_CLUSTER_STATE_H
 #define QARB_FENCE_BRIDGE_CLUSTER_STATE_H
 
-#include <stdbool.h>
-#include <stdint.h>
-
 #include "model/limits.h"
 #include "model/node.h"
+#include "fence-bridge/cibxml.h"
 
 /* How much the CIB knows about what runs on a node. */
 enum cibnode_phase {
@@ -17,7 +15,7 @@ enum cibnode_phase {
 	CIBNODE_PROBED,
 };
 
-/* cibusage.h defines "service". */
+/* The part about cibusage.c defines "service". */
 struct node_serving {
 	enum cibnode_phase phase;
 	enum unable unable;
@@ -46,15 +44,62 @@ struct cluster_state {
 	struct cibnode node[NODES_MAX];
 };
 
-struct _xmlNode;
 struct cibusage_cluster;
 
 /* Can the node run resources, and what runs there? in: node, from the section "nodes", or NULL. */
-struct node_serving cibnode_serving(const struct cibusage_cluster *c, const struct _xmlNode *node);
+struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlNode *node);
 
 /* in: cib, the root element. out: f; known is false unless cib is a CIB with a configuration. */
-void cluster_state_read(const struct _xmlNode *cib, struct cluster_state *f);
+void cluster_state_read(const xmlNode *cib, struct cluster_state *f);
 /* returns: the node of this name, or NULL. */
 const struct cibnode *cluster_state_find(const struct cluster_state *f, const char *name);
+
+/* cibusage.c: finds the services that run on a node, from the CIB's configuration and operation
+ * history. A service is a resource that is interrupted if its node is lost. Fence devices, qarb's
+ * agents and clones that run on all nodes are not services. No I/O. */
+
+/* Data that is the same for all nodes. Its pointers point into the CIB. */
+struct cibusage_cluster {
+	xmlHashTable *ids;
+	const xmlNode *configuration, *status;
+	int node_count;
+	bool priorities; /* a service has a positive priority */
+	bool unmanaged;	 /* some service would keep running if Pacemaker stopped */
+};
+
+struct cibusage {
+	bool probed;		      /* the node has a history */
+	bool failed;		      /* an operation with on-fail=standby has failed */
+	uint32_t running;	      /* services, including those on its guest nodes */
+	uint32_t unmanaged, tolerant; /* how many are unmanaged, or have allow-unhealthy-nodes */
+	uint32_t weight; /* the sum of their priorities, or their number if no priority is set */
+};
+
+/* in: cib, the root element. out: c, to be released with cibusage_close(). */
+void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib);
+void cibusage_close(struct cibusage_cluster *c);
+
+/* in: state, the node's <node_state>, or NULL. */
+struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *state);
+
+/* serving.c: tracks whether this node can run resources, and the weight of those that it runs. The
+ * CIB does not always show that: resources keep running during an election, a restart of a
+ * Pacemaker daemon, or a stop in maintenance mode. So the last clear state is kept. No I/O. */
+
+enum { SERVING_GRACE_MS = 10000 }; /* keep the old result this long if the CIB is unclear */
+
+struct serving {
+	struct node_serving now; /* the result: `unable` and `weight` */
+	bool used;		 /* Pacemaker has been configured with this node */
+	bool clear;		 /* a clear state has been seen */
+	bool unmanaged;		 /* node_serving.unmanaged of the last known configuration */
+	enum cibnode_phase phase;
+	uint64_t since_ms; /* when the phase began */
+};
+
+/* Call this when the CIB has changed, and at least once a second. Initialise s to zero.
+ * in: live, from the running Pacemaker; saved, from its file when the bridge started. */
+void serving_update(struct serving *s, uint64_t now_ms, const struct cluster_state *live,
+		    const struct cluster_state *saved, uint32_t node_id);
 
 #endif

@@ -21,10 +21,8 @@
 #include "base/mutant.h"
 #include "cli/command.h"
 #include "fence-bridge/bridge.h"
-#include "fence-bridge/cibxml.h"
 #include "fence-bridge/qarbd_link.h"
 #include "fence-bridge/fencer.h"
-#include "fence-bridge/serving.h"
 #include "model/status.h"
 #include "sys/clock.h"
 

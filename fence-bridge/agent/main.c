@@ -10,8 +10,7 @@
 
 #include "base/util.h"
 #include "cli/command.h"
-#include "fence-bridge/agent/daemon.h"
-#include "fence-bridge/agent/options.h"
+#include "fence-bridge/agent/agent.h"
 #include "fence-bridge/agent/verdict.h"
 #include "sys/clock.h"
 

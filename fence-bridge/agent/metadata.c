@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/agent/options.h"
+#include "fence-bridge/agent/agent.h"
 
 /* clang-format off */
 #define PARAMETER(name, more, mixed, content, text) \

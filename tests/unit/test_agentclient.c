@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "base/util.h"
-#include "fence-bridge/agent/daemon.h"
+#include "fence-bridge/agent/agent.h"
 #include "tests/unit/fixture_firstd.h"
 
 static struct ipc_status status;

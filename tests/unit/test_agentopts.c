@@ -9,7 +9,7 @@
 #include <libxml/parser.h>
 
 #include "base/util.h"
-#include "fence-bridge/agent/options.h"
+#include "fence-bridge/agent/agent.h"
 
 static struct agent_options options;
 

@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The fence agent's parameters. No I/O. */
-#ifndef QARB_FENCE_BRIDGE_AGENT_OPTIONS_H
-#define QARB_FENCE_BRIDGE_AGENT_OPTIONS_H
+/* The fence agent's parameters and its requests to qarbd. */
+#ifndef QARB_FENCE_BRIDGE_AGENT_AGENT_H
+#define QARB_FENCE_BRIDGE_AGENT_AGENT_H
 
-#include "base/rc.h"
-#include "model/limits.h"
+#include "wire/ipcwire.h"
 
-#include <stdbool.h>
-#include <stdint.h>
+/* options.c: the parameters. No I/O. */
 
 enum agent_action {
 	AGENT_REBOOT = 0, /* the default */
@@ -40,5 +38,14 @@ RC_MUST_CHECK enum rc options_set(struct agent_options *o, const char *name, con
 /* Parse a "name=value" line of standard input, without its newline. Blank lines and comments are
  * ignored. returns: RC_SYNTAX, or the result of options_set(). */
 RC_MUST_CHECK enum rc options_line(struct agent_options *o, const char *line);
+
+/* daemon.c: the fence agent's requests to the local qarbd. Each returns NULL, or one line with the
+ * reason for its failure, which is valid until the next request. */
+
+/* Get a fresh status. A stale one is a failure. out: s, on success. */
+RC_MUST_CHECK const char *daemon_status(struct ipc_status *s);
+
+/* Have qarbd write a poison order for the node's current incarnation to its own slot. */
+RC_MUST_CHECK const char *daemon_poison(uint32_t node_id);
 
 #endif
