@@ -2,7 +2,6 @@
 #include "qarbd/checks/checker.h"
 
 #include <errno.h>
-#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
@@ -144,10 +143,7 @@ static void checker_update_config(struct checker *c)
 {
 	static struct config config;
 
-	if (LATEST_COUNT(&c->m->config) == c->config_count)
-		return;
-	c->config_count = LATEST_GET(&c->m->config, &config);
-	if (c->config_count != 0 &&
+	if (LATEST_TAKE(&c->m->config, c->config_count, &config) &&
 	    memcmp(&c->now, &config.heuristics, sizeof(config.heuristics)) != 0)
 		checker_take(c, &config.heuristics, clock_now_ms());
 }
@@ -168,24 +164,15 @@ static void checker_inherit(struct checker *c)
 
 static void checker_wait(const struct checker *c, const struct arbhook *h)
 {
-	struct pollfd p[CHECKS_MAX + 3] = {
+	struct pollfd p[3 + CHECKS_MAX] = {
 		{ .fd = c->m->wake_fd[PROC_CHECKS], .events = POLLIN },
 		{ .fd = c->m->life_fd, .events = POLLIN },
+		{ .fd = h->run.pid != 0 ? h->run.fd : -1, .events = POLLIN },
 	};
-	uint64_t due_ms = min_u64(checker_due_ms(c), arbhook_due_ms(h));
-	uint64_t now_ms = clock_now_ms();
-	int timeout_ms = -1;
 
-	for (uint32_t i = 0; i < CHECKS_MAX; i++) {
-		p[i + 2].fd = c->run[i].pid != 0 ? c->run[i].fd : -1;
-		p[i + 2].events = POLLIN;
-	}
-	p[CHECKS_MAX + 2].fd = h->run.pid != 0 ? h->run.fd : -1;
-	p[CHECKS_MAX + 2].events = POLLIN;
-	if (due_ms != UINT64_MAX)
-		timeout_ms = due_ms > now_ms ? (int)(due_ms - now_ms) : 0;
-	if (poll(p, CHECKS_MAX + 3, timeout_ms) > 0 && p[0].revents != 0)
-		shm_drain(p[0].fd);
+	for (uint32_t i = 0; i < CHECKS_MAX; i++)
+		p[3 + i] = (struct pollfd){ c->run[i].pid != 0 ? c->run[i].fd : -1, POLLIN, 0 };
+	shm_wait(p, ARRAY_SIZE(p), min_u64(checker_due_ms(c), arbhook_due_ms(h)));
 }
 
 void checker_run(struct shm *m)

@@ -191,10 +191,6 @@ static void decider_feed_config(struct decider *d)
 		diskio_configure(&d->diskio[i], &d->config.policy);
 }
 
-/* Copy a value from shared memory if it has changed. returns: whether it was copied. */
-#define TAKE_IF_CHANGED(latest, count, value)                                                      \
-	(LATEST_COUNT(latest) != (count) && ((count) = LATEST_GET(latest, value)) != 0)
-
 static void decider_feed_polls(struct decider *d)
 {
 	struct event_poll poll;
@@ -227,8 +223,7 @@ static void decider_feed_weights(struct decider *d)
 	uint64_t now_ms = clock_now_ms();
 	struct weight_entry gone;
 
-	if (LATEST_COUNT(&d->m->leases) != d->weights_count)
-		d->weights_count = LATEST_GET(&d->m->leases, &d->weights);
+	(void)LATEST_TAKE(&d->m->leases, d->weights_count, &d->weights);
 	while (weight_table_expire(&d->weights, now_ms, &gone))
 		log_warning("weight-lapsed instance=%s weight=%u", gone.name, gone.weight);
 	feed_weight(&d->feed, weight_table_sum(&d->weights, now_ms));
@@ -245,11 +240,11 @@ static void decider_feed_service(struct decider *d)
 						 .arbiter_index = hello.arbiter_index,
 						 .u.hello = hello.hello });
 	decider_feed_weights(d);
-	if (TAKE_IF_CHANGED(&d->m->fitness, d->fitness_count, &fitness))
+	if (LATEST_TAKE(&d->m->fitness, d->fitness_count, &fitness))
 		feed_fitness(&d->feed, &fitness);
 	if (atomic_load(&d->m->leaving) != 0)
 		feed_leave(&d->feed);
-	if (TAKE_IF_CHANGED(&d->m->bridge, d->bridge_count, &d->bridge))
+	if (LATEST_TAKE(&d->m->bridge, d->bridge_count, &d->bridge))
 		feed_bridge(&d->feed, &d->bridge);
 	feed_watchdog(&d->feed, &d->config.policy, atomic_load(&d->m->watchdog_ms));
 	atomic_store(&d->m->unwatched, arb_unwatched(&d->arb) ? 1 : 0);
@@ -298,7 +293,7 @@ static void decider_arm_timer(struct decider *d)
 static void decider_feed(struct decider *d)
 {
 	decider_feed_config(d);
-	if (TAKE_IF_CHANGED(&d->m->voter, d->voter_count, &d->voter))
+	if (LATEST_TAKE(&d->m->voter, d->voter_count, &d->voter))
 		feed_corosync(&d->feed, &d->voter);
 	decider_feed_polls(d);
 	decider_feed_arbiters(d);

@@ -2,11 +2,11 @@
 /* The service's thread for corosync. */
 #include "qarbd/service/service.h"
 
-#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/mutant.h"
+#include "base/util.h"
 #include "disk/blkdev.h"
 #include "sys/clock.h"
 #include "config/config.h"
@@ -260,11 +260,8 @@ static void cluster_record_disks(struct cluster *c)
 		struct shm_disk disk;
 		bool known;
 
-		if (label[0] == 0 || LATEST_COUNT(&c->m->diskio[i].disk) == c->disk_count[i] ||
-		    clock_now_ms() < c->record_again_ms)
-			continue;
-		c->disk_count[i] = LATEST_GET(&c->m->diskio[i].disk, &disk);
-		if (!disk.open)
+		if (label[0] == 0 || clock_now_ms() < c->record_again_ms ||
+		    !LATEST_TAKE(&c->m->diskio[i].disk, c->disk_count[i], &disk) || !disk.open)
 			continue;
 		known = blkdev_recall(NULL, label, c->now.cluster_name, before) == RC_OK;
 		if (known && memcmp(before, disk.facts.uuid, UUID_SIZE) == 0)
@@ -303,10 +300,8 @@ static void cluster_send_hellos(struct cluster *c)
 	for (uint32_t i = 0; i < ARBITERS_MAX && c->group; i++) {
 		struct hello_record r;
 
-		if (LATEST_COUNT(&c->m->hello[i]) == c->hello_count[i])
-			continue;
-		c->hello_count[i] = LATEST_GET(&c->m->hello[i], &r);
-		if (hellocpg_send(&r) == RC_GONE) {
+		if (LATEST_TAKE(&c->m->hello[i], c->hello_count[i], &r) &&
+		    hellocpg_send(&r) == RC_GONE) {
 			hellocpg_close();
 			c->group = false;
 		}
@@ -330,20 +325,6 @@ static void cluster_connect(struct cluster *c)
 		c->group = hellocpg_connect(cluster_take_hello, c) == RC_OK;
 }
 
-static int cluster_timeout(const struct cluster *c)
-{
-	uint64_t now = clock_now_ms();
-	uint64_t due = UINT64_MAX;
-
-	if (!c->map || !c->group)
-		due = c->retry_ms;
-	if (c->read_ms != 0 && c->read_ms < due)
-		due = c->read_ms;
-	if (due == UINT64_MAX)
-		return -1;
-	return due > now ? (int)(due - now) : 0;
-}
-
 static void cluster_round(struct cluster *c)
 {
 	struct pollfd p[3];
@@ -357,10 +338,9 @@ static void cluster_round(struct cluster *c)
 	p[0] = (struct pollfd){ .fd = c->m->wake_fd[PROC_CLUSTER], .events = POLLIN };
 	p[1] = (struct pollfd){ .fd = c->map ? confmap_fd() : -1, .events = POLLIN };
 	p[2] = (struct pollfd){ .fd = c->group ? hellocpg_fd() : -1, .events = POLLIN };
-	if (poll(p, 3, cluster_timeout(c)) <= 0)
-		return;
-	if (p[0].revents != 0)
-		shm_drain(p[0].fd);
+	shm_wait(p, 3,
+		 min_u64(c->map && c->group ? UINT64_MAX : c->retry_ms,
+			 c->read_ms != 0 ? c->read_ms : UINT64_MAX));
 	if (p[1].revents != 0 && confmap_dispatch(&changed) != RC_OK) {
 		confmap_close();
 		c->map = false;

@@ -139,38 +139,25 @@ static enum rc confmap_add(struct config_items *items, const char *key)
 	}
 	if (e != CS_OK)
 		return confmap_get_result(e);
-	switch ((int)type) {
-	case CMAP_VALUETYPE_STRING:
+	if (type == CMAP_VALUETYPE_STRING) {
 		v.text[sizeof(v.text) - 1] = 0;
 		config_add(items, key, v.text);
-		return RC_OK;
-	case CMAP_VALUETYPE_INT8:
-		(void)snprintf(number, sizeof(number), "%" PRId8, v.i8);
-		break;
-	case CMAP_VALUETYPE_UINT8:
-		(void)snprintf(number, sizeof(number), "%" PRIu8, v.u8);
-		break;
-	case CMAP_VALUETYPE_INT16:
-		(void)snprintf(number, sizeof(number), "%" PRId16, v.i16);
-		break;
-	case CMAP_VALUETYPE_UINT16:
-		(void)snprintf(number, sizeof(number), "%" PRIu16, v.u16);
-		break;
-	case CMAP_VALUETYPE_INT32:
-		(void)snprintf(number, sizeof(number), "%" PRId32, v.i32);
-		break;
-	case CMAP_VALUETYPE_UINT32:
-		(void)snprintf(number, sizeof(number), "%" PRIu32, v.u32);
-		break;
-	case CMAP_VALUETYPE_INT64:
-		(void)snprintf(number, sizeof(number), "%" PRId64, v.i64);
-		break;
-	case CMAP_VALUETYPE_UINT64:
-		(void)snprintf(number, sizeof(number), "%" PRIu64, v.u64);
-		break;
-	default:
-		return RC_OK;
 	}
+	if (type < CMAP_VALUETYPE_INT8 || type > CMAP_VALUETYPE_UINT64)
+		return RC_OK;
+	if (type == CMAP_VALUETYPE_INT8 || type == CMAP_VALUETYPE_INT16 ||
+	    type == CMAP_VALUETYPE_INT32 || type == CMAP_VALUETYPE_INT64)
+		(void)snprintf(number, sizeof(number), "%" PRId64,
+			       size == 1   ? v.i8
+			       : size == 2 ? v.i16
+			       : size == 4 ? v.i32
+					   : v.i64);
+	else
+		(void)snprintf(number, sizeof(number), "%" PRIu64,
+			       size == 1   ? v.u8
+			       : size == 2 ? v.u16
+			       : size == 4 ? v.u32
+					   : v.u64);
 	config_add(items, key, number);
 	return RC_OK;
 }

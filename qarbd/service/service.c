@@ -2,7 +2,6 @@
 #include "qarbd/service/service.h"
 
 #include <errno.h>
-#include <poll.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -124,8 +123,7 @@ static void service_write_log(struct service *s)
 	struct log_event_record note;
 	struct log_record line;
 
-	if (LATEST_COUNT(&s->m->config) != s->config_count)
-		s->config_count = LATEST_GET(&s->m->config, &s->config);
+	(void)LATEST_TAKE(&s->m->config, s->config_count, &s->config);
 	for (uint32_t i = 0; i < PROC_SOURCES; i++) {
 		while (queue_take(&s->m->log_lines[i].queue, &line, sizeof(line)) != 0)
 			service_write_line(s, i, &line);
@@ -157,16 +155,6 @@ static int32_t service_on_wake(int32_t fd, int32_t revents, void *user)
 	return 0;
 }
 
-static int32_t service_on_end(int32_t fd, int32_t revents, void *user)
-{
-	struct service *s = user;
-
-	(void)fd;
-	(void)revents;
-	qb_loop_stop(s->loop);
-	return -1;
-}
-
 /* returns: false, after logging the reason, if the service cannot start. */
 static bool service_start(struct service *s)
 {
@@ -186,7 +174,7 @@ static bool service_start(struct service *s)
 	if (ipc_server_open(m, s->loop) != RC_OK ||
 	    qb_loop_poll_add(s->loop, QB_LOOP_MED, m->wake_fd[PROC_SERVICE], POLLIN, s,
 			     service_on_wake) != 0 ||
-	    qb_loop_poll_add(s->loop, QB_LOOP_HIGH, m->life_fd, POLLIN, s, service_on_end) != 0) {
+	    qb_loop_poll_add(s->loop, QB_LOOP_HIGH, m->life_fd, POLLIN, s, service_on_wake) != 0) {
 		log_err("cannot start qarbd-service: out of memory or file descriptors");
 		return false;
 	}

@@ -24,6 +24,10 @@
 #define LATEST_PUT(p, value) latest_put(&(p)->count, (p)->copy, (value), sizeof((p)->copy[0]))
 #define LATEST_GET(p, value) latest_get(&(p)->count, (p)->copy, (value), sizeof((p)->copy[0]))
 #define LATEST_COUNT(p) atomic_load_explicit(&(p)->count, memory_order_acquire)
+/* Get the value only if its count differs from `seen`, which is then updated.
+ * returns: whether a value was copied. */
+#define LATEST_TAKE(p, seen, value)                                                                \
+	(LATEST_COUNT(p) != (seen) && ((seen) = LATEST_GET(p, value)) != 0)
 
 void latest_put(_Atomic uint64_t *updates, void *copies, const void *value, size_t size);
 

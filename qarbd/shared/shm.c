@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbd/shared/shm.h"
 
-#include <poll.h>
 #include <sys/eventfd.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "base/util.h"
 #include "qarbd/shared/proc.h"
+#include "sys/clock.h"
 
 static void *shm_map(size_t size)
 {
@@ -76,6 +77,14 @@ void shm_drain(int fd)
 	uint64_t count;
 
 	(void)!read(fd, &count, sizeof(count));
+}
+
+void shm_wait(struct pollfd *p, size_t count, uint64_t until_ms)
+{
+	uint64_t wait_ms = until_ms - min_u64(until_ms, clock_now_ms());
+
+	if (poll(p, count, until_ms == UINT64_MAX ? -1 : (int)wait_ms) > 0 && p[0].revents != 0)
+		shm_drain(p[0].fd);
 }
 
 bool shm_must_end(const struct shm *m)

@@ -10,6 +10,8 @@
 #ifndef QARBD_SHARED_SHM_H
 #define QARBD_SHARED_SHM_H
 
+#include <poll.h>
+
 #include "model/config.h"
 #include "model/feed.h"
 #include "model/weight.h"
@@ -200,6 +202,8 @@ void shm_touch(struct shm *m, uint32_t disks);
 void shm_wake(const struct shm *m, uint32_t source);
 /* Reset an eventfd after a wake-up. */
 void shm_drain(int fd);
+/* Poll until that time; UINT64_MAX: forever. p[0] is the caller's eventfd, which is reset. */
+void shm_wait(struct pollfd *p, size_t count, uint64_t until_ms);
 /* returns: whether the supervisor is gone or wants this process to end. */
 bool shm_must_end(const struct shm *m);
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbd/supervisor/supervisor.h"
 
-#include <poll.h>
 #include <sched.h>
 #include <signal.h>
 #include <stdio.h>
@@ -130,16 +129,14 @@ static bool supervisor_take_signals(struct supervisor *s)
 static void supervisor_wait(struct supervisor *s, int timeout_ms)
 {
 	uint64_t due_ms = supervisor_guard_node(s);
-	uint64_t now = clock_now_ms();
 	struct pollfd p[2] = {
-		{ .fd = s->signal_fd, .events = POLLIN },
 		{ .fd = s->m->wake_fd[PROC_SUPERVISOR], .events = POLLIN },
+		{ .fd = s->signal_fd, .events = POLLIN },
 	};
 
-	if (due_ms < (timeout_ms < 0 ? UINT64_MAX : now + (uint64_t)timeout_ms))
-		timeout_ms = due_ms > now ? (int)(due_ms - now) : 0;
-	if (poll(p, 2, timeout_ms) > 0 && p[1].revents != 0)
-		shm_drain(p[1].fd);
+	if (timeout_ms >= 0)
+		due_ms = min_u64(due_ms, clock_now_ms() + (uint64_t)timeout_ms);
+	shm_wait(p, 2, due_ms);
 }
 
 /* How long a clean shutdown may take. The decider must first withdraw the vote and record that on

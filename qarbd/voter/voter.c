@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbd/voter/voter.h"
 
-#include <poll.h>
 #include <string.h>
 
 #include "base/mutant.h"
@@ -295,8 +294,7 @@ void voter_run(struct shm *m)
 	while (!shm_must_end(m)) {
 		uint64_t again_ms = v->retry_ms;
 
-		if (LATEST_COUNT(&m->config) != config_count) {
-			config_count = LATEST_GET(&m->config, &config);
+		if (LATEST_TAKE(&m->config, config_count, &config)) {
 			proc_schedule(&config, &m->warned);
 			v->hold_ms = config.policy.hold_ms;
 			v->poll_ms = config.policy.poll_ms;
