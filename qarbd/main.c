@@ -19,7 +19,6 @@
 #include "config/confile.h"
 #include "qarbd/worker/worker.h"
 #include "qarbd/supervisor/supervisor.h"
-#include "qarbd/supervisor/lock.h"
 #include "qarbd/shared/proc.h"
 
 #define RUN_DIR "/run/qarb"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/checks/arbhook.h"
+#include "qarbd/checks/checker.h"
 
 #include <errno.h>
 #include <stdio.h>

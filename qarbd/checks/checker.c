@@ -7,7 +7,6 @@
 #include <sys/wait.h>
 
 #include "base/util.h"
-#include "qarbd/checks/arbhook.h"
 #include "sys/clock.h"
 #include "qarbd/shared/log.h"
 

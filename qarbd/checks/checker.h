@@ -8,6 +8,7 @@
 
 #include "sys/checkrun.h"
 #include "qarbd/shared/shm.h"
+#include "config/config.h"
 
 struct checker {
 	struct shm *m;
@@ -28,5 +29,38 @@ void checker_take(struct checker *c, const struct heuristics *next, uint64_t now
 void checker_round(struct checker *c, uint64_t now_ms);
 /* returns: when to call checker_round() again. */
 uint64_t checker_due_ms(const struct checker *c);
+
+/* arbhook.c: runs the administrator's program (quorum.device.qarb.on_arbiter) when an arbiter is
+ * lost or back. This code runs in the checks process. Once per second it requests the state that
+ * `qarbctl status` shows, so the decider knows nothing about the program. */
+
+enum {
+	ARBHOOK_SAMPLE_MS = 1000,   /* interval for sampling the arbiters' state */
+	ARBHOOK_TIMEOUT_MS = 30000, /* the program is killed after this time */
+	ARBHOOK_SAMPLES = 2, /* samples that must agree, so that a short pause is not a loss */
+	ARBHOOK_SAMPLES_AT_START = 10,
+};
+
+/* The last state of an arbiter that the program was run for. */
+enum arbhook_state { ARBHOOK_UNKNOWN = 0, ARBHOOK_WORKS, ARBHOOK_LOST };
+
+struct arbhook {
+	struct shm *m;
+	uint64_t asked; /* number of the requested report */
+	uint64_t due_ms;
+	uint32_t timeout_ms;		/* time limit for the program */
+	uint32_t samples[ARBITERS_MAX]; /* consecutive samples that differ from `state` */
+	enum arbhook_state state[ARBITERS_MAX];
+	struct config config;
+	struct arb_status status;
+	struct checkrun run;  /* one at a time */
+	uint32_t running_for; /* index of the arbiter that `run` is about */
+};
+
+void arbhook_open(struct arbhook *h, struct shm *m);
+/* Sample the arbiters if that is due, collect a finished program, and start the next one. */
+void arbhook_round(struct arbhook *h, uint64_t now_ms);
+/* returns: when to call arbhook_round() again; UINT64_MAX: no program is configured. */
+uint64_t arbhook_due_ms(const struct arbhook *h);
 
 #endif

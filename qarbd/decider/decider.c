@@ -11,8 +11,6 @@
 #include "base/mutant.h"
 #include "base/util.h"
 #include "sys/clock.h"
-#include "qarbd/decider/diskio.h"
-#include "qarbd/decider/tracer.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/decider/diskio.h"
+#include "qarbd/decider/decider.h"
 
 #include <string.h>
 

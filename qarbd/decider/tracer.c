@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/decider/tracer.h"
+#include "qarbd/decider/decider.h"
 
 #include <inttypes.h>
 #include <stdio.h>

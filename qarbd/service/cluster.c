@@ -11,8 +11,6 @@
 #include "sys/clock.h"
 #include "config/config.h"
 #include "sys/smallfile.h"
-#include "qarbd/service/confmap.h"
-#include "qarbd/service/hellocpg.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
 

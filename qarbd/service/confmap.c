@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/service/confmap.h"
+#include "qarbd/service/service.h"
 
 #include <corosync/cmap.h>
 #include <inttypes.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/service/hellocpg.h"
+#include "qarbd/service/service.h"
 
 #include <corosync/cpg.h>
 #include <string.h>

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "sys/clock.h"
-#include "qarbd/service/recorder.h"
+#include "qarbd/service/service.h"
 #include "qarbd/shared/log.h"
 #include "wire/evictwire.h"
 #include "wire/ipcwire.h"

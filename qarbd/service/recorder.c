@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/service/recorder.h"
+#include "qarbd/service/service.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -7,7 +7,6 @@
 
 #include "base/util.h"
 #include "sys/clock.h"
-#include "qarbd/service/recorder.h"
 #include "qarbd/service/ipc_server.h"
 #include "qarbd/service/log_sink.h"
 #include "qarbd/service/throttle.h"

@@ -8,6 +8,7 @@
 #define QARBD_SERVICE_SERVICE_H
 
 #include "qarbd/shared/shm.h"
+#include "config/config.h"
 
 /* The main function of the process. It returns when the process must exit. */
 void service_run(struct shm *m);
@@ -16,5 +17,64 @@ void service_run(struct shm *m);
  * If corosync hangs, only this thread blocks, so logging and status queries still work.
  * returns: RC_OK | RC_AGAIN: the thread could not be created. */
 RC_MUST_CHECK enum rc cluster_start(struct shm *m);
+
+/* confmap.c: reads the configuration of the running corosync from cmap, over one connection. The
+ * calls may block, so only the thread of cluster.c uses them. */
+
+RC_MUST_CHECK enum rc confmap_connect(void);
+void confmap_close(void);
+int confmap_fd(void);
+/* Handle corosync's notifications.
+ * out: changed, set if a key changed that the configuration depends on.
+ * returns: RC_OK | RC_GONE. */
+RC_MUST_CHECK enum rc confmap_dispatch(bool *changed);
+/* Read all keys.
+ * returns: RC_OK | RC_AGAIN: a reload is in progress, or corosync is busy | RC_GONE: a value could
+ * not be read. Unless RC_OK, the items are incomplete. */
+RC_MUST_CHECK enum rc confmap_read(struct config_items *items);
+
+/* The result of corosync's last reload of corosync.conf. */
+struct confmap_reload {
+	/* corosync refused the new file and keeps its old values. But it has already deleted the
+	 * keys that are missing from the new file, so cmap no longer shows the values in use. */
+	bool refused;
+	/* corosync could not read the file. The map is unchanged. But until a later reload succeeds
+	 * in reading the file, votequorum ignores every change of the map. */
+	bool unread;
+};
+
+/* out: last, unchanged unless RC_OK.  returns: RC_OK | RC_AGAIN: a reload is under way | RC_GONE.
+ */
+RC_MUST_CHECK enum rc confmap_last_reload(struct confmap_reload *last);
+/* Does votequorum wait for all nodes?
+ * out: waits, 0: wait_for_all is off | 1: the wait is over | 2: it waits; unchanged unless RC_OK.
+ * returns: RC_OK | RC_AGAIN | RC_GONE. */
+RC_MUST_CHECK enum rc confmap_wait_for_all(uint32_t *waits);
+
+/* hellocpg.c: in a hello, a node describes one of its arbiters to the other nodes of the ring.
+ * Hellos are sent through CPG, and the vote never waits for them (doc/protocol.md#hellos). */
+
+/* in: take, called for every valid hello, including this node's; user, passed to it. */
+RC_MUST_CHECK enum rc hellocpg_connect(void (*take)(const struct hello_record *r, void *user),
+				       void *user);
+void hellocpg_close(void);
+int hellocpg_fd(void);
+/* returns: RC_OK | RC_GONE. */
+RC_MUST_CHECK enum rc hellocpg_dispatch(void);
+/* returns: RC_OK | RC_AGAIN: corosync is synchronising, and the hello is repeated later anyway |
+ * RC_GONE. */
+RC_MUST_CHECK enum rc hellocpg_send(const struct hello_record *r);
+
+/* recorder.c: the flight recorder writes the decider's trace to two files of limited size in
+ * /var/lib/qarb. `qarbctl replay` reads them. */
+
+void recorder_open(struct shm *m);
+/* Write the queued trace lines to the file. */
+void recorder_take(void);
+/* returns: the time of the next attempt to open the file, or UINT64_MAX if none is pending. */
+uint64_t recorder_retry_ms(void);
+/* Write all queued lines.  out: path, the name of the current file, or an error message. */
+enum rc recorder_flush(char *path, size_t size);
+void recorder_close(void);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/supervisor/children.h"
+#include "qarbd/supervisor/supervisor.h"
 
 #include <errno.h>
 #include <signal.h>

@@ -11,12 +11,9 @@
 #include "base/mutant.h"
 #include "base/util.h"
 #include "sys/clock.h"
-#include "qarbd/supervisor/children.h"
 #include "sys/notify.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
-#include "qarbd/supervisor/self_fence.h"
-#include "qarbd/supervisor/watchdog.h"
 
 enum {
 	SUPERVISOR_SHUTDOWN_MS = 10000, /* minimum time allowed for a clean shutdown */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/supervisor/watchdog.h"
+#include "qarbd/supervisor/supervisor.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -13,7 +13,6 @@
 #include <unistd.h>
 
 #include "config/config.h"
-#include "qarbd/supervisor/self_fence.h"
 
 int watchdog_holder(const char *device, char name[PROC_NAME_SIZE])
 {

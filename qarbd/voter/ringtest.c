@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/voter/ringtest.h"
+#include "qarbd/voter/voter.h"
 
 #include <corosync/cpg.h>
 #include <string.h>

@@ -8,8 +8,6 @@
 #include "base/util.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
-#include "qarbd/voter/ringtest.h"
-#include "qarbd/voter/vq.h"
 #include "sys/clock.h"
 
 enum {

@@ -8,8 +8,6 @@
 #include "sys/clock.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
-#include "qarbd/voter/ringtest.h"
-#include "qarbd/voter/vq.h"
 
 enum {
 	VOTER_POLL_RETRY_MS = 20, /* after a poll that corosync rejected */

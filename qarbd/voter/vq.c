@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/voter/vq.h"
+#include "qarbd/voter/voter.h"
 
 #include <corosync/cmap.h>
 #include <stdio.h>

@@ -10,7 +10,7 @@
 
 #include "base/bytes.h"
 #include "client/peer.h"
-#include "qarbd/service/hellocpg.h"
+#include "qarbd/service/service.h"
 #include "qarbd/shared/corocall.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

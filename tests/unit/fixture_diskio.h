@@ -12,7 +12,7 @@
 
 #include <cmocka.h>
 
-#include "qarbd/decider/diskio.h"
+#include "qarbd/decider/decider.h"
 
 enum { T0 = 100000, HOLD = 450, POLL = 90, LATE = 60000, OFFSET = 8192 };
 

@@ -23,9 +23,7 @@
 #include "base/util.h"
 #include "sys/clock.h"
 #include "qarbd/shared/log.h"
-#include "qarbd/voter/ringtest.h"
 #include "qarbd/voter/voter.h"
-#include "qarbd/voter/vq.h"
 
 enum {
 	REFUSE_VOTES = 1 << 20,

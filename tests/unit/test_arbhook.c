@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The program that runs when an arbiter is lost, and when it is back (qarbd/checks/arbhook.h). */
+/* The program that runs when an arbiter is lost, and when it is back (qarbd/checks/arbhook.c). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -12,7 +12,7 @@
 #include <cmocka.h>
 
 #include "fixture_device.h"
-#include "qarbd/checks/arbhook.h"
+#include "qarbd/checks/checker.h"
 #include "sys/clock.h"
 #include "qarbd/shared/log.h"
 

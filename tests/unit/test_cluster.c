@@ -15,9 +15,7 @@
 #include "base/util.h"
 #include "qarbd/service/service.h"
 #include "sys/clock.h"
-#include "qarbd/service/confmap.h"
 #include "sys/smallfile.h"
-#include "qarbd/service/hellocpg.h"
 #include "config/config.h"
 #include "qarbd/shared/log.h"
 

@@ -8,9 +8,9 @@
 
 #include <cmocka.h>
 
-#include "qarbd/service/confmap.h"
+#include "qarbd/service/service.h"
 #include "qarbd/shared/log.h"
-#include "qarbd/voter/vq.h"
+#include "qarbd/voter/voter.h"
 
 static cs_error_t refusal;
 

@@ -12,7 +12,7 @@
 #include <corosync/cmap.h>
 
 #include "base/util.h"
-#include "qarbd/service/confmap.h"
+#include "qarbd/service/service.h"
 
 /* A map of a few keys; of one of them no value can be had. */
 static const struct {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* How the decider opens a disk and writes to it. */
 #include "fixture_diskio.h"
-#include "qarbd/decider/diskio.h"
+#include "qarbd/decider/decider.h"
 
 static void a_disk_is_used_only_when_nothing_of_a_predecessor_is_outstanding(void **state)
 {

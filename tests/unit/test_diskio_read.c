@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* How the decider reads slots, alone and together with a write. */
 #include "fixture_diskio.h"
-#include "qarbd/decider/diskio.h"
+#include "qarbd/decider/decider.h"
 #include "wire/headwire.h"
 
 /* Put a slot into the place where the last read was asked to put it. */

@@ -9,7 +9,7 @@
 #include <sys/wait.h>
 
 #include "base/util.h"
-#include "qarbd/supervisor/lock.h"
+#include "qarbd/supervisor/supervisor.h"
 
 enum { TAKEN = 100 };
 

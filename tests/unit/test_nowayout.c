@@ -8,7 +8,7 @@
 
 #include "base/util.h"
 #include "config/config.h"
-#include "qarbd/supervisor/watchdog.h"
+#include "qarbd/supervisor/supervisor.h"
 
 static struct config_problems warnings;
 static struct config config;

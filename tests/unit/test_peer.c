@@ -9,9 +9,8 @@
 
 #include "base/util.h"
 #include "client/peer.h"
-#include "qarbd/service/confmap.h"
-#include "qarbd/service/hellocpg.h"
-#include "qarbd/voter/vq.h"
+#include "qarbd/service/service.h"
+#include "qarbd/voter/voter.h"
 #include "tests/unit/fixture_mock_server.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/timing/timing.h"

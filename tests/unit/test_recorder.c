@@ -11,7 +11,7 @@
 #include "fixture_tool.h"
 
 #include "sys/clock.h"
-#include "qarbd/service/recorder.h"
+#include "qarbd/service/service.h"
 #include "qarbctl/shared/ctl.h"
 
 static struct shm *m;

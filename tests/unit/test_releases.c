@@ -15,7 +15,7 @@
 #include <corosync/cpg.h>
 
 #include "client/peer.h"
-#include "qarbd/service/hellocpg.h"
+#include "qarbd/service/service.h"
 #include "tests/unit/fixture_first.h"
 #include "wire/evictwire.h"
 #include "wire/ipcwire.h"

@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "base/rc.h"
-#include "qarbd/voter/ringtest.h"
+#include "qarbd/voter/voter.h"
 
 enum { NODE = 3 };
 

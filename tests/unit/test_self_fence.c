@@ -23,10 +23,9 @@
 #include <cmocka.h>
 
 #include "fixture_skip.h"
-#include "qarbd/supervisor/self_fence.h"
+#include "qarbd/supervisor/supervisor.h"
 #include "qarbd/shared/shm.h"
 #include "qarbd/shared/log.h"
-#include "qarbd/supervisor/watchdog.h"
 
 static char trigger[] = "/tmp/qarb-trigger.XXXXXX";
 static struct config only_sysrq = { .self_fence_count = 1,

@@ -17,7 +17,6 @@
 #include <qb/qbloop.h>
 
 #include "base/util.h"
-#include "qarbd/service/recorder.h"
 #include "qarbd/service/service.h"
 #include "qarbd/service/ipc_server.h"
 #include "qarbd/service/log_sink.h"

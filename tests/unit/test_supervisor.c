@@ -22,10 +22,8 @@
 #include "qarbd/decider/decider.h"
 #include "qarbd/supervisor/supervisor.h"
 #include "qarbd/shared/proc.h"
-#include "qarbd/supervisor/self_fence.h"
 #include "qarbd/service/service.h"
 #include "sys/notify.h"
-#include "qarbd/supervisor/watchdog.h"
 #include "qarbd/voter/voter.h"
 
 enum { CLOCK_SPEED = 5 }; /* the supervisor's clock runs this much faster */

@@ -11,7 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "qarbd/decider/tracer.h"
+#include "qarbd/decider/decider.h"
 #include "qarbctl/shared/ctl.h"
 
 static struct shm *shm;
