@@ -1,38 +1,25 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/utf8.h"
 
+#include <stdint.h>
+
 size_t utf8_length(const char *text)
 {
+	static const uint32_t lowest[] = { [2] = 0x80, [3] = 0x800, [4] = 0x10000 };
 	const unsigned char *p = (const unsigned char *)text;
-	size_t length;
-	unsigned char low = 0x80;
-	unsigned char high = 0xbf;
+	size_t length = p[0] >= 0xf0 ? 4 : p[0] >= 0xe0 ? 3 : 2;
+	uint32_t code = p[0] & 0xffU >> length;
 
-	if (p[0] < 0x80)
-		return 1;
-	if (p[0] >= 0xc2 && p[0] <= 0xdf)
-		length = 2;
-	else if (p[0] >= 0xe0 && p[0] <= 0xef)
-		length = 3;
-	else if (p[0] >= 0xf0 && p[0] <= 0xf4)
-		length = 4;
-	else
-		return 0;
-	if (p[0] == 0xe0)
-		low = 0xa0;
-	else if (p[0] == 0xed)
-		high = 0x9f;
-	else if (p[0] == 0xf0)
-		low = 0x90;
-	else if (p[0] == 0xf4)
-		high = 0x8f;
-	if (p[1] < low || p[1] > high)
-		return 0;
-	for (size_t i = 2; i < length; i++) {
-		if (p[i] < 0x80 || p[i] > 0xbf)
+	if (p[0] < 0xc0)
+		return p[0] < 0x80;
+	for (size_t i = 1; i < length; i++) {
+		if ((p[i] & 0xc0) != 0x80)
 			return 0;
+		code = code << 6 | (p[i] & 0x3fU);
 	}
-	return length;
+	return code < lowest[length] || code > 0x10ffff || (code >= 0xd800 && code <= 0xdfff)
+		       ? 0
+		       : length;
 }
 
 void utf8_make_printable(char *text)
