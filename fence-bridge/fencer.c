@@ -2,6 +2,7 @@
 #include "fence-bridge/fencer.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -173,39 +174,23 @@ static void fencer_report(const stonith_history_t *h)
 }
 
 /* Finished fencings sort by their end, and before pending ones. */
-static bool fencer_before(const stonith_history_t *a, const stonith_history_t *b)
+static gint fencer_compare(gconstpointer one, gconstpointer other)
 {
+	const stonith_history_t *a = one, *b = other;
 	bool a_ended = a->state == st_done || a->state == st_failed;
 	bool b_ended = b->state == st_done || b->state == st_failed;
 
 	if (!a_ended || !b_ended)
-		return a_ended && !b_ended;
-	return a->completed < b->completed ||
-	       (a->completed == b->completed && a->completed_nsec < b->completed_nsec);
-}
-
-/* The fencer returns the history in hash order. Put the newest last, because the last report
- * wins. */
-static stonith_history_t *fencer_sort(stonith_history_t *all)
-{
-	stonith_history_t *sorted = NULL;
-
-	while (all != NULL) {
-		stonith_history_t *h = all;
-		stonith_history_t **at = &sorted;
-
-		all = h->next;
-		while (*at != NULL && !fencer_before(h, *at))
-			at = &(*at)->next;
-		h->next = *at;
-		*at = h;
-	}
-	return sorted;
+		return b_ended - a_ended;
+	if (a->completed != b->completed)
+		return a->completed < b->completed ? -1 : 1;
+	return (int)(a->completed_nsec - b->completed_nsec);
 }
 
 enum rc fencer_history(const char *name)
 {
 	stonith_history_t *all = NULL;
+	GSList *sorted = NULL;
 	int rc;
 
 	if (!fencer_connected())
@@ -215,10 +200,15 @@ enum rc fencer_history(const char *name)
 	fencer_answer_overdue = rc != pcmk_ok && rc != -ENODEV;
 	if (fencer_answer_overdue)
 		return RC_AGAIN;
-	all = fencer_sort(all);
-	for (const stonith_history_t *h = all; h != NULL; h = h->next)
+	/* The fencer returns the history in hash order. Put the newest last, because the last
+	 * report wins. */
+	for (stonith_history_t *h = all; h != NULL; h = h->next)
 		if (h->target != NULL)
-			fencer_report(h);
+			sorted = g_slist_append(sorted, h);
+	sorted = g_slist_sort(sorted, fencer_compare);
+	for (const GSList *at = sorted; at != NULL; at = at->next)
+		fencer_report(at->data);
+	g_slist_free(sorted);
 	stonith_history_free(all);
 	return RC_OK;
 }

@@ -29,9 +29,7 @@ static struct pending_fencing *item_of(struct pending_fencings *u, uint32_t node
 /* A node that has been fenced no longer coordinates any fencing. */
 static void origin_fenced(struct pending_fencings *u, uint32_t node_id, uint64_t at_ms)
 {
-	for (uint32_t i = 0; i < NODES_MAX && u->item[i].node_id != 0; i++) {
-		struct pending_fencing *p = &u->item[i];
-
+	for (struct pending_fencing *p = u->item; p < u->item + NODES_MAX; p++) {
 		if (p->origin_id != node_id || p->since_ms == 0 || at_ms < p->since_ms)
 			continue;
 		if (p->gone_ms == 0 || at_ms < p->gone_ms)
@@ -43,9 +41,7 @@ static void origin_fenced(struct pending_fencings *u, uint32_t node_id, uint64_t
 void pending_set_origin_gone(struct pending_fencings *u, uint64_t now_ms, uint32_t node_id,
 			     bool gone)
 {
-	for (uint32_t i = 0; i < NODES_MAX && u->item[i].node_id != 0; i++) {
-		struct pending_fencing *p = &u->item[i];
-
+	for (struct pending_fencing *p = u->item; p < u->item + NODES_MAX; p++) {
 		if (p->origin_id != node_id || p->since_ms == 0 || p->fenced)
 			continue;
 		if (!gone)
