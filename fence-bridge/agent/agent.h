@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The fence agent's parameters and its requests to qarbd. */
+/* The fence agent's parameters, its requests to qarbd, and its verdict. */
 #ifndef QARB_FENCE_BRIDGE_AGENT_AGENT_H
 #define QARB_FENCE_BRIDGE_AGENT_AGENT_H
 
 #include "wire/ipcwire.h"
+#include "model/status.h"
 
 /* options.c: the parameters. No I/O. */
 
@@ -47,5 +48,58 @@ RC_MUST_CHECK const char *daemon_status(struct ipc_status *s);
 
 /* Have qarbd write a poison order for the node's current incarnation to its own slot. */
 RC_MUST_CHECK const char *daemon_poison(uint32_t node_id);
+
+/* verdict.c: decides from the local daemon's status whether a node is dead. No I/O.
+ * A delivered order proves nothing. Neither does silence alone, because a node that has lost its
+ * arbiters keeps running. There are two proofs:
+ * 1. The node's watchdog has fired. Its slot shows an armed watchdog and its timeout, and this node
+ * has seen no change for that long, in complete reads of more than half of the arbiters.
+ * 2. The node has rebooted: a new daemon runs there, connected to a new corosync instance. */
+
+enum verdict {
+	VERDICT_NO_SLOT = 0, /* no readable arbiter shows the node */
+	VERDICT_NEVER,	     /* its daemon never ran */
+	VERDICT_LEFT,	     /* its daemon was shut down cleanly, so nothing reads the poison */
+	VERDICT_RUNNING,     /* its slot changes */
+	VERDICT_SILENT,	     /* it is silent, which proves nothing yet */
+	VERDICT_DEAD,	     /* its watchdog has fired */
+	VERDICT_UNSAFE,	     /* it has been silent for longer than unsafe_silence */
+	VERDICT_REBOOTED,    /* a later instance is running */
+};
+
+/* One run of a node's daemon, and the corosync instance that it is connected to. */
+struct instance {
+	uint64_t incarnation; /* 0: none */
+	uint64_t host_life;
+};
+
+/* What the agent has seen since it started. Initialise it to zero. */
+struct verdict_memory {
+	struct instance instance; /* the target: the instance that is to be fenced */
+	bool unconnected;	  /* its daemon has no corosync yet; host_life may be outdated */
+	bool at_work; /* its slot has changed, so arbiters that show another instance are stale */
+	bool was_out; /* the node has been outside the membership */
+	uint64_t seen_on;     /* bit mask of the arbiters that have shown the target */
+	uint64_t appeared_ms; /* when an unconnected daemon replaced the target; 0: never */
+};
+
+struct verdict_evidence {
+	bool watchdog_armed;  /* on every arbiter that shows the target */
+	uint32_t watchdog_ms; /* the longest timeout that they show */
+	uint64_t silent_ms;   /* the silence that more than half of the arbiters prove */
+};
+
+/* in: s, a fresh status; unsafe_ms, the silence that counts as death without a watchdog, or 0.
+ * in, out: m. out: evidence. */
+enum verdict verdict_evaluate(const struct arb_status *s, uint32_t node_id,
+			      struct verdict_memory *m, uint64_t unsafe_ms,
+			      struct verdict_evidence *evidence);
+
+/* Which incarnation may be poisoned? A daemon that started after the agent and has no corosync yet
+ * may be the result of a reboot, so it gets some time to connect.
+ * in: now_ms, from the last status. returns: the incarnation, or 0 for none yet. */
+uint64_t verdict_poison_target(const struct verdict_memory *m, uint64_t now_ms);
+
+const char *verdict_text(enum verdict v);
 
 #endif

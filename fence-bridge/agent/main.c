@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * fence_qarb: a fence agent that orders a node, through the arbiters, to fence itself, and waits
- * until the node is certainly dead (verdict.h). The local qarbd writes the order and reads the
+ * until the node is certainly dead (verdict.c). The local qarbd writes the order and reads the
  * arbiters, because only one process may write a slot.
  */
 #include <stdio.h>
@@ -11,7 +11,6 @@
 #include "base/util.h"
 #include "cli/command.h"
 #include "fence-bridge/agent/agent.h"
-#include "fence-bridge/agent/verdict.h"
 #include "sys/clock.h"
 
 /* Exit codes of fence agents. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/agent/verdict.h"
+#include "fence-bridge/agent/agent.h"
 
 #include <string.h>
 

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "fence-bridge/agent/verdict.h"
+#include "fence-bridge/agent/agent.h"
 
 enum { TARGET = 2, LIFE = 500, HOST = 900, WATCHDOG_MS = 10000, DEAD_MS = 1000 };
 

@@ -14,7 +14,7 @@
 
 #include <cmocka.h>
 
-#include "fence-bridge/agent/verdict.h"
+#include "fence-bridge/agent/agent.h"
 #include "model/timing.h"
 
 enum {
