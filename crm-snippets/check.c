@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The command "qarb-crm check". */
 #include <stdio.h>
-#include <string.h>
 
 #include "crm-snippets/rules/rules.h"
 

@@ -8,7 +8,6 @@
 
 #include "sys/checkrun.h"
 #include "qarbd/shared/shm.h"
-#include "config/config.h"
 
 struct checker {
 	struct shm *m;

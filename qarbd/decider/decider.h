@@ -8,7 +8,6 @@
 #define QARBD_DECIDER_DECIDER_H
 
 #include "qarbd/shared/shm.h"
-#include "wire/slotwire.h"
 #include "core/arb.h"
 #include "wire/traceline.h"
 

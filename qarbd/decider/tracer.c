@@ -5,7 +5,6 @@
 #include <stdio.h>
 
 #include "base/crc32c.h"
-#include "wire/traceline.h"
 
 size_t tracer_snapshot(const struct arb *a, char *line, size_t size)
 {

@@ -9,7 +9,6 @@
 #include "base/util.h"
 #include "disk/blkdev.h"
 #include "sys/clock.h"
-#include "config/config.h"
 #include "sys/smallfile.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"

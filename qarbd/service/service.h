@@ -8,7 +8,6 @@
 #define QARBD_SERVICE_SERVICE_H
 
 #include "qarbd/shared/shm.h"
-#include "config/config.h"
 
 /* The main function of the process. It returns when the process must exit. */
 void service_run(struct shm *m);

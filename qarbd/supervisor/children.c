@@ -13,7 +13,6 @@
 #include "qarbd/decider/decider.h"
 #include "qarbd/service/service.h"
 #include "qarbd/shared/log.h"
-#include "qarbd/shared/proc.h"
 #include "sys/notify.h"
 #include "qarbd/voter/voter.h"
 #include "qarbd/worker/worker.h"

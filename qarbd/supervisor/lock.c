@@ -11,7 +11,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "qarbd/shared/proc.h"
 #include "sys/smallfile.h"
 
 /* Several processes have the lock file open. The message names the one with the highest rank. */

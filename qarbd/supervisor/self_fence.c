@@ -14,7 +14,6 @@
 #include <unistd.h>
 
 #include "model/config_key.h"
-#include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
 
 enum {

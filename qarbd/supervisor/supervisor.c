@@ -12,7 +12,6 @@
 #include "base/util.h"
 #include "sys/clock.h"
 #include "sys/notify.h"
-#include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
 
 enum {

@@ -7,8 +7,6 @@
 #define QARBD_SUPERVISOR_SUPERVISOR_H
 
 #include "qarbd/shared/shm.h"
-#include "base/rc.h"
-#include "model/config.h"
 #include "qarbd/shared/proc.h"
 
 /* Run until a signal stops the daemon.

@@ -10,9 +10,6 @@
 #include <corosync/votequorum.h>
 
 #include "qarbd/shared/shm.h"
-#include "model/vote.h"
-#include "base/rc.h"
-#include "model/node.h"
 
 #define SESSION_DEVICE "qarb"
 
