@@ -42,16 +42,10 @@ static void take_cib_nodes(struct cluster_config *cfg)
 {
 	for (CIBXML_EACH(x, cibxml_child(cfg->configuration, "nodes"), "node")) {
 		const char *name = cibxml_attribute(x, "uname");
-		struct cluster_node *n;
+		struct cluster_node n = { .name = name, .xml = x, .id = number_of(cibxml_id(x)) };
 
-		if (name == NULL || cibxml_has(x, "type", "remote"))
-			continue;
-		n = ARRAY_APPEND(cfg->node, cfg->node_count);
-		n->name = name;
-		n->xml_id = cibxml_id(x);
-		n->xml = x;
-		n->id = number_of(n->xml_id);
-		n->in_cib = true;
+		if (name != NULL && !cibxml_has(x, "type", "remote"))
+			*ARRAY_APPEND(cfg->node, cfg->node_count) = n;
 	}
 }
 
@@ -133,9 +127,11 @@ void cluster_load(struct cluster_config *cfg)
 		abort();
 	for (xmlNode *x = cfg->resources; x != NULL; x = cibxml_walk(cfg->resources, x)) {
 		cfg->primitive_count += cibxml_is(x, "primitive");
-		if (x->parent == cfg->resources && cluster_resource(cfg, cibxml_id(x)) == x &&
-		    cluster_is_service(cfg, x))
-			dom_list_add(&cfg->service, x);
+		if (x->parent != cfg->resources || cluster_resource(cfg, cibxml_id(x)) != x ||
+		    !cluster_is_service(cfg, x))
+			continue;
+		dom_list_add(&cfg->service, x);
+		cfg->has_promotable |= cluster_is_promotable(cfg, x);
 	}
 	take_cib_nodes(cfg);
 	if (cfg->corosync != NULL) {
@@ -292,14 +288,6 @@ bool cluster_is_promotable(const struct cluster_config *cfg, const xmlNode *rsc)
 	return is_resource(rsc) &&
 	       (cibxml_is(rsc, "master") ||
 		cibvalue_truth(cluster_own_meta(cfg, rsc, "promotable", NULL)) == 1);
-}
-
-bool cluster_has_promotable(const struct cluster_config *cfg)
-{
-	for (size_t i = 0; i < cfg->service.count; i++)
-		if (cluster_is_promotable(cfg, cfg->service.node[i]))
-			return true;
-	return false;
 }
 
 bool cluster_is_promoted(const char *role)

@@ -12,12 +12,10 @@ enum { SCORE_INFINITY = CIBVALUE_INFINITY };
 struct cluster_node {
 	const char *name;	   /* from the CIB, or else from corosync.conf */
 	const char *corosync_name; /* NULL if the nodelist has no name */
-	const char *xml_id;	   /* id of the CIB's <node>, or NULL */
 	const xmlNode *xml;	   /* the CIB's <node>, or NULL */
 	uint32_t id;
 	uint32_t corosync_id; /* 0 if the nodelist has no id */
 	uint32_t votes;	      /* corosync's quorum_votes */
-	bool in_cib;
 	bool in_corosync;
 };
 
@@ -35,8 +33,9 @@ struct cluster_config {
 	size_t primitive_count;
 	/* The top-level resources, except fence devices and workload agents. */
 	struct dom_list service;
+	bool has_promotable; /* one of them is a promotable clone */
 	/* Results of Pacemaker's tools. Each is NULL until it is first needed. */
-	struct scores *scores;
+	struct score_table *scores; /* two tables: for any role, and for the promoted role */
 	struct trial *trial;
 	struct bonds *bonds;
 	const struct config_items *corosync; /* NULL if there is no corosync.conf */
@@ -87,7 +86,6 @@ const char *cluster_meta(const struct cluster_config *cfg, const xmlNode *rsc, c
 bool cluster_is_agent(const struct cluster_config *cfg, const xmlNode *rsc, const char *agent);
 /* Is rsc a clone or a bundle, or part of one? */
 bool cluster_is_cloned(const xmlNode *rsc);
-bool cluster_has_promotable(const struct cluster_config *cfg);
 /* Is rsc a promotable clone, or part of one? */
 bool cluster_is_promotable(const struct cluster_config *cfg, const xmlNode *rsc);
 /* Is the role "Promoted" or its older name, "Master"? role may be NULL. */

@@ -140,16 +140,12 @@ static struct failback_place failback_place(const struct failback *b, xmlNode *r
 
 /* ---- the constraint and its simulation ---- */
 
-enum constraint_change { CONSTRAINT_ADD, CONSTRAINT_CLEAR };
-
-/* Add or remove the constraint that moves the resource. The constraint has a lifetime.
+/* Add ("--move") or remove ("--clear") the constraint that moves the resource. It has a lifetime.
  * in: cib, a file, or NULL for the live CIB. With a file, a failure ends the program.
  * returns: an exit code. Errors have already been printed. */
-static int change_constraint(const struct failback *b, const char *cib,
-			     enum constraint_change change)
+static int change_constraint(const struct failback *b, const char *cib, const char *what)
 {
-	const char *what = change == CONSTRAINT_ADD ? "--move" : "--clear";
-	const char *more = change == CONSTRAINT_ADD
+	const char *more = strcmp(what, "--move") == 0
 				   ? text_make("--lifetime=PT%" PRIu64 "S", b->timeout_s)
 				   : NULL;
 	const char *role = b->promotable ? "--promoted" : NULL, *output;
@@ -252,7 +248,7 @@ static void failback_simulate(struct failback *b)
 	struct failback_place p;
 	xmlNode *shown;
 
-	(void)change_constraint(b, start, CONSTRAINT_ADD);
+	(void)change_constraint(b, start, "--move");
 	shown = simulate(start, cib);
 	p = failback_place(b, dom_find(shown, "revised_cluster_status"));
 	read_steps(b, dom_find(shown, "transition"));
@@ -267,7 +263,7 @@ static void failback_simulate(struct failback *b)
 	if (finding_count(&b->objections, SEVERITY_ERROR) != 0)
 		return;
 	/* Does the resource stay on the target when the constraint is removed? */
-	(void)change_constraint(b, cib, CONSTRAINT_CLEAR);
+	(void)change_constraint(b, cib, "--clear");
 	shown = simulate(cib, scratch_name());
 	p = failback_place(b, dom_find(shown, "revised_cluster_status"));
 	cibxml_free(shown);
@@ -388,7 +384,7 @@ static int move_and_wait(const struct failback *b)
 	int code, cleared;
 
 	runner_exit_if_interrupted();
-	code = change_constraint(b, NULL, CONSTRAINT_ADD);
+	code = change_constraint(b, NULL, "--move");
 	if (code == COMMAND_NOT_PERMITTED) /* nothing was changed */
 		return code;
 	there = code == COMMAND_DONE && watch(b, start_ms, &waiting);
@@ -396,7 +392,7 @@ static int move_and_wait(const struct failback *b)
 	if (runner_stopped() && !there)
 		crm_message("interrupted: removing the constraint");
 	/* Do this even if crm_resource failed, because it may have changed the CIB first. */
-	cleared = change_constraint(b, NULL, CONSTRAINT_CLEAR);
+	cleared = change_constraint(b, NULL, "--clear");
 	if (code == COMMAND_DONE || runner_stopped()) {
 		why = runner_stopped() ? "interrupted" : "given up";
 		left = "the constraint was removed";

@@ -164,8 +164,7 @@ static void preference_by_list(const struct cluster_config *cfg, const char *lis
 			       struct preference *w)
 {
 	while (*list != 0) {
-		size_t length = strcspn(list, ",");
-		const char *name = text_make("%.*s", (int)length, list);
+		const char *name = text_before(list, ",");
 		const struct cluster_node *n = cluster_find_node(cfg, name);
 
 		if (n == NULL)
@@ -175,7 +174,7 @@ static void preference_by_list(const struct cluster_config *cfg, const char *lis
 				crm_end(COMMAND_FAILED, "--prefer names %s twice", name);
 		if (w->count < PLAN_NODES_MAX)
 			w->node[w->count++] = n->name;
-		list += length + (list[length] == ',');
+		list += strlen(name) + (list[strlen(name)] == ',');
 	}
 }
 

@@ -8,14 +8,6 @@ struct score_table {
 	const char *cib;
 };
 
-struct scores {
-	struct score_table all;
-	struct score_table promoted; /* from the constraints for the promoted role */
-	/* Every location constraint names a resource directly, not a set, tag, template or pattern.
-	 * We can then find a resource's constraints without crm_resource, which is slow. */
-	bool plain;
-};
-
 /* Strip the promoted role from a constraint. returns: false if it had none. */
 static bool strip_promoted_role(xmlNode *constraint)
 {
@@ -105,25 +97,20 @@ static void compute_table(const struct cluster_config *cfg, bool promoted, struc
 	cibxml_free(shown);
 }
 
-static struct scores *scores_compute(struct cluster_config *cfg)
+static const struct score_table *table_of(struct cluster_config *cfg, bool promoted)
 {
-	if (cfg->scores != NULL)
-		return cfg->scores;
-	cfg->scores = memory_keep(sizeof(*cfg->scores));
-	compute_table(cfg, false, &cfg->scores->all);
-	if (cluster_has_promotable(cfg))
-		compute_table(cfg, true, &cfg->scores->promoted);
-	cfg->scores->plain = true;
-	for (CIBXML_EACH(constraint, cfg->constraints, "rsc_location"))
-		if (cluster_resource(cfg, cibxml_attribute(constraint, "rsc")) == NULL)
-			cfg->scores->plain = false;
-	return cfg->scores;
+	if (cfg->scores == NULL) {
+		cfg->scores = memory_keep(2 * sizeof(*cfg->scores));
+		compute_table(cfg, false, &cfg->scores[0]);
+		if (cfg->has_promotable)
+			compute_table(cfg, true, &cfg->scores[1]);
+	}
+	return &cfg->scores[promoted];
 }
 
 struct score_list scores_of(struct cluster_config *cfg, xmlNode *rsc, bool promoted)
 {
-	const struct scores *s = scores_compute(cfg);
-	GHashTable *table = promoted ? s->promoted.list : s->all.list;
+	GHashTable *table = table_of(cfg, promoted)->list;
 	/* The first member of a group has the scores of the whole group. */
 	const char *id = cibxml_id(cibxml_is(rsc, "bundle") ? rsc : dom_find(rsc, "primitive"));
 	const struct score_list *list = table != NULL && id != NULL ? g_hash_table_lookup(table, id)
@@ -178,13 +165,16 @@ static void add_ids(const struct cluster_config *cfg, const char *cib, const cha
 
 void scores_add_ids(struct cluster_config *cfg, xmlNode *rsc, bool bans, struct findings *out)
 {
-	const struct scores *s = scores_compute(cfg);
+	bool plain = true;
 
-	if (s->plain) {
+	/* crm_resource is slow. It is not needed if every location names a resource directly. */
+	for (CIBXML_EACH(l, cfg->constraints, "rsc_location"))
+		plain = plain && cluster_resource(cfg, cibxml_attribute(l, "rsc")) != NULL;
+	if (plain) {
 		add_plain(cfg, cibxml_id(rsc), bans, out);
 		return;
 	}
-	add_ids(cfg, s->all.cib, cibxml_id(rsc), bans, out);
+	add_ids(cfg, table_of(cfg, false)->cib, cibxml_id(rsc), bans, out);
 	if (cluster_is_promotable(cfg, rsc))
-		add_ids(cfg, s->promoted.cib, cibxml_id(rsc), bans, out);
+		add_ids(cfg, table_of(cfg, true)->cib, cibxml_id(rsc), bans, out);
 }

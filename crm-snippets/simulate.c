@@ -66,18 +66,20 @@ static void reset_status(const struct cluster_config *cfg, xmlNode *cib)
 	status = dom_add(cib, "status", NULL);
 	dom_set(cib, "have-quorum", "1");
 	for (ARRAY_EACH(n, cfg->node, cfg->node_count))
-		if (n->in_cib)
+		if (n->xml != NULL)
 			add_promotion_scores(cfg, n->xml,
-					     dom_add(status, "node_state", "id", n->xml_id, "uname",
-						     n->name, "in_ccm", "true", "crmd", "online",
-						     "join", "member", "expected", "member", NULL));
+					     dom_add(status, "node_state", "id", cibxml_id(n->xml),
+						     "uname", n->name, "in_ccm", "true", "crmd",
+						     "online", "join", "member", "expected",
+						     "member", NULL));
 }
 
 xmlNode *simulate_state(xmlNode *cib, const struct cluster_node *n)
 {
 	xmlNode *x = dom_find(cib, "node_state");
 
-	while (x != NULL && !cibxml_has(x, "id", n->xml_id) && !cibxml_has(x, "uname", n->name))
+	while (x != NULL && !cibxml_has(x, "id", cibxml_id(n->xml)) &&
+	       !cibxml_has(x, "uname", n->name))
 		x = x->next;
 	return x;
 }
@@ -100,11 +102,11 @@ xmlNode *simulate_copy(const struct cluster_config *cfg, bool fresh)
 	if (fresh)
 		reset_status(cfg, cib);
 	/* A node that is about to join may lack its id or name; crm_simulate needs both. */
-	for (size_t i = 0; i < cfg->node_count && cfg->node[i].in_cib; i++) {
+	for (size_t i = 0; i < cfg->node_count && cfg->node[i].xml != NULL; i++) {
 		x = simulate_state(cib, &cfg->node[i]);
 		if (x == NULL)
 			continue;
-		dom_set(x, "id", cfg->node[i].xml_id);
+		dom_set(x, "id", cibxml_id(cfg->node[i].xml));
 		dom_set(x, "uname", cfg->node[i].name);
 	}
 	return cib;

@@ -7,11 +7,6 @@
 #include <sys/times.h>
 #include <unistd.h>
 
-static bool is_interruption(const char *action)
-{
-	return text_is_one_of(action, "move", "stop", "restart", "recover", "demote", "re-promote");
-}
-
 /* Record the services that a transition interrupts. returns: whether it has any action. */
 static bool read_actions(const struct cluster_config *cfg, struct trial_step *s)
 {
@@ -22,7 +17,8 @@ static bool read_actions(const struct cluster_config *cfg, struct trial_step *s)
 			simulate_resource(cfg, cibxml_attribute(x, "resource")));
 
 		if (service != NULL && cluster_is_service(cfg, service) &&
-		    is_interruption(cibxml_attribute(x, "action")) &&
+		    text_is_one_of(cibxml_attribute(x, "action"), "move", "stop", "restart",
+				   "recover", "demote", "re-promote") &&
 		    !dom_list_has(&s->interrupted, service))
 			dom_list_add(&s->interrupted, service);
 	}
@@ -34,12 +30,12 @@ static bool read_actions(const struct cluster_config *cfg, struct trial_step *s)
 static xmlNode *state_of(const struct cluster_config *cfg, xmlNode *cib, const struct trial_step *s)
 {
 	const struct cluster_node *n = s->node != NULL ? cluster_find_node(cfg, s->node) : NULL;
-	xmlNode *state = n != NULL && n->in_cib ? simulate_state(cib, n) : NULL;
+	xmlNode *state = n != NULL && n->xml != NULL ? simulate_state(cib, n) : NULL;
 
 	if (state != NULL || n == NULL || s->event != TRIAL_RETURNS)
 		return state;
-	return dom_add(dom_find(cib, "status"), "node_state", "id", n->xml_id, "uname", n->name,
-		       NULL);
+	return dom_add(dom_find(cib, "status"), "node_state", "id", cibxml_id(n->xml), "uname",
+		       n->name, NULL);
 }
 
 /* If the lost node was the DC, choose another one. in: lost, its node_state. */
@@ -187,7 +183,7 @@ static struct trial *trial_begin(const struct cluster_config *cfg)
 	struct trial_step s = { .event = TRIAL_START };
 	int took = trial_step(cfg, simulate_copy(cfg, !simulate_has_state(cfg)), TRIAL_ROUNDS, &s);
 	/* Promotions and the content of bundles need a second transition. */
-	bool late = cluster_has_promotable(cfg) || dom_find(cfg->configuration, "bundle") != NULL;
+	bool late = cfg->has_promotable || dom_find(cfg->configuration, "bundle") != NULL;
 
 	*ARRAY_APPEND(t->step, t->count) = s;
 	/* Simulate one transition per step if the cluster never settles, or if it settles at once
@@ -211,7 +207,7 @@ static bool simulate_next(const struct cluster_config *cfg, struct trial *t)
 
 		if (up)
 			add_step(cfg, t, 0, TRIAL_LOST, node, NULL);
-		if (cfg->node[i].in_cib)
+		if (cfg->node[i].xml != NULL)
 			add_step(cfg, t, up ? t->count - 1 : 0, TRIAL_RETURNS, node, NULL);
 		return true;
 	}

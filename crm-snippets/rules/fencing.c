@@ -156,9 +156,9 @@ void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
 	for (ARRAY_EACH(n, cfg->node, cfg->node_count)) {
 		struct fencing x = fencing_of(cfg, n->name);
 
-		if (!n->in_cib || x.device.count != 0)
+		if (n->xml == NULL || x.device.count != 0)
 			continue;
-		finding_add(out, SEVERITY_ERROR, n->xml_id,
+		finding_add(out, SEVERITY_ERROR, cibxml_id(n->xml),
 			    "no fencing device %scan fence %s: when it fails, its services are "
 			    "never recovered",
 			    x.level.count != 0 ? "in its fencing levels " : "", n->name);
@@ -177,10 +177,10 @@ void fence_qarb_alone_check(struct cluster_config *cfg, struct findings *out)
 	for (ARRAY_EACH(n, cfg->node, cfg->node_count)) {
 		struct fencing x = fencing_of(cfg, n->name);
 
-		if (!n->in_cib || x.device.count == 0 || x.device.count != x.qarb_devices)
+		if (n->xml == NULL || x.device.count == 0 || x.device.count != x.qarb_devices)
 			continue;
 		finding_add(
-			out, SEVERITY_WARNING, n->xml_id,
+			out, SEVERITY_WARNING, cibxml_id(n->xml),
 			"only fence_qarb can fence %s, and it relies on that node's own watchdog",
 			n->name);
 		finding_add_ids(out, &x.device);

@@ -12,7 +12,7 @@ static void check_nameless(const struct cluster_config *cfg, struct findings *ou
 		    cfg->nameless_count, cfg->nameless_count == 1 ? "" : "s");
 	for (ARRAY_EACH(n, cfg->node, cfg->node_count))
 		if (n->in_corosync && n->corosync_name == NULL)
-			finding_add_id(out, n->xml_id);
+			finding_add_id(out, cibxml_id(n->xml));
 	finding_remedy(out, "give each node a \"name:\" that matches its output of crm_node "
 			    "--name, then run corosync-cfgtool -R");
 }
@@ -23,7 +23,7 @@ static void check_node(const struct cluster_node *n, struct findings *out)
 	const char *word = text_word(n->name);
 
 	if (!n->in_corosync) {
-		finding_add(out, SEVERITY_WARNING, n->xml_id,
+		finding_add(out, SEVERITY_WARNING, cibxml_id(n->xml),
 			    "%s (node %u) is in the CIB but not in corosync.conf's nodelist",
 			    n->name, n->id);
 		finding_remedy(out,
@@ -31,7 +31,7 @@ static void check_node(const struct cluster_node *n, struct findings *out)
 			       "left permanently",
 			       word);
 	} else if (n->corosync_name != NULL && !cluster_same_name(n->name, n->corosync_name)) {
-		finding_add(out, SEVERITY_ERROR, n->xml_id,
+		finding_add(out, SEVERITY_ERROR, cibxml_id(n->xml),
 			    "node %u is %s in the CIB and %s in corosync.conf", n->id, n->name,
 			    n->corosync_name);
 		finding_remedy(out,
@@ -41,7 +41,7 @@ static void check_node(const struct cluster_node *n, struct findings *out)
 	}
 	/* The node was matched by name, because no node of the CIB has its id. */
 	if (n->corosync_id != 0 && n->corosync_id != n->id) {
-		finding_add(out, SEVERITY_ERROR, n->xml_id,
+		finding_add(out, SEVERITY_ERROR, cibxml_id(n->xml),
 			    "%s is node %u in the CIB and node %u in corosync.conf", n->name, n->id,
 			    n->corosync_id);
 		finding_remedy(
@@ -59,7 +59,7 @@ void node_names_check(struct cluster_config *cfg, struct findings *out)
 	for (ARRAY_EACH(n, cfg->node, cfg->node_count))
 		listed = listed || n->in_corosync;
 	for (ARRAY_EACH(n, cfg->node, cfg->node_count))
-		if (listed && n->in_cib)
+		if (listed && n->xml != NULL)
 			check_node(n, out);
 	check_nameless(cfg, out);
 }

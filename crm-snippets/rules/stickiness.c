@@ -307,7 +307,7 @@ void stickiness_separates_check(struct cluster_config *cfg, struct findings *out
 	for (size_t i = 0; t != NULL && i < t->count && trial_cpu_ms() < until_ms; i++)
 		if (t->step[i].event == TRIAL_TAKEN_OVER)
 			check_takeover(cfg, &t->step[i], until_ms, &seen, out);
-	if (t != NULL ? trial_cpu_ms() < until_ms : !cluster_has_promotable(cfg))
+	if (t != NULL ? trial_cpu_ms() < until_ms : !cfg->has_promotable)
 		return;
 	finding_add(out, SEVERITY_INFO, NULL,
 		    "not every takeover was simulated, because that would take too long");

@@ -30,7 +30,7 @@ static bool find_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c
 		int like = score[a];
 
 		for (size_t b = 0; b < cfg->node_count && like >= 0; b++) {
-			int win = cfg->node[b].in_cib ? score[b] : like;
+			int win = cfg->node[b].xml != NULL ? score[b] : like;
 
 			if (!cluster_tie_prefers(cfg, &cfg->node[b], &cfg->node[a]) || like == win)
 				continue;
