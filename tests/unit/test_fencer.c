@@ -5,6 +5,7 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <cmocka.h>
@@ -14,6 +15,8 @@
 #include "fence-bridge/fencer.h"
 
 static struct {
+	stonith_history_t *history;
+	char seen[8]; /* the first letter of each reported target */
 	int history_rc;
 	int history_timeout_s;
 	int fence_count;
@@ -71,7 +74,7 @@ static int mock_history(stonith_t *st, int options, const char *node, stonith_hi
 	(void)st;
 	(void)options;
 	(void)node;
-	*history = NULL;
+	*history = mock.history;
 	mock.history_timeout_s = timeout;
 	return mock.history_rc;
 }
@@ -119,9 +122,14 @@ static void on_result(uint64_t token, bool ok, const char *text)
 	mock.result_ok = ok;
 }
 
+static void on_seen(const struct bridge_seen *s)
+{
+	mock.seen[strlen(mock.seen)] = s->name[0];
+}
+
 static int connect_again(void **state)
 {
-	static const struct fencer_handlers handlers = { .result = on_result };
+	static const struct fencer_handlers handlers = { .seen = on_seen, .result = on_result };
 
 	(void)state;
 	memset(&mock, 0, sizeof(mock));
@@ -159,12 +167,39 @@ static void nothing_is_asked_of_a_fencer_that_owes_an_answer(void **state)
 	assert_int_equal(mock.result_count, 1);
 }
 
+static void add_to_history(const char *target, int state, time_t completed, long nsec)
+{
+	stonith_history_t *h = malloc(sizeof(*h));
+
+	assert_non_null(h);
+	*h = (stonith_history_t){ .target = strdup(target),
+				  .state = state,
+				  .completed = completed,
+				  .completed_nsec = nsec,
+				  .next = mock.history };
+	mock.history = h;
+}
+
+static void the_history_is_reported_in_the_order_of_its_ends(void **state)
+{
+	(void)state;
+	add_to_history("a", st_done, 100, 900);
+	add_to_history("e", st_exec, 0, 0);
+	add_to_history("c", st_done, 200, 7);
+	add_to_history("d", st_query, 0, 0);
+	add_to_history("b", st_failed, 200, 5);
+	assert_int_equal(fencer_history(""), RC_OK);
+	assert_string_equal(mock.seen, "abcde");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(a_fencer_that_hangs_does_not_hold_the_bridge_up,
 				       connect_again),
 		cmocka_unit_test_setup(nothing_is_asked_of_a_fencer_that_owes_an_answer,
+				       connect_again),
+		cmocka_unit_test_setup(the_history_is_reported_in_the_order_of_its_ends,
 				       connect_again),
 	};
 
