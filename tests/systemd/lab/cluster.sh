@@ -28,7 +28,7 @@ within() {
 	local end=$((SECONDS + $1))
 	until "${@:2}"; do
 		[ $SECONDS -lt $end ] || return 1
-		sleep 1
+		sleep 0.5
 	done
 }
 
@@ -143,6 +143,39 @@ in_turn() {
 	done
 }
 
+# ---- quorum: the sampler of tests/cts runs on each node, and writes what corosync announces and answers
+
+start_sampler() {
+	put "$1" /usr/sbin "$lab/trees/helpers/labsampler" && on "$1" sh -e -c "
+		cat >/etc/systemd/system/sampler.service <<-END
+			[Service]
+			ExecStart=/usr/sbin/labsampler /lab/$1.quorum 100
+			[Install]
+			WantedBy=multi-user.target
+		END
+		systemctl enable --now sampler"
+}
+
+samples() { grep -c '^I ' "$shared/$1.quorum"; }
+has_more_samples() { [ "$(samples "$1")" -gt "$2" ]; }
+await_sample() { within 20 has_more_samples "$1" "$(samples "$1")"; }
+forget_quorum() { await_sample "$1" && wc -l <"$shared/$1.quorum" >"$lab/$1.seen"; }
+
+# kept_quorum NODE: ever since forget_quorum. libquorum announces each loss, however short, as it does to Pacemaker.
+# The samples show that the sampler was listening: it must not have lost corosync, and it must still be running.
+kept_quorum() {
+	await_sample "$1" && awk -v seen="$(<"$lab/$1.seen")" -v node="$1" '
+		NR <= seen { next }
+		/^[LU] / || /^[QV] .* quorate=0 / || (/^I / && int(substr($5, 7) / 2) % 2 == 0) { print node ": " $0; lost = 1 }
+		END { exit lost }' "$shared/$1.quorum"
+}
+
+# steady: nothing that a user of the cluster would notice has happened.
+steady() {
+	step "no node has lost quorum" both kept_quorum
+	undisturbed "$@"
+}
+
 # ---- changes
 
 # reconfigure SCRIPT: edit corosync.conf with sed, and reload it as doc/procedures.md says.
@@ -159,6 +192,9 @@ copy_cluster_key() { copy_key "$1" "${key%/*}/cluster-lab.psk" arbiter.example.o
 
 # ---- set-up
 
+# sshd MACHINE on|off
+sshd() { if [ "$2" = on ]; then on "$1" systemctl enable --now ssh; else on "$1" systemctl disable --now ssh; fi; }
+boot() { power_on "$1" && sshd "$1" on; }
 start_pcsd() { on "$1" sh -c 'echo hacluster:lab | chpasswd && systemctl enable --now pcsd'; }
 
 # One call of cibadmin, because each call of pcs takes seconds.
@@ -176,20 +212,38 @@ add_resources() {
 is_encrypted() { on node1 corosync-cmapctl -g totem.crypto_cipher | grep aes256; }
 links_are_up() { [ "$(on node1 corosync-cfgtool -n | grep -c 'enabled connected')" = "$1" ]; }
 
-# make_cluster [OPTION...]: what an administrator has before qarb. The options are for `pcs cluster setup`.
-make_cluster() {
-	step "the nodes boot" both power_on
-	step "the third machine boots" power_on arbiter
+make_with_pcs() {
 	step "pcsd runs" both start_pcsd
 	step "pcs knows the nodes" pcs host auth node1 node2 -u hacluster -p lab
 	step "pcs makes a cluster" pcs cluster setup lab node1 addr=10.77.0.1 addr=10.78.0.1 \
 		node2 addr=10.77.0.2 addr=10.78.0.2 --start "$@"
 	step "it has two links" within 30 links_are_up 2
+}
+
+# Debian's crmsh 4.4 cannot run `crm cluster join`, which looks for the files of csync2 in the wrong place. So node2 is added
+# by the functions that it would call. The file has one link, token 5000, expected_votes, and no names of nodes.
+make_with_crmsh() {
+	step "the nodes have no pcs" both on dpkg --remove pcs
+	step "crm writes corosync.conf" on node1 crm cluster init -y -n lab -i eth0 corosync
+	step "crm adds node2" on node1 python3 -c 'from crmsh import corosync
+corosync.add_node_ucast(["10.77.0.2"])
+corosync.set_value("quorum.expected_votes", "2")'
+	step "node2 gets the files" on node1 sh -c 'crm corosync push node2 && scp -p /etc/corosync/authkey node2:/etc/corosync/'
+	step "crm starts the cluster" both on sh -c 'systemctl enable corosync pacemaker && crm cluster start'
+}
+
+# make_cluster [OPTION...]: what an administrator has before qarb. The options are for `pcs cluster setup`.
+make_cluster() {
+	step "the nodes boot" both boot
+	step "the third machine boots" boot arbiter
+	step "the nodes sample their quorum" both start_sampler
+	"make_with_${tool:-pcs}" "$@"
 	step "it encrypts its messages" is_encrypted
 	# Until then, the controller that is elected can replace the CIB of node1 with its own.
 	step "both nodes have joined" within 120 nodes_are_online
 	step "it has fencing and a service" within 120 add_resources
 	step "the service runs" within 120 pacemaker_is_ready
+	step "the samplers work" both forget_quorum
 	forget_events
 }
 

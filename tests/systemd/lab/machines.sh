@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The hardware of a test cluster: node1, node2 and arbiter, their power, and three switches. Machine N has the addresses
-# 10.77.0.N (eth0, link 0 of knet), 10.78.0.N (eth1, link 1) and 10.79.0.N (eth2, the way to the witness).
+# The hardware of a test cluster: two nodes, four machines for witnesses, their power, and three switches. Machine N has the
+# addresses 10.77.0.N (eth0, link 0 of knet), 10.78.0.N (eth1, link 1) and 10.79.0.N (eth2, the way to the witnesses).
+# The last three machines are off until a scenario switches them on.
 
 : "${lab:?}" "${here:?}"
-machines=(node1 node2 arbiter)
+machines=(node1 node2 arbiter arbiter2 arbiter3 arbiter4)
 shared=$lab/shared
 
 # on MACHINE COMMAND...: only a machine has /lab, so the command never runs anywhere else.
@@ -82,14 +83,34 @@ pause() {
 	echo 1 >"$shared/cgroup/$1/cgroup.freeze" && sleep "$2" && echo 0 >"$shared/cgroup/$1/cgroup.freeze"
 }
 
+# register NAME NUMBER: its host name and its keys for ssh. Root of a node may log in everywhere, and knows each machine
+# only by its name.
+register() {
+	local host=$1 net=77
+	[[ $1 == node* ]] || host=$1.example.org net=79
+	echo "10.$net.0.$2 $host" >>"$lab/hosts"
+	mkdir -m 700 "$lab/$1/ssh"
+	ssh-keygen -q -t ed25519 -N '' -C "$host" -f "$lab/$1/host-key"
+	echo "$host $(<"$lab/$1/host-key.pub")" >>"$lab/known_hosts"
+	[[ $1 == node* ]] || return 0
+	ssh-keygen -q -t ed25519 -N '' -C "root@$host" -f "$lab/$1/ssh/id_ed25519"
+	cat "$lab/$1/ssh/id_ed25519.pub" >>"$lab/authorized_keys"
+}
+
 start_machines() {
-	local i
+	local i name
 	for i in 0 1 2; do
 		ip link add "switch$i" up type bridge
 	done
+	echo '127.0.0.1 localhost' >"$lab/hosts"
 	for i in "${!machines[@]}"; do
 		wire "${machines[i]}" $((i + 1))
-		supply "${machines[i]}" >"$lab/${machines[i]}/console" 2>&1 </dev/null &
+		register "${machines[i]}" $((i + 1))
+	done
+	touch "$shared"/arbiter{2,3,4}.off
+	for name in "${machines[@]}"; do
+		cp "$lab"/{known_hosts,authorized_keys} "$lab/$name/ssh/"
+		supply "$name" >"$lab/$name/console" 2>&1 </dev/null &
 	done
 }
 
@@ -97,7 +118,9 @@ start_machines() {
 save_logs() {
 	local name
 	for name in "${machines[@]}"; do
+		[ -e "$lab/$name/installed" ] || continue
 		journalctl -D "$lab/$name/upper/var/log/journal" -o short-precise | cat "$lab/$name/console" - >"$1/$name.log"
 	done
 	cp "$shared/events" "$1/"
+	find "$shared" -maxdepth 1 -name '*.quorum' -exec cp -t "$1" {} +
 }

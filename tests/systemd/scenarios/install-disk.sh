@@ -4,21 +4,9 @@
 # Needs: own-cluster packages
 
 . "${here:?}/lab/packages.sh"
+. "$here/lab/disk.sh"
 
-truncate -s 4M "${lab:?}/disk"
-loop=$(losetup -f --show "$lab/disk" 2>&1) || skip "no loop device: $loop"
-# The kernel detaches a device that is in use when its last user has ended, however this scenario ends.
-exec 9<"$loop"
-losetup -d "$loop"
-
-give_disk() {
-	on "$1" sh -e -c "
-		mkdir -p /dev/disk/by-id
-		mknod -m 660 $loop b $(stat -c '%Hr %Lr' "$loop")
-		ln -s $loop /dev/disk/by-id/san1"
-}
-
-short_way() { sed -n '/^## The short way/,/^## 1/s/^    //p' "$lab/trees/qarb/doc/install.md"; }
+short_way() { sed -n '/^## The short way/,/^## 1/s/^    //p' "${lab:?}/trees/qarb/doc/install.md"; }
 add_device() { manual node1 '^qarbctl disk init ' && manual node1 '^pcs quorum device add '; }
 
 # Ask the kernel, because systemd ignores some settings where it cannot apply them.
@@ -51,14 +39,14 @@ stop_all() { pcs cluster stop --all && stopped node1 pacemaker qarbd qarb-fence-
 
 # The sandbox of the unit must let qarbd open a disk that appears later.
 disk_returns() {
-	on node1 systemctl stop qarbd && on node1 rm "$loop" /dev/disk/by-id/san1 && on node1 systemctl start qarbd &&
+	on node1 systemctl stop qarbd && on node1 rm "${loop:?}" /dev/disk/by-id/san1 && on node1 systemctl start qarbd &&
 		within 30 lacks_vote node1 && give_disk node1 && within 60 votes node1
 }
 
 # No real watchdog may be used. node1 gets the library, whose timer reboots only node1. The library opens no device of
 # that name, so node2 gets one, with the numbers of /dev/null: qarbd must open it to find that it is no watchdog.
 add_with_watchdog() {
-	put node1 /usr/lib "$lab/trees/packages/shim_watchdog.so" &&
+	put node1 /usr/lib "$lab/trees/helpers/shim_watchdog.so" &&
 		on node1 sh -c "echo LD_PRELOAD=/usr/lib/shim_watchdog.so >/etc/default/qarbd" &&
 		on node2 mknod -m 600 /dev/watchdog-lab c 1 3 && manual node1 '^pcs quorum device add ' watchdog=/dev/watchdog-lab
 }

@@ -5,7 +5,7 @@
 
 . "${here:?}/lab/packages.sh"
 
-start_witness() {
+install_witness() {
 	put arbiter /root "${lab:?}"/trees/packages/qarb-witness_*.deb &&
 		on arbiter sh -c 'cd && apt-get install ./qarb-witness_*.deb' && stopped arbiter qarb-witness &&
 		on arbiter systemctl enable --now qarb-witness && manual arbiter '^qarb-witness add ' &&
@@ -34,7 +34,7 @@ update() {
 
 make_cluster
 step "the packages are installed, and start and enable nothing" both install_packages
-step "the witness runs, and the nodes have the cluster's key" start_witness
+step "the witness runs, and the nodes have the cluster's key" install_witness
 step "pcs adds the witness" add_witness
 recovers
 step "the vote ends and returns with the witness" witness_returns
