@@ -4,9 +4,6 @@
 #include <ctype.h>
 #include <errno.h>
 #include <stdarg.h>
-#include <stdbool.h>
-#include <stdint.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -16,17 +13,14 @@ enum {
 	CONFILE_FILE_MAX = 1024 * 1024,
 };
 
-static enum rc confile_fault(struct confile *f, const char *format, ...)
-	__attribute__((format(printf, 2, 3)));
-
-static enum rc confile_fault(struct confile *f, const char *format, ...)
+__attribute__((format(printf, 2, 3))) static enum rc confile_fault(struct confile *f,
+								   const char *format, ...)
 {
 	va_list arguments;
-	int n = snprintf(f->error, f->error_size, "line %u: ", f->line_number);
+	int n = snprintf(f->error, sizeof(f->error), "line %u: ", f->line_number);
 
 	va_start(arguments, format);
-	if (n > 0 && (size_t)n < f->error_size)
-		(void)vsnprintf(f->error + n, f->error_size - (size_t)n, format, arguments);
+	(void)vsnprintf(f->error + n, sizeof(f->error) - (size_t)n, format, arguments);
 	va_end(arguments);
 	return RC_SYNTAX;
 }
@@ -102,40 +96,27 @@ static bool is_hard_space(const char *text)
 	return strncmp(text, "\xc2\xa0", 2) == 0;
 }
 
-/* Check a key against the rules of cmap. With an invalid key corosync does not start. */
-static enum rc check_key(struct confile *f, const char *key)
-{
-	const char *wrong = key + strspn(key, LETTERS_AND_DIGITS "._-/:");
-
-	if (strlen(key) < CONFILE_KEY_MIN)
-		return confile_fault(f, "the key '%s' is shorter than %d characters", key,
-				     CONFILE_KEY_MIN);
-	if (wrong[0] == 0)
-		return RC_OK;
-	if (is_hard_space(wrong))
-		return confile_fault(
-			f, "the key %s has a non-breaking space (U+00A0): replace it with a blank",
-			key);
-	return confile_fault(
-		f, "the key %s has a character that is not a letter, a digit or one of . _ - / :",
-		key);
-}
-
+/* A key must follow the rules of cmap. Otherwise corosync does not start. */
 static enum rc take_key(struct confile *f, const char *name, const char *value)
 {
-	char *key = f->path;
-	uint32_t dropped = f->items->dropped;
-	enum rc rc;
-	int n = snprintf(key, CONFIG_KEY_SIZE, "%s%s", f->prefix, name);
+	const char *key = f->path;
+	int n = snprintf(f->path, sizeof(f->path), "%s%s", f->prefix, name);
+	const char *wrong = key + strspn(key, LETTERS_AND_DIGITS "._-/:");
 
 	if (name[0] == 0)
 		return confile_fault(f, "':' without a key");
-	if (n < 0 || n >= CONFIG_KEY_SIZE)
+	if (n >= CONFIG_KEY_SIZE)
 		return confile_fault(f, "the key is longer than %d characters",
 				     CONFIG_KEY_SIZE - 1);
-	rc = check_key(f, key);
-	if (rc != RC_OK)
-		return rc;
+	if (n < CONFILE_KEY_MIN)
+		return confile_fault(f, "the key '%s' is shorter than %d characters", key,
+				     CONFILE_KEY_MIN);
+	if (wrong[0] != 0)
+		return confile_fault(
+			f, "the key %s has %s", key,
+			is_hard_space(wrong)
+				? "a non-breaking space (U+00A0): replace it with a blank"
+				: "a character that is not a letter, a digit or one of . _ - / :");
 	if (is_hard_space(value) || (strlen(value) > 1 && is_hard_space(value + strlen(value) - 2)))
 		return confile_fault(f,
 				     "the value of %s begins or ends with a non-breaking space "
@@ -146,7 +127,7 @@ static enum rc take_key(struct confile *f, const char *name, const char *value)
 				     CONFIG_VALUE_SIZE - 1);
 	record_repeated_key(f->items, key, value);
 	config_add(f->items, key, value);
-	if (f->items->dropped != dropped)
+	if (f->items->dropped != 0)
 		return confile_fault(f, "more than %d keys", CONFIG_ITEMS_MAX);
 	return RC_OK;
 }
@@ -178,16 +159,10 @@ static enum rc take_line(struct confile *f, char *raw)
 	return RC_OK;
 }
 
-struct confile confile_begin(const char *text, size_t size, struct config_items *items, char *error,
-			     size_t error_size)
+struct confile confile_begin(const char *text, size_t size, struct config_items *items)
 {
 	memset(items, 0, sizeof(*items));
-	error[0] = 0;
-	return (struct confile){ .line = text,
-				 .end = text + size,
-				 .items = items,
-				 .error = error,
-				 .error_size = error_size };
+	return (struct confile){ .line = text, .end = text + size, .items = items };
 }
 
 bool confile_next(struct confile *f)
@@ -220,10 +195,11 @@ bool confile_next(struct confile *f)
 enum rc confile_parse(const char *text, size_t size, struct config_items *items, char *error,
 		      size_t error_size)
 {
-	struct confile f = confile_begin(text, size, items, error, error_size);
+	struct confile f = confile_begin(text, size, items);
 
 	while (confile_next(&f))
 		continue;
+	(void)snprintf(error, error_size, "%s", f.error);
 	return f.rc;
 }
 

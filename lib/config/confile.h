@@ -6,7 +6,6 @@
 #ifndef QARB_CONFIG_CONFILE_H
 #define QARB_CONFIG_CONFILE_H
 
-#include <stddef.h>
 #include <stdio.h>
 
 #include "config/config.h"
@@ -39,8 +38,7 @@ struct confile {
 	enum rc rc;
 	const char *end;
 	struct config_items *items;
-	char *error;
-	size_t error_size;
+	char error[CONFIG_LINE_SIZE];
 	unsigned line_number;
 	unsigned depth;
 	size_t prefix_length[CONFILE_DEPTH_MAX]; /* length of prefix outside each section */
@@ -50,8 +48,7 @@ struct confile {
 
 /* Like confile_parse(), but each call of confile_next() reads one line. It returns false at the end
  * of the text and after an error, and f->rc then has the result. */
-struct confile confile_begin(const char *text, size_t size, struct config_items *items, char *error,
-			     size_t error_size);
+struct confile confile_begin(const char *text, size_t size, struct config_items *items);
 bool confile_next(struct confile *f);
 
 /* Print each problem with the prefix `what`, and then the number of dropped lines. */

@@ -22,7 +22,7 @@ struct conf {
 void conf_load(struct conf *f, const char *path);
 void conf_begin(struct conf *f, const char *text);
 
-/* Set a key, and add the sections that it needs. */
+/* Set a key, and add the sections that it needs. Neither text may be a part of f. */
 void conf_set(struct conf *f, const char *key, const char *value);
 void conf_set_number(struct conf *f, const char *key, uint32_t value);
 /* Remove a key, or a section with all that is in it. */

@@ -23,7 +23,7 @@ static void a_key_goes_where_an_administrator_would_write_it(void **state)
 		{ "", "aa.b.c", "aa {\n  b {\n    c: V\n  }\n}\n" },
 		{ "aa {\n\tx:   1 \n}\n", "aa.x", "aa {\n\tx:   V \n}\n" },
 		{ "aa {\r\n x: 1\r\n}\r\n", "aa.x", "aa {\r\n x: V\r\n}\r\n" },
-		{ "aa {\n x: 1\n x: 2\n}\n", "aa.x", "aa {\n x: V\n x: V\n}\n" },
+		{ "aa {\n x: 1\n x: 2\n}\n", "aa.x", "aa {\n x: 1\n x: V\n}\n" },
 		{ "aa {\n # x: 1\n}\n", "aa.x", "aa {\n  x: V\n # x: 1\n}\n" },
 		{ "aa {\n\tx: 1\n\n\t# b\n\tb {\n\t}\n}\n", "aa.y",
 		  "aa {\n\tx: 1\n\ty: V\n\n\t# b\n\tb {\n\t}\n}\n" },
