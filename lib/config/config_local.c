@@ -16,10 +16,9 @@
 
 static bool local_same_disk(const char *a, const char *b)
 {
-	struct stat x;
-	struct stat y;
+	struct stat x, y;
 
-	if (a[0] == 0 || b[0] == 0 || stat(a, &x) != 0 || stat(b, &y) != 0)
+	if (stat(a, &x) != 0 || stat(b, &y) != 0)
 		return false;
 	if (S_ISBLK(x.st_mode) && S_ISBLK(y.st_mode))
 		return x.st_rdev == y.st_rdev;
@@ -45,27 +44,21 @@ static const char *local_disk_fault(const char *device)
 	return "there is no such device on this node; corosync allows no comments after a value";
 }
 
-static void local_warn_of_disks(const struct config *c, struct config_problems *warnings)
+static void local_warn_of_disk(const struct config *c, const struct arbiter_config *a,
+			       struct config_problems *w)
 {
-	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
-		const char *device = c->arbiter[i].device;
-		const char *why = local_disk_fault(device);
-		uint32_t j = 0;
+	const struct arbiter_config *same = c->arbiter;
+	const char *why = local_disk_fault(a->device);
 
-		if (why != NULL)
-			config_problem(warnings, QARB "arbiter.%s.device = %s: %s",
-				       c->arbiter[i].name, device, why);
-
-		while (j < i && !local_same_disk(c->arbiter[i].device, c->arbiter[j].device))
-			j++;
-		if (j == i)
-			continue;
-		config_problem(warnings,
+	if (why != NULL)
+		config_problem(w, QARB "arbiter.%s.device = %s: %s", a->name, a->device, why);
+	while (same != a && !local_same_disk(a->device, same->device))
+		same++;
+	if (same != a)
+		config_problem(w,
 			       QARB "arbiter.%s.device = %s: this is the same disk as that of "
 				    "arbiter %s (%s), so it is not used",
-			       c->arbiter[i].name, c->arbiter[i].device, c->arbiter[j].name,
-			       c->arbiter[j].device);
-	}
+			       a->name, a->device, same->name, same->device);
 }
 
 /* returns: the program of a command line if this node cannot run it, otherwise NULL. */
@@ -94,7 +87,8 @@ void config_warn_local(const struct config *c, struct config_problems *warnings)
 	char buffer[CHECK_PROGRAM_SIZE];
 	const char *program;
 
-	local_warn_of_disks(c, warnings);
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
+		local_warn_of_disk(c, &c->arbiter[i], warnings);
 	for (uint32_t i = 0; i < c->heuristics.count; i++) {
 		const struct check_config *k = &c->heuristics.check[i];
 
@@ -135,13 +129,9 @@ bool nowayout_is(const char *class, const char *device)
 {
 	char real[PATH_MAX];
 	char path[2 * PATH_MAX];
-	const char *name;
+	const char *name = basename(realpath(device, real) != NULL ? real : device);
 	char line[8];
 
-	if (realpath(device, real) == NULL)
-		(void)snprintf(real, sizeof(real), "%s", device);
-	name = strrchr(real, '/');
-	name = name != NULL ? name + 1 : real;
 	/* /dev/watchdog is the legacy name of the first watchdog. */
 	if (strcmp(name, "watchdog") == 0)
 		name = "watchdog0";
@@ -152,12 +142,10 @@ bool nowayout_is(const char *class, const char *device)
 
 void nowayout_warn(const char *class, const struct config *c, struct config_problems *warnings)
 {
-	if (c->watchdog[0] == 0 || !nowayout_is(class, c->watchdog))
-		return;
-	config_problem(
-		warnings,
-		QARB
-		"watchdog = %s: cannot be disarmed (nowayout), so it resets this node even after a "
-		"clean stop of qarbd, unless qarbd is started again within the timeout",
-		c->watchdog);
+	if (c->watchdog[0] != 0 && nowayout_is(class, c->watchdog))
+		config_problem(warnings,
+			       QARB "watchdog = %s: cannot be disarmed (nowayout), so it resets "
+				    "this node even after a clean stop of qarbd, unless qarbd is "
+				    "started again within the timeout",
+			       c->watchdog);
 }

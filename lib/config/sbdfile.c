@@ -2,12 +2,10 @@
 /* The settings of sbd. Its watchdog must allow enough time for the arbiter's decision. */
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/number.h"
-#include "base/util.h"
 #include "config/config.h"
-
-static const char *const sbdfile_usual[] = { "/etc/default/sbd", "/etc/sysconfig/sbd" };
 
 /* The default of SBD_WATCHDOG_TIMEOUT, as compiled into sbd. */
 #ifdef __s390x__
@@ -113,13 +111,13 @@ enum rc sbdfile_warn(const char *path, sbdfile_ask *ask, const struct policy *y,
 	bool given = path != NULL;
 	struct sbdfile s = { "", "" };
 	char line[SBDFILE_LINE_SIZE];
-	FILE *f = given ? fopen(path, "re") : NULL;
 	bool failed;
+	FILE *f;
 
-	for (size_t i = 0; !given && f == NULL && i < ARRAY_SIZE(sbdfile_usual); i++) {
-		path = sbdfile_usual[i];
-		f = fopen(path, "re");
-	}
+	if (!given)
+		path = access("/etc/default/sbd", R_OK) == 0 ? "/etc/default/sbd"
+							     : "/etc/sysconfig/sbd";
+	f = fopen(path, "re");
 	if (f == NULL)
 		return given ? RC_NOTFOUND : RC_OK;
 	while (fgets(line, sizeof(line), f) != NULL) {
