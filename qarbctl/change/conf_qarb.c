@@ -4,9 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "config/confile.h"
 #include "qarbctl/convert/convert.h"
-#include "qarbctl/shared/ctl.h"
 #include "wire/witnessaddr.h"
 
 static bool conf_has(const struct conf *f, const char *key, const char *value)
@@ -43,7 +41,7 @@ static void conf_choose(struct conf *f, enum config_key_id id, const char *value
 static void conf_convert(struct conf *f)
 {
 	static struct config_items old;
-	static struct convert c;
+	struct convert c = { .file = f };
 	const char *model = config_find(&f->items, DEVICE "model");
 	bool waits = conf_has(f, "quorum.wait_for_all", "1");
 	/* With two_node, only an administrator who wants a lone node to start writes this. */
@@ -54,16 +52,12 @@ static void conf_convert(struct conf *f)
 			     DEVICE "model = %s: must be net or qarb: remove this device first",
 			     model);
 	old = f->items;
-	memset(&c, 0, sizeof(c));
-	c.file = f;
 	conf_remove(f, DEVICE "net");
 	conf_remove(f, DEVICE "heuristics");
 	conf_remove(f, DEVICE "votes");
 	conf_remove(f, "quorum.wait_for_all");
 	convert_corosync(&old, &c);
 	convert_finish(&c);
-	for (uint32_t i = 0; i < c.note_count; i++)
-		config_problem(&f->notes, "%s", c.note[i]);
 	for (uint32_t i = 0; i < c.heuristics.count; i++)
 		if (strpbrk(c.heuristics.check[i].program, " \t") != NULL)
 			config_problem(&f->notes,

@@ -4,12 +4,10 @@
 
 #include <ctype.h>
 #include <stdarg.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "config/confile.h"
-#include "qarbctl/shared/ctl.h"
 #include "qarbctl/timing/times.h"
 
 enum { CONVERT_COLUMNS = 78, CONVERT_WORD_MAX = 240 };
@@ -32,17 +30,17 @@ static size_t word_length(const char *text)
 }
 
 /* Break the text into short lines: corosync does not start if a line is too long. */
-static void print_comment(const char *text)
+void convert_note(const char *format, ...)
 {
-	size_t column = 0;
+	char note[CONVERT_NOTE_SIZE];
+	size_t column = 0, length;
+	va_list ap;
 
-	while (*text != 0) {
-		size_t length;
-
-		text += strspn(text, " \t\r\n");
+	va_start(ap, format);
+	(void)vsnprintf(note, sizeof(note), format, ap);
+	va_end(ap);
+	for (const char *text = note; *(text += strspn(text, " \t\r\n")) != 0; text += length) {
 		length = word_length(text);
-		if (length == 0)
-			break;
 		if (column != 0 && column + 1 + length > CONVERT_COLUMNS) {
 			(void)putchar('\n');
 			column = 0;
@@ -51,7 +49,6 @@ static void print_comment(const char *text)
 		for (size_t i = 0; i < length && i < CONVERT_WORD_MAX; i++)
 			(void)putchar(iscntrl((unsigned char)text[i]) ? '?' : text[i]);
 		column += length;
-		text += length;
 	}
 	(void)putchar('\n');
 }
@@ -99,9 +96,9 @@ void convert_finish(struct convert *c)
 		conf_set_number(c->file, QARB "heuristics.min_score", h->min_score);
 	for (uint32_t i = 0; i < h->count; i++)
 		write_check(c, &h->check[i]);
-	convert_note(c, "Every healthy node must pass the checks. Remove a check that passes "
-			"only where a service runs or is promoted, and write `workload: "
-			"auto` or use ocf:qarb:workload instead.");
+	convert_note("Every healthy node must pass the checks. Remove a check that passes "
+		     "only where a service runs or is promoted, and write `workload: "
+		     "auto` or use ocf:qarb:workload instead.");
 }
 
 void convert_key(struct convert *c, enum config_key_id id, const char *value)
@@ -109,53 +106,30 @@ void convert_key(struct convert *c, enum config_key_id id, const char *value)
 	conf_set(c->file, config_keys[id].name, value);
 }
 
-void convert_note(struct convert *c, const char *format, ...)
-{
-	va_list ap;
-
-	if (c->note_count == CONVERT_NOTES_MAX)
-		return;
-	va_start(ap, format);
-	(void)vsnprintf(c->note[c->note_count++], CONVERT_NOTE_SIZE, format, ap);
-	va_end(ap);
-}
-
-/* XML begins with <, perhaps after a byte order mark and blanks. */
-static bool is_xml(const char *text, size_t size)
-{
-	size_t at = size >= 3 && memcmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
-
-	while (at < size && isspace((unsigned char)text[at]))
-		at++;
-	return at < size && text[at] == '<';
-}
-
 int convert_main(int argc, char **argv)
 {
 	const struct command_line line = { "convert", convert_help, NULL, 1, 1, "one file" };
-	static struct convert c;
 	static struct conf file;
-	char error[CONFIG_LINE_SIZE] = "";
-	size_t size = 0;
+	struct convert c = { .file = &file };
+	const char *path;
+	char error[CONFIG_LINE_SIZE];
+	size_t size = 0, mark;
 	char *text;
-	enum rc rc;
 
 	ctl_parse(&line, &argc, &argv);
-	rc = confile_load(strcmp(argv[0], "-") != 0 ? argv[0] : NULL, &text, &size, error,
-			  sizeof(error));
-	ctl_require_file(rc, error);
-	memset(&c, 0, sizeof(c));
-	c.file = &file;
+	path = strcmp(argv[0], "-") != 0 ? argv[0] : NULL;
+	ctl_require_file(confile_load(path, &text, &size, error, sizeof(error)), error);
+	text[size] = 0;
 	conf_begin(&file, "");
-	rc = is_xml(text, size) ? convert_qdisk(text, size, &c, error, sizeof(error))
-				: convert_qdevice(text, size, &c, error, sizeof(error));
+	/* corosync refuses a byte order mark, but a conversion can ignore it. */
+	mark = strncmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+	if (text[mark + strspn(text + mark, " \t\r\n")] == '<')
+		convert_qdisk(argv[0], text, size, &c);
+	else
+		convert_qdevice(argv[0], text + mark, size - mark, &c);
 	free(text);
-	if (rc != RC_OK)
-		return command_refuse(COMMAND_FAILED, "%s: %s", argv[0], error);
 	convert_finish(&c);
-	print_comment("In corosync.conf, replace the section quorum with this one.");
-	for (uint32_t i = 0; i < c.note_count; i++)
-		print_comment(c.note[i]);
+	convert_note("In corosync.conf, replace the section quorum with this one.");
 	(void)fputs(file.text, stdout);
 	return COMMAND_DONE;
 }

@@ -5,11 +5,9 @@
 
 #include "model/config_key.h"
 #include "qarbctl/change/conf.h"
+#include "qarbctl/shared/ctl.h"
 
-enum {
-	CONVERT_NOTES_MAX = 64,
-	CONVERT_NOTE_SIZE = 1024,
-};
+enum { CONVERT_NOTE_SIZE = 1024 };
 
 /* The result of a conversion. */
 struct convert {
@@ -18,14 +16,13 @@ struct convert {
 	uint32_t votes;	   /* of the device; 0: left out */
 	struct conf *file; /* receives the keys */
 	struct heuristics heuristics;
-	uint32_t note_count;
-	char note[CONVERT_NOTES_MAX][CONVERT_NOTE_SIZE]; /* each becomes a comment */
 };
 
 void convert_key(struct convert *c, enum config_key_id id, const char *value);
 /* Write the device with its times, its votes and its checks. */
 void convert_finish(struct convert *c);
-void convert_note(struct convert *c, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* Print a comment. */
+void convert_note(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Add a check from a line for /bin/sh, as qdiskd ran it. returns: the check, with default score and
  * times; NULL: it is left out, and a note explains why. */
 struct check_config *convert_shell_check(struct convert *c, const char *program);
@@ -34,14 +31,11 @@ struct check_config *convert_exec_check(struct convert *c, const char *name, con
 /* returns: how long a ping check may take according to its options, or 0 for other checks. */
 uint32_t convert_run_ms(const struct check_config *k);
 
-/* A cluster.conf with <quorumd>.  in: text, size bytes.  out: c; error, one line.
- * returns: RC_OK | RC_SYNTAX: it cannot be read | RC_NOTFOUND: it has no quorum disk. */
-RC_MUST_CHECK enum rc convert_qdisk(const char *text, size_t size, struct convert *c, char *error,
-				    size_t error_size);
+/* Read a cluster.conf with <quorumd>, or a corosync.conf with `model: net`. Any other text ends the
+ * program.  in: path, for the message.  out: c. */
+void convert_qdisk(const char *path, const char *text, size_t size, struct convert *c);
+void convert_qdevice(const char *path, const char *text, size_t size, struct convert *c);
 /* Take the token and the votes of a corosync.conf, and the algorithm and checks of its device. */
 void convert_corosync(const struct config_items *items, struct convert *c);
-/* A corosync.conf with `model: net`.  returns: as above. */
-RC_MUST_CHECK enum rc convert_qdevice(const char *text, size_t size, struct convert *c, char *error,
-				      size_t error_size);
 
 #endif

@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Translates a heuristic command of another quorum device into a check of qarb. */
 #include <ctype.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/util.h"
 #include "sys/checkrun.h"
 #include "qarbctl/convert/convert.h"
 
@@ -42,19 +40,18 @@ static const char *name_of(char *const *word)
 
 /* corosync.conf allows no braces in a value, and limits its length. A longer program goes into a
  * script. */
-static void into_script(struct convert *c, struct check_config *k, const char *program)
+static void into_script(struct check_config *k, const char *program)
 {
 	char name[NAME_SIZE];
 
 	memcpy(name, k->name, sizeof(name));
 	(void)snprintf(k->program, sizeof(k->program), "/etc/qarb/%s", name);
 	k->shell = false;
-	convert_note(c,
-		     "heuristic %s: its program is too long for corosync.conf, or contains a "
+	convert_note("heuristic %s: its program is too long for corosync.conf, or contains a "
 		     "brace. Write it as one line into the script %s on every node, after a line "
 		     "#!/bin/sh, and make that executable (chmod 755):",
 		     k->name, k->program);
-	convert_note(c, "%s", program);
+	convert_note("%s", program);
 }
 
 /* in: name, may be empty; program, with the quotes of sh. */
@@ -68,7 +65,7 @@ static struct check_config *add_check(struct convert *c, const char *name, const
 	bool fits = shell || argwords_split(program, buffer, sizeof(buffer), word) == NULL;
 
 	if (h->count == CHECKS_MAX) {
-		convert_note(c, "heuristic %s: left out: there are at most %d checks", program,
+		convert_note("heuristic %s: left out: there are at most %d checks", program,
 			     CHECKS_MAX);
 		return NULL;
 	}
@@ -77,11 +74,11 @@ static struct check_config *add_check(struct convert *c, const char *name, const
 	k->shell = shell;
 	choose_name(h, name[0] != 0 ? name : name_of(word), k->name, sizeof(k->name));
 	if (program[0] == 0) {
-		convert_note(c, "heuristic %s: left out: it has no program", k->name);
+		convert_note("heuristic %s: left out: it has no program", k->name);
 		return NULL;
 	}
 	if (!fits || strlen(program) >= sizeof(k->program) || strchr(program, '{') != NULL)
-		into_script(c, k, program);
+		into_script(k, program);
 	else
 		memcpy(k->program, program, strlen(program) + 1);
 	h->count++;
@@ -175,7 +172,6 @@ struct check_config *convert_exec_check(struct convert *c, const char *name, con
 	command = take_exec_word(command, word);
 	if (word[0] != 0 && strchr(word, '/') == NULL)
 		convert_note(
-			c,
 			"heuristic %s: by default corosync-qdevice does not search for a program, "
 			"so this check may always have failed. qarbd searches for it.",
 			name);

@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Translates a corosync.conf for corosync-qdevice with `model: net`. */
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "base/number.h"
-#include "base/util.h"
 #include "config/confile.h"
 #include "qarbctl/convert/convert.h"
 #include "qarbctl/timing/times.h"
@@ -34,10 +32,9 @@ static void take_algorithm(const struct config_items *items, const struct config
 	/* With two nodes both algorithms do the same. */
 	if (!lms && of->nodes.count == 2) {
 		lms = true;
-		convert_note(c,
-			     "algorithm: ffsplit became lms, which does the same with two nodes.");
+		convert_note("algorithm: ffsplit became lms, which does the same with two nodes.");
 	} else if (lms && strcasecmp(algorithm, "lms") != 0) {
-		convert_note(c, "algorithm: %s: qarb has only lms and ffsplit, so lms is used.",
+		convert_note("algorithm: %s: qarb has only lms and ffsplit, so lms is used.",
 			     algorithm);
 	}
 	convert_key(c, KEY_algorithm,
@@ -58,22 +55,21 @@ static void take_host(const struct config_items *items, struct convert *c)
 
 	if (host[0] == 0) {
 		convert_note(
-			c, "net.host is not given: set witness to the name of the third machine.");
+			"net.host is not given: set witness to the name of the third machine.");
 		host = "witness.invalid";
 	}
 	(void)snprintf(bracketed, sizeof(bracketed), "[%s]", host);
 	convert_key(c, KEY_witness, strchr(host, ':') != NULL ? bracketed : host);
 	convert_note(
-		c,
 		"host: %s: install qarb-witness on that machine, see qarb-witness(8): it replaces "
 		"corosync-qnetd, and both can run there. `disk: LABEL` uses a shared disk instead.",
 		host);
 	if (strcasecmp(text_or(items, NET "tls", "on"), "off") == 0)
-		convert_note(c, "tls: off: the witness uses TLS. To run it without keys, define an "
-				"arbiter of type witness with `tls: off`.");
+		convert_note("tls: off: the witness uses TLS. To run it without keys, define an "
+			     "arbiter of type witness with `tls: off`.");
 	else
-		convert_note(c, "tls: the witness has keys of its own: those of corosync-qnetd are "
-				"not used.");
+		convert_note("tls: the witness has keys of its own: those of corosync-qnetd are "
+			     "not used.");
 }
 
 static uint32_t ms_or(const struct config_items *items, const char *key, uint32_t fallback)
@@ -117,11 +113,11 @@ static void take_heuristics(const struct config_items *items, struct convert *c)
 			continue;
 		if (strcasecmp(mode, "off") == 0 || strcasecmp(mode, "no") == 0 ||
 		    strcmp(mode, "0") == 0) {
-			convert_note(c, "heuristics: left out, because their mode was off.");
+			convert_note("heuristics: left out, because their mode was off.");
 			return;
 		}
 		if (name[0] == 0 || strchr(name, '.') != NULL)
-			convert_note(c, "exec_%s: left out: corosync-qdevice ignores this name.",
+			convert_note("exec_%s: left out: corosync-qdevice ignores this name.",
 				     name);
 		else
 			k = convert_exec_check(c, name, item->value);
@@ -132,14 +128,13 @@ static void take_heuristics(const struct config_items *items, struct convert *c)
 	h->min_score = h->count > 1 ? h->count : 0;
 	if (h->count != 0)
 		convert_note(
-			c,
 			"heuristics: corosync-qdevice ran them %s when the membership changed. "
 			"Here they run every %u ms, and a split is decided by their last result. "
 			"For a more recent result, lower interval_ms and timeout_ms.",
 			sync ? "only" : "also", h->check[0].interval_ms);
 }
 
-static void take_rest(const struct config_items *items, struct convert *c)
+static void take_rest(const struct config_items *items)
 {
 	static const struct {
 		const char *key;
@@ -163,18 +158,17 @@ static void take_rest(const struct config_items *items, struct convert *c)
 		const char *text = config_find(items, notes[i].key);
 
 		if (text != NULL && strcmp(text, "0") != 0)
-			convert_note(c, "%s: %s: %s.", notes[i].key, text, notes[i].note);
+			convert_note("%s: %s: %s.", notes[i].key, text, notes[i].note);
 	}
 }
 
 /* Add a note if the new value, ms, differs from the old value of the key. */
-static void take_time(const struct config_items *items, const char *key, uint32_t ms,
-		      struct convert *c)
+static void take_time(const struct config_items *items, const char *key, uint32_t ms)
 {
 	const char *text = config_find(items, key);
 
 	if (text != NULL && strtoul(text, NULL, 10) != ms)
-		convert_note(c, "%s: %s: replaced by a time that suits totem's token.", key, text);
+		convert_note("%s: %s: replaced by a time that suits totem's token.", key, text);
 }
 
 void convert_corosync(const struct config_items *items, struct convert *c)
@@ -195,34 +189,22 @@ void convert_corosync(const struct config_items *items, struct convert *c)
 	take_heuristics(items, c);
 }
 
-enum rc convert_qdevice(const char *text, size_t size, struct convert *c, char *error,
-			size_t error_size)
+void convert_qdevice(const char *path, const char *text, size_t size, struct convert *c)
 {
 	static struct config_items items;
 	struct times_suggestion suggestion;
-	const char *model;
-	enum rc rc;
+	char error[CONFIG_LINE_SIZE];
 
-	/* corosync refuses a byte order mark, but a conversion can ignore it. */
-	if (size >= 3 && memcmp(text, "\xef\xbb\xbf", 3) == 0) {
-		text += 3;
-		size -= 3;
-	}
-	rc = confile_parse(text, size, &items, error, error_size);
-	if (rc != RC_OK)
-		return rc;
-	model = config_find(&items, DEVICE "model");
-	if (model == NULL || strcasecmp(model, "net") != 0) {
-		(void)snprintf(error, error_size,
-			       "quorum.device.model = %s: must be net: there is nothing to convert",
-			       model != NULL ? model : "(not given)");
-		return RC_NOTFOUND;
-	}
+	if (confile_parse(text, size, &items, error, sizeof(error)) != RC_OK)
+		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, error);
+	if (strcasecmp(text_or(&items, DEVICE "model", ""), "net") != 0)
+		COMMAND_FAIL(COMMAND_FAILED,
+			     "%s: " DEVICE "model = %s: must be net: there is nothing to convert",
+			     path, text_or(&items, DEVICE "model", "(not given)"));
 	convert_corosync(&items, c);
 	take_host(&items, c);
 	times_suggest(c->token_ms, c->consensus_ms, 0, &suggestion);
-	take_time(&items, DEVICE "timeout", suggestion.policy.timeout_ms, c);
-	take_time(&items, DEVICE "sync_timeout", suggestion.policy.sync_timeout_ms, c);
-	take_rest(&items, c);
-	return RC_OK;
+	take_time(&items, DEVICE "timeout", suggestion.policy.timeout_ms);
+	take_time(&items, DEVICE "sync_timeout", suggestion.policy.sync_timeout_ms);
+	take_rest(&items);
 }

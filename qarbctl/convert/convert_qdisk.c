@@ -3,12 +3,10 @@
 #include <ctype.h>
 #include <libxml/parser.h>
 #include <libxml/tree.h>
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
 #include "base/number.h"
-#include "base/util.h"
 #include "qarbctl/convert/convert.h"
 #include "wire/headwire.h"
 
@@ -104,12 +102,11 @@ static void take_nodes(xmlNode *root, struct convert *c)
 	if (votes == count)
 		return;
 	c->votes = votes - 1;
-	convert_note(c,
-		     "The nodes have unequal votes: give each its quorum_votes in the nodelist.");
+	convert_note("The nodes have unequal votes: give each its quorum_votes in the nodelist.");
 }
 
 /* Replace the characters that qarb does not allow in a label. */
-static void adapt_label(const char *old, char label[NAME_SIZE], struct convert *c)
+static void adapt_label(const char *old, char label[NAME_SIZE])
 {
 	(void)snprintf(label, NAME_SIZE, "%.*s", NAME_SIZE - 1, old);
 	for (char *at = label; *at != 0; at++)
@@ -118,7 +115,7 @@ static void adapt_label(const char *old, char label[NAME_SIZE], struct convert *
 	if (!headwire_label_allowed(label))
 		(void)snprintf(label, NAME_SIZE, "quorum");
 	if (strcmp(old, label) != 0)
-		convert_note(c, "The label '%s' becomes %s.", old, label);
+		convert_note("The label '%s' becomes %s.", old, label);
 }
 
 static void take_disk(xmlNode *root, xmlNode *q, struct convert *c)
@@ -130,17 +127,15 @@ static void take_disk(xmlNode *root, xmlNode *q, struct convert *c)
 
 	(void)xml_attribute(q, "device", device, sizeof(device));
 	if (xml_attribute(q, "label", old, sizeof(old)) && old[0] != 0) {
-		adapt_label(old, label, c);
+		adapt_label(old, label);
 	} else if (device[0] != '/') {
 		if (top == NULL || !xml_attribute(top, "name", label, sizeof(label)) ||
 		    !headwire_label_allowed(label))
 			(void)snprintf(label, sizeof(label), "quorum");
-		convert_note(c, "quorumd names neither a device nor a label, so %s is used.",
-			     label);
+		convert_note("quorumd names neither a device nor a label, so %s is used.", label);
 	}
 	convert_key(c, KEY_disk, label[0] != 0 ? label : device);
-	convert_note(c,
-		     "The disk must be initialized again, which destroys what is on it: `qarbctl "
+	convert_note("The disk must be initialized again, which destroys what is on it: `qarbctl "
 		     "disk init --label %s %s`",
 		     label[0] != 0 ? label : "NAME", device[0] == '/' ? device : "DEVICE");
 }
@@ -168,11 +163,10 @@ static void take_heuristic(xmlNode *n, uint32_t limit_s, struct convert *c)
 	if (run_ms >= k->interval_ms) {
 		k->interval_ms = run_ms + 1000;
 		convert_note(
-			c, "heuristic %s: a run takes up to %u ms, so the interval is longer now.",
+			"heuristic %s: a run takes up to %u ms, so the interval is longer now.",
 			k->name, run_ms);
 	} else if (run_ms == 0 && k->interval_ms / 1000 < limit_s) {
-		convert_note(c,
-			     "heuristic %s: qdiskd let it run for at least %u s. Now it fails "
+		convert_note("heuristic %s: qdiskd let it run for at least %u s. Now it fails "
 			     "after %u s. If it can take longer, raise interval_ms and timeout_ms.",
 			     k->name, limit_s, k->interval_ms / 1000);
 	}
@@ -193,7 +187,6 @@ static void take_heuristics(xmlNode *q, struct convert *c)
 	if (h->min_score <= sum || h->count == 0)
 		return;
 	convert_note(
-		c,
 		"min_score=%u was above the sum of all scores, so no node was ever fit: left out.",
 		h->min_score);
 	h->min_score = 0;
@@ -239,13 +232,11 @@ static void take_reboots(xmlNode *q, struct convert *c)
 		return;
 	if (kills) {
 		convert_key(c, KEY_evict_on_score, config_key_word(KEY_evict_on_score, true));
-		convert_note(c,
-			     "reboot: qdiskd rebooted a node whose score was too low. With qarb, "
+		convert_note("reboot: qdiskd rebooted a node whose score was too low. With qarb, "
 			     "the fit nodes fence such a node (evict_on_score). If no node is fit, "
 			     "none is fenced. Fencing must be configured in Pacemaker.");
 	} else {
 		convert_note(
-			c,
 			"reboot: qdiskd rebooted a node whose score was too low. `on_loss: reboot` "
 			"does the same, but also when the disk is lost: use it with three disks.");
 	}
@@ -261,26 +252,25 @@ static void take_schedule(xmlNode *q, struct convert *c)
 	    strcasecmp(scheduler, "fifo") == 0)
 		convert_key(c, KEY_scheduler, config_key_word(KEY_scheduler, SCHEDULER_FIFO));
 	else if (strcasecmp(scheduler, "other") == 0)
-		convert_note(c, "scheduler=other: left out: on a busy machine it costs the vote.");
+		convert_note("scheduler=other: left out: on a busy machine it costs the vote.");
 	(void)snprintf(text, sizeof(text), "%u", priority);
 	if (priority > 1)
 		convert_key(c, KEY_priority, text);
 }
 
-static void take_times(xmlNode *root, xmlNode *q, struct convert *c)
+static void take_times(xmlNode *root, xmlNode *q)
 {
 	xmlNode *totem = xml_find(root, "totem");
 	char value[CONFIG_VALUE_SIZE];
 
 	for (const xmlAttr *a = totem != NULL ? totem->properties : NULL; a != NULL; a = a->next)
 		if (xml_attribute(totem, (const char *)a->name, value, sizeof(value)))
-			convert_note(c, "totem %s=%s: left out: %s.", (const char *)a->name, value,
+			convert_note("totem %s=%s: left out: %s.", (const char *)a->name, value,
 				     strcasecmp((const char *)a->name, "token") == 0
 					     ? "qdiskd needed a long token, and qarb does not. "
 					       "Keep it only for storage or nodes that pause"
 					     : "see corosync.conf(5)");
-	convert_note(c,
-		     "With interval=%u and tko=%u a node was dead after %u s. The times below suit "
+	convert_note("With interval=%u and tko=%u a node was dead after %u s. The times below suit "
 		     "totem's default token. If the storage needs longer to recover from a failed "
 		     "path, raise totem.token and take the times of `qarbctl timing --suggest`.",
 		     interval_s_of(q), tko_of(q), interval_s_of(q) * tko_of(q));
@@ -293,44 +283,37 @@ static void take_rest(xmlNode *q, struct convert *c)
 	take_reboots(q, c);
 	take_schedule(q, c);
 	if (xml_attribute(q, "votes", value, sizeof(value)))
-		convert_note(c, "votes=%s: left out: %s.", value,
+		convert_note("votes=%s: left out: %s.", value,
 			     c->votes != 0 ? "they follow from the votes of the nodes"
 					   : "corosync derives them");
 	for (size_t i = 0; i < ARRAY_SIZE(qdisk_notes); i++)
 		if (xml_attribute(q, qdisk_notes[i].name, value, sizeof(value)) &&
 		    (qdisk_notes[i].unless == NULL || strcmp(value, qdisk_notes[i].unless) != 0))
-			convert_note(c, "%s=%s: %s", qdisk_notes[i].name, value,
-				     qdisk_notes[i].note);
+			convert_note("%s=%s: %s", qdisk_notes[i].name, value, qdisk_notes[i].note);
 }
 
-enum rc convert_qdisk(const char *text, size_t size, struct convert *c, char *error,
-		      size_t error_size)
+void convert_qdisk(const char *path, const char *text, size_t size, struct convert *c)
 {
 	xmlDoc *doc = xmlReadMemory(text, (int)size, NULL, NULL,
 				    XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
 	const xmlError *why = xmlGetLastError();
 	xmlNode *root = doc != NULL ? xmlDocGetRootElement(doc) : NULL;
 	xmlNode *q = root != NULL ? xml_find(root, "quorumd") : NULL;
-	enum rc rc = RC_OK;
 
-	if (root == NULL) {
-		(void)snprintf(error, error_size, "line %d: invalid XML: %.*s",
-			       why != NULL ? why->line : 0,
-			       why != NULL ? (int)strcspn(why->message, "\n") : 0,
-			       why != NULL ? why->message : "");
-		rc = RC_SYNTAX;
-	} else if (q == NULL) {
-		(void)snprintf(error, error_size,
-			       "there is no <quorumd>: this cluster had no quorum disk");
-		rc = RC_NOTFOUND;
-	} else {
-		take_nodes(root, c);
-		take_disk(root, q, c);
-		take_heuristics(q, c);
-		take_times(root, q, c);
-		take_rest(q, c);
+	if (root == NULL)
+		COMMAND_FAIL(COMMAND_FAILED, "%s: line %d: invalid XML: %.*s", path,
+			     why != NULL ? why->line : 0,
+			     why != NULL ? (int)strcspn(why->message, "\n") : 0,
+			     why != NULL ? why->message : "");
+	if (q == NULL) {
+		xmlFreeDoc(doc);
+		COMMAND_FAIL(COMMAND_FAILED,
+			     "%s: there is no <quorumd>: this cluster had no quorum disk", path);
 	}
+	take_nodes(root, c);
+	take_disk(root, q, c);
+	take_heuristics(q, c);
+	take_times(root, q);
+	take_rest(q, c);
 	xmlFreeDoc(doc);
-	xmlCleanupParser();
-	return rc;
 }
