@@ -25,6 +25,7 @@
 #include "fence-bridge/fencer.h"
 #include "model/status.h"
 #include "sys/clock.h"
+#include "sys/notify.h"
 
 enum {
 	MAIN_CONNECT_MS = 500,
@@ -49,7 +50,7 @@ static struct {
 	struct evict_sync last;	    /* what was reported last */
 	bool reported;
 	bool connected[MAIN_SOURCES];
-	int logged_level[MAIN_SOURCES]; /* of the last message about the connection */
+	int logged_state[MAIN_SOURCES]; /* 1: connected; -1: not available; 0: nothing yet */
 	enum rc refused;		/* why qarbd refused a report; logged once */
 	enum rc silent;			/* why qarbd gave no answer; logged once */
 	cib_t *cib;
@@ -73,18 +74,19 @@ __attribute__((format(printf, 2, 3))) static void bridge_log(int level, const ch
 	va_start(list, format);
 	(void)vsnprintf(text, sizeof(text), format, list);
 	va_end(list);
-	syslog(level, "%s", text);
+	syslog(level, "%s%s", notify_prefix(level), text);
 	qb_log_from_external_source(__func__, __FILE__, "%s", (uint8_t)level, __LINE__, 0, text);
 }
 
 static void main_set_connected(enum main_source s, bool there)
 {
-	int level = there ? LOG_NOTICE : LOG_WARNING;
+	int state = there ? 1 : -1;
 
-	if (level != m.logged_level[s])
-		bridge_log(level, there ? "connected to %s" : "%s is not available, trying again",
+	if (state != m.logged_state[s])
+		bridge_log(LOG_NOTICE,
+			   there ? "connected to %s" : "%s is not available, trying again",
 			   main_source_names[s]);
-	m.logged_level[s] = level;
+	m.logged_state[s] = state;
 	m.connected[s] = there;
 }
 

@@ -11,6 +11,7 @@
 
 #include "cli/utf8.h"
 #include "sys/clock.h"
+#include "sys/notify.h"
 
 enum { LOG_LINE_SIZE = 600 };
 
@@ -44,9 +45,9 @@ void log_line(int level, const char *format, ...)
 	va_end(ap);
 	utf8_make_printable(line);
 	if (log_system)
-		syslog(level, "%s", line);
+		syslog(level, "%s%s", notify_prefix(level), line);
 	else
-		(void)fprintf(stderr, "qarb-witness: %s\n", line);
+		(void)fprintf(stderr, "qarb-witness: %s%s\n", notify_prefix(level), line);
 	errno = error;
 }
 

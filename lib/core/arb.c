@@ -254,3 +254,12 @@ uint64_t arb_deadline_ms(const struct arb *a)
 	return min_u64(min_u64(a->now_ms + a->policy.interval_ms, heartbeat_deadline_ms(a)),
 		       min_u64(vote_deadline_ms(a), hello_deadline_ms(a)));
 }
+
+/* After a split both rings may have the same sequence number, and a grant may be for the other. */
+void arb_log_names(const struct arb *a, struct log_event_record *r)
+{
+	bool of_grant = log_event_types[r->log.id].timeline == TIMELINE_GRANT;
+
+	r->ring = of_grant ? a->reg.accepted.grant.ring : a->view.ring;
+	r->map = a->map;
+}

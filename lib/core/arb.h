@@ -46,6 +46,9 @@ bool arb_unwatched(const struct arb *a);
  * for this. Otherwise its successor would have to wait for the extended lease. */
 bool arb_lease_is_normal(const struct arb *a);
 
+/* Fill in the ring and the slot map for a log event of the last step. */
+void arb_log_names(const struct arb *a, struct log_event_record *r);
+
 /* Fill s with the state at now_ms. */
 void arb_report(const struct arb *a, uint64_t now_ms, struct arb_status *s);
 

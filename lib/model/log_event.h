@@ -3,9 +3,8 @@
 #ifndef QARB_MODEL_LOG_EVENT_H
 #define QARB_MODEL_LOG_EVENT_H
 
-#include <stdint.h>
-
 #include "base/util.h"
+#include "model/node.h"
 
 enum log_event_id {
 #define LOG_EVENT(id, ...) id,
@@ -43,6 +42,15 @@ struct log_event {
 	uint64_t a, b, c, d; /* in the order of log_event_type.value */
 };
 
+/* A log event with what is needed to name its ring and the nodes of its slots. */
+struct log_event_record {
+	uint64_t now_ms;
+	uint32_t arbiter_index; /* ARBITERS_MAX: all of several arbiters */
+	struct log_event log;
+	struct ring_id ring; /* is named only if it has the event's sequence number */
+	struct slot_map map;
+};
+
 /* The levels of syslog, in its order. qarbd(8) says what each one is used for. */
 enum log_level { LEVEL_CRIT = 0, LEVEL_ERR, LEVEL_WARNING, LEVEL_NOTICE, LEVEL_INFO, LEVEL_DEBUG };
 
@@ -61,14 +69,17 @@ enum timeline_kind {
 
 enum log_event_value_kind {
 	VALUE_NUMBER = 0,
+	VALUE_MS,
+	VALUE_RING, /* a ring's sequence number */
 	VALUE_HEX,
 	VALUE_NODE,  /* a node id */
+	VALUE_SLOT,  /* a slot index */
 	VALUE_SLOTS, /* one bit per slot */
 	VALUE_REASON,
-	VALUE_RC,
+	VALUE_SELF_ACT,
+	VALUE_RC, /* from here on, values have blanks and are quoted */
 	VALUE_EVICT_WHY,
 	VALUE_EVICT_GATE,
-	VALUE_SELF_ACT,
 };
 
 enum log_event_flag {
@@ -78,21 +89,18 @@ enum log_event_flag {
 
 enum { LOG_EVENT_VALUES = 4 };
 
-/* A row of log_events.def. Its log line is `word: advice arbiter=NAME key=value ...`. */
+/* A row of log_events.def. Its line is `word: advice arbiter=NAME key=value ... msg="sentence"`. */
 struct log_event_type {
 	enum log_level level;
 	const char *word;
 	uint32_t flags;
+	const char *sentence; /* may contain {arbiter} and {key}, but no double quote */
 	struct {
 		const char *key; /* NULL: the value is not shown */
 		enum log_event_value_kind kind;
 	} value[LOG_EVENT_VALUES];
 	const char *advice;
-	struct {
-		enum timeline_kind kind;
-		/* may contain {arbiter} and {key}; NULL: the event is not shown */
-		const char *text;
-	} timeline;
+	enum timeline_kind timeline;	      /* 0: `qarbctl timeline` does not show the event */
 	const struct log_event_type *if_zero; /* is logged instead if the first value is 0 */
 };
 

@@ -45,13 +45,20 @@ void notify_stopping(void)
 	(void)notify_send(getenv("NOTIFY_SOCKET"), "STOPPING=1");
 }
 
+const char *notify_prefix(int priority)
+{
+	static const char *const words[] = { "crit: ", "crit: ", "crit: ", "error: ", "warning: " };
+
+	return priority < LOG_NOTICE ? words[priority] : "";
+}
+
 void notify_syslog(const char *path, const char *text)
 {
 	char line[512];
 
 	/* Let syslog add the time: formatting it here would read the time zone file, which may
 	 * block. */
-	(void)snprintf(line, sizeof(line), "<%d>qarbd[%d]: %s", LOG_DAEMON | LOG_ERR, (int)getpid(),
-		       text);
+	(void)snprintf(line, sizeof(line), "<%d>qarbd[%d]: error: %s", LOG_DAEMON | LOG_ERR,
+		       (int)getpid(), text);
 	(void)notify_send(path, line);
 }

@@ -10,6 +10,9 @@
 /* As sd_notify(3).  returns: false if the caller should try again later. */
 RC_MUST_CHECK bool notify_ready(void);
 void notify_stopping(void);
+/* in: priority, as for syslog(3).
+ * returns: "crit: ", "error: " or "warning: ", as in Pacemaker's log, or "" for a lower one. */
+const char *notify_prefix(int priority);
 /* Log an error of qarbd without its service process. If syslog is not ready for it, the line is
  * lost. in: path, of syslog's socket. */
 void notify_syslog(const char *path, const char *text);

@@ -5,7 +5,6 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -35,38 +34,13 @@ enum {
 const char *const timeline_kind_words[] = { "ring", "quorum",  "vote",	  "grant",
 					    "node", "arbiter", "fencing", "daemon" };
 
-const char *timeline_node(const struct timeline *t, uint32_t node_id)
-{
-	static char buffer[NAME_SIZE];
-
-	for (uint32_t i = 0; i < t->names.nodes.count; i++)
-		if (t->names.nodes.node_id[i] == node_id && t->names.node_name[i][0] != 0)
-			return t->names.node_name[i];
-	(void)snprintf(buffer, NAME_SIZE, "node %" PRIu32, node_id);
-	return buffer;
-}
-
 const char *timeline_source(const struct timeline *t, const struct timeline_entry *e)
 {
-	return e->node_id != 0 ? timeline_node(t, e->node_id) : e->host;
-}
+	static char name[SENTENCE_SIZE];
 
-void timeline_append(char text[TIMELINE_TEXT_SIZE], const char *format, ...)
-{
-	size_t at = strlen(text);
-	va_list ap;
-
-	va_start(ap, format);
-	(void)vsnprintf(text + at, TIMELINE_TEXT_SIZE - at, format, ap);
-	va_end(ap);
-}
-
-void timeline_append_nodes(const struct timeline *t, char text[TIMELINE_TEXT_SIZE],
-			   const char *prefix, const struct members *m)
-{
-	for (uint32_t i = 0; i < m->count; i++)
-		timeline_append(text, "%s%s", i == 0 ? prefix : ", ",
-				timeline_node(t, m->node_id[i]));
+	name[0] = 0;
+	sentence_add_node(name, &t->names, e->node_id);
+	return e->node_id != 0 ? name : e->host;
 }
 
 /* ---- input ---- */
@@ -199,9 +173,9 @@ static uint64_t timeline_parse_time(const char *text)
 static void timeline_print_head(const struct timeline *t, const struct timeline_window *w)
 {
 	const char *when = ctl_local_time((time_t)(w->zero_ms / 1000));
-	char nodes[TIMELINE_TEXT_SIZE] = "";
+	char nodes[SENTENCE_SIZE] = "";
 
-	timeline_append_nodes(t, nodes, "", &w->lost);
+	sentence_add_nodes(nodes, &t->names, "", &w->lost);
 	if (w->lost.count == 0) {
 		(void)printf("0 ms: %s.%03u\n", when, (unsigned int)(w->zero_ms % 1000));
 		return;

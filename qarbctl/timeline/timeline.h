@@ -9,8 +9,7 @@
 #include "model/log_event.h"
 #include "model/vote.h"
 #include "qarbctl/shared/ctl.h"
-
-enum { TIMELINE_TEXT_SIZE = 240 };
+#include "wire/logline.h"
 
 /* The type of an event, used to find the failover and to drop repetitions. The comments name the
  * fields of struct timeline_entry that are set. */
@@ -40,7 +39,7 @@ struct timeline_entry {
 	uint64_t seen_ms;
 	uint64_t instance;
 	bool yes;
-	char text[TIMELINE_TEXT_SIZE];
+	char text[SENTENCE_SIZE];
 };
 
 struct timeline {
@@ -67,14 +66,8 @@ struct timeline_window {
 /* returns: a new entry for the caller to fill in. */
 struct timeline_entry *timeline_add(struct timeline *t, enum timeline_kind kind, uint64_t at_ms);
 extern const char *const timeline_kind_words[TIMELINE_KIND_COUNT];
-/* returns: the node's name, or "node N", which is valid until the next call. */
-const char *timeline_node(const struct timeline *t, uint32_t node_id);
+/* returns: the name of the node that recorded the entry, valid until the next call. */
 const char *timeline_source(const struct timeline *t, const struct timeline_entry *e);
-void timeline_append(char text[TIMELINE_TEXT_SIZE], const char *format, ...)
-	__attribute__((format(printf, 2, 3)));
-/* Append the prefix and the names of the nodes. If there are no nodes, append nothing. */
-void timeline_append_nodes(const struct timeline *t, char text[TIMELINE_TEXT_SIZE],
-			   const char *prefix, const struct members *m);
 
 /* Read a trace.  out: why, the first error.
  * returns: RC_OK | RC_PARTIAL: some lines are corrupt | RC_SYNTAX: the file is not a trace. */

@@ -78,15 +78,14 @@ static void timeline_describe_ring(const struct timeline *t, struct timeline_ent
 	struct members joined = { .count = 0 };
 
 	e->text[0] = 0;
-	timeline_append(e->text, "ring %u.%llx: ", e->ring.node_id,
-			(unsigned long long)e->ring.seq);
-	timeline_append_nodes(t, e->text, "", &e->members);
+	sentence_add(e->text, "ring %u.%llx: ", e->ring.node_id, (unsigned long long)e->ring.seq);
+	sentence_add_nodes(e->text, &t->names, "", &e->members);
 	if (before == NULL)
 		return;
 	timeline_without(&before->members, &e->members, &e->lost);
 	timeline_without(&e->members, &before->members, &joined);
-	timeline_append_nodes(t, e->text, "; without ", &e->lost);
-	timeline_append_nodes(t, e->text, "; new: ", &joined);
+	sentence_add_nodes(e->text, &t->names, "; without ", &e->lost);
+	sentence_add_nodes(e->text, &t->names, "; new: ", &joined);
 }
 
 static bool timeline_fenced_before(const struct timeline *t, size_t count,

@@ -103,6 +103,16 @@ static bool log_traced(const struct timeline *t, uint32_t node_id, uint64_t at_m
 	return false;
 }
 
+/* Of a line with a sentence, only the sentence is shown. */
+static void log_describe(struct timeline_entry *e, const struct log_line *l)
+{
+	const char *key = strstr(l->text, SENTENCE_KEY);
+	const char *text = key != NULL ? key + strlen(SENTENCE_KEY) : l->text;
+
+	sentence_add(e->text, "%s: %.*s", l->program, (int)strcspn(text, key != NULL ? "\"" : ""),
+		     text);
+}
+
 static void log_add_entry(struct timeline *t, const struct log_line *l)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(log_phrases); i++) {
@@ -118,7 +128,7 @@ static void log_add_entry(struct timeline *t, const struct log_line *l)
 		e = timeline_add(t, log_phrases[i].kind, l->at_ms);
 		e->node_id = node_id;
 		(void)snprintf(e->host, sizeof(e->host), "%s", l->host);
-		(void)snprintf(e->text, sizeof(e->text), "%s: %s", l->program, l->text);
+		log_describe(e, l);
 		log_learn_left(e);
 		return;
 	}

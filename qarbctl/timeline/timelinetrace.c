@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "qarbctl/status/statustext.h"
 #include "qarbctl/timeline/timeline.h"
 #include "wire/traceline.h"
 
@@ -18,56 +17,8 @@ struct trace_source {
 	uint64_t day_ms;
 	uint64_t now_ms; /* time of the last event and of its actions */
 	uint32_t node_id;
-	uint32_t slot_node[ARBITERS_MAX][NODES_MAX];
+	struct log_event_record record; /* keeps the slot map, which all arbiters share */
 };
-
-static void trace_append_slots(struct trace_source *s, char *text, uint32_t arbiter, uint64_t slots)
-{
-	struct members m = { .count = 0 };
-
-	for (uint32_t i = 0; i < NODES_MAX; i++)
-		if ((slots & slot_bit(i)) != 0 && s->slot_node[arbiter][i] != 0)
-			(void)members_add(&m, s->slot_node[arbiter][i]);
-	if (m.count == 0)
-		timeline_append(text, "%s", slots == 0 ? "nobody" : "unknown nodes");
-	timeline_append_nodes(s->t, text, "", &m);
-}
-
-static void trace_append_value(struct trace_source *s, char *text, uint32_t arbiter,
-			       enum log_event_value_kind kind, uint64_t value)
-{
-	if (kind == VALUE_NODE)
-		timeline_append(text, "%s", timeline_node(s->t, (uint32_t)value));
-	else if (kind == VALUE_SLOTS)
-		trace_append_slots(s, text, arbiter, value);
-	else if (kind == VALUE_REASON)
-		timeline_append(text, "%s", status_reason((enum vote_reason)value));
-	else if (kind == VALUE_EVICT_GATE)
-		timeline_append(text, "%s", evict_gate_text((enum evict_gate)value));
-	else if (kind == VALUE_SELF_ACT)
-		timeline_append(text, "%s", self_act_text((enum self_act)value));
-	else
-		timeline_append(text, "%" PRIu64, value);
-}
-
-/* Append what {key} stands for in the timeline text of a log event. */
-static void trace_append_key(struct trace_source *s, char *text, const struct action *a,
-			     const char *key)
-{
-	const struct log_event *n = &a->u.log;
-	const struct log_event_type *type = &log_event_types[n->id];
-	const uint64_t values[LOG_EVENT_VALUES] = { n->a, n->b, n->c, n->d };
-	const char *arbiter = s->t->names.arbiter[a->arbiter_index].name;
-
-	if (strcmp(key, "arbiter") == 0 && arbiter[0] != 0)
-		timeline_append(text, "%s", arbiter);
-	else if (strcmp(key, "arbiter") == 0)
-		timeline_append(text, "arbiter %u", a->arbiter_index + 1);
-	for (int i = 0; i < LOG_EVENT_VALUES; i++)
-		if (type->value[i].key != NULL && strcmp(key, type->value[i].key) == 0)
-			trace_append_value(s, text, a->arbiter_index, type->value[i].kind,
-					   values[i]);
-}
 
 static struct timeline_entry *trace_add(struct trace_source *s, enum timeline_kind kind,
 					enum timeline_fact fact, uint64_t at_ms)
@@ -82,22 +33,14 @@ static struct timeline_entry *trace_add(struct trace_source *s, enum timeline_ki
 static void trace_log_event(struct trace_source *s, const struct action *a)
 {
 	const struct log_event *n = &a->u.log;
-	const char *from = log_event_types[n->id].timeline.text;
 	struct timeline_entry *e;
 
-	if (from == NULL)
+	if (log_event_types[n->id].timeline == 0)
 		return;
-	e = trace_add(s, log_event_types[n->id].timeline.kind, FACT_NONE, s->now_ms);
-	for (; *from != 0; from++) {
-		char key[32];
-
-		if (sscanf(from, "{%31[a-z_]", key) == 1) {
-			trace_append_key(s, e->text, a, key);
-			from += strlen(key) + 1;
-		} else {
-			timeline_append(e->text, "%c", *from);
-		}
-	}
+	e = trace_add(s, log_event_types[n->id].timeline, FACT_NONE, s->now_ms);
+	s->record.arbiter_index = a->arbiter_index;
+	s->record.log = *n;
+	sentence_of_event(e->text, &s->record, &s->t->names);
 	if (n->id == LOG_PEER_DEAD) {
 		e->fact = FACT_DEAD;
 		e->about = (uint32_t)n->a;
@@ -119,8 +62,7 @@ static void trace_action(struct trace_source *s)
 	} else if (a->type == ACTION_SELF) {
 		struct timeline_entry *e = trace_add(s, TIMELINE_FENCING, FACT_NONE, s->now_ms);
 
-		timeline_append(e->text, "this node must fence itself: %s",
-				self_act_text(a->u.self));
+		sentence_add(e->text, "this node must fence itself: %s", self_act_text(a->u.self));
 	}
 }
 
@@ -133,7 +75,7 @@ static void trace_poll(struct trace_source *s, const struct event_poll *p)
 	e = trace_add(s, TIMELINE_VOTE, FACT_POLL, p->end_ms);
 	e->ring = p->ring;
 	e->yes = p->answer == ANSWER_YES;
-	timeline_append(e->text, "corosync has the vote \"%s\"", e->yes ? "yes" : "no");
+	sentence_add(e->text, "corosync has the vote \"%s\"", e->yes ? "yes" : "no");
 }
 
 static void trace_fenced(struct trace_source *s, const struct fencing_seen *f)
@@ -142,16 +84,18 @@ static void trace_fenced(struct trace_source *s, const struct fencing_seen *f)
 
 	e->about = f->node_id;
 	e->yes = f->result == FENCING_DONE && f->action != FENCE_ON;
-	timeline_append(e->text, "fencing of %s (%s): %s", timeline_node(s->t, f->node_id),
-			fence_action_words[f->action], tracename_fencing[f->result]);
+	sentence_add(e->text, "fencing of ");
+	sentence_add_node(e->text, &s->t->names, f->node_id);
+	sentence_add(e->text, " (%s): %s", fence_action_words[f->action],
+		     tracename_fencing[f->result]);
 }
 
 static void trace_learn_slots(struct trace_source *s, const struct event *v)
 {
-	uint32_t *node = s->slot_node[v->arbiter_index];
+	uint32_t *node = s->record.map.node_id;
 
 	if (v->type == EVENT_DISK_OPENED)
-		memcpy(node, v->u.facts.map.node_id, sizeof(s->slot_node[0]));
+		s->record.map = v->u.facts.map;
 	else if (v->u.io.outcome == IO_DONE)
 		for (uint32_t i = 0; i < NODES_MAX; i++)
 			if ((v->u.io.mask & slot_bit(i)) != 0 && v->u.io.slots[i].rc == RC_OK)
@@ -171,7 +115,7 @@ static void trace_event(struct trace_source *s)
 	} else if (v->type == EVENT_QUORATE) {
 		e = trace_add(s, TIMELINE_QUORUM, FACT_QUORATE, s->now_ms);
 		e->yes = v->u.quorate;
-		timeline_append(e->text, "%s", e->yes ? "quorate" : "not quorate");
+		sentence_add(e->text, "%s", e->yes ? "quorate" : "not quorate");
 	} else if (v->type == EVENT_POLL_DONE) {
 		trace_poll(s, &v->u.poll);
 	} else if (v->type == EVENT_FENCED) {
@@ -221,8 +165,8 @@ static enum rc trace_line(struct trace_source *s, const char *line, size_t lengt
 	} else {
 		s->node_id = s->item.begin.node_id;
 		s->now_ms = s->item.begin.start_ms;
-		timeline_append(trace_add(s, TIMELINE_DAEMON, FACT_NONE, s->now_ms)->text,
-				"the decider has started");
+		sentence_add(trace_add(s, TIMELINE_DAEMON, FACT_NONE, s->now_ms)->text,
+			     "the decider has started");
 	}
 	return RC_OK;
 }

@@ -75,8 +75,11 @@ static void apply_hello(struct decider *d, const struct action *a, uint64_t now_
 
 static void apply_log_event(struct decider *d, const struct action *a, uint64_t now_ms)
 {
-	struct log_event_record r = { now_ms, a->arbiter_index, a->u.log };
+	struct log_event_record r = { .now_ms = now_ms,
+				      .arbiter_index = a->arbiter_index,
+				      .log = a->u.log };
 
+	arb_log_names(&d->arb, &r);
 	queue_put(&d->m->log_events.queue, &r, sizeof(r));
 	shm_wake(d->m, PROC_SERVICE);
 }
@@ -223,7 +226,9 @@ static void decider_feed_weights(struct decider *d)
 
 	(void)LATEST_TAKE(&d->m->leases, d->weights_count, &d->weights);
 	while (weight_table_expire(&d->weights, now_ms, &gone))
-		log_warning("weight-lapsed instance=%s weight=%u", gone.name, gone.weight);
+		log_warning("weight-lapsed instance=%s weight=%u msg=\"a resource has not renewed "
+			    "its weight\"",
+			    gone.name, gone.weight);
 	feed_weight(&d->feed, weight_table_sum(&d->weights, now_ms));
 }
 

@@ -35,8 +35,9 @@ static void ipc_weight_set(struct shm *m, struct weight_table *t, const struct i
 	after = weight_table_sum(t, now_ms);
 	/* Most requests are renewals, which are not worth logging. */
 	if (after != before)
-		log_info("weight instance=%s weight=%u sum=%u", q->u.weight.name, q->u.weight.value,
-			 after);
+		log_info("weight instance=%s weight=%u sum=%u msg=\"a resource adds weight to this "
+			 "node\"",
+			 q->u.weight.name, q->u.weight.value, after);
 	ipc_weight_publish(m, t);
 }
 
@@ -90,8 +91,9 @@ void ipc_weight_answer(struct shm *m, const struct ipc_request *q, uint64_t now_
 	} else if (weight_table_clear(&t, q->u.weight.name)) {
 		/* Clearing a weight that does not exist is not an error: an agent may stop twice.
 		 */
-		log_info("weight instance=%s cleared sum=%u", q->u.weight.name,
-			 weight_table_sum(&t, now_ms));
+		log_info("weight instance=%s cleared sum=%u msg=\"a resource no longer adds weight "
+			 "to this node\"",
+			 q->u.weight.name, weight_table_sum(&t, now_ms));
 		ipc_weight_publish(m, &t);
 	}
 }

@@ -17,10 +17,4 @@ void log_sink_write(enum log_level level, const char *text);
 /* Write the last lines of all levels to a file, for qb-blackbox(8). */
 void log_sink_save_blackbox(const char *path);
 
-/* Format a log event of the core.
- * in: r, with an id below LOG_EVENT_COUNT; c, for the arbiter's name.  out: line, terminated.
- * returns: the level of the line. */
-enum log_level render_log_event(const struct log_event_record *r, const struct config *c,
-				char *line, size_t size);
-
 #endif

@@ -5,11 +5,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/mutant.h"
 #include "base/util.h"
 #include "sys/clock.h"
 #include "qarbd/service/ipc_server.h"
 #include "qarbd/service/log_sink.h"
 #include "qarbd/service/throttle.h"
+#include "wire/logline.h"
 
 struct service {
 	struct shm *m;
@@ -29,7 +31,8 @@ static void service_log_dropped(const char *what, uint64_t now, uint64_t *before
 
 	if (now == *before)
 		return;
-	(void)snprintf(line, sizeof(line), "dropped %s=%llu", what,
+	(void)snprintf(line, sizeof(line),
+		       "dropped %s=%llu msg=\"the log is too slow for all lines\"", what,
 		       (unsigned long long)(now - *before));
 	*before = now;
 	log_sink_write(LEVEL_WARNING, line);
@@ -44,11 +47,15 @@ static void service_write_counts(struct service *s, bool all)
 
 	while (throttle_counts(&s->m->logged.throttle, clock_now_ms(), all, &arbiter, counts,
 			       sizeof(counts))) {
-		(void)snprintf(line, sizeof(line), "repeated%s%s within_s=%d %s",
-			       arbiter < ARBITERS_MAX ? " arbiter=" : "",
-			       arbiter < ARBITERS_MAX ? s->config.arbiter[arbiter].name : "",
-			       THROTTLE_MS / 1000, counts);
-		log_sink_write(LEVEL_ERR, line);
+		(void)snprintf(
+			line, sizeof(line),
+			"repeated%s%s within_s=%d %s msg=\"similar lines were only counted\"",
+			arbiter < ARBITERS_MAX ? " arbiter=" : "",
+			arbiter < ARBITERS_MAX ? s->config.arbiter[arbiter].name : "",
+			THROTTLE_MS / 1000, counts);
+		log_sink_write(s->m->logged.error_counted[arbiter] ? LEVEL_ERR : LEVEL_WARNING,
+			       line);
+		s->m->logged.error_counted[arbiter] = false;
 	}
 }
 
@@ -95,25 +102,42 @@ static void service_write_line(struct service *s, uint32_t source, struct log_re
 	if (counter == NULL || throttle_take(&s->m->logged.throttle, arbiter, throttle_key(r->text),
 					     counter, r->now_ms))
 		log_sink_write((enum log_level)r->level, r->text);
+	else if (r->level <= LEVEL_ERR)
+		s->m->logged.error_counted[arbiter] = true;
+}
+
+/* A node that has not had the vote yet loses nothing by a revocation, or by a "no" while the first
+ * decision is pending. Every start has such events, so they are only of use for debugging. */
+static bool service_is_routine(struct shm_logged *logged, const struct log_event *e)
+{
+	bool pending = e->b == REASON_STARTING || e->b == REASON_SYNC_TIMEOUT ||
+		       e->b == REASON_REVOKED;
+
+	if (e->id == LOG_VOTE_YES || e->id == LOG_LEASE_CARRIED || e->id == LOG_COROSYNC_GONE)
+		logged->has_voted = e->id != LOG_COROSYNC_GONE;
+	return !logged->has_voted && (e->id == LOG_REVOKED || (e->id == LOG_VOTE_NO && pending)) &&
+	       RULE(a_start_is_quiet);
 }
 
 static void service_write_log_event(struct service *s, const struct log_event_record *r)
 {
-	const struct log_event_type *type = &log_event_types[r->log.id];
+	const struct log_event_type *type = logline_type(&r->log);
 	uint32_t arbiter = (type->flags & PER_ARBITER) != 0 && r->arbiter_index < ARBITERS_MAX
 				   ? r->arbiter_index
 				   : THROTTLE_OF_NONE;
-	enum log_level level;
-	char line[512];
+	char line[LOGLINE_SIZE];
 
 	if (!s->m->debug && (type->flags & THROTTLED) != 0 &&
 	    !throttle_take(&s->m->logged.throttle, arbiter, (uint32_t)r->log.id + 1, type->word,
-			   r->now_ms))
+			   r->now_ms)) {
+		s->m->logged.error_counted[arbiter] |= type->level <= LEVEL_ERR;
 		return;
-	level = render_log_event(r, &s->config, line, sizeof(line));
-	log_sink_write(level, line);
+	}
+	logline_format(line, r, &s->config);
+	log_sink_write(service_is_routine(&s->m->logged, &r->log) ? LEVEL_DEBUG : type->level,
+		       line);
 	/* After an error, save the log lines that led to it. */
-	if (level <= LEVEL_ERR)
+	if (type->level <= LEVEL_ERR)
 		log_sink_save_blackbox(service_blackbox);
 }
 

@@ -52,7 +52,8 @@ enum rc corocall_result(const char *call, unsigned int error)
 	/* Every clean shutdown of corosync closes the connections, so that is not a warning. */
 	if (error != CS_ERR_TRY_AGAIN && corocall_changed(call, error) && error != CS_OK)
 		log_at(rc == RC_GONE ? LEVEL_INFO : LEVEL_WARNING,
-		       "corosync-call-failed call=%s error=%s", call,
-		       cs_strerror((cs_error_t)error));
+		       "corosync-call-failed call=%s error=%s msg=\"%s\"", call,
+		       cs_strerror((cs_error_t)error),
+		       rc == RC_GONE ? "corosync is not connected" : "corosync refused a request");
 	return rc;
 }

@@ -99,12 +99,6 @@ struct shm_diskio {
 	_Atomic uint64_t write_failed_ms;
 };
 
-struct log_event_record {
-	uint64_t now_ms;
-	uint32_t arbiter_index;
-	struct log_event log;
-};
-
 struct hello_record {
 	uint32_t arbiter_index;
 	struct event_hello hello;
@@ -119,8 +113,10 @@ struct log_record {
 /* State for messages that are logged once, or once per minute. It is in shared memory so that a
  * service that keeps restarting does not repeat them. */
 struct shm_logged {
-	bool starting; /* the service is starting, or died while starting */
+	bool starting;	/* the service is starting, or died while starting */
+	bool has_voted; /* this node has had the vote since corosync started */
 	struct throttle throttle;
+	bool error_counted[THROTTLE_OF_NONE + 1]; /* an error is among the suppressed lines */
 	uint64_t dropped[PROC_SOURCES];
 	uint64_t log_events_dropped;
 };
@@ -179,7 +175,7 @@ struct shm {
 	_Atomic uint32_t unwatched;   /* this node's slots now show "no watchdog" */
 	/* This node's slots show the normal lease again. This answers normal_lease_wanted. */
 	_Atomic uint32_t normal_lease;
-	QUEUE_OF(1 << 15, log_events);		/* to the service */
+	QUEUE_OF(1 << 17, log_events);		/* to the service */
 	LATEST_OF(struct evict_orders, orders); /* in force, to the service */
 	QUEUE_OF(1 << 12, verdicts);		/* struct evict_verdict, to the service */
 	_Atomic uint64_t alive_until_ms; /* arb_alive_until_ms(), to the supervisor's watchdog */

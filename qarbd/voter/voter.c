@@ -152,7 +152,9 @@ static bool voter_poll_ahead(struct voter *v)
 		v->ahead_polls = 0;
 	}
 	if (!may && v->ahead && v->ahead_polls != 0)
-		log_info("polled-ahead times=%u", v->ahead_polls);
+		log_info("polled-ahead times=%u msg=\"the vote was offered before the new "
+			 "membership had formed\"",
+			 v->ahead_polls);
 	v->ahead = may;
 	if (!may || now >= v->ahead_until_ms || !voter_has_room(v))
 		return true;

@@ -144,7 +144,7 @@ losses()
 		}
 		$1 == "I" { see("sample", int(substr($5, 7) / (what == "vote" ? 256 : 2)) % 2, $2) }
 		$1 == "Q" && what == "quorum" { see("told", $3 == "quorate=1", $2) }
-		/ qarbd\[[0-9]*\]: vote-(yes|no|lost) / && what == "vote" { see("told", $0 ~ / vote-yes /, $1) }
+		/ qarbd\[[0-9]*\]: (error: )?vote-(yes|no|lost) / && what == "vote" { see("told", $0 ~ / vote-yes /, $1) }
 		END { print (lost["told"] > lost["sample"] ? lost["told"] : lost["sample"]) + 0 }
 	' "$LAB_DIR/samples/$1" <(cat "$LAB_DIR/$1/log/syslog" 2>/dev/null)
 }

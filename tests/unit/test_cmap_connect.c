@@ -48,12 +48,14 @@ static void each_cause_is_logged_once(void **state)
 	for (int i = 0; i < 2; i++)
 		assert_int_equal(corosync_instance_get(1, &instance), RC_GONE);
 	assert_string_equal(next_line(m),
-			    "corosync-call-failed call=cmap_initialize error=CS_ERR_ACCESS");
+			    "corosync-call-failed call=cmap_initialize error=CS_ERR_ACCESS "
+			    "msg=\"corosync refused a request\"");
 	assert_string_equal(next_line(m), "");
 	refusal = CS_ERR_NO_MEMORY;
 	assert_int_equal(confmap_connect(), RC_GONE);
 	assert_string_equal(next_line(m),
-			    "corosync-call-failed call=cmap_initialize error=CS_ERR_NO_MEMORY");
+			    "corosync-call-failed call=cmap_initialize error=CS_ERR_NO_MEMORY "
+			    "msg=\"corosync refused a request\"");
 }
 
 int main(void)

@@ -54,6 +54,7 @@ static void write_both(bool debug, char *text, size_t size)
 	assert_non_null(f);
 	assert_true(saved >= 0 && dup2(fileno(f), STDERR_FILENO) >= 0);
 	log_sink_open(true, debug);
+	qb_log_format_set(QB_LOG_STDERR, "[%p] %b");
 	log_sink_write(LEVEL_INFO, "ours");
 	for (int level = LEVEL_CRIT; level <= LEVEL_DEBUG; level++)
 		log_sink_write((enum log_level)level, (char[]){ (char)('0' + level), 0 });
@@ -81,10 +82,12 @@ static void debugging_also_shows_the_messages_of_libqb(void **state)
 	assert_non_null(strstr(text, "of libqb"));
 }
 
-static void each_line_is_logged_at_its_own_level(void **state)
+static void each_line_has_its_level_and_a_warning_begins_with_it(void **state)
 {
-	static const char *const lines[] = { "crit    0\n", "error   1\n", "warning 2\n",
-					     "notice  3\n", "info    4\n", "debug   5\n" };
+	static const char *const lines[] = {
+		"[crit] crit: 0\n", "[error] error: 1\n", "[warning] warning: 2\n",
+		"[notice] 3\n",	    "[info] 4\n",	  "[debug] 5\n"
+	};
 	char text[4096];
 
 	(void)state;
@@ -100,7 +103,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(debugging_also_shows_the_messages_of_libqb),
-		cmocka_unit_test(each_line_is_logged_at_its_own_level),
+		cmocka_unit_test(each_line_has_its_level_and_a_warning_begins_with_it),
 		cmocka_unit_test(only_the_file_that_systemd_names_is_its_journal),
 	};
 

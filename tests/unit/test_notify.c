@@ -101,7 +101,8 @@ static void a_direct_line_never_waits(void **state)
 	assert_true(n > 0);
 	text[n] = 0;
 	/* daemon.err */
-	(void)snprintf(expected, sizeof(expected), "<27>qarbd[%d]: cannot start it", (int)getpid());
+	(void)snprintf(expected, sizeof(expected), "<27>qarbd[%d]: error: cannot start it",
+		       (int)getpid());
 	assert_string_equal(text, expected);
 	(void)close(sink);
 	(void)unlink(a.sun_path);

@@ -18,6 +18,7 @@
 
 #include "base/util.h"
 #include "qarbd/service/service.h"
+#include "sys/clock.h"
 #include "qarbd/service/ipc_server.h"
 #include "qarbd/service/log_sink.h"
 
@@ -83,8 +84,7 @@ void __wrap_log_sink_write(enum log_level level, const char *text)
 {
 	size_t at = strlen(log_text);
 
-	(void)level;
-	(void)snprintf(log_text + at, LOG_SIZE - at, "%s\n", text);
+	(void)snprintf(log_text + at, LOG_SIZE - at, "%c %s\n", "CEWNID"[level], text);
 }
 
 void __wrap_log_sink_close(void)
@@ -210,6 +210,56 @@ static void a_later_service_does_not_log_again_what_was_dropped(void **state)
 	assert_int_equal(count_of("dropped notes=2"), 1);
 }
 
+static void decider_logs(enum log_event_id id, uint64_t b)
+{
+	struct log_event_record r = { .now_ms = clock_now_ms(), .log = { .id = id, .b = b } };
+
+	assert_true(queue_put(&m->log_events.queue, &r, sizeof(r)));
+}
+
+static void only_a_node_that_had_the_vote_logs_a_revocation(void **state)
+{
+	static const struct {
+		enum log_event_id before;
+		const char *lines[2];
+	} steps[] = {
+		{ LOG_COROSYNC_UP, { "D grant-revoked", "D vote-no" } },
+		{ LOG_VOTE_YES, { "N grant-revoked", "N vote-no" } },
+		{ LOG_COROSYNC_GONE, { "D grant-revoked", "D vote-no" } },
+		{ LOG_LEASE_CARRIED, { "N grant-revoked", "N vote-no" } },
+	};
+
+	(void)state;
+	atomic_store(&m->ending, 1);
+	decider_logs(LOG_VOTE_NO, REASON_NO_ARBITER);
+	run_service();
+	assert_int_equal(count_of("N vote-no"), 1);
+	for (size_t i = 0; i < ARRAY_SIZE(steps); i++) {
+		log_text[0] = 0;
+		decider_logs(steps[i].before, 0);
+		decider_logs(LOG_REVOKED, 0);
+		decider_logs(LOG_VOTE_NO, REASON_SYNC_TIMEOUT);
+		run_service();
+		assert_int_equal(count_of(steps[i].lines[0]), 1);
+		assert_int_equal(count_of(steps[i].lines[1]), 1);
+	}
+}
+
+static void counts_are_an_error_only_if_an_error_was_counted(void **state)
+{
+	static const enum log_event_id events[] = { LOG_READ_FAILED, LOG_DISK_OPENED };
+
+	(void)state;
+	atomic_store(&m->ending, 1);
+	for (size_t i = 0; i < ARRAY_SIZE(events); i++) {
+		decider_logs(events[i], 0);
+		decider_logs(events[i], 0);
+		run_service();
+	}
+	assert_int_equal(count_of("E repeated arbiter= within_s=60 read-failed=1 "), 1);
+	assert_int_equal(count_of("W repeated arbiter= within_s=60 disk-opened=1 "), 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -221,6 +271,8 @@ int main(void)
 				       make_shm),
 		cmocka_unit_test_setup(a_later_service_does_not_log_again_what_was_dropped,
 				       make_shm),
+		cmocka_unit_test_setup(only_a_node_that_had_the_vote_logs_a_revocation, make_shm),
+		cmocka_unit_test_setup(counts_are_an_error_only_if_an_error_was_counted, make_shm),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

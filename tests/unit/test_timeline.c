@@ -53,6 +53,7 @@ static const char journal[] =
 	"1766000020.750123 one corosync[77]:   [TOTEM ] Token has not been received in 750 ms \n"
 	"1766000021.199000 one corosync[77]:   [TOTEM ] A new membership (1.d) was formed. Members left: 2\n"
 	"1766000021.203000 one qarbd[78]: granted arbiter=san ballot=1 k=4 slots=0x1 ring=13\n"
+	"1766000021.204000 one qarbd[78]: error: disk-lost arbiter=san last_beat_ms=451 msg=\"san is lost\"\n"
 	"1766000022.001000 one pacemaker-fenced[79]:  notice: Requesting peer fencing (reboot) targeting two\n"
 	"1766000022.002000 one corosync[77]:   [CFG   ] a line that tells nothing\n";
 
@@ -133,20 +134,21 @@ static void the_last_failover_counts_from_the_last_sign_of_life(void **state)
 	(void)state;
 	assert_int_equal(call(timeline, "timeline", "-c", conf, NULL), COMMAND_DONE);
 	assert_string_equal(
-		out, "lost: two\n"
-		     "0 ms: 2025-12-17 19:33:40.000, the last sign of life\n"
-		     "new ring: 1200 ms\n"
-		     "vote: 1205 ms\n"
-		     "fenced: 5000 ms\n"
-		     "\n"
-		     "       ms  node          kind     event\n"
-		     "      900  one           node     arbiter 1: two is dead, silent for 900 ms\n"
-		     "     1200  one           ring     ring 1.d: one; without two\n"
-		     "     1203  one           grant    arbiter 1: the vote is granted to one\n"
-		     "     1205  one           vote     corosync has the vote \"yes\"\n"
-		     "     2000  one           fencing  fencing of two (reboot): started\n"
-		     "     5000  one           fencing  fencing of two (reboot): done\n"
-		     "    65000  one           ring     ring 1.11: one, two; new: two\n");
+		out,
+		"lost: two\n"
+		"0 ms: 2025-12-17 19:33:40.000, the last sign of life\n"
+		"new ring: 1200 ms\n"
+		"vote: 1205 ms\n"
+		"fenced: 5000 ms\n"
+		"\n"
+		"       ms  node          kind     event\n"
+		"      900  one           node     two counts as dead: no heartbeat for 900 ms\n"
+		"     1200  one           ring     ring 1.d: one; without two\n"
+		"     1203  one           grant    the vote is granted to one\n"
+		"     1205  one           vote     corosync has the vote \"yes\"\n"
+		"     2000  one           fencing  fencing of two (reboot): started\n"
+		"     5000  one           fencing  fencing of two (reboot): done\n"
+		"    65000  one           ring     ring 1.11: one, two; new: two\n");
 }
 
 static void another_node_comes_in_by_the_time_of_day(void **state)
@@ -207,6 +209,7 @@ static void where_no_trace_is_left_a_log_does(void **state)
 	assert_int_equal(call(timeline, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
 	expect("lost: two\n0 ms: 2025-12-17 19:33:40.750\nnew ring: 449 ms\nvote: none recorded\n");
 	expect("      453  one           grant    qarbd: granted arbiter=san ballot=1");
+	expect("      454  one           arbiter  qarbd: san is lost\n");
 }
 
 static void the_answer_for_programs_fits_its_schema(void **state)

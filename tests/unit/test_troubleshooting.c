@@ -180,7 +180,7 @@ static bool quote_exists(const char *quote)
 
 	for (int i = 0; i < LOG_EVENT_COUNT; i++)
 		if (strcmp(log_event_types[i].word, quote) == 0)
-			return log_event_types[i].level <= LEVEL_WARNING;
+			return true;
 	for (size_t i = 0; i < literals.count; i++) {
 		const char *text = literals.text[i];
 

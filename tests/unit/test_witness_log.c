@@ -63,8 +63,8 @@ static void control_characters_cannot_forge_a_line(void **state)
 	log_error("%s", "a\nb\033[2J\x7f \xc2\x9b \xff Z\xc3\xbcrich");
 	log_rarely(LOG_ERR, "%s", "c\r%n");
 	error = errno;
-	assert_string_equal(logged(), "qarb-witness: a?b?[2J? ?? ? Z\xc3\xbcrich\n"
-				      "qarb-witness: c?%n\n");
+	assert_string_equal(logged(), "qarb-witness: error: a?b?[2J? ?? ? Z\xc3\xbcrich\n"
+				      "qarb-witness: error: c?%n\n");
 	assert_int_equal(error, EXDEV);
 }
 
@@ -78,10 +78,10 @@ static void repeats_cost_one_line_a_minute(void **state)
 	minute_passes();
 	minute_passes();
 	log_rarely(LOG_ERR, "full");
-	assert_string_equal(logged(), "qarb-witness: full\n"
-				      "qarb-witness: full (59 more in the last minute)\n"
-				      "qarb-witness: full (30 more in the last minute)\n"
-				      "qarb-witness: full\n");
+	assert_string_equal(logged(), "qarb-witness: error: full\n"
+				      "qarb-witness: error: full (59 more in the last minute)\n"
+				      "qarb-witness: error: full (30 more in the last minute)\n"
+				      "qarb-witness: error: full\n");
 }
 
 static void only_the_port_is_ignored(void **state)
@@ -93,10 +93,10 @@ static void only_the_port_is_ignored(void **state)
 	log_rarely(LOG_ERR, "[2001:db8::1:1]:1");
 	log_rarely(LOG_ERR, "[2001:db8::1:1]:22");
 	log_rarely(LOG_ERR, "[2001:db8::1:2]:1");
-	assert_string_equal(logged(), "qarb-witness: node 1 at 192.0.2.1:999: no\n"
-				      "qarb-witness: node 2 at 192.0.2.1:40000: no\n"
-				      "qarb-witness: [2001:db8::1:1]:1\n"
-				      "qarb-witness: [2001:db8::1:2]:1\n");
+	assert_string_equal(logged(), "qarb-witness: error: node 1 at 192.0.2.1:999: no\n"
+				      "qarb-witness: error: node 2 at 192.0.2.1:40000: no\n"
+				      "qarb-witness: error: [2001:db8::1:1]:1\n"
+				      "qarb-witness: error: [2001:db8::1:2]:1\n");
 }
 
 static void *flood(void *name)
@@ -123,7 +123,8 @@ static void different_lines_are_limited_and_counted(void **state)
 	for (const char *p = text; *p != 0; p++)
 		lines += *p == '\n';
 	assert_int_equal(lines, LOG_RARE_LINES_MAX + 2);
-	assert_non_null(strstr(text, "too many messages: 900 left out\nqarb-witness: later\n"));
+	assert_non_null(
+		strstr(text, "too many messages: 900 left out\nqarb-witness: error: later\n"));
 }
 
 int main(void)
