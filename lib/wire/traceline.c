@@ -423,6 +423,9 @@ size_t traceline_write_action(struct traceline *t, const struct action *a, const
 	struct slot block_copy;
 	struct line_codec l = line_codec_writer(line, size);
 
+	/* An action for all of several arbiters is written as with a single arbiter. */
+	if (a->arbiter_index == ARBITERS_MAX)
+		copy.arbiter_index = 0;
 	if (a->type == ACTION_WRITE_SLOT)
 		memcpy(&block_copy, block, sizeof(block_copy));
 	line_codec_text(&l, "action ");

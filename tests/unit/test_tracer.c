@@ -40,6 +40,8 @@ static void step(struct event *e, uint64_t now_ms)
 	tracer_step(tracer, arb, e, &actions);
 }
 
+static uint32_t arbiter_count = 1;
+
 static void configure(void)
 {
 	struct event e;
@@ -58,7 +60,7 @@ static void configure(void)
 				      .late_ms = 1800,
 				      .up_beats = 3,
 				      .margin_ms = 180,
-				      .arbiter_count = 1 };
+				      .arbiter_count = arbiter_count };
 	step(&e, 5000);
 	memset(&e, 0, sizeof(e));
 	e.type = EVENT_PUBLICATION;
@@ -168,6 +170,23 @@ static void a_trace_from_the_start_replays(void **state)
 	configure();
 	live(6000);
 	assert_int_equal(replay(), COMMAND_DONE);
+}
+
+static void several_arbiters_do_not_interrupt_the_trace(void **state)
+{
+	bool logged = false;
+
+	(void)state;
+	arbiter_count = 3;
+	configure();
+	arbiter_count = 1;
+	record();
+	rewind(file);
+	while (fgets(line, sizeof(line), file) != NULL) {
+		assert_null(strstr(line, "snapshot"));
+		logged = logged || strstr(line, "id=corosync_up") != NULL;
+	}
+	assert_true(logged);
 }
 
 static void an_action_that_differs_is_found(void **state)
@@ -330,6 +349,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(a_trace_from_the_start_replays, start, end),
+		cmocka_unit_test_setup_teardown(several_arbiters_do_not_interrupt_the_trace, start,
+						end),
 		cmocka_unit_test_setup_teardown(an_action_that_differs_is_found, start, end),
 		cmocka_unit_test_setup_teardown(an_event_that_differs_is_found, start, end),
 		cmocka_unit_test_setup_teardown(a_trace_without_a_beginning_is_refused, start, end),
