@@ -63,7 +63,7 @@ static void put_ring(const char *before, const struct ring_id *r, const struct m
 		(void)printf("%snone", before);
 		return;
 	}
-	(void)printf("%s%u.%" PRIx64 " of", before, r->node_id, r->seq);
+	(void)printf("%s%x.%" PRIx64 " of", before, r->node_id, r->seq);
 	for (uint32_t i = 0; i < m->count; i++)
 		(void)printf("%s%u", i == 0 ? " " : ",", m->node_id[i]);
 }

@@ -27,10 +27,10 @@ static void print_vote(const struct ipc_status *s)
 	else if (!a->registered)
 		(void)printf("vote: none, the quorum device is not registered with corosync\n");
 	else if (status_has_vote(s))
-		(void)printf("vote: YES, held by this node (ring %u.%" PRIx64 ", %s)\n",
+		(void)printf("vote: YES, held by this node (ring %x.%" PRIx64 ", %s)\n",
 			     p->ring.node_id, p->ring.seq, a->quorate ? "quorate" : "not quorate");
 	else
-		(void)printf("vote: %s, %s (ring %u.%" PRIx64 ", %s)\n",
+		(void)printf("vote: %s, %s (ring %x.%" PRIx64 ", %s)\n",
 			     p->answer == ANSWER_SILENT ? "awaits decision" : "NO",
 			     status_reason(a->reason), a->view.ring.node_id, a->view.ring.seq,
 			     a->quorate ? "quorate" : "not quorate");
@@ -51,7 +51,7 @@ static void print_grant(const struct ipc_status *s, const struct disk_status *d,
 {
 	const struct agreed_state *v = &d->accepted;
 
-	(void)printf("%sgranted: ring %u.%" PRIx64 ", nodes %s", indent, v->grant.ring.node_id,
+	(void)printf("%sgranted: ring %x.%" PRIx64 ", nodes %s", indent, v->grant.ring.node_id,
 		     v->grant.ring.seq, status_nodes(v->map.node_id, v->grant.set));
 	if (v->pending != 0)
 		(void)printf("; may still have an old vote: %s",
@@ -111,7 +111,7 @@ static void print_peers(const struct ipc_status *s, const struct disk_status *d)
 			continue;
 		if (silent_ms != UINT64_MAX)
 			(void)snprintf(seen, sizeof(seen), "%" PRIu64 " ms ago", silent_ms);
-		(void)printf("  %-5u %-16s %-5s %-9s %-14s ring %u.%-6" PRIx64
+		(void)printf("  %-5u %-16s %-5s %-9s %-14s ring %x.%-6" PRIx64
 			     " cast %-7s weight %u%s",
 			     p->node_id, status_node_name(s, p->node_id),
 			     p->live ? "live" : not_live, slot_state_words[p->state], seen,
@@ -129,7 +129,7 @@ static void print_decision(const struct ipc_status *s, const struct disk_status 
 		(void)printf("last decision: none since this daemon started\n");
 		return;
 	}
-	(void)printf("last decision: %" PRIu64 " ms ago, ring %u.%" PRIx64 ", nodes %s",
+	(void)printf("last decision: %" PRIu64 " ms ago, ring %x.%" PRIx64 ", nodes %s",
 		     s->arb.now_ms - d->decision.at_ms, d->decision.ring.node_id,
 		     d->decision.ring.seq, status_nodes(d->accepted.map.node_id, d->decision.set));
 	if (d->decision.kind == DECISION_GROWTH)

@@ -119,7 +119,7 @@ static void print_view(const struct ipc_status *s, const struct decision_status 
 	const char *not_ranked = why_not_ranked(n, v);
 	uint64_t fit_votes = why_fit_votes(n, v);
 
-	(void)printf("    ring %u.%" PRIx64 ": votes %" PRIu64, v->ring.node_id, v->ring.seq,
+	(void)printf("    ring %x.%" PRIx64 ": votes %" PRIu64, v->ring.node_id, v->ring.seq,
 		     v->votes);
 	if (fit_votes != v->votes)
 		(void)printf(", of fit nodes %" PRIu64, fit_votes);
@@ -168,7 +168,7 @@ static void print_decision(const struct ipc_status *s, const struct disk_status 
 {
 	const struct decision_status *n = &d->decision;
 
-	(void)printf("  %s: ring %u.%" PRIx64 ", nodes %s",
+	(void)printf("  %s: ring %x.%" PRIx64 ", nodes %s",
 		     n->kind == DECISION_GROWTH ? "a member joined" : "granted", n->ring.node_id,
 		     n->ring.seq, status_nodes(n->node_id, n->set));
 	(void)printf("; %" PRIu64 " ms ago, by node %u (%s)\n", s->arb.now_ms - n->at_ms,

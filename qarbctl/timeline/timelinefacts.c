@@ -78,7 +78,7 @@ static void timeline_describe_ring(const struct timeline *t, struct timeline_ent
 	struct members joined = { .count = 0 };
 
 	e->text[0] = 0;
-	sentence_add(e->text, "ring %u.%llx: ", e->ring.node_id, (unsigned long long)e->ring.seq);
+	sentence_add(e->text, "ring %x.%llx: ", e->ring.node_id, (unsigned long long)e->ring.seq);
 	sentence_add_nodes(e->text, &t->names, "", &e->members);
 	if (before == NULL)
 		return;

@@ -68,7 +68,7 @@ static void log_learn_left(struct timeline_entry *e)
 	char *end = NULL;
 
 	if (ring == NULL || left == NULL ||
-	    sscanf(ring, "A new membership (%" SCNu32 ".%" SCNx64 ")", &e->ring.node_id,
+	    sscanf(ring, "A new membership (%" SCNx32 ".%" SCNx64 ")", &e->ring.node_id,
 		   &e->ring.seq) != 2)
 		return;
 	left += strlen("Members left:");

@@ -212,6 +212,27 @@ static void where_no_trace_is_left_a_log_does(void **state)
 	expect("      454  one           arbiter  qarbd: san is lost\n");
 }
 
+/* corosync prints the ring's representative in hexadecimal too. */
+static void a_ring_of_a_large_node_id_is_written_as_by_corosync(void **state)
+{
+	char path[BLKDEV_PATH_SIZE];
+
+	(void)state;
+	put("trace-0.txt",
+	    "# day_ms=1766000000000\nbegin format=1 node=26 incarnation=0x1f start=5000\n"
+	    "event view now=5010 entropy=0x1 arbiter=0 ring=13.26 members=26\n"
+	    "event poll_done now=5020 entropy=0x1 arbiter=0 generation=4 ring=13.26 answer=yes "
+	    "ok=1 start=5019 end=5020\n",
+	    path);
+	put("other",
+	    "1766000005.000000 one corosync[77]: A new membership (1a.d) was formed. Members left: "
+	    "2\n",
+	    other);
+	assert_int_equal(call(timeline, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
+	expect("vote: 20 ms\n");
+	expect("ring 1a.d: node 26\n");
+}
+
 static void the_answer_for_programs_fits_its_schema(void **state)
 {
 	static const char *const forms[] = { "xml", "json" };
@@ -318,6 +339,8 @@ int main(void)
 						remove_node),
 		cmocka_unit_test_setup_teardown(the_journal_shows_what_led_to_it, make_node,
 						remove_node),
+		cmocka_unit_test_setup_teardown(a_ring_of_a_large_node_id_is_written_as_by_corosync,
+						make_node, remove_node),
 		cmocka_unit_test_setup_teardown(where_no_trace_is_left_a_log_does, make_node,
 						remove_node),
 		cmocka_unit_test_setup_teardown(the_answer_for_programs_fits_its_schema, make_node,

@@ -181,7 +181,7 @@ static void several_arbiters_do_not_interrupt_the_trace(void **state)
 	configure();
 	arbiter_count = 1;
 	record();
-	rewind(file);
+	assert_non_null(freopen(path, "r", file));
 	while (fgets(line, sizeof(line), file) != NULL) {
 		assert_null(strstr(line, "snapshot"));
 		logged = logged || strstr(line, "id=corosync_up") != NULL;
