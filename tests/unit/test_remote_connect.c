@@ -1,0 +1,229 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* How a disk worker finds its witness and comes back to it, and what it logs meanwhile. */
+#include "fixture_remote.h"
+
+#include "fixture_witness.h"
+#include "qarbd/worker/worker.h"
+
+static void why_a_witness_is_not_used_is_logged_in_one_line(void **state)
+{
+	struct shm_disk disk = { .open = false };
+
+	(void)state;
+	worker_start();
+	expect_logged("no quorum disk: see qarbctl disk init");
+	make_disk("other", NULL);
+	expect_logged("the disk belongs to cluster 'other', not to 'demo', so it is not used");
+	witness_kill();
+	expect_logged("connection refused, so no witness is listening; check host and port");
+	witness_start_at(port, "off");
+	make_disk("demo", "--force");
+	wait_open(&disk);
+	expect_logged(": open");
+	assert_string_equal(disk.path, target);
+}
+
+/* One address of the machine does not answer: there is no listener, or a silent one. */
+static void one_address_that_answers_is_enough(void **state)
+{
+	struct sockaddr_in a = { .sin_family = AF_INET, .sin_port = htons((uint16_t)port) };
+	struct shm_disk disk = { .open = false };
+	int silent = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	uint64_t start_ms;
+
+	(void)state;
+	make_disk("demo", NULL);
+	a.sin_addr.s_addr = htonl(INADDR_LOOPBACK + 2);
+	assert_true(silent >= 0 && bind(silent, (const struct sockaddr *)&a, sizeof(a)) == 0 &&
+		    listen(silent, 8) == 0);
+	(void)snprintf(config.arbiter[0].device, sizeof(config.arbiter[0].device),
+		       "witness:127.0.0.2,127.0.0.3,127.0.0.1:%u/demo?tls=off", port);
+	start_ms = clock_now_ms();
+	worker_start();
+	wait_open(&disk);
+	assert_true(clock_now_ms() < start_ms + 3000);
+	(void)close(silent);
+}
+
+static void a_host_that_nobody_knows_is_logged(void **state)
+{
+	(void)state;
+	(void)snprintf(config.arbiter[0].device, sizeof(config.arbiter[0].device),
+		       "witness:nohost.invalid/demo?tls=off");
+	worker_start();
+	expect_logged("host nohost.invalid: ");
+}
+
+static void a_healthy_start_logs_no_error_while_the_host_is_looked_up(void **state)
+{
+	struct shm_disk disk = { .open = false };
+	struct log_record r;
+
+	(void)state;
+	make_disk("demo", NULL);
+	lookup_us = 100000;
+	worker_start();
+	wait_open(&disk);
+	while (queue_take(&shm->log_lines[PROC_DISK0].queue, &r, sizeof(r)) != 0)
+		if (strstr(r.text, "trying again") != NULL)
+			fail_msg("%s", r.text);
+}
+
+static void a_name_service_that_hangs_is_logged(void **state)
+{
+	(void)state;
+	lookup_us = 60000000;
+	worker_start();
+	expect_logged("host 127.0.0.1: the name service has not answered yet");
+}
+
+static void the_name_of_a_silent_witness_is_looked_up_again(void **state)
+{
+	struct shm_disk disk = { .open = false };
+
+	(void)state;
+	make_disk("demo", NULL);
+	fixture_path("moved", moved);
+	(void)snprintf(config.arbiter[0].device, sizeof(config.arbiter[0].device),
+		       "witness:moving.invalid:%u/demo?tls=off", port);
+	worker_start();
+	expect_logged("127.0.0.2 port ");
+	assert_int_equal(mkdir(moved, 0700), 0);
+	wait_open(&disk);
+	assert_int_equal(rmdir(moved), 0);
+}
+
+static void another_reason_is_logged_too(void **state)
+{
+	struct shm_disk disk = { .open = false };
+
+	(void)state;
+	start_with_disk(&disk);
+	witness_kill();
+	submit_block(&disk, 1);
+	expect_logged("does not answer: 127.0.0.1 port ");
+	witness_start_at(port, "on");
+	expect_logged("the witness requires TLS: remove tls: off");
+}
+
+/* A listener on the witness's port that never accepts. Once its queue is full, connection requests
+ * get no answer. */
+static int be_silent(struct sockaddr_in *a)
+{
+	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	int yes = 1;
+
+	*a = (struct sockaddr_in){ .sin_family = AF_INET, .sin_port = htons((uint16_t)port) };
+	a->sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+	assert_true(fd >= 0 && setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof(yes)) == 0 &&
+		    bind(fd, (const struct sockaddr *)a, sizeof(*a)) == 0 && listen(fd, 0) == 0);
+	return fd;
+}
+
+/* Packets to this port get no answer from now on.  out: fds, to be closed by hear_packets(). */
+static void lose_packets(int fds[3])
+{
+	struct sockaddr_in a;
+
+	fds[0] = be_silent(&a);
+	for (int i = 1; i < 3; i++) {
+		fds[i] = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+		(void)connect(fds[i], (const struct sockaddr *)&a, sizeof(a));
+	}
+}
+
+static void hear_packets(const int fds[3])
+{
+	for (int i = 2; i >= 0; i--)
+		(void)close(fds[i]);
+}
+
+/* Start the witness, and expect the pending write to complete at once. */
+static void witness_is_back(const struct shm_diskio *p)
+{
+	uint64_t start_ms;
+
+	witness_start_at(port, "off");
+	start_ms = clock_now_ms();
+	assert_true(ended(&p->write, 5000));
+	assert_int_equal(p->write.rc, RC_OK);
+	assert_in_range(clock_now_ms() - start_ms, 0, 300);
+}
+
+/* The kernel retransmits a lost SYN after 1 s, 3 s and 7 s. The worker must not wait for that. */
+static void a_witness_that_was_not_heard_is_back_at_once(void **state)
+{
+	struct shm_disk disk = { .open = false };
+	const struct shm_diskio *p = &shm->diskio[0];
+	int fds[3];
+
+	(void)state;
+	start_with_disk(&disk);
+	for (uint64_t i = 1; i <= 4; i++) {
+		witness_kill();
+		lose_packets(fds);
+		submit_block(&disk, i);
+		assert_false(ended(&p->write, 1000 + 700 * (int)i));
+		hear_packets(fds);
+		witness_is_back(p);
+	}
+}
+
+/* Of two attempts to connect one is refused, and the other one's request was lost. */
+static void a_refusal_does_not_end_the_asking(void **state)
+{
+	struct shm_disk disk = { .open = false };
+	const struct shm_diskio *p = &shm->diskio[0];
+	struct sockaddr_in a;
+	int silent;
+
+	(void)state;
+	start_with_disk(&disk);
+	witness_kill();
+	submit_block(&disk, 1);
+	assert_false(ended(&p->write, 1000));
+	silent = be_silent(&a);
+	assert_false(ended(&p->write, 500));
+	(void)close(silent);
+	witness_is_back(p);
+}
+
+static FILE *slow_run;
+
+/* The test of a silent witness has to outwait the kernel's timers, which takes 11 s. So a second
+ * process runs it at the same time as the other tests. */
+static void the_slow_test_has_passed(void **state)
+{
+	char output[8192];
+
+	(void)state;
+	assert_non_null(slow_run);
+	output[fread(output, 1, sizeof(output) - 1, slow_run)] = 0;
+	if (pclose(slow_run) != 0 || strstr(output, "[  PASSED  ] 1 test") == NULL)
+		fail_msg("%s", output);
+}
+
+int main(int argc, char **argv)
+{
+	const struct CMUnitTest slow[] = {
+		with_witness(a_witness_that_was_not_heard_is_back_at_once),
+	};
+	const struct CMUnitTest tests[] = {
+		with_witness(why_a_witness_is_not_used_is_logged_in_one_line),
+		with_witness(one_address_that_answers_is_enough),
+		with_witness(a_host_that_nobody_knows_is_logged),
+		with_witness(a_healthy_start_logs_no_error_while_the_host_is_looked_up),
+		with_witness(a_name_service_that_hangs_is_logged),
+		with_witness(the_name_of_a_silent_witness_is_looked_up_again),
+		with_witness(another_reason_is_logged_too),
+		with_witness(a_refusal_does_not_end_the_asking),
+		cmocka_unit_test(the_slow_test_has_passed),
+	};
+	char command[64];
+
+	if (argc > 1 && strcmp(argv[1], "--slow") == 0)
+		return cmocka_run_group_tests(slow, make_folder, remove_folder);
+	(void)snprintf(command, sizeof(command), "/proc/%d/exe --slow 2>&1", (int)getpid());
+	slow_run = popen(command, "re");
+	return cmocka_run_group_tests(tests, make_folder, remove_folder);
+}
