@@ -5,8 +5,6 @@
 
 #include "fixture_tool.h"
 
-#include <ftw.h>
-
 #include "fixture_witness.h"
 #include "disk/blknet.h"
 #include "qarbctl/disk/disk.h"
@@ -98,14 +96,6 @@ static inline const char *target(const char *host, uint32_t port)
 
 	(void)snprintf(text, sizeof(text), "witness:%s:%u/demo", host, port);
 	return text;
-}
-
-static inline int remove_entry(const char *path, const struct stat *st, int type, struct FTW *walk)
-{
-	(void)st;
-	(void)type;
-	(void)walk;
-	return remove(path);
 }
 
 static inline int connect_begin(void **state)

@@ -19,6 +19,8 @@
 #include "qarbd/worker/worker.h"
 #include "qarbctl/disk/disk.h"
 
+enum { PATIENCE_MS = 60000 }; /* for what must happen; only a failing test waits this long */
+
 static struct shm *shm;
 static struct config config;
 static char target[BLKDEV_PATH_SIZE];
@@ -36,6 +38,8 @@ int __wrap_getaddrinfo(const char *host, const char *service, const struct addri
 		       struct addrinfo **list)
 {
 	(void)usleep(lookup_us);
+	if (strcmp(host, "nohost.invalid") == 0)
+		return EAI_NONAME;
 	if (strcmp(host, "moving.invalid") == 0)
 		host = access(moved, F_OK) == 0 ? "127.0.0.1" : "127.0.0.2";
 	return __real_getaddrinfo(host, service, hints, list);
@@ -48,7 +52,10 @@ static struct {
 	atomic_uint read_size;
 	bool no_window;	 /* like a witness of release 0.2.0 */
 	bool wrong_step; /* the witness then ends each connection at its first write */
+	bool patient;	 /* no handshake times out */
 	atomic_uint probes;
+	atomic_bool greeted; /* a handshake has begun */
+	atomic_uint idle_ms; /* how long it has chosen to wait until then */
 } * spy;
 
 enum rc __real_witness_connect(struct witness *w, const struct witness_params *params);
@@ -64,8 +71,12 @@ int64_t __wrap_nbd_aio_pread(struct nbd_handle *h, void *data, size_t size, uint
 
 enum rc __wrap_witness_connect(struct witness *w, const struct witness_params *params)
 {
+	struct witness_params changed = *params;
+
+	if (spy->patient)
+		changed.timeout_ms = 10 * PATIENCE_MS;
 	spy->connections++;
-	return __real_witness_connect(w, params);
+	return __real_witness_connect(w, &changed);
 }
 
 struct transfer __wrap_mirror_write(struct mirror *m, struct transfer blocks)
@@ -160,7 +171,7 @@ static inline void expect_logged(const char *phrase)
 {
 	struct log_record r;
 
-	for (int i = 0; i < 300; i++) {
+	for (int i = 0; i < PATIENCE_MS / 10; i++) {
 		while (queue_take(&shm->log_lines[PROC_DISK0].queue, &r, sizeof(r)) != 0)
 			if (strstr(r.text, phrase) != NULL)
 				return;
@@ -171,7 +182,7 @@ static inline void expect_logged(const char *phrase)
 
 static inline void wait_open(struct shm_disk *disk)
 {
-	for (int i = 0; i < 500 && !disk->open; i++) {
+	for (int i = 0; i < PATIENCE_MS / 10 && !disk->open; i++) {
 		(void)usleep(10000);
 		(void)LATEST_GET(&shm->diskio[0].disk, disk);
 	}
@@ -184,6 +195,13 @@ static inline void start_with_disk(struct shm_disk *disk)
 	worker_start();
 	wait_open(disk);
 	spy->connections = spy->reads = 0;
+}
+
+static inline void wait_for_count(const atomic_uint *count)
+{
+	for (int i = 0; i < PATIENCE_MS / 10 && *count == 0; i++)
+		(void)usleep(10000);
+	assert_int_not_equal(*count, 0);
 }
 
 static inline void submit(struct shm_io *io, uint64_t offset, uint32_t size)

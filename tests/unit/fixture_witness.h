@@ -7,6 +7,7 @@
 #define QARB_TESTS_FIXTURE_WITNESS_H
 
 #include <errno.h>
+#include <ftw.h>
 #include <libnbd.h>
 #include <netinet/in.h>
 #include <sched.h>
@@ -28,7 +29,7 @@
 #include "wire/headwire.h"
 #include "wire/slotwire.h"
 
-enum { WITNESS_START_TRIES = 500 };
+enum { WITNESS_START_TRIES = 6000 };
 
 static char witness_socket[BLKDEV_PATH_SIZE];
 static char witness_state[BLKDEV_PATH_SIZE];
@@ -170,19 +171,18 @@ static inline void witness_start_at(uint32_t port, const char *tls)
 	}
 }
 
+static inline int remove_entry(const char *path, const struct stat *st, int type, struct FTW *walk)
+{
+	(void)st;
+	(void)type;
+	(void)walk;
+	return remove(path);
+}
+
+/* A witness that is killed may leave files of any name. */
 static inline void witness_remove_state(void)
 {
-	static const char *const names[] = { "tls/keys.psk", "tls",	     "demo.disk",
-					     "demo.id",	     "sessions",     "other.id",
-					     "other.disk",   "demo.seen",    "journal.0",
-					     "journal.1",    "status.socket" };
-	char path[BLKDEV_PATH_SIZE + 32];
-
-	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
-		(void)snprintf(path, sizeof(path), "%s/%s", witness_state, names[i]);
-		(void)remove(path);
-	}
-	(void)rmdir(witness_state);
+	(void)nftw(witness_state, remove_entry, 8, FTW_DEPTH | FTW_PHYS);
 }
 
 /* Kill the witness, as a loss of power would. */

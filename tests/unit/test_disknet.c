@@ -2,6 +2,8 @@
 /* `qarbctl disk` with the address of a witness in the place of a device. */
 #include "fixture_tool.h"
 
+#include <netdb.h>
+
 #include "fixture_witness.h"
 #include "disk/blknet.h"
 #include "qarbctl/disk/disk.h"
@@ -12,6 +14,19 @@ static uint32_t port;
 
 /* Run `qarbctl disk` with these words, ended by NULL. */
 #define disk(...) call(disk_main, "disk", __VA_ARGS__)
+
+int __real_getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
+		       struct addrinfo **list);
+int __wrap_getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
+		       struct addrinfo **list);
+
+/* The real name service may be slow, or missing. */
+int __wrap_getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
+		       struct addrinfo **list)
+{
+	return strstr(host, ".invalid") != NULL ? EAI_NONAME
+						: __real_getaddrinfo(host, service, hints, list);
+}
 
 static int begin(void **state)
 {

@@ -148,7 +148,7 @@ static void wait_for_failure(const struct shm *m, const char *words)
 	struct shm_trouble t = { "?", "" };
 
 	for (int i = 0; words[0] != 0 ? strstr(t.failure, words) == NULL : t.failure[0] != 0; i++) {
-		if (i == 1000)
+		if (i == 6000)
 			fail_msg("'%s' is not '%s'", t.failure, words);
 		(void)usleep(10000);
 		(void)LATEST_GET(&m->diskio[0].trouble, &t);

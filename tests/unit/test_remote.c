@@ -19,19 +19,19 @@ static void blocks_are_written_and_read(void **state)
 	wait_open(&disk);
 	assert_true(atomic_load(&p->write_failed_ms) == 0);
 	submit_block(&disk, 1);
-	assert_true(ended(&p->write, 5000));
+	assert_true(ended(&p->write, PATIENCE_MS));
 	assert_int_equal(p->write.rc, RC_OK);
 	submit(&shm->diskio[0].read, disk.slots_offset, SHM_PAIR_SIZE);
-	assert_true(ended(&p->read, 5000));
+	assert_true(ended(&p->read, PATIENCE_MS));
 	assert_int_equal(p->read.rc, RC_OK);
 	assert_memory_equal(shm->buffer[0] + SHM_WRITE_SIZE + SLOTWIRE_SIZE, shm->buffer[0],
 			    SLOTWIRE_SIZE);
 	/* A block that the witness refuses counts as a failed write. */
 	submit_block(&disk, 1);
-	assert_true(ended(&p->write, 5000));
+	assert_true(ended(&p->write, PATIENCE_MS));
 	shm->buffer[0][100] ^= 1;
 	submit(&shm->diskio[0].write, disk.slots_offset, SLOTWIRE_SIZE);
-	assert_true(ended(&p->write, 5000));
+	assert_true(ended(&p->write, PATIENCE_MS));
 	assert_int_equal(p->write.rc, RC_IO);
 	expect_logged("write failed: the witness refuses the block: see its log");
 	assert_true(atomic_load(&p->write_failed_ms) == 0);
@@ -50,7 +50,7 @@ static void expect_round(uint64_t sequence)
 {
 	const struct shm_diskio *p = &shm->diskio[0];
 
-	assert_true(ended(&p->read, 5000) && ended(&p->write, 0));
+	assert_true(ended(&p->read, PATIENCE_MS) && ended(&p->write, 0));
 	assert_int_equal(p->write.rc, RC_OK);
 	assert_int_equal(p->read.rc, RC_OK);
 	assert_int_equal(p->read.start_ms, p->write.start_ms);
@@ -66,8 +66,7 @@ static unsigned int round_without_waiting(void)
 	start_with_disk(&disk);
 	stop(witness_pid);
 	submit_round(&disk, 1);
-	for (int i = 0; i < 500 && spy->reads == 0; i++)
-		(void)usleep(10000);
+	wait_for_count(&spy->reads);
 	assert_int_equal(spy->reads, 1);
 	assert_int_equal(kill(witness_pid, SIGCONT), 0);
 	expect_round(1);
@@ -101,7 +100,8 @@ static void a_slow_witness_keeps_its_connection(void **state)
 	start_with_disk(&disk);
 	stop(witness_pid);
 	submit_round(&disk, 1);
-	assert_false(ended(&shm->diskio[0].write, 800));
+	wait_for_count(&spy->probes);
+	assert_false(ended(&shm->diskio[0].write, 650));
 	assert_int_equal(kill(witness_pid, SIGCONT), 0);
 	expect_round(1);
 	assert_int_equal(spy->connections, 0);
@@ -114,12 +114,13 @@ static void a_refused_block_costs_no_connection(void **state)
 	struct shm_disk disk = { .open = false };
 
 	(void)state;
+	config.policy.hold_ms = PATIENCE_MS; /* a slow flush must not cost one either */
 	start_with_disk(&disk);
 	submit_round(&disk, 4);
 	expect_round(4);
 	(void)usleep(1000000); /* a device is opened again at most once per second */
 	submit_round(&disk, 2);
-	assert_true(ended(&shm->diskio[0].read, 5000));
+	assert_true(ended(&shm->diskio[0].read, PATIENCE_MS));
 	assert_int_equal(shm->diskio[0].write.rc, RC_IO);
 	submit_round(&disk, 6);
 	expect_round(6);
@@ -150,16 +151,18 @@ static void a_witness_that_restarts_costs_no_request(void **state)
 	(void)state;
 	start_with_disk(&disk);
 	submit_block(&disk, 1);
-	assert_true(ended(&p->write, 5000));
+	assert_true(ended(&p->write, PATIENCE_MS));
 	witness_kill();
-	start_ms = clock_now_ms();
+	spy->connections = 0;
 	submit_block(&disk, 2);
+	wait_for_count(&spy->connections);
+	start_ms = clock_now_ms();
 	assert_false(ended(&p->write, 700));
 	witness_start_at(port, "off");
-	assert_true(ended(&p->write, 5000));
+	assert_true(ended(&p->write, PATIENCE_MS));
 	assert_int_equal(p->write.rc, RC_OK);
 	/* The lease counts from the first attempt. */
-	assert_true(p->write.start_ms < start_ms + 300);
+	assert_true(p->write.start_ms <= start_ms);
 	expect_logged("does not answer: ");
 	expect_logged("answers again after ");
 }
@@ -242,13 +245,13 @@ static void an_answer_that_is_late_is_taken(void **state)
 	worker_start();
 	wait_open(&disk);
 	submit_block(&disk, 1);
-	assert_true(ended(&p->write, 5000));
+	assert_true(ended(&p->write, PATIENCE_MS));
 	assert_int_equal(kill(way, SIGUSR1), 0);
 	submit_block(&disk, 2);
-	assert_true(ended(&p->write, 5000));
+	assert_true(ended(&p->write, PATIENCE_MS));
 	assert_int_equal(p->write.rc, RC_OK);
 	submit_block(&disk, 3);
-	assert_true(ended(&p->write, 5000));
+	assert_true(ended(&p->write, PATIENCE_MS));
 	assert_int_equal(p->write.rc, RC_OK);
 	(void)kill(way, SIGKILL);
 	(void)waitpid(way, NULL, 0);
@@ -262,14 +265,14 @@ static void a_worker_that_dies_is_followed_by_one_that_goes_on(void **state)
 	(void)state;
 	start_with_disk(&disk);
 	submit_block(&disk, 1);
-	assert_true(ended(&p->write, 5000));
+	assert_true(ended(&p->write, PATIENCE_MS));
 	worker_end();
 	witness_kill();
 	submit_block(&disk, 2);
 	worker_start();
 	assert_false(ended(&p->write, 300));
 	witness_start_at(port, "off");
-	assert_true(ended(&p->write, 5000));
+	assert_true(ended(&p->write, PATIENCE_MS));
 	assert_int_equal(p->write.rc, RC_OK);
 }
 
@@ -282,7 +285,7 @@ static void another_disk_is_not_taken_for_the_one_that_was_used(void **state)
 	start_with_disk(&disk);
 	make_disk("demo", "--force");
 	submit_block(&disk, 1);
-	assert_true(ended(&p->write, 5000));
+	assert_true(ended(&p->write, PATIENCE_MS));
 	assert_int_equal(p->write.rc, RC_IO);
 	expect_logged("this is not the quorum disk that was used before, so it is ignored until "
 		      "qarbd restarts");

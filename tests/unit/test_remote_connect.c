@@ -4,6 +4,7 @@
 
 #include "fixture_witness.h"
 #include "qarbd/worker/worker.h"
+#include "sys/certificate.h"
 
 static void why_a_witness_is_not_used_is_logged_in_one_line(void **state)
 {
@@ -29,7 +30,6 @@ static void one_address_that_answers_is_enough(void **state)
 	struct sockaddr_in a = { .sin_family = AF_INET, .sin_port = htons((uint16_t)port) };
 	struct shm_disk disk = { .open = false };
 	int silent = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-	uint64_t start_ms;
 
 	(void)state;
 	make_disk("demo", NULL);
@@ -38,10 +38,9 @@ static void one_address_that_answers_is_enough(void **state)
 		    listen(silent, 8) == 0);
 	(void)snprintf(config.arbiter[0].device, sizeof(config.arbiter[0].device),
 		       "witness:127.0.0.2,127.0.0.3,127.0.0.1:%u/demo?tls=off", port);
-	start_ms = clock_now_ms();
+	spy->patient = true;
 	worker_start();
 	wait_open(&disk);
-	assert_true(clock_now_ms() < start_ms + 3000);
 	(void)close(silent);
 }
 
@@ -138,16 +137,52 @@ static void hear_packets(const int fds[3])
 		(void)close(fds[i]);
 }
 
-/* Start the witness, and expect the pending write to complete at once. */
+int __real_poll(struct pollfd *p, nfds_t count, int timeout_ms);
+int __wrap_poll(struct pollfd *p, nfds_t count, int timeout_ms);
+void __real_clock_sleep_ms(uint64_t ms);
+void __wrap_clock_sleep_ms(uint64_t ms);
+void __real_certificate_check_servers(struct certificate_check *check);
+void __wrap_certificate_check_servers(struct certificate_check *check);
+
+/* Add up the waits that the worker's main thread asks for. A busy machine does not make them
+ * longer, unlike the time on the clock. */
+static void count_wait(uint64_t ms)
+{
+	if (child == 0 && gettid() == getpid() && !spy->greeted)
+		spy->idle_ms += (unsigned int)ms;
+}
+
+int __wrap_poll(struct pollfd *p, nfds_t count, int timeout_ms)
+{
+	int ready = __real_poll(p, count, timeout_ms);
+
+	if (ready == 0)
+		count_wait((uint64_t)timeout_ms);
+	return ready;
+}
+
+void __wrap_clock_sleep_ms(uint64_t ms)
+{
+	__real_clock_sleep_ms(ms);
+	count_wait(ms);
+}
+
+/* Every handshake begins with this call, even without TLS. */
+void __wrap_certificate_check_servers(struct certificate_check *check)
+{
+	spy->greeted = true;
+	__real_certificate_check_servers(check);
+}
+
+/* Start the witness, and expect the worker to connect at once and complete the pending write. */
 static void witness_is_back(const struct shm_diskio *p)
 {
-	uint64_t start_ms;
-
+	spy->greeted = false;
 	witness_start_at(port, "off");
-	start_ms = clock_now_ms();
-	assert_true(ended(&p->write, 5000));
+	spy->idle_ms = 0;
+	assert_true(ended(&p->write, PATIENCE_MS));
 	assert_int_equal(p->write.rc, RC_OK);
-	assert_in_range(clock_now_ms() - start_ms, 0, 300);
+	assert_in_range(spy->idle_ms, 0, 300);
 }
 
 /* The kernel retransmits a lost SYN after 1 s, 3 s and 7 s. The worker must not wait for that. */

@@ -407,7 +407,7 @@ static void a_silent_connection_does_not_hold_up_the_end(void **state)
 	/* The witness speaks first, and waits for an answer. */
 	assert_int_equal(read(fd, &first, 1), 1);
 	assert_int_equal(kill(witness_pid, SIGTERM), 0);
-	for (int i = 0; i < 200 && ended == 0; i++) {
+	for (int i = 0; i < 6000 && ended == 0; i++) {
 		(void)usleep(10000);
 		ended = waitpid(witness_pid, &status, WNOHANG);
 	}

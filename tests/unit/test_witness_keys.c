@@ -8,7 +8,6 @@
 
 #include <cmocka.h>
 
-#include <ftw.h>
 #include <gnutls/x509.h>
 #include <limits.h>
 #include <poll.h>
@@ -18,7 +17,7 @@
 #include "fixture_witness.h"
 #include "sys/smallfile.h"
 
-enum { TEXT_SIZE = 16384, PATIENCE = 1000, PAUSE_US = 10000, OTHER_USER = 64123, FILES = 64 };
+enum { TEXT_SIZE = 16384, PATIENCE = 6000, PAUSE_US = 10000, OTHER_USER = 64123, FILES = 64 };
 
 #define SHARED "tls/keys.psk"
 #define WEB "tls/cluster-web.psk"
@@ -39,20 +38,12 @@ static int setup(void **state)
 	return fixture_folder_make() && chdir(fixture_folder) == 0 ? 0 : -1;
 }
 
-static int remove_one(const char *path, const struct stat *st, int type, struct FTW *ftw)
-{
-	(void)st;
-	(void)type;
-	(void)ftw;
-	return remove(path);
-}
-
 static int teardown(void **state)
 {
 	(void)state;
 	witness_kill();
 	return unsetenv("GNUTLS_SYSTEM_PRIORITY_FILE") | unsetenv("NOTIFY_SOCKET") | chdir("/") |
-	       nftw(fixture_folder, remove_one, 8, FTW_DEPTH | FTW_PHYS);
+	       nftw(fixture_folder, remove_entry, 8, FTW_DEPTH | FTW_PHYS);
 }
 
 static const char *load(const char *file)

@@ -80,10 +80,10 @@ static void worker_end(uint32_t arbiter_index)
 	(void)waitpid(child[arbiter_index], NULL, 0);
 }
 
-/* Wait some seconds for a worker's first report. */
+/* Wait for a worker's first report. */
 static void wait_published(uint32_t arbiter_index, struct shm_disk *disk)
 {
-	for (int i = 0; i < 500 && LATEST_GET(&shm->diskio[arbiter_index].disk, disk) == 0; i++)
+	for (int i = 0; i < 6000 && LATEST_GET(&shm->diskio[arbiter_index].disk, disk) == 0; i++)
 		(void)usleep(10000);
 	assert_int_not_equal(LATEST_COUNT(&shm->diskio[arbiter_index].disk), 0);
 }
@@ -138,7 +138,7 @@ static void two_that_open_it_at_once_do_not_both_use_it_but_one_does(void **stat
 		wait_published(0, &a);
 		wait_published(1, &b);
 		/* Both may have yielded; then they try again. */
-		for (int k = 0; k < 1000 && !a.open && !b.open; k++) {
+		for (int k = 0; k < 6000 && !a.open && !b.open; k++) {
 			(void)usleep(10000);
 			(void)LATEST_GET(&shm->diskio[0].disk, &a);
 			(void)LATEST_GET(&shm->diskio[1].disk, &b);
