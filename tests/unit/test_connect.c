@@ -379,7 +379,7 @@ static void the_loss_of_large_packets_is_named(void **state)
 	if (setsockopt(nbd_aio_get_fd(w.nbd), SOL_SOCKET, SO_ATTACH_FILTER, &filter,
 		       sizeof(filter)) != 0) {
 		witness_close(&w);
-		skip();
+		skip_because("needs a socket filter");
 	}
 	/* Probes follow the request, and their small replies show the gap. */
 	witness_send(&w,
@@ -420,7 +420,7 @@ static void ipv6_works_with_keys_and_with_certificates(void **state)
 	/* NOLINTNEXTLINE(cert-env33-c): a fixed command */
 	if (!isolate_network() || system("ip address add fe80::1/64 dev lo nodad && "
 					 "ip address add 2001:db8::1/128 dev lo nodad") != 0)
-		skip();
+		skip_because("needs a network namespace with IPv6");
 	ports[0] = serve_certificate("c", NULL, 100, NULL);
 	ports[1] = serve_key("k", KEY_A, NULL);
 	for (size_t i = 0; i < ARRAY_SIZE(hosts); i++)

@@ -220,7 +220,7 @@ static void a_user_without_access_gets_no_verdict(void **state)
 	assert_int_equal(waitpid(pid, &status, 0), pid);
 	assert_int_equal(fchmod(dir, 0700), 0);
 	if (WEXITSTATUS(status) == 77)
-		skip(); /* a user namespace with only root */
+		skip_because("needs a user other than root");
 	assert_int_equal(WEXITSTATUS(status), COMMAND_NOT_PERMITTED);
 }
 
