@@ -33,7 +33,7 @@ struct run {
 	const char *const *extra_env;
 	uint64_t start_ms;
 	int signal_fd;
-	int output_fd; /* -1: it was closed */
+	int output_fd; /* -1 after the end of the output */
 	int failed_fd; /* errno of an exec that failed */
 	pid_t pid;
 	struct check_outcome outcome;
@@ -130,26 +130,24 @@ static void checkrun_keep(struct run *r, const char *text, size_t size)
 	}
 }
 
-static void checkrun_read(struct run *r)
+/* returns: whether there was any output to read. */
+static bool checkrun_read(struct run *r)
 {
 	static char text[CHECKRUN_READ_SIZE];
 	ssize_t n = read(r->output_fd, text, sizeof(text));
 
-	if (n > 0) {
+	if (n > 0)
 		checkrun_keep(r, text, (size_t)n);
-	} else if (n == 0 || (errno != EAGAIN && errno != EINTR)) {
-		(void)close(r->output_fd);
+	else if (n == 0)
 		r->output_fd = -1;
-	}
+	return n > 0;
 }
 
 /* ---- the program's exit ---- */
 
-/* returns: whether the program has ended. */
-static bool checkrun_reap(struct run *r)
+static void checkrun_reap(struct run *r)
 {
 	struct signalfd_siginfo info;
-	bool ended = false;
 	int status;
 	pid_t pid;
 	int why;
@@ -159,7 +157,6 @@ static bool checkrun_reap(struct run *r)
 	while ((pid = waitpid(-1, &status, WNOHANG)) > 0) {
 		if (pid != r->pid)
 			continue;
-		ended = true;
 		r->outcome.result = WIFSIGNALED(status)	       ? CHECK_SIGNALLED
 				    : WEXITSTATUS(status) == 0 ? CHECK_PASSED
 							       : CHECK_FAILED;
@@ -169,7 +166,6 @@ static bool checkrun_reap(struct run *r)
 			r->outcome.code = why;
 		}
 	}
-	return ended;
 }
 
 /* Kill all children. This process is a subreaper, so their orphans become its children and are
@@ -199,7 +195,7 @@ static void checkrun_clean(struct run *r)
 		struct pollfd p = { .fd = r->signal_fd, .events = POLLIN };
 
 		checkrun_kill_children();
-		(void)checkrun_reap(r);
+		checkrun_reap(r);
 		if (waitpid(-1, NULL, WNOHANG) < 0 && errno == ECHILD)
 			return;
 		(void)poll(&p, 1, pause_ms);
@@ -208,12 +204,12 @@ static void checkrun_clean(struct run *r)
 	}
 }
 
-/* returns: true if there is an outcome, false if the parent has dropped the run. */
-static bool checkrun_wait(struct run *r)
+/* Wait for the outcome. There is none if the parent drops the run. */
+static void checkrun_wait(struct run *r)
 {
 	uint64_t end_ms = r->start_ms + r->c->timeout_ms;
 
-	for (;;) {
+	while (r->outcome.result == CHECK_NONE) {
 		uint64_t now_ms = clock_now_ms();
 		struct pollfd p[3] = {
 			{ .fd = r->signal_fd, .events = POLLIN },
@@ -223,17 +219,17 @@ static bool checkrun_wait(struct run *r)
 
 		if (now_ms >= end_ms) {
 			r->outcome.result = CHECK_LATE;
-			return true;
+		} else if (poll(p, 3, (int)(end_ms - now_ms)) > 0) {
+			if (p[1].revents != 0)
+				return;
+			(void)checkrun_read(r);
+			checkrun_reap(r);
 		}
-		if (poll(p, 3, (int)(end_ms - now_ms)) <= 0)
-			continue;
-		if (p[1].revents != 0)
-			return false;
-		if (p[2].revents != 0)
-			checkrun_read(r);
-		if (p[0].revents != 0 && checkrun_reap(r))
-			return true;
 	}
+	/* Do not wait for the end of the output: a grandchild may keep the pipe open. */
+	while (clock_now_ms() < end_ms && checkrun_read(r))
+		continue;
+	checkrun_keep(r, "\n", 1);
 }
 
 static bool checkrun_fork(struct run *r)
@@ -265,23 +261,14 @@ static bool checkrun_fork(struct run *r)
 
 static _Noreturn void checkrun_run(const struct check_config *c, const char *const *extra_env)
 {
-	static struct run run;
-	struct run *r = &run;
+	struct run *r = &(struct run){ .c = c, .extra_env = extra_env, .start_ms = clock_now_ms() };
 
 	(void)prctl(PR_SET_NAME, "qarbd-check", 0, 0, 0);
-	*r = (struct run){ .c = c, .extra_env = extra_env, .start_ms = clock_now_ms() };
 	if (!checkrun_fork(r)) {
 		r->outcome.result = CHECK_NOT_STARTED;
 		r->outcome.code = errno;
-	} else if (checkrun_wait(r)) {
-		while (r->output_fd >= 0 && r->outcome.result != CHECK_LATE) {
-			struct pollfd p = { .fd = r->output_fd, .events = POLLIN };
-
-			if (poll(&p, 1, 0) <= 0 || clock_now_ms() >= r->start_ms + r->c->timeout_ms)
-				break;
-			checkrun_read(r);
-		}
-		checkrun_keep(r, "\n", 1);
+	} else {
+		checkrun_wait(r);
 	}
 	r->outcome.took_ms = (uint32_t)(clock_now_ms() - r->start_ms);
 	(void)signal(SIGPIPE, SIG_IGN);

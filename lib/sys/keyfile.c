@@ -14,18 +14,19 @@
 #include "sys/smallfile.h"
 
 /* Reduce UTF-16 to the low byte of each character, which is all that ASCII needs.
- * returns: the new size. */
-static size_t narrow(char *text, size_t size)
+ * returns: whether the result is a text, without a NUL before its end. */
+static bool narrow(char *text, size_t size)
 {
 	bool little = size >= 2 && memcmp(text, "\xff\xfe", 2) == 0;
 	bool big = size >= 2 && memcmp(text, "\xfe\xff", 2) == 0;
 	size_t n = 0;
 
 	if (size < 2 || (!little && !big && (text[0] == 0) == (text[1] == 0)))
-		return size;
+		return strlen(text) == size;
 	for (size_t i = little ? 2 : big ? 3 : text[0] == 0; i < size; i += 2)
 		text[n++] = text[i];
-	return n;
+	text[n] = 0;
+	return strlen(text) == n;
 }
 
 /* Turn into blanks what looks like a blank or like nothing: a tab, a byte order mark, a no-break
@@ -134,16 +135,12 @@ bool keyfile_read(const char *path, void (*see)(const struct keyfile_key *key, v
 	if (st.st_size > KEYFILE_SIZE_MAX)
 		return refuse_file(path, EINVAL, "a key file must not be larger than 1 MiB", why);
 	text = calloc(1, (size_t)st.st_size + 1);
-	n = text != NULL ? smallfile_read(AT_FDCWD, path, O_NONBLOCK, text, (size_t)st.st_size)
-			 : -1;
-	if (n < 0) {
+	if (text == NULL)
+		return refuse_file(path, ENOMEM, NULL, why);
+	n = smallfile_read(AT_FDCWD, path, O_NONBLOCK, text, (size_t)st.st_size);
+	if (n < 0)
 		(void)refuse_file(path, errno, NULL, why);
-		free(text);
-		return false;
-	}
-	n = (ssize_t)narrow(text, (size_t)n);
-	text[n] = 0;
-	if (strlen(text) < (size_t)n)
+	else if (!narrow(text, (size_t)n))
 		(void)refuse_file(path, EINVAL, "not a text file with keys of the form NAME:HEX",
 				  why);
 	else
