@@ -66,7 +66,7 @@ struct status {
 enum status_verdict { STATUS_SERVED = 0, STATUS_FAILING, STATUS_SILENT, STATUS_STOPPED };
 
 enum status_verdict status_judge(const struct status *s);
-/* in: form, FORM_JSON or FORM_PROMETHEUS. */
-void status_print_for_programs(const struct status *s, enum command_form form);
+void status_print_json(const struct status *s);
+void status_print_metrics(const struct status *s);
 
 #endif

@@ -201,13 +201,8 @@ static int64_t plugin_get_size(void *handle)
 	return window_export_size(handle);
 }
 
-/* The witness decides itself which blocks must be durable, so a flush does nothing. */
-static int plugin_can_fua(void *handle)
-{
-	(void)handle;
-	return NBDKIT_FUA_NATIVE;
-}
-
+/* The witness decides itself which blocks must be durable, so a flush does nothing. nbdkit also
+ * calls this for a write with FUA. */
 static int plugin_flush(void *handle, uint32_t flags)
 {
 	(void)handle;
@@ -254,7 +249,6 @@ static struct nbdkit_plugin plugin = {
 	.export_description = plugin_export_description,
 	.get_size = plugin_get_size,
 	.can_write = plugin_can_write,
-	.can_fua = plugin_can_fua,
 	.flush = plugin_flush,
 	.pread = plugin_pread,
 	.pwrite = plugin_pwrite,

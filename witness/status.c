@@ -209,8 +209,10 @@ int commands_status(const struct witness_options *c, int dir)
 		exit_code = commands_refuse_state(c, error);
 	else if (c->form == FORM_TEXT)
 		print_text(&s);
+	else if (c->form == FORM_JSON)
+		status_print_json(&s);
 	else
-		status_print_for_programs(&s, c->form);
+		status_print_metrics(&s);
 	free(s.cluster);
 	return exit_code;
 }

@@ -69,7 +69,7 @@ static void print_connection(struct emit *e, const struct service_connection *c)
 	field_close(e);
 }
 
-static void print_json(const struct status *s)
+void status_print_json(const struct status *s)
 {
 	static const char *const words[] = { "served", "failing", "not-answering", "not-served" };
 	const struct service *service = &s->service;
@@ -100,16 +100,11 @@ static void print_json(const struct status *s)
 }
 
 /* A valid cluster name has no character that a label must escape. */
-static void print_metrics(const struct status *s)
+void status_print_metrics(const struct status *s)
 {
 	print_numbers(NULL, s);
 	print_header("cluster_nodes", "Number of connected nodes of a cluster with a disk.");
 	for (uint32_t i = 0; i < s->count && service_knows_nodes(&s->service); i++)
 		(void)printf("qarb_witness_cluster_nodes{cluster=\"%s\"} %u\n", s->cluster[i].name,
 			     s->cluster[i].nodes);
-}
-
-void status_print_for_programs(const struct status *s, enum command_form form)
-{
-	(form == FORM_JSON ? print_json : print_metrics)(s);
 }

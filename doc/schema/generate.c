@@ -249,7 +249,7 @@ int main(int argc, char **argv)
 	else if (strstr(file, "qarbctl-timeline.") != NULL)
 		timeline_emit(&timeline, &(struct timeline_window){ .end = 1 }, form);
 	else if (strstr(file, "qarb-witness-status.schema.json") != NULL)
-		status_print_for_programs(&witness, FORM_JSON);
+		status_print_json(&witness);
 	else
 		return command_refuse(COMMAND_USAGE, "no schema is named '%s'", file);
 	return command_end(COMMAND_DONE);
