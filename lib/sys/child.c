@@ -40,7 +40,8 @@ static _Noreturn void child_exec(char **argv, const struct child_options *o, int
 	(void)sigprocmask(SIG_SETMASK, &none, NULL);
 	(void)signal(SIGPIPE, SIG_DFL);
 	(void)signal(SIGXFSZ, SIG_DFL);
-	if (null >= 0 && dup2(o->drop_stdout ? null : output, STDOUT_FILENO) >= 0 &&
+	if (null >= 0 && (o->input_fd == 0 || dup2(o->input_fd, STDIN_FILENO) >= 0) &&
+	    dup2(o->drop_stdout ? null : output, STDOUT_FILENO) >= 0 &&
 	    dup2(o->drop_stderr ? null : output, STDERR_FILENO) >= 0) {
 		if (o->function != NULL) {
 			(void)close(failed);
@@ -51,7 +52,7 @@ static _Noreturn void child_exec(char **argv, const struct child_options *o, int
 			(void)fflush(stdout);
 			_exit(code);
 		}
-		if (dup2(null, STDIN_FILENO) >= 0)
+		if (o->input_fd != 0 || dup2(null, STDIN_FILENO) >= 0)
 			(void)execvp(argv[0], argv);
 	}
 	code = errno;

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -38,6 +39,16 @@ static void a_missing_program_is_not_run(void **state)
 	assert_int_equal(child_run(argv, &(struct child_options){ 0 }, &text), CHILD_NOT_RUN);
 	assert_int_equal(errno, ENOENT);
 	assert_null(text);
+}
+
+static void a_program_reads_the_given_input(void **state)
+{
+	int input[2];
+
+	(void)state;
+	assert_true(pipe(input) == 0 && write(input[1], "text", 4) == 4 && close(input[1]) == 0);
+	expect("cat", (struct child_options){ .input_fd = input[0] }, 0, "text");
+	(void)close(input[0]);
 }
 
 static void status_and_chosen_streams_are_returned(void **state)
@@ -91,6 +102,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_missing_program_is_not_run),
+		cmocka_unit_test(a_program_reads_the_given_input),
 		cmocka_unit_test(status_and_chosen_streams_are_returned),
 		cmocka_unit_test(a_child_that_ignores_sigterm_is_killed),
 		cmocka_unit_test(an_interrupt_leaves_only_the_grace_period),
