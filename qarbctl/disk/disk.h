@@ -21,6 +21,19 @@ int disk_accept_main(int argc, char **argv);
  * in: h, the header of the new disk. */
 void disk_replace(const char *device, const struct disk_header *h);
 
+/* Find a configured arbiter, and use the configuration's keys from now on.
+ * returns: false if no disk has the arbiter's label, or two have. */
+bool disk_locate(const struct config *c, uint32_t arbiter, char path[BLKDEV_PATH_SIZE]);
+
+enum disk_purpose {
+	DISK_CHECK_NEW, /* it must be blank, in use here, or an unused disk of this cluster */
+	DISK_CHECK_OWN, /* it must be blank, or a disk of this cluster */
+	DISK_RESET_OWN, /* the same; initialise it, unless a node writes to it */
+};
+
+/* Check or initialise a configured arbiter. After an error, end the program. */
+void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose);
+
 enum { DISK_TARGET_SIZE = 256 };
 
 /* Expand the DEVICE argument: a witness address without an export gets the cluster name as its
@@ -95,6 +108,7 @@ struct disk_ring {
 	bool silent;		      /* corosync's socket exists, but does not answer */
 	bool runs;		      /* corosync runs here; if not, nothing below is known */
 	char cluster_name[NAME_SIZE]; /* empty if corosync has none */
+	uint32_t self;		      /* the id of this node; 0 before it has joined a membership */
 	bool joined;		      /* the node in question is a member */
 	uint32_t outage_ms;	      /* how long a lone node keeps the vote without a disk */
 };
@@ -108,8 +122,10 @@ RC_MUST_CHECK enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
  * in: disk, HEADWIRE_DISK_SIZE bytes. */
 bool disk_content_remains(const uint8_t *disk);
 bool disk_content_sbd(const uint8_t *disk);
-/* Does a slot say that its qarbd is running? The slot of a node that has crashed does, too. */
-bool disk_content_running(const uint8_t *disk, const struct disk_header *h);
+/* returns: a bit for each enum slot_state that some slot has. */
+uint32_t disk_content_states(const uint8_t *disk, const struct disk_header *h);
+/* The slot of a node that has crashed has one of these states, too. */
+#define DISK_RUNNING (1U << SLOT_STARTING | 1U << SLOT_RUNNING)
 /* returns: as headwire_decode(), for one copy of the header. */
 enum rc disk_content_header(const uint8_t *disk, uint32_t copy);
 /* Both copies of the header verify, but they belong to different disks. */

@@ -26,17 +26,18 @@ bool disk_content_sbd(const uint8_t *disk)
 	return memcmp(disk, "SBD_SBD_", 8) == 0;
 }
 
-bool disk_content_running(const uint8_t *disk, const struct disk_header *h)
+uint32_t disk_content_states(const uint8_t *disk, const struct disk_header *h)
 {
+	uint32_t states = 0;
+
 	for (uint32_t n = 0; n < NODES_MAX * SLOTWIRE_COPIES; n++) {
 		const uint8_t *block = disk + HEADWIRE_SLOT_OFFSET + (size_t)n * SLOTWIRE_SIZE;
 		struct slot s;
 
-		if (slotwire_decode(block, h->facts.uuid, n / 2, n % 2, &s) == RC_OK &&
-		    (s.state == SLOT_STARTING || s.state == SLOT_RUNNING))
-			return true;
+		if (slotwire_decode(block, h->facts.uuid, n / 2, n % 2, &s) == RC_OK)
+			states |= 1U << s.state;
 	}
-	return false;
+	return states;
 }
 
 enum rc disk_content_header(const uint8_t *disk, uint32_t copy)

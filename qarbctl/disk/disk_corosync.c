@@ -22,24 +22,23 @@ static bool ask_cluster(cmap_handle_t handle, struct disk_ring *ring)
 
 /* corosync has no key for a node that it has never seen. A missing key only means "not a member" if
  * this corosync has itself joined a membership. */
-static enum rc ask_node(cmap_handle_t handle, uint32_t node_id, bool *joined)
+static enum rc ask_node(cmap_handle_t handle, uint32_t node_id, struct disk_ring *ring)
 {
 	char key[64];
 	char *status = NULL;
-	uint32_t own = 0;
 	cs_error_t error;
 
 	(void)snprintf(key, sizeof(key), "runtime.members.%u.status", node_id);
+	(void)cmap_get_uint32(handle, "runtime.votequorum.this_node_id", &ring->self);
 	error = cmap_get_string(handle, key, &status);
 	if (error == CS_OK) {
-		*joined = strcmp(status, "left") != 0;
+		ring->joined = strcmp(status, "left") != 0;
 		free(status);
 		return RC_OK;
 	}
-	if (error != CS_ERR_NOT_EXIST ||
-	    cmap_get_uint32(handle, "runtime.votequorum.this_node_id", &own) != CS_OK)
+	if (error != CS_ERR_NOT_EXIST || ring->self == 0)
 		return RC_GONE;
-	*joined = own == node_id;
+	ring->joined = ring->self == node_id;
 	return RC_OK;
 }
 
@@ -77,7 +76,7 @@ enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
 	ring->runs = ask_cluster(handle, ring);
 	if (ring->runs) {
 		ring->outage_ms = ask_outage(handle);
-		rc = ask_node(handle, node_id, &ring->joined);
+		rc = ask_node(handle, node_id, ring);
 	}
 	(void)cmap_finalize(handle);
 	return rc;

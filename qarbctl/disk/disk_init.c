@@ -25,6 +25,9 @@ struct init {
 	bool force;
 	bool while_running;
 	bool lab;
+	bool own;	  /* a disk with this cluster's name is known to be this cluster's */
+	bool take_unused; /* such a disk may be overwritten if no node has written to it */
+	const char *hint; /* ends a refusal that --force overrides */
 	bool timings_given;
 	struct blkdev_facts facts;
 	struct disk_header header;
@@ -78,10 +81,28 @@ static bool parse_nodes(const char *text, struct members *m)
 	}
 }
 
-/* Fill in the header, except for its UUID and creation time, from the options and corosync.conf. */
-static void fill_header(struct init *i)
+/* Fill in the header, except for its UUID and creation time. */
+static void make_header(struct init *i, const struct disk_defaults *d)
 {
 	struct disk_header *h = &i->header;
+
+	h->version = HEADWIRE_VERSION;
+	h->version_oldest = HEADWIRE_VERSION;
+	(void)snprintf(h->label, sizeof(h->label), "%s", i->label);
+	(void)snprintf(h->cluster_name, sizeof(h->cluster_name), "%s", d->cluster_name);
+	h->block_size = HEADWIRE_BLOCK_SIZE;
+	h->slot_offset = HEADWIRE_SLOT_OFFSET;
+	h->lab = i->lab;
+	h->facts.slot_count = NODES_MAX;
+	h->facts.timings = d->timings;
+	i->timings_given = d->timings_given;
+	h->facts.map.count = d->nodes.count;
+	memcpy(h->facts.map.node_id, d->nodes.node_id, sizeof(h->facts.map.node_id));
+}
+
+/* Make the header from the options and corosync.conf. */
+static void fill_header(struct init *i)
+{
 	const char *path = i->config ? i->config : CTL_CONFIG;
 	struct disk_defaults d;
 	char error[2 * CONFIG_LINE_SIZE];
@@ -101,18 +122,7 @@ static void fill_header(struct init *i)
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "--cluster=%s: must be at most 63 characters without blanks",
 			     strpbrk(i->cluster, "\r\n") ? "" : i->cluster);
-	h->version = HEADWIRE_VERSION;
-	h->version_oldest = HEADWIRE_VERSION;
-	(void)snprintf(h->label, sizeof(h->label), "%s", i->label);
-	(void)snprintf(h->cluster_name, sizeof(h->cluster_name), "%s", d.cluster_name);
-	h->block_size = HEADWIRE_BLOCK_SIZE;
-	h->slot_offset = HEADWIRE_SLOT_OFFSET;
-	h->lab = i->lab;
-	h->facts.slot_count = NODES_MAX;
-	h->facts.timings = d.timings;
-	i->timings_given = d.timings_given;
-	h->facts.map.count = d.nodes.count;
-	memcpy(h->facts.map.node_id, d.nodes.node_id, sizeof(h->facts.map.node_id));
+	make_header(i, &d);
 }
 
 static void check_stack(uint64_t dev)
@@ -225,20 +235,21 @@ static void check_silent(struct init *i, const char *label)
 	}
 }
 
-#define FORCE " (--force overwrites it)"
-
 /* The name does not prove that this cluster made the disk: many clusters keep a default name. */
-static _Noreturn void refuse_quorum_disk(struct init *i, const struct disk_header *h)
+static void check_quorum_disk(struct init *i, const struct disk_header *h)
 {
+	uint32_t states = disk_content_states(i->now, h);
+
 	if (strcmp(h->cluster_name, i->header.cluster_name) != 0)
-		disk_fail(COMMAND_UNSAFE, "quorum disk '%s' of another cluster, '%s'" FORCE,
-			  h->label, h->cluster_name);
-	if (disk_content_running(i->now, h))
+		disk_fail(COMMAND_UNSAFE, "quorum disk '%s' of another cluster, '%s'%s", h->label,
+			  h->cluster_name, i->hint);
+	if (i->own || (i->take_unused && states == 1U << SLOT_NEVER))
+		return;
+	if ((states & DISK_RUNNING) != 0)
 		check_silent(i, h->label);
-	disk_fail(
-		COMMAND_UNSAFE,
-		"already quorum disk '%s' of this cluster, or of another cluster named '%s'" FORCE,
-		h->label, h->cluster_name);
+	disk_fail(COMMAND_UNSAFE,
+		  "already quorum disk '%s' of this cluster, or of another cluster named '%s'%s",
+		  h->label, h->cluster_name, i->hint);
 }
 
 /* These checks can be overridden with --force. */
@@ -247,16 +258,18 @@ static void check_content(struct init *i)
 	struct disk_header h;
 	char what[100];
 	enum rc rc = headwire_choose(i->now, &h);
+	bool remains = disk_content_remains(i->now);
 
 	if (rc == RC_OK || rc == RC_PARTIAL) {
-		if (i->force)
-			return;
-		refuse_quorum_disk(i, &h);
+		if (!i->force)
+			check_quorum_disk(i, &h);
+		return;
 	}
 	if (rc == RC_BADVERSION && !i->force)
-		disk_fail(COMMAND_UNSAFE, "quorum disk of a later format" FORCE);
-	if (disk_content_remains(i->now) && !i->force)
-		disk_fail(COMMAND_UNSAFE, "quorum disk with a damaged header" FORCE);
+		disk_fail(COMMAND_UNSAFE, "quorum disk of a later format%s", i->hint);
+	/* An initialisation that was interrupted leaves slots without a header. */
+	if (remains && !i->force && !i->own)
+		disk_fail(COMMAND_UNSAFE, "quorum disk with a damaged header%s", i->hint);
 	/* A witness holds nothing but quorum disks. */
 	rc = i->facts.witness ? RC_OK
 			      : disk_content_signature(disk_device.path, what, sizeof(what));
@@ -265,14 +278,14 @@ static void check_content(struct init *i)
 	if (i->force)
 		return;
 	if (rc == RC_BUSY)
-		disk_fail(COMMAND_UNSAFE, "holds %s" FORCE, what);
+		disk_fail(COMMAND_UNSAFE, "holds %s%s", what, i->hint);
 	/* libblkid knows neither sbd nor applications that keep their data on the bare device. */
 	if (disk_content_sbd(i->now))
-		disk_fail(COMMAND_UNSAFE, "holds an sbd device" FORCE);
-	for (size_t at = 0; at < HEADWIRE_DISK_SIZE; at++)
+		disk_fail(COMMAND_UNSAFE, "holds an sbd device%s", i->hint);
+	for (size_t at = 0; at < (remains ? HEADWIRE_SLOT_OFFSET : HEADWIRE_DISK_SIZE); at++)
 		if (i->now[at] != 0)
-			disk_fail(COMMAND_UNSAFE,
-				  "holds data of an unknown kind, at byte %zu" FORCE, at);
+			disk_fail(COMMAND_UNSAFE, "holds data of an unknown kind, at byte %zu%s",
+				  at, i->hint);
 }
 
 /* Build the initial disk: nothing is granted, and every node is pending, which means that it may
@@ -366,23 +379,78 @@ static void write_disk(struct init *i)
 		disk_replace(disk_device.path, h);
 }
 
+static void inspect(struct init *i)
+{
+	static struct disk_image now, then;
+
+	i->now = now.byte;
+	i->then = then.byte;
+	check_device(i);
+	disk_read(i->now, HEADWIRE_DISK_SIZE, 0);
+	check_content(i);
+	if (!i->while_running)
+		check_silent(i, NULL);
+	disk_close();
+}
+
 int disk_init_main(int argc, char **argv)
 {
-	static struct disk_image now;
-	static struct disk_image then;
-	struct init i = { .now = now.byte, .then = then.byte };
+	struct init i = { .hint = " (--force overwrites it)" };
 	const char *word = parse_options(&i, argc, argv);
 
 	fill_header(&i);
 	disk_choose(i.config ? i.config : CTL_CONFIG, word, i.header.cluster_name);
 	disk_open(false);
-	check_device(&i);
-	disk_read(i.now, HEADWIRE_DISK_SIZE, 0);
-	check_content(&i);
-	if (!i.while_running)
-		check_silent(&i, NULL);
-	disk_close();
+	inspect(&i);
 	write_disk(&i);
 	disk_release();
 	return COMMAND_DONE;
+}
+
+static bool qarbd_uses(const struct disk_header *h)
+{
+	static struct ipc_response r;
+	bool runs = ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) ==
+		    COMMAND_DONE;
+
+	for (uint32_t i = 0; runs && i < r.status.arb.arbiter_count; i++)
+		if (memcmp(r.status.disk[i].uuid, h->facts.uuid, UUID_SIZE) == 0)
+			return true;
+	return false;
+}
+
+void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose)
+{
+	static char path[BLKDEV_PATH_SIZE];
+	const struct arbiter_config *a = &c->arbiter[arbiter];
+	struct disk_defaults d = { .timings = timing_of(&c->policy), .timings_given = true };
+	struct init i = { .label = headwire_label_allowed(a->name) ? a->name : "qarb",
+			  .hint = " ('qarbctl disk init --force' overwrites it)",
+			  .own = purpose != DISK_CHECK_NEW,
+			  .take_unused = true,
+			  .while_running = purpose != DISK_RESET_OWN };
+	struct disk_header present;
+	enum rc rc;
+
+	if (!disk_locate(c, arbiter, path))
+		COMMAND_FAIL(COMMAND_FAILED,
+			     "%s: not the label of one disk; give a path, or witness:HOST",
+			     a->label);
+	disk_device.path = path;
+	disk_open(false);
+	rc = blkdev_read_header(disk_device.fd, &present);
+	if (rc == RC_OK || rc == RC_PARTIAL) {
+		i.label = present.label;
+		i.lab = present.lab;
+		i.own = i.own || qarbd_uses(&present); /* under another address */
+	}
+	memcpy(d.cluster_name, c->cluster_name, NAME_SIZE);
+	d.nodes.count = c->nodes.count;
+	memcpy(d.nodes.node_id, c->nodes.node_id, sizeof(d.nodes.node_id));
+	make_header(&i, &d);
+	inspect(&i);
+	i.force = true;
+	if (purpose == DISK_RESET_OWN)
+		write_disk(&i);
+	disk_release();
 }

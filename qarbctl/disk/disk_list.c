@@ -65,7 +65,7 @@ static int print_named(struct list *l, const char *word)
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
 	print_disk(l, path, &h);
-	if (disk_content_running(disk.byte, &h) && !qarbd_runs_here())
+	if ((disk_content_states(disk.byte, &h) & DISK_RUNNING) != 0 && !qarbd_runs_here())
 		command_warn("%s: its slots show running nodes, but no qarbd runs here. %s", path,
 			     disk_target_advice(path));
 	return COMMAND_DONE;

@@ -50,6 +50,20 @@ int disk_target(const char *config, const char *word, const char *cluster,
 	return COMMAND_DONE;
 }
 
+bool disk_locate(const struct config *c, uint32_t arbiter, char path[BLKDEV_PATH_SIZE])
+{
+	const struct arbiter_config *a = &c->arbiter[arbiter];
+	struct blkdev_known known = { 0 };
+	char other[BLKDEV_PATH_SIZE];
+
+	blknet_use_config(c);
+	(void)snprintf(path, BLKDEV_PATH_SIZE, "%s", a->device);
+	if (a->label[0] == 0)
+		return true;
+	known.used = blkdev_recall(NULL, a->label, c->cluster_name, known.uuid) == RC_OK;
+	return blkdev_find_label("", a->label, &known, path, other, BLKDEV_PATH_SIZE) == RC_OK;
+}
+
 #define SAME_NAME "If they are not this cluster's nodes, another cluster may have the same name: "
 
 const char *disk_target_advice(const char *target)

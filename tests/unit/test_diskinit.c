@@ -6,6 +6,7 @@
 #include "fixture_disk.h"
 #include "fixture_tool.h"
 #include "base/util.h"
+#include "model/timing.h"
 #include "qarbctl/disk/disk.h"
 
 static char path[BLKDEV_PATH_SIZE];
@@ -265,9 +266,65 @@ static void of_two_at_once_only_one_is_done_on_a_block_device(void **state)
 	}
 }
 
+static int prepare_main(int argc, char **argv)
+{
+	static struct config c = { .cluster_name = "demo",
+				   .policy = { .arbiter_count = 1, .dead_ms = 250 },
+				   .nodes = { 2, { 1, 2 } } };
+
+	(void)argc;
+	timing_derive(&c.policy);
+	memcpy(c.arbiter[0].device, path, sizeof(path));
+	disk_prepare(&c, 0, (enum disk_purpose)argv[0][0] - 'a');
+	return 0;
+}
+
+#define prepare(purpose) call(prepare_main, (const char[]){ 'a' + (purpose), 0 }, NULL)
+
+int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r);
+int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
+{
+	(void)q, (void)r;
+	return COMMAND_NOT_RUNNING;
+}
+
+static void setup_takes_only_a_disk_that_is_known_to_be_this_clusters(void **state)
+{
+	static struct disk_image image;
+	static uint8_t block[SLOTWIRE_SIZE];
+	struct slot used = { .node_id = 1, .state = SLOT_LEAVING };
+	struct disk_header h, again;
+
+	(void)state;
+	make_disk();
+	assert_int_equal(prepare(DISK_CHECK_NEW), 0);
+	assert_int_equal(disk_load(path, &image, &h), 0);
+	used.value.map = h.facts.map;
+	slotwire_encode(&used, h.facts.uuid, 0, 0, block);
+	assert_true(fixture_put(path, block, sizeof(block), HEADWIRE_SLOT_OFFSET));
+	refused(prepare(DISK_CHECK_NEW), 4,
+		"or of another cluster named 'demo' ('qarbctl disk init");
+	assert_int_equal(prepare(DISK_CHECK_OWN), 0);
+	assert_int_equal(disk_load(path, &image, &again), 0);
+	assert_memory_equal(h.facts.uuid, again.facts.uuid, UUID_SIZE);
+
+	assert_int_equal(prepare(DISK_RESET_OWN), 0);
+	assert_int_equal(disk_load(path, &image, &again), 0);
+	assert_memory_not_equal(h.facts.uuid, again.facts.uuid, UUID_SIZE);
+	assert_string_equal(again.label, "unit");
+	assert_int_equal(prepare(DISK_CHECK_NEW), 0);
+
+	assert_int_equal(disk("init", "--lab", "--force", "--label=x", "--cluster=other",
+			      "--config", conf, path, NULL),
+			 0);
+	refused(prepare(DISK_RESET_OWN), 4, "of another cluster, 'other'");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup(setup_takes_only_a_disk_that_is_known_to_be_this_clusters,
+				       good_conf),
 		cmocka_unit_test_setup(faults_of_corosync_conf_are_explained_in_one_line,
 				       good_conf),
 		cmocka_unit_test_setup(an_empty_section_ends_no_node_list, good_conf),
