@@ -45,6 +45,8 @@ const char disk_help[] =
 	"\n"
 	"Exit codes: 0 done, 1 failed, 2 usage, 4 refused because unsafe, 5 not permitted.\n";
 
+static _Alignas(BLKDEV_ALIGN) uint8_t images[2][HEADWIRE_DISK_SIZE];
+uint8_t *const disk_now = images[0], *const disk_then = images[1];
 struct disk_device disk_device = { .fd = -1, .hold_fd = -1 };
 
 const char *disk_rc_text(enum rc rc)
@@ -83,14 +85,6 @@ static int disk_refuse_rc(enum rc rc, const char *device)
 		text = "does not support direct I/O (O_DIRECT)";
 	return command_refuse(rc == RC_BUSY ? COMMAND_UNSAFE : COMMAND_FAILED, "%s: %s", device,
 			      text);
-}
-
-void disk_choose(const char *config, const char *word, const char *cluster)
-{
-	static char target[DISK_TARGET_SIZE];
-
-	ctl_require(disk_target(config, word, cluster, target));
-	disk_device.path = target;
 }
 
 void disk_open(bool writing)
@@ -154,26 +148,31 @@ enum rc disk_write_verified(int fd, const uint8_t *data, uint8_t *back, size_t s
 	return rc == RC_OK && memcmp(data, back, size) != 0 ? RC_BADSUM : rc;
 }
 
-int disk_load(const char *device, struct disk_image *disk, struct disk_header *h)
+int disk_load(const char *word, struct disk_header *h)
 {
+	const char *device = disk_device.path;
+	int exit_code = disk_target(CTL_CONFIG, word, NULL);
 	struct blkdev_facts facts;
+	enum rc rc;
 	int fd;
-	enum rc rc = blkdev_open_reading(device, &fd);
 
+	if (exit_code != COMMAND_DONE)
+		return exit_code;
+	rc = blkdev_open_reading(device, &fd);
 	if (rc != RC_OK)
 		return disk_refuse_rc(rc, device);
 	rc = blkdev_inspect(fd, &facts);
 	if (rc == RC_OK)
-		rc = blkdev_read(fd, disk->byte, HEADWIRE_SLOT_OFFSET, 0);
+		rc = blkdev_read(fd, disk_now, HEADWIRE_SLOT_OFFSET, 0);
 	if (rc == RC_OK && facts.size >= HEADWIRE_DISK_SIZE)
-		rc = blkdev_read(fd, disk->byte, HEADWIRE_DISK_SIZE, 0);
+		rc = blkdev_read(fd, disk_now, HEADWIRE_DISK_SIZE, 0);
 	blkdev_close(fd);
 	if (rc != RC_OK)
 		return disk_refuse_rc(rc, device);
-	rc = headwire_choose(disk->byte, h);
+	rc = headwire_choose(disk_now, h);
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return command_refuse(COMMAND_FAILED, "%s: no quorum disk: %s", device,
-				      disk_content_why(disk->byte, rc));
+				      disk_content_why(disk_now, rc));
 	if (facts.size >= HEADWIRE_DISK_SIZE)
 		return COMMAND_DONE;
 	return command_refuse(COMMAND_FAILED, "%s: truncated: %llu bytes, a quorum disk has %d",

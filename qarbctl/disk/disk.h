@@ -34,15 +34,11 @@ enum disk_purpose {
 /* Check or initialise a configured arbiter. After an error, end the program. */
 void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose);
 
-enum { DISK_TARGET_SIZE = 256 };
-
-/* Expand the DEVICE argument: a witness address without an export gets the cluster name as its
- * export.
+/* Set the path of disk_device from a DEVICE argument. A witness address without an export gets the
+ * cluster name as its export.
  * in: config, the path of corosync.conf; cluster, or NULL to take it from there.
- * out: target.
  * returns: the exit code; the reason was printed. */
-int disk_target(const char *config, const char *word, const char *cluster,
-		char target[DISK_TARGET_SIZE]);
+int disk_target(const char *config, const char *word, const char *cluster);
 
 /* returns: what to do if the nodes that use this disk belong to another cluster. */
 const char *disk_target_advice(const char *target);
@@ -50,9 +46,13 @@ const char *disk_target_advice(const char *target);
 /* The help text of all disk commands. */
 extern const char disk_help[];
 
+/* HEADWIRE_DISK_SIZE bytes each: what a command has read, and a second reading or what it writes.
+ */
+extern uint8_t *const disk_now, *const disk_then;
+
 /* The device of a command that works on one. The descriptors are -1 while they are not open. */
 extern struct disk_device {
-	const char *path;
+	char path[BLKDEV_PATH_SIZE];
 	int fd;
 	int hold_fd; /* from blkdev_hold() */
 } disk_device;
@@ -62,8 +62,6 @@ void disk_open(bool writing);
 void disk_close(void);
 /* Close both descriptors. */
 void disk_release(void);
-/* Set the path. The arguments are those of disk_target(). */
-void disk_choose(const char *config, const char *word, const char *cluster);
 void disk_read(uint8_t *data, size_t size, uint64_t offset);
 /* in: rc, of a call that has opened or read the device. */
 void disk_require(enum rc rc);
@@ -78,31 +76,19 @@ RC_MUST_CHECK enum rc disk_write_verified(int fd, const uint8_t *data, uint8_t *
 /* in: rc, the result of the last blkdev call. returns: the most specific error text. */
 const char *disk_rc_text(enum rc rc);
 
-/* All blocks of a quorum disk, aligned for direct I/O. */
-struct disk_image {
-	_Alignas(BLKDEV_ALIGN) uint8_t byte[HEADWIRE_DISK_SIZE];
-};
+/* Read a quorum disk into disk_now. The disk becomes disk_device, and is closed again.
+ * in: word, a DEVICE argument.  out: h.  returns: the exit code; the reason was printed. */
+int disk_load(const char *word, struct disk_header *h);
 
-/* Read a quorum disk.  out: disk; h, its header.  returns: the exit code; the reason was printed.
+/* Read what a new header needs from corosync.conf. An error ends the program.
+ * in: required, whether a missing file is an error.
+ * out: h, zero except for the cluster name, the slot map and the timings.
+ * returns: whether the timings need no warning. Either the file sets timeout and sync_timeout, or
+ * it has no quorum device yet. Then the cluster is running, and all nodes publish theirs at once.
  */
-int disk_load(const char *device, struct disk_image *disk, struct disk_header *h);
-
-/* Values from corosync.conf for the options that the command line leaves out. */
-struct disk_defaults {
-	char cluster_name[NAME_SIZE]; /* empty if the file has none */
-	struct members nodes;	      /* empty if the file has no node list */
-	struct timings timings;
-	/* No warning about the timings is needed. Either the file sets timeout and sync_timeout, or
-	 * it has no quorum device yet. In the second case the cluster is running, and all nodes
-	 * will publish their own timings at once. */
-	bool timings_given;
-};
-
-/* An invalid value ends the program.
- * in: path of corosync.conf; required, whether a missing file is an error.
- * out: d; error, one line. returns: as confile_read(). */
-RC_MUST_CHECK enum rc disk_defaults_read(const char *path, bool required, struct disk_defaults *d,
-					 char error[2 * CONFIG_LINE_SIZE]);
+bool disk_defaults_read(const char *path, bool required, struct disk_header *h);
+/* Give a slot to each of these nodes. */
+void disk_defaults_map(struct disk_header *h, const uint32_t *node_id, uint32_t count);
 
 struct disk_ring {
 	bool silent;		      /* corosync's socket exists, but does not answer */
@@ -122,6 +108,11 @@ RC_MUST_CHECK enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
  * in: disk, HEADWIRE_DISK_SIZE bytes. */
 bool disk_content_remains(const uint8_t *disk);
 bool disk_content_sbd(const uint8_t *disk);
+/* returns: the byte offset of one copy of a slot. It is the same in every valid header. */
+size_t disk_slot_at(uint32_t slot_index, uint32_t copy);
+/* Decode one copy of a slot.  out: s, which may be NULL.  returns: as slotwire_decode(). */
+enum rc disk_content_slot(const uint8_t *disk, const struct disk_header *h, uint32_t slot_index,
+			  uint32_t copy, struct slot *s);
 /* returns: a bit for each enum slot_state that some slot has. */
 uint32_t disk_content_states(const uint8_t *disk, const struct disk_header *h);
 /* The slot of a node that has crashed has one of these states, too. */

@@ -43,9 +43,8 @@ void disk_replace(const char *device, const struct disk_header *h)
 /* Read the header of a disk of this cluster. */
 static void read_header(struct disk_header *h)
 {
-	char error[2 * CONFIG_LINE_SIZE];
 	struct blkdev_facts facts;
-	struct disk_defaults d;
+	struct disk_header d;
 	enum rc rc;
 
 	disk_open(false);
@@ -59,8 +58,7 @@ static void read_header(struct disk_header *h)
 	if (rc != RC_PARTIAL)
 		disk_require(rc);
 	disk_close();
-	if (disk_defaults_read(CTL_CONFIG, false, &d, error) != RC_OK)
-		COMMAND_FAIL(COMMAND_FAILED, "%s", error);
+	(void)disk_defaults_read(CTL_CONFIG, false, &d);
 	if (d.cluster_name[0] != 0 && strcmp(d.cluster_name, h->cluster_name) != 0)
 		disk_fail(COMMAND_FAILED, "belongs to cluster '%s', but this node belongs to '%s'",
 			  h->cluster_name, d.cluster_name);
@@ -79,7 +77,7 @@ int disk_accept_main(int argc, char **argv)
 				      argv[0]);
 	if (geteuid() != 0)
 		return command_refuse(COMMAND_NOT_PERMITTED, "not permitted: this needs root");
-	disk_device.path = argv[0];
+	ctl_require(disk_target(CTL_CONFIG, argv[0], NULL));
 	read_header(&h);
 	if (blkdev_remember(NULL, h.label, h.cluster_name, h.facts.uuid) != RC_OK)
 		disk_fail(COMMAND_FAILED, "the state directory cannot be written: %s",

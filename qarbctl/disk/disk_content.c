@@ -10,14 +10,9 @@
 
 bool disk_content_remains(const uint8_t *disk)
 {
-	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++) {
-		if (memcmp(disk + (size_t)copy * HEADWIRE_SIZE, "QARBHEAD", 8) == 0)
+	for (size_t at = 0; at < HEADWIRE_DISK_SIZE; at += HEADWIRE_BLOCK_SIZE)
+		if (memcmp(disk + at, at < HEADWIRE_SLOT_OFFSET ? "QARBHEAD" : "QARBSLOT", 8) == 0)
 			return true;
-	}
-	for (size_t at = HEADWIRE_SLOT_OFFSET; at < HEADWIRE_DISK_SIZE; at += HEADWIRE_BLOCK_SIZE) {
-		if (memcmp(disk + at, "QARBSLOT", 8) == 0)
-			return true;
-	}
 	return false;
 }
 
@@ -26,17 +21,26 @@ bool disk_content_sbd(const uint8_t *disk)
 	return memcmp(disk, "SBD_SBD_", 8) == 0;
 }
 
+size_t disk_slot_at(uint32_t slot_index, uint32_t copy)
+{
+	return HEADWIRE_SLOT_OFFSET + (size_t)(slot_index * SLOTWIRE_COPIES + copy) * SLOTWIRE_SIZE;
+}
+
+enum rc disk_content_slot(const uint8_t *disk, const struct disk_header *h, uint32_t slot_index,
+			  uint32_t copy, struct slot *s)
+{
+	return slotwire_decode(disk + disk_slot_at(slot_index, copy), h->facts.uuid, slot_index,
+			       copy, s != NULL ? s : &(struct slot){ 0 });
+}
+
 uint32_t disk_content_states(const uint8_t *disk, const struct disk_header *h)
 {
 	uint32_t states = 0;
+	struct slot s;
 
-	for (uint32_t n = 0; n < NODES_MAX * SLOTWIRE_COPIES; n++) {
-		const uint8_t *block = disk + HEADWIRE_SLOT_OFFSET + (size_t)n * SLOTWIRE_SIZE;
-		struct slot s;
-
-		if (slotwire_decode(block, h->facts.uuid, n / 2, n % 2, &s) == RC_OK)
+	for (uint32_t n = 0; n < NODES_MAX * SLOTWIRE_COPIES; n++)
+		if (disk_content_slot(disk, h, n / 2, n % 2, &s) == RC_OK)
 			states |= 1U << s.state;
-	}
 	return states;
 }
 

@@ -11,7 +11,7 @@ static struct config_items items;
 
 /* Reject timings that the daemon would reject. The other nodes use the header's timings for a node
  * until that node has published its own. */
-static void read_timings(const char *path, struct disk_defaults *d)
+static bool read_timings(const char *path, struct disk_header *h)
 {
 	static struct config_problems problems;
 	static struct config config;
@@ -33,16 +33,22 @@ static void read_timings(const char *path, struct disk_defaults *d)
 		config_check_times(&config.policy, &problems);
 	if (problems.count != 0)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, problems.line[0]);
-	d->timings = timing_of(&config.policy);
-	d->timings_given = (config_find(&items, DEVICE "timeout") != NULL &&
-			    config_find(&items, DEVICE "sync_timeout") != NULL) ||
-			   (config_find(&items, "quorum.provider") != NULL &&
-			    !config_has_device(&items));
+	h->facts.timings = timing_of(&config.policy);
+	return (config_find(&items, DEVICE "timeout") != NULL &&
+		config_find(&items, DEVICE "sync_timeout") != NULL) ||
+	       (config_find(&items, "quorum.provider") != NULL && !config_has_device(&items));
+}
+
+void disk_defaults_map(struct disk_header *h, const uint32_t *node_id, uint32_t count)
+{
+	h->facts.map.count = count;
+	memcpy(h->facts.map.node_id, node_id, sizeof(h->facts.map.node_id));
 }
 
 /* Reads the same nodes as the daemon does: a node that is left out here would have no slot. */
-static void read_nodes(const char *path, struct disk_defaults *d)
+static void read_nodes(const char *path, struct disk_header *h)
 {
+	struct members nodes = { 0 };
 	char position[CONFIG_KEY_SIZE];
 	uint32_t at = 0;
 
@@ -61,29 +67,29 @@ static void read_nodes(const char *path, struct disk_defaults *d)
 			COMMAND_FAIL(COMMAND_FAILED, "%s: %s: %s%s%s needs a nodeid above 0", path,
 				     key, name ? "node '" : "every node", name ? name : "",
 				     name ? "'" : "");
-		if (members_contain(&d->nodes, (uint32_t)node_id))
+		if (members_contain(&nodes, (uint32_t)node_id))
 			COMMAND_FAIL(COMMAND_FAILED, "%s: %s: %u is given twice", path, key,
 				     (uint32_t)node_id);
-		if (!members_add(&d->nodes, (uint32_t)node_id))
+		if (!members_add(&nodes, (uint32_t)node_id))
 			COMMAND_FAIL(COMMAND_FAILED, "%s: more than %d nodes", path, NODES_MAX);
 	}
+	disk_defaults_map(h, nodes.node_id, nodes.count);
 }
 
-enum rc disk_defaults_read(const char *path, bool required, struct disk_defaults *d,
-			   char error[2 * CONFIG_LINE_SIZE])
+bool disk_defaults_read(const char *path, bool required, struct disk_header *h)
 {
-	enum rc rc = confile_read(path, &items, error, 2 * (size_t)CONFIG_LINE_SIZE);
+	char error[2 * CONFIG_LINE_SIZE];
+	enum rc rc = confile_read(path, &items, error, sizeof(error));
 	const char *cluster = config_find(&items, "totem.cluster_name");
 
-	memset(d, 0, sizeof(*d));
-	if (rc != RC_OK && (rc != RC_NOTFOUND || required))
-		return rc;
-	if (cluster && cluster[0] != 0 && !config_copy_name(d->cluster_name, cluster))
+	memset(h, 0, sizeof(*h));
+	if (rc != RC_NOTFOUND || required)
+		ctl_require_file(rc, error);
+	if (cluster && cluster[0] != 0 && !config_copy_name(h->cluster_name, cluster))
 		COMMAND_FAIL(
 			COMMAND_FAILED,
 			"%s: totem.cluster_name = %s: must be at most %d characters without blanks",
 			path, cluster, NAME_SIZE - 1);
-	read_nodes(path, d);
-	read_timings(path, d);
-	return RC_OK;
+	read_nodes(path, h);
+	return read_timings(path, h);
 }

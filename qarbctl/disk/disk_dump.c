@@ -9,14 +9,8 @@
 #include "wire/slotwire.h"
 
 struct disk_slot {
-	bool there; /* the slot is assigned to a node, or is not empty */
-	enum rc copy_rc[2];
+	enum rc copy_rc[SLOTWIRE_COPIES];
 	struct slot_read read;
-};
-
-struct disk_slots {
-	enum rc header_rc[2];
-	struct disk_slot slot[NODES_MAX];
 };
 
 static const char *const state_words[] = {
@@ -31,6 +25,19 @@ static const char *const ahead_words[] = {
 	[AHEAD_ON] = ", also valid in their next ring",
 	[AHEAD_WITHDRAWN] = ", withdrawn for their next ring",
 };
+
+/* returns: whether the slot belongs to a node, or is not empty. */
+static bool read_slot(const struct disk_header *h, uint32_t i, struct disk_slot *one)
+{
+	uint64_t fingerprint;
+
+	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
+		one->copy_rc[copy] = disk_content_slot(disk_now, h, i, copy, NULL);
+	(void)!slotwire_choose(disk_now + disk_slot_at(i, 0), h->facts.uuid, i, &one->read,
+			       &fingerprint);
+	return (i < h->facts.map.count && h->facts.map.node_id[i] != 0) ||
+	       one->copy_rc[0] != RC_BADMAGIC || one->copy_rc[1] != RC_BADMAGIC;
+}
 
 static void created_text(uint64_t created_s, char *text, size_t size)
 {
@@ -127,7 +134,7 @@ static void put_slot(const struct slot *s)
 			     s->poison[i].node_id, s->poison[i].incarnation);
 }
 
-static void show_text(const struct disk_header *h, const struct disk_slots *slots)
+static void show_text(const struct disk_header *h)
 {
 	const struct timings *t = &h->facts.timings;
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
@@ -144,25 +151,24 @@ static void show_text(const struct disk_header *h, const struct disk_slots *slot
 		     h->facts.slot_count, h->block_size, h->slot_offset, t->hold_ms, t->poll_ms,
 		     t->counted_ms, t->interval_ms);
 	put_map("; map ", &h->facts.map);
-	(void)printf("\nheader copies: %s, %s\n", rc_text(slots->header_rc[0]),
-		     rc_text(slots->header_rc[1]));
+	(void)printf("\nheader copies: %s, %s\n", rc_text(disk_content_header(disk_now, 0)),
+		     rc_text(disk_content_header(disk_now, 1)));
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		const struct disk_slot *one = &slots->slot[i];
+		struct disk_slot one;
 
-		if (!one->there)
+		if (!read_slot(h, i, &one))
 			continue;
-		if (one->read.rc != RC_OK) {
+		if (one.read.rc != RC_OK) {
 			(void)printf("\nslot %u: no copy verifies (%s; %s)\n", i,
-				     rc_text(one->copy_rc[0]), rc_text(one->copy_rc[1]));
+				     rc_text(one.copy_rc[0]), rc_text(one.copy_rc[1]));
 			continue;
 		}
 		(void)printf("\nslot %u, node %u: %s, sequence %" PRIu64
 			     " in copy %u (copies: %s, %s)\n",
-			     i, one->read.slot.node_id,
-			     COMMAND_WORD(state_words, one->read.slot.state),
-			     one->read.slot.sequence, one->read.copy, rc_text(one->copy_rc[0]),
-			     rc_text(one->copy_rc[1]));
-		put_slot(&one->read.slot);
+			     i, one.read.slot.node_id,
+			     COMMAND_WORD(state_words, one.read.slot.state), one.read.slot.sequence,
+			     one.read.copy, rc_text(one.copy_rc[0]), rc_text(one.copy_rc[1]));
+		put_slot(&one.read.slot);
 	}
 }
 
@@ -277,15 +283,15 @@ static void json_slot(struct emit *j, const struct slot *s)
 	emit_close(j);
 }
 
-static void json_copies(struct emit *j, const enum rc rc[2])
+static void json_copies(struct emit *j, enum rc first, enum rc second)
 {
 	emit_list(j, "copies");
-	emit_text(j, NULL, rc_text(rc[0]));
-	emit_text(j, NULL, rc_text(rc[1]));
+	emit_text(j, NULL, rc_text(first));
+	emit_text(j, NULL, rc_text(second));
 	emit_close(j);
 }
 
-static void show_json(const struct disk_header *h, const struct disk_slots *slots)
+static void show_json(const struct disk_header *h)
 {
 	struct emit j;
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
@@ -306,46 +312,25 @@ static void show_json(const struct disk_header *h, const struct disk_slots *slot
 	emit_number(&j, "block_size", h->block_size);
 	json_timings(&j, &h->facts.timings);
 	emit_numbers(&j, "map", h->facts.map.node_id, h->facts.map.count);
-	json_copies(&j, slots->header_rc);
+	json_copies(&j, disk_content_header(disk_now, 0), disk_content_header(disk_now, 1));
 	emit_close(&j);
 	emit_list(&j, "slots");
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		const struct disk_slot *one = &slots->slot[i];
+		struct disk_slot one;
 
-		if (!one->there)
+		if (!read_slot(h, i, &one))
 			continue;
 		emit_object(&j, NULL);
 		emit_number(&j, "slot", i);
-		json_copies(&j, one->copy_rc);
-		emit_bool(&j, "verified", one->read.rc == RC_OK);
-		if (one->read.rc == RC_OK) {
-			emit_number(&j, "copy", one->read.copy);
-			json_slot(&j, &one->read.slot);
+		json_copies(&j, one.copy_rc[0], one.copy_rc[1]);
+		emit_bool(&j, "verified", one.read.rc == RC_OK);
+		if (one.read.rc == RC_OK) {
+			emit_number(&j, "copy", one.read.copy);
+			json_slot(&j, &one.read.slot);
 		}
 		emit_close(&j);
 	}
 	emit_end(&j);
-}
-
-/* in: disk, HEADWIRE_DISK_SIZE bytes with header h. out: s, all slots that belong to a node or
- * are not empty. */
-static void read_slots(const uint8_t *disk, const struct disk_header *h, struct disk_slots *s)
-{
-	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++)
-		s->header_rc[copy] = disk_content_header(disk, copy);
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		const uint8_t *blocks = disk + headwire_slot_offset(h, i, 0);
-		struct disk_slot *one = &s->slot[i];
-		struct slot ignored;
-		uint64_t fingerprint;
-
-		for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
-			one->copy_rc[copy] = slotwire_decode(blocks + (size_t)copy * SLOTWIRE_SIZE,
-							     h->facts.uuid, i, copy, &ignored);
-		(void)!slotwire_choose(blocks, h->facts.uuid, i, &one->read, &fingerprint);
-		one->there = (i < h->facts.map.count && h->facts.map.node_id[i] != 0) ||
-			     one->copy_rc[0] != RC_BADMAGIC || one->copy_rc[1] != RC_BADMAGIC;
-	}
 }
 
 int disk_dump_main(int argc, char **argv)
@@ -356,15 +341,10 @@ int disk_dump_main(int argc, char **argv)
 		{ 0 },
 	};
 	const struct command_line line = { "disk dump", disk_help, options, 1, 1, "one DEVICE" };
-	static struct disk_image disk;
-	static struct disk_slots slots;
-	char target[DISK_TARGET_SIZE];
 	struct disk_header h;
 
 	ctl_parse(&line, &argc, &argv);
-	ctl_require(disk_target(CTL_CONFIG, argv[0], NULL, target));
-	ctl_require(disk_load(target, &disk, &h));
-	read_slots(disk.byte, &h, &slots);
-	(form == FORM_JSON ? show_json : show_text)(&h, &slots);
+	ctl_require(disk_load(argv[0], &h));
+	(form == FORM_JSON ? show_json : show_text)(&h);
 	return COMMAND_DONE;
 }

@@ -31,8 +31,6 @@ struct init {
 	bool timings_given;
 	struct blkdev_facts facts;
 	struct disk_header header;
-	uint8_t *now; /* HEADWIRE_DISK_SIZE bytes: the current content */
-	uint8_t *then;
 };
 
 /* returns: DEVICE. */
@@ -81,48 +79,30 @@ static bool parse_nodes(const char *text, struct members *m)
 	}
 }
 
-/* Fill in the header, except for its UUID and creation time. */
-static void make_header(struct init *i, const struct disk_defaults *d)
-{
-	struct disk_header *h = &i->header;
-
-	h->version = HEADWIRE_VERSION;
-	h->version_oldest = HEADWIRE_VERSION;
-	(void)snprintf(h->label, sizeof(h->label), "%s", i->label);
-	(void)snprintf(h->cluster_name, sizeof(h->cluster_name), "%s", d->cluster_name);
-	h->block_size = HEADWIRE_BLOCK_SIZE;
-	h->slot_offset = HEADWIRE_SLOT_OFFSET;
-	h->lab = i->lab;
-	h->facts.slot_count = NODES_MAX;
-	h->facts.timings = d->timings;
-	i->timings_given = d->timings_given;
-	h->facts.map.count = d->nodes.count;
-	memcpy(h->facts.map.node_id, d->nodes.node_id, sizeof(h->facts.map.node_id));
-}
-
 /* Make the header from the options and corosync.conf. */
 static void fill_header(struct init *i)
 {
+	struct disk_header *h = &i->header;
 	const char *path = i->config ? i->config : CTL_CONFIG;
-	struct disk_defaults d;
-	char error[2 * CONFIG_LINE_SIZE];
+	struct members nodes;
 	/* The file is needed only for what the options do not give. */
 	bool required = i->config || !i->cluster || !i->nodes;
 
-	ctl_require_file(disk_defaults_read(path, required, &d, error), error);
-	if (i->nodes && !parse_nodes(i->nodes, &d.nodes))
+	i->timings_given = disk_defaults_read(path, required, h);
+	if (i->nodes && !parse_nodes(i->nodes, &nodes))
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "--nodes=%s: must be a comma-separated list of at most %d different "
 			     "node ids above 0",
 			     i->nodes, NODES_MAX);
-	if (d.nodes.count == 0)
+	if (i->nodes)
+		disk_defaults_map(h, nodes.node_id, nodes.count);
+	if (h->facts.map.count == 0)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: no nodelist: give --nodes ID,...", path);
 	/* Do not print a name that contains a line break. */
-	if (i->cluster && !config_copy_name(d.cluster_name, i->cluster))
+	if (i->cluster && !config_copy_name(h->cluster_name, i->cluster))
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "--cluster=%s: must be at most 63 characters without blanks",
 			     strpbrk(i->cluster, "\r\n") ? "" : i->cluster);
-	make_header(i, &d);
 }
 
 static void check_stack(uint64_t dev)
@@ -173,19 +153,14 @@ static void check_device(struct init *i)
 		check_stack(f->dev);
 }
 
-static uint8_t *block_of(uint8_t *disk, uint32_t slot_index, uint32_t copy)
-{
-	return disk + HEADWIRE_SLOT_OFFSET + (size_t)(slot_index * 2 + copy) * HEADWIRE_BLOCK_SIZE;
-}
-
 /* returns: the longest interval of any slot, 0 if there is no slot. The UUID is not compared,
  * because the header may be the corrupt part. */
-static uint32_t longest_interval_ms(uint8_t *disk)
+static uint32_t longest_interval_ms(const uint8_t *disk)
 {
 	uint32_t longest = 0;
 
 	for (uint32_t n = 0; n < NODES_MAX * 2; n++) {
-		const uint8_t *block = block_of(disk, n / 2, n % 2);
+		const uint8_t *block = disk + disk_slot_at(n / 2, n % 2);
 		struct slot s;
 		uint32_t interval_ms = INTERVAL_MS_UNKNOWN;
 
@@ -200,15 +175,15 @@ static uint32_t longest_interval_ms(uint8_t *disk)
 
 /* Refuse if a slot changes, because a node is then using the disk. --force does not override
  * this. in: label, of the disk if it is not to be overwritten anyway, or NULL. */
-static void check_silent(struct init *i, const char *label)
+static void check_silent(const char *label)
 {
-	uint64_t wait_ms = longest_interval_ms(i->now);
+	uint64_t wait_ms = longest_interval_ms(disk_now);
 	struct disk_header h;
 	enum rc rc;
 
 	if (wait_ms == 0)
 		return;
-	rc = headwire_choose(i->now, &h);
+	rc = headwire_choose(disk_now, &h);
 	if (rc == RC_OK || rc == RC_PARTIAL)
 		wait_ms = max_u64(wait_ms, h.facts.timings.interval_ms);
 	/* No daemon uses a longer interval, whatever the slot claims. */
@@ -219,10 +194,10 @@ static void check_silent(struct init *i, const char *label)
 		(void)fprintf(stderr, "%s: watching its slots for %llu ms\n", disk_device.path,
 			      (unsigned long long)wait_ms);
 	clock_sleep_ms(wait_ms);
-	disk_read(i->then, HEADWIRE_DISK_SIZE, 0);
+	disk_read(disk_then, HEADWIRE_DISK_SIZE, 0);
 	for (uint32_t n = 0; n < NODES_MAX * 2; n++) {
-		if (memcmp(block_of(i->now, n / 2, n % 2), block_of(i->then, n / 2, n % 2),
-			   HEADWIRE_BLOCK_SIZE) == 0)
+		if (memcmp(disk_now + disk_slot_at(n / 2, n % 2),
+			   disk_then + disk_slot_at(n / 2, n % 2), HEADWIRE_BLOCK_SIZE) == 0)
 			continue;
 		if (label != NULL)
 			disk_fail(COMMAND_UNSAFE,
@@ -238,7 +213,7 @@ static void check_silent(struct init *i, const char *label)
 /* The name does not prove that this cluster made the disk: many clusters keep a default name. */
 static void check_quorum_disk(struct init *i, const struct disk_header *h)
 {
-	uint32_t states = disk_content_states(i->now, h);
+	uint32_t states = disk_content_states(disk_now, h);
 
 	if (strcmp(h->cluster_name, i->header.cluster_name) != 0)
 		disk_fail(COMMAND_UNSAFE, "quorum disk '%s' of another cluster, '%s'%s", h->label,
@@ -246,7 +221,7 @@ static void check_quorum_disk(struct init *i, const struct disk_header *h)
 	if (i->own || (i->take_unused && states == 1U << SLOT_NEVER))
 		return;
 	if ((states & DISK_RUNNING) != 0)
-		check_silent(i, h->label);
+		check_silent(h->label);
 	disk_fail(COMMAND_UNSAFE,
 		  "already quorum disk '%s' of this cluster, or of another cluster named '%s'%s",
 		  h->label, h->cluster_name, i->hint);
@@ -257,8 +232,8 @@ static void check_content(struct init *i)
 {
 	struct disk_header h;
 	char what[100];
-	enum rc rc = headwire_choose(i->now, &h);
-	bool remains = disk_content_remains(i->now);
+	enum rc rc = headwire_choose(disk_now, &h);
+	bool remains = disk_content_remains(disk_now);
 
 	if (rc == RC_OK || rc == RC_PARTIAL) {
 		if (!i->force)
@@ -280,10 +255,10 @@ static void check_content(struct init *i)
 	if (rc == RC_BUSY)
 		disk_fail(COMMAND_UNSAFE, "holds %s%s", what, i->hint);
 	/* libblkid knows neither sbd nor applications that keep their data on the bare device. */
-	if (disk_content_sbd(i->now))
+	if (disk_content_sbd(disk_now))
 		disk_fail(COMMAND_UNSAFE, "holds an sbd device%s", i->hint);
 	for (size_t at = 0; at < (remains ? HEADWIRE_SLOT_OFFSET : HEADWIRE_DISK_SIZE); at++)
-		if (i->now[at] != 0)
+		if (disk_now[at] != 0)
 			disk_fail(COMMAND_UNSAFE, "holds data of an unknown kind, at byte %zu%s",
 				  at, i->hint);
 }
@@ -294,40 +269,37 @@ static void check_content(struct init *i)
 static void make_image(const struct disk_header *h, uint8_t *disk)
 {
 	const struct slot_map *map = &h->facts.map;
-	struct slot s;
+	struct slot s = { .state = SLOT_NEVER, .cast = CAST_UNKNOWN };
 
 	memset(disk, 0, HEADWIRE_DISK_SIZE);
-	memset(&s, 0, sizeof(s));
-	s.state = SLOT_NEVER;
-	s.cast = CAST_UNKNOWN;
 	s.value.pending = slot_map_used(map);
 	s.value.map = *map;
 	for (uint32_t n = 0; n < map->count; n++) {
 		s.node_id = map->node_id[n];
 		for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
-			slotwire_encode(&s, h->facts.uuid, n, copy, block_of(disk, n, copy));
+			slotwire_encode(&s, h->facts.uuid, n, copy, disk + disk_slot_at(n, copy));
 	}
 	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++)
 		headwire_encode(h, copy, disk + (size_t)copy * HEADWIRE_SIZE);
 }
 
 /* The header is written last, so that a partly written disk is not taken for a quorum disk. */
-static enum rc write_image(struct init *i, int fd)
+static enum rc write_image(const struct disk_header *h, int fd)
 {
 	const size_t head = HEADWIRE_SLOT_OFFSET;
 	enum rc rc;
 
-	make_image(&i->header, i->now);
-	memset(i->then, 0, head);
-	rc = blkdev_write(fd, i->then, head, 0);
+	make_image(h, disk_now);
+	memset(disk_then, 0, head);
+	rc = blkdev_write(fd, disk_then, head, 0);
 	if (rc == RC_OK)
-		rc = disk_write_verified(fd, i->now + head, i->then + head,
+		rc = disk_write_verified(fd, disk_now + head, disk_then + head,
 					 HEADWIRE_DISK_SIZE - head, head);
 	if (rc == RC_OK)
-		rc = blkdev_write(fd, i->now, head, 0);
+		rc = blkdev_write(fd, disk_now, head, 0);
 	if (rc == RC_OK)
-		rc = blkdev_read(fd, i->then, HEADWIRE_DISK_SIZE, 0);
-	if (rc == RC_OK && memcmp(i->now, i->then, HEADWIRE_DISK_SIZE) != 0)
+		rc = blkdev_read(fd, disk_then, HEADWIRE_DISK_SIZE, 0);
+	if (rc == RC_OK && memcmp(disk_now, disk_then, HEADWIRE_DISK_SIZE) != 0)
 		rc = RC_BADSUM;
 	return rc;
 }
@@ -359,13 +331,19 @@ static void write_disk(struct init *i)
 	h->facts.uuid[6] = (uint8_t)((h->facts.uuid[6] & 0x0f) | 0x40);
 	h->facts.uuid[8] = (uint8_t)((h->facts.uuid[8] & 0x3f) | 0x80);
 	h->created_s = (uint64_t)time(NULL);
+	h->version = h->version_oldest = HEADWIRE_VERSION;
+	h->block_size = HEADWIRE_BLOCK_SIZE;
+	h->slot_offset = HEADWIRE_SLOT_OFFSET;
+	h->facts.slot_count = NODES_MAX;
+	h->lab = i->lab;
+	(void)snprintf(h->label, sizeof(h->label), "%s", i->label);
 
 	errno = 0;
 	if (i->force && !i->facts.witness && disk_content_wipe(disk_device.path) != RC_OK)
 		disk_fail(COMMAND_FAILED, "the old signatures on it could not be removed: %s",
 			  disk_rc_text(RC_IO));
 	disk_require(blkdev_open_new(disk_device.path, i->force, &fd));
-	rc = write_image(i, fd);
+	rc = write_image(h, fd);
 	blkdev_close(fd);
 	if (rc == RC_BADSUM)
 		disk_fail(COMMAND_FAILED, "the data read back differs from what was written");
@@ -381,15 +359,11 @@ static void write_disk(struct init *i)
 
 static void inspect(struct init *i)
 {
-	static struct disk_image now, then;
-
-	i->now = now.byte;
-	i->then = then.byte;
 	check_device(i);
-	disk_read(i->now, HEADWIRE_DISK_SIZE, 0);
+	disk_read(disk_now, HEADWIRE_DISK_SIZE, 0);
 	check_content(i);
 	if (!i->while_running)
-		check_silent(i, NULL);
+		check_silent(NULL);
 	disk_close();
 }
 
@@ -399,7 +373,7 @@ int disk_init_main(int argc, char **argv)
 	const char *word = parse_options(&i, argc, argv);
 
 	fill_header(&i);
-	disk_choose(i.config ? i.config : CTL_CONFIG, word, i.header.cluster_name);
+	ctl_require(disk_target(i.config ? i.config : CTL_CONFIG, word, i.header.cluster_name));
 	disk_open(false);
 	inspect(&i);
 	write_disk(&i);
@@ -421,22 +395,21 @@ static bool qarbd_uses(const struct disk_header *h)
 
 void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose)
 {
-	static char path[BLKDEV_PATH_SIZE];
 	const struct arbiter_config *a = &c->arbiter[arbiter];
-	struct disk_defaults d = { .timings = timing_of(&c->policy), .timings_given = true };
 	struct init i = { .label = headwire_label_allowed(a->name) ? a->name : "qarb",
 			  .hint = " ('qarbctl disk init --force' overwrites it)",
 			  .own = purpose != DISK_CHECK_NEW,
 			  .take_unused = true,
+			  .header.facts.timings = timing_of(&c->policy),
+			  .timings_given = true,
 			  .while_running = purpose != DISK_RESET_OWN };
 	struct disk_header present;
 	enum rc rc;
 
-	if (!disk_locate(c, arbiter, path))
+	if (!disk_locate(c, arbiter, disk_device.path))
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "%s: not the label of one disk; give a path, or witness:HOST",
 			     a->label);
-	disk_device.path = path;
 	disk_open(false);
 	rc = blkdev_read_header(disk_device.fd, &present);
 	if (rc == RC_OK || rc == RC_PARTIAL) {
@@ -444,10 +417,8 @@ void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose pu
 		i.lab = present.lab;
 		i.own = i.own || qarbd_uses(&present); /* under another address */
 	}
-	memcpy(d.cluster_name, c->cluster_name, NAME_SIZE);
-	d.nodes.count = c->nodes.count;
-	memcpy(d.nodes.node_id, c->nodes.node_id, sizeof(d.nodes.node_id));
-	make_header(&i, &d);
+	memcpy(i.header.cluster_name, c->cluster_name, NAME_SIZE);
+	disk_defaults_map(&i.header, c->nodes.node_id, c->nodes.count);
 	inspect(&i);
 	i.force = true;
 	if (purpose == DISK_RESET_OWN)

@@ -2,6 +2,7 @@
 /* `qarbctl disk probe`: how long a device takes for a heartbeat. */
 #include <inttypes.h>
 #include <signal.h>
+#include <string.h>
 
 #include "base/number.h"
 #include "qarbctl/disk/disk.h"
@@ -27,8 +28,6 @@ struct probe {
 	struct disk_header header;
 	uint64_t read_offset;
 	size_t read_size;
-	uint8_t *block;
-	uint8_t *slots;
 	struct disk_latency read, written, beat;
 	uint64_t worst_gap_us; /* between two completions, including the pause of PACE_MS */
 	uint64_t failed;
@@ -145,7 +144,7 @@ static void parse_options(struct probe *p, int argc, char **argv)
 			     scratch, BLOCK);
 	if (p->scratch_given && !p->write)
 		COMMAND_FAIL(COMMAND_USAGE, "--scratch requires --write");
-	disk_choose(CTL_CONFIG, argv[0], NULL);
+	ctl_require(disk_target(CTL_CONFIG, argv[0], NULL));
 }
 
 /* Refuse a scratch block among the slots of a quorum disk, even if its header is corrupt. A daemon
@@ -153,12 +152,12 @@ static void parse_options(struct probe *p, int argc, char **argv)
  * in: size, the size of the device. */
 static void check_slots(const struct probe *p, uint64_t size)
 {
-	static struct disk_image image;
 	bool remains;
 
-	disk_read(image.byte, (size_t)min_u64(size / BLOCK * BLOCK, HEADWIRE_DISK_SIZE), 0);
-	remains = disk_content_remains(image.byte);
-	if (remains || disk_content_sbd(image.byte))
+	memset(disk_now, 0, HEADWIRE_DISK_SIZE);
+	disk_read(disk_now, (size_t)min_u64(size / BLOCK * BLOCK, HEADWIRE_DISK_SIZE), 0);
+	remains = disk_content_remains(disk_now);
+	if (remains || disk_content_sbd(disk_now))
 		disk_fail(COMMAND_UNSAFE,
 			  "--scratch %" PRIu64 " is within %s: the offset must be at least %d",
 			  p->scratch,
@@ -249,13 +248,12 @@ static void one_beat(struct probe *p, int fd)
 	bool good = true;
 
 	if (p->write)
-		good = record_io(p, &p->written, blkdev_write(fd, p->block, BLOCK, p->scratch),
+		good = record_io(p, &p->written, blkdev_write(fd, disk_then, BLOCK, p->scratch),
 				 start_us);
 	read_us = clock_now_us();
-	if (!record_io(p, &p->read, blkdev_read(fd, p->slots, p->read_size, p->read_offset),
-		       read_us))
-		good = false;
-	if (good)
+	if (record_io(p, &p->read, blkdev_read(fd, disk_now, p->read_size, p->read_offset),
+		      read_us) &&
+	    good)
 		disk_latency_add(&p->beat, clock_now_us() - start_us);
 }
 
@@ -265,7 +263,7 @@ static void run_probe(struct probe *p, int fd)
 	uint64_t end_us;
 
 	if (p->write)
-		disk_read(p->block, BLOCK, p->scratch);
+		disk_read(disk_then, BLOCK, p->scratch);
 	probe_ended = 0;
 	(void)sigaction(SIGINT, &action, &before);
 	p->last_end_us = clock_now_us();
@@ -306,13 +304,6 @@ static uint64_t worst_beat_us(const struct probe *p, uint64_t *round_trip_ms)
 	return p->write ? p->beat.worst_us : 2 * p->read.worst_us;
 }
 
-static uint64_t header_margin_ms(const struct probe *p)
-{
-	const struct timings *t = &p->header.facts.timings;
-
-	return t->hold_ms > t->interval_ms ? t->hold_ms - t->interval_ms : 0;
-}
-
 static void advise_for_disk(const struct probe *p, uint64_t beat_us)
 {
 	char line[200];
@@ -329,6 +320,8 @@ static void advise_for_disk(const struct probe *p, uint64_t beat_us)
 
 static void show_text(const struct probe *p)
 {
+	const struct timings *t = &p->header.facts.timings;
+	uint64_t margin_ms = t->hold_ms - min_u32(t->hold_ms, t->interval_ms);
 	uint64_t round_trip_ms = 0, beat_us = worst_beat_us(p, &round_trip_ms);
 
 	(void)printf("%s: %s, reading %zu bytes at %" PRIu64, disk_device.path,
@@ -356,8 +349,8 @@ static void show_text(const struct probe *p)
 		(void)printf(
 			"with the hold_ms of this disk's header (%u) a heartbeat may take %" PRIu64
 			" ms: %s\n",
-			p->header.facts.timings.hold_ms, header_margin_ms(p),
-			beat_us / 1000 < header_margin_ms(p) ? "enough" : "NOT enough");
+			t->hold_ms, margin_ms,
+			beat_us / 1000 < margin_ms ? "enough" : "NOT enough");
 }
 
 static void sample_json(struct emit *j, const char *key, const struct disk_latency *s)
@@ -412,9 +405,7 @@ static void show_json(const struct probe *p)
 
 int disk_latency_main(int argc, char **argv)
 {
-	static struct disk_image block;
-	static struct disk_image slots;
-	struct probe p = { .seconds = SECONDS_DEFAULT, .block = block.byte, .slots = slots.byte };
+	struct probe p = { .seconds = SECONDS_DEFAULT };
 
 	parse_options(&p, argc, argv);
 	disk_open(p.write);

@@ -55,17 +55,14 @@ static bool qarbd_runs_here(void)
 
 static int print_named(struct list *l, const char *word)
 {
-	static struct disk_image disk;
-	char path[DISK_TARGET_SIZE];
+	const char *path = disk_device.path;
 	struct disk_header h;
-	int exit_code = disk_target(CTL_CONFIG, word, NULL, path);
+	int exit_code = disk_load(word, &h);
 
-	if (exit_code == COMMAND_DONE)
-		exit_code = disk_load(path, &disk, &h);
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
 	print_disk(l, path, &h);
-	if ((disk_content_states(disk.byte, &h) & DISK_RUNNING) != 0 && !qarbd_runs_here())
+	if ((disk_content_states(disk_now, &h) & DISK_RUNNING) != 0 && !qarbd_runs_here())
 		command_warn("%s: its slots show running nodes, but no qarbd runs here. %s", path,
 			     disk_target_advice(path));
 	return COMMAND_DONE;

@@ -16,15 +16,12 @@ enum { SLOT_SIZE = SLOTWIRE_COPIES * SLOTWIRE_SIZE };
 
 struct repair {
 	bool header;
-	bool clear;
-	uint32_t node_id;
+	uint32_t node_id; /* of --clear-slot, or 0 */
 	bool confirmed;
 	bool all_stopped;
 	uint32_t outage_ms; /* disk_ring.outage_ms */
 	struct disk_header h;
 	struct disk_repair_found found;
-	uint8_t *now;  /* HEADWIRE_DISK_SIZE bytes */
-	uint8_t *then; /* the same */
 };
 
 static void parse_options(struct repair *r, int argc, char **argv)
@@ -40,53 +37,41 @@ static void parse_options(struct repair *r, int argc, char **argv)
 	const struct command_line line = { "disk repair", disk_help, options, 1, 1, "one DEVICE" };
 
 	ctl_parse(&line, &argc, &argv);
-	r->clear = node_id != 0;
 	r->node_id = (uint32_t)node_id;
-	if ((r->confirmed || r->all_stopped) && !r->clear)
+	if ((r->confirmed || r->all_stopped) && node_id == 0)
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "--confirm and --all-nodes-stopped require --clear-slot");
-	if (r->header && r->clear)
+	if (r->header && node_id != 0)
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "--header and --clear-slot are two steps: run it with --header first");
-	disk_choose(CTL_CONFIG, argv[0], NULL);
+	ctl_require(disk_target(CTL_CONFIG, argv[0], NULL));
 }
 
-static const uint8_t *block_of(const struct repair *r, const uint8_t *disk, uint32_t slot_index,
-			       uint32_t copy)
+static enum rc verify_copy(const struct repair *r, uint32_t slot_index, uint32_t copy)
 {
-	return disk + headwire_slot_offset(&r->h, slot_index, copy);
-}
-
-static enum rc verify_copy(const struct repair *r, const uint8_t *disk, uint32_t slot_index,
-			   uint32_t copy)
-{
-	struct slot ignored;
-
-	return slotwire_decode(block_of(r, disk, slot_index, copy), r->h.facts.uuid, slot_index,
-			       copy, &ignored);
+	return disk_content_slot(disk_now, &r->h, slot_index, copy, NULL);
 }
 
 /* The slot was given to a node that was added later and has not started yet. */
-static bool is_unwritten(const struct repair *r, const uint8_t *disk, uint32_t slot_index)
+static bool is_unwritten(const struct repair *r, uint32_t slot_index)
 {
-	return r->h.facts.map.node_id[slot_index] == 0 &&
-	       verify_copy(r, disk, slot_index, 1) != RC_OK &&
-	       slotwire_blank(block_of(r, disk, slot_index, 0));
+	return r->h.facts.map.node_id[slot_index] == 0 && verify_copy(r, slot_index, 1) != RC_OK &&
+	       slotwire_blank(disk_now + disk_slot_at(slot_index, 0));
 }
 
-static bool is_corrupt(const struct repair *r, const uint8_t *disk, uint32_t slot_index)
+static bool is_corrupt(const struct repair *r, uint32_t slot_index)
 {
-	return !is_unwritten(r, disk, slot_index) && verify_copy(r, disk, slot_index, 0) != RC_OK &&
-	       verify_copy(r, disk, slot_index, 1) != RC_OK;
+	return !is_unwritten(r, slot_index) && verify_copy(r, slot_index, 0) != RC_OK &&
+	       verify_copy(r, slot_index, 1) != RC_OK;
 }
 
 /* returns: whether the slot is valid and has format 2, which older releases cannot read. */
-static bool has_format_2(const struct repair *r, const uint8_t *disk, uint32_t slot_index)
+static bool has_format_2(const struct repair *r, uint32_t slot_index)
 {
 	uint64_t fingerprint;
 	struct slot_read newest;
-	enum rc rc = slotwire_choose(block_of(r, disk, slot_index, 0), r->h.facts.uuid, slot_index,
-				     &newest, &fingerprint);
+	enum rc rc = slotwire_choose(disk_now + disk_slot_at(slot_index, 0), r->h.facts.uuid,
+				     slot_index, &newest, &fingerprint);
 
 	return (rc == RC_OK || rc == RC_PARTIAL) && newest.slot.value.grant.ahead != AHEAD_NONE;
 }
@@ -99,7 +84,7 @@ static int report_damage(const struct repair *r)
 	uint32_t bad = 0;
 
 	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++) {
-		enum rc rc = disk_content_header(r->now, copy);
+		enum rc rc = disk_content_header(disk_now, copy);
 
 		if (rc == RC_OK)
 			continue;
@@ -114,10 +99,10 @@ static int report_damage(const struct repair *r)
 				copy, rc_text(rc));
 	}
 	for (uint32_t i = 0; i < map->count; i++) {
-		enum rc a = verify_copy(r, r->now, i, 0);
-		enum rc b = verify_copy(r, r->now, i, 1);
+		enum rc a = verify_copy(r, i, 0);
+		enum rc b = verify_copy(r, i, 1);
 
-		if (map->node_id[i] != 0 && !r->found.one_of_several && has_format_2(r, r->now, i))
+		if (map->node_id[i] != 0 && !r->found.one_of_several && has_format_2(r, i))
 			(void)printf(
 				"slot %u of node %u: format 2. Its qarbd returns to format 1 if "
 				"you set poll_ahead: off. To downgrade to a release that reads "
@@ -125,8 +110,8 @@ static int report_damage(const struct repair *r)
 				i, map->node_id[i], map->node_id[i]);
 		if (map->node_id[i] == 0 || (a == RC_OK && b == RC_OK))
 			continue;
-		if (is_unwritten(r, r->now, i)) {
-			if (!bytes_all_zero(block_of(r, r->now, i, 1), SLOTWIRE_SIZE))
+		if (is_unwritten(r, i)) {
+			if (!bytes_all_zero(disk_now + disk_slot_at(i, 1), SLOTWIRE_SIZE))
 				(void)printf(
 					"slot %u of node %u: its first block does not verify (%s), "
 					"and the slot was never written. If the log has "
@@ -166,10 +151,10 @@ static int report_damage(const struct repair *r)
 static void repair_header(struct repair *r)
 {
 	struct disk_header ignored;
-	uint32_t bad = disk_content_header(r->now, 0) == RC_OK ? 1 : 0;
+	uint32_t bad = disk_content_header(disk_now, 0) == RC_OK ? 1 : 0;
 	enum rc rc;
 
-	if (headwire_choose(r->now, &ignored) == RC_OK) {
+	if (headwire_choose(disk_now, &ignored) == RC_OK) {
 		(void)printf("%s: both copies of the header are good\n", disk_device.path);
 		return;
 	}
@@ -179,8 +164,8 @@ static void repair_header(struct repair *r)
 			  "the disk has format %u, but this program writes format %d; repair the "
 			  "header with a later release",
 			  r->h.version, HEADWIRE_VERSION);
-	headwire_encode(&r->h, bad, r->then);
-	rc = disk_write_verified(disk_device.fd, r->then, r->now, HEADWIRE_SIZE,
+	headwire_encode(&r->h, bad, disk_then);
+	rc = disk_write_verified(disk_device.fd, disk_then, disk_now, HEADWIRE_SIZE,
 				 (uint64_t)bad * HEADWIRE_SIZE);
 	if (rc != RC_OK)
 		disk_fail(COMMAND_FAILED, "header copy %u could not be written: %s", bad,
@@ -195,11 +180,10 @@ static void show_corrupt(const struct repair *r, uint32_t slot_index)
 	(void)printf("%s: quorum disk '%s', slot %u of node %u\n", disk_device.path, r->h.label,
 		     slot_index, r->node_id);
 	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++) {
-		const uint8_t *p = block_of(r, r->now, slot_index, copy);
+		const uint8_t *p = disk_now + disk_slot_at(slot_index, copy);
 
-		(void)printf("copy %u at byte %llu: %s\n", copy,
-			     (unsigned long long)headwire_slot_offset(&r->h, slot_index, copy),
-			     rc_text(verify_copy(r, r->now, slot_index, copy)));
+		(void)printf("copy %u at byte %zu: %s\n", copy, disk_slot_at(slot_index, copy),
+			     rc_text(verify_copy(r, slot_index, copy)));
 		for (uint32_t i = 0; i < BYTES_SHOWN; i++)
 			(void)printf("%s%02x%s", i % 16 == 0 ? "  " : "", p[i],
 				     i % 16 == 15 ? "\n" : " ");
@@ -238,7 +222,7 @@ static void check_ring(struct repair *r)
 
 static void check_unchanged(const struct repair *r, uint32_t slot_index, size_t offset)
 {
-	if (memcmp(r->then + offset, r->now + offset, SLOT_SIZE) != 0)
+	if (memcmp(disk_then + offset, disk_now + offset, SLOT_SIZE) != 0)
 		disk_fail(COMMAND_UNSAFE, "slot %u changed: node %u is running", slot_index,
 			  r->node_id);
 }
@@ -251,7 +235,7 @@ static void watch_slot(struct repair *r, uint32_t slot_index)
 	uint64_t takeover_ms;
 	uint64_t pause_ms = max_u64(times.interval_ms / READS_PER_INTERVAL, PAUSE_MS_MIN);
 	uint64_t end_ms;
-	size_t offset = (size_t)headwire_slot_offset(&r->h, slot_index, 0);
+	size_t offset = disk_slot_at(slot_index, 0);
 
 	/* If the owner was the last node, it may keep the vote for outage_ms. */
 	times.hold_ms = max_u32(times.hold_ms, r->outage_ms);
@@ -264,7 +248,7 @@ static void watch_slot(struct repair *r, uint32_t slot_index)
 		/* The last read must begin after the takeover time is over. */
 		bool last = clock_now_ms() >= end_ms;
 
-		disk_read(r->then + offset, SLOT_SIZE, offset);
+		disk_read(disk_then + offset, SLOT_SIZE, offset);
 		check_unchanged(r, slot_index, offset);
 		if (last)
 			return;
@@ -274,22 +258,22 @@ static void watch_slot(struct repair *r, uint32_t slot_index)
 
 static void write_slot(struct repair *r, uint32_t slot_index)
 {
-	size_t offset = (size_t)headwire_slot_offset(&r->h, slot_index, 0);
+	size_t offset = disk_slot_at(slot_index, 0);
 	struct slot s;
 	enum rc rc;
 
 	/* Another node may have changed the disk meanwhile: use what is there now. */
-	disk_read(r->now, HEADWIRE_DISK_SIZE, 0);
+	disk_read(disk_now, HEADWIRE_DISK_SIZE, 0);
 	check_unchanged(r, slot_index, offset);
-	disk_repair_find(r->now, &r->h, &r->found);
+	disk_repair_find(disk_now, &r->h, &r->found);
 	if (slot_map_find(&r->found.map, r->node_id) != slot_index)
 		disk_fail(COMMAND_UNSAFE, "the slot map changed: node %u has another slot now",
 			  r->node_id);
 	disk_repair_make(&r->found, r->node_id, (uint64_t)time(NULL), &s);
 	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
 		slotwire_encode(&s, r->h.facts.uuid, slot_index, copy,
-				r->then + offset + (size_t)copy * SLOTWIRE_SIZE);
-	rc = disk_write_verified(disk_device.fd, r->then + offset, r->now + offset, SLOT_SIZE,
+				disk_then + disk_slot_at(slot_index, copy));
+	rc = disk_write_verified(disk_device.fd, disk_then + offset, disk_now + offset, SLOT_SIZE,
 				 offset);
 	if (rc != RC_OK)
 		disk_fail(COMMAND_FAILED, "slot %u could not be written: %s", slot_index,
@@ -325,12 +309,12 @@ static void clear_slot(struct repair *r)
 			  "slots cannot be cleared on one of several arbiters: start qarbd on node "
 			  "%u, or stop it on all nodes and initialise all arbiters again",
 			  r->node_id);
-	if (!is_corrupt(r, r->now, slot_index) && !has_format_2(r, r->now, slot_index))
+	if (!is_corrupt(r, slot_index) && !has_format_2(r, slot_index))
 		disk_fail(COMMAND_UNSAFE,
 			  "slot %u of node %u is valid: only a corrupt slot or a slot of format 2 "
 			  "can be cleared",
 			  slot_index, r->node_id);
-	if (!is_corrupt(r, r->now, slot_index))
+	if (!is_corrupt(r, slot_index))
 		check_stopped(r);
 	show_corrupt(r, slot_index);
 	check_ring(r);
@@ -346,36 +330,34 @@ static void clear_slot(struct repair *r)
 
 static void load_disk(struct repair *r)
 {
-	bool writes = r->header || (r->clear && r->confirmed);
+	bool writes = r->header || r->confirmed;
 	enum rc rc;
 
 	disk_open(writes);
-	disk_read(r->now, HEADWIRE_DISK_SIZE, 0);
+	disk_read(disk_now, HEADWIRE_DISK_SIZE, 0);
 	if (writes)
 		disk_require(blkdev_check_unused(disk_device.path));
-	rc = headwire_choose(r->now, &r->h);
-	if (disk_content_mixed_headers(r->now))
-		disk_fail(COMMAND_UNSAFE, "%s", disk_content_why(r->now, rc));
+	rc = headwire_choose(disk_now, &r->h);
+	if (disk_content_mixed_headers(disk_now))
+		disk_fail(COMMAND_UNSAFE, "%s", disk_content_why(disk_now, rc));
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		disk_fail(COMMAND_FAILED,
 			  "no copy of a header verifies (%s), so it cannot be restored; see "
 			  "qarbctl disk init",
 			  rc_text(rc));
-	disk_repair_find(r->now, &r->h, &r->found);
+	disk_repair_find(disk_now, &r->h, &r->found);
 }
 
 int disk_repair_main(int argc, char **argv)
 {
-	static struct disk_image now;
-	static struct disk_image then;
-	struct repair r = { .now = now.byte, .then = then.byte };
+	struct repair r = { 0 };
 	int exit_code = COMMAND_DONE;
 
 	parse_options(&r, argc, argv);
 	load_disk(&r);
 	if (r.header)
 		repair_header(&r);
-	else if (r.clear)
+	else if (r.node_id != 0)
 		clear_slot(&r);
 	else
 		exit_code = report_damage(&r);

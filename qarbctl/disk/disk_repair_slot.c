@@ -3,6 +3,7 @@
 
 #include "base/check.h"
 #include "base/util.h"
+#include "qarbctl/disk/disk.h"
 #include "qarbctl/disk/disk_repair.h"
 
 enum {
@@ -39,19 +40,14 @@ static void find_one(struct disk_repair_found *f, const struct slot *s, struct p
 void disk_repair_find(const uint8_t *disk, const struct disk_header *h, struct disk_repair_found *f)
 {
 	struct proposal_id newest = { 0 };
+	struct slot s;
 
 	memset(f, 0, sizeof(*f));
 	f->map = h->facts.map;
 	f->times = h->facts.timings;
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++) {
-			const uint8_t *block = disk + headwire_slot_offset(h, i, copy);
-			struct slot s;
-
-			if (slotwire_decode(block, h->facts.uuid, i, copy, &s) == RC_OK)
-				find_one(f, &s, &newest);
-		}
-	}
+	for (uint32_t n = 0; n < NODES_MAX * SLOTWIRE_COPIES; n++)
+		if (disk_content_slot(disk, h, n / 2, n % 2, &s) == RC_OK)
+			find_one(f, &s, &newest);
 }
 
 /* The new block needs a higher ballot and sequence than the corrupt blocks had, and than any

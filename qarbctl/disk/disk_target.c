@@ -20,15 +20,15 @@ static const char *use_config(const char *path)
 	return config.cluster_name;
 }
 
-int disk_target(const char *config, const char *word, const char *cluster,
-		char target[DISK_TARGET_SIZE])
+int disk_target(const char *config, const char *word, const char *cluster)
 {
+	char *target = disk_device.path;
 	const char *configured;
 	struct witness_address a;
 	const char *why;
 
 	if (!witnessaddr_is(word)) {
-		if ((size_t)snprintf(target, DISK_TARGET_SIZE, "%s", word) < DISK_TARGET_SIZE)
+		if ((size_t)snprintf(target, BLKDEV_PATH_SIZE, "%s", word) < BLKDEV_PATH_SIZE)
 			return COMMAND_DONE;
 		return command_refuse(COMMAND_USAGE, "%s: the path is too long", word);
 	}
@@ -45,7 +45,7 @@ int disk_target(const char *config, const char *word, const char *cluster,
 				      "%s: %s has no cluster name that is valid as an export name: "
 				      "give witness:HOST/EXPORT",
 				      word, config);
-	if (!witnessaddr_format(&a, target, DISK_TARGET_SIZE))
+	if (!witnessaddr_format(&a, target, BLKDEV_PATH_SIZE))
 		return command_refuse(COMMAND_USAGE, "%s: the name is too long", word);
 	return COMMAND_DONE;
 }

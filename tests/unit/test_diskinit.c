@@ -290,7 +290,6 @@ int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
 
 static void setup_takes_only_a_disk_that_is_known_to_be_this_clusters(void **state)
 {
-	static struct disk_image image;
 	static uint8_t block[SLOTWIRE_SIZE];
 	struct slot used = { .node_id = 1, .state = SLOT_LEAVING };
 	struct disk_header h, again;
@@ -298,18 +297,18 @@ static void setup_takes_only_a_disk_that_is_known_to_be_this_clusters(void **sta
 	(void)state;
 	make_disk();
 	assert_int_equal(prepare(DISK_CHECK_NEW), 0);
-	assert_int_equal(disk_load(path, &image, &h), 0);
+	assert_int_equal(disk_load(path, &h), 0);
 	used.value.map = h.facts.map;
 	slotwire_encode(&used, h.facts.uuid, 0, 0, block);
 	assert_true(fixture_put(path, block, sizeof(block), HEADWIRE_SLOT_OFFSET));
 	refused(prepare(DISK_CHECK_NEW), 4,
 		"or of another cluster named 'demo' ('qarbctl disk init");
 	assert_int_equal(prepare(DISK_CHECK_OWN), 0);
-	assert_int_equal(disk_load(path, &image, &again), 0);
+	assert_int_equal(disk_load(path, &again), 0);
 	assert_memory_equal(h.facts.uuid, again.facts.uuid, UUID_SIZE);
 
 	assert_int_equal(prepare(DISK_RESET_OWN), 0);
-	assert_int_equal(disk_load(path, &image, &again), 0);
+	assert_int_equal(disk_load(path, &again), 0);
 	assert_memory_not_equal(h.facts.uuid, again.facts.uuid, UUID_SIZE);
 	assert_string_equal(again.label, "unit");
 	assert_int_equal(prepare(DISK_CHECK_NEW), 0);
