@@ -15,6 +15,7 @@ static const char main_help[] =
 	"  why         show the last decision: who took part, who won, and why\n"
 	"  timeline    show what happened in the last failover, in milliseconds\n"
 	"  timing      show the times that follow from the configuration, and why\n"
+	"  setup       make qarb the quorum device of a running cluster\n"
 	"  check       check the configuration file\n"
 	"  convert     convert the configuration of another quorum device to qarb\n"
 	"  explain     show who would win each split of the cluster, and why\n"
@@ -50,6 +51,8 @@ static const struct command_choice main_commands[] = {
 	{ "report", report_main },
 	{ "monitor", monitor_main },
 	{ "timeline", timeline_main },
+	{ "setup", setup_main },
+	{ "step", step_main },
 	{ NULL, NULL },
 };
 

@@ -70,6 +70,27 @@ bool change_run(const char *const argv[], bool report)
 	return code == 0;
 }
 
+const char *const *change_ssh(const char *name, const char *host, const char *const words[])
+{
+	static const char *argv[20] = { CHANGE_SSH, "-oBatchMode=yes", "-oServerAliveInterval=3" };
+	static char alias[2 * NAME_SIZE], keys[3 * NAME_SIZE];
+	size_t n = 6;
+
+	/* Proxmox VE keeps the host keys in its cluster filesystem. */
+	(void)snprintf(alias, sizeof(alias), "-oHostKeyAlias=%s", name);
+	(void)snprintf(keys, sizeof(keys), "-oUserKnownHostsFile=/etc/pve/nodes/%s/ssh_known_hosts",
+		       name);
+	if (access(strchr(keys, '/'), F_OK) == 0) {
+		argv[n++] = alias;
+		argv[n++] = keys;
+	}
+	argv[n++] = "--";
+	argv[n++] = host;
+	while ((argv[n++] = *words++) != NULL)
+		continue;
+	return argv;
+}
+
 bool change_write(const char *path, const char *text, unsigned int mode)
 {
 	char *parent = strndup(path, (size_t)(strrchr(path, '/') - path));

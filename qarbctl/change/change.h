@@ -16,6 +16,8 @@ struct change_options {
 	bool dry_run;
 	bool no_ssh;
 	bool initialise; /* initialise the arbiters even if they stay the same */
+	bool repair;	 /* do that if the file stays the same, and a node has no vote */
+	bool undo;	 /* take back an unfinished change */
 };
 
 /* The rows of a command's option table, and their help. */
@@ -56,6 +58,12 @@ extern volatile sig_atomic_t change_signal;
 bool change_run(const char *const argv[], bool report);
 /* What the last program printed. It is never NULL after change_run(). */
 extern char *change_output;
+
+/* The command line that runs a program as root on another node, without a password.
+ * in: host, its name or address; words, at most 8, which must need no quotes in a shell.
+ * returns: argv, valid until the next call. */
+const char *const *change_ssh(const char *name, const char *host, const char *const words[]);
+#define CHANGE_SSH "ssh", "-oConnectTimeout=10", "-oLogLevel=ERROR", "-lroot"
 
 /* Replace a file atomically and durably. An existing file keeps its mode.
  * returns: whether it was written; the reason was printed. */

@@ -1,0 +1,440 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * `qarbctl step ACTION NODE-ID FLAGS`: does one action of a change on this node. Standard input has
+ * the old file, the new file and the key of each new arbiter, each ended by NUL. So nothing that an
+ * administrator wrote passes through ssh's shell. Every action can be repeated.
+ */
+#include "qarbctl/change/node.h"
+
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio_ext.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/number.h"
+#include "config/confile.h"
+#include "disk/witness.h"
+#include "model/timing.h"
+#include "qarbctl/disk/disk.h"
+#include "qarbctl/status/statustext.h"
+#include "sys/clock.h"
+
+#define PVE_CONFIG "/etc/pve/corosync.conf"
+#define PCS_HOSTS "/var/lib/pcsd/known-hosts" /* exists if pcs manages the cluster */
+#define QDEVICE "corosync-qdevice"
+#define STANDIN "/etc/systemd/system/" QDEVICE ".service"
+
+enum { NODE_POLL_MS = 100, NODE_SPARE_MS = 20000 };
+
+static struct node_file before, after;
+static struct node_file *from, *to;
+static const char *keys[ARBITERS_MAX];
+static uint64_t node_id, flags;
+
+void node_parse(struct node_file *f, const char *text)
+{
+	static struct conf parsed;
+	const char *model;
+
+	conf_begin(&parsed, text);
+	model = config_find(&parsed.items, "quorum.device.model");
+	f->text = text;
+	f->qarb = model != NULL && strcmp(model, "qarb") == 0;
+	f->net = model != NULL && !f->qarb;
+	if (config_parse(&parsed.items, &f->config, &parsed.notes) != RC_OK)
+		memset(&f->config, 0, sizeof(f->config));
+}
+
+char *node_load(const char *path)
+{
+	char error[CONFIG_LINE_SIZE];
+	char *text;
+	size_t size;
+
+	if (confile_load(path, &text, &size, error, sizeof(error)) == RC_OK)
+		text[size] = 0;
+	return text;
+}
+
+const char *node_raise_version(const char *text, const char *present)
+{
+	static struct conf f;
+	const char *version;
+	uint64_t number;
+
+	conf_begin(&f, present);
+	version = config_find(&f.items, "totem.config_version");
+	if (version == NULL || !number_read(version, UINT32_MAX - 1, &number))
+		return text;
+	conf_begin(&f, text);
+	conf_set_number(&f, "totem.config_version", (uint32_t)number + 1);
+	return strdup(f.text);
+}
+
+bool node_same(const char *a, const char *b)
+{
+	return a != NULL && b != NULL &&
+	       strcmp(node_raise_version(a, a), node_raise_version(b, a)) == 0;
+}
+
+const char *node_address(const struct conf *f, uint32_t id)
+{
+	char key[CONFIG_KEY_SIZE];
+
+	conf_node_key(f, id, "ring0_addr", key);
+	return config_find(&f->items, key);
+}
+
+bool node_has_arbiter(const struct config *c, const struct arbiter_config *a)
+{
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
+		if (strcmp(c->arbiter[i].device, a->device) == 0 &&
+		    strcmp(c->arbiter[i].label, a->label) == 0)
+			return true;
+	return false;
+}
+
+bool node_reaches(const struct config *c, uint32_t arbiter)
+{
+	char path[BLKDEV_PATH_SIZE];
+	int fd;
+
+	if (!disk_locate(c, arbiter, path) || blkdev_open_reading(path, &fd) != RC_OK)
+		return false;
+	blkdev_close(fd);
+	return true;
+}
+
+/* out: path, of a file with this text that lasts as long as this process. */
+static void hold_in_memory(const char *text, char *path, size_t size)
+{
+	int fd = memfd_create("qarb", MFD_CLOEXEC);
+
+	if (dprintf(fd, "%s", text) < 0)
+		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
+	(void)snprintf(path, size, "/proc/%d/fd/%d", getpid(), fd);
+}
+
+/* A key that works is never replaced. */
+static bool needs_key(uint32_t i)
+{
+	return keys[i][0] != 0 && !node_reaches(&after.config, i);
+}
+
+/* out: path, of the key; mark, a file that says that this change has created it. */
+static void name_key(uint32_t i, char path[PATH_MAX], char mark[PATH_MAX])
+{
+	const struct arbiter_config *a = &after.config.arbiter[i];
+	struct witness_address address;
+
+	if (a->key[0] == 0 && witnessaddr_parse(a->device, &address) == NULL)
+		(void)snprintf(path, PATH_MAX, CREDENTIALS_DIR "/%s.psk", address.host[0]);
+	else
+		(void)snprintf(path, PATH_MAX, "%s", a->key);
+	(void)snprintf(mark, PATH_MAX, NODE_SAVED "/key%u", i);
+}
+
+static bool has_standin(void)
+{
+	return CHANGE_ASK("systemctl", "cat", QDEVICE) && strstr(change_output, "qarbd") != NULL;
+}
+
+static bool act_identify(void)
+{
+	struct disk_ring ring;
+
+	if (disk_ring_ask((uint32_t)node_id, &ring) != RC_OK || ring.self != node_id ||
+	    strcmp(ring.cluster_name, after.config.cluster_name) != 0)
+		COMMAND_FAIL(COMMAND_FAILED, "no corosync runs here as node %u of cluster %s",
+			     (uint32_t)node_id, after.config.cluster_name);
+	return true;
+}
+
+static bool act_check(void)
+{
+	const char *present = node_load(CTL_CONFIG);
+	struct config *c = &after.config;
+	char path[BLKDEV_PATH_SIZE];
+
+	if (!node_same(present, before.text) && !node_same(present, after.text))
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     CTL_CONFIG " differs between the nodes: copy the right "
+					"one to all of them, and reload it");
+	if ((flags & FLAG_PAUSE) == 0 && !CHANGE_ASK("systemctl", "is-active", "qarbd"))
+		COMMAND_FAIL(COMMAND_FAILED, "qarbd is not running: start it first");
+	if ((flags & FLAG_PAUSE) != 0 && before.config.watchdog[0] != 0 &&
+	    nowayout_is(NULL, before.config.watchdog))
+		COMMAND_FAIL(COMMAND_UNSAFE, "%s has nowayout, and resets the node if qarbd stops",
+			     before.config.watchdog);
+	for (uint32_t i = 0; (flags & FLAG_INITIALISE) != 0 && i < c->policy.arbiter_count; i++) {
+		bool own = (flags & FLAG_RESUMED) != 0 ||
+			   node_has_arbiter(&before.config, &c->arbiter[i]);
+
+		if (needs_key(i))
+			hold_in_memory(keys[i], c->arbiter[i].key, sizeof(c->arbiter[i].key));
+		disk_prepare(c, i, own ? DISK_CHECK_OWN : DISK_CHECK_NEW);
+	}
+	hold_in_memory(after.text, path, sizeof(path));
+	return check_main(3, (char *[]){ (char[]){ "check" }, (char[]){ "-c" }, path, NULL }) == 0;
+}
+
+static bool act_forget(void)
+{
+	return CHANGE_RUN("rm", "-rf", NODE_SAVED);
+}
+
+static bool act_save(void)
+{
+	char path[PATH_MAX], mark[PATH_MAX];
+	bool good = ((flags & FLAG_RESUMED) != 0 || act_forget()) &&
+		    CHANGE_RUN("mkdir", "-p", NODE_SAVED) &&
+		    change_write(NODE_SAVED "/new.conf", after.text, 0600) &&
+		    change_write(NODE_SAVED "/old.conf", before.text, 0600);
+
+	for (uint32_t i = 0; good && i < after.config.policy.arbiter_count; i++) {
+		name_key(i, path, mark);
+		if (needs_key(i))
+			good = CHANGE_RUN("mkdir", "-p", "-m", "700", CREDENTIALS_DIR) &&
+			       (access(path, F_OK) == 0 || change_write(mark, "", 0600)) &&
+			       change_write(path, keys[i], 0600);
+	}
+	return good;
+}
+
+static bool act_remove_keys(void)
+{
+	char path[PATH_MAX], mark[PATH_MAX];
+
+	for (uint32_t i = 0; i < after.config.policy.arbiter_count; i++) {
+		name_key(i, path, mark);
+		if (access(mark, F_OK) == 0 && !CHANGE_RUN("rm", "-f", path))
+			return false;
+	}
+	return true;
+}
+
+static bool act_maintenance_on(void)
+{
+	return CHANGE_RUN("crm_attribute", "--name", NODE_MAINTENANCE_MARK, "--update", "true") &&
+	       CHANGE_RUN("crm_attribute", "--name", "maintenance-mode", "--update", "true") &&
+	       CHANGE_RUN("crm_resource", "--wait", "--timeout=60s");
+}
+
+static bool act_maintenance_off(void)
+{
+	return CHANGE_RUN("crm_attribute", "--name", "maintenance-mode", "--delete") &&
+	       CHANGE_RUN("crm_attribute", "--name", NODE_MAINTENANCE_MARK, "--delete");
+}
+
+/* The mask keeps a node that drops out now from voting with a file that the others do not have. */
+static bool act_stop(void)
+{
+	if (before.net && CHANGE_ASK("systemctl", "cat", QDEVICE) &&
+	    !CHANGE_RUN("systemctl", "stop", QDEVICE))
+		return false;
+	return CHANGE_RUN("systemctl", "stop", "qarbd") && CHANGE_RUN("systemctl", "mask", "qarbd");
+}
+
+static bool act_start(void)
+{
+	if (!CHANGE_RUN("systemctl", "unmask", "qarbd"))
+		return false;
+	return (!to->qarb && !to->net) ||
+	       CHANGE_RUN("systemctl", "start", to->qarb ? "qarbd" : QDEVICE);
+}
+
+/* The old arbiters are untouched, unless one of them is also a new one. */
+static bool act_initialise(void)
+{
+	const struct config *c = &to->config;
+	bool needed = to == &after;
+
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
+		needed |= node_has_arbiter(&from->config, &c->arbiter[i]);
+	for (uint32_t i = 0; needed && i < c->policy.arbiter_count; i++)
+		disk_prepare(c, i, DISK_RESET_OWN);
+	return true;
+}
+
+/* Reset the arbiters that are left behind, so that they can be added again. They may be gone. */
+static bool act_release(void)
+{
+	const struct config *c = &from->config;
+
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
+		if (node_has_arbiter(&to->config, &c->arbiter[i]) || !node_reaches(c, i))
+			continue;
+		if (fork() == 0) {
+			(void)dup2(STDOUT_FILENO, STDERR_FILENO); /* discarded */
+			disk_prepare(c, i, DISK_RESET_OWN);
+			_exit(0);
+		}
+		(void)wait(NULL);
+	}
+	return true;
+}
+
+/* Proxmox copies its file to all nodes, if the version is higher than before. */
+static bool act_publish(void)
+{
+	const char *pve = node_load(PVE_CONFIG);
+
+	if (pve != NULL)
+		return node_same(pve, to->text) ||
+		       change_write(PVE_CONFIG, node_raise_version(to->text, pve), 0640);
+	if (!change_write(CTL_CONFIG, to->text, 0644))
+		return false;
+	/* If the tool fails, or would wait for a lost node, act_write() does its work. */
+	if ((flags & FLAG_LOST) == 0 &&
+	    (access(PCS_HOSTS, F_OK) != 0 || !CHANGE_ASK("pcs", "cluster", "sync", "corosync")))
+		(void)CHANGE_ASK("crm", "corosync", "push");
+	return true;
+}
+
+static bool act_write(void)
+{
+	if (access(PVE_CONFIG, F_OK) != 0)
+		return change_write(CTL_CONFIG, to->text, 0644);
+	for (uint32_t ms = 0; !node_same(node_load(CTL_CONFIG), to->text); ms += NODE_POLL_MS) {
+		if (ms > NODE_SPARE_MS)
+			COMMAND_FAIL(COMMAND_FAILED, "pve-cluster has not updated " CTL_CONFIG);
+		clock_sleep_ms(NODE_POLL_MS);
+	}
+	return true;
+}
+
+/* Every node reloads, but the result is only that of the node that asks. */
+static bool act_reload(void)
+{
+	return CHANGE_RUN("corosync-cfgtool", "-R");
+}
+
+/* returns: why the change is not in force here, or NULL. */
+static const char *why_no_vote(void)
+{
+	static struct ipc_response r;
+	const struct arb_status *s = &r.status.arb;
+	const struct policy *p = &to->config.policy;
+
+	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
+		return "qarbd is not running, or refuses its configuration";
+	if (s->policy.dead_ms != p->dead_ms || s->policy.timeout_ms != p->timeout_ms ||
+	    s->policy.sync_timeout_ms != p->sync_timeout_ms)
+		return "qarbd has not taken the new times";
+	if (!s->registered)
+		return "corosync has not registered the quorum device";
+	if (!status_has_vote(&r.status))
+		return status_reason(s->reason);
+	if ((flags & FLAG_INITIALISE) != 0 && to == &after && s->grants < s->arbiter_count)
+		return "not every arbiter grants it";
+	return NULL;
+}
+
+static bool act_voting(void)
+{
+	return why_no_vote() == NULL;
+}
+
+static bool act_await_vote(void)
+{
+	uint64_t left_ms = 2 * timing_own_takeover_ms(&to->config.policy) + NODE_SPARE_MS;
+	const char *why = NULL;
+
+	for (; to->qarb && (why = why_no_vote()) != NULL && left_ms > NODE_POLL_MS;
+	     left_ms -= NODE_POLL_MS)
+		clock_sleep_ms(NODE_POLL_MS);
+	if (why != NULL)
+		(void)command_refuse(COMMAND_FAILED, "no vote: %s (see 'journalctl -u qarbd')",
+				     why);
+	/* The cluster may have had no vote before the change, either. */
+	return why == NULL || to == &before;
+}
+
+/* pcs starts and stops corosync-qdevice with any quorum device, and gives up if that fails. */
+static bool install_standin(void)
+{
+	const char *unit = node_load("/usr/share/qarb/" QDEVICE ".service");
+
+	if (unit == NULL)
+		unit = node_load("/usr/local/share/qarb/" QDEVICE ".service");
+	if (unit == NULL || access(STANDIN, F_OK) == 0)
+		COMMAND_FAIL(COMMAND_FAILED, "copy qarb's " QDEVICE ".service to " STANDIN);
+	return change_write(STANDIN, unit, 0644) && CHANGE_RUN("systemctl", "daemon-reload");
+}
+
+static bool act_enable(void)
+{
+	bool standin = has_standin();
+
+	/* A unit that is not installed cannot be disabled. */
+	if (!standin)
+		(void)CHANGE_ASK("systemctl", "disable", QDEVICE);
+	if (!CHANGE_RUN("systemctl", "enable", "qarbd"))
+		return false;
+	if (CHANGE_ASK("systemctl", "is-enabled", "qarb-fence-bridge") &&
+	    !CHANGE_RUN("systemctl", "start", "qarb-fence-bridge"))
+		return false;
+	if (access(PCS_HOSTS, F_OK) != 0)
+		return true;
+	return (standin || install_standin()) && CHANGE_RUN("systemctl", "start", QDEVICE) &&
+	       (!CHANGE_ASK("systemctl", "is-enabled", "corosync") ||
+		CHANGE_RUN("systemctl", "enable", QDEVICE));
+}
+
+static const struct {
+	const char *name;
+	bool (*run)(void);
+} actions[] = {
+	{ "identify", act_identify },
+	{ "check", act_check },
+	{ "voting", act_voting },
+	{ "save", act_save },
+	{ "remove-keys", act_remove_keys },
+	{ "forget", act_forget },
+	{ "maintenance-on", act_maintenance_on },
+	{ "maintenance-off", act_maintenance_off },
+	{ "stop", act_stop },
+	{ "start", act_start },
+	{ "initialise", act_initialise },
+	{ "release", act_release },
+	{ "publish", act_publish },
+	{ "write", act_write },
+	{ "reload", act_reload },
+	{ "await-vote", act_await_vote },
+	{ "enable", act_enable },
+};
+
+static const char *read_part(void)
+{
+	char *part = NULL;
+	size_t size = 0;
+	ssize_t length = getdelim(&part, &size, 0, stdin);
+
+	if (length <= 0 || part[length - 1] != 0)
+		COMMAND_FAIL(COMMAND_USAGE, "step: the input is incomplete");
+	return part;
+}
+
+int step_main(int argc, char **argv)
+{
+	size_t a = 0;
+
+	while (argc == 4 && a < ARRAY_SIZE(actions) && strcmp(argv[1], actions[a].name) != 0)
+		a++;
+	if (argc != 4 || a == ARRAY_SIZE(actions) || !number_read(argv[2], UINT32_MAX, &node_id) ||
+	    !number_read(argv[3], UINT32_MAX, &flags))
+		return command_refuse(COMMAND_USAGE,
+				      "step is only for qarbctl of the same release");
+	__fpurge(stdin); /* the rest of the answer to the question */
+	node_parse(&before, read_part());
+	node_parse(&after, read_part());
+	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
+		keys[i] = read_part();
+	from = (flags & FLAG_BACK) != 0 ? &after : &before;
+	to = (flags & FLAG_BACK) != 0 ? &before : &after;
+	return actions[a].run() ? COMMAND_DONE : COMMAND_FAILED;
+}

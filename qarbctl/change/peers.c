@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Without ssh the same command runs on every node, and they wait for each other after each action.
+ * corosync delivers the messages and the departures of a group in the same order everywhere, so all
+ * commands come to the same conclusions.
+ */
+#include <arpa/inet.h>
+#include <corosync/cpg.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "qarbctl/change/node.h"
+#include "sys/clock.h"
+
+#define PEERS_GROUP "qarbctl-change"
+
+enum { PEERS_POLL_MS = 20, PEERS_AWAIT_MS = 600000 };
+
+static cpg_handle_t handle;
+static const struct nodelist *nodelist;
+static uint64_t self_bit, members, arrived; /* a bit for each index of a node */
+static uint32_t meeting;		    /* a digest of the change, plus 1 for each meeting */
+static uint32_t gathered;
+static bool started; /* from now on, a node that leaves the group cannot return */
+
+static uint64_t bit_of(uint32_t node_id)
+{
+	for (uint32_t i = 0; i < nodelist->count; i++)
+		if (nodelist->node_id[i] == node_id)
+			return 1ULL << i;
+	return 0;
+}
+
+static void deliver(cpg_handle_t h, const struct cpg_name *group, uint32_t node_id, uint32_t pid,
+		    void *data, size_t size)
+{
+	uint32_t word[2];
+
+	(void)h, (void)group, (void)pid;
+	if (size != sizeof(word) || (bit_of(node_id) & members) == 0)
+		return;
+	memcpy(word, data, size);
+	if (ntohl(word[0]) != meeting)
+		COMMAND_FAIL(COMMAND_UNSAFE, "node %u makes another change, or has another file",
+			     node_id);
+	arrived |= bit_of(node_id);
+	gathered |= ntohl(word[1]);
+}
+
+static void regroup(cpg_handle_t h, const struct cpg_name *group, const struct cpg_address *member,
+		    size_t count, const struct cpg_address *left, size_t left_count,
+		    const struct cpg_address *joined, size_t joined_count)
+{
+	uint64_t now = 0;
+
+	(void)h, (void)group, (void)left, (void)left_count, (void)joined, (void)joined_count;
+	for (size_t i = 0; i < count; i++) {
+		if (members == 0 && bit_of(member[i].nodeid) == self_bit &&
+		    member[i].pid != (uint32_t)getpid())
+			COMMAND_FAIL(COMMAND_UNSAFE, "process %u is already changing the cluster",
+				     member[i].pid);
+		now |= bit_of(member[i].nodeid);
+	}
+	members = started ? members & now : now;
+}
+
+static void require(cs_error_t error)
+{
+	if (error == CS_ERR_TRY_AGAIN)
+		clock_sleep_ms(PEERS_POLL_MS);
+	else if (error != CS_OK)
+		COMMAND_FAIL(COMMAND_FAILED, "corosync does not answer (error %d)", error);
+}
+
+bool peers_join(const struct nodelist *nodes, uint32_t *self)
+{
+	unsigned int id;
+	cpg_callbacks_t callbacks = { deliver, regroup };
+	const struct cpg_name group = { sizeof(PEERS_GROUP) - 1, PEERS_GROUP };
+	cs_error_t error;
+
+	nodelist = nodes;
+	require(cpg_initialize(&handle, &callbacks));
+	require(cpg_local_get(handle, &id));
+	self_bit = bit_of(id);
+	if (self_bit == 0)
+		COMMAND_FAIL(COMMAND_FAILED, "this node, %u, is not in " CTL_CONFIG, id);
+	*self = (uint32_t)__builtin_ctzll(self_bit);
+	do
+		require(error = cpg_join(handle, &group));
+	while (error != CS_OK);
+	while ((members & self_bit) == 0)
+		require(cpg_dispatch(handle, CS_DISPATCH_ONE_NONBLOCKING));
+	return members != self_bit;
+}
+
+void peers_await(const struct config *c, uint32_t digest)
+{
+	uint64_t end_ms = clock_now_ms() + PEERS_AWAIT_MS;
+
+	meeting = digest;
+	for (uint32_t i = 0; i < c->nodes.count; i++)
+		if ((members >> i & 1) == 0)
+			(void)printf("Waiting for the same command on: %s\n", c->node_name[i]);
+	while ((uint32_t)__builtin_popcountll(members) < c->nodes.count) {
+		if (clock_now_ms() > end_ms)
+			COMMAND_FAIL(COMMAND_FAILED, "gave up waiting: nothing was changed");
+		require(cpg_dispatch(handle, CS_DISPATCH_ONE_NONBLOCKING));
+	}
+	started = true;
+}
+
+uint32_t peers_meet(uint32_t flags, uint64_t *lost)
+{
+	uint32_t word[] = { htonl(meeting), htonl(flags) };
+	const struct iovec message = { word, sizeof(word) };
+	cs_error_t error;
+
+	arrived = gathered = 0;
+	do
+		require(error = cpg_mcast_joined(handle, CPG_TYPE_AGREED, &message, 1));
+	while (error != CS_OK);
+	while ((members & ~arrived) != 0)
+		require(cpg_dispatch(handle, CS_DISPATCH_ONE_NONBLOCKING));
+	meeting++;
+	*lost |= ~members & (UINT64_MAX >> (64 - nodelist->count));
+	return gathered;
+}

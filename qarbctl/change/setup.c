@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* qarbctl setup: makes qarb the quorum device of a running cluster. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "qarbctl/change/node.h"
+
+static const char setup_help[] =
+	"Usage: qarbctl setup [OPTION]... ARBITER...\n"
+	"       qarbctl setup [OPTION]... --undo\n"
+	"Make qarb the quorum device of this running cluster.  Run it on one node.\n"
+	"ARBITER is witness:HOST[:PORT][/EXPORT], or a shared disk in /dev/disk/by-id.\n"
+	"\n" CHANGE_HELP "      --undo            take back a change that was not finished\n";
+
+/* Evictions need the names by which Pacemaker knows the nodes, and crm does not write them. */
+static void name_nodes(struct conf *f)
+{
+	char *rest = CHANGE_ASK("crm_node", "--list") ? change_output : NULL;
+
+	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
+		uint32_t id = (uint32_t)strtoul(strsep(&line, " "), NULL, 10);
+		const char *name = strsep(&line, " ");
+
+		/* Pacemaker also lists nodes that were removed from corosync.conf. */
+		if (line != NULL && strcmp(line, "member") == 0 && name_is_valid(name))
+			conf_name_node(f, id, name);
+	}
+}
+
+int setup_main(int argc, char **argv)
+{
+	static const char *const fixed[] = { "quorum.auto_tie_breaker",
+					     "quorum.last_man_standing" };
+	static struct conf f;
+	struct change_options o = { 0 };
+	const struct command_option options[] = {
+		CHANGE_OPTIONS(o),
+		{ "undo", 0, .flag = &o.undo },
+		{ 0 },
+	};
+	const struct command_line line = { "setup", setup_help, options, 0, ARBITERS_MAX, NULL };
+
+	ctl_parse(&line, &argc, &argv);
+	if (o.undo == (argc != 0))
+		return command_refuse(COMMAND_USAGE, "either an ARBITER or --undo is needed (see "
+						     "'qarbctl setup --help')");
+	change_begin(&f);
+	if (o.undo)
+		return change_apply(&o, &f);
+	for (size_t i = 0; i < ARRAY_SIZE(fixed); i++) {
+		const char *value = config_find(&f.items, fixed[i]);
+
+		if (value != NULL && strcmp(value, "0") != 0)
+			return command_refuse(COMMAND_UNSAFE,
+					      "%s excludes a quorum device: remove it, and restart "
+					      "corosync on all nodes",
+					      fixed[i]);
+	}
+	conf_use_qarb(&f);
+	conf_set_arbiters(&f, argv, (uint32_t)argc);
+	name_nodes(&f);
+	o.repair = true;
+	return change_apply(&o, &f);
+}

@@ -1,0 +1,437 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A mock cluster of two nodes for the commands that change one. The command runs in a real
+ * process. Their files, and the programs that they call, are in shared memory. After each
+ * change of that state the mock checks that a split could not give quorum to both nodes.
+ */
+#ifndef QARB_TESTS_FIXTURE_CHANGE_H
+#define QARB_TESTS_FIXTURE_CHANGE_H
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include <cmocka.h>
+
+#include "disk/witness.h"
+#include "qarbctl/change/node.h"
+#include "qarbctl/disk/disk.h"
+#include "sys/child.h"
+
+#define MOCK_SECRET "00112233445566778899aabbccddeeff"
+#define MOCK_PVE "/etc/pve/corosync.conf"
+
+enum { MOCK_FILES = 12, MOCK_TEXT_SIZE = 1024 };
+
+enum mock_fault { FAULT_NONE, FAULT_FAIL, FAULT_SIGNAL, FAULT_KILL, FAULT_NODE_LOST };
+
+struct mock_file {
+	char path[80];
+	char text[MOCK_TEXT_SIZE];
+};
+
+struct mock_node {
+	struct mock_file file[MOCK_FILES];
+	char loaded[MOCK_TEXT_SIZE]; /* what corosync runs with */
+	bool qarbd, masked, enabled, qdevice;
+};
+
+static struct mock {
+	struct mock_node node[2];
+	bool agents, maintenance, mark; /* in the CIB */
+	bool lost;			/* node2 is cut off, and goes on as it was */
+	bool no_vote, no_witness_ssh;
+	enum mock_fault fault;
+	int fault_at, changes; /* the fault comes before the change with this number */
+	pid_t command;
+	char violation[200];
+	char log[16384]; /* all changes */
+} * mock;
+
+static int mock_here; /* the index of the node that this process runs on */
+static char *mock_output;
+static jmp_buf *mock_exit; /* where an action goes on that ends its program */
+static int mock_code;
+
+int __real_child_run(const char *const argv[], const struct child_options *o, char **output);
+int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output);
+enum rc __wrap_confile_load(const char *path, char **text, size_t *size, char *error, size_t n);
+bool __wrap_change_write(const char *path, const char *text, unsigned int mode);
+int __wrap_access(const char *path, int mode);
+uid_t __wrap_geteuid(void);
+void __wrap_clock_sleep_ms(uint64_t ms);
+_Noreturn void __wrap_command_exit(int exit_code);
+int __wrap_check_main(int argc, char **argv);
+bool __wrap_peers_join(const struct nodelist *nodes, uint32_t *self);
+enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
+int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r);
+enum rc __wrap_blkdev_open_reading(const char *path, int *fd);
+const char *__wrap_blknet_why(void);
+bool __wrap_credentials_load(struct credentials *c, const char *dir, const char *key_file,
+			     const struct witness_address *a, char *why);
+void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose);
+
+static inline char *mock_text(int node, const char *path)
+{
+	for (int i = 0; i < MOCK_FILES; i++)
+		if (strcmp(mock->node[node].file[i].path, path) == 0)
+			return mock->node[node].file[i].text;
+	return NULL;
+}
+
+static inline void mock_put(int node, const char *path, const char *text)
+{
+	struct mock_file *f = mock->node[node].file;
+
+	while (f->path[0] != 0)
+		f++;
+	for (int i = 0; i < MOCK_FILES; i++)
+		if (strcmp(mock->node[node].file[i].path, path) == 0)
+			f = &mock->node[node].file[i];
+	(void)snprintf(f->path, sizeof(f->path), "%s", path);
+	(void)snprintf(f->text, sizeof(f->text), "%s", text);
+}
+
+static inline void mock_violate(const char *what)
+{
+	(void)snprintf(mock->violation, sizeof(mock->violation), "%s", what);
+}
+
+static inline bool mock_votes(int node)
+{
+	return mock->node[node].qarbd && strstr(mock->node[node].loaded, "model: qarb") != NULL;
+}
+
+static inline void mock_audit(void)
+{
+	for (int n = 0; n < 2; n++) {
+		const struct mock_node *other = &mock->node[1 - n];
+
+		if (mock_votes(n) && (strstr(other->loaded, "two_node") != NULL || other->qdevice))
+			mock_violate("one node has qarb's vote, and the other has quorum without");
+		if (mock_votes(0) && mock_votes(1) &&
+		    (strstr(mock->node[n].loaded, "w3") != NULL) !=
+			    (strstr(other->loaded, "w3") != NULL))
+			mock_violate("the nodes vote with different arbiters");
+	}
+}
+
+/* Count a change, and cause the fault.  returns: whether the change is to be made. */
+static inline bool mock_change(const char *what)
+{
+	size_t used = strlen(mock->log);
+
+	(void)snprintf(mock->log + used, sizeof(mock->log) - used, "node%d: %s\n", mock_here + 1,
+		       what);
+	if (++mock->changes != mock->fault_at)
+		return true;
+	mock->lost = mock->fault == FAULT_NODE_LOST;
+	if (mock->fault == FAULT_SIGNAL || mock->fault == FAULT_KILL)
+		(void)kill(mock->command, mock->fault == FAULT_KILL ? SIGKILL : SIGINT);
+	if (mock->lost && mock_here == 1)
+		command_exit(255);
+	return mock->fault != FAULT_FAIL;
+}
+
+static inline void mock_systemctl(struct mock_node *n, const char *verb, const char *unit)
+{
+	bool qarbd = strcmp(unit, "qarbd") == 0;
+	bool qdevice = strcmp(unit, "corosync-qdevice") == 0 && strstr(n->loaded, "model: net");
+
+	if (qarbd && strcmp(verb, "stop") == 0 && n->qarbd && mock->agents && !mock->maintenance)
+		mock_violate("qarbd stops while its agents are monitored");
+	if (qarbd && strcmp(verb, "start") == 0 && n->masked)
+		mock_violate("a masked unit is started");
+	if ((qarbd || qdevice) && (strcmp(verb, "start") == 0 || strcmp(verb, "stop") == 0))
+		*(qarbd ? &n->qarbd : &n->qdevice) = strcmp(verb, "start") == 0;
+	if (qarbd && strstr(verb, "mask") != NULL)
+		n->masked = strcmp(verb, "mask") == 0;
+	n->enabled |= qarbd && strcmp(verb, "enable") == 0;
+}
+
+static inline void mock_program(const char *const argv[])
+{
+	struct mock_node *n = &mock->node[mock_here];
+
+	if (strcmp(argv[0], "systemctl") == 0 && argv[2] != NULL)
+		mock_systemctl(n, argv[1], argv[2]);
+	if (strcmp(argv[0], "crm_attribute") == 0)
+		*(strcmp(argv[2], "maintenance-mode") == 0
+			  ? &mock->maintenance
+			  : &mock->mark) = strcmp(argv[3], "--update") == 0;
+	for (int i = 0; i < MOCK_FILES && strcmp(argv[0], "rm") == 0; i++)
+		if (strncmp(n->file[i].path, argv[2], strlen(argv[2])) == 0)
+			memset(&n->file[i], 0, sizeof(n->file[i]));
+	if (strcmp(argv[0], "pcs") == 0 && !mock->lost)
+		mock_put(1 - mock_here, CTL_CONFIG, mock_text(mock_here, CTL_CONFIG));
+	for (int i = 0; i < (mock->lost ? 1 : 2) && strcmp(argv[0], "corosync-cfgtool") == 0; i++)
+		memcpy(mock->node[i].loaded, mock_text(i, CTL_CONFIG), MOCK_TEXT_SIZE);
+	mock_audit();
+}
+
+/* Do an action without a process of its own, which would take most of the tests' time. */
+static inline int mock_step(const char *const argv[], int input_fd, char **output)
+{
+	int errors = memfd_create("errors", 0), saved = dup(STDERR_FILENO);
+	jmp_buf here;
+
+	(void)dup2(input_fd, STDIN_FILENO);
+	(void)dup2(errors, STDERR_FILENO);
+	mock_exit = &here;
+	if (setjmp(here) == 0)
+		mock_code = step_main(4, (char **)(uintptr_t)argv);
+	mock_exit = NULL;
+	(void)dup2(saved, STDERR_FILENO);
+	*output = calloc(1, MOCK_TEXT_SIZE);
+	(void)!pread(errors, *output, MOCK_TEXT_SIZE - 1, 0);
+	(void)close(errors);
+	(void)close(saved);
+	return mock_code;
+}
+
+/* ssh joins the words, and a shell splits them again. */
+static inline int mock_ssh(const char *const argv[], const struct child_options *o, char **output)
+{
+	int code;
+
+	while (strcmp(*argv++, "--") != 0)
+		continue;
+	for (int i = 1; argv[i] != NULL; i++)
+		if (argv[i][0] == 0 || argv[i][strspn(argv[i], LETTERS_AND_DIGITS "/._-")] != 0)
+			mock_violate("a word for ssh would need quotes");
+	if (strcmp(argv[1], "cat") == 0) {
+		*output = strdup("lab@1:" MOCK_SECRET "\n");
+		return mock->no_witness_ssh ? 255 : 0;
+	}
+	if (mock->lost) {
+		*output = strdup("ssh: No route to host\n");
+		return 255;
+	}
+	mock_here = 1 - mock_here;
+	code = mock_step(argv + 2, o->input_fd, output);
+	mock_here = 1 - mock_here;
+	return code;
+}
+
+int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output)
+{
+	const struct {
+		const char *line;
+		bool good;
+		const char *answer;
+	} queries[] = {
+		{ "crm_node", true, "1 node1 member\n2 node2 member\n" },
+		{ "crm_attribute --query --name", mock->mark, "" },
+		{ "crm_attribute --query", true, mock->maintenance ? "true\n" : "false\n" },
+		{ "cibadmin", mock->agents, "" },
+		{ "systemctl is-active", mock->node[mock_here].qarbd, "" },
+		{ "systemctl is-enabled", true, "" },
+		{ "systemctl cat", true, "" },
+	};
+	char line[512] = "";
+
+	if (o->function != NULL)
+		return mock_step(argv, o->input_fd, output);
+	if (strcmp(argv[0], "ssh") == 0)
+		return mock_ssh(argv, o, output);
+	for (int i = 0; argv[i] != NULL; i++)
+		(void)snprintf(line + strlen(line), sizeof(line) - strlen(line), "%s ", argv[i]);
+	for (size_t i = 0; i < ARRAY_SIZE(queries); i++)
+		if (strncmp(line, queries[i].line, strlen(queries[i].line)) == 0) {
+			*output = strdup(queries[i].answer);
+			return queries[i].good ? 0 : 1;
+		}
+	*output = strdup("planted");
+	if (!mock_change(line))
+		return 1;
+	mock_program(argv);
+	return 0;
+}
+
+enum rc __wrap_confile_load(const char *path, char **text, size_t *size, char *error, size_t n)
+{
+	const char *found = mock_text(mock_here, path);
+
+	(void)snprintf(error, n, "%s: not found", path);
+	*text = found != NULL ? strdup(found) : NULL;
+	*size = found != NULL ? strlen(found) : 0;
+	return found != NULL ? RC_OK : RC_NOTFOUND;
+}
+
+static inline long mock_version(const char *text)
+{
+	return strtol(strstr(text, "config_version:") + 15, NULL, 10);
+}
+
+bool __wrap_change_write(const char *path, const char *text, unsigned int mode)
+{
+	bool pve = strcmp(path, MOCK_PVE) == 0;
+
+	if (strstr(text, MOCK_SECRET) != NULL && mode != 0600)
+		mock_violate("others can read a key");
+	if (!mock_change(path))
+		return false;
+	mock_put(mock_here, path, text);
+	for (int n = 0; pve && n < 2; n++) {
+		mock_put(n, path, text);
+		if (mock_version(text) > mock_version(mock_text(n, CTL_CONFIG)))
+			mock_put(n, CTL_CONFIG, text);
+	}
+	return true;
+}
+
+int __wrap_access(const char *path, int mode)
+{
+	(void)mode;
+	return mock != NULL && mock_text(mock_here, path) != NULL ? 0 : -1;
+}
+
+uid_t __wrap_geteuid(void)
+{
+	return 0;
+}
+
+void __wrap_clock_sleep_ms(uint64_t ms)
+{
+	(void)ms;
+}
+
+void __wrap_command_exit(int exit_code)
+{
+	mock_code = exit_code;
+	if (mock_exit != NULL && getpid() == mock->command)
+		longjmp(*mock_exit, 1);
+	(void)fflush(NULL);
+	_exit(exit_code);
+}
+
+int __wrap_check_main(int argc, char **argv)
+{
+	(void)argc, (void)argv;
+	return 0;
+}
+
+bool __wrap_peers_join(const struct nodelist *nodes, uint32_t *self)
+{
+	(void)nodes;
+	*self = (uint32_t)mock_here;
+	return false;
+}
+
+enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
+{
+	*ring = (struct disk_ring){ .runs = true,
+				    .cluster_name = "lab",
+				    .self = (uint32_t)mock_here + 1,
+				    .joined = node_id == 1 || !mock->lost };
+	return RC_OK;
+}
+
+int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
+{
+	static struct node_file loaded;
+	struct arb_status *s = &r->status.arb;
+
+	(void)q;
+	if (!mock_votes(mock_here))
+		return COMMAND_NOT_RUNNING;
+	node_parse(&loaded, mock->node[mock_here].loaded);
+	s->policy = loaded.config.policy;
+	s->registered = true;
+	s->publication.answer = mock->no_vote ? ANSWER_NO : ANSWER_YES;
+	s->publication.until_ms = 1;
+	return COMMAND_DONE;
+}
+
+/* A witness opens if the node has its key. */
+static inline bool mock_has_key(const char *host)
+{
+	char path[CREDENTIALS_PATH_SIZE];
+
+	(void)snprintf(path, sizeof(path), CREDENTIALS_DIR "/%.2s.psk", host);
+	return mock_text(mock_here, path) != NULL;
+}
+
+enum rc __wrap_blkdev_open_reading(const char *path, int *fd)
+{
+	if (!mock_has_key(strchr(path, ':') + 1))
+		return RC_REFUSED;
+	*fd = dup(STDIN_FILENO);
+	return RC_OK;
+}
+
+const char *__wrap_blknet_why(void)
+{
+	return "no keys";
+}
+
+bool __wrap_credentials_load(struct credentials *c, const char *dir, const char *key_file,
+			     const struct witness_address *a, char *why)
+{
+	(void)dir, (void)key_file;
+	why[0] = 0;
+	c->key = (struct keyfile_key){ .size = 16, .name = "lab@1" };
+	return mock_has_key(a->host[0]);
+}
+
+void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose)
+{
+	const struct arbiter_config *a = &c->arbiter[arbiter];
+	const char host[] = { a->device[8], a->device[9], 0 };
+
+	if (a->key[0] == 0 && !mock_has_key(host))
+		COMMAND_FAIL(COMMAND_FAILED, "%s: no keys", a->device);
+	if (purpose != DISK_RESET_OWN)
+		return;
+	for (int n = 0; n < 2; n++)
+		if (mock_votes(n) && strstr(mock->node[n].loaded, host) != NULL)
+			mock_violate("an arbiter is initialised while qarbd uses it");
+	if (!mock_change(a->device))
+		COMMAND_FAIL(COMMAND_FAILED, "planted");
+}
+
+static inline void mock_reset(const char *text)
+{
+	if (mock == NULL)
+		mock = mmap(NULL, sizeof(*mock), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS,
+			    -1, 0);
+	memset(mock, 0, sizeof(*mock));
+	for (int n = 0; n < 2; n++) {
+		mock_put(n, CTL_CONFIG, text);
+		mock_put(n, "/usr/share/qarb/corosync-qdevice.service", "qarbd");
+		(void)snprintf(mock->node[n].loaded, MOCK_TEXT_SIZE, "%s", text);
+		mock->node[n].qdevice = strstr(text, "model: net") != NULL;
+		mock->node[n].qarbd = mock->node[n].enabled = strstr(text, "model: qarb") != NULL;
+	}
+}
+
+static int (*mock_main)(int argc, char **argv);
+
+static inline int mock_command(int argc, char **argv)
+{
+	mock->command = getpid();
+	return mock_main(argc, argv);
+}
+
+/* Run a command on node mock_here.  returns: its exit code; mock_output has its output. */
+static inline int mock_run(int (*run)(int argc, char **argv), const char *const argv[])
+{
+	const struct child_options o = { .function = mock_command, .timeout_ms = 120000 };
+	int code;
+
+	free(mock_output);
+	mock_main = run;
+	code = __real_child_run(argv, &o, &mock_output);
+	if (mock->violation[0] != 0)
+		fail_msg("%s:\n%s%s", mock->violation, mock->log, mock_output);
+	assert_null(strstr(mock_output, MOCK_SECRET));
+	assert_null(strstr(mock->log, MOCK_SECRET));
+	return code;
+}
+
+#endif

@@ -1,0 +1,274 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `qarbctl setup` and its engine, on a mock cluster, with a fault before each change. */
+#include "fixture_change.h"
+#include "qarbctl/change/change.h"
+
+#define NODES                                                                                      \
+	"nodelist {\n node {\n  ring0_addr: 10.0.0.1\n  nodeid: 1\n }\n"                           \
+	" node {\n  ring0_addr: 10.0.0.2\n  nodeid: 2\n }\n}\n"
+#define FILE_WITH(quorum)                                                                          \
+	"# it's $(text) `only`; \"here\"\ntotem {\n cluster_name: lab\n config_version: "          \
+	"7\n}\n" NODES "quorum {\n provider: corosync_votequorum\n" quorum "}\n"
+#define QARB_WITH(arbiters)                                                                        \
+	FILE_WITH(" device {\n  model: qarb\n  timeout: 1125\n  sync_timeout: 2250\n"              \
+		  "  qarb {\n" arbiters "  }\n }\n")
+
+#define setup(...) mock_run(setup_main, (const char *const[]){ "setup", __VA_ARGS__, NULL })
+#define said(text) (strstr(mock_output, text) != NULL)
+#define demand(condition)                                                                          \
+	do {                                                                                       \
+		if (!(condition))                                                                  \
+			fail_msg("%s, fault at %d:\n%s%s", #condition, mock->fault_at, mock->log,  \
+				 mock_output);                                                     \
+	} while (0)
+
+static const char two_node[] = FILE_WITH(" two_node: 1\n");
+static const char qdevice[] = FILE_WITH(
+	" device {\n  model: net\n  votes: 1\n  net {\n   host: qnetd\n  }\n }\n");
+static const char one_witness[] = QARB_WITH("   witness: w1\n");
+
+static void put_everywhere(const char *path, const char *text)
+{
+	mock_put(0, path, text);
+	mock_put(1, path, text);
+}
+
+static bool is_as_before(const char *text)
+{
+	bool good = !mock->maintenance && !mock->mark;
+
+	for (int i = 0; i < 2; i++) {
+		const struct mock_node *n = &mock->node[i];
+
+		good = good && strcmp(mock_text(i, CTL_CONFIG), text) == 0 &&
+		       strcmp(n->loaded, text) == 0 && !n->masked &&
+		       n->qarbd == (text == one_witness) && n->enabled == n->qarbd &&
+		       n->qdevice == (text == qdevice) &&
+		       mock_text(i, NODE_SAVED "/old.conf") == NULL &&
+		       mock_text(i, CREDENTIALS_DIR "/w3.psk") == NULL;
+	}
+	return good;
+}
+
+static bool is_done(void)
+{
+	bool good = !mock->mark;
+
+	for (int i = 0; i < 2; i++) {
+		const struct mock_node *n = &mock->node[i];
+
+		good = good && mock_votes(i) && strstr(n->loaded, "w3") != NULL && n->enabled &&
+		       strcmp(mock_text(i, CTL_CONFIG), mock->node[0].loaded) == 0 && !n->qdevice &&
+		       mock_text(i, NODE_SAVED "/old.conf") == NULL &&
+		       mock_text(i, CREDENTIALS_DIR "/w3.psk") != NULL;
+	}
+	return good;
+}
+
+static void begin(const char *text)
+{
+	mock_reset(text);
+	mock->agents = text == one_witness;
+	put_everywhere(CREDENTIALS_DIR "/w1.psk", "key");
+}
+
+/* in: stride, 1 for a fault at every change, 3 for one at every third. */
+static void try_each_change(const char *text, enum mock_fault fault, int stride)
+{
+	int changes, undone = 0;
+
+	begin(text);
+	demand(setup("--yes", "witness:w3") == 0 && is_done());
+	changes = mock->changes;
+	for (int at = 1 + (int)fault % stride; at <= changes; at += stride) {
+		int code;
+
+		begin(text);
+		mock->fault = fault;
+		mock->fault_at = at;
+		code = setup("--yes", "witness:w3");
+		if (said("the cluster is as it was before")) {
+			demand(code == 1 && is_as_before(text));
+			undone++;
+			continue;
+		}
+		/* Only the steps after the vote are not undone. */
+		demand(fault == FAULT_KILL || fault == FAULT_NODE_LOST || said("Let qarbd start"));
+		if (code != 0 && fault == FAULT_NODE_LOST)
+			demand(!mock->node[0].masked && !mock->maintenance &&
+			       (mock_votes(0) || strcmp(mock->node[0].loaded, text) == 0));
+		mock->lost = false;
+		demand((code == 0 || setup("--yes", "witness:w3") == 0) && is_done());
+		demand(!mock->maintenance);
+	}
+	assert_true(undone > 0 || fault == FAULT_KILL || fault == FAULT_NODE_LOST);
+}
+
+static void a_failed_step_is_undone(void **state)
+{
+	(void)state;
+	try_each_change(two_node, FAULT_FAIL, 3);
+}
+
+static void a_signal_undoes_the_change(void **state)
+{
+	(void)state;
+	try_each_change(qdevice, FAULT_SIGNAL, 3);
+}
+
+static void the_same_command_finishes_after_a_kill(void **state)
+{
+	(void)state;
+	try_each_change(one_witness, FAULT_KILL, 3);
+}
+
+static void a_lost_node_never_leaves_two_quorums(void **state)
+{
+	(void)state;
+	try_each_change(two_node, FAULT_NODE_LOST, 3);
+}
+
+static void every_fault_at_every_change_of_every_cluster(void **state)
+{
+	const char *const texts[] = { two_node, qdevice, one_witness };
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(texts); i++)
+		for (enum mock_fault f = FAULT_FAIL; f <= FAULT_NODE_LOST; f++)
+			try_each_change(texts[i], f, 1);
+}
+
+static void a_second_run_changes_nothing(void **state)
+{
+	(void)state;
+	begin(two_node);
+	put_everywhere("/var/lib/pcsd/known-hosts", "");
+	demand(setup("--yes", "witness:w3") == 0 && is_done() && said("cold_start: last"));
+	demand(strstr(mock->log, "node1: pcs cluster sync corosync") != NULL);
+	demand(strstr(mock->log, "maintenance") == NULL);
+	demand(mock_text(1, "/etc/systemd/system/corosync-qdevice.service") != NULL);
+	demand(strstr(mock->node[1].loaded, "name: node2") != NULL);
+	demand(strstr(mock->node[1].loaded, "# it's $(text) `only`; \"here\"\n") != NULL);
+	mock->changes = 0;
+	demand(setup("--yes", "witness:w3") == 0 && said("Nothing to do") && mock->changes == 0);
+}
+
+static void refusals_change_nothing(void **state)
+{
+	(void)state;
+	begin(two_node);
+	demand(setup("--dry-run", "witness:w3") == 0 && said("  1. Save") && !said("[1/"));
+	demand(setup("--yes") == COMMAND_USAGE);
+	demand(setup("--undo") == 0 && said("Nothing to do"));
+	mock->no_witness_ssh = true;
+	demand(setup("--yes", "witness:w3") == 1 && said("to /etc/qarb/tls/w3.psk on this node"));
+	mock->lost = true;
+	demand(setup("--yes", "witness:w1") == COMMAND_UNSAFE && said("node2 is not a member"));
+	mock->lost = false;
+	mock_put(1, CTL_CONFIG, qdevice);
+	demand(setup("--yes", "witness:w1") == COMMAND_UNSAFE && said("node2: " CTL_CONFIG));
+	put_everywhere(CTL_CONFIG, FILE_WITH(" auto_tie_breaker: 1\n"));
+	demand(setup("--yes", "witness:w1") == COMMAND_UNSAFE && said("auto_tie_breaker"));
+	demand(mock->changes == 0);
+}
+
+static void a_key_on_one_node_reaches_the_others(void **state)
+{
+	(void)state;
+	begin(two_node);
+	mock->no_witness_ssh = true;
+	mock_put(0, CREDENTIALS_DIR "/w3.psk", "as it was copied");
+	demand(setup("--yes", "witness:w3") == 0 && is_done());
+	assert_string_equal(mock_text(0, CREDENTIALS_DIR "/w3.psk"), "as it was copied");
+}
+
+static void the_administrators_maintenance_mode_stays(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	mock->maintenance = true;
+	demand(setup("--yes", "witness:w3") == 0 && is_done() && mock->maintenance);
+}
+
+static void proxmox_gets_a_higher_version_also_for_the_undo(void **state)
+{
+	(void)state;
+	begin(two_node);
+	put_everywhere(MOCK_PVE, two_node);
+	mock->no_vote = true;
+	demand(setup("--yes", "witness:w3") == 1 && said("no vote") && said("as it was before"));
+	demand(mock_version(mock->node[1].loaded) == 9 && strstr(mock->node[1].loaded, "two_node"));
+	mock->no_vote = false;
+	demand(setup("--yes", "witness:w3") == 0 && is_done());
+	demand(strstr(mock->log, ": " CTL_CONFIG) == NULL);
+}
+
+static void an_unfinished_change_can_be_taken_back_on_another_node(void **state)
+{
+	(void)state;
+	begin(two_node);
+	mock->fault = FAULT_KILL;
+	mock->fault_at = 25;
+	demand(setup("--yes", "witness:w3") == 128 + SIGKILL && said("Start qarbd on all"));
+	mock_here = 1;
+	demand(setup("--yes", "witness:w1") == COMMAND_UNSAFE && said("unfinished"));
+	demand(setup("--yes", "--undo") == 0 && is_as_before(two_node));
+	mock_here = 0;
+}
+
+/* The other two would wait for it after their initialisation. */
+static void there_is_no_way_back_to_an_arbiter_that_is_gone(void **state)
+{
+	(void)state;
+	begin(QARB_WITH("   arbiter_w0: witness:w0\n   arbiter_w1: witness:w1\n"
+			"   arbiter_w2: witness:w2\n"));
+	put_everywhere(CREDENTIALS_DIR "/w2.psk", "key");
+	mock->fault = FAULT_SIGNAL;
+	mock->fault_at = 22;
+	demand(setup("--yes", "w1", "w2", "witness:w3") == 0 && said("no way back") && is_done());
+}
+
+static int change_times(int argc, char **argv)
+{
+	static struct conf f;
+
+	(void)argc, (void)argv;
+	change_begin(&f);
+	conf_set(&f, "quorum.device.timeout", "1000");
+	return change_apply(&(struct change_options){ .yes = true }, &f);
+}
+
+static void new_times_need_only_a_reload(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	demand(mock_run(change_times, (const char *const[]){ "timing", NULL }) == 0);
+	demand(strstr(mock->node[1].loaded, "timeout: 1000") != NULL);
+	demand(strstr(mock->log, "systemctl") == NULL && strstr(mock->log, "witness") == NULL);
+}
+
+int main(int argc, char **argv)
+{
+	const struct CMUnitTest all[] = {
+		cmocka_unit_test(every_fault_at_every_change_of_every_cluster),
+	};
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_failed_step_is_undone),
+		cmocka_unit_test(a_signal_undoes_the_change),
+		cmocka_unit_test(the_same_command_finishes_after_a_kill),
+		cmocka_unit_test(a_lost_node_never_leaves_two_quorums),
+		cmocka_unit_test(a_second_run_changes_nothing),
+		cmocka_unit_test(refusals_change_nothing),
+		cmocka_unit_test(a_key_on_one_node_reaches_the_others),
+		cmocka_unit_test(the_administrators_maintenance_mode_stays),
+		cmocka_unit_test(proxmox_gets_a_higher_version_also_for_the_undo),
+		cmocka_unit_test(an_unfinished_change_can_be_taken_back_on_another_node),
+		cmocka_unit_test(there_is_no_way_back_to_an_arbiter_that_is_gone),
+		cmocka_unit_test(new_times_need_only_a_reload),
+	};
+
+	/* All combinations take too long for every run. */
+	if (argc > 1 && strcmp(argv[1], "--all") == 0)
+		return cmocka_run_group_tests(all, NULL, NULL);
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
