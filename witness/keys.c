@@ -9,6 +9,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/fsuid.h>
@@ -16,13 +17,14 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sys/child.h"
 #include "sys/smallfile.h"
 #include "witness/keyring.h"
 #include "witness/options.h"
 #include "witness/service.h"
 #include "witness/statedir.h"
 
-enum { KEYS_SECRET_SIZE = 32 };
+enum { KEYS_SECRET_SIZE = 32, KEYS_START_MS = 120000 };
 
 static const char *keys_path;
 static int keys_dir;
@@ -156,6 +158,24 @@ static struct cluster_keys begin(const struct witness_options *c, int state, con
 	return k;
 }
 
+/* Enable and start the service, if systemd can run it with these directories. */
+static void start_service(const struct witness_options *c, int state)
+{
+	const char *const argv[] = { "systemctl", "enable", "--now", "qarb-witness", NULL };
+	char *output;
+
+	if (strcmp(c->state, WITNESS_STATE) != 0 || !c->own_keys ||
+	    !exists(AT_FDCWD, "/run/systemd/system") || flock(state, LOCK_SH | LOCK_NB) != 0)
+		return;
+	(void)flock(state, LOCK_UN);
+	(void)close(keys_dir);
+	if (child_run(argv, &(struct child_options){ .timeout_ms = KEYS_START_MS }, &output) == 0)
+		(void)puts("Enabled and started qarb-witness.");
+	else
+		command_warn("the service does not start: see 'systemctl status qarb-witness'");
+	free(output);
+}
+
 /* in: previous, the key that goes on working, or NULL. */
 static int make_key(const char *file, const char *cluster, const char *previous)
 {
@@ -163,15 +183,24 @@ static int make_key(const char *file, const char *cluster, const char *previous)
 
 	write_key(file, cluster);
 	(void)gethostname(host, sizeof(host));
+	if (previous == NULL) {
+		(void)printf(
+			"Made a new key for cluster %s. Run this on one of its nodes, with a name\n"
+			"or address that all nodes can reach in place of %s:\n\n"
+			"    qarbctl setup witness:%s/%s\n\n"
+			"It fetches the key by ssh. Without ssh to this machine, first copy\n"
+			"%s/%s to /etc/qarb/tls/%s.psk on that node.\n",
+			cluster, host, host, cluster, keys_path, file, host);
+		return COMMAND_DONE;
+	}
 	(void)printf("Made a new key for cluster %s. Run this on each of its nodes, with this\n"
 		     "machine's name as corosync.conf has it in place of %s:\n\n"
 		     "    mkdir -p /etc/qarb/tls\n"
 		     "    scp root@%s:%s/%s /etc/qarb/tls/%s.psk\n",
 		     cluster, host, host, keys_path, file, host);
-	if (previous != NULL)
-		(void)printf("\n%s still opens the cluster's disk. When all nodes have the new\n"
-			     "key, run this here:\n\n    qarb-witness revoke --old %s\n",
-			     previous, cluster);
+	(void)printf("\n%s still opens the cluster's disk. When all nodes have the new\n"
+		     "key, run this here:\n\n    qarb-witness revoke --old %s\n",
+		     previous, cluster);
 	return COMMAND_DONE;
 }
 
@@ -195,7 +224,9 @@ int keys_add(const struct witness_options *c, int dir, const char *cluster)
 		write_file(k.shared, "");
 	else
 		delete_file(k.shared);
-	return make_key(k.current, cluster, shared ? "The shared key" : NULL);
+	(void)make_key(k.current, cluster, shared ? "The shared key" : NULL);
+	start_service(c, dir);
+	return COMMAND_DONE;
 }
 
 int keys_rotate(const struct witness_options *c, int dir, const char *cluster)
