@@ -32,15 +32,13 @@ static void config_add_arbiter(struct config_parser *p, enum config_key_id id, c
 			p->section, p->section, NAME_SIZE - 1);
 		return;
 	}
-	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
-		const struct arbiter_config *b = &c->arbiter[i];
-
+	for (const struct arbiter_config *b = c->arbiter; b < c->arbiter + c->policy.arbiter_count;
+	     b++) {
 		if (strcmp(b->name, a.name) == 0) {
-			config_problem(
-				p->problems,
-				QARB "arbiter.%s = %s: must be a name that no other arbiter "
-				     "has: the keys disk, witness and arbiter_NAME define one, too",
-				a.name, a.name);
+			config_problem(p->problems,
+				       QARB "arbiter.%s = %s: must be a name that no other arbiter "
+					    "has, also in the keys disk, witness and arbiter_NAME",
+				       a.name, a.name);
 			return;
 		}
 		if (strcmp(b->device, device) == 0 && strcmp(b->label, label) == 0)

@@ -14,21 +14,20 @@ static void warn_of_votes(struct config_parser *p, const struct config *c)
 {
 	const char *wait = config_text(p, KEY_wait_for_all);
 	uint32_t total = config_total_votes(c);
+	bool equal = true;
 
-	for (uint32_t i = 0; i < c->nodes.count; i++)
+	for (uint32_t i = 0; i < c->nodes.count; i++) {
+		equal = equal && c->nodes.votes[i] == c->nodes.votes[0];
 		if (c->nodes.votes[i] == 0)
 			config_problem(p->problems,
 				       "nodelist.node.quorum_votes = 0: node %u never counts when "
 				       "partitions are compared",
 				       c->nodes.node_id[i]);
-	for (uint32_t i = 1; i < c->nodes.count; i++) {
-		if (c->nodes.votes[i] == c->nodes.votes[0])
-			continue;
+	}
+	if (!equal)
 		config_problem(p->problems,
 			       "nodelist.node.quorum_votes = (unequal): the partition with more "
 			       "votes wins, not the one with more nodes; see qarbctl explain");
-		break;
-	}
 	if (c->policy.algorithm == ALGORITHM_FFSPLIT && total % 2 != 0)
 		config_complain(p, KEY_algorithm,
 				"%u votes cannot split into equal halves, so the device never "
@@ -78,25 +77,24 @@ static void warn_of_names(struct config_parser *p, const struct config *c)
 static void warn_of_ambiguous_names(const struct config *c, struct config_problems *w)
 {
 	for (uint32_t i = 0; i < c->nodes.count; i++) {
+		const char *name = c->node_name[i];
+		const uint32_t *id = c->nodes.node_id;
 		uint64_t number = 0;
 
-		for (uint32_t k = 0; k < i; k++)
-			if (c->node_name[i][0] != 0 &&
-			    strcmp(c->node_name[i], c->node_name[k]) == 0)
+		(void)number_read(name, UINT32_MAX, &number);
+		for (uint32_t k = 0; k < c->nodes.count; k++) {
+			if (k < i && name[0] != 0 && strcmp(name, c->node_name[k]) == 0)
 				config_problem(w,
 					       "nodelist.node.name = %s: nodes %u and %u have this "
 					       "name, so commands that use it are refused",
-					       c->node_name[i], c->nodes.node_id[k],
-					       c->nodes.node_id[i]);
-		if (!number_read(c->node_name[i], UINT32_MAX, &number))
-			continue;
-		for (uint32_t k = 0; k < c->nodes.count; k++)
-			if (k != i && c->nodes.node_id[k] == number)
+					       name, id[k], id[i]);
+			if (k != i && id[k] == number)
 				config_problem(
 					w,
 					"nodelist.node.name = %s: the name of node %u is the id of "
 					"node %u, so commands that use it are refused",
-					c->node_name[i], c->nodes.node_id[i], c->nodes.node_id[k]);
+					name, id[i], id[k]);
+		}
 	}
 }
 
@@ -181,31 +179,19 @@ static bool warn_of_missing_times(const struct config_items *items, const struct
 				  unsigned long long takeover, struct config_problems *w)
 {
 	bool timeout = config_find(items, DEVICE "timeout") != NULL;
-	bool sync = config_find(items, DEVICE "sync_timeout") != NULL;
-	char taken[80];
-	char advice[80];
 
-	if (timeout && sync)
+	if (timeout && config_find(items, DEVICE "sync_timeout") != NULL)
 		return false;
-	if (timeout || sync) {
-		(void)snprintf(taken, sizeof(taken), "%u",
-			       timeout ? y->sync_timeout_ms : y->timeout_ms);
-		(void)snprintf(advice, sizeof(advice), "%stimeout: %u", timeout ? "sync_" : "",
-			       timeout ? y->dead_ms : y->dead_ms / 2);
-	} else {
-		(void)snprintf(taken, sizeof(taken), "%u, and %u for sync_timeout", y->timeout_ms,
-			       y->sync_timeout_ms);
-		(void)snprintf(advice, sizeof(advice), "timeout: %u and sync_timeout: %u",
-			       y->dead_ms / 2, y->dead_ms);
-	}
-	config_problem(w,
-		       DEVICE "%stimeout = (not given): corosync then uses %s, so a takeover from "
-			      "a dead node takes %llu.%llu s%s; set %s",
-		       timeout ? "sync_" : "", taken, takeover / 1000, takeover % 1000 / 100,
-		       warn_decided_ms(y) > timing_quorum_kept_ms(y)
-			       ? ", and a survivor can lose quorum"
-			       : "",
-		       advice);
+	config_problem(
+		w,
+		DEVICE "%stimeout = (not given): corosync then uses timeout %u and sync_timeout "
+		       "%u, so a takeover from "
+		       "a dead node takes %llu.%llu s%s; set timeout: %u and sync_timeout: %u",
+		timeout ? "sync_" : "", y->timeout_ms, y->sync_timeout_ms, takeover / 1000,
+		takeover % 1000 / 100,
+		warn_decided_ms(y) > timing_quorum_kept_ms(y) ? ", and a survivor can lose quorum"
+							      : "",
+		y->dead_ms / 2, y->dead_ms);
 	return true;
 }
 
@@ -288,22 +274,18 @@ static void warn_of_links(const struct config_items *items, const struct config 
 			  struct config_problems *w)
 {
 	enum { TOKEN_MS = 1000, INTERVAL_MS = 250, TIMEOUT_MS = 1000 };
-	static const char key[] = ".knet_ping_timeout";
 	const char *transport = config_find(items, "totem.transport");
 	uint32_t half_ms = c->policy.token_ms / 2;
+	uint64_t n = 0;
 
 	if (c->policy.token_ms >= TOKEN_MS || c->nodes.count < 2 ||
 	    (transport != NULL && strcmp(transport, "knet") != 0))
 		return;
-	for (uint32_t i = 0; i < items->count; i++) {
-		const char *end = strstr(items->item[i].key, key);
-		uint64_t n = 0;
-
-		/* A running corosync also lists the default, half_ms. Treat that as not given. */
-		if (end != NULL && end[sizeof(key) - 1] == 0 &&
-		    number_read(items->item[i].value, UINT32_MAX, &n) && n != half_ms)
+	/* A running corosync also lists the default, half_ms. Treat that as not given. */
+	for (const struct config_item *i = items->item; i < items->item + items->count; i++)
+		if (fnmatch("*.knet_ping_timeout", i->key, 0) == 0 &&
+		    number_read(i->value, UINT32_MAX, &n) && n != half_ms)
 			return;
-	}
 	config_problem(w,
 		       "totem.interface.knet_ping_timeout = (not given): with a token of %u ms a "
 		       "link that does not answer for %u ms counts as broken, which happens on a "

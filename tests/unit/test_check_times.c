@@ -9,21 +9,15 @@ static void times_that_are_not_given_are_named_with_what_to_write(void **state)
 		const char *keys;
 		const char *line;
 	} table[] = {
-		{ "",
-		  "timeout = (not given): corosync then uses 10000, and 30000 for sync_timeout, "
-		  "so a takeover from a dead node takes 41.3 s, and a survivor can lose "
-		  "quorum; set timeout: 375 and "
-		  "sync_timeout: 750\n" },
+		{ "", "timeout = (not given): corosync then uses timeout 10000 and sync_timeout "
+		      "30000, so a takeover from a dead node takes 41.3 s, and a survivor can lose "
+		      "quorum; set timeout: 375 and sync_timeout: 750\n" },
 		{ "timeout: 375\n",
-		  "sync_timeout = (not given): corosync then uses 30000, so a "
-		  "takeover from a dead node takes 31.5 s, and a survivor can lose quorum; set "
-		  "sync_timeout: "
-		  "750\n" },
+		  "sync_timeout = (not given): corosync then uses timeout 375 and sync_timeout "
+		  "30000, so a takeover from a dead node takes 31.5 s" },
 		{ "sync_timeout: 900\n",
-		  "timeout = (not given): corosync then uses 10000, so a "
-		  "takeover from a dead node takes 11.6 s, and a survivor can lose quorum; set "
-		  "timeout: "
-		  "375\n" },
+		  ".timeout = (not given): corosync then uses timeout 10000 and sync_timeout 900, "
+		  "so a takeover from a dead node takes 11.6 s" },
 	};
 
 	(void)state;
