@@ -37,15 +37,11 @@ static void take_algorithm(const struct config_items *items, const struct config
 		convert_note("algorithm: %s: qarb has only lms and ffsplit, so lms is used.",
 			     algorithm);
 	}
-	convert_key(c, KEY_algorithm,
-		    config_key_word(KEY_algorithm, lms ? ALGORITHM_LMS : ALGORITHM_FFSPLIT));
+	convert_key(c, KEY_algorithm, lms ? "lms" : "ffsplit");
 	if (!lms)
 		c->votes = 1;
 	if (strcasecmp(tie, "lowest") != 0)
-		convert_key(c, KEY_tie_breaker,
-			    strcasecmp(tie, "highest") == 0
-				    ? config_key_word(KEY_tie_breaker, TIE_HIGHEST)
-				    : tie);
+		convert_key(c, KEY_tie_breaker, strcasecmp(tie, "highest") == 0 ? "highest" : tie);
 }
 
 static void take_host(const struct config_items *items, struct convert *c)

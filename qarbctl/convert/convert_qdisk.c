@@ -227,11 +227,11 @@ static void take_reboots(xmlNode *q, struct convert *c)
 	bool reboots = xml_number(q, "reboot", 1, 1) != 0;
 
 	if (!kills)
-		convert_key(c, KEY_evict, config_key_word(KEY_evict, false));
+		convert_key(c, KEY_evict, "off");
 	if (c->heuristics.count == 0 || !reboots)
 		return;
 	if (kills) {
-		convert_key(c, KEY_evict_on_score, config_key_word(KEY_evict_on_score, true));
+		convert_key(c, KEY_evict_on_score, "on");
 		convert_note("reboot: qdiskd rebooted a node whose score was too low. With qarb, "
 			     "the fit nodes fence such a node (evict_on_score). If no node is fit, "
 			     "none is fenced. Fencing must be configured in Pacemaker.");
@@ -245,17 +245,15 @@ static void take_reboots(xmlNode *q, struct convert *c)
 static void take_schedule(xmlNode *q, struct convert *c)
 {
 	char scheduler[32];
-	char text[16];
 	uint32_t priority = xml_number(q, "priority", 99, 0);
 
 	if (xml_attribute(q, "scheduler", scheduler, sizeof(scheduler)) &&
 	    strcasecmp(scheduler, "fifo") == 0)
-		convert_key(c, KEY_scheduler, config_key_word(KEY_scheduler, SCHEDULER_FIFO));
+		convert_key(c, KEY_scheduler, "fifo");
 	else if (strcasecmp(scheduler, "other") == 0)
 		convert_note("scheduler=other: left out: on a busy machine it costs the vote.");
-	(void)snprintf(text, sizeof(text), "%u", priority);
 	if (priority > 1)
-		convert_key(c, KEY_priority, text);
+		conf_set_number(c->file, QARB "priority", priority);
 }
 
 static void take_times(xmlNode *root, xmlNode *q)
