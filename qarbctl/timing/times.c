@@ -1,18 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/timing/times.h"
 
-#include <string.h>
-
-#include "base/util.h"
 #include "qarbctl/disk/disk_latency.h"
 
 static void times_policy_for(uint32_t token_ms, uint32_t consensus_ms, uint32_t dead_ms,
 			     struct policy *p)
 {
-	memset(p, 0, sizeof(*p));
-	p->token_ms = token_ms;
-	p->consensus_ms = consensus_ms;
-	p->dead_ms = dead_ms;
+	*p = (struct policy){ .token_ms = token_ms,
+			      .consensus_ms = consensus_ms,
+			      .dead_ms = dead_ms };
 	p->timeout_ms = dead_ms / 2;
 	p->sync_timeout_ms = dead_ms;
 	timing_derive(p);
@@ -119,17 +115,15 @@ static uint64_t late_failover_ms(const struct policy *p, uint64_t takeover_ms, u
 
 struct times_advance times_advance(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms)
 {
-	struct times_advance a = { 0 };
+	struct times_advance a = { .ring_ms = timing_ring_ms(p) };
 
 	a.decided_ms = takeover_ms + p->interval_ms + times_round_trips_ms(p, beat_ms);
-	a.ring_ms = timing_ring_ms(p);
 	a.in_time = a.decided_ms <= a.ring_ms;
 	a.by_token = p->consensus_ms == p->token_ms + p->token_ms / 5;
-	if (!a.in_time) {
-		a.missing_ms = a.decided_ms - a.ring_ms;
-		a.raise_ms = times_raise_ms(p, takeover_ms,
-					    late_failover_ms(p, takeover_ms, beat_ms), &a);
-	}
+	if (a.in_time)
+		return a;
+	a.missing_ms = a.decided_ms - a.ring_ms;
+	a.raise_ms = times_raise_ms(p, takeover_ms, late_failover_ms(p, takeover_ms, beat_ms), &a);
 	return a;
 }
 

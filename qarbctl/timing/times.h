@@ -3,6 +3,7 @@
 #ifndef QARBCTL_TIMING_TIMES_H
 #define QARBCTL_TIMING_TIMES_H
 
+#include "base/util.h"
 #include "model/timing.h"
 
 enum {
@@ -14,14 +15,19 @@ enum {
 	TIMES_ROUND_TRIP_MS_MAX = 10000,
 };
 
-enum times_bound {
-	TIMES_BY_TOKEN = 0, /* three quarters of the token */
-	TIMES_BY_DETECTION, /* with a larger dead_ms the survivors would agree too late */
-	TIMES_BY_LEAST,	    /* DEAD_MS_LEAST */
-	TIMES_BY_STORAGE,   /* what the slowest heartbeat needs */
-	TIMES_BY_MOST,	    /* DEAD_MS_MAX */
-	TIMES_BY_LINE,	    /* what a heartbeat needs that loses packets */
-};
+/* What can determine dead_ms. */
+/* clang-format off */
+#define TIMES_BOUNDS(X) \
+	X(TIMES_BY_TOKEN, "three quarters of the token: the survivors of a dead node agree before " \
+			  "corosync's next membership") \
+	X(TIMES_BY_DETECTION, "the largest value with which the survivors of a dead node agree " \
+			      "before corosync's next membership") \
+	X(TIMES_BY_LEAST, "the smallest value with which a busy machine does not look dead") \
+	X(TIMES_BY_STORAGE, "enough for a heartbeat that takes twice as long as the slowest recent one") \
+	X(TIMES_BY_MOST, "the maximum") \
+	X(TIMES_BY_LINE, "enough for a heartbeat that loses three packets in a row")
+/* clang-format on */
+enum times_bound { TIMES_BOUNDS(ROW_ID) };
 
 struct times_suggestion {
 	struct policy policy;	/* dead_ms, timeout, sync_timeout and what follows from them */

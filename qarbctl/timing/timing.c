@@ -4,7 +4,6 @@
 
 #include <corosync/cmap.h>
 
-#include "base/util.h"
 #include "client/cmap_connect.h"
 #include "config/confile.h"
 #include "qarbctl/shared/ctl.h"
@@ -21,12 +20,12 @@ static const char timing_help[] =
 	"  -c, --config=FILE     read this file instead of asking the daemon\n"
 	"  -o, --output-as=FORM  text (default), xml or json\n";
 
-void timing_view_complete(struct timing_view *v)
+/* in: v->policy, source, live, suggest, round_trip_ms.  out: the rest. */
+static void timing_view_complete(struct timing_view *v)
 {
 	v->beat_ms_max = 0;
 	v->takeover_ms_max = timing_own_takeover_ms(&v->policy);
-	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count && i < ARBITERS_MAX;
-	     i++) {
+	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count; i++) {
 		for (uint32_t k = 0; k < NODES_MAX; k++) {
 			const struct peer_status *p = &v->live->arb.disk[i].peer[k];
 

@@ -17,8 +17,6 @@ struct timing_view {
 	struct times_suggestion suggestion;
 };
 
-/* in: v->policy, source, live, suggest, round_trip_ms.  out: the rest. */
-void timing_view_complete(struct timing_view *v);
 void timing_print(const struct timing_view *v);
 void timing_emit(const struct timing_view *v, enum command_form form);
 

@@ -1,31 +1,22 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <inttypes.h>
-#include <stdio.h>
+#include <stdarg.h>
 
 #include "config/config.h"
 #include "qarbctl/timing/timing.h"
 
-static const char *timing_bound(enum times_bound bound)
-{
-	static const char *const words[] = {
-		[TIMES_BY_TOKEN] = "three quarters of the token: the survivors of a dead node "
-				   "agree before corosync's next membership",
-		[TIMES_BY_DETECTION] = "the largest value with which the survivors of a dead node "
-				       "agree before corosync's next membership",
-		[TIMES_BY_LEAST] =
-			"the smallest value with which a busy machine does not look dead",
-		[TIMES_BY_STORAGE] =
-			"enough for a heartbeat that takes twice as long as the slowest recent one",
-		[TIMES_BY_MOST] = "the maximum",
-		[TIMES_BY_LINE] = "enough for a heartbeat that loses three packets in a row",
-	};
+static const char *const timing_bounds[] = { TIMES_BOUNDS(ROW_WORD) };
 
-	return COMMAND_WORD(words, bound);
-}
-
-static void print_time(const char *name, uint64_t ms, const char *why)
+__attribute__((format(printf, 3, 4))) static void print_time(const char *name, uint64_t ms,
+							     const char *why, ...)
 {
-	(void)printf("  %-14s %7" PRIu64 " ms  %s\n", name, ms, why);
+	va_list ap;
+
+	(void)printf("  %-14s %7" PRIu64 " ms  ", name, ms);
+	va_start(ap, why);
+	(void)vprintf(why, ap);
+	va_end(ap);
+	(void)putchar('\n');
 }
 
 static void print_values(const struct policy *p)
@@ -67,22 +58,18 @@ static void print_values(const struct policy *p)
 
 static void print_live_takeover(const struct timing_view *v)
 {
-	for (uint32_t i = 0; i < v->live->arb.arbiter_count && i < ARBITERS_MAX; i++) {
-		const struct disk_status *d = &v->live->arb.disk[i];
+	for (uint32_t i = 0; i < v->live->arb.arbiter_count; i++) {
+		const struct peer_status *peers = v->live->arb.disk[i].peer;
 
 		(void)printf("takeover time of each node, from its slot on %s\n",
 			     v->live->disk[i].name);
-		for (uint32_t k = 0; k < NODES_MAX; k++) {
-			const struct peer_status *p = &d->peer[k];
-
-			if (p->node_id == 0)
-				continue;
-			(void)printf("  %-14u %7" PRIu64
-				     " ms  %s, slowest recent heartbeat %u ms%s\n",
-				     p->node_id, p->takeover_ms,
-				     status_node_name(v->live, p->node_id), p->beat_ms_max,
-				     p->live ? "" : ", not live");
-		}
+		for (const struct peer_status *p = peers; p < peers + NODES_MAX; p++)
+			if (p->node_id != 0)
+				(void)printf("  %-14u %7" PRIu64
+					     " ms  %s, slowest recent heartbeat %u ms%s\n",
+					     p->node_id, p->takeover_ms,
+					     status_node_name(v->live, p->node_id), p->beat_ms_max,
+					     p->live ? "" : ", not live");
 	}
 }
 
@@ -126,15 +113,12 @@ static void timing_advice(const struct timing_view *v, const struct policy *p, u
 static void print_advance(const struct timing_view *v, const struct policy *p, uint64_t takeover_ms)
 {
 	struct times_advance a = times_advance(p, takeover_ms, v->beat_ms_max);
-	char why[200];
 
-	(void)snprintf(
-		why, sizeof(why),
-		"takeover time, interval_ms and some disk accesses: the survivors agree %" PRIu64
-		" ms %s corosync's next membership, which takes %" PRIu64 " ms or more",
-		a.in_time ? a.ring_ms - a.decided_ms : a.missing_ms,
-		a.in_time ? "before" : "too late for", a.ring_ms);
-	print_time("advance", a.decided_ms, why);
+	print_time("advance", a.decided_ms,
+		   "takeover time, interval_ms and some disk accesses: the survivors agree %" PRIu64
+		   " ms %s corosync's next membership, which takes %" PRIu64 " ms or more",
+		   a.in_time ? a.ring_ms - a.decided_ms : a.missing_ms,
+		   a.in_time ? "before" : "too late for", a.ring_ms);
 }
 
 static void print_change(const struct timing_view *v, const struct policy *p, uint64_t takeover_ms)
@@ -159,42 +143,32 @@ static void print_change(const struct timing_view *v, const struct policy *p, ui
 static void print_meaning(const struct timing_view *v)
 {
 	const struct policy *p = &v->policy;
-	uint64_t detection_ms = timing_detection_ms(p);
-	uint64_t trips_ms = times_round_trips_ms(p, v->beat_ms_max);
-	char why[160];
+	uint64_t failover_ms = times_failover_ms(p, v->takeover_ms_max, v->beat_ms_max);
 
 	(void)printf("results\n");
-	(void)snprintf(why, sizeof(why),
-		       "settle_ms + interval_ms, if no node is dead; corosync waits for %" PRIu64
-		       " ms",
-		       times_decision_limit_ms(p));
-	print_time("decision", times_worst_decision_ms(p), why);
+	print_time("decision", times_worst_decision_ms(p),
+		   "settle_ms + interval_ms, if no node is dead; corosync waits for %" PRIu64 " ms",
+		   times_decision_limit_ms(p));
 	print_advance(v, p, v->takeover_ms_max);
 	if (times_advance(p, v->takeover_ms_max, v->beat_ms_max).in_time)
-		(void)snprintf(why, sizeof(why),
-			       "equals detection, because the survivors agree earlier");
+		print_time("failover", failover_ms,
+			   "equals detection, because the survivors agree earlier");
 	else
-		(void)snprintf(
-			why, sizeof(why),
-			v->beat_ms_max != 0
-				? "%s, plus 4 heartbeats at the slowest recent speed (%" PRIu64
-				  " ms)"
-				: "%s, plus a few disk accesses (at most interval_ms, %" PRIu64
-				  " ms)",
-			v->takeover_ms_max <= detection_ms
-				? "detection, which covers the takeover time"
-				: "the takeover time, which is longer than detection",
-			trips_ms);
-	print_time("failover", times_failover_ms(p, v->takeover_ms_max, v->beat_ms_max), why);
+		print_time("failover", failover_ms, "%s, plus %s%" PRIu64 " ms)",
+			   v->takeover_ms_max <= timing_detection_ms(p)
+				   ? "detection, which covers the takeover time"
+				   : "the takeover time, which is longer than detection",
+			   v->beat_ms_max != 0 ? "4 heartbeats at the slowest recent speed ("
+					       : "a few disk accesses (at most interval_ms, ",
+			   times_round_trips_ms(p, v->beat_ms_max));
 	print_time("pause", p->timeout_ms - p->timeout_ms / 3,
 		   "2/3 of timeout: if its machine pauses for longer, a node that needs the vote "
 		   "can lose quorum for a moment");
 	print_time("stale flag", timing_detection_ms(p),
 		   "a node that resumes after a freeze (of corosync, the kernel or a virtual "
-		   "machine) may");
-	(void)printf("  %-14s %7s     show its old quorum until corosync's next membership: token "
-		     "+ consensus.\n  %-14s %7s     Only fencing and watchdogs close that gap\n",
-		     "", "", "", "");
+		   "machine) may\n%29sshow its old quorum until corosync's next membership: token "
+		   "+ consensus.\n%29sOnly fencing and watchdogs close that gap",
+		   "", "");
 	print_change(v, p, v->takeover_ms_max);
 }
 
@@ -219,24 +193,25 @@ static void print_suggestion(const struct timing_view *v)
 {
 	const struct policy *p = &v->suggestion.policy;
 	uint64_t takeover_ms = timing_own_takeover_ms(p);
+	uint64_t failover_ms = times_failover_ms(p, takeover_ms, v->beat_ms_max);
 
 	(void)printf("suggestion for token %u ms, consensus %u ms\n", p->token_ms, p->consensus_ms);
-	print_time("dead_ms", p->dead_ms, timing_bound(v->suggestion.bound));
+	print_time("dead_ms", p->dead_ms, "%s", timing_bounds[v->suggestion.bound]);
 	print_time("timeout", p->timeout_ms,
 		   "half of dead_ms: the vote is renewed three times within this time");
 	print_time("sync_timeout", p->sync_timeout_ms,
 		   "the same as dead_ms: a decision takes less time, and the vote of a dead node "
 		   "ends soon");
-	print_time("takeover (X)", takeover_ms,
+	print_time("takeover (X)", takeover_ms, "%s",
 		   takeover_ms <= timing_detection_ms(p)
 			   ? "ends before corosync notices a dead node"
 			   : "longer than corosync needs to notice a dead node, which delays each "
 			     "failover");
 	print_advance(v, p, takeover_ms);
-	print_time("failover", times_failover_ms(p, takeover_ms, v->beat_ms_max),
+	print_time("failover", failover_ms,
 		   "from the loss of power of a node to the vote of the survivors");
 	if (v->round_trip_ms != 0)
-		print_line(v, times_failover_ms(p, takeover_ms, v->beat_ms_max));
+		print_line(v, failover_ms);
 	if (v->beat_ms_max == 0)
 		(void)printf("  the speed of the storage is not known: see 'qarbctl disk probe'\n");
 	print_change(v, p, takeover_ms);
@@ -265,8 +240,7 @@ void timing_print(const struct timing_view *v)
 static void emit_live(struct emit *e, const struct timing_view *v)
 {
 	field_open(e, FIELD_LIST, "nodes", "The running daemon's view of the nodes.");
-	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count && i < ARBITERS_MAX;
-	     i++) {
+	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count; i++) {
 		for (uint32_t k = 0; k < NODES_MAX; k++) {
 			const struct peer_status *p = &v->live->arb.disk[i].peer[k];
 
@@ -335,7 +309,7 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 		FIELD(&e, "failover_ms",
 		      times_failover_ms(s, timing_own_takeover_ms(s), v->beat_ms_max),
 		      "Failover time with these times.");
-		FIELD(&e, "because", timing_bound(v->suggestion.bound),
+		FIELD(&e, "because", timing_bounds[v->suggestion.bound],
 		      "What determines this dead_ms, as free text.");
 		FIELD(&e, "token_ms", s->token_ms, "totem.token; only --round-trip can change it.");
 		FIELD(&e, "consensus_ms", s->consensus_ms, "totem.consensus with that token.");
