@@ -46,6 +46,8 @@ void config_add(struct config_items *items, const char *key, const char *value);
 const char *config_find(const struct config_items *items, const char *key);
 /* returns: whether a quorum device of any model is configured. */
 bool config_has_device(const struct config_items *items);
+/* returns: whether the device has no votes, which is how `qarbctl alone` leaves it. */
+bool config_is_alone(const struct config_items *items);
 /* Iterate over the distinct NAMEs of the keys prefix.NAME.anything, in the order of the items.
  * in and out: at, 0 at first.  returns: false after the last name. */
 bool config_next_name(const struct config_items *items, const char *prefix, uint32_t *at,

@@ -91,9 +91,12 @@ static void config_check_device_votes(struct config_parser *p, uint32_t total, u
 	bool given = config_text(p, KEY_device_votes) != NULL;
 	const char *why = "with ffsplit the device only decides between two halves";
 
-	/* A single node needs no device. */
+	/* A single node needs no device, and neither does one with most of the votes. */
 	if ((lms && total == 1) || (given ? p->c->device_votes == needed : derived))
 		return;
+	for (uint32_t i = 0; i < p->c->nodes.count; i++)
+		if (config_is_alone(p->items) && 2 * p->c->nodes.votes[i] > total)
+			return;
 	if (lms)
 		why = given ? "with lms, the last node and the device must form a majority"
 			    : "corosync derives the value only if each node has one vote, and "

@@ -41,6 +41,13 @@ bool config_has_device(const struct config_items *items)
 	return model != NULL && model[0] != 0;
 }
 
+bool config_is_alone(const struct config_items *items)
+{
+	const char *votes = config_find(items, DEVICE "votes");
+
+	return votes != NULL && strcmp(votes, "0") == 0;
+}
+
 bool config_next_name(const struct config_items *items, const char *prefix, uint32_t *at,
 		      char *name, size_t size)
 {

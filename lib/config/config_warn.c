@@ -24,7 +24,12 @@ static void warn_of_votes(struct config_parser *p, const struct config *c)
 				       "partitions are compared",
 				       c->nodes.node_id[i]);
 	}
-	if (!equal)
+	if (config_is_alone(p->items))
+		config_complain(
+			p, KEY_device_votes,
+			"one node has quorum by itself, and the arbiter decides nothing; when "
+			"another node or the arbiter is back, run 'qarbctl alone --undo' there");
+	else if (!equal)
 		config_problem(p->problems,
 			       "nodelist.node.quorum_votes = (unequal): the partition with more "
 			       "votes wins, not the one with more nodes; see qarbctl explain");
