@@ -16,6 +16,8 @@ static const char main_help[] =
 	"  timeline    show what happened in the last failover, in milliseconds\n"
 	"  timing      show the times that follow from the configuration, and why\n"
 	"  setup       make qarb the quorum device of a running cluster\n"
+	"  arbiter     list, add, replace and remove the arbiters of the cluster\n"
+	"  alone       let the last node go on without its arbiter\n"
 	"  check       check the configuration file\n"
 	"  convert     convert the configuration of another quorum device to qarb\n"
 	"  explain     show who would win each split of the cluster, and why\n"
@@ -52,6 +54,8 @@ static const struct command_choice main_commands[] = {
 	{ "monitor", monitor_main },
 	{ "timeline", timeline_main },
 	{ "setup", setup_main },
+	{ "arbiter", arbiter_main },
+	{ "alone", alone_main },
 	{ "step", step_main },
 	{ NULL, NULL },
 };

@@ -58,6 +58,9 @@ void change_begin(struct conf *f)
 	const char *old = node_load(NODE_SAVED "/old.conf");
 
 	(void)setvbuf(stdout, NULL, _IOLBF, 0);
+	if (access(CHANGE_ALONE, F_OK) == 0)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "this node runs alone: first run 'qarbctl alone --undo'");
 	conf_load(f, NULL);
 	unfinished = node_load(NODE_SAVED "/new.conf");
 	/* The saved files mean nothing if corosync.conf was edited since. */
@@ -356,15 +359,19 @@ static void find_nodes(const struct change_options *o, const struct conf *f)
 		peers_await(c, crc32c_sum(after.text, strlen(after.text)) + (flags & FLAG_BACK));
 }
 
+bool node_may_maintain(void)
+{
+	return CHANGE_ASK("crm_attribute", "--query", "--name", NODE_MAINTENANCE_MARK) ||
+	       (CHANGE_ASK("crm_attribute", "--query", "--quiet", "--default=off", "--name",
+			   "maintenance-mode") &&
+		strpbrk(change_output, "tTyY1") == NULL && strcasecmp(change_output, "on") != 0);
+}
+
 /* Without qarbd these agents fail, and Pacemaker would move services. */
 static bool needs_maintenance(void)
 {
-	if (CHANGE_ASK("crm_attribute", "--query", "--name", NODE_MAINTENANCE_MARK))
-		return true;
-	if (CHANGE_ASK("crm_attribute", "--query", "--quiet", "--name", "maintenance-mode") &&
-	    (strpbrk(change_output, "tTyY1") != NULL || strcasecmp(change_output, "on") == 0))
-		return false;
-	return CHANGE_ASK("cibadmin", "--query", "--xpath",
+	return node_may_maintain() &&
+	       CHANGE_ASK("cibadmin", "--query", "--xpath",
 			  "//resources//*[@provider='qarb' or @type='fence_qarb']");
 }
 

@@ -217,14 +217,14 @@ static bool act_remove_keys(void)
 	return true;
 }
 
-static bool act_maintenance_on(void)
+bool node_maintenance_on(void)
 {
 	return CHANGE_RUN("crm_attribute", "--name", NODE_MAINTENANCE_MARK, "--update", "true") &&
 	       CHANGE_RUN("crm_attribute", "--name", "maintenance-mode", "--update", "true") &&
 	       CHANGE_RUN("crm_resource", "--wait", "--timeout=60s");
 }
 
-static bool act_maintenance_off(void)
+bool node_maintenance_off(void)
 {
 	return CHANGE_RUN("crm_attribute", "--name", "maintenance-mode", "--delete") &&
 	       CHANGE_RUN("crm_attribute", "--name", NODE_MAINTENANCE_MARK, "--delete");
@@ -395,8 +395,8 @@ static const struct {
 	{ "save", act_save },
 	{ "remove-keys", act_remove_keys },
 	{ "forget", act_forget },
-	{ "maintenance-on", act_maintenance_on },
-	{ "maintenance-off", act_maintenance_off },
+	{ "maintenance-on", node_maintenance_on },
+	{ "maintenance-off", node_maintenance_off },
 	{ "stop", act_stop },
 	{ "start", act_start },
 	{ "initialise", act_initialise },

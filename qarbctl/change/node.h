@@ -8,6 +8,8 @@
 
 /* The files of an unfinished change. */
 #define NODE_SAVED "/var/lib/qarb/change"
+/* The usual corosync.conf, while `qarbctl alone` is in force. */
+#define CHANGE_ALONE "/var/lib/qarb/alone.conf"
 /* A cluster property that exists while maintenance mode is on because of a change. */
 #define NODE_MAINTENANCE_MARK "qarb-change-maintenance"
 
@@ -43,6 +45,11 @@ const char *node_address(const struct conf *f, uint32_t id);
 bool node_has_arbiter(const struct config *c, const struct arbiter_config *a);
 /* Whether this node can open an arbiter. For a witness, blknet_why() has the reason. */
 bool node_reaches(const struct config *c, uint32_t arbiter);
+
+/* Whether Pacemaker runs, and maintenance mode is off or was switched on by a change. */
+bool node_may_maintain(void);
+bool node_maintenance_on(void);
+bool node_maintenance_off(void);
 
 /* Join the group of the running commands, or end the program. It also acts as a lock.
  * out: self, the index of this node.  returns: whether a command runs on another node. */

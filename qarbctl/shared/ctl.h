@@ -66,6 +66,8 @@ int report_main(int argc, char **argv);
 int monitor_main(int argc, char **argv);
 int timeline_main(int argc, char **argv);
 int disk_main(int argc, char **argv);
+int arbiter_main(int argc, char **argv);
+int alone_main(int argc, char **argv);
 int setup_main(int argc, char **argv);
 int step_main(int argc, char **argv); /* internal: one action of a change */
 

@@ -3,22 +3,24 @@
 #include "qarbctl/timing/timing.h"
 
 #include <corosync/cmap.h>
+#include <stdlib.h>
 
 #include "client/cmap_connect.h"
 #include "config/confile.h"
-#include "qarbctl/shared/ctl.h"
+#include "qarbctl/change/change.h"
 
 static const char timing_help[] =
-	"Usage: qarbctl timing [--suggest] [--round-trip=MS] [--config=FILE] "
-	"[--output-as=text|xml|json]\n"
+	"Usage: qarbctl timing [OPTION]...\n"
 	"Show every time that follows from the configuration, with its reason, and how long the\n"
 	"cluster will take to fail over.  The values are those of the running daemon.  If none\n"
 	"runs, they are those of the configuration file.\n"
 	"\n"
 	"  -s, --suggest         show the times that suit the cluster's token instead\n"
+	"      --apply           write those times into corosync.conf on all nodes, and reload\n"
+	"      --token=MS        suggest times for this totem.token; --apply writes it, too\n"
 	"      --round-trip=MS   suggest times for a lossy line to a witness this far away\n"
 	"  -c, --config=FILE     read this file instead of asking the daemon\n"
-	"  -o, --output-as=FORM  text (default), xml or json\n";
+	"  -o, --output-as=FORM  text (default), xml or json\n" CHANGE_HELP;
 
 /* in: v->policy, source, live, suggest, round_trip_ms.  out: the rest. */
 static void timing_view_complete(struct timing_view *v)
@@ -61,37 +63,53 @@ enum rc totem_ask(uint32_t *token_ms, uint32_t *consensus_ms)
 	return rc;
 }
 
-/* Require only the times of totem. The rest of the file may be wrong: people ask for a suggestion
- * before they configure the device, or because its times are refused. */
-static void timing_read_totem(const char *path, struct config *config)
+/* A consensus that was chosen for another token would be wrong for this one. */
+static void timing_set_token(struct conf *f, uint32_t token_ms)
 {
-	static struct config_items items;
-	static struct config_problems problems;
-	static struct config totem;
+	const char *old = config_find(&f->items, "totem.token");
 
-	ctl_read(path, &items);
-	if (config_parse(&items, config, &problems) == RC_OK)
+	if (token_ms == 0 || (old != NULL && strtoul(old, NULL, 10) == token_ms))
 		return;
-	config_totem(&items, &totem, &problems);
-	confile_show(stderr, "", &problems);
-	if (problems.count != 0)
-		command_exit(COMMAND_FAILED);
+	conf_set_number(f, "totem.token", token_ms);
+	if (config_find(&f->items, "totem.consensus") != NULL)
+		config_problem(&f->notes,
+			       "totem.consensus is removed, so that it follows the token.");
+	conf_remove(f, "totem.consensus");
 }
 
-static void timing_from_file(const char *path, struct timing_view *v)
+/* A suggestion needs only the times of totem. The rest of the file may be wrong: people ask for one
+ * before they configure the device, or because its times are refused. */
+static void timing_from_file(const struct conf *f, struct timing_view *v)
 {
-	static struct config config;
-	uint32_t token_ms;
-	uint32_t consensus_ms;
+	static struct config_problems problems;
+	static struct config config, totem;
 
-	(v->suggest ? timing_read_totem : ctl_config)(path, &config);
+	if (config_parse(&f->items, &config, &problems) != RC_OK && v->suggest)
+		config_totem(&f->items, &totem, &problems);
+	confile_show(stderr, "", &problems);
+	ctl_require(problems.count != 0 ? COMMAND_FAILED : COMMAND_DONE);
 	v->policy = config.policy;
-	v->source = path != NULL ? path : CTL_CONFIG;
-	if (path == NULL && totem_ask(&token_ms, &consensus_ms) == RC_OK) {
-		v->policy.token_ms = token_ms;
-		v->policy.consensus_ms = consensus_ms;
-		v->source = CTL_CONFIG ", and totem's times from corosync";
-	}
+}
+
+/* The speed of the storage is left out, so that each node and each run computes the same file. */
+static int timing_apply(const struct change_options *o, struct conf *f, struct timing_view *v)
+{
+	const struct policy *p = &v->suggestion.policy;
+
+	change_begin(f);
+	timing_set_token(f, (uint32_t)v->token_ms);
+	timing_from_file(f, v);
+	timing_view_complete(v);
+	if (p->token_ms != v->policy.token_ms || p->consensus_ms != v->policy.consensus_ms)
+		return command_refuse(COMMAND_UNSAFE,
+				      "this line needs --token=%u, and no totem.consensus",
+				      p->token_ms);
+	conf_set_times(f, p);
+	config_problem(&f->notes,
+		       "token %u ms: dead_ms: %u (now %u), timeout: %u, sync_timeout: %u",
+		       p->token_ms, p->dead_ms, v->policy.dead_ms, p->timeout_ms,
+		       p->sync_timeout_ms);
+	return change_apply(o, f);
 }
 
 /* returns: whether the daemon is running. */
@@ -112,10 +130,16 @@ static bool timing_from_daemon(struct timing_view *v)
 int timing_main(int argc, char **argv)
 {
 	struct timing_view v = { .suggest = false };
+	static struct conf f;
+	struct change_options o = { 0 };
+	bool apply = false;
 	enum command_form form = FORM_TEXT;
 	const char *config = NULL;
 	const struct command_option options[] = {
 		{ "suggest", 's', .flag = &v.suggest },
+		{ "apply", 0, .flag = &apply },
+		{ "token", 0, .number = &v.token_ms, .least = 300, .most = 600000 },
+		CHANGE_OPTIONS(o),
 		{ "round-trip", 0, .number = &v.round_trip_ms, .least = 1,
 		  .most = TIMES_ROUND_TRIP_MS_MAX },
 		{ "config", 'c', .text = &config },
@@ -125,9 +149,21 @@ int timing_main(int argc, char **argv)
 	const struct command_line line = { "timing", timing_help, options, 0, 0, NULL };
 
 	ctl_parse(&line, &argc, &argv);
-	v.suggest = v.suggest || v.round_trip_ms != 0;
-	if (config != NULL || !timing_from_daemon(&v))
-		timing_from_file(config, &v);
+	v.suggest = v.suggest || apply || v.token_ms != 0 || v.round_trip_ms != 0;
+	if (apply ? config != NULL || form != FORM_TEXT : o.yes || o.dry_run || o.no_ssh)
+		return command_refuse(COMMAND_USAGE, "--apply excludes --config and --output-as, "
+						     "and the options of a change need it");
+	if (apply)
+		return timing_apply(&o, &f, &v);
+	if (config != NULL || v.token_ms != 0 || !timing_from_daemon(&v)) {
+		conf_load(&f, config);
+		timing_set_token(&f, (uint32_t)v.token_ms);
+		timing_from_file(&f, &v);
+		v.source = config != NULL ? config : CTL_CONFIG;
+		if (config == NULL && v.token_ms == 0 &&
+		    totem_ask(&v.policy.token_ms, &v.policy.consensus_ms) == RC_OK)
+			v.source = CTL_CONFIG ", and totem's times from corosync";
+	}
 	timing_view_complete(&v);
 	if (form == FORM_TEXT)
 		timing_print(&v);

@@ -13,6 +13,7 @@ struct timing_view {
 	uint32_t beat_ms_max;	       /* slowest recent heartbeat of a live node, or 0 */
 	uint64_t takeover_ms_max;      /* maximum over the policy and all live nodes */
 	bool suggest;		       /* --suggest was given */
+	uint64_t token_ms;	       /* of --token, or 0 */
 	uint64_t round_trip_ms;	       /* of --round-trip, or 0 */
 	struct times_suggestion suggestion;
 };

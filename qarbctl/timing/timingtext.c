@@ -219,6 +219,8 @@ static void print_suggestion(const struct timing_view *v)
 		(void)printf("note: leave out totem.consensus and lower the token instead: that "
 			     "tolerates longer pauses, and with three or more nodes corosync needs "
 			     "a consensus above the token\n");
+	if (v->token_ms != 0 && p->token_ms == v->policy.token_ms)
+		(void)printf("totem {\n  token: %" PRIu64 "\n}\n", v->token_ms);
 	(void)printf("quorum {\n  device {\n    timeout: %u\n    sync_timeout: %u\n    qarb {\n"
 		     "      dead_ms: %u\n    }\n  }\n}\n",
 		     p->timeout_ms, p->sync_timeout_ms, p->dead_ms);
@@ -311,7 +313,8 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 		      "Failover time with these times.");
 		FIELD(&e, "because", timing_bounds[v->suggestion.bound],
 		      "What determines this dead_ms, as free text.");
-		FIELD(&e, "token_ms", s->token_ms, "totem.token; only --round-trip can change it.");
+		FIELD(&e, "token_ms", s->token_ms,
+		      "totem.token; only --token and --round-trip change it.");
 		FIELD(&e, "consensus_ms", s->consensus_ms, "totem.consensus with that token.");
 		emit_advance(&e, v, s, timing_own_takeover_ms(s));
 		field_close(&e);
