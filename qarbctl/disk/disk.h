@@ -7,7 +7,7 @@
 
 #include "disk/blkdev.h"
 #include "qarbctl/shared/ctl.h"
-#include "wire/headwire.h"
+#include "wire/slotwire.h"
 
 int disk_init_main(int argc, char **argv);
 int disk_list_main(int argc, char **argv);
@@ -82,13 +82,11 @@ int disk_load(const char *word, struct disk_header *h);
 
 /* Read what a new header needs from corosync.conf. An error ends the program.
  * in: required, whether a missing file is an error.
- * out: h, zero except for the cluster name, the slot map and the timings.
+ * out: c, only the cluster name, the nodes and the times.
  * returns: whether the timings need no warning. Either the file sets timeout and sync_timeout, or
  * it has no quorum device yet. Then the cluster is running, and all nodes publish theirs at once.
  */
-bool disk_defaults_read(const char *path, bool required, struct disk_header *h);
-/* Give a slot to each of these nodes. */
-void disk_defaults_map(struct disk_header *h, const uint32_t *node_id, uint32_t count);
+bool disk_defaults_read(const char *path, bool required, struct config *c);
 
 struct disk_ring {
 	bool silent;		      /* corosync's socket exists, but does not answer */
@@ -126,10 +124,64 @@ bool disk_content_mixed_headers(const uint8_t *disk);
 const char *disk_content_why(const uint8_t *disk, enum rc rc);
 
 /* Search for the signature of a filesystem, partition table or other format, using libblkid.
- * out: what, such as "a filesystem (ext4)"; empty if there is none.
- * returns: RC_OK: none | RC_BUSY: one was found | RC_IO. */
+ * out: what, such as "a filesystem (ext4)". If it is NULL, every signature is removed instead.
+ * returns: RC_OK: there is none | RC_BUSY: there is one | RC_IO. */
 RC_MUST_CHECK enum rc disk_content_signature(const char *device, char *what, size_t size);
-/* Remove every signature that disk_content_signature() finds.  returns: RC_OK | RC_IO. */
-RC_MUST_CHECK enum rc disk_content_wipe(const char *device);
+
+/* ---- disk_repair_slot.c: the block that replaces a corrupt slot */
+
+/* A summary of all valid slots. */
+struct disk_repair_found {
+	struct slot_map map;  /* from the newest value, or else from the header */
+	uint64_t counter;     /* the highest counter of any ballot */
+	uint64_t sequence;    /* the highest sequence of any slot */
+	struct timings times; /* the maximum of each time in the slots and the header */
+	bool one_of_several;  /* a node has used the disk together with other arbiters */
+};
+
+/* in: disk, HEADWIRE_DISK_SIZE bytes with header h. */
+void disk_repair_find(const uint8_t *disk, const struct disk_header *h,
+		      struct disk_repair_found *f);
+
+/* in: now_s, seconds since 1970; node_id, which must be in f's map.
+ * out: s, with `cast` unknown, an empty grant and all nodes pending, under a ballot higher than any
+ * other (doc/protocol.md#the-register). */
+void disk_repair_make(const struct disk_repair_found *f, uint32_t node_id, uint64_t now_s,
+		      struct slot *s);
+
+/* ---- disk_latency.c: latencies, and what they mean for dead_ms */
+
+enum {
+	DISK_LATENCY_FIRST_US = 125,
+	DISK_LATENCY_BUCKETS = 20, /* the last one has no upper bound */
+};
+
+struct disk_latency {
+	uint64_t count;
+	uint64_t sum_us;
+	uint64_t best_us, worst_us;
+	uint64_t bucket[DISK_LATENCY_BUCKETS];
+};
+
+void disk_latency_add(struct disk_latency *s, uint64_t us);
+/* returns: the upper bound of the bucket, exclusive. */
+uint64_t disk_latency_bucket_us(uint32_t bucket);
+/* returns: an upper bound for the given percentile, in thousandths; never more than the worst
+ * value. */
+uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille);
+
+/* in: beat_us, the duration of the slowest heartbeat.
+ * returns: the smallest dead_ms that tolerates such a heartbeat, and the recommended dead_ms. Both
+ * may be above DEAD_MS_MAX. */
+uint64_t disk_latency_least_dead_ms(uint64_t beat_us);
+uint64_t disk_latency_advised_dead_ms(uint64_t beat_us);
+/* out: text, one line with both values. A value above the maximum is never suggested. */
+void disk_latency_advise(uint64_t beat_us, char *text, size_t size);
+
+/* in: the latencies of a witness; written is empty without --write.
+ * out: round_trip_ms, for `qarbctl timing`; the times for it allow the slowest heartbeat.
+ * returns: the slowest heartbeat to expect, in microseconds. */
+uint64_t disk_latency_of_witness(const struct disk_latency *read,
+				 const struct disk_latency *written, uint64_t *round_trip_ms);
 
 #endif

@@ -7,33 +7,19 @@
 #include "qarbctl/disk/disk.h"
 #include "wire/witnessaddr.h"
 
-struct seek {
-	const uint8_t *uuid;
-	char path[BLKDEV_PATH_SIZE]; /* empty: not found */
-};
-
-static bool match_uuid(void *context, const struct blkdev_seen *d)
-{
-	struct seek *s = context;
-
-	if (memcmp(d->header->facts.uuid, s->uuid, UUID_SIZE) != 0)
-		return true;
-	(void)snprintf(s->path, sizeof(s->path), "%s", d->path);
-	return false;
-}
-
 void disk_replace(const char *device, const struct disk_header *h)
 {
-	uint8_t before[UUID_SIZE];
-	struct seek s = { .uuid = before };
+	struct blkdev_known old = { .used = true };
+	char path[BLKDEV_PATH_SIZE], other[BLKDEV_PATH_SIZE];
+	enum rc rc;
 
-	if (blkdev_recall(NULL, h->label, h->cluster_name, before) != RC_OK)
+	if (blkdev_recall(NULL, h->label, h->cluster_name, old.uuid) != RC_OK)
 		return;
-	blkdev_scan("", match_uuid, &s);
-	if (s.path[0] != 0)
+	rc = blkdev_find_label("", h->label, &old, path, other, sizeof(path));
+	if (rc == RC_OK || rc == RC_BUSY)
 		command_warn("%s: this node keeps using the old disk '%s', %s, which is still "
 			     "present; 'qarbctl disk accept %s' replaces it",
-			     device, h->label, s.path, device);
+			     device, h->label, path, device);
 	else if (blkdev_remember(NULL, h->label, h->cluster_name, h->facts.uuid) != RC_OK)
 		command_warn("%s: the state directory cannot be written (%s), so this node waits "
 			     "for the old disk '%s'",
@@ -43,8 +29,8 @@ void disk_replace(const char *device, const struct disk_header *h)
 /* Read the header of a disk of this cluster. */
 static void read_header(struct disk_header *h)
 {
+	static struct config d;
 	struct blkdev_facts facts;
-	struct disk_header d;
 	enum rc rc;
 
 	disk_open(false);

@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include "qarbctl/disk/disk.h"
-#include "wire/slotwire.h"
 
 bool disk_content_remains(const uint8_t *disk)
 {
@@ -66,15 +65,6 @@ const char *disk_content_why(const uint8_t *disk, enum rc rc)
 	return rc_text(rc);
 }
 
-static void enable_all_probes(blkid_probe probe)
-{
-	blkid_probe_enable_superblocks(probe, 1);
-	blkid_probe_set_superblocks_flags(probe, BLKID_SUBLKS_TYPE | BLKID_SUBLKS_USAGE |
-							 BLKID_SUBLKS_MAGIC);
-	blkid_probe_enable_partitions(probe, 1);
-	blkid_probe_set_partitions_flags(probe, BLKID_PARTS_MAGIC);
-}
-
 static void describe_signature(blkid_probe probe, char *what, size_t size)
 {
 	const char *type = "";
@@ -94,42 +84,26 @@ static void describe_signature(blkid_probe probe, char *what, size_t size)
 
 enum rc disk_content_signature(const char *device, char *what, size_t size)
 {
-	blkid_probe probe = blkid_new_probe_from_filename(device);
-	int found;
-
-	what[0] = 0;
-	if (!probe)
-		return RC_IO;
-	enable_all_probes(probe);
-	found = blkid_do_probe(probe);
-	if (found == 0)
-		describe_signature(probe, what, size);
-	blkid_free_probe(probe);
-	if (found == 0)
-		return RC_BUSY;
-	return found == 1 ? RC_OK : RC_IO;
-}
-
-enum rc disk_content_wipe(const char *device)
-{
 	blkid_probe probe = blkid_new_probe();
-	int fd = open(device, O_RDWR | O_CLOEXEC);
-	enum rc rc = RC_IO;
-	int found;
+	int fd = open(device, (what != NULL ? O_RDONLY : O_RDWR) | O_CLOEXEC);
+	int found = -1;
 
-	if (!probe || fd < 0 || blkid_probe_set_device(probe, fd, 0, 0) != 0)
-		goto out;
-	enable_all_probes(probe);
-	while ((found = blkid_do_probe(probe)) == 0) {
-		if (blkid_do_wipe(probe, 0) != 0)
-			goto out;
+	if (probe != NULL && fd >= 0 && blkid_probe_set_device(probe, fd, 0, 0) == 0) {
+		blkid_probe_enable_superblocks(probe, 1);
+		blkid_probe_set_superblocks_flags(probe, BLKID_SUBLKS_TYPE | BLKID_SUBLKS_USAGE |
+								 BLKID_SUBLKS_MAGIC);
+		blkid_probe_enable_partitions(probe, 1);
+		blkid_probe_set_partitions_flags(probe, BLKID_PARTS_MAGIC);
+		do
+			found = blkid_do_probe(probe);
+		while (found == 0 && what == NULL && blkid_do_wipe(probe, 0) == 0);
 	}
-	if (found == 1 && fsync(fd) == 0)
-		rc = RC_OK;
-out:
+	if (found == 0 && what != NULL)
+		describe_signature(probe, what, size);
+	if (what == NULL && fsync(fd) != 0)
+		found = -1;
 	if (fd >= 0)
 		(void)close(fd);
-	if (probe)
-		blkid_free_probe(probe);
-	return rc;
+	blkid_free_probe(probe);
+	return found == 0 ? RC_BUSY : found == 1 ? RC_OK : RC_IO;
 }

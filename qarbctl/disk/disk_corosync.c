@@ -8,18 +8,6 @@
 #include "model/timing.h"
 #include "qarbctl/disk/disk.h"
 
-/* A name that is too long is truncated, and then matches no disk. */
-static bool ask_cluster(cmap_handle_t handle, struct disk_ring *ring)
-{
-	char *name = NULL;
-	cs_error_t error = cmap_get_string(handle, "totem.cluster_name", &name);
-
-	if (error == CS_OK)
-		(void)snprintf(ring->cluster_name, sizeof(ring->cluster_name), "%s", name);
-	free(name);
-	return error == CS_OK || error == CS_ERR_NOT_EXIST;
-}
-
 /* corosync has no key for a node that it has never seen. A missing key only means "not a member" if
  * this corosync has itself joined a membership. */
 static enum rc ask_node(cmap_handle_t handle, uint32_t node_id, struct disk_ring *ring)
@@ -63,6 +51,7 @@ static uint32_t ask_outage(cmap_handle_t handle)
 enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
 {
 	cmap_handle_t handle;
+	char *name = NULL;
 	unsigned int error;
 	enum rc rc;
 
@@ -72,12 +61,13 @@ enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
 	ring->silent = rc != RC_OK && rc != RC_GONE;
 	if (rc != RC_OK)
 		return RC_GONE;
-	rc = RC_GONE;
-	ring->runs = ask_cluster(handle, ring);
-	if (ring->runs) {
-		ring->outage_ms = ask_outage(handle);
-		rc = ask_node(handle, node_id, ring);
-	}
+	error = cmap_get_string(handle, "totem.cluster_name", &name);
+	ring->runs = error == CS_OK || error == CS_ERR_NOT_EXIST;
+	/* A name that is too long is truncated, and then matches no disk. */
+	(void)snprintf(ring->cluster_name, sizeof(ring->cluster_name), "%s", name ? name : "");
+	free(name);
+	ring->outage_ms = ask_outage(handle);
+	rc = ring->runs ? ask_node(handle, node_id, ring) : RC_GONE;
 	(void)cmap_finalize(handle);
 	return rc;
 }

@@ -6,7 +6,6 @@
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/status/statustext.h"
 #include "cli/emit.h"
-#include "wire/slotwire.h"
 
 struct disk_slot {
 	enum rc copy_rc[SLOTWIRE_COPIES];
@@ -172,20 +171,14 @@ static void show_text(const struct disk_header *h)
 	}
 }
 
-static void json_ballot(struct emit *j, const char *key, const struct ballot *b)
+/* in: k, of a proposal under this ballot, or NULL. */
+static void json_ballot(struct emit *j, const char *key, const struct ballot *b, const uint64_t *k)
 {
 	emit_object(j, key);
 	emit_number(j, "counter", b->counter);
 	emit_number(j, "node", b->node_id);
-	emit_close(j);
-}
-
-static void json_number(struct emit *j, const char *key, const struct proposal_id *n)
-{
-	emit_object(j, key);
-	emit_number(j, "counter", n->ballot.counter);
-	emit_number(j, "node", n->ballot.node_id);
-	emit_number(j, "k", n->k);
+	if (k != NULL)
+		emit_number(j, "k", *k);
 	emit_close(j);
 }
 
@@ -220,7 +213,7 @@ static void json_value(struct emit *j, const struct agreed_state *v)
 {
 	emit_object(j, "value");
 	emit_object(j, "grant");
-	json_number(j, "number", &v->grant.number);
+	json_ballot(j, "number", &v->grant.number.ballot, &v->grant.number.k);
 	json_ring(j, &v->grant.ring, &v->grant.members);
 	json_set(j, "slots", v->grant.set);
 	emit_bool(j, "next_ring", v->grant.ahead == AHEAD_ON);
@@ -260,17 +253,17 @@ static void json_slot(struct emit *j, const struct slot *s)
 	emit_number(j, "weight", s->weight);
 	emit_bool(j, "watchdog_armed", s->watchdog_armed);
 	emit_number(j, "watchdog_ms", s->watchdog_ms);
-	json_ballot(j, "mbal", &s->mbal);
-	json_ballot(j, "leading", &s->leading);
-	json_number(j, "bal", &s->bal);
-	json_number(j, "seen", &s->seen);
+	json_ballot(j, "mbal", &s->mbal, NULL);
+	json_ballot(j, "leading", &s->leading, NULL);
+	json_ballot(j, "bal", &s->bal.ballot, &s->bal.k);
+	json_ballot(j, "seen", &s->seen.ballot, &s->seen.k);
 	json_value(j, &s->value);
 	emit_text(j, "cast", COMMAND_WORD(cast_kind_words, s->cast));
-	json_number(j, "cast_number", &s->cast_number);
+	json_ballot(j, "cast_number", &s->cast_number.ballot, &s->cast_number.k);
 	/* Always zero; the field stays for programs that read it. */
 	emit_list(j, "other");
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
-		json_number(j, NULL, &none);
+		json_ballot(j, NULL, &none.ballot, &none.k);
 	emit_close(j);
 	emit_number(j, "reads_format", slot_reads(s, READS_AHEAD) ? 2 : 1);
 	emit_list(j, "poison");

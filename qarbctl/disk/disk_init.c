@@ -9,7 +9,6 @@
 #include "disk/blkstack.h"
 #include "qarbctl/disk/disk.h"
 #include "sys/clock.h"
-#include "wire/slotwire.h"
 
 enum {
 	INTERVAL_MS_UNKNOWN = 1000, /* assumed for a slot that cannot be decoded */
@@ -28,9 +27,8 @@ struct init {
 	bool own;	  /* a disk with this cluster's name is known to be this cluster's */
 	bool take_unused; /* such a disk may be overwritten if no node has written to it */
 	const char *hint; /* ends a refusal that --force overrides */
-	bool timings_given;
+	bool default_timings;
 	struct blkdev_facts facts;
-	struct disk_header header;
 };
 
 /* returns: DEVICE. */
@@ -59,50 +57,48 @@ static const char *parse_options(struct init *i, int argc, char **argv)
 	return argv[0];
 }
 
-/* in: text, a comma-separated list of node ids. */
-static bool parse_nodes(const char *text, struct members *m)
+/* Replace the nodes.  in: text, a comma-separated list of node ids. */
+static bool parse_nodes(const char *text, struct nodelist *nodes)
 {
+	struct members m = { 0 };
 	char id[16];
 	uint64_t n = 0;
 
-	memset(m, 0, sizeof(*m));
-	for (;; text++) {
+	do {
 		size_t length = strcspn(text, ",");
 
 		(void)snprintf(id, sizeof(id), "%.*s", (int)length, text);
 		if (length >= sizeof(id) || !number_read(id, UINT32_MAX, &n) || n == 0 ||
-		    members_contain(m, (uint32_t)n) || !members_add(m, (uint32_t)n))
+		    members_contain(&m, (uint32_t)n) || !members_add(&m, (uint32_t)n))
 			return false;
 		text += length;
-		if (*text == 0)
-			return true;
-	}
+	} while (*text++ != 0);
+	nodes->count = m.count;
+	memcpy(nodes->node_id, m.node_id, sizeof(m.node_id));
+	return true;
 }
 
-/* Make the header from the options and corosync.conf. */
-static void fill_header(struct init *i)
+/* Read corosync.conf, and let the options override it. out: c. */
+static void read_config(struct init *i, struct config *c)
 {
-	struct disk_header *h = &i->header;
-	const char *path = i->config ? i->config : CTL_CONFIG;
-	struct members nodes;
 	/* The file is needed only for what the options do not give. */
 	bool required = i->config || !i->cluster || !i->nodes;
 
-	i->timings_given = disk_defaults_read(path, required, h);
-	if (i->nodes && !parse_nodes(i->nodes, &nodes))
+	i->config = i->config ? i->config : CTL_CONFIG;
+	i->default_timings = !disk_defaults_read(i->config, required, c);
+	if (i->nodes && !parse_nodes(i->nodes, &c->nodes))
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "--nodes=%s: must be a comma-separated list of at most %d different "
 			     "node ids above 0",
 			     i->nodes, NODES_MAX);
-	if (i->nodes)
-		disk_defaults_map(h, nodes.node_id, nodes.count);
-	if (h->facts.map.count == 0)
-		COMMAND_FAIL(COMMAND_FAILED, "%s: no nodelist: give --nodes ID,...", path);
+	if (c->nodes.count == 0)
+		COMMAND_FAIL(COMMAND_FAILED, "%s: no nodelist: give --nodes ID,...", i->config);
 	/* Do not print a name that contains a line break. */
-	if (i->cluster && !config_copy_name(h->cluster_name, i->cluster))
+	if (i->cluster && !config_copy_name(c->cluster_name, i->cluster))
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "--cluster=%s: must be at most 63 characters without blanks",
 			     strpbrk(i->cluster, "\r\n") ? "" : i->cluster);
+	i->cluster = c->cluster_name;
 }
 
 static void check_stack(uint64_t dev)
@@ -215,7 +211,7 @@ static void check_quorum_disk(struct init *i, const struct disk_header *h)
 {
 	uint32_t states = disk_content_states(disk_now, h);
 
-	if (strcmp(h->cluster_name, i->header.cluster_name) != 0)
+	if (strcmp(h->cluster_name, i->cluster) != 0)
 		disk_fail(COMMAND_UNSAFE, "quorum disk '%s' of another cluster, '%s'%s", h->label,
 			  h->cluster_name, i->hint);
 	if (i->own || (i->take_unused && states == 1U << SLOT_NEVER))
@@ -305,41 +301,46 @@ static enum rc write_image(const struct disk_header *h, int fd)
 }
 
 /* The other nodes use the header's timings for a node until that node has published its own. */
-static void warn_of_timings(const struct init *i)
+static void warn_of_timings(const struct init *i, const struct disk_header *h)
 {
-	uint64_t takeover_ms = timing_takeover_ms(&i->header.facts.timings);
+	uint64_t takeover_ms = timing_takeover_ms(&h->facts.timings);
 
-	if (!i->timings_given)
+	if (i->default_timings)
 		command_warn("quorum.device.timeout and sync_timeout are not in %s: with "
 			     "corosync's defaults a node that starts first waits %llu.%llu s for "
 			     "the others (give --config)",
-			     i->config ? i->config : CTL_CONFIG,
-			     (unsigned long long)takeover_ms / 1000,
+			     i->config, (unsigned long long)takeover_ms / 1000,
 			     (unsigned long long)takeover_ms % 1000 / 100);
 }
 
-static void write_disk(struct init *i)
+static void write_disk(const struct init *i, const struct config *c)
 {
-	struct disk_header *h = &i->header;
+	struct disk_header header = { .version = HEADWIRE_VERSION,
+				      .version_oldest = HEADWIRE_VERSION,
+				      .block_size = HEADWIRE_BLOCK_SIZE,
+				      .slot_offset = HEADWIRE_SLOT_OFFSET,
+				      .created_s = (uint64_t)time(NULL),
+				      .lab = i->lab,
+				      .facts = { .slot_count = NODES_MAX,
+						 .timings = timing_of(&c->policy),
+						 .map.count = c->nodes.count } };
+	struct disk_header *h = &header;
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 	enum rc rc;
 	int fd;
 
+	(void)snprintf(h->label, sizeof(h->label), "%s", i->label);
+	(void)snprintf(h->cluster_name, sizeof(h->cluster_name), "%s", i->cluster);
+	memcpy(h->facts.map.node_id, c->nodes.node_id, sizeof(c->nodes.node_id));
 	if (getrandom(h->facts.uuid, UUID_SIZE, 0) != UUID_SIZE)
 		disk_fail(COMMAND_FAILED, "cannot get random numbers for the UUID");
 	/* Version 4, variant 1: a random UUID. */
 	h->facts.uuid[6] = (uint8_t)((h->facts.uuid[6] & 0x0f) | 0x40);
 	h->facts.uuid[8] = (uint8_t)((h->facts.uuid[8] & 0x3f) | 0x80);
-	h->created_s = (uint64_t)time(NULL);
-	h->version = h->version_oldest = HEADWIRE_VERSION;
-	h->block_size = HEADWIRE_BLOCK_SIZE;
-	h->slot_offset = HEADWIRE_SLOT_OFFSET;
-	h->facts.slot_count = NODES_MAX;
-	h->lab = i->lab;
-	(void)snprintf(h->label, sizeof(h->label), "%s", i->label);
 
 	errno = 0;
-	if (i->force && !i->facts.witness && disk_content_wipe(disk_device.path) != RC_OK)
+	if (i->force && !i->facts.witness &&
+	    disk_content_signature(disk_device.path, NULL, 0) != RC_OK)
 		disk_fail(COMMAND_FAILED, "the old signatures on it could not be removed: %s",
 			  disk_rc_text(RC_IO));
 	disk_require(blkdev_open_new(disk_device.path, i->force, &fd));
@@ -349,7 +350,7 @@ static void write_disk(struct init *i)
 		disk_fail(COMMAND_FAILED, "the data read back differs from what was written");
 	if (rc != RC_OK)
 		disk_fail(COMMAND_FAILED, "writing: %s", disk_rc_text(rc));
-	warn_of_timings(i);
+	warn_of_timings(i, h);
 	headwire_uuid_text(h->facts.uuid, uuid);
 	(void)printf("%s: quorum disk '%s' of cluster '%s', %u nodes, uuid %s\n", disk_device.path,
 		     h->label, h->cluster_name, h->facts.map.count, uuid);
@@ -369,14 +370,15 @@ static void inspect(struct init *i)
 
 int disk_init_main(int argc, char **argv)
 {
+	static struct config c;
 	struct init i = { .hint = " (--force overwrites it)" };
 	const char *word = parse_options(&i, argc, argv);
 
-	fill_header(&i);
-	ctl_require(disk_target(i.config ? i.config : CTL_CONFIG, word, i.header.cluster_name));
+	read_config(&i, &c);
+	ctl_require(disk_target(i.config, word, i.cluster));
 	disk_open(false);
 	inspect(&i);
-	write_disk(&i);
+	write_disk(&i, &c);
 	disk_release();
 	return COMMAND_DONE;
 }
@@ -400,8 +402,7 @@ void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose pu
 			  .hint = " ('qarbctl disk init --force' overwrites it)",
 			  .own = purpose != DISK_CHECK_NEW,
 			  .take_unused = true,
-			  .header.facts.timings = timing_of(&c->policy),
-			  .timings_given = true,
+			  .cluster = c->cluster_name,
 			  .while_running = purpose != DISK_RESET_OWN };
 	struct disk_header present;
 	enum rc rc;
@@ -417,11 +418,9 @@ void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose pu
 		i.lab = present.lab;
 		i.own = i.own || qarbd_uses(&present); /* under another address */
 	}
-	memcpy(i.header.cluster_name, c->cluster_name, NAME_SIZE);
-	disk_defaults_map(&i.header, c->nodes.node_id, c->nodes.count);
 	inspect(&i);
 	i.force = true;
 	if (purpose == DISK_RESET_OWN)
-		write_disk(&i);
+		write_disk(&i, c);
 	disk_release();
 }

@@ -7,7 +7,7 @@
 #include "base/number.h"
 #include "qarbctl/disk/disk.h"
 #include "cli/emit.h"
-#include "qarbctl/disk/disk_latency.h"
+#include "model/timing.h"
 #include "qarbctl/timing/times.h"
 #include "sys/clock.h"
 

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl disk repair`, the only command that writes blocks of other nodes (S4 in
  * doc/protocol.md#invariants). */
-#include "qarbctl/disk/disk_repair.h"
-
 #include <string.h>
 #include <time.h>
 

@@ -4,7 +4,6 @@
 #include "base/check.h"
 #include "base/util.h"
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/disk/disk_repair.h"
 
 enum {
 	/* The corrupt blocks may have had higher numbers than any other slot shows. */

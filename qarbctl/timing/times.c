@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/timing/times.h"
 
-#include "qarbctl/disk/disk_latency.h"
+#include "qarbctl/disk/disk.h"
 
 static void times_policy_for(uint32_t token_ms, uint32_t consensus_ms, uint32_t dead_ms,
 			     struct policy *p)

@@ -39,13 +39,14 @@ static void faults_of_corosync_conf_are_explained_in_one_line(void **state)
 		{ "totem {\n cluster_name: my cluster\n}\n",
 		  "totem.cluster_name = my cluster: must be at most 63 characters without "
 		  "blanks" },
-		{ "nodelist {\n node {\n  ring0_addr: x\n }\n}\n", "needs a nodeid" },
-		{ "nodelist {\n node {\n  nodeid: x\n }\n}\n", "'x' is not a number" },
+		{ "nodelist {\n node {\n  ring0_addr: x\n }\n}\n", "every node needs its own id" },
+		{ "nodelist {\n node {\n  nodeid: x\n }\n}\n",
+		  "nodeid = x: must be a whole number" },
 		{ "nodelist {\n node {\n  nodeid: 1\n }\n node {\n  name: b\n }\n node {\n"
 		  "  nodeid: 3\n }\n}\n",
-		  "nodelist.node.1.nodeid: node 'b' needs a nodeid above 0" },
+		  "nodelist.node.1.nodeid = (not given): must be a whole number from 1" },
 		{ "nodelist {\n node {\n  nodeid: 1\n }\n node {\n  nodeid: 1\n }\n}\n",
-		  "1 is given twice" },
+		  "nodeid = 1: must be an id that no other node has" },
 		{ "quorum {\n device {\n  qarb {\n   dead_ms: 10\n  }\n }\n}\n",
 		  "dead_ms = 10: must be a whole number from 250 to 120000" },
 		{ "quorum {\n device {\n  timeout: -1\n }\n}\n",

@@ -9,7 +9,6 @@
 #include "fixture_disk.h"
 #include "fixture_tool.h"
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/disk/disk_repair.h"
 #include "sys/clock.h"
 
 static char path[BLKDEV_PATH_SIZE];
