@@ -309,7 +309,8 @@ static void main_sync(void)
 	}
 	if (rc != RC_OK) {
 		if (rc != m.silent)
-			bridge_log(LOG_WARNING, "no answer from qarbd: %s",
+			bridge_log(rc == RC_GONE ? LOG_NOTICE : LOG_WARNING,
+				   "no answer from qarbd: %s",
 				   rc == RC_BADVERSION ? "it runs a different version: restart both"
 						       : rc_text(rc));
 		m.silent = rc;

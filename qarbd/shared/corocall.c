@@ -54,6 +54,6 @@ enum rc corocall_result(const char *call, unsigned int error)
 		log_at(rc == RC_GONE ? LEVEL_INFO : LEVEL_WARNING,
 		       "corosync-call-failed call=%s error=%s msg=\"%s\"", call,
 		       cs_strerror((cs_error_t)error),
-		       rc == RC_GONE ? "corosync is not connected" : "corosync refused a request");
+		       rc == RC_GONE ? "corosync is not running" : "corosync refused a request");
 	return rc;
 }

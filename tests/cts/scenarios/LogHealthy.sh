@@ -31,7 +31,8 @@ scenario()
 	log_lacks "the start" 'revoked|sync-timeout'
 
 	lab_cluster_stop node2
-	lab_require 20 "node1 is alone" lab_members_are node1 26
+	lab_signal node2 TERM qarb-fence-bridge
+	lab_require 20 "node1 is alone and has the vote" scene_alone_with_vote node1
 	lab_cluster_start node2
 	lab_require 30 "node2 has the vote again" lab_votes node2
 	lab_require 60 "Pacemaker runs on both nodes" lab_peers_online node2
@@ -39,6 +40,7 @@ scenario()
 
 	lab_expect steady node2
 	lab_expect fenced node1
+	lab_expect service start:node2 stop:node2
 	lab_power_off node1
 	lab_require 60 "node2 serves" lab_service_runs node2
 	ring=$(lab_in node2 corosync-quorumtool -s | awk '$1 == "Ring" { print $3 }')
@@ -53,6 +55,8 @@ scenario()
 	lab_stamp node2 cluster stop
 	lab_signal node2 TERM corosync
 	lab_require 20 "qarbd notices that corosync has stopped" scene_logged node2 corosync-gone
+	lab_signal node2 TERM qarb-fence-bridge
+	lab_require 20 "qarbd notices that the bridge has stopped" scene_logged node2 fence-bridge-gone
 	lab_device_stop node2
 	log_is_calm "the stop of the last node"
 }
