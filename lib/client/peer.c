@@ -7,24 +7,21 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-/* Get the listener's credentials. For an unconnected socket the uid is -1. */
-static bool peer_credentials(int fd, struct ucred *peer)
+/* Judge the listener by its credentials. For an unconnected socket the uid is -1. */
+static enum rc peer_judge(int fd, int32_t *pid)
 {
-	socklen_t size = sizeof(*peer);
+	struct ucred peer;
+	socklen_t size = sizeof(peer);
 
-	return getsockopt(fd, SOL_SOCKET, SO_PEERCRED, peer, &size) == 0;
-}
-
-static bool peer_is_ours(const struct ucred *peer)
-{
-	return peer->uid == 0 || peer->uid == geteuid();
+	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0)
+		return RC_AGAIN;
+	*pid = peer.pid;
+	return peer.uid == 0 || peer.uid == geteuid() ? RC_OK : RC_REFUSED;
 }
 
 bool peer_trusted(int fd)
 {
-	struct ucred peer;
-
-	return peer_credentials(fd, &peer) && peer_is_ours(&peer);
+	return peer_judge(fd, &(int32_t){ 0 }) == RC_OK;
 }
 
 /* libqb listens on the name in the abstract namespace, padded with zeros to the full size. */
@@ -32,19 +29,16 @@ enum rc peer_find(const char *name, int32_t *pid)
 {
 	struct sockaddr_un a = { .sun_family = AF_UNIX };
 	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-	struct ucred peer = { 0 };
 	enum rc rc = RC_AGAIN;
 
 	*pid = 0;
 	if (fd < 0)
 		return RC_AGAIN;
 	(void)snprintf(a.sun_path + 1, sizeof(a.sun_path) - 1, "%s", name);
-	if (connect(fd, (const struct sockaddr *)&a, sizeof(a)) != 0) {
-		rc = errno == ECONNREFUSED ? RC_NOTFOUND : RC_AGAIN;
-	} else if (peer_credentials(fd, &peer)) {
-		rc = peer_is_ours(&peer) ? RC_OK : RC_REFUSED;
-		*pid = peer.pid;
-	}
+	if (connect(fd, (const struct sockaddr *)&a, sizeof(a)) == 0)
+		rc = peer_judge(fd, pid);
+	else if (errno == ECONNREFUSED)
+		rc = RC_NOTFOUND;
 	(void)close(fd);
 	return rc;
 }

@@ -175,13 +175,11 @@ static void timeline_print_head(const struct timeline *t, const struct timeline_
 	const char *when = ctl_local_time((time_t)(w->zero_ms / 1000));
 	char nodes[SENTENCE_SIZE] = "";
 
-	sentence_add_nodes(nodes, &t->names, "", &w->lost);
-	if (w->lost.count == 0) {
-		(void)printf("0 ms: %s.%03u\n", when, (unsigned int)(w->zero_ms % 1000));
+	sentence_add_nodes(nodes, &t->names, "lost: ", &w->lost);
+	(void)printf("%s%s0 ms: %s.%03u%s\n", nodes, nodes[0] != 0 ? "\n" : "", when,
+		     (unsigned int)(w->zero_ms % 1000), w->seen ? ", the last sign of life" : "");
+	if (w->lost.count == 0)
 		return;
-	}
-	(void)printf("lost: %s\n0 ms: %s.%03u%s\n", nodes, when, (unsigned int)(w->zero_ms % 1000),
-		     w->seen ? ", the last sign of life" : "");
 	(void)printf("new ring: %" PRIu64 " ms\n", w->ring_ms - w->zero_ms);
 	if (w->vote_ms != 0)
 		(void)printf("vote: %" PRIu64 " ms\n",

@@ -22,7 +22,6 @@ enum timeline_fact {
 	FACT_LEFT,     /* ring, lost: these nodes have left, according to a log */
 	FACT_DEAD,     /* about: the node; seen_ms: when its slot changed last */
 	FACT_FENCED,   /* about: the node; yes: it was fenced */
-	FACT_COUNT
 };
 
 struct timeline_entry {

@@ -17,12 +17,6 @@ enum {
 	TIMELINE_SAME_FENCING_MS = 2000,
 };
 
-/* A node's most recent entry of each type, or NULL if there is none yet. */
-struct timeline_last {
-	uint32_t node_id;
-	const struct timeline_entry *entry[FACT_COUNT];
-};
-
 struct timeline_entry *timeline_add(struct timeline *t, enum timeline_kind kind, uint64_t at_ms)
 {
 	if (t->count == t->capacity) {
@@ -52,14 +46,13 @@ static int timeline_compare(const void *a, const void *b)
 
 /* ---- repetitions ---- */
 
-static struct timeline_last *timeline_last(struct timeline_last *last, uint32_t node_id)
+/* returns: the node's last entry of this type among the first `count` entries, or NULL. */
+static const struct timeline_entry *timeline_last(const struct timeline *t, size_t count,
+						  uint32_t node_id, enum timeline_fact fact)
 {
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		if (last[i].node_id == 0)
-			last[i].node_id = node_id;
-		if (last[i].node_id == node_id)
-			return &last[i];
-	}
+	while (count-- > 0)
+		if (t->entry[count].fact == fact && t->entry[count].node_id == node_id)
+			return &t->entry[count];
 	return NULL;
 }
 
@@ -99,40 +92,38 @@ static bool timeline_fenced_before(const struct timeline *t, size_t count,
 }
 
 /* in: count, the number of entries kept so far.  returns: whether e is a repetition. */
-static bool timeline_repeats(const struct timeline *t, size_t count, struct timeline_entry *e,
-			     struct timeline_last *last)
+static bool timeline_repeats(const struct timeline *t, size_t count, struct timeline_entry *e)
 {
-	const struct timeline_entry *before = last->entry[e->fact];
-	bool same = before != NULL && before->yes == e->yes && ring_same(&before->ring, &e->ring) &&
-		    members_same(&before->members, &e->members);
+	const struct timeline_entry *before = timeline_last(t, count, e->node_id, e->fact);
+	bool same;
 
-	if (e->fact == FACT_RING && !same)
-		timeline_describe_ring(t, e, before);
-	/* A node that has booted is alone at first, but it has not lost another node. */
-	if (e->fact == FACT_INSTANCE && (before == NULL || before->instance != e->instance))
-		last->entry[FACT_RING] = NULL;
 	if (e->fact == FACT_FENCED)
 		return timeline_fenced_before(t, count, e);
+	if (e->fact == FACT_INSTANCE && before != NULL && before->instance == e->instance)
+		e->fact = FACT_NONE;
+	/* A node that has booted is alone at first, but it has not lost another node. */
+	if (e->fact == FACT_RING && before != NULL) {
+		const struct timeline_entry *boot = timeline_last(t, count, e->node_id,
+								  FACT_INSTANCE);
+
+		before = boot != NULL && boot > before ? NULL : before;
+	}
+	same = before != NULL && before->yes == e->yes && ring_same(&before->ring, &e->ring) &&
+	       members_same(&before->members, &e->members);
+	if (e->fact == FACT_RING && !same)
+		timeline_describe_ring(t, e, before);
 	return same && (e->fact == FACT_RING || e->fact == FACT_QUORATE || e->fact == FACT_POLL);
 }
 
 void timeline_settle(struct timeline *t)
 {
-	struct timeline_last last[NODES_MAX] = { 0 };
 	size_t count = 0;
 
 	if (t->count != 0)
 		qsort(t->entry, t->count, sizeof(*t->entry), timeline_compare);
-	for (size_t i = 0; i < t->count; i++) {
-		struct timeline_entry *e = &t->entry[i];
-		struct timeline_last *of = timeline_last(last, e->node_id);
-
-		if (of != NULL && timeline_repeats(t, count, e, of))
-			continue;
-		if (of != NULL)
-			of->entry[e->fact] = &t->entry[count];
-		t->entry[count++] = *e;
-	}
+	for (size_t i = 0; i < t->count; i++)
+		if (!timeline_repeats(t, count, &t->entry[i]))
+			t->entry[count++] = t->entry[i];
 	t->count = count;
 }
 
@@ -196,18 +187,6 @@ static void timeline_find_fencing(const struct timeline *t, struct timeline_wind
 	}
 }
 
-static bool timeline_choose_since(const struct timeline *t, uint64_t since_ms,
-				  struct timeline_window *w)
-{
-	while (w->first < t->count && t->entry[w->first].at_ms < since_ms)
-		w->first++;
-	w->end = t->count;
-	if (w->first == w->end)
-		return false;
-	w->zero_ms = t->entry[w->first].at_ms;
-	return true;
-}
-
 /* Is this a log line of totem from shortly before the ring? */
 static bool timeline_led_to_ring(const struct timeline_entry *e, const struct timeline_entry *ring)
 {
@@ -221,8 +200,13 @@ bool timeline_choose(const struct timeline *t, uint64_t since_ms, struct timelin
 	const struct timeline_entry *ring;
 
 	memset(w, 0, sizeof(*w));
-	if (since_ms != 0)
-		return timeline_choose_since(t, since_ms, w);
+	if (since_ms != 0) {
+		w->end = t->count;
+		while (w->first < w->end && t->entry[w->first].at_ms < since_ms)
+			w->first++;
+		w->zero_ms = w->first < w->end ? t->entry[w->first].at_ms : 0;
+		return w->first < w->end;
+	}
 	if (loss == t->count)
 		return false;
 	ring = &t->entry[loss];

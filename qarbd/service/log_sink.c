@@ -65,16 +65,6 @@ static void log_sink_clean_blackboxes(void)
 	globfree(&files);
 }
 
-static void log_sink_open_blackbox(void)
-{
-	log_sink_clean_blackboxes();
-	(void)qb_log_filter_ctl(QB_LOG_BLACKBOX, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FILE, "*",
-				LOG_DEBUG);
-	(void)qb_log_ctl(QB_LOG_BLACKBOX, QB_LOG_CONF_SIZE, LOG_SINK_BLACKBOX_SIZE);
-	(void)qb_log_ctl(QB_LOG_BLACKBOX, QB_LOG_CONF_THREADED, QB_FALSE);
-	(void)qb_log_ctl(QB_LOG_BLACKBOX, QB_LOG_CONF_ENABLED, QB_TRUE);
-}
-
 void log_sink_open(bool foreground, bool debug)
 {
 	qb_log_init("qarbd", LOG_DAEMON, debug ? LOG_DEBUG : LOG_INFO);
@@ -83,7 +73,12 @@ void log_sink_open(bool foreground, bool debug)
 	log_sink_enable(QB_LOG_SYSLOG, "%b", debug);
 	if (foreground && !log_sink_is_journal(STDERR_FILENO, getenv("JOURNAL_STREAM")))
 		log_sink_enable(QB_LOG_STDERR, "%T %b", debug);
-	log_sink_open_blackbox();
+	log_sink_clean_blackboxes();
+	(void)qb_log_filter_ctl(QB_LOG_BLACKBOX, QB_LOG_FILTER_ADD, QB_LOG_FILTER_FILE, "*",
+				LOG_DEBUG);
+	(void)qb_log_ctl(QB_LOG_BLACKBOX, QB_LOG_CONF_SIZE, LOG_SINK_BLACKBOX_SIZE);
+	(void)qb_log_ctl(QB_LOG_BLACKBOX, QB_LOG_CONF_THREADED, QB_FALSE);
+	(void)qb_log_ctl(QB_LOG_BLACKBOX, QB_LOG_CONF_ENABLED, QB_TRUE);
 }
 
 void log_sink_close(void)
