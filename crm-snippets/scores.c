@@ -64,7 +64,7 @@ static void add_score(struct score_table *t, const xmlNode *x)
 
 	if (list == NULL) {
 		list = memory_keep(sizeof(*list));
-		g_hash_table_insert(t->list, (char *)id, list);
+		g_hash_table_insert(t->list, g_strdup(id), list);
 	}
 	while (i < list->count && !cluster_same_name(list->score[i].node, node))
 		i++;
