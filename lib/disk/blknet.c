@@ -89,8 +89,9 @@ enum rc blknet_open(const char *path, enum export_role role, int *fd)
 		return blknet_fault(RC_SYNTAX, why);
 	if (a.export[0] == 0)
 		return blknet_fault(RC_SYNTAX, "the export is missing: use witness:HOST/EXPORT");
-	if (witness_resolve(&a, &hosts, blknet_text) != RC_OK)
-		return RC_NOTFOUND;
+	witness_resolve(&a, &hosts);
+	if (hosts.count == 0)
+		return blknet_fault(RC_NOTFOUND, hosts.why);
 	memcpy(name.cluster, a.export, sizeof(name.cluster));
 	key_file = blknet_find_arbiter(&a);
 	if (a.tls && !credentials_load(&credentials, blknet_keys, key_file, &a, blknet_text))

@@ -57,13 +57,12 @@ static void hosts_add(struct witness_hosts *hosts, uint32_t host, const char *te
 	hosts->host[hosts->count++] = host;
 }
 
-enum rc witness_resolve(const struct witness_address *a, struct witness_hosts *hosts, char *why)
+void witness_resolve(const struct witness_address *a, struct witness_hosts *hosts)
 {
 	const struct addrinfo hints = { .ai_socktype = SOCK_STREAM };
 	const struct witness_hosts known = *hosts;
 
 	hosts->count = 0;
-	why[0] = 0;
 	for (uint32_t i = 0; i < a->host_count; i++) {
 		/* Leave room for an address of each of the remaining hosts. */
 		uint32_t room = WITNESS_ADDRESSES_MAX - (a->host_count - 1 - i);
@@ -80,14 +79,13 @@ enum rc witness_resolve(const struct witness_address *a, struct witness_hosts *h
 			freeaddrinfo(list);
 			continue;
 		}
-		(void)snprintf(why, WITNESS_WHY_SIZE, "host %s: %s", a->host[i],
+		(void)snprintf(hosts->why, sizeof(hosts->why), "host %s: %s", a->host[i],
 			       diagnose_lookup(a->host[i], error));
 		for (uint32_t k = 0; k < known.count; k++) {
 			if (known.host[k] == i)
 				hosts_add(hosts, i, known.address[k], room);
 		}
 	}
-	return hosts->count != 0 ? RC_OK : RC_NOTFOUND;
 }
 
 /* ---- one attempt ---- */

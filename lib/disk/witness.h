@@ -40,6 +40,7 @@ struct witness_hosts {
 	uint32_t count;
 	char address[WITNESS_ADDRESSES_MAX][WITNESS_ADDRESS_SIZE];
 	uint32_t host[WITNESS_ADDRESSES_MAX]; /* the index of the host that has this address */
+	char why[WITNESS_WHY_SIZE];	      /* if count is 0 */
 };
 
 struct witness_params {
@@ -73,11 +74,8 @@ struct witness {
 	uint64_t no_route_ms[WITNESS_ADDRESSES_MAX]; /* until when silence means "no route" */
 };
 
-/* in and out: hosts, zeroed at first. A host keeps its addresses while its lookup fails.
- * out: why, WITNESS_WHY_SIZE bytes, if there is no address at all.
- * returns: RC_OK | RC_NOTFOUND. */
-RC_MUST_CHECK enum rc witness_resolve(const struct witness_address *a, struct witness_hosts *hosts,
-				      char *why);
+/* in and out: hosts, zeroed at first. A host keeps its addresses while its lookup fails. */
+void witness_resolve(const struct witness_address *a, struct witness_hosts *hosts);
 
 /* Try all addresses at once, and keep the one that answers first.
  * returns: RC_OK | RC_NOTFOUND: no address answers, or the witness refuses | RC_GONE: this

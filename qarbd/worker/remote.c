@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbd/worker/remote.h"
 
-#include <pthread.h>
 #include <sched.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/util.h"
 #include "sys/clock.h"
+#include "qarbd/shared/latest.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
 
@@ -33,13 +33,8 @@ enum {
 
 /* ---- name resolution, in a separate thread ---- */
 
-static struct {
-	pthread_mutex_t lock;
-	struct witness_hosts hosts;
-	char why[WITNESS_WHY_SIZE];
-	atomic_bool answered; /* the first lookup has ended */
-	atomic_bool reached;  /* false from the start of an attempt to connect until one succeeds */
-} resolved = { .lock = PTHREAD_MUTEX_INITIALIZER };
+static LATEST_OF(struct witness_hosts, resolved);
+static atomic_bool reached; /* false from the start of an attempt to connect until one succeeds */
 
 static void *run_resolver(void *address)
 {
@@ -48,20 +43,14 @@ static void *run_resolver(void *address)
 	/* This thread must not compete with the worker, whose priority it has inherited. */
 	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){ 0 });
 	for (;;) {
-		char why[WITNESS_WHY_SIZE];
-		bool good = witness_resolve(address, &hosts, why) == RC_OK;
 		uint32_t waited_s = 0;
 
-		(void)pthread_mutex_lock(&resolved.lock);
-		if (good)
-			resolved.hosts = hosts;
-		(void)snprintf(resolved.why, sizeof(resolved.why), "%s", why);
-		atomic_store(&resolved.answered, true);
-		(void)pthread_mutex_unlock(&resolved.lock);
+		witness_resolve(address, &hosts);
+		LATEST_PUT(&resolved, &hosts);
 		/* A witness that cannot be reached may have a new address, so look again soon. */
 		do
 			clock_sleep_ms(1000);
-		while (++waited_s < REMOTE_RESOLVE_S && atomic_load(&resolved.reached));
+		while (++waited_s < REMOTE_RESOLVE_S && reached);
 	}
 	return NULL;
 }
@@ -71,18 +60,14 @@ static void wait_for_hosts(struct remote *r)
 {
 	uint64_t end_ms = clock_now_ms() + REMOTE_LOOKUP_MS;
 
-	while (!atomic_load(&resolved.answered) && clock_now_ms() < end_ms &&
-	       !r->must_end(r->context))
+	while (LATEST_COUNT(&resolved) == 0 && clock_now_ms() < end_ms && !r->must_end(r->context))
 		clock_sleep_ms(2);
-	(void)pthread_mutex_lock(&resolved.lock);
-	r->hosts = resolved.hosts;
-	if (!atomic_load(&resolved.answered))
+	if (LATEST_GET(&resolved, &r->hosts) == 0)
 		(void)snprintf(r->w.why, sizeof(r->w.why),
 			       "host %.100s: the name service has not answered yet",
 			       r->address.host[0]);
 	else if (r->hosts.count == 0)
-		memcpy(r->w.why, resolved.why, sizeof(r->w.why));
-	(void)pthread_mutex_unlock(&resolved.lock);
+		memcpy(r->w.why, r->hosts.why, sizeof(r->w.why));
 }
 
 /* ---- the connection ---- */
@@ -223,16 +208,12 @@ enum rc remote_open(struct remote *r, struct disk_header *h)
 
 	if (r->failures == 0)
 		r->lost_ms = clock_now_ms();
-	atomic_store(&resolved.reached, false);
+	reached = false;
 	rc = connect_once(r);
-	atomic_store(&resolved.reached, rc == RC_OK);
-	r->failures++;
-	if (rc != RC_OK)
+	reached = rc == RC_OK;
+	r->failures = r->answered ? 0 : r->failures + 1;
+	if (rc != RC_OK || r->answered)
 		return rc;
-	if (r->answered) {
-		r->failures = 0;
-		return RC_OK;
-	}
 	rc = ask(r, &head);
 	if (rc != RC_OK || head.rc[REQUEST_READ] != RC_OK) {
 		witness_close(&r->w);

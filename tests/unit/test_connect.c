@@ -290,13 +290,12 @@ static void a_name_keeps_its_addresses_while_its_lookup_fails(void **state)
 {
 	struct witness_hosts hosts = { 0 };
 	struct witness_address a;
-	char why[WITNESS_WHY_SIZE];
 
 	(void)state;
 	assert_null(witnessaddr_parse("witness:many.test,127.0.0.3", &a));
 	for (int i = 0; i < 2; i++) {
 		names_fail = i == 1;
-		assert_int_equal(witness_resolve(&a, &hosts, why), RC_OK);
+		witness_resolve(&a, &hosts);
 		assert_int_equal(hosts.count, WITNESS_ADDRESSES_MAX);
 		assert_string_equal(hosts.address[0], "127.0.1.3");
 		assert_string_equal(hosts.address[WITNESS_ADDRESSES_MAX - 1], "127.0.0.3");
