@@ -229,7 +229,7 @@ static void a_key_opens_only_the_disk_of_its_cluster(void **state)
 	char secret[80];
 
 	(void)state;
-	run("add web", 0, "tls/cluster-web.psk /etc/qarb/tls/");
+	run("add web", 0, "tls/cluster-web.psk to /etc/qarb/tls/");
 	(void)snprintf(secret, sizeof(secret), "%.64s", strchr(load(WEB), ':') + 1);
 	assert_null(strstr(load("out"), secret));
 	start("-f");
