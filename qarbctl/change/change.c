@@ -137,12 +137,13 @@ static bool meet(uint64_t known)
 static bool act(const char *action)
 {
 	bool once = strncmp(action, "1:", 2) == 0;
+	uint32_t count = after.config.nodes.count;
 	uint64_t known = lost;
 
-	/* This node is the last, so its saved files outlast those of the others. */
-	for (uint32_t i = 1;
-	     i <= after.config.nodes.count && (flags & FLAG_FAILED) == 0 && lost == known; i++) {
-		uint32_t n = (self + i) % after.config.nodes.count;
+	/* This node comes last, so that it keeps its vote and its saved files if another node
+	 * drops out. For the same reason it is the first to start. */
+	for (uint32_t i = 0; i < count && (flags & FLAG_FAILED) == 0 && lost == known; i++) {
+		uint32_t n = (self + i + (strcmp(action, "start") != 0)) % count;
 		bool here = n == self;
 		int code;
 
@@ -234,11 +235,14 @@ static bool finish(enum step_id s)
 
 /* A node that is lost while its qarbd may be running can win a split with the new file. Then the
  * others must not return to the old one, by which they could have quorum, too.
- * in: failed, the last step that was begun.  returns: whether all is as before. */
-static bool undo(enum step_id failed)
+ * in: failed, the last step that was begun; why, for the message.
+ * returns: whether all is as before. */
+static bool undo(enum step_id failed, const char *why)
 {
 	enum step_id s = (flags & FLAG_RESUMED) != 0 ? VOTE : failed;
 
+	if (s >= INITIALISE && (flags & FLAG_ONE_WAY) != 0)
+		return command_refuse(0, "there is no way back: run the change's command again");
 	flags |= FLAG_BACK;
 	if (s >= START && (lost != 0 || !take(START))) {
 		if (failed >= START && lost != 0)
@@ -250,23 +254,18 @@ static bool undo(enum step_id failed)
 	for (s = s < START ? s + 1 : START; s-- > 0;)
 		if (!insist(s))
 			return leave_unfinished("the undo has failed. When the cause is removed");
-	return close_change();
+	return close_change() && command_refuse(1, "%s: the cluster is as it was before", why);
 }
 
 static bool run_steps(void)
 {
 	enum step_id s = SAVE;
 
-	for (; s <= VOTE; s++) {
-		if (s == INITIALISE && (flags & FLAG_ONE_WAY) != 0)
-			break;
-		if (take(s) && (flags & FLAG_SIGNAL) == 0)
-			continue;
-		if (undo(s))
-			(void)command_refuse(0, "%s: the cluster is as it was before",
-					     (flags & FLAG_SIGNAL) != 0 ? "interrupted" : "failed");
-		return false;
-	}
+	for (; s <= VOTE && (s != INITIALISE || (flags & FLAG_ONE_WAY) == 0); s++)
+		if (!take(s) || (flags & FLAG_SIGNAL) != 0) {
+			(void)undo(s, (flags & FLAG_SIGNAL) != 0 ? "interrupted" : "failed");
+			return false;
+		}
 	return finish(s);
 }
 
@@ -353,6 +352,8 @@ static void find_nodes(const struct change_options *o, const struct conf *f)
 	}
 	use_ssh = !peers_join(&c->nodes, &self) && !o->no_ssh;
 	make_input();
+	if (!use_ssh)
+		(void)puts("The same command must run on every node at the same time.");
 	for (uint32_t n = 0; use_ssh && n < c->nodes.count; n++)
 		use_ssh = find_host(f, n);
 	if (!use_ssh)
@@ -386,12 +387,16 @@ static void choose_steps(const struct change_options *o)
 		overlap |= node_has_arbiter(new, &old->arbiter[i]);
 		all_stay &= node_has_arbiter(new, &old->arbiter[i]);
 	}
-	if (!all_stay || o->initialise || (o->repair && node_same(before.text, after.text)))
+	/* If the file stays the same, the change is a repair. */
+	if (!all_stay || o->initialise || node_same(before.text, after.text))
 		flags |= FLAG_PAUSE | FLAG_INITIALISE;
 	if (o->undo || config_reload_check(old, new, &ignored) != RC_OK)
 		flags |= FLAG_PAUSE;
 	if ((flags & FLAG_PAUSE) != 0 && needs_maintenance())
 		flags |= FLAG_MAINTENANCE;
+	/* An old file that qarbd refuses may have two_node. */
+	if (before.qarb && old->nodes.count == 0)
+		flags |= FLAG_ONE_WAY;
 	/* A new set of arbiters makes its first decision only when all of them are there. */
 	for (uint32_t i = 0; overlap && !all_stay && i < old->policy.arbiter_count; i++)
 		if (!node_has_arbiter(new, &old->arbiter[i]) && !node_reaches(old, i))
@@ -418,7 +423,7 @@ static void print_plan(const struct conf *f)
 	confile_show(stdout, "warning: ", &warnings);
 	if ((flags & FLAG_ONE_WAY) != 0)
 		(void)printf(
-			"note: an old arbiter is gone, so there is no way back from step %u on\n",
+			"note: the old setup is broken: there is no way back from step %u on.\n",
 			count_before(INITIALISE) + 1);
 	if ((flags & FLAG_PAUSE) != 0)
 		(void)puts(
@@ -441,9 +446,6 @@ int change_apply(const struct change_options *o, const struct conf *f)
 	node_parse(&after, o->undo ? unfinished : node_raise_version(f->text, before.text));
 	flags = (unfinished != NULL ? FLAG_RESUMED : 0) | (o->undo ? FLAG_BACK : 0);
 	choose_steps(o);
-	if (o->undo && (flags & FLAG_ONE_WAY) != 0)
-		return command_refuse(COMMAND_UNSAFE, "an old arbiter is gone, so the change can "
-						      "only be finished: run its command again");
 	find_nodes(o, f);
 	if (meet(0) && unchanged && (flags & FLAG_RESUMED) == 0 && act("voting"))
 		return puts("Nothing to do.\nvote: YES on all nodes") < 0;
@@ -459,5 +461,5 @@ int change_apply(const struct change_options *o, const struct conf *f)
 	if (!meet(0))
 		return command_refuse(COMMAND_FAILED, "nothing was changed");
 	change_catch_signals();
-	return (o->undo ? undo(SAVE) : run_steps()) ? COMMAND_DONE : COMMAND_FAILED;
+	return (o->undo ? undo(SAVE, "undone") : run_steps()) ? COMMAND_DONE : COMMAND_FAILED;
 }

@@ -18,7 +18,7 @@ enum node_flag {
 	FLAG_INITIALISE = 2,  /* the arbiters are initialised */
 	FLAG_MAINTENANCE = 4, /* maintenance mode is switched on and off */
 	FLAG_RESUMED = 8,     /* an earlier run may have done any of the steps */
-	FLAG_ONE_WAY = 16,    /* the old arbiters cannot be initialised again */
+	FLAG_ONE_WAY = 16,    /* the old file cannot give a vote again */
 	FLAG_BACK = 32,	      /* the goal is the old file */
 	FLAG_LOST = 64,	      /* a node has dropped out */
 	FLAG_FAILED = 128,    /* the last action failed on some node */

@@ -228,6 +228,21 @@ static void there_is_no_way_back_to_an_arbiter_that_is_gone(void **state)
 	demand(setup("--yes", "w1", "w2", "witness:w3") == 0 && said("no way back") && is_done());
 }
 
+/* crm writes two_node when a node joins. */
+static void a_file_with_two_node_and_qarb_is_never_reloaded(void **state)
+{
+	(void)state;
+	begin(FILE_WITH(
+		" two_node: 1\n device {\n  model: qarb\n  qarb {\n   witness: w1\n  }\n }\n"));
+	for (int n = 0; n < 2; n++)
+		memcpy(mock->node[n].loaded, one_witness, sizeof(one_witness));
+	mock->no_vote = true;
+	demand(setup("--yes", "witness:w1") == 1 && said("no way back") && !said("[undo"));
+	demand(setup("--yes", "--undo") == 1 && strstr(mock->node[0].loaded, "two_node") == NULL);
+	mock->no_vote = false;
+	demand(setup("--yes", "witness:w1") == 0);
+}
+
 static int change_times(int argc, char **argv)
 {
 	static struct conf f;
@@ -264,6 +279,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(proxmox_gets_a_higher_version_also_for_the_undo),
 		cmocka_unit_test(an_unfinished_change_can_be_taken_back_on_another_node),
 		cmocka_unit_test(there_is_no_way_back_to_an_arbiter_that_is_gone),
+		cmocka_unit_test(a_file_with_two_node_and_qarb_is_never_reloaded),
 		cmocka_unit_test(new_times_need_only_a_reload),
 	};
 
