@@ -143,6 +143,18 @@ void fencer_fence(const struct bridge_action *a)
 			(void *)(uintptr_t)a->token, "qarb_fence", fencer_on_result);
 }
 
+/* returns: the time of day at which a fencing ended, or INT64_MAX if it is pending. */
+static int64_t fencer_end_ns(const stonith_history_t *h)
+{
+	if (h->state != st_done && h->state != st_failed)
+		return INT64_MAX;
+#if FENCER_HAS_NSEC
+	return (int64_t)h->completed * 1000000000 + h->completed_nsec;
+#else
+	return (int64_t)h->completed * 1000000000;
+#endif
+}
+
 /* Convert the history's time of day to our clock. If the clock was set back, the time may be in the
  * future. Treat such a time as long ago, so that qarbd relies on what it has seen itself. */
 static uint64_t fencer_when_ms(const stonith_history_t *h)
@@ -152,8 +164,7 @@ static uint64_t fencer_when_ms(const stonith_history_t *h)
 	uint64_t now_ms = clock_now_ms();
 
 	(void)clock_gettime(CLOCK_REALTIME, &wall);
-	age_ms = ((int64_t)wall.tv_sec - (int64_t)h->completed) * 1000 +
-		 ((int64_t)wall.tv_nsec - (int64_t)h->completed_nsec) / 1000000;
+	age_ms = ((int64_t)wall.tv_sec * 1000000000 + wall.tv_nsec - fencer_end_ns(h)) / 1000000;
 	if (age_ms < 0)
 		return age_ms < -1000 ? 0 : now_ms;
 	return (uint64_t)age_ms < now_ms ? now_ms - (uint64_t)age_ms : 0;
@@ -173,18 +184,9 @@ static void fencer_report(const stonith_history_t *h)
 	fencer_handlers.seen(&s);
 }
 
-/* Finished fencings sort by their end, and before pending ones. */
-static gint fencer_compare(gconstpointer one, gconstpointer other)
+static gint fencer_compare(gconstpointer a, gconstpointer b)
 {
-	const stonith_history_t *a = one, *b = other;
-	bool a_ended = a->state == st_done || a->state == st_failed;
-	bool b_ended = b->state == st_done || b->state == st_failed;
-
-	if (!a_ended || !b_ended)
-		return b_ended - a_ended;
-	if (a->completed != b->completed)
-		return a->completed < b->completed ? -1 : 1;
-	return (int)(a->completed_nsec - b->completed_nsec);
+	return (fencer_end_ns(a) > fencer_end_ns(b)) - (fencer_end_ns(a) < fencer_end_ns(b));
 }
 
 enum rc fencer_history(const char *name)

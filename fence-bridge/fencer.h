@@ -7,6 +7,15 @@
 #include "base/rc.h"
 #include "fence-bridge/bridge.h"
 
+/* The history has whole seconds before Pacemaker 2.1.2, so a fencing seems up to a second older,
+ * which is safe. No macro has the version as a number, but these headers came with 2.1.2 and 2.1.8.
+ */
+#if __has_include(<crm/services_compat.h>) || __has_include(<crm/common/schemas.h>)
+#define FENCER_HAS_NSEC 1
+#else
+#define FENCER_HAS_NSEC 0
+#endif
+
 struct fencer_handlers {
 	void (*lost)(void);			   /* connect again later */
 	void (*changed)(void);			   /* the history has changed */
