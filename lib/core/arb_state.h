@@ -43,6 +43,10 @@ struct shown {
 	uint64_t hello_incarnation;
 	uint64_t hello_sequence;
 	uint64_t heard_incarnation; /* the incarnation in the last hello */
+	/* for status */
+	uint64_t changed_ms; /* when a read last showed a new block */
+	uint64_t heard_ms;   /* when the last hello came */
+	bool heard_lost;     /* that hello reported this arbiter as lost */
 };
 
 struct arbiter {
@@ -55,6 +59,7 @@ struct arbiter {
 	bool own_older;	  /* the last read showed an outdated block in this node's slot */
 	bool read_faulty; /* the last read failed, or had a slot that did not verify */
 	bool lost_logged;
+	bool foreign; /* for status: it is out of use because it does not belong to the set */
 	uint8_t rolled_back_reads; /* consecutive reads that showed an outdated block */
 	uint8_t copy_complete;	   /* the copy with the newest block that is known to be complete */
 	uint64_t round;		   /* the round whose block was written last */

@@ -64,12 +64,33 @@ static bool is_reachable(const struct arb *a, const struct arbiter *s, uint64_t 
 	       (s->cycle_begin_ms != 0 && now_ms - s->cycle_begin_ms < lease_ms(a));
 }
 
+/* Does the node of slot i reach this arbiter? A node without a majority stops writing to all of
+ * them, so its hellos count first: they name the arbiters that it has really lost. */
+static enum reach peer_reach(const struct arb *a, const struct arbiter *at, uint8_t i)
+{
+	const struct shown *w = &at->shown[i];
+	bool heard = w->heard_ms != 0 && a->now_ms < w->heard_ms + HELLO_GAP_MS;
+
+	if (heard && w->heard_lost)
+		return REACH_CUT_OFF;
+	if (a->peer[i].cut_off_ms != 0 && a->now_ms < a->peer[i].cut_off_ms + HELLO_GAP_MS)
+		return REACH_OK;
+	if (a->now_ms >= at->read_taken_ms + a->policy.dead_ms || at->read_taken_ms == 0)
+		return heard ? REACH_OK : REACH_UNKNOWN;
+	if (w->changed_ms != 0 && at->read_taken_ms < w->changed_ms + a->policy.dead_ms)
+		return REACH_OK;
+	return a->now_ms >= at->ready_ms + a->policy.dead_ms ? REACH_SILENT : REACH_UNKNOWN;
+}
+
 /* Report one arbiter, and with it the register and the decision, which all arbiters share. */
 static void report_arbiter(const struct arb *a, const struct arbiter *at, uint64_t now_ms,
 			   struct disk_status *s)
 {
 	s->phase = at->phase;
 	s->shared = !at->not_shared;
+	s->foreign = at->foreign;
+	s->idle = at->phase == DISK_BEATING && !at->not_shared && !arbiter_lost(a, at) &&
+		  at->io == CYCLE_IDLE && now_ms - at->cycle_begin_ms > a->policy.hold_ms;
 	s->beats = a->round.own.beats;
 	s->beat_age_ms = at->cycle_begin_ms != 0 ? now_ms - at->cycle_begin_ms : UINT64_MAX;
 	s->leader_node_id = a->leader.logged_node_id;
@@ -87,6 +108,8 @@ static void report_arbiter(const struct arb *a, const struct arbiter *at, uint64
 			continue;
 		report_peer(a, i, now_ms, &s->peer[i]);
 		s->peer[i].silent_ms = silent_ms(a, at, i, now_ms);
+		s->peer[i].reach = peer_reach(a, at, i);
+		s->peer[i].changed_ms = at->shown[i].changed_ms;
 	}
 	if (RULE(decisions_are_reported))
 		s->decision = a->decision;

@@ -45,6 +45,14 @@ enum decision_kind {
 	DECISION_GROWTH, /* a member was added to the grant of its ring */
 };
 
+/* Whether a node reaches an arbiter. */
+enum reach {
+	REACH_UNKNOWN = 0,
+	REACH_OK,
+	REACH_CUT_OFF, /* its qarbd reports that it has lost the arbiter */
+	REACH_SILENT,  /* it does not write there, and gives no reason */
+};
+
 /* The words for these values in JSON and XML. */
 extern const char *const answer_words[ANSWER_YES + 1];
 extern const char *const slot_state_words[SLOT_LEAVING + 1];

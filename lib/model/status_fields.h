@@ -111,6 +111,7 @@
 	X(TEXT, 8, 8, failing, IPCWIRE_TEXT_SIZE) /* names of the checks that fail */ \
 	X(MEMBER, 9, 9, uint32_t, quorum_votes) /* from votequorum */ \
 	X(MEMBER, 10, 9, uint32_t, expected_votes) /* from votequorum; 0: both are unknown */ \
+	X(MEMBER, 13, 9, uint32_t, device_votes) /* 0: the default of the algorithm */ \
 	X(NESTED, 11, 5, struct arb_status arb, walk_arb(l, &r->arb)) \
 	X(NESTED, 12, 5, struct ipc_disk disk[ARBITERS_MAX], walk_devices(l, r))
 
@@ -156,6 +157,9 @@
 	X(OUTPUT, "usable", status_usable(s, i), \
 	  "Whether the arbiter is shared and a heartbeat completed within hold_ms. If not, its " \
 	  "data about the nodes may be out of date.") \
+	X(GAUGE, 20, 9, bool, idle, "arbiter_idle", \
+	  "Whether the arbiter has answered, and the heartbeat waits for other arbiters.") \
+	X(MEMBER, 21, 9, bool, foreign) /* it does not belong to the other arbiters */ \
 	X(FIELD, 9, 5, bool, casting, "Whether the arbiter grants this node the vote.") \
 	X(METRIC, "arbiter_granting", (bool)(r->casting && r->hold_until_ms > s->arb.now_ms), \
 	  "Whether the arbiter grants this node the vote.") \
@@ -236,6 +240,8 @@
 	  "arbiters, also null if the slot is corrupt on this arbiter.") \
 	X(METRIC, "node_silent_seconds", FIELD_UNLESS(UINT64_MAX, r->silent_ms), \
 	  "Time since the node's slot last changed.") \
+	X(BYTE, 24, 9, enum reach, reach, REACH_SILENT) \
+	X(MEMBER, 25, 9, uint64_t, changed_ms) /* when it last wrote to this arbiter; 0: unknown */ \
 	X(MEMBER, 11, 5, uint64_t, takeover_ms) \
 	X(OUTPUT, "x_ms", r->takeover_ms, \
 	  "Takeover time. If the node is silent for this long, it certainly has no vote.") \

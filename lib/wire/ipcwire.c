@@ -203,6 +203,10 @@ static void walk_nodes(struct codec *l, struct ipc_status *s)
 	for (uint32_t i = 0; i < s->node_count && !l->failed; i++) {
 		codec_u32(l, &s->node[i].node_id);
 		codec_text(l, s->node[i].name, sizeof(s->node[i].name));
+		if (l->version >= IPCWIRE_0_3)
+			codec_u32(l, &s->node[i].votes);
+		else if (l->reading)
+			s->node[i].votes = 1;
 	}
 }
 

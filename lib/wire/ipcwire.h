@@ -74,6 +74,7 @@ struct ipc_disk {
 struct ipc_node {
 	uint32_t node_id;
 	char name[NAME_SIZE]; /* may be empty */
+	uint32_t votes;	      /* taken as 1 from a daemon before release 0.3 */
 };
 
 struct ipc_check {

@@ -65,9 +65,11 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 		s->wait_for_all = (enum ipc_wait_for_all)atomic_load(&m->wait_for_all);
 	s->config_refused = atomic_load(&m->config_refused) != 0;
 	fill_fitness(m, s);
+	s->device_votes = config->device_votes;
 	s->node_count = config->nodes.count;
 	for (uint32_t i = 0; i < config->nodes.count; i++) {
 		s->node[i].node_id = config->nodes.node_id[i];
+		s->node[i].votes = config->nodes.votes[i];
 		memcpy(s->node[i].name, config->node_name[i], NAME_SIZE);
 	}
 	for (uint32_t i = 0; i < s->arb.arbiter_count && i < config->policy.arbiter_count; i++)

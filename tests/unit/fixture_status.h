@@ -27,6 +27,7 @@ static inline void ask(struct lab *l, uint32_t i, enum ipc_type type)
 	s->node_count = l->count;
 	for (uint32_t k = 0; k < l->count; k++) {
 		s->node[k].node_id = k + 1;
+		s->node[k].votes = 1;
 		(void)snprintf(s->node[k].name, NAME_SIZE, "n%u", k + 1);
 	}
 	for (uint32_t k = 0; k < s->arb.arbiter_count; k++) {

@@ -474,6 +474,7 @@ enum read_result arbiter_read_done(struct step *st, struct arbiter *s, struct re
 		read_again(a, s, false);
 		return READ_HANDLED;
 	case FOREIGN:
+		s->foreign = true;
 		step_log_arbiter(st, s, LOG_OTHER_SET, set->count, a->policy.arbiter_count);
 		return READ_BAD_ARBITER;
 	case BELONGS:

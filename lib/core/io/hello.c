@@ -45,6 +45,8 @@ bool hello_check_read(struct step *st, struct arbiter *s, const struct read *r)
 		}
 		if (slot->incarnation != w->incarnation)
 			w->matched = false;
+		if (w->read && slot->sequence != w->sequence)
+			w->changed_ms = st->a->now_ms;
 		w->read = true;
 		w->node_id = slot->node_id;
 		w->incarnation = slot->incarnation;
@@ -80,13 +82,15 @@ void hello_take(struct arb *a, struct arbiter *s, const struct event_hello *h)
 
 	if (i == SLOT_NONE || i == a->own_slot)
 		return;
-	if (h->sequence == HELLO_CUT_OFF) {
+	w = &s->shown[i];
+	w->heard_ms = a->now_ms;
+	w->heard_lost = h->sequence == HELLO_CUT_OFF;
+	if (w->heard_lost) {
 		take_cut_off(a, s, &a->peer[i]);
 		return;
 	}
 	if (s->phase != DISK_BEATING || !RULE(hellos_are_matched))
 		return;
-	w = &s->shown[i];
 	/* A new daemon may have missed this node's last hello. */
 	if (w->heard_incarnation != h->incarnation) {
 		w->heard_incarnation = h->incarnation;
