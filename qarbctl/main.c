@@ -10,8 +10,9 @@ static const char main_help[] =
 	"Usage: qarbctl COMMAND [OPTION]... [ARGUMENT]...\n"
 	"Inspect and manage the quorum arbiter of this node.\n"
 	"\n"
+	"  health      show how the cluster is, what it would survive, and what to do\n"
 	"  status      show whether this node has the vote, and if not, why\n"
-	"  monitor     show a summary of the status, refreshed every second\n"
+	"  monitor     show the health, refreshed every second\n"
 	"  why         show the last decision: who took part, who won, and why\n"
 	"  timeline    show what happened in the last failover, in milliseconds\n"
 	"  timing      show the times that follow from the configuration, and why\n"
@@ -38,6 +39,7 @@ static const char main_help[] =
 
 static const struct command_choice main_commands[] = {
 	{ "status", status_main },
+	{ "health", health_main },
 	{ "why", why_main },
 	{ "timing", timing_main },
 	{ "check", check_main },

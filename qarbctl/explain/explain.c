@@ -10,7 +10,6 @@
 #include "qarbctl/shared/ctl.h"
 #include "cli/emit.h"
 #include "qarbctl/explain/explain.h"
-#include "qarbctl/status/statustext.h"
 
 enum {
 	EXPLAIN_ALL_MAX = 6, /* with more nodes a split must be given */
@@ -20,11 +19,11 @@ enum {
 static const char explain_help[] =
 	"Usage: qarbctl explain [--split=PARTS] [OPTION]...\n"
 	"Show which part would win each split of the cluster. This runs qarbd's own decision\n"
-	"logic, with a healthy arbiter and with all nodes up before the split. Without --split,\n"
-	"all splits are shown (for up to 6 nodes). If heuristics are configured, it also shows\n"
-	"who wins if only the nodes of one part are fit, and if no node is fit.\n"
-	"If qarbd is running, the nodes' current weights and states are used, unless --unfit,\n"
-	"--standby, --weight, --cold or --config is given.\n"
+	"logic, with all nodes up before the split. Without --split, all splits are shown (for\n"
+	"up to 6 nodes). If heuristics are configured, it also shows who wins if only the nodes\n"
+	"of one part are fit, and if no node is fit.\n"
+	"If qarbd is running, the current weights, states and lost arbiters are used. With\n"
+	"--unfit, --standby, --weight, --cold or --config, the arbiters count as healthy.\n"
 	"\n"
 	"  -s, --split=PARTS     node ids or names of each part, such as 1,2/3,4; a node\n"
 	"                        that is in no part counts as powered off\n"
@@ -45,8 +44,8 @@ struct explain_options {
 	struct emit json;
 	struct config *c;
 	struct explain *x;
-	struct members unfit_nodes, unable_nodes, last_nodes;
-	uint32_t unfit_same; /* splits whose winner stays the same if no node is fit */
+	struct explain_split state; /* of the nodes before each split, and the parts of --split */
+	uint32_t unfit_same;	    /* splits whose winner stays the same if no node is fit */
 	uint32_t unfit_other;
 	bool doubled; /* two parts of some split had the vote */
 };
@@ -118,40 +117,37 @@ static void parse_weights(const struct explain_options *o, uint32_t weight[NODES
 	}
 }
 
-/* returns: the node's status on the first arbiter that shows it as live, or NULL. */
-static const struct peer_status *live_peer(const struct arb_status *s, uint32_t node_id)
-{
-	for (uint32_t k = 0; k < s->arbiter_count; k++) {
-		const struct peer_status *p = disk_status_peer(&s->disk[k], node_id);
-
-		if (p != NULL && p->live)
-			return p;
-	}
-	return NULL;
-}
-
-/* Take the state of the nodes from the daemon, if it answers. */
+/* Take the state of the nodes from the daemon, if it answers, and say what the results assume. */
 static void take_live(struct explain_options *o, uint32_t weight[NODES_MAX])
 {
 	static struct ipc_response r;
 	struct ipc_result a = ipc_request_send(&(struct ipc_request){ .type = IPC_STATUS },
 					       EXPLAIN_WAIT_MS, &r);
+	const struct health *h;
 
-	if (a.connect != IPC_CONNECT_DONE || a.error != 0 || a.rc != RC_OK || r.rc != RC_OK)
-		return;
-	for (uint32_t i = 0; i < o->c->nodes.count; i++) {
-		const struct peer_status *p = live_peer(&r.status.arb, o->c->nodes.node_id[i]);
-
-		if (p == NULL || (p->weight == 0 && p->fit && p->unable == UNABLE_NO))
-			continue;
-		weight[i] = p->weight;
-		if (!p->fit)
-			(void)members_add(&o->unfit_nodes, p->node_id);
-		if (p->unable != UNABLE_NO)
-			(void)members_add(&o->unable_nodes, p->node_id);
+	if (a.connect != IPC_CONNECT_DONE || a.error != 0 || a.rc != RC_OK || r.rc != RC_OK) {
 		if (o->output == FORM_TEXT)
-			(void)printf("Node %u (%s) currently has weight %u%s%s%s.\n", p->node_id,
-				     o->c->node_name[i], p->weight, p->fit ? "" : ", is not fit",
+			command_warn("qarbd does not answer: the results assume a healthy cluster");
+		return;
+	}
+	h = health_judge(&r);
+	explain_adopt(h, &o->c->nodes, weight, &o->state);
+	if (o->output == FORM_TEXT && h->verdict != HEALTH_HEALTHY)
+		(void)printf("Health: %s, %s.\n", health_titles[h->verdict], h->problem);
+	for (uint32_t i = 0; i < r.status.node_count && o->output == FORM_TEXT; i++) {
+		const struct health_node *n = &h->node[i];
+		const struct peer_status *p = n->peer;
+
+		if ((h->members & slot_bit(i)) == 0)
+			(void)printf("Node %u (%s) is not a member. The results assume that it is "
+				     "back.\n",
+				     n->node_id, n->name);
+		else if ((h->voters & slot_bit(i)) == 0)
+			(void)printf("Node %u (%s) currently cannot get the vote.\n", n->node_id,
+				     n->name);
+		else if (p->weight != 0 || !p->fit || p->unable != UNABLE_NO)
+			(void)printf("Node %u (%s) currently has weight %u%s%s%s.\n", n->node_id,
+				     n->name, p->weight, p->fit ? "" : ", is not fit",
 				     p->unable == UNABLE_NO ? "" : ", and cannot run resources: ",
 				     why_unable(p->unable));
 	}
@@ -216,6 +212,7 @@ static void show_json(struct explain_options *o, const struct explain_split *s,
 	emit_object(j, NULL);
 	emit_numbers(j, "unfit", s->unfit.node_id, s->unfit.count);
 	emit_numbers(j, "unable", s->unable.node_id, s->unable.count);
+	emit_numbers(j, "cut_off", s->cut_off.node_id, s->cut_off.count);
 	emit_numbers(j, "ran_last", s->last.node_id, s->last.count);
 	emit_list(j, "parts");
 	for (uint32_t k = 0; k < s->count; k++)
@@ -285,11 +282,8 @@ static void explain_one(struct explain_options *o, struct explain_split *s)
 {
 	uint32_t winner;
 
-	s->unfit = o->unfit_nodes;
-	s->unable = o->unable_nodes;
-	s->last = o->last_nodes;
 	winner = explain_case(o, parts_text(s->part, s->count), s);
-	if (o->c->heuristics.count != 0 && o->unfit_nodes.count == 0)
+	if (o->c->heuristics.count != 0 && o->state.unfit.count == 0)
 		explain_fitness(o, s, winner);
 }
 
@@ -323,15 +317,15 @@ static void explain_all(struct explain_options *o, const struct explain_split *s
 
 static int explain_config(struct explain_options *o)
 {
-	struct explain_split s = { 0 };
+	struct explain_split s;
 	uint32_t weight[NODES_MAX] = { 0 };
 
 	parse_weights(o, weight);
-	o->unfit_nodes = parse_nodes(o->c, "--unfit", o->unfit, &(struct members){ 0 });
-	o->unable_nodes = parse_nodes(o->c, "--standby", o->standby, &(struct members){ 0 });
-	o->last_nodes = parse_nodes(o->c, "--cold", o->cold, &(struct members){ 0 });
+	o->state.unfit = parse_nodes(o->c, "--unfit", o->unfit, &(struct members){ 0 });
+	o->state.unable = parse_nodes(o->c, "--standby", o->standby, &(struct members){ 0 });
+	o->state.last = parse_nodes(o->c, "--cold", o->cold, &(struct members){ 0 });
 	if (o->split != NULL)
-		parse_split(o->c, o->split, &s);
+		parse_split(o->c, o->split, &o->state);
 	else if (o->c->nodes.count < 2 || o->c->nodes.count > EXPLAIN_ALL_MAX)
 		return command_refuse(COMMAND_USAGE,
 				      "the cluster has %u nodes; all splits can be shown only for "
@@ -342,6 +336,7 @@ static int explain_config(struct explain_options *o)
 				      "no arbiter is configured, so no node can get the vote");
 	if (o->live)
 		take_live(o, weight);
+	s = o->state;
 	o->x = explain_new(o->c, weight);
 	if (o->x == NULL)
 		return command_refuse(

@@ -6,14 +6,14 @@
 #ifndef QARBCTL_EXPLAIN_EXPLAIN_H
 #define QARBCTL_EXPLAIN_EXPLAIN_H
 
-#include "model/config.h"
-#include "model/status.h"
+#include "qarbctl/status/health.h"
 
 struct explain_split {
 	uint32_t count;
 	struct members part[NODES_MAX]; /* a node that is in no part has lost its power */
 	struct members unfit;		/* nodes that were already unfit before the split */
 	struct members unable;		/* nodes that could not run resources before the split */
+	struct members cut_off;		/* nodes that cannot get the vote */
 	/* For a cold start: the nodes that ran last before the whole cluster went down. */
 	struct members last;
 };
@@ -36,5 +36,11 @@ void explain_free(struct explain *x);
 
 /* Simulate one split. Every call begins with all nodes in one ring. */
 void explain_run(struct explain *x, const struct explain_split *s, struct explain_result *r);
+
+/* Take the state of the members from a running cluster. out: weight, indexed like `nodes`. */
+void explain_adopt(const struct health *h, const struct nodelist *nodes, uint32_t weight[NODES_MAX],
+		   struct explain_split *s);
+/* Simulate one split of a running cluster. in: only the parts of s.  returns: as explain_new(). */
+bool explain_live(const struct health *h, struct explain_split *s, struct explain_result *r);
 
 #endif

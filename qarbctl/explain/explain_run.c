@@ -357,6 +357,10 @@ void explain_run(struct explain *x, const struct explain_split *s, struct explai
 	/* Give every running node time to read the new states. */
 	if (s->last.count == 0 && s->unfit.count + s->unable.count != 0)
 		run_for(x, 10 * (uint64_t)x->policy.interval_ms);
+	for (uint32_t i = 0; i < w->count; i++)
+		w->node[i].up &= !members_contain(&s->cut_off, x->c->nodes.node_id[i]);
+	if (s->cut_off.count != 0)
+		run_for(x, patience_ms(&x->policy));
 	split_ms = w->now_ms;
 	for (uint32_t i = 0; i < w->count; i++) {
 		uint32_t k = part_of(s, x->c->nodes.node_id[i]);
@@ -377,4 +381,43 @@ void explain_run(struct explain *x, const struct explain_split *s, struct explai
 		run_for(x, x->policy.sync_timeout_ms);
 	(void)find_winner(x, s, split_ms, r);
 	find_step(x, s, split_ms, r);
+}
+
+void explain_adopt(const struct health *h, const struct nodelist *nodes, uint32_t weight[NODES_MAX],
+		   struct explain_split *s)
+{
+	for (uint8_t k = slot_first(h->members); k < NODES_MAX; k = slot_next(h->members, k)) {
+		const struct health_node *n = &h->node[k];
+
+		for (uint32_t i = 0; i < nodes->count; i++)
+			if (nodes->node_id[i] == n->node_id)
+				weight[i] = n->peer->weight;
+		if ((h->voters & slot_bit(k)) == 0)
+			(void)members_add(&s->cut_off, n->node_id);
+		if (n->peer->live && !n->peer->fit)
+			(void)members_add(&s->unfit, n->node_id);
+		if (n->peer->unable != UNABLE_NO)
+			(void)members_add(&s->unable, n->node_id);
+	}
+}
+
+bool explain_live(const struct health *h, struct explain_split *s, struct explain_result *r)
+{
+	static struct config c;
+	uint32_t weight[NODES_MAX] = { 0 };
+	struct explain *x;
+
+	c.policy = h->s->arb.policy;
+	c.nodes.count = h->s->node_count;
+	for (uint32_t i = 0; i < c.nodes.count; i++) {
+		c.nodes.node_id[i] = h->s->node[i].node_id;
+		c.nodes.votes[i] = h->s->node[i].votes;
+	}
+	explain_adopt(h, &c.nodes, weight, s);
+	x = explain_new(&c, weight);
+	if (x == NULL)
+		return false;
+	explain_run(x, s, r);
+	explain_free(x);
+	return true;
 }

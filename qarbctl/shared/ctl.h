@@ -46,11 +46,9 @@ int ctl_ask_running(const struct ipc_request *q, struct ipc_response *r);
 /* Like ctl_ask(), for a command that needs the answer, which is valid until the next call. */
 const struct ipc_response *ctl_answer(const struct ipc_request *q);
 
-/* Write as much of a text as a terminal of this size shows. */
-void monitor_cut(FILE *to, const char *text, size_t rows, size_t columns);
-
 /* The commands. in: argv[0], the command's name. returns: the exit code. */
 int status_main(int argc, char **argv);
+int health_main(int argc, char **argv);
 int why_main(int argc, char **argv);
 int timing_main(int argc, char **argv);
 int check_main(int argc, char **argv);

@@ -5,8 +5,7 @@
 
 #include "model/timing.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/status/statusfacts.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/health.h"
 
 static const char status_help[] =
 	"Usage: qarbctl status [--output-as=text|xml|json|prometheus]\n"
@@ -36,15 +35,6 @@ static void print_vote(const struct ipc_status *s)
 			     a->quorate ? "quorate" : "not quorate");
 	if (a->leaving)
 		(void)printf("      leaving: qarbd is shutting down\n");
-}
-
-static void print_facts(const struct ipc_status *s)
-{
-	const struct facts *facts = statusfacts_collect(s);
-
-	for (const struct fact *f = facts->fact; f < facts->fact + facts->count; f++)
-		(void)printf("%s: %s%s%s\n", fact_level_words[f->level], f->arbiter,
-			     f->arbiter[0] != 0 ? ": " : "", f->text);
 }
 
 static void print_grant(const struct ipc_status *s, const struct disk_status *d, const char *indent)
@@ -105,17 +95,26 @@ static void print_peers(const struct ipc_status *s, const struct disk_status *d)
 		const struct peer_status *p = &d->peer[i];
 		uint64_t silent_ms = status_silent_ms(s, d, i);
 		const char *not_live = status_lacks_corosync(s, d, i) ? "idle" : "dead";
+		const char *life = p->live ? "live" : not_live;
+		const char *state = slot_state_words[p->state], *cast = cast_kind_words[p->cast];
 		char seen[32] = "never";
 
 		if (p->node_id == 0)
 			continue;
 		if (silent_ms != UINT64_MAX)
 			(void)snprintf(seen, sizeof(seen), "%" PRIu64 " ms ago", silent_ms);
+		/* Do not show the last block of a slot as the present state of its node. */
+		if (!status_current(s)) {
+			life = state = cast = "?";
+		} else if (!p->live && p->state == SLOT_RUNNING && !p->at_work) {
+			state = "silent";
+			cast = p->cast != CAST_NONE && silent_ms >= p->takeover_ms ? "expired"
+										   : cast;
+		}
 		(void)printf("  %-5u %-16s %-5s %-9s %-14s ring %x.%-6" PRIx64
 			     " cast %-7s weight %u%s",
-			     p->node_id, status_node_name(s, p->node_id),
-			     p->live ? "live" : not_live, slot_state_words[p->state], seen,
-			     p->ring.node_id, p->ring.seq, cast_kind_words[p->cast], p->weight,
+			     p->node_id, status_node_name(s, p->node_id), life, state, seen,
+			     p->ring.node_id, p->ring.seq, cast, p->weight,
 			     p->fit || !p->live ? "" : ", not fit");
 		if (p->live && p->unable != UNABLE_NO)
 			(void)printf(", cannot run resources (%s)", unable_words[p->unable]);
@@ -143,12 +142,7 @@ static void print_evictions(const struct ipc_response *r)
 {
 	const struct ipc_status *s = &r->status;
 	const struct evict_status *e = &s->arb.evict;
-	uint64_t totem_ms = timing_evict_earliest_ms(&s->arb.policy);
-	uint64_t after_ms = s->arb.policy.evict_after_ms;
 
-	/* Daemons of earlier releases do not wait for totem. */
-	if (r->version >= IPCWIRE_0_3 && totem_ms > after_ms)
-		after_ms = totem_ms;
 	if (e->poisoned)
 		(void)printf("POISONED: another node has ordered this node to fence itself\n");
 	if (!s->arb.policy.evict)
@@ -162,7 +156,8 @@ static void print_evictions(const struct ipc_response *r)
 		(void)printf("evictions: IMPOSSIBLE, fencing is disabled in Pacemaker "
 			     "(stonith-enabled=false or fencing-enabled=false)\n");
 	else
-		(void)printf("evictions: on, after %" PRIu64 " ms of silence%s%s\n", after_ms,
+		(void)printf("evictions: on, after %" PRIu64 " ms of silence%s%s\n",
+			     status_evict_after_ms(r),
 			     e->fencer ? "" : "; the fencer is not reachable",
 			     e->maintenance ? "; the cluster is in maintenance mode" : "");
 	for (uint32_t i = 0; i < e->count; i++) {
@@ -209,17 +204,29 @@ static void print_latency(const char *what, const struct ipc_latency *l)
 		     what, l->last_us, l->p50_us, l->p99_us, l->max_us, l->count);
 }
 
-void status_print_head(const struct ipc_response *r)
+void status_print_release(const struct ipc_response *r)
 {
-	const struct ipc_status *s = &r->status;
-
-	if (r->text[0] != 0)
-		(void)printf("warning: %s\n", r->text);
 	if (r->version < IPCWIRE_VERSION)
 		(void)printf("info: qarbd is from an earlier release than qarbctl: restart it to "
 			     "complete the upgrade\n");
+}
+
+void status_print(const struct ipc_response *r)
+{
+	const struct ipc_status *s = &r->status;
+	const struct policy *p = &s->arb.policy;
+	const struct health *h = health_judge(r);
+	const struct facts *facts = statusfacts_collect(s);
+
+	if (r->text[0] != 0)
+		(void)printf("warning: %s\n", r->text);
+	status_print_release(r);
 	print_vote(s);
-	print_facts(s);
+	(void)printf("health: %s%s%s%s%s\n", health_titles[h->verdict],
+		     h->problem[0] != 0 ? ", " : "", h->problem, h->next[0] != 0 ? "; " : "",
+		     h->next);
+	for (const struct fact *f = facts->fact; f < facts->fact + facts->count; f++)
+		(void)printf("%s: %s\n", fact_level_words[f->level], statusfacts_line(f));
 	print_arbiters(s);
 	for (uint32_t i = 0; i < status_decision_count(s); i++) {
 		if (status_decision_count(s) < s->arb.arbiter_count)
@@ -228,15 +235,6 @@ void status_print_head(const struct ipc_response *r)
 			(void)printf("nodes on %s:\n", s->disk[i].name);
 		print_peers(s, &s->arb.disk[i]);
 	}
-}
-
-void status_print(const struct ipc_response *r)
-{
-	const struct ipc_status *s = &r->status;
-	const struct policy *p = &s->arb.policy;
-	struct timings t = timing_of(p);
-
-	status_print_head(r);
 	for (uint32_t i = 0; i < status_decision_count(s); i++)
 		print_decision(s, &s->arb.disk[i]);
 	print_fitness(s);
@@ -245,7 +243,7 @@ void status_print(const struct ipc_response *r)
 		     "sync_timeout %u, takeover %" PRIu64 ", detection of a dead node %" PRIu64
 		     "\n",
 		     p->dead_ms, p->interval_ms, p->hold_ms, p->poll_ms, p->settle_ms,
-		     p->timeout_ms, p->sync_timeout_ms, timing_takeover_ms(&t),
+		     p->timeout_ms, p->sync_timeout_ms, timing_own_takeover_ms(p),
 		     timing_detection_ms(p));
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
 		(void)printf("latencies on %s:\n", s->disk[i].name);
@@ -254,19 +252,25 @@ void status_print(const struct ipc_response *r)
 	}
 }
 
-int status_main(int argc, char **argv)
+enum command_form status_parse(const char *name, const char *help, const char *forms, int argc,
+			       char **argv)
 {
 	enum command_form form = FORM_TEXT;
 	const struct command_option options[] = {
-		{ "output-as", 'o', .form = &form, .allowed = "text, xml, json or prometheus" },
-		{ 0 },
+		{ "output-as", 'o', .form = &form, .allowed = forms }, { 0 }
 	};
-	const struct command_line line = { "status", status_help, options, 0, 0, NULL };
-	static struct ipc_response r;
-	int exit_code;
 
-	ctl_parse(&line, &argc, &argv);
-	exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_STATUS }, &r);
+	ctl_parse(&(struct command_line){ name, help, options, 0, 0, NULL }, &argc, &argv);
+	return form;
+}
+
+int status_main(int argc, char **argv)
+{
+	static struct ipc_response r;
+	enum command_form form = status_parse("status", status_help,
+					      "text, xml, json or prometheus", argc, argv);
+	int exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_STATUS }, &r);
+
 	if (form == FORM_PROMETHEUS)
 		status_prometheus_up(exit_code != COMMAND_NOT_RUNNING);
 	if (exit_code != COMMAND_DONE)

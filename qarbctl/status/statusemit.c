@@ -3,8 +3,7 @@
  * fields are rows of model/status_fields.h. */
 #include "model/config_key.h"
 #include "model/timing.h"
-#include "qarbctl/status/statusfacts.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/health.h"
 
 #define EMIT_FIELD(key, value, about) FIELD(e, key, value, about);
 #define EMIT_ROW(kind, ...) STATUS_ROW_##kind(STATUS_SKIP, EMIT_FIELD, STATUS_SKIP, __VA_ARGS__)
@@ -182,6 +181,27 @@ void status_emit_times(struct emit *e, const struct policy *p)
 	field_close(e);
 }
 
+static void emit_health(struct emit *e, const struct health *h)
+{
+	uint32_t node_id[NODES_MAX];
+	bool quorate = h->verdict != HEALTH_NO_QUORUM;
+
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		node_id[i] = h->node[i].node_id;
+	FIELD(e, "health", FIELD_WORD(health_words, h->verdict), "Verdict for the whole cluster.");
+	FIELD(e, "problem", h->problem, "The most urgent problem as free text, or empty.");
+	FIELD(e, "next", h->next, "What is about to happen as free text, or empty.");
+	FIELD(e, "advice", h->advice, "What to do as free text, or empty.");
+	field_open(e, FIELD_OBJECT, "survives", "The failures that the cluster would survive now.");
+	FIELD(e, "node_loss", (bool)(quorate && h->fatal_nodes == 0), "The loss of any one node.");
+	FIELD(e, "arbiter_loss", (bool)(quorate && h->fatal_arbiters == 0),
+	      "The loss of any one arbiter.");
+	FIELD(e, "split", (bool)(quorate && h->survives_split),
+	      "Any split in two. If false, see qarbctl explain for each split.");
+	emit_set(e, "needs", node_id, h->fatal_nodes, "Members whose loss it would not survive.");
+	field_close(e);
+}
+
 void status_emit(const struct ipc_response *response, enum command_form form)
 {
 	const struct ipc_status *s = &response->status;
@@ -192,6 +212,7 @@ void status_emit(const struct ipc_response *response, enum command_form form)
 	FIELD(e, "warning", response->text, "Why this status is out of date, or empty.");
 	EMIT_FIELDS(ARB_FIELDS, s->arb);
 	EMIT_FIELDS(SERVICE_FIELDS, *s);
+	emit_health(e, health_judge(response));
 	emit_ring(e, &s->arb.view.ring);
 	field_node_ids(e, "members", members->node_id, members->count, "Members of the ring.");
 	field_open(e, FIELD_LIST, "arbiters", "All arbiters, sorted by name.");

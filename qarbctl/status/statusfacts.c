@@ -35,6 +35,7 @@ struct scope {
 	const struct ipc_status *s;
 	const struct disk_status *d; /* the arbiter, or NULL for the whole node */
 	const struct ipc_disk *device;
+	const char *arbiter; /* the name in the messages, or empty */
 };
 
 static struct facts facts;
@@ -53,8 +54,7 @@ __attribute__((format(printf, 3, 5))) static void add_fact(const struct scope *w
 	if (facts.count == FACTS_MAX)
 		return;
 	facts.count++;
-	*f = (struct fact){ type->level, type->id, w->d != NULL ? w->device->name : "", node_id,
-			    "" };
+	*f = (struct fact){ type->level, type->id, w->arbiter, node_id, "" };
 	va_start(ap, node_id);
 	(void)vsnprintf(f->text, sizeof(f->text), format, ap);
 	va_end(ap);
@@ -159,18 +159,19 @@ static void check_peers(const struct scope *w)
 
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		const struct peer_status *p = &d->peer[i];
+		const char *name = status_node_name(w->s, p->node_id);
+		bool other = p->node_id != w->s->arb.node_id;
 		char score[48] = ""; /* release 0.1.0 does not publish the score */
 
-		if (p->node_id != w->s->arb.node_id && status_lacks_corosync(w->s, d, i))
-			ADD(w, PEER_WITHOUT_COROSYNC, p->node_id, p->node_id,
-			    status_node_name(w->s, p->node_id));
-		if (p->node_id == 0 || !p->live || p->fit || p->node_id == w->s->arb.node_id)
-			continue;
 		if (p->score_max != 0)
 			(void)snprintf(score, sizeof(score), ": score %u of %u", p->score,
 				       p->score_max);
-		ADD(w, PEER_NOT_FIT, p->node_id, p->node_id, status_node_name(w->s, p->node_id),
-		    score);
+		if (other && status_lacks_corosync(w->s, d, i))
+			ADD(w, PEER_WITHOUT_COROSYNC, p->node_id, p->node_id, name);
+		if (other && p->live && !p->fit)
+			ADD(w, PEER_NOT_FIT, p->node_id, p->node_id, name, score);
+		if (p->live && p->config_hash != 0 && p->config_hash != w->s->arb.policy.hash)
+			ADD(w, CONFIG_DIFFERS, p->node_id, p->node_id, name);
 	}
 }
 
@@ -203,7 +204,11 @@ static void check_arbiter(const struct scope *w)
 		(void)snprintf(hint, sizeof(hint), "; see the log");
 	if (w->device->key_warning[0] != 0)
 		ADD(w, KEY_UNUSABLE, 0, w->device->key_warning);
-	if (d->phase == DISK_OUT)
+	if (d->idle)
+		return;
+	if (d->foreign)
+		ADD(w, FOREIGN, 0);
+	else if (d->phase == DISK_OUT)
 		ADD(w, OUT_OF_USE, 0);
 	else if (d->phase == DISK_CLOSED && failure[0] != 0)
 		ADD(w, NOT_OPEN, 0, failure, "");
@@ -322,20 +327,6 @@ static void check_members(const struct scope *w)
 	}
 }
 
-static void check_configurations(const struct scope *w)
-{
-	const struct disk_status *d = w->d;
-
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		const struct peer_status *p = &d->peer[i];
-
-		if (p->node_id == 0 || p->config_hash == 0 || p->state != SLOT_RUNNING ||
-		    !p->live || p->config_hash == w->s->arb.policy.hash)
-			continue;
-		ADD(w, CONFIG_DIFFERS, p->node_id, p->node_id, status_node_name(w->s, p->node_id));
-	}
-}
-
 /* Messages about a decision are reported once, for the first working arbiter that has it. */
 static bool is_first_with_its_decision(const struct ipc_status *s, uint32_t index)
 {
@@ -347,7 +338,7 @@ static bool is_first_with_its_decision(const struct ipc_status *s, uint32_t inde
 
 const struct facts *statusfacts_collect(const struct ipc_status *s)
 {
-	struct scope w = { .s = s };
+	struct scope w = { .s = s, .arbiter = "" };
 
 	facts.count = 0;
 	check_corosync(&w);
@@ -360,13 +351,21 @@ const struct facts *statusfacts_collect(const struct ipc_status *s)
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
 		w.d = &s->arb.disk[i];
 		w.device = &s->disk[i];
+		w.arbiter = w.device->name;
 		check_arbiter(&w);
 		if (w.d->phase != DISK_BEATING || !is_first_with_its_decision(s, i))
 			continue;
+		/* The rest is about nodes. It is not the fault of the first of several arbiters. */
+		if (status_decision_count(s) < s->arb.arbiter_count)
+			w.arbiter = "";
 		check_wait(&w);
 		check_members(&w);
 		check_peers(&w);
-		check_configurations(&w);
 	}
 	return &facts;
+}
+
+const char *statusfacts_line(const struct fact *f)
+{
+	return f->arbiter[0] != 0 ? status_text("%s: %s", f->arbiter, f->text) : f->text;
 }

@@ -32,5 +32,7 @@ extern const char *const fact_level_words[FACT_ERROR + 1];
 
 /* The result is valid until the next call. */
 const struct facts *statusfacts_collect(const struct ipc_status *s);
+/* returns: the text with the name of its arbiter, as status_text(). */
+const char *statusfacts_line(const struct fact *f);
 
 #endif

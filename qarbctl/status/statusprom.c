@@ -5,8 +5,7 @@
 #include <string.h>
 
 #include "cli/utf8.h"
-#include "qarbctl/status/statusfacts.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/health.h"
 
 static void print_header(const char *name, const char *help)
 {
@@ -133,6 +132,9 @@ void status_prometheus(const struct ipc_response *response)
 	const struct ipc_status *s = &response->status;
 	bool stale = response->text[0] != 0;
 
+	NODE_METRIC(
+		"health", (uint32_t)health_judge(response)->verdict,
+		"Verdict for the cluster. 0: healthy, 1: at risk, 2: unprotected, 3: no quorum.")
 	NODE_METRIC("stale", stale, "Whether these values are old because the decider hangs.")
 	PRINT_METRICS(ARB_FIELDS, NODE_ROW, r, &s->arb);
 	PRINT_METRICS(SERVICE_FIELDS, NODE_ROW, r, s);

@@ -1,6 +1,35 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/status/statustext.h"
 
+#include <inttypes.h>
+#include <stdarg.h>
+
+#include "model/timing.h"
+
+const char *status_text(const char *format, ...)
+{
+	static char texts[128][STATUS_TEXT_SIZE];
+	static size_t count;
+	char *text = texts[count++ % ARRAY_SIZE(texts)];
+	va_list ap;
+
+	va_start(ap, format);
+	(void)vsnprintf(text, STATUS_TEXT_SIZE, format, ap);
+	va_end(ap);
+	return text;
+}
+
+const char *status_time(uint64_t ms)
+{
+	static const uint64_t unit_ms[] = { 1000, 60000, 3600000, 86400000 };
+	static const char *const unit[] = { "s", "min", "h", "days" };
+	size_t i = ARRAY_SIZE(unit) - 1;
+
+	while (i > 0 && ms < 2 * unit_ms[i])
+		i--;
+	return status_text("%" PRIu64 " %s", max_u64(ms / unit_ms[i], 1), unit[i]);
+}
+
 const char *status_reason(enum vote_reason reason)
 {
 	static const char *const words[] = { VOTE_REASONS(ROW_TEXT) };
@@ -13,6 +42,24 @@ bool status_usable(const struct ipc_status *s, uint32_t index)
 	const struct disk_status *d = &s->arb.disk[index];
 
 	return d->phase == DISK_BEATING && d->shared && d->beat_age_ms <= s->arb.policy.hold_ms;
+}
+
+bool status_current(const struct ipc_status *s)
+{
+	uint32_t usable = 0;
+
+	for (uint32_t i = 0; i < s->arb.arbiter_count; i++)
+		usable += status_usable(s, i);
+	return 2 * usable > s->arb.arbiter_count;
+}
+
+uint64_t status_evict_after_ms(const struct ipc_response *r)
+{
+	const struct policy *p = &r->status.arb.policy;
+
+	/* Daemons of earlier releases do not wait for totem. */
+	return max_u64(p->evict_after_ms,
+		       r->version >= IPCWIRE_0_3 ? timing_evict_earliest_ms(p) : 0);
 }
 
 const char *status_phase(const struct ipc_status *s, uint32_t index)
@@ -28,11 +75,13 @@ const char *status_phase(const struct ipc_status *s, uint32_t index)
 	case DISK_ADOPTING:
 		return "taking over this node's slot";
 	case DISK_BEATING:
+		if (d->idle)
+			return "answers, but too few others do";
 		if (d->write_outstanding && d->write_age_ms > 1000)
 			return "write not answered";
 		return status_usable(s, index) ? "in use" : "no heartbeat";
 	case DISK_OUT:
-		return "OUT OF USE until the daemon restarts (see the log)";
+		return "OUT OF USE";
 	}
 	return "?";
 }

@@ -6,9 +6,22 @@
 #include "cli/field.h"
 #include "wire/ipcwire.h"
 
+enum { STATUS_TEXT_SIZE = 640 };
+
+/* Format a text. It is valid until 128 more were made. */
+const char *status_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* returns: a time for people, such as "3 min", as status_text(). */
+const char *status_time(uint64_t ms);
+/* Parse a command line whose only option is --output-as. */
+enum command_form status_parse(const char *name, const char *help, const char *forms, int argc,
+			       char **argv);
+
 const char *status_reason(enum vote_reason reason);
 /* Whether the arbiter answered within hold_ms. The phase alone does not show a lost arbiter. */
 bool status_usable(const struct ipc_status *s, uint32_t index);
+/* Whether a majority of the arbiters is usable. If not, the data about the nodes is old. */
+bool status_current(const struct ipc_status *s);
+uint64_t status_evict_after_ms(const struct ipc_response *r);
 const char *status_phase(const struct ipc_status *s, uint32_t index);
 const char *status_rank(enum rank_step step);
 /* returns: how much time was left before until_ms when the status was taken, or 0. */
@@ -26,8 +39,8 @@ void status_prometheus_up(bool up);
 void status_prometheus(const struct ipc_response *r);
 /* returns: the nodes in a set of slots, or "nobody", until the next call. node_id is by slot. */
 const char *status_nodes(const uint32_t *node_id, uint64_t set);
-/* The first part of status: the vote, the warnings, the arbiters and the nodes. */
-void status_print_head(const struct ipc_response *r);
+/* Print a line if qarbd is from an earlier release. */
+void status_print_release(const struct ipc_response *r);
 void status_print(const struct ipc_response *r);
 
 /* A status has a copy of the decision for each arbiter. The copies differ only if the daemon is of

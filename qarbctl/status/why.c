@@ -218,15 +218,9 @@ void why_print(const struct ipc_response *r)
 
 int why_main(int argc, char **argv)
 {
-	enum command_form form = FORM_TEXT;
-	const struct command_option options[] = {
-		{ "output-as", 'o', .form = &form, .allowed = "text, xml or json" },
-		{ 0 },
-	};
-	const struct command_line line = { "why", why_help, options, 0, 0, NULL };
+	enum command_form form = status_parse("why", why_help, "text, xml or json", argc, argv);
 	const struct ipc_request q = { .type = IPC_WHY };
 
-	ctl_parse(&line, &argc, &argv);
 	if (form == FORM_TEXT)
 		why_print(ctl_answer(&q));
 	else

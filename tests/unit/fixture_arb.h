@@ -46,6 +46,8 @@ struct one {
 	uint32_t orders;			    /* ever told */
 	struct evict_verdict verdict;
 	enum self_act self;
+	struct action hello[16]; /* not delivered yet; most tests deliver none */
+	uint32_t hellos;
 };
 
 struct lab {
@@ -106,6 +108,8 @@ static inline void lab_take(struct lab *l, struct one *n)
 			n->verdict = x->u.verdict;
 		} else if (x->type == ACTION_SELF) {
 			n->self = x->u.self;
+		} else if (x->type == ACTION_HELLO && n->hellos < 16) {
+			n->hello[n->hellos++] = *x;
 		}
 	}
 }

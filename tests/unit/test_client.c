@@ -90,7 +90,7 @@ static void an_empty_name_is_no_node(void **state)
 static void serve_named_as_ids(void)
 {
 	static const struct ipc_node node[] = {
-		{ 1, "one" }, { 2, "1" }, { 3, "twin" }, { 4, "twin" }, { 5, "5" }
+		{ 1, "one", 1 }, { 2, "1", 1 }, { 3, "twin", 1 }, { 4, "twin", 1 }, { 5, "5", 1 }
 	};
 
 	memset(&response, 0, sizeof(response));
@@ -164,12 +164,29 @@ static void a_monitor_needs_a_terminal_or_shows_one_frame(void **state)
 	refused(call(monitor_main, "monitor", NULL), COMMAND_USAGE, "use --once");
 	refused(call(monitor_main, "monitor", "--once", "x", NULL), COMMAND_USAGE,
 		"unexpected argument");
-	refused(call(monitor_main, "monitor", "--once", NULL), COMMAND_NOT_RUNNING, "not running");
+	assert_int_equal(call(monitor_main, "monitor", "--once", NULL), COMMAND_NOT_RUNNING);
+	assert_non_null(strstr(err, "not running"));
 	pid = mock_server_start(serve_nameless);
 	assert_int_equal(call(monitor_main, "monitor", "--once", NULL), COMMAND_DONE);
 	mock_server_end(pid);
-	assert_non_null(strstr(out, "\nvote: none, corosync is not running\n"));
-	assert_null(strstr(out, "timings: "));
+	assert_non_null(strstr(out, "NO QUORUM\nproblem: corosync is not running"));
+}
+
+static void health_without_a_daemon_says_what_to_do(void **state)
+{
+	pid_t pid;
+
+	(void)state;
+	assert_int_equal(call(health_main, "health", NULL), COMMAND_NOT_RUNNING);
+	assert_string_equal(err, "qarbctl: qarbd is not running on this node\n");
+	assert_non_null(strstr(out, "this node has no vote"));
+	assert_non_null(strstr(out, "'systemctl start qarbd'"));
+	refused(call(health_main, "health", "-o", "json", NULL), COMMAND_NOT_RUNNING,
+		"not running");
+	pid = mock_server_start(serve_refusal);
+	assert_int_equal(call(health_main, "health", NULL), COMMAND_FAILED);
+	mock_server_end(pid);
+	assert_non_null(strstr(out, "'journalctl -u qarbd'"));
 }
 
 static void a_terminal_shows_the_state_again_and_again(void **state)
@@ -191,12 +208,12 @@ static void a_terminal_shows_the_state_again_and_again(void **state)
 	}
 	assert_true(pid > 0);
 	first = NULL;
-	while (first == NULL || strstr(first + 1, "vote: none") == NULL) {
+	while (first == NULL || strstr(first + 1, "NO QUORUM") == NULL) {
 		n = read(terminal, seen + size, sizeof(seen) - 1 - size);
 		if (n <= 0)
 			fail_msg("not shown twice:\n%s", seen);
 		size += (size_t)n;
-		first = strstr(seen, "vote: none");
+		first = strstr(seen, "NO QUORUM");
 	}
 	mock_server_end(pid);
 	mock_server_end(server);
@@ -204,19 +221,41 @@ static void a_terminal_shows_the_state_again_and_again(void **state)
 	assert_memory_equal(seen, "\033[H\033[2J", 7);
 }
 
-/* A longer text would push its first lines, which matter most, out of sight. */
-static void a_frame_is_cut_to_the_terminal(void **state)
+/* returns: whether `qarbctl health` sends an escape sequence to a terminal. */
+static bool colours(const char *term, const char *no_color)
 {
-	static const char text[] =
-		"a longer line\n\xc3\xa4\xc3\xb6\xc3\xbc\xc3\xa4\xc3\xb6 x\nok\nout of sight\n";
-	char got[128] = "";
-	FILE *f = fmemopen(got, sizeof(got), "w");
+	char word[] = "health";
+	char *words[] = { word, NULL };
+	char seen[4096] = "";
+	size_t size = 0;
+	int terminal = -1;
+	pid_t pid = forkpty(&terminal, NULL, NULL, NULL);
+
+	if (pid == 0) {
+		(void)setenv("TERM", term, 1);
+		(void)setenv("NO_COLOR", no_color, 1);
+		_exit(command_end(health_main(1, words)));
+	}
+	assert_true(pid > 0);
+	for (ssize_t n; (n = read(terminal, seen + size, sizeof(seen) - 1 - size)) > 0;)
+		size += (size_t)n;
+	mock_server_end(pid);
+	(void)close(terminal);
+	assert_non_null(strstr(seen, "NO QUORUM"));
+	return strchr(seen, '\033') != NULL;
+}
+
+static void only_a_terminal_gets_colour(void **state)
+{
+	pid_t server = mock_server_start(serve_nameless);
 
 	(void)state;
-	assert_non_null(f);
-	monitor_cut(f, text, 4, 5);
-	assert_int_equal(fclose(f), 0);
-	assert_string_equal(got, "a lon\n\xc3\xa4\xc3\xb6\xc3\xbc\xc3\xa4\xc3\xb6\nok\n");
+	assert_true(colours("xterm", ""));
+	assert_false(colours("xterm", "1"));
+	assert_false(colours("dumb", ""));
+	assert_int_equal(call(health_main, "health", NULL), COMMAND_DONE);
+	assert_null(strchr(out, '\033'));
+	mock_server_end(server);
 }
 
 /* ---- with the qarbd of the first release, which a package has left running ---- */
@@ -237,6 +276,8 @@ static void the_daemon_of_the_first_release_is_asked_in_its_version(void **state
 	assert_non_null(strstr(out, "info: qarbd is from an earlier release than qarbctl"));
 	assert_null(strstr(out, "not fit"));
 	assert_null(strstr(out, "warning"));
+	assert_int_equal(call(health_main, "health", NULL), COMMAND_DONE);
+	assert_non_null(strstr(out, "\nNODE "));
 	assert_int_equal(call(why_main, "why", NULL), COMMAND_DONE);
 	assert_non_null(strstr(out, "loses by size: 1 votes against 2"));
 	assert_null(strstr(out, "fit"));
@@ -256,7 +297,8 @@ int main(void)
 		cmocka_unit_test(prometheus_learns_whether_the_daemon_runs),
 		cmocka_unit_test(a_monitor_needs_a_terminal_or_shows_one_frame),
 		cmocka_unit_test(a_terminal_shows_the_state_again_and_again),
-		cmocka_unit_test(a_frame_is_cut_to_the_terminal),
+		cmocka_unit_test(health_without_a_daemon_says_what_to_do),
+		cmocka_unit_test(only_a_terminal_gets_colour),
 		cmocka_unit_test(the_daemon_of_the_first_release_is_asked_in_its_version),
 	};
 

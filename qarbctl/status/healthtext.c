@@ -1,0 +1,209 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `qarbctl health` and its text format, and `qarbctl monitor`, which repeats it. */
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <unistd.h>
+
+#include "qarbctl/explain/explain.h"
+#include "qarbctl/shared/ctl.h"
+
+enum { NAMES_WIDTH = 100, OTHER_ROWS = 14 };
+/* The numbers of ECMA-48. */
+enum colour { PLAIN = 0, RED = 31, GREEN = 32, YELLOW = 33 };
+
+static const char health_help[] =
+	"Usage: qarbctl health [--output-as=text|xml|json]\n"
+	"Show the verdict for the whole cluster, what it would survive right now, which node\n"
+	"reaches which arbiter, and what to do.\n"
+	"\n"
+	"  -o, --output-as=FORM  text (default), xml or json\n";
+
+static const char monitor_help[] =
+	"Usage: qarbctl monitor [--once]\n"
+	"Show 'qarbctl health', and refresh it every second until Ctrl-C.\n"
+	"\n"
+	"      --once            print once and exit; needs no terminal\n"
+	"  -h, --help            print this and exit\n";
+
+const char *health_names(const struct health *h, uint64_t set, bool arbiters, const char *last)
+{
+	uint32_t count = arbiters ? h->s->arb.arbiter_count : h->s->node_count;
+	const char *text = "";
+
+	for (set &= count < 64 ? slot_bit(count) - 1 : UINT64_MAX; set != 0; set &= set - 1) {
+		uint8_t i = slot_first(set);
+		const char *name = arbiters ? h->s->disk[i].name : h->node[i].name;
+		int left = __builtin_popcountll(set);
+
+		if (text[0] != 0 && left == 1)
+			return status_text("%s %s %s", text, last, name);
+		if (strlen(text) > NAMES_WIDTH)
+			return status_text("%s %s %d more", text, last, left);
+		text = text[0] != 0 ? status_text("%s, %s", text, name) : name;
+	}
+	return text;
+}
+
+/* Print a cell. Its padding is left to the next cell, so that no line ends with blanks. */
+static void print_cell(enum colour colour, size_t width, const char *text)
+{
+	static int padding;
+	const char *off = getenv("NO_COLOR"), *terminal = getenv("TERM");
+
+	(void)printf("%*s", text[0] != '\n' ? padding : 0, "");
+	padding = width != 0 ? (int)(width - strlen(text)) + 2 : 0;
+	if (colour != PLAIN && isatty(STDOUT_FILENO) && (off == NULL || off[0] == 0) &&
+	    terminal != NULL && strcmp(terminal, "dumb") != 0)
+		text = status_text("\033[1;%dm%s\033[m", colour, text);
+	(void)fputs(text, stdout);
+}
+
+static size_t arbiter_width(const struct health *h, uint32_t k)
+{
+	return (size_t)max_u64(strlen(h->s->disk[k].name), strlen("LOST 100 days"));
+}
+
+static void print_row(const struct health *h, uint32_t i, size_t width)
+{
+	static const char *const votes[] = { "?", "NO", "yes" };
+	const struct health_node *n = &h->node[i];
+	bool member = (h->members & slot_bit(i)) != 0;
+	/* With several arbiters, an earlier qarbd does not know which of them another node reaches.
+	 */
+	bool known = h->r->version >= IPCWIRE_0_3 || h->s->arb.arbiter_count == 1 ||
+		     h->self == slot_bit(i);
+
+	print_cell(PLAIN, width, n->name);
+	print_cell(member ? PLAIN : RED, strlen("MEMBER"), member ? "yes" : "NO");
+	print_cell(n->vote == ANSWER_NO ? RED : PLAIN, strlen("VOTE"), votes[n->vote]);
+	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++) {
+		const char *text = known && (n->reached >> k & 1) != 0 ? "ok" : "?";
+		bool lost = (n->lost >> k & 1) != 0;
+
+		if (lost && n->lost_ms[k] != UINT64_MAX)
+			text = status_text("LOST %s", status_time(n->lost_ms[k]));
+		else if (lost)
+			text = "LOST";
+		print_cell(lost ? RED : PLAIN, arbiter_width(h, k), text);
+	}
+	print_cell(PLAIN, 0, status_text("%s\n", n->note));
+}
+
+void health_print_table(const struct health *h, uint32_t rows)
+{
+	size_t width = strlen("NODE");
+
+	for (uint32_t i = 0; i < h->s->node_count; i++)
+		width = (size_t)max_u64(width, strlen(h->node[i].name));
+	(void)printf("%-*s  MEMBER  VOTE  ", (int)width, "NODE");
+	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++)
+		print_cell(PLAIN, arbiter_width(h, k), h->s->disk[k].name);
+	print_cell(PLAIN, 0, "\n");
+	for (uint32_t i = 0; i < min_u32(h->s->node_count, rows); i++)
+		print_row(h, i, width);
+	if (rows < h->s->node_count)
+		(void)printf("and %u more: see 'qarbctl health'\n", h->s->node_count - rows);
+}
+
+/* Two nodes can split in only one way, so its winner can be named. */
+static const char *split_text(const struct health *h)
+{
+	const struct health_node *n[] = { &h->node[slot_first(h->members)],
+					  &h->node[63 - __builtin_clzll(h->members)] };
+	struct explain_split s = { 2,
+				   .part = { { 1, { n[0]->node_id } }, { 1, { n[1]->node_id } } } };
+	struct explain_result r;
+
+	if (__builtin_popcountll(h->members) != 2 || !explain_live(h, &s, &r) || r.winner > 1)
+		return "a network split";
+	return status_text("a network split (%s wins)", n[r.winner]->name);
+}
+
+static void print_failures(const struct health *h, const char *head, uint64_t nodes,
+			   uint32_t arbiters, const char *split)
+{
+	if (nodes != 0)
+		(void)printf("%-18sthe loss of %s\n", head, health_names(h, nodes, false, "or"));
+	if (arbiters != 0)
+		(void)printf("%-18sthe loss of arbiter %s\n", nodes != 0 ? "" : head,
+			     health_names(h, arbiters, true, "or"));
+	if (split != NULL)
+		(void)printf("%-18s%s\n", nodes != 0 || arbiters != 0 ? "" : head, split);
+}
+
+void health_print(const struct health *h, uint32_t rows)
+{
+	static const enum colour colours[] = { GREEN, YELLOW, RED, RED };
+	bool pair = __builtin_popcountll(h->members) == 2;
+
+	(void)printf("cluster %s, seen from %s: ", h->s->cluster_name,
+		     health_names(h, h->self, false, ""));
+	print_cell(colours[h->verdict], 0, health_titles[h->verdict]);
+	if (h->problem[0] != 0)
+		(void)printf("\nproblem: %s%s%s\ndo:      %s", h->problem,
+			     h->next[0] != 0 ? "\nnext:    " : "", h->next, h->advice);
+	(void)printf("\n\n");
+	if (h->verdict != HEALTH_NO_QUORUM && h->members != 0) {
+		print_failures(h, "survives:", h->members & ~h->fatal_nodes,
+			       h->reached & ~h->fatal_arbiters,
+			       h->survives_split ? split_text(h) : NULL);
+		print_failures(h, "does not survive:", h->fatal_nodes,
+			       h->reached & h->fatal_arbiters,
+			       pair && !h->survives_split ? "a network split" : NULL);
+		(void)printf("\n");
+	}
+	health_print_table(h, rows);
+	status_print_release(h->r);
+}
+
+static int show(enum command_form form, uint32_t rows)
+{
+	static struct ipc_response r;
+	int exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_STATUS }, &r);
+
+	if (exit_code == COMMAND_DONE && form == FORM_TEXT)
+		health_print(health_judge(&r), rows);
+	else if (exit_code == COMMAND_DONE)
+		status_emit(&r, form);
+	else if (exit_code != COMMAND_NOT_PERMITTED && form == FORM_TEXT)
+		(void)printf("problem: without a working qarbd this node has no vote, and may lose "
+			     "quorum if another node fails\ndo:      %s\n",
+			     exit_code == COMMAND_NOT_RUNNING
+				     ? "run 'systemctl start qarbd', or 'qarbctl setup' if the "
+				       "cluster has no arbiter yet"
+				     : "see 'journalctl -u qarbd'");
+	return exit_code;
+}
+
+int health_main(int argc, char **argv)
+{
+	return show(status_parse("health", health_help, "text, xml or json", argc, argv),
+		    NODES_MAX);
+}
+
+int monitor_main(int argc, char **argv)
+{
+	bool once = false;
+	const struct command_option options[] = { { "once", 0, .flag = &once }, { 0 } };
+	const struct command_line line = { "monitor", monitor_help, options, 0, 0, NULL };
+
+	ctl_parse(&line, &argc, &argv);
+	if (!once && !isatty(STDOUT_FILENO))
+		return command_refuse(COMMAND_USAGE,
+				      "standard output is not a terminal: use --once");
+	for (; ferror(stdout) == 0; (void)sleep(1)) {
+		struct winsize w = { 0 };
+		uint32_t rows = ioctl(STDOUT_FILENO, TIOCGWINSZ, &w) == 0 && w.ws_row != 0
+					? w.ws_row
+					: 24;
+
+		(void)printf("%s%s\n", once ? "" : "\033[H\033[2J", ctl_local_time(time(NULL)));
+		(void)fflush(stdout);
+		if (once)
+			return show(FORM_TEXT, NODES_MAX);
+		/* More rows would push the verdict out of sight. */
+		(void)show(FORM_TEXT, max_u32(rows, OTHER_ROWS + 2) - OTHER_ROWS);
+	}
+	return COMMAND_FAILED;
+}

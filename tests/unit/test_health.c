@@ -1,0 +1,419 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * `qarbctl health` in the states of tests/golden/health, and what `status` and `explain` show in
+ * them. With UPDATE_GOLDEN=1 in the environment, the test writes those files.
+ */
+#include "fixture_cluster.h"
+#include "qarbctl/explain/explain.h"
+
+#define NO_ANSWER "no answer: check host and port"
+#define ANOTHER                                                                                    \
+	"this is not the quorum disk that was used before, so it is ignored until qarbd restarts"
+
+static int show_health(int argc, char **argv)
+{
+	(void)argc;
+	(void)argv;
+	health_print(health_judge(&shown), NODES_MAX);
+	return 0;
+}
+
+static void health_of(struct lab *l, uint32_t i, uint32_t version)
+{
+	cluster_ask(l, i, version);
+	assert_int_equal(call(show_health, "health", NULL), 0);
+}
+
+static void status_of(struct lab *l, uint32_t i)
+{
+	cluster_ask(l, i, 0);
+	assert_int_equal(call(show, "status", NULL), 0);
+}
+
+static void assert_golden(struct lab *l, uint32_t i, const char *name)
+{
+	static char golden[OUTPUT_SIZE];
+	char path[128];
+	bool update = getenv("UPDATE_GOLDEN") != NULL;
+	FILE *f;
+
+	health_of(l, i, 0);
+	(void)snprintf(path, sizeof(path), "tests/golden/health/%s", name);
+	f = fopen(path, update ? "w+e" : "re");
+	assert_non_null(f);
+	if (update)
+		(void)fputs(out, f);
+	rewind(f);
+	golden[fread(golden, 1, sizeof(golden) - 1, f)] = 0;
+	assert_int_equal(fclose(f), 0);
+	if (strcmp(golden, out) != 0)
+		fail_msg("%s is not:\n%s", path, out);
+}
+
+/* Corosync drops the node after token + consensus. */
+static void power_off(struct lab *l, uint32_t i)
+{
+	uint64_t rest = 0;
+
+	l->node[i].up = false;
+	lab_run(l, timing_detection_ms(&l->policy));
+	for (uint32_t k = 0; k < l->count; k++)
+		rest |= l->node[k].up ? slot_bit(k) : 0;
+	cluster_ring(l, rest);
+}
+
+static void healthy(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	feed_weight(&l->node[1].feed, 10);
+	lab_run(l, 1000);
+	assert_golden(l, 0, "healthy");
+	status_of(l, 0);
+	assert_printed("quorate)\nhealth: HEALTHY\narbiters: ");
+	cluster_bridge(l, 1, UNABLE_STANDBY);
+	lab_run(l, 1000);
+	assert_golden(l, 0, "standby");
+	free(l);
+}
+
+static void a_node_is_fenced(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	power_off(l, 1);
+	lab_run(l, 8000);
+	assert_golden(l, 0, "node-fenced");
+	status_of(l, 0);
+	assert_printed("\nhealth: UNPROTECTED, node2 is down");
+	assert_printed(" node2            dead  silent ");
+	assert_printed(" cast expired ");
+	cluster_cut(0, 0, NO_ANSWER);
+	lab_run(l, 7000);
+	assert_golden(l, 0, "last-node-loses-arbiter");
+	lab_run(l, 22000);
+	assert_true(l->node[0].arb.quorate);
+	lab_run(l, 2000);
+	assert_false(l->node[0].arb.quorate);
+	free(l);
+}
+
+static void a_node_loses_one_and_then_two_of_three_witnesses(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 3 });
+
+	(void)state;
+	cluster_cut(1, 1, NO_ANSWER);
+	lab_run(l, 45000);
+	assert_golden(l, 0, "one-of-three-cut");
+	status_of(l, 0);
+	assert_printed("\nhealth: AT RISK, node2 does not reach w2");
+	cluster_cut(1, 2, NO_ANSWER);
+	lab_run(l, 3000);
+	/* The round begins again with each ownership check. w1 is never to blame. */
+	for (uint32_t t = 0; t < 120; t++) {
+		for (uint32_t i = 0; i < 2; i++) {
+			cluster_ask(l, i, 0);
+			assert_int_equal(health_judge(&shown)->node[1].lost, 6);
+			assert_int_equal(health_judge(&shown)->node[0].lost, 0);
+		}
+		lab_run(l, 97);
+	}
+	assert_golden(l, 1, "two-of-three-cut");
+	status_of(l, 1);
+	assert_not_printed("error: w1");
+	assert_printed("error: w2: ");
+	assert_not_printed("cast grant");
+	status_of(l, 0);
+	assert_printed("\nerror: node 2 (node2) is a member and cannot use the vote");
+	assert_not_printed("fenced");
+	free(l);
+}
+
+/* returns: the seconds of the countdown in `out`. */
+static unsigned countdown(void)
+{
+	const char *at = strstr(out, "node2 will be fenced in ");
+
+	assert_non_null(at);
+	return (unsigned)strtoul(at + strlen("node2 will be fenced in "), NULL, 10);
+}
+
+static void both_nodes_count_down_to_the_eviction(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
+	unsigned seconds;
+
+	(void)state;
+	lab_run(l, 10000);
+	cluster_cut(1, 0, NULL);
+	lab_run(l, 8000);
+	assert_golden(l, 0, "disk-lost-eviction-ahead");
+	seconds = countdown();
+	status_of(l, 1);
+	assert_in_range(countdown(), seconds - 1, seconds + 1);
+	lab_run(l, 1000 * (uint64_t)seconds - 100);
+	assert_int_equal(l->node[0].orders, 0);
+	lab_run(l, 1500);
+	assert_int_equal(l->node[0].orders, 1);
+	health_of(l, 0, 0);
+	assert_printed("node2 is due to be fenced");
+	free(l);
+}
+
+static void a_witness_is_made_anew(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 3 });
+
+	(void)state;
+	cluster_cut(0, 2, ANOTHER);
+	cluster_initialise(l, 2);
+	cluster_start(l, 1, 102);
+	lab_run(l, 8000);
+	assert_golden(l, 1, "witness-made-anew");
+	status_of(l, 1);
+	assert_printed("error: w3: the arbiter is new, was emptied");
+	assert_not_printed("until the daemon restarts");
+	status_of(l, 0);
+	assert_printed("\nhealth: AT RISK, arbiter w3 is new or was emptied");
+	assert_not_printed("w3/web): in use");
+	free(l);
+}
+
+/* returns: the index of the node that wins a split of two nodes, or 2. */
+static uint32_t winner(struct lab *l, uint32_t i)
+{
+	struct explain_split split = { .count = 2, .part = { { 1, { 1 } }, { 1, { 2 } } } };
+	struct explain_result r;
+
+	cluster_ask(l, i, 0);
+	assert_true(explain_live(health_judge(&shown), &split, &r));
+	return r.winner;
+}
+
+static void the_only_arbiter_is_away(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	assert_int_equal(winner(l, 0), 0);
+	cluster_cut(0, 0, "no witness is listening");
+	lab_run(l, 4000);
+	assert_int_equal(winner(l, 0), 1);
+	assert_int_equal(winner(l, 1), 1);
+	cluster_cut(1, 0, "no witness is listening");
+	lab_run(l, 180000);
+	assert_int_equal(winner(l, 0), 2);
+	assert_golden(l, 0, "only-arbiter-away");
+	free(l);
+}
+
+static void the_loser_of_a_split(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_ring(l, 1);
+	cluster_ring(l, 2);
+	lab_run(l, 4000);
+	assert_golden(l, 1, "split-lost");
+	free(l);
+}
+
+static void a_member_has_no_qarbd(void **state)
+{
+	struct lab *l = cluster_new(
+		(struct shape){ .nodes = 4, .arbiters = 1, .algorithm = ALGORITHM_FFSPLIT });
+
+	(void)state;
+	lab_step(l, &l->node[2], &(struct event){ .type = EVENT_LEAVE });
+	lab_run(l, 1000);
+	assert_true(l->node[2].left);
+	l->node[2].up = false;
+	lab_run(l, 20000);
+	assert_golden(l, 0, "qarbd-stopped");
+	free(l);
+}
+
+static void a_cold_start_waits(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	power_off(l, 1);
+	lab_run(l, 4000);
+	l->node[0].up = false;
+	cluster_start(l, 1, 202);
+	cluster_ring(l, 2);
+	lab_run(l, 45000);
+	assert_golden(l, 1, "cold-start");
+	free(l);
+}
+
+/* It knows less, and must not claim more than it knows. */
+static void a_daemon_of_release_0_2_0(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 3 });
+
+	(void)state;
+	health_of(l, 0, IPCWIRE_0_2);
+	assert_printed("HEALTHY\n");
+	assert_printed("a network split (node1 wins)");
+	assert_printed("node2  yes     yes   ?  ");
+	assert_printed("qarbd is from an earlier release");
+	cluster_cut(0, 1, NULL);
+	lab_run(l, 4000);
+	health_of(l, 0, IPCWIRE_0_2);
+	assert_printed("AT RISK\nproblem: arbiter w2 does not answer");
+	power_off(l, 1);
+	lab_run(l, 4000);
+	health_of(l, 0, IPCWIRE_0_2);
+	assert_printed("UNPROTECTED\n");
+	assert_printed("is down\n");
+	free(l);
+}
+
+static bool all_quorate(const struct lab *l)
+{
+	bool some = false;
+
+	for (uint32_t i = 0; i < l->count; i++) {
+		if (l->node[i].up && !l->node[i].arb.quorate)
+			return false;
+		some = some || l->node[i].up;
+	}
+	return some;
+}
+
+static void lose_arbiter(struct lab *l, uint32_t k)
+{
+	for (uint32_t i = 0; i < l->count; i++)
+		cluster_cut(i, k, NULL);
+}
+
+/* Damage a cluster at random, ask a node, cause one more failure, and compare. */
+static void what_it_says_it_survives_it_survives(void **state)
+{
+	unsigned seed = 36, outcomes[2] = { 0 };
+
+	(void)state;
+	for (uint32_t run = 0; run < 54; run++) {
+		struct lab *l = cluster_new((struct shape){ .nodes = 2 + run % 3,
+							    .arbiters = 1 + run / 3 % 3,
+							    .algorithm = run / 9 % 2 });
+		uint32_t victim = (uint32_t)rand_r(&seed) % (shape.nodes + shape.arbiters);
+		const struct health *h;
+		bool survives;
+
+		if (rand_r(&seed) % 3 == 0)
+			power_off(l, shape.nodes - 1);
+		for (int cuts = rand_r(&seed) % 3; cuts > 0; cuts--)
+			cluster_cut((uint32_t)rand_r(&seed) % shape.nodes,
+				    (uint32_t)rand_r(&seed) % shape.arbiters, NULL);
+		lab_run(l, 4000);
+		cluster_ask(l, 0, 0);
+		h = health_judge(&shown);
+		if (victim >= shape.nodes) {
+			survives = (h->fatal_arbiters >> (victim - shape.nodes) & 1) == 0;
+			lose_arbiter(l, victim - shape.nodes);
+		} else {
+			victim = l->node[victim].up ? victim : 0;
+			survives = (h->fatal_nodes >> victim & 1) == 0;
+			power_off(l, victim);
+		}
+		lab_run(l, l->node[0].arb.extended.on ? OUTAGE_MS_DEFAULT + 1000 : 3000);
+		if (survives != all_quorate(l))
+			fail_msg("run %u: survives=%d is wrong", run, survives);
+		outcomes[survives]++;
+		free(l);
+	}
+	assert_true(outcomes[false] >= 10 && outcomes[true] >= 10);
+}
+
+static void votes_and_self_fencing_count(void **state)
+{
+	struct lab *l = cluster_new(
+		(struct shape){ .nodes = 3, .arbiters = 1, .algorithm = ALGORITHM_FFSPLIT });
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	assert_int_equal(health_judge(&shown)->fatal_nodes, 0);
+	assert_int_equal(health_judge(&shown)->fatal_arbiters, 0);
+	shown.status.node[2].votes = 4;
+	assert_int_equal(health_judge(&shown)->fatal_nodes, 4);
+	shown.status.arb.policy.on_loss = SELF_REBOOT;
+	assert_int_equal(health_judge(&shown)->fatal_arbiters, 1);
+	free(l);
+}
+
+static int show_two_rows(int argc, char **argv)
+{
+	(void)argc;
+	(void)argv;
+	health_print(health_judge(&shown), 2);
+	return 0;
+}
+
+static void the_largest_cluster_fits(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	struct ipc_status *s = &shown.status;
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	s->node_count = NODES_MAX;
+	for (uint32_t i = 2; i < NODES_MAX; i++) {
+		s->node[i] = (struct ipc_node){ .node_id = i + 1, .votes = 1 };
+		(void)snprintf(s->node[i].name, NAME_SIZE, "%063u", i);
+		s->arb.disk[0].peer[i] = s->arb.disk[0].peer[1];
+		s->arb.disk[0].peer[i].node_id = i + 1;
+		(void)members_add(&s->arb.view.members, i + 1);
+	}
+	assert_int_equal(call(show_two_rows, "health", NULL), 0);
+	assert_printed("HEALTHY\n");
+	assert_printed(" or 60 more\n");
+	assert_printed("\nand 62 more: ");
+	free(l);
+}
+
+static void programs_get_the_same_verdict(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_cut(1, 0, NULL);
+	lab_run(l, 4000);
+	cluster_ask(l, 0, 0);
+	assert_int_equal(call(show, "status", "prometheus", NULL), 0);
+	assert_printed("\nqarb_health 2\n");
+	assert_int_equal(call(show, "status", "json", NULL), 0);
+	assert_printed("\n  \"health\": \"unprotected\",\n");
+	assert_printed("\"node_loss\": false,\n    \"arbiter_loss\": true,\n    \"split\": true,");
+	show_all_forms();
+	free(l);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(healthy),
+		cmocka_unit_test(a_node_is_fenced),
+		cmocka_unit_test(a_node_loses_one_and_then_two_of_three_witnesses),
+		cmocka_unit_test(both_nodes_count_down_to_the_eviction),
+		cmocka_unit_test(a_witness_is_made_anew),
+		cmocka_unit_test(the_only_arbiter_is_away),
+		cmocka_unit_test(the_loser_of_a_split),
+		cmocka_unit_test(a_member_has_no_qarbd),
+		cmocka_unit_test(a_cold_start_waits),
+		cmocka_unit_test(a_daemon_of_release_0_2_0),
+		cmocka_unit_test(what_it_says_it_survives_it_survives),
+		cmocka_unit_test(votes_and_self_fencing_count),
+		cmocka_unit_test(the_largest_cluster_fits),
+		cmocka_unit_test(programs_get_the_same_verdict),
+		cmocka_unit_test(all_answers_match_their_schemas),
+	};
+
+	return cmocka_run_group_tests(tests, make_folder, remove_folder);
+}
