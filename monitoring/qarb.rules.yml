@@ -32,6 +32,25 @@ groups:
           summary: The deciding process of qarbd hangs on {{ $labels.instance }}
           description: The metrics show the last known state. Check the log of qarbd.
 
+      # qarb_health is the verdict of 'qarbctl health'. Its value 3 is QarbNotQuorate.
+      - alert: QarbUnprotected
+        expr: qarb_health == 2
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: One more failure can stop the cluster of {{ $labels.instance }}
+          description: "'qarbctl health' on that node shows the problem and what to do."
+
+      - alert: QarbAtRisk
+        expr: qarb_health == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The cluster of {{ $labels.instance }} is at risk
+          description: "'qarbctl health' on that node shows the problem and what to do."
+
       - alert: QarbNotQuorate
         expr: qarb_quorate == 0
         for: 1m
@@ -39,7 +58,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ $labels.instance }} has no quorum'
-          description: Pacemaker runs no resources there. 'qarbctl status' and 'qarbctl why' show the reason.
+          description: Pacemaker runs no resources there. 'qarbctl health' shows the reason.
 
       - alert: QarbNoVote
         expr: qarb_vote == 0 and qarb_quorate == 1
@@ -51,7 +70,7 @@ groups:
           description: The node is quorate without it, and may lose quorum when another node fails.
 
       - alert: QarbArbiterUnusable
-        expr: qarb_arbiter_usable == 0
+        expr: qarb_arbiter_usable == 0 unless qarb_arbiter_idle == 1
         for: 2m
         labels:
           severity: warning

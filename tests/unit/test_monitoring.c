@@ -3,7 +3,7 @@
  * real states. */
 #include <sys/stat.h>
 
-#include "fixture_status.h"
+#include "fixture_cluster.h"
 #include "qarbctl/status/statustext.h"
 
 static char plugin_output[4096];
@@ -60,10 +60,9 @@ static int check_node(struct lab *l, uint32_t i)
 
 static void a_healthy_node_is_ok(void **state)
 {
-	struct lab *l = lab_new(2);
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
 
 	(void)state;
-	ring_of_all(l, 5);
 	expect(check_node(l, 0), 0,
 	       "QARB OK - this node holds the vote, 1 of 1 arbiters grant it | vote=1;;;0;1 "
 	       "quorate=");
@@ -76,36 +75,54 @@ static void a_healthy_node_is_ok(void **state)
 
 static void what_asks_for_attention_decides_the_state(void **state)
 {
-	struct lab *l = lab_new(2);
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
 
 	(void)state;
-	ring_of_all(l, 5);
-	l->node[1].path = false;
+	paths[1][0].cut = true;
 	lab_run(l, 3000);
-	expect(check_node(l, 0), 2, "QARB CRITICAL - san1: node 2 (n2) is a member and ");
+	expect(check_node(l, 0), 2, "QARB CRITICAL - UNPROTECTED: n2 does not reach san1 (for ");
+	expect(2, 2, "; n2 will be fenced in ");
+	expect(2, 2,
+	       "\ndo: on n2, repair the storage path to san1\nsan1: node 2 (n2) is a member ");
 	expect(check_node(l, 1), 2, "\nthis node does not hold the vote: ");
-	l->node[1].path = true;
+	paths[1][0].cut = false;
 	lab_run(l, 3000);
 	expect(check_node(l, 0), 0, "QARB OK - ");
 	ask(l, 0, IPC_STATUS);
-	shown.status.wait_for_all = IPC_WFA_WAITING;
+	shown.status.config_refused = true;
 	assert_int_equal(call(show, "show", "json", NULL), 0);
-	expect(check_answer(0, ""), 1, "QARB WARNING - ");
+	expect(check_answer(0, ""), 1, "QARB WARNING - AT RISK: the last reload of corosync.conf");
+	assert_null(strstr(plugin_output, "\nthe last reload"));
+	free(l);
+}
+
+/* This node has the vote and no error, and yet the cluster is not well. */
+static void trouble_on_another_node_is_not_ok(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 3 });
+
+	(void)state;
+	cluster_cut(1, 1, NULL);
+	lab_run(l, 4000);
+	expect(check_node(l, 0), 1, "QARB WARNING - AT RISK: n2 does not reach san2");
+	l->node[1].up = false;
+	cluster_ring(l, 1);
+	lab_run(l, 14000);
+	expect(check_node(l, 0), 2, "QARB CRITICAL - UNPROTECTED: n2 is down");
 	free(l);
 }
 
 /* Monitoring systems read the text after "|" as numbers. */
 static void names_stay_text(void **state)
 {
-	struct lab *l = lab_new(2);
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
 
 	(void)state;
-	ring_of_all(l, 5);
 	ask(l, 0, IPC_STATUS);
 	(void)snprintf(shown.status.disk[0].name, NAME_SIZE, "a|b' \"c\\%%s");
 	shown.status.arb.disk[0].shared = false;
 	assert_int_equal(call(show, "show", "json", NULL), 0);
-	expect(check_answer(0, ""), 2, "QARB CRITICAL - a/b' \"c\\%s: the arbiter is not shared");
+	expect(check_answer(0, ""), 2, "\na/b' \"c\\%s: the arbiter is not shared");
 	expect(2, 2, " a_b___c__s_beat_age=");
 	assert_ptr_equal(strchr(plugin_output, '|'), strrchr(plugin_output, '|'));
 	free(l);
@@ -168,10 +185,9 @@ static int show_metrics(int argc, char **argv)
 /* A rule over a name that nothing prints never raises an alarm. */
 static void alerts_and_dashboard_name_what_is_printed(void **state)
 {
-	struct lab *l = lab_new(2);
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
 
 	(void)state;
-	ring_of_all(l, 5);
 	ask(l, 0, IPC_STATUS);
 	assert_int_equal(call(show_metrics, "show", NULL), 0);
 	assert_int_not_equal(known_metrics("monitoring/qarb.rules.yml", out), 0);
@@ -184,6 +200,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_healthy_node_is_ok),
 		cmocka_unit_test(what_asks_for_attention_decides_the_state),
+		cmocka_unit_test(trouble_on_another_node_is_not_ok),
 		cmocka_unit_test(names_stay_text),
 		cmocka_unit_test(without_an_answer_the_reason_is_shown),
 		cmocka_unit_test(alerts_and_dashboard_name_what_is_printed),
