@@ -25,7 +25,7 @@ static const struct step {
 	const char *undo;
 } steps[DONE] = {
 	[SAVE] = { "Save the old corosync.conf and any new keys on all nodes", 0, "save",
-		   "remove-keys" },
+		   "restore-keys" },
 	[MAINTAIN] = { "Switch maintenance mode on", FLAG_MAINTENANCE, "1:maintenance-on",
 		       "1:maintenance-off" },
 	[STOP] = { "Stop the quorum device on all nodes", FLAG_PAUSE, "stop", "start await-vote" },
@@ -138,12 +138,12 @@ static bool act(const char *action)
 {
 	bool once = strncmp(action, "1:", 2) == 0;
 	uint32_t count = after.config.nodes.count;
+	/* If another node drops out, this node should still have its vote and its saved files. */
+	bool self_last = strcmp(action, "stop") == 0 || strcmp(action, "forget") == 0;
 	uint64_t known = lost;
 
-	/* This node comes last, so that it keeps its vote and its saved files if another node
-	 * drops out. For the same reason it is the first to start. */
 	for (uint32_t i = 0; i < count && (flags & FLAG_FAILED) == 0 && lost == known; i++) {
-		uint32_t n = (self + i + (strcmp(action, "start") != 0)) % count;
+		uint32_t n = (self + i + self_last) % count;
 		bool here = n == self;
 		int code;
 
@@ -287,6 +287,8 @@ static void find_key(const struct config *c, uint32_t i, char line[KEYFILE_LINE_
 			keyfile_format(&own.key, line);
 		return;
 	}
+	if (strncmp(blknet_why(), "no keys", 7) != 0)
+		command_warn("%s: %s", c->arbiter[i].device, blknet_why());
 	(void)printf("Fetching the key from root@%s\n", a.host[0]);
 	(void)snprintf(path, sizeof(path), "/var/lib/qarb-witness/tls/cluster-%s.psk", a.export);
 	code = child_run((const char *const[]){ CHANGE_SSH, "--", a.host[0], "cat", path, NULL },

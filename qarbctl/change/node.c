@@ -125,7 +125,7 @@ static bool needs_key(uint32_t i)
 	return keys[i][0] != 0 && !node_reaches(&after.config, i);
 }
 
-/* out: path, of the key; mark, a file that says that this change has created it. */
+/* out: path, of the key; mark, of a copy of the key that was there, which is empty if none was. */
 static void name_key(uint32_t i, char path[PATH_MAX], char mark[PATH_MAX])
 {
 	const struct arbiter_config *a = &after.config.arbiter[i];
@@ -191,7 +191,7 @@ static bool act_save(void)
 {
 	char path[PATH_MAX], mark[PATH_MAX];
 	bool good = ((flags & FLAG_RESUMED) != 0 || act_forget()) &&
-		    CHANGE_RUN("mkdir", "-p", NODE_SAVED) &&
+		    CHANGE_RUN("mkdir", "-p", "-m", "700", NODE_SAVED) &&
 		    change_write(NODE_SAVED "/new.conf", after.text, 0600) &&
 		    change_write(NODE_SAVED "/old.conf", before.text, 0600);
 
@@ -199,19 +199,23 @@ static bool act_save(void)
 		name_key(i, path, mark);
 		if (needs_key(i))
 			good = CHANGE_RUN("mkdir", "-p", "-m", "700", CREDENTIALS_DIR) &&
-			       (access(path, F_OK) == 0 || change_write(mark, "", 0600)) &&
+			       (access(mark, F_OK) == 0 || CHANGE_ASK("cp", path, mark) ||
+				change_write(mark, "", 0600)) &&
 			       change_write(path, keys[i], 0600);
 	}
 	return good;
 }
 
-static bool act_remove_keys(void)
+static bool act_restore_keys(void)
 {
 	char path[PATH_MAX], mark[PATH_MAX];
+	const char *old;
 
 	for (uint32_t i = 0; i < after.config.policy.arbiter_count; i++) {
 		name_key(i, path, mark);
-		if (access(mark, F_OK) == 0 && !CHANGE_RUN("rm", "-f", path))
+		old = node_load(mark);
+		if (old != NULL &&
+		    !(old[0] != 0 ? CHANGE_RUN("cp", mark, path) : CHANGE_RUN("rm", "-f", path)))
 			return false;
 	}
 	return true;
@@ -393,7 +397,7 @@ static const struct {
 	{ "check", act_check },
 	{ "voting", act_voting },
 	{ "save", act_save },
-	{ "remove-keys", act_remove_keys },
+	{ "restore-keys", act_restore_keys },
 	{ "forget", act_forget },
 	{ "maintenance-on", node_maintenance_on },
 	{ "maintenance-off", node_maintenance_off },

@@ -167,6 +167,8 @@ static inline void mock_program(const char *const argv[])
 	for (int i = 0; i < MOCK_FILES && strcmp(argv[0], "rm") == 0; i++)
 		if (strncmp(n->file[i].path, argv[2], strlen(argv[2])) == 0)
 			memset(&n->file[i], 0, sizeof(n->file[i]));
+	if (strcmp(argv[0], "cp") == 0)
+		mock_put(mock_here, argv[2], mock_text(mock_here, argv[1]));
 	if (strcmp(argv[0], "pcs") == 0 && !mock->lost)
 		mock_put(1 - mock_here, CTL_CONFIG, mock_text(mock_here, CTL_CONFIG));
 	for (int i = 0; i < (mock->lost ? 1 : 2) && strcmp(argv[0], "corosync-cfgtool") == 0; i++)
@@ -247,6 +249,8 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 			return queries[i].good ? 0 : 1;
 		}
 	*output = strdup("planted");
+	if (strcmp(argv[0], "cp") == 0 && mock_text(mock_here, argv[1]) == NULL)
+		return 1;
 	if (!mock_change(line))
 		return 1;
 	mock_program(argv);
@@ -354,7 +358,8 @@ static inline bool mock_has_key(const char *host)
 	char path[CREDENTIALS_PATH_SIZE];
 
 	(void)snprintf(path, sizeof(path), CREDENTIALS_DIR "/%.2s.psk", host);
-	return mock_text(mock_here, path) != NULL;
+	return mock_text(mock_here, path) != NULL &&
+	       strcmp(mock_text(mock_here, path), "wrong") != 0;
 }
 
 enum rc __wrap_blkdev_open_reading(const char *path, int *fd)

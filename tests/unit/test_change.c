@@ -182,6 +182,17 @@ static void a_key_on_one_node_reaches_the_others(void **state)
 	assert_string_equal(mock_text(0, CREDENTIALS_DIR "/w3.psk"), "as it was copied");
 }
 
+static void a_replaced_key_comes_back_with_the_undo(void **state)
+{
+	(void)state;
+	begin(two_node);
+	mock->no_vote = true;
+	mock_put(1, CREDENTIALS_DIR "/w3.psk", "wrong");
+	demand(setup("--yes", "witness:w3") == 1 && said("[7/8]") && said("as it was before"));
+	assert_null(mock_text(0, CREDENTIALS_DIR "/w3.psk"));
+	assert_string_equal(mock_text(1, CREDENTIALS_DIR "/w3.psk"), "wrong");
+}
+
 static void the_administrators_maintenance_mode_stays(void **state)
 {
 	(void)state;
@@ -275,6 +286,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(a_second_run_changes_nothing),
 		cmocka_unit_test(refusals_change_nothing),
 		cmocka_unit_test(a_key_on_one_node_reaches_the_others),
+		cmocka_unit_test(a_replaced_key_comes_back_with_the_undo),
 		cmocka_unit_test(the_administrators_maintenance_mode_stays),
 		cmocka_unit_test(proxmox_gets_a_higher_version_also_for_the_undo),
 		cmocka_unit_test(an_unfinished_change_can_be_taken_back_on_another_node),
