@@ -103,7 +103,7 @@ bool node_reaches(const struct config *c, uint32_t arbiter)
 	char path[BLKDEV_PATH_SIZE];
 	int fd;
 
-	if (!disk_locate(c, arbiter, path) || blkdev_open_reading(path, &fd) != RC_OK)
+	if (disk_locate(c, arbiter, path) != RC_OK || blkdev_open_reading(path, &fd) != RC_OK)
 		return false;
 	blkdev_close(fd);
 	return true;

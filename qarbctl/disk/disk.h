@@ -22,8 +22,8 @@ int disk_accept_main(int argc, char **argv);
 void disk_replace(const char *device, const struct disk_header *h);
 
 /* Find a configured arbiter, and use the configuration's keys from now on.
- * returns: false if no disk has the arbiter's label, or two have. */
-bool disk_locate(const struct config *c, uint32_t arbiter, char path[BLKDEV_PATH_SIZE]);
+ * returns: as blkdev_find_label(). */
+enum rc disk_locate(const struct config *c, uint32_t arbiter, char path[BLKDEV_PATH_SIZE]);
 
 enum disk_purpose {
 	DISK_CHECK_NEW, /* it must be blank, in use here, or an unused disk of this cluster */

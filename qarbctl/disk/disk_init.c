@@ -405,9 +405,14 @@ void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose pu
 			  .cluster = c->cluster_name,
 			  .while_running = purpose != DISK_RESET_OWN };
 	struct disk_header present;
-	enum rc rc;
+	enum rc rc = disk_locate(c, arbiter, disk_device.path);
 
-	if (!disk_locate(c, arbiter, disk_device.path))
+	/* If another node has initialised the disk, this node's qarbd follows it later. */
+	if (rc == RC_BADUUID && purpose == DISK_RESET_OWN)
+		disk_fail(COMMAND_UNSAFE,
+			  "not the disk that this node used as '%s': see 'qarbctl disk accept'",
+			  a->label);
+	if (rc != RC_OK && rc != RC_BADUUID)
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "%s: not the label of one disk; give a path, or witness:HOST",
 			     a->label);

@@ -50,7 +50,7 @@ int disk_target(const char *config, const char *word, const char *cluster)
 	return COMMAND_DONE;
 }
 
-bool disk_locate(const struct config *c, uint32_t arbiter, char path[BLKDEV_PATH_SIZE])
+enum rc disk_locate(const struct config *c, uint32_t arbiter, char path[BLKDEV_PATH_SIZE])
 {
 	const struct arbiter_config *a = &c->arbiter[arbiter];
 	struct blkdev_known known = { 0 };
@@ -59,9 +59,9 @@ bool disk_locate(const struct config *c, uint32_t arbiter, char path[BLKDEV_PATH
 	blknet_use_config(c);
 	(void)snprintf(path, BLKDEV_PATH_SIZE, "%s", a->device);
 	if (a->label[0] == 0)
-		return true;
+		return RC_OK;
 	known.used = blkdev_recall(NULL, a->label, c->cluster_name, known.uuid) == RC_OK;
-	return blkdev_find_label("", a->label, &known, path, other, BLKDEV_PATH_SIZE) == RC_OK;
+	return blkdev_find_label("", a->label, &known, path, other, BLKDEV_PATH_SIZE);
 }
 
 #define SAME_NAME "If they are not this cluster's nodes, another cluster may have the same name: "
