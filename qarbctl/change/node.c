@@ -374,7 +374,8 @@ static bool act_enable(void)
 {
 	bool standin = has_standin();
 
-	/* A unit that is not installed cannot be disabled. */
+	/* The unit may be missing. corosync-qdevice sometimes fails when it is stopped. */
+	(void)CHANGE_ASK("systemctl", "reset-failed", QDEVICE);
 	if (!standin)
 		(void)CHANGE_ASK("systemctl", "disable", QDEVICE);
 	if (!CHANGE_RUN("systemctl", "enable", "qarbd"))
