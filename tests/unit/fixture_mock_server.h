@@ -111,9 +111,11 @@ static inline void mock_server_stand_still(void)
 		ipc_pause(1000);
 }
 
-/* Wait until the name is taken. returns: whether it is. */
+/* Wait until the mock listens. Between bind() and listen() the name exists, but a client is refused.
+ * returns: whether it listens. */
 static inline bool mock_server_there(pid_t pid)
 {
+	static const char listens[] = " 00010000 "; /* in the column Flags */
 	char name[64];
 
 	(void)snprintf(name, sizeof(name), "@%s", mock_server_name);
@@ -123,7 +125,7 @@ static inline bool mock_server_there(pid_t pid)
 		bool found = false;
 
 		while (f != NULL && fgets(line, sizeof(line), f) != NULL)
-			found = found || strstr(line, name) != NULL;
+			found = found || (strstr(line, name) != NULL && strstr(line, listens) != NULL);
 		if (f != NULL)
 			(void)fclose(f);
 		if (found)
