@@ -44,10 +44,20 @@ void rest_times(const uint8_t *pair, const uint8_t uuid[UUID_SIZE], uint32_t slo
 	times->interval_ms = s.timings.interval_ms;
 	times->settle_ms = max_u64((uint64_t)SETTLE_INTERVALS * s.timings.interval_ms,
 				   SETTLE_MS_MIN);
+	times->failover_ms = max_u64(2 * timing_takeover_ms(&s.timings), times->settle_ms);
 	/* With several arbiters, nodes tell blocks apart by their order, so a raised block restarts
 	 * no silence. Whatever the lost heartbeats allowed their writer must have ended first. */
 	if (s.order.claim != 0 && RULE(a_witness_waits_for_lost_slots))
 		times->wait_ms = max_u64(timing_takeover_ms(&s.timings), s.watchdog_ms);
+}
+
+/* The survivors need several flushes to take over. On slow storage, one that first has to wait for
+ * this save comes too late for the lease. */
+uint64_t rest_due_ms(const struct rest_times *times, uint64_t written_ms, uint64_t newest_ms)
+{
+	bool outlived = newest_ms > written_ms + times->settle_ms / 2;
+
+	return written_ms + (outlived ? times->failover_ms : times->settle_ms);
 }
 
 void rest_raise(uint8_t *pair, const uint8_t uuid[UUID_SIZE], uint32_t slot_index)

@@ -361,9 +361,13 @@ void store_save_begin(struct store *s, bool all)
 {
 	uint64_t slots = s->unsaved & ~s->busy;
 	uint64_t now_ms = clock_now_ms();
+	uint64_t newest_ms = 0;
 
+	FOR_EACH_SLOT (i, s->unsaved)
+		newest_ms = max_u64(newest_ms, s->slot[i].written_ms);
 	FOR_EACH_SLOT (i, slots) {
-		if (!all && now_ms < s->slot[i].written_ms + s->slot[i].times.settle_ms)
+		if (!all &&
+		    now_ms < rest_due_ms(&s->slot[i].times, s->slot[i].written_ms, newest_ms))
 			continue;
 		s->saving |= slot_bit(i);
 		submit(s, i, pair_of(s, i), false);

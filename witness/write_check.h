@@ -64,7 +64,8 @@ struct rest_times {
 	bool may_rest; /* the heartbeats that follow this block may stay in memory */
 	uint32_t node_id;
 	uint32_t interval_ms;
-	uint64_t settle_ms; /* save the slot as exact when it has been silent for this long */
+	uint64_t settle_ms;   /* save the slot as exact when it has been silent for this long */
+	uint64_t failover_ms; /* or for this long, if other nodes go on without its owner */
 	uint64_t wait_ms; /* after a crash, wait this long for the owner before raising the slot */
 };
 
@@ -76,6 +77,10 @@ int rest_newest(const uint8_t *pair, const uint8_t uuid[UUID_SIZE], uint32_t slo
 /* out: times, for the newest valid block; all 0 if there is none. */
 void rest_times(const uint8_t *pair, const uint8_t uuid[UUID_SIZE], uint32_t slot_index,
 		struct rest_times *times);
+
+/* in: when this slot was last written, and when any slot of its cluster was.
+ * returns: when to save the last heartbeat of the slot. */
+uint64_t rest_due_ms(const struct rest_times *times, uint64_t written_ms, uint64_t newest_ms);
 
 /* Give the newest valid block the last sequence of its range, which is above that of every lost
  * heartbeat. Does nothing if the slot may not rest. */

@@ -119,6 +119,18 @@ static void a_corrupt_copy_is_ignored(void **state)
 	assert_int_equal(write_as(EXPORT_NODE, FIRST + 1, 1), WRITE_ACCEPTED);
 }
 
+static void a_silent_slot_is_not_saved_while_the_survivors_take_over(void **state)
+{
+	struct rest_times t = times();
+
+	(void)state;
+	assert_int_equal(rest_due_ms(&t, 5000, 5000), 6200);
+	/* The whole cluster has stopped, each node after its own last heartbeat. */
+	assert_int_equal(rest_due_ms(&t, 5000, 5000 + t.interval_ms), 6200);
+	assert_int_equal(rest_due_ms(&t, 5000, 6200 - t.interval_ms),
+			 5000 + 2 * timing_takeover_ms(&block.timings));
+}
+
 static void only_one_of_several_arbiters_waits_for_the_owner(void **state)
 {
 	(void)state;
@@ -182,6 +194,8 @@ int main(void)
 		cmocka_unit_test_setup(a_raised_block_supersedes_the_heartbeats_of_its_range,
 				       set_up),
 		cmocka_unit_test_setup(a_corrupt_copy_is_ignored, set_up),
+		cmocka_unit_test_setup(a_silent_slot_is_not_saved_while_the_survivors_take_over,
+				       set_up),
 		cmocka_unit_test_setup(only_one_of_several_arbiters_waits_for_the_owner, set_up),
 		cmocka_unit_test(an_idle_node_stays_in_its_range_and_skips_the_ceiling),
 		cmocka_unit_test(a_disk_has_no_ranges),
