@@ -229,6 +229,7 @@ static void *run(void *unused)
 		save_heartbeats(false);
 		tidy_up();
 		(void)pthread_mutex_unlock(&pass_lock);
+		journal_commit();
 		if (clock_now_us() < sample.now_us + SAMPLE_US)
 			continue;
 		check_overload(&sample);

@@ -34,6 +34,7 @@ enum {
 	BATCH_SUM = 4,
 	RECORD_HEAD = 6,
 	GATHER_MS = 5, /* the shortest pause between the flushes of a busy journal */
+	COMMIT_MS = 1000,
 	RECENT_MS = 60000,
 };
 
@@ -61,6 +62,7 @@ static struct {
 	bool flushing;
 	uint64_t writing_since_us; /* 0: no write is in progress */
 	struct journal_stats stats;
+	uint64_t commit_ms; /* when journal_commit() is due; 0: it is not */
 	uint64_t recent_minute;
 	uint64_t recent_us[2]; /* the slowest flush of that minute, and of the one before */
 	/* Only the thread that flushes uses the rest. */
@@ -448,6 +450,7 @@ static void flush(void)
 	took_us = clock_now_us() - journal.writing_since_us;
 	journal.writing_since_us = 0;
 	count_flush(took_us, error);
+	journal.commit_ms = clock_now_ms() + COMMIT_MS;
 	/* On slow storage a node sends its next block as soon as it has the reply. Without a pause
 	 * it would just miss the next flush each time, and always wait for two. */
 	if (journal.queue != NULL || (writes != NULL && writes->next != NULL))
@@ -489,6 +492,22 @@ int journal_wait(struct journal_write *w)
 	}
 	(void)pthread_mutex_unlock(&journal.lock);
 	return w->error;
+}
+
+/* A write changes the file's time. ext4 would commit that 5 s later, and hold up any write during
+ * the commit. In a failover, that is just when the survivors need the journal again. */
+void journal_commit(void)
+{
+	int fd = -1;
+
+	(void)pthread_mutex_lock(&journal.lock);
+	if (!journal.flushing && journal.commit_ms != 0 && clock_now_ms() >= journal.commit_ms) {
+		fd = journal.fd[journal.current];
+		journal.commit_ms = 0;
+	}
+	(void)pthread_mutex_unlock(&journal.lock);
+	if (fd >= 0)
+		(void)fsync(fd);
 }
 
 void journal_stats(struct journal_stats *stats)

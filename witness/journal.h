@@ -36,6 +36,9 @@ void journal_submit(struct journal_write *w, const char *cluster, uint32_t slot_
  * a crash all the same. */
 int journal_wait(struct journal_write *w);
 
+/* Call this often. Once the writes pause, it lets the filesystem commit the journal's metadata. */
+void journal_commit(void);
+
 /* Drop the records of a cluster whose disk was replaced. */
 void journal_forget(const char *cluster);
 

@@ -12,7 +12,6 @@ LAB_CLUSTERS=200
 LAB_ROUND_TRIP=0        # ms between the nodes and the witness
 LAB_LOSS=0              # of 1000 frames, in each direction
 LAB_WRITE_MS=0          # of the witness's storage
-LAB_MOUNT=              # an option for its filesystem
 
 LAB_DEVICE=qarb LAB_DISK=witness LAB_PACEMAKER=no LAB_FENCING=no LAB_START_NODES=none
 LAB_TOKEN=3000 LAB_DEAD_MS=2250 LAB_TIMEOUT=1125 LAB_SYNC_TIMEOUT=2250
@@ -96,7 +95,6 @@ slow_storage()
 	lab_loop "$path.file"
 	echo "$LAB_LOOP" >"$path.dev"
 	lab_witness_mount witness
-	[[ -z $LAB_MOUNT ]] || lab_in witness mount -o "remount,$LAB_MOUNT" "$LAB_WITNESS_STATE"
 	# The first synchronous write to a file also commits the filesystem's journal.
 	lab_in witness sh -e -c "for i in \$(seq $writers); do
 		dd if=/dev/zero of=$test\$i bs=4k count=1 oflag=dsync conv=notrunc status=none

@@ -90,7 +90,6 @@ END {
 	far("far-150-default", "150 ms, 1 % loss")
 	far("far-150-suggested", "150 ms, 1 % loss, suggested times")
 	far("far-storage", "writes take 450 ms")
-	far("far-lazytime", "writes take 450 ms, mounted with `lazytime`")
 	print ""
 	if (has("cost-qarb", "ns") || has("cost-100", "ns"))
 		print "Costs are extrapolated from the time watched. They leave out starts, failovers and rarer events:\n" \
@@ -123,8 +122,7 @@ END {
 			"150 ms and 1 % loss cost no vote, and no quorum in a failover, at the default or suggested times")
 	target("far-storage-idle", is_zero("far-storage", "votes_lost") && v["far-storage", "write_us"] >= 450000, \
 		"writes of 450 ms cost no vote when idle")
-	target("far-lazytime-failovers", is_zero("far-lazytime", "failover_votes_lost") && \
-		quorum_kept("far-lazytime") && v["far-lazytime", "write_us"] >= 450000, \
-		"writes of 450 ms cost no vote in a failover, if the filesystem is mounted with lazytime")
+	target("far-storage-failovers", is_zero("far-storage", "failover_votes_lost") && quorum_kept("far-storage"), \
+		"writes of 450 ms cost no vote and no quorum in a failover")
 	exit missed != 0
 }
