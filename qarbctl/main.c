@@ -19,6 +19,7 @@ static const char main_help[] =
 	"  setup       make qarb the quorum device of a running cluster\n"
 	"  arbiter     list, add, replace and remove the arbiters of the cluster\n"
 	"  alone       let the last node go on without its arbiter\n"
+	"  drill       cause one fault, and see whether the cluster does what it should\n"
 	"  check       check the configuration file\n"
 	"  convert     convert the configuration of another quorum device to qarb\n"
 	"  explain     show who would win each split of the cluster, and why\n"
@@ -58,6 +59,7 @@ static const struct command_choice main_commands[] = {
 	{ "setup", setup_main },
 	{ "arbiter", arbiter_main },
 	{ "alone", alone_main },
+	{ "drill", drill_main },
 	{ "step", step_main },
 	{ NULL, NULL },
 };

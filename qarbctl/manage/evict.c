@@ -16,7 +16,7 @@ static const char poison_help[] =
 	"up the vote and fences itself as on_poison specifies. A written order does not prove\n"
 	"that the node is dead; fence_qarb(8) waits until that is certain.\n";
 
-static uint32_t evict_find(const char *word)
+uint32_t evict_find(const char *word)
 {
 	static struct config c;
 	const struct ipc_status *s = &ctl_answer(&(struct ipc_request){ .type = IPC_STATUS })

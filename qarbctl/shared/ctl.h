@@ -46,6 +46,9 @@ int ctl_ask_running(const struct ipc_request *q, struct ipc_response *r);
 /* Like ctl_ask(), for a command that needs the answer, which is valid until the next call. */
 const struct ipc_response *ctl_answer(const struct ipc_request *q);
 
+/* returns: the id of the daemon's node with this name or id. */
+uint32_t evict_find(const char *word);
+
 /* The commands. in: argv[0], the command's name. returns: the exit code. */
 int status_main(int argc, char **argv);
 int health_main(int argc, char **argv);
@@ -63,6 +66,7 @@ int trace_main(int argc, char **argv);
 int report_main(int argc, char **argv);
 int monitor_main(int argc, char **argv);
 int timeline_main(int argc, char **argv);
+int drill_main(int argc, char **argv);
 int disk_main(int argc, char **argv);
 int arbiter_main(int argc, char **argv);
 int alone_main(int argc, char **argv);

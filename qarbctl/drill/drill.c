@@ -1,0 +1,300 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* qarbctl drill: says what should happen after a fault, causes the fault, and compares. */
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/util.h"
+#include "model/timing.h"
+#include "sys/clock.h"
+#include "qarbctl/change/node.h"
+#include "qarbctl/drill/fault.h"
+#include "qarbctl/explain/explain.h"
+#include "qarbctl/status/health.h"
+#include "qarbctl/status/statustext.h"
+
+static const char drill_help[] =
+	"Usage: qarbctl drill split|arbiter|hang [OPTION]... [NODE]\n"
+	"Say what should happen, cause one fault that ends by itself, and compare.\n"
+	"\n"
+	"  split [NODE]   cut corosync on NODE (default: this node) off from the other nodes\n"
+	"  arbiter        take all arbiters away from this node\n"
+	"  hang NODE      make qarbd on another node hang\n"
+	"\n"
+	"  -y, --yes            do not ask before the fault\n"
+	"  -n, --dry-run        only say what would happen\n"
+	"      --cause=SECONDS  only cause the fault, on this node, for this long\n"
+	"  -h, --help           print this and exit\n"
+	"\n"
+	"split and hang get a node fenced, and its services start again elsewhere.\n";
+
+enum {
+	DRILL_FENCING_MS = 60000, /* Pacemaker's default for stonith-timeout */
+	DRILL_LOOK_MS = 20,
+	DRILL_SECONDS_MAX = 3600,
+};
+
+static const char *const fault_words[] = { "split", "arbiter", "hang" };
+
+enum sign { SIGN_WON, SIGN_NO_QUORUM, SIGN_DOWN, SIGN_NO_VOTE, SIGN_VOTE };
+
+static const char *const sign_texts[] = {
+	[SIGN_WON] = "is cut off, and this node has the vote",
+	[SIGN_NO_QUORUM] = "has no quorum",
+	[SIGN_DOWN] = "is down",
+	[SIGN_NO_VOTE] = "has lost the vote",
+	[SIGN_VOTE] = "has the vote again",
+};
+
+struct drill {
+	enum fault fault;
+	uint32_t node_id; /* where the fault is caused */
+	uint32_t seconds;
+	struct members hit;   /* the nodes that lose */
+	char name[NAME_SIZE]; /* of those nodes */
+	bool loses;	      /* this node is to lose its quorum */
+	/* What this node should see, in this order. Times count from the start of the fault. */
+	uint32_t count;
+	struct {
+		enum sign sign;
+		uint64_t by_ms;
+	} expected[2];
+};
+
+static const struct ipc_request status_request = { .type = IPC_STATUS };
+
+static void expect(struct drill *d, enum sign sign, uint64_t by_ms)
+{
+	d->expected[d->count].sign = sign;
+	d->expected[d->count++].by_ms = by_ms;
+	d->seconds = (uint32_t)(by_ms / 1000 + 1);
+}
+
+static bool fencing_works(const struct evict_status *e)
+{
+	return e->bridge && e->fencer && e->fencing_enabled && !e->maintenance;
+}
+
+static void plan_split(struct drill *d, const struct health *h, const struct ipc_status *s)
+{
+	const struct policy *p = &s->arb.policy;
+	uint64_t by_ms = timing_detection_ms(p) + p->token_ms + p->sync_timeout_ms;
+	struct explain_split split = { .count = 2 };
+	struct explain_result r;
+
+	for (uint32_t i = 0; i < s->node_count; i++)
+		(void)members_add(&split.part[s->node[i].node_id != d->node_id],
+				  s->node[i].node_id);
+	if (split.part[1].count == 0 || !explain_live(h, &split, &r) || r.winner == split.count)
+		COMMAND_FAIL(COMMAND_UNSAFE, "no side would win this split: see qarbctl explain");
+	d->hit = split.part[1 - r.winner];
+	d->loses = members_contain(&d->hit, s->arb.node_id);
+	(void)printf(
+		"Drill: cut %s off from the rest of the cluster.\n%s by %s, after about %.1f s.\n",
+		status_node_name(s, d->node_id),
+		r.winner == 0 ? "It should win" : "The rest should win", status_rank(r.step),
+		(double)(timing_detection_ms(p) + r.after_ms) / 1000);
+	expect(d, d->loses ? SIGN_NO_QUORUM : SIGN_WON, by_ms);
+	if (!d->loses && fencing_works(&s->arb.evict))
+		expect(d, SIGN_DOWN, by_ms + DRILL_FENCING_MS);
+	/* With two nodes it is the same cut from either side, so no ssh is needed. */
+	if (s->node_count == 2)
+		d->node_id = s->arb.node_id;
+}
+
+static void plan_arbiter(struct drill *d, const struct ipc_status *s)
+{
+	const struct policy *p = &s->arb.policy;
+	uint32_t seconds = max_u32(p->evict_after_ms / 2000, 1);
+
+	if (d->node_id != s->arb.node_id)
+		COMMAND_FAIL(COMMAND_USAGE, "drill arbiter affects the node on which you run it");
+	if (s->arb.evict.watchdog_ms != 0 || p->on_loss != SELF_NOTHING)
+		COMMAND_FAIL(COMMAND_UNSAFE, "this node would fence itself, because %s is set",
+			     p->on_loss != SELF_NOTHING ? "on_loss" : "watchdog");
+	(void)printf("Drill: take the arbiters away from this node.\nNo service should notice.\n");
+	expect(d, SIGN_NO_VOTE, (uint64_t)p->hold_ms + p->dead_ms);
+	expect(d, SIGN_VOTE, 1000 * (uint64_t)seconds + 2 * timing_own_takeover_ms(p));
+	d->seconds = seconds;
+}
+
+static void plan_hang(struct drill *d, const struct ipc_status *s)
+{
+	const struct policy *p = &s->arb.policy;
+	uint64_t after_ms = max_u64(p->evict_after_ms, timing_evict_earliest_ms(p));
+
+	if (d->node_id == s->arb.node_id)
+		COMMAND_FAIL(COMMAND_USAGE,
+			     "drill hang needs the name of another node, because the "
+			     "node that hangs cannot watch the result");
+	if (!p->evict || !fencing_works(&s->arb.evict))
+		COMMAND_FAIL(COMMAND_FAILED, "no node can be evicted now: see qarbctl status");
+	(void)printf("Drill: make qarbd on %s hang.\nIt should be evicted after about %.1f s.\n",
+		     status_node_name(s, d->node_id), (double)after_ms / 1000);
+	expect(d, SIGN_DOWN, after_ms + DRILL_FENCING_MS);
+}
+
+static void print_plan(struct drill *d, const struct ipc_status *s)
+{
+	(void)snprintf(d->name, sizeof(d->name), "%s",
+		       d->hit.count > 1 ? "the rest" : status_node_name(s, d->hit.node_id[0]));
+	for (uint32_t i = 0; i < d->count; i++)
+		(void)printf("  by %5.1f s  %s %s\n", (double)d->expected[i].by_ms / 1000, d->name,
+			     sign_texts[d->expected[i].sign]);
+	(void)puts(d->loses ? "THIS NODE LOSES. To see the whole result, run the drill on a winner."
+			    : "  throughout  this node keeps its quorum");
+	if (d->fault != FAULT_ARBITER)
+		(void)printf("Pacemaker will FENCE %s, and start its services elsewhere.\n",
+			     d->name);
+	(void)printf("The fault ends by itself after at most %u s.\n", d->seconds);
+}
+
+static bool is_seen(const struct drill *d, enum sign sign, const struct ipc_status *s)
+{
+	bool apart = true, down = true;
+
+	for (uint32_t i = 0; i < d->hit.count; i++) {
+		apart = apart && !members_contain(&s->arb.view.members, d->hit.node_id[i]);
+		down = down && arb_status_gone(&s->arb, d->hit.node_id[i]);
+	}
+	return (const bool[]){ [SIGN_WON] = apart && status_has_vote(s),
+			       [SIGN_NO_QUORUM] = !s->arb.quorate,
+			       [SIGN_DOWN] = down,
+			       [SIGN_NO_VOTE] = !status_has_vote(s),
+			       [SIGN_VOTE] = status_has_vote(s) }[sign];
+}
+
+/* Start a process that causes the fault. in: host, NULL for this node.
+ * returns: a pipe from that process, or NULL if the fault did not begin. Closing it ends the fault.
+ */
+static FILE *start_fault(const struct drill *d, const char *name, const char *host)
+{
+	char line[sizeof(FAULT_BEGUN)] = "", cause[32];
+	const char *const words[] = { "qarbctl", "drill", "--yes", cause, fault_words[d->fault],
+				      NULL };
+	int ends[2];
+	FILE *from;
+
+	(void)snprintf(cause, sizeof(cause), "--cause=%u", d->seconds);
+	(void)fflush(stdout);
+	if (pipe2(ends, O_CLOEXEC) != 0 || (from = fdopen(ends[0], "r")) == NULL)
+		return NULL;
+	if (fork() == 0) {
+		(void)dup2(ends[1], STDOUT_FILENO);
+		(void)fclose(from);
+		if (host == NULL)
+			_exit(fault_cause(d->fault, d->seconds));
+		(void)execvp("ssh", (char **)(uintptr_t)change_ssh(name, host, words));
+		_exit(COMMAND_FAILED);
+	}
+	(void)close(ends[1]);
+	if (fgets(line, sizeof(line), from) != NULL && strcmp(line, FAULT_BEGUN) == 0)
+		return from;
+	(void)fclose(from);
+	return NULL;
+}
+
+/* Reach another node by its name, or else by its address. */
+static FILE *start_on_node(const struct drill *d, const struct ipc_status *s)
+{
+	static struct conf f;
+	const char *name = status_node_name(s, d->node_id);
+	bool here = d->node_id == s->arb.node_id;
+	FILE *fault = start_fault(d, name, here ? NULL : name);
+
+	if (fault == NULL && !here) {
+		conf_load(&f, NULL);
+		if (node_address(&f, d->node_id) != NULL)
+			fault = start_fault(d, name, node_address(&f, d->node_id));
+	}
+	if (fault == NULL)
+		COMMAND_FAIL(COMMAND_FAILED, "no fault was caused%s",
+			     here ? "" : ": without root's ssh, use --cause on that node");
+	return fault;
+}
+
+static int compare(const struct drill *d)
+{
+	uint64_t start_ms = clock_now_ms();
+	uint32_t i = 0;
+
+	(void)printf("%10.1f s  the fault begins\n", 0.0);
+	while (i < d->count) {
+		const struct ipc_status *s = &ctl_answer(&status_request)->status;
+		uint64_t ms = clock_now_ms() - start_ms;
+		bool seen = is_seen(d, d->expected[i].sign, s);
+
+		if (!d->loses && !s->arb.quorate)
+			return command_refuse(COMMAND_FAILED,
+					      "NOT as expected: this node lost its "
+					      "quorum after %.1f s; see qarbctl why",
+					      (double)ms / 1000);
+		if (seen || ms > d->expected[i].by_ms) {
+			(void)printf("%10.1f s  %s%s %s\n", (double)ms / 1000,
+				     seen ? "" : "NOT SEEN: ", d->name,
+				     sign_texts[d->expected[i++].sign]);
+			if (!seen)
+				return command_refuse(COMMAND_FAILED,
+						      "NOT as expected: see qarbctl timeline");
+		}
+		(void)fflush(stdout);
+		clock_sleep_ms(DRILL_LOOK_MS);
+	}
+	(void)puts("Result: as expected.");
+	return COMMAND_DONE;
+}
+
+int drill_main(int argc, char **argv)
+{
+	static struct drill d;
+	struct change_options o = { 0 };
+	uint64_t cause = 0;
+	const struct command_option options[] = {
+		{ "yes", 'y', .flag = &o.yes },
+		{ "dry-run", 'n', .flag = &o.dry_run },
+		{ "cause", 0, .number = &cause, .least = 1, .most = DRILL_SECONDS_MAX },
+		{ 0 },
+	};
+	const struct command_line line = { "drill", drill_help, options,
+					   1,	    2,		"split, arbiter or hang" };
+	const struct ipc_response *r;
+	const struct health *h;
+	FILE *fault;
+	int code;
+
+	ctl_parse(&line, &argc, &argv);
+	while (d.fault < FAULT_COUNT && strcmp(argv[0], fault_words[d.fault]) != 0)
+		d.fault++;
+	if (d.fault == FAULT_COUNT || (cause != 0 && argc > 1))
+		return command_refuse(COMMAND_USAGE, "drill needs %s%s", line.needed,
+				      cause != 0 ? ", and with --cause no node" : "");
+	if (geteuid() != 0 && !o.dry_run)
+		return command_refuse(COMMAND_NOT_PERMITTED, "only root may cause a fault");
+	if (cause != 0) {
+		if (!o.yes)
+			(void)puts("This fault may get a node FENCED.");
+		change_confirm(&o);
+		return fault_cause(d.fault, (uint32_t)cause);
+	}
+	d.node_id = argc > 1 ? evict_find(argv[1])
+			     : ctl_answer(&status_request)->status.arb.node_id;
+	r = ctl_answer(&status_request);
+	(void)members_add(&d.hit, d.node_id);
+	h = health_judge(r);
+	if (h->verdict != HEALTH_HEALTHY)
+		return command_refuse(COMMAND_UNSAFE, "a drill needs a healthy cluster: %s",
+				      h->problem);
+	if (d.fault == FAULT_SPLIT)
+		plan_split(&d, h, &r->status);
+	else if (d.fault == FAULT_ARBITER)
+		plan_arbiter(&d, &r->status);
+	else
+		plan_hang(&d, &r->status);
+	print_plan(&d, &r->status);
+	change_confirm(&o);
+	fault = start_on_node(&d, &r->status);
+	code = compare(&d);
+	(void)fclose(fault);
+	return code;
+}

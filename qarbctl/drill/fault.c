@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/drill/fault.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <glob.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ptrace.h>
+#include <unistd.h>
+
+#include "client/peer.h"
+#include "qarbctl/change/change.h"
+#include "sys/smallfile.h"
+
+#define TABLE "table inet qarb_drill"
+
+/* Drop corosync's packets, and no others, so that fencing and ssh go on working. The ports are
+ * elements of a set, which expire. */
+static bool block_corosync(uint32_t seconds)
+{
+	static struct config_items items;
+	char ports[512] = "5405, 5406, 5407, 5408, 5409, 5410, 5411, 5412";
+	char rules[1024];
+
+	ctl_read(NULL, &items);
+	for (uint32_t i = 0; i < items.count; i++) {
+		size_t at = strlen(ports);
+
+		if (strstr(items.item[i].key, ".mcastport") != NULL)
+			(void)snprintf(ports + at, sizeof(ports) - at, ", %lu",
+				       strtoul(items.item[i].value, NULL, 10));
+	}
+	(void)snprintf(rules, sizeof(rules),
+		       "add " TABLE "; delete " TABLE "; " TABLE " {"
+		       " set ports { type inet_service; timeout %us; elements = { %s }; };"
+		       " chain cut { meta l4proto { udp, sctp } th dport @ports drop; };"
+		       " chain in { type filter hook input priority raw; iif != lo jump cut; };"
+		       " chain out { type filter hook output priority raw; oif != lo jump cut; };"
+		       " }",
+		       seconds, ports);
+	return CHANGE_RUN("nft", rules);
+}
+
+/* in: stat, the path of a process's file of that name. returns: its parent, if its name begins with
+ * the prefix, or else 0. */
+static long parent_of(const char *stat, const char *prefix)
+{
+	char text[128] = "";
+	const char *name, *end;
+
+	(void)smallfile_read(AT_FDCWD, stat, 0, text, sizeof(text) - 1);
+	name = strchr(text, '(');
+	end = strrchr(text, ')');
+	if (name == NULL || end == NULL || strncmp(name + 1, prefix, strlen(prefix)) != 0)
+		return 0;
+	return strtol(end + strlen(") S"), NULL, 10);
+}
+
+/* Pause the daemon's processes with this name. Unlike SIGSTOP, a tracer's stop ends with the
+ * tracer. A container on this machine may run another qarbd, so start from the one that answers
+ * here. */
+static bool pause_processes(const char *prefix)
+{
+	uint32_t paused = 0;
+	char path[32];
+	int32_t service;
+	long supervisor;
+	glob_t all;
+
+	errno = ESRCH;
+	if (peer_find("qarb", &service) == RC_OK && glob("/proc/[0-9]*/stat", 0, NULL, &all) == 0) {
+		(void)snprintf(path, sizeof(path), "/proc/%d/stat", service);
+		supervisor = parent_of(path, "qarbd");
+		for (size_t i = 0; i < all.gl_pathc && supervisor != 0; i++) {
+			pid_t pid = (pid_t)strtol(all.gl_pathv[i] + strlen("/proc/"), NULL, 10);
+
+			if (parent_of(all.gl_pathv[i], prefix) == supervisor)
+				paused += ptrace(PTRACE_SEIZE, pid, NULL, NULL) == 0 &&
+					  ptrace(PTRACE_INTERRUPT, pid, NULL, NULL) == 0;
+		}
+		globfree(&all);
+	}
+	if (paused == 0)
+		(void)command_refuse(COMMAND_FAILED, "cannot pause %s: %s", prefix,
+				     strerror(errno));
+	return paused != 0;
+}
+
+int fault_cause(enum fault fault, uint32_t seconds)
+{
+	struct pollfd reader = { .fd = STDOUT_FILENO };
+
+	change_catch_signals();
+	(void)signal(SIGTSTP, SIG_IGN);
+	if (!(fault == FAULT_SPLIT
+		      ? block_corosync(seconds)
+		      : pause_processes(fault == FAULT_HANG ? "qarbd-decider" : "qarbd-disk")))
+		return COMMAND_FAILED;
+	(void)fputs(FAULT_BEGUN, stdout);
+	(void)fflush(stdout);
+	if (change_signal == 0)
+		(void)poll(&reader, 1, (int)seconds * 1000);
+	return fault != FAULT_SPLIT || CHANGE_RUN("nft", "delete " TABLE) ? COMMAND_DONE
+									  : COMMAND_FAILED;
+}

@@ -1,0 +1,22 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# The drills do what they predict, also through ssh, and a hang ends when the command is killed.
+
+drill() { on "$1" qarbctl drill --yes "${@:2}"; }
+here=$(serving) there=$(idle)
+
+step "$here loses its arbiter for a while" drill "$here" arbiter
+steady
+
+step "a drill is killed while qarbd hangs on $there" \
+	not on "$here" interrupt KILL '       0.0 s' qarbctl drill --yes hang "$there"
+step "qarbd goes on there" within 10 both votes
+step "it is not evicted" throughout 25 happened
+steady
+
+for fault in hang split; do
+	step "the cluster is healthy" within 60 eval "on $here qarbctl health | grep HEALTHY"
+	step "drill $fault $there" drill "$here" "$fault" "$there"
+	step "$there boots" power_on "$there"
+	recovers "$here fences $there" "$there goes down"
+done
