@@ -103,7 +103,7 @@ clean:
 
 define HELP
 make                  build the programs in $(BUILD)/$(FLAVOR)
-make demo             two real nodes and a shared disk: a failover, a return, a split (needs root)
+make demo             two real nodes and a shared disk: failover, split, eviction, failback (needs root)
 make demo-witness     the same with a witness instead of the disk
 make quick            the tests of the protocol: about a minute, no root
 make check            some tests of every kind, with real clusters (needs root)

@@ -5,7 +5,7 @@
 .PHONY: lint lint-changed check-lint lint-build lint-tidied check-headers
 
 lint:
-	@tests/deps/deps.sh build headers lint
+	@tests/deps/deps.sh build pacemaker headers lint
 	$(call build,lint-build)
 	@$(MAKE) check-lint
 check-lint: lint-build

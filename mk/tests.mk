@@ -62,9 +62,9 @@ unit-build: witness schemas $(call unit-tests,asan)
 sim-build: $(SIM)
 sim-long-build: $(BUILD)/fast/sim $(BUILD)/fast8/sim
 fuzz-build: $(FUZZERS:%=$(BUILD)/fuzz/%)
-demo-build: $(BUILT_AGENTS) $(addprefix $(BUILD)/release/,qarbd qarbctl $(LAB_PROGRAMS:%=cts/%))
+demo-build: $(BUILT_AGENTS) $(addprefix $(BUILD)/release/,$(PROGRAMS) $(LAB_PROGRAMS:%=cts/%))
 lab-build: demo-build witness schemas \
-	$(addprefix $(BUILD)/release/,$(PROGRAMS) qarb-check $(LAB_SHIMS:%=cts/%.so)) \
+	$(addprefix $(BUILD)/release/,qarb-check $(LAB_SHIMS:%=cts/%.so)) \
 	$(addprefix $(BUILD)/release-mutants/,$(filter qarbd qarb-fence-bridge,$(PROGRAMS)))
 check-build: lab-build unit-build sim-build fuzz-build
 
@@ -93,7 +93,7 @@ quick-sim: $(SIM)
 	@tests/sim/check --quick --jobs $(JOBS) $<
 
 check: host-free
-	$(call cluster-deps,headers witness check)
+	$(call cluster-deps,pacemaker headers witness check)
 	@$(run-check) check-build $(if $(PACEMAKER_HEADERS),check-headers) check-unit/check-sim \
 		check-crm,check-vqsim,check-deps/check-fuzz check-cts-short
 check-long: host-free deps
@@ -152,11 +152,11 @@ check-distros check-container check-firewalld: check-%:
 	@tests/distros/$(if $(filter distros,$*),run $(SYSTEMS),$*)
 
 demo: host-free
-	$(call cluster-deps)
+	$(call cluster-deps,pacemaker)
 	$(call build,demo-build)
 	@tests/cts/demo
 demo-witness: host-free
-	$(call cluster-deps,witness)
+	$(call cluster-deps,pacemaker witness)
 	$(call build,demo-build witness)
 	@tests/cts/demo --witness
 

@@ -7,22 +7,15 @@
 lab_decisions()
 {
 	awk -v node="$1" -v since="$2" '
-		BEGIN {
-			text["granted"] = "the disk'"'"'s grant goes to"
-			text["vote-yes"] = "votes yes in"
-			text["vote-no"] = "votes no in"
-			text["grant-revoked"] = "the old grant is revoked,"
-		}
-		$1 >= since && match($0, / qarbd\[[0-9]*\]: /) {
-			line = substr($0, RSTART + RLENGTH)
-			fact = line
-			sub(/ .*/, "", fact)
-			if (fact in text)
-				print $1, node, "qarbd: " text[fact] substr(line, length(fact) + 1)
+		$1 >= since && / qarbd\[[0-9]*\]: (peer-dead|next-ring-decided|granted|vote-no|eviction-ordered) .* msg="/ {
+			ns = $1
+			sub(/.* msg="/, "")
+			sub(/"$/, "")
+			print ns, node, "qarbd: " $0
 		}' "$LAB_DIR/$1/log/syslog"
 }
 
-# Everything since SINCE (ns), sorted by time, in ms after SINCE: lab_timeline SINCE
+# Everything since SINCE (ns), sorted by time, in seconds after SINCE: lab_timeline SINCE
 lab_timeline()
 {
 	local f
@@ -40,16 +33,18 @@ lab_timeline()
 			}
 		}
 		kind == "N" && $4 > since && v["ring"] != ring[node] {
-			line($4, node, "corosync: new ring of nodes " v["members"])
+			members = v["members"]
+			gsub(/[0-9]+/, " node&", members)
+			line($4, node, "corosync: the members are now" members)
 		}
 		kind == "N" { ring[node] = v["ring"] }
 		kind == "I" {
 			c = int(v["flags"] / 256) % 2
 			q = int(v["flags"] / 2) % 2
 			if ($4 > since && c != vote[node] && vote[node] != "")
-				line($4, node, c ? "the device'"'"'s vote is cast" : "no longer casts the device'"'"'s vote")
+				line($4, node, c ? "corosync counts the vote of qarb" : "corosync no longer counts the vote of qarb")
 			if ($4 > since && q != quorate[node] && quorate[node] != "")
-				line($4, node, q ? "QUORATE" : "quorum lost")
+				line($4, node, q ? "has quorum" : "loses its quorum")
 			vote[node] = c
 			quorate[node] = q
 		}' >"$LAB_DIR/timeline.unsorted"
@@ -65,22 +60,23 @@ lab_timeline()
 				t = t (t ? " | " : "the nodes are split: ") $i
 			return t
 		}
+		function bmc_text() { return $4 != "power" ? $4 " " $5 : "switch it " ($5 == 1 ? "on" : "off") }
 		$1 < since { next }
 		$3 == "power" && $4 == "off" { print $1, $2, "loses power" }
 		$3 == "power" && $4 == "on" { print $1, $2, "has power again and boots" }
-		$3 == "bmc" { print $1, $2, "is fenced: its BMC is told \"" $4 " " $5 "\"" }
+		$3 == "bmc" { print $1, $2, "is fenced: Pacemaker tells its BMC to " bmc_text() }
 		$3 == "corosync" { print $1, $2, "starts corosync, qarbd and pacemaker" }
 		$2 == "lab" && $3 == "fault" { $1 = $1; print $1, "network", fault_text() }
-		$3 == "service" && $4 ~ /start|stop/ { print $1, $2, "SERVICE " ($4 == "start" ? "STARTED" : "STOPPED") }' \
+		$3 == "service" && $4 ~ /start|stop/ { print $1, $2, ($4 == "start" ? "STARTS" : "STOPS") " THE SERVICE" }' \
 		"$LAB_DIR/events" >>"$LAB_DIR/timeline.unsorted"
 	for f in $(lab_node_names); do
 		lab_decisions "$f" "$1"
 	done >>"$LAB_DIR/timeline.unsorted"
 	sort -n "$LAB_DIR/timeline.unsorted" | awk -v since="$1" '
 		{
-			t = ($1 - since) / 1000000
+			t = ($1 - since) / 1e9
 			where = $2
 			$1 = $2 = ""
-			printf "  %8.0f ms  %-8s %s\n", t, where, substr($0, 3)
+			printf "  %6.2f s  %-8s %s\n", t, where, substr($0, 3)
 		}'
 }
