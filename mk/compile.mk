@@ -99,9 +99,16 @@ $(BUILD)/$1/flags: FORCE
 	$$(call record,$(call compiler,$1) $$(filter-out -Werror,$$(call compile-flags,$1,-)))
 endef
 
+# hooks VARIANT,LIBRARY: the test code that a library calls in this variant. Installed programs have none.
+hooks = $(patsubst %,tests/hooks/%.c,$(if $(filter %-mutants,$1),$(MUTANT_HOOKS.$2)) \
+	$(if $(filter release witness,$1),,$(CHECK_HOOKS.$2)))
+MUTANT_HOOKS.base := mutant
+MUTANT_HOOKS.core := without
+CHECK_HOOKS.core  := invariants
+
 # library-rules VARIANT,LIBRARY. The list of sources rebuilds the library when a source was removed.
 define library-rules
-$(BUILD)/$1/lib$2.a: $(SOURCES.$2:%.c=$(BUILD)/$1/obj/%.o) $(BUILD)/$1/lib$2.list
+$(BUILD)/$1/lib$2.a: $(patsubst %.c,$(BUILD)/$1/obj/%.o,$(SOURCES.$2) $(hooks)) $(BUILD)/$1/lib$2.list
 	$$(call show,AR) $(call archiver,$1) rcs $$(tmp) $$(filter %.o,$$^) $$(finish)
 $(BUILD)/$1/lib$2.list: FORCE
 	$$(call record,$(SOURCES.$2))

@@ -19,7 +19,7 @@ lint-changed:
 # clang-tidy also reports clang's warnings. The core and the decoders also go through gcc's analyzer.
 C_SOURCES := $(sort $(foreach l,$(LIBRARIES),$(SOURCES.$l) $(wildcard $(DIR.$l:%=%/main.c))) \
 	$(wildcard doc/schema/*.c tests/*/*.c tests/*/*/*.c))
-lint-flags = $(call compile-flags,clang$(if $(filter tests/sim/%,$<),-mutants),$<) -Werror
+lint-flags = $(call compile-flags,clang$(if $(filter tests/sim/% tests/hooks/%,$<),-mutants),$<) -Werror
 lint-tidied: $(C_SOURCES:%=$(BUILD)/tidy/%.ok)
 $(BUILD)/tidy/tests/unit/%: PKGS.tests/unit += $(PKGS.qarbd) $(PKGS.qarbctl) $(PKGS.fence-bridge)
 $(BUILD)/tidy/%.ok: % .clang-tidy tests/.clang-tidy | $(BUILD)/include/qarb-commit.h

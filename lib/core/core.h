@@ -20,7 +20,7 @@ void node_leave_run(struct step *st);
 /* Process one read of an arbiter on which this node has not taken over its slot yet. */
 void adopt_read(struct step *st, struct arbiter *s, const struct read *read);
 
-/* --- invariants.c */
+/* --- tests/hooks/invariants.c: only in test builds */
 void invariants_check(const struct arb *a, const struct actions *out);
 
 #endif

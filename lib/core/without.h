@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The faulty behaviour that replaces a rule when a test switches the rule off
- * (base/mutant.h). These functions exist only in builds with MUTANT_ENABLE. In other builds RULE()
- * is constant, and the compiler drops the calls.
+ * (base/mutant.h). These functions are in tests/hooks/without.c, which only builds with
+ * MUTANT_ENABLE link. In other builds RULE() is constant, and the compiler drops the calls.
  */
 #ifndef QARB_CORE_WITHOUT_H
 #define QARB_CORE_WITHOUT_H

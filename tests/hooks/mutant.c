@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Selects the deliberate faults of a test build. */
 #include "base/mutant.h"
-
-#ifdef MUTANT_ENABLE
 
 #include <stddef.h>
 
@@ -69,10 +68,3 @@ bool mutant_select(const char *names)
 	mutant_selected = names;
 	return true;
 }
-
-#else
-
-/* ISO C requires a declaration in every translation unit. */
-typedef int mutant_is_absent;
-
-#endif

@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The faulty behaviour that replaces a rule in tests. without.h describes each function. */
+/* The faulty behaviour that replaces a rule in tests. core/without.h describes each function. */
 #include <string.h>
 
 #include "core/core.h"
-
-#ifdef MUTANT_ENABLE
 
 bool without_silence(const struct arb *a, const struct peer *p)
 {
@@ -119,5 +117,3 @@ void without_old_poison(struct slot *own)
 	own->poison_count = 0;
 	memset(own->poison, 0, sizeof(own->poison));
 }
-
-#endif
