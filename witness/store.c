@@ -23,9 +23,6 @@ enum {
 	RECORD_RESTING = 1,
 };
 
-#define FOR_EACH_SLOT(i, set)                                                                      \
-	for (uint8_t i = slot_first(set); (i) < NODES_MAX; (i) = slot_next(set, i))
-
 static uint64_t offset_of(uint32_t slot_index)
 {
 	return HEADWIRE_SLOT_OFFSET + (uint64_t)slot_index * PAIR_SIZE;

@@ -124,9 +124,7 @@ static bool watch_own_slot(struct step *st, struct arbiter *s, const struct even
  * from the newest accepted slot map, so some slot must still hold that map. */
 static bool was_given_away(const struct arb *a, const struct event_io *io, const struct slot *own)
 {
-	uint64_t used = slot_map_used(&a->map);
-
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
 		const struct slot *s = blocks_newest(a, io, i);
 
 		if (number_compare(&s->bal, &own->seen) > 0 &&
@@ -158,13 +156,11 @@ static uint32_t ready_arbiters(const struct arb *a, uint64_t *owned_ms)
 
 	*owned_ms = a->now_ms;
 
-	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
-		const struct arbiter *s = &a->arbiter[i];
-
+	FOR_EACH_ARBITER (s, a) {
 		if (s->phase != DISK_ADOPTING || s->watched_ms == 0 || !arbiter_in_set(a, s) ||
 		    a->now_ms - s->watched_ms > 2 * (uint64_t)a->policy.interval_ms)
 			continue;
-		set |= 1U << i;
+		set |= arbiter_bit(a, s);
 		*owned_ms = min_u64(*owned_ms, s->owned_ms);
 	}
 	return set;
@@ -181,12 +177,10 @@ static bool map_is_known(const struct arb *a, uint32_t ready, uint64_t *owned_ms
 	if (!several_arbiters(a) || majority_verified(a, ready, used) ||
 	    !RULE(a_start_verifies_all_slots))
 		return true;
-	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
-		const struct arbiter *s = &a->arbiter[i];
-
+	FOR_EACH_ARBITER (s, a) {
 		if (s->phase != DISK_ADOPTING || s->verified == 0 || !arbiter_in_set(a, s))
 			continue;
-		read |= 1U << i;
+		read |= arbiter_bit(a, s);
 		*owned_ms = min_u64(*owned_ms, s->owned_ms);
 	}
 	return majority_verified(a, read, used);

@@ -66,9 +66,7 @@ static inline uint64_t slot_bit(uint32_t slot_index)
 	return (uint64_t)1 << slot_index;
 }
 
-/* Iterate over the slots of a mask, lowest first: begin with slot_first(), and continue with
- * slot_next() while the index is below NODES_MAX. Skipping the unused slots matters, because each
- * round has two dozen such loops and most clusters are small. */
+/* returns: the lowest slot of a mask, or NODES_MAX if it is empty. */
 static inline uint8_t slot_first(uint64_t mask)
 {
 	return mask == 0 ? (uint8_t)NODES_MAX : (uint8_t)__builtin_ctzll(mask);
@@ -79,5 +77,12 @@ static inline uint8_t slot_next(uint64_t mask, uint32_t slot_index)
 {
 	return slot_first(mask & (UINT64_MAX << slot_index << 1));
 }
+
+/* Iterate over the slots of a mask, lowest first. The mask is evaluated once. Skipping the unused
+ * slots matters, because each round has two dozen such loops and most clusters are small. */
+#define FOR_EACH_SLOT(i, mask)                                                                     \
+	for (uint64_t i##_mask = (mask); i##_mask != 0; i##_mask = 0)                              \
+		for (uint8_t(i) = slot_first(i##_mask); (i) < NODES_MAX;                           \
+		     (i) = slot_next(i##_mask, i))
 
 #endif

@@ -141,8 +141,7 @@ static bool same_read(const struct slot_read *a, const struct slot_read *b)
 
 void traceslot_write(struct slot_read *last, struct line_codec *l, const struct event *e)
 {
-	for (uint64_t rest = e->u.io.mask; rest != 0; rest &= rest - 1) {
-		uint32_t i = (uint32_t)__builtin_ctzll(rest);
+	FOR_EACH_SLOT (i, e->u.io.mask) {
 		struct slot_read r;
 
 		if (same_read(&e->u.io.slots[i], &last[i]))
@@ -154,9 +153,7 @@ void traceslot_write(struct slot_read *last, struct line_codec *l, const struct 
 	}
 	if (l->failed)
 		return;
-	for (uint64_t rest = e->u.io.mask; rest != 0; rest &= rest - 1) {
-		uint32_t i = (uint32_t)__builtin_ctzll(rest);
-
+	FOR_EACH_SLOT (i, e->u.io.mask) {
 		last[i] = e->u.io.slots[i];
 		if (last[i].rc != RC_OK)
 			memset(&last[i].slot, 0, sizeof(last[i].slot));

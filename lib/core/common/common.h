@@ -62,6 +62,10 @@ bool majority_verified(const struct arb *a, uint32_t arbiters, uint64_t used);
  * outside the set does not count, and its next read takes it out of use. */
 bool arbiter_in_set(const struct arb *a, const struct arbiter *s);
 
+#define FOR_EACH_ARBITER(s, a)                                                                     \
+	for (__typeof__ (&(a)->arbiter[0])(s) = (a)->arbiter;                                      \
+	     (s) < (a)->arbiter + (a)->policy.arbiter_count; (s)++)
+
 static inline bool several_arbiters(const struct arb *a)
 {
 	return a->policy.arbiter_count > 1;

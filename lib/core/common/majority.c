@@ -58,7 +58,7 @@ bool majority_verified(const struct arb *a, uint32_t arbiters, uint64_t used)
 
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++)
 		corrupt |= (arbiters & 1U << i) != 0 ? used & ~a->arbiter[i].verified : 0;
-	for (uint8_t i = slot_first(corrupt); i < NODES_MAX; i = slot_next(corrupt, i)) {
+	FOR_EACH_SLOT (i, corrupt) {
 		uint32_t good = 0;
 
 		for (uint32_t k = 0; k < a->policy.arbiter_count; k++)

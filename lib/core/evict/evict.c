@@ -339,7 +339,6 @@ void evict_round(struct step *st)
 {
 	struct arb *a = st->a;
 	struct evictor *v = &a->evictor;
-	uint64_t used = slot_map_used(&a->map);
 
 	a->evictor.shown_count = a->round.written.poison_count;
 	memcpy(a->evictor.shown, a->round.written.poison, sizeof(a->evictor.shown));
@@ -353,7 +352,7 @@ void evict_round(struct step *st)
 						      e->order.node_id, e->order.incarnation))
 			e->shown = true;
 	}
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
 		if (i == a->own_slot || !a->peer[i].read)
 			continue;
 		watch_slot(a, i);

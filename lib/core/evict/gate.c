@@ -66,9 +66,7 @@ static bool dead_outweigh_live(const struct arb *a)
  * alive and the order is recent. */
 static bool other_evicts(const struct arb *a, uint32_t node_id, uint64_t incarnation)
 {
-	uint64_t used = slot_map_used(&a->map);
-
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
 		const struct peer *p = &a->peer[i];
 
 		if (i == a->own_slot || !peer_poisons(p, node_id, incarnation))
@@ -196,8 +194,7 @@ static bool is_elected(const struct arb *a, const struct target *t)
 
 	if (!a->cast.active)
 		return !RULE(the_evictor_has_the_vote);
-	for (uint8_t i = slot_first(a->reg.accepted.grant.set); i < NODES_MAX;
-	     i = slot_next(a->reg.accepted.grant.set, i)) {
+	FOR_EACH_SLOT (i, a->reg.accepted.grant.set) {
 		if (i != a->own_slot && a->map.node_id[i] != t->node_id &&
 		    a->map.node_id[i] < a->node_id && peer_live(a, i))
 			rank++;

@@ -14,11 +14,10 @@ static void self_fence(struct step *st, enum self_act what)
 void self_policy_round(struct step *st)
 {
 	struct arb *a = st->a;
-	uint64_t used = slot_map_used(&a->map);
 
 	if (a->evictor.poisoned || !RULE(poison_is_read))
 		return;
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
 		if (i == a->own_slot || !peer_poisons(&a->peer[i], a->node_id, a->incarnation))
 			continue;
 		a->evictor.poisoned = true;

@@ -20,7 +20,7 @@ struct members ahead_members(const struct agreed_state *v)
 {
 	struct members m = { 0 };
 
-	for (uint8_t i = slot_first(v->grant.set); i < NODES_MAX; i = slot_next(v->grant.set, i))
+	FOR_EACH_SLOT (i, v->grant.set)
 		(void)members_add(&m, v->map.node_id[i]);
 	return m;
 }
@@ -47,9 +47,7 @@ bool ahead_names(const struct agreed_state *v, uint8_t slot_index, const struct 
 /* A decision ahead needs block format 2. Every node of the node list must be able to read that. */
 static bool all_read_format_2(const struct arb *a)
 {
-	uint64_t used = slot_map_used(&a->map);
-
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
 		if (node_listed(a, a->map.node_id[i]) &&
 		    (!a->peer[i].read || !slot_reads(&a->peer[i].slot, READS_AHEAD)))
 			return false;
@@ -62,9 +60,7 @@ static bool all_read_format_2(const struct arb *a)
  * returns: whether the wait goes on. */
 static bool await_others(struct arb *a, uint64_t set)
 {
-	uint64_t others = slot_map_used(&a->map) & ~set;
-
-	for (uint8_t i = slot_first(others); i < NODES_MAX; i = slot_next(others, i)) {
+	FOR_EACH_SLOT (i, slot_map_used(&a->map) & ~set) {
 		const struct peer *p = &a->peer[i];
 		uint64_t stopped_ms = p->first_end_ms + peer_takeover_ms(a, i);
 
@@ -136,7 +132,7 @@ bool ahead_run(struct step *st, const struct contender *own)
 /* Are all nodes of `rest` live, and do they still report the granted ring? */
 static bool still_in_old_ring(const struct arb *a, uint64_t rest)
 {
-	for (uint8_t i = slot_first(rest); i < NODES_MAX; i = slot_next(rest, i)) {
+	FOR_EACH_SLOT (i, rest) {
 		if (!peer_live(a, i) ||
 		    !ring_same(&a->peer[i].slot.view.ring, &a->round.own.value.grant.ring))
 			return false;

@@ -48,7 +48,7 @@ static bool members_overlap(const struct members *a, const struct members *b)
 static void compare_reports(const struct arb *a, uint64_t used, struct contender *c)
 {
 	c->consistent = true;
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, used) {
 		const struct slot *s = &a->peer[i].slot;
 
 		if (!peer_live(a, i) || view_same(&s->view, &c->view))
@@ -99,7 +99,7 @@ static void add_node(const struct arb *a, struct contender *c, uint8_t i)
 /* Can a node of c run resources? If any contending node is fit, only fit nodes count. */
 static bool can_serve(const struct arb *a, const struct contender *c, bool some_fit)
 {
-	for (uint8_t i = slot_first(c->set); i < NODES_MAX; i = slot_next(c->set, i)) {
+	FOR_EACH_SLOT (i, c->set) {
 		const struct slot *s = &a->peer[i].slot;
 
 		if ((slot_unable(s) == UNABLE_NO || !RULE(able_nodes_win)) &&
@@ -116,7 +116,7 @@ void choice_collect(const struct arb *a, const struct agreed_state *last, struct
 
 	c->count = 0;
 	c->settled = true;
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, used) {
 		const struct slot *s = &a->peer[i].slot;
 		struct contender *of;
 

@@ -33,7 +33,7 @@ bool cold_bars(const struct arb *a, const struct agreed_state *last, uint64_t se
 {
 	if (a->policy.cold_start == COLD_START_ANY || !RULE(cold_starts_are_limited))
 		return false;
-	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
+	FOR_EACH_SLOT (i, set) {
 		if ((a->peer[i].slot.hints & HINT_COLD) == 0)
 			return false;
 	}
@@ -48,14 +48,13 @@ bool cold_bars(const struct arb *a, const struct agreed_state *last, uint64_t se
 void cold_round(struct step *st)
 {
 	struct arb *a = st->a;
-	uint64_t used = slot_map_used(&a->map);
 	uint64_t set = 0;
 	bool before = a->cold_barred;
 
 	a->cold_barred = false;
 	if (cold_hint(a) == 0 || !a->reg.accepted_valid)
 		return;
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
 		if (peer_available(a, i) && ring_same(&a->peer[i].slot.view.ring, &a->view.ring))
 			set |= slot_bit(i);
 	}

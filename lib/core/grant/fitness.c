@@ -14,15 +14,13 @@ bool fitness_proven(bool fit, uint32_t score, uint32_t score_max)
 /* Is this node unfit while another node is fit? */
 static bool less_fit_than_peer(const struct arb *a)
 {
-	uint64_t used = slot_map_used(&a->map);
-
 	if (a->fit)
 		return false;
 	if (!RULE(fitness_compares_nodes))
 		return true;
 	if (!majority_is(a, ARBITER_USABLE) || !majority_is(a, ARBITER_SHARED))
 		return false;
-	for (uint8_t k = slot_first(used); k < NODES_MAX; k = slot_next(used, k)) {
+	FOR_EACH_SLOT (k, slot_map_used(&a->map)) {
 		if (k != a->own_slot && a->peer[k].slot.fit && peer_available(a, k))
 			return true;
 	}

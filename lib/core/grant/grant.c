@@ -24,7 +24,7 @@ static uint64_t holders_in(const struct arb *a, const struct contender *w)
 {
 	uint64_t set = 0;
 
-	for (uint8_t i = slot_first(w->set); i < NODES_MAX; i = slot_next(w->set, i)) {
+	FOR_EACH_SLOT (i, w->set) {
 		const struct slot *s = &a->peer[i].slot;
 
 		if (grant_names(&a->round.own.value.grant, i, &s->view, s->host_life))
@@ -36,14 +36,12 @@ static uint64_t holders_in(const struct arb *a, const struct contender *w)
 /* Does a live member of the granted ring report another ring that is not superseded? */
 static bool ring_has_split(const struct arb *a, const struct choice *c, const struct contender *own)
 {
-	uint64_t used = slot_map_used(&a->map);
-
 	for (uint32_t k = 0; k < c->count; k++) {
 		const struct contender *o = &c->contender[k];
 
 		if (o == own || o->superseded)
 			continue;
-		for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+		FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
 			if (peer_live(a, i) &&
 			    ring_same(&a->peer[i].slot.view.ring, &o->view.ring) &&
 			    members_contain(&own->view.members, a->peer[i].slot.node_id))
@@ -59,7 +57,7 @@ static bool holder_restarts(const struct arb *a)
 {
 	const struct grant *g = &a->round.own.value.grant;
 
-	for (uint8_t i = slot_first(g->set); i < NODES_MAX; i = slot_next(g->set, i)) {
+	FOR_EACH_SLOT (i, g->set) {
 		const struct peer *p = &a->peer[i];
 
 		if (p->read && p->alive && p->starting_ms != 0 &&
@@ -91,10 +89,9 @@ static uint64_t sync_end_ms(const struct arb *a, uint64_t since_ms)
  * returns: the slots that are still awaited. */
 static uint64_t await_classification(struct arb *a)
 {
-	uint64_t used = slot_map_used(&a->map);
 	uint64_t set = 0;
 
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
 		const struct peer *p = &a->peer[i];
 		uint64_t end_ms = UINT64_MAX;
 
@@ -150,7 +147,7 @@ static bool await_survivors(struct arb *a, const struct choice *c, const struct 
 	if (RULE(survivors_are_of_the_ring))
 		before |= node_slots(a, &a->reg.accepted.grant.members);
 	before &= ~w->set;
-	for (uint8_t i = slot_first(before); i < NODES_MAX; i = slot_next(before, i)) {
+	FOR_EACH_SLOT (i, before) {
 		const struct peer *of = &a->peer[i];
 		const struct contender *in;
 
@@ -182,7 +179,7 @@ static bool await_members(struct arb *a, const struct contender *w)
 
 	if (w->consistent || revoked_for(a, w) || !RULE(late_members_are_awaited))
 		return false;
-	for (uint8_t i = slot_first(w->set); i < NODES_MAX; i = slot_next(w->set, i))
+	FOR_EACH_SLOT (i, w->set)
 		since_ms = min_u64(since_ms, a->peer[i].view_ms);
 	if (since_ms == UINT64_MAX || !await_settling(a, since_ms))
 		return false;
@@ -234,7 +231,6 @@ static const struct contender *choose_successor(struct arb *a, const struct choi
 static void resign_if_stuck(struct arb *a)
 {
 	const struct policy *p = &a->policy;
-	uint64_t used = slot_map_used(&a->map);
 	uint64_t patience_ms = max_u64(3 * (uint64_t)p->settle_ms,
 				       timing_takeover_ms(&a->round.own.timings) + p->dead_ms +
 					       p->settle_ms);
@@ -243,7 +239,7 @@ static void resign_if_stuck(struct arb *a)
 		a->leader.stuck_since_ms = a->now_ms;
 	if (a->now_ms - a->leader.stuck_since_ms < patience_ms)
 		return;
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
 		if (i != a->own_slot && peer_live(a, i)) {
 			register_resign(a);
 			return;

@@ -31,7 +31,7 @@ uint64_t propose_still_casting(const struct arb *a, uint64_t set, uint64_t *wait
 	uint64_t left = 0;
 
 	*wait_until_ms = 0;
-	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
+	FOR_EACH_SLOT (i, set) {
 		if (has_stopped(a, i))
 			continue;
 		left |= slot_bit(i);
@@ -61,7 +61,7 @@ static void propose_set(struct arb *a, const struct contender *w, uint64_t set, 
 	v.grant.ring = w->view.ring;
 	v.grant.members = w->view.members;
 	v.grant.set = set;
-	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
+	FOR_EACH_SLOT (i, set) {
 		bool named = (reports & slot_bit(i)) != 0;
 
 		v.grant.host_life[i] = named ? a->peer[i].slot.host_life : old->host_life[i];

@@ -24,9 +24,7 @@ void arbiter_log_lost(struct step *st)
 {
 	struct arb *a = st->a;
 
-	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
-		struct arbiter *s = &a->arbiter[i];
-
+	FOR_EACH_ARBITER (s, a) {
 		if (s->phase != DISK_BEATING || s->lost_logged || arbiter_last_ms(s) == 0 ||
 		    !arbiter_lost(a, s))
 			continue;
@@ -105,9 +103,7 @@ void arbiter_check_ownership(struct step *st, struct arbiter *s)
 
 void arbiter_hurry_adoption(struct arb *a)
 {
-	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
-		struct arbiter *s = &a->arbiter[i];
-
+	FOR_EACH_ARBITER (s, a) {
 		if (s->phase == DISK_ADOPTING && s->io == CYCLE_READ_WAIT)
 			s->due_ms = a->now_ms;
 	}
@@ -199,7 +195,7 @@ static uint8_t rolled_back_slot(const struct arb *a, const struct arbiter *s, co
 {
 	if (!RULE(a_rollback_is_noticed))
 		return SLOT_NONE;
-	for (uint8_t i = slot_first(verified); i < NODES_MAX; i = slot_next(verified, i)) {
+	FOR_EACH_SLOT (i, verified) {
 		const struct shown *before = &s->shown[i];
 		const struct slot *now = &r->io.slots[i].slot;
 

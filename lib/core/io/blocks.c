@@ -34,7 +34,7 @@ void blocks_summarize(const struct arb *a, struct read *r)
 	const struct event_io *io = &r->io;
 
 	scan_begin(&r->scan, io->start_ms);
-	for (uint8_t i = slot_first(io->mask); i < NODES_MAX; i = slot_next(io->mask, i)) {
+	FOR_EACH_SLOT (i, io->mask) {
 		if (io->slots[i].rc == RC_OK)
 			scan_slot(&r->scan, &io->slots[i].slot, i);
 	}
@@ -48,10 +48,8 @@ void blocks_summarize(const struct arb *a, struct read *r)
 
 void blocks_summarize_round(struct arb *a, const struct event_io *io, uint64_t used)
 {
-	uint64_t mask = io->mask | used;
-
 	scan_begin(&a->scan, a->round.read_ms);
-	for (uint8_t i = slot_first(mask); i < NODES_MAX; i = slot_next(mask, i))
+	FOR_EACH_SLOT (i, io->mask | used)
 		scan_slot(&a->scan, blocks_newest(a, io, i), i);
 }
 
@@ -94,7 +92,7 @@ bool blocks_unwritten(const struct arb *a, const struct slot_map *map, const str
 uint64_t blocks_verified(const struct arb *a, const struct event_io *io, uint64_t used,
 			 const struct slot_map *map)
 {
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, used) {
 		const struct slot_read *r = &io->slots[i];
 
 		if (r->rc != RC_OK ||
@@ -136,7 +134,7 @@ void blocks_remember(struct arb *a, const struct event_io *io, uint64_t used, ui
 
 	if (!several_arbiters(a))
 		return;
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, used) {
 		const struct slot *s = &io->slots[i].slot;
 
 		if ((io->mask & slot_bit(i)) == 0 || io->slots[i].rc != RC_OK ||

@@ -133,16 +133,14 @@ uint64_t heartbeat_deadline_ms(const struct arb *a)
 	const struct round *r = &a->round;
 	uint64_t deadline_ms = UINT64_MAX;
 
-	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
-		const struct arbiter *s = &a->arbiter[i];
-
+	FOR_EACH_ARBITER (s, a) {
 		if (s->phase != DISK_BEATING && s->phase != DISK_ADOPTING)
 			continue;
 		if (s->io == CYCLE_LATE || s->io == CYCLE_READ_WAIT)
 			deadline_ms = min_u64(deadline_ms, s->due_ms);
 		else if (s->io == CYCLE_IDLE && !r->open)
 			deadline_ms = min_u64(deadline_ms, max_u64(r->due_ms, s->due_ms));
-		else if (s->io == CYCLE_IDLE && (r->finished & 1U << i) == 0)
+		else if (s->io == CYCLE_IDLE && (r->finished & arbiter_bit(a, s)) == 0)
 			deadline_ms = min_u64(deadline_ms, s->due_ms);
 		else if (s->io == CYCLE_IDLE)
 			deadline_ms = min_u64(deadline_ms, repeat_ms(a, s));

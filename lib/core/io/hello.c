@@ -31,7 +31,7 @@ bool hello_check_read(struct step *st, struct arbiter *s, const struct read *r)
 	bool was_shared = !s->not_shared;
 	bool open = false;
 
-	for (uint8_t i = slot_first(r->used); i < NODES_MAX; i = slot_next(r->used, i)) {
+	FOR_EACH_SLOT (i, r->used) {
 		const struct slot *slot = &r->io.slots[i].slot;
 		struct shown *w = &s->shown[i];
 
@@ -175,7 +175,7 @@ bool hello_ring_matched(const struct arb *a)
 {
 	uint64_t set = node_slots(a, &a->view.members) & node_slots(a, &a->registered_peers);
 
-	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
+	FOR_EACH_SLOT (i, set) {
 		if (i != a->own_slot && !hello_matched(a, i))
 			return false;
 	}
@@ -184,9 +184,7 @@ bool hello_ring_matched(const struct arb *a)
 
 bool hello_pending(const struct arb *a)
 {
-	uint64_t set = node_slots(a, &a->view.members);
-
-	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
+	FOR_EACH_SLOT (i, node_slots(a, &a->view.members)) {
 		uint32_t clear = 0;
 
 		for (uint32_t k = 0; k < a->policy.arbiter_count; k++)

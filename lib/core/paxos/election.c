@@ -8,10 +8,9 @@
 /* The number of live nodes with a lower node id than this node. */
 static uint32_t own_rank(const struct arb *a)
 {
-	uint64_t used = slot_map_used(&a->map);
 	uint32_t rank = 0;
 
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
 		if (peer_live(a, i) && a->peer[i].slot.node_id < a->node_id)
 			rank++;
 	}

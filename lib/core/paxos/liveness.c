@@ -19,9 +19,7 @@ bool peer_poisons(const struct peer *p, uint32_t node_id, uint64_t incarnation)
 
 bool peer_poisoned(const struct arb *a, const struct slot *s)
 {
-	uint64_t used = slot_map_used(&a->map);
-
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
 		if (peer_poisons(&a->peer[i], s->node_id, s->incarnation))
 			return true;
 	}
@@ -75,9 +73,8 @@ uint64_t peer_takeover_ms(const struct arb *a, uint8_t i)
 uint32_t liveness_beat_ms_max(const struct arb *a)
 {
 	uint32_t beat_ms = timing_hurry_ms(&a->policy);
-	uint64_t used = slot_map_used(&a->map);
 
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
 		if (peer_live(a, i))
 			beat_ms = (uint32_t)max_u64(beat_ms, a->peer[i].slot.beat_ms_max);
 	}
@@ -217,7 +214,7 @@ static void update_peer(struct step *st, const struct event_io *io, uint8_t i)
 
 void liveness_take_round(struct step *st, const struct event_io *io, uint64_t used)
 {
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i))
+	FOR_EACH_SLOT (i, used)
 		update_peer(st, io, i);
 }
 
@@ -225,7 +222,7 @@ uint64_t peer_not_restarted(const struct arb *a, const struct grant *g, uint64_t
 {
 	if (!RULE(a_reboot_ends_activity))
 		return set;
-	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i)) {
+	FOR_EACH_SLOT (i, set) {
 		if (a->peer[i].slot.host_life != g->host_life[i])
 			set &= ~slot_bit(i);
 	}

@@ -46,7 +46,7 @@ static uint8_t slot_for(const struct arb *a, const struct slot_map *map, uint32_
 {
 	uint64_t used = several_arbiters(a) ? 0 : slot_map_used(map);
 
-	for (uint8_t i = slot_first(used); i < NODES_MAX; i = slot_next(used, i)) {
+	FOR_EACH_SLOT (i, used) {
 		const struct shown *w = &a->arbiter[0].shown[i];
 
 		if (w->read && w->node_id == node_id)

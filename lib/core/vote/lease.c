@@ -42,7 +42,7 @@ static bool votes_alone(const struct arb *a)
 		return false;
 	if (set != slot_bit(a->own_slot) && RULE(a_long_hold_is_for_one_node))
 		return false;
-	for (uint8_t i = slot_first(others); i < NODES_MAX; i = slot_next(others, i)) {
+	FOR_EACH_SLOT (i, others) {
 		const struct peer *p = &a->peer[i];
 
 		if (!p->read || (members_contain(&a->view.members, a->map.node_id[i]) &&
