@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/bytes.h"
+#include "wire/codec.h"
 
 enum {
 	DELTA_GAP = 3, /* fewer equal bytes than this cost no more than starting a new run */
@@ -64,12 +64,12 @@ size_t delta_encode(const uint8_t *before, const uint8_t *now, size_t size, uint
 }
 
 /* returns: SIZE_MAX if the number is cut off or too long. */
-static size_t get_number(struct bytes_reader *r)
+static size_t get_number(struct codec *r)
 {
 	size_t value = 0;
 
 	for (unsigned int shift = 0; shift < DELTA_NUMBER_BITS; shift += 7) {
-		uint8_t byte = bytes_get_u8(r);
+		uint32_t byte = codec_small(r, 0, UINT8_MAX);
 
 		value |= (size_t)(byte & 0x7f) << shift;
 		if (byte < 0x80)
@@ -81,10 +81,9 @@ static size_t get_number(struct bytes_reader *r)
 /* in: data, or NULL to only check the delta. */
 static bool walk_runs(uint8_t *data, size_t size, const uint8_t *delta, size_t length)
 {
-	struct bytes_reader r;
+	struct codec r = codec_reader(delta, length);
 	size_t at = 0;
 
-	bytes_reader_init(&r, delta, length);
 	while (r.at < length) {
 		size_t skip = get_number(&r);
 		size_t count = get_number(&r);

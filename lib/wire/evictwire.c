@@ -29,7 +29,7 @@ static void walk_sync(struct codec *l, void *value)
 	struct evict_sync *s = value;
 	uint32_t count;
 
-	l->failed = l->type != TYPE_SYNC;
+	l->failed |= l->type != TYPE_SYNC;
 	walk_facts(l, &s->facts);
 	count = codec_count(l, &s->report_count, EVICT_ORDERS_MAX);
 	for (uint32_t i = 0; i < count; i++) {
@@ -79,7 +79,7 @@ static void walk_answer(struct codec *l, void *value)
 	struct evict_answer *a = value;
 	uint32_t count;
 
-	l->failed = l->type != TYPE_ANSWER;
+	l->failed |= l->type != TYPE_ANSWER;
 	CODEC_ENUM(l, enum rc, a->rc, RC_COUNT - 1);
 	codec_text(l, a->text, sizeof(a->text));
 	codec_bool(l, &a->evict);

@@ -87,10 +87,18 @@ void headwire_encode(const struct disk_header *h, uint32_t copy, uint8_t *block)
 	bytes_store_u32(block + HEAD_AT_SUM, crc32c_sum(block, HEAD_AT_SUM));
 }
 
+/* returns: whether the name is padded with zeros. */
+static bool get_name(const uint8_t *field, char *name)
+{
+	size_t length = strnlen((const char *)field, NAME_SIZE);
+
+	memcpy(name, field, length);
+	return bytes_all_zero(field + length, NAME_SIZE - length);
+}
+
 /* in: a block with a correct checksum. out: h. returns: whether its fields are valid. */
 static bool get_header(const uint8_t *block, struct disk_header *h)
 {
-	struct bytes_reader r;
 	uint32_t map_count = bytes_load_u32(block + HEAD_AT_MAP);
 	size_t map_end;
 
@@ -107,10 +115,8 @@ static bool get_header(const uint8_t *block, struct disk_header *h)
 	h->facts.timings.poll_ms = bytes_load_u32(block + HEAD_AT_POLL);
 	h->facts.timings.counted_ms = bytes_load_u32(block + HEAD_AT_D);
 	h->facts.timings.interval_ms = bytes_load_u32(block + HEAD_AT_INTERVAL);
-	bytes_reader_init(&r, block + HEAD_AT_LABEL, (size_t)2 * NAME_SIZE);
-	bytes_get_text(&r, h->label, NAME_SIZE);
-	bytes_get_text(&r, h->cluster_name, NAME_SIZE);
-	if (!bytes_reader_done(&r) || map_count > NODES_MAX)
+	if (!get_name(block + HEAD_AT_LABEL, h->label) ||
+	    !get_name(block + HEAD_AT_CLUSTER, h->cluster_name) || map_count > NODES_MAX)
 		return false;
 	h->facts.map.count = map_count;
 	for (uint32_t i = 0; i < map_count; i++)

@@ -4,9 +4,9 @@
 #include <corosync/cpg.h>
 #include <string.h>
 
-#include "base/bytes.h"
 #include "client/peer.h"
 #include "qarbd/shared/corocall.h"
+#include "wire/codec.h"
 
 enum {
 	HELLO_MAGIC = 0x48524151, /* "QARH" */
@@ -26,29 +26,34 @@ static uint32_t hellocpg_version(const struct hello_record *r)
 	return r->hello.sequence == HELLO_CUT_OFF ? HELLO_VERSION_CUT_OFF : HELLO_VERSION;
 }
 
+static void hellocpg_walk(struct codec *l, struct hello_record *r)
+{
+	uint32_t magic = HELLO_MAGIC;
+	uint32_t version = hellocpg_version(r);
+
+	codec_u32(l, &magic);
+	codec_u32(l, &version);
+	codec_u32(l, &r->arbiter_index);
+	codec_u32(l, &r->hello.node_id);
+	codec_raw(l, r->hello.uuid, UUID_SIZE);
+	codec_u64(l, &r->hello.incarnation);
+	codec_u64(l, &r->hello.sequence);
+	l->failed |= magic != HELLO_MAGIC || version != hellocpg_version(r);
+}
+
 static void hellocpg_on_message(cpg_handle_t handle, const struct cpg_name *group, uint32_t node_id,
 				uint32_t pid, void *message, size_t size)
 {
 	struct hello_record r;
-	struct bytes_reader b;
-	uint32_t magic;
-	uint32_t version;
+	struct codec l = codec_reader(message, size);
 
 	(void)handle;
 	(void)group;
 	(void)pid;
 	memset(&r, 0, sizeof(r));
-	bytes_reader_init(&b, message, size);
-	magic = bytes_get_u32(&b);
-	version = bytes_get_u32(&b);
-	r.arbiter_index = bytes_get_u32(&b);
-	r.hello.node_id = bytes_get_u32(&b);
-	bytes_get_raw(&b, r.hello.uuid, UUID_SIZE);
-	r.hello.incarnation = bytes_get_u64(&b);
-	r.hello.sequence = bytes_get_u64(&b);
+	hellocpg_walk(&l, &r);
 	/* corosync supplies the sender's id, so no node can send a hello for another node. */
-	if (!bytes_reader_done(&b) || magic != HELLO_MAGIC || version != hellocpg_version(&r) ||
-	    r.arbiter_index >= ARBITERS_MAX || r.hello.node_id != node_id)
+	if (!codec_done(&l) || r.arbiter_index >= ARBITERS_MAX || r.hello.node_id != node_id)
 		return;
 	hellocpg_take(&r, hellocpg_user);
 }
@@ -102,17 +107,10 @@ enum rc hellocpg_send(const struct hello_record *r)
 {
 	uint8_t block[HELLO_SIZE];
 	struct iovec v = { .iov_base = block, .iov_len = sizeof(block) };
-	struct bytes_writer b;
+	struct hello_record copy = *r;
 	enum rc rc;
 
-	bytes_writer_init(&b, block, sizeof(block));
-	bytes_put_u32(&b, HELLO_MAGIC);
-	bytes_put_u32(&b, hellocpg_version(r));
-	bytes_put_u32(&b, r->arbiter_index);
-	bytes_put_u32(&b, r->hello.node_id);
-	bytes_put_raw(&b, r->hello.uuid, UUID_SIZE);
-	bytes_put_u64(&b, r->hello.incarnation);
-	bytes_put_u64(&b, r->hello.sequence);
+	hellocpg_walk(&(struct codec){ .data = block, .size = sizeof(block) }, &copy);
 	rc = COROCALL(cpg_mcast_joined, hellocpg_handle, CPG_TYPE_AGREED, &v, 1);
 	return rc == RC_OK || rc == RC_GONE ? rc : RC_AGAIN;
 }
