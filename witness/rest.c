@@ -8,15 +8,14 @@
 #include "base/util.h"
 #include "model/timing.h"
 #include "wire/slotwire.h"
-#include "wire/slotwire_layout.h"
 
 enum { SETTLE_INTERVALS = 4, SETTLE_MS_MIN = 1000 };
 
 int rest_newest(const uint8_t *pair, const uint8_t uuid[UUID_SIZE], uint32_t slot_index,
 		struct slot *s)
 {
-	uint32_t copy = bytes_load_u64(pair + SLOTWIRE_SIZE + AT_SEQUENCE) >
-			bytes_load_u64(pair + AT_SEQUENCE);
+	uint32_t copy = bytes_load_u64(pair + SLOTWIRE_SIZE + SLOTWIRE_AT_SEQUENCE) >
+			bytes_load_u64(pair + SLOTWIRE_AT_SEQUENCE);
 
 	for (uint32_t i = 0; i < SLOTWIRE_COPIES; i++, copy = 1 - copy) {
 		if (slotwire_decode(pair + (size_t)copy * SLOTWIRE_SIZE, uuid, slot_index, copy,

@@ -5,7 +5,6 @@
 
 #include "base/bytes.h"
 #include "base/mutant.h"
-#include "wire/headwire_layout.h"
 #include "wire/slotwire.h"
 
 bool write_check_header(const uint8_t *disk, struct disk_header *h)
@@ -86,7 +85,7 @@ enum write_verdict write_check(const uint8_t *disk, const struct export_name *cl
 	/* Nearly all writes are heartbeats. The block before them vouches for the header's UUID, so
 	 * the header need not be decoded. */
 	if (size == HEADWIRE_BLOCK_SIZE &&
-	    check_block(disk, disk + HEAD_AT_UUID, client, data, offset) == WRITE_HEARTBEAT)
+	    check_block(disk, disk + HEADWIRE_AT_UUID, client, data, offset) == WRITE_HEARTBEAT)
 		return WRITE_HEARTBEAT;
 	if (!write_check_header(disk, &h))
 		return WRITE_NO_DISK;

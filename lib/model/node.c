@@ -64,6 +64,15 @@ uint8_t slot_map_find(const struct slot_map *map, uint32_t node_id)
 	return SLOT_NONE;
 }
 
+bool slot_map_valid(const struct slot_map *map)
+{
+	bool valid = map->count <= NODES_MAX;
+
+	for (uint32_t i = 0; valid && i < map->count; i++)
+		valid = map->node_id[i] == 0 || slot_map_find(map, map->node_id[i]) == i;
+	return valid;
+}
+
 uint64_t slot_map_used(const struct slot_map *map)
 {
 	uint64_t used = 0;

@@ -56,6 +56,8 @@ bool members_same(const struct members *a, const struct members *b);
 bool members_contain(const struct members *m, uint32_t node_id);
 /* Insert in order; a duplicate is ignored. returns: false when the list is full. */
 bool members_add(struct members *m, uint32_t node_id);
+/* Is the count within its limit, and has no node two slots? */
+bool slot_map_valid(const struct slot_map *map);
 /* returns: slot index of node_id, or SLOT_NONE. */
 uint8_t slot_map_find(const struct slot_map *map, uint32_t node_id);
 /* returns: one bit for each slot that has a node. */

@@ -93,6 +93,17 @@ static inline void codec_u64(struct codec *l, uint64_t *v)
 		bytes_store_u64(field, *v);
 }
 
+/* Reserved bytes. They are written as zeros, and must be zeros when they are read. */
+static inline void codec_zeros(struct codec *l, size_t size)
+{
+	uint8_t *field = codec_next(l, size);
+
+	if (field != NULL && l->reading)
+		l->failed |= !bytes_all_zero(field, size);
+	else if (field != NULL)
+		memset(field, 0, size);
+}
+
 /* A number up to max, in one byte. returns: the number, or 0 if it is out of range. */
 uint32_t codec_small(struct codec *l, uint32_t v, uint32_t max);
 void codec_bool(struct codec *l, bool *v);

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "wire/headwire.h"
 
-#include <string.h>
-
-#include "base/bytes.h"
 #include "base/check.h"
 #include "base/crc32c.h"
-#include "wire/headwire_layout.h"
+#include "wire/slotwire.h"
+
+/* The magic, both versions and the checksum keep their offsets in all later formats. */
+enum { AT_VERSION = 8, AT_SUM = 4092 };
+enum { FLAG_LAB = 1 };
 
 static const uint8_t magic[8] = { 'Q', 'A', 'R', 'B', 'H', 'E', 'A', 'D' };
 
@@ -38,118 +39,85 @@ uint64_t headwire_slot_offset(const struct disk_header *h, uint32_t slot_index, 
 	return h->slot_offset + (uint64_t)(slot_index * 2 + copy) * h->block_size;
 }
 
-static bool map_allowed(const struct slot_map *map)
-{
-	if (map->count > NODES_MAX)
-		return false;
-	for (uint32_t i = 0; i < map->count; i++) {
-		for (uint32_t j = 0; map->node_id[i] != 0 && j < i; j++) {
-			if (map->node_id[j] == map->node_id[i])
-				return false;
-		}
-	}
-	return true;
-}
-
 /* The limits of format 1. They also apply to later formats that a format 1 program may read. */
 static bool header_allowed(const struct disk_header *h)
 {
 	return headwire_label_allowed(h->label) && name_allowed(h->cluster_name) &&
 	       h->block_size == HEADWIRE_BLOCK_SIZE && h->slot_offset == HEADWIRE_SLOT_OFFSET &&
-	       h->facts.slot_count == NODES_MAX && map_allowed(&h->facts.map);
+	       h->facts.slot_count == NODES_MAX && slot_map_valid(&h->facts.map);
+}
+
+/* A name is padded with zeros. */
+static void walk_name(struct codec *l, char *name)
+{
+	size_t length = strnlen(l->reading ? (const char *)l->data + l->at : name, NAME_SIZE);
+
+	codec_raw(l, name, length);
+	codec_zeros(l, NAME_SIZE - length);
+}
+
+/* All fields between the magic and the checksum. When reading, h must be zeroed.
+ * returns: whether the unused bytes are zero where they must be. */
+static bool walk_header(struct codec *l, struct disk_header *h, uint32_t *copy)
+{
+	uint32_t flags = h->lab ? FLAG_LAB : 0;
+	bool padded;
+
+	codec_u32(l, &h->version);
+	codec_u32(l, &h->version_oldest);
+	codec_raw(l, h->facts.uuid, UUID_SIZE);
+	codec_u32(l, copy);
+	codec_u32(l, &flags);
+	h->lab = (flags & FLAG_LAB) != 0;
+	codec_u64(l, &h->created_s);
+	codec_u64(l, &h->slot_offset);
+	codec_u32(l, &h->block_size);
+	codec_u32(l, &h->facts.slot_count);
+	slotwire_walk_timings(l, &h->facts.timings);
+	walk_name(l, h->label);
+	walk_name(l, h->cluster_name);
+	padded = !l->failed;
+	slotwire_walk_map(l, &h->facts.map);
+	codec_zeros(l, l->size - l->at);
+	/* A later format may use what format 1 leaves zero. */
+	return h->version != HEADWIRE_VERSION ? padded : !l->failed && flags <= FLAG_LAB;
 }
 
 void headwire_encode(const struct disk_header *h, uint32_t copy, uint8_t *block)
 {
+	struct codec l = { .data = block, .size = AT_SUM, .at = AT_VERSION };
+	struct disk_header header = *h;
+
 	CHECK(copy < HEADWIRE_COPIES && header_allowed(h));
 	CHECK(h->version == HEADWIRE_VERSION && h->version_oldest == HEADWIRE_VERSION);
 
-	memset(block, 0, HEADWIRE_SIZE);
-	memcpy(block + HEAD_AT_MAGIC, magic, sizeof(magic));
-	bytes_store_u32(block + HEAD_AT_VERSION, h->version);
-	bytes_store_u32(block + HEAD_AT_OLDEST, h->version_oldest);
-	memcpy(block + HEAD_AT_UUID, h->facts.uuid, UUID_SIZE);
-	bytes_store_u32(block + HEAD_AT_COPY, copy);
-	bytes_store_u32(block + HEAD_AT_FLAGS, h->lab ? HEAD_FLAG_LAB : 0);
-	bytes_store_u64(block + HEAD_AT_CREATED, h->created_s);
-	bytes_store_u64(block + HEAD_AT_SLOT_OFFSET, h->slot_offset);
-	bytes_store_u32(block + HEAD_AT_BLOCK_SIZE, h->block_size);
-	bytes_store_u32(block + HEAD_AT_SLOT_COUNT, h->facts.slot_count);
-	bytes_store_u32(block + HEAD_AT_HOLD, h->facts.timings.hold_ms);
-	bytes_store_u32(block + HEAD_AT_POLL, h->facts.timings.poll_ms);
-	bytes_store_u32(block + HEAD_AT_D, h->facts.timings.counted_ms);
-	bytes_store_u32(block + HEAD_AT_INTERVAL, h->facts.timings.interval_ms);
-	memcpy(block + HEAD_AT_LABEL, h->label, strlen(h->label));
-	memcpy(block + HEAD_AT_CLUSTER, h->cluster_name, strlen(h->cluster_name));
-	bytes_store_u32(block + HEAD_AT_MAP, h->facts.map.count);
-	for (uint32_t i = 0; i < h->facts.map.count; i++)
-		bytes_store_u32(block + HEAD_AT_MAP + 8 + (size_t)4 * i, h->facts.map.node_id[i]);
-	bytes_store_u32(block + HEAD_AT_SUM, crc32c_sum(block, HEAD_AT_SUM));
-}
-
-/* returns: whether the name is padded with zeros. */
-static bool get_name(const uint8_t *field, char *name)
-{
-	size_t length = strnlen((const char *)field, NAME_SIZE);
-
-	memcpy(name, field, length);
-	return bytes_all_zero(field + length, NAME_SIZE - length);
-}
-
-/* in: a block with a correct checksum. out: h. returns: whether its fields are valid. */
-static bool get_header(const uint8_t *block, struct disk_header *h)
-{
-	uint32_t map_count = bytes_load_u32(block + HEAD_AT_MAP);
-	size_t map_end;
-
-	memset(h, 0, sizeof(*h));
-	h->version = bytes_load_u32(block + HEAD_AT_VERSION);
-	h->version_oldest = bytes_load_u32(block + HEAD_AT_OLDEST);
-	memcpy(h->facts.uuid, block + HEAD_AT_UUID, UUID_SIZE);
-	h->lab = (bytes_load_u32(block + HEAD_AT_FLAGS) & HEAD_FLAG_LAB) != 0;
-	h->created_s = bytes_load_u64(block + HEAD_AT_CREATED);
-	h->slot_offset = bytes_load_u64(block + HEAD_AT_SLOT_OFFSET);
-	h->block_size = bytes_load_u32(block + HEAD_AT_BLOCK_SIZE);
-	h->facts.slot_count = bytes_load_u32(block + HEAD_AT_SLOT_COUNT);
-	h->facts.timings.hold_ms = bytes_load_u32(block + HEAD_AT_HOLD);
-	h->facts.timings.poll_ms = bytes_load_u32(block + HEAD_AT_POLL);
-	h->facts.timings.counted_ms = bytes_load_u32(block + HEAD_AT_D);
-	h->facts.timings.interval_ms = bytes_load_u32(block + HEAD_AT_INTERVAL);
-	if (!get_name(block + HEAD_AT_LABEL, h->label) ||
-	    !get_name(block + HEAD_AT_CLUSTER, h->cluster_name) || map_count > NODES_MAX)
-		return false;
-	h->facts.map.count = map_count;
-	for (uint32_t i = 0; i < map_count; i++)
-		h->facts.map.node_id[i] = bytes_load_u32(block + HEAD_AT_MAP + 8 + (size_t)4 * i);
-	if (!header_allowed(h))
-		return false;
-	/* A later format may use what format 1 leaves zero. */
-	if (h->version != HEADWIRE_VERSION)
-		return true;
-	map_end = HEAD_AT_MAP + 8 + (size_t)4 * map_count;
-	return (bytes_load_u32(block + HEAD_AT_FLAGS) & ~(uint32_t)HEAD_FLAG_LAB) == 0 &&
-	       bytes_load_u32(block + HEAD_AT_MAP + 4) == 0 &&
-	       bytes_all_zero(block + map_end, HEAD_AT_SUM - map_end);
+	memcpy(block, magic, sizeof(magic));
+	(void)walk_header(&l, &header, &copy);
+	bytes_store_u32(block + AT_SUM, crc32c_sum(block, AT_SUM));
 }
 
 enum rc headwire_decode(const uint8_t *block, uint32_t copy, struct disk_header *h)
 {
-	struct disk_header decoded;
-	uint32_t version = bytes_load_u32(block + HEAD_AT_VERSION);
-	uint32_t oldest = bytes_load_u32(block + HEAD_AT_OLDEST);
+	struct codec l = codec_reader(block + AT_VERSION, AT_SUM - AT_VERSION);
+	struct disk_header found;
+	uint32_t found_copy = 0;
+	bool valid;
 
-	if (memcmp(block + HEAD_AT_MAGIC, magic, sizeof(magic)) != 0)
+	if (memcmp(block, magic, sizeof(magic)) != 0)
 		return RC_BADMAGIC;
-	/* Format 1 is the first one, so `oldest` cannot be 0. */
-	if (oldest == 0 || oldest > version || oldest > HEADWIRE_VERSION)
+	memset(&found, 0, sizeof(found));
+	valid = walk_header(&l, &found, &found_copy) && header_allowed(&found);
+	/* Format 1 is the first one, so the oldest version cannot be 0. */
+	if (found.version_oldest == 0 ||
+	    found.version_oldest > min_u32(found.version, HEADWIRE_VERSION))
 		return RC_BADVERSION;
-	if (bytes_load_u32(block + HEAD_AT_SUM) != crc32c_sum(block, HEAD_AT_SUM))
+	if (bytes_load_u32(block + AT_SUM) != crc32c_sum(block, AT_SUM))
 		return RC_BADSUM;
-	if (bytes_load_u32(block + HEAD_AT_COPY) != copy)
+	if (found_copy != copy)
 		return RC_MISDIRECTED;
-	if (!get_header(block, &decoded))
+	if (!valid)
 		return RC_BADVALUE;
-	memcpy(h, &decoded, sizeof(*h));
+	memcpy(h, &found, sizeof(*h));
 	return RC_OK;
 }
 

@@ -12,6 +12,7 @@ enum {
 	HEADWIRE_SIZE = 4096,
 	HEADWIRE_COPIES = 2,
 	HEADWIRE_VERSION = 1,
+	HEADWIRE_AT_UUID = 16,
 	HEADWIRE_BLOCK_SIZE = 4096,
 	HEADWIRE_SLOT_OFFSET = HEADWIRE_COPIES * HEADWIRE_SIZE,
 	/* A disk of format 1: the header, and 64 slots of two copies. */

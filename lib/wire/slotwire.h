@@ -10,12 +10,20 @@
 #define QARB_WIRE_SLOTWIRE_H
 
 #include "model/slot.h"
+#include "wire/codec.h"
 
 enum {
 	SLOTWIRE_SIZE = 4096,
 	SLOTWIRE_VERSION = 2, /* the newest supported format */
 	SLOTWIRE_COPIES = 2,
+	SLOTWIRE_AT_SEQUENCE = 56,
+	SLOTWIRE_AT_TAIL = 2024, /* only zeros follow, up to the checksum */
+	SLOTWIRE_AT_SUM = 4092,
 };
+
+/* Parts that the header of a disk has too. */
+void slotwire_walk_timings(struct codec *l, struct timings *t);
+void slotwire_walk_map(struct codec *l, struct slot_map *map);
 
 /* in: s within the limits of model/ (asserted); uuid of the disk; slot_index below NODES_MAX;
  * copy 0 or 1.  out: block, SLOTWIRE_SIZE bytes, all written. */

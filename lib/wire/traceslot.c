@@ -6,7 +6,6 @@
 #include "base/bytes.h"
 #include "base/crc32c.h"
 #include "wire/slotwire.h"
-#include "wire/slotwire_layout.h"
 #include "wire/traceline.h"
 
 /* Two changes are merged if at most this many equal bytes lie between them, because starting a new
@@ -29,19 +28,19 @@ static void write_changes(struct line_codec *l, const struct slot *old, const st
 
 	encode_slot(old, before);
 	encode_slot(s, after);
-	while (at < AT_TAIL) {
+	while (at < SLOTWIRE_AT_TAIL) {
 		uint32_t end = at + 1;
 
 		if (before[at] == after[at]) {
 			at++;
 			continue;
 		}
-		for (uint32_t i = end; i < AT_TAIL && i - end <= GAP; i++) {
+		for (uint32_t i = end; i < SLOTWIRE_AT_TAIL && i - end <= GAP; i++) {
 			if (before[i] != after[i])
 				end = i + 1;
 		}
 		line_codec_text(l, between);
-		(void)line_codec_number(l, at, AT_TAIL, 16);
+		(void)line_codec_number(l, at, SLOTWIRE_AT_TAIL, 16);
 		line_codec_text(l, ":");
 		line_codec_bytes(l, after + at, end - at);
 		between = "/";
@@ -62,7 +61,7 @@ static void read_changes(struct line_codec *l, struct slot *s)
 	if (line_codec_option(l, "-", false))
 		return;
 	do {
-		uint64_t offset = line_codec_number(l, 0, AT_TAIL, 16);
+		uint64_t offset = line_codec_number(l, 0, SLOTWIRE_AT_TAIL, 16);
 
 		line_codec_text(l, ":");
 		if (offset < end)
@@ -72,7 +71,7 @@ static void read_changes(struct line_codec *l, struct slot *s)
 
 			if (c == '/' || c == ' ')
 				break;
-			if (end == AT_TAIL)
+			if (end == SLOTWIRE_AT_TAIL)
 				l->failed = true;
 			else
 				line_codec_bytes(l, block + end, 1);
@@ -84,7 +83,7 @@ static void read_changes(struct line_codec *l, struct slot *s)
 		return;
 	/* Add the checksum, so that slotwire_decode() can validate the slot like one from a
 	 * disk. */
-	bytes_store_u32(block + AT_SUM, crc32c_sum(block, AT_SUM));
+	bytes_store_u32(block + SLOTWIRE_AT_SUM, crc32c_sum(block, SLOTWIRE_AT_SUM));
 	if (slotwire_decode(block, no_uuid, 0, 0, s) != RC_OK)
 		l->failed = true;
 }
