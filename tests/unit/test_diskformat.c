@@ -11,8 +11,8 @@
 
 #include "fixture_disk.h"
 #include "base/util.h"
-#include "wire/headwire_layout.h"
-#include "wire/slotwire_layout.h"
+#include "tests/layout/header.h"
+#include "tests/layout/slot.h"
 
 enum { ROWS_MAX = 64 };
 

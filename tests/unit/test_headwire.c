@@ -10,7 +10,7 @@
 #include "base/crc32c.h"
 #include "base/util.h"
 #include "fixture_disk.h"
-#include "wire/headwire_layout.h"
+#include "tests/layout/header.h"
 
 static void two_nodes(struct disk_header *h)
 {

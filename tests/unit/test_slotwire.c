@@ -10,7 +10,7 @@
 #include "base/crc32c.h"
 #include "base/util.h"
 #include "fixture_disk.h"
-#include "wire/slotwire_layout.h"
+#include "tests/layout/slot.h"
 
 enum { SLOT = 5 };
 

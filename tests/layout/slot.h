@@ -4,10 +4,10 @@
  * this list. A ballot is counter u64, node_id u32, zero u32; a proposal id ("number") is a ballot
  * and k u64; a ring is seq u64, node_id u32, member count u32, members u32 each.
  */
-#ifndef QARB_WIRE_SLOTWIRE_LAYOUT_H
-#define QARB_WIRE_SLOTWIRE_LAYOUT_H
+#ifndef TESTS_LAYOUT_SLOT_H
+#define TESTS_LAYOUT_SLOT_H
 
-#include "model/slot.h"
+#include "wire/slotwire.h"
 
 enum {
 	BALLOT_SIZE = 16,
@@ -76,6 +76,8 @@ enum {
 _Static_assert(NODES_MAX < 64 || AT_TAIL == 2024, "the worst case is what doc/disk-format.md says");
 _Static_assert(AT_TAIL <= AT_SUM, "the worst case of a slot does not fit its block");
 _Static_assert(UUID_SIZE == AT_NODE - AT_UUID, "the disk's UUID has 16 bytes");
-_Static_assert(NODES_MAX <= 64, "a set of slots is a uint64_t");
+_Static_assert((int)AT_SEQUENCE == SLOTWIRE_AT_SEQUENCE && (int)AT_SUM == SLOTWIRE_AT_SUM &&
+		       (int)AT_TAIL <= SLOTWIRE_AT_TAIL,
+	       "the offsets that programs use");
 
 #endif

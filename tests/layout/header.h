@@ -4,10 +4,10 @@
  * with this list. The magic, both versions and the checksum keep their offsets in all later
  * formats.
  */
-#ifndef QARB_WIRE_HEADWIRE_LAYOUT_H
-#define QARB_WIRE_HEADWIRE_LAYOUT_H
+#ifndef TESTS_LAYOUT_HEADER_H
+#define TESTS_LAYOUT_HEADER_H
 
-#include "model/limits.h"
+#include "wire/headwire.h"
 
 enum {
 	HEAD_FLAG_LAB = 1,
@@ -36,5 +36,6 @@ enum {
 _Static_assert(NODES_MAX < 64 || HEAD_AT_TAIL == 472,
 	       "the worst case is what doc/disk-format.md says");
 _Static_assert(HEAD_AT_TAIL <= HEAD_AT_SUM, "the header does not fit its block");
+_Static_assert((int)HEAD_AT_UUID == HEADWIRE_AT_UUID, "the offset that the witness uses");
 
 #endif
