@@ -308,15 +308,6 @@ struct eviction {
 	char text[EVICT_TEXT_SIZE];
 };
 
-/* What is known about the fencing of a node, whoever requested it. The times are on this node's
- * clock; 0 means never. */
-struct fenced {
-	uint32_t node_id; /* 0: free */
-	uint64_t started_ms;
-	uint64_t done_ms;
-	uint64_t failed_ms;
-};
-
 /* A node whose eviction is due but blocked (see enum evict_gate). It is kept for status, and so
  * that each change is logged once. */
 struct blocked {
@@ -330,7 +321,7 @@ struct blocked {
 struct evictor {
 	struct bridge_facts facts;
 	struct eviction eviction[EVICT_ORDERS_MAX];
-	struct fenced fenced[NODES_MAX];
+	struct fencings fenced;
 	struct blocked blocked[NODES_MAX];
 	uint64_t last_id;
 	uint64_t back_ms;     /* the end of this node's last outage of the arbiters; 0: none */

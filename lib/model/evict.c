@@ -19,6 +19,28 @@ const char *const self_act_words[SELF_ACT_COUNT] = {
 	[SELF_REBOOT] = "reboot",
 };
 
+uint32_t fencings_find(const struct fencings *f, uint32_t node_id)
+{
+	uint32_t i = 0;
+
+	while (i < f->count && f->node[i].node_id != node_id)
+		i++;
+	return i;
+}
+
+bool fencings_add(struct fencings *f, const struct fencing_seen *seen)
+{
+	uint32_t i = fencings_find(f, seen->node_id);
+
+	if (seen->node_id == 0 || seen->action == FENCE_ON ||
+	    seen->result >= FENCING_RESULT_COUNT || i == NODES_MAX)
+		return false;
+	f->count = max_u32(f->count, i + 1);
+	f->node[i].node_id = seen->node_id;
+	f->node[i].at_ms[seen->result] = max_u64(f->node[i].at_ms[seen->result], seen->at_ms);
+	return true;
+}
+
 static const char *text_of(const char *const *texts, uint32_t count, uint32_t i)
 {
 	return i < count && texts[i] != NULL ? texts[i] : "?";

@@ -125,6 +125,17 @@ struct fencing_seen {
 	char client[NAME_SIZE]; /* the client that requested it; may be empty */
 };
 
+/* The latest fencings of each node, whoever requested them. */
+struct fenced {
+	uint32_t node_id;
+	uint64_t at_ms[FENCING_RESULT_COUNT]; /* for each result; 0: never */
+};
+
+struct fencings {
+	uint32_t count;
+	struct fenced node[NODES_MAX];
+};
+
 struct node_facts {
 	uint32_t node_id;
 	bool known;	    /* Pacemaker has a node with the name from corosync's nodelist */
@@ -162,6 +173,12 @@ struct evict_verdict {
 	uint64_t number;
 	enum evict_gate gate; /* EVICT_GATE_OPEN: ordered */
 };
+
+/* returns: the index of the node in f, or f->count. */
+uint32_t fencings_find(const struct fencings *f, uint32_t node_id);
+/* Record a fencing, unless a later one of the same node with the same result is known.
+ * returns: false if the fencing does not count, or if the list is full. */
+bool fencings_add(struct fencings *f, const struct fencing_seen *seen);
 
 /* returns: texts of one line, never NULL. */
 const char *evict_gate_text(enum evict_gate gate);

@@ -125,16 +125,17 @@ void feed_bridge(struct feed *f, const struct bridge_record *r)
 
 	/* Pass on fencings and Pacemaker's state first, because they can prevent an eviction. The
 	 * progress reports come last, because they can start the next eviction. */
-	for (uint32_t i = 0; i < min_u32(r->fenced_count, NODES_MAX); i++) {
+	for (uint32_t i = 0; i < min_u32(r->fenced.count, NODES_MAX); i++) {
 		for (uint32_t k = 0; k < FENCING_RESULT_COUNT; k++) {
-			uint64_t known_ms = i < known->fenced_count ? known->fenced[i].at_ms[k] : 0;
+			uint64_t known_ms = i < known->fenced.count ? known->fenced.node[i].at_ms[k]
+								    : 0;
 
-			if (r->fenced[i].at_ms[k] != known_ms)
+			if (r->fenced.node[i].at_ms[k] != known_ms)
 				EMIT(f, EVENT_FENCED,
-				     .u.fencing = { .node_id = r->fenced[i].node_id,
+				     .u.fencing = { .node_id = r->fenced.node[i].node_id,
 						    .action = FENCE_REBOOT,
 						    .result = (enum fencing_result)k,
-						    .at_ms = r->fenced[i].at_ms[k] });
+						    .at_ms = r->fenced.node[i].at_ms[k] });
 		}
 	}
 	if (memcmp(&r->facts, &known->facts, sizeof(r->facts)) != 0)
@@ -151,20 +152,4 @@ void feed_leave(struct feed *f)
 		return;
 	f->leaving = true;
 	EMIT(f, EVENT_LEAVE);
-}
-
-void bridge_record_add(struct bridge_record *r, const struct fencing_seen *seen)
-{
-	uint32_t i = 0;
-
-	if (seen->node_id == 0 || seen->action == FENCE_ON || seen->result >= FENCING_RESULT_COUNT)
-		return;
-	while (i < r->fenced_count && r->fenced[i].node_id != seen->node_id)
-		i++;
-	if (i == NODES_MAX)
-		return;
-	if (i == r->fenced_count)
-		r->fenced_count++;
-	r->fenced[i].node_id = seen->node_id;
-	r->fenced[i].at_ms[seen->result] = max_u64(r->fenced[i].at_ms[seen->result], seen->at_ms);
 }

@@ -35,11 +35,7 @@ struct bridge_record {
 	struct bridge_facts facts;
 	uint32_t report_count;
 	struct evict_report report[EVICT_ORDERS_MAX];
-	uint32_t fenced_count;
-	struct {
-		uint32_t node_id;
-		uint64_t at_ms[FENCING_RESULT_COUNT]; /* latest fencing with each result, or 0 */
-	} fenced[NODES_MAX];
+	struct fencings fenced;
 };
 
 /* Zero it and set `emit` and `user` for each new core. Call feed_config() first, then
@@ -72,8 +68,5 @@ void feed_bridge(struct feed *f, const struct bridge_record *r);
 /* in: timeout_ms, the timeout of the watchdog device, or 0 if no watchdog is armed. */
 void feed_watchdog(struct feed *f, const struct policy *policy, uint32_t timeout_ms);
 void feed_leave(struct feed *f);
-
-/* Record a fencing, unless a later one of the same node with the same result is known. */
-void bridge_record_add(struct bridge_record *r, const struct fencing_seen *seen);
 
 #endif

@@ -101,7 +101,7 @@ static void ipc_bridge_record_sync(void)
 	memset(r->report, 0, sizeof(r->report));
 	memcpy(r->report, s->report, s->report_count * sizeof(s->report[0]));
 	for (uint32_t i = 0; i < s->fencing_count; i++)
-		bridge_record_add(r, &s->fencing[i]);
+		(void)fencings_add(&r->fenced, &s->fencing[i]);
 	ipc_bridge_publish();
 }
 

@@ -6,12 +6,10 @@
 
 bool without_silence(const struct arb *a, const struct peer *p)
 {
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		if (a->evictor.fenced[i].node_id == p->slot.node_id &&
-		    a->evictor.fenced[i].done_ms >= p->first_end_ms)
-			return true;
-	}
-	return false;
+	const struct fencings *f = &a->evictor.fenced;
+	uint32_t i = fencings_find(f, p->slot.node_id);
+
+	return i < f->count && f->node[i].at_ms[FENCING_DONE] >= p->first_end_ms;
 }
 
 uint64_t without_reports(const struct arb *a, const struct contender *w)

@@ -73,9 +73,9 @@ static void what_protects_a_node_comes_before_the_reports(void **state)
 					  .report[0].id = 3 };
 
 	(void)state;
-	bridge_record_add(&r, &(struct fencing_seen){ .node_id = 2, .at_ms = 50 });
+	(void)fencings_add(&r.fenced, &(struct fencing_seen){ .node_id = 2, .at_ms = 50 });
 	feed_bridge(&f, &r);
-	bridge_record_add(&r, &(struct fencing_seen){ .node_id = 2, .at_ms = 40 });
+	(void)fencings_add(&r.fenced, &(struct fencing_seen){ .node_id = 2, .at_ms = 40 });
 	feed_bridge(&f, &r);
 	EXPECT(EVENT_FENCED, EVENT_BRIDGE, EVENT_EVICT_REPORT);
 }

@@ -403,31 +403,10 @@ void evict_report(struct step *st, const struct evict_report *r)
 
 void evict_fenced(struct step *st, const struct fencing_seen *f)
 {
-	struct arb *a = st->a;
-	struct evictor *v = &a->evictor;
-	struct fenced *known = NULL;
+	struct evictor *v = &st->a->evictor;
 
-	if (f->node_id == 0 || f->action == FENCE_ON)
+	if (!fencings_add(&v->fenced, f) || f->result != FENCING_DONE)
 		return;
-	for (uint32_t i = 0; i < NODES_MAX && (known == NULL || known->node_id != f->node_id); i++)
-		if (v->fenced[i].node_id == f->node_id ||
-		    (v->fenced[i].node_id == 0 && known == NULL))
-			known = &v->fenced[i];
-	if (known == NULL)
-		return;
-	known->node_id = f->node_id;
-	switch (f->result) {
-	case FENCING_STARTED:
-		known->started_ms = max_u64(known->started_ms, f->at_ms);
-		return;
-	case FENCING_FAILED:
-		known->failed_ms = max_u64(known->failed_ms, f->at_ms);
-		return;
-	case FENCING_DONE:
-	case FENCING_RESULT_COUNT:
-		break;
-	}
-	known->done_ms = max_u64(known->done_ms, f->at_ms);
 	/* The order is fulfilled, whoever requested the fencing. */
 	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++) {
 		struct eviction *e = &v->eviction[i];

@@ -247,21 +247,18 @@ static enum evict_gate check_local(const struct arb *a, const struct target *t, 
 
 static enum evict_gate check_fencing(const struct arb *a, const struct target *t)
 {
-	const struct evictor *v = &a->evictor;
+	uint32_t i = fencings_find(&a->evictor.fenced, t->node_id);
+	const uint64_t *at_ms;
 
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		const struct fenced *f = &v->fenced[i];
-
-		if (f->node_id != t->node_id || !RULE(fenced_nodes_are_left_alone))
-			continue;
-		if (!RULE(a_fencing_under_way_counts))
-			continue;
-		if (f->started_ms > f->done_ms && f->started_ms > f->failed_ms &&
-		    a->now_ms < f->started_ms + EVICT_TAKEOVER_MS)
-			return EVICT_GATE_FENCING;
-		if (f->done_ms != 0 && f->done_ms + FENCED_SLACK_MS >= t->last_ms)
-			return EVICT_GATE_FENCED;
-	}
+	if (i == a->evictor.fenced.count || !RULE(fenced_nodes_are_left_alone) ||
+	    !RULE(a_fencing_under_way_counts))
+		return EVICT_GATE_OPEN;
+	at_ms = a->evictor.fenced.node[i].at_ms;
+	if (at_ms[FENCING_STARTED] > max_u64(at_ms[FENCING_DONE], at_ms[FENCING_FAILED]) &&
+	    a->now_ms < at_ms[FENCING_STARTED] + EVICT_TAKEOVER_MS)
+		return EVICT_GATE_FENCING;
+	if (at_ms[FENCING_DONE] != 0 && at_ms[FENCING_DONE] + FENCED_SLACK_MS >= t->last_ms)
+		return EVICT_GATE_FENCED;
 	return EVICT_GATE_OPEN;
 }
 

@@ -53,7 +53,7 @@ static void post_fenced(struct world *w, struct node *n, const struct node *t, u
 				     .result = FENCING_DONE,
 				     .at_ms = clock_local_us(n, at) / 1000 };
 
-	bridge_record_add(&n->fence.bridge, &seen);
+	(void)fencings_add(&n->fence.bridge.fenced, &seen);
 	decider_wake(w, n);
 }
 
