@@ -311,7 +311,7 @@ struct eviction {
 /* A node whose eviction is due but blocked (see enum evict_gate). It is kept for status, and so
  * that each change is logged once. */
 struct blocked {
-	uint32_t node_id; /* 0: free */
+	uint32_t node_id;
 	enum evict_why why;
 	enum evict_gate gate;
 	uint64_t incarnation;
@@ -322,6 +322,7 @@ struct evictor {
 	struct bridge_facts facts;
 	struct eviction eviction[EVICT_ORDERS_MAX];
 	struct fencings fenced;
+	uint32_t blocked_count;
 	struct blocked blocked[NODES_MAX];
 	uint64_t last_id;
 	uint64_t back_ms;     /* the end of this node's last outage of the arbiters; 0: none */

@@ -63,13 +63,14 @@ static void watch_slot(struct arb *a, uint8_t i)
 
 /* ---- orders ---- */
 
+/* Replace e's entry in the bridge's list. An order that is no longer `sent` clears the entry. */
 static void send_order(struct step *st, const struct eviction *e)
 {
-	struct arb *a = st->a;
 	struct action *action = step_action(st, NULL, ACTION_EVICT);
 
-	action->u.evict.place = (uint32_t)(e - a->evictor.eviction);
-	action->u.evict.order = e->order;
+	action->u.evict.place = (uint32_t)(e - st->a->evictor.eviction);
+	if (e->sent)
+		action->u.evict.order = e->order;
 }
 
 static void log_result(struct step *st, const struct eviction *e, enum log_event_id id)
@@ -94,15 +95,11 @@ static void end_eviction(struct step *st, struct eviction *e, enum evict_progres
 /* Take the order off the bridge's list. Its entry stays for status until it is reused. */
 static void remove_order(struct step *st, struct eviction *e)
 {
-	struct arb *a = st->a;
-	struct action *action;
-
 	e->ended = true;
 	if (!e->sent)
 		return;
 	e->sent = false;
-	action = step_action(st, NULL, ACTION_EVICT);
-	action->u.evict.place = (uint32_t)(e - a->evictor.eviction);
+	send_order(st, e);
 }
 
 /* Find the entry for a new order. Reuse the entry of an earlier order for the same incarnation, or
@@ -131,8 +128,7 @@ static void order_eviction(struct step *st, const struct target *t, enum evict_w
 
 	if (e == NULL)
 		return;
-	if (e->sent)
-		remove_order(st, e);
+	remove_order(st, e);
 	memset(e, 0, sizeof(*e));
 	v->last_id = max_u64(v->last_id + 1, a->now_ms);
 	e->order.id = v->last_id;
@@ -190,10 +186,10 @@ static bool must_withdraw(const struct arb *a, const struct eviction *e)
 static void run_eviction(struct step *st, struct eviction *e)
 {
 	struct arb *a = st->a;
+	bool overdue = a->now_ms >= e->order.deadline_ms + DEADLINE_GRACE_MS;
+
 	if (!eviction_is_open(e)) {
-		if (!e->ended && e->sent &&
-		    (!a->evictor.facts.connected ||
-		     a->now_ms >= e->order.deadline_ms + DEADLINE_GRACE_MS))
+		if (e->sent && (!a->evictor.facts.connected || overdue))
 			remove_order(st, e);
 		return;
 	}
@@ -210,7 +206,7 @@ static void run_eviction(struct step *st, struct eviction *e)
 		e->sent = true;
 		send_order(st, e);
 	}
-	if (a->now_ms >= e->order.deadline_ms + DEADLINE_GRACE_MS) {
+	if (overdue) {
 		end_eviction(st, e, EVICT_GAVE_UP);
 		remove_order(st, e);
 	}
@@ -218,97 +214,93 @@ static void run_eviction(struct step *st, struct eviction *e)
 
 void evict_run(struct step *st)
 {
-	struct arb *a = st->a;
-	struct evictor *v = &a->evictor;
+	struct evictor *v = &st->a->evictor;
 
 	/* This daemon has never ordered anything. */
 	if (v->last_id == 0)
 		return;
 	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++) {
-		if (v->eviction[i].order.id != 0 &&
-		    (eviction_is_open(&v->eviction[i]) || !v->eviction[i].ended))
+		if (eviction_is_open(&v->eviction[i]) ||
+		    (v->eviction[i].order.id != 0 && !v->eviction[i].ended))
 			run_eviction(st, &v->eviction[i]);
 	}
 }
 
 /* ---- which evictions are due ---- */
 
-static struct blocked *blocked_entry(struct evictor *v, uint32_t node_id)
+/* returns: the node's index in the list, or blocked_count. */
+static uint32_t find_blocked(const struct evictor *v, uint32_t node_id)
 {
-	/* The list has no gaps. */
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		if (v->blocked[i].node_id == node_id || v->blocked[i].node_id == 0)
-			return &v->blocked[i];
-	}
-	return NULL;
+	uint32_t i = 0;
+
+	while (i < v->blocked_count && v->blocked[i].node_id != node_id)
+		i++;
+	return i;
 }
 
-static void record_blocked(struct step *st, const struct target *t, enum evict_why why,
-			   enum evict_gate gate)
+/* This node's own orders are reported elsewhere. */
+static bool is_reported(enum evict_gate gate)
 {
-	struct arb *a = st->a;
-	struct blocked *h = blocked_entry(&a->evictor, t->node_id);
+	return gate != EVICT_GATE_FENCING && gate != EVICT_GATE_TWICE;
+}
+
+static void record_blocked(struct step *st, const struct target *t, enum evict_gate gate)
+{
+	struct evictor *v = &st->a->evictor;
+	uint32_t i = find_blocked(v, t->node_id);
+	struct blocked *h = v->blocked + i;
 	bool same;
 
-	if (h == NULL)
+	if (i == NODES_MAX)
 		return;
-	same = h->node_id != 0 && h->incarnation == t->incarnation && h->why == why;
-	if (same && h->gate == gate)
-		return;
+	same = i < v->blocked_count && h->incarnation == t->incarnation && h->why == t->why;
 	if (!same)
-		h->since_ms = a->now_ms;
+		h->since_ms = st->a->now_ms;
+	if ((!same || h->gate != gate) && is_reported(gate))
+		step_log(st, LOG_EVICT_HELD, t->node_id, (uint64_t)t->why, (uint64_t)gate);
 	h->node_id = t->node_id;
 	h->incarnation = t->incarnation;
-	h->why = why;
+	h->why = t->why;
 	h->gate = gate;
-	/* This node's own orders are logged elsewhere. */
-	if (gate != EVICT_GATE_FENCING && gate != EVICT_GATE_TWICE)
-		step_log(st, LOG_EVICT_HELD, t->node_id, (uint64_t)why, (uint64_t)gate);
+	v->blocked_count = max_u32(v->blocked_count, i + 1);
 }
 
-static void clear_blocked(struct arb *a, uint32_t node_id)
+static void clear_blocked(struct evictor *v, uint32_t node_id)
 {
-	struct blocked *h = blocked_entry(&a->evictor, node_id);
+	uint32_t i = find_blocked(v, node_id);
 
-	uint32_t last = 0;
+	if (i < v->blocked_count)
+		v->blocked[i] = v->blocked[--v->blocked_count];
+}
 
-	if (h == NULL || h->node_id == 0)
-		return;
-	while (last + 1 < NODES_MAX && a->evictor.blocked[last + 1].node_id != 0)
-		last++;
-	*h = a->evictor.blocked[last];
-	memset(&a->evictor.blocked[last], 0, sizeof(*h));
+static bool is_due(const struct arb *a, const struct target *t)
+{
+	/* Do not report these as blocked. There is no reason to evict a node that has shut down or
+	 * never ran, and Pacemaker fences a dead node that is not a member. */
+	if ((t->state != SLOT_RUNNING && RULE(only_running_nodes_are_evicted)) ||
+	    (t->why == EVICT_DEAD && !members_contain(&a->view.members, t->node_id) &&
+	     RULE(only_members_are_evicted)))
+		return false;
+	return a->policy.evict && t->due_ms != 0;
 }
 
 static void consider_eviction(struct step *st, uint32_t node_id)
 {
 	struct arb *a = st->a;
 	struct target t;
-	enum evict_why why = EVICT_DEAD;
 	enum evict_gate gate;
 
 	gate_survey(a, node_id, &t);
 	/* The last complete round is too old for a decision. A blocked eviction stays blocked. */
 	if (a->policy.evict && !t.fresh)
 		return;
-	if (!a->policy.evict || !gate_due(&t, &why)) {
-		clear_blocked(a, node_id);
-		return;
-	}
-	/* Do not report these as blocked. There is no reason to evict a node that has shut down or
-	 * never ran, and Pacemaker fences a dead node that is not a member. */
-	if ((t.state != SLOT_RUNNING && RULE(only_running_nodes_are_evicted)) ||
-	    (why == EVICT_DEAD && !members_contain(&a->view.members, node_id) &&
-	     RULE(only_members_are_evicted))) {
-		clear_blocked(a, node_id);
-		return;
-	}
-	gate = gate_check(a, &t, why);
-	if (gate == EVICT_GATE_OPEN) {
-		clear_blocked(a, node_id);
-		order_eviction(st, &t, why);
+	if (!is_due(a, &t)) {
+		clear_blocked(&a->evictor, node_id);
+	} else if ((gate = gate_check(a, &t, t.why)) != EVICT_GATE_OPEN) {
+		record_blocked(st, &t, gate);
 	} else {
-		record_blocked(st, &t, why, gate);
+		clear_blocked(&a->evictor, node_id);
+		order_eviction(st, &t, t.why);
 	}
 }
 
@@ -324,15 +316,9 @@ void evict_joined(struct arb *a, uint32_t node_id)
 static bool is_suspicious(const struct arb *a, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];
-	const struct evictor *v = &a->evictor;
 
-	if (!p->alive || p->defy_incarnation != 0 || p->unfit_since_ms != 0)
-		return true;
-	for (uint32_t k = 0; k < NODES_MAX && v->blocked[k].node_id != 0; k++) {
-		if (v->blocked[k].node_id == a->map.node_id[i])
-			return true;
-	}
-	return false;
+	return !p->alive || p->defy_incarnation != 0 || p->unfit_since_ms != 0 ||
+	       find_blocked(&a->evictor, a->map.node_id[i]) < a->evictor.blocked_count;
 }
 
 void evict_round(struct step *st)
@@ -340,16 +326,16 @@ void evict_round(struct step *st)
 	struct arb *a = st->a;
 	struct evictor *v = &a->evictor;
 
-	a->evictor.shown_count = a->round.written.poison_count;
-	memcpy(a->evictor.shown, a->round.written.poison, sizeof(a->evictor.shown));
+	v->shown_count = a->round.written.poison_count;
+	memcpy(v->shown, a->round.written.poison, sizeof(v->shown));
 	if (a->round.unseen_ms >= a->policy.hold_ms)
 		v->back_ms = a->now_ms;
 	poison_expire(a);
 	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++) {
 		struct eviction *e = &v->eviction[i];
 
-		if (eviction_is_open(e) && poison_has(a->evictor.shown, a->evictor.shown_count,
-						      e->order.node_id, e->order.incarnation))
+		if (eviction_is_open(e) &&
+		    poison_has(v->shown, v->shown_count, e->order.node_id, e->order.incarnation))
 			e->shown = true;
 	}
 	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
@@ -365,8 +351,7 @@ void evict_round(struct step *st)
 
 void evict_bridge(struct step *st, const struct bridge_facts *f)
 {
-	struct arb *a = st->a;
-	struct evictor *v = &a->evictor;
+	struct evictor *v = &st->a->evictor;
 
 	if (f->connected != v->facts.connected)
 		step_log(st, f->connected ? LOG_BRIDGE_UP : LOG_BRIDGE_GONE);
@@ -375,8 +360,7 @@ void evict_bridge(struct step *st, const struct bridge_facts *f)
 
 void evict_report(struct step *st, const struct evict_report *r)
 {
-	struct arb *a = st->a;
-	struct evictor *v = &a->evictor;
+	struct evictor *v = &st->a->evictor;
 
 	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++) {
 		struct eviction *e = &v->eviction[i];
@@ -486,11 +470,11 @@ void evict_status(const struct arb *a, uint64_t now_ms, struct evict_status *s)
 		item->since_ms = now_ms - e->ordered_ms;
 		memcpy(item->text, e->text, sizeof(item->text));
 	}
-	for (uint32_t i = 0; i < NODES_MAX && s->count < EVICT_ORDERS_MAX; i++) {
+	for (uint32_t i = 0; i < v->blocked_count && s->count < EVICT_ORDERS_MAX; i++) {
 		const struct blocked *h = &v->blocked[i];
 		struct evict_item *item = &s->item[s->count];
 
-		if (h->node_id == 0 || h->gate == EVICT_GATE_FENCING || h->gate == EVICT_GATE_TWICE)
+		if (!is_reported(h->gate))
 			continue;
 		s->count++;
 		item->node_id = h->node_id;

@@ -20,25 +20,21 @@ struct target {
 	bool known;   /* the node has a slot */
 	bool fresh;   /* the fields below are from a recent round */
 	bool matched; /* the arbiters are known to be shared with the node */
-	bool silent;  /* its slot has not changed for evict_after_ms and its takeover time */
 	bool cut_off; /* it has lost arbiters but still sends hellos, and evict_cut_off spares it */
 	bool late;    /* both nodes lost the arbiters, and it still has time to come back */
-	bool defying; /* it casts although the grant excludes it */
-	bool unfit;
-	bool ran;	   /* this daemon has seen it running */
+	bool ran;     /* this daemon has seen it running */
 	bool outweighed;   /* the dead members of the ring have more votes than the live ones */
 	bool other_evicts; /* another node has recently poisoned this incarnation */
 	enum slot_state state;
+	enum evict_why why;   /* the first reason to evict it, if due_ms is set */
 	uint64_t incarnation; /* the incarnation in its last block */
 	uint64_t last_ms;     /* end of the first read that showed its last block */
-	uint64_t due_ms;      /* when its eviction became due */
+	uint64_t due_ms;      /* when its eviction became due; 0: it is not due */
 };
 
 /* Is the order still in progress for this daemon? */
 bool eviction_is_open(const struct eviction *e);
 void gate_survey(const struct arb *a, uint32_t node_id, struct target *t);
-/* Is there a reason to evict t?  out: why, if there is. */
-bool gate_due(const struct target *t, enum evict_why *why);
 /* returns: the first gate that forbids the eviction, or EVICT_GATE_OPEN. */
 enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evict_why why);
 /* What the fence bridge has reported about the node; NULL if nothing. */

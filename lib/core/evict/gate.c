@@ -107,6 +107,13 @@ static void survey_answers(const struct arb *a, const struct peer *p, uint64_t n
 		  a->now_ms < a->evictor.back_ms + EVICT_SHARED_OUTAGE_MS;
 }
 
+static void add_reason(struct target *t, enum evict_why why, uint64_t due_ms)
+{
+	if (t->due_ms == 0)
+		t->why = why;
+	t->due_ms = max_u64(t->due_ms, due_ms);
+}
+
 static void survey_slot(const struct arb *a, uint8_t i, struct target *t)
 {
 	const struct policy *policy = &a->policy;
@@ -132,21 +139,15 @@ static void survey_slot(const struct arb *a, uint8_t i, struct target *t)
 		silent_ms = max_u64(silent_ms, a->view_ms + takeover_ms + policy->dead_ms);
 	/* heard_ms excludes the time in which this node did not read, because silence in that time
 	 * proves nothing. */
-	if (a->now_ms >= silent_ms + need_ms) {
-		t->silent = true;
-		t->due_ms = silent_ms + need_ms;
-	}
+	if (a->now_ms >= silent_ms + need_ms)
+		add_reason(t, EVICT_DEAD, silent_ms + need_ms);
 	if (p->alive && p->defy_incarnation == p->slot.incarnation &&
-	    p->slot.beats >= p->defy_beats + 2) {
-		t->defying = true;
-		t->due_ms = max_u64(t->due_ms, p->first_end_ms);
-	}
+	    p->slot.beats >= p->defy_beats + 2)
+		add_reason(t, EVICT_DISOBEDIENT, p->first_end_ms);
 	/* This node may have the same failure, and not have noticed it yet. */
 	need_ms = max_u64(policy->evict_after_ms, fitness_patience_ms(a));
-	if (p->unfit_since_ms != 0 && a->now_ms >= p->unfit_since_ms + need_ms) {
-		t->unfit = true;
-		t->due_ms = max_u64(t->due_ms, p->unfit_since_ms + need_ms);
-	}
+	if (p->unfit_since_ms != 0 && a->now_ms >= p->unfit_since_ms + need_ms)
+		add_reason(t, EVICT_UNFIT, p->unfit_since_ms + need_ms);
 }
 
 void gate_survey(const struct arb *a, uint32_t node_id, struct target *t)
@@ -171,19 +172,6 @@ void gate_survey(const struct arb *a, uint32_t node_id, struct target *t)
 	t->ran = t->incarnation != 0 && p->ran_incarnation == t->incarnation &&
 		 (written_ms(p) >= p->joined_ms || !RULE(members_have_time_to_start));
 	t->other_evicts = other_evicts(a, node_id, t->incarnation);
-}
-
-bool gate_due(const struct target *t, enum evict_why *why)
-{
-	if (t->silent)
-		*why = EVICT_DEAD;
-	else if (t->defying)
-		*why = EVICT_DISOBEDIENT;
-	else if (t->unfit)
-		*why = EVICT_UNFIT;
-	else
-		return false;
-	return true;
 }
 
 /* Only one node requests the eviction: the live granted node with the lowest id. If nothing
@@ -289,13 +277,12 @@ static enum evict_gate check_orders(const struct arb *a, const struct target *t,
 
 	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++) {
 		const struct eviction *e = &v->eviction[i];
-		bool open = eviction_is_open(e);
 
-		room = room || e->order.id == 0 || (!open && e->ended);
+		room = room || e->order.id == 0 || (!eviction_is_open(e) && e->ended);
 		if (e->order.id == 0 || e->order.node_id != t->node_id ||
 		    e->order.incarnation != t->incarnation || !RULE(fenced_nodes_are_left_alone))
 			continue;
-		if (open)
+		if (eviction_is_open(e))
 			return EVICT_GATE_FENCING;
 		if (e->progress == EVICT_DONE ||
 		    (e->progress == EVICT_GAVE_UP && why != EVICT_ADMIN))

@@ -1,14 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The poison orders in this node's slot (doc/protocol.md#eviction). */
-#include <string.h>
-
 #include "core/evict/evict.h"
-
-static void drop_poison(struct slot *s, uint32_t i)
-{
-	s->poison[i] = s->poison[--s->poison_count];
-	memset(&s->poison[s->poison_count], 0, sizeof(s->poison[0]));
-}
 
 bool poison_room(const struct arb *a)
 {
@@ -22,22 +14,24 @@ void poison_write(struct arb *a, uint32_t node_id, uint64_t incarnation)
 	if (!majority_is(a, ARBITER_USABLE) || !poison_room(a) ||
 	    poison_has(own->poison, own->poison_count, node_id, incarnation))
 		return;
-	own->poison[own->poison_count].node_id = node_id;
-	own->poison[own->poison_count].incarnation = incarnation;
-	own->poison_count++;
+	own->poison[own->poison_count++] = (struct poison){ .incarnation = incarnation,
+							    .node_id = node_id };
 	round_now(a);
 }
 
 void poison_expire(struct arb *a)
 {
-	for (uint32_t i = a->round.own.poison_count; i > 0; i--) {
-		const struct poison *p = &a->round.own.poison[i - 1];
+	struct slot *own = &a->round.own;
+
+	for (uint32_t i = own->poison_count; i > 0; i--) {
+		struct poison *p = &own->poison[i - 1];
 		uint8_t k = slot_map_find(&a->map, p->node_id);
 
 		if (k != SLOT_NONE &&
 		    (!a->peer[k].read || a->peer[k].slot.incarnation == p->incarnation))
 			continue;
-		drop_poison(&a->round.own, i - 1);
+		*p = own->poison[--own->poison_count];
+		own->poison[own->poison_count] = (struct poison){ 0 };
 		round_now(a);
 	}
 }

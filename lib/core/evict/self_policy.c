@@ -97,8 +97,7 @@ void self_policy_run(struct step *st)
 	}
 	if (a->vote.publication.answer != ANSWER_NO || !v->held_vote || !is_loss(a->vote.reason))
 		return;
-	if (v->lost_ms == 0)
-		v->lost_ms = max_u64(a->now_ms, 1);
+	track_since(&v->lost_ms, true, a->now_ms);
 	/* The other nodes need dead_ms to declare this node dead. */
 	if (v->acted || a->now_ms < v->lost_ms + a->policy.dead_ms ||
 	    !RULE(a_lost_vote_has_consequences))
