@@ -140,12 +140,13 @@ static bool was_given_away(const struct arb *a, const struct event_io *io, const
 static bool await_own_slot(struct arb *a, const struct event_io *io, const struct slot *newest)
 {
 	uint64_t used = slot_map_used(&a->map);
-	struct agreed_state agreed;
+	const struct agreed_state *agreed;
 
 	if (!blocks_unwritten(a, &a->map, newest, a->own_slot) && !was_given_away(a, io, newest))
 		return false;
-	return blocks_verified(a, io, used, &a->map) != used || !register_confirm(a, io, &agreed) ||
-	       slot_map_find(&agreed.map, a->node_id) != a->own_slot;
+	return blocks_verified(a, io, used, &a->map) != used ||
+	       (agreed = register_confirm(a, io)) == NULL ||
+	       slot_map_find(&agreed->map, a->node_id) != a->own_slot;
 }
 
 /* The arbiters on which this node's slot was read recently and needs no more watching.

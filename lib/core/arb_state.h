@@ -174,8 +174,7 @@ struct read_summary {
 
 struct agreement {
 	/* with one arbiter: a value that one read showed, and that a second read must confirm */
-	bool candidate_valid;
-	struct proposal_id candidate_bal;
+	struct proposal_id candidate_bal; /* none: there is no candidate */
 	struct agreed_state candidate;
 	bool accepted_valid;
 	struct proposal_id accepted_bal;

@@ -7,20 +7,14 @@ int ballot_compare(const struct ballot *a, const struct ballot *b)
 {
 	if (a->counter != b->counter)
 		return a->counter < b->counter ? -1 : 1;
-	if (a->node_id != b->node_id)
-		return a->node_id < b->node_id ? -1 : 1;
-	return 0;
+	return (a->node_id > b->node_id) - (a->node_id < b->node_id);
 }
 
 int number_compare(const struct proposal_id *a, const struct proposal_id *b)
 {
 	int order = ballot_compare(&a->ballot, &b->ballot);
 
-	if (order != 0)
-		return order;
-	if (a->k != b->k)
-		return a->k < b->k ? -1 : 1;
-	return 0;
+	return order != 0 ? order : (a->k > b->k) - (a->k < b->k);
 }
 
 bool ballot_none(const struct ballot *b)
@@ -33,13 +27,18 @@ bool number_none(const struct proposal_id *n)
 	return ballot_none(&n->ballot) && n->k == 0;
 }
 
+bool grant_is_for(const struct grant *g, const struct ring_id *ring, const struct members *members)
+{
+	return ring_same(&g->ring, ring) && members_same(&g->members, members);
+}
+
 bool grant_names(const struct grant *g, uint8_t slot_index, const struct view *view,
 		 uint64_t host_life)
 {
 	if (slot_index >= NODES_MAX || (g->set & slot_bit(slot_index)) == 0)
 		return false;
 	return host_life != 0 && g->host_life[slot_index] == host_life && !ring_none(&view->ring) &&
-	       ring_same(&g->ring, &view->ring) && members_same(&g->members, &view->members);
+	       grant_is_for(g, &view->ring, &view->members);
 }
 
 bool arbiter_set_has(const struct arbiter_set *set, const uint8_t uuid[UUID_SIZE])

@@ -64,6 +64,8 @@ int number_compare(const struct proposal_id *a, const struct proposal_id *b);
 bool arbiter_set_has(const struct arbiter_set *set, const uint8_t uuid[UUID_SIZE]);
 bool ballot_none(const struct ballot *b);
 bool number_none(const struct proposal_id *n);
+/* Is g a grant or a revocation for this ring? */
+bool grant_is_for(const struct grant *g, const struct ring_id *ring, const struct members *members);
 /* Does g name the node of this slot, with this view and this corosync instance? */
 bool grant_names(const struct grant *g, uint8_t slot_index, const struct view *view,
 		 uint64_t host_life);

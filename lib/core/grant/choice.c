@@ -31,13 +31,9 @@ static struct contender *contender_of(struct choice *c, const struct view *view)
 
 static bool members_overlap(const struct members *a, const struct members *b)
 {
-	for (uint32_t i = 0, k = 0; i < a->count && k < b->count;) {
-		if (a->node_id[i] == b->node_id[k])
+	for (uint32_t i = 0; i < a->count; i++) {
+		if (members_contain(b, a->node_id[i]))
 			return true;
-		if (a->node_id[i] < b->node_id[k])
-			i++;
-		else
-			k++;
 	}
 	return false;
 }
@@ -45,13 +41,13 @@ static bool members_overlap(const struct members *a, const struct members *b)
 /* A view is consistent when all its live members report it. A view is superseded when a live node
  * reports a newer ring that contains one of its members. Totem agreed with that member on the newer
  * ring, so the older ring is over, even if some nodes have not noticed yet. */
-static void compare_reports(const struct arb *a, uint64_t used, struct contender *c)
+static void compare_reports(const struct arb *a, uint64_t live, struct contender *c)
 {
 	c->consistent = true;
-	FOR_EACH_SLOT (i, used) {
+	FOR_EACH_SLOT (i, live) {
 		const struct slot *s = &a->peer[i].slot;
 
-		if (!peer_live(a, i) || view_same(&s->view, &c->view))
+		if (view_same(&s->view, &c->view))
 			continue;
 		if (members_contain(&c->view.members, s->node_id))
 			c->consistent = false;
@@ -111,18 +107,14 @@ static bool can_serve(const struct arb *a, const struct contender *c, bool some_
 
 void choice_collect(const struct arb *a, const struct agreed_state *last, struct choice *c)
 {
-	uint64_t used = slot_map_used(&a->map);
+	uint64_t live = peers_that(a, peer_live);
 	bool some_fit = false;
 
 	c->count = 0;
 	c->settled = true;
-	FOR_EACH_SLOT (i, used) {
-		const struct slot *s = &a->peer[i].slot;
-		struct contender *of;
+	FOR_EACH_SLOT (i, live) {
+		struct contender *of = contender_of(c, &a->peer[i].slot.view);
 
-		if (!peer_live(a, i))
-			continue;
-		of = contender_of(c, &s->view);
 		if (peer_available(a, i))
 			add_node(a, of, i);
 	}
@@ -133,7 +125,7 @@ void choice_collect(const struct arb *a, const struct agreed_state *last, struct
 		it->active = (uint32_t)__builtin_popcountll(it->set & c->before);
 		if (!RULE(only_available_nodes_are_ranked))
 			without_availability(a, c->before, it);
-		compare_reports(a, used, it);
+		compare_reports(a, live, it);
 		it->cold = it->set != 0 && cold_bars(a, last, it->set, &it->view.members);
 		if (!it->consistent)
 			c->settled = false;
@@ -152,32 +144,17 @@ bool choice_contends(const struct arb *a, const struct contender *c)
 	       2 * c->votes >= node_votes_total(a);
 }
 
-static bool has_node(const struct arb *a, const struct contender *c, uint32_t node_id)
-{
-	uint8_t i = slot_map_find(&a->map, node_id);
-
-	return i != SLOT_NONE && (c->set & slot_bit(i)) != 0;
-}
-
 static bool tie_prefers(const struct arb *a, const struct contender *x, const struct contender *y)
 {
-	const struct policy *p = &a->policy;
+	uint8_t favourite = slot_map_find(&a->map, a->policy.tie_node_id);
 
-	switch (p->tie_breaker) {
-	case TIE_HIGHEST:
-		return x->high > y->high;
-	case TIE_NODE:
-		if (has_node(a, x, p->tie_node_id) != has_node(a, y, p->tie_node_id))
-			return has_node(a, x, p->tie_node_id);
-		return x->low < y->low;
-	case TIE_LOWEST:
-		break;
-	}
-	return x->low < y->low;
+	if (a->policy.tie_breaker == TIE_NODE && favourite != SLOT_NONE &&
+	    ((x->set ^ y->set) & slot_bit(favourite)) != 0)
+		return (x->set & slot_bit(favourite)) != 0;
+	return a->policy.tie_breaker == TIE_HIGHEST ? x->high > y->high : x->low < y->low;
 }
 
-/* Does x rank above y?  out: step, the step of the ranking that decides. */
-static bool ranks_above(const struct arb *a, const struct contender *x, const struct contender *y,
+bool choice_ranks_above(const struct arb *a, const struct contender *x, const struct contender *y,
 			enum rank_step *step)
 {
 	/* If only one partition has fit nodes, report fitness as the deciding step. */
@@ -208,19 +185,10 @@ static bool ranks_above(const struct arb *a, const struct contender *x, const st
 	return tie_prefers(a, x, y);
 }
 
-enum rank_step choice_differ(const struct arb *a, const struct contender *x,
-			     const struct contender *y)
-{
-	enum rank_step step;
-
-	(void)ranks_above(a, x, y, &step);
-	return step;
-}
-
 static bool is_better(const struct arb *a, const struct contender *x, const struct contender *y)
 {
 	enum rank_step step;
-	bool above = ranks_above(a, x, y, &step);
+	bool above = choice_ranks_above(a, x, y, &step);
 
 	return MUTANT_SELECTED ? without_ranking(above, step) : above;
 }

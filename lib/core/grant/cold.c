@@ -54,8 +54,8 @@ void cold_round(struct step *st)
 	a->cold_barred = false;
 	if (cold_hint(a) == 0 || !a->reg.accepted_valid)
 		return;
-	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
-		if (peer_available(a, i) && ring_same(&a->peer[i].slot.view.ring, &a->view.ring))
+	FOR_EACH_SLOT (i, peers_that(a, peer_available)) {
+		if (ring_same(&a->peer[i].slot.view.ring, &a->view.ring))
 			set |= slot_bit(i);
 	}
 	a->cold_barred = set != 0 && cold_bars(a, &a->reg.accepted, set, &a->view.members);

@@ -20,8 +20,8 @@ static bool less_fit_than_peer(const struct arb *a)
 		return true;
 	if (!majority_is(a, ARBITER_USABLE) || !majority_is(a, ARBITER_SHARED))
 		return false;
-	FOR_EACH_SLOT (k, slot_map_used(&a->map)) {
-		if (k != a->own_slot && a->peer[k].slot.fit && peer_available(a, k))
+	FOR_EACH_SLOT (k, peers_that(a, peer_available)) {
+		if (k != a->own_slot && a->peer[k].slot.fit)
 			return true;
 	}
 	return false;

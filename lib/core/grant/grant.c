@@ -15,8 +15,7 @@ static bool revoked_for(const struct arb *a, const struct contender *w)
 {
 	const struct grant *g = &a->round.own.value.grant;
 
-	return g->set == 0 && ring_same(&g->ring, &w->view.ring) &&
-	       members_same(&g->members, &w->view.members);
+	return g->set == 0 && grant_is_for(g, &w->view.ring, &w->view.members);
 }
 
 /* The slots of w that the current grant names. */
@@ -41,9 +40,8 @@ static bool ring_has_split(const struct arb *a, const struct choice *c, const st
 
 		if (o == own || o->superseded)
 			continue;
-		FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
-			if (peer_live(a, i) &&
-			    ring_same(&a->peer[i].slot.view.ring, &o->view.ring) &&
+		FOR_EACH_SLOT (i, peers_that(a, peer_live)) {
+			if (ring_same(&a->peer[i].slot.view.ring, &o->view.ring) &&
 			    members_contain(&own->view.members, a->peer[i].slot.node_id))
 				return true;
 		}
@@ -239,13 +237,10 @@ static void resign_if_stuck(struct arb *a)
 		a->leader.stuck_since_ms = a->now_ms;
 	if (a->now_ms - a->leader.stuck_since_ms < patience_ms)
 		return;
-	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
-		if (i != a->own_slot && peer_live(a, i)) {
-			register_resign(a);
-			return;
-		}
-	}
-	a->leader.stuck_since_ms = a->now_ms;
+	if ((peers_that(a, peer_live) & ~slot_bit(a->own_slot)) != 0)
+		register_resign(a);
+	else
+		a->leader.stuck_since_ms = a->now_ms;
 }
 
 static void move_grant(struct step *st, const struct choice *c, const struct contender *w,
@@ -268,20 +263,16 @@ static void move_grant(struct step *st, const struct choice *c, const struct con
 		left = propose_still_casting(a, others, &wait_until_ms);
 	}
 	if (left == 0) {
-		if (hellos) {
+		if (hellos)
 			report_wait(a, WAIT_HELLO, 0, a->leader.waiting_until_ms);
-			return;
-		}
-		propose_grant(st, c, w, best, set);
+		else
+			propose_grant(st, c, w, best, set);
 		return;
 	}
 	report_wait(a, WAIT_HOLDERS, left, wait_until_ms);
-	if (wait_until_ms != a->leader.wait_until_ms) {
-		if (a->leader.wait_until_ms == 0)
-			step_log(st, LOG_WAITING, left,
-				 wait_until_ms - min_u64(wait_until_ms, a->now_ms));
-		a->leader.wait_until_ms = wait_until_ms;
-	}
+	if (wait_until_ms != 0 && a->leader.wait_until_ms == 0)
+		step_log(st, LOG_WAITING, left, wait_until_ms - min_u64(wait_until_ms, a->now_ms));
+	a->leader.wait_until_ms = wait_until_ms;
 	round_wake_at(a, max_u64(wait_until_ms, a->now_ms + 1));
 	resign_if_stuck(a);
 }

@@ -47,9 +47,9 @@ void choice_collect(const struct arb *a, const struct agreed_state *last, struct
 int choice_best(const struct arb *a, const struct choice *c);
 /* May c have the vote at all? */
 bool choice_contends(const struct arb *a, const struct contender *c);
-/* The first step of the ranking at which x and y differ. */
-enum rank_step choice_differ(const struct arb *a, const struct contender *x,
-			     const struct contender *y);
+/* Does x rank above y?  out: step, the step of the ranking that decides. */
+bool choice_ranks_above(const struct arb *a, const struct contender *x, const struct contender *y,
+			enum rank_step *step);
 const struct contender *choice_find(const struct choice *c, const struct ring_id *ring,
 				    const struct members *members);
 

@@ -27,17 +27,13 @@ static void copy_view(const struct arb *a, const struct contender *of, struct de
 
 static void copy_nodes(const struct arb *a, struct decision_status *n)
 {
-	for (uint8_t i = 0; i < NODES_MAX && i < a->map.count; i++) {
-		if (a->map.node_id[i] == 0)
-			continue;
+	n->live = peers_that(a, peer_live);
+	n->available = peers_that(a, peer_available);
+	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
 		n->node_id[i] = a->map.node_id[i];
 		n->votes[i] = node_votes(a, n->node_id[i]);
 		n->weight[i] = a->peer[i].slot.weight;
 		n->unable[i] = slot_unable(&a->peer[i].slot);
-		if (peer_live(a, i))
-			n->live |= slot_bit(i);
-		if (peer_available(a, i))
-			n->available |= slot_bit(i);
 		if (a->peer[i].slot.fit)
 			n->fit |= slot_bit(i);
 	}
@@ -74,7 +70,7 @@ static void copy_inputs(const struct arb *a, const struct choice *c, const struc
 		/* If a consistent view won, it was not compared with inconsistent ones. */
 		if (w == NULL || !n->view[i].contends || (first_choice && !it->consistent))
 			continue;
-		n->view[i].step = choice_differ(a, w, it);
+		(void)choice_ranks_above(a, w, it, &n->view[i].step);
 		if (n->view[i].step > n->step)
 			n->step = n->view[i].step;
 	}
@@ -108,8 +104,7 @@ void why_accept(struct arb *a, const struct agreed_state *previous)
 	struct decision_status *n = &a->decision;
 	bool own = g->number.ballot.node_id == a->node_id &&
 		   number_compare(&a->leader.proposed_number, &g->number) == 0;
-	bool same_ring = old->set != 0 && ring_same(&old->ring, &g->ring) &&
-			 members_same(&old->members, &g->members);
+	bool same_ring = old->set != 0 && grant_is_for(old, &g->ring, &g->members);
 	struct choice c;
 
 	if (own) {

@@ -5,24 +5,16 @@
  */
 #include "core/paxos/paxos.h"
 
-/* The number of live nodes with a lower node id than this node. */
-static uint32_t own_rank(const struct arb *a)
-{
-	uint32_t rank = 0;
-
-	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
-		if (peer_live(a, i) && a->peer[i].slot.node_id < a->node_id)
-			rank++;
-	}
-	return rank;
-}
-
-/* (rank + 1) x 2 x the slowest round, plus jitter, because two nodes may compute the same rank. */
+/* (rank + 1) x 2 x the slowest round. The rank is the number of live nodes with a lower id. Jitter
+ * is added because two nodes may compute the same rank. */
 static uint64_t back_off_ms(const struct arb *a, uint64_t entropy)
 {
 	uint64_t unit_ms = 2 * (uint64_t)liveness_beat_ms_max(a);
+	uint32_t rank = 0;
 
-	return (own_rank(a) + 1) * unit_ms + entropy % (unit_ms / 4 + 1);
+	FOR_EACH_SLOT (i, peers_that(a, peer_live))
+		rank += a->peer[i].slot.node_id < a->node_id;
+	return (rank + 1) * unit_ms + entropy % (unit_ms / 4 + 1);
 }
 
 /* How long a leader may be silent: half of dead_ms, and at least three of the slowest rounds. */
@@ -33,26 +25,15 @@ static uint64_t leader_timeout_ms(const struct arb *a)
 	return max_u64(p->dead_ms / 2, 3 * ((uint64_t)liveness_beat_ms_max(a) + p->interval_ms));
 }
 
-static bool has_leader(const struct arb *a)
-{
-	const struct peer *p;
-
-	if (a->scan.mbal_slot == SLOT_NONE)
-		return false;
-	p = &a->peer[a->scan.mbal_slot];
-	if (ballot_compare(&p->slot.leading, &a->scan.mbal) != 0)
-		return false;
-	return a->now_ms - p->first_end_ms < leader_timeout_ms(a);
-}
-
 void election_run(struct step *st)
 {
 	struct arb *a = st->a;
+	const struct peer *leader = register_leader(a);
 
 	if (a->leader.phase != LEAD_NONE || a->round.own.state != SLOT_RUNNING || a->leaving ||
 	    !majority_is(a, ARBITER_SHARED))
 		return;
-	if (has_leader(a)) {
+	if (leader != NULL && a->now_ms - leader->first_end_ms < leader_timeout_ms(a)) {
 		a->leader.elect_at_ms = 0;
 		return;
 	}

@@ -38,6 +38,15 @@ bool peer_available(const struct arb *a, uint8_t i)
 	       !peer_poisoned(a, s);
 }
 
+uint64_t peers_that(const struct arb *a, bool (*is)(const struct arb *a, uint8_t i))
+{
+	uint64_t set = 0;
+
+	FOR_EACH_SLOT (i, slot_map_used(&a->map))
+		set |= is(a, i) ? slot_bit(i) : 0;
+	return set;
+}
+
 /* A leader does not wait for nodes that cannot get the vote: those that are starting or leaving,
  * and added nodes that have not written their slot yet. It does wait for a node whose slot still
  * holds the block from disk init. */
@@ -74,10 +83,8 @@ uint32_t liveness_beat_ms_max(const struct arb *a)
 {
 	uint32_t beat_ms = timing_hurry_ms(&a->policy);
 
-	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
-		if (peer_live(a, i))
-			beat_ms = (uint32_t)max_u64(beat_ms, a->peer[i].slot.beat_ms_max);
-	}
+	FOR_EACH_SLOT (i, peers_that(a, peer_live))
+		beat_ms = max_u32(beat_ms, a->peer[i].slot.beat_ms_max);
 	return beat_ms;
 }
 
@@ -128,8 +135,7 @@ static void compare_config(struct step *st, struct peer *p)
 		p->differs_logged = false;
 		return;
 	}
-	if (p->differs_ms == 0)
-		p->differs_ms = max_u64(a->now_ms, 1);
+	track_since(&p->differs_ms, true, a->now_ms);
 	if (p->differs_logged || a->now_ms - p->differs_ms < a->policy.dead_ms)
 		return;
 	p->differs_logged = true;

@@ -18,6 +18,8 @@ bool peer_poisons(const struct peer *p, uint32_t node_id, uint64_t incarnation);
 bool peer_poisoned(const struct arb *a, const struct slot *s);
 /* Could the node use a grant? It must be live, have a registered device and not be poisoned. */
 bool peer_available(const struct arb *a, uint8_t i);
+/* The slots in use for which `is` holds, such as peer_live(). */
+uint64_t peers_that(const struct arb *a, bool (*is)(const struct arb *a, uint8_t i));
 /* Must a leader wait until it knows whether the node is live or dead? */
 bool peer_unclassified(const struct arb *a, uint8_t i);
 /* Does this block show that its node has no vote and wants none? This is the case if its daemon has
@@ -38,12 +40,14 @@ void register_resign(struct arb *a);
 void register_propose(struct arb *a, const struct agreed_state *v);
 /* The number of this leader's next proposal. */
 struct proposal_id register_next_number(const struct arb *a);
+/* The node that leads with the highest ballot of the last complete round, or NULL. */
+const struct peer *register_leader(const struct arb *a);
 /* The newest value that the last complete round read, agreed on or not; NULL if there is none. */
 const struct agreed_state *register_highest(const struct arb *a);
 /* For a node that has no slot yet: find out whether the highest value is agreed on. With one
- * arbiter the value is remembered, and the next read confirms it.  out: value, if the result is
- * true. */
-bool register_confirm(struct arb *a, const struct event_io *io, struct agreed_state *value);
+ * arbiter the value is remembered, and the next read confirms it.
+ * returns: the value if it is agreed on, or NULL. */
+const struct agreed_state *register_confirm(struct arb *a, const struct event_io *io);
 
 /* --- election.c */
 void election_run(struct step *st);

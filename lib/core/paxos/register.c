@@ -12,14 +12,22 @@ const struct agreed_state *register_highest(const struct arb *a)
 	return a->scan.bal_slot == SLOT_NONE ? NULL : &a->peer[a->scan.bal_slot].slot.value;
 }
 
+const struct peer *register_leader(const struct arb *a)
+{
+	uint8_t i = a->scan.mbal_slot;
+
+	if (i == SLOT_NONE || ballot_compare(&a->peer[i].slot.leading, &a->scan.mbal) != 0)
+		return NULL;
+	return &a->peer[i];
+}
+
 /* Does v grant the same ring as before, and no additional node? */
 static bool only_narrows(const struct agreed_state *before, const struct agreed_state *v)
 {
 	const struct grant *old = &before->grant;
 
 	return v->grant.set != 0 && (v->grant.set & ~old->set) == 0 &&
-	       ring_same(&old->ring, &v->grant.ring) &&
-	       members_same(&old->members, &v->grant.members);
+	       grant_is_for(old, &v->grant.ring, &v->grant.members);
 }
 
 static void log_slots(struct step *st, const struct slot_map *before, const struct slot_map *now)
@@ -48,8 +56,7 @@ static void log_value(struct step *st, const struct agreed_state *before,
 /* Keep the last grant in `newest`, and the last grant of the ring before it in `older`. */
 static void remember_grant(struct arb *a, const struct grant *g)
 {
-	if (!ring_same(&g->ring, &a->reg.newest.ring) ||
-	    !members_same(&g->members, &a->reg.newest.members))
+	if (!grant_is_for(&a->reg.newest, &g->ring, &g->members))
 		a->reg.older = a->reg.newest;
 	a->reg.newest = *g;
 }
@@ -85,13 +92,11 @@ static void accept_by_second_read(struct step *st)
 	const struct agreed_state *best = register_highest(a);
 	struct agreement *r = &a->reg;
 
-	if (r->candidate_valid && ballot_compare(&a->scan.mbal, &r->candidate_bal.ballot) <= 0)
+	if (!number_none(&r->candidate_bal) &&
+	    ballot_compare(&a->scan.mbal, &r->candidate_bal.ballot) <= 0)
 		accept_value(st, &r->candidate_bal, &r->candidate);
-	if (best == NULL)
+	if (best == NULL || number_compare(&a->scan.bal, &r->candidate_bal) == 0)
 		return;
-	if (r->candidate_valid && number_compare(&a->scan.bal, &r->candidate_bal) == 0)
-		return;
-	r->candidate_valid = true;
 	r->candidate_bal = a->scan.bal;
 	r->candidate = *best;
 	if (!RULE(a_second_read_confirms))
@@ -125,28 +130,23 @@ static void accept_by_copy(struct step *st)
 	round_now(a);
 }
 
-bool register_confirm(struct arb *a, const struct event_io *io, struct agreed_state *value)
+const struct agreed_state *register_confirm(struct arb *a, const struct event_io *io)
 {
 	struct agreement *r = &a->reg;
 	const struct agreed_state *best = blocks_highest_value(a, io);
 
 	if (best == NULL)
-		return false;
+		return NULL;
 	/* A node without a slot cannot copy the value. It relies on another node having accepted
 	 * the value. */
-	if (several_arbiters(a)) {
-		*value = *best;
-		return number_compare(&a->scan.seen, &a->scan.bal) == 0;
-	}
-	if (r->candidate_valid && number_compare(&a->scan.bal, &r->candidate_bal) == 0 &&
-	    ballot_compare(&a->scan.mbal, &r->candidate_bal.ballot) <= 0) {
-		*value = r->candidate;
-		return true;
-	}
-	r->candidate_valid = true;
+	if (several_arbiters(a))
+		return number_compare(&a->scan.seen, &a->scan.bal) == 0 ? best : NULL;
+	if (number_compare(&a->scan.bal, &r->candidate_bal) == 0 &&
+	    ballot_compare(&a->scan.mbal, &r->candidate_bal.ballot) <= 0)
+		return &r->candidate;
 	r->candidate_bal = a->scan.bal;
 	r->candidate = *best;
-	return false;
+	return NULL;
 }
 
 void register_resign(struct arb *a)
@@ -161,14 +161,11 @@ void register_resign(struct arb *a)
 
 void register_lead(struct arb *a)
 {
-	struct ballot b = { 0 };
+	struct slot *own = &a->round.own;
+	uint64_t highest = max_u64(max_u64(a->scan.mbal.counter, a->scan.bal.ballot.counter),
+				   max_u64(own->mbal.counter, a->scan.seen.ballot.counter));
 
-	b.counter = max_u64(max_u64(a->scan.mbal.counter, a->scan.bal.ballot.counter),
-			    max_u64(a->round.own.mbal.counter, a->scan.seen.ballot.counter)) +
-		    1;
-	b.node_id = a->node_id;
-	a->round.own.mbal = b;
-	a->round.own.leading = b;
+	own->mbal = own->leading = (struct ballot){ .counter = highest + 1, .node_id = a->node_id };
 	a->leader.phase = LEAD_PREPARE;
 	a->leader.stuck_since_ms = 0;
 	a->leader.unsettled_ms = 0;
@@ -244,32 +241,22 @@ static void advance_leader(struct step *st)
 	/* Continue only after a round that has written the ballot or the proposal. */
 	if (ballot_compare(&a->round.written.leading, &a->round.own.leading) != 0)
 		return;
-	switch (a->leader.phase) {
-	case LEAD_PREPARE:
+	if (a->leader.phase == LEAD_PREPARE) {
 		commit_current(st);
-		break;
-	case LEAD_COMMIT:
-		if (number_compare(&a->round.written.bal, &a->round.own.bal) != 0)
-			break;
+	} else if (a->leader.phase == LEAD_COMMIT &&
+		   number_compare(&a->round.written.bal, &a->round.own.bal) == 0) {
 		if (a->round.own.bal.k == 1)
 			step_log(st, LOG_LEADING, a->round.own.leading.counter);
 		a->leader.phase = LEAD_STEADY;
 		accept_value(st, &a->round.own.bal, &a->round.own.value);
-		break;
-	case LEAD_NONE:
-	case LEAD_STEADY:
-		break;
 	}
 }
 
 static void log_leader(struct step *st)
 {
 	struct arb *a = st->a;
-	uint32_t leader = 0;
+	uint32_t leader = register_leader(a) != NULL ? a->scan.mbal.node_id : 0;
 
-	if (a->scan.mbal_slot != SLOT_NONE &&
-	    ballot_compare(&a->peer[a->scan.mbal_slot].slot.leading, &a->scan.mbal) == 0)
-		leader = a->scan.mbal.node_id;
 	if (leader == a->leader.logged_node_id)
 		return;
 	a->leader.logged_node_id = leader;
