@@ -51,12 +51,12 @@ static bool ahead_enters(const struct arb *a)
 	       ahead_names(best, a->own_slot, &a->view, a->host_life);
 }
 
-void cast_next_ring(const struct arb *a, struct members *next)
+struct members cast_next_ring(const struct arb *a)
 {
-	memset(next, 0, sizeof(*next));
 	if (a->policy.poll_ahead && ahead_is_ready(a) &&
 	    ring_same(&a->reg.accepted.grant.ring, &a->view.ring))
-		*next = ahead_members(&a->reg.accepted);
+		return ahead_members(&a->reg.accepted);
+	return (struct members){ 0 };
 }
 
 bool cast_entered_ahead(const struct arb *a)
@@ -114,9 +114,7 @@ static uint64_t lease_end_ms(const struct arb *a)
  * lease of the old yes while a new ring is undecided. */
 static void renew_lease(struct arb *a)
 {
-	bool fresh = a->round.complete_begin_ms >= a->gap_ms;
-
-	if (!fresh)
+	if (a->round.complete_begin_ms < a->gap_ms)
 		return;
 	if (a->cast.active) {
 		if (names_this_node(a, register_highest(a)))
@@ -192,11 +190,8 @@ void cast_round(struct arb *a)
 	lease_round(a);
 	confirm_cast(a);
 	renew_lease(a);
-	if (!may_vote(a)) {
-		cast_stop(a);
-		return;
-	}
-	if (a->reg.accepted_valid && names_this_node(a, &a->reg.accepted) && !was_presumed_dead(a))
+	if (may_vote(a) && a->reg.accepted_valid && names_this_node(a, &a->reg.accepted) &&
+	    !was_presumed_dead(a))
 		start_casting(a);
 	else
 		cast_stop(a);
@@ -219,9 +214,7 @@ void cast_clear(struct arb *a)
  * in time. */
 static bool out_of_touch(const struct arb *a)
 {
-	if (!RULE(a_vote_has_a_hold))
-		return false;
-	return round_last_ms(a) != 0 && RULE(a_hold_ends_the_silence) &&
+	return RULE(a_vote_has_a_hold) && round_last_ms(a) != 0 && RULE(a_hold_ends_the_silence) &&
 	       a->now_ms >= round_last_ms(a) + a->policy.hold_ms;
 }
 

@@ -17,11 +17,9 @@ static bool times_cover(const struct timings *a, const struct timings *b)
 
 static struct timings times_longest(const struct timings *a, const struct timings *b)
 {
-	struct timings t = { max_u32(a->hold_ms, b->hold_ms), max_u32(a->poll_ms, b->poll_ms),
-			     max_u32(a->counted_ms, b->counted_ms),
-			     max_u32(a->interval_ms, b->interval_ms) };
-
-	return t;
+	return (struct timings){ max_u32(a->hold_ms, b->hold_ms), max_u32(a->poll_ms, b->poll_ms),
+				 max_u32(a->counted_ms, b->counted_ms),
+				 max_u32(a->interval_ms, b->interval_ms) };
 }
 
 /* Use the shorter of the old and the new value, until the longer one has been published. */
@@ -56,17 +54,8 @@ static void publish_times(struct arb *a)
 		a->times.due_ms = max_u64(a->times.due_ms,
 					  a->now_ms + timing_takeover_ms(&longest));
 	a->round.own.timings = RULE(shorter_times_are_published_late) ? longest : wanted;
-	a->round.own.config_hash = a->wanted.hash;
 	if (majority_is(a, ARBITER_USABLE))
 		round_now(a);
-}
-
-static void take_first(struct arb *a, const struct policy *p)
-{
-	a->policy = a->wanted = *p;
-	a->configured = true;
-	a->round.own.timings = timing_of(p);
-	a->round.own.config_hash = p->hash;
 }
 
 /* votequorum's running timer keeps the timeout with which it was armed. */
@@ -83,11 +72,13 @@ void times_config(struct arb *a, const struct policy *p)
 	struct policy before = a->policy;
 	uint64_t before_counted_ms = times_counted_ms(a);
 
+	a->policy = a->wanted = *p;
+	a->round.own.config_hash = p->hash;
 	if (!a->configured) {
-		take_first(a, p);
+		a->configured = true;
+		a->round.own.timings = timing_of(p);
 		return;
 	}
-	a->policy = a->wanted = *p;
 	if (RULE(longer_times_are_used_late))
 		use_shorter(&a->policy, &before);
 	times_keep_counted(a, before_counted_ms);
@@ -106,19 +97,14 @@ void times_complete(struct arb *a)
 	}
 }
 
-/* Do both the last complete round and the block in flight publish at least the times t? */
-static bool times_are_published(const struct arb *a, const struct timings *t)
-{
-	return times_cover(&a->round.published, t) && times_cover(&a->round.written.timings, t);
-}
-
 void times_run(struct arb *a)
 {
 	struct timings wanted = timing_of(&a->wanted);
+	/* Both the last complete round and the block in flight must have the times. */
+	bool published = times_cover(&a->round.published, &wanted) &&
+			 times_cover(&a->round.written.timings, &wanted);
 
-	if (!a->times.wait)
-		return;
-	if (vote_may_depend(a) && !times_are_published(a, &wanted))
+	if (!a->times.wait || (vote_may_depend(a) && !published))
 		return;
 	a->times.wait = false;
 	a->policy = a->wanted;

@@ -7,12 +7,6 @@
 
 #include "core/vote/vote.h"
 
-/* Until when does the accepted grant allow a yes in the present ring? 0 if it allows none. */
-static uint64_t granted_until_ms(const struct arb *a)
-{
-	return a->cast.active ? a->cast.lease_until_ms : 0;
-}
-
 /* Until when may votequorum keep counting the last yes, if no new one follows? */
 static uint64_t held_until_ms(const struct arb *a)
 {
@@ -23,7 +17,7 @@ static uint64_t held_until_ms(const struct arb *a)
 
 bool vote_granted(const struct arb *a)
 {
-	return granted_until_ms(a) > a->now_ms;
+	return a->cast.active && a->cast.lease_until_ms > a->now_ms;
 }
 
 /* When votequorum certainly no longer counts the vote (T2). The counted time runs from the last
@@ -107,11 +101,16 @@ struct decision {
 	uint64_t until_ms;
 };
 
+static struct decision refusal(enum vote_reason reason)
+{
+	return (struct decision){ ANSWER_NO, reason, 0 };
+}
+
 /* The answer for a ring that is not granted now. */
 static struct decision without_grant(const struct arb *a)
 {
 	const struct publication *p = &a->vote.publication;
-	struct decision no = { ANSWER_NO, refusal_reason(a), 0 };
+	struct decision no = refusal(refusal_reason(a));
 	struct decision silent = { ANSWER_SILENT, REASON_UNDECIDED, silence_until_ms(a) };
 	bool same_ring = p->host_life == a->host_life && ring_same(&p->ring, &a->view.ring);
 
@@ -142,18 +141,13 @@ static struct decision without_grant(const struct arb *a)
 								 : REASON_HOLD_PASSED;
 		return no;
 	}
-	if (same_ring && p->answer == ANSWER_NO) {
-		if (no.reason == REASON_UNDECIDED)
-			no.reason = a->vote.reason;
-		return no;
-	}
 	if (no.reason != REASON_UNDECIDED)
 		return no;
+	if (same_ring && p->answer == ANSWER_NO)
+		return refusal(a->vote.reason);
 	/* Poll "no", because without a poll votequorum may count the old yes again. */
-	if (has_lapsed(a)) {
-		no.reason = REASON_HOLD_PASSED;
-		return no;
-	}
+	if (has_lapsed(a))
+		return refusal(REASON_HOLD_PASSED);
 	if (a->now_ms < silent.until_ms && RULE(an_undecided_ring_waits))
 		return silent;
 	no.reason = a->vote.counting && held_until_ms(a) != 0 && a->now_ms >= held_until_ms(a)
@@ -164,42 +158,29 @@ static struct decision without_grant(const struct arb *a)
 
 static struct decision decide_answer(const struct arb *a)
 {
-	struct decision d = { ANSWER_NO, REASON_NONE, 0 };
-	uint64_t until_ms = granted_until_ms(a);
-
-	if (a->leaving) {
-		d.reason = REASON_LEAVING;
-	} else if (a->evictor.poisoned && RULE(poisoned_nodes_do_not_vote)) {
-		d.reason = REASON_POISONED;
-	} else if (a->yields) {
-		d.reason = REASON_UNFIT;
-	} else if (a->vote.other_list_node_id != 0) {
-		d.reason = REASON_ARBITERS_DIFFER;
-	} else if (until_ms > a->now_ms) {
-		d.answer = ANSWER_YES;
-		d.reason = REASON_GRANTED;
-		d.until_ms = until_ms;
-	} else {
-		d = without_grant(a);
-	}
-	return d;
+	if (a->leaving)
+		return refusal(REASON_LEAVING);
+	/* There is no corosync to poll, or no ring to poll for: withdraw the last publication. */
+	if (a->host_life == 0 || ring_none(&a->view.ring))
+		return refusal(REASON_STARTING);
+	if (a->evictor.poisoned && RULE(poisoned_nodes_do_not_vote))
+		return refusal(REASON_POISONED);
+	if (a->yields)
+		return refusal(REASON_UNFIT);
+	if (a->vote.other_list_node_id != 0)
+		return refusal(REASON_ARBITERS_DIFFER);
+	if (vote_granted(a))
+		return (struct decision){ ANSWER_YES, REASON_GRANTED, a->cast.lease_until_ms };
+	return without_grant(a);
 }
 
 static void log_vote(struct step *st, const struct decision *d)
 {
-	struct arb *a = st->a;
-
-	switch (d->answer) {
-	case ANSWER_YES:
-		step_log(st, LOG_VOTE_YES, a->view.ring.seq);
-		break;
-	case ANSWER_NO:
-		step_log(st, LOG_VOTE_NO, a->view.ring.seq, (uint64_t)d->reason);
-		break;
-	case ANSWER_SILENT:
-		step_log(st, LOG_VOTE_SILENT, a->view.ring.seq);
-		break;
-	}
+	if (d->answer == ANSWER_NO)
+		step_log(st, LOG_VOTE_NO, st->a->view.ring.seq, (uint64_t)d->reason);
+	else
+		step_log(st, d->answer == ANSWER_YES ? LOG_VOTE_YES : LOG_VOTE_SILENT,
+			 st->a->view.ring.seq);
 }
 
 /* The poll time in use. While a predecessor's yes goes on, the predecessor's poll time is kept if
@@ -215,10 +196,8 @@ static uint32_t poll_in_use_ms(const struct arb *a)
 static void publish_next(struct arb *a, const struct decision *d)
 {
 	struct publication *p = &a->vote.publication;
-	struct members next = { 0 };
+	struct members next = d->answer == ANSWER_YES ? cast_next_ring(a) : (struct members){ 0 };
 
-	if (d->answer == ANSWER_YES)
-		cast_next_ring(a, &next);
 	if (members_same(&next, &p->next))
 		return;
 	if (p->next.count != 0 && ring_same(&p->ring, &a->view.ring))
@@ -286,15 +265,7 @@ void vote_run(struct step *st)
 		counting_lapses(a);
 	if (!a->vote.publication_known)
 		return;
-	if (a->host_life == 0 || ring_none(&a->view.ring)) {
-		/* There is no corosync to poll, or no ring to poll for: withdraw the last
-		 * publication. */
-		d.answer = ANSWER_NO;
-		d.reason = a->leaving ? REASON_LEAVING : REASON_STARTING;
-		d.until_ms = 0;
-	} else {
-		d = decide_answer(a);
-	}
+	d = decide_answer(a);
 	publish_answer(st, &d);
 }
 
@@ -350,18 +321,13 @@ void vote_corosync(struct step *st, uint64_t host_life)
 {
 	struct arb *a = st->a;
 
-	if (host_life == 0) {
-		if (a->host_life != 0)
-			step_log(st, LOG_COROSYNC_GONE);
-	} else if (host_life != a->host_life) {
-		step_log(st, LOG_COROSYNC_UP, host_life);
-	}
 	/* If corosync is gone or is another instance, this node's vote is no longer counted. */
 	if (a->vote.counting && a->vote.counting_instance != 0 &&
 	    a->vote.counting_instance != host_life)
 		counting_ends(a);
 	if (host_life == a->host_life)
 		return;
+	step_log(st, host_life != 0 ? LOG_COROSYNC_UP : LOG_COROSYNC_GONE, host_life);
 	a->vote.instance_generation = a->vote.publication.generation + 1;
 	a->host_life = host_life;
 	memset(&a->vote.entered, 0, sizeof(a->vote.entered));
@@ -450,6 +416,5 @@ void vote_adopt(struct step *st, const struct arbiter *s)
 	a->vote.counting_instance = a->host_life;
 	a->vote.restart_lease_ms = max_u64(a->start_ms + a->policy.hold_ms, vote_left_ms(a));
 	step_log_arbiter(st, s, LOG_LEASE_CARRIED,
-			 a->vote.restart_lease_ms > a->now_ms ? a->vote.restart_lease_ms - a->now_ms
-							      : 0);
+			 max_u64(a->vote.restart_lease_ms, a->now_ms) - a->now_ms);
 }

@@ -5,12 +5,10 @@
 
 #include "core/grant/grant.h"
 
-/* --- recall.c */
+/* --- lease.c: recalls, and the extended lease of a node that has the vote alone */
 /* The next publication adds a restriction. r stays open until the voter has seen it. */
 void recall_begin(struct arb *a, struct recall *r);
 void recall_heard(struct recall *r, const struct event_poll *p);
-
-/* --- lease.c: the extended lease of a node that has the vote alone */
 /* After a complete round: begin or end the extended lease. */
 void lease_round(struct arb *a);
 void lease_end_extension(struct arb *a);
@@ -53,8 +51,8 @@ void cast_view_changed(struct arb *a);
 void cast_clear(struct arb *a);
 /* Whether the accepted value grants, denies or leaves open this node's vote in the present ring. */
 enum vote_reason cast_verdict(const struct arb *a);
-/* out: next, the members of a later ring in which a yes may be polled; empty if there is none. */
-void cast_next_ring(const struct arb *a, struct members *next);
+/* The members of a later ring in which a yes may be polled; empty if there is none. */
+struct members cast_next_ring(const struct arb *a);
 /* Was a yes polled in the present ring because that ring was decided ahead? */
 bool cast_entered_ahead(const struct arb *a);
 
