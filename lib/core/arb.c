@@ -210,11 +210,10 @@ static void take_event(struct step *st, const struct event *e)
 void arb_step(struct arb *a, const struct event *e, struct actions *out)
 {
 	struct step st = { a, out, e->entropy, false, false };
-	uint64_t now_ms;
-
 	/* Events come from several sources, so their times may go backwards. The core's time must
 	 * not. */
-	now_ms = max_u64(e->now_ms, a->now_ms);
+	uint64_t now_ms = max_u64(e->now_ms, a->now_ms);
+
 	/* If the loop stalled for more than two intervals, a new round must complete before a lease
 	 * is renewed or casting begins (doc/protocol.md#casting). */
 	if (a->configured && now_ms - a->now_ms > 2 * (uint64_t)a->policy.interval_ms)

@@ -16,12 +16,6 @@
 #include "model/event.h"
 #include "model/status.h"
 
-struct identity {
-	uint32_t node_id;
-	uint64_t incarnation; /* random, new at each start of the decider, not 0 */
-	uint64_t now_ms;      /* start of the process */
-};
-
 /* Begin with an empty state. Configuration, node list, corosync's state, arbiters and views arrive
  * as events. */
 void arb_init(struct arb *a, const struct identity *me);

@@ -45,6 +45,13 @@
 /* clang-format on */
 enum event_type { EVENT_TYPES(ROW_ID) EVENT_TYPE_COUNT };
 
+/* What a core knows before its first event. */
+struct identity {
+	uint32_t node_id;
+	uint64_t incarnation; /* random, new at each start of the decider, not 0 */
+	uint64_t now_ms;      /* start of the process */
+};
+
 enum io_outcome {
 	IO_DONE = 0,
 	IO_FAILED,  /* an error was reported: a write may still land within late_ms */
@@ -91,22 +98,13 @@ struct event {
 		struct policy policy;
 		struct nodelist nodelist;
 		uint64_t host_life;
-		struct {
-			struct ring_id ring;
-			struct members members;
-		} view;
+		struct view view;
 		struct {
 			uint32_t node_id; /* EVENT_PEER_DEVICE only */
 			bool registered;
 		} device;
 		bool quorate;
-		struct {
-			uint32_t score;
-			uint32_t score_max;
-			bool fit;
-			/* how much later other nodes may notice the same failure */
-			uint32_t spread_ms;
-		} fitness;
+		struct fitness fitness; /* only score, score_max, fit and spread_ms */
 		uint32_t weight;
 		struct disk_facts facts;
 		enum rc rc;

@@ -76,7 +76,7 @@ void feed_corosync(struct feed *f, const struct voter_report *r)
 		EMIT(f, EVENT_DEVICE, .u.device.registered = r->registered);
 	if (!ring_none(&r->ring) &&
 	    (!ring_same(&r->ring, &known->ring) || !members_same(&r->members, &known->members)))
-		EMIT(f, EVENT_VIEW, .u.view = { r->ring, r->members });
+		EMIT(f, EVENT_VIEW, .u.view = { .ring = r->ring, .members = r->members });
 	feed_peers(f, r, &known->members, false);
 	feed_peers(f, r, &r->members, true);
 	if (new_instance || r->quorate != known->quorate)
@@ -112,11 +112,7 @@ void feed_weight(struct feed *f, uint32_t weight)
 void feed_fitness(struct feed *f, const struct fitness *fitness)
 {
 	if (fitness->known)
-		EMIT(f, EVENT_FITNESS,
-		     .u.fitness = { .score = fitness->score,
-				    .score_max = fitness->score_max,
-				    .fit = fitness->fit,
-				    .spread_ms = fitness->spread_ms });
+		EMIT(f, EVENT_FITNESS, .u.fitness = *fitness);
 }
 
 void feed_bridge(struct feed *f, const struct bridge_record *r)

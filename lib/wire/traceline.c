@@ -383,12 +383,12 @@ static void walk_action(struct traceline *t, struct line_codec *l, struct action
 	l->failed = true;
 }
 
-static void walk_begin(struct line_codec *l, struct trace_begin *b)
+static void walk_begin(struct line_codec *l, struct identity *b)
 {
 	line_codec_text(l, " format=1");
 	line_codec_u32(l, "node", &b->node_id);
 	line_codec_hex(l, "incarnation", &b->incarnation);
-	line_codec_u64(l, "start", &b->start_ms);
+	line_codec_u64(l, "start", &b->now_ms);
 }
 
 void traceline_init(struct traceline *t)
@@ -396,9 +396,9 @@ void traceline_init(struct traceline *t)
 	memset(t, 0, sizeof(*t));
 }
 
-size_t traceline_write_begin(const struct trace_begin *b, char *line, size_t size)
+size_t traceline_write_begin(const struct identity *b, char *line, size_t size)
 {
-	struct trace_begin copy = *b;
+	struct identity copy = *b;
 	struct line_codec l = line_codec_writer(line, size);
 
 	line_codec_text(&l, "begin");

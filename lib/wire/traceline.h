@@ -29,16 +29,9 @@ struct traceline {
 
 enum trace_kind { TRACE_BEGIN = 0, TRACE_EVENT, TRACE_ACTION };
 
-/* The arguments of arb_init(). */
-struct trace_begin {
-	uint32_t node_id;
-	uint64_t incarnation;
-	uint64_t start_ms;
-};
-
 struct trace_item {
 	enum trace_kind kind;
-	struct trace_begin begin;
+	struct identity begin;
 	struct event event; /* u.io.slots is valid until the next line is read */
 	struct action action;
 	struct slot block; /* of ACTION_WRITE_SLOT */
@@ -54,7 +47,7 @@ void traceline_init(struct traceline *t);
 /* out: line, at most size bytes, without a newline or NUL.
  * returns: its length; 0, with the state unchanged, if a value is out of range or the line does not
  * fit (it always fits into TRACELINE_SIZE). */
-size_t traceline_write_begin(const struct trace_begin *b, char *line, size_t size);
+size_t traceline_write_begin(const struct identity *b, char *line, size_t size);
 size_t traceline_write_event(struct traceline *t, const struct event *e, char *line, size_t size);
 /* in: block, of ACTION_WRITE_SLOT; otherwise it is not used and may be NULL. */
 size_t traceline_write_action(struct traceline *t, const struct action *a, const struct slot *block,

@@ -177,9 +177,7 @@ static bool replay_line(struct replay *r, const char *line, size_t length)
 		return replay_event(r);
 	if (r->item.kind == TRACE_ACTION)
 		return replay_action(r, line, length);
-	arb_init(&r->arb, &(struct identity){ .node_id = r->item.begin.node_id,
-					      .incarnation = r->item.begin.incarnation,
-					      .now_ms = r->item.begin.start_ms });
+	arb_init(&r->arb, &r->item.begin);
 	return replay_batch_done(r) && replay_restart(r);
 }
 

@@ -164,7 +164,7 @@ static enum rc trace_line(struct trace_source *s, const char *line, size_t lengt
 		trace_action(s);
 	} else {
 		s->node_id = s->item.begin.node_id;
-		s->now_ms = s->item.begin.start_ms;
+		s->now_ms = s->item.begin.now_ms;
 		sentence_add(trace_add(s, TIMELINE_DAEMON, FACT_NONE, s->now_ms)->text,
 			     "the decider has started");
 	}

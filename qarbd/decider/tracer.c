@@ -38,15 +38,11 @@ static void tracer_put(struct tracer *t, size_t length)
 
 void tracer_start(struct tracer *t, struct shm *m, const struct identity *me)
 {
-	struct trace_begin begin = { .node_id = me->node_id,
-				     .incarnation = me->incarnation,
-				     .start_ms = me->now_ms };
-
 	t->m = m;
 	t->broken = false;
 	t->snapshot_done = atomic_load(&m->snapshot_wanted);
 	traceline_init(&t->state);
-	tracer_put(t, traceline_write_begin(&begin, t->line, sizeof(t->line)));
+	tracer_put(t, traceline_write_begin(me, t->line, sizeof(t->line)));
 }
 
 /* Write a snapshot if the recorder begins a new file, or if lines were lost and there is room
