@@ -16,17 +16,22 @@ static bool same_byte(const uint8_t *before, const uint8_t *now, size_t at)
 	return now[at] == (before != NULL ? before[at] : 0);
 }
 
-/* returns: the position of the first changed byte from `at` on, or size. */
-static size_t next_change(const uint8_t *before, const uint8_t *now, size_t size, size_t at)
+bool delta_next_run(const uint8_t *before, const uint8_t *now, size_t size, size_t *start,
+		    size_t *end)
 {
 	static const uint8_t zeros[DELTA_STRIDE];
+	size_t at = *end;
 
 	while (size - at >= DELTA_STRIDE &&
 	       memcmp(before != NULL ? before + at : zeros, now + at, DELTA_STRIDE) == 0)
 		at += DELTA_STRIDE;
 	while (at < size && same_byte(before, now, at))
 		at++;
-	return at;
+	for (*start = *end = at; at < size && at - *end < DELTA_GAP; at++) {
+		if (!same_byte(before, now, at))
+			*end = at + 1;
+	}
+	return *start < size;
 }
 
 static size_t put_number(uint8_t *out, size_t value)
@@ -46,19 +51,11 @@ size_t delta_encode(const uint8_t *before, const uint8_t *now, size_t size, uint
 
 	if (before != NULL && memcmp(before, now, size) == 0)
 		return 0;
-	for (size_t start = next_change(before, now, size, 0); start < size;
-	     start = next_change(before, now, size, done)) {
-		size_t end = start + 1;
-
-		for (size_t at = end; at < size && at - end < DELTA_GAP; at++) {
-			if (!same_byte(before, now, at))
-				end = at + 1;
-		}
+	for (size_t start, end = 0; delta_next_run(before, now, size, &start, &end); done = end) {
 		length += put_number(out + length, start - done);
 		length += put_number(out + length, end - start);
 		memcpy(out + length, now + start, end - start);
 		length += end - start;
-		done = end;
 	}
 	return length;
 }

@@ -19,6 +19,10 @@
  * returns: the length of the delta. */
 size_t delta_encode(const uint8_t *before, const uint8_t *now, size_t size, uint8_t *out);
 
+/* Find the next run of changed bytes, from *end on.  returns: whether there is one. */
+bool delta_next_run(const uint8_t *before, const uint8_t *now, size_t size, size_t *start,
+		    size_t *end);
+
 /* Turn `before` into `now`. The delta may come from the network.
  * returns: false, with data unchanged, if the delta is malformed or reaches beyond size. */
 bool delta_apply(uint8_t *data, size_t size, const uint8_t *delta, size_t length);

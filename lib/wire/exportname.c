@@ -1,14 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "wire/exportname.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
+#include <endian.h>
 
 #include "base/check.h"
-#include "base/number.h"
-#include "base/util.h"
 #include "wire/headwire.h"
+#include "wire/line_codec.h"
 
 bool exportname_cluster_allowed(const char *cluster)
 {
@@ -25,63 +22,43 @@ static const char *const role_suffix[] = {
 	[EXPORT_INIT_FORCE] = "/init/force",
 };
 
-/* Parse ID/START. Only the spelling of exportname_format() is accepted. */
-static bool parse_node(const char *text, struct export_name *e)
+static void walk_name(struct line_codec *l, struct export_name *e)
 {
-	static const char hex[] = "0123456789abcdef";
-	size_t length = strcspn(text, "/");
-	char digits[11] = "";
-	uint64_t node_id;
+	uint64_t start = htobe64(e->start);
 
-	if (length >= sizeof(digits) || text[0] == '0' || text[length] != '/')
-		return false;
-	memcpy(digits, text, length);
-	text += length + 1;
-	if (!number_read(digits, UINT32_MAX, &node_id) || strspn(text, hex) != 16 || text[16] != 0)
-		return false;
-	e->node_id = (uint32_t)node_id;
-	for (; *text != 0; text++)
-		e->start = e->start << 4 | (uint64_t)(strchr(hex, *text) - hex);
-	return true;
-}
-
-static bool parse_role(const char *suffix, struct export_name *e)
-{
-	size_t length = strlen(role_suffix[EXPORT_NODE]);
-
-	e->role = EXPORT_NODE;
-	if (strncmp(suffix, role_suffix[EXPORT_NODE], length) == 0)
-		return parse_node(suffix + length, e);
-	for (size_t i = 0; i < ARRAY_SIZE(role_suffix); i++) {
-		e->role = (enum export_role)i;
-		if (strcmp(suffix, role_suffix[i]) == 0)
-			return true;
-	}
-	return false;
+	line_codec_text(l, e->cluster);
+	line_codec_text(l, role_suffix[e->role]);
+	if (e->role != EXPORT_NODE)
+		return;
+	e->node_id = line_codec_small(l, e->node_id, UINT32_MAX);
+	line_codec_text(l, "/");
+	line_codec_bytes(l, (uint8_t *)&start, sizeof(start));
+	e->start = be64toh(start);
+	l->failed |= e->node_id == 0;
 }
 
 bool exportname_parse(const char *text, struct export_name *e)
 {
-	struct export_name parsed;
-	size_t length = strcspn(text, "/");
+	for (size_t role = 0; role < ARRAY_SIZE(role_suffix); role++) {
+		struct line_codec l = line_codec_reader(text, strlen(text));
+		struct export_name parsed = { .role = (enum export_role)role };
 
-	memset(&parsed, 0, sizeof(parsed));
-	if (length >= sizeof(parsed.cluster))
-		return false;
-	memcpy(parsed.cluster, text, length);
-	if (!exportname_cluster_allowed(parsed.cluster) || !parse_role(text + length, &parsed))
-		return false;
-	*e = parsed;
-	return true;
+		memcpy(parsed.cluster, text, min_u64(strcspn(text, "/"), NAME_SIZE - 1));
+		walk_name(&l, &parsed);
+		if (line_codec_end(&l) && exportname_cluster_allowed(parsed.cluster)) {
+			*e = parsed;
+			return true;
+		}
+	}
+	return false;
 }
 
 void exportname_format(const struct export_name *e, char *text)
 {
-	int length = snprintf(text, EXPORTNAME_SIZE, "%s%s", e->cluster, role_suffix[e->role]);
+	struct line_codec l = line_codec_writer(text, EXPORTNAME_SIZE - 1);
+	struct export_name copy = *e;
 
-	CHECK(exportname_cluster_allowed(e->cluster) &&
-	      (e->role != EXPORT_NODE || e->node_id != 0));
-	if (e->role == EXPORT_NODE)
-		(void)snprintf(text + length, (size_t)(EXPORTNAME_SIZE - length),
-			       "%" PRIu32 "/%016" PRIx64, e->node_id, e->start);
+	walk_name(&l, &copy);
+	CHECK(exportname_cluster_allowed(e->cluster) && !l.failed);
+	text[l.at] = 0;
 }

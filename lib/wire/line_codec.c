@@ -53,15 +53,13 @@ bool line_codec_option(struct line_codec *l, const char *text, bool write)
 	return present;
 }
 
-static int digit_value(char c, uint32_t base)
+/* returns: the value of the next character, or `base` if there is no digit to read. */
+static uint32_t next_digit(const struct line_codec *l, uint32_t base)
 {
-	int value = -1;
+	const char *digit = !l->failed && l->at < l->size ? memchr(digits, l->in[l->at], base)
+							  : NULL;
 
-	if (c >= '0' && c <= '9')
-		value = c - '0';
-	else if (c >= 'a' && c <= 'f')
-		value = c - 'a' + 10;
-	return value < (int)base ? value : -1;
+	return digit != NULL ? (uint32_t)(digit - digits) : base;
 }
 
 static uint64_t read_number(struct line_codec *l, uint64_t max, uint32_t base)
@@ -69,22 +67,15 @@ static uint64_t read_number(struct line_codec *l, uint64_t max, uint32_t base)
 	size_t begin = l->at;
 	uint64_t value = 0;
 
-	while (!l->failed && l->at < l->size) {
-		int digit = digit_value(l->in[l->at], base);
-
-		if (digit < 0)
-			break;
+	for (uint32_t digit; (digit = next_digit(l, base)) < base; l->at++) {
 		/* Reject leading zeros, so that each number has only one spelling. */
-		if ((l->at == begin + 1 && l->in[begin] == '0') || (uint64_t)digit > max ||
-		    value > (max - (uint64_t)digit) / base) {
+		if ((l->at != begin && value == 0) || digit > max || value > (max - digit) / base) {
 			l->failed = true;
 			break;
 		}
-		value = value * base + (uint64_t)digit;
-		l->at++;
+		value = value * base + digit;
 	}
-	if (l->at == begin)
-		l->failed = true;
+	l->failed |= l->at == begin;
 	return l->failed ? 0 : value;
 }
 
@@ -113,26 +104,24 @@ uint32_t line_codec_small(struct line_codec *l, uint32_t v, uint32_t max)
 	return (uint32_t)line_codec_number(l, v, max, 10);
 }
 
+static uint32_t read_hex_digit(struct line_codec *l)
+{
+	uint32_t v = next_digit(l, 16);
+
+	l->failed |= v == 16;
+	l->at += !l->failed;
+	return v;
+}
+
 void line_codec_bytes(struct line_codec *l, uint8_t *v, size_t size)
 {
 	for (size_t i = 0; i < size; i++) {
-		if (!l->reading) {
-			const char pair[2] = { digits[v[i] >> 4], digits[v[i] & 15] };
+		if (l->reading) {
+			uint32_t high = read_hex_digit(l), low = read_hex_digit(l);
 
-			write_text(l, pair, sizeof(pair));
-			continue;
-		}
-		v[i] = 0;
-		for (int half = 0; half < 2; half++) {
-			int digit = l->at < l->size ? digit_value(l->in[l->at], 16) : -1;
-
-			if (l->failed || digit < 0) {
-				l->failed = true;
-				v[i] = 0;
-				break;
-			}
-			v[i] = (uint8_t)(v[i] << 4 | digit);
-			l->at++;
+			v[i] = l->failed ? 0 : (uint8_t)(high << 4 | low);
+		} else {
+			write_text(l, (const char[]){ digits[v[i] >> 4], digits[v[i] & 15] }, 2);
 		}
 	}
 }

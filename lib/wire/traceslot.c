@@ -1,50 +1,27 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "wire/traceslot.h"
 
-#include <string.h>
-
-#include "base/bytes.h"
 #include "base/crc32c.h"
+#include "wire/delta.h"
 #include "wire/slotwire.h"
 #include "wire/traceline.h"
 
-/* Two changes are merged if at most this many equal bytes lie between them, because starting a new
- * change takes about as much text. */
-enum { GAP = 2 };
-
 static const uint8_t no_uuid[UUID_SIZE];
-
-static void encode_slot(const struct slot *s, uint8_t *block)
-{
-	slotwire_encode(s, no_uuid, 0, 0, block);
-}
 
 static void write_changes(struct line_codec *l, const struct slot *old, const struct slot *s)
 {
 	uint8_t before[SLOTWIRE_SIZE];
 	uint8_t after[SLOTWIRE_SIZE];
 	const char *between = "";
-	uint32_t at = 0;
 
-	encode_slot(old, before);
-	encode_slot(s, after);
-	while (at < SLOTWIRE_AT_TAIL) {
-		uint32_t end = at + 1;
-
-		if (before[at] == after[at]) {
-			at++;
-			continue;
-		}
-		for (uint32_t i = end; i < SLOTWIRE_AT_TAIL && i - end <= GAP; i++) {
-			if (before[i] != after[i])
-				end = i + 1;
-		}
+	slotwire_encode(old, no_uuid, 0, 0, before);
+	slotwire_encode(s, no_uuid, 0, 0, after);
+	for (size_t at, end = 0; delta_next_run(before, after, SLOTWIRE_AT_TAIL, &at, &end);) {
 		line_codec_text(l, between);
 		(void)line_codec_number(l, at, SLOTWIRE_AT_TAIL, 16);
 		line_codec_text(l, ":");
 		line_codec_bytes(l, after + at, end - at);
 		between = "/";
-		at = end;
 	}
 	/* Nothing changed: write "-". */
 	if (between[0] == 0)
@@ -57,7 +34,7 @@ static void read_changes(struct line_codec *l, struct slot *s)
 	uint8_t block[SLOTWIRE_SIZE];
 	uint64_t end = 0;
 
-	encode_slot(s, block);
+	slotwire_encode(s, no_uuid, 0, 0, block);
 	if (line_codec_option(l, "-", false))
 		return;
 	do {
