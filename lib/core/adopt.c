@@ -330,14 +330,10 @@ void adopt_read(struct step *st, struct arbiter *s, const struct read *read)
 	blocks_summarize_round(a, io, used);
 	a->round.claim_seen = max_u64(a->round.claim_seen, r->slot.order.claim);
 	newest = blocks_newest(a, io, a->own_slot);
-	if (await_own_slot(a, io, newest)) {
-		blocks_remember(a, io, used, a->now_ms);
-		arbiter_read_later(a, s, a->policy.interval_ms);
-		return;
-	}
 	/* Write nothing before the corosync instance is known, because the instance decides whether
 	 * the vote in the slot may still be counted. */
-	if (a->host_life == 0 || watch_own_slot(st, s, io, newest)) {
+	if (await_own_slot(a, io, newest) || a->host_life == 0 ||
+	    watch_own_slot(st, s, io, newest)) {
 		blocks_remember(a, io, used, a->now_ms);
 		if (s->phase == DISK_ADOPTING)
 			arbiter_read_later(a, s, a->policy.interval_ms);

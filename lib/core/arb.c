@@ -111,26 +111,12 @@ static void take_read(struct step *st, struct arbiter *s, const struct event_io 
 	}
 }
 
-static void take_arbiter_event(struct step *st, const struct event *e)
-{
-	struct arbiter *s;
-
-	if (e->arbiter_index >= st->a->policy.arbiter_count)
-		return;
-	s = &st->a->arbiter[e->arbiter_index];
-	if (e->type == EVENT_DISK_OPENED)
-		arbiter_open(st, s, &e->u.facts);
-	else if (e->type == EVENT_WRITE_DONE)
-		arbiter_write_done(st, s, &e->u.io);
-	else if (e->type == EVENT_READ_DONE)
-		take_read(st, s, &e->u.io);
-	else if (e->type == EVENT_HELLO)
-		hello_take(st->a, s, &e->u.hello);
-}
-
 static void take_event(struct step *st, const struct event *e)
 {
 	struct arb *a = st->a;
+	struct arbiter *s = e->arbiter_index < a->policy.arbiter_count
+				    ? &a->arbiter[e->arbiter_index]
+				    : NULL;
 
 	switch (e->type) {
 	case EVENT_TICK:
@@ -169,9 +155,16 @@ static void take_event(struct step *st, const struct event *e)
 		a->weight = e->u.weight;
 		break;
 	case EVENT_DISK_OPENED:
+		if (s != NULL)
+			arbiter_open(st, s, &e->u.facts);
+		break;
 	case EVENT_WRITE_DONE:
+		if (s != NULL)
+			arbiter_write_done(st, s, &e->u.io);
+		break;
 	case EVENT_READ_DONE:
-		take_arbiter_event(st, e);
+		if (s != NULL)
+			take_read(st, s, &e->u.io);
 		break;
 	case EVENT_POLL_DONE:
 		vote_poll_done(st, &e->u.poll);
@@ -181,7 +174,8 @@ static void take_event(struct step *st, const struct event *e)
 		break;
 	case EVENT_HELLO:
 		vote_hello(st, e->arbiter_index, &e->u.hello);
-		take_arbiter_event(st, e);
+		if (s != NULL)
+			hello_take(a, s, &e->u.hello);
 		break;
 	case EVENT_LEAVE:
 		node_leave(a);

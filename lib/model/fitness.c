@@ -56,21 +56,11 @@ void fitness_compute(const struct heuristics *h, const struct check_states *s, s
 
 const char *check_result_text(enum check_result result)
 {
-	switch (result) {
-	case CHECK_NONE:
-		return "no result yet";
-	case CHECK_PASSED:
-		return "passed";
-	case CHECK_FAILED:
-		return "failed";
-	case CHECK_SIGNALLED:
-		return "ended by a signal";
-	case CHECK_LATE:
-		return "timed out";
-	case CHECK_NOT_STARTED:
-		return "cannot be run";
-	case CHECK_RESULT_COUNT:
-		break;
-	}
-	return "?";
+	static const char *const texts[CHECK_RESULT_COUNT] = {
+		[CHECK_NONE] = "no result yet", [CHECK_PASSED] = "passed",
+		[CHECK_FAILED] = "failed",	[CHECK_SIGNALLED] = "ended by a signal",
+		[CHECK_LATE] = "timed out",	[CHECK_NOT_STARTED] = "cannot be run",
+	};
+
+	return result < CHECK_RESULT_COUNT ? texts[result] : "?";
 }

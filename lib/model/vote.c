@@ -81,17 +81,11 @@ struct voter_order vote_next_poll(const struct publication *p, const struct vote
 			return order_poll(ANSWER_YES, false, p, s, now_ms);
 		if (p->answer == ANSWER_NO || p->until_ms == 0)
 			return o;
-		if (now_ms >= p->until_ms)
-			return order_poll(ANSWER_NO, true, p, s, now_ms);
-		o.again_ms = p->until_ms;
-		return o;
+	} else if (p->answer == ANSWER_NO || (p->answer == ANSWER_YES && now_ms < p->until_ms)) {
+		return order_poll(p->answer, false, p, s, now_ms);
 	}
-	if (p->answer == ANSWER_NO)
-		return order_poll(ANSWER_NO, false, p, s, now_ms);
 	if (now_ms >= p->until_ms)
 		return order_poll(ANSWER_NO, true, p, s, now_ms);
-	if (p->answer == ANSWER_YES)
-		return order_poll(ANSWER_YES, false, p, s, now_ms);
 	o.again_ms = p->until_ms;
 	return o;
 }

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "wire/evictwire.h"
 
-#include <string.h>
-
 #include "wire/codec.h"
 
 enum { TYPE_SYNC = 1, TYPE_ANSWER };

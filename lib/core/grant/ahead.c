@@ -86,10 +86,8 @@ static void propose_ahead(struct step *st, uint64_t set, uint64_t pending, enum 
 	v.grant.set = set;
 	v.grant.ahead = ahead;
 	v.pending = pending;
-	for (uint8_t i = 0; i < NODES_MAX; i++) {
-		if ((value_named(&v) & slot_bit(i)) == 0)
-			v.grant.host_life[i] = 0;
-	}
+	FOR_EACH_SLOT (i, ~value_named(&v))
+		v.grant.host_life[i] = 0;
 	register_propose(a, &v);
 }
 

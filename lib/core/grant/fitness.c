@@ -57,7 +57,7 @@ uint64_t fitness_patience_ms(const struct arb *a)
 	return (uint64_t)a->spread_ms + a->policy.dead_ms;
 }
 
-void fitness_watch_ring(struct arb *a, const struct choice *c, const struct contender *own)
+bool fitness_ring_yields(struct arb *a, const struct choice *c, const struct contender *own)
 {
 	bool less_fit = false;
 
@@ -68,10 +68,5 @@ void fitness_watch_ring(struct arb *a, const struct choice *c, const struct cont
 			   (o->fit_votes != 0 && o->consistent && choice_contends(a, o));
 	}
 	track_since(&a->leader.less_fit_ms, less_fit, a->now_ms);
-}
-
-bool fitness_ring_yields(const struct arb *a)
-{
-	return a->leader.less_fit_ms != 0 &&
-	       a->now_ms >= a->leader.less_fit_ms + fitness_patience_ms(a);
+	return less_fit && a->now_ms >= a->leader.less_fit_ms + fitness_patience_ms(a);
 }

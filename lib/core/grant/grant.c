@@ -288,8 +288,7 @@ static bool keep_grant(struct step *st, const struct choice *c)
 
 	if (own == NULL || holders_in(a, own) == 0 || own->superseded)
 		return false;
-	fitness_watch_ring(a, c, own);
-	if (fitness_ring_yields(a) || ring_has_split(a, c, own))
+	if (fitness_ring_yields(a, c, own) || ring_has_split(a, c, own))
 		return false;
 	a->leader.unsettled_ms = 0;
 	if (ahead_run(st, own) || await_classification(a) != 0)

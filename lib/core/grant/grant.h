@@ -60,10 +60,9 @@ void fitness_run(struct arb *a);
 bool fitness_proven(bool fit, uint32_t score, uint32_t score_max);
 /* How long another node may need to notice a failure that this node has noticed. */
 uint64_t fitness_patience_ms(const struct arb *a);
-/* As leader: track how long the granted ring `own` has been unfit while another ring was fit. */
-void fitness_watch_ring(struct arb *a, const struct choice *c, const struct contender *own);
-/* Has that lasted so long that the granted ring must yield? */
-bool fitness_ring_yields(const struct arb *a);
+/* As leader: has the granted ring `own` been unfit, while another ring was fit, for so long that it
+ * must yield? */
+bool fitness_ring_yields(struct arb *a, const struct choice *c, const struct contender *own);
 
 /* --- why.c: the reasons for a decision, for status */
 /* Record why the leader proposes a revocation in favour of w, a grant to w, or more holders in w.

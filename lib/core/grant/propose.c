@@ -106,10 +106,8 @@ void propose_revocation(struct arb *a, const struct contender *successor)
 	v.grant.ring = successor->view.ring;
 	v.grant.members = successor->view.members;
 	v.grant.set = 0;
-	for (uint8_t i = 0; i < NODES_MAX; i++) {
-		if ((v.pending & slot_bit(i)) == 0 || !RULE(a_revocation_keeps_host_lives))
-			v.grant.host_life[i] = 0;
-	}
+	FOR_EACH_SLOT (i, RULE(a_revocation_keeps_host_lives) ? ~v.pending : UINT64_MAX)
+		v.grant.host_life[i] = 0;
 	register_propose(a, &v);
 	a->leader.rival_since_ms = 0;
 }

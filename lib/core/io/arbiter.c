@@ -35,11 +35,7 @@ void arbiter_log_lost(struct step *st)
 
 static uint64_t mask_in_use(const struct arb *a)
 {
-	uint64_t mask = slot_map_used(&a->map);
-
-	if (a->own_slot != SLOT_NONE)
-		mask |= slot_bit(a->own_slot);
-	return mask;
+	return slot_map_used(&a->map) | (a->own_slot != SLOT_NONE ? slot_bit(a->own_slot) : 0);
 }
 
 /* A witness may lose the later blocks of a range, so each change begins a new range. That includes
@@ -139,14 +135,12 @@ void arbiter_run(struct step *st, struct arbiter *s)
 {
 	if ((s->phase != DISK_ADOPTING && s->phase != DISK_BEATING) || st->a->now_ms < s->due_ms)
 		return;
-	if (s->io == CYCLE_LATE) {
-		/* The failed write can no longer land. Find out whether it did, because other nodes
-		 * may have seen the block already, and a repeated write could tear it. */
+	/* A failed write can no longer land now. Find out whether it did, because other nodes
+	 * may have seen the block already, and a repeated write could tear it. */
+	if (s->io == CYCLE_LATE)
 		s->purpose = READ_FAILED;
+	if (s->io == CYCLE_LATE || s->io == CYCLE_READ_WAIT)
 		read_slots(st, s, mask_in_use(st->a));
-	} else if (s->io == CYCLE_READ_WAIT) {
-		read_slots(st, s, mask_in_use(st->a));
-	}
 }
 
 void arbiter_write_done(struct step *st, struct arbiter *s, const struct event_io *io)
@@ -449,7 +443,7 @@ enum read_result arbiter_read_done(struct step *st, struct arbiter *s, struct re
 {
 	struct arb *a = st->a;
 	const struct arbiter_set *set;
-	bool value_known;
+	enum membership membership = BELONGS;
 
 	if (s->io != CYCLE_READING || r->io.token != s->token || r->io.outcome == IO_UNKNOWN)
 		return READ_HANDLED;
@@ -464,17 +458,16 @@ enum read_result arbiter_read_done(struct step *st, struct arbiter *s, struct re
 		s->answered_ms = a->now_ms;
 	blocks_summarize(a, r);
 	set = newest_set(a, r);
-	value_known = r->scan.bal_slot != SLOT_NONE || a->set.count != 0;
-	switch (value_known ? arbiter_membership(a, s, set) : BELONGS) {
-	case NOT_KNOWN_YET:
+	if (r->scan.bal_slot != SLOT_NONE || a->set.count != 0)
+		membership = arbiter_membership(a, s, set);
+	if (membership == NOT_KNOWN_YET) {
 		read_again(a, s, false);
 		return READ_HANDLED;
-	case FOREIGN:
+	}
+	if (membership == FOREIGN) {
 		s->foreign = true;
 		step_log_arbiter(st, s, LOG_OTHER_SET, set->count, a->policy.arbiter_count);
 		return READ_BAD_ARBITER;
-	case BELONGS:
-		break;
 	}
 	return s->phase == DISK_ADOPTING ? READ_FOR_ADOPTION : check_read(st, s, r);
 }

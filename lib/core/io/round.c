@@ -22,10 +22,8 @@ void round_wake_at(struct arb *a, uint64_t at_ms)
 
 void round_now(struct arb *a)
 {
-	struct round *r = &a->round;
-
-	if (r->open)
-		r->again = true;
+	if (a->round.open)
+		a->round.again = true;
 	else
 		round_wake_at(a, a->now_ms);
 }
