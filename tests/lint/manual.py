@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 # In these pages each block of code is a sample, a list of commands, or a command with its answer.
 FOR_ADMINISTRATORS = ["README.md", *(f"doc/{name}.md" for name in (
-    "concepts", "install", "moving", "pacemaker", "procedures", "storage", "timing", "troubleshooting")),
+    "by-hand", "concepts", "install", "moving", "pacemaker", "procedures", "storage", "timing", "troubleshooting")),
     *sorted(glob.glob("doc/*.[578]"))]
 PAGES = sorted({*FOR_ADMINISTRATORS, *glob.glob("doc/*.md"), *glob.glob("tests/*/README.md")})
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# What scenarios are written with: steps, the set-up of the README, questions to the cluster, and its events.
+# What scenarios are written with: steps, the set-up, questions to the cluster, and its events.
 
 : "${lab:?}" "${shared:?}"
 conf=/etc/corosync/corosync.conf
@@ -178,7 +178,7 @@ steady() {
 
 # ---- changes
 
-# reconfigure SCRIPT: edit corosync.conf with sed, and reload it as doc/procedures.md says.
+# reconfigure SCRIPT: edit corosync.conf with sed, and reload it as doc/by-hand.md says.
 reconfigure() { both on sed -i -e "$1" $conf && on node1 qarbctl check && on node1 corosync-cfgtool -R; }
 
 # set_key KEY VALUE: in the section qarb.
@@ -254,13 +254,12 @@ set_up() {
 	on "$1" sh -c "cd && ${2:-qarb}/setup/machine ${role[*]}"
 }
 
-# add_qarb [TREE]: as the README says. The machines have no ssh, so the key is copied first.
+# add_qarb [TREE]: by hand, with the commands that every release has.
 add_qarb() {
 	step "the third machine becomes a witness" set_up arbiter "$@"
 	step "it makes a key" within 30 on arbiter test -s $key
-	step "the nodes get the key" both copy_key
 	step "qarb is installed on the nodes" both set_up "$@"
-	step "the witness gets a disk" follow README.md node1 '^qarbctl disk init '
-	step "pcs adds the quorum device" follow README.md node1 '^pcs quorum device add '
+	step "the witness gets a disk" follow doc/by-hand.md node1 '^qarbctl disk init '
+	step "pcs adds the quorum device" follow doc/by-hand.md node1 '^pcs quorum device add '
 	recovers
 }

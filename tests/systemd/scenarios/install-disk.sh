@@ -1,13 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The short way of doc/install.md, with packages and a disk; qarbd does its work within the sandbox of its unit.
+# doc/by-hand.md with packages and a disk; qarbd does its work within the sandbox of its unit.
 # Needs: own-cluster packages
 
 . "${here:?}/lab/packages.sh"
 . "$here/lab/disk.sh"
 
-short_way() { sed -n '/^## The short way/,/^## 1/s/^    //p' "${lab:?}/trees/qarb/doc/install.md"; }
-add_device() { manual node1 '^qarbctl disk init ' && manual node1 '^pcs quorum device add '; }
+add_device() { manual node1 '^qarbctl disk init .* DEVICE' && manual node1 '^pcs quorum device add .* disk='; }
 
 # Ask the kernel, because systemd ignores some settings where it cannot apply them.
 is_sandboxed() {
@@ -23,7 +22,7 @@ is_sandboxed() {
 # In a container qarbd does not open /proc/sysrq-trigger, and some kernels have none. So look at the mounts: all of /proc
 # must be there and writable, except the kernel's log and what lab/boot protects.
 may_use_sysrq() {
-	on node1 findmnt --task "$(main_pid node1)" -rn -o TARGET,OPTIONS >"$lab/mounts" && grep '^/proc rw' "$lab/mounts" &&
+	on node1 findmnt --task "$(main_pid node1)" -rn -o TARGET,OPTIONS >"${lab:?}/mounts" && grep '^/proc rw' "$lab/mounts" &&
 		! grep -E '^/proc\S* (ro|.*subset=)' "$lab/mounts" | grep -vE '^/proc/(kmsg|sys)[ /]'
 }
 
@@ -48,7 +47,7 @@ disk_returns() {
 add_with_watchdog() {
 	put node1 /usr/lib "$lab/trees/helpers/shim_watchdog.so" &&
 		on node1 sh -c "echo LD_PRELOAD=/usr/lib/shim_watchdog.so >/etc/default/qarbd" &&
-		on node2 mknod -m 600 /dev/watchdog-lab c 1 3 && manual node1 '^pcs quorum device add ' watchdog=/dev/watchdog-lab
+		on node2 mknod -m 600 /dev/watchdog-lab c 1 3 && manual node1 '^pcs quorum device add .* disk=' watchdog=/dev/watchdog-lab
 }
 
 outlives_watchdog() {
@@ -59,11 +58,9 @@ outlives_watchdog() {
 
 make_cluster
 step "the nodes have the disk" both give_disk
-step "the short way has at most five commands" [ "$(short_way | wc -l)" -le 5 ]
 step "the packages are installed, and start and enable nothing" both install_packages
 step "pcs adds the quorum device, and the disk is made" add_device
 recovers
-step "the last command of the short way says so" eval "manual node1 '^qarbctl status' | grep '^vote: YES'"
 step "qarbd runs in its sandbox" is_sandboxed
 step "the sandbox leaves /proc writable for sysrq" may_use_sysrq
 step "pcs shows the device" eval "pcs quorum device status | grep '^vote: YES'"
