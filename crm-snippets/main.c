@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* qarb-crm: keeps Pacemaker's constraints consistent with the quorum arbiter. */
-#include <stdio.h>
-#include <string.h>
-
 #include <crm/common/logging.h>
 
 #include "crm-snippets/crm.h"
@@ -33,10 +30,6 @@ int main(int argc, char **argv)
 	int code;
 
 	command_program = "qarb-crm";
-	if (argc > 1 && (strcmp(argv[1], "--version") == 0 || strcmp(argv[1], "-V") == 0)) {
-		(void)printf("qarb-crm %s\n", QARB_VERSION);
-		return command_end(COMMAND_DONE);
-	}
 	/* Make libcrmcommon log only errors. */
 	(void)crm_log_init("qarb-crm", LOG_ERR, FALSE, FALSE, 0, NULL, TRUE);
 	code = command_choose(main_commands, "", main_help, argc, argv);

@@ -447,14 +447,14 @@ static const char main_help[] =
 
 int main(int argc, char **argv)
 {
-	bool foreground = false, debug = false, version = false;
+	bool foreground = false, debug = false;
 #ifdef MUTANT_ENABLE
 	const char *mutant = NULL;
 #endif
 	const struct command_option options[] = {
 		{ .name = "foreground", .letter = 'f', .flag = &foreground },
 		{ .name = "debug", .letter = 'd', .flag = &debug },
-		{ .name = "version", .letter = 'V', .flag = &version },
+		{ .name = "version", .letter = 'V', .flag = &command_version_wanted },
 #ifdef MUTANT_ENABLE
 		{ .name = "mutant", .text = &mutant },
 #endif
@@ -469,10 +469,6 @@ int main(int argc, char **argv)
 	code = command_read(&line, &argc, &argv);
 	if (code != COMMAND_GO_ON)
 		return code;
-	if (version) {
-		(void)printf("qarb-fence-bridge %s\n", QARB_VERSION);
-		return COMMAND_DONE;
-	}
 #ifdef MUTANT_ENABLE
 	if (mutant != NULL && !mutant_select(mutant))
 		return command_refuse(COMMAND_USAGE, "--mutant=%s: no such fault", mutant);

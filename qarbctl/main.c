@@ -2,7 +2,6 @@
 /* qarbctl: chooses the command. */
 #include <fcntl.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "qarbctl/shared/ctl.h"
 
@@ -68,9 +67,5 @@ int main(int argc, char **argv)
 {
 	if (!command_fill_stdfds(O_RDONLY))
 		return COMMAND_FAILED;
-	if (argc > 1 && (strcmp(argv[1], "--version") == 0 || strcmp(argv[1], "-V") == 0)) {
-		(void)printf("qarbctl %s\n", QARB_VERSION);
-		return command_end(COMMAND_DONE);
-	}
 	return command_end(command_choose(main_commands, "", main_help, argc, argv));
 }

@@ -27,7 +27,6 @@ struct options {
 	bool foreground;
 	bool debug;
 	bool test;
-	bool version;
 	const char *config; /* NULL: not given */
 	const char *mutant;
 };
@@ -57,7 +56,7 @@ static int main_options(int argc, char **argv, struct options *o)
 		{ "debug", 'd', .flag = &o->debug },
 		{ "test", 't', .flag = &o->test },
 		{ "config", 'c', .text = &o->config },
-		{ "version", 'V', .flag = &o->version },
+		{ "version", 'V', .flag = &command_version_wanted },
 #ifdef MUTANT_ENABLE
 		{ "mutant", 0, .text = &o->mutant },
 #endif
@@ -70,10 +69,6 @@ static int main_options(int argc, char **argv, struct options *o)
 	status = command_read(&line, &argc, &argv);
 	if (status != COMMAND_GO_ON)
 		return status;
-	if (o->version) {
-		(void)printf("qarbd %s\n", QARB_VERSION);
-		return COMMAND_DONE;
-	}
 #ifdef MUTANT_ENABLE
 	/* Copy the name, because proc_name() overwrites the arguments. */
 	if (o->mutant != NULL && !mutant_select(strdup(o->mutant)))

@@ -97,7 +97,6 @@ int main(int argc, char **argv)
 				     .tls = true };
 	static const char *const off_on[] = { "off", "on", NULL };
 	char keys[PATH_MAX];
-	bool version = false;
 	const struct command_option options[] = {
 		{ "foreground", 'f', .flag = &o.foreground },
 		{ "state", 0, .text = &o.state },
@@ -109,7 +108,7 @@ int main(int argc, char **argv)
 		{ "old", 0, .flag = &o.old },
 		{ "force", 0, .flag = &o.force },
 		{ "output-as", 0, .form = &o.form, .allowed = "text, json or prometheus" },
-		{ "version", 'V', .flag = &version },
+		{ "version", 'V', .flag = &command_version_wanted },
 		{ 0 },
 	};
 	const struct command_line line = { "", main_help, options, 0, 2, NULL };
@@ -123,7 +122,5 @@ int main(int argc, char **argv)
 	o.own_keys = o.keys == NULL;
 	if (o.own_keys)
 		o.keys = keys;
-	if (version)
-		(void)printf("qarb-witness %s\n", QARB_VERSION);
-	return command_end(version ? COMMAND_DONE : run_command(&o, argc, argv));
+	return command_end(run_command(&o, argc, argv));
 }

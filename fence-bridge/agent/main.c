@@ -273,14 +273,13 @@ static int agent_read_arguments(struct agent_options *o, int argc, char **argv)
 {
 	static const char *const names[] = { "action", "plug", "power_timeout", "unsafe_silence" };
 	const char *values[ARRAY_SIZE(names)] = { NULL };
-	bool version = false;
 	const struct command_option options[] = {
 		{ .name = "action", .letter = 'o', .text = &values[0] },
 		{ .name = "plug", .letter = 'n', .text = &values[1] },
 		{ .name = "power-timeout", .letter = 't', .text = &values[2] },
 		{ .name = "unsafe-silence", .text = &values[3] },
 		{ .name = "verbose", .letter = 'v', .flag = &o->verbose },
-		{ .name = "version", .letter = 'V', .flag = &version },
+		{ .name = "version", .letter = 'V', .flag = &command_version_wanted },
 		{ .name = NULL },
 	};
 	const struct command_line line = { "", agent_help, options, 0, 0, NULL };
@@ -289,10 +288,6 @@ static int agent_read_arguments(struct agent_options *o, int argc, char **argv)
 	/* Not COMMAND_USAGE: from a fence agent, exit code 2 means that the node is off. */
 	if (code != COMMAND_GO_ON)
 		return code == COMMAND_DONE ? AGENT_SUCCEEDED : AGENT_FAILED;
-	if (version) {
-		(void)printf("fence_qarb %s\n", QARB_VERSION);
-		return AGENT_SUCCEEDED;
-	}
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
 		if (values[i] != NULL && options_set(o, names[i], values[i]) != RC_OK)
 			return command_refuse(AGENT_FAILED, "%s", o->error);

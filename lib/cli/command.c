@@ -19,6 +19,7 @@ enum { COMMAND_FIRST = 256 };
 enum { COMMAND_END_SIZE = 600 };
 
 const char *command_program = "qarbctl";
+bool command_version_wanted;
 
 __attribute__((format(printf, 2, 0))) static void command_print(const char *before,
 								const char *format, va_list ap)
@@ -66,6 +67,12 @@ static int command_misused(const char *name, const char *before, const char *wor
 {
 	return command_refuse(COMMAND_USAGE, "%s%s%s (see '%s %s%s--help')", before, word, after,
 			      command_program, name, name[0] != 0 ? " " : "");
+}
+
+static int command_version(void)
+{
+	(void)printf("%s %s\n", command_program, QARB_VERSION);
+	return COMMAND_DONE;
 }
 
 /* returns: COMMAND_GO_ON, or the exit code if the value is invalid. */
@@ -192,7 +199,7 @@ int command_read(const struct command_line *c, int *argc, char ***argv)
 	if (*argc < c->least)
 		return command_misused(c->name, "", c->needed,
 				       c->most == 1 ? " is needed" : " are needed");
-	return COMMAND_GO_ON;
+	return command_version_wanted ? command_version() : COMMAND_GO_ON;
 }
 
 int command_choose(const struct command_choice *choices, const char *group, const char *help,
@@ -206,6 +213,8 @@ int command_choose(const struct command_choice *choices, const char *group, cons
 		(void)fputs(help, stdout);
 		return COMMAND_DONE;
 	}
+	if (group[0] == 0 && (strcmp(argv[1], "--version") == 0 || strcmp(argv[1], "-V") == 0))
+		return command_version();
 	for (; choices->name != NULL; choices++)
 		if (strcmp(argv[1], choices->name) == 0)
 			return choices->run(argc - 1, argv + 1);

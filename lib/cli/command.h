@@ -64,6 +64,8 @@ struct command_line {
 
 /* The name of the program, which every error begins with. */
 extern const char *command_program;
+/* The flag for the option --version. command_read() then prints the version and is done. */
+extern bool command_version_wanted;
 
 /* Open /dev/null for each of the descriptors 0, 1 and 2 that is missing. Otherwise the next file,
  * such as a lock or a quorum disk, would get that number and receive the program's messages.
@@ -82,7 +84,7 @@ struct command_choice {
 	int (*run)(int argc, char **argv);
 };
 
-/* Run the command that argv[1] names.
+/* Run the command that argv[1] names. A program's top level also has --version.
  * in: group, the enclosing command, such as "disk", or "".
  * returns: the exit code. */
 int command_choose(const struct command_choice *choices, const char *group, const char *help,
