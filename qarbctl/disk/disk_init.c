@@ -229,17 +229,16 @@ static void check_content(struct init *i)
 	struct disk_header h;
 	char what[100];
 	enum rc rc = headwire_choose(disk_now, &h);
-	bool remains = disk_content_remains(disk_now);
+	bool valid = rc == RC_OK || rc == RC_PARTIAL, remains = disk_content_remains(disk_now);
 
-	if (rc == RC_OK || rc == RC_PARTIAL) {
-		if (!i->force)
-			check_quorum_disk(i, &h);
+	if (valid && i->force)
 		return;
-	}
+	if (valid)
+		check_quorum_disk(i, &h);
 	if (rc == RC_BADVERSION && !i->force)
 		disk_fail(COMMAND_UNSAFE, "quorum disk of a later format%s", i->hint);
 	/* An initialisation that was interrupted leaves slots without a header. */
-	if (remains && !i->force && !i->own)
+	if (remains && !valid && !i->force && !i->own)
 		disk_fail(COMMAND_UNSAFE, "quorum disk with a damaged header%s", i->hint);
 	/* A witness holds nothing but quorum disks. */
 	rc = i->facts.witness ? RC_OK
@@ -253,7 +252,7 @@ static void check_content(struct init *i)
 	/* libblkid knows neither sbd nor applications that keep their data on the bare device. */
 	if (disk_content_sbd(disk_now))
 		disk_fail(COMMAND_UNSAFE, "holds an sbd device%s", i->hint);
-	for (size_t at = 0; at < (remains ? HEADWIRE_SLOT_OFFSET : HEADWIRE_DISK_SIZE); at++)
+	for (size_t at = 0; !valid && at < (remains ? HEADWIRE_SLOT_OFFSET : HEADWIRE_DISK_SIZE); at++)
 		if (disk_now[at] != 0)
 			disk_fail(COMMAND_UNSAFE, "holds data of an unknown kind, at byte %zu%s",
 				  at, i->hint);
@@ -424,7 +423,7 @@ void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose pu
 		i.own = i.own || qarbd_uses(&present); /* under another address */
 	}
 	inspect(&i);
-	i.force = true;
+	i.force = i.facts.witness; /* lets the witness replace its disk */
 	if (purpose == DISK_RESET_OWN)
 		write_disk(&i, c);
 	disk_release();

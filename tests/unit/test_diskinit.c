@@ -314,6 +314,11 @@ static void setup_takes_only_a_disk_that_is_known_to_be_this_clusters(void **sta
 	assert_string_equal(again.label, "unit");
 	assert_int_equal(prepare(DISK_CHECK_NEW), 0);
 
+	/* The superblock of some formats lies behind the header. */
+	assert_true(fixture_put(path, "\1\0\0\0\xff", 5, 1024));
+	assert_true(fixture_put(path, "SWAPSPACE2", 10, 65536 - 10));
+	refused(prepare(DISK_RESET_OWN), 4, "holds a signature (swap)");
+
 	assert_int_equal(disk("init", "--lab", "--force", "--label=x", "--cluster=other",
 			      "--config", conf, path, NULL),
 			 0);
