@@ -49,7 +49,8 @@ static _Alignas(BLKDEV_ALIGN) uint8_t images[2][HEADWIRE_DISK_SIZE];
 uint8_t *const disk_now = images[0], *const disk_then = images[1];
 struct disk_device disk_device = { .fd = -1, .hold_fd = -1 };
 
-const char *disk_rc_text(enum rc rc)
+/* in: rc, the result of the last blkdev call. returns: the most specific error text. */
+static const char *disk_rc_text(enum rc rc)
 {
 	if (rc != RC_OK && blknet_why()[0] != 0)
 		return blknet_why();
@@ -138,14 +139,16 @@ void disk_read(uint8_t *data, size_t size, uint64_t offset)
 	disk_require(blkdev_read(disk_device.fd, data, size, offset));
 }
 
-enum rc disk_write_verified(int fd, const uint8_t *data, uint8_t *back, size_t size,
-			    uint64_t offset)
+void disk_write(size_t size, size_t offset, const char *failure)
 {
-	enum rc rc = blkdev_write(fd, data, size, offset);
+	enum rc rc = blkdev_write(disk_device.fd, disk_then + offset, size, offset);
 
 	if (rc == RC_OK)
-		rc = blkdev_read(fd, back, size, offset);
-	return rc == RC_OK && memcmp(data, back, size) != 0 ? RC_BADSUM : rc;
+		rc = blkdev_read(disk_device.fd, disk_now + offset, size, offset);
+	if (rc != RC_OK)
+		disk_fail(COMMAND_FAILED, "%s: %s", failure, disk_rc_text(rc));
+	if (memcmp(disk_then + offset, disk_now + offset, size) != 0)
+		disk_fail(COMMAND_FAILED, "the data read back differs from what was written");
 }
 
 int disk_load(const char *word, struct disk_header *h)
@@ -172,7 +175,8 @@ int disk_load(const char *word, struct disk_header *h)
 	rc = headwire_choose(disk_now, h);
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return command_refuse(COMMAND_FAILED, "%s: no quorum disk: %s", device,
-				      disk_content_why(disk_now, rc));
+				      disk_content_mixed_headers(disk_now) ? DISK_MIXED_HEADERS
+									   : rc_text(rc));
 	if (facts.size >= HEADWIRE_DISK_SIZE)
 		return COMMAND_DONE;
 	return command_refuse(COMMAND_FAILED, "%s: truncated: %llu bytes, a quorum disk has %d",

@@ -63,18 +63,13 @@ void disk_close(void);
 /* Close both descriptors. */
 void disk_release(void);
 void disk_read(uint8_t *data, size_t size, uint64_t offset);
+/* Write a part of disk_then, and verify it in disk_now.  in: failure, begins the message. */
+void disk_write(size_t size, size_t offset, const char *failure);
 /* in: rc, of a call that has opened or read the device. */
 void disk_require(enum rc rc);
 /* The message is printed after the device's path. */
 _Noreturn void disk_fail(int exit_code, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
-
-/* Write data and read it back. out: back, size bytes.
- * returns: RC_BADSUM if they differ, otherwise as blkdev_write(). */
-RC_MUST_CHECK enum rc disk_write_verified(int fd, const uint8_t *data, uint8_t *back, size_t size,
-					  uint64_t offset);
-/* in: rc, the result of the last blkdev call. returns: the most specific error text. */
-const char *disk_rc_text(enum rc rc);
 
 /* Read a quorum disk into disk_now. The disk becomes disk_device, and is closed again.
  * in: word, a DEVICE argument.  out: h.  returns: the exit code; the reason was printed. */
@@ -119,9 +114,7 @@ uint32_t disk_content_states(const uint8_t *disk, const struct disk_header *h);
 enum rc disk_content_header(const uint8_t *disk, uint32_t copy);
 /* Both copies of the header verify, but they belong to different disks. */
 bool disk_content_mixed_headers(const uint8_t *disk);
-/* in: rc of headwire_choose(), neither RC_OK nor RC_PARTIAL.
- * returns: why this is not a quorum disk. */
-const char *disk_content_why(const uint8_t *disk, enum rc rc);
+#define DISK_MIXED_HEADERS "the two copies of the header belong to different disks"
 
 /* Search for the signature of a filesystem, partition table or other format, using libblkid.
  * out: what, such as "a filesystem (ext4)". If it is NULL, every signature is removed instead.

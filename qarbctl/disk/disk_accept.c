@@ -2,6 +2,7 @@
 /* `qarbctl disk accept`: chooses which of several disks with the same label this node uses. */
 #include <errno.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "qarbctl/disk/disk.h"
@@ -26,35 +27,13 @@ void disk_replace(const char *device, const struct disk_header *h)
 			     device, strerror(errno), h->label);
 }
 
-/* Read the header of a disk of this cluster. */
-static void read_header(struct disk_header *h)
-{
-	static struct config d;
-	struct blkdev_facts facts;
-	enum rc rc;
-
-	disk_open(false);
-	disk_require(blkdev_inspect(disk_device.fd, &facts));
-	if (facts.regular)
-		disk_fail(COMMAND_FAILED,
-			  "a regular file: only block devices are found by their label");
-	rc = blkdev_read_header(disk_device.fd, h);
-	if (rc == RC_BADMAGIC)
-		disk_fail(COMMAND_FAILED, "no quorum disk");
-	if (rc != RC_PARTIAL)
-		disk_require(rc);
-	disk_close();
-	(void)disk_defaults_read(CTL_CONFIG, false, &d);
-	if (d.cluster_name[0] != 0 && strcmp(d.cluster_name, h->cluster_name) != 0)
-		disk_fail(COMMAND_FAILED, "belongs to cluster '%s', but this node belongs to '%s'",
-			  h->cluster_name, d.cluster_name);
-}
-
 int disk_accept_main(int argc, char **argv)
 {
 	const struct command_line line = { "disk accept", disk_help, NULL, 1, 1, "one DEVICE" };
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
+	static struct config c;
 	struct disk_header h;
+	struct stat st;
 
 	ctl_parse(&line, &argc, &argv);
 	if (witnessaddr_is(argv[0]))
@@ -63,8 +42,14 @@ int disk_accept_main(int argc, char **argv)
 				      argv[0]);
 	if (geteuid() != 0)
 		return command_refuse(COMMAND_NOT_PERMITTED, "not permitted: this needs root");
-	ctl_require(disk_target(CTL_CONFIG, argv[0], NULL));
-	read_header(&h);
+	ctl_require(disk_load(argv[0], &h));
+	if (stat(argv[0], &st) == 0 && S_ISREG(st.st_mode))
+		disk_fail(COMMAND_FAILED,
+			  "a regular file: only block devices are found by their label");
+	(void)disk_defaults_read(CTL_CONFIG, false, &c);
+	if (c.cluster_name[0] != 0 && strcmp(c.cluster_name, h.cluster_name) != 0)
+		disk_fail(COMMAND_FAILED, "belongs to cluster '%s', but this node belongs to '%s'",
+			  h.cluster_name, c.cluster_name);
 	if (blkdev_remember(NULL, h.label, h.cluster_name, h.facts.uuid) != RC_OK)
 		disk_fail(COMMAND_FAILED, "the state directory cannot be written: %s",
 			  strerror(errno));

@@ -58,13 +58,6 @@ bool disk_content_mixed_headers(const uint8_t *disk)
 	       disk_content_header(disk, 0) == RC_OK;
 }
 
-const char *disk_content_why(const uint8_t *disk, enum rc rc)
-{
-	if (disk_content_mixed_headers(disk))
-		return "the two copies of the header belong to different disks";
-	return rc_text(rc);
-}
-
 static void describe_signature(blkid_probe probe, char *what, size_t size)
 {
 	const char *type = "";

@@ -252,51 +252,38 @@ static void check_content(struct init *i)
 	/* libblkid knows neither sbd nor applications that keep their data on the bare device. */
 	if (disk_content_sbd(disk_now))
 		disk_fail(COMMAND_UNSAFE, "holds an sbd device%s", i->hint);
-	for (size_t at = 0; !valid && at < (remains ? HEADWIRE_SLOT_OFFSET : HEADWIRE_DISK_SIZE); at++)
+	for (size_t at = 0; !valid && at < (remains ? HEADWIRE_SLOT_OFFSET : HEADWIRE_DISK_SIZE);
+	     at++)
 		if (disk_now[at] != 0)
 			disk_fail(COMMAND_UNSAFE, "holds data of an unknown kind, at byte %zu%s",
 				  at, i->hint);
 }
 
-/* Build the initial disk: nothing is granted, and every node is pending, which means that it may
- * still have an old vote (doc/protocol.md#the-register).
- * out: disk, HEADWIRE_DISK_SIZE bytes. */
-static void make_image(const struct disk_header *h, uint8_t *disk)
+/* On a new disk nothing is granted, and every node is pending, which means that it may still have
+ * an old vote (doc/protocol.md#the-register). The header is erased first and written last, so that
+ * a partly written disk is not taken for a quorum disk. */
+static void write_image(const struct disk_header *h)
 {
 	const struct slot_map *map = &h->facts.map;
 	struct slot s = { .state = SLOT_NEVER, .cast = CAST_UNKNOWN };
 
-	memset(disk, 0, HEADWIRE_DISK_SIZE);
+	memset(disk_then, 0, HEADWIRE_DISK_SIZE);
+	disk_write(HEADWIRE_SLOT_OFFSET, 0, "writing");
 	s.value.pending = slot_map_used(map);
 	s.value.map = *map;
 	for (uint32_t n = 0; n < map->count; n++) {
 		s.node_id = map->node_id[n];
 		for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
-			slotwire_encode(&s, h->facts.uuid, n, copy, disk + disk_slot_at(n, copy));
+			slotwire_encode(&s, h->facts.uuid, n, copy,
+					disk_then + disk_slot_at(n, copy));
 	}
+	disk_write(HEADWIRE_DISK_SIZE - HEADWIRE_SLOT_OFFSET, HEADWIRE_SLOT_OFFSET, "writing");
 	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++)
-		headwire_encode(h, copy, disk + (size_t)copy * HEADWIRE_SIZE);
-}
-
-/* The header is written last, so that a partly written disk is not taken for a quorum disk. */
-static enum rc write_image(const struct disk_header *h, int fd)
-{
-	const size_t head = HEADWIRE_SLOT_OFFSET;
-	enum rc rc;
-
-	make_image(h, disk_now);
-	memset(disk_then, 0, head);
-	rc = blkdev_write(fd, disk_then, head, 0);
-	if (rc == RC_OK)
-		rc = disk_write_verified(fd, disk_now + head, disk_then + head,
-					 HEADWIRE_DISK_SIZE - head, head);
-	if (rc == RC_OK)
-		rc = blkdev_write(fd, disk_now, head, 0);
-	if (rc == RC_OK)
-		rc = blkdev_read(fd, disk_then, HEADWIRE_DISK_SIZE, 0);
-	if (rc == RC_OK && memcmp(disk_now, disk_then, HEADWIRE_DISK_SIZE) != 0)
-		rc = RC_BADSUM;
-	return rc;
+		headwire_encode(h, copy, disk_then + (size_t)copy * HEADWIRE_SIZE);
+	disk_write(HEADWIRE_SLOT_OFFSET, 0, "writing");
+	disk_read(disk_now, HEADWIRE_DISK_SIZE, 0);
+	if (memcmp(disk_now, disk_then, HEADWIRE_DISK_SIZE) != 0)
+		disk_fail(COMMAND_FAILED, "the data read back differs from what was written");
 }
 
 /* The other nodes use the header's timings for a node until that node has published its own. */
@@ -325,8 +312,6 @@ static void write_disk(const struct init *i, const struct config *c)
 						 .map.count = c->nodes.count } };
 	struct disk_header *h = &header;
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
-	enum rc rc;
-	int fd;
 
 	(void)snprintf(h->label, sizeof(h->label), "%s", i->label);
 	(void)snprintf(h->cluster_name, sizeof(h->cluster_name), "%s", i->cluster);
@@ -337,18 +322,14 @@ static void write_disk(const struct init *i, const struct config *c)
 	h->facts.uuid[6] = (uint8_t)((h->facts.uuid[6] & 0x0f) | 0x40);
 	h->facts.uuid[8] = (uint8_t)((h->facts.uuid[8] & 0x3f) | 0x80);
 
-	errno = 0;
+	errno = EIO;
 	if (i->force && !i->facts.witness &&
 	    disk_content_signature(disk_device.path, NULL, 0) != RC_OK)
 		disk_fail(COMMAND_FAILED, "the old signatures on it could not be removed: %s",
-			  disk_rc_text(RC_IO));
-	disk_require(blkdev_open_new(disk_device.path, i->force, &fd));
-	rc = write_image(h, fd);
-	blkdev_close(fd);
-	if (rc == RC_BADSUM)
-		disk_fail(COMMAND_FAILED, "the data read back differs from what was written");
-	if (rc != RC_OK)
-		disk_fail(COMMAND_FAILED, "writing: %s", disk_rc_text(rc));
+			  strerror(errno));
+	disk_require(blkdev_open_new(disk_device.path, i->force, &disk_device.fd));
+	write_image(h);
+	disk_close();
 	warn_of_timings(i, h);
 	headwire_uuid_text(h->facts.uuid, uuid);
 	(void)printf("%s: quorum disk '%s' of cluster '%s', %u nodes, uuid %s\n", disk_device.path,

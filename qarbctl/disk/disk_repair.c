@@ -150,7 +150,6 @@ static void repair_header(struct repair *r)
 {
 	struct disk_header ignored;
 	uint32_t bad = disk_content_header(disk_now, 0) == RC_OK ? 1 : 0;
-	enum rc rc;
 
 	if (headwire_choose(disk_now, &ignored) == RC_OK) {
 		(void)printf("%s: both copies of the header are good\n", disk_device.path);
@@ -162,12 +161,8 @@ static void repair_header(struct repair *r)
 			  "the disk has format %u, but this program writes format %d; repair the "
 			  "header with a later release",
 			  r->h.version, HEADWIRE_VERSION);
-	headwire_encode(&r->h, bad, disk_then);
-	rc = disk_write_verified(disk_device.fd, disk_then, disk_now, HEADWIRE_SIZE,
-				 (uint64_t)bad * HEADWIRE_SIZE);
-	if (rc != RC_OK)
-		disk_fail(COMMAND_FAILED, "header copy %u could not be written: %s", bad,
-			  disk_rc_text(rc));
+	headwire_encode(&r->h, bad, disk_then + (size_t)bad * HEADWIRE_SIZE);
+	disk_write(HEADWIRE_SIZE, (size_t)bad * HEADWIRE_SIZE, "the header could not be written");
 	(void)printf("%s: header copy %u restored from copy %u\n", disk_device.path, bad, 1 - bad);
 }
 
@@ -258,7 +253,6 @@ static void write_slot(struct repair *r, uint32_t slot_index)
 {
 	size_t offset = disk_slot_at(slot_index, 0);
 	struct slot s;
-	enum rc rc;
 
 	/* Another node may have changed the disk meanwhile: use what is there now. */
 	disk_read(disk_now, HEADWIRE_DISK_SIZE, 0);
@@ -271,11 +265,7 @@ static void write_slot(struct repair *r, uint32_t slot_index)
 	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
 		slotwire_encode(&s, r->h.facts.uuid, slot_index, copy,
 				disk_then + disk_slot_at(slot_index, copy));
-	rc = disk_write_verified(disk_device.fd, disk_then + offset, disk_now + offset, SLOT_SIZE,
-				 offset);
-	if (rc != RC_OK)
-		disk_fail(COMMAND_FAILED, "slot %u could not be written: %s", slot_index,
-			  disk_rc_text(rc));
+	disk_write(SLOT_SIZE, offset, "the slot could not be written");
 	(void)printf(
 		"slot %u of node %u cleared: nothing granted, all nodes pending, ballot %llu.%u\n",
 		slot_index, r->node_id, (unsigned long long)s.mbal.counter, s.mbal.node_id);
@@ -337,7 +327,7 @@ static void load_disk(struct repair *r)
 		disk_require(blkdev_check_unused(disk_device.path));
 	rc = headwire_choose(disk_now, &r->h);
 	if (disk_content_mixed_headers(disk_now))
-		disk_fail(COMMAND_UNSAFE, "%s", disk_content_why(disk_now, rc));
+		disk_fail(COMMAND_UNSAFE, DISK_MIXED_HEADERS);
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		disk_fail(COMMAND_FAILED,
 			  "no copy of a header verifies (%s), so it cannot be restored; see "
