@@ -292,10 +292,11 @@ static bool act_publish(void)
 		       change_write(PVE_CONFIG, node_raise_version(to->text, pve), 0640);
 	if (!change_write(CTL_CONFIG, to->text, 0644))
 		return false;
-	/* If the tool fails, or would wait for a lost node, act_write() does its work. */
-	if ((flags & FLAG_LOST) == 0 &&
-	    (access(PCS_HOSTS, F_OK) != 0 || !CHANGE_ASK("pcs", "cluster", "sync", "corosync")))
-		(void)CHANGE_ASK("crm", "corosync", "push");
+	/* Both tools wait a minute for a dead node. If they fail, act_write() does their work. */
+	if ((flags & FLAG_LOST) == 0 && access(PCS_HOSTS, F_OK) == 0)
+		(void)CHANGE_ASK("timeout", "10", "pcs", "cluster", "sync", "corosync");
+	else if ((flags & FLAG_LOST) == 0)
+		(void)CHANGE_ASK("timeout", "10", "crm", "corosync", "push");
 	return true;
 }
 

@@ -144,7 +144,7 @@ static void a_second_run_changes_nothing(void **state)
 	begin(two_node);
 	put_everywhere("/var/lib/pcsd/known-hosts", "");
 	demand(setup("--yes", "witness:w3") == 0 && is_done() && said("cold_start: last"));
-	demand(strstr(mock->log, "node1: pcs cluster sync corosync") != NULL);
+	demand(strstr(mock->log, "node1: timeout 10 pcs cluster sync corosync") != NULL);
 	demand(strstr(mock->log, "maintenance") == NULL);
 	demand(mock_text(1, "/etc/systemd/system/corosync-qdevice.service") != NULL);
 	demand(strstr(mock->node[1].loaded, "name: node2") != NULL);
