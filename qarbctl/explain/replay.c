@@ -5,15 +5,12 @@
  */
 #include <errno.h>
 #include <inttypes.h>
-#include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "base/crc32c.h"
-#include "base/util.h"
 #include "core/arb.h"
 #include "qarbctl/shared/ctl.h"
 #include "wire/traceline.h"
@@ -113,35 +110,12 @@ static bool replay_restart(struct replay *r)
 	return true;
 }
 
-/* The core trusts its state, so a damaged snapshot can crash it. */
-static void replay_crashed(int signal_number)
-{
-	static const char text[] = "qarbctl: replay: the trace cannot be replayed: its snapshot is "
-				   "damaged\n";
-
-	(void)signal_number;
-	(void)!write(STDERR_FILENO, text, sizeof(text) - 1);
-	_exit(COMMAND_FAILED);
-}
-
-/* in: text, the snapshot line after its size field. returns: whether the checksum is right.
- * Older traces have no checksum. For those, a crash is reported as a damaged snapshot. */
-static bool replay_verifies(const struct replay *r, const char *text)
-{
-	static const int signals[] = { SIGSEGV, SIGBUS, SIGABRT, SIGFPE, SIGILL };
-	uint32_t sum;
-
-	if (sscanf(text, "crc=%" SCNx32, &sum) == 1)
-		return sum == crc32c_sum(&r->arb, sizeof(r->arb));
-	for (size_t i = 0; i < ARRAY_SIZE(signals); i++)
-		(void)signal(signals[i], replay_crashed);
-	return true;
-}
-
-/* A trace may begin with the whole state, in the memory layout of this version. */
+/* A trace may begin with the whole state, in the memory layout of this version. The core trusts its
+ * state, so the checksum must be right. */
 static bool replay_snapshot(struct replay *r, const char *line, size_t length)
 {
 	char head[128];
+	uint32_t sum;
 	const char *data = strstr(line, " data=");
 
 	(void)snprintf(head, sizeof(head), "snapshot version=%s size=%zu ", QARB_VERSION,
@@ -153,7 +127,8 @@ static bool replay_snapshot(struct replay *r, const char *line, size_t length)
 						   "use that version's qarbctl");
 	data += strlen(" data=");
 	if (!tracesnap_read(data, (size_t)(line + length - data), &r->arb, sizeof(r->arb)) ||
-	    !replay_verifies(r, line + strlen(head)))
+	    sscanf(line + strlen(head), "crc=%" SCNx32, &sum) != 1 ||
+	    sum != crc32c_sum(&r->arb, sizeof(r->arb)))
 		return replay_stop(r->line_number, "the snapshot is damaged");
 	return replay_restart(r);
 }

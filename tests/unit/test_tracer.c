@@ -247,7 +247,7 @@ static void a_trace_from_a_snapshot_on_replays(void **state)
 }
 
 /* Write a trace that begins with a snapshot of the state, and a tick after it.
- * in: sum, whether it has one, as those of the first versions do not. */
+ * in: sum, whether it has one. */
 static void snapshot_and_tick(bool sum)
 {
 	static char text[1 << 22];
@@ -281,24 +281,11 @@ static void a_damaged_snapshot_is_refused(void **state)
 	assert_int_equal(replay(), COMMAND_FAILED);
 }
 
-static void a_damaged_snapshot_without_a_sum_ends_in_a_refusal(void **state)
+static void a_snapshot_without_a_sum_is_refused(void **state)
 {
-	int status = 0;
-	pid_t pid;
-
 	(void)state;
 	snapshot_and_tick(false);
-	assert_int_equal(replay(), COMMAND_DONE);
-	/* A number of disks far above what there is room for. */
-	arb->configured = true;
-	arb->policy.arbiter_count = 0x1010101;
-	snapshot_and_tick(false);
-	pid = fork();
-	if (pid == 0)
-		_exit(replay());
-	assert_int_equal(waitpid(pid, &status, 0), pid);
-	assert_true(WIFEXITED(status));
-	assert_int_equal(WEXITSTATUS(status), COMMAND_FAILED);
+	assert_int_equal(replay(), COMMAND_FAILED);
 }
 
 static void a_full_queue_ends_the_trace_until_a_snapshot(void **state)
@@ -356,8 +343,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(a_trace_without_a_beginning_is_refused, start, end),
 		cmocka_unit_test_setup_teardown(a_trace_from_a_snapshot_on_replays, start, end),
 		cmocka_unit_test_setup_teardown(a_damaged_snapshot_is_refused, start, end),
-		cmocka_unit_test_setup_teardown(a_damaged_snapshot_without_a_sum_ends_in_a_refusal,
-						start, end),
+		cmocka_unit_test_setup_teardown(a_snapshot_without_a_sum_is_refused, start, end),
 		cmocka_unit_test_setup_teardown(a_full_queue_ends_the_trace_until_a_snapshot, start,
 						end),
 		cmocka_unit_test_setup_teardown(a_line_cut_by_a_crash_ends_the_trace, start, end),
