@@ -5,10 +5,8 @@
 #include <string.h>
 
 #include "base/number.h"
-#include "base/util.h"
 #include "client/ipc_request.h"
 #include "qarbctl/shared/ctl.h"
-#include "cli/emit.h"
 #include "qarbctl/explain/explain.h"
 
 enum {
@@ -43,11 +41,10 @@ struct explain_options {
 	enum command_form output;
 	struct emit json;
 	struct config *c;
-	struct explain *x;
 	struct explain_split state; /* of the nodes before each split, and the parts of --split */
-	uint32_t unfit_same;	    /* splits whose winner stays the same if no node is fit */
-	uint32_t unfit_other;
-	bool doubled; /* two parts of some split had the vote */
+	bool fitness;		    /* show what heuristics would change */
+	uint32_t unfit_other;	    /* splits that have another winner if no node is fit */
+	bool doubled;		    /* two parts of some split had the vote */
 };
 
 /* in: option, for the error message. returns: as ctl_find_node(). */
@@ -83,32 +80,17 @@ static struct members parse_nodes(const struct config *c, const char *option, co
 	return nodes;
 }
 
-/* in: text, such as 1,2/3,4. */
-static void parse_split(const struct config *c, const char *text, struct explain_split *s)
-{
-	struct members taken = { 0 };
-
-	/* No node is in two parts, so there are at most NODES_MAX parts. */
-	for (char *rest = strdupa(text); rest != NULL;) {
-		struct members part = parse_nodes(c, "--split", strsep(&rest, "/"), &taken);
-
-		s->part[s->count++] = part;
-	}
-}
-
 static void parse_weights(const struct explain_options *o, uint32_t weight[NODES_MAX])
 {
 	for (uint32_t k = 0; k < o->weights.count; k++) {
-		char word[NAME_SIZE];
 		const char *text = o->weights.value[k];
 		const char *value = strrchr(text, '=');
 		uint32_t i = o->c->nodes.count;
 		uint64_t n;
 
-		if (value != NULL) {
-			(void)snprintf(word, sizeof(word), "%.*s", (int)(value - text), text);
-			i = find_node(o->c, "--weight", word);
-		}
+		if (value != NULL)
+			i = find_node(o->c, "--weight",
+				      status_text("%.*s", (int)(value - text), text));
 		if (i == o->c->nodes.count || !number_read(value + 1, UINT32_MAX, &n))
 			COMMAND_FAIL(COMMAND_USAGE,
 				     "--weight: '%s' is not ID=N, where ID is in the node list",
@@ -237,7 +219,7 @@ static uint32_t explain_case(struct explain_options *o, const char *first,
 {
 	struct explain_result r;
 
-	explain_run(o->x, s, &r);
+	explain_run(s, &r);
 	o->doubled = o->doubled || r.doubled;
 	if (o->output == FORM_JSON)
 		show_json(o, s, &r);
@@ -250,53 +232,26 @@ static uint32_t explain_case(struct explain_options *o, const char *first,
 static void only_fit(const struct explain_options *o, struct explain_split *s, uint32_t fit)
 {
 	memset(&s->unfit, 0, sizeof(s->unfit));
-	for (uint32_t i = 0; i < o->c->nodes.count; i++) {
-		uint32_t node_id = o->c->nodes.node_id[i];
-
-		if (fit == s->count || !members_contain(&s->part[fit], node_id))
-			(void)members_add(&s->unfit, node_id);
-	}
-}
-
-/* Show what heuristics would change. */
-static void explain_fitness(struct explain_options *o, struct explain_split *s, uint32_t winner)
-{
-	char first[NODES_MAX * 12 + 32];
-
-	for (uint32_t k = 0; k < s->count; k++) {
-		if (k == winner)
-			continue;
-		only_fit(o, s, k);
-		(void)snprintf(first, sizeof(first), "  if only %s is fit",
-			       parts_text(&s->part[k], 1));
-		(void)explain_case(o, first, s);
-	}
-	only_fit(o, s, s->count);
-	if (explain_case(o, NULL, s) == winner)
-		o->unfit_same++;
-	else
-		o->unfit_other++;
+	for (uint32_t i = 0; i < o->c->nodes.count; i++)
+		if (fit == s->count || !members_contain(&s->part[fit], o->c->nodes.node_id[i]))
+			(void)members_add(&s->unfit, o->c->nodes.node_id[i]);
 }
 
 static void explain_one(struct explain_options *o, struct explain_split *s)
 {
-	uint32_t winner;
+	uint32_t winner = explain_case(o, parts_text(s->part, s->count), s);
 
-	winner = explain_case(o, parts_text(s->part, s->count), s);
-	if (o->c->heuristics.count != 0 && o->state.unfit.count == 0)
-		explain_fitness(o, s, winner);
-}
-
-static void explain_end(const struct explain_options *o)
-{
-	if (o->output != FORM_TEXT || o->unfit_same + o->unfit_other == 0)
+	if (!o->fitness)
 		return;
-	if (o->unfit_other == 0)
-		(void)printf("If no node is fit, each split has the same result as above.\n");
-	else
-		(void)printf("If no node is fit, %u of these splits have a different result: see "
-			     "--unfit.\n",
-			     o->unfit_other);
+	for (uint32_t k = 0; k < s->count; k++) {
+		if (k == winner)
+			continue;
+		only_fit(o, s, k);
+		(void)explain_case(
+			o, status_text("  if only %s is fit", parts_text(&s->part[k], 1)), s);
+	}
+	only_fit(o, s, s->count);
+	o->unfit_other += explain_case(o, NULL, s) != winner;
 }
 
 /* Show all splits that extend s, which has the nodes before node i. Each node joins one of the
@@ -317,16 +272,18 @@ static void explain_all(struct explain_options *o, const struct explain_split *s
 
 static int explain_config(struct explain_options *o)
 {
-	struct explain_split s;
+	struct explain_split *s = &o->state;
 	uint32_t weight[NODES_MAX] = { 0 };
+	struct members taken = { 0 };
 
 	parse_weights(o, weight);
-	o->state.unfit = parse_nodes(o->c, "--unfit", o->unfit, &(struct members){ 0 });
-	o->state.unable = parse_nodes(o->c, "--standby", o->standby, &(struct members){ 0 });
-	o->state.last = parse_nodes(o->c, "--cold", o->cold, &(struct members){ 0 });
-	if (o->split != NULL)
-		parse_split(o->c, o->split, &o->state);
-	else if (o->c->nodes.count < 2 || o->c->nodes.count > EXPLAIN_ALL_MAX)
+	s->unfit = parse_nodes(o->c, "--unfit", o->unfit, &(struct members){ 0 });
+	s->unable = parse_nodes(o->c, "--standby", o->standby, &(struct members){ 0 });
+	s->last = parse_nodes(o->c, "--cold", o->cold, &(struct members){ 0 });
+	/* No node is in two parts, so there are at most NODES_MAX parts. */
+	for (char *rest = o->split != NULL ? strdupa(o->split) : NULL; rest != NULL; s->count++)
+		s->part[s->count] = parse_nodes(o->c, "--split", strsep(&rest, "/"), &taken);
+	if (o->split == NULL && (o->c->nodes.count < 2 || o->c->nodes.count > EXPLAIN_ALL_MAX))
 		return command_refuse(COMMAND_USAGE,
 				      "the cluster has %u nodes; all splits can be shown only for "
 				      "2 to %d nodes: use --split",
@@ -336,24 +293,26 @@ static int explain_config(struct explain_options *o)
 				      "no arbiter is configured, so no node can get the vote");
 	if (o->live)
 		take_live(o, weight);
-	s = o->state;
-	o->x = explain_new(o->c, weight);
-	if (o->x == NULL)
-		return command_refuse(
-			COMMAND_FAILED,
-			"the nodes do not get the vote even without a split (or memory ran out)");
+	o->fitness = o->c->heuristics.count != 0 && o->state.unfit.count == 0;
+	if (!explain_begin(&o->c->policy, &o->c->nodes, weight))
+		return command_refuse(COMMAND_FAILED,
+				      "the nodes do not get the vote even without a split");
 	if (o->output == FORM_JSON) {
 		emit_begin(&o->json, FORM_JSON, stdout, NULL);
 		emit_list(&o->json, NULL);
 	}
 	if (o->split != NULL)
-		explain_one(o, &s);
+		explain_one(o, s);
 	else
-		explain_all(o, &s, 0);
-	explain_end(o);
+		explain_all(o, s, 0);
 	if (o->output == FORM_JSON)
 		emit_end(&o->json);
-	explain_free(o->x);
+	else if (o->unfit_other != 0)
+		(void)printf("If no node is fit, %u of these splits have a different result: see "
+			     "--unfit.\n",
+			     o->unfit_other);
+	else if (o->fitness)
+		(void)printf("If no node is fit, each split has the same result as above.\n");
 	if (!o->doubled)
 		return COMMAND_DONE;
 	return command_refuse(COMMAND_FAILED, "two parts of a split have the vote at once: this is "

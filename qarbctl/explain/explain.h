@@ -27,20 +27,17 @@ struct explain_result {
 	uint64_t after_ms;   /* time from the split until the last node of the winner polls yes */
 };
 
-struct explain;
+/* Start all nodes in one ring. in: weight, indexed like the list.
+ * returns: whether all of them got the vote. */
+bool explain_begin(const struct policy *p, const struct nodelist *list, const uint32_t *weight);
+/* Simulate one split. Every call begins with the ring of explain_begin(). */
+void explain_run(const struct explain_split *s, struct explain_result *r);
 
-/* Start all nodes of c in one ring, and wait until all have the vote. in: weight, indexed like c's
- * nodes. returns: a simulation for explain_free(); NULL if out of memory or a node gets no vote. */
-struct explain *explain_new(const struct config *c, const uint32_t weight[NODES_MAX]);
-void explain_free(struct explain *x);
-
-/* Simulate one split. Every call begins with all nodes in one ring. */
-void explain_run(struct explain *x, const struct explain_split *s, struct explain_result *r);
-
-/* Take the state of the members from a running cluster. out: weight, indexed like `nodes`. */
-void explain_adopt(const struct health *h, const struct nodelist *nodes, uint32_t weight[NODES_MAX],
+/* Take the state of the members from a running cluster. out: weight, indexed like the list. */
+void explain_adopt(const struct health *h, const struct nodelist *list, uint32_t weight[NODES_MAX],
 		   struct explain_split *s);
-/* Simulate one split of a running cluster. in: only the parts of s.  returns: as explain_new(). */
+/* Simulate one split of a running cluster. in: only the parts of s.  returns: as explain_begin().
+ */
 bool explain_live(const struct health *h, struct explain_split *s, struct explain_result *r);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include <stdlib.h>
+#include <stddef.h>
 #include <string.h>
 
 #include "core/arb.h"
@@ -15,7 +15,6 @@ enum {
 /* One node: its decider, its voter, and its requests to the disk. */
 struct node {
 	struct arb arb;
-	struct explain *x;
 	struct feed feed;
 	struct voter_report corosync;
 	bool up;
@@ -29,43 +28,39 @@ struct node {
 	uint64_t yes_ms; /* when it began to poll yes; 0 if its last poll was not a yes */
 };
 
-struct world {
+/* Only the first `count` nodes are ever touched, so the others take no memory. */
+static struct world {
 	uint64_t now_ms;
 	uint32_t count;
 	struct slot disk[NODES_MAX];
 	uint8_t newest[NODES_MAX];
-	struct node node[];
-};
+	struct node node[NODES_MAX];
+} world, whole, *const w = &world; /* whole: a copy with all nodes in one ring */
 
-struct explain {
-	const struct config *c;
-	struct policy policy;
-	struct actions out;
-	struct slot_read read[NODES_MAX];
-	size_t size;
-	struct world *whole; /* the state with all nodes in one ring */
-	struct world *now;
-};
+static size_t world_size; /* up to the last node in use */
+static struct policy policy;
+static struct nodelist nodes;
+static struct actions out;
+static struct slot_read slots[NODES_MAX];
 
 static void node_step(void *user, struct event *e)
 {
 	struct node *n = user;
-	struct explain *x = n->x;
 
-	e->now_ms = x->now->now_ms;
+	e->now_ms = w->now_ms;
 	/* The nodes must not all draw the same number. */
-	e->entropy = x->now->now_ms * 2654435761u + (uint64_t)(n - x->now->node) * 40503u;
-	x->out.count = 0;
-	arb_step(&n->arb, e, &x->out);
-	for (uint32_t i = 0; i < x->out.count; i++) {
-		const struct action *a = &x->out.action[i];
+	e->entropy = w->now_ms * 2654435761u + (uint64_t)(n - w->node) * 40503u;
+	out.count = 0;
+	arb_step(&n->arb, e, &out);
+	for (uint32_t i = 0; i < out.count; i++) {
+		const struct action *a = &out.action[i];
 
 		if (a->type == ACTION_WRITE_SLOT)
-			n->block = x->out.block[0];
+			n->block = out.block[0];
 		if (a->type == ACTION_WRITE_SLOT || a->type == ACTION_READ) {
 			n->io_due = true;
 			n->io = *a;
-			n->submit_ms = x->now->now_ms;
+			n->submit_ms = w->now_ms;
 		} else if (a->type == ACTION_PUBLISH) {
 			n->pub = a->u.publication;
 		} else if (a->type == ACTION_LOG && a->u.log.id == LOG_COLD_START) {
@@ -75,9 +70,8 @@ static void node_step(void *user, struct event *e)
 }
 
 /* Every write and every read takes a millisecond. */
-static void finish_io(struct explain *x, struct node *n)
+static void finish_io(struct node *n)
 {
-	struct world *w = x->now;
 	struct event e = {
 		.u.io = { .token = n->io.token, .start_ms = n->submit_ms, .end_ms = w->now_ms }
 	};
@@ -92,20 +86,20 @@ static void finish_io(struct explain *x, struct node *n)
 	} else {
 		for (uint8_t k = slot_first(n->io.u.mask); k < NODES_MAX;
 		     k = slot_next(n->io.u.mask, k)) {
-			x->read[k].rc = RC_OK;
-			x->read[k].copy = w->newest[k];
-			x->read[k].slot = w->disk[k];
+			slots[k].rc = RC_OK;
+			slots[k].copy = w->newest[k];
+			slots[k].slot = w->disk[k];
 		}
 		e.type = EVENT_READ_DONE;
 		e.u.io.mask = n->io.u.mask;
-		e.u.io.slots = x->read;
+		e.u.io.slots = slots;
 	}
 	node_step(n, &e);
 }
 
-static void poll_vote(struct explain *x, struct node *n)
+static void poll_vote(struct node *n)
 {
-	uint64_t now_ms = x->now->now_ms;
+	uint64_t now_ms = w->now_ms;
 	struct voter_order o = vote_next_poll(&n->pub, &n->voter, now_ms);
 
 	if (o.answer == ANSWER_SILENT)
@@ -131,19 +125,17 @@ static void poll_vote(struct explain *x, struct node *n)
 	feed_corosync(&n->feed, &n->corosync);
 }
 
-static void run_ms(struct explain *x)
+static void run_ms(void)
 {
-	struct world *w = x->now;
-
 	for (uint32_t i = 0; i < w->count; i++) {
 		struct node *n = &w->node[i];
 
 		if (!n->up)
 			continue;
-		finish_io(x, n);
+		finish_io(n);
 		if (w->now_ms >= arb_deadline_ms(&n->arb))
 			node_step(n, &(struct event){ .type = EVENT_TICK });
-		poll_vote(x, n);
+		poll_vote(n);
 	}
 	w->now_ms++;
 }
@@ -159,27 +151,25 @@ static void enter_ring(struct node *n, uint64_t seq, const struct members *m)
 }
 
 /* in: boot, how often the node has started before. */
-static void start_node(struct explain *x, uint32_t i, uint32_t weight, uint32_t boot)
+static void start_node(uint32_t i, uint32_t weight, uint32_t boot)
 {
-	const struct nodelist *list = &x->c->nodes;
-	struct node *n = &x->now->node[i];
-	struct identity me = { list->node_id[i], 7000 + boot * NODES_MAX + i, x->now->now_ms };
+	struct node *n = &w->node[i];
+	struct identity me = { nodes.node_id[i], 7000 + boot * NODES_MAX + i, w->now_ms };
 	struct event opened = { .type = EVENT_DISK_OPENED,
 				.u.facts = { .slot_count = NODES_MAX,
-					     .timings = timing_of(&x->policy),
-					     .map.count = list->count } };
+					     .timings = timing_of(&policy),
+					     .map.count = nodes.count } };
 
 	memset(n, 0, sizeof(*n));
 	arb_init(&n->arb, &me);
-	n->x = x;
 	n->feed = (struct feed){ .emit = node_step, .user = n, .node_id = me.node_id };
 	n->up = true;
 	n->voter.host_life = n->corosync.host_life = 100 + boot * NODES_MAX + i;
 	n->voter.registered = n->corosync.registered = true;
-	feed_config(&n->feed, &x->policy, list, false, 0);
+	feed_config(&n->feed, &policy, &nodes, false, 0);
 	feed_start(&n->feed, NULL, &n->corosync, &n->pub);
 	feed_weight(&n->feed, weight);
-	memcpy(opened.u.facts.map.node_id, list->node_id, sizeof(list->node_id));
+	memcpy(opened.u.facts.map.node_id, nodes.node_id, sizeof(nodes.node_id));
 	node_step(n, &opened);
 }
 
@@ -191,76 +181,16 @@ static bool casts(const struct node *n)
 
 /* An upper bound for any decision: the takeover time of dead nodes, plus the time for which a new
  * ring may wait. */
-static uint64_t patience_ms(const struct policy *p)
+static uint64_t patience_ms(void)
 {
-	struct timings t = timing_of(p);
-
-	return 2 * timing_takeover_ms(&t) + 2 * (uint64_t)p->sync_timeout_ms +
-	       20 * (uint64_t)p->interval_ms;
+	return 2 * timing_own_takeover_ms(&policy) + 2 * (uint64_t)policy.sync_timeout_ms +
+	       20 * (uint64_t)policy.interval_ms;
 }
 
-static void run_for(struct explain *x, uint64_t ms)
+static void run_for(uint64_t ms)
 {
-	for (uint64_t end_ms = x->now->now_ms + ms; x->now->now_ms < end_ms;)
-		run_ms(x);
-}
-
-static bool form_ring(struct explain *x, const uint32_t *weight)
-{
-	struct world *w = x->now;
-	struct members all = { 0 };
-	uint64_t end_ms;
-	uint32_t yes = 0;
-
-	w->now_ms = START_MS;
-	w->count = x->c->nodes.count;
-	for (uint32_t i = 0; i < w->count; i++) {
-		w->disk[i].node_id = x->c->nodes.node_id[i];
-		w->disk[i].cast = CAST_UNKNOWN;
-		(void)members_add(&all, x->c->nodes.node_id[i]);
-	}
-	for (uint32_t i = 0; i < w->count; i++)
-		start_node(x, i, weight[i], 0);
-	for (uint32_t i = 0; i < w->count; i++)
-		enter_ring(&w->node[i], FIRST_RING, &all);
-	end_ms = w->now_ms + patience_ms(&x->policy);
-	while (w->now_ms < end_ms && yes < w->count) {
-		run_ms(x);
-		yes = 0;
-		for (uint32_t i = 0; i < w->count; i++)
-			yes += casts(&w->node[i]) ? 1 : 0;
-	}
-	/* Give every node time to read that all have the vote. */
-	run_for(x, 10 * (uint64_t)x->policy.interval_ms);
-	return yes == w->count;
-}
-
-struct explain *explain_new(const struct config *c, const uint32_t weight[NODES_MAX])
-{
-	struct explain *x = calloc(1, sizeof(*x));
-
-	if (x == NULL)
-		return NULL;
-	x->c = c;
-	x->policy = c->policy;
-	/* Arbiters without faults all decide the same, so one is enough. */
-	x->policy.arbiter_count = 1;
-	x->size = sizeof(struct world) + c->nodes.count * sizeof(struct node);
-	x->whole = calloc(1, x->size);
-	x->now = calloc(1, x->size);
-	if (x->whole != NULL && x->now != NULL && form_ring(x, weight)) {
-		memcpy(x->whole, x->now, x->size);
-		return x;
-	}
-	explain_free(x);
-	return NULL;
-}
-
-void explain_free(struct explain *x)
-{
-	free(x->whole);
-	free(x->now);
-	free(x);
+	for (uint64_t end_ms = w->now_ms + ms; w->now_ms < end_ms;)
+		run_ms();
 }
 
 /* returns: the index of the part that contains this node, or s->count if there is none. */
@@ -273,16 +203,15 @@ static uint32_t part_of(const struct explain_split *s, uint32_t node_id)
 }
 
 /* Find the part that has the vote now. returns: whether every node of it has the vote. */
-static bool find_winner(const struct explain *x, const struct explain_split *s, uint64_t split_ms,
-			struct explain_result *r)
+static bool find_winner(const struct explain_split *s, uint64_t split_ms, struct explain_result *r)
 {
 	uint32_t yes[NODES_MAX] = { 0 };
 
 	r->winner = s->count;
 	r->after_ms = 0;
-	for (uint32_t i = 0; i < x->now->count; i++) {
-		const struct node *n = &x->now->node[i];
-		uint32_t k = part_of(s, x->c->nodes.node_id[i]);
+	for (uint32_t i = 0; i < w->count; i++) {
+		const struct node *n = &w->node[i];
+		uint32_t k = part_of(s, nodes.node_id[i]);
 
 		if (k == s->count || !casts(n))
 			continue;
@@ -296,24 +225,56 @@ static bool find_winner(const struct explain *x, const struct explain_split *s, 
 }
 
 /* Ask the leader of the winning part which criterion of the ranking decided. */
-static void find_step(const struct explain *x, const struct explain_split *s, uint64_t split_ms,
-		      struct explain_result *r)
+static void find_step(const struct explain_split *s, uint64_t split_ms, struct explain_result *r)
 {
 	static struct arb_status status;
+	const struct decision_status *d = &status.disk[0].decision;
 
-	for (uint32_t i = 0; i < x->now->count; i++) {
-		if (!x->now->node[i].up || part_of(s, x->c->nodes.node_id[i]) == s->count)
+	for (struct node *n = w->node; n < w->node + w->count; n++) {
+		if (!n->up)
 			continue;
-		arb_report(&x->now->node[i].arb, x->now->now_ms, &status);
-		if (x->now->node[i].cold && r->winner == s->count)
-			r->cold = true;
-		if (status.disk[0].decision.own && status.disk[0].decision.at_ms >= split_ms &&
-		    status.disk[0].decision.step != RANK_NONE)
-			r->step = status.disk[0].decision.step;
+		arb_report(&n->arb, w->now_ms, &status);
+		r->cold = r->cold || (n->cold && r->winner == s->count);
+		if (d->own && d->at_ms >= split_ms && d->step != RANK_NONE)
+			r->step = d->step;
 	}
 }
 
-/* Set whether a node is fit and can run resources. */
+/* Run until all nodes of a part have the vote, or until end_ms. */
+static void await_winner(const struct explain_split *s, uint64_t end_ms, struct explain_result *r)
+{
+	for (uint64_t split_ms = w->now_ms; w->now_ms < end_ms && !find_winner(s, split_ms, r);)
+		run_ms();
+}
+
+bool explain_begin(const struct policy *p, const struct nodelist *list, const uint32_t *weight)
+{
+	struct explain_split all = { .count = 1 };
+	struct explain_result r = { 0 };
+
+	policy = *p;
+	/* Arbiters without faults all decide the same, so one is enough. */
+	policy.arbiter_count = 1;
+	nodes = *list;
+	world_size = offsetof(struct world, node) + nodes.count * sizeof(struct node);
+	memset(w, 0, world_size);
+	w->now_ms = START_MS;
+	w->count = nodes.count;
+	for (uint32_t i = 0; i < w->count; i++) {
+		w->disk[i] = (struct slot){ .node_id = nodes.node_id[i], .cast = CAST_UNKNOWN };
+		(void)members_add(&all.part[0], nodes.node_id[i]);
+		start_node(i, weight[i], 0);
+	}
+	for (uint32_t i = 0; i < w->count; i++)
+		enter_ring(&w->node[i], FIRST_RING, &all.part[0]);
+	await_winner(&all, w->now_ms + patience_ms(), &r);
+	/* Give every node time to read that all have the vote. */
+	run_for(10 * (uint64_t)policy.interval_ms);
+	memcpy(&whole, w, world_size);
+	return r.whole;
+}
+
+/* Set whether a node is fit, can run resources and reaches the arbiter. */
 static void set_state(struct node *n, const struct explain_split *s)
 {
 	static const struct bridge_record standby = { .facts.unable = UNABLE_STANDBY };
@@ -324,73 +285,67 @@ static void set_state(struct node *n, const struct explain_split *s)
 		feed_fitness(&n->feed, &fitness);
 	if (members_contain(&s->unable, n->feed.node_id))
 		feed_bridge(&n->feed, &standby);
+	n->up = !members_contain(&s->cut_off, n->feed.node_id);
 }
 
 /* Power off the nodes that are not in `last`, and later the rest. Then boot all nodes. */
-static void power_cycle(struct explain *x, const struct members *last)
+static void power_cycle(const struct members *last)
 {
-	struct world *w = x->now;
-
 	for (uint32_t i = 0; i < w->count; i++) {
-		w->node[i].up = members_contain(last, x->c->nodes.node_id[i]);
+		w->node[i].up = members_contain(last, nodes.node_id[i]);
 		if (w->node[i].up)
 			enter_ring(&w->node[i], FIRST_RING + 1, last);
 	}
-	run_for(x, patience_ms(&x->policy));
-	w->now_ms += patience_ms(&x->policy);
+	run_for(patience_ms());
+	w->now_ms += patience_ms();
 	for (uint32_t i = 0; i < w->count; i++)
-		start_node(x, i, w->node[i].feed.weight, 1);
+		start_node(i, w->node[i].feed.weight, 1);
 }
 
-void explain_run(struct explain *x, const struct explain_split *s, struct explain_result *r)
+void explain_run(const struct explain_split *s, struct explain_result *r)
 {
-	struct world *w = x->now;
-	uint64_t split_ms;
-	uint64_t end_ms;
+	uint64_t split_ms, end_ms;
 
 	memset(r, 0, sizeof(*r));
-	memcpy(w, x->whole, x->size);
+	memcpy(w, &whole, world_size);
 	if (s->last.count != 0)
-		power_cycle(x, &s->last);
+		power_cycle(&s->last);
 	for (uint32_t i = 0; i < w->count; i++)
 		set_state(&w->node[i], s);
 	/* Give every running node time to read the new states. */
 	if (s->last.count == 0 && s->unfit.count + s->unable.count != 0)
-		run_for(x, 10 * (uint64_t)x->policy.interval_ms);
-	for (uint32_t i = 0; i < w->count; i++)
-		w->node[i].up &= !members_contain(&s->cut_off, x->c->nodes.node_id[i]);
+		run_for(10 * (uint64_t)policy.interval_ms);
 	if (s->cut_off.count != 0)
-		run_for(x, patience_ms(&x->policy));
+		run_for(patience_ms());
 	split_ms = w->now_ms;
 	for (uint32_t i = 0; i < w->count; i++) {
-		uint32_t k = part_of(s, x->c->nodes.node_id[i]);
+		uint32_t k = part_of(s, nodes.node_id[i]);
 
 		if (k == s->count)
 			w->node[i].up = false;
 		else
 			enter_ring(&w->node[i], FIRST_RING + 2 + k, &s->part[k]);
 	}
-	end_ms = split_ms + patience_ms(&x->policy);
+	end_ms = split_ms + patience_ms();
 	/* The node that ran last may have left an extended lease in its slot. */
 	if (s->last.count != 0)
-		end_ms += 2 * (uint64_t)x->policy.outage_ms;
-	while (w->now_ms < end_ms && !find_winner(x, s, split_ms, r))
-		run_ms(x);
+		end_ms += 2 * (uint64_t)policy.outage_ms;
+	await_winner(s, end_ms, r);
 	/* Keep running for a while, to check that the decision does not change. */
 	if (r->whole)
-		run_for(x, x->policy.sync_timeout_ms);
-	(void)find_winner(x, s, split_ms, r);
-	find_step(x, s, split_ms, r);
+		run_for(policy.sync_timeout_ms);
+	(void)find_winner(s, split_ms, r);
+	find_step(s, split_ms, r);
 }
 
-void explain_adopt(const struct health *h, const struct nodelist *nodes, uint32_t weight[NODES_MAX],
+void explain_adopt(const struct health *h, const struct nodelist *list, uint32_t weight[NODES_MAX],
 		   struct explain_split *s)
 {
 	for (uint8_t k = slot_first(h->members); k < NODES_MAX; k = slot_next(h->members, k)) {
 		const struct health_node *n = &h->node[k];
 
-		for (uint32_t i = 0; i < nodes->count; i++)
-			if (nodes->node_id[i] == n->node_id)
+		for (uint32_t i = 0; i < list->count; i++)
+			if (list->node_id[i] == n->node_id)
 				weight[i] = n->peer->weight;
 		if ((h->voters & slot_bit(k)) == 0)
 			(void)members_add(&s->cut_off, n->node_id);
@@ -403,21 +358,16 @@ void explain_adopt(const struct health *h, const struct nodelist *nodes, uint32_
 
 bool explain_live(const struct health *h, struct explain_split *s, struct explain_result *r)
 {
-	static struct config c;
+	struct nodelist list = { .count = h->s->node_count };
 	uint32_t weight[NODES_MAX] = { 0 };
-	struct explain *x;
 
-	c.policy = h->s->arb.policy;
-	c.nodes.count = h->s->node_count;
-	for (uint32_t i = 0; i < c.nodes.count; i++) {
-		c.nodes.node_id[i] = h->s->node[i].node_id;
-		c.nodes.votes[i] = h->s->node[i].votes;
+	for (uint32_t i = 0; i < list.count; i++) {
+		list.node_id[i] = h->s->node[i].node_id;
+		list.votes[i] = h->s->node[i].votes;
 	}
-	explain_adopt(h, &c.nodes, weight, s);
-	x = explain_new(&c, weight);
-	if (x == NULL)
+	explain_adopt(h, &list, weight, s);
+	if (!explain_begin(&h->s->arb.policy, &list, weight))
 		return false;
-	explain_run(x, s, r);
-	explain_free(x);
+	explain_run(s, r);
 	return true;
 }
