@@ -213,22 +213,12 @@ void field_end(struct emit *e)
 		emit_end(e);
 }
 
-static const struct ipc_response *sample_response(void)
-{
-	static struct ipc_response r = { .checks.count = 1 };
-	struct arb_status *a = &r.status.arb;
-
-	a->arbiter_count = a->evict.count = a->evict.poison_count = 1;
-	a->disk[0].peer[0].node_id = 1;
-	a->disk[0].decision = (struct decision_status){ .at_ms = 1, .count = 1, .view[0].set = 1 };
-	return &r;
-}
-
 int main(int argc, char **argv)
 {
 	static struct timeline_entry entry;
 	static struct timeline timeline = { .count = 1, .entry = &entry };
-	const struct ipc_response *r = sample_response();
+	static struct ipc_response r[1] = { { .checks.count = 1 } };
+	struct arb_status *a = &r->status.arb;
 	struct timing_view timing = { .source = "", .live = &r->status, .suggest = true };
 	static struct status_cluster cluster;
 	static struct service_connection client;
@@ -238,6 +228,9 @@ int main(int argc, char **argv)
 	const char *file = argc == 2 ? argv[1] : "";
 	enum command_form form = strstr(file, ".rng") != NULL ? FORM_XML : FORM_JSON;
 
+	a->arbiter_count = a->evict.count = a->evict.poison_count = 1;
+	a->disk[0].peer[0].node_id = 1;
+	a->disk[0].decision = (struct decision_status){ .at_ms = 1, .count = 1, .view[0].set = 1 };
 	if (strstr(file, "qarbctl-status.") != NULL)
 		status_emit(r, form);
 	else if (strstr(file, "qarbctl-why.") != NULL)

@@ -56,14 +56,6 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 	s->unable = slot_unable(&p->slot);
 }
 
-/* With several arbiters, s is reachable if it finished a cycle within the lease. A single arbiter
- * always counts as reachable. */
-static bool is_reachable(const struct arb *a, const struct arbiter *s, uint64_t now_ms)
-{
-	return !several_arbiters(a) ||
-	       (s->cycle_begin_ms != 0 && now_ms - s->cycle_begin_ms < lease_ms(a));
-}
-
 /* Does the node of slot i reach this arbiter? A node without a majority stops writing to all of
  * them, so its hellos count first: they name the arbiters that it has really lost. */
 static enum reach peer_reach(const struct arb *a, const struct arbiter *at, uint8_t i)
@@ -97,7 +89,8 @@ static void report_arbiter(const struct arb *a, const struct arbiter *at, uint64
 	s->leading = a->leader.phase == LEAD_COMMIT || a->leader.phase == LEAD_STEADY;
 	s->accepted = a->reg.accepted;
 	s->accepted_bal = a->reg.accepted_bal;
-	s->casting = a->cast.active && is_reachable(a, at, now_ms);
+	/* One of several arbiters counts only if it finished a cycle within the lease. */
+	s->casting = a->cast.active && (!several_arbiters(a) || s->beat_age_ms < lease_ms(a));
 	s->hold_until_ms = a->cast.active ? a->cast.lease_until_ms : 0;
 	s->hold_ms = lease_ms(a);
 	s->write_outstanding = at->io == CYCLE_WRITING;

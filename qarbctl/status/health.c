@@ -180,28 +180,32 @@ static enum trouble trouble_of(const struct health_node *n)
 	return p->unable != UNABLE_NO && h->able != 0 ? UNABLE : FINE;
 }
 
-static void check_nodes(enum trouble t)
+static void report_node(const struct health_node *n, enum trouble t)
 {
-	for (struct health_node *n = h->node; n < h->node + h->s->node_count; n++) {
-		const char *why = t == UNABLE ? why_unable(n->peer->unable) : "";
+	const char *why = t == UNABLE ? why_unable(n->peer->unable) : "";
+	bool silent = n->reached == 0 && n->lost_ms[0] != UINT64_MAX;
 
-		if (trouble_of(n) != t)
-			continue;
-		if (t == SPLIT && n->vote == ANSWER_YES)
-			why = "that side has the vote";
-		else if (t == NO_VOTE && n->node_id == h->s->arb.node_id)
-			why = status_reason(h->s->arb.reason);
-		n->note = troubles[t][0];
-		if (t != FINE)
-			report(with_details(status_text("%s %s", n->name, n->note),
-					    n->reached != 0 ? UINT64_MAX : n->lost_ms[0], why),
-			       status_text("%s %s%s", troubles[t][1], n->name, troubles[t][2]));
-	}
+	if (t == SPLIT && n->vote == ANSWER_YES)
+		why = "that side has the vote";
+	else if (t == NO_VOTE && n->node_id == h->s->arb.node_id)
+		why = status_reason(h->s->arb.reason);
+	report(with_details(status_text("%s %s", n->name, troubles[t][0]),
+			    silent ? n->peer->silent_ms : UINT64_MAX, why),
+	       status_text("%s %s%s", troubles[t][1], n->name, troubles[t][2]));
 }
 
-/* Node n has lost arbiter k. */
-static void report_arbiter(const struct health_node *n, uint32_t k)
+static void check_nodes(enum trouble first, enum trouble last)
 {
+	for (enum trouble t = first; t <= last; t++)
+		for (uint32_t i = 0; i < h->s->node_count; i++)
+			if (trouble_of(&h->node[i]) == t)
+				report_node(&h->node[i], t);
+}
+
+/* in: n, a node that has lost an arbiter. */
+static void report_arbiter(const struct health_node *n)
+{
+	uint32_t k = slot_first(n->lost);
 	const struct disk_status *state = &h->s->arb.disk[k];
 	const struct ipc_disk *d = &h->s->disk[k];
 	const char *lost = health_names(h, n->lost & h->reached, true, "and");
@@ -233,14 +237,6 @@ static void report_arbiter(const struct health_node *n, uint32_t k)
 				   witness ? "route or firewall" : "storage path", lost));
 }
 
-static void check_arbiters(uint64_t nodes)
-{
-	for (; nodes != 0; nodes &= nodes - 1)
-		if (h->node[slot_first(nodes)].lost != 0)
-			report_arbiter(&h->node[slot_first(nodes)],
-				       slot_first(h->node[slot_first(nodes)].lost));
-}
-
 static void check_facts(const char *const (*advice)[2], size_t count)
 {
 	const struct facts *facts = statusfacts_collect(h->s);
@@ -254,6 +250,7 @@ static void check_facts(const char *const (*advice)[2], size_t count)
 static enum health_verdict diagnose(void)
 {
 	const struct arb_status *a = &h->s->arb;
+	const uint64_t order[] = { h->self & ~h->voters, h->members & ~h->voters, h->members };
 	bool exposed;
 
 	if (h->r->text[0] != 0)
@@ -267,15 +264,13 @@ static enum health_verdict diagnose(void)
 		       "start the missing nodes. Only if they stay off and the data here is good "
 		       "enough, run " ALONE);
 	exposed = h->problem[0] != 0 || h->fatal_nodes != 0 || h->fatal_arbiters != 0;
-	for (enum trouble t = STOPPED; t <= FINE; t++) {
-		check_nodes(t);
-		if (t != SPLIT)
-			continue;
-		/* A member without the vote comes first. Only this node knows why it has none. */
-		check_arbiters(h->self & ~h->voters);
-		check_arbiters(h->members & ~h->voters);
-		check_arbiters(h->members);
-	}
+	check_nodes(STOPPED, SPLIT);
+	/* A member without the vote comes first. Only this node knows why it has none. */
+	for (size_t i = 0; i < ARRAY_SIZE(order); i++)
+		for (uint64_t rest = order[i]; rest != 0; rest &= rest - 1)
+			if (h->node[slot_first(rest)].lost != 0)
+				report_arbiter(&h->node[slot_first(rest)]);
+	check_nodes(NO_COROSYNC, UNABLE);
 	if (!a->quorate) {
 		report("corosync counts too few votes", "see 'corosync-quorumtool -s'");
 		return HEALTH_NO_QUORUM;
@@ -333,6 +328,8 @@ const struct health *health_judge(const struct ipc_response *r)
 		survey_node(&h->node[i], i);
 	for (uint8_t i = slot_first(h->members); i < NODES_MAX; i = slot_next(h->members, i))
 		h->fatal_nodes |= would_serve(h->members & ~slot_bit(i), 0) ? 0 : slot_bit(i);
+	for (uint32_t i = 0; i < h->s->node_count; i++)
+		h->node[i].note = troubles[trouble_of(&h->node[i])][0];
 	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++)
 		h->fatal_arbiters |= would_serve(h->members, 1U << k) ? 0 : 1U << k;
 	h->survives_split = survives_split();

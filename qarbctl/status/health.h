@@ -3,7 +3,6 @@
 #ifndef QARBCTL_STATUS_HEALTH_H
 #define QARBCTL_STATUS_HEALTH_H
 
-#include "qarbctl/status/statusfacts.h"
 #include "qarbctl/status/statustext.h"
 
 enum health_verdict { HEALTH_HEALTHY = 0, HEALTH_AT_RISK, HEALTH_UNPROTECTED, HEALTH_NO_QUORUM };

@@ -8,7 +8,7 @@
 #include "qarbctl/explain/explain.h"
 #include "qarbctl/shared/ctl.h"
 
-enum { NAMES_WIDTH = 100, OTHER_ROWS = 14 };
+enum { NAMES_WIDTH = 100, OTHER_ROWS = 14, LEAST_ROWS = 20 };
 /* The numbers of ECMA-48. */
 enum colour { PLAIN = 0, RED = 31, GREEN = 32, YELLOW = 33 };
 
@@ -69,8 +69,7 @@ static void print_row(const struct health *h, uint32_t i, size_t width)
 	static const char *const votes[] = { "?", "NO", "yes" };
 	const struct health_node *n = &h->node[i];
 	bool member = (h->members & slot_bit(i)) != 0;
-	/* With several arbiters, an earlier qarbd does not know which of them another node reaches.
-	 */
+	/* An earlier qarbd does not know which of several arbiters another node reaches. */
 	bool known = h->r->version >= IPCWIRE_0_3 || h->s->arb.arbiter_count == 1 ||
 		     h->self == slot_bit(i);
 
@@ -194,16 +193,14 @@ int monitor_main(int argc, char **argv)
 				      "standard output is not a terminal: use --once");
 	for (; ferror(stdout) == 0; (void)sleep(1)) {
 		struct winsize w = { 0 };
-		uint32_t rows = ioctl(STDOUT_FILENO, TIOCGWINSZ, &w) == 0 && w.ws_row != 0
-					? w.ws_row
-					: 24;
 
 		(void)printf("%s%s\n", once ? "" : "\033[H\033[2J", ctl_local_time(time(NULL)));
 		(void)fflush(stdout);
 		if (once)
 			return show(FORM_TEXT, NODES_MAX);
 		/* More rows would push the verdict out of sight. */
-		(void)show(FORM_TEXT, max_u32(rows, OTHER_ROWS + 2) - OTHER_ROWS);
+		(void)ioctl(STDOUT_FILENO, TIOCGWINSZ, &w);
+		(void)show(FORM_TEXT, max_u32(w.ws_row, LEAST_ROWS) - OTHER_ROWS);
 	}
 	return COMMAND_FAILED;
 }

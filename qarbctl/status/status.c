@@ -89,37 +89,29 @@ static void print_arbiters(const struct ipc_status *s)
 		print_grant(s, &a->disk[0], "  ");
 }
 
-static void print_peers(const struct ipc_status *s, const struct disk_status *d)
+static void print_peer(const struct ipc_status *s, const struct disk_status *d, uint32_t slot)
 {
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		const struct peer_status *p = &d->peer[i];
-		uint64_t silent_ms = status_silent_ms(s, d, i);
-		const char *not_live = status_lacks_corosync(s, d, i) ? "idle" : "dead";
-		const char *life = p->live ? "live" : not_live;
-		const char *state = slot_state_words[p->state], *cast = cast_kind_words[p->cast];
-		char seen[32] = "never";
+	const struct peer_status *p = &d->peer[slot];
+	uint64_t silent_ms = status_silent_ms(s, d, slot);
+	const char *life = p->live ? "live" : status_lacks_corosync(s, d, slot) ? "idle" : "dead";
+	const char *state = slot_state_words[p->state], *cast = cast_kind_words[p->cast];
 
-		if (p->node_id == 0)
-			continue;
-		if (silent_ms != UINT64_MAX)
-			(void)snprintf(seen, sizeof(seen), "%" PRIu64 " ms ago", silent_ms);
-		/* Do not show the last block of a slot as the present state of its node. */
-		if (!status_current(s)) {
-			life = state = cast = "?";
-		} else if (!p->live && p->state == SLOT_RUNNING && !p->at_work) {
-			state = "silent";
-			cast = p->cast != CAST_NONE && silent_ms >= p->takeover_ms ? "expired"
-										   : cast;
-		}
-		(void)printf("  %-5u %-16s %-5s %-9s %-14s ring %x.%-6" PRIx64
-			     " cast %-7s weight %u%s",
-			     p->node_id, status_node_name(s, p->node_id), life, state, seen,
-			     p->ring.node_id, p->ring.seq, cast, p->weight,
-			     p->fit || !p->live ? "" : ", not fit");
-		if (p->live && p->unable != UNABLE_NO)
-			(void)printf(", cannot run resources (%s)", unable_words[p->unable]);
-		(void)printf("\n");
+	/* Do not show the last block of a slot as the present state of its node. */
+	if (!status_current(s)) {
+		life = state = cast = "?";
+	} else if (!p->live && p->state == SLOT_RUNNING && !p->at_work) {
+		state = "silent";
+		cast = p->cast != CAST_NONE && silent_ms >= p->takeover_ms ? "expired" : cast;
 	}
+	(void)printf("  %-5u %-16s %-5s %-9s %-14s ring %x.%-6" PRIx64 " cast %-7s weight %u%s",
+		     p->node_id, status_node_name(s, p->node_id), life, state,
+		     silent_ms != UINT64_MAX ? status_text("%" PRIu64 " ms ago", silent_ms)
+					     : "never",
+		     p->ring.node_id, p->ring.seq, cast, p->weight,
+		     p->fit || !p->live ? "" : ", not fit");
+	if (p->live && p->unable != UNABLE_NO)
+		(void)printf(", cannot run resources (%s)", unable_words[p->unable]);
+	(void)printf("\n");
 }
 
 static void print_decision(const struct ipc_status *s, const struct disk_status *d)
@@ -186,8 +178,6 @@ static void print_fitness(const struct ipc_status *s)
 {
 	const struct fitness *f = &s->fitness;
 
-	if (f->count == 0)
-		return;
 	(void)printf("heuristics: score %u of %u, minimum %u: ", f->score, f->score_max,
 		     f->min_score);
 	if (!f->known)
@@ -233,11 +223,14 @@ void status_print(const struct ipc_response *r)
 			(void)printf("nodes:\n");
 		else
 			(void)printf("nodes on %s:\n", s->disk[i].name);
-		print_peers(s, &s->arb.disk[i]);
+		for (uint32_t slot = 0; slot < NODES_MAX; slot++)
+			if (s->arb.disk[i].peer[slot].node_id != 0)
+				print_peer(s, &s->arb.disk[i], slot);
 	}
 	for (uint32_t i = 0; i < status_decision_count(s); i++)
 		print_decision(s, &s->arb.disk[i]);
-	print_fitness(s);
+	if (s->fitness.count != 0)
+		print_fitness(s);
 	print_evictions(r);
 	(void)printf("timings: dead %u ms, interval %u, hold %u, poll %u, settle %u, timeout %u, "
 		     "sync_timeout %u, takeover %" PRIu64 ", detection of a dead node %" PRIu64

@@ -160,8 +160,6 @@ static void emit_facts(struct emit *e, const struct facts *facts)
 
 void status_emit_times(struct emit *e, const struct policy *p)
 {
-	struct timings t = timing_of(p);
-
 	field_open(e, FIELD_OBJECT, "timings", "Times in use. See qarbctl timing.");
 	FIELD(e, "dead_ms", p->dead_ms, "Silence after which a node counts as dead.");
 	FIELD(e, "interval_ms", p->interval_ms, "Time between heartbeats.");
@@ -176,18 +174,15 @@ void status_emit_times(struct emit *e, const struct policy *p)
 	FIELD(e, "sync_timeout_ms", p->sync_timeout_ms, "quorum.device.sync_timeout");
 	FIELD(e, "token_ms", p->token_ms, "Totem's token timeout.");
 	FIELD(e, "consensus_ms", p->consensus_ms, "Totem's consensus timeout.");
-	FIELD(e, "x_ms", timing_takeover_ms(&t), "Takeover time of this node.");
+	FIELD(e, "x_ms", timing_own_takeover_ms(p), "Takeover time of this node.");
 	FIELD(e, "detection_ms", timing_detection_ms(p), "Corosync's time to detect a dead node.");
 	field_close(e);
 }
 
 static void emit_health(struct emit *e, const struct health *h)
 {
-	uint32_t node_id[NODES_MAX];
 	bool quorate = h->verdict != HEALTH_NO_QUORUM;
 
-	for (uint32_t i = 0; i < NODES_MAX; i++)
-		node_id[i] = h->node[i].node_id;
 	FIELD(e, "health", FIELD_WORD(health_words, h->verdict), "Verdict for the whole cluster.");
 	FIELD(e, "problem", h->problem, "The most urgent problem as free text, or empty.");
 	FIELD(e, "next", h->next, "What is about to happen as free text, or empty.");
@@ -198,7 +193,6 @@ static void emit_health(struct emit *e, const struct health *h)
 	      "The loss of any one arbiter.");
 	FIELD(e, "split", (bool)(quorate && h->survives_split),
 	      "Any split in two. If false, see qarbctl explain for each split.");
-	emit_set(e, "needs", node_id, h->fatal_nodes, "Members whose loss it would not survive.");
 	field_close(e);
 }
 

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbctl/status/statusfacts.h"
-
+/* Finds the errors, warnings and notices in a status. */
 #include <inttypes.h>
 #include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "config/config.h"
@@ -11,24 +9,15 @@
 #include "qarbctl/status/statustext.h"
 #include "wire/witnessaddr.h"
 
+enum { LIST_WIDTH = 187 };
+
 const char *const fact_level_words[] = { "info", "warning", "error" };
 
-#define FACT(name, id, level, text) static const char text_##name[] = text;
+/* The texts stay literals, so that the compiler checks their arguments. */
+#define FACT(name, id, level, text)                                                                \
+	static const char id_##name[] = id, text_##name[] = text;                                  \
+	static const enum fact_level level_##name = level;
 #include "qarbctl/status/facts.def"
-#undef FACT
-
-enum fact_name {
-#define FACT(name, id, level, text) FACT_##name,
-#include "qarbctl/status/facts.def"
-#undef FACT
-};
-
-const struct fact_type fact_types[] = {
-#define FACT(name, id, level, text) { id, level },
-#include "qarbctl/status/facts.def"
-#undef FACT
-	{ NULL, FACT_INFO },
-};
 
 /* What is being checked. */
 struct scope {
@@ -41,10 +30,10 @@ struct scope {
 static struct facts facts;
 
 /* ADD(scope, row of facts.def, ID of the node concerned or 0, arguments of the text) */
-#define ADD(w, name, ...) add_fact(w, &fact_types[FACT_##name], text_##name, __VA_ARGS__)
+#define ADD(w, name, ...) add_fact(w, level_##name, id_##name, text_##name, __VA_ARGS__)
 
-__attribute__((format(printf, 3, 5))) static void add_fact(const struct scope *w,
-							   const struct fact_type *type,
+__attribute__((format(printf, 4, 6))) static void add_fact(const struct scope *w,
+							   enum fact_level level, const char *id,
 							   const char *format, uint32_t node_id,
 							   ...)
 {
@@ -54,33 +43,26 @@ __attribute__((format(printf, 3, 5))) static void add_fact(const struct scope *w
 	if (facts.count == FACTS_MAX)
 		return;
 	facts.count++;
-	*f = (struct fact){ type->level, type->id, w->arbiter, node_id, "" };
+	*f = (struct fact){ level, id, w->arbiter, node_id, "" };
 	va_start(ap, node_id);
 	(void)vsnprintf(f->text, sizeof(f->text), format, ap);
 	va_end(ap);
 }
 
 /* Format a list of nodes as "2 (b), 3 (c) and 4 more". Nodes that do not fit are counted, so that
- * the list does not look complete. The result is valid until the next call. */
+ * the list does not look complete. */
 static const char *list_nodes(const struct ipc_status *s, const struct members *nodes)
 {
-	static char text[200];
-	const size_t limit = sizeof(text) - sizeof(" and 63 more");
-	size_t at = 0;
+	const char *text = "";
 
-	text[0] = 0;
 	for (uint32_t i = 0; i < nodes->count; i++) {
-		uint32_t id = nodes->node_id[i];
-		size_t end = at + (size_t)snprintf(text + at, sizeof(text) - at, "%s%u (%s)",
-						   at == 0 ? "" : ", ", id,
-						   status_node_name(s, id));
+		const char *more = status_text("%s%s%u (%s)", text, i == 0 ? "" : ", ",
+					       nodes->node_id[i],
+					       status_node_name(s, nodes->node_id[i]));
 
-		if (end > limit) {
-			(void)snprintf(text + at, sizeof(text) - at, " and %u more",
-				       nodes->count - i);
-			break;
-		}
-		at = end;
+		if (strlen(more) > LIST_WIDTH)
+			return status_text("%s and %u more", text, nodes->count - i);
+		text = more;
 	}
 	return text;
 }
@@ -161,15 +143,14 @@ static void check_peers(const struct scope *w)
 		const struct peer_status *p = &d->peer[i];
 		const char *name = status_node_name(w->s, p->node_id);
 		bool other = p->node_id != w->s->arb.node_id;
-		char score[48] = ""; /* release 0.1.0 does not publish the score */
 
-		if (p->score_max != 0)
-			(void)snprintf(score, sizeof(score), ": score %u of %u", p->score,
-				       p->score_max);
 		if (other && status_lacks_corosync(w->s, d, i))
 			ADD(w, PEER_WITHOUT_COROSYNC, p->node_id, p->node_id, name);
-		if (other && p->live && !p->fit)
-			ADD(w, PEER_NOT_FIT, p->node_id, p->node_id, name, score);
+		if (other && p->live && !p->fit) /* release 0.1.0 does not publish the score */
+			ADD(w, PEER_NOT_FIT, p->node_id, p->node_id, name,
+			    p->score_max != 0
+				    ? status_text(": score %u of %u", p->score, p->score_max)
+				    : "");
 		if (p->live && p->config_hash != 0 && p->config_hash != w->s->arb.policy.hash)
 			ADD(w, CONFIG_DIFFERS, p->node_id, p->node_id, name);
 	}
@@ -195,13 +176,11 @@ static void check_arbiter(const struct scope *w)
 	enum rc rc = w->device->rc;
 	uint32_t hold_ms = w->s->arb.policy.hold_ms;
 	const char *failure = w->device->failure;
-	char hint[IPCWIRE_WHY_SIZE + 2] = "";
-
 	/* An older daemon sends no reason, and neither does one whose request is still running. */
-	if (failure[0] != 0)
-		(void)snprintf(hint, sizeof(hint), ": %s", failure);
-	else if (witnessaddr_is(w->device->device))
-		(void)snprintf(hint, sizeof(hint), "; see the log");
+	const char *hint = failure[0] != 0		       ? status_text(": %s", failure)
+			   : witnessaddr_is(w->device->device) ? "; see the log"
+							       : "";
+
 	if (w->device->key_warning[0] != 0)
 		ADD(w, KEY_UNUSABLE, 0, w->device->key_warning);
 	if (d->idle)
@@ -299,22 +278,16 @@ static const char *cannot_cast(const struct ipc_status *s, const struct disk_sta
 	return NULL;
 }
 
-/* A grant is current while a live node still reports its ring. */
-static bool grant_is_current(const struct disk_status *d)
-{
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		if (d->peer[i].live && ring_same(&d->peer[i].ring, &d->accepted.grant.ring))
-			return true;
-	}
-	return false;
-}
-
 static void check_members(const struct scope *w)
 {
 	const struct disk_status *d = w->d;
 	const struct grant *g = &d->accepted.grant;
+	bool current = false;
 
-	if (g->set == 0 || !grant_is_current(d))
+	/* A grant is current while a live node still reports its ring. */
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		current = current || (d->peer[i].live && ring_same(&d->peer[i].ring, &g->ring));
+	if (g->set == 0 || !current)
 		return;
 	for (uint32_t i = 0; i < g->members.count; i++) {
 		uint32_t node_id = g->members.node_id[i];

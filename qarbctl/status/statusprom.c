@@ -90,22 +90,18 @@ static void print_latencies(const struct ipc_status *s, const char *name, bool i
 	static const char *const quantile[] = { "0.5", "0.99", "1" };
 
 	print_header(name, "Latency of this node's requests since the I/O process started.");
-	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
-		for (int read = 0; read <= 1; read++) {
-			const struct ipc_latency *l = read ? &s->disk[i].read : &s->disk[i].write;
-			const uint64_t us[] = { l->p50_us, l->p99_us, l->max_us };
+	for (uint32_t n = 0; n < 2 * s->arb.arbiter_count; n++) {
+		const struct ipc_disk *d = &s->disk[n / 2];
+		const struct ipc_latency *l = n % 2 != 0 ? &d->read : &d->write;
+		const uint64_t us[] = { l->p50_us, l->p99_us, l->max_us };
 
-			for (size_t q = 0; q < ARRAY_SIZE(us); q++) {
-				(void)printf("qarb_%s{arbiter=", name);
-				print_label_value(s->disk[i].name);
-				(void)printf(",op=\"%s\",quantile=\"%s\"} ",
-					     read ? "read" : "write", quantile[q]);
-				if (in_seconds)
-					(void)printf("%" PRIu64 ".%06" PRIu64 "\n", us[q] / 1000000,
-						     us[q] % 1000000);
-				else
-					(void)printf("%" PRIu64 "\n", us[q]);
-			}
+		for (size_t q = 0; q < ARRAY_SIZE(us); q++) {
+			(void)printf("qarb_%s{arbiter=", name);
+			print_label_value(d->name);
+			(void)printf(",op=\"%s\",quantile=\"%s\"} %" PRIu64 "%s\n",
+				     l == &d->read ? "read" : "write", quantile[q],
+				     in_seconds ? us[q] / 1000000 : us[q],
+				     in_seconds ? status_text(".%06" PRIu64, us[q] % 1000000) : "");
 		}
 	}
 }
@@ -117,9 +113,8 @@ static void print_attention(const struct facts *facts)
 	for (uint32_t i = 0; i < facts->count; i++)
 		count[facts->fact[i].level]++;
 	print_header("attention", "Number of errors, warnings and notices in qarbctl status.");
-	for (size_t level = 0; level < ARRAY_SIZE(count); level++)
-		(void)printf("qarb_attention{level=\"%s\"} %u\n", fact_level_words[level],
-			     count[level]);
+	for (size_t i = 0; i < ARRAY_SIZE(count); i++)
+		(void)printf("qarb_attention{level=\"%s\"} %u\n", fact_level_words[i], count[i]);
 }
 
 void status_prometheus_up(bool up)

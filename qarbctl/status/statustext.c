@@ -69,21 +69,15 @@ const char *status_phase(const struct ipc_status *s, uint32_t index)
 
 	if (d->phase != DISK_CLOSED && !d->shared)
 		return "NOT SHARED with the other nodes";
-	switch (d->phase) {
-	case DISK_CLOSED:
+	if (d->phase == DISK_CLOSED)
 		return rc == RC_OK ? "not in use yet" : rc_text(rc);
-	case DISK_ADOPTING:
-		return "taking over this node's slot";
-	case DISK_BEATING:
-		if (d->idle)
-			return "answers, but too few others do";
-		if (d->write_outstanding && d->write_age_ms > 1000)
-			return "write not answered";
-		return status_usable(s, index) ? "in use" : "no heartbeat";
-	case DISK_OUT:
-		return "OUT OF USE";
-	}
-	return "?";
+	if (d->phase != DISK_BEATING)
+		return d->phase == DISK_OUT ? "OUT OF USE" : "taking over this node's slot";
+	if (d->idle)
+		return "answers, but too few others do";
+	if (d->write_outstanding && d->write_age_ms > 1000)
+		return "write not answered";
+	return status_usable(s, index) ? "in use" : "no heartbeat";
 }
 
 const char *status_rank(enum rank_step step)

@@ -55,6 +55,31 @@ uint64_t status_silent_ms(const struct ipc_status *s, const struct disk_status *
  * count as live. */
 bool status_lacks_corosync(const struct ipc_status *s, const struct disk_status *d, uint32_t i);
 
+/* The errors, warnings and notices ("facts") in a status, for all output formats. */
+enum fact_level { FACT_INFO = 0, FACT_WARNING, FACT_ERROR };
+
+enum { FACTS_MAX = 512, FACT_TEXT_SIZE = 480 };
+
+struct fact {
+	enum fact_level level;
+	const char *id;	     /* does not change between releases */
+	const char *arbiter; /* empty if the fact is about the whole node */
+	uint32_t node_id;    /* the node concerned, or 0 */
+	char text[FACT_TEXT_SIZE];
+};
+
+struct facts {
+	uint32_t count;
+	struct fact fact[FACTS_MAX];
+};
+
+extern const char *const fact_level_words[FACT_ERROR + 1];
+
+/* The result is valid until the next call. */
+const struct facts *statusfacts_collect(const struct ipc_status *s);
+/* returns: the text with the name of its arbiter, as status_text(). */
+const char *statusfacts_line(const struct fact *f);
+
 void why_print(const struct ipc_response *r);
 void why_emit(const struct ipc_response *r, enum command_form form);
 /* returns: the votes of the fit nodes of a partition. */

@@ -38,51 +38,31 @@ const char *why_unable(enum unable unable)
 	return COMMAND_WORD(words, unable);
 }
 
-/* Print the step at which partition v lost to the winner w, with the values of both. */
-static void print_step(const struct decision_status *n, const struct decision_view *w,
-		       const struct decision_view *v)
+/* returns: the values of partition v and of the winner w at the step at which v lost. */
+static const char *step_values(const struct decision_status *n, const struct decision_view *w,
+			       const struct decision_view *v)
 {
-	switch (v->step) {
-	case RANK_NONE:
-	case RANK_ONLY:
-		return;
-	case RANK_ABLE:
-		(void)printf("      loses by able: none of its %snodes can run resources\n",
-			     (v->set & ~n->fit) != 0 && (v->set & n->fit) != 0 ? "fit " : "");
-		return;
-	case RANK_FITNESS:
-		(void)printf("      loses by fitness: %" PRIu64
-			     " votes of fit nodes against %" PRIu64 "\n",
-			     why_fit_votes(n, v), why_fit_votes(n, w));
-		return;
-	case RANK_SIZE:
-		(void)printf("      loses by size: %" PRIu64 " votes against %" PRIu64 "\n",
-			     v->votes, w->votes);
-		return;
-	case RANK_WORKLOAD:
-		(void)printf("      loses by workload: weight %" PRIu64 " against %" PRIu64 "\n",
-			     v->weight, w->weight);
-		return;
-	case RANK_ACTIVE:
-		(void)printf(
-			"      loses by active: %u against %u nodes that had the vote before\n",
-			v->active, w->active);
-		return;
-	case RANK_TIE_BREAKER:
-		if (n->tie_breaker == TIE_NODE)
-			(void)printf("      loses by tie_breaker: it lacks node %u; if both lack "
-				     "it, the lowest node ID decides: %u against %u\n",
-				     n->tie_node_id, v->low, w->low);
-		else if (n->tie_breaker == TIE_HIGHEST)
-			(void)printf("      loses by tie_breaker: its highest node ID is %u, the "
-				     "winner's is %u\n",
-				     v->high, w->high);
-		else
-			(void)printf("      loses by tie_breaker: its lowest node ID is %u, the "
-				     "winner's is %u\n",
-				     v->low, w->low);
-		return;
-	}
+	if (v->step == RANK_ABLE)
+		return status_text("none of its %snodes can run resources",
+				   (v->set & ~n->fit) != 0 && (v->set & n->fit) != 0 ? "fit " : "");
+	if (v->step == RANK_FITNESS)
+		return status_text("%" PRIu64 " votes of fit nodes against %" PRIu64,
+				   why_fit_votes(n, v), why_fit_votes(n, w));
+	if (v->step == RANK_SIZE)
+		return status_text("%" PRIu64 " votes against %" PRIu64, v->votes, w->votes);
+	if (v->step == RANK_WORKLOAD)
+		return status_text("weight %" PRIu64 " against %" PRIu64, v->weight, w->weight);
+	if (v->step == RANK_ACTIVE)
+		return status_text("%u against %u nodes that had the vote before", v->active,
+				   w->active);
+	if (n->tie_breaker == TIE_NODE)
+		return status_text("it lacks node %u; if both lack it, the lowest node ID decides: "
+				   "%u against %u",
+				   n->tie_node_id, v->low, w->low);
+	if (n->tie_breaker == TIE_HIGHEST)
+		return status_text("its highest node ID is %u, the winner's is %u", v->high,
+				   w->high);
+	return status_text("its lowest node ID is %u, the winner's is %u", v->low, w->low);
 }
 
 const char *why_not_ranked(const struct decision_status *n, const struct decision_view *v)
@@ -101,16 +81,23 @@ const char *why_not_ranked(const struct decision_status *n, const struct decisio
 	return "";
 }
 
-static void print_counted(const struct ipc_status *s, const struct decision_status *n,
-			  uint32_t slot)
+static void print_member(const struct ipc_status *s, const struct decision_status *n, uint8_t slot,
+			 bool counted)
 {
-	(void)printf("      counted: node %u (%s), votes %u, weight %u%s%s", n->node_id[slot],
-		     status_node_name(s, n->node_id[slot]), n->votes[slot], n->weight[slot],
-		     (n->before & slot_bit(slot)) != 0 ? ", had the vote before" : "",
-		     (n->fit & slot_bit(slot)) != 0 ? "" : ", not fit");
-	if (n->unable[slot] != UNABLE_NO)
-		(void)printf(", cannot run resources: %s", why_unable(n->unable[slot]));
-	(void)printf("\n");
+	uint64_t bit = slot_bit(slot);
+
+	(void)printf("      %scounted: node %u (%s), ", counted ? "" : "not ", n->node_id[slot],
+		     status_node_name(s, n->node_id[slot]));
+	if (counted)
+		(void)printf("votes %u, weight %u%s%s%s%s\n", n->votes[slot], n->weight[slot],
+			     (n->before & bit) != 0 ? ", had the vote before" : "",
+			     (n->fit & bit) != 0 ? "" : ", not fit",
+			     n->unable[slot] != UNABLE_NO ? ", cannot run resources: " : "",
+			     why_unable(n->unable[slot]));
+	else
+		(void)puts((n->live & bit) == 0	       ? "not live on the arbiter"
+			   : (n->available & bit) == 0 ? "not available"
+						       : "it reports a different membership");
 }
 
 static void print_view(const struct ipc_status *s, const struct decision_status *n, uint32_t index)
@@ -129,34 +116,24 @@ static void print_view(const struct ipc_status *s, const struct decision_status 
 		(void)printf(" and %u without a slot",
 			     v->member_count - (uint32_t)__builtin_popcountll(v->listed));
 	(void)printf("\n");
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		if ((v->set & slot_bit(i)) != 0)
-			print_counted(s, n, i);
-		else if ((v->listed & slot_bit(i)) != 0)
-			(void)printf("      not counted: node %u (%s), %s\n", n->node_id[i],
-				     status_node_name(s, n->node_id[i]),
-				     (n->live & slot_bit(i)) == 0 ? "not live on the arbiter"
-				     : (n->available & slot_bit(i)) == 0
-					     ? "not available"
-					     : "it reports a different membership");
-	}
+	for (uint64_t rest = v->set | v->listed; rest != 0; rest &= rest - 1)
+		print_member(s, n, slot_first(rest), (v->set >> slot_first(rest) & 1) != 0);
 	if (not_ranked[0] != 0)
 		(void)printf("      not ranked: %s\n", not_ranked);
-	else if (index != n->winner && n->winner < n->count)
-		print_step(n, &n->view[n->winner], v);
+	else if (index != n->winner && n->winner < n->count && v->step > RANK_ONLY)
+		(void)printf("      loses by %s: %s\n", rank_step_words[v->step],
+			     step_values(n, &n->view[n->winner], v));
 }
 
 static void print_policy(const struct decision_status *n)
 {
-	(void)printf("  rules: algorithm %s, workload %s, tie_breaker ",
+	const char *workload = n->workload ? "on" : "off";
+
+	(void)printf("  rules: algorithm %s, workload %s, tie_breaker %s",
 		     config_key_word(KEY_algorithm, n->algorithm),
-		     n->workload_auto ? "auto"
-		     : n->workload    ? "on"
-				      : "off");
-	if (n->tie_breaker == TIE_NODE)
-		(void)printf("node %u", n->tie_node_id);
-	else
-		(void)printf("%s", config_key_word(KEY_tie_breaker, n->tie_breaker));
+		     n->workload_auto ? "auto" : workload,
+		     n->tie_breaker == TIE_NODE ? status_text("node %u", n->tie_node_id)
+						: config_key_word(KEY_tie_breaker, n->tie_breaker));
 	(void)printf("; %" PRIu64 " votes in total; had the vote before: %s\n", n->votes_all,
 		     status_nodes(n->node_id, n->before));
 	if (n->workload_auto)

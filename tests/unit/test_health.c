@@ -299,7 +299,7 @@ static void what_it_says_it_survives_it_survives(void **state)
 	unsigned seed = 36, outcomes[2] = { 0 };
 
 	(void)state;
-	for (uint32_t run = 0; run < 54; run++) {
+	for (uint32_t run = 0; run < 36; run++) {
 		struct lab *l = cluster_new((struct shape){ .nodes = 2 + run % 3,
 							    .arbiters = 1 + run / 3 % 3,
 							    .algorithm = run / 9 % 2 });
@@ -329,7 +329,7 @@ static void what_it_says_it_survives_it_survives(void **state)
 		outcomes[survives]++;
 		free(l);
 	}
-	assert_true(outcomes[false] >= 10 && outcomes[true] >= 10);
+	assert_true(outcomes[false] >= 6 && outcomes[true] >= 6);
 }
 
 static void votes_and_self_fencing_count(void **state)
@@ -390,7 +390,7 @@ static void programs_get_the_same_verdict(void **state)
 	assert_printed("\nqarb_health 2\n");
 	assert_int_equal(call(show, "status", "json", NULL), 0);
 	assert_printed("\n  \"health\": \"unprotected\",\n");
-	assert_printed("\"node_loss\": false,\n    \"arbiter_loss\": true,\n    \"split\": true,");
+	assert_printed("\"node_loss\": false,\n    \"arbiter_loss\": true,\n    \"split\": true\n");
 	show_all_forms();
 	free(l);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The errors, warnings and notices of `qarbctl status`. */
 #include "fixture_status.h"
-#include "qarbctl/status/statusfacts.h"
+#include "qarbctl/status/statustext.h"
 
 static const uint32_t first[] = { 1 };
 static const uint32_t both[] = { 1, 2 };
@@ -166,7 +166,8 @@ static void a_witness_that_fails_is_shown_with_the_reason(void **state)
 	(void)snprintf(shown.status.disk[0].failure, IPCWIRE_WHY_SIZE, "host third: no such name");
 	show_all_forms();
 	assert_printed("the arbiter is not in use: host third: no such name");
-	/* A witness shows its header to a duplicate node, and refuses the first read of the slots. */
+	/* A witness shows its header to a duplicate node, and refuses the first read of the slots.
+	 */
 	shown.status.arb.disk[0].phase = DISK_ADOPTING;
 	show_all_forms();
 	assert_printed("the arbiter is not in use: host third: no such name");
@@ -413,6 +414,12 @@ static void an_arbiter_that_lacks_a_slot_is_named(void **state)
 	assert_not_printed("no valid slot");
 }
 
+static const char *const ids[] = {
+#define FACT(name, id, level, text) id,
+#include "qarbctl/status/facts.def"
+	NULL
+};
+
 /* The list in qarbctl(8) has the ids of facts.def, and no others. */
 static void the_manual_lists_every_id(void **state)
 {
@@ -435,16 +442,16 @@ static void the_manual_lists_every_id(void **state)
 		for (char *id = strtok(line + 4, " ,"); id != NULL; id = strtok(NULL, " ,")) {
 			bool known = false;
 
-			for (size_t i = 0; fact_types[i].id != NULL && i < ARRAY_SIZE(listed); i++)
-				if (strcmp(fact_types[i].id, id) == 0)
+			for (size_t i = 0; ids[i] != NULL && i < ARRAY_SIZE(listed); i++)
+				if (strcmp(ids[i], id) == 0)
 					known = listed[i] = true;
 			if (!known)
 				fail_msg("facts.def has no %s", id);
 		}
 	}
-	for (size_t i = 0; fact_types[i].id != NULL; i++)
+	for (size_t i = 0; ids[i] != NULL; i++)
 		if (i >= ARRAY_SIZE(listed) || !listed[i])
-			fail_msg("qarbctl(8) does not list %s", fact_types[i].id);
+			fail_msg("qarbctl(8) does not list %s", ids[i]);
 }
 
 int main(void)
