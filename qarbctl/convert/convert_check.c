@@ -69,9 +69,7 @@ static struct check_config *add_check(struct convert *c, const char *name, const
 			     CHECKS_MAX);
 		return NULL;
 	}
-	memset(k, 0, sizeof(*k));
-	k->score = 1;
-	k->shell = shell;
+	*k = (struct check_config){ .score = 1, .shell = shell };
 	choose_name(h, name[0] != 0 ? name : name_of(word), k->name, sizeof(k->name));
 	if (program[0] == 0) {
 		convert_note("heuristic %s: left out: it has no program", k->name);

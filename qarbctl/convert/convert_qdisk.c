@@ -2,7 +2,6 @@
 /* Translates a cluster.conf of cman with a quorum disk as in qdisk(5). */
 #include <ctype.h>
 #include <libxml/parser.h>
-#include <libxml/tree.h>
 #include <string.h>
 #include <strings.h>
 
@@ -20,21 +19,14 @@ static bool is_named(const xmlNode *n, const char *name)
 	return n->type == XML_ELEMENT_NODE && strcasecmp((const char *)n->name, name) == 0;
 }
 
+/* The first element with this name at or below n. libxml2 limits the depth of a document. */
 static xmlNode *xml_find(xmlNode *n, const char *name)
 {
-	/* Walk through the document in its order, without recursion. */
-	for (xmlNode *at = n; at != NULL;) {
-		if (is_named(at, name))
-			return at;
-		if (at->children != NULL && at->type == XML_ELEMENT_NODE) {
-			at = at->children;
-			continue;
-		}
-		while (at != NULL && at->next == NULL)
-			at = at->parent;
-		at = at != NULL ? at->next : NULL;
-	}
-	return NULL;
+	xmlNode *found = is_named(n, name) ? n : NULL;
+
+	for (n = xmlFirstElementChild(n); n != NULL && found == NULL; n = xmlNextElementSibling(n))
+		found = xml_find(n, name);
+	return found;
 }
 
 /* out: text, empty if the attribute is missing.  returns: whether the attribute exists. */
@@ -60,9 +52,8 @@ static uint32_t xml_number(xmlNode *n, const char *name, uint32_t max, uint32_t 
 	char text[64];
 	uint64_t value = 0;
 
-	if (!xml_attribute(n, name, text, sizeof(text)) || !number_read(text, max, &value))
-		return fallback;
-	return (uint32_t)value;
+	(void)xml_attribute(n, name, text, sizeof(text));
+	return number_read(text, max, &value) ? (uint32_t)value : fallback;
 }
 
 /* As xml_number(), where 0 also stands for the default. */
@@ -86,11 +77,11 @@ static uint32_t tko_of(xmlNode *q)
 /* Count the nodes and their votes. The token of totem depends on the count. */
 static void take_nodes(xmlNode *root, struct convert *c)
 {
-	xmlNode *list = xml_find(root, "clusternodes");
 	uint32_t count = 0;
 	uint32_t votes = 0;
 
-	for (xmlNode *n = list != NULL ? list->children : NULL; n != NULL; n = n->next) {
+	for (xmlNode *n = xmlFirstElementChild(xml_find(root, "clusternodes")); n != NULL;
+	     n = n->next) {
 		if (!is_named(n, "clusternode"))
 			continue;
 		count++;
