@@ -92,7 +92,7 @@ uint64_t times_decision_limit_ms(const struct policy *p)
 
 /* returns: by how much to raise the token to shorten a failover, or 0 if that does not help. If a
  * consensus is configured, the result applies to the consensus instead. */
-static uint64_t times_raise_ms(const struct policy *p, uint64_t takeover_ms, uint64_t late_ms,
+static uint64_t times_raise_ms(const struct policy *p, uint64_t takeover_ms,
 			       const struct times_advance *a)
 {
 	uint64_t detection_ms = timing_detection_ms(p);
@@ -102,39 +102,24 @@ static uint64_t times_raise_ms(const struct policy *p, uint64_t takeover_ms, uin
 	uint64_t longer_ms = a->by_token ? in_time * 11 / 5 : in_time;
 	uint64_t hidden_ms = takeover_ms > detection_ms ? takeover_ms - detection_ms : 0;
 
-	if (detection_ms + longer_ms > late_ms + TIMES_LATE_COSTS_MS)
+	if (detection_ms + longer_ms > a->failover_ms + TIMES_LATE_COSTS_MS)
 		in_time = a->by_token ? (hidden_ms * 5 + 10) / 11 : hidden_ms;
 	return (in_time + 9) / 10 * 10;
 }
 
-/* The time from a power loss to the vote, if the survivors agree too late for the next ring. */
-static uint64_t late_failover_ms(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms)
-{
-	return max_u64(takeover_ms, timing_detection_ms(p)) + times_round_trips_ms(p, beat_ms);
-}
-
 struct times_advance times_advance(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms)
 {
-	struct times_advance a = { .ring_ms = timing_ring_ms(p) };
+	struct times_advance a = { .ring_ms = timing_ring_ms(p),
+				   .failover_ms = timing_detection_ms(p) };
 
-	a.decided_ms = takeover_ms + p->interval_ms + times_round_trips_ms(p, beat_ms);
+	a.round_trips_ms = beat_ms != 0 ? 4 * (uint64_t)beat_ms : p->interval_ms;
+	a.decided_ms = takeover_ms + p->interval_ms + a.round_trips_ms;
 	a.in_time = a.decided_ms <= a.ring_ms;
 	a.by_token = p->consensus_ms == p->token_ms + p->token_ms / 5;
 	if (a.in_time)
 		return a;
+	a.failover_ms = max_u64(takeover_ms, a.failover_ms) + a.round_trips_ms;
 	a.missing_ms = a.decided_ms - a.ring_ms;
-	a.raise_ms = times_raise_ms(p, takeover_ms, late_failover_ms(p, takeover_ms, beat_ms), &a);
+	a.raise_ms = times_raise_ms(p, takeover_ms, &a);
 	return a;
-}
-
-uint64_t times_failover_ms(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms)
-{
-	struct times_advance a = times_advance(p, takeover_ms, beat_ms);
-
-	return a.in_time ? timing_detection_ms(p) : late_failover_ms(p, takeover_ms, beat_ms);
-}
-
-uint64_t times_round_trips_ms(const struct policy *p, uint32_t beat_ms)
-{
-	return beat_ms != 0 ? 4 * (uint64_t)beat_ms : p->interval_ms;
 }

@@ -55,8 +55,12 @@ uint64_t times_decision_limit_ms(const struct policy *p);
 /* When a node dies, the survivors try to agree on a grant before corosync forms the next ring. If
  * they succeed, corosync does not wait for the vote. The times count from the power loss. */
 struct times_advance {
-	uint64_t decided_ms; /* the latest time at which the survivors agree */
-	uint64_t ring_ms;    /* the earliest time at which the next ring forms */
+	uint64_t decided_ms;  /* the latest time at which the survivors agree */
+	uint64_t ring_ms;     /* the earliest time at which the next ring forms */
+	uint64_t failover_ms; /* when the survivors have the vote */
+	/* The decision: three rounds of the leader and one heartbeat of the others, or interval_ms
+	 * if the time of a heartbeat is not known. */
+	uint64_t round_trips_ms;
 	bool in_time;
 	uint64_t missing_ms; /* by how much the decision misses the next ring; 0: in time */
 	uint64_t raise_ms;   /* advised increase for a shorter failover, or 0 */
@@ -65,11 +69,5 @@ struct times_advance {
 
 /* in: takeover_ms, takeover time of the dead node; beat_ms, slowest heartbeat, 0: not known. */
 struct times_advance times_advance(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms);
-
-/* The time from a node's power loss until the survivors have the vote. */
-uint64_t times_failover_ms(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms);
-/* How long the decision takes: three rounds of the leader and one heartbeat of the others.
- * in: beat_ms, the slowest heartbeat. If it is 0 (unknown), the result is interval_ms. */
-uint64_t times_round_trips_ms(const struct policy *p, uint32_t beat_ms);
 
 #endif

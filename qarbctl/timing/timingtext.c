@@ -143,24 +143,24 @@ static void print_change(const struct timing_view *v, const struct policy *p, ui
 static void print_meaning(const struct timing_view *v)
 {
 	const struct policy *p = &v->policy;
-	uint64_t failover_ms = times_failover_ms(p, v->takeover_ms_max, v->beat_ms_max);
+	struct times_advance a = times_advance(p, v->takeover_ms_max, v->beat_ms_max);
 
 	(void)printf("results\n");
 	print_time("decision", times_worst_decision_ms(p),
 		   "settle_ms + interval_ms, if no node is dead; corosync waits for %" PRIu64 " ms",
 		   times_decision_limit_ms(p));
 	print_advance(v, p, v->takeover_ms_max);
-	if (times_advance(p, v->takeover_ms_max, v->beat_ms_max).in_time)
-		print_time("failover", failover_ms,
+	if (a.in_time)
+		print_time("failover", a.failover_ms,
 			   "equals detection, because the survivors agree earlier");
 	else
-		print_time("failover", failover_ms, "%s, plus %s%" PRIu64 " ms)",
+		print_time("failover", a.failover_ms, "%s, plus %s%" PRIu64 " ms)",
 			   v->takeover_ms_max <= timing_detection_ms(p)
 				   ? "detection, which covers the takeover time"
 				   : "the takeover time, which is longer than detection",
 			   v->beat_ms_max != 0 ? "4 heartbeats at the slowest recent speed ("
 					       : "a few disk accesses (at most interval_ms, ",
-			   times_round_trips_ms(p, v->beat_ms_max));
+			   a.round_trips_ms);
 	print_time("pause", p->timeout_ms - p->timeout_ms / 3,
 		   "2/3 of timeout: if its machine pauses for longer, a node that needs the vote "
 		   "can lose quorum for a moment");
@@ -193,7 +193,7 @@ static void print_suggestion(const struct timing_view *v)
 {
 	const struct policy *p = &v->suggestion.policy;
 	uint64_t takeover_ms = timing_own_takeover_ms(p);
-	uint64_t failover_ms = times_failover_ms(p, takeover_ms, v->beat_ms_max);
+	uint64_t failover_ms = times_advance(p, takeover_ms, v->beat_ms_max).failover_ms;
 
 	(void)printf("suggestion for token %u ms, consensus %u ms\n", p->token_ms, p->consensus_ms);
 	print_time("dead_ms", p->dead_ms, "%s", timing_bounds[v->suggestion.bound]);
@@ -294,7 +294,7 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 	      "Longest time for a decision if no node is dead.");
 	FIELD(&e, "decision_limit_ms", times_decision_limit_ms(p),
 	      "How long corosync waits for a decision.");
-	FIELD(&e, "failover_ms", times_failover_ms(p, v->takeover_ms_max, v->beat_ms_max),
+	FIELD(&e, "failover_ms", times_advance(p, v->takeover_ms_max, v->beat_ms_max).failover_ms,
 	      "Time from a node's power loss until the survivors have the vote.");
 	FIELD(&e, "stale_flag_ms", timing_detection_ms(p),
 	      "How long a node that was frozen may report its old quorum.");
@@ -309,7 +309,7 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 		FIELD(&e, "sync_timeout_ms", s->sync_timeout_ms, "quorum.device.sync_timeout");
 		FIELD(&e, "x_ms", timing_own_takeover_ms(s), "Takeover time with these times.");
 		FIELD(&e, "failover_ms",
-		      times_failover_ms(s, timing_own_takeover_ms(s), v->beat_ms_max),
+		      times_advance(s, timing_own_takeover_ms(s), v->beat_ms_max).failover_ms,
 		      "Failover time with these times.");
 		FIELD(&e, "because", timing_bounds[v->suggestion.bound],
 		      "What determines this dead_ms, as free text.");
