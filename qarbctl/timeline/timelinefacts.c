@@ -20,13 +20,10 @@ enum {
 struct timeline_entry *timeline_add(struct timeline *t, enum timeline_kind kind, uint64_t at_ms)
 {
 	if (t->count == t->capacity) {
-		struct timeline_entry *more;
-
 		t->capacity = t->capacity == 0 ? 1024 : 2 * t->capacity;
-		more = realloc(t->entry, t->capacity * sizeof(*more));
-		if (more == NULL)
+		t->entry = reallocarray(t->entry, t->capacity, sizeof(*t->entry));
+		if (t->entry == NULL)
 			COMMAND_FAIL(COMMAND_FAILED, "out of memory");
-		t->entry = more;
 	}
 	t->entry[t->count] = (struct timeline_entry){ .kind = kind,
 						      .at_ms = at_ms,
@@ -132,12 +129,9 @@ void timeline_settle(struct timeline *t)
 /* returns: when a node first got the vote in this ring, or 0. The survivors' ring gets the vote. */
 static uint64_t timeline_vote_ms(const struct timeline *t, const struct ring_id *ring)
 {
-	for (size_t i = 0; i < t->count; i++) {
-		const struct timeline_entry *e = &t->entry[i];
-
+	for (const struct timeline_entry *e = t->entry; e < t->entry + t->count; e++)
 		if (e->fact == FACT_POLL && e->yes && ring_same(&e->ring, ring))
 			return e->at_ms;
-	}
 	return 0;
 }
 
@@ -166,25 +160,12 @@ static uint64_t timeline_seen_ms(const struct timeline *t, const struct timeline
 {
 	uint64_t seen_ms = 0;
 
-	for (size_t i = 0; i < t->count; i++) {
-		const struct timeline_entry *e = &t->entry[i];
-
+	for (const struct timeline_entry *e = t->entry; e < t->entry + t->count; e++)
 		if (e->fact == FACT_DEAD && members_contain(&ring->lost, e->about) &&
 		    e->seen_ms <= ring->at_ms && e->seen_ms + TIMELINE_SILENT_MS > ring->at_ms &&
 		    e->seen_ms > seen_ms)
 			seen_ms = e->seen_ms;
-	}
 	return seen_ms;
-}
-
-static void timeline_find_fencing(const struct timeline *t, struct timeline_window *w)
-{
-	for (size_t i = w->end; i-- > w->first;) {
-		const struct timeline_entry *e = &t->entry[i];
-
-		if (e->fact == FACT_FENCED && e->yes && members_contain(&w->lost, e->about))
-			w->fenced_ms = e->at_ms;
-	}
 }
 
 /* Is this a log line of totem from shortly before the ring? */
@@ -225,6 +206,9 @@ bool timeline_choose(const struct timeline *t, uint64_t since_ms, struct timelin
 	for (w->end = loss + 1; w->end < t->count; w->end++)
 		if (t->entry[w->end].at_ms > t->entry[w->end - 1].at_ms + TIMELINE_PAUSE_MS)
 			break;
-	timeline_find_fencing(t, w);
+	for (const struct timeline_entry *e = &t->entry[w->first];
+	     e < t->entry + w->end && w->fenced_ms == 0; e++)
+		if (e->fact == FACT_FENCED && e->yes && members_contain(&w->lost, e->about))
+			w->fenced_ms = e->at_ms;
 	return true;
 }
