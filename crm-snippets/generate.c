@@ -7,8 +7,7 @@
 
 #include <crm/common/results.h>
 
-#include "crm-snippets/plan.h"
-#include "crm-snippets/simulate.h"
+#include "crm-snippets/rules/rules.h"
 
 /* ---- applying a change to the CIB atomically ---- */
 

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "crm-snippets/plan.h"
+#include "crm-snippets/rules/rules.h"
 
 #include <string.h>
-
-#include "crm-snippets/rules/rules.h"
 
 /* ---- where in the CIB the stickiness must be set ---- */
 

@@ -2,8 +2,7 @@
 /* Computes the votes, weight and priority of each node. */
 #include <string.h>
 
-#include "crm-snippets/split.h"
-#include "crm-snippets/simulate.h"
+#include "crm-snippets/rules/rules.h"
 #include "fence-bridge/cluster_state.h"
 
 enum { RANKING_WEIGHT = 1 }; /* the workload agent's default */

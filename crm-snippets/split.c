@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "crm-snippets/split.h"
+#include "crm-snippets/rules/rules.h"
 
 static bool part_has(unsigned part, size_t i)
 {

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "crm-snippets/rules/rules.h"
-#include "crm-snippets/split.h"
 
 struct context {
 	const struct cluster_config *cfg;

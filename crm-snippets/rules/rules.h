@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The rules of "qarb-crm check". Each adds its findings to out. check.c has their ids. */
+/* The rules of "qarb-crm check", and the plans and rankings that they try. Each rule adds its
+ * findings to out. check.c has their ids. */
 #ifndef QARB_CRM_RULES_H
 #define QARB_CRM_RULES_H
 
@@ -43,5 +44,84 @@ bool drbd_fence_is(const xmlNode *constraint);
 bool drbd_fence_allows(xmlNode *constraint, const char *node);
 /* A sentence that names the nodes that the constraint allows. */
 const char *drbd_fence_text(xmlNode *constraint);
+
+/* plan.c: computes the changes to the CIB that give one resource a placement policy. */
+
+enum plan_policy { PLAN_STICKY = 0, PLAN_FOLLOW };
+enum plan_kind { PLAN_ADD_LOCATION = 0, PLAN_REMOVE_LOCATION, PLAN_SET_STICKINESS };
+
+struct plan_change {
+	enum plan_kind kind;
+	const char *id;	 /* id of the constraint or of the nvpair */
+	const char *rsc; /* whose stickiness is set: p->rsc or one of its members */
+	const char *node;
+	const char *discovery; /* the constraint's resource-discovery, or NULL */
+	const char *before;    /* the old stickiness, or NULL */
+	int score;
+};
+
+struct plan {
+	const char *rsc;
+	enum plan_policy policy;
+	const char *prefer;	    /* such as "node2,node1", or NULL */
+	uint64_t until_ms;	    /* stop searching when trial_cpu_ms() exceeds this; 0: never */
+	bool late;		    /* the plan was refused only because of until_ms */
+	const char *instead;	    /* what the user can do if the plan is refused, or NULL */
+	bool promoted;		    /* the preferences are for the promoted role */
+	const char *role;	    /* that role's name in the CIB's schema */
+	struct cluster_config next; /* the CIB with all changes made */
+	struct plan_change *change;
+	size_t count;
+};
+
+/* Exits if the resource or a node does not exist, or if p->prefer names a banned node.
+ * in: cfg, small enough for a trial; p, with rsc, policy, prefer and until_ms set.
+ * out: p, to be freed with plan_free(). returns: the reason for a refusal, or NULL. */
+const char *plan_make(struct cluster_config *cfg, struct plan *p);
+void plan_free(struct plan *p);
+
+/* split.c: splits of a cluster into partitions ("parts"): which one the arbiter prefers, and whose
+ * fencing Pacemaker delays because of priority-fencing-delay. */
+
+enum { RANKING_NODES_MAX = 16 };
+
+/* The properties of each node that the arbiter and priority-fencing-delay take into account. */
+struct ranking {
+	size_t count;
+	const struct cluster_node *node[RANKING_NODES_MAX];
+	long votes[RANKING_NODES_MAX];
+	long weight[RANKING_NODES_MAX];	  /* from agents and from "workload: auto" */
+	long priority[RANKING_NODES_MAX]; /* the sum of its resources' priorities */
+	unsigned unable;		  /* a bit for each node that cannot run resources */
+};
+
+/* Count each resource on the node where it runs or would start. A resource without a preference
+ * counts on the node that tie_breaker ranks last. returns: false if the cluster is too large. */
+bool ranking_compute(const struct cluster_config *cfg, struct ranking *r);
+
+/* A partition is a bit mask of the indexes in struct ranking. */
+struct split {
+	size_t count;
+	unsigned part[RANKING_NODES_MAX];
+};
+
+/* returns: the index of the partition that gets the vote; s->count if none does. */
+size_t split_winner(const struct cluster_config *cfg, const struct ranking *r,
+		    const struct split *s);
+/* Find a split into few partitions that `part` wins. out: s, with `part` at index 0.
+ * returns: false if there is none. */
+bool split_won_by(const struct cluster_config *cfg, const struct ranking *r, unsigned part,
+		  struct split *s);
+
+/* The nodes that this partition fences with a delay: those outside it with the highest priority.
+ * There is no delay if it has more than half of the nodes, or if all priorities are equal. */
+unsigned split_delayed(const struct ranking *r, unsigned part);
+/* Does this partition have a node with the highest priority? */
+bool split_favoured(const struct ranking *r, unsigned part);
+
+/* Call take() for each split into partitions with equal votes, until it returns true.
+ * returns: whether it did. */
+bool split_each(const struct ranking *r, bool (*take)(const struct split *s, void *data),
+		void *data);
 
 #endif

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crm-snippets/plan.h"
 #include "crm-snippets/rules/rules.h"
 
 /* How a service's preferences compare with the tie-breaker's. */

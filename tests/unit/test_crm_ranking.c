@@ -13,7 +13,7 @@
 #include "base/util.h"
 #include "core/core.h"
 #include "crm-snippets/cluster_config.h"
-#include "crm-snippets/split.h"
+#include "crm-snippets/rules/rules.h"
 
 enum { NODES = 4, WEIGHTS = 3 }; /* 0, 1 and 2 on every node */
 
