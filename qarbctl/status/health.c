@@ -6,8 +6,6 @@
 
 #include "wire/witnessaddr.h"
 
-#define ALONE "'qarbctl alone --others-are-off'"
-
 const char *const health_words[] = { "healthy", "at-risk", "unprotected", "no-quorum" };
 const char *const health_titles[] = { "HEALTHY", "AT RISK", "UNPROTECTED", "NO QUORUM" };
 
@@ -22,7 +20,8 @@ static const char *const troubles[][3] = {
 	[NO_COROSYNC] = { "does not run corosync", "start corosync and Pacemaker on", "" },
 	[LEFT] = { "was shut down", "start the cluster on", "" },
 	[DOWN] = { "is down", "boot", " and start the cluster on it" },
-	[ABSENT] = { "is not a member", "check", " and the cluster network to it" },
+	[ABSENT] = { "is not a member, but may be running", "check",
+		     " and the cluster network to it" },
 	[NO_VOTE] = { "has no vote", "if this lasts, run 'qarbctl status' on", "" },
 	[UNABLE] = { "cannot run resources", "bring", " back online in Pacemaker" },
 	[FINE] = { "", "", "" },
@@ -99,6 +98,7 @@ static void survey_node(struct health_node *n, uint32_t i)
 		return;
 	h->members |= slot_bit(i);
 	h->reached |= n->reached;
+	h->lost |= n->cut_off ? n->lost : 0;
 	h->able |= n->peer->unable == UNABLE_NO ? slot_bit(i) : 0;
 	if (is_majority(n->reached) &&
 	    (n->vote != ANSWER_NO || (n->peer->available && !n->peer->fit)))
@@ -186,7 +186,7 @@ static void report_node(const struct health_node *n, enum trouble t)
 	bool silent = n->reached == 0 && n->lost_ms[0] != UINT64_MAX;
 
 	if (t == SPLIT && n->vote == ANSWER_YES)
-		why = "that side has the vote";
+		why = "that side has the vote, and may fence this node";
 	else if (t == NO_VOTE && n->node_id == h->s->arb.node_id)
 		why = status_reason(h->s->arb.reason);
 	report(with_details(status_text("%s %s", n->name, troubles[t][0]),
@@ -213,12 +213,7 @@ static void report_arbiter(const struct health_node *n)
 	/* The I/O process reports only in words that an arbiter has lost its content. */
 	bool emptied = state->foreign || strstr(d->failure, "no quorum disk") != NULL ||
 		       strstr(d->failure, "not the quorum disk that was used before") != NULL;
-	const char *check = witness ? "check the witness ('qarb-witness status') and its network"
-				    : "check the disk and its storage paths";
 
-	if (h->members == h->self && !is_majority(h->reached))
-		check = status_text(
-			"%s. Only if the other nodes are off and it stays away, run " ALONE, check);
 	if (emptied && !reached)
 		report(status_text("arbiter %s is new or was emptied, and does not count", d->name),
 		       status_text("run 'qarbctl arbiter replace %s %s'", d->name,
@@ -229,12 +224,13 @@ static void report_arbiter(const struct health_node *n)
 	else if (!reached)
 		report(with_details(status_text("arbiter %s does not answer", d->name),
 				    n->lost_ms[k], d->failure),
-		       check);
+		       witness ? status_text("run 'qarb-witness status' on the host of %s", d->name)
+			       : "check the disk and its storage paths");
 	else
 		report(with_details(status_text("%s does not reach %s", n->name, lost),
 				    n->lost_ms[k], d->failure),
 		       status_text("on %s, repair the %s to %s", n->name,
-				   witness ? "route or firewall" : "storage path", lost));
+				   witness ? "network path" : "storage path", lost));
 }
 
 static void check_facts(const char *const (*advice)[2], size_t count)
@@ -261,8 +257,7 @@ static enum health_verdict diagnose(void)
 	if (a->reason == REASON_COLD_START)
 		report(status_text("the whole cluster was down, and cold_start waits for %s",
 				   health_names(h, ~h->members, false, "and")),
-		       "start the missing nodes. Only if they stay off and the data here is good "
-		       "enough, run " ALONE);
+		       "start the missing nodes");
 	exposed = h->problem[0] != 0 || h->fatal_nodes != 0 || h->fatal_arbiters != 0;
 	check_nodes(STOPPED, SPLIT);
 	/* A member without the vote comes first. Only this node knows why it has none. */

@@ -33,8 +33,8 @@ struct health {
 	uint64_t voters;      /* members that have the vote, or have only yielded it */
 	uint64_t able;	      /* members that can run resources */
 	uint64_t fatal_nodes; /* the cluster would not survive the loss of one of these */
-	uint32_t reached, fatal_arbiters; /* reached: by any member */
-	bool survives_split;		  /* certainly, however it splits in two */
+	uint32_t reached, lost, fatal_arbiters; /* reached, lost: by any member */
+	bool survives_split;			/* certainly, however it splits in two */
 };
 
 /* returns: the health, which points into r and is valid until the next call. */

@@ -79,11 +79,10 @@ static void print_row(const struct health *h, uint32_t i, size_t width)
 	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++) {
 		const char *text = known && (n->reached >> k & 1) != 0 ? "ok" : "?";
 		bool lost = (n->lost >> k & 1) != 0;
+		uint64_t ms = n->lost_ms[k];
 
-		if (lost && n->lost_ms[k] != UINT64_MAX)
-			text = status_text("LOST %s", status_time(n->lost_ms[k]));
-		else if (lost)
-			text = "LOST";
+		if (lost)
+			text = ms != UINT64_MAX ? status_text("LOST %s", status_time(ms)) : "LOST";
 		print_cell(lost ? RED : PLAIN, arbiter_width(h, k), text);
 	}
 	print_cell(PLAIN, 0, status_text("%s\n", n->note));
@@ -134,22 +133,29 @@ static void print_failures(const struct health *h, const char *head, uint64_t no
 void health_print(const struct health *h, uint32_t rows)
 {
 	static const enum colour colours[] = { GREEN, YELLOW, RED, RED };
-	bool pair = __builtin_popcountll(h->members) == 2;
+	int count = __builtin_popcountll(h->members);
+	const char *split = count == 2 ? "a network split" : "maybe a split: see 'qarbctl explain'";
+	bool stuck = h->s->arb.reason == REASON_COLD_START ||
+		     (count == 1 && h->s->node_count > 1 && h->lost != 0 && !status_current(h->s));
 
 	(void)printf("cluster %s, seen from %s: ", h->s->cluster_name,
 		     health_names(h, h->self, false, ""));
 	print_cell(colours[h->verdict], 0, health_titles[h->verdict]);
 	if (h->problem[0] != 0)
-		(void)printf("\nproblem: %s%s%s\ndo:      %s", h->problem,
+		(void)printf("%s\nproblem: %s%s%s\ndo:      %s",
+			     h->s->arb.quorate ? ", but has quorum" : "", h->problem,
 			     h->next[0] != 0 ? "\nnext:    " : "", h->next, h->advice);
+	if (stuck)
+		(void)printf("\nlast resort, only if the missing nodes are certainly off (they may "
+			     "have newer data):\n         run 'qarbctl alone --others-are-off'");
 	(void)printf("\n\n");
-	if (h->verdict != HEALTH_NO_QUORUM && h->members != 0) {
-		print_failures(h, "survives:", h->members & ~h->fatal_nodes,
-			       h->reached & ~h->fatal_arbiters,
+	if (h->verdict != HEALTH_NO_QUORUM && count != 0) {
+		print_failures(h, "survives one of:", h->members & ~h->fatal_nodes,
+			       h->reached & ~h->lost & ~h->fatal_arbiters,
 			       h->survives_split ? split_text(h) : NULL);
 		print_failures(h, "does not survive:", h->fatal_nodes,
 			       h->reached & h->fatal_arbiters,
-			       pair && !h->survives_split ? "a network split" : NULL);
+			       count > 1 && !h->survives_split ? split : NULL);
 		(void)printf("\n");
 	}
 	health_print_table(h, rows);

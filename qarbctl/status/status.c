@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl status`, and its text format. */
 #include <inttypes.h>
-#include <stdio.h>
 
 #include "model/timing.h"
 #include "qarbctl/shared/ctl.h"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl why`, and its text format. */
 #include <inttypes.h>
-#include <stdio.h>
 
 #include "model/config_key.h"
 #include "qarbctl/shared/ctl.h"

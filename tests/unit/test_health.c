@@ -163,6 +163,16 @@ static void both_nodes_count_down_to_the_eviction(void **state)
 	free(l);
 }
 
+static void the_manual_shows_a_real_output(void **state)
+{
+	(void)state;
+	assert_int_equal(
+		system("for page in doc/qarbctl.8 doc/troubleshooting.md; do "
+		       "sed -n '/# qarbctl health$/,/^ *node2 /{/# qarbctl/d;p}' $page | "
+		       "diff -w - tests/golden/health/disk-lost-eviction-ahead || exit; done"),
+		0);
+}
+
 static void a_witness_is_made_anew(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 3 });
@@ -266,11 +276,11 @@ static void a_daemon_of_release_0_2_0(void **state)
 	cluster_cut(0, 1, NULL);
 	lab_run(l, 4000);
 	health_of(l, 0, IPCWIRE_0_2);
-	assert_printed("AT RISK\nproblem: arbiter w2 does not answer");
+	assert_printed("AT RISK, but has quorum\nproblem: arbiter w2 does not answer");
 	power_off(l, 1);
 	lab_run(l, 4000);
 	health_of(l, 0, IPCWIRE_0_2);
-	assert_printed("UNPROTECTED\n");
+	assert_printed("UNPROTECTED, ");
 	assert_printed("is down\n");
 	free(l);
 }
@@ -402,6 +412,7 @@ int main(void)
 		cmocka_unit_test(a_node_is_fenced),
 		cmocka_unit_test(a_node_loses_one_and_then_two_of_three_witnesses),
 		cmocka_unit_test(both_nodes_count_down_to_the_eviction),
+		cmocka_unit_test(the_manual_shows_a_real_output),
 		cmocka_unit_test(a_witness_is_made_anew),
 		cmocka_unit_test(the_only_arbiter_is_away),
 		cmocka_unit_test(the_loser_of_a_split),

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The manual shows `qarbctl status` for a healthy node and for one that has lost its disk. This
- * test compares it with the real output. */
+/* The manual shows `qarbctl status` for a healthy node. This test compares it with the real
+ * output. */
 #include <ctype.h>
 
 #include "fixture_status.h"
@@ -98,31 +98,10 @@ static void the_healthy_status_of_the_manual_is_what_is_printed(void **state)
 	free(l);
 }
 
-/* The page shows the first lines. */
-static void the_lost_disk_of_the_manual_is_what_is_printed(void **state)
-{
-	static char shown_there[OUTPUT_SIZE];
-	struct lab *l = healthy_lab();
-
-	(void)state;
-	l->node[1].path = false;
-	lab_run(l, 8000);
-	ask(l, 1, IPC_STATUS);
-	complete(&shown.status);
-	assert_int_equal(call(show, "show", NULL), 0);
-	read_page("doc/troubleshooting.md", shown_there, sizeof(shown_there));
-	even_out(shown_there);
-	even_out(out);
-	if (strncmp(shown_there, out, strlen(shown_there)) != 0)
-		fail_msg("printed is:\n%s", out);
-	free(l);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_healthy_status_of_the_manual_is_what_is_printed),
-		cmocka_unit_test(the_lost_disk_of_the_manual_is_what_is_printed),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
