@@ -69,7 +69,7 @@ void change_begin(struct conf *f)
 		conf_begin(f, old);
 	else
 		unfinished = NULL;
-	node_parse(&before, strdup(f->text));
+	node_parse(&before, f->text);
 }
 
 /* returns: the exit code of one action on one node. */

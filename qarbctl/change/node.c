@@ -42,7 +42,8 @@ void node_parse(struct node_file *f, const char *text)
 
 	conf_begin(&parsed, text);
 	model = config_find(&parsed.items, "quorum.device.model");
-	f->text = text;
+	free(f->text);
+	f->text = strdup(text);
 	f->qarb = model != NULL && strcmp(model, "qarb") == 0;
 	f->net = model != NULL && !f->qarb;
 	if (config_parse(&parsed.items, &f->config, &parsed.notes) != RC_OK)
@@ -72,13 +73,16 @@ const char *node_raise_version(const char *text, const char *present)
 		return text;
 	conf_begin(&f, text);
 	conf_set_number(&f, "totem.config_version", (uint32_t)number + 1);
-	return strdup(f.text);
+	return f.text;
 }
 
 bool node_same(const char *a, const char *b)
 {
-	return a != NULL && b != NULL &&
-	       strcmp(node_raise_version(a, a), node_raise_version(b, a)) == 0;
+	char *first = a != NULL && b != NULL ? strdup(node_raise_version(a, a)) : NULL;
+	bool same = first != NULL && strcmp(first, node_raise_version(b, a)) == 0;
+
+	free(first);
+	return same;
 }
 
 const char *node_address(const struct conf *f, uint32_t id)

@@ -26,7 +26,7 @@ enum node_flag {
 };
 
 struct node_file {
-	const char *text;
+	char *text;
 	struct config config; /* zero if qarbd would refuse the file */
 	bool qarb;
 	bool net; /* the device is corosync-qdevice */
@@ -37,7 +37,8 @@ void node_parse(struct node_file *f, const char *text);
 char *node_load(const char *path);
 /* Whether two files are the same, except for totem.config_version. */
 bool node_same(const char *a, const char *b);
-/* returns: the text, with totem.config_version raised above that of `present` if it has one. */
+/* returns: the text, with totem.config_version raised above that of `present` if it has one.
+ * It is valid until the next call of this function or node_same(). */
 const char *node_raise_version(const char *text, const char *present);
 /* returns: ring0_addr of a node, or NULL. */
 const char *node_address(const struct conf *f, uint32_t id);

@@ -271,7 +271,7 @@ static int prepare_main(int argc, char **argv)
 {
 	static struct config c = { .cluster_name = "demo",
 				   .policy = { .arbiter_count = 1, .dead_ms = 250 },
-				   .nodes = { 2, { 1, 2 } } };
+				   .nodes = { .count = 2, .node_id = { 1, 2 } } };
 
 	(void)argc;
 	timing_derive(&c.policy);
