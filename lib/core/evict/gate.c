@@ -238,8 +238,9 @@ static enum evict_gate check_fencing(const struct arb *a, const struct target *t
 	uint32_t i = fencings_find(&a->evictor.fenced, t->node_id);
 	const uint64_t *at_ms;
 
-	if (i == a->evictor.fenced.count || !RULE(fenced_nodes_are_left_alone) ||
-	    !RULE(a_fencing_under_way_counts))
+	if (i == a->evictor.fenced.count || !RULE(fenced_nodes_are_left_alone))
+		return EVICT_GATE_OPEN;
+	if (!RULE(a_fencing_under_way_counts))
 		return EVICT_GATE_OPEN;
 	at_ms = a->evictor.fenced.node[i].at_ms;
 	if (at_ms[FENCING_STARTED] > max_u64(at_ms[FENCING_DONE], at_ms[FENCING_FAILED]) &&

@@ -214,7 +214,9 @@ void cast_clear(struct arb *a)
  * in time. */
 static bool out_of_touch(const struct arb *a)
 {
-	return RULE(a_vote_has_a_hold) && round_last_ms(a) != 0 && RULE(a_hold_ends_the_silence) &&
+	if (!RULE(a_vote_has_a_hold))
+		return false;
+	return round_last_ms(a) != 0 && RULE(a_hold_ends_the_silence) &&
 	       a->now_ms >= round_last_ms(a) + a->policy.hold_ms;
 }
 
