@@ -117,14 +117,12 @@ RC_MUST_CHECK enum rc config_reload_check(const struct config *now, const struct
 /* votequorum takes quorum.device.timeout and sync_timeout from every reload, even if qarbd refuses
  * the reload.
  * in: items, the refused keys; now, the configuration in force.
+ * in: longest, whether corosync itself refused the reload after it had deleted keys from cmap. Then
+ * votequorum keeps its old times until another key changes, and reads them from cmap only then.
+ * Either set of times may be in force, so next gets the longer ones.
  * out: next, a copy of `now` with these two values as corosync has them.
  * returns: whether next differs from now. */
 bool config_follow_corosync(const struct config_items *items, const struct config *now,
-			    struct config *next);
-/* Like config_follow_corosync(), for a reload that corosync refused after it had deleted keys from
- * cmap. votequorum keeps its old times until another key changes, and then reads them from cmap. So
- * either set of times may be in force, and next gets the longer ones. */
-bool config_follow_longest(const struct config_items *items, const struct config *now,
-			   struct config *next);
+			    bool longest, struct config *next);
 
 #endif

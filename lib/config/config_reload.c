@@ -52,14 +52,10 @@ static uint32_t config_corosync_ms(const struct config_items *items, enum config
 	return min_u32((uint32_t)n, CONFIG_COROSYNC_MS_MAX);
 }
 
-static bool config_same_timeouts(const struct policy *a, const struct policy *b)
-{
-	return a->timeout_ms == b->timeout_ms && a->sync_timeout_ms == b->sync_timeout_ms;
-}
-
 bool config_follow_corosync(const struct config_items *items, const struct config *now,
-			    struct config *next)
+			    bool longest, struct config *next)
 {
+	const struct policy *old = &now->policy;
 	struct policy *p = &next->policy;
 
 	*next = *now;
@@ -68,27 +64,16 @@ bool config_follow_corosync(const struct config_items *items, const struct confi
 		return false;
 	p->timeout_ms = config_corosync_ms(items, KEY_timeout_ms, p->timeout_ms);
 	p->sync_timeout_ms = config_corosync_ms(items, KEY_sync_timeout_ms, p->sync_timeout_ms);
-	if (config_same_timeouts(p, &now->policy))
-		return false;
 	/* The new values were not validated, so limit the times that must fit into sync_timeout. */
 	p->margin_ms = min_u32(p->margin_ms, p->sync_timeout_ms / 2);
 	p->settle_ms = min_u32(p->settle_ms, p->sync_timeout_ms / 2);
-	p->hash = config_hash(next);
-	return true;
-}
-
-bool config_follow_longest(const struct config_items *items, const struct config *now,
-			   struct config *next)
-{
-	struct policy *p = &next->policy;
-
-	(void)config_follow_corosync(items, now, next);
-	p->timeout_ms = max_u32(p->timeout_ms, now->policy.timeout_ms);
-	p->sync_timeout_ms = max_u32(p->sync_timeout_ms, now->policy.sync_timeout_ms);
-	if (config_same_timeouts(p, &now->policy)) {
-		*next = *now;
-		return false;
+	if (longest) {
+		p->timeout_ms = max_u32(p->timeout_ms, old->timeout_ms);
+		p->sync_timeout_ms = max_u32(p->sync_timeout_ms, old->sync_timeout_ms);
 	}
 	p->hash = config_hash(next);
-	return true;
+	if (p->timeout_ms != old->timeout_ms || p->sync_timeout_ms != old->sync_timeout_ms)
+		return true;
+	*next = *now;
+	return false;
 }

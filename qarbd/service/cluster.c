@@ -95,7 +95,7 @@ static void cluster_refuse(struct cluster *c, bool running)
 		log_err("configuration refused (%u problem%s): %s", count, count == 1 ? "" : "s",
 			running ? "the old one stays in force" : "qarbd waits for a correct one");
 	if (!running || !RULE(refused_times_count) ||
-	    !config_follow_corosync(&c->items, &c->now, &c->next))
+	    !config_follow_corosync(&c->items, &c->now, false, &c->next))
 		return;
 	log_warning("corosync uses quorum.device.timeout = %u and sync_timeout = %u from the "
 		    "refused file, so qarbd takes them into account",
@@ -176,7 +176,7 @@ static bool cluster_ignores_map(struct cluster *c, bool running)
 	 * file, the map is unchanged. */
 	if (!running)
 		return c->last.refused;
-	if (!config_follow_longest(&c->items, &c->now, &c->next))
+	if (!config_follow_corosync(&c->items, &c->now, true, &c->next))
 		return true;
 	log_warning(
 		"corosync may now use quorum.device.timeout = %u and sync_timeout = %u, so qarbd "

@@ -98,7 +98,7 @@ static void begin(void)
 /* corosync took these items; the daemon refused them, or not. */
 static void check_followed(void)
 {
-	bool another = config_follow_corosync(&items, &running, &same);
+	bool another = config_follow_corosync(&items, &running, false, &same);
 	const struct policy *p = &same.policy;
 
 	if (!another && memcmp(&running, &same, sizeof(same)) != 0)
@@ -107,7 +107,7 @@ static void check_followed(void)
 	    (p->margin_ms > p->sync_timeout_ms / 2 || p->settle_ms > p->sync_timeout_ms / 2 ||
 	     p->hash == running.policy.hash || p->hold_ms != running.policy.hold_ms))
 		abort();
-	if (config_follow_corosync(&items, &same, &followed))
+	if (config_follow_corosync(&items, &same, false, &followed))
 		abort();
 }
 

@@ -64,10 +64,10 @@ static void what_corosync_takes_of_a_refused_reload_is_followed(void **state)
 	(void)state;
 	assert_int_equal(config_parse(&items, &now, &problems), RC_OK);
 	set(QARB "dead_ms", "1");
-	assert_false(config_follow_corosync(&items, &now, &config));
+	assert_false(config_follow_corosync(&items, &now, false, &config));
 	set(DEVICE "timeout", "60000");
 	assert_int_equal(config_parse(&items, &config, &problems), RC_REFUSED);
-	assert_true(config_follow_corosync(&items, &now, &config));
+	assert_true(config_follow_corosync(&items, &now, false, &config));
 	assert_int_equal(config.policy.timeout_ms, 60000);
 	assert_int_equal(config.policy.sync_timeout_ms, 900);
 	assert_int_equal(config.policy.dead_ms, 900);
@@ -75,21 +75,21 @@ static void what_corosync_takes_of_a_refused_reload_is_followed(void **state)
 	/* A key that is gone means votequorum's own default. */
 	drop("quorum.device.timeout");
 	drop("quorum.device.sync_timeout");
-	assert_true(config_follow_corosync(&items, &now, &config));
+	assert_true(config_follow_corosync(&items, &now, false, &config));
 	assert_int_equal(config.policy.timeout_ms, 10000);
 	assert_int_equal(config.policy.sync_timeout_ms, 30000);
 	/* Whatever is there, nothing that must fit into sync_timeout outgrows it. */
 	set(DEVICE "timeout", "450");
 	set(DEVICE "sync_timeout", "20");
-	assert_true(config_follow_corosync(&items, &now, &config));
+	assert_true(config_follow_corosync(&items, &now, false, &config));
 	assert_true(config.policy.margin_ms < config.policy.sync_timeout_ms);
 	assert_true(config.policy.settle_ms < config.policy.sync_timeout_ms);
 	set(DEVICE "sync_timeout", "4294967295");
-	assert_true(config_follow_corosync(&items, &now, &config));
+	assert_true(config_follow_corosync(&items, &now, false, &config));
 	assert_true(timing_of(&config.policy).counted_ms > 1 << 30);
 	/* Without a device votequorum continues with what it has. */
 	drop("quorum.device.model");
-	assert_false(config_follow_corosync(&items, &now, &config));
+	assert_false(config_follow_corosync(&items, &now, false, &config));
 }
 
 /* With a long token, the default of evict_after_ms is not the value that is hashed. */
@@ -102,9 +102,9 @@ static void the_hash_returns_when_a_refused_reload_restores_the_times(void **sta
 	assert_int_equal(config_parse(&items, &first, &problems), RC_OK);
 	set(QARB "priority", "100");
 	set(DEVICE "timeout", "500");
-	assert_true(config_follow_corosync(&items, &first, &second));
+	assert_true(config_follow_corosync(&items, &first, false, &second));
 	set(DEVICE "timeout", "450");
-	assert_true(config_follow_corosync(&items, &second, &config));
+	assert_true(config_follow_corosync(&items, &second, false, &config));
 	assert_int_equal(config.policy.hash, first.policy.hash);
 }
 
@@ -117,19 +117,19 @@ static void after_a_reload_that_corosync_refused_the_longer_times_count(void **s
 	set(DEVICE "timeout", "20000");
 	set(DEVICE "sync_timeout", "25000");
 	assert_int_equal(config_parse(&items, &now, &problems), RC_OK);
-	assert_false(config_follow_longest(&items, &now, &config));
+	assert_false(config_follow_corosync(&items, &now, true, &config));
 	drop("quorum.device.timeout");
-	assert_false(config_follow_longest(&items, &now, &config));
+	assert_false(config_follow_corosync(&items, &now, true, &config));
 	assert_memory_equal(&config, &now, sizeof(now));
 	drop("quorum.device.sync_timeout");
-	assert_true(config_follow_longest(&items, &now, &config));
+	assert_true(config_follow_corosync(&items, &now, true, &config));
 	assert_int_equal(config.policy.timeout_ms, 20000);
 	assert_int_equal(config.policy.sync_timeout_ms, 30000);
 	assert_true(config.policy.hash != now.policy.hash);
 	now = config;
-	assert_false(config_follow_longest(&items, &now, &config));
+	assert_false(config_follow_corosync(&items, &now, true, &config));
 	drop("quorum.device.model");
-	assert_false(config_follow_longest(&items, &now, &config));
+	assert_false(config_follow_corosync(&items, &now, true, &config));
 }
 
 int main(void)
