@@ -8,11 +8,10 @@
 static void config_take_check(struct config_parser *p)
 {
 	struct heuristics *h = &p->c->heuristics;
-	struct check_config c;
+	struct check_config c = { 0 };
 	const char *program = config_text(p, KEY_check_program);
 	uint32_t before = p->problems->count;
 
-	memset(&c, 0, sizeof(c));
 	if (h->count == CHECKS_MAX) {
 		config_complain(p, KEY_check_program, "there must be at most %d checks",
 				CHECKS_MAX);

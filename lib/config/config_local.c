@@ -61,50 +61,38 @@ static void local_warn_of_disk(const struct config *c, const struct arbiter_conf
 			       a->name, a->device, same->name, same->device);
 }
 
-/* returns: the program of a command line if this node cannot run it, otherwise NULL. */
-static const char *local_missing_program(const char *line, char buffer[CHECK_PROGRAM_SIZE])
+/* in: key, which has the command line; harm, what follows if this node cannot run it. */
+static void local_warn_of_program(const char *key, const char *line, const char *harm,
+				  struct config_problems *w)
 {
-	char *word[ARGWORDS_MAX + 1];
-	char path[PATH_MAX];
+	char buffer[CHECK_PROGRAM_SIZE], path[PATH_MAX], directories[] = CHECKRUN_PATH;
+	char *word[ARGWORDS_MAX + 1], *rest = directories;
 
-	if (line[0] == 0 || argwords_split(line, buffer, CHECK_PROGRAM_SIZE, word) != NULL)
-		return NULL;
-	if (word[0][0] == '/')
-		return access(word[0], X_OK) == 0 ? NULL : word[0];
-	for (const char *at = CHECKRUN_PATH; *at != 0; at += strspn(at, ":")) {
-		size_t length = strcspn(at, ":");
-
-		(void)snprintf(path, sizeof(path), "%.*s/%s", (int)length, at, word[0]);
-		if (access(path, X_OK) == 0)
-			return NULL;
-		at += length;
+	if (line[0] == 0 || argwords_split(line, buffer, sizeof(buffer), word) != NULL)
+		return;
+	while (rest != NULL) {
+		(void)snprintf(path, sizeof(path), "%s/%s", strsep(&rest, ":"), word[0]);
+		if (access(word[0][0] == '/' ? word[0] : path, X_OK) == 0)
+			return;
 	}
-	return word[0];
+	config_problem(w, QARB "%s = %s: cannot be run on this node, so %s", key, word[0], harm);
 }
 
-void config_warn_local(const struct config *c, struct config_problems *warnings)
+void config_warn_local(const struct config *c, struct config_problems *w)
 {
-	char buffer[CHECK_PROGRAM_SIZE];
-	const char *program;
+	char key[CONFIG_KEY_SIZE];
 
 	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
-		local_warn_of_disk(c, &c->arbiter[i], warnings);
+		local_warn_of_disk(c, &c->arbiter[i], w);
 	for (uint32_t i = 0; i < c->heuristics.count; i++) {
 		const struct check_config *k = &c->heuristics.check[i];
 
-		program = k->shell ? NULL : local_missing_program(k->program, buffer);
-		if (program != NULL)
-			config_problem(warnings,
-				       QARB "heuristics.%s.program = %s: cannot be run on this "
-					    "node, so the check fails here",
-				       k->name, program);
+		(void)snprintf(key, sizeof(key), "heuristics.%s.program", k->name);
+		if (!k->shell)
+			local_warn_of_program(key, k->program, "the check fails here", w);
 	}
-	program = local_missing_program(c->on_arbiter, buffer);
-	if (program != NULL)
-		config_problem(warnings,
-			       QARB "on_arbiter = %s: cannot be run on this node, so nothing "
-				    "happens here when an arbiter is lost",
-			       program);
+	local_warn_of_program("on_arbiter", c->on_arbiter,
+			      "nothing happens here when an arbiter is lost", w);
 }
 
 void config_warn_labels(const struct config *c, struct config_problems *warnings)

@@ -19,32 +19,19 @@ enum {
 	SBDFILE_LINE_SIZE = 400,
 };
 
-struct sbdfile {
-	char timeout[SBDFILE_LINE_SIZE]; /* as written; empty: not set */
-	char device[SBDFILE_LINE_SIZE];
-};
-
-/* Copy the value if the line sets the variable.  in: name, with its `=`. */
+/* Copy the value without its quotes, if the line sets the variable.  in: name, with its `=`. */
 static void sbdfile_take(const char *line, const char *name, char value[SBDFILE_LINE_SIZE])
 {
 	const char *at = line + strspn(line, " \t");
-	size_t length = strlen(at);
+	size_t length, quotes;
 
-	while (length != 0 && strchr(" \t\r\n", at[length - 1]) != NULL)
+	if (strncmp(at, name, strlen(name)) != 0)
+		return;
+	at += strlen(name);
+	for (length = strlen(at); length != 0 && strchr(" \t\r\n", at[length - 1]) != NULL;)
 		length--;
-	if (strncmp(at, name, strlen(name)) == 0)
-		(void)snprintf(value, SBDFILE_LINE_SIZE, "%.*s", (int)(length - strlen(name)),
-			       at + strlen(name));
-}
-
-/* out: bare, the value without its quotes. */
-static void sbdfile_unquote(const char *value, char bare[SBDFILE_LINE_SIZE])
-{
-	size_t length = strlen(value);
-	size_t quotes = length > 1 && (value[0] == '"' || value[0] == '\'') &&
-			value[length - 1] == value[0];
-
-	(void)snprintf(bare, SBDFILE_LINE_SIZE, "%.*s", (int)(length - 2 * quotes), value + quotes);
+	quotes = length > 1 && strchr("\"'", at[0]) != NULL && at[length - 1] == at[0];
+	(void)snprintf(value, SBDFILE_LINE_SIZE, "%.*s", (int)(length - 2 * quotes), at + quotes);
 }
 
 /* With disks, sbd uses the header of the first disk that it can read, and ignores the timeout in
@@ -76,41 +63,32 @@ static void sbdfile_warn_of_disks(char *devices, sbdfile_ask *ask, const struct 
 /* A ring may wait for the arbiter for as long as sync_timeout. During that time corosync
  * delivers nothing. sbd lets the watchdog fire if the cluster is silent for longer than sbd's
  * own timeout. */
-static void sbdfile_check(const struct sbdfile *s, const char *path, sbdfile_ask *ask,
-			  const struct policy *y, struct config_problems *warnings)
+static void sbdfile_warn_of_timeout(const char *timeout, const char *path, const struct policy *y,
+				    struct config_problems *warnings)
 {
-	char devices[SBDFILE_LINE_SIZE];
-	char timeout[SBDFILE_LINE_SIZE];
 	uint64_t seconds;
 
-	sbdfile_unquote(s->timeout, timeout);
-	sbdfile_unquote(s->device, devices);
-	if (devices[strspn(devices, "; \t")] != 0) {
-		if (ask != NULL)
-			sbdfile_warn_of_disks(devices, ask, y, warnings);
-		return;
-	}
 	if (!number_read(timeout[0] != 0 ? timeout : SBDFILE_DEFAULT, SBDFILE_MAX_S, &seconds))
 		config_problem(
 			warnings,
 			"SBD_WATCHDOG_TIMEOUT = %.100s (%s): must be a whole number of seconds, up "
 			"to %d: otherwise it cannot be compared with quorum.device.sync_timeout",
-			s->timeout, path, SBDFILE_MAX_S);
+			timeout, path, SBDFILE_MAX_S);
 	else if (seconds * 1000 <= y->sync_timeout_ms)
 		config_problem(warnings,
 			       "SBD_WATCHDOG_TIMEOUT = %s (%s): must be above %u ms "
 			       "(quorum.device.sync_timeout), or a node that waits for a decision "
 			       "would be reset",
-			       s->timeout[0] != 0 ? s->timeout : "(not given: " SBDFILE_DEFAULT ")",
-			       path, y->sync_timeout_ms);
+			       timeout[0] != 0 ? timeout : "(not given: " SBDFILE_DEFAULT ")", path,
+			       y->sync_timeout_ms);
 }
 
 enum rc sbdfile_warn(const char *path, sbdfile_ask *ask, const struct policy *y,
 		     struct config_problems *warnings)
 {
 	bool given = path != NULL;
-	struct sbdfile s = { "", "" };
-	char line[SBDFILE_LINE_SIZE];
+	char line[SBDFILE_LINE_SIZE], timeout[SBDFILE_LINE_SIZE] = "",
+				      devices[SBDFILE_LINE_SIZE] = "";
 	bool failed;
 	FILE *f;
 
@@ -121,13 +99,16 @@ enum rc sbdfile_warn(const char *path, sbdfile_ask *ask, const struct policy *y,
 	if (f == NULL)
 		return given ? RC_NOTFOUND : RC_OK;
 	while (fgets(line, sizeof(line), f) != NULL) {
-		sbdfile_take(line, "SBD_WATCHDOG_TIMEOUT=", s.timeout);
-		sbdfile_take(line, "SBD_DEVICE=", s.device);
+		sbdfile_take(line, "SBD_WATCHDOG_TIMEOUT=", timeout);
+		sbdfile_take(line, "SBD_DEVICE=", devices);
 	}
 	failed = ferror(f) != 0;
 	(void)fclose(f);
 	if (failed)
 		return given ? RC_IO : RC_OK;
-	sbdfile_check(&s, path, ask, y, warnings);
+	if (devices[strspn(devices, "; \t")] == 0)
+		sbdfile_warn_of_timeout(timeout, path, y, warnings);
+	else if (ask != NULL)
+		sbdfile_warn_of_disks(devices, ask, y, warnings);
 	return RC_OK;
 }

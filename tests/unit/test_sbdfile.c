@@ -90,7 +90,7 @@ static void what_is_no_number_is_shown_as_it_is(void **state)
 	(void)state;
 	warnings.count = 0;
 	assert_int_equal(check_text("SBD_WATCHDOG_TIMEOUT=\"0.5\"\n", 1000), RC_OK);
-	assert_non_null(strstr(warnings.line[0], "SBD_WATCHDOG_TIMEOUT = \"0.5\" ("));
+	assert_non_null(strstr(warnings.line[0], "SBD_WATCHDOG_TIMEOUT = 0.5 ("));
 	assert_non_null(strstr(warnings.line[0], "must be a whole number of seconds"));
 	warnings.count = 0;
 	assert_int_equal(check_text("", 6000), RC_OK);
