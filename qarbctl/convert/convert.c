@@ -53,30 +53,25 @@ void convert_note(const char *format, ...)
 	(void)putchar('\n');
 }
 
-/* Set a number of a check, unless it has its default. */
-static void write_number(struct convert *c, const struct check_config *k, const char *name,
-			 uint32_t value, uint32_t fallback)
+/* returns: a key of the check, valid until the next call. */
+static const char *check_key(const struct check_config *k, const char *word)
 {
-	char key[CONFIG_KEY_SIZE];
+	static char key[CONFIG_KEY_SIZE];
 
-	(void)snprintf(key, sizeof(key), QARB "heuristics.%s.%s", k->name, name);
-	if (value != fallback)
-		conf_set_number(c->file, key, value);
+	(void)snprintf(key, sizeof(key), QARB "heuristics.%s.%s", k->name, word);
+	return key;
 }
 
-static void write_check(struct convert *c, const struct check_config *k)
+static void write_check(struct conf *f, const struct check_config *k)
 {
-	char key[CONFIG_KEY_SIZE];
-
-	(void)snprintf(key, sizeof(key), QARB "heuristics.%s.program", k->name);
-	conf_set(c->file, key, k->program);
-	(void)snprintf(key, sizeof(key), QARB "heuristics.%s.shell", k->name);
+	conf_set(f, check_key(k, "program"), k->program);
 	if (k->shell)
-		conf_set(c->file, key, "yes");
-	write_number(c, k, "score", k->score, 1);
-	write_number(c, k, "interval_ms", k->interval_ms, 0);
-	write_number(c, k, "timeout_ms", k->timeout_ms, 0);
-	write_number(c, k, "tko", k->tko, 0);
+		conf_set(f, check_key(k, "shell"), "yes");
+	if (k->score != 1)
+		conf_set_number(f, check_key(k, "score"), k->score);
+	conf_set_number(f, check_key(k, "interval_ms"), k->interval_ms);
+	conf_set_number(f, check_key(k, "timeout_ms"), k->timeout_ms);
+	conf_set_number(f, check_key(k, "tko"), k->tko);
 }
 
 void convert_finish(struct convert *c)
@@ -85,8 +80,8 @@ void convert_finish(struct convert *c)
 	struct times_suggestion s;
 
 	times_suggest(c->token_ms, c->consensus_ms, 0, &s);
-	convert_key(c, KEY_provider, "corosync_votequorum");
-	convert_key(c, KEY_model, "qarb");
+	conf_set(c->file, "quorum.provider", "corosync_votequorum");
+	conf_set(c->file, DEVICE "model", "qarb");
 	conf_set_times(c->file, &s.policy);
 	if (c->votes != 0)
 		conf_set_number(c->file, DEVICE "votes", c->votes);
@@ -95,15 +90,10 @@ void convert_finish(struct convert *c)
 	if (h->min_score != 0)
 		conf_set_number(c->file, QARB "heuristics.min_score", h->min_score);
 	for (uint32_t i = 0; i < h->count; i++)
-		write_check(c, &h->check[i]);
+		write_check(c->file, &h->check[i]);
 	convert_note("Every healthy node must pass the checks. Remove a check that passes "
 		     "only where a service runs or is promoted, and write `workload: "
 		     "auto` or use ocf:qarb:workload instead.");
-}
-
-void convert_key(struct convert *c, enum config_key_id id, const char *value)
-{
-	conf_set(c->file, config_keys[id].name, value);
 }
 
 int convert_main(int argc, char **argv)

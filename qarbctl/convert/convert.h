@@ -18,7 +18,6 @@ struct convert {
 	struct heuristics heuristics;
 };
 
-void convert_key(struct convert *c, enum config_key_id id, const char *value);
 /* Write the device with its times, its votes and its checks. */
 void convert_finish(struct convert *c);
 /* Print a comment. */

@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Translates a corosync.conf for corosync-qdevice with `model: net`. */
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "base/number.h"
 #include "config/confile.h"
 #include "qarbctl/convert/convert.h"
-#include "qarbctl/timing/times.h"
 
 #define NET DEVICE "net."
 #define HEURISTICS DEVICE "heuristics."
@@ -37,11 +35,12 @@ static void take_algorithm(const struct config_items *items, const struct config
 		convert_note("algorithm: %s: qarb has only lms and ffsplit, so lms is used.",
 			     algorithm);
 	}
-	convert_key(c, KEY_algorithm, lms ? "lms" : "ffsplit");
+	conf_set(c->file, QARB "algorithm", lms ? "lms" : "ffsplit");
 	if (!lms)
 		c->votes = 1;
 	if (strcasecmp(tie, "lowest") != 0)
-		convert_key(c, KEY_tie_breaker, strcasecmp(tie, "highest") == 0 ? "highest" : tie);
+		conf_set(c->file, QARB "tie_breaker",
+			 strcasecmp(tie, "highest") == 0 ? "highest" : tie);
 }
 
 static void take_host(const struct config_items *items, struct convert *c)
@@ -55,7 +54,7 @@ static void take_host(const struct config_items *items, struct convert *c)
 		host = "witness.invalid";
 	}
 	(void)snprintf(bracketed, sizeof(bracketed), "[%s]", host);
-	convert_key(c, KEY_witness, strchr(host, ':') != NULL ? bracketed : host);
+	conf_set(c->file, QARB "witness", strchr(host, ':') != NULL ? bracketed : host);
 	convert_note(
 		"host: %s: install qarb-witness on that machine, see qarb-witness(8): it replaces "
 		"corosync-qnetd, and both can run there. `disk: LABEL` uses a shared disk instead.",
@@ -136,6 +135,8 @@ static void take_rest(const struct config_items *items)
 		const char *key;
 		const char *note;
 	} notes[] = {
+		{ DEVICE "timeout", "replaced by a time that suits totem's token" },
+		{ DEVICE "sync_timeout", "replaced by a time that suits totem's token" },
 		{ NET "port", "the witness has its own port, 10809" },
 		{ NET "connect_timeout", "not needed" },
 		{ NET "force_ip_version", "not needed: all addresses are tried at once" },
@@ -156,15 +157,6 @@ static void take_rest(const struct config_items *items)
 		if (text != NULL && strcmp(text, "0") != 0)
 			convert_note("%s: %s: %s.", notes[i].key, text, notes[i].note);
 	}
-}
-
-/* Add a note if the new value, ms, differs from the old value of the key. */
-static void take_time(const struct config_items *items, const char *key, uint32_t ms)
-{
-	const char *text = config_find(items, key);
-
-	if (text != NULL && strtoul(text, NULL, 10) != ms)
-		convert_note("%s: %s: replaced by a time that suits totem's token.", key, text);
 }
 
 void convert_corosync(const struct config_items *items, struct convert *c)
@@ -188,7 +180,6 @@ void convert_corosync(const struct config_items *items, struct convert *c)
 void convert_qdevice(const char *path, const char *text, size_t size, struct convert *c)
 {
 	static struct config_items items;
-	struct times_suggestion suggestion;
 	char error[CONFIG_LINE_SIZE];
 
 	if (confile_parse(text, size, &items, error, sizeof(error)) != RC_OK)
@@ -199,8 +190,5 @@ void convert_qdevice(const char *path, const char *text, size_t size, struct con
 			     path, text_or(&items, DEVICE "model", "(not given)"));
 	convert_corosync(&items, c);
 	take_host(&items, c);
-	times_suggest(c->token_ms, c->consensus_ms, 0, &suggestion);
-	take_time(&items, DEVICE "timeout", suggestion.policy.timeout_ms);
-	take_time(&items, DEVICE "sync_timeout", suggestion.policy.sync_timeout_ms);
 	take_rest(&items);
 }

@@ -125,7 +125,7 @@ static void take_disk(xmlNode *root, xmlNode *q, struct convert *c)
 			(void)snprintf(label, sizeof(label), "quorum");
 		convert_note("quorumd names neither a device nor a label, so %s is used.", label);
 	}
-	convert_key(c, KEY_disk, label[0] != 0 ? label : device);
+	conf_set(c->file, QARB "disk", label[0] != 0 ? label : device);
 	convert_note("The disk must be initialized again, which destroys what is on it: `qarbctl "
 		     "disk init --label %s %s`",
 		     label[0] != 0 ? label : "NAME", device[0] == '/' ? device : "DEVICE");
@@ -218,11 +218,11 @@ static void take_reboots(xmlNode *q, struct convert *c)
 	bool reboots = xml_number(q, "reboot", 1, 1) != 0;
 
 	if (!kills)
-		convert_key(c, KEY_evict, "off");
+		conf_set(c->file, QARB "evict", "off");
 	if (c->heuristics.count == 0 || !reboots)
 		return;
 	if (kills) {
-		convert_key(c, KEY_evict_on_score, "on");
+		conf_set(c->file, QARB "evict_on_score", "on");
 		convert_note("reboot: qdiskd rebooted a node whose score was too low. With qarb, "
 			     "the fit nodes fence such a node (evict_on_score). If no node is fit, "
 			     "none is fenced. Fencing must be configured in Pacemaker.");
@@ -240,7 +240,7 @@ static void take_schedule(xmlNode *q, struct convert *c)
 
 	if (xml_attribute(q, "scheduler", scheduler, sizeof(scheduler)) &&
 	    strcasecmp(scheduler, "fifo") == 0)
-		convert_key(c, KEY_scheduler, "fifo");
+		conf_set(c->file, QARB "scheduler", "fifo");
 	else if (strcasecmp(scheduler, "other") == 0)
 		convert_note("scheduler=other: left out: on a busy machine it costs the vote.");
 	if (priority > 1)
