@@ -37,8 +37,6 @@ void conf_set_times(struct conf *f, const struct policy *p);
 /* out: key, the path of `word` in the section of this node. */
 void conf_node_key(const struct conf *f, uint32_t node_id, const char *word,
 		   char key[CONFIG_KEY_SIZE]);
-/* Give a node its name, unless it has one. */
-void conf_name_node(struct conf *f, uint32_t node_id, const char *name);
 
 /* Set the arbiters. Those that the file already has keep their names and settings.
  * in: arbiters, each a label, a path, witness:HOST, or the name of an arbiter in the file. */
@@ -46,12 +44,6 @@ void conf_set_arbiters(struct conf *f, char *const *arbiters, uint32_t count);
 
 /* in: word, as for conf_set_arbiters().  returns: its index, or the number of arbiters. */
 uint32_t conf_find_arbiter(const struct config *c, const char *word);
-
-/* returns: the arbiter as a command line has it. */
-static inline const char *conf_arbiter_word(const struct arbiter_config *a)
-{
-	return a->device[0] != 0 ? a->device : a->label;
-}
 
 /* Validate the result as qarbd will. Every problem is printed. */
 void conf_check(const struct conf *f, struct config *c);

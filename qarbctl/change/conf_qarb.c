@@ -104,15 +104,6 @@ void conf_node_key(const struct conf *f, uint32_t node_id, const char *word,
 	COMMAND_FAIL(COMMAND_FAILED, "corosync.conf has no node with nodeid %s", id);
 }
 
-void conf_name_node(struct conf *f, uint32_t node_id, const char *name)
-{
-	char key[CONFIG_KEY_SIZE];
-
-	conf_node_key(f, node_id, "name", key);
-	if (config_find(&f->items, key) == NULL)
-		conf_set(f, key, name);
-}
-
 uint32_t conf_find_arbiter(const struct config *c, const char *word)
 {
 	char device[sizeof(c->arbiter[0].device)];
@@ -127,7 +118,8 @@ uint32_t conf_find_arbiter(const struct config *c, const char *word)
 			word = device;
 	}
 	while (i < c->policy.arbiter_count && strcmp(word, c->arbiter[i].name) != 0 &&
-	       strcmp(word, conf_arbiter_word(&c->arbiter[i])) != 0)
+	       (word[0] == 0 || (strcmp(word, c->arbiter[i].device) != 0 &&
+				 strcmp(word, c->arbiter[i].label) != 0)))
 		i++;
 	return i;
 }

@@ -25,13 +25,12 @@ static const char timing_help[] =
 /* in: v->policy, source, live, suggest, round_trip_ms.  out: the rest. */
 static void timing_view_complete(struct timing_view *v)
 {
-	v->beat_ms_max = 0;
 	v->takeover_ms_max = timing_own_takeover_ms(&v->policy);
 	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count; i++) {
 		for (uint32_t k = 0; k < NODES_MAX; k++) {
 			const struct peer_status *p = &v->live->arb.disk[i].peer[k];
 
-			if (p->node_id == 0 || !p->live)
+			if (!p->live)
 				continue;
 			/* A lone node's longer lease (outage_ms) never delays a failover. */
 			if (p->node_id == v->live->arb.node_id &&
