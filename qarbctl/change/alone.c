@@ -177,7 +177,7 @@ int alone_main(int argc, char **argv)
 	conf_node_key(&usual, s->arb.node_id, "quorum_votes", votes_key);
 	if (saved)
 		alone_recall(votes_key);
-	conf_check(&usual, &config);
+	ctl_validate(&usual.items, &config);
 	if (off)
 		return alone_begin(&o, s, votes_key, saved);
 	if (!saved)

@@ -26,7 +26,7 @@ static int arbiter_change(struct change_options *o, char **word, int going, int 
 	uint32_t count = 0, gone = 0;
 
 	change_begin(&f);
-	conf_check(&f, &old);
+	ctl_validate(&f.items, &old);
 	for (int i = 0; i < going; i++) {
 		uint32_t at = conf_find_arbiter(&old, word[i]), none = old.policy.arbiter_count;
 		/* A second run of `replace` finds only the new arbiter. */

@@ -442,7 +442,7 @@ int change_apply(const struct change_options *o, const struct conf *f)
 		return command_refuse(COMMAND_UNSAFE, "another change is unfinished: run its "
 						      "command again, or 'qarbctl setup --undo'");
 	if (!o->undo)
-		conf_check(f, &after.config);
+		ctl_validate(&f->items, &after.config);
 	if (geteuid() != 0)
 		return command_refuse(COMMAND_NOT_PERMITTED, "not permitted: this needs root");
 	node_parse(&after, o->undo ? unfinished : node_raise_version(f->text, before.text));

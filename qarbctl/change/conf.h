@@ -45,7 +45,4 @@ void conf_set_arbiters(struct conf *f, char *const *arbiters, uint32_t count);
 /* in: word, as for conf_set_arbiters().  returns: its index, or the number of arbiters. */
 uint32_t conf_find_arbiter(const struct config *c, const char *word);
 
-/* Validate the result as qarbd will. Every problem is printed. */
-void conf_check(const struct conf *f, struct config *c);
-
 #endif

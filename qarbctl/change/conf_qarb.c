@@ -14,11 +14,6 @@ static bool conf_has(const struct conf *f, const char *key, const char *value)
 	return text != NULL && strcasecmp(text, value) == 0;
 }
 
-void conf_check(const struct conf *f, struct config *c)
-{
-	ctl_validate(&f->items, c);
-}
-
 void conf_set_times(struct conf *f, const struct policy *p)
 {
 	conf_set_number(f, DEVICE "timeout", p->timeout_ms);

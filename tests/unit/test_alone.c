@@ -104,7 +104,7 @@ bool __wrap_change_run(const char *const argv[], bool report)
 	if (strcmp(argv[0], "corosync-cfgtool") == 0) {
 		memcpy(node.loaded, node.file, TEXT_SIZE);
 		conf_begin(&parsed, node.loaded);
-		conf_check(&parsed, &config);
+		ctl_validate(&parsed.items, &config);
 	}
 	return true;
 }
@@ -149,7 +149,7 @@ int __wrap_change_apply(const struct change_options *o, const struct conf *f)
 {
 	static struct config config;
 
-	conf_check(f, &config);
+	ctl_validate(&f->items, &config);
 	node.initialised = o->initialise;
 	return !__wrap_change_write(CTL_CONFIG, f->text, 0);
 }

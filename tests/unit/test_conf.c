@@ -150,7 +150,7 @@ static int edit_main(int argc, char **argv)
 {
 	conf_use_qarb(&f);
 	conf_set_arbiters(&f, argv + 1, (uint32_t)argc - 1);
-	conf_check(&f, &config);
+	ctl_validate(&f.items, &config);
 	return COMMAND_DONE;
 }
 
