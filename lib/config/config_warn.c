@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Warns of settings that are valid but not recommended. */
 #include <fnmatch.h>
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
 #include "base/number.h"
 #include "config/config_parser.h"
 #include "model/timing.h"
+#include "wire/logline.h"
 #include "wire/witnessaddr.h"
 
 static void warn_of_votes(struct config_parser *p, const struct config *c)
@@ -53,29 +53,25 @@ static void warn_of_votes(struct config_parser *p, const struct config *c)
 /* Each invalid name has its own line. All nodes without a name share one line. */
 static void warn_of_names(struct config_parser *p, const struct config *c)
 {
-	char unnamed[NODES_MAX * 12] = "";
-	size_t length = 0;
-	uint32_t at = 0;
-	uint32_t count = 0;
+	char ids[SENTENCE_SIZE] = "";
 
-	while (config_next_section(p, "nodelist.node.", &at)) {
-		const char *given = config_text(p, KEY_node_name);
-		const char *id = config_text(p, KEY_node_id);
+	for (uint32_t at = 0; config_next_section(p, "nodelist.node.", &at);) {
+		const char *given = config_text(p, KEY_node_name),
+			   *id = config_text(p, KEY_node_id);
 
-		if (given != NULL && given[0] != 0 && !name_is_valid(given))
+		if (given == NULL || given[0] == 0)
+			sentence_add(ids, "%s%s", ids[0] != 0 ? "," : "", id != NULL ? id : "?");
+		else if (!name_is_valid(given))
 			config_complain(p, KEY_node_name,
 					"a node with this name cannot be evicted; use a name of at "
 					"most %d characters without blanks",
 					NAME_SIZE - 1);
-		else if ((given == NULL || given[0] == 0) && id != NULL && length < sizeof(unnamed))
-			length += (size_t)snprintf(unnamed + length, sizeof(unnamed) - length,
-						   "%s%s", count++ == 0 ? "" : ",", id);
 	}
-	if (count != 0 && c->policy.evict && c->nodes.count > 1)
+	if (ids[0] != 0 && c->policy.evict && c->nodes.count > 1)
 		config_problem(p->problems,
 			       "nodelist.node.name = (not given): node%s %s cannot be evicted; set "
 			       "the name that Pacemaker uses for the node (crm_node -n)",
-			       count == 1 ? "" : "s", unnamed);
+			       strchr(ids, ',') != NULL ? "s" : "", ids);
 }
 
 /* A name or number in a command must identify exactly one node. */
@@ -299,19 +295,6 @@ static void warn_of_links(const struct config_items *items, const struct config 
 		       c->policy.token_ms, half_ms, TIMEOUT_MS, INTERVAL_MS, TOKEN_MS);
 }
 
-/* With fewer than three arbiters, the failure of one affects all nodes at once. */
-static void warn_of_self_fencing(struct config_parser *p, const struct config *c)
-{
-	if (c->watchdog[0] != 0 && c->policy.arbiter_count < 3)
-		config_complain(p, KEY_watchdog,
-				"if the shared disk fails, every node is reset; use three arbiters "
-				"to tolerate the loss of one");
-	if (c->policy.on_loss != SELF_NOTHING && c->policy.arbiter_count < 3)
-		config_complain(p, KEY_on_loss,
-				"if the shared disk fails, all nodes take this action at once; use "
-				"three arbiters to tolerate the loss of one");
-}
-
 void config_warn(const struct config_items *items, const struct config *c,
 		 struct config_problems *warnings)
 {
@@ -333,7 +316,15 @@ void config_warn(const struct config_items *items, const struct config *c,
 	warn_of_arbiters(items, c, warnings);
 	warn_of_times(items, c, warnings);
 	warn_of_links(items, c, warnings);
-	warn_of_self_fencing(&p, c);
+	/* With fewer than three arbiters, the failure of one affects all nodes at once. */
+	if (c->watchdog[0] != 0 && y->arbiter_count < 3)
+		config_complain(&p, KEY_watchdog,
+				"if the shared disk fails, every node is reset; use three arbiters "
+				"to tolerate the loss of one");
+	if (y->on_loss != SELF_NOTHING && y->arbiter_count < 3)
+		config_complain(&p, KEY_on_loss,
+				"if the shared disk fails, all nodes take this action at once; use "
+				"three arbiters to tolerate the loss of one");
 	if (y->evict && y->evict_after_ms < timing_detection_ms(y))
 		config_complain(&p, KEY_evict_after_ms,
 				"a silent node is never evicted before totem would declare it "
