@@ -33,9 +33,12 @@ static bool alone_switch(const struct conf *f)
 
 	if (!change_write(CTL_CONFIG, f->text, 0644) || !CHANGE_RUN("corosync-cfgtool", "-R"))
 		return false;
-	for (; f != &before && change_signal == 0 && clock_now_ms() < end_ms; clock_sleep_ms(500))
+	while (f != &before && change_signal == 0 && clock_now_ms() < end_ms) {
+		clock_sleep_ms(
+			500); /* votequorum counts again only after the reload has returned */
 		if (CHANGE_ASK("corosync-quorumtool", "-s"))
 			return true;
+	}
 	return f == &before;
 }
 
@@ -122,9 +125,8 @@ static int alone_begin(const struct change_options *o, const struct ipc_status *
 	uint32_t total = config_total_votes(&config), own = 0, usable = 0;
 	bool can_vote;
 
-	if (s->arb.view.members.count > 1)
-		return command_refuse(COMMAND_UNSAFE,
-				      "other nodes are members: see 'qarbctl health'");
+	if (s->arb.view.members.count != 1)
+		return command_refuse(COMMAND_UNSAFE, "this node must be the only member");
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
 		const struct peer_status *peers = s->arb.disk[i].peer;
 

@@ -189,7 +189,7 @@ static void it_refuses_while_another_node_is_seen(void **state)
 {
 	(void)state;
 	arb->view.members.count = 2;
-	refused(alone("--others-are-off"), COMMAND_UNSAFE, "are members");
+	refused(alone("--others-are-off"), COMMAND_UNSAFE, "the only member");
 	arb->view.members.count = 1;
 	arb->disk[0].phase = DISK_BEATING;
 	arb->disk[0].peer[1].silent_ms = 300;
