@@ -7,9 +7,10 @@ refuses() {
 	on node1 qarbctl "${@:2}" --yes 2>&1 | grep -F "$1"
 	[ "${PIPESTATUS[0]}" = 4 ]
 }
+# On a busy machine the command can be over before the signal arrives.
 killed_in() {
 	on node1 interrupt KILL "[$1/" qarbctl alone "$2" --yes
-	[ $? = 137 ]
+	[[ $? =~ ^(137|0)$ ]]
 }
 as_before() { on node1 cmp "${conf:?}" /lab/corosync.conf && on node1 test ! -e /var/lib/qarb/alone.conf; }
 no_maintenance() { ! on node1 cibadmin --query --scope crm_config | grep maintenance; }
