@@ -2,82 +2,57 @@
 /* Checks of several keys together: the times, and the votes and options of votequorum. */
 #include <string.h>
 
+#include "base/check.h"
 #include "base/number.h"
-#include "base/util.h"
 #include "config/config_parser.h"
 #include "model/timing.h"
 
 void config_check_times(const struct policy *y, struct config_problems *problems)
 {
-	switch (timing_check(y)) {
-	case TIMING_OK:
-		break;
-	case TIMING_DEAD_RANGE:
+	enum timing_problem problem = timing_check(y);
+	uint32_t sync_ms = y->sync_timeout_ms, decision_ms = y->settle_ms + y->margin_ms;
+	/* clang-format off */
+	const struct time_rule {
+		enum config_key_id id;
+		uint32_t least, most; /* most is 0 if there is no upper limit */
+		const char *why;
+	} rules[] = {
+	[TIMING_DEAD_RANGE] = { KEY_dead_ms, DEAD_MS_MIN, DEAD_MS_MAX,
+		": with less, a busy machine looks dead; with more, a failover takes minutes" },
+	[TIMING_INTERVAL_RANGE] = { KEY_interval_ms, 10, y->dead_ms / 3,
+		" (dead_ms / 3): a node must miss several heartbeats before it counts as dead" },
+	[TIMING_HOLD_RANGE] = { KEY_hold_ms, 3 * y->interval_ms, y->dead_ms,
+		" (3 * interval_ms to dead_ms): with less, one late heartbeat costs the vote; "
+		"with more, a dead node may still have the vote" },
+	[TIMING_POLL_RANGE] = { KEY_poll_ms, 10, y->hold_ms / 2,
+		" (hold_ms / 2): it limits how long a call to votequorum may block" },
+	[TIMING_TIMEOUT_RANGE] = { KEY_timeout_ms, max_u32(y->hold_ms, 3 * y->poll_ms) / 2, 0,
+		": with less, corosync forgets the vote between two polls" },
+	[TIMING_SYNC_RANGE] = { KEY_sync_timeout_ms, decision_ms + y->interval_ms, 0,
+		" (settle_ms + margin + interval_ms): a decision would be too late for corosync" },
+	[TIMING_SETTLE_RANGE] = { KEY_settle_ms, 1, sync_ms - y->margin_ms - 1,
+		" (below sync_timeout - margin): a decision would come too late for corosync" },
+	[TIMING_LATE_RANGE] = { KEY_late_ms, y->hold_ms, 0,
+		" (hold_ms): a failed write can still reach the disk for that long" },
+	[TIMING_EVICT_RANGE] = { KEY_evict_after_ms, (uint32_t)timing_own_takeover_ms(y), 0,
+		" (the takeover time): until then the node may still have the vote" },
+	}, *r = &rules[problem];
+	/* clang-format on */
+	const struct config_key *k = &config_keys[r->id];
+
+	/* up_beats has no key, so it always has its default. */
+	CHECK(problem != TIMING_UP_BEATS_RANGE);
+	if (problem == TIMING_HOLD_RANGE && y->hold_ms <= y->dead_ms && y->hold_ms > sync_ms)
 		config_problem(problems,
-			       QARB "dead_ms = %u: must be %d to %d: with less, a busy machine "
-				    "looks dead; with more, a failover takes minutes",
-			       y->dead_ms, DEAD_MS_MIN, DEAD_MS_MAX);
-		break;
-	case TIMING_INTERVAL_RANGE:
-		config_problem(problems,
-			       QARB "interval_ms = %u: must be 10 to %u (dead_ms / 3): a node must "
-				    "miss several heartbeats before it counts as dead",
-			       y->interval_ms, y->dead_ms / 3);
-		break;
-	case TIMING_HOLD_RANGE:
-		if (y->hold_ms <= y->dead_ms && y->hold_ms > y->sync_timeout_ms)
-			config_problem(problems,
-				       DEVICE "sync_timeout = %u: must be at least %u (hold_ms): "
-					      "corosync must wait until an old vote has expired",
-				       y->sync_timeout_ms, y->hold_ms);
-		else
-			config_problem(problems,
-				       QARB "hold_ms = %u: must be %u (3 * interval_ms) to %u "
-					    "(dead_ms): with less, one late heartbeat costs the "
-					    "vote; with more, a dead node may still have the vote",
-				       y->hold_ms, 3 * y->interval_ms, y->dead_ms);
-		break;
-	case TIMING_POLL_RANGE:
-		config_problem(problems,
-			       QARB "poll_ms = %u: must be 10 to %u (hold_ms / 2): it limits how "
-				    "long a call to votequorum may block",
-			       y->poll_ms, y->hold_ms / 2);
-		break;
-	case TIMING_TIMEOUT_RANGE:
-		config_problem(problems,
-			       DEVICE "timeout = %u: must be at least %u: with less, corosync "
-				      "forgets the vote between two polls",
-			       y->timeout_ms, max_u32(y->hold_ms / 2, 3 * y->poll_ms / 2));
-		break;
-	case TIMING_SYNC_RANGE:
-		config_problem(problems,
-			       DEVICE "sync_timeout = %u: must be at least %u (settle_ms + margin "
-				      "+ interval_ms): a decision would come too late for corosync",
-			       y->sync_timeout_ms, y->settle_ms + y->margin_ms + y->interval_ms);
-		break;
-	case TIMING_SETTLE_RANGE:
-		config_problem(problems,
-			       QARB "settle_ms = %u: must be below %u (sync_timeout minus its "
-				    "margin): a decision would come too late for corosync",
-			       y->settle_ms,
-			       y->sync_timeout_ms - min_u32(y->margin_ms, y->sync_timeout_ms));
-		break;
-	case TIMING_UP_BEATS_RANGE:
-		config_problem(problems, QARB "up_beats = %u: must be 1 to 20", y->up_beats);
-		break;
-	case TIMING_EVICT_RANGE:
-		config_problem(problems,
-			       QARB "evict_after_ms = %u: must be at least %llu (the takeover "
-				    "time): until then the node may still have the vote",
-			       y->evict_after_ms, (unsigned long long)timing_own_takeover_ms(y));
-		break;
-	case TIMING_LATE_RANGE:
-		config_problem(problems,
-			       QARB "late_ms = %u: must be at least %u (hold_ms): a failed write "
-				    "can still reach the disk for that long",
-			       y->late_ms, y->hold_ms);
-		break;
-	}
+			       DEVICE "sync_timeout = %u: must be at least %u (hold_ms): corosync "
+				      "must wait until an old vote has expired",
+			       sync_ms, y->hold_ms);
+	else if (problem != TIMING_OK && r->most != 0)
+		config_problem(problems, "%s = %u: must be %u to %u%s", k->name,
+			       config_key_get(k, y), r->least, r->most, r->why);
+	else if (problem != TIMING_OK)
+		config_problem(problems, "%s = %u: must be at least %u%s", k->name,
+			       config_key_get(k, y), r->least, r->why);
 }
 
 /* votequorum derives the device's votes only if each node has one vote and quorum.expected_votes is
