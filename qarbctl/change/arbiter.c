@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "qarbctl/change/change.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/health.h"
 
 static const char arbiter_help[] =
 	"Usage: qarbctl arbiter list\n"
@@ -75,6 +75,7 @@ int arbiter_main(int argc, char **argv)
 			"arbiter %s: must be list, add NEW..., replace OLD NEW or remove OLD...",
 			argv[0]);
 	r = ctl_answer(&request);
+	health_print_table(health_judge(r), NODES_MAX);
 	for (uint32_t i = 0; i < r->status.arb.arbiter_count; i++)
 		(void)printf("%s is %s\n", r->status.disk[i].name, r->status.disk[i].device);
 	return COMMAND_DONE;

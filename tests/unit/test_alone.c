@@ -291,6 +291,19 @@ static void arbiters_are_added_replaced_and_removed(void **state)
 	refused(arbiter("replace", "w1"), COMMAND_USAGE, "replace OLD NEW");
 }
 
+static void the_list_has_the_table_and_the_addresses(void **state)
+{
+	struct ipc_status *s = &node.answer.status;
+
+	(void)state;
+	s->node_count = 1;
+	s->node[0].node_id = 2;
+	(void)snprintf(s->disk[0].name, sizeof(s->disk[0].name), "w1");
+	(void)snprintf(s->disk[0].device, sizeof(s->disk[0].device), "witness:a/lab");
+	assert_int_equal(arbiter("list"), COMMAND_DONE);
+	assert_true(strstr(out, "MEMBER") != NULL && strstr(out, "w1 is witness:a/lab\n") != NULL);
+}
+
 static void an_arbiter_replaces_itself_only_if_it_does_not_work(void **state)
 {
 	(void)state;
@@ -331,6 +344,7 @@ int main(void)
 		cmocka_unit_test_setup(cold_start_is_lifted_only_until_quorum_has_come, start),
 		cmocka_unit_test(a_failure_is_undone_and_a_second_run_finishes_the_job),
 		cmocka_unit_test_setup(arbiters_are_added_replaced_and_removed, start),
+		cmocka_unit_test_setup(the_list_has_the_table_and_the_addresses, start),
 		cmocka_unit_test_setup(an_arbiter_replaces_itself_only_if_it_does_not_work, start),
 		cmocka_unit_test_setup(the_token_and_its_times_are_written_together, start),
 	};
