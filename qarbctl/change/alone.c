@@ -132,12 +132,13 @@ static int alone_begin(const struct change_options *o, const struct ipc_status *
 
 		usable += status_usable(s, i);
 		for (const struct peer_status *p = peers; p < peers + NODES_MAX; p++)
-			if (p->node_id != s->arb.node_id && p->state == SLOT_RUNNING &&
-			    status_usable(s, i) && p->silent_ms < s->arb.policy.dead_ms)
-				return command_refuse(
-					COMMAND_UNSAFE,
-					"node %u is not off: it has just written to the arbiter %s",
-					p->node_id, s->disk[i].name);
+			if (p->node_id != s->arb.node_id &&
+			    (p->reach == REACH_OK ||
+			     (p->state == SLOT_RUNNING && status_usable(s, i) &&
+			      p->silent_ms < s->arb.policy.dead_ms)))
+				return command_refuse(COMMAND_UNSAFE,
+						      "node %u is not off: it writes to %s",
+						      p->node_id, s->disk[i].name);
 	}
 	for (uint32_t i = 0; i < config.nodes.count; i++)
 		own += config.nodes.node_id[i] == s->arb.node_id ? config.nodes.votes[i] : 0;

@@ -194,6 +194,10 @@ static void it_refuses_while_another_node_is_seen(void **state)
 	arb->disk[0].phase = DISK_BEATING;
 	arb->disk[0].peer[1].silent_ms = 300;
 	refused(alone("--others-are-off"), COMMAND_UNSAFE, "node 5 is not off");
+	/* Without a majority of the arbiters, no heartbeat completes on the remaining one. */
+	arb->disk[0].beat_age_ms = 9000;
+	arb->disk[0].peer[1].reach = REACH_OK;
+	refused(alone("--others-are-off"), COMMAND_UNSAFE, "node 5 is not off");
 	refused(alone("--others"), COMMAND_USAGE, "--others");
 	refused(alone("--dry-run"), COMMAND_USAGE, "either");
 	refused(alone("--undo", "--others-are-off"), COMMAND_USAGE, "either");
