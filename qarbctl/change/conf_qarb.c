@@ -47,6 +47,7 @@ static void conf_convert(struct conf *f)
 			     DEVICE "model = %s: must be net or qarb: remove this device first",
 			     model);
 	old = f->items;
+	convert_notes = &f->notes;
 	conf_remove(f, DEVICE "net");
 	conf_remove(f, DEVICE "heuristics");
 	conf_remove(f, DEVICE "votes");

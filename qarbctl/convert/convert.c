@@ -19,6 +19,8 @@ static const char convert_help[] =
 	"have no equivalent or work differently.  FILE is not changed; - is standard\n"
 	"input.\n";
 
+struct config_problems *convert_notes;
+
 /* A command between backticks stays in one line, so that it can be copied. */
 static size_t word_length(const char *text)
 {
@@ -39,6 +41,10 @@ void convert_note(const char *format, ...)
 	va_start(ap, format);
 	(void)vsnprintf(note, sizeof(note), format, ap);
 	va_end(ap);
+	if (convert_notes != NULL) {
+		config_problem(convert_notes, "%s", note);
+		return;
+	}
 	for (const char *text = note; *(text += strspn(text, " \t\r\n")) != 0; text += length) {
 		length = word_length(text);
 		if (column != 0 && column + 1 + length > CONVERT_COLUMNS) {

@@ -20,7 +20,8 @@ struct convert {
 
 /* Write the device with its times, its votes and its checks. */
 void convert_finish(struct convert *c);
-/* Print a comment. */
+/* Print a comment, or add it to convert_notes if that is set. */
+extern struct config_problems *convert_notes;
 void convert_note(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Add a check from a line for /bin/sh, as qdiskd ran it. returns: the check, with default score and
  * times; NULL: it is left out, and a note explains why. */

@@ -219,6 +219,8 @@ static void a_heuristic_with_blanks_is_named(void **state)
 	assert_int_equal(EDIT("san1"), COMMAND_DONE);
 	assert_string_equal(config.heuristics.check[0].program, "/bin/ping -c1 gw");
 	assert_non_null(memmem(&f.notes, sizeof(f.notes), "my_gw: Proxmox", 14));
+	assert_non_null(strstr(f.notes.line[0], "ffsplit became lms"));
+	assert_string_equal(out, "");
 }
 
 static void arbiters_that_stay_are_not_touched(void **state)
