@@ -25,10 +25,9 @@ struct config_problems *convert_notes;
 static size_t word_length(const char *text)
 {
 	const char *end = text[0] == '`' ? strchr(text + 1, '`') : NULL;
+	size_t quoted = end != NULL && end - text < CONVERT_COLUMNS ? (size_t)(end - text) : 0;
 
-	if (end != NULL && end - text < CONVERT_COLUMNS)
-		return (size_t)(end - text) + strcspn(end, " \t\r\n");
-	return strcspn(text, " \t\r\n");
+	return quoted + strcspn(text + quoted, " \t\r\n");
 }
 
 /* Break the text into short lines: corosync does not start if a line is too long. */
@@ -107,14 +106,14 @@ int convert_main(int argc, char **argv)
 	const struct command_line line = { "convert", convert_help, NULL, 1, 1, "one file" };
 	static struct conf file;
 	struct convert c = { .file = &file };
-	const char *path;
 	char error[CONFIG_LINE_SIZE];
 	size_t size = 0, mark;
 	char *text;
 
 	ctl_parse(&line, &argc, &argv);
-	path = strcmp(argv[0], "-") != 0 ? argv[0] : NULL;
-	ctl_require_file(confile_load(path, &text, &size, error, sizeof(error)), error);
+	ctl_require_file(confile_load(strcmp(argv[0], "-") != 0 ? argv[0] : NULL, &text, &size,
+				      error, sizeof(error)),
+			 error);
 	text[size] = 0;
 	conf_begin(&file, "");
 	/* corosync refuses a byte order mark, but a conversion can ignore it. */

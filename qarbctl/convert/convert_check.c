@@ -38,22 +38,6 @@ static const char *name_of(char *const *word)
 	return strcmp(program, "ping") == 0 || strcmp(program, "ping6") == 0 ? "gateway" : program;
 }
 
-/* corosync.conf allows no braces in a value, and limits its length. A longer program goes into a
- * script. */
-static void into_script(struct check_config *k, const char *program)
-{
-	char name[NAME_SIZE];
-
-	memcpy(name, k->name, sizeof(name));
-	(void)snprintf(k->program, sizeof(k->program), "/etc/qarb/%s", name);
-	k->shell = false;
-	convert_note("heuristic %s: its program is too long for corosync.conf, or contains a "
-		     "brace. Write it as one line into the script %s on every node, after a line "
-		     "#!/bin/sh, and make that executable (chmod 755):",
-		     k->name, k->program);
-	convert_note("%s", program);
-}
-
 /* in: name, may be empty; program, with the quotes of sh. */
 static struct check_config *add_check(struct convert *c, const char *name, const char *program,
 				      bool shell)
@@ -75,11 +59,19 @@ static struct check_config *add_check(struct convert *c, const char *name, const
 		convert_note("heuristic %s: left out: it has no program", k->name);
 		return NULL;
 	}
-	if (!fits || strlen(program) >= sizeof(k->program) || strchr(program, '{') != NULL)
-		into_script(k, program);
-	else
-		memcpy(k->program, program, strlen(program) + 1);
 	h->count++;
+	/* corosync.conf allows no braces in a value, and limits its length. */
+	if (fits && strlen(program) < sizeof(k->program) && strchr(program, '{') == NULL) {
+		memcpy(k->program, program, strlen(program) + 1);
+		return k;
+	}
+	(void)stpcpy(stpcpy(k->program, "/etc/qarb/"), k->name);
+	k->shell = false;
+	convert_note("heuristic %s: its program is too long for corosync.conf, or contains a "
+		     "brace. Write it as one line into the script %s on every node, after a line "
+		     "#!/bin/sh, and make that executable (chmod 755):",
+		     k->name, k->program);
+	convert_note("%s", program);
 	return k;
 }
 
