@@ -144,9 +144,9 @@ static uint32_t votes_of(const struct config *c, const struct members *m)
 		if (m == NULL || members_contain(m, c->nodes.node_id[i]))
 			votes += c->nodes.votes[i];
 	}
-	if (c->device_votes != 0)
+	if (c->device_votes != 0 || all != c->nodes.count)
 		return votes + c->device_votes;
-	/* By default, votequorum uses the total of the node votes minus one. */
+	/* If each node has one vote, votequorum by default uses their total minus one. */
 	return votes + (c->nodes.count > 1 ? all - 1 : 1);
 }
 

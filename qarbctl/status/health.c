@@ -110,7 +110,7 @@ static void survey_node(struct health_node *n, uint32_t i)
 static bool would_serve(uint64_t nodes, uint32_t failed)
 {
 	const struct ipc_status *s = h->s;
-	uint32_t total = 0, votes = 0, device = s->device_votes;
+	uint32_t total = 0, votes = 0, most = 0, device = s->device_votes;
 	bool all_vote = true;
 
 	for (uint32_t i = 0; i < s->node_count; i++) {
@@ -118,6 +118,7 @@ static bool would_serve(uint64_t nodes, uint32_t failed)
 		bool loses = voter && !is_majority(h->node[i].reached & ~failed);
 
 		total += s->node[i].votes;
+		most = max_u32(most, s->node[i].votes);
 		if (loses &&
 		    (s->arb.policy.on_loss != SELF_NOTHING || h->node[i].peer->watchdog_armed))
 			nodes &= ~slot_bit(i);
@@ -126,7 +127,8 @@ static bool would_serve(uint64_t nodes, uint32_t failed)
 		votes += s->node[i].votes;
 		all_vote = all_vote && voter && !loses;
 	}
-	if (device == 0)
+	/* After `qarbctl alone` one node has most of the votes, and the device really has none. */
+	if (device == 0 && 2 * most <= total)
 		device = s->arb.policy.algorithm == ALGORITHM_LMS ? max_u32(total, 2) - 1 : 1;
 	votes += all_vote ? device : 0;
 	return (nodes & (h->able != 0 ? h->able : h->members)) != 0 &&
