@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "config/confile.h"
-#include "qarbctl/timing/times.h"
+#include "qarbctl/timing/timing.h"
 
 enum { CONVERT_COLUMNS = 78, CONVERT_WORD_MAX = 240 };
 

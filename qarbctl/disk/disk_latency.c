@@ -8,7 +8,7 @@
 #include "qarbctl/disk/disk.h"
 #include "cli/emit.h"
 #include "model/timing.h"
-#include "qarbctl/timing/times.h"
+#include "qarbctl/timing/timing.h"
 #include "sys/clock.h"
 
 enum {

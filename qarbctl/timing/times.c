@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbctl/timing/times.h"
+#include "qarbctl/timing/timing.h"
 
 #include "qarbctl/disk/disk.h"
 

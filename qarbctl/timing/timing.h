@@ -1,11 +1,76 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What `qarbctl timing` shows, as text and as XML or JSON. */
+/* Computes failover times from a configuration, and suggests times for a cluster. */
 #ifndef QARBCTL_TIMING_TIMING_H
 #define QARBCTL_TIMING_TIMING_H
 
+#include "model/timing.h"
 #include "qarbctl/status/statustext.h"
-#include "qarbctl/timing/times.h"
 
+enum {
+	/* If corosync waits for the vote, Pacemaker may sleep for a second or two. On average a
+	 * failover takes this much longer. */
+	TIMES_LATE_COSTS_MS = 1000,
+	TIMES_RETRANSMIT_MS = 200, /* Linux sends a packet again this long after its round trip */
+	TIMES_LOSSES = 3,	   /* packets that one heartbeat may lose in a row */
+	TIMES_ROUND_TRIP_MS_MAX = 10000,
+};
+
+/* What can determine dead_ms. */
+/* clang-format off */
+#define TIMES_BOUNDS(X) \
+	X(TIMES_BY_TOKEN, "three quarters of the token: the survivors of a dead node agree before " \
+			  "corosync's next membership") \
+	X(TIMES_BY_DETECTION, "the largest value with which the survivors of a dead node agree " \
+			      "before corosync's next membership") \
+	X(TIMES_BY_LEAST, "the smallest value with which a busy machine does not look dead") \
+	X(TIMES_BY_STORAGE, "enough for a heartbeat that takes twice as long as the slowest recent one") \
+	X(TIMES_BY_MOST, "the maximum") \
+	X(TIMES_BY_LINE, "enough for a heartbeat that loses three packets in a row")
+/* clang-format on */
+enum times_bound { TIMES_BOUNDS(ROW_ID) };
+
+struct times_suggestion {
+	struct policy policy;	/* dead_ms, timeout, sync_timeout and what follows from them */
+	enum times_bound bound; /* what determined dead_ms */
+};
+
+/* in: token_ms, consensus_ms; slowest_beat_ms of the storage, 0: not known.
+ * out: s; s->policy passes timing_check(). */
+void times_suggest(uint32_t token_ms, uint32_t consensus_ms, uint32_t slowest_beat_ms,
+		   struct times_suggestion *s);
+
+/* How long a heartbeat to a witness takes if it loses TIMES_LOSSES packets. */
+uint64_t times_line_beat_ms(uint64_t round_trip_ms);
+/* Like times_suggest(), for a line with a round trip of up to TIMES_ROUND_TRIP_MS_MAX. s->policy
+ * has a longer token or consensus if a survivor could otherwise lose its quorum. */
+void times_suggest_line(uint32_t token_ms, uint32_t consensus_ms, uint32_t round_trip_ms,
+			struct times_suggestion *s);
+
+/* The longest time for a decision if no node is dead. Nodes may report different rings for
+ * settle_ms, and the next heartbeat may be a whole interval away. */
+uint64_t times_worst_decision_ms(const struct policy *p);
+/* How long corosync waits for a decision. */
+uint64_t times_decision_limit_ms(const struct policy *p);
+
+/* When a node dies, the survivors try to agree on a grant before corosync forms the next ring. If
+ * they succeed, corosync does not wait for the vote. The times count from the power loss. */
+struct times_advance {
+	uint64_t decided_ms;  /* the latest time at which the survivors agree */
+	uint64_t ring_ms;     /* the earliest time at which the next ring forms */
+	uint64_t failover_ms; /* when the survivors have the vote */
+	/* The decision: three rounds of the leader and one heartbeat of the others, or interval_ms
+	 * if the time of a heartbeat is not known. */
+	uint64_t round_trips_ms;
+	bool in_time;
+	uint64_t missing_ms; /* by how much the decision misses the next ring; 0: in time */
+	uint64_t raise_ms;   /* advised increase for a shorter failover, or 0 */
+	bool by_token;	     /* raise_ms is for totem.token; if false, for totem.consensus */
+};
+
+/* in: takeover_ms, takeover time of the dead node; beat_ms, slowest heartbeat, 0: not known. */
+struct times_advance times_advance(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms);
+
+/* What `qarbctl timing` shows, as text and as XML or JSON. */
 struct timing_view {
 	struct policy policy;
 	const char *source;	       /* where the policy comes from */

@@ -3,7 +3,7 @@
 #include "fixture_tool.h"
 #include "base/util.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/timing/times.h"
+#include "qarbctl/timing/timing.h"
 
 static void a_token_has_its_times(void **state)
 {
