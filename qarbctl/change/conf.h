@@ -30,8 +30,8 @@ void conf_remove(struct conf *f, const char *path);
 
 /* Make qarb the quorum device, with the times for the token, and remove the options of votequorum
  * that conflict with it. The settings of corosync-qdevice are converted. If the device already is
- * qarb, its settings stay. */
-void conf_use_qarb(struct conf *f);
+ * qarb, its settings stay.  in: pacemaker, whether it is installed. */
+void conf_use_qarb(struct conf *f, bool pacemaker);
 /* Set timeout, sync_timeout and dead_ms. */
 void conf_set_times(struct conf *f, const struct policy *p);
 /* out: key, the path of `word` in the section of this node. */

@@ -22,10 +22,8 @@ void conf_set_times(struct conf *f, const struct policy *p)
 }
 
 /* Set a key unless the administrator has done so, and give the reason. */
-static void conf_choose(struct conf *f, enum config_key_id id, const char *value, const char *why)
+static void conf_choose(struct conf *f, const char *key, const char *value, const char *why)
 {
-	const char *key = config_keys[id].name;
-
 	if (config_find(&f->items, key) != NULL)
 		return;
 	conf_set(f, key, value);
@@ -33,11 +31,10 @@ static void conf_choose(struct conf *f, enum config_key_id id, const char *value
 }
 
 /* Replace the other device, or its absence. */
-static void conf_convert(struct conf *f)
+static void conf_convert(struct conf *f, bool pacemaker)
 {
 	static struct config_items old;
 	struct convert c = { .file = f };
-	const char *model = config_find(&f->items, DEVICE "model");
 	bool waits = conf_has(f, "quorum.wait_for_all", "1");
 	/* With two_node, only an administrator who wants a lone node to start writes this. */
 	bool starts = conf_has(f, "quorum.wait_for_all", "0");
@@ -45,7 +42,7 @@ static void conf_convert(struct conf *f)
 	if (config_has_device(&f->items) && !conf_has(f, DEVICE "model", "net"))
 		COMMAND_FAIL(COMMAND_FAILED,
 			     DEVICE "model = %s: must be net or qarb: remove this device first",
-			     model);
+			     config_find(&f->items, DEVICE "model"));
 	old = f->items;
 	convert_notes = &f->notes;
 	conf_remove(f, DEVICE "net");
@@ -60,20 +57,21 @@ static void conf_convert(struct conf *f)
 				       "heuristic %s: Proxmox VE cannot read a value with blanks. "
 				       "There, put the command into a script.",
 				       c.heuristics.check[i].name);
-	conf_choose(f, KEY_workload_source, "auto",
-		    "in a tie, the side that runs the services wins");
+	if (pacemaker)
+		conf_choose(f, QARB "workload", "auto",
+			    "in a tie, the side that runs the services wins");
 	if (waits)
-		conf_choose(f, KEY_cold_start, "all", "it replaces wait_for_all");
+		conf_choose(f, QARB "cold_start", "all", "it replaces wait_for_all");
 	else if (!starts)
-		conf_choose(f, KEY_cold_start, "last",
+		conf_choose(f, QARB "cold_start", "last",
 			    "after the whole cluster was down, a node starts alone only if it had "
 			    "the vote last");
 }
 
-void conf_use_qarb(struct conf *f)
+void conf_use_qarb(struct conf *f, bool pacemaker)
 {
 	if (!conf_has(f, DEVICE "model", "qarb"))
-		conf_convert(f);
+		conf_convert(f, pacemaker);
 	FOR_EACH_KEY (k) {
 		if (!(k->flags & KEY_MUST_BE_OFF) && k != &config_keys[KEY_expected_votes])
 			continue;

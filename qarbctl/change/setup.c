@@ -60,7 +60,7 @@ int setup_main(int argc, char **argv)
 					      "corosync on all nodes",
 					      fixed[i]);
 	}
-	conf_use_qarb(&f);
+	conf_use_qarb(&f, CHANGE_ASK("crm_node", "--version"));
 	conf_set_arbiters(&f, argv, (uint32_t)argc);
 	name_nodes(&f);
 	o.repair = true;

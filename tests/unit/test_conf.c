@@ -148,7 +148,7 @@ static void a_random_edit_changes_nothing_else(void **state)
 /* What `qarbctl setup` does to the text. */
 static int edit_main(int argc, char **argv)
 {
-	conf_use_qarb(&f);
+	conf_use_qarb(&f, true);
 	conf_set_arbiters(&f, argv + 1, (uint32_t)argc - 1);
 	ctl_validate(&f.items, &config);
 	return COMMAND_DONE;
@@ -173,6 +173,15 @@ static void a_cluster_of_two_nodes_gets_the_device(void **state)
 	conf_node_key(&f, 3, "name", key);
 	assert_string_equal(key, "nodelist.node.1.name");
 	assert_int_equal(f.notes.count, 4);
+}
+
+static void without_pacemaker_no_workload_is_chosen(void **state)
+{
+	(void)state;
+	conf_begin(&f, NODES);
+	conf_use_qarb(&f, false);
+	assert_null(strstr(f.text, "workload"));
+	assert_int_equal(f.notes.count, 1);
 }
 
 static void wait_for_all_becomes_cold_start(void **state)
@@ -277,6 +286,7 @@ int main(void)
 		cmocka_unit_test(only_the_named_key_or_section_is_removed),
 		cmocka_unit_test(a_random_edit_changes_nothing_else),
 		cmocka_unit_test(a_cluster_of_two_nodes_gets_the_device),
+		cmocka_unit_test(without_pacemaker_no_workload_is_chosen),
 		cmocka_unit_test(wait_for_all_becomes_cold_start),
 		cmocka_unit_test(every_file_of_qdevice_is_converted_once),
 		cmocka_unit_test(a_heuristic_with_blanks_is_named),
