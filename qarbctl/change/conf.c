@@ -80,7 +80,8 @@ static struct conf_place conf_find_place(struct conf *f, const char *key)
 		size_t known = strlen(strcmp(in.path, key) == 0 || in.mark == '}' ? in.path
 										  : in.prefix);
 
-		if (p.step == NULL && in.mark == ':' && in.depth == 1)
+		if (in.mark == ':' && in.depth == 1 &&
+		    (p.step == NULL || strncmp(in.path, key, known) == 0))
 			p.step = in.line;
 		if (in.mark == 0 || known == 0 || known < p.known ||
 		    strncmp(in.path, key, known) != 0)

@@ -32,6 +32,8 @@ static void a_key_goes_where_an_administrator_would_write_it(void **state)
 		{ "aa {\n    x: 1\n}", "bb.y", "aa {\n    x: 1\n}\nbb {\n    y: V\n}\n" },
 		{ "aa {\n x: 1\n b: {\n }\n}\naa {\n}\n", "aa.b.y",
 		  "aa {\n x: 1\n b: {\n  y: V\n }\n}\naa {\n}\n" },
+		{ "bb {\n    x: 1\n}\naa {\n\tx: 1\n}\n", "aa.b.y",
+		  "bb {\n    x: 1\n}\naa {\n\tx: 1\n\tb {\n\t\ty: V\n\t}\n}\n" },
 		{ "aab {\n x: 1\n}\n", "aa.x", "aab {\n x: 1\n}\naa {\n x: V\n}\n" },
 		{ "aa {\n b.x: 1\n}\n", "aa.b.x", "aa {\n b.x: V\n}\n" },
 	};
@@ -244,12 +246,11 @@ static void arbiters_that_stay_are_not_touched(void **state)
 	assert_int_equal(EDIT("witness:x:10809/web", "witness:w2.example.org", "witness:[::1]",
 			      "witness:192.0.2.1", "/dev/x", "san-1"),
 			 COMMAND_DONE);
-	assert_string_equal(
-		strstr(f.text, "qarb {"),
-		"qarb {\n  arbiter_w2_2: witness:w2.example.org\n"
-		"  arbiter_witness: witness:[::1]\n  arbiter_witness_2: witness:192.0.2.1\n"
-		"  arbiter_disk: /dev/x\n  arbiter_san_1: san-1\n"
-		"arbiter {\nw2 {\ntype: witness\nhost: x\nkey: /x\n}\n}\n}\n}\n}\n");
+	assert_string_equal(strstr(f.text, "qarb {"),
+			    "qarb {\narbiter_w2_2: witness:w2.example.org\n"
+			    "arbiter_witness: witness:[::1]\narbiter_witness_2: witness:192.0.2.1\n"
+			    "arbiter_disk: /dev/x\narbiter_san_1: san-1\n"
+			    "arbiter {\nw2 {\ntype: witness\nhost: x\nkey: /x\n}\n}\n}\n}\n}\n");
 	assert_int_equal(EDIT("san_1"), COMMAND_DONE);
 	assert_int_equal(config.policy.arbiter_count, 1);
 	assert_string_equal(config.arbiter[0].label, "san-1");
