@@ -38,23 +38,17 @@ static char *confile_trim(char *p)
 	return p;
 }
 
-/* corosync ignores colons and blanks between a section's name and its brace: `quorum: {`. */
-static char *section_name(char *text)
-{
-	char *name = confile_trim(text);
-	size_t length = strlen(name);
-
-	while (length > 1 && strchr(": \t", name[length - 1]) != NULL)
-		name[--length] = 0;
-	return name;
-}
-
-static enum rc open_section(struct confile *f, const char *name)
+static enum rc open_section(struct confile *f, char *name)
 {
 	size_t length = strlen(f->prefix);
-	bool node = strcmp(f->prefix, "nodelist.") == 0 && strcmp(name, "node") == 0;
+	bool node;
 	int n;
 
+	/* corosync ignores colons and blanks between a section's name and its brace: `quorum: {`.
+	 */
+	for (size_t end = strlen(name); end > 1 && strchr(": \t", name[end - 1]) != NULL;)
+		name[--end] = 0;
+	node = strcmp(f->prefix, "nodelist.") == 0 && strcmp(name, "node") == 0;
 	if (length == 0 && strcmp(name, "nodelist") == 0)
 		f->node_lists += f->node_count != 0;
 	if (node && f->node_lists != 0)
@@ -82,9 +76,8 @@ static void record_repeated_key(struct config_items *items, const char *key, con
 {
 	const char *before = config_find(items, key);
 
-	if (before == NULL || strncmp(key, "quorum.device.", 14) != 0)
-		return;
-	if (items->twice[0] == 0 || strcmp(before, value) != 0)
+	if (before != NULL && strncmp(key, "quorum.device.", 14) == 0 &&
+	    (items->twice[0] == 0 || strcmp(before, value) != 0))
 		(void)snprintf(items->twice, sizeof(items->twice), "%s", key);
 }
 
@@ -147,7 +140,7 @@ static enum rc take_line(struct confile *f, char *raw)
 	if (f->mark == '{' && confile_trim(mark + 1)[0] != 0)
 		return confile_fault(f, "text after '{'");
 	if (f->mark == '{')
-		return open_section(f, section_name(line));
+		return open_section(f, confile_trim(line));
 	if (f->mark == ':')
 		return take_key(f, confile_trim(line), confile_trim(mark + 1));
 	if (strcmp(line, "}") != 0)
