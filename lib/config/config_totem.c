@@ -54,14 +54,12 @@ void config_take_nodes(struct config_parser *p)
 {
 	const char *own = config_find(p->items, "runtime.votequorum.this_node_id");
 	const char *position = config_find(p->items, "nodelist.local_node_pos");
-	uint32_t count = 0;
-	uint32_t at = 0;
+	uint32_t at = 0, before = p->problems->count;
 	uint64_t id = 0;
 
-	for (; config_next_name(p->items, "nodelist.node.", &at, p->section, CONFIG_KEY_SIZE);
-	     count++)
+	while (config_next_name(p->items, "nodelist.node.", &at, p->section, CONFIG_KEY_SIZE))
 		config_take_node(p);
-	if (count == 0)
+	if (p->c->nodes.count == 0 && p->problems->count == before)
 		config_problem(p->problems,
 			       "nodelist.node = (none): there must be 1 to %d nodes: a quorum "
 			       "device needs a node list",
