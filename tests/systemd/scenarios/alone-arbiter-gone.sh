@@ -32,6 +32,7 @@ step "the command is killed" killed_in 2 --others-are-off
 step "the same command gives node1 quorum" alone --others-are-off
 step "node1 serves" within 90 serves node1
 step "the file is valid, and check says what is left to do" on node1 sh -c 'qarbctl check | grep "alone --undo"'
+step "health finds quorum" on node1 sh -c 'qarbctl health | tee /dev/stderr | grep -e "AT RISK" -e UNPROTECTED'
 step "a new record of quorum begins" forget_quorum node1
 step "a second run does no harm" alone --others-are-off
 step "corosync.conf is reloaded" on node1 corosync-cfgtool -R
