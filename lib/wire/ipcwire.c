@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "wire/ipcwire.h"
 
-#include <string.h>
-
-#include "base/util.h"
 #include "wire/policywire.h"
 
 enum { POSITION_MAX = 64 };
@@ -70,18 +67,17 @@ static void walk_ring(struct codec *l, struct ring_id *r)
 	codec_u32(l, &r->node_id);
 }
 
-static void walk_members(struct codec *l, struct members *m)
+static void walk_node_ids(struct codec *l, uint32_t *count, uint32_t *node_id)
 {
-	uint32_t count = codec_count(l, &m->count, NODES_MAX);
-
-	for (uint32_t i = 0; i < count; i++)
-		codec_u32(l, &m->node_id[i]);
+	(void)codec_count(l, count, NODES_MAX);
+	for (uint32_t i = 0; i < *count && !l->failed; i++)
+		codec_u32(l, &node_id[i]);
 }
 
 static void walk_view(struct codec *l, struct view *v)
 {
 	walk_ring(l, &v->ring);
-	walk_members(l, &v->members);
+	walk_node_ids(l, &v->members.count, v->members.node_id);
 	codec_u64(l, &v->incarnation);
 }
 
@@ -95,20 +91,17 @@ static void walk_proposal_id(struct codec *l, struct proposal_id *n)
 static void walk_agreed_state(struct codec *l, struct agreed_state *v)
 {
 	struct grant *g = &v->grant;
-	uint32_t count;
 
 	walk_proposal_id(l, &g->number);
 	walk_ring(l, &g->ring);
-	walk_members(l, &g->members);
+	walk_node_ids(l, &g->members.count, g->members.node_id);
 	codec_u64(l, &g->set);
 	if (l->version >= IPCWIRE_0_2)
 		CODEC_ENUM(l, enum ahead, g->ahead, AHEAD_WITHDRAWN);
 	codec_u64(l, &v->pending);
-	for (uint64_t rest = value_named(v); rest != 0; rest &= rest - 1)
-		codec_u64(l, &g->host_life[__builtin_ctzll(rest)]);
-	count = codec_count(l, &v->map.count, NODES_MAX);
-	for (uint32_t i = 0; i < count; i++)
-		codec_u32(l, &v->map.node_id[i]);
+	FOR_EACH_SLOT (i, value_named(v))
+		codec_u64(l, &g->host_life[i]);
+	walk_node_ids(l, &v->map.count, v->map.node_id);
 }
 
 static void walk_publication(struct codec *l, struct publication *p)
@@ -121,7 +114,7 @@ static void walk_publication(struct codec *l, struct publication *p)
 	codec_u32(l, &p->poll_ms);
 	codec_u32(l, &p->repeat_ms);
 	if (l->version >= IPCWIRE_0_2) {
-		walk_members(l, &p->next);
+		walk_node_ids(l, &p->next.count, p->next.node_id);
 		codec_u32(l, &p->ahead_ms);
 	}
 	/* turn_on_ms is not sent: only the voter uses it. */
@@ -227,9 +220,8 @@ static void walk_ranking(struct codec *l, struct decision_status *r)
 	l->failed |= r->winner > r->count;
 	for (uint32_t i = 0; i < NODES_MAX; i++)
 		used |= r->node_id[i] != 0 ? slot_bit(i) : 0;
-	for (codec_u64(l, &used); used != 0; used &= used - 1) {
-		uint32_t i = (uint32_t)__builtin_ctzll(used);
-
+	codec_u64(l, &used);
+	FOR_EACH_SLOT (i, used) {
 		codec_u32(l, &r->node_id[i]);
 		codec_u32(l, &r->votes[i]);
 		codec_u32(l, &r->weight[i]);
@@ -268,8 +260,6 @@ static void walk_status(struct codec *l, struct ipc_status *r)
 
 static void walk_why(struct codec *l, struct ipc_status *s)
 {
-	uint32_t count;
-
 	codec_text(l, s->cluster_name, sizeof(s->cluster_name));
 	(void)codec_count(l, &s->node_count, NODES_MAX);
 	walk_nodes(l, s);
@@ -279,8 +269,8 @@ static void walk_why(struct codec *l, struct ipc_status *s)
 	codec_bool(l, &s->arb.quorate);
 	walk_publication(l, &s->arb.publication);
 	walk_reason(l, &s->arb.reason);
-	count = codec_count(l, &s->arb.arbiter_count, ARBITERS_MAX);
-	for (uint32_t i = 0; i < count; i++) {
+	(void)codec_count(l, &s->arb.arbiter_count, ARBITERS_MAX);
+	for (uint32_t i = 0; i < s->arb.arbiter_count && !l->failed; i++) {
 		struct disk_status *d = &s->arb.disk[i];
 
 		codec_text(l, s->disk[i].name, sizeof(s->disk[i].name));
@@ -298,8 +288,6 @@ static void walk_why(struct codec *l, struct ipc_status *s)
 
 static void walk_check(struct codec *l, struct ipc_check *c)
 {
-	uint32_t code = (uint32_t)c->state.last.code;
-
 	codec_text(l, c->config.name, sizeof(c->config.name));
 	codec_text(l, c->config.program, sizeof(c->config.program));
 	codec_bool(l, &c->config.shell);
@@ -312,9 +300,7 @@ static void walk_check(struct codec *l, struct ipc_check *c)
 	codec_u64(l, &c->state.runs);
 	codec_u64(l, &c->state.failures);
 	CODEC_ENUM(l, enum check_result, c->state.last.result, CHECK_RESULT_COUNT - 1);
-	codec_u32(l, &code);
-	if (l->reading)
-		c->state.last.code = (int32_t)code;
+	codec_u32(l, (uint32_t *)&c->state.last.code);
 	codec_u32(l, &c->state.last.took_ms);
 	codec_text(l, c->state.last.output, sizeof(c->state.last.output));
 	codec_u64(l, &c->age_ms);
@@ -322,21 +308,17 @@ static void walk_check(struct codec *l, struct ipc_check *c)
 
 static void walk_checks(struct codec *l, struct ipc_checks *c)
 {
-	uint32_t count;
-
 	walk_fitness(l, &c->fitness);
-	count = codec_count(l, &c->count, CHECKS_MAX);
-	for (uint32_t i = 0; i < count; i++)
+	(void)codec_count(l, &c->count, CHECKS_MAX);
+	for (uint32_t i = 0; i < c->count && !l->failed; i++)
 		walk_check(l, &c->check[i]);
 }
 
 static void walk_weights(struct codec *l, struct ipc_weights *w)
 {
-	uint32_t count;
-
 	codec_u32(l, &w->sum);
-	count = codec_count(l, &w->count, WEIGHTS_MAX);
-	for (uint32_t i = 0; i < count; i++) {
+	(void)codec_count(l, &w->count, WEIGHTS_MAX);
+	for (uint32_t i = 0; i < w->count && !l->failed; i++) {
 		codec_text(l, w->weight[i].name, sizeof(w->weight[i].name));
 		codec_u32(l, &w->weight[i].value);
 		codec_u64(l, &w->weight[i].left_ms);
