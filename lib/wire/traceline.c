@@ -5,7 +5,6 @@
 
 #include "model/status.h"
 #include "wire/policywire.h"
-#include "wire/traceslot.h"
 
 #define NAMES(array) (array), ARRAY_SIZE(array)
 

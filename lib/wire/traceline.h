@@ -16,7 +16,7 @@
 #include <stddef.h>
 
 #include "model/action.h"
-#include "model/event.h"
+#include "wire/line_codec.h"
 
 /* The longest line: a read in which every byte of every slot changed. */
 enum { TRACELINE_SIZE = 4096 + NODES_MAX * 4200 };
@@ -58,6 +58,15 @@ size_t traceline_write_action(struct traceline *t, const struct action *a, const
  * returns: RC_OK | RC_SYNTAX, after which t must be initialised again. */
 RC_MUST_CHECK enum rc traceline_read(struct traceline *t, const char *line, size_t length,
 				     struct trace_item *item, uint32_t *column);
+
+/* --- traceslot.c: slots in a line, as the bytes that changed since the previous line */
+/* in: old, the previous content of the slot; reading replaces it with the new content.
+ * in: s, the slot to write; not used when reading. */
+void traceslot_walk(struct line_codec *l, struct slot *old, const struct slot *s);
+
+/* The slots of a read event.  in and out: last, the NODES_MAX results of the previous reads. */
+void traceslot_read(struct slot_read *last, struct line_codec *l, struct event *e);
+void traceslot_write(struct slot_read *last, struct line_codec *l, const struct event *e);
 
 /* The data of a `snapshot` line: bytes in hexadecimal, runs of zeros as `zN.`.
  * out: text, without a NUL.  returns: its length, below text_size; 0 if it does not fit. */

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "wire/traceslot.h"
-
+/* Slots in a trace line. */
 #include "base/crc32c.h"
 #include "wire/delta.h"
 #include "wire/slotwire.h"
