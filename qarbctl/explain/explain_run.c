@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include <stddef.h>
 #include <string.h>
 
 #include "core/arb.h"

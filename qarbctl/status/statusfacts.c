@@ -15,7 +15,8 @@ const char *const fact_level_words[] = { "info", "warning", "error" };
 
 /* The texts stay literals, so that the compiler checks their arguments. */
 #define FACT(name, id, level, text)                                                                \
-	static const char id_##name[] = id, text_##name[] = text;                                  \
+	static const char id_##name[] = id;                                                        \
+	static const char text_##name[] = text;                                                    \
 	static const enum fact_level level_##name = level;
 #include "qarbctl/status/facts.def"
 
