@@ -11,6 +11,22 @@ scene_both_vote()
 	lab_require 20 "node2 has the vote" lab_votes node2
 }
 
+lab_health_says()
+{
+	LAB_HEALTH=$(lab_in "$1" "$LAB_QARBCTL" health) || return
+	[[ $(tr -s ' \n' ' ' <<<"$LAB_HEALTH") =~ $2 ]]
+}
+
+# `qarbctl health`, as one line with single blanks, soon matches: scene_health PATTERN NODE...
+scene_health()
+{
+	local n
+	for n in "${@:2}"; do
+		lab_demand 15 reported "health on $n says '$1'" lab_health_says "$n" "$1"
+		printf '%s# qarbctl health\n%s\n' "$n" "$LAB_HEALTH" >>"$LAB_DIR/log/typed"
+	done
+}
+
 # node2 loses power, is fenced and stays without a cluster, so node1 is the sole survivor.
 scene_sole()
 {

@@ -98,11 +98,11 @@ lab_witness_start()
 	lab_stamp "$w" serving start
 }
 
-# End it with a signal, and wait until it is gone.
+# End it with a signal, and wait until it is gone: lab_witness_end SIGNAL [WITNESS]
 lab_witness_end()
 {
-	lab_fault_signal witness "$1" nbdkit
-	lab_require 10 "the witness ends" lab_not_running witness nbdkit
+	lab_fault_signal "${2:-witness}" "$1" nbdkit
+	lab_require 10 "the witness ends" lab_not_running "${2:-witness}" nbdkit
 }
 
 # End it with a signal, and start it again after this many seconds: lab_witness_restart SIGNAL [SECONDS]
