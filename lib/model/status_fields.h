@@ -80,7 +80,7 @@
 	X(FIELD, 8, 5, bool, leaving, "Whether the daemon is shutting down cleanly.") \
 	X(MEMBER, 3, 5, uint64_t, incarnation) \
 	X(OUTPUT, "incarnation", field_id(r->incarnation), "ID of this run of the decider.") \
-	X(NESTED, 14, 5, struct policy policy, policywire_walk(l, &r->policy)) \
+	X(NESTED, 14, 5, struct policy policy, ipcwire_walk_policy(l, &r->policy)) \
 	X(OUTPUT, "config_hash", field_id(r->policy.hash), \
 	  "Checksum of the settings that must be the same on all nodes.") \
 	X(BYTE, 12, 5, uint32_t, arbiter_count, ARBITERS_MAX) \

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "wire/ipcwire.h"
 
-#include "wire/policywire.h"
+#include "model/config_key.h"
 
 enum { POSITION_MAX = 64 };
 
@@ -59,6 +59,36 @@ static void walk_reason(struct codec *l, enum vote_reason *reason)
 static void walk_gate(struct codec *l, enum evict_gate *gate)
 {
 	walk_extended_enum(l, gate, EVICT_GATE_ANSWERS, EVICT_GATE_COUNT - 1, EVICT_GATE_NOT_DUE);
+}
+
+static void walk_policy_member(struct codec *l, const struct config_key *k, struct policy *p)
+{
+	uint32_t value = config_key_get(k, p);
+
+	if (l->version < k->since) {
+		value = k->before;
+	} else if (k == &config_keys[KEY_arbiter_count]) {
+		value = codec_small(l, value, ARBITERS_MAX);
+		/* One zero byte is reserved for each arbiter. */
+		for (uint32_t i = 0; i < value; i++)
+			(void)codec_small(l, 0, 0);
+	} else if (k->size == sizeof(bool) || k->words != NULL) {
+		value = codec_small(l, value, k->words != NULL ? k->word_count - 1 : 1);
+	} else {
+		codec_u32(l, &value);
+	}
+	if (l->reading)
+		config_key_set(k, p, value);
+}
+
+void ipcwire_walk_policy(struct codec *l, struct policy *p)
+{
+	FOR_EACH_KEY (k) {
+		if (k == &config_keys[KEY_hash])
+			codec_u64(l, &p->hash);
+		else if (k->in_policy)
+			walk_policy_member(l, k, p);
+	}
 }
 
 static void walk_ring(struct codec *l, struct ring_id *r)

@@ -17,6 +17,7 @@
 #include "base/rc.h"
 #include "model/weight.h"
 #include "model/status.h"
+#include "wire/codec.h"
 
 /* Each release that changes a message has a new version. No release had the versions 6 and 7. */
 enum ipcwire_version {
@@ -133,5 +134,8 @@ RC_MUST_CHECK enum rc ipcwire_decode_request(const uint8_t *data, size_t size,
 					     struct ipc_request *q);
 RC_MUST_CHECK enum rc ipcwire_decode_response(const uint8_t *data, size_t size,
 					      struct ipc_response *r);
+
+/* The members of the policy that the version has, in the order of the table of keys. */
+void ipcwire_walk_policy(struct codec *l, struct policy *p);
 
 #endif

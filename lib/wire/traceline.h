@@ -59,6 +59,9 @@ size_t traceline_write_action(struct traceline *t, const struct action *a, const
 RC_MUST_CHECK enum rc traceline_read(struct traceline *t, const char *line, size_t length,
 				     struct trace_item *item, uint32_t *column);
 
+/* The members of the policy, in the order of the table of keys. */
+void traceline_walk_policy(struct line_codec *l, struct policy *p);
+
 /* --- traceslot.c: slots in a line, as the bytes that changed since the previous line */
 /* in: old, the previous content of the slot; reading replaces it with the new content.
  * in: s, the slot to write; not used when reading. */

@@ -5,7 +5,7 @@
 #include "config/config.h"
 #include "fixture_config.h"
 #include "wire/ipcwire.h"
-#include "wire/policywire.h"
+#include "wire/traceline.h"
 
 enum { PAGE_SIZE_MAX = 65536 };
 
@@ -165,7 +165,7 @@ static void the_page_lists_the_local_keys_and_those_that_need_a_restart(void **s
 
 static void walk(struct codec *l, void *policy)
 {
-	policywire_walk(l, policy);
+	ipcwire_walk_policy(l, policy);
 }
 
 static void each_member_of_the_policy_survives_ipc_and_the_trace(void **state)
@@ -193,9 +193,9 @@ static void each_member_of_the_policy_survives_ipc_and_the_trace(void **state)
 			continue;
 		memset(&got, 0, sizeof(got));
 		line = line_codec_writer(text, sizeof(text));
-		policywire_trace(&line, &sent);
+		traceline_walk_policy(&line, &sent);
 		line = line_codec_reader(text, line.at);
-		policywire_trace(&line, &got);
+		traceline_walk_policy(&line, &got);
 		assert_true(line_codec_end(&line));
 		assert_memory_equal(&got, &sent, sizeof(sent));
 	}
