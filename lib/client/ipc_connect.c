@@ -3,12 +3,23 @@
 
 #include <errno.h>
 #include <poll.h>
+#include <qb/qbconfig.h>
 #include <qb/qbipcc.h>
+#include <signal.h>
 #include <sys/socket.h>
+#include <sys/time.h>
 #include <unistd.h>
 
 #include "client/peer.h"
 
+static enum ipc_connect_result ipc_connect_why(int error)
+{
+	if (error == EACCES || error == EPERM)
+		return IPC_CONNECT_FORBIDDEN;
+	return error == ETIMEDOUT ? IPC_CONNECT_TIMEOUT : IPC_CONNECT_NO_DAEMON;
+}
+
+#if QB_VER_MAJOR * 10000 + QB_VER_MINOR * 100 + QB_VER_MICRO >= 20005
 /* libqb has no call that frees a half-open connection. But qb_ipcc_connect_continue() frees it on
  * failure, so call that function with an unconnected socket. */
 static void ipc_connect_abandon(qb_ipcc_connection_t *c, int fd)
@@ -19,19 +30,6 @@ static void ipc_connect_abandon(qb_ipcc_connection_t *c, int fd)
 		(void)qb_ipcc_connect_continue(c);
 	if (nothing >= 0)
 		(void)close(nothing);
-}
-
-static enum ipc_connect_result ipc_connect_why(int error)
-{
-	switch (error) {
-	case EACCES:
-	case EPERM:
-		return IPC_CONNECT_FORBIDDEN;
-	case ETIMEDOUT:
-		return IPC_CONNECT_TIMEOUT;
-	default:
-		return IPC_CONNECT_NO_DAEMON;
-	}
 }
 
 /* If the service process hangs, the kernel accepts the connection, and libqb would wait forever.
@@ -60,3 +58,41 @@ enum ipc_connect_result ipc_connect(size_t size, int wait_ms, struct qb_ipcc_con
 	*c = NULL;
 	return ipc_connect_why(error);
 }
+#else
+static void ipc_connect_interrupt(int number)
+{
+	(void)number;
+}
+
+/* libqb before 2.0.5 can only connect and wait in one call. So check the listener before and after
+ * it, and end the wait with a signal. The timer repeats in case it expires before the wait. */
+enum ipc_connect_result ipc_connect(size_t size, int wait_ms, struct qb_ipcc_connection **c)
+{
+	const struct itimerval limit = { { 0, 50000 },
+					 { wait_ms / 1000, wait_ms % 1000 * 1000 + 1 } };
+	sigset_t alarm;
+	int32_t pid;
+	enum rc rc = peer_find("qarb", &pid);
+	int fd = -1;
+	int error;
+
+	*c = NULL;
+	if (rc != RC_OK)
+		return rc == RC_REFUSED ? IPC_CONNECT_UNTRUSTED : IPC_CONNECT_NO_DAEMON;
+	(void)sigaction(SIGALRM, &(struct sigaction){ .sa_handler = ipc_connect_interrupt }, NULL);
+	(void)sigemptyset(&alarm);
+	(void)sigaddset(&alarm, SIGALRM);
+	(void)sigprocmask(SIG_UNBLOCK, &alarm, NULL);
+	(void)setitimer(ITIMER_REAL, &limit, NULL);
+	*c = qb_ipcc_connect("qarb", size);
+	error = errno == EAGAIN ? ETIMEDOUT : errno;
+	(void)setitimer(ITIMER_REAL, &(struct itimerval){ 0 }, NULL);
+	if (*c == NULL)
+		return ipc_connect_why(error);
+	if (qb_ipcc_fd_get(*c, &fd) == 0 && peer_check(fd, "qarb") == RC_OK)
+		return IPC_CONNECT_DONE;
+	qb_ipcc_disconnect(*c);
+	*c = NULL;
+	return IPC_CONNECT_UNTRUSTED;
+}
+#endif

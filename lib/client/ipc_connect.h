@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Connects to the daemon of this node (libqb's IPC, service "qarb") within a time limit.
- * The listener must run as root or as this user.
+ * The listener must run as root or as this user. With an old libqb, the time limit takes SIGALRM.
  */
 #ifndef QARB_CLIENT_IPC_CONNECT_H
 #define QARB_CLIENT_IPC_CONNECT_H

@@ -62,8 +62,13 @@ static void what_another_user_runs_under_the_name_is_not_the_daemon(void **state
 static void who_takes_a_connection_and_is_silent_is_waited_for_so_long(void **state)
 {
 	uint64_t began = now_ms();
+	sigset_t alarm;
 
 	(void)state;
+	/* A program may inherit blocked signals. */
+	(void)sigemptyset(&alarm);
+	(void)sigaddset(&alarm, SIGALRM);
+	assert_int_equal(sigprocmask(SIG_BLOCK, &alarm, NULL), 0);
 	assert_int_equal(ipc_connect_served_by(mock_server_stand_still, WAIT_MS),
 			 IPC_CONNECT_TIMEOUT);
 	assert_true(now_ms() - began >= WAIT_MS);

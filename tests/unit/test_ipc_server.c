@@ -20,6 +20,7 @@
 
 #include "base/bytes.h"
 #include "base/util.h"
+#include "client/ipc_connect.h"
 #include "qarbd/service/ipc_server.h"
 #include "tests/unit/fixture_ipc.h"
 #include "wire/codec.h"
@@ -262,10 +263,9 @@ static void open_silent_connections(void)
 /* returns: whether a connection came about in that time. */
 static bool is_let_in(int ms)
 {
-	struct pollfd p = { .fd = -1, .events = POLLIN };
-	qb_ipcc_connection_t *c = qb_ipcc_connect_async("qarb", sizeof(answer), &p.fd);
+	qb_ipcc_connection_t *c;
 
-	if (c == NULL || poll(&p, 1, ms) != 1 || qb_ipcc_connect_continue(c) != 0)
+	if (ipc_connect(sizeof(answer), ms, &c) != IPC_CONNECT_DONE)
 		return false;
 	qb_ipcc_disconnect(c);
 	return true;
