@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* qarb-crm: keeps Pacemaker's constraints consistent with the quorum arbiter. */
+#include <stdbool.h> /* the header of Pacemaker 2.0 lacks it */
+
 #include <crm/common/logging.h>
 
 #include "crm-snippets/crm.h"
