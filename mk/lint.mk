@@ -29,6 +29,6 @@ $(BUILD)/tidy/%.ok: % .clang-tidy tests/.clang-tidy | $(BUILD)/include/qarb-comm
 
 # Compile Pacemaker's parts against the headers of other versions of Pacemaker.
 check-headers: $(BUILD)/include/qarb-commit.h
-	@tests/lint/headers $(PACEMAKER_HEADERS) -- $(CC) -fsyntax-only -Werror $(call compile-flags,release,-) \
+	@tests/lint/headers $(PACEMAKER_HEADERS) -- $(CC) -fsyntax-only -Werror $(call compile-flags,release,-) $(CFLAGS.crm-snippets) \
 		$(call pkg-cflags,$(filter-out pacemaker%,$(PKGS.fence-bridge))) \
 		$(filter fence-bridge/% crm-snippets/%,$(C_SOURCES))
