@@ -174,10 +174,10 @@ static int show(enum command_form form, uint32_t rows)
 	else if (exit_code != COMMAND_NOT_PERMITTED && form == FORM_TEXT)
 		(void)printf("problem: without a working qarbd this node has no vote, and may lose "
 			     "quorum if another node fails\ndo:      %s\n",
-			     exit_code == COMMAND_NOT_RUNNING
-				     ? "run 'systemctl start qarbd', or 'qarbctl setup' if the "
-				       "cluster has no arbiter yet"
-				     : "see 'journalctl -u qarbd'");
+			     exit_code != COMMAND_NOT_RUNNING
+				     ? "see 'journalctl -u qarbd'"
+				     : "run 'systemctl start qarbd' (masked: repeat the change "
+				       "that is unfinished; no arbiter: 'qarbctl setup')");
 	return exit_code;
 }
 
