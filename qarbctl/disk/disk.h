@@ -16,11 +16,6 @@ int disk_latency_main(int argc, char **argv); /* probe */
 int disk_repair_main(int argc, char **argv);
 int disk_accept_main(int argc, char **argv);
 
-/* Record the new disk as the replacement of the disk that this node used under the same label. If
- * the old disk is still present, or recording fails, print a warning instead.
- * in: h, the header of the new disk. */
-void disk_replace(const char *device, const struct disk_header *h);
-
 /* Find a configured arbiter, and use the configuration's keys from now on.
  * returns: as blkdev_find_label(). */
 enum rc disk_locate(const struct config *c, uint32_t arbiter, char path[BLKDEV_PATH_SIZE]);
@@ -120,27 +115,6 @@ bool disk_content_mixed_headers(const uint8_t *disk);
  * out: what, such as "a filesystem (ext4)". If it is NULL, every signature is removed instead.
  * returns: RC_OK: there is none | RC_BUSY: there is one | RC_IO. */
 RC_MUST_CHECK enum rc disk_content_signature(const char *device, char *what, size_t size);
-
-/* ---- disk_repair_slot.c: the block that replaces a corrupt slot */
-
-/* A summary of all valid slots. */
-struct disk_repair_found {
-	struct slot_map map;  /* from the newest value, or else from the header */
-	uint64_t counter;     /* the highest counter of any ballot */
-	uint64_t sequence;    /* the highest sequence of any slot */
-	struct timings times; /* the maximum of each time in the slots and the header */
-	bool one_of_several;  /* a node has used the disk together with other arbiters */
-};
-
-/* in: disk, HEADWIRE_DISK_SIZE bytes with header h. */
-void disk_repair_find(const uint8_t *disk, const struct disk_header *h,
-		      struct disk_repair_found *f);
-
-/* in: now_s, seconds since 1970; node_id, which must be in f's map.
- * out: s, with `cast` unknown, an empty grant and all nodes pending, under a ballot higher than any
- * other (doc/protocol.md#the-register). */
-void disk_repair_make(const struct disk_repair_found *f, uint32_t node_id, uint64_t now_s,
-		      struct slot *s);
 
 /* ---- disk_latency.c: latencies, and what they mean for dead_ms */
 
