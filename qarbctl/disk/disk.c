@@ -153,25 +153,11 @@ void disk_write(size_t size, size_t offset, const char *failure)
 		disk_fail(COMMAND_FAILED, "the data read back differs from what was written");
 }
 
-/* A witness gets the key that the daemon would use. The file need not exist yet.
- * returns: the cluster name; empty if there is none. */
-static const char *use_config(const char *path)
-{
-	static struct config_items items;
-	static struct config config;
-	char error[CONFIG_LINE_SIZE];
-
-	if (confile_read(path, &items, error, sizeof(error)) != RC_OK)
-		items.count = 0;
-	config_arbiters(&items, &config);
-	blknet_use_config(&config);
-	return config.cluster_name;
-}
-
 int disk_target(const char *config, const char *word, const char *cluster)
 {
-	char *target = disk_device.path;
-	const char *configured;
+	static struct config_items items;
+	static struct config c;
+	char *target = disk_device.path, error[CONFIG_LINE_SIZE];
 	struct witness_address a;
 	const char *why;
 
@@ -183,9 +169,13 @@ int disk_target(const char *config, const char *word, const char *cluster)
 	why = witnessaddr_parse(word, &a);
 	if (why != NULL)
 		return command_refuse(COMMAND_USAGE, "%s: %s", word, why);
-	configured = use_config(config);
+	/* A witness gets the key that the daemon would use. The file need not exist yet. */
+	if (confile_read(config, &items, error, sizeof(error)) != RC_OK)
+		items.count = 0;
+	config_arbiters(&items, &c);
+	blknet_use_config(&c);
 	if (cluster == NULL)
-		cluster = configured;
+		cluster = c.cluster_name;
 	if (a.export[0] == 0 && headwire_label_allowed(cluster))
 		(void)snprintf(a.export, sizeof(a.export), "%s", cluster);
 	if (a.export[0] == 0)
@@ -222,12 +212,13 @@ const char *disk_target_advice(const char *target)
 			 "witness with 'qarb-witness add EXPORT'";
 }
 
-int disk_load(const char *word, struct disk_header *h)
+int disk_load(const char *word)
 {
 	const char *device = disk_device.path;
 	int exit_code = disk_target(CTL_CONFIG, word, NULL);
-	struct blkdev_facts facts;
+	struct blkdev_facts facts = { 0 };
 	enum rc rc;
+	bool whole;
 	int fd;
 
 	if (exit_code != COMMAND_DONE)
@@ -236,19 +227,18 @@ int disk_load(const char *word, struct disk_header *h)
 	if (rc != RC_OK)
 		return disk_refuse_rc(rc, device);
 	rc = blkdev_inspect(fd, &facts);
+	whole = facts.size >= HEADWIRE_DISK_SIZE;
 	if (rc == RC_OK)
-		rc = blkdev_read(fd, disk_now, HEADWIRE_SLOT_OFFSET, 0);
-	if (rc == RC_OK && facts.size >= HEADWIRE_DISK_SIZE)
-		rc = blkdev_read(fd, disk_now, HEADWIRE_DISK_SIZE, 0);
+		rc = blkdev_read(fd, disk_now, whole ? HEADWIRE_DISK_SIZE : HEADWIRE_SLOT_OFFSET,
+				 0);
 	blkdev_close(fd);
 	if (rc != RC_OK)
 		return disk_refuse_rc(rc, device);
-	rc = headwire_choose(disk_now, h);
-	if (rc != RC_OK && rc != RC_PARTIAL)
+	disk_decode();
+	if (!disk_seen.valid)
 		return command_refuse(COMMAND_FAILED, "%s: no quorum disk: %s", device,
-				      disk_content_mixed_headers(disk_now) ? DISK_MIXED_HEADERS
-									   : rc_text(rc));
-	if (facts.size >= HEADWIRE_DISK_SIZE)
+				      disk_seen.mixed ? DISK_MIXED_HEADERS : rc_text(disk_seen.rc));
+	if (whole)
 		return COMMAND_DONE;
 	return command_refuse(COMMAND_FAILED, "%s: truncated: %llu bytes, a quorum disk has %d",
 			      device, (unsigned long long)facts.size, HEADWIRE_DISK_SIZE);

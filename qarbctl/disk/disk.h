@@ -5,6 +5,7 @@
 #ifndef QARBCTL_DISK_DISK_H
 #define QARBCTL_DISK_DISK_H
 
+#include "base/util.h"
 #include "disk/blkdev.h"
 #include "qarbctl/shared/ctl.h"
 #include "wire/slotwire.h"
@@ -66,9 +67,9 @@ void disk_require(enum rc rc);
 _Noreturn void disk_fail(int exit_code, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 
-/* Read a quorum disk into disk_now. The disk becomes disk_device, and is closed again.
- * in: word, a DEVICE argument.  out: h.  returns: the exit code; the reason was printed. */
-int disk_load(const char *word, struct disk_header *h);
+/* Read and decode a quorum disk. The disk becomes disk_device, and is closed again.
+ * in: word, a DEVICE argument.  returns: the exit code; the reason was printed. */
+int disk_load(const char *word);
 
 /* Read what a new header needs from corosync.conf. An error ends the program.
  * in: required, whether a missing file is an error.
@@ -92,23 +93,33 @@ struct disk_ring {
  * returns: RC_OK | RC_GONE: the membership is unknown. */
 RC_MUST_CHECK enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
 
-/* Detect what libblkid does not know: blocks of a quorum disk, valid or corrupt, and an sbd device.
- * in: disk, HEADWIRE_DISK_SIZE bytes. */
-bool disk_content_remains(const uint8_t *disk);
+/* Detect what libblkid does not know: blocks of a quorum disk in disk_now, and an sbd device. */
+bool disk_content_remains(void);
 bool disk_content_sbd(const uint8_t *disk);
 /* returns: the byte offset of one copy of a slot. It is the same in every valid header. */
 size_t disk_slot_at(uint32_t slot_index, uint32_t copy);
-/* Decode one copy of a slot.  out: s, which may be NULL.  returns: as slotwire_decode(). */
-enum rc disk_content_slot(const uint8_t *disk, const struct disk_header *h, uint32_t slot_index,
-			  uint32_t copy, struct slot *s);
-/* returns: a bit for each enum slot_state that some slot has. */
-uint32_t disk_content_states(const uint8_t *disk, const struct disk_header *h);
+
+struct disk_slot {
+	enum rc rc[SLOTWIRE_COPIES];
+	struct slot copy[SLOTWIRE_COPIES]; /* where rc is RC_OK */
+	struct slot_read newest;
+};
+
+/* What disk_decode() has found in disk_now. */
+extern struct disk_seen {
+	enum rc rc; /* of headwire_choose() */
+	enum rc header_rc[HEADWIRE_COPIES];
+	bool valid; /* h and uuid are those of a valid header */
+	bool mixed; /* see DISK_MIXED_HEADERS */
+	struct disk_header h;
+	char uuid[HEADWIRE_UUID_TEXT_SIZE];
+	uint32_t states; /* a bit for each enum slot_state that some slot has */
+	struct disk_slot slot[NODES_MAX];
+} disk_seen;
+
+void disk_decode(void);
 /* The slot of a node that has crashed has one of these states, too. */
 #define DISK_RUNNING (1U << SLOT_STARTING | 1U << SLOT_RUNNING)
-/* returns: as headwire_decode(), for one copy of the header. */
-enum rc disk_content_header(const uint8_t *disk, uint32_t copy);
-/* Both copies of the header verify, but they belong to different disks. */
-bool disk_content_mixed_headers(const uint8_t *disk);
 #define DISK_MIXED_HEADERS "the two copies of the header belong to different disks"
 
 /* Search for the signature of a filesystem, partition table or other format, using libblkid.

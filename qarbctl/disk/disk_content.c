@@ -7,10 +7,12 @@
 
 #include "qarbctl/disk/disk.h"
 
-bool disk_content_remains(const uint8_t *disk)
+struct disk_seen disk_seen;
+
+bool disk_content_remains(void)
 {
 	for (size_t at = 0; at < HEADWIRE_DISK_SIZE; at += HEADWIRE_BLOCK_SIZE)
-		if (memcmp(disk + at, at < HEADWIRE_SLOT_OFFSET ? "QARBHEAD" : "QARBSLOT", 8) == 0)
+		if (!memcmp(disk_now + at, at < HEADWIRE_SLOT_OFFSET ? "QARBHEAD" : "QARBSLOT", 8))
 			return true;
 	return false;
 }
@@ -25,37 +27,33 @@ size_t disk_slot_at(uint32_t slot_index, uint32_t copy)
 	return HEADWIRE_SLOT_OFFSET + (size_t)(slot_index * SLOTWIRE_COPIES + copy) * SLOTWIRE_SIZE;
 }
 
-enum rc disk_content_slot(const uint8_t *disk, const struct disk_header *h, uint32_t slot_index,
-			  uint32_t copy, struct slot *s)
+void disk_decode(void)
 {
-	return slotwire_decode(disk + disk_slot_at(slot_index, copy), h->facts.uuid, slot_index,
-			       copy, s != NULL ? s : &(struct slot){ 0 });
-}
-
-uint32_t disk_content_states(const uint8_t *disk, const struct disk_header *h)
-{
-	uint32_t states = 0;
-	struct slot s;
-
-	for (uint32_t n = 0; n < NODES_MAX * SLOTWIRE_COPIES; n++)
-		if (disk_content_slot(disk, h, n / 2, n % 2, &s) == RC_OK)
-			states |= 1U << s.state;
-	return states;
-}
-
-enum rc disk_content_header(const uint8_t *disk, uint32_t copy)
-{
+	struct disk_seen *d = &disk_seen;
+	const uint8_t *uuid = d->h.facts.uuid;
 	struct disk_header ignored;
+	uint64_t fingerprint;
 
-	return headwire_decode(disk + (size_t)copy * HEADWIRE_SIZE, copy, &ignored);
-}
+	for (uint32_t c = 0; c < HEADWIRE_COPIES; c++)
+		d->header_rc[c] = headwire_decode(disk_now + (size_t)c * HEADWIRE_SIZE, c,
+						  &ignored);
+	d->rc = headwire_choose(disk_now, &d->h);
+	d->valid = d->rc == RC_OK || d->rc == RC_PARTIAL;
+	d->mixed = !d->valid && d->header_rc[0] == RC_OK;
+	headwire_uuid_text(uuid, d->uuid);
+	d->states = 0;
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		struct disk_slot *s = &d->slot[i];
 
-bool disk_content_mixed_headers(const uint8_t *disk)
-{
-	struct disk_header ignored;
-
-	return headwire_choose(disk, &ignored) == RC_BADVALUE &&
-	       disk_content_header(disk, 0) == RC_OK;
+		(void)!slotwire_choose(disk_now + disk_slot_at(i, 0), uuid, i, &s->newest,
+				       &fingerprint);
+		for (uint32_t c = 0; c < SLOTWIRE_COPIES; c++) {
+			s->rc[c] = slotwire_decode(disk_now + disk_slot_at(i, c), uuid, i, c,
+						   &s->copy[c]);
+			if (s->rc[c] == RC_OK)
+				d->states |= 1U << s->copy[c].state;
+		}
+	}
 }
 
 static void describe_signature(blkid_probe probe, char *what, size_t size)

@@ -7,11 +7,6 @@
 #include "qarbctl/status/statustext.h"
 #include "cli/emit.h"
 
-struct disk_slot {
-	enum rc copy_rc[SLOTWIRE_COPIES];
-	struct slot_read read;
-};
-
 static const char *const state_words[] = {
 	[SLOT_NEVER] = "never started",
 	[SLOT_STARTING] = "starting",
@@ -26,25 +21,12 @@ static const char *const ahead_words[] = {
 };
 
 /* returns: whether the slot belongs to a node, or is not empty. */
-static bool read_slot(const struct disk_header *h, uint32_t i, struct disk_slot *one)
+static bool is_shown(uint32_t i)
 {
-	uint64_t fingerprint;
+	const enum rc *rc = disk_seen.slot[i].rc;
 
-	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
-		one->copy_rc[copy] = disk_content_slot(disk_now, h, i, copy, NULL);
-	(void)!slotwire_choose(disk_now + disk_slot_at(i, 0), h->facts.uuid, i, &one->read,
-			       &fingerprint);
-	return (i < h->facts.map.count && h->facts.map.node_id[i] != 0) ||
-	       one->copy_rc[0] != RC_BADMAGIC || one->copy_rc[1] != RC_BADMAGIC;
-}
-
-static void created_text(uint64_t created_s, char *text, size_t size)
-{
-	time_t t = (time_t)created_s;
-	struct tm tm;
-
-	if (!gmtime_r(&t, &tm) || strftime(text, size, "%Y-%m-%d %H:%M:%S UTC", &tm) == 0)
-		(void)snprintf(text, size, "%" PRIu64 " s since 1970", created_s);
+	return (slot_map_used(&disk_seen.h.facts.map) & slot_bit(i)) != 0 || rc[0] != RC_BADMAGIC ||
+	       rc[1] != RC_BADMAGIC;
 }
 
 /* Each of these functions prints `before`, and then its value or "none". */
@@ -96,10 +78,19 @@ static void put_map(const char *before, const struct slot_map *map)
 		(void)printf("%s%u:%u", before, i, map->node_id[i]);
 }
 
-static void put_slot(const struct slot *s)
+static void put_slot(uint32_t index, const struct disk_slot *both)
 {
+	const char *first = rc_text(both->rc[0]), *second = rc_text(both->rc[1]);
+	const struct slot *s = &both->newest.slot;
 	const struct agreed_state *v = &s->value;
 
+	if (both->newest.rc != RC_OK) {
+		(void)printf("\nslot %u: no copy verifies (%s; %s)\n", index, first, second);
+		return;
+	}
+	(void)printf("\nslot %u, node %u: %s, sequence %" PRIu64 " in copy %u (copies: %s, %s)\n",
+		     index, s->node_id, COMMAND_WORD(state_words, s->state), s->sequence,
+		     both->newest.copy, first, second);
 	(void)printf("  incarnation %016" PRIx64 ", host life %016" PRIx64 ", %" PRIu64
 		     " beats, slowest %u ms, configuration %016" PRIx64 "\n",
 		     s->incarnation, s->host_life, s->beats, s->beat_ms_max, s->config_hash);
@@ -136,13 +127,16 @@ static void put_slot(const struct slot *s)
 static void show_text(const struct disk_header *h)
 {
 	const struct timings *t = &h->facts.timings;
-	char uuid[HEADWIRE_UUID_TEXT_SIZE];
+	time_t created_s = (time_t)h->created_s;
 	char created[64];
+	struct tm tm;
 
-	headwire_uuid_text(h->facts.uuid, uuid);
-	created_text(h->created_s, created, sizeof(created));
+	if (!gmtime_r(&created_s, &tm) ||
+	    strftime(created, sizeof(created), "%Y-%m-%d %T UTC", &tm) == 0)
+		(void)snprintf(created, sizeof(created), "%" PRIu64 " s since 1970", h->created_s);
 	(void)printf("label %s, cluster %s, uuid %s%s\n", h->label,
-		     h->cluster_name[0] ? h->cluster_name : "-", uuid, h->lab ? ", for tests" : "");
+		     h->cluster_name[0] ? h->cluster_name : "-", disk_seen.uuid,
+		     h->lab ? ", for tests" : "");
 	(void)printf("format %u (readable from %u), made %s\n", h->version, h->version_oldest,
 		     created);
 	(void)printf("%u slots of 2 x %u bytes from byte %" PRIu64
@@ -150,25 +144,11 @@ static void show_text(const struct disk_header *h)
 		     h->facts.slot_count, h->block_size, h->slot_offset, t->hold_ms, t->poll_ms,
 		     t->counted_ms, t->interval_ms);
 	put_map("; map ", &h->facts.map);
-	(void)printf("\nheader copies: %s, %s\n", rc_text(disk_content_header(disk_now, 0)),
-		     rc_text(disk_content_header(disk_now, 1)));
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		struct disk_slot one;
-
-		if (!read_slot(h, i, &one))
-			continue;
-		if (one.read.rc != RC_OK) {
-			(void)printf("\nslot %u: no copy verifies (%s; %s)\n", i,
-				     rc_text(one.copy_rc[0]), rc_text(one.copy_rc[1]));
-			continue;
-		}
-		(void)printf("\nslot %u, node %u: %s, sequence %" PRIu64
-			     " in copy %u (copies: %s, %s)\n",
-			     i, one.read.slot.node_id,
-			     COMMAND_WORD(state_words, one.read.slot.state), one.read.slot.sequence,
-			     one.read.copy, rc_text(one.copy_rc[0]), rc_text(one.copy_rc[1]));
-		put_slot(&one.read.slot);
-	}
+	(void)printf("\nheader copies: %s, %s\n", rc_text(disk_seen.header_rc[0]),
+		     rc_text(disk_seen.header_rc[1]));
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		if (is_shown(i))
+			put_slot(i, &disk_seen.slot[i]);
 }
 
 /* in: k, of a proposal under this ballot, or NULL. */
@@ -218,10 +198,8 @@ static void json_value(struct emit *j, const struct agreed_state *v)
 	json_set(j, "slots", v->grant.set);
 	emit_bool(j, "next_ring", v->grant.ahead == AHEAD_ON);
 	emit_list(j, "host_lives");
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		if ((value_named(v) & slot_bit(i)) != 0)
-			emit_digits(j, NULL, v->grant.host_life[i]);
-	}
+	FOR_EACH_SLOT (i, value_named(v))
+		emit_digits(j, NULL, v->grant.host_life[i]);
 	emit_close(j);
 	emit_close(j);
 	json_set(j, "pending_slots", v->pending);
@@ -276,26 +254,24 @@ static void json_slot(struct emit *j, const struct slot *s)
 	emit_close(j);
 }
 
-static void json_copies(struct emit *j, enum rc first, enum rc second)
+static void json_copies(struct emit *j, const enum rc *rc)
 {
 	emit_list(j, "copies");
-	emit_text(j, NULL, rc_text(first));
-	emit_text(j, NULL, rc_text(second));
+	emit_text(j, NULL, rc_text(rc[0]));
+	emit_text(j, NULL, rc_text(rc[1]));
 	emit_close(j);
 }
 
 static void show_json(const struct disk_header *h)
 {
 	struct emit j;
-	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 
-	headwire_uuid_text(h->facts.uuid, uuid);
 	emit_begin(&j, FORM_JSON, stdout, NULL);
 	emit_object(&j, NULL);
 	emit_object(&j, "header");
 	emit_text(&j, "label", h->label);
 	emit_text(&j, "cluster", h->cluster_name);
-	emit_text(&j, "uuid", uuid);
+	emit_text(&j, "uuid", disk_seen.uuid);
 	emit_number(&j, "version", h->version);
 	emit_number(&j, "version_oldest", h->version_oldest);
 	emit_bool(&j, "lab", h->lab);
@@ -305,21 +281,21 @@ static void show_json(const struct disk_header *h)
 	emit_number(&j, "block_size", h->block_size);
 	json_timings(&j, &h->facts.timings);
 	emit_numbers(&j, "map", h->facts.map.node_id, h->facts.map.count);
-	json_copies(&j, disk_content_header(disk_now, 0), disk_content_header(disk_now, 1));
+	json_copies(&j, disk_seen.header_rc);
 	emit_close(&j);
 	emit_list(&j, "slots");
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		struct disk_slot one;
+		const struct slot_read *newest = &disk_seen.slot[i].newest;
 
-		if (!read_slot(h, i, &one))
+		if (!is_shown(i))
 			continue;
 		emit_object(&j, NULL);
 		emit_number(&j, "slot", i);
-		json_copies(&j, one.copy_rc[0], one.copy_rc[1]);
-		emit_bool(&j, "verified", one.read.rc == RC_OK);
-		if (one.read.rc == RC_OK) {
-			emit_number(&j, "copy", one.read.copy);
-			json_slot(&j, &one.read.slot);
+		json_copies(&j, disk_seen.slot[i].rc);
+		emit_bool(&j, "verified", newest->rc == RC_OK);
+		if (newest->rc == RC_OK) {
+			emit_number(&j, "copy", newest->copy);
+			json_slot(&j, &newest->slot);
 		}
 		emit_close(&j);
 	}
@@ -334,10 +310,9 @@ int disk_dump_main(int argc, char **argv)
 		{ 0 },
 	};
 	const struct command_line line = { "disk dump", disk_help, options, 1, 1, "one DEVICE" };
-	struct disk_header h;
 
 	ctl_parse(&line, &argc, &argv);
-	ctl_require(disk_load(argv[0], &h));
-	(form == FORM_JSON ? show_json : show_text)(&h);
+	ctl_require(disk_load(argv[0]));
+	(form == FORM_JSON ? show_json : show_text)(&disk_seen.h);
 	return COMMAND_DONE;
 }

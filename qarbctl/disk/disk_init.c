@@ -35,32 +35,6 @@ struct init {
 	struct blkdev_facts facts;
 };
 
-/* returns: DEVICE. */
-static const char *parse_options(struct init *i, int argc, char **argv)
-{
-	const struct command_option options[] = {
-		{ "label", 0, .text = &i->label },
-		{ "cluster", 0, .text = &i->cluster },
-		{ "nodes", 0, .text = &i->nodes },
-		{ "config", 0, .text = &i->config },
-		{ "force", 0, .flag = &i->force, .unsafe = true },
-		{ "while-running", 0, .flag = &i->while_running, .unsafe = true },
-		{ "lab", 0, .flag = &i->lab },
-		{ 0 },
-	};
-	const struct command_line line = { "disk init", disk_help, options, 1, 1, "one DEVICE" };
-
-	ctl_parse(&line, &argc, &argv);
-	if (i->label == NULL)
-		COMMAND_FAIL(COMMAND_USAGE, "--label NAME is needed");
-	if (!headwire_label_allowed(i->label))
-		COMMAND_FAIL(COMMAND_USAGE,
-			     "--label=%s: must be at most 63 letters, digits, '.', '_' or '-', and "
-			     "begin with a letter or digit",
-			     i->label);
-	return argv[0];
-}
-
 /* Replace the nodes.  in: text, a comma-separated list of node ids. */
 static bool parse_nodes(const char *text, struct nodelist *nodes)
 {
@@ -178,14 +152,11 @@ static uint32_t longest_interval_ms(const uint8_t *disk)
 static void check_silent(const char *label)
 {
 	uint64_t wait_ms = longest_interval_ms(disk_now);
-	struct disk_header h;
-	enum rc rc;
 
 	if (wait_ms == 0)
 		return;
-	rc = headwire_choose(disk_now, &h);
-	if (rc == RC_OK || rc == RC_PARTIAL)
-		wait_ms = max_u64(wait_ms, h.facts.timings.interval_ms);
+	if (disk_seen.valid)
+		wait_ms = max_u64(wait_ms, disk_seen.h.facts.timings.interval_ms);
 	/* No daemon uses a longer interval, whatever the slot claims. */
 	wait_ms = min_u64(wait_ms, DEAD_MS_MAX / 3);
 	/* A node that starts may not have written its interval yet. */
@@ -213,14 +184,12 @@ static void check_silent(const char *label)
 /* The name does not prove that this cluster made the disk: many clusters keep a default name. */
 static void check_quorum_disk(struct init *i, const struct disk_header *h)
 {
-	uint32_t states = disk_content_states(disk_now, h);
-
 	if (strcmp(h->cluster_name, i->cluster) != 0)
 		disk_fail(COMMAND_UNSAFE, "quorum disk '%s' of another cluster, '%s'%s", h->label,
 			  h->cluster_name, i->hint);
-	if (i->own || (i->take_unused && states == 1U << SLOT_NEVER))
+	if (i->own || (i->take_unused && disk_seen.states == 1U << SLOT_NEVER))
 		return;
-	if ((states & DISK_RUNNING) != 0)
+	if ((disk_seen.states & DISK_RUNNING) != 0)
 		check_silent(h->label);
 	disk_fail(COMMAND_UNSAFE,
 		  "already quorum disk '%s' of this cluster, or of another cluster named '%s'%s",
@@ -230,16 +199,16 @@ static void check_quorum_disk(struct init *i, const struct disk_header *h)
 /* These checks can be overridden with --force. */
 static void check_content(struct init *i)
 {
-	struct disk_header h;
+	bool valid = disk_seen.valid, remains = disk_content_remains();
+	size_t blank_size = valid ? 0 : remains ? HEADWIRE_SLOT_OFFSET : HEADWIRE_DISK_SIZE;
 	char what[100];
-	enum rc rc = headwire_choose(disk_now, &h);
-	bool valid = rc == RC_OK || rc == RC_PARTIAL, remains = disk_content_remains(disk_now);
+	enum rc rc;
 
 	if (valid && i->force)
 		return;
 	if (valid)
-		check_quorum_disk(i, &h);
-	if (rc == RC_BADVERSION && !i->force)
+		check_quorum_disk(i, &disk_seen.h);
+	if (disk_seen.rc == RC_BADVERSION && !i->force)
 		disk_fail(COMMAND_UNSAFE, "quorum disk of a later format%s", i->hint);
 	/* An initialisation that was interrupted leaves slots without a header. */
 	if (remains && !valid && !i->force && !i->own)
@@ -256,8 +225,7 @@ static void check_content(struct init *i)
 	/* libblkid knows neither sbd nor applications that keep their data on the bare device. */
 	if (disk_content_sbd(disk_now))
 		disk_fail(COMMAND_UNSAFE, "holds an sbd device%s", i->hint);
-	for (size_t at = 0; !valid && at < (remains ? HEADWIRE_SLOT_OFFSET : HEADWIRE_DISK_SIZE);
-	     at++)
+	for (size_t at = 0; at < blank_size; at++)
 		if (disk_now[at] != 0)
 			disk_fail(COMMAND_UNSAFE, "holds data of an unknown kind, at byte %zu%s",
 				  at, i->hint);
@@ -288,19 +256,6 @@ static void write_image(const struct disk_header *h)
 	disk_read(disk_now, HEADWIRE_DISK_SIZE, 0);
 	if (memcmp(disk_now, disk_then, HEADWIRE_DISK_SIZE) != 0)
 		disk_fail(COMMAND_FAILED, "the data read back differs from what was written");
-}
-
-/* The other nodes use the header's timings for a node until that node has published its own. */
-static void warn_of_timings(const struct init *i, const struct disk_header *h)
-{
-	uint64_t takeover_ms = timing_takeover_ms(&h->facts.timings);
-
-	if (i->default_timings)
-		command_warn("quorum.device.timeout and sync_timeout are not in %s: with "
-			     "corosync's defaults a node that starts first waits %llu.%llu s for "
-			     "the others (give --config)",
-			     i->config, (unsigned long long)takeover_ms / 1000,
-			     (unsigned long long)takeover_ms % 1000 / 100);
 }
 
 /* Record the new disk as the replacement of the disk that this node used under the same label. If
@@ -337,6 +292,7 @@ static void write_disk(const struct init *i, const struct config *c)
 						 .timings = timing_of(&c->policy),
 						 .map.count = c->nodes.count } };
 	struct disk_header *h = &header;
+	unsigned long long takeover_ms = timing_takeover_ms(&h->facts.timings);
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 
 	(void)snprintf(h->label, sizeof(h->label), "%s", i->label);
@@ -356,7 +312,13 @@ static void write_disk(const struct init *i, const struct config *c)
 	disk_require(blkdev_open_new(disk_device.path, i->force, &disk_device.fd));
 	write_image(h);
 	disk_close();
-	warn_of_timings(i, h);
+	/* The other nodes use the header's timings for a node until it has published its own. */
+	if (i->default_timings)
+		command_warn(
+			"quorum.device.timeout and sync_timeout are not in %s: with corosync's "
+			"defaults a node that starts first waits %llu.%llu s for the others "
+			"(give --config)",
+			i->config, takeover_ms / 1000, takeover_ms % 1000 / 100);
 	headwire_uuid_text(h->facts.uuid, uuid);
 	(void)printf("%s: quorum disk '%s' of cluster '%s', %u nodes, uuid %s\n", disk_device.path,
 		     h->label, h->cluster_name, h->facts.map.count, uuid);
@@ -368,6 +330,7 @@ static void inspect(struct init *i)
 {
 	check_device(i);
 	disk_read(disk_now, HEADWIRE_DISK_SIZE, 0);
+	disk_decode();
 	check_content(i);
 	if (!i->while_running)
 		check_silent(NULL);
@@ -378,10 +341,28 @@ int disk_init_main(int argc, char **argv)
 {
 	static struct config c;
 	struct init i = { .hint = " (--force overwrites it)" };
-	const char *word = parse_options(&i, argc, argv);
+	const struct command_option options[] = {
+		{ "label", 0, .text = &i.label },
+		{ "cluster", 0, .text = &i.cluster },
+		{ "nodes", 0, .text = &i.nodes },
+		{ "config", 0, .text = &i.config },
+		{ "force", 0, .flag = &i.force, .unsafe = true },
+		{ "while-running", 0, .flag = &i.while_running, .unsafe = true },
+		{ "lab", 0, .flag = &i.lab },
+		{ 0 },
+	};
+	const struct command_line line = { "disk init", disk_help, options, 1, 1, "one DEVICE" };
 
+	ctl_parse(&line, &argc, &argv);
+	if (i.label == NULL)
+		COMMAND_FAIL(COMMAND_USAGE, "--label NAME is needed");
+	if (!headwire_label_allowed(i.label))
+		COMMAND_FAIL(COMMAND_USAGE,
+			     "--label=%s: must be at most 63 letters, digits, '.', '_' or '-', and "
+			     "begin with a letter or digit",
+			     i.label);
 	read_config(&i, &c);
-	ctl_require(disk_target(i.config, word, i.cluster));
+	ctl_require(disk_target(i.config, argv[0], i.cluster));
 	disk_open(false);
 	inspect(&i);
 	write_disk(&i, &c);
@@ -392,9 +373,8 @@ int disk_init_main(int argc, char **argv)
 int disk_accept_main(int argc, char **argv)
 {
 	const struct command_line line = { "disk accept", disk_help, NULL, 1, 1, "one DEVICE" };
-	char uuid[HEADWIRE_UUID_TEXT_SIZE];
+	const struct disk_header *h = &disk_seen.h;
 	static struct config c;
-	struct disk_header h;
 	struct stat st;
 
 	ctl_parse(&line, &argc, &argv);
@@ -404,20 +384,19 @@ int disk_accept_main(int argc, char **argv)
 				      argv[0]);
 	if (geteuid() != 0)
 		return command_refuse(COMMAND_NOT_PERMITTED, "not permitted: this needs root");
-	ctl_require(disk_load(argv[0], &h));
+	ctl_require(disk_load(argv[0]));
 	if (stat(argv[0], &st) == 0 && S_ISREG(st.st_mode))
 		disk_fail(COMMAND_FAILED,
 			  "a regular file: only block devices are found by their label");
 	(void)disk_defaults_read(CTL_CONFIG, false, &c);
-	if (c.cluster_name[0] != 0 && strcmp(c.cluster_name, h.cluster_name) != 0)
+	if (c.cluster_name[0] != 0 && strcmp(c.cluster_name, h->cluster_name) != 0)
 		disk_fail(COMMAND_FAILED, "belongs to cluster '%s', but this node belongs to '%s'",
-			  h.cluster_name, c.cluster_name);
-	if (blkdev_remember(NULL, h.label, h.cluster_name, h.facts.uuid) != RC_OK)
+			  h->cluster_name, c.cluster_name);
+	if (blkdev_remember(NULL, h->label, h->cluster_name, h->facts.uuid) != RC_OK)
 		disk_fail(COMMAND_FAILED, "the state directory cannot be written: %s",
 			  strerror(errno));
-	headwire_uuid_text(h.facts.uuid, uuid);
-	(void)printf("%s: this node uses this disk for label '%s' now, uuid %s\n", argv[0], h.label,
-		     uuid);
+	(void)printf("%s: this node uses this disk for label '%s' now, uuid %s\n", argv[0],
+		     h->label, disk_seen.uuid);
 	return COMMAND_DONE;
 }
 

@@ -14,8 +14,10 @@ struct list {
 	unsigned count;
 };
 
-static void print_disk(struct list *l, const char *path, const struct disk_header *h)
+static bool print_disk(void *context, const struct blkdev_seen *d)
 {
+	const struct disk_header *h = d->header;
+	struct list *l = context;
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 
 	headwire_uuid_text(h->facts.uuid, uuid);
@@ -23,7 +25,7 @@ static void print_disk(struct list *l, const char *path, const struct disk_heade
 		emit_object(&l->json, NULL);
 		emit_text(&l->json, "label", h->label);
 		emit_text(&l->json, "cluster", h->cluster_name);
-		emit_text(&l->json, "device", path);
+		emit_text(&l->json, "device", d->path);
 		emit_text(&l->json, "uuid", uuid);
 		emit_number(&l->json, "nodes", h->facts.map.count);
 		emit_bool(&l->json, "lab", h->lab);
@@ -34,14 +36,9 @@ static void print_disk(struct list *l, const char *path, const struct disk_heade
 				     "NODES", "DEVICE");
 		(void)printf("%-16s %-16s %-36s %5u %s%s\n", h->label,
 			     h->cluster_name[0] ? h->cluster_name : "-", uuid, h->facts.map.count,
-			     path, h->lab ? " (for tests)" : "");
+			     d->path, h->lab ? " (for tests)" : "");
 	}
 	l->count++;
-}
-
-static bool print_found(void *context, const struct blkdev_seen *d)
-{
-	print_disk(context, d->path, d->header);
 	return true;
 }
 
@@ -53,21 +50,6 @@ static bool qarbd_runs_here(void)
 	return ipc_request_send(&q, LIST_WAIT_MS, &r).connect != IPC_CONNECT_NO_DAEMON;
 }
 
-static int print_named(struct list *l, const char *word)
-{
-	const char *path = disk_device.path;
-	struct disk_header h;
-	int exit_code = disk_load(word, &h);
-
-	if (exit_code != COMMAND_DONE)
-		return exit_code;
-	print_disk(l, path, &h);
-	if ((disk_content_states(disk_now, &h) & DISK_RUNNING) != 0 && !qarbd_runs_here())
-		command_warn("%s: its slots show running nodes, but no qarbd runs here. %s", path,
-			     disk_target_advice(path));
-	return COMMAND_DONE;
-}
-
 int disk_list_main(int argc, char **argv)
 {
 	struct list l = { .output = FORM_TEXT };
@@ -76,6 +58,7 @@ int disk_list_main(int argc, char **argv)
 		{ 0 },
 	};
 	const struct command_line line = { "disk list", disk_help, options, 0, INT_MAX, NULL };
+	const struct blkdev_seen loaded = { .path = disk_device.path, .header = &disk_seen.h };
 	int exit_code = COMMAND_DONE;
 
 	ctl_parse(&line, &argc, &argv);
@@ -88,12 +71,18 @@ int disk_list_main(int argc, char **argv)
 		emit_list(&l.json, "disks");
 	}
 	if (argc == 0)
-		blkdev_scan("", print_found, &l);
+		blkdev_scan("", print_disk, &l);
 	for (int i = 0; i < argc; i++) {
-		int one = print_named(&l, argv[i]);
+		int one = disk_load(argv[i]);
 
-		if (one != COMMAND_DONE)
+		if (one != COMMAND_DONE) {
 			exit_code = one;
+			continue;
+		}
+		(void)print_disk(&l, &loaded);
+		if ((disk_seen.states & DISK_RUNNING) != 0 && !qarbd_runs_here())
+			command_warn("%s: its slots show running nodes, but no qarbd runs here. %s",
+				     loaded.path, disk_target_advice(loaded.path));
 	}
 	if (l.output == FORM_JSON)
 		emit_end(&l.json);
