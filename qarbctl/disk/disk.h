@@ -142,8 +142,6 @@ struct disk_latency {
 };
 
 void disk_latency_add(struct disk_latency *s, uint64_t us);
-/* returns: the upper bound of the bucket, exclusive. */
-uint64_t disk_latency_bucket_us(uint32_t bucket);
 /* returns: an upper bound for the given percentile, in thousandths; never more than the worst
  * value. */
 uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille);
@@ -153,8 +151,8 @@ uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille
  * may be above DEAD_MS_MAX. */
 uint64_t disk_latency_least_dead_ms(uint64_t beat_us);
 uint64_t disk_latency_advised_dead_ms(uint64_t beat_us);
-/* out: text, one line with both values. A value above the maximum is never suggested. */
-void disk_latency_advise(uint64_t beat_us, char *text, size_t size);
+/* returns: one line with both values. A value above the maximum is never suggested. */
+const char *disk_latency_advise(uint64_t beat_us);
 
 /* in: the latencies of a witness; written is empty without --write.
  * out: round_trip_ms, for `qarbctl timing`; the times for it allow the slowest heartbeat.

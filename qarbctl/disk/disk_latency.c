@@ -9,6 +9,7 @@
 #include "cli/emit.h"
 #include "model/timing.h"
 #include "qarbctl/timing/timing.h"
+#include "qarbctl/status/statustext.h"
 #include "sys/clock.h"
 
 enum {
@@ -19,7 +20,6 @@ enum {
 };
 
 struct probe {
-	enum command_form output;
 	uint64_t seconds;
 	bool write;
 	bool scratch_given;
@@ -32,6 +32,8 @@ struct probe {
 	uint64_t worst_gap_us; /* between two completions, including the pause of PACE_MS */
 	uint64_t failed;
 	uint64_t last_end_us;
+	uint64_t beat_us;	/* the slowest heartbeat to expect */
+	uint64_t round_trip_ms; /* of a witness */
 };
 
 static volatile sig_atomic_t probe_ended;
@@ -42,22 +44,23 @@ static void end_early(int number)
 	probe_ended = 1;
 }
 
+/* returns: the upper bound of the bucket, exclusive. */
+static uint64_t bucket_us(uint32_t bucket)
+{
+	return (uint64_t)DISK_LATENCY_FIRST_US << bucket;
+}
+
 void disk_latency_add(struct disk_latency *s, uint64_t us)
 {
 	uint32_t bucket = 0;
 
-	while (bucket + 1 < DISK_LATENCY_BUCKETS && us >= disk_latency_bucket_us(bucket))
+	while (bucket + 1 < DISK_LATENCY_BUCKETS && us >= bucket_us(bucket))
 		bucket++;
 	s->bucket[bucket]++;
 	s->best_us = s->count == 0 ? us : min_u64(s->best_us, us);
 	s->count++;
 	s->sum_us += us;
 	s->worst_us = max_u64(s->worst_us, us);
-}
-
-uint64_t disk_latency_bucket_us(uint32_t bucket)
-{
-	return (uint64_t)DISK_LATENCY_FIRST_US << bucket;
 }
 
 uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille)
@@ -68,7 +71,7 @@ uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille
 	for (uint32_t i = 0; i + 1 < DISK_LATENCY_BUCKETS; i++) {
 		seen += s->bucket[i];
 		if (seen >= wanted)
-			return min_u64(disk_latency_bucket_us(i), s->worst_us);
+			return min_u64(bucket_us(i), s->worst_us);
 	}
 	return s->worst_us;
 }
@@ -86,24 +89,20 @@ uint64_t disk_latency_advised_dead_ms(uint64_t beat_us)
 	return (disk_latency_least_dead_ms(2 * beat_us) + 49) / 50 * 50;
 }
 
-void disk_latency_advise(uint64_t beat_us, char *text, size_t size)
+const char *disk_latency_advise(uint64_t beat_us)
 {
 	uint64_t least = disk_latency_least_dead_ms(beat_us);
 	uint64_t advised = disk_latency_advised_dead_ms(beat_us);
 
 	if (least > DEAD_MS_MAX)
-		(void)snprintf(text, size,
-			       "the device is too slow for any dead_ms: the maximum is %d",
-			       DEAD_MS_MAX);
-	else if (advised > DEAD_MS_MAX)
-		(void)snprintf(text, size,
-			       "minimum dead_ms: %" PRIu64
-			       "; advised: none, because it would exceed the maximum of %d",
-			       least, DEAD_MS_MAX);
-	else
-		(void)snprintf(text, size,
-			       "minimum dead_ms: %" PRIu64 "; advised: %" PRIu64 " or more", least,
-			       advised);
+		return status_text("the device is too slow for any dead_ms: the maximum is %d",
+				   DEAD_MS_MAX);
+	if (advised > DEAD_MS_MAX)
+		return status_text("minimum dead_ms: %" PRIu64
+				   "; advised: none, because it would exceed the maximum of %d",
+				   least, DEAD_MS_MAX);
+	return status_text("minimum dead_ms: %" PRIu64 "; advised: %" PRIu64 " or more", least,
+			   advised);
 }
 
 /* A heartbeat writes and reads in one round trip. If it changes a promise it waits for a flush, and
@@ -121,30 +120,6 @@ uint64_t disk_latency_of_witness(const struct disk_latency *read,
 	if (read->worst_us - read->best_us >= (uint64_t)TIMES_RETRANSMIT_MS * 1000)
 		return times_line_beat_ms(*round_trip_ms) * 1000;
 	return beat_us;
-}
-
-static void parse_options(struct probe *p, int argc, char **argv)
-{
-	const char *scratch = NULL;
-	const struct command_option options[] = {
-		{ "seconds", 0, .number = &p->seconds, .least = 1, .most = SECONDS_MAX },
-		{ "write", 0, .flag = &p->write },
-		{ "scratch", 0, .text = &scratch },
-		{ "output-as", 'o', .form = &p->output, .allowed = "text or json" },
-		{ 0 },
-	};
-	const struct command_line line = { "disk probe", disk_help, options, 1, 1, "one DEVICE" };
-
-	ctl_parse(&line, &argc, &argv);
-	p->scratch_given = scratch != NULL;
-	if (p->scratch_given &&
-	    (!number_read(scratch, INT64_MAX, &p->scratch) || p->scratch % BLOCK != 0))
-		COMMAND_FAIL(COMMAND_USAGE,
-			     "--scratch=%s: must be a byte offset that is a multiple of %d",
-			     scratch, BLOCK);
-	if (p->scratch_given && !p->write)
-		COMMAND_FAIL(COMMAND_USAGE, "--scratch requires --write");
-	ctl_require(disk_target(CTL_CONFIG, argv[0], NULL));
 }
 
 /* Refuse a scratch block among the slots of a quorum disk, even if its header is corrupt. A daemon
@@ -215,13 +190,11 @@ static void prepare_probe(struct probe *p, int fd)
 	p->quorum_disk = rc == RC_OK || rc == RC_PARTIAL;
 	p->witness = facts.witness;
 	p->read_size = BLOCK;
-	if (p->quorum_disk) {
+	if (p->quorum_disk)
 		p->read_offset = headwire_slot_offset(&p->header, 0, 0);
+	/* A witness sends a node only what has changed, and never many packets. */
+	if (p->quorum_disk && !p->witness && p->header.facts.map.count != 0)
 		p->read_size = (size_t)p->header.facts.map.count * 2 * BLOCK;
-		/* A witness sends a node only what has changed, and never many packets. */
-		if (p->read_size == 0 || p->witness)
-			p->read_size = BLOCK;
-	}
 	if (p->write)
 		choose_scratch(p, facts.size);
 }
@@ -290,39 +263,16 @@ static void print_histogram(const char *name, const struct disk_latency *s)
 			continue;
 		if (i + 1 < DISK_LATENCY_BUCKETS)
 			(void)printf("  below %10.3f ms  %10" PRIu64 "\n",
-				     (double)disk_latency_bucket_us(i) / 1000, s->bucket[i]);
+				     (double)bucket_us(i) / 1000, s->bucket[i]);
 		else
 			(void)printf("  longer            %10" PRIu64 "\n", s->bucket[i]);
 	}
-}
-
-/* Without --write, a write to a disk is assumed to take as long as a read. */
-static uint64_t worst_beat_us(const struct probe *p, uint64_t *round_trip_ms)
-{
-	if (p->witness)
-		return disk_latency_of_witness(&p->read, &p->written, round_trip_ms);
-	return p->write ? p->beat.worst_us : 2 * p->read.worst_us;
-}
-
-static void advise_for_disk(const struct probe *p, uint64_t beat_us)
-{
-	char line[200];
-
-	(void)printf("worst heartbeat: %.3f ms%s\n", (double)beat_us / 1000,
-		     p->write ? "" : " (twice the worst read: nothing was written)");
-	disk_latency_advise(beat_us, line, sizeof(line));
-	(void)printf("%s\n", line);
-	(void)printf("  why: a node has the vote for dead_ms / 2 after a heartbeat, and the next "
-		     "one begins after dead_ms / 8. So a heartbeat may take 3/8 of\n  dead_ms. The "
-		     "advised value allows for twice the slowest heartbeat. A path failover is "
-		     "only included if one happened during the probe.\n");
 }
 
 static void show_text(const struct probe *p)
 {
 	const struct timings *t = &p->header.facts.timings;
 	uint64_t margin_ms = t->hold_ms - min_u32(t->hold_ms, t->interval_ms);
-	uint64_t round_trip_ms = 0, beat_us = worst_beat_us(p, &round_trip_ms);
 
 	(void)printf("%s: %s, reading %zu bytes at %" PRIu64, disk_device.path,
 		     p->quorum_disk ? "quorum disk" : "no quorum disk", p->read_size,
@@ -335,22 +285,28 @@ static void show_text(const struct probe *p)
 	print_histogram("write", &p->written);
 	(void)printf("worst gap between two completions: %.3f ms, failed: %" PRIu64 "\n",
 		     (double)p->worst_gap_us / 1000, p->failed);
+	(void)printf("worst heartbeat: %.3f ms", (double)p->beat_us / 1000);
 	if (p->witness)
 		(void)printf(
-			"worst heartbeat: %.3f ms (expected, %s)\nminimum dead_ms: %" PRIu64
+			" (expected, %s)\nminimum dead_ms: %" PRIu64
 			"; advised: qarbctl timing --suggest --round-trip=%" PRIu64 "\n",
-			(double)beat_us / 1000,
 			p->write ? "with two flushes, or with three lost packets on a lossy line"
 				 : "without the witness's storage: use --write",
-			disk_latency_least_dead_ms(beat_us), round_trip_ms);
+			disk_latency_least_dead_ms(p->beat_us), p->round_trip_ms);
 	else
-		advise_for_disk(p, beat_us);
-	if (p->quorum_disk)
 		(void)printf(
-			"with the hold_ms of this disk's header (%u) a heartbeat may take %" PRIu64
-			" ms: %s\n",
-			t->hold_ms, margin_ms,
-			beat_us / 1000 < margin_ms ? "enough" : "NOT enough");
+			"%s\n%s\n  why: a node has the vote for dead_ms / 2 after a heartbeat, "
+			"and the next one begins after dead_ms / 8. So a heartbeat may take "
+			"3/8 of\n  dead_ms. The advised value allows for twice the slowest "
+			"heartbeat. A path failover is only included if one happened during "
+			"the probe.\n",
+			p->write ? "" : " (twice the worst read: nothing was written)",
+			disk_latency_advise(p->beat_us));
+	if (p->quorum_disk)
+		(void)printf("with the hold_ms of this disk's header (%u) a heartbeat may take "
+			     "%" PRIu64 " ms: %s\n",
+			     t->hold_ms, margin_ms,
+			     p->beat_us / 1000 < margin_ms ? "enough" : "NOT enough");
 }
 
 static void sample_json(struct emit *j, const char *key, const struct disk_latency *s)
@@ -366,7 +322,7 @@ static void sample_json(struct emit *j, const char *key, const struct disk_laten
 			continue;
 		emit_object(j, NULL);
 		if (i + 1 < DISK_LATENCY_BUCKETS)
-			emit_number(j, "below_us", disk_latency_bucket_us(i));
+			emit_number(j, "below_us", bucket_us(i));
 		emit_number(j, "count", s->bucket[i]);
 		emit_close(j);
 	}
@@ -374,16 +330,14 @@ static void sample_json(struct emit *j, const char *key, const struct disk_laten
 	emit_close(j);
 }
 
-static void dead_ms_json(struct emit *j, const char *key, uint64_t dead_ms)
-{
-	emit_optional(j, key, dead_ms, dead_ms <= DEAD_MS_MAX);
-}
-
 static void show_json(const struct probe *p)
 {
-	uint64_t round_trip_ms = 0, beat_us = worst_beat_us(p, &round_trip_ms);
+	uint64_t least = disk_latency_least_dead_ms(p->beat_us);
+	uint64_t advised = disk_latency_advised_dead_ms(p->beat_us);
 	struct emit j;
 
+	if (p->witness)
+		advised = disk_latency_least_dead_ms(times_line_beat_ms(p->round_trip_ms) * 1000);
 	emit_begin(&j, FORM_JSON, stdout, NULL);
 	emit_object(&j, NULL);
 	emit_text(&j, "device", disk_device.path);
@@ -393,25 +347,45 @@ static void show_json(const struct probe *p)
 	sample_json(&j, "write", &p->written);
 	emit_number(&j, "worst_gap_us", p->worst_gap_us);
 	emit_number(&j, "failed", p->failed);
-	emit_number(&j, "worst_beat_us", beat_us);
-	dead_ms_json(&j, "bears_dead_ms", disk_latency_least_dead_ms(beat_us));
-	dead_ms_json(&j, "advised_dead_ms",
-		     p->witness
-			     ? disk_latency_least_dead_ms(times_line_beat_ms(round_trip_ms) * 1000)
-			     : disk_latency_advised_dead_ms(beat_us));
-	emit_optional(&j, "round_trip_ms", round_trip_ms, p->witness);
+	emit_number(&j, "worst_beat_us", p->beat_us);
+	emit_optional(&j, "bears_dead_ms", least, least <= DEAD_MS_MAX);
+	emit_optional(&j, "advised_dead_ms", advised, advised <= DEAD_MS_MAX);
+	emit_optional(&j, "round_trip_ms", p->round_trip_ms, p->witness);
 	emit_end(&j);
 }
 
 int disk_latency_main(int argc, char **argv)
 {
 	struct probe p = { .seconds = SECONDS_DEFAULT };
+	enum command_form form = FORM_TEXT;
+	const char *scratch = NULL;
+	const struct command_option options[] = {
+		{ "seconds", 0, .number = &p.seconds, .least = 1, .most = SECONDS_MAX },
+		{ "write", 0, .flag = &p.write },
+		{ "scratch", 0, .text = &scratch },
+		{ "output-as", 'o', .form = &form, .allowed = "text or json" },
+		{ 0 },
+	};
+	const struct command_line line = { "disk probe", disk_help, options, 1, 1, "one DEVICE" };
 
-	parse_options(&p, argc, argv);
+	ctl_parse(&line, &argc, &argv);
+	p.scratch_given = scratch != NULL;
+	if (p.scratch_given &&
+	    (!number_read(scratch, INT64_MAX, &p.scratch) || p.scratch % BLOCK != 0))
+		COMMAND_FAIL(COMMAND_USAGE,
+			     "--scratch=%s: must be a byte offset that is a multiple of %d",
+			     scratch, BLOCK);
+	if (p.scratch_given && !p.write)
+		COMMAND_FAIL(COMMAND_USAGE, "--scratch requires --write");
+	ctl_require(disk_target(CTL_CONFIG, argv[0], NULL));
 	disk_open(p.write);
 	prepare_probe(&p, disk_device.fd);
 	run_probe(&p, disk_device.fd);
 	disk_close();
-	(p.output == FORM_JSON ? show_json : show_text)(&p);
+	/* Without --write, a write to a disk is assumed to take as long as a read. */
+	p.beat_us = p.write ? p.beat.worst_us : 2 * p.read.worst_us;
+	if (p.witness)
+		p.beat_us = disk_latency_of_witness(&p.read, &p.written, &p.round_trip_ms);
+	(form == FORM_JSON ? show_json : show_text)(&p);
 	return COMMAND_DONE;
 }

@@ -228,9 +228,8 @@ static void no_dead_ms_is_advised_that_is_refused(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		char line[200];
+		const char *line = disk_latency_advise(table[i].beat_us);
 
-		disk_latency_advise(table[i].beat_us, line, sizeof(line));
 		if (strncmp(line, table[i].line, strlen(table[i].line)) != 0)
 			fail_msg("'%s' is not '%s...'", line, table[i].line);
 	}
