@@ -240,11 +240,12 @@ static bool finish(enum step_id s)
 static bool undo(enum step_id failed, const char *why)
 {
 	enum step_id s = (flags & FLAG_RESUMED) != 0 ? VOTE : failed;
+	bool monitored = failed <= MAINTAIN && is_needed(MAINTAIN);
 
 	if (s >= INITIALISE && (flags & FLAG_ONE_WAY) != 0)
 		return command_refuse(0, "there is no way back: run the change's command again");
 	flags |= FLAG_BACK;
-	if (s >= START && (lost != 0 || !take(START))) {
+	if (s >= START && (lost != 0 || (monitored && !act("1:maintenance-on")) || !take(START))) {
 		if (failed >= START && lost != 0)
 			(void)finish(START);
 		else
@@ -392,7 +393,7 @@ static void choose_steps(const struct change_options *o)
 	/* If the file stays the same, the change is a repair. */
 	if (!all_stay || o->initialise || node_same(before.text, after.text))
 		flags |= FLAG_PAUSE | FLAG_INITIALISE;
-	if (o->undo || config_reload_check(old, new, &ignored) != RC_OK)
+	if (config_reload_check(old, new, &ignored) != RC_OK)
 		flags |= FLAG_PAUSE;
 	if ((flags & FLAG_PAUSE) != 0 && needs_maintenance())
 		flags |= FLAG_MAINTENANCE;

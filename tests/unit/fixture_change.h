@@ -47,7 +47,8 @@ static struct mock {
 	bool lost;			/* node2 is cut off, and goes on as it was */
 	bool no_vote, no_witness_ssh;
 	enum mock_fault fault;
-	int fault_at, changes; /* the fault comes before the change with this number */
+	int fault_at, changes;	/* the fault comes before the change with this number */
+	int split_at, meetings; /* without ssh, node2 is missing from this meeting on */
 	pid_t command;
 	char violation[200];
 	char log[16384]; /* all changes */
@@ -62,12 +63,15 @@ int __real_child_run(const char *const argv[], const struct child_options *o, ch
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output);
 enum rc __wrap_confile_load(const char *path, char **text, size_t *size, char *error, size_t n);
 bool __wrap_change_write(const char *path, const char *text, unsigned int mode);
+bool __real_change_write(const char *path, const char *text, unsigned int mode);
 int __wrap_access(const char *path, int mode);
 uid_t __wrap_geteuid(void);
 void __wrap_clock_sleep_ms(uint64_t ms);
 _Noreturn void __wrap_command_exit(int exit_code);
 int __wrap_check_main(int argc, char **argv);
 bool __wrap_peers_join(const struct nodelist *nodes, uint32_t *self);
+void __wrap_peers_await(const struct config *c, uint32_t digest);
+uint32_t __wrap_peers_meet(uint32_t flags, uint64_t *lost);
 enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
 int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r);
 enum rc __wrap_blkdev_open_reading(const char *path, int *fd);
@@ -151,7 +155,8 @@ static inline void mock_systemctl(struct mock_node *n, const char *verb, const c
 		*(qarbd ? &n->qarbd : &n->qdevice) = strcmp(verb, "start") == 0;
 	if (qarbd && strstr(verb, "mask") != NULL)
 		n->masked = strcmp(verb, "mask") == 0;
-	n->enabled |= qarbd && strcmp(verb, "enable") == 0;
+	if (qarbd && strstr(verb, "able") != NULL)
+		n->enabled = strcmp(verb, "enable") == 0;
 }
 
 static inline void mock_program(const char *const argv[])
@@ -325,6 +330,23 @@ bool __wrap_peers_join(const struct nodelist *nodes, uint32_t *self)
 	(void)nodes;
 	*self = (uint32_t)mock_here;
 	return false;
+}
+
+void __wrap_peers_await(const struct config *c, uint32_t digest)
+{
+	(void)c, (void)digest;
+}
+
+/* node2 does what node1 does. After the split nothing is known of it. */
+uint32_t __wrap_peers_meet(uint32_t flags, uint64_t *lost)
+{
+	mock->node[1] = mock->node[0];
+	mock->lost |= ++mock->meetings == mock->split_at;
+	if (mock->lost) {
+		mock->node[1].qarbd = false;
+		*lost |= 2;
+	}
+	return flags;
 }
 
 enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring)

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl setup` and its engine, on a mock cluster, with a fault before each change. */
+#include <sys/stat.h>
+
 #include "fixture_change.h"
 #include "qarbctl/change/change.h"
 
@@ -273,6 +275,52 @@ static void new_times_need_only_a_reload(void **state)
 	demand(strstr(mock->log, "systemctl") == NULL && strstr(mock->log, "witness") == NULL);
 }
 
+/* Run a whole change. returns: the number of its first change that has this text. */
+static int find_change(const char *what)
+{
+	const char *end;
+	int number = 1;
+
+	demand(setup("--yes", "witness:w3") == 0);
+	end = strstr(mock->log, what);
+	assert_non_null(end);
+	for (const char *c = mock->log; c < end; c++)
+		number += *c == '\n';
+	return number;
+}
+
+static void kill_at(int change)
+{
+	mock->fault = FAULT_KILL;
+	mock->fault_at = change;
+	demand(setup("--yes", "witness:w3") == 128 + SIGKILL);
+}
+
+static void an_undo_stops_qarbd_only_in_maintenance_mode(void **state)
+{
+	int at;
+
+	(void)state;
+	begin(one_witness);
+	at = find_change("node2: rm");
+	begin(one_witness);
+	kill_at(at);
+	demand(!mock->maintenance);
+	demand(setup("--yes", "--undo") == 0 && is_as_before(one_witness));
+}
+
+/* A watchdog with nowayout would reset the node. */
+static void the_undo_of_new_times_keeps_qarbd_running(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	mock->fault = FAULT_KILL;
+	mock->fault_at = 10;
+	demand(mock_run(change_times, (const char *const[]){ "timing", NULL }) == 128 + SIGKILL);
+	demand(setup("--yes", "--undo") == 0 && is_as_before(one_witness));
+	demand(said("undone") && strstr(mock->log, "systemctl") == NULL);
+}
+
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest all[] = {
@@ -293,6 +341,8 @@ int main(int argc, char **argv)
 		cmocka_unit_test(there_is_no_way_back_to_an_arbiter_that_is_gone),
 		cmocka_unit_test(a_file_with_two_node_and_qarb_is_never_reloaded),
 		cmocka_unit_test(new_times_need_only_a_reload),
+		cmocka_unit_test(an_undo_stops_qarbd_only_in_maintenance_mode),
+		cmocka_unit_test(the_undo_of_new_times_keeps_qarbd_running),
 	};
 
 	/* All combinations take too long for every run. */
