@@ -247,9 +247,23 @@ static bool act_stop(void)
 	return CHANGE_RUN("systemctl", "stop", "qarbd") && CHANGE_RUN("systemctl", "mask", "qarbd");
 }
 
+/* Take back act_enable(). Otherwise the stand-in would be started in place of corosync-qdevice. */
+static bool undo_enable(void)
+{
+	if (access(STANDIN, F_OK) == 0 && has_standin() &&
+	    !(CHANGE_RUN("systemctl", "disable", "--now", QDEVICE) &&
+	      CHANGE_RUN("rm", "-f", STANDIN) && CHANGE_RUN("systemctl", "daemon-reload")))
+		return false;
+	if (before.net &&
+	    (access(PCS_HOSTS, F_OK) != 0 || CHANGE_ASK("systemctl", "is-enabled", "corosync")))
+		(void)CHANGE_ASK("systemctl", "enable", QDEVICE);
+	return CHANGE_RUN("systemctl", "disable", "qarbd");
+}
+
 static bool act_start(void)
 {
-	if (!CHANGE_RUN("systemctl", "unmask", "qarbd"))
+	if (!CHANGE_RUN("systemctl", "unmask", "qarbd") ||
+	    (!to->qarb && (flags & FLAG_RESUMED) != 0 && !undo_enable()))
 		return false;
 	return (!to->qarb && !to->net) ||
 	       CHANGE_RUN("systemctl", "start", to->qarb ? "qarbd" : QDEVICE);

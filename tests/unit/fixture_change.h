@@ -227,6 +227,7 @@ static inline int mock_ssh(const char *const argv[], const struct child_options 
 
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output)
 {
+	const char *unit = mock_text(mock_here, "/etc/systemd/system/corosync-qdevice.service");
 	const struct {
 		const char *line;
 		bool good;
@@ -238,7 +239,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		{ "cibadmin", mock->agents, "" },
 		{ "systemctl is-active", mock->node[mock_here].qarbd, "" },
 		{ "systemctl is-enabled", true, "" },
-		{ "systemctl cat", true, "" },
+		{ "systemctl cat", true, unit != NULL ? unit : "" },
 	};
 	char line[512] = "";
 

@@ -321,6 +321,22 @@ static void the_undo_of_new_times_keeps_qarbd_running(void **state)
 	demand(said("undone") && strstr(mock->log, "systemctl") == NULL);
 }
 
+static void a_late_undo_brings_corosync_qdevice_back(void **state)
+{
+	int at;
+
+	(void)state;
+	begin(qdevice);
+	put_everywhere("/var/lib/pcsd/known-hosts", "");
+	at = find_change("node2: systemctl enable corosync-qdevice");
+	begin(qdevice);
+	put_everywhere("/var/lib/pcsd/known-hosts", "");
+	kill_at(at);
+	demand(setup("--yes", "--undo") == 0 && is_as_before(qdevice));
+	assert_null(mock_text(0, "/etc/systemd/system/corosync-qdevice.service"));
+	assert_null(mock_text(1, "/etc/systemd/system/corosync-qdevice.service"));
+}
+
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest all[] = {
@@ -343,6 +359,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(new_times_need_only_a_reload),
 		cmocka_unit_test(an_undo_stops_qarbd_only_in_maintenance_mode),
 		cmocka_unit_test(the_undo_of_new_times_keeps_qarbd_running),
+		cmocka_unit_test(a_late_undo_brings_corosync_qdevice_back),
 	};
 
 	/* All combinations take too long for every run. */
