@@ -239,7 +239,8 @@ static bool finish(enum step_id s)
  * returns: whether all is as before. */
 static bool undo(enum step_id failed, const char *why)
 {
-	enum step_id s = (flags & FLAG_RESUMED) != 0 ? VOTE : failed;
+	enum step_id earlier = failed > STOP && failed < START ? RELOAD : VOTE;
+	enum step_id s = (flags & FLAG_RESUMED) != 0 ? earlier : failed;
 	bool monitored = failed <= MAINTAIN && is_needed(MAINTAIN);
 
 	if (s >= INITIALISE && (flags & FLAG_ONE_WAY) != 0)

@@ -337,6 +337,22 @@ static void a_late_undo_brings_corosync_qdevice_back(void **state)
 	assert_null(mock_text(1, "/etc/systemd/system/corosync-qdevice.service"));
 }
 
+static void a_second_run_also_goes_back_when_a_node_is_lost(void **state)
+{
+	int at;
+
+	(void)state;
+	begin(two_node);
+	at = find_change("node1: " CTL_CONFIG);
+	begin(two_node);
+	kill_at(at);
+	/* The second run neither removes old files nor installs keys. */
+	mock->fault = FAULT_NODE_LOST;
+	mock->fault_at = mock->changes + at - 8;
+	demand(setup("--yes", "witness:w3") == 1 && said("[3/") && !said("[6/"));
+	demand(!mock->node[0].masked && strcmp(mock->node[0].loaded, two_node) == 0);
+}
+
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest all[] = {
@@ -360,6 +376,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(an_undo_stops_qarbd_only_in_maintenance_mode),
 		cmocka_unit_test(the_undo_of_new_times_keeps_qarbd_running),
 		cmocka_unit_test(a_late_undo_brings_corosync_qdevice_back),
+		cmocka_unit_test(a_second_run_also_goes_back_when_a_node_is_lost),
 	};
 
 	/* All combinations take too long for every run. */
