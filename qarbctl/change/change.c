@@ -253,6 +253,8 @@ static bool undo(enum step_id failed, const char *why)
 			(void)leave_unfinished("when all nodes are up and can stop qarbd");
 		return false;
 	}
+	if (s >= START && !use_ssh && !meet(lost)) /* as in run_steps() */
+		return leave_unfinished("when all nodes are up");
 	for (s = s < START ? s + 1 : START; s-- > 0;)
 		if (!insist(s))
 			return leave_unfinished("the undo has failed. When the cause is removed");
@@ -263,11 +265,16 @@ static bool run_steps(void)
 {
 	enum step_id s = SAVE;
 
-	for (; s <= VOTE && (s != INITIALISE || (flags & FLAG_ONE_WAY) == 0); s++)
+	for (; s <= VOTE && (s != INITIALISE || (flags & FLAG_ONE_WAY) == 0); s++) {
+		/* A split can leave one side a meeting ahead. So one meeting lies between going
+		 * back and going on, and a side for which it fails does neither. */
+		if (s == START && !use_ssh && !meet(lost))
+			return leave_unfinished("when all nodes are up");
 		if (!take(s) || (flags & FLAG_SIGNAL) != 0) {
 			(void)undo(s, (flags & FLAG_SIGNAL) != 0 ? "interrupted" : "failed");
 			return false;
 		}
+	}
 	return finish(s);
 }
 

@@ -2,7 +2,7 @@
 /*
  * Without ssh the same command runs on every node, and they wait for each other after each action.
  * corosync delivers the messages and the departures of a group in the same order everywhere, so all
- * commands come to the same conclusions.
+ * commands come to the same conclusions, except about the last meeting before a split.
  */
 #include <arpa/inet.h>
 #include <corosync/cpg.h>

@@ -353,6 +353,31 @@ static void a_second_run_also_goes_back_when_a_node_is_lost(void **state)
 	demand(!mock->node[0].masked && strcmp(mock->node[0].loaded, two_node) == 0);
 }
 
+/* The last message before a split may reach only one side, which is then a meeting ahead. */
+static void without_ssh_the_sides_of_a_split_never_go_opposite_ways(void **state)
+{
+	(void)state;
+	for (int failing = 0; failing < 2; failing++) {
+		int last = 0, seen = 0;
+
+		for (int at = 1;; at++) {
+			int way;
+
+			begin(one_witness);
+			mock->agents = false;
+			mock->no_vote = failing;
+			mock->split_at = at;
+			(void)setup("--yes", "--no-ssh", "witness:w3");
+			if (!mock->lost)
+				break;
+			way = !mock_votes(0) ? 0 : strstr(mock->node[0].loaded, "w3") ? 1 : 2;
+			demand((way | last) != 3);
+			seen |= last = way;
+		}
+		assert_int_equal(seen, 3);
+	}
+}
+
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest all[] = {
@@ -377,6 +402,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(the_undo_of_new_times_keeps_qarbd_running),
 		cmocka_unit_test(a_late_undo_brings_corosync_qdevice_back),
 		cmocka_unit_test(a_second_run_also_goes_back_when_a_node_is_lost),
+		cmocka_unit_test(without_ssh_the_sides_of_a_split_never_go_opposite_ways),
 	};
 
 	/* All combinations take too long for every run. */
