@@ -97,8 +97,9 @@ bool change_write(const char *path, const char *text, unsigned int mode)
 	int dir = parent != NULL ? open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
 	mode_t mask = umask(0);
 	struct stat st;
-	bool good = dir >= 0 && smallfile_replace(AT_FDCWD, path, text,
-						  stat(path, &st) == 0 ? st.st_mode & 0777 : mode);
+	bool keep = mode != 0600 && stat(path, &st) == 0;
+	bool good = dir >= 0 &&
+		    smallfile_replace(AT_FDCWD, path, text, keep ? st.st_mode & 0777 : mode);
 
 	if (!good)
 		(void)command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));

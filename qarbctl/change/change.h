@@ -65,7 +65,7 @@ extern char *change_output;
 const char *const *change_ssh(const char *name, const char *host, const char *const words[]);
 #define CHANGE_SSH "ssh", "-oConnectTimeout=10", "-oLogLevel=ERROR", "-lroot"
 
-/* Replace a file atomically and durably. An existing file keeps its mode.
+/* Replace a file atomically and durably. An existing file keeps its mode, unless mode is 0600.
  * returns: whether it was written; the reason was printed. */
 bool change_write(const char *path, const char *text, unsigned int mode);
 

@@ -378,6 +378,20 @@ static void without_ssh_the_sides_of_a_split_never_go_opposite_ways(void **state
 	}
 }
 
+static void a_key_does_not_inherit_the_mode_of_a_readable_file(void **state)
+{
+	char path[] = "/tmp/qarb-key-XXXXXX";
+	int fd = mkstemp(path);
+	struct stat st;
+	bool good = fchmod(fd, 0644) == 0 && __real_change_write(path, "key", 0600) &&
+		    stat(path, &st) == 0 && (st.st_mode & 0777) == 0600;
+
+	(void)state;
+	(void)close(fd);
+	(void)unlink(path);
+	assert_true(good);
+}
+
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest all[] = {
@@ -403,6 +417,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(a_late_undo_brings_corosync_qdevice_back),
 		cmocka_unit_test(a_second_run_also_goes_back_when_a_node_is_lost),
 		cmocka_unit_test(without_ssh_the_sides_of_a_split_never_go_opposite_ways),
+		cmocka_unit_test(a_key_does_not_inherit_the_mode_of_a_readable_file),
 	};
 
 	/* All combinations take too long for every run. */
