@@ -4,7 +4,7 @@
 #include <errno.h>
 #include <qb/qbipcc.h>
 
-#include "client/ipc_connect.h"
+#include "client/ipc.h"
 
 enum { QARBD_LINK_WAIT_MS = 1000 };
 

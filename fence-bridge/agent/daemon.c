@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fence-bridge/agent/agent.h"
 
-#include "client/ipc_request.h"
+#include "client/ipc.h"
 
 enum { DAEMON_WAIT_MS = 3000 };
 

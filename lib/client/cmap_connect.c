@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "client/cmap_connect.h"
+#include "client/peer.h"
 
 #include <corosync/cmap.h>
-
-#include "client/peer.h"
 
 static const char cmap_connect_name[] = "cmap";
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "client/ipc_connect.h"
+#include "client/ipc.h"
 
 #include <errno.h>
 #include <poll.h>

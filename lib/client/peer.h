@@ -24,4 +24,11 @@ RC_MUST_CHECK enum rc peer_name_check(const char *name);
  * returns: RC_OK | RC_REFUSED | RC_AGAIN. */
 RC_MUST_CHECK enum rc peer_check(int fd, const char *name);
 
+/* Connect to corosync's configuration map (cmap), unless its listener is untrusted.
+ * out: handle, a cmap_handle_t that the caller must finalize; set only on RC_OK.
+ * out: error, the cs_error_t of a library call that failed, or CS_OK.
+ * returns: RC_OK | RC_REFUSED: another user's process listens instead of corosync | RC_GONE:
+ * no corosync answers. */
+RC_MUST_CHECK enum rc cmap_connect(uint64_t *handle, unsigned int *error);
+
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "disk/blkstack.h"
+#include "disk/blkdev.h"
 
 #include <fcntl.h>
 #include <glob.h>
@@ -12,7 +12,6 @@
 
 #include "base/bytes.h"
 #include "base/util.h"
-#include "disk/blkdev.h"
 #include "sys/smallfile.h"
 
 enum {

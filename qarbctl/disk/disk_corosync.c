@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/number.h"
-#include "client/cmap_connect.h"
+#include "client/peer.h"
 #include "model/timing.h"
 #include "qarbctl/disk/disk.h"
 

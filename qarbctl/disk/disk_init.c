@@ -9,7 +9,7 @@
 
 #include "base/number.h"
 #include "model/timing.h"
-#include "disk/blkstack.h"
+#include "disk/blkdev.h"
 #include "qarbctl/disk/disk.h"
 #include "sys/clock.h"
 #include "wire/witnessaddr.h"

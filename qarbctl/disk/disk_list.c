@@ -4,7 +4,7 @@
 
 #include "qarbctl/disk/disk.h"
 #include "cli/emit.h"
-#include "client/ipc_request.h"
+#include "client/ipc.h"
 
 enum { LIST_WAIT_MS = 1000 };
 

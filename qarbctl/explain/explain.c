@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/number.h"
-#include "client/ipc_request.h"
+#include "client/ipc.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/explain/explain.h"
 

@@ -3,7 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "client/ipc_request.h"
+#include "client/ipc.h"
 #include "qarbctl/shared/ctl.h"
 
 enum { CLIENT_WAIT_MS = 5000 };

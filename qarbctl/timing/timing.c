@@ -5,7 +5,7 @@
 #include <corosync/cmap.h>
 #include <stdlib.h>
 
-#include "client/cmap_connect.h"
+#include "client/peer.h"
 #include "config/confile.h"
 #include "qarbctl/change/change.h"
 

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/util.h"
-#include "client/cmap_connect.h"
+#include "client/peer.h"
 #include "qarbd/shared/corocall.h"
 
 static const char *const confmap_prefixes[] = { "quorum.", "nodelist.", "runtime.config.totem." };

@@ -6,7 +6,6 @@
 #include <string.h>
 #include <sys/socket.h>
 
-#include "client/cmap_connect.h"
 #include "client/peer.h"
 #include "qarbd/shared/corocall.h"
 

@@ -10,7 +10,6 @@
 
 #include "base/mutant.h"
 #include "disk/blkdev.h"
-#include "disk/blkstack.h"
 #include "sys/clock.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/worker/remote.h"

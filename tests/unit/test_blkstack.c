@@ -10,7 +10,7 @@
 
 #include "fixture_sysfs.h"
 #include "base/util.h"
-#include "disk/blkstack.h"
+#include "disk/blkdev.h"
 
 /*
  * A sysfs of our own, laid out as the kernel's: the directory of a device is below devices/, that

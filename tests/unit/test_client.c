@@ -4,7 +4,7 @@
 #include "fixture_tool.h"
 #include "tests/unit/fixture_firstd.h"
 #include "base/util.h"
-#include "client/ipc_connect.h"
+#include "client/ipc.h"
 #include "qarbctl/shared/ctl.h"
 
 /* The test of a daemon that hangs need not wait for the whole time limit. */

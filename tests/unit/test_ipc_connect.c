@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "base/util.h"
-#include "client/ipc_connect.h"
+#include "client/ipc.h"
 #include "tests/unit/fixture_mock_server.h"
 
 enum { SIZE = 4096, WAIT_MS = 500 };

@@ -3,7 +3,7 @@
  * result. */
 #include <corosync/cmap.h>
 
-#include "client/cmap_connect.h"
+#include "client/peer.h"
 #include "fixture_arb.h"
 #include "fixture_clock.h"
 #include "fixture_disk.h"

@@ -3,12 +3,10 @@
  * Connects to the daemon of this node (libqb's IPC, service "qarb") within a time limit.
  * The listener must run as root or as this user. With an old libqb, the time limit takes SIGALRM.
  */
-#ifndef QARB_CLIENT_IPC_CONNECT_H
-#define QARB_CLIENT_IPC_CONNECT_H
+#ifndef QARB_CLIENT_IPC_H
+#define QARB_CLIENT_IPC_H
 
-#include <stddef.h>
-
-#include "base/rc.h"
+#include "wire/ipcwire.h"
 
 struct qb_ipcc_connection;
 
@@ -24,5 +22,19 @@ enum ipc_connect_result {
  * must disconnect *c. Otherwise *c is NULL. */
 RC_MUST_CHECK enum ipc_connect_result ipc_connect(size_t size, int wait_ms,
 						  struct qb_ipcc_connection **c);
+
+struct ipc_result {
+	enum ipc_connect_result connect; /* the request is sent only after IPC_CONNECT_DONE */
+	int error;			 /* an errno if no answer came, otherwise 0 */
+	/* RC_OK: the answer was decoded, though it may report an error | RC_BADVERSION: the daemon
+	 * does not support this request or our versions | otherwise: the answer is invalid. */
+	enum rc rc;
+};
+
+/* Send one request and wait for the answer. A package upgrade does not restart the daemon. If the
+ * daemon is from an earlier release, the request is repeated in the daemon's version.
+ * wait_ms limits the wait for the connection and for each answer. r is valid on RC_OK. */
+struct ipc_result ipc_request_send(const struct ipc_request *q, int wait_ms,
+				   struct ipc_response *r);
 
 #endif
