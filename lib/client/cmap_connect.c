@@ -3,12 +3,10 @@
 
 #include <corosync/cmap.h>
 
-static const char cmap_connect_name[] = "cmap";
-
 enum rc cmap_connect(uint64_t *handle, unsigned int *error)
 {
 	/* Check the listener first, because libcmap waits forever if it does not answer. */
-	enum rc rc = peer_name_check(cmap_connect_name);
+	enum rc rc = peer_name_check("cmap");
 	int fd = -1;
 
 	*error = CS_OK;
@@ -18,7 +16,7 @@ enum rc cmap_connect(uint64_t *handle, unsigned int *error)
 	if (*error != CS_OK)
 		return RC_GONE;
 	*error = cmap_fd_get(*handle, &fd);
-	rc = *error == CS_OK ? peer_check(fd, cmap_connect_name) : RC_GONE;
+	rc = *error == CS_OK ? peer_check(fd, "cmap") : RC_GONE;
 	if (rc != RC_OK)
 		(void)cmap_finalize(*handle);
 	return rc == RC_AGAIN ? RC_GONE : rc;

@@ -114,11 +114,9 @@ bool blkstack_lvm_is_shared(const uint8_t *start, size_t size)
 
 	if (at == 0 || memcmp(start + at + 4, " LVM2 x[5A%r0N*>", 16) != 0)
 		return false;
-	area_size = bytes_load_u64(start + at + 32);
+	area_size = min_u64(bytes_load_u64(start + at + 32), size - at);
 	from = bytes_load_u64(start + at + 40);
 	text_size = bytes_load_u64(start + at + 48);
-	if (area_size > size - at)
-		area_size = size - at;
 	if (from < LVM_SECTOR || from >= area_size || text_size > area_size)
 		return false;
 	return lvm_text_is_shared(start + at, (size_t)area_size, (size_t)from, (size_t)text_size);

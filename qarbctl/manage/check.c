@@ -160,10 +160,7 @@ int check_main(int argc, char **argv)
 	} else {
 		ctl_read(path, &check_items);
 	}
-	if (config_parse(&check_items, &check_config, &check_problems) != RC_OK) {
-		confile_show(stderr, "", &check_problems);
-		return COMMAND_FAILED;
-	}
+	ctl_validate(&check_items, &check_config);
 	check_node_ids(&check_items, &check_config);
 	place = check_ask_corosync(path);
 	(void)printf("configuration good: %u node%s, %u arbiter%s\n", check_config.nodes.count,

@@ -53,22 +53,6 @@ static void print_check(const struct ipc_check *c)
 		(void)printf("  output: %s\n", c->state.last.output);
 }
 
-static void print_text(const struct ipc_checks *all)
-{
-	const struct fitness *f = &all->fitness;
-
-	if (f->count == 0) {
-		(void)printf("no heuristics are configured: this node is fit\n");
-		return;
-	}
-	for (uint32_t i = 0; i < all->count; i++)
-		print_check(&all->check[i]);
-	(void)printf("score %u of %u, minimum %u: %s\n", f->score, f->score_max, f->min_score,
-		     !f->known ? "waiting for the first results"
-		     : f->fit  ? "this node is fit"
-			       : "this node is NOT fit");
-}
-
 static void emit_check(struct emit *e, const struct ipc_check *c)
 {
 	field_open(e, FIELD_OBJECT, "check", "One check.");
@@ -105,10 +89,22 @@ void heuristics_emit(const struct ipc_checks *all, enum command_form form)
 
 static void print_checks(const struct ipc_checks *all, enum command_form form)
 {
-	if (form == FORM_TEXT)
-		print_text(all);
-	else
+	const struct fitness *f = &all->fitness;
+
+	if (form != FORM_TEXT) {
 		heuristics_emit(all, form);
+		return;
+	}
+	if (f->count == 0) {
+		(void)printf("no heuristics are configured: this node is fit\n");
+		return;
+	}
+	for (uint32_t i = 0; i < all->count; i++)
+		print_check(&all->check[i]);
+	(void)printf("score %u of %u, minimum %u: %s\n", f->score, f->score_max, f->min_score,
+		     !f->known ? "waiting for the first results"
+		     : f->fit  ? "this node is fit"
+			       : "this node is NOT fit");
 }
 
 /* ---- running the checks without the daemon ---- */

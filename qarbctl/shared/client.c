@@ -27,22 +27,17 @@ static int client_check_response(enum rc rc, const struct ipc_response *r)
 
 static int client_unconnected(enum ipc_connect_result why, bool reported)
 {
-	switch (why) {
-	case IPC_CONNECT_FORBIDDEN:
+	if (why == IPC_CONNECT_FORBIDDEN)
 		return command_refuse(COMMAND_NOT_PERMITTED,
 				      "not permitted: only root and group haclient may ask qarbd");
-	case IPC_CONNECT_UNTRUSTED:
+	if (why == IPC_CONNECT_UNTRUSTED)
 		return command_refuse(
 			COMMAND_FAILED,
 			"another user's process is listening on qarbd's socket: it is not trusted");
-	case IPC_CONNECT_TIMEOUT:
+	if (why == IPC_CONNECT_TIMEOUT)
 		return command_refuse(
 			COMMAND_FAILED,
 			"qarbd does not answer: its service process is not responding");
-	case IPC_CONNECT_DONE:
-	case IPC_CONNECT_NO_DAEMON:
-		break;
-	}
 	return reported ? command_refuse(COMMAND_NOT_RUNNING, "qarbd is not running on this node")
 			: COMMAND_NOT_RUNNING;
 }
