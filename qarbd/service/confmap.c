@@ -17,7 +17,6 @@ static const char *const confmap_keys[] = {
 };
 
 static cmap_handle_t confmap_handle;
-static bool confmap_open;
 static bool *confmap_changed; /* set by the callback during a dispatch */
 
 static void confmap_on_change(cmap_handle_t handle, cmap_track_handle_t track, int32_t event,
@@ -58,7 +57,6 @@ enum rc confmap_connect(void)
 	(void)corocall_result("cmap_initialize", error);
 	if (rc != RC_OK)
 		return rc;
-	confmap_open = true;
 	for (size_t i = 0; i < ARRAY_SIZE(tracked); i++) {
 		cmap_track_handle_t track;
 		int32_t what = CMAP_TRACK_ADD | CMAP_TRACK_DELETE | CMAP_TRACK_MODIFY;
@@ -76,18 +74,14 @@ enum rc confmap_connect(void)
 
 void confmap_close(void)
 {
-	if (confmap_open)
-		(void)cmap_finalize(confmap_handle);
-	confmap_open = false;
+	(void)cmap_finalize(confmap_handle);
 }
 
 int confmap_fd(void)
 {
 	int fd = -1;
 
-	if (!confmap_open || COROCALL(cmap_fd_get, confmap_handle, &fd) != RC_OK)
-		return -1;
-	return fd;
+	return COROCALL(cmap_fd_get, confmap_handle, &fd) == RC_OK ? fd : -1;
 }
 
 enum rc confmap_dispatch(bool *changed)

@@ -17,7 +17,6 @@ enum {
 };
 
 static cpg_handle_t hellocpg_handle;
-static bool hellocpg_open;
 static void (*hellocpg_take)(const struct hello_record *r, void *user);
 static void *hellocpg_user;
 
@@ -53,9 +52,8 @@ static void hellocpg_on_message(cpg_handle_t handle, const struct cpg_name *grou
 	memset(&r, 0, sizeof(r));
 	hellocpg_walk(&l, &r);
 	/* corosync supplies the sender's id, so no node can send a hello for another node. */
-	if (!codec_done(&l) || r.arbiter_index >= ARBITERS_MAX || r.hello.node_id != node_id)
-		return;
-	hellocpg_take(&r, hellocpg_user);
+	if (codec_done(&l) && r.arbiter_index < ARBITERS_MAX && r.hello.node_id == node_id)
+		hellocpg_take(&r, hellocpg_user);
 }
 
 enum rc hellocpg_connect(void (*take)(const struct hello_record *r, void *user), void *user)
@@ -72,7 +70,6 @@ enum rc hellocpg_connect(void (*take)(const struct hello_record *r, void *user),
 		return RC_REFUSED;
 	if (COROCALL(cpg_initialize, &hellocpg_handle, &callbacks) != RC_OK)
 		return RC_GONE;
-	hellocpg_open = true;
 	rc = COROCALL(cpg_join, hellocpg_handle, &group);
 	if (rc != RC_OK)
 		hellocpg_close();
@@ -81,18 +78,14 @@ enum rc hellocpg_connect(void (*take)(const struct hello_record *r, void *user),
 
 void hellocpg_close(void)
 {
-	if (hellocpg_open)
-		(void)cpg_finalize(hellocpg_handle);
-	hellocpg_open = false;
+	(void)cpg_finalize(hellocpg_handle);
 }
 
 int hellocpg_fd(void)
 {
 	int fd = -1;
 
-	if (!hellocpg_open || cpg_fd_get(hellocpg_handle, &fd) != CS_OK)
-		return -1;
-	return fd;
+	return cpg_fd_get(hellocpg_handle, &fd) == CS_OK ? fd : -1;
 }
 
 enum rc hellocpg_dispatch(void)
