@@ -42,24 +42,19 @@ static void arbhook_start(struct arbhook *h, uint32_t i)
 			   h->config.arbiter[i].name, arbhook_word(h, i), strerror(errno));
 }
 
-static void arbhook_log_outcome(const struct arbhook *h, const struct check_outcome *o)
-{
-	char what[96];
-
-	checkrun_describe(o, what, sizeof(what));
-	log_at(o->result == CHECK_PASSED ? LEVEL_INFO : LEVEL_NOTICE,
-	       "on_arbiter arbiter=%s: %s%s%s", h->config.arbiter[h->running_for].name, what,
-	       o->output[0] != 0 ? ": " : "", o->output);
-}
-
 /* Run one program at a time. If an arbiter changes in the meantime, only its latest state
  * is reported. */
 static void arbhook_run(struct arbhook *h)
 {
 	struct check_outcome o;
+	char what[96];
 
-	while (h->run.pid != 0 && checkrun_take(&h->run, &o))
-		arbhook_log_outcome(h, &o);
+	while (h->run.pid != 0 && checkrun_take(&h->run, &o)) {
+		checkrun_describe(&o, what, sizeof(what));
+		log_at(o.result == CHECK_PASSED ? LEVEL_INFO : LEVEL_NOTICE,
+		       "on_arbiter arbiter=%s: %s%s%s", h->config.arbiter[h->running_for].name,
+		       what, o.output[0] != 0 ? ": " : "", o.output);
+	}
 	for (uint32_t i = 0; i < h->config.policy.arbiter_count && h->run.pid == 0; i++) {
 		uint32_t reported = atomic_load(&h->m->arbiter_reported[i]);
 
@@ -109,11 +104,10 @@ static void arbhook_sample(struct arbhook *h, uint64_t now_ms)
 	if (now_ms < h->due_ms)
 		return;
 	h->due_ms = now_ms + ARBHOOK_SAMPLE_MS;
-	if (h->asked != 0 && atomic_load(&h->m->report_done) >= h->asked &&
-	    LATEST_GET(&h->m->report, &h->status) != 0)
-		arbhook_update_states(h);
-	if (h->asked != 0 && atomic_load(&h->m->report_done) < h->asked)
+	if (atomic_load(&h->m->report_done) < h->asked)
 		return;
+	if (h->asked != 0 && LATEST_GET(&h->m->report, &h->status) != 0)
+		arbhook_update_states(h);
 	h->asked = atomic_fetch_add(&h->m->report_wanted, 1) + 1;
 	shm_wake(h->m, PROC_DECIDER);
 }

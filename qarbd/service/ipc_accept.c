@@ -94,8 +94,7 @@ static bool ipc_acl_may_read(uid_t uid, gid_t gid, int fd)
 
 /* A connection is pending from accept() until the client has identified itself to libqb. */
 enum {
-	PENDING_UNAUTHORISED_MAX =
-		16,	  /* at this many pending connections, refuse unauthorised clients */
+	PENDING_UNAUTHORISED_MAX = 16, /* from this many on, refuse unauthorised clients */
 	PENDING_MAX = 64, /* further connections are not tracked, and do not time out */
 	PENDING_TIMEOUT_MS = 3000,
 };
@@ -157,16 +156,6 @@ static void track_pending(int fd)
 	ipc_accept_set_timer();
 }
 
-static void untrack_pending(int fd)
-{
-	for (uint32_t i = 0; i < pending_count; i++) {
-		if (pending[i].fd != fd)
-			continue;
-		pending[i] = pending[--pending_count];
-		return;
-	}
-}
-
 /* ---- libqb's poll handlers ---- */
 
 static int32_t on_listen_socket(int32_t fd, int32_t revents, void *data)
@@ -207,7 +196,9 @@ static int32_t ipc_accept_dispatch_mod(enum qb_loop_priority p, int32_t fd, int3
 
 static int32_t ipc_accept_dispatch_del(int32_t fd)
 {
-	untrack_pending(fd);
+	for (uint32_t i = 0; i < pending_count; i++)
+		if (pending[i].fd == fd)
+			pending[i] = pending[--pending_count];
 	identified_fd = fd;
 	return qb_loop_poll_del(ipc_accept_loop, fd);
 }

@@ -40,7 +40,7 @@ static uint32_t ipc_server_waiting_count;
 static uint64_t ipc_server_wanted; /* number of the report that the clients wait for */
 static qb_loop_timer_handle ipc_server_timer;
 /* Manual orders that wait for their verdict. */
-static struct {
+static struct ipc_server_order {
 	qb_ipcs_connection_t *c; /* NULL: free */
 	uint64_t number;
 	enum ipc_type type;
@@ -249,9 +249,7 @@ static void ipc_server_order(qb_ipcs_connection_t *c, const struct ipc_request *
 		ipc_server_send_text(c, q->type, RC_BUSY, "too many orders are pending");
 		return;
 	}
-	ipc_server_orders[i].c = c;
-	ipc_server_orders[i].number = ask.number;
-	ipc_server_orders[i].type = q->type;
+	ipc_server_orders[i] = (struct ipc_server_order){ c, ask.number, q->type };
 	(void)qb_loop_timer_add(ipc_server_loop, QB_LOOP_MED,
 				(uint64_t)IPC_SERVER_VERDICT_MS * QB_TIME_NS_IN_MSEC,
 				(void *)(uintptr_t)ask.number, ipc_server_on_late, NULL);
@@ -380,7 +378,6 @@ enum rc ipc_server_open(struct shm *m, qb_loop_t *loop)
 	ipc_server_shm = m;
 	ipc_server_loop = loop;
 	ipc_acl_refresh();
-	ipc_server_wanted = atomic_load(&m->report_wanted);
 	if (ipc_bridge_open(m, loop) != RC_OK)
 		return RC_AGAIN;
 	/* Do not reuse the previous process's order numbers: its verdicts may still arrive. */

@@ -35,10 +35,8 @@ struct recorder {
 /* Allocated by the process that uses it, because the other processes lock their memory. */
 static struct recorder *recorder;
 
-static void recorder_path(uint32_t index, char *path, size_t size)
-{
-	(void)snprintf(path, size, "/var/lib/qarb/trace-%u.txt", index);
-}
+static const char *const recorder_path[] = { "/var/lib/qarb/trace-0.txt",
+					     "/var/lib/qarb/trace-1.txt" };
 
 static void recorder_close_file(void)
 {
@@ -60,15 +58,13 @@ static void recorder_fail(const char *what)
 
 static void recorder_begin_file(void)
 {
-	char path[64];
-
 	recorder_close_file();
 	recorder->index ^= 1;
 	recorder->size = 0;
-	recorder_path(recorder->index, path, sizeof(path));
-	recorder->fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640);
+	recorder->fd = open(recorder_path[recorder->index],
+			    O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640);
 	if (recorder->fd < 0)
-		recorder_fail(path);
+		recorder_fail(recorder_path[recorder->index]);
 }
 
 static void recorder_want_snapshot(void)
@@ -83,11 +79,9 @@ static void recorder_want_snapshot(void)
 /* returns: the modification time of the file; 0 if it does not exist. */
 static int64_t recorder_mtime(uint32_t index)
 {
-	char path[64];
 	struct stat st;
 
-	recorder_path(index, path, sizeof(path));
-	return stat(path, &st) == 0 ? (int64_t)st.st_mtim.tv_sec : 0;
+	return stat(recorder_path[index], &st) == 0 ? (int64_t)st.st_mtim.tv_sec : 0;
 }
 
 void recorder_open(struct shm *m)
@@ -140,9 +134,8 @@ static void recorder_line(uint32_t length)
 		recorder->wanted = false;
 		recorder->has_header = true;
 	}
-	if (recorder->fd < 0 || !recorder->has_header)
-		return;
-	if (!recorder_write_day() || !recorder_write(recorder->line, length))
+	if (recorder->fd < 0 || !recorder->has_header || !recorder_write_day() ||
+	    !recorder_write(recorder->line, length))
 		return;
 	if (recorder->failed)
 		log_info("flight recorder: recording again");
@@ -182,7 +175,7 @@ enum rc recorder_flush(char *path, size_t size)
 		(void)snprintf(path, size, "nothing is recorded yet");
 		return RC_AGAIN;
 	}
-	recorder_path(recorder->index, path, size);
+	(void)snprintf(path, size, "%s", recorder_path[recorder->index]);
 	return RC_OK;
 }
 

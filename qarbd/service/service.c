@@ -23,8 +23,6 @@ struct service {
 
 static void service_set_timer(struct service *s);
 
-static const char service_blackbox[] = "/var/lib/qarb/blackbox";
-
 static void service_log_dropped(const char *what, uint64_t now, uint64_t *before)
 {
 	char line[SHM_LOG_SIZE];
@@ -138,7 +136,7 @@ static void service_write_log_event(struct service *s, const struct log_event_re
 		       line);
 	/* After an error, save the log lines that led to it. */
 	if (type->level <= LEVEL_ERR)
-		log_sink_save_blackbox(service_blackbox);
+		log_sink_save_blackbox("/var/lib/qarb/blackbox");
 }
 
 static void service_write_log(struct service *s)
