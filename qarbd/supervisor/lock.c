@@ -56,14 +56,13 @@ enum rc lock_holder(const char *path, int32_t supervisor, char *holder, size_t s
 	return best == LOCK_SUPERVISOR ? RC_BUSY : RC_AGAIN;
 }
 
-/* returns: the pid in the pid file, or 0. */
-static int32_t lock_read_pid(const char *dir)
+/* returns: a path that is valid until the next call. */
+static const char *lock_pid_path(const char *dir)
 {
-	char path[PATH_MAX];
-	char pid[32];
+	static char path[PATH_MAX];
 
 	(void)snprintf(path, sizeof(path), "%s/qarbd.pid", dir);
-	return smallfile_read_line(path, pid, sizeof(pid)) ? (int32_t)strtol(pid, NULL, 10) : 0;
+	return path;
 }
 
 static enum rc lock_print_errno(const char *path)
@@ -76,7 +75,11 @@ static enum rc lock_print_errno(const char *path)
 static bool lock_print_holder(const char *dir, const char *path, bool wait)
 {
 	char holder[LOCK_HOLDER_SIZE];
-	bool runs = lock_holder(path, lock_read_pid(dir), holder, sizeof(holder)) == RC_BUSY;
+	char text[32];
+	int32_t pid = smallfile_read_line(lock_pid_path(dir), text, sizeof(text))
+			      ? (int32_t)strtol(text, NULL, 10)
+			      : 0;
+	bool runs = lock_holder(path, pid, holder, sizeof(holder)) == RC_BUSY;
 
 	if (runs && !wait)
 		(void)fprintf(stderr, "qarbd: already running: %s holds %s\n", holder, path);
@@ -115,11 +118,9 @@ enum rc lock_take(const char *dir, bool wait)
 
 enum rc lock_write_pid(const char *dir)
 {
-	char path[PATH_MAX];
-	int fd;
+	const char *path = lock_pid_path(dir);
+	int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
 
-	(void)snprintf(path, sizeof(path), "%s/qarbd.pid", dir);
-	fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
 	if (fd < 0 || dprintf(fd, "%d\n", (int)getpid()) < 0)
 		return lock_print_errno(path);
 	(void)close(fd);
@@ -128,8 +129,5 @@ enum rc lock_write_pid(const char *dir)
 
 void lock_remove_pid(const char *dir)
 {
-	char path[PATH_MAX];
-
-	(void)snprintf(path, sizeof(path), "%s/qarbd.pid", dir);
-	(void)unlink(path);
+	(void)unlink(lock_pid_path(dir));
 }

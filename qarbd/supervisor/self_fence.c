@@ -7,7 +7,6 @@
 #include <linux/reboot.h>
 #include <signal.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -32,10 +31,10 @@ void self_fence_open(struct self_fence *s, const char *sysrq)
 }
 
 /* Read /proc/PID/status.
- * out: uid, the real uid; depth, the number of nested pid namespaces that the process is in,
- * counted from that of /proc. It is 1 unless the process runs in a container.
+ * out: uid, the real uid; nested, whether the process is in a pid namespace below that of /proc,
+ * as in a container. Then its NSpid line has more than one pid.
  * returns: RC_OK | RC_NOTFOUND: the process has exited | RC_REFUSED: the file is unreadable. */
-static enum rc self_fence_read_status(const char *path, uint32_t *uid, uint32_t *depth)
+static enum rc self_fence_read_status(const char *path, uint32_t *uid, bool *nested)
 {
 	char line[256];
 	bool has_uid = false;
@@ -44,19 +43,15 @@ static enum rc self_fence_read_status(const char *path, uint32_t *uid, uint32_t 
 
 	errno = 0;
 	*uid = UINT32_MAX;
-	*depth = 1; /* a kernel without namespaces has no NSpid line */
+	*nested = false; /* a kernel without namespaces has no NSpid line */
 	f = fopen(path, "re");
 	while (f != NULL && fgets(line, sizeof(line), f) != NULL) {
-		char *rest = NULL;
+		uint32_t inner_pid;
 
 		if (sscanf(line, "Uid: %" SCNu32, uid) == 1)
 			has_uid = true;
-		if (strncmp(line, "NSpid:", 6) != 0)
-			continue;
-		*depth = 0;
-		for (char *w = strtok_r(line + 6, " \t\n", &rest); w != NULL;
-		     w = strtok_r(NULL, " \t\n", &rest))
-			++*depth;
+		if (sscanf(line, "NSpid: %*u %" SCNu32, &inner_pid) == 1)
+			*nested = true;
 	}
 	rc = has_uid ? RC_OK : RC_REFUSED;
 	if (!has_uid && (errno == ENOENT || errno == ESRCH))
@@ -73,19 +68,19 @@ static enum rc self_fence_check_owner(int32_t pid)
 {
 	char path[32];
 	uint32_t uid;
-	uint32_t depth;
 	uint32_t own_uid;
-	uint32_t own_depth;
+	bool nested;
+	bool own_nested;
 	enum rc rc;
 
 	(void)snprintf(path, sizeof(path), "/proc/%d/status", (int)pid);
-	rc = self_fence_read_status(path, &uid, &depth);
+	rc = self_fence_read_status(path, &uid, &nested);
 	if (rc != RC_OK)
 		return rc;
-	if (self_fence_read_status("/proc/self/status", &own_uid, &own_depth) != RC_OK ||
-	    own_depth != 1)
+	if (self_fence_read_status("/proc/self/status", &own_uid, &own_nested) != RC_OK ||
+	    own_nested)
 		return RC_REFUSED;
-	return depth == 1 && (uid == 0 || uid == own_uid) ? RC_OK : RC_NOTFOUND;
+	return !nested && (uid == 0 || uid == own_uid) ? RC_OK : RC_NOTFOUND;
 }
 
 int self_fence_find(const char *name)

@@ -285,7 +285,6 @@ int supervisor_run(struct shm *m, int life_fd, int ready_fd)
 	bool ready = false;
 	struct supervisor *s = &supervisor;
 	sigset_t signals;
-	bool contained;
 
 	s->m = m;
 	s->life_fd = life_fd;
@@ -301,9 +300,8 @@ int supervisor_run(struct shm *m, int life_fd, int ready_fd)
 	s->signal_fd = signalfd(-1, &signals, SFD_NONBLOCK | SFD_CLOEXEC);
 	if (s->signal_fd < 0)
 		return 1;
-	contained = self_fence_contained();
-	self_fence_open(&s->self, contained ? NULL : "/proc/sysrq-trigger");
-	if (contained)
+	self_fence_open(&s->self, self_fence_contained() ? NULL : "/proc/sysrq-trigger");
+	if (s->self.contained)
 		log_notice("running in a container: self-fencing does not use sysrq, because "
 			   "that would reboot the host");
 	s->watchdog.fd = -1;
