@@ -8,7 +8,7 @@
 
 #include "base/util.h"
 #include "client/peer.h"
-#include "qarbd/shared/corocall.h"
+#include "qarbd/shared/log.h"
 
 static const char *const confmap_prefixes[] = { "quorum.", "nodelist.", "runtime.config.totem." };
 static const char *const confmap_keys[] = {

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "client/peer.h"
-#include "qarbd/shared/corocall.h"
+#include "qarbd/shared/log.h"
 #include "wire/codec.h"
 
 enum {

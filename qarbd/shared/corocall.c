@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/shared/corocall.h"
+#include "qarbd/shared/log.h"
 
 #include <corosync/corotypes.h>
 #include <string.h>
-
-#include "qarbd/shared/log.h"
 
 enum { COROCALL_CALLS = 32 }; /* more than the daemon uses */
 

@@ -20,4 +20,13 @@ void log_at(enum log_level level, const char *format, ...) __attribute__((format
 #define log_notice(...) log_at(LEVEL_NOTICE, __VA_ARGS__)
 #define log_info(...) log_at(LEVEL_INFO, __VA_ARGS__)
 
+/* corocall.c: translate a result of corosync's libraries, and log a failure by its name. A call
+ * that keeps failing in the same way is logged once. CS_ERR_TRY_AGAIN is not logged.
+ * in: call, the function's name as a string literal; error, the cs_error_t that it returned.
+ * returns: RC_OK | RC_BUSY: already exists | RC_REFUSED | RC_NOTFOUND | RC_GONE: the connection is
+ * dead | RC_AGAIN: any other error. */
+enum rc corocall_result(const char *call, unsigned int error);
+
+#define COROCALL(function, ...) corocall_result(#function, function(__VA_ARGS__))
+
 #endif

@@ -7,7 +7,6 @@
 
 #include "client/peer.h"
 #include "sys/clock.h"
-#include "qarbd/shared/corocall.h"
 #include "qarbd/shared/log.h"
 
 enum {

@@ -7,7 +7,7 @@
 #include <sys/socket.h>
 
 #include "client/peer.h"
-#include "qarbd/shared/corocall.h"
+#include "qarbd/shared/log.h"
 
 static const char vq_name[] = "votequorum"; /* name of the libqb socket */
 static votequorum_handle_t vq_handle;

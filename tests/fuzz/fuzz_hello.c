@@ -11,7 +11,7 @@
 #include "base/bytes.h"
 #include "client/peer.h"
 #include "qarbd/service/service.h"
-#include "qarbd/shared/corocall.h"
+#include "qarbd/shared/log.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -11,7 +11,6 @@
 
 #include "base/util.h"
 #include "config/config.h"
-#include "qarbd/shared/corocall.h"
 #include "qarbd/shared/log.h"
 
 /* returns: the record that reaches the service for a line of this length. */
