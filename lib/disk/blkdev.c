@@ -307,8 +307,7 @@ static bool sys_held(const char *root, const char *name)
 	return held;
 }
 
-/* returns: whether to continue the scan. */
-static bool scan_one(const char *root, const char *name, blkdev_see *see, void *context)
+static void scan_one(const char *root, const char *name, blkdev_see *see, void *context)
 {
 	struct disk_header h;
 	struct blkdev_facts facts;
@@ -320,7 +319,7 @@ static bool scan_one(const char *root, const char *name, blkdev_see *see, void *
 	int fd;
 
 	if ((size_t)snprintf(path, sizeof(path), "%s/dev/%s", root, name) >= sizeof(path))
-		return true;
+		return;
 	/* The kernel writes ! for a / inside a device's name. */
 	for (char *p = path + before; *p; p++) {
 		if (*p == '!')
@@ -329,31 +328,30 @@ static bool scan_one(const char *root, const char *name, blkdev_see *see, void *
 	sys_line(root, name, "size", wwid);
 	if (strtoull(wwid, NULL, 10) * 512 < HEADWIRE_DISK_SIZE || sys_held(root, name) ||
 	    blkdev_open_reading(path, &fd) != RC_OK)
-		return true;
+		return;
 	rc = blkdev_inspect(fd, &facts);
 	if (rc == RC_OK)
 		rc = blkdev_read_header(fd, &h);
 	(void)close(fd);
 	if (rc != RC_OK && rc != RC_PARTIAL)
-		return true;
+		return;
 	sys_wwid(root, name, wwid);
 	if (!facts.regular)
 		use_stable_name(facts.dev, path);
-	return see(context, &seen);
+	see(context, &seen);
 }
 
 void blkdev_scan(const char *root, blkdev_see *see, void *context)
 {
 	char path[BLKDEV_PATH_SIZE];
 	struct dirent **entry = NULL;
-	bool more = true;
 	int count;
 
 	(void)snprintf(path, sizeof(path), "%s" SYS_BLOCK, root);
 	count = scandir(path, &entry, NULL, versionsort);
 	for (int i = 0; i < count; i++) {
-		if (more && entry[i]->d_name[0] != '.')
-			more = scan_one(root, entry[i]->d_name, see, context);
+		if (entry[i]->d_name[0] != '.')
+			scan_one(root, entry[i]->d_name, see, context);
 		free(entry[i]);
 	}
 	free(entry);
@@ -381,14 +379,14 @@ static enum label_rank label_rank_of(const struct blkdev_known *known, const uin
 	return known->named == blkdev_short_uuid(uuid) ? LABEL_NAMED : LABEL_ALONE;
 }
 
-static bool match_label(void *context, const struct blkdev_seen *d)
+static void match_label(void *context, const struct blkdev_seen *d)
 {
 	struct label_search *s = context;
 	const uint8_t *uuid = d->header->facts.uuid;
 	enum label_rank rank = label_rank_of(s->known, uuid);
 
 	if (strcmp(d->header->label, s->label) != 0 || rank < s->rank)
-		return true;
+		return;
 	if (rank > s->rank)
 		s->rc = RC_NOTFOUND;
 	s->rank = rank;
@@ -396,16 +394,15 @@ static bool match_label(void *context, const struct blkdev_seen *d)
 	 * different WWID. */
 	if (s->rc == RC_BUSY || (s->rc == RC_OK && memcmp(s->uuid, uuid, UUID_SIZE) == 0 &&
 				 s->wwid[0] != 0 && strcmp(s->wwid, d->wwid) == 0))
-		return true;
+		return;
 	if (s->rc == RC_OK) {
 		s->rc = RC_BUSY;
 		(void)snprintf(s->other, s->size, "%s", d->path);
-		return true;
+		return;
 	}
 	memcpy(s->uuid, uuid, UUID_SIZE);
 	(void)snprintf(s->wwid, sizeof(s->wwid), "%s", d->wwid);
 	s->rc = (size_t)snprintf(s->path, s->size, "%s", d->path) < s->size ? RC_OK : RC_NOTFOUND;
-	return true;
 }
 
 enum rc blkdev_find_label(const char *root, const char *label, const struct blkdev_known *known,

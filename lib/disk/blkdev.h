@@ -87,9 +87,9 @@ struct blkdev_seen {
 };
 
 /* Scan all block devices that are large enough and are not part of another device (multipath).
- * `see` is called for each one with a valid header, until it returns false.
+ * `see` is called for each one with a valid header.
  * in: root, a prefix for /sys and /dev: "" except in tests. */
-typedef bool blkdev_see(void *context, const struct blkdev_seen *d);
+typedef void blkdev_see(void *context, const struct blkdev_seen *d);
 void blkdev_scan(const char *root, blkdev_see *see, void *context);
 
 /* What distinguishes the intended disk from others with the same label. Any block device may carry

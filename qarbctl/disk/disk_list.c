@@ -14,7 +14,7 @@ struct list {
 	unsigned count;
 };
 
-static bool print_disk(void *context, const struct blkdev_seen *d)
+static void print_disk(void *context, const struct blkdev_seen *d)
 {
 	const struct disk_header *h = d->header;
 	struct list *l = context;
@@ -39,7 +39,6 @@ static bool print_disk(void *context, const struct blkdev_seen *d)
 			     d->path, h->lab ? " (for tests)" : "");
 	}
 	l->count++;
-	return true;
 }
 
 static bool qarbd_runs_here(void)
