@@ -230,7 +230,8 @@ int main(int argc, char **argv)
 
 	a->arbiter_count = a->evict.count = a->evict.poison_count = 1;
 	a->disk[0].peer[0].node_id = 1;
-	a->disk[0].decision = (struct decision_status){ .at_ms = 1, .count = 1, .view[0].set = 1 };
+	a->disk[0].decision = (struct decision_status){ .at_ms = 1, .count = 1 };
+	a->disk[0].decision.view[0].set = 1;
 	if (strstr(file, "qarbctl-status.") != NULL)
 		status_emit(r, form);
 	else if (strstr(file, "qarbctl-why.") != NULL)
