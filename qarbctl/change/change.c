@@ -455,7 +455,7 @@ int change_apply(const struct change_options *o, const struct conf *f)
 	if (geteuid() != 0)
 		return command_refuse(COMMAND_NOT_PERMITTED, "not permitted: this needs root");
 	node_parse(&after, o->undo ? unfinished : node_raise_version(f->text, before.text));
-	flags = (unfinished != NULL ? FLAG_RESUMED : 0) | (o->undo ? FLAG_BACK : 0);
+	flags = (unfinished != NULL ? FLAG_RESUMED : 0U) | (o->undo ? FLAG_BACK : 0U);
 	choose_steps(o);
 	find_nodes(o, f);
 	if (meet(0) && unchanged && (flags & FLAG_RESUMED) == 0 && act("voting"))
