@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <unistd.h>
 
 #include "base/util.h"
@@ -64,6 +65,15 @@ struct drill {
 
 static const struct ipc_request status_request = { .type = IPC_STATUS };
 
+static const struct health *require_health(void)
+{
+	const struct health *h = health_judge(ctl_answer(&status_request));
+
+	if (h->verdict != HEALTH_HEALTHY)
+		COMMAND_FAIL(COMMAND_UNSAFE, "a drill needs a healthy cluster: %s", h->problem);
+	return h;
+}
+
 static void expect(struct drill *d, enum sign sign, uint64_t by_ms)
 {
 	d->expected[d->count].sign = sign;
@@ -113,7 +123,8 @@ static void plan_arbiter(struct drill *d, const struct ipc_status *s)
 	if (s->arb.evict.watchdog_ms != 0 || p->on_loss != SELF_NOTHING)
 		COMMAND_FAIL(COMMAND_UNSAFE, "this node would fence itself, because %s is set",
 			     p->on_loss != SELF_NOTHING ? "on_loss" : "watchdog");
-	(void)printf("Drill: take the arbiters away from this node.\nNo service should notice.\n");
+	(void)puts("Drill: take the arbiters away from this node.\n"
+		   "No service should move, unless ocf:qarb:health moves it.");
 	expect(d, SIGN_NO_VOTE, (uint64_t)p->hold_ms + p->dead_ms);
 	expect(d, SIGN_VOTE, 1000 * (uint64_t)seconds + 2 * timing_own_takeover_ms(p));
 	d->seconds = seconds;
@@ -185,6 +196,8 @@ static FILE *start_fault(const struct drill *d, const char *name, const char *ho
 		(void)fclose(from);
 		if (host == NULL)
 			_exit(fault_cause(d->fault, d->seconds));
+		/* ssh does not notice that its reader has gone. */
+		(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
 		(void)execvp("ssh", (char **)(uintptr_t)change_ssh(name, host, words));
 		_exit(COMMAND_FAILED);
 	}
@@ -258,7 +271,6 @@ int drill_main(int argc, char **argv)
 	};
 	const struct command_line line = { "drill", drill_help, options,
 					   1,	    2,		"split, arbiter or hang" };
-	const struct ipc_response *r;
 	const struct health *h;
 	FILE *fault;
 	int code;
@@ -279,21 +291,18 @@ int drill_main(int argc, char **argv)
 	}
 	d.node_id = argc > 1 ? evict_find(argv[1])
 			     : ctl_answer(&status_request)->status.arb.node_id;
-	r = ctl_answer(&status_request);
 	(void)members_add(&d.hit, d.node_id);
-	h = health_judge(r);
-	if (h->verdict != HEALTH_HEALTHY)
-		return command_refuse(COMMAND_UNSAFE, "a drill needs a healthy cluster: %s",
-				      h->problem);
+	h = require_health();
 	if (d.fault == FAULT_SPLIT)
-		plan_split(&d, h, &r->status);
+		plan_split(&d, h, h->s);
 	else if (d.fault == FAULT_ARBITER)
-		plan_arbiter(&d, &r->status);
+		plan_arbiter(&d, h->s);
 	else
-		plan_hang(&d, &r->status);
-	print_plan(&d, &r->status);
+		plan_hang(&d, h->s);
+	print_plan(&d, h->s);
 	change_confirm(&o);
-	fault = start_on_node(&d, &r->status);
+	/* The question may have waited for hours. */
+	fault = start_on_node(&d, require_health()->s);
 	code = compare(&d);
 	(void)fclose(fault);
 	return code;
