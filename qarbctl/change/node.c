@@ -170,10 +170,9 @@ static bool act_check(void)
 					"one to all of them, and reload it");
 	if ((flags & FLAG_PAUSE) == 0 && !CHANGE_ASK("systemctl", "is-active", "qarbd"))
 		COMMAND_FAIL(COMMAND_FAILED, "qarbd is not running: start it first");
-	if ((flags & FLAG_PAUSE) != 0 && before.config.watchdog[0] != 0 &&
-	    nowayout_is(NULL, before.config.watchdog))
+	if ((flags & FLAG_PAUSE) != 0 && c->watchdog[0] != 0 && nowayout_is(NULL, c->watchdog))
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s has nowayout, and resets the node if qarbd stops",
-			     before.config.watchdog);
+			     c->watchdog);
 	for (uint32_t i = 0; (flags & FLAG_INITIALISE) != 0 && i < c->policy.arbiter_count; i++) {
 		bool own = (flags & FLAG_RESUMED) != 0 ||
 			   node_has_arbiter(&before.config, &c->arbiter[i]);
