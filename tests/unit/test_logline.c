@@ -20,7 +20,7 @@ static struct log_event_record record;
 static int make_cluster(void **state)
 {
 	(void)state;
-	config = (struct config){ .nodes = { 3, { 1, 26, 30 } },
+	config = (struct config){ .nodes = { .count = 3, .node_id = { 1, 26, 30 } },
 				  .node_name = { "alpha", "beta" },
 				  .arbiter[0].name = "san1" };
 	record = (struct log_event_record){ .ring = { .seq = 30, .node_id = 26 },
