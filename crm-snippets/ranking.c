@@ -90,7 +90,7 @@ static void add_reports(struct ranking *r, const xmlNode *cib, bool weighs)
 		/* A node without Pacemaker cannot run resources, unless some were left running. */
 		if (s.unable != UNABLE_NO || (s.phase == CIBNODE_UNJOINED && !s.detached))
 			r->unable |= 1U << i;
-		r->weight[i] += weighs ? s.weight : 0;
+		r->weight[i] += weighs ? (long)s.weight : 0;
 	}
 	cibusage_close(&cluster);
 }
