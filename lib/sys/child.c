@@ -26,6 +26,8 @@ struct child {
 	size_t remaining; /* how many more bytes of output may be stored */
 };
 
+static pid_t parent;
+
 /* Runs in the child. in: failed, gets errno if the program cannot be executed. */
 static _Noreturn void child_exec(char **argv, const struct child_options *o, int output, int failed)
 {
@@ -46,6 +48,9 @@ static _Noreturn void child_exec(char **argv, const struct child_options *o, int
 		if (o->function != NULL) {
 			(void)close(failed);
 			(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+			/* No signal comes if the parent has died since the fork. */
+			if (getppid() != parent)
+				_exit(127);
 			while (argv[code] != NULL)
 				code++;
 			code = o->function(code, argv);
@@ -80,6 +85,7 @@ static int child_start(struct child *c, const char *const argv[])
 		(void)close(output[1]);
 		return errno;
 	}
+	parent = getpid();
 	c->pid = fork();
 	if (c->pid == 0)
 		child_exec((char **)(uintptr_t)argv, c->o, output[1], failed[1]);
