@@ -121,6 +121,7 @@ interrupt_and_kill() {
 	done
 	for ((number = 1; number <= last; number++)); do
 		step "SIGKILL in step $number" killed $number "$@"
+		step "corosync notices its end" within 5 not eval 'on node1 corosync-cpgtool | grep qarbctl-change'
 		[[ -n ${FINISH_EACH:-} || $number == "$last" ]] || continue
 		step "the same command finishes the job" change "$@"
 		"$check"
