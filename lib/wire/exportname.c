@@ -43,7 +43,7 @@ bool exportname_parse(const char *text, struct export_name *e)
 		struct line_codec l = line_codec_reader(text, strlen(text));
 		struct export_name parsed = { .role = (enum export_role)role };
 
-		memcpy(parsed.cluster, text, min_u64(strcspn(text, "/"), NAME_SIZE - 1));
+		memcpy(parsed.cluster, text, (size_t)min_u64(strcspn(text, "/"), NAME_SIZE - 1));
 		walk_name(&l, &parsed);
 		if (line_codec_end(&l) && exportname_cluster_allowed(parsed.cluster)) {
 			*e = parsed;
