@@ -78,10 +78,9 @@ uint64_t throttle_due_ms(const struct throttle *t)
 {
 	uint64_t due_ms = UINT64_MAX;
 
-	for (uint32_t a = 0; a <= THROTTLE_OF_NONE; a++) {
+	for (uint32_t a = 0; a <= THROTTLE_OF_NONE; a++)
 		if (t->arbiter[a].due_ms != 0 && t->arbiter[a].due_ms < due_ms)
 			due_ms = t->arbiter[a].due_ms;
-	}
 	return due_ms;
 }
 
@@ -89,10 +88,9 @@ uint32_t throttle_key(const char *text)
 {
 	uint32_t key = 0x811c9dc5U;
 
-	for (; *text != 0; text++) {
+	for (; *text != 0; text++)
 		if (*text < '0' || *text > '9')
 			key = (key ^ (unsigned char)*text) * 0x01000193U;
-	}
 	/* The top bit keeps the key apart from 0 and from the keys of log events. */
 	return key | 0x80000000U;
 }
