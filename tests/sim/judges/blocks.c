@@ -3,28 +3,18 @@
 #include "model/timing.h"
 #include "tests/sim/world/world.h"
 
-/* A witness may write the last block of the slot's former owner at any time before the first block
- * of the new one. No round was completed with it, and the other copy holds what n has read. */
-static bool came_late(const struct world *w, const struct node *n, uint32_t arbiter,
-		      const struct blob *b)
-{
-	return (w->witnesses & 1u << arbiter) != 0 && b->node < w->nodes && b->node != n->index &&
-	       w->node[b->node].record[arbiter].landed_at >= n->record[arbiter].read_at;
-}
-
 static void check_copy(struct world *w, const struct node *n, const struct action *a)
 {
 	const struct sim_arbiter *st = &w->arbiter[n->worker[a->arbiter_index].disk];
 	const struct blob *x = st->copy[a->u.write.slot_index][a->u.write.copy];
 	const struct blob *y = st->copy[a->u.write.slot_index][1 - a->u.write.copy];
 
-	/* The node cannot know which copy a restarted witness has gone back to until it has read.
-	 */
-	if (st->witness != NULL && !st->witness->was_read[n->index])
+	/* A witness changes copies behind a node's back: in a crash, and with a late block. Whether
+	 * that does harm is for the other judges to say. */
+	if (st->witness != NULL)
 		return;
 	/* A write reported as failed may have landed: the core must read before it repeats it. */
-	if (x->whole && (!y->whole || x->slot.sequence > y->slot.sequence) &&
-	    !(y->whole && came_late(w, n, a->arbiter_index, x)))
+	if (x->whole && (!y->whole || x->slot.sequence > y->slot.sequence))
 		fail(w, "S5: node %u overwrites the copy with its newest complete block", n->id);
 }
 

@@ -61,6 +61,8 @@ void storage_write(struct world *w, struct sim_arbiter *s, struct blob *b, bool 
 
 	settle_if_silent(w, s, b->slot_index);
 	r->written_at = w->now;
+	if (*place == newest(s->copy[b->slot_index]) && slot_raised(&(*place)->slot))
+		TRACE(w, "node %u overwrites its raised block", b->slot.node_id);
 	if (heartbeat && r->state != REST_EXACT) {
 		w->cover[COVER_IN_MEMORY]++;
 		if (r->durable[b->copy] == NULL)

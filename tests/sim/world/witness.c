@@ -235,7 +235,6 @@ static uint64_t carry_out(struct world *w, struct sim_arbiter *s, struct request
 		w->cover[COVER_READ_WAITS]++;
 		return RECHECK_US;
 	}
-	s->witness->was_read[k->node->index] = true;
 	if (k->link.attempt == r->attempt && r->written)
 		link_read_ahead(w, k);
 	else if (k->link.attempt == r->attempt)
@@ -336,7 +335,6 @@ void witness_restart(struct world *w, uint32_t arbiter, uint32_t param)
 	x->paused_until = 0;
 	x->life++;
 	memset(x->session, 0, sizeof(x->session));
-	memset(x->was_read, 0, sizeof(x->was_read));
 	queue_push(w, w->now + param / 8 * MS, EV_WITNESS, arbiter, x->life, param / 8 * MS);
 }
 

@@ -126,7 +126,6 @@ struct witness {
 	uint64_t started_at, paused_until;
 	enum witness_return how;
 	struct session session[NODES_MAX];
-	bool was_read[NODES_MAX]; /* by this node, since the witness started */
 	struct resting rest[NODES_MAX];
 	struct request *request; /* REQUESTS_EACH a node */
 	uint8_t head[HEADWIRE_SLOT_OFFSET];
