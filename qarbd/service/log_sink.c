@@ -94,8 +94,10 @@ void log_sink_write(enum log_level level, const char *text)
 	qb_log(priority, "%s%s", notify_prefix(priority), text);
 }
 
-void log_sink_save_blackbox(const char *path)
+void log_sink_save_blackbox(void)
 {
+	static const char path[] = "/var/lib/qarb/blackbox";
+
 	(void)unlink(path);
 	(void)qb_log_blackbox_write_to_file(path);
 }

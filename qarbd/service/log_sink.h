@@ -15,6 +15,6 @@ void log_sink_open(bool foreground, bool debug);
 void log_sink_close(void);
 void log_sink_write(enum log_level level, const char *text);
 /* Write the last lines of all levels to a file, for qb-blackbox(8). */
-void log_sink_save_blackbox(const char *path);
+void log_sink_save_blackbox(void);
 
 #endif

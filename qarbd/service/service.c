@@ -136,7 +136,7 @@ static void service_write_log_event(struct service *s, const struct log_event_re
 		       line);
 	/* After an error, save the log lines that led to it. */
 	if (type->level <= LEVEL_ERR)
-		log_sink_save_blackbox("/var/lib/qarb/blackbox");
+		log_sink_save_blackbox();
 }
 
 static void service_write_log(struct service *s)

@@ -38,7 +38,7 @@ void __wrap_log_sink_open(bool foreground, bool debug);
 void __wrap_log_sink_write(enum log_level level, const char *text);
 void __wrap_log_sink_close(void);
 void __wrap_recorder_open(struct shm *shm);
-void __wrap_log_sink_save_blackbox(const char *path);
+void __wrap_log_sink_save_blackbox(void);
 
 static bool fails(const char *what)
 {
@@ -96,9 +96,8 @@ void __wrap_recorder_open(struct shm *shm)
 	(void)shm;
 }
 
-void __wrap_log_sink_save_blackbox(const char *path)
+void __wrap_log_sink_save_blackbox(void)
 {
-	(void)path;
 }
 
 static int make_shm(void **state)
