@@ -105,12 +105,13 @@ int convert_main(int argc, char **argv)
 {
 	const struct command_line line = { "convert", convert_help, NULL, 1, 1, "one file" };
 	static struct conf file;
+	static char *text; /* stays reachable, because a refusal exits */
 	struct convert c = { .file = &file };
 	char error[CONFIG_LINE_SIZE];
 	size_t size = 0, mark;
-	char *text;
 
 	ctl_parse(&line, &argc, &argv);
+	free(text);
 	ctl_require_file(confile_load(strcmp(argv[0], "-") != 0 ? argv[0] : NULL, &text, &size,
 				      error, sizeof(error)),
 			 error);
@@ -122,7 +123,6 @@ int convert_main(int argc, char **argv)
 		convert_qdisk(argv[0], text, size, &c);
 	else
 		convert_qdevice(argv[0], text + mark, size - mark, &c);
-	free(text);
 	convert_finish(&c);
 	convert_note("In corosync.conf, replace the section quorum with this one.");
 	(void)fputs(file.text, stdout);
