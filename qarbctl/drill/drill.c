@@ -31,7 +31,7 @@ static const char drill_help[] =
 	"split and hang get a node fenced, and its services start again elsewhere.\n";
 
 enum {
-	DRILL_FENCING_MS = 60000, /* Pacemaker's default for stonith-timeout */
+	DRILL_FENCING_MS = 60000, /* Pacemaker's default time limit for fencing */
 	DRILL_LOOK_MS = 20,
 	DRILL_SECONDS_MAX = 3600,
 };
@@ -193,7 +193,7 @@ static FILE *start_fault(const struct drill *d, const char *name, const char *ho
 		return NULL;
 	if (fork() == 0) {
 		(void)dup2(ends[1], STDOUT_FILENO);
-		(void)fclose(from);
+		(void)close(ends[0]);
 		if (host == NULL)
 			_exit(fault_cause(d->fault, d->seconds));
 		/* ssh does not notice that its reader has gone. */
