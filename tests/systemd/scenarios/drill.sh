@@ -14,9 +14,11 @@ step "qarbd goes on there" within 10 both votes
 step "it is not evicted" throughout 25 happened
 steady
 
+# This cluster has no workload, so the lowest node id wins a split.
+serve_on node1
 for fault in hang split; do
-	step "the cluster is healthy" within 60 eval "on $here qarbctl health | grep HEALTHY"
-	step "drill $fault $there" drill "$here" "$fault" "$there"
-	step "$there boots" power_on "$there"
-	recovers "$here fences $there" "$there goes down"
+	step "the cluster is healthy" within 60 eval "on node1 qarbctl health | grep HEALTHY"
+	step "drill $fault node2" drill node1 "$fault" node2
+	step "node2 boots" power_on node2
+	recovers "node1 fences node2" "node2 goes down"
 done
