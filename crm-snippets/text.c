@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "cli/utf8.h"
+
 /* Characters that need no quotes. isalnum() is not used, because the shell's locale may differ. */
 static const char text_harmless[] = G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._:=+-";
 
@@ -63,23 +65,11 @@ bool text_is_in(const char *text, const char *const words[])
 	return text != NULL && g_strv_contains(words, text);
 }
 
-/* returns: the length in bytes of the control character at the start of text, or 0 if there is
- * none. U+0080 to U+009F take two bytes in UTF-8. */
-static size_t control_length(const char *text)
-{
-	const unsigned char *c = (const unsigned char *)text;
-
-	if (c[0] == 0xc2 && c[1] >= 0x80 && c[1] <= 0x9f)
-		return 2;
-	return (c[0] != 0 && c[0] < 0x20) || c[0] == 0x7f;
-}
-
 const char *text_line(const char *format, va_list ap)
 {
 	char *line = g_strdup_vprintf(format, ap);
 
-	for (char *c = line; *c != 0; c++)
-		memset(c, '?', control_length(c));
+	utf8_make_printable(line);
 	return text_keep(line);
 }
 
@@ -92,12 +82,11 @@ const char *text_word(const char *text)
 
 bool text_is_usable(const char *name)
 {
-	if (name[0] == '-')
-		return false;
-	for (; *name != 0; name++)
-		if (control_length(name) != 0)
+	/* U+0080 to U+009F take two bytes in UTF-8. */
+	for (const unsigned char *c = (const unsigned char *)name; *c != 0; c++)
+		if (g_ascii_iscntrl(*c) || (c[0] == 0xc2 && c[1] >= 0x80 && c[1] <= 0x9f))
 			return false;
-	return true;
+	return name[0] != '-';
 }
 
 bool text_suits_crmsh(const char *name)

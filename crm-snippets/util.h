@@ -31,7 +31,7 @@ void *array_grow(void *array, size_t count, size_t size);
 const char *text_keep(char *text);
 /* Format a string like asprintf(). */
 const char *text_make(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* Format a string, and replace each byte of a control character with "?". */
+/* Format a string, and replace each byte of a control character or of invalid UTF-8 with "?". */
 const char *text_line(const char *format, va_list ap) __attribute__((format(printf, 1, 0)));
 
 /* The text up to the first of these characters. */
