@@ -10,15 +10,11 @@
 
 #include "config/confile.h"
 
-void crm_message(const char *format, ...)
+void crm_print(const char *line)
 {
 	/* On a terminal, erase the progress line first. */
-	const char *start = isatty(STDERR_FILENO) != 0 ? "\r\033[K" : "";
-	va_list ap;
-
-	va_start(ap, format);
-	(void)fprintf(stderr, "%sqarb-crm: %s\n", start, text_line(format, ap));
-	va_end(ap);
+	(void)fprintf(stderr, "%sqarb-crm: %s\n", isatty(STDERR_FILENO) != 0 ? "\r\033[K" : "",
+		      line);
 }
 
 void crm_quit(int code, const char *message)

@@ -23,7 +23,8 @@ int generate_main(int argc, char **argv);
 int failback_main(int argc, char **argv);
 
 /* Print one line on standard error, after the program's name. */
-void crm_message(const char *format, ...) __attribute__((format(printf, 1, 2)));
+#define crm_message(...) crm_print(text_line(__VA_ARGS__))
+void crm_print(const char *line);
 /* Print a line like crm_message(), remove the temporary files and exit. */
 _Noreturn void crm_quit(int code, const char *message);
 #define crm_end(code, ...) crm_quit(code, text_make(__VA_ARGS__))
@@ -123,8 +124,7 @@ struct finding *finding_last(const struct findings *all);
 void finding_add_id(struct findings *all, const char *xml_id);
 void finding_add_ids(struct findings *all, const struct dom_list *elements);
 /* Set the remedy of the last finding. */
-void finding_remedy(struct findings *all, const char *format, ...)
-	__attribute__((format(printf, 2, 3)));
+#define finding_remedy(all, ...) (finding_last(all)->remedy = text_line(__VA_ARGS__))
 /* The ids as a comma-separated list. */
 const char *finding_ids(const struct finding *f);
 

@@ -22,7 +22,7 @@ void finding_add(struct findings *all, enum severity severity, const char *xml_i
 	f->severity = severity;
 	finding_add_id(all, xml_id);
 	va_start(ap, format);
-	f->reason = text_line(format, ap);
+	f->reason = text_keep_line(g_strdup_vprintf(format, ap));
 	va_end(ap);
 }
 
@@ -50,15 +50,6 @@ const char *finding_ids(const struct finding *f)
 	for (size_t i = 0; i < f->id_count; i++)
 		text = text_join(text, ", ", f->xml_id[i]);
 	return text;
-}
-
-void finding_remedy(struct findings *all, const char *format, ...)
-{
-	va_list ap;
-
-	va_start(ap, format);
-	finding_last(all)->remedy = text_line(format, ap);
-	va_end(ap);
 }
 
 size_t finding_count(const struct findings *all, enum severity severity)

@@ -164,15 +164,8 @@ enum { GENERATE_ATTEMPTS = 5 }; /* give up if the CIB changes during each attemp
 enum format { FORMAT_CRMSH = 0, FORMAT_PCS, FORMAT_XML, FORMAT_NONE };
 
 /* Print one line that describes a change, as a comment in the output format. */
-__attribute__((format(printf, 2, 3))) static void print_line(enum format form, const char *format,
-							     ...)
+static void print_line(enum format form, const char *line)
 {
-	const char *line;
-	va_list ap;
-
-	va_start(ap, format);
-	line = text_line(format, ap);
-	va_end(ap);
 	(void)fputs(form == FORMAT_XML ? "<!-- " : form == FORMAT_NONE ? "" : "# ", stdout);
 	for (const char *c = line; *c != 0; c++) {
 		(void)putchar(*c);
@@ -197,8 +190,8 @@ static const char *describe_change(const struct plan *p, const struct plan_chang
 
 	switch (c->kind) {
 	case PLAN_ADD_LOCATION:
-		print_line(form, "adds %s: %s%s on %s scores %s%s", id, rsc,
-			   p->promoted ? " promoted" : "", node, score, more);
+		print_line(form, text_line("adds %s: %s%s on %s scores %s%s", id, rsc,
+					   p->promoted ? " promoted" : "", node, score, more));
 		if (crm)
 			return text_make("crm configure location %s %s%s %s%s: %s", id, rsc, more,
 					 p->promoted ? text_make("role=%s ", p->role) : "", score,
@@ -210,11 +203,12 @@ static const char *describe_change(const struct plan *p, const struct plan_chang
 		return text_make("pcs constraint location add %s %s %s %s%s", id, rsc, node, score,
 				 more);
 	case PLAN_REMOVE_LOCATION:
-		print_line(form, "removes %s", id);
+		print_line(form, text_line("removes %s", id));
 		return text_make("%s delete %s", crm ? "crm configure" : "pcs constraint", id);
 	case PLAN_SET_STICKINESS:
-		print_line(form, "changes %s: resource-stickiness of %s from %s to %s", id, rsc,
-			   text_word(c->before != NULL ? c->before : "none"), score);
+		print_line(form,
+			   text_line("changes %s: resource-stickiness of %s from %s to %s", id, rsc,
+				     text_word(c->before != NULL ? c->before : "none"), score));
 		return text_make(crm ? "crm resource meta %s set resource-stickiness %s"
 				     : "pcs resource meta %s resource-stickiness=%s",
 				 rsc, score);
@@ -244,8 +238,8 @@ static void print_plan(const struct cluster_config *cfg, const struct plan *p, e
 	if (form == FORMAT_CRMSH)
 		check_crmsh_names(p);
 	if (p->count == 0)
-		print_line(form, "%s already follows the policy: nothing to change",
-			   text_word(p->rsc));
+		print_line(form, text_line("%s already follows the policy: nothing to change",
+					   text_word(p->rsc)));
 	for (ARRAY_EACH(c, p->change, p->count))
 		commands = text_make("%s%s\n", commands, describe_change(p, c, form));
 	if (form == FORMAT_CRMSH || form == FORMAT_PCS)

@@ -34,17 +34,6 @@ const char *text_keep(char *text)
 	return kept;
 }
 
-const char *text_make(const char *format, ...)
-{
-	const char *text;
-	va_list ap;
-
-	va_start(ap, format);
-	text = text_keep(g_strdup_vprintf(format, ap));
-	va_end(ap);
-	return text;
-}
-
 const char *text_before(const char *text, const char *ends)
 {
 	return text_make("%.*s", (int)strcspn(text, ends), text);
@@ -65,10 +54,8 @@ bool text_is_in(const char *text, const char *const words[])
 	return text != NULL && g_strv_contains(words, text);
 }
 
-const char *text_line(const char *format, va_list ap)
+const char *text_keep_line(char *line)
 {
-	char *line = g_strdup_vprintf(format, ap);
-
 	utf8_make_printable(line);
 	return text_keep(line);
 }

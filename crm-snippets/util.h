@@ -5,7 +5,6 @@
 #define QARB_CRM_UTIL_H
 
 #include <glib.h>
-#include <stdarg.h>
 
 #include "base/util.h"
 #include "fence-bridge/cibxml.h"
@@ -30,9 +29,10 @@ void *array_grow(void *array, size_t count, size_t size);
 /* Intern a string from the heap, and free it. */
 const char *text_keep(char *text);
 /* Format a string like asprintf(). */
-const char *text_make(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* Format a string, and replace each byte of a control character or of invalid UTF-8 with "?". */
-const char *text_line(const char *format, va_list ap) __attribute__((format(printf, 1, 0)));
+#define text_make(...) text_keep(g_strdup_printf(__VA_ARGS__))
+/* Like text_make(), but each byte of a control character or of invalid UTF-8 becomes "?". */
+#define text_line(...) text_keep_line(g_strdup_printf(__VA_ARGS__))
+const char *text_keep_line(char *line);
 
 /* The text up to the first of these characters. */
 const char *text_before(const char *text, const char *ends);
