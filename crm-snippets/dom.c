@@ -15,14 +15,7 @@ bool dom_list_has(const struct dom_list *list, const xmlNode *xml)
 	return false;
 }
 
-xmlNode *dom_skip(const xmlNode *root, xmlNode *x)
-{
-	while (x != root && x->next == NULL)
-		x = x->parent;
-	return x == root ? NULL : x->next;
-}
-
-static xmlNode *next_named(const xmlNode *root, const xmlNode *after, const char *name)
+xmlNode *dom_next(const xmlNode *root, const xmlNode *after, const char *name)
 {
 	xmlNode *x = cibxml_walk(root, after);
 
@@ -33,7 +26,7 @@ static xmlNode *next_named(const xmlNode *root, const xmlNode *after, const char
 
 xmlNode *dom_find(xmlNode *root, const char *name)
 {
-	return cibxml_is(root, name) ? root : next_named(root, root, name);
+	return cibxml_is(root, name) ? root : dom_next(root, root, name);
 }
 
 xmlNode *dom_find_with(xmlNode *root, const char *attribute, const char *value)
@@ -43,11 +36,6 @@ xmlNode *dom_find_with(xmlNode *root, const char *attribute, const char *value)
 	while (x != NULL && !cibxml_has(x, attribute, value))
 		x = cibxml_walk(root, x);
 	return x;
-}
-
-xmlNode *dom_next(const xmlNode *root, const xmlNode *x)
-{
-	return next_named(root, x, (const char *)x->name);
 }
 
 void dom_set(xmlNode *xml, const char *name, const char *value)
@@ -68,4 +56,11 @@ void dom_remove(xmlNode *xml)
 {
 	xmlUnlinkNode(xml);
 	xmlFreeNode(xml);
+}
+
+void dom_remove_all(const struct dom_list *list)
+{
+	/* Go backwards, because an element may contain later ones. */
+	for (size_t i = list->count; i-- > 0;)
+		dom_remove(list->node[i]);
 }

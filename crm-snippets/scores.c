@@ -33,23 +33,16 @@ static bool is_transient(const xmlNode *pair)
  * left by a move or by DRBD are checked by separate rules. */
 static void keep_only_locations(xmlNode *cib, bool promoted)
 {
-	xmlNode *next;
+	struct dom_list unwanted = { NULL, 0 };
 
-	for (xmlNode *x = cib; x != NULL; x = next) {
-		bool constraint = x->type == XML_ELEMENT_NODE &&
-				  cibxml_is(x->parent, "constraints");
-
-		if ((constraint &&
+	for (xmlNode *x = cib; x != NULL; x = cibxml_walk(cib, x))
+		if (is_transient(x) ||
+		    (cibxml_is(x->parent, "constraints") &&
 		     (!cibxml_is(x, "rsc_location") ||
 		      dom_find_with(x, "attribute", "#is_dc") != NULL || move_leftover_is(x) ||
-		      drbd_fence_is(x) || (promoted && !strip_promoted_role(x)))) ||
-		    is_transient(x)) {
-			next = dom_skip(cib, x);
-			dom_remove(x);
-		} else {
-			next = cibxml_walk(cib, x);
-		}
-	}
+		      drbd_fence_is(x) || (promoted && !strip_promoted_role(x)))))
+			dom_list_add(&unwanted, x);
+	dom_remove_all(&unwanted);
 }
 
 /* A clone's instances are shown as ID:N, and each is banned from the nodes of the earlier ones. So

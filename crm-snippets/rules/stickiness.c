@@ -24,20 +24,17 @@ static struct trial_step try_change(const struct cluster_config *cfg, const stru
 				  .node = c->step->node,
 				  .promoted = c->step->promoted };
 	xmlNode *cib = scratch_read(cfg->trial->step[c->step->after].cib);
-	xmlNode *root = dom_find(cib, "configuration"), *next;
+	xmlNode *root = dom_find(cib, "configuration");
+	struct dom_list apart = { NULL, 0 };
 
-	for (xmlNode *x = root; x != NULL; x = next) {
-		next = cibxml_walk(root, x);
-		if (value == NULL && cibxml_is(x, "rsc_colocation") &&
-		    cibvalue_score(cibxml_attribute(x, "score")) < 0) {
-			next = dom_skip(root, x);
-			dom_remove(x);
-		} else if (value != NULL && !c->everywhere && cibxml_is(x, "primitive") &&
-			   dom_list_has(&c->moved,
-					cluster_outermost(cluster_resource(cfg, cibxml_id(x))))) {
+	for (DOM_EACH(x, root, "rsc_colocation"))
+		if (value == NULL && cibvalue_score(cibxml_attribute(x, "score")) < 0)
+			dom_list_add(&apart, x);
+	dom_remove_all(&apart);
+	for (DOM_EACH(x, root, "primitive"))
+		if (value != NULL && !c->everywhere &&
+		    dom_list_has(&c->moved, cluster_outermost(cluster_resource(cfg, cibxml_id(x)))))
 			simulate_set_meta(x, "resource-stickiness", value);
-		}
-	}
 	if (value != NULL && c->everywhere) {
 		xmlNode *defaults = dom_find(root, "rsc_defaults");
 
