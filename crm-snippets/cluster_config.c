@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "base/number.h"
 
@@ -13,7 +12,16 @@ enum { CLUSTER_SYNC_TIMEOUT_MS = 30000 }; /* votequorum's default */
 bool cluster_same_name(const char *a, const char *b)
 {
 	/* Pacemaker's node names are case-insensitive. */
-	return strcasecmp(a, b) == 0;
+	return cibvalue_is(a, b);
+}
+
+xmlNode *cluster_node_element(const xmlNode *parent, const char *key, const char *name)
+{
+	xmlNode *x = parent != NULL ? parent->children : NULL;
+
+	while (x != NULL && !cluster_same_name(cibxml_attribute(x, key), name))
+		x = x->next;
+	return x;
 }
 
 struct cluster_node *cluster_find_node(const struct cluster_config *cfg, const char *name)

@@ -94,7 +94,10 @@ bool cluster_is_promoted(const char *role);
 /* ---- nodes, the tie-breaker, scores ---- */
 
 struct cluster_node *cluster_find_node(const struct cluster_config *cfg, const char *name);
+/* a may be NULL. */
 bool cluster_same_name(const char *a, const char *b);
+/* The first child of parent whose attribute `key` is this node's name, or NULL. */
+xmlNode *cluster_node_element(const xmlNode *parent, const char *key, const char *name);
 /* Does the tie-breaker prefer a to b? */
 bool cluster_tie_prefers(const struct cluster_config *cfg, const struct cluster_node *a,
 			 const struct cluster_node *b);

@@ -6,10 +6,8 @@
 
 static void check_node(struct failback *b, xmlNode *shown)
 {
-	const xmlNode *x = cibxml_child(dom_find(shown, "nodes"), "node");
+	const xmlNode *x = cluster_node_element(dom_find(shown, "nodes"), "name", b->to);
 
-	while (x != NULL && !cluster_same_name(cibxml_attribute(x, "name"), b->to))
-		x = cibxml_next(x);
 	if (!cibxml_has(dom_find(shown, "current_dc"), "with_quorum", "true"))
 		failback_refuse(b, "this partition has no quorum");
 	if (!cibxml_has(x, "online", "true") || cibxml_has(x, "unclean", "true") ||
@@ -26,11 +24,8 @@ static void check_node(struct failback *b, xmlNode *shown)
 /* Add the target's attributes from one section of the CIB. Skip names that are already listed. */
 static void add_attributes(const struct failback *b, xmlNode *section, struct dom_list *list)
 {
-	xmlNode *owner = section != NULL ? section->children : NULL;
+	xmlNode *owner = cluster_node_element(section, "uname", b->to);
 
-	while (owner != NULL && (cibxml_attribute(owner, "uname") == NULL ||
-				 !cluster_same_name(cibxml_attribute(owner, "uname"), b->to)))
-		owner = owner->next;
 	for (DOM_EACH(x, owner, "nvpair")) {
 		const char *name = cibxml_attribute(x, "name");
 		bool known = name == NULL || dom_find(x->parent, "rule") != NULL;
@@ -135,7 +130,7 @@ static void check_leftover(struct failback *b, xmlNode *constraint)
 	const char *node = cibxml_attribute(uname != NULL ? uname : constraint,
 					    uname != NULL ? "value" : "node");
 	const char *id = cibxml_id(constraint);
-	bool over, target = node != NULL && cluster_same_name(node, b->to);
+	bool over, target = cluster_same_name(node, b->to);
 	const char *end = move_leftover_end(constraint, &over);
 
 	if (end == NULL)

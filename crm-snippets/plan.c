@@ -268,11 +268,10 @@ static size_t preference_index(const xmlNode *constraint, const struct plan *p,
 	const char *score = cibxml_attribute(constraint, "score");
 	size_t i = 0;
 
-	while (i < w->count &&
-	       (node == NULL || score == NULL || !cluster_same_name(node, w->node[i]) ||
-		cibvalue_score(score) != preference_score(p, w, i) ||
-		(w->discovery[i] != NULL &&
-		 !cibxml_has(constraint, "resource-discovery", w->discovery[i]))))
+	while (i < w->count && (score == NULL || !cluster_same_name(node, w->node[i]) ||
+				cibvalue_score(score) != preference_score(p, w, i) ||
+				(w->discovery[i] != NULL &&
+				 !cibxml_has(constraint, "resource-discovery", w->discovery[i]))))
 		i++;
 	return i;
 }

@@ -127,17 +127,6 @@ static void add_step(const struct cluster_config *cfg, struct trial *t, size_t a
 	*ARRAY_APPEND(t->step, t->count) = s;
 }
 
-/* in: s, the first step of the trial. */
-static bool is_online(const struct trial_step *s, const char *name)
-{
-	xmlNode *x = dom_find(s->shown, "revised_cluster_status");
-
-	for (CIBXML_EACH(n, dom_find(x, "nodes"), "node"))
-		if (cluster_same_name(cibxml_attribute(n, "name"), name))
-			return cibxml_has(n, "online", "true");
-	return false;
-}
-
 void trial_progress(const char *what, size_t done, size_t all)
 {
 	if (isatty(STDERR_FILENO) == 0)
@@ -203,7 +192,9 @@ static bool simulate_next(const struct cluster_config *cfg, struct trial *t)
 	trial_progress("simulating the loss of each node", i, cfg->node_count);
 	if (i < cfg->node_count) {
 		const char *node = cfg->node[i].name;
-		bool up = is_online(&t->step[0], node);
+		xmlNode *nodes = dom_find(dom_find(t->step[0].shown, "revised_cluster_status"),
+					  "nodes");
+		bool up = cibxml_has(cluster_node_element(nodes, "name", node), "online", "true");
 
 		if (up)
 			add_step(cfg, t, 0, TRIAL_LOST, node, NULL);

@@ -59,7 +59,7 @@ bool drbd_fence_is(const xmlNode *constraint)
 bool drbd_fence_allows(xmlNode *constraint, const char *node)
 {
 	for (xmlNode *x = constraint; x != NULL; x = cibxml_walk(constraint, x))
-		if (cibxml_has(x, "attribute", "#uname") && cibxml_attribute(x, "value") != NULL &&
+		if (cibxml_has(x, "attribute", "#uname") &&
 		    cluster_same_name(cibxml_attribute(x, "value"), node))
 			return true;
 	return false;

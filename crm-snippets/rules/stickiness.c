@@ -186,7 +186,7 @@ static bool is_explained(struct cluster_config *cfg, xmlNode *service, const cha
 	for (size_t i = 0; i < list.count && shared; i++)
 		if (list.score[i].value < here)
 			return true;
-	return wanted != NULL && cluster_same_name(wanted, node);
+	return cluster_same_name(wanted, node);
 }
 
 void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
