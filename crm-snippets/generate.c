@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The command "qarb-crm generate". */
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +9,7 @@
 #include <crm/common/results.h>
 
 #include "crm-snippets/rules/rules.h"
+#include "sys/smallfile.h"
 
 /* ---- applying a change to the CIB atomically ---- */
 
@@ -43,17 +45,6 @@ static const char *apply_patch(xmlNode *old, xmlNode *next)
 	if (mark != NULL)
 		return text_make("%.*s%s", (int)(mark - text), text, mark + strlen(version));
 	return text;
-}
-
-/* returns: the path of a new file with this text. */
-static const char *write_patch(const char *text)
-{
-	const char *path = scratch_name();
-	FILE *file = fopen(path, "wxe");
-
-	if (file == NULL || fputs(text, file) < 0 || fclose(file) != 0)
-		crm_end(COMMAND_FAILED, "%s: %s", path, strerror(errno));
-	return path;
 }
 
 /* Run a tool that changes a CIB. in: flags, RUNNER_CHANGES for the real CIB or 0 for the shadow
@@ -120,10 +111,12 @@ static bool try_in_shadow(const char *const patch[])
  * returns: false if the CIB has changed since `old` was read. A change of the status counts too. */
 static bool apply_plan(const char *path, xmlNode *old, xmlNode *next)
 {
-	const char *file = write_patch(apply_patch(old, next));
+	const char *text = apply_patch(old, next), *file = scratch_name();
 	const char *const patch[] = { "cibadmin", "--patch", "--xml-file", file, NULL };
 	bool taken;
 
+	if (!smallfile_replace(AT_FDCWD, file, text, 0600))
+		crm_end(COMMAND_FAILED, "%s: %s", file, strerror(errno));
 	/* Keep the shadow CIB in our private directory, where its name cannot collide. */
 	(void)setenv("CIB_shadow_dir", scratch_directory(), 1);
 	(void)unsetenv("CIB_shadow");
