@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* qarbctl check: validates a configuration file and warns of risky settings. */
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -9,13 +8,11 @@
 
 #include "base/bytes.h"
 #include "config/confile.h"
-#include "config/config.h"
-#include "qarbctl/shared/ctl.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/status/statustext.h"
 #include "sys/child.h"
 
 enum {
-	CHECK_COPY_SIZE = 64,
 	COROSYNC_CHECK_WAIT_MS = 20000, /* corosync looks up the nodes' names */
 	COROSYNC_CHECK_NONE = 127,	/* exit status of a program that cannot be loaded */
 	COROSYNC_CHECK_OUTPUT_SIZE = 8192,
@@ -73,8 +70,8 @@ static void check_node_ids(const struct config_items *items, const struct config
 }
 
 /* A pipe can be read only once, so make a copy for corosync, which reads the file later.
- * in: path, which is not a regular file. out: copy, a path that lasts as long as this process. */
-static void check_read_once(const char *path, char copy[CHECK_COPY_SIZE])
+ * in: path, which is not a regular file. returns: the path of the copy. */
+static const char *check_read_once(const char *path)
 {
 	char error[CONFIG_LINE_SIZE];
 	char *text;
@@ -89,11 +86,11 @@ static void check_read_once(const char *path, char copy[CHECK_COPY_SIZE])
 	fd = memfd_create("corosync.conf", MFD_CLOEXEC);
 	kept = fd >= 0 && write(fd, text, size) == (ssize_t)size;
 	free(text);
-	(void)snprintf(copy, CHECK_COPY_SIZE, "/proc/%d/fd/%d", getpid(), fd);
 	if (rc != RC_OK)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, error);
 	if (!kept)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: no memory for a copy", path);
+	return status_text("/proc/%d/fd/%d", getpid(), fd);
 }
 
 /* returns: the first line with an error, else the first line, without its log prefix. */
@@ -142,7 +139,6 @@ int check_main(int argc, char **argv)
 {
 	const char *path = NULL;
 	const char *sbd = NULL;
-	char copy[CHECK_COPY_SIZE];
 	struct stat file;
 	enum check_place place;
 	int status = COMMAND_DONE;
@@ -154,12 +150,10 @@ int check_main(int argc, char **argv)
 	const struct command_line line = { "check", check_help, options, 0, 0, NULL };
 
 	ctl_parse(&line, &argc, &argv);
-	if (path != NULL && stat(path, &file) == 0 && !S_ISREG(file.st_mode)) {
-		check_read_once(path, copy);
-		path = copy;
-	} else {
+	if (path != NULL && stat(path, &file) == 0 && !S_ISREG(file.st_mode))
+		path = check_read_once(path);
+	else
 		ctl_read(path, &check_items);
-	}
 	ctl_validate(&check_items, &check_config);
 	check_node_ids(&check_items, &check_config);
 	place = check_ask_corosync(path);

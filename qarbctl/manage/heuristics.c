@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <poll.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "sys/checkrun.h"
@@ -24,19 +23,15 @@ enum { END_MS = 500 };
 
 /* ---- output ---- */
 
-/* The result is valid until the next call. */
 static const char *outcome_text(const struct check_outcome *o)
 {
-	static char text[128];
 	const char *result = check_result_text(o->result);
 
 	if (o->result == CHECK_FAILED || o->result == CHECK_SIGNALLED)
-		(void)snprintf(text, sizeof(text), "%s (%d)", result, o->code);
-	else if (o->result == CHECK_NOT_STARTED)
-		(void)snprintf(text, sizeof(text), "%s: %s", result, strerror(o->code));
-	else
-		return result;
-	return text;
+		return status_text("%s (%d)", result, o->code);
+	if (o->result == CHECK_NOT_STARTED)
+		return status_text("%s: %s", result, strerror(o->code));
+	return result;
 }
 
 static void print_check(const struct ipc_check *c)

@@ -7,18 +7,14 @@
 #include <ctype.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/utsname.h>
-#include <time.h>
 #include <unistd.h>
 
-#include "base/util.h"
-#include "config/config.h"
 #include "model/config_key.h"
 #include "qarbctl/shared/ctl.h"
+#include "qarbctl/status/statustext.h"
 #include "sys/child.h"
 #include "sys/smallfile.h"
 
@@ -46,7 +42,6 @@ struct report {
 	char node[65];
 	time_t now;
 	const char *config;
-	bool given;    /* the user has named the configuration file */
 	FILE *learned; /* a stream that appends to `secrets` */
 	char *secrets; /* each ends with a NUL */
 	size_t secrets_size;
@@ -111,17 +106,9 @@ static void report_file(struct report *r, const char *path, const char *name)
 	report_add(r, name);
 }
 
-static int report_execute(int argc, char **argv)
-{
-	(void)argc;
-	(void)execvp(argv[0], argv);
-	(void)printf("%s: %s\n", argv[0], strerror(errno));
-	return COMMAND_FAILED;
-}
-
 /* Add the output and errors of a command. The command runs in a child process, so that its exit or
  * a hang does not end the report.
- * in: words, ended by NULL. */
+ * in: run, NULL for an external program; words, ended by NULL. */
 static void report_run(struct report *r, const char *name, int (*run)(int argc, char **argv),
 		       const char *const *words)
 {
@@ -131,7 +118,7 @@ static void report_run(struct report *r, const char *name, int (*run)(int argc, 
 	char *text;
 
 	if (child_run(words, &o, &text) == CHILD_NOT_RUN)
-		(void)snprintf(r->data, sizeof(r->data), "not run: %s\n", strerror(errno));
+		(void)snprintf(r->data, sizeof(r->data), "%s: %s\n", words[0], strerror(errno));
 	else
 		(void)snprintf(r->data, sizeof(r->data), "%s", text);
 	r->size = strlen(r->data);
@@ -263,7 +250,8 @@ static void report_config(struct report *r)
 	report_add(r, "corosync.conf");
 }
 
-static void report_collect(struct report *r)
+/* in: given, whether the user has named the configuration file. */
+static void report_collect(struct report *r, bool given)
 {
 	static const struct {
 		const char *name;
@@ -274,15 +262,15 @@ static void report_collect(struct report *r)
 		{ "status.json", status_main, { "status", "--output-as=json" } },
 		{ "why.txt", why_main, { "why" } },
 		{ "why.json", why_main, { "why", "--output-as=json" } },
-		{ "corosync-version.txt", report_execute, { "corosync", "-v" } },
-		{ "pacemaker-version.txt", report_execute, { "pacemakerd", "--version" } },
+		{ "corosync-version.txt", NULL, { "corosync", "-v" } },
+		{ "pacemaker-version.txt", NULL, { "pacemakerd", "--version" } },
 		/* This makes the flight recorder write its files. */
 		{ "trace.txt", trace_main, { "trace" } },
 		{ "timeline.txt", timeline_main, { "timeline" } },
 	};
 	const char *const check[] = { "check", "--config", r->config, NULL };
 	/* timing asks the daemon, unless a file is given. */
-	const char *const timing[] = { "timing", r->given ? "--config" : NULL, r->config, NULL };
+	const char *const timing[] = { "timing", given ? "--config" : NULL, r->config, NULL };
 	struct utsname u = { 0 };
 
 	/* This must come first: it collects the secrets to hide in the other outputs. */
@@ -320,23 +308,19 @@ int report_main(int argc, char **argv)
 	const char *config = NULL;
 	const struct command_option options[] = { { "config", 'c', .text = &config }, { 0 } };
 	const struct command_line line = { "report", report_help, options, 0, 1, NULL };
-	char path[PATH_MAX];
+	const char *path;
 	char when[32] = "";
 	struct tm tm;
 	int fd, exit_code;
 
 	ctl_parse(&line, &argc, &argv);
 	r.now = time(NULL);
-	r.given = config != NULL;
 	r.config = config != NULL ? config : CTL_CONFIG;
 	if (gethostname(r.node, sizeof(r.node) - 1) != 0 || strchr(r.node, '/') != NULL)
 		(void)snprintf(r.node, sizeof(r.node), "node");
 	if (localtime_r(&r.now, &tm) != NULL)
 		(void)strftime(when, sizeof(when), "%Y%m%d-%H%M%S", &tm);
-	if (argc != 0)
-		(void)snprintf(path, sizeof(path), "%s", argv[0]);
-	else
-		(void)snprintf(path, sizeof(path), "qarb-report-%s-%s.tar", r.node, when);
+	path = argc != 0 ? argv[0] : status_text("qarb-report-%s-%s.tar", r.node, when);
 
 	fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	r.archive = fd >= 0 ? fdopen(fd, "w") : NULL;
@@ -345,7 +329,7 @@ int report_main(int argc, char **argv)
 				      path);
 	if (r.archive == NULL)
 		return command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));
-	report_collect(&r);
+	report_collect(&r, config != NULL);
 	free(r.secrets);
 	if (!report_finish(&r)) {
 		exit_code = command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));

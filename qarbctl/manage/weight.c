@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl weight`: the weights of the services on this node. */
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "base/number.h"
 #include "qarbctl/shared/ctl.h"
-#include "cli/emit.h"
+#include "qarbctl/status/statustext.h"
 
 static const char weight_help[] =
 	"Usage: qarbctl weight set INSTANCE NUMBER [--lease=MS]\n"
@@ -106,14 +105,9 @@ static int weight_clear(int argc, char **argv)
 static int weight_list(int argc, char **argv)
 {
 	const struct ipc_request q = { .type = IPC_WEIGHT_LIST };
-	enum command_form form = FORM_TEXT;
-	const struct command_option options[] = {
-		{ "output-as", 'o', .form = &form, .allowed = "text or json" },
-		{ 0 },
-	};
-	const struct command_line line = { "weight list", weight_help, options, 0, 0, NULL };
+	enum command_form form = status_parse("weight list", weight_help, "text or json", argc,
+					      argv);
 
-	ctl_parse(&line, &argc, &argv);
 	(form == FORM_JSON ? weight_print_json : weight_print)(&ctl_answer(&q)->weights);
 	return COMMAND_DONE;
 }
