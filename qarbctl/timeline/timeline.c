@@ -7,11 +7,10 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
-#include "cli/field.h"
 #include "config/confile.h"
+#include "qarbctl/status/statustext.h"
 
 static const char timeline_help[] =
 	"Usage: qarbctl timeline [--since=TIME] [--config=FILE] [--output-as=text|xml|json]\n"
@@ -31,10 +30,12 @@ enum {
 	TIMELINE_LOGS_MS = 7 * 86400 * 1000, /* journal to read if no failover is recorded */
 };
 
-const char *const timeline_kind_words[] = { "ring", "quorum",  "vote",	  "grant",
-					    "node", "arbiter", "fencing", "daemon" };
+static const char *const timeline_kind_words[TIMELINE_KIND_COUNT] = {
+	"ring", "quorum", "vote", "grant", "node", "arbiter", "fencing", "daemon"
+};
 
-const char *timeline_source(const struct timeline *t, const struct timeline_entry *e)
+/* returns: the name of the node that recorded the entry, valid until the next call. */
+static const char *timeline_source(const struct timeline *t, const struct timeline_entry *e)
 {
 	static char name[SENTENCE_SIZE];
 
@@ -90,9 +91,8 @@ static void timeline_read(struct timeline *t, const char *path)
 static void timeline_read_own(struct timeline *t, const char *dir)
 {
 	for (int i = 0; i < 2; i++) {
-		char path[300];
+		const char *path = status_text("%s/trace-%d.txt", dir, i);
 
-		(void)snprintf(path, sizeof(path), "%s/trace-%d.txt", dir, i);
 		if (access(path, F_OK) == 0 || errno != ENOENT)
 			timeline_read(t, path);
 	}
@@ -117,25 +117,19 @@ static void timeline_read_journal(struct timeline *t, uint64_t since_ms)
 
 /* ---- --since ---- */
 
-static bool timeline_parse_ago(const char *text, uint64_t *seconds)
+/* returns: the age in seconds; UINT64_MAX if the text is not an age. */
+static uint64_t timeline_parse_age(const char *text)
 {
 	static const struct {
 		const char *unit;
 		uint32_t seconds;
 	} units[] = { { "s", 1 }, { "min", 60 }, { "m", 60 }, { "h", 3600 }, { "d", 86400 } };
-	size_t digits;
+	size_t digits = strspn(text, "0123456789");
 
-	text += text[0] == '-' ? 1 : 0;
-	digits = strspn(text, "0123456789");
-	if (digits == 0 || digits > 7)
-		return false;
-	for (size_t i = 0; i < ARRAY_SIZE(units); i++) {
-		if (strcmp(text + digits, units[i].unit) != 0)
-			continue;
-		*seconds = strtoull(text, NULL, 10) * units[i].seconds;
-		return true;
-	}
-	return false;
+	for (size_t i = 0; i < ARRAY_SIZE(units) && digits != 0 && digits <= 7; i++)
+		if (strcmp(text + digits, units[i].unit) == 0)
+			return strtoull(text, NULL, 10) * units[i].seconds;
+	return UINT64_MAX;
 }
 
 /* returns: ms since 1970; 0 if the text is not a time, or is in the future. */
@@ -144,10 +138,10 @@ static uint64_t timeline_parse_time(const char *text)
 	static const char *const forms[] = { "%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M", "%Y-%m-%d",
 					     "%H:%M:%S", "%H:%M" };
 	time_t now = time(NULL);
-	uint64_t seconds;
+	uint64_t age_s = timeline_parse_age(text[0] == '-' ? text + 1 : text);
 
-	if (timeline_parse_ago(text, &seconds))
-		return seconds < (uint64_t)now ? ((uint64_t)now - seconds) * 1000U : 0;
+	if (age_s < (uint64_t)now)
+		return ((uint64_t)now - age_s) * 1000U;
 	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
 		struct tm tm;
 		const char *end;
@@ -241,18 +235,10 @@ void timeline_emit(const struct timeline *t, const struct timeline_window *w,
 	field_end(&e);
 }
 
-/* Ask the daemon to flush the flight recorder. It is not an error if the daemon is not running. */
-static void timeline_flush(void)
-{
-	static struct ipc_response r;
-
-	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_TRACE }, &r) ==
-	    COMMAND_NOT_PERMITTED)
-		command_exit(COMMAND_NOT_PERMITTED);
-}
-
 int timeline_run(const char *dir, int argc, char **argv)
 {
+	static const struct ipc_request flush = { .type = IPC_TRACE };
+	static struct ipc_response r;
 	static struct timeline timeline;
 	struct timeline *t = &timeline;
 	struct timeline_window w;
@@ -278,8 +264,9 @@ int timeline_run(const char *dir, int argc, char **argv)
 	free(t->entry);
 	memset(t, 0, sizeof(*t));
 	timeline_read_names(t, config);
-	if (dir == NULL)
-		timeline_flush();
+	/* Ask the daemon to flush the flight recorder. It is not an error if it is not running. */
+	if (dir == NULL && ctl_ask_running(&flush, &r) == COMMAND_NOT_PERMITTED)
+		return COMMAND_NOT_PERMITTED;
 	timeline_read_own(t, dir != NULL ? dir : "/var/lib/qarb");
 	for (int i = 0; i < argc; i++)
 		timeline_read(t, argv[i]);

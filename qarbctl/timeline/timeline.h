@@ -44,7 +44,6 @@ struct timeline_entry {
 struct timeline {
 	struct config names; /* of nodes and arbiters; empty where they are not known */
 	size_t count;
-	size_t capacity;
 	uint64_t added; /* never decreases */
 	struct timeline_entry *entry;
 	uint32_t own_id; /* of this node; 0: not known */
@@ -64,9 +63,6 @@ struct timeline_window {
 
 /* returns: a new entry for the caller to fill in. */
 struct timeline_entry *timeline_add(struct timeline *t, enum timeline_kind kind, uint64_t at_ms);
-extern const char *const timeline_kind_words[TIMELINE_KIND_COUNT];
-/* returns: the name of the node that recorded the entry, valid until the next call. */
-const char *timeline_source(const struct timeline *t, const struct timeline_entry *e);
 
 /* Read a trace.  out: why, the first error.
  * returns: RC_OK | RC_PARTIAL: some lines are corrupt | RC_SYNTAX: the file is not a trace. */

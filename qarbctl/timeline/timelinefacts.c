@@ -19,12 +19,11 @@ enum {
 
 struct timeline_entry *timeline_add(struct timeline *t, enum timeline_kind kind, uint64_t at_ms)
 {
-	if (t->count == t->capacity) {
-		t->capacity = t->capacity == 0 ? 1024 : 2 * t->capacity;
-		t->entry = reallocarray(t->entry, t->capacity, sizeof(*t->entry));
-		if (t->entry == NULL)
-			COMMAND_FAIL(COMMAND_FAILED, "out of memory");
-	}
+	/* The array may be full if its count is a power of two. */
+	if ((t->count & (t->count - 1)) == 0)
+		t->entry = reallocarray(t->entry, 2 * t->count + 1, sizeof(*t->entry));
+	if (t->entry == NULL)
+		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
 	t->entry[t->count] = (struct timeline_entry){ .kind = kind,
 						      .at_ms = at_ms,
 						      .order = t->added++ };

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/util.h"
+#include "qarbctl/status/statustext.h"
 #include "qarbctl/timeline/timeline.h"
 #include "sys/child.h"
 
@@ -72,11 +72,8 @@ static void log_learn_left(struct timeline_entry *e)
 		   &e->ring.seq) != 2)
 		return;
 	left += strlen("Members left:");
-	for (unsigned long id = strtoul(left, &end, 10); end != left && id != 0;
-	     id = strtoul(left, &end, 10)) {
+	for (unsigned long id; (id = strtoul(left, &end, 10)) != 0; left = end)
 		(void)members_add(&e->lost, (uint32_t)id);
-		left = end;
-	}
 	e->fact = FACT_LEFT;
 }
 
@@ -154,8 +151,8 @@ enum rc timelinelog_read(struct timeline *t, FILE *f)
 void timelinelog_read_journal(struct timeline *t, uint64_t from_ms, uint64_t to_ms)
 {
 	const struct child_options o = { .drop_stderr = true, .timeout_ms = LOG_JOURNAL_MS };
-	char since[40];
-	char until[40];
+	const char *since = status_text("--since=@%" PRIu64, from_ms / 1000);
+	const char *until = status_text("--until=@%" PRIu64, to_ms / 1000 + 1);
 	const char *const argv[] = { "journalctl", "--quiet",
 				     "--no-pager", "--output=short-unix",
 				     "-tcorosync", "-tpacemaker-fenced",
@@ -164,8 +161,6 @@ void timelinelog_read_journal(struct timeline *t, uint64_t from_ms, uint64_t to_
 	char *text;
 	FILE *f;
 
-	(void)snprintf(since, sizeof(since), "--since=@%" PRIu64, from_ms / 1000);
-	(void)snprintf(until, sizeof(until), "--until=@%" PRIu64, to_ms / 1000 + 1);
 	/* A node without a journal is not an error. */
 	(void)child_run(argv, &o, &text);
 	f = text != NULL ? fmemopen(text, strlen(text), "r") : NULL;
