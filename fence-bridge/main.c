@@ -264,7 +264,8 @@ static gboolean main_on_qarbd_event(gint fd, GIOCondition condition, gpointer us
 
 static void main_connect_qarbd(void)
 {
-	enum rc rc = qarbd_link_connect();
+	int fd = -1;
+	enum rc rc = qarbd_link_connect(&fd);
 
 	if (rc == RC_REFUSED && m.refused != rc) {
 		bridge_log(LOG_ERR, "cannot connect to qarbd: permission denied, or a process that "
@@ -280,8 +281,7 @@ static void main_connect_qarbd(void)
 	m.connected[MAIN_QARBD] = true;
 	m.old_daemon = false;
 	m.reported = false;
-	m.qarbd_watch = g_unix_fd_add(qarbd_link_fd(), G_IO_IN | G_IO_HUP | G_IO_ERR,
-				      main_on_qarbd_event, NULL);
+	m.qarbd_watch = g_unix_fd_add(fd, G_IO_IN | G_IO_HUP | G_IO_ERR, main_on_qarbd_event, NULL);
 	main_schedule_run();
 }
 

@@ -15,7 +15,7 @@ struct qarbd_link_answer {
 
 static qb_ipcc_connection_t *qarbd_link_connection;
 
-enum rc qarbd_link_connect(void)
+enum rc qarbd_link_connect(int *fd)
 {
 	enum ipc_connect_result result;
 
@@ -24,7 +24,9 @@ enum rc qarbd_link_connect(void)
 			     &qarbd_link_connection);
 	if (result == IPC_CONNECT_FORBIDDEN || result == IPC_CONNECT_UNTRUSTED)
 		return RC_REFUSED;
-	return result == IPC_CONNECT_DONE ? RC_OK : RC_AGAIN;
+	if (result != IPC_CONNECT_DONE)
+		return RC_AGAIN;
+	return qb_ipcc_fd_get(qarbd_link_connection, fd) == 0 ? RC_OK : RC_AGAIN;
 }
 
 void qarbd_link_disconnect(void)
@@ -34,22 +36,11 @@ void qarbd_link_disconnect(void)
 	qarbd_link_connection = NULL;
 }
 
-int qarbd_link_fd(void)
-{
-	int fd = -1;
-
-	if (qarbd_link_connection == NULL || qb_ipcc_fd_get(qarbd_link_connection, &fd) != 0)
-		return -1;
-	return fd;
-}
-
 enum rc qarbd_link_poll(void)
 {
 	struct qb_ipc_response_header head[8];
 	enum rc rc = RC_AGAIN;
 
-	if (qarbd_link_connection == NULL)
-		return RC_GONE;
 	for (;;) {
 		ssize_t n = qb_ipcc_event_recv(qarbd_link_connection, head, sizeof(head), 0);
 
@@ -73,8 +64,6 @@ enum rc qarbd_link_sync(const struct evict_sync *s, struct evict_answer *a)
 	size_t size = evictwire_encode_sync(s, request.data, sizeof(request.data));
 	ssize_t n;
 
-	if (qarbd_link_connection == NULL)
-		return RC_GONE;
 	if (size == 0)
 		return RC_TOOSMALL;
 	request.head.id = EVICTWIRE_SYNC_ID;

@@ -5,13 +5,12 @@
 
 #include "wire/evictwire.h"
 
-/* Waits at most a second. returns: RC_OK | RC_AGAIN: qarbd is not running or does not answer |
- * RC_REFUSED: not permitted, or another user has taken the service's name. */
-RC_MUST_CHECK enum rc qarbd_link_connect(void);
+/* Waits at most a second. out: fd, which becomes readable when qarbd sends an event.
+ * returns: RC_OK | RC_AGAIN: qarbd is not running or does not answer | RC_REFUSED: not permitted,
+ * or another user has taken the service's name. */
+RC_MUST_CHECK enum rc qarbd_link_connect(int *fd);
 void qarbd_link_disconnect(void);
 
-/* The descriptor that becomes readable when qarbd sends an event; -1 if not connected. */
-int qarbd_link_fd(void);
 /* Read the pending events. returns: RC_OK: sync now | RC_AGAIN: nothing has changed | RC_GONE. */
 RC_MUST_CHECK enum rc qarbd_link_poll(void);
 

@@ -13,7 +13,8 @@
 static enum rc connect_served_by(void (*other)(void))
 {
 	pid_t pid = mock_server_start(other);
-	enum rc rc = qarbd_link_connect();
+	int fd;
+	enum rc rc = qarbd_link_connect(&fd);
 
 	qarbd_link_disconnect();
 	mock_server_end(pid);
