@@ -187,11 +187,8 @@ void bridge_set_fencer(struct bridge *b, uint64_t now_ms, bool connected)
 
 static void bridge_fail(struct bridge_entry *e, uint64_t now_ms, const char *text)
 {
-	uint64_t pause_ms = BRIDGE_PAUSE_MS;
+	uint64_t pause_ms = (uint64_t)BRIDGE_PAUSE_MS << min_u32(e->failed_count++, 16);
 
-	for (uint32_t i = 0; i < e->failed_count && pause_ms < BRIDGE_PAUSE_MS_MAX; i++)
-		pause_ms *= 2;
-	e->failed_count++;
 	e->next_ms = now_ms + min_u64(pause_ms, BRIDGE_PAUSE_MS_MAX);
 	bridge_set_phase(e, e->listed && !e->order.withdrawn ? BRIDGE_WAITING : BRIDGE_WITHDRAWN,
 			 now_ms, text);
@@ -403,8 +400,7 @@ struct bridge_action bridge_next(struct bridge *b, uint64_t now_ms)
 		return a;
 	}
 	for (uint32_t i = 0; i < BRIDGE_ENTRIES && a.type == BRIDGE_NOTHING; i++)
-		if (b->entry[i].phase != BRIDGE_FREE)
-			bridge_step(b, &b->entry[i], now_ms, &a);
+		bridge_step(b, &b->entry[i], now_ms, &a);
 	return a;
 }
 
