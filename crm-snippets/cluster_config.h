@@ -5,7 +5,6 @@
 
 #include "config/config.h"
 #include "crm-snippets/util.h"
-#include "fence-bridge/cibvalue.h"
 
 enum { SCORE_INFINITY = CIBVALUE_INFINITY };
 

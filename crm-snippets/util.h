@@ -6,7 +6,6 @@
 
 #include <glib.h>
 
-#include "base/util.h"
 #include "fence-bridge/cibxml.h"
 
 /* returns: zeroed memory. qarb-crm aborts if there is none. */

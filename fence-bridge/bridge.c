@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/mutant.h"
-#include "base/util.h"
 
 const char *bridge_name_problem(const struct cluster_state *f, const char *name, uint32_t node_id)
 {

@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fence-bridge/cluster_state.h"
 
-#include <limits.h>
 #include <stdio.h>
-
-#include "fence-bridge/cibvalue.h"
 
 enum { CIBUSAGE_ID_SIZE = 256 };
 

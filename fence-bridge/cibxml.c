@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fence-bridge/cibxml.h"
 
-#include <string.h>
 #include <unistd.h>
 
 #include <libxml/parser.h>
-
-#include "fence-bridge/cibvalue.h"
 
 bool cibxml_is(const xmlNode *n, const char *name)
 {

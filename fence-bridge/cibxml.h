@@ -6,10 +6,16 @@
 #ifndef QARB_FENCE_BRIDGE_CIBXML_H
 #define QARB_FENCE_BRIDGE_CIBXML_H
 
+#include <limits.h>
 #include <stdbool.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
 
 #include <libxml/hash.h>
 #include <libxml/tree.h>
+
+#include "base/util.h"
 
 /* Is n an element with this name? */
 bool cibxml_is(const xmlNode *n, const char *name);
@@ -54,5 +60,93 @@ const xmlNode *cibxml_meta(xmlHashTable *ids, const xmlNode *configuration, cons
 /* Read a file. returns: its root element, to be freed with cibxml_free(); NULL if it is not XML. */
 xmlNode *cibxml_read(const char *path);
 void cibxml_free(xmlNode *root);
+
+/* The following functions parse values of the CIB as Pacemaker does. Pacemaker has functions for
+ * this, but they differ between its versions. */
+
+enum { CIBVALUE_INFINITY = 1000000 }; /* Pacemaker's score INFINITY */
+
+/* Compare a keyword, such as a role, without regard to case. text may be NULL. */
+static inline bool cibvalue_is(const char *text, const char *word)
+{
+	return text != NULL && strcasecmp(text, word) == 0;
+}
+
+/* returns: 1 for true, 0 for false, -1 for NULL or any other text, where the default applies. */
+static inline int cibvalue_truth(const char *text)
+{
+	static const char *const words[2][5] = {
+		{ "false", "off", "no", "n", "0" },
+		{ "true", "on", "yes", "y", "1" },
+	};
+
+	for (int truth = 0; truth < 2 && text != NULL; truth++)
+		for (size_t i = 0; i < ARRAY_SIZE(words[0]); i++)
+			if (strcasecmp(text, words[truth][i]) == 0)
+				return truth;
+	return -1;
+}
+
+static inline long long cibvalue_number(const char *text, long long if_null)
+{
+	return text == NULL ? if_null : strtoll(text, NULL, 10);
+}
+
+/* returns: the score, limited to +-CIBVALUE_INFINITY; 0 if text is NULL or not a number. */
+static inline int cibvalue_score(const char *text)
+{
+	long long score;
+
+	if (text == NULL)
+		return 0;
+	if (strcmp(text, "INFINITY") == 0 || strcmp(text, "+INFINITY") == 0)
+		return CIBVALUE_INFINITY;
+	if (strcmp(text, "-INFINITY") == 0)
+		return -CIBVALUE_INFINITY;
+	score = strtoll(text, NULL, 10);
+	if (score > CIBVALUE_INFINITY)
+		return CIBVALUE_INFINITY;
+	return score < -CIBVALUE_INFINITY ? -CIBVALUE_INFINITY : (int)score;
+}
+
+/* Parse the attribute crmd of a node_state. Pacemaker before 2.1.7 writes "online". Later versions
+ * write the time when the node joined, or 0. */
+static inline bool cibvalue_online(const char *text)
+{
+	return text != NULL && (strcmp(text, "online") == 0 || strtoll(text, NULL, 10) > 0);
+}
+
+/* Parse a duration such as "20", "20s", "1.5 min" or "500ms". Like Pacemaker, ignore decimals and
+ * the rest of the unit. returns: milliseconds; -1 if text is NULL or not a duration. */
+static inline long long cibvalue_ms(const char *text)
+{
+	static const char blanks[] = " \t\n\v\f\r";
+	static const struct {
+		const char *name;
+		long long us;
+	} units[] = {
+		/* "ms" must come before "m". */
+		{ "ms", 1000 },	   { "us", 1 },		{ "s", 1000000 },
+		{ "m", 60000000 }, { "h", 3600000000 },
+	};
+	const char *unit;
+	long long count;
+
+	if (text == NULL)
+		return -1;
+	text += strspn(text, blanks);
+	if (text[0] < '0' || text[0] > '9')
+		return -1;
+	count = strtoll(text, NULL, 10);
+	unit = text + strspn(text, "0123456789.");
+	unit += strspn(unit, blanks);
+	if (unit[0] == 0)
+		unit = "s";
+	for (size_t i = 0; i < ARRAY_SIZE(units); i++)
+		if (strncasecmp(unit, units[i].name, strlen(units[i].name)) == 0)
+			return (count < LLONG_MAX / units[i].us ? count * units[i].us : LLONG_MAX) /
+			       1000;
+	return -1;
+}
 
 #endif

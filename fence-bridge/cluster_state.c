@@ -2,9 +2,6 @@
 #include "fence-bridge/cluster_state.h"
 
 #include <stdio.h>
-#include <string.h>
-
-#include "fence-bridge/cibvalue.h"
 
 static const char *cluster_state_property(const xmlNode *crm_config, const char *name)
 {

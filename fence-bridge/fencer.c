@@ -10,7 +10,6 @@
 #include <crm/common/results.h>
 #include <crm/stonith-ng.h>
 
-#include "base/util.h"
 #include "sys/clock.h"
 
 enum {

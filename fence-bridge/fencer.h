@@ -4,7 +4,6 @@
 #ifndef QARB_FENCE_BRIDGE_FENCER_H
 #define QARB_FENCE_BRIDGE_FENCER_H
 
-#include "base/rc.h"
 #include "fence-bridge/bridge.h"
 
 /* The history has whole seconds before Pacemaker 2.1.2, so a fencing seems up to a second older,

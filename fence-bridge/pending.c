@@ -1,9 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/pending.h"
-
-#include <stddef.h>
-
-#include "base/util.h"
+#include "fence-bridge/bridge.h"
 
 static uint64_t end_of(const struct pending_fencing *p, uint64_t longest_ms)
 {
