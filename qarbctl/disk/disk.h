@@ -71,14 +71,6 @@ _Noreturn void disk_fail(int exit_code, const char *format, ...)
  * in: word, a DEVICE argument.  returns: the exit code; the reason was printed. */
 int disk_load(const char *word);
 
-/* Read what a new header needs from corosync.conf. An error ends the program.
- * in: required, whether a missing file is an error.
- * out: c, only the cluster name, the nodes and the times.
- * returns: whether the timings need no warning. Either the file sets timeout and sync_timeout, or
- * it has no quorum device yet. Then the cluster is running, and all nodes publish theirs at once.
- */
-bool disk_defaults_read(const char *path, bool required, struct config *c);
-
 struct disk_ring {
 	bool silent;		      /* corosync's socket exists, but does not answer */
 	bool runs;		      /* corosync runs here; if not, nothing below is known */

@@ -8,8 +8,9 @@
 #include <unistd.h>
 
 #include "base/number.h"
+#include "config/config_parser.h"
+#include "config/confile.h"
 #include "model/timing.h"
-#include "disk/blkdev.h"
 #include "qarbctl/disk/disk.h"
 #include "sys/clock.h"
 #include "wire/witnessaddr.h"
@@ -34,6 +35,52 @@ struct init {
 	bool default_timings;
 	struct blkdev_facts facts;
 };
+
+/* Read what a new header needs from corosync.conf, whose other keys may be wrong or missing. An
+ * error ends the program. in: required, whether a missing file is an error. out: c, only the
+ * cluster name, the nodes and the times. returns: whether the timings need no warning. Either the
+ * file sets timeout and sync_timeout, or it has no quorum device yet. Then the cluster is running,
+ * and all nodes publish theirs at once. */
+static bool read_defaults(const char *path, bool required, struct config *c)
+{
+	static const enum config_key_id times[] = { KEY_timeout_ms, KEY_sync_timeout_ms,
+						    KEY_dead_ms,    KEY_interval_ms,
+						    KEY_hold_ms,    KEY_poll_ms };
+	static struct config_items items;
+	static struct config_problems problems;
+	struct config_parser parser = { .items = &items, .c = c, .problems = &problems };
+	char error[2 * CONFIG_LINE_SIZE];
+	enum rc rc = confile_read(path, &items, error, sizeof(error));
+	const char *cluster = config_find(&items, "totem.cluster_name");
+	bool given = false;
+
+	if (rc != RC_NOTFOUND || required)
+		ctl_require_file(rc, error);
+	config_totem(&items, c, &problems);
+	if (cluster && cluster[0] != 0 && !config_copy_name(c->cluster_name, cluster))
+		COMMAND_FAIL(
+			COMMAND_FAILED,
+			"%s: totem.cluster_name = %s: must be at most %d characters without blanks",
+			path, cluster, NAME_SIZE - 1);
+	/* A node with a wrong id would have no slot. Errors in votes and totem do not matter. */
+	for (uint32_t i = 0; i < min_u32(problems.count, CONFIG_PROBLEMS_MAX); i++)
+		if (strstr(problems.line[i], ".nodeid = ") != NULL)
+			COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, problems.line[i]);
+	/* The other nodes use the header's timings for a node until it has published its own. */
+	problems.count = 0;
+	for (size_t i = 0; i < ARRAY_SIZE(times); i++) {
+		config_take(&parser, times[i]);
+		given = given || config_text(&parser, times[i]) != NULL;
+	}
+	timing_derive(&c->policy);
+	if (given)
+		config_check_times(&c->policy, &problems);
+	if (problems.count != 0)
+		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, problems.line[0]);
+	return (config_find(&items, DEVICE "timeout") != NULL &&
+		config_find(&items, DEVICE "sync_timeout") != NULL) ||
+	       (config_find(&items, "quorum.provider") != NULL && !config_has_device(&items));
+}
 
 /* Replace the nodes.  in: text, a comma-separated list of node ids. */
 static bool parse_nodes(const char *text, struct nodelist *nodes)
@@ -63,7 +110,7 @@ static void read_config(struct init *i, struct config *c)
 	bool required = i->config || !i->cluster || !i->nodes;
 
 	i->config = i->config ? i->config : CTL_CONFIG;
-	i->default_timings = !disk_defaults_read(i->config, required, c);
+	i->default_timings = !read_defaults(i->config, required, c);
 	if (i->nodes && !parse_nodes(i->nodes, &c->nodes))
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "--nodes=%s: must be a comma-separated list of at most %d different "
@@ -388,7 +435,7 @@ int disk_accept_main(int argc, char **argv)
 	if (stat(argv[0], &st) == 0 && S_ISREG(st.st_mode))
 		disk_fail(COMMAND_FAILED,
 			  "a regular file: only block devices are found by their label");
-	(void)disk_defaults_read(CTL_CONFIG, false, &c);
+	(void)read_defaults(CTL_CONFIG, false, &c);
 	if (c.cluster_name[0] != 0 && strcmp(c.cluster_name, h->cluster_name) != 0)
 		disk_fail(COMMAND_FAILED, "belongs to cluster '%s', but this node belongs to '%s'",
 			  h->cluster_name, c.cluster_name);
