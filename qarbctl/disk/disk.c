@@ -2,7 +2,6 @@
 #include "qarbctl/disk/disk.h"
 
 #include <errno.h>
-#include <stdarg.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -113,7 +112,7 @@ void disk_release(void)
 	disk_device.hold_fd = -1;
 }
 
-static _Noreturn void disk_exit(int exit_code)
+void disk_exit(int exit_code)
 {
 	disk_release();
 	command_exit(exit_code);
@@ -123,17 +122,6 @@ void disk_require(enum rc rc)
 {
 	if (rc != RC_OK)
 		disk_exit(disk_refuse_rc(rc, disk_device.path));
-}
-
-void disk_fail(int exit_code, const char *format, ...)
-{
-	char text[1024];
-	va_list ap;
-
-	va_start(ap, format);
-	(void)vsnprintf(text, sizeof(text), format, ap);
-	va_end(ap);
-	disk_exit(command_refuse(exit_code, "%s: %s", disk_device.path, text));
 }
 
 void disk_read(uint8_t *data, size_t size, uint64_t offset)

@@ -5,9 +5,9 @@
 #ifndef QARBCTL_DISK_DISK_H
 #define QARBCTL_DISK_DISK_H
 
-#include "base/util.h"
 #include "disk/blkdev.h"
 #include "qarbctl/shared/ctl.h"
+#include "qarbctl/status/statustext.h"
 #include "wire/slotwire.h"
 
 int disk_init_main(int argc, char **argv);
@@ -63,9 +63,10 @@ void disk_read(uint8_t *data, size_t size, uint64_t offset);
 void disk_write(size_t size, size_t offset, const char *failure);
 /* in: rc, of a call that has opened or read the device. */
 void disk_require(enum rc rc);
+_Noreturn void disk_exit(int exit_code);
 /* The message is printed after the device's path. */
-_Noreturn void disk_fail(int exit_code, const char *format, ...)
-	__attribute__((format(printf, 2, 3)));
+#define disk_fail(exit_code, ...)                                                                  \
+	disk_exit(command_refuse(exit_code, "%s: %s", disk_device.path, status_text(__VA_ARGS__)))
 
 /* Read and decode a quorum disk. The disk becomes disk_device, and is closed again.
  * in: word, a DEVICE argument.  returns: the exit code; the reason was printed. */

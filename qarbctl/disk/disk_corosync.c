@@ -12,11 +12,10 @@
  * this corosync has itself joined a membership. */
 static enum rc ask_node(cmap_handle_t handle, uint32_t node_id, struct disk_ring *ring)
 {
-	char key[64];
+	const char *key = status_text("runtime.members.%u.status", node_id);
 	char *status = NULL;
 	cs_error_t error;
 
-	(void)snprintf(key, sizeof(key), "runtime.members.%u.status", node_id);
 	(void)cmap_get_uint32(handle, "runtime.votequorum.this_node_id", &ring->self);
 	error = cmap_get_string(handle, key, &status);
 	if (error == CS_OK) {

@@ -4,8 +4,6 @@
 #include <time.h>
 
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/status/statustext.h"
-#include "cli/emit.h"
 
 static const char *const state_words[] = {
 	[SLOT_NEVER] = "never started",
@@ -29,22 +27,19 @@ static bool is_shown(uint32_t i)
 	       rc[1] != RC_BADMAGIC;
 }
 
+static const char *ballot_text(const struct ballot *b)
+{
+	return ballot_none(b) ? "none" : status_text("%" PRIu64 ".%u", b->counter, b->node_id);
+}
+
+static const char *proposal_text(const struct proposal_id *n)
+{
+	const char *ballot = ballot_text(&n->ballot);
+
+	return number_none(n) ? ballot : status_text("%s/%" PRIu64, ballot, n->k);
+}
+
 /* Each of these functions prints `before`, and then its value or "none". */
-static void put_ballot(const char *before, const struct ballot *b)
-{
-	if (ballot_none(b))
-		(void)printf("%snone", before);
-	else
-		(void)printf("%s%" PRIu64 ".%u", before, b->counter, b->node_id);
-}
-
-static void put_number(const char *before, const struct proposal_id *n)
-{
-	put_ballot(before, &n->ballot);
-	if (!number_none(n))
-		(void)printf("/%" PRIu64, n->k);
-}
-
 static void put_ring(const char *before, const struct ring_id *r, const struct members *m)
 {
 	if (ring_none(r)) {
@@ -98,18 +93,12 @@ static void put_slot(uint32_t index, const struct disk_slot *both)
 		     s->timings.poll_ms, s->timings.counted_ms, s->timings.interval_ms);
 	put_ring("  view: ", &s->view.ring, &s->view.members);
 	(void)printf(" (written by %016" PRIx64 ")\n", s->view.incarnation);
-	(void)printf("  device %sregistered, %sfit (score %u of %u), weight %u, watchdog ",
+	(void)printf("  device %sregistered, %sfit (score %u of %u), weight %u, watchdog %s\n",
 		     s->registered ? "" : "not ", s->fit ? "" : "not ", s->score, s->score_max,
-		     s->weight);
-	if (s->watchdog_armed)
-		(void)printf("%u ms\n", s->watchdog_ms);
-	else
-		(void)puts("off");
-	put_ballot("  mbal ", &s->mbal);
-	put_ballot(", leading ", &s->leading);
-	put_number(", bal ", &s->bal);
-	put_number(", seen ", &s->seen);
-	put_number("\n  grant ", &v->grant.number);
+		     s->weight, s->watchdog_armed ? status_text("%u ms", s->watchdog_ms) : "off");
+	(void)printf("  mbal %s, leading %s, bal %s, seen %s\n  grant %s", ballot_text(&s->mbal),
+		     ballot_text(&s->leading), proposal_text(&s->bal), proposal_text(&s->seen),
+		     proposal_text(&v->grant.number));
 	put_ring(": ring ", &v->grant.ring, &v->grant.members);
 	put_set(", to ", v->grant.set, &v->map);
 	(void)fputs(COMMAND_WORD(ahead_words, v->grant.ahead), stdout);
@@ -117,7 +106,7 @@ static void put_slot(uint32_t index, const struct disk_slot *both)
 	put_map("; map ", &v->map);
 	(void)printf("\n  casts: %s", COMMAND_WORD(cast_kind_words, s->cast));
 	if (s->cast == CAST_GRANT)
-		put_number(" ", &s->cast_number);
+		(void)printf(" %s", proposal_text(&s->cast_number));
 	(void)printf("; reads %s\n", slot_reads(s, READS_AHEAD) ? "formats 1 and 2" : "format 1");
 	for (uint32_t i = 0; i < s->poison_count; i++)
 		(void)printf("  poisons node %u, incarnation %016" PRIx64 "\n",

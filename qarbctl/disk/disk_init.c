@@ -86,18 +86,12 @@ static bool read_defaults(const char *path, bool required, struct config *c)
 static bool parse_nodes(const char *text, struct nodelist *nodes)
 {
 	struct members m = { 0 };
-	char id[16];
 	uint64_t n = 0;
 
-	do {
-		size_t length = strcspn(text, ",");
-
-		(void)snprintf(id, sizeof(id), "%.*s", (int)length, text);
-		if (length >= sizeof(id) || !number_read(id, UINT32_MAX, &n) || n == 0 ||
+	for (char *rest = strdupa(text); rest != NULL;)
+		if (!number_read(strsep(&rest, ","), UINT32_MAX, &n) || n == 0 ||
 		    members_contain(&m, (uint32_t)n) || !members_add(&m, (uint32_t)n))
 			return false;
-		text += length;
-	} while (*text++ != 0);
 	nodes->count = m.count;
 	memcpy(nodes->node_id, m.node_id, sizeof(m.node_id));
 	return true;

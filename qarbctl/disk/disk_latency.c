@@ -6,10 +6,8 @@
 
 #include "base/number.h"
 #include "qarbctl/disk/disk.h"
-#include "cli/emit.h"
 #include "model/timing.h"
 #include "qarbctl/timing/timing.h"
-#include "qarbctl/status/statustext.h"
 #include "sys/clock.h"
 
 enum {

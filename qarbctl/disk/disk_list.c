@@ -3,7 +3,6 @@
 #include <unistd.h>
 
 #include "qarbctl/disk/disk.h"
-#include "cli/emit.h"
 #include "client/ipc.h"
 
 enum { LIST_WAIT_MS = 1000 };

@@ -9,7 +9,6 @@
 #include "base/bytes.h"
 #include "config/confile.h"
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/status/statustext.h"
 #include "sys/child.h"
 
 enum {
