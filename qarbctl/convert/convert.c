@@ -58,13 +58,9 @@ void convert_note(const char *format, ...)
 	(void)putchar('\n');
 }
 
-/* returns: a key of the check, valid until the next call. */
 static const char *check_key(const struct check_config *k, const char *word)
 {
-	static char key[CONFIG_KEY_SIZE];
-
-	(void)snprintf(key, sizeof(key), QARB "heuristics.%s.%s", k->name, word);
-	return key;
+	return status_text(QARB "heuristics.%s.%s", k->name, word);
 }
 
 static void write_check(struct conf *f, const struct check_config *k)

@@ -46,15 +46,14 @@ static void take_algorithm(const struct config_items *items, const struct config
 static void take_host(const struct config_items *items, struct convert *c)
 {
 	const char *host = text_or(items, NET "host", "");
-	char bracketed[CONFIG_VALUE_SIZE + 2];
 
 	if (host[0] == 0) {
 		convert_note(
 			"net.host is not given: set witness to the name of the third machine.");
 		host = "witness.invalid";
 	}
-	(void)snprintf(bracketed, sizeof(bracketed), "[%s]", host);
-	conf_set(c->file, QARB "witness", strchr(host, ':') != NULL ? bracketed : host);
+	conf_set(c->file, QARB "witness",
+		 strchr(host, ':') != NULL ? status_text("[%s]", host) : host);
 	convert_note(
 		"host: %s: install qarb-witness on that machine, see qarb-witness(8): it replaces "
 		"corosync-qnetd, and both can run there. `disk: LABEL` uses a shared disk instead.",

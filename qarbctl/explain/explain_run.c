@@ -27,10 +27,9 @@ struct node {
 	uint64_t yes_ms; /* when it began to poll yes; 0 if its last poll was not a yes */
 };
 
-/* Only the first `count` nodes are ever touched, so the others take no memory. */
+/* Only the first nodes.count nodes are ever touched, so the others take no memory. */
 static struct world {
 	uint64_t now_ms;
-	uint32_t count;
 	struct slot disk[NODES_MAX];
 	uint8_t newest[NODES_MAX];
 	struct node node[NODES_MAX];
@@ -83,8 +82,7 @@ static void finish_io(struct node *n)
 		w->newest[n->io.u.write.slot_index] = n->io.u.write.copy;
 		e.type = EVENT_WRITE_DONE;
 	} else {
-		for (uint8_t k = slot_first(n->io.u.mask); k < NODES_MAX;
-		     k = slot_next(n->io.u.mask, k)) {
+		FOR_EACH_SLOT (k, n->io.u.mask) {
 			slots[k].rc = RC_OK;
 			slots[k].copy = w->newest[k];
 			slots[k].slot = w->disk[k];
@@ -126,7 +124,7 @@ static void poll_vote(struct node *n)
 
 static void run_ms(void)
 {
-	for (uint32_t i = 0; i < w->count; i++) {
+	for (uint32_t i = 0; i < nodes.count; i++) {
 		struct node *n = &w->node[i];
 
 		if (!n->up)
@@ -208,7 +206,7 @@ static bool find_winner(const struct explain_split *s, uint64_t split_ms, struct
 
 	r->winner = s->count;
 	r->after_ms = 0;
-	for (uint32_t i = 0; i < w->count; i++) {
+	for (uint32_t i = 0; i < nodes.count; i++) {
 		const struct node *n = &w->node[i];
 		uint32_t k = part_of(s, nodes.node_id[i]);
 
@@ -229,7 +227,7 @@ static void find_step(const struct explain_split *s, uint64_t split_ms, struct e
 	static struct arb_status status;
 	const struct decision_status *d = &status.disk[0].decision;
 
-	for (struct node *n = w->node; n < w->node + w->count; n++) {
+	for (struct node *n = w->node; n < w->node + nodes.count; n++) {
 		if (!n->up)
 			continue;
 		arb_report(&n->arb, w->now_ms, &status);
@@ -258,13 +256,12 @@ bool explain_begin(const struct policy *p, const struct nodelist *list, const ui
 	world_size = offsetof(struct world, node) + nodes.count * sizeof(struct node);
 	memset(w, 0, world_size);
 	w->now_ms = START_MS;
-	w->count = nodes.count;
-	for (uint32_t i = 0; i < w->count; i++) {
+	for (uint32_t i = 0; i < nodes.count; i++) {
 		w->disk[i] = (struct slot){ .node_id = nodes.node_id[i], .cast = CAST_UNKNOWN };
 		(void)members_add(&all.part[0], nodes.node_id[i]);
 		start_node(i, weight[i], 0);
 	}
-	for (uint32_t i = 0; i < w->count; i++)
+	for (uint32_t i = 0; i < nodes.count; i++)
 		enter_ring(&w->node[i], FIRST_RING, &all.part[0]);
 	await_winner(&all, w->now_ms + patience_ms(), &r);
 	/* Give every node time to read that all have the vote. */
@@ -290,14 +287,14 @@ static void set_state(struct node *n, const struct explain_split *s)
 /* Power off the nodes that are not in `last`, and later the rest. Then boot all nodes. */
 static void power_cycle(const struct members *last)
 {
-	for (uint32_t i = 0; i < w->count; i++) {
+	for (uint32_t i = 0; i < nodes.count; i++) {
 		w->node[i].up = members_contain(last, nodes.node_id[i]);
 		if (w->node[i].up)
 			enter_ring(&w->node[i], FIRST_RING + 1, last);
 	}
 	run_for(patience_ms());
 	w->now_ms += patience_ms();
-	for (uint32_t i = 0; i < w->count; i++)
+	for (uint32_t i = 0; i < nodes.count; i++)
 		start_node(i, w->node[i].feed.weight, 1);
 }
 
@@ -309,7 +306,7 @@ void explain_run(const struct explain_split *s, struct explain_result *r)
 	memcpy(w, &whole, world_size);
 	if (s->last.count != 0)
 		power_cycle(&s->last);
-	for (uint32_t i = 0; i < w->count; i++)
+	for (uint32_t i = 0; i < nodes.count; i++)
 		set_state(&w->node[i], s);
 	/* Give every running node time to read the new states. */
 	if (s->last.count == 0 && s->unfit.count + s->unable.count != 0)
@@ -317,7 +314,7 @@ void explain_run(const struct explain_split *s, struct explain_result *r)
 	if (s->cut_off.count != 0)
 		run_for(patience_ms());
 	split_ms = w->now_ms;
-	for (uint32_t i = 0; i < w->count; i++) {
+	for (uint32_t i = 0; i < nodes.count; i++) {
 		uint32_t k = part_of(s, nodes.node_id[i]);
 
 		if (k == s->count)
@@ -340,7 +337,7 @@ void explain_run(const struct explain_split *s, struct explain_result *r)
 void explain_adopt(const struct health *h, const struct nodelist *list, uint32_t weight[NODES_MAX],
 		   struct explain_split *s)
 {
-	for (uint8_t k = slot_first(h->members); k < NODES_MAX; k = slot_next(h->members, k)) {
+	FOR_EACH_SLOT (k, h->members) {
 		const struct health_node *n = &h->node[k];
 
 		for (uint32_t i = 0; i < list->count; i++)
