@@ -148,15 +148,6 @@ void cluster_load(struct cluster_config *cfg)
 	}
 }
 
-/* returns: what the line assigns, without the opening quote; NULL unless it begins with key. */
-static const char *assigned(const char *line, const char *key)
-{
-	if (!text_starts_with(line, key))
-		return NULL;
-	line += strlen(key);
-	return line + (*line == '"' || *line == '\'');
-}
-
 bool cluster_read_sbd(struct cluster_config *cfg, const char *path)
 {
 	char line[512];
@@ -165,13 +156,15 @@ bool cluster_read_sbd(struct cluster_config *cfg, const char *path)
 	if (file == NULL)
 		return false;
 	while (fgets(line, sizeof(line), file) != NULL) {
-		const char *timeout = assigned(line, "SBD_WATCHDOG_TIMEOUT=");
-		const char *device = assigned(line, "SBD_DEVICE=");
+		const char *value = strchr(line, '=');
 
-		if (timeout != NULL)
-			cfg->sbd_watchdog_ms = (uint32_t)strtoul(timeout, NULL, 10) * 1000;
-		if (device != NULL)
-			cfg->sbd_disk = strchr("\"' \t\r\n", *device) == NULL; /* not empty */
+		if (value == NULL)
+			continue;
+		value += value[1] == '"' || value[1] == '\'' ? 2 : 1; /* skip an opening quote */
+		if (text_starts_with(line, "SBD_WATCHDOG_TIMEOUT="))
+			cfg->sbd_watchdog_ms = (uint32_t)strtoul(value, NULL, 10) * 1000;
+		if (text_starts_with(line, "SBD_DEVICE="))
+			cfg->sbd_disk = strchr("\"' \t\r\n", *value) == NULL; /* not empty */
 	}
 	(void)fclose(file);
 	return true;

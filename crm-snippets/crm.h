@@ -117,8 +117,10 @@ struct findings {
 };
 
 /* Add a finding with its reason. in: xml_id, of the element at fault, or NULL. */
-void finding_add(struct findings *all, enum severity severity, const char *xml_id,
-		 const char *format, ...) __attribute__((format(printf, 4, 5)));
+#define finding_add(all, severity, xml_id, ...)                                                    \
+	finding_append(all, severity, xml_id, text_line(__VA_ARGS__))
+void finding_append(struct findings *all, enum severity severity, const char *xml_id,
+		    const char *reason);
 struct finding *finding_last(const struct findings *all);
 /* Add the id of an element at fault to the last finding. NULL and duplicates are ignored. */
 void finding_add_id(struct findings *all, const char *xml_id);

@@ -12,18 +12,13 @@ struct finding *finding_last(const struct findings *all)
 	return &all->finding[all->count - 1];
 }
 
-void finding_add(struct findings *all, enum severity severity, const char *xml_id,
-		 const char *format, ...)
+void finding_append(struct findings *all, enum severity severity, const char *xml_id,
+		    const char *reason)
 {
-	struct finding *f = ARRAY_APPEND(all->finding, all->count);
-	va_list ap;
-
-	f->rule = all->rule;
-	f->severity = severity;
+	*ARRAY_APPEND(all->finding, all->count) = (struct finding){ .rule = all->rule,
+								    .severity = severity,
+								    .reason = reason };
 	finding_add_id(all, xml_id);
-	va_start(ap, format);
-	f->reason = text_keep_line(g_strdup_vprintf(format, ap));
-	va_end(ap);
 }
 
 void finding_add_id(struct findings *all, const char *xml_id)

@@ -33,7 +33,7 @@ const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc)
 
 void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct findings *out)
 {
-	const char *id = cibxml_id(rsc), *only = only_node(cfg, rsc), *other = only, *more = "";
+	const char *id = cibxml_id(rsc), *only = only_node(cfg, rsc), *other, *more = "";
 	const struct finding *x;
 
 	if (only == NULL || !cluster_is_service(cfg, rsc))
@@ -42,9 +42,7 @@ void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct fin
 		    only);
 	scores_add_ids(cfg, rsc, true, out);
 	x = finding_last(out);
-	for (size_t i = 0; i < cfg->node_count && other == only; i++)
-		if (!cluster_same_name(cfg->node[i].name, only))
-			other = cfg->node[i].name;
+	other = cfg->node[cluster_same_name(cfg->node[0].name, only) ? 1 : 0].name;
 	if (x->id_count != 0) {
 		finding_remedy(out, "remove the constraints that ban the other nodes, or give "
 				    "them a score of 0 or more");

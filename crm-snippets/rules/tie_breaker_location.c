@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* In a split into equal halves, the tie-breaker's half wins. A healthy service that prefers the
  * other half is interrupted. */
-#include <stdlib.h>
-#include <string.h>
-
 #include "crm-snippets/rules/rules.h"
 
 /* How a service's preferences compare with the tie-breaker's. */
@@ -19,7 +16,7 @@ static bool find_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c
 	struct score_list list = scores_of(cfg, rsc, cluster_is_promotable(cfg, rsc));
 	int *score;
 
-	memset(c, 0, sizeof(*c));
+	*c = (struct clash){ .liked = NULL };
 	if (cfg->workload && workload_follows(cfg, rsc))
 		return false;
 	score = g_new(int, cfg->node_count);
@@ -40,7 +37,7 @@ static bool find_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c
 			*c = (struct clash){ c->follows, &cfg->node[a], &cfg->node[b], like, win };
 		}
 	}
-	free(score);
+	g_free(score);
 	return c->liked != NULL;
 }
 
