@@ -86,9 +86,9 @@ struct disk_ring {
  * returns: RC_OK | RC_GONE: the membership is unknown. */
 RC_MUST_CHECK enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
 
-/* Detect what libblkid does not know: blocks of a quorum disk in disk_now, and an sbd device. */
+/* Detect in disk_now what libblkid does not know: blocks of a quorum disk, and an sbd device. */
 bool disk_content_remains(void);
-bool disk_content_sbd(const uint8_t *disk);
+bool disk_content_sbd(void);
 /* returns: the byte offset of one copy of a slot. It is the same in every valid header. */
 size_t disk_slot_at(uint32_t slot_index, uint32_t copy);
 

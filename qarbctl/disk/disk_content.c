@@ -17,9 +17,9 @@ bool disk_content_remains(void)
 	return false;
 }
 
-bool disk_content_sbd(const uint8_t *disk)
+bool disk_content_sbd(void)
 {
-	return memcmp(disk, "SBD_SBD_", 8) == 0;
+	return memcmp(disk_now, "SBD_SBD_", 8) == 0;
 }
 
 size_t disk_slot_at(uint32_t slot_index, uint32_t copy)

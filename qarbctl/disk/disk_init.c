@@ -264,7 +264,7 @@ static void check_content(struct init *i)
 	if (rc == RC_BUSY)
 		disk_fail(COMMAND_UNSAFE, "holds %s%s", what, i->hint);
 	/* libblkid knows neither sbd nor applications that keep their data on the bare device. */
-	if (disk_content_sbd(disk_now))
+	if (disk_content_sbd())
 		disk_fail(COMMAND_UNSAFE, "holds an sbd device%s", i->hint);
 	for (size_t at = 0; at < blank_size; at++)
 		if (disk_now[at] != 0)
@@ -323,27 +323,26 @@ static void disk_replace(const char *device, const struct disk_header *h)
 
 static void write_disk(const struct init *i, const struct config *c)
 {
-	struct disk_header header = { .version = HEADWIRE_VERSION,
-				      .version_oldest = HEADWIRE_VERSION,
-				      .block_size = HEADWIRE_BLOCK_SIZE,
-				      .slot_offset = HEADWIRE_SLOT_OFFSET,
-				      .created_s = (uint64_t)time(NULL),
-				      .lab = i->lab,
-				      .facts = { .slot_count = NODES_MAX,
-						 .timings = timing_of(&c->policy),
-						 .map.count = c->nodes.count } };
-	struct disk_header *h = &header;
-	unsigned long long takeover_ms = timing_takeover_ms(&h->facts.timings);
+	struct disk_header h = { .version = HEADWIRE_VERSION,
+				 .version_oldest = HEADWIRE_VERSION,
+				 .block_size = HEADWIRE_BLOCK_SIZE,
+				 .slot_offset = HEADWIRE_SLOT_OFFSET,
+				 .created_s = (uint64_t)time(NULL),
+				 .lab = i->lab,
+				 .facts = { .slot_count = NODES_MAX,
+					    .timings = timing_of(&c->policy),
+					    .map.count = c->nodes.count } };
+	unsigned long long takeover_ms = timing_takeover_ms(&h.facts.timings);
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 
-	(void)snprintf(h->label, sizeof(h->label), "%s", i->label);
-	(void)snprintf(h->cluster_name, sizeof(h->cluster_name), "%s", i->cluster);
-	memcpy(h->facts.map.node_id, c->nodes.node_id, sizeof(c->nodes.node_id));
-	if (getrandom(h->facts.uuid, UUID_SIZE, 0) != UUID_SIZE)
+	(void)snprintf(h.label, sizeof(h.label), "%s", i->label);
+	(void)snprintf(h.cluster_name, sizeof(h.cluster_name), "%s", i->cluster);
+	memcpy(h.facts.map.node_id, c->nodes.node_id, sizeof(c->nodes.node_id));
+	if (getrandom(h.facts.uuid, UUID_SIZE, 0) != UUID_SIZE)
 		disk_fail(COMMAND_FAILED, "cannot get random numbers for the UUID");
 	/* Version 4, variant 1: a random UUID. */
-	h->facts.uuid[6] = (uint8_t)((h->facts.uuid[6] & 0x0f) | 0x40);
-	h->facts.uuid[8] = (uint8_t)((h->facts.uuid[8] & 0x3f) | 0x80);
+	h.facts.uuid[6] = (uint8_t)((h.facts.uuid[6] & 0x0f) | 0x40);
+	h.facts.uuid[8] = (uint8_t)((h.facts.uuid[8] & 0x3f) | 0x80);
 
 	errno = EIO;
 	if (i->force && !i->facts.witness &&
@@ -351,7 +350,7 @@ static void write_disk(const struct init *i, const struct config *c)
 		disk_fail(COMMAND_FAILED, "the old signatures on it could not be removed: %s",
 			  strerror(errno));
 	disk_require(blkdev_open_new(disk_device.path, i->force, &disk_device.fd));
-	write_image(h);
+	write_image(&h);
 	disk_close();
 	/* The other nodes use the header's timings for a node until it has published its own. */
 	if (i->default_timings)
@@ -360,11 +359,11 @@ static void write_disk(const struct init *i, const struct config *c)
 			"defaults a node that starts first waits %llu.%llu s for the others "
 			"(give --config)",
 			i->config, takeover_ms / 1000, takeover_ms % 1000 / 100);
-	headwire_uuid_text(h->facts.uuid, uuid);
+	headwire_uuid_text(h.facts.uuid, uuid);
 	(void)printf("%s: quorum disk '%s' of cluster '%s', %u nodes, uuid %s\n", disk_device.path,
-		     h->label, h->cluster_name, h->facts.map.count, uuid);
+		     h.label, h.cluster_name, h.facts.map.count, uuid);
 	if (!i->facts.regular && !i->facts.witness)
-		disk_replace(disk_device.path, h);
+		disk_replace(disk_device.path, &h);
 }
 
 static void inspect(struct init *i)

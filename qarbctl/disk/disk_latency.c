@@ -130,7 +130,7 @@ static void check_slots(const struct probe *p, uint64_t size)
 	memset(disk_now, 0, HEADWIRE_DISK_SIZE);
 	disk_read(disk_now, (size_t)min_u64(size / BLOCK * BLOCK, HEADWIRE_DISK_SIZE), 0);
 	remains = disk_content_remains();
-	if (remains || disk_content_sbd(disk_now))
+	if (remains || disk_content_sbd())
 		disk_fail(COMMAND_UNSAFE,
 			  "--scratch %" PRIu64 " is within %s: the offset must be at least %d",
 			  p->scratch,

@@ -36,17 +36,15 @@ static struct config check_config;
 /* Read the timeout of sbd from the header of its disk, a big-endian number. */
 static bool check_ask_sbd(const char *device, uint32_t *seconds)
 {
-	uint8_t *head = blkdev_buffer(BLKDEV_ALIGN);
-	bool known = false;
+	bool known;
 	int fd;
 
-	if (head != NULL && blkdev_open_reading(device, &fd) == RC_OK) {
-		known = blkdev_read(fd, head, BLKDEV_ALIGN, 0) == RC_OK && disk_content_sbd(head);
-		blkdev_close(fd);
-	}
+	if (blkdev_open_reading(device, &fd) != RC_OK)
+		return false;
+	known = blkdev_read(fd, disk_now, BLKDEV_ALIGN, 0) == RC_OK && disk_content_sbd();
+	blkdev_close(fd);
 	if (known)
-		*seconds = __builtin_bswap32(bytes_load_u32(head + 16));
-	free(head);
+		*seconds = __builtin_bswap32(bytes_load_u32(disk_now + 16));
 	return known;
 }
 
