@@ -3,7 +3,6 @@
 #ifndef QARB_FENCE_BRIDGE_CLUSTER_STATE_H
 #define QARB_FENCE_BRIDGE_CLUSTER_STATE_H
 
-#include "model/limits.h"
 #include "model/node.h"
 #include "fence-bridge/cibxml.h"
 

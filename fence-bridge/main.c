@@ -20,7 +20,6 @@
 
 #include "base/mutant.h"
 #include "cli/command.h"
-#include "fence-bridge/bridge.h"
 #include "fence-bridge/qarbd_link.h"
 #include "fence-bridge/fencer.h"
 #include "model/status.h"

@@ -6,8 +6,6 @@
 #ifndef QARBCTL_TIMELINE_TIMELINE_H
 #define QARBCTL_TIMELINE_TIMELINE_H
 
-#include "model/log_event.h"
-#include "model/vote.h"
 #include "qarbctl/shared/ctl.h"
 #include "wire/logline.h"
 
