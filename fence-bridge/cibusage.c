@@ -269,6 +269,7 @@ void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib)
 
 	memset(c, 0, sizeof(*c));
 	c->configuration = cibxml_child(cib, "configuration");
+	c->properties = cibxml_child(c->configuration, "crm_config");
 	c->status = cibxml_child(cib, "status");
 	c->ids = cibxml_index(c->configuration);
 	for (CIBXML_EACH(node, cibxml_child(c->configuration, "nodes"), "node"))
@@ -286,5 +287,4 @@ void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib)
 void cibusage_close(struct cibusage_cluster *c)
 {
 	xmlHashFree(c->ids, NULL);
-	c->ids = NULL;
 }

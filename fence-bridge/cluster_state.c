@@ -12,7 +12,6 @@ static const char *cluster_state_property(const xmlNode *crm_config, const char 
 
 struct cibnode_xml {
 	const struct cibusage_cluster *c;
-	const xmlNode *properties;
 	const xmlNode *node, *transient; /* the parents of its permanent and transient attributes */
 	/* Rules are not evaluated. For an eviction they count as true, so that a set with a rule
 	 * can still protect the node. For the ranking, sets with a rule are ignored. */
@@ -21,7 +20,7 @@ struct cibnode_xml {
 
 static const char *cibnode_property(const struct cibnode_xml *a, const char *name)
 {
-	return cibxml_setting(a->c->ids, a->properties, "cluster_property_set", name);
+	return cibxml_setting(a->c->ids, a->c->properties, "cluster_property_set", name);
 }
 
 static const char *cibnode_lookup(const struct cibnode_xml *a, const xmlNode *owner,
@@ -43,7 +42,7 @@ static const char *cibnode_attribute(const struct cibnode_xml *a, const char *na
 static bool cibnode_in_maintenance(const struct cibnode_xml *a)
 {
 	return cibvalue_truth(cibnode_attribute(a, "maintenance")) == 1 ||
-	       cibvalue_truth(cluster_state_property(a->properties, "maintenance-mode")) == 1;
+	       cibvalue_truth(cluster_state_property(a->c->properties, "maintenance-mode")) == 1;
 }
 
 static int cibnode_health_score(const struct cibnode_xml *a, const char *strategy,
@@ -108,8 +107,7 @@ static enum unable cibnode_reason(const struct cibnode_xml *a, const struct cibu
 
 struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlNode *node)
 {
-	struct cibnode_xml a = { c, cibxml_child(c->configuration, "crm_config"), node, NULL,
-				 false };
+	struct cibnode_xml a = { .c = c, .node = node };
 	const xmlNode *state = cibxml_child(c->status, "node_state");
 	struct node_serving s = { .phase = CIBNODE_UNJOINED };
 	struct cibusage load;
@@ -134,8 +132,7 @@ struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlN
 /* Read everything about a node that has a uname. out: out, which the caller has zeroed. */
 static void cibnode_read(const struct cibusage_cluster *c, const xmlNode *node, struct cibnode *out)
 {
-	struct cibnode_xml a = { c, cibxml_child(c->configuration, "crm_config"), node, NULL,
-				 true };
+	struct cibnode_xml a = { .c = c, .node = node, .assume_rules = true };
 
 	(void)snprintf(out->name, sizeof(out->name), "%s", cibxml_attribute(node, "uname"));
 	out->node_id = (uint32_t)cibvalue_number(cibxml_id(node), 0);

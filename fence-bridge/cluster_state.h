@@ -60,7 +60,7 @@ const struct cibnode *cluster_state_find(const struct cluster_state *f, const ch
 /* Data that is the same for all nodes. Its pointers point into the CIB. */
 struct cibusage_cluster {
 	xmlHashTable *ids;
-	const xmlNode *configuration, *status;
+	const xmlNode *configuration, *properties, *status;
 	int node_count;
 	bool priorities; /* a service has a positive priority */
 	bool unmanaged;	 /* some service would keep running if Pacemaker stopped */
