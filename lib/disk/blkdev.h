@@ -18,6 +18,7 @@
 enum {
 	BLKDEV_ALIGN = 4096, /* alignment of buffers, offsets and sizes */
 	BLKDEV_PATH_SIZE = 256,
+	BLKDEV_SILENT_MS = 3000, /* a search waits this long for a device */
 };
 
 /* The kind of filesystem that holds a regular file. */
@@ -83,11 +84,12 @@ struct blkdev_seen {
 	const char *path;
 	/* All paths to one device have the same WWID. It is empty if the device has none. */
 	const char *wwid;
-	const struct disk_header *header;
+	const struct disk_header *header; /* NULL: the device has not answered in time */
 };
 
 /* Scan all block devices that are large enough and are not part of another device (multipath).
- * `see` is called for each one with a valid header.
+ * `see` is called for each one that has a valid header or does not answer. The child processes that
+ * read the devices are not waited for.
  * in: root, a prefix for /sys and /dev: "" except in tests. */
 typedef void blkdev_see(void *context, const struct blkdev_seen *d);
 void blkdev_scan(const char *root, blkdev_see *see, void *context);
@@ -97,14 +99,17 @@ void blkdev_scan(const char *root, blkdev_see *see, void *context);
 struct blkdev_known {
 	bool used; /* this node has used a disk of this label before */
 	uint8_t uuid[UUID_SIZE];
+	char device[BLKDEV_PATH_SIZE]; /* where that disk was, or empty */
 	uint64_t named; /* blkdev_short_uuid() of the disk that another node uses; 0: not known */
 };
 
 /* Find a disk by its label. Take the disk that this node has used before, otherwise the disk that
  * another node uses, otherwise the only disk with this label. All paths to one device count as one
- * disk. A copy of it, such as a snapshot, is another disk.
+ * disk. A copy of it, such as a snapshot, is another disk. If the used disk is still where it was,
+ * no other device is read.
  * in: root, as above; known.
- * out: path of the device whose header has this label, size bytes.
+ * out: path of the device whose header has this label, size bytes; other, unless RC_BUSY: a
+ * device that did not answer, or empty.
  * returns: RC_OK | RC_NOTFOUND | RC_BUSY: two disks have the label, and the second one is in
  * `other` | RC_BADUUID: the label was found, but not on the disk that was used before. */
 RC_MUST_CHECK enum rc blkdev_find_label(const char *root, const char *label,
@@ -114,15 +119,12 @@ RC_MUST_CHECK enum rc blkdev_find_label(const char *root, const char *label,
 /* returns: the first 8 bytes of a UUID as a number that is never 0. */
 uint64_t blkdev_short_uuid(const uint8_t uuid[UUID_SIZE]);
 
-/* The UUID of the disk that had this label when this node last used it, from a file in the state
- * directory.
- * in: dir, NULL except in tests.
- * returns: RC_OK | RC_NOTFOUND: none is recorded for this cluster. */
-RC_MUST_CHECK enum rc blkdev_recall(const char *dir, const char *label, const char *cluster_name,
-				    uint8_t uuid[UUID_SIZE]);
-/* Record the UUID for blkdev_recall(). returns: RC_OK | RC_IO: the record is unchanged. */
+/* The disk that had this label when this node last used it, from files in the state directory.
+ * in: dir, NULL except in tests.  returns: `used` is false if none is recorded for this cluster. */
+struct blkdev_known blkdev_recall(const char *dir, const char *label, const char *cluster_name);
+/* Record the disk for blkdev_recall(). returns: RC_OK | RC_IO: the UUID is unchanged. */
 RC_MUST_CHECK enum rc blkdev_remember(const char *dir, const char *label, const char *cluster_name,
-				      const uint8_t uuid[UUID_SIZE]);
+				      const uint8_t uuid[UUID_SIZE], const char *device);
 
 /* blkstack.c: finds out what a block device is built on. All nodes must see the same data on a
  * quorum disk, and the disk must not need quorum itself. Some stacked drivers violate this. */

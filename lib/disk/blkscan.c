@@ -1,33 +1,42 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Searches the block devices of this node for quorum disks. See blkdev.h. */
 #include <dirent.h>
+#include <fcntl.h>
 #include <glob.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/util.h"
 #include "disk/blkdev.h"
+#include "sys/child.h"
+#include "sys/clock.h"
 #include "sys/smallfile.h"
 
 #define SYS_BLOCK "/sys/class/block"
 
 /* Fits the longest WWID that the kernel reports. A longer one is ignored. */
 enum { BLKDEV_WWID_SIZE = 300 };
+enum { SCAN_READER_MS = 50 }; /* between the starts of two readers */
 
 /* Replace the path of a block device by its most stable name in /dev/disk/by-id, if it has one. The
  * device-mapper UUID comes first, because it names a multipath device as a whole. */
-static void use_stable_name(uint64_t dev, char path[BLKDEV_PATH_SIZE])
+static void use_stable_name(char path[BLKDEV_PATH_SIZE])
 {
 	glob_t names = { 0 };
+	struct stat device, st;
 
+	if (stat(path, &device) != 0 || !S_ISBLK(device.st_mode))
+		return;
 	(void)glob("/dev/disk/by-id/{dm-uuid-,wwn-,nvme-eui.,scsi-,}*", GLOB_BRACE, NULL, &names);
 	for (size_t i = 0; i < names.gl_pathc; i++) {
-		struct stat st;
-
-		if (stat(names.gl_pathv[i], &st) == 0 && S_ISBLK(st.st_mode) && st.st_rdev == dev) {
+		if (stat(names.gl_pathv[i], &st) == 0 && S_ISBLK(st.st_mode) &&
+		    st.st_rdev == device.st_rdev) {
 			(void)snprintf(path, BLKDEV_PATH_SIZE, "%s", names.gl_pathv[i]);
 			break;
 		}
@@ -84,54 +93,128 @@ static bool sys_held(const char *root, const char *name)
 	return held;
 }
 
-static void scan_one(const char *root, const char *name, blkdev_see *see, void *context)
+/* out: path.  returns: whether this block device could be a quorum disk. */
+static bool is_candidate(const char *root, const char *name, char path[BLKDEV_PATH_SIZE])
 {
-	struct disk_header h;
-	struct blkdev_facts facts;
-	char path[BLKDEV_PATH_SIZE];
-	char wwid[BLKDEV_WWID_SIZE];
-	struct blkdev_seen seen = { path, wwid, &h };
-	size_t before = strlen(root) + sizeof("/dev/") - 1;
-	enum rc rc;
-	int fd;
+	char sectors[BLKDEV_WWID_SIZE];
 
-	if ((size_t)snprintf(path, sizeof(path), "%s/dev/%s", root, name) >= sizeof(path))
-		return;
+	if ((size_t)snprintf(path, BLKDEV_PATH_SIZE, "%s/dev/%s", root, name) >= BLKDEV_PATH_SIZE)
+		return false;
 	/* The kernel writes ! for a / inside a device's name. */
-	for (char *p = path + before; *p; p++) {
-		if (*p == '!')
-			*p = '/';
-	}
-	sys_line(root, name, "size", wwid);
-	if (strtoull(wwid, NULL, 10) * 512 < HEADWIRE_DISK_SIZE || sys_held(root, name) ||
-	    blkdev_open_reading(path, &fd) != RC_OK)
-		return;
-	rc = blkdev_inspect(fd, &facts);
-	if (rc == RC_OK)
-		rc = blkdev_read_header(fd, &h);
-	(void)close(fd);
-	if (rc != RC_OK && rc != RC_PARTIAL)
-		return;
-	sys_wwid(root, name, wwid);
-	if (!facts.regular)
-		use_stable_name(facts.dev, path);
-	see(context, &seen);
+	for (char *p = path + strlen(root); (p = strchr(p, '!')) != NULL;)
+		*p = '/';
+	sys_line(root, name, "size", sectors);
+	return strtoull(sectors, NULL, 10) * 512 >= HEADWIRE_DISK_SIZE && !sys_held(root, name);
 }
 
-void blkdev_scan(const char *root, blkdev_see *see, void *context)
+/* A read from a dead device cannot be interrupted, so child processes read the headers. This is the
+ * memory that they share with their parent. */
+struct scan {
+	_Atomic int count, taken, done;
+	struct probe {
+		char name[NAME_SIZE];
+		char path[BLKDEV_PATH_SIZE];
+		struct disk_header header;
+		_Atomic enum { PROBE_SILENT, PROBE_OTHER, PROBE_FOUND } result;
+	} probe[];
+};
+
+/* Lock the device first. However often it is searched, only one reader then hangs in it. */
+static bool probe_read(struct probe *p, int lock_fd)
 {
-	char path[BLKDEV_PATH_SIZE];
+	struct stat st;
+	enum rc rc = RC_NOTFOUND;
+	int fd;
+
+	if (stat(p->path, &st) != 0)
+		return false;
+	(void)lseek(lock_fd, (off_t)(st.st_ino & INT32_MAX), SEEK_SET);
+	(void)!lockf(lock_fd, F_LOCK, 1);
+	if (blkdev_open_reading(p->path, &fd) == RC_OK) {
+		rc = blkdev_read_header(fd, &p->header);
+		(void)close(fd);
+	}
+	(void)!lockf(lock_fd, F_ULOCK, 1);
+	return rc == RC_OK || rc == RC_PARTIAL;
+}
+
+static _Noreturn void scan_run_reader(struct scan *s)
+{
+	int lock_fd;
+
+	/* A reader that hangs must hold neither the daemon's lock nor the caller's output. */
+	child_close_from(0);
+	(void)prctl(PR_SET_NAME, "qarb-search");
+	lock_fd = open("/run/qarb/search.lock", O_RDWR | O_CREAT | O_NOFOLLOW, 0600);
+	for (int i; (i = s->taken++) < s->count; s->done++) {
+		(void)alarm(BLKDEV_SILENT_MS / 1000 + 1);
+		s->probe[i].result = probe_read(&s->probe[i], lock_fd) ? PROBE_FOUND : PROBE_OTHER;
+	}
+	_exit(0);
+}
+
+/* Add readers while devices remain, because the earlier readers may hang. */
+static void scan_read(struct scan *s)
+{
+	uint64_t next_ms = 0;
+
+	while (s->done < s->count) {
+		if (s->taken < s->count && clock_now_ms() >= next_ms) {
+			pid_t pid = fork();
+
+			if (pid == 0)
+				scan_run_reader(s);
+			if (pid < 0)
+				return;
+			next_ms = clock_now_ms() + SCAN_READER_MS;
+		} else if (s->taken >= s->count && clock_now_ms() >= next_ms + BLKDEV_SILENT_MS) {
+			return;
+		}
+		clock_sleep_ms(1);
+	}
+}
+
+/* in: only, the kernel's name of the one device to read, or NULL for all. */
+static void scan_devices(const char *root, const char *only, blkdev_see *see, void *context)
+{
+	char path[BLKDEV_PATH_SIZE], wwid[BLKDEV_WWID_SIZE];
 	struct dirent **entry = NULL;
+	struct scan *s;
+	size_t size;
 	int count;
 
 	(void)snprintf(path, sizeof(path), "%s" SYS_BLOCK, root);
 	count = scandir(path, &entry, NULL, versionsort);
-	for (int i = 0; i < count; i++) {
-		if (entry[i]->d_name[0] != '.')
-			scan_one(root, entry[i]->d_name, see, context);
-		free(entry[i]);
+	size = sizeof(*s) + (size_t)(count + 1) * sizeof(s->probe[0]);
+	s = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	for (int i = 0; i < count; free(entry[i++])) {
+		const char *name = entry[i]->d_name;
+
+		if (s != MAP_FAILED && (only == NULL || strcmp(name, only) == 0) &&
+		    is_candidate(root, name, s->probe[s->count].path))
+			(void)snprintf(s->probe[s->count++].name, NAME_SIZE, "%.63s", name);
 	}
 	free(entry);
+	if (s == MAP_FAILED)
+		return;
+	scan_read(s);
+	for (const struct probe *p = s->probe; p < s->probe + s->count; p++) {
+		struct blkdev_seen seen = { path, wwid,
+					    p->result == PROBE_FOUND ? &p->header : NULL };
+
+		if (p->result == PROBE_OTHER)
+			continue;
+		sys_wwid(root, p->name, wwid);
+		memcpy(path, p->path, sizeof(path));
+		use_stable_name(path);
+		see(context, &seen);
+	}
+	(void)munmap(s, size);
+}
+
+void blkdev_scan(const char *root, blkdev_see *see, void *context)
+{
+	scan_devices(root, NULL, see, context);
 }
 
 /* Preference among disks that have the right label; higher is better. */
@@ -159,11 +242,20 @@ static enum label_rank label_rank_of(const struct blkdev_known *known, const uin
 static void match_label(void *context, const struct blkdev_seen *d)
 {
 	struct label_search *s = context;
-	const uint8_t *uuid = d->header->facts.uuid;
-	enum label_rank rank = label_rank_of(s->known, uuid);
+	const uint8_t *uuid;
+	enum label_rank rank;
 
+	if (d->header == NULL) {
+		if (s->rc != RC_BUSY)
+			(void)snprintf(s->other, s->size, "%s", d->path);
+		return;
+	}
+	uuid = d->header->facts.uuid;
+	rank = label_rank_of(s->known, uuid);
 	if (strcmp(d->header->label, s->label) != 0 || rank < s->rank)
 		return;
+	if (rank > s->rank && s->rc == RC_BUSY)
+		s->other[0] = 0;
 	if (rank > s->rank)
 		s->rc = RC_NOTFOUND;
 	s->rank = rank;
@@ -191,7 +283,16 @@ enum rc blkdev_find_label(const char *root, const char *label, const struct blkd
 				  .other = other,
 				  .size = size,
 				  .rc = RC_NOTFOUND };
+	struct label_search first = s;
+	char real[PATH_MAX];
 
+	other[0] = 0;
+	/* Only a stable name will do: after a reboot, /dev/sdc may be a snapshot of the disk. */
+	if (strstr(known->device, "/dev/disk/by-id/") != NULL && realpath(known->device, real)) {
+		scan_devices(root, strrchr(real, '/') + 1, match_label, &first);
+		if (first.rc == RC_OK && first.rank == LABEL_USED)
+			return RC_OK;
+	}
 	blkdev_scan(root, match_label, &s);
 	if (known->used && s.rank == LABEL_ALONE && s.rc != RC_NOTFOUND)
 		return RC_BADUUID;

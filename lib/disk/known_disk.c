@@ -18,9 +18,10 @@ uint64_t blkdev_short_uuid(const uint8_t uuid[UUID_SIZE])
 }
 
 /* Every valid label is safe in a file name (headwire_label_allowed()). */
-static void record_name(const char *label, char name[NAME_SIZE + 8])
+static const char *record_name(const char *kind, const char *label, char name[NAME_SIZE + 8])
 {
-	(void)snprintf(name, NAME_SIZE + 8, "disk-%s", label);
+	(void)snprintf(name, NAME_SIZE + 8, "%s-%s", kind, label);
+	return name;
 }
 
 static void record_line(const uint8_t *uuid, const char *cluster_name, char line[RECORD_SIZE])
@@ -29,30 +30,36 @@ static void record_line(const uint8_t *uuid, const char *cluster_name, char line
 	(void)snprintf(strchr(line, 0), NAME_SIZE + 1, " %s", cluster_name);
 }
 
-enum rc blkdev_recall(const char *dir, const char *label, const char *cluster_name,
-		      uint8_t uuid[UUID_SIZE])
+struct blkdev_known blkdev_recall(const char *dir, const char *label, const char *cluster_name)
 {
 	char name[NAME_SIZE + 8], expected[RECORD_SIZE], line[RECORD_SIZE] = "";
+	struct blkdev_known known = { 0 };
 	const char *at = line;
 
-	record_name(label, name);
-	if (statefile_read(dir != NULL ? dir : STATE_DIR, name, line, sizeof(line)) != RC_OK)
-		return RC_NOTFOUND;
+	dir = dir != NULL ? dir : STATE_DIR;
+	if (statefile_read(dir, record_name("disk", label, name), line, sizeof(line)) != RC_OK)
+		return known;
 	for (uint32_t i = 0; i < UUID_SIZE; i++, at += 2) {
 		at += *at == '-';
-		uuid[i] = (uint8_t)strtoul((const char[]){ at[0], at[1], 0 }, NULL, 16);
+		known.uuid[i] = (uint8_t)strtoul((const char[]){ at[0], at[1], 0 }, NULL, 16);
 	}
 	/* Ignore a damaged record, and one from when this node belonged to another cluster. */
-	record_line(uuid, cluster_name, expected);
-	return strcmp(line, expected) == 0 ? RC_OK : RC_NOTFOUND;
+	record_line(known.uuid, cluster_name, expected);
+	known.used = strcmp(line, expected) == 0;
+	if (!known.used || statefile_read(dir, record_name("device", label, name), known.device,
+					  sizeof(known.device)) != RC_OK)
+		known.device[0] = 0;
+	return known;
 }
 
 enum rc blkdev_remember(const char *dir, const char *label, const char *cluster_name,
-			const uint8_t uuid[UUID_SIZE])
+			const uint8_t uuid[UUID_SIZE], const char *device)
 {
 	char name[NAME_SIZE + 8], line[RECORD_SIZE];
 
-	record_name(label, name);
+	dir = dir != NULL ? dir : STATE_DIR;
+	/* The device is only a hint. It has its own file, so that release 0.2.0 reads the other. */
+	(void)!statefile_write(dir, record_name("device", label, name), device);
 	record_line(uuid, cluster_name, line);
-	return statefile_write(dir != NULL ? dir : STATE_DIR, name, line);
+	return statefile_write(dir, record_name("disk", label, name), line);
 }

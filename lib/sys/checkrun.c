@@ -16,14 +16,14 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "sys/child.h"
 #include "sys/clock.h"
 
 enum {
 	CHECKRUN_FD = 3, /* the runner process writes the outcome here */
 	CHECKRUN_READ_SIZE = 16384,
 	CHECKRUN_STACK = 8 * 1024 * 1024,
-	CHECKRUN_OLD_FILES = 1024, /* descriptors to close if there is no close_range() */
-	CHECKRUN_KILL_MS = 10,	   /* first pause between attempts to kill descendants */
+	CHECKRUN_KILL_MS = 10, /* first pause between attempts to kill descendants */
 	CHECKRUN_KILL_MAX_MS = 1000,
 };
 
@@ -281,16 +281,6 @@ static _Noreturn void checkrun_run(const struct check_config *c, const char *con
 
 /* ---- the parent ---- */
 
-static void checkrun_close_rest(void)
-{
-#ifdef SYS_close_range
-	if (syscall(SYS_close_range, CHECKRUN_FD + 1, ~0U, 0) == 0)
-		return;
-#endif
-	for (int fd = CHECKRUN_FD + 1; fd < CHECKRUN_OLD_FILES; fd++)
-		(void)close(fd);
-}
-
 bool checkrun_start(const struct check_config *c, const char *const *extra_env, struct checkrun *r)
 {
 	int ends[2];
@@ -304,7 +294,7 @@ bool checkrun_start(const struct check_config *c, const char *const *extra_env, 
 		 * lock file. */
 		if (ends[1] != CHECKRUN_FD)
 			(void)dup3(ends[1], CHECKRUN_FD, O_CLOEXEC);
-		checkrun_close_rest();
+		child_close_from(CHECKRUN_FD + 1);
 		checkrun_run(c, extra_env);
 	}
 	(void)close(ends[1]);

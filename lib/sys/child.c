@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/prctl.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -173,4 +174,14 @@ int child_run(const char *const argv[], const struct child_options *o, char **ou
 		(void)close(c.fd);
 	errno = error;
 	return code;
+}
+
+void child_close_from(int first)
+{
+#ifdef SYS_close_range
+	if (syscall(SYS_close_range, first, ~0U, 0) == 0)
+		return;
+#endif
+	for (int fd = first; fd < FD_SETSIZE; fd++)
+		(void)close(fd);
 }

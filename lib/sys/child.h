@@ -38,4 +38,7 @@ enum {
  * returns: the exit status, 128 plus the number of a fatal signal, or one of the codes above. */
 int child_run(const char *const argv[], const struct child_options *o, char **output);
 
+/* Close this descriptor and all higher ones, as a child does after a fork. */
+void child_close_from(int first);
+
 #endif

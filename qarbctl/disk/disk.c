@@ -179,14 +179,14 @@ int disk_target(const char *config, const char *word, const char *cluster)
 enum rc disk_locate(const struct config *c, uint32_t arbiter, char path[BLKDEV_PATH_SIZE])
 {
 	const struct arbiter_config *a = &c->arbiter[arbiter];
-	struct blkdev_known known = { 0 };
+	struct blkdev_known known;
 	char other[BLKDEV_PATH_SIZE];
 
 	blknet_use_config(c);
 	(void)snprintf(path, BLKDEV_PATH_SIZE, "%s", a->device);
 	if (a->label[0] == 0)
 		return RC_OK;
-	known.used = blkdev_recall(NULL, a->label, c->cluster_name, known.uuid) == RC_OK;
+	known = blkdev_recall(NULL, a->label, c->cluster_name);
 	return blkdev_find_label("", a->label, &known, path, other, BLKDEV_PATH_SIZE);
 }
 

@@ -304,18 +304,18 @@ static void write_image(const struct disk_header *h)
  * in: h, the header of the new disk. */
 static void disk_replace(const char *device, const struct disk_header *h)
 {
-	struct blkdev_known old = { .used = true };
+	struct blkdev_known old = blkdev_recall(NULL, h->label, h->cluster_name);
 	char path[BLKDEV_PATH_SIZE], other[BLKDEV_PATH_SIZE];
 	enum rc rc;
 
-	if (blkdev_recall(NULL, h->label, h->cluster_name, old.uuid) != RC_OK)
+	if (!old.used)
 		return;
 	rc = blkdev_find_label("", h->label, &old, path, other, sizeof(path));
 	if (rc == RC_OK || rc == RC_BUSY)
 		command_warn("%s: this node keeps using the old disk '%s', %s, which is still "
 			     "present; 'qarbctl disk accept %s' replaces it",
 			     device, h->label, path, device);
-	else if (blkdev_remember(NULL, h->label, h->cluster_name, h->facts.uuid) != RC_OK)
+	else if (blkdev_remember(NULL, h->label, h->cluster_name, h->facts.uuid, "") != RC_OK)
 		command_warn("%s: the state directory cannot be written (%s), so this node waits "
 			     "for the old disk '%s'",
 			     device, strerror(errno), h->label);
@@ -432,7 +432,7 @@ int disk_accept_main(int argc, char **argv)
 	if (c.cluster_name[0] != 0 && strcmp(c.cluster_name, h->cluster_name) != 0)
 		disk_fail(COMMAND_FAILED, "belongs to cluster '%s', but this node belongs to '%s'",
 			  h->cluster_name, c.cluster_name);
-	if (blkdev_remember(NULL, h->label, h->cluster_name, h->facts.uuid) != RC_OK)
+	if (blkdev_remember(NULL, h->label, h->cluster_name, h->facts.uuid, "") != RC_OK)
 		disk_fail(COMMAND_FAILED, "the state directory cannot be written: %s",
 			  strerror(errno));
 	(void)printf("%s: this node uses this disk for label '%s' now, uuid %s\n", argv[0],

@@ -19,6 +19,10 @@ static void print_disk(void *context, const struct blkdev_seen *d)
 	struct list *l = context;
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 
+	if (h == NULL) {
+		command_warn("%s does not answer, and is left out", d->path);
+		return;
+	}
 	headwire_uuid_text(h->facts.uuid, uuid);
 	if (l->output == FORM_JSON) {
 		emit_object(&l->json, NULL);

@@ -253,21 +253,24 @@ static void cluster_record_disks(struct cluster *c)
 {
 	for (uint32_t i = 0; i < c->now.policy.arbiter_count; i++) {
 		const char *label = c->now.arbiter[i].label;
-		uint8_t before[UUID_SIZE];
+		struct blkdev_known before;
 		struct shm_disk disk;
-		bool known;
+		bool same;
 
 		if (label[0] == 0 || clock_now_ms() < c->record_again_ms ||
 		    !LATEST_TAKE(&c->m->diskio[i].disk, c->disk_count[i], &disk) || !disk.open)
 			continue;
-		known = blkdev_recall(NULL, label, c->now.cluster_name, before) == RC_OK;
-		if (known && memcmp(before, disk.facts.uuid, UUID_SIZE) == 0)
+		before = blkdev_recall(NULL, label, c->now.cluster_name);
+		same = before.used && memcmp(before.uuid, disk.facts.uuid, UUID_SIZE) == 0;
+		if (same && strcmp(before.device, disk.path) == 0)
 			continue;
-		if (known && c->record_again_ms == 0)
+		if (before.used && !same && c->record_again_ms == 0)
 			log_notice("arbiter=%s label=%s: this node switches to the new disk with "
 				   "this label, which another node already uses",
 				   c->now.arbiter[i].name, label);
-		if (blkdev_remember(NULL, label, c->now.cluster_name, disk.facts.uuid) == RC_OK)
+		if (blkdev_remember(NULL, label, c->now.cluster_name, disk.facts.uuid, disk.path) ==
+			    RC_OK ||
+		    same)
 			continue;
 		if (c->record_again_ms == 0)
 			log_warning(STATE_DIR "/disk-%s cannot be written: at its next start, "

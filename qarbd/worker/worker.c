@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <poll.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -205,8 +206,9 @@ static enum rc worker_find_label(struct worker *w, char *path)
 
 	if (known.used) {
 		memcpy(known.uuid, w->disk.facts.uuid, UUID_SIZE);
+		memcpy(known.device, w->disk.path, sizeof(known.device));
 	} else {
-		known.used = blkdev_recall(NULL, label, w->cluster_name, known.uuid) == RC_OK;
+		known = blkdev_recall(NULL, label, w->cluster_name);
 		known.named = atomic_load(&w->diskio->named);
 	}
 	rc = blkdev_find_label("", label, &known, path, other, BLKDEV_PATH_SIZE);
@@ -221,6 +223,10 @@ static enum rc worker_find_label(struct worker *w, char *path)
 			"%s has this label, but is not the disk that this node used before; "
 			"to use it as the replacement, run 'qarbctl disk accept' on it",
 			path);
+	else if (rc != RC_OK && other[0] != 0)
+		rc = worker_fail(w, rc, "no disk has this label, but %s does not answer", other);
+	else if (other[0] != 0 && !w->disk.open)
+		log_warning("device=%s does not answer, and was left out of the search", other);
 	if (rc != RC_OK)
 		path[0] = 0;
 	return rc;
@@ -424,6 +430,7 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 	w->config = &config.arbiter[arbiter_index];
 	w->cluster_name = config.cluster_name;
 	w->fd = -1;
+	(void)signal(SIGCHLD, SIG_IGN); /* the kernel reaps the readers of a search */
 	shm_keep_buffers(m, 0, arbiter_index);
 	proc_realtime(&config, &m->warned);
 	(void)LATEST_GET(&w->diskio->disk, &w->disk);

@@ -7,6 +7,8 @@
 #include <cmocka.h>
 
 #include "fixture_disk.h"
+#include <signal.h>
+
 #include "fixture_sysfs.h"
 #include "base/util.h"
 #include "disk/blkdev.h"
@@ -401,35 +403,81 @@ static void the_disk_of_a_label_is_noted_for_one_cluster(void **state)
 {
 	char longest[NAME_SIZE];
 	uint8_t uuid[UUID_SIZE];
-	uint8_t found[UUID_SIZE];
 
 	(void)state;
 	for (size_t i = 0; i < UUID_SIZE; i++)
 		uuid[i] = (uint8_t)(i * 17);
-	assert_int_equal(blkdev_recall(fixture_folder, "san1", "demo", found), RC_NOTFOUND);
-	assert_int_equal(blkdev_remember(fixture_folder, "san1", "demo", uuid), RC_OK);
-	assert_int_equal(blkdev_recall(fixture_folder, "san1", "demo", found), RC_OK);
-	assert_memory_equal(found, uuid, UUID_SIZE);
-	assert_int_equal(blkdev_recall(fixture_folder, "san1", "dem", found), RC_NOTFOUND);
-	assert_int_equal(blkdev_recall(fixture_folder, "san1", "", found), RC_NOTFOUND);
-	assert_int_equal(blkdev_recall(fixture_folder, "san2", "demo", found), RC_NOTFOUND);
+	assert_false(blkdev_recall(fixture_folder, "san1", "demo").used);
+	assert_int_equal(blkdev_remember(fixture_folder, "san1", "demo", uuid, "/dev/x"), RC_OK);
+	assert_true(blkdev_recall(fixture_folder, "san1", "demo").used);
+	known = blkdev_recall(fixture_folder, "san1", "demo");
+	assert_memory_equal(known.uuid, uuid, UUID_SIZE);
+	assert_string_equal(known.device, "/dev/x");
+	assert_false(blkdev_recall(fixture_folder, "san1", "dem").used);
+	assert_false(blkdev_recall(fixture_folder, "san1", "").used);
+	assert_false(blkdev_recall(fixture_folder, "san2", "demo").used);
 	/* The longest names there are, and none. */
 	memset(longest, 'x', sizeof(longest) - 1);
 	longest[sizeof(longest) - 1] = 0;
-	assert_int_equal(blkdev_remember(fixture_folder, longest, longest, uuid), RC_OK);
-	assert_int_equal(blkdev_recall(fixture_folder, longest, longest, found), RC_OK);
-	assert_int_equal(blkdev_remember(fixture_folder, "san3", "", uuid), RC_OK);
-	assert_int_equal(blkdev_recall(fixture_folder, "san3", "", found), RC_OK);
+	assert_int_equal(blkdev_remember(fixture_folder, longest, longest, uuid, "/dev/x"), RC_OK);
+	assert_true(blkdev_recall(fixture_folder, longest, longest).used);
+	assert_int_equal(blkdev_remember(fixture_folder, "san3", "", uuid, "/dev/x"), RC_OK);
+	assert_true(blkdev_recall(fixture_folder, "san3", "").used);
 	/* A file that was cut, or written by hand, is no note. */
 	text("disk-san1", "00112233-4455\n");
-	assert_int_equal(blkdev_recall(fixture_folder, "san1", "demo", found), RC_NOTFOUND);
+	assert_false(blkdev_recall(fixture_folder, "san1", "demo").used);
 	text("disk-san1", "00112233-4455-6677-8899-aabbccddeef demo\n");
-	assert_int_equal(blkdev_recall(fixture_folder, "san1", "demo", found), RC_NOTFOUND);
+	assert_false(blkdev_recall(fixture_folder, "san1", "demo").used);
 	text("disk-san1", "00112233-4455-6677-8899-aabbccddeeff demo");
-	assert_int_equal(blkdev_recall(fixture_folder, "san1", "demo", found), RC_NOTFOUND);
+	assert_false(blkdev_recall(fixture_folder, "san1", "demo").used);
 	text("disk-san1", "00112233-4455-6677-8899-aabbccddeeff demo\n");
-	assert_int_equal(blkdev_recall(fixture_folder, "san1", "demo", found), RC_OK);
-	assert_int_equal(blkdev_remember("/nonexistent/directory", "san1", "demo", uuid), RC_IO);
+	assert_true(blkdev_recall(fixture_folder, "san1", "demo").used);
+	assert_int_equal(blkdev_remember("/nonexistent/directory", "san1", "demo", uuid, "/dev/x"),
+			 RC_IO);
+}
+
+/* While this process has a lease on a file, another one hangs in open(). */
+static void a_device_that_hangs_is_named_and_holds_up_no_search(void **state)
+{
+	int fd;
+
+	(void)state;
+	known = unknown;
+	put_disk("ha", "foreign", 1, NULL, NULL);
+	put_disk("hb", "ours", 2, NULL, NULL);
+	in_root("dev/ha", path);
+	(void)signal(SIGIO, SIG_IGN);
+	fd = open(path, O_RDWR | O_CLOEXEC);
+	if (fcntl(fd, F_SETLEASE, F_WRLCK) != 0)
+		skip_without("a file lease", errno);
+	expect_label("ours", RC_OK, "dev/hb", "dev/ha");
+	(void)close(fd);
+}
+
+/* A copy shows whether other devices were read, because it makes the label ambiguous. */
+static void the_device_that_was_used_last_is_tried_first(void **state)
+{
+	struct disk_header h;
+	int fd;
+
+	(void)state;
+	put_disk("la", "last", 7, "naa.1\n", NULL);
+	put_disk("lb", "last", 7, "naa.2\n", NULL);
+	put_disk("lc", "moved", 8, "naa.3\n", NULL);
+	make_directory("dev/disk/by-id");
+	link_to("dev/disk/by-id/wwn-2", "dev/lb");
+	link_to("dev/disk/by-id/wwn-3", "dev/lc");
+	known = (struct blkdev_known){ .used = true };
+	in_root("dev/lb", known.device);
+	assert_int_equal(blkdev_open_reading(known.device, &fd), RC_OK);
+	assert_int_equal(blkdev_read_header(fd, &h), RC_OK);
+	(void)close(fd);
+	memcpy(known.uuid, h.facts.uuid, UUID_SIZE);
+	expect_label("last", RC_BUSY, "dev/la", "dev/lb");
+	in_root("dev/disk/by-id/wwn-3", known.device);
+	expect_label("last", RC_BUSY, "dev/la", "dev/lb");
+	in_root("dev/disk/by-id/wwn-2", known.device);
+	expect_label("last", RC_OK, "dev/lb", NULL);
 }
 
 int main(void)
@@ -451,6 +499,8 @@ int main(void)
 		cmocka_unit_test(the_disk_that_was_used_before_is_known_from_others_of_its_label),
 		cmocka_unit_test(a_disk_that_another_node_uses_replaces_the_one_before),
 		cmocka_unit_test(the_disk_of_a_label_is_noted_for_one_cluster),
+		cmocka_unit_test(a_device_that_hangs_is_named_and_holds_up_no_search),
+		cmocka_unit_test(the_device_that_was_used_last_is_tried_first),
 	};
 
 	return cmocka_run_group_tests(tests, make_root, remove_root);
