@@ -94,6 +94,10 @@ struct blkdev_seen {
 typedef void blkdev_see(void *context, const struct blkdev_seen *d);
 void blkdev_scan(const char *root, blkdev_see *see, void *context);
 
+/* Is the device with this number only one path of a multipath device?
+ * in: root, as above.  out: path, of the multipath device. */
+bool blkdev_find_multipath(const char *root, uint64_t dev, char path[BLKDEV_PATH_SIZE]);
+
 /* What distinguishes the intended disk from others with the same label. Any block device may carry
  * that label, because a virtual machine can write anything to its volume. */
 struct blkdev_known {

@@ -10,6 +10,7 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include "base/util.h"
@@ -91,6 +92,31 @@ static bool sys_held(const char *root, const char *name)
 	held = glob(pattern, GLOB_BRACE, NULL, &holders) == 0;
 	globfree(&holders);
 	return held;
+}
+
+bool blkdev_find_multipath(const char *root, uint64_t dev, char path[BLKDEV_PATH_SIZE])
+{
+	char name[NAME_SIZE], number[BLKDEV_WWID_SIZE], uuid[BLKDEV_WWID_SIZE], text[512];
+	glob_t holders = { 0 };
+	bool found = false;
+
+	(void)snprintf(name, sizeof(name), "../../dev/block/%u:%u", major(dev), minor(dev));
+	sys_line(root, name, "partition", number);
+	/* A partition of a multipath device is a device of its own, on top of the whole one. */
+	(void)snprintf(text, sizeof(text), "%s" SYS_BLOCK "/%s/%sholders/*", root, name,
+		       number[0] != 0 ? "../holders/*/" : "");
+	(void)glob(text, 0, NULL, &holders);
+	(void)snprintf(text, sizeof(text), number[0] != 0 ? "part%s-mpath-" : "%smpath-", number);
+	for (size_t i = 0; i < holders.gl_pathc && !found; i++) {
+		sys_line(root, strrchr(holders.gl_pathv[i], '/') + 1, "dm/uuid", uuid);
+		(void)snprintf(path, BLKDEV_PATH_SIZE, "%s/dev/disk/by-id/dm-uuid-%.200s", root,
+			       uuid);
+		/* A new map queues requests at first. udev makes the link once it has read the map.
+		 */
+		found = strncmp(uuid, text, strlen(text)) == 0 && access(path, F_OK) == 0;
+	}
+	globfree(&holders);
+	return found;
 }
 
 /* out: path.  returns: whether this block device could be a quorum disk. */

@@ -7,6 +7,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/mutant.h"
@@ -35,6 +36,7 @@ struct worker {
 	int fd;		       /* -1: not open */
 	struct remote *remote; /* NULL unless the arbiter is a witness */
 	uint64_t retry_ms;
+	uint64_t multipath_ms;	      /* when to look for a multipath device again */
 	char why[WORKER_WHY_SIZE];    /* opening failed; empty if rc_text() says it all */
 	char logged[WORKER_WHY_SIZE]; /* the failure that was logged last; empty if all is well */
 	struct shm_disk disk;	      /* as last published */
@@ -244,7 +246,8 @@ static enum rc worker_open_device(struct worker *w, char *path, int *fd, struct 
 	return rc == RC_OK ? worker_verify(w, *fd, h) : rc;
 }
 
-static void worker_open(struct worker *w)
+/* in: device, empty for a search by label. */
+static void worker_open(struct worker *w, const char *device)
 {
 	struct disk_header h = { 0 };
 	char path[BLKDEV_PATH_SIZE];
@@ -255,7 +258,7 @@ static void worker_open(struct worker *w)
 	if (!w->disk.open)
 		atomic_store(&w->diskio->claim, 0);
 	w->retry_ms = RULE(a_disk_is_reopened) ? clock_now_ms() + WORKER_RETRY_MS : UINT64_MAX;
-	(void)snprintf(path, sizeof(path), "%s", w->config->device);
+	(void)snprintf(path, sizeof(path), "%s", device);
 	rc = w->remote != NULL ? worker_open_remote(w, &h) : worker_open_device(w, path, &fd, &h);
 	/* A disk that was open before is already claimed, and was found to be the same. */
 	if (rc == RC_OK && !w->disk.open)
@@ -281,7 +284,7 @@ static void worker_open(struct worker *w)
 	if (w->logged[0] != 0)
 		log_info("arbiter=%s device=%s: open", w->config->name, path);
 	w->logged[0] = 0;
-	if (w->disk.open)
+	if (w->disk.open && strcmp(w->disk.path, path) == 0)
 		return;
 	w->disk.open = true;
 	w->disk.rc = RC_OK;
@@ -292,6 +295,23 @@ static void worker_open(struct worker *w)
 	worker_publish(w);
 	/* The service then records the disk for the next start. */
 	shm_wake(w->m, PROC_CLUSTER);
+}
+
+/* At boot, multipathd may set up its device only after this process has opened one path. */
+static void worker_follow_multipath(struct worker *w)
+{
+	char path[BLKDEV_PATH_SIZE];
+	struct stat st;
+
+	if (w->fd < 0 || clock_now_ms() < w->multipath_ms)
+		return;
+	w->multipath_ms = clock_now_ms() + WORKER_RETRY_MS;
+	if (fstat(w->fd, &st) != 0 || !blkdev_find_multipath("", st.st_rdev, path))
+		return;
+	worker_open(w, path);
+	if (w->logged[0] == 0)
+		log_notice("arbiter=%s device=%s: switched from one path to the multipath device",
+			   w->config->name, path);
 }
 
 static bool worker_pending(const struct shm_io *io)
@@ -373,7 +393,7 @@ static void worker_do(struct worker *w, struct shm_io *write, struct shm_io *rea
 	 * has replied with an error would give the same reply on a new connection. */
 	if (!good && clock_now_ms() >= w->retry_ms &&
 	    (w->remote == NULL || w->remote->w.nbd == NULL))
-		worker_open(w);
+		worker_open(w, w->config->device);
 	else if (good && w->logged[0] != 0) {
 		log_info("arbiter=%s device=%s: works again", w->config->name, w->disk.path);
 		w->logged[0] = 0;
@@ -454,8 +474,9 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 	while (atomic_load(&m->ending) == 0) {
 		worker_reload(w);
 		if (!worker_is_open(w) && clock_now_ms() >= w->retry_ms)
-			worker_open(w);
+			worker_open(w, w->config->device);
 		worker_serve(w);
+		worker_follow_multipath(w);
 		/* The decider wakes this process when it has submitted both the write and the read.
 		 * Looking any earlier could find the write alone. */
 		if (!worker_wait(w))

@@ -8,6 +8,7 @@
 
 #include "fixture_disk.h"
 #include <signal.h>
+#include <sys/sysmacros.h>
 
 #include "fixture_sysfs.h"
 #include "base/util.h"
@@ -480,6 +481,46 @@ static void the_device_that_was_used_last_is_tried_first(void **state)
 	expect_label("last", RC_OK, "dev/lb", NULL);
 }
 
+static void put_map(const char *name, const char *uuid, const char *below)
+{
+	char what[100], link[100];
+
+	(void)snprintf(what, sizeof(what), "sys/class/block/%s/dm", name);
+	make_directory(what);
+	(void)snprintf(what, sizeof(what), "sys/class/block/%s/dm/uuid", name);
+	text(what, uuid);
+	(void)snprintf(what, sizeof(what), "sys/class/block/%s/holders", name);
+	make_directory(what);
+	(void)snprintf(what, sizeof(what), "sys/class/block/%s", name);
+	(void)snprintf(link, sizeof(link), "sys/class/block/%s/holders/%s", below, name);
+	link_to(link, what);
+}
+
+static void a_path_leads_to_its_multipath_device(void **state)
+{
+	(void)state;
+	put_disk("ma", "path", 1, NULL, NULL);
+	put_disk("ma/ma1", "path1", 2, NULL, NULL);
+	make_directory("sys/dev/block");
+	link_to("sys/dev/block/8:0", "sys/devices/ma");
+	link_to("sys/dev/block/8:1", "sys/devices/ma/ma1");
+	assert_false(blkdev_find_multipath(fixture_folder, makedev(8, 0), path));
+	put_map("dm-1", "CRYPT-LUKS2-x\n", "ma");
+	assert_false(blkdev_find_multipath(fixture_folder, makedev(8, 0), path));
+	put_map("dm-2", "mpath-3600\n", "ma");
+	assert_false(blkdev_find_multipath(fixture_folder, makedev(8, 0), path));
+	make_directory("dev/disk/by-id/dm-uuid-mpath-3600");
+	make_directory("dev/disk/by-id/dm-uuid-part1-mpath-3600");
+	make_directory("dev/disk/by-id/dm-uuid-part11-mpath-3600");
+	assert_true(blkdev_find_multipath(fixture_folder, makedev(8, 0), path));
+	assert_string_equal(strrchr(path, '/'), "/dm-uuid-mpath-3600");
+	put_map("dm-3", "part11-mpath-3600\n", "dm-2");
+	assert_false(blkdev_find_multipath(fixture_folder, makedev(8, 1), path));
+	put_map("dm-4", "part1-mpath-3600\n", "dm-2");
+	assert_true(blkdev_find_multipath(fixture_folder, makedev(8, 1), path));
+	assert_string_equal(strrchr(path, '/'), "/dm-uuid-part1-mpath-3600");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -501,6 +542,7 @@ int main(void)
 		cmocka_unit_test(the_disk_of_a_label_is_noted_for_one_cluster),
 		cmocka_unit_test(a_device_that_hangs_is_named_and_holds_up_no_search),
 		cmocka_unit_test(the_device_that_was_used_last_is_tried_first),
+		cmocka_unit_test(a_path_leads_to_its_multipath_device),
 	};
 
 	return cmocka_run_group_tests(tests, make_root, remove_root);
