@@ -42,7 +42,7 @@ bool notify_ready(void)
 
 void notify_stopping(void)
 {
-	(void)notify_send(getenv("NOTIFY_SOCKET"), "STOPPING=1");
+	(void)notify_send(getenv("NOTIFY_SOCKET"), "STOPPING=1\nEXTEND_TIMEOUT_USEC=300000000");
 }
 
 const char *notify_prefix(int priority)

@@ -9,6 +9,7 @@
 
 /* As sd_notify(3).  returns: false if the caller should try again later. */
 RC_MUST_CHECK bool notify_ready(void);
+/* Also ask for five minutes to stop. They end when this process exits. */
 void notify_stopping(void);
 /* in: priority, as for syslog(3).
  * returns: "crit: ", "error: " or "warning: ", as in Pacemaker's log, or "" for a lower one. */
