@@ -160,7 +160,7 @@ static void main_inherit_late_write(struct shm *m)
 int main(int argc, char **argv)
 {
 	struct options o = { .foreground = false };
-	int ready_fd = -1;
+	int ready_fd = -1, lock_fd;
 	int ends[2];
 	struct shm *m;
 	int status;
@@ -179,7 +179,7 @@ int main(int argc, char **argv)
 	/* Take the lock before forking, so that Ctrl-C can interrupt the wait. The child inherits
 	 * the lock. With --foreground (as under systemd), wait for a daemon that was started by
 	 * hand. */
-	if (lock_take(RUN_DIR, o.foreground) != RC_OK)
+	if (lock_take(RUN_DIR, o.foreground, &lock_fd) != RC_OK)
 		return EXIT_FAILURE;
 	if (!o.foreground) {
 		status = main_background(&ready_fd);
@@ -200,6 +200,7 @@ int main(int argc, char **argv)
 	m->foreground = o.foreground;
 	m->debug = o.debug;
 	m->life_fd = ends[0];
+	m->lock_fd = lock_fd;
 	if (!o.foreground)
 		main_detach();
 	status = supervisor_run(m, ends[1], ready_fd);

@@ -39,7 +39,7 @@ struct shm *shm_create(void)
 	QUEUE_INIT(&m->asks);
 	QUEUE_INIT(&m->verdicts);
 	QUEUE_INIT(&m->trace);
-	m->life_fd = -1;
+	m->life_fd = m->late_write_fd = m->lock_fd = -1;
 	m->start = proc_random();
 	return m;
 }

@@ -131,6 +131,7 @@ struct shm {
 	uint8_t *buffer[ARBITERS_MAX]; /* SHM_BUFFER_SIZE each: the write buffer, then the read
 					  buffer */
 	int late_write_fd;	       /* from late_write_open() */
+	int lock_fd;		       /* from lock_take() */
 
 	_Atomic uint32_t warned; /* the warnings that proc_realtime() has logged */
 

@@ -94,14 +94,14 @@ static bool lock_print_holder(const char *dir, const char *path, bool wait)
 	return wait || !runs;
 }
 
-enum rc lock_take(const char *dir, bool wait)
+enum rc lock_take(const char *dir, bool wait, int *lock_fd)
 {
 	char path[PATH_MAX];
 	int fd;
 
 	(void)snprintf(path, sizeof(path), "%s/qarbd.lock", dir);
 	/* Mode 0600: any user who can read the file could lock it and keep qarbd from starting. */
-	fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+	*lock_fd = fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 	if (fd < 0 || fchmod(fd, 0600) != 0)
 		return lock_print_errno(path);
 	if (flock(fd, LOCK_EX | LOCK_NB) == 0)

@@ -36,9 +36,9 @@ bool children_all_ended(const struct children *c);
 /* in: spared, the one process that is not killed, or PROC_COUNT. */
 void children_kill(const struct children *c, uint32_t spared);
 
-/* lock.c: the lock that allows only one daemon per node. All processes of the daemon hold it. A
- * process that is left over from an earlier daemon therefore blocks the start: a hanging disk
- * worker could still write, and a voter could still poll. */
+/* lock.c: the lock that allows only one daemon per node. The daemon's processes hold it, so one
+ * that is left over from an earlier daemon blocks the start: a voter could still poll. The worker
+ * of a disk locks only that disk (late_write_lock()). */
 
 enum { LOCK_HOLDER_SIZE = 64 };
 
@@ -53,7 +53,7 @@ RC_MUST_CHECK enum rc lock_holder(const char *path, int32_t supervisor, char *ho
  * in: dir, which contains the lock and the pid file; wait, whether to wait for a running daemon.
  * The function always waits for leftover processes of an earlier daemon.
  * returns: RC_OK | RC_BUSY: a daemon runs | RC_IO: the reason is on standard error. */
-RC_MUST_CHECK enum rc lock_take(const char *dir, bool wait);
+RC_MUST_CHECK enum rc lock_take(const char *dir, bool wait, int *lock_fd);
 
 /* Write the supervisor's pid file.  returns: RC_OK | RC_IO: the reason is on standard error. */
 RC_MUST_CHECK enum rc lock_write_pid(const char *dir);

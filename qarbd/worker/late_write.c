@@ -23,6 +23,14 @@ int late_write_open(const char *path, uint64_t now_ms, uint64_t *since_ms)
 	return fd;
 }
 
+bool late_write_lock(int fd, uint64_t disk, uint64_t *since_ms)
+{
+	struct flock byte = { .l_type = F_WRLCK, .l_start = (off_t)(disk % INT32_MAX), .l_len = 1 };
+
+	return fcntl(fd, F_SETLK, &byte) == 0 &&
+	       pread(fd, since_ms, sizeof(*since_ms), 0) == sizeof(*since_ms);
+}
+
 void late_write_record(int fd, uint64_t now_ms)
 {
 	/* An error is ignored: the file is on a tmpfs, and there is no fallback. */

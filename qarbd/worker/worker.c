@@ -146,6 +146,21 @@ static enum rc worker_check_header(struct worker *w, const struct disk_header *h
 	return RC_OK;
 }
 
+/* Without the file for these locks, the worker keeps the lock of the whole daemon instead. */
+static enum rc worker_lock_disk(struct worker *w, const uint8_t *uuid)
+{
+	uint64_t failed_ms;
+
+	if (w->remote != NULL || w->m->late_write_fd < 0)
+		return RC_OK;
+	if (!late_write_lock(w->m->late_write_fd, blkdev_short_uuid(uuid), &failed_ms))
+		return worker_fail(w, RC_BUSY,
+				   "a process of an earlier qarbd still uses this disk");
+	if (!w->disk.open)
+		atomic_store(&w->diskio->write_failed_ms, failed_ms);
+	return RC_OK;
+}
+
 /* Read and check the header of an open device. out: h. */
 static enum rc worker_verify(struct worker *w, int fd, struct disk_header *h)
 {
@@ -263,6 +278,8 @@ static void worker_open(struct worker *w, const char *device)
 	/* A disk that was open before is already claimed, and was found to be the same. */
 	if (rc == RC_OK && !w->disk.open)
 		rc = worker_claim(w, h.facts.uuid);
+	if (rc == RC_OK)
+		rc = worker_lock_disk(w, h.facts.uuid);
 	worker_report(w, rc != RC_OK ? w->why : "");
 	if (rc != RC_OK) {
 		worker_log_failure(w, path, rc);
@@ -470,6 +487,8 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 		};
 		if (!remote_start(&remote, w->config->device))
 			return;
+	} else if (m->late_write_fd >= 0) {
+		(void)close(m->lock_fd);
 	}
 	while (atomic_load(&m->ending) == 0) {
 		worker_reload(w);

@@ -21,6 +21,11 @@ void worker_run(struct shm *m, uint32_t arbiter_index);
  * returns: a descriptor for late_write_record(), or -1 with errno set. */
 int late_write_open(const char *path, uint64_t now_ms, uint64_t *since_ms);
 
+/* A worker of an earlier daemon may hang in a write for any time. So each worker locks its disk, in
+ * the same file, until it exits. The other arbiters can be used meanwhile.
+ * in: disk, its blkdev_short_uuid().  out: since_ms, as above.  returns: false if it is locked. */
+bool late_write_lock(int fd, uint64_t disk, uint64_t *since_ms);
+
 /* Record a failed write. fd may be -1. */
 void late_write_record(int fd, uint64_t now_ms);
 

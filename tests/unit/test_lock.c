@@ -37,7 +37,7 @@ static void ask(struct asker *a, const char *name, bool wait, bool leads)
 		(void)dup2(stderr_fd[1], STDERR_FILENO);
 		(void)close(stderr_fd[1]);
 		(void)close(outcome[0]);
-		byte = (char)(TAKEN + (int)lock_take(fixture_folder, wait));
+		byte = (char)(TAKEN + (int)lock_take(fixture_folder, wait, &(int){ 0 }));
 		if (leads && lock_write_pid(fixture_folder) != RC_OK)
 			_exit(1);
 		if (write(outcome[1], &byte, 1) != 1)

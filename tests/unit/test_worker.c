@@ -3,6 +3,7 @@
  * two arbiters. */
 #include <poll.h>
 #include <signal.h>
+#include <sys/file.h>
 #include <sys/wait.h>
 #include <time.h>
 
@@ -149,11 +150,51 @@ static void two_that_open_it_at_once_do_not_both_use_it_but_one_does(void **stat
 	}
 }
 
+static void a_leftover_worker_holds_up_only_its_disk(void **state)
+{
+	char lock[BLKDEV_PATH_SIZE], failures[BLKDEV_PATH_SIZE];
+	struct shm_disk disk;
+	uint64_t since_ms;
+	int lock_fd;
+
+	(void)start(state);
+	assert_true(fixture_file("lock", 0, lock) && fixture_file("write-failed", 0, failures));
+	shm->lock_fd = open(lock, O_RDWR | O_CLOEXEC);
+	assert_int_equal(flock(shm->lock_fd, LOCK_EX), 0);
+	shm->late_write_fd = late_write_open(failures, 1000, &since_ms);
+	worker_start(0);
+	wait_published(0, &disk);
+	assert_true(disk.open);
+	assert_int_equal(kill(child[0], SIGSTOP), 0);
+	/* The first daemon ends, and the next one gets the lock. It has the disk at another index.
+	 */
+	(void)close(shm->lock_fd);
+	shm->lock_fd = -1;
+	lock_fd = open(lock, O_RDWR | O_CLOEXEC);
+	assert_int_equal(flock(lock_fd, LOCK_EX | LOCK_NB), 0);
+	atomic_store(&shm->diskio[0].claim, 0);
+	worker_start(1);
+	wait_published(1, &disk);
+	assert_false(disk.open);
+	expect_logged(1, "an earlier qarbd still uses this disk");
+	late_write_record(shm->late_write_fd, 777);
+	worker_end(0);
+	for (int i = 0; i < 6000 && !disk.open; i++) {
+		(void)usleep(10000);
+		(void)LATEST_GET(&shm->diskio[1].disk, &disk);
+	}
+	assert_true(disk.open);
+	assert_int_equal(atomic_load(&shm->diskio[1].write_failed_ms), 777);
+	worker_end(1);
+	(void)close(lock_fd);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_second_arbiter_of_one_disk_does_not_use_it),
 		cmocka_unit_test(two_that_open_it_at_once_do_not_both_use_it_but_one_does),
+		cmocka_unit_test(a_leftover_worker_holds_up_only_its_disk),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
