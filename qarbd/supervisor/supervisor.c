@@ -21,6 +21,7 @@ enum {
 	SUPERVISOR_FEED_MS = 250,	/* interval for feeding the watchdog */
 	SUPERVISOR_RETRY_MS = 5000,	/* between attempts to arm the watchdog */
 	SUPERVISOR_WATCHDOG_MS = 5000,	/* minimum timeout of the watchdog */
+	SUPERVISOR_FAILOVER_MS = 30000, /* the same, long enough for a path failover of a SAN */
 };
 
 struct supervisor {
@@ -60,7 +61,12 @@ static void supervisor_after_fork(void)
 
 static void supervisor_arm_watchdog(struct supervisor *s, const struct config *c, uint64_t now)
 {
-	uint32_t wanted_ms = max_u32(2 * c->policy.dead_ms, SUPERVISOR_WATCHDOG_MS);
+	bool needs_disk = 2 * (uint32_t)__builtin_popcount(c->policy.witnesses) <=
+			  c->policy.arbiter_count;
+	uint32_t default_ms = needs_disk ? SUPERVISOR_FAILOVER_MS : SUPERVISOR_WATCHDOG_MS;
+	uint32_t wanted_ms = max_u32(2 * c->policy.dead_ms, c->watchdog_timeout_ms != 0
+								    ? c->watchdog_timeout_ms
+								    : default_ms);
 	char why[sizeof(s->watchdog_logged)];
 	enum rc rc;
 

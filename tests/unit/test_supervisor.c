@@ -287,7 +287,7 @@ static void a_voter_that_registers_is_not_killed(void **state)
 
 static void the_watchdog_is_fed_only_while_the_lease_is_valid(void **state)
 {
-	static const struct config config = { .watchdog = "mock" };
+	static const struct config config = { .watchdog = "mock", .watchdog_timeout_ms = 5000 };
 	uint32_t fed;
 	int ready;
 
@@ -348,6 +348,36 @@ static int end_all(void **state)
 	return 0;
 }
 
+static void the_watchdog_outlasts_a_path_failover_unless_witnesses_suffice(void **state)
+{
+	static const struct {
+		uint32_t arbiters, witnesses, dead_ms, given_ms, timeout_ms;
+	} table[] = {
+		{ 1, 0, 2250, 0, 30000 },    { 1, 1, 2250, 0, 5000 },	{ 3, 4, 2250, 0, 30000 },
+		{ 3, 5, 2250, 0, 5000 },     { 1, 0, 20000, 0, 40000 }, { 1, 0, 2250, 8000, 8000 },
+		{ 1, 0, 9000, 8000, 18000 },
+	};
+	static struct config config = { .watchdog = "mock" };
+	int ready;
+
+	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+		if (i > 0)
+			assert_int_equal(end_all(state), 0);
+		start(&ready);
+		config.policy.arbiter_count = table[i].arbiters;
+		config.policy.witnesses = table[i].witnesses;
+		config.policy.dead_ms = table[i].dead_ms;
+		config.watchdog_timeout_ms = table[i].given_ms;
+		LATEST_PUT(&m->config, &config);
+		atomic_store(&m->alive_until_ms, UINT64_MAX);
+		shm_wake(m, PROC_SUPERVISOR);
+		for (int k = 0; k < 3000 && atomic_load(&m->watchdog_ms) == 0; k++)
+			pause_ms(10);
+		assert_int_equal(atomic_load(&m->watchdog_ms), table[i].timeout_ms);
+		(void)close(ready);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -362,6 +392,8 @@ int main(void)
 		cmocka_unit_test_teardown(a_host_opens_the_trigger_of_sysrq, end_all),
 		cmocka_unit_test_teardown(a_container_opens_no_trigger, end_all),
 		cmocka_unit_test(a_voter_that_registers_is_not_killed),
+		cmocka_unit_test_teardown(
+			the_watchdog_outlasts_a_path_failover_unless_witnesses_suffice, end_all),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

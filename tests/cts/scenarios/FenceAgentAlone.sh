@@ -5,7 +5,7 @@ LAB_DEVICE=qarb
 LAB_AGENT=qarb
 LAB_REBOOTS=yes
 LAB_PRELOAD=$LAB_BIN/shim_watchdog.so
-LAB_QARB="watchdog: /dev/watchdog-lab"
+LAB_QARB=$'watchdog: /dev/watchdog-lab\nwatchdog_timeout_ms: 5000'
 
 scenario()
 {

@@ -6,7 +6,7 @@ LAB_AGENT=both
 SCENARIO_SECONDS=300
 LAB_REBOOTS=yes
 LAB_PRELOAD=$LAB_BIN/shim_watchdog.so
-LAB_QARB="watchdog: /dev/watchdog-lab"
+LAB_QARB=$'watchdog: /dev/watchdog-lab\nwatchdog_timeout_ms: 5000'
 
 scenario()
 {

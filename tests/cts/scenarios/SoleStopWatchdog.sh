@@ -4,7 +4,7 @@ SCENARIO_TEXT="qarbd is stopped on the sole survivor, whose watchdog is armed: q
 LAB_DEVICE=qarb
 LAB_REBOOTS=yes
 LAB_PRELOAD=$LAB_BIN/shim_watchdog.so
-LAB_QARB="watchdog: /dev/watchdog-lab"
+LAB_QARB=$'watchdog: /dev/watchdog-lab\nwatchdog_timeout_ms: 5000'
 LAB_END_BY=TERM
 
 shows_unwatched()

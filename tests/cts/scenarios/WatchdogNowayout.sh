@@ -6,7 +6,7 @@ LAB_PACEMAKER=no
 LAB_FENCING=no
 LAB_REBOOTS=yes
 LAB_PRELOAD=$LAB_BIN/shim_watchdog.so
-LAB_QARB="watchdog: /dev/watchdog-lab-nowayout"
+LAB_QARB=$'watchdog: /dev/watchdog-lab-nowayout\nwatchdog_timeout_ms: 5000'
 
 scenario()
 {

@@ -7,7 +7,7 @@ LAB_FENCING=no
 LAB_REBOOTS=yes
 LAB_DISK=faulty
 LAB_PRELOAD=$LAB_BIN/shim_watchdog.so
-LAB_QARB="watchdog: /dev/watchdog-lab"
+LAB_QARB=$'watchdog: /dev/watchdog-lab\nwatchdog_timeout_ms: 5000'
 
 # The time of node1's last sample. It shows when the whole node stopped. The daemon's process may exist for
 # longer, because its worker is stuck in disk I/O.

@@ -4,7 +4,7 @@ SCENARIO_TEXT="qarbd is stopped cleanly on a node with an armed watchdog, and st
 LAB_DEVICE=qarb
 LAB_REBOOTS=yes
 LAB_PRELOAD=$LAB_BIN/shim_watchdog.so
-LAB_QARB="watchdog: /dev/watchdog-lab"
+LAB_QARB=$'watchdog: /dev/watchdog-lab\nwatchdog_timeout_ms: 5000'
 LAB_END_BY=TERM
 
 published_unwatched() { ! lab_watchdog_armed node2 node1 || [[ $LAB_END_BY != TERM ]]; }
