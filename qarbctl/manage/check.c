@@ -4,14 +4,17 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include "base/bytes.h"
 #include "config/confile.h"
 #include "qarbctl/disk/disk.h"
 #include "sys/child.h"
+#include "sys/smallfile.h"
 
 enum {
+	CHECK_FAILOVER_MS = 20000,	/* an ordinary path failover */
 	COROSYNC_CHECK_WAIT_MS = 20000, /* corosync looks up the nodes' names */
 	COROSYNC_CHECK_NONE = 127,	/* exit status of a program that cannot be loaded */
 	COROSYNC_CHECK_OUTPUT_SIZE = 8192,
@@ -64,6 +67,36 @@ static void check_node_ids(const struct config_items *items, const struct config
 			      c->nodes.node_id[i], (unsigned int)UINT16_MAX);
 		command_exit(COMMAND_FAILED);
 	}
+}
+
+static bool check_is_multipath(const struct config *c, uint32_t arbiter)
+{
+	char path[BLKDEV_PATH_SIZE], uuid[BLKDEV_PATH_SIZE];
+	struct stat st;
+
+	if (disk_locate(c, arbiter, path) != RC_OK || stat(path, &st) != 0)
+		return false;
+	(void)snprintf(path, sizeof(path), "/sys/dev/block/%u:%u/dm/uuid", major(st.st_rdev),
+		       minor(st.st_rdev));
+	return smallfile_read_line(path, uuid, sizeof(uuid)) && strstr(uuid, "mpath-") != NULL;
+}
+
+/* One failing switch stops all multipath devices of all nodes for a while. */
+static void check_path_failover(const struct config *c)
+{
+	const struct policy *y = &c->policy;
+	uint32_t count = 0;
+
+	if (y->on_loss == SELF_NOTHING || y->hold_ms + y->dead_ms >= CHECK_FAILOVER_MS)
+		return;
+	for (uint32_t i = 0; i < y->arbiter_count; i++)
+		count += check_is_multipath(c, i);
+	if (count != 0 && 2 * count >= y->arbiter_count)
+		COMMAND_FAIL(
+			COMMAND_FAILED,
+			"quorum.device.qarb.on_loss = %s: a path failover of the multipath disk "
+			"would trigger this on every node; set on_loss: nothing, or dead_ms: %d",
+			self_act_words[y->on_loss], CHECK_FAILOVER_MS);
 }
 
 /* A pipe can be read only once, so make a copy for corosync, which reads the file later.
@@ -153,6 +186,7 @@ int check_main(int argc, char **argv)
 		ctl_read(path, &check_items);
 	ctl_validate(&check_items, &check_config);
 	check_node_ids(&check_items, &check_config);
+	check_path_failover(&check_config);
 	place = check_ask_corosync(path);
 	(void)printf("configuration good: %u node%s, %u arbiter%s\n", check_config.nodes.count,
 		     check_config.nodes.count == 1 ? "" : "s", check_config.policy.arbiter_count,
