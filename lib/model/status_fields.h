@@ -112,6 +112,7 @@
 	X(MEMBER, 9, 9, uint32_t, quorum_votes) /* from votequorum */ \
 	X(MEMBER, 10, 9, uint32_t, expected_votes) /* from votequorum; 0: both are unknown */ \
 	X(MEMBER, 13, 9, uint32_t, device_votes) /* 0: the default of the algorithm */ \
+	X(TEXT, 14, 9, watchdog_failure, IPCWIRE_TEXT_SIZE) /* why it is not armed, or empty */ \
 	X(NESTED, 11, 5, struct arb_status arb, walk_arb(l, &r->arb)) \
 	X(NESTED, 12, 5, struct ipc_disk disk[ARBITERS_MAX], walk_devices(l, r))
 

@@ -34,6 +34,7 @@ static const char *const grave_facts[][2] = {
 	{ "quorum-too-low", "correct corosync.conf at once, and reload it" },
 	{ "no-arbiter", "run 'qarbctl setup'" },
 	{ "wait-for-all", "start the missing nodes" },
+	{ "no-watchdog", "free the device or load its driver: fence_qarb cannot fence this node" },
 };
 static const char *const other_facts[][2] = {
 	{ "not-fit", "run 'qarbctl heuristics' on that node" },

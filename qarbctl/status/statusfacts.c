@@ -320,6 +320,8 @@ const struct facts *statusfacts_collect(const struct ipc_status *s)
 	check_fitness(&w);
 	if (s->config_refused)
 		ADD(&w, CONFIG_REFUSED, 0);
+	if (s->watchdog_failure[0] != 0)
+		ADD(&w, NO_WATCHDOG, 0, s->watchdog_failure);
 	if (s->arb.arbiter_count == 0)
 		ADD(&w, NO_ARBITER, 0);
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {

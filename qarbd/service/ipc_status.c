@@ -54,7 +54,10 @@ static void fill_arbiter(const struct shm *m, struct ipc_disk *d, const struct a
 void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct config *config)
 {
 	static struct voter_report voter;
+	struct shm_trouble watchdog;
 
+	if (LATEST_GET(&m->watchdog, &watchdog) != 0)
+		memcpy(s->watchdog_failure, watchdog.failure, sizeof(s->watchdog_failure));
 	if (LATEST_GET(&m->voter, &voter) != 0) {
 		memcpy(s->other_device, voter.other_device, sizeof(s->other_device));
 		s->quorum_votes = voter.quorum_votes;

@@ -79,7 +79,7 @@ struct shm_disk {
 	char label[NAME_SIZE];
 };
 
-/* Written by the worker, for the status. Both texts are empty if all is well. */
+/* Written for the status. Both texts are empty if all is well. */
 struct shm_trouble {
 	char failure[IPCWIRE_WHY_SIZE];
 	char key_warning[IPCWIRE_WHY_SIZE];
@@ -141,7 +141,8 @@ struct shm {
 	_Atomic uint32_t ending;  /* finish at once and exit */
 	/* The watchdog timeout to publish in this node's slot, or 0 if no watchdog is armed. */
 	_Atomic uint32_t watchdog_ms;
-	_Atomic uint32_t normal_lease_wanted; /* asks the decider to end the extended lease */
+	LATEST_OF(struct shm_trouble, watchdog); /* `failure`: why it could not be armed */
+	_Atomic uint32_t normal_lease_wanted;	 /* asks the decider to end the extended lease */
 
 	/* service */
 	LATEST_OF(struct config, config);

@@ -36,7 +36,7 @@ struct supervisor {
 	struct self_fence self;
 	struct watchdog watchdog;
 	uint64_t watchdog_retry_ms;
-	char watchdog_logged[160];
+	struct shm_trouble watchdog_logged;
 };
 
 static struct supervisor supervisor;
@@ -67,20 +67,21 @@ static void supervisor_arm_watchdog(struct supervisor *s, const struct config *c
 	uint32_t wanted_ms = max_u32(2 * c->policy.dead_ms, c->watchdog_timeout_ms != 0
 								    ? c->watchdog_timeout_ms
 								    : default_ms);
-	char why[sizeof(s->watchdog_logged)];
+	char why[IPCWIRE_TEXT_SIZE];
 	enum rc rc;
 
 	s->watchdog_retry_ms = now + SUPERVISOR_RETRY_MS;
 	rc = watchdog_arm(&s->watchdog, c->watchdog, wanted_ms, why, sizeof(why));
 	if (rc == RC_OK) {
 		log_notice("watchdog=%s armed timeout_ms=%u", c->watchdog, s->watchdog.timeout_ms);
-		s->watchdog_logged[0] = 0;
+		s->watchdog_logged.failure[0] = 0;
 		atomic_store(&s->m->watchdog_ms, s->watchdog.timeout_ms);
 		shm_wake(s->m, PROC_DECIDER);
-	} else if (strcmp(why, s->watchdog_logged) != 0) {
+	} else if (strcmp(why, s->watchdog_logged.failure) != 0) {
 		log_err("watchdog=%s: %s; this node runs without a watchdog", c->watchdog, why);
-		(void)snprintf(s->watchdog_logged, sizeof(s->watchdog_logged), "%s", why);
+		(void)snprintf(s->watchdog_logged.failure, sizeof(why), "%s", why);
 	}
+	LATEST_PUT(&s->m->watchdog, &s->watchdog_logged);
 }
 
 /* The first heartbeat arms the watchdog. It is fed until the lease of the last heartbeat expires,

@@ -62,6 +62,11 @@ enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms,
 	w->fd = open(device, O_WRONLY | O_CLOEXEC);
 	if (w->fd < 0 && errno == EBUSY) {
 		holder = watchdog_holder(device, name);
+		/* The first watchdog has two names. */
+		if (holder == 0 && strcmp(device, "/dev/watchdog") == 0)
+			holder = watchdog_holder("/dev/watchdog0", name);
+		else if (holder == 0 && strcmp(device, "/dev/watchdog0") == 0)
+			holder = watchdog_holder("/dev/watchdog", name);
 		(void)snprintf(why, size, "in use by %s (pid %d)",
 			       holder != 0 ? name : "an unknown process", holder);
 		return RC_BUSY;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The errors, warnings and notices of `qarbctl status`. */
 #include "fixture_status.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/health.h"
 
 static const uint32_t first[] = { 1 };
 static const uint32_t both[] = { 1, 2 };
@@ -454,6 +454,21 @@ static void the_manual_lists_every_id(void **state)
 			fail_msg("qarbctl(8) does not list %s", ids[i]);
 }
 
+static void a_watchdog_that_is_not_armed_is_an_error(void **state)
+{
+	struct lab *l = lab_ring_of_two();
+
+	(void)state;
+	ask(l, 0, IPC_STATUS);
+	(void)snprintf(shown.status.watchdog_failure, IPCWIRE_TEXT_SIZE,
+		       "in use by systemd (pid 1)");
+	show_all_forms();
+	assert_printed("error: the watchdog of this node is not armed: in use by systemd (pid 1)");
+	shown.status.arb.quorate = true;
+	assert_int_equal(health_judge(&shown)->verdict, HEALTH_UNPROTECTED);
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -475,6 +490,7 @@ int main(void)
 		cmocka_unit_test(an_arbiter_that_lacks_a_slot_is_named),
 		cmocka_unit_test(the_manual_lists_every_id),
 		cmocka_unit_test(all_answers_match_their_schemas),
+		cmocka_unit_test(a_watchdog_that_is_not_armed_is_an_error),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
