@@ -97,11 +97,13 @@ bool nowayout_is(const char *class, const char *device);
 /* Add a warning if the configured watchdog cannot be disarmed. */
 void nowayout_warn(const char *class, const struct config *c, struct config_problems *warnings);
 
+bool sbd_is_enabled(void);
+
 /* Read the timeout of the watchdog from a disk of sbd. This may block for as long as the disk does.
  * returns: whether it could be read. */
 typedef bool sbdfile_ask(const char *device, uint32_t *seconds);
 
-/* in: path, NULL for /etc/default/sbd or /etc/sysconfig/sbd, which need not exist; ask, NULL if the
+/* in: path, NULL for /etc/default/sbd or /etc/sysconfig/sbd, if sbd is enabled; ask, NULL if the
  * caller must not wait for a disk: then an sbd with disks is not checked.
  * out: warnings, with one more line if the watchdog fires before sync_timeout, or if its timeout is
  * not known.

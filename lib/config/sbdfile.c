@@ -2,6 +2,7 @@
 /* The settings of sbd. Its watchdog must allow enough time for the arbiter's decision. */
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/number.h"
@@ -83,6 +84,14 @@ static void sbdfile_warn_of_timeout(const char *timeout, const char *path, const
 			       y->sync_timeout_ms);
 }
 
+bool sbd_is_enabled(void)
+{
+	struct stat st;
+
+	return lstat("/etc/systemd/system/corosync.service.requires/sbd.service", &st) == 0 ||
+	       lstat("/etc/systemd/system/pacemaker.service.requires/sbd.service", &st) == 0;
+}
+
 enum rc sbdfile_warn(const char *path, sbdfile_ask *ask, const struct policy *y,
 		     struct config_problems *warnings)
 {
@@ -92,6 +101,8 @@ enum rc sbdfile_warn(const char *path, sbdfile_ask *ask, const struct policy *y,
 	bool failed;
 	FILE *f;
 
+	if (!given && !sbd_is_enabled())
+		return RC_OK;
 	if (!given)
 		path = access("/etc/default/sbd", R_OK) == 0 ? "/etc/default/sbd"
 							     : "/etc/sysconfig/sbd";

@@ -9,7 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "config/config.h"
@@ -28,19 +27,6 @@ int watchdog_holder(const char *device, char name[PROC_NAME_SIZE])
 	return pid;
 }
 
-/* qarbd must not use a watchdog together with sbd: each program would reset the node for its own
- * reasons, even if they use different devices.
- * returns: 0: no sbd | SELF_FENCE_UNKNOWN | any other value: sbd is enabled or running. */
-static int watchdog_find_sbd(void)
-{
-	struct stat st;
-
-	if (lstat("/etc/systemd/system/corosync.service.requires/sbd.service", &st) == 0 ||
-	    lstat("/etc/systemd/system/pacemaker.service.requires/sbd.service", &st) == 0)
-		return 1;
-	return self_fence_find("sbd");
-}
-
 enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms, char *why,
 		     size_t size)
 {
@@ -49,7 +35,8 @@ enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms,
 	int seconds = (int)((wanted_ms + 999) / 1000);
 	int in_force = 0;
 	int holder;
-	int sbd = watchdog_find_sbd();
+	/* With sbd, each program would reset the node for its own reasons, even on two devices. */
+	int sbd = sbd_is_enabled() ? 1 : self_fence_find("sbd");
 
 	w->fd = -1;
 	if (sbd != 0) {
