@@ -21,8 +21,9 @@ static struct {
 	bool open;
 	bool synchronised; /* corosync has accepted a message since it announced the ring */
 	uint32_t node_id;
-	uint64_t number;  /* of the last message sent */
-	uint64_t awaited; /* lowest message number that passes the test, or 0 between tests */
+	uint64_t number;   /* of the last message sent */
+	uint64_t awaited;  /* lowest message number that passes the test, or 0 between tests */
+	uint64_t returned; /* the highest message number that has come back */
 	uint64_t sent_ms;
 	uint64_t asked_ms;
 	bool back;
@@ -39,6 +40,7 @@ static void ringtest_on_message(cpg_handle_t handle, const struct cpg_name *grou
 	if (node_id != ringtest.node_id || pid != (uint32_t)getpid() || size != sizeof(number))
 		return;
 	memcpy(&number, message, size);
+	ringtest.returned = number;
 	if (ringtest.awaited != 0 && number >= ringtest.awaited)
 		ringtest.back = true;
 }
@@ -129,6 +131,14 @@ enum ring_test ringtest_ask(uint32_t own_node_id)
 	if (ringtest.awaited == 0)
 		ringtest.awaited = ringtest.number;
 	return RING_TEST_WAIT;
+}
+
+bool ringtest_echo(uint32_t own_node_id, uint64_t *number)
+{
+	ringtest.node_id = own_node_id;
+	if (*number == 0)
+		*number = ringtest.open && ringtest_send() == CS_OK ? ringtest.number : UINT64_MAX;
+	return ringtest.returned >= *number;
 }
 
 void ringtest_dispatch(void)

@@ -150,12 +150,19 @@ static bool voter_poll_ahead(struct voter *v)
 	if (may && !v->ahead) {
 		v->ahead_until_ms = now + v->pub.ahead_ms;
 		v->ahead_polls = 0;
+		v->ahead_echo = 0;
 	}
 	if (!may && v->ahead && v->ahead_polls != 0)
 		log_info("polled-ahead times=%u msg=\"the vote was offered before the new "
 			 "membership had formed\"",
 			 v->ahead_polls);
 	v->ahead = may;
+	/* The silent node may only have lost its qarbd or its arbiters. If messages still go round
+	 * the ring, no new one is coming. */
+	if (may && now < v->ahead_until_ms && ringtest_echo(v->node_id, &v->ahead_echo)) {
+		v->ahead_until_ms = now;
+		v->ahead_polls = 0;
+	}
 	if (!may || now >= v->ahead_until_ms || !voter_has_room(v))
 		return true;
 	v->m->open_poll = e;

@@ -34,6 +34,7 @@ struct voter {
 	bool ahead;		 /* polling for the ring that is expected next */
 	uint64_t ahead_until_ms; /* when polling ahead ends */
 	uint32_t ahead_polls;
+	uint64_t ahead_echo; /* for ringtest_echo() */
 };
 
 /* The main function of the process. It returns when the process must exit. */
@@ -76,6 +77,9 @@ void ringtest_new_ring(void);
  * message that was sent after the previous result has come back. While the result is
  * RING_TEST_WAIT, call this again within 100 ms. */
 enum ring_test ringtest_ask(uint32_t own_node_id);
+/* Send one message, apart from any test. in, out: number, 0 at the first call.
+ * returns: whether that message has come back. */
+bool ringtest_echo(uint32_t own_node_id, uint64_t *number);
 
 /* vq.c: the voter's single connection to votequorum. Every call except vq_dispatch() may block
  * while corosync is busy. If a call returns RC_GONE, the connection is dead: close it and connect

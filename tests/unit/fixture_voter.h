@@ -45,6 +45,7 @@ struct mock {
 	_Atomic uint64_t ring_seq;
 	_Atomic bool alone;	     /* node 1 is its only member */
 	_Atomic bool unnamed;	     /* the newest ring was not announced yet */
+	_Atomic bool echoes;	     /* messages go round the ring */
 	_Atomic uint32_t other_ring; /* polls for a ring that is not there */
 	_Atomic bool counted;	     /* a change of the quorum was not announced yet */
 	_Atomic bool other;	     /* another device is registered */
@@ -224,6 +225,13 @@ enum ring_test ringtest_ask(uint32_t own_node_id)
 {
 	(void)own_node_id;
 	return atomic_load(&mock->ring_test);
+}
+
+bool ringtest_echo(uint32_t own_node_id, uint64_t *number)
+{
+	(void)own_node_id;
+	*number = 1;
+	return atomic_load(&mock->echoes);
 }
 
 /* ---- what the tests do ---- */

@@ -274,6 +274,19 @@ static void a_yes_waits_for_the_ring_and_is_reported_until_it_is_confirmed(void 
 	assert_false(last_report().turning_on);
 }
 
+static void no_ring_is_polled_for_while_the_old_one_works(void **state)
+{
+	static const struct members alone = { 1, { 1 } };
+
+	(void)state;
+	wait_connected();
+	atomic_store(&mock->echoes, true);
+	publish_next(1, ANSWER_YES, 8, 60000, &alone);
+	wait_polls(true, 1);
+	pass_ms(200);
+	assert_int_equal(atomic_load(&mock->other_ring), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -293,6 +306,7 @@ int main(void)
 		VOTER_TEST(a_yes_under_way_when_the_voter_was_killed_counts_as_polled),
 		VOTER_TEST(a_dead_supervisor_ends_the_yes_and_the_voter),
 		VOTER_TEST(a_yes_waits_for_the_ring_and_is_reported_until_it_is_confirmed),
+		VOTER_TEST(no_ring_is_polled_for_while_the_old_one_works),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
