@@ -137,17 +137,12 @@ static void check_device(struct init *i)
 	const struct blkdev_facts *f = &i->facts;
 
 	disk_require(blkdev_inspect(disk_device.fd, &i->facts));
-	if (f->regular && f->home == BLKDEV_HOME_SHARED)
-		disk_fail(COMMAND_UNSAFE,
-			  "a file on a network or cluster filesystem other than NFS: its writes "
-			  "may not be durable, and it may need quorum itself");
-	if (f->regular && f->home == BLKDEV_HOME_NFS && i->lab)
-		disk_fail(COMMAND_USAGE, "a file on NFS: --lab is for local files");
-	if (f->regular && f->home == BLKDEV_HOME_NFS)
-		command_warn("%s: a file on NFS is experimental: it has not been tested with a "
-			     "failing server or network",
-			     disk_device.path);
-	else if (f->regular && !i->lab)
+	if (f->regular && f->home != BLKDEV_HOME_LOCAL)
+		disk_fail(
+			COMMAND_UNSAFE,
+			"a file on a network or cluster filesystem: an abandoned write can arrive "
+			"late and undo a newer one; use a witness or a block device");
+	if (f->regular && !i->lab)
 		disk_fail(COMMAND_UNSAFE, "a regular file, which no other node can share (--lab "
 					  "allows it, for tests)");
 	if (!f->regular && i->lab)
