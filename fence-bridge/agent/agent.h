@@ -49,12 +49,17 @@ RC_MUST_CHECK const char *daemon_status(struct ipc_status *s);
 /* Have qarbd write a poison order for the node's current incarnation to its own slot. */
 RC_MUST_CHECK const char *daemon_poison(uint32_t node_id);
 
+/* Is it certain that the node has not been a member since this node's corosync started? */
+bool daemon_never_joined(uint32_t node_id);
+
 /* verdict.c: decides from the local daemon's status whether a node is dead. No I/O.
  * A delivered order proves nothing. Neither does silence alone, because a node that has lost its
- * arbiters keeps running. There are two proofs:
+ * arbiters keeps running. There are three proofs:
  * 1. The node's watchdog has fired. Its slot shows an armed watchdog and its timeout, and this node
  * has seen no change for that long, in complete reads of more than half of the arbiters.
- * 2. The node has rebooted: a new daemon runs there, connected to a new corosync instance. */
+ * 2. The node has rebooted: a new daemon runs there, connected to a new corosync instance.
+ * 3. The machine was shut down. More than half of the arbiters show that, and the node has not been
+ * a member since this node's corosync started. A member could run services without a qarbd. */
 
 enum verdict {
 	VERDICT_NO_SLOT = 0, /* no readable arbiter shows the node */
@@ -62,7 +67,7 @@ enum verdict {
 	VERDICT_LEFT,	     /* its daemon was shut down cleanly, so nothing reads the poison */
 	VERDICT_RUNNING,     /* its slot changes */
 	VERDICT_SILENT,	     /* it is silent, which proves nothing yet */
-	VERDICT_DEAD,	     /* its watchdog has fired */
+	VERDICT_DEAD,	     /* its watchdog has fired, or its machine was shut down */
 	VERDICT_UNSAFE,	     /* it has been silent for longer than unsafe_silence */
 	VERDICT_REBOOTED,    /* a later instance is running */
 };
@@ -78,7 +83,8 @@ struct verdict_memory {
 	struct instance instance; /* the target: the instance that is to be fenced */
 	bool unconnected;	  /* its daemon has no corosync yet; host_life may be outdated */
 	bool at_work; /* its slot has changed, so arbiters that show another instance are stale */
-	bool was_out; /* the node has been outside the membership */
+	bool never_joined;    /* set by the caller: see the third proof */
+	bool was_out;	      /* the node has been outside the membership */
 	uint64_t seen_on;     /* bit mask of the arbiters that have shown the target */
 	uint64_t appeared_ms; /* when an unconnected daemon replaced the target; 0: never */
 };

@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fence-bridge/agent/agent.h"
 
+#include <corosync/cmap.h>
+#include <stdio.h>
+
 #include "client/ipc.h"
+#include "client/peer.h"
 
 enum { DAEMON_WAIT_MS = 3000 };
 
@@ -46,4 +50,19 @@ const char *daemon_status(struct ipc_status *s)
 const char *daemon_poison(uint32_t node_id)
 {
 	return daemon_ask(&(struct ipc_request){ .type = IPC_POISON, .u.evict.node_id = node_id });
+}
+
+/* corosync adds the keys of a node when it first joins, and never removes them. */
+bool daemon_never_joined(uint32_t node_id)
+{
+	char key[CMAP_KEYNAME_MAXLEN];
+	uint32_t count, error;
+	uint64_t cmap;
+
+	if (cmap_connect(&cmap, &error) != RC_OK)
+		return false;
+	(void)snprintf(key, sizeof(key), "runtime.members.%u.join_count", node_id);
+	error = cmap_get_uint32(cmap, key, &count);
+	(void)cmap_finalize(cmap);
+	return error == CS_ERR_NOT_EXIST;
 }

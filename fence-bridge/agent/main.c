@@ -126,9 +126,11 @@ static int agent_fence(const struct agent_options *o)
 	if (node_id == agent_status.arb.node_id)
 		return command_refuse(AGENT_FAILED, "%s: refused: a node does not fence itself",
 				      o->plug);
+	memory.never_joined = daemon_never_joined(node_id);
 	v = verdict_evaluate(&agent_status.arb, node_id, &memory, unsafe_ms, &f);
-	if (!agent_can_fence(o, v, &f))
+	if (v != VERDICT_DEAD && !agent_can_fence(o, v, &f))
 		return AGENT_FAILED;
+	memory.never_joined = false; /* the node may join while this agent waits */
 	for (;;) {
 		const char *trouble;
 
@@ -171,6 +173,7 @@ static int agent_power_status(const struct agent_options *o)
 
 	if (node_id == 0)
 		return AGENT_FAILED;
+	memory.never_joined = daemon_never_joined(node_id);
 	if (node_id != agent_status.arb.node_id)
 		v = verdict_evaluate(&agent_status.arb, node_id, &memory,
 				     (uint64_t)o->unsafe_silence_s * 1000, &f);

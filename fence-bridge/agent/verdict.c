@@ -43,6 +43,7 @@ struct verdict_sum {
 	uint32_t live;
 	uint32_t left;
 	uint32_t never;
+	uint32_t halted;
 	uint32_t counted; /* arbiters that may be showing the instance that is to be fenced */
 	uint64_t proven_ms[ARBITERS_MAX];
 };
@@ -146,6 +147,7 @@ static void verdict_add(struct verdict_sum *sum, const struct peer_status *p,
 				       !(p->state == SLOT_STARTING && verdict_is_target(m, p))))
 		return;
 	sum->left += p->state == SLOT_LEAVING;
+	sum->halted += p->unable == UNABLE_HALTED && p->state != SLOT_STARTING;
 	evidence->watchdog_armed = (sum->counted == 0 || evidence->watchdog_armed) &&
 				   p->watchdog_armed;
 	if (p->watchdog_ms > evidence->watchdog_ms)
@@ -197,6 +199,8 @@ enum verdict verdict_evaluate(const struct arb_status *s, uint32_t node_id,
 		verdict_add(&sum, slot[i], m, evidence);
 	}
 	evidence->silent_ms = verdict_majority_ms(sum.proven_ms, s->arbiter_count);
+	if (m->never_joined && !member && sum.live == 0 && 2 * sum.halted > s->arbiter_count)
+		return VERDICT_DEAD;
 	return verdict_of(&sum, evidence, m, member, unsafe_ms);
 }
 
@@ -217,7 +221,7 @@ const char *verdict_text(enum verdict v)
 			"its qarbd was shut down cleanly, so nothing there reads the poison",
 		[VERDICT_RUNNING] = "it is running",
 		[VERDICT_SILENT] = "it is silent, which proves nothing yet",
-		[VERDICT_DEAD] = "it is dead: its watchdog has fired",
+		[VERDICT_DEAD] = "it is dead: its watchdog has fired, or its machine was shut down",
 		[VERDICT_UNSAFE] = "it has been silent for longer than unsafe_silence",
 		[VERDICT_REBOOTED] = "it has rebooted",
 	};

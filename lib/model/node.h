@@ -38,6 +38,7 @@ enum unable {
 	UNABLE_SHUTDOWN,
 	UNABLE_STOPPED, /* Pacemaker does not run there */
 	UNABLE_UNHEALTHY,
+	UNABLE_HALTED, /* Pacemaker has stopped, and the machine is shutting down */
 	UNABLE_COUNT
 };
 

@@ -186,15 +186,22 @@ static enum trouble trouble_of(const struct health_node *n)
 static void report_node(const struct health_node *n, enum trouble t)
 {
 	const char *why = t == UNABLE ? why_unable(n->peer->unable) : "";
+	const char *advice = status_text("%s %s%s", troubles[t][1], n->name, troubles[t][2]);
 	bool silent = n->reached == 0 && n->lost_ms[0] != UINT64_MAX;
 
 	if (t == SPLIT && n->vote == ANSWER_YES)
 		why = "that side has the vote, and may fence this node";
 	else if (t == NO_VOTE && n->node_id == h->s->arb.node_id)
 		why = status_reason(h->s->arb.reason);
+	/* Only this node's watchdog suggests that fence_qarb is in use, and it would refuse. */
+	if ((t == LEFT || t == DOWN) && h->s->arb.evict.watchdog_ms != 0 &&
+	    !n->peer->watchdog_armed && n->peer->unable != UNABLE_HALTED)
+		advice = status_text("%s; if it stays off and Pacemaker waits to fence it, run "
+				     "'stonith_admin --confirm %s'",
+				     advice, n->name);
 	report(with_details(status_text("%s %s", n->name, troubles[t][0]),
 			    silent ? n->peer->silent_ms : UINT64_MAX, why),
-	       status_text("%s %s%s", troubles[t][1], n->name, troubles[t][2]));
+	       advice);
 }
 
 static void check_nodes(enum trouble first, enum trouble last)

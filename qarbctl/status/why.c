@@ -32,6 +32,7 @@ const char *why_unable(enum unable unable)
 		[UNABLE_SHUTDOWN] = "its Pacemaker is shutting down",
 		[UNABLE_STOPPED] = "its Pacemaker is stopped or has not joined",
 		[UNABLE_UNHEALTHY] = "its node health score bans resources",
+		[UNABLE_HALTED] = "its machine was shut down",
 	};
 
 	return COMMAND_WORD(words, unable);

@@ -237,6 +237,9 @@ static void decider_feed_service(struct decider *d)
 	struct hello_record hello;
 	struct evict_request ask;
 	struct fitness fitness;
+	bool leaving = atomic_load(&d->m->leaving) != 0;
+	bool halting = atomic_load(&d->m->halting) != 0;
+	bool changed = LATEST_TAKE(&d->m->bridge, d->bridge_count, &d->bridge);
 
 	while (queue_take(&d->m->hellos.queue, &hello, sizeof(hello)) == sizeof(hello))
 		decider_step(d, &(struct event){ .type = EVENT_HELLO,
@@ -245,10 +248,12 @@ static void decider_feed_service(struct decider *d)
 	decider_feed_weights(d);
 	if (LATEST_TAKE(&d->m->fitness, d->fitness_count, &fitness))
 		feed_fitness(&d->feed, &fitness);
-	if (atomic_load(&d->m->leaving) != 0)
-		feed_leave(&d->feed);
-	if (LATEST_TAKE(&d->m->bridge, d->bridge_count, &d->bridge))
+	if (halting)
+		d->bridge.facts.unable = UNABLE_HALTED;
+	if (changed || halting)
 		feed_bridge(&d->feed, &d->bridge);
+	if (leaving)
+		feed_leave(&d->feed);
 	feed_watchdog(&d->feed, &d->config.policy, atomic_load(&d->m->watchdog_ms));
 	atomic_store(&d->m->unwatched, arb_unwatched(&d->arb) ? 1 : 0);
 	atomic_store(&d->m->normal_lease, d->normal_lease && arb_lease_is_normal(&d->arb) ? 1 : 0);

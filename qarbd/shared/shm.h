@@ -138,6 +138,7 @@ struct shm {
 	/* supervisor */
 	struct shm_proc proc[PROC_COUNT];
 	_Atomic uint32_t leaving; /* SIGTERM was received: shut down cleanly */
+	_Atomic uint32_t halting; /* publish UNABLE_HALTED; set before `leaving` */
 	_Atomic uint32_t ending;  /* finish at once and exit */
 	/* The watchdog timeout to publish in this node's slot, or 0 if no watchdog is armed. */
 	_Atomic uint32_t watchdog_ms;

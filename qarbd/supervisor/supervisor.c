@@ -253,6 +253,9 @@ static void supervisor_stop(struct supervisor *s)
 
 	s->stop_ms = clock_now_ms();
 	notify_stopping();
+	/* The systemd unit creates this file if the whole machine is shutting down. */
+	atomic_store(&s->m->halting,
+		     unlink("/run/qarb/halting") == 0 && self_fence_find("pacemakerd") == 0);
 	if (supervisor_sole_holder(s)) {
 		/* The next holder must wait for the lease that this node's slot shows, even after
 		 * both nodes have rebooted. So shorten the extended lease to the normal one. */

@@ -468,6 +468,40 @@ static void a_daemon_that_dies_while_it_starts_still_has_a_watchdog(void **state
 	assert_int_equal(judge(), VERDICT_DEAD);
 }
 
+static void a_machine_that_was_shut_down_is_dead_unless_it_has_joined_since(void **state)
+{
+	static const struct {
+		enum slot_state state;
+		uint32_t halted_on;
+		bool never_joined, member, at_work;
+		enum verdict verdict;
+	} table[] = {
+		{ SLOT_LEAVING, 3, true, false, false, VERDICT_DEAD },
+		{ SLOT_LEAVING, 2, true, false, false, VERDICT_DEAD },
+		/* The last node keeps its vote to the end. */
+		{ SLOT_RUNNING, 3, true, false, false, VERDICT_DEAD },
+		{ SLOT_LEAVING, 1, true, false, false, VERDICT_LEFT },
+		{ SLOT_LEAVING, 3, false, false, false, VERDICT_LEFT },
+		{ SLOT_LEAVING, 3, true, true, false, VERDICT_LEFT },
+		{ SLOT_RUNNING, 3, true, false, true, VERDICT_RUNNING },
+		{ SLOT_STARTING, 3, true, false, false, VERDICT_SILENT },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+		look_at(3);
+		memory.never_joined = table[i].never_joined;
+		status.view.members = (struct members){ table[i].member ? 2 : 1, { 1, TARGET } };
+		for (uint32_t k = 0; k < 3; k++) {
+			peer(k)->state = table[i].state;
+			peer(k)->at_work = table[i].at_work;
+			peer(k)->watchdog_armed = false;
+			peer(k)->unable = k < table[i].halted_on ? UNABLE_HALTED : UNABLE_STOPPED;
+		}
+		assert_int_equal(judge(), table[i].verdict);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -499,6 +533,7 @@ int main(void)
 			a_daemon_without_a_corosync_is_poisoned_at_once_when_the_hunt_begins),
 		cmocka_unit_test(what_is_called_unsafe_counts_only_when_asked_for),
 		cmocka_unit_test(a_daemon_that_dies_while_it_starts_still_has_a_watchdog),
+		cmocka_unit_test(a_machine_that_was_shut_down_is_dead_unless_it_has_joined_since),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
