@@ -1,0 +1,76 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# The commands of doc/drbd.md: a failover without loss of data, a return without a restart, a split, and a failback.
+
+typed() { follow doc/drbd.md "$@"; }
+write_resource() {
+	sed -n '/^    resource r0 {/,/^    }/s/^    //p' "${lab:?}/trees/qarb/doc/drbd.md" | sed 's/192\.0\.2\./10.77.0./' |
+		on "$1" sh -c 'cat >/etc/drbd.d/r0.res && sync'
+}
+is_synchronised() { on "$1" drbdadm dstate r0 | grep -x UpToDate/UpToDate; }
+is_idle() { on "$1" crm_resource --wait --timeout=60s; }
+is_unfenced() { on "$1" cibadmin --query --scope constraints >"$lab/constraints" && ! grep drbd-fence "$lab/constraints"; }
+last_stored() { sed -n 's/.*: stored \([0-9]*\)\..*/\1/p' "${shared:?}/$1.log" | tail -n 1; }
+stores_more_than() { [ "$(last_stored "$1")" -gt "$2" ]; }
+
+# returns NODE SERVING-NODE
+returns() {
+	step "$1 boots" power_on "$1"
+	step "its data becomes current" within 200 is_synchronised "$1"
+	step "DRBD removes its constraint" within 60 is_unfenced "$2"
+	step "both nodes have the vote" within 60 both votes
+	step "Pacemaker is idle" is_idle "$2"
+	step "$2 has kept quorum" kept_quorum "$2"
+	undisturbed
+}
+
+step "the cluster has no service yet" on node1 cibadmin --delete --xml-text '<primitive id="app"/>'
+step "Pacemaker is idle" is_idle node1
+add_third_machine
+step "the witness gets its command" typed arbiter '^qarb-witness add '
+step "a node gets its command" typed node1 '^qarbctl setup ' --yes
+step "DRBD is configured" both write_resource
+for node in node1 node2; do
+	step "DRBD starts on $node" typed $node '^drbdadm create-md '
+done
+step "the nodes connect" within 60 eval 'on node1 drbdadm cstate r0 | grep Connected'
+step "the first synchronisation is skipped" typed node1 'clear-bitmap'
+step "the filesystem is made" typed node1 'mkfs'
+step "the template is copied" typed node1 '^cp '
+step "it gets an address of this network" on node1 sed -i s/192.0.2.100/10.77.3.100/ drbd.crmsh
+step "it is loaded" typed node1 '^crm configure load '
+step "the service starts" within 120 eval 'serves node1 || serves node2'
+step "Pacemaker is idle" is_idle node1
+step "qarb-crm finds nothing" typed node1 '^qarb-crm check'
+step "the cluster is healthy" health_has node1 HEALTHY
+# node2 loses a tie, so only its workload can make it win the split.
+if serves node2; then
+	step "the service moves to node1" typed node1 '^qarb-crm failback '
+fi
+step "it stores data" within 30 stores_more_than node1 0
+step "a new record of quorum begins" both forget_quorum
+forget_events
+
+step "node1 loses its power" power_off node1
+stored=$(last_stored node1)
+step "node2 takes over" within 120 serves node2
+step "the service goes on counting after $stored" within 30 stores_more_than node2 "$stored"
+step "no stored number was lost" not console_has node2 "stored $stored."
+undisturbed "node1 goes down" "node2 fences node1" "app starts on node2"
+returns node1 node2
+
+step "the cluster network breaks" cables down node1 0
+step "node1 is fenced" within 90 is_down node1
+step "the service goes on" within 90 stores_more_than node2 "$(($(last_stored node2) + 2))"
+undisturbed "node2 fences node1" "node1 goes down"
+step "the network is repaired" cables up node1 0
+returns node1 node2
+
+step "the administrator moves the service back" typed node2 '^qarb-crm failback '
+step "it runs when that command ends" serves node1
+undisturbed "app stops on node2" "app starts on node1"
+
+step "a new record of quorum begins" both forget_quorum
+step "the witness dies" power_off arbiter
+step "health reports that" within 30 health_has node1 "does not answer"
+steady "arbiter goes down"

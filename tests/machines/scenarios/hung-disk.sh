@@ -1,0 +1,11 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# A quorum disk that hangs does not hold up a reboot.
+
+use_disk 'evict: off'
+node=$(idle)
+step "the array dies" array 1 dies
+step "the vote ends" within 30 lacks_vote "$node"
+step "$node is told to reboot" shut_down "$node" reboot
+step "it is down within 100 s" within 100 is_down "$node"
+undisturbed "$node goes down"
