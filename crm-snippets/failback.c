@@ -140,18 +140,19 @@ static struct failback_place failback_place(const struct failback *b, xmlNode *r
 
 /* ---- the constraint and its simulation ---- */
 
-/* Add ("--move") or remove ("--clear") the constraint that moves the resource. It has a lifetime.
+/* Add ("--move", "--ban") or remove ("--clear") a constraint for one node. It has a lifetime.
  * in: cib, a file, or NULL for the live CIB. With a file, a failure ends the program.
  * returns: an exit code. Errors have already been printed. */
-static int change_constraint(const struct failback *b, const char *cib, const char *what)
+static int change_constraint(const struct failback *b, const char *cib, const char *what,
+			     const char *node)
 {
-	const char *more = strcmp(what, "--move") == 0
+	const char *more = strcmp(what, "--clear") != 0
 				   ? text_make("--lifetime=PT%" PRIu64 "S", b->timeout_s)
 				   : NULL;
 	const char *role = b->promotable ? "--promoted" : NULL, *output;
 	/* Without --node, --clear would also remove the bans from all other nodes. */
 	const char *const command[] = { "crm_resource", what, "--resource", b->rsc, "--node",
-					b->to,		more, role,	    NULL };
+					node,		more, role,	    NULL };
 	int rc = runner_run(cib, command, RUNNER_ERRORS | (cib != NULL ? 0 : RUNNER_CHANGES),
 			    &output);
 
@@ -168,6 +169,15 @@ static int change_constraint(const struct failback *b, const char *cib, const ch
 	if (rc != 0 && rc != CHILD_INTERRUPTED)
 		crm_message("crm_resource %s", runner_text(rc));
 	return rc != 0 ? runner_exit(rc) : COMMAND_DONE;
+}
+
+static int change_constraints(const struct failback *b, const char *cib, bool add)
+{
+	int code = change_constraint(b, cib, add ? "--move" : "--clear", b->to), ban = COMMAND_DONE;
+
+	if (b->banned != NULL && (code == COMMAND_DONE || !add))
+		ban = change_constraint(b, cib, add ? "--ban" : "--clear", b->banned);
+	return code != COMMAND_DONE ? code : ban;
 }
 
 const char *failback_clear_command(const char *rsc, const char *node)
@@ -244,26 +254,40 @@ static void report_drbd_constraints(struct failback *b, const char *cib)
 /* Simulate the move and the removal of its constraint, and print the steps in order. */
 static void failback_simulate(struct failback *b)
 {
-	const char *start = scratch_save(b->cfg->cib), *cib = scratch_name();
+	const char *start = scratch_save(b->cfg->cib), *cib = scratch_name(), *text;
 	struct failback_place p;
 	xmlNode *shown;
 
-	(void)change_constraint(b, start, "--move");
+	(void)change_constraints(b, start, true);
 	shown = simulate(start, cib);
 	p = failback_place(b, dom_find(shown, "revised_cluster_status"));
-	read_steps(b, dom_find(shown, "transition"));
+	text = p.text;
+	/* A move ties with a stickiness of INFINITY, and then the resource stays. */
+	if (p.node[0] != 0 && !cluster_same_name(p.node, b->to)) {
+		b->banned = p.node;
+		(void)change_constraint(b, start, "--ban", b->banned);
+		cibxml_free(shown);
+		shown = simulate(start, cib);
+		p = failback_place(b, dom_find(shown, "revised_cluster_status"));
+	}
+	if (b->banned == NULL || cluster_same_name(p.node, b->to))
+		read_steps(b, dom_find(shown, "transition"));
 	cibxml_free(shown);
 	if (!cluster_same_name(p.node, b->to)) {
 		report_drbd_constraints(b, cib);
 		failback_refuse(b,
 				"Pacemaker would not run %s on the target: constraints, bans or "
 				"failures prevent it (%s)",
-				b->rsc, p.text);
+				b->rsc, text);
+	} else if (b->banned != NULL) {
+		(void)printf("Only a ban moves it off %s. If it fails on %s, press Ctrl-C to lift "
+			     "the ban.\n",
+			     b->banned, b->to);
 	}
 	if (finding_count(&b->objections, SEVERITY_ERROR) != 0)
 		return;
 	/* Does the resource stay on the target when the constraint is removed? */
-	(void)change_constraint(b, cib, "--clear");
+	(void)change_constraints(b, cib, false);
 	shown = simulate(cib, scratch_name());
 	p = failback_place(b, dom_find(shown, "revised_cluster_status"));
 	cibxml_free(shown);
@@ -384,7 +408,7 @@ static int move_and_wait(const struct failback *b)
 	int code, cleared;
 
 	runner_exit_if_interrupted();
-	code = change_constraint(b, NULL, "--move");
+	code = change_constraints(b, NULL, true);
 	if (code == COMMAND_NOT_PERMITTED) /* nothing was changed */
 		return code;
 	there = code == COMMAND_DONE && watch(b, start_ms, &waiting);
@@ -392,7 +416,7 @@ static int move_and_wait(const struct failback *b)
 	if (runner_stopped() && !there)
 		crm_message("interrupted: removing the constraint");
 	/* Do this even if crm_resource failed, because it may have changed the CIB first. */
-	cleared = change_constraint(b, NULL, "--clear");
+	cleared = change_constraints(b, NULL, false);
 	if (code == COMMAND_DONE || runner_stopped()) {
 		why = runner_stopped() ? "interrupted" : "given up";
 		left = "the constraint was removed";

@@ -15,7 +15,8 @@ struct failback_step {
 struct failback {
 	const char *rsc; /* a top-level primitive, a group or a promotable clone */
 	const char *to;
-	const char *cib; /* NULL for the live CIB */
+	const char *banned; /* the node that it leaves only with a ban, or NULL */
+	const char *cib;    /* NULL for the live CIB */
 	uint64_t timeout_s;
 	bool promotable;
 	struct cluster_config *cfg;
