@@ -90,9 +90,10 @@ struct blkdev_seen {
 /* Scan all block devices that are large enough and are not part of another device (multipath).
  * `see` is called for each one that has a valid header or does not answer. The child processes that
  * read the devices are not waited for.
- * in: root, a prefix for /sys and /dev: "" except in tests. */
+ * in: root, a prefix for /sys and /dev: "" except in tests; only, the kernel's name of the one
+ * device to read, or NULL for all. */
 typedef void blkdev_see(void *context, const struct blkdev_seen *d);
-void blkdev_scan(const char *root, blkdev_see *see, void *context);
+void blkdev_scan(const char *root, const char *only, blkdev_see *see, void *context);
 
 /* Is the device with this number only one path of a multipath device?
  * in: root, as above.  out: path, of the multipath device. */

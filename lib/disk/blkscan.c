@@ -200,8 +200,7 @@ static void scan_read(struct scan *s)
 	}
 }
 
-/* in: only, the kernel's name of the one device to read, or NULL for all. */
-static void scan_devices(const char *root, const char *only, blkdev_see *see, void *context)
+void blkdev_scan(const char *root, const char *only, blkdev_see *see, void *context)
 {
 	char path[BLKDEV_PATH_SIZE], wwid[BLKDEV_WWID_SIZE];
 	struct dirent **entry = NULL;
@@ -236,11 +235,6 @@ static void scan_devices(const char *root, const char *only, blkdev_see *see, vo
 		see(context, &seen);
 	}
 	(void)munmap(s, size);
-}
-
-void blkdev_scan(const char *root, blkdev_see *see, void *context)
-{
-	scan_devices(root, NULL, see, context);
 }
 
 /* Preference among disks that have the right label; higher is better. */
@@ -315,11 +309,11 @@ enum rc blkdev_find_label(const char *root, const char *label, const struct blkd
 	other[0] = 0;
 	/* Only a stable name will do: after a reboot, /dev/sdc may be a snapshot of the disk. */
 	if (strstr(known->device, "/dev/disk/by-id/") != NULL && realpath(known->device, real)) {
-		scan_devices(root, strrchr(real, '/') + 1, match_label, &first);
+		blkdev_scan(root, strrchr(real, '/') + 1, match_label, &first);
 		if (first.rc == RC_OK && first.rank == LABEL_USED)
 			return RC_OK;
 	}
-	blkdev_scan(root, match_label, &s);
+	blkdev_scan(root, NULL, match_label, &s);
 	if (known->used && s.rank == LABEL_ALONE && s.rc != RC_NOTFOUND)
 		return RC_BADUUID;
 	return s.rc;

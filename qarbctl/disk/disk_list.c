@@ -73,7 +73,7 @@ int disk_list_main(int argc, char **argv)
 		emit_list(&l.json, "disks");
 	}
 	if (argc == 0)
-		blkdev_scan("", print_disk, &l);
+		blkdev_scan("", NULL, print_disk, &l);
 	for (int i = 0; i < argc; i++) {
 		int one = disk_load(argv[i]);
 

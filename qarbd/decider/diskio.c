@@ -34,15 +34,10 @@ void diskio_init(struct diskio *p, struct shm *m, uint32_t arbiter_index,
 	diskio_wake(p);
 }
 
-static bool diskio_outstanding(const struct shm_io *io)
-{
-	return atomic_load(&io->submitted) != atomic_load(&io->ended);
-}
-
 /* The caller must wake the worker afterwards. */
 static void diskio_submit(struct shm_io *io, uint64_t offset, uint32_t size)
 {
-	CHECK(!diskio_outstanding(io));
+	CHECK(!shm_io_pending(io));
 	io->offset = offset;
 	io->size = size;
 	atomic_fetch_add(&io->submitted, 1);
@@ -72,7 +67,7 @@ static void diskio_read_ahead(struct diskio *p)
 {
 	p->ahead_mask = 0;
 	if (p->read_mask == 0 || p->read.active || p->write_repeated ||
-	    diskio_outstanding(&p->shared->read))
+	    shm_io_pending(&p->shared->read))
 		return;
 	p->ahead_mask = p->read_mask;
 	diskio_submit_slots(p, p->ahead_mask);
@@ -123,8 +118,7 @@ static bool diskio_was_read_ahead(const struct diskio *p, uint64_t mask, uint64_
 {
 	const struct shm_io *io = &p->shared->read;
 
-	return p->ahead_mask == mask &&
-	       (diskio_outstanding(io) || now_ms <= io->end_ms + p->poll_ms);
+	return p->ahead_mask == mask && (shm_io_pending(io) || now_ms <= io->end_ms + p->poll_ms);
 }
 
 void diskio_read(struct diskio *p, uint64_t token, uint64_t mask, uint64_t now_ms)
@@ -136,7 +130,7 @@ void diskio_read(struct diskio *p, uint64_t token, uint64_t mask, uint64_t now_m
 	p->first_pass = true;
 	p->read_stray = false;
 	if (!diskio_was_read_ahead(p, mask, now_ms)) {
-		p->read_stray = diskio_outstanding(&p->shared->read);
+		p->read_stray = shm_io_pending(&p->shared->read);
 		if (!p->read_stray)
 			diskio_submit_read(p);
 	}
@@ -271,7 +265,7 @@ static bool diskio_open_changed(struct diskio *p, uint64_t now_ms, struct event 
 		e->u.rc = disk.rc;
 		return true;
 	}
-	if (diskio_outstanding(&p->shared->write) || diskio_outstanding(&p->shared->read))
+	if (shm_io_pending(&p->shared->write) || shm_io_pending(&p->shared->read))
 		return false;
 	if (failed_ms != 0 && now_ms < failed_ms + p->late_ms) {
 		if (!p->logged_late)
@@ -313,10 +307,10 @@ bool diskio_next(struct diskio *p, uint64_t now_ms, struct event *e)
 {
 	if (p->write_held)
 		diskio_try_write(p, now_ms);
-	if (p->write.active && !p->write_held && !diskio_outstanding(&p->shared->write) &&
+	if (p->write.active && !p->write_held && !shm_io_pending(&p->shared->write) &&
 	    diskio_end_write(p, now_ms, e))
 		return true;
-	if (p->read.active && !diskio_outstanding(&p->shared->read) && diskio_end_read(p, e))
+	if (p->read.active && !shm_io_pending(&p->shared->read) && diskio_end_read(p, e))
 		return true;
 	if (diskio_overdue(p, &p->write, EVENT_WRITE_DONE, now_ms, e) ||
 	    diskio_overdue(p, &p->read, EVENT_READ_DONE, now_ms, e))

@@ -69,6 +69,11 @@ struct shm_io {
 	uint64_t end_ms;
 };
 
+static inline bool shm_io_pending(const struct shm_io *io)
+{
+	return atomic_load(&io->submitted) != atomic_load(&io->ended);
+}
+
 /* Written by the worker. */
 struct shm_disk {
 	bool open;

@@ -155,13 +155,11 @@ static void children_end_io(struct children *c, uint32_t arbiter_index)
 	struct shm_io *io[2] = { &diskio->write, &diskio->read };
 
 	for (int i = 0; i < 2; i++) {
-		uint64_t number = atomic_load(&io[i]->submitted);
-
-		if (number == atomic_load(&io[i]->ended))
+		if (!shm_io_pending(io[i]))
 			continue;
 		io[i]->rc = RC_GONE;
 		io[i]->end_ms = clock_now_ms();
-		atomic_store(&io[i]->ended, number);
+		atomic_store(&io[i]->ended, atomic_load(&io[i]->submitted));
 	}
 	shm_wake(c->m, PROC_DECIDER);
 }

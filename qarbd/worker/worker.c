@@ -331,11 +331,6 @@ static void worker_follow_multipath(struct worker *w)
 			   w->config->name, path);
 }
 
-static bool worker_pending(const struct shm_io *io)
-{
-	return atomic_load(&io->submitted) != atomic_load(&io->ended);
-}
-
 /* Read or write the device.  out: why, if it fails.  returns: RC_OK | RC_IO. */
 static enum rc worker_transfer(const struct worker *w, struct transfer t, bool writing,
 			       const char **why)
@@ -404,7 +399,7 @@ static void worker_do(struct worker *w, struct shm_io *write, struct shm_io *rea
 	}
 	/* If a read follows this write, wake the decider only after the read: it needs both
 	 * results. */
-	if (read != NULL || !good || !worker_pending(&w->diskio->read))
+	if (read != NULL || !good || !shm_io_pending(&w->diskio->read))
 		shm_wake(w->m, PROC_DECIDER);
 	/* An error may come from a stale path: opening again may find the device. A witness that
 	 * has replied with an error would give the same reply on a new connection. */
@@ -423,9 +418,9 @@ static void worker_serve(struct worker *w)
 	struct shm_io *write = &w->diskio->write;
 	struct shm_io *read = &w->diskio->read;
 
-	if (worker_pending(write))
-		worker_do(w, write, w->remote != NULL && worker_pending(read) ? read : NULL);
-	if (worker_pending(read) && !worker_pending(write))
+	if (shm_io_pending(write))
+		worker_do(w, write, w->remote != NULL && shm_io_pending(read) ? read : NULL);
+	if (shm_io_pending(read) && !shm_io_pending(write))
 		worker_do(w, NULL, read);
 }
 
