@@ -8,11 +8,12 @@
 machines=(node1 node2 arbiter arbiter2 arbiter3 arbiter4)
 shared=$lab/shared
 
-# on MACHINE COMMAND...: only a machine has /lab, so the command never runs anywhere else.
+# on MACHINE COMMAND...: only a machine has /lab, so the command never runs anywhere else. It is ended after
+# $deadline seconds.
 on() {
 	local pid
 	read -r pid <"$shared/$1.pid" || return 125
-	timeout 300 nsenter -t "$pid" -a -- env -i -C /lab PATH=/usr/sbin:/usr/bin HOME=/root LC_ALL=C.UTF-8 "${@:2}"
+	timeout "${deadline:-300}" nsenter -t "$pid" -a -- env -i -C /lab PATH=/usr/sbin:/usr/bin HOME=/root LC_ALL=C.UTF-8 "${@:2}"
 }
 
 # put MACHINE DIRECTORY FILE...
