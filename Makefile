@@ -112,6 +112,7 @@ make lint             static checks; lint-changed checks only the files that you
 make deps             install the Debian packages for all of the above, without starting any service
 make install          install on a node: prefix=$(prefix) sbindir= mandir= unitdir=$(unitdir) DESTDIR=
 make install-witness  install on the witness, which needs nbdkit but no corosync
+make install-cts      install only qarb-cts, on the machine that runs Pacemaker's test suite
 make uninstall        run "systemctl disable --now qarbd qarb-fence-bridge" first
 make dist, deb, rpm   a tarball or packages of the last commit; their builds run "make test"
 make container        a container image of the witness, built with podman or docker

@@ -39,7 +39,7 @@ AGENT_MANUAL_DATE := November 23, 2026
 # only-pacemaker FILES: those that belong to Pacemaker's programs.
 only-pacemaker = $(filter $(foreach p,$(PACEMAKER_PROGRAMS),%/$p.8 %/$p.service),$1)
 UNITS   := $(wildcard systemd/*.service)
-MANUALS := $(wildcard doc/*.8)
+MANUALS := $(filter-out doc/qarb-cts.8,$(wildcard doc/*.8))
 SCHEMAS := $(addprefix $(BUILD)/schema/,common.rng qarb-witness-status.schema.json \
 	$(foreach c,status why timing timeline heuristics,qarbctl-$c.rng qarbctl-$c.schema.json))
 
@@ -92,6 +92,12 @@ $(call $1,$(sbindir),755,systemd/standin/corosync-qdevice-tool,$(FILL))
 $(call $1,$(mandir)/man8,644,systemd/standin/corosync-qdevice-tool.8)
 endef
 
+# For the machine outside the cluster that runs Pacemaker's Cluster Test Suite.
+define files.cts
+$(call $1,$(sbindir),755,tests/cts/pacemaker/qarb-cts,$(FILL))
+$(call $1,$(mandir)/man8,644,doc/qarb-cts.8)
+endef
+
 # For Nagios and Icinga.
 files.plugin = $(call $1,$(plugindir),755,monitoring/check_qarb,$(FILL))
 
@@ -101,11 +107,11 @@ put = $(INSTALL) -d $(DESTDIR)$1 && for f in $3; do name=$(or $5,$${f##*/}); new
 	mv -f $$new $(DESTDIR)$1/$$name || exit 1; done
 remove = rm -f $(addprefix $(DESTDIR)$1/,$(or $5,$(notdir $3)))
 
-PARTS := node pacemaker witness qdevice plugin
+PARTS := node pacemaker witness qdevice cts plugin
 AGENT_MANUALS := $(AGENTS:%=$(BUILD)/man/ocf_qarb_%.7)
 .PHONY: install uninstall $(PARTS:%=install-%) $(PARTS:%=uninstall-%) schemas dist deb rpm container
 
-install: program-libraries install-node $(if $(WITH_PACEMAKER),install-pacemaker)
+install: program-libraries install-node $(if $(WITH_PACEMAKER),install-pacemaker install-cts)
 	$(report-left-out)
 install-node: $(addprefix $(BUILD)/release/,qarbd qarbctl qarb-check) $(SCHEMAS)
 install-pacemaker: $(PACEMAKER_PROGRAMS:%=$(BUILD)/release/%) $(AGENT_MANUALS)
@@ -113,7 +119,7 @@ install-witness: $(WITNESS)
 $(PARTS:%=install-%): install-%:
 	$(call files.$*,put)
 
-uninstall: uninstall-node uninstall-pacemaker
+uninstall: uninstall-node uninstall-pacemaker uninstall-cts
 	rmdir $(addprefix $(DESTDIR),$(docdir)/templates $(docdir)/monitoring $(docdir) $(schemadir) $(pkgdatadir) \
 		$(unitdir)/qarbd.service.d $(ocfdir)/resource.d/qarb) 2>/dev/null || :
 $(PARTS:%=uninstall-%): uninstall-%:

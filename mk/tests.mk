@@ -97,10 +97,11 @@ quick-sim: $(SIM)
 check: host-free
 	$(call cluster-deps,pacemaker headers witness check)
 	@$(run-check) check-build $(if $(PACEMAKER_HEADERS),check-headers) check-unit/check-sim \
-		check-crm,check-vqsim,check-deps/check-fuzz check-cts-short
+		check-crm,check-vqsim,check-deps,check-qarb-cts/check-fuzz check-cts-short
 check-long: host-free deps
 	@LONG=1 $(run-check) check-build lint $(if $(PACEMAKER_HEADERS),check-headers) test $(addprefix check-,deps unit \
-		crm templates model sim sim-long sim-witness vqsim msan fuzz distros container firewalld systemd machines cts-short cts cts cts pairs)
+		crm qarb-cts templates model sim sim-long sim-witness vqsim msan fuzz distros container firewalld systemd machines \
+		cts-short cts cts cts pairs)
 
 # For package builds: needs no root, installs nothing, and uses no network except loopback.
 test: schemas $(if $(NO_NBDKIT),,witness) $(call unit-tests,release)
@@ -123,6 +124,8 @@ check-templates: $(BUILD)/release/qarb-crm
 	@tests/golden/crm/templates $<
 check-deps:
 	@tests/deps/test-deps
+check-qarb-cts: schemas
+	@tests/cts/pacemaker/test-qarb-cts
 check-model:
 	@tests/model/run
 
@@ -178,4 +181,5 @@ bench-sim: $(BUILD)/fast/sim
 
 .PHONY: deps host-free quick check test fuzz fuzz-report demo demo-witness $(BENCHMARKS) bench-witness bench-sim \
 	$(addsuffix -build,quick unit sim sim-long fuzz demo lab check) quick-unit quick-sim $(addprefix check-,long \
-	unit sim sim-long sim-witness vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs machines distros container firewalld)
+	unit sim sim-long sim-witness vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs machines distros container firewalld \
+	qarb-cts)
