@@ -100,7 +100,7 @@ check: host-free
 		check-crm,check-vqsim,check-deps,check-qarb-cts/check-fuzz check-cts-short
 check-long: host-free deps
 	@LONG=1 $(run-check) check-build lint $(if $(PACEMAKER_HEADERS),check-headers) test $(addprefix check-,deps unit \
-		crm qarb-cts templates model sim sim-long sim-witness vqsim msan fuzz distros container firewalld systemd machines \
+		crm qarb-cts templates model sim sim-long sim-witness vqsim msan fuzz distros container firewalld systemd machines cts-lab \
 		cts-short cts cts cts pairs)
 
 # For package builds: needs no root, installs nothing, and uses no network except loopback.
@@ -154,6 +154,9 @@ check-systemd check-pcs: host-free deps
 check-machines:
 	@tests/deps/deps.sh build pacemaker headers machines
 	@tests/machines/run
+check-cts-lab: host-free
+	@tests/deps/deps.sh cts-lab
+	@tests/cts/pacemaker/run
 check-distros check-container check-firewalld: check-%:
 	@tests/deps/deps.sh build witness $*
 	$(call build,witness $(addprefix $(BUILD)/release/,qarbctl bench/load))
@@ -182,4 +185,4 @@ bench-sim: $(BUILD)/fast/sim
 .PHONY: deps host-free quick check test fuzz fuzz-report demo demo-witness $(BENCHMARKS) bench-witness bench-sim \
 	$(addsuffix -build,quick unit sim sim-long fuzz demo lab check) quick-unit quick-sim $(addprefix check-,long \
 	unit sim sim-long sim-witness vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs machines distros container firewalld \
-	qarb-cts)
+	qarb-cts cts-lab)
