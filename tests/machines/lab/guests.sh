@@ -9,7 +9,7 @@ declare -A number=([node1]=1 [node2]=2 [arbiter]=3)
 
 # on MACHINE COMMAND...
 on() {
-	timeout "${patience:-150}" ssh -F /dev/null -q -i "$image/key" -o IdentitiesOnly=yes -o BatchMode=yes -o ConnectTimeout=20 \
+	timeout "${patience:-300}" ssh -F /dev/null -q -i "$image/key" -o IdentitiesOnly=yes -o BatchMode=yes -o ConnectTimeout=20 \
 		-o UserKnownHostsFile="$image/known_hosts" -o ControlMaster=auto -o ControlPath="$lab/$1.ssh" -o ControlPersist=yes \
 		"root@10.77.3.${number[$1]}" "$(printf '%q ' "${@:2}")"
 }

@@ -68,9 +68,11 @@ use_witness() {
 
 # fence_with AGENT [PARAMETER VALUE]: in place of the power switch.
 fence_with() {
+	local more=''
+	(($# == 1)) || more="<nvpair id='fence-more' name='$2' value='$3'/>"
 	on node1 cibadmin --replace --scope resources --xml-text "<primitive id='fence' class='stonith' type='$1'>
 		<instance_attributes id='fence-options'><nvpair id='fence-hosts' name='pcmk_host_list' value='node1 node2'/>
-		${2:+<nvpair id='fence-more' name='$2' value='$3'/>}</instance_attributes></primitive>" && within 60 pacemaker_is_ready
+		$more</instance_attributes></primitive>" && within 60 pacemaker_is_ready
 }
 
 # has_open NODE PREFIX: the path of the device that qarbd uses.
