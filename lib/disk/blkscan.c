@@ -305,6 +305,7 @@ enum rc blkdev_find_label(const char *root, const char *label, const struct blkd
 				  .rc = RC_NOTFOUND };
 	struct label_search first = s;
 	char real[PATH_MAX];
+	bool silent;
 
 	other[0] = 0;
 	/* Only a stable name will do: after a reboot, /dev/sdc may be a snapshot of the disk. */
@@ -313,7 +314,10 @@ enum rc blkdev_find_label(const char *root, const char *label, const struct blkd
 		if (first.rc == RC_OK && first.rank == LABEL_USED)
 			return RC_OK;
 	}
+	silent = other[0] != 0;
 	blkdev_scan(root, NULL, match_label, &s);
+	if (silent && s.rank == LABEL_USED) /* this may be a copy of the disk that is silent */
+		return RC_NOTFOUND;
 	if (known->used && s.rank == LABEL_ALONE && s.rc != RC_NOTFOUND)
 		return RC_BADUUID;
 	return s.rc;

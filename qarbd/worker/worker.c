@@ -241,7 +241,7 @@ static enum rc worker_find_label(struct worker *w, char *path)
 			"to use it as the replacement, run 'qarbctl disk accept' on it",
 			path);
 	else if (rc != RC_OK && other[0] != 0)
-		rc = worker_fail(w, rc, "no disk has this label, but %s does not answer", other);
+		rc = worker_fail(w, rc, "the label was not found, and %s does not answer", other);
 	else if (other[0] != 0 && !w->disk.open)
 		log_warning("device=%s does not answer, and was left out of the search", other);
 	if (rc != RC_OK)

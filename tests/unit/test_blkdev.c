@@ -479,6 +479,13 @@ static void the_device_that_was_used_last_is_tried_first(void **state)
 	expect_label("last", RC_BUSY, "dev/la", "dev/lb");
 	in_root("dev/disk/by-id/wwn-2", known.device);
 	expect_label("last", RC_OK, "dev/lb", NULL);
+	/* The copy must not stand in while the disk itself pauses. */
+	(void)signal(SIGIO, SIG_IGN);
+	fd = open(known.device, O_RDWR | O_CLOEXEC);
+	if (fcntl(fd, F_SETLEASE, F_WRLCK) != 0)
+		skip_without("a file lease", errno);
+	expect_label("last", RC_NOTFOUND, "dev/la", "dev/lb");
+	(void)close(fd);
 }
 
 static void put_map(const char *name, const char *uuid, const char *below)
