@@ -196,7 +196,8 @@ static void report_node(const struct health_node *n, enum trouble t)
 	/* Only this node's watchdog suggests that fence_qarb is in use, and it would refuse. */
 	if ((t == LEFT || t == DOWN) && h->s->arb.evict.watchdog_ms != 0 &&
 	    !n->peer->watchdog_armed && n->peer->unable != UNABLE_HALTED)
-		advice = status_text("%s; if it stays off and Pacemaker waits to fence it, run "
+		advice = status_text("%s; if Pacemaker waits to fence it, make sure that it is "
+				     "powered off and run "
 				     "'stonith_admin --confirm %s'",
 				     advice, n->name);
 	report(with_details(status_text("%s %s", n->name, troubles[t][0]),
