@@ -250,8 +250,8 @@ static bool diskio_end_write(struct diskio *p, uint64_t now_ms, struct event *e)
  * only when no write of the previous decider can still reach it. */
 static bool diskio_open_changed(struct diskio *p, uint64_t now_ms, struct event *e)
 {
-	uint64_t failed_ms = atomic_load(&p->shared->write_failed_ms);
 	struct shm_disk disk;
+	uint64_t failed_ms;
 
 	p->late_until_ms = 0;
 	if (p->disk.open || LATEST_GET(&p->shared->disk, &disk) == 0)
@@ -267,6 +267,7 @@ static bool diskio_open_changed(struct diskio *p, uint64_t now_ms, struct event 
 	}
 	if (shm_io_pending(&p->shared->write) || shm_io_pending(&p->shared->read))
 		return false;
+	failed_ms = atomic_load(&p->shared->write_failed_ms); /* set before the disk is open */
 	if (failed_ms != 0 && now_ms < failed_ms + p->late_ms) {
 		if (!p->logged_late)
 			log_notice("device=%s: a write failed before this start and may still "
