@@ -325,6 +325,7 @@ static void worker_follow_multipath(struct worker *w)
 	w->multipath_ms = clock_now_ms() + WORKER_RETRY_MS;
 	if (fstat(w->fd, &st) != 0 || !blkdev_find_multipath("", st.st_rdev, path))
 		return;
+	w->multipath_ms += WORKER_IDLE_MS; /* if this fails, do not fill the log */
 	worker_open(w, path);
 	if (w->logged[0] == 0)
 		log_notice("arbiter=%s device=%s: switched from one path to the multipath device",
