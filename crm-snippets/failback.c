@@ -424,7 +424,9 @@ static int move_and_wait(const struct failback *b)
 	if (cleared != COMMAND_DONE)
 		left = text_make("the constraint may still exist: it expires within %" PRIu64
 				 " s; %s removes it",
-				 b->timeout_s, failback_clear_command(b->rsc, b->to));
+				 b->timeout_s,
+				 failback_clear_command(b->rsc,
+							b->banned != NULL ? b->banned : b->to));
 	if (there)
 		(void)printf("%s runs on %s; it was down for at most %.1f s%s\n", b->rsc, b->to,
 			     (double)down_ms / 1000, b->others);
