@@ -164,8 +164,8 @@ static void supervisor_end_all(struct supervisor *s)
 		(void)supervisor_take_signals(s);
 		supervisor_wait(s, 100);
 	}
-	/* A worker that hangs in the kernel survives this, and holds the lock until its device
-	 * answers. */
+	/* A worker that hangs in the kernel survives this, and keeps its disk locked until the
+	 * device answers. */
 	children_kill(&s->children, PROC_COUNT);
 }
 
