@@ -3,15 +3,11 @@
 
 #include <string.h>
 
+#include "model/timing.h"
+
 /* A daemon with a corosync shows its corosync instance in its slot within two heartbeats. After
  * this time we assume that the daemon has no corosync, and we may poison it. */
 enum { VERDICT_UNCONNECTED_MS = 10000 };
-
-/* Each node's clock may be off by up to 1 % (doc/protocol.md#terms). */
-static uint64_t verdict_add_drift(uint64_t ms)
-{
-	return ms + (ms * 21 + 999) / 1000;
-}
 
 /* Count silence only up to the last complete read, because the node may have written since. */
 static uint64_t verdict_proven_ms(const struct arb_status *s, const struct disk_status *d,
@@ -169,7 +165,7 @@ static enum verdict verdict_of(const struct verdict_sum *sum,
 	 * even if the node has since rejoined, but has not reached an arbiter. */
 	if ((!member || (m->at_work && m->was_out)) && evidence->watchdog_armed &&
 	    evidence->watchdog_ms > 0 &&
-	    evidence->silent_ms >= verdict_add_drift(evidence->watchdog_ms))
+	    evidence->silent_ms >= timing_clocks_ms(evidence->watchdog_ms))
 		return VERDICT_DEAD;
 	if (!member && unsafe_ms > 0 && evidence->silent_ms >= unsafe_ms)
 		return VERDICT_UNSAFE;
