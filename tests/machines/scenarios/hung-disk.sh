@@ -6,6 +6,6 @@ use_disk 'evict: off'
 node=$(idle)
 step "the array dies" array 1 dies
 step "the vote ends" within 30 lacks_vote "$node"
-step "$node is told to reboot" shut_down "$node" reboot
+step "$node begins to reboot" shut_down "$node" reboot
 step "it is down within 100 s" within 100 is_down "$node"
 step "the other node has seen it leave" within 30 console_has "$(other "$node")" "Sync left[1]"
