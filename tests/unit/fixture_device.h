@@ -8,6 +8,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <ftw.h>
 #include <linux/loop.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -69,15 +70,18 @@ static inline bool fixture_folder_make(void)
 	return false;
 }
 
-static inline void fixture_folder_remove(const char *const *names, size_t count)
+static inline int remove_entry(const char *path, const struct stat *st, int type, struct FTW *walk)
 {
-	for (size_t i = 0; i < count; i++) {
-		char path[BLKDEV_PATH_SIZE];
+	(void)st;
+	(void)type;
+	(void)walk;
+	return remove(path);
+}
 
-		fixture_path(names[i], path);
-		(void)unlink(path);
-	}
-	(void)rmdir(fixture_folder);
+/* Remove the directory and all that is in it. returns: 0, or -1. */
+static inline int fixture_folder_remove(void)
+{
+	return nftw(fixture_folder, remove_entry, 16, FTW_DEPTH | FTW_PHYS);
 }
 
 static inline bool fixture_put(const char *path, const void *data, size_t size, uint64_t offset)

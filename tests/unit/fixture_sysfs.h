@@ -10,8 +10,6 @@
 
 #include <cmocka.h>
 
-#include <ftw.h>
-
 #include "fixture_device.h"
 
 static inline void in_root(const char *what, char path[BLKDEV_PATH_SIZE])
@@ -63,18 +61,10 @@ static inline int make_root(void **state)
 	return fixture_folder_make() ? 0 : -1;
 }
 
-static inline int remove_one(const char *path, const struct stat *st, int type, struct FTW *walk)
-{
-	(void)st;
-	(void)type;
-	(void)walk;
-	return remove(path);
-}
-
 static inline int remove_root(void **state)
 {
 	(void)state;
-	return nftw(fixture_folder, remove_one, 16, FTW_DEPTH | FTW_PHYS);
+	return fixture_folder_remove();
 }
 
 #endif

@@ -49,10 +49,8 @@ static inline int make_folder(void **state)
 
 static inline int remove_folder(void **state)
 {
-	static const char *const names[] = { "disk", "conf", "out", "err" };
-
 	(void)state;
-	fixture_folder_remove(names, 4);
+	(void)fixture_folder_remove();
 	return 0;
 }
 

@@ -171,14 +171,6 @@ static inline void witness_start_at(uint32_t port, const char *tls)
 	}
 }
 
-static inline int remove_entry(const char *path, const struct stat *st, int type, struct FTW *walk)
-{
-	(void)st;
-	(void)type;
-	(void)walk;
-	return remove(path);
-}
-
 /* A witness that is killed may leave files of any name. */
 static inline void witness_remove_state(void)
 {

@@ -49,10 +49,8 @@ static inline int make_folder(void **state)
 
 static inline int remove_folder(void **state)
 {
-	static const char *const names[] = { "socket" };
-
 	(void)state;
-	fixture_folder_remove(names, 1);
+	(void)fixture_folder_remove();
 	return 0;
 }
 

@@ -67,13 +67,11 @@ static int start(void **state)
 
 static int end(void **state)
 {
-	static const char *const names[] = { "marks", "program", "go" };
-
 	(void)state;
 	checkrun_drop(&h.run);
 	while (waitpid(-1, NULL, 0) > 0)
 		;
-	fixture_folder_remove(names, 3);
+	(void)fixture_folder_remove();
 	return 0;
 }
 

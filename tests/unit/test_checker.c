@@ -55,14 +55,12 @@ static int start(void **state)
 
 static int end(void **state)
 {
-	static const char *const names[] = { "marks" };
-
 	(void)state;
 	for (uint32_t i = 0; i < CHECKS_MAX; i++)
 		checkrun_drop(&c.run[i]);
 	while (waitpid(-1, NULL, 0) > 0)
 		;
-	fixture_folder_remove(names, 1);
+	(void)fixture_folder_remove();
 	return 0;
 }
 

@@ -104,7 +104,7 @@ static int make_folder(void **state)
 static int remove_folder(void **state)
 {
 	(void)state;
-	fixture_folder_remove(NULL, 0);
+	(void)fixture_folder_remove();
 	return 0;
 }
 

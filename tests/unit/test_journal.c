@@ -252,11 +252,8 @@ static int begin(void **state)
 
 static int end(void **state)
 {
-	static const char *const names[] = { "a.disk", "a.id",	    "a.seen",
-					     "b.disk", "journal.0", "journal.1" };
-
 	(void)state;
-	fixture_folder_remove(names, ARRAY_SIZE(names));
+	(void)fixture_folder_remove();
 	return close(dir) | munmap(numbers, sizeof(*numbers));
 }
 

@@ -43,7 +43,7 @@ static int teardown(void **state)
 	(void)state;
 	witness_kill();
 	return unsetenv("GNUTLS_SYSTEM_PRIORITY_FILE") | unsetenv("NOTIFY_SOCKET") | chdir("/") |
-	       nftw(fixture_folder, remove_entry, 8, FTW_DEPTH | FTW_PHYS);
+	       fixture_folder_remove();
 }
 
 static const char *load(const char *file)
