@@ -46,17 +46,6 @@ struct explain_options {
 	bool doubled;		    /* two parts of some split had the vote */
 };
 
-/* in: option, for the error message. returns: as ctl_find_node(). */
-static uint32_t find_node(const struct config *c, const char *option, const char *word)
-{
-	char why[CTL_WHY_SIZE];
-	uint32_t i = ctl_find_node(c, word, why);
-
-	if (why[0] != 0)
-		COMMAND_FAIL(COMMAND_USAGE, "%s: %s", option, why);
-	return i;
-}
-
 /* Parse a list such as 1,2,3. in: text, or NULL for no nodes. in, out: taken, the nodes so far. */
 static struct members parse_nodes(const struct config *c, const char *option, const char *text,
 				  struct members *taken)
@@ -65,7 +54,7 @@ static struct members parse_nodes(const struct config *c, const char *option, co
 
 	for (char *rest = text != NULL ? strdupa(text) : NULL; rest != NULL;) {
 		const char *word = strsep(&rest, ",");
-		uint32_t i = find_node(c, option, word);
+		uint32_t i = ctl_find_node(c, word, status_text("%s: ", option), "");
 
 		if (i == c->nodes.count)
 			COMMAND_FAIL(COMMAND_USAGE, "%s: '%s' is not in the node list", option,
@@ -88,8 +77,8 @@ static void parse_weights(const struct explain_options *o, uint32_t weight[NODES
 		uint64_t n;
 
 		if (value != NULL)
-			i = find_node(o->c, "--weight",
-				      status_text("%.*s", (int)(value - text), text));
+			i = ctl_find_node(o->c, status_text("%.*s", (int)(value - text), text),
+					  "--weight: ", "");
 		if (i == o->c->nodes.count || !number_read(value + 1, UINT32_MAX, &n))
 			COMMAND_FAIL(COMMAND_USAGE,
 				     "--weight: '%s' is not ID=N, where ID is in the node list",

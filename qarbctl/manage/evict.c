@@ -21,7 +21,6 @@ uint32_t evict_find(const char *word)
 	static struct config c;
 	const struct ipc_status *s = &ctl_answer(&(struct ipc_request){ .type = IPC_STATUS })
 					      ->status;
-	char why[CTL_WHY_SIZE];
 	uint32_t i;
 
 	c.nodes.count = s->node_count;
@@ -29,9 +28,7 @@ uint32_t evict_find(const char *word)
 		c.nodes.node_id[i] = s->node[i].node_id;
 		memcpy(c.node_name[i], s->node[i].name, NAME_SIZE);
 	}
-	i = ctl_find_node(&c, word, why);
-	if (why[0] != 0)
-		COMMAND_FAIL(COMMAND_USAGE, "%s: nothing was ordered", why);
+	i = ctl_find_node(&c, word, "", ": nothing was ordered");
 	if (i == c.nodes.count)
 		COMMAND_FAIL(COMMAND_USAGE, "%s: no node of this cluster has this name or id",
 			     word);

@@ -53,7 +53,8 @@ void ctl_config(const char *path, struct config *c)
 	ctl_validate(&items, c);
 }
 
-uint32_t ctl_find_node(const struct config *c, const char *word, char why[CTL_WHY_SIZE])
+uint32_t ctl_find_node(const struct config *c, const char *word, const char *before,
+		       const char *after)
 {
 	const uint32_t *id = c->nodes.node_id, none = c->nodes.count;
 	uint32_t by_name = none, by_name_too = none, by_id = none;
@@ -66,15 +67,13 @@ uint32_t ctl_find_node(const struct config *c, const char *word, char why[CTL_WH
 		if (number_read(word, UINT32_MAX, &number) && number == id[i])
 			by_id = i;
 	}
-	why[0] = 0;
 	if (by_name_too != none)
-		(void)snprintf(why, CTL_WHY_SIZE, "'%s' is the name of node %u and of node %u",
-			       word, id[by_name], id[by_name_too]);
-	else if (by_name != none && by_id != none && by_name != by_id)
-		(void)snprintf(why, CTL_WHY_SIZE,
-			       "'%s' is the name of node %u and the id of node %u", word,
-			       id[by_name], id[by_id]);
-	return why[0] != 0 ? none : min_u32(by_name, by_id);
+		COMMAND_FAIL(COMMAND_USAGE, "%s'%s' is the name of node %u and of node %u%s",
+			     before, word, id[by_name], id[by_name_too], after);
+	if (by_name != none && by_id != none && by_name != by_id)
+		COMMAND_FAIL(COMMAND_USAGE, "%s'%s' is the name of node %u and the id of node %u%s",
+			     before, word, id[by_name], id[by_id], after);
+	return min_u32(by_name, by_id);
 }
 
 const char *ctl_local_time(time_t at)

@@ -27,11 +27,11 @@ void ctl_read(const char *path, struct config_items *items);
 void ctl_validate(const struct config_items *items, struct config *c);
 void ctl_config(const char *path, struct config *c);
 
-enum { CTL_WHY_SIZE = 200 };
-/* Find a node by its name or id. A name may be a number, so a word can match two nodes.
- * out: why, empty unless it matches two.
- * returns: the node's index, or the node count unless exactly one node matches. */
-uint32_t ctl_find_node(const struct config *c, const char *word, char why[CTL_WHY_SIZE]);
+/* Find a node by its name or id. A name may be a number, so a word can match two nodes. That is an
+ * error, whose message is put between `before` and `after`.
+ * returns: the node's index, or the node count if no node matches. */
+uint32_t ctl_find_node(const struct config *c, const char *word, const char *before,
+		       const char *after);
 
 /* returns: YYYY-MM-DD HH:MM:SS, valid until the next call. */
 const char *ctl_local_time(time_t at);
