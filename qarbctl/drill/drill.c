@@ -61,6 +61,7 @@ struct drill {
 		enum sign sign;
 		uint64_t by_ms;
 	} expected[2];
+	struct disk_status before; /* the first arbiter, when the fault began */
 };
 
 static const struct ipc_request status_request = { .type = IPC_STATUS };
@@ -161,13 +162,23 @@ static void print_plan(struct drill *d, const struct ipc_status *s)
 	(void)printf("The fault ends by itself after at most %u s.\n", d->seconds);
 }
 
+/* A fenced node may be back before it is missed. Its corosync instance has changed then. */
+static bool went_down(const struct drill *d, const struct arb_status *s, uint32_t node_id)
+{
+	const struct peer_status *old = disk_status_peer(&d->before, node_id);
+	const struct peer_status *now = disk_status_peer(&s->disk[0], node_id);
+
+	return arb_status_gone(s, node_id) ||
+	       (old != NULL && now != NULL && now->live && now->host_life != old->host_life);
+}
+
 static bool is_seen(const struct drill *d, enum sign sign, const struct ipc_status *s)
 {
 	bool apart = true, down = true;
 
 	for (uint32_t i = 0; i < d->hit.count; i++) {
 		apart = apart && !members_contain(&s->arb.view.members, d->hit.node_id[i]);
-		down = down && arb_status_gone(&s->arb, d->hit.node_id[i]);
+		down = down && went_down(d, &s->arb, d->hit.node_id[i]);
 	}
 	return (const bool[]){ [SIGN_WON] = apart && status_has_vote(s),
 			       [SIGN_NO_QUORUM] = !s->arb.quorate,
@@ -302,7 +313,9 @@ int drill_main(int argc, char **argv)
 	print_plan(&d, h->s);
 	change_confirm(&o);
 	/* The question may have waited for hours. */
-	fault = start_on_node(&d, require_health()->s);
+	h = require_health();
+	d.before = h->s->arb.disk[0];
+	fault = start_on_node(&d, h->s);
 	code = compare(&d);
 	(void)fclose(fault);
 	return code;
