@@ -1,0 +1,173 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Which of the two copies of a slot is read. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "base/util.h"
+#include "fixture_slotwire.h"
+#include "tests/layout/slot.h"
+
+/* Copy 1 is written first, copy 0 when that is complete. */
+static void a_slot_whose_first_write_tears_is_blank_as_before(void **state)
+{
+	uint8_t copies[2 * SLOTWIRE_SIZE] = { 0 };
+	struct slot_read out;
+	uint64_t fingerprint;
+	struct slot s;
+
+	(void)state;
+	assert_true(slotwire_blank(copies));
+	fixture_slot(&s);
+	slotwire_encode(&s, uuid, SLOT, 1, copies + SLOTWIRE_SIZE);
+	memset(copies + SLOTWIRE_SIZE + 512, 0, SLOTWIRE_SIZE - 512);
+	assert_int_equal(slotwire_choose(copies, uuid, SLOT, &out, &fingerprint), RC_BADMAGIC);
+	assert_true(slotwire_blank(copies));
+	copies[SLOTWIRE_SIZE - 1] = 1;
+	assert_false(slotwire_blank(copies));
+}
+
+/* Two copies of SLOT with these sequences. */
+static void pair(uint8_t *copies, uint64_t sequence_0, uint64_t sequence_1)
+{
+	struct slot s;
+
+	fixture_uuid(uuid);
+	initial_slot(&s);
+	s.sequence = sequence_0;
+	slotwire_encode(&s, uuid, SLOT, 0, copies);
+	s.sequence = sequence_1;
+	slotwire_encode(&s, uuid, SLOT, 1, copies + SLOTWIRE_SIZE);
+}
+
+static void nothing_is_chosen_when_no_copy_verifies(void **state)
+{
+	uint8_t copies[2 * SLOTWIRE_SIZE];
+	uint8_t zero[sizeof(struct slot)] = { 0 };
+	struct slot_read out;
+	uint64_t fingerprint;
+
+	(void)state;
+	pair(copies, 7, 8);
+	copies[1000] ^= 1;
+	copies[SLOTWIRE_SIZE] ^= 1;
+	memset(&out, 0xff, sizeof(out));
+	assert_int_equal(slotwire_choose(copies, uuid, SLOT, &out, &fingerprint), RC_BADSUM);
+	assert_int_equal(out.rc, RC_BADSUM);
+	assert_memory_equal(&out.slot, zero, sizeof(zero));
+}
+
+static void the_older_copy_is_chosen_when_the_newer_is_torn(void **state)
+{
+	uint8_t copies[2 * SLOTWIRE_SIZE];
+	struct slot_read out;
+	uint64_t fingerprint;
+
+	(void)state;
+	pair(copies, 7, 8);
+	copies[SLOTWIRE_SIZE + 4000] ^= 0x80;
+	assert_int_equal(slotwire_choose(copies, uuid, SLOT, &out, &fingerprint), RC_PARTIAL);
+	assert_int_equal(out.rc, RC_OK);
+	assert_int_equal(out.copy, 0);
+	assert_int_equal(out.slot.sequence, 7);
+}
+
+static void a_copy_with_a_right_sum_and_a_wrong_value_is_not_chosen(void **state)
+{
+	uint8_t copies[2 * SLOTWIRE_SIZE];
+	struct slot_read out;
+	uint64_t fingerprint;
+
+	(void)state;
+	pair(copies, 9, 8);
+	copies[AT_STATE] = 200;
+	seal(copies);
+	assert_int_equal(slotwire_choose(copies, uuid, SLOT, &out, &fingerprint), RC_PARTIAL);
+	assert_int_equal(out.copy, 1);
+	assert_int_equal(out.slot.sequence, 8);
+}
+
+static void copies_in_each_others_place_are_not_chosen(void **state)
+{
+	uint8_t copies[2 * SLOTWIRE_SIZE];
+	uint8_t swapped[2 * SLOTWIRE_SIZE];
+	struct slot_read out;
+	uint64_t fingerprint;
+
+	(void)state;
+	pair(copies, 7, 8);
+	memcpy(swapped, copies + SLOTWIRE_SIZE, SLOTWIRE_SIZE);
+	memcpy(swapped + SLOTWIRE_SIZE, copies, SLOTWIRE_SIZE);
+	assert_int_equal(slotwire_choose(swapped, uuid, SLOT, &out, &fingerprint), RC_MISDIRECTED);
+}
+
+static void the_newest_of_two_good_copies_is_chosen(void **state)
+{
+	static const struct {
+		uint64_t sequence[2];
+		uint8_t copy;
+	} table[] = {
+		{ { 7, 8 }, 1 },
+		{ { 8, 7 }, 0 },
+		{ { 0, 0 }, 0 },
+		{ { 0xffffffffffffffff, 1 }, 0 },
+		{ { 0x00000000ffffffff, 0x100000000 }, 1 },
+	};
+	uint8_t copies[2 * SLOTWIRE_SIZE];
+	struct slot_read out;
+	uint64_t fingerprint;
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
+		pair(copies, table[i].sequence[0], table[i].sequence[1]);
+		assert_int_equal(slotwire_choose(copies, uuid, SLOT, &out, &fingerprint), RC_OK);
+		assert_int_equal(out.rc, RC_OK);
+		assert_int_equal(out.copy, table[i].copy);
+		assert_true(out.slot.sequence == table[i].sequence[table[i].copy]);
+	}
+}
+
+static void fingerprint_shows_any_change_of_either_copy(void **state)
+{
+	uint8_t copies[2 * SLOTWIRE_SIZE];
+	struct slot_read out;
+	uint64_t first;
+	uint64_t again;
+
+	(void)state;
+	pair(copies, 7, 8);
+	(void)!slotwire_choose(copies, uuid, SLOT, &out, &first);
+	for (size_t at = 0; at < sizeof(copies); at += 1) {
+		copies[at] ^= 0x11;
+		(void)!slotwire_choose(copies, uuid, SLOT, &out, &again);
+		assert_true(first != again);
+		copies[at] ^= 0x11;
+	}
+	(void)!slotwire_choose(copies, uuid, SLOT, &out, &again);
+	assert_true(first == again);
+	/* A whole other good block in copy 0, and then in copy 1. */
+	pair(copies, 9, 8);
+	(void)!slotwire_choose(copies, uuid, SLOT, &out, &again);
+	assert_true(first != again);
+	pair(copies, 7, 10);
+	(void)!slotwire_choose(copies, uuid, SLOT, &out, &again);
+	assert_true(first != again);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_slot_whose_first_write_tears_is_blank_as_before),
+		cmocka_unit_test(nothing_is_chosen_when_no_copy_verifies),
+		cmocka_unit_test(the_older_copy_is_chosen_when_the_newer_is_torn),
+		cmocka_unit_test(a_copy_with_a_right_sum_and_a_wrong_value_is_not_chosen),
+		cmocka_unit_test(copies_in_each_others_place_are_not_chosen),
+		cmocka_unit_test(the_newest_of_two_good_copies_is_chosen),
+		cmocka_unit_test(fingerprint_shows_any_change_of_either_copy),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
