@@ -30,6 +30,7 @@ static void refuses_bad_values_with_key_value_and_reason(void **state)
 		{ "quorum.device.qarb.outage_ms", "600001", "0 to 600000" },
 		{ "quorum.device.qarb.outage_ms", "30s", "0 to 600000" },
 		{ "quorum.device.qarb.poll_ahead", "1", "off, on" },
+		{ "quorum.device.qarb.end_consensus", "yes", "off, on" },
 		{ "quorum.device.qarb.algorithm", "50:50", "lms, ffsplit" },
 		{ "quorum.device.qarb.algorithm", "ffsplit", "" },
 		{ "quorum.device.qarb.tie_breaker", "3", "node" },
@@ -335,6 +336,7 @@ static void accepts_the_example_and_derives_its_times(void **state)
 	assert_int_equal(config.policy.poll_ms, 90);
 	assert_int_equal(config.policy.outage_ms, OUTAGE_MS_DEFAULT);
 	assert_true(config.policy.poll_ahead);
+	assert_false(config.policy.end_consensus);
 	assert_int_equal(config.policy.token_ms, 1000);
 	assert_int_equal(config.policy.consensus_ms, 1200);
 	assert_int_equal(config.policy.arbiter_count, 1);

@@ -22,6 +22,7 @@ static const struct {
 	{ "late_ms", "5000", false },
 	{ "outage_ms", "0", false },
 	{ "poll_ahead", "off", false },
+	{ "end_consensus", "on", false },
 	{ "disk", "blue", false },
 	{ "witness", "arbiter.example.org", false },
 	{ "witness_key", NULL, true },
