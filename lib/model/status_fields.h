@@ -39,7 +39,7 @@
 #define STATUS_ROW_MEMBER(M, O, G, position, since, type, name) \
 	M(position, since, type name, CODEC(l, r->name))
 #define STATUS_ROW_BYTE(M, O, G, position, since, type, name, max) \
-	M(position, since, type name, CODEC_ENUM(l, type, r->name, max))
+	M(position, since, type name, codec_byte(l, &r->name, max))
 #define STATUS_ROW_TEXT(M, O, G, position, since, name, size) \
 	M(position, since, char name[size], codec_text(l, r->name, size))
 /* A member that a function of wire/ipcwire.c sends. */
@@ -181,7 +181,7 @@
 	  "Time since the last completed heartbeat began.") \
 	X(FIELD, 12, 5, bool, write_outstanding, "Whether a write is waiting for its answer.") \
 	X(FIELD, 13, 5, uint64_t, write_age_ms, "Age of the outstanding write, or 0.") \
-	X(BYTE, 14, 5, uint8_t, own_slot, SLOT_NONE) \
+	X(BYTE, 14, 5, uint32_t, own_slot, SLOT_NONE) \
 	X(OUTPUT, "own_slot", FIELD_UNLESS(SLOT_NONE, r->own_slot), "This node's slot, if any.") \
 	X(FIELD, 6, 5, bool, leading, "Whether this node is the leader.") \
 	X(MEMBER, 5, 5, uint32_t, leader_node_id) /* 0: unknown */ \

@@ -70,13 +70,12 @@ void codec_bool(struct codec *l, bool *v)
 		*v = read != 0;
 }
 
-uint32_t codec_count(struct codec *l, uint32_t *v, uint32_t max)
+void codec_byte(struct codec *l, uint32_t *v, uint32_t max)
 {
-	uint32_t count = codec_small(l, *v, max);
+	uint32_t read = codec_small(l, *v, max);
 
 	if (l->reading)
-		*v = count;
-	return l->failed ? 0 : count;
+		*v = read;
 }
 
 void codec_text(struct codec *l, char *v, size_t size)

@@ -107,9 +107,8 @@ static inline void codec_zeros(struct codec *l, size_t size)
 /* A number up to max, in one byte. returns: the number, or 0 if it is out of range. */
 uint32_t codec_small(struct codec *l, uint32_t v, uint32_t max);
 void codec_bool(struct codec *l, bool *v);
-/* A count up to max.
- * returns: the count; after a failure 0, so that no loop reads missing entries. */
-uint32_t codec_count(struct codec *l, uint32_t *v, uint32_t max);
+/* The same for a count or an enum. A loop over a count must also end when the codec has failed. */
+void codec_byte(struct codec *l, uint32_t *v, uint32_t max);
 /* A string as its length and its characters. When decoding, the rest of the buffer is zeroed. */
 void codec_text(struct codec *l, char *v, size_t size);
 
@@ -118,14 +117,5 @@ void codec_text(struct codec *l, char *v, size_t size);
 		 : codec_bool, uint32_t                                                            \
 		 : codec_u32, uint64_t                                                             \
 		 : codec_u64)((l), &(field))
-
-/* An enum whose highest value is `last`. */
-#define CODEC_ENUM(l, type, field, last)                                                           \
-	do {                                                                                       \
-		uint32_t read_ = codec_small((l), (uint32_t)(field), (uint32_t)(last));            \
-                                                                                                   \
-		if ((l)->reading)                                                                  \
-			(field) = (type)read_;                                                     \
-	} while (0)
 
 #endif

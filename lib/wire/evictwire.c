@@ -7,14 +7,12 @@ enum { TYPE_SYNC = 1, TYPE_ANSWER };
 
 static void walk_facts(struct codec *l, struct bridge_facts *f)
 {
-	uint32_t count;
-
 	codec_bool(l, &f->fencer);
 	codec_bool(l, &f->known);
 	codec_bool(l, &f->fencing_enabled);
 	codec_bool(l, &f->maintenance);
-	count = codec_count(l, &f->count, NODES_MAX);
-	for (uint32_t i = 0; i < count; i++) {
+	codec_byte(l, &f->count, NODES_MAX);
+	for (uint32_t i = 0; i < f->count && !l->failed; i++) {
 		codec_u32(l, &f->node[i].node_id);
 		codec_bool(l, &f->node[i].known);
 		codec_bool(l, &f->node[i].maintenance);
@@ -25,28 +23,27 @@ static void walk_facts(struct codec *l, struct bridge_facts *f)
 static void walk_sync(struct codec *l, void *value)
 {
 	struct evict_sync *s = value;
-	uint32_t count;
 
 	l->failed |= l->type != TYPE_SYNC;
 	walk_facts(l, &s->facts);
-	count = codec_count(l, &s->report_count, EVICT_ORDERS_MAX);
-	for (uint32_t i = 0; i < count; i++) {
+	codec_byte(l, &s->report_count, EVICT_ORDERS_MAX);
+	for (uint32_t i = 0; i < s->report_count && !l->failed; i++) {
 		struct evict_report *r = &s->report[i];
 
 		codec_u64(l, &r->id);
 		codec_u64(l, &r->incarnation);
 		codec_u32(l, &r->node_id);
-		CODEC_ENUM(l, enum evict_progress, r->progress, EVICT_PROGRESS_COUNT - 1);
+		codec_byte(l, &r->progress, EVICT_PROGRESS_COUNT - 1);
 		codec_u32(l, &r->attempts);
 		codec_text(l, r->text, sizeof(r->text));
 	}
-	count = codec_count(l, &s->fencing_count, EVICT_FENCINGS_MAX);
-	for (uint32_t i = 0; i < count; i++) {
+	codec_byte(l, &s->fencing_count, EVICT_FENCINGS_MAX);
+	for (uint32_t i = 0; i < s->fencing_count && !l->failed; i++) {
 		struct fencing_seen *f = &s->fencing[i];
 
 		codec_u32(l, &f->node_id);
-		CODEC_ENUM(l, enum fence_action, f->action, FENCE_ACTION_COUNT - 1);
-		CODEC_ENUM(l, enum fencing_result, f->result, FENCING_RESULT_COUNT - 1);
+		codec_byte(l, &f->action, FENCE_ACTION_COUNT - 1);
+		codec_byte(l, &f->result, FENCING_RESULT_COUNT - 1);
 		codec_u64(l, &f->at_ms);
 		codec_text(l, f->client, sizeof(f->client));
 	}
@@ -54,7 +51,7 @@ static void walk_sync(struct codec *l, void *value)
 		return;
 	if (l->reading)
 		s->has_serving = true;
-	CODEC_ENUM(l, enum unable, s->facts.unable, UNABLE_COUNT - 1);
+	codec_byte(l, &s->facts.unable, UNABLE_COUNT - 1);
 	codec_u32(l, &s->facts.weight);
 }
 
@@ -64,8 +61,8 @@ static void walk_order(struct codec *l, struct evict_order *o)
 	codec_u64(l, &o->incarnation);
 	codec_u64(l, &o->deadline_ms);
 	codec_u32(l, &o->node_id);
-	CODEC_ENUM(l, enum fence_action, o->action, FENCE_ACTION_COUNT - 1);
-	CODEC_ENUM(l, enum evict_why, o->why, EVICT_WHY_COUNT - 1);
+	codec_byte(l, &o->action, FENCE_ACTION_COUNT - 1);
+	codec_byte(l, &o->why, EVICT_WHY_COUNT - 1);
 	codec_bool(l, &o->withdrawn);
 	/* An order never asks for a node to be switched on, and its id is never 0. */
 	if (o->action == FENCE_ON || o->id == 0)
@@ -75,22 +72,21 @@ static void walk_order(struct codec *l, struct evict_order *o)
 static void walk_answer(struct codec *l, void *value)
 {
 	struct evict_answer *a = value;
-	uint32_t count;
 
 	l->failed |= l->type != TYPE_ANSWER;
-	CODEC_ENUM(l, enum rc, a->rc, RC_COUNT - 1);
+	codec_byte(l, &a->rc, RC_COUNT - 1);
 	codec_text(l, a->text, sizeof(a->text));
 	codec_bool(l, &a->evict);
 	codec_bool(l, &a->voting);
 	codec_u32(l, &a->own_node_id);
-	count = codec_count(l, &a->node_count, NODES_MAX);
-	for (uint32_t i = 0; i < count; i++) {
+	codec_byte(l, &a->node_count, NODES_MAX);
+	for (uint32_t i = 0; i < a->node_count && !l->failed; i++) {
 		codec_u32(l, &a->node[i].node_id);
 		codec_text(l, a->node[i].name, sizeof(a->node[i].name));
 		codec_bool(l, &a->node[i].gone);
 	}
-	count = codec_count(l, &a->orders.count, EVICT_ORDERS_MAX);
-	for (uint32_t i = 0; i < count; i++)
+	codec_byte(l, &a->orders.count, EVICT_ORDERS_MAX);
+	for (uint32_t i = 0; i < a->orders.count && !l->failed; i++)
 		walk_order(l, &a->orders.order[i]);
 }
 

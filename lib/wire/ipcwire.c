@@ -99,7 +99,7 @@ static void walk_ring(struct codec *l, struct ring_id *r)
 
 static void walk_node_ids(struct codec *l, uint32_t *count, uint32_t *node_id)
 {
-	(void)codec_count(l, count, NODES_MAX);
+	codec_byte(l, count, NODES_MAX);
 	for (uint32_t i = 0; i < *count && !l->failed; i++)
 		codec_u32(l, &node_id[i]);
 }
@@ -127,7 +127,7 @@ static void walk_agreed_state(struct codec *l, struct agreed_state *v)
 	walk_node_ids(l, &g->members.count, g->members.node_id);
 	codec_u64(l, &g->set);
 	if (l->version >= IPCWIRE_0_2)
-		CODEC_ENUM(l, enum ahead, g->ahead, AHEAD_WITHDRAWN);
+		codec_byte(l, &g->ahead, AHEAD_WITHDRAWN);
 	codec_u64(l, &v->pending);
 	FOR_EACH_SLOT (i, value_named(v))
 		codec_u64(l, &g->host_life[i]);
@@ -137,7 +137,7 @@ static void walk_agreed_state(struct codec *l, struct agreed_state *v)
 static void walk_publication(struct codec *l, struct publication *p)
 {
 	codec_u64(l, &p->generation);
-	CODEC_ENUM(l, enum answer, p->answer, ANSWER_YES);
+	codec_byte(l, &p->answer, ANSWER_YES);
 	walk_ring(l, &p->ring);
 	codec_u64(l, &p->host_life);
 	codec_u64(l, &p->until_ms);
@@ -256,7 +256,7 @@ static void walk_ranking(struct codec *l, struct decision_status *r)
 		codec_u32(l, &r->votes[i]);
 		codec_u32(l, &r->weight[i]);
 		if (l->version >= IPCWIRE_0_3)
-			CODEC_ENUM(l, enum unable, r->unable[i], UNABLE_COUNT - 1);
+			codec_byte(l, &r->unable[i], UNABLE_COUNT - 1);
 		l->failed |= r->node_id[i] == 0;
 	}
 	/* Before release 0.3 every partition counted as able to run resources. */
@@ -291,7 +291,7 @@ static void walk_status(struct codec *l, struct ipc_status *r)
 static void walk_why(struct codec *l, struct ipc_status *s)
 {
 	codec_text(l, s->cluster_name, sizeof(s->cluster_name));
-	(void)codec_count(l, &s->node_count, NODES_MAX);
+	codec_byte(l, &s->node_count, NODES_MAX);
 	walk_nodes(l, s);
 	codec_u64(l, &s->arb.now_ms);
 	codec_u32(l, &s->arb.node_id);
@@ -299,12 +299,12 @@ static void walk_why(struct codec *l, struct ipc_status *s)
 	codec_bool(l, &s->arb.quorate);
 	walk_publication(l, &s->arb.publication);
 	walk_reason(l, &s->arb.reason);
-	(void)codec_count(l, &s->arb.arbiter_count, ARBITERS_MAX);
+	codec_byte(l, &s->arb.arbiter_count, ARBITERS_MAX);
 	for (uint32_t i = 0; i < s->arb.arbiter_count && !l->failed; i++) {
 		struct disk_status *d = &s->arb.disk[i];
 
 		codec_text(l, s->disk[i].name, sizeof(s->disk[i].name));
-		CODEC_ENUM(l, enum disk_phase, d->phase, DISK_OUT);
+		codec_byte(l, &d->phase, DISK_OUT);
 		codec_bool(l, &d->shared);
 		codec_u32(l, &d->leader_node_id);
 		codec_bool(l, &d->leading);
@@ -329,7 +329,7 @@ static void walk_check(struct codec *l, struct ipc_check *c)
 	codec_u32(l, &c->state.row);
 	codec_u64(l, &c->state.runs);
 	codec_u64(l, &c->state.failures);
-	CODEC_ENUM(l, enum check_result, c->state.last.result, CHECK_RESULT_COUNT - 1);
+	codec_byte(l, &c->state.last.result, CHECK_RESULT_COUNT - 1);
 	codec_u32(l, (uint32_t *)&c->state.last.code);
 	codec_u32(l, &c->state.last.took_ms);
 	codec_text(l, c->state.last.output, sizeof(c->state.last.output));
@@ -339,7 +339,7 @@ static void walk_check(struct codec *l, struct ipc_check *c)
 static void walk_checks(struct codec *l, struct ipc_checks *c)
 {
 	walk_fitness(l, &c->fitness);
-	(void)codec_count(l, &c->count, CHECKS_MAX);
+	codec_byte(l, &c->count, CHECKS_MAX);
 	for (uint32_t i = 0; i < c->count && !l->failed; i++)
 		walk_check(l, &c->check[i]);
 }
@@ -347,7 +347,7 @@ static void walk_checks(struct codec *l, struct ipc_checks *c)
 static void walk_weights(struct codec *l, struct ipc_weights *w)
 {
 	codec_u32(l, &w->sum);
-	(void)codec_count(l, &w->count, WEIGHTS_MAX);
+	codec_byte(l, &w->count, WEIGHTS_MAX);
 	for (uint32_t i = 0; i < w->count && !l->failed; i++) {
 		codec_text(l, w->weight[i].name, sizeof(w->weight[i].name));
 		codec_u32(l, &w->weight[i].value);
@@ -388,7 +388,7 @@ static void walk_response(struct codec *l, void *value)
 	struct ipc_response *r = value;
 	enum ipc_type type = walk_type(l, &r->type);
 
-	CODEC_ENUM(l, enum rc, r->rc, RC_COUNT - 1);
+	codec_byte(l, &r->rc, RC_COUNT - 1);
 	codec_text(l, r->text, sizeof(r->text));
 	if (r->rc != RC_OK)
 		return;
