@@ -97,7 +97,8 @@
 	X(MEMBER, 9, 8, bool, outdone) /* true only after fitness_patience_ms() */ \
 	X(METRIC, "outdone", r->outdone, "Whether this node is unfit while another node is fit.") \
 	X(NESTED, 5, 5, struct view view, walk_view(l, &r->view)) \
-	X(NESTED, 16, 5, struct disk_status disk[ARBITERS_MAX], walk_arbiters(l, r))
+	X(NESTED, 16, 5, struct disk_status disk[ARBITERS_MAX], \
+	  walk_arbiters(l, r->disk, r->arbiter_count))
 
 /* struct ipc_status: this node, with what the service process adds. */
 #define SERVICE_FIELDS(X) \
@@ -114,7 +115,8 @@
 	X(MEMBER, 13, 9, uint32_t, device_votes) /* 0: the default of the algorithm */ \
 	X(TEXT, 14, 9, watchdog_failure, IPCWIRE_TEXT_SIZE) /* why it is not armed, or empty */ \
 	X(NESTED, 11, 5, struct arb_status arb, walk_arb(l, &r->arb)) \
-	X(NESTED, 12, 5, struct ipc_disk disk[ARBITERS_MAX], walk_devices(l, r))
+	X(NESTED, 12, 5, struct ipc_disk disk[ARBITERS_MAX], \
+	  walk_devices(l, r->disk, r->arb.arbiter_count))
 
 /* struct fitness: the heuristics of this node. Its members are declared in model/fitness.h. */
 #define FITNESS_FIELDS(X) \
@@ -139,9 +141,11 @@
 	X(MEMBER, 6, 5, bool, poisoned) /* this node has read a poison addressed to it */ \
 	X(MEMBER, 7, 5, uint32_t, watchdog_ms) /* as published in the slot; 0: not armed */ \
 	X(BYTE, 8, 5, uint32_t, count, EVICT_ORDERS_MAX) \
-	X(NESTED, 9, 5, struct evict_item item[EVICT_ORDERS_MAX], walk_evictions(l, r)) \
+	X(NESTED, 9, 5, struct evict_item item[EVICT_ORDERS_MAX], \
+	  walk_evictions(l, r->item, r->count)) \
 	X(BYTE, 10, 5, uint32_t, poison_count, POISON_MAX) \
-	X(NESTED, 11, 5, struct poison_item poison[POISON_MAX], walk_poison(l, r))
+	X(NESTED, 11, 5, struct poison_item poison[POISON_MAX], \
+	  walk_poison(l, r->poison, r->poison_count))
 
 /* struct disk_status: one arbiter, as the core reports it. Since release 0.2.0, all arbiters show
  * the same grant, leader and decision. */
@@ -348,7 +352,8 @@
 	X(MEMBER, 10, 5, uint64_t, available) \
 	X(MEMBER, 11, 8, uint64_t, fit) \
 	X(BYTE, 13, 5, uint32_t, count, NODES_MAX) \
-	X(NESTED, 14, 5, struct decision_view view[NODES_MAX], walk_contenders(l, r))
+	X(NESTED, 14, 5, struct decision_view view[NODES_MAX], \
+	  walk_contenders(l, r->view, r->count))
 
 /* struct decision_view: one partition in that ranking. Sets have one bit for each slot. */
 #define CONTENDER_FIELDS(X) \

@@ -16,13 +16,24 @@ enum { POSITION_MAX = 64 };
 	}
 /* NOLINTEND(bugprone-macro-parentheses) */
 #define WALK_ROW(kind, ...) STATUS_ROW_##kind(WALK_MEMBER, STATUS_SKIP, STATUS_SKIP, __VA_ARGS__)
-/* Walk the members of `r` in the order of their positions. A position that is used twice does not
- * compile. */
-#define WALK_FIELDS(list)                                                                          \
-	for (uint32_t position = 1; position <= POSITION_MAX; position++)                          \
-		switch (position) {                                                                \
-			list(WALK_ROW)                                                             \
-		}
+/* Define a function that walks the members of a struct in the order of their positions. A position
+ * that is used twice does not compile. */
+#define STRUCT_WALKER(name, tag, rows)                                                             \
+	static void name(struct codec *l, struct tag *r)                                           \
+	{                                                                                          \
+		for (uint32_t position = 1; position <= POSITION_MAX; position++)                  \
+			switch (position) {                                                        \
+				rows(WALK_ROW)                                                     \
+			}                                                                          \
+	}
+/* The same for the first `count` structs of an array. */
+#define ARRAY_WALKER(name, tag, rows)                                                              \
+	STRUCT_WALKER(name##_item, tag, rows)                                                      \
+	static void name(struct codec *l, struct tag *array, uint32_t count)                       \
+	{                                                                                          \
+		for (uint32_t i = 0; i < count && !l->failed; i++)                                 \
+			name##_item(l, &array[i]);                                                 \
+	}
 
 /* Release 0.2 inserted RANK_FITNESS after RANK_ONLY, and release 0.3 inserted RANK_ABLE there. An
  * older reader gets the next step that it knows. */
@@ -150,6 +161,8 @@ static void walk_publication(struct codec *l, struct publication *p)
 	/* turn_on_ms is not sent: only the voter uses it. */
 }
 
+STRUCT_WALKER(walk_peer, peer_status, PEER_FIELDS)
+
 /* Free slots are left out. */
 static void walk_peers(struct codec *l, struct peer_status *peer)
 {
@@ -160,64 +173,8 @@ static void walk_peers(struct codec *l, struct peer_status *peer)
 	for (codec_u64(l, &used); used != 0; used &= used - 1) {
 		struct peer_status *r = &peer[__builtin_ctzll(used)];
 
-		WALK_FIELDS(PEER_FIELDS);
+		walk_peer(l, r);
 		l->failed |= r->node_id == 0;
-	}
-}
-
-static void walk_decision(struct codec *l, struct decision_status *r)
-{
-	WALK_FIELDS(DECISION_FIELDS);
-}
-
-static void walk_arbiters(struct codec *l, struct arb_status *all)
-{
-	for (uint32_t i = 0; i < all->arbiter_count && !l->failed; i++) {
-		struct disk_status *r = &all->disk[i];
-
-		WALK_FIELDS(ARBITER_FIELDS);
-	}
-}
-
-static void walk_evictions(struct codec *l, struct evict_status *all)
-{
-	for (uint32_t i = 0; i < all->count && !l->failed; i++) {
-		struct evict_item *r = &all->item[i];
-
-		WALK_FIELDS(EVICTION_FIELDS);
-	}
-}
-
-static void walk_poison(struct codec *l, struct evict_status *all)
-{
-	for (uint32_t i = 0; i < all->poison_count && !l->failed; i++) {
-		struct poison_item *r = &all->poison[i];
-
-		WALK_FIELDS(POISON_FIELDS);
-	}
-}
-
-static void walk_evict(struct codec *l, struct evict_status *r)
-{
-	WALK_FIELDS(EVICT_FIELDS);
-}
-
-static void walk_arb(struct codec *l, struct arb_status *r)
-{
-	WALK_FIELDS(ARB_FIELDS);
-}
-
-static void walk_latency(struct codec *l, struct ipc_latency *r)
-{
-	WALK_FIELDS(LATENCY_FIELDS);
-}
-
-static void walk_devices(struct codec *l, struct ipc_status *all)
-{
-	for (uint32_t i = 0; i < all->arb.arbiter_count && !l->failed; i++) {
-		struct ipc_disk *r = &all->disk[i];
-
-		WALK_FIELDS(DEVICE_FIELDS);
 	}
 }
 
@@ -233,20 +190,24 @@ static void walk_nodes(struct codec *l, struct ipc_status *s)
 	}
 }
 
-static void walk_contenders(struct codec *l, struct decision_status *all)
-{
-	for (uint32_t i = 0; i < all->count && !l->failed; i++) {
-		struct decision_view *r = &all->view[i];
-
-		WALK_FIELDS(CONTENDER_FIELDS);
-	}
-}
+STRUCT_WALKER(walk_decision, decision_status, DECISION_FIELDS)
+ARRAY_WALKER(walk_arbiters, disk_status, ARBITER_FIELDS)
+ARRAY_WALKER(walk_evictions, evict_item, EVICTION_FIELDS)
+ARRAY_WALKER(walk_poison, poison_item, POISON_FIELDS)
+STRUCT_WALKER(walk_evict, evict_status, EVICT_FIELDS)
+STRUCT_WALKER(walk_arb, arb_status, ARB_FIELDS)
+STRUCT_WALKER(walk_latency, ipc_latency, LATENCY_FIELDS)
+ARRAY_WALKER(walk_devices, ipc_disk, DEVICE_FIELDS)
+STRUCT_WALKER(walk_fitness, fitness, FITNESS_FIELDS)
+STRUCT_WALKER(walk_service, ipc_status, SERVICE_FIELDS)
+ARRAY_WALKER(walk_contenders, decision_view, CONTENDER_FIELDS)
+STRUCT_WALKER(walk_ranking_fields, decision_status, RANKING_FIELDS)
 
 static void walk_ranking(struct codec *l, struct decision_status *r)
 {
 	uint64_t used = 0;
 
-	WALK_FIELDS(RANKING_FIELDS);
+	walk_ranking_fields(l, r);
 	l->failed |= r->winner > r->count;
 	for (uint32_t i = 0; i < NODES_MAX; i++)
 		used |= r->node_id[i] != 0 ? slot_bit(i) : 0;
@@ -277,17 +238,6 @@ static void set_defaults(const struct codec *l, struct ipc_status *s)
 	}
 }
 
-static void walk_fitness(struct codec *l, struct fitness *r)
-{
-	WALK_FIELDS(FITNESS_FIELDS);
-}
-
-static void walk_status(struct codec *l, struct ipc_status *r)
-{
-	WALK_FIELDS(SERVICE_FIELDS);
-	set_defaults(l, r);
-}
-
 static void walk_why(struct codec *l, struct ipc_status *s)
 {
 	codec_text(l, s->cluster_name, sizeof(s->cluster_name));
@@ -313,7 +263,6 @@ static void walk_why(struct codec *l, struct ipc_status *s)
 		walk_decision(l, &d->decision);
 		walk_ranking(l, &d->decision);
 	}
-	set_defaults(l, s);
 }
 
 static void walk_check(struct codec *l, struct ipc_check *c)
@@ -393,9 +342,11 @@ static void walk_response(struct codec *l, void *value)
 	if (r->rc != RC_OK)
 		return;
 	if (type == IPC_STATUS)
-		walk_status(l, &r->status);
+		walk_service(l, &r->status);
 	if (type == IPC_WHY)
 		walk_why(l, &r->status);
+	if (type == IPC_STATUS || type == IPC_WHY)
+		set_defaults(l, &r->status);
 	if (type == IPC_WEIGHT_LIST)
 		walk_weights(l, &r->weights);
 	if (type == IPC_HEURISTICS)
