@@ -219,8 +219,9 @@ void store_write_back(struct store *s)
 /* Until the outcome is known, the journal may or may not say that the slot rests. */
 static void submit(struct store *s, uint32_t i, const uint8_t *pair, bool resting)
 {
+	static const uint8_t zeros[SLOTWIRE_SIZE];
 	uint8_t record[RECORD_MAX];
-	size_t size = delta_encode(NULL, pair, SLOTWIRE_SIZE, record + RECORD_HEAD);
+	size_t size = delta_encode(zeros, pair, SLOTWIRE_SIZE, record + RECORD_HEAD);
 
 	record[0] = resting ? RECORD_RESTING : 0;
 	bytes_store_u32(record + 1, (uint32_t)size);

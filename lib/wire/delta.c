@@ -11,24 +11,17 @@ enum {
 	DELTA_NUMBER_BITS = 28,
 };
 
-static bool same_byte(const uint8_t *before, const uint8_t *now, size_t at)
-{
-	return now[at] == (before != NULL ? before[at] : 0);
-}
-
 bool delta_next_run(const uint8_t *before, const uint8_t *now, size_t size, size_t *start,
 		    size_t *end)
 {
-	static const uint8_t zeros[DELTA_STRIDE];
 	size_t at = *end;
 
-	while (size - at >= DELTA_STRIDE &&
-	       memcmp(before != NULL ? before + at : zeros, now + at, DELTA_STRIDE) == 0)
+	while (size - at >= DELTA_STRIDE && memcmp(before + at, now + at, DELTA_STRIDE) == 0)
 		at += DELTA_STRIDE;
-	while (at < size && same_byte(before, now, at))
+	while (at < size && before[at] == now[at])
 		at++;
 	for (*start = *end = at; at < size && at - *end < DELTA_GAP; at++) {
-		if (!same_byte(before, now, at))
+		if (before[at] != now[at])
 			*end = at + 1;
 	}
 	return *start < size;
@@ -49,7 +42,7 @@ size_t delta_encode(const uint8_t *before, const uint8_t *now, size_t size, uint
 	size_t length = 0;
 	size_t done = 0;
 
-	if (before != NULL && memcmp(before, now, size) == 0)
+	if (memcmp(before, now, size) == 0)
 		return 0;
 	for (size_t start, end = 0; delta_next_run(before, now, size, &start, &end); done = end) {
 		length += put_number(out + length, start - done);

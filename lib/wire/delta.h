@@ -14,7 +14,7 @@
 
 #define DELTA_SIZE_MAX(size) ((size) + (size) / 64 + 16)
 
-/* in: before, or NULL for zeros; size, below 256 MiB.
+/* in: size, below 256 MiB.
  * out: out, which has room for DELTA_SIZE_MAX(size) bytes.
  * returns: the length of the delta. */
 size_t delta_encode(const uint8_t *before, const uint8_t *now, size_t size, uint8_t *out);

@@ -16,12 +16,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 static void check_round_trip(const uint8_t *before, const uint8_t *now, size_t size)
 {
 	uint8_t *delta = malloc(DELTA_SIZE_MAX(size));
-	uint8_t *copy = calloc(1, size);
+	uint8_t *copy = malloc(size);
 
 	if (delta == NULL || copy == NULL)
 		abort();
-	if (before != NULL)
-		memcpy(copy, before, size);
+	memcpy(copy, before, size);
 	if (!delta_apply(copy, size, delta, delta_encode(before, now, size, delta)) ||
 	    memcmp(copy, now, size) != 0)
 		abort();
@@ -31,10 +30,11 @@ static void check_round_trip(const uint8_t *before, const uint8_t *now, size_t s
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	uint8_t block[4096] = { 0 };
+	static const uint8_t zeros[4096];
+	uint8_t block[sizeof(zeros)] = { 0 };
 
 	if (delta_apply(block, sizeof(block), data, size))
-		check_round_trip(NULL, block, sizeof(block));
+		check_round_trip(zeros, block, sizeof(block));
 	else if (!bytes_all_zero(block, sizeof(block)))
 		abort();
 	if (size >= 2)

@@ -21,13 +21,14 @@ static uint8_t delta[DELTA_SIZE_MAX(SIZE)];
 static void the_format_is_fixed(void **state)
 {
 	static const uint8_t expected[] = { 2, 4, 7, 0, 0, 8, 3, 1, 9, 0xa2, 0x02, 1, 10 };
+	static const uint8_t zeros[301];
 	const uint8_t block[301] = { [2] = 7, [5] = 8, [9] = 9, [300] = 10 };
 
 	(void)state;
-	assert_int_equal(delta_encode(NULL, block, sizeof(block), delta), sizeof(expected));
+	assert_int_equal(delta_encode(zeros, block, sizeof(block), delta), sizeof(expected));
 	assert_memory_equal(delta, expected, sizeof(expected));
 	assert_int_equal(delta_encode(block, block, sizeof(block), delta), 0);
-	assert_int_equal(delta_encode(NULL, block, 2, delta), 0);
+	assert_int_equal(delta_encode(zeros, block, 2, delta), 0);
 }
 
 /* Changed and equal bytes alternate, in runs whose lengths lie around the limits of the format. */
