@@ -23,22 +23,17 @@ enum {
 	RECORD_RESTING = 1,
 };
 
-static uint64_t offset_of(uint32_t slot_index)
-{
-	return HEADWIRE_SLOT_OFFSET + (uint64_t)slot_index * PAIR_SIZE;
-}
-
 static uint8_t *pair_of(const struct store *s, uint32_t slot_index)
 {
-	return s->disk.image + offset_of(slot_index);
+	return s->disk.image + headwire_slot_offset(slot_index, 0);
 }
 
 uint64_t store_slots_of(uint32_t size, uint64_t offset)
 {
 	uint64_t slots = 0;
 
-	for (uint32_t i = 0; i < NODES_MAX && offset_of(i) < offset + size; i++) {
-		if (offset_of(i + 1) > offset)
+	for (uint32_t i = 0; i < NODES_MAX && headwire_slot_offset(i, 0) < offset + size; i++) {
+		if (headwire_slot_offset(i, 0) + PAIR_SIZE > offset)
 			slots |= slot_bit(i);
 	}
 	return slots;
@@ -208,7 +203,8 @@ void store_write_back(struct store *s)
 	if (slots == 0 || !statedir_is_linked(&s->disk))
 		return;
 	FOR_EACH_SLOT (i, slots) {
-		if (statedir_write(s->disk.fd, pair_of(s, i), PAIR_SIZE, offset_of(i)) == 0)
+		if (statedir_write(s->disk.fd, pair_of(s, i), PAIR_SIZE,
+				   headwire_slot_offset(i, 0)) == 0)
 			s->journaled &= ~slot_bit(i);
 	}
 	save_progress(s);
@@ -257,15 +253,16 @@ static int complete(struct store *s, uint32_t i)
 static int write_slot(struct store *s, uint32_t i, const uint8_t *data, uint32_t size,
 		      uint64_t offset)
 {
+	uint64_t first = headwire_slot_offset(i, 0);
 	uint8_t pair[PAIR_SIZE];
 	bool lost;
 	bool resting;
 	int error;
 
 	memcpy(pair, pair_of(s, i), PAIR_SIZE);
-	for (uint64_t at = offset_of(i); at < offset_of(i + 1); at += SLOTWIRE_SIZE) {
+	for (uint64_t at = first; at < first + PAIR_SIZE; at += SLOTWIRE_SIZE) {
 		if (at >= offset && at < offset + size)
-			memcpy(pair + (at - offset_of(i)), data + (at - offset), SLOTWIRE_SIZE);
+			memcpy(pair + (at - first), data + (at - offset), SLOTWIRE_SIZE);
 	}
 	lost = (s->lost & slot_bit(i)) != 0 && memcmp(pair, pair_of(s, i), PAIR_SIZE) == 0;
 	resting = take_times(s, i, pair);

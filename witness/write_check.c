@@ -135,7 +135,7 @@ uint64_t write_check_sequences(const uint8_t *disk, uint64_t sequence[NODES_MAX]
 	if (!write_check_header(disk, &h))
 		return 0;
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		if (slotwire_choose(disk + headwire_slot_offset(&h, i, 0), h.facts.uuid, i, &held,
+		if (slotwire_choose(disk + headwire_slot_offset(i, 0), h.facts.uuid, i, &held,
 				    &fingerprint) == RC_OK)
 			intact |= slot_bit(i);
 		sequence[i] = held.slot.sequence;

@@ -33,10 +33,10 @@ static bool name_allowed(const char *name)
 	return length < NAME_SIZE;
 }
 
-uint64_t headwire_slot_offset(const struct disk_header *h, uint32_t slot_index, uint32_t copy)
+size_t headwire_slot_offset(uint32_t slot_index, uint32_t copy)
 {
 	CHECK(slot_index < NODES_MAX && copy < 2);
-	return h->slot_offset + (uint64_t)(slot_index * 2 + copy) * h->block_size;
+	return HEADWIRE_SLOT_OFFSET + (size_t)(slot_index * 2 + copy) * HEADWIRE_BLOCK_SIZE;
 }
 
 /* The limits of format 1. They also apply to later formats that a format 1 program may read. */

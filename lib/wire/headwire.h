@@ -50,10 +50,9 @@ RC_MUST_CHECK enum rc headwire_decode(const uint8_t *block, uint32_t copy, struc
  * if both are valid but differ; otherwise the error of copy 0. */
 RC_MUST_CHECK enum rc headwire_choose(const uint8_t *copies, struct disk_header *h);
 
-/* in: h; slot_index below NODES_MAX; copy 0 or 1.
- * returns: its byte offset on the disk. Slots are contiguous, so all slots in use can be read in
- * one request from headwire_slot_offset(h, 0, 0). */
-uint64_t headwire_slot_offset(const struct disk_header *h, uint32_t slot_index, uint32_t copy);
+/* returns: the byte offset of one copy of a slot, which is the same for every valid header. Slots
+ * are contiguous, so all slots in use can be read in one request. */
+size_t headwire_slot_offset(uint32_t slot_index, uint32_t copy);
 
 enum { HEADWIRE_UUID_TEXT_SIZE = 37 };
 void headwire_uuid_text(const uint8_t uuid[UUID_SIZE], char text[HEADWIRE_UUID_TEXT_SIZE]);

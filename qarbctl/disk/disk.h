@@ -89,8 +89,6 @@ RC_MUST_CHECK enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
 /* Detect in disk_now what libblkid does not know: blocks of a quorum disk, and an sbd device. */
 bool disk_content_remains(void);
 bool disk_content_sbd(void);
-/* returns: the byte offset of one copy of a slot. It is the same in every valid header. */
-size_t disk_slot_at(uint32_t slot_index, uint32_t copy);
 
 struct disk_slot {
 	enum rc rc[SLOTWIRE_COPIES];

@@ -22,11 +22,6 @@ bool disk_content_sbd(void)
 	return memcmp(disk_now, "SBD_SBD_", 8) == 0;
 }
 
-size_t disk_slot_at(uint32_t slot_index, uint32_t copy)
-{
-	return HEADWIRE_SLOT_OFFSET + (size_t)(slot_index * SLOTWIRE_COPIES + copy) * SLOTWIRE_SIZE;
-}
-
 void disk_decode(void)
 {
 	struct disk_seen *d = &disk_seen;
@@ -45,11 +40,11 @@ void disk_decode(void)
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		struct disk_slot *s = &d->slot[i];
 
-		(void)!slotwire_choose(disk_now + disk_slot_at(i, 0), uuid, i, &s->newest,
+		(void)!slotwire_choose(disk_now + headwire_slot_offset(i, 0), uuid, i, &s->newest,
 				       &fingerprint);
 		for (uint32_t c = 0; c < SLOTWIRE_COPIES; c++) {
-			s->rc[c] = slotwire_decode(disk_now + disk_slot_at(i, c), uuid, i, c,
-						   &s->copy[c]);
+			s->rc[c] = slotwire_decode(disk_now + headwire_slot_offset(i, c), uuid, i,
+						   c, &s->copy[c]);
 			if (s->rc[c] == RC_OK)
 				d->states |= 1U << s->copy[c].state;
 		}

@@ -170,7 +170,7 @@ static uint32_t longest_interval_ms(const uint8_t *disk)
 	uint32_t longest = 0;
 
 	for (uint32_t n = 0; n < NODES_MAX * 2; n++) {
-		const uint8_t *block = disk + disk_slot_at(n / 2, n % 2);
+		const uint8_t *block = disk + headwire_slot_offset(n / 2, n % 2);
 		struct slot s;
 		uint32_t interval_ms = INTERVAL_MS_UNKNOWN;
 
@@ -203,8 +203,9 @@ static void check_silent(const char *label)
 	clock_sleep_ms(wait_ms);
 	disk_read(disk_then, HEADWIRE_DISK_SIZE, 0);
 	for (uint32_t n = 0; n < NODES_MAX * 2; n++) {
-		if (memcmp(disk_now + disk_slot_at(n / 2, n % 2),
-			   disk_then + disk_slot_at(n / 2, n % 2), HEADWIRE_BLOCK_SIZE) == 0)
+		if (memcmp(disk_now + headwire_slot_offset(n / 2, n % 2),
+			   disk_then + headwire_slot_offset(n / 2, n % 2),
+			   HEADWIRE_BLOCK_SIZE) == 0)
 			continue;
 		if (label != NULL)
 			disk_fail(COMMAND_UNSAFE,
@@ -283,7 +284,7 @@ static void write_image(const struct disk_header *h)
 		s.node_id = map->node_id[n];
 		for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
 			slotwire_encode(&s, h->facts.uuid, n, copy,
-					disk_then + disk_slot_at(n, copy));
+					disk_then + headwire_slot_offset(n, copy));
 	}
 	disk_write(HEADWIRE_DISK_SIZE - HEADWIRE_SLOT_OFFSET, HEADWIRE_SLOT_OFFSET, "writing");
 	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++)

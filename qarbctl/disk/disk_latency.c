@@ -189,7 +189,7 @@ static void prepare_probe(struct probe *p, int fd)
 	p->witness = facts.witness;
 	p->read_size = BLOCK;
 	if (p->quorum_disk)
-		p->read_offset = headwire_slot_offset(&p->header, 0, 0);
+		p->read_offset = headwire_slot_offset(0, 0);
 	/* A witness sends a node only what has changed, and never many packets. */
 	if (p->quorum_disk && !p->witness && p->header.facts.map.count != 0)
 		p->read_size = (size_t)p->header.facts.map.count * 2 * BLOCK;

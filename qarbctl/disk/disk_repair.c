@@ -71,7 +71,7 @@ static bool is_unwritten(uint32_t slot_index)
 {
 	return header->facts.map.node_id[slot_index] == 0 &&
 	       disk_seen.slot[slot_index].rc[1] != RC_OK &&
-	       slotwire_blank(disk_now + disk_slot_at(slot_index, 0));
+	       slotwire_blank(disk_now + headwire_slot_offset(slot_index, 0));
 }
 
 /* returns: whether the slot is valid and has format 2, which older releases cannot read. */
@@ -94,7 +94,7 @@ static bool report_slot(uint32_t i, uint32_t node_id)
 			     "format 1 while the node is off, use --clear-slot %u\n",
 			     i, node_id, node_id);
 	if (is_unwritten(i)) {
-		if (!bytes_all_zero(disk_now + disk_slot_at(i, 1), SLOTWIRE_SIZE))
+		if (!bytes_all_zero(disk_now + headwire_slot_offset(i, 1), SLOTWIRE_SIZE))
 			(void)printf("slot %u of node %u: its first block does not verify (%s), "
 				     "and the slot was never written. If the log has "
 				     "disk-shows-an-older-state, restart qarbd on all nodes\n",
@@ -169,9 +169,10 @@ static void show_corrupt(const struct repair *r, uint32_t slot_index)
 	(void)printf("%s: quorum disk '%s', slot %u of node %u\n", disk_device.path, header->label,
 		     slot_index, r->node_id);
 	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++) {
-		const uint8_t *p = disk_now + disk_slot_at(slot_index, copy);
+		const uint8_t *p = disk_now + headwire_slot_offset(slot_index, copy);
 
-		(void)printf("copy %u at byte %zu: %s\n", copy, disk_slot_at(slot_index, copy),
+		(void)printf("copy %u at byte %zu: %s\n", copy,
+			     headwire_slot_offset(slot_index, copy),
 			     rc_text(disk_seen.slot[slot_index].rc[copy]));
 		for (uint32_t i = 0; i < BYTES_SHOWN; i++)
 			(void)printf("%s%02x%s", i % 16 == 0 ? "  " : "", p[i],
@@ -224,7 +225,7 @@ static void watch_slot(const struct repair *r, uint32_t slot_index)
 	uint64_t takeover_ms;
 	uint64_t pause_ms = max_u64(times.interval_ms / READS_PER_INTERVAL, PAUSE_MS_MIN);
 	uint64_t end_ms;
-	size_t offset = disk_slot_at(slot_index, 0);
+	size_t offset = headwire_slot_offset(slot_index, 0);
 
 	/* If the owner was the last node, it may keep the vote for outage_ms. */
 	times.hold_ms = max_u32(times.hold_ms, r->outage_ms);
@@ -253,7 +254,7 @@ static void watch_slot(const struct repair *r, uint32_t slot_index)
 static void write_slot(const struct repair *r, uint32_t slot_index)
 {
 	struct slot s = { .node_id = r->node_id, .state = SLOT_NEVER, .cast = CAST_UNKNOWN };
-	size_t offset = disk_slot_at(slot_index, 0);
+	size_t offset = headwire_slot_offset(slot_index, 0);
 	uint64_t now_s = (uint64_t)time(NULL);
 
 	/* Another node may have changed the disk meanwhile: use what is there now. */
@@ -272,7 +273,7 @@ static void write_slot(const struct repair *r, uint32_t slot_index)
 	s.value.map = found.map;
 	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
 		slotwire_encode(&s, header->facts.uuid, slot_index, copy,
-				disk_then + disk_slot_at(slot_index, copy));
+				disk_then + headwire_slot_offset(slot_index, copy));
 	disk_write(SLOT_SIZE, offset, "the slot could not be written");
 	(void)printf(
 		"slot %u of node %u cleared: nothing granted, all nodes pending, ballot %llu.%u\n",

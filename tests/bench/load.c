@@ -118,7 +118,7 @@ static bool run_round(struct node *n)
 	next_block(n);
 	slotwire_encode(&n->own, n->header.facts.uuid, n->index, copy, n->block);
 	return exchange(n, (struct transfer){ n->block, SLOTWIRE_SIZE,
-					      headwire_slot_offset(&n->header, n->index, copy) });
+					      headwire_slot_offset(n->index, copy) });
 }
 
 static bool open_disk(struct node *n)

@@ -20,7 +20,7 @@ static void check(const uint8_t *block)
 		return;
 	if (h.facts.map.count > NODES_MAX || strnlen(h.label, NAME_SIZE) == NAME_SIZE ||
 	    strnlen(h.cluster_name, NAME_SIZE) == NAME_SIZE ||
-	    headwire_slot_offset(&h, NODES_MAX - 1, 1) + h.block_size != HEADWIRE_DISK_SIZE)
+	    headwire_slot_offset(NODES_MAX - 1, 1) + h.block_size != HEADWIRE_DISK_SIZE)
 		abort();
 	if (h.version != HEADWIRE_VERSION)
 		return;

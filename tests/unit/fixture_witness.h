@@ -252,7 +252,7 @@ static inline void witness_image(uint8_t number, uint8_t *disk)
 			s.node_id = i + 1;
 			s.cast = CAST_UNKNOWN;
 			slotwire_encode(&s, h.facts.uuid, i, copy,
-					disk + headwire_slot_offset(&h, i, copy));
+					disk + headwire_slot_offset(i, copy));
 		}
 		headwire_encode(&h, copy, disk + (size_t)copy * HEADWIRE_SIZE);
 	}

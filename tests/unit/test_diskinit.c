@@ -136,8 +136,7 @@ static void make_slow_disk(uint32_t interval_ms)
 	s.timings = (struct timings){ 450, 90, 1350, interval_ms };
 	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++) {
 		slotwire_encode(&s, h.facts.uuid, 1, copy, block);
-		assert_true(
-			fixture_put(path, block, sizeof(block), headwire_slot_offset(&h, 1, copy)));
+		assert_true(fixture_put(path, block, sizeof(block), headwire_slot_offset(1, copy)));
 	}
 }
 

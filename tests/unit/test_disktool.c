@@ -416,7 +416,7 @@ static void every_byte_of_a_new_disk_is_as_the_format_says(void **state)
 		for (uint32_t n = 0; n < 2; n++) {
 			s.node_id = n + 1;
 			slotwire_encode(&s, h.facts.uuid, n, copy,
-					want + headwire_slot_offset(&h, n, copy));
+					want + headwire_slot_offset(n, copy));
 		}
 	}
 	assert_memory_equal(now, want, 1024 * 1024);
@@ -489,9 +489,9 @@ static void dump_shows_the_fullest_slot_and_a_slot_that_does_not_verify(void **s
 	(void)close(fd);
 	fixture_slot(&s);
 	slotwire_encode(&s, h.facts.uuid, 1, 1, block);
-	assert_true(fixture_put(path, block, sizeof(block), headwire_slot_offset(&h, 1, 1)));
-	assert_true(fixture_put(path, "x", 1, headwire_slot_offset(&h, 0, 0) + 100));
-	assert_true(fixture_put(path, "x", 1, headwire_slot_offset(&h, 0, 1) + 100));
+	assert_true(fixture_put(path, block, sizeof(block), headwire_slot_offset(1, 1)));
+	assert_true(fixture_put(path, "x", 1, headwire_slot_offset(0, 0) + 100));
+	assert_true(fixture_put(path, "x", 1, headwire_slot_offset(0, 1) + 100));
 	assert_int_equal(disk("dump", path, NULL), 0);
 	assert_non_null(
 		strstr(out, "slot 0: no copy verifies (checksum mismatch; checksum mismatch)"));

@@ -173,14 +173,11 @@ static void labels_are_short_words(void **state)
 
 static void the_last_slot_ends_where_the_disk_ends(void **state)
 {
-	struct disk_header h;
-
 	(void)state;
-	two_nodes(&h);
-	assert_int_equal(headwire_slot_offset(&h, 0, 0), 8192);
-	assert_int_equal(headwire_slot_offset(&h, 0, 1), 12288);
-	assert_int_equal(headwire_slot_offset(&h, 1, 0), 16384);
-	assert_int_equal(headwire_slot_offset(&h, 63, 1) + 4096, HEADWIRE_DISK_SIZE);
+	assert_int_equal(headwire_slot_offset(0, 0), 8192);
+	assert_int_equal(headwire_slot_offset(0, 1), 12288);
+	assert_int_equal(headwire_slot_offset(1, 0), 16384);
+	assert_int_equal(headwire_slot_offset(63, 1) + 4096, HEADWIRE_DISK_SIZE);
 	assert_int_equal(HEADWIRE_DISK_SIZE, 532480);
 }
 

@@ -33,10 +33,9 @@ static void beat(void)
 {
 	struct slot s = { .node_id = 1, .state = SLOT_RUNNING, .sequence = ++sequence };
 	uint8_t block[SLOTWIRE_SIZE];
-	struct witness_request request = {
-		.part[REQUEST_WRITE] = { block, sizeof(block),
-					 headwire_slot_offset(&header, 0, sequence % 2) }
-	};
+	struct witness_request request = { .part[REQUEST_WRITE] = {
+						   block, sizeof(block),
+						   headwire_slot_offset(0, sequence % 2) } };
 
 	slotwire_encode(&s, header.facts.uuid, 0, sequence % 2, block);
 	assert_int_equal(remote_do(&remote, &request), RC_OK);

@@ -98,8 +98,7 @@ static void make_disk(void)
 
 static void corrupt_copy(uint32_t slot_index, uint32_t copy)
 {
-	assert_true(
-		fixture_put(path, "rot", 3, headwire_slot_offset(&head, slot_index, copy) + 200));
+	assert_true(fixture_put(path, "rot", 3, headwire_slot_offset(slot_index, copy) + 200));
 }
 
 static void put_slot(const struct slot *s, uint32_t slot_index)
@@ -109,7 +108,7 @@ static void put_slot(const struct slot *s, uint32_t slot_index)
 	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++) {
 		slotwire_encode(s, head.facts.uuid, slot_index, copy, block);
 		assert_true(fixture_put(path, block, sizeof(block),
-					headwire_slot_offset(&head, slot_index, copy)));
+					headwire_slot_offset(slot_index, copy)));
 	}
 }
 
@@ -133,8 +132,8 @@ static void no_slot_is_cleared_on_one_of_several_arbiters(void **state)
 
 	(void)state;
 	make_disk();
-	assert_int_equal(slotwire_decode(image + headwire_slot_offset(&head, 0, 0), head.facts.uuid,
-					 0, 0, &s),
+	assert_int_equal(slotwire_decode(image + headwire_slot_offset(0, 0), head.facts.uuid, 0, 0,
+					 &s),
 			 RC_OK);
 	s.order.claim = 1;
 	put_slot(&s, 0);
@@ -158,8 +157,8 @@ static void a_slot_given_to_a_node_that_has_not_come_needs_nothing(void **state)
 	(void)state;
 	make_disk();
 	given = head.facts.map.count;
-	assert_int_equal(slotwire_decode(image + headwire_slot_offset(&head, 0, 0), head.facts.uuid,
-					 0, 0, &s),
+	assert_int_equal(slotwire_decode(image + headwire_slot_offset(0, 0), head.facts.uuid, 0, 0,
+					 &s),
 			 RC_OK);
 	s.bal = (struct proposal_id){ { 9, head.facts.map.node_id[0], 0 }, 1 };
 	s.value.map.node_id[given] = 77;
@@ -169,7 +168,7 @@ static void a_slot_given_to_a_node_that_has_not_come_needs_nothing(void **state)
 	assert_non_null(strstr(out, "nothing to repair"));
 	/* Nor does one whose first write was cut off, which is reported. */
 	assert_null(strstr(out, "first block"));
-	assert_true(fixture_put(path, "torn", 4, headwire_slot_offset(&head, given, 1)));
+	assert_true(fixture_put(path, "torn", 4, headwire_slot_offset(given, 1)));
 	assert_int_equal(call(disk_main, "disk", "repair", path, NULL), 0);
 	assert_non_null(strstr(out, "first block does not verify"));
 	assert_non_null(strstr(out, "nothing to repair"));
@@ -217,8 +216,8 @@ static void a_slot_of_format_2_is_cleared_when_every_node_is_stopped(void **stat
 
 	(void)state;
 	make_disk();
-	assert_int_equal(slotwire_decode(image + headwire_slot_offset(&head, 1, 0), head.facts.uuid,
-					 1, 0, &s),
+	assert_int_equal(slotwire_decode(image + headwire_slot_offset(1, 0), head.facts.uuid, 1, 0,
+					 &s),
 			 RC_OK);
 	s.value.grant.ahead = AHEAD_ON;
 	put_slot(&s, 1);
@@ -402,7 +401,7 @@ static void after_a_refused_reload_the_longest_outage_is_reckoned_with(void **st
 
 static void owner_writes(void)
 {
-	assert_true(fixture_put(path, "owner", 5, headwire_slot_offset(&head, 1, 0) + 300));
+	assert_true(fixture_put(path, "owner", 5, headwire_slot_offset(1, 0) + 300));
 }
 
 static void a_slot_that_changes_is_not_cleared(void **state)
@@ -425,8 +424,8 @@ static void what_is_written_is_above_everything_found(void **state)
 
 	(void)state;
 	make_disk();
-	assert_int_equal(slotwire_decode(image + headwire_slot_offset(&head, 0, 0), head.facts.uuid,
-					 0, 0, &s),
+	assert_int_equal(slotwire_decode(image + headwire_slot_offset(0, 0), head.facts.uuid, 0, 0,
+					 &s),
 			 RC_OK);
 	s.seen.ballot.counter = UINT64_C(1) << 60;
 	s.sequence = UINT64_C(1) << 61;
@@ -439,7 +438,7 @@ static void what_is_written_is_above_everything_found(void **state)
 	assert_non_null(strstr(out, "watching it for the takeover time, 645 ms"));
 	read_whole(image_after);
 	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++) {
-		assert_int_equal(slotwire_decode(image_after + headwire_slot_offset(&head, 1, copy),
+		assert_int_equal(slotwire_decode(image_after + headwire_slot_offset(1, copy),
 						 head.facts.uuid, 1, copy, &r),
 				 RC_OK);
 		assert_int_equal(r.node_id, 2);
@@ -469,8 +468,8 @@ static void clear_second(struct lab *l)
 	corrupt_copy(1, 1);
 	assert_int_equal(repair("--confirm", "--all-nodes-stopped", NULL), 0);
 	read_whole(image_after);
-	assert_int_equal(slotwire_choose(image_after + headwire_slot_offset(&head, 1, 0),
-					 head.facts.uuid, 1, &r, &ignored),
+	assert_int_equal(slotwire_choose(image_after + headwire_slot_offset(1, 0), head.facts.uuid,
+					 1, &r, &ignored),
 			 RC_OK);
 	l->disk[1] = r.slot;
 	l->corrupt = 0;

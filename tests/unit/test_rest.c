@@ -41,8 +41,7 @@ static enum write_verdict write_as(enum export_role role, uint64_t sequence, uin
 
 	block.sequence = sequence;
 	slotwire_encode(&block, header.facts.uuid, SLOT, copy, bytes);
-	return write_check(disk, &client, bytes, SLOTWIRE_SIZE,
-			   headwire_slot_offset(&header, SLOT, copy));
+	return write_check(disk, &client, bytes, SLOTWIRE_SIZE, headwire_slot_offset(SLOT, copy));
 }
 
 static struct rest_times times(void)
