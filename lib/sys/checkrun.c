@@ -12,7 +12,6 @@
 #include <sys/resource.h>
 #include <sys/signalfd.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -30,7 +29,6 @@ enum {
 /* State of the runner process. */
 struct run {
 	const struct check_config *c;
-	const char *const *extra_env;
 	uint64_t start_ms;
 	int signal_fd;
 	int output_fd; /* -1 after the end of the output */
@@ -43,11 +41,15 @@ struct run {
 
 /* ---- the program itself ---- */
 
-static void checkrun_limits(void)
+static void checkrun_prepare(void)
 {
 	struct rlimit l;
 	int fd = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
 
+	(void)setsid();
+	/* Signals that are ignored stay so across exec. */
+	for (int number = 1; number <= SIGRTMAX; number++)
+		(void)signal(number, SIG_DFL);
 	/* A check must not inherit the protection of the daemon from the OOM killer. */
 	if (fd >= 0) {
 		(void)!write(fd, "0", 1);
@@ -60,17 +62,6 @@ static void checkrun_limits(void)
 	}
 }
 
-/* Signals that are ignored or blocked stay so across exec. */
-static void checkrun_signals(void)
-{
-	sigset_t none;
-
-	for (int number = 1; number <= SIGRTMAX; number++)
-		(void)signal(number, SIG_DFL);
-	(void)sigemptyset(&none);
-	(void)sigprocmask(SIG_SETMASK, &none, NULL);
-}
-
 static void checkrun_environment(const struct check_config *c, const char *const *extra_env)
 {
 	(void)clearenv();
@@ -81,34 +72,6 @@ static void checkrun_environment(const struct check_config *c, const char *const
 		(void)setenv("QARB_CHECK", c->name, 1);
 	for (; extra_env != NULL && *extra_env != NULL; extra_env++)
 		(void)putenv((char *)(uintptr_t)*extra_env);
-}
-
-static _Noreturn void checkrun_exec(const struct run *r, int output, int failed)
-{
-	const struct check_config *c = r->c;
-	static char shell[] = "/bin/sh";
-	static char option[] = "-c";
-	static char buffer[CHECK_PROGRAM_SIZE];
-	char *word[ARGWORDS_MAX + 1] = { shell, option, buffer, NULL };
-	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
-	int why;
-
-	(void)setsid();
-	checkrun_signals();
-	checkrun_limits();
-	checkrun_environment(c, r->extra_env);
-	(void)umask(022);
-	if (c->shell)
-		(void)snprintf(buffer, sizeof(buffer), "%s", c->program);
-	else if (argwords_split(c->program, buffer, sizeof(buffer), word) != NULL)
-		word[0] = NULL;
-	errno = EINVAL;
-	if (chdir("/") == 0 && null >= 0 && dup2(null, STDIN_FILENO) >= 0 &&
-	    dup2(output, STDOUT_FILENO) >= 0 && dup2(output, STDERR_FILENO) >= 0 && word[0] != NULL)
-		(void)execvp(word[0], word);
-	why = errno;
-	(void)!write(failed, &why, sizeof(why));
-	_exit(127);
 }
 
 /* ---- the program's output ---- */
@@ -232,39 +195,38 @@ static void checkrun_wait(struct run *r)
 	checkrun_keep(r, "\n", 1);
 }
 
-static bool checkrun_fork(struct run *r)
+/* The program inherits its environment, umask and directory from this process. */
+static bool checkrun_fork(struct run *r, const char *const *extra_env)
 {
+	static const struct child_options options = { .prepare = checkrun_prepare };
+	const char *const shell[] = { "/bin/sh", "-c", r->c->program, NULL };
+	char buffer[CHECK_PROGRAM_SIZE];
+	char *word[ARGWORDS_MAX + 1];
 	sigset_t child;
-	int output[2];
-	int failed[2];
 
+	checkrun_environment(r->c, extra_env);
+	(void)umask(022);
 	(void)sigemptyset(&child);
 	(void)sigaddset(&child, SIGCHLD);
-	(void)signal(SIGCHLD, SIG_DFL);
 	(void)sigprocmask(SIG_BLOCK, &child, NULL);
 	(void)prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0);
 	r->signal_fd = signalfd(-1, &child, SFD_NONBLOCK | SFD_CLOEXEC);
-	if (r->signal_fd < 0 || pipe2(output, O_CLOEXEC | O_NONBLOCK) != 0 ||
-	    pipe2(failed, O_CLOEXEC | O_NONBLOCK) != 0)
+	if (r->signal_fd < 0 || chdir("/") != 0)
 		return false;
-	/* Only this end is non-blocking: the program expects an ordinary pipe. */
-	(void)fcntl(output[1], F_SETFL, 0);
-	r->pid = fork();
-	if (r->pid == 0)
-		checkrun_exec(r, output[1], failed[1]);
-	(void)close(output[1]);
-	(void)close(failed[1]);
-	r->output_fd = output[0];
-	r->failed_fd = failed[0];
+	errno = EINVAL;
+	if (!r->c->shell && argwords_split(r->c->program, buffer, sizeof(buffer), word) != NULL)
+		return false;
+	r->pid = child_start(r->c->shell ? shell : (const char *const *)word, &options,
+			     &r->output_fd, &r->failed_fd);
 	return r->pid > 0;
 }
 
 static _Noreturn void checkrun_run(const struct check_config *c, const char *const *extra_env)
 {
-	struct run *r = &(struct run){ .c = c, .extra_env = extra_env, .start_ms = clock_now_ms() };
+	struct run *r = &(struct run){ .c = c, .start_ms = clock_now_ms() };
 
 	(void)prctl(PR_SET_NAME, "qarbd-check", 0, 0, 0);
-	if (!checkrun_fork(r)) {
+	if (!checkrun_fork(r, extra_env)) {
 		r->outcome.result = CHECK_NOT_STARTED;
 		r->outcome.code = errno;
 	} else {

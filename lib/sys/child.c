@@ -36,6 +36,8 @@ static _Noreturn void child_exec(char **argv, const struct child_options *o, int
 	int code = 0;
 	sigset_t none;
 
+	if (o->prepare != NULL)
+		o->prepare();
 	if (o->interrupt != NULL)
 		(void)setpgid(0, 0);
 	/* Blocked and ignored signals are inherited. */
@@ -66,37 +68,39 @@ static _Noreturn void child_exec(char **argv, const struct child_options *o, int
 	_exit(127);
 }
 
-/* returns: 0 or an errno. c->fd is open or -1 in either case. */
-static int child_start(struct child *c, const char *const argv[])
+/* Close the child's end of a pipe, or both ends without a child. returns: the parent's end. */
+static int keep_reader(const int ends[2], bool started)
+{
+	(void)close(ends[1]);
+	if (!started)
+		(void)close(ends[0]);
+	return started ? ends[0] : -1;
+}
+
+pid_t child_start(const char *const argv[], const struct child_options *o, int *output_fd,
+		  int *failed_fd)
 {
 	int output[2];
 	int failed[2];
-	int error;
+	pid_t pid = -1;
 
 	/* If SIGCHLD is ignored, waitpid() returns no status. */
 	(void)signal(SIGCHLD, SIG_DFL);
 	/* Without an exec, the child would write the parent's buffered output a second time. */
-	if (c->o->function != NULL)
+	if (o->function != NULL)
 		(void)fflush(NULL);
 	if (pipe2(output, O_CLOEXEC) != 0)
-		return errno;
-	c->fd = output[0];
-	(void)fcntl(c->fd, F_SETFL, O_NONBLOCK);
-	if (pipe2(failed, O_CLOEXEC) != 0) {
-		(void)close(output[1]);
-		return errno;
+		return -1;
+	(void)fcntl(output[0], F_SETFL, O_NONBLOCK);
+	if (pipe2(failed, O_CLOEXEC) == 0) {
+		parent = getpid();
+		pid = fork();
+		if (pid == 0)
+			child_exec((char **)(uintptr_t)argv, o, output[1], failed[1]);
+		*failed_fd = keep_reader(failed, pid > 0);
 	}
-	parent = getpid();
-	c->pid = fork();
-	if (c->pid == 0)
-		child_exec((char **)(uintptr_t)argv, c->o, output[1], failed[1]);
-	error = c->pid < 0 ? errno : 0;
-	(void)close(output[1]);
-	(void)close(failed[1]);
-	if (TEMP_FAILURE_RETRY(read(failed[0], &error, sizeof(error))) > 0)
-		(void)TEMP_FAILURE_RETRY(waitpid(c->pid, NULL, 0));
-	(void)close(failed[0]);
-	return error;
+	*output_fd = keep_reader(output, pid > 0);
+	return pid;
 }
 
 /* returns: whether there was any output to read. */
@@ -154,15 +158,19 @@ static int child_finish(struct child *c)
 
 int child_run(const char *const argv[], const struct child_options *o, char **output)
 {
-	struct child c = { .o = o,
-			   .fd = -1,
-			   .remaining = o->output_max != 0 ? o->output_max : SIZE_MAX };
-	int error = child_start(&c, argv);
+	struct child c = { .o = o, .remaining = o->output_max != 0 ? o->output_max : SIZE_MAX };
 	int code = CHILD_NOT_RUN;
+	int error = 0;
+	int failed;
 	size_t size;
 
 	*output = NULL;
-	if (error == 0) {
+	c.pid = child_start(argv, o, &c.fd, &failed);
+	if (c.pid < 0)
+		return CHILD_NOT_RUN;
+	if (TEMP_FAILURE_RETRY(read(failed, &error, sizeof(error))) > 0) {
+		(void)TEMP_FAILURE_RETRY(waitpid(c.pid, NULL, 0));
+	} else {
 		c.text = open_memstream(output, &size);
 		if (c.text == NULL)
 			abort();
@@ -170,6 +178,7 @@ int child_run(const char *const argv[], const struct child_options *o, char **ou
 		if (ferror(c.text) != 0 || fclose(c.text) != 0)
 			abort();
 	}
+	(void)close(failed);
 	if (c.fd >= 0)
 		(void)close(c.fd);
 	errno = error;

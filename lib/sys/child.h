@@ -10,11 +10,13 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/types.h>
 
 struct child_options {
 	/* Call this function in the child instead of executing argv[0]. */
 	int (*function)(int argc, char **argv);
-	int input_fd; /* standard input; 0: /dev/null, but a function keeps its own */
+	void (*prepare)(void); /* if set, the child calls it first */
+	int input_fd;	       /* standard input; 0: /dev/null, but a function keeps its own */
 	/* Discard the stream. By default both streams are collected as one text. */
 	bool drop_stdout;
 	bool drop_stderr;
@@ -37,6 +39,12 @@ enum {
  * out: output, ended by NUL, for the caller to free; NULL if the child was not started.
  * returns: the exit status, 128 plus the number of a fatal signal, or one of the codes above. */
 int child_run(const char *const argv[], const struct child_options *o, char **output);
+
+/* Start a child as child_run() does, but wait for nothing, not even for the exec.
+ * out: output_fd, which does not block; failed_fd, where an errno arrives if the exec fails.
+ * returns: the pid, or -1 with errno set and nothing left open. */
+pid_t child_start(const char *const argv[], const struct child_options *o, int *output_fd,
+		  int *failed_fd);
 
 /* Close this descriptor and all higher ones, as a child does after a fork. */
 void child_close_from(int first);
