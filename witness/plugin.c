@@ -210,25 +210,19 @@ static int plugin_flush(void *handle, uint32_t flags)
 	return 0;
 }
 
-static int plugin_result(int error)
-{
-	if (error == 0)
-		return 0;
-	nbdkit_set_error(error);
-	return -1;
-}
-
 static int plugin_pread(void *handle, void *buffer, uint32_t count, uint64_t offset, uint32_t flags)
 {
 	(void)flags;
-	return plugin_result(window_read(handle, buffer, count, offset));
+	errno = window_read(handle, buffer, count, offset);
+	return errno == 0 ? 0 : -1;
 }
 
 static int plugin_pwrite(void *handle, const void *buffer, uint32_t count, uint64_t offset,
 			 uint32_t flags)
 {
 	(void)flags;
-	return plugin_result(window_write(handle, buffer, count, offset));
+	errno = window_write(handle, buffer, count, offset);
+	return errno == 0 ? 0 : -1;
 }
 
 static struct nbdkit_plugin plugin = {
