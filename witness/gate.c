@@ -165,8 +165,6 @@ static void *watch(void *unused)
 	struct keyring_health health, logged = { 0 };
 
 	for (;; clock_sleep_ms(GATE_TICK_MS)) {
-		uint32_t generation = keyring_refresh();
-
 		keyring_health(&health);
 		if (health.problem[0] != 0 && strcmp(health.problem, logged.problem) != 0)
 			log_error("%s", health.problem);
@@ -177,7 +175,7 @@ static void *watch(void *unused)
 		for (struct connection *c = TAILQ_FIRST(&gate_all); c != NULL;
 		     c = TAILQ_NEXT(c, link)) {
 			if (!c->closed)
-				check(c, generation);
+				check(c, health.generation);
 		}
 		(void)pthread_mutex_unlock(&gate_mutex);
 	}

@@ -202,18 +202,6 @@ static void refresh(void)
 	free(names);
 }
 
-uint32_t keyring_refresh(void)
-{
-	uint32_t generation;
-
-	(void)pthread_mutex_lock(&keyring_mutex);
-	if (ring.path != NULL)
-		refresh();
-	generation = ring.generation;
-	(void)pthread_mutex_unlock(&keyring_mutex);
-	return generation;
-}
-
 bool keyring_open(const char *path, bool preloaded)
 {
 	/* The directory stays open, with a lock for keyring_is_watched(). */
@@ -251,6 +239,7 @@ bool keyring_find(const char *name, struct keyfile_key *key)
 	const struct entry *e;
 
 	(void)pthread_mutex_lock(&keyring_mutex);
+	refresh();
 	for (e = ring.entries; e != NULL && (e->key.size == 0 || strcmp(e->key.name, name) != 0);)
 		e = e->next;
 	*key = e != NULL ? e->key : no_key;
@@ -301,8 +290,11 @@ void keyring_health(struct keyring_health *h)
 {
 	int64_t left_s = ring.served.time_s - (int64_t)time(NULL);
 
-	*h = (struct keyring_health){ .certificate_expiry_s = ring.served.time_s };
 	(void)pthread_mutex_lock(&keyring_mutex);
+	if (ring.path != NULL)
+		refresh();
+	*h = (struct keyring_health){ .certificate_expiry_s = ring.served.time_s,
+				      .generation = ring.generation };
 	if (ring.served.time_s != 0 && left_s < KEYRING_WARN_S)
 		SAY(left_s < 0 ? h->problem : h->warning,
 		    "%.200s/server-cert.pem: %s on %s; nodes cannot connect after that date",

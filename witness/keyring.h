@@ -25,6 +25,7 @@ struct keyring_health {
 	char problem[KEYRING_TEXT_SIZE]; /* if not empty, the witness is not healthy */
 	char warning[KEYRING_TEXT_SIZE];
 	int64_t certificate_expiry_s; /* of the certificate that is served; 0 if there is none */
+	uint32_t generation;	      /* changes when the files have been read */
 };
 
 /* out: name. returns: name. */
@@ -41,12 +42,10 @@ bool keyring_open(const char *path, bool preloaded);
 /* in: dir, the open directory of keys. returns: whether a running witness follows its changes. */
 bool keyring_is_watched(int dir);
 
-/* Read the files again if they have changed. A file that has become unusable keeps its keys.
- * returns: a number that changes when the files have been read. */
-uint32_t keyring_refresh(void);
-
 bool keyring_uses_psk(void);
-/* out: key. returns: whether there is a key of this name. */
+/* This function and keyring_health() first read the files again if they have changed. A file that
+ * has become unusable keeps its keys. Call this only if keyring_uses_psk().
+ * out: key. returns: whether there is a key of this name. */
 bool keyring_find(const char *name, struct keyfile_key *key);
 
 /* in: key, that the client has proved; with size 0 if nbdkit has checked it against keys.psk.

@@ -35,7 +35,6 @@ int preload_getpeername(int fd, struct sockaddr *address, socklen_t *size)
 static int look_up(gnutls_session_t session, const char *name, gnutls_datum_t *secret)
 {
 	(void)session;
-	(void)keyring_refresh();
 	if (!keyring_find(name, &preload_named)) {
 		log_rarely(
 			LOG_WARNING,

@@ -49,7 +49,6 @@ static void fill(struct service *s)
 	struct keyring_health keys;
 
 	journal_stats(&journal);
-	(void)keyring_refresh(); /* status may be run right after a file was changed */
 	keyring_health(&keys);
 	*s = (struct service){ .connections_open = clusters.connections,
 			       .connections_max = clusters.connections_max,
