@@ -153,7 +153,7 @@ static void tidy_up(void)
 			statedir_write_out(clusters.dir, s->name);
 		written = written || write_out;
 		if (removed) {
-			store_free(s);
+			statedir_unload(&s->disk);
 			free(c);
 		}
 	}

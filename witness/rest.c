@@ -39,7 +39,6 @@ void rest_times(const uint8_t *pair, const uint8_t uuid[UUID_SIZE], uint32_t slo
 	if (rest_newest(pair, uuid, slot_index, &s) < 0)
 		return;
 	times->may_rest = may_rest(&s);
-	times->node_id = s.node_id;
 	times->interval_ms = s.timings.interval_ms;
 	times->settle_ms = max_u64((uint64_t)SETTLE_INTERVALS * s.timings.interval_ms,
 				   SETTLE_MS_MIN);

@@ -30,7 +30,7 @@ static void add_cluster(void *context, const char *name)
  * returns: why the disk is of no use, or NULL. */
 static const char *examine(int dir, const char *cluster, struct disk_header *h, const char **kind)
 {
-	struct store store = { 0 };
+	struct store store;
 	const char *why;
 	int error;
 
@@ -43,7 +43,7 @@ static const char *examine(int dir, const char *cluster, struct disk_header *h, 
 	why = error != 0 ? strerror(error) : store.unused;
 	if (why == NULL && !write_check_header(store.disk.image, h))
 		why = "both copies of the header are corrupt";
-	store_free(&store);
+	statedir_unload(&store.disk);
 	return why;
 }
 

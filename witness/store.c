@@ -41,17 +41,11 @@ uint64_t store_slots_of(uint32_t size, uint64_t offset)
 
 void store_init(struct store *s, int dir, const char *cluster)
 {
-	CHECK(pthread_mutex_init(&s->lock, NULL) == 0 && pthread_cond_init(&s->changed, NULL) == 0);
-	s->dir = dir;
-	s->disk.fd = -1;
+	*s = (struct store){ .lock = PTHREAD_MUTEX_INITIALIZER,
+			     .changed = PTHREAD_COND_INITIALIZER,
+			     .dir = dir,
+			     .disk.fd = -1 };
 	(void)snprintf(s->name, sizeof(s->name), "%s", cluster);
-}
-
-void store_free(struct store *s)
-{
-	statedir_unload(&s->disk);
-	(void)pthread_cond_destroy(&s->changed);
-	(void)pthread_mutex_destroy(&s->lock);
 }
 
 void store_wait(struct store *s, uint32_t ms)

@@ -42,7 +42,7 @@ struct store {
 	struct store_slot slot[NODES_MAX];
 };
 
-/* in: s, all zero. */
+/* A store holds no resources except its disk, which statedir_unload() releases. */
 void store_init(struct store *s, int dir, const char *cluster);
 /* Load the disk, or load it again. journal_open() must have been called. */
 int store_load(struct store *s);
@@ -50,7 +50,6 @@ int store_load(struct store *s);
 int store_replace(struct store *s, uint8_t *image);
 /* Bring the cluster's file up to date, without a flush. */
 void store_write_back(struct store *s);
-void store_free(struct store *s);
 
 /* Wait until a slot is no longer busy, or another thread has signalled `changed`, at most ms. */
 void store_wait(struct store *s, uint32_t ms);

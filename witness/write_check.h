@@ -62,7 +62,6 @@ const char *write_check_text(enum write_verdict verdict);
  * the two copies of a slot. */
 struct rest_times {
 	bool may_rest; /* the heartbeats that follow this block may stay in memory */
-	uint32_t node_id;
 	uint32_t interval_ms;
 	uint64_t settle_ms;   /* save the slot as exact when it has been silent for this long */
 	uint64_t failover_ms; /* or for this long, if other nodes go on without its owner */

@@ -113,7 +113,7 @@ static void a_corrupt_copy_is_ignored(void **state)
 	assert_int_equal(rest_newest(pair, header.facts.uuid, SLOT, &s), 0);
 	assert_int_equal(write_as(EXPORT_NODE, FIRST + 1, 1), WRITE_HEARTBEAT);
 	pair[100] ^= 1;
-	assert_int_equal(times().node_id, 0);
+	assert_int_equal(times().settle_ms, 0);
 	assert_false(times().may_rest);
 	assert_int_equal(write_as(EXPORT_NODE, FIRST + 1, 1), WRITE_ACCEPTED);
 }
