@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/mutant.h"
+#include "base/util.h"
 #include "qarbd/checks/checker.h"
 #include "qarbd/decider/decider.h"
 #include "qarbd/service/service.h"
@@ -19,8 +20,8 @@
 #include "sys/clock.h"
 
 enum {
-	CHILDREN_BURST = 10,	   /* how often a process may be started without a delay */
-	CHILDREN_REFILL_MS = 1000, /* interval between starts after that */
+	CHILDREN_START_MS = 1000,  /* interval between the starts of a process that keeps dying */
+	CHILDREN_CREDIT_MS = 9000, /* unused intervals that are saved up, for ten starts in a row */
 	CHILDREN_LOG_MS = 60000,   /* minimum interval between direct syslog messages */
 };
 
@@ -82,17 +83,20 @@ static void children_log_failed_start(struct children *c, uint32_t id, int error
 static void children_start(struct children *c, uint32_t id)
 {
 	struct shm_proc *proc = &c->m->proc[id];
+	uint64_t now = clock_now_ms();
 	pid_t pid;
 
-	if (c->rate[id].used == CHILDREN_BURST)
+	if (now < c->next_start_ms[id])
 		return;
-	c->rate[id].used++;
+	c->next_start_ms[id] = max_u64(c->next_start_ms[id],
+				       now - min_u64(now, CHILDREN_CREDIT_MS)) +
+			       CHILDREN_START_MS;
 	pid = fork();
 	if (pid == 0)
 		children_run_child(c, id);
 	if (pid < 0) {
 		children_log_failed_start(c, id, errno);
-		c->rate[id].used = CHILDREN_BURST;
+		c->next_start_ms[id] = now + CHILDREN_START_MS;
 		return;
 	}
 	atomic_store(&proc->pid, pid);
@@ -100,44 +104,24 @@ static void children_start(struct children *c, uint32_t id)
 	shm_wake(c->m, id);
 }
 
-/* Allow one more start for each second that has passed, up to CHILDREN_BURST. */
-static void children_refill(struct children *c)
+static bool children_wanted(const struct shm *m, const struct config *config, uint32_t id)
 {
-	uint64_t now = clock_now_ms();
-
-	for (uint32_t i = 0; i < PROC_COUNT; i++) {
-		if (c->rate[i].used == 0)
-			c->rate[i].refill_ms = now + CHILDREN_REFILL_MS;
-		while (c->rate[i].used != 0 && now >= c->rate[i].refill_ms) {
-			c->rate[i].used--;
-			c->rate[i].refill_ms += CHILDREN_REFILL_MS;
-		}
-	}
-}
-
-static bool children_wanted(const struct children *c, uint32_t id)
-{
-	struct config config;
-
-	if (id < PROC_CHECKS)
-		return true;
 	/* If checks were ever configured, the process must stay to publish that there are none
 	 * now. */
 	if (id == PROC_CHECKS)
-		return LATEST_COUNT(&c->m->fitness) != 0 ||
-		       (LATEST_GET(&c->m->config, &config) != 0 &&
-			(config.heuristics.count != 0 || config.on_arbiter[0] != 0));
-	return LATEST_GET(&c->m->config, &config) != 0 &&
-	       id - PROC_DISK0 < config.policy.arbiter_count;
+		return LATEST_COUNT(&m->fitness) != 0 || config->heuristics.count != 0 ||
+		       config->on_arbiter[0] != 0;
+	return id < PROC_DISK0 + config->policy.arbiter_count;
 }
 
 bool children_start_missing(struct children *c)
 {
+	struct config config = { 0 };
 	bool waiting = false;
 
-	children_refill(c);
+	(void)LATEST_GET(&c->m->config, &config);
 	for (uint32_t i = 0; i < PROC_COUNT; i++) {
-		if (atomic_load(&c->m->proc[i].pid) != 0 || !children_wanted(c, i))
+		if (atomic_load(&c->m->proc[i].pid) != 0 || !children_wanted(c->m, &config, i))
 			continue;
 		if (!RULE(a_process_is_restarted) && atomic_load(&c->m->proc[i].starts) != 0)
 			continue;

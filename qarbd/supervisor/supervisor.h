@@ -20,10 +20,7 @@ int supervisor_run(struct shm *m, int life_fd, int ready_fd);
 struct children {
 	struct shm *m;
 	void (*after_fork)(void); /* runs in the child, to release the supervisor's resources */
-	struct {
-		uint32_t used; /* starts that count against the limit */
-		uint64_t refill_ms;
-	} rate[PROC_COUNT];
+	uint64_t next_start_ms[PROC_COUNT]; /* the earliest time for the next start */
 	uint64_t next_log_ms; /* when to log again that the service process cannot start */
 };
 
