@@ -239,20 +239,20 @@ int32_t proc_next(DIR *proc)
 bool proc_has_open(int32_t pid, const char *path)
 {
 	char dir[32];
-	char name[PATH_MAX];
+	char name[PATH_MAX], real[PATH_MAX];
 	const struct dirent *e;
 	bool found = false;
 	DIR *d;
 
 	(void)snprintf(dir, sizeof(dir), "/proc/%d/fd", (int)pid);
-	d = opendir(dir);
+	d = pid != getpid() && realpath(path, real) != NULL ? opendir(dir) : NULL;
 	while (d != NULL && !found && (e = readdir(d)) != NULL) {
 		ssize_t n = readlinkat(dirfd(d), e->d_name, name, sizeof(name) - 1);
 
 		if (n <= 0)
 			continue;
 		name[n] = 0;
-		found = strcmp(name, path) == 0;
+		found = strcmp(name, real) == 0;
 	}
 	if (d != NULL)
 		(void)closedir(d);
@@ -265,6 +265,21 @@ void proc_name_of(int32_t pid, char name[PROC_NAME_SIZE])
 
 	(void)snprintf(path, sizeof(path), "/proc/%d/comm", (int)pid);
 	(void)smallfile_read_line(path, name, PROC_NAME_SIZE);
+}
+
+int32_t proc_find_holder(const char *path, const char *prefix, char name[PROC_NAME_SIZE])
+{
+	DIR *d = opendir("/proc");
+	int32_t pid;
+
+	do {
+		pid = proc_next(d);
+		proc_name_of(pid, name);
+	} while (pid != 0 &&
+		 (strncmp(name, prefix, strlen(prefix)) != 0 || !proc_has_open(pid, path)));
+	if (d != NULL)
+		(void)closedir(d);
+	return pid;
 }
 
 uint64_t proc_random(void)

@@ -46,12 +46,14 @@ enum { PROC_NAME_SIZE = 64 };
 
 /* in: proc, the open directory /proc, or NULL.  returns: the next pid in it; 0 at the end. */
 int32_t proc_next(DIR *proc);
-/* Does the process have this file open? Only path names are compared, because a stat() of its open
- * files could hang on a dead filesystem.
- * in: path, without symbolic links. */
+/* Is this another process that has the file open? Only path names are compared, because a stat() of
+ * its open files could hang on a dead filesystem. */
 bool proc_has_open(int32_t pid, const char *path);
 /* out: name, empty when there is no such process. */
 void proc_name_of(int32_t pid, char name[PROC_NAME_SIZE]);
+/* Find another process that has the file open, and whose name begins with the prefix.
+ * returns: its pid, or 0 with an empty name. */
+int32_t proc_find_holder(const char *path, const char *prefix, char name[PROC_NAME_SIZE]);
 
 /* returns: a random number that is not 0. */
 uint64_t proc_random(void);

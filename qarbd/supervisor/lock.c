@@ -13,49 +13,6 @@
 
 #include "sys/smallfile.h"
 
-/* Several processes have the lock file open. The message names the one with the highest rank. */
-enum lock_rank { LOCK_NOTHING = 0, LOCK_CHILD, LOCK_DISK, LOCK_SUPERVISOR };
-
-static enum lock_rank lock_rank(int32_t pid, const char *name, int32_t supervisor)
-{
-	if (pid == (int32_t)getpid())
-		return LOCK_NOTHING;
-	if (pid == supervisor)
-		return LOCK_SUPERVISOR;
-	if (strncmp(name, "qarbd-disk", 10) == 0)
-		return LOCK_DISK;
-	return strncmp(name, "qarbd-", 6) == 0 ? LOCK_CHILD : LOCK_NOTHING;
-}
-
-enum rc lock_holder(const char *path, int32_t supervisor, char *holder, size_t size)
-{
-	enum lock_rank best = LOCK_NOTHING;
-	int32_t pid;
-	char real[PATH_MAX];
-	DIR *d;
-
-	holder[0] = 0;
-	if (realpath(path, real) == NULL)
-		return RC_AGAIN;
-	d = opendir("/proc");
-	while ((pid = proc_next(d)) != 0) {
-		enum lock_rank rank;
-		char name[PROC_NAME_SIZE];
-
-		if (!proc_has_open(pid, real))
-			continue;
-		proc_name_of(pid, name);
-		rank = lock_rank(pid, name, supervisor);
-		if (rank <= best)
-			continue;
-		best = rank;
-		(void)snprintf(holder, size, "%s (pid %d)", name, (int)pid);
-	}
-	if (d != NULL)
-		(void)closedir(d);
-	return best == LOCK_SUPERVISOR ? RC_BUSY : RC_AGAIN;
-}
-
 /* returns: a path that is valid until the next call. */
 static const char *lock_pid_path(const char *dir)
 {
@@ -71,26 +28,29 @@ static enum rc lock_print_errno(const char *path)
 	return RC_IO;
 }
 
-/* returns: whether the caller should wait for the lock. */
+/* Name the supervisor if one runs, otherwise a leftover process, preferably a disk worker. A daemon
+ * that only waits for the lock has the file open too, but is neither of these.
+ * returns: whether the caller should wait for the lock. */
 static bool lock_print_holder(const char *dir, const char *path, bool wait)
 {
-	char holder[LOCK_HOLDER_SIZE];
+	char holder[PROC_NAME_SIZE + 24] = "an unknown process";
+	char name[PROC_NAME_SIZE];
 	char text[32];
+	const char *state = "waiting: a process of another qarbd still runs";
 	int32_t pid = smallfile_read_line(lock_pid_path(dir), text, sizeof(text))
 			      ? (int32_t)strtol(text, NULL, 10)
 			      : 0;
-	bool runs = lock_holder(path, pid, holder, sizeof(holder)) == RC_BUSY;
+	bool runs = proc_has_open(pid, path);
 
-	if (runs && !wait)
-		(void)fprintf(stderr, "qarbd: already running: %s holds %s\n", holder, path);
-	else if (runs)
-		(void)fprintf(stderr, "qarbd: waiting: another qarbd runs: %s holds %s\n", holder,
-			      path);
-	else
-		(void)fprintf(stderr,
-			      "qarbd: waiting: a process of another qarbd still runs: %s holds "
-			      "%s\n",
-			      holder[0] != 0 ? holder : "an unknown process", path);
+	if (runs) {
+		state = wait ? "waiting: another qarbd runs" : "already running";
+		proc_name_of(pid, name);
+	} else if ((pid = proc_find_holder(path, "qarbd-disk", name)) == 0) {
+		pid = proc_find_holder(path, "qarbd-", name);
+	}
+	if (pid != 0)
+		(void)snprintf(holder, sizeof(holder), "%s (pid %d)", name, (int)pid);
+	(void)fprintf(stderr, "qarbd: %s: %s holds %s\n", state, holder, path);
 	return wait || !runs;
 }
 

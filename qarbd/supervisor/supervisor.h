@@ -37,15 +37,6 @@ void children_kill(const struct children *c, uint32_t spared);
  * that is left over from an earlier daemon blocks the start: a voter could still poll. The worker
  * of a disk locks only that disk (late_write_lock()). */
 
-enum { LOCK_HOLDER_SIZE = 64 };
-
-/* Find the process that holds the lock. Processes that only wait for the lock are skipped.
- * in: path, of the lock; supervisor, the pid from the pid file, or 0.
- * out: holder, such as "qarbd (pid 5)", or empty. It is the supervisor if one runs, otherwise a
- * leftover process, preferably a disk worker.
- * returns: RC_BUSY: a daemon runs | RC_AGAIN: only leftover processes run. */
-RC_MUST_CHECK enum rc lock_holder(const char *path, int32_t supervisor, char *holder, size_t size);
-
 /* Take the lock. If another process holds it, print its name and pid on standard error.
  * in: dir, which contains the lock and the pid file; wait, whether to wait for a running daemon.
  * The function always waits for leftover processes of an earlier daemon.
@@ -118,8 +109,5 @@ void watchdog_feed(const struct watchdog *w);
  * returns: RC_OK | RC_REFUSED: the driver cannot be disarmed, so the watchdog fires unless a
  * process opens it again in time. */
 RC_MUST_CHECK enum rc watchdog_disarm(struct watchdog *w);
-
-/* Find the process that has the device open.  returns: its pid, or 0 with an empty name. */
-int watchdog_holder(const char *device, char name[PROC_NAME_SIZE]);
 
 #endif

@@ -3,29 +3,13 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
 #include <linux/watchdog.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
 
 #include "config/config.h"
-
-int watchdog_holder(const char *device, char name[PROC_NAME_SIZE])
-{
-	char real[PATH_MAX];
-	DIR *d = realpath(device, real) != NULL ? opendir("/proc") : NULL;
-	int32_t pid = proc_next(d);
-
-	while (pid != 0 && !proc_has_open(pid, real))
-		pid = proc_next(d);
-	if (d != NULL)
-		(void)closedir(d);
-	proc_name_of(pid, name);
-	return pid;
-}
 
 enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms, char *why,
 		     size_t size)
@@ -48,12 +32,12 @@ enum rc watchdog_arm(struct watchdog *w, const char *device, uint32_t wanted_ms,
 	}
 	w->fd = open(device, O_WRONLY | O_CLOEXEC);
 	if (w->fd < 0 && errno == EBUSY) {
-		holder = watchdog_holder(device, name);
+		holder = proc_find_holder(device, "", name);
 		/* The first watchdog has two names. */
 		if (holder == 0 && strcmp(device, "/dev/watchdog") == 0)
-			holder = watchdog_holder("/dev/watchdog0", name);
+			holder = proc_find_holder("/dev/watchdog0", "", name);
 		else if (holder == 0 && strcmp(device, "/dev/watchdog0") == 0)
-			holder = watchdog_holder("/dev/watchdog", name);
+			holder = proc_find_holder("/dev/watchdog", "", name);
 		(void)snprintf(why, size, "in use by %s (pid %d)",
 			       holder != 0 ? name : "an unknown process", holder);
 		return RC_BUSY;

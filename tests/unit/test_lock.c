@@ -85,7 +85,7 @@ static void end(struct asker *a, int number)
 static void assert_names(const char *line, const char *begin, const struct asker *process,
 			 const char *name)
 {
-	char holder[LOCK_HOLDER_SIZE];
+	char holder[PROC_NAME_SIZE];
 
 	(void)snprintf(holder, sizeof(holder), ": %s (pid %d) holds ", name, (int)process->pid);
 	if (strstr(line, begin) == NULL || strstr(line, holder) == NULL ||
@@ -156,27 +156,25 @@ static void a_waiting_daemon_can_be_ended(void **state)
 
 static void a_disk_worker_is_named_first_and_a_waiting_daemon_never(void **state)
 {
-	char path[BLKDEV_PATH_SIZE];
-	char holder[LOCK_HOLDER_SIZE];
-	struct asker one[3];
+	struct asker one[4];
 
 	(void)state;
-	(void)snprintf(path, sizeof(path), "%s/qarbd.lock", fixture_folder);
 	ask(&one[0], "qarbd-decider", true, false);
 	assert_int_equal(outcome(&one[0], 5000), TAKEN + RC_OK);
 	ask(&one[1], "qarbd", true, false);
-	assert_string_not_equal(read_stderr(&one[1]), "");
-	assert_int_equal(lock_holder(path, 0, holder, sizeof(holder)), RC_AGAIN);
-	assert_non_null(strstr(holder, "qarbd-decider (pid "));
+	assert_names(read_stderr(&one[1]), "still runs", &one[0], "qarbd-decider");
 	ask(&one[2], "qarbd-disk2", true, false);
-	assert_string_not_equal(read_stderr(&one[2]), "");
-	assert_int_equal(lock_holder(path, 0, holder, sizeof(holder)), RC_AGAIN);
-	assert_non_null(strstr(holder, "qarbd-disk2 (pid "));
-	assert_int_equal(lock_holder(path, one[0].pid, holder, sizeof(holder)), RC_BUSY);
-	for (int i = 0; i < 3; i++)
+	assert_names(read_stderr(&one[2]), "still runs", &one[0], "qarbd-decider");
+	ask(&one[3], "qarbd", true, false);
+	assert_names(read_stderr(&one[3]), "still runs", &one[2], "qarbd-disk2");
+	for (int i = 4; i-- > 0;)
 		end(&one[i], SIGKILL);
-	assert_int_equal(lock_holder(path, 0, holder, sizeof(holder)), RC_AGAIN);
-	assert_string_equal(holder, "");
+	ask(&one[0], "flock", true, false);
+	assert_int_equal(outcome(&one[0], 5000), TAKEN + RC_OK);
+	ask(&one[1], "qarbd", true, false);
+	assert_non_null(strstr(read_stderr(&one[1]), "still runs: an unknown process holds "));
+	end(&one[1], SIGKILL);
+	end(&one[0], SIGKILL);
 }
 
 static int remove_files(void **state)

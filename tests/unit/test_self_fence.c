@@ -336,16 +336,24 @@ static void where_sbd_runs_no_watchdog_is_armed(void **state)
 static void the_holder_of_a_device_is_named(void **state)
 {
 	FILE *f = fopen(trigger, "re");
-	char name[64];
+	char name[PROC_NAME_SIZE];
 	char own[32] = "";
+	pid_t holder = fork();
 
 	(void)state;
-	assert_non_null(f);
+	if (holder == 0) {
+		(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+		(void)pause();
+		_exit(0);
+	}
+	assert_true(f != NULL && holder > 0);
 	(void)prctl(PR_GET_NAME, (unsigned long)own, 0, 0, 0);
-	assert_int_equal(watchdog_holder(trigger, name), getpid());
+	assert_int_equal(proc_find_holder(trigger, "", name), holder);
 	assert_string_equal(name, own);
+	(void)kill(holder, SIGKILL);
+	(void)waitpid(holder, NULL, 0);
+	assert_int_equal(proc_find_holder(trigger, "", name), 0);
 	(void)fclose(f);
-	assert_int_equal(watchdog_holder(trigger, name), 0);
 }
 
 /* Hold a descriptor of a filesystem whose server hangs: a process that looks at the file
@@ -389,7 +397,7 @@ static void a_file_that_hangs_does_not_hold_up_the_search_for_a_holder(void **st
 	(void)!read(ends[0], &error, sizeof(error));
 	seeker = error == 0 ? fork() : -1;
 	if (seeker == 0) {
-		(void)watchdog_holder(trigger, name);
+		(void)proc_find_holder(trigger, "", name);
 		_exit(0);
 	}
 	for (int i = 0; i < 100 && seeker > 0 && !ended; i++) {
