@@ -129,13 +129,6 @@ void self_fence_begin(struct self_fence *s, enum self_act act, uint64_t now_ms)
 	s->next_ms = now_ms;
 }
 
-enum rc self_fence_sysrq(const struct self_fence *s)
-{
-	if (s->sysrq_fd < 0)
-		return RC_NOTFOUND;
-	return write(s->sysrq_fd, "b", 1) == 1 ? RC_OK : RC_IO;
-}
-
 /* No sync before the reboot: it could hang for as long as the storage does. */
 static void self_fence_reboot(struct self_fence *s, const struct config *c, uint64_t now_ms)
 {
@@ -147,7 +140,7 @@ static void self_fence_reboot(struct self_fence *s, const struct config *c, uint
 	if (s->tried < c->self_fence_count)
 		log_crit("rebooting this node: %s", config_key_word(KEY_self_fence, method));
 	if (method == SELF_FENCE_SYSRQ)
-		(void)self_fence_sysrq(s);
+		(void)!write(s->sysrq_fd, "b", 1);
 	else
 		(void)syscall(SYS_reboot, LINUX_REBOOT_MAGIC1, LINUX_REBOOT_MAGIC2,
 			      LINUX_REBOOT_CMD_RESTART, NULL);

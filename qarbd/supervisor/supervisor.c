@@ -31,8 +31,7 @@ struct supervisor {
 	int ready_fd; /* the parent process waits on this pipe; -1: no parent waits */
 	sigset_t signals_before;
 	struct children children;
-	uint64_t stop_ms; /* when the shutdown began; 0: still running */
-	bool stopped_late;
+	bool stopping;
 	struct self_fence self;
 	struct watchdog watchdog;
 	uint64_t watchdog_retry_ms;
@@ -41,6 +40,7 @@ struct supervisor {
 
 static struct supervisor supervisor;
 
+/* Some of these descriptors may be -1, which does no harm. */
 static void supervisor_after_fork(void)
 {
 	const struct supervisor *s = &supervisor;
@@ -48,12 +48,9 @@ static void supervisor_after_fork(void)
 	(void)close(s->life_fd);
 	(void)close(s->signal_fd);
 	/* Close it, or the parent keeps waiting after the supervisor has died. */
-	if (s->ready_fd >= 0)
-		(void)close(s->ready_fd);
-	if (s->self.sysrq_fd >= 0)
-		(void)close(s->self.sysrq_fd);
-	if (s->watchdog.fd >= 0)
-		(void)close(s->watchdog.fd);
+	(void)close(s->ready_fd);
+	(void)close(s->self.sysrq_fd);
+	(void)close(s->watchdog.fd);
 	(void)sigprocmask(SIG_SETMASK, &s->signals_before, NULL);
 }
 
@@ -92,7 +89,7 @@ static void supervisor_feed_watchdog(struct supervisor *s, const struct config *
 
 	if (now >= atomic_load(&s->m->alive_until_ms))
 		return;
-	if (s->watchdog.fd < 0 && s->stop_ms == 0 && now >= s->watchdog_retry_ms)
+	if (s->watchdog.fd < 0 && !s->stopping && now >= s->watchdog_retry_ms)
 		supervisor_arm_watchdog(s, c, now);
 	else if (s->watchdog.fd >= 0 && s->self.phase != SELF_FENCE_FENCE)
 		watchdog_feed(&s->watchdog);
@@ -125,7 +122,7 @@ static bool supervisor_take_signals(struct supervisor *s)
 		if (info.ssi_signo == SIGTERM || info.ssi_signo == SIGINT)
 			end = true;
 	}
-	children_reap(&s->children, s->stop_ms != 0);
+	children_reap(&s->children, s->stopping);
 	return end;
 }
 
@@ -247,11 +244,13 @@ static void supervisor_await_registration(struct supervisor *s)
 	}
 }
 
-static void supervisor_stop(struct supervisor *s)
+/* returns: whether the shutdown was recorded in time. */
+static bool supervisor_stop(struct supervisor *s)
 {
 	uint64_t until = clock_now_ms() + supervisor_shutdown_ms(s);
+	bool late;
 
-	s->stop_ms = clock_now_ms();
+	s->stopping = true;
 	notify_stopping();
 	/* The systemd unit creates this file if the whole machine is shutting down. */
 	atomic_store(&s->m->halting,
@@ -265,19 +264,20 @@ static void supervisor_stop(struct supervisor *s)
 		/* Another node may have joined meanwhile. */
 		if (supervisor_sole_holder(s)) {
 			supervisor_exit_with_vote(s);
-			return;
+			return true;
 		}
 		until = clock_now_ms() + supervisor_shutdown_ms(s);
 	}
 	atomic_store(&s->m->leaving, 1);
 	supervisor_wait_for_decider(s, &s->m->left, until, 100);
-	s->stopped_late = atomic_load(&s->m->left) == 0 && supervisor_shutdown_ms(s) != 0;
-	if (s->stopped_late)
+	late = atomic_load(&s->m->left) == 0 && supervisor_shutdown_ms(s) != 0;
+	if (late)
 		log_err("the clean shutdown could not be recorded in time: the other nodes must "
 			"wait for the takeover time");
 	supervisor_disarm_watchdog(s);
 	supervisor_await_registration(s);
 	supervisor_end_all(s);
+	return !late;
 }
 
 /* The supervisor feeds the watchdog and reboots the node. It must not be delayed by CPU load, or by
@@ -329,6 +329,5 @@ int supervisor_run(struct shm *m, int life_fd, int ready_fd)
 		ready = ready || notify_ready();
 		supervisor_wait(s, children_start_missing(&s->children) || !ready ? 100 : -1);
 	}
-	supervisor_stop(s);
-	return s->stopped_late ? 1 : 0;
+	return supervisor_stop(s) ? 0 : 1;
 }

@@ -78,9 +78,6 @@ void self_fence_begin(struct self_fence *s, enum self_act act, uint64_t now_ms);
 /* Do what is due. returns: when to call again; UINT64_MAX: nothing is in progress. */
 uint64_t self_fence_step(struct self_fence *s, const struct config *c, uint64_t now_ms);
 
-/* Ask the kernel for an immediate reboot.  returns: RC_OK | RC_NOTFOUND | RC_IO. */
-enum rc self_fence_sysrq(const struct self_fence *s);
-
 enum { SELF_FENCE_UNKNOWN = -1 };
 /* Find a process by name. It must be in the caller's pid namespace, and must have been started by
  * root or by the caller's user.

@@ -104,7 +104,7 @@ static void without_a_trigger_nothing_is_asked(void **state)
 
 	(void)state;
 	self_fence_open(&s, "/nonexistent/sysrq-trigger");
-	assert_int_equal(self_fence_sysrq(&s), RC_NOTFOUND);
+	assert_int_equal(s.sysrq_fd, -1);
 }
 
 static void a_reboot_writes_to_the_trigger_and_tries_again_later(void **state)
@@ -296,7 +296,7 @@ static void in_a_container_the_trigger_is_not_opened(void **state)
 
 	(void)state;
 	self_fence_open(&s, NULL);
-	assert_int_equal(self_fence_sysrq(&s), RC_NOTFOUND);
+	assert_int_equal(s.sysrq_fd, -1);
 }
 
 static void a_watchdog_that_is_none_is_refused_with_a_reason(void **state)
