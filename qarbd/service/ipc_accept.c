@@ -50,7 +50,8 @@ static void *lookup_thread(void *user)
 	return NULL;
 }
 
-void ipc_acl_refresh(void)
+/* Look up the two IDs in the background, at most once a minute. */
+static void ipc_acl_refresh(void)
 {
 	static uint64_t last_ms;
 	uint64_t now_ms = clock_now_ms();
@@ -100,41 +101,22 @@ enum {
 };
 
 static qb_loop_t *ipc_accept_loop;
-/* libqb's handler for the listening socket. It is the first handler that libqb adds. */
-static qb_ipcs_dispatch_fn_t libqb_accept;
+/* The first handler that libqb adds is that of the listening socket. The second one reads the
+ * identification of a new connection. */
+static qb_ipcs_dispatch_fn_t libqb_accept, libqb_identify;
 /* The socket of a client that has identified itself. libqb removes it from the loop just before it
  * calls connection_accept(). */
 static int identified_fd = -1;
-static bool in_accept; /* a socket added now is a new connection */
 static struct pending {
 	int fd;
-	uint64_t since_ms;
+	qb_loop_timer_handle timer;
 } pending[PENDING_MAX];
 static uint32_t pending_count;
-static bool timer_running;
 
-static void ipc_accept_set_timer(void);
-
-static void ipc_accept_on_timer(void *user)
+/* libqb then closes the socket. */
+static void drop_connection(void *fd)
 {
-	uint64_t now_ms = clock_now_ms();
-
-	(void)user;
-	for (uint32_t i = 0; i < pending_count; i++)
-		if (now_ms >= pending[i].since_ms + PENDING_TIMEOUT_MS)
-			(void)shutdown(pending[i].fd, SHUT_RDWR); /* libqb then closes it */
-	timer_running = false;
-	ipc_accept_set_timer();
-}
-
-/* The timer runs while any connection is pending. */
-static void ipc_accept_set_timer(void)
-{
-	if (timer_running || pending_count == 0)
-		return;
-	timer_running = qb_loop_timer_add(ipc_accept_loop, QB_LOOP_MED,
-					  (uint64_t)PENDING_TIMEOUT_MS * QB_TIME_NS_IN_MSEC / 2,
-					  NULL, ipc_accept_on_timer, NULL) == 0;
+	(void)shutdown((int)(intptr_t)fd, SHUT_RDWR);
 }
 
 /* The kernel knows the user of a connection before any data is sent. */
@@ -149,41 +131,29 @@ static bool is_unauthorised(int fd)
 
 static void track_pending(int fd)
 {
-	if (pending_count >= PENDING_UNAUTHORISED_MAX && is_unauthorised(fd))
+	if (pending_count >= PENDING_UNAUTHORISED_MAX && is_unauthorised(fd)) {
 		(void)shutdown(fd, SHUT_RDWR);
-	else if (pending_count < PENDING_MAX)
-		pending[pending_count++] = (struct pending){ fd, clock_now_ms() };
-	ipc_accept_set_timer();
+	} else if (pending_count < PENDING_MAX) {
+		pending[pending_count] = (struct pending){ .fd = fd };
+		(void)qb_loop_timer_add(ipc_accept_loop, QB_LOOP_MED,
+					(uint64_t)PENDING_TIMEOUT_MS * QB_TIME_NS_IN_MSEC,
+					(void *)(intptr_t)fd, drop_connection,
+					&pending[pending_count++].timer);
+	}
 }
 
 /* ---- libqb's poll handlers ---- */
 
-static int32_t on_listen_socket(int32_t fd, int32_t revents, void *data)
-{
-	int32_t result;
-
-	in_accept = true;
-	result = libqb_accept(fd, revents, data);
-	in_accept = false;
-	return result;
-}
-
-static int32_t ipc_accept_job_add(enum qb_loop_priority p, void *data, qb_loop_job_dispatch_fn fn)
-{
-	return qb_loop_job_add(ipc_accept_loop, p, data, fn);
-}
-
 static int32_t ipc_accept_dispatch_add(enum qb_loop_priority p, int32_t fd, int32_t events,
 				       void *data, qb_ipcs_dispatch_fn_t fn)
 {
-	int32_t result;
+	int32_t result = qb_loop_poll_add(ipc_accept_loop, p, fd, events, data, fn);
 
-	if (libqb_accept == NULL) {
+	if (libqb_accept == NULL)
 		libqb_accept = fn;
-		fn = on_listen_socket;
-	}
-	result = qb_loop_poll_add(ipc_accept_loop, p, fd, events, data, fn);
-	if (result == 0 && in_accept)
+	else if (libqb_identify == NULL && fn != libqb_accept)
+		libqb_identify = fn;
+	if (result == 0 && fn == libqb_identify)
 		track_pending(fd);
 	return result;
 }
@@ -196,9 +166,12 @@ static int32_t ipc_accept_dispatch_mod(enum qb_loop_priority p, int32_t fd, int3
 
 static int32_t ipc_accept_dispatch_del(int32_t fd)
 {
-	for (uint32_t i = 0; i < pending_count; i++)
-		if (pending[i].fd == fd)
-			pending[i] = pending[--pending_count];
+	for (uint32_t i = 0; i < pending_count; i++) {
+		if (pending[i].fd != fd)
+			continue;
+		(void)qb_loop_timer_del(ipc_accept_loop, pending[i].timer);
+		pending[i] = pending[--pending_count];
+	}
 	identified_fd = fd;
 	return qb_loop_poll_del(ipc_accept_loop, fd);
 }
@@ -223,14 +196,14 @@ bool ipc_accept_client(uid_t uid, gid_t gid)
 
 void ipc_accept_open(qb_loop_t *loop, qb_ipcs_service_t *service)
 {
+	/* libqb needs job_add only if connection_closed() asks to be called again. */
 	struct qb_ipcs_poll_handlers poll = {
-		.job_add = ipc_accept_job_add,
 		.dispatch_add = ipc_accept_dispatch_add,
 		.dispatch_mod = ipc_accept_dispatch_mod,
 		.dispatch_del = ipc_accept_dispatch_del,
 	};
 
 	ipc_accept_loop = loop;
-	libqb_accept = NULL;
+	ipc_acl_refresh();
 	qb_ipcs_poll_handlers_set(service, &poll);
 }

@@ -377,7 +377,6 @@ enum rc ipc_server_open(struct shm *m, qb_loop_t *loop)
 		return RC_AGAIN;
 	ipc_server_shm = m;
 	ipc_server_loop = loop;
-	ipc_acl_refresh();
 	if (ipc_bridge_open(m, loop) != RC_OK)
 		return RC_AGAIN;
 	/* Do not reuse the previous process's order numbers: its verdicts may still arrive. */

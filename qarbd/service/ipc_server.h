@@ -29,8 +29,6 @@ void ipc_server_close(void);
 void ipc_accept_open(qb_loop_t *loop, qb_ipcs_service_t *service);
 /* For the service's connection_accept(): may this client connect? A refusal is logged. */
 bool ipc_accept_client(uid_t uid, gid_t gid);
-/* Look up hacluster and haclient in the background, at most once a minute. */
-void ipc_acl_refresh(void);
 /* True for root, and for hacluster once its ID is known. */
 bool ipc_acl_may_order(uid_t uid);
 

@@ -159,6 +159,9 @@ static int stop(void **state)
 	(void)state;
 	atomic_store(&shm->ending, 1);
 	shm_wake(shm, PROC_SERVICE);
+	/* The next server would inherit them, and it has few descriptors. */
+	for (uint32_t i = 0; i < PROC_SOURCES; i++)
+		(void)close(shm->wake_fd[i]);
 	return ipc_ended(server) ? 0 : -1;
 }
 
@@ -284,6 +287,23 @@ static void silent_unauthorised_clients_do_not_keep_others_out(void **state)
 	assert_true(is_let_in(ANSWER_MS));
 	(void)kill(other, SIGKILL);
 	(void)waitpid(other, NULL, 0);
+}
+
+static void only_a_client_that_does_not_identify_itself_times_out(void **state)
+{
+	struct sockaddr_un a = { .sun_family = AF_UNIX, .sun_path = "\0qarb" };
+	qb_ipcc_connection_t *c = connection();
+	struct pollfd silent = { .fd = socket(AF_UNIX, SOCK_STREAM, 0), .events = POLLIN };
+
+	(void)state;
+	assert_non_null(c);
+	assert_int_equal(connect(silent.fd, (struct sockaddr *)&a, sizeof(a)), 0);
+	assert_int_equal(poll(&silent, 1, LATER_MS), 0);
+	assert_int_equal(poll(&silent, 1, 2 * ANSWER_MS), 1);
+	(void)close(silent.fd);
+	assert_true(send_request(c, IPC_VERSION));
+	assert_true(answered(c));
+	qb_ipcc_disconnect(c);
 }
 
 /* returns: whether a process of this user and these groups is let in. */
@@ -437,6 +457,8 @@ int main(void)
 						stop),
 		cmocka_unit_test_setup_teardown(silent_unauthorised_clients_do_not_keep_others_out,
 						start, stop),
+		cmocka_unit_test_setup_teardown(
+			only_a_client_that_does_not_identify_itself_times_out, start, stop),
 		cmocka_unit_test_setup_teardown(the_stacks_user_and_group_are_let_in, start, stop),
 		cmocka_unit_test_setup_teardown(a_database_of_users_that_is_cut_off_holds_nobody_up,
 						start_without_users, stop_with_users),
