@@ -15,7 +15,7 @@
 enum {
 	IPC_SERVER_WAIT_MS = 300, /* how long to wait for a fresh report from the decider */
 	IPC_SERVER_WAITING_MAX = 256,
-	IPC_SERVER_ORDERS_MAX = 32,
+	IPC_SERVER_PLACES = IPC_SERVER_WAITING_MAX + 32,
 	IPC_SERVER_VERDICT_MS = 1500, /* how long to wait for the verdict on an order */
 	IPC_SERVER_RETRY_MS = 2000,   /* between attempts to listen */
 };
@@ -32,22 +32,17 @@ static struct shm *ipc_server_shm;
 static struct ipc_server_buffers *ipc_server_buffers;
 static qb_loop_t *ipc_server_loop;
 static qb_ipcs_service_t *ipc_server_service;
+/* The requests that wait for the decider. Only orders may use the last places. */
 static struct ipc_server_waiting {
-	qb_ipcs_connection_t *c;
-	enum ipc_type type; /* IPC_STATUS or IPC_WHY */
-} ipc_server_waiting[IPC_SERVER_WAITING_MAX];
-static uint32_t ipc_server_waiting_count;
-static uint64_t ipc_server_wanted; /* number of the report that the clients wait for */
-static qb_loop_timer_handle ipc_server_timer;
-/* Manual orders that wait for their verdict. */
-static struct ipc_server_order {
 	qb_ipcs_connection_t *c; /* NULL: free */
-	uint64_t number;
 	enum ipc_type type;
-} ipc_server_orders[IPC_SERVER_ORDERS_MAX];
+	bool order;
+	uint64_t number; /* of the order, or of the report that answers the request */
+	qb_loop_timer_handle timer;
+} ipc_server_waiting[IPC_SERVER_PLACES];
 static uint64_t ipc_server_number;
 
-/* ---- permissions ---- */
+/* ---- connections ---- */
 
 /* A client's permission and version are stored in the context pointer itself, so nothing needs to
  * be freed. */
@@ -75,19 +70,23 @@ static int32_t ipc_server_on_accept(qb_ipcs_connection_t *c, uid_t uid, gid_t gi
 	return 0;
 }
 
+/* Free the place of a request.  returns: its client. */
+static qb_ipcs_connection_t *ipc_server_release(struct ipc_server_waiting *w)
+{
+	qb_ipcs_connection_t *c = w->c;
+
+	(void)qb_loop_timer_del(ipc_server_loop, w->timer);
+	w->c = NULL;
+	return c;
+}
+
 static int32_t ipc_server_on_closed(qb_ipcs_connection_t *c)
 {
 	ipc_bridge_closed(c);
-	for (uint32_t i = 0; i < IPC_SERVER_ORDERS_MAX; i++)
-		if (ipc_server_orders[i].c == c)
-			ipc_server_orders[i].c = NULL;
 	/* A client that did not wait for its answer may be in the list more than once. */
-	for (uint32_t i = 0; i < ipc_server_waiting_count;) {
+	for (uint32_t i = 0; i < IPC_SERVER_PLACES; i++)
 		if (ipc_server_waiting[i].c == c)
-			ipc_server_waiting[i] = ipc_server_waiting[--ipc_server_waiting_count];
-		else
-			i++;
-	}
+			(void)ipc_server_release(&ipc_server_waiting[i]);
 	return 0;
 }
 
@@ -125,7 +124,7 @@ static void ipc_server_send_text(qb_ipcs_connection_t *c, enum ipc_type type, en
 }
 
 /* late means that the decider did not report in time, so its previous report is sent. */
-static void ipc_server_send_status(const struct ipc_server_waiting *w, bool late)
+static void ipc_server_send_status(qb_ipcs_connection_t *c, enum ipc_type type, bool late)
 {
 	static const char *const waits_for[] = {
 		[SHM_WAIT_COROSYNC] = "waiting: corosync is not running on this node",
@@ -138,15 +137,14 @@ static void ipc_server_send_status(const struct ipc_server_waiting *w, bool late
 	struct config *config = &ipc_server_buffers->config;
 
 	if (LATEST_GET(&ipc_server_shm->config, config) == 0) {
-		ipc_server_send_text(w->c, w->type, RC_AGAIN,
+		ipc_server_send_text(c, type, RC_AGAIN,
 				     waits_for[atomic_load(&ipc_server_shm->waits_for)]);
 		return;
 	}
 	memset(r, 0, sizeof(*r));
-	r->type = w->type;
+	r->type = type;
 	if (LATEST_GET(&ipc_server_shm->report, &r->status.arb) == 0) {
-		ipc_server_send_text(w->c, w->type, RC_AGAIN,
-				     "the deciding process does not answer");
+		ipc_server_send_text(c, type, RC_AGAIN, "the deciding process does not answer");
 		return;
 	}
 	if (late)
@@ -154,105 +152,88 @@ static void ipc_server_send_status(const struct ipc_server_waiting *w, bool late
 			       "the deciding process does not answer: this status is %llu ms old",
 			       (unsigned long long)(clock_now_ms() - r->status.arb.now_ms));
 	ipc_status_fill(ipc_server_shm, &r->status, config);
-	ipc_server_send(w->c, r);
+	ipc_server_send(c, r);
 }
 
-static void ipc_server_answer_all(bool late)
+static void ipc_server_on_late(void *waiting)
 {
-	while (ipc_server_waiting_count > 0) {
-		struct ipc_server_waiting w = ipc_server_waiting[--ipc_server_waiting_count];
+	struct ipc_server_waiting *w = waiting;
 
-		qb_ipcs_connection_ref(w.c);
-		ipc_server_send_status(&w, late);
-		qb_ipcs_connection_unref(w.c);
-	}
-}
-
-static void ipc_server_on_timer(void *user)
-{
-	(void)user;
-	ipc_server_answer_all(true);
+	if (w->order)
+		ipc_server_send_text(
+			ipc_server_release(w), w->type, RC_TIMEOUT,
+			"the deciding process does not answer: the order may still be carried out");
+	else
+		ipc_server_send_status(ipc_server_release(w), w->type, true);
 }
 
 void ipc_server_report_ready(void)
 {
-	if (ipc_server_waiting_count == 0 ||
-	    atomic_load(&ipc_server_shm->report_done) < ipc_server_wanted)
-		return;
-	(void)qb_loop_timer_del(ipc_server_loop, ipc_server_timer);
-	ipc_server_answer_all(false);
-}
+	for (uint32_t i = 0; i < IPC_SERVER_WAITING_MAX; i++) {
+		struct ipc_server_waiting *w = &ipc_server_waiting[i];
 
-static void ipc_server_want_status(qb_ipcs_connection_t *c, enum ipc_type type)
-{
-	if (ipc_server_waiting_count == IPC_SERVER_WAITING_MAX) {
-		ipc_server_send_text(c, type, RC_BUSY, "too many clients are waiting");
-		return;
+		if (w->c != NULL && !w->order &&
+		    w->number <= atomic_load(&ipc_server_shm->report_done))
+			ipc_server_send_status(ipc_server_release(w), w->type, false);
 	}
-	/* One report answers all clients that came before it was made. A client that comes while a
-	 * report is being made waits for the next one. */
-	ipc_server_wanted = atomic_fetch_add(&ipc_server_shm->report_wanted, 1) + 1;
-	if (ipc_server_waiting_count == 0)
-		(void)qb_loop_timer_add(ipc_server_loop, QB_LOOP_MED,
-					(uint64_t)IPC_SERVER_WAIT_MS * QB_TIME_NS_IN_MSEC, NULL,
-					ipc_server_on_timer, &ipc_server_timer);
-	ipc_server_waiting[ipc_server_waiting_count++] = (struct ipc_server_waiting){ c, type };
-	shm_wake(ipc_server_shm, PROC_DECIDER);
-}
-
-/* ---- requests ---- */
-
-/* Answer the client that gave this order, if it still waits. */
-static void ipc_server_answer_order(uint64_t number, enum rc rc, const char *text)
-{
-	for (uint32_t i = 0; i < IPC_SERVER_ORDERS_MAX; i++) {
-		qb_ipcs_connection_t *c = ipc_server_orders[i].c;
-
-		if (c == NULL || ipc_server_orders[i].number != number)
-			continue;
-		ipc_server_orders[i].c = NULL;
-		qb_ipcs_connection_ref(c);
-		ipc_server_send_text(c, ipc_server_orders[i].type, rc, text);
-		qb_ipcs_connection_unref(c);
-	}
-}
-
-static void ipc_server_on_late(void *number)
-{
-	ipc_server_answer_order(
-		(uintptr_t)number, RC_TIMEOUT,
-		"the deciding process does not answer: the order may still be carried out");
 }
 
 void ipc_server_verdicts(void)
 {
 	struct evict_verdict v;
 
-	while (queue_take(&ipc_server_shm->verdicts.queue, &v, sizeof(v)) == sizeof(v))
-		ipc_server_answer_order(v.number, v.gate == EVICT_GATE_OPEN ? RC_OK : RC_UNSAFE,
-					evict_gate_text(v.gate));
+	while (queue_take(&ipc_server_shm->verdicts.queue, &v, sizeof(v)) == sizeof(v)) {
+		for (uint32_t i = 0; i < IPC_SERVER_PLACES; i++) {
+			struct ipc_server_waiting *w = &ipc_server_waiting[i];
+
+			if (w->c != NULL && w->order && w->number == v.number)
+				ipc_server_send_text(ipc_server_release(w), w->type,
+						     v.gate == EVICT_GATE_OPEN ? RC_OK : RC_UNSAFE,
+						     evict_gate_text(v.gate));
+		}
+	}
 }
 
-static void ipc_server_order(qb_ipcs_connection_t *c, const struct ipc_request *q)
+/* ---- requests ---- */
+
+/* returns: the number of the order; 0 if the decider's queue is full. */
+static uint64_t ipc_server_put_order(const struct ipc_request *q)
 {
 	struct evict_request ask;
-	uint32_t i = 0;
 
-	while (i < IPC_SERVER_ORDERS_MAX && ipc_server_orders[i].c != NULL)
-		i++;
 	memset(&ask, 0, sizeof(ask));
 	ask.number = ++ipc_server_number;
 	ask.node_id = q->u.evict.node_id;
 	ask.ask = q->type == IPC_POISON ? EVICT_ASK_POISON : EVICT_ASK_EVICT;
-	if (i == IPC_SERVER_ORDERS_MAX ||
-	    !queue_put(&ipc_server_shm->asks.queue, &ask, sizeof(ask))) {
-		ipc_server_send_text(c, q->type, RC_BUSY, "too many orders are pending");
+	return queue_put(&ipc_server_shm->asks.queue, &ask, sizeof(ask)) ? ask.number : 0;
+}
+
+/* Pass on an order, or ask for a report. One report answers all clients that came before it was
+ * made. A client that comes while a report is being made waits for the next one. */
+static void ipc_server_ask_decider(qb_ipcs_connection_t *c, const struct ipc_request *q, bool order)
+{
+	struct ipc_server_waiting *w = ipc_server_waiting;
+	const struct ipc_server_waiting *end = w +
+					       (order ? IPC_SERVER_PLACES : IPC_SERVER_WAITING_MAX);
+	uint64_t wait_ms = order ? IPC_SERVER_VERDICT_MS : IPC_SERVER_WAIT_MS;
+	uint64_t number = 0;
+
+	while (w < end && w->c != NULL)
+		w++;
+	if (w < end)
+		number = order ? ipc_server_put_order(q)
+			       : atomic_fetch_add(&ipc_server_shm->report_wanted, 1) + 1;
+	if (number == 0) {
+		ipc_server_send_text(c, q->type, RC_BUSY,
+				     order ? "too many orders are pending"
+					   : "too many clients are waiting");
 		return;
 	}
-	ipc_server_orders[i] = (struct ipc_server_order){ c, ask.number, q->type };
-	(void)qb_loop_timer_add(ipc_server_loop, QB_LOOP_MED,
-				(uint64_t)IPC_SERVER_VERDICT_MS * QB_TIME_NS_IN_MSEC,
-				(void *)(uintptr_t)ask.number, ipc_server_on_late, NULL);
+	*w = (struct ipc_server_waiting){
+		.c = c, .type = q->type, .order = order, .number = number
+	};
+	(void)qb_loop_timer_add(ipc_server_loop, QB_LOOP_MED, wait_ms * QB_TIME_NS_IN_MSEC, w,
+				ipc_server_on_late, &w->timer);
 	shm_wake(ipc_server_shm, PROC_DECIDER);
 }
 
@@ -270,7 +251,9 @@ static void ipc_server_request(qb_ipcs_connection_t *c, const struct ipc_request
 	switch (q->type) {
 	case IPC_STATUS:
 	case IPC_WHY:
-		ipc_server_want_status(c, q->type);
+	case IPC_EVICT:
+	case IPC_POISON:
+		ipc_server_ask_decider(c, q, order);
 		break;
 	case IPC_WEIGHT:
 	case IPC_WEIGHT_CLEAR:
@@ -288,10 +271,6 @@ static void ipc_server_request(qb_ipcs_connection_t *c, const struct ipc_request
 		break;
 	case IPC_TRACE:
 		ipc_server_send_text(c, q->type, recorder_flush(path, sizeof(path)), path);
-		break;
-	case IPC_EVICT:
-	case IPC_POISON:
-		ipc_server_order(c, q);
 		break;
 	case IPC_TYPE_END:
 		ipc_server_send_text(c, q->type, RC_REFUSED, "not available in this version");

@@ -79,6 +79,7 @@ static int32_t server_wakes(int32_t fd, int32_t revents, void *user)
 	(void)revents;
 	shm_drain(fd);
 	ipc_server_report_ready();
+	ipc_server_verdicts();
 	if (shm_must_end(shm))
 		qb_loop_stop(user);
 	return 0;
@@ -179,6 +180,35 @@ static void who_may_order_is_heard(void **state)
 	assert_true(send_request(c, IPC_EVICT));
 	ipc_pause(LATER_MS);
 	assert_true(orders() > 0);
+	qb_ipcc_disconnect(c);
+}
+
+static void each_request_gets_its_own_answer_from_the_decider(void **state)
+{
+	static const struct config config = { .cluster_name = "web" };
+	static const struct arb_status report = { .node_id = 2 };
+	qb_ipcc_connection_t *c = connection();
+	struct evict_verdict verdict = { .gate = EVICT_GATE_OPEN };
+	struct evict_request ask = { 0 };
+
+	(void)state;
+	assert_non_null(c);
+	LATEST_PUT(&shm->config, &config);
+	LATEST_PUT(&shm->report, &report);
+	assert_true(send_request(c, IPC_POISON) && send_request(c, IPC_EVICT));
+	assert_true(send_request(c, IPC_STATUS) && answered(c));
+	assert_int_equal(response.type, IPC_STATUS);
+	assert_non_null(strstr(response.text, "ms old"));
+	while (queue_take(&shm->asks.queue, &ask, sizeof(ask)) != 0)
+		verdict.number = ask.number;
+	assert_true(queue_put(&shm->verdicts.queue, &verdict, sizeof(verdict)));
+	shm_wake(shm, PROC_SERVICE);
+	assert_true(answered(c));
+	assert_int_equal(response.type, IPC_EVICT);
+	assert_int_equal(response.rc, RC_OK);
+	assert_true(answered(c));
+	assert_int_equal(response.type, IPC_POISON);
+	assert_int_equal(response.rc, RC_TIMEOUT);
 	qb_ipcc_disconnect(c);
 }
 
@@ -451,6 +481,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(who_may_order_is_heard, start, stop),
+		cmocka_unit_test_setup_teardown(each_request_gets_its_own_answer_from_the_decider,
+						start, stop),
 		cmocka_unit_test_setup_teardown(nobody_speaks_on_the_connection_of_another, start,
 						stop),
 		cmocka_unit_test_setup_teardown(who_asks_twice_and_leaves_is_forgotten, start,
