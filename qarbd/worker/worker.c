@@ -2,7 +2,6 @@
 #include "qarbd/worker/worker.h"
 
 #include <errno.h>
-#include <poll.h>
 #include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -18,8 +17,8 @@
 #include "qarbd/shared/log.h"
 
 enum {
-	WORKER_RETRY_MS = 1000, /* between attempts to open a device that is not there */
-	WORKER_IDLE_MS = 60000,
+	WORKER_RETRY_MS = 1000,	  /* between attempts to open a device that is not there */
+	WORKER_SWITCH_MS = 60000, /* between attempts to switch to a multipath device */
 	WORKER_WHY_SIZE = 640,
 };
 
@@ -30,9 +29,8 @@ struct worker {
 	struct shm *m;
 	struct shm_diskio *diskio;
 	uint32_t arbiter_index;
-	const struct arbiter_config *config;
+	const struct arbiter_config *config; /* part of `latest` */
 	uint64_t config_count;
-	const char *cluster_name;
 	int fd;		       /* -1: not open */
 	struct remote *remote; /* NULL unless the arbiter is a witness */
 	uint64_t retry_ms;
@@ -48,9 +46,8 @@ struct worker {
  * the path of the key. */
 static void worker_reload(struct worker *w)
 {
-	if (LATEST_COUNT(&w->m->config) == w->config_count)
+	if (!LATEST_TAKE(&w->m->config, w->config_count, &w->latest))
 		return;
-	w->config_count = LATEST_GET(&w->m->config, &w->latest);
 	proc_schedule(&w->latest, &w->m->warned);
 	if (w->remote != NULL)
 		w->remote->hold_ms = w->latest.policy.hold_ms;
@@ -133,11 +130,11 @@ static bool worker_is_open(const struct worker *w)
 /* Check that this is the configured disk, and that it belongs to this cluster. */
 static enum rc worker_check_header(struct worker *w, const struct disk_header *h)
 {
-	if (strcmp(h->cluster_name, w->cluster_name) != 0)
+	if (strcmp(h->cluster_name, w->latest.cluster_name) != 0)
 		return worker_fail(
 			w, RC_REFUSED,
 			"the disk belongs to cluster '%s', not to '%s', so it is not used",
-			h->cluster_name, w->cluster_name);
+			h->cluster_name, w->latest.cluster_name);
 	if (w->config->label[0] != 0 && strcmp(h->label, w->config->label) != 0)
 		return RC_NOTFOUND;
 	/* A device that comes back must be the same disk as before. */
@@ -225,7 +222,7 @@ static enum rc worker_find_label(struct worker *w, char *path)
 		memcpy(known.uuid, w->disk.facts.uuid, UUID_SIZE);
 		memcpy(known.device, w->disk.path, sizeof(known.device));
 	} else {
-		known = blkdev_recall(NULL, label, w->cluster_name);
+		known = blkdev_recall(NULL, label, w->latest.cluster_name);
 		known.named = atomic_load(&w->diskio->named);
 	}
 	rc = blkdev_find_label("", label, &known, path, other, BLKDEV_PATH_SIZE);
@@ -325,7 +322,7 @@ static void worker_follow_multipath(struct worker *w)
 	w->multipath_ms = clock_now_ms() + WORKER_RETRY_MS;
 	if (fstat(w->fd, &st) != 0 || !blkdev_find_multipath("", st.st_rdev, path))
 		return;
-	w->multipath_ms += WORKER_IDLE_MS; /* if this fails, do not fill the log */
+	w->multipath_ms += WORKER_SWITCH_MS; /* if this fails, do not fill the log */
 	worker_open(w, path);
 	if (w->logged[0] == 0)
 		log_notice("arbiter=%s device=%s: switched from one path to the multipath device",
@@ -433,9 +430,7 @@ static bool worker_wait(struct worker *w)
 		{ .fd = w->m->life_fd, .events = POLLIN },
 	};
 
-	if (poll(p, 2, worker_is_open(w) ? WORKER_IDLE_MS : WORKER_RETRY_MS) > 0 &&
-	    p[0].revents != 0)
-		shm_drain(p[0].fd);
+	shm_wait(p, 2, worker_is_open(w) ? UINT64_MAX : clock_now_ms() + WORKER_RETRY_MS);
 	return p[1].revents == 0;
 }
 
@@ -449,37 +444,34 @@ static bool worker_must_end(void *context)
 void worker_run(struct shm *m, uint32_t arbiter_index)
 {
 	static struct remote remote;
-	static struct config config;
 	static struct worker worker;
 	struct worker *w = &worker;
 
-	w->config_count = LATEST_GET(&m->config, &config);
-	if (w->config_count == 0 || arbiter_index >= config.policy.arbiter_count)
+	w->config_count = LATEST_GET(&m->config, &w->latest);
+	if (w->config_count == 0 || arbiter_index >= w->latest.policy.arbiter_count)
 		return;
-	w->latest = config;
 	w->m = m;
 	w->diskio = &m->diskio[arbiter_index];
 	w->arbiter_index = arbiter_index;
-	w->config = &config.arbiter[arbiter_index];
-	w->cluster_name = config.cluster_name;
+	w->config = &w->latest.arbiter[arbiter_index];
 	w->fd = -1;
 	(void)signal(SIGCHLD, SIG_IGN); /* the kernel reaps the readers of a search */
 	shm_keep_buffers(m, 0, arbiter_index);
-	proc_realtime(&config, &m->warned);
+	proc_realtime(&w->latest, &m->warned);
 	(void)LATEST_GET(&w->diskio->disk, &w->disk);
 	(void)LATEST_GET(&w->diskio->trouble, &w->trouble);
 	if (witnessaddr_is(w->config->device)) {
 		w->remote = &remote;
 		remote = (struct remote){
-			.name = { .node_id = config.own_node_id, .start = m->start },
-			.hold_ms = config.policy.hold_ms,
+			.name = { .node_id = w->latest.own_node_id, .start = m->start },
+			.hold_ms = w->latest.policy.hold_ms,
 			.must_end = worker_must_end,
 			.report = worker_report,
 			.context = w,
 			/* The previous worker process may have checked the disk already. */
 			.uuid = w->disk.open ? w->disk.facts.uuid : NULL,
 			.rekey.dir = CREDENTIALS_DIR,
-			.rekey.key_file = w->latest.arbiter[arbiter_index].key,
+			.rekey.key_file = w->config->key,
 		};
 		if (!remote_start(&remote, w->config->device))
 			return;
