@@ -5,17 +5,16 @@
 
 #include "base/check.h"
 
-void queue_init(struct queue *q, const unsigned char *data, size_t size)
+void queue_init(struct queue *q, size_t size)
 {
 	CHECK(size != 0 && (size & (size - 1)) == 0 && size <= UINT32_MAX);
 	memset(q, 0, sizeof(*q));
 	q->size = (uint32_t)size;
-	q->offset = (uint32_t)(data - (const unsigned char *)q);
 }
 
 static void queue_copy_in(struct queue *q, uint64_t at, const void *bytes, uint32_t size)
 {
-	unsigned char *data = (unsigned char *)q + q->offset;
+	unsigned char *data = (unsigned char *)(q + 1);
 	uint32_t from = (uint32_t)(at & (q->size - 1));
 	uint32_t first = size < q->size - from ? size : q->size - from;
 
@@ -25,7 +24,7 @@ static void queue_copy_in(struct queue *q, uint64_t at, const void *bytes, uint3
 
 static void queue_copy_out(const struct queue *q, uint64_t at, void *bytes, uint32_t size)
 {
-	const unsigned char *data = (const unsigned char *)q + q->offset;
+	const unsigned char *data = (const unsigned char *)(q + 1);
 	uint32_t from = (uint32_t)(at & (q->size - 1));
 	uint32_t first = size < q->size - from ? size : q->size - from;
 

@@ -17,7 +17,6 @@ struct queue {
 	_Atomic uint64_t tail;	  /* total bytes read */
 	_Atomic uint64_t dropped; /* records that did not fit */
 	uint32_t size;		  /* size of the data area, a power of two */
-	uint32_t offset;	  /* offset of the data area from this struct */
 };
 
 /* Declares the queue `name` with its data. */
@@ -27,10 +26,10 @@ struct queue {
 		unsigned char data[bytes];                                                         \
 	} name
 
-#define QUEUE_INIT(q) queue_init(&(q)->queue, (q)->data, sizeof((q)->data))
+#define QUEUE_INIT(q) queue_init(&(q)->queue, sizeof((q)->data))
 
-/* in: data, located after q in the same mapping; size, a power of two. */
-void queue_init(struct queue *q, const unsigned char *data, size_t size);
+/* in: size, of the data area that follows q; a power of two. */
+void queue_init(struct queue *q, size_t size);
 
 /* returns: false if the record does not fit; it is then counted as dropped. */
 bool queue_put(struct queue *q, const void *record, uint32_t size);

@@ -28,24 +28,22 @@ void latency_add(struct latency *l, uint64_t us)
 	l->bucket[latency_bucket(us)]++;
 	l->last_us = us;
 	l->max_us = max_u64(l->max_us, us);
-	l->count++;
 }
 
 struct ipc_latency latency_summarize(const struct latency *l)
 {
-	struct ipc_latency s = { .count = l->count, .last_us = l->last_us, .max_us = l->max_us };
-	uint64_t total = 0;
+	struct ipc_latency s = { .last_us = l->last_us, .max_us = l->max_us };
 	uint64_t below = 0;
 
 	for (size_t i = 0; i < LATENCY_BUCKETS; i++)
-		total += l->bucket[i];
+		s.count += l->bucket[i];
 	for (size_t i = 0; i < LATENCY_BUCKETS; i++) {
 		uint64_t here = l->bucket[i];
 		uint64_t top = min_u64(latency_top(i), s.max_us);
 
-		if (below * 2 < total && (below + here) * 2 >= total)
+		if (below * 2 < s.count && (below + here) * 2 >= s.count)
 			s.p50_us = top;
-		if (below * 100 < total * 99 && (below + here) * 100 >= total * 99)
+		if (below * 100 < s.count * 99 && (below + here) * 100 >= s.count * 99)
 			s.p99_us = top;
 		below += here;
 	}

@@ -12,10 +12,9 @@
 enum { LATENCY_BUCKETS = 128 };
 
 struct latency {
-	_Atomic uint64_t count;
 	_Atomic uint64_t last_us;
 	_Atomic uint64_t max_us;
-	_Atomic uint32_t bucket[LATENCY_BUCKETS];
+	_Atomic uint64_t bucket[LATENCY_BUCKETS];
 };
 
 void latency_add(struct latency *l, uint64_t us);
