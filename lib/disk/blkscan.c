@@ -274,24 +274,21 @@ static void match_label(void *context, const struct blkdev_seen *d)
 	rank = label_rank_of(s->known, uuid);
 	if (strcmp(d->header->label, s->label) != 0 || rank < s->rank)
 		return;
-	if (rank > s->rank && s->rc == RC_BUSY)
-		s->other[0] = 0;
-	if (rank > s->rank)
-		s->rc = RC_NOTFOUND;
-	s->rank = rank;
-	/* Another path to the same device is not a second disk. A copy has the same UUID too, but a
-	 * different WWID. */
-	if (s->rc == RC_BUSY || (s->rc == RC_OK && memcmp(s->uuid, uuid, UUID_SIZE) == 0 &&
-				 s->wwid[0] != 0 && strcmp(s->wwid, d->wwid) == 0))
-		return;
-	if (s->rc == RC_OK) {
+	if (rank > s->rank || s->rc == RC_NOTFOUND) {
+		if (s->rc == RC_BUSY)
+			s->other[0] = 0;
+		s->rank = rank;
+		memcpy(s->uuid, uuid, UUID_SIZE);
+		(void)snprintf(s->wwid, sizeof(s->wwid), "%s", d->wwid);
+		s->rc = (size_t)snprintf(s->path, s->size, "%s", d->path) < s->size ? RC_OK
+										    : RC_NOTFOUND;
+	} else if (s->rc == RC_OK && (memcmp(s->uuid, uuid, UUID_SIZE) != 0 || s->wwid[0] == 0 ||
+				      strcmp(s->wwid, d->wwid) != 0)) {
+		/* Another path to the same device is not a second disk. A copy has the same UUID
+		 * too, but a different WWID. */
 		s->rc = RC_BUSY;
 		(void)snprintf(s->other, s->size, "%s", d->path);
-		return;
 	}
-	memcpy(s->uuid, uuid, UUID_SIZE);
-	(void)snprintf(s->wwid, sizeof(s->wwid), "%s", d->wwid);
-	s->rc = (size_t)snprintf(s->path, s->size, "%s", d->path) < s->size ? RC_OK : RC_NOTFOUND;
 }
 
 enum rc blkdev_find_label(const char *root, const char *label, const struct blkdev_known *known,
