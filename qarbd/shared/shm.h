@@ -49,12 +49,6 @@ enum {
 	SHM_TRACE_SIZE = 1 << 19,
 };
 
-/* Written by the supervisor. */
-struct shm_proc {
-	_Atomic int32_t pid; /* 0: not running */
-	_Atomic uint32_t starts;
-};
-
 /* One request to a disk worker, and its outcome. The decider fills in the request and then
  * increases `submitted`. The worker fills in the outcome and then sets `ended` to the same number.
  * If a worker died, the supervisor reaps it and then ends the outstanding request with RC_GONE. The
@@ -141,7 +135,6 @@ struct shm {
 	_Atomic uint32_t warned; /* the warnings that proc_realtime() has logged */
 
 	/* supervisor */
-	struct shm_proc proc[PROC_COUNT];
 	_Atomic uint32_t leaving; /* SIGTERM was received: shut down cleanly */
 	_Atomic uint32_t halting; /* publish UNABLE_HALTED; set before `leaving` */
 	_Atomic uint32_t ending;  /* finish at once and exit */

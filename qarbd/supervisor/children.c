@@ -82,7 +82,6 @@ static void children_log_failed_start(struct children *c, uint32_t id, int error
 
 static void children_start(struct children *c, uint32_t id)
 {
-	struct shm_proc *proc = &c->m->proc[id];
 	uint64_t now = clock_now_ms();
 	pid_t pid;
 
@@ -99,8 +98,7 @@ static void children_start(struct children *c, uint32_t id)
 		c->next_start_ms[id] = now + CHILDREN_START_MS;
 		return;
 	}
-	atomic_store(&proc->pid, pid);
-	atomic_fetch_add(&proc->starts, 1);
+	c->pid[id] = pid;
 	shm_wake(c->m, id);
 }
 
@@ -121,12 +119,12 @@ bool children_start_missing(struct children *c)
 
 	(void)LATEST_GET(&c->m->config, &config);
 	for (uint32_t i = 0; i < PROC_COUNT; i++) {
-		if (atomic_load(&c->m->proc[i].pid) != 0 || !children_wanted(c->m, &config, i))
+		if (c->pid[i] != 0 || !children_wanted(c->m, &config, i))
 			continue;
-		if (!RULE(a_process_is_restarted) && atomic_load(&c->m->proc[i].starts) != 0)
+		if (!RULE(a_process_is_restarted) && c->next_start_ms[i] != 0)
 			continue;
 		children_start(c, i);
-		waiting = waiting || atomic_load(&c->m->proc[i].pid) == 0;
+		waiting = waiting || c->pid[i] == 0;
 	}
 	return waiting;
 }
@@ -155,11 +153,11 @@ void children_reap(struct children *c, bool stopping)
 
 	while ((pid = waitpid(-1, &status, WNOHANG)) > 0) {
 		for (uint32_t i = 0; i < PROC_COUNT; i++) {
-			if (atomic_load(&c->m->proc[i].pid) != pid)
+			if (c->pid[i] != pid)
 				continue;
 			if (i >= PROC_DISK0)
 				children_end_io(c, i - PROC_DISK0);
-			atomic_store(&c->m->proc[i].pid, 0);
+			c->pid[i] = 0;
 			if (!stopping)
 				log_warning("process=%s pid=%d %s=%d: started again",
 					    children_proc_name(i), (int)pid,
@@ -173,17 +171,14 @@ void children_reap(struct children *c, bool stopping)
 bool children_all_ended(const struct children *c)
 {
 	for (uint32_t i = 0; i < PROC_COUNT; i++)
-		if (atomic_load(&c->m->proc[i].pid) != 0)
+		if (c->pid[i] != 0)
 			return false;
 	return true;
 }
 
 void children_kill(const struct children *c, uint32_t spared)
 {
-	for (uint32_t i = 0; i < PROC_COUNT; i++) {
-		int32_t pid = atomic_load(&c->m->proc[i].pid);
-
-		if (pid != 0 && i != spared)
-			(void)kill(pid, SIGKILL);
-	}
+	for (uint32_t i = 0; i < PROC_COUNT; i++)
+		if (c->pid[i] != 0 && i != spared)
+			(void)kill(c->pid[i], SIGKILL);
 }

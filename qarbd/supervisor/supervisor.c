@@ -233,7 +233,7 @@ static void supervisor_await_registration(struct supervisor *s)
 	bool logged = false;
 
 	while (RULE(a_registration_is_awaited) && atomic_load(&s->m->registering) != 0 &&
-	       atomic_load(&s->m->proc[PROC_VOTER].pid) != 0 &&
+	       s->children.pid[PROC_VOTER] != 0 &&
 	       clock_now_ms() < since_ms + SUPERVISOR_ANSWER_MS) {
 		if (!logged && clock_now_ms() >= since_ms + 1000) {
 			log_notice("the shutdown waits until corosync has formed a ring");

@@ -20,7 +20,9 @@ int supervisor_run(struct shm *m, int life_fd, int ready_fd);
 struct children {
 	struct shm *m;
 	void (*after_fork)(void); /* runs in the child, to release the supervisor's resources */
-	uint64_t next_start_ms[PROC_COUNT]; /* the earliest time for the next start */
+	int32_t pid[PROC_COUNT];  /* 0: not running */
+	uint64_t next_start_ms[PROC_COUNT]; /* the earliest time for the next start; 0: never
+					       started */
 	uint64_t next_log_ms; /* when to log again that the service process cannot start */
 };
 

@@ -35,13 +35,15 @@ static pid_t supervisor;
 static struct seen {
 	_Atomic uint32_t failed; /* starts of the service that failed */
 	_Atomic uint32_t logged;
-	_Atomic uint32_t registered; /* the voter had corosync's answer */
-	_Atomic uint32_t fed;	     /* how often the watchdog was fed */
+	_Atomic uint32_t registered;   /* the voter had corosync's answer */
+	_Atomic uint32_t fed;	       /* how often the watchdog was fed */
+	_Atomic pid_t pid[PROC_COUNT]; /* of the process that was started last */
 	char line[256];
 	char trigger[64]; /* the path that it would open for sysrq */
 } * seen;
 static bool no_service; /* no process can be made for it */
-static bool slow_ring;	/* corosync answers the voter late */
+static uint32_t forks;
+static bool slow_ring; /* corosync answers the voter late */
 static bool in_container;
 
 uint64_t __real_clock_now_ms(void);
@@ -69,8 +71,9 @@ static void pause_ms(int ms)
 }
 
 /* This process survives its supervisor, like one that hangs with its disk. */
-static void stay(struct shm *shm)
+static void stay(struct shm *shm, enum proc_id id)
 {
+	atomic_store(&seen->pid[id], getpid());
 	for (int i = 0; i < 1000 && atomic_load(&shm->ending) == 0; i++)
 		pause_ms(10);
 }
@@ -82,8 +85,8 @@ uint64_t __wrap_clock_now_ms(void)
 
 pid_t __wrap_fork(void)
 {
-	/* It is the third that is started. */
-	if (!no_service || m == NULL || atomic_load(&m->proc[PROC_VOTER].pid) == 0)
+	/* The service comes after the supervisor, the decider and the voter. */
+	if (!no_service || ++forks <= 3)
 		return __real_fork();
 	atomic_fetch_add(&seen->failed, 1);
 	errno = EAGAIN;
@@ -99,7 +102,7 @@ void __wrap_notify_syslog(const char *path, const char *text)
 
 void __wrap_decider_run(struct shm *shm)
 {
-	stay(shm);
+	stay(shm, PROC_DECIDER);
 }
 
 void __wrap_voter_run(struct shm *shm)
@@ -110,17 +113,17 @@ void __wrap_voter_run(struct shm *shm)
 		atomic_store(&seen->registered, 1);
 		atomic_store(&shm->registering, 0);
 	}
-	stay(shm);
+	stay(shm, PROC_VOTER);
 }
 
 void __wrap_service_run(struct shm *shm)
 {
-	stay(shm);
+	stay(shm, PROC_SERVICE);
 }
 
 void __wrap_checker_run(struct shm *shm)
 {
-	stay(shm);
+	stay(shm, PROC_CHECKS);
 }
 
 bool __wrap_self_fence_contained(void)
@@ -197,17 +200,32 @@ static int read_ready(int ready)
 	return poll(&p, 1, 2000) == 1 ? (int)read(ready, &byte, 1) : -1;
 }
 
+/* returns: the pid of this process, other than before; 0: none came. */
+static pid_t wait_for_process(enum proc_id id, pid_t before)
+{
+	for (int i = 0; i < 500; i++) {
+		pid_t pid = atomic_load(&seen->pid[id]);
+
+		if (pid != 0 && pid != before)
+			return pid;
+		pause_ms(10);
+	}
+	return 0;
+}
+
 static void a_start_that_failed_is_not_waited_for_while_a_child_lives(void **state)
 {
+	pid_t voter;
 	int ready;
 
 	(void)state;
 	start(&ready);
 	assert_int_equal(read_ready(ready), 1);
-	assert_int_not_equal(atomic_load(&m->proc[PROC_VOTER].pid), 0);
+	voter = wait_for_process(PROC_VOTER, 0);
+	assert_int_not_equal(voter, 0);
 	assert_int_equal(kill(supervisor, SIGKILL), 0);
 	assert_int_equal(waitpid(supervisor, NULL, 0), supervisor);
-	assert_int_equal(kill(atomic_load(&m->proc[PROC_VOTER].pid), 0), 0);
+	assert_int_equal(kill(voter, 0), 0);
 	assert_int_equal(read_ready(ready), 0);
 	(void)close(ready);
 }
@@ -231,19 +249,6 @@ static void the_supervisor_logs_that_the_service_cannot_be_forked(void **state)
 	(void)close(ready);
 }
 
-/* returns: the pid of the process that runs the checks, other than before; 0: none came. */
-static pid_t wait_for_checks(pid_t before)
-{
-	for (int i = 0; i < 500; i++) {
-		pid_t pid = atomic_load(&m->proc[PROC_CHECKS].pid);
-
-		if (pid != 0 && pid != before)
-			return pid;
-		pause_ms(10);
-	}
-	return 0;
-}
-
 static void checks_have_a_process_from_their_first_configuration_on(void **state)
 {
 	static struct config config;
@@ -254,16 +259,17 @@ static void checks_have_a_process_from_their_first_configuration_on(void **state
 	(void)state;
 	start(&ready);
 	assert_int_equal(read_ready(ready), 1);
-	assert_int_equal(atomic_load(&m->proc[PROC_CHECKS].starts), 0);
+	assert_int_not_equal(wait_for_process(PROC_SERVICE, 0), 0);
+	pause_ms(100);
+	assert_int_equal(atomic_load(&seen->pid[PROC_CHECKS]), 0);
 	config.heuristics.count = 1;
 	LATEST_PUT(&m->config, &config);
 	shm_wake(m, PROC_SUPERVISOR);
-	first = wait_for_checks(0);
+	first = wait_for_process(PROC_CHECKS, 0);
 	assert_int_not_equal(first, 0);
 	assert_int_equal(kill(first, SIGKILL), 0);
-	second = wait_for_checks(first);
+	second = wait_for_process(PROC_CHECKS, first);
 	assert_int_not_equal(second, 0);
-	assert_int_equal(atomic_load(&m->proc[PROC_CHECKS].starts), 2);
 	(void)close(ready);
 }
 
