@@ -142,21 +142,6 @@ static void main_detach(void)
 		(void)close(fd);
 }
 
-/* A failed write of the previous daemon may still reach the disk (T8 in doc/protocol.md#timing). */
-static void main_inherit_late_write(struct shm *m)
-{
-	uint64_t since_ms;
-
-	m->late_write_fd = late_write_open(RUN_DIR "/write-failed", clock_now_ms(), &since_ms);
-	if (m->late_write_fd < 0)
-		(void)fprintf(stderr,
-			      "qarbd: %s: %s; earlier write failures are unknown, so the first "
-			      "heartbeat is delayed by late_ms\n",
-			      RUN_DIR "/write-failed", strerror(errno));
-	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
-		atomic_store(&m->diskio[i].write_failed_ms, since_ms);
-}
-
 int main(int argc, char **argv)
 {
 	struct options o = { .foreground = false };
@@ -196,7 +181,12 @@ int main(int argc, char **argv)
 	if (m == NULL || pipe2(ends, O_CLOEXEC) != 0)
 		return command_refuse(COMMAND_FAILED, "out of memory or file descriptors: %s",
 				      strerror(errno));
-	main_inherit_late_write(m);
+	m->late_write_fd = late_write_open(RUN_DIR "/write-failed", clock_now_ms());
+	if (m->late_write_fd < 0)
+		(void)fprintf(stderr,
+			      "qarbd: %s: %s; earlier write failures are unknown, so the first "
+			      "heartbeat is delayed by late_ms\n",
+			      RUN_DIR "/write-failed", strerror(errno));
 	m->foreground = o.foreground;
 	m->debug = o.debug;
 	m->life_fd = ends[0];

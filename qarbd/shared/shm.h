@@ -94,7 +94,7 @@ struct shm_diskio {
 	/* These two identify a disk by a number that is derived from its UUID; 0: none. */
 	_Atomic uint64_t claim; /* worker: the disk that it is opening or has open */
 	_Atomic uint64_t named; /* service: the disk that another node uses for this arbiter */
-	/* worker: when the last failed write ended. main() loads the previous daemon's value. */
+	/* worker: when the last failed write ended, also one of the previous daemon. */
 	_Atomic uint64_t write_failed_ms;
 };
 

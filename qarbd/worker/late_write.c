@@ -4,22 +4,18 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-int late_write_open(const char *path, uint64_t now_ms, uint64_t *since_ms)
+int late_write_open(const char *path, uint64_t now_ms)
 {
 	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
 	uint64_t recorded = 0;
 	ssize_t n;
 
-	*since_ms = now_ms;
 	if (fd < 0)
 		return -1;
 	n = pread(fd, &recorded, sizeof(recorded), 0);
-	if (n == 0)
-		*since_ms = 1;
-	else if (n == (ssize_t)sizeof(recorded) && recorded < now_ms)
-		/* A time in the future is from an earlier boot, or is garbage. */
-		*since_ms = recorded;
-	late_write_record(fd, *since_ms);
+	/* A time in the future is from an earlier boot, or is garbage. */
+	if (n != (ssize_t)sizeof(recorded) || recorded > now_ms)
+		late_write_record(fd, n == 0 ? 1 : now_ms);
 	return fd;
 }
 

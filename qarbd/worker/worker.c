@@ -143,14 +143,17 @@ static enum rc worker_check_header(struct worker *w, const struct disk_header *h
 	return RC_OK;
 }
 
-/* Without the file for these locks, the worker keeps the lock of the whole daemon instead. */
+/* A failed write of the previous daemon may still reach the disk (T8 in doc/protocol.md#timing),
+ * but a witness rejects old blocks. Without the file for locks and failures, the worker keeps the
+ * lock of the whole daemon instead, and assumes that a write has just failed. */
 static enum rc worker_lock_disk(struct worker *w, const uint8_t *uuid)
 {
-	uint64_t failed_ms;
+	uint64_t failed_ms = clock_now_ms();
 
-	if (w->remote != NULL || w->m->late_write_fd < 0)
+	if (w->remote != NULL)
 		return RC_OK;
-	if (!late_write_lock(w->m->late_write_fd, blkdev_short_uuid(uuid), &failed_ms))
+	if (w->m->late_write_fd >= 0 &&
+	    !late_write_lock(w->m->late_write_fd, blkdev_short_uuid(uuid), &failed_ms))
 		return worker_fail(w, RC_BUSY,
 				   "a process of an earlier qarbd still uses this disk");
 	if (!w->disk.open)
@@ -180,15 +183,12 @@ static enum rc worker_verify(struct worker *w, int fd, struct disk_header *h)
 	return worker_check_header(w, h);
 }
 
-/* A witness rejects old blocks, so there is no need to wait for late writes of an earlier
- * daemon. */
 static enum rc worker_open_remote(struct worker *w, struct disk_header *h)
 {
 	enum rc rc = remote_open(w->remote, h);
 
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return worker_fail(w, rc, "%s", w->remote->w.why);
-	atomic_store(&w->diskio->write_failed_ms, 0);
 	return worker_check_header(w, h);
 }
 

@@ -14,16 +14,15 @@ void worker_run(struct shm *m, uint32_t arbiter_index);
 
 /* A failed write may still reach the disk within late_ms (A2 in doc/safety.md), so nothing is
  * written during that time. A restarted daemon must wait too, so the time of the last failure in
- * this boot is recorded in a file. Open that file and read the time.
- * in: now_ms, by CLOCK_BOOTTIME.
- * out: since_ms, when the last write failed. This is 1 (the boot) at the first start after a boot,
- * and now_ms if the time is unknown.
+ * this boot is recorded in a file. Open that file. The time in it is then 1 (the boot) at the first
+ * start after a boot, and now_ms if it is unknown.
  * returns: a descriptor for late_write_record(), or -1 with errno set. */
-int late_write_open(const char *path, uint64_t now_ms, uint64_t *since_ms);
+int late_write_open(const char *path, uint64_t now_ms);
 
 /* A worker of an earlier daemon may hang in a write for any time. So each worker locks its disk, in
  * the same file, until it exits. The other arbiters can be used meanwhile.
- * in: disk, its blkdev_short_uuid().  out: since_ms, as above.  returns: false if it is locked. */
+ * in: disk, its blkdev_short_uuid().  out: since_ms, when the last write failed.
+ * returns: false if it is locked. */
 bool late_write_lock(int fd, uint64_t disk, uint64_t *since_ms);
 
 /* Record a failed write. fd may be -1. */

@@ -35,10 +35,10 @@ static int remove_folder(void **state)
  * returns: the time that the daemon begins with. */
 static uint64_t daemon_at(uint64_t now_ms, uint64_t failed_ms)
 {
-	uint64_t since_ms;
-	int fd = late_write_open(path, now_ms, &since_ms);
+	uint64_t since_ms = 0;
+	int fd = late_write_open(path, now_ms);
 
-	assert_true(fd >= 0);
+	assert_true(fd >= 0 && late_write_lock(fd, 7, &since_ms));
 	if (failed_ms != 0)
 		late_write_record(fd, failed_ms);
 	assert_int_equal(close(fd), 0);
@@ -86,12 +86,8 @@ static void a_file_of_another_kind_is_taken_for_now(void **state)
 
 static void without_a_file_nothing_is_known(void **state)
 {
-	uint64_t since_ms = 0;
-
 	(void)state;
-	assert_int_equal(late_write_open("/proc/there-is-no-such-directory/x", 30000, &since_ms),
-			 -1);
-	assert_int_equal(since_ms, 30000);
+	assert_int_equal(late_write_open("/proc/there-is-no-such-directory/x", 30000), -1);
 	late_write_record(-1, 31000);
 }
 

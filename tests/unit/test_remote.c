@@ -13,8 +13,7 @@ static void blocks_are_written_and_read(void **state)
 
 	(void)state;
 	make_disk("demo", NULL);
-	/* A former daemon's write failed: here it cannot land any more. */
-	atomic_store(&shm->diskio[0].write_failed_ms, clock_now_ms());
+	/* No write of a former daemon can land late on a witness, so there is no wait. */
 	worker_start();
 	wait_open(&disk);
 	assert_true(atomic_load(&p->write_failed_ms) == 0);

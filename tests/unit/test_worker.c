@@ -101,6 +101,7 @@ static void expect_logged(uint32_t arbiter_index, const char *phrase)
 
 static void the_second_arbiter_of_one_disk_does_not_use_it(void **state)
 {
+	uint64_t start_ms = clock_now_ms();
 	struct shm_disk disk;
 
 	for (uint32_t first = 0; first < 2; first++) {
@@ -108,6 +109,8 @@ static void the_second_arbiter_of_one_disk_does_not_use_it(void **state)
 		worker_start(first);
 		wait_published(first, &disk);
 		assert_true(disk.open);
+		/* There is no file of failed writes, so one may just have failed. */
+		assert_true(atomic_load(&shm->diskio[first].write_failed_ms) >= start_ms);
 		worker_start(1 - first);
 		wait_published(1 - first, &disk);
 		assert_false(disk.open);
@@ -154,14 +157,13 @@ static void a_leftover_worker_holds_up_only_its_disk(void **state)
 {
 	char lock[BLKDEV_PATH_SIZE], failures[BLKDEV_PATH_SIZE];
 	struct shm_disk disk;
-	uint64_t since_ms;
 	int lock_fd;
 
 	(void)start(state);
 	assert_true(fixture_file("lock", 0, lock) && fixture_file("write-failed", 0, failures));
 	shm->lock_fd = open(lock, O_RDWR | O_CLOEXEC);
 	assert_int_equal(flock(shm->lock_fd, LOCK_EX), 0);
-	shm->late_write_fd = late_write_open(failures, 1000, &since_ms);
+	shm->late_write_fd = late_write_open(failures, 1000);
 	worker_start(0);
 	wait_published(0, &disk);
 	assert_true(disk.open);
