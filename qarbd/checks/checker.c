@@ -2,7 +2,6 @@
 #include "qarbd/checks/checker.h"
 
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 
@@ -112,9 +111,8 @@ static bool checker_same_program(const struct check_config *a, const struct chec
 
 void checker_take(struct checker *c, const struct heuristics *next, uint64_t now_ms)
 {
-	static struct checker old;
+	struct checker old = *c;
 
-	old = *c;
 	memset(&c->states, 0, sizeof(c->states));
 	memset(c->run, 0, sizeof(c->run));
 	memset(c->due_ms, 0, sizeof(c->due_ms));
@@ -140,7 +138,7 @@ void checker_take(struct checker *c, const struct heuristics *next, uint64_t now
 
 static void checker_update_config(struct checker *c)
 {
-	static struct config config;
+	struct config config;
 
 	if (LATEST_TAKE(&c->m->config, c->config_count, &config) &&
 	    memcmp(&c->now, &config.heuristics, sizeof(config.heuristics)) != 0)
@@ -150,7 +148,7 @@ static void checker_update_config(struct checker *c)
 /* Keep the previous process's results for unchanged checks, so that they need not pass again. */
 static void checker_inherit(struct checker *c)
 {
-	static struct check_states previous;
+	struct check_states previous;
 
 	if (LATEST_GET(&c->m->fitness, &c->published) == 0 ||
 	    LATEST_GET(&c->m->checks, &previous) == 0)
@@ -176,23 +174,17 @@ static void checker_wait(const struct checker *c, const struct arbhook *h)
 
 void checker_run(struct shm *m)
 {
-	struct checker *c = calloc(1, sizeof(*c));
-	struct arbhook *h = calloc(1, sizeof(*h));
+	struct checker c = { .m = m };
+	struct arbhook h;
 
-	if (c == NULL || h == NULL) {
-		free(c);
-		free(h);
-		return;
-	}
-	c->m = m;
-	arbhook_open(h, m);
-	checker_update_config(c);
-	checker_inherit(c);
+	arbhook_open(&h, m);
+	checker_update_config(&c);
+	checker_inherit(&c);
 	while (!shm_must_end(m)) {
-		checker_update_config(c);
-		checker_round(c, clock_now_ms());
-		arbhook_round(h, clock_now_ms());
-		checker_wait(c, h);
+		checker_update_config(&c);
+		checker_round(&c, clock_now_ms());
+		arbhook_round(&h, clock_now_ms());
+		checker_wait(&c, &h);
 		/* Reap the runners of checks that a reload has removed. */
 		while (waitpid(-1, NULL, WNOHANG) > 0)
 			;

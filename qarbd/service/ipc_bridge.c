@@ -23,11 +23,6 @@ struct bridge {
 	bool voting;
 	bool sync_requested;	     /* the event was sent, and no sync has followed yet */
 	struct bridge_record record; /* as last published to the decider */
-	struct evict_sync sync;
-	struct evict_answer answer;
-	uint8_t body[EVICTWIRE_SIZE];
-	struct config config;
-	struct arb_status report; /* ignored if it is older than two sync intervals */
 };
 
 static struct bridge *bridge;
@@ -90,10 +85,9 @@ enum rc ipc_bridge_open(struct shm *m, qb_loop_t *loop)
 	return RC_OK;
 }
 
-static void ipc_bridge_record_sync(void)
+static void ipc_bridge_record_sync(const struct evict_sync *s)
 {
 	struct bridge_record *r = &bridge->record;
-	const struct evict_sync *s = &bridge->sync;
 
 	r->facts = s->facts;
 	r->facts.connected = true;
@@ -108,31 +102,31 @@ static void ipc_bridge_record_sync(void)
 /* Mark the nodes that are down according to the decider's last report, and request a new one. */
 static void ipc_bridge_fill_gone(struct evict_answer *a)
 {
-	bool fresh = LATEST_GET(&bridge->m->report, &bridge->report) != 0 &&
-		     bridge->report.now_ms + 2 * (uint64_t)EVICTWIRE_SYNC_MS > clock_now_ms();
+	struct arb_status report;
+	bool fresh = LATEST_GET(&bridge->m->report, &report) != 0 &&
+		     report.now_ms + 2 * (uint64_t)EVICTWIRE_SYNC_MS > clock_now_ms();
 
 	for (uint32_t i = 0; i < a->node_count; i++)
-		a->node[i].gone = fresh && arb_status_gone(&bridge->report, a->node[i].node_id);
+		a->node[i].gone = fresh && arb_status_gone(&report, a->node[i].node_id);
 	atomic_fetch_add(&bridge->m->report_wanted, 1);
 	shm_wake(bridge->m, PROC_DECIDER);
 }
 
-static void ipc_bridge_fill(void)
+static void ipc_bridge_fill(struct evict_answer *a)
 {
-	struct evict_answer *a = &bridge->answer;
-	const struct config *c = &bridge->config;
+	struct config c;
 
-	if (LATEST_GET(&bridge->m->config, &bridge->config) == 0) {
+	if (LATEST_GET(&bridge->m->config, &c) == 0) {
 		a->rc = RC_AGAIN;
 		(void)snprintf(a->text, sizeof(a->text), "no configuration is in force yet");
 		return;
 	}
-	a->evict = c->policy.evict;
-	a->own_node_id = c->own_node_id;
-	a->node_count = c->nodes.count;
-	for (uint32_t i = 0; i < c->nodes.count; i++) {
-		a->node[i].node_id = c->nodes.node_id[i];
-		memcpy(a->node[i].name, c->node_name[i], NAME_SIZE);
+	a->evict = c.policy.evict;
+	a->own_node_id = c.own_node_id;
+	a->node_count = c.nodes.count;
+	for (uint32_t i = 0; i < c.nodes.count; i++) {
+		a->node[i].node_id = c.nodes.node_id[i];
+		memcpy(a->node[i].name, c.node_name[i], NAME_SIZE);
 	}
 	ipc_bridge_fill_gone(a);
 	a->voting = bridge->voting = ipc_bridge_voting();
@@ -142,30 +136,31 @@ static void ipc_bridge_fill(void)
 void ipc_bridge_sync(qb_ipcs_connection_t *connection, const uint8_t *data, size_t size,
 		     bool may_order)
 {
-	struct evict_answer *a = &bridge->answer;
+	struct evict_sync sync;
+	struct evict_answer answer = { .rc = evictwire_decode_sync(data, size, &sync) };
+	uint8_t body[EVICTWIRE_SIZE];
 
-	memset(a, 0, sizeof(*a));
-	a->rc = evictwire_decode_sync(data, size, &bridge->sync);
-	if (a->rc != RC_OK) {
-		(void)snprintf(a->text, sizeof(a->text), "%s", rc_text(a->rc));
+	if (answer.rc != RC_OK) {
+		(void)snprintf(answer.text, sizeof(answer.text), "%s", rc_text(answer.rc));
 	} else if (!may_order) {
-		a->rc = RC_REFUSED;
-		(void)snprintf(a->text, sizeof(a->text),
+		answer.rc = RC_REFUSED;
+		(void)snprintf(answer.text, sizeof(answer.text),
 			       "only root and hacluster may connect a fence bridge");
 	} else if (bridge->c != NULL && bridge->c != connection) {
-		a->rc = RC_BUSY;
-		(void)snprintf(a->text, sizeof(a->text), "another fence bridge is connected");
+		answer.rc = RC_BUSY;
+		(void)snprintf(answer.text, sizeof(answer.text),
+			       "another fence bridge is connected");
 	} else {
 		bridge->c = connection;
 		bridge->synced_ms = clock_now_ms();
 		bridge->sync_requested = false;
 		if (!bridge->timed)
 			ipc_bridge_set_timer();
-		ipc_bridge_record_sync();
-		ipc_bridge_fill();
+		ipc_bridge_record_sync(&sync);
+		ipc_bridge_fill(&answer);
 	}
-	ipc_server_reply(connection, EVICTWIRE_SYNC_ID, bridge->body,
-			 evictwire_encode_answer(a, bridge->body, sizeof(bridge->body)));
+	ipc_server_reply(connection, EVICTWIRE_SYNC_ID, body,
+			 evictwire_encode_answer(&answer, body, sizeof(body)));
 }
 
 void ipc_bridge_closed(const qb_ipcs_connection_t *connection)

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "sys/clock.h"
@@ -20,16 +19,7 @@ enum {
 	IPC_SERVER_RETRY_MS = 2000,   /* between attempts to listen */
 };
 
-/* These large buffers are not static, because the other processes would lock them into memory too.
- */
-struct ipc_server_buffers {
-	uint8_t body[IPCWIRE_RESPONSE_SIZE];
-	struct ipc_response response;
-	struct config config;
-};
-
 static struct shm *ipc_server_shm;
-static struct ipc_server_buffers *ipc_server_buffers;
 static qb_loop_t *ipc_server_loop;
 static qb_ipcs_service_t *ipc_server_service;
 /* The requests that wait for the decider. Only orders may use the last places. */
@@ -104,23 +94,19 @@ void ipc_server_reply(qb_ipcs_connection_t *connection, int32_t id, uint8_t *bod
 /* Each client is answered in the version in which it asked. */
 static void ipc_server_send(qb_ipcs_connection_t *c, struct ipc_response *r)
 {
-	uint8_t *body = ipc_server_buffers->body;
+	uint8_t body[IPCWIRE_RESPONSE_SIZE];
 
 	r->version = ipc_server_version(c);
-	ipc_server_reply(c, (int32_t)r->type, body,
-			 ipcwire_encode_response(r, body, IPCWIRE_RESPONSE_SIZE));
+	ipc_server_reply(c, (int32_t)r->type, body, ipcwire_encode_response(r, body, sizeof(body)));
 }
 
 static void ipc_server_send_text(qb_ipcs_connection_t *c, enum ipc_type type, enum rc rc,
 				 const char *text)
 {
-	struct ipc_response *r = &ipc_server_buffers->response;
+	struct ipc_response r = { .type = type, .rc = rc };
 
-	memset(r, 0, sizeof(*r));
-	r->type = type;
-	r->rc = rc;
-	(void)snprintf(r->text, sizeof(r->text), "%s", text);
-	ipc_server_send(c, r);
+	(void)snprintf(r.text, sizeof(r.text), "%s", text);
+	ipc_server_send(c, &r);
 }
 
 /* late means that the decider did not report in time, so its previous report is sent. */
@@ -133,26 +119,24 @@ static void ipc_server_send_status(qb_ipcs_connection_t *c, enum ipc_type type, 
 		[SHM_WAIT_CORRECTION] =
 			("waiting: corosync.conf was refused; 'qarbctl check' shows why"),
 	};
-	struct ipc_response *r = &ipc_server_buffers->response;
-	struct config *config = &ipc_server_buffers->config;
+	struct ipc_response r = { .type = type };
+	struct config config;
 
-	if (LATEST_GET(&ipc_server_shm->config, config) == 0) {
+	if (LATEST_GET(&ipc_server_shm->config, &config) == 0) {
 		ipc_server_send_text(c, type, RC_AGAIN,
 				     waits_for[atomic_load(&ipc_server_shm->waits_for)]);
 		return;
 	}
-	memset(r, 0, sizeof(*r));
-	r->type = type;
-	if (LATEST_GET(&ipc_server_shm->report, &r->status.arb) == 0) {
+	if (LATEST_GET(&ipc_server_shm->report, &r.status.arb) == 0) {
 		ipc_server_send_text(c, type, RC_AGAIN, "the deciding process does not answer");
 		return;
 	}
 	if (late)
-		(void)snprintf(r->text, sizeof(r->text),
+		(void)snprintf(r.text, sizeof(r.text),
 			       "the deciding process does not answer: this status is %llu ms old",
-			       (unsigned long long)(clock_now_ms() - r->status.arb.now_ms));
-	ipc_status_fill(ipc_server_shm, &r->status, config);
-	ipc_server_send(c, r);
+			       (unsigned long long)(clock_now_ms() - r.status.arb.now_ms));
+	ipc_status_fill(ipc_server_shm, &r.status, &config);
+	ipc_server_send(c, &r);
 }
 
 static void ipc_server_on_late(void *waiting)
@@ -241,7 +225,7 @@ static void ipc_server_request(qb_ipcs_connection_t *c, const struct ipc_request
 {
 	bool order = q->type == IPC_WEIGHT || q->type == IPC_WEIGHT_CLEAR || q->type == IPC_EVICT ||
 		     q->type == IPC_POISON;
-	char path[IPCWIRE_TEXT_SIZE];
+	struct ipc_response r = { .type = q->type };
 
 	if (order && !ipc_server_may_order(c)) {
 		ipc_server_send_text(c, q->type, RC_REFUSED,
@@ -258,19 +242,19 @@ static void ipc_server_request(qb_ipcs_connection_t *c, const struct ipc_request
 	case IPC_WEIGHT:
 	case IPC_WEIGHT_CLEAR:
 	case IPC_WEIGHT_LIST:
-		ipc_weight_answer(ipc_server_shm, q, clock_now_ms(), &ipc_server_buffers->response);
-		ipc_server_send(c, &ipc_server_buffers->response);
+		ipc_weight_answer(ipc_server_shm, q, clock_now_ms(), &r);
+		ipc_server_send(c, &r);
 		break;
 	case IPC_HEURISTICS:
-		ipc_status_checks(ipc_server_shm, clock_now_ms(), &ipc_server_buffers->config,
-				  &ipc_server_buffers->response);
-		ipc_server_send(c, &ipc_server_buffers->response);
+		ipc_status_checks(ipc_server_shm, clock_now_ms(), &r);
+		ipc_server_send(c, &r);
 		break;
 	case IPC_VERSION:
 		ipc_server_send_text(c, q->type, RC_OK, QARB_VERSION);
 		break;
 	case IPC_TRACE:
-		ipc_server_send_text(c, q->type, recorder_flush(path, sizeof(path)), path);
+		r.rc = recorder_flush(r.text, sizeof(r.text));
+		ipc_server_send(c, &r);
 		break;
 	case IPC_TYPE_END:
 		ipc_server_send_text(c, q->type, RC_REFUSED, "not available in this version");
@@ -351,9 +335,6 @@ static void ipc_server_try_listen(void *user)
 
 enum rc ipc_server_open(struct shm *m, qb_loop_t *loop)
 {
-	ipc_server_buffers = calloc(1, sizeof(*ipc_server_buffers));
-	if (ipc_server_buffers == NULL)
-		return RC_AGAIN;
 	ipc_server_shm = m;
 	ipc_server_loop = loop;
 	if (ipc_bridge_open(m, loop) != RC_OK)

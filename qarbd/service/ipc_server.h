@@ -36,9 +36,8 @@ bool ipc_acl_may_order(uid_t uid);
 
 /* Fill in everything except s->arb, which the caller has taken from the decider's report. */
 void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct config *config);
-/* Build the answer to IPC_HEURISTICS in r. config is scratch space. */
-void ipc_status_checks(const struct shm *m, uint64_t now_ms, struct config *config,
-		       struct ipc_response *r);
+/* Fill in the answer to IPC_HEURISTICS, which begins as zero. */
+void ipc_status_checks(const struct shm *m, uint64_t now_ms, struct ipc_response *r);
 
 /* ---- ipc_weight.c ---- */
 

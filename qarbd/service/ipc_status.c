@@ -53,7 +53,7 @@ static void fill_arbiter(const struct shm *m, struct ipc_disk *d, const struct a
 
 void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct config *config)
 {
-	static struct voter_report voter;
+	struct voter_report voter;
 	struct shm_trouble watchdog;
 
 	if (LATEST_GET(&m->watchdog, &watchdog) != 0)
@@ -87,22 +87,18 @@ static const struct check_config *find_check(const struct heuristics *h, const c
 	return NULL;
 }
 
-void ipc_status_checks(const struct shm *m, uint64_t now_ms, struct config *config,
-		       struct ipc_response *r)
+void ipc_status_checks(const struct shm *m, uint64_t now_ms, struct ipc_response *r)
 {
-	static struct check_states states;
+	struct check_states states;
+	struct config config;
 
-	memset(r, 0, sizeof(*r));
-	r->type = IPC_HEURISTICS;
-	r->rc = RC_OK;
 	r->checks.fitness.fit = r->checks.fitness.known = true;
 	/* Without a configuration there is no process for checks either. */
-	if (LATEST_GET(&m->config, config) == 0 || LATEST_GET(&m->checks, &states) == 0)
+	if (LATEST_GET(&m->config, &config) == 0 || LATEST_GET(&m->checks, &states) == 0)
 		return;
 	(void)LATEST_GET(&m->fitness, &r->checks.fitness);
 	for (uint32_t i = 0; i < states.count; i++) {
-		const struct check_config *c = find_check(&config->heuristics,
-							  states.check[i].name);
+		const struct check_config *c = find_check(&config.heuristics, states.check[i].name);
 		struct ipc_check *to = &r->checks.check[r->checks.count];
 
 		/* The check was removed a moment ago. */

@@ -45,8 +45,8 @@ static void ipc_weight_set(struct shm *m, struct weight_table *t, const struct i
  * contains a blank, so it cannot clash with an instance. */
 static void ipc_weight_list_found(const struct shm *m, struct ipc_weights *w)
 {
-	static struct bridge_record bridge; /* both are large */
-	static struct config config;
+	struct bridge_record bridge;
+	struct config config;
 
 	if (LATEST_GET(&m->config, &config) == 0 || !config.policy.workload_auto ||
 	    LATEST_GET(&m->bridge, &bridge) == 0)
