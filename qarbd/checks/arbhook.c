@@ -15,24 +15,19 @@ static const char *arbhook_word(const struct arbhook *h, uint32_t i)
 static void arbhook_start(struct arbhook *h, uint32_t i)
 {
 	struct check_config program = { .name = "on_arbiter", .timeout_ms = h->timeout_ms };
-	char event[24];
-	char arbiter[NAME_SIZE + 16];
-	char cluster[NAME_SIZE + 16];
-	char node[32];
-	char count[32];
-	char lost[32];
-	const char *const more[] = { event, arbiter, cluster, node, count, lost, NULL };
+	char env[6][NAME_SIZE + 16];
+	const char *const more[] = { env[0], env[1], env[2], env[3], env[4], env[5], NULL };
 	uint32_t n = 0;
 
 	for (uint32_t k = 0; k < h->config.policy.arbiter_count; k++)
 		n += h->state[k] == ARBHOOK_LOST ? 1 : 0;
 	(void)snprintf(program.program, sizeof(program.program), "%s", h->config.on_arbiter);
-	(void)snprintf(event, sizeof(event), "QARB_EVENT=%s", arbhook_word(h, i));
-	(void)snprintf(arbiter, sizeof(arbiter), "QARB_ARBITER=%s", h->config.arbiter[i].name);
-	(void)snprintf(cluster, sizeof(cluster), "QARB_CLUSTER=%s", h->config.cluster_name);
-	(void)snprintf(node, sizeof(node), "QARB_NODE_ID=%u", h->config.own_node_id);
-	(void)snprintf(count, sizeof(count), "QARB_ARBITERS=%u", h->config.policy.arbiter_count);
-	(void)snprintf(lost, sizeof(lost), "QARB_ARBITERS_LOST=%u", n);
+	(void)snprintf(env[0], sizeof(env[0]), "QARB_EVENT=%s", arbhook_word(h, i));
+	(void)snprintf(env[1], sizeof(env[0]), "QARB_ARBITER=%s", h->config.arbiter[i].name);
+	(void)snprintf(env[2], sizeof(env[0]), "QARB_CLUSTER=%s", h->config.cluster_name);
+	(void)snprintf(env[3], sizeof(env[0]), "QARB_NODE_ID=%u", h->config.own_node_id);
+	(void)snprintf(env[4], sizeof(env[0]), "QARB_ARBITERS=%u", h->config.policy.arbiter_count);
+	(void)snprintf(env[5], sizeof(env[0]), "QARB_ARBITERS_LOST=%u", n);
 	h->running_for = i;
 	/* Mark the event as reported even if the program fails, because it would only fail
 	 * again. */
