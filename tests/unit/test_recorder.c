@@ -17,19 +17,19 @@
 static struct shm *m;
 static uint64_t day_ms;
 
-int __real_open(const char *path, int flags, ...);
-int __wrap_open(const char *path, int flags, mode_t mode);
+FILE *__real_fopen(const char *path, const char *mode);
+FILE *__wrap_fopen(const char *path, const char *mode);
 uint64_t __wrap_clock_day_ms(void);
 
 /* The recorder writes to the test's directory. */
-int __wrap_open(const char *path, int flags, mode_t mode)
+FILE *__wrap_fopen(const char *path, const char *mode)
 {
 	char file[BLKDEV_PATH_SIZE];
 
 	if (strncmp(path, "/var/lib/qarb/trace-", 20) != 0)
-		return __real_open(path, flags, mode);
+		return __real_fopen(path, mode);
 	fixture_path("disk", file);
-	return __real_open(file, flags, mode);
+	return __real_fopen(file, mode);
 }
 
 uint64_t __wrap_clock_day_ms(void)
