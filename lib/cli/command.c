@@ -21,15 +21,18 @@ enum { COMMAND_END_SIZE = 600 };
 const char *command_program = "qarbctl";
 bool command_version_wanted;
 
-__attribute__((format(printf, 2, 0))) static void command_print(const char *before,
-								const char *format, va_list ap)
+int command_refuse(int exit_code, const char *format, ...)
 {
+	va_list ap;
 	char *text;
-	int length = vasprintf(&text, format, ap);
+	int length;
 
+	va_start(ap, format);
+	length = vasprintf(&text, format, ap);
+	va_end(ap);
 	if (length < 0) {
 		(void)fprintf(stderr, "%s: out of memory\n", command_program);
-		return;
+		return exit_code;
 	}
 	/* The cause follows the argument, so keep both ends of a message that is too long. */
 	if (length > 2 * COMMAND_END_SIZE + 3) {
@@ -38,27 +41,9 @@ __attribute__((format(printf, 2, 0))) static void command_print(const char *befo
 			COMMAND_END_SIZE + 1);
 	}
 	utf8_make_printable(text);
-	(void)fprintf(stderr, "%s: %s%s\n", command_program, before, text);
+	(void)fprintf(stderr, "%s: %s\n", command_program, text);
 	free(text);
-}
-
-int command_refuse(int exit_code, const char *format, ...)
-{
-	va_list ap;
-
-	va_start(ap, format);
-	command_print("", format, ap);
-	va_end(ap);
 	return exit_code;
-}
-
-void command_warn(const char *format, ...)
-{
-	va_list ap;
-
-	va_start(ap, format);
-	command_print("warning: ", format, ap);
-	va_end(ap);
 }
 
 /* Print a usage error about `word`, with a pointer to --help. returns: the exit code. */

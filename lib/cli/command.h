@@ -92,8 +92,8 @@ int command_choose(const struct command_choice *choices, const char *group, cons
 
 /* Print an error.  returns: exit_code. */
 int command_refuse(int exit_code, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* Print a warning. The command goes on. */
-void command_warn(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* Print a warning. The command goes on. The format must be a literal. */
+#define command_warn(...) ((void)command_refuse(COMMAND_DONE, "warning: " __VA_ARGS__))
 
 /* Look up the name of an enum value in a table. returns: "?" if it has none. */
 #define COMMAND_WORD(words, value)                                                                 \
