@@ -2,52 +2,37 @@
 #include "cli/emit.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "base/check.h"
 #include "cli/utf8.h"
 
-/* Characters that XML 1.0 does not allow become U+FFFD, like invalid UTF-8. */
-static void emit_xml_text(FILE *f, const char *text)
+/* XML 1.0 allows only three control characters, and neither U+FFFE nor U+FFFF. */
+static bool emit_xml_allows(const char *text)
 {
-	while (*text != 0) {
-		size_t length = utf8_length(text);
-		unsigned char c = (unsigned char)*text;
-
-		if (length == 0 || (c < 0x20 && c != '\t' && c != '\n' && c != '\r')) {
-			(void)fputs("&#xfffd;", f);
-			length = 1;
-		} else if (c < 0x20 || c == '&' || c == '<' || c == '>' || c == '"') {
-			(void)fprintf(f, "&#%u;", c);
-		} else if (length == 3 && c == 0xef && (unsigned char)text[1] == 0xbf &&
-			   (unsigned char)text[2] >= 0xbe) {
-			(void)fputs("&#xfffd;", f); /* U+FFFE, U+FFFF */
-		} else {
-			(void)fwrite(text, 1, length, f);
-		}
-		text += length;
-	}
+	if ((unsigned char)*text < 0x20)
+		return strchr("\t\n\r", *text) != NULL;
+	return strncmp(text, "\xef\xbf\xbe", 3) != 0 && strncmp(text, "\xef\xbf\xbf", 3) != 0;
 }
 
-static void emit_json_text(FILE *f, const char *text)
+static void emit_quoted(const struct emit *e, const char *text)
 {
-	(void)fputc('"', f);
+	(void)fputc('"', e->f);
 	while (*text != 0) {
 		size_t length = utf8_length(text);
 		unsigned char c = (unsigned char)*text;
 
-		if (length == 0) {
-			(void)fputs("\\ufffd", f);
-			length = 1;
-		} else if (c == '"' || c == '\\') {
-			(void)fprintf(f, "\\%c", c);
-		} else if (c < 0x20 || c == 0x7f) {
-			(void)fprintf(f, "\\u%04x", c);
-		} else {
-			(void)fwrite(text, 1, length, f);
-		}
-		text += length;
+		if (length == 0 || (e->xml && !emit_xml_allows(text)))
+			(void)fputs(e->xml ? "&#xfffd;" : "\\ufffd", e->f);
+		else if (c < 0x20 || strchr(e->xml ? "&<>\"" : "\x7f", c) != NULL)
+			(void)fprintf(e->f, e->xml ? "&#%u;" : "\\u%04x", c);
+		else if (!e->xml && (c == '"' || c == '\\'))
+			(void)fprintf(e->f, "\\%c", c);
+		else
+			(void)fwrite(text, 1, length, e->f);
+		text += length != 0 ? length : 1;
 	}
-	(void)fputc('"', f);
+	(void)fputc('"', e->f);
 }
 
 /* Write the comma, the indentation and the key that precede a JSON value. */
@@ -58,7 +43,7 @@ static void emit_json_key(struct emit *e, const char *key)
 	(void)fprintf(e->f, "%*s", 2 * (int)e->depth, "");
 	e->fresh = false;
 	if (key != NULL && e->depth != 0 && !e->list[e->depth - 1]) {
-		emit_json_text(e->f, key);
+		emit_quoted(e, key);
 		(void)fputs(": ", e->f);
 	}
 }
@@ -67,14 +52,12 @@ static void emit_value(struct emit *e, const char *key, const char *text, bool q
 {
 	if (e->xml) {
 		CHECK(e->fresh);
-		(void)fprintf(e->f, " %s=\"", key);
-		emit_xml_text(e->f, text);
-		(void)fputc('"', e->f);
-		return;
+		(void)fprintf(e->f, " %s=", key);
+	} else {
+		emit_json_key(e, key);
 	}
-	emit_json_key(e, key);
-	if (quoted)
-		emit_json_text(e->f, text);
+	if (quoted || e->xml)
+		emit_quoted(e, text);
 	else
 		(void)fputs(text, e->f);
 }
@@ -186,7 +169,7 @@ void emit_numbers(struct emit *e, const char *key, const uint32_t *number, uint3
 {
 	emit_list(e, key);
 	for (uint32_t i = 0; i < count; i++)
-		emit_number(e, NULL, number[i]);
+		emit_number(e, key, number[i]);
 	emit_close(e);
 }
 
