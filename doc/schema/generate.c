@@ -37,7 +37,6 @@ static struct level {
 	uint32_t count;
 	const char *required[KEYS_MAX];
 } levels[EMIT_DEPTH_MAX], *top = levels;
-static bool rng;
 /* Only the first item of a list is described. This is the nesting depth within a skipped item. */
 static uint32_t skipping;
 
@@ -105,24 +104,10 @@ void field_put(struct emit *e, const char *key, struct field_value value, const 
 	if (skipping != 0)
 		return;
 	require(key);
-	if (rng)
+	if (e->xml)
 		rng_attribute(key, value);
 	else
-		json_value(e, key, value, about);
-}
-
-void field_node_ids(struct emit *e, const char *key, const uint32_t *node_id, uint32_t count,
-		    const char *about)
-{
-	(void)node_id;
-	(void)count;
-	field_open(e, FIELD_LIST, key, about);
-	if (rng)
-		field_open(e, FIELD_OBJECT, "node", "");
-	FIELD(e, rng ? "node_id" : "items", field_u32(0), "A node ID.");
-	if (rng)
-		field_close(e);
-	field_close(e);
+		json_value(e, top->group == FIELD_LIST ? "items" : key, value, about);
 }
 
 void field_open(struct emit *e, enum field_group group, const char *key, const char *about)
@@ -135,7 +120,7 @@ void field_open(struct emit *e, enum field_group group, const char *key, const c
 	}
 	if (group != FIELD_OPTIONAL)
 		require(key);
-	if (rng) {
+	if (e->xml) {
 		RNG_LINE("%s<element name=\"%s\">%s", group == FIELD_OPTIONAL ? "<optional>" : "",
 			 key, group == FIELD_LIST ? "<zeroOrMore>" : "");
 	} else {
@@ -160,7 +145,7 @@ void field_close(struct emit *e)
 	}
 	CHECK(l->count != 0); /* fails if the sample has an empty list */
 	top -= top != levels;
-	if (rng) {
+	if (e->xml) {
 		RNG_LINE("%s</element>%s", l->group == FIELD_LIST ? "</zeroOrMore>" : "",
 			 l->group == FIELD_OPTIONAL ? "</optional>" : "");
 		return;
@@ -176,9 +161,9 @@ void field_begin(struct emit *e, enum command_form form, const char *command)
 {
 	const char *const commands[] = { command };
 
-	rng = form == FORM_XML;
+	emit_begin(e, form, stdout, NULL);
 	require("api_version");
-	if (rng) {
+	if (e->xml) {
 		(void)printf("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
 			     "<!-- SPDX-License-Identifier: GPL-2.0-or-later -->\n"
 			     "<!-- qarbctl-%s.schema.json describes these fields. -->\n"
@@ -188,7 +173,6 @@ void field_begin(struct emit *e, enum command_form form, const char *command)
 			     "    <attribute name=\"api_version\"><value>%d</value></attribute>\n",
 			     command, EMIT_API_VERSION);
 	} else {
-		emit_begin(e, FORM_JSON, stdout, NULL);
 		emit_object(e, NULL);
 		emit_text(e, "$schema", "http://json-schema.org/draft-07/schema#");
 		emit_text(e, "$comment", "SPDX-License-Identifier: GPL-2.0-or-later");
@@ -207,7 +191,7 @@ void field_end(struct emit *e)
 	while (top != levels)
 		field_close(e);
 	field_close(e);
-	if (rng)
+	if (e->xml)
 		(void)printf("  </start>\n</grammar>\n");
 	else
 		emit_end(e);
@@ -230,8 +214,10 @@ int main(int argc, char **argv)
 
 	a->arbiter_count = a->evict.count = a->evict.poison_count = 1;
 	a->disk[0].peer[0].node_id = 1;
-	a->disk[0].decision = (struct decision_status){ .at_ms = 1, .count = 1 };
-	a->disk[0].decision.view[0].set = 1;
+	a->view.members.count = a->disk[0].accepted.grant.members.count = 1;
+	a->disk[0].accepted.grant.set = a->disk[0].accepted.pending = 1;
+	a->disk[0].decision = (struct decision_status){ .at_ms = 1, .count = 1, .set = 1 };
+	a->disk[0].decision.before = a->disk[0].decision.view[0].set = 1;
 	if (strstr(file, "qarbctl-status.") != NULL)
 		status_emit(r, form);
 	else if (strstr(file, "qarbctl-why.") != NULL)
@@ -241,7 +227,8 @@ int main(int argc, char **argv)
 	else if (strstr(file, "qarbctl-timing.") != NULL)
 		timing_emit(&timing, form);
 	else if (strstr(file, "qarbctl-timeline.") != NULL)
-		timeline_emit(&timeline, &(struct timeline_window){ .end = 1 }, form);
+		timeline_emit(&timeline, &(struct timeline_window){ .end = 1, .lost.count = 1 },
+			      form);
 	else if (strstr(file, "qarb-witness-status.schema.json") != NULL)
 		status_print_json(&witness);
 	else

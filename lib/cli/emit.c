@@ -149,14 +149,6 @@ void emit_optional(struct emit *e, const char *key, uint64_t number, bool known)
 		emit_value(e, key, "null", false);
 }
 
-void emit_hex(struct emit *e, const char *key, uint64_t id)
-{
-	char text[24];
-
-	(void)snprintf(text, sizeof(text), "0x%" PRIx64, id);
-	emit_value(e, key, text, true);
-}
-
 void emit_digits(struct emit *e, const char *key, uint64_t id)
 {
 	char text[24];
@@ -171,13 +163,4 @@ void emit_numbers(struct emit *e, const char *key, const uint32_t *number, uint3
 	for (uint32_t i = 0; i < count; i++)
 		emit_number(e, key, number[i]);
 	emit_close(e);
-}
-
-void emit_node_id(struct emit *e, uint32_t node_id)
-{
-	if (e->xml)
-		emit_open(e, "node", false);
-	emit_number(e, "node_id", node_id);
-	if (e->xml)
-		emit_close(e);
 }

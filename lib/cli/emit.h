@@ -25,7 +25,7 @@ struct emit {
 };
 
 /* form is FORM_JSON or FORM_XML. With a command, this opens the top-level object and writes
- * api_version and the command. With NULL (JSON only), the caller opens the top level. */
+ * api_version and the command. With NULL, the caller opens the top level. */
 void emit_begin(struct emit *e, enum command_form form, FILE *f, const char *command);
 /* Close all open objects and lists. */
 void emit_end(struct emit *e);
@@ -42,12 +42,9 @@ void emit_bool(struct emit *e, const char *key, bool value);
 /* A number that may be unknown. */
 void emit_optional(struct emit *e, const char *key, uint64_t number, bool known);
 /* 64-bit IDs are written as text, because many JSON parsers store numbers as floating point.
- * emit_hex() writes "0x1f", and emit_digits() writes "000000000000001f". */
-void emit_hex(struct emit *e, const char *key, uint64_t id);
+ * This writes "000000000000001f". */
 void emit_digits(struct emit *e, const char *key, uint64_t id);
 /* A list of numbers (JSON only). */
 void emit_numbers(struct emit *e, const char *key, const uint32_t *number, uint32_t count);
-/* An item of a list of node ids. */
-void emit_node_id(struct emit *e, uint32_t node_id);
 
 #endif

@@ -1,26 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/field.h"
 
+#include <inttypes.h>
+
 void field_put(struct emit *e, const char *key, struct field_value value, const char *about)
 {
+	char id[24];
+
 	(void)about;
+	if (value.type == FIELD_TYPE_ID) {
+		(void)snprintf(id, sizeof(id), "0x%" PRIx64, value.number);
+		value.text = id;
+	}
 	if (value.text != NULL && !value.null)
 		emit_text(e, key, value.text);
-	else if (value.type == FIELD_TYPE_ID && !value.null)
-		emit_hex(e, key, value.number);
 	else if (value.type == FIELD_TYPE_BOOL && !value.null)
 		emit_bool(e, key, value.number != 0);
 	else
 		emit_optional(e, key, value.number, !value.null);
-}
-
-void field_node_ids(struct emit *e, const char *key, const uint32_t *node_id, uint32_t count,
-		    const char *about)
-{
-	field_open(e, FIELD_LIST, key, about);
-	for (uint32_t i = 0; i < count; i++)
-		emit_node_id(e, node_id[i]);
-	emit_close(e);
 }
 
 void field_open(struct emit *e, enum field_group group, const char *key, const char *about)

@@ -76,8 +76,6 @@ static inline struct field_value field_nullable(bool known, struct field_value v
 
 #define FIELD(e, key, x, about) field_put(e, key, FIELD_VALUE(x), about)
 void field_put(struct emit *e, const char *key, struct field_value value, const char *about);
-void field_node_ids(struct emit *e, const char *key, const uint32_t *node_id, uint32_t count,
-		    const char *about);
 
 /* FIELD_OPTIONAL is an object that may be missing. */
 enum field_group { FIELD_OBJECT, FIELD_OPTIONAL, FIELD_LIST };

@@ -34,16 +34,30 @@ static void emit_ring(struct emit *e, const struct ring_id *ring)
 	field_close(e);
 }
 
+/* An item is a plain number in JSON, and an element in XML. */
+void status_emit_nodes(struct emit *e, const char *key, const struct members *nodes,
+		       const char *about)
+{
+	field_open(e, FIELD_LIST, key, about);
+	for (uint32_t i = 0; i < nodes->count; i++) {
+		if (e->xml)
+			field_open(e, FIELD_OBJECT, "node", "");
+		FIELD(e, "node_id", nodes->node_id[i], "A node ID.");
+		if (e->xml)
+			field_close(e);
+	}
+	field_close(e);
+}
+
 /* A set of slots, as the list of their nodes. */
 static void emit_set(struct emit *e, const char *key, const uint32_t *node_of_slot, uint64_t set,
 		     const char *about)
 {
-	uint32_t node_id[NODES_MAX] = { 0 };
-	uint32_t count = 0;
+	struct members nodes = { 0 };
 
 	for (; set != 0; set &= set - 1)
-		node_id[count++] = node_of_slot[__builtin_ctzll(set)];
-	field_node_ids(e, key, node_id, count, about);
+		nodes.node_id[nodes.count++] = node_of_slot[__builtin_ctzll(set)];
+	status_emit_nodes(e, key, &nodes, about);
 }
 
 static void emit_grant(struct emit *e, const struct agreed_state *v)
@@ -55,7 +69,7 @@ static void emit_grant(struct emit *e, const struct agreed_state *v)
 	FIELD(e, "ballot_node_id", g->number.ballot.node_id, "Node ID of that leader.");
 	FIELD(e, "k", g->number.k, "Number of the proposal within that ballot.");
 	emit_ring(e, &g->ring);
-	field_node_ids(e, "members", g->members.node_id, g->members.count, "Members of the ring.");
+	status_emit_nodes(e, "members", &g->members, "Members of the ring.");
 	emit_set(e, "set", v->map.node_id, g->set, "Nodes that have the vote.");
 	emit_set(e, "pending", v->map.node_id, v->pending,
 		 "Nodes that may still have an old vote.");
@@ -199,7 +213,6 @@ static void emit_health(struct emit *e, const struct health *h)
 void status_emit(const struct ipc_response *response, enum command_form form)
 {
 	const struct ipc_status *s = &response->status;
-	const struct members *members = &s->arb.view.members;
 	struct emit e[1];
 
 	field_begin(e, form, "status");
@@ -208,7 +221,7 @@ void status_emit(const struct ipc_response *response, enum command_form form)
 	EMIT_FIELDS(SERVICE_FIELDS, *s);
 	emit_health(e, health_judge(response));
 	emit_ring(e, &s->arb.view.ring);
-	field_node_ids(e, "members", members->node_id, members->count, "Members of the ring.");
+	status_emit_nodes(e, "members", &s->arb.view.members, "Members of the ring.");
 	field_open(e, FIELD_LIST, "arbiters", "All arbiters, sorted by name.");
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++)
 		emit_arbiter(e, s, i);

@@ -33,6 +33,8 @@ const char *status_node_name(const struct ipc_status *s, uint32_t node_id);
 void status_emit(const struct ipc_response *r, enum command_form form);
 void heuristics_emit(const struct ipc_checks *all, enum command_form form);
 void status_emit_fitness(struct emit *e, const struct fitness *fitness);
+void status_emit_nodes(struct emit *e, const char *key, const struct members *nodes,
+		       const char *about);
 void status_emit_times(struct emit *e, const struct policy *p);
 /* The only metric that is printed if the daemon does not run. */
 void status_prometheus_up(bool up);

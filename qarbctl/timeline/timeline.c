@@ -217,8 +217,8 @@ void timeline_emit(const struct timeline *t, const struct timeline_window *w,
 	      "When corosync got the vote for that ring, if it did.");
 	FIELD(&e, "fenced_ms", time_after(w->fenced_ms, w->zero_ms),
 	      "When a lost node was fenced, if one was.");
-	field_node_ids(&e, "lost", w->lost.node_id, w->lost.count,
-		       "The lost nodes. Empty with --since, or if no loss is recorded.");
+	status_emit_nodes(&e, "lost", &w->lost,
+			  "The lost nodes. Empty with --since, or if no loss is recorded.");
 	field_open(&e, FIELD_LIST, "events", "All events, oldest first.");
 	for (size_t i = w->first; i < w->end; i++) {
 		const struct timeline_entry *n = &t->entry[i];

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fixture_tool.h"
 #include "base/util.h"
-#include "cli/emit.h"
+#include "qarbctl/status/statustext.h"
 
 static const char *shown;
 
@@ -13,16 +13,13 @@ static int show(int argc, char **argv)
 	emit_begin(&e, argv[1][0] == 'x' ? FORM_XML : FORM_JSON, stdout, "test");
 	emit_text(&e, "text", shown);
 	emit_number(&e, "most", UINT64_MAX);
-	emit_hex(&e, "id", 0xfedcba9876543210u);
+	FIELD(&e, "id", field_id(0xfedcba9876543210u), "");
 	emit_bool(&e, "yes", true);
 	emit_optional(&e, "unknown", 5, false);
 	emit_optional(&e, "known", 5, true);
 	emit_list(&e, "none");
 	emit_close(&e);
-	emit_list(&e, "nodes");
-	emit_node_id(&e, 1);
-	emit_node_id(&e, 2);
-	emit_close(&e);
+	status_emit_nodes(&e, "nodes", &(struct members){ 2, { 1, 2 } }, "");
 	emit_object(&e, "inside");
 	emit_number(&e, "n", 1);
 	emit_list(&e, "items");
