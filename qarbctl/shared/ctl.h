@@ -50,27 +50,8 @@ const struct ipc_response *ctl_answer(const struct ipc_request *q);
 uint32_t evict_find(const char *word);
 
 /* The commands. in: argv[0], the command's name. returns: the exit code. */
-int status_main(int argc, char **argv);
-int health_main(int argc, char **argv);
-int why_main(int argc, char **argv);
-int timing_main(int argc, char **argv);
-int check_main(int argc, char **argv);
-int convert_main(int argc, char **argv);
-int heuristics_main(int argc, char **argv);
-int explain_main(int argc, char **argv);
-int replay_main(int argc, char **argv);
-int weight_main(int argc, char **argv);
-int evict_main(int argc, char **argv);
-int poison_main(int argc, char **argv);
-int trace_main(int argc, char **argv);
-int report_main(int argc, char **argv);
-int monitor_main(int argc, char **argv);
-int timeline_main(int argc, char **argv);
-int drill_main(int argc, char **argv);
-int disk_main(int argc, char **argv);
-int arbiter_main(int argc, char **argv);
-int alone_main(int argc, char **argv);
-int setup_main(int argc, char **argv);
+#define COMMAND(name, help) int name##_main(int argc, char **argv);
+#include "qarbctl/commands.def"
 int step_main(int argc, char **argv); /* internal: one action of a change */
 
 #endif
