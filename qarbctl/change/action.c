@@ -73,16 +73,13 @@ bool change_run(const char *const argv[], bool report)
 const char *const *change_ssh(const char *name, const char *host, const char *const words[])
 {
 	static const char *argv[20] = { CHANGE_SSH, "-oBatchMode=yes", "-oServerAliveInterval=3" };
-	static char alias[2 * NAME_SIZE], keys[3 * NAME_SIZE];
+	/* Proxmox VE keeps the host keys in its cluster filesystem. */
+	const char *keys = status_text("/etc/pve/nodes/%s/ssh_known_hosts", name);
 	size_t n = 6;
 
-	/* Proxmox VE keeps the host keys in its cluster filesystem. */
-	(void)snprintf(alias, sizeof(alias), "-oHostKeyAlias=%s", name);
-	(void)snprintf(keys, sizeof(keys), "-oUserKnownHostsFile=/etc/pve/nodes/%s/ssh_known_hosts",
-		       name);
-	if (access(strchr(keys, '/'), F_OK) == 0) {
-		argv[n++] = alias;
-		argv[n++] = keys;
+	if (access(keys, F_OK) == 0) {
+		argv[n++] = status_text("-oHostKeyAlias=%s", name);
+		argv[n++] = status_text("-oUserKnownHostsFile=%s", keys);
 	}
 	argv[n++] = "--";
 	argv[n++] = host;

@@ -10,7 +10,6 @@
 #include "model/config_key.h"
 #include "model/timing.h"
 #include "qarbctl/change/node.h"
-#include "qarbctl/status/statustext.h"
 #include "sys/clock.h"
 
 static const char alone_help[] =
@@ -168,7 +167,7 @@ int alone_main(int argc, char **argv)
 		{ 0 },
 	};
 	const struct command_line line = { "alone", alone_help, options, 0, 0, NULL };
-	char votes_key[CONFIG_KEY_SIZE];
+	const char *votes_key;
 	const struct ipc_status *s;
 
 	ctl_parse(&line, &argc, &argv);
@@ -177,7 +176,7 @@ int alone_main(int argc, char **argv)
 	s = &ctl_answer(&(struct ipc_request){ .type = IPC_STATUS })->status;
 	conf_load(&before, NULL);
 	conf_begin(&usual, before.text);
-	conf_node_key(&usual, s->arb.node_id, "quorum_votes", votes_key);
+	votes_key = conf_node_key(&usual, s->arb.node_id, "quorum_votes");
 	if (saved)
 		alone_recall(votes_key);
 	ctl_validate(&usual.items, &config);

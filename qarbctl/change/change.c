@@ -75,8 +75,10 @@ void change_begin(struct conf *f)
 /* returns: the exit code of one action on one node. */
 static int call(uint32_t n, const char *action)
 {
-	char id[16], bits[16];
-	const char *const argv[] = { "qarbctl", "step", action, id, bits, NULL };
+	const char *id = status_text("%u", after.config.nodes.node_id[n]);
+	const char *const argv[] = {
+		"qarbctl", "step", action, id, status_text("%u", flags), NULL
+	};
 	bool here = n == self;
 	/* Only the wait for the vote is cut short by a signal. */
 	bool patient = strcmp(action, "await-vote") != 0 || (flags & (FLAG_BACK | FLAG_ONE_WAY));
@@ -87,8 +89,6 @@ static int call(uint32_t n, const char *action)
 					 .interrupt = &change_signal,
 					 .grace_ms = patient ? CHANGE_WAIT_MS : 0 };
 
-	(void)snprintf(id, sizeof(id), "%u", after.config.nodes.node_id[n]);
-	(void)snprintf(bits, sizeof(bits), "%u", flags);
 	(void)lseek(input_fd, 0, SEEK_SET);
 	free(said);
 	return child_run(here ? argv + 1 : change_ssh(after.config.node_name[n], host[n], argv), &o,
@@ -283,7 +283,7 @@ static void find_key(const struct config *c, uint32_t i, char line[KEYFILE_LINE_
 {
 	/* ssh stays in the foreground, so that it can ask for a password. */
 	const struct child_options o = { .drop_stderr = true, .timeout_ms = CHANGE_WAIT_MS };
-	char why[KEYFILE_WHY_SIZE], path[CREDENTIALS_PATH_SIZE], *text;
+	char why[KEYFILE_WHY_SIZE], *path, *text;
 	struct credentials own;
 	struct witness_address a;
 	int code;
@@ -299,7 +299,7 @@ static void find_key(const struct config *c, uint32_t i, char line[KEYFILE_LINE_
 	if (strncmp(blknet_why(), "no keys", 7) != 0)
 		command_warn("%s: %s", c->arbiter[i].device, blknet_why());
 	(void)printf("Fetching the key from root@%s\n", a.host[0]);
-	(void)snprintf(path, sizeof(path), "/var/lib/qarb-witness/tls/cluster-%s.psk", a.export);
+	path = status_text("/var/lib/qarb-witness/tls/cluster-%s.psk", a.export);
 	code = child_run((const char *const[]){ CHANGE_SSH, "--", a.host[0], "cat", path, NULL },
 			 &o, &text);
 	if (code == SSH_FAILED || code < 0)

@@ -101,16 +101,12 @@ static void conf_insert(struct conf *f, const struct conf_place *p, const char *
 {
 	const char *eol = strstr(f->text, "\r\n") != NULL ? "\r\n" : "\n", *word = key + p->known;
 	const char *lead = p->at != f->text && p->at[-1] != '\n' ? eol : "";
-	char indent[CONFIG_LINE_SIZE], lines[3 * CONFIG_LINE_SIZE];
-	int length = (int)strcspn(word, ".");
+	const char *indent = status_text("%.*s%.*s", (int)strspn(p->line, " \t"), p->line,
+					 p->deeper ? (int)strspn(p->step, " \t") : 0, p->step);
+	const char *rest = strchr(word, '.') == NULL ? ": " : status_text(" {%s%s}", eol, indent);
+	const char *lines = status_text("%s%s%.*s%s%s", lead, indent, (int)strcspn(word, "."), word,
+					rest, eol);
 
-	(void)snprintf(indent, sizeof(indent), "%.*s%.*s", (int)strspn(p->line, " \t"), p->line,
-		       p->deeper ? (int)strspn(p->step, " \t") : 0, p->step);
-	if (word[length] == 0)
-		(void)snprintf(lines, sizeof(lines), "%s%s%s: %s", lead, indent, word, eol);
-	else
-		(void)snprintf(lines, sizeof(lines), "%s%s%.*s {%s%s}%s", lead, indent, length,
-			       word, eol, indent, eol);
 	conf_join(f, (size_t)(p->at - f->text), lines, p->at);
 }
 
@@ -131,8 +127,5 @@ void conf_set(struct conf *f, const char *key, const char *value)
 
 void conf_set_number(struct conf *f, const char *key, uint32_t value)
 {
-	char text[16];
-
-	(void)snprintf(text, sizeof(text), "%u", value);
-	conf_set(f, key, text);
+	conf_set(f, key, status_text("%u", value));
 }

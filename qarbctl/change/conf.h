@@ -34,9 +34,8 @@ void conf_remove(struct conf *f, const char *path);
 void conf_use_qarb(struct conf *f, bool pacemaker);
 /* Set timeout, sync_timeout and dead_ms. */
 void conf_set_times(struct conf *f, const struct policy *p);
-/* out: key, the path of `word` in the section of this node. */
-void conf_node_key(const struct conf *f, uint32_t node_id, const char *word,
-		   char key[CONFIG_KEY_SIZE]);
+/* returns: the path of `word` in the section of this node, as status_text(). */
+const char *conf_node_key(const struct conf *f, uint32_t node_id, const char *word);
 
 /* Set the arbiters. Those that the file already has keep their names and settings.
  * in: arbiters, each a label, a path, witness:HOST, or the name of an arbiter in the file. */

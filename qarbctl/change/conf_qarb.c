@@ -82,19 +82,13 @@ void conf_use_qarb(struct conf *f, bool pacemaker)
 	}
 }
 
-void conf_node_key(const struct conf *f, uint32_t node_id, const char *word,
-		   char key[CONFIG_KEY_SIZE])
+const char *conf_node_key(const struct conf *f, uint32_t node_id, const char *word)
 {
-	char id[16];
+	const char *id = status_text("%u", node_id);
 
-	(void)snprintf(id, sizeof(id), "%u", node_id);
-	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		(void)snprintf(key, CONFIG_KEY_SIZE, "nodelist.node.%u.nodeid", i);
-		if (conf_has(f, key, id)) {
-			(void)snprintf(key, CONFIG_KEY_SIZE, "nodelist.node.%u.%s", i, word);
-			return;
-		}
-	}
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		if (conf_has(f, status_text("nodelist.node.%u.nodeid", i), id))
+			return status_text("nodelist.node.%u.%s", i, word);
 	COMMAND_FAIL(COMMAND_FAILED, "corosync.conf has no node with nodeid %s", id);
 }
 
@@ -120,16 +114,12 @@ uint32_t conf_find_arbiter(const struct config *c, const char *word)
 
 static void conf_remove_arbiter(struct conf *f, const char *name)
 {
-	char key[CONFIG_KEY_SIZE];
-
 	if (strcmp(name, "witness") == 0)
 		conf_remove(f, QARB "witness_key");
 	if (strcmp(name, "witness") == 0 || strcmp(name, "disk") == 0)
-		conf_remove(f, name[0] == 'w' ? QARB "witness" : QARB "disk");
-	for (const char *mark = "_."; *mark != 0; mark++) {
-		(void)snprintf(key, sizeof(key), QARB "arbiter%c%s", *mark, name);
-		conf_remove(f, key);
-	}
+		conf_remove(f, status_text(QARB "%s", name));
+	conf_remove(f, status_text(QARB "arbiter_%s", name));
+	conf_remove(f, status_text(QARB "arbiter.%s", name));
 }
 
 /* Name the arbiter after its host or label. crm accepts only letters, digits and underscores. */

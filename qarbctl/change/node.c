@@ -7,7 +7,6 @@
 #include "qarbctl/change/node.h"
 
 #include <fcntl.h>
-#include <limits.h>
 #include <stdio_ext.h>
 #include <stdlib.h>
 #include <string.h>
@@ -20,11 +19,12 @@
 #include "disk/witness.h"
 #include "model/timing.h"
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/status/statustext.h"
 #include "sys/clock.h"
 
 #define PVE_CONFIG "/etc/pve/corosync.conf"
 #define PCS_HOSTS "/var/lib/pcsd/known-hosts" /* exists if pcs manages the cluster */
+/* A copy of the key that an arbiter had, which is empty if it had none. */
+#define SAVED_KEY NODE_SAVED "/key%u"
 #define QDEVICE "corosync-qdevice"
 #define STANDIN "/etc/systemd/system/" QDEVICE ".service"
 
@@ -87,10 +87,7 @@ bool node_same(const char *a, const char *b)
 
 const char *node_address(const struct conf *f, uint32_t id)
 {
-	char key[CONFIG_KEY_SIZE];
-
-	conf_node_key(f, id, "ring0_addr", key);
-	return config_find(&f->items, key);
+	return config_find(&f->items, conf_node_key(f, id, "ring0_addr"));
 }
 
 bool node_has_arbiter(const struct config *c, const struct arbiter_config *a)
@@ -129,17 +126,14 @@ static bool needs_key(uint32_t i)
 	return keys[i][0] != 0 && !node_reaches(&after.config, i);
 }
 
-/* out: path, of the key; mark, of a copy of the key that was there, which is empty if none was. */
-static void name_key(uint32_t i, char path[PATH_MAX], char mark[PATH_MAX])
+static const char *key_path(uint32_t i)
 {
 	const struct arbiter_config *a = &after.config.arbiter[i];
 	struct witness_address address;
 
 	if (a->key[0] == 0 && witnessaddr_parse(a->device, &address) == NULL)
-		(void)snprintf(path, PATH_MAX, CREDENTIALS_DIR "/%s.psk", address.host[0]);
-	else
-		(void)snprintf(path, PATH_MAX, "%s", a->key);
-	(void)snprintf(mark, PATH_MAX, NODE_SAVED "/key%u", i);
+		return status_text(CREDENTIALS_DIR "/%s.psk", address.host[0]);
+	return a->key;
 }
 
 static bool has_standin(void)
@@ -192,14 +186,14 @@ static bool act_forget(void)
 
 static bool act_save(void)
 {
-	char path[PATH_MAX], mark[PATH_MAX];
 	bool good = ((flags & FLAG_RESUMED) != 0 || act_forget()) &&
 		    CHANGE_RUN("mkdir", "-p", "-m", "700", NODE_SAVED) &&
 		    change_write(NODE_SAVED "/new.conf", after.text, 0600) &&
 		    change_write(NODE_SAVED "/old.conf", before.text, 0600);
 
 	for (uint32_t i = 0; good && i < after.config.policy.arbiter_count; i++) {
-		name_key(i, path, mark);
+		const char *path = key_path(i), *mark = status_text(SAVED_KEY, i);
+
 		if (needs_key(i))
 			good = CHANGE_RUN("mkdir", "-p", "-m", "700", CREDENTIALS_DIR) &&
 			       (access(mark, F_OK) == 0 || CHANGE_ASK("cp", path, mark) ||
@@ -211,12 +205,10 @@ static bool act_save(void)
 
 static bool act_restore_keys(void)
 {
-	char path[PATH_MAX], mark[PATH_MAX];
-	const char *old;
-
 	for (uint32_t i = 0; i < after.config.policy.arbiter_count; i++) {
-		name_key(i, path, mark);
-		old = node_load(mark);
+		const char *path = key_path(i), *mark = status_text(SAVED_KEY, i);
+		const char *old = node_load(mark);
+
 		if (old != NULL &&
 		    !(old[0] != 0 ? CHANGE_RUN("cp", mark, path) : CHANGE_RUN("rm", "-f", path)))
 			return false;

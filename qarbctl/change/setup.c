@@ -20,12 +20,12 @@ static void name_nodes(struct conf *f)
 	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
 		uint32_t id = (uint32_t)strtoul(strsep(&line, " "), NULL, 10);
 		const char *name = strsep(&line, " ");
-		char key[CONFIG_KEY_SIZE];
+		const char *key;
 
 		/* Pacemaker also lists nodes that were removed from corosync.conf. */
 		if (line == NULL || strcmp(line, "member") != 0 || !name_is_valid(name))
 			continue;
-		conf_node_key(f, id, "name", key);
+		key = conf_node_key(f, id, "name");
 		if (config_find(&f->items, key) == NULL)
 			conf_set(f, key, name);
 	}

@@ -6,7 +6,6 @@
 #include "model/config_key.h"
 #include "qarbctl/change/conf.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/status/statustext.h"
 
 enum { CONVERT_NOTE_SIZE = 1024 };
 

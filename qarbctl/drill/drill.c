@@ -6,14 +6,11 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
-#include "base/util.h"
 #include "model/timing.h"
 #include "sys/clock.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/drill/fault.h"
 #include "qarbctl/explain/explain.h"
-#include "qarbctl/status/health.h"
-#include "qarbctl/status/statustext.h"
 
 static const char drill_help[] =
 	"Usage: qarbctl drill split|arbiter|hang [OPTION]... [NODE]\n"
@@ -192,13 +189,13 @@ static bool is_seen(const struct drill *d, enum sign sign, const struct ipc_stat
  */
 static FILE *start_fault(const struct drill *d, const char *name, const char *host)
 {
-	char line[sizeof(FAULT_BEGUN)] = "", cause[32];
+	char line[sizeof(FAULT_BEGUN)] = "";
+	const char *cause = status_text("--cause=%u", d->seconds);
 	const char *const words[] = { "qarbctl", "drill", "--yes", cause, fault_words[d->fault],
 				      NULL };
 	int ends[2];
 	FILE *from;
 
-	(void)snprintf(cause, sizeof(cause), "--cause=%u", d->seconds);
 	(void)fflush(stdout);
 	if (pipe2(ends, O_CLOEXEC) != 0 || (from = fdopen(ends[0], "r")) == NULL)
 		return NULL;

@@ -21,25 +21,22 @@
 static bool block_corosync(uint32_t seconds)
 {
 	static struct config_items items;
-	char ports[512] = "5405, 5406, 5407, 5408, 5409, 5410, 5411, 5412";
-	char rules[1024];
+	const char *ports = "5405, 5406, 5407, 5408, 5409, 5410, 5411, 5412";
+	const char *rules;
 
 	ctl_read(NULL, &items);
-	for (uint32_t i = 0; i < items.count; i++) {
-		size_t at = strlen(ports);
-
+	for (uint32_t i = 0; i < items.count; i++)
 		if (strstr(items.item[i].key, ".mcastport") != NULL)
-			(void)snprintf(ports + at, sizeof(ports) - at, ", %lu",
-				       strtoul(items.item[i].value, NULL, 10));
-	}
-	(void)snprintf(rules, sizeof(rules),
-		       "add " TABLE "; delete " TABLE "; " TABLE " {"
-		       " set ports { type inet_service; timeout %us; elements = { %s }; };"
-		       " chain cut { meta l4proto { udp, sctp } th dport @ports drop; };"
-		       " chain in { type filter hook input priority raw; iif != lo jump cut; };"
-		       " chain out { type filter hook output priority raw; oif != lo jump cut; };"
-		       " }",
-		       seconds, ports);
+			ports = status_text("%s, %lu", ports,
+					    strtoul(items.item[i].value, NULL, 10));
+	rules = status_text(
+		"add " TABLE "; delete " TABLE "; " TABLE " {"
+		" set ports { type inet_service; timeout %us; elements = { %s }; };"
+		" chain cut { meta l4proto { udp, sctp } th dport @ports drop; };"
+		" chain in { type filter hook input priority raw; iif != lo jump cut; };"
+		" chain out { type filter hook output priority raw; oif != lo jump cut; };"
+		" }",
+		seconds, ports);
 	return CHANGE_RUN("nft", rules);
 }
 
@@ -64,15 +61,13 @@ static long parent_of(const char *stat, const char *prefix)
 static bool pause_processes(const char *prefix)
 {
 	uint32_t paused = 0;
-	char path[32];
 	int32_t service;
 	long supervisor;
 	glob_t all;
 
 	errno = ESRCH;
 	if (peer_find("qarb", &service) == RC_OK && glob("/proc/[0-9]*/stat", 0, NULL, &all) == 0) {
-		(void)snprintf(path, sizeof(path), "/proc/%d/stat", service);
-		supervisor = parent_of(path, "qarbd");
+		supervisor = parent_of(status_text("/proc/%d/stat", service), "qarbd");
 		for (size_t i = 0; i < all.gl_pathc && supervisor != 0; i++) {
 			pid_t pid = (pid_t)strtol(all.gl_pathv[i] + strlen("/proc/"), NULL, 10);
 

@@ -114,12 +114,11 @@ static bool replay_restart(struct replay *r)
  * state, so the checksum must be right. */
 static bool replay_snapshot(struct replay *r, const char *line, size_t length)
 {
-	char head[128];
+	const char *head = status_text("snapshot version=%s size=%zu ", QARB_VERSION,
+				       sizeof(r->arb));
 	uint32_t sum;
 	const char *data = strstr(line, " data=");
 
-	(void)snprintf(head, sizeof(head), "snapshot version=%s size=%zu ", QARB_VERSION,
-		       sizeof(r->arb));
 	if (!replay_batch_done(r))
 		return false;
 	if (data == NULL || strncmp(line, head, strlen(head)) != 0)

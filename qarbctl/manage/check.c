@@ -146,12 +146,11 @@ static enum check_place check_ask_corosync(const char *path)
 	const struct child_options o = { .drop_stdout = true,
 					 .output_max = COROSYNC_CHECK_OUTPUT_SIZE,
 					 .timeout_ms = COROSYNC_CHECK_WAIT_MS };
-	char why[400];
 	char *text = NULL;
 	/* corosync reads its key and opens its log, which only root may do. */
 	int code = geteuid() == 0 ? child_run(argv, &o, &text) : CHILD_NOT_RUN;
+	const char *why = status_text("%s", check_complaint(text));
 
-	(void)snprintf(why, sizeof(why), "%s", check_complaint(text));
 	free(text);
 	if (code == 0)
 		return CHECK_HERE;

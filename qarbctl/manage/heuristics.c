@@ -7,7 +7,6 @@
 
 #include "sys/checkrun.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/status/statustext.h"
 
 static const char heuristics_help[] =
 	"Usage: qarbctl heuristics [--run] [--config=FILE] [--output-as=text|xml|json]\n"

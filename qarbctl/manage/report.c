@@ -14,7 +14,6 @@
 
 #include "model/config_key.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/status/statustext.h"
 #include "sys/child.h"
 #include "sys/smallfile.h"
 

@@ -5,7 +5,6 @@
 
 #include "base/number.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/status/statustext.h"
 
 static const char weight_help[] =
 	"Usage: qarbctl weight set INSTANCE NUMBER [--lease=MS]\n"

@@ -8,9 +8,8 @@
 
 #include <time.h>
 
-#include "cli/command.h"
 #include "config/config.h"
-#include "wire/ipcwire.h"
+#include "qarbctl/status/statustext.h"
 
 #define CTL_CONFIG "/etc/corosync/corosync.conf"
 

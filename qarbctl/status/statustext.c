@@ -6,7 +6,7 @@
 
 #include "model/timing.h"
 
-const char *status_text(const char *format, ...)
+char *status_text(const char *format, ...)
 {
 	static char texts[128][STATUS_TEXT_SIZE];
 	static size_t count;

@@ -6,10 +6,10 @@
 #include "cli/field.h"
 #include "wire/ipcwire.h"
 
-enum { STATUS_TEXT_SIZE = 640 };
+enum { STATUS_TEXT_SIZE = 1024 };
 
 /* Format a text. It is valid until 128 more were made. */
-const char *status_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
+char *status_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* returns: a time for people, such as "3 min", as status_text(). */
 const char *status_time(uint64_t ms);
 /* Parse a command line whose only option is --output-as. */

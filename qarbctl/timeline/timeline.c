@@ -10,7 +10,6 @@
 #include <unistd.h>
 
 #include "config/confile.h"
-#include "qarbctl/status/statustext.h"
 
 static const char timeline_help[] =
 	"Usage: qarbctl timeline [--since=TIME] [--config=FILE] [--output-as=text|xml|json]\n"

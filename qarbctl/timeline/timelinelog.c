@@ -6,7 +6,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "qarbctl/status/statustext.h"
 #include "qarbctl/timeline/timeline.h"
 #include "sys/child.h"
 

@@ -160,8 +160,6 @@ static int edit_main(int argc, char **argv)
 
 static void a_cluster_of_two_nodes_gets_the_device(void **state)
 {
-	char key[CONFIG_KEY_SIZE];
-
 	(void)state;
 	conf_begin(&f, NODES "quorum {\n  # ours\n  provider: corosync_votequorum\n  two_node: 1\n"
 			     "  expected_votes: 2\n}\n");
@@ -172,8 +170,7 @@ static void a_cluster_of_two_nodes_gets_the_device(void **state)
 		"    model: qarb\n    timeout: 1125\n    sync_timeout: 2250\n    qarb {\n"
 		"      dead_ms: 2250\n      workload: auto\n      cold_start: last\n"
 		"      witness: w1\n    }\n  }\n}\n");
-	conf_node_key(&f, 3, "name", key);
-	assert_string_equal(key, "nodelist.node.1.name");
+	assert_string_equal(conf_node_key(&f, 3, "name"), "nodelist.node.1.name");
 	assert_int_equal(f.notes.count, 4);
 }
 
