@@ -17,16 +17,6 @@ struct conf_place {
 	const char *step; /* a line that is indented once */
 };
 
-/* in: size, of the new f->text, which has room for a NUL; what, for the message. */
-static void conf_parse(struct conf *f, size_t size, const char *what)
-{
-	char error[CONFIG_LINE_SIZE];
-
-	f->text[size] = 0;
-	if (confile_parse(f->text, size, &f->items, error, sizeof(error)) != RC_OK)
-		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", what, error);
-}
-
 /* Make a new text of three parts. in: length, of the first one. */
 static void conf_join(struct conf *f, size_t length, const char *middle, const char *end)
 {
@@ -35,18 +25,12 @@ static void conf_join(struct conf *f, size_t length, const char *middle, const c
 	if (asprintf(&f->text, "%.*s%s%s", (int)length, length != 0 ? old : "", middle, end) < 0)
 		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
 	free(old);
-	conf_parse(f, strlen(f->text), "the new corosync.conf");
+	ctl_scan("the new corosync.conf", f->text, strlen(f->text), &f->items);
 }
 
 void conf_load(struct conf *f, const char *path)
 {
-	char error[CONFIG_LINE_SIZE];
-	size_t size = 0;
-
-	path = path != NULL ? path : CTL_CONFIG;
-	free(f->text);
-	ctl_require_file(confile_load(path, &f->text, &size, error, sizeof(error)), error);
-	conf_parse(f, size, path);
+	conf_join(f, 0, ctl_read(path, &f->items), "");
 }
 
 void conf_begin(struct conf *f, const char *text)
@@ -66,7 +50,7 @@ void conf_remove(struct conf *f, const char *path)
 		memmove(f->text + size, in.line, in.length);
 		size += in.length;
 	}
-	conf_parse(f, size, "the new corosync.conf");
+	conf_join(f, size, "", "");
 }
 
 /* Of two lines with the key, corosync takes the last. A new key follows the last key of its

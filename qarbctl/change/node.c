@@ -10,7 +10,6 @@
 #include <stdio_ext.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -110,16 +109,6 @@ bool node_reaches(const struct config *c, uint32_t arbiter)
 	return true;
 }
 
-/* out: path, of a file with this text that lasts as long as this process. */
-static void hold_in_memory(const char *text, char *path, size_t size)
-{
-	int fd = memfd_create("qarb", MFD_CLOEXEC);
-
-	if (dprintf(fd, "%s", text) < 0)
-		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
-	(void)snprintf(path, size, "/proc/%d/fd/%d", getpid(), fd);
-}
-
 /* A key that works is never replaced. */
 static bool needs_key(uint32_t i)
 {
@@ -156,7 +145,7 @@ static bool act_check(void)
 {
 	const char *present = node_load(CTL_CONFIG);
 	struct config *c = &after.config;
-	char path[BLKDEV_PATH_SIZE];
+	char *path;
 
 	if (!node_same(present, before.text) && !node_same(present, after.text))
 		COMMAND_FAIL(COMMAND_UNSAFE,
@@ -172,10 +161,11 @@ static bool act_check(void)
 			   node_has_arbiter(&before.config, &c->arbiter[i]);
 
 		if (needs_key(i))
-			hold_in_memory(keys[i], c->arbiter[i].key, sizeof(c->arbiter[i].key));
+			(void)snprintf(c->arbiter[i].key, sizeof(c->arbiter[i].key), "%s",
+				       ctl_memory_file(keys[i]));
 		disk_prepare(c, i, own ? DISK_CHECK_OWN : DISK_CHECK_NEW);
 	}
-	hold_in_memory(after.text, path, sizeof(path));
+	path = ctl_memory_file(after.text);
 	return check_main(3, (char *[]){ (char[]){ "check" }, (char[]){ "-c" }, path, NULL }) == 0;
 }
 

@@ -4,10 +4,8 @@
 
 #include <ctype.h>
 #include <stdarg.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "config/confile.h"
 #include "qarbctl/timing/timing.h"
 
 enum { CONVERT_COLUMNS = 78, CONVERT_WORD_MAX = 240 };
@@ -101,17 +99,12 @@ int convert_main(int argc, char **argv)
 {
 	const struct command_line line = { "convert", convert_help, NULL, 1, 1, "one file" };
 	static struct conf file;
-	static char *text; /* stays reachable, because a refusal exits */
 	struct convert c = { .file = &file };
-	char error[CONFIG_LINE_SIZE];
+	const char *text;
 	size_t size = 0, mark;
 
 	ctl_parse(&line, &argc, &argv);
-	free(text);
-	ctl_require_file(confile_load(strcmp(argv[0], "-") != 0 ? argv[0] : NULL, &text, &size,
-				      error, sizeof(error)),
-			 error);
-	text[size] = 0;
+	text = ctl_load(strcmp(argv[0], "-") != 0 ? argv[0] : NULL, &size);
 	conf_begin(&file, "");
 	/* corosync refuses a byte order mark, but a conversion can ignore it. */
 	mark = strncmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;

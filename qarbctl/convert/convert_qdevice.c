@@ -4,7 +4,6 @@
 #include <strings.h>
 
 #include "base/number.h"
-#include "config/confile.h"
 #include "qarbctl/convert/convert.h"
 
 #define NET DEVICE "net."
@@ -179,10 +178,8 @@ void convert_corosync(const struct config_items *items, struct convert *c)
 void convert_qdevice(const char *path, const char *text, size_t size, struct convert *c)
 {
 	static struct config_items items;
-	char error[CONFIG_LINE_SIZE];
 
-	if (confile_parse(text, size, &items, error, sizeof(error)) != RC_OK)
-		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, error);
+	ctl_scan(path, text, size, &items);
 	if (strcasecmp(text_or(&items, DEVICE "model", ""), "net") != 0)
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "%s: " DEVICE "model = %s: must be net: there is nothing to convert",

@@ -2,7 +2,6 @@
 /* qarbctl check: validates a configuration file and warns of risky settings. */
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 #include <unistd.h>
@@ -99,30 +98,6 @@ static void check_path_failover(const struct config *c)
 			self_act_words[y->on_loss], CHECK_FAILOVER_MS);
 }
 
-/* A pipe can be read only once, so make a copy for corosync, which reads the file later.
- * in: path, which is not a regular file. returns: the path of the copy. */
-static const char *check_read_once(const char *path)
-{
-	char error[CONFIG_LINE_SIZE];
-	char *text;
-	size_t size;
-	bool kept;
-	enum rc rc;
-	int fd;
-
-	if (confile_load(path, &text, &size, error, sizeof(error)) != RC_OK)
-		COMMAND_FAIL(COMMAND_FAILED, "%s", error);
-	rc = confile_parse(text, size, &check_items, error, sizeof(error));
-	fd = memfd_create("corosync.conf", MFD_CLOEXEC);
-	kept = fd >= 0 && write(fd, text, size) == (ssize_t)size;
-	free(text);
-	if (rc != RC_OK)
-		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, error);
-	if (!kept)
-		COMMAND_FAIL(COMMAND_FAILED, "%s: no memory for a copy", path);
-	return status_text("/proc/%d/fd/%d", getpid(), fd);
-}
-
 /* returns: the first line with an error, else the first line, without its log prefix. */
 static const char *check_complaint(char *text)
 {
@@ -168,6 +143,7 @@ int check_main(int argc, char **argv)
 {
 	const char *path = NULL;
 	const char *sbd = NULL;
+	const char *text;
 	struct stat file;
 	enum check_place place;
 	int status = COMMAND_DONE;
@@ -179,10 +155,10 @@ int check_main(int argc, char **argv)
 	const struct command_line line = { "check", check_help, options, 0, 0, NULL };
 
 	ctl_parse(&line, &argc, &argv);
+	text = ctl_read(path, &check_items);
+	/* A pipe can be read only once, so corosync gets a copy. */
 	if (path != NULL && stat(path, &file) == 0 && !S_ISREG(file.st_mode))
-		path = check_read_once(path);
-	else
-		ctl_read(path, &check_items);
+		path = ctl_memory_file(text);
 	ctl_validate(&check_items, &check_config);
 	check_node_ids(&check_items, &check_config);
 	check_path_failover(&check_config);

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/shared/ctl.h"
 
+#include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 #include "base/number.h"
 #include "config/confile.h"
@@ -27,12 +30,42 @@ void ctl_require_file(enum rc rc, const char *error)
 			     error);
 }
 
-void ctl_read(const char *path, struct config_items *items)
+const char *ctl_load(const char *path, size_t *size)
+{
+	static char *text;
+	char error[CONFIG_LINE_SIZE];
+
+	free(text);
+	ctl_require_file(confile_load(path, &text, size, error, sizeof(error)), error);
+	text[*size] = 0;
+	return text;
+}
+
+void ctl_scan(const char *name, const char *text, size_t size, struct config_items *items)
 {
 	char error[CONFIG_LINE_SIZE];
-	enum rc rc = confile_read(path != NULL ? path : CTL_CONFIG, items, error, sizeof(error));
 
-	ctl_require_file(rc, error);
+	if (confile_parse(text, size, items, error, sizeof(error)) != RC_OK)
+		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", name, error);
+}
+
+const char *ctl_read(const char *path, struct config_items *items)
+{
+	const char *name = path != NULL ? path : CTL_CONFIG;
+	size_t size = 0;
+	const char *text = ctl_load(name, &size);
+
+	ctl_scan(name, text, size, items);
+	return text;
+}
+
+char *ctl_memory_file(const char *text)
+{
+	int fd = memfd_create("qarb", MFD_CLOEXEC);
+
+	if (dprintf(fd, "%s", text) < 0)
+		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
+	return status_text("/proc/%d/fd/%d", getpid(), fd);
 }
 
 void ctl_validate(const struct config_items *items, struct config *c)

@@ -20,8 +20,14 @@ void ctl_parse(const struct command_line *c, int *argc, char ***argv);
 
 /* End the program unless a file was read. in: rc and error, as from confile_read(). */
 void ctl_require_file(enum rc rc, const char *error);
-/* Read a configuration file.  in: path, or NULL for CTL_CONFIG. */
-void ctl_read(const char *path, struct config_items *items);
+/* returns: the text of a file, or with NULL of standard input, until the next file is read. */
+const char *ctl_load(const char *path, size_t *size);
+/* Find the keys in a text.  in: name, for the message. */
+void ctl_scan(const char *name, const char *text, size_t size, struct config_items *items);
+/* Both of the above, for a configuration file.  in: path, or NULL for CTL_CONFIG. */
+const char *ctl_read(const char *path, struct config_items *items);
+/* returns: as status_text(), the path of a file with this text that ends with this process. */
+char *ctl_memory_file(const char *text);
 /* Validate the keys, or those of a file. Every problem is printed. */
 void ctl_validate(const struct config_items *items, struct config *c);
 void ctl_config(const char *path, struct config *c);
