@@ -29,31 +29,29 @@ static xmlNode *xml_find(xmlNode *n, const char *name)
 	return found;
 }
 
-/* out: text, empty if the attribute is missing.  returns: whether the attribute exists. */
-static bool xml_attribute(xmlNode *n, const char *name, char *text, size_t size)
+/* returns: the value as status_text(), or fallback if the attribute is missing. */
+static const char *xml_text(xmlNode *n, const char *name, const char *fallback)
 {
-	text[0] = 0;
 	for (const xmlAttr *a = n->properties; a != NULL; a = a->next) {
+		const char *text;
 		xmlChar *value;
 
 		if (strcasecmp((const char *)a->name, name) != 0)
 			continue;
 		value = xmlNodeListGetString(n->doc, a->children, 1);
-		(void)snprintf(text, size, "%s", value != NULL ? (const char *)value : "");
+		text = status_text("%s", value != NULL ? (const char *)value : "");
 		xmlFree(value);
-		return true;
+		return text;
 	}
-	return false;
+	return fallback;
 }
 
 /* returns: the number, or fallback if there is no valid one. */
 static uint32_t xml_number(xmlNode *n, const char *name, uint32_t max, uint32_t fallback)
 {
-	char text[64];
 	uint64_t value = 0;
 
-	(void)xml_attribute(n, name, text, sizeof(text));
-	return number_read(text, max, &value) ? (uint32_t)value : fallback;
+	return number_read(xml_text(n, name, ""), max, &value) ? (uint32_t)value : fallback;
 }
 
 /* As xml_number(), where 0 also stands for the default. */
@@ -111,17 +109,17 @@ static void adapt_label(const char *old, char label[NAME_SIZE])
 
 static void take_disk(xmlNode *root, xmlNode *q, struct convert *c)
 {
-	char device[CONFIG_VALUE_SIZE];
-	char old[CONFIG_VALUE_SIZE];
+	const char *device = xml_text(q, "device", "");
+	const char *old = xml_text(q, "label", "");
 	char label[NAME_SIZE] = "";
 	xmlNode *top = xml_find(root, "cluster");
 
-	(void)xml_attribute(q, "device", device, sizeof(device));
-	if (xml_attribute(q, "label", old, sizeof(old)) && old[0] != 0) {
+	if (old[0] != 0) {
 		adapt_label(old, label);
 	} else if (device[0] != '/') {
-		if (top == NULL || !xml_attribute(top, "name", label, sizeof(label)) ||
-		    !headwire_label_allowed(label))
+		(void)snprintf(label, sizeof(label), "%s",
+			       top != NULL ? xml_text(top, "name", "") : "");
+		if (!headwire_label_allowed(label))
 			(void)snprintf(label, sizeof(label), "quorum");
 		convert_note("quorumd names neither a device nor a label, so %s is used.", label);
 	}
@@ -136,13 +134,10 @@ static void take_disk(xmlNode *root, xmlNode *q, struct convert *c)
 static void take_heuristic(xmlNode *n, uint32_t limit_s, struct convert *c)
 {
 	static const uint32_t steps_s[] = { 4, 22, 39, 50 };
-	char program[CONVERT_NOTE_SIZE];
-	struct check_config *k;
+	struct check_config *k = convert_shell_check(c, xml_text(n, "program", ""));
 	uint32_t interval_s = 1;
 	uint32_t run_ms;
 
-	(void)xml_attribute(n, "program", program, sizeof(program));
-	k = convert_shell_check(c, program);
 	if (k == NULL)
 		return;
 	for (size_t i = 0; i < ARRAY_SIZE(steps_s); i++)
@@ -235,11 +230,10 @@ static void take_reboots(xmlNode *q, struct convert *c)
 
 static void take_schedule(xmlNode *q, struct convert *c)
 {
-	char scheduler[32];
+	const char *scheduler = xml_text(q, "scheduler", "");
 	uint32_t priority = xml_number(q, "priority", 99, 0);
 
-	if (xml_attribute(q, "scheduler", scheduler, sizeof(scheduler)) &&
-	    strcasecmp(scheduler, "fifo") == 0)
+	if (strcasecmp(scheduler, "fifo") == 0)
 		conf_set(c->file, QARB "scheduler", "fifo");
 	else if (strcasecmp(scheduler, "other") == 0)
 		convert_note("scheduler=other: left out: on a busy machine it costs the vote.");
@@ -250,15 +244,14 @@ static void take_schedule(xmlNode *q, struct convert *c)
 static void take_times(xmlNode *root, xmlNode *q)
 {
 	xmlNode *totem = xml_find(root, "totem");
-	char value[CONFIG_VALUE_SIZE];
 
 	for (const xmlAttr *a = totem != NULL ? totem->properties : NULL; a != NULL; a = a->next)
-		if (xml_attribute(totem, (const char *)a->name, value, sizeof(value)))
-			convert_note("totem %s=%s: left out: %s.", (const char *)a->name, value,
-				     strcasecmp((const char *)a->name, "token") == 0
-					     ? "qdiskd needed a long token, and qarb does not. "
-					       "Keep it only for storage or nodes that pause"
-					     : "see corosync.conf(5)");
+		convert_note("totem %s=%s: left out: %s.", (const char *)a->name,
+			     xml_text(totem, (const char *)a->name, ""),
+			     strcasecmp((const char *)a->name, "token") == 0
+				     ? "qdiskd needed a long token, and qarb does not. "
+				       "Keep it only for storage or nodes that pause"
+				     : "see corosync.conf(5)");
 	convert_note("With interval=%u and tko=%u a node was dead after %u s. The times below suit "
 		     "totem's default token. If the storage needs longer to recover from a failed "
 		     "path, raise totem.token and take the times of `qarbctl timing --suggest`.",
@@ -267,16 +260,16 @@ static void take_times(xmlNode *root, xmlNode *q)
 
 static void take_rest(xmlNode *q, struct convert *c)
 {
-	char value[CONFIG_VALUE_SIZE];
+	const char *value = xml_text(q, "votes", NULL);
 
 	take_reboots(q, c);
 	take_schedule(q, c);
-	if (xml_attribute(q, "votes", value, sizeof(value)))
+	if (value != NULL)
 		convert_note("votes=%s: left out: %s.", value,
 			     c->votes != 0 ? "they follow from the votes of the nodes"
 					   : "corosync derives them");
 	for (size_t i = 0; i < ARRAY_SIZE(qdisk_notes); i++)
-		if (xml_attribute(q, qdisk_notes[i].name, value, sizeof(value)) &&
+		if ((value = xml_text(q, qdisk_notes[i].name, NULL)) != NULL &&
 		    (qdisk_notes[i].unless == NULL || strcmp(value, qdisk_notes[i].unless) != 0))
 			convert_note("%s=%s: %s", qdisk_notes[i].name, value, qdisk_notes[i].note);
 }
