@@ -44,42 +44,42 @@ struct report {
 	FILE *learned; /* a stream that appends to `secrets` */
 	char *secrets; /* each ends with a NUL */
 	size_t secrets_size;
-	size_t size; /* of the archive member in `data` */
-	char data[MEMBER_SIZE];
-	char original[MEMBER_SIZE];
+	char input[MEMBER_SIZE];
+	char output[MEMBER_SIZE];
 };
 
-/* Replace each known secret with asterisks. A quoted secret may be truncated, so search for its
- * beginning. Search in an unchanged copy, because two secrets may have the same beginning. */
-static void report_hide(struct report *r)
+/* Copy the text to r->output, with asterisks in place of each known secret. A quoted secret may be
+ * truncated, so search for its beginning. Search in the unchanged text, because two secrets may
+ * have the same beginning. */
+static void report_hide(struct report *r, const char *text, size_t size)
 {
-	const char *end = r->original + r->size;
+	const char *end = text + size;
 
-	memcpy(r->original, r->data, r->size);
+	memcpy(r->output, text, size);
 	for (size_t i = 0; i < r->secrets_size; i += strlen(r->secrets + i) + 1) {
 		const char *secret = r->secrets + i;
 		size_t length = strnlen(secret, SECRET_SURE);
-		const char *at = r->original;
+		const char *at = text;
 
 		while ((at = memmem(at, (size_t)(end - at), secret, length)) != NULL)
 			for (const char *p = secret; at < end && *p != 0 && *p == *at; p++)
-				r->data[at++ - r->original] = '*';
+				r->output[at++ - text] = '*';
 	}
 }
 
-/* Write the data as a file of the archive. */
-static void report_add(struct report *r, const char *name)
+/* Write the text as a file of the archive. */
+static void report_add(struct report *r, const char *name, const char *text, size_t size)
 {
 	static const char zeros[TAR_BLOCK];
 	char head[TAR_BLOCK + 1] = "";
 	unsigned sum = 0;
 
-	report_hide(r);
+	report_hide(r, text, size);
 	(void)snprintf(head, 100, "qarb-report-%s/%s", r->node, name);
 	(void)snprintf(head + 100, 8, "%07o", 0600);
 	(void)snprintf(head + 108, 8, "%07o", 0);
 	(void)snprintf(head + 116, 8, "%07o", 0);
-	(void)snprintf(head + 124, 12, "%011zo", r->size);
+	(void)snprintf(head + 124, 12, "%011zo", size);
 	(void)snprintf(head + 136, 12, "%011llo", (unsigned long long)r->now);
 	memset(head + 148, ' ', 8); /* the checksum is computed with blanks in its own field */
 	head[156] = '0';
@@ -88,21 +88,18 @@ static void report_add(struct report *r, const char *name)
 		sum += (unsigned char)head[i];
 	(void)snprintf(head + 148, 8, "%06o", sum);
 	(void)fwrite(head, 1, TAR_BLOCK, r->archive);
-	(void)fwrite(r->data, 1, r->size, r->archive);
-	(void)fwrite(zeros, 1, (TAR_BLOCK - r->size % TAR_BLOCK) % TAR_BLOCK, r->archive);
+	(void)fwrite(r->output, 1, size, r->archive);
+	(void)fwrite(zeros, 1, (TAR_BLOCK - size % TAR_BLOCK) % TAR_BLOCK, r->archive);
 }
 
 /* Add a file. If it cannot be read, add the reason. */
 static void report_file(struct report *r, const char *path, const char *name)
 {
-	ssize_t n = smallfile_read(AT_FDCWD, path, 0, r->data, sizeof(r->data));
+	ssize_t n = smallfile_read(AT_FDCWD, path, 0, r->input, sizeof(r->input));
 
-	if (n >= 0)
-		r->size = (size_t)n;
-	else
-		r->size = (size_t)snprintf(r->data, sizeof(r->data), "%s: %s\n", path,
-					   strerror(errno));
-	report_add(r, name);
+	if (n < 0)
+		n = snprintf(r->input, sizeof(r->input), "%s: %s\n", path, strerror(errno));
+	report_add(r, name, r->input, (size_t)n);
 }
 
 /* Add the output and errors of a command. The command runs in a child process, so that its exit or
@@ -112,17 +109,15 @@ static void report_run(struct report *r, const char *name, int (*run)(int argc, 
 		       const char *const *words)
 {
 	const struct child_options o = { .function = run,
-					 .output_max = sizeof(r->data) - 1,
+					 .output_max = MEMBER_SIZE,
 					 .timeout_ms = RUN_MS };
-	char *text;
+	char *output;
+	const char *text = child_run(words, &o, &output) != CHILD_NOT_RUN
+				   ? output
+				   : status_text("%s: %s\n", words[0], strerror(errno));
 
-	if (child_run(words, &o, &text) == CHILD_NOT_RUN)
-		(void)snprintf(r->data, sizeof(r->data), "%s: %s\n", words[0], strerror(errno));
-	else
-		(void)snprintf(r->data, sizeof(r->data), "%s", text);
-	r->size = strlen(r->data);
-	free(text);
-	report_add(r, name);
+	report_add(r, name, text, strlen(text));
+	free(output);
 }
 
 static void report_learn(struct report *r, const char *text, size_t length)
@@ -224,7 +219,7 @@ static void report_config_line(struct report *r, FILE *out, const char *line)
 static void report_config(struct report *r)
 {
 	FILE *in = fopen(r->config, "re");
-	FILE *out = fmemopen(r->data, sizeof(r->data), "w");
+	FILE *out = fmemopen(r->input, sizeof(r->input), "w");
 	char *line = NULL;
 	size_t size = 0;
 
@@ -239,24 +234,27 @@ static void report_config(struct report *r)
 		report_config_line(r, out, line);
 	}
 	free(line);
-	r->size = (size_t)ftell(out);
+	size = (size_t)ftell(out);
 	if (in != NULL)
 		(void)fclose(in);
 	(void)fclose(out);
 	/* Without the list of secrets, nothing could be hidden. */
 	if (fclose(r->learned) != 0)
 		abort();
-	report_add(r, "corosync.conf");
+	report_add(r, "corosync.conf", r->input, size);
 }
 
 /* in: given, whether the user has named the configuration file. */
 static void report_collect(struct report *r, bool given)
 {
-	static const struct {
+	const struct {
 		const char *name;
 		int (*run)(int argc, char **argv);
 		const char *words[5];
 	} table[] = {
+		{ "check.txt", check_main, { "check", "--config", r->config } },
+		/* timing asks the daemon, unless a file is given. */
+		{ "timing.txt", timing_main, { "timing", given ? "--config" : NULL, r->config } },
 		{ "status.txt", status_main, { "status" } },
 		{ "status.json", status_main, { "status", "--output-as=json" } },
 		{ "why.txt", why_main, { "why" } },
@@ -267,42 +265,25 @@ static void report_collect(struct report *r, bool given)
 		{ "trace.txt", trace_main, { "trace" } },
 		{ "timeline.txt", timeline_main, { "timeline" } },
 	};
-	const char *const check[] = { "check", "--config", r->config, NULL };
-	/* timing asks the daemon, unless a file is given. */
-	const char *const timing[] = { "timing", given ? "--config" : NULL, r->config, NULL };
+	const char *version;
 	struct utsname u = { 0 };
 
 	/* This must come first: it collects the secrets to hide in the other outputs. */
 	report_config(r);
-	report_run(r, "check.txt", check_main, check);
-	report_run(r, "timing.txt", timing_main, timing);
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++)
 		report_run(r, table[i].name, table[i].run, table[i].words);
 	report_file(r, "/var/lib/qarb/trace-0.txt", "trace-0.txt");
 	report_file(r, "/var/lib/qarb/trace-1.txt", "trace-1.txt");
 	report_file(r, "/etc/os-release", "os-release");
 	(void)uname(&u);
-	r->size = (size_t)snprintf(r->data, sizeof(r->data), "qarbctl %s\n%s %s %s %s\n",
-				   QARB_VERSION, u.sysname, u.release, u.version, u.machine);
-	report_add(r, "version.txt");
-}
-
-/* returns: whether all of the archive is on the disk. */
-static bool report_finish(struct report *r)
-{
-	static const char end[2 * TAR_BLOCK];
-	bool good = fwrite(end, 1, sizeof(end), r->archive) == sizeof(end) &&
-		    ferror(r->archive) == 0 && fflush(r->archive) == 0 &&
-		    fsync(fileno(r->archive)) == 0;
-	int error = errno;
-
-	good = fclose(r->archive) == 0 && good;
-	errno = error;
-	return good;
+	version = status_text("qarbctl %s\n%s %s %s %s\n", QARB_VERSION, u.sysname, u.release,
+			      u.version, u.machine);
+	report_add(r, "version.txt", version, strlen(version));
 }
 
 int report_main(int argc, char **argv)
 {
+	static const char end[2 * TAR_BLOCK];
 	static struct report r;
 	const char *config = NULL;
 	const struct command_option options[] = { { "config", 'c', .text = &config }, { 0 } };
@@ -330,7 +311,9 @@ int report_main(int argc, char **argv)
 		return command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));
 	report_collect(&r, config != NULL);
 	free(r.secrets);
-	if (!report_finish(&r)) {
+	(void)fwrite(end, 1, sizeof(end), r.archive);
+	if (fflush(r.archive) != 0 || ferror(r.archive) != 0 || fsync(fd) != 0 ||
+	    fclose(r.archive) != 0) {
 		exit_code = command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));
 		(void)unlink(path);
 		return exit_code;
