@@ -80,27 +80,16 @@ void times_suggest_line(uint32_t token_ms, uint32_t consensus_ms, uint32_t round
 	times_policy_for(token_ms, token_ms + token_ms / 5, p->dead_ms, p);
 }
 
-uint64_t times_worst_decision_ms(const struct policy *p)
-{
-	return (uint64_t)p->settle_ms + p->interval_ms;
-}
-
-uint64_t times_decision_limit_ms(const struct policy *p)
-{
-	return p->sync_timeout_ms - p->margin_ms;
-}
-
 /* returns: by how much to raise the token to shorten a failover, or 0 if that does not help. If a
  * consensus is configured, the result applies to the consensus instead. */
-static uint64_t times_raise_ms(const struct policy *p, uint64_t takeover_ms,
-			       const struct times_advance *a)
+static uint64_t times_raise_ms(const struct policy *p, const struct times_advance *a)
 {
 	uint64_t detection_ms = timing_detection_ms(p);
 	/* By default the consensus is 1.2 times the token. Then a token that is 1 ms longer makes
 	 * detection 2.2 ms longer, and the next ring 2 ms later. */
 	uint64_t in_time = a->by_token ? (a->missing_ms + 1) / 2 : a->missing_ms;
 	uint64_t longer_ms = a->by_token ? in_time * 11 / 5 : in_time;
-	uint64_t hidden_ms = takeover_ms > detection_ms ? takeover_ms - detection_ms : 0;
+	uint64_t hidden_ms = a->takeover_ms > detection_ms ? a->takeover_ms - detection_ms : 0;
 
 	if (detection_ms + longer_ms > a->failover_ms + TIMES_LATE_COSTS_MS)
 		in_time = a->by_token ? (hidden_ms * 5 + 10) / 11 : hidden_ms;
@@ -109,7 +98,8 @@ static uint64_t times_raise_ms(const struct policy *p, uint64_t takeover_ms,
 
 struct times_advance times_advance(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms)
 {
-	struct times_advance a = { .ring_ms = timing_ring_ms(p),
+	struct times_advance a = { .takeover_ms = takeover_ms,
+				   .ring_ms = timing_ring_ms(p),
 				   .failover_ms = timing_detection_ms(p) };
 
 	a.round_trips_ms = beat_ms != 0 ? 4 * (uint64_t)beat_ms : p->interval_ms;
@@ -120,6 +110,6 @@ struct times_advance times_advance(const struct policy *p, uint64_t takeover_ms,
 		return a;
 	a.failover_ms = max_u64(takeover_ms, a.failover_ms) + a.round_trips_ms;
 	a.missing_ms = a.decided_ms - a.ring_ms;
-	a.raise_ms = times_raise_ms(p, takeover_ms, &a);
+	a.raise_ms = times_raise_ms(p, &a);
 	return a;
 }

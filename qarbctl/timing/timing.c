@@ -25,7 +25,9 @@ static const char timing_help[] =
 /* in: v->policy, source, live, suggest, round_trip_ms.  out: the rest. */
 static void timing_view_complete(struct timing_view *v)
 {
-	v->takeover_ms_max = timing_own_takeover_ms(&v->policy);
+	uint64_t takeover_ms = timing_own_takeover_ms(&v->policy);
+	struct policy *s = &v->suggestion.policy;
+
 	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count; i++) {
 		for (uint32_t k = 0; k < NODES_MAX; k++) {
 			const struct peer_status *p = &v->live->arb.disk[i].peer[k];
@@ -37,14 +39,16 @@ static void timing_view_complete(struct timing_view *v)
 			    v->live->arb.disk[i].hold_ms > v->policy.hold_ms)
 				continue;
 			v->beat_ms_max = max_u32(v->beat_ms_max, p->beat_ms_max);
-			v->takeover_ms_max = max_u64(v->takeover_ms_max, p->takeover_ms);
+			takeover_ms = max_u64(takeover_ms, p->takeover_ms);
 		}
 	}
 	if (v->round_trip_ms != 0)
 		v->beat_ms_max = (uint32_t)v->round_trip_ms;
 	(v->round_trip_ms != 0 ? times_suggest_line : times_suggest)(
 		v->policy.token_ms, v->policy.consensus_ms, v->beat_ms_max, &v->suggestion);
-	v->suggestion.policy.heartbeat_ms = v->policy.heartbeat_ms;
+	s->heartbeat_ms = v->policy.heartbeat_ms;
+	v->advance = times_advance(&v->policy, takeover_ms, v->beat_ms_max);
+	v->suggested = times_advance(s, timing_own_takeover_ms(s), v->beat_ms_max);
 }
 
 enum rc totem_ask(uint32_t *token_ms, uint32_t *consensus_ms)

@@ -46,15 +46,10 @@ uint64_t times_line_beat_ms(uint64_t round_trip_ms);
 void times_suggest_line(uint32_t token_ms, uint32_t consensus_ms, uint32_t round_trip_ms,
 			struct times_suggestion *s);
 
-/* The longest time for a decision if no node is dead. Nodes may report different rings for
- * settle_ms, and the next heartbeat may be a whole interval away. */
-uint64_t times_worst_decision_ms(const struct policy *p);
-/* How long corosync waits for a decision. */
-uint64_t times_decision_limit_ms(const struct policy *p);
-
 /* When a node dies, the survivors try to agree on a grant before corosync forms the next ring. If
  * they succeed, corosync does not wait for the vote. The times count from the power loss. */
 struct times_advance {
+	uint64_t takeover_ms; /* of the dead node */
 	uint64_t decided_ms;  /* the latest time at which the survivors agree */
 	uint64_t ring_ms;     /* the earliest time at which the next ring forms */
 	uint64_t failover_ms; /* when the survivors have the vote */
@@ -76,11 +71,12 @@ struct timing_view {
 	const char *source;	       /* where the policy comes from */
 	const struct ipc_status *live; /* of the running daemon; NULL for a file */
 	uint32_t beat_ms_max;	       /* slowest recent heartbeat of a live node, or 0 */
-	uint64_t takeover_ms_max;      /* maximum over the policy and all live nodes */
+	struct times_advance advance;  /* with the longest takeover time of a live node */
 	bool suggest;		       /* --suggest was given */
 	uint64_t token_ms;	       /* of --token, or 0 */
 	uint64_t round_trip_ms;	       /* of --round-trip, or 0 */
 	struct times_suggestion suggestion;
+	struct times_advance suggested; /* with the times of the suggestion */
 };
 
 void timing_print(const struct timing_view *v);

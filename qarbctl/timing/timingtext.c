@@ -73,69 +73,57 @@ static void print_live_takeover(const struct timing_view *v)
 	}
 }
 
-/* Advise what to change if the survivors agree too late with p and takeover_ms.
- * out: text, empty if there is nothing to change. */
-static void timing_advice(const struct timing_view *v, const struct policy *p, uint64_t takeover_ms,
-			  char *text, size_t size)
+/* returns: what to change if the survivors agree too late with p, or else an empty text. */
+static const char *timing_advice(const struct timing_view *v, const struct policy *p,
+				 const struct times_advance *a)
 {
 	const struct policy *s = &v->suggestion.policy;
-	struct times_advance a = times_advance(p, takeover_ms, v->beat_ms_max);
-	struct times_advance with = times_advance(s, timing_own_takeover_ms(s), v->beat_ms_max);
-	char token[60] = "";
-	char more[64] = "";
+	uint64_t more_ms = v->suggested.raise_ms;
+	const char *raise = "";
 
-	if (p->heartbeat_ms != 0 && !a.in_time) {
-		(void)snprintf(text, size, "remove totem.heartbeat_failures_allowed");
-		return;
-	}
-	if (a.raise_ms != 0)
-		(void)snprintf(token, sizeof(token), "raise totem.%s by %" PRIu64 " ms",
-			       a.by_token ? "token" : "consensus", a.raise_ms);
-	(void)snprintf(text, size, "%s", token);
-	if (with.missing_ms >= a.missing_ms)
-		return;
+	if (p->heartbeat_ms != 0 && !a->in_time)
+		return "remove totem.heartbeat_failures_allowed";
+	if (a->raise_ms != 0)
+		raise = status_text("raise totem.%s by %" PRIu64 " ms",
+				    a->by_token ? "token" : "consensus", a->raise_ms);
+	if (v->suggested.missing_ms >= a->missing_ms)
+		return raise;
 	/* Only timeout and sync_timeout are too long, for example because they are not given. */
-	if (p->dead_ms == s->dead_ms && with.raise_ms == 0) {
-		(void)snprintf(text, size, "set timeout: %u and sync_timeout: %u", s->timeout_ms,
-			       s->sync_timeout_ms);
-		return;
-	}
-	if (with.raise_ms != 0)
-		(void)snprintf(more, sizeof(more), "raise it by %" PRIu64 " ms and ",
-			       with.raise_ms);
-	(void)snprintf(text, size,
-		       "%s%sif the storage is fast enough, %sset dead_ms: %u, timeout: %u and "
-		       "sync_timeout: %u",
-		       token, token[0] != 0 ? ", or, " : "", more, s->dead_ms, s->timeout_ms,
-		       s->sync_timeout_ms);
+	if (p->dead_ms == s->dead_ms && more_ms == 0)
+		return status_text("set timeout: %u and sync_timeout: %u", s->timeout_ms,
+				   s->sync_timeout_ms);
+	return status_text("%s%sif the storage is fast enough, %sset dead_ms: %u, timeout: %u and "
+			   "sync_timeout: %u",
+			   raise, raise[0] != 0 ? ", or, " : "",
+			   more_ms != 0 ? status_text("raise it by %" PRIu64 " ms and ", more_ms)
+					: "",
+			   s->dead_ms, s->timeout_ms, s->sync_timeout_ms);
 }
 
-static void print_advance(const struct timing_view *v, const struct policy *p, uint64_t takeover_ms)
+static void print_advance(const struct times_advance *a)
 {
-	struct times_advance a = times_advance(p, takeover_ms, v->beat_ms_max);
-
-	print_time("advance", a.decided_ms,
+	print_time("advance", a->decided_ms,
 		   "takeover time, interval_ms and some disk accesses: the survivors agree %" PRIu64
 		   " ms %s corosync's next membership, which takes %" PRIu64 " ms or more",
-		   a.in_time ? a.ring_ms - a.decided_ms : a.missing_ms,
-		   a.in_time ? "before" : "too late for", a.ring_ms);
+		   a->in_time ? a->ring_ms - a->decided_ms : a->missing_ms,
+		   a->in_time ? "before" : "too late for", a->ring_ms);
 }
 
-static void print_change(const struct timing_view *v, const struct policy *p, uint64_t takeover_ms)
+static void print_change(const struct timing_view *v, const struct policy *p,
+			 const struct times_advance *a)
 {
 	static struct config_problems warnings;
 	uint64_t detection_ms = timing_detection_ms(p);
-	char change[240];
+	const char *change = timing_advice(v, p, a);
 
 	warnings.count = 0;
 	if (config_warn_quorum(p, &warnings))
 		(void)printf("warning: %s\n", warnings.line[0]);
-	timing_advice(v, p, takeover_ms, change, sizeof(change));
-	if (takeover_ms > detection_ms)
+	if (a->takeover_ms > detection_ms)
 		(void)printf("warning: the takeover time is %" PRIu64
 			     " ms longer than corosync needs to notice a dead node, which delays "
 			     "each failover; %s\n",
-			     takeover_ms - detection_ms, change);
+			     a->takeover_ms - detection_ms, change);
 	else if (change[0] != 0 && warnings.count == 0)
 		(void)printf("to shorten a failover by a second or two: %s\n", change);
 }
@@ -143,24 +131,24 @@ static void print_change(const struct timing_view *v, const struct policy *p, ui
 static void print_meaning(const struct timing_view *v)
 {
 	const struct policy *p = &v->policy;
-	struct times_advance a = times_advance(p, v->takeover_ms_max, v->beat_ms_max);
+	const struct times_advance *a = &v->advance;
 
 	(void)printf("results\n");
-	print_time("decision", times_worst_decision_ms(p),
+	print_time("decision", (uint64_t)p->settle_ms + p->interval_ms,
 		   "settle_ms + interval_ms, if no node is dead; corosync waits for %" PRIu64 " ms",
-		   times_decision_limit_ms(p));
-	print_advance(v, p, v->takeover_ms_max);
-	if (a.in_time)
-		print_time("failover", a.failover_ms,
+		   (uint64_t)p->sync_timeout_ms - p->margin_ms);
+	print_advance(a);
+	if (a->in_time)
+		print_time("failover", a->failover_ms,
 			   "equals detection, because the survivors agree earlier");
 	else
-		print_time("failover", a.failover_ms, "%s, plus %s%" PRIu64 " ms)",
-			   v->takeover_ms_max <= timing_detection_ms(p)
+		print_time("failover", a->failover_ms, "%s, plus %s%" PRIu64 " ms)",
+			   a->takeover_ms <= timing_detection_ms(p)
 				   ? "detection, which covers the takeover time"
 				   : "the takeover time, which is longer than detection",
 			   v->beat_ms_max != 0 ? "4 heartbeats at the slowest recent speed ("
 					       : "a few disk accesses (at most interval_ms, ",
-			   a.round_trips_ms);
+			   a->round_trips_ms);
 	print_time("pause", p->timeout_ms - p->timeout_ms / 3,
 		   "2/3 of timeout: if its machine pauses for longer, a node that needs the vote "
 		   "can lose quorum for a moment");
@@ -169,15 +157,15 @@ static void print_meaning(const struct timing_view *v)
 		   "machine) may\n%29sshow its old quorum until corosync's next membership: token "
 		   "+ consensus.\n%29sOnly fencing and watchdogs close that gap",
 		   "", "");
-	print_change(v, p, v->takeover_ms_max);
+	print_change(v, p, a);
 }
 
 /* What the line costs, and the times of totem if they must change. */
-static void print_line(const struct timing_view *v, uint64_t failover_ms)
+static void print_line(const struct timing_view *v)
 {
 	const struct policy *now = &v->policy, *p = &v->suggestion.policy;
 
-	print_time("cost", failover_ms - timing_detection_ms(now),
+	print_time("cost", v->suggested.failover_ms - timing_detection_ms(now),
 		   "how much longer that is than token + consensus are now");
 	if (timing_detection_ms(p) == timing_detection_ms(now))
 		return;
@@ -192,8 +180,7 @@ static void print_line(const struct timing_view *v, uint64_t failover_ms)
 static void print_suggestion(const struct timing_view *v)
 {
 	const struct policy *p = &v->suggestion.policy;
-	uint64_t takeover_ms = timing_own_takeover_ms(p);
-	uint64_t failover_ms = times_advance(p, takeover_ms, v->beat_ms_max).failover_ms;
+	const struct times_advance *a = &v->suggested;
 
 	(void)printf("suggestion for token %u ms, consensus %u ms\n", p->token_ms, p->consensus_ms);
 	print_time("dead_ms", p->dead_ms, "%s", timing_bounds[v->suggestion.bound]);
@@ -202,19 +189,19 @@ static void print_suggestion(const struct timing_view *v)
 	print_time("sync_timeout", p->sync_timeout_ms,
 		   "the same as dead_ms: a decision takes less time, and the vote of a dead node "
 		   "ends soon");
-	print_time("takeover (X)", takeover_ms, "%s",
-		   takeover_ms <= timing_detection_ms(p)
+	print_time("takeover (X)", a->takeover_ms, "%s",
+		   a->takeover_ms <= timing_detection_ms(p)
 			   ? "ends before corosync notices a dead node"
 			   : "longer than corosync needs to notice a dead node, which delays each "
 			     "failover");
-	print_advance(v, p, takeover_ms);
-	print_time("failover", failover_ms,
+	print_advance(a);
+	print_time("failover", a->failover_ms,
 		   "from the loss of power of a node to the vote of the survivors");
 	if (v->round_trip_ms != 0)
-		print_line(v, failover_ms);
+		print_line(v);
 	if (v->beat_ms_max == 0)
 		(void)printf("  the speed of the storage is not known: see 'qarbctl disk probe'\n");
-	print_change(v, p, takeover_ms);
+	print_change(v, p, a);
 	if (p->consensus_ms < p->token_ms)
 		(void)printf("note: leave out totem.consensus and lower the token instead: that "
 			     "tolerates longer pauses, and with three or more nodes corosync needs "
@@ -261,21 +248,18 @@ static void emit_live(struct emit *e, const struct timing_view *v)
 }
 
 static void emit_advance(struct emit *e, const struct timing_view *v, const struct policy *p,
-			 uint64_t takeover_ms)
+			 const struct times_advance *a)
 {
-	struct times_advance a = times_advance(p, takeover_ms, v->beat_ms_max);
-	char change[240];
-
-	timing_advice(v, p, takeover_ms, change, sizeof(change));
 	field_open(e, FIELD_OBJECT, "advance", "Deciding ahead. Times count from a power loss.");
-	FIELD(e, "in_time", a.in_time, "Whether the survivors agree before the next ring forms.");
-	FIELD(e, "decided_ms", a.decided_ms, "Latest time at which the survivors agree.");
-	FIELD(e, "ring_ms", a.ring_ms, "Earliest time at which corosync forms the next ring.");
-	FIELD(e, "left_ms", a.in_time ? a.ring_ms - a.decided_ms : 0,
+	FIELD(e, "in_time", a->in_time, "Whether the survivors agree before the next ring forms.");
+	FIELD(e, "decided_ms", a->decided_ms, "Latest time at which the survivors agree.");
+	FIELD(e, "ring_ms", a->ring_ms, "Earliest time at which corosync forms the next ring.");
+	FIELD(e, "left_ms", a->in_time ? a->ring_ms - a->decided_ms : 0,
 	      "Time from the decision to the ring; 0 if the decision is late.");
-	FIELD(e, "missing_ms", a.missing_ms, "How late the decision is, or 0.");
-	FIELD(e, "change", change, "Advice for deciding in time, as free text, or empty.");
-	FIELD(e, "keeps_quorum", (bool)(a.decided_ms <= timing_quorum_kept_ms(p)),
+	FIELD(e, "missing_ms", a->missing_ms, "How late the decision is, or 0.");
+	FIELD(e, "change", timing_advice(v, p, a),
+	      "Advice for deciding in time, as free text, or empty.");
+	FIELD(e, "keeps_quorum", (bool)(a->decided_ms <= timing_quorum_kept_ms(p)),
 	      "False if a survivor can lose quorum while it waits for the vote.");
 	field_close(e);
 }
@@ -289,18 +273,18 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 	field_begin(&e, form, "timing");
 	FIELD(&e, "source", v->source, "Where the times come from, as free text.");
 	FIELD(&e, "running", (bool)(v->live != NULL), "Whether a running daemon uses these times.");
-	FIELD(&e, "x_ms_max", v->takeover_ms_max, "Longest takeover time of a live node.");
-	FIELD(&e, "worst_decision_ms", times_worst_decision_ms(p),
+	FIELD(&e, "x_ms_max", v->advance.takeover_ms, "Longest takeover time of a live node.");
+	FIELD(&e, "worst_decision_ms", (uint64_t)p->settle_ms + p->interval_ms,
 	      "Longest time for a decision if no node is dead.");
-	FIELD(&e, "decision_limit_ms", times_decision_limit_ms(p),
+	FIELD(&e, "decision_limit_ms", (uint64_t)p->sync_timeout_ms - p->margin_ms,
 	      "How long corosync waits for a decision.");
-	FIELD(&e, "failover_ms", times_advance(p, v->takeover_ms_max, v->beat_ms_max).failover_ms,
+	FIELD(&e, "failover_ms", v->advance.failover_ms,
 	      "Time from a node's power loss until the survivors have the vote.");
 	FIELD(&e, "stale_flag_ms", timing_detection_ms(p),
 	      "How long a node that was frozen may report its old quorum.");
 	status_emit_times(&e, p);
 	emit_live(&e, v);
-	emit_advance(&e, v, p, v->takeover_ms_max);
+	emit_advance(&e, v, p, &v->advance);
 	if (v->suggest) {
 		field_open(&e, FIELD_OPTIONAL, "suggestion",
 			   "With --suggest: times that suit the token and the slowest heartbeat.");
@@ -308,15 +292,14 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 		FIELD(&e, "timeout_ms", s->timeout_ms, "quorum.device.timeout");
 		FIELD(&e, "sync_timeout_ms", s->sync_timeout_ms, "quorum.device.sync_timeout");
 		FIELD(&e, "x_ms", timing_own_takeover_ms(s), "Takeover time with these times.");
-		FIELD(&e, "failover_ms",
-		      times_advance(s, timing_own_takeover_ms(s), v->beat_ms_max).failover_ms,
+		FIELD(&e, "failover_ms", v->suggested.failover_ms,
 		      "Failover time with these times.");
 		FIELD(&e, "because", timing_bounds[v->suggestion.bound],
 		      "What determines this dead_ms, as free text.");
 		FIELD(&e, "token_ms", s->token_ms,
 		      "totem.token; only --token and --round-trip change it.");
 		FIELD(&e, "consensus_ms", s->consensus_ms, "totem.consensus with that token.");
-		emit_advance(&e, v, s, timing_own_takeover_ms(s));
+		emit_advance(&e, v, s, &v->suggested);
 		field_close(&e);
 	}
 	field_end(&e);

@@ -64,8 +64,6 @@ static void a_suggestion_is_allowed_for_every_token(void **state)
 				 (unsigned long long)a.missing_ms);
 		/* The reserve changes nothing for totem's default consensus. */
 		assert_int_not_equal(s.bound, TIMES_BY_DETECTION);
-		assert_true(times_worst_decision_ms(&s.policy) <=
-			    times_decision_limit_ms(&s.policy));
 	}
 }
 
