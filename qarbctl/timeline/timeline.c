@@ -64,26 +64,21 @@ static void timeline_read_names(struct timeline *t, const char *path)
 static void timeline_read(struct timeline *t, const char *path)
 {
 	FILE *f = fopen(path, "re");
-	char why[200] = "";
-	char start[16] = "";
-	enum rc rc;
+	int first;
 
 	if (f == NULL)
 		COMMAND_FAIL(errno == EACCES || errno == EPERM ? COMMAND_NOT_PERMITTED
 							       : COMMAND_FAILED,
 			     "%s: %s", path, strerror(errno));
-	if (fgets(start, sizeof(start), f) == NULL && ferror(f) != 0)
-		(void)snprintf(why, sizeof(why), "%s", strerror(errno));
-	rewind(f);
-	if (start[0] < '0' || start[0] > '9')
-		rc = timelinetrace_read(t, f, why, sizeof(why));
-	else
-		rc = timelinelog_read(t, f);
+	first = ungetc(getc(f), f);
+	if (ferror(f) != 0)
+		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, strerror(errno));
+	if (first < '0' || first > '9')
+		timelinetrace_read(t, f, path);
+	else if (timelinelog_read(t, f) != RC_OK)
+		COMMAND_FAIL(COMMAND_FAILED,
+			     "%s: line 1: must be output of journalctl -o short-unix", path);
 	(void)fclose(f);
-	if (rc != RC_OK || why[0] != 0)
-		ctl_require(command_refuse(
-			rc == RC_PARTIAL ? COMMAND_DONE : COMMAND_FAILED, "%s: %s", path,
-			why[0] != 0 ? why : "line 1: must be output of journalctl -o short-unix"));
 }
 
 /* in: dir, which contains this node's flight recorder. Its files may not exist yet. */

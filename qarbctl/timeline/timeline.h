@@ -62,9 +62,8 @@ struct timeline_window {
 /* returns: a new entry for the caller to fill in. */
 struct timeline_entry *timeline_add(struct timeline *t, enum timeline_kind kind, uint64_t at_ms);
 
-/* Read a trace.  out: why, the first error.
- * returns: RC_OK | RC_PARTIAL: some lines are corrupt | RC_SYNTAX: the file is not a trace. */
-RC_MUST_CHECK enum rc timelinetrace_read(struct timeline *t, FILE *f, char *why, size_t size);
+/* Read a trace. Corrupt lines are reported, and any other file ends the program. */
+void timelinetrace_read(struct timeline *t, FILE *f, const char *path);
 /* Sort the events, drop repetitions, and determine which nodes joined and left. */
 void timeline_settle(struct timeline *t);
 

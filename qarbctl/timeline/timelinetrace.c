@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Reads events from a trace of the flight recorder. */
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "qarbctl/timeline/timeline.h"
@@ -11,9 +10,12 @@ struct trace_source {
 	struct timeline *t;
 	struct traceline reader;
 	struct trace_item item;
+	const char *path;
+	size_t first; /* the first entry from this file */
 	uint64_t line_number;
-	bool damaged; /* skip lines until the next begin or snapshot line */
-	bool dated;   /* the time of day is known */
+	bool reported; /* only the first error is reported */
+	bool damaged;  /* skip lines until the next begin or snapshot line */
+	bool dated;    /* the time of day is known */
 	uint64_t day_ms;
 	uint64_t now_ms; /* time of the last event and of its actions */
 	uint32_t node_id;
@@ -125,40 +127,39 @@ static void trace_event(struct trace_source *s)
 	}
 }
 
-/* out: why, if the line cannot be read. */
-static enum rc trace_line(struct trace_source *s, const char *line, size_t length, char *why,
-			  size_t size)
+/* A file that has an error before its first event is not a trace. */
+static void trace_report(struct trace_source *s, const char *why)
+{
+	if (!s->reported)
+		ctl_require(command_refuse(s->t->count != s->first ? COMMAND_DONE : COMMAND_FAILED,
+					   "%s: line %" PRIu64 "%s", s->path, s->line_number, why));
+	s->reported = true;
+}
+
+static void trace_line(struct trace_source *s, const char *line, size_t length)
 {
 	bool snapshot = strncmp(line, "snapshot ", 9) == 0;
 	uint32_t column = 0;
 
 	if (line[0] == '#') {
 		s->dated = sscanf(line, "# day_ms=%" SCNu64, &s->day_ms) == 1 || s->dated;
-		return RC_OK;
+		return;
 	}
 	if (snapshot || strncmp(line, "begin ", 6) == 0) {
 		traceline_init(&s->reader);
 		s->damaged = false;
 	}
 	if (length == 0 || snapshot || s->damaged)
-		return RC_OK;
+		return;
 	if (traceline_read(&s->reader, line, length, &s->item, &column) != RC_OK) {
 		s->damaged = true;
-		(void)snprintf(why, size,
-			       "line %" PRIu64 ", column %u: must be a line of qarb's flight "
-			       "recorder, or output of journalctl -o short-unix",
-			       s->line_number, column);
-		return RC_SYNTAX;
-	}
-	if (!s->dated) {
-		(void)snprintf(
-			why, size,
-			"line %" PRIu64
-			": the trace has no time of day, because it was recorded by an older qarbd",
-			s->line_number);
-		return RC_SYNTAX;
-	}
-	if (s->item.kind == TRACE_EVENT) {
+		trace_report(s, status_text(", column %u: must be a line of qarb's flight "
+					    "recorder, or output of journalctl -o short-unix",
+					    column));
+	} else if (!s->dated) {
+		trace_report(s, ": the trace has no time of day, because it was recorded by an "
+				"older qarbd");
+	} else if (s->item.kind == TRACE_EVENT) {
 		trace_event(s);
 	} else if (s->item.kind == TRACE_ACTION) {
 		trace_action(s);
@@ -168,37 +169,26 @@ static enum rc trace_line(struct trace_source *s, const char *line, size_t lengt
 		sentence_add(trace_add(s, TIMELINE_DAEMON, FACT_NONE, s->now_ms)->text,
 			     "the decider has started");
 	}
-	return RC_OK;
 }
 
 /* After a power loss the last lines of the file can be corrupt. The lines before them are still
  * read, and so are those that a later daemon has appended. */
-enum rc timelinetrace_read(struct timeline *t, FILE *f, char *why, size_t size)
+void timelinetrace_read(struct timeline *t, FILE *f, const char *path)
 {
-	static struct trace_source source;
-	struct trace_source *s = &source;
-	size_t first = t->count;
-	enum rc rc = RC_OK;
-	char *line = NULL;
-	size_t capacity = 0;
+	static struct trace_source s;
+	static char *line;
+	static size_t capacity;
 	ssize_t n;
 
-	memset(s, 0, sizeof(*s));
-	s->t = t;
-	while (rc != RC_SYNTAX && (n = getline(&line, &capacity, f)) > 0) {
-		s->line_number++;
-		/* The last line may be truncated if the recorder was killed. */
-		if (line[n - 1] != '\n')
-			break;
+	s = (struct trace_source){ .t = t, .path = path, .first = t->count };
+	/* The last line may be truncated if the recorder was killed. */
+	while ((n = getline(&line, &capacity, f)) > 0 && line[n - 1] == '\n') {
+		s.line_number++;
 		line[n - 1] = 0;
-		/* Only the first error is reported. */
-		if (trace_line(s, line, (size_t)n - 1, why, rc == RC_OK ? size : 0) != RC_OK)
-			rc = t->count != first ? RC_PARTIAL : RC_SYNTAX;
+		trace_line(&s, line, (size_t)n - 1);
 	}
-	free(line);
 	/* In a file that begins with a snapshot, the first write shows the id of the node. */
-	for (size_t i = first; i < t->count; i++)
+	for (size_t i = s.first; i < t->count; i++)
 		if (t->entry[i].node_id == 0)
-			t->entry[i].node_id = s->node_id;
-	return rc;
+			t->entry[i].node_id = s.node_id;
 }
