@@ -38,6 +38,12 @@ struct policy {
 #include "model/config_keys.def"
 };
 
+/* in: arbiters, one bit for each.  returns: whether they are more than half of all. */
+static inline bool arbiters_are_majority(uint32_t arbiters, uint32_t all_count)
+{
+	return 2 * (uint32_t)__builtin_popcount(arbiters) > all_count;
+}
+
 struct arbiter_config {
 	char name[NAME_SIZE];
 	char device[256]; /* the disk's path; empty if it is found by its label */

@@ -121,7 +121,7 @@ static void alone_recall(const char *votes_key)
 static int alone_begin(const struct change_options *o, const struct ipc_status *s,
 		       const char *votes_key, bool saved)
 {
-	uint32_t total = config_total_votes(&config), own = 0, usable = 0;
+	uint32_t total = config_total_votes(&config), own = 0;
 	bool can_vote;
 
 	if (s->arb.view.members.count != 1)
@@ -129,7 +129,6 @@ static int alone_begin(const struct change_options *o, const struct ipc_status *
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
 		const struct peer_status *peers = s->arb.disk[i].peer;
 
-		usable += status_usable(s, i);
 		for (const struct peer_status *p = peers; p < peers + NODES_MAX; p++)
 			if (p->node_id != s->arb.node_id &&
 			    (p->reach == REACH_OK ||
@@ -141,7 +140,7 @@ static int alone_begin(const struct change_options *o, const struct ipc_status *
 	}
 	for (uint32_t i = 0; i < config.nodes.count; i++)
 		own += config.nodes.node_id[i] == s->arb.node_id ? config.nodes.votes[i] : 0;
-	can_vote = 2 * usable > s->arb.arbiter_count && s->fitness.fit &&
+	can_vote = status_current(s) && s->fitness.fit &&
 		   (config.policy.algorithm == ALGORITHM_LMS || 2 * own >= total);
 	if (s->arb.quorate && !saved && (can_vote || 2 * own > total))
 		return puts("Nothing to do: this node has quorum.") < 0;

@@ -84,13 +84,13 @@ static bool check_is_multipath(const struct config *c, uint32_t arbiter)
 static void check_path_failover(const struct config *c)
 {
 	const struct policy *y = &c->policy;
-	uint32_t count = 0;
+	uint32_t others = 0;
 
 	if (y->on_loss == SELF_NOTHING || y->hold_ms + y->dead_ms >= CHECK_FAILOVER_MS)
 		return;
 	for (uint32_t i = 0; i < y->arbiter_count; i++)
-		count += check_is_multipath(c, i);
-	if (count != 0 && 2 * count >= y->arbiter_count)
+		others |= (uint32_t)!check_is_multipath(c, i) << i;
+	if (y->arbiter_count != 0 && !arbiters_are_majority(others, y->arbiter_count))
 		COMMAND_FAIL(
 			COMMAND_FAILED,
 			"quorum.device.qarb.on_loss = %s: a path failover of the multipath disk "

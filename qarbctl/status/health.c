@@ -44,11 +44,6 @@ static const char *const other_facts[][2] = {
 
 static struct health health, *const h = &health;
 
-static bool is_majority(uint32_t arbiters)
-{
-	return 2 * (uint32_t)__builtin_popcount(arbiters) > h->s->arb.arbiter_count;
-}
-
 static void survey_arbiter(struct health_node *n, uint32_t k)
 {
 	const struct disk_status *d = &h->s->arb.disk[k];
@@ -81,6 +76,7 @@ static void survey_node(struct health_node *n, uint32_t i)
 	static const struct peer_status without_slot = { .fit = true, .silent_ms = UINT64_MAX };
 	const struct arb_status *a = &h->s->arb;
 	const char *name = h->s->node[i].name;
+	uint32_t all = (1U << a->arbiter_count) - 1;
 
 	*n = (struct health_node){ .node_id = h->s->node[i].node_id, .peer = &without_slot };
 	(void)snprintf(n->name, NAME_SIZE, "%s", *name ? name : status_text("node %u", n->node_id));
@@ -89,7 +85,7 @@ static void survey_node(struct health_node *n, uint32_t i)
 	if (n->node_id == a->node_id) {
 		h->self = slot_bit(i);
 		n->vote = status_has_vote(h->s) && a->registered ? ANSWER_YES : ANSWER_NO;
-	} else if (!is_majority(((1U << a->arbiter_count) - 1) & ~n->lost)) {
+	} else if (!arbiters_are_majority(all & ~n->lost, a->arbiter_count)) {
 		n->vote = ANSWER_NO;
 	} else if (status_current(h->s)) {
 		n->vote = n->peer->available && n->peer->cast == CAST_GRANT ? ANSWER_YES
@@ -101,7 +97,7 @@ static void survey_node(struct health_node *n, uint32_t i)
 	h->reached |= n->reached;
 	h->lost |= n->cut_off ? n->lost : 0;
 	h->able |= n->peer->unable == UNABLE_NO ? slot_bit(i) : 0;
-	if (is_majority(n->reached) &&
+	if (arbiters_are_majority(n->reached, a->arbiter_count) &&
 	    (n->vote != ANSWER_NO || (n->peer->available && !n->peer->fit)))
 		h->voters |= slot_bit(i);
 }
@@ -116,7 +112,8 @@ static bool would_serve(uint64_t nodes, uint32_t failed)
 
 	for (uint32_t i = 0; i < s->node_count; i++) {
 		bool voter = (h->voters & slot_bit(i)) != 0;
-		bool loses = voter && !is_majority(h->node[i].reached & ~failed);
+		bool loses = voter && !arbiters_are_majority(h->node[i].reached & ~failed,
+							     s->arb.arbiter_count);
 
 		total += s->node[i].votes;
 		most = max_u32(most, s->node[i].votes);

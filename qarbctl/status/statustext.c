@@ -49,8 +49,8 @@ bool status_current(const struct ipc_status *s)
 	uint32_t usable = 0;
 
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++)
-		usable += status_usable(s, i);
-	return 2 * usable > s->arb.arbiter_count;
+		usable |= (uint32_t)status_usable(s, i) << i;
+	return arbiters_are_majority(usable, s->arb.arbiter_count);
 }
 
 uint64_t status_evict_after_ms(const struct ipc_response *r)

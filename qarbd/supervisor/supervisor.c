@@ -58,8 +58,7 @@ static void supervisor_after_fork(void)
 
 static void supervisor_arm_watchdog(struct supervisor *s, const struct config *c, uint64_t now)
 {
-	bool needs_disk = 2 * (uint32_t)__builtin_popcount(c->policy.witnesses) <=
-			  c->policy.arbiter_count;
+	bool needs_disk = !arbiters_are_majority(c->policy.witnesses, c->policy.arbiter_count);
 	uint32_t default_ms = needs_disk ? SUPERVISOR_FAILOVER_MS : SUPERVISOR_WATCHDOG_MS;
 	uint32_t wanted_ms = max_u32(2 * c->policy.dead_ms, c->watchdog_timeout_ms != 0
 								    ? c->watchdog_timeout_ms
