@@ -103,31 +103,21 @@ static void print_checks(const struct ipc_checks *all, enum command_form form)
 
 /* ---- running the checks without the daemon ---- */
 
-/* Run all checks at once, as the daemon does. Each check has its own timeout. Wait only END_MS
- * for processes that hang in the kernel. */
+/* Run all checks at once, as the daemon does. Each runner keeps its own timeout, so the outcomes
+ * can be read in turn. Wait only END_MS for processes that hang in the kernel. */
 static void run_all(const struct heuristics *h, struct check_outcome outcome[CHECKS_MAX])
 {
 	struct checkrun run[CHECKS_MAX];
-	uint32_t running = 0;
 
+	for (uint32_t i = 0; i < h->count; i++)
+		if (!checkrun_start(&h->check[i], NULL, &run[i]))
+			outcome[i] = (struct check_outcome){ .result = CHECK_NOT_STARTED,
+							     .code = EAGAIN };
 	for (uint32_t i = 0; i < h->count; i++) {
-		outcome[i] = (struct check_outcome){ .result = CHECK_NOT_STARTED, .code = EAGAIN };
-		running += checkrun_start(&h->check[i], NULL, &run[i]) ? 1 : 0;
-	}
-	for (;;) {
-		struct pollfd p[CHECKS_MAX];
-		bool alive = false;
+		struct pollfd p = { .fd = run[i].fd, .events = POLLIN };
 
-		for (uint32_t i = 0; i < h->count; i++) {
-			p[i] = (struct pollfd){ .fd = run[i].pid != 0 ? run[i].fd : -1,
-						.events = POLLIN };
-			alive = alive || run[i].pid != 0;
-		}
-		if (!alive || (poll(p, h->count, running != 0 ? -1 : END_MS) == 0 && running == 0))
-			return;
-		for (uint32_t i = 0; i < h->count; i++)
-			if (p[i].revents != 0 && checkrun_take(&run[i], &outcome[i]))
-				running--;
+		while (run[i].pid != 0 && poll(&p, 1, run[i].outcome_taken ? END_MS : -1) != 0)
+			(void)checkrun_take(&run[i], &outcome[i]);
 	}
 }
 
