@@ -31,34 +31,6 @@ static const struct {
 	{ "qarbd", "eviction-", TIMELINE_FENCING },
 };
 
-struct log_line {
-	uint64_t at_ms;
-	char host[NAME_SIZE];
-	char program[LOG_PROGRAM_SIZE];
-	const char *text;
-};
-
-/* returns: whether the line has the format of journalctl. */
-static bool log_split(char *line, struct log_line *l)
-{
-	unsigned long long seconds = 0;
-	char fraction[8] = "";
-	int at = 0;
-
-	line[strcspn(line, "\n")] = 0;
-	if (sscanf(line, "%20llu.%7[0-9] %63s %31[^][: ]%n", &seconds, fraction, l->host,
-		   l->program, &at) != 4)
-		return false;
-	l->text = strstr(line + at, ": ");
-	if (l->text == NULL)
-		return false;
-	l->text += 2 + strspn(l->text + 2, " ");
-	/* Truncate the microseconds to milliseconds. */
-	fraction[3] = 0;
-	l->at_ms = seconds * 1000U + strtoull(fraction, NULL, 10);
-	return true;
-}
-
 /* Parse a line such as "A new membership (1.d) was formed. Members left: 2 3". */
 static void log_learn_left(struct timeline_entry *e)
 {
@@ -99,50 +71,58 @@ static bool log_traced(const struct timeline *t, uint32_t node_id, uint64_t at_m
 	return false;
 }
 
-/* Of a line with a sentence, only the sentence is shown. */
-static void log_describe(struct timeline_entry *e, const struct log_line *l)
+static void log_add_entry(struct timeline *t, uint64_t at_ms, const char *host, const char *program,
+			  const char *text)
 {
-	const char *key = strstr(l->text, SENTENCE_KEY);
-	const char *text = key != NULL ? key + strlen(SENTENCE_KEY) : l->text;
+	const char *sentence = strstr(text, SENTENCE_KEY);
+	struct timeline_entry *e;
+	size_t i = 0;
 
-	sentence_add(e->text, "%s: %.*s", l->program, (int)strcspn(text, key != NULL ? "\"" : ""),
-		     text);
+	while (strcmp(program, log_phrases[i].program) != 0 ||
+	       strstr(text, log_phrases[i].phrase) == NULL)
+		if (++i == ARRAY_SIZE(log_phrases))
+			return;
+	if (strcmp(program, "qarbd") == 0 && log_traced(t, log_node(t, host), at_ms))
+		return;
+	e = timeline_add(t, log_phrases[i].kind, at_ms);
+	e->node_id = log_node(t, host);
+	(void)snprintf(e->host, sizeof(e->host), "%s", host);
+	/* Of a line with a sentence, only the sentence is shown. */
+	if (sentence != NULL)
+		text = sentence + strlen(SENTENCE_KEY);
+	sentence_add(e->text, "%s: %.*s", program,
+		     (int)strcspn(text, sentence != NULL ? "\"\n" : "\n"), text);
+	log_learn_left(e);
 }
 
-static void log_add_entry(struct timeline *t, const struct log_line *l)
+/* returns: whether the line has the format of journalctl. */
+static bool log_take(struct timeline *t, const char *line)
 {
-	for (size_t i = 0; i < ARRAY_SIZE(log_phrases); i++) {
-		uint32_t node_id;
-		struct timeline_entry *e;
+	char fraction[8] = "", host[NAME_SIZE], program[LOG_PROGRAM_SIZE];
+	unsigned long long seconds = 0;
+	const char *text;
+	int at = 0;
 
-		if (strcmp(l->program, log_phrases[i].program) != 0 ||
-		    strstr(l->text, log_phrases[i].phrase) == NULL)
-			continue;
-		node_id = log_node(t, l->host);
-		if (strcmp(l->program, "qarbd") == 0 && log_traced(t, node_id, l->at_ms))
-			return;
-		e = timeline_add(t, log_phrases[i].kind, l->at_ms);
-		e->node_id = node_id;
-		(void)snprintf(e->host, sizeof(e->host), "%s", l->host);
-		log_describe(e, l);
-		log_learn_left(e);
-		return;
-	}
+	if (sscanf(line, "%20llu.%7[0-9] %63s %31[^][: ]%n", &seconds, fraction, host, program,
+		   &at) != 4 ||
+	    (text = strstr(line + at, ": ")) == NULL)
+		return false;
+	/* Truncate the microseconds to milliseconds. */
+	fraction[3] = 0;
+	log_add_entry(t, seconds * 1000U + strtoull(fraction, NULL, 10), host, program,
+		      text + 1 + strspn(text + 1, " "));
+	return true;
 }
 
 enum rc timelinelog_read(struct timeline *t, FILE *f)
 {
 	enum rc rc = RC_OK;
-	struct log_line l;
 	char *line = NULL;
 	size_t capacity = 0;
 
-	for (bool first = true; rc == RC_OK && getline(&line, &capacity, f) > 0; first = false) {
-		if (log_split(line, &l))
-			log_add_entry(t, &l);
-		else if (first && strncmp(line, "-- ", 3) != 0)
+	for (bool first = true; rc == RC_OK && getline(&line, &capacity, f) > 0; first = false)
+		if (!log_take(t, line) && first && strncmp(line, "-- ", 3) != 0)
 			rc = RC_SYNTAX;
-	}
 	free(line);
 	return rc;
 }
@@ -158,14 +138,10 @@ void timelinelog_read_journal(struct timeline *t, uint64_t from_ms, uint64_t to_
 				     "-tqarbd",	   since,
 				     until,	   NULL };
 	char *text;
-	FILE *f;
 
 	/* A node without a journal is not an error. */
 	(void)child_run(argv, &o, &text);
-	f = text != NULL ? fmemopen(text, strlen(text), "r") : NULL;
-	if (f != NULL) {
-		(void)!timelinelog_read(t, f);
-		(void)fclose(f);
-	}
+	for (char *rest = text; rest != NULL;)
+		(void)log_take(t, strsep(&rest, "\n"));
 	free(text);
 }
