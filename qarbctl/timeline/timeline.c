@@ -2,6 +2,7 @@
 /* qarbctl timeline: the events of the last failover, in milliseconds. */
 #include "qarbctl/timeline/timeline.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
@@ -73,7 +74,7 @@ static void timeline_read(struct timeline *t, const char *path)
 	first = ungetc(getc(f), f);
 	if (ferror(f) != 0)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, strerror(errno));
-	if (first < '0' || first > '9')
+	if (!isdigit(first) && first != '-')
 		timelinetrace_read(t, f, path);
 	else if (timelinelog_read(t, f) != RC_OK)
 		COMMAND_FAIL(COMMAND_FAILED,

@@ -205,7 +205,7 @@ static void where_no_trace_is_left_a_log_does(void **state)
 	assert_int_equal(unlink(path), 0);
 	assert_int_equal(call(timeline, "timeline", "-c", conf, NULL), COMMAND_DONE);
 	assert_string_equal(out, "no loss of a node is recorded\n");
-	put("other", journal + strcspn(journal, "\n") + 1, other);
+	put("other", journal, other);
 	assert_int_equal(call(timeline, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
 	expect("lost: two\n0 ms: 2025-12-17 19:33:40.750\nnew ring: 449 ms\nvote: none recorded\n");
 	expect("      453  one           grant    qarbd: granted arbiter=san ballot=1");
