@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* qarbctl: chooses the command. */
 #include <fcntl.h>
-#include <stdio.h>
 
 #include "qarbctl/shared/ctl.h"
 

@@ -6,7 +6,6 @@
  */
 #include "qarbctl/change/node.h"
 
-#include <fcntl.h>
 #include <stdio_ext.h>
 #include <stdlib.h>
 #include <string.h>

@@ -7,7 +7,7 @@
 #include "qarbctl/change/conf.h"
 #include "qarbctl/shared/ctl.h"
 
-enum { CONVERT_NOTE_SIZE = 1024 };
+enum { CONVERT_NOTE_SIZE = STATUS_TEXT_SIZE };
 
 /* The result of a conversion. */
 struct convert {

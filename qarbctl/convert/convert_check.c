@@ -112,17 +112,13 @@ struct check_config *convert_shell_check(struct convert *c, const char *program)
 	/* On RHEL, /bin/sh is bash. In another sh, `ping HOST &>/dev/null` always passes. */
 	static const char *const of_bash[] = { "&>", ">&/",  ">& ",	"|&",	     "<<<",
 					       "[[", " == ", "source ", "/dev/tcp/", "/dev/udp/" };
-	char text[CONVERT_NOTE_SIZE];
+	char *text = status_text("%s", program + strspn(program, " \t\r\n"));
 	char line[CONVERT_NOTE_SIZE] = "bash -c";
-	size_t n = 0;
 
-	/* Replace line ends from XML and editors. */
-	for (program += strspn(program, " \t\r\n"); *program != 0 && n + 1 < sizeof(text);
-	     program++)
-		text[n++] = isspace((unsigned char)*program) ? ' ' : *program;
-	while (n != 0 && text[n - 1] == ' ')
-		n--;
-	text[n] = 0;
+	/* Replace line ends from XML and editors, and drop those at the end. */
+	for (size_t n = strlen(text); n-- > 0;)
+		if (isspace((unsigned char)text[n]))
+			text[n] = text[n + 1] != 0 ? ' ' : 0;
 	for (size_t i = 0; i < ARRAY_SIZE(of_bash); i++) {
 		if (strstr(text, of_bash[i]) == NULL)
 			continue;
