@@ -30,7 +30,7 @@ static void conf_join(struct conf *f, size_t length, const char *middle, const c
 
 void conf_load(struct conf *f, const char *path)
 {
-	conf_join(f, 0, ctl_read(path, &f->items), "");
+	conf_begin(f, ctl_read(path, &f->items));
 }
 
 void conf_begin(struct conf *f, const char *text)

@@ -326,7 +326,8 @@ static const char *why_no_vote(void)
 	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
 		return "qarbd is not running, or refuses its configuration";
 	if (s->policy.dead_ms != p->dead_ms || s->policy.timeout_ms != p->timeout_ms ||
-	    s->policy.sync_timeout_ms != p->sync_timeout_ms)
+	    s->policy.sync_timeout_ms != p->sync_timeout_ms ||
+	    s->policy.end_consensus != p->end_consensus)
 		return "qarbd has not taken the new times";
 	if (!s->registered)
 		return "corosync has not registered the quorum device";

@@ -4,13 +4,17 @@
 #include <string.h>
 
 #include "qarbctl/change/node.h"
+#include "qarbctl/timing/timing.h"
 
 static const char setup_help[] =
 	"Usage: qarbctl setup [OPTION]... ARBITER...\n"
 	"       qarbctl setup [OPTION]... --undo\n"
 	"Make qarb the quorum device of this running cluster.  Run it on one node.\n"
 	"ARBITER is witness:HOST[:PORT][/EXPORT], or a shared disk in /dev/disk/by-id.\n"
-	"\n" CHANGE_HELP "      --undo            take back a change that was not finished\n";
+	"\n"
+	"      " PROFILE_OPTION "\n"
+	"                        set the token and the times of this profile\n" CHANGE_HELP
+	"      --undo            take back a change that was not finished\n";
 
 /* Evictions need the names by which Pacemaker knows the nodes, and crm does not write them. */
 static void name_nodes(struct conf *f)
@@ -37,7 +41,10 @@ int setup_main(int argc, char **argv)
 					     "quorum.last_man_standing" };
 	static struct conf f;
 	struct change_options o = { 0 };
+	struct timing_view times = { .suggest = true };
+	const char *profile = NULL;
 	const struct command_option options[] = {
+		{ "profile", 0, .text = &profile },
 		CHANGE_OPTIONS(o),
 		{ "undo", 0, .flag = &o.undo },
 		{ 0 },
@@ -45,7 +52,8 @@ int setup_main(int argc, char **argv)
 	const struct command_line line = { "setup", setup_help, options, 0, ARBITERS_MAX, NULL };
 
 	ctl_parse(&line, &argc, &argv);
-	if (o.undo == (argc != 0))
+	times.profile = timing_profile(profile);
+	if (o.undo ? argc != 0 || profile != NULL : argc == 0)
 		return command_refuse(COMMAND_USAGE, "either an ARBITER or --undo is needed (see "
 						     "'qarbctl setup --help')");
 	change_begin(&f);
@@ -63,6 +71,8 @@ int setup_main(int argc, char **argv)
 	conf_use_qarb(&f, CHANGE_ASK("crm_node", "--version"));
 	conf_set_arbiters(&f, argv, (uint32_t)argc);
 	name_nodes(&f);
+	if (profile != NULL)
+		timing_write(&f, &times);
 	o.repair = true;
 	return change_apply(&o, &f);
 }

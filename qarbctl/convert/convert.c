@@ -78,7 +78,7 @@ void convert_finish(struct convert *c)
 	const struct heuristics *h = &c->heuristics;
 	struct times_suggestion s;
 
-	times_suggest(c->token_ms, c->consensus_ms, 0, &s);
+	times_suggest(&c->totem, 0, &s);
 	conf_set(c->file, "quorum.provider", "corosync_votequorum");
 	conf_set(c->file, DEVICE "model", "qarb");
 	conf_set_times(c->file, &s.policy);

@@ -11,10 +11,9 @@ enum { CONVERT_NOTE_SIZE = STATUS_TEXT_SIZE };
 
 /* The result of a conversion. */
 struct convert {
-	uint32_t token_ms;
-	uint32_t consensus_ms;
-	uint32_t votes;	   /* of the device; 0: left out */
-	struct conf *file; /* receives the keys */
+	struct policy totem; /* its token and consensus */
+	uint32_t votes;	     /* of the device; 0: left out */
+	struct conf *file;   /* receives the keys */
 	struct heuristics heuristics;
 };
 

@@ -164,8 +164,8 @@ void convert_corosync(const struct config_items *items, struct convert *c)
 	uint32_t votes;
 
 	config_totem(items, &of, &problems);
-	c->token_ms = of.policy.token_ms;
-	c->consensus_ms = of.policy.consensus_ms;
+	c->totem.token_ms = of.policy.token_ms;
+	c->totem.consensus_ms = of.policy.consensus_ms;
 	votes = config_total_votes(&of);
 	if (votes != of.nodes.count && votes > 1)
 		c->votes = votes - 1;

@@ -85,9 +85,9 @@ static void take_nodes(xmlNode *root, struct convert *c)
 		count++;
 		votes += xml_number(n, "votes", 1000, 1);
 	}
-	c->token_ms = config_keys[KEY_token].fallback +
-		      (max_u32(count, 2) - 2) * config_keys[KEY_token_coefficient].fallback;
-	c->consensus_ms = c->token_ms + c->token_ms / 5;
+	c->totem.token_ms = config_keys[KEY_token].fallback +
+			    (max_u32(count, 2) - 2) * config_keys[KEY_token_coefficient].fallback;
+	c->totem.consensus_ms = c->totem.token_ms + c->totem.token_ms / 5;
 	if (votes == count)
 		return;
 	c->votes = votes - 1;

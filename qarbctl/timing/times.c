@@ -3,11 +3,12 @@
 
 #include "qarbctl/disk/disk.h"
 
-static void times_policy_for(uint32_t token_ms, uint32_t consensus_ms, uint32_t dead_ms,
-			     struct policy *p)
+static void times_policy_for(const struct policy *now, uint32_t dead_ms, struct policy *p)
 {
-	*p = (struct policy){ .token_ms = token_ms,
-			      .consensus_ms = consensus_ms,
+	*p = (struct policy){ .token_ms = now->token_ms,
+			      .consensus_ms = now->consensus_ms,
+			      .end_consensus = now->end_consensus,
+			      .outage_ms = now->outage_ms,
 			      .dead_ms = dead_ms };
 	p->timeout_ms = dead_ms / 2;
 	p->sync_timeout_ms = dead_ms;
@@ -23,34 +24,39 @@ static bool decided_ahead(const struct policy *p, uint32_t beat_ms)
 }
 
 /* in: beat_ms, of each heartbeat of a decision; least_ms, the dead_ms that the arbiter needs. */
-static void suggest_at_least(uint32_t token_ms, uint32_t consensus_ms, uint32_t beat_ms,
-			     uint64_t least_ms, struct times_suggestion *s)
+static void suggest_at_least(const struct policy *now, uint32_t beat_ms, uint64_t least_ms,
+			     struct times_suggestion *s)
 {
-	uint64_t of_token_ms = (uint64_t)token_ms * 3 / 4;
-	uint32_t dead_ms = timing_dead_ms(token_ms);
+	uint64_t of_token_ms = (uint64_t)now->token_ms * 3 / 4;
+	uint32_t dead_ms = timing_dead_ms(now->token_ms);
 
 	s->bound = TIMES_BY_TOKEN;
 	if (of_token_ms < dead_ms)
 		s->bound = TIMES_BY_LEAST;
 	else if (of_token_ms > DEAD_MS_MAX)
 		s->bound = TIMES_BY_MOST;
-	times_policy_for(token_ms, consensus_ms, dead_ms, &s->policy);
+	/* No failover is shorter than the token, which grows with the number of nodes. So a dead_ms
+	 * below half of it gains nothing. */
+	if (now->end_consensus) {
+		dead_ms = max_u32(now->dead_ms, timing_dead_ms(now->token_ms / 3 * 2));
+		s->bound = TIMES_BY_FAILOVER;
+	}
+	times_policy_for(now, dead_ms, &s->policy);
 	while (dead_ms > DEAD_MS_LEAST && !decided_ahead(&s->policy, beat_ms)) {
 		dead_ms -= 10;
 		s->bound = TIMES_BY_DETECTION;
-		times_policy_for(token_ms, consensus_ms, dead_ms, &s->policy);
+		times_policy_for(now, dead_ms, &s->policy);
 	}
 	if (beat_ms != 0 && least_ms > dead_ms) {
 		dead_ms = (uint32_t)min_u64(least_ms, DEAD_MS_MAX);
 		s->bound = TIMES_BY_STORAGE;
 	}
-	times_policy_for(token_ms, consensus_ms, dead_ms, &s->policy);
+	times_policy_for(now, dead_ms, &s->policy);
 }
 
-void times_suggest(uint32_t token_ms, uint32_t consensus_ms, uint32_t slowest_beat_ms,
-		   struct times_suggestion *s)
+void times_suggest(const struct policy *now, uint32_t slowest_beat_ms, struct times_suggestion *s)
 {
-	suggest_at_least(token_ms, consensus_ms, slowest_beat_ms,
+	suggest_at_least(now, slowest_beat_ms,
 			 disk_latency_advised_dead_ms((uint64_t)slowest_beat_ms * 1000), s);
 }
 
@@ -61,13 +67,13 @@ uint64_t times_line_beat_ms(uint64_t round_trip_ms)
 	return round_trip_ms + TIMES_LOSSES * (round_trip_ms + TIMES_RETRANSMIT_MS);
 }
 
-void times_suggest_line(uint32_t token_ms, uint32_t consensus_ms, uint32_t round_trip_ms,
+void times_suggest_line(const struct policy *now, uint32_t round_trip_ms,
 			struct times_suggestion *s)
 {
 	uint64_t beat_ms = times_line_beat_ms(round_trip_ms), decided_ms;
-	struct policy *p = &s->policy;
+	struct policy *p = &s->policy, longer = *now;
 
-	suggest_at_least(token_ms, consensus_ms, round_trip_ms,
+	suggest_at_least(now, round_trip_ms,
 			 (disk_latency_least_dead_ms(beat_ms * 1000) + 49) / 50 * 50, s);
 	if (s->bound == TIMES_BY_STORAGE)
 		s->bound = TIMES_BY_LINE;
@@ -76,8 +82,9 @@ void times_suggest_line(uint32_t token_ms, uint32_t consensus_ms, uint32_t round
 	if (decided_ms + beat_ms - round_trip_ms <= timing_quorum_kept_ms(p))
 		return;
 	/* With the default consensus, the next ring forms after two tokens. Decide before that. */
-	token_ms = max_u32(token_ms, (uint32_t)(decided_ms + 99) / 100 * 50);
-	times_policy_for(token_ms, token_ms + token_ms / 5, p->dead_ms, p);
+	longer.token_ms = max_u32(now->token_ms, (uint32_t)(decided_ms + 99) / 100 * 50);
+	longer.consensus_ms = longer.token_ms + longer.token_ms / 5;
+	times_policy_for(&longer, p->dead_ms, p);
 }
 
 /* returns: by how much to raise the token to shorten a failover, or 0 if that does not help. If a
@@ -106,10 +113,35 @@ struct times_advance times_advance(const struct policy *p, uint64_t takeover_ms,
 	a.decided_ms = takeover_ms + p->interval_ms + a.round_trips_ms;
 	a.in_time = a.decided_ms <= a.ring_ms;
 	a.by_token = p->consensus_ms == p->token_ms + p->token_ms / 5;
+	if (p->end_consensus) {
+		uint64_t ended_ms = max_u64(a.decided_ms, p->token_ms) + TIMES_GATHER_MS;
+
+		a.ended = ended_ms < a.ring_ms;
+		a.failover_ms = a.ended ? ended_ms : a.failover_ms;
+	}
 	if (a.in_time)
 		return a;
 	a.failover_ms = max_u64(takeover_ms, a.failover_ms) + a.round_trips_ms;
 	a.missing_ms = a.decided_ms - a.ring_ms;
 	a.raise_ms = times_raise_ms(p, &a);
 	return a;
+}
+
+/* The fractions lie below all measurements (tests/unit/test_profile.c). They leave time for knet to
+ * take a link up again, and for the connection to an arbiter to recover. */
+struct times_tolerance times_tolerance(const struct policy *p, bool self_fences)
+{
+	uint64_t ring_ms = timing_ring_ms(p), two_beats_ms = 2 * (uint64_t)p->interval_ms;
+	/* This is the consensus, unless totem's heartbeat shortens the token. */
+	uint64_t wait_ms = ring_ms - min_u64(ring_ms, p->token_ms - p->token_ms / 5);
+	uint64_t lease_ms = max_u32(p->outage_ms, p->hold_ms);
+	/* A watchdog and on_loss each wait for longer than dead_ms. */
+	uint64_t most_ms = self_fences ? p->dead_ms : UINT64_MAX;
+	struct times_tolerance t = { .link_cut_ms = wait_ms * 4 / 5 };
+
+	t.arbiter_pause_ms = min_u64(lease_ms - max_u64(lease_ms / 6, two_beats_ms), most_ms);
+	if (p->end_consensus)
+		most_ms = min_u64(most_ms, timing_own_takeover_ms(p) - two_beats_ms);
+	t.node_pause_ms = min_u64(max_u64(ring_ms * 3 / 5, t.link_cut_ms), most_ms);
+	return t;
 }

@@ -4,9 +4,11 @@
 
 #include <corosync/cmap.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "client/peer.h"
 #include "config/confile.h"
+#include "model/config_key.h"
 #include "qarbctl/change/change.h"
 
 static const char timing_help[] =
@@ -18,15 +20,36 @@ static const char timing_help[] =
 	"  -s, --suggest         show the times that suit the cluster's token instead\n"
 	"      --apply           write those times into corosync.conf on all nodes, and reload\n"
 	"      --token=MS        suggest times for this totem.token; --apply writes it, too\n"
+	"      " PROFILE_OPTION "\n"
+	"                        suggest the token and the times of a profile\n"
 	"      --round-trip=MS   suggest times for a lossy line to a witness this far away\n"
 	"  -c, --config=FILE     read this file instead of asking the daemon\n"
 	"  -o, --output-as=FORM  text (default), xml or json\n" CHANGE_HELP;
+
+static const struct profile profiles[] = {
+	{ "default", .token_ms = 3000 },
+	{ "fast", .token_ms = 1000, .fast = true },
+	{ "fast-patient", .token_ms = 1000, .consensus = "20000", .end_consensus = "on",
+	  .dead_ms = 1500, .fast = true },
+	{ "cloud", .token_ms = 30000 },
+};
+
+const struct profile *timing_profile(const char *name)
+{
+	for (size_t i = 0; name != NULL && i < ARRAY_SIZE(profiles); i++)
+		if (strcmp(name, profiles[i].name) == 0)
+			return &profiles[i];
+	if (name != NULL)
+		COMMAND_FAIL(COMMAND_USAGE, "--profile=%s: must be one of %s", name,
+			     strchr(PROFILE_OPTION, '=') + 1);
+	return NULL;
+}
 
 /* in: v->policy, source, live, suggest, round_trip_ms.  out: the rest. */
 static void timing_view_complete(struct timing_view *v)
 {
 	uint64_t takeover_ms = timing_own_takeover_ms(&v->policy);
-	struct policy *s = &v->suggestion.policy;
+	struct policy *s = &v->suggestion.policy, wanted = v->policy;
 
 	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count; i++) {
 		for (uint32_t k = 0; k < NODES_MAX; k++) {
@@ -44,8 +67,16 @@ static void timing_view_complete(struct timing_view *v)
 	}
 	if (v->round_trip_ms != 0)
 		v->beat_ms_max = (uint32_t)v->round_trip_ms;
-	(v->round_trip_ms != 0 ? times_suggest_line : times_suggest)(
-		v->policy.token_ms, v->policy.consensus_ms, v->beat_ms_max, &v->suggestion);
+	if (v->profile != NULL)
+		wanted.dead_ms = v->profile->dead_ms;
+	(v->round_trip_ms != 0 ? times_suggest_line : times_suggest)(&wanted, v->beat_ms_max,
+								     &v->suggestion);
+	/* corosync.conf(5) requires a consensus of 1.2 tokens. */
+	if (v->profile != NULL && s->consensus_ms < s->token_ms + s->token_ms / 5)
+		COMMAND_FAIL(
+			COMMAND_UNSAFE,
+			"--profile=%s: its consensus of %u ms is too short for a token of %u ms",
+			v->profile->name, s->consensus_ms, s->token_ms);
 	s->heartbeat_ms = v->policy.heartbeat_ms;
 	v->advance = times_advance(&v->policy, takeover_ms, v->beat_ms_max);
 	v->suggested = times_advance(s, timing_own_takeover_ms(s), v->beat_ms_max);
@@ -66,18 +97,40 @@ enum rc totem_ask(uint32_t *token_ms, uint32_t *consensus_ms)
 	return rc;
 }
 
-/* A consensus that was chosen for another token would be wrong for this one. */
-static void timing_set_token(struct conf *f, uint32_t token_ms)
+/* Set a key, or remove it if value is NULL. The notes name the change. */
+static void timing_put(struct conf *f, const char *key, const char *value)
 {
-	const char *old = config_find(&f->items, "totem.token");
+	const char *old = config_find(&f->items, key);
 
-	if (token_ms == 0 || (old != NULL && strtoul(old, NULL, 10) == token_ms))
-		return;
-	conf_set_number(f, "totem.token", token_ms);
-	if (config_find(&f->items, "totem.consensus") != NULL)
-		config_problem(&f->notes,
-			       "totem.consensus is removed, so that it follows the token.");
-	conf_remove(f, "totem.consensus");
+	if (value == NULL && old != NULL) {
+		config_problem(&f->notes, "%s is removed, so that its default applies.", key);
+		conf_remove(f, key);
+	} else if (value != NULL && (old == NULL || strcmp(old, value) != 0)) {
+		config_problem(&f->notes, "%s becomes %s.", key, value);
+		conf_set(f, key, value);
+	}
+}
+
+/* A consensus that was chosen for another token would be wrong for this one. But with end_consensus
+ * it was chosen for the link cuts that are to pass. */
+static void timing_set_totem(struct conf *f, struct timing_view *v)
+{
+	static struct config_problems ignored;
+	static struct config c;
+	const char *old = config_find(&f->items, "totem.token");
+	bool changes = v->token_ms != 0 && (old == NULL || strtoul(old, NULL, 10) != v->token_ms);
+
+	(void)!config_parse(&f->items, &c, &ignored);
+	if (v->profile != NULL && v->token_ms == 0)
+		v->token_ms = v->profile->token_ms;
+	if (v->token_ms != 0)
+		conf_set_number(f, "totem.token", (uint32_t)v->token_ms);
+	if (v->profile != NULL) {
+		timing_put(f, "totem.consensus", v->profile->consensus);
+		timing_put(f, QARB "end_consensus", v->profile->end_consensus);
+	} else if (changes && !c.policy.end_consensus) {
+		timing_put(f, "totem.consensus", NULL);
+	}
 }
 
 /* A suggestion needs only the times of totem. The rest of the file may be wrong: people ask for one
@@ -92,27 +145,26 @@ static void timing_from_file(const struct conf *f, struct timing_view *v)
 	confile_show(stderr, "", &problems);
 	ctl_require(problems.count != 0 ? COMMAND_FAILED : COMMAND_DONE);
 	v->policy = config.policy;
+	v->self_fences = config.watchdog[0] != 0 || v->policy.on_loss != SELF_NOTHING;
 }
 
 /* The speed of the storage is left out, so that each node and each run computes the same file. */
-static int timing_apply(const struct change_options *o, struct conf *f, struct timing_view *v)
+void timing_write(struct conf *f, struct timing_view *v)
 {
 	const struct policy *p = &v->suggestion.policy;
 
-	change_begin(f);
-	timing_set_token(f, (uint32_t)v->token_ms);
+	timing_set_totem(f, v);
 	timing_from_file(f, v);
 	timing_view_complete(v);
 	if (p->token_ms != v->policy.token_ms || p->consensus_ms != v->policy.consensus_ms)
-		return command_refuse(COMMAND_UNSAFE,
-				      "this line needs --token=%u, and no totem.consensus",
-				      p->token_ms);
+		COMMAND_FAIL(COMMAND_UNSAFE, "this line needs --token=%u, and no totem.consensus",
+			     p->token_ms);
 	conf_set_times(f, p);
 	config_problem(&f->notes,
 		       "token %u ms: dead_ms: %u (now %u), timeout: %u, sync_timeout: %u",
 		       p->token_ms, p->dead_ms, v->policy.dead_ms, p->timeout_ms,
 		       p->sync_timeout_ms);
-	return change_apply(o, f);
+	timing_print_outlook(v);
 }
 
 /* returns: whether the daemon is running. */
@@ -125,6 +177,7 @@ static bool timing_from_daemon(struct timing_view *v)
 		return false;
 	ctl_require(exit_code);
 	v->policy = r.status.arb.policy;
+	v->self_fences = r.status.arb.evict.watchdog_ms != 0 || v->policy.on_loss != SELF_NOTHING;
 	v->live = &r.status;
 	v->source = "the running daemon";
 	return true;
@@ -137,11 +190,12 @@ int timing_main(int argc, char **argv)
 	struct change_options o = { 0 };
 	bool apply = false;
 	enum command_form form = FORM_TEXT;
-	const char *config = NULL;
+	const char *config = NULL, *profile = NULL;
 	const struct command_option options[] = {
 		{ "suggest", 's', .flag = &v.suggest },
 		{ "apply", 0, .flag = &apply },
 		{ "token", 0, .number = &v.token_ms, .least = 300, .most = 600000 },
+		{ "profile", 0, .text = &profile },
 		CHANGE_OPTIONS(o),
 		{ "round-trip", 0, .number = &v.round_trip_ms, .least = 1,
 		  .most = TIMES_ROUND_TRIP_MS_MAX },
@@ -152,15 +206,20 @@ int timing_main(int argc, char **argv)
 	const struct command_line line = { "timing", timing_help, options, 0, 0, NULL };
 
 	ctl_parse(&line, &argc, &argv);
-	v.suggest = v.suggest || apply || v.token_ms != 0 || v.round_trip_ms != 0;
+	v.profile = timing_profile(profile);
+	v.suggest = v.suggest || apply || profile != NULL || v.token_ms != 0 ||
+		    v.round_trip_ms != 0;
 	if (apply ? config != NULL || form != FORM_TEXT : o.yes || o.dry_run || o.no_ssh)
 		return command_refuse(COMMAND_USAGE, "--apply excludes --config and --output-as, "
 						     "and the options of a change need it");
-	if (apply)
-		return timing_apply(&o, &f, &v);
-	if (config != NULL || v.token_ms != 0 || !timing_from_daemon(&v)) {
+	if (apply) {
+		change_begin(&f);
+		timing_write(&f, &v);
+		return change_apply(&o, &f);
+	}
+	if (config != NULL || v.token_ms != 0 || v.profile != NULL || !timing_from_daemon(&v)) {
 		conf_load(&f, config);
-		timing_set_token(&f, (uint32_t)v.token_ms);
+		timing_set_totem(&f, &v);
 		timing_from_file(&f, &v);
 		v.source = config != NULL ? config : CTL_CONFIG;
 		if (config == NULL && v.token_ms == 0 &&
@@ -168,9 +227,11 @@ int timing_main(int argc, char **argv)
 			v.source = CTL_CONFIG ", and totem's times from corosync";
 	}
 	timing_view_complete(&v);
-	if (form == FORM_TEXT)
+	if (form == FORM_TEXT) {
+		confile_show(stdout, "note: ", &f.notes);
 		timing_print(&v);
-	else
+	} else {
 		timing_emit(&v, form);
+	}
 	return COMMAND_DONE;
 }

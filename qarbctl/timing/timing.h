@@ -4,6 +4,7 @@
 #define QARBCTL_TIMING_TIMING_H
 
 #include "model/timing.h"
+#include "qarbctl/change/conf.h"
 #include "qarbctl/status/statustext.h"
 
 enum {
@@ -13,6 +14,8 @@ enum {
 	TIMES_RETRANSMIT_MS = 200, /* Linux sends a packet again this long after its round trip */
 	TIMES_LOSSES = 3,	   /* packets that one heartbeat may lose in a row */
 	TIMES_ROUND_TRIP_MS_MAX = 10000,
+	TIMES_GATHER_MS =
+		250, /* how long survivors take to end totem's wait after their decision */
 };
 
 /* What can determine dead_ms. */
@@ -24,6 +27,7 @@ enum {
 			      "before corosync's next membership") \
 	X(TIMES_BY_LEAST, "the smallest value with which a busy machine does not look dead") \
 	X(TIMES_BY_STORAGE, "enough for a heartbeat that takes twice as long as the slowest recent one") \
+	X(TIMES_BY_FAILOVER, "with end_consensus it sets the failover, and how long a node may pause") \
 	X(TIMES_BY_MOST, "the maximum") \
 	X(TIMES_BY_LINE, "enough for a heartbeat that loses three packets in a row")
 /* clang-format on */
@@ -34,16 +38,16 @@ struct times_suggestion {
 	enum times_bound bound; /* what determined dead_ms */
 };
 
-/* in: token_ms, consensus_ms; slowest_beat_ms of the storage, 0: not known.
+/* in: now, of which the times of totem count, and with end_consensus also dead_ms.
+ * in: slowest_beat_ms of the storage, 0: not known.
  * out: s; s->policy passes timing_check(). */
-void times_suggest(uint32_t token_ms, uint32_t consensus_ms, uint32_t slowest_beat_ms,
-		   struct times_suggestion *s);
+void times_suggest(const struct policy *now, uint32_t slowest_beat_ms, struct times_suggestion *s);
 
 /* How long a heartbeat to a witness takes if it loses TIMES_LOSSES packets. */
 uint64_t times_line_beat_ms(uint64_t round_trip_ms);
 /* Like times_suggest(), for a line with a round trip of up to TIMES_ROUND_TRIP_MS_MAX. s->policy
  * has a longer token or consensus if a survivor could otherwise lose its quorum. */
-void times_suggest_line(uint32_t token_ms, uint32_t consensus_ms, uint32_t round_trip_ms,
+void times_suggest_line(const struct policy *now, uint32_t round_trip_ms,
 			struct times_suggestion *s);
 
 /* When a node dies, the survivors try to agree on a grant before corosync forms the next ring. If
@@ -57,6 +61,7 @@ struct times_advance {
 	 * if the time of a heartbeat is not known. */
 	uint64_t round_trips_ms;
 	bool in_time;
+	bool ended;	     /* with end_consensus, the next ring forms before ring_ms */
 	uint64_t missing_ms; /* by how much the decision misses the next ring; 0: in time */
 	uint64_t raise_ms;   /* advised increase for a shorter failover, or 0 */
 	bool by_token;	     /* raise_ms is for totem.token; if false, for totem.consensus */
@@ -65,6 +70,26 @@ struct times_advance {
 /* in: takeover_ms, takeover time of the dead node; beat_ms, slowest heartbeat, 0: not known. */
 struct times_advance times_advance(const struct policy *p, uint64_t takeover_ms, uint32_t beat_ms);
 
+/* The longest faults that cause no fencing and stop no service, as lower bounds. */
+struct times_tolerance {
+	uint64_t link_cut_ms, node_pause_ms, arbiter_pause_ms;
+};
+
+struct times_tolerance times_tolerance(const struct policy *p, bool self_fences);
+
+/* Settings for a kind of cluster. The other times follow from them. */
+struct profile {
+	const char *name;
+	uint32_t token_ms;
+	const char *consensus, *end_consensus; /* NULL: the key is removed */
+	uint32_t dead_ms;		       /* 0: it follows the token */
+	bool fast; /* Pacemaker's sleep of a second is a large part of the failover */
+};
+
+#define PROFILE_OPTION "--profile=default|fast|fast-patient|cloud"
+/* in: name, the value of --profile, or NULL.  returns: its row, or NULL. */
+const struct profile *timing_profile(const char *name);
+
 /* What `qarbctl timing` shows, as text and as XML or JSON. */
 struct timing_view {
 	struct policy policy;
@@ -72,6 +97,8 @@ struct timing_view {
 	const struct ipc_status *live; /* of the running daemon; NULL for a file */
 	uint32_t beat_ms_max;	       /* slowest recent heartbeat of a live node, or 0 */
 	struct times_advance advance;  /* with the longest takeover time of a live node */
+	bool self_fences;	       /* a watchdog or on_loss is set */
+	const struct profile *profile; /* of --profile, or NULL */
 	bool suggest;		       /* --suggest was given */
 	uint64_t token_ms;	       /* of --token, or 0 */
 	uint64_t round_trip_ms;	       /* of --round-trip, or 0 */
@@ -80,7 +107,12 @@ struct timing_view {
 };
 
 void timing_print(const struct timing_view *v);
+/* Print the failover and the tolerance of the suggested times. */
+void timing_print_outlook(const struct timing_view *v);
 void timing_emit(const struct timing_view *v, enum command_form form);
+
+/* Write the token, the profile and the times that suit them into f, and print the outlook. */
+void timing_write(struct conf *f, struct timing_view *v);
 
 /* Ask this node's corosync for its timeouts.
  * returns: RC_OK | RC_GONE: corosync is not running, or does not answer. */

@@ -102,6 +102,8 @@ static const char *timing_advice(const struct timing_view *v, const struct polic
 
 static void print_advance(const struct times_advance *a)
 {
+	if (a->ended)
+		return;
 	print_time("advance", a->decided_ms,
 		   "takeover time, interval_ms and some disk accesses: the survivors agree %" PRIu64
 		   " ms %s corosync's next membership, which takes %" PRIu64 " ms or more",
@@ -128,6 +130,33 @@ static void print_change(const struct timing_view *v, const struct policy *p,
 		(void)printf("to shorten a failover by a second or two: %s\n", change);
 }
 
+static void print_tolerance(const struct timing_view *v, const struct policy *p)
+{
+	struct times_tolerance t = times_tolerance(p, v->self_fences);
+
+	print_time("link cut", t.link_cut_ms, "the cluster network may fail for this long%s",
+		   p->end_consensus ? ", if the arbiter has another path" : "");
+	print_time("node pause", t.node_pause_ms,
+		   "a node may stand still for this long without being fenced");
+	print_time("arbiter pause", t.arbiter_pause_ms,
+		   "the arbiter may be away for this long, even if the nodes need its vote");
+	if (p->end_consensus)
+		print_time("slower", timing_detection_ms(p),
+			   "token + consensus: a lasting split, or a death while qarbd or the "
+			   "arbiter is away");
+}
+
+void timing_print_outlook(const struct timing_view *v)
+{
+	print_time("failover", v->suggested.failover_ms,
+		   "from the loss of power of a node to the vote of the survivors");
+	print_tolerance(v, &v->suggestion.policy);
+	if (v->profile != NULL && v->profile->fast)
+		(void)printf(
+			"Pacemaker often sleeps for a second in a failover. To avoid that, run:\n"
+			"  crm_attribute --name transition-delay --update 100ms\n");
+}
+
 static void print_meaning(const struct timing_view *v)
 {
 	const struct policy *p = &v->policy;
@@ -139,8 +168,10 @@ static void print_meaning(const struct timing_view *v)
 		   (uint64_t)p->sync_timeout_ms - p->margin_ms);
 	print_advance(a);
 	if (a->in_time)
-		print_time("failover", a->failover_ms,
-			   "equals detection, because the survivors agree earlier");
+		print_time("failover", a->failover_ms, "%s",
+			   a->ended ? "the survivors agree after the takeover time, and end "
+				      "corosync's wait"
+				    : "equals detection, because the survivors agree earlier");
 	else
 		print_time("failover", a->failover_ms, "%s, plus %s%" PRIu64 " ms)",
 			   a->takeover_ms <= timing_detection_ms(p)
@@ -149,6 +180,7 @@ static void print_meaning(const struct timing_view *v)
 			   v->beat_ms_max != 0 ? "4 heartbeats at the slowest recent speed ("
 					       : "a few disk accesses (at most interval_ms, ",
 			   a->round_trips_ms);
+	print_tolerance(v, p);
 	print_time("pause", p->timeout_ms - p->timeout_ms / 3,
 		   "2/3 of timeout: if its machine pauses for longer, a node that needs the vote "
 		   "can lose quorum for a moment");
@@ -165,8 +197,9 @@ static void print_line(const struct timing_view *v)
 {
 	const struct policy *now = &v->policy, *p = &v->suggestion.policy;
 
-	print_time("cost", v->suggested.failover_ms - timing_detection_ms(now),
-		   "how much longer that is than token + consensus are now");
+	if (!v->suggested.ended)
+		print_time("cost", v->suggested.failover_ms - timing_detection_ms(now),
+			   "how much longer that is than token + consensus are now");
 	if (timing_detection_ms(p) == timing_detection_ms(now))
 		return;
 	(void)printf("note: on this line a survivor could lose quorum unless totem waits longer\n"
@@ -195,8 +228,7 @@ static void print_suggestion(const struct timing_view *v)
 			   : "longer than corosync needs to notice a dead node, which delays each "
 			     "failover");
 	print_advance(a);
-	print_time("failover", a->failover_ms,
-		   "from the loss of power of a node to the vote of the survivors");
+	timing_print_outlook(v);
 	if (v->round_trip_ms != 0)
 		print_line(v);
 	if (v->beat_ms_max == 0)
@@ -207,10 +239,13 @@ static void print_suggestion(const struct timing_view *v)
 			     "tolerates longer pauses, and with three or more nodes corosync needs "
 			     "a consensus above the token\n");
 	if (v->token_ms != 0 && p->token_ms == v->policy.token_ms)
-		(void)printf("totem {\n  token: %" PRIu64 "\n}\n", v->token_ms);
+		(void)printf("totem {\n  token: %" PRIu64 "\n%s}\n", v->token_ms,
+			     p->end_consensus ? status_text("  consensus: %u\n", p->consensus_ms)
+					      : "");
 	(void)printf("quorum {\n  device {\n    timeout: %u\n    sync_timeout: %u\n    qarb {\n"
-		     "      dead_ms: %u\n    }\n  }\n}\n",
-		     p->timeout_ms, p->sync_timeout_ms, p->dead_ms);
+		     "      dead_ms: %u\n%s    }\n  }\n}\n",
+		     p->timeout_ms, p->sync_timeout_ms, p->dead_ms,
+		     p->end_consensus ? "      end_consensus: on\n" : "");
 }
 
 void timing_print(const struct timing_view *v)
@@ -247,9 +282,11 @@ static void emit_live(struct emit *e, const struct timing_view *v)
 	field_close(e);
 }
 
-static void emit_advance(struct emit *e, const struct timing_view *v, const struct policy *p,
+static void emit_outlook(struct emit *e, const struct timing_view *v, const struct policy *p,
 			 const struct times_advance *a)
 {
+	struct times_tolerance t = times_tolerance(p, v->self_fences);
+
 	field_open(e, FIELD_OBJECT, "advance", "Deciding ahead. Times count from a power loss.");
 	FIELD(e, "in_time", a->in_time, "Whether the survivors agree before the next ring forms.");
 	FIELD(e, "decided_ms", a->decided_ms, "Latest time at which the survivors agree.");
@@ -261,6 +298,11 @@ static void emit_advance(struct emit *e, const struct timing_view *v, const stru
 	      "Advice for deciding in time, as free text, or empty.");
 	FIELD(e, "keeps_quorum", (bool)(a->decided_ms <= timing_quorum_kept_ms(p)),
 	      "False if a survivor can lose quorum while it waits for the vote.");
+	field_close(e);
+	field_open(e, FIELD_OBJECT, "tolerates", "Faults that pass unnoticed, as lower bounds.");
+	FIELD(e, "link_cut_ms", t.link_cut_ms, "Longest failure of the cluster network.");
+	FIELD(e, "node_pause_ms", t.node_pause_ms, "Longest pause of a node.");
+	FIELD(e, "arbiter_pause_ms", t.arbiter_pause_ms, "Longest pause of the arbiters.");
 	field_close(e);
 }
 
@@ -284,7 +326,7 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 	      "How long a node that was frozen may report its old quorum.");
 	status_emit_times(&e, p);
 	emit_live(&e, v);
-	emit_advance(&e, v, p, &v->advance);
+	emit_outlook(&e, v, p, &v->advance);
 	if (v->suggest) {
 		field_open(&e, FIELD_OPTIONAL, "suggestion",
 			   "With --suggest: times that suit the token and the slowest heartbeat.");
@@ -297,9 +339,9 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 		FIELD(&e, "because", timing_bounds[v->suggestion.bound],
 		      "What determines this dead_ms, as free text.");
 		FIELD(&e, "token_ms", s->token_ms,
-		      "totem.token; only --token and --round-trip change it.");
+		      "totem.token; only --token, --profile and --round-trip change it.");
 		FIELD(&e, "consensus_ms", s->consensus_ms, "totem.consensus with that token.");
-		emit_advance(&e, v, s, &v->suggested);
+		emit_outlook(&e, v, s, &v->suggested);
 		field_close(&e);
 	}
 	field_end(&e);

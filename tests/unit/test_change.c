@@ -275,6 +275,28 @@ static void new_times_need_only_a_reload(void **state)
 	demand(strstr(mock->log, "systemctl") == NULL && strstr(mock->log, "witness") == NULL);
 }
 
+#define apply(profile)                                                                             \
+	mock_run(timing_main, (const char *const[]){ "timing", "--apply", "--yes", profile, NULL })
+
+static void a_profile_replaces_the_keys_of_the_one_before(void **state)
+{
+	const char *loaded;
+
+	(void)state;
+	begin(two_node);
+	loaded = mock->node[1].loaded;
+	demand(setup("--yes", "--profile=fast-patient", "witness:w1") == 0 && said("link cut"));
+	demand(strstr(loaded, "token: 1000\n") && strstr(loaded, "consensus: 20000\n"));
+	demand(strstr(loaded, "end_consensus: on\n") && strstr(loaded, "dead_ms: 1500\n"));
+	demand(said("--name transition-delay") && !strstr(mock->log, "transition-delay"));
+	demand(apply("--profile=fast-patient") == 0 && said("Nothing to do"));
+	demand(apply(NULL) == 0 && said("Nothing to do"));
+	mock->log[0] = 0;
+	demand(apply("--profile=default") == 0 && !strstr(mock->log, "systemctl"));
+	demand(strstr(loaded, "token: 3000\n") && strstr(loaded, "dead_ms: 2250\n"));
+	demand(!strstr(loaded, "consensus"));
+}
+
 /* Run a whole change. returns: the number of its first change that has this text. */
 static int find_change(const char *what)
 {
@@ -412,6 +434,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(there_is_no_way_back_to_an_arbiter_that_is_gone),
 		cmocka_unit_test(a_file_with_two_node_and_qarb_is_never_reloaded),
 		cmocka_unit_test(new_times_need_only_a_reload),
+		cmocka_unit_test(a_profile_replaces_the_keys_of_the_one_before),
 		cmocka_unit_test(an_undo_stops_qarbd_only_in_maintenance_mode),
 		cmocka_unit_test(the_undo_of_new_times_keeps_qarbd_running),
 		cmocka_unit_test(a_late_undo_brings_corosync_qdevice_back),

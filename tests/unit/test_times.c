@@ -5,6 +5,9 @@
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/timing/timing.h"
 
+#define TOTEM(token, consensus)                                                                    \
+	(&(struct policy){ .token_ms = (token), .consensus_ms = (consensus) })
+
 static void a_token_has_its_times(void **state)
 {
 	/* 3000 is corosync's default; with it three nodes have 3650 in force. */
@@ -37,7 +40,7 @@ static void a_token_has_its_times(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct times_suggestion s;
 
-		times_suggest(table[i].token, table[i].consensus, table[i].beat, &s);
+		times_suggest(TOTEM(table[i].token, table[i].consensus), table[i].beat, &s);
 		if (s.policy.dead_ms != table[i].dead || s.policy.timeout_ms != table[i].timeout ||
 		    s.policy.sync_timeout_ms != table[i].sync || s.bound != table[i].bound)
 			fail_msg("entry %zu: %u/%u/%u, bound %d", i, s.policy.dead_ms,
@@ -54,7 +57,7 @@ static void a_suggestion_is_allowed_for_every_token(void **state)
 		struct times_advance a;
 		struct timings t;
 
-		times_suggest(token, token * 12 / 10, 0, &s);
+		times_suggest(TOTEM(token, token * 12 / 10), 0, &s);
 		t = timing_of(&s.policy);
 		if (timing_check(&s.policy) != TIMING_OK)
 			fail_msg("token %u: problem %d", token, (int)timing_check(&s.policy));
@@ -89,7 +92,8 @@ static void a_line_has_its_times(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
 		struct times_suggestion s;
 
-		times_suggest_line(table[i].token, table[i].consensus, table[i].round_trip, &s);
+		times_suggest_line(TOTEM(table[i].token, table[i].consensus), table[i].round_trip,
+				   &s);
 		if (s.policy.token_ms != table[i].new_token ||
 		    s.policy.consensus_ms != table[i].new_consensus ||
 		    s.policy.dead_ms != table[i].dead || s.bound != table[i].bound)
@@ -105,7 +109,7 @@ static void check_line(uint32_t token, uint32_t consensus, uint32_t round_trip)
 	const struct policy *p = &s.policy;
 	struct times_advance a;
 
-	times_suggest_line(token, consensus, round_trip, &s);
+	times_suggest_line(TOTEM(token, consensus), round_trip, &s);
 	a = times_advance(p, timing_own_takeover_ms(p), round_trip);
 	if (timing_check(p) != TIMING_OK || p->interval_ms + beat_ms > p->hold_ms + 1 ||
 	    a.decided_ms + beat_ms - round_trip > timing_quorum_kept_ms(p) || p->token_ms < token ||

@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The profiles of `qarbctl timing`, and the faults that it says a cluster tolerates. */
+#include "fixture_tool.h"
+#include "qarbctl/shared/ctl.h"
+#include "qarbctl/timing/timing.h"
+
+#define timing(...) call(timing_main, "timing", "-c", conf, __VA_ARGS__, NULL)
+#define NODE(id) " node {\n  nodeid: " #id "\n }\n"
+#define PAIR "nodelist {\n" NODE(1) NODE(2) "}\n"
+#define CLUSTER(totem, qarb)                                                                       \
+	"totem {\n cluster_name: demo\n" totem "}\n" PAIR                                          \
+	"quorum {\n provider: corosync_votequorum\n device {\n  model: qarb\n  timeout: 750\n"     \
+	"  sync_timeout: 1500\n  qarb {\n   disk: san\n   dead_ms: 1500\n" qarb "  }\n }\n}\n"
+#define PATIENT(qarb) CLUSTER(" token: 1000\n consensus: 20000\n", "   end_consensus: on\n" qarb)
+
+static void prints(const char *phrase)
+{
+	if (strstr(out, phrase) == NULL)
+		fail_msg("no '%s' in:\n%s%s", phrase, out, err);
+}
+
+/* returns: the time in the line with this name. */
+static unsigned long shown(const char *name)
+{
+	const char *start = status_text("\n  %-14s", name), *line = strstr(out, start);
+
+	prints(start);
+	return line != NULL ? strtoul(line + strlen(start), NULL, 10) : 0;
+}
+
+/* Measured on two nodes with corosync 3.1.7 and knet: the slowest failover, and the longest cut and
+ * pause that caused no split. The row with end_consensus is from a prototype. Corosync's timers
+ * predict a failover only to about 0.1 s. */
+static void no_promise_exceeds_what_was_measured(void **state)
+{
+	static const struct {
+		uint32_t token, consensus, dead;
+		bool ends;
+		uint32_t failover, cut, pause;
+	} table[] = {
+		{ 3000, 3600, 2250, false, 6400, 3500, 5500 },
+		{ 1000, 1200, 750, false, 2300, 1000, 1500 },
+		{ 3000, 600, 1190, false, 3700, 1000, 2000 },
+		{ 1640, 1968, 1230, false, 3600, 2000, 2000 },
+		{ 1000, 2400, 750, false, 3400, 2000, 2500 },
+		{ 1000, 20000, 1500, true, 3700, 19000, 3200 },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
+		struct policy p = { .token_ms = table[i].token,
+				    .consensus_ms = table[i].consensus,
+				    .dead_ms = table[i].dead,
+				    .timeout_ms = table[i].dead / 2,
+				    .sync_timeout_ms = table[i].dead,
+				    .end_consensus = table[i].ends };
+		struct times_tolerance t;
+
+		timing_derive(&p);
+		t = times_tolerance(&p, false);
+		assert_in_range(t.link_cut_ms, table[i].cut * 2 / 5, table[i].cut);
+		assert_in_range(t.node_pause_ms, table[i].pause * 3 / 5, table[i].pause);
+		assert_in_range(times_advance(&p, timing_own_takeover_ms(&p), 0).failover_ms,
+				table[i].failover - 100, table[i].failover * 11 / 10);
+	}
+}
+
+static void each_profile_says_what_it_gives(void **state)
+{
+	static const struct {
+		const char *name;
+		unsigned long dead, failover, cut, pause, outage;
+		bool offers;
+	} table[] = {
+		{ "default", 2250, 6600, 2880, 3600, 25000, false },
+		{ "fast", 750, 2200, 960, 1200, 25000, true },
+		{ "fast-patient", 1500, 4031, 16000, 3029, 25000, true },
+		{ "cloud", 22500, 66000, 28800, 36000, 24374, false },
+	};
+	static const char *const files[] = { "totem {\n token: 5000\n consensus: 600\n}\n" PAIR,
+					     CLUSTER("", ""), PATIENT("") };
+
+	(void)state;
+	for (size_t n = 0; n < ARRAY_SIZE(table) * ARRAY_SIZE(files); n++) {
+		size_t i = n % ARRAY_SIZE(table);
+
+		write_conf(files[n / ARRAY_SIZE(table)]);
+		assert_int_equal(timing("--profile", table[i].name), 0);
+		assert_int_equal(shown("dead_ms"), table[i].dead);
+		assert_int_equal(shown("failover"), table[i].failover);
+		assert_int_equal(shown("link cut"), table[i].cut);
+		assert_int_equal(shown("node pause"), table[i].pause);
+		assert_int_equal(shown("arbiter pause"), table[i].outage);
+		assert_int_equal(strstr(out, "transition-delay") != NULL, table[i].offers);
+		assert_null(strstr(out, "warning"));
+	}
+}
+
+static void a_suggestion_has_all_keys_to_write_and_to_remove(void **state)
+{
+	(void)state;
+	write_conf(CLUSTER("", ""));
+	assert_int_equal(timing("--profile=fast-patient"), 0);
+	prints("totem {\n  token: 1000\n  consensus: 20000\n}\n");
+	prints("      dead_ms: 1500\n      end_consensus: on\n");
+	assert_int_equal(shown("slower"), 21000);
+	write_conf(PATIENT(""));
+	assert_int_equal(timing("--profile=fast"), 0);
+	prints("note: totem.consensus is removed");
+	prints("note: quorum.device.qarb.end_consensus is removed");
+	prints("totem {\n  token: 1000\n}\n");
+	assert_null(strstr(out, "slower"));
+}
+
+static void the_present_configuration_has_the_same_lines(void **state)
+{
+	(void)state;
+	write_conf(PATIENT(""));
+	assert_int_equal(timing("-o", "text"), 0);
+	assert_int_equal(shown("failover"), 4031);
+	assert_int_equal(shown("link cut"), 16000);
+	assert_int_equal(shown("node pause"), 3029);
+	assert_int_equal(shown("arbiter pause"), 25000);
+	assert_int_equal(timing("-o", "xml"), 0);
+	prints("<tolerates link_cut_ms=\"16000\" node_pause_ms=\"3029\" "
+	       "arbiter_pause_ms=\"25000\"/>");
+	write_conf(PATIENT("   outage_ms: 0\n"));
+	assert_int_equal(timing("-o", "text"), 0);
+	assert_int_equal(shown("arbiter pause"), 374);
+	write_conf(CLUSTER("", "   on_loss: reboot\n"));
+	assert_int_equal(timing("-o", "text"), 0);
+	assert_int_equal(shown("node pause"), 1500);
+	assert_int_equal(shown("arbiter pause"), 1500);
+}
+
+static void with_end_consensus_dead_ms_and_the_consensus_stay(void **state)
+{
+	(void)state;
+	write_conf(PATIENT(""));
+	assert_int_equal(timing("--suggest"), 0);
+	assert_int_equal(shown("dead_ms"), 1500);
+	assert_int_equal(timing("--token=2500"), 0);
+	assert_int_equal(shown("dead_ms"), 1500);
+	assert_int_equal(shown("link cut"), 16000);
+	/* As with ten nodes. */
+	assert_int_equal(timing("--profile=fast-patient", "--token=6000"), 0);
+	assert_int_equal(shown("dead_ms"), 3000);
+	assert_null(strstr(out, "warning"));
+}
+
+static void mistakes_are_refused(void **state)
+{
+	(void)state;
+	write_conf(CLUSTER("", ""));
+	refused(timing("--profile=patient"), COMMAND_USAGE, "default|fast|fast-patient|cloud");
+	refused(timing("--profile="), COMMAND_USAGE, "must be one of");
+	refused(timing("--profile=fast-patient", "--token=30000"), COMMAND_UNSAFE, "too short");
+	refused(call(setup_main, "setup", "--profile=fast", "--undo", NULL), COMMAND_USAGE,
+		"either");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(no_promise_exceeds_what_was_measured),
+		cmocka_unit_test(each_profile_says_what_it_gives),
+		cmocka_unit_test(a_suggestion_has_all_keys_to_write_and_to_remove),
+		cmocka_unit_test(the_present_configuration_has_the_same_lines),
+		cmocka_unit_test(with_end_consensus_dead_ms_and_the_consensus_stay),
+		cmocka_unit_test(mistakes_are_refused),
+	};
+
+	return cmocka_run_group_tests(tests, make_folder, remove_folder);
+}
