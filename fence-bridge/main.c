@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * qarb-fence-bridge: passes the eviction orders of the local qarbd to Pacemaker's fencer. bridge.c
- * decides; this file keeps the connections up and forwards events. It uses GLib's main loop,
- * because Pacemaker's libraries need it.
+ * decides; this file keeps the connections up and forwards events. It iterates GLib's main
+ * context, because Pacemaker's libraries need it.
  */
 #include <errno.h>
 #include <glib-unix.h>
@@ -27,7 +27,7 @@
 #include "sys/notify.h"
 
 enum {
-	MAIN_CONNECT_MS = 500,
+	MAIN_TICK_MS = EVICTWIRE_SYNC_MS / 2, /* how often to reconnect, and to repeat the report */
 	MAIN_CIB_MS = 100, /* delay before a query, because CIB changes come in bursts */
 	MAIN_CIB_ANSWER_S = 10,
 };
@@ -41,12 +41,11 @@ static const char *const main_source_names[MAIN_SOURCES] = {
 };
 
 static struct {
-	GMainLoop *loop;
+	bool stopped;
 	struct bridge bridge;
 	struct serving serving;
 	struct cluster_state saved; /* the CIB on disk at the start; it has no status */
 	bool old_daemon;	    /* qarbd has refused the current message version */
-	struct evict_sync last;	    /* what was reported last */
 	bool reported;
 	bool connected[MAIN_SOURCES];
 	int logged_state[MAIN_SOURCES]; /* 1: connected; -1: not available; 0: nothing yet */
@@ -56,11 +55,8 @@ static struct {
 	bool cib_asked;
 	bool cib_changed;
 	guint qarbd_watch;
-	guint run; /* the source that calls main_run() next, or 0 */
 	struct bridge_entry logged[BRIDGE_ENTRIES];
 } m;
-
-static void main_schedule_run(void);
 
 /* ---- the log: syslog and Pacemaker's ---- */
 
@@ -95,19 +91,16 @@ static void main_fencer_lost(void)
 {
 	main_set_connected(MAIN_FENCER, false);
 	bridge_set_fencer(&m.bridge, clock_now_ms(), false);
-	main_schedule_run();
 }
 
 static void main_fencer_changed(void)
 {
 	bridge_reread_history(&m.bridge);
-	main_schedule_run();
 }
 
 static void main_fencer_seen(const struct bridge_seen *s)
 {
 	bridge_take_fencing(&m.bridge, clock_now_ms(), s);
-	main_schedule_run();
 }
 
 static void main_fencer_result(uint64_t token, bool ok, const char *text)
@@ -115,7 +108,6 @@ static void main_fencer_result(uint64_t token, bool ok, const char *text)
 	bridge_log(ok ? LOG_NOTICE : LOG_WARNING, "request %llu: %s", (unsigned long long)token,
 		   ok ? "fenced" : text);
 	bridge_result(&m.bridge, clock_now_ms(), token, ok, text);
-	main_schedule_run();
 }
 
 static void main_connect_fencer(void)
@@ -129,10 +121,8 @@ static void main_connect_fencer(void)
 	bool there = fencer_connect(&handlers) == RC_OK;
 
 	main_set_connected(MAIN_FENCER, there);
-	if (there) {
+	if (there)
 		bridge_set_fencer(&m.bridge, clock_now_ms(), true);
-		main_schedule_run();
-	}
 }
 
 /* ---- Pacemaker's CIB ---- */
@@ -158,7 +148,6 @@ static void main_cib_lost(gpointer user)
 	(void)user;
 	main_set_connected(MAIN_CIB, false);
 	memset(&m.bridge.cib, 0, sizeof(m.bridge.cib));
-	main_schedule_run();
 }
 
 static gboolean main_cib_query(gpointer user);
@@ -182,7 +171,6 @@ static void main_cib_answer(xmlNode *msg, int call_id, int rc, xmlNode *output, 
 		m.cib_changed = true;
 		(void)g_timeout_add(MAIN_CIB_MS, main_cib_query, NULL);
 	}
-	main_schedule_run();
 }
 
 static gboolean main_cib_query(gpointer user)
@@ -240,7 +228,6 @@ static void main_connect_cib(void)
 static void main_qarbd_lost(void)
 {
 	g_clear_handle_id(&m.qarbd_watch, g_source_remove);
-	m.reported = false;
 	qarbd_link_disconnect();
 	main_set_connected(MAIN_QARBD, false);
 	bridge_lose_qarbd(&m.bridge);
@@ -252,12 +239,10 @@ static gboolean main_on_qarbd_event(gint fd, GIOCondition condition, gpointer us
 
 	(void)fd;
 	(void)user;
-	if (rc == RC_OK) {
+	if (rc == RC_OK)
 		m.reported = false;
-		main_schedule_run();
-	} else if (rc == RC_GONE || (condition & (G_IO_HUP | G_IO_ERR)) != 0) {
+	else if (rc == RC_GONE || (condition & (G_IO_HUP | G_IO_ERR)) != 0)
 		main_qarbd_lost();
-	}
 	return G_SOURCE_CONTINUE;
 }
 
@@ -279,32 +264,33 @@ static void main_connect_qarbd(void)
 	 * would flood the log. */
 	m.connected[MAIN_QARBD] = true;
 	m.old_daemon = false;
-	m.reported = false;
 	m.qarbd_watch = g_unix_fd_add(fd, G_IO_IN | G_IO_HUP | G_IO_ERR, main_on_qarbd_event, NULL);
-	main_schedule_run();
 }
 
-static void main_make_sync(struct evict_sync *s)
-{
-	main_update_serving();
-	bridge_make_sync(&m.bridge, s);
-	s->has_serving = !m.old_daemon;
-	s->facts.unable = m.serving.now.unable;
-	s->facts.weight = m.serving.now.weight;
-}
-
-static void main_sync(void)
+/* Report to qarbd if something has changed. returns: whether more fencings may be waiting. */
+static bool main_sync(void)
 {
 	static struct evict_answer answer;
-	struct evict_sync *s = &m.last;
+	static struct evict_sync s, last;
 	enum rc rc;
 
-	main_make_sync(s);
-	rc = qarbd_link_sync(s, &answer);
+	if (!m.connected[MAIN_QARBD])
+		return false;
+	main_update_serving();
+	bridge_make_sync(&m.bridge, &s);
+	s.has_serving = !m.old_daemon;
+	s.facts.unable = m.serving.now.unable;
+	s.facts.weight = m.serving.now.weight;
+	if (m.reported && s.fencing_count == 0 && s.report_count == last.report_count &&
+	    memcmp(&s.facts, &last.facts, sizeof(s.facts)) == 0 &&
+	    memcmp(s.report, last.report, sizeof(s.report)) == 0)
+		return false;
+	memcpy(&last, &s, sizeof(s));
+	rc = qarbd_link_sync(&s, &answer);
 	if (rc == RC_OK && answer.rc == RC_BADVERSION && !m.old_daemon) {
 		m.old_daemon = true;
-		main_make_sync(s);
-		rc = qarbd_link_sync(s, &answer);
+		s.has_serving = false;
+		rc = qarbd_link_sync(&s, &answer);
 	}
 	if (rc != RC_OK) {
 		if (rc != m.silent)
@@ -314,7 +300,7 @@ static void main_sync(void)
 						       : rc_text(rc));
 		m.silent = rc;
 		main_qarbd_lost();
-		return;
+		return false;
 	}
 	m.silent = RC_OK;
 	main_set_connected(MAIN_QARBD, true);
@@ -328,6 +314,7 @@ static void main_sync(void)
 		bridge_lose_qarbd(&m.bridge);
 	}
 	m.refused = answer.rc;
+	return answer.rc == RC_OK && s.fencing_count == EVICT_FENCINGS_MAX;
 }
 
 /* ---- the main loop ---- */
@@ -361,27 +348,11 @@ static void main_log_entries(void)
 	}
 }
 
-static bool main_has_changes(void)
-{
-	static struct evict_sync s;
-
-	if (!m.reported)
-		return true;
-	main_make_sync(&s);
-	return s.fencing_count > 0 || memcmp(&s.facts, &m.last.facts, sizeof(s.facts)) != 0 ||
-	       s.report_count != m.last.report_count ||
-	       memcmp(s.report, m.last.report, sizeof(s.report)) != 0;
-}
-
-static gboolean main_run(gpointer user)
+static void main_run(void)
 {
 	struct bridge_action a;
-	uint64_t at_ms, now_ms;
 
-	(void)user;
-	m.run = 0;
-	if (m.connected[MAIN_QARBD] && main_has_changes())
-		main_sync();
+	(void)main_sync();
 	while ((a = bridge_next(&m.bridge, clock_now_ms())).type != BRIDGE_NOTHING) {
 		if (a.type == BRIDGE_ASK_FENCE) {
 			bridge_log(LOG_NOTICE, "request %llu: %s %s", (unsigned long long)a.token,
@@ -393,45 +364,54 @@ static gboolean main_run(gpointer user)
 		}
 	}
 	main_log_entries();
-	if (m.connected[MAIN_QARBD] && main_has_changes())
-		main_sync();
-	at_ms = bridge_deadline_ms(&m.bridge);
-	now_ms = clock_now_ms();
-	if (m.run == 0 && at_ms != UINT64_MAX)
-		m.run = g_timeout_add(at_ms > now_ms ? (guint)(at_ms - now_ms) : 1, main_run, NULL);
-	return G_SOURCE_REMOVE;
+	while (main_sync())
+		continue;
 }
 
-/* Defer main_run() until the libraries' callbacks have returned. */
-static void main_schedule_run(void)
-{
-	g_clear_handle_id(&m.run, g_source_remove);
-	m.run = g_idle_add(main_run, NULL);
-}
-
-static gboolean main_on_sync_timer(gpointer user)
+static gboolean main_on_timer(gpointer user)
 {
 	(void)user;
-	m.reported = false;
-	main_schedule_run();
 	return G_SOURCE_CONTINUE;
 }
 
-static gboolean main_connect(gpointer user)
+/* Wait for an event or for this time. Then handle all events that are there, so that the bridge
+ * decides on the newest state. */
+static void main_wait(uint64_t until_ms)
 {
-	(void)user;
-	if (!m.connected[MAIN_QARBD])
-		main_connect_qarbd();
-	if (!m.connected[MAIN_CIB])
-		main_connect_cib();
-	if (!m.connected[MAIN_FENCER])
-		main_connect_fencer();
-	return G_SOURCE_CONTINUE;
+	uint64_t now_ms = clock_now_ms();
+	guint timer = g_timeout_add(until_ms > now_ms ? (guint)(until_ms - now_ms) : 1,
+				    main_on_timer, NULL);
+
+	(void)g_main_context_iteration(NULL, TRUE);
+	(void)g_source_remove(timer);
+	while (g_main_context_iteration(NULL, FALSE))
+		continue;
 }
 
-static gboolean main_on_signal(gpointer loop)
+static void main_loop(void)
 {
-	g_main_loop_quit(loop);
+	uint64_t tick_ms = 0;
+
+	while (!m.stopped) {
+		if (clock_now_ms() >= tick_ms) {
+			tick_ms = clock_now_ms() + MAIN_TICK_MS;
+			m.reported = false;
+			if (!m.connected[MAIN_QARBD])
+				main_connect_qarbd();
+			if (!m.connected[MAIN_CIB])
+				main_connect_cib();
+			if (!m.connected[MAIN_FENCER])
+				main_connect_fencer();
+		}
+		main_run();
+		main_wait(min_u64(tick_ms, bridge_deadline_ms(&m.bridge)));
+	}
+}
+
+static gboolean main_on_signal(gpointer user)
+{
+	(void)user;
+	m.stopped = true;
 	return G_SOURCE_CONTINUE;
 }
 
@@ -487,13 +467,9 @@ int main(int argc, char **argv)
 	cibxml_free(saved);
 	/* A shadow copy would hide the real CIB of the cluster. */
 	(void)unsetenv("CIB_shadow");
-	m.loop = g_main_loop_new(NULL, FALSE);
-	(void)g_unix_signal_add(SIGTERM, main_on_signal, m.loop);
-	(void)g_unix_signal_add(SIGINT, main_on_signal, m.loop);
-	(void)g_timeout_add(MAIN_CONNECT_MS, main_connect, NULL);
-	(void)g_timeout_add(EVICTWIRE_SYNC_MS / 2, main_on_sync_timer, NULL);
-	(void)main_connect(NULL);
-	g_main_loop_run(m.loop);
+	(void)g_unix_signal_add(SIGTERM, main_on_signal, NULL);
+	(void)g_unix_signal_add(SIGINT, main_on_signal, NULL);
+	main_loop();
 	qarbd_link_disconnect();
 	fencer_disconnect();
 	main_disconnect_cib();
