@@ -20,7 +20,8 @@ enum {
 
 static stonith_t *fencer_api;
 static bool fencer_answer_overdue; /* the library would wait for that answer first */
-static struct fencer_handlers fencer_handlers;
+static struct bridge *fencer_bridge;
+static fencer_result *fencer_answer;
 
 static enum fence_action fencer_action(const char *text)
 {
@@ -50,14 +51,14 @@ static void fencer_on_lost(stonith_t *st, stonith_event_t *event)
 	(void)event;
 	/* The library may still use st, so it is freed before the next connection. */
 	st->state = stonith_disconnected;
-	fencer_handlers.lost();
+	bridge_set_fencer(fencer_bridge, clock_now_ms(), false);
 }
 
 static void fencer_on_changed(stonith_t *st, stonith_event_t *event)
 {
 	(void)st;
 	(void)event;
-	fencer_handlers.changed();
+	bridge_reread_history(fencer_bridge);
 }
 
 /* Called when a fencing has ended. */
@@ -70,14 +71,14 @@ static void fencer_on_fence(stonith_t *st, stonith_event_t *event)
 		return;
 	s = fencer_describe(event->target, event->client_origin, event->origin, event->action);
 	s.fencing.result = event->result == pcmk_ok ? FENCING_DONE : FENCING_FAILED;
-	fencer_handlers.seen(&s);
+	bridge_take_fencing(fencer_bridge, clock_now_ms(), &s);
 }
 
 static void fencer_on_result(stonith_t *st, stonith_callback_data_t *data)
 {
 	(void)st;
-	fencer_handlers.result((uint64_t)(uintptr_t)data->userdata, data->rc == pcmk_ok,
-			       pcmk_strerror(data->rc));
+	fencer_answer((uint64_t)(uintptr_t)data->userdata, data->rc == pcmk_ok,
+		      pcmk_strerror(data->rc));
 }
 
 void fencer_disconnect(void)
@@ -90,7 +91,7 @@ void fencer_disconnect(void)
 	fencer_api = NULL;
 }
 
-enum rc fencer_connect(const struct fencer_handlers *h)
+enum rc fencer_connect(struct bridge *b, fencer_result *on_result)
 {
 	static const struct {
 		const char *event;
@@ -105,7 +106,8 @@ enum rc fencer_connect(const struct fencer_handlers *h)
 	int rc;
 
 	fencer_disconnect();
-	fencer_handlers = *h;
+	fencer_bridge = b;
+	fencer_answer = on_result;
 	fencer_answer_overdue = false;
 	fencer_api = stonith_api_new();
 	rc = fencer_api != NULL ? fencer_api->cmds->connect(fencer_api, "qarb-fence-bridge", NULL)
@@ -113,7 +115,9 @@ enum rc fencer_connect(const struct fencer_handlers *h)
 	for (size_t i = 0; i < ARRAY_SIZE(wanted) && rc == pcmk_ok; i++)
 		rc = fencer_api->cmds->register_notification(fencer_api, wanted[i].event,
 							     wanted[i].callback);
-	if (rc != pcmk_ok)
+	if (rc == pcmk_ok)
+		bridge_set_fencer(b, clock_now_ms(), true);
+	else
 		fencer_disconnect();
 	return rc == pcmk_ok ? RC_OK : RC_AGAIN;
 }
@@ -134,8 +138,8 @@ void fencer_fence(const struct bridge_action *a)
 	/* If the request could not be sent, report the failure now. Otherwise the library calls
 	 * back later. It extends its timer by the time that all devices may take. */
 	if (rc <= 0)
-		fencer_handlers.result(a->token, false,
-				       rc == 0 ? "the fencer gave no answer" : pcmk_strerror(rc));
+		fencer_answer(a->token, false,
+			      rc == 0 ? "the fencer gave no answer" : pcmk_strerror(rc));
 	else
 		(void)fencer_api->cmds->register_callback(
 			fencer_api, rc, (int)a->timeout_s + FENCER_MORE_S, st_opt_timeout_updates,
@@ -180,7 +184,7 @@ static void fencer_report(const stonith_history_t *h)
 		s.fencing.result = h->state == st_done ? FENCING_DONE : FENCING_FAILED;
 		s.fencing.at_ms = fencer_when_ms(h);
 	}
-	fencer_handlers.seen(&s);
+	bridge_take_fencing(fencer_bridge, clock_now_ms(), &s);
 }
 
 static gint fencer_compare(gconstpointer a, gconstpointer b)

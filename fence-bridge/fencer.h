@@ -15,21 +15,17 @@
 #define FENCER_HAS_NSEC 0
 #endif
 
-struct fencer_handlers {
-	void (*lost)(void);			   /* connect again later */
-	void (*changed)(void);			   /* the history has changed */
-	void (*seen)(const struct bridge_seen *s); /* a fencing, requested by any node */
-	void (*result)(uint64_t token, bool ok, const char *text); /* answers fencer_fence() */
-};
+typedef void fencer_result(uint64_t token, bool ok, const char *text);
 
-/* returns: RC_OK | RC_AGAIN: the fencer is not running. */
-RC_MUST_CHECK enum rc fencer_connect(const struct fencer_handlers *h);
+/* From now on, report all fencings, changes of the history and the connection's state to b.
+ * returns: RC_OK | RC_AGAIN: the fencer is not running. */
+RC_MUST_CHECK enum rc fencer_connect(struct bridge *b, fencer_result *on_result);
 void fencer_disconnect(void);
 
-/* Request a fencing. The handler `result` gets the answer, even if the request fails. */
+/* Request a fencing. on_result() gets the answer, even if the request fails. */
 void fencer_fence(const struct bridge_action *a);
 
-/* Report every fencing of a node (empty name: of all nodes) through `seen`, the oldest first.
+/* Report every fencing of a node (empty name: of all nodes) to the bridge, the oldest first.
  * returns: RC_OK | RC_AGAIN. */
 RC_MUST_CHECK enum rc fencer_history(const char *name);
 

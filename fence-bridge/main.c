@@ -32,12 +32,10 @@ enum {
 	MAIN_CIB_ANSWER_S = 10,
 };
 
-enum main_source { MAIN_QARBD = 0, MAIN_FENCER, MAIN_CIB, MAIN_SOURCES };
-
-static const char *const main_source_names[MAIN_SOURCES] = {
-	[MAIN_QARBD] = "qarbd",
-	[MAIN_FENCER] = "Pacemaker's fencer",
-	[MAIN_CIB] = "Pacemaker's CIB",
+struct main_link {
+	const char *name;
+	bool connected;
+	int logged; /* 1: connected; -1: not available; 0: nothing yet */
 };
 
 static struct {
@@ -47,16 +45,17 @@ static struct {
 	struct cluster_state saved; /* the CIB on disk at the start; it has no status */
 	bool old_daemon;	    /* qarbd has refused the current message version */
 	bool reported;
-	bool connected[MAIN_SOURCES];
-	int logged_state[MAIN_SOURCES]; /* 1: connected; -1: not available; 0: nothing yet */
-	enum rc refused;		/* why qarbd refused a report; logged once */
-	enum rc silent;			/* why qarbd gave no answer; logged once */
+	struct main_link to_qarbd, to_fencer, to_cib;
+	enum rc refused; /* why qarbd refused a report; logged once */
+	enum rc silent;	 /* why qarbd gave no answer; logged once */
 	cib_t *cib;
 	bool cib_asked;
 	bool cib_changed;
 	guint qarbd_watch;
 	struct bridge_entry logged[BRIDGE_ENTRIES];
-} m;
+} m = { .to_qarbd.name = "qarbd",
+	.to_fencer.name = "Pacemaker's fencer",
+	.to_cib.name = "Pacemaker's CIB" };
 
 /* ---- the log: syslog and Pacemaker's ---- */
 
@@ -73,56 +72,25 @@ __attribute__((format(printf, 2, 3))) static void bridge_log(int level, const ch
 	qb_log_from_external_source(__func__, __FILE__, "%s", (uint8_t)level, __LINE__, 0, text);
 }
 
-static void main_set_connected(enum main_source s, bool there)
+static void main_set_connected(struct main_link *link, bool there)
 {
 	int state = there ? 1 : -1;
 
-	if (state != m.logged_state[s])
+	if (state != link->logged)
 		bridge_log(LOG_NOTICE,
 			   there ? "connected to %s" : "%s is not available, trying again",
-			   main_source_names[s]);
-	m.logged_state[s] = state;
-	m.connected[s] = there;
+			   link->name);
+	link->logged = state;
+	link->connected = there;
 }
 
 /* ---- Pacemaker's fencer ---- */
-
-static void main_fencer_lost(void)
-{
-	main_set_connected(MAIN_FENCER, false);
-	bridge_set_fencer(&m.bridge, clock_now_ms(), false);
-}
-
-static void main_fencer_changed(void)
-{
-	bridge_reread_history(&m.bridge);
-}
-
-static void main_fencer_seen(const struct bridge_seen *s)
-{
-	bridge_take_fencing(&m.bridge, clock_now_ms(), s);
-}
 
 static void main_fencer_result(uint64_t token, bool ok, const char *text)
 {
 	bridge_log(ok ? LOG_NOTICE : LOG_WARNING, "request %llu: %s", (unsigned long long)token,
 		   ok ? "fenced" : text);
 	bridge_result(&m.bridge, clock_now_ms(), token, ok, text);
-}
-
-static void main_connect_fencer(void)
-{
-	static const struct fencer_handlers handlers = {
-		.lost = main_fencer_lost,
-		.changed = main_fencer_changed,
-		.seen = main_fencer_seen,
-		.result = main_fencer_result,
-	};
-	bool there = fencer_connect(&handlers) == RC_OK;
-
-	main_set_connected(MAIN_FENCER, there);
-	if (there)
-		bridge_set_fencer(&m.bridge, clock_now_ms(), true);
 }
 
 /* ---- Pacemaker's CIB ---- */
@@ -146,7 +114,7 @@ static void main_update_serving(void)
 static void main_cib_lost(gpointer user)
 {
 	(void)user;
-	main_set_connected(MAIN_CIB, false);
+	main_set_connected(&m.to_cib, false);
 	memset(&m.bridge.cib, 0, sizeof(m.bridge.cib));
 }
 
@@ -177,7 +145,7 @@ static gboolean main_cib_query(gpointer user)
 {
 	int call;
 
-	if (!m.connected[MAIN_CIB] || m.cib_asked || !m.cib_changed)
+	if (!m.to_cib.connected || m.cib_asked || !m.cib_changed)
 		return G_SOURCE_REMOVE;
 	m.cib_changed = false;
 	call = m.cib->cmds->query(m.cib, NULL, NULL, cib_none);
@@ -217,7 +185,7 @@ static void main_connect_cib(void)
 		m.cib->cmds->set_connection_dnotify(m.cib, main_cib_lost) == pcmk_ok &&
 		m.cib->cmds->add_notify_callback(m.cib, "cib_diff_notify", main_cib_changed) ==
 			pcmk_ok;
-	main_set_connected(MAIN_CIB, there);
+	main_set_connected(&m.to_cib, there);
 	m.cib_changed = true;
 	m.cib_asked = false;
 	(void)main_cib_query(NULL);
@@ -229,7 +197,7 @@ static void main_qarbd_lost(void)
 {
 	g_clear_handle_id(&m.qarbd_watch, g_source_remove);
 	qarbd_link_disconnect();
-	main_set_connected(MAIN_QARBD, false);
+	main_set_connected(&m.to_qarbd, false);
 	bridge_lose_qarbd(&m.bridge);
 }
 
@@ -257,12 +225,12 @@ static void main_connect_qarbd(void)
 		m.refused = rc;
 	}
 	if (rc != RC_OK) {
-		main_set_connected(MAIN_QARBD, false);
+		main_set_connected(&m.to_qarbd, false);
 		return;
 	}
 	/* Log the connection only after the first answer. Otherwise a qarbd of another version
 	 * would flood the log. */
-	m.connected[MAIN_QARBD] = true;
+	m.to_qarbd.connected = true;
 	m.old_daemon = false;
 	m.qarbd_watch = g_unix_fd_add(fd, G_IO_IN | G_IO_HUP | G_IO_ERR, main_on_qarbd_event, NULL);
 }
@@ -274,7 +242,7 @@ static bool main_sync(void)
 	static struct evict_sync s, last;
 	enum rc rc;
 
-	if (!m.connected[MAIN_QARBD])
+	if (!m.to_qarbd.connected)
 		return false;
 	main_update_serving();
 	bridge_make_sync(&m.bridge, &s);
@@ -303,7 +271,7 @@ static bool main_sync(void)
 		return false;
 	}
 	m.silent = RC_OK;
-	main_set_connected(MAIN_QARBD, true);
+	main_set_connected(&m.to_qarbd, true);
 	m.reported = true;
 	if (answer.rc == RC_OK) {
 		bridge_take_answer(&m.bridge, clock_now_ms(), &answer);
@@ -396,15 +364,18 @@ static void main_loop(void)
 		if (clock_now_ms() >= tick_ms) {
 			tick_ms = clock_now_ms() + MAIN_TICK_MS;
 			m.reported = false;
-			if (!m.connected[MAIN_QARBD])
+			if (!m.to_qarbd.connected)
 				main_connect_qarbd();
-			if (!m.connected[MAIN_CIB])
+			if (!m.to_cib.connected)
 				main_connect_cib();
-			if (!m.connected[MAIN_FENCER])
-				main_connect_fencer();
+			if (!m.to_fencer.connected)
+				main_set_connected(&m.to_fencer,
+						   fencer_connect(&m.bridge, main_fencer_result) ==
+							   RC_OK);
 		}
 		main_run();
 		main_wait(min_u64(tick_ms, bridge_deadline_ms(&m.bridge)));
+		main_set_connected(&m.to_fencer, m.bridge.fencer);
 	}
 }
 

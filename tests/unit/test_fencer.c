@@ -16,7 +16,7 @@
 
 static struct {
 	stonith_history_t *history;
-	char seen[8]; /* the first letter of each reported target */
+	struct bridge bridge;
 	int history_rc;
 	int history_timeout_s;
 	int fence_count;
@@ -122,18 +122,11 @@ static void on_result(uint64_t token, bool ok, const char *text)
 	mock.result_ok = ok;
 }
 
-static void on_seen(const struct bridge_seen *s)
-{
-	mock.seen[strlen(mock.seen)] = s->name[0];
-}
-
 static int connect_again(void **state)
 {
-	static const struct fencer_handlers handlers = { .seen = on_seen, .result = on_result };
-
 	(void)state;
 	memset(&mock, 0, sizeof(mock));
-	return fencer_connect(&handlers) == RC_OK ? 0 : -1;
+	return fencer_connect(&mock.bridge, on_result) == RC_OK && mock.bridge.fencer ? 0 : -1;
 }
 
 /* The daemon takes a bridge that is silent for 2 s for gone. */
@@ -193,7 +186,9 @@ static void the_history_is_reported_in_the_order_of_its_ends(void **state)
 	add_to_history("d", st_query, 0, 0);
 	add_to_history("b", st_failed, 200, 5);
 	assert_int_equal(fencer_history(""), RC_OK);
-	assert_string_equal(mock.seen, "abcde");
+	assert_int_equal(mock.bridge.seen_count, 5);
+	for (int i = 0; i < 5; i++)
+		assert_int_equal(mock.bridge.seen[i].name[0], 'a' + i);
 }
 
 int main(void)
