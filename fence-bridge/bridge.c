@@ -6,25 +6,6 @@
 
 #include "base/mutant.h"
 
-const char *bridge_name_problem(const struct cluster_state *f, const char *name, uint32_t node_id)
-{
-	const struct cibnode *n = cluster_state_find(f, name);
-
-	if (name[0] == 0)
-		return "the node has no name in corosync's nodelist";
-	if (n == NULL)
-		return "Pacemaker has no node with the name in corosync's nodelist";
-	if (n->node_id != node_id)
-		return "the node has different ids in Pacemaker and in corosync";
-	return NULL;
-}
-
-const char *bridge_disabled_text(const struct cluster_state *f)
-{
-	return f->off_by_new_name ? "fencing is disabled in Pacemaker (fencing-enabled=false)"
-				  : "fencing is disabled in Pacemaker (stonith-enabled=false)";
-}
-
 static const char *bridge_name_of(const struct bridge *b, uint32_t node_id)
 {
 	for (uint32_t i = 0; i < b->answer.node_count; i++)
@@ -44,7 +25,6 @@ static uint32_t bridge_id_of(const struct bridge *b, const char *name)
 
 void bridge_reread_history(struct bridge *b)
 {
-	b->history_wanted = true;
 	b->history_ms = 0;
 }
 
@@ -240,10 +220,8 @@ void bridge_take_fencing(struct bridge *b, uint64_t now_ms, const struct bridge_
 	const struct fencing_seen *f = &s->fencing;
 	uint32_t node_id = bridge_id_of(b, s->name);
 
-	if (f->action != FENCE_ON)
-		pending_update(&b->pending, now_ms, node_id, bridge_id_of(b, s->origin), f);
-	if (f->result == FENCING_STARTED &&
-	    now_ms >= pending_end_ms(&b->pending, node_id, bridge_answer_ms(b)))
+	if (pending_update(&b->pending, now_ms, node_id, bridge_id_of(b, s->origin), f,
+			   bridge_answer_ms(b)))
 		return;
 	bridge_queue_fencing(b, s);
 	/* If our own request fails, it ends in bridge_result(). */
@@ -291,31 +269,39 @@ void bridge_history(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok)
 		}
 		return;
 	}
-	if (!ok) {
-		/* The request for the whole history failed: retry it. */
-		b->history_wanted = true;
+	/* If the request for the whole history failed, retry it. */
+	if (!ok)
 		b->history_ms = now_ms + BRIDGE_PAUSE_MS;
-	}
 }
 
 /* ---- the next action ---- */
 
-/* returns: the reason why no fencing may be requested now, or NULL. */
-static const char *bridge_obstacle(const struct bridge *b, const struct bridge_entry *e,
-				   uint64_t now_ms)
+/* Does Pacemaker have a node with corosync's name and id? returns: NULL if so, or else the
+ * problem. in: n, Pacemaker's node of that name. */
+static const char *bridge_name_problem(const struct cibnode *n, const char *name, uint32_t node_id)
 {
-	const char *name = bridge_name_of(b, e->order.node_id);
-	const char *problem = bridge_name_problem(&b->cib, name, e->order.node_id);
-	const struct cibnode *n = cluster_state_find(&b->cib, name);
+	if (name[0] == 0)
+		return "the node has no name in corosync's nodelist";
+	if (n == NULL)
+		return "Pacemaker has no node with the name in corosync's nodelist";
+	if (n->node_id != node_id)
+		return "the node has different ids in Pacemaker and in corosync";
+	return NULL;
+}
 
+/* in: n and problem, see bridge_name_problem().
+ * returns: the reason why no fencing may be requested now, or NULL. */
+static const char *bridge_obstacle(const struct bridge *b, const struct cibnode *n,
+				   const char *problem, uint64_t now_ms)
+{
 	if (!b->qarbd || now_ms - b->answered_ms > BRIDGE_STALE_MS)
 		return "qarbd has not confirmed the order recently";
 	if ((!b->answer.voting && RULE(the_evictor_has_the_vote)) || !b->answer.evict)
 		return "this node does not hold the vote";
 	if (!b->cib.known)
 		return "the CIB is not readable";
-	if (!b->cib.stonith_enabled)
-		return bridge_disabled_text(&b->cib);
+	if (b->cib.disabled != NULL)
+		return b->cib.disabled;
 	if (problem != NULL)
 		return problem;
 	if (n != NULL && n->shutting_down && RULE(a_shutdown_forbids_eviction))
@@ -325,22 +311,6 @@ static const char *bridge_obstacle(const struct bridge *b, const struct bridge_e
 	if (!b->fencer)
 		return "Pacemaker's fencer is not available";
 	return NULL;
-}
-
-/* Give up if the order has expired or Pacemaker does not know the node. returns: whether we did. */
-static bool bridge_give_up_if_due(struct bridge *b, struct bridge_entry *e, uint64_t now_ms)
-{
-	const char *name = bridge_name_of(b, e->order.node_id);
-	const char *problem = bridge_name_problem(&b->cib, name, e->order.node_id);
-
-	if (b->cib.known && problem != NULL && now_ms - e->since_ms >= BRIDGE_NAME_MS)
-		bridge_set_phase(e, BRIDGE_GIVEN_UP, now_ms, problem);
-	else if (now_ms >= e->order.deadline_ms)
-		bridge_set_phase(e, BRIDGE_GIVEN_UP, now_ms,
-				 e->text[0] != 0 ? e->text : "no answer in time");
-	else
-		return false;
-	return true;
 }
 
 static void bridge_request(struct bridge *b, struct bridge_entry *e, uint64_t now_ms,
@@ -367,24 +337,28 @@ static void bridge_request(struct bridge *b, struct bridge_entry *e, uint64_t no
 static void bridge_step(struct bridge *b, struct bridge_entry *e, uint64_t now_ms,
 			struct bridge_action *a)
 {
-	const char *obstacle;
+	const char *name = bridge_name_of(b, e->order.node_id);
+	const struct cibnode *n = cluster_state_find(&b->cib, name);
+	const char *problem = bridge_name_problem(n, name, e->order.node_id);
+	const char *obstacle = bridge_obstacle(b, n, problem, now_ms);
+	bool due;
 
 	if (e->phase == BRIDGE_ASKED && now_ms - e->phase_ms >= bridge_answer_ms(b))
 		bridge_fail(e, now_ms, "the fencer does not answer");
 	if (e->phase != BRIDGE_WAITING && e->phase != BRIDGE_CHECKING)
 		return;
-	if (bridge_give_up_if_due(b, e, now_ms))
-		return;
-	if ((e->phase == BRIDGE_WAITING && now_ms < e->next_ms) ||
-	    (e->phase == BRIDGE_CHECKING && e->token != 0))
-		return;
-	obstacle = bridge_obstacle(b, e, now_ms);
-	if (obstacle != NULL) {
+	due = e->phase == BRIDGE_WAITING ? now_ms >= e->next_ms : e->token == 0;
+	if (b->cib.known && problem != NULL && now_ms - e->since_ms >= BRIDGE_NAME_MS) {
+		bridge_set_phase(e, BRIDGE_GIVEN_UP, now_ms, problem);
+	} else if (now_ms >= e->order.deadline_ms) {
+		bridge_set_phase(e, BRIDGE_GIVEN_UP, now_ms,
+				 e->text[0] != 0 ? e->text : "no answer in time");
+	} else if (due && obstacle != NULL) {
 		e->next_ms = now_ms + BRIDGE_PAUSE_MS / 4;
 		bridge_set_phase(e, BRIDGE_WAITING, now_ms, obstacle);
-		return;
+	} else if (due) {
+		bridge_request(b, e, now_ms, a);
 	}
-	bridge_request(b, e, now_ms, a);
 }
 
 struct bridge_action bridge_next(struct bridge *b, uint64_t now_ms)
@@ -392,20 +366,21 @@ struct bridge_action bridge_next(struct bridge *b, uint64_t now_ms)
 	struct bridge_action a = { .type = BRIDGE_NOTHING };
 
 	bridge_expire_pending(b, now_ms);
-	if (b->history_wanted && b->fencer && b->qarbd && now_ms >= b->history_ms) {
-		b->history_wanted = false;
+	if (b->fencer && b->qarbd && now_ms >= b->history_ms) {
+		b->history_ms = UINT64_MAX;
 		a.type = BRIDGE_ASK_HISTORY;
 		a.token = ++b->token;
 		return a;
 	}
 	for (uint32_t i = 0; i < BRIDGE_ENTRIES && a.type == BRIDGE_NOTHING; i++)
-		bridge_step(b, &b->entry[i], now_ms, &a);
+		if (b->entry[i].phase != BRIDGE_FREE)
+			bridge_step(b, &b->entry[i], now_ms, &a);
 	return a;
 }
 
 uint64_t bridge_deadline_ms(const struct bridge *b)
 {
-	uint64_t least = b->history_wanted && b->fencer && b->qarbd ? b->history_ms : UINT64_MAX;
+	uint64_t least = b->fencer && b->qarbd ? b->history_ms : UINT64_MAX;
 
 	least = min_u64(least, pending_deadline_ms(&b->pending, bridge_answer_ms(b)));
 	for (const struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++) {
@@ -437,7 +412,7 @@ static void bridge_report_facts(const struct bridge *b, struct bridge_facts *out
 {
 	out->fencer = b->fencer;
 	out->known = b->cib.known;
-	out->fencing_enabled = b->cib.stonith_enabled;
+	out->fencing_enabled = b->cib.known && b->cib.disabled == NULL;
 	out->maintenance = b->cib.maintenance;
 	for (uint32_t i = 0; i < b->answer.node_count; i++) {
 		const struct evict_node *n = &b->answer.node[i];

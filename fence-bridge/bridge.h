@@ -47,17 +47,15 @@ struct pending_fencings {
 };
 
 /* Record a fencing of node_id from the history or a notification. Pass them in order of
- * completion. */
-void pending_update(struct pending_fencings *u, uint64_t now_ms, uint32_t node_id,
-		    uint32_t origin_id, const struct fencing_seen *f);
+ * completion. longest_ms is the longest time that a fencing may take.
+ * returns: whether f is pending but has expired. */
+bool pending_update(struct pending_fencings *u, uint64_t now_ms, uint32_t node_id,
+		    uint32_t origin_id, const struct fencing_seen *f, uint64_t longest_ms);
 /* Record whether qarbd reports a node as gone. */
 void pending_set_origin_gone(struct pending_fencings *u, uint64_t now_ms, uint32_t node_id,
 			     bool gone);
 /* The local fencer is gone, and may never report the end of its requests. */
 void pending_lose_fencer(struct pending_fencings *u);
-/* in: longest_ms, the longest time that a fencing may take.
- * returns: when the node's pending fencing expires; UINT64_MAX if it never does. */
-uint64_t pending_end_ms(const struct pending_fencings *u, uint32_t node_id, uint64_t longest_ms);
 /* returns: a node whose pending fencing has expired, or 0. Each expiry is returned only once. */
 uint32_t pending_expire(struct pending_fencings *u, uint64_t now_ms, uint64_t longest_ms);
 /* returns: when the next fencing expires, or UINT64_MAX. */
@@ -113,8 +111,7 @@ struct bridge {
 	bool qarbd;	      /* qarbd has answered */
 	uint64_t answered_ms; /* when qarbd last answered */
 	uint64_t token;
-	bool history_wanted; /* the whole history must be read */
-	uint64_t history_ms; /* but not before this time */
+	uint64_t history_ms; /* when to read the whole history; UINT64_MAX if it is up to date */
 	struct cluster_state cib;
 	struct evict_answer answer;
 	struct bridge_entry entry[BRIDGE_ENTRIES];
@@ -160,11 +157,5 @@ struct bridge_action bridge_next(struct bridge *b, uint64_t now_ms);
 uint64_t bridge_deadline_ms(const struct bridge *b);
 /* out: s, everything to report. The fencings in it are kept until qarbd has answered. */
 void bridge_make_sync(struct bridge *b, struct evict_sync *s);
-
-/* Does Pacemaker have a node with corosync's name and id? returns: NULL if so, or else the
- * problem. */
-const char *bridge_name_problem(const struct cluster_state *f, const char *name, uint32_t node_id);
-/* returns: a message that names the property which disables fencing. */
-const char *bridge_disabled_text(const struct cluster_state *f);
 
 #endif

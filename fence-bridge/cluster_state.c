@@ -3,9 +3,9 @@
 
 #include <stdio.h>
 
-static const char *cluster_state_property(const xmlNode *crm_config, const char *name)
+static const char *cluster_state_property(const struct cibusage_cluster *c, const char *name)
 {
-	return cibxml_property(crm_config, "cluster_property_set", name);
+	return cibxml_property(c->properties, "cluster_property_set", name);
 }
 
 /* ---- one node ---- */
@@ -42,7 +42,7 @@ static const char *cibnode_attribute(const struct cibnode_xml *a, const char *na
 static bool cibnode_in_maintenance(const struct cibnode_xml *a)
 {
 	return cibvalue_truth(cibnode_attribute(a, "maintenance")) == 1 ||
-	       cibvalue_truth(cluster_state_property(a->c->properties, "maintenance-mode")) == 1;
+	       cibvalue_truth(cluster_state_property(a->c, "maintenance-mode")) == 1;
 }
 
 static int cibnode_health_score(const struct cibnode_xml *a, const char *strategy,
@@ -166,46 +166,39 @@ const struct cibnode *cluster_state_find(const struct cluster_state *f, const ch
 	return NULL;
 }
 
-static void cluster_state_read_nodes(const xmlNode *cib, struct cluster_state *f)
+void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 {
-	struct cibusage_cluster cluster;
+	struct cibusage_cluster c;
+	const char *timeout;
+	long long timeout_ms;
 
-	cibusage_open(&cluster, cib);
-	for (CIBXML_EACH(n, cibxml_child(cluster.configuration, "nodes"), "node")) {
+	memset(f, 0, sizeof(*f));
+	f->known = cibxml_is(cib, "cib") && cibxml_child(cib, "configuration") != NULL;
+	if (!f->known)
+		return;
+	cibusage_open(&c, cib);
+	/* Pacemaker before 3.0.2 reads only the old name, later versions prefer the new one, and
+	 * during an upgrade either may decide. So each name can switch fencing off. */
+	if (cibvalue_truth(cluster_state_property(&c, "fencing-enabled")) == 0)
+		f->disabled = "fencing is disabled in Pacemaker (fencing-enabled=false)";
+	else if (cibvalue_truth(cluster_state_property(&c, "stonith-enabled")) == 0)
+		f->disabled = "fencing is disabled in Pacemaker (stonith-enabled=false)";
+	f->maintenance = cibvalue_truth(cluster_state_property(&c, "maintenance-mode")) == 1;
+	timeout = cluster_state_property(&c, "fencing-timeout");
+	timeout_ms = cibvalue_ms(timeout != NULL ? timeout
+						 : cluster_state_property(&c, "stonith-timeout"));
+	f->stonith_timeout_ms = timeout_ms > 0 && timeout_ms < 86400000
+					? (uint32_t)timeout_ms
+					: CLUSTER_STATE_STONITH_TIMEOUT_MS;
+	for (CIBXML_EACH(n, cibxml_child(c.configuration, "nodes"), "node")) {
 		const char *uname = cibxml_attribute(n, "uname");
 		const char *type = cibxml_attribute(n, "type");
 
 		if (uname == NULL || strlen(uname) >= NAME_SIZE || f->node_count == NODES_MAX)
 			continue;
 		/* Skip remote and guest nodes, which are not members of corosync. */
-		if (type != NULL && strcmp(type, "member") != 0 && strcmp(type, "normal") != 0)
-			continue;
-		cibnode_read(&cluster, n, &f->node[f->node_count++]);
+		if (type == NULL || strcmp(type, "member") == 0 || strcmp(type, "normal") == 0)
+			cibnode_read(&c, n, &f->node[f->node_count++]);
 	}
-	cibusage_close(&cluster);
-}
-
-void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
-{
-	const xmlNode *configuration = cibxml_child(cib, "configuration");
-	const xmlNode *sets = cibxml_child(configuration, "crm_config");
-	const char *timeout = cluster_state_property(sets, "fencing-timeout");
-	long long timeout_ms;
-
-	memset(f, 0, sizeof(*f));
-	if (!cibxml_is(cib, "cib") || configuration == NULL)
-		return;
-	/* Pacemaker before 3.0.2 reads only the old name, later versions prefer the new one, and
-	 * during an upgrade either may decide. So each name can switch fencing off. */
-	f->off_by_new_name = cibvalue_truth(cluster_state_property(sets, "fencing-enabled")) == 0;
-	f->stonith_enabled = !f->off_by_new_name &&
-			     cibvalue_truth(cluster_state_property(sets, "stonith-enabled")) != 0;
-	f->maintenance = cibvalue_truth(cluster_state_property(sets, "maintenance-mode")) == 1;
-	timeout_ms = cibvalue_ms(timeout != NULL ? timeout
-						 : cluster_state_property(sets, "stonith-timeout"));
-	f->stonith_timeout_ms = timeout_ms > 0 && timeout_ms < 86400000
-					? (uint32_t)timeout_ms
-					: CLUSTER_STATE_STONITH_TIMEOUT_MS;
-	cluster_state_read_nodes(cib, f);
-	f->known = true;
+	cibusage_close(&c);
 }

@@ -35,9 +35,9 @@ struct cibnode {
 
 struct cluster_state {
 	bool known; /* false if there is no CIB; the other fields are then invalid */
-	bool stonith_enabled;
-	bool off_by_new_name;	     /* fencing is disabled by fencing-enabled (Pacemaker 3.0.2) */
-	bool maintenance;	     /* the cluster property maintenance-mode */
+	const char
+		*disabled; /* NULL, or a message that names the property which disables fencing */
+	bool maintenance;  /* the cluster property maintenance-mode */
 	uint32_t stonith_timeout_ms; /* the cluster property, or Pacemaker's default of 60 s */
 	uint32_t node_count;
 	struct cibnode node[NODES_MAX];

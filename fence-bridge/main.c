@@ -123,15 +123,15 @@ static gboolean main_cib_query(gpointer user);
 static void main_cib_answer(xmlNode *msg, int call_id, int rc, xmlNode *output, void *user)
 {
 	struct cluster_state *f = &m.bridge.cib;
-	bool was_disabled = f->known && !f->stonith_enabled;
+	bool was_disabled = f->disabled != NULL;
 
 	(void)msg;
 	(void)call_id;
 	(void)user;
 	cluster_state_read(rc == pcmk_ok ? output : NULL, f);
-	if (f->known && !f->stonith_enabled && !was_disabled)
-		bridge_log(LOG_ERR, "%s: no node can be evicted", bridge_disabled_text(f));
-	else if (f->known && f->stonith_enabled && was_disabled)
+	if (f->disabled != NULL && !was_disabled)
+		bridge_log(LOG_ERR, "%s: no node can be evicted", f->disabled);
+	else if (f->known && f->disabled == NULL && was_disabled)
 		bridge_log(LOG_NOTICE, "fencing is enabled in Pacemaker");
 	m.cib_asked = false;
 	main_update_serving();

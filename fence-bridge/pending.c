@@ -47,40 +47,32 @@ void pending_set_origin_gone(struct pending_fencings *u, uint64_t now_ms, uint32
 	}
 }
 
-void pending_update(struct pending_fencings *u, uint64_t now_ms, uint32_t node_id,
-		    uint32_t origin_id, const struct fencing_seen *f)
+bool pending_update(struct pending_fencings *u, uint64_t now_ms, uint32_t node_id,
+		    uint32_t origin_id, const struct fencing_seen *f, uint64_t longest_ms)
 {
 	struct pending_fencing *p = item_of(u, node_id);
 
 	if (p == NULL)
-		return;
-	if (f->result != FENCING_STARTED) {
+		return false;
+	if (f->action != FENCE_ON && f->result != FENCING_STARTED) {
 		/* The history also lists older fencings of the node, which do not end this one. */
 		if (f->at_ms >= p->since_ms)
 			p->since_ms = 0;
 		if (f->result == FENCING_DONE)
 			origin_fenced(u, node_id, f->at_ms);
-	} else if (p->since_ms == 0 || p->origin_id != origin_id) {
+	} else if (f->action != FENCE_ON && (p->since_ms == 0 || p->origin_id != origin_id)) {
 		*p = (struct pending_fencing){ .node_id = node_id,
 					       .origin_id = origin_id,
 					       .since_ms = now_ms,
 					       .ours = origin_id != 0 && origin_id == u->own_id };
 	}
+	return f->result == FENCING_STARTED && now_ms >= end_of(p, longest_ms);
 }
 
 void pending_lose_fencer(struct pending_fencings *u)
 {
 	for (uint32_t i = 0; i < NODES_MAX && u->item[i].node_id != 0; i++)
 		u->item[i].ours = false;
-}
-
-uint64_t pending_end_ms(const struct pending_fencings *u, uint32_t node_id, uint64_t longest_ms)
-{
-	for (uint32_t i = 0; i < NODES_MAX && u->item[i].node_id != 0; i++) {
-		if (u->item[i].node_id == node_id)
-			return end_of(&u->item[i], longest_ms);
-	}
-	return UINT64_MAX;
 }
 
 uint32_t pending_expire(struct pending_fencings *u, uint64_t now_ms, uint64_t longest_ms)

@@ -36,7 +36,6 @@ static inline int setup(void **state)
 	add_node(2, "beta");
 	add_node(3, "gamma");
 	facts.known = true;
-	facts.stonith_enabled = true;
 	facts.stonith_timeout_ms = 60000;
 	answer.evict = true;
 	answer.voting = true;

@@ -28,17 +28,12 @@ static void facts_hold_an_order_back(void **state)
 	pass(1000);
 	assert_nothing();
 	facts.node[1].controller_left = false;
-	facts.stonith_enabled = false;
+	facts.disabled = "stonith-enabled=false";
 	bridge.cib = facts;
 	pass(1000);
 	assert_nothing();
 	assert_non_null(strstr(report().text, "stonith-enabled=false"));
-	facts.off_by_new_name = true;
-	bridge.cib = facts;
-	pass(1000);
-	assert_nothing();
-	assert_non_null(strstr(report().text, "fencing-enabled=false"));
-	facts.stonith_enabled = true;
+	facts.disabled = NULL;
 	facts.known = false;
 	bridge.cib = facts;
 	pass(1000);
@@ -72,10 +67,15 @@ static void a_name_that_pacemaker_lacks_ends_the_order(void **state)
 static void names_are_compared_with_their_ids(void **state)
 {
 	(void)state;
-	assert_null(bridge_name_problem(&facts, "beta", 2));
-	assert_non_null(bridge_name_problem(&facts, "beta", 3));
-	assert_non_null(bridge_name_problem(&facts, "", 2));
-	assert_non_null(bridge_name_problem(&facts, "delta", 4));
+	order(2, LIFE);
+	bridge.cib.node[1].node_id = 9;
+	send_answer();
+	assert_nothing();
+	assert_non_null(strstr(report().text, "different ids"));
+	answer.node[1].name[0] = 0;
+	pass(1000);
+	assert_nothing();
+	assert_non_null(strstr(report().text, "no name"));
 }
 
 static void the_daemon_hears_the_facts_by_number(void **state)

@@ -66,7 +66,7 @@ static void pacemakers_defaults(void **state)
 	(void)state;
 	read_cib("", "", UP);
 	assert_true(facts.known);
-	assert_true(facts.stonith_enabled);
+	assert_null(facts.disabled);
 	assert_false(facts.maintenance);
 	assert_int_equal(facts.stonith_timeout_ms, 60000);
 	assert_int_equal(facts.node_count, 2);
@@ -81,7 +81,7 @@ static void properties_of_the_cluster(void **state)
 			 NVPAIR("maintenance-mode", "yes")
 				 NVPAIR("stonith-timeout", "2min") "</cluster_property_set>",
 		 "", UP);
-	assert_false(facts.stonith_enabled);
+	assert_non_null(facts.disabled);
 	assert_true(facts.maintenance);
 	assert_int_equal(facts.stonith_timeout_ms, 120000);
 	/* Maintenance of the cluster is maintenance of every node. */
@@ -93,39 +93,41 @@ static void properties_under_both_names(void **state)
 {
 	static const struct {
 		const char *properties;
-		bool enabled, off_by_new_name;
+		const char *disabled;
 		uint32_t timeout_ms;
 	} cases[] = {
 		{ SET("p", NVPAIR("fencing-enabled", "false") NVPAIR("fencing-timeout", "90s")),
-		  false, true, 90000 },
+		  "(fencing-enabled=false)", 90000 },
 		{ SET("p", NVPAIR("stonith-enabled", "false") NVPAIR("stonith-timeout", "90s")),
-		  false, false, 90000 },
+		  "(stonith-enabled=false)", 90000 },
 		{ SET("p",
 		      NVPAIR("stonith-enabled", "true") NVPAIR("fencing-enabled", "false")
 			      NVPAIR("fencing-timeout", "90s") NVPAIR("stonith-timeout", "5s")),
-		  false, true, 90000 },
+		  "(fencing-enabled=false)", 90000 },
 		/* Pacemaker before 3.0.2 reads only the old name, and fences no node. */
 		{ SET("p", NVPAIR("fencing-enabled", "true") NVPAIR("stonith-enabled", "false")),
-		  false, false, 60000 },
+		  "(stonith-enabled=false)", 60000 },
 		{ SET("cib-bootstrap-options", NVPAIR("fencing-enabled", "true"))
 			  SET("p", NVPAIR("stonith-enabled", "false")),
-		  false, false, 60000 },
-		{ SET("p", NVPAIR("fencing-enabled", "true") NVPAIR("stonith-enabled", "true")),
-		  true, false, 60000 },
+		  "(stonith-enabled=false)", 60000 },
+		{ SET("p", NVPAIR("fencing-enabled", "true") NVPAIR("stonith-enabled", "true")), "",
+		  60000 },
 		/* A value that is no boolean counts as missing. */
 		{ SET("p", NVPAIR("fencing-enabled", "maybe") NVPAIR("stonith-enabled", "false")),
-		  false, false, 60000 },
-		{ SET("p", NVPAIR("stonith-enabled", "maybe")), true, false, 60000 },
+		  "(stonith-enabled=false)", 60000 },
+		{ SET("p", NVPAIR("stonith-enabled", "maybe")), "", 60000 },
 	};
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		const char *disabled;
+
 		read_cib(cases[i].properties, "", UP);
-		if (facts.stonith_enabled != cases[i].enabled ||
-		    facts.off_by_new_name != cases[i].off_by_new_name ||
+		disabled = facts.disabled != NULL ? strchr(facts.disabled, '(') : "";
+		if (strcmp(disabled, cases[i].disabled) != 0 ||
 		    facts.stonith_timeout_ms != cases[i].timeout_ms)
-			fail_msg("%s: %d, %d, %u ms", cases[i].properties, facts.stonith_enabled,
-				 facts.off_by_new_name, facts.stonith_timeout_ms);
+			fail_msg("%s: '%s', %u ms", cases[i].properties, disabled,
+				 facts.stonith_timeout_ms);
 	}
 }
 
@@ -147,7 +149,7 @@ static void the_bootstrap_set_comes_first_then_the_higher_score(void **state)
 										"cluster_property_"
 										"set>",
 		"", UP);
-	assert_false(facts.stonith_enabled);
+	assert_non_null(facts.disabled);
 	assert_true(facts.maintenance);
 }
 
