@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/number.h"
 #include "base/util.h"
 #include "cli/command.h"
 #include "fence-bridge/agent/agent.h"
@@ -22,75 +23,51 @@ static struct ipc_status agent_status; /* too large for the stack */
 
 /* Pacemaker logs standard error, and shows it as the reason for a failed fencing. */
 #define agent_log(...) (void)command_refuse(AGENT_FAILED, __VA_ARGS__)
+#define agent_fail(...) COMMAND_FAIL(AGENT_FAILED, __VA_ARGS__)
 
-/* Fetch a fresh agent_status, or log why that fails. */
-static bool agent_read_status(void)
+/* Fetch a fresh agent_status, or exit. */
+static void agent_read_status(void)
 {
 	const char *error = daemon_status(&agent_status);
 
 	if (error != NULL)
-		agent_log("%s", error);
-	return error == NULL;
+		agent_fail("%s", error);
 }
 
-/* ---- finding the node ---- */
-
-static uint32_t agent_find(const struct ipc_status *s, const char *plug)
+/* Read the status. returns: the id of the node that the parameter "plug" names, or exits. */
+static uint32_t agent_target(const char *plug)
 {
-	char *end;
-	unsigned long id;
+	const struct ipc_status *s = &agent_status;
+	uint64_t id;
 
+	if (plug[0] == 0)
+		agent_fail("plug is missing: specify the node to fence");
+	agent_read_status();
 	for (uint32_t i = 0; i < s->node_count; i++)
-		if (s->node[i].name[0] != 0 && strcmp(s->node[i].name, plug) == 0)
+		if (strcmp(s->node[i].name, plug) == 0)
 			return s->node[i].node_id;
-	id = strtoul(plug, &end, 10);
 	for (uint32_t i = 0; i < s->node_count; i++)
-		if (plug[0] >= '1' && plug[0] <= '9' && *end == 0 && s->node[i].node_id == id)
+		if (plug[0] != '0' && number_read(plug, UINT32_MAX, &id) &&
+		    s->node[i].node_id == id)
 			return s->node[i].node_id;
-	return 0;
-}
-
-/* Read the status. returns: the id of the node that the parameter "plug" names, or 0. */
-static uint32_t agent_target(const struct agent_options *o)
-{
-	uint32_t node_id;
-
-	if (o->plug[0] == 0) {
-		agent_log("plug is missing: specify the node to fence");
-		return 0;
-	}
-	if (!agent_read_status())
-		return 0;
-	node_id = agent_find(&agent_status, o->plug);
-	if (node_id == 0)
-		agent_log("%s: corosync's nodelist has no such node", o->plug);
-	return node_id;
+	agent_fail("%s: corosync's nodelist has no such node", plug);
 }
 
 /* ---- off and reboot ---- */
 
-/* Could the death of this node ever be proven? */
-static bool agent_can_fence(const struct agent_options *o, enum verdict v,
-			    const struct verdict_evidence *f)
+/* Exit if the death of this node could never be proven. */
+static void agent_require_proof(const struct agent_options *o, enum verdict v,
+				const struct verdict_evidence *f)
 {
-	if (v == VERDICT_NO_SLOT || v == VERDICT_NEVER || v == VERDICT_LEFT) {
-		agent_log("%s: refused: %s", o->plug, verdict_text(v));
-		return false;
-	}
-	if (o->unsafe_silence_s > 0)
-		return true;
-	if (!f->watchdog_armed) {
-		agent_log("%s: refused: it has no armed watchdog, so its silence would prove "
-			  "nothing (set watchdog: DEVICE in quorum.device.qarb)",
-			  o->plug);
-		return false;
-	}
-	if (agent_status.arb.policy.on_poison != SELF_REBOOT) {
-		agent_log("%s: refused: with on_poison: stop, a poisoned node keeps running",
-			  o->plug);
-		return false;
-	}
-	return true;
+	if (v == VERDICT_NO_SLOT || v == VERDICT_NEVER || v == VERDICT_LEFT)
+		agent_fail("%s: refused: %s", o->plug, verdict_text(v));
+	if (o->unsafe_silence_s == 0 && !f->watchdog_armed)
+		agent_fail("%s: refused: it has no armed watchdog, so its silence would prove "
+			   "nothing (set watchdog: DEVICE in quorum.device.qarb)",
+			   o->plug);
+	if (o->unsafe_silence_s == 0 && agent_status.arb.policy.on_poison != SELF_REBOOT)
+		agent_fail("%s: refused: with on_poison: stop, a poisoned node keeps running",
+			   o->plug);
 }
 
 /* Poison each incarnation once. A restarted daemon needs a new order.
@@ -116,20 +93,17 @@ static int agent_fence(const struct agent_options *o)
 {
 	uint64_t end_ms = clock_now_ms() + (uint64_t)o->power_timeout_s * 1000;
 	uint64_t unsafe_ms = (uint64_t)o->unsafe_silence_s * 1000, poisoned = 0;
-	uint32_t node_id = agent_target(o);
+	uint32_t node_id = agent_target(o->plug);
 	struct verdict_memory memory = { 0 };
 	struct verdict_evidence f;
 	enum verdict v, last = VERDICT_RUNNING;
 
-	if (node_id == 0)
-		return AGENT_FAILED;
 	if (node_id == agent_status.arb.node_id)
-		return command_refuse(AGENT_FAILED, "%s: refused: a node does not fence itself",
-				      o->plug);
+		agent_fail("%s: refused: a node does not fence itself", o->plug);
 	memory.never_joined = daemon_never_joined(node_id);
 	v = verdict_evaluate(&agent_status.arb, node_id, &memory, unsafe_ms, &f);
-	if (v != VERDICT_DEAD && !agent_can_fence(o, v, &f))
-		return AGENT_FAILED;
+	if (v != VERDICT_DEAD)
+		agent_require_proof(o, v, &f);
 	memory.never_joined = false; /* the node may join while this agent waits */
 	for (;;) {
 		const char *trouble;
@@ -142,11 +116,9 @@ static int agent_fence(const struct agent_options *o)
 		/* Retry an order that failed, and keep going if a status request fails. */
 		trouble = agent_poison(o, node_id, &memory, &poisoned);
 		if (clock_now_ms() >= end_ms)
-			return command_refuse(AGENT_FAILED,
-					      "%s: not known to be dead after %u s: %s%s%s",
-					      o->plug, o->power_timeout_s, verdict_text(v),
-					      trouble != NULL ? "; " : "",
-					      trouble != NULL ? trouble : "");
+			agent_fail("%s: not known to be dead after %u s: %s%s%s", o->plug,
+				   o->power_timeout_s, verdict_text(v), trouble != NULL ? "; " : "",
+				   trouble != NULL ? trouble : "");
 		clock_sleep_ms(AGENT_POLL_MS);
 		if (daemon_status(&agent_status) == NULL)
 			v = verdict_evaluate(&agent_status.arb, node_id, &memory, unsafe_ms, &f);
@@ -155,8 +127,7 @@ static int agent_fence(const struct agent_options *o)
 		agent_log("%s: assumed dead after %u s of silence, without proof (unsafe_silence)",
 			  o->plug, o->unsafe_silence_s);
 	if (v == VERDICT_REBOOTED && o->action == AGENT_OFF)
-		return command_refuse(
-			AGENT_FAILED,
+		agent_fail(
 			"%s: the node has rebooted instead of staying off: use the action reboot",
 			o->plug);
 	return AGENT_SUCCEEDED;
@@ -168,29 +139,25 @@ static int agent_power_status(const struct agent_options *o)
 {
 	struct verdict_memory memory = { 0 };
 	struct verdict_evidence f;
-	uint32_t node_id = agent_target(o);
+	uint32_t node_id = agent_target(o->plug);
 	enum verdict v = VERDICT_RUNNING;
 
-	if (node_id == 0)
-		return AGENT_FAILED;
 	memory.never_joined = daemon_never_joined(node_id);
 	if (node_id != agent_status.arb.node_id)
 		v = verdict_evaluate(&agent_status.arb, node_id, &memory,
 				     (uint64_t)o->unsafe_silence_s * 1000, &f);
 	if (o->action == AGENT_ON && v != VERDICT_RUNNING)
-		return command_refuse(AGENT_FAILED,
-				      "%s: a node cannot be switched on through the arbiters (%s)",
-				      o->plug, verdict_text(v));
+		agent_fail("%s: a node cannot be switched on through the arbiters (%s)", o->plug,
+			   verdict_text(v));
 	if (v != VERDICT_RUNNING && v != VERDICT_DEAD)
-		return command_refuse(AGENT_FAILED, "%s: %s", o->plug, verdict_text(v));
+		agent_fail("%s: %s", o->plug, verdict_text(v));
 	(void)printf("Status: %s\n", v == VERDICT_DEAD ? "OFF" : "ON");
 	return v == VERDICT_DEAD ? AGENT_IS_OFF : AGENT_SUCCEEDED;
 }
 
 static int agent_list(void)
 {
-	if (!agent_read_status())
-		return AGENT_FAILED;
+	agent_read_status();
 	for (uint32_t i = 0; i < agent_status.node_count; i++)
 		if (agent_status.node[i].node_id != agent_status.arb.node_id &&
 		    agent_status.node[i].name[0] != 0)
@@ -204,17 +171,15 @@ static int agent_monitor(void)
 	const struct arb_status *s = &agent_status.arb;
 	uint32_t fit = 0;
 
-	if (!agent_read_status())
-		return AGENT_FAILED;
+	agent_read_status();
 	for (uint32_t i = 0; i < s->arbiter_count; i++) {
 		const struct disk_status *d = &s->disk[i];
 
 		fit += d->phase == DISK_BEATING && d->shared && d->beat_age_ms < s->policy.dead_ms;
 	}
-	if (2 * fit > s->arbiter_count)
-		return AGENT_SUCCEEDED;
-	return command_refuse(AGENT_FAILED, "only %u of %u arbiters are usable on this node", fit,
-			      s->arbiter_count);
+	if (2 * fit <= s->arbiter_count)
+		agent_fail("only %u of %u arbiters are usable on this node", fit, s->arbiter_count);
+	return AGENT_SUCCEEDED;
 }
 
 static int agent_run(const struct agent_options *o)
@@ -255,24 +220,20 @@ static const char agent_help[] =
 	"  -V, --version            print the version and exit\n"
 	"  -h, --help               print this and exit\n";
 
-static bool agent_read_input(struct agent_options *o)
+static void agent_read_input(struct agent_options *o)
 {
 	char *line = NULL;
 	size_t room = 0;
-	bool good = true;
 
-	while (good && getline(&line, &room, stdin) >= 0) {
+	while (getline(&line, &room, stdin) >= 0) {
 		line[strcspn(line, "\n")] = 0;
-		good = options_line(o, line) == RC_OK;
+		if (options_line(o, line) != RC_OK)
+			agent_fail("%s", o->error);
 	}
 	free(line);
-	if (!good)
-		agent_log("%s", o->error);
-	return good;
 }
 
-/* returns: COMMAND_GO_ON, or the exit code. */
-static int agent_read_arguments(struct agent_options *o, int argc, char **argv)
+static void agent_read_arguments(struct agent_options *o, int argc, char **argv)
 {
 	static const char *const names[] = { "action", "plug", "power_timeout", "unsafe_silence" };
 	const char *values[ARRAY_SIZE(names)] = { NULL };
@@ -290,23 +251,21 @@ static int agent_read_arguments(struct agent_options *o, int argc, char **argv)
 
 	/* Not COMMAND_USAGE: from a fence agent, exit code 2 means that the node is off. */
 	if (code != COMMAND_GO_ON)
-		return code == COMMAND_DONE ? AGENT_SUCCEEDED : AGENT_FAILED;
+		command_exit(code == COMMAND_DONE ? AGENT_SUCCEEDED : AGENT_FAILED);
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
 		if (values[i] != NULL && options_set(o, names[i], values[i]) != RC_OK)
-			return command_refuse(AGENT_FAILED, "%s", o->error);
-	return COMMAND_GO_ON;
+			agent_fail("%s", o->error);
 }
 
 int main(int argc, char **argv)
 {
 	struct agent_options o;
-	int code = COMMAND_GO_ON;
 
 	command_program = "fence_qarb";
 	options_init(&o);
 	if (argc > 1)
-		code = agent_read_arguments(&o, argc, argv);
-	else if (!agent_read_input(&o))
-		code = AGENT_FAILED;
-	return code == COMMAND_GO_ON ? agent_run(&o) : code;
+		agent_read_arguments(&o, argc, argv);
+	else
+		agent_read_input(&o);
+	return agent_run(&o);
 }
