@@ -398,11 +398,7 @@ uint64_t bridge_deadline_ms(const struct bridge *b)
 
 static enum evict_progress bridge_progress(const struct bridge_entry *e)
 {
-	static const enum evict_progress progress[] = {
-		[BRIDGE_WAITING] = EVICT_ACCEPTED, [BRIDGE_CHECKING] = EVICT_ACCEPTED,
-		[BRIDGE_ASKED] = EVICT_REQUESTED,  [BRIDGE_DONE] = EVICT_DONE,
-		[BRIDGE_GIVEN_UP] = EVICT_GAVE_UP, [BRIDGE_WITHDRAWN] = EVICT_WITHDRAWN,
-	};
+	static const enum evict_progress progress[] = { BRIDGE_PHASES(ROW_TEXT) };
 	bool failed = progress[e->phase] == EVICT_ACCEPTED && e->failed_count > 0;
 
 	return failed ? EVICT_FAILED : progress[e->phase];

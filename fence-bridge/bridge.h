@@ -74,15 +74,18 @@ enum {
 	BRIDGE_NAME_MS = 5000, /* how long to wait for Pacemaker to know a node's name */
 };
 
-enum bridge_phase {
-	BRIDGE_FREE = 0,
-	BRIDGE_WAITING,	 /* for the fencer, for the CIB, or for a pause to end */
-	BRIDGE_CHECKING, /* reading the history; if token is 0, it has been read */
-	BRIDGE_ASKED,	 /* the fencing has been requested */
-	BRIDGE_DONE,	 /* fenced, by any node */
-	BRIDGE_GIVEN_UP,
-	BRIDGE_WITHDRAWN, /* qarbd withdrew the order, and no fencing is pending */
-};
+/* Each phase of an order, with its words in the log and the progress that qarbd is told. */
+/* clang-format off */
+#define BRIDGE_PHASES(X) \
+	X(BRIDGE_FREE, "forgotten", 0) \
+	X(BRIDGE_WAITING, "waiting", EVICT_ACCEPTED) /* for the fencer, the CIB, or a pause */ \
+	X(BRIDGE_CHECKING, "reading the history", EVICT_ACCEPTED) /* it is read if token is 0 */ \
+	X(BRIDGE_ASKED, "asked the fencer", EVICT_REQUESTED) \
+	X(BRIDGE_DONE, "fenced", EVICT_DONE) /* by any node */ \
+	X(BRIDGE_GIVEN_UP, "given up", EVICT_GAVE_UP) \
+	X(BRIDGE_WITHDRAWN, "withdrawn", EVICT_WITHDRAWN) /* by qarbd; no fencing is pending */
+/* clang-format on */
+enum bridge_phase { BRIDGE_PHASES(ROW_ID) };
 
 struct bridge_entry {
 	enum bridge_phase phase;

@@ -292,15 +292,7 @@ static void main_log_entries(void)
 	for (uint32_t i = 0; i < BRIDGE_ENTRIES; i++) {
 		const struct bridge_entry *e = &m.bridge.entry[i];
 		struct bridge_entry *old = &m.logged[i];
-		static const char *const texts[] = {
-			[BRIDGE_FREE] = "forgotten",
-			[BRIDGE_WAITING] = "waiting",
-			[BRIDGE_CHECKING] = "reading the history",
-			[BRIDGE_ASKED] = "asked the fencer",
-			[BRIDGE_DONE] = "fenced",
-			[BRIDGE_GIVEN_UP] = "given up",
-			[BRIDGE_WITHDRAWN] = "withdrawn",
-		};
+		static const char *const texts[] = { BRIDGE_PHASES(ROW_WORD) };
 
 		if (e->phase == BRIDGE_FREE ||
 		    (e->phase == old->phase && strcmp(e->text, old->text) == 0 &&

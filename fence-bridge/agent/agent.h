@@ -61,16 +61,18 @@ bool daemon_never_joined(uint32_t node_id);
  * 3. The machine was shut down. More than half of the arbiters show that, and the node has not been
  * a member since this node's corosync started. A member could run services without a qarbd. */
 
-enum verdict {
-	VERDICT_NO_SLOT = 0, /* no readable arbiter shows the node */
-	VERDICT_NEVER,	     /* its daemon never ran */
-	VERDICT_LEFT,	     /* its daemon was shut down cleanly, so nothing reads the poison */
-	VERDICT_RUNNING,     /* its slot changes */
-	VERDICT_SILENT,	     /* it is silent, which proves nothing yet */
-	VERDICT_DEAD,	     /* its watchdog has fired, or its machine was shut down */
-	VERDICT_UNSAFE,	     /* it has been silent for longer than unsafe_silence */
-	VERDICT_REBOOTED,    /* a later instance is running */
-};
+/* clang-format off */
+#define VERDICTS(X) \
+	X(VERDICT_NO_SLOT, "no readable arbiter has a slot for it") \
+	X(VERDICT_NEVER, "its qarbd never ran") \
+	X(VERDICT_LEFT, "its qarbd was shut down cleanly, so nothing there reads the poison") \
+	X(VERDICT_RUNNING, "it is running") /* its slot changes */ \
+	X(VERDICT_SILENT, "it is silent, which proves nothing yet") \
+	X(VERDICT_DEAD, "it is dead: its watchdog has fired, or its machine was shut down") \
+	X(VERDICT_UNSAFE, "it has been silent for longer than unsafe_silence") \
+	X(VERDICT_REBOOTED, "it has rebooted") /* a later instance is running */
+/* clang-format on */
+enum verdict { VERDICTS(ROW_ID) };
 
 /* One run of a node's daemon, and the corosync instance that it is connected to. */
 struct instance {

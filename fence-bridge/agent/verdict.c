@@ -210,17 +210,7 @@ uint64_t verdict_poison_target(const struct verdict_memory *m, uint64_t now_ms)
 
 const char *verdict_text(enum verdict v)
 {
-	static const char *const texts[] = {
-		[VERDICT_NO_SLOT] = "no readable arbiter has a slot for it",
-		[VERDICT_NEVER] = "its qarbd never ran",
-		[VERDICT_LEFT] =
-			"its qarbd was shut down cleanly, so nothing there reads the poison",
-		[VERDICT_RUNNING] = "it is running",
-		[VERDICT_SILENT] = "it is silent, which proves nothing yet",
-		[VERDICT_DEAD] = "it is dead: its watchdog has fired, or its machine was shut down",
-		[VERDICT_UNSAFE] = "it has been silent for longer than unsafe_silence",
-		[VERDICT_REBOOTED] = "it has rebooted",
-	};
+	static const char *const texts[] = { VERDICTS(ROW_WORD) };
 
 	return texts[v];
 }
