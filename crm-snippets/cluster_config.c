@@ -208,38 +208,30 @@ xmlNode *cluster_outermost(xmlNode *rsc)
 	return rsc;
 }
 
-/* Get the value and the id of an nvpair. Both pair and xml_id may be NULL. */
-static const char *value_of(const xmlNode *pair, const char **xml_id)
-{
-	if (xml_id != NULL)
-		*xml_id = cibxml_id(pair);
-	return cibxml_attribute(pair, "value");
-}
-
 const char *cluster_property(const struct cluster_config *cfg, const char *name,
 			     const char **xml_id)
 {
 	const xmlNode *sets = cibxml_child(cfg->configuration, "crm_config");
 
-	return value_of(cibxml_pair(cfg->by_id, sets, "cluster_property_set", name), xml_id);
+	return cibxml_setting(cfg->by_id, sets, "cluster_property_set", name, xml_id);
 }
 
 const char *cluster_parameter(const struct cluster_config *cfg, const xmlNode *rsc,
 			      const char *name, const char **xml_id)
 {
-	return value_of(cibxml_pair(cfg->by_id, rsc, "instance_attributes", name), xml_id);
+	return cibxml_setting(cfg->by_id, rsc, "instance_attributes", name, xml_id);
 }
 
 const char *cluster_own_meta(const struct cluster_config *cfg, const xmlNode *rsc, const char *name,
 			     const char **xml_id)
 {
-	return value_of(cibxml_pair(cfg->by_id, rsc, "meta_attributes", name), xml_id);
+	return cibxml_setting(cfg->by_id, rsc, "meta_attributes", name, xml_id);
 }
 
 const char *cluster_meta(const struct cluster_config *cfg, const xmlNode *rsc, const char *name,
 			 const char **xml_id)
 {
-	return value_of(cibxml_meta(cfg->by_id, cfg->configuration, rsc, name), xml_id);
+	return cibxml_meta(cfg->by_id, cfg->configuration, rsc, name, xml_id);
 }
 
 bool cluster_is_agent(const struct cluster_config *cfg, const xmlNode *rsc, const char *agent)

@@ -59,7 +59,7 @@ static xmlNode *read_file(const char *path)
 		root = runner_read(NULL, command, 0, &rc);
 	} else {
 		rewind(file);
-		root = xmlDocGetRootElement(xmlReadFd(fileno(file), path, NULL, CRM_XML));
+		root = xmlDocGetRootElement(xmlReadFd(fileno(file), path, NULL, CIBXML_PARSE));
 	}
 	(void)fclose(file);
 	return root;

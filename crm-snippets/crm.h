@@ -3,20 +3,12 @@
 #ifndef QARB_CRM_CRM_H
 #define QARB_CRM_CRM_H
 
-#include <libxml/parser.h>
-
 #include "cli/command.h"
 #include "crm-snippets/cluster_config.h"
 #include "sys/child.h"
 
 /* Additional exit codes of "qarb-crm check". */
 enum { CRM_FOUND_WARNING = 6, CRM_FOUND_ERROR = 7 };
-
-/* Parser options. libxml2 stays quiet, because we report a parse error in one line. */
-enum {
-	CRM_XML = XML_PARSE_NOBLANKS | XML_PARSE_NONET | XML_PARSE_HUGE | XML_PARSE_NOERROR |
-		  XML_PARSE_NOWARNING
-};
 
 int check_main(int argc, char **argv);
 int generate_main(int argc, char **argv);

@@ -103,7 +103,7 @@ xmlNode *runner_read(const char *cib, const char *const argv[], unsigned int fla
 
 	*code = run(cib, argv, flags, &text);
 	if (*code == 0 || ((flags & RUNNER_SLOW) != 0 && *code == CRM_EX_ERROR))
-		doc = xmlReadMemory(text, (int)strlen(text), argv[0], NULL, CRM_XML);
+		doc = xmlReadMemory(text, (int)strlen(text), argv[0], NULL, CIBXML_PARSE);
 	free(text);
 	return xmlDocGetRootElement(doc);
 }
@@ -182,11 +182,11 @@ const char *scratch_save(const xmlNode *root)
 
 xmlNode *scratch_read(const char *path)
 {
-	xmlDoc *doc = xmlReadFile(path, NULL, CRM_XML);
+	xmlNode *root = cibxml_read(path);
 
-	if (doc == NULL)
+	if (root == NULL)
 		crm_end(COMMAND_FAILED, "%s: cannot be read", path);
-	return xmlDocGetRootElement(doc);
+	return root;
 }
 
 void scratch_remove(void)

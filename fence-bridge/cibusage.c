@@ -15,7 +15,7 @@ enum role { ROLE_UNKNOWN = 0, ROLE_STOPPED, ROLE_STARTED, ROLE_PROMOTED, ROLE_FA
 static const char *cibusage_meta(const struct cibusage_cluster *c, const xmlNode *rsc,
 				 const char *name)
 {
-	return cibxml_attribute(cibxml_meta(c->ids, c->configuration, rsc, name), "value");
+	return cibxml_meta(c->ids, c->configuration, rsc, name, NULL);
 }
 
 static bool cibusage_is_set(const struct cibusage_cluster *c, const xmlNode *rsc, const char *name)
@@ -130,12 +130,13 @@ static const char *cibusage_on_fail(const struct cibusage_cluster *c, const xmlN
 				continue;
 			value = cibxml_attribute(n, "on-fail");
 			if (value == NULL)
-				value = cibxml_setting(c->ids, n, "meta_attributes", "on-fail");
+				value = cibxml_setting(c->ids, n, "meta_attributes", "on-fail",
+						       NULL);
 		}
 	}
 	if (value == NULL)
 		value = cibxml_setting(c->ids, cibxml_child(c->configuration, "op_defaults"),
-				       "meta_attributes", "on-fail");
+				       "meta_attributes", "on-fail", NULL);
 	return value != NULL ? value : "";
 }
 

@@ -3,8 +3,6 @@
 
 #include <unistd.h>
 
-#include <libxml/parser.h>
-
 bool cibxml_is(const xmlNode *n, const char *name)
 {
 	return n != NULL && n->type == XML_ELEMENT_NODE && strcmp((const char *)n->name, name) == 0;
@@ -32,9 +30,10 @@ const char *cibxml_id(const xmlNode *n)
 	return cibxml_attribute(n, "id");
 }
 
+/* in: name, or NULL for any element. */
 static xmlNode *cibxml_first(xmlNode *n, const char *name)
 {
-	while (n != NULL && !cibxml_is(n, name))
+	while (n != NULL && (name != NULL ? !cibxml_is(n, name) : n->type != XML_ELEMENT_NODE))
 		n = n->next;
 	return n;
 }
@@ -51,16 +50,11 @@ xmlNode *cibxml_next(const xmlNode *n)
 
 xmlNode *cibxml_walk(const xmlNode *root, const xmlNode *n)
 {
-	while (n != NULL) {
-		xmlNode *next = n->type == XML_ELEMENT_NODE ? n->children : NULL;
+	xmlNode *next = cibxml_child(n, NULL);
 
-		for (; next == NULL && n != root && n != NULL; n = n->parent)
-			next = n->next;
-		if (next == NULL || next->type == XML_ELEMENT_NODE)
-			return next;
-		n = next;
-	}
-	return NULL;
+	for (; next == NULL && n != root && n != NULL; n = n->parent)
+		next = cibxml_first(n->next, NULL);
+	return next;
 }
 
 xmlHashTable *cibxml_index(const xmlNode *configuration)
@@ -134,19 +128,16 @@ static const xmlNode *cibxml_best(xmlHashTable *ids, const xmlNode *sets, const 
 	return best;
 }
 
-const xmlNode *cibxml_pair(xmlHashTable *ids, const xmlNode *owner, const char *kind,
-			   const char *name)
+const char *cibxml_setting(xmlHashTable *ids, const xmlNode *owner, const char *kind,
+			   const char *name, const char **xml_id)
 {
 	const xmlNode *pair = cibxml_best(ids, owner, kind, name, false);
 
-	return pair != NULL ? pair
-			    : cibxml_best(ids, cibxml_template(ids, owner), kind, name, false);
-}
-
-const char *cibxml_setting(xmlHashTable *ids, const xmlNode *owner, const char *kind,
-			   const char *name)
-{
-	return cibxml_attribute(cibxml_pair(ids, owner, kind, name), "value");
+	if (pair == NULL)
+		pair = cibxml_best(ids, cibxml_template(ids, owner), kind, name, false);
+	if (xml_id != NULL)
+		*xml_id = cibxml_id(pair);
+	return cibxml_attribute(pair, "value");
 }
 
 const char *cibxml_property(const xmlNode *owner, const char *kind, const char *name)
@@ -154,27 +145,25 @@ const char *cibxml_property(const xmlNode *owner, const char *kind, const char *
 	return cibxml_attribute(cibxml_best(NULL, owner, kind, name, true), "value");
 }
 
-const xmlNode *cibxml_meta(xmlHashTable *ids, const xmlNode *configuration, const xmlNode *rsc,
-			   const char *name)
+const char *cibxml_meta(xmlHashTable *ids, const xmlNode *configuration, const xmlNode *rsc,
+			const char *name, const char **xml_id)
 {
 	for (; rsc != NULL && !cibxml_is(rsc, "resources"); rsc = rsc->parent) {
-		const xmlNode *pair = cibxml_pair(ids, rsc, "meta_attributes", name);
+		const char *value = cibxml_setting(ids, rsc, "meta_attributes", name, xml_id);
 
-		if (pair != NULL)
-			return pair;
+		if (value != NULL)
+			return value;
 	}
-	return cibxml_pair(ids, cibxml_child(configuration, "rsc_defaults"), "meta_attributes",
-			   name);
+	return cibxml_setting(ids, cibxml_child(configuration, "rsc_defaults"), "meta_attributes",
+			      name, xml_id);
 }
 
 xmlNode *cibxml_read(const char *path)
 {
-	const int quiet = XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING;
-
 	/* Even when it is quiet, libxml2 may print a line about a missing file. */
 	if (access(path, R_OK) != 0)
 		return NULL;
-	return xmlDocGetRootElement(xmlReadFile(path, NULL, quiet));
+	return xmlDocGetRootElement(xmlReadFile(path, NULL, CIBXML_PARSE));
 }
 
 void cibxml_free(xmlNode *root)

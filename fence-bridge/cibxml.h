@@ -13,7 +13,7 @@
 #include <strings.h>
 
 #include <libxml/hash.h>
-#include <libxml/tree.h>
+#include <libxml/parser.h>
 
 #include "base/util.h"
 
@@ -44,18 +44,22 @@ const xmlNode *cibxml_resolve(xmlHashTable *ids, const xmlNode *n);
 /* The template that a resource is based on. */
 const xmlNode *cibxml_template(xmlHashTable *ids, const xmlNode *rsc);
 
-/* The nvpair that takes effect for a name. Sets with a rule are skipped, and id-ref is followed.
- * in: owner, the parent of the sets, whose template also counts; kind, the sets' element name. */
-const xmlNode *cibxml_pair(xmlHashTable *ids, const xmlNode *owner, const char *kind,
-			   const char *name);
-/* The value of that nvpair. */
+/* The value that takes effect for a name. Sets with a rule are skipped, and id-ref is followed.
+ * in: owner, the parent of the sets, whose template also counts; kind, the sets' element name.
+ * out: xml_id (optional), the id of its nvpair. */
 const char *cibxml_setting(xmlHashTable *ids, const xmlNode *owner, const char *kind,
-			   const char *name);
+			   const char *name, const char **xml_id);
 /* Like cibxml_setting(), but every rule is assumed to be true, and id-ref is not followed. */
 const char *cibxml_property(const xmlNode *owner, const char *kind, const char *name);
-/* Find a meta attribute's nvpair in the resource, its group, clone or bundle, or rsc_defaults. */
-const xmlNode *cibxml_meta(xmlHashTable *ids, const xmlNode *configuration, const xmlNode *rsc,
-			   const char *name);
+/* A meta attribute of the resource, of its group, clone or bundle, or else of rsc_defaults. */
+const char *cibxml_meta(xmlHashTable *ids, const xmlNode *configuration, const xmlNode *rsc,
+			const char *name, const char **xml_id);
+
+/* Parser options. libxml2 stays quiet, because we report a parse error in one line. */
+enum {
+	CIBXML_PARSE = XML_PARSE_NOBLANKS | XML_PARSE_NONET | XML_PARSE_HUGE | XML_PARSE_NOERROR |
+		       XML_PARSE_NOWARNING
+};
 
 /* Read a file. returns: its root element, to be freed with cibxml_free(); NULL if it is not XML. */
 xmlNode *cibxml_read(const char *path);

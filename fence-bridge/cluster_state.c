@@ -20,14 +20,15 @@ struct cibnode_xml {
 
 static const char *cibnode_property(const struct cibnode_xml *a, const char *name)
 {
-	return cibxml_setting(a->c->ids, a->c->properties, "cluster_property_set", name);
+	return cibxml_setting(a->c->ids, a->c->properties, "cluster_property_set", name, NULL);
 }
 
 static const char *cibnode_lookup(const struct cibnode_xml *a, const xmlNode *owner,
 				  const char *name)
 {
-	return a->assume_rules ? cibxml_property(owner, "instance_attributes", name)
-			       : cibxml_setting(a->c->ids, owner, "instance_attributes", name);
+	return a->assume_rules
+		       ? cibxml_property(owner, "instance_attributes", name)
+		       : cibxml_setting(a->c->ids, owner, "instance_attributes", name, NULL);
 }
 
 /* A transient attribute overrides a permanent one, whatever its value is. */
