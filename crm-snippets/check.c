@@ -68,7 +68,7 @@ int check_main(int argc, char **argv)
 		{ .name = NULL },
 	};
 	const struct command_line line = { "check", check_help, options, 0, CHECK_RULES, NULL };
-	struct findings all = { .count = 0 };
+	struct findings all = { .finding = NULL };
 	struct cluster_config *cfg;
 	int code = command_read(&line, &argc, &argv);
 

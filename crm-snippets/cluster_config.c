@@ -26,7 +26,7 @@ xmlNode *cluster_node_element(const xmlNode *parent, const char *key, const char
 
 struct cluster_node *cluster_find_node(const struct cluster_config *cfg, const char *name)
 {
-	for (ARRAY_EACH(n, cfg->node, cfg->node_count))
+	for (ARRAY_EACH(n, cfg->node))
 		if (cluster_same_name(n->name, name))
 			return n;
 	return NULL;
@@ -53,7 +53,7 @@ static void take_cib_nodes(struct cluster_config *cfg)
 		struct cluster_node n = { .name = name, .xml = x, .id = number_of(cibxml_id(x)) };
 
 		if (name != NULL && !cibxml_has(x, "type", "remote"))
-			*ARRAY_APPEND(cfg->node, cfg->node_count) = n;
+			*ARRAY_APPEND(cfg->node) = n;
 	}
 }
 
@@ -75,7 +75,7 @@ static void read_corosync_nodes(struct cluster_config *cfg)
 			return;
 		if (name == NULL)
 			cfg->nameless_count++;
-		for (size_t k = 0; k < cfg->node_count && id != 0 && n == NULL; k++)
+		for (size_t k = 0; k < array_count(cfg->node) && id != 0 && n == NULL; k++)
 			if (cfg->node[k].id == id)
 				n = &cfg->node[k];
 		if (n == NULL && name != NULL)
@@ -83,7 +83,7 @@ static void read_corosync_nodes(struct cluster_config *cfg)
 		if (n == NULL && name == NULL)
 			continue;
 		if (n == NULL) {
-			n = ARRAY_APPEND(cfg->node, cfg->node_count);
+			n = ARRAY_APPEND(cfg->node);
 			n->name = name;
 		}
 		if (n->id == 0)
@@ -115,7 +115,7 @@ static void read_device(struct cluster_config *cfg)
 	cfg->tie = text_is_one_of(tie, "highest") ? CLUSTER_TIE_HIGHEST : CLUSTER_TIE_LOWEST;
 	cfg->tie_node = number_of(tie);
 	/* Like qarbd, use "lowest" if no node has that id. */
-	for (size_t i = 0; i < cfg->node_count && cfg->tie_node != 0; i++)
+	for (size_t i = 0; i < array_count(cfg->node) && cfg->tie_node != 0; i++)
 		if (cfg->node[i].id == cfg->tie_node)
 			cfg->tie = CLUSTER_TIE_NODE;
 	cfg->qarb = strcmp(cfg->model, "qarb") == 0;
@@ -138,7 +138,7 @@ void cluster_load(struct cluster_config *cfg)
 		if (x->parent != cfg->resources || cluster_resource(cfg, cibxml_id(x)) != x ||
 		    !cluster_is_service(cfg, x))
 			continue;
-		dom_list_add(&cfg->service, x);
+		*ARRAY_APPEND(cfg->service) = x;
 		cfg->has_promotable |= cluster_is_promotable(cfg, x);
 	}
 	take_cib_nodes(cfg);

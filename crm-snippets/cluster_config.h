@@ -31,17 +31,17 @@ struct cluster_config {
 	xmlHashTable *by_id; /* the elements of the configuration, by id */
 	size_t primitive_count;
 	/* The top-level resources, except fence devices and workload agents. */
-	struct dom_list service;
+	xmlNode **service;
 	bool has_promotable; /* one of them is a promotable clone */
 	/* Results of Pacemaker's tools. Each is NULL until it is first needed. */
 	struct score_table *scores; /* two tables: for any role, and for the promoted role */
 	struct trial *trial;
-	struct bonds *bonds;
+	struct bond *bonds;
+	bool bonds_known;		     /* bonds is also NULL if there is no workload agent */
 	const struct config_items *corosync; /* NULL if there is no corosync.conf */
 	struct cluster_node *node;	     /* cluster nodes only, not remote nodes */
-	size_t node_count;
-	uint32_t nameless_count; /* nodes without a name in the nodelist */
-	const char *model;	 /* the quorum device's model, or NULL */
+	uint32_t nameless_count;	     /* nodes without a name in the nodelist */
+	const char *model;		     /* the quorum device's model, or NULL */
 	enum cluster_tie tie;
 	uint32_t tie_node;
 	bool workload;		  /* the arbiter compares weights before it uses tie_breaker */

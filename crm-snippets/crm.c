@@ -108,7 +108,7 @@ static void check_names(const struct cluster_config *cfg)
 					(const char *)x->name, cibxml_id(x), keys[i], name, rule);
 		}
 	}
-	for (ARRAY_EACH(n, cfg->node, cfg->node_count)) {
+	for (ARRAY_EACH(n, cfg->node)) {
 		const char *name = n->corosync_name;
 
 		if (name != NULL && !text_is_usable(name))

@@ -99,13 +99,11 @@ struct finding {
 	const char *reason;
 	const char *remedy;
 	const char **xml_id;
-	size_t id_count;
 };
 
 struct findings {
 	const char *rule; /* the rule that is running */
 	struct finding *finding;
-	size_t count;
 };
 
 /* Add a finding with its reason. in: xml_id, of the element at fault, or NULL. */
@@ -116,7 +114,7 @@ void finding_append(struct findings *all, enum severity severity, const char *xm
 struct finding *finding_last(const struct findings *all);
 /* Add the id of an element at fault to the last finding. NULL and duplicates are ignored. */
 void finding_add_id(struct findings *all, const char *xml_id);
-void finding_add_ids(struct findings *all, const struct dom_list *elements);
+void finding_add_ids(struct findings *all, xmlNode *const *elements);
 /* Set the remedy of the last finding. */
 #define finding_remedy(all, ...) (finding_last(all)->remedy = text_line(__VA_ARGS__))
 /* The ids as a comma-separated list. */

@@ -1,16 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "crm-snippets/util.h"
 
-void dom_list_add(struct dom_list *list, xmlNode *xml)
+bool dom_list_has(xmlNode *const *list, const xmlNode *xml)
 {
-	list->node = array_grow(list->node, list->count, sizeof(xmlNode *));
-	list->node[list->count++] = xml;
-}
-
-bool dom_list_has(const struct dom_list *list, const xmlNode *xml)
-{
-	for (size_t i = 0; i < list->count; i++)
-		if (list->node[i] == xml)
+	for (ARRAY_EACH(x, list))
+		if (*x == xml)
 			return true;
 	return false;
 }
@@ -58,9 +52,9 @@ void dom_remove(xmlNode *xml)
 	xmlFreeNode(xml);
 }
 
-void dom_remove_all(const struct dom_list *list)
+void dom_remove_all(xmlNode *const *list)
 {
 	/* Go backwards, because an element may contain later ones. */
-	for (size_t i = list->count; i-- > 0;)
-		dom_remove(list->node[i]);
+	for (size_t i = array_count(list); i-- > 0;)
+		dom_remove(list[i]);
 }

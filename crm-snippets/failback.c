@@ -68,13 +68,13 @@ static void add_text(struct failback_place *p, const char *id, const char *what,
 }
 
 /* returns: the node where the primitive runs; "" if it runs on none or on several. */
-static const char *node_of(const struct failback *b, const struct places *all,
+static const char *node_of(const struct failback *b, const struct place *all,
 			   const xmlNode *primitive, struct failback_place *p)
 {
 	const char *id = cibxml_id(primitive), *node = "";
 	size_t count = 0;
 
-	for (ARRAY_EACH(at, all->place, all->count)) {
+	for (ARRAY_EACH(at, all)) {
 		if (at->primitive != primitive)
 			continue;
 		if (at->pending != NULL) {
@@ -93,11 +93,11 @@ static const char *node_of(const struct failback *b, const struct places *all,
 	return count == 1 ? node : "";
 }
 
-static bool is_done(const struct failback_step *s, const struct places *all)
+static bool is_done(const struct failback_step *s, const struct place *all)
 {
 	const struct place *at = NULL;
 
-	for (ARRAY_EACH(p, all->place, all->count)) {
+	for (ARRAY_EACH(p, all)) {
 		if (p->primitive != s->primitive || !cluster_same_name(p->node, s->node))
 			continue;
 		at = p;
@@ -114,7 +114,7 @@ static bool is_done(const struct failback_step *s, const struct places *all)
 /* in: root, output of crm_mon or crm_simulate that contains a <resources> element. */
 static struct failback_place failback_place(const struct failback *b, xmlNode *root)
 {
-	struct places all = simulate_places(b->cfg, dom_find(root, "resources"));
+	struct place *all = simulate_places(b->cfg, dom_find(root, "resources"));
 	struct failback_place p = { .node = "", .settled = true, .text = "" };
 	bool first = true, off = false;
 
@@ -125,14 +125,14 @@ static struct failback_place failback_place(const struct failback *b, xmlNode *r
 		off = off || failback_is_off(b, x);
 		if (off && !first)
 			continue;
-		node = node_of(b, &all, x, &p);
+		node = node_of(b, all, x, &p);
 		if (first || strcmp(p.node, node) != 0)
 			p.node = first ? node : "";
 		first = false;
 	}
 	p.there = p.settled && cluster_same_name(p.node, b->to);
-	for (ARRAY_EACH(step, b->step, b->step_count))
-		if (p.there && p.waiting == NULL && !is_done(step, &all))
+	for (ARRAY_EACH(step, b->step))
+		if (p.there && p.waiting == NULL && !is_done(step, all))
 			p.waiting = text_make("%s %s on %s", step->op, cibxml_id(step->primitive),
 					      step->node);
 	return p;
@@ -192,7 +192,7 @@ static void add_step(struct failback *b, xmlNode *primitive, const char *op, con
 	struct failback_step *step = NULL;
 	bool named = cluster_outermost(primitive) == b->xml;
 
-	for (ARRAY_EACH(s, b->step, b->step_count)) {
+	for (ARRAY_EACH(s, b->step)) {
 		named = named || s->primitive == primitive;
 		if (s->primitive == primitive && cluster_same_name(s->node, node))
 			step = s;
@@ -201,7 +201,7 @@ static void add_step(struct failback *b, xmlNode *primitive, const char *op, con
 		b->others = text_make("%s, %s%s", b->others, b->others[0] == 0 ? "including " : "",
 				      cibxml_id(primitive));
 	if (step == NULL)
-		step = ARRAY_APPEND(b->step, b->step_count);
+		step = ARRAY_APPEND(b->step);
 	*step = (struct failback_step){ primitive, g_intern_string(op), g_intern_string(node) };
 }
 
@@ -236,13 +236,13 @@ static void read_steps(struct failback *b, const xmlNode *transition)
 /* Report DRBD constraints that keep the resource, or a resource that it needs, off the target. */
 static void report_drbd_constraints(struct failback *b, const char *cib)
 {
-	struct colocations bound = simulate_colocations(b->cfg, cib, b->xml);
+	struct colocation *bound = simulate_colocations(b->cfg, cib, b->xml);
 
 	for (CIBXML_EACH(constraint, b->cfg->constraints, "rsc_location")) {
 		const xmlNode *rsc = cluster_resource(b->cfg, cibxml_attribute(constraint, "rsc"));
 		bool needed = rsc == b->xml;
 
-		for (ARRAY_EACH(c, bound.colocation, bound.count))
+		for (ARRAY_EACH(c, bound))
 			needed = needed ||
 				 (cluster_outermost(c->with) == rsc && c->score >= SCORE_INFINITY);
 		if (needed && drbd_fence_is(constraint) && !drbd_fence_allows(constraint, b->to))
@@ -330,7 +330,7 @@ static void find_resource(struct failback *b)
 static void find_target(struct failback *b)
 {
 	const struct cluster_node *node = b->to != NULL ? cluster_find_node(b->cfg, b->to) : NULL;
-	struct score_list list;
+	struct score *list;
 	int best = -1;
 
 	if (b->to != NULL && node == NULL)
@@ -340,8 +340,8 @@ static void find_target(struct failback *b)
 		return;
 	}
 	list = scores_of(b->cfg, b->xml, b->promotable);
-	for (ARRAY_EACH(n, b->cfg->node, b->cfg->node_count)) {
-		int score = scores_on(&list, n->name);
+	for (ARRAY_EACH(n, b->cfg->node)) {
+		int score = scores_on(list, n->name);
 
 		if (score >= best)
 			b->to = score > best ? n->name : NULL;
@@ -355,12 +355,12 @@ static void find_target(struct failback *b)
 /* returns: COMMAND_DONE if the move may start, or COMMAND_UNSAFE. */
 static int report_objections(const struct findings *all, bool force)
 {
-	for (ARRAY_EACH(f, all->finding, all->count))
+	for (ARRAY_EACH(f, all->finding))
 		crm_message("%s: %s", f->severity == SEVERITY_ERROR ? "refused" : "warning",
 			    f->reason);
 	if (finding_count(all, SEVERITY_ERROR) != 0)
 		return COMMAND_UNSAFE;
-	if (all->count == 0 || force)
+	if (all->finding == NULL || force)
 		return COMMAND_DONE;
 	crm_message("refused because of the warnings; use --force to move anyway");
 	return COMMAND_UNSAFE;

@@ -22,7 +22,6 @@ struct failback {
 	struct cluster_config *cfg;
 	xmlNode *xml; /* the resource's element */
 	struct failback_step *step;
-	size_t step_count;
 	const char *others; /* such as ", including a, b": the other interrupted resources */
 	struct findings objections; /* the errors and warnings about the move */
 };

@@ -22,7 +22,7 @@ static void check_node(struct failback *b, xmlNode *shown)
 }
 
 /* Add the target's attributes from one section of the CIB. Skip names that are already listed. */
-static void add_attributes(const struct failback *b, xmlNode *section, struct dom_list *list)
+static void add_attributes(const struct failback *b, xmlNode *section, xmlNode ***list)
 {
 	xmlNode *owner = cluster_node_element(section, "uname", b->to);
 
@@ -30,10 +30,10 @@ static void add_attributes(const struct failback *b, xmlNode *section, struct do
 		const char *name = cibxml_attribute(x, "name");
 		bool known = name == NULL || dom_find(x->parent, "rule") != NULL;
 
-		for (size_t i = 0; i < list->count && !known; i++)
-			known = cibxml_has(list->node[i], "name", name);
+		for (ARRAY_EACH(pair, *list))
+			known = known || cibxml_has(*pair, "name", name);
 		if (!known)
-			dom_list_add(list, x);
+			*ARRAY_APPEND(*list) = x;
 	}
 }
 
@@ -84,16 +84,16 @@ static void check_vote(struct failback *b, const char *vote)
 /* Check the target's health, fail counts, promotion score and vote. */
 static void check_attributes(struct failback *b)
 {
-	struct dom_list list = { NULL, 0 };
+	xmlNode **list = NULL;
 	const char *vote = NULL;
 	bool scored = !b->promotable;
 
 	/* Transient attributes override permanent ones, so add them first. */
 	add_attributes(b, dom_find(b->cfg->cib, "status"), &list);
 	add_attributes(b, cibxml_child(b->cfg->configuration, "nodes"), &list);
-	for (size_t i = 0; i < list.count; i++) {
-		const char *name = cibxml_attribute(list.node[i], "name");
-		const char *value = cibxml_attribute(list.node[i], "value");
+	for (ARRAY_EACH(pair, list)) {
+		const char *name = cibxml_attribute(*pair, "name");
+		const char *value = cibxml_attribute(*pair, "value");
 		int score = cibvalue_score(value);
 		bool red = score < 0 || cibvalue_is(value, "red");
 

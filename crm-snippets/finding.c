@@ -9,15 +9,15 @@ const char *const severity_words[] = { "info", "warning", "error" };
 
 struct finding *finding_last(const struct findings *all)
 {
-	return &all->finding[all->count - 1];
+	return &all->finding[array_count(all->finding) - 1];
 }
 
 void finding_append(struct findings *all, enum severity severity, const char *xml_id,
 		    const char *reason)
 {
-	*ARRAY_APPEND(all->finding, all->count) = (struct finding){ .rule = all->rule,
-								    .severity = severity,
-								    .reason = reason };
+	*ARRAY_APPEND(all->finding) = (struct finding){ .rule = all->rule,
+							.severity = severity,
+							.reason = reason };
 	finding_add_id(all, xml_id);
 }
 
@@ -25,25 +25,25 @@ void finding_add_id(struct findings *all, const char *xml_id)
 {
 	struct finding *f = finding_last(all);
 
-	for (ARRAY_EACH(known, f->xml_id, f->id_count))
+	for (ARRAY_EACH(known, f->xml_id))
 		if (g_strcmp0(*known, xml_id) == 0)
 			return;
 	if (xml_id != NULL)
-		*ARRAY_APPEND(f->xml_id, f->id_count) = g_intern_string(xml_id);
+		*ARRAY_APPEND(f->xml_id) = g_intern_string(xml_id);
 }
 
-void finding_add_ids(struct findings *all, const struct dom_list *elements)
+void finding_add_ids(struct findings *all, xmlNode *const *elements)
 {
-	for (size_t i = 0; i < elements->count; i++)
-		finding_add_id(all, cibxml_id(elements->node[i]));
+	for (ARRAY_EACH(x, elements))
+		finding_add_id(all, cibxml_id(*x));
 }
 
 const char *finding_ids(const struct finding *f)
 {
 	const char *text = "";
 
-	for (size_t i = 0; i < f->id_count; i++)
-		text = text_join(text, ", ", f->xml_id[i]);
+	for (ARRAY_EACH(id, f->xml_id))
+		text = text_join(text, ", ", *id);
 	return text;
 }
 
@@ -51,17 +51,17 @@ size_t finding_count(const struct findings *all, enum severity severity)
 {
 	size_t n = 0;
 
-	for (ARRAY_EACH(f, all->finding, all->count))
+	for (ARRAY_EACH(f, all->finding))
 		n += f->severity == severity;
 	return n;
 }
 
 static void print_text(const struct findings *all)
 {
-	for (ARRAY_EACH(f, all->finding, all->count)) {
+	for (ARRAY_EACH(f, all->finding)) {
 		(void)printf("%s: %s\n  at:     %s\n  reason: %s\n  remedy: %s\n",
 			     severity_words[f->severity], f->rule,
-			     f->id_count != 0 ? finding_ids(f) : "-", f->reason, f->remedy);
+			     f->xml_id != NULL ? finding_ids(f) : "-", f->reason, f->remedy);
 	}
 	(void)printf("%zu errors, %zu warnings, %zu notes\n", finding_count(all, SEVERITY_ERROR),
 		     finding_count(all, SEVERITY_WARNING), finding_count(all, SEVERITY_INFO));
@@ -74,13 +74,13 @@ static void print_json(const struct findings *all)
 	emit_begin(&e, FORM_JSON, stdout, NULL);
 	emit_object(&e, NULL);
 	emit_list(&e, "findings");
-	for (ARRAY_EACH(f, all->finding, all->count)) {
+	for (ARRAY_EACH(f, all->finding)) {
 		emit_object(&e, NULL);
 		emit_text(&e, "rule", f->rule);
 		emit_text(&e, "severity", severity_words[f->severity]);
 		emit_list(&e, "xml_ids");
-		for (size_t k = 0; k < f->id_count; k++)
-			emit_text(&e, NULL, f->xml_id[k]);
+		for (ARRAY_EACH(id, f->xml_id))
+			emit_text(&e, NULL, *id);
 		emit_close(&e);
 		emit_text(&e, "reason", f->reason);
 		emit_text(&e, "remedy", f->remedy);
@@ -100,12 +100,12 @@ static void print_xml(const struct findings *all)
 
 	xmlDocSetRootElement(doc, root);
 	dom_set(root, "request", "qarb-crm check");
-	for (ARRAY_EACH(f, all->finding, all->count)) {
+	for (ARRAY_EACH(f, all->finding)) {
 		xmlNode *x = dom_add(root, "finding", "rule", f->rule, "severity",
 				     severity_words[f->severity], NULL);
 
-		for (size_t k = 0; k < f->id_count; k++)
-			dom_add(x, "element", "xml-id", f->xml_id[k], NULL);
+		for (ARRAY_EACH(id, f->xml_id))
+			dom_add(x, "element", "xml-id", *id, NULL);
 		xmlNewTextChild(x, NULL, dom_text("reason"), dom_text(f->reason));
 		xmlNewTextChild(x, NULL, dom_text("remedy"), dom_text(f->remedy));
 	}

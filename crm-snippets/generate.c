@@ -211,7 +211,7 @@ static const char *describe_change(const struct plan *p, const struct plan_chang
 
 static void check_crmsh_names(const struct plan *p)
 {
-	for (ARRAY_EACH(c, p->change, p->count)) {
+	for (ARRAY_EACH(c, p->change)) {
 		const char *const names[] = { c->id, c->node, c->rsc != NULL ? c->rsc : p->rsc };
 
 		for (size_t k = 0; k < ARRAY_SIZE(names); k++)
@@ -230,14 +230,14 @@ static void print_plan(const struct cluster_config *cfg, const struct plan *p, e
 
 	if (form == FORMAT_CRMSH)
 		check_crmsh_names(p);
-	if (p->count == 0)
+	if (p->change == NULL)
 		print_line(form, text_line("%s already follows the policy: nothing to change",
 					   text_word(p->rsc)));
-	for (ARRAY_EACH(c, p->change, p->count))
+	for (ARRAY_EACH(c, p->change))
 		commands = text_make("%s%s\n", commands, describe_change(p, c, form));
 	if (form == FORMAT_CRMSH || form == FORMAT_PCS)
 		(void)fputs(commands, stdout);
-	if (form == FORMAT_XML && p->count != 0)
+	if (form == FORMAT_XML && p->change != NULL)
 		(void)fputs(apply_patch(cfg->cib, p->next.cib), stdout);
 }
 
@@ -302,7 +302,7 @@ int generate_main(int argc, char **argv)
 			crm_end(COMMAND_UNSAFE, "refused: %s%s", why,
 				p.instead != NULL ? text_make("; %s", p.instead) : "");
 		print_plan(cfg, &p, apply ? FORMAT_NONE : (enum format)format);
-		done = !apply || p.count == 0 || apply_plan(cib, cfg->cib, p.next.cib);
+		done = !apply || p.change == NULL || apply_plan(cib, cfg->cib, p.next.cib);
 		plan_free(&p);
 	}
 	return COMMAND_DONE;

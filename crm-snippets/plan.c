@@ -67,7 +67,7 @@ static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 		return;
 	set = own_set(rsc, before_id);
 	pair = find_pair(p, set != NULL ? set : add_set(p, rsc), cibxml_id(rsc));
-	*ARRAY_APPEND(p->change, p->count) = (struct plan_change){
+	*ARRAY_APPEND(p->change) = (struct plan_change){
 		.kind = PLAN_SET_STICKINESS,
 		.id = cibxml_id(pair),
 		.rsc = cibxml_id(rsc),
@@ -102,7 +102,7 @@ static void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 /* returns: NULL if every new stickiness takes effect, or else the reason to refuse the plan. */
 static const char *plan_check_stickiness(const struct plan *p)
 {
-	for (ARRAY_EACH(c, p->change, p->count)) {
+	for (ARRAY_EACH(c, p->change)) {
 		const char *now = cluster_own_meta(&p->next, cluster_resource(&p->next, c->rsc),
 						   "resource-stickiness", NULL);
 
@@ -147,7 +147,7 @@ static int preference_score(const struct plan *p, const struct preference *w, si
 /* List the nodes in the tie-breaker's order. */
 static void preference_by_tie(const struct cluster_config *cfg, struct preference *w)
 {
-	for (size_t i = 0; i < cfg->node_count && w->count < PLAN_NODES_MAX; i++) {
+	for (size_t i = 0; i < array_count(cfg->node) && w->count < PLAN_NODES_MAX; i++) {
 		size_t at = w->count++;
 
 		for (; at > 0 && cluster_tie_before(cfg, &cfg->node[i],
@@ -180,11 +180,11 @@ static void preference_by_list(const struct cluster_config *cfg, const char *lis
 static void preference_allowed(struct cluster_config *cfg, const struct plan *p,
 			       struct preference *w)
 {
-	struct score_list list = scores_of(cfg, cluster_resource(cfg, p->rsc), false);
+	struct score *list = scores_of(cfg, cluster_resource(cfg, p->rsc), false);
 	size_t n = 0;
 
 	for (size_t i = 0; i < w->count; i++) {
-		if (scores_on(&list, w->node[i]) >= 0)
+		if (scores_on(list, w->node[i]) >= 0)
 			w->node[n++] = w->node[i];
 		else if (p->prefer != NULL)
 			crm_end(COMMAND_UNSAFE, "refused: --prefer names %s, where %s may not run",
@@ -292,7 +292,7 @@ static void plan_locations(struct plan *p, const struct preference *w)
 			kept[place] = true;
 			continue;
 		}
-		*ARRAY_APPEND(p->change, p->count) = (struct plan_change){
+		*ARRAY_APPEND(p->change) = (struct plan_change){
 			.kind = PLAN_REMOVE_LOCATION, .id = g_intern_string(cibxml_id(old))
 		};
 		dom_remove(old);
@@ -308,7 +308,7 @@ static void plan_locations(struct plan *p, const struct preference *w)
 
 		if (kept[i])
 			continue;
-		*ARRAY_APPEND(p->change, p->count) = c;
+		*ARRAY_APPEND(p->change) = c;
 		x = dom_add(section, "rsc_location", "id", c.id, "rsc", p->rsc, NULL);
 		if (p->promoted)
 			dom_set(x, "role", p->role);
@@ -325,7 +325,7 @@ static void change_copy(const struct cluster_config *cfg, struct plan *p,
 			const struct preference *w, int stickiness)
 {
 	plan_free(p);
-	p->count = 0;
+	p->change = NULL;
 	p->next = (struct cluster_config){
 		.cib = xmlDocGetRootElement(xmlCopyDoc(cfg->cib->doc, 1)), .corosync = cfg->corosync
 	};
@@ -343,14 +343,14 @@ static const char *check_allowed(struct cluster_config *from, struct cluster_con
 {
 	for (xmlNode *x = from->resources->children; x != NULL; x = x->next) {
 		xmlNode *same = cluster_resource(to, cibxml_id(x));
-		struct score_list was, is;
+		const struct score *was, *is;
 
 		if (same == NULL)
 			continue;
 		was = scores_of(from, x, false);
 		is = scores_of(to, same, false);
-		for (ARRAY_EACH(score, was.score, was.count))
-			if (score->value >= 0 && scores_on(&is, score->node) < 0)
+		for (ARRAY_EACH(score, was))
+			if (score->value >= 0 && scores_on(is, score->node) < 0)
 				return text_make("%s would %s on %s", cibxml_id(x), harm,
 						 score->node);
 	}
@@ -361,7 +361,7 @@ static const char *check_allowed(struct cluster_config *from, struct cluster_con
 static const char *check_plan(struct cluster_config *cfg, struct plan *p)
 {
 	xmlNode *rsc = cluster_resource(&p->next, p->rsc);
-	struct findings all = { .count = 0 };
+	struct findings all = { .finding = NULL };
 	const char *why = check_allowed(&p->next, cfg, "become allowed");
 
 	if (why == NULL)
@@ -370,10 +370,10 @@ static const char *check_plan(struct cluster_config *cfg, struct plan *p)
 	/* Services that are spread over the nodes on purpose may stay where they are. */
 	if (p->policy != PLAN_STICKY || p->prefer != NULL || !tie_breaker_is_shared(&p->next))
 		tie_breaker_check_service(&p->next, rsc, &all);
-	if (why == NULL && all.count != 0) {
+	if (why == NULL && all.finding != NULL) {
 		why = text_make("%s (%s)", all.finding[0].reason,
-				all.finding[0].id_count != 0 ? finding_ids(&all.finding[0])
-							     : "no location constraint allows it");
+				all.finding[0].xml_id != NULL ? finding_ids(&all.finding[0])
+							      : "no location constraint allows it");
 		p->instead = all.finding[0].remedy;
 	}
 	return why;

@@ -10,7 +10,7 @@ enum { RANKING_WEIGHT = 1 }; /* the workload agent's default */
 struct context {
 	const struct cluster_config *cfg;
 	struct ranking *r;
-	struct places at[2]; /* where resources run now, and where Pacemaker would put them */
+	struct place *at[2]; /* where resources run now, and where Pacemaker would put them */
 };
 
 /* returns: 0 if the node is not in the ranking. */
@@ -33,7 +33,7 @@ static struct runs runs_of(const struct context *l, const xmlNode *primitive)
 	struct runs on = { 0, 0 };
 
 	for (size_t when = 0; when < 2 && on.active == 0; when++) {
-		for (ARRAY_EACH(p, l->at[when].place, l->at[when].count)) {
+		for (ARRAY_EACH(p, l->at[when])) {
 			unsigned node = p->primitive == primitive ? node_bit(l->r, p->node) : 0;
 
 			on.active |= node;
@@ -112,7 +112,7 @@ static void simulate_placement(struct context *l)
 	for (DOM_EACH(rsc, l->cfg->resources, "primitive"))
 		add_resource(l, rsc);
 	/* If nothing runs yet, take the CIB after the simulated start. */
-	cib = !runs || l->at[0].count == 0 ? scratch_read(step.cib) : NULL;
+	cib = !runs || l->at[0] == NULL ? scratch_read(step.cib) : NULL;
 	if (l->cfg->qarb)
 		add_reports(l->r, cib != NULL ? cib : l->cfg->cib, l->cfg->workload_auto);
 	cibxml_free(cib);
@@ -124,7 +124,7 @@ bool ranking_compute(const struct cluster_config *cfg, struct ranking *r)
 	struct context l = { .cfg = cfg, .r = r };
 
 	memset(r, 0, sizeof(*r));
-	for (ARRAY_EACH(n, cfg->node, cfg->node_count)) {
+	for (ARRAY_EACH(n, cfg->node)) {
 		if (!n->in_corosync || n->id == 0)
 			continue;
 		if (r->count == RANKING_NODES_MAX || trial_is_too_large(cfg))

@@ -4,7 +4,7 @@
 #include "crm-snippets/rules/rules.h"
 
 struct score_table {
-	GHashTable *list; /* a struct score_list for each primitive and bundle */
+	GHashTable *list; /* an array of scores for each primitive and bundle */
 	const char *cib;
 };
 
@@ -33,7 +33,7 @@ static bool is_transient(const xmlNode *pair)
  * left by a move or by DRBD are checked by separate rules. */
 static void keep_only_locations(xmlNode *cib, bool promoted)
 {
-	struct dom_list unwanted = { NULL, 0 };
+	xmlNode **unwanted = NULL;
 
 	for (xmlNode *x = cib; x != NULL; x = cibxml_walk(cib, x))
 		if (is_transient(x) ||
@@ -41,8 +41,8 @@ static void keep_only_locations(xmlNode *cib, bool promoted)
 		     (!cibxml_is(x, "rsc_location") ||
 		      dom_find_with(x, "attribute", "#is_dc") != NULL || move_leftover_is(x) ||
 		      drbd_fence_is(x) || (promoted && !strip_promoted_role(x)))))
-			dom_list_add(&unwanted, x);
-	dom_remove_all(&unwanted);
+			*ARRAY_APPEND(unwanted) = x;
+	dom_remove_all(unwanted);
 }
 
 /* A clone's instances are shown as ID:N, and each is banned from the nodes of the earlier ones. So
@@ -51,21 +51,18 @@ static void add_score(struct score_table *t, const xmlNode *x)
 {
 	const char *shown = cibxml_id(x), *node = g_intern_string(cibxml_attribute(x, "node"));
 	const char *id = text_before(shown, ":");
-	struct score_list *list = g_hash_table_lookup(t->list, id);
+	struct score *list = g_hash_table_lookup(t->list, id);
 	int value = cibvalue_score(cibxml_attribute(x, "score"));
-	size_t i = 0;
 
-	if (list == NULL) {
-		list = memory_keep(sizeof(*list));
-		g_hash_table_insert(t->list, g_strdup(id), list);
+	for (ARRAY_EACH(known, list)) {
+		if (!cluster_same_name(known->node, node))
+			continue;
+		if (strchr(shown, ':') != NULL && value > known->value)
+			known->value = value;
+		return;
 	}
-	while (i < list->count && !cluster_same_name(list->score[i].node, node))
-		i++;
-	if (i == list->count) {
-		*ARRAY_APPEND(list->score, list->count) = (struct score){ node, value };
-	} else if (strchr(shown, ':') != NULL && value > list->score[i].value) {
-		list->score[i].value = value;
-	}
+	*ARRAY_APPEND(list) = (struct score){ node, value };
+	g_hash_table_insert(t->list, (gpointer)id, list);
 }
 
 static void compute_table(const struct cluster_config *cfg, bool promoted, struct score_table *t)
@@ -101,20 +98,18 @@ static const struct score_table *table_of(struct cluster_config *cfg, bool promo
 	return &cfg->scores[promoted];
 }
 
-struct score_list scores_of(struct cluster_config *cfg, xmlNode *rsc, bool promoted)
+struct score *scores_of(struct cluster_config *cfg, xmlNode *rsc, bool promoted)
 {
 	GHashTable *table = table_of(cfg, promoted)->list;
 	/* The first member of a group has the scores of the whole group. */
 	const char *id = cibxml_id(cibxml_is(rsc, "bundle") ? rsc : dom_find(rsc, "primitive"));
-	const struct score_list *list = table != NULL && id != NULL ? g_hash_table_lookup(table, id)
-								    : NULL;
 
-	return list != NULL ? *list : (struct score_list){ NULL, 0 };
+	return table != NULL && id != NULL ? g_hash_table_lookup(table, id) : NULL;
 }
 
-int scores_on(const struct score_list *list, const char *node)
+int scores_on(const struct score *list, const char *node)
 {
-	for (ARRAY_EACH(score, list->score, list->count))
+	for (ARRAY_EACH(score, list))
 		if (cluster_same_name(score->node, node))
 			return score->value;
 	return -SCORE_INFINITY;

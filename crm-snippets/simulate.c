@@ -65,7 +65,7 @@ static void reset_status(const struct cluster_config *cfg, xmlNode *cib)
 		dom_remove(status);
 	status = dom_add(cib, "status", NULL);
 	dom_set(cib, "have-quorum", "1");
-	for (ARRAY_EACH(n, cfg->node, cfg->node_count))
+	for (ARRAY_EACH(n, cfg->node))
 		if (n->xml != NULL)
 			add_promotion_scores(cfg, n->xml,
 					     dom_add(status, "node_state", "id", cibxml_id(n->xml),
@@ -102,7 +102,7 @@ xmlNode *simulate_copy(const struct cluster_config *cfg, bool fresh)
 	if (fresh)
 		reset_status(cfg, cib);
 	/* A node that is about to join may lack its id or name; crm_simulate needs both. */
-	for (size_t i = 0; i < cfg->node_count && cfg->node[i].xml != NULL; i++) {
+	for (size_t i = 0; i < array_count(cfg->node) && cfg->node[i].xml != NULL; i++) {
 		x = simulate_state(cib, &cfg->node[i]);
 		if (x == NULL)
 			continue;
@@ -144,9 +144,9 @@ static const char *pending_of(const xmlNode *shown)
 							   : cibxml_attribute(shown, "pending");
 }
 
-struct places simulate_places(const struct cluster_config *cfg, xmlNode *root)
+struct place *simulate_places(const struct cluster_config *cfg, xmlNode *root)
 {
-	struct places all = { NULL, 0 };
+	struct place *all = NULL;
 
 	for (DOM_EACH(x, root, "node")) {
 		const xmlNode *shown = x->parent;
@@ -158,7 +158,7 @@ struct places simulate_places(const struct cluster_config *cfg, xmlNode *root)
 		if (primitive == NULL)
 			continue;
 		top = cluster_outermost(primitive);
-		*ARRAY_APPEND(all.place, all.count) = (struct place){
+		*ARRAY_APPEND(all) = (struct place){
 			.primitive = primitive,
 			.service = cluster_is_service(cfg, top) ? cibxml_id(top) : "",
 			.node = g_intern_string(cibxml_attribute(x, "name")),
@@ -180,12 +180,12 @@ xmlNode *simulate_constraints(const char *cib, const char *rsc)
 	return runner_read(cib, command, 0, &code);
 }
 
-struct colocations simulate_colocations(const struct cluster_config *cfg, const char *cib,
+struct colocation *simulate_colocations(const struct cluster_config *cfg, const char *cib,
 					xmlNode *rsc)
 {
 	static const char *const ends[][2] = { { "rsc", "rsc-role" },
 					       { "with-rsc", "with-rsc-role" } };
-	struct colocations all = { NULL, 0 };
+	struct colocation *all = NULL;
 	xmlNode *root = simulate_constraints(cib, cibxml_id(rsc));
 
 	for (DOM_EACH(x, root, "rsc_colocation")) {
@@ -195,7 +195,7 @@ struct colocations simulate_colocations(const struct cluster_config *cfg, const 
 
 			if (with == NULL || cluster_outermost(with) == cluster_outermost(rsc))
 				continue;
-			*ARRAY_APPEND(all.colocation, all.count) = (struct colocation){
+			*ARRAY_APPEND(all) = (struct colocation){
 				.with = with,
 				.role = g_intern_string(role),
 				.id = g_intern_string(cibxml_id(x)),

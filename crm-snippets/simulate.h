@@ -34,13 +34,8 @@ struct place {
 	bool failed;
 };
 
-struct places {
-	struct place *place;
-	size_t count;
-};
-
 /* List the active resources in the output of crm_simulate or crm_mon. root may be NULL. */
-struct places simulate_places(const struct cluster_config *cfg, xmlNode *root);
+struct place *simulate_places(const struct cluster_config *cfg, xmlNode *root);
 
 /* Run "crm_resource --constraints", which resolves sets, tags and templates. in: cib, a file.
  * returns: its output, which the caller frees; NULL on failure. */
@@ -55,12 +50,7 @@ struct colocation {
 	int score;
 };
 
-struct colocations {
-	struct colocation *colocation;
-	size_t count;
-};
-
-struct colocations simulate_colocations(const struct cluster_config *cfg, const char *cib,
+struct colocation *simulate_colocations(const struct cluster_config *cfg, const char *cib,
 					xmlNode *rsc);
 
 /* scores.c: the scores that location constraints give each resource on each node. crm_simulate
@@ -72,15 +62,10 @@ struct score {
 	int value;
 };
 
-/* The scores of one resource. It may not run on a node that is not listed. */
-struct score_list {
-	struct score *score;
-	size_t count;
-};
-
-/* in: rsc, any resource; promoted, get the scores of its promoted role. */
-struct score_list scores_of(struct cluster_config *cfg, xmlNode *rsc, bool promoted);
-int scores_on(const struct score_list *list, const char *node);
+/* in: rsc, any resource; promoted, get the scores of its promoted role.
+ * returns: an array. The resource may not run on a node that is not listed. */
+struct score *scores_of(struct cluster_config *cfg, xmlNode *rsc, bool promoted);
+int scores_on(const struct score *list, const char *node);
 /* Add the ids of a resource's location constraints, including those for its promoted role.
  * in: bans, add only those with a negative score. */
 void scores_add_ids(struct cluster_config *cfg, xmlNode *rsc, bool bans, struct findings *out);
@@ -103,17 +88,16 @@ enum trial_event { TRIAL_START = 0, TRIAL_LOST, TRIAL_RETURNS, TRIAL_TAKEN_OVER 
 struct trial_step {
 	enum trial_event event;
 	const char *node;
-	const char *promoted;	     /* the primitive whose role was taken over */
-	size_t after;		     /* the index of the step that it follows */
-	struct places at;	     /* where the resources run afterwards */
-	struct dom_list interrupted; /* services that were stopped although their node stayed up */
-	xmlNode *shown;		     /* crm_simulate's output */
-	const char *cib;	     /* the file of the CIB after the step */
+	const char *promoted;  /* the primitive whose role was taken over */
+	size_t after;	       /* the index of the step that it follows */
+	struct place *at;      /* where the resources run afterwards */
+	xmlNode **interrupted; /* services that were stopped although their node stayed up */
+	xmlNode *shown;	       /* crm_simulate's output */
+	const char *cib;       /* the file of the CIB after the step */
 };
 
 struct trial {
 	struct trial_step *step;
-	size_t count;
 	size_t next;   /* next event: counts the nodes, then the entries of step[0].at */
 	int rounds;    /* how many transitions are simulated for each step */
 	bool unstable; /* services may keep moving after a step */
@@ -162,15 +146,11 @@ struct bond {
 	xmlNode *service; /* NULL for BOND_NONE */
 	enum bond_kind kind;
 	bool monitored;		   /* without a monitor its weight expires */
-	struct colocations beyond; /* the service's colocations; only for BOND_FIRM, not clones */
+	struct colocation *beyond; /* the service's colocations; only for BOND_FIRM, not clones */
 };
 
-struct bonds {
-	struct bond *bond; /* one for each agent */
-	size_t count;
-};
-
-const struct bonds *workload_bonds(struct cluster_config *cfg);
+/* returns: an array with a bond for each agent. */
+const struct bond *workload_bonds(struct cluster_config *cfg);
 /* Does an agent follow this service, so that the service's partition wins a tie? */
 bool workload_follows(struct cluster_config *cfg, xmlNode *service);
 

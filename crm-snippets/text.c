@@ -16,14 +16,23 @@ void *memory_keep(size_t size)
 	return kept->data;
 }
 
-void *array_grow(void *array, size_t count, size_t size)
+size_t array_count(const void *array)
 {
-	if (count == 0)
-		return memory_keep(size);
-	/* The array is full if its count is a power of two. */
+	return array != NULL ? (size_t)((const uint64_t *)array)[-1] : 0;
+}
+
+void *array_grow(void *array, size_t size)
+{
+	size_t count = array_count(array);
+	uint64_t *grown = array;
+
+	/* The array is full if its count is 0 or a power of two. */
 	if ((count & (count - 1)) == 0)
-		return memcpy(memory_keep(2 * count * size), array, count * size);
-	return array;
+		grown = (uint64_t *)memory_keep(sizeof(*grown) + MAX(2 * count, 1) * size) + 1;
+	if (array != NULL && grown != array)
+		memcpy(grown, array, count * size);
+	grown[-1] = count + 1;
+	return grown;
 }
 
 const char *text_keep(char *text)

@@ -19,8 +19,8 @@ static bool read_actions(const struct cluster_config *cfg, struct trial_step *s)
 		if (service != NULL && cluster_is_service(cfg, service) &&
 		    text_is_one_of(cibxml_attribute(x, "action"), "move", "stop", "restart",
 				   "recover", "demote", "re-promote") &&
-		    !dom_list_has(&s->interrupted, service))
-			dom_list_add(&s->interrupted, service);
+		    !dom_list_has(s->interrupted, service))
+			*ARRAY_APPEND(s->interrupted) = service;
 	}
 	return dom_find(root, "rsc_action") != NULL;
 }
@@ -124,7 +124,7 @@ static void add_step(const struct cluster_config *cfg, struct trial *t, size_t a
 	};
 
 	(void)trial_step(cfg, scratch_read(t->step[after].cib), t->rounds, &s);
-	*ARRAY_APPEND(t->step, t->count) = s;
+	*ARRAY_APPEND(t->step) = s;
 }
 
 void trial_progress(const char *what, size_t done, size_t all)
@@ -139,7 +139,7 @@ void trial_progress(const char *what, size_t done, size_t all)
 
 bool trial_is_too_large(const struct cluster_config *cfg)
 {
-	return cfg->node_count * cfg->primitive_count > TRIAL_SIZE_MAX ||
+	return array_count(cfg->node) * cfg->primitive_count > TRIAL_SIZE_MAX ||
 	       cfg->primitive_count > TRIAL_RESOURCES_MAX;
 }
 
@@ -174,7 +174,7 @@ static struct trial *trial_begin(const struct cluster_config *cfg)
 	/* Promotions and the content of bundles need a second transition. */
 	bool late = cfg->has_promotable || dom_find(cfg->configuration, "bundle") != NULL;
 
-	*ARRAY_APPEND(t->step, t->count) = s;
+	*ARRAY_APPEND(t->step) = s;
 	/* Simulate one transition per step if the cluster never settles, or if it settles at once
 	 * and nothing needs a second transition. */
 	t->rounds = took == TRIAL_ROUNDS || (took < 2 && !late) ? 1 : TRIAL_ROUNDS;
@@ -189,8 +189,8 @@ static bool simulate_next(const struct cluster_config *cfg, struct trial *t)
 	size_t i = t->next++;
 	const struct place *p;
 
-	trial_progress("simulating the loss of each node", i, cfg->node_count);
-	if (i < cfg->node_count) {
+	trial_progress("simulating the loss of each node", i, array_count(cfg->node));
+	if (i < array_count(cfg->node)) {
 		const char *node = cfg->node[i].name;
 		xmlNode *nodes = dom_find(dom_find(t->step[0].shown, "revised_cluster_status"),
 					  "nodes");
@@ -199,13 +199,14 @@ static bool simulate_next(const struct cluster_config *cfg, struct trial *t)
 		if (up)
 			add_step(cfg, t, 0, TRIAL_LOST, node, NULL);
 		if (cfg->node[i].xml != NULL)
-			add_step(cfg, t, up ? t->count - 1 : 0, TRIAL_RETURNS, node, NULL);
+			add_step(cfg, t, up ? array_count(t->step) - 1 : 0, TRIAL_RETURNS, node,
+				 NULL);
 		return true;
 	}
-	i -= cfg->node_count;
-	if (i >= t->step[0].at.count)
+	i -= array_count(cfg->node);
+	if (i >= array_count(t->step[0].at))
 		return false;
-	p = &t->step[0].at.place[i];
+	p = &t->step[0].at[i];
 	if (p->promoted && p->service[0] != 0)
 		add_step(cfg, t, 0, TRIAL_TAKEN_OVER, p->node, cibxml_id(p->primitive));
 	return true;
@@ -239,7 +240,7 @@ static const char *when_text(const struct trial_step *s)
 
 bool trial_runs(const struct trial_step *s, const char *service, const char *node)
 {
-	for (ARRAY_EACH(p, s->at.place, s->at.count))
+	for (ARRAY_EACH(p, s->at))
 		if (strcmp(p->service, service) == 0 &&
 		    (node == NULL || cluster_same_name(p->node, node)))
 			return true;
@@ -248,8 +249,8 @@ bool trial_runs(const struct trial_step *s, const char *service, const char *nod
 
 bool trial_interrupts(const struct trial_step *s, const char *service)
 {
-	for (size_t i = 0; i < s->interrupted.count; i++)
-		if (strcmp(cibxml_id(s->interrupted.node[i]), service) == 0)
+	for (size_t i = 0; i < array_count(s->interrupted); i++)
+		if (strcmp(cibxml_id(s->interrupted[i]), service) == 0)
 			return true;
 	return false;
 }
@@ -258,7 +259,7 @@ bool trial_is_with(const struct trial_step *s, const char *one, const char *othe
 {
 	bool beside = false, promoted = false;
 
-	for (ARRAY_EACH(p, s->at.place, s->at.count)) {
+	for (ARRAY_EACH(p, s->at)) {
 		if (strcmp(p->service, other) != 0)
 			continue;
 		if (p->promoted && trial_runs(s, one, p->node))
@@ -271,7 +272,7 @@ bool trial_is_with(const struct trial_step *s, const char *one, const char *othe
 
 static const struct trial_step *same_step(const struct trial *t, const struct trial_step *s)
 {
-	for (ARRAY_EACH(x, t->step, t->count)) {
+	for (ARRAY_EACH(x, t->step)) {
 		if (x->event == s->event &&
 		    (s->promoted != NULL ? strcmp(x->promoted, s->promoted) == 0
 					 : s->node == NULL || cluster_same_name(x->node, s->node)))
@@ -281,9 +282,9 @@ static const struct trial_step *same_step(const struct trial *t, const struct tr
 }
 
 /* Is there a colocation (sign 1) or an anti-colocation (sign -1) with this service? */
-static bool is_bound(const struct colocations *all, const xmlNode *service, int sign)
+static bool is_bound(const struct colocation *all, const xmlNode *service, int sign)
 {
-	for (ARRAY_EACH(c, all->colocation, all->count))
+	for (ARRAY_EACH(c, all))
 		if (cluster_outermost(c->with) == service && sign * c->score > 0)
 			return true;
 	return false;
@@ -309,15 +310,15 @@ static const char *harm_in_step(const struct trial_step *was, const struct trial
 
 /* returns: a description of the first harmful effect of the change in this step, or NULL. */
 static const char *first_harm(const struct cluster_config *cfg, const struct trial *before,
-			      const struct trial_step *is, const struct colocations *bound,
+			      const struct trial_step *is, const struct colocation *bound,
 			      const char *changed)
 {
 	const struct trial_step *was = same_step(before, is);
 
 	if (is->event == TRIAL_RETURNS && trial_interrupts(is, changed))
 		return text_make("%s, %s would still be interrupted", when_text(is), changed);
-	for (size_t i = 0; i < cfg->service.count && was != NULL; i++) {
-		const xmlNode *x = cfg->service.node[i];
+	for (size_t i = 0; i < array_count(cfg->service) && was != NULL; i++) {
+		const xmlNode *x = cfg->service[i];
 		const char *harm = harm_in_step(was, is, changed, cibxml_id(x),
 						is_bound(bound, x, 1), is_bound(bound, x, -1));
 
@@ -333,16 +334,16 @@ const char *trial_find_harm(struct cluster_config *was, struct cluster_config *i
 {
 	const struct trial *before = trial_of(was);
 	struct trial *after = trial_begin(is);
-	struct colocations bound = simulate_colocations(was, before->step[0].cib,
+	struct colocation *bound = simulate_colocations(was, before->step[0].cib,
 							cluster_resource(was, service));
 	const char *text = NULL;
 	size_t i = 0;
 
 	/* Simulate one event at a time, because most harmful changes fail early. */
-	while (text == NULL && (i < after->count || simulate_next(is, after)))
-		if (i < after->count)
-			text = first_harm(was, before, &after->step[i++], &bound, service);
-	for (ARRAY_EACH(step, after->step, after->count))
+	while (text == NULL && (i < array_count(after->step) || simulate_next(is, after)))
+		if (i < array_count(after->step))
+			text = first_harm(was, before, &after->step[i++], bound, service);
+	for (ARRAY_EACH(step, after->step))
 		trial_step_free(step);
 	return text;
 }

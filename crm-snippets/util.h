@@ -10,17 +10,21 @@
 
 /* returns: zeroed memory. qarb-crm aborts if there is none. */
 void *memory_keep(size_t size);
-/* returns: the array, or a larger copy of it, with room for one more element. */
-void *array_grow(void *array, size_t count, size_t size);
 
-/* Add an element and increment count. The result points to the element. */
-#define ARRAY_APPEND(array, count)                                                                 \
-	((array) = array_grow(array, count, sizeof(*(array))), &(array)[(count)++])
+/* An array is a pointer to its first element, and has its count in front of that. NULL is empty. */
+size_t array_count(const void *array);
+/* returns: the array, or a larger copy of it, with one more element. */
+void *array_grow(void *array, size_t size);
 
-/* for (ARRAY_EACH(x, array, count)) points x to each element. An empty array may be NULL. */
-#define ARRAY_EACH(x, array, count)                                                                \
+/* Add an element. The result points to it. */
+#define ARRAY_APPEND(array)                                                                        \
+	((array) = array_grow(array, sizeof(__typeof__(*(array)))),                                \
+	 &(array)[array_count(array) - 1])
+
+/* for (ARRAY_EACH(x, array)) points x to each element. */
+#define ARRAY_EACH(x, array)                                                                       \
 	__typeof__(*(array)) *(x) = (array);                                                       \
-	(x) != NULL && (x) < (array) + (count);                                                    \
+	(x) != NULL && (x) < (array) + array_count(array);                                         \
 	(x)++
 
 /* text.c: builds messages and shell commands. The strings are interned. */
@@ -55,13 +59,7 @@ bool text_suits_crmsh(const char *name);
 /* dom.c: XML helpers that extend cibxml.h for qarb-crm: lists of elements, searching and editing.
  */
 
-struct dom_list {
-	xmlNode **node;
-	size_t count;
-};
-
-void dom_list_add(struct dom_list *list, xmlNode *xml);
-bool dom_list_has(const struct dom_list *list, const xmlNode *xml);
+bool dom_list_has(xmlNode *const *list, const xmlNode *xml);
 
 /* The first element with this name at or below root, or NULL. root may be NULL. */
 xmlNode *dom_find(xmlNode *root, const char *name);
@@ -82,7 +80,7 @@ void dom_set(xmlNode *xml, const char *name, const char *value);
 xmlNode *dom_add_with(xmlNode *parent, const char *name, const char *const attributes[]);
 void dom_remove(xmlNode *xml);
 /* in: list, in document order. */
-void dom_remove_all(const struct dom_list *list);
+void dom_remove_all(xmlNode *const *list);
 
 static inline const xmlChar *dom_text(const char *text)
 {

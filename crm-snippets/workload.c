@@ -42,7 +42,7 @@ static bool is_followed(const struct cluster_config *cfg, const struct colocatio
 static struct bond bond_of(const struct cluster_config *cfg, const char *cib, xmlNode *agent)
 {
 	struct bond b = { .agent = agent, .monitored = is_monitored(cfg, agent) };
-	struct colocations all;
+	struct colocation *all;
 
 	if (cibxml_is(agent->parent, "group") && cluster_is_service(cfg, agent->parent)) {
 		b.service = cluster_outermost(agent);
@@ -50,7 +50,7 @@ static struct bond bond_of(const struct cluster_config *cfg, const char *cib, xm
 		return b;
 	}
 	all = simulate_colocations(cfg, cib, agent);
-	for (ARRAY_EACH(c, all.colocation, all.count)) {
+	for (ARRAY_EACH(c, all)) {
 		enum bond_kind kind = !is_followed(cfg, c)	  ? BOND_ROLE
 				      : c->score < SCORE_INFINITY ? BOND_FINITE
 								  : BOND_FIRM;
@@ -63,22 +63,21 @@ static struct bond bond_of(const struct cluster_config *cfg, const char *cib, xm
 	return b;
 }
 
-const struct bonds *workload_bonds(struct cluster_config *cfg)
+const struct bond *workload_bonds(struct cluster_config *cfg)
 {
 	const char *cib = NULL;
 
-	if (cfg->bonds != NULL)
+	if (cfg->bonds_known)
 		return cfg->bonds;
-	cfg->bonds = memory_keep(sizeof(*cfg->bonds));
+	cfg->bonds_known = true;
 	for (DOM_EACH(rsc, cfg->resources, "primitive")) {
-		struct bonds *all = cfg->bonds;
 		struct bond *b;
 
 		if (!cluster_is_agent(cfg, rsc, "ocf:qarb:workload"))
 			continue;
 		if (cib == NULL)
 			cib = scratch_save(cfg->cib);
-		b = ARRAY_APPEND(all->bond, all->count);
+		b = ARRAY_APPEND(cfg->bonds);
 		*b = bond_of(cfg, cib, rsc);
 		if (b->kind == BOND_FIRM && !cluster_is_cloned(b->service))
 			b->beyond = simulate_colocations(cfg, cib, cluster_outermost(b->service));
@@ -90,7 +89,7 @@ const struct bonds *workload_bonds(struct cluster_config *cfg)
 static bool bond_reaches(const struct cluster_config *cfg, const struct bond *b,
 			 const xmlNode *service)
 {
-	for (ARRAY_EACH(c, b->beyond.colocation, b->beyond.count)) {
+	for (ARRAY_EACH(c, b->beyond)) {
 		if (cluster_outermost(c->with) == service && c->score >= SCORE_INFINITY &&
 		    is_followed(cfg, c))
 			return true;
@@ -100,9 +99,9 @@ static bool bond_reaches(const struct cluster_config *cfg, const struct bond *b,
 
 bool workload_follows(struct cluster_config *cfg, xmlNode *service)
 {
-	const struct bonds *all = workload_bonds(cfg);
+	const struct bond *all = workload_bonds(cfg);
 
-	for (ARRAY_EACH(b, all->bond, all->count))
+	for (ARRAY_EACH(b, all))
 		if (b->kind == BOND_FIRM && b->monitored &&
 		    bond_reaches(cfg, b, cluster_outermost(service)))
 			return true;

@@ -9,9 +9,9 @@
 
 /* How one node can be fenced. */
 struct fencing {
-	struct dom_list device; /* the devices that may be able to fence it */
-	struct dom_list level; /* its topology levels; if there are any, only their devices count */
-	size_t qarb_devices;   /* how many of the devices use fence_qarb */
+	xmlNode **device;    /* the devices that may be able to fence it */
+	xmlNode **level;     /* its topology levels; if there are any, only their devices count */
+	size_t qarb_devices; /* how many of the devices use fence_qarb */
 };
 
 static bool is_name(const char *text, size_t length, const char *name)
@@ -90,10 +90,10 @@ static bool level_is_for(const xmlNode *level, const char *node)
 }
 
 /* Is a device in one of these levels? */
-static bool levels_name(const struct dom_list *level, const char *device)
+static bool levels_name(xmlNode *const *level, const char *device)
 {
-	for (size_t i = 0; i < level->count; i++) {
-		const char *devices = cibxml_attribute(level->node[i], "devices");
+	for (size_t i = 0; i < array_count(level); i++) {
+		const char *devices = cibxml_attribute(level[i], "devices");
 
 		if (devices != NULL && list_has(devices, device))
 			return true;
@@ -107,15 +107,15 @@ static struct fencing fencing_of(const struct cluster_config *cfg, const char *n
 
 	for (CIBXML_EACH(l, cibxml_child(cfg->configuration, "fencing-topology"), "fencing-level"))
 		if (level_is_for(l, node))
-			dom_list_add(&x.level, l);
+			*ARRAY_APPEND(x.level) = l;
 	for (DOM_EACH(device, cfg->resources, "primitive")) {
 		/* fence_kdump only detects that a node is writing a crash dump. */
 		if (!cluster_is_agent(cfg, device, "stonith:") ||
 		    cluster_is_agent(cfg, device, "stonith:fence_kdump") ||
 		    !device_may_fence(cfg, device, node) ||
-		    (x.level.count != 0 && !levels_name(&x.level, cibxml_id(device))))
+		    (x.level != NULL && !levels_name(x.level, cibxml_id(device))))
 			continue;
-		dom_list_add(&x.device, device);
+		*ARRAY_APPEND(x.device) = device;
 		x.qarb_devices += cluster_is_agent(cfg, device, "stonith:fence_qarb");
 	}
 	return x;
@@ -153,16 +153,16 @@ void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
 {
 	if (disabled_by(cfg) != NULL || is_by_watchdog(cfg))
 		return;
-	for (ARRAY_EACH(n, cfg->node, cfg->node_count)) {
+	for (ARRAY_EACH(n, cfg->node)) {
 		struct fencing x = fencing_of(cfg, n->name);
 
-		if (n->xml == NULL || x.device.count != 0)
+		if (n->xml == NULL || x.device != NULL)
 			continue;
 		finding_add(out, SEVERITY_ERROR, cibxml_id(n->xml),
 			    "no fencing device %scan fence %s: when it fails, its services are "
 			    "never recovered",
-			    x.level.count != 0 ? "in its fencing levels " : "", n->name);
-		finding_add_ids(out, &x.level);
+			    x.level != NULL ? "in its fencing levels " : "", n->name);
+		finding_add_ids(out, x.level);
 		finding_remedy(out, "add a device whose pcmk_host_list or pcmk_host_map names %s",
 			       n->name);
 	}
@@ -174,17 +174,17 @@ void fence_qarb_alone_check(struct cluster_config *cfg, struct findings *out)
 {
 	if (disabled_by(cfg) != NULL)
 		return;
-	for (ARRAY_EACH(n, cfg->node, cfg->node_count)) {
+	for (ARRAY_EACH(n, cfg->node)) {
 		struct fencing x = fencing_of(cfg, n->name);
 
-		if (n->xml == NULL || x.device.count == 0 || x.device.count != x.qarb_devices)
+		if (n->xml == NULL || x.device == NULL || array_count(x.device) != x.qarb_devices)
 			continue;
 		finding_add(
 			out, SEVERITY_WARNING, cibxml_id(n->xml),
 			"only fence_qarb can fence %s, and it relies on that node's own watchdog",
 			n->name);
-		finding_add_ids(out, &x.device);
-		finding_add_ids(out, &x.level);
+		finding_add_ids(out, x.device);
+		finding_add_ids(out, x.level);
 		finding_remedy(out,
 			       "fence %s with an external device (IPMI, PDU, hypervisor) at level "
 			       "1, and use fence_qarb at level 2",

@@ -4,17 +4,17 @@
 
 static const char *only_node(struct cluster_config *cfg, xmlNode *rsc)
 {
-	struct score_list list = scores_of(cfg, rsc, false);
+	struct score *list = scores_of(cfg, rsc, false);
 	const char *only = NULL;
 
-	for (ARRAY_EACH(score, list.score, list.count)) {
+	for (ARRAY_EACH(score, list)) {
 		if (score->value < 0)
 			continue;
 		if (only != NULL && !cluster_same_name(only, score->node))
 			return NULL;
 		only = score->node;
 	}
-	return cfg->node_count > 1 ? only : NULL;
+	return array_count(cfg->node) > 1 ? only : NULL;
 }
 
 const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc)
@@ -22,9 +22,9 @@ const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc)
 	const char *wanted = NULL;
 
 	for (int promoted = 0; promoted < 2; promoted++) {
-		struct score_list list = scores_of(cfg, rsc, promoted != 0);
+		struct score *list = scores_of(cfg, rsc, promoted != 0);
 
-		for (ARRAY_EACH(score, list.score, list.count))
+		for (ARRAY_EACH(score, list))
 			if (score->value >= SCORE_INFINITY)
 				wanted = score->node;
 	}
@@ -43,13 +43,13 @@ void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct fin
 	scores_add_ids(cfg, rsc, true, out);
 	x = finding_last(out);
 	other = cfg->node[cluster_same_name(cfg->node[0].name, only) ? 1 : 0].name;
-	if (x->id_count != 0) {
+	if (array_count(x->xml_id) != 0) {
 		finding_remedy(out, "remove the constraints that ban the other nodes, or give "
 				    "them a score of 0 or more");
 		return;
 	}
 	scores_add_ids(cfg, rsc, false, out);
-	for (size_t i = 0; i < x->id_count; i++)
+	for (size_t i = 0; i < array_count(x->xml_id); i++)
 		if (cibxml_has(cibxml_find(cfg->by_id, x->xml_id[i]), "resource-discovery",
 			       "exclusive"))
 			more = " and resource-discovery=exclusive";
@@ -61,14 +61,14 @@ void infinity_preference_check(struct cluster_config *cfg, struct findings *out)
 {
 	const struct trial *trial = trial_of(cfg);
 
-	for (size_t i = 0; i < cfg->service.count; i++) {
-		xmlNode *rsc = cfg->service.node[i];
+	for (size_t i = 0; i < array_count(cfg->service); i++) {
+		xmlNode *rsc = cfg->service[i];
 		const char *id = cibxml_id(rsc), *wanted = infinity_wanted_node(cfg, rsc);
 
 		infinity_check_service(cfg, rsc, out);
 		if (trial == NULL || wanted == NULL || only_node(cfg, rsc) != NULL)
 			continue;
-		for (ARRAY_EACH(s, trial->step, trial->count)) {
+		for (ARRAY_EACH(s, trial->step)) {
 			if (s->event != TRIAL_RETURNS || !cluster_same_name(s->node, wanted) ||
 			    !trial_interrupts(s, id))
 				continue;

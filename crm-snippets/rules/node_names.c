@@ -10,7 +10,7 @@ static void check_nameless(const struct cluster_config *cfg, struct findings *ou
 		    "corosync.conf's nodelist has %u node%s without a name: evictions and "
 		    "fence_qarb need the name to identify a node",
 		    cfg->nameless_count, cfg->nameless_count == 1 ? "" : "s");
-	for (ARRAY_EACH(n, cfg->node, cfg->node_count))
+	for (ARRAY_EACH(n, cfg->node))
 		if (n->in_corosync && n->corosync_name == NULL)
 			finding_add_id(out, cibxml_id(n->xml));
 	finding_remedy(out, "give each node a \"name:\" that matches its output of crm_node "
@@ -56,9 +56,9 @@ void node_names_check(struct cluster_config *cfg, struct findings *out)
 {
 	bool listed = false;
 
-	for (ARRAY_EACH(n, cfg->node, cfg->node_count))
+	for (ARRAY_EACH(n, cfg->node))
 		listed = listed || n->in_corosync;
-	for (ARRAY_EACH(n, cfg->node, cfg->node_count))
+	for (ARRAY_EACH(n, cfg->node))
 		if (listed && n->xml != NULL)
 			check_node(n, out);
 	check_nameless(cfg, out);

@@ -71,7 +71,6 @@ struct plan {
 	const char *role;	    /* that role's name in the CIB's schema */
 	struct cluster_config next; /* the CIB with all changes made */
 	struct plan_change *change;
-	size_t count;
 };
 
 /* Exits if the resource or a node does not exist, or if p->prefer names a banned node.

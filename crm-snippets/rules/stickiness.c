@@ -9,7 +9,7 @@
 /* The services that move when a node returns, and the stickiness that prevents it. */
 struct failback_case {
 	const struct trial_step *step;
-	struct dom_list moved;
+	xmlNode **moved;
 	const char *stickiness; /* NULL if no value prevents it */
 	bool everywhere;	/* it must be set in rsc_defaults */
 };
@@ -25,15 +25,15 @@ static struct trial_step try_change(const struct cluster_config *cfg, const stru
 				  .promoted = c->step->promoted };
 	xmlNode *cib = scratch_read(cfg->trial->step[c->step->after].cib);
 	xmlNode *root = dom_find(cib, "configuration");
-	struct dom_list apart = { NULL, 0 };
+	xmlNode **apart = NULL;
 
 	for (DOM_EACH(x, root, "rsc_colocation"))
 		if (value == NULL && cibvalue_score(cibxml_attribute(x, "score")) < 0)
-			dom_list_add(&apart, x);
-	dom_remove_all(&apart);
+			*ARRAY_APPEND(apart) = x;
+	dom_remove_all(apart);
 	for (DOM_EACH(x, root, "primitive"))
 		if (value != NULL && !c->everywhere &&
-		    dom_list_has(&c->moved, cluster_outermost(cluster_resource(cfg, cibxml_id(x)))))
+		    dom_list_has(c->moved, cluster_outermost(cluster_resource(cfg, cibxml_id(x)))))
 			simulate_set_meta(x, "resource-stickiness", value);
 	if (value != NULL && c->everywhere) {
 		xmlNode *defaults = dom_find(root, "rsc_defaults");
@@ -57,10 +57,9 @@ static bool prevents_move(const struct cluster_config *cfg, const struct failbac
 	for (size_t k = 0; k < 2 && good && rounds[k] != 1; k++) {
 		struct trial_step now = try_change(cfg, c, value, rounds[k]);
 
-		for (size_t i = 0; i < now.interrupted.count; i++)
-			good = good &&
-			       trial_interrupts(c->step, cibxml_id(now.interrupted.node[i])) &&
-			       !dom_list_has(&c->moved, now.interrupted.node[i]);
+		for (size_t i = 0; i < array_count(now.interrupted); i++)
+			good = good && trial_interrupts(c->step, cibxml_id(now.interrupted[i])) &&
+			       !dom_list_has(c->moved, now.interrupted[i]);
 	}
 	return good;
 }
@@ -69,7 +68,7 @@ static bool prevents_move(const struct cluster_config *cfg, const struct failbac
 static void drop_yielding_services(const struct cluster_config *cfg, struct failback_case *c)
 {
 	struct trial_step now;
-	size_t n = 0;
+	xmlNode **moved = NULL;
 	bool apart = false;
 
 	for (CIBXML_EACH(x, cfg->constraints, "rsc_colocation"))
@@ -77,10 +76,10 @@ static void drop_yielding_services(const struct cluster_config *cfg, struct fail
 	if (!apart)
 		return;
 	now = try_change(cfg, c, NULL, cfg->trial->rounds);
-	for (size_t i = 0; i < c->moved.count; i++)
-		if (dom_list_has(&now.interrupted, c->moved.node[i]))
-			c->moved.node[n++] = c->moved.node[i];
-	c->moved.count = n;
+	for (ARRAY_EACH(x, c->moved))
+		if (dom_list_has(now.interrupted, *x))
+			*ARRAY_APPEND(moved) = *x;
+	c->moved = moved;
 }
 
 static void find_remedy(const struct cluster_config *cfg, struct failback_case *c)
@@ -103,8 +102,8 @@ static const char *names_of(const struct cluster_config *cfg, const struct failb
 {
 	const char *names = "", *last = NULL;
 
-	for (size_t i = 0; i < c->moved.count; i++) {
-		const char *id = cibxml_id(c->moved.node[i]);
+	for (size_t i = 0; i < array_count(c->moved); i++) {
+		const char *id = cibxml_id(c->moved[i]);
 
 		if (!(!cfg->trial->unstable && trial_runs(c->step, id, c->step->node) ? back
 										      : others))
@@ -129,13 +128,13 @@ const char *stickiness_of_others(struct cluster_config *cfg, const xmlNode *serv
 {
 	const struct trial *t = trial_of(cfg);
 
-	for (size_t i = 1; t != NULL && i < t->count; i++) {
+	for (size_t i = 1; t != NULL && i < array_count(t->step); i++) {
 		struct failback_case c = { .step = &t->step[i], .moved = t->step[i].interrupted };
 
-		if (c.step->event != TRIAL_RETURNS || !dom_list_has(&c.moved, service))
+		if (c.step->event != TRIAL_RETURNS || !dom_list_has(c.moved, service))
 			continue;
 		find_remedy(cfg, &c);
-		if (c.stickiness != NULL && (c.everywhere || c.moved.count > 1))
+		if (c.stickiness != NULL && (c.everywhere || array_count(c.moved) > 1))
 			return remedy_text(cfg, &c);
 	}
 	return NULL;
@@ -156,11 +155,11 @@ static void report_failback(struct cluster_config *cfg, const struct failback_ca
 				   reason[0] != 0 ? "; also" : " services are", others);
 	finding_add(out, c->stickiness != NULL ? SEVERITY_WARNING : SEVERITY_INFO, NULL,
 		    "when %s returns,%s", c->step->node, reason);
-	for (size_t i = 0; i < c->moved.count; i++) {
+	for (size_t i = 0; i < array_count(c->moved); i++) {
 		const char *id;
 
-		scores_add_ids(cfg, c->moved.node[i], false, out);
-		if (cluster_meta(cfg, c->moved.node[i], "resource-stickiness", &id) != NULL)
+		scores_add_ids(cfg, c->moved[i], false, out);
+		if (cluster_meta(cfg, c->moved[i], "resource-stickiness", &id) != NULL)
 			finding_add_id(out, id);
 	}
 	if (c->stickiness == NULL)
@@ -174,17 +173,17 @@ static void report_failback(struct cluster_config *cfg, const struct failback_ca
 static bool is_explained(struct cluster_config *cfg, xmlNode *service, const char *node,
 			 bool shared)
 {
-	struct score_list list = scores_of(cfg, service, cluster_is_promotable(cfg, service));
+	struct score *list = scores_of(cfg, service, cluster_is_promotable(cfg, service));
 	const char *wanted = infinity_wanted_node(cfg, service);
-	int here = scores_on(&list, node);
+	int here = scores_on(list, node);
 
 	for (CIBXML_EACH(constraint, cfg->constraints, "rsc_location"))
 		if (move_leftover_is(constraint) &&
 		    cluster_outermost(cluster_resource(cfg, cibxml_attribute(constraint, "rsc"))) ==
 			    service)
 			return true;
-	for (size_t i = 0; i < list.count && shared; i++)
-		if (list.score[i].value < here)
+	for (ARRAY_EACH(score, list))
+		if (shared && score->value < here)
 			return true;
 	return cluster_same_name(wanted, node);
 }
@@ -192,26 +191,27 @@ static bool is_explained(struct cluster_config *cfg, xmlNode *service, const cha
 void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 {
 	const struct trial *t = trial_of(cfg);
-	struct dom_list seen = { NULL, 0 };
+	xmlNode **seen = NULL;
 	bool shared = tie_breaker_is_shared(cfg);
 
-	for (size_t i = 1; t != NULL && i < t->count; i++) {
+	for (size_t i = 1; t != NULL && i < array_count(t->step); i++) {
 		const struct trial_step *s = &t->step[i];
 		struct failback_case c = { .step = s };
 
-		trial_progress("searching for a remedy", i, t->count);
-		for (size_t k = 0; s->event == TRIAL_RETURNS && k < s->interrupted.count; k++) {
-			xmlNode *service = s->interrupted.node[k];
+		trial_progress("searching for a remedy", i, array_count(t->step));
+		for (size_t k = 0; s->event == TRIAL_RETURNS && k < array_count(s->interrupted);
+		     k++) {
+			xmlNode *service = s->interrupted[k];
 
-			if (dom_list_has(&seen, service) ||
+			if (dom_list_has(seen, service) ||
 			    is_explained(cfg, service, s->node, shared))
 				continue;
-			dom_list_add(&seen, service);
-			dom_list_add(&c.moved, service);
+			*ARRAY_APPEND(seen) = service;
+			*ARRAY_APPEND(c.moved) = service;
 		}
-		if (c.moved.count != 0)
+		if (c.moved != NULL)
 			drop_yielding_services(cfg, &c);
-		if (c.moved.count != 0) {
+		if (c.moved != NULL) {
 			find_remedy(cfg, &c);
 			report_failback(cfg, &c, out);
 		}
@@ -222,7 +222,7 @@ void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 	finding_add(out, SEVERITY_WARNING, NULL,
 		    "%zu nodes with %zu resources are too many to simulate the loss of each "
 		    "node, so it is not known whether services move when a node returns",
-		    cfg->node_count, cfg->primitive_count);
+		    array_count(cfg->node), cfg->primitive_count);
 	finding_remedy(out, "check a CIB with fewer resources; the limit is %s",
 		       trial_limit_text());
 }
@@ -232,9 +232,11 @@ void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 static bool follows_leader(const struct cluster_config *cfg, const struct trial_step *s,
 			   xmlNode *service, const char *leader, int value)
 {
-	const struct failback_case c = { .step = s, .moved = { &service, 1 } };
-	struct trial_step now = try_change(cfg, &c, cluster_score_text(value), cfg->trial->rounds);
+	struct failback_case c = { .step = s };
+	struct trial_step now;
 
+	*ARRAY_APPEND(c.moved) = service;
+	now = try_change(cfg, &c, cluster_score_text(value), cfg->trial->rounds);
 	return trial_is_with(&now, cibxml_id(service), leader) &&
 	       (trial_interrupts(s, leader) || !trial_interrupts(&now, leader));
 }
@@ -253,7 +255,7 @@ static void advise_stickiness(const struct cluster_config *cfg, const struct tri
 		value /= 10;
 	finding_remedy(out, "set resource-stickiness of %s%s to %d",
 		       cibxml_is(service, "primitive") ? "" : "each primitive in ", id, value);
-	for (s = cfg->trial->step; s < cfg->trial->step + cfg->trial->count; s++)
+	for (s = cfg->trial->step; s < cfg->trial->step + array_count(cfg->trial->step); s++)
 		if (trial_cpu_ms() >= until_ms)
 			finding_remedy(out,
 				       "no remedy was simulated, because that would take too long");
@@ -268,22 +270,21 @@ static void advise_stickiness(const struct cluster_config *cfg, const struct tri
 /* If a service stays behind in a takeover but follows with stickiness 0, stickiness is the
  * cause. */
 static void check_takeover(const struct cluster_config *cfg, const struct trial_step *s,
-			   uint64_t until_ms, struct dom_list *seen, struct findings *out)
+			   uint64_t until_ms, xmlNode ***seen, struct findings *out)
 {
 	xmlNode *clone = cluster_outermost(cluster_resource(cfg, s->promoted));
-	struct colocations all = simulate_colocations(cfg, cfg->trial->step[0].cib, clone);
+	struct colocation *all = simulate_colocations(cfg, cfg->trial->step[0].cib, clone);
 	const char *leader = cibxml_id(clone);
 
-	for (size_t i = 0; i < all.count && trial_cpu_ms() < until_ms; i++) {
-		const struct colocation *c = &all.colocation[i];
+	for (ARRAY_EACH(c, all)) {
 		xmlNode *service = cluster_outermost(c->with);
 		const char *id = cibxml_id(service), *pair;
 
-		if (!c->promoted || c->score <= 0 || dom_list_has(seen, service) ||
-		    !trial_runs(s, id, s->node) || trial_is_with(s, id, leader) ||
-		    !follows_leader(cfg, s, service, leader, 0))
+		if (trial_cpu_ms() >= until_ms || !c->promoted || c->score <= 0 ||
+		    dom_list_has(*seen, service) || !trial_runs(s, id, s->node) ||
+		    trial_is_with(s, id, leader) || !follows_leader(cfg, s, service, leader, 0))
 			continue;
-		dom_list_add(seen, service);
+		*ARRAY_APPEND(*seen) = service;
 		finding_add(out, SEVERITY_WARNING, c->id,
 			    "when another node takes over %s from %s, %s stays behind: its "
 			    "stickiness outweighs the colocation (%s)",
@@ -299,9 +300,9 @@ void stickiness_separates_check(struct cluster_config *cfg, struct findings *out
 {
 	const struct trial *t = trial_of(cfg);
 	uint64_t until_ms = trial_cpu_ms() + TRIAL_REMEDY_MS;
-	struct dom_list seen = { NULL, 0 };
+	xmlNode **seen = NULL;
 
-	for (size_t i = 0; t != NULL && i < t->count && trial_cpu_ms() < until_ms; i++)
+	for (size_t i = 0; t != NULL && i < array_count(t->step) && trial_cpu_ms() < until_ms; i++)
 		if (t->step[i].event == TRIAL_TAKEN_OVER)
 			check_takeover(cfg, &t->step[i], until_ms, &seen, out);
 	if (t != NULL ? trial_cpu_ms() < until_ms : !cfg->has_promotable)

@@ -13,19 +13,19 @@ struct clash {
 /* Does a service prefer a node that loses a tie? Ignore services that have a workload agent. */
 static bool find_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c)
 {
-	struct score_list list = scores_of(cfg, rsc, cluster_is_promotable(cfg, rsc));
+	struct score *list = scores_of(cfg, rsc, cluster_is_promotable(cfg, rsc));
 	int *score;
 
 	*c = (struct clash){ .liked = NULL };
 	if (cfg->workload && workload_follows(cfg, rsc))
 		return false;
-	score = g_new(int, cfg->node_count);
-	for (size_t i = 0; i < cfg->node_count; i++)
-		score[i] = scores_on(&list, cfg->node[i].name);
-	for (size_t a = 0; a < cfg->node_count; a++) {
+	score = g_new(int, array_count(cfg->node));
+	for (size_t i = 0; i < array_count(cfg->node); i++)
+		score[i] = scores_on(list, cfg->node[i].name);
+	for (size_t a = 0; a < array_count(cfg->node); a++) {
 		int like = score[a];
 
-		for (size_t b = 0; b < cfg->node_count && like >= 0; b++) {
+		for (size_t b = 0; b < array_count(cfg->node) && like >= 0; b++) {
 			int win = cfg->node[b].xml != NULL ? score[b] : like;
 
 			if (!cluster_tie_prefers(cfg, &cfg->node[b], &cfg->node[a]) || like == win)
@@ -120,10 +120,10 @@ bool tie_breaker_is_shared(struct cluster_config *cfg)
 {
 	bool follows = false, against = false;
 
-	for (size_t i = 0; i < cfg->service.count; i++) {
+	for (size_t i = 0; i < array_count(cfg->service); i++) {
 		struct clash c;
 
-		if (find_clash(cfg, cfg->service.node[i], &c))
+		if (find_clash(cfg, cfg->service[i], &c))
 			against = against || c.winner_score >= 0;
 		else
 			follows = follows || c.follows;
@@ -135,28 +135,28 @@ void tie_breaker_location_check(struct cluster_config *cfg, struct findings *out
 {
 	bool shared = tie_breaker_is_shared(cfg);
 	uint64_t until_ms = trial_cpu_ms() + TRIAL_REMEDY_MS;
-	struct dom_list against = { NULL, 0 };
+	xmlNode **against = NULL;
 
-	for (size_t i = 0; i < cfg->service.count; i++) {
-		xmlNode *rsc = cfg->service.node[i];
+	for (size_t i = 0; i < array_count(cfg->service); i++) {
+		xmlNode *rsc = cfg->service[i];
 		struct clash c;
 		bool by_scores = find_open_clash(cfg, rsc, &c) && c.winner_score >= 0;
 
 		if (by_scores && shared)
-			dom_list_add(&against, rsc);
+			*ARRAY_APPEND(against) = rsc;
 		else
 			tie_breaker_check_service(cfg, rsc, out);
 		if (by_scores && !shared)
 			advise_generate(cfg, cibxml_id(rsc), until_ms, out);
 	}
-	if (against.count == 0)
+	if (against == NULL)
 		return;
 	/* The services are spread over the nodes, probably on purpose. */
 	finding_add(out, SEVERITY_INFO, NULL,
 		    "the services prefer different nodes, and %zu of them would be interrupted "
 		    "in a tie because of scores that contradict tie_breaker",
-		    against.count);
-	finding_add_ids(out, &against);
+		    array_count(against));
+	finding_add_ids(out, against);
 	finding_remedy(out, "none is needed if they are spread on purpose. If each has %s wins",
 		       cfg->workload_auto
 			       ? "a priority, the half with the higher sum of priorities"

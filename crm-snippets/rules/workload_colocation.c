@@ -115,9 +115,9 @@ static void check_agent(const struct cluster_config *cfg, const struct bond *b,
 
 void workload_colocation_check(struct cluster_config *cfg, struct findings *out)
 {
-	const struct bonds *all = workload_bonds(cfg);
+	const struct bond *all = workload_bonds(cfg);
 
-	for (ARRAY_EACH(b, all->bond, all->count)) {
+	for (ARRAY_EACH(b, all)) {
 		check_bond(b, out);
 		if (b->kind != BOND_NONE && !check_dependent(cfg, b, out) && b->kind == BOND_FIRM)
 			check_critical(cfg, b, out);

@@ -23,8 +23,6 @@ static void set_up(struct cluster_config *f, struct ranking *r, size_t count, un
 {
 	memset(f, 0, sizeof(*f));
 	memset(r, 0, sizeof(*r));
-	f->node = nodes;
-	f->node_count = count;
 	f->tie = CLUSTER_TIE_LOWEST;
 	f->workload = true;
 	r->count = count;
