@@ -112,12 +112,11 @@ static void read_device(struct cluster_config *cfg)
 		return;
 	cfg->halves = text_is_one_of(device_key(cfg, "algorithm"), "ffsplit");
 	tie = device_key(cfg, "tie_breaker");
-	cfg->tie = text_is_one_of(tie, "highest") ? CLUSTER_TIE_HIGHEST : CLUSTER_TIE_LOWEST;
-	cfg->tie_node = number_of(tie);
+	cfg->tie_highest = text_is_one_of(tie, "highest");
 	/* Like qarbd, use "lowest" if no node has that id. */
-	for (size_t i = 0; i < array_count(cfg->node) && cfg->tie_node != 0; i++)
-		if (cfg->node[i].id == cfg->tie_node)
-			cfg->tie = CLUSTER_TIE_NODE;
+	for (ARRAY_EACH(n, cfg->node))
+		if (n->id == number_of(tie))
+			cfg->tie_node = n->id;
 	cfg->qarb = strcmp(cfg->model, "qarb") == 0;
 	cfg->workload = cfg->qarb && !text_is_one_of(device_key(cfg, "workload"), "off");
 	cfg->workload_auto = cfg->qarb && text_is_one_of(device_key(cfg, "workload"), "auto");
@@ -173,11 +172,11 @@ bool cluster_read_sbd(struct cluster_config *cfg, const char *path)
 bool cluster_tie_prefers(const struct cluster_config *cfg, const struct cluster_node *a,
 			 const struct cluster_node *b)
 {
-	if (a->id == 0 || b->id == 0 || cfg->tie == CLUSTER_TIE_NONE)
+	if (a->id == 0 || b->id == 0 || cfg->model == NULL)
 		return false;
-	if (cfg->tie == CLUSTER_TIE_NODE)
+	if (cfg->tie_node != 0)
 		return a->id == cfg->tie_node && b->id != cfg->tie_node;
-	return cfg->tie == CLUSTER_TIE_LOWEST ? a->id < b->id : a->id > b->id;
+	return cfg->tie_highest ? a->id > b->id : a->id < b->id;
 }
 
 bool cluster_tie_before(const struct cluster_config *cfg, const struct cluster_node *a,

@@ -18,13 +18,6 @@ struct cluster_node {
 	bool in_corosync;
 };
 
-enum cluster_tie {
-	CLUSTER_TIE_NONE = 0,
-	CLUSTER_TIE_LOWEST,
-	CLUSTER_TIE_HIGHEST,
-	CLUSTER_TIE_NODE
-};
-
 struct cluster_config {
 	xmlNode *cib;
 	xmlNode *configuration, *resources, *constraints;
@@ -42,8 +35,8 @@ struct cluster_config {
 	struct cluster_node *node;	     /* cluster nodes only, not remote nodes */
 	uint32_t nameless_count;	     /* nodes without a name in the nodelist */
 	const char *model;		     /* the quorum device's model, or NULL */
-	enum cluster_tie tie;
-	uint32_t tie_node;
+	bool tie_highest;		     /* tie_breaker prefers high ids */
+	uint32_t tie_node;		     /* the node that tie_breaker names, or 0 */
 	bool workload;		  /* the arbiter compares weights before it uses tie_breaker */
 	bool workload_auto;	  /* running resources have a weight without an agent */
 	bool qarb;		  /* the quorum device is qarb */

@@ -425,7 +425,7 @@ const char *plan_make(struct cluster_config *cfg, struct plan *p)
 		return text_make("%s is a fence device, so its location does not matter", p->rsc);
 	if (p->prefer != NULL)
 		preference_by_list(cfg, p->prefer, &w);
-	else if (p->policy == PLAN_FOLLOW && cfg->tie == CLUSTER_TIE_NONE)
+	else if (p->policy == PLAN_FOLLOW && cfg->model == NULL)
 		return "corosync.conf has no quorum device, so there is no tie_breaker to follow";
 	else if (p->policy == PLAN_FOLLOW)
 		preference_by_tie(cfg, &w);

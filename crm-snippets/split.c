@@ -22,35 +22,33 @@ static long part_sum(const struct ranking *r, const long *values, unsigned part)
 }
 
 /* Does a contain the node that the tie-breaker ranks first among the nodes of a and b? */
-static bool tie_prefers(const struct cluster_config *cfg, const struct ranking *r, unsigned a,
-			unsigned b)
+static bool tie_prefers(const struct ranking *r, unsigned a, unsigned b)
 {
 	size_t first = r->count;
 
 	for (size_t i = 0; i < r->count; i++)
 		if (part_has(a | b, i) &&
-		    (first == r->count || cluster_tie_before(cfg, r->node[i], r->node[first])))
+		    (first == r->count || cluster_tie_before(r->cfg, r->node[i], r->node[first])))
 			first = i;
-	return cfg->tie != CLUSTER_TIE_NONE && part_has(a, first);
+	return part_has(a, first);
 }
 
-static bool can_win(const struct cluster_config *cfg, const struct ranking *r, unsigned part)
+static bool can_win(const struct ranking *r, unsigned part)
 {
-	return !cfg->halves ||
+	return !r->cfg->halves ||
 	       2 * part_sum(r, r->votes, part) >= part_sum(r, r->votes, all_nodes(r));
 }
 
 /* Does the arbiter rank a above b? The partitions are disjoint and not empty. */
-static bool arbiter_prefers(const struct cluster_config *cfg, const struct ranking *r, unsigned a,
-			    unsigned b)
+static bool arbiter_prefers(const struct ranking *r, unsigned a, unsigned b)
 {
 	long votes = part_sum(r, r->votes, a) - part_sum(r, r->votes, b);
-	long weight = cfg->workload ? part_sum(r, r->weight, a) - part_sum(r, r->weight, b) : 0;
+	long weight = r->cfg->workload ? part_sum(r, r->weight, a) - part_sum(r, r->weight, b) : 0;
 	int active = __builtin_popcount(a) - __builtin_popcount(b);
 	bool able = (a & ~r->unable) != 0;
 
-	if (can_win(cfg, r, a) != can_win(cfg, r, b))
-		return can_win(cfg, r, a);
+	if (can_win(r, a) != can_win(r, b))
+		return can_win(r, a);
 	if (able != ((b & ~r->unable) != 0))
 		return able;
 	if (votes != 0)
@@ -60,26 +58,24 @@ static bool arbiter_prefers(const struct cluster_config *cfg, const struct ranki
 	/* Before the split, all nodes were in the membership that had the vote. */
 	if (active != 0)
 		return active > 0;
-	return tie_prefers(cfg, r, a, b);
+	return tie_prefers(r, a, b);
 }
 
-size_t split_winner(const struct cluster_config *cfg, const struct ranking *r,
-		    const struct split *s)
+size_t split_winner(const struct ranking *r, const struct split *s)
 {
 	size_t best = 0;
 
 	for (size_t k = 1; k < s->count; k++)
-		if (arbiter_prefers(cfg, r, s->part[k], s->part[best]))
+		if (arbiter_prefers(r, s->part[k], s->part[best]))
 			best = k;
-	return cfg->tie != CLUSTER_TIE_NONE && can_win(cfg, r, s->part[best]) ? best : s->count;
+	return can_win(r, s->part[best]) ? best : s->count;
 }
 
 /* A partition never ranks below a subset of itself. So a partition that can win any split also wins
  * against each single node. */
-bool split_won_by(const struct cluster_config *cfg, const struct ranking *r, unsigned part,
-		  struct split *s)
+bool split_won_by(const struct ranking *r, unsigned part, struct split *s)
 {
-	if (part == 0 || part == all_nodes(r) || !can_win(cfg, r, part))
+	if (part == 0 || part == all_nodes(r) || !can_win(r, part))
 		return false;
 	s->count = 1;
 	s->part[0] = part;
@@ -89,9 +85,9 @@ bool split_won_by(const struct cluster_config *cfg, const struct ranking *r, uns
 
 		if (part_has(part, i))
 			continue;
-		if (!arbiter_prefers(cfg, r, part, node))
+		if (!arbiter_prefers(r, part, node))
 			return false;
-		while (k < s->count && !arbiter_prefers(cfg, r, part, s->part[k] | node))
+		while (k < s->count && !arbiter_prefers(r, part, s->part[k] | node))
 			k++;
 		if (k == s->count)
 			s->part[s->count++] = 0;
@@ -129,48 +125,37 @@ bool split_favoured(const struct ranking *r, unsigned part)
 	return (top_nodes(r) & part) != 0;
 }
 
-struct walk {
-	const struct ranking *r;
-	struct split split;
-	long share;		       /* the votes that each partition must get */
-	long votes[RANKING_NODES_MAX]; /* the votes that each partition has so far */
-	bool (*take)(const struct split *s, void *data);
-	void *data;
-};
-
 /* Try node i in each partition that needs more votes. Try only the first empty partition, so that
  * no split is repeated. Recurses for the next node, at most 16 levels deep. */
-static bool place_node(struct walk *w, size_t i)
+static bool place_node(const struct ranking *r, size_t i,
+		       bool (*wanted)(const struct ranking *r, const struct split *s),
+		       struct split *s)
 {
-	bool taken = i == w->r->count && w->take(&w->split, w->data);
+	long share = part_sum(r, r->votes, all_nodes(r)) / (long)s->count;
 
-	for (size_t k = 0; i < w->r->count && k < w->split.count && !taken; k++) {
-		unsigned before = w->split.part[k];
+	if (i == r->count)
+		return wanted(r, s);
+	for (size_t k = 0; k < s->count; k++) {
+		unsigned before = s->part[k];
 
-		if (w->votes[k] + w->r->votes[i] <= w->share) {
-			w->split.part[k] |= 1U << i;
-			w->votes[k] += w->r->votes[i];
-			taken = place_node(w, i + 1);
-			w->votes[k] -= w->r->votes[i];
-			w->split.part[k] = before;
-		}
+		s->part[k] |= 1U << i;
+		if (part_sum(r, r->votes, s->part[k]) <= share && place_node(r, i + 1, wanted, s))
+			return true;
+		s->part[k] = before;
 		if (before == 0)
 			break;
 	}
-	return taken;
+	return false;
 }
 
-bool split_each(const struct ranking *r, bool (*take)(const struct split *s, void *data),
-		void *data)
+bool split_find_even(const struct ranking *r,
+		     bool (*wanted)(const struct ranking *r, const struct split *s),
+		     struct split *s)
 {
 	long all = part_sum(r, r->votes, all_nodes(r));
-	struct walk w = { .r = r, .take = take, .data = data };
-	bool taken = false;
 
-	for (size_t n = 2; n <= r->count && all != 0 && !taken; n++) {
-		w.split.count = n;
-		w.share = all / (long)n;
-		taken = all % (long)n == 0 && place_node(&w, 0);
-	}
-	return taken;
+	for (*s = (struct split){ .count = 2 }; s->count <= r->count && all != 0; s->count++)
+		if (all % (long)s->count == 0 && place_node(r, 0, wanted, s))
+			return true;
+	return false;
 }

@@ -7,12 +7,6 @@
 
 #include "crm-snippets/rules/rules.h"
 
-struct context {
-	const struct cluster_config *cfg;
-	const struct ranking *r;
-	struct findings *out;
-};
-
 /* returns: the partition's nodes, such as "node1,node2". */
 static const char *part_text(const struct ranking *r, unsigned part)
 {
@@ -24,80 +18,72 @@ static const char *part_text(const struct ranking *r, unsigned part)
 	return text;
 }
 
-static void report_split(const struct context *l, const struct split *s, size_t winner,
-			 enum severity severity)
+static void report_split(const struct ranking *r, const struct split *s, enum severity severity,
+			 struct findings *out)
 {
-	const char *id, *delay = cluster_property(l->cfg, "priority-fencing-delay", &id);
-	const char *first = part_text(l->r, s->part[winner]), *parts = first;
+	size_t winner = split_winner(r, s);
+	const char *id, *delay = cluster_property(r->cfg, "priority-fencing-delay", &id);
+	const char *first = part_text(r, s->part[winner]), *parts = first;
 
 	for (size_t k = 0; k < s->count; k++)
 		if (k != winner)
-			parts = text_make("%s | %s", parts, part_text(l->r, s->part[k]));
-	finding_add(l->out, severity, id,
+			parts = text_make("%s | %s", parts, part_text(r, s->part[k]));
+	finding_add(out, severity, id,
 		    "in the split %s the arbiter prefers %s, while priority-fencing-delay "
 		    "favours %s%s: the winner fences %.10g s later",
-		    parts, first, part_text(l->r, split_delayed(l->r, s->part[winner])),
-		    split_favoured(l->r, s->part[winner]) ? " as well" : "",
+		    parts, first, part_text(r, split_delayed(r, s->part[winner])),
+		    split_favoured(r, s->part[winner]) ? " as well" : "",
 		    (double)cibvalue_ms(delay) / 1000);
-	for (DOM_EACH(rsc, l->cfg->resources, "primitive"))
-		if (cibvalue_score(cluster_meta(l->cfg, rsc, "priority", &id)) != 0)
-			finding_add_id(l->out, id);
-	if (severity == SEVERITY_WARNING && l->cfg->workload_auto)
-		finding_remedy(l->out,
+	for (DOM_EACH(rsc, r->cfg->resources, "primitive"))
+		if (cibvalue_score(cluster_meta(r->cfg, rsc, "priority", &id)) != 0)
+			finding_add_id(out, id);
+	if (severity == SEVERITY_WARNING && r->cfg->workload_auto)
+		finding_remedy(out,
 			       "remove priority-fencing-delay: with an arbiter only one partition "
 			       "fences, and \"workload: auto\" already weighs the priorities");
 	else if (severity == SEVERITY_WARNING)
 		finding_remedy(
-			l->out,
-			"bind an ocf:qarb:workload with the same weight to each resource that "
-			"has a priority, or make its scores follow tie_breaker, or remove "
-			"priority-fencing-delay: with an arbiter only one partition fences");
+			out, "bind an ocf:qarb:workload with the same weight to each resource that "
+			     "has a priority, or make its scores follow tie_breaker, or remove "
+			     "priority-fencing-delay: with an arbiter only one partition fences");
 	else
-		finding_remedy(l->out, "if that delay is too long, remove priority-fencing-delay: "
-				       "with an arbiter only one partition fences");
+		finding_remedy(out, "if that delay is too long, remove priority-fencing-delay: "
+				    "with an arbiter only one partition fences");
 }
 
-/* In this split into equal partitions, do the arbiter and the delay favour different ones? */
-static bool check_even_split(const struct split *s, void *data)
+/* Do the arbiter and the delay favour different partitions? */
+static bool is_contradiction(const struct ranking *r, const struct split *s)
 {
-	const struct context *l = data;
-	size_t winner = split_winner(l->cfg, l->r, s);
+	size_t winner = split_winner(r, s);
 
-	if (winner == s->count || split_favoured(l->r, s->part[winner]) ||
-	    split_delayed(l->r, s->part[winner]) == 0)
-		return false;
-	report_split(l, s, winner, SEVERITY_WARNING);
-	return true;
+	return winner != s->count && !split_favoured(r, s->part[winner]) &&
+	       split_delayed(r, s->part[winner]) != 0;
 }
 
-/* Report a split in which the winner's fencing is delayed.
+/* Find a split in which the winner's fencing is delayed.
  * in: favoured, look for a winner that has (true) or lacks (false) a node of the highest
  * priority. */
-static bool check_any_split(const struct context *l, bool favoured)
+static bool find_delayed(const struct ranking *r, bool favoured, struct split *s)
 {
-	struct split s;
-
-	for (unsigned part = 1; part < (1U << l->r->count) - 1; part++) {
-		if (split_delayed(l->r, part) == 0 || split_favoured(l->r, part) != favoured ||
-		    !split_won_by(l->cfg, l->r, part, &s))
-			continue;
-		report_split(l, &s, 0, SEVERITY_INFO);
-		return true;
-	}
+	for (unsigned part = 1; part < (1U << r->count) - 1; part++)
+		if (split_delayed(r, part) != 0 && split_favoured(r, part) == favoured &&
+		    split_won_by(r, part, s))
+			return true;
 	return false;
 }
 
 void fencing_delay_check(struct cluster_config *cfg, struct findings *out)
 {
-	const char *delay = cluster_property(cfg, "priority-fencing-delay", NULL);
 	struct ranking r;
-	struct context l = { cfg, &r, out };
+	struct split s;
 
-	if (delay == NULL || cibvalue_ms(delay) <= 0 || cfg->tie == CLUSTER_TIE_NONE ||
-	    !ranking_compute(cfg, &r) || r.count < 2)
+	if (cibvalue_ms(cluster_property(cfg, "priority-fencing-delay", NULL)) <= 0 ||
+	    cfg->model == NULL || !ranking_compute(cfg, &r) || r.count < 2)
 		return;
-	if (!split_each(&r, check_even_split, &l) && !check_any_split(&l, false))
-		(void)check_any_split(&l, true);
+	if (split_find_even(&r, is_contradiction, &s))
+		report_split(&r, &s, SEVERITY_WARNING, out);
+	else if (find_delayed(&r, false, &s) || find_delayed(&r, true, &s))
+		report_split(&r, &s, SEVERITY_INFO, out);
 }
 
 /* A delay on a fence device keeps two nodes from fencing each other at the same time. With an

@@ -86,6 +86,7 @@ enum { RANKING_NODES_MAX = 16 };
 
 /* The properties of each node that the arbiter and priority-fencing-delay take into account. */
 struct ranking {
+	const struct cluster_config *cfg; /* has a quorum device */
 	size_t count;
 	const struct cluster_node *node[RANKING_NODES_MAX];
 	long votes[RANKING_NODES_MAX];
@@ -105,12 +106,10 @@ struct split {
 };
 
 /* returns: the index of the partition that gets the vote; s->count if none does. */
-size_t split_winner(const struct cluster_config *cfg, const struct ranking *r,
-		    const struct split *s);
+size_t split_winner(const struct ranking *r, const struct split *s);
 /* Find a split into few partitions that `part` wins. out: s, with `part` at index 0.
  * returns: false if there is none. */
-bool split_won_by(const struct cluster_config *cfg, const struct ranking *r, unsigned part,
-		  struct split *s);
+bool split_won_by(const struct ranking *r, unsigned part, struct split *s);
 
 /* The nodes that this partition fences with a delay: those outside it with the highest priority.
  * There is no delay if it has more than half of the nodes, or if all priorities are equal. */
@@ -118,9 +117,10 @@ unsigned split_delayed(const struct ranking *r, unsigned part);
 /* Does this partition have a node with the highest priority? */
 bool split_favoured(const struct ranking *r, unsigned part);
 
-/* Call take() for each split into partitions with equal votes, until it returns true.
- * returns: whether it did. */
-bool split_each(const struct ranking *r, bool (*take)(const struct split *s, void *data),
-		void *data);
+/* Find a split into partitions with equal votes that is wanted. out: s.
+ * returns: false if there is none. */
+bool split_find_even(const struct ranking *r,
+		     bool (*wanted)(const struct ranking *r, const struct split *s),
+		     struct split *s);
 
 #endif

@@ -60,14 +60,13 @@ static const char *bind_text(const struct cluster_config *cfg, const char *id)
 
 void tie_breaker_check_service(struct cluster_config *cfg, xmlNode *rsc, struct findings *out)
 {
-	const char *id = cibxml_id(rsc),
-		   *tie = cfg->tie == CLUSTER_TIE_HIGHEST ? "highest" : "lowest";
+	const char *id = cibxml_id(rsc), *tie = cfg->tie_highest ? "highest" : "lowest";
 	const char *role = cluster_is_promotable(cfg, rsc) ? " (promoted)" : "";
 	struct clash c;
 
 	if (!find_open_clash(cfg, rsc, &c))
 		return;
-	if (cfg->tie == CLUSTER_TIE_NODE)
+	if (cfg->tie_node != 0)
 		tie = text_make("node %u", cfg->tie_node);
 	if (c.winner_score < 0) {
 		finding_add(out, SEVERITY_WARNING, NULL,
@@ -76,8 +75,7 @@ void tie_breaker_check_service(struct cluster_config *cfg, xmlNode *rsc, struct 
 		finding_remedy(out,
 			       "choose a tie_breaker that prefers a node where %s may run "
 			       "(tie_breaker: %s), or %s",
-			       id, cfg->tie == CLUSTER_TIE_HIGHEST ? "lowest" : "highest",
-			       bind_text(cfg, id));
+			       id, cfg->tie_highest ? "lowest" : "highest", bind_text(cfg, id));
 	} else {
 		finding_add(out, SEVERITY_WARNING, NULL,
 			    "%s%s prefers %s (%s) to %s (%s), but tie_breaker (%s) lets %s win "

@@ -23,8 +23,9 @@ static void set_up(struct cluster_config *f, struct ranking *r, size_t count, un
 {
 	memset(f, 0, sizeof(*f));
 	memset(r, 0, sizeof(*r));
-	f->tie = CLUSTER_TIE_LOWEST;
+	f->model = "qarb";
 	f->workload = true;
+	r->cfg = f;
 	r->count = count;
 	for (size_t i = 0; i < count; i++) {
 		nodes[i].id = (uint32_t)(10 * (i + 1));
@@ -82,9 +83,9 @@ static size_t core_winner(struct arb *a, const struct cluster_config *f, const s
 
 	a->policy.workload = f->workload;
 	a->policy.algorithm = f->halves ? ALGORITHM_FFSPLIT : ALGORITHM_LMS;
-	a->policy.tie_breaker = f->tie == CLUSTER_TIE_HIGHEST ? TIE_HIGHEST
-				: f->tie == CLUSTER_TIE_NODE  ? TIE_NODE
-							      : TIE_LOWEST;
+	a->policy.tie_breaker = f->tie_highest	   ? TIE_HIGHEST
+				: f->tie_node != 0 ? TIE_NODE
+						   : TIE_LOWEST;
 	a->policy.tie_node_id = f->tie_node;
 	a->nodes.count = (uint32_t)r->count;
 	a->map.count = (uint32_t)r->count;
@@ -113,7 +114,7 @@ static unsigned compare_splits(struct arb *a, const struct cluster_config *f,
 		if (!take_split(&s, r->count, number))
 			continue;
 		winner = core_winner(a, f, r, &s);
-		assert_int_equal(split_winner(f, r, &s), winner);
+		assert_int_equal(split_winner(r, &s), winner);
 		if (winner < s.count)
 			won[s.part[winner]] = true;
 		compared++;
@@ -129,7 +130,7 @@ static void compare_won(struct arb *a, const struct cluster_config *f, const str
 		struct split s;
 		unsigned all = 0;
 
-		assert_int_equal(split_won_by(f, r, part, &s), won[part]);
+		assert_int_equal(split_won_by(r, part, &s), won[part]);
 		if (!won[part])
 			continue;
 		assert_int_equal(s.part[0], part);
@@ -179,10 +180,8 @@ static void foretells_every_split(void **state)
 				set_up(&f, &r, count, how / 4);
 				f.workload = how % 2 != 0;
 				f.halves = how / 2 % 2 != 0;
-				f.tie = tie == 0   ? CLUSTER_TIE_LOWEST
-					: tie == 1 ? CLUSTER_TIE_HIGHEST
-						   : CLUSTER_TIE_NODE;
-				f.tie_node = 10 * (tie - 1);
+				f.tie_highest = tie == 1;
+				f.tie_node = tie > 1 ? 10 * (tie - 1) : 0;
 				compared += compare_weights(a, &f, &r);
 			}
 		}
@@ -214,16 +213,11 @@ static void foretells_the_splits_with_nodes_in_standby(void **state)
 	free(a);
 }
 
-/* Counters for the splits that were shown. */
-struct count {
-	unsigned all_nodes; /* all nodes, as a part */
-	unsigned splits;
-	unsigned last; /* to end at */
-};
+/* How many splits were shown, and which one is wanted; 0 for none. */
+static unsigned shown, wanted;
 
-static bool count_split(const struct split *s, void *data)
+static bool count_split(const struct ranking *r, const struct split *s)
 {
-	struct count *c = data;
 	unsigned all = 0;
 
 	for (size_t k = 0; k < s->count; k++) {
@@ -231,8 +225,18 @@ static bool count_split(const struct split *s, void *data)
 		assert_int_equal(all & s->part[k], 0);
 		all |= s->part[k];
 	}
-	assert_int_equal(all, c->all_nodes);
-	return ++c->splits == c->last;
+	assert_int_equal(all, (1U << r->count) - 1);
+	return ++shown == wanted;
+}
+
+static unsigned count_splits(const struct ranking *r, unsigned last)
+{
+	struct split s;
+
+	shown = 0;
+	wanted = last;
+	assert_int_equal(split_find_even(r, count_split, &s), last != 0);
+	return shown;
 }
 
 static void shows_all_splits_into_equal_parts(void **state)
@@ -254,11 +258,8 @@ static void shows_all_splits_into_equal_parts(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		struct count c = { .all_nodes = (1U << table[i].count) - 1 };
-
 		set_up(&f, &r, table[i].count, table[i].votes);
-		assert_false(split_each(&r, count_split, &c));
-		assert_int_equal(c.splits, table[i].splits);
+		assert_int_equal(count_splits(&r, 0), table[i].splits);
 	}
 }
 
@@ -272,22 +273,17 @@ static void shows_those_of_larger_clusters(void **state)
 	for (size_t i = 0; i < RANKING_NODES_MAX; i++)
 		r.votes[i] = 1;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		struct count c = { .all_nodes = (1U << table[i][0]) - 1 };
-
 		r.count = table[i][0];
-		assert_false(split_each(&r, count_split, &c));
-		assert_int_equal(c.splits, table[i][1]);
+		assert_int_equal(count_splits(&r, 0), table[i][1]);
 	}
 }
 
 static void ends_at_the_split_that_is_taken(void **state)
 {
-	struct count c = { .all_nodes = 0x3f, .last = 7 };
 	struct ranking r = { .count = 6, .votes = { 1, 1, 1, 1, 1, 1 } };
 
 	(void)state;
-	assert_true(split_each(&r, count_split, &c));
-	assert_int_equal(c.splits, 7);
+	assert_int_equal(count_splits(&r, 7), 7);
 }
 
 static void delays_the_fencing_of_top_nodes_by_a_part_without_majority(void **state)
