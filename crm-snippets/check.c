@@ -18,40 +18,13 @@ static const char check_help[] =
 	"Exit status: 0 no warnings or errors, 6 warnings, 7 errors; 1 failed, 2 usage,\n"
 	"3 cluster not running, 5 not permitted.\n";
 
+#define CHECK_ROW(check, id, severity, title) { id, severity, title, check },
 static const struct rule {
 	const char *id;
-	enum severity severity; /* the highest that the rule reports */
+	enum severity severity;
 	const char *title;
 	void (*check)(struct cluster_config *cfg, struct findings *out);
-} check_rules[] = {
-	{ "stonith-disabled", SEVERITY_ERROR, "fencing is disabled", stonith_disabled_check },
-	{ "no-quorum-ignore", SEVERITY_ERROR, "no-quorum-policy=ignore", no_quorum_ignore_check },
-	{ "node-unfenced", SEVERITY_ERROR, "a node without a fencing device", node_unfenced_check },
-	{ "fence-qarb-alone", SEVERITY_WARNING, "fence_qarb is a node's only fencing",
-	  fence_qarb_alone_check },
-	{ "sbd-timeout", SEVERITY_ERROR, "sbd's watchdog timeout is not longer than sync_timeout",
-	  sbd_timeout_check },
-	{ "node-names", SEVERITY_ERROR, "node names differ between the CIB and corosync.conf",
-	  node_names_check },
-	{ "tie-breaker-location", SEVERITY_WARNING, "location scores contradict tie_breaker",
-	  tie_breaker_location_check },
-	{ "stickiness-failback", SEVERITY_WARNING, "services move back when a node returns",
-	  stickiness_failback_check },
-	{ "stickiness-separates", SEVERITY_WARNING,
-	  "stickiness keeps a service from following a promoted role", stickiness_separates_check },
-	{ "infinity-preference", SEVERITY_ERROR,
-	  "scores of INFINITY prevent a failover or force a failback", infinity_preference_check },
-	{ "move-leftover", SEVERITY_WARNING, "location constraints left behind by a move",
-	  move_leftover_check },
-	{ "workload-colocation", SEVERITY_ERROR,
-	  "a workload agent is not bound to its service correctly", workload_colocation_check },
-	{ "fencing-delay", SEVERITY_WARNING,
-	  "priority-fencing-delay contradicts the arbiter's ranking", fencing_delay_check },
-	{ "device-delay", SEVERITY_WARNING, "a fence device's delay only makes failovers longer",
-	  device_delay_check },
-	{ "drbd-fence", SEVERITY_WARNING, "DRBD forbids the promotion on other nodes",
-	  drbd_fence_check },
-};
+} check_rules[] = { CHECK_LIST(CHECK_ROW) };
 enum { CHECK_RULES = ARRAY_SIZE(check_rules) };
 
 int check_main(int argc, char **argv)

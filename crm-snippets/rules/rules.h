@@ -1,26 +1,44 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The rules of "qarb-crm check", and the plans and rankings that they try. Each rule adds its
- * findings to out. check.c has their ids. */
+ * findings to out. */
 #ifndef QARB_CRM_RULES_H
 #define QARB_CRM_RULES_H
 
 #include "crm-snippets/simulate.h"
 
-void stonith_disabled_check(struct cluster_config *cfg, struct findings *out);
-void no_quorum_ignore_check(struct cluster_config *cfg, struct findings *out);
-void node_unfenced_check(struct cluster_config *cfg, struct findings *out);
-void fence_qarb_alone_check(struct cluster_config *cfg, struct findings *out);
-void sbd_timeout_check(struct cluster_config *cfg, struct findings *out);
-void node_names_check(struct cluster_config *cfg, struct findings *out);
-void tie_breaker_location_check(struct cluster_config *cfg, struct findings *out);
-void stickiness_failback_check(struct cluster_config *cfg, struct findings *out);
-void stickiness_separates_check(struct cluster_config *cfg, struct findings *out);
-void infinity_preference_check(struct cluster_config *cfg, struct findings *out);
-void move_leftover_check(struct cluster_config *cfg, struct findings *out);
-void workload_colocation_check(struct cluster_config *cfg, struct findings *out);
-void fencing_delay_check(struct cluster_config *cfg, struct findings *out);
-void device_delay_check(struct cluster_config *cfg, struct findings *out);
-void drbd_fence_check(struct cluster_config *cfg, struct findings *out);
+/* Each rule with its id, the highest severity that it reports, and its title. */
+/* clang-format off */
+#define CHECK_LIST(X) \
+	X(stonith_disabled_check, "stonith-disabled", SEVERITY_ERROR, "fencing is disabled") \
+	X(no_quorum_ignore_check, "no-quorum-ignore", SEVERITY_ERROR, "no-quorum-policy=ignore") \
+	X(node_unfenced_check, "node-unfenced", SEVERITY_ERROR, "a node without a fencing device") \
+	X(fence_qarb_alone_check, "fence-qarb-alone", SEVERITY_WARNING, \
+	  "fence_qarb is a node's only fencing") \
+	X(sbd_timeout_check, "sbd-timeout", SEVERITY_ERROR, \
+	  "sbd's watchdog timeout is not longer than sync_timeout") \
+	X(node_names_check, "node-names", SEVERITY_ERROR, \
+	  "node names differ between the CIB and corosync.conf") \
+	X(tie_breaker_location_check, "tie-breaker-location", SEVERITY_WARNING, \
+	  "location scores contradict tie_breaker") \
+	X(stickiness_failback_check, "stickiness-failback", SEVERITY_WARNING, \
+	  "services move back when a node returns") \
+	X(stickiness_separates_check, "stickiness-separates", SEVERITY_WARNING, \
+	  "stickiness keeps a service from following a promoted role") \
+	X(infinity_preference_check, "infinity-preference", SEVERITY_ERROR, \
+	  "scores of INFINITY prevent a failover or force a failback") \
+	X(move_leftover_check, "move-leftover", SEVERITY_WARNING, \
+	  "location constraints left behind by a move") \
+	X(workload_colocation_check, "workload-colocation", SEVERITY_ERROR, \
+	  "a workload agent is not bound to its service correctly") \
+	X(fencing_delay_check, "fencing-delay", SEVERITY_WARNING, \
+	  "priority-fencing-delay contradicts the arbiter's ranking") \
+	X(device_delay_check, "device-delay", SEVERITY_WARNING, \
+	  "a fence device's delay only makes failovers longer") \
+	X(drbd_fence_check, "drbd-fence", SEVERITY_WARNING, \
+	  "DRBD forbids the promotion on other nodes")
+/* clang-format on */
+#define CHECK_DECLARE(check, ...) void check(struct cluster_config *cfg, struct findings *out);
+CHECK_LIST(CHECK_DECLARE)
 
 /* Check one service: its scores against the tie-breaker, and whether it can fail over. */
 void tie_breaker_check_service(struct cluster_config *cfg, xmlNode *rsc, struct findings *out);
