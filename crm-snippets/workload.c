@@ -108,31 +108,17 @@ bool workload_follows(struct cluster_config *cfg, xmlNode *service)
 	return false;
 }
 
-static void add_history(xmlNode *histories, const char *id)
-{
-	dom_add(dom_add(histories, "lrm_resource", "id", id, NULL), "lrm_rsc_op", "operation",
-		"promote", "rc-code", "0", NULL);
-}
-
-/* Use the fence bridge's code to weigh a node that runs only this service, in its highest role. */
+/* Weigh the service with the fence bridge's code. */
 enum workload_auto workload_auto_of(const struct cluster_config *cfg, xmlNode *service)
 {
-	xmlNode *state = xmlNewNode(NULL, dom_text("node_state"));
-	xmlNode *histories = dom_add(dom_add(state, "lrm", NULL), "lrm_resources", NULL);
 	struct cibusage_cluster c;
-	struct cibusage load;
+	int weight = -1;
 
-	for (xmlNode *x = service; x != NULL; x = cibxml_walk(service, x))
-		if (cibxml_is(x, "primitive"))
-			add_history(histories, cibxml_id(x));
-		else if (cibxml_is(x->parent, "bundle") && cibxml_attribute(x, "image") != NULL)
-			add_history(histories, text_make("%s-%s-0", cibxml_id(x->parent),
-							 (const char *)x->name));
 	cibusage_open(&c, cfg->cib);
-	load = cibusage_of(&c, state);
+	for (xmlNode *x = service; x != NULL; x = cibxml_walk(service, x))
+		weight = MAX(weight, cibusage_weight(&c, x));
 	cibusage_close(&c);
-	xmlFreeNode(state);
-	if (!cfg->qarb || load.running == 0)
+	if (!cfg->qarb || weight < 0)
 		return WORKLOAD_NEVER;
-	return load.weight != 0 ? WORKLOAD_COUNTS : WORKLOAD_NEEDS_PRIORITY;
+	return weight != 0 ? WORKLOAD_COUNTS : WORKLOAD_NEEDS_PRIORITY;
 }

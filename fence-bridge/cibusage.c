@@ -80,6 +80,13 @@ static enum role cibusage_service_role(const struct cibusage_cluster *c, const x
 	return ROLE_UNKNOWN;
 }
 
+int cibusage_weight(const struct cibusage_cluster *c, const xmlNode *rsc)
+{
+	int points = c->priorities ? cibvalue_score(cibusage_meta(c, rsc, "priority")) : 1;
+
+	return cibusage_service_role(c, rsc) == ROLE_UNKNOWN ? -1 : points > 0 ? points : 0;
+}
+
 /* in: id, from the history. A clone instance may end in ":N", and the containers of a bundle are
  * called "BUNDLE-podman-N". out: guest, the name of the resource's guest node, or empty.
  * returns: the primitive or the bundle; NULL if it is not configured. */
@@ -229,12 +236,10 @@ static const xmlNode *cibusage_add(const struct cibusage_cluster *c, const xmlNo
 		return NULL;
 	needed = cibusage_service_role(c, rsc);
 	if (needed != ROLE_UNKNOWN && role >= needed) {
-		int points = c->priorities ? cibvalue_score(cibusage_meta(c, rsc, "priority")) : 1;
-
 		load->running++;
 		load->unmanaged += cibusage_unmanaged(c, rsc);
 		load->tolerant += cibusage_is_set(c, rsc, "allow-unhealthy-nodes");
-		if (points > 0 && __builtin_add_overflow(load->weight, points, &load->weight))
+		if (__builtin_add_overflow(load->weight, cibusage_weight(c, rsc), &load->weight))
 			load->weight = UINT32_MAX;
 	}
 	for (CIBXML_EACH(state, guest[0] != 0 ? c->status : NULL, "node_state"))

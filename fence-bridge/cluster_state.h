@@ -78,6 +78,8 @@ struct cibusage {
 void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib);
 void cibusage_close(struct cibusage_cluster *c);
 
+/* in: rsc, any element. returns: its weight when it runs; -1 if it is not a service. */
+int cibusage_weight(const struct cibusage_cluster *c, const xmlNode *rsc);
 /* in: state, the node's <node_state>, or NULL. */
 struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *state);
 
