@@ -233,25 +233,18 @@ const char *cluster_meta(const struct cluster_config *cfg, const xmlNode *rsc, c
 	return cibxml_meta(cfg->by_id, cfg->configuration, rsc, name, xml_id);
 }
 
-bool cluster_is_agent(const struct cluster_config *cfg, const xmlNode *rsc, const char *agent)
+bool cluster_agent_has(const struct cluster_config *cfg, const xmlNode *rsc, const char *name,
+		       const char *value)
 {
-	static const char *const parts[] = { "class", "provider", "type" };
+	bool own = cibxml_attribute(rsc, "type") != NULL;
 
-	if (!cibxml_is(rsc, "primitive"))
-		return false;
-	if (cibxml_attribute(rsc, "type") == NULL)
-		rsc = cibxml_template(cfg->by_id, rsc);
-	for (size_t i = 0; i < ARRAY_SIZE(parts) && *agent != 0; i++) {
-		const char *part = cibxml_attribute(rsc, parts[i]);
-		size_t n = strcspn(agent, ":");
+	return cibxml_has(own ? rsc : cibxml_template(cfg->by_id, rsc), name, value);
+}
 
-		if (part == NULL) /* a fencing device has no provider */
-			continue;
-		if (strlen(part) != n || strncmp(part, agent, n) != 0)
-			return false;
-		agent += n + (agent[n] != 0);
-	}
-	return *agent == 0;
+bool cluster_is_workload(const struct cluster_config *cfg, const xmlNode *rsc)
+{
+	return cluster_agent_has(cfg, rsc, "provider", "qarb") &&
+	       cluster_agent_has(cfg, rsc, "type", "workload");
 }
 
 bool cluster_is_service(const struct cluster_config *cfg, xmlNode *rsc)
@@ -259,8 +252,7 @@ bool cluster_is_service(const struct cluster_config *cfg, xmlNode *rsc)
 	if (cibxml_is(rsc, "bundle"))
 		return true;
 	for (DOM_EACH(x, rsc, "primitive"))
-		if (!cluster_is_agent(cfg, x, "ocf:qarb:workload") &&
-		    !cluster_is_agent(cfg, x, "stonith:"))
+		if (!cluster_is_workload(cfg, x) && !cluster_agent_has(cfg, x, "class", "stonith"))
 			return true;
 	return false;
 }

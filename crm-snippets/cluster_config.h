@@ -73,9 +73,10 @@ const char *cluster_own_meta(const struct cluster_config *cfg, const xmlNode *rs
 /* The effective meta attribute: from the resource, its group or clone, or rsc_defaults. */
 const char *cluster_meta(const struct cluster_config *cfg, const xmlNode *rsc, const char *name,
 			 const char **xml_id);
-/* Is rsc a primitive with this agent? in: agent, such as "ocf:qarb:workload", or "stonith:" for the
- * whole class. */
-bool cluster_is_agent(const struct cluster_config *cfg, const xmlNode *rsc, const char *agent);
+/* Does the primitive, or its template, have this "class", "provider" or "type"? */
+bool cluster_agent_has(const struct cluster_config *cfg, const xmlNode *rsc, const char *name,
+		       const char *value);
+bool cluster_is_workload(const struct cluster_config *cfg, const xmlNode *rsc);
 /* Is rsc a clone or a bundle, or part of one? */
 bool cluster_is_cloned(const xmlNode *rsc);
 /* Is rsc a promotable clone, or part of one? */

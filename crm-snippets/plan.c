@@ -421,7 +421,7 @@ const char *plan_make(struct cluster_config *cfg, struct plan *p)
 
 	if (old == NULL)
 		crm_end(COMMAND_FAILED, "the CIB has no resource '%s'", p->rsc);
-	if (cluster_is_agent(cfg, dom_find(old, "primitive"), "stonith:"))
+	if (cluster_agent_has(cfg, dom_find(old, "primitive"), "class", "stonith"))
 		return text_make("%s is a fence device, so its location does not matter", p->rsc);
 	if (p->prefer != NULL)
 		preference_by_list(cfg, p->prefer, &w);

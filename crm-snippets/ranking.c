@@ -57,7 +57,7 @@ static void add_resource(struct ranking *r, struct place *const at[2], const xml
 
 	if (!cluster_is_cloned(rsc)) {
 		r->priority[place] += priority;
-		if (cluster_is_agent(r->cfg, rsc, "ocf:qarb:workload"))
+		if (cluster_is_workload(r->cfg, rsc))
 			r->weight[place] += (long)cibvalue_number(weight, RANKING_WEIGHT);
 		return;
 	}

@@ -73,7 +73,7 @@ const struct bond *workload_bonds(struct cluster_config *cfg)
 	for (DOM_EACH(rsc, cfg->resources, "primitive")) {
 		struct bond *b;
 
-		if (!cluster_is_agent(cfg, rsc, "ocf:qarb:workload"))
+		if (!cluster_is_workload(cfg, rsc))
 			continue;
 		if (cib == NULL)
 			cib = scratch_save(cfg->cib);

@@ -110,13 +110,13 @@ static struct fencing fencing_of(const struct cluster_config *cfg, const char *n
 			*ARRAY_APPEND(x.level) = l;
 	for (DOM_EACH(device, cfg->resources, "primitive")) {
 		/* fence_kdump only detects that a node is writing a crash dump. */
-		if (!cluster_is_agent(cfg, device, "stonith:") ||
-		    cluster_is_agent(cfg, device, "stonith:fence_kdump") ||
+		if (!cluster_agent_has(cfg, device, "class", "stonith") ||
+		    cluster_agent_has(cfg, device, "type", "fence_kdump") ||
 		    !device_may_fence(cfg, device, node) ||
 		    (x.level != NULL && !levels_name(x.level, cibxml_id(device))))
 			continue;
 		*ARRAY_APPEND(x.device) = device;
-		x.qarb_devices += cluster_is_agent(cfg, device, "stonith:fence_qarb");
+		x.qarb_devices += cluster_agent_has(cfg, device, "type", "fence_qarb");
 	}
 	return x;
 }

@@ -3,8 +3,6 @@
  * prefers another partition, the winner's fencing is delayed and the outage is longer.
  * This is a warning if the partitions have equal votes, because weights or tie_breaker can then fix
  * it. Otherwise it is a note, because the only remedy is to remove the delay. */
-#include <string.h>
-
 #include "crm-snippets/rules/rules.h"
 
 /* returns: the partition's nodes, such as "node1,node2". */
@@ -92,16 +90,9 @@ void fencing_delay_check(struct cluster_config *cfg, struct findings *out)
 /* in: value, a time in any of Pacemaker's forms, or a list of NODE:TIME. */
 static bool is_delay(const char *value)
 {
-	while (value != NULL && *value != 0) {
-		size_t word = strcspn(value, "; \t");
-		size_t name = strcspn(value, ":");
-		size_t time = name < word ? name : 0;
-
-		if (time + strcspn(value + time, "123456789") < word)
-			return true;
-		value += word + (value[word] != 0);
-	}
-	return false;
+	/* In each word, skip the node's name and look for a digit other than 0. */
+	return value != NULL &&
+	       g_regex_match_simple("(^|[; \t])([^:; \t]*:)?+[^; \t]*[1-9]", value, 0, 0);
 }
 
 void device_delay_check(struct cluster_config *cfg, struct findings *out)
@@ -115,7 +106,7 @@ void device_delay_check(struct cluster_config *cfg, struct findings *out)
 			const char *id;
 			const char *value = cluster_parameter(cfg, device, names[k], &id);
 
-			if (!cluster_is_agent(cfg, device, "stonith:") || !is_delay(value))
+			if (!cluster_agent_has(cfg, device, "class", "stonith") || !is_delay(value))
 				continue;
 			finding_add(out, SEVERITY_WARNING, id,
 				    "%s=%s of %s only makes failovers longer: with an "
