@@ -35,13 +35,16 @@ xmlNode *simulate(const char *from, const char *to)
 	return shown;
 }
 
-/* in: node, the <node> in the configuration section. Some agents store promotion scores there. */
-static void add_promotion_scores(const struct cluster_config *cfg, const xmlNode *node,
-				 xmlNode *state)
+/* Add the state of a node that is up, with its promotion scores. Some agents store those in the
+ * configuration section. */
+static void add_state(const struct cluster_config *cfg, const struct cluster_node *n,
+		      xmlNode *status)
 {
-	const char *id = cibxml_id(state);
-	xmlNode *all = dom_add(state, "transient_attributes", "id", id, NULL);
+	const char *id = cibxml_id(n->xml);
+	xmlNode *all = dom_add(status, "node_state", "id", id, "uname", n->name, NULL);
 
+	simulate_set_state(all, true);
+	all = dom_add(all, "transient_attributes", "id", id, NULL);
 	all = dom_add(all, "instance_attributes", "id", text_make("qarb-%s", id), NULL);
 	for (DOM_EACH(x, cfg->resources, "primitive")) {
 		const char *rsc = cibxml_id(x);
@@ -50,10 +53,20 @@ static void add_promotion_scores(const struct cluster_config *cfg, const xmlNode
 		if (!cluster_is_promotable(cfg, x))
 			continue;
 		name = text_make("master-%s", rsc);
-		kept = cluster_parameter(cfg, node, name, NULL);
+		kept = cluster_parameter(cfg, n->xml, name, NULL);
 		dom_add(all, "nvpair", "id", text_make("qarb-%s-%s", id, rsc), "name", name,
 			"value", kept != NULL ? kept : simulate_promotion_score, NULL);
 	}
+}
+
+void simulate_set_state(xmlNode *state, bool up)
+{
+	while (state->children != NULL)
+		dom_remove(state->children);
+	dom_set(state, "in_ccm", up ? "true" : "false");
+	dom_set(state, "crmd", up ? "online" : "offline");
+	dom_set(state, "join", up ? "member" : "down");
+	dom_set(state, "expected", up ? "member" : "down");
 }
 
 /* Replace the status: all nodes are up, and nothing has run. */
@@ -67,11 +80,7 @@ static void reset_status(const struct cluster_config *cfg, xmlNode *cib)
 	dom_set(cib, "have-quorum", "1");
 	for (ARRAY_EACH(n, cfg->node))
 		if (n->xml != NULL)
-			add_promotion_scores(cfg, n->xml,
-					     dom_add(status, "node_state", "id", cibxml_id(n->xml),
-						     "uname", n->name, "in_ccm", "true", "crmd",
-						     "online", "join", "member", "expected",
-						     "member", NULL));
+			add_state(cfg, n, status);
 }
 
 xmlNode *simulate_state(xmlNode *cib, const struct cluster_node *n)

@@ -2,7 +2,6 @@
 #include "crm-snippets/simulate.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/times.h>
 #include <unistd.h>
@@ -51,20 +50,6 @@ static void change_dc(xmlNode *root, const xmlNode *lost)
 	}
 }
 
-/* Mark a node as cleanly stopped or as just returned. In both cases nothing runs on it. */
-static void change_state(xmlNode *state, bool up)
-{
-	static const char *const states[][3] = { { "in_ccm", "false", "true" },
-						 { "crmd", "offline", "online" },
-						 { "join", "down", "member" },
-						 { "expected", "down", "member" } };
-
-	while (state->children != NULL)
-		dom_remove(state->children);
-	for (size_t i = 0; i < ARRAY_SIZE(states); i++)
-		dom_set(state, states[i][0], states[i][up ? 2 : 1]);
-}
-
 /* Act as if the agent had reported that the instance on this node cannot be promoted. */
 static void forbid_promotion(xmlNode *state, const char *primitive)
 {
@@ -86,7 +71,7 @@ int trial_step(const struct cluster_config *cfg, xmlNode *cib, int rounds, struc
 	if (state != NULL && s->event == TRIAL_TAKEN_OVER)
 		forbid_promotion(state, s->promoted);
 	else if (state != NULL)
-		change_state(state, s->event == TRIAL_RETURNS);
+		simulate_set_state(state, s->event == TRIAL_RETURNS);
 	/* Otherwise crm_simulate would validate the CIB after each action. */
 	dom_set(cib, "validate-with", "none");
 	s->cib = scratch_save(cib);
@@ -225,17 +210,11 @@ const struct trial *trial_of(struct cluster_config *cfg)
 
 static const char *when_text(const struct trial_step *s)
 {
-	switch (s->event) {
-	case TRIAL_START:
+	if (s->event == TRIAL_START)
 		return "when the change is made";
-	case TRIAL_LOST:
-		return text_make("when %s is lost", s->node);
-	case TRIAL_RETURNS:
-		return text_make("when %s returns", s->node);
-	case TRIAL_TAKEN_OVER:
+	if (s->event == TRIAL_TAKEN_OVER)
 		return text_make("when another node takes over %s from %s", s->promoted, s->node);
-	}
-	abort();
+	return text_make("when %s %s", s->node, s->event == TRIAL_LOST ? "is lost" : "returns");
 }
 
 bool trial_runs(const struct trial_step *s, const char *service, const char *node)
