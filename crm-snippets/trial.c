@@ -40,14 +40,10 @@ static xmlNode *state_of(const struct cluster_config *cfg, xmlNode *cib, const s
 /* If the lost node was the DC, choose another one. in: lost, its node_state. */
 static void change_dc(xmlNode *root, const xmlNode *lost)
 {
-	if (!cibxml_has(root, "dc-uuid", cibxml_id(lost)))
-		return;
-	for (const xmlNode *x = lost->parent->children; x != NULL; x = x->next) {
-		if (x != lost && cibxml_has(x, "crmd", "online")) {
+	for (CIBXML_EACH(x, lost->parent, "node_state"))
+		if (cibxml_has(root, "dc-uuid", cibxml_id(lost)) && x != lost &&
+		    cibxml_has(x, "crmd", "online"))
 			dom_set(root, "dc-uuid", cibxml_id(x));
-			return;
-		}
-	}
 }
 
 /* Act as if the agent had reported that the instance on this node cannot be promoted. */

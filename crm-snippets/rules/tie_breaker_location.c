@@ -14,18 +14,17 @@ struct clash {
 static bool find_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c)
 {
 	struct score *list = scores_of(cfg, rsc, cluster_is_promotable(cfg, rsc));
-	int *score;
+	int *score = NULL;
 
 	*c = (struct clash){ .liked = NULL };
 	if (cfg->workload && workload_follows(cfg, rsc))
 		return false;
-	score = g_new(int, array_count(cfg->node));
-	for (size_t i = 0; i < array_count(cfg->node); i++)
-		score[i] = scores_on(list, cfg->node[i].name);
-	for (size_t a = 0; a < array_count(cfg->node); a++) {
+	for (ARRAY_EACH(n, cfg->node))
+		*ARRAY_APPEND(score) = scores_on(list, n->name);
+	for (size_t a = 0; a < array_count(score); a++) {
 		int like = score[a];
 
-		for (size_t b = 0; b < array_count(cfg->node) && like >= 0; b++) {
+		for (size_t b = 0; b < array_count(score) && like >= 0; b++) {
 			int win = cfg->node[b].xml != NULL ? score[b] : like;
 
 			if (!cluster_tie_prefers(cfg, &cfg->node[b], &cfg->node[a]) || like == win)
@@ -37,7 +36,6 @@ static bool find_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c
 			*c = (struct clash){ c->follows, &cfg->node[a], &cfg->node[b], like, win };
 		}
 	}
-	g_free(score);
 	return c->liked != NULL;
 }
 
