@@ -116,3 +116,19 @@ void device_delay_check(struct cluster_config *cfg, struct findings *out)
 		}
 	}
 }
+
+/* If the controller starts a transition while its CIB updates are pending, it waits for a second.
+ * A short delay lets the updates finish first. Pacemaker 2 also reads the property's old name. */
+void transition_delay_check(struct cluster_config *cfg, struct findings *out)
+{
+	const char *id, *value = cluster_property(cfg, "transition-delay", &id);
+
+	if (value == NULL)
+		value = cluster_property(cfg, "crmd-transition-delay", &id);
+	/* An ISO 8601 duration begins with "P". An invalid value counts as 0. */
+	if (text_starts_with(value, "P") ? is_delay(value) : cibvalue_ms(value) > 0)
+		return;
+	finding_add(out, SEVERITY_INFO, id,
+		    "without a transition-delay, Pacemaker often waits a second in a failover");
+	finding_remedy(out, "crm_attribute --name transition-delay --update 100ms");
+}

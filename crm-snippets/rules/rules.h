@@ -34,6 +34,8 @@
 	  "priority-fencing-delay contradicts the arbiter's ranking") \
 	X(device_delay_check, "device-delay", SEVERITY_WARNING, \
 	  "a fence device's delay only makes failovers longer") \
+	X(transition_delay_check, "transition-delay", SEVERITY_INFO, \
+	  "a failover may lose a second in Pacemaker") \
 	X(drbd_fence_check, "drbd-fence", SEVERITY_WARNING, \
 	  "DRBD forbids the promotion on other nodes")
 /* clang-format on */

@@ -94,6 +94,7 @@ scenario()
 	local planted
 	scene_both_vote
 	lab_expect steady node1 node2
+	lab_configure_live node1 "$(property lab-transition transition-delay 100ms)"
 	finds "a healthy cluster"
 	misaligned
 	generated
