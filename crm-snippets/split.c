@@ -125,21 +125,20 @@ bool split_favoured(const struct ranking *r, unsigned part)
 	return (top_nodes(r) & part) != 0;
 }
 
-/* Try node i in each partition that needs more votes. Try only the first empty partition, so that
- * no split is repeated. Recurses for the next node, at most 16 levels deep. */
-static bool place_node(const struct ranking *r, size_t i,
+/* Try node i in each partition that has fewer votes than its share. Try only the first empty one,
+ * so that no split is repeated. Recurses for the next node, at most 16 levels deep. */
+static bool place_node(const struct ranking *r, size_t i, long share,
 		       bool (*wanted)(const struct ranking *r, const struct split *s),
 		       struct split *s)
 {
-	long share = part_sum(r, r->votes, all_nodes(r)) / (long)s->count;
-
 	if (i == r->count)
 		return wanted(r, s);
 	for (size_t k = 0; k < s->count; k++) {
 		unsigned before = s->part[k];
 
 		s->part[k] |= 1U << i;
-		if (part_sum(r, r->votes, s->part[k]) <= share && place_node(r, i + 1, wanted, s))
+		if (part_sum(r, r->votes, s->part[k]) <= share &&
+		    place_node(r, i + 1, share, wanted, s))
 			return true;
 		s->part[k] = before;
 		if (before == 0)
@@ -154,8 +153,10 @@ bool split_find_even(const struct ranking *r,
 {
 	long all = part_sum(r, r->votes, all_nodes(r));
 
-	for (*s = (struct split){ .count = 2 }; s->count <= r->count && all != 0; s->count++)
-		if (all % (long)s->count == 0 && place_node(r, 0, wanted, s))
+	for (size_t n = 2; n <= r->count && all != 0; n++) {
+		*s = (struct split){ .count = n };
+		if (all % (long)n == 0 && place_node(r, 0, all / (long)n, wanted, s))
 			return true;
+	}
 	return false;
 }

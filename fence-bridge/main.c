@@ -145,7 +145,7 @@ static gboolean main_cib_query(gpointer user)
 {
 	int call;
 
-	if (!m.to_cib.connected || m.cib_asked || !m.cib_changed)
+	if (m.cib == NULL || !m.to_cib.connected || m.cib_asked || !m.cib_changed)
 		return G_SOURCE_REMOVE;
 	m.cib_changed = false;
 	call = m.cib->cmds->query(m.cib, NULL, NULL, cib_none);
@@ -176,15 +176,14 @@ static void main_disconnect_cib(void)
 
 static void main_connect_cib(void)
 {
+	cib_t *cib;
 	bool there;
 
 	main_disconnect_cib();
-	m.cib = cib_new();
-	there = m.cib != NULL &&
-		m.cib->cmds->signon(m.cib, "qarb-fence-bridge", cib_query) == pcmk_ok &&
-		m.cib->cmds->set_connection_dnotify(m.cib, main_cib_lost) == pcmk_ok &&
-		m.cib->cmds->add_notify_callback(m.cib, "cib_diff_notify", main_cib_changed) ==
-			pcmk_ok;
+	cib = m.cib = cib_new();
+	there = cib != NULL && cib->cmds->signon(cib, "qarb-fence-bridge", cib_query) == pcmk_ok &&
+		cib->cmds->set_connection_dnotify(cib, main_cib_lost) == pcmk_ok &&
+		cib->cmds->add_notify_callback(cib, "cib_diff_notify", main_cib_changed) == pcmk_ok;
 	main_set_connected(&m.to_cib, there);
 	m.cib_changed = true;
 	m.cib_asked = false;

@@ -49,9 +49,8 @@ void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct fin
 		return;
 	}
 	scores_add_ids(cfg, rsc, false, out);
-	for (size_t i = 0; i < array_count(x->xml_id); i++)
-		if (cibxml_has(cibxml_find(cfg->by_id, x->xml_id[i]), "resource-discovery",
-			       "exclusive"))
+	for (ARRAY_EACH(xml_id, x->xml_id))
+		if (cibxml_has(cibxml_find(cfg->by_id, *xml_id), "resource-discovery", "exclusive"))
 			more = " and resource-discovery=exclusive";
 	finding_remedy(out, "add a location constraint for %s on %s, with a score of 0 or more%s",
 		       id, other, more);

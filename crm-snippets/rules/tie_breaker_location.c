@@ -21,7 +21,7 @@ static bool find_clash(struct cluster_config *cfg, xmlNode *rsc, struct clash *c
 		return false;
 	for (ARRAY_EACH(n, cfg->node))
 		*ARRAY_APPEND(score) = scores_on(list, n->name);
-	for (size_t a = 0; a < array_count(score); a++) {
+	for (size_t a = 0; score != NULL && a < array_count(score); a++) {
 		int like = score[a];
 
 		for (size_t b = 0; b < array_count(score) && like >= 0; b++) {
