@@ -67,3 +67,27 @@ lab_without_quorum_ms()
 		}
 		END { print int(lost / 1000000) }' "$LAB_DIR/samples/$1"
 }
+
+# A short token, a long consensus, and end_consensus. The takeover time is 3.4 s, and totem alone waits for 21 s.
+# shellcheck disable=SC2034
+scene_patient_times()
+{
+	LAB_DEVICE=qarb
+	LAB_TOTEM="    consensus: 20000"
+	LAB_QARB="end_consensus: on"
+	LAB_DEAD_MS=1500
+	LAB_TIMEOUT=750
+	LAB_SYNC_TIMEOUT=1500
+}
+
+# After its start a node publishes a longer takeover time, until its ring has confirmed its vote.
+scene_patient_start()
+{
+	scene_all_vote
+	sleep 3
+}
+
+# How many rings a node has seen.
+lab_ring_count() { grep -c '^N ' "$LAB_DIR/samples/$1"; }
+
+lab_ended_consensus() { lab_was_logged "$1" 0 ' consensus-ended '; }
