@@ -91,7 +91,8 @@ static int main_check_config(const char *path)
 		return EXIT_FAILURE;
 	if (confile_read(path, items, error, sizeof(error)) != RC_OK)
 		return command_refuse(COMMAND_FAILED, "%s", error);
-	if (config_parse(items, &config, &problems) == RC_OK) {
+	if (config_parse(items, &config, &problems) == RC_OK &&
+	    sbdfile_allows(NULL, &config.policy, &problems)) {
 		(void)printf("%s: good: %u nodes, %u arbiters, dead_ms %u\n", path,
 			     config.nodes.count, config.policy.arbiter_count,
 			     config.policy.dead_ms);

@@ -84,6 +84,9 @@ enum rc config_parse(const struct config_items *items, struct config *c,
 	workload = config_value(&p, KEY_workload_source);
 	c->policy.workload = workload != WORKLOAD_OFF;
 	c->policy.workload_auto = workload == WORKLOAD_AUTO;
+	if (c->policy.end_consensus && !c->policy.poll_ahead)
+		config_complain(&p, KEY_end_consensus,
+				"must be off with poll_ahead = off: it needs the decision ahead");
 	config_take_tie_breaker(&p);
 	config_take_self_fence(&p);
 	config_take_fitness(&p);

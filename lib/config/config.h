@@ -110,6 +110,9 @@ typedef bool sbdfile_ask(const char *device, uint32_t *seconds);
  * returns: RC_OK | RC_NOTFOUND, RC_IO: the given path cannot be opened or read. */
 RC_MUST_CHECK enum rc sbdfile_warn(const char *path, sbdfile_ask *ask, const struct policy *y,
 				   struct config_problems *warnings);
+/* Check that sbd does not rule out end_consensus.  in: path, as for sbdfile_warn().
+ * out: problems, with the reason as the only line if the result is false. */
+bool sbdfile_allows(const char *path, const struct policy *y, struct config_problems *problems);
 
 /* Check whether `next` may replace `now` in a running daemon.
  * out: problems, one line for each change that needs a restart.

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "base/number.h"
-#include "config/config.h"
+#include "config/config_parser.h"
 
 /* The default of SBD_WATCHDOG_TIMEOUT, as compiled into sbd. */
 #ifdef __s390x__
@@ -18,6 +18,13 @@
 enum {
 	SBDFILE_MAX_S = 4000000,
 	SBDFILE_LINE_SIZE = 400,
+};
+
+struct sbdfile {
+	const char *path;
+	char timeout[SBDFILE_LINE_SIZE];
+	char devices[SBDFILE_LINE_SIZE];
+	bool has_disk;
 };
 
 /* Copy the value without its quotes, if the line sets the variable.  in: name, with its `=`. */
@@ -92,34 +99,61 @@ bool sbd_is_enabled(void)
 	       lstat("/etc/systemd/system/pacemaker.service.requires/sbd.service", &st) == 0;
 }
 
+/* in: path, NULL for the usual places.  returns: RC_OK | RC_NOTFOUND | RC_IO. */
+static enum rc sbdfile_read(const char *path, struct sbdfile *s)
+{
+	char line[SBDFILE_LINE_SIZE];
+	enum rc rc;
+	FILE *f;
+
+	if (path == NULL)
+		path = access("/etc/default/sbd", R_OK) == 0 ? "/etc/default/sbd"
+							     : "/etc/sysconfig/sbd";
+	*s = (struct sbdfile){ .path = path };
+	f = fopen(path, "re");
+	if (f == NULL)
+		return RC_NOTFOUND;
+	while (fgets(line, sizeof(line), f) != NULL) {
+		sbdfile_take(line, "SBD_WATCHDOG_TIMEOUT=", s->timeout);
+		sbdfile_take(line, "SBD_DEVICE=", s->devices);
+	}
+	s->has_disk = s->devices[strspn(s->devices, "; \t")] != 0;
+	rc = ferror(f) != 0 ? RC_IO : RC_OK;
+	(void)fclose(f);
+	return rc;
+}
+
 enum rc sbdfile_warn(const char *path, sbdfile_ask *ask, const struct policy *y,
 		     struct config_problems *warnings)
 {
-	bool given = path != NULL;
-	char line[SBDFILE_LINE_SIZE], timeout[SBDFILE_LINE_SIZE] = "",
-				      devices[SBDFILE_LINE_SIZE] = "";
-	bool failed;
-	FILE *f;
+	struct sbdfile s;
+	enum rc rc = path != NULL || sbd_is_enabled() ? sbdfile_read(path, &s) : RC_NOTFOUND;
 
-	if (!given && !sbd_is_enabled())
-		return RC_OK;
-	if (!given)
-		path = access("/etc/default/sbd", R_OK) == 0 ? "/etc/default/sbd"
-							     : "/etc/sysconfig/sbd";
-	f = fopen(path, "re");
-	if (f == NULL)
-		return given ? RC_NOTFOUND : RC_OK;
-	while (fgets(line, sizeof(line), f) != NULL) {
-		sbdfile_take(line, "SBD_WATCHDOG_TIMEOUT=", timeout);
-		sbdfile_take(line, "SBD_DEVICE=", devices);
-	}
-	failed = ferror(f) != 0;
-	(void)fclose(f);
-	if (failed)
-		return given ? RC_IO : RC_OK;
-	if (devices[strspn(devices, "; \t")] == 0)
-		sbdfile_warn_of_timeout(timeout, path, y, warnings);
+	if (rc != RC_OK)
+		return path != NULL ? rc : RC_OK;
+	if (!s.has_disk)
+		sbdfile_warn_of_timeout(s.timeout, s.path, y, warnings);
 	else if (ask != NULL)
-		sbdfile_warn_of_disks(devices, ask, y, warnings);
+		sbdfile_warn_of_disks(s.devices, ask, y, warnings);
 	return RC_OK;
+}
+
+/* Without a disk, sbd resets a node only after it has lost quorum. If the qarbd of a cut-off node
+ * is dead, that takes token + consensus, but the other nodes stop waiting much sooner. */
+bool sbdfile_allows(const char *path, const struct policy *y, struct config_problems *problems)
+{
+	struct sbdfile s;
+
+	if (!y->end_consensus || (path == NULL && !sbd_is_enabled()))
+		return true;
+	/* sbdfile_warn() reports a given file that cannot be read. */
+	if ((sbdfile_read(path, &s) != RC_OK && path != NULL) || s.has_disk)
+		return true;
+	problems->count = 0;
+	config_problem(
+		problems,
+		QARB "end_consensus = on: must be off, because sbd has no disk (%.100s): a cut-off "
+		     "node could still run when Pacemaker assumes that it was reset",
+		s.path);
+	return false;
 }

@@ -57,7 +57,8 @@ uint64_t timing_detection_ms(const struct policy *p);
  * the time between its last heartbeat and the start of the pause. */
 uint64_t timing_evict_earliest_ms(const struct policy *p);
 
-/* The shortest time from the death of a node until totem has formed the next ring. */
+/* The shortest time from the death of a node until totem has formed the next ring by its own
+ * timers. With end_consensus the ring forms sooner, but never before the vote is decided. */
 uint64_t timing_ring_ms(const struct policy *p);
 
 /* The shortest time from the death of a node until a survivor stops waiting for a decision and

@@ -160,6 +160,8 @@ int check_main(int argc, char **argv)
 	if (path != NULL && stat(path, &file) == 0 && !S_ISREG(file.st_mode))
 		path = ctl_memory_file(text);
 	ctl_validate(&check_items, &check_config);
+	if (!sbdfile_allows(sbd, &check_config.policy, &check_problems))
+		COMMAND_FAIL(COMMAND_FAILED, "%s", check_problems.line[0]);
 	check_node_ids(&check_items, &check_config);
 	check_path_failover(&check_config);
 	place = check_ask_corosync(path);

@@ -33,7 +33,8 @@ struct cluster {
 	uint32_t warnings_logged;
 	struct confmap_reload last; /* corosync's last reload */
 	struct confmap_reload last_logged;
-	bool votes;	   /* a wrong quorum.device.votes is being tolerated */
+	bool votes; /* a wrong quorum.device.votes is being tolerated */
+	struct gather gather;
 	struct config now; /* in force */
 	struct config next;
 	struct config_problems problems;
@@ -237,6 +238,11 @@ static void cluster_take_config(struct cluster *c)
 		log_notice("the configuration is good again");
 	if (!c->votes)
 		c->problems_logged = 0;
+	/* Refuse only this key, so that a node on which sbd was set up later still has a vote. */
+	if (!sbdfile_allows(NULL, &c->next.policy, &c->problems)) {
+		log_err("end_consensus stays off: %s", c->problems.line[0]);
+		c->next.policy.end_consensus = false;
+	}
 	if (running && memcmp(&c->now, &c->next, sizeof(c->now)) == 0)
 		return;
 	if (running)
@@ -308,6 +314,31 @@ static void cluster_send_hellos(struct cluster *c)
 	}
 }
 
+/* The voter must not do this: cmap blocks during a synchronisation, which waits for the voter.
+ * returns: when to call this again. */
+static uint64_t cluster_end_consensus(struct cluster *c)
+{
+	struct gather_facts f = { 0 };
+	enum gather_end end;
+
+	if (!c->map || !c->now.policy.end_consensus)
+		return UINT64_MAX;
+	if (!confmap_gather_counts(&f.counts))
+		return clock_now_ms() + CLUSTER_QUIET_MS;
+	f.now_ms = clock_now_ms();
+	f.alive_until_ms = atomic_load(&c->m->alive_until_ms);
+	(void)LATEST_GET(&c->m->voter, &f.voter);
+	(void)LATEST_GET(&c->m->publication, &f.publication);
+	end = gather_step(&c->gather, &c->now, &f);
+	if (end != GATHER_WAIT && confmap_force_gather())
+		log_notice("consensus-ended msg=\"qarbd has ended corosync's wait for consensus, "
+			   "because %s\"",
+			   end == GATHER_CUT_OFF
+				   ? "this node reaches neither all members nor its arbiters"
+				   : "the missing nodes have certainly stopped voting");
+	return c->gather.again_ms;
+}
+
 static void cluster_connect(struct cluster *c)
 {
 	uint64_t now = clock_now_ms();
@@ -318,6 +349,7 @@ static void cluster_connect(struct cluster *c)
 	if (!c->map) {
 		c->map = confmap_connect() == RC_OK;
 		c->read_ms = c->map ? now : 0;
+		c->gather = (struct gather){ 0 };
 		if (!c->map && !RULE(corosync_is_retried))
 			c->retry_ms = UINT64_MAX;
 	}
@@ -328,6 +360,7 @@ static void cluster_connect(struct cluster *c)
 static void cluster_round(struct cluster *c)
 {
 	struct pollfd p[3];
+	uint64_t until_ms;
 	bool changed = false;
 
 	cluster_connect(c);
@@ -335,12 +368,15 @@ static void cluster_round(struct cluster *c)
 		cluster_take_config(c);
 	cluster_send_hellos(c);
 	cluster_record_disks(c);
+	until_ms = cluster_end_consensus(c);
+	if (!c->map || !c->group)
+		until_ms = min_u64(until_ms, c->retry_ms);
+	if (c->read_ms != 0)
+		until_ms = min_u64(until_ms, c->read_ms);
 	p[0] = (struct pollfd){ .fd = c->m->wake_fd[PROC_CLUSTER], .events = POLLIN };
 	p[1] = (struct pollfd){ .fd = c->map ? confmap_fd() : -1, .events = POLLIN };
 	p[2] = (struct pollfd){ .fd = c->group ? hellocpg_fd() : -1, .events = POLLIN };
-	shm_wait(p, 3,
-		 min_u64(c->map && c->group ? UINT64_MAX : c->retry_ms,
-			 c->read_ms != 0 ? c->read_ms : UINT64_MAX));
+	shm_wait(p, 3, until_ms);
 	if (p[1].revents != 0 && confmap_dispatch(&changed) != RC_OK) {
 		confmap_close();
 		c->map = false;

@@ -2,7 +2,9 @@
 #include "qarbd/service/service.h"
 
 #include <corosync/cmap.h>
+#include <errno.h>
 #include <inttypes.h>
+#include <qb/qbipcc.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -17,6 +19,9 @@ static const char *const confmap_keys[] = {
 };
 
 static cmap_handle_t confmap_handle;
+static cmap_handle_t confmap_stats;
+static bool confmap_has_stats;
+static qb_ipcc_connection_t *confmap_probe;
 static bool *confmap_changed; /* set by the callback during a dispatch */
 
 static void confmap_on_change(cmap_handle_t handle, cmap_track_handle_t track, int32_t event,
@@ -75,6 +80,11 @@ enum rc confmap_connect(void)
 void confmap_close(void)
 {
 	(void)cmap_finalize(confmap_handle);
+	if (confmap_has_stats)
+		(void)cmap_finalize(confmap_stats);
+	confmap_has_stats = false;
+	qb_ipcc_disconnect(confmap_probe);
+	confmap_probe = NULL;
 }
 
 int confmap_fd(void)
@@ -230,4 +240,37 @@ enum rc confmap_wait_for_all(uint32_t *waits)
 	else if (e == CS_ERR_NOT_EXIST)
 		*waits = 0;
 	return confmap_get_result(e);
+}
+
+/* Does corosync hold back requests? It does so during a synchronisation. A request that waits then
+ * keeps corosync spinning at real-time priority, which can starve the decider and the voter.
+ * libcmap cannot tell, but libqb checks the flow control before it refuses a request that is too
+ * large. */
+static bool confmap_is_held_back(void)
+{
+	const struct iovec too_large = { .iov_len = INT32_MAX };
+
+	return qb_ipcc_sendv_recv(confmap_probe, &too_large, 1, NULL, 0, 0) == -EAGAIN;
+}
+
+bool confmap_gather_counts(struct gather_counts *counts)
+{
+	if (confmap_probe == NULL && peer_name_check("cmap") == RC_OK)
+		confmap_probe = qb_ipcc_connect("cmap", 0);
+	if (confmap_probe == NULL || qb_ipcc_fc_enable_max_set(confmap_probe, 2) != 0 ||
+	    confmap_is_held_back())
+		return false;
+	if (!confmap_has_stats)
+		confmap_has_stats = COROCALL(cmap_initialize_map, &confmap_stats, CMAP_MAP_STATS) ==
+				    RC_OK;
+	return confmap_has_stats &&
+	       COROCALL(cmap_get_uint64, confmap_stats, "stats.srp.commit_entered",
+			&counts->commits) == RC_OK &&
+	       COROCALL(cmap_get_uint64, confmap_stats, "stats.srp.gather_entered",
+			&counts->gathers) == RC_OK;
+}
+
+bool confmap_force_gather(void)
+{
+	return COROCALL(cmap_set_string, confmap_handle, "runtime.force_gather", "yes") == RC_OK;
 }

@@ -7,6 +7,7 @@
 #ifndef QARBD_SERVICE_SERVICE_H
 #define QARBD_SERVICE_SERVICE_H
 
+#include "model/gather.h"
 #include "qarbd/shared/shm.h"
 
 /* The main function of the process. It returns when the process must exit. */
@@ -49,6 +50,10 @@ RC_MUST_CHECK enum rc confmap_last_reload(struct confmap_reload *last);
  * out: waits, 0: wait_for_all is off | 1: the wait is over | 2: it waits; unchanged unless RC_OK.
  * returns: RC_OK | RC_AGAIN | RC_GONE. */
 RC_MUST_CHECK enum rc confmap_wait_for_all(uint32_t *waits);
+/* The first call opens two more connections.  returns: false also during a synchronisation. */
+bool confmap_gather_counts(struct gather_counts *counts);
+/* End totem's wait for consensus. If totem does not wait, this breaks up the ring for a moment. */
+bool confmap_force_gather(void);
 
 /* hellocpg.c: in a hello, a node describes one of its arbiters to the other nodes of the ring.
  * Hellos are sent through CPG, and the vote never waits for them (doc/protocol.md#hellos). */

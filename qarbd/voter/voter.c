@@ -50,6 +50,8 @@ static enum rc voter_poll(struct voter *v, enum answer answer, bool forced_no)
 	 * wait for its next round. */
 	if (!repeated || !e.ok || e.end_ms > e.start_ms + v->pub.poll_ms)
 		shm_wake(v->m, PROC_DECIDER);
+	if (!repeated && v->pub.next.count != 0)
+		shm_wake(v->m, PROC_CLUSTER); /* for end_consensus */
 	return rc;
 }
 

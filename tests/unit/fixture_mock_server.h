@@ -19,6 +19,7 @@
 #include "tests/unit/fixture_ipc.h"
 
 static qb_loop_t *mock_server_loop;
+static qb_ipcs_service_t *mock_server_service;
 static const char *mock_server_name = "qarb"; /* whose place it takes */
 /* The answer to every request, including its header; NULL: none. */
 static const void *mock_server_answer;
@@ -87,6 +88,7 @@ static inline void mock_server_serve(void)
 		_exit(1);
 	if (mock_server_answer != NULL)
 		qb_ipcs_enforce_buffer_size(s, (uint32_t)mock_server_answer_size);
+	mock_server_service = s;
 	qb_ipcs_poll_handlers_set(s, &poll);
 	if (qb_ipcs_run(s) != 0)
 		_exit(1);
@@ -111,8 +113,8 @@ static inline void mock_server_stand_still(void)
 		ipc_pause(1000);
 }
 
-/* Wait until the mock listens. Between bind() and listen() the name exists, but a client is refused.
- * returns: whether it listens. */
+/* Wait until the mock listens. Between bind() and listen() the name exists, but a client is
+ * refused. returns: whether it listens. */
 static inline bool mock_server_there(pid_t pid)
 {
 	static const char listens[] = " 00010000 "; /* in the column Flags */
@@ -125,7 +127,8 @@ static inline bool mock_server_there(pid_t pid)
 		bool found = false;
 
 		while (f != NULL && fgets(line, sizeof(line), f) != NULL)
-			found = found || (strstr(line, name) != NULL && strstr(line, listens) != NULL);
+			found = found ||
+				(strstr(line, name) != NULL && strstr(line, listens) != NULL);
 		if (f != NULL)
 			(void)fclose(f);
 		if (found)

@@ -86,6 +86,37 @@ static void the_watchdog_of_sbd_outlasts_sync_timeout(void **state)
 	assert_non_null(strstr(err, "/: cannot be read"));
 }
 
+static void end_consensus_is_refused_if_sbd_has_no_disk(void **state)
+{
+	static const struct {
+		const char *key, *sbd;
+		int status;
+	} table[] = {
+		{ "end_consensus: on", "", 1 },
+		{ "end_consensus: on", "#SBD_DEVICE=/dev/x\nSBD_WATCHDOG_TIMEOUT=60\n", 1 },
+		{ "end_consensus: on", "SBD_DEVICE=\"\"\r\n", 1 },
+		{ "end_consensus: on", "SBD_DEVICE=\"" A_FILE "\"\n", 0 },
+		{ "end_consensus: off", "", 0 },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
+		int status;
+
+		assert_true(fixture_file("disk", 0, path));
+		assert_true(fixture_put(path, table[i].sbd, strlen(table[i].sbd), 0));
+		plant(QARB, table[i].key);
+		status = call(check_main, "check", "--sbd", path, "--config", conf, NULL);
+		assert_int_equal(status, table[i].status);
+		if (status != 0)
+			refused(status, 1,
+				"end_consensus = on: must be off, because sbd has no disk");
+	}
+	plant(QARB, "end_consensus: on");
+	assert_int_equal(call(check_main, "check", "--sbd", "/", "--config", conf, NULL), 1);
+	assert_non_null(strstr(err, "/: cannot be read"));
+}
+
 /* As `sbd create` writes it: the time is at byte 16, in the network's byte order. */
 static void the_time_in_the_header_of_sbds_disk_counts(void **state)
 {
@@ -193,6 +224,8 @@ int main(void)
 		cmocka_unit_test_teardown(an_unstable_device_name_is_warned_of, restore_corosync),
 		cmocka_unit_test_teardown(one_disk_by_two_paths_is_warned_of, restore_corosync),
 		cmocka_unit_test_teardown(the_watchdog_of_sbd_outlasts_sync_timeout,
+					  restore_corosync),
+		cmocka_unit_test_teardown(end_consensus_is_refused_if_sbd_has_no_disk,
 					  restore_corosync),
 		cmocka_unit_test_teardown(the_time_in_the_header_of_sbds_disk_counts,
 					  restore_corosync),

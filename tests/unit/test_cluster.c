@@ -30,6 +30,11 @@ static struct {
 	const char *hook;	     /* NULL: none */
 	const char *hook_meanwhile;  /* not NULL: a reload takes this one during the next read */
 	struct confmap_reload last;
+	bool end_consensus;
+	bool sbd; /* runs without a disk */
+	_Atomic uint32_t looks;
+	_Atomic uint32_t gathers;
+	_Atomic uint32_t forced;
 } map;
 
 static struct shm *m;
@@ -43,6 +48,10 @@ enum rc __wrap_confmap_dispatch(bool *changed);
 enum rc __wrap_confmap_read(struct config_items *items);
 enum rc __wrap_confmap_last_reload(struct confmap_reload *last);
 enum rc __wrap_confmap_wait_for_all(uint32_t *waits);
+bool __wrap_confmap_gather_counts(struct gather_counts *counts);
+bool __wrap_confmap_force_gather(void);
+bool __wrap_sbdfile_allows(const char *path, const struct policy *y, struct config_problems *p);
+bool __real_sbdfile_allows(const char *path, const struct policy *y, struct config_problems *p);
 enum rc __wrap_hellocpg_connect(void (*take)(const struct hello_record *r, void *user), void *user);
 enum rc __wrap_statefile_read(const char *dir, const char *name, char *line, size_t size);
 enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line);
@@ -83,6 +92,7 @@ enum rc __wrap_confmap_read(struct config_items *items)
 	config_add(items, "quorum.device.model", "qarb");
 	config_add(items, "quorum.device.timeout", "1000");
 	config_add(items, "quorum.device.sync_timeout", "2000");
+	config_add(items, "quorum.device.qarb.end_consensus", map.end_consensus ? "on" : "off");
 	if (map.hook != NULL)
 		config_add(items, "quorum.device.qarb.on_arbiter", map.hook);
 	for (const char *const *name = map.arbiters; *name != NULL; name++) {
@@ -110,6 +120,25 @@ enum rc __wrap_confmap_wait_for_all(uint32_t *waits)
 {
 	*waits = 0;
 	return RC_OK;
+}
+
+bool __wrap_confmap_gather_counts(struct gather_counts *counts)
+{
+	*counts = (struct gather_counts){ .commits = 1, .gathers = atomic_load(&map.gathers) };
+	atomic_fetch_add(&map.looks, 1);
+	return true;
+}
+
+bool __wrap_confmap_force_gather(void)
+{
+	atomic_fetch_add(&map.forced, 1);
+	return true;
+}
+
+bool __wrap_sbdfile_allows(const char *path, const struct policy *y, struct config_problems *p)
+{
+	assert_null(path);
+	return !map.sbd || __real_sbdfile_allows("/dev/null", y, p);
 }
 
 enum rc __wrap_hellocpg_connect(void (*take)(const struct hello_record *r, void *user), void *user)
@@ -282,6 +311,52 @@ static void a_mark_is_for_one_cluster(void **state)
 	}
 }
 
+static void end_consensus_stays_off_if_sbd_has_no_disk(void **state)
+{
+	static struct config now;
+
+	(void)state;
+	map.end_consensus = map.sbd = true;
+	reload(all, false);
+	assert_true(logged("end_consensus stays off: quorum.device.qarb.end_consensus = on: "));
+	assert_int_not_equal(LATEST_GET(&m->config, &now), 0);
+	assert_false(now.policy.end_consensus);
+	assert_int_equal(now.policy.arbiter_count, 3);
+	assert_int_equal(atomic_load(&map.looks), 0);
+}
+
+static void wait_for_looks(uint32_t more)
+{
+	uint32_t count = atomic_load(&map.looks) + more;
+	uint64_t end_ms = clock_now_ms() + ANSWER_MS;
+
+	while (atomic_load(&map.looks) < count && clock_now_ms() < end_ms)
+		(void)usleep(5000);
+	assert_true(atomic_load(&map.looks) >= count);
+}
+
+static void the_wait_for_consensus_is_ended_once_and_logged(void **state)
+{
+	const struct voter_report report = { .host_life = 1, .ring = { .seq = 4, .node_id = 1 } };
+	const struct publication decided = { .answer = ANSWER_YES,
+					     .host_life = 1,
+					     .ring = report.ring,
+					     .until_ms = UINT64_MAX,
+					     .next = { 1, { 1 } } };
+
+	(void)state;
+	LATEST_PUT(&m->voter, &report);
+	LATEST_PUT(&m->publication, &decided);
+	map.sbd = false;
+	reload(all, false);
+	wait_for_looks(3);
+	assert_int_equal(atomic_load(&map.forced), 0);
+	atomic_store(&map.gathers, 1);
+	wait_for_looks(8);
+	assert_int_equal(atomic_load(&map.forced), 1);
+	assert_true(logged("wait for consensus, because the missing nodes have certainly stopped"));
+}
+
 /* In this order: they are the life of one daemon. */
 int main(void)
 {
@@ -292,6 +367,8 @@ int main(void)
 		cmocka_unit_test(a_reload_takes_another_program_for_lost_arbiters),
 		cmocka_unit_test(what_was_read_during_a_reload_is_read_again),
 		cmocka_unit_test(a_mark_is_for_one_cluster),
+		cmocka_unit_test(end_consensus_stays_off_if_sbd_has_no_disk),
+		cmocka_unit_test(the_wait_for_consensus_is_ended_once_and_logged),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

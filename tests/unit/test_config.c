@@ -140,6 +140,21 @@ static void refuses_impossible_evictions(void **state)
 	}
 }
 
+static void end_consensus_needs_the_decision_ahead(void **state)
+{
+	(void)state;
+	set("totem.consensus", "20000");
+	set(QARB "end_consensus", "on");
+	accepted();
+	assert_true(config.policy.end_consensus);
+	/* Totem still decides when a silent member may be evicted, and a vote is never late. */
+	assert_int_equal(config.policy.evict_after_ms, 21000);
+	config_warn(&items, &config, &problems);
+	assert_int_equal(problems.count, 0);
+	set(QARB "poll_ahead", "off");
+	refused(QARB "end_consensus = on: ", "poll_ahead = off");
+}
+
 static void evictions_have_defaults_and_can_be_set(void **state)
 {
 	struct timings t;
@@ -368,6 +383,7 @@ int main(void)
 		cmocka_unit_test_setup(refuses_unknown_keys_and_later_versions, start),
 		cmocka_unit_test_setup(a_missing_value_and_a_wrong_one_have_their_own_lines, start),
 		cmocka_unit_test_setup(refuses_impossible_evictions, start),
+		cmocka_unit_test_setup(end_consensus_needs_the_decision_ahead, start),
 		cmocka_unit_test_setup(evictions_have_defaults_and_can_be_set, start),
 		cmocka_unit_test_setup(cut_off_cold_start_and_workload_take_their_words, start),
 		cmocka_unit_test_setup(refuses_a_cluster_without_nodes, start),

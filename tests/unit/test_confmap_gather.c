@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Totem's counters are read from cmap, but never while corosync holds back requests. libcmap is a
+ * mock. The flow control is libqb's own, with a server under a private name. */
+#include <corosync/cmap.h>
+#include <qb/qbipcc.h>
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "fixture_mock_server.h"
+#include "qarbd/service/service.h"
+
+enum { STATS_HANDLE = 77 };
+
+static char server_name[32];
+static uint32_t reads;
+
+enum rc __wrap_peer_name_check(const char *name);
+qb_ipcc_connection_t *__real_qb_ipcc_connect(const char *name, size_t size);
+qb_ipcc_connection_t *__wrap_qb_ipcc_connect(const char *name, size_t size);
+cs_error_t __wrap_cmap_initialize_map(cmap_handle_t *handle, cmap_map_t map);
+cs_error_t __wrap_cmap_get_uint64(cmap_handle_t handle, const char *key, uint64_t *value);
+cs_error_t __wrap_cmap_finalize(cmap_handle_t handle);
+
+enum rc __wrap_peer_name_check(const char *name)
+{
+	assert_string_equal(name, "cmap");
+	return RC_OK;
+}
+
+qb_ipcc_connection_t *__wrap_qb_ipcc_connect(const char *name, size_t size)
+{
+	assert_string_equal(name, "cmap");
+	return __real_qb_ipcc_connect(server_name, size);
+}
+
+cs_error_t __wrap_cmap_initialize_map(cmap_handle_t *handle, cmap_map_t map)
+{
+	assert_int_equal(map, CMAP_MAP_STATS);
+	*handle = STATS_HANDLE;
+	return CS_OK;
+}
+
+/* A whole change of the ring between the two reads must show as a commit next time. */
+cs_error_t __wrap_cmap_get_uint64(cmap_handle_t handle, const char *key, uint64_t *value)
+{
+	assert_int_equal(handle, STATS_HANDLE);
+	assert_string_equal(key, reads % 2 == 0 ? "stats.srp.commit_entered"
+						: "stats.srp.gather_entered");
+	*value = ++reads;
+	return CS_OK;
+}
+
+cs_error_t __wrap_cmap_finalize(cmap_handle_t handle)
+{
+	(void)handle;
+	return CS_OK;
+}
+
+/* corosync does this when a synchronisation begins. The mock does it at the first request. */
+static void hold_back(const void *request)
+{
+	(void)request;
+	qb_ipcs_request_rate_limit(mock_server_service, QB_IPCS_RATE_OFF_2);
+}
+
+static int start_server(void **state)
+{
+	static const struct qb_ipc_response_header answer = { .size = sizeof(answer) };
+	static pid_t pid;
+
+	(void)snprintf(server_name, sizeof(server_name), "qarb-test-%d", (int)getpid());
+	mock_server_name = server_name;
+	mock_server_hears = hold_back;
+	mock_server_answer = &answer;
+	mock_server_answer_size = sizeof(answer);
+	pid = mock_server_start(mock_server_serve);
+	*state = &pid;
+	return 0;
+}
+
+static int end_server(void **state)
+{
+	mock_server_end(*(pid_t *)*state);
+	confmap_close();
+	return 0;
+}
+
+static void no_request_is_sent_during_a_synchronisation(void **state)
+{
+	struct qb_ipc_request_header request = { .id = 1, .size = sizeof(request) };
+	struct qb_ipc_response_header answer;
+	struct gather_counts counts;
+	qb_ipcc_connection_t *other;
+
+	(void)state;
+	for (uint32_t i = 1; i <= 5; i++) {
+		assert_true(confmap_gather_counts(&counts));
+		assert_int_equal(counts.commits, 2 * i - 1);
+		assert_int_equal(counts.gathers, 2 * i);
+		ipc_pause(10);
+	}
+	other = __real_qb_ipcc_connect(server_name, 0);
+	assert_non_null(other);
+	assert_int_equal(qb_ipcc_send(other, &request, sizeof(request)), sizeof(request));
+	assert_int_equal(qb_ipcc_recv(other, &answer, sizeof(answer), 20000), sizeof(answer));
+	assert_false(confmap_gather_counts(&counts));
+	assert_int_equal(reads, 10);
+	qb_ipcc_disconnect(other);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(no_request_is_sent_during_a_synchronisation,
+						start_server, end_server),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
