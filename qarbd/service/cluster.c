@@ -31,9 +31,9 @@ struct cluster {
 	uint64_t record_again_ms; /* when to retry recording a disk's UUID */
 	uint32_t problems_logged; /* so that each refusal is logged once */
 	uint32_t warnings_logged;
-	struct confmap_reload last; /* corosync's last reload */
-	struct confmap_reload last_logged;
-	bool votes; /* a wrong quorum.device.votes is being tolerated */
+	bool refused; /* corosync refused the file at its last reload */
+	bool unread;  /* or it could not read the file */
+	bool votes;   /* a wrong quorum.device.votes is being tolerated */
 	struct gather gather;
 	struct config now; /* in force */
 	struct config next;
@@ -141,6 +141,15 @@ static void cluster_mark(const struct cluster *c)
 				      "that the cluster has run before");
 }
 
+static bool cluster_map_differs(const struct cluster *c, const char *key, const char *usual)
+{
+	const char *value = config_find(&c->items, key);
+
+	return value != NULL && strcmp(value, usual) != 0;
+}
+
+/* If corosync cannot read the file, the flag CONFMAP_READING stays set. Until a later reload can
+ * read it, votequorum ignores every change of the map. */
 static void cluster_explain_reload(struct cluster *c, bool running)
 {
 	static const char remedy[] =
@@ -149,19 +158,20 @@ static void cluster_explain_reload(struct cluster *c, bool running)
 				    "until a reload succeeds";
 	static const char waits[] =
 		"parts of it may be missing, so qarbd waits until a reload succeeds";
-	const struct confmap_reload *last = &c->last;
-	const struct confmap_reload logged = c->last_logged;
+	bool refused = cluster_map_differs(c, CONFMAP_RELOAD_STATUS, "1"); /* CS_OK */
+	bool unread = cluster_map_differs(c, CONFMAP_READING, "0");
 
-	c->last_logged = *last;
-	if (last->refused && !logged.refused)
+	if (refused && !c->refused)
 		log_err("corosync refused to reload its configuration: %s; %s",
 			running ? keeps : waits, remedy);
-	if (last->unread && !logged.unread)
+	if (unread && !c->unread)
 		log_err("corosync could not read corosync.conf for the reload: until it can, it "
 			"ignores changes, and 'pcs quorum unblock' has no effect; %s",
 			remedy);
-	if (!last->refused && !last->unread && (logged.refused || logged.unread))
+	if (!refused && !unread && (c->refused || c->unread))
 		log_notice("corosync has reloaded its configuration");
+	c->refused = refused;
+	c->unread = unread;
 }
 
 /* Did corosync refuse a reload? Then votequorum keeps its old values, and so must qarbd.
@@ -169,14 +179,14 @@ static void cluster_explain_reload(struct cluster *c, bool running)
 static bool cluster_ignores_map(struct cluster *c, bool running)
 {
 	cluster_explain_reload(c, running);
-	if (!c->last.refused && !c->last.unread)
+	if (!c->refused && !c->unread)
 		return false;
 	/* Even a refused reload deletes the keys that are missing from the new file. If only one of
 	 * three arbiters were left in cmap, it would be a majority for this node, while the other
 	 * nodes still need two. So do not start from such a map. If corosync could not read the
 	 * file, the map is unchanged. */
 	if (!running)
-		return c->last.refused;
+		return c->refused;
 	if (!config_follow_corosync(&c->items, &c->now, true, &c->next))
 		return true;
 	log_warning(
@@ -187,34 +197,23 @@ static bool cluster_ignores_map(struct cluster *c, bool running)
 	return true;
 }
 
-/* Read the configuration and state from cmap. returns: RC_OK | RC_AGAIN | RC_GONE. */
-static enum rc cluster_read(struct cluster *c)
-{
-	bool changed = false;
-	uint32_t waits = 0;
-	enum rc rc = confmap_read(&c->items);
-
-	if (rc == RC_OK)
-		rc = confmap_last_reload(&c->last);
-	if (rc == RC_OK)
-		rc = confmap_wait_for_all(&waits);
-	/* A whole reload may have happened between two of these requests. */
-	if (rc == RC_OK)
-		rc = confmap_dispatch(&changed);
-	if (rc != RC_OK || changed)
-		return rc != RC_OK ? rc : RC_AGAIN;
-	atomic_store(&c->m->wait_for_all, waits);
-	return RC_OK;
-}
-
 static void cluster_take_config(struct cluster *c)
 {
-	enum rc rc = cluster_read(c);
+	bool changed = false;
 	bool running = LATEST_GET(&c->m->config, &c->now) != 0;
+	const char *waits;
+	enum rc rc;
 
-	c->read_ms = rc == RC_OK ? 0 : clock_now_ms() + CLUSTER_QUIET_MS;
-	if (rc != RC_OK)
+	/* A whole reload may have happened between two of the requests. */
+	if (confmap_read(&c->items) != RC_OK || confmap_dispatch(&changed) != RC_OK || changed) {
+		c->read_ms = clock_now_ms() + CLUSTER_QUIET_MS;
 		return;
+	}
+	c->read_ms = 0;
+	waits = config_find(&c->items, CONFMAP_WAIT_FOR_ALL);
+	atomic_store(&c->m->wait_for_all, waits == NULL		    ? IPC_WFA_OFF
+					  : strcmp(waits, "0") == 0 ? IPC_WFA_ON
+								    : IPC_WFA_WAITING);
 	if (cluster_ignores_map(c, running)) {
 		atomic_store(&c->m->config_refused, running);
 		return;

@@ -14,8 +14,9 @@
 
 static const char *const confmap_prefixes[] = { "quorum.", "nodelist.", "runtime.config.totem." };
 static const char *const confmap_keys[] = {
-	"totem.cluster_name", "totem.token",	 "totem.token_coefficient",
-	"totem.consensus",    "totem.transport", "runtime.votequorum.this_node_id",
+	"totem.cluster_name",  "totem.token",	  "totem.token_coefficient",
+	"totem.consensus",     "totem.transport", "runtime.votequorum.this_node_id",
+	CONFMAP_RELOAD_STATUS, CONFMAP_READING,	  CONFMAP_WAIT_FOR_ALL,
 };
 
 static cmap_handle_t confmap_handle;
@@ -52,9 +53,9 @@ enum rc confmap_connect(void)
 		"quorum.wait_for_all",
 		"nodelist.",
 		"runtime.config.totem.",
-		"runtime.votequorum.wait_for_all_status",
+		CONFMAP_WAIT_FOR_ALL,
 		"config.reload_in_progress",
-		"config.totemconfig_reload_in_progress",
+		CONFMAP_READING,
 	};
 	unsigned int error;
 	enum rc rc = cmap_connect(&confmap_handle, &error);
@@ -205,41 +206,6 @@ enum rc confmap_read(struct config_items *items)
 	for (size_t i = 0; rc == RC_OK && i < ARRAY_SIZE(confmap_keys); i++)
 		rc = confmap_add(items, confmap_keys[i]);
 	return rc == RC_OK ? confmap_no_reload() : rc;
-}
-
-/* corosync sets totemconfig_reload_in_progress before it reads the file, and reload_in_progress
- * afterwards. It clears both at the end. If the file cannot be read, the first flag stays set. */
-enum rc confmap_last_reload(struct confmap_reload *last)
-{
-	int32_t status = CS_OK;
-	size_t size = sizeof(status);
-	cmap_value_types_t type;
-	uint8_t reading = 0;
-	enum rc rc = confmap_no_reload();
-
-	if (rc == RC_OK)
-		rc = confmap_get_result(
-			cmap_get(confmap_handle, "config.reload_status", &status, &size, &type));
-	if (rc == RC_OK)
-		rc = confmap_get_result(cmap_get_uint8(
-			confmap_handle, "config.totemconfig_reload_in_progress", &reading));
-	if (rc == RC_OK)
-		*last = (struct confmap_reload){ .refused = status != CS_OK,
-						 .unread = reading != 0 };
-	return rc;
-}
-
-enum rc confmap_wait_for_all(uint32_t *waits)
-{
-	uint8_t status = 0;
-	cs_error_t e = cmap_get_uint8(confmap_handle, "runtime.votequorum.wait_for_all_status",
-				      &status);
-
-	if (e == CS_OK)
-		*waits = status != 0 ? 2 : 1;
-	else if (e == CS_ERR_NOT_EXIST)
-		*waits = 0;
-	return confmap_get_result(e);
 }
 
 /* Does corosync hold back requests? It does so during a synchronisation. A request that waits then

@@ -21,6 +21,11 @@ RC_MUST_CHECK enum rc cluster_start(struct shm *m);
 /* confmap.c: reads the configuration of the running corosync from cmap, over one connection. The
  * calls may block, so only the thread of cluster.c uses them. */
 
+/* Keys of corosync's state that are read with the configuration. */
+#define CONFMAP_RELOAD_STATUS "config.reload_status" /* a cs_error_t */
+#define CONFMAP_READING "config.totemconfig_reload_in_progress"
+#define CONFMAP_WAIT_FOR_ALL "runtime.votequorum.wait_for_all_status"
+
 RC_MUST_CHECK enum rc confmap_connect(void);
 void confmap_close(void);
 int confmap_fd(void);
@@ -32,24 +37,6 @@ RC_MUST_CHECK enum rc confmap_dispatch(bool *changed);
  * returns: RC_OK | RC_AGAIN: a reload is in progress, or corosync is busy | RC_GONE: a value could
  * not be read. Unless RC_OK, the items are incomplete. */
 RC_MUST_CHECK enum rc confmap_read(struct config_items *items);
-
-/* The result of corosync's last reload of corosync.conf. */
-struct confmap_reload {
-	/* corosync refused the new file and keeps its old values. But it has already deleted the
-	 * keys that are missing from the new file, so cmap no longer shows the values in use. */
-	bool refused;
-	/* corosync could not read the file. The map is unchanged. But until a later reload succeeds
-	 * in reading the file, votequorum ignores every change of the map. */
-	bool unread;
-};
-
-/* out: last, unchanged unless RC_OK.  returns: RC_OK | RC_AGAIN: a reload is under way | RC_GONE.
- */
-RC_MUST_CHECK enum rc confmap_last_reload(struct confmap_reload *last);
-/* Does votequorum wait for all nodes?
- * out: waits, 0: wait_for_all is off | 1: the wait is over | 2: it waits; unchanged unless RC_OK.
- * returns: RC_OK | RC_AGAIN | RC_GONE. */
-RC_MUST_CHECK enum rc confmap_wait_for_all(uint32_t *waits);
 /* The first call opens two more connections.  returns: false also during a synchronisation. */
 bool confmap_gather_counts(struct gather_counts *counts);
 /* End totem's wait for consensus. If totem does not wait, this breaks up the ring for a moment. */

@@ -29,7 +29,9 @@ static struct {
 	const char *const *arbiters; /* ended by NULL */
 	const char *hook;	     /* NULL: none */
 	const char *hook_meanwhile;  /* not NULL: a reload takes this one during the next read */
-	struct confmap_reload last;
+	bool refused;
+	bool unread;
+	const char *waits; /* NULL: wait_for_all is off */
 	bool end_consensus;
 	bool sbd; /* runs without a disk */
 	_Atomic uint32_t looks;
@@ -46,8 +48,6 @@ enum rc __wrap_confmap_connect(void);
 int __wrap_confmap_fd(void);
 enum rc __wrap_confmap_dispatch(bool *changed);
 enum rc __wrap_confmap_read(struct config_items *items);
-enum rc __wrap_confmap_last_reload(struct confmap_reload *last);
-enum rc __wrap_confmap_wait_for_all(uint32_t *waits);
 bool __wrap_confmap_gather_counts(struct gather_counts *counts);
 bool __wrap_confmap_force_gather(void);
 bool __wrap_sbdfile_allows(const char *path, const struct policy *y, struct config_problems *p);
@@ -93,6 +93,10 @@ enum rc __wrap_confmap_read(struct config_items *items)
 	config_add(items, "quorum.device.timeout", "1000");
 	config_add(items, "quorum.device.sync_timeout", "2000");
 	config_add(items, "quorum.device.qarb.end_consensus", map.end_consensus ? "on" : "off");
+	config_add(items, CONFMAP_RELOAD_STATUS, map.refused ? "7" : "1");
+	config_add(items, CONFMAP_READING, map.unread ? "1" : "0");
+	if (map.waits != NULL)
+		config_add(items, CONFMAP_WAIT_FOR_ALL, map.waits);
 	if (map.hook != NULL)
 		config_add(items, "quorum.device.qarb.on_arbiter", map.hook);
 	for (const char *const *name = map.arbiters; *name != NULL; name++) {
@@ -106,19 +110,7 @@ enum rc __wrap_confmap_read(struct config_items *items)
 		map.hook_meanwhile = NULL;
 		assert_int_equal(write(map.fd, &one, sizeof(one)), sizeof(one));
 	}
-	return RC_OK;
-}
-
-enum rc __wrap_confmap_last_reload(struct confmap_reload *last)
-{
-	*last = map.last;
 	atomic_fetch_add(&map.reads, 1);
-	return RC_OK;
-}
-
-enum rc __wrap_confmap_wait_for_all(uint32_t *waits)
-{
-	*waits = 0;
 	return RC_OK;
 }
 
@@ -205,7 +197,7 @@ static void reload(const char *const *arbiters, bool refused)
 
 	log_text[0] = 0;
 	map.arbiters = arbiters;
-	map.last.refused = refused;
+	map.refused = refused;
 	assert_int_equal(write(map.fd, &one, sizeof(one)), sizeof(one));
 	wait_for_reads(before + 1);
 }
@@ -233,7 +225,7 @@ static void a_daemon_is_not_started_with_what_a_refused_reload_left(void **state
 	assert_true(map.fd >= 0);
 	log_init(m, PROC_SERVICE);
 	map.arbiters = left;
-	map.last.refused = true;
+	map.refused = true;
 	assert_int_equal(cluster_start(m), RC_OK);
 	wait_for_reads(1);
 	assert_int_equal(arbiters_in_force(), 0);
@@ -258,6 +250,28 @@ static void one_that_runs_keeps_its_arbiters_when_a_reload_is_refused(void **sta
 	reload(left, true);
 	assert_int_equal(arbiters_in_force(), 3);
 	assert_true(logged("the old one stays in force"));
+}
+
+static void a_file_that_corosync_could_not_read_changes_nothing(void **state)
+{
+	(void)state;
+	map.unread = true;
+	reload(left, false);
+	assert_int_equal(arbiters_in_force(), 3);
+	assert_true(logged("corosync could not read corosync.conf"));
+	map.unread = false;
+}
+
+static void the_state_of_wait_for_all_is_published(void **state)
+{
+	static const char *const waits[] = { [IPC_WFA_ON] = "0", [IPC_WFA_WAITING] = "1" };
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(waits); i++) {
+		map.waits = waits[i];
+		reload(all, false);
+		assert_int_equal(atomic_load(&m->wait_for_all), i);
+	}
 }
 
 /* The program for lost arbiters does not affect any decision. */
@@ -364,6 +378,8 @@ int main(void)
 		cmocka_unit_test(a_daemon_is_not_started_with_what_a_refused_reload_left),
 		cmocka_unit_test(a_reload_that_is_taken_starts_it),
 		cmocka_unit_test(one_that_runs_keeps_its_arbiters_when_a_reload_is_refused),
+		cmocka_unit_test(a_file_that_corosync_could_not_read_changes_nothing),
+		cmocka_unit_test(the_state_of_wait_for_all_is_published),
 		cmocka_unit_test(a_reload_takes_another_program_for_lost_arbiters),
 		cmocka_unit_test(what_was_read_during_a_reload_is_read_again),
 		cmocka_unit_test(a_mark_is_for_one_cluster),

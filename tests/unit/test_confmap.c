@@ -99,11 +99,17 @@ cs_error_t __wrap_cmap_get(cmap_handle_t handle, const char *key, void *value, s
 		assert_true(*size >= sizeof(reload_status));
 		memcpy(value, &reload_status, sizeof(reload_status));
 		*type = CMAP_VALUETYPE_INT32;
+		*size = sizeof(reload_status);
 		return CS_OK;
 	}
 	if (i == MAP_COUNT)
 		return CS_ERR_NOT_EXIST;
-	assert_non_null(map[i].text);
+	if (map[i].text == NULL) {
+		*(uint8_t *)value = strcmp(key, CONFMAP_READING) == 0 ? reading : flag;
+		*type = CMAP_VALUETYPE_UINT8;
+		*size = 1;
+		return CS_OK;
+	}
 	assert_true(strlen(map[i].text) < *size);
 	(void)snprintf(value, *size, "%s", map[i].text);
 	*type = CMAP_VALUETYPE_STRING;
@@ -117,7 +123,7 @@ cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t 
 		return error;
 	if (find(key) == MAP_COUNT)
 		return CS_ERR_NOT_EXIST;
-	*value = strcmp(key, "config.totemconfig_reload_in_progress") == 0 ? reading : flag;
+	*value = flag;
 	return CS_OK;
 }
 
@@ -175,7 +181,7 @@ static void all_keys_are_read_and_those_not_set_left_out(void **state)
 {
 	(void)state;
 	assert_int_equal(confmap_read(&items), RC_OK);
-	assert_int_equal(items.count, 4);
+	assert_int_equal(items.count, 6);
 	assert_string_equal(config_find(&items, "totem.cluster_name"), "lab");
 	assert_string_equal(config_find(&items, "nodelist.node.0.nodeid"), "1");
 	assert_null(config_find(&items, "totem.consensus"));
@@ -183,7 +189,7 @@ static void all_keys_are_read_and_those_not_set_left_out(void **state)
 	failing = "quorum.device.model";
 	error = CS_ERR_NOT_EXIST;
 	assert_int_equal(confmap_read(&items), RC_OK);
-	assert_int_equal(items.count, 3);
+	assert_int_equal(items.count, 5);
 }
 
 static void a_reload_under_way_is_waited_for(void **state)
@@ -201,7 +207,9 @@ static void a_value_that_cannot_be_had_is_not_one_that_is_not_set(void **state)
 {
 	static const char *const keys[] = { "quorum.device.model", "nodelist.node.0.nodeid",
 					    "totem.cluster_name",  "totem.token",
-					    "totem.consensus",	   "config.reload_in_progress" };
+					    "totem.consensus",	   "config.reload_in_progress",
+					    CONFMAP_RELOAD_STATUS, CONFMAP_READING,
+					    CONFMAP_WAIT_FOR_ALL };
 	static const cs_error_t errors[] = { CS_ERR_LIBRARY, CS_ERR_TRY_AGAIN, CS_ERR_BAD_HANDLE,
 					     CS_ERR_NO_MEMORY };
 
@@ -235,56 +243,21 @@ static void a_value_that_is_too_long_is_named_and_refused(void **state)
 	assert_int_equal(items.too_long[0], 0);
 }
 
-static void expect_reload(enum rc rc, bool refused, bool unread)
-{
-	struct confmap_reload last = { .refused = !refused, .unread = !unread };
-
-	assert_int_equal(confmap_last_reload(&last), rc);
-	assert_true(last.refused == (rc == RC_OK ? refused : !refused));
-	assert_true(last.unread == (rc == RC_OK ? unread : !unread));
-}
-
-/* corosync has deleted keys by the time it refuses a reload, and none where it cannot read the
- * file. */
-static void what_became_of_the_last_reload_is_known(void **state)
+static void the_state_of_corosync_is_read_as_text(void **state)
 {
 	(void)state;
-	expect_reload(RC_OK, false, false);
+	assert_int_equal(confmap_read(&items), RC_OK);
+	assert_null(config_find(&items, CONFMAP_RELOAD_STATUS));
+	assert_string_equal(config_find(&items, CONFMAP_READING), "0");
+	assert_string_equal(config_find(&items, CONFMAP_WAIT_FOR_ALL), "0");
 	reload_status = CS_OK;
-	expect_reload(RC_OK, false, false);
-	reload_status = CS_ERR_INVALID_PARAM;
-	expect_reload(RC_OK, true, false);
 	reading = 1;
-	expect_reload(RC_OK, true, true);
-	reload_status = CS_OK;
-	expect_reload(RC_OK, false, true);
-	/* Under way it has no outcome yet. */
-	flag = 1;
-	expect_reload(RC_AGAIN, false, false);
-	flag = 0;
-	failing = "config.reload_status";
-	error = CS_ERR_LIBRARY;
-	expect_reload(RC_GONE, false, false);
-}
-
-static void what_votequorum_waits_for_is_not_guessed(void **state)
-{
-	uint32_t waits = 7;
-
-	(void)state;
-	assert_int_equal(confmap_wait_for_all(&waits), RC_OK);
-	assert_int_equal(waits, 1);
-	flag = 1;
-	assert_int_equal(confmap_wait_for_all(&waits), RC_OK);
-	assert_int_equal(waits, 2);
-	failing = "runtime.votequorum.wait_for_all_status";
-	error = CS_ERR_NOT_EXIST;
-	assert_int_equal(confmap_wait_for_all(&waits), RC_OK);
-	assert_int_equal(waits, 0);
-	waits = 7;
-	error = CS_ERR_LIBRARY;
-	assert_int_equal(confmap_wait_for_all(&waits), RC_GONE);
-	assert_int_equal(waits, 7);
+	assert_int_equal(confmap_read(&items), RC_OK);
+	assert_string_equal(config_find(&items, CONFMAP_RELOAD_STATUS), "1");
+	assert_string_equal(config_find(&items, CONFMAP_READING), "1");
+	reload_status = -5;
+	assert_int_equal(confmap_read(&items), RC_OK);
+	assert_string_equal(config_find(&items, CONFMAP_RELOAD_STATUS), "-5");
 }
 
 int main(void)
@@ -299,9 +272,7 @@ int main(void)
 			leave_map),
 		cmocka_unit_test_setup_teardown(a_value_that_is_too_long_is_named_and_refused,
 						connect_to_map, leave_map),
-		cmocka_unit_test_setup_teardown(what_became_of_the_last_reload_is_known,
-						connect_to_map, leave_map),
-		cmocka_unit_test_setup_teardown(what_votequorum_waits_for_is_not_guessed,
+		cmocka_unit_test_setup_teardown(the_state_of_corosync_is_read_as_text,
 						connect_to_map, leave_map),
 	};
 
