@@ -17,7 +17,9 @@ export LAB_BUILD=$bench_build
 
 declare -A bench_settings=()
 bench_order=() bench_columns=() bench_name='' bench_text='' bench_header='' bench_child='' bench_tmp=''
-bench_at_once=1
+bench_at_once=1 bench_rounds_given=''
+# Not empty: clusters that run side by side begin and end together, and get LAB_GATE and LAB_TURN (failover-round.sh).
+bench_in_step='' bench_gate='' bench_turn=''
 
 bench_die()
 {
@@ -29,8 +31,8 @@ bench_usage()
 {
 	cat <<-END
 		usage: tests/cts/$bench_name [--rounds N] [--columns A,B] [--at-once N] [--csv FILE] [--report]
-		  --rounds N      rounds a column (default $bench_rounds); $bench_text
-		  --at-once N     columns whose clusters run side by side (default 1)
+		  --rounds N      rounds a column (default $bench_rounds, or its @rounds); $bench_text
+		  --at-once N     clusters that run side by side (default $bench_at_once)
 		  --columns A,B   of: ${bench_order[*]}
 		                  (default ${bench_columns[*]})
 		  --csv FILE      default \$BUILD/$bench_name.csv; rounds found there are not repeated
@@ -46,7 +48,7 @@ bench_options()
 		--rounds | --columns | --at-once | --csv)
 			(($# > 1)) || bench_die "$1 needs a value"
 			case $1 in
-			--rounds) bench_rounds=$2 ;;
+			--rounds) bench_rounds=$2 bench_rounds_given=1 ;;
 			--at-once) bench_at_once=$2 ;;
 			--columns) IFS=, read -r -a bench_columns <<<"$2" ;;
 			--csv) bench_csv=$2 ;;
@@ -75,10 +77,14 @@ bench_options()
 #	@stock    corosync-qdevice as it comes: a timeout of 10 s, a sync_timeout of 30 s
 #	@tuned    corosync-qdevice made as fast as it goes
 #	@ping     the time for the links that qarb.conf(5) recommends for a small token
+#	@patient  the profile fast-patient of qarbctl timing
+#	@rounds=N fewer rounds than the other columns, unless --rounds is given
+# All clusters have the transition-delay that qarb-crm advises, because it helps all of them.
 bench_words()
 {
 	local word ms
-	for word in ${bench_settings[$1]}; do
+	echo LAB_TRANSITION_DELAY=100ms
+	for word in ${bench_settings[$1]/@patient/@patient @dead=1500}; do
 		case $word in
 		@dead=*)
 			ms=${word#*=}
@@ -89,6 +95,8 @@ bench_words()
 			printf '%s\n' "LAB_DEVICE=net" "LAB_TIMEOUT=500" "LAB_SYNC_TIMEOUT=3000" \
 				"LAB_QNETD_OPTIONS=-S heartbeat_interval_min=200"
 			;;
+		@patient) printf '%s\n' "LAB_TOTEM=    consensus: 20000" "LAB_QARB=end_consensus: on" ;;
+		@rounds=*) ;;
 		@ping) echo "LAB_KNET_PING_MS=1000" ;;
 		@hb3) echo "LAB_TOTEM=    heartbeat_failures_allowed: 3" ;;
 		*) echo "$word" ;;
@@ -134,19 +142,65 @@ bench_forget()
 	fi
 }
 
-# Run one round in a process of its own.
+# Run one round in a process of its own: bench_start COLUMN ROUND TURN
 bench_start()
 {
 	trap '[[ -z $bench_child ]] || kill -TERM "$bench_child"; wait; exit 130' INT TERM HUP
 	trap - EXIT
-	bench_tmp=$bench_tmp/$1
+	bench_gate=$bench_tmp/gate/$3 bench_turn=$3
+	bench_tmp=$bench_tmp/$1.$2
 	mkdir -p "$bench_tmp"
 	bench_round "$1" "$2"
+	# A cluster that has failed must not hold up the others.
+	rm -f "$bench_gate".*
+}
+
+# The rounds that the CSV file lacks, as lines "COLUMN ROUND". Each round begins with another column, so that the
+# neighbours and the turn of a column vary. A column with fewer rounds has them spread over the whole run.
+bench_plan()
+{
+	local c r i own rounds count=${#bench_columns[@]}
+	for ((r = 1; r <= bench_rounds; r++)); do
+		for ((i = 0; i < count; i++)); do
+			c=${bench_columns[(i + r - 1) % count]} rounds=$bench_rounds
+			if [[ -z $bench_rounds_given && ${bench_settings[$c]} =~ @rounds=([0-9]+) ]]; then
+				rounds=${BASH_REMATCH[1]}
+			fi
+			own=$((r * rounds / bench_rounds))
+			((own == (r - 1) * rounds / bench_rounds)) || grep -q "^$c,$own," "$bench_csv" || echo "$c $own"
+		done
+	done
+}
+
+# shellcheck disable=SC2086 # a line of the plan is two arguments
+bench_run()
+{
+	local plan batch i k
+	mapfile -t plan < <(bench_plan)
+	mkdir "$bench_tmp/gate"
+	if [[ -z $bench_in_step ]]; then
+		for i in "${!plan[@]}"; do
+			(($(jobs -pr | wc -l) < bench_at_once)) || wait -n
+			bench_start ${plan[i]} 0 &
+		done
+	else
+		for ((i = 0; i < ${#plan[@]}; i += bench_at_once)); do
+			batch=("${plan[@]:i:bench_at_once}")
+			for k in "${!batch[@]}"; do
+				touch "$bench_tmp/gate/$k".{starting,measuring}
+			done
+			for k in "${!batch[@]}"; do
+				bench_start ${batch[k]} "$k" &
+			done
+			wait
+		done
+	fi
+	wait
 }
 
 bench_main()
 {
-	local c r n
+	local c
 	bench_options "$@"
 	if [[ -n $bench_only_report ]]; then
 		[[ -s $bench_csv ]] || bench_die "$bench_csv holds no rounds"
@@ -162,15 +216,7 @@ bench_main()
 	for c in "${bench_columns[@]}"; do
 		echo "$c: ${bench_settings[$c]}"
 	done
-	for ((r = 1; r <= bench_rounds; r++)); do
-		n=0
-		for c in "${bench_columns[@]}"; do
-			grep -q "^$c,$r," "$bench_csv" && continue
-			bench_start "$c" "$r" &
-			((++n % bench_at_once)) || wait
-		done
-		wait
-	done
+	bench_run
 	bench_report
 }
 

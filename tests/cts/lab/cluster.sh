@@ -114,6 +114,7 @@ lab_cib()
 		    <nvpair id="lab-startup" name="startup-fencing" value="$([[ -z $LAB_DC ]] && echo true || echo false)"/>
 		    <nvpair id="lab-dc-deadtime" name="dc-deadtime" value="2s"/>
 		    <nvpair id="lab-watchdog" name="have-watchdog" value="false"/>
+		$([[ -z $LAB_TRANSITION_DELAY ]] || echo "    <nvpair id=\"lab-delay\" name=\"transition-delay\" value=\"$LAB_TRANSITION_DELAY\"/>")
 		   </cluster_property_set>
 		  </crm_config>
 		  <nodes>

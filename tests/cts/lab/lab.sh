@@ -100,6 +100,7 @@ lab_defaults()
 	LAB_PACEMAKER=yes
 	LAB_FENCING=yes
 	LAB_STONITH_ACTION=reboot
+	LAB_TRANSITION_DELAY=   # transition-delay; empty: left out
 	LAB_SERVICE_NODE=node1  # where the service prefers to start
 	LAB_SERVICE_NEXT=       # and where if that node is gone
 	LAB_AUTOSTART=no        # a node that its BMC powers on starts the cluster

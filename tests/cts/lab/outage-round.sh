@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 #
-# One round of bench-outage, run as a scenario: node1 serves, node2 loses power and does not come back,
+# One round of bench-outage, run as a scenario: node1 serves, the nodes of LAB_OFF lose power for good,
 # and then the arbiter pauses, each time for longer. What happens is recorded, not judged.
 SCENARIO_TEXT="one round of the outage benchmark"
 OUTAGE_PAUSES="0.6 1.5 5 12 25"
 OUTAGE_CUTS="0.2 1 5 15"
 LAB_OUTAGE=pause # link: that of the third machine is cut
+LAB_OFF=2        # node ids, with commas
 
 scenario_audit() { :; }
 
@@ -22,7 +23,7 @@ outage_begin()
 		return
 	fi
 	for n in $(lab_node_names); do
-		[[ $n == node2 ]] || lab_disk_stall "$n"
+		[[ ,$LAB_OFF, == *,${n#node},* ]] || lab_disk_stall "$n"
 	done
 }
 
@@ -38,7 +39,7 @@ outage_end()
 		return
 	fi
 	for n in $(lab_node_names); do
-		[[ $n == node2 ]] || lab_disk_repair "$n"
+		[[ ,$LAB_OFF, == *,${n#node},* ]] || lab_disk_repair "$n"
 	done
 }
 
@@ -70,9 +71,10 @@ scenario()
 {
 	local pause
 	lab_require 30 "node1 has the vote" lab_votes node1
-	lab_power_off node2
-	lab_require 40 "node2 is fenced" lab_was_fenced node2
-	lab_require 40 "node1 serves without node2" outage_is_over
+	# shellcheck disable=SC2046
+	lab_power_off_all $(scene_names "$LAB_OFF")
+	scene_all_fenced "$LAB_OFF"
+	lab_require 40 "node1 serves without nodes $LAB_OFF" outage_is_over
 	sleep 8
 	for pause in $([[ $LAB_OUTAGE == link ]] && echo "$OUTAGE_CUTS" || echo "$OUTAGE_PAUSES"); do
 		lab_stamp lab pause begin "$pause"
