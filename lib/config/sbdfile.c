@@ -24,6 +24,7 @@ struct sbdfile {
 	const char *path;
 	char timeout[SBDFILE_LINE_SIZE];
 	char devices[SBDFILE_LINE_SIZE];
+	bool has_lines;
 	bool has_disk;
 };
 
@@ -114,6 +115,7 @@ static enum rc sbdfile_read(const char *path, struct sbdfile *s)
 	if (f == NULL)
 		return RC_NOTFOUND;
 	while (fgets(line, sizeof(line), f) != NULL) {
+		s->has_lines = true;
 		sbdfile_take(line, "SBD_WATCHDOG_TIMEOUT=", s->timeout);
 		sbdfile_take(line, "SBD_DEVICE=", s->devices);
 	}
@@ -146,8 +148,9 @@ bool sbdfile_allows(const char *path, const struct policy *y, struct config_prob
 
 	if (!y->end_consensus || (path == NULL && !sbd_is_enabled()))
 		return true;
-	/* sbdfile_warn() reports a given file that cannot be read. */
-	if ((sbdfile_read(path, &s) != RC_OK && path != NULL) || s.has_disk)
+	/* An empty given file means "no sbd". sbdfile_warn() reports an unreadable one. */
+	(void)sbdfile_read(path, &s);
+	if (s.has_disk || (path != NULL && !s.has_lines))
 		return true;
 	problems->count = 0;
 	config_problem(

@@ -92,11 +92,12 @@ static void end_consensus_is_refused_if_sbd_has_no_disk(void **state)
 		const char *key, *sbd;
 		int status;
 	} table[] = {
-		{ "end_consensus: on", "", 1 },
+		{ "end_consensus: on", "", 0 },
+		{ "end_consensus: on", "SBD_PACEMAKER=yes\n", 1 },
 		{ "end_consensus: on", "#SBD_DEVICE=/dev/x\nSBD_WATCHDOG_TIMEOUT=60\n", 1 },
 		{ "end_consensus: on", "SBD_DEVICE=\"\"\r\n", 1 },
 		{ "end_consensus: on", "SBD_DEVICE=\"" A_FILE "\"\n", 0 },
-		{ "end_consensus: off", "", 0 },
+		{ "end_consensus: off", "SBD_PACEMAKER=yes\n", 0 },
 	};
 
 	(void)state;

@@ -130,7 +130,7 @@ bool __wrap_confmap_force_gather(void)
 bool __wrap_sbdfile_allows(const char *path, const struct policy *y, struct config_problems *p)
 {
 	assert_null(path);
-	return !map.sbd || __real_sbdfile_allows("/dev/null", y, p);
+	return !map.sbd || __real_sbdfile_allows("/proc/version", y, p);
 }
 
 enum rc __wrap_hellocpg_connect(void (*take)(const struct hello_record *r, void *user), void *user)
