@@ -95,6 +95,8 @@ struct blkdev_seen {
 typedef void blkdev_see(void *context, const struct blkdev_seen *d);
 void blkdev_scan(const char *root, const char *only, blkdev_see *see, void *context);
 
+/* Is this a multipath device, or a partition of one?  in: root, as above. */
+bool blkdev_is_multipath(const char *root, uint64_t dev);
 /* Is the device with this number only one path of a multipath device?
  * in: root, as above.  out: path, of the multipath device. */
 bool blkdev_find_multipath(const char *root, uint64_t dev, char path[BLKDEV_PATH_SIZE]);

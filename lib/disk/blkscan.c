@@ -20,6 +20,7 @@
 #include "sys/smallfile.h"
 
 #define SYS_BLOCK "/sys/class/block"
+#define SYS_BY_NUMBER "../../dev/block/%u:%u" /* stands for a name in SYS_BLOCK */
 
 /* Fits the longest WWID that the kernel reports. A longer one is ignored. */
 enum { BLKDEV_WWID_SIZE = 300 };
@@ -94,13 +95,22 @@ static bool sys_held(const char *root, const char *name)
 	return held;
 }
 
+bool blkdev_is_multipath(const char *root, uint64_t dev)
+{
+	char name[NAME_SIZE], uuid[BLKDEV_WWID_SIZE];
+
+	(void)snprintf(name, sizeof(name), SYS_BY_NUMBER, major(dev), minor(dev));
+	sys_line(root, name, "dm/uuid", uuid);
+	return strstr(uuid, "mpath-") != NULL;
+}
+
 bool blkdev_find_multipath(const char *root, uint64_t dev, char path[BLKDEV_PATH_SIZE])
 {
 	char name[NAME_SIZE], number[BLKDEV_WWID_SIZE], uuid[BLKDEV_WWID_SIZE], text[512];
 	glob_t holders = { 0 };
 	bool found = false;
 
-	(void)snprintf(name, sizeof(name), "../../dev/block/%u:%u", major(dev), minor(dev));
+	(void)snprintf(name, sizeof(name), SYS_BY_NUMBER, major(dev), minor(dev));
 	sys_line(root, name, "partition", number);
 	/* A partition of a multipath device is a device of its own, on top of the whole one. */
 	(void)snprintf(text, sizeof(text), "%s" SYS_BLOCK "/%s/%sholders/*", root, name,

@@ -3,14 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include "base/bytes.h"
 #include "config/confile.h"
 #include "qarbctl/disk/disk.h"
 #include "sys/child.h"
-#include "sys/smallfile.h"
 
 enum {
 	CHECK_FAILOVER_MS = 20000,	/* an ordinary path failover */
@@ -70,14 +68,11 @@ static void check_node_ids(const struct config_items *items, const struct config
 
 static bool check_is_multipath(const struct config *c, uint32_t arbiter)
 {
-	char path[BLKDEV_PATH_SIZE], uuid[BLKDEV_PATH_SIZE];
+	char path[BLKDEV_PATH_SIZE];
 	struct stat st;
 
-	if (disk_locate(c, arbiter, path) != RC_OK || stat(path, &st) != 0)
-		return false;
-	(void)snprintf(path, sizeof(path), "/sys/dev/block/%u:%u/dm/uuid", major(st.st_rdev),
-		       minor(st.st_rdev));
-	return smallfile_read_line(path, uuid, sizeof(uuid)) && strstr(uuid, "mpath-") != NULL;
+	return disk_locate(c, arbiter, path) == RC_OK && stat(path, &st) == 0 &&
+	       blkdev_is_multipath("", st.st_rdev);
 }
 
 /* One failing switch stops all multipath devices of all nodes for a while. */

@@ -17,8 +17,9 @@
 #include "qarbd/shared/log.h"
 
 enum {
-	WORKER_RETRY_MS = 1000,	  /* between attempts to open a device that is not there */
-	WORKER_SWITCH_MS = 60000, /* between attempts to switch to a multipath device */
+	WORKER_RETRY_MS = 1000,	     /* between attempts to open a device that is not there */
+	WORKER_MULTIPATH_MS = 10000, /* between looks for a multipath device on top of this one */
+	WORKER_SWITCH_MS = 60000,    /* between attempts to switch to a multipath device */
 	WORKER_WHY_SIZE = 640,
 };
 
@@ -34,6 +35,7 @@ struct worker {
 	int fd;		       /* -1: not open */
 	struct remote *remote; /* NULL unless the arbiter is a witness */
 	uint64_t retry_ms;
+	uint64_t path_dev; /* the open device, if it could be one path of several; otherwise 0 */
 	uint64_t multipath_ms;	      /* when to look for a multipath device again */
 	char why[WORKER_WHY_SIZE];    /* opening failed; empty if rc_text() says it all */
 	char logged[WORKER_WHY_SIZE]; /* the failure that was logged last; empty if all is well */
@@ -263,6 +265,7 @@ static void worker_open(struct worker *w, const char *device)
 {
 	struct disk_header h = { 0 };
 	char path[BLKDEV_PATH_SIZE];
+	struct stat st;
 	enum rc rc;
 	int fd = -1;
 
@@ -293,6 +296,9 @@ static void worker_open(struct worker *w, const char *device)
 	if (w->fd >= 0)
 		(void)close(w->fd);
 	w->fd = fd;
+	w->path_dev = fd >= 0 && fstat(fd, &st) == 0 && !blkdev_is_multipath("", st.st_rdev)
+			      ? st.st_rdev
+			      : 0;
 	if (w->remote != NULL)
 		w->remote->uuid = w->disk.facts.uuid;
 	if (w->logged[0] != 0)
@@ -315,12 +321,11 @@ static void worker_open(struct worker *w, const char *device)
 static void worker_follow_multipath(struct worker *w)
 {
 	char path[BLKDEV_PATH_SIZE];
-	struct stat st;
 
-	if (w->fd < 0 || clock_now_ms() < w->multipath_ms)
+	if (w->path_dev == 0 || clock_now_ms() < w->multipath_ms)
 		return;
-	w->multipath_ms = clock_now_ms() + WORKER_RETRY_MS;
-	if (fstat(w->fd, &st) != 0 || !blkdev_find_multipath("", st.st_rdev, path))
+	w->multipath_ms = clock_now_ms() + WORKER_MULTIPATH_MS;
+	if (!blkdev_find_multipath("", w->path_dev, path))
 		return;
 	w->multipath_ms += WORKER_SWITCH_MS; /* if this fails, do not fill the log */
 	worker_open(w, path);

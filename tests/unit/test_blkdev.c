@@ -526,6 +526,13 @@ static void a_path_leads_to_its_multipath_device(void **state)
 	put_map("dm-4", "part1-mpath-3600\n", "dm-2");
 	assert_true(blkdev_find_multipath(fixture_folder, makedev(8, 1), path));
 	assert_string_equal(strrchr(path, '/'), "/dm-uuid-part1-mpath-3600");
+	link_to("sys/dev/block/253:1", "sys/class/block/dm-1");
+	link_to("sys/dev/block/253:2", "sys/class/block/dm-2");
+	link_to("sys/dev/block/253:4", "sys/class/block/dm-4");
+	assert_false(blkdev_is_multipath(fixture_folder, makedev(8, 0)));
+	assert_false(blkdev_is_multipath(fixture_folder, makedev(253, 1)));
+	assert_true(blkdev_is_multipath(fixture_folder, makedev(253, 2)));
+	assert_true(blkdev_is_multipath(fixture_folder, makedev(253, 4)));
 }
 
 int main(void)
