@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <pthread.h>
@@ -29,6 +30,13 @@ enum {
 	PROC_IOPRIO_WHO = 1,		/* IOPRIO_WHO_PROCESS */
 	PROC_IOPRIO_RT = (1 << 13) | 0, /* class real-time, highest level */
 };
+
+/* The sanitizer's shadow memory spans terabytes, and must not be touched. */
+#ifdef __SANITIZE_ADDRESS__
+#define PROC_MAY_LOCK false
+#else
+#define PROC_MAY_LOCK true
+#endif
 
 static char *proc_argv;
 static size_t proc_argv_size;
@@ -86,7 +94,6 @@ void proc_small_stack(void)
 	(void)setrlimit(RLIMIT_STACK, &l);
 }
 
-#ifndef __SANITIZE_ADDRESS__
 static void proc_touch_stack(void)
 {
 	volatile unsigned char stack[PROC_STACK_TOUCHED];
@@ -94,37 +101,6 @@ static void proc_touch_stack(void)
 	for (size_t i = 0; i < sizeof(stack); i += 1024)
 		stack[i] = 0;
 }
-
-/* Fault in all private mappings: the program, its libraries and their data. Skip shared mappings,
- * such as buffers and corosync's IPC rings, because they would lock megabytes that this process
- * never uses. */
-static void proc_touch_mappings(void)
-{
-	FILE *f = fopen("/proc/self/maps", "re");
-	char line[512];
-
-	while (f != NULL && fgets(line, sizeof(line), f) != NULL) {
-		unsigned long from;
-		unsigned long to;
-		char rights[8];
-		char file[8] = "";
-
-		if (sscanf(line, "%lx-%lx %7s %*s %*s %*s %7s", &from, &to, rights, file) < 3 ||
-		    rights[0] != 'r' || rights[3] != 'p' || strncmp(file, "[v", 2) == 0 ||
-		    strcmp(file, "[stack]") == 0)
-			continue;
-		for (volatile char *at = (volatile char *)from; at < (volatile char *)to;
-		     at += 4096) {
-			char byte = *at;
-
-			if (rights[1] == 'w')
-				*at = byte;
-		}
-	}
-	if (f != NULL)
-		(void)fclose(f);
-}
-#endif
 
 /* A setting that is not permitted fails in every process, but only the first one logs it. */
 static bool proc_first_warning(_Atomic uint32_t *warned, uint32_t bit)
@@ -160,18 +136,57 @@ void proc_schedule(const struct config *c, _Atomic uint32_t *warned)
 			    strerror(errno));
 }
 
+/* Libraries that are not locked. Any other is, so an unknown one cannot make a process wait.
+ * No process with locked memory calls these. They come with libxml2 and libsystemd. */
+#define PROC_UNUSED "icu*|stdc++|m|gcrypt|gpg-error|cap|lz4|lzma|zstd"
+/* Only the worker of a witness calls these, or searches them for a symbol of the loader. */
+#define PROC_WITNESS "xml2|systemd|ffi|idn2|unistring|tasn1|nettle|hogweed|gmp|z"
+/* The same, but the pages that were used to load these stay locked. Those have the hash tables that
+ * are searched before that of the C library, and the handlers that run after a fork. */
+#define PROC_LOADED "nbd|gnutls|p11-kit"
+
+/* in: names, a pattern for the part after "lib". */
+static bool proc_maps_library(const char *line, const char *names)
+{
+	char pattern[128];
+
+	(void)snprintf(pattern, sizeof(pattern), "*/lib@(%s)[.-]*([!/])", names);
+	return fnmatch(pattern, line, FNM_EXTMATCH) == 0;
+}
+
+/* Skip shared mappings, such as buffers and corosync's IPC rings, because they would lock megabytes
+ * that this process never uses. */
+void proc_lock_mappings(bool witness)
+{
+	FILE *f = PROC_MAY_LOCK ? fopen("/proc/self/maps", "re") : NULL;
+	char line[PATH_MAX];
+
+	while (f != NULL && fgets(line, sizeof(line), f) != NULL) {
+		unsigned long from, to;
+		char rights[8];
+
+		if (sscanf(line, "%lx-%lx %7s", &from, &to, rights) != 3 || rights[0] != 'r' ||
+		    rights[3] != 'p')
+			continue;
+		if (proc_maps_library(line, PROC_UNUSED) ||
+		    (!witness && proc_maps_library(line, PROC_WITNESS)))
+			(void)munlock((void *)from, to - from);
+		else if (witness || !proc_maps_library(line, PROC_LOADED))
+			(void)mlock((void *)from, to - from);
+	}
+	if (f != NULL)
+		(void)fclose(f);
+}
+
 void proc_lock_memory(_Atomic uint32_t *warned)
 {
-	/* The sanitizer's shadow memory spans terabytes, and must not be touched. */
-#ifndef __SANITIZE_ADDRESS__
+	if (!PROC_MAY_LOCK)
+		return;
 	if (mlockall(MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT) != 0 && proc_first_warning(warned, 1))
 		log_warning("memory cannot be locked (%s): paging may delay the vote",
 			    strerror(errno));
 	proc_touch_stack();
-	proc_touch_mappings();
-#else
-	(void)warned;
-#endif
+	proc_lock_mappings(false);
 }
 
 void proc_realtime(const struct config *c, _Atomic uint32_t *warned)

@@ -193,7 +193,7 @@ struct shm *shm_create(void);
 /* Unmap the buffers of the arbiters from index `from` on, except that of `keep` (ARBITERS_MAX: keep
  * none), so that this process does not lock memory that it never uses. */
 void shm_keep_buffers(struct shm *m, uint32_t from, uint32_t keep);
-/* Fault in every page that the decider uses, including the buffers of the first `disks`
+/* Lock every page that the decider uses, including the buffers of the first `disks`
  * arbiters. */
 void shm_touch(struct shm *m, uint32_t disks);
 void shm_wake(const struct shm *m, uint32_t source);

@@ -466,6 +466,7 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 	(void)LATEST_GET(&w->diskio->disk, &w->disk);
 	(void)LATEST_GET(&w->diskio->trouble, &w->trouble);
 	if (witnessaddr_is(w->config->device)) {
+		proc_lock_mappings(true);
 		w->remote = &remote;
 		remote = (struct remote){
 			.name = { .node_id = w->latest.own_node_id, .start = m->start },

@@ -1,14 +1,20 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What a process of the daemon sets for itself. */
+#include <errno.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/mman.h>
 
 #include <cmocka.h>
+#include <libnbd.h>
 
 #include "base/util.h"
+#include "fixture_skip.h"
 #include "qarbd/shared/proc.h"
 
 static bool ignored(int number)
@@ -60,10 +66,74 @@ static void a_hangup_that_nohup_has_ignored_stays_so(void **state)
 	assert_false(ignored(SIGHUP));
 }
 
+/* returns: how many mappings of the library are locked as a whole.  out: others, the rest. */
+static unsigned locked(const char *library, unsigned *others)
+{
+	FILE *f = fopen("/proc/self/smaps", "re");
+	unsigned long size = 0, resident = 0;
+	unsigned count = 0;
+	bool wanted = false;
+	char line[512], rights[8];
+
+	assert_non_null(f);
+	*others = 0;
+	while (fgets(line, sizeof(line), f) != NULL) {
+		if (sscanf(line, "%*x-%*x %7s", rights) == 1)
+			wanted = rights[0] == 'r' && strstr(line, library) != NULL;
+		(void)!sscanf(line, "Size: %lu", &size);
+		(void)!sscanf(line, "Rss: %lu", &resident);
+		if (!wanted || strncmp(line, "VmFlags:", 8) != 0)
+			continue;
+		if (strstr(line, " lo") != NULL && resident == size)
+			count++;
+		else
+			++*others;
+	}
+	(void)fclose(f);
+	return count;
+}
+
+static void expect_locked(const char *library, bool all)
+{
+	unsigned others;
+	unsigned count = locked(library, &others);
+
+	if (all ? count == 0 || others != 0 : count != 0 || others == 0)
+		fail_msg("%s: %u mappings are locked, and %u are not", library, count, others);
+}
+
+static void only_the_libraries_that_are_called_are_locked(void **state)
+{
+	unsigned others;
+
+	(void)state;
+#ifdef __SANITIZE_ADDRESS__
+	skip_because("nothing is locked under the sanitizer");
+#endif
+	/* This also makes the test depend on libnbd and its libraries. */
+	nbd_close(nbd_create());
+	if (mlockall(MCL_CURRENT | MCL_ONFAULT) != 0)
+		skip_without("the right to lock memory", errno);
+	proc_lock_mappings(false);
+	assert_int_equal(locked("/libxml2.", &others), 0);
+	assert_int_equal(munlockall(), 0);
+	proc_lock_mappings(false);
+	expect_locked("/test_proc", true);
+	expect_locked("/libcmocka.", true);
+	expect_locked("/libnbd.", false);
+	expect_locked("/libgnutls.", false);
+	proc_lock_mappings(true);
+	expect_locked("/libnbd.", true);
+	expect_locked("/libgnutls.", true);
+	assert_int_equal(locked("/libicudata.", &others), 0);
+	assert_int_equal(munlockall(), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_the_starting_program_ignored_or_blocked_is_undone),
+		cmocka_unit_test(only_the_libraries_that_are_called_are_locked),
 		cmocka_unit_test(a_hangup_that_nohup_has_ignored_stays_so),
 	};
 
