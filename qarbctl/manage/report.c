@@ -16,6 +16,7 @@
 #include "qarbctl/shared/ctl.h"
 #include "sys/child.h"
 #include "sys/smallfile.h"
+#include "sys/tracefile.h"
 
 static const char report_help[] =
 	"Usage: qarbctl report [--config=FILE] [ARCHIVE]\n"
@@ -28,7 +29,7 @@ static const char report_help[] =
 
 enum {
 	TAR_BLOCK = 512,
-	/* A file of the flight recorder has 4 MiB. */
+	/* A file of the flight recorder has a little more than 4 MiB at most. */
 	MEMBER_SIZE = 8 << 20,
 	/* A shorter secret could match part of an ordinary word. */
 	SECRET_SHORTEST = 5,
@@ -93,13 +94,14 @@ static void report_add(struct report *r, const char *name, const char *text, siz
 }
 
 /* Add a file. If it cannot be read, add the reason. */
-static void report_file(struct report *r, const char *path, const char *name)
+static void report_file(void *report, const char *path)
 {
+	struct report *r = report;
 	ssize_t n = smallfile_read(AT_FDCWD, path, 0, r->input, sizeof(r->input));
 
 	if (n < 0)
 		n = snprintf(r->input, sizeof(r->input), "%s: %s\n", path, strerror(errno));
-	report_add(r, name, r->input, (size_t)n);
+	report_add(r, basename(path), r->input, (size_t)n);
 }
 
 /* Add the output and errors of a command. The command runs in a child process, so that its exit or
@@ -272,9 +274,8 @@ static void report_collect(struct report *r, bool given)
 	report_config(r);
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++)
 		report_run(r, table[i].name, table[i].run, table[i].words);
-	report_file(r, "/var/lib/qarb/trace-0.txt", "trace-0.txt");
-	report_file(r, "/var/lib/qarb/trace-1.txt", "trace-1.txt");
-	report_file(r, "/etc/os-release", "os-release");
+	tracefile_visit(report_file, r);
+	report_file(r, "/etc/os-release");
 	(void)uname(&u);
 	version = status_text("qarbctl %s\n%s %s %s %s\n", QARB_VERSION, u.sysname, u.release,
 			      u.version, u.machine);

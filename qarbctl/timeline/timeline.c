@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "config/confile.h"
+#include "sys/tracefile.h"
 
 static const char timeline_help[] =
 	"Usage: qarbctl timeline [--since=TIME] [--config=FILE] [--output-as=text|xml|json]\n"
@@ -62,8 +63,9 @@ static void timeline_read_names(struct timeline *t, const char *path)
 }
 
 /* Read a file, which may be a trace or a log. */
-static void timeline_read(struct timeline *t, const char *path)
+static void timeline_read(void *timeline, const char *path)
 {
+	struct timeline *t = timeline;
 	FILE *f = fopen(path, "re");
 	int first;
 
@@ -80,18 +82,6 @@ static void timeline_read(struct timeline *t, const char *path)
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "%s: line 1: must be output of journalctl -o short-unix", path);
 	(void)fclose(f);
-}
-
-/* in: dir, which contains this node's flight recorder. Its files may not exist yet. */
-static void timeline_read_own(struct timeline *t, const char *dir)
-{
-	for (int i = 0; i < 2; i++) {
-		const char *path = status_text("%s/trace-%d.txt", dir, i);
-
-		if (access(path, F_OK) == 0 || errno != ENOENT)
-			timeline_read(t, path);
-	}
-	t->own_id = t->count != 0 ? t->entry[t->count - 1].node_id : 0;
 }
 
 /* The journal has additional events, and goes back further than the flight recorder. */
@@ -230,7 +220,7 @@ void timeline_emit(const struct timeline *t, const struct timeline_window *w,
 	field_end(&e);
 }
 
-int timeline_run(const char *dir, int argc, char **argv)
+int timeline_main(int argc, char **argv)
 {
 	static const struct ipc_request flush = { .type = IPC_TRACE };
 	static struct ipc_response r;
@@ -260,9 +250,10 @@ int timeline_run(const char *dir, int argc, char **argv)
 	memset(t, 0, sizeof(*t));
 	timeline_read_names(t, config);
 	/* Ask the daemon to flush the flight recorder. It is not an error if it is not running. */
-	if (dir == NULL && ctl_ask_running(&flush, &r) == COMMAND_NOT_PERMITTED)
+	if (ctl_ask_running(&flush, &r) == COMMAND_NOT_PERMITTED)
 		return COMMAND_NOT_PERMITTED;
-	timeline_read_own(t, dir != NULL ? dir : "/var/lib/qarb");
+	tracefile_visit(timeline_read, t);
+	t->own_id = t->count != 0 ? t->entry[t->count - 1].node_id : 0;
 	for (int i = 0; i < argc; i++)
 		timeline_read(t, argv[i]);
 	timeline_settle(t);
@@ -276,9 +267,4 @@ int timeline_run(const char *dir, int argc, char **argv)
 	else
 		timeline_print(t, &w);
 	return COMMAND_DONE;
-}
-
-int timeline_main(int argc, char **argv)
-{
-	return timeline_run(NULL, argc, argv);
 }

@@ -80,8 +80,4 @@ bool timeline_choose(const struct timeline *t, uint64_t since_ms, struct timelin
 void timeline_emit(const struct timeline *t, const struct timeline_window *w,
 		   enum command_form form);
 
-/* in: dir, which contains the flight recorder; NULL: use the daemon's, and have it flushed
- * first. */
-int timeline_run(const char *dir, int argc, char **argv);
-
 #endif

@@ -64,6 +64,18 @@ static void tracer_renew(struct tracer *t, const struct arb *a)
 		shm_wake(t->m, PROC_SERVICE);
 }
 
+/* Is this step worth saving? The lines that a lasting failure repeats are not, because they would
+ * push the beginning of that failure out of the saved files. */
+static bool tracer_is_event(const struct event *e, const struct actions *actions)
+{
+	for (const struct action *a = actions->action; a < actions->action + actions->count; a++)
+		if (a->type == ACTION_LOG &&
+		    (a->u.log.id == LOG_DISK_LOST || a->u.log.id == LOG_DISK_BACK ||
+		     (log_event_types[a->u.log.id].flags & THROTTLED) == 0))
+			return true;
+	return e->type == EVENT_VIEW || e->type == EVENT_QUORATE || e->type == EVENT_FENCED;
+}
+
 void tracer_step(struct tracer *t, const struct arb *a, const struct event *e,
 		 const struct actions *actions)
 {
@@ -77,4 +89,8 @@ void tracer_step(struct tracer *t, const struct arb *a, const struct event *e,
 						     t->line, sizeof(t->line)));
 	}
 	tracer_renew(t, a);
+	if (tracer_is_event(e, actions)) {
+		atomic_store(&t->m->trace_event, true);
+		shm_wake(t->m, PROC_SERVICE);
+	}
 }

@@ -56,13 +56,13 @@ RC_MUST_CHECK enum rc hellocpg_dispatch(void);
  * RC_GONE. */
 RC_MUST_CHECK enum rc hellocpg_send(const struct hello_record *r);
 
-/* recorder.c: the flight recorder writes the decider's trace to two files of limited size in
- * /var/lib/qarb. `qarbctl replay` reads them. */
+/* recorder.c: the flight recorder writes the decider's trace to files in /run/qarb, and saves
+ * them in /var/lib/qarb at each event. `qarbctl replay` reads them. */
 
 void recorder_open(struct shm *m);
 /* Write the queued trace lines to the file. */
 void recorder_take(void);
-/* returns: the time of the next attempt to open the file, or UINT64_MAX if none is pending. */
+/* returns: when to call recorder_take() at the latest, or UINT64_MAX. */
 uint64_t recorder_retry_ms(void);
 /* Write all queued lines.  out: path, the name of the current file, or an error message. */
 enum rc recorder_flush(char *path, size_t size);

@@ -34,6 +34,7 @@ enum proc_id {
 	PROC_COUNT = PROC_DISK0 + ARBITERS_MAX,
 	PROC_SUPERVISOR = PROC_COUNT,
 	PROC_CLUSTER, /* the service's thread for corosync, which has its own log queue */
+	PROC_SAVER,   /* the same for its thread that saves the flight recorder */
 	PROC_SOURCES,
 };
 
@@ -182,6 +183,8 @@ struct shm {
 	_Atomic uint64_t alive_until_ms; /* arb_alive_until_ms(), to the supervisor's watchdog */
 	_Atomic uint32_t self_wanted;	 /* enum self_act, to the supervisor; never reset */
 	LATEST_OF(struct hello_record, hello[ARBITERS_MAX]); /* to the service's cluster thread */
+	_Atomic bool
+		trace_event; /* `trace` has an event that must be saved; the service resets it */
 	QUEUE_OF(SHM_TRACE_SIZE, trace); /* lines for the flight recorder, to the service */
 
 	struct shm_diskio diskio[ARBITERS_MAX];

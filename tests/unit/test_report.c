@@ -2,6 +2,7 @@
 /* `qarbctl report`: what the archive contains, and what it must not contain. */
 
 #include "fixture_tool.h"
+#include "sys/tracefile.h"
 #include "tests/unit/fixture_ipc.h"
 #include "base/util.h"
 #include "qarbctl/shared/ctl.h"
@@ -38,16 +39,21 @@ static void has(const char *phrase)
 
 static void the_archive_has_what_a_bug_report_needs(void **state)
 {
-	static const char *const names[] = {
-		"/corosync.conf\n", "/check.txt\n",   "/status.txt\n",
-		"/status.json\n",   "/why.txt\n",     "/timing.txt\n",
-		"/trace-0.txt\n",   "/trace-1.txt\n", "/version.txt\n"
-	};
+	static const char *const names[] = { "/corosync.conf\n", "/check.txt\n",
+					     "/status.txt\n",	 "/status.json\n",
+					     "/why.txt\n",	 "/timing.txt\n",
+					     "/trace-0.txt\n",	 "/trace-000000007.txt\n",
+					     "/version.txt\n" };
+	char old[BLKDEV_PATH_SIZE], saved[BLKDEV_PATH_SIZE];
 	struct stat st;
 
 	(void)state;
 	fixture_path("disk", archive);
 	write_conf(conf_text);
+	tracefile_saved_dir = fixture_folder;
+	tracefile_live_dir = "/nonexistent";
+	assert_true(fixture_file("trace-0.txt", 0, old) &&
+		    fixture_file("trace-000000007.txt", 0, saved));
 	assert_int_equal(call(report_main, "report", "--config", conf, archive, NULL),
 			 COMMAND_DONE);
 	assert_memory_equal(out, archive, strlen(archive));
@@ -63,6 +69,8 @@ static void the_archive_has_what_a_bug_report_needs(void **state)
 	assert_string_equal(listing, "qarbctl: qarbd is not running on this node\n");
 	tar("-xO --wildcards '*/version.txt'");
 	has("qarbctl " QARB_VERSION "\nLinux ");
+	(void)unlink(old);
+	(void)unlink(saved);
 	(void)unlink(archive);
 }
 

@@ -6,6 +6,7 @@
 #include "fixture_tool.h"
 #include "base/util.h"
 #include "qarbctl/timeline/timeline.h"
+#include "sys/tracefile.h"
 
 #define EVENT(type, now) "event " type " now=" now " entropy=0x1 arbiter=0"
 #define NOTE(id) "action note arbiter=0 token=0 id=" id
@@ -68,10 +69,13 @@ static void put(const char *name, const char *text, char path[BLKDEV_PATH_SIZE])
 	assert_true(fixture_put(path, text, strlen(text), 0));
 }
 
-/* As qarbctl has it, with the recorder and the journal of a test. */
-static int timeline(int argc, char **argv)
+int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r);
+
+int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
 {
-	return timeline_run(dir, argc, argv);
+	(void)r;
+	assert_int_equal(q->type, IPC_TRACE);
+	return COMMAND_NOT_RUNNING;
 }
 
 static int make_node(void **state)
@@ -83,6 +87,8 @@ static int make_node(void **state)
 	(void)setenv("TZ", "UTC", 1);
 	programs = "/nonexistent";
 	fixture_path("", dir);
+	tracefile_saved_dir = dir;
+	tracefile_live_dir = "/nonexistent";
 	put("trace-0.txt", survivor, path);
 	write_conf(
 		"totem {\n cluster_name: demo\n}\nnodelist {\n node {\n  nodeid: 1\n  name: one\n"
@@ -132,7 +138,7 @@ static void expect_not(const char *phrase)
 static void the_last_failover_counts_from_the_last_sign_of_life(void **state)
 {
 	(void)state;
-	assert_int_equal(call(timeline, "timeline", "-c", conf, NULL), COMMAND_DONE);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, NULL), COMMAND_DONE);
 	assert_string_equal(
 		out,
 		"lost: two\n"
@@ -155,7 +161,7 @@ static void another_node_comes_in_by_the_time_of_day(void **state)
 {
 	(void)state;
 	put("other", victim, other);
-	assert_int_equal(call(timeline, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
 	/* The node that voted is the survivor, although the other one lost a node, too, and
 	 * later. */
 	expect("lost: two\n");
@@ -175,9 +181,9 @@ static void a_booting_node_has_lost_no_other_node(void **state)
 
 	(void)state;
 	put("trace-1.txt", booted, path);
-	assert_int_equal(call(timeline, "timeline", "-c", conf, NULL), COMMAND_DONE);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, NULL), COMMAND_DONE);
 	expect("lost: two\n0 ms: 2025-12-17 19:33:40.000, the last sign of life\n");
-	assert_int_equal(call(timeline, "timeline", "-c", conf, "-S", "2025-12-01", NULL),
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "-S", "2025-12-01", NULL),
 			 COMMAND_DONE);
 	expect("ring 1.14: one\n");
 }
@@ -186,7 +192,7 @@ static void the_journal_shows_what_led_to_it(void **state)
 {
 	(void)state;
 	have_journal(journal);
-	assert_int_equal(call(timeline, "timeline", "-c", conf, NULL), COMMAND_DONE);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, NULL), COMMAND_DONE);
 	expect("      750  one           ring     corosync: [TOTEM ] Token has not been received");
 	expect("     2001  one           fencing  pacemaker-fenced: notice: Requesting peer "
 	       "fencing");
@@ -195,7 +201,6 @@ static void the_journal_shows_what_led_to_it(void **state)
 	expect_not("qarbd: granted");
 }
 
-/* The recorder is overwritten within an hour. */
 static void where_no_trace_is_left_a_log_does(void **state)
 {
 	char path[BLKDEV_PATH_SIZE];
@@ -203,10 +208,10 @@ static void where_no_trace_is_left_a_log_does(void **state)
 	(void)state;
 	fixture_path("trace-0.txt", path);
 	assert_int_equal(unlink(path), 0);
-	assert_int_equal(call(timeline, "timeline", "-c", conf, NULL), COMMAND_DONE);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, NULL), COMMAND_DONE);
 	assert_string_equal(out, "no loss of a node is recorded\n");
 	put("other", journal, other);
-	assert_int_equal(call(timeline, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
 	expect("lost: two\n0 ms: 2025-12-17 19:33:40.750\nnew ring: 449 ms\nvote: none recorded\n");
 	expect("      453  one           grant    qarbd: granted arbiter=san ballot=1");
 	expect("      454  one           arbiter  qarbd: san is lost\n");
@@ -228,7 +233,7 @@ static void a_ring_of_a_large_node_id_is_written_as_by_corosync(void **state)
 	    "1766000005.000000 one corosync[77]: A new membership (1a.d) was formed. Members left: "
 	    "2\n",
 	    other);
-	assert_int_equal(call(timeline, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
 	expect("vote: 20 ms\n");
 	expect("ring 1a.d: node 26\n");
 }
@@ -247,7 +252,8 @@ static void the_answer_for_programs_fits_its_schema(void **state)
 			fixture_path("trace-0.txt", file);
 			assert_int_equal(unlink(file), 0);
 		}
-		assert_int_equal(call(timeline, "timeline", "-c", conf, "-o", forms[i % 2], NULL),
+		assert_int_equal(call(timeline_main, "timeline", "-c", conf, "-o", forms[i % 2],
+				      NULL),
 				 COMMAND_DONE);
 		fixture_path("out", file);
 		(void)snprintf(words, sizeof(words), "tests/schema-validate %s timeline %s 2>&1",
@@ -265,21 +271,24 @@ static void everything_since_a_time_can_be_asked_for(void **state)
 	char ago[32];
 
 	(void)state;
-	assert_int_equal(call(timeline, "timeline", "-c", conf, "-S", "2025-12-18", NULL),
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "-S", "2025-12-18", NULL),
 			 COMMAND_DONE);
 	expect("        0  one           arbiter  arbiter 1 is lost: no answer for 451 ms\n");
 	expect_not("ring");
-	assert_int_equal(call(timeline, "timeline", "-S", "2025-12-17 19:34:45", "-c", conf, NULL),
+	assert_int_equal(call(timeline_main, "timeline", "-S", "2025-12-17 19:34:45", "-c", conf,
+			      NULL),
 			 COMMAND_DONE);
 	expect("0 ms: 2025-12-17 19:34:45.000\n");
-	assert_int_equal(call(timeline, "timeline", "--since=-1s", "-c", conf, NULL), COMMAND_DONE);
+	assert_int_equal(call(timeline_main, "timeline", "--since=-1s", "-c", conf, NULL),
+			 COMMAND_DONE);
 	assert_string_equal(out, "nothing is recorded since then\n");
 	(void)snprintf(ago, sizeof(ago), "%lldd", (long long)(time(NULL) - 1766000000) / 86400 + 2);
-	assert_int_equal(call(timeline, "timeline", "-S", ago, "-c", conf, NULL), COMMAND_DONE);
+	assert_int_equal(call(timeline_main, "timeline", "-S", ago, "-c", conf, NULL),
+			 COMMAND_DONE);
 	expect("        0  one           daemon   the decider has started\n");
 	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++)
-		refused(call(timeline, "timeline", "-S", wrong[i], "-c", conf, NULL), COMMAND_USAGE,
-			"must be a past time (\"YYYY-MM-DD HH:MM:SS\"");
+		refused(call(timeline_main, "timeline", "-S", wrong[i], "-c", conf, NULL),
+			COMMAND_USAGE, "must be a past time (\"YYYY-MM-DD HH:MM:SS\"");
 }
 
 /* A node that lost its power may have anything at the end of a file. */
@@ -295,7 +304,7 @@ static void lines_before_and_after_corruption_are_shown(void **state)
 
 	(void)state;
 	put("trace-0.txt", damaged, path);
-	assert_int_equal(call(timeline, "timeline", "-c", conf, "-S", "2025-12-01", NULL),
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "-S", "2025-12-01", NULL),
 			 COMMAND_DONE);
 	expect("        0  one           daemon   the decider has started\n"
 	       "     2000  one           daemon   the decider has started\n");
@@ -319,12 +328,12 @@ static void what_is_no_record_is_refused(void **state)
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(wrong); i++) {
 		put("other", wrong[i].text, other);
-		refused(call(timeline, "timeline", "-c", conf, other, NULL), COMMAND_FAILED,
+		refused(call(timeline_main, "timeline", "-c", conf, other, NULL), COMMAND_FAILED,
 			wrong[i].phrase);
 	}
-	refused(call(timeline, "timeline", "-c", conf, "/nonexistent", NULL), COMMAND_FAILED,
+	refused(call(timeline_main, "timeline", "-c", conf, "/nonexistent", NULL), COMMAND_FAILED,
 		"/nonexistent: No such file");
-	refused(call(timeline, "timeline", "-c", "/nonexistent", NULL), COMMAND_FAILED,
+	refused(call(timeline_main, "timeline", "-c", "/nonexistent", NULL), COMMAND_FAILED,
 		"/nonexistent: No such file");
 }
 

@@ -332,6 +332,29 @@ static void a_line_cut_by_a_crash_ends_the_trace(void **state)
 	assert_int_equal(replay(), COMMAND_DONE);
 }
 
+static void a_lost_arbiter_is_an_event_but_its_repeated_failures_are_not(void **state)
+{
+	static const struct {
+		enum event_type type;
+		enum log_event_id log; /* LOG_EVENT_COUNT: none */
+		bool saved;
+	} table[] = {
+		{ EVENT_TICK, LOG_EVENT_COUNT, false },	 { EVENT_VIEW, LOG_EVENT_COUNT, true },
+		{ EVENT_FENCED, LOG_EVENT_COUNT, true }, { EVENT_TICK, LOG_VOTE_NO, true },
+		{ EVENT_TICK, LOG_DISK_LOST, true },	 { EVENT_TICK, LOG_LEFT, true },
+		{ EVENT_TICK, LOG_READ_FAILED, false },	 { EVENT_TICK, LOG_POLL_LATE, false },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
+		atomic_store(&shm->trace_event, false);
+		actions.count = table[i].log != LOG_EVENT_COUNT;
+		actions.action[0] = (struct action){ .type = ACTION_LOG, .u.log.id = table[i].log };
+		tracer_step(tracer, arb, &(struct event){ .type = table[i].type }, &actions);
+		assert_int_equal(atomic_load(&shm->trace_event), table[i].saved);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -342,6 +365,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(an_event_that_differs_is_found, start, end),
 		cmocka_unit_test_setup_teardown(a_trace_without_a_beginning_is_refused, start, end),
 		cmocka_unit_test_setup_teardown(a_trace_from_a_snapshot_on_replays, start, end),
+		cmocka_unit_test_setup_teardown(
+			a_lost_arbiter_is_an_event_but_its_repeated_failures_are_not, start, end),
 		cmocka_unit_test_setup_teardown(a_damaged_snapshot_is_refused, start, end),
 		cmocka_unit_test_setup_teardown(a_snapshot_without_a_sum_is_refused, start, end),
 		cmocka_unit_test_setup_teardown(a_full_queue_ends_the_trace_until_a_snapshot, start,

@@ -38,7 +38,7 @@ log_start_blocked()
 {
 	# shellcheck disable=SC2016,SC2086
 	lab_bg node1 qarbd.blocked unshare --mount --propagation private sh -c '
-		mount --bind /run/blocked.log /dev/log && mount -t tmpfs -o size=64k qarb /var/lib/qarb || exit 1
+		mount --bind /run/blocked.log /dev/log && mount -t tmpfs -o size=8m qarb /var/lib/qarb || exit 1
 		dd if=/dev/zero of=/var/lib/qarb/fill bs=4k 2>/dev/null
 		exec "$@"' sh env LAB_NODE=node1 "LD_PRELOAD=$LAB_PRELOAD" $LAB_QARBD_ENV \
 		"$LAB_QARBD" -f $LAB_QARBD_OPTIONS
