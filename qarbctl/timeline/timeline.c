@@ -254,6 +254,7 @@ int timeline_main(int argc, char **argv)
 		return COMMAND_NOT_PERMITTED;
 	tracefile_visit(timeline_read, t);
 	t->own_id = t->count != 0 ? t->entry[t->count - 1].node_id : 0;
+	t->reading_given = true;
 	for (int i = 0; i < argc; i++)
 		timeline_read(t, argv[i]);
 	timeline_settle(t);

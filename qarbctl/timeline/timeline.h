@@ -44,7 +44,8 @@ struct timeline {
 	size_t count;
 	uint64_t added; /* never decreases */
 	struct timeline_entry *entry;
-	uint32_t own_id; /* of this node; 0: not known */
+	bool reading_given; /* the files are those of the command line */
+	uint32_t own_id;    /* of this node; 0: not known */
 };
 
 /* The part of the timeline that is shown. Times are in ms since 1970, or 0 if unknown. */
@@ -62,7 +63,7 @@ struct timeline_window {
 /* returns: a new entry for the caller to fill in. */
 struct timeline_entry *timeline_add(struct timeline *t, enum timeline_kind kind, uint64_t at_ms);
 
-/* Read a trace. Corrupt lines are reported, and any other file ends the program. */
+/* Read a trace. Corrupt lines are reported, and any other given file ends the program. */
 void timelinetrace_read(struct timeline *t, FILE *f, const char *path);
 /* Sort the events, drop repetitions, and determine which nodes joined and left. */
 void timeline_settle(struct timeline *t);

@@ -127,11 +127,14 @@ static void trace_event(struct trace_source *s)
 	}
 }
 
-/* A file that has an error before its first event is not a trace. */
+/* A file that has an error before its first event is not a trace. If the user has not named it,
+ * that is only a warning, because a saved file may stay for months. */
 static void trace_report(struct trace_source *s, const char *why)
 {
+	bool refused = s->t->reading_given && s->t->count == s->first;
+
 	if (!s->reported)
-		ctl_require(command_refuse(s->t->count != s->first ? COMMAND_DONE : COMMAND_FAILED,
+		ctl_require(command_refuse(refused ? COMMAND_FAILED : COMMAND_DONE,
 					   "%s: line %" PRIu64 "%s", s->path, s->line_number, why));
 	s->reported = true;
 }

@@ -313,6 +313,17 @@ static void lines_before_and_after_corruption_are_shown(void **state)
 	assert_ptr_equal(strchr(err, '\n'), err + strlen(err) - 1);
 }
 
+static void an_unusable_saved_file_does_not_hide_the_others(void **state)
+{
+	char path[BLKDEV_PATH_SIZE];
+
+	(void)state;
+	put("trace-1.txt", "begin format=1 node=1 incarnation=0x1f start=5\n", path);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, NULL), COMMAND_DONE);
+	expect("lost: two\n");
+	assert_non_null(strstr(err, "trace-1.txt: line 1: the trace has no time of day"));
+}
+
 static void what_is_no_record_is_refused(void **state)
 {
 	static const struct {
@@ -357,6 +368,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(everything_since_a_time_can_be_asked_for, make_node,
 						remove_node),
 		cmocka_unit_test_setup_teardown(lines_before_and_after_corruption_are_shown,
+						make_node, remove_node),
+		cmocka_unit_test_setup_teardown(an_unusable_saved_file_does_not_hide_the_others,
 						make_node, remove_node),
 		cmocka_unit_test_setup_teardown(what_is_no_record_is_refused, make_node,
 						remove_node),
