@@ -98,7 +98,7 @@ void tracer_step(struct tracer *t, const struct arb *a, const struct event *e,
 		 const struct actions *actions);
 
 /* Format the `snapshot` line: the bytes of *a in hexadecimal, with runs of zeros written as `zN.`.
- * returns: its length including the newline, or 0 if it does not fit. */
+ * returns: its length, without a newline, or 0 if it does not fit. */
 size_t tracer_snapshot(const struct arb *a, char *line, size_t size);
 
 #endif

@@ -13,11 +13,7 @@ size_t tracer_snapshot(const struct arb *a, char *line, size_t size)
 		sizeof(*a), crc32c_sum(a, sizeof(*a)));
 	size_t data = at < size ? tracesnap_write(a, sizeof(*a), line + at, size - at) : 0;
 
-	if (data == 0)
-		return 0;
-	at += data;
-	line[at++] = '\n';
-	return at;
+	return data != 0 ? at + data : 0;
 }
 
 static void tracer_put(struct tracer *t, size_t length)
@@ -51,14 +47,12 @@ static void tracer_renew(struct tracer *t, const struct arb *a)
 {
 	uint64_t wanted = atomic_load(&t->m->snapshot_wanted);
 	bool asked = wanted != t->snapshot_done;
-	size_t length;
 
 	if (!asked && !(t->broken && queue_waiting(&t->m->trace.queue) < SHM_TRACE_SIZE / 4))
 		return;
 	t->snapshot_done = wanted;
 	t->broken = false;
-	length = tracer_snapshot(a, t->line, sizeof(t->line));
-	tracer_put(t, length == 0 ? 0 : length - 1);
+	tracer_put(t, tracer_snapshot(a, t->line, sizeof(t->line)));
 	traceline_init(&t->state);
 	if (asked)
 		shm_wake(t->m, PROC_SERVICE);

@@ -258,6 +258,7 @@ static void snapshot_and_tick(bool sum)
 
 	assert_int_not_equal(length, 0);
 	assert_non_null(crc);
+	text[length++] = '\n';
 	if (!sum) {
 		memmove(crc, crc + 13, length - (size_t)(crc + 13 - text));
 		length -= 13;
