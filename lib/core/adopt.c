@@ -54,7 +54,7 @@ static void adopt_block(struct step *st, const struct arbiter *s, const struct s
 		own->cast = CAST_NONE;
 	times_adopt(a);
 	(void)node_update_block(a);
-	own->reads = READS_AHEAD | READS_CUT_OFF;
+	own->reads = READS_AHEAD | READS_CUT_OFF | READS_SHARED;
 	if (several_arbiters(a))
 		own->order.claim = a->round.claim_seen + 1;
 	/* A poison order stays until its target has a new incarnation, even if its author
@@ -117,7 +117,7 @@ static bool watch_own_slot(struct step *st, struct arbiter *s, const struct even
 	    (newest->state == SLOT_LEAVING && newest->cast == CAST_NONE))
 		return false;
 	return round_read_date_ms(a, io->start_ms) <
-	       s->watched_since_ms + timing_takeover_ms(&newest->timings);
+	       s->watched_since_ms + timing_normal_takeover_ms(&newest->timings);
 }
 
 /* Was this node's slot assigned to another node after block `own` was written? The answer comes

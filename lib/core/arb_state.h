@@ -256,6 +256,7 @@ struct times {
 /* A longer lease, which a node uses while no other node could have the vote. */
 struct extended_lease {
 	bool on;
+	bool shared;  /* on, and other nodes of the ring hold the vote too */
 	bool shorten; /* the lease is normal again, but the slot still publishes the extended one */
 	bool carried; /* the previous daemon published the extended lease */
 	struct recall recall; /* open until the voter has polled with the normal lease */

@@ -32,7 +32,15 @@ struct timings {
 	uint32_t poll_ms;
 	uint32_t counted_ms; /* quorum.device.timeout + quorum.device.sync_timeout */
 	uint32_t interval_ms;
+	/* Unless this is 0, hold_ms is a shared lease, which holds only in the ring of the block's
+	 * view. This is then the lease for any other ring. */
+	uint32_t normal_ms;
 };
+
+static inline uint32_t timings_normal_ms(const struct timings *t)
+{
+	return t->normal_ms != 0 ? t->normal_ms : t->hold_ms;
+}
 
 struct poison {
 	uint64_t incarnation;
@@ -91,9 +99,11 @@ enum {
 	READS_AHEAD = 1,   /* the node reads format 2, which has decisions ahead */
 	READS_CUT_OFF = 2, /* the node sends and understands hellos that report a lost arbiter */
 	READS_RANGES = 4,  /* on this arbiter, the node's sequences follow SEQUENCE_RANGE */
+	READS_SHARED = 8,  /* the node understands shared leases */
 
 	HINT_UNABLE = 0xff, /* enum unable */
 	HINT_COLD = 0x100,  /* the node has not had quorum since its corosync started */
+	HINT_BITS = 12,	    /* in a block, the bits above these hold timings.normal_ms */
 };
 
 static inline bool slot_reads(const struct slot *s, uint32_t what)

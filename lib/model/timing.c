@@ -108,6 +108,14 @@ uint64_t timing_takeover_ms(const struct timings *t)
 	return timing_clocks_ms(sum) + t->interval_ms;
 }
 
+uint64_t timing_normal_takeover_ms(const struct timings *t)
+{
+	struct timings normal = *t;
+
+	normal.hold_ms = timings_normal_ms(t);
+	return timing_takeover_ms(&normal);
+}
+
 uint64_t timing_own_takeover_ms(const struct policy *p)
 {
 	struct timings t = timing_of(p);

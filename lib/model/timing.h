@@ -41,6 +41,8 @@ uint64_t timing_clocks_ms(uint64_t ms);
 /* The takeover time: 1.021 (lease + poll time + counted time) + interval, rounded up. If a slot has
  * not changed for this long, counted from the end of a read, its node is certainly not casting. */
 uint64_t timing_takeover_ms(const struct timings *t);
+/* The same without a shared lease. */
+uint64_t timing_normal_takeover_ms(const struct timings *t);
 /* The takeover time of a node that runs with this policy. */
 uint64_t timing_own_takeover_ms(const struct policy *p);
 

@@ -84,11 +84,18 @@ static void walk_value(struct codec *l, struct agreed_state *v)
 	l->failed |= !slot_map_valid(&v->map);
 }
 
+static void take_hints(struct slot *s, uint32_t hints)
+{
+	s->hints = hints & ((1U << HINT_BITS) - 1);
+	s->timings.normal_ms = hints >> HINT_BITS;
+}
+
 /* The arbiters that share the register, and the order of blocks across them. */
 static void walk_order(struct codec *l, struct slot *s)
 {
 	struct arbiter_set *set = &s->value.set;
 	size_t size = l->reading ? sizeof(set->uuid) : (size_t)UUID_SIZE * set->count;
+	uint32_t hints = s->hints | s->timings.normal_ms << HINT_BITS;
 
 	codec_raw(l, set->uuid, size);
 	codec_zeros(l, sizeof(set->uuid) - size);
@@ -97,7 +104,9 @@ static void walk_order(struct codec *l, struct slot *s)
 	codec_u64(l, &s->order.count);
 	codec_u64(l, &s->order.claim);
 	codec_u32(l, &s->reads);
-	codec_u32(l, &s->hints);
+	codec_u32(l, &hints);
+	if (l->reading)
+		take_hints(s, hints);
 	codec_u32(l, &set->count);
 	codec_zeros(l, 12);
 	l->failed |= set->count == 1 || set->count > ARBITERS_MAX ||
@@ -116,7 +125,7 @@ static void read_reserved_numbers(struct codec *l, struct slot *s)
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
 		walk_number(l, &n);
 	s->reads = (uint32_t)n.ballot.counter;
-	s->hints = (uint32_t)(n.ballot.counter >> 32);
+	take_hints(s, (uint32_t)(n.ballot.counter >> 32));
 }
 
 /* The unused entries are part of the zeros at the end of the block. */

@@ -20,11 +20,13 @@
  *   SUBSETS  the leader may take for dead or unfit any of the nodes that report the winning view
  *   ADVANCE  the leader may decide ahead of the ring: narrowing, ahead, withdrawal
  *   POLLS    the voter may poll ahead, before the decider hears of the ring
+ *   SHARED   ring 0 has nodes 0 and 1 alone, and they share a lease
  *   GROWTH   the leader decides nothing for another ring than the first
  *   CHANGES  decisions of all leaders together; else as many as KMAX allows
  *   no_second_read, no_pending, restart_cast_none, vote_before_write  deliberate faults
  *   one_commit, narrowing_cast, narrowing_forgotten, any_members, no_withdrawal  with ADVANCE
  *   several_poll, no_report, report_refused  with POLLS
+ *   always_normal, asked_once, unshared_early  with SHARED
  */
 
 #ifndef LEADERS
@@ -67,6 +69,11 @@ byte changes = CHANGES;
 #endif
 #define ALL ((1 << NODES) - 1)
 #define BIT(i) (1 << (i))
+#ifdef SHARED
+#define RING0 3
+#else
+#define RING0 ALL
+#endif
 
 #include "ballots.pml"
 
@@ -92,9 +99,9 @@ byte changes = CHANGES;
 
 #ifdef RING3
 #define MEMBERS(ring) \
-	((ring) == 0 -> ALL : ((ring) == 1 -> RING1 : ((ring) == 2 -> RING2 : RING3)))
+	((ring) == 0 -> RING0 : ((ring) == 1 -> RING1 : ((ring) == 2 -> RING2 : RING3)))
 #else
-#define MEMBERS(ring) ((ring) == 0 -> ALL : ((ring) == 1 -> RING1 : RING2))
+#define MEMBERS(ring) ((ring) == 0 -> RING0 : ((ring) == 1 -> RING1 : RING2))
 #endif
 
 /* the leader's phases */
@@ -110,7 +117,7 @@ byte changes = CHANGES;
 #define FIRST 0
 #define FIRST_PAIR 0
 #else
-#define FIRST_VALUE VALUE(0, 0, ((BIT(2) & ALL) | (FIRST_PAIR * 3)), 0, PLAIN)
+#define FIRST_VALUE VALUE(0, 0, ((BIT(2) & RING0) | (FIRST_PAIR * 3)), 0, PLAIN)
 #define FIRST_CAST NAMED(0)
 #define FIRST 1 /* the grant above, accepted, published and counted */
 #ifdef ONE_CASTS
@@ -120,7 +127,7 @@ byte changes = CHANGES;
 #endif
 #endif
 
-#if NODES == 3
+#if NODES == 3 && !defined(SHARED)
 #define FIRST_THIRD FIRST
 #else
 #define FIRST_THIRD 0
@@ -132,6 +139,9 @@ typedef slot {
 	unsigned cast : 6 = FIRST_CAST;
 	unsigned view : 2;
 	unsigned silent : 1; /* shown unchanged for X: the node is certainly not casting */
+#ifdef SHARED
+	unsigned shared : 1 = 1; /* ... unless it publishes a shared lease that has not expired */
+#endif
 }
 
 slot disk[3];
@@ -164,9 +174,16 @@ byte taken[3];
 #define MEET(i, j) \
 	(yes[i] == 0 || yes[j] == 0 || (yes[i] != POLLED && yes[j] != POLLED) || \
 	 (MEMBERS(RING(i)) & MEMBERS(RING(j))) != 0)
+#ifdef SHARED
+/* A node that shares a lease may be outside that set. Its ring must then have a node of the set. A yes
+ * that is only kept is not announced. */
+#define NEAR(i) (yes[i] != POLLED || (MEMBERS(RING(i)) & GRANT_SET(value[newest - 1])) != 0)
+#define S1 (NEAR(0) && NEAR(1) && NEAR(2))
+#else
 #define S1 \
 	((newest == 0 || (CASTING & ~GRANT_SET(value[newest - 1])) == 0) && \
 	 MEET(0, 1) && MEET(0, 2) && MEET(1, 2))
+#endif
 
 /* Slot j has stopped if its cast is none, if X has passed, or if it casts a grant that is not older
  * than this leader's value while that value waits for a node. */
@@ -234,6 +251,10 @@ inline write()
 	disk[me].cast = cast;
 	disk[me].view = view[me];
 	disk[me].silent = 0;
+#ifdef SHARED
+	disk[me].shared = shares;
+	read_shared = 0;
+#endif
 	stale = 0;
 	unread = ALL & ~BIT(me);
 	read_mbal = (WANTS_MBAL -> mbal : 0);
@@ -249,6 +270,9 @@ inline note(j)
 	if
 	:: lead >= COMMIT ->
 		read_view = read_view | (disk[j].view << (2 * (j)));
+#ifdef SHARED
+		read_shared = read_shared | (((j) < 2 && disk[j].shared && disk[j].cast != 0) << (j));
+#endif
 		if
 		:: STOPPED(j, value[bal]) -> read_stopped = read_stopped | BIT(j)
 		:: else
@@ -324,6 +348,9 @@ inline complete()
 		read_mbal = 0
 	:: else
 	fi;
+#ifdef SHARED
+	read_shared = (lead == STEADY -> read_shared : 0);
+#endif
 	read_bal = 0;
 	stale = 0
 }
@@ -405,7 +432,20 @@ inline start()
 
 #define REPORTS(j, r) (((read_view >> (2 * (j))) & 3) == (r))
 #define REPORTERS(r) \
-	((REPORTS(0, r) -> 1 : 0) | (REPORTS(1, r) -> 2 : 0) | (NODES == 3 && REPORTS(2, r) -> 4 : 0))
+	(((REPORTS(0, r) -> 1 : 0) | (REPORTS(1, r) -> 2 : 0) | (REPORTS(2, r) -> 4 : 0)) & MEMBERS(r))
+/* peer_shares_elsewhere(): a shared lease bars each set that has no member of its ring. */
+#if !defined(SHARED) || defined(always_normal)
+#define BARS(j, set) false
+#else
+#ifdef asked_once
+#define ASKED OLD(value[bal])
+#else
+#define ASKED ALL
+#endif
+#define BARS(j, set) \
+	((read_shared & ASKED & BIT(j)) != 0 && (MEMBERS((read_view >> (2 * (j))) & 3) & (set)) == 0)
+#endif
+#define UNBARRED(set) (!BARS(0, set) && !BARS(1, set))
 #ifdef SUBSETS
 #define MAY_WIN(r, set) (((set) & ~REPORTERS(r)) == 0)
 #else
@@ -445,7 +485,8 @@ inline start()
 
 /* move_grant() and propose_growth(), then the write that makes the proposal. */
 #define GRANT(r, set) \
-	:: d_step { DECIDES && MAY_WIN(r, set) && NEWS(r, set) && MAY_GRANT(r, GROWN(r, set)) -> \
+	:: d_step { DECIDES && MAY_WIN(r, set) && NEWS(r, set) && MAY_GRANT(r, GROWN(r, set)) && \
+		    UNBARRED(GROWN(r, set)) -> \
 		value[bal + 1] = VALUE(bal + 1, r, GROWN(r, set), 0, PLAIN); \
 		bal = bal + 1; lead = COMMIT; CHANGED; write() }
 #define GROW(set) GRANT(0, set)
@@ -477,7 +518,7 @@ inline start()
  * decided. */
 #define VIEW_CHANGES(r) \
 	:: d_step { view[me] < (r) && (MEMBERS(r) & BIT(me)) != 0 && HEARS(r) -> \
-		view[me] = (r); \
+		view[me] = (r); UNSHARE; \
 		if \
 		:: granted && ACCEPTED_NAMES_ME -> FORGET_POLLS; yes_polled() \
 		:: else -> \
@@ -486,6 +527,12 @@ inline start()
 			FORGET_POLLS; assert(S1) \
 		fi } \
 	POLL_AHEAD(r)
+
+#ifdef SHARED
+#define UNSHARE shares = 0
+#else
+#define UNSHARE skip
+#endif
 
 #ifdef POLLS
 /* ... and corosync took it: it is still in the granted ring. */
@@ -526,15 +573,19 @@ inline start()
 active [NODES] proctype node()
 {
 	/* what the decider remembers */
-	unsigned mbal : 4, bal : 6, cast : 6 = (_pid == 2 -> FIRST : FIRST_PAIR);
+	unsigned mbal : 4, bal : 6, cast : 6 = (_pid == 2 -> FIRST_THIRD : FIRST_PAIR);
 	unsigned accepted : 6 = FIRST, candidate : 6; /* number + 1; 0: none */
 	unsigned lead : 2;
-	bit granted = (_pid == 2 -> FIRST : FIRST_PAIR);
+	bit granted = (_pid == 2 -> FIRST_THIRD : FIRST_PAIR);
 	/* the round: slots not read yet, and what was found; stale: begun before the last stop */
 	unsigned unread : 3, read_mbal : 4, read_bal : 6, read_view : 6, read_stopped : 3;
 	bit stale;
 #ifdef POLLS
 	unsigned polls : 3; /* the set for which the voter may poll ahead */
+#endif
+#ifdef SHARED
+	bit shares = (_pid < 2);
+	unsigned read_shared : 2;
 #endif
 	byte me = _pid;
 
@@ -566,7 +617,7 @@ end:	do
 #ifdef ADVANCE
 	NARROW(1) NARROW(2) NARROW(3) NARROW(4) NARROW(5) NARROW(6)
 	:: d_step { DECIDES && GRANT_SET(V) != 0 && PENDING(V) != 0 &&
-		    (PENDING(V) & ~read_stopped) == 0 ->
+		    (PENDING(V) & ~read_stopped) == 0 && UNBARRED(GRANT_SET(V)) ->
 		PROPOSE(GRANT_SET(value[bal]), 0, AHEAD) }
 	:: d_step { DECIDES && GRANT_SET(V) != 0 && PENDING(V) != 0 ->
 		PROPOSE(OLD(value[bal]), 0, PLAIN) }
@@ -575,17 +626,33 @@ end:	do
 		PROPOSE(GRANT_SET(value[bal]), 0, PLAIN) }
 #endif
 	/* the same when the voter polled "no" and it was reported, or D has passed */
-	:: d_step { !IS_DEAD && unread == 0 && MAY_CLEAR -> yes[me] = 0; cast = 0; NO_POLLS; write() }
+	:: d_step { !IS_DEAD && unread == 0 && MAY_CLEAR -> yes[me] = 0; cast = 0; NO_POLLS; UNSHARE; write() }
 	VIEW_CHANGES(1)
 	VIEW_CHANGES(2)
 #ifdef POLLS
 	/* The voter reports a poll that was not based on the decision ahead. */
 	:: d_step { polls != 0 && !(granted && KIND(ACCEPTED) == AHEAD) && REPORTED -> polls = 0 }
 #endif
+#ifdef SHARED
+	/* lease_end_extension() and lease_run(), after a round that renewed the lease */
+#ifdef unshared_early
+	:: d_step { shares && unread == 0 -> UNSHARE; write() }
+#else
+	:: d_step { shares && unread == 0 && !disk[me].silent && candidate == 0 && ACCEPTED_NAMES_ME ->
+		UNSHARE; write() }
+#endif
+	/* The normal takeover time has passed, and the shared lease goes on. */
+	:: d_step { silences > 0 && shares && !disk[me].silent ->
+		silences--; disk[me].silent = 1; stale = (unread != 0) }
+#endif
 	/* X has passed since this node's last write, so its lease and D have passed too */
-	:: d_step { silences > 0 && !disk[me].silent ->
+	:: d_step { silences > 0 && (!disk[me].silent || yes[me] != 0) ->
 		silences--;
 		disk[me].silent = 1;
+#ifdef SHARED
+		disk[me].shared = 0;
+		UNSHARE;
+#endif
 		granted = 0; yes[me] = 0; NO_POLLS;
 		stale = (unread != 0) }
 	/* the decider restarts: the slot's content is carried over, and the voter keeps running */

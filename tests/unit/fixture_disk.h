@@ -65,7 +65,7 @@ static inline void fixture_slot(struct slot *s)
 	s->sequence = fixture_u64(4);
 	s->beats = fixture_u64(5);
 	s->timings = (struct timings){ fixture_u32(6), fixture_u32(7), fixture_u32(8),
-				       fixture_u32(9) };
+				       fixture_u32(9), 0 };
 	s->beat_ms_max = fixture_u32(10);
 	s->config_hash = fixture_u64(11);
 	s->view.incarnation = fixture_u64(12);
@@ -86,7 +86,8 @@ static inline void fixture_slot(struct slot *s)
 	s->cast = CAST_UNKNOWN;
 	fixture_number(&s->cast_number, 27);
 	s->reads = (uint32_t)fixture_u64(48);
-	s->hints = (uint32_t)(fixture_u64(48) >> 32);
+	s->hints = (uint32_t)(fixture_u64(48) >> 32) & ((1U << HINT_BITS) - 1);
+	s->timings.normal_ms = (uint32_t)(fixture_u64(48) >> (32 + HINT_BITS));
 	fixture_number(&s->value.grant.number, 60);
 	fixture_ring(&s->value.grant.ring, &s->value.grant.members, 200);
 	s->value.grant.set = ~(uint64_t)0;
@@ -117,7 +118,7 @@ static inline void fixture_header(struct disk_header *h)
 	fixture_uuid(h->facts.uuid);
 	h->facts.slot_count = NODES_MAX;
 	h->facts.timings = (struct timings){ fixture_u32(2), fixture_u32(3), fixture_u32(4),
-					     fixture_u32(5) };
+					     fixture_u32(5), 0 };
 	fixture_map(&h->facts.map, 100);
 }
 

@@ -122,7 +122,7 @@ static inline struct slot node_block(uint32_t node_id, uint32_t interval_ms, uin
 	s.state = SLOT_RUNNING;
 	s.sequence = SEQUENCE_RANGE;
 	s.reads = READS_RANGES;
-	s.timings = (struct timings){ 3 * interval_ms, 1, 1, interval_ms };
+	s.timings = (struct timings){ 3 * interval_ms, 1, 1, interval_ms, 0 };
 	s.order.start = s.order.claim = claim;
 	return s;
 }

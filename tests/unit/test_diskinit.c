@@ -133,7 +133,7 @@ static void make_slow_disk(uint32_t interval_ms)
 	(void)close(fd);
 	memset(&s, 0, sizeof(s));
 	s.node_id = 2;
-	s.timings = (struct timings){ 450, 90, 1350, interval_ms };
+	s.timings = (struct timings){ 450, 90, 1350, interval_ms, 0 };
 	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++) {
 		slotwire_encode(&s, h.facts.uuid, 1, copy, block);
 		assert_true(fixture_put(path, block, sizeof(block), headwire_slot_offset(1, copy)));

@@ -284,7 +284,7 @@ static pid_t beating_node(const uint8_t *uuid)
 	memset(&s, 0, sizeof(s));
 	s.node_id = 2;
 	s.state = SLOT_RUNNING;
-	s.timings = (struct timings){ 450, 90, 1350, 50 };
+	s.timings = (struct timings){ 450, 90, 1350, 50, 0 };
 	for (;;) {
 		uint8_t block[SLOTWIRE_SIZE];
 

@@ -24,7 +24,7 @@ static void two_nodes(struct disk_header *h)
 	h->created_s = 1700000000;
 	fixture_uuid(h->facts.uuid);
 	h->facts.slot_count = NODES_MAX;
-	h->facts.timings = (struct timings){ 450, 90, 1350, 113 };
+	h->facts.timings = (struct timings){ 450, 90, 1350, 113, 0 };
 	h->facts.map.count = 2;
 	h->facts.map.node_id[0] = 1;
 	h->facts.map.node_id[1] = 2;

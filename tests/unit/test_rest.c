@@ -29,7 +29,7 @@ static int set_up(void **state)
 	block.state = SLOT_RUNNING;
 	block.reads = READS_RANGES;
 	block.sequence = FIRST;
-	block.timings = (struct timings){ 1000, 100, 2000, 300 };
+	block.timings = (struct timings){ 1000, 100, 2000, 300, 0 };
 	store(0);
 	return 0;
 }

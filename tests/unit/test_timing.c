@@ -159,9 +159,9 @@ static void x_covers_hold_poll_and_votequorum_with_both_clocks_wrong(void **stat
 	t = timing_of(&p);
 	assert_int_equal(timing_takeover_ms(&t), 727);
 	/* Rounded up, and wide enough for the longest times. */
-	t = (struct timings){ 1, 0, 0, 0 };
+	t = (struct timings){ 1, 0, 0, 0, 0 };
 	assert_int_equal(timing_takeover_ms(&t), 2);
-	t = (struct timings){ UINT32_MAX, UINT32_MAX, UINT32_MAX, UINT32_MAX };
+	t = (struct timings){ UINT32_MAX, UINT32_MAX, UINT32_MAX, UINT32_MAX, 0 };
 	assert_true(timing_takeover_ms(&t) > (uint64_t)4 * UINT32_MAX);
 }
 

@@ -89,7 +89,7 @@ static void live(uint64_t from_ms)
 	e.type = EVENT_DISK_OPENED;
 	e.u.facts.slot_count = NODES_MAX;
 	e.u.facts.uuid[3] = 9;
-	e.u.facts.timings = (struct timings){ 450, 90, 1350, 113 };
+	e.u.facts.timings = (struct timings){ 450, 90, 1350, 113, 0 };
 	e.u.facts.map = (struct slot_map){ .count = 2, .node_id = { 1, 2 } };
 	step(&e, from_ms + 1);
 	for (uint64_t t = from_ms + 10; t < from_ms + 2000; t += 50) {

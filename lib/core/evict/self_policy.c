@@ -120,7 +120,10 @@ uint64_t arb_alive_until_ms(const struct arb *a)
 	 * and consider this node silent. So feed the watchdog only after the second round. */
 	if (several_arbiters(a) && a->round.own.beats < 2)
 		return 0;
-	return a->round.complete_begin_ms + lease_ms(a);
+	/* With a shared lease, fence_qarb would take that much longer for each further death. */
+	return a->round.complete_begin_ms +
+	       (a->extended.shared && RULE(the_watchdog_shares_no_lease) ? a->policy.hold_ms
+									 : lease_ms(a));
 }
 
 bool arb_lease_is_normal(const struct arb *a)

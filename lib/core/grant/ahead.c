@@ -62,7 +62,7 @@ static bool await_others(struct arb *a, uint64_t set)
 {
 	FOR_EACH_SLOT (i, slot_map_used(&a->map) & ~set) {
 		const struct peer *p = &a->peer[i];
-		uint64_t stopped_ms = p->first_end_ms + peer_takeover_ms(a, i);
+		uint64_t stopped_ms = peer_replaceable_ms(a, i, set);
 
 		if (!p->read)
 			return true;

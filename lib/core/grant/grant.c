@@ -249,19 +249,24 @@ static void move_grant(struct step *st, const struct choice *c, const struct con
 	struct arb *a = st->a;
 	uint64_t set = RULE(only_reporting_nodes_are_granted) ? w->set : without_reports(a, w);
 	uint64_t others = value_named(&a->round.own.value) & ~set;
-	uint64_t left = 0, wait_until_ms = 0;
+	uint64_t left, wait_until_ms;
 	/* Wait for the hellos and for the takeover time in parallel. In sequence they would take
 	 * longer than corosync's sync timeout. */
 	bool hellos = await_hellos(a, w);
 
-	if (others != 0 && RULE(old_holders_are_awaited)) {
-		if (!revoked_for(a, w)) {
-			why_propose(a, c, w, best, DECISION_NONE);
-			propose_revocation(a, w);
-			return;
-		}
-		left = propose_still_casting(a, others, &wait_until_ms);
+	if (!RULE(old_holders_are_awaited))
+		others = 0;
+	if (others != 0 && !revoked_for(a, w)) {
+		why_propose(a, c, w, best, DECISION_NONE);
+		propose_revocation(a, w);
+		return;
 	}
+	/* An earlier grant may have left out a node whose shared lease still runs. */
+	FOR_EACH_SLOT (i, slot_map_used(&a->map) & ~set) {
+		if (peer_shares_elsewhere(a, i, set) && RULE(each_grant_heeds_shared_leases))
+			others |= slot_bit(i);
+	}
+	left = propose_still_casting(a, others, set, &wait_until_ms);
 	if (left == 0) {
 		if (hellos)
 			report_wait(a, WAIT_HELLO, 0, a->leader.waiting_until_ms);

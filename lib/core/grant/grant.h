@@ -74,8 +74,10 @@ void why_accept(struct arb *a, const struct agreed_state *previous);
 
 /* --- propose.c: the leader's proposals */
 /* The slots of `set` that may still cast by a grant older than the leader's value.
+ * in: heirs, the slots that are to get the vote.
  * out: wait_until_ms, when the last of their takeover times ends. */
-uint64_t propose_still_casting(const struct arb *a, uint64_t set, uint64_t *wait_until_ms);
+uint64_t propose_still_casting(const struct arb *a, uint64_t set, uint64_t heirs,
+			       uint64_t *wait_until_ms);
 bool propose_all_stopped(const struct arb *a, uint64_t set);
 /* Grant the ring of w to the nodes of `set`. `best` is the highest-ranked contender. */
 void propose_grant(struct step *st, const struct choice *c, const struct contender *w,

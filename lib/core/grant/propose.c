@@ -9,7 +9,7 @@
 
 /* Has the node of slot i certainly stopped casting? The answer is based on the last complete round,
  * whose read began after this leader's revocation was written. */
-static bool has_stopped(const struct arb *a, uint8_t i)
+static bool has_stopped(const struct arb *a, uint8_t i, uint64_t heirs)
 {
 	const struct peer *p = &a->peer[i];
 
@@ -22,22 +22,21 @@ static bool has_stopped(const struct arb *a, uint8_t i)
 	if (p->slot.cast == CAST_GRANT &&
 	    number_compare(&p->slot.cast_number, &a->round.own.value.grant.number) >= 0)
 		return true;
-	return RULE(silence_ends_a_vote) &&
-	       a->scan.start_ms >= p->first_end_ms + peer_takeover_ms(a, i);
+	return RULE(silence_ends_a_vote) && a->scan.start_ms >= peer_replaceable_ms(a, i, heirs);
 }
 
-uint64_t propose_still_casting(const struct arb *a, uint64_t set, uint64_t *wait_until_ms)
+uint64_t propose_still_casting(const struct arb *a, uint64_t set, uint64_t heirs,
+			       uint64_t *wait_until_ms)
 {
 	uint64_t left = 0;
 
 	*wait_until_ms = 0;
 	FOR_EACH_SLOT (i, set) {
-		if (has_stopped(a, i))
+		if (has_stopped(a, i, heirs))
 			continue;
 		left |= slot_bit(i);
 		if (a->peer[i].read)
-			*wait_until_ms = max_u64(*wait_until_ms,
-						 a->peer[i].first_end_ms + peer_takeover_ms(a, i));
+			*wait_until_ms = max_u64(*wait_until_ms, peer_replaceable_ms(a, i, heirs));
 	}
 	return left;
 }
@@ -46,7 +45,7 @@ bool propose_all_stopped(const struct arb *a, uint64_t set)
 {
 	uint64_t wait_until_ms;
 
-	return propose_still_casting(a, set, &wait_until_ms) == 0;
+	return propose_still_casting(a, set, a->round.own.value.grant.set, &wait_until_ms) == 0;
 }
 
 /* Record the present corosync instance only for the nodes in `reports`. The other nodes of the set

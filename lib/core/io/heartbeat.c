@@ -60,6 +60,7 @@ static void keep_shortest_times(struct arb *a)
 
 	if (!several_arbiters(a))
 		return;
+	shown->normal_ms = min_u32(timings_normal_ms(shown), timings_normal_ms(last));
 	shown->hold_ms = min_u32(shown->hold_ms, last->hold_ms);
 	shown->poll_ms = min_u32(shown->poll_ms, last->poll_ms);
 	shown->counted_ms = min_u32(shown->counted_ms, last->counted_ms);

@@ -79,6 +79,24 @@ uint64_t peer_takeover_ms(const struct arb *a, uint8_t i)
 	return MUTANT_SELECTED ? without_takeover_ms(a, t) : timing_takeover_ms(&t);
 }
 
+bool peer_shares_elsewhere(const struct arb *a, uint8_t i, uint64_t set)
+{
+	const struct slot *s = &a->peer[i].slot;
+
+	return s->timings.normal_ms != 0 && (node_slots(a, &s->view.members) & set) == 0 &&
+	       RULE(a_shared_lease_binds_other_rings);
+}
+
+uint64_t peer_replaceable_ms(const struct arb *a, uint8_t i, uint64_t set)
+{
+	const struct peer *p = &a->peer[i];
+
+	if (p->slot.timings.normal_ms == 0 || peer_shares_elsewhere(a, i, set) ||
+	    !RULE(a_shared_lease_binds_no_partner))
+		return p->first_end_ms + peer_takeover_ms(a, i);
+	return p->first_end_ms + timing_normal_takeover_ms(&p->slot.timings);
+}
+
 uint32_t liveness_beat_ms_max(const struct arb *a)
 {
 	uint32_t beat_ms = timing_hurry_ms(&a->policy);
@@ -112,6 +130,20 @@ static void log_liveness(struct step *st, struct peer *p)
 		step_log(st, LOG_PEER_DEAD, p->slot.node_id, st->a->now_ms - p->first_end_ms);
 }
 
+/* The lease for which p counts as alive. A shared lease counts only while the whole ring is silent,
+ * because a member that goes on must be able to replace p soon. */
+static uint32_t live_lease_ms(const struct arb *a, const struct peer *p)
+{
+	const struct timings *t = &p->slot.timings;
+
+	FOR_EACH_SLOT (i, t->normal_ms != 0 ? node_slots(a, &p->slot.view.members) : 0) {
+		if (a->peer[i].first_end_ms > p->first_end_ms + t->normal_ms &&
+		    RULE(a_partner_dies_soon))
+			return t->normal_ms;
+	}
+	return t->hold_ms;
+}
+
 /* A node is dead after dead_ms, but not before three of its own intervals. A casting node is not
  * dead before its lease ends. Otherwise it would have to stop serving when its disk is back. */
 static uint64_t dead_after_ms(const struct arb *a, const struct peer *p)
@@ -119,7 +151,7 @@ static uint64_t dead_after_ms(const struct arb *a, const struct peer *p)
 	uint64_t dead_ms = max_u64(a->policy.dead_ms, 3 * (uint64_t)p->slot.timings.interval_ms);
 
 	if (p->slot.cast == CAST_GRANT && RULE(a_holder_lives_for_its_hold))
-		dead_ms = max_u64(dead_ms, p->slot.timings.hold_ms);
+		dead_ms = max_u64(dead_ms, live_lease_ms(a, p));
 	return dead_ms;
 }
 

@@ -27,6 +27,10 @@ bool peer_unclassified(const struct arb *a, uint8_t i);
 bool peer_stopped(const struct slot *s);
 /* The node's takeover time, computed from the times that its slot publishes. */
 uint64_t peer_takeover_ms(const struct arb *a, uint8_t i);
+/* Does the node publish a shared lease for a ring that has no node of `set`? */
+bool peer_shares_elsewhere(const struct arb *a, uint8_t i, uint64_t set);
+/* When the node will have been silent for long enough that `set` may get the vote without it. */
+uint64_t peer_replaceable_ms(const struct arb *a, uint8_t i, uint64_t set);
 /* The slots of `set` whose corosync has not restarted since grant g. */
 uint64_t peer_not_restarted(const struct arb *a, const struct grant *g, uint64_t set);
 

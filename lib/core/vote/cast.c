@@ -24,7 +24,7 @@ static bool names_this_node(const struct arb *a, const struct agreed_state *v)
  * since may have found a fault. */
 static bool ahead_is_ready(const struct arb *a)
 {
-	return a->cast.active && a->reg.accepted_valid &&
+	return a->cast.active && a->reg.accepted_valid && !a->extended.shared &&
 	       (a->cast.confirmed || !RULE(a_decision_ahead_is_shown_first)) &&
 	       (majority_is(a, ARBITER_HEALTHY) || !RULE(ahead_needs_a_good_read)) &&
 	       a->now_ms < a->cast.lease_until_ms && a->reg.accepted.grant.ahead == AHEAD_ON;
@@ -180,6 +180,17 @@ static bool was_presumed_dead(const struct arb *a)
 	       (best != NULL && leaves_out(a, best));
 }
 
+/* The paths of a ring's nodes may come back at different times. The first node then decides ahead
+ * without the others. Their shared lease holds until they are added again. */
+static bool awaits_return(const struct arb *a)
+{
+	const struct agreed_state *best = register_highest(a);
+
+	return a->extended.shared && best != NULL && best->grant.set != 0 &&
+	       grant_is_for(&best->grant, &a->view.ring, &a->view.members) &&
+	       RULE(a_shared_lease_outlasts_a_narrowing);
+}
+
 void cast_round(struct arb *a)
 {
 	if (!a->cast.view_visible && a->round.written.view.incarnation == a->incarnation &&
@@ -193,7 +204,7 @@ void cast_round(struct arb *a)
 	if (may_vote(a) && a->reg.accepted_valid && names_this_node(a, &a->reg.accepted) &&
 	    !was_presumed_dead(a))
 		start_casting(a);
-	else
+	else if (!may_vote(a) || !awaits_return(a))
 		cast_stop(a);
 }
 

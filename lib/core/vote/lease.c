@@ -4,6 +4,9 @@
  * from the times in the holder's slot. So a node that has the vote alone may publish a longer
  * lease, `outage_ms`. Its vote then survives an outage of the arbiters for that long.
  *
+ * Several holders publish it as a shared lease, which holds only in their present ring. So if one
+ * of them dies, the others need not wait for it.
+ *
  * When the extension ends, the normal lease is used at once. It is published only after the voter
  * has polled with it, because until then a vote may depend on the extended lease.
  */
@@ -23,6 +26,11 @@ void recall_heard(struct recall *r, const struct event_poll *p)
 		r->open = false;
 }
 
+static uint32_t published_ms(const struct arb *a, const struct timings *t)
+{
+	return a->extended.shared ? t->hold_ms : timings_normal_ms(t);
+}
+
 uint32_t lease_ms(const struct arb *a)
 {
 	uint32_t extended_ms = a->wanted.outage_ms;
@@ -30,8 +38,9 @@ uint32_t lease_ms(const struct arb *a)
 	if (!a->extended.on)
 		return a->policy.hold_ms;
 	if (RULE(a_long_hold_is_published_first))
-		extended_ms = min_u32(extended_ms, min_u32(a->round.published.hold_ms,
-							   a->round.written.timings.hold_ms));
+		extended_ms = min_u32(extended_ms,
+				      min_u32(published_ms(a, &a->round.published),
+					      published_ms(a, &a->round.written.timings)));
 	return max_u32(a->policy.hold_ms, extended_ms);
 }
 
@@ -39,35 +48,49 @@ struct timings lease_timings(const struct arb *a)
 {
 	struct timings t = timing_of(&a->wanted);
 
+	if (a->extended.shared && a->wanted.outage_ms > t.hold_ms)
+		t.normal_ms = t.hold_ms;
 	if (a->extended.on)
 		t.hold_ms = (uint32_t)max_u64(t.hold_ms, a->wanted.outage_ms);
 	return t;
 }
 
-/* Does this node have the vote alone, and has every other node certainly stopped? A member of this
- * node's ring does not count as stopped, because it is about to write its first block. */
-static bool votes_alone(const struct arb *a)
+/* Has every node outside the grant certainly stopped? A member of this node's ring does not count
+ * as stopped, because it is about to write its first block. */
+static bool has_no_rival(const struct arb *a, uint64_t set)
 {
-	uint64_t set = a->reg.accepted.grant.set;
 	uint64_t others = slot_map_used(&a->map) & ~set;
 
-	if (a->wanted.outage_ms <= a->wanted.hold_ms || !a->cast.active || !a->reg.accepted_valid ||
-	    !majority_is(a, ARBITER_SHARED) || others == 0)
-		return false;
-	if (set != slot_bit(a->own_slot) && RULE(a_long_hold_is_for_one_node))
-		return false;
 	FOR_EACH_SLOT (i, others) {
 		const struct peer *p = &a->peer[i];
 
 		if (!p->read || (members_contain(&a->view.members, a->map.node_id[i]) &&
 				 RULE(a_long_hold_is_for_a_lone_node)))
 			return false;
-		if (peer_stopped(&p->slot))
-			continue;
-		if (a->now_ms < p->first_end_ms + peer_takeover_ms(a, i))
+		if (!peer_stopped(&p->slot) && a->now_ms < peer_replaceable_ms(a, i, set))
 			return false;
 	}
-	return true;
+	return others != 0;
+}
+
+/* A shared lease begins from a normal one, in a block that names the present ring. A holder of an
+ * older release would wait for all of it when another holder dies. */
+static bool may_share(const struct arb *a, uint64_t set)
+{
+	FOR_EACH_SLOT (i, set) {
+		if (!slot_reads(&a->peer[i].slot, READS_SHARED))
+			return false;
+	}
+	return a->cast.view_visible && !a->extended.shorten && !a->extended.carried &&
+	       a->extended.shared == a->extended.on && RULE(holders_share_a_lease);
+}
+
+/* Has the accepted grant left this node out while it publishes a shared lease? Only that lease then
+ * keeps a leader from granting a ring that has no member in common with this node's. */
+static bool is_left_out(const struct arb *a)
+{
+	return a->round.own.timings.normal_ms != 0 && a->round.own.cast != CAST_NONE &&
+	       (value_named(&a->reg.accepted) & slot_bit(a->own_slot)) == 0;
 }
 
 /* The slot may publish the normal lease once the voter has polled with it. */
@@ -92,7 +115,7 @@ void lease_end_extension(struct arb *a)
 {
 	if (!a->extended.on)
 		return;
-	a->extended.on = false;
+	a->extended.on = a->extended.shared = false;
 	use_normal_lease(a);
 }
 
@@ -115,26 +138,36 @@ static void end_carried(struct arb *a)
 
 void lease_round(struct arb *a)
 {
-	bool alone = votes_alone(a);
+	struct timings *own = &a->round.own.timings;
+	uint64_t set = a->reg.accepted.grant.set;
+	bool shared = set != slot_bit(a->own_slot);
+	bool wanted = a->wanted.outage_ms > a->wanted.hold_ms && a->cast.active &&
+		      a->reg.accepted_valid && majority_is(a, ARBITER_SHARED) &&
+		      has_no_rival(a, set) && (!shared || may_share(a, set));
 
+	/* cast_round() decides whether a node that was left out may use up its lease. */
+	if (a->extended.shared && (set & slot_bit(a->own_slot)) == 0)
+		return;
 	/* This round may have hung throughout an outage. A normal lease counts from the start of
 	 * the round, and would expire at once. So end the extension after the next round. */
-	if (a->extended.on && !alone && RULE(a_pause_ends_one_round_later) &&
+	if (a->extended.on && !wanted && RULE(a_pause_ends_one_round_later) &&
 	    a->now_ms >= round_last_ms(a) + a->policy.hold_ms / 2) {
 		round_now(a);
 		return;
 	}
-	if (!alone) {
+	if (!wanted) {
 		lease_end_extension(a);
 		end_carried(a);
 		return;
 	}
 	a->extended.on = true;
+	a->extended.shared = shared;
 	a->extended.carried = false;
 	a->extended.shorten = false;
-	if (a->round.own.timings.hold_ms >= a->wanted.outage_ms)
+	if (published_ms(a, own) >= a->wanted.outage_ms)
 		return;
-	a->round.own.timings.hold_ms = a->wanted.outage_ms;
+	own->normal_ms = shared ? timings_normal_ms(own) : 0;
+	own->hold_ms = max_u32(own->hold_ms, a->wanted.outage_ms);
 	round_now(a);
 }
 
@@ -142,9 +175,11 @@ void lease_run(struct arb *a)
 {
 	struct timings *own = &a->round.own.timings;
 
-	if (!a->extended.shorten || (a->extended.recall.open && RULE(a_short_hold_is_heard_first)))
+	if (!a->extended.shorten ||
+	    (a->extended.recall.open && RULE(a_short_hold_is_heard_first)) || is_left_out(a))
 		return;
 	a->extended.shorten = false;
+	own->normal_ms = 0;
 	own->hold_ms = (uint32_t)min_u64(own->hold_ms,
 					 max_u64(a->wanted.hold_ms, a->policy.hold_ms));
 	if (majority_is(a, ARBITER_USABLE))

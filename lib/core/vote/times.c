@@ -11,15 +11,20 @@
 /* Is every time of a at least as long as that of b? */
 static bool times_cover(const struct timings *a, const struct timings *b)
 {
-	return a->hold_ms >= b->hold_ms && a->poll_ms >= b->poll_ms &&
-	       a->counted_ms >= b->counted_ms && a->interval_ms >= b->interval_ms;
+	return a->hold_ms >= b->hold_ms && timings_normal_ms(a) >= timings_normal_ms(b) &&
+	       a->poll_ms >= b->poll_ms && a->counted_ms >= b->counted_ms &&
+	       a->interval_ms >= b->interval_ms;
 }
 
 static struct timings times_longest(const struct timings *a, const struct timings *b)
 {
-	return (struct timings){ max_u32(a->hold_ms, b->hold_ms), max_u32(a->poll_ms, b->poll_ms),
+	uint32_t hold_ms = max_u32(a->hold_ms, b->hold_ms);
+	uint32_t normal_ms = max_u32(timings_normal_ms(a), timings_normal_ms(b));
+
+	return (struct timings){ hold_ms, max_u32(a->poll_ms, b->poll_ms),
 				 max_u32(a->counted_ms, b->counted_ms),
-				 max_u32(a->interval_ms, b->interval_ms) };
+				 max_u32(a->interval_ms, b->interval_ms),
+				 normal_ms < hold_ms ? normal_ms : 0 };
 }
 
 /* Use the shorter of the old and the new value, until the longer one has been published. */
@@ -129,7 +134,7 @@ static uint32_t excess_ms(uint32_t published_ms, uint32_t wanted)
 uint32_t times_watchdog_ms(const struct arb *a, const struct slot *own)
 {
 	struct timings wanted = timing_of(&a->wanted);
-	uint64_t hold_ms = excess_ms(own->timings.hold_ms, wanted.hold_ms);
+	uint64_t hold_ms = excess_ms(timings_normal_ms(&own->timings), wanted.hold_ms);
 
 	/* A node that shuts down publishes "no watchdog" first, and then disarms it. */
 	if (a->leaving || a->evictor.watchdog_ms == 0)

@@ -39,6 +39,17 @@ scene_sole()
 	sleep 1
 }
 
+# node3 of three loses power and is fenced, so node1 and node2 share a lease.
+scene_two_of_three()
+{
+	scene_all_vote
+	lab_expect fenced node3
+	lab_power_off node3
+	lab_require 20 "node3 is fenced" lab_was_fenced node3
+	lab_require 20 "node1 and node2 have a ring" lab_members_are node1 1,2
+	sleep 2
+}
+
 scene_alone_with_vote()
 {
 	lab_members_are "$1" "${1#node}" && lab_votes "$1" && lab_is_quorate "$1"

@@ -133,6 +133,8 @@ void check_poll(struct world *w, struct node *n, bool yes, uint64_t start_us)
 	w->cover[COVER_JUDGED_S23]++;
 	w->cover[COVER_WITHOUT_ARBITER] += w->arbiters > 1 && arbiter_away(w);
 	keep_number(w, n);
+	v->shared = record_last(w, n) != NULL && record_last(w, n)->slot.timings.normal_ms != 0;
+	w->cover[COVER_SHARED_LEASE] += v->shared;
 	if (!v->late && !outside_forgetful(w, n))
 		check_cast(w, n);
 }
@@ -222,16 +224,26 @@ static const struct node *newest_cast(const struct world *w)
 	return top;
 }
 
-/* Does the newest grant, which top casts, leave b out? */
+/* Does the newest grant, which top casts, leave b out? A shared lease is judged by its ring alone.
+ */
 static bool left_out(struct world *w, const struct node *top, const struct node *b)
 {
 	const struct granted *g;
 
-	if (b == top)
+	if (b == top || b->vq.shared)
 		return false;
 	w->cover[COVER_JUDGED_S1]++;
 	g = grants_find(w, &top->vq.yes_number);
 	return g != NULL && (g->grant.set & slots_bit(b)) == 0 && !named_since(w, top, b);
+}
+
+/* The members for which b counts its yes, seen from a. Votequorum announces nothing during a
+ * synchronisation, and a shared lease relies on that. */
+static uint64_t counted_for(const struct world *w, const struct node *a, const struct node *b)
+{
+	bool unannounced = (a->vq.shared || b->vq.shared) && b->vq.sync && b->vq.yes_ring >= 0;
+
+	return w->net.ring[unannounced ? b->vq.yes_ring : b->vq.ring].members;
 }
 
 /* Check that the vote is not counted in disjoint rings.
@@ -250,7 +262,7 @@ static void check_disjoint(struct world *w, const struct node *top, const struct
 		const struct node *b = &w->node[i];
 
 		if (b != a && b->vq.cast && b->vq.ring >= 0 &&
-		    (w->net.ring[a->vq.yes_ring].members & w->net.ring[b->vq.ring].members) == 0)
+		    (w->net.ring[a->vq.yes_ring].members & counted_for(w, a, b)) == 0)
 			violated(w, a, b,
 				 outside_guarantee(w,
 						   outside_guarantee(w, a) != GUARANTEED ? a : b),
