@@ -57,12 +57,10 @@ static void timing_view_complete(struct timing_view *v)
 
 			if (!p->live)
 				continue;
-			/* A lone node's longer lease (outage_ms) never delays a failover. */
-			if (p->node_id == v->live->arb.node_id &&
-			    v->live->arb.disk[i].hold_ms > v->policy.hold_ms)
-				continue;
 			v->beat_ms_max = max_u32(v->beat_ms_max, p->beat_ms_max);
-			takeover_ms = max_u64(takeover_ms, p->takeover_ms);
+			/* An extended lease (outage_ms) never delays a failover. */
+			if (v->live->arb.disk[i].hold_ms <= v->policy.hold_ms)
+				takeover_ms = max_u64(takeover_ms, p->takeover_ms);
 		}
 	}
 	if (v->round_trip_ms != 0)
