@@ -251,6 +251,22 @@ cs_error_t cmap_initialize(cmap_handle_t *handle)
 	return CS_OK;
 }
 
+/* The stand-in has no totem, so it has neither its counters nor a wait to end. */
+cs_error_t cmap_initialize_map(cmap_handle_t *handle, cmap_map_t which)
+{
+	(void)which;
+	*handle = 0;
+	return CS_ERR_NOT_SUPPORTED;
+}
+
+cs_error_t cmap_set_string(cmap_handle_t handle, const char *key, const char *value)
+{
+	(void)handle;
+	(void)key;
+	(void)value;
+	return CS_ERR_NOT_SUPPORTED;
+}
+
 cs_error_t cmap_finalize(cmap_handle_t handle)
 {
 	close((int)(handle & UINT32_MAX));
