@@ -253,7 +253,7 @@ struct times {
 	uint64_t old_counted_until_ms;
 };
 
-/* A longer lease, which a node uses while no other node could have the vote. */
+/* A longer lease, which a node uses while no other partition could have the vote. */
 struct extended_lease {
 	bool on;
 	bool shared;  /* on, and other nodes of the ring hold the vote too */

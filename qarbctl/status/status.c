@@ -75,8 +75,8 @@ static void print_arbiters(const struct ipc_status *s)
 			(void)printf(", grants this node, %" PRIu64 " ms left%s",
 				     status_left(s, d->hold_until_ms),
 				     d->hold_ms > a->policy.hold_ms
-					     ? " even if the arbiter fails, because no other node "
-					       "can vote"
+					     ? " even if the arbiter fails, because no other "
+					       "partition can vote"
 					     : "");
 		if (d->beat_age_ms != UINT64_MAX)
 			(void)printf(", last heartbeat %" PRIu64 " ms ago", d->beat_age_ms);
