@@ -120,6 +120,7 @@ static void read_device(struct cluster_config *cfg)
 	cfg->qarb = strcmp(cfg->model, "qarb") == 0;
 	cfg->workload = cfg->qarb && !text_is_one_of(device_key(cfg, "workload"), "off");
 	cfg->workload_auto = cfg->qarb && text_is_one_of(device_key(cfg, "workload"), "auto");
+	cfg->end_consensus = cfg->qarb && text_is_one_of(device_key(cfg, "end_consensus"), "on");
 }
 
 void cluster_load(struct cluster_config *cfg)

@@ -137,6 +137,26 @@ static bool is_by_watchdog(const struct cluster_config *cfg)
 	       !is_watchdog_off(old);
 }
 
+/* A node that is cut off and has no qarbd keeps its quorum until totem's consensus is over, so sbd
+ * does not reset it. The others have the vote long before, and only wait for the timeout. */
+void end_consensus_check(struct cluster_config *cfg, struct findings *out)
+{
+	const char *id, *name = "fencing-watchdog-timeout";
+
+	if (!cfg->end_consensus || !is_by_watchdog(cfg))
+		return;
+	if (cluster_property(cfg, name, &id) == NULL)
+		(void)cluster_property(cfg, name = "stonith-watchdog-timeout", &id);
+	finding_add(out, SEVERITY_ERROR, id,
+		    "end_consensus is on, and %s is set: Pacemaker can take a node for fenced "
+		    "while it still runs its services",
+		    name);
+	finding_remedy(out,
+		       "fence with a device and remove %s, or run: qarbctl timing --apply "
+		       "--profile=fast",
+		       name);
+}
+
 /* returns: the property that disables fencing, or NULL. Pacemaker 3.0.2 renamed it, and either name
  * can disable fencing. */
 static const char *disabled_by(const struct cluster_config *cfg)

@@ -16,6 +16,8 @@
 	  "fence_qarb is a node's only fencing") \
 	X(sbd_timeout_check, "sbd-timeout", SEVERITY_ERROR, \
 	  "sbd's watchdog timeout is not longer than sync_timeout") \
+	X(end_consensus_check, "end-consensus", SEVERITY_ERROR, \
+	  "end_consensus is on, and a timeout stands in for fencing") \
 	X(node_names_check, "node-names", SEVERITY_ERROR, \
 	  "node names differ between the CIB and corosync.conf") \
 	X(tie_breaker_location_check, "tie-breaker-location", SEVERITY_WARNING, \
