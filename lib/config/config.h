@@ -114,6 +114,8 @@ RC_MUST_CHECK enum rc sbdfile_warn(const char *path, sbdfile_ask *ask, const str
  * out: problems, with the reason as the only line if the result is false. */
 bool sbdfile_allows(const char *path, const struct policy *y, struct config_problems *problems);
 
+/* The timeout with which qarbd arms the watchdog. A reload does not change it. */
+uint32_t config_watchdog_ms(const struct config *c);
 /* Check whether `next` may replace `now` in a running daemon.
  * out: problems, one line for each change that needs a restart.
  * returns: RC_OK | RC_REFUSED. */

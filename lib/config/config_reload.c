@@ -6,7 +6,20 @@
 #include "base/util.h"
 #include "config/config_parser.h"
 
-enum { CONFIG_COROSYNC_MS_MAX = 1 << 30 };
+enum {
+	CONFIG_COROSYNC_MS_MAX = 1 << 30,
+	CONFIG_WATCHDOG_MS = 5000,  /* minimum timeout of the watchdog */
+	CONFIG_FAILOVER_MS = 30000, /* the same, long enough for a path failover of a SAN */
+};
+
+uint32_t config_watchdog_ms(const struct config *c)
+{
+	bool needs_disk = !arbiters_are_majority(c->policy.witnesses, c->policy.arbiter_count);
+	uint32_t default_ms = needs_disk ? CONFIG_FAILOVER_MS : CONFIG_WATCHDOG_MS;
+
+	return max_u32(2 * c->policy.dead_ms,
+		       c->watchdog_timeout_ms != 0 ? c->watchdog_timeout_ms : default_ms);
+}
 
 static void config_needs_restart(struct config_problems *problems, const char *key, const char *why)
 {

@@ -401,7 +401,8 @@ static void choose_steps(const struct change_options *o)
 	/* If the file stays the same, the change is a repair. */
 	if (!all_stay || o->initialise || node_same(before.text, after.text))
 		flags |= FLAG_PAUSE | FLAG_INITIALISE;
-	if (config_reload_check(old, new, &ignored) != RC_OK)
+	if (config_reload_check(old, new, &ignored) != RC_OK ||
+	    (new->watchdog[0] != 0 && config_watchdog_ms(new) > config_watchdog_ms(old)))
 		flags |= FLAG_PAUSE;
 	if ((flags & FLAG_PAUSE) != 0 && needs_maintenance())
 		flags |= FLAG_MAINTENANCE;

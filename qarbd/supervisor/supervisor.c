@@ -20,8 +20,6 @@ enum {
 	SUPERVISOR_ANSWER_MS = 120000,	/* longest wait for a pending registration */
 	SUPERVISOR_FEED_MS = 250,	/* interval for feeding the watchdog */
 	SUPERVISOR_RETRY_MS = 5000,	/* between attempts to arm the watchdog */
-	SUPERVISOR_WATCHDOG_MS = 5000,	/* minimum timeout of the watchdog */
-	SUPERVISOR_FAILOVER_MS = 30000, /* the same, long enough for a path failover of a SAN */
 };
 
 struct supervisor {
@@ -58,16 +56,11 @@ static void supervisor_after_fork(void)
 
 static void supervisor_arm_watchdog(struct supervisor *s, const struct config *c, uint64_t now)
 {
-	bool needs_disk = !arbiters_are_majority(c->policy.witnesses, c->policy.arbiter_count);
-	uint32_t default_ms = needs_disk ? SUPERVISOR_FAILOVER_MS : SUPERVISOR_WATCHDOG_MS;
-	uint32_t wanted_ms = max_u32(2 * c->policy.dead_ms, c->watchdog_timeout_ms != 0
-								    ? c->watchdog_timeout_ms
-								    : default_ms);
 	char why[IPCWIRE_TEXT_SIZE];
 	enum rc rc;
 
 	s->watchdog_retry_ms = now + SUPERVISOR_RETRY_MS;
-	rc = watchdog_arm(&s->watchdog, c->watchdog, wanted_ms, why, sizeof(why));
+	rc = watchdog_arm(&s->watchdog, c->watchdog, config_watchdog_ms(c), why, sizeof(why));
 	if (rc == RC_OK) {
 		log_notice("watchdog=%s armed timeout_ms=%u", c->watchdog, s->watchdog.timeout_ms);
 		s->watchdog_logged.failure[0] = 0;

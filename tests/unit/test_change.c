@@ -297,6 +297,14 @@ static void a_profile_replaces_the_keys_of_the_one_before(void **state)
 	demand(!strstr(loaded, "consensus"));
 }
 
+static void a_longer_timeout_of_the_watchdog_needs_a_restart(void **state)
+{
+	(void)state;
+	begin(QARB_WITH("   witness: w1\n   watchdog: /dev/watchdog7\n"));
+	demand(apply("--profile=fast") == 0 && !strstr(mock->log, "systemctl"));
+	demand(apply("--profile=cloud") == 0 && strstr(mock->log, "stop qarbd"));
+}
+
 /* Run a whole change. returns: the number of its first change that has this text. */
 static int find_change(const char *what)
 {
@@ -434,6 +442,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(there_is_no_way_back_to_an_arbiter_that_is_gone),
 		cmocka_unit_test(a_file_with_two_node_and_qarb_is_never_reloaded),
 		cmocka_unit_test(new_times_need_only_a_reload),
+		cmocka_unit_test(a_longer_timeout_of_the_watchdog_needs_a_restart),
 		cmocka_unit_test(a_profile_replaces_the_keys_of_the_one_before),
 		cmocka_unit_test(an_undo_stops_qarbd_only_in_maintenance_mode),
 		cmocka_unit_test(the_undo_of_new_times_keeps_qarbd_running),
