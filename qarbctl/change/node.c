@@ -140,6 +140,21 @@ static bool act_identify(void)
 	return true;
 }
 
+/* Pacemaker 3.0.2 renamed the property. */
+static void refuse_fencing_by_timeout(void)
+{
+	static const char *const names[] = { "stonith-watchdog-timeout",
+					     "fencing-watchdog-timeout" };
+
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
+		if (CHANGE_ASK("crm_attribute", "--query", "--quiet", "--name", names[i]) &&
+		    strtol(change_output, NULL, 10) != 0)
+			COMMAND_FAIL(COMMAND_UNSAFE,
+				     "end_consensus is unsafe with the cluster property %s: fence "
+				     "with a device and remove it, or choose another profile",
+				     names[i]);
+}
+
 static bool act_check(void)
 {
 	const char *present = node_load(CTL_CONFIG);
@@ -155,6 +170,8 @@ static bool act_check(void)
 	if ((flags & FLAG_PAUSE) != 0 && c->watchdog[0] != 0 && nowayout_is(NULL, c->watchdog))
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s has nowayout, and resets the node if qarbd stops",
 			     c->watchdog);
+	if (c->policy.end_consensus)
+		refuse_fencing_by_timeout();
 	for (uint32_t i = 0; (flags & FLAG_INITIALISE) != 0 && i < c->policy.arbiter_count; i++) {
 		bool own = (flags & FLAG_RESUMED) != 0 ||
 			   node_has_arbiter(&before.config, &c->arbiter[i]);

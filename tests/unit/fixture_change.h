@@ -44,6 +44,7 @@ struct mock_node {
 static struct mock {
 	struct mock_node node[2];
 	bool agents, maintenance, mark; /* in the CIB */
+	bool fences_by_timeout;		/* the same */
 	bool lost;			/* node2 is cut off, and goes on as it was */
 	bool no_vote, no_witness_ssh;
 	enum mock_fault fault;
@@ -235,6 +236,8 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 	} queries[] = {
 		{ "crm_node", true, "1 node1 member\n2 node2 member\n" },
 		{ "crm_attribute --query --name", mock->mark, "" },
+		{ "crm_attribute --query --quiet --name stonith-watchdog-timeout", true,
+		  mock->fences_by_timeout ? "10s\n" : "0\n" },
 		{ "crm_attribute --query", true, mock->maintenance ? "true\n" : "false\n" },
 		{ "cibadmin", mock->agents, "" },
 		{ "systemctl is-active", mock->node[mock_here].qarbd, "" },

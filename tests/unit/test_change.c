@@ -297,6 +297,15 @@ static void a_profile_replaces_the_keys_of_the_one_before(void **state)
 	demand(!strstr(loaded, "consensus"));
 }
 
+static void end_consensus_is_refused_if_a_timeout_stands_in_for_fencing(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	mock->fences_by_timeout = true;
+	demand(apply("--profile=fast-patient") != 0 && said("stonith-watchdog-timeout"));
+	demand(is_as_before(one_witness) && apply("--profile=fast") == 0);
+}
+
 static void a_longer_timeout_of_the_watchdog_needs_a_restart(void **state)
 {
 	(void)state;
@@ -442,6 +451,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(there_is_no_way_back_to_an_arbiter_that_is_gone),
 		cmocka_unit_test(a_file_with_two_node_and_qarb_is_never_reloaded),
 		cmocka_unit_test(new_times_need_only_a_reload),
+		cmocka_unit_test(end_consensus_is_refused_if_a_timeout_stands_in_for_fencing),
 		cmocka_unit_test(a_longer_timeout_of_the_watchdog_needs_a_restart),
 		cmocka_unit_test(a_profile_replaces_the_keys_of_the_one_before),
 		cmocka_unit_test(an_undo_stops_qarbd_only_in_maintenance_mode),
