@@ -83,7 +83,7 @@ void config_check_times(const struct policy *y, struct config_problems *problems
  * in: c, the result of config_parse() for items.  out: warnings, emptied first. */
 void config_warn(const struct config_items *items, const struct config *c,
 		 struct config_problems *warnings);
-/* The part of config_warn() about times that can cost quorum.
+/* The part of config_warn() about times that can cost quorum, or hold up every failover.
  * returns: whether it added a warning. */
 bool config_warn_quorum(const struct policy *y, struct config_problems *warnings);
 /* Add a warning for each disk path and each program that this node cannot use. */

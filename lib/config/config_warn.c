@@ -240,6 +240,14 @@ bool config_warn_quorum(const struct policy *y, struct config_problems *warnings
 {
 	if (warn_of_late_vote(y, warnings))
 		return true;
+	/* The profile fast-patient was undone only in part, or qarbd has refused the key. */
+	if (!y->end_consensus && y->consensus_ms >= 10000 && y->consensus_ms / 5 > y->token_ms) {
+		config_problem(warnings,
+			       "totem.consensus = %u: end_consensus is off, so each failover takes "
+			       "that long; see qarbctl timing --profile=default",
+			       y->consensus_ms);
+		return true;
+	}
 	/* With the suggested times, the takeover time is 1.7 tokens, and 0.7 with the shortest
 	 * consensus. */
 	if (y->token_ms <= timing_own_takeover_ms(y) * 3 / 2 || y->dead_ms == DEAD_MS_MAX)

@@ -148,6 +148,14 @@ static void with_end_consensus_dead_ms_and_the_consensus_stay(void **state)
 	assert_null(strstr(out, "warning"));
 }
 
+static void a_long_consensus_without_end_consensus_is_reported(void **state)
+{
+	(void)state;
+	write_conf(CLUSTER(" token: 1000\n consensus: 20000\n", ""));
+	assert_int_equal(timing("-o", "text"), 0);
+	prints("warning: totem.consensus = 20000: ");
+}
+
 static void mistakes_are_refused(void **state)
 {
 	(void)state;
@@ -167,6 +175,7 @@ int main(void)
 		cmocka_unit_test(a_suggestion_has_all_keys_to_write_and_to_remove),
 		cmocka_unit_test(the_present_configuration_has_the_same_lines),
 		cmocka_unit_test(with_end_consensus_dead_ms_and_the_consensus_stay),
+		cmocka_unit_test(a_long_consensus_without_end_consensus_is_reported),
 		cmocka_unit_test(mistakes_are_refused),
 	};
 
