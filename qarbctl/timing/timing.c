@@ -70,11 +70,11 @@ static void timing_view_complete(struct timing_view *v)
 	(v->round_trip_ms != 0 ? times_suggest_line : times_suggest)(&wanted, v->beat_ms_max,
 								     &v->suggestion);
 	/* corosync.conf(5) requires a consensus of 1.2 tokens. */
-	if (v->profile != NULL && s->consensus_ms < s->token_ms + s->token_ms / 5)
-		COMMAND_FAIL(
-			COMMAND_UNSAFE,
-			"--profile=%s: its consensus of %u ms is too short for a token of %u ms",
-			v->profile->name, s->consensus_ms, s->token_ms);
+	if (v->suggest && s->end_consensus && s->consensus_ms < s->token_ms + s->token_ms / 5)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "a consensus of %u ms is too short for a token of %u ms: use "
+			     "--profile=default with --token",
+			     s->consensus_ms, s->token_ms);
 	s->heartbeat_ms = v->policy.heartbeat_ms;
 	v->advance = times_advance(&v->policy, takeover_ms, v->beat_ms_max);
 	v->suggested = times_advance(s, timing_own_takeover_ms(s), v->beat_ms_max);

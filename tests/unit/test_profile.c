@@ -165,6 +165,8 @@ static void mistakes_are_refused(void **state)
 	refused(timing("--profile=fast-patient", "--token=30000"), COMMAND_UNSAFE, "too short");
 	refused(call(setup_main, "setup", "--profile=fast", "--undo", NULL), COMMAND_USAGE,
 		"either");
+	write_conf(PATIENT(""));
+	refused(timing("--token=30000"), COMMAND_UNSAFE, "too short");
 }
 
 int main(void)
