@@ -142,8 +142,7 @@ static void print_tolerance(const struct timing_view *v, const struct policy *p)
 		   "the arbiter may be away for this long, even if the nodes need its vote");
 	if (p->end_consensus)
 		print_time("slower", timing_detection_ms(p),
-			   "token + consensus: a lasting split, or a death while qarbd or the "
-			   "arbiter is away");
+			   "token + consensus: a lasting split, or a death while qarbd is down");
 }
 
 void timing_print_outlook(const struct timing_view *v)
