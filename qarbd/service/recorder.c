@@ -24,9 +24,9 @@ enum {
 	RECORDER_AFTER_MS = 10000,     /* what follows an event is saved this much later */
 	RECORDER_SIZE_MAX = 1 << 20,   /* then the next file begins */
 	RECORDER_SET_MS = 5,	       /* a larger change means that the system clock was set */
+	RECORDER_LIVE_MAX = 8,	       /* files that wait to be saved */
 	RECORDER_SAVED_MAX = 64 << 20, /* all saved files together */
-	RECORDER_SAVED_MIN = 64
-			     << 10, /* a smaller file counts as this, which limits their number */
+	RECORDER_SAVED_MIN = 64 << 10, /* a file counts as at least this, to limit their number */
 	RECORDER_RECENT_S = 86400,
 	RECORDER_STACK = 256 * 1024,
 };
@@ -40,6 +40,7 @@ static struct {
 	uint64_t retry_ms;
 	uint64_t save_ms; /* when to save what has followed an event, or UINT64_MAX */
 	bool wanted;	  /* a snapshot was requested */
+	_Atomic uint32_t saves_asked, saves_done;
 	uint64_t size;
 	uint64_t day_ms; /* the clock_day_ms() that was last written to the file */
 } recorder = { .save_ms = UINT64_MAX };
@@ -115,16 +116,27 @@ static void *recorder_run_saver(void *shm)
 
 	log_init_thread(PROC_SAVER);
 	for (int before = 0, error;; before = error) {
+		uint32_t asked;
+
 		shm_wait(&p, 1, before != 0 ? clock_now_ms() + RECORDER_RETRY_MS : UINT64_MAX);
 		if (atomic_load(&m->ending) != 0)
 			return NULL;
+		asked = recorder.saves_asked;
 		error = recorder_save(true);
+		if (error == 0)
+			recorder.saves_done = asked;
 		if (error != 0 && before == 0)
 			log_warning("flight recorder: write: %s; events are not saved in %s",
 				    strerror(error), tracefile_saved_dir);
 		else if (error == 0 && before != 0)
 			log_info("flight recorder: recording again in %s", tracefile_saved_dir);
 	}
+}
+
+static void recorder_ask_to_save(void)
+{
+	recorder.saves_asked++;
+	shm_wake(recorder.m, PROC_SAVER);
 }
 
 /* ---- the live files ---- */
@@ -152,11 +164,15 @@ static const char *recorder_name(uint32_t number)
 	return recorder.path;
 }
 
-/* The previous file stays, because it has what came before an event early in the new one. */
+/* The previous file stays, because it has what came before an event early in the new one. Older
+ * files stay while a save is outstanding. */
 static void recorder_begin_file(void)
 {
+	uint32_t stay = recorder.saves_done == recorder.saves_asked ? 1 : RECORDER_LIVE_MAX - 1;
+
 	recorder_close_file();
-	(void)unlink(recorder_name(recorder.number - 1));
+	for (uint32_t age = stay; age < RECORDER_LIVE_MAX; age++)
+		(void)unlink(recorder_name(recorder.number - age));
 	recorder.size = recorder.day_ms = 0;
 	recorder.wanted = false;
 	recorder.file = fopen(recorder_name(++recorder.number), "we");
@@ -184,6 +200,9 @@ void recorder_open(struct shm *m)
 {
 	recorder.m = m;
 	tracefile_visit(recorder_note_number, NULL);
+	/* A process that crashed has not saved its files. */
+	if (access(recorder_name(recorder.number), F_OK) == 0)
+		recorder_ask_to_save();
 	if (!proc_start_thread(recorder_run_saver, m, RECORDER_STACK))
 		log_warning("flight recorder: cannot create a thread; events are not saved");
 	if (LATEST_COUNT(&m->config) != 0)
@@ -240,7 +259,7 @@ void recorder_take(void)
 	}
 	if (event || clock_now_ms() >= recorder.save_ms) {
 		recorder.save_ms = event ? clock_now_ms() + RECORDER_AFTER_MS : UINT64_MAX;
-		shm_wake(recorder.m, PROC_SAVER);
+		recorder_ask_to_save();
 	}
 }
 

@@ -235,6 +235,27 @@ static void a_failure_to_save_is_logged_and_made_good(void **state)
 	assert_true(is_saved(104));
 }
 
+static void files_stay_until_they_are_saved_but_not_for_ever(void **state)
+{
+	char away[BLKDEV_PATH_SIZE];
+
+	(void)state;
+	in_root("away", away);
+	assert_int_equal(rename(saved_dir, away), 0);
+	record_event();
+	WAIT_UNTIL(logged("events are not saved"));
+	for (int i = 0; i < 7; i++)
+		fill_file();
+	assert_true(size_of(live_dir, 104) > 0);
+	assert_int_equal(count_of(live_dir), 8);
+	assert_int_equal(rename(away, saved_dir), 0);
+	record_event();
+	WAIT_UNTIL(logged("recording again"));
+	assert_true(is_saved(104) && is_saved(111));
+	fill_file();
+	assert_int_equal(count_of(live_dir), 2);
+}
+
 static void a_long_flapping_keeps_its_beginning_and_its_end(void **state)
 {
 	const struct timeval long_ago[2] = { { 1000, 0 }, { 1000, 0 } };
@@ -244,7 +265,7 @@ static void a_long_flapping_keeps_its_beginning_and_its_end(void **state)
 	(void)state;
 	in_root("lib/trace-1.txt", path);
 	assert_int_equal(utimes(path, long_ago), 0);
-	for (uint32_t number = 105; number <= 190; number++) {
+	for (uint32_t number = 113; number <= 190; number++) {
 		fill_file();
 		record_event();
 		WAIT_UNTIL(is_saved(number));
@@ -279,6 +300,7 @@ int main(void)
 		cmocka_unit_test(the_tools_read_each_file_once),
 		cmocka_unit_test(a_disk_that_hangs_does_not_hold_up_the_service),
 		cmocka_unit_test(a_failure_to_save_is_logged_and_made_good),
+		cmocka_unit_test(files_stay_until_they_are_saved_but_not_for_ever),
 		cmocka_unit_test(a_long_flapping_keeps_its_beginning_and_its_end),
 		cmocka_unit_test(a_clean_stop_saves_the_rest),
 	};
