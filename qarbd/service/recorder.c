@@ -63,7 +63,9 @@ static int recorder_copy(const char *live, bool flush)
 	n = at = to >= 0 ? lseek(to, 0, SEEK_END) : -1;
 	while (n >= 0 && (n = sendfile(to, from, &at, RECORDER_SIZE_MAX)) > 0)
 		continue;
-	error = n < 0 || (flush && fsync(to) != 0) ? errno : 0;
+	/* Only start the flush: the process could not exit while this thread waited for it. */
+	error = n < 0 || (flush && sync_file_range(to, 0, 0, SYNC_FILE_RANGE_WRITE) != 0) ? errno
+											  : 0;
 	(void)close(from);
 	if (to >= 0)
 		(void)close(to);

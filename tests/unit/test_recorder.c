@@ -27,7 +27,7 @@ static char live_dir[BLKDEV_PATH_SIZE], saved_dir[BLKDEV_PATH_SIZE];
 uint64_t __wrap_clock_day_ms(void);
 uint64_t __real_clock_now_ms(void);
 uint64_t __wrap_clock_now_ms(void);
-int __wrap_fsync(int fd);
+int __wrap_sync_file_range(int fd, off_t offset, off_t count, unsigned int flags);
 
 uint64_t __wrap_clock_day_ms(void)
 {
@@ -39,9 +39,10 @@ uint64_t __wrap_clock_now_ms(void)
 	return __real_clock_now_ms() + ahead_ms;
 }
 
-int __wrap_fsync(int fd)
+int __wrap_sync_file_range(int fd, off_t offset, off_t count, unsigned int flags)
 {
-	(void)fd;
+	(void)fd, (void)offset, (void)count;
+	assert_int_equal(flags, SYNC_FILE_RANGE_WRITE);
 	flushes++;
 	while (disk_hangs)
 		(void)usleep(1000);
