@@ -18,7 +18,8 @@ struct service {
 	qb_loop_t *loop;
 	struct config config;
 	uint64_t config_count;
-	bool timer_set;
+	qb_loop_timer_handle timer;
+	uint64_t timer_ms; /* when it expires; 0: it is not set */
 };
 
 static void service_set_timer(struct service *s);
@@ -61,23 +62,26 @@ static void service_on_timer(void *user)
 {
 	struct service *s = user;
 
-	s->timer_set = false;
+	s->timer_ms = 0;
 	service_write_counts(s, false);
 	recorder_take();
 	service_set_timer(s);
 }
 
-/* Set the timer for the next deadline of the recorder or the throttle. A running timer is left
- * unchanged, because it expires within a minute anyway. */
+/* Set the timer for the next deadline of the recorder or the throttle. */
 static void service_set_timer(struct service *s)
 {
 	uint64_t due_ms = min_u64(recorder_retry_ms(), throttle_due_ms(&s->m->logged.throttle));
 	uint64_t wait_ms = due_ms - min_u64(due_ms, clock_now_ms()) + 1;
 
-	if (due_ms == UINT64_MAX || s->timer_set)
+	if (due_ms == UINT64_MAX || (s->timer_ms != 0 && s->timer_ms <= due_ms))
 		return;
-	s->timer_set = qb_loop_timer_add(s->loop, QB_LOOP_LOW, wait_ms * QB_TIME_NS_IN_MSEC, s,
-					 service_on_timer, NULL) == 0;
+	if (s->timer_ms != 0)
+		(void)qb_loop_timer_del(s->loop, s->timer);
+	s->timer_ms = due_ms;
+	if (qb_loop_timer_add(s->loop, QB_LOOP_LOW, wait_ms * QB_TIME_NS_IN_MSEC, s,
+			      service_on_timer, &s->timer) != 0)
+		s->timer_ms = 0;
 }
 
 static void service_write_line(struct service *s, uint32_t source, struct log_record *r)
