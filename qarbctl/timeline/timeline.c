@@ -62,26 +62,25 @@ static void timeline_read_names(struct timeline *t, const char *path)
 		memset(t->names.arbiter, 0, sizeof(t->names.arbiter));
 }
 
-/* Read a file, which may be a trace or a log. */
+/* Read a file. One that the user has given may be a trace or a log, and must be readable. */
 static void timeline_read(void *timeline, const char *path)
 {
 	struct timeline *t = timeline;
 	FILE *f = fopen(path, "re");
-	int first;
+	int first = f != NULL ? ungetc(getc(f), f) : EOF;
 
-	if (f == NULL)
-		COMMAND_FAIL(errno == EACCES || errno == EPERM ? COMMAND_NOT_PERMITTED
-							       : COMMAND_FAILED,
-			     "%s: %s", path, strerror(errno));
-	first = ungetc(getc(f), f);
-	if (ferror(f) != 0)
-		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, strerror(errno));
-	if (!isdigit(first) && first != '-')
+	if (f == NULL && (errno == EACCES || errno == EPERM))
+		COMMAND_FAIL(COMMAND_NOT_PERMITTED, "%s: %s", path, strerror(errno));
+	if (f == NULL || ferror(f) != 0)
+		ctl_require(command_refuse(t->reading_given ? COMMAND_FAILED : COMMAND_DONE,
+					   "%s: %s", path, strerror(errno)));
+	else if (!t->reading_given || (!isdigit(first) && first != '-'))
 		timelinetrace_read(t, f, path);
 	else if (timelinelog_read(t, f) != RC_OK)
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "%s: line 1: must be output of journalctl -o short-unix", path);
-	(void)fclose(f);
+	if (f != NULL)
+		(void)fclose(f);
 }
 
 /* The journal has additional events, and goes back further than the flight recorder. */

@@ -322,6 +322,13 @@ static void an_unusable_saved_file_does_not_hide_the_others(void **state)
 	assert_int_equal(call(timeline_main, "timeline", "-c", conf, NULL), COMMAND_DONE);
 	expect("lost: two\n");
 	assert_non_null(strstr(err, "trace-1.txt: line 1: the trace has no time of day"));
+	put("trace-1.txt", "7 corrupt\n", path);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, NULL), COMMAND_DONE);
+	assert_int_equal(unlink(path) + mkdir(path, 0700), 0);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, NULL), COMMAND_DONE);
+	expect("lost: two\n");
+	assert_non_null(strstr(err, "trace-1.txt: Is a directory"));
+	assert_int_equal(rmdir(path), 0);
 }
 
 static void what_is_no_record_is_refused(void **state)
