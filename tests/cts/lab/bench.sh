@@ -18,8 +18,8 @@ export LAB_BUILD=$bench_build
 declare -A bench_settings=()
 bench_order=() bench_columns=() bench_name='' bench_text='' bench_header='' bench_child='' bench_tmp=''
 bench_at_once=1 bench_rounds_given=''
-# Not empty: clusters that run side by side begin and end together, and get LAB_GATE and LAB_TURN (failover-round.sh).
-bench_in_step='' bench_gate='' bench_turn=''
+# Clusters that run side by side begin and end together (bench-gate.sh).
+bench_gate='' bench_turn=''
 
 bench_die()
 {
@@ -114,7 +114,7 @@ bench_scenario()
 	mapfile -t words < <(bench_words "$column")
 	: >"$bench_tmp/result"
 	timeout --kill-after=60 "$limit" "$bench_home/scenario" "$bench_home/$file" "$bench_tmp/result" \
-		"${words[@]}" "$@" >"$bench_tmp/out" 2>&1 &
+		"${words[@]}" "LAB_GATE=$bench_gate" "$@" >"$bench_tmp/out" 2>&1 &
 	bench_child=$!
 	wait "$bench_child"
 	rc=$?
@@ -178,24 +178,16 @@ bench_run()
 	local plan batch i k
 	mapfile -t plan < <(bench_plan)
 	mkdir "$bench_tmp/gate"
-	if [[ -z $bench_in_step ]]; then
-		for i in "${!plan[@]}"; do
-			(($(jobs -pr | wc -l) < bench_at_once)) || wait -n
-			bench_start ${plan[i]} 0 &
+	for ((i = 0; i < ${#plan[@]}; i += bench_at_once)); do
+		batch=("${plan[@]:i:bench_at_once}")
+		for k in "${!batch[@]}"; do
+			touch "$bench_tmp/gate/$k".{starting,measuring}
 		done
-	else
-		for ((i = 0; i < ${#plan[@]}; i += bench_at_once)); do
-			batch=("${plan[@]:i:bench_at_once}")
-			for k in "${!batch[@]}"; do
-				touch "$bench_tmp/gate/$k".{starting,measuring}
-			done
-			for k in "${!batch[@]}"; do
-				bench_start ${batch[k]} "$k" &
-			done
-			wait
+		for k in "${!batch[@]}"; do
+			bench_start ${batch[k]} "$k" &
 		done
-	fi
-	wait
+		wait
+	done
 }
 
 bench_main()

@@ -8,6 +8,9 @@ SCENARIO_TEXT="one round of the outage benchmark, with faults between the nodes"
 LAB_FREEZES=                        # seconds, with commas
 LAB_CUTS=0.5,1,1.5,2,2.5,3,3.5,4,5,6 # the same
 
+# shellcheck source=tests/cts/lab/bench-gate.sh
+. "$LAB_HOME/bench-gate.sh"
+
 scenario_audit() { :; }
 
 # Has any node seen a ring without all nodes since SINCE?
@@ -41,6 +44,7 @@ scenario()
 	local fault since freezes cuts
 	IFS=, read -r -a freezes <<<"$LAB_FREEZES"
 	IFS=, read -r -a cuts <<<"$LAB_CUTS"
+	gate_pass starting
 	sleep 5
 	since=$(lab_now_ns)
 	for fault in "${freezes[@]/#/freeze:}" "${cuts[@]/#/cut:}"; do
@@ -50,4 +54,5 @@ scenario()
 			break
 		fi
 	done
+	gate_pass measuring
 }

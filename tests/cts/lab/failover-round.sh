@@ -9,19 +9,10 @@ LAB_DC=node1
 LAB_VICTIM=node1
 LAB_SLOW=               # an arbiter whose every answer comes so many ms late, such as disk1:300
 LAB_FIRST=              # a node that has died some time before the victim
-LAB_GATE=               # this cluster's marks are LAB_GATE.starting and LAB_GATE.measuring
-LAB_TURN=0              # seconds
+LAB_TURN=0              # the clusters fail one after the other, 2 s apart
 
-failover_none_is() { ! compgen -G "${LAB_GATE%/*}/*.$1" >/dev/null; }
-
-# Starting and removing a cluster take much CPU time, so neither happens while another cluster measures.
-# failover_gate starting|measuring: this cluster has finished that. Wait for the other clusters.
-failover_gate()
-{
-	[[ -n $LAB_GATE ]] || return 0
-	rm -f "$LAB_GATE.$1"
-	lab_wait 90 failover_none_is "$1" || :
-}
+# shellcheck source=tests/cts/lab/bench-gate.sh
+. "$LAB_HOME/bench-gate.sh"
 
 scenario()
 {
@@ -39,9 +30,9 @@ scenario()
 	lab_expect fenced "$LAB_VICTIM"
 	lab_expect service "start:$LAB_SERVICE_NEXT"
 	[[ -z $LAB_SLOW ]] || lab_arbiter_slow "${LAB_SLOW%:*}" "${LAB_SLOW#*:}"
-	failover_gate starting
-	sleep $((2 + LAB_TURN))
+	gate_pass starting
+	sleep $((2 + 2 * LAB_TURN))
 	lab_power_off "$LAB_VICTIM"
 	lab_require 40 "$LAB_SERVICE_NEXT serves" lab_service_runs "$LAB_SERVICE_NEXT"
-	failover_gate measuring
+	gate_pass measuring
 }

@@ -9,6 +9,9 @@ OUTAGE_CUTS="0.2 1 5 15"
 LAB_OUTAGE=pause # link: that of the third machine is cut
 LAB_OFF=2        # node ids, with commas
 
+# shellcheck source=tests/cts/lab/bench-gate.sh
+. "$LAB_HOME/bench-gate.sh"
+
 scenario_audit() { :; }
 
 outage_begin()
@@ -75,6 +78,7 @@ scenario()
 	lab_power_off_all $(scene_names "$LAB_OFF")
 	scene_all_fenced "$LAB_OFF"
 	lab_require 40 "node1 serves without nodes $LAB_OFF" outage_is_over
+	gate_pass starting
 	sleep 8
 	for pause in $([[ $LAB_OUTAGE == link ]] && echo "$OUTAGE_CUTS" || echo "$OUTAGE_PAUSES"); do
 		lab_stamp lab pause begin "$pause"
@@ -86,4 +90,5 @@ scenario()
 		sleep 3
 		lab_require 90 "all is well after a pause of $pause s" outage_stays_over
 	done
+	gate_pass measuring
 }
