@@ -73,15 +73,17 @@ static bool has_no_rival(const struct arb *a, uint64_t set)
 	return others != 0;
 }
 
-/* A shared lease begins from a normal one, in a block that names the present ring. A holder of an
- * older release would wait for all of it when another holder dies. */
+/* A shared lease begins from a normal one, when the block and the grant name the present ring.
+ * Until then, a decision ahead may have to carry the vote into one more ring. A holder of an older
+ * release would wait for all of the lease when another holder dies. */
 static bool may_share(const struct arb *a, uint64_t set)
 {
 	FOR_EACH_SLOT (i, set) {
 		if (!slot_reads(&a->peer[i].slot, READS_SHARED))
 			return false;
 	}
-	return a->cast.view_visible && !a->extended.shorten && !a->extended.carried &&
+	return a->cast.view_visible && ring_same(&a->reg.accepted.grant.ring, &a->view.ring) &&
+	       !a->extended.shorten && !a->extended.carried &&
 	       a->extended.shared == a->extended.on && RULE(holders_share_a_lease);
 }
 
