@@ -50,7 +50,7 @@ $(call $1,$(sbindir),755,$(BUILD)/release/qarbd $(BUILD)/release/qarbctl $(BUILD
 $(call $1,$(unitdir),644,$(filter-out $(call only-pacemaker,$(UNITS)),$(UNITS)),$(FILL))
 $(call $1,$(mandir)/man5,644,$(wildcard doc/*.5))
 $(call $1,$(mandir)/man8,644,$(filter-out $(call only-pacemaker,$(MANUALS)),$(MANUALS)))
-$(call $1,$(docdir),644,$(wildcard *.md) LICENSE $(wildcard doc/*.md),$(LINKS))
+$(call $1,$(docdir),644,$(wildcard *.md) LICENSE $(wildcard doc/*.md doc/*.svg),$(LINKS))
 $(call $1,$(docdir)/monitoring,644,monitoring/qarb.rules.yml monitoring/qarb-witness.rules.yml monitoring/qarb-dashboard.json)
 $(call $1,$(schemadir),644,$(SCHEMAS))
 $(call $1,$(pkgdatadir),644,systemd/standin/corosync-qdevice.service,$(FILL))
