@@ -55,7 +55,8 @@ static void times_of_totem_that_cost_quorum_are_named_by_check_and_timing(void *
 		{ "token: 10000", "totem.token = 10000: ", "loses quorum if it pauses" },
 		{ "token: 30000",
 		  "totem.token = 30000: ", "loses quorum if it pauses for 1125 ms" },
-		{ "consensus: 20000", NULL, NULL },
+		{ "consensus: 15000", NULL, NULL },
+		{ "consensus: 20000", "totem.consensus = 20000: ", "each failover takes" },
 	};
 
 	(void)state;
