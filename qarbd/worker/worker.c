@@ -341,8 +341,10 @@ static enum rc worker_transfer(const struct worker *w, struct transfer t, bool w
 	ssize_t n = writing ? pwrite(w->fd, t.data, t.size, (off_t)t.offset)
 			    : pread(w->fd, t.data, t.size, (off_t)t.offset);
 
+	if (n == (ssize_t)t.size)
+		return RC_OK;
 	*why = strerror(n < 0 ? errno : EIO);
-	return n == (ssize_t)t.size ? RC_OK : RC_IO;
+	return RC_IO;
 }
 
 /* Hand the outcome to the decider. */
