@@ -85,7 +85,7 @@ void config_warn(const struct config_items *items, const struct config *c,
 		 struct config_problems *warnings);
 /* The part of config_warn() about times that can cost quorum, or hold up every failover.
  * returns: whether it added a warning. */
-bool config_warn_quorum(const struct policy *y, struct config_problems *warnings);
+bool config_warn_failover(const struct policy *y, struct config_problems *warnings);
 /* Add a warning for each disk path and each program that this node cannot use. */
 void config_warn_local(const struct config *c, struct config_problems *warnings);
 /* Add a warning for each label that no disk has. This reads every disk, so it needs root. */

@@ -236,7 +236,7 @@ static bool warn_of_late_vote(const struct policy *y, struct config_problems *w)
 	return true;
 }
 
-bool config_warn_quorum(const struct policy *y, struct config_problems *warnings)
+bool config_warn_failover(const struct policy *y, struct config_problems *warnings)
 {
 	if (warn_of_late_vote(y, warnings))
 		return true;
@@ -268,7 +268,7 @@ static void warn_of_times(const struct config_items *items, const struct config 
 
 	if (takeover > detection && warn_of_missing_times(items, &c->policy, takeover, w))
 		return;
-	if (!config_warn_quorum(&c->policy, w) && takeover > detection)
+	if (!config_warn_failover(&c->policy, w) && takeover > detection)
 		config_problem(
 			w,
 			"takeover time = %llu ms: longer than the %llu ms that corosync needs to "

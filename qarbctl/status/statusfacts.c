@@ -119,7 +119,7 @@ static void check_settings(const struct scope *w)
 					   : "one of the nodes that last had the vote is up",
 		    list_missing(w->s));
 	warnings.count = 0;
-	if (config_warn_quorum(&w->s->arb.policy, &warnings))
+	if (config_warn_failover(&w->s->arb.policy, &warnings))
 		ADD(w, BAD_TIMES, 0, warnings.line[0]);
 }
 

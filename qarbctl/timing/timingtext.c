@@ -119,7 +119,7 @@ static void print_change(const struct timing_view *v, const struct policy *p,
 	const char *change = timing_advice(v, p, a);
 
 	warnings.count = 0;
-	if (config_warn_quorum(p, &warnings))
+	if (config_warn_failover(p, &warnings))
 		(void)printf("warning: %s\n", warnings.line[0]);
 	if (a->takeover_ms > detection_ms)
 		(void)printf("warning: the takeover time is %" PRIu64
