@@ -119,6 +119,11 @@ static void timing_set_totem(struct conf *f, struct timing_view *v)
 	bool changes = v->token_ms != 0 && (old == NULL || strtoul(old, NULL, 10) != v->token_ms);
 
 	(void)!config_parse(&f->items, &c, &ignored);
+	if (v->profile != NULL && v->profile->end_consensus != NULL && !c.policy.poll_ahead)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "the profile %s needs the decision ahead: remove poll_ahead from "
+			     "corosync.conf, or choose another profile",
+			     v->profile->name);
 	if (v->profile != NULL && v->token_ms == 0)
 		v->token_ms = v->profile->token_ms;
 	if (v->token_ms != 0)

@@ -167,6 +167,9 @@ static void mistakes_are_refused(void **state)
 		"either");
 	write_conf(PATIENT(""));
 	refused(timing("--token=30000"), COMMAND_UNSAFE, "too short");
+	write_conf(CLUSTER("", "   poll_ahead: off\n"));
+	refused(timing("--profile=fast-patient"), COMMAND_UNSAFE, "remove poll_ahead");
+	assert_int_equal(timing("--profile=fast"), 0);
 }
 
 int main(void)
