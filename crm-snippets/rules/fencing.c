@@ -141,12 +141,11 @@ static bool is_by_watchdog(const struct cluster_config *cfg)
  * does not reset it. The others have the vote long before, and only wait for the timeout. */
 void end_consensus_check(struct cluster_config *cfg, struct findings *out)
 {
-	const char *id, *name = "fencing-watchdog-timeout";
+	const char *id, *name = watchdog_timeout_name(cfg);
 
 	if (!cfg->end_consensus || !is_by_watchdog(cfg))
 		return;
-	if (cluster_property(cfg, name, &id) == NULL)
-		(void)cluster_property(cfg, name = "stonith-watchdog-timeout", &id);
+	(void)cluster_property(cfg, name, &id);
 	finding_add(out, SEVERITY_ERROR, id,
 		    "end_consensus is on, and %s is set: Pacemaker can take a node for fenced "
 		    "while it still runs its services",

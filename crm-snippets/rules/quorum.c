@@ -2,9 +2,7 @@
 /* Settings that defeat the arbiter's vote. */
 #include "crm-snippets/rules/rules.h"
 
-/* The property has two names, and Pacemaker's version decides which one applies.
- * returns: the name that has the shorter timeout. */
-static const char *timeout_name(const struct cluster_config *cfg)
+const char *watchdog_timeout_name(const struct cluster_config *cfg)
 {
 	static const char name[] = "fencing-watchdog-timeout", old[] = "stonith-watchdog-timeout";
 	const char *text = cluster_property(cfg, name, NULL);
@@ -17,7 +15,7 @@ static const char *timeout_name(const struct cluster_config *cfg)
  * quorum. With a shorter watchdog timeout, sbd resets nodes that were about to get the vote. */
 void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 {
-	const char *timeout_id, *have_id, *name = timeout_name(cfg);
+	const char *timeout_id, *have_id, *name = watchdog_timeout_name(cfg);
 	const char *text = cluster_property(cfg, name, &timeout_id);
 	bool armed = cibvalue_truth(cluster_property(cfg, "have-watchdog", &have_id)) == 1;
 	long long fencing_ms = text ? cibvalue_ms(text) : 0;
