@@ -292,6 +292,16 @@ static void a_clean_stop_saves_the_rest(void **state)
 	assert_true(is_saved(190));
 }
 
+static void a_start_saves_what_a_crash_has_left(void **state)
+{
+	(void)state;
+	text("run/trace-000000191.txt", BEGIN);
+	atomic_store(&m->ending, 0);
+	recorder_open(m);
+	WAIT_UNTIL(is_saved(191));
+	assert_int_equal(size_of(saved_dir, 191), strlen(BEGIN));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -304,6 +314,7 @@ int main(void)
 		cmocka_unit_test(files_stay_until_they_are_saved_but_not_for_ever),
 		cmocka_unit_test(a_long_flapping_keeps_its_beginning_and_its_end),
 		cmocka_unit_test(a_clean_stop_saves_the_rest),
+		cmocka_unit_test(a_start_saves_what_a_crash_has_left),
 	};
 
 	return cmocka_run_group_tests(tests, start, remove_root);
