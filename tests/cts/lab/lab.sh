@@ -411,13 +411,7 @@ lab_nothing_runs()
 
 lab_left_processes()
 {
-	local f
-	for f in /proc/[0-9]*/environ; do
-		if grep -qsz "^QARB_LAB=$LAB_ID\$" "$f"; then
-			f=${f#/proc/}
-			echo "${f%/environ}"
-		fi
-	done
+	{ grep -lsz "^QARB_LAB=$LAB_ID\$" /proc/[0-9]*/environ || :; } | cut -d/ -f3
 }
 
 # Print one line for each thing that this lab left behind.
