@@ -25,10 +25,10 @@ cuts_try()
 {
 	lab_stamp lab pause begin "$1:$2"
 	if [[ $1 == freeze ]]; then
-		lab_freeze node1
-		sleep "$2"
-		# The other nodes may have fenced it meanwhile.
-		lab_thaw node1 || :
+		# One real-time process, so that a busy machine does not prolong the pause. The other nodes may have
+		# fenced the node meanwhile.
+		# shellcheck disable=SC2016
+		lab_in node1 chrt -r 10 sh -c 'kill -STOP -1 && sleep "$0"; kill -CONT -1' "$2" || :
 	else
 		lab_split 1 "$(seq -s, 2 "$LAB_NODES")"
 		sleep "$2"
