@@ -4,6 +4,10 @@
 # For the rounds of the benchmarks. Starting and removing a cluster take much CPU time, so neither happens while
 # another cluster measures.
 LAB_GATE= # this cluster's marks are LAB_GATE.starting and LAB_GATE.measuring
+# With many clusters, the usual pace of samples and tries would itself keep the machine busy. No time is taken from
+# them: the times come from corosync's callbacks and from the service's own stamps.
+LAB_SAMPLE_MS=35
+LAB_WAIT_STEP=0.4
 
 gate_none_is() { ! compgen -G "${LAB_GATE%/*}/*.$1" >/dev/null; }
 

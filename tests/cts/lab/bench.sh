@@ -65,7 +65,7 @@ bench_options()
 		shift
 	done
 	[[ $bench_rounds =~ ^[1-9][0-9]*$ ]] || bench_die "--rounds $bench_rounds: not a positive number"
-	[[ $bench_at_once =~ ^[1-9]$ ]] || bench_die "--at-once $bench_at_once: not a number from 1 to 9"
+	[[ $bench_at_once =~ ^([1-9]|10)$ ]] || bench_die "--at-once $bench_at_once: not a number from 1 to 10"
 	local c
 	for c in "${bench_columns[@]}"; do
 		[[ -n ${bench_settings[$c]:-} ]] || bench_die "$c: no such column, there are: ${bench_order[*]}"
@@ -172,6 +172,15 @@ bench_plan()
 	done
 }
 
+# Wait until another cluster may start: bench_await_start UNSTARTED. Too many starts at once make nodes time out.
+bench_await_start()
+{
+	local marks most=$((3 * $(nproc)))
+	while marks=("$bench_tmp"/gate/*.starting) && ((${#marks[@]} - $1 >= most)); do
+		sleep 0.2
+	done
+}
+
 # shellcheck disable=SC2086 # a line of the plan is two arguments
 bench_run()
 {
@@ -184,6 +193,7 @@ bench_run()
 			touch "$bench_tmp/gate/$k".{starting,measuring}
 		done
 		for k in "${!batch[@]}"; do
+			bench_await_start $((${#batch[@]} - k))
 			bench_start ${batch[k]} "$k" &
 		done
 		wait

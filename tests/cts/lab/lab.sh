@@ -115,6 +115,7 @@ lab_defaults()
 	LAB_WITNESS_IP=4        # 6: the witnesses have only IPv6 addresses
 	LAB_WITNESS_MB=32       # of its filesystem
 	LAB_SAMPLE_MS=10
+	LAB_WAIT_STEP=0.1       # seconds between two tries of lab_wait
 	LAB_SAMPLER=yes
 	LAB_DC=                 # node that is to be Pacemaker's DC; empty: whoever is elected
 	LAB_START_NODES=        # which nodes start the cluster; empty: all; none
@@ -198,7 +199,7 @@ lab_wait()
 	shift
 	while ! "$@"; do
 		((${EPOCHREALTIME/[.,]/} - start < limit_us)) || return 1
-		sleep 0.1
+		sleep "${LAB_WAIT_STEP:-0.1}"
 	done
 }
 

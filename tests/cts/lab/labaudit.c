@@ -35,7 +35,7 @@
 #define GAP_NS_MAX 100000000u
 #define BLIND_NS_MAX 1000000000u
 #define LOOK_BACK_NS 500000000u
-#define RATE_HZ_MIN 50u
+#define RATE_HZ_MIN 20u
 #define RESUME_NS_MAX 5000000000u
 /* qarb-fence-bridge goes by an answer of qarbd for so long; a request follows at once. */
 #define STALE_NS_MAX 2500000000u
