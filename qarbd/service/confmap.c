@@ -211,12 +211,18 @@ enum rc confmap_read(struct config_items *items)
 /* Does corosync hold back requests? It does so during a synchronisation. A request that waits then
  * keeps corosync spinning at real-time priority, which can starve the decider and the voter.
  * libcmap cannot tell, but libqb checks the flow control before it refuses a request that is too
- * large. */
+ * large. Ask before each request, because this thread may have waited long for a CPU. */
 static bool confmap_is_held_back(void)
 {
 	const struct iovec too_large = { .iov_len = INT32_MAX };
 
 	return qb_ipcc_sendv_recv(confmap_probe, &too_large, 1, NULL, 0, 0) == -EAGAIN;
+}
+
+static bool confmap_get_count(const char *key, uint64_t *count)
+{
+	return !confmap_is_held_back() &&
+	       COROCALL(cmap_get_uint64, confmap_stats, key, count) == RC_OK;
 }
 
 bool confmap_gather_counts(struct gather_counts *counts)
@@ -230,13 +236,12 @@ bool confmap_gather_counts(struct gather_counts *counts)
 		confmap_has_stats = COROCALL(cmap_initialize_map, &confmap_stats, CMAP_MAP_STATS) ==
 				    RC_OK;
 	return confmap_has_stats &&
-	       COROCALL(cmap_get_uint64, confmap_stats, "stats.srp.commit_entered",
-			&counts->commits) == RC_OK &&
-	       COROCALL(cmap_get_uint64, confmap_stats, "stats.srp.gather_entered",
-			&counts->gathers) == RC_OK;
+	       confmap_get_count("stats.srp.commit_entered", &counts->commits) &&
+	       confmap_get_count("stats.srp.gather_entered", &counts->gathers);
 }
 
 bool confmap_force_gather(void)
 {
-	return COROCALL(cmap_set_string, confmap_handle, "runtime.force_gather", "yes") == RC_OK;
+	return !confmap_is_held_back() &&
+	       COROCALL(cmap_set_string, confmap_handle, "runtime.force_gather", "yes") == RC_OK;
 }

@@ -39,7 +39,8 @@ RC_MUST_CHECK enum rc confmap_dispatch(bool *changed);
 RC_MUST_CHECK enum rc confmap_read(struct config_items *items);
 /* The first call opens two more connections.  returns: false also during a synchronisation. */
 bool confmap_gather_counts(struct gather_counts *counts);
-/* End totem's wait for consensus. If totem does not wait, this breaks up the ring for a moment. */
+/* End totem's wait for consensus. If totem does not wait, this breaks up the ring for a moment.
+ * Call confmap_gather_counts() first.  returns: false also during a synchronisation. */
 bool confmap_force_gather(void);
 
 /* hellocpg.c: in a hello, a node describes one of its arbiters to the other nodes of the ring.

@@ -17,13 +17,29 @@ enum { STATS_HANDLE = 77 };
 
 static char server_name[32];
 static uint32_t reads;
+static uint32_t writes;
+static uint32_t synchronise_at; /* after so many reads; 0 for never */
 
 enum rc __wrap_peer_name_check(const char *name);
 qb_ipcc_connection_t *__real_qb_ipcc_connect(const char *name, size_t size);
 qb_ipcc_connection_t *__wrap_qb_ipcc_connect(const char *name, size_t size);
 cs_error_t __wrap_cmap_initialize_map(cmap_handle_t *handle, cmap_map_t map);
 cs_error_t __wrap_cmap_get_uint64(cmap_handle_t handle, const char *key, uint64_t *value);
+cs_error_t __wrap_cmap_set_string(cmap_handle_t handle, const char *key, const char *value);
 cs_error_t __wrap_cmap_finalize(cmap_handle_t handle);
+
+/* The mock server turns its flow control on at the first request. */
+static void synchronise(void)
+{
+	struct qb_ipc_request_header request = { .id = 1, .size = sizeof(request) };
+	struct qb_ipc_response_header answer;
+	qb_ipcc_connection_t *other = __real_qb_ipcc_connect(server_name, 0);
+
+	assert_non_null(other);
+	assert_int_equal(qb_ipcc_send(other, &request, sizeof(request)), sizeof(request));
+	assert_int_equal(qb_ipcc_recv(other, &answer, sizeof(answer), 20000), sizeof(answer));
+	qb_ipcc_disconnect(other);
+}
 
 enum rc __wrap_peer_name_check(const char *name)
 {
@@ -51,6 +67,17 @@ cs_error_t __wrap_cmap_get_uint64(cmap_handle_t handle, const char *key, uint64_
 	assert_string_equal(key, reads % 2 == 0 ? "stats.srp.commit_entered"
 						: "stats.srp.gather_entered");
 	*value = ++reads;
+	if (reads == synchronise_at)
+		synchronise();
+	return CS_OK;
+}
+
+cs_error_t __wrap_cmap_set_string(cmap_handle_t handle, const char *key, const char *value)
+{
+	(void)handle;
+	(void)value;
+	assert_string_equal(key, "runtime.force_gather");
+	writes++;
 	return CS_OK;
 }
 
@@ -60,7 +87,7 @@ cs_error_t __wrap_cmap_finalize(cmap_handle_t handle)
 	return CS_OK;
 }
 
-/* corosync does this when a synchronisation begins. The mock does it at the first request. */
+/* corosync does this when a synchronisation begins. */
 static void hold_back(const void *request)
 {
 	(void)request;
@@ -73,6 +100,7 @@ static int start_server(void **state)
 	static pid_t pid;
 
 	(void)snprintf(server_name, sizeof(server_name), "qarb-test-%d", (int)getpid());
+	reads = writes = synchronise_at = 0;
 	mock_server_name = server_name;
 	mock_server_hears = hold_back;
 	mock_server_answer = &answer;
@@ -91,10 +119,7 @@ static int end_server(void **state)
 
 static void no_request_is_sent_during_a_synchronisation(void **state)
 {
-	struct qb_ipc_request_header request = { .id = 1, .size = sizeof(request) };
-	struct qb_ipc_response_header answer;
 	struct gather_counts counts;
-	qb_ipcc_connection_t *other;
 
 	(void)state;
 	for (uint32_t i = 1; i <= 5; i++) {
@@ -103,19 +128,42 @@ static void no_request_is_sent_during_a_synchronisation(void **state)
 		assert_int_equal(counts.gathers, 2 * i);
 		ipc_pause(10);
 	}
-	other = __real_qb_ipcc_connect(server_name, 0);
-	assert_non_null(other);
-	assert_int_equal(qb_ipcc_send(other, &request, sizeof(request)), sizeof(request));
-	assert_int_equal(qb_ipcc_recv(other, &answer, sizeof(answer), 20000), sizeof(answer));
+	synchronise();
 	assert_false(confmap_gather_counts(&counts));
 	assert_int_equal(reads, 10);
-	qb_ipcc_disconnect(other);
+}
+
+static void a_synchronisation_may_begin_between_the_reads(void **state)
+{
+	struct gather_counts counts;
+
+	(void)state;
+	synchronise_at = 1;
+	assert_false(confmap_gather_counts(&counts));
+	assert_int_equal(reads, 1);
+}
+
+static void a_synchronisation_may_begin_before_the_write(void **state)
+{
+	struct gather_counts counts;
+
+	(void)state;
+	synchronise_at = 4;
+	assert_true(confmap_gather_counts(&counts));
+	assert_true(confmap_force_gather());
+	assert_true(confmap_gather_counts(&counts));
+	assert_false(confmap_force_gather());
+	assert_int_equal(writes, 1);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(no_request_is_sent_during_a_synchronisation,
+						start_server, end_server),
+		cmocka_unit_test_setup_teardown(a_synchronisation_may_begin_between_the_reads,
+						start_server, end_server),
+		cmocka_unit_test_setup_teardown(a_synchronisation_may_begin_before_the_write,
 						start_server, end_server),
 	};
 
