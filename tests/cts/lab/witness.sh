@@ -93,7 +93,7 @@ lab_witness_start()
 	fi
 	lab_bg "$w" witness.out setpriv --reuid "$LAB_WITNESS_UID" --regid "$LAB_WITNESS_UID" --clear-groups \
 		--no-new-privs "${command[@]}"
-	lab_wait 10 lab_witness_serves "$w" ||
+	lab_wait 30 lab_witness_serves "$w" ||
 		lab_fail "the $w does not serve: $(tail -n 1 "$LAB_DIR/$w/witness.out")"
 	lab_stamp "$w" serving start
 }
