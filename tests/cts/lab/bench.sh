@@ -114,7 +114,7 @@ bench_scenario()
 	mapfile -t words < <(bench_words "$column")
 	: >"$bench_tmp/result"
 	timeout --kill-after=60 "$limit" "$bench_home/scenario" "$bench_home/$file" "$bench_tmp/result" \
-		"${words[@]}" "LAB_GATE=$bench_gate" "$@" >"$bench_tmp/out" 2>&1 &
+		"${words[@]}" "LAB_GATE=$bench_gate" "LAB_TURN=$bench_turn" "$@" >"$bench_tmp/out" 2>&1 &
 	bench_child=$!
 	wait "$bench_child"
 	rc=$?

@@ -45,7 +45,7 @@ scenario()
 	IFS=, read -r -a freezes <<<"$LAB_FREEZES"
 	IFS=, read -r -a cuts <<<"$LAB_CUTS"
 	gate_pass starting
-	sleep 5
+	sleep $((3 + LAB_TURN))
 	since=$(lab_now_ns)
 	for fault in "${freezes[@]/#/freeze:}" "${cuts[@]/#/cut:}"; do
 		cuts_try "${fault%:*}" "${fault#*:}"

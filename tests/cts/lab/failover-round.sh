@@ -9,7 +9,6 @@ LAB_DC=node1
 LAB_VICTIM=node1
 LAB_SLOW=               # an arbiter whose every answer comes so many ms late, such as disk1:300
 LAB_FIRST=              # a node that has died some time before the victim
-LAB_TURN=0              # the clusters fail one after the other, 2 s apart
 
 # shellcheck source=tests/cts/lab/bench-gate.sh
 . "$LAB_HOME/bench-gate.sh"
@@ -26,12 +25,13 @@ scenario()
 	if [[ $LAB_DEVICE == qarb ]]; then
 		lab_status node1 >"$LAB_DIR/status-before" || :
 	fi
+	[[ -z $LAB_SLOW ]] || lab_arbiter_slow "${LAB_SLOW%:*}" "${LAB_SLOW#*:}"
+	gate_pass starting
+	sleep $((1 + 2 * LAB_TURN))
 	lab_expect steady "$LAB_SERVICE_NEXT"
 	lab_expect fenced "$LAB_VICTIM"
 	lab_expect service "start:$LAB_SERVICE_NEXT"
-	[[ -z $LAB_SLOW ]] || lab_arbiter_slow "${LAB_SLOW%:*}" "${LAB_SLOW#*:}"
-	gate_pass starting
-	sleep $((2 + 2 * LAB_TURN))
+	sleep 1
 	lab_power_off "$LAB_VICTIM"
 	lab_require 40 "$LAB_SERVICE_NEXT serves" lab_service_runs "$LAB_SERVICE_NEXT"
 	gate_pass measuring
