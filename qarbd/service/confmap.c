@@ -229,10 +229,9 @@ bool confmap_gather_counts(struct gather_counts *counts)
 {
 	if (confmap_probe == NULL && peer_name_check("cmap") == RC_OK)
 		confmap_probe = qb_ipcc_connect("cmap", 0);
-	if (confmap_probe == NULL || qb_ipcc_fc_enable_max_set(confmap_probe, 2) != 0 ||
-	    confmap_is_held_back())
+	if (confmap_probe == NULL || qb_ipcc_fc_enable_max_set(confmap_probe, 2) != 0)
 		return false;
-	if (!confmap_has_stats)
+	if (!confmap_has_stats && !confmap_is_held_back())
 		confmap_has_stats = COROCALL(cmap_initialize_map, &confmap_stats, CMAP_MAP_STATS) ==
 				    RC_OK;
 	return confmap_has_stats &&
