@@ -140,6 +140,16 @@ static bool act_identify(void)
 	return true;
 }
 
+/* If Pacemaker is stopped, its saved CIB answers. A node without Pacemaker has neither. */
+static bool has_timeout(const char *property)
+{
+	return (CHANGE_ASK("crm_attribute", "--query", "--quiet", "--default=0", "--name",
+			   property) ||
+		CHANGE_ASK("env", "CIB_file=/var/lib/pacemaker/cib/cib.xml", "crm_attribute",
+			   "--query", "--quiet", "--name", property)) &&
+	       strtol(change_output, NULL, 10) != 0;
+}
+
 /* Pacemaker 3.0.2 renamed the property. */
 static void refuse_fencing_by_timeout(void)
 {
@@ -147,8 +157,7 @@ static void refuse_fencing_by_timeout(void)
 					     "fencing-watchdog-timeout" };
 
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
-		if (CHANGE_ASK("crm_attribute", "--query", "--quiet", "--name", names[i]) &&
-		    strtol(change_output, NULL, 10) != 0)
+		if (has_timeout(names[i]))
 			COMMAND_FAIL(COMMAND_UNSAFE,
 				     "end_consensus is unsafe with the cluster property %s: fence "
 				     "with a device and remove it, or choose another profile",

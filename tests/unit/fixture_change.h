@@ -45,6 +45,7 @@ static struct mock {
 	struct mock_node node[2];
 	bool agents, maintenance, mark; /* in the CIB */
 	bool fences_by_timeout;		/* the same */
+	bool pacemaker_stopped;		/* only its saved CIB can be read */
 	bool lost;			/* node2 is cut off, and goes on as it was */
 	bool no_vote, no_witness_ssh;
 	enum mock_fault fault;
@@ -229,6 +230,7 @@ static inline int mock_ssh(const char *const argv[], const struct child_options 
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output)
 {
 	const char *unit = mock_text(mock_here, "/etc/systemd/system/corosync-qdevice.service");
+	const char *timeout = mock->fences_by_timeout ? "10s\n" : "0\n";
 	const struct {
 		const char *line;
 		bool good;
@@ -236,8 +238,10 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 	} queries[] = {
 		{ "crm_node", true, "1 node1 member\n2 node2 member\n" },
 		{ "crm_attribute --query --name", mock->mark, "" },
-		{ "crm_attribute --query --quiet --name stonith-watchdog-timeout", true,
-		  mock->fences_by_timeout ? "10s\n" : "0\n" },
+		{ "crm_attribute --query --quiet --default=0 --name stonith-watchdog-timeout",
+		  !mock->pacemaker_stopped, timeout },
+		{ "env CIB_file=/var/lib/pacemaker/cib/cib.xml crm_attribute --query", true,
+		  timeout },
 		{ "crm_attribute --query", true, mock->maintenance ? "true\n" : "false\n" },
 		{ "cibadmin", mock->agents, "" },
 		{ "systemctl is-active", mock->node[mock_here].qarbd, "" },

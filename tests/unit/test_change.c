@@ -303,7 +303,11 @@ static void end_consensus_is_refused_if_a_timeout_stands_in_for_fencing(void **s
 	begin(one_witness);
 	mock->fences_by_timeout = true;
 	demand(apply("--profile=fast-patient") != 0 && said("stonith-watchdog-timeout"));
+	mock->pacemaker_stopped = true;
+	demand(apply("--profile=fast-patient") != 0 && said("stonith-watchdog-timeout"));
 	demand(is_as_before(one_witness) && apply("--profile=fast") == 0);
+	mock->fences_by_timeout = false;
+	demand(apply("--profile=fast-patient") == 0);
 }
 
 static void a_longer_timeout_of_the_watchdog_needs_a_restart(void **state)
