@@ -87,7 +87,7 @@ scene_patient_start()
 	sleep 3
 }
 
-# How many rings a node has seen.
-lab_ring_count() { grep -c '^N ' "$LAB_DIR/samples/$1"; }
+# How many rings a node has seen: lab_ring_count NODE [MEMBERS]. With MEMBERS, such as 1,2, only the rings of exactly those.
+lab_ring_count() { grep -c "^N ${2:+.* members=$2\$}" "$LAB_DIR/samples/$1"; }
 
 lab_ended_consensus() { lab_was_logged "$1" 0 ' consensus-ended '; }
